@@ -48,6 +48,15 @@ func readSubject(words []string) (value any, n int, err error) {
 	return writeNode(id), 1, err
 }
 
+// AsksForWait reports whether the command is "why leader", "why N" or "why N I". id and index are 0 if it has none.
+func (c Command) AsksForWait() (id view.NodeID, index uint64, ok bool) {
+	subject, _ := c.Args["leader|election|N"].(string)
+	if id, err := readNode(subject); err == nil {
+		return id, uint64(c.Args.Int("I")), true
+	}
+	return 0, 0, subject == "leader"
+}
+
 func numbersInFlight(v *view.View) []string {
 	if v == nil {
 		return nil

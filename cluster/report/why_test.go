@@ -63,7 +63,11 @@ func askAll(t *testing.T, on *session.Session) (commands []string) {
 	}
 	for _, n := range on.View().Nodes { // an older step can be shown
 		for index := uint64(1); index <= n.Log.Last()+2; index++ {
-			output, err := on.Do(fmt.Sprintf("why %d %d", n.ID, index))
+			var options []session.Option
+			if index != n.Applied+1 { // replays for each entry would take too long
+				options = append(options, session.WithoutForecast)
+			}
+			output, err := on.Do(fmt.Sprintf("why %d %d", n.ID, index), options...)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -126,7 +130,7 @@ func checkObservedAnswer(t *testing.T, answer string, n *view.Node, index uint64
 func suggested(answer string) (commands []string) {
 	lines := strings.Split(strings.ReplaceAll(answer, "\n    ", " "), "\n")
 	for _, line := range lines {
-		if _, try, ok := strings.Cut(line, "; try: "); ok {
+		if _, try, ok := strings.Cut(line, "try: "); ok {
 			commands = append(commands, strings.Split(try, ", ")...)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"raftviz/cluster"
+	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/cluster/why"
@@ -23,26 +24,39 @@ const (
 // errCommitted ends a run when the put of a forecast is committed.
 var errCommitted = errors.New("the put is committed")
 
-// withForecast adds to an answer what the real nodes do after the shown step, if the cluster is in trouble. A forecast that
-// fails is no error of the command.
-func (s *Session) withForecast(answer say.Sayer) say.Sayer {
+// withReplays adds to the answer of a command what the real nodes do after the shown step. After a forecast that was
+// cancelled, no further replay starts.
+func (s *Session) withReplays(c command.Command, answer say.Sayer) say.Sayer {
+	if c.HasForecast() {
+		var err error
+		if answer, err = s.withForecast(answer); err != nil {
+			return answer
+		}
+	}
+	return s.withTrial(c, answer)
+}
+
+// withForecast adds to an answer what the real nodes do after the shown step, if the cluster is in trouble. If the forecast
+// fails, the answer names the error too.
+func (s *Session) withForecast(answer say.Sayer) (say.Sayer, error) {
 	b, v := s.current, s.View()
 	if b.checkReplayable("") != nil || !slices.ContainsFunc(v.Nodes, runs) || isHealthy(v) {
-		return answer
+		return answer, nil
 	}
 	var text say.Lines
 	text.Append(answer)
 	if b.at() > maxForecastSteps {
 		text.Linef("there is no forecast after step %d", maxForecastSteps)
-		return &text
+		return &text, nil
 	}
 	ticks := forecastTicks(v, b.lab.Settings())
-	if results, err := s.forecast(ticks); err != nil {
+	results, err := s.forecast(ticks)
+	if err != nil {
 		text.Linef("there is no forecast: %s", err)
 	} else {
 		text.Linef(`with "run %d", %s`, ticks, say.Join(results, ", "))
 	}
-	return &text
+	return &text, err
 }
 
 func runs(n *view.Node) bool { return n.Up || n.Starting() }
@@ -77,14 +91,8 @@ func forecastTicks(v *view.View, settings cluster.Settings) int {
 // forecast runs a replay of the shown step, and returns what has happened. It tries a put only after the run, because a new
 // entry changes who can be elected.
 func (s *Session) forecast(ticks int) (results []*say.Text, err error) {
-	e, steps := experiment{ticks: ticks}, 0
-	e.check = func() error {
-		if steps++; steps%progressEvery != 0 && s.limits == nil {
-			return nil
-		}
-		return cmp.Or(s.limits.checkFiles(), s.reportProgress(steps, 0))
-	}
-	if e.lab, err = s.scratchLab(s.Lab().StartAgain, e.check); err != nil {
+	e := experiment{ticks: ticks, check: s.replayCheck()}
+	if e.lab, err = s.scratchLab(s.Lab().StartInMemory, e.check); err != nil {
 		return nil, err
 	}
 	if err = e.runUntouched(); err == nil {
@@ -95,6 +103,17 @@ func (s *Session) forecast(ticks int) (results []*say.Text, err error) {
 		err = nil
 	}
 	return e.results, cmp.Or(err, e.lab.Close())
+}
+
+// replayCheck returns the function that replays call after each step. It fails if the user cancels, or at a guest's limit.
+func (s *Session) replayCheck() func() error {
+	steps := 0
+	return func() error {
+		if steps++; steps%progressEvery != 0 && s.limits == nil {
+			return nil
+		}
+		return cmp.Or(s.limits.checkFiles(), s.reportProgress(steps, 0))
+	}
 }
 
 // experiment is a forecast while it runs.

@@ -111,7 +111,7 @@ func TestAnswersNameMembers(t *testing.T) {
 		{"crash alpha", ""},
 		{"why 2", "alpha is down"},
 		{"put y 2", ""},
-		{"why gamma 6", "try: restart alpha"},
+		{"why gamma 6", "alpha  lacks it"},
 		{"restart alpha", ""},
 		{"run 3", ""},
 		{"trace y", "  alpha  "},

@@ -52,7 +52,7 @@ const (
 	// Continued marks the steps that a cluster makes while it plays. They belong to the command before: "undo"
 	// takes back both at once.
 	Continued
-	// WithoutForecast saves the replay of "check" and "why leader", for a caller that does not show their output.
+	// WithoutForecast saves the replays of "check" and "why", for a caller that does not show their output.
 	WithoutForecast
 	// WithoutOutput is for a caller that shows no output at all. It also skips the replays of "stack" and "can".
 	WithoutOutput
@@ -209,8 +209,8 @@ func (s *Session) runOnBranch(c command.Command, options []Option) (output say.S
 	default:
 		output, err = s.act(c, options)
 	}
-	if err == nil && c.HasForecast() && !slices.Contains(options, WithoutForecast) && !slices.Contains(options, WithoutOutput) {
-		output = s.withForecast(output)
+	if err == nil && output != nil && !slices.Contains(options, WithoutForecast) && !slices.Contains(options, WithoutOutput) {
+		output = s.withReplays(c, output)
 	}
 	return output, err
 }

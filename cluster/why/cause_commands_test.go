@@ -9,7 +9,7 @@ import (
 )
 
 // do runs commands, and returns the output of the last one in one line.
-func do(t *testing.T, s *session.Session, lines ...string) (text string) {
+func do(t testing.TB, s *session.Session, lines ...string) (text string) {
 	t.Helper()
 	for _, line := range lines {
 		output, err := s.Do(line)
@@ -22,7 +22,6 @@ func do(t *testing.T, s *session.Session, lines ...string) (text string) {
 }
 
 func TestAnswers(t *testing.T) {
-	const elected = ";settle;campaign 1;settle;"
 	for name, c := range map[string]struct{ script, want string }{
 		"an election timeout": {"cluster seed=1;until leader != 0;why message 3", "with the election timeout of n3"},
 		"a heartbeat":         {"cluster" + elected + "run 1;why message 15", "with the heartbeat timeout of n1"},

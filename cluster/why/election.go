@@ -193,7 +193,7 @@ func (q *election) tellStart() {
 	switch lead, ticks := q.formerLeader(), before.ElectionElapsed+1; {
 	case recorded(q.v):
 		q.tellRecorded(lead)
-	case lead == 0 && q.h.Oldest() > 0:
+	case lead == 0 && (q.h.Oldest() > 0 || slices.ContainsFunc(q.h.Step(0).Nodes, hasPast)):
 		q.Linef("its election timeout had ended after %d ticks in which it knew no leader", ticks)
 	case lead == 0:
 		q.Linef("its election timeout had ended after %d ticks, and no node had led before", ticks)
@@ -284,7 +284,7 @@ func (q *election) tellVotes() {
 	for _, id := range members(candidate.Config) {
 		switch outcome := rd.outcome(id); {
 		case q.runs() && rd.isUncounted(candidate, id) && !recorded(q.v):
-			q.Linef("  %v  %s", id, q.vote(q.v.Node(candidate.ID), id, rd).why)
+			q.Linef("  %v  %s", id, q.vote(q.v.Node(candidate.ID), id, rd))
 		case id == q.node.ID:
 		case outcome != nil:
 			q.Linef("  %v  %s", id, outcome)
@@ -295,6 +295,10 @@ func (q *election) tellVotes() {
 		default:
 			q.Linef("  %v  has not answered", id)
 		}
+	}
+	forced := slices.DeleteFunc(members(candidate.Config), func(id view.NodeID) bool { return !rd.ballot(id).forced })
+	if len(forced) > 0 {
+		q.Linef("the MsgVote of a transfer overrides a lease; %s would have ignored any other candidate", names(forced, say.Word(" and ")))
 	}
 }
 

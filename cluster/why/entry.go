@@ -8,12 +8,11 @@
 // Availability estimates whether the cluster can commit entries at all.
 //
 // The package only reads recorded steps. Its answers use all nodes, links and messages, so
-// they contain more than one node can know.
+// they contain more than one node can know. It advises no commands: a session tries those on a replay.
 package why
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -37,8 +36,6 @@ type question struct {
 	index uint64
 	// said has the causes that the answer has named.
 	said []string
-	// offered has the commands that its reasons and tallies have advised.
-	offered []string
 
 	// h is the history, at the step of v, and s the cluster's settings. They are not set in the
 	// questions of Entry.
@@ -129,10 +126,8 @@ func (q *question) notInLog() {
 	switch l := q.leader; {
 	case l == nil:
 		q.leaderless()
-	case l == q.n && !q.takesPuts(l):
-		q.Linef("it is the leader, so this entry does not exist yet")
 	case l == q.n:
-		q.Linef("it is the leader, so this entry does not exist yet; try: put x 1")
+		q.Linef("it is the leader, so this entry does not exist yet")
 	case l.Log.Last() < q.index:
 		q.Linef("leader %v does not have it either: its log ends with index %d", l.ID, l.Log.Last())
 	default:
@@ -143,15 +138,6 @@ func (q *question) notInLog() {
 		q.Linef("leader %v has %s, which is %s", l.ID, entryOf(l, q.index), committed)
 		q.sayReason(q.whyNoAcknowledgement(q.n.ID, q.index))
 	}
-}
-
-// takesPuts reports whether a leader appends a client's put to its log.
-func (q *question) takesPuts(l *view.Node) bool {
-	hasAppliedAll := l.Commit == l.Log.Last() && l.Applied == l.Commit
-	isIdle := hasAppliedAll && l.Ready == nil && l.Waiting == nil && threadsRest(l)
-	hasRoom := q.s.Uncommitted == 0 || q.s.Uncommitted >= cluster.Defaults().Uncommitted || isIdle
-	accepts := hasRoom && l.DeniesProposal(q.v.Timing, 0) == view.NoDenial
-	return accepts && l.StalledTicks == 0 && !l.WaitsForNil
 }
 
 // committed answers for an entry that the node has committed.
@@ -192,7 +178,8 @@ func (q *question) beyondCommit() {
 	default:
 		q.Linef("%v's entry %s is not committed", n.ID, entry)
 	}
-	if q.v.IsSuperseded(n.Log.Term(q.index), q.index) && len(q.v.Violations) == 0 {
+	isDoomed := q.v.IsSuperseded(n.Log.Term(q.index), q.index) && len(q.v.Violations) == 0
+	if isDoomed {
 		q.superseded()
 	}
 	if !n.Up {
@@ -203,6 +190,7 @@ func (q *question) beyondCommit() {
 		q.Linef("%v still leads term %d, but %v leads term %d; the nodes that know the newer term ignore %v", n.ID, n.Term, l.ID, l.Term, n.ID)
 	}
 	switch {
+	case isDoomed && (l == nil || q.sameAsLeaders()): // no voter and no election helps
 	case l == nil:
 		q.leaderless()
 	case l.Term < n.Term && !q.sameAsLeaders():
@@ -277,8 +265,7 @@ func (q *question) unknownCommit() {
 		q.inFlight(hasCommit, say.New(" with the commit index")),
 		q.cutOff(l.ID, n.ID),
 		q.unsent(l, say.New("the message with the commit index"), hasCommit),
-		q.unfinishedReady(l),
-		reason{say.New("%v sends the commit index with its next MsgApp or heartbeat", l.ID), q.tryHeartbeat(l)},
+		say.New("no message with the commit index is in flight"),
 	))
 }
 
@@ -321,7 +308,7 @@ func (q *question) application() {
 		q.Linef("it is not applied: %v is down", n.ID)
 		q.sayReason(q.replacement(n))
 	case !n.Up:
-		q.sayReason(reason{say.New("it is not applied: %v is down", n.ID), q.tryRestart(n)})
+		q.Linef("it is not applied: %v is down", n.ID)
 	case n.Applied >= q.index:
 		q.Linef("it is applied: %v's applied index is %d", n.ID, n.Applied)
 	case removalBefore(n, q.index) != 0:
@@ -353,15 +340,15 @@ func (q *question) laterReady() {
 	case n.Ready == nil && (!n.ReadyWaiting || q.wasReturned()):
 		q.Linef("it is not applied, and no Ready contains it")
 	case n.Ready == nil && q.isInWaitingReady():
-		q.Linef("it is not applied: it is in a Ready that waits to be taken; try: %s", q.try("ready", n))
+		q.Linef("it is not applied: it is in a Ready that waits to be taken")
 	case isLimited && !advances(n):
 		q.Linef("it is not applied: %s limits the committed entries that raft returns before Advance, and %v never calls Advance", limit, n.ID)
 	case n.Ready != nil:
-		q.Linef("it is not applied: it comes in a Ready after the current Ready #%d; try: %s", n.Ready.Number, q.try("ready", n))
+		q.Linef("it is not applied: it comes in a Ready after the current Ready #%d", n.Ready.Number)
 	case n.Waiting.Snapshot && n.Raft != view.Raft35:
-		q.Linef("it is not applied: raft 3.7 returns it only after the Ready with the snapshot; try: %s", q.try("settle", n))
+		q.Linef("it is not applied: raft 3.7 returns it only after the Ready with the snapshot")
 	default:
-		q.Linef("it is not applied: it comes in one of the next Readies, because %s limits their committed entries; try: %s", limit, q.try("settle", n))
+		q.Linef("it is not applied: it comes in one of the next Readies, because %s limits their committed entries", limit)
 	}
 }
 
@@ -427,11 +414,7 @@ func (q *question) stagesLeft(applies view.Stage, where *say.Text) {
 	if left > 1 {
 		next = say.New("the next stage is %v", q.n.Stage)
 	}
-	command := fmt.Sprintf("stage %s %d", q.v.Word(q.n.ID), left)
-	if q.n.StalledTicks > 0 {
-		command = q.try("run", q.n)
-	}
-	q.Linef("it is not applied: it is %s, and stage %v applies it; %s; try: %s", where, applies, next, command)
+	q.Linef("it is not applied: it is %s, and stage %v applies it; %s", where, applies, next)
 }
 
 // maxContent is the maximum width of an entry in an answer, in columns.

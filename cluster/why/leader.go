@@ -138,16 +138,17 @@ func (q *question) leads(a *Availability, hasRisks, isHealthy bool) {
 	case l.StalledTicks > 0:
 	case quorum.lost():
 		q.Linef("it reaches %s, so it cannot commit entries", quorum.sayReached())
-		q.repairs(l.ID, quorum.missing())
+		q.absentees(quorum.missing())
 		q.keepsLead()
 	default:
 		q.Linef("it reaches %s", quorum.sayReached())
 		if a.State.Lost() {
-			q.repairs(l.ID, members(l.Config))
+			q.absentees(members(l.Config))
 		}
 	}
 	q.otherLeaders()
 	q.transfers()
+	q.missedLeave()
 	q.stalledThreads(commits)
 	if a.QuorumIsLost() {
 		q.Linef("%s", q.sayLoss())
@@ -193,6 +194,19 @@ func (q *question) transfers() {
 	l := q.leader
 	if l.Transferee != 0 {
 		q.Linef("it is transferring its leadership to %v, and refuses proposals meanwhile, for at most %d more ticks", l.Transferee, quorumCheckIn(q.v, l))
+	}
+}
+
+// missedLeave says that raft has not proposed the end of a joint configuration with auto-leave, if this is so.
+func (q *question) missedLeave() {
+	l := q.leader
+	isDue := l.Config.AutoLeave && l.Log.NextConfChange(l.Applied+1) == 0 && l.RaftApplied() >= l.PendingConfIndex
+	if !isDue || !MissedAutoLeave(l) {
+		return
+	}
+	q.Linef("its configuration is still joint: raft should leave it by itself, but the log has no entry for that")
+	if l.Raft != view.Raft35 {
+		q.Linef("raft 3.7 drops its own proposal to leave during a transfer, and repeats it only when it applies the next entry")
 	}
 }
 

@@ -1,7 +1,6 @@
 package why
 
 import (
-	"cmp"
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -50,11 +49,11 @@ func (q *question) quorumLost() {
 	q.Linef("%s", q.sayLoss())
 	if id, quorum := bestQuorum(q.v); id != 0 {
 		q.Linef("%v is connected to %s", id, quorum.sayReached())
-		q.repairs(id, quorum.missing())
+		q.absentees(quorum.missing())
 		return
 	}
 	q.candidacies()
-	q.repairs(0, q.v.Where((*view.Node).Down))
+	q.absentees(q.v.Where((*view.Node).Down))
 }
 
 // oldConfigurations names those of some nodes that count votes in an old configuration: their log has a change of the
@@ -90,12 +89,10 @@ func pendingChange(n *view.Node) *raftpb.Entry {
 	return n.Log.Entry(index)
 }
 
-// repairs names the commands that let some nodes answer node `from`. If that is 0, they only have to run.
-func (q *question) repairs(from view.NodeID, ids []view.NodeID) {
-	var hints hints
+// absentees names those of some nodes that have failed, and says if one has never started.
+func (q *question) absentees(ids []view.NodeID) {
 	unstarted := false
 	for _, id := range ids {
-		hints.add(q.remedy(q.v.Exchange(cmp.Or(from, id), id)))
 		if n := q.v.Node(id); n == nil || n.Silent {
 			unstarted = true
 		} else if n.Down() && n.Failure != nil {
@@ -104,9 +101,6 @@ func (q *question) repairs(from view.NodeID, ids []view.NodeID) {
 	}
 	if unstarted {
 		q.Linef("start the missing members; you cannot remove them, because that needs the same quorum")
-	}
-	if len(hints) > 0 {
-		q.Linef("try: %s", hints.String())
 	}
 }
 
@@ -121,7 +115,7 @@ func (q *question) nextTimeout() {
 			stall = max(stall, n.StalledIn(view.ApplyLane))
 		}
 		if int(stall) < left(first) {
-			q.Linef("%v is nearest to its election timeout; try: run %d", first, left(first))
+			q.Linef("%v is nearest to its election timeout, which ends in %d ticks", first, left(first))
 		}
 	}
 }

@@ -55,6 +55,7 @@ func Node(h *history.Kept, at int, s cluster.Settings, id view.NodeID) say.Sayer
 	if q.n.Up {
 		q.lastIgnored()
 		q.notServing()
+		q.reads()
 		q.ownWork()
 		q.queues()
 		q.brokenRules()
@@ -65,7 +66,7 @@ func Node(h *history.Kept, at int, s cluster.Settings, id view.NodeID) say.Sayer
 
 func (q *question) isStarting() {
 	n := q.n
-	q.Linef("%v is starting; the next stage of its start is %v; try: %s", n.ID, n.Stage, q.try("ready", n))
+	q.Linef("%v is starting; the next stage of its start is %v", n.ID, n.Stage)
 }
 
 // lastIgnored names the last message that the node has ignored, unless it has made progress since then.
@@ -91,6 +92,22 @@ func (q *question) notServing() {
 	})
 }
 
+// reads says how many linearizable reads wait at the node.
+func (q *question) reads() {
+	n, waiting := q.n, 0
+	for _, r := range q.v.Requests {
+		if r.Node == n.ID && r.Kind == view.ReadRequest {
+			waiting++
+		}
+	}
+	if waiting > 0 {
+		q.Linef("reads that it has not answered: %d", waiting)
+	}
+	if queued := n.WaitingReads().Queued.Len; queued > 0 {
+		q.Linef("read requests that wait for a quorum of heartbeat answers: %d", queued)
+	}
+}
+
 // neverStarted says whether a node that was never started is a member.
 func (q *question) neverStarted(id view.NodeID) {
 	for _, n := range q.v.Nodes {
@@ -99,11 +116,7 @@ func (q *question) neverStarted(id view.NodeID) {
 			return
 		}
 	}
-	if !q.takesChange() {
-		q.Linef("%v was never started", id)
-		return
-	}
-	q.Linef("%v was never started, and it is not a member; try: add %d", id, id)
+	q.Linef("%v was never started, and it is not a member", id)
 }
 
 // isDown says why the node is down, and what its disk has.
@@ -125,7 +138,7 @@ func (q *question) isDown() {
 		q.sayReason(q.replacement(n)) // a restart would panic again
 		return
 	}
-	q.sayReason(reason{say.New("its disk has the log up to index %d, and term %d", n.Disk.Last, n.Disk.Term), q.tryRestart(n)})
+	q.Linef("its disk has the log up to index %d, and term %d", n.Disk.Last, n.Disk.Term)
 }
 
 // isUnobserved says what a local leader knows about a node in another process.
@@ -156,6 +169,7 @@ func (q *question) isLeader() {
 	q.leader = n // after a violation, two nodes can lead one term
 	q.transfers()
 	q.failedTransfer()
+	q.missedLeave()
 	if last := n.Log.Last(); n.Commit < last {
 		q.Linef("its log ends with %d/%d; the first entry after its commit index is %s", n.Log.Term(last), last, entryOf(n, n.Commit+1))
 		q.index = n.Commit + 1
@@ -210,7 +224,7 @@ func (q *question) follows() {
 func (q *question) campaigns() {
 	n := q.n
 	if unable := q.cannotCampaign(n); unable != nil {
-		q.sayReason(reason{why: unable})
+		q.sayReason(unable)
 		return
 	}
 	q.Linef("it hears from no leader; its election timeout ends in %d ticks", timeoutIn(n))
@@ -280,17 +294,16 @@ func (q *question) probing() *say.Text {
 	return say.New("the reason is in a step that is no longer kept")
 }
 
-// ownWork says which Ready the node must process, unless the answer already has this command.
+// ownWork says which Ready the node must process.
 func (q *question) ownWork() {
 	n := q.n
 	switch {
-	case slices.Contains(q.offered, q.try("ready", n)):
 	case n.Ready != nil && n.Ready.Foreign:
 		q.Linef("it has not finished Ready #%d; its stages are unknown", n.Ready.Number)
 	case n.Ready != nil:
-		q.Linef("it is processing Ready #%d; stages left: %s; try: %s", n.Ready.Number, say.Join(n.StagesLeft(), ", "), q.try("ready", n))
+		q.Linef("it is processing Ready #%d; stages left: %s", n.Ready.Number, say.Join(n.StagesLeft(), ", "))
 	case n.ReadyWaiting:
-		q.Linef("a Ready waits to be taken; try: %s", q.try("ready", n))
+		q.Linef("a Ready waits to be taken")
 	}
 	if n.Applied < n.Commit {
 		q.Linef("it has applied entries up to index %d; its commit index is %d", n.Applied, n.Commit)

@@ -22,15 +22,15 @@ func TestWhyTheLeaderSendsNothing(t *testing.T) {
 		},
 		{
 			view.Progress{ID: 2, State: view.StateReplicate, Inflight: 256, Paused: true},
-			"(match 0, replicate, paused): the window of 256 messages is full; n1 sends again when n2 answers a heartbeat",
+			"(match 0, replicate, paused): the window of 256 messages is full",
 		},
 		{
 			view.Progress{ID: 2, State: view.StateProbe, Paused: true},
-			"(match 0, probe, paused): the leader has paused its probe; n1 sends again when n2 answers a heartbeat",
+			"(match 0, probe, paused): the leader has paused its probe",
 		},
 		{
 			view.Progress{ID: 2, State: view.StateReplicate},
-			"(match 0, replicate): no message is in flight; n1 sends again when n2 answers a heartbeat",
+			"(match 0, replicate): no message with the entry is in flight",
 		},
 	} {
 		t.Run(tt.progress.State.String(), func(t *testing.T) {

@@ -2,7 +2,6 @@ package why
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -13,39 +12,39 @@ import (
 
 // This file has the sentences about the queues of a node with AsyncStorageWrites.
 
-// threadWork says that a thread is stalled, or which stage it runs next. It is zero for an idle thread.
-func (q *question) threadWork(n *view.Node, lane view.Lane) reason {
+// threadWork says that a thread is stalled, or which stage it runs next. It is nil for an idle thread.
+func (q *question) threadWork(n *view.Node, lane view.Lane) *say.Text {
 	switch rd, stage := n.Work(lane); {
 	case threadStall(n, lane) > 0:
-		return reason{n.SayStall(lane), fmt.Sprintf("run %d", n.StalledIn(lane))}
+		return n.SayStall(lane)
 	case rd != nil:
-		return reason{say.New("the next stage of the %s of %v is %v, for Ready #%d", lane.Title(), n.ID, stage, rd.Number), q.try("ready", n)}
+		return say.New("the next stage of the %s of %v is %v, for Ready #%d", lane.Title(), n.ID, stage, rd.Number)
 	}
-	return reason{}
+	return nil
 }
 
-// waitingResponses returns a reason if responses of the threads wait for raft, else the zero reason.
-func (q *question) waitingResponses(n *view.Node) reason {
+// waitingResponses returns a reason if responses of the threads wait for raft, else nil.
+func (q *question) waitingResponses(n *view.Node) *say.Text {
 	if len(n.Threads.Responses) == 0 {
-		return reason{}
+		return nil
 	}
-	return reason{say.New("responses of the %s of %v wait for raft", n.Threads.Responses[0].Lane.Title(), n.ID), q.try("ready", n)}
+	return say.New("responses of the %s of %v wait for raft", n.Threads.Responses[0].Lane.Title(), n.ID)
 }
 
 // untilSaved returns `why` as a reason, and adds how far a node is from the next responses of its append thread.
-func (q *question) untilSaved(n *view.Node, why *say.Text) reason {
+func (q *question) untilSaved(n *view.Node, why *say.Text) *say.Text {
 	next := cmp.Or(q.threadWork(n, view.AppendLane), q.waitingResponses(n), q.unfinishedReady(n))
-	if next.why == nil {
-		return reason{why: why}
+	if next == nil {
+		return why
 	}
-	return reason{say.New("%s; %s", why, next.why), next.help}
+	return say.New("%s; %s", why, next)
 }
 
 // unsentResponse is unsent for a message in the queue of the append thread.
-func (q *question) unsentResponse(n *view.Node, name *say.Text, matches func(*view.Message) bool) reason {
+func (q *question) unsentResponse(n *view.Node, name *say.Text, matches func(*view.Message) bool) *say.Text {
 	rd := n.QueuedFor(view.SendResponses, func(rd *view.Ready) bool { return slices.ContainsFunc(rd.PeerResponses(), matches) })
 	if rd == nil {
-		return reason{}
+		return nil
 	}
 	return q.untilSaved(n, say.New("%s is in the append queue of %v, with Ready #%d", name, n.ID, rd.Number))
 }
@@ -59,15 +58,11 @@ func (q *question) queues() {
 	for _, lane := range []view.Lane{view.AppendLane, view.ApplyLane} {
 		work := q.threadWork(n, lane)
 		if length := len(n.Threads.Thread(lane).Queue); length > 0 {
-			work.why = say.New("%ss in its queue: %d; %s", lane.Message(), length, work.why)
+			work = say.New("%ss in its queue: %d; %s", lane.Message(), length, work)
 		}
-		if work.why != nil {
-			q.sayReason(work)
-		}
+		q.sayReason(work)
 	}
-	if r := q.waitingResponses(n); r.why != nil {
-		q.sayReason(r)
-	}
+	q.sayReason(q.waitingResponses(n))
 }
 
 // stalledThreads says what the stalled threads of all nodes hold back. commits is set if the leader can commit entries.
@@ -96,11 +91,10 @@ func (q *question) queuedApplication() {
 			longest = lane
 		}
 	}
-	command := "settle " + q.v.Word(n.ID)
 	if longest != view.NoLane {
-		where, command = say.New("%s; %s", where, n.SayStall(longest)), fmt.Sprintf("run %d", n.StalledIn(longest))
+		where = say.New("%s; %s", where, n.SayStall(longest))
 	}
-	q.Linef("it is not applied: %s; try: %s", where, command)
+	q.Linef("it is not applied: %s", where)
 }
 
 // placeInLanes returns the place of a committed entry that is not applied, and the lanes that it still needs.

@@ -2,7 +2,6 @@ package why
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -12,37 +11,22 @@ import (
 	"raftviz/cluster/view"
 )
 
-// reason says why something has not happened yet. The zero value means that there is no reason.
-type reason struct {
-	why *say.Text
-	// help is a command that would help, "" for none.
-	help string
-}
+// This file says why something has not happened yet. A reason is a present fact, or nil for none.
 
 // sayCause adds a cause to the answer, if there is one. sayReason does not repeat it.
 func (q *question) sayCause(c trouble.Cause) {
 	if c.Text == nil {
 		return
 	}
-	help := cmp.Or(c.Try, q.remedy(c.Obstacle))
-	if c.Retry != "" && q.takesChange() {
-		help = c.Retry
-	}
-	q.sayReason(reason{c.Text, help})
+	q.sayReason(c.Text)
 	q.said = append(q.said, c.Text.String(), c.Obstacle.Text().String())
 }
 
-// sayReason adds a reason to the answer.
-func (q *question) sayReason(r reason) {
-	if slices.Contains(q.said, r.why.String()) {
-		return
+// sayReason adds a reason to the answer, if there is one.
+func (q *question) sayReason(r *say.Text) {
+	if r != nil && !slices.Contains(q.said, r.String()) {
+		q.Linef("%s", r)
 	}
-	if r.help == "" {
-		q.Linef("%s", r.why)
-		return
-	}
-	q.offered = append(q.offered, r.help)
-	q.Linef("%s; try: %s", r.why, r.help)
 }
 
 // recall adds the last matching event since a step to the answer, if there is one.
@@ -53,54 +37,49 @@ func (q *question) recall(since int, matches func(e *view.Event) bool) {
 	}
 }
 
-// blocked returns an obstacle as a reason. It is zero for the zero Obstacle.
-func (q *question) blocked(o view.Obstacle) reason { return reason{o.Text(), q.remedy(o)} }
-
-// absent is like blocked for a lasting obstacle in a list, where the text follows the name of the node.
-func (q *question) absent(o view.Obstacle) reason {
-	r, n := q.blocked(o), q.v.Node(o.Node)
-	switch {
+// absent returns a lasting obstacle for a list, where the text follows the name of the node.
+func (q *question) absent(o view.Obstacle) *say.Text {
+	switch n := q.v.Node(o.Node); {
 	case o.Kind == view.NodeNeverStarted:
-		r.why = say.New("was never started")
+		return say.New("was never started")
 	case o.Kind == view.NodeSilent:
-		r.why = say.New("does not answer")
+		return say.New("does not answer")
 	case o.Kind != view.NodeDown:
+		return o.Text()
 	case n.Starting():
-		r.why = say.New("is still starting")
+		return say.New("is still starting")
 	case n.Removed:
-		r.why = say.New("was removed, and has stopped")
+		return say.New("was removed, and has stopped")
 	case n.Failure != nil:
-		r.why = say.New("is down: %s", n.FailureText())
-	default:
-		r.why = say.New("is down")
+		return say.New("is down: %s", n.FailureText())
 	}
-	return r
+	return say.New("is down")
 }
 
 // whyNoAcknowledgement returns the reason why node id has not acknowledged the leader's entry at
 // index.
-func (q *question) whyNoAcknowledgement(id view.NodeID, index uint64) reason {
+func (q *question) whyNoAcknowledgement(id view.NodeID, index uint64) *say.Text {
 	l, n := q.leader, q.v.Node(id)
 	p := l.ProgressOf(id)
 	switch {
 	case n == nil:
-		return q.blocked(q.v.Obstacle(l.ID, id))
+		return q.v.Obstacle(l.ID, id).Text()
 	case n.Removed && !n.Up:
-		return reason{why: say.New("%v was removed and has stopped", id)}
+		return say.New("%v was removed and has stopped", id)
 	case p.ID == 0:
-		return reason{why: say.New("%v is not in the configuration of leader %v, which sends it nothing", id, l.ID)}
+		return say.New("%v is not in the configuration of leader %v, which sends it nothing", id, l.ID)
 	case lostAcknowledged(l, n):
 		return q.replacement(n)
 	case n.Down() && n.Remote:
-		return reason{why: say.New("%v is down; it belongs to another process", id)}
+		return say.New("%v is down; it belongs to another process", id)
 	case n.Down() || n.StalledTicks > 0:
-		return q.blocked(q.v.Obstacle(id, id))
+		return q.v.Obstacle(id, id).Text()
 	case n.Unobserved():
-		return reason{why: say.New("%v runs in another process; leader %v knows that it has the entries up to index %d", id, l.ID, p.Match)}
+		return say.New("%v runs in another process; leader %v knows that it has the entries up to index %d", id, l.ID, p.Match)
 	case n == l:
 		return q.whyNotItself()
 	case n.Term > l.Term:
-		return reason{why: say.New("%v is at term %d, and ignores messages of term %d", id, n.Term, l.Term)}
+		return say.New("%v is at term %d, and ignores messages of term %d", id, n.Term, l.Term)
 	case q.hasOfLeader(n, index):
 		return q.whyNoResponse(n, index)
 	}
@@ -108,7 +87,7 @@ func (q *question) whyNoAcknowledgement(id view.NodeID, index uint64) reason {
 }
 
 // whyNotItself returns the reason why the leader has not acknowledged an entry of its own log.
-func (q *question) whyNotItself() reason {
+func (q *question) whyNotItself() *say.Text {
 	if q.leader.Threads != nil {
 		return q.untilSaved(q.leader, say.New("raft counts the leader's own copy when the append thread has saved it"))
 	}
@@ -116,12 +95,12 @@ func (q *question) whyNotItself() reason {
 }
 
 // untilAdvance returns `why` as a reason, and adds how far a node is from its next Advance.
-func (q *question) untilAdvance(n *view.Node, why *say.Text) reason {
+func (q *question) untilAdvance(n *view.Node, why *say.Text) *say.Text {
 	next := q.unfinishedReady(n)
-	if next.why == nil || !advances(n) {
-		return reason{why: why}
+	if next == nil || !advances(n) {
+		return why
 	}
-	return reason{say.New("%s; %s", why, next.why), next.help}
+	return say.New("%s; %s", why, next)
 }
 
 // hasOfLeader reports whether a node has the leader's entry at an index, or a snapshot with it. n can be nil.
@@ -139,53 +118,29 @@ func (q *question) leaderTerm(index uint64) uint64 {
 
 // replacement says how to replace a member that has lost acknowledged entries. The new member needs
 // another ID, because the old one may also have lost a vote.
-func (q *question) replacement(n *view.Node) reason {
+func (q *question) replacement(n *view.Node) *say.Text {
 	l := q.leader
-	help := ""
-	if q.takesChange() {
-		help = q.tryReplacement(n)
-	}
-	return reason{say.New("%v has lost entries that it had acknowledged: its log ends with index %d, but leader %v has its "+
+	return say.New("%v has lost entries that it had acknowledged: its log ends with index %d, but leader %v has its "+
 		"acknowledgement up to index %d. So raft panics on the node whenever %v sends it a heartbeat (tocommit is "+
 		"out of range). Remove the node, and add a new member with an unused ID and an empty directory",
-		n.ID, n.Log.Last(), l.ID, l.ProgressOf(n.ID).Match, l.ID), help}
+		n.ID, n.Log.Last(), l.ID, l.ProgressOf(n.ID).Match, l.ID)
 }
 
 // whyNoResponse returns the reason for a member that has the entry, so that only its MsgAppResp is
 // missing.
-func (q *question) whyNoResponse(n *view.Node, index uint64) reason {
+func (q *question) whyNoResponse(n *view.Node, index uint64) *say.Text {
 	isAnswer := func(m *view.Message) bool {
 		return acknowledges(m, n.ID, q.leader.ID, index) && m.Term == q.leader.Term
 	}
-	// asksAgain matches a MsgApp or a MsgSnap whose response acknowledges the entry.
-	asksAgain := func(m *view.Message) bool {
-		return m.From == q.leader.ID && m.Term == q.leader.Term && m.To == n.ID && indexOfAnswer(n, m) >= index
-	}
-	appendAsksAgain := func(m *view.Message) bool { return m.Type == raftpb.MsgApp && asksAgain(m) }
 	return cmp.Or(
 		q.inFlight(isAnswer, say.New(" with its acknowledgement")),
 		q.unsent(n, say.New("its acknowledgement"), isAnswer),
 		q.cutOff(n.ID, q.leader.ID),
-		q.readyWithAnswer(n, q.leader.ID),
-		q.inFlight(asksAgain, nil),
+		inWaitingReady(n, q.leader.ID, raftpb.MsgAppResp),
 		q.cutOff(q.leader.ID, n.ID),
-		q.unsent(q.leader, say.New("a MsgApp that asks again"), appendAsksAgain),
-		q.untilHeartbeat(n, say.New("no acknowledgement is on its way")),
+		q.waitsForReport(n.ID),
+		say.New("no acknowledgement of it is in flight"),
 	)
-}
-
-// indexOfAnswer returns the index that a follower acknowledges if it accepts a leader's message, 0 for none. It answers
-// an outdated message with its commit index (handleAppendEntries and handleSnapshot in raft.go).
-func indexOfAnswer(n *view.Node, m *view.Message) uint64 {
-	switch {
-	case m.Type == raftpb.MsgSnap:
-		return max(m.Snapshot.Index, n.Commit)
-	case m.Type != raftpb.MsgApp:
-		return 0
-	case m.Index < n.Commit:
-		return n.Commit
-	}
-	return m.Index + uint64(len(m.Entries))
 }
 
 // acknowledges reports whether a message from a member to a leader acknowledges an index.
@@ -194,46 +149,32 @@ func acknowledges(m *view.Message, member, leader view.NodeID, index uint64) boo
 }
 
 // whyNoEntry returns the reason for a member that lacks the entry. p is its progress.
-func (q *question) whyNoEntry(n *view.Node, p view.Progress, index uint64) reason {
+func (q *question) whyNoEntry(n *view.Node, p view.Progress, index uint64) *say.Text {
 	l := q.leader
 	carries := func(m *view.Message) bool {
 		return m.From == l.ID && m.To == n.ID && m.Term == l.Term && (m.Type == raftpb.MsgSnap && m.Snapshot.Index >= index ||
 			m.Type == raftpb.MsgApp && m.Index < index && m.Index+uint64(len(m.Entries)) >= index)
 	}
-	between := func(m *view.Message) bool {
-		return m.From == l.ID && m.To == n.ID || m.From == n.ID && m.To == l.ID
-	}
-	// withWindow adds that the window is full. raft sends no MsgApp then.
-	withWindow := func(r reason) reason {
-		if r.why != nil && p.State == view.StateReplicate && p.Paused {
-			r.why = say.New("%s, and %s", q.fullWindow(p), r.why)
-		}
-		return r
-	}
-	r := cmp.Or(
+	return cmp.Or(
 		q.inFlight(carries, say.New(" with the entry")),
-		withWindow(q.inFlight(between, nil)),
 		q.cutOff(l.ID, n.ID),
 		q.cutOff(n.ID, l.ID),
 		q.unsent(l, say.New("the MsgApp"), carries),
-		withWindow(cmp.Or(q.unsentResponse(n, say.New("an earlier answer"), between), q.readyWithAnswer(n, l.ID), q.unfinishedReady(l))),
+		inWaitingReady(l, n.ID, raftpb.MsgApp),
+		q.waitsForReport(n.ID),
+		q.pause(p),
+		say.New("no message with the entry is in flight"),
 	)
-	switch {
-	case r.why != nil:
-		return r
-	case p.State == view.StateSnapshot:
-		return q.waitsForReport()
-	case p.State == view.StateProbe && p.Paused:
-		return q.untilHeartbeat(n, say.New("the leader has paused its probe"))
-	case p.Paused:
-		return q.untilHeartbeat(n, q.fullWindow(p))
-	}
-	return q.untilHeartbeat(n, say.New("no message is in flight"))
 }
 
-// fullWindow says which limit keeps the leader from sending more entries to a member in the state replicate.
-func (q *question) fullWindow(p view.Progress) *say.Text {
-	if q.isFullOfBytes(p) {
+// pause says which limit keeps the leader from sending more entries to a member, nil for none.
+func (q *question) pause(p view.Progress) *say.Text {
+	switch {
+	case !p.Paused:
+		return nil
+	case p.State == view.StateProbe:
+		return say.New("the leader has paused its probe")
+	case q.isFullOfBytes(p):
 		return say.New("the window of %d bytes is full", timing(q.v).InflightBytes)
 	}
 	return say.New("the window of %d messages is full", p.Inflight)
@@ -244,98 +185,65 @@ func (q *question) isFullOfBytes(p view.Progress) bool {
 	return timing(q.v).InflightBytes > 0 && int(p.Inflight) < timing(q.v).Inflight
 }
 
-// untilHeartbeat returns `why` as a reason, and adds when the leader sends again: after the member
-// has answered a heartbeat.
-func (q *question) untilHeartbeat(n *view.Node, why *say.Text) reason {
-	if q.leader.ProgressOf(n.ID).State == view.StateSnapshot {
-		return q.waitsForReport()
+// waitsForReport returns a reason if the progress of a member is in the state snapshot, else nil.
+func (q *question) waitsForReport(id view.NodeID) *say.Text {
+	if q.leader.ProgressOf(id).State != view.StateSnapshot {
+		return nil
 	}
-	l := q.leader
-	if index := pendingRemoval(l, n.ID); index != 0 {
-		return reason{say.New("%s; %v sends again when %v answers a heartbeat, unless it has applied %s by then", why, l.ID, n.ID, entryOf(l, index)), q.tryHeartbeat(l)}
-	}
-	return reason{say.New("%s; %v sends again when %v answers a heartbeat", why, l.ID, n.ID), q.tryHeartbeat(l)}
+	return say.New("%v waits for a report about its snapshot, and sends no entries until then", q.leader.ID)
 }
 
-// waitsForReport is the reason for a member whose progress is in the state snapshot.
-func (q *question) waitsForReport() reason {
-	return reason{why: say.New("%v waits for a report about its snapshot, and sends no entries until then", q.leader.ID)}
-}
-
-// inFlight returns a reason if a matching message is in flight to a node that runs, else the zero reason. The reason
+// inFlight returns a reason if a matching message is in flight to a node that runs, else nil. The reason
 // names the oldest such message. content says what the message contains, such as " with the entry",
 // or is nil.
-func (q *question) inFlight(matches func(*view.Message) bool, content *say.Text) reason {
+func (q *question) inFlight(matches func(*view.Message) bool, content *say.Text) *say.Text {
 	i := slices.IndexFunc(q.v.Messages, func(f view.InFlight) bool {
 		to := q.v.Node(f.To)
 		return matches(f.Message) && to != nil && !to.Down()
 	})
 	if i < 0 {
-		return reason{}
+		return nil
 	}
 	m := q.v.Messages[i]
 	if to := q.v.Node(m.To); to.StalledTicks > 0 {
-		return reason{
-			say.New("#%d %v->%v %v%s waits: %v is stalled for %d more ticks", m.ID, m.From, m.To, m.Type, content, m.To, to.StalledTicks),
-			q.try("run", to),
-		}
+		return say.New("#%d %v->%v %v%s waits: %v is stalled for %d more ticks", m.ID, m.From, m.To, m.Type, content, m.To, to.StalledTicks)
 	}
-	return reason{say.New("#%d %v->%v %v%s is in flight", m.ID, m.From, m.To, m.Type, content), fmt.Sprintf("deliver #%d", m.ID)}
+	return say.New("#%d %v->%v %v%s is in flight", m.ID, m.From, m.To, m.Type, content)
 }
 
-// cutOff returns a reason if no message gets from one node to the other, else the zero reason.
-func (q *question) cutOff(from, to view.NodeID) reason {
+// cutOff returns a reason if no message gets from one node to the other, else nil.
+func (q *question) cutOff(from, to view.NodeID) *say.Text {
 	if o := q.v.Obstacle(from, to); o.Lasting() {
-		return q.blocked(o)
+		return o.Text()
 	}
-	return reason{}
+	return nil
 }
 
 // unsent returns a reason if a node has a matching message in a Ready and has not sent it
-// yet, else the zero reason. name is the message's name in the sentence.
-func (q *question) unsent(n *view.Node, name *say.Text, matches func(*view.Message) bool) reason {
+// yet, else nil. name is the message's name in the sentence.
+func (q *question) unsent(n *view.Node, name *say.Text, matches func(*view.Message) bool) *say.Text {
 	if !slices.Contains(n.StagesLeft(), view.Send) || !slices.ContainsFunc(n.Ready.Messages, matches) {
 		return q.unsentResponse(n, name, matches)
 	}
-	return reason{say.New("%s is in %v's Ready #%d; the next stage is %v", name, n.ID, n.Ready.Number, n.NextStage()), q.try("ready", n)}
+	return say.New("%s is in %v's Ready #%d; the next stage is %v", name, n.ID, n.Ready.Number, n.NextStage())
 }
 
-// unfinishedReady returns a reason if a node has a Ready to process, else the zero reason. The
-// missing message can be in this Ready or in a later one.
-func (q *question) unfinishedReady(n *view.Node) reason {
+// unfinishedReady returns a reason if a node has a Ready to process, else nil.
+func (q *question) unfinishedReady(n *view.Node) *say.Text {
 	switch {
 	case n.Ready != nil:
-		return reason{say.New("%v has not finished Ready #%d; the next stage is %v", n.ID, n.Ready.Number, n.NextStage()), q.try("ready", n)}
+		return say.New("%v has not finished Ready #%d; the next stage is %v", n.ID, n.Ready.Number, n.NextStage())
 	case n.ReadyWaiting:
-		return reason{say.New("a Ready of %v waits to be taken", n.ID), q.try("ready", n)}
+		return say.New("a Ready of %v waits to be taken", n.ID)
 	}
-	return reason{}
+	return nil
 }
 
-// readyWithAnswer is unfinishedReady for an answer from n to another node. It is zero if the steps show that n has
-// nothing to send to that node, as in its first Ready after a restart.
-func (q *question) readyWithAnswer(n *view.Node, to view.NodeID) reason {
-	if !q.mayHaveMessage(n, to) {
-		return reason{}
+// inWaitingReady returns a reason if the Ready that waits on n has a message of a type for a node, else nil.
+func inWaitingReady(n *view.Node, to view.NodeID, t raftpb.MessageType) *say.Text {
+	matches := func(c view.MessageCount) bool { return c.To == to && c.Type == t }
+	if n.Waiting == nil || !n.ReadyWaiting || !slices.ContainsFunc(slices.Concat(n.Waiting.Messages, n.Waiting.Responses), matches) {
+		return nil
 	}
-	return q.unfinishedReady(n)
-}
-
-// mayHaveMessage reports whether the current or the next Ready of n can have an unsent message for a node.
-func (q *question) mayHaveMessage(n *view.Node, to view.NodeID) bool {
-	switch {
-	case n.Waiting != nil:
-		isFor := func(c view.MessageCount) bool { return c.To == to }
-		return slices.ContainsFunc(slices.Concat(n.Waiting.Messages, n.Waiting.Responses), isFor)
-	case n.Ready == nil:
-		return n.ReadyWaiting
-	}
-	isFor := func(m *view.Message) bool { return m.To == to }
-	sendsIt := slices.Contains(n.StagesLeft(), view.Send) && slices.ContainsFunc(n.Ready.Messages, isFor)
-	queuesIt := slices.ContainsFunc(n.Ready.PeerResponses(), isFor)
-	_, last := q.h.Last(q.at, func(_ int, e *view.Event) bool {
-		return e.Node == n.ID && (e.Kind == view.Took || e.Kind == view.Delivered)
-	})
-	mayHaveReceivedMore := last == nil || last.Kind == view.Delivered
-	return sendsIt || queuesIt || mayHaveReceivedMore
+	return say.New("the Ready that waits on %v has a %v for %v", n.ID, t, to)
 }

@@ -45,6 +45,14 @@ func (s support) sayMissing() say.Sayer {
 	return say.Join(append(s.obstacles, say.New("its log is older than that of %s", names(s.newer, say.Word(" and ")))), "; ")
 }
 
+// sayOthers says why the other voters give no vote.
+func (s support) sayOthers() say.Sayer {
+	if len(s.newer) == 0 {
+		return say.Join(s.obstacles, "; ")
+	}
+	return say.Join(append(s.obstacles, say.New("%s would refuse", names(s.newer, say.Word(" and ")))), "; ")
+}
+
 func (q *question) knowsAllLogs() bool {
 	return !slices.ContainsFunc(q.v.Nodes, (*view.Node).Unobserved)
 }
@@ -64,13 +72,13 @@ func (q *question) candidacies() {
 			unopposed = append(unopposed, n.ID)
 		case s.isQuorum(n.Config, 0):
 			others := slices.DeleteFunc(s.voters, func(id view.NodeID) bool { return id == n.ID })
-			q.Linef("%v can reach %s; its log is new enough for the votes of a quorum", n.ID, names(others, say.Word(" and ")))
+			q.Linef("by the logs, %s would vote for %v, which makes a quorum; %s", names(others, say.Word(" and ")), n.ID, s.sayOthers())
 		default:
 			q.Linef("%v cannot get enough votes now: %s", n.ID, s.sayMissing())
 		}
 	}
 	if len(unopposed) > 0 {
-		q.Linef("%s can reach all voters, and no voter has a newer log", names(unopposed, say.Word(" and ")))
+		q.Linef("by the logs, all voters would vote for %s", names(unopposed, say.Word(" or ")))
 	}
 }
 

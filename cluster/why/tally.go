@@ -22,14 +22,13 @@ func (q *question) tally() {
 			"(Raft 5.4.2, figure 8), so the leader's commit index passes this entry together with %s",
 			term, l.ID, l.Term, entryOf(l, target))
 	}
-	var hints hints
 	var missing int
 	if l.Config.Joint() {
-		incoming := q.tallyHalf(&hints, say.New(" of the incoming configuration"), l.Config.Voters, target)
-		outgoing := q.tallyHalf(&hints, say.New(" of the outgoing configuration"), l.Config.Outgoing, target)
+		incoming := q.tallyHalf(say.New(" of the incoming configuration"), l.Config.Voters, target)
+		outgoing := q.tallyHalf(say.New(" of the outgoing configuration"), l.Config.Outgoing, target)
 		missing = incoming + outgoing - min(incoming, outgoing, q.lackInBoth(target))
 	} else {
-		missing = q.tallyHalf(&hints, nil, l.Config.Voters, target)
+		missing = q.tallyHalf(nil, l.Config.Voters, target)
 	}
 	for _, id := range l.Config.Learners {
 		q.Linef("  %v  is a learner, so it does not count", id)
@@ -37,7 +36,7 @@ func (q *question) tally() {
 	switch {
 	case l.Commit >= q.index:
 	case missing > 0:
-		q.Linef("voters still needed: %d%v", missing, q.offer(hints))
+		q.Linef("voters still needed: %d", missing)
 	default:
 		q.Linef("a quorum has it; the leader commits it when it counts the acknowledgements again")
 	}
@@ -46,7 +45,7 @@ func (q *question) tally() {
 // tallyHalf says for each voter of a half whether it has the entry, and if not, what delays it.
 // The text `which` names the half, and is nil if there is only one. tallyHalf returns how many more
 // voters must acknowledge the target for a majority.
-func (q *question) tallyHalf(h *hints, which *say.Text, voters []view.NodeID, target uint64) (missing int) {
+func (q *question) tallyHalf(which *say.Text, voters []view.NodeID, target uint64) (missing int) {
 	l := q.leader
 	missing = len(voters)/2 + 1
 	q.Linef("leader %v, term %d; it needs %d of %d voters%s:", l.ID, l.Term, missing, len(voters), which)
@@ -54,8 +53,7 @@ func (q *question) tallyHalf(h *hints, which *say.Text, voters []view.NodeID, ta
 		p, n := l.ProgressOf(id), q.v.Node(id)
 		if p.Match < target {
 			r := q.whyNoAcknowledgement(id, target)
-			h.add(r.help)
-			q.Linef("  %v  %s (match %d, %s): %s", id, q.lacks(n, p, target), p.Match, state(p), r.why)
+			q.Linef("  %v  %s (match %d, %s): %s", id, q.lacks(n, p, target), p.Match, state(p), r)
 			continue
 		}
 		missing--

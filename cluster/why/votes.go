@@ -35,10 +35,15 @@ func leaseLeft(t view.Timing, n *view.Node) int {
 	return t.Election - int(n.ElectionElapsed)
 }
 
+// inLease reports whether a lease makes a voter ignore the request r, unless it belongs to a transfer.
+func inLease(voter *view.Node, r *view.Message, t view.Timing) bool {
+	return r.Term > voter.Term && leaseLeft(t, voter) > 0
+}
+
 // wouldGrant reports whether a voter that receives the request r votes for the sender.
 func wouldGrant(voter *view.Node, r *view.Message, t view.Timing) bool {
-	inLease := r.Term > voter.Term && leaseLeft(t, voter) > 0 && r.Context != campaignTransfer
-	return !inLease && voter.RejectionOf(r) == nil
+	ignores := inLease(voter, r, t) && r.Context != campaignTransfer
+	return !ignores && voter.RejectionOf(r) == nil
 }
 
 // decision returns whether a voter has granted the request that it received in a step, and any known reason if not. voter
@@ -79,6 +84,8 @@ type ballot struct {
 	refusal          *say.Text
 	// received is the step that the refusal describes.
 	received int
+	// forced is set if the voter was inside a lease, which the request of a transfer has overridden.
+	forced bool
 	// counted is set once the candidate has received the answer.
 	counted bool
 	// wentDown is set if the voter went down after it had decided, with no answer in flight.
@@ -130,6 +137,13 @@ func (rd *round) asks(m *view.Message) bool {
 	return m.From == rd.request.From && m.Type == rd.request.Type && m.Term == rd.request.Term
 }
 
+func (rd *round) answerType() raftpb.MessageType {
+	if rd.request.Type == raftpb.MsgPreVote {
+		return raftpb.MsgPreVoteResp
+	}
+	return raftpb.MsgVoteResp
+}
+
 // answers reports whether a message is an answer to the request. The rejection of a pre-vote has the voter's own term.
 func (rd *round) answers(m *view.Message) bool {
 	r := rd.request
@@ -149,6 +163,7 @@ func (b *ballot) request(q *question, step int, e *view.Event) {
 	case e.Kind == view.Delivered && voter != nil && voter.Up && decidesAnew:
 		b.decided, b.received, b.wentDown = true, step, false
 		b.granted, b.refusal = q.decision(step, voter, m)
+		b.forced = b.granted && m.Context == campaignTransfer && inLease(voter, m, timing(q.v))
 	}
 }
 
@@ -219,13 +234,10 @@ func (q *question) tallyVotes(n *view.Node) {
 		q.Linef("%v asks for votes at term %d; it needs %s", n.ID, r.Term, sayMajority(n.Config))
 	}
 	rd := q.roundOf(r, q.roundBegan(n), q.at)
-	var hints hints
 	for _, id := range members(n.Config) {
-		vote := q.vote(n, id, rd)
-		hints.add(vote.help)
-		q.Linef("  %v  %s", id, vote.why)
+		q.Linef("  %v  %s", id, q.vote(n, id, rd))
 	}
-	q.Linef("this election times out in %d ticks%v", timeoutIn(n), q.offer(hints))
+	q.Linef("this election times out in %d ticks", timeoutIn(n))
 }
 
 // roundBegan returns the step in which a candidate or pre-candidate made its current request.
@@ -241,42 +253,41 @@ func (q *question) roundBegan(n *view.Node) int {
 }
 
 // vote says how a voter has reacted to the request of candidate n, or why it has not.
-func (q *question) vote(n *view.Node, id view.NodeID, rd *round) reason {
+func (q *question) vote(n *view.Node, id view.NodeID, rd *round) *say.Text {
 	if id == n.ID {
 		return q.ownVote(n, rd)
 	}
 	b, voter := rd.ballot(id), q.v.Node(id)
 	asks := func(m *view.Message) bool { return m.To == id && rd.asks(m) }
 	answers := func(m *view.Message) bool { return m.From == id && rd.answers(m) }
-	var next reason
+	var next *say.Text
 	switch {
 	case b.counted:
 	case b.decided && b.granted && b.lostAnswer == nil && !b.wentDown:
-		next = cmp.Or(q.inFlight(answers, nil), q.unsent(voter, say.New("its answer"), answers), q.readyWithAnswer(voter, n.ID))
+		next = cmp.Or(q.inFlight(answers, nil), q.unsent(voter, say.New("its answer"), answers), inWaitingReady(voter, n.ID, rd.answerType()))
 	case b.decided:
 		next = q.inFlight(answers, nil)
 	default:
-		next = cmp.Or(q.inFlight(answers, nil), q.inFlight(asks, nil), q.unreachable(n.ID, id), q.unsent(n, say.New("the request"), asks))
+		next = cmp.Or(q.inFlight(answers, nil), q.inFlight(asks, nil), q.unreachable(n.ID, id), q.unsent(n, say.New("the request"), asks),
+			inWaitingReady(n, id, rd.request.Type))
 	}
 	switch outcome := rd.outcome(id); {
-	case b.decided && next.why != nil:
-		return reason{say.New("%s; %s", outcome, next.why), next.help}
-	case next.why != nil:
+	case b.decided && next != nil:
+		return say.New("%s; %s", outcome, next)
+	case next != nil:
 		return next
 	case outcome != nil:
-		return reason{outcome, q.unreachable(n.ID, id).help}
-	case n.ReadyWaiting || n.Ready != nil:
-		return q.unfinishedReady(n)
+		return outcome
 	case voter.Unobserved():
-		return reason{why: say.New("runs in another process, so its vote is not known here")}
+		return say.New("runs in another process, so its vote is not known here")
 	}
-	return reason{why: say.New("has not received the request")}
+	return say.New("has not received the request")
 }
 
 // ownVote says whether raft has counted a candidate's own vote.
-func (q *question) ownVote(n *view.Node, rd *round) reason {
+func (q *question) ownVote(n *view.Node, rd *round) *say.Text {
 	if rd.ownCounted || n.Raft == view.Raft35 {
-		return reason{why: say.New("votes for itself")}
+		return say.New("votes for itself")
 	}
 	if n.Threads != nil {
 		return q.untilSaved(n, say.New("votes for itself, but raft counts this vote only when the append thread has saved it"))
@@ -284,10 +295,10 @@ func (q *question) ownVote(n *view.Node, rd *round) reason {
 	return q.untilAdvance(n, say.New("votes for itself, but raft 3.7 counts this vote only in Advance, after the save"))
 }
 
-// unreachable returns the reason why node id cannot answer a request for its vote. It is zero if the node can.
-func (q *question) unreachable(from, id view.NodeID) reason {
+// unreachable returns the reason why node id cannot answer a request for its vote. It is nil if the node can.
+func (q *question) unreachable(from, id view.NodeID) *say.Text {
 	if o := q.v.Exchange(from, id); o.Lasting() {
 		return q.absent(o)
 	}
-	return reason{}
+	return nil
 }

@@ -258,8 +258,10 @@ func TestTheLabProposesNothingThatGivesUpAWholeWAL(t *testing.T) {
 	spoil(t, dir, "whole", "damaged", "ash")
 	succeed(t, os.RemoveAll(filepath.Join(dir, "birch")))
 	s, _ := lab(t, dir)
-	if answer, err := s.Do("why leader"); err != nil || strings.Contains(fmt.Sprint(answer), "restart") {
-		t.Errorf("why leader says %v, %v", answer, err)
+	for _, question := range []string{"why leader", "why birch", "why birch 1"} {
+		if answer, err := s.Do(question); err != nil || strings.Contains(fmt.Sprint(answer), "restart") {
+			t.Errorf("%s says %v, %v", question, answer, err)
+		}
 	}
 	if text := lossyPlan(t, s, "stop cedar; restart cedar alone; run 40"); !strings.HasPrefix(text, "# DO NOT RUN") {
 		t.Errorf("the plan begins with %.200s", text)

@@ -122,9 +122,6 @@ func (f Finder) SlowVotes() (c Cause) {
 		c = cmp.Or(c, because(say.New("a round trip from %v to %v takes at least %d ticks, and the longest election timeout is %d",
 			id, slow, f.v.RoundTrip(id, slow), longest)))
 	}
-	if c.Text != nil && 2*f.v.Timing.Delay < longest {
-		c.Try = "heal"
-	}
 	return c
 }
 

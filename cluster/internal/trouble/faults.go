@@ -18,7 +18,7 @@ func stall(n *view.Node) Cause {
 	if lane == view.NoLane {
 		return Cause{}
 	}
-	return Cause{Text: n.SayStall(lane), Try: fmt.Sprintf("run %d", n.StalledIn(lane))}
+	return because(n.SayStall(lane))
 }
 
 // plannedFault returns the crash or the failed write that a user has planned for a node.
@@ -206,6 +206,14 @@ func (f Finder) lost(l *view.Node, matches func(*view.Message) bool) Cause {
 	return because(say.New("#%d %v->%v %v was lost in step %d: %s", m.ID, m.From, m.To, m.Type, step, view.Past(e.Reason)))
 }
 
+// OfSnapshot returns why the leader's snapshot does not help a member: it is too old, or its report is missing.
+func (f Finder) OfSnapshot(n *view.Node) Cause {
+	if f.leader == nil || !f.leader.Config.Has(n.ID) {
+		return Cause{}
+	}
+	return cmp.Or(f.unusableSnapshot(f.leader, n.ID), f.unreported(f.leader, n.ID))
+}
+
 // unusableSnapshot returns the cause for a member that needs a snapshot, if the leader's snapshot is older than its membership.
 func (f Finder) unusableSnapshot(l *view.Node, id view.NodeID) Cause {
 	if n := f.v.Node(id); !l.Broken.Has(rule.SkipSnapshotConfState) || n == nil || n.Unobserved() || n.Log.Last() >= l.Log.Compacted {
@@ -220,11 +228,9 @@ func (f Finder) unusableSnapshot(l *view.Node, id view.NodeID) Cause {
 		return Cause{}
 	}
 	c := because(say.New("%v ignores the snapshot of leader %v, because its ConfState %v lacks %v (%v)", id, l.ID, &sent.Config, id, rule.SkipSnapshotConfState))
-	if !l.Remote && l.Applied > sent.Index && l.StalledLane() == view.NoLane {
-		c.Try = "snapshot " + f.v.Word(l.ID)
-		if report := f.unreported(l, id).Try; report != "" {
-			c.Try += ", " + report
-		}
+	c.Repair = "snapshot " + f.v.Word(l.ID)
+	if report := f.unreported(l, id).Repair; report != "" {
+		c.Repair += ", " + report
 	}
 	return c
 }
@@ -246,10 +252,7 @@ func (f Finder) unreported(l *view.Node, id view.NodeID) Cause {
 	if loss := cmp.Or(f.lost(l, isNeeded), f.crashSince(sent, id)); loss.Text != nil {
 		text = say.New("%s; %s", text, loss.Text)
 	}
-	if l.Remote {
-		return because(text)
-	}
-	return Cause{Text: text, Try: fmt.Sprintf("report-snapshot %s->%s failed", f.v.Word(l.ID), f.v.Word(id))}
+	return Cause{Text: text, Repair: fmt.Sprintf("report-snapshot %s->%s failed", f.v.Word(l.ID), f.v.Word(id))}
 }
 
 // crashSince returns the crash in which a node has lost the snapshot that it got in a step.

@@ -18,12 +18,8 @@ func (f Finder) removal(n *view.Node) Cause {
 		return Cause{}
 	}
 	c := because(say.New("%v was removed by %s, but has not applied its removal", n.ID, view.SayEntry(e)))
-	switch {
-	case f.isCounted(n.ID):
-	case !n.Up:
+	if !n.Up && !f.isCounted(n.ID) {
 		c.Text = say.New("%s; leave it down, because a removed node can disrupt the members", c.Text)
-	case n.Lead == 0 && !n.Remote:
-		c.Try = "crash " + f.v.Word(n.ID)
 	}
 	return c
 }
@@ -86,15 +82,25 @@ func (f Finder) joint(n *view.Node) (c Cause) {
 		c.Text = say.New("%v stays a voter until leave-joint is proposed and applied", n.ID)
 	case n == l:
 		c.Text = say.New("the configuration of %v stays joint until leave-joint is proposed and applied", n.ID)
-	default:
-		return c
-	}
-	const leaveBytes = 2 // an empty ConfChangeV2
-	isUsual := !l.Remote && !l.Loop.Own && l.Broken == 0 && !l.WaitsForNil
-	if isUsual && l.DeniesChange(f.v.Timing, leaveBytes, true) == view.NoDenial {
-		c.Try = "leave-joint"
 	}
 	return c
+}
+
+// unappliedChange returns the cause for a node that a committed change names, if a stall keeps the leader from applying it.
+func (f Finder) unappliedChange(n *view.Node) Cause {
+	l := f.leader
+	if l == nil || l.StalledLane() == view.NoLane {
+		return Cause{}
+	}
+	index := l.Log.NextConfChange(l.Applied + 1)
+	if index == 0 || index > l.Commit {
+		return Cause{}
+	}
+	e := l.Log.Entry(index)
+	if cc, err := view.DecodeConfChange(e); err != nil || !names(cc, n.ID) {
+		return Cause{}
+	}
+	return because(say.New("%s is committed, but leader %v has not applied it; %s", view.SayEntry(e), l.ID, stall(l).Text))
 }
 
 // ChangeOf returns the fate of the last proposed change that names a node, unless it is committed. The node 0 stands for any.
@@ -118,7 +124,7 @@ func (f Finder) ChangeOf(id view.NodeID) Cause {
 	}
 	c := because(say.New(`the change "%s" of step %d has failed, and raft does not repeat it; %s`, proposed.Reason, step, f.endOf(story)))
 	if cc := proposed.ProposedChange(); cc != nil && f.canRepeat(cc, step) {
-		c.Retry = commandOf(cc)
+		c.Repair = commandOf(cc)
 	}
 	return c
 }
@@ -128,7 +134,7 @@ func names(change raftpb.ConfChangeI, id view.NodeID) bool {
 	return change != nil && slices.ContainsFunc(change.AsV2().Changes, func(c raftpb.ConfChangeSingle) bool { return c.NodeID == uint64(id) })
 }
 
-// canRepeat reports whether the failed change of a step is still allowed. The method joint has the hint for leave-joint.
+// canRepeat reports whether the failed change of a step is still allowed.
 func (f Finder) canRepeat(change raftpb.ConfChangeI, step int) bool {
 	isSpent := func(n *view.Node) bool { return n.Removed && names(change, n.ID) }
 	return f.h.Step(step).Refusal() == nil && !change.AsV2().LeaveJoint() && !slices.ContainsFunc(f.v.Nodes, isSpent)

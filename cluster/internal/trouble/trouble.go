@@ -21,8 +21,8 @@ type Cause struct {
 	Text *say.Text
 	// Obstacle is the obstacle that the text names, if there is only one.
 	Obstacle view.Obstacle
-	// Try is a command that helps. Retry is one that helps if the leader takes a change of the members now.
-	Try, Retry string
+	// Repair has commands that may remove the fault, separated by ", ". They are no advice until a replay has tried them.
+	Repair string
 }
 
 func because(text *say.Text) Cause { return Cause{Text: text} }
@@ -67,7 +67,7 @@ func (f Finder) OfNode(id view.NodeID) Cause {
 	case !n.Up:
 		return cmp.Or(f.removal(n), f.ChangeOf(id))
 	default:
-		return cmp.Or(f.removal(n), stall(n), f.inRole(n), plannedFault(n), f.ChangeOf(id), f.joint(n))
+		return cmp.Or(f.removal(n), stall(n), f.unappliedChange(n), f.inRole(n), plannedFault(n), f.ChangeOf(id), f.joint(n))
 	}
 }
 
@@ -94,6 +94,9 @@ func (f Finder) OfEntry(n *view.Node, index uint64) Cause {
 		return Cause{}
 	}
 	if l := f.leaderWith(n.Log.Term(index), index); l != nil && !f.v.IsCommitted(n, index) {
+		if f.v.IsSuperseded(n.Log.Term(index), index) { // no quorum helps
+			return Cause{}
+		}
 		return f.commit(l, index)
 	}
 	waitsForLeader := f.v.KnownLeader() == 0 && n.Commit < index && index <= n.Log.Last()

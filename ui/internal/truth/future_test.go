@@ -70,8 +70,6 @@ func (b *branch) hurry(wanted func(*view.Message) bool) {
 	}
 }
 
-func noMessage(*view.Message) bool { return false }
-
 // lostByChance reports whether a link with a loss below 100 % has lost a message on the branch.
 func (b *branch) lostByChance() bool {
 	return b.happened(func(e *view.Event) bool {

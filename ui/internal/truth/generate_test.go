@@ -60,10 +60,17 @@ var families = map[string][]string{
 		"forget-leader $node", "forget-leader $node;campaign $node;step $many", "send-snapshot $leader->$node", "send-snapshot $leader->$node;step $few",
 		"report-snapshot $leader->$node", "report-snapshot $leader->$node failed",
 	},
+	"steps by hand": {
+		"tick $node;$hand;$hand;put $key $value", "put $key $value;$hand;$hand;$hand;$hand", "$hand;$hand;$hand;$hand;$hand;$hand",
+		"tick $leader;ready $leader;$hand;$hand;put $key $value;$hand", "campaign $node;$hand;$hand;$hand;$hand", "read $key via $node;$hand;$hand;$hand",
+	},
 	"reads": {"read $key", "read $key via $node", "read $key via $node;step $few", "read $key via $node;settle", "get $key via $node"},
 	"disks": {"fail-disk $node at save-wal", "fail-disk $node at trigger-snapshot", "crash $node;wipe $down", "restart $down", "crash $node at $stage"},
 	"rules": {"violate $rule", "violate $rule on $node", "obey $rule", "loop $node $loop", "loop all $loop", "loop all default"},
 }
+
+// byHand has the single steps that a user makes in any order.
+var byHand = []string{"tick $node", "stage $node", "stage $node $few", "ready $node", "ready $leader", "deliver $flying", "deliver $flying"}
 
 // inLanes is the family that three of four runs with AsyncStorageWrites use too.
 var inLanes = []string{
@@ -83,7 +90,7 @@ var againstAlgorithm = []string{
 	"put $key $value;ready $leader;delay all $few;campaign $node;step $many;deliver all",
 }
 
-var placeholder = regexp.MustCompile(`\$[a-z]+`)
+var placeholders = regexp.MustCompile(`\$[a-z]+`)
 
 // rare has the families that break the assumptions of Raft. Fewer runs use them.
 var rare = []string{"disks", "rules"}
@@ -180,7 +187,7 @@ func (g *generator) choices() []string {
 // commands runs commands that are separated by semicolons.
 func (g *generator) commands(templates string) {
 	for template := range strings.SplitSeq(templates, ";") {
-		_ = g.do(placeholder.ReplaceAllStringFunc(template, g.word)) // many are not possible, such as a put at a node that is down
+		_ = g.do(placeholders.ReplaceAllStringFunc(template, g.word)) // many are not possible, such as a put at a node that is down
 	}
 }
 
@@ -191,6 +198,8 @@ func (g *generator) word(placeholder string) string {
 	}
 	v := g.lab.View()
 	switch placeholder {
+	case "$hand":
+		return placeholders.ReplaceAllStringFunc(pick(g, byHand...), g.word)
 	case "$key":
 		return pick(g, "x", "x", "y")
 	case "$value":

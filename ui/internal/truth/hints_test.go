@@ -1,6 +1,7 @@
 package truth
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,97 +11,211 @@ import (
 	"raftviz/cluster/view"
 )
 
-// hintHelps tries the commands after the "try:" of a statement, if it has one. The judge calls it beside each check.
+// This file judges what "why" has found on replays, and each command after a "try:".
+
+const (
+	inTickFormat     = "in a replay, %s in this tick"
+	afterTicksFormat = "in a replay, %s after %d ticks"
+	repairFormat     = "in a replay with other commands, %s; try: %s"
+)
+
+// hintHelps tries the commands after the "try:" of a statement, if it has one. They must reach the goal of the answer, or
+// only look. The judge calls it beside each check.
 func (s *statement) hintHelps() bool {
 	const mark = "try: "
 	if !strings.Contains(s.format, mark) {
 		return true
 	}
 	_, commands, _ := strings.Cut(s.String(), mark)
-	t := remember(s.moment, mark+commands, func() trial {
-		b := s.branch()
-		return trial{every(strings.Split(commands, ", "), b.hasEffect), b}
-	})
-	return s.is(t, true)
-}
-
-// hint is a command that a branch has just run.
-type hint struct {
-	*branch
-	before, after *view.View
-	// id and other are the first numbers in the command.
-	id, other view.NodeID
-}
-
-// hasEffect runs a command, and reports whether it was accepted and has done what it is offered for.
-func (b *branch) hasEffect(command string) bool {
-	h := hint{branch: b, before: b.view()}
-	word, rest, _ := strings.Cut(command, " ")
-	_, _ = fmt.Sscanf(rest, "%d->%d", &h.id, &h.other)
-	if !b.do("%s", command) {
-		return false
+	b := s.branchAfter(commands)
+	if strings.HasPrefix(commands, "why ") || strings.HasPrefix(commands, "stack ") {
+		return b.view().Step == s.at // the check of the sentence reads their answer
 	}
-	h.after = b.view()
-	return purposes[word] != nil && purposes[word](h)
+	if s.format == repairFormat {
+		return s.part(0).reachedOn(b) != nil
+	}
+	return s.course().part(0).reachedOn(b) != nil
 }
 
-// purposes says what each command is offered for. A hint with another command counts as false.
-var purposes = map[string]func(h hint) bool{
-	"restart":  func(h hint) bool { return isUp(h.after.Node(h.id)) },
-	"crash":    func(h hint) bool { return !isUp(h.after.Node(h.id)) },
-	"mend":     func(h hint) bool { return isCut(h.before, h.id, h.other) && !isCut(h.after, h.id, h.other) },
-	"heal":     func(h hint) bool { return linkFaults(h.before) > 0 && linkFaults(h.after) == 0 },
-	"loop":     func(h hint) bool { return !sends(h.before.Node(h.id)) && sends(h.after.Node(h.id)) },
-	"tick":     func(h hint) bool { return h.after.Node(h.id).HeartbeatElapsed == 0 },
-	"deliver":  func(h hint) bool { return h.lab.Step(h.after.Step).Events[0].Kind == view.Delivered },
-	"ready":    hint.letsNodeWork,
-	"stage":    hint.letsNodeWork,
-	"settle":   hint.letsNodeWork,
-	"run":      hint.endsWait,
-	"snapshot": hint.savesAllMembers, "report-snapshot": hint.bringsUsableSnapshot,
-	"put": hint.appends, "add": hint.appends, "remove": hint.appends, "change": hint.appends, "leave-joint": hint.appends,
-	// These only look. The check of the sentence reads their answer.
-	"why": hint.onlyLooks, "stack": hint.onlyLooks,
-}
-
-func linkFaults(v *view.View) int { return len(v.Links.Cut) + len(v.Links.Groups) + len(v.Links.Rules) }
-
-func (h hint) onlyLooks() bool { return h.after.Step == h.before.Step }
-
-func (h hint) letsNodeWork() bool {
-	return h.after.Step > h.before.Step && h.after.Node(h.id) != h.before.Node(h.id)
-}
-
-func (h hint) appends() bool {
-	step := h.lab.Step(h.before.Step + 1)
-	return step.Refusal() == nil && step.View.Node(step.Node).Log.Last() > h.before.Node(step.Node).Log.Last()
-}
-
-// endsWait reports whether a stall or an election timeout has ended on the branch, or a change was applied. A message
-// can reset the timer first, and a violation of safety interrupts the run.
-func (h hint) endsWait() bool {
-	return h.happened(func(e *view.Event) bool {
-		resetsTimer := e.Kind == view.Voted || e.Kind == view.TermChanged || e.Kind == view.RoleChanged ||
-			e.Kind == view.Delivered && h.before.Leader() == 0 && replicates(e.Subject.(*view.Message))
-		endsTimer := e.EndsTimeout() && e.Subject == view.ElectionTimer
-		return resetsTimer || endsTimer || e.EndsStall() || slices.Contains([]view.EventKind{view.LaneResumed, view.ConfigChanged, view.Stopped, view.Violated}, e.Kind)
-	}) != nil
-}
-
-// savesAllMembers reports whether a node has a new snapshot of all that it has applied.
-func (h hint) savesAllMembers() bool {
-	n := h.after.Node(h.id)
-	return n.Disk.Snapshot > h.before.Node(h.id).Disk.Snapshot && n.Disk.Snapshot == n.Applied
-}
-
-// bringsUsableSnapshot reports whether the leader has stopped waiting, and the member can use the next snapshot. Another
-// fault can keep that snapshot away.
-func (h hint) bringsUsableSnapshot() bool {
-	h.run(h.lab.Settings().Election)
-	next := h.happened(func(e *view.Event) bool {
-		m, _ := e.Subject.(*view.Message)
-		return e.Kind == view.Delivered && m.Type == raftpb.MsgSnap && m.From == h.id && m.To == h.other
+// branchAfter returns a branch on which a list of commands has run, nil if one was refused.
+func (m *moment) branchAfter(commands string) *branch {
+	return remember(m, "after "+commands, func() *branch {
+		b := m.branch()
+		if !every(strings.Split(commands, ", "), func(command string) bool { return b.do("%s", command) }) {
+			return nil
+		}
+		return b
 	})
-	isUsable := next == nil || next.Subject.(*view.Message).Snapshot.Config.Has(h.other)
-	return isUsable && progressOf(h.after.Node(h.id), h.other).State != view.StateSnapshot
+}
+
+// course returns the statement that says when an untouched replay reaches the goal.
+func (s *statement) course() *statement { return s.after(inTickFormat, afterTicksFormat) }
+
+// goal is something that "why" can wait for.
+type goal struct {
+	reached, missed string
+	// isAsked reports whether the goal belongs to the question, and holds whether a step has reached it.
+	isAsked func(s *statement) bool
+	holds   func(s *statement, step *view.Step) bool
+}
+
+var goals = []goal{
+	{"%d/%d is committed", "%d/%d is not committed",
+		func(s *statement) bool {
+			return s.number(1) == s.entryIndex() && s.subject().Log.Term(s.number(1)) == s.number(0)
+		},
+		func(s *statement, step *view.Step) bool {
+			commits := func(n *view.Node) bool { return n.Commit >= s.number(1) && n.Log.Term(s.number(1)) == s.number(0) }
+			return slices.ContainsFunc(step.Nodes, commits)
+		}},
+	{"%v applies entry %d", "%v does not apply entry %d",
+		func(s *statement) bool {
+			return isAboutSubject(s) && (s.number(1) == s.index || s.index == 0 && s.number(1) == s.leader().Log.Last())
+		},
+		func(s *statement, step *view.Step) bool {
+			return isUp(step.View.Node(s.id)) && step.View.Node(s.id).Applied >= s.number(1)
+		}},
+	{"%v leads or follows a leader", "%v neither leads nor follows a leader", isAboutSubject,
+		func(s *statement, step *view.Step) bool { return followsLeader(&step.View, s.id) }},
+	{"a new member replaces %v", "no new member replaces %v", isAboutSubject,
+		func(s *statement, step *view.Step) bool {
+			isNew := func(n *view.Node) bool { return s.v.Node(n.ID) == nil && followsLeader(&step.View, n.ID) }
+			return slices.ContainsFunc(step.Nodes, isNew) && progressOf(step.View.Node(step.Leader()), s.id) == nil
+		}},
+	{"a quorum follows %v", "no quorum follows %v", isAboutSubject,
+		func(s *statement, step *view.Step) bool { return step.Leader() == s.id && leaderIsFollowed(&step.View) }},
+	{"a leader has a quorum and commits its whole log", "no leader has a quorum and commits its whole log",
+		func(s *statement) bool { return s.asked == "why leader" },
+		func(_ *statement, step *view.Step) bool {
+			l := step.View.Node(step.Leader())
+			return leaderIsFollowed(&step.View) && l.Commit == l.Log.Last()
+		}},
+	{"%v answers the read of step %d", "%v does not answer the read of step %d", isAboutSubject,
+		func(s *statement, step *view.Step) bool {
+			return hasEvent(step, func(e *view.Event) bool {
+				r, _ := e.Subject.(*view.Request)
+				return e.Kind == view.Acknowledged && r.Kind == view.ReadRequest && r.Node == s.id && r.Step == s.int(1)
+			})
+		}},
+	{"%v leaves the joint configuration", "%v does not leave the joint configuration",
+		func(s *statement) bool { return isAboutSubject(s) || s.asked == "why leader" && leads(s.node(0)) },
+		func(s *statement, step *view.Step) bool {
+			n := step.View.Node(s.nodeID(0))
+			return n.Up && len(n.Config.Outgoing) == 0
+		}},
+	{"%v finishes its Readies", "%v does not finish its Readies", isAboutSubject,
+		func(s *statement, step *view.Step) bool {
+			n := step.View.Node(s.id)
+			isQueued := n.Threads != nil && (len(n.Threads.Append.Queue) > 0 || len(n.Threads.Apply.Queue) > 0 || n.HasResponses())
+			return n.Up && n.Ready == nil && !n.ReadyWaiting && !isQueued
+		}},
+}
+
+func isAboutSubject(s *statement) bool { return s.nodeID(0) == s.id }
+
+func followsLeader(v *view.View, id view.NodeID) bool {
+	l, n := v.Node(v.Leader()), v.Node(id)
+	return l != nil && isUp(n) && n.Lead == l.ID && n.Term == l.Term && progressOf(l, id) != nil && !v.Exchange(l.ID, id).Exists()
+}
+
+func leaderIsFollowed(v *view.View) bool {
+	l := v.Node(v.Leader())
+	return l != nil && hasQuorumOf(l.Config, func(id view.NodeID) bool { return followsLeader(v, id) })
+}
+
+// reachedOn returns the first step of a branch in which the goal that s names holds, nil for none.
+func (s *statement) reachedOn(b *branch) *view.Step {
+	g := goals[slices.IndexFunc(goals, func(g goal) bool { return s.format == g.reached || s.format == g.missed })]
+	for at := b.from + 1; at < b.lab.Len(); at++ {
+		if g.holds(s, b.lab.Step(at)) {
+			return b.lab.Step(at)
+		}
+	}
+	return nil
+}
+
+// untouched returns a branch on which the schedule has run for a number of ticks, or until no node is up.
+func (m *moment) untouched(ticks int) *branch {
+	return remember(m, fmt.Sprint("untouched ", ticks), func() *branch {
+		b := m.branch()
+		b.do("settle")
+		b.do("run %d", max(ticks, 1))
+		return b
+	})
+}
+
+// courseTicks returns the ticks of a statement that course can return.
+func (s *statement) courseTicks() int {
+	if s.format == afterTicksFormat {
+		return s.int(1)
+	}
+	return 0
+}
+
+// precedesGoal reports whether the untouched replay has a matching step up to the one that reaches the goal.
+func (s *statement) precedesGoal(matches func(*view.Step) bool) bool {
+	b := s.untouched(s.course().courseTicks())
+	for at := s.course().part(0).reachedOn(b).Step; at > s.at; at-- {
+		if matches(b.lab.Step(at)) {
+			return true
+		}
+	}
+	return false
+}
+
+// arrivesBeforeGoal checks that a message is in flight, and is delivered before the goal is reached.
+func arrivesBeforeGoal(s *statement) bool {
+	i := slices.IndexFunc(s.v.Messages, func(f view.InFlight) bool { return f.ID == s.int(0) })
+	m := s.v.Messages[i]
+	isDelivered := s.precedesGoal(func(step *view.Step) bool { return step.Kind == view.KindDeliver && step.Message.ID == m.ID })
+	return isDelivered && slices.Equal(s.args[1:], []any{m.From, m.To, m.Type})
+}
+
+func trialChecks() checks {
+	takesTicks := prediction(func(s *statement) bool {
+		return s.part(0).reachedOn(s.untouched(s.courseTicks())).Tick == s.v.Tick+s.courseTicks()
+	})
+	worksOn := func(s *statement, id view.NodeID) bool {
+		return s.precedesGoal(func(step *view.Step) bool { return step.Node == id && step.Kind.IsWork() })
+	}
+	all := checks{
+		inTickFormat: takesTicks, afterTicksFormat: takesTicks,
+		"in a replay of %d ticks, %s": prediction(func(s *statement) bool { return s.part(1).reachedOn(s.untouched(s.int(0))) == nil }),
+		"in a replay, a safety property is violated before %s": prediction(func(s *statement) bool {
+			const longest = 1000
+			b := s.untouched(longest)
+			first := cmp.Or(s.part(0).reachedOn(b), b.lab.Step(b.lab.Len()-1))
+			return len(first.Violations) > len(s.v.Violations) || hasEvent(first, func(e *view.Event) bool { return e.Kind == view.Violated })
+		}),
+		repairFormat: prediction((*statement).hintHelps), "try: %s": prediction((*statement).hintHelps),
+		"#%d %v->%v %v":              prediction(arrivesBeforeGoal),
+		"the Ready that waits on %v": prediction(func(s *statement) bool { return s.node(0).ReadyWaiting && worksOn(s, s.nodeID(0)) }),
+		"the next Ready of %v":       prediction(func(s *statement) bool { return s.node(0).Ready != nil && worksOn(s, s.nodeID(0)) }),
+		"Ready #%d of %v": prediction(func(s *statement) bool {
+			n := s.node(1)
+			return (n.Threads != nil || n.Ready.Number == s.int(0)) && worksOn(s, n.ID)
+		}),
+		"a heartbeat of %v": prediction(func(s *statement) bool {
+			return s.precedesGoal(func(step *view.Step) bool {
+				return step.Kind == view.KindTick && step.Node == s.nodeID(0) && leads(step.View.Node(step.Node))
+			})
+		}),
+		"an election timeout of %v": prediction(func(s *statement) bool {
+			return s.precedesGoal(func(step *view.Step) bool {
+				return step.Kind == view.KindTick && step.Node == s.nodeID(0) && step.View.Node(step.Node).ElectionElapsed == 0
+			})
+		}),
+	}
+	for _, g := range goals {
+		isOpen := fact(func(s *statement) bool { return g.isAsked(s) && !g.holds(s, s.step(s.at)) })
+		all[g.reached], all[g.missed] = isOpen, isOpen
+	}
+	return all.and(wording("this begins with %s"))
+}
+
+// hasInWaitingReady checks that the next Ready of the node in argument 0 has a message of a type for a node.
+func hasInWaitingReady(s *statement) bool {
+	rd := s.nextReadyOf(s.node(0))
+	matches := func(m *view.Message) bool { return m.Type == s.args[1].(raftpb.MessageType) && m.To == s.nodeID(2) }
+	return s.node(0).ReadyWaiting && (rd == nil || slices.ContainsFunc(slices.Concat(rd.Messages, rd.PeerResponses()), matches))
 }

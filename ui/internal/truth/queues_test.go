@@ -135,8 +135,8 @@ func whyQueueChecks() checks {
 			rd := s.numbered(awaiting(&s.node(1).Threads.Append, view.SendResponses), 2)
 			return slices.ContainsFunc(rd.Append.Responses, func(m *view.Message) bool { return m.To != m.From && hasContent(m, s.text(0)) })
 		}),
-		"%ss in its queue: %d; %s":       fact(func(s *statement) bool { return len(threadOf(s.subject(), s.text(0)).Queue) == s.int(1) }),
-		"it is not applied: %s; try: %s": prediction(func(s *statement) bool { return s.subject().Applied < s.index && s.appliedAfter(s.text(1)) }),
+		"%ss in its queue: %d; %s": fact(func(s *statement) bool { return len(threadOf(s.subject(), s.text(0)).Queue) == s.int(1) }),
+		"it is not applied: %s":    fact(func(s *statement) bool { return s.subject().Applied < s.index }),
 		"it is in the append queue, in snapshot %d/%d of Ready #%d": fact(func(s *statement) bool {
 			snapshot := s.numbered(awaiting(&s.subject().Threads.Append, view.ApplySnapshot), 2).Snapshot
 			return snapshot.Term == s.number(0) && snapshot.Index == s.number(1) && s.index <= snapshot.Index
@@ -152,7 +152,7 @@ func whyQueueChecks() checks {
 		"raft has yet to give it to the apply thread": fact(func(s *statement) bool {
 			return s.isUnqueued(func(rd *view.Ready) bool { return hasIndex(s, rd.CommittedEntries) })
 		}),
-	}.and(wording("an earlier answer"))
+	}
 }
 
 func traceQueueChecks() checks {

@@ -37,8 +37,10 @@ func askForTrouble(m *moment) {
 		m.ask(topic{asked: fmt.Sprintf("trace %s %d", r.Key, r.ID)})
 	}
 	for _, n := range m.v.Nodes {
-		m.ask(topic{asked: fmt.Sprintf("why %d", n.ID)})
-		m.ask(topic{asked: fmt.Sprintf("why %d %d", n.ID, n.Commit+1)})
+		m.listen(topic{asked: fmt.Sprintf("why %d", n.ID)}, func() { say.English(why.Node(m.lab.Kept(), m.at, m.lab.Settings(), n.ID)) })
+		m.listen(topic{asked: fmt.Sprintf("why %d %d", n.ID, n.Commit+1)}, func() {
+			say.English(why.EntryAt(m.lab.Kept(), m.at, m.lab.Settings(), n.ID, n.Commit+1))
+		})
 	}
 }
 
@@ -49,6 +51,11 @@ func hasQuorumOf(c *view.Config, counts func(view.NodeID) bool) bool {
 
 func troubleFaultChecks() checks {
 	return checks{
+		"%s is committed, but leader %v has not applied it; %s": fact(func(s *statement) bool {
+			l := s.node(1)
+			_, index := s.position(0)
+			return leads(l) && s.holdsEntry(l, 0) && l.Applied < index && index <= l.Commit && longestStall(l) > 0
+		}),
 		"%v is set to crash before its next stage %v":         fact(func(s *statement) bool { return s.node(0).CrashAt == s.args[1] }),
 		"the next write of %v in the stage %v is set to fail": fact(func(s *statement) bool { return s.node(0).FailDiskAt == s.args[1] }),
 		"%v gets no new messages from %v: %s": fact(func(s *statement) bool {

@@ -137,13 +137,13 @@ func whyVoteChecks() checks {
 				return m.From == s.rowNode() && m.To == s.request().from && m.Term == s.request().term
 			})
 		}),
-		"has not received the request":          fact(func(s *statement) bool { return s.unanswered(s.rowNode()) }),
-		"was never started":                     fact(func(s *statement) bool { return s.v.Node(s.rowNode()) == nil }),
-		"is still starting":                     fact(func(s *statement) bool { n := s.v.Node(s.rowNode()); return !n.Up && n.Stage != view.NoStage }),
-		"is down":                               fact(func(s *statement) bool { return !s.v.Node(s.rowNode()).Up }),
-		"is down: %s":                           fact(func(s *statement) bool { return s.v.Node(s.rowNode()).FailureText().String() == s.text(0) }),
-		"was removed, and has stopped":          fact(func(s *statement) bool { n := s.v.Node(s.rowNode()); return n.Removed && !n.Up }),
-		"this election times out in %d ticks%v": fact(func(s *statement) bool { return ticksToTimeout(s.v.Node(s.request().from)) == s.int(0) }),
+		"has not received the request":        fact(func(s *statement) bool { return s.unanswered(s.rowNode()) }),
+		"was never started":                   fact(func(s *statement) bool { return s.v.Node(s.rowNode()) == nil }),
+		"is still starting":                   fact(func(s *statement) bool { n := s.v.Node(s.rowNode()); return !n.Up && n.Stage != view.NoStage }),
+		"is down":                             fact(func(s *statement) bool { return !s.v.Node(s.rowNode()).Up }),
+		"is down: %s":                         fact(func(s *statement) bool { return s.v.Node(s.rowNode()).FailureText().String() == s.text(0) }),
+		"was removed, and has stopped":        fact(func(s *statement) bool { n := s.v.Node(s.rowNode()); return n.Removed && !n.Up }),
+		"this election times out in %d ticks": fact(func(s *statement) bool { return ticksToTimeout(s.v.Node(s.request().from)) == s.int(0) }),
 	}
 }
 
@@ -219,6 +219,30 @@ func (s *statement) lastLeaderBefore() (id view.NodeID) {
 	return id
 }
 
+// wasForced reports whether a voter was inside a lease when it got the request of the election, and that of a transfer.
+func (s *statement) wasForced(id view.NodeID) bool {
+	r := s.request()
+	return s.lab.Settings().CheckQuorum && s.anyStep(s.election().Step, s.at, func(step *view.Step) bool {
+		m, voter := step.Message, s.before(step, id)
+		isRequest := step.Kind == view.KindDeliver && m.From == r.from && m.To == id && m.Term == r.term && m.Context == "CampaignTransfer"
+		return isRequest && voter.Lead != 0 && int(voter.ElectionElapsed) < s.electionTicks()
+	})
+}
+
+// whyStartChecks has the checks about an election without an earlier leader, and about one of a transfer.
+func whyStartChecks() checks {
+	return checks{
+		"its election timeout had ended after %d ticks, and no node had led before": fact(func(s *statement) bool {
+			return s.timedOut(s.int(0)) && s.lastLeaderBefore() == 0 && every(s.step(0).Nodes, func(n *view.Node) bool { return n.Term <= 1 })
+		}),
+		"its election timeout had ended after %d ticks in which it knew no leader": fact(func(s *statement) bool {
+			return s.timedOut(s.int(0)) && s.starter().Lead == 0
+		}),
+		"the MsgVote of a transfer overrides a lease; %s would have ignored any other candidate": general("raft.Step: force and inLease",
+			func(s *statement) bool { return every(s.nodeIDs(0), s.wasForced) }),
+	}
+}
+
 func whyElectionChecks() checks {
 	unanswered := fact(func(s *statement) bool { return s.unanswered(s.nodeID(0)) })
 	endedAs := func(ended func(n *view.Node) bool) check {
@@ -241,9 +265,6 @@ func whyElectionChecks() checks {
 		"a late MsgTimeoutNow was the cause: #%d arrived after the transfer from %v had ended": fact(func(s *statement) bool {
 			m, sender := s.election().Message, s.nodeAtElection(1)
 			return m.Type == raftpb.MsgTimeoutNow && m.ID == s.int(0) && m.From == sender.ID && (!leads(sender) || sender.Transferee != m.To)
-		}),
-		"its election timeout had ended after %d ticks, and no node had led before": fact(func(s *statement) bool {
-			return s.timedOut(s.int(0)) && s.lastLeaderBefore() == 0
 		}),
 		"its election timeout had ended after %d ticks in which it knew no leader; the last leader was %v": fact(func(s *statement) bool {
 			return s.timedOut(s.int(0)) && s.starter().Lead == 0 && s.lastLeaderBefore() == s.nodeID(1)

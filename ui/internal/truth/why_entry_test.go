@@ -46,9 +46,6 @@ func whyEntryChecks() checks {
 		"a snapshot has only committed entries, so the entry is committed": general("Raft 7", func(s *statement) bool { return s.index <= s.subject().Log.Compacted }),
 		"%v has no entry %d: its log ends with %d/%d":                      fact(func(s *statement) bool { return s.endsWith(s.node(0).Log, 2) && s.number(1) > s.number(3) }),
 		"it is the leader, so this entry does not exist yet":               fact(beyondLeader),
-		"it is the leader, so this entry does not exist yet; try: put x 1": prediction(func(s *statement) bool {
-			return beyondLeader(s)
-		}),
 		"leader %v does not have it either: its log ends with index %d": fact(func(s *statement) bool {
 			return leads(s.node(0)) && s.node(0).Log.Last() == s.number(1) && s.number(1) < s.index
 		}),
@@ -113,9 +110,6 @@ func whyCommittedChecks() checks {
 			l := s.node(0)
 			return leads(l) && l.Commit == s.number(2) && l.Log.Term(l.Commit) == s.number(1) && s.node(3).Commit == s.number(4) && s.number(4) < l.Commit
 		}),
-		"%v sends the commit index with its next MsgApp or heartbeat": general("raft.sendHeartbeat: up to Match", func(s *statement) bool {
-			return progressOf(s.node(0), s.id).Match > s.subject().Commit && arrives(s.v, s.nodeID(0), s.id)
-		}),
 		"it is part of the first configuration, which is committed from the start": general("RawNode.Bootstrap", func(s *statement) bool {
 			return s.step(0).Nodes[0].Commit >= s.index
 		}),
@@ -174,28 +168,6 @@ func (s *statement) inReady(i int) bool {
 		return rd.Snapshot.Index == part.number(1) && s.index <= rd.Snapshot.Index && rd.Number == part.int(2)
 	}
 	return rd.Number == part.int(0) && slices.ContainsFunc(rd.CommittedEntries, func(e raftpb.Entry) bool { return e.Index == s.index })
-}
-
-// appliedAfter runs commands, and reports whether the node has applied the entry then.
-func (s *statement) appliedAfter(commands ...string) bool {
-	b := s.branch()
-	for _, command := range commands {
-		// A violation of safety interrupts the command. Then the user repeats it, or runs the remaining ticks.
-		for interrupted, start := true, b.view().Tick; interrupted; {
-			_, err := b.session.Do(command)
-			var ticks int
-			if n, _ := fmt.Sscanf(command, "run %d", &ticks); n == 1 && isViolation(err) {
-				b.run(start + ticks - b.view().Tick)
-				b.settle()
-				break
-			}
-			n := b.view().Node(s.id)
-			hasStages := n.Ready != nil || n.BusyLane() != view.NoLane
-			interrupted = isViolation(err) && (strings.HasPrefix(command, "settle") || hasStages)
-		}
-	}
-	applied := heldOn(b, func(v *view.View) bool { return v.Node(s.id).Applied >= s.index })
-	return s.is(trial{applied, b}, true)
 }
 
 // isCommittedLimit reports whether argument i names the setting that limits the committed entries of a Ready.
@@ -273,28 +245,27 @@ func whyApplicationChecks() checks {
 				return n.Broken.Has(rule.ApplyUncommittedEntries) && n.Disk.Last >= s.index
 			})),
 		"it is not applied: %v has skipped it in CommittedEntries of Ready #%d, and raft does not return it again": prediction(unapplied(isSkippedForGood)),
-		"it is not applied: it is in a Ready that waits to be taken; try: %s": prediction(unapplied(func(s *statement, n *view.Node) bool {
-			return n.ReadyWaiting && s.appliedAfter(s.text(0))
+		"it is not applied: it is in a Ready that waits to be taken": prediction(unapplied(func(s *statement, n *view.Node) bool {
+			return n.ReadyWaiting && (s.nextReadyOf(n) == nil || s.nextReadyOf(n).Snapshot != nil || !isInNoReady(s, n))
 		})),
-		"it is not applied: it comes in one of the next Readies, because %s limits their committed entries; try: %s": prediction(
+		"it is not applied: it comes in one of the next Readies, because %s limits their committed entries": prediction(
 			unapplied(func(s *statement, n *view.Node) bool {
-				return n.ReadyWaiting && s.isCommittedLimit(0) && s.appliedAfter(s.text(1))
+				return n.ReadyWaiting && s.isCommittedLimit(0)
 			})),
-		"it is not applied: raft 3.7 returns it only after the Ready with the snapshot; try: %s": prediction(
-			unapplied(func(s *statement, n *view.Node) bool { return s.nextTakesOnlySnapshot(n) && s.appliedAfter(s.text(0)) })),
+		"it is not applied: raft 3.7 returns it only after the Ready with the snapshot": prediction(
+			unapplied(func(s *statement, n *view.Node) bool { return s.nextTakesOnlySnapshot(n) })),
 		"it is not applied: %s limits the committed entries that raft returns before Advance, and %v never calls Advance": general(
 			"raftLog.nextEnts", unapplied(func(s *statement, n *view.Node) bool { return s.isCommittedLimit(0) && lacks(n, view.Advance) })),
-		"it is not applied: it comes in a Ready after the current Ready #%d; try: %s": prediction(unapplied(func(s *statement, n *view.Node) bool {
-			// After a Ready without Advance, `settle` waits for a tick or a message. `ready` takes the next Ready at once.
-			appliedWith := func(command string) bool { return s.appliedAfter(s.text(1), fmt.Sprint(command, " ", uint64(n.ID))) }
-			return n.Ready.Number == s.int(0) && (appliedWith("settle") || appliedWith("ready"))
+		"it is not applied: it comes in a Ready after the current Ready #%d": prediction(unapplied(func(s *statement, n *view.Node) bool {
+			isAsked := func(e raftpb.Entry) bool { return e.Index == s.index }
+			return n.Ready.Number == s.int(0) && !slices.ContainsFunc(n.Ready.CommittedEntries, isAsked)
 		})),
-		"it is not applied: it is %s, and stage %v applies it; %s; try: %s": prediction(unapplied(func(s *statement, n *view.Node) bool {
+		"it is not applied: it is %s, and stage %v applies it; %s": prediction(unapplied(func(s *statement, n *view.Node) bool {
 			next := s.args[1]
 			if part := s.part(2); len(part.args) > 0 {
 				next = part.args[0]
 			}
-			return s.inReady(0) && n.Stage == next && s.appliedAfter(s.text(3))
+			return s.inReady(0) && n.Stage == next
 		})),
 		"it is not applied: it is %s, but the node does not run the stage %v for it": fact(unapplied(func(s *statement, n *view.Node) bool {
 			return s.inReady(0) && slices.Index(n.Ready.Plan, s.args[1].(view.Stage)) < slices.Index(n.Ready.Plan, n.Stage)
@@ -370,7 +341,7 @@ func whyTallyChecks() checks {
 			return s.hasOfLeader(n, s.entryIndex()) && match < s.entryIndex()
 		}),
 		"  %v  is a learner, so it does not count": general("ProgressTracker.Committed", func(s *statement) bool { return progressOf(s.leader(), s.nodeID(0)).Learner }),
-		"voters still needed: %d%v":                fact(func(s *statement) bool { return s.votersNeeded() == s.int(0) }),
+		"voters still needed: %d":                  fact(func(s *statement) bool { return s.votersNeeded() == s.int(0) }),
 		"a quorum has it; the leader commits it when it counts the acknowledgements again": general("raft.maybeCommit", func(s *statement) bool {
 			return s.votersNeeded() == 0 && s.leader().Commit < s.entryIndex()
 		}),

@@ -265,7 +265,7 @@ func whyProspectChecks() checks {
 					return s.holdsEntry(n, 0) && n.Applied < index && majorityOf(n.Config) == s.text(2)
 				})
 			}),
-		"%v is nearest to its election timeout; try: run %d": fact(timesOutFirst),
+		"%v is nearest to its election timeout, which ends in %d ticks": fact(timesOutFirst),
 	}
 }
 

@@ -1,7 +1,6 @@
 package truth
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -24,10 +23,10 @@ func follows(s *statement, lead view.NodeID, term uint64) bool {
 func whyNodeChecks() checks {
 	return checks{
 		"%v is a member, but it was never started": fact(func(s *statement) bool { return s.node(0) == nil && isMember(s.v, s.id) }),
-		"%v was never started, and it is not a member; try: add %d": prediction(func(s *statement) bool {
+		"%v was never started, and it is not a member": fact(func(s *statement) bool {
 			return s.node(0) == nil && !isMember(s.v, s.id)
 		}),
-		"%v is starting; the next stage of its start is %v; try: %s": prediction(func(s *statement) bool {
+		"%v is starting; the next stage of its start is %v": fact(func(s *statement) bool {
 			return !s.node(0).Up && s.node(0).Stage == s.args[1]
 		}),
 		"%v was removed from the cluster, and still runs": fact(func(s *statement) bool { return s.node(0).Up && !s.node(0).Config.Has(s.id) }),
@@ -66,12 +65,24 @@ func whyRoleChecks() checks {
 			}
 			return !slices.ContainsFunc(s.v.Nodes, heard) && ticksToTimeout(s.subject()) == s.int(0)
 		}),
-		"it is processing Ready #%d; stages left: %s; try: %s": prediction(func(s *statement) bool {
+		"it is processing Ready #%d; stages left: %s": fact(func(s *statement) bool {
 			n := s.subject()
 			left := n.Ready.Plan[slices.Index(n.Ready.Plan, n.Stage):]
 			return n.Ready.Number == s.int(0) && s.text(1) == say.English(say.Join(left, ", "))
 		}),
-		"a Ready waits to be taken; try: %s": prediction(func(s *statement) bool { return s.subject().ReadyWaiting }),
+		"a Ready waits to be taken": fact(func(s *statement) bool { return s.subject().ReadyWaiting }),
+		"reads that it has not answered: %d": fact(func(s *statement) bool {
+			return count(s.v.Requests, func(r *view.Request) bool { return r.Node == s.id && r.Kind == view.ReadRequest }) == s.int(0)
+		}),
+		"read requests that wait for a quorum of heartbeat answers: %d": general("readOnly.recvAck", func(s *statement) bool {
+			return leads(s.subject()) && int(s.subject().WaitingReads().Queued.Len) == s.int(0)
+		}),
+		"its configuration is still joint: raft should leave it by itself, but the log has no entry for that": fact(func(s *statement) bool {
+			l := s.leader()
+			return l.Config.AutoLeave && len(l.Config.Outgoing) > 0 && l.Log.NextConfChange(l.Applied+1) == 0
+		}),
+		"raft 3.7 drops its own proposal to leave during a transfer, and repeats it only when it applies the next entry": general(
+			"raft.appliedTo of 3.7", func(s *statement) bool { return s.leader().Raft == view.Raft37 }),
 		"it has applied entries up to index %d; its commit index is %d": fact(func(s *statement) bool {
 			return s.subject().Applied == s.number(0) && s.subject().Commit == s.number(1)
 		}),
@@ -215,12 +226,8 @@ func hasContent(m *view.Message, words string) bool {
 		return m.Type == raftpb.MsgAppResp && !m.Reject
 	case strings.HasSuffix(words, "the entry"), words == "the MsgApp":
 		return len(m.Entries) > 0 || m.Snapshot != nil
-	case words == "a MsgApp that asks again":
-		return m.Type == raftpb.MsgApp
 	case strings.HasSuffix(words, "commit index"):
 		return m.Commit > 0
-	case words == "an earlier answer":
-		return true
 	case words == "the request":
 		return m.Type == raftpb.MsgVote || m.Type == raftpb.MsgPreVote
 	case words == "its answer":
@@ -229,42 +236,11 @@ func hasContent(m *view.Message, words string) bool {
 	return words == ""
 }
 
-// sendsAgain lets the leader send heartbeats, and checks that it sends the member entries or a snapshot after an answer.
-func sendsAgain(s *statement) bool { return s.is(s.sendsAgainOn(), true) }
-
-func (s *statement) sendsAgainOn() trial {
-	l, id := s.nodeID(1), s.nodeID(2)
-	return remember(s.moment, fmt.Sprint("sends again ", l, id), func() trial {
-		b := s.branch()
-		b.do("tick %d %d", l, s.lab.Settings().Heartbeat)
-		b.hurry(noMessage)
-		answered := b.happened(func(e *view.Event) bool {
-			return e.Kind == view.Delivered && e.Node == l && e.Peer == id && e.Subject.(*view.Message).Type == raftpb.MsgHeartbeatResp
-		})
-		sent := b.happened(func(e *view.Event) bool {
-			return e.Kind == view.Took && e.Node == l && slices.ContainsFunc(e.Subject.(*view.Ready).Messages, func(m *view.Message) bool {
-				return m.To == id && (m.Type == raftpb.MsgApp || m.Type == raftpb.MsgSnap)
-			})
-		})
-		return trial{answered == nil || sent != nil || !leads(b.view().Node(l)), b}
-	})
-}
-
-// sendsAgainToMember is sendsAgain, unless the leader applies the entry in argument 3, and that removes the member.
-func sendsAgainToMember(s *statement) bool {
-	_, index := s.position(3)
-	then := s.sendsAgainOn().on.view().Node(s.nodeID(1))
-	return s.holdsEntry(s.node(1), 3) && (sendsAgain(s) || then.Applied >= index && !then.Config.Has(s.nodeID(2)))
-}
-
 func whyReasonChecks() checks {
 	progress := func(s *statement) *view.Progress { return progressOf(s.leader(), s.member()) }
 	windowFull := general("Inflights.Full", func(s *statement) bool {
 		return int(progress(s).Inflight) == s.int(0) && s.int(0) == s.lab.Settings().Inflight
 	})
-	between := func(s *statement, f view.InFlight) bool {
-		return f.From == s.member() && f.To == s.leader().ID || f.From == s.leader().ID && f.To == s.member()
-	}
 	return checks{
 		"%v is not in the configuration of leader %v, which sends it nothing": general("raft.bcastAppend", func(s *statement) bool {
 			return leads(s.node(1)) && progressOf(s.node(1), s.nodeID(0)) == nil
@@ -293,19 +269,30 @@ func whyReasonChecks() checks {
 			l := s.leader()
 			return s.member() == l.ID && l.Raft == view.Raft37 && progress(s).Match < l.Log.Last()
 		}),
-		"%s; %v sends again when %v answers a heartbeat":                                   prediction(sendsAgain),
-		"%s; %v sends again when %v answers a heartbeat, unless it has applied %s by then": prediction(sendsAgainToMember),
-		"the leader has paused its probe":                                                  fact(func(s *statement) bool { return progress(s).State == view.StateProbe && progress(s).Paused }),
-		"no message is in flight": fact(func(s *statement) bool {
-			return !slices.ContainsFunc(s.v.Messages, func(f view.InFlight) bool { return between(s, f) })
-		}),
-		"no acknowledgement is on its way": fact(func(s *statement) bool {
-			return !slices.ContainsFunc(s.v.Messages, func(f view.InFlight) bool {
-				return between(s, f) && f.Type == raftpb.MsgAppResp && !f.Reject && f.Term == s.leader().Term && f.Index >= s.leader().Log.Last()
-			})
-		}),
+		"the leader has paused its probe":            fact(func(s *statement) bool { return progress(s).State == view.StateProbe && progress(s).Paused }),
+		"the Ready that waits on %v has a %v for %v": fact(hasInWaitingReady),
 		"%v waits for a report about its snapshot, and sends no entries until then": general("Progress.IsPaused", func(s *statement) bool {
 			return progress(s).State == view.StateSnapshot
+		}),
+	}
+}
+
+func whyNoMessageChecks() checks {
+	noneInFlight := func(matches func(s *statement, m *view.Message, l *view.Node) bool) check {
+		return fact(func(s *statement) bool {
+			return !slices.ContainsFunc(s.v.Messages, func(f view.InFlight) bool { return matches(s, f.Message, s.leader()) })
+		})
+	}
+	return checks{
+		"no message with the entry is in flight": noneInFlight(func(s *statement, m *view.Message, l *view.Node) bool {
+			hasWholeRest := m.Type == raftpb.MsgApp && m.Index <= progressOf(l, s.member()).Match && m.Index+uint64(len(m.Entries)) == l.Log.Last()
+			return m.From == l.ID && m.To == s.member() && m.Term == l.Term && hasWholeRest
+		}),
+		"no acknowledgement of it is in flight": noneInFlight(func(s *statement, m *view.Message, l *view.Node) bool {
+			return m.From == s.member() && m.Type == raftpb.MsgAppResp && !m.Reject && m.Term == l.Term && m.Index >= l.Log.Last()
+		}),
+		"no message with the commit index is in flight": noneInFlight(func(s *statement, m *view.Message, l *view.Node) bool {
+			return m.From == l.ID && m.To == s.id && replicates(m) && m.Commit >= l.Commit
 		}),
 	}
 }

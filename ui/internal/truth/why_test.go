@@ -11,11 +11,12 @@ import (
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "why", source: []string{"cluster/why/", "cluster/view/obstacle.go", "cluster/session/forecast.go"}, steps: 3, speak: askWhy,
+		name: "why", source: []string{"cluster/why/", "cluster/view/obstacle.go", "cluster/session/forecast.go", "cluster/internal/trial/"},
+		steps: 3, speak: askWhy,
 		checks: unlessQuoted(obstacleChecks()).and(
-			whyLeaderChecks(), whyThreatChecks(), whyProspectChecks(), whySupportChecks(), whyTroubleChecks(), forecastChecks(),
+			whyLeaderChecks(), whyThreatChecks(), whyProspectChecks(), whySupportChecks(), whyTroubleChecks(), forecastChecks(), trialChecks(),
 			whyVoteChecks(), unlessQuoted(whyRefusalChecks()), whyElectionChecks(), whySilenceChecks(), whyUnsentChecks(), whyFailedChecks(), whyMissedVoteChecks(),
-			whyNodeChecks(), whyRoleChecks(), whyReplicationChecks(), whyReasonChecks(),
+			whyNodeChecks(), whyRoleChecks(), whyReplicationChecks(), whyReasonChecks(), whyNoMessageChecks(), whyStartChecks(),
 			whyEntryChecks(), whyVerdictChecks(), whyUncommittedChecks(), whyCommittedChecks(), whyApplicationChecks(),
 			whyTallyChecks(), whyCommonChecks(), whyThreadChecks(), whyQueueChecks(), threadStallChecks(), whyObservedChecks(),
 		),
@@ -32,9 +33,12 @@ func askWhy(m *moment) {
 	for _, n := range m.v.Nodes {
 		indices := []uint64{uint64(m.at) % (n.Log.Last() + 1), n.Applied + 1, n.Commit, n.Commit + 1, n.Log.Last(), n.Log.Last() + 1}
 		for _, index := range slices.Compact(slices.Sorted(slices.Values(indices))) {
-			m.listen(topic{asked: fmt.Sprintf("why %d %d", n.ID, index), id: n.ID, index: index}, func() {
-				say.English(why.EntryAt(m.lab.Kept(), m.at, m.lab.Settings(), n.ID, index))
-			})
+			about := topic{asked: fmt.Sprintf("why %d %d", n.ID, index), id: n.ID, index: index}
+			if index == n.Applied+1 || index == n.Log.Last() && index > 0 {
+				m.ask(about)
+			} else { // without replays, which take long
+				m.listen(about, func() { say.English(why.EntryAt(m.lab.Kept(), m.at, m.lab.Settings(), n.ID, index)) })
+			}
 		}
 	}
 }
@@ -138,9 +142,7 @@ func lacksAdvanceOn37(n *view.Node) bool {
 }
 
 func whyCommonChecks() checks {
-	tries := prediction((*statement).hintHelps)
 	return checks{
-		"try: %s": tries, "; try: %s": tries, "%s; try: %s": tries,
 		"step %d (tick %d)": fact(func(s *statement) bool { return s.int(0) <= s.at && s.step(s.int(0)).Tick == s.int(1) }),
 		"in %s: %s": fact(func(s *statement) bool {
 			return hasEvent(s.stepAt(0), func(e *view.Event) bool { return e.String() == s.text(1) })
@@ -166,16 +168,14 @@ func whyCommonChecks() checks {
 		}),
 	}.and(
 		// The checks of the texts around these use them.
-		wording("%s", "%s; %s", "%s, and %s", "  %v  %s", " and ", " or ", ", ", "; ", "%s, paused", "follower", "learner", "committed", "not committed",
+		wording("%s", "%s; %s", "  %v  %s", " and ", " or ", ", ", "; ", "%s, paused", "follower", "learner", "committed", "not committed",
 			"entry %d, compacted", "it was dropped", " of the incoming configuration", " of the outgoing configuration",
 			" with its acknowledgement", " with the commit index", " with the entry", "its acknowledgement", "its answer", "the MsgApp",
-			"a MsgApp that asks again",
 			"the request", "the message with the commit index", "in CommittedEntries of Ready #%d", "in snapshot %d/%d of Ready #%d",
 			"the next stage is %v", "this stage is next"),
 		// The runs of the judge keep all their steps.
 		elsewhere("no node has led in the steps that are kept", "the reason is in a step that is no longer kept",
-			"%s or earlier", "quorum lost since step %d or earlier: no voter reaches a majority",
-			"its election timeout had ended after %d ticks in which it knew no leader"),
+			"%s or earlier", "quorum lost since step %d or earlier: no voter reaches a majority"),
 		elsewhere("%v does not answer: its process does not run, or it is cut off", "does not answer",
 			"%v is a %s of %v, which runs in another process; the leader's last message came %d ticks ago",
 			"%v is down; it belongs to another process", "runs in another process, so its vote is not known here",

@@ -31,14 +31,18 @@ func (s *statement) supportedWithoutLeader() []view.NodeID {
 
 func whySupportChecks() checks {
 	const noQuorum = "%v cannot get enough votes now: %s"
+	const wouldVote = "by the logs, %s would vote for %v, which makes a quorum; %s"
 	return checks{
-		"%s can reach all voters, and no voter has a newer log": fact(func(s *statement) bool {
+		"by the logs, all voters would vote for %s": fact(func(s *statement) bool {
 			return every(s.nodeIDs(0), func(id view.NodeID) bool {
 				return every(votersOf(s.v.Node(id).Config), func(voter view.NodeID) bool { return s.supports(voter, id) })
 			})
 		}),
-		"%v can reach %s; its log is new enough for the votes of a quorum": fact(func(s *statement) bool {
-			return s.isSupported(s.nodeID(0), 0) && every(s.nodeIDs(1), func(voter view.NodeID) bool { return s.supports(voter, s.nodeID(0)) })
+		wouldVote: fact(func(s *statement) bool {
+			return s.isSupported(s.nodeID(1), 0) && every(s.nodeIDs(0), func(voter view.NodeID) bool { return s.supports(voter, s.nodeID(1)) })
+		}),
+		"%s would refuse": fact(func(s *statement) bool {
+			return every(s.nodeIDs(0), func(id view.NodeID) bool { return hasOlderLog(s.after(wouldVote).node(1), s.v.Node(id)) })
 		}),
 		noQuorum: fact(func(s *statement) bool { return !s.isSupported(s.nodeID(0), 0) }),
 		"its log is older than that of %s": fact(func(s *statement) bool {

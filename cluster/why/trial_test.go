@@ -1,0 +1,122 @@
+package why_test
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/session"
+	"raftviz/cluster/why"
+)
+
+const elected = ";settle;campaign 1;settle;"
+
+func TestWhyTriesBeforeItAdvises(t *testing.T) {
+	for name, c := range map[string]struct{ script, want, unwanted string }{
+		"an unrelated message": {"cluster" + elected + "tick 1;ready 1;deliver 1->3;ready 3;put x 1;why 1 5",
+			"2/5 is committed in this tick this begins with the Ready that waits on n1 try: ready 1, settle", "MsgHeartbeat"},
+		"a Ready behind another": {"cluster" + elected + "put x 1;stage 1 2;put y 1;why 1 6", "this begins with the next Ready of n1", ""},
+		"a message":              {"cluster" + elected + "put x 1;ready 1;drop 1->2;why 1 5", "#14 n1->n3 MsgApp try: deliver #14, settle", ""},
+		"a doomed entry": {"cluster" + elected + "isolate 1;put x 1 via 1;campaign 2;settle;crash 2;why 1 5",
+			"it can never be committed", "voters|quorum|replay|try:"},
+		"only the needed repairs": {"cluster nodes=5" + elected + "crash 2;crash 3;crash 4;cut 5->4;put x 1;why 1 7",
+			"2/7 is not committed in a replay with other commands, 2/7 is committed; try: restart 2, settle", ""},
+		"a repair that does not help": {"cluster" + elected + "crash 3;crash 1 at save-wal;put x 1;why 1 5", "2/5 is not committed", "try:"},
+		"a repair that is refused":    {"cluster" + elected + "crash 1;crash 2;why 2 5", "try: restart 2, run", "put x"},
+		"a member that lost entries":  {"cluster" + elected + "crash 3;wipe 3;why 3 3", "n3 has lost entries", "try:"},
+		"its replacement":             {"cluster" + elected + "crash 3;wipe 3;why 3", "a new member replaces n3; try: remove 3, run 1, add 4, run 1", "restart"},
+		"a removed node":              {"cluster" + elected + "crash 3;remove 3;settle;why 3 1", "leave it down", "try:"},
+		"a stalled apply thread": {"cluster raft=3.7 async=true" + elected + "stall 1 30 lane=apply;add 4;settle;why 4",
+			"2/5 add n4 is committed, but leader n1 has not applied it; the apply thread of n1 is stalled", ""},
+		"votes by the logs": {"cluster;given logs=1,1,1 | 1,2 | 1;why leader", "n3 would vote for n1, which makes a quorum; n2 would refuse", "can reach"},
+		"a read":            {"cluster" + elected + "read x via 1;ready 1;drop all;why 1", "wait for a quorum of heartbeat answers: 1", ""},
+		"a missed auto-leave": {"cluster raft=3.7" + elected + "crash 3;change ~3 implicit;transfer 3;run 60;why 1",
+			"raft 3.7 drops its own proposal to leave during a transfer", ""},
+		"its repair": {"cluster raft=3.7" + elected + "crash 3;change ~3 implicit;transfer 3;run 60;why leader", "try: leave-joint, settle", ""},
+		"an auto-leave under way": {"cluster raft=3.7 async=true" + elected + "change ~3 implicit;until len(node(1).outgoing) > 0;why 1",
+			"n1 leads", "still joint"},
+		"a transfer in a lease": {"cluster checkquorum=true" + elected + "transfer 2;ready 1;isolate 1;settle;why election",
+			"overrides a lease; n3 would have ignored", ""},
+		"a transfer without a lease": {"cluster" + elected + "transfer 2;settle;why election", "n2 won", "lease"},
+		"given entries":              {"cluster;given logs=1,2 | 1,2 | 1,2;until leader != 0;why election", "it knew no leader", "had led before"},
+		"a long run":                 {"cluster" + elected + "run 1300;put x 1;why 1 5", "the Ready that waits on n1 has a MsgApp", "replay|try:"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := session.New("")
+			defer s.Close()
+			got := do(t, s, strings.Split(c.script, ";")...)
+			if !strings.Contains(got, c.want) {
+				t.Errorf("the answer lacks %q:\n%s", c.want, got)
+			}
+			for unwanted := range strings.SplitSeq(c.unwanted, "|") {
+				if unwanted != "" && strings.Contains(got, unwanted) {
+					t.Errorf("the answer has %q:\n%s", unwanted, got)
+				}
+			}
+		})
+	}
+}
+
+func TestThereIsNoAdviceWithoutAReplay(t *testing.T) {
+	s := session.New("")
+	defer s.Close()
+	do(t, s, "settle", "campaign 1", "settle", "crash 2", "crash 3", "put x 1")
+	unshown, _ := s.Do("why 1 5", session.WithoutOutput)
+	h, settings := s.Lab().Kept(), s.Lab().Settings()
+	for _, answer := range []say.Sayer{unshown, why.Leader(h, s.At(), settings), why.Node(h, s.At(), settings, 2), why.Entry(s.View(), 1, 5)} {
+		if got := say.English(answer); strings.Contains(got, "try:") || strings.Contains(got, "replay") {
+			t.Errorf("the answer is not only about the present:\n%s", got)
+		}
+	}
+}
+
+func TestATrialChangesNoRunAndCanBeCancelled(t *testing.T) {
+	s := session.ForGuest(session.Limits{Steps: 1000, Branches: 1, Line: 100})
+	defer s.Close()
+	do(t, s, "settle", "campaign 1", "settle", "crash 2", "crash 3", "put x 1")
+	before := s.View()
+	if got := do(t, s, "why 1 5"); !strings.Contains(got, "try: restart 2") || s.View() != before {
+		t.Errorf("the lab went from step %d to %d, and the answer is: %s", before.Step, s.At(), got)
+	}
+	for _, line := range []string{"why 1 5", "why leader"} {
+		calls, allowed := 0, s.At()+20 // the replay of the past ends before that
+		s.Progress(func(int, int) error {
+			if calls++; calls > allowed {
+				return errors.New("stopped")
+			}
+			return nil
+		})
+		if got := do(t, s, line); !strings.HasSuffix(got, "there is no forecast: stopped") || calls != allowed+1 {
+			t.Errorf("%s went on for %d steps, and answered: %s", line, calls-allowed-1, got)
+		}
+	}
+}
+
+// BenchmarkWhy measures a question whose goal comes by itself, and two that need a search for repairs.
+func BenchmarkWhy(b *testing.B) {
+	for _, steps := range []int{2000, 20_000} {
+		for _, c := range []struct{ name, faults, question string }{
+			{"untouched", "put x 1", "why 1"},
+			{"repairs", "crash 2;crash 3;cut 1->2;put x 1", "why 1"},
+			{"leader", "crash 2;crash 3;cut 1->2;put x 1", "why leader"},
+		} {
+			b.Run(fmt.Sprint(c.name, "/", steps), func(b *testing.B) {
+				const room = 100 // for the last put and the faults
+				s := session.New("")
+				defer s.Close()
+				do(b, s, "settle", "campaign 1", "settle")
+				for s.At() < steps-room {
+					do(b, s, "put x 1", "run 1")
+				}
+				do(b, s, strings.Split(c.faults, ";")...)
+				for b.Loop() {
+					if got := do(b, s, c.question); !strings.Contains(got, "try:") {
+						b.Fatalf("the answer has no advice: %s", got)
+					}
+				}
+			})
+		}
+	}
+}
