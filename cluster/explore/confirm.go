@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 )
 
 // errUnconfirmed ends a search whose result depends on its files in memory: see cluster.NewInMemory.
@@ -31,12 +32,32 @@ func textOf(f *Finding) string {
 	return f.Text
 }
 
-// confirmAnswer returns an error unless the script of a try also makes its condition true on real files.
-func confirmAnswer(t *attempt) error {
+// replay has the steps of a script that makes the condition of a Question true.
+type replay struct {
+	// from is the view at the question.
+	from *view.View
+	// steps are those of the script. The first toGoal of them end with the one in which the condition has come true.
+	steps  []*view.Step
+	toGoal int
+}
+
+// confirmAnswer replays the script of a try on real files. It returns an error unless the condition comes true there too.
+func confirmAnswer(t *attempt) (*replay, error) {
+	r := &replay{from: t.inquiry.from, toGoal: 1}
 	p := player{goal: t.goal, usesRealFiles: true}
+	p.onStep = func(s *view.Step) { r.steps = append(r.steps, s) }
+	p.onUndecided = func(*view.View) { r.toGoal++ }
 	found, err := p.play(append([]string{"cluster"}, t.lines...)) // the first line stands for Question.Start
 	if found == nil || found.verdict != reached {
-		return cmp.Or(err, errUnconfirmed)
+		return nil, cmp.Or(err, errUnconfirmed)
 	}
-	return err
+	return r, err
+}
+
+// before returns the view before the step with an index in r.steps.
+func (r *replay) before(i int) *view.View {
+	if i == 0 {
+		return r.from
+	}
+	return &r.steps[i-1].View
 }

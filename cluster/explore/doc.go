@@ -6,6 +6,7 @@
 // those that are not needed (shrink.go), and writes the others as a script with comments (scenes.go).
 //
 // [Ask] uses the same player and shrinker to search for a way to a condition, with the moves in try.go.
+// The replay that confirms a way gives its story (story.go) and its changes to the premise of the question (detour.go).
 //
 // A run depends only on its seed and the options, so the result of a search does not depend on the
 // number of workers. Each worker is a goroutine with its own clusters.

@@ -49,6 +49,8 @@ type player struct {
 	endsUserFault bool
 	// onUndecided gets each step after which a try goes on. It can be nil.
 	onUndecided func(*view.View)
+	// onStep gets each step of a try. It can be nil.
+	onStep func(*view.Step)
 }
 
 func (p *player) newLab(s cluster.Settings) (*cluster.Lab, error) {

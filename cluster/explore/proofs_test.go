@@ -104,6 +104,19 @@ func TestEachQuestionHasAProof(t *testing.T) {
 	})
 }
 
+func TestCanFindsTheWaysThatNeedLostMessagesOrANewTerm(t *testing.T) {
+	eachQuestionFile(t, func(name string, questions []question) {
+		if name != "once-missed" {
+			return
+		}
+		for _, q := range questions {
+			if answer := q.ask(t, 0); !answer.Found {
+				t.Errorf("%s is not found in %d tries", q.name, answer.Tries)
+			}
+		}
+	})
+}
+
 // askForHarm returns the question for a violation, after a line in a healthy cluster.
 func askForHarm(t testing.TB, settings, line string) question {
 	return readQuestion(t, line, []string{"cluster " + settings, "settle", "campaign 1", "settle", line, "can len(violations) > 0"})

@@ -6,6 +6,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -36,6 +37,9 @@ type Answer struct {
 	Script []string
 	// Tries is 0 if one of the two conditions holds from the beginning.
 	Tries int
+	// Story says what happens in the script, and how it changes the premise of the question. It is nil in a task, and if
+	// there is no script.
+	Story say.Sayer
 	// EndsFault is set if the script ends a crash, a stall or a fault of the network that the lab had.
 	EndsFault bool
 	// Untried has the names of the faults and other moves that no try has made, if nothing was found.
@@ -88,10 +92,30 @@ func (e effort) ask(q Question, from *view.View) (Answer, error) {
 			return Answer{}, err
 		}
 		if t != nil {
-			return Answer{Found: true, Script: t.lines, Tries: in.tries, EndsFault: t.endsUserFault}, confirmAnswer(t)
+			return in.answer(t)
 		}
 	}
 	return Answer{Tries: in.tries, Untried: in.untried()}, nil
+}
+
+// answer returns the Answer for a try that has reached the condition. If the try makes detours, it prefers one without them.
+func (in *inquiry) answer(t *attempt) (Answer, error) {
+	r, err := confirmAnswer(t)
+	if err == nil && in.Rules == nil {
+		var direct *attempt
+		if direct, err = in.searchWithout(r.detours()); direct != nil && err == nil {
+			t = direct
+			r, err = confirmAnswer(t)
+		}
+	}
+	if err != nil {
+		return Answer{}, err
+	}
+	a := Answer{Found: true, Script: t.lines, Tries: in.tries, EndsFault: t.endsUserFault}
+	if in.Rules == nil {
+		a.Story = r.story()
+	}
+	return a, nil
 }
 
 // inquiry is what all tries for a Question share.
@@ -101,6 +125,8 @@ type inquiry struct {
 	clues *clues
 	// kept is the part of the faults that the tries of this round must not end.
 	faults, kept userFaults
+	// detourBegins ends a try like Before. It can be nil.
+	detourBegins *condition.Condition
 	// moves are the allowed moves, and likelyMoves those that affect what the condition mentions.
 	moves, likelyMoves []tryMove
 	// approaches begin with the closest one.

@@ -54,28 +54,6 @@ func (t *try) commandFor(id view.NodeID, lineFor func(*view.Node) line) {
 	t.repeat([]action{{renew: func(v *view.View) line { return lineFor(cmp.Or(v.Node(id), &view.Node{})) }}})
 }
 
-// plainPlans returns the first tries. The cluster runs as it is, and then each node gets its best chance to lead: first
-// with all others, then without the present leader.
-func plainPlans(v *view.View) []func(*try) {
-	plans := []func(*try){func(t *try) {
-		t.check()
-		t.carryOn()
-	}}
-	for _, n := range v.Nodes {
-		plans = append(plans, func(t *try) {
-			t.repair()
-			t.campaign(n.ID)
-			t.carryOn()
-		})
-	}
-	for _, n := range v.Nodes {
-		if old := v.Leader(); old != 0 && old != n.ID {
-			plans = append(plans, func(t *try) { t.replaceLeader(old, n.ID) })
-		}
-	}
-	return plans
-}
-
 func oneOf[T any](t *try, choices []T) T { return choices[t.chance.Below(len(choices))] }
 
 // someNode returns a random node. It prefers those that the condition names.

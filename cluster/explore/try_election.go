@@ -22,6 +22,17 @@ func (t *try) elect(id view.NodeID) {
 	t.command("until leader == %d within 0", t.numberOf(id))
 }
 
+// electAnew is elect, also for the present leader. Another node leads in between.
+func (t *try) electAnew(id view.NodeID) {
+	v := t.lab.View()
+	others := v.Where(func(n *view.Node) bool { return n.ID != id && !isOut(n) && !n.Learner })
+	if v.Leader() == id && len(others) > 0 {
+		t.campaign(oneOf(t, others))
+		t.settle()
+	}
+	t.elect(id)
+}
+
 // electNamed elects a node that the condition wants as a leader, or else the given node.
 func (t *try) electNamed(id view.NodeID) {
 	for _, named := range t.shuffled(t.inquiry.clues.candidates) {
@@ -117,7 +128,7 @@ func (t *try) shortTerm(view.NodeID) {
 	if t.chance.Below(100) < spreadPercent {
 		t.untilCommit(id)
 	}
-	if t.command("isolate %d", id); isLeader(n) && t.chance.OneIn(4) {
+	if t.cutOff(id); isLeader(n) && t.chance.OneIn(4) {
 		t.putMany(id)
 	}
 	t.command("settle")

@@ -75,6 +75,25 @@ func (t *try) divide(id view.NodeID) {
 	t.partition(t.groupWith(id, t.chance.Between(1, max(1, len(all)-1))))
 }
 
+// cutOff isolates a node. Its messages in flight would still arrive, so they are mostly lost too.
+func (t *try) cutOff(id view.NodeID) {
+	if t.chance.OneIn(3) {
+		t.command("isolate %d", id)
+		return
+	}
+	t.silence(id)
+}
+
+// silence isolates a node, and drops its messages in flight.
+func (t *try) silence(id view.NodeID) {
+	t.command("isolate %d", id)
+	for _, n := range t.lab.View().Nodes {
+		if n.ID != id {
+			t.command("drop %d->%d", id, n.ID)
+		}
+	}
+}
+
 // cutLink cuts one direction between a node and the leader.
 func (t *try) cutLink(id view.NodeID) {
 	from, to := id, t.leaderOr(t.someNode())

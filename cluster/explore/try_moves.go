@@ -129,7 +129,7 @@ func (t *try) moveAtRandom() {
 }
 
 // focus makes only one kind of move, for some nodes in turn. The tries take the likely kinds one after the other, so that
-// chance leaves none out.
+// chance leaves none out. Some make the move at the beginning of the node's term, before it has committed an entry.
 func (t *try) focus() {
 	in := t.inquiry
 	move := in.likelyMoves[in.focused%len(in.likelyMoves)]
@@ -138,10 +138,13 @@ func (t *try) focus() {
 	if nodes == nil || t.chance.OneIn(3) {
 		nodes = t.shuffled(in.from.Where(isAny))
 	}
-	rests := t.chance.OneIn(2)
+	rests, inNewTerm := t.chance.OneIn(2), t.chance.OneIn(4)
 	for _, id := range nodes {
 		if t.lab.View().Node(id) == nil {
 			id = t.someNode()
+		}
+		if inNewTerm {
+			t.electAnew(id)
 		}
 		if move.play(t, id); rests {
 			t.settle()

@@ -18,13 +18,15 @@ const (
 	missed
 )
 
-// judge evaluates both conditions.
+// judge evaluates the conditions.
 func (in *inquiry) judge(v *view.View) (verdict, error) {
 	if is, err := holds(in.Wanted, v); is || err != nil {
 		return reached, err
 	}
-	if is, err := holds(in.Before, v); is || err != nil {
-		return missed, err
+	for _, end := range []*condition.Condition{in.Before, in.detourBegins} {
+		if is, err := holds(end, v); is || err != nil {
+			return missed, err
+		}
 	}
 	return undecided, nil
 }
@@ -69,6 +71,9 @@ type lineWatch struct {
 // step judges a new step. The line goes on after the condition has come true, because a whole line is easier to read.
 func (w *lineWatch) step(number int) error {
 	s := w.player.lab.Step(number)
+	if w.player.onStep != nil {
+		w.player.onStep(s)
+	}
 	if w.isUseless(w.player.lab, s) {
 		w.verdict = cmp.Or(w.verdict, missed)
 		return errMissed

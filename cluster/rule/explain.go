@@ -226,7 +226,8 @@ var descriptions = [count]description{
 		effect:  "violates leader-completeness and durability",
 		text: "A voter must compare the terms of the last entries first, and the lengths only if the terms are equal " +
 			"(isUpToDate in raft/log.go). A leader that is cut off can append many entries that are never committed. Here " +
-			"its long log wins against a shorter one with committed entries.",
+			"its long log wins against a shorter one with committed entries. A log of the same length is enough, " +
+			"because a voter only refuses a shorter one.",
 	},
 	VoteTwice: {
 		name:    "vote-twice",

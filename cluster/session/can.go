@@ -52,6 +52,7 @@ func (s *Session) can(b *branch, a command.Args) (say.Sayer, error) {
 	if names := namesComment(from); names != "" {
 		way.Append(say.Line("  %s", names))
 	}
+	way.Append(answer.Story)
 	if answer.EndsFault {
 		way.Paragraph(say.Word("This script ends a crash, a stall or a fault of the network that the lab has now. The tries that kept all of them found nothing."))
 	}

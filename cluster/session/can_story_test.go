@@ -1,0 +1,61 @@
+package session
+
+import (
+	"strings"
+	"testing"
+
+	"raftviz/cluster/say"
+)
+
+// tell returns the answer to a question after some lines, with single blanks in place of its line breaks.
+func tell(t *testing.T, setup, question string) string {
+	t.Helper()
+	output, err := newSession(t, strings.Split(setup, "; ")...).Do(question)
+	if _, isWay := output.(*Way); err != nil || !isWay {
+		t.Fatalf("%s: the answer is %v, and the error %v", question, output, err)
+	}
+	return strings.Join(strings.Fields(say.English(output)), " ")
+}
+
+func TestAYesTellsTheVotesAndTheOverwrites(t *testing.T) {
+	got := tell(t, "cluster nodes=5; given logs=1,2,4 | 1,2 | 1,2 | 1 | 1,3", "can entry(2, 2).term == 3")
+	const want = "yes, with this script from step 0: campaign 5 settle " +
+		"n5 wins term 5 with a log that ends at 3/2. " +
+		"It gets the vote of n2, n3 and n4, because its last term is higher. " +
+		"n1 refuses to vote for n5: its log ends at 4/3, and that of n5 only at 3/2. " +
+		"n5 overwrites 2/2 with 3/2 on n1, n2 and n3. " +
+		"This also removes the rest of the log of n1."
+	if got != want {
+		t.Errorf("got  %s\nwant %s", got, want)
+	}
+}
+
+func TestAYesNamesItsDetours(t *testing.T) {
+	const (
+		led     = "settle; campaign 1; settle"
+		lagging = led + "; isolate 3; put x 1; settle; heal"
+		learner = "cluster nodes=4 index=1 voters=1,2,3 learners=4"
+		forbid  = "To forbid that, ask with: "
+	)
+	for _, tt := range []struct{ name, setup, question, want, unwanted string }{
+		{"catch-up", "given logs=1,1 | 1,1 | 1", "can leader == 3", "and the log changes. " + forbid + "before leader != 0", "without="},
+		{"learner", learner, "can leader == 4", "promotes n4 from learner to voter. " + forbid + "without=add,", "present log"},
+		{"new member", led, "can leader == 4", "changes the members: voters=(n1 n2 n3 n4)", "next leader"},
+		{"repair", lagging, "can leader == 3", "the script first repairs it. " + forbid + "before node(3).last != 4", "leads first"},
+		{"a second search avoids the detour", led, "can len(ready(3).entries) > 1 && len(ready(3).committedEntries) > 1", "yes", forbid},
+		{"the winner leads twice", "cluster nodes=1", "can leader == 1 && node(1).last > 2 && term > 2", "n1 wins term 3", forbid},
+		{"direct", "given logs=1,1 | 1,1 | 1", "can leader == 2", "n2 wins term 2", forbid},
+		{"a candidate that is not behind", "given logs=1 | 1 | 1", "can leader == 2 && entry(2, 3).term == 3", "n2 wins", "present log"},
+		{"asked for the change", led, "can 4 in node(2).voters", "add 4", forbid},
+		{"the user's change", led + "; add 4", "can leader == 4", "n4 wins", "members"},
+		{"the goal is no election", "given logs=1,1 | 1,1 | 1", "can node(3).commit > 3 && term == 3", "wins", forbid},
+		{"violation", "violate vote-for-any-log", "can len(violations) > 0", "Raft would reject it", forbid},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			t.Parallel()
+			if got := tell(t, tt.setup, tt.question); !strings.Contains(got, tt.want) || strings.Contains(got, tt.unwanted) {
+				t.Errorf("the answer is %s", got)
+			}
+		})
+	}
+}
