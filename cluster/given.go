@@ -107,6 +107,7 @@ func (l *Lab) startGiven(id view.NodeID) error {
 func (l *Lab) beginAfterGiven() {
 	l.commands = slices.Clip(l.given.Commands)
 	l.recorder.safety.SetGivenTerm(l.given.LastTerm())
+	l.recorder.safety.SetGivenDoubt(l.given.DoubtfulCommit())
 }
 
 // addFirstMembers sets the configuration at index 0, if no entries of the cluster list its first members. A node that

@@ -21,7 +21,8 @@ var canSpec = &Spec{
 	Summary: "search with the real nodes for a way to make a condition true",
 	Help: `"can" tries elections, requests, faults, snapshots and changes of members from the shown step. A try ends when the ` +
 		`condition after "before" holds and the first one does not. A condition on a missing entry is false. The answer is ` +
-		`"yes" with a script, or "not found", which does not prove that it is impossible. The cluster does not change.`,
+		`"yes" with a script, "no" with a proof, or "not found", which proves nothing. It can prove that a node is not the next ` +
+		`leader, and that an entry is not overwritten. The cluster does not change.`,
 	Examples: []string{"can leader == 3 before leader != 0", "can entry(1, 3).term == 3"},
 	traits:   traits{onNodes, SearchesFuture, keepsClock, causesNoFault},
 	Look: func(*cluster.Lab, int, Args) (say.Sayer, error) { // only a session can replay

@@ -6,7 +6,9 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/condition"
+	"raftviz/cluster/internal/given"
 	"raftviz/cluster/internal/pin"
+	"raftviz/cluster/internal/proof"
 	"raftviz/cluster/record"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -169,8 +171,22 @@ func properties(l *cluster.Lab, at int) *say.Table {
 	if len(l.Breaches(at)) == 0 && !l.Recorded() {
 		t.Row(name, say.New("no node of this process has breached it"))
 	}
+	if l.Given().Exists() {
+		t.Row(say.New("  %s", say.Word("given logs")), originOf(l.Given()))
+	}
 	t.Row(say.New("  %s", say.Word("availability")), why.Progress(l.Kept(), at))
 	return &t
+}
+
+// originOf says whether a run of Raft can produce given logs.
+func originOf(s given.State) *say.Text {
+	switch verdict, reason := s.Arises(); verdict {
+	case proof.Possible:
+		return say.New("can arise in a run of Raft")
+	case proof.Impossible:
+		return say.New("cannot arise. %s", reason)
+	}
+	return say.New("not decided: the test is exact only up to five nodes")
 }
 
 // HasForecast reports whether the command asks if the cluster can commit. A session then tries that on a replay.

@@ -90,6 +90,13 @@ func (s *Spec) OnlyRunsSchedule() bool {
 // SetsBehaviour reports whether the command changes how nodes follow the Ready contract.
 func (s *Spec) SetsBehaviour() bool { return s.Does(BreaksRule, ObeysRule, SetsLoop) }
 
+// LeavesRaft reports whether the command can break an assumption of Raft: that nodes keep its rules, their disks and their
+// members, and that no ID is used twice.
+func (c Command) LeavesRaft() bool {
+	c = c.Whole()
+	return c.Spec.Does(BreaksRule, SetsLoop, LosesFiles) || c.Args["alone"] == true || c.Args["again"] == true
+}
+
 // MovesClock reports whether the command can move the virtual clock without making a step.
 func (s *Spec) MovesClock() bool { return s.clock == movesClock }
 

@@ -264,7 +264,7 @@ func (c *Checker) report(v view.Violation) {
 	v.Steps[1] = c.now.Step
 	v.Cause = c.unsaved.causeOf(&v)
 	if v.Cause == nil && !c.unsaved.hasOtherCause {
-		v.Cause = c.given.cause
+		v.Cause = c.given.causeOf(&v)
 	}
 	if v.Cause == nil {
 		v.Cause = c.deviations.causeOf(&v)

@@ -8,8 +8,8 @@ import (
 	"raftviz/cluster/view"
 )
 
-// Warnings returns an *Error for each cluster of the script whose given state allows a second leader in the term of a given
-// entry. It runs no command, and leaves refused states to the run.
+// Warnings returns an *Error for each cluster of the script whose given state Raft cannot reach.
+// It runs no command, and leaves refused states to the run.
 func (s *Script) Warnings() (all []error) {
 	for _, c := range s.givenClusters() {
 		if warning := c.warning(); warning != nil {

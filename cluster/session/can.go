@@ -31,6 +31,9 @@ func (s *Session) can(b *branch, a command.Args) (say.Sayer, error) {
 	}
 	var q explore.Question
 	q.Wanted, q.Before = command.Question(a)
+	if no := b.refute(q.Wanted, q.Before); no != nil {
+		return no, nil
+	}
 	q.Admits = func(c command.Command, faults int) bool { return command.Admit(a, c, faults) == nil }
 	from := &b.lab.Step(b.at()).View
 	answer, err := s.Ask(q)

@@ -59,7 +59,7 @@ func TestTheWarningAboutGivenTermsAgreesWithTheNodes(t *testing.T) {
 		for id := range nodes {
 			wins = wins || winsTerm(t, s, view.NodeID(id+1), 3)
 		}
-		if warning := s.Lab().Given().Warning(); wins != (warning != nil) {
+		if warning := s.Lab().Given().Warning(); wins != strings.Contains(warning.String(), "second leader") {
 			t.Errorf("%q: a node wins term 3: %v; the warning is %v", lines, wins, warning)
 		}
 		warned[wins]++

@@ -110,7 +110,7 @@ func (s State) withNode(n Node) (State, error) {
 		err = cmp.Or(err, checkMatching(other, n), checkLeaders(other, n))
 	}
 	s.nodes = append(others, n)
-	if err == nil && len(s.nodes) == len(s.members) {
+	if err == nil && s.isComplete() {
 		err = s.CheckCommits()
 	}
 	return s, err

@@ -2,7 +2,7 @@ package screen
 
 import "raftviz/cluster/command"
 
-// warnOfGivenTerms says in the status row if the given state of the cluster allows a second leader in a term.
+// warnOfGivenTerms says in the status row if Raft cannot reach the given state of the cluster.
 func (m *Model) warnOfGivenTerms() {
 	if m.trace.lab != nil {
 		m.status.Note = m.joined(m.Say(m.trace.lab.Given().Warning()), m.status.Note)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"io"
 	"slices"
+	"strings"
 
 	"raftviz/cluster/report"
 	"raftviz/cluster/say"
@@ -68,8 +69,12 @@ func checkChecks() checks {
 		"violated in step %d: %s":                 fact(func(s *statement) bool { return s.violationOfRow().Steps[1] == s.int(0) }),
 		"step %d: %s":                             fact(isBreachStep),
 		"no node of this process has breached it": fact(func(s *statement) bool { return len(s.eventsOf(view.Breached)) == 0 }),
+		// The tests of package proof compare these verdicts with a search through all runs.
+		"can arise in a run of Raft":                           fact(func(s *statement) bool { return len(s.lab.Step(0).Nodes) <= 5 && !warnsOfLogs(s) }),
+		"cannot arise. %s":                                     fact(warnsOfLogs),
+		"not decided: the test is exact only up to five nodes": fact(func(s *statement) bool { return len(s.lab.Step(0).Nodes) > 5 }),
 	}.and(
-		wording("  %s", "  %v", "%s", "Ready contract", "availability"),
+		wording("  %s", "  %v", "%s", "Ready contract", "availability", "given logs"),
 		// These are errors of the commands expect, happened, until and violated. They only repeat the user's own condition.
 		wording("%s: %s: %s", "%v holds", "%v was violated", "does not hold", "never held", "no property was violated", "%v; %w"),
 		wording("%v is checked only in recordings", "name its consequence, such as election-safety"),
@@ -93,4 +98,8 @@ func summaryChecks() checks {
 			return s.text(0) == say.English(say.Join(found, ", "))
 		}),
 	}.and(wording(", ", "%s"), elsewhere("the steps show no violation, but see the loss of the repair"))
+}
+
+func warnsOfLogs(s *statement) bool {
+	return strings.Contains(s.lab.Given().Warning().String(), "no run of Raft can produce")
 }

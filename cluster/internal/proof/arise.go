@@ -1,0 +1,201 @@
+package proof
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftviz/cluster/say"
+)
+
+// This file decides whether a run of Raft can produce some logs. It assumes the rules of the Raft paper, fixed members, and
+// no lost disk. Any such run can be reordered term by term. In a term, a leader wins with the logs that the nodes had before
+// it. Then each other node keeps its log, or gets a prefix of the leader's that it lacked.
+
+// Log has the term of each entry, from index 1.
+type Log []uint64
+
+// String returns the log as the command "given" takes it.
+func (l Log) String() string {
+	if len(l) == 0 {
+		return "-"
+	}
+	return strings.Join(say.Each(l, func(term uint64) string { return strconv.FormatUint(term, 10) }), ",")
+}
+
+func (l Log) end() position {
+	if len(l) == 0 {
+		return position{}
+	}
+	return position{l[len(l)-1], uint64(len(l))}
+}
+
+// before returns the entries with a lower term.
+func (l Log) before(term uint64) Log {
+	end, _ := slices.BinarySearch(l, term)
+	return l[:end]
+}
+
+// isPrefixOf needs to compare only one entry, because of Log Matching.
+func (l Log) isPrefixOf(other Log) bool {
+	return len(l) <= len(other) && l.end() == other[:len(l)].end()
+}
+
+// Verdict says whether logs can arise.
+type Verdict uint8
+
+const (
+	Undecided Verdict = iota
+	Possible
+	Impossible
+)
+
+// maxExactNodes is the size up to which undoing the terms finds each run. In a larger cluster, a run can need entries that
+// were overwritten later.
+const maxExactNodes = 5
+
+// Arises decides whether a run can produce these logs, one for each voter. They must obey Log Matching, and each term must
+// begin at one index. reason is set for Impossible.
+func Arises(logs []Log) (_ Verdict, reason *say.Text) {
+	if reason := fork(logs); reason != nil {
+		return Impossible, reason
+	}
+	if len(logs) > maxExactNodes {
+		return Undecided, nil
+	}
+	// Each useful term without entries empties a log, so one such term for each node is enough.
+	u := undoing{quorum: quorumOf(logs)}
+	if u.undo(logs, lastTerm(logs)+uint64(len(logs))) {
+		return Possible, nil
+	}
+	return Impossible, u.reason()
+}
+
+func quorumOf(logs []Log) int { return len(logs)/2 + 1 }
+
+func lastTerm(logs []Log) (term uint64) {
+	for _, l := range logs {
+		term = max(term, l.end().term)
+	}
+	return term
+}
+
+// fork looks for a leader that too many branches were newer than. An entry that still exists has always been on some node.
+// Two branches cannot share a node, and each such node has refused its vote. This holds for any number of nodes.
+func fork(logs []Log) *say.Text {
+	checked := map[uint64]bool{}
+	for _, l := range logs {
+		for _, term := range l {
+			if checked[term] {
+				continue
+			}
+			checked[term] = true
+			base := l.before(term)
+			newer := branches(logs, term, base)
+			switch votes := len(logs) - len(newer); {
+			case votes >= quorumOf(logs):
+			case len(newer) == 1:
+				return say.New("The leader of term %d had the log %v. The newer log %v existed then, so it got at most %d of the %d votes that it needs.",
+					term, base, newer[0], votes, quorumOf(logs))
+			default:
+				return say.New("The leader of term %d had the log %v. The newer logs %s existed then, each on another node, so it got at most %d of the %d votes that it needs.",
+					term, base, and(newer), votes, quorumOf(logs))
+			}
+		}
+	}
+	return nil
+}
+
+// branches returns the logs from before a term that are newer than base, without those that are a prefix of another one.
+func branches(logs []Log, term uint64, base Log) (found []Log) {
+	for _, l := range logs {
+		old := l.before(term)
+		if !old.end().isNewerThan(base.end()) || slices.ContainsFunc(found, old.isPrefixOf) {
+			continue
+		}
+		found = append(slices.DeleteFunc(found, func(shorter Log) bool { return shorter.isPrefixOf(old) }), old)
+	}
+	return found
+}
+
+// undoing searches for a run backwards, from the newest term on.
+type undoing struct {
+	quorum int
+	// defeats has the election at which each try has ended.
+	defeats []defeat
+}
+
+// defeat is an election that the leader of a term with entries cannot have won.
+type defeat struct {
+	term  uint64
+	log   Log
+	votes int
+}
+
+// undo reports whether the terms up to top can produce the logs.
+func (u *undoing) undo(logs []Log, top uint64) bool {
+	term := lastTerm(logs)
+	if term == 0 {
+		return true
+	}
+	leader := 0 // the node with the most entries of the term can be its leader
+	for i, l := range logs {
+		if l.end().isNewerThan(logs[leader].end()) {
+			leader = i
+		}
+	}
+	if before, votes := undoTerm(logs, leader, term); votes < u.quorum {
+		u.defeats = append(u.defeats, defeat{term, before[leader], votes})
+	} else if u.undo(before, term-1) {
+		return true
+	}
+	return top > term && u.undoTermWithoutEntries(logs, top)
+}
+
+// undoTermWithoutEntries tries each node as the leader of a term that has left no entry.
+func (u *undoing) undoTermWithoutEntries(logs []Log, term uint64) bool {
+	for leader := range logs {
+		before, votes := undoTerm(logs, leader, term)
+		hasSpreadEntries := !slices.EqualFunc(before, logs, func(a, b Log) bool { return len(a) == len(b) })
+		if hasSpreadEntries && votes >= u.quorum && u.undo(before, term-1) {
+			return true
+		}
+	}
+	return false
+}
+
+// undoTerm returns the logs before a term, and the votes that they give its leader. Each prefix of the leader's log can have
+// arrived in this term. It becomes empty, because an empty log votes for anyone.
+func undoTerm(logs []Log, leader int, term uint64) (before []Log, votes int) {
+	own := logs[leader].before(term)
+	for i, l := range logs {
+		switch {
+		case i == leader:
+			l = own
+		case l.isPrefixOf(logs[leader]):
+			l = nil
+		}
+		if !l.end().isNewerThan(own.end()) {
+			votes++
+		}
+		before = append(before, l)
+	}
+	return before, votes
+}
+
+// reason names the oldest election that a try has reached, with its best result.
+func (u *undoing) reason() *say.Text {
+	best := slices.MinFunc(u.defeats, func(a, b defeat) int { return cmp.Or(cmp.Compare(a.term, b.term), cmp.Compare(b.votes, a.votes)) })
+	return say.New("The leader of term %d had the log %v. Whoever led the later terms, the other logs were too new then, so it got at most %d of the %d votes that it needs.",
+		best.term, best.log, best.votes, u.quorum)
+}
+
+// and joins a list for a sentence: "n1, n2 and n3".
+func and[T any](items []T) say.Sayer {
+	last := len(items) - 1
+	if last == 0 {
+		return say.New("%v", items[0])
+	}
+	return say.New("%s and %v", say.Join(items[:last], ", "), items[last])
+}
