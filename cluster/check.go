@@ -45,6 +45,10 @@ func (l *Lab) Linearizable(at int) []*view.Violation {
 	return l.recorder.safety.Linearizable(at)
 }
 
+// LostCommit returns a violation of durability up to step number `at` that is in no step, nil for none: see
+// safety.Checker.LostCommit.
+func (l *Lab) LostCommit(at int) *view.Violation { return l.recorder.safety.LostCommit(at) }
+
 // Operations returns the number of puts and reads that Linearizable checks. It is 0 if any member
 // runs in another process.
 func (l *Lab) Operations(at int) int {

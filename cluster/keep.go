@@ -150,5 +150,6 @@ func (r *recorder) append(s *view.Step) {
 		r.safety.ForgetEntries(r.history.Step(0))
 	} else {
 		r.safety.Forget(r.history.Step(0))
+		r.newestPuts.forget(r.history.Oldest())
 	}
 }

@@ -34,6 +34,7 @@ type recorder struct {
 	// violations are all violations so far. Steps share the slice.
 	violations []*view.Violation
 	committed  view.Committed
+	newestPuts newestPuts
 	// timing is shared by all steps between rounds of ticks. inRound has those within a round, by their field Ticked.
 	timing  *view.Timing
 	inRound map[view.NodeID]*view.Timing
@@ -59,6 +60,7 @@ func (l *Lab) record(s view.Step) error {
 	r := &l.recorder
 	l.mode.beforeStep()
 	l.noteFiles()
+	l.noteAnswers()
 	for _, n := range r.changed {
 		r.committed = r.committed.With(n)
 	}
@@ -108,9 +110,12 @@ func stageless(s *view.Step) *view.StagelessReady {
 }
 
 // leaveRaft makes View.RunsRaft false from the current step on.
-func (r *recorder) leaveRaft() {
+func (r *recorder) leaveRaft() { r.changeTiming().Deviates = true }
+
+// changeTiming returns the Timing of the current step and the later ones, which no earlier step shares.
+func (r *recorder) changeTiming() *view.Timing {
 	r.timing, r.inRound = new(*r.timing), nil
-	r.timing.Deviates = true
+	return r.timing
 }
 
 // timingAfter returns the Timing of a step in which the round of ticks has got to a node.

@@ -130,6 +130,9 @@ func firstViolation(l *cluster.Lab, at int, p view.Property) *view.Violation {
 			return v
 		}
 	}
+	if p == view.Durability {
+		return l.LostCommit(at)
+	}
 	return nil
 }
 

@@ -171,10 +171,11 @@ var historySpecs = []*Spec{
 	},
 	{
 		Name:    "continue",
-		Params:  []Param{{Word: "within", Name: "TICKS", Type: number(1, maxTicks), Optional: true, Default: 1000}},
+		Params:  []Param{{Word: "within", Name: "TICKS", Type: number(1, maxTicks), Optional: true}},
 		Summary: "go forward to the next breakpoint or watch",
-		Help: `It first goes through the recorded steps. After the newest one, a lab runs for at most TICKS ticks, ` +
-			`as with "run TICKS settled", and a live cluster resumes. Without breakpoints, a lab stays at its newest step.`,
+		Help: `It first goes through the recorded steps. After the newest one, it runs for at most TICKS ticks, ` +
+			`as with "run TICKS settled". Without "within", a lab runs for at most 1000 ticks, and a live cluster resumes. ` +
+			`Without breakpoints, a lab stays at its newest step.`,
 		Examples: []string{"continue", "continue within 50"},
 		traits:   traits{onAnySteps, ownEffect, movesClock, causesNoFault},
 	},

@@ -177,6 +177,9 @@ var lookingSpecs = []*Spec{
 				text.Linef("%s", c.Text)
 			}
 			text.Append(show.Trace(story))
+			if joint := stillJoint(story, &l.Step(at).View); joint != nil {
+				text.Paragraph(joint)
+			}
 			return &text, nil
 		},
 	},

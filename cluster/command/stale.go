@@ -1,11 +1,8 @@
 package command
 
 import (
-	"iter"
-
 	"raftviz/cluster"
 	"raftviz/cluster/say"
-	"raftviz/cluster/view"
 )
 
 var staleSpec = &Spec{
@@ -17,10 +14,8 @@ var staleSpec = &Spec{
 	traits:   traits{onNodes, SearchesGets, keepsClock, causesNoFault},
 	Checks:   true,
 	Look: func(l *cluster.Lab, at int, _ Args) (say.Sayer, error) {
-		for step := l.Oldest(); step <= at; step++ {
-			if getsStale(l, step) {
-				return nil, nil
-			}
+		if t := l.Step(at).Timing; t != nil && t.StaleGet > 0 {
+			return nil, nil
 		}
 		return nil, NewUnmet("got-stale", say.New("does not hold"), say.New("steps %d-%d have no such get", l.Oldest(), at))
 	},
@@ -28,26 +23,6 @@ var staleSpec = &Spec{
 
 // getsStale reports whether a step answers a get with a stale value.
 func getsStale(l *cluster.Lab, step int) bool {
-	s := l.Step(step)
-	for i := range s.Events {
-		if e := &s.Events[i]; e.Kind == view.Got {
-			return e.Subject.(*view.Request).MissedPut(s.View.Node(e.Node).Applied, acknowledgedPuts(l, step)) != nil
-		}
-	}
-	return false
-}
-
-// acknowledgedPuts returns the puts that were acknowledged before a step.
-func acknowledgedPuts(l *cluster.Lab, before int) iter.Seq[view.AcknowledgedPut] {
-	return func(yield func(view.AcknowledgedPut) bool) {
-		for step := l.Oldest(); step < before; step++ {
-			for _, e := range l.Step(step).Events {
-				r, _ := e.Subject.(*view.Request)
-				isPut := e.Kind == view.Acknowledged && r.Kind == view.PutRequest
-				if isPut && !yield(view.AcknowledgedPut{Put: r, Index: e.Index, Step: step}) {
-					return
-				}
-			}
-		}
-	}
+	t := l.Step(step).Timing
+	return t != nil && step > 0 && t.StaleGet == step
 }

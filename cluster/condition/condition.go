@@ -26,7 +26,8 @@ const maxLength = 4096
 // Condition is a compiled condition. It caches values of the last view, so that it is fast enough
 // to be evaluated after every step. It is not safe for concurrent use.
 type Condition struct {
-	text string
+	text    string
+	warning *say.Text
 	// evaluator is nil before the first evaluation, because a long script has many conditions.
 	*evaluator
 }
@@ -70,10 +71,11 @@ func Compile(text string) (*Condition, error) {
 	case len(text) > maxLength:
 		return nil, say.Errorf("the condition is too long; at most %d bytes are allowed", maxLength)
 	}
-	if _, err := newEvaluator(text, expr.AsBool()); err != nil {
+	e, err := newEvaluator(text, expr.AsBool())
+	if err != nil {
 		return nil, err
 	}
-	return &Condition{text: text}, nil
+	return &Condition{text: text, warning: e.reader.warning}, nil
 }
 
 func newEvaluator(text string, options ...expr.Option) (e *evaluator, err error) {
@@ -90,7 +92,7 @@ func newEvaluator(text string, options ...expr.Option) (e *evaluator, err error)
 
 // Fresh returns the same condition without cached values. A command that is kept evaluates a fresh one, so that it does
 // not keep a view in memory.
-func (c *Condition) Fresh() *Condition { return &Condition{text: c.text} }
+func (c *Condition) Fresh() *Condition { return &Condition{text: c.text, warning: c.warning} }
 
 // begin prepares an evaluation in v.
 func (c *Condition) begin(v *view.View) {

@@ -72,6 +72,8 @@ func rephrase(message string) *say.Text {
 		return say.New("unexpected =; write == to compare")
 	case strings.HasPrefix(message, "unrecognized character") && strings.ContainsAny(message, "“”‘’"):
 		return say.New(`this quote is curly; write a text between two "`)
+	case message == "unknown name got":
+		return say.New(`unknown name "got"; in a condition, write gotStale for got-stale`)
 	case message == "literal not terminated":
 		return say.New("a quote is not closed")
 	case strings.HasPrefix(message, "invalid integer literal") && strings.HasSuffix(message, "value out of range"):

@@ -11,7 +11,8 @@ import (
 
 // Expression is like a Condition, but its value can have any type. It is not safe for concurrent use.
 type Expression struct {
-	text string
+	text    string
+	warning *say.Text
 	// evaluator is nil before the first evaluation.
 	*evaluator
 }
@@ -25,14 +26,15 @@ func CompileExpression(text string) (*Expression, error) {
 	case len(text) > maxLength:
 		return nil, say.Errorf("the expression is too long; at most %d bytes are allowed", maxLength)
 	}
-	if _, err := newEvaluator(text); err != nil {
+	e, err := newEvaluator(text)
+	if err != nil {
 		return nil, err
 	}
-	return &Expression{text: text}, nil
+	return &Expression{text: text, warning: e.reader.warning}, nil
 }
 
 // Fresh returns the same expression without cached values: see Condition.Fresh.
-func (x *Expression) Fresh() *Expression { return &Expression{text: x.text} }
+func (x *Expression) Fresh() *Expression { return &Expression{text: x.text, warning: x.warning} }
 
 // String returns the expression's text.
 func (x *Expression) String() string { return x.text }

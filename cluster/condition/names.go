@@ -22,6 +22,7 @@ type env struct {
 	Messages   []message `expr:"messages" doc:"the messages in flight, oldest first"`
 	Violations []string  `expr:"violations" doc:"the names of the violated safety properties"`
 	Broken     []string  `expr:"broken" doc:"the names of the rules that a node breaks on purpose"`
+	GotStale   bool      `expr:"gotStale" doc:"whether a get has returned a stale value so far, as for the command got-stale"`
 }
 
 // node is the value of node(N). Its own fields replace those of record.Node that have the same name in

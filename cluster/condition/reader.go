@@ -28,6 +28,8 @@ type reader struct {
 	// wrongNode is the error for a number in the condition that no node can have, as in node(12).
 	// It is nil if there is none.
 	wrongNode error
+	// warning is the result of Condition.Warning.
+	warning *say.Text
 	// uncalled counts the names ready and readies that are not followed by an argument.
 	uncalled int
 	env      env
@@ -75,7 +77,7 @@ func (s shadowing) Visit(n *ast.Node) {
 	}
 }
 
-// Visit implements ast.Visitor. It sets r.used and r.wrongNode, and does not change the condition.
+// Visit implements ast.Visitor. It sets r.used, r.wrongNode and r.warning, and does not change the condition.
 func (r *reader) Visit(n *ast.Node) {
 	switch n := (*n).(type) {
 	case *ast.IdentifierNode:
@@ -89,6 +91,8 @@ func (r *reader) Visit(n *ast.Node) {
 		}
 	case *ast.StringNode:
 		r.used[n.Value] = true
+	case *ast.BinaryNode:
+		r.warning = cmp.Or(r.warning, nilWarning(n))
 	case *ast.CallNode:
 		callee, ok := n.Callee.(*ast.IdentifierNode)
 		if !ok || len(n.Arguments) == 0 || !slices.Contains(takesNode, callee.Value) {
@@ -126,6 +130,7 @@ func (r *reader) read(v *view.View) {
 		Tick: v.Tick, Step: v.Step, Leader: v.Number(v.KnownLeader()), Term: int(v.Term()),
 		Leaders:  say.Each(v.Leaders(), v.Number),
 		Messages: []message{}, Violations: say.Each(v.Violated(), view.Property.String),
+		GotStale: v.Timing != nil && v.Timing.StaleGet > 0,
 	}
 	if r.used["available"] {
 		r.env.Available = why.AvailabilityOf(v).State == why.Available

@@ -79,9 +79,13 @@ func (t *try) readAfterPut(id view.NodeID) {
 	t.write(write{key: usualKey}, leader)
 	t.untilCommit(leader)
 	t.command("settle %d", leader)
+	request := "read"
+	if t.inquiry.clues.mentions("gotStale") {
+		request = "get"
+	}
 	for _, n := range t.lab.View().Nodes {
 		if n.ID == id || isLeader(n) && n.ID != leader {
-			t.command("read %s via %d", usualKey, n.ID)
+			t.command("%s %s via %d", request, usualKey, n.ID)
 		}
 	}
 }

@@ -48,7 +48,7 @@ var tryMoves = []tryMove{
 	{1, (*try).putVia, "put x 1", "MsgProp"},
 	{2, (*try).putOnSome, "put x 1", ofLogs},
 	{1, (*try).read, "read x", ofReads},
-	{1, (*try).readAfterPut, "read x", ofReads + "violations"},
+	{1, (*try).readAfterPut, "read x", ofReads + "violations gotStale"},
 	{2, (*try).fallBehind, "put x 1", ofSnapshots + "violations reject probe entries committedEntries"},
 	{1, (*try).compact, "compact 1 1", ofSnapshots},
 	{1, (*try).snapshot, "snapshot 1", ofSnapshots},

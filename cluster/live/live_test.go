@@ -426,3 +426,21 @@ func TestMemberZeroIsNotSaved(t *testing.T) {
 		m.learn(raftpb.ConfChange{Type: raftpb.ConfChangeAddNode, Context: []byte("http://127.0.0.1:1")}.AsV2())
 	}
 }
+
+func TestContinueWithinPausesAfterItsTicks(t *testing.T) {
+	t.Parallel()
+	f := startSteady(t, nil)
+	for _, first := range []string{"breakpoint leader == 9", "resume"} {
+		f.do(first)
+		before := f.cluster.Lab().View().Tick
+		output := f.do("continue within 5")
+		paused, _ := f.cluster.Lab().Live().Paused()
+		if ticks := f.cluster.Lab().View().Tick - before; !paused || ticks < 5 || !strings.Contains(output, "within 5 ticks") {
+			t.Errorf("after %s: paused is %v after %d ticks, and the output is %q", first, paused, ticks, output)
+		}
+	}
+	f.do("continue")
+	if paused, _ := f.cluster.Lab().Live().Paused(); paused {
+		t.Error("continue without a limit has not resumed the cluster")
+	}
+}

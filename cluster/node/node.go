@@ -180,9 +180,9 @@ func (n *Node) Step(m raftpb.Message) (dropped, err error) {
 	}
 	lease, answers := n.leaseLeft(&m), n.raw.Answers() // before Step changes the state
 	if n.concernsReads(&m) {
-		dropped = n.dropped(n.stepRead(m))
+		dropped = n.dropped(n.stepRead(m), nil)
 	} else {
-		dropped = n.dropped(n.raw.Step(m))
+		dropped = n.dropped(n.raw.Step(m), m.Entries)
 	}
 	n.proposal = nil
 	n.observeHigherTerm(&m)
@@ -223,7 +223,7 @@ func (n *Node) Propose(data []byte) (dropped, err error) {
 // or drops all of them together (stepLeader and stepFollower in raft.go).
 func (n *Node) ProposeAll(entries []raftpb.Entry) (dropped, err error) {
 	defer n.observe(&err)
-	return n.dropped(n.raw.Step(raftpb.Message{Type: raftpb.MsgProp, From: uint64(n.cfg.ID), Entries: entries})), nil
+	return n.dropped(n.raw.Step(raftpb.Message{Type: raftpb.MsgProp, From: uint64(n.cfg.ID), Entries: entries}), entries), nil
 }
 
 // ProposeConfChange proposes a configuration change. dropped is the reason if raft drops it. If
@@ -236,7 +236,7 @@ func (n *Node) ProposeConfChange(cc raftpb.ConfChangeI) (dropped, err error) {
 	}
 	// RawNode.ProposeConfChange steps the same message.
 	n.proposal = []raftpb.Entry{{Type: kind, Data: data}}
-	dropped = n.dropped(n.raw.Step(raftpb.Message{Type: raftpb.MsgProp, Entries: n.proposal}))
+	dropped = n.dropped(n.raw.Step(raftpb.Message{Type: raftpb.MsgProp, Entries: n.proposal}), n.proposal)
 	n.proposal = nil
 	return dropped, nil
 }

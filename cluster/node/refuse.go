@@ -23,8 +23,8 @@ func (n *Node) deciding() (view.Node, view.Timing) {
 
 // dropped replaces raft's error for a dropped proposal or message with one that has the reason.
 // raft has one error for several reasons (stepLeader, stepCandidate and stepFollower in raft.go).
-// It returns nil for nil.
-func (n *Node) dropped(err error) error {
+// It returns nil for nil. proposal has the entries of the message.
+func (n *Node) dropped(err error, proposal []raftpb.Entry) error {
 	s := &n.seen
 	switch {
 	case errors.Is(err, raft.ErrStepPeerNotFound):
@@ -42,12 +42,24 @@ func (n *Node) dropped(err error) error {
 		return say.Errorf("%v leads, but was removed from the configuration, so it takes no proposals", n.cfg.ID)
 	case denial == view.DeniedByTransfer:
 		return say.Errorf("%v transfers its leadership to %v", n.cfg.ID, state.Transferee)
-	case s.commit == s.log.Last() && n.threads != nil:
-		return say.Errorf("%v has too many committed entries that its apply thread has not reported (MaxUncommittedEntriesSize)", n.cfg.ID)
-	case s.commit == s.log.Last(): // raft counts an entry until Advance
-		return say.Errorf("%v has too many committed entries for which it has not called Advance (MaxUncommittedEntriesSize)", n.cfg.ID)
 	}
-	return say.Errorf("%v has too many entries that are not committed (MaxUncommittedEntriesSize)", n.cfg.ID)
+	bytes := 0
+	for i := range proposal {
+		bytes += len(proposal[i].Data)
+	}
+	return say.Errorf("%s: raft counts %d bytes, the proposal has %d, and the limit is %d",
+		n.tooManyEntries(), state.Backlog.UncommittedBytes, bytes, timing.UncommittedBytes)
+}
+
+// tooManyEntries names the entries that a leader counts towards its limit of uncommitted bytes.
+func (n *Node) tooManyEntries() *say.Text {
+	switch s := &n.seen; {
+	case s.commit == s.log.Last() && n.threads != nil:
+		return say.New("%v has too many committed entries that its apply thread has not reported (MaxUncommittedEntriesSize)", n.cfg.ID)
+	case s.commit == s.log.Last(): // raft counts an entry until Advance
+		return say.New("%v has too many committed entries for which it has not called Advance (MaxUncommittedEntriesSize)", n.cfg.ID)
+	}
+	return say.New("%v has too many entries that are not committed (MaxUncommittedEntriesSize)", n.cfg.ID)
 }
 
 // Accepts reports whether raft would certainly append or forward a proposal of this size, also after the node has

@@ -13,7 +13,7 @@ import (
 // (increaseUncommittedSize in raft.go).
 func TestAProposalIsDroppedWhileTheUncommittedLogIsFull(t *testing.T) {
 	storage := raft.NewMemoryStorage()
-	n := &Node{cfg: Config{ID: 1}, storage: storage}
+	n := &Node{cfg: Config{ID: 1, Raft: raft.Config{MaxUncommittedEntriesSize: 10}}, storage: storage}
 	var err error
 	n.raw, err = n.newRawNode(raft.Config{
 		ID: 1, ElectionTick: 10, HeartbeatTick: 1, Storage: storage,
@@ -37,11 +37,13 @@ func TestAProposalIsDroppedWhileTheUncommittedLogIsFull(t *testing.T) {
 	}
 	n.raft = n.raw.Fields()
 	n.seen.role, n.seen.config = view.Leader, &view.Config{Voters: []view.NodeID{1}}
-	if err := n.dropped(n.raw.Step(raftpb.Message{Type: raftpb.MsgProp, Entries: []raftpb.Entry{{Data: make([]byte, 20)}}})); err != nil {
+	proposal := []raftpb.Entry{{Data: make([]byte, 20)}}
+	if err := n.dropped(n.raw.Step(raftpb.Message{Type: raftpb.MsgProp, Entries: proposal}), proposal); err != nil {
 		t.Fatal(err)
 	}
-	err = n.dropped(n.raw.Step(raftpb.Message{Type: raftpb.MsgProp, Entries: []raftpb.Entry{{Data: make([]byte, 20)}}}))
-	if want := "n1 has too many committed entries for which it has not called Advance (MaxUncommittedEntriesSize)"; err == nil || err.Error() != want {
+	err = n.dropped(n.raw.Step(raftpb.Message{Type: raftpb.MsgProp, Entries: proposal}), proposal)
+	if want := "n1 has too many committed entries for which it has not called Advance (MaxUncommittedEntriesSize): " +
+		"raft counts 20 bytes, the proposal has 20, and the limit is 10"; err == nil || err.Error() != want {
 		t.Errorf("the error of the second proposal is %v, want %s", err, want)
 	}
 }

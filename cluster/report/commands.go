@@ -166,6 +166,9 @@ func (w *commandWriter) result(output say.Sayer, err error) (view.Weight, string
 	if errors.As(err, new(*command.Unmet)) {
 		w.failed++
 	}
+	if c := w.running.Command; c.Spec.Checks && c.Condition() != nil {
+		output = nil // it can only be a warning
+	}
 	switch c := w.running.Command; {
 	case err != nil && !errors.As(err, new(*cluster.Violated)):
 		return view.Bad, "failed"

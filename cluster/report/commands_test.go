@@ -77,3 +77,10 @@ func TestImportantPartsAreMarked(t *testing.T) {
 		}
 	}
 }
+
+func TestACheckWithAWarningCountsAsHeld(t *testing.T) {
+	out, err := run(t, context.Background(), "cluster\nexpect ready(1).entries != nil\n", plain)
+	if err != nil || !strings.Contains(out, "warning: entries") || !strings.Contains(out, "1 held") {
+		t.Errorf("got %v and\n%s", err, out)
+	}
+}

@@ -46,7 +46,7 @@ func New() *Checker {
 	return &Checker{
 		configFrom:   &view.Node{},
 		matching:     logMatching{first: map[uint64]byIndex[firstEntry]{}, reported: map[pair]bool{}},
-		completeness: leaderCompleteness{commits: byIndex[commit]{}},
+		completeness: leaderCompleteness{commits: byIndex[commit]{}, missed: byIndex[commit]{}},
 		machines:     stateMachineSafety{entries: byIndex[applied]{}, contents: map[uint64]content{}, configs: byIndex[configured]{}, machines: map[view.NodeID]*machine{}},
 		durability:   durability{acks: byIndex[ack]{}},
 		clients:      linearizability{operations: map[uint64]*operation{}},
@@ -63,7 +63,7 @@ func (c *Checker) Check(s *view.Step) []*view.Violation {
 		c.clients.started(s)
 	}
 	if !s.RunsRaft() {
-		c.deviations.note(s)
+		c.deviations.note(&was, s)
 	}
 	for i, n := range s.Nodes {
 		if i >= len(was.Nodes) || n != was.Nodes[i] {

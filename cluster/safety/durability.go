@@ -31,6 +31,8 @@ type durability struct {
 	// early has the indices of writes that were acknowledged before any node had committed
 	// them. A leader without them does not violate leader completeness.
 	early []uint64
+	// lostCommit is the result of Checker.LostCommit.
+	lostCommit *view.Violation
 }
 
 // ack is a write that was acknowledged.
@@ -125,17 +127,36 @@ func (p *durability) truncated(c *Checker, n *view.Node, was *view.Log, from uin
 // checkCommittedKept reports a committed entry that n has lost in the step, if a quorum lacks it now. No client need
 // wait for the entry. Without this check, the harm of a deviation would appear only at the next election.
 func (c *Checker) checkCommittedKept(n *view.Node, was *view.Log, from uint64) {
+	if v := c.firstLost(c.completeness.commits, n, was, from); v != nil {
+		c.report(*v)
+	} else if v := c.firstLost(c.completeness.missed, n, was, from); v != nil && c.durability.lostCommit == nil {
+		v.Cause = c.deviations.causeOf(v)
+		c.durability.lostCommit = v
+	}
+}
+
+// firstLost returns the violation for the first of some commits that n has lost and a quorum lacks, nil for none.
+func (c *Checker) firstLost(commits byIndex[commit], n *view.Node, was *view.Log, from uint64) *view.Violation {
 	for i := max(from, n.Log.First()); i <= was.Last(); i++ {
-		k, isCommitted := c.completeness.commits.get(i)
+		k, isCommitted := commits.get(i)
 		isLost := isCommitted && holds(was, k.entry) && !holds(n.Log, k.entry)
 		if isLost && c.quorumLacks(k.entry) {
-			c.report(view.Violation{
-				Property: view.Durability, Nodes: nodesOf(k.node, n.ID), Index: i, Steps: [2]int{k.step},
+			return &view.Violation{
+				Property: view.Durability, Nodes: nodesOf(k.node, n.ID), Index: i, Steps: [2]int{k.step, c.now.Step},
 				Text: say.New("%v had committed %s, and %v has lost it, so a quorum lacks it now", k.node, view.SayEntry(k.entry), n.ID),
-			})
-			return
+			}
 		}
 	}
+	return nil
+}
+
+// LostCommit returns the first violation of durability up to a step that follows from a reported leader without a committed
+// entry, nil for none. Check does not return it, because released scripts run on in that step.
+func (c *Checker) LostCommit(at int) *view.Violation {
+	if v := c.durability.lostCommit; v != nil && v.Steps[1] <= at {
+		return v
+	}
+	return nil
 }
 
 // take removes the acknowledged writes at these indices that are lost. It returns the first of

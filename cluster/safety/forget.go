@@ -26,6 +26,7 @@ func (c *Checker) Forget(oldest *view.Step) {
 // ForgetEntries is Forget, but keeps the clients' operations. So Linearizable still checks all of them.
 func (c *Checker) ForgetEntries(oldest *view.Step) {
 	c.completeness.commits.forget(c.gone)
+	c.completeness.missed.forget(c.gone)
 	c.durability.acks.forget(c.gone)
 	c.durability.early = slices.DeleteFunc(c.durability.early, c.gone)
 	c.machines.entries.forget(func(index uint64) bool { return c.gone(index) && !c.clients.needsEntry(index) })

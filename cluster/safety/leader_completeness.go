@@ -16,6 +16,8 @@ type leaderCompleteness struct {
 	commits byIndex[commit]
 	// last is the highest index of a committed entry, 0 for none.
 	last uint64
+	// missed has the first commit at each index that a reported leader lacks.
+	missed byIndex[commit]
 }
 
 // commit is an entry that was committed.
@@ -37,6 +39,7 @@ func (p *leaderCompleteness) committed(c *Checker, n *view.Node, e *raftpb.Entry
 	for i := range above {
 		if !holds(above[i].log, e) {
 			p.report(c, &above[i], k)
+			p.miss(k)
 			return
 		}
 	}
@@ -59,9 +62,16 @@ func (p *leaderCompleteness) elected(c *Checker, n *view.Node) (lacks uint64) {
 	}
 	p.report(c, &leader{node: n.ID, term: n.Term, step: c.now.Step}, p.commits.at(lacks))
 	for i := last; i >= lacks; i = p.required(n, i-1) {
+		p.miss(p.commits.at(i))
 		p.commits.delete(i)
 	}
 	return lacks
+}
+
+func (p *leaderCompleteness) miss(k commit) {
+	if _, isKnown := p.missed.get(k.entry.Index); !isKnown {
+		p.missed.set(k.entry.Index, k)
+	}
 }
 
 // required returns the highest index, up to the given one, at which n must have an entry

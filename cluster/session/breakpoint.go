@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -120,11 +121,20 @@ func (s *Session) setBreakpoint(a command.Args) (say.Sayer, error) {
 	if stop.Condition == nil {
 		return s.addBreakpoint(onEvent(stop.Event))
 	}
-	output, err := s.addBreakpoint(onCondition{stop.Condition})
-	if doubt := spelling.Doubt(stop.Condition.String()); err == nil && doubt != nil {
+	t := onCondition{stop.Condition}
+	output, err := s.addBreakpoint(t)
+	if doubt := cmp.Or(spelling.Doubt(t.String()), s.holdsAlready(t)); err == nil && doubt != nil {
 		return say.Line("%s; %s", doubt, output), nil
 	}
 	return output, err
+}
+
+// holdsAlready returns a warning if a condition holds at the shown step, and else nil.
+func (s *Session) holdsAlready(t onCondition) *say.Text {
+	if s.current == nil || !t.read(s.current.lab.Step(s.At())).holds {
+		return nil
+	}
+	return say.New("warning: the condition holds already, and stops a run only where it becomes true")
 }
 
 // setWatch runs the command "watch". Its output has the value at the shown step.

@@ -49,18 +49,26 @@ func (s *Session) backTo(to int) error {
 	return nil
 }
 
+// continueTicks limits "continue" in a lab, unless the command has its own limit.
+const continueTicks = 1000
+
 // continueToStop runs the command "continue".
 func (s *Session) continueToStop(a command.Args) (say.Sayer, error) {
 	if err := s.forwardTo(s.current.newest()); err != nil {
 		return s.where(), err
 	}
-	if s.live() {
+	ticks := a.Int("within")
+	switch {
+	case s.live() && ticks == 0:
 		return s.actOn("resume")
-	}
-	if s.recorded() || len(s.breakpoints.set) == 0 {
+	case s.live():
+		if _, err := s.actOn("pause"); err != nil { // a running cluster would run on after the ticks
+			return nil, err
+		}
+	case s.recorded() || len(s.breakpoints.set) == 0:
 		return s.missed(), nil
 	}
-	ticks := a.Int("within")
+	ticks = cmp.Or(ticks, continueTicks)
 	output, err := s.actOn(settledRun(ticks))
 	if err != nil {
 		return output, err

@@ -150,9 +150,16 @@ func (s *Session) Do(line string, options ...Option) (output say.Sayer, err erro
 
 // Run is Do for a parsed command.
 func (s *Session) Run(c command.Command, options ...Option) (output say.Sayer, err error) {
-	switch {
-	case c.Spec == nil:
+	if c.Spec == nil {
 		return nil, nil
+	}
+	output, err = s.runCommand(c, options)
+	return withWarning(c, output), err
+}
+
+// runCommand runs a command in a lab, a live cluster or a recording. It starts the first lab if the command needs one.
+func (s *Session) runCommand(c command.Command, options []Option) (output say.Sayer, err error) {
+	switch {
 	case !s.UsesFiles() && c.File() != "": // before the cluster lists the command, because a presenter can repeat that list
 		return nil, say.Errorf("%s: %w", c.Spec.Name, userfile.ErrDenied)
 	case s.limits.forbidsSearch(c) && !slices.Contains(options, OfLesson):

@@ -29,3 +29,19 @@ func OfChange(h *history.Kept, proposed, last int) *Story {
 
 // isOfChange reports whether the tracer follows a change of the members.
 func (t *tracer) isOfChange() bool { return t.story.Request == nil && t.kind != nil }
+
+// droppedLeave tells if raft 3.7 has learnt in a step that the change is applied, and could not propose to leave the joint
+// configuration (appliedTo in raft.go). raft 3.5 appends that entry also during a transfer.
+func (p *put) droppedLeave(step int, id view.NodeID) {
+	if !p.isOfChange() || len(p.story.Entries) == 0 {
+		return
+	}
+	was, n, index := p.node(step-1, id), p.node(step, id), p.story.Entries[0].Index
+	if was == nil || n.Unknown != 0 || n.Raft == view.Raft35 || n.Transferee == 0 {
+		return
+	}
+	learnsNow := was.RaftApplied() < index && index <= n.RaftApplied()
+	if learnsNow && n.Config.AutoLeave && n.PendingConfIndex == index {
+		p.tell(step, "raft dropped its own proposal to leave the joint configuration, because %v transfers its leadership to %v", id, n.Transferee)
+	}
+}

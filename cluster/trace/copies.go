@@ -36,6 +36,24 @@ func (t *tracer) inLogs(step int, e *view.Event, entry *Entry) {
 		// A log loses entries only in these steps: raft logs a line when it truncates or replaces a log, except in a deviation.
 		t.logChanged(step, e, entry)
 	}
+	if e.Kind == view.Started {
+		t.restarted(step, onNode, entry)
+	}
+}
+
+// restarted tells what a node that starts no longer has of its work on the entry.
+func (t *tracer) restarted(step int, onNode *Copy, entry *Entry) {
+	n := t.node(step, onNode.Node)
+	if n == nil || !n.Up || n.Unknown != 0 {
+		return
+	}
+	if onNode.Committed > 0 && n.Commit < entry.Index {
+		t.tell(step, "%v restarted with commit index %d, so it no longer knows that %v is committed", n.ID, n.Commit, entry)
+	}
+	if onNode.Applied > 0 && max(n.Applied, n.KV.Database().Applied) < entry.Index {
+		onNode.isUndone = true
+		t.tell(step, "%v restarted with applied index %d, so it has lost the effect of %v", n.ID, n.Applied, entry)
+	}
 }
 
 // inReady reports whether the Ready on which a node works in a step has the entry.
@@ -67,6 +85,10 @@ func (t *tracer) commitCovers(step int, onNode *Copy, entry *Entry) {
 // applied handles an event that takes a node's store to the index of the entry, or beyond it.
 func (t *tracer) applied(step int, e *view.Event, entry *Entry) {
 	onNode := entry.on(e.Node)
+	if applied, isEntry := e.Subject.(*raftpb.Entry); isEntry && onNode.isUndone && entry.is(applied) {
+		onNode.isUndone = false
+		t.tell(step, "%v applied %v again", e.Node, entry)
+	}
 	if onNode.Applied != 0 || onNode.Snapshot != 0 || e.Index < entry.Index {
 		return
 	}

@@ -69,6 +69,8 @@ func (p *put) event(step int, e *view.Event) {
 		p.fromRemote(step, e.Subject.(*view.Message))
 	case view.Ignored:
 		p.ignored(step, e)
+	case view.Advanced, view.GotResponses:
+		p.droppedLeave(step, e.Node)
 	}
 	for _, entry := range p.story.Entries {
 		p.inLogs(step, e, entry)

@@ -73,6 +73,8 @@ type Copy struct {
 	// superseded is set if the node has committed the index when its log did not have the entry: it
 	// had another entry there, or a snapshot.
 	superseded bool
+	// isUndone is set from a restart that has lost the effect of the entry until the node applies it again.
+	isUndone bool
 	// lostAt is the last step in which the node's log lost the entry, 0 for none.
 	lostAt int
 }

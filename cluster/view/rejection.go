@@ -113,3 +113,29 @@ func (r *Rejection) Reason() *say.Text {
 	return say.New("it has %d/%d in place of the previous entry %d/%d; its hint is to go back at least to term %d and index %d",
 		r.OwnTerm, r.OwnIndex, r.LogTerm, r.Index, r.HintTerm, r.HintIndex)
 }
+
+// Backtrack says why a leader has lowered a follower's next index in this step, in which it got a rejection of a MsgApp. It
+// returns nil for other steps. before is the cluster before the step. The sentence follows from the change of the progress
+// (stepLeader in raft.go, and Progress.MaybeDecrTo).
+func (s *Step) Backtrack(before *View) *say.Text {
+	m := s.Message
+	if m == nil || m.Type != raftpb.MsgAppResp || !m.Reject {
+		return nil
+	}
+	was, now := before.Node(m.To), s.View.Node(m.To)
+	if was == nil || now == nil || now.Unknown != 0 {
+		return nil
+	}
+	old, next := was.ProgressOf(m.From), now.ProgressOf(m.From).Next
+	switch {
+	case next == 0 || next >= old.Next:
+		return nil
+	case old.State == StateReplicate && next == old.Match+1:
+		return say.New("%v goes back to index %d for %v: in the state replicate, it ignores the hint and continues after match.", m.To, next, m.From)
+	case next == m.RejectHint+1:
+		return say.New("%v goes back to index %d for %v, which is the first one after the hint.", m.To, next, m.From)
+	case next <= m.RejectHint && now.Log.Term(next) > m.LogTerm:
+		return say.New("%v goes back to index %d for %v: it skips its own entries with a term above the hint's term %d.", m.To, next, m.From, m.LogTerm)
+	}
+	return nil
+}

@@ -80,6 +80,8 @@ type Timing struct {
 	NoForwarding bool
 	// Deviates is set once a node was told to break a rule of the algorithm: see View.RunsRaft.
 	Deviates bool
+	// StaleGet is the last step so far in which a get has returned a stale value, 0 for none: see Request.MissedPut.
+	StaleGet int
 	// Stageless is set if this step has taken a Ready that needs no stage. Like Ticked, it is here because steps share
 	// their Timing, so it costs the other steps no memory.
 	Stageless *StagelessReady

@@ -32,6 +32,9 @@ func describeMessage(f *frame.Frame, item frame.Item) *Description {
 				g.add(say.Word("result"), e)
 			}
 		}
+		if text := f.Step(found.end).Backtrack(&f.Step(max(found.end-1, 0)).View); text != nil {
+			g.add(say.Word("result"), text)
+		}
 		d.see = append(d.see, fmt.Sprintf("goto %d", found.end))
 	}
 	d.add(g)

@@ -8,7 +8,11 @@ import (
 )
 
 // earlier has events of a node since its previous Ready, nil for none. A Ready itself has only the new state.
-type earlier struct{ steppedDown, overwrote, indexedRead *view.Event }
+type earlier struct {
+	steppedDown, overwrote, indexedRead *view.Event
+	// backtrack is the newest result of view.Step.Backtrack.
+	backtrack *say.Text
+}
 
 // earlierThan returns those events of the node that takes a Ready in the step `at`.
 func earlierThan(step func(int) *view.Step, oldest, at int) (found earlier) {
@@ -20,6 +24,9 @@ func earlierThan(step func(int) *view.Step, oldest, at int) (found earlier) {
 		}
 		if isPrevious := s.Kind == view.KindTake && i < at; isPrevious || !s.View.Node(id).Up {
 			break
+		}
+		if found.backtrack == nil && i > oldest {
+			found.backtrack = s.Backtrack(&step(i - 1).View)
 		}
 		for k := range s.Events {
 			switch e := &s.Events[k]; e.Kind {

@@ -178,6 +178,8 @@ func (c caption) replication() *say.Text {
 	switch {
 	case snap != nil:
 		return say.New("%v has a snapshot for %v, in place of entries that it has compacted.", id, snap.To)
+	case app != nil && c.backtrack != nil:
+		return c.backtrack
 	case app != nil && len(app.Entries) > 0:
 		return say.New("%v offers %v its log from index %d on.", id, app.To, app.Index+1)
 	case app != nil:

@@ -24,7 +24,7 @@ func Step(before *view.View, s *view.Step) *say.Text {
 	case s.Kind == view.KindStage:
 		return stage(was, n, e)
 	}
-	return nil
+	return s.Backtrack(before)
 }
 
 func tick(was, n *view.Node, e *view.Event) *say.Text {

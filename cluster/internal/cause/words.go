@@ -141,6 +141,7 @@ func withoutNil(details []say.Sayer) []say.Sayer {
 }
 
 // sayReasons returns the events that say why a call's node has refused, ignored or postponed something, or has stepped down.
+// It adds why a leader goes back in its log.
 func sayReasons(h *history.Kept, p *Part) (reasons []say.Sayer) {
 	for _, e := range h.Step(p.Step).Events {
 		if e.Node == p.Call.Node && e.Kind.GivesReason() {
@@ -149,6 +150,9 @@ func sayReasons(h *history.Kept, p *Part) (reasons []say.Sayer) {
 		if r, ok := e.Subject.(*view.Rejection); ok && r.Cause == view.LacksEntry {
 			reasons = append(reasons, sayMissedAppend(h, p.Step, r))
 		}
+	}
+	if text := h.Step(p.Step).Backtrack(&h.Step(max(p.Step-1, 0)).View); text != nil {
+		reasons = append(reasons, text)
 	}
 	return withoutNil(reasons)
 }

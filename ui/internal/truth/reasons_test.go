@@ -11,13 +11,16 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "reasons", source: []string{"cluster/view/rejection.go", "cluster/node/reasons.go"}, steps: 1, speak: sayAllReasons,
-		checks: rejectedVoteChecks().and(rejectedAppendChecks(), stepDownChecks(), wording(" and ")),
+		checks: rejectedVoteChecks().and(rejectedAppendChecks(), stepDownChecks(), backtrackChecks(), wording(" and ")),
 	})
 }
 
 // sayAllReasons says each reason up to the moment, because few steps have one.
 func sayAllReasons(m *moment) {
 	for at := 1; at <= m.at; at++ {
+		if text := m.step(at).Backtrack(&m.step(at - 1).View); text != nil {
+			m.listen(topic{asked: "the step after a rejection", id: m.step(at).Node, more: at}, func() { _ = text.String() })
+		}
 		for _, e := range m.step(at).Events {
 			about := topic{asked: "the event " + e.Kind.String(), id: e.Node, more: at}
 			switch e.Kind {
@@ -103,6 +106,31 @@ func stepDownChecks() checks {
 				!holdsForMajority(n.Config, func(id view.NodeID) bool { return !slices.Contains(silent, id) })
 		}),
 	}.and(elsewhere("it got a message with the higher term %d"))
+}
+
+func backtrackChecks() checks {
+	goesBack := func(why func(s *statement, m *view.Message, was *view.Node, next uint64) bool) check {
+		return ofReason(func(s *statement, m *view.Message, was *view.Node) bool {
+			next := progressOf(s.step(s.more.(int)).View.Node(m.To), m.From).Next
+			isLower := m.Reject && next < progressOf(was, m.From).Next
+			return isLower && slices.Equal(s.args[:3], []any{m.To, next, m.From}) && why(s, m, was, next)
+		})
+	}
+	replicates := func(m *view.Message, n *view.Node) bool { return progressOf(n, m.From).State == view.StateReplicate }
+	return checks{
+		"%v goes back to index %d for %v: in the state replicate, it ignores the hint and continues after match.": goesBack(
+			func(_ *statement, m *view.Message, n *view.Node, next uint64) bool {
+				return replicates(m, n) && next == progressOf(n, m.From).Match+1
+			}),
+		"%v goes back to index %d for %v, which is the first one after the hint.": goesBack(
+			func(_ *statement, m *view.Message, n *view.Node, next uint64) bool {
+				return !replicates(m, n) && next == m.RejectHint+1
+			}),
+		"%v goes back to index %d for %v: it skips its own entries with a term above the hint's term %d.": goesBack(
+			func(s *statement, m *view.Message, n *view.Node, next uint64) bool {
+				return !replicates(m, n) && s.number(3) == m.LogTerm && n.Log.Term(next) > m.LogTerm && n.Log.Term(m.RejectHint) > m.LogTerm
+			}),
+	}
 }
 
 // ofFate checks a statement about what became of the message that "why message" asks for.

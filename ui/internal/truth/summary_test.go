@@ -6,6 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/command"
 	"raftviz/cluster/report"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
@@ -16,6 +19,9 @@ import (
 func init() {
 	speakers = append(speakers,
 		&speaker{name: "check", source: []string{"cluster/command/check.go"}, steps: 1, speak: askCheck, checks: checkChecks()},
+		&speaker{name: "trace of a joint change", source: []string{"cluster/command/joint.go"}, steps: 2, speak: askTraceOfChange, checks: checks{
+			`%v is still in the joint configuration, and raft has missed the moment to leave it; "leave-joint" leaves it`: prediction(staysJoint),
+		}},
 		&speaker{name: "summary", source: []string{"cluster/report/commands.go"}, steps: 1, speak: askSummary, checks: summaryChecks()},
 	)
 }
@@ -26,6 +32,21 @@ func askCheck(m *moment) {
 	b.do("check")
 	output, _ := b.session.Do("check")
 	m.listen(topic{asked: "check", more: b}, func() { say.English(output) })
+}
+
+func askTraceOfChange(m *moment) {
+	if output, err := command.Find("trace").Look(m.lab, m.at, command.Args{"KEY": "change", "REQUEST": 0}); err == nil {
+		m.listen(topic{asked: "trace change"}, func() { say.English(output) })
+	}
+}
+
+// staysJoint checks that the leader appends no entry by itself.
+func staysJoint(s *statement) bool {
+	was, b := s.node(0), s.branch()
+	b.do("settle")
+	now := b.view().Node(was.ID)
+	s.void = now.Term != was.Term || slices.ContainsFunc(s.messagesLeft(), func(m *view.Message) bool { return m.Type == raftpb.MsgProp })
+	return leads(was) && was.Config.Joint() && (!now.Up || now.Log.Last() == was.Log.Last())
 }
 
 func askSummary(m *moment) {
@@ -52,7 +73,25 @@ func (s *statement) violationOfRow() *view.Violation {
 			return v
 		}
 	}
+	if s.after("  %v").args[0] == view.Durability {
+		return s.unreportedLoss()
+	}
 	return nil
+}
+
+// unreportedLoss returns the violation of durability that is in no step. It panics unless a node has lost a committed entry then.
+func (s *statement) unreportedLoss() *view.Violation {
+	v := s.more.(*branch).lab.LostCommit(s.at)
+	if v == nil {
+		return nil
+	}
+	step := s.step(v.Steps[1])
+	was, now := s.before(step, step.Node).Log.Term(v.Index), step.View.Node(step.Node).Log.Term(v.Index)
+	commits := func(n *view.Node) bool { return n.Commit >= v.Index && n.Log.Term(v.Index) == was }
+	if was == now || !slices.ContainsFunc(s.step(v.Steps[0]).Nodes, commits) {
+		panic("no committed entry was lost")
+	}
+	return v
 }
 
 func isBreachStep(s *statement) bool {

@@ -219,7 +219,8 @@ func refusalChecks() checks {
 		"%v does not forward proposals to the leader %v (DisableProposalForwarding)": fact(func(s *statement) bool {
 			return s.node(0).Lead == s.nodeID(1) && s.lab.Settings().NoForwarding
 		}),
-		"%v transfers its leadership to %v": fact(func(s *statement) bool { return leads(s.node(0)) && s.node(0).Transferee == s.nodeID(1) }),
+		"%v transfers its leadership to %v":                                  fact(func(s *statement) bool { return leads(s.node(0)) && s.node(0).Transferee == s.nodeID(1) }),
+		"%s: raft counts %d bytes, the proposal has %d, and the limit is %d": fact(exceedsUncommittedBytes),
 		"%v has too many entries that are not committed (MaxUncommittedEntriesSize)": fact(func(s *statement) bool {
 			return leads(s.node(0)) && strings.Contains(s.lines[0].text, "uncommitted=") && s.node(0).Log.Last() > s.node(0).Commit
 		}),
@@ -386,4 +387,9 @@ func waitsForReportOfSnapshot(s *statement) bool {
 	n := s.node(0)
 	isUnreported := len(n.Threads.Append.Queue)+len(n.Threads.Responses) > 0
 	return s.raftLogs("unpromotable") && n.Applied >= n.Log.Compacted && isUnreported
+}
+
+func exceedsUncommittedBytes(s *statement) bool {
+	counted, limit := s.number(1), uint64(s.lab.Settings().Uncommitted)
+	return counted == s.subject().Backlog.UncommittedBytes && s.number(3) == limit && counted+uint64(s.int(2)) > limit
 }

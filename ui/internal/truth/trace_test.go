@@ -313,11 +313,32 @@ func traceLogChecks() checks {
 		"%v went down before %v was fsynced, and has lost it": loses(func(s *statement, n *view.Node, _ uint64) bool {
 			return s.endsInStep(n.ID) && !s.lastSave(n.ID).Synced
 		}),
-		"%v is down, and a restart would not read %v from its files": loses(func(_ *statement, n *view.Node, _ uint64) bool { return !n.Up }),
+		"%v is down, and a restart would not read %v from its files":                    loses(func(_ *statement, n *view.Node, _ uint64) bool { return !n.Up }),
+		"%v restarted with commit index %d, so it no longer knows that %v is committed": restartsBefore(func(n *view.Node) uint64 { return n.Commit }),
+		"%v restarted with applied index %d, so it has lost the effect of %v":           restartsBefore(func(n *view.Node) uint64 { return n.Applied }),
+		"%v applied %v again": fact(func(s *statement) bool {
+			_, index := s.position(1)
+			hasApplied := func(step *view.Step) bool { return step.View.Node(s.nodeID(0)).Applied >= index }
+			return hasApplied(s.step(s.at)) && s.former(s.nodeID(0)).Applied < index && s.newestStep(func(step *view.Step) bool { return step.Step < s.at && hasApplied(step) }) != nil
+		}),
+		"raft dropped its own proposal to leave the joint configuration, because %v transfers its leadership to %v": general("raft.appliedTo", func(s *statement) bool {
+			n, was := s.node(0), s.former(s.nodeID(0))
+			return leads(n) && n.Config.AutoLeave && n.Transferee == s.nodeID(1) && n.Log.Last() == was.Log.Last()
+		}),
 		"%v went down with %v still in its WAL, so its log has it again": fact(func(s *statement) bool {
 			return s.endsInStep(s.nodeID(0)) && !s.holds(s.former(s.nodeID(0)), 1) && s.isTracedPut(s.node(0).Log.Entry(s.tracedIndex(s.node(0))))
 		}),
 	}
+}
+
+// restartsBefore checks that node 0 starts with an index that is argument 1, and once had reached the entry that is argument 2.
+func restartsBefore(indexOf func(*view.Node) uint64) check {
+	return fact(func(s *statement) bool {
+		id := s.nodeID(0)
+		_, index := s.position(2)
+		hadReached := s.newestStep(func(step *view.Step) bool { return indexOf(step.View.Node(id)) >= index }) != nil
+		return s.inStep(view.Started, id) != nil && indexOf(s.node(0)) == s.number(1) && s.number(1) < index && hadReached
+	})
 }
 
 // lastSave returns the event in which a node has saved the entry that is argument 1, nil for none. It looks only at the

@@ -1,0 +1,49 @@
+package cluster
+
+import (
+	"maps"
+	"slices"
+
+	"raftviz/cluster/view"
+)
+
+// newestPuts has for each key the acknowledged put with the highest index.
+type newestPuts map[string]view.AcknowledgedPut
+
+// forget removes the puts that were acknowledged before a step.
+func (puts newestPuts) forget(oldest int) {
+	maps.DeleteFunc(puts, func(_ string, p view.AcknowledgedPut) bool { return p.Step < oldest })
+}
+
+// noteAnswers reads the answers to clients in the current step, and sets Timing.StaleGet.
+func (l *Lab) noteAnswers() {
+	r := &l.recorder
+	if r.timing == nil {
+		return
+	}
+	for i := range r.events {
+		switch e := &r.events[i]; {
+		case e.Kind == view.Acknowledged:
+			r.noteAcknowledged(e)
+		case e.Kind == view.Got && r.isStale(e.Subject.(*view.Request), l.Node(e.Node)):
+			r.changeTiming().StaleGet = r.steps
+		}
+	}
+}
+
+func (r *recorder) noteAcknowledged(e *view.Event) {
+	put := e.Subject.(*view.Request)
+	if put.Kind != view.PutRequest || e.Index <= r.newestPuts[put.Key].Index {
+		return
+	}
+	if r.newestPuts == nil {
+		r.newestPuts = newestPuts{}
+	}
+	r.newestPuts[put.Key] = view.AcknowledgedPut{Put: put, Index: e.Index, Step: r.steps}
+}
+
+// isStale reports whether node n has answered a get with a stale value.
+func (r *recorder) isStale(get *view.Request, n *view.Node) bool {
+	put, isPut := r.newestPuts[get.Key]
+	return isPut && n != nil && get.MissedPut(n.Applied, slices.Values([]view.AcknowledgedPut{put})) != nil
+}
