@@ -185,7 +185,7 @@ func properties(l *cluster.Lab, at int) *say.Table {
 func originOf(s given.State) *say.Text {
 	switch verdict, reason := s.Arises(); verdict {
 	case proof.Possible:
-		return say.New("can arise in a run of Raft")
+		return say.New("can arise in a run of Raft; the given terms and votes are not judged")
 	case proof.Impossible:
 		return say.New("cannot arise. %s", reason)
 	}

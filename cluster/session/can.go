@@ -3,6 +3,7 @@ package session
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"raftviz/cluster"
@@ -45,7 +46,7 @@ func (s *Session) can(b *branch, a command.Args) (say.Sayer, error) {
 	case answer.Tries == 0:
 		return say.Line(`not found: the condition after "before" holds at this step already`), nil
 	case !answer.Found:
-		return notFound(answer, q.Wanted, from), nil
+		return notFound(answer, q.Wanted, from, b.lab.Given().LastTerm()), nil
 	}
 	way := &Way{From: b.at(), Condition: q.Wanted.String(), Script: answer.Script}
 	way.Linef("yes, with this script from step %d:", b.at())
@@ -62,11 +63,14 @@ func (s *Session) can(b *branch, a command.Args) (say.Sayer, error) {
 	return way, nil
 }
 
-// notFound returns the output of a search that has given up.
-func notFound(answer explore.Answer, wanted *condition.Condition, from *view.View) say.Sayer {
+// notFound returns the output of a search that has given up. givenTerm is the highest term of a given entry.
+func notFound(answer explore.Answer, wanted *condition.Condition, from *view.View, givenTerm uint64) say.Sayer {
 	var l say.Lines
 	l.Linef("not found in %d tries; this is no proof that it is impossible", answer.Tries)
 	l.Paragraph(say.New("Not tried: other settings, further broken rules, and the commands %s.", strings.Join(answer.Untried, ", ")))
+	if slices.ContainsFunc(from.Nodes, func(n *view.Node) bool { return n.Term < givenTerm }) {
+		l.Linef("No try has elected a leader up to term %d, because the given entries prove that these elections are over.", givenTerm)
+	}
 	var broken rule.Set
 	for _, n := range from.Nodes {
 		broken |= n.Broken

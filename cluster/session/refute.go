@@ -21,8 +21,8 @@ func (b *branch) refute(wanted, before *condition.Condition) say.Sayer {
 	}
 	var l say.Lines
 	l.Paragraph(say.New("no: %s", reason))
-	l.Paragraph(say.Word("This holds with any crashes, partitions, and lost or late messages. It assumes that no node loses its disk or " +
-		"breaks a rule, and that no ID is used again."))
+	l.Paragraph(say.Word("This holds with any crashes, partitions, and lost or late messages. It assumes that no node loses its disk, " +
+		"breaks a rule or is restarted alone, and that no ID is used again."))
 	return &l
 }
 

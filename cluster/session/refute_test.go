@@ -298,3 +298,24 @@ func BenchmarkProof(b *testing.B) {
 		})
 	}
 }
+
+func TestNotFoundSaysWhatMayHaveHiddenTheWay(t *testing.T) {
+	s := newSession(t, "cluster", "given 1 log=1,1,2,2", "given 2 log=1,1")
+	for question, want := range map[string]string{
+		"leader == 2":                     "No try has elected a leader up to term 2",
+		`"election_safety" in violations`: `try "election-safety"`,
+		`"vote_twice" in broken`:          `no rule is called "vote_twice"`,
+	} {
+		wanted, _ := conditionsOf(t, question)
+		if got := say.English(notFound(explore.Answer{}, wanted, s.View(), s.Lab().Given().LastTerm())); !strings.Contains(got, want) {
+			t.Errorf("%s: the answer is\n%s\nwant %q", question, got, want)
+		}
+	}
+}
+
+func TestWhyAdvisesTheElectionThatCommitsAnEntry(t *testing.T) {
+	output, _ := newSession(t, "cluster", "given logs=1,1,2,2 | 1,1,2 | -").Do("why 1 4")
+	if got := say.English(output); !strings.Contains(got, "2/4 is committed; try: campaign 1") {
+		t.Errorf("the answer is\n%s", got)
+	}
+}

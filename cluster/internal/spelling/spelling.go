@@ -1,4 +1,4 @@
-// Package spelling finds comparisons in a condition that never hold, because a role or a type is misspelt. Released scripts
+// Package spelling finds comparisons in a condition that never hold, because a role, a type or a property is misspelt. Released scripts
 // can have such conditions, so they are no errors.
 package spelling
 
@@ -12,6 +12,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"raftviz/cluster/internal/syntax"
+	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -43,6 +44,10 @@ func (f *finder) Visit(n *ast.Node) {
 	case b.Operator == "==" || b.Operator == "!=":
 		f.compare(b.Left, b.Right)
 		f.compare(b.Right, b.Left)
+	case b.Operator == "in" && b.Right.String() == "violations":
+		f.check("property", view.PropertyNames(), b.Left)
+	case b.Operator == "in" && b.Right.String() == "broken":
+		f.check("rule", say.Each(rule.Every.Rules(), rule.Rule.String), b.Left)
 	case b.Operator == "in":
 		if list, ok := b.Right.(*ast.ArrayNode); ok {
 			for _, element := range list.Nodes {
@@ -58,11 +63,16 @@ func (f *finder) compare(a, b ast.Node) {
 	if _, name := syntax.ChainedField(owner); name == "kv" { // the field is a user's key
 		return
 	}
-	text, isText := b.(*ast.StringNode)
-	if !isText || text.Value == "" || values[field] == nil || slices.Contains(values[field], text.Value) {
+	f.check(field, values[field], b)
+}
+
+// check sets the doubt if n is a text, and none of the names of a kind of thing.
+func (f *finder) check(kind string, names []string, n ast.Node) {
+	text, isText := n.(*ast.StringNode)
+	if !isText || text.Value == "" || names == nil || slices.Contains(names, text.Value) {
 		return
 	}
-	f.doubt = say.New("warning: no %s is called %q; try %q", field, text.Value, nearest(values[field], text.Value))
+	f.doubt = say.New("warning: no %s is called %q; try %q", kind, text.Value, nearest(names, text.Value))
 }
 
 // nearest returns the first name that shares the longest beginning with a text, in any case. It ignores the

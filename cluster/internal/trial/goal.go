@@ -96,8 +96,16 @@ func commit(now *view.Step, n *view.Node, index uint64) *Goal {
 		holds: func(s *view.Step) bool {
 			return s.CommittedTerm(index) == term || slices.ContainsFunc(s.Nodes, hasCommitted)
 		},
-		index: index,
+		index: index, requests: campaignOf(now, n),
 	}.unless(now)
+}
+
+// campaignOf returns the command with which a node can lead, and so commit its own log. It is nil if a node leads.
+func campaignOf(now *view.Step, n *view.Node) []string {
+	if now.Leader() != 0 {
+		return nil
+	}
+	return []string{"campaign " + now.View.Word(n.ID)}
 }
 
 func application(id view.NodeID, index uint64) Goal {

@@ -109,8 +109,8 @@ func checkChecks() checks {
 		"step %d: %s":                             fact(isBreachStep),
 		"no node of this process has breached it": fact(func(s *statement) bool { return len(s.eventsOf(view.Breached)) == 0 }),
 		// The tests of package proof compare these verdicts with a search through all runs.
-		"can arise in a run of Raft":                           fact(func(s *statement) bool { return len(s.lab.Step(0).Nodes) <= 5 && !warnsOfLogs(s) }),
-		"cannot arise. %s":                                     fact(warnsOfLogs),
+		"can arise in a run of Raft; the given terms and votes are not judged": fact(func(s *statement) bool { return len(s.lab.Step(0).Nodes) <= 5 && !warnsOfLogs(s) }),
+		"cannot arise. %s": fact(warnsOfLogs),
 		"not decided: the test is exact only up to five nodes": fact(func(s *statement) bool { return len(s.lab.Step(0).Nodes) > 5 }),
 	}.and(
 		wording("  %s", "  %v", "%s", "Ready contract", "availability", "given logs"),
