@@ -91,10 +91,17 @@ func TestAProofAvoidsTheTraps(t *testing.T) {
 		"a vote is in flight": {"cluster;given logs=1|1|1;campaign 3;ready 3;deliver 3->1;ready 1;delay 1->3 50;drop 3->2;isolate 3;campaign 2;campaign 2;" +
 			"settle;crash 2", n3Leads},
 		"a partial append makes a log older": {"cluster nodes=5 msgsize=0;given logs=1,2,5|1,2,5|1,2,2,4|1,3|-", "entry(1, 2).term != 2"},
-		"a stale node catches up":            {"cluster;given logs=1,1|1,1|1", "leader == 3"},
-		"a learner is promoted":              {"cluster nodes=4 index=1 voters=1,2,3 learners=4", "leader == 4"},
-		"a leader brings its log":            {elected + "isolate 3;put x 1;settle", "leader == 3 before leader not in [0, 1]"},
-		"a leader appends":                   {elected + "isolate 1", "entry(2, 5).term == 2"},
+		"a former leader has an append in its next Ready": {elected + "isolate 3;put x 1;settle;heal;tick 1;ready 1;deliver 1->3;ready 3;" +
+			"deliver 3->1;campaign 2;ready 2;deliver 2->1 MsgVote", n3Leads},
+		"a crash brings an entry back": {"cluster;given logs=1,2|1,3|1,3;campaign 2;until entry(1, 2).term == 3", "entry(1, 2).term == 2"},
+		"a Ready saves an entry that raft has replaced": {"cluster nodes=5;given logs=1|1|1|1|1;campaign 2;until leader == 2 within 0;ready 2;" +
+			"deliver 2->1 MsgApp;first 1 stage 1;crash 2;drop all;campaign 3;ready 3;deliver 3->4;deliver 3->5;ready 4;ready 5;deliver 4->3;" +
+			"deliver 5->3;ready 3;deliver 3->4;deliver 3->5;ready 4;ready 5;deliver 3->1 MsgApp", "entry(1, 2).term == 2"},
+		"an old leader is the only one": {elected + "isolate 1;campaign 2;settle;crash 2", "leader == 1 before leader in [2, 3]"},
+		"a stale node catches up":       {"cluster;given logs=1,1|1,1|1", "leader == 3"},
+		"a learner is promoted":         {"cluster nodes=4 index=1 voters=1,2,3 learners=4", "leader == 4"},
+		"a leader brings its log":       {elected + "isolate 3;put x 1;settle", "leader == 3 before leader not in [0, 1]"},
+		"a leader appends":              {elected + "isolate 1", "entry(2, 5).term == 2"},
 	} {
 		if no := proofOf(t, newSession(t, strings.Split(tt.setup, ";")...), tt.question); no != "" {
 			t.Errorf("%s: %s", name, no)
@@ -103,10 +110,11 @@ func TestAProofAvoidsTheTraps(t *testing.T) {
 }
 
 func TestThereIsNoProofWhereTheAssumptionsDoNotHold(t *testing.T) {
-	const given, question = "given logs=1,1,2|1,1,2|1,1", "entry(1, 3).term != 2"
+	const given, question = "given logs=1,1,2|1,1,2|1,1", "entry(1, 1).term != 1"
 	for _, setup := range []string{
 		"cluster;" + given + ";violate no-fsync;obey no-fsync", "cluster;" + given + ";crash 3;wipe 3;restart 3",
-		"cluster;" + given + ";crash 3;restart 3 alone", "cluster;" + given + ";loop 3 save-wal append-storage send publish advance",
+		"cluster nodes=1;settle;campaign 1;settle;crash 1;restart 1 alone;settle;campaign 1;settle",
+		"cluster nodes=5;given logs=1,2,5|1,2,5|1,2,2,4|1,3|-;given 1 commit=2", "cluster;" + given + ";loop 3 save-wal append-storage send publish advance",
 		"cluster raft=3.7 async=true;" + given, "cluster;given 1 log=1,1,2;given 2 log=1,1;given 3 log=1,1",
 		"cluster;" + given + ";campaign 1;settle;isolate 1;add 4 learner",
 	} {
