@@ -25,6 +25,9 @@ type viewer struct {
 	inTransit bool
 }
 
+// usualHitAreas is enough for a screen of 200×60. The timeline has an area for each column.
+const usualHitAreas = 400
+
 // content returns a frame with the data of the panes.
 func (v *viewer) content() *frame.Frame {
 	step, acting := v.trace.step, v.readyNode()
@@ -56,7 +59,7 @@ func (v *viewer) content() *frame.Frame {
 		Focus:      v.pane(),
 		Cursors:    v.cursors,
 		Tops:       v.tops,
-		HitAreas:   make([]frame.HitArea, 0, 256),
+		HitAreas:   make([]frame.HitArea, 0, usualHitAreas),
 		Raft:       v.raftLog,
 		Found:      v.found,
 		RealSource: v.opensCall,
