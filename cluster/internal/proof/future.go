@@ -117,16 +117,6 @@ func (f *Future) canWin(candidate *node, log position) bool {
 	return f.config.IsVoter(candidate.id) && f.config.Majority(grants)
 }
 
-// winners returns the nodes that can be elected.
-func (f *Future) winners() (ids []view.NodeID) {
-	for _, n := range f.nodes {
-		if f.canWin(n, n.newest()) {
-			ids = append(ids, n.id)
-		}
-	}
-	return ids
-}
-
 // afterElections lets each possible winner spread its log and append entries, until no log is new. sources are those that
 // exist now. Changes of the members add nothing: a change takes effect only when it is committed, and each later winner
 // then continues the log that has it.
