@@ -35,16 +35,21 @@ func TestWhyIsRightAfterRandomCommands(t *testing.T) {
 				if len(commands) == 0 {
 					continue
 				}
-				line := commands[r.IntN(len(commands))]
-				// If a rule is broken, the suggested command can cause a violation.
-				var violated *cluster.Violated
-				var stopped *session.Break
-				_, err := on.Do(line)
-				if err != nil && !errors.As(err, &violated) && !errors.As(err, &stopped) {
-					t.Fatalf("after %d steps, the suggested command %q fails: %v", on.Lab().Len(), line, err)
-				}
+				follow(t, on, commands[r.IntN(len(commands))])
 			}
 		})
+	}
+}
+
+// follow runs the commands of one piece of advice, in their order.
+func follow(t *testing.T, on *session.Session, advice string) {
+	t.Helper()
+	for line := range strings.SplitSeq(advice, ", ") {
+		// If a rule is broken, the suggested command can cause a violation.
+		_, err := on.Do(line)
+		if err != nil && !errors.As(err, new(*cluster.Violated)) && !errors.As(err, new(*session.Break)) {
+			t.Fatalf("after %d steps, the suggested command %q fails: %v", on.Lab().Len(), line, err)
+		}
 	}
 }
 
@@ -126,12 +131,12 @@ func checkObservedAnswer(t *testing.T, answer string, n *view.Node, index uint64
 	}
 }
 
-// suggested returns the commands that an answer suggests.
+// suggested returns each piece of advice in an answer, with commas between its commands.
 func suggested(answer string) (commands []string) {
 	lines := strings.Split(strings.ReplaceAll(answer, "\n    ", " "), "\n")
 	for _, line := range lines {
 		if _, try, ok := strings.Cut(line, "try: "); ok {
-			commands = append(commands, strings.Split(try, ", ")...)
+			commands = append(commands, try)
 		}
 	}
 	return commands

@@ -44,6 +44,9 @@ func ask(t *testing.T, setup []string, question string) []string {
 		t.Fatalf("%s: the error is %v, and the session is\n%s", question, err, after)
 	}
 	way, found := output.(*Way)
+	if !found && strings.HasPrefix(say.English(output), "no: ") {
+		return []string{"no"}
+	}
 	if !found {
 		if !strings.HasPrefix(say.English(output), "not found in ") {
 			t.Fatalf("%s: the answer is %s", question, output)
@@ -71,7 +74,7 @@ func TestCanAnswersTheFiguresOfThePaper(t *testing.T) {
 		{figure7, leadsNext(5), "campaign 5; settle"},
 		{figure7, "can leader in [3, 6, 7] before leader != 0", ""},
 		{figure8c, overwrites, "campaign 5; campaign 5; settle"},
-		{figure8e, overwrites, ""},
+		{figure8e, overwrites, "no"},
 	} {
 		if tt.want == "" && !labtest.Long() {
 			continue // it takes the whole effort

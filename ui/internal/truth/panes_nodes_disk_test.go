@@ -10,7 +10,7 @@ import (
 // This file has the checks of what a box says about the node's files.
 
 // diskRows matches the row of the saved log, and that of the saved HardState below it.
-var diskRows = regexp.MustCompile(`[│┃] ?(?:on )?disk (?:up to entry )?\d+[^│┃]*[│┃](?: [│┃] ?commit [^│┃]*[│┃])?`)
+var diskRows = regexp.MustCompile(`[│┃] ?(?:on )?disk (?:(?:up to entry )?\d+|empty)[^│┃]*[│┃](?: [│┃] ?commit [^│┃]*[│┃])?`)
 
 // diskValue checks the value that follows a label in the rows of the disk.
 func diskValue(pattern string, value func(n *view.Node) any) check {
