@@ -225,7 +225,7 @@ func TestBothFormsOfTheNewImportRun(t *testing.T) {
 	const stages = "[save-snapshot save-wal send publish]"
 	rd := full
 	rd.Snapshot = raftpb.Snapshot{Data: []byte("x"), Metadata: raftpb.SnapshotMetadata{Index: 3, Term: 1, ConfState: raftpb.ConfState{Voters: []uint64{1}}}}
-	values, pointers := strings.ReplaceAll(template, oldPath, newPath), templateFor(view.Raft37)
+	values, pointers := strings.ReplaceAll(template, oldPath, newPath), withTypesOf(view.Raft37, template)
 	for _, test := range []struct{ template, code, want string }{
 		{values, all + "print(rd.Term, rd.Messages[0].Snapshot == nil, rd.Messages[0].Type == raftpb.MsgStorageApply)", stages + "2 true false\n"},
 		{pointers, all + "print(rd.HardState.GetTerm(), rd.Messages[0].Snapshot == nil, rd.Snapshot != nil)", stages + "2 true true\n"},
@@ -245,7 +245,7 @@ func TestBothFormsOfTheNewImportRun(t *testing.T) {
 }
 
 func TestAnotherKindOfFileGetsOneLine(t *testing.T) {
-	const recorder = "the recorder checks a whole program: see docs/recordings.md"
+	const recorder = "the recorder checks a whole program: see docs/open.md"
 	for source, want := range map[string]string{
 		"package main\nimport \"net/http\"\nfunc main() { http.ListenAndServe(addr, nil) }": recorder,
 		"package main\nfunc (rc *raftNode) readyLoop() {}":                                  recorder,

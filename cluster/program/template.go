@@ -13,17 +13,31 @@ import (
 //go:embed template.txt
 var template string
 
+// chineseTemplate is the same program with Chinese comments.
+//
+//go:embed template.zh.txt
+var chineseTemplate string
+
 // WriteTemplate writes a program with an empty loop into a new file.
 func WriteTemplate(file string) error { return WriteTemplateFor(file, view.Raft35) }
 
 // WriteTemplateFor is WriteTemplate with the imports and types of a version of raft.
 func WriteTemplateFor(file string, version view.RaftVersion) error {
-	return disk.CreateOutput(file, []byte(templateFor(version)))
+	return WriteTemplateIn("en", file, version)
 }
 
-func templateFor(version view.RaftVersion) string {
-	if version == view.Raft35 {
-		return template
+// WriteTemplateIn is WriteTemplateFor with comments in a language, "en" or "zh".
+func WriteTemplateIn(language, file string, version view.RaftVersion) error {
+	source := template
+	if language == "zh" {
+		source = chineseTemplate
 	}
-	return strings.NewReplacer("go.etcd.io/etcd/raft/v3", "go.etcd.io/raft/v3", "raftpb.", "*raftpb.").Replace(template)
+	return disk.CreateOutput(file, []byte(withTypesOf(version, source)))
+}
+
+func withTypesOf(version view.RaftVersion, source string) string {
+	if version == view.Raft35 {
+		return source
+	}
+	return strings.NewReplacer("go.etcd.io/etcd/raft/v3", "go.etcd.io/raft/v3", "raftpb.", "*raftpb.").Replace(source)
 }

@@ -74,7 +74,7 @@ func newLoopNew(in lang.Language) *cobra.Command {
 			if len(raft) > 1 {
 				return say.Errorf("new: a file has the types of one version of raft; allowed are --raft 3.5 and --raft 3.7")
 			}
-			if err := program.WriteTemplateFor(args[0], raft.Of(1)); err != nil {
+			if err := program.WriteTemplateIn(in.Code(), args[0], raft.Of(1)); err != nil {
 				return err
 			}
 			fmt.Printf("%s has an empty Ready loop; write it, then run: raftviz loop check %s\n", args[0], args[0])
@@ -156,7 +156,7 @@ func oneLoop(c *cobra.Command, args []string) error {
 	case len(args) == 0:
 		return oneArgument(1, "files", "loop check FILE.go")(c, args)
 	case len(args) > 1 || isFolder(args[0]):
-		return say.Errorf("check: loop check takes one file with a function readyLoop(n Node); raftviz loop new FILE.go writes one, and the recorder checks a whole program: see docs/recordings.md")
+		return say.Errorf("check: loop check takes one file with a function readyLoop(n Node); raftviz loop new FILE.go writes one, and the recorder checks a whole program: see docs/open.md")
 	}
 	return nil
 }
