@@ -27,7 +27,7 @@ var terms = strings.Fields(`
 	Node Normal RULE Raft MaxInflightMsgs MaxUncommittedEntriesSize RawNode ReadIndex ReadStates
 	raftLog unstable offset stableSnapTo findConflict commitTo msgsAfterAppend Step stepLeader stepCandidate stepFollower
 	isUpToDate canVote VoteResult maybeAppend maybeCommit resetRandomizedElectionTimeout tocommit
-	tickElection tickHeartbeat
+	tickElection tickHeartbeat propc recvc confc tickc readyc advancec
 	NewRawNode Bootstrap Campaign TransferLeader Logger
 	Ready Rejected ReportSnapshot ReportUnreachable STAGE STEP STEPS Save SaveSnap SaveSnapshot
 	SetHardState Snapshot Snapshotter SoftState StateProbe StateReplicate StateSnapshot Storage Sync

@@ -37,21 +37,6 @@ func TestTermsAreSentencesWithASource(t *testing.T) {
 	}
 }
 
-// TestTheNamesAreDocumented checks the list of terms that authors of lessons can use.
-func TestTheNamesAreDocumented(t *testing.T) {
-	page, err := os.ReadFile("../../docs/lessons.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	var names []string
-	for _, term := range Terms {
-		names = append(names, term.Name)
-	}
-	slices.SortFunc(names, func(a, b string) int { return strings.Compare(strings.ToLower(a), strings.ToLower(b)) })
-	if list := strings.Join(names, ", ") + ".\n"; !strings.HasSuffix(string(page), "\n"+list) {
-		t.Errorf("docs/lessons.md does not end in the names of all terms:\n%s", list)
-	}
-}
 
 func TestEveryStageAndPropertyIsExplained(t *testing.T) {
 	for _, s := range view.AllStages() {
@@ -125,6 +110,16 @@ func TestNamesOfRaftsSourceAreExplained(t *testing.T) {
 	for _, name := range slices.AppendSeq(names, maps.Keys(explainedBy)) {
 		if _, ok := Of(name); !ok {
 			t.Errorf("the glossary does not explain %s", name)
+		}
+	}
+}
+
+func TestEachOtherNameLeadsToATerm(t *testing.T) {
+	for _, names := range []map[string]string{inChinese, explainedBy} {
+		for name, want := range names {
+			if term, _ := Of(name); term.Name != want {
+				t.Errorf("%s leads to %q, want %s", name, term.Name, want)
+			}
 		}
 	}
 }

@@ -134,6 +134,7 @@ var Terms = []Term{
 	{"operation", "An operation is a client's request together with its answer.", "Raft §8"},
 	{"request", "A request is a put or a read of a client. A put is acknowledged when the node that received it has applied it. A plain HTTP PUT gets its 204 before that, and can still be lost.", "Raft §8"},
 	{"Fate", "A request is pending, acknowledged, refused or lost. The client cannot know whether a lost put took effect.", "Raft §8"},
+	{"serial number", "A client gives each request a serial number as its ID, and repeats a request with the same one. The state machine remembers the IDs that it has applied, and so applies each request once.", "Raft §8; thesis §6.3"},
 	{"proposal", "A proposal asks the leader to append an entry to the log. Other nodes forward a proposal to the leader, or drop it.", "etcd raft/node.go"},
 	{"ReadIndex", "The read index is the leader's commit index when it takes a read. A node can answer the read when a quorum or the lease has confirmed the leader, and the node has applied this index.", "thesis §6.4"},
 	{"linearizable", "An operation is linearizable if it seems to take effect at one moment between its request and its answer.", "Raft §8"},
@@ -149,6 +150,15 @@ var Terms = []Term{
 
 	// Names in raft's source.
 	{"RawNode", "A RawNode is raft without a goroutine. The program calls Tick and Step, takes each Ready, and calls Advance. The interface Node runs a RawNode in a goroutine.", "etcd raft/rawnode.go"},
+	{"node.run", "This goroutine owns the RawNode. The methods of the interface Node talk to it through channels: propc, recvc, confc, tickc, readyc and advancec. raftviz calls the RawNode itself.", "etcd raft/node.go"},
+	{"propc", "Node.Propose sends a proposal to node.run through this channel. node.run does not read it while the node knows no leader, so Propose blocks then.", "etcd raft/node.go"},
+	{"recvc", "Node.Step sends a message from the network to node.run through this channel. A forwarded proposal goes through propc instead.", "etcd raft/node.go"},
+	{"advancec", "Node.Advance signals on this channel that the Ready is done. Until then, node.run offers no further Ready on readyc.", "etcd raft/node.go"},
+	{"raft.Step", "Step gives raft a message, from another node or from the program. It first compares the terms, then answers vote requests, and passes most other messages to the function of the role.", "etcd raft/raft.go"},
+	{"uncommittedSize", "This is a leader's estimate of the bytes in entries that are not committed. If a proposal would raise it above MaxUncommittedEntriesSize, the leader drops the proposal.", "etcd raft/raft.go"},
+	{"pendingConfIndex", "A leader accepts a configuration change only after it has applied this index. It is the index of the last such change, or of the last entry when the leader was elected.", "etcd raft/raft.go"},
+	{"MaybeDecrTo", "A leader calls this function when a member rejects a MsgApp. It lowers the member's Next, unless the rejection is stale.", "etcd raft/tracker/progress.go"},
+	{"findConflictByTerm", "After a rejected MsgApp, this function searches backwards for the last entry whose term is not above a given one. So the follower and the leader each skip whole terms that cannot match.", "etcd raft/log.go"},
 	{"MemoryStorage", "This is the Storage from which raft reads saved entries. The program fills it with Append, and shortens it with Compact. A restart fills it again from the WAL.", "etcd raft/storage.go"},
 	{"raftLog", "The raftLog is raft's view of the log: the entries in Storage, and after them the unstable ones. It also has the commit index and the applied index.", "etcd raft/log.go"},
 	{"unstable", "The unstable log has the entries and the snapshot that raft does not know to be saved. Its entries begin at the index offset. A Ready hands them to the program.", "etcd raft/log_unstable.go"},

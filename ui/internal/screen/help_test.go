@@ -25,11 +25,22 @@ func TestNoTextsOfTheHelpTouch(t *testing.T) {
 
 func TestHelpExplainsTermsAndCommands(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=1", "settle")
-	for asked, want := range map[string]string{"Ready": "etcd raft/node.go", "msgapp": "AppendEntries", "put": "put KEY VALUE"} {
+	for asked, want := range map[string]string{
+		"Ready": "etcd raft/node.go", "msgapp": "AppendEntries", "put": "put KEY VALUE",
+		"step": "step [COUNT]", "Step": "Step gives raft a message", "propc": "Node.Propose sends", "tickc": "owns the RawNode",
+		"预写日志": "write-ahead log", "提议": "A proposal asks",
+	} {
 		s.Press(":help "+asked, "enter")
 		s.Shows(want)
 		s.Press("esc")
 	}
+}
+
+func TestHelpAnswersAnUnknownNameAsATerm(t *testing.T) {
+	s := open(t, 80, 24, "cluster seed=1")
+	s.Press(":help prop", "enter")
+	s.Shows(`there is no term or command "prop"`)
+	s.Lacks("did you mean")
 }
 
 func TestHelpExplainsTheMarksOfTheLogs(t *testing.T) {

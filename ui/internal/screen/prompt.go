@@ -244,11 +244,23 @@ func (s shell) explainTerm(line string) bool {
 		return true
 	}
 	if raftexample.Find(name) == nil {
-		return false
+		return s.refuseUnknownTerm(line, name)
 	}
 	s.m.showDescription(inspect.Describe(s.m.Frame(), frame.Item{Kind: frame.Identifier, Node: s.m.readyNode(), Name: name}))
 	return true
 }
+
+// refuseUnknownTerm says that the help has nothing about a name. It returns false if the command "help" knows it.
+func (s shell) refuseUnknownTerm(line, name string) bool {
+	if _, err := command.Parse(line); err == nil {
+		return false
+	}
+	s.m.ShowError(s.m.F("help: there is no term or command %q; the help (%s) ends with all terms", say.Shorten(name, maxTermBytes), s.m.KeyOf(act.Help)))
+	return true
+}
+
+// maxTermBytes is how much of an unknown name an error repeats.
+const maxTermBytes = 40
 
 // helpWords returns the names of the paper and of raftexample that complete the argument of help.
 func helpWords(line, last string) (words []string) {

@@ -107,7 +107,7 @@ func progressRowChecks() checks {
 		"yes":     memberRowsWith("yes", func(_ *view.Node, p *view.Progress) bool { return p.RecentActive }),
 		"no":      memberRowsWith("no", func(_ *view.Node, p *view.Progress) bool { return !p.RecentActive }),
 
-		" of %d":    fact(func(s *statement) bool { return s.int(0) == s.lab.Settings().Inflight }),
+		" of %v":    fact(func(s *statement) bool { return s.int(0) == s.lab.Settings().Inflight }),
 		"log %d…%d": endsWithLog, "log %d…%d, %d per ■": endsWithLog,
 		"%d per ■":      fact(func(s *statement) bool { return 1 < s.number(0) && s.number(0) <= s.tableLeader().Log.Last() }),
 		" acknowledged": tracksWith('■', func(_ *statement, p *view.Progress, i uint64) bool { return i <= p.Match }),

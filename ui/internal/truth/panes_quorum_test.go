@@ -40,7 +40,13 @@ func firstOwnUncommitted(leader *view.Node) uint64 {
 var listedMatches = regexp.MustCompile(`((?:n\d )+)at (\d+)`)
 
 func progressQuorumChecks() checks {
-	const matchIndex, acknowledgedBy = "%d of %d match index ", "acknowledged by "
+	const matchIndex, allMatchIndex, acknowledgedBy = "%d of %d match index ", "all %d match index ", "acknowledged by "
+	// matchesIndex reports whether count of a half's total voters have the index that follows the statement.
+	matchesIndex := func(s *statement, count, total int) bool {
+		voters := s.halfOfLeader(s.countEarlier(matchIndex, allMatchIndex))
+		index := highestMatchOf(s.subject(), voters)
+		return count == len(matchingUpTo(s.subject(), voters, index)) && total == len(voters) && s.pane().has("%s%d:", s, index)
+	}
 	matchesAreRight := fact(func(s *statement) bool {
 		return every(listedMatches.FindAllStringSubmatch(s.pane().all(), -1), func(match []string) bool {
 			return every(strings.Fields(match[1]), func(name string) bool {
@@ -55,12 +61,9 @@ func progressQuorumChecks() checks {
 		return has, slices.DeleteFunc(slices.Clone(voters), func(id view.NodeID) bool { return slices.Contains(has, id) })
 	}
 	return checks{
-		matchIndex: fact(func(s *statement) bool {
-			voters := s.halfOfLeader(s.countEarlier(matchIndex))
-			index := highestMatchOf(s.subject(), voters)
-			return s.int(0) == len(matchingUpTo(s.subject(), voters, index)) && s.int(1) == len(voters) && s.pane().has("%s%d:", s, index)
-		}),
-		" at %d": matchesAreRight, " at %d,": matchesAreRight,
+		matchIndex:    fact(func(s *statement) bool { return matchesIndex(s, s.int(0), s.int(1)) }),
+		allMatchIndex: fact(func(s *statement) bool { return matchesIndex(s, s.int(0), s.int(0)) }),
+		" at %d":      matchesAreRight, " at %d,": matchesAreRight,
 		"  both: index ": fact(func(s *statement) bool {
 			return s.pane().has("both: index %d ", min(highestMatchOf(s.subject(), s.halfOfLeader(0)), highestMatchOf(s.subject(), s.halfOfLeader(1))))
 		}),

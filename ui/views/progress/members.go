@@ -32,7 +32,7 @@ func newTable(f *frame.Frame, lead *view.Node, width int) *table {
 	if narrow && !slices.ContainsFunc(lead.Progress, func(p view.Progress) bool { return p.Learner }) {
 		name = max(f.NodeWidth()+2, len("member"))
 	}
-	ofLimit := f.F(" of %d", f.Settings.Inflight)
+	ofLimit := f.F(" of %v", f.Settings.Inflight) // " of %d" is translated as a total, and this is a limit
 	columns := []paint.Column{
 		{Title: f.T("member"), Width: name},
 		{Title: f.T("state"), Width: 12},

@@ -64,9 +64,13 @@ func halfFact(in lang.Language, t *majority.Tally, i int) fact {
 		name = [...]string{in.T("incoming"), in.T("outgoing")}[i]
 	}
 	matching, _ := h.Split(h.Index())
-	ps := []paint.Piece{
-		paint.Label(in.F("%d of %d match index ", len(matching), len(h.Acks))), paint.In(paint.Strong, fmt.Sprint(h.Index())), paint.Label(in.T(":")),
+	var count string
+	if len(matching) == len(h.Acks) && len(matching) > 1 {
+		count = in.F("all %d match index ", len(matching))
+	} else {
+		count = in.F("%d of %d match index ", len(matching), len(h.Acks))
 	}
+	ps := []paint.Piece{paint.Label(count), paint.In(paint.Strong, fmt.Sprint(h.Index())), paint.Label(in.T(":"))}
 	for k, a := range h.Acks {
 		style := paint.Text
 		if k >= h.Need {
