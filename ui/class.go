@@ -9,6 +9,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/ui/internal/class"
+	"raftviz/walkthrough"
 )
 
 // Hall has what the users of a server share: the processor, and the lesson of the presenter if there is one. Its field
@@ -22,6 +23,9 @@ func (h *Hall) inner() *class.Hall { return (*class.Hall)(h) }
 
 // AcceptHandIns lets guests hand in their sessions and solutions into a folder. Call it before NewSeat.
 func (h *Hall) AcceptHandIns(dir string) { h.inner().AcceptHandIns(dir) }
+
+// SetHomework offers lessons to the guests of a hall without a presenter. Call it before NewSeat.
+func (h *Hall) SetHomework(lessons []*walkthrough.Lesson) { h.inner().SetHomework(lessons) }
 
 // AwaitPresenter waits until the presenter shows something, or until ctx ends. Students who come before that would get
 // the home screen.

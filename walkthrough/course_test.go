@@ -122,13 +122,13 @@ func TestLessonsDifferOnlyInTheirText(t *testing.T) {
 }
 
 // courseLessons is the number of lessons in the course.
-const courseLessons = 21
+const courseLessons = 22
 
 // withoutText returns all parts of a lesson that are not text.
 func withoutText(l *Lesson) []string {
 	all := []string{l.Cluster.Command.String()}
 	for _, s := range l.Steps {
-		all = append(all, fmt.Sprintf("step %s of n%d, setup %d", s.Looks.View, s.Looks.Node, s.setup))
+		all = append(all, fmt.Sprintf("step %s of n%d, detail %d, setup %d", s.Looks.View, s.Looks.Node, s.Looks.Detail, s.setup))
 		if s.Looks.Zoom {
 			all = append(all, "zoom")
 		}
@@ -201,4 +201,23 @@ func BenchmarkCheck(b *testing.B) {
 			}
 		}
 	})
+}
+
+func TestEachLessonIsInOneGroupAfterThoseThatItNeeds(t *testing.T) {
+	c := Own("en")
+	var names []string
+	for _, g := range Groups {
+		for _, name := range g.Names {
+			for _, need := range c.Find(name).Needs {
+				if !slices.Contains(names, need) {
+					t.Errorf("%s comes before %s, which it needs", name, need)
+				}
+			}
+			names = append(names, name)
+		}
+	}
+	want := say.Each(c.All(), func(l *Lesson) string { return l.Name })
+	if !slices.Equal(slices.Sorted(slices.Values(names)), slices.Sorted(slices.Values(want))) {
+		t.Errorf("the groups have %v, want each of %v once", names, want)
+	}
 }

@@ -59,6 +59,7 @@ func TestTasksOfTheCourseJudgeTheIdeaAndNotTheCommands(t *testing.T) {
 		"members 17": {"add 4 learner; run 2; promote 4; run 2; remove 3; run 2", "add 4; run 2; remove 3; run 2"},
 		"prevote 16": {"run 8; transfer 3; run 8; stop 1", "crash 1; run 40"},
 		"reads 15":   {"put x 3; until node(1).applied == 6; get x via 2", "put x 2; get x via 3; settle 1,2; read x via 3; settle"},
+		"clients 9":  {"crash 1 at publish; run 40", "crash 1; campaign 2; settle"},
 		"rules 2":    {"campaign 2; campaign 3; ready 2; ready 3; deliver all; settle", "campaign 1; settle; campaign 3; settle"},
 		"rules 4":    {"crash 2; put x 1; settle; restart 2; settle; campaign 2; settle", "put x 1; settle; campaign 3; settle"},
 		"rules 6":    {"transfer 3; settle; heal; run 3", "heal; run 3"},

@@ -92,6 +92,8 @@ type Look struct {
 	Node int
 	// Zoom makes the view's main pane fill the screen.
 	Zoom bool
+	// Detail says which parts of the cluster the views "cluster" and "logs" show.
+	Detail Detail
 }
 
 // Block is a block of text, such as a paragraph.

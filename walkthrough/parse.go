@@ -190,6 +190,7 @@ func (p *parser) endStep() {
 	if s.Question != nil && len(s.Lines) == 0 {
 		p.wrong(s.Question.Line, say.Errorf("the step has a question, but no commands that show the answer"))
 	}
+	p.wrong(s.Line, s.checkDetail())
 	p.endedSteps++
 	switch {
 	case p.endedSteps <= maxSteps:
@@ -238,6 +239,9 @@ func (p *parser) fenced(n *ast.FencedCodeBlock, line int) {
 	case len(words) > 0 && words[0] == "task":
 		p.task(n, words[1:], line)
 	case len(words) == 0 || words[0] != "question":
+		if _, _, isTask := partsOfTask(strings.Split(p.doc.lines(n), "\n")); isTask {
+			p.warn(line, say.Errorf(`this block is shown as code, with its solution; a task begins with the word "task"`))
+		}
 		p.text(n, line)
 	case p.step.Question != nil:
 		p.wrong(line, say.Errorf("the step has a question already; one is allowed"))
@@ -321,7 +325,7 @@ func (s *Step) set(option string) (err error) {
 }
 
 // set reads one option, such as "view=logs".
-func (l *Look) set(option string) error {
+func (l *Look) set(option string) (err error) {
 	key, value, _ := strings.Cut(option, "=")
 	switch {
 	case key == "view":
@@ -337,8 +341,10 @@ func (l *Look) set(option string) error {
 		l.Node = n
 	case key == "zoom" && value == "":
 		l.Zoom = true
+	case key == "show":
+		l.Detail, err = detailOf(value)
 	default:
-		return say.Errorf("unexpected %q; allowed after \"raft\" and \"question\" are view=NAME, node=N and zoom, and after \"raft\" also commands=show|fold and output=hide", excerpt(option))
+		return say.Errorf("unexpected %q; allowed after \"raft\" and \"question\" are view=NAME, node=N, show=PART and zoom, and after \"raft\" also commands=show|fold and output=hide", excerpt(option))
 	}
-	return nil
+	return err
 }

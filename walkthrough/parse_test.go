@@ -21,6 +21,9 @@ func TestParseErrorsSayWhatIsAllowed(t *testing.T) {
 		{"language", strings.Replace(frontMatter, "\"en\"", "\"xx\"", 1) + "## A\n", `a.md:3: lang is "xx"; allowed are en and zh`},
 		{"minutes", strings.Replace(frontMatter, "5", "500", 1) + "## A\n", "a.md:4: minutes is 500; allowed are 1-240"},
 		{"cluster", strings.Replace(frontMatter, "nodes=3", "nodes=33", 1) + "## A\n", "a.md:5: cluster: "},
+		{"unknown part", frontMatter + "## A\n```raft view=cluster show=all\n```\n", `a.md:9: show is "all"; allowed are nodes, messages and logs`},
+		{"parts of another view", frontMatter + "## A\n```raft view=logs show=nodes\n```\n", "a.md:8: show= needs view=cluster"},
+		{"parts in a task", frontMatter + "## A\n```task view=cluster show=logs\nA.\nstudent\nexpect true\nsolution:\nstep\n```\n", "a.md:8: show= is not allowed in a step with a task"},
 		{"no step", frontMatter, "a.md:1: the lesson has no step; a step begins with ## and its title"},
 		{"non-breaking space", frontMatter + "##\u00a0A\n\n## B\n", "a.md:8: a non-breaking or wide space follows ##, so no step begins here; type an ordinary space"},
 		{"text before the first step", frontMatter + "hello\n\n## A\n", "a.md:8: text before the first step; a step begins with ## and its title"},
@@ -37,7 +40,7 @@ func TestParseErrorsSayWhatIsAllowed(t *testing.T) {
 		{"late cluster", frontMatter + "## A\n\n```raft\nsettle\ncluster\n```\n", "a.md:12: cluster: this command is not the first one of the step; only the first one can start another cluster"},
 		{"view", frontMatter + "## A\n\n```raft view=x\n```\n", `a.md:10: unknown view "x"; views are cluster, ready, logs, space-time, progress, kv, disk, events`},
 		{"node", frontMatter + "## A\n\n```raft node=12\n```\n", `a.md:10: node "12" is out of range; nodes are 1-9`},
-		{"argument of raft", frontMatter + "## A\n\n```raft zoom=2\n```\n", `a.md:10: unexpected "zoom=2"; allowed after "raft" and "question" are view=NAME, node=N and zoom, and after "raft" also commands=show|fold and output=hide`},
+		{"argument of raft", frontMatter + "## A\n\n```raft zoom=2\n```\n", `a.md:10: unexpected "zoom=2"; allowed after "raft" and "question" are view=NAME, node=N, show=PART and zoom, and after "raft" also commands=show|fold and output=hide`},
 		{"two blocks", frontMatter + "## A\n\n```raft\nsettle\n```\n\n```raft\nsettle\n```\n", "a.md:14: the step has commands already; write these into another step, which begins with ## and its title"},
 		{"late question", frontMatter + "## A\n\n```raft\nsettle\n```\n\n```question\nA?\n- b :: true\n- c :: false\n```\n", "a.md:14: the question is below the commands; write it above them, because it is asked before they run"},
 		{"no commands", frontMatter + "## A\n\n```question\nA?\n- b :: true\n- c :: false\n```\n", "a.md:11: the step has a question, but no commands that show the answer"},
@@ -119,7 +122,7 @@ at it. -->
 	if got := describeBlocks(s.After); got != "[After.] ```x := 1``` [中文的两行 and Latin，end]" {
 		t.Errorf("the text after the commands is %s", got)
 	}
-	if s.Notes != "Look\nat it." || s.Looks != (Look{"logs", 2, true}) {
+	if s.Notes != "Look\nat it." || s.Looks != (Look{View: "logs", Node: 2, Zoom: true}) {
 		t.Errorf("the notes are %q, and the screen is %+v", s.Notes, s.Looks)
 	}
 	if len(s.Lines) != 2 || s.Lines[1].Number != 33 || s.Lines[1].Command.String() != "expect leader == 0" {

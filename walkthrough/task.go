@@ -62,10 +62,10 @@ func withAnySpace(pattern string) *regexp.Regexp {
 // shown, as it was before there were tasks.
 func (p *parser) task(n ast.Node, options []string, line int) {
 	lines := strings.Split(p.doc.lines(n), "\n")
-	student, solution := slices.IndexFunc(lines, studentLine.MatchString), slices.IndexFunc(lines, solutionLine.MatchString)
+	student, solution, isTask := partsOfTask(lines)
 	s := p.step
 	switch {
-	case student < 0 || solution < student:
+	case !isTask:
 		p.warn(line, say.Errorf(`this block is only shown as code; a task has a line "student", and below it a line "solution:"`))
 		p.text(n, line)
 		return
@@ -86,6 +86,12 @@ func (p *parser) task(n ast.Node, options []string, line int) {
 	if len(p.errors) == errorsBefore {
 		p.wrong(line, s.Task.checkParts())
 	}
+}
+
+// partsOfTask returns the positions of the lines "student" and "solution:". isTask is set if both are there, in this order.
+func partsOfTask(lines []string) (student, solution int, isTask bool) {
+	student, solution = slices.IndexFunc(lines, studentLine.MatchString), slices.IndexFunc(lines, solutionLine.MatchString)
+	return student, solution, student >= 0 && solution > student
 }
 
 // checkParts returns an error if a part of the task is missing or too large.

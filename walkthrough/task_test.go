@@ -101,3 +101,11 @@ func TestProgressKeepsTheBestSolutionsOfAllProcesses(t *testing.T) {
 		t.Errorf("the progress is %+v (%v)", r, err)
 	}
 }
+
+func TestATaskInAnotherKindOfBlockGivesAWarning(t *testing.T) {
+	for lines, want := range map[string]int{"A.\nstudent\nexpect true\nsolution:\nstep": 1, "student\nexpect true": 0} {
+		if l := lessonWith(t, "```Task\n"+lines+"\n```\n"); len(l.Warnings) != want {
+			t.Errorf("%q has the warnings %v, want %d", lines, l.Warnings, want)
+		}
+	}
+}

@@ -23,6 +23,7 @@ import (
 type serve struct {
 	look
 	classroom.Options
+	homework bool
 }
 
 // guestSegmentBytes is the size of WAL segments. Each guest has at least three nodes, and etcd allocates two segments
@@ -36,14 +37,19 @@ func newServe(in lang.Language) *cobra.Command {
 		Short: in.T("show raftviz to others over SSH, so that they need to install nothing"),
 		Long: in.T("raftviz serve gives everybody who connects with ssh the course and a lab of their own. They reach\n" +
 			"no files and no shell. With a lesson, you present it in this terminal, and they follow, answer its questions,\n" +
-			"and try things on clusters of their own.\n\n" +
+			"and try things on clusters of their own. With --homework, or without a terminal, nobody presents: each student\n" +
+			"finds the lesson in :walk.\n\n" +
 			"By default, only this machine can connect. With another address, users need the code that raftviz prints,\n" +
 			"or a key."),
-		Example: "  raftviz serve\n  raftviz serve --listen :2222 election\n  raftviz serve --keys class.pub --hand-in homework week5.md",
-		Args:    oneArgument(0, "lessons", "serve NAME|FILE"),
+		Example: "  raftviz serve\n  raftviz serve --listen :2222 election\n  raftviz serve --keys class.pub --hand-in homework week5.md\n" +
+			"  raftviz serve --homework --keys class.pub --hand-in homework lessons/",
+		Args: oneArgument(0, "lessons", "serve NAME|FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
 			if _, err := s.read(c); err != nil {
 				return err
+			}
+			if s.homework && len(args) == 0 {
+				return say.Errorf("serve: --homework needs a lesson: raftviz serve --homework NAME|FILE|DIR")
 			}
 			disk.SetSegmentBytes(guestSegmentBytes)
 			server, err := classroom.New(s.Options)
@@ -53,10 +59,11 @@ func newServe(in lang.Language) *cobra.Command {
 			ctx, stop := untilInterrupted(c.Context())
 			defer stop()
 			server.Hall.Join = s.join(server)
-			if len(args) == 0 {
-				fmt.Println(server.Hall.Join)
-				go s.printWarnings(ctx, server.Hall)
-				return server.Serve(ctx)
+			switch {
+			case len(args) == 0:
+				return s.runUnattended(ctx, server)
+			case s.homework || ui.CheckTerminal(ui.InsteadOfServe) != nil:
+				return s.offerHomework(ctx, server, args[0])
 			}
 			return s.present(ctx, server, args[0])
 		},
@@ -66,8 +73,40 @@ func newServe(in lang.Language) *cobra.Command {
 	flags.StringVar(&s.AuthorizedKeys, "keys", "", in.T("let only users in whose keys are in `FILE`, which has the format of authorized_keys"))
 	flags.StringVar(&s.HandIn, "hand-in", "", in.T("collect solved tasks, and sessions from :hand-in, in the folder `DIR`"))
 	flags.BoolVar(&s.AsksCode, "code", false, in.T("ask for the code also on this machine, for example if a tunnel ends here"))
+	flags.BoolVar(&s.homework, "homework", false, in.T("do not present the lesson; students take it on their own"))
 	s.screenFlags(in, c)
 	return c
+}
+
+// runUnattended serves without a presenter, until ctx ends.
+func (s *serve) runUnattended(ctx context.Context, server *classroom.Server) error {
+	fmt.Println(server.Hall.Join)
+	go s.printWarnings(ctx, server.Hall)
+	return server.Serve(ctx)
+}
+
+// offerHomework serves a lesson, or the lessons of a folder, without a presenter.
+func (s *serve) offerHomework(ctx context.Context, server *classroom.Server, name string) error {
+	progress, _ := walkthrough.OpenProgress("")
+	course, lesson, err := walkthrough.Find(s.Language.Code(), name, progress)
+	if err != nil {
+		return err
+	}
+	lessons := []*walkthrough.Lesson{lesson}
+	if isFolder := course != nil && course.Introduction == nil; isFolder {
+		lessons = course.Lessons
+	}
+	server.Hall.SetHomework(lessons)
+	fmt.Println(s.F("nobody presents; students find this in :walk: %s", say.Printable((&walkthrough.Course{Lessons: lessons}).Names())))
+	if s.HandIn == "" {
+		fmt.Fprintln(os.Stderr, s.T("warning: no solution is collected; --hand-in DIR collects them"))
+	}
+	ctx, stop := context.WithCancel(ctx)
+	var checking sync.WaitGroup
+	defer checking.Wait()
+	defer stop()
+	checking.Go(func() { warnOfTasks(ctx, server.Hall, lessons) })
+	return s.runUnattended(ctx, server)
 }
 
 // printWarnings prints the problems of a server without a presenter, until ctx ends.
@@ -104,9 +143,6 @@ func ownAddress() string {
 
 // present presents a lesson in this terminal, and serves the students until the presenter quits.
 func (s *serve) present(ctx context.Context, server *classroom.Server, name string) error {
-	if err := ui.CheckTerminal(ui.InsteadOfServe); err != nil {
-		return err
-	}
 	progress, _ := walkthrough.OpenProgress("") // a presentation does not change the speaker's own progress
 	course, lesson, err := walkthrough.Find(s.Language.Code(), name, progress)
 	if err != nil {

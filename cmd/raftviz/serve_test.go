@@ -229,3 +229,23 @@ func joinClass(t *testing.T, address string, key ssh.Signer) *classTerminal {
 	student.press("", "solve it on your own cluster")
 	return student
 }
+
+func TestServeOffersHomeworkWithoutATerminalOrOnRequest(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	lesson := writeWrongLesson(t, dir)
+	const want = `(?s)students find this in :walk: wrong.*no solution is collected.*ssh -p \d+ .*a task is wrong`
+	teacher, _ := startServer(t, dir, "--homework", dir)
+	teacher.press("", want)
+
+	server := classCommand(dir, "serve", "--listen", "127.0.0.1:0", lesson)
+	output, err := server.StdoutPipe()
+	stopAt(t, err)
+	server.Stderr = server.Stdout
+	stopAt(t, server.Start())
+	t.Cleanup(func() {
+		_ = server.Process.Kill()
+		_ = server.Wait()
+	})
+	newClassTerminal(t, io.Discard, output).press("", want)
+}

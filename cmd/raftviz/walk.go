@@ -12,6 +12,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"github.com/spf13/cobra"
 
+	"raftviz/cluster/disk"
 	"raftviz/cluster/report"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
@@ -107,23 +108,32 @@ func (w *walk) open(c *cobra.Command, name string) (err error) {
 func listLessons(in lang.Language) error {
 	c := walkthrough.Own(in.Code())
 	progress, err := walkthrough.OpenProgress(ui.ProgressFile())
-	for _, l := range c.All() {
-		head := fmt.Sprintf("%2d %-16s %s  ", c.Number(l), l.Name, in.F("%2d min", l.Minutes))
-		fmt.Println(head + l.Title)
-		if text := ui.ProgressText(l, progress); text != "" {
-			fmt.Println(strings.Repeat(" ", ansi.StringWidth(head)) + text)
+	for _, group := range walkthrough.Groups {
+		fmt.Println(in.Say(group.Title))
+		for _, name := range group.Names {
+			printLesson(in, c, c.Find(name), progress)
 		}
-		for _, step := range l.Tasks() {
-			sign := "? "
-			if progress.Of(l).Moves(step) > 0 {
-				sign = "✓ "
-			}
-			fmt.Println(strings.Repeat(" ", ansi.StringWidth(head)) + sign + l.Steps[step].Title)
-		}
+		fmt.Println()
 	}
-	fmt.Println("\n" + in.T("raftviz walk NAME opens a lesson at the step where you left it"))
+	fmt.Println(in.T("raftviz walk NAME opens a lesson at the step where you left it"))
 	fmt.Println(in.T("raftviz walk NAME --task opens its next task, which has the sign ?"))
 	return err
+}
+
+// printLesson prints the row of a lesson, and below it the progress and the tasks.
+func printLesson(in lang.Language, c *walkthrough.Course, l *walkthrough.Lesson, progress *walkthrough.Progress) {
+	head := fmt.Sprintf("%2d %-16s %s  ", c.Number(l), l.Name, in.F("%2d min", l.Minutes))
+	fmt.Println(head + l.Title)
+	if text := ui.ProgressText(l, progress); text != "" {
+		fmt.Println(strings.Repeat(" ", ansi.StringWidth(head)) + text)
+	}
+	for _, step := range l.Tasks() {
+		sign := "? "
+		if progress.Of(l).Moves(step) > 0 {
+			sign = "✓ "
+		}
+		fmt.Println(strings.Repeat(" ", ansi.StringWidth(head)) + sign + l.Steps[step].Title)
+	}
 }
 
 func presentationFile() string { return config.StateFile("presented.toml") }
@@ -164,7 +174,7 @@ func checkLessons(ctx context.Context, paths []string) error {
 			wrong, unreadable = append(wrong, err), err
 		}
 		for _, l := range ls {
-			err := l.Check(ctx)
+			right, err := l.Answers(ctx)
 			if err == nil {
 				err = ui.CheckMarks(l)
 			}
@@ -178,7 +188,7 @@ func checkLessons(ctx context.Context, paths []string) error {
 			default:
 				fmt.Printf("%s: correct; %s\n", say.Printable(l.File), partsOf(l))
 				warnOfEncoding(l.File)
-				for _, fault := range lesson.Faults(l) {
+				for _, fault := range append(lesson.Faults(l), explainedAsWrong(l, right)...) {
 					fmt.Fprintln(os.Stderr, say.Printable(fmt.Sprint(fault))) // a warning
 				}
 			}
@@ -188,6 +198,18 @@ func checkLessons(ctx context.Context, paths []string) error {
 		return &ui.ExitError{Code: report.ExitStatus(unreadable), Err: errors.Join(wrong...)}
 	}
 	return errors.Join(wrong...)
+}
+
+// explainedAsWrong returns a warning for each right option that has an explanation of why it is wrong. right is the result of
+// Lesson.Answers.
+func explainedAsWrong(l *walkthrough.Lesson, right []int) (warnings []error) {
+	for i, step := range l.Steps {
+		if q := step.Question; q != nil && len(q.Options[right[i]].WhyNot) > 0 {
+			warning := say.Errorf("the option %q holds, but the text below it explains why it is wrong", walkthrough.Block{Spans: q.Options[right[i]].Text}.String())
+			warnings = append(warnings, &script.Error{Name: l.File, Line: q.Line, Err: warning})
+		}
+	}
+	return warnings
 }
 
 // partsOf returns "2 steps, 1 question", and the number of tasks if there are any.
@@ -231,20 +253,35 @@ func lessonsAt(path string) ([]*walkthrough.Lesson, error) {
 }
 
 func newWalkNew(in lang.Language) *cobra.Command {
-	return &cobra.Command{
+	var from string
+	c := &cobra.Command{
 		Use:   "new FILE.md",
 		Short: in.T("write an example lesson to start from"),
 		Long: in.T("raftviz walk new writes a small example lesson into a new file. Change it into your own lesson: see\n" +
 			"docs/lessons.md."),
 		Args: oneArgument(1, "files", "walk new FILE.md"),
 		RunE: func(_ *cobra.Command, args []string) error {
-			if err := walkthrough.WriteTemplate(args[0]); err != nil {
+			if err := writeLesson(args[0], in, from); err != nil {
 				return err
 			}
 			fmt.Printf("%s is a lesson; raftviz walk %s opens it, raftviz walk check %s runs it\n", args[0], args[0], args[0])
 			return nil
 		},
 	}
+	c.Flags().StringVar(&from, "from", "", in.T("write the lesson `NAME` of the course instead of the example"))
+	return c
+}
+
+// writeLesson writes a lesson of the course into a new file, or the example if name is "".
+func writeLesson(file string, in lang.Language, name string) error {
+	if name == "" {
+		return walkthrough.WriteTemplate(file)
+	}
+	_, l, err := walkthrough.FindOwn(in.Code(), name, nil)
+	if err != nil {
+		return err
+	}
+	return disk.CreateOutput(file, []byte(l.Source()))
 }
 
 func newWalkExport(in lang.Language) *cobra.Command {

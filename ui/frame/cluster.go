@@ -50,7 +50,7 @@ type clusterView struct {
 
 func newClusterView(width int, n needs) clusterView {
 	v := clusterView{needs: n, width: width}
-	if least := max(pictureWidth, n.nodes*roomyBoxWidth); width-least-gap >= minEventsWidth {
+	if least := max(pictureWidth, n.nodes*roomyBoxWidth); width-least-gap >= minEventsWidth && n.lessonDetail.HasReady() {
 		v.width, v.hasEventsBeside = max(least, min(n.nodes*wideBoxWidth, width-gap-eventsWidth)), true
 	}
 	v.boxRows, v.hasNarrowBoxes = fewestRows(v.width, n.nodes)
@@ -112,11 +112,38 @@ func (v *clusterView) lessonTargets() []target {
 	}
 }
 
-// heights divides the rows of the view between its sections. The network gets those that no section wants.
+// taskTargets returns the order for a task that is about a Ready.
+func taskTargets() []target {
+	return []target{
+		{nodes, flatBoxHeight, false}, {caption, 1, false}, {ready, usualParts + stagesRow, false}, {messages, bareArrows, false},
+		{ready, partRows + stagesRow, false}, {messages, minMessages, false}, {nodes, voteBoxHeight, false}, {messages, 5, false},
+	}
+}
+
+// simpleTargets returns the order for a lesson that has not introduced the Ready yet.
+func (v *clusterView) simpleTargets() []target {
+	const arrows = 6
+	all := []target{{nodes, 1, false}, {caption, 1, false}, {nodes, flatBoxHeight, false}}
+	if !v.lessonDetail.HasMessages() {
+		return all
+	}
+	box := voteBoxHeight
+	if !v.lessonDetail.HasLogs() {
+		box--
+	}
+	return append(all, target{messages, minMessages, false}, target{nodes, box, false}, target{messages, arrows, false})
+}
+
+// heights divides the rows of the view between its sections. The network gets those that no section wants, unless a lesson
+// shows only some sections.
 func (v *clusterView) heights(left int) (heights [sections]int) {
 	targets := v.targets()
 	switch least := ClusterPage.minHeight(v.width, v.nodes) + 1; {
+	case !v.lessonDetail.HasReady():
+		targets = v.simpleTargets()
 	case !v.belowLesson || left > littlePage || left < least:
+	case v.needsReady:
+		targets = taskTargets()
 	case left == least && v.boxRows == 1:
 		return [sections]int{nodes: voteBoxHeight, messages: bareArrows, caption: 1}
 	default:
@@ -136,7 +163,9 @@ func (v *clusterView) heights(left int) (heights [sections]int) {
 	if heights[nodes] != flatBoxHeight*v.boxRows {
 		heights[members], left = 0, left+heights[members]
 	}
-	heights[messages] += left
+	if v.lessonDetail.HasReady() {
+		heights[messages] += left
+	}
 	return heights
 }
 
@@ -168,6 +197,9 @@ func arrangeCluster(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 	heights := v.heights(body.H)
 	panes[NodesPane], body = above(body, heights[members]+heights[nodes])
 	panes[MessagesPane], body = above(body, heights[messages]+heights[caption])
+	if !n.lessonDetail.HasReady() {
+		return
+	}
 	if !v.hasEventsBeside {
 		body, panes[EventsPane] = above(body, heights[ready])
 	}
@@ -179,7 +211,11 @@ func arrangeCluster(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 	if body.H > partRows+stagesRow && n.namesStages {
 		stages = 2 // for the lanes of AsyncStorageWrites
 	}
-	panes[FieldsPane], panes[StagesPane] = above(body, max(partRows, n.detail, body.H-stages))
+	fields := max(partRows, n.detail, body.H-stages)
+	if n.needsReady && body.H > usualParts {
+		fields = body.H - stages
+	}
+	panes[FieldsPane], panes[StagesPane] = above(body, fields)
 }
 
 // placeCaption puts the status between the network and the Ready. A long text takes the lower rows of the network. If those

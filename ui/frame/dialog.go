@@ -69,6 +69,8 @@ type MenuItem struct {
 	Disabled string
 	// About describes the item. A touch screen shows it in the place of a missing Line.
 	About string
+	// IsHeading is set if Does is the title of the items below.
+	IsHeading bool
 }
 
 // Field is a field of a form.
@@ -131,6 +133,10 @@ type Lesson struct {
 	// Result says how many questions the reader has answered correctly. Next is the title of the
 	// next lesson, "" for none. Both are set at the end only.
 	Result, Next string
+	// EndedGroup is the title of the course's group of lessons that ends with this one, "" for none.
+	EndedGroup string
+	// Detail says how much of the cluster the step shows.
+	Detail walkthrough.Detail
 	// Solved says at the end how many tasks the reader has solved, "" for a lesson without tasks.
 	Solved string
 	// Scroll is the number of rows that the reader has scrolled down from the default

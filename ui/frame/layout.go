@@ -3,6 +3,7 @@ package frame
 import (
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
+	"raftviz/walkthrough"
 )
 
 // MinWidth and MinHeight are the size of the smallest screen that shows anything. FullWidth and
@@ -54,6 +55,10 @@ type Screen struct {
 	NamesStages bool
 	// MarksMessages is set if the text of a lesson points at messages.
 	MarksMessages bool
+	// NeedsReady is set if the Ready has priority also below the text of a lesson.
+	NeedsReady bool
+	// LessonDetail is the result of Frame.LessonDetail.
+	LessonDetail walkthrough.Detail
 }
 
 // Layout has the positions of all parts of the screen. The rectangles do not overlap.

@@ -6,6 +6,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
+	"raftviz/walkthrough"
 )
 
 // Page is one of the views between the header and the timeline. A view has panes.
@@ -54,11 +55,13 @@ type needs struct {
 	hasLesson, belowLesson bool
 	namesStages            bool
 	marksMessages          bool
+	needsReady             bool
+	lessonDetail           walkthrough.Detail
 }
 
 func (s *Screen) needs() needs {
 	n := needs{nodes: max(s.Nodes, 1), leaders: s.Leaders, detail: s.Detail, namesStages: s.NamesStages, marksMessages: s.MarksMessages}
-	n.hasLesson = s.Lesson > 0
+	n.hasLesson, n.needsReady, n.lessonDetail = s.Lesson > 0, s.NeedsReady, s.LessonDetail
 	n.belowLesson = n.hasLesson && s.W < minBeside
 	if s.Page == ProgressPage && s.W < FullWidth {
 		n.detail += wrappedFacts

@@ -23,6 +23,8 @@ type Task struct {
 	Buttons []Hint
 	// Allows reports whether the limits allow the action of a key. It is nil while no task is open.
 	Allows func(action string) bool
+	// IsAboutReady is set if the reader must see the Ready to solve the task.
+	IsAboutReady bool
 	// Solvers of Students have solved the task. Both are 0 without a class.
 	Solvers, Students int
 }

@@ -162,6 +162,10 @@ func (d dialogBox) menu(c grid.Canvas, y int) int {
 	top, rows := d.visibleItems(c.H() - y)
 	for i, it := range d.Menu[top : top+rows] {
 		row := d.optionRows(c, y, i)
+		if it.IsHeading {
+			row.Within(0, row.H()-1, row.W(), paint.Title, it.Does)
+			continue
+		}
 		does, line, style := paint.Text, it.Line, paint.Command
 		if it.Disabled != "" {
 			does, line, style = paint.Faint, it.Disabled, paint.Faint

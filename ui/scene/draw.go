@@ -88,6 +88,7 @@ func Layout(f *frame.Frame, w, h int) frame.Layout {
 	}
 	if f.Lesson != nil {
 		s.Lesson = lesson.Rows(f.Language, f.Lesson, w)
+		s.NeedsReady, s.LessonDetail = f.Lesson.Task.IsAboutReady, f.Lesson.Detail
 	}
 	s.Places = places.AreWanted(f)
 	l := frame.Compute(s)

@@ -1,10 +1,13 @@
 package scene
 
 import (
+	"slices"
+
 	"github.com/charmbracelet/bubbles/textinput"
 
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/paint"
 )
 
@@ -16,12 +19,10 @@ func keys(f *frame.Frame, c grid.Canvas) {
 		}
 		return
 	}
-	end := c.W() + 1
-	for _, k := range f.Last {
-		end -= hintWidth(k) + 2
-	}
+	last := lastKeys(f, c.W())
+	end := c.W() + 1 - hintsWidth(last)
 	x := end
-	for _, k := range f.Last {
+	for _, k := range last {
 		x = key(f, c, x, k)
 	}
 	x = 1
@@ -30,6 +31,26 @@ func keys(f *frame.Frame, c grid.Canvas) {
 			x = key(f, c, x, k)
 		}
 	}
+}
+
+// lastKeys returns the keys at the right end of the row. A task does without the key that quits, if all of its own keys fit then.
+func lastKeys(f *frame.Frame, width int) []frame.Hint {
+	fits := func(last []frame.Hint) bool { return hintsWidth(f.Keys)+hintsWidth(last) <= width }
+	if isInTask := f.Lesson != nil && f.Lesson.Task.Allows != nil; !isInTask || fits(f.Last) {
+		return f.Last
+	}
+	if fewer := slices.DeleteFunc(slices.Clone(f.Last), func(k frame.Hint) bool { return k.Action == act.Quit.Name() }); fits(fewer) {
+		return fewer
+	}
+	return f.Last
+}
+
+// hintsWidth returns the width of hints, each with the gap after it.
+func hintsWidth(hints []frame.Hint) (width int) {
+	for _, k := range hints {
+		width += hintWidth(k) + 2
+	}
+	return width
 }
 
 // hintWidth returns the width of a hint.

@@ -1,6 +1,7 @@
 package class
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"testing"
@@ -21,7 +22,7 @@ type program struct {
 // openOnStage returns a program of 80 by 24 cells for a member of a class.
 func openOnStage(t *testing.T, o screen.Options) *program {
 	t.Helper()
-	o.Lessons = lessons.Course()
+	o.Lessons = cmp.Or(o.Lessons, lessons.Course())
 	return &program{screentest.Open(t, 80, 24, o.Probe)}
 }
 

@@ -86,7 +86,7 @@ func (g *guest) firstScreen(a screen.Appearance) screen.Options {
 	if g.hall.Presented() {
 		o = g.followPresenter()
 	}
-	o.Role, o.Lessons, o.Appearance = g, lessons.Course(), a
+	o.Role, o.Lessons, o.Appearance = g, lessons.WithHomework(g.hall.homework), a
 	return o
 }
 
@@ -112,8 +112,8 @@ func (g *guest) Palette(theme string) *grid.Palette {
 }
 
 // Rights gives a guest few and still pictures, because one server draws the screens of all guests.
-func (*guest) Rights() screen.Rights {
-	return screen.Rights{InClass: true, ShortestPicture: 4 * player.Frame, Screens: 6}
+func (g *guest) Rights() screen.Rights {
+	return screen.Rights{InClass: true, GetsNoSolutions: g.hall.withholds.Load(), ShortestPicture: 4 * player.Frame, Screens: 6}
 }
 
 func (g *guest) NewSession(screen.Options) *session.Session {

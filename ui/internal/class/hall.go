@@ -22,6 +22,7 @@ import (
 	"raftviz/ui/internal/handin"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/walk"
+	"raftviz/walkthrough"
 )
 
 // Hall has what the users of a server share: the processor, and the lesson of the presenter if there is one.
@@ -31,7 +32,9 @@ type Hall struct {
 	turns *engine.Turns
 	// folder has the names and the work of the guests.
 	folder *handin.Folder
-	// withholds is set while the presenter has a lesson open that withholds its solutions.
+	// homework has the lessons that guests take on their own, nil for none.
+	homework []*walkthrough.Lesson
+	// withholds is set while the presenter's lesson or the homework withholds its solutions.
 	withholds atomic.Bool
 	// stage is what the presenter shows, nil without a presenter.
 	stage published[*stage]
@@ -61,6 +64,12 @@ func askedIn(w *walk.Walk) asked { return asked{w.Lesson.Key(), w.Step} }
 // NewHall returns a hall. Commands of at most n guests run at the same time.
 func NewHall(n int) *Hall {
 	return &Hall{turns: engine.NewTurns(n), votes: map[asked]map[*guest]int{}, folder: handin.New("", nil)}
+}
+
+// SetHomework offers lessons to the guests of a hall without a presenter. Call it before NewSeat.
+func (h *Hall) SetHomework(lessons []*walkthrough.Lesson) {
+	h.homework = lessons
+	h.withholds.Store(slices.ContainsFunc(lessons, func(l *walkthrough.Lesson) bool { return l.Withholds }))
 }
 
 // AwaitPresenter waits until the presenter shows something, or until ctx ends. Students who come before that would get

@@ -196,7 +196,7 @@ func (g *guest) handIn(m *screen.Model, words []string) {
 		m.ShowError(m.F("%s: %v", "hand-in", err))
 		return
 	}
-	m.ShowNote(note)
+	m.ShowAnswer(note)
 }
 
 // isAboutTasks reports whether a screen has no session of the guest's own besides attempts at tasks.
@@ -204,7 +204,7 @@ func (g *guest) isAboutTasks(m *screen.Model) bool {
 	if w := g.ownLesson(m); w != nil {
 		return w.IsAttempt(m.State().Branch) || w.Lesson.Tasks() != nil && !m.Away()
 	}
-	return m.Mode().WhyFixed(m) != ""
+	return m.Mode().WhyFixed(m) != "" || m.State().Branch.Newest == 0
 }
 
 func (g *guest) handInSession(m *screen.Model, name string) (note string, err error) {

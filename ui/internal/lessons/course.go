@@ -3,10 +3,12 @@ package lessons
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"raftviz/cluster/say"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/walk"
 	"raftviz/ui/lang"
 	"raftviz/walkthrough"
 )
@@ -14,9 +16,14 @@ import (
 // This file finds lessons and opens their screens.
 
 // Course returns the lessons that a screen offers: the program's own course, and the user's files.
-func Course() screen.Lessons { return ownCourse{} }
+func Course() screen.Lessons { return WithHomework(nil) }
 
-type ownCourse struct{}
+// WithHomework is Course with the lessons of a teacher before it.
+func WithHomework(homework []*walkthrough.Lesson) screen.Lessons {
+	return library{&walkthrough.Course{Lessons: homework}}
+}
+
+type library struct{ homework *walkthrough.Course }
 
 // courseOf returns the program's own course, and the reader's progress.
 func courseOf(m *screen.Model) (*walkthrough.Course, *walkthrough.Progress) {
@@ -27,14 +34,22 @@ func courseOf(m *screen.Model) (*walkthrough.Course, *walkthrough.Progress) {
 	return walkthrough.Own(m.Code()), progress
 }
 
-func (ownCourse) Names(in lang.Language) []string {
-	return say.Each(walkthrough.Own(in.Code()).All(), func(l *walkthrough.Lesson) string { return l.Name })
+func (b library) Names(in lang.Language) (names []string) {
+	for _, l := range slices.Concat(b.homework.Lessons, walkthrough.Own(in.Code()).All()) {
+		if !slices.Contains(names, l.Name) {
+			names = append(names, l.Name)
+		}
+	}
+	return names
 }
 
-func (ownCourse) Summary(in lang.Language, p *walkthrough.Progress) string {
+func (b library) Summary(in lang.Language, p *walkthrough.Progress) string {
+	if n := len(b.homework.Lessons); n > 0 {
+		return in.Plural(n, "with 1 lesson from your teacher", "with %d lessons from your teacher")
+	}
 	course := walkthrough.Own(in.Code())
 	if l, begun := currentLesson(course, p); begun {
-		return in.F("%d lessons; you are in lesson %d", len(course.All()), course.Number(l))
+		return in.F("%d lessons; go on with lesson %d", len(course.All()), course.Number(l))
 	}
 	minutes := 0
 	for _, l := range course.All() {
@@ -43,30 +58,68 @@ func (ownCourse) Summary(in lang.Language, p *walkthrough.Progress) string {
 	return in.F("%d lessons, about %d minutes each", len(course.All()), minutes/len(course.All()))
 }
 
-// currentLesson returns the lesson of the program's own course with which the reader goes on, and whether they have
-// begun the course. A reader who has begun a later lesson is not sent back to the introduction.
+// currentLesson returns the lesson of the program's own course with which the reader goes on, and whether they have begun the
+// course. That is a lesson which they have begun, or else the first unfinished one after the last finished one.
 func currentLesson(c *walkthrough.Course, p *walkthrough.Progress) (l *walkthrough.Lesson, begun bool) {
-	if l, begun = p.Current(c); begun {
-		return l, true
+	var all []*walkthrough.Lesson
+	afterFinished := 0
+	for _, group := range walkthrough.Groups {
+		for _, l := range say.Each(group.Names, c.Find) {
+			if all = append(all, l); p.Of(l).Finished {
+				afterFinished = len(all)
+			}
+		}
 	}
-	return p.Current(&walkthrough.Course{Lessons: c.All()})
+	return p.Current(&walkthrough.Course{Lessons: slices.Concat(all[afterFinished:], all[:afterFinished])})
 }
 
-// OpenList selects the lesson with which the reader goes on.
-func (ownCourse) OpenList(m *screen.Model) {
+// OpenList lists the lessons in their groups. It selects the teacher's first unfinished lesson, or else the one with which the
+// reader goes on in the course.
+func (b library) OpenList(m *screen.Model) {
 	course, progress := courseOf(m)
-	current, _ := currentLesson(course, progress)
-	items := tasksItem(m, course, progress)
-	at := len(items) + slices.Index(course.All(), current)
-	for _, l := range course.All() {
-		about := m.F("%d minutes", l.Minutes)
-		if text := ProgressText(l, progress); text != "" {
-			about += " · " + text
+	var items []screen.Item
+	at := 0
+	add := func(number string, w Walk, isCurrent bool) {
+		if isCurrent && at == 0 {
+			at = len(items)
 		}
-		open := func(m *screen.Model) { openFrom(m, Walk{Lesson: l, Course: course, Progress: progress}) }
-		items = append(items, screen.Item{Does: fmt.Sprintf("%2d  %s", course.Number(l), l.Title), About: about, Act: open})
+		items = append(items, lessonItem(m, number, w))
+	}
+	if b.homework.Lessons == nil {
+		items = tasksItem(m, course, progress)
+	} else { // the tasks of the course would look like homework
+		items = []screen.Item{{Does: m.T("From your teacher"), IsHeading: true}}
+	}
+	for _, l := range b.homework.Lessons {
+		add("", b.homeworkWalk(m, l, progress), !progress.Of(l).Finished)
+	}
+	current, _ := currentLesson(course, progress)
+	for _, group := range walkthrough.Groups {
+		items = append(items, screen.Item{Does: m.Say(group.Title), IsHeading: true})
+		for _, l := range say.Each(group.Names, course.Find) {
+			add(strconv.Itoa(course.Number(l)), Walk{Lesson: l, Course: course, Progress: progress}, l == current)
+		}
 	}
 	m.OpenMenu(screen.Menu{Title: m.T("the course"), Items: func(*screen.Model) []screen.Item { return items }, At: at})
+}
+
+func lessonItem(m *screen.Model, number string, w Walk) screen.Item {
+	sign, about := " ", m.F("%d minutes", w.Lesson.Minutes)
+	if w.Progress.Of(w.Lesson).Finished {
+		sign = "✓"
+	}
+	if text := ProgressText(w.Lesson, w.Progress); text != "" {
+		about += " · " + text
+	}
+	return screen.Item{Does: fmt.Sprintf("%s %2s  %s", sign, number, w.Lesson.Title), About: about, Act: func(m *screen.Model) { openFrom(m, w) }}
+}
+
+// homeworkWalk returns a teacher's lesson. One of the course is in the reader's language.
+func (b library) homeworkWalk(m *screen.Model, l *walkthrough.Lesson, p *walkthrough.Progress) Walk {
+	if walk.IsOfCourse(l) {
+		return Walk{Lesson: l.In(m.Code()), Progress: p}
+	}
+	return Walk{Lesson: l, Course: b.homework, Progress: p}
 }
 
 // ProgressText returns the reader's progress in a lesson, "" if they have not begun it.
@@ -98,13 +151,21 @@ func openFrom(m *screen.Model, w Walk) {
 	m.Open(Show(w))
 }
 
-func (ownCourse) Open(m *screen.Model, name string, orFile bool) {
+// Open prefers a teacher's lesson to one of the course with the same name. A number is always that of the course.
+func (b library) Open(m *screen.Model, name string, orFile bool) {
 	_, progress := courseOf(m)
+	if i := slices.IndexFunc(b.homework.Lessons, func(l *walkthrough.Lesson) bool { return l.Name == name }); i >= 0 {
+		openFrom(m, b.homeworkWalk(m, b.homework.Lessons[i], progress))
+		return
+	}
 	find := walkthrough.FindOwn
 	if orFile {
 		find = walkthrough.Find
 	}
 	course, lesson, err := find(m.Code(), name, progress)
+	if err != nil && b.homework.Lessons != nil {
+		err = say.Errorf("walk: there is no lesson %q; lessons are %s", name, strings.Join(b.Names(m.Language), ", "))
+	}
 	if err != nil {
 		m.ShowFailure(err)
 		return

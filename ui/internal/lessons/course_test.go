@@ -25,6 +25,17 @@ func TestOnlyANewReaderBeginsWithTheIntroduction(t *testing.T) {
 	}
 }
 
+func TestAReaderGoesOnAfterTheLastFinishedLesson(t *testing.T) {
+	c := walkthrough.Own("en")
+	for finished, want := range map[string]string{"replication": "minority", "save-before-send": "crash", "async": "five-minutes"} {
+		p, _ := walkthrough.OpenProgress("")
+		p.Set(c.Find(finished), walkthrough.Reached{Finished: true})
+		if l, _ := currentLesson(c, p); l.Name != want {
+			t.Errorf("after %s, the lesson is %s, want %s", finished, l.Name, want)
+		}
+	}
+}
+
 func TestHelpGivesEtcdsNameForAWordOfThePaper(t *testing.T) {
 	s := openLesson(t, 120, 40, small)
 	words := map[string]string{"nextindex[]": "Progress.Next", "RequestVote RPC": "a candidate asks for a vote"}

@@ -32,7 +32,7 @@ type Walk struct {
 	Progress *walkthrough.Progress
 	// Again starts at the first step, and ignores the progress.
 	Again bool
-	// AtTask starts at the first task that the reader has not solved, or else at the first task.
+	// AtTask starts at the first task that the reader has not solved, or else at the first task. The steps before it stay unread.
 	AtTask bool
 	// Presents sends the position to the speaker's notes on another terminal, nil for none.
 	Presents *walkthrough.Presentation
@@ -47,7 +47,7 @@ type lessonMode struct {
 	reader
 	stepPlayer
 	solver
-	again bool
+	again, atTask bool
 	// firstStep is the step at which the screen has opened. A presenter has passed the tasks before it.
 	firstStep int
 	// linked is the position that a link names, until it is shown. A link alone does not change the progress.
@@ -67,8 +67,8 @@ func Drive(w Walk) (o screen.Options, goTo func(m *screen.Model, p walk.Position
 }
 
 func newLessonMode(w Walk) *lessonMode {
-	l := &lessonMode{again: w.Again, linked: w.linked}
-	if tasks := w.Lesson.Tasks(); w.AtTask && tasks != nil {
+	l := &lessonMode{again: w.Again, atTask: w.AtTask, linked: w.linked}
+	if tasks := w.Lesson.Tasks(); w.AtTask && w.linked == nil && tasks != nil {
 		unsolved := slices.IndexFunc(tasks, func(step int) bool { return w.Progress.Of(w.Lesson).Moves(step) == 0 })
 		l.linked = &walk.Position{Step: tasks[max(unsolved, 0)]}
 	}
@@ -100,7 +100,7 @@ func (l *lessonMode) supplyKeys(m *screen.Model) {
 func (l *lessonMode) FirstKeys(m *screen.Model, ofLesson []frame.Hint) (keys []frame.Hint, more bool) {
 	keys = l.hints(m, ofLesson)
 	if l.AwaitsMove(m) && !l.walk.Attempt.Reached {
-		return append(m.Hints(movesInTasks...), keys...), false
+		return l.moveHints(m), false
 	}
 	if l.PlaysStep(m) {
 		keys = slices.Insert(keys, min(1, len(keys)), frame.Hint{Key: m.KeyOf(act.Play), Does: m.Within("key", "pause"), Action: act.Play.Name()})
@@ -131,7 +131,11 @@ func (l *lessonMode) Start(m *screen.Model, lines []string) {
 		saved := l.walk.Resume(l.again)
 		first := *cmp.Or(l.linked, &saved)
 		l.firstStep = first.Step
-		l.walk.Withholds = l.walk.Lesson.Withholds && m.Role().Rights().InClass
+		if l.atTask && saved.Step < first.Step {
+			l.walk.VisitedTask = first.Step
+		}
+		user := m.Role().Rights()
+		l.walk.Withholds = l.walk.Lesson.Withholds && user.InClass || user.GetsNoSolutions
 		l.reach(m, first, m.ExplainLessonsVersion)
 	}, session.OfLesson)
 }
@@ -322,6 +326,8 @@ func (l *lessonMode) next(m *screen.Model) {
 	case w.Current() != nil:
 		m.ClearStatus()
 		l.walkTo(m, w.After(w.Position))
+	case w.EndedGroup() != "":
+		m.OpenCourse()
 	case w.Next() == nil:
 		m.ShowNote(m.F("this was the last lesson; %s quits", m.KeyOf(act.Quit)))
 	default:
@@ -369,6 +375,8 @@ func (l *lessonMode) stepItems(m *screen.Model) []screen.Item {
 // nextHint returns what next does now, "" if it goes to the next step.
 func (l *lessonMode) nextHint(m *screen.Model) string {
 	switch {
+	case l.walk.Current() == nil && l.walk.EndedGroup() != "":
+		return m.Within("key", "all lessons")
 	case l.walk.Current() == nil:
 		return m.Within("key", "next lesson")
 	case !l.walk.Ran && l.walk.Task() == nil:

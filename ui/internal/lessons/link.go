@@ -15,7 +15,7 @@ import (
 
 // Share returns the link to the lesson. A user without files must not get the teacher's file, and gets only the cluster.
 func (r *reader) Share(m *screen.Model) (screen.SharedLink, error) {
-	mayPassOn := isOfCourse(r.walk.Lesson) || m.Role().Rights().Files
+	mayPassOn := walk.IsOfCourse(r.walk.Lesson) || m.Role().Rights().Files
 	if !mayPassOn || m.Away() {
 		s, err := r.Mode.Share(m)
 		s.After = m.T("This link has the cluster, but not the text of the lesson.")
@@ -37,13 +37,10 @@ func (r *reader) Place(*screen.Model) (string, link.Link) {
 	return r.walk.Lesson.Title, l
 }
 
-// isOfCourse reports whether a lesson is one of raftviz's own course, which the page has too.
-func isOfCourse(l *walkthrough.Lesson) bool { return l.Key() == l.Name }
-
 // linkToLesson returns the link to the reader's position.
 func linkToLesson(w *walk.Walk) (link.Link, error) {
 	l := link.Link{Step: min(w.Step+1, len(w.Lesson.Steps)), Ran: w.Ran || w.Current() == nil}
-	if isOfCourse(w.Lesson) {
+	if walk.IsOfCourse(w.Lesson) {
 		l.Lesson = w.Lesson.Name
 		return l, nil
 	}
@@ -54,7 +51,7 @@ func linkToLesson(w *walk.Walk) (link.Link, error) {
 	return l, checkLinkedLines(w.Lesson)
 }
 
-func (ownCourse) OpenLink(m *screen.Model, l link.Link) error {
+func (library) OpenLink(m *screen.Model, l link.Link) error {
 	if l.Lesson == "" {
 		return openLinkedMarkdown(m, l)
 	}

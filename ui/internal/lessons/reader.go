@@ -143,7 +143,7 @@ func (r *reader) Scroll(m *screen.Model, by int) {
 // hints adapts the hints of the lesson's keys to the step.
 func (r *reader) hints(m *screen.Model, ofLesson []frame.Hint) (hints []frame.Hint) {
 	w := r.walk
-	endsCourse := w.Current() == nil && w.Next() == nil
+	endsCourse := w.Current() == nil && w.Next() == nil && w.EndedGroup() == ""
 	for _, h := range ofLesson {
 		switch {
 		case h.Action == act.LessonNext.Name() && endsCourse:

@@ -10,6 +10,7 @@ import (
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/walk"
@@ -23,6 +24,8 @@ import (
 type solver struct {
 	// attempted is the task of the attempt, nil for none.
 	attempted *walkthrough.Task
+	// needed has the actions that its solution needs.
+	needed []act.ID
 	// discards is set if the reader has asked for a new attempt.
 	discards bool
 	// searchedAt is the step for which the next move was searched.
@@ -49,7 +52,7 @@ func (l *lessonMode) enterTask(m *screen.Model, p walk.Position, then func()) {
 		then()
 	}
 	if l.attempted != task {
-		l.solver, w.Attempt = solver{attempted: task}, frame.Attempt{}
+		l.solver, w.Attempt = solver{attempted: task, needed: l.neededActions(m, task)}, frame.Attempt{}
 	}
 	if w.Attempt.Branch == "" || l.discards {
 		w.Attempt, l.discards = frame.Attempt{Hints: w.Attempt.Hints}, false

@@ -29,8 +29,8 @@ func (s *lessonScreen) bestMoves() int { return s.progress.Of(walkOf(s.M).Lesson
 func TestAnotherSolutionSolvesATaskAndTheLessonGoesOnFromItsOwn(t *testing.T) {
 	t.Parallel()
 	s := openLesson(t, 80, 24, withTask)
-	s.Shows("? Make n2 the leader.", "0 moves · faults left: 1 of 1 · not allowed: snapshot")
-	s.Lacks("campaign 2", "A higher term")
+	s.Shows("? Make n2 the leader.", "0 moves · faults left: 1 of 1")
+	s.Lacks("campaign 2", "A higher term", "snapshot")
 	s.Press("E")
 	s.Shows("expect leader == 2")
 	s.Lacks("campaign 2")
@@ -168,11 +168,11 @@ func TestTheSolutionPlaysAndATaskCanBeSkipped(t *testing.T) {
 
 func TestTheScreenOffersNoKeyThatATaskForbids(t *testing.T) {
 	t.Parallel()
-	s := openLesson(t, 120, 24, withTask)
+	s := openLesson(t, 120, 24, strings.NewReplacer("solution:", "solution:\nheal").Replace(withTask))
 	s.Do("crash 1")
 	s.Shows("R restarts it", "f faults")
 
-	s = openLesson(t, 120, 24, strings.Replace(withTask, "without=snapshot", "only=crash,campaign", 1))
+	s = openLesson(t, 120, 24, strings.NewReplacer("solution:", "solution:\nheal", "without=snapshot", "only=crash,campaign").Replace(withTask))
 	s.Do("crash 1")
 	s.Lacks("R restarts it", "f faults")
 }

@@ -9,6 +9,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/screen"
+	"raftviz/walkthrough"
 )
 
 // This file has the keys, buttons and words of a task.
@@ -18,6 +19,7 @@ func (l *lessonMode) supplyTaskKeys(m *screen.Model) {
 	m.Supply(act.LessonAgain, func(m *screen.Model) { l.startAgain(m, func() {}) }, screen.WhyBusy, l.whyNoTask)
 	m.Supply(act.LessonSolution, l.playSolution, screen.WhyBusy, l.whyNoOpenTask, l.whyWithheld)
 	m.Supply(act.LessonSkip, l.leaveTask, screen.WhyBusy, l.whyNoTask)
+	m.Caption(act.NextNode, func(m *screen.Model) string { return screen.Unless(!l.AwaitsMove(m), m.Within("key", "node")) }) // saves room
 }
 
 func (l *lessonMode) whyNoTask(m *screen.Model) string {
@@ -72,8 +74,43 @@ func (r *reader) taskButtons(m *screen.Model) []frame.Hint {
 	return slices.Concat([]frame.Hint{hint}, restarts, []frame.Hint{skip})
 }
 
-// movesInTasks are the actions that the bottom line offers in a task, the most useful first.
-var movesInTasks = []act.ID{act.Leave, act.Deliver, act.Drop, act.Stage, act.Restart, act.Settle, act.Campaign, act.Crash, act.Put, act.Faults, act.NextNode, act.Step, act.Command}
+// movesInTasks are the actions that the bottom line can offer in a task, the most useful first. The last ones are also in the
+// menu of the faults.
+var movesInTasks = []act.ID{
+	act.Leave, act.NextReady, act.Settle, act.Deliver, act.Drop, act.Duplicate, act.NextPane, act.Stage, act.Ready, act.Step, act.Tick,
+	act.TickAll, act.Campaign, act.Put, act.Get, act.Members, act.Faults, act.NextNode, act.Command, act.Restart, act.Crash, act.Snapshot,
+}
+
+// usualMoves stand for the keys of a solution that is withheld.
+var usualMoves = []act.ID{act.Settle, act.Deliver, act.Drop, act.Campaign, act.Put, act.Faults, act.NextNode, act.Command}
+
+// neededActions returns the actions that a task's solution needs, and the one that lets time pass.
+func (r *reader) neededActions(m *screen.Model, task *walkthrough.Task) []act.ID {
+	needed := []act.ID{act.Leave, act.NextReady}
+	if r.whyWithheld(m) != "" {
+		return append(needed, usualMoves...)
+	}
+	for _, line := range task.Solution {
+		if line.Command.Spec.Run != nil {
+			needed = append(needed, m.ActionsFor(line.Command)...)
+		}
+	}
+	return needed
+}
+
+// moveHints returns the keys of the bottom line in a task.
+func (l *lessonMode) moveHints(m *screen.Model) (hints []frame.Hint) {
+	for _, action := range movesInTasks {
+		switch {
+		case !slices.Contains(l.needed, action):
+		case action == act.NextPane:
+			hints = append(hints, m.MessageHints()...)
+		default:
+			hints = append(hints, m.Hints(action)...)
+		}
+	}
+	return hints
+}
 
 func (r *reader) AwaitsMove(m *screen.Model) bool { return r.walk.OpenTask() != nil && !m.Away() }
 
@@ -107,11 +144,17 @@ func (r *reader) WhyForbidden(m *screen.Model, line string) string {
 	if spec := command.SpecOf(line); c.Spec == nil && spec != nil {
 		c, _ = command.Parse(spec.Examples[0])
 	}
+	if c.Spec == nil {
+		return ""
+	}
 	faults := r.walk.Attempt.Faults
 	if m.Past() {
 		faults = 0 // a move here replaces the later ones
 	}
-	return screen.Unless(c.Spec == nil || r.walk.Task().Limits.Admit(c, faults) == nil, m.T("the task does not allow it"))
+	if err := r.walk.Task().Limits.Admit(c, faults); err != nil {
+		return m.Say(err)
+	}
+	return ""
 }
 
 // Escape returns to the reader's last move before it leaves the task.

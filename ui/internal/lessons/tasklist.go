@@ -23,7 +23,7 @@ func tasksItem(m *screen.Model, c *walkthrough.Course, p *walkthrough.Progress) 
 				sign, about = "✓", about+" · "+m.Plural(moves, "1 move", "%d moves")
 			}
 			open := func(m *screen.Model) {
-				openFrom(m, Walk{Lesson: l, Course: c, Progress: p, linked: &walk.Position{Step: step}})
+				openFrom(m, Walk{Lesson: l, Course: c, Progress: p, AtTask: true, linked: &walk.Position{Step: step}})
 			}
 			tasks = append(tasks, screen.Item{Does: fmt.Sprintf("%s %2d  %s", sign, c.Number(l), l.Steps[step].Title), About: about, Act: open})
 			isSolved = append(isSolved, moves > 0)
@@ -35,5 +35,5 @@ func tasksItem(m *screen.Model, c *walkthrough.Course, p *walkthrough.Progress) 
 	open := func(m *screen.Model) {
 		m.OpenMenu(screen.Menu{Title: m.T("the tasks"), Items: func(*screen.Model) []screen.Item { return tasks }, At: max(slices.Index(isSolved, false), 0)})
 	}
-	return []screen.Item{{Key: "t", Does: "    " + m.T("Your turn: the tasks …"), About: m.F("%d of %d tasks solved", solved, len(tasks)), Act: open}}
+	return []screen.Item{{Key: "t", Does: "      " + m.T("Your turn: the tasks …"), About: m.F("%d of %d tasks solved", solved, len(tasks)), Act: open}}
 }

@@ -9,7 +9,11 @@ import (
 
 // whyWithheld returns why the reader gets no solution and no searching hint, "" if they do.
 func (r *reader) whyWithheld(m *screen.Model) string {
-	return screen.Unless(!r.walk.Lesson.Withholds || m.Role().Rights().Solutions, m.T("this lesson withholds its solutions"))
+	user := m.Role().Rights()
+	if r.walk.Lesson.Withholds && !user.Solutions {
+		return m.T("this lesson withholds its solutions")
+	}
+	return screen.Unless(!user.GetsNoSolutions, m.T("the class withholds the solutions of all lessons"))
 }
 
 func (r *reader) whyNoHint(m *screen.Model) string {

@@ -407,6 +407,9 @@ func whyStopped(m *Model, id view.NodeID) string {
 	if n.Removed {
 		return m.F("%v was removed", id)
 	}
+	if !m.Allows(act.Restart.Name()) {
+		return m.F("%v is down", id)
+	}
 	return m.F("%v is down; %s restarts it", id, m.KeyOf(act.Restart))
 }
 

@@ -59,25 +59,38 @@ func (m *Model) lessonHints() (hints []frame.Hint, taken []string) {
 	return hints, taken
 }
 
-// Hints returns the hints for those of the actions that are possible now, and that the mode allows.
+// Hints returns the hints for those of the actions that the mode allows, and whose keys do something now. raft can still refuse
+// a request.
 func (m *Model) Hints(actions ...act.ID) (hints []frame.Hint) {
 	for _, action := range actions {
 		b := m.row(action)
-		isHidden := len(b.keys) == 0 || b.hint.when != nil && !b.hint.when(m)
-		if !isHidden && b.offered(m) && m.Allows(action.Name()) {
+		if len(b.keys) > 0 && isUseful(m, b) && b.whyNot(m) == "" && m.Allows(action.Name()) {
 			hints = append(hints, b.hintNow(m))
 		}
 	}
 	return hints
 }
 
-// Allows reports whether the mode allows the action with this name. The menu of the faults also has their repairs.
-func (m *Model) Allows(action string) bool {
-	b := m.named(action)
-	if b.id == act.Faults {
-		return slices.ContainsFunc(faultItems(m), func(it Item) bool { return it.Line != "" && m.mode.WhyForbidden(m, it.Line) == "" })
+// isUseful reports whether a key that a mode asks for is worth its hint now.
+func isUseful(m *Model, b *binding) bool {
+	switch b.id {
+	case act.NextReady, act.Stage, act.Ready:
+		return paused(m) && !(b.replay != nil && m.replays())
 	}
-	return m.mode.WhyForbidden(m, b.line) == ""
+	return b.hint.when == nil || b.hint.when(m)
+}
+
+// Allows reports whether the mode allows the action with this name. For a menu, one of its commands is enough.
+func (m *Model) Allows(action string) bool {
+	isAllowed := func(it Item) bool { return m.mode.WhyForbidden(m, it.Line) == "" }
+	switch b := m.named(action); b.id {
+	case act.Faults:
+		return slices.ContainsFunc(faultItems(m), isAllowed)
+	case act.Members:
+		return slices.ContainsFunc(memberItems(m), isAllowed)
+	default:
+		return isAllowed(Item{Line: b.line})
+	}
 }
 
 // withMainKeys returns the useful keys of the main screen after those of a mode, without the keys that it has taken.

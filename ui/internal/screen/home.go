@@ -41,6 +41,9 @@ func openHome(m *Model) {
 // AtHome reports whether the home screen covers this screen.
 func (s *stacked) AtHome() bool { return s.home != nil }
 
+// ShowAnswer is ShowNote for the answer to a line of the prompt, which the home screen shows too.
+func (m *Model) ShowAnswer(note string) { m.status = frame.Status{Note: note, Explains: m.AtHome()} }
+
 // refresh reads the files on which the content depends. The reader's progress changes while a lesson
 // covers the home screen. Reading the course takes longer than a frame, so it runs in the background.
 func (h *home) refresh(m *Model) {
@@ -80,7 +83,7 @@ func homeItems(m *Model) []Item {
 	}
 	return append([]Item{
 		{Does: m.T("Watch an election"), Line: m.F("plays slowly; %s pauses, %s looks back", m.KeyOf(act.Step), m.KeyOf(act.Back)), Act: showExample("election")},
-		{Does: m.T("Take the course"), Line: m.home.lessons, Act: openCourse},
+		{Does: m.T("Take the course"), Line: m.home.lessons, Act: (*Model).OpenCourse},
 		byHand,
 		more,
 	}, others[hidden:]...)

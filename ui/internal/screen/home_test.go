@@ -419,7 +419,7 @@ func TestStepByHandStartsANewCluster(t *testing.T) {
 func TestAMenuThatDoesNotFitSaysSo(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Press("down", "enter")
-	p.Shows("1–16 of 22")
+	p.Shows("1–16 of 27")
 }
 
 func TestTitlesOfALessonAreWhole(t *testing.T) {

@@ -20,7 +20,7 @@ func keyTable() []binding {
 	rows := slices.Concat(
 		group("time", []binding{
 			{id: act.NextReady, key: ")", does: "next Ready", more: "go on until a node takes the next Ready", line: "next",
-				do: queued(nextReady), why: []Reason{whyNoReadies, whyBusyWithOther, whyNoNextReady}, offeredIf: canStep, hint: toBeginWith, button: "next Ready"},
+				do: queued(nextReady), why: []Reason{whyNoReadies, whyBusyWithOther, whyNoNextReady}, offeredIf: canStep, hint: toBeginWith, taps: taps{ofCluster: 1}, button: "next Ready"},
 			{id: act.Step, key: "space", does: "step", more: "run the next step of the schedule", line: "step",
 				do: step, why: []Reason{whyNoStep}, offeredIf: canStep, hint: first, button: "step",
 				live:     help{does: "step", more: "pause, then run the next step", line: "pause, step"},
@@ -63,8 +63,8 @@ func keyTable() []binding {
 		group("clients, members and faults", []binding{
 			{id: act.Put, key: "p", does: "put", more: "propose a new value for a key", line: "put KEY VALUE",
 				do: openPut, why: []Reason{whyNoChange}, offeredIf: canPut, hint: always, taps: taps{ofCluster: 3, ofNode: 8}},
-			{id: act.Get, key: "g", does: "get …", more: "read a node's store; it can be stale", line: "get KEY",
-				do: promptWith("get "), why: []Reason{whyNoChange}, taps: taps{ofNode: 9}},
+			{id: act.Get, key: "g", does: "get …", more: "read a key on the selected node", line: "get KEY",
+				do: openReads, why: []Reason{whyNoChange, whyNotUp}, taps: taps{ofNode: 9}},
 			{id: act.Campaign, key: "e", does: "campaign", more: "make the node start an election", line: "campaign N",
 				why: []Reason{whyNoChange, whyNotUp}, offeredIf: canCampaign, taps: taps{ofNode: 3}},
 			{id: act.Members, key: "m", does: "members", more: "add, promote, remove, transfer …", line: "add N …",

@@ -35,7 +35,7 @@ type Item struct {
 	// Line is the command. If complete is set, it is only the beginning, and the prompt opens.
 	Line     string
 	Complete bool
-	// endings are the usual ends of a line that is not complete, and groupLine makes it from some nodes: see byTaps.
+	// endings are the usual ends of a line that is not complete, and groupLine makes it from some nodes: see withArguments.
 	endings   []string
 	groupLine groupLine
 	// Act is what the item does instead of using line. It is nil for most items.
@@ -46,6 +46,10 @@ type Item struct {
 	disabled, remedy string
 	// onNode is set if the item acts on the selected node.
 	onNode bool
+	// takesTyping is set if any text that the user types in the menu continues Line at the prompt.
+	takesTyping bool
+	// IsHeading is set for the title of the items below it. It cannot be selected.
+	IsHeading bool
 }
 
 // disabledBy returns the item with a reason against it, "" for none. An earlier reason stays.
@@ -67,11 +71,16 @@ func (me *Menu) selected(items []Item) int { return min(me.At, len(items)-1) }
 func (me *Menu) key(m *Model, k tea.KeyMsg) {
 	items := me.Items(m)
 	me.At = me.selected(items)
+	if last := items[len(items)-1]; last.takesTyping && k.Type == tea.KeyRunes && !k.Alt {
+		m.openPrompt(last.Line)
+		m.overlay.key(m, k)
+		return
+	}
 	switch m.actionIn(inMenu, k) {
 	case act.MenuDown:
-		me.At = (me.At + 1) % len(items)
+		me.move(items, 1)
 	case act.MenuUp:
-		me.At = (me.At + len(items) - 1) % len(items)
+		me.move(items, -1)
 	case act.MenuChoose:
 		me.click(m, me.At)
 	case act.MenuClose:
@@ -89,11 +98,30 @@ func (me *Menu) key(m *Model, k tea.KeyMsg) {
 	}
 }
 
-// click runs the command of item i. If the command is not complete, it opens the prompt. If the
-// item is disabled, it shows the reason.
+// move selects the next item, or the previous one if by is -1. The first item follows the last one.
+func (me *Menu) move(items []Item, by int) {
+	for range items {
+		me.At = (me.At + by + len(items)) % len(items)
+		if !items[me.At].IsHeading {
+			return
+		}
+	}
+}
+
+// click runs the command of item i. If the command is not complete, it offers the usual endings or opens the prompt. If the
+// item is disabled or forbidden, it shows the reason.
 func (me *Menu) click(m *Model, i int) {
-	me.At = i
 	it := me.Items(m)[i]
+	if it.IsHeading {
+		return
+	}
+	me.At = i
+	if why := m.mode.WhyForbidden(m, it.Line); why != "" && it.disabled == "" {
+		m.overlay = nil // it would cover the reason
+		m.ShowError(why)
+		return
+	}
+	it = withArguments(m, it)
 	if it.disabled != "" {
 		m.status = frame.Status{Line: it.Line, Note: m.joined(it.disabled, it.remedy), Error: true}
 		return
@@ -114,7 +142,15 @@ func (me *Menu) wheel(m *Model, by int) {
 	if !m.appearance.touch { // a swipe is slower than the wheel
 		by /= wheelRows
 	}
-	me.At = min(max(me.At+by, 0), len(me.Items(m))-1)
+	items := me.Items(m)
+	me.At = min(max(me.At+by, 0), len(items)-1)
+	switch {
+	case !items[me.At].IsHeading:
+	case by < 0 && me.At > 0:
+		me.move(items, -1)
+	default:
+		me.move(items, 1)
+	}
 }
 
 func (me *Menu) show(m *Model, f *frame.Frame) {
@@ -129,7 +165,10 @@ func (me *Menu) show(m *Model, f *frame.Frame) {
 		if it.Complete {
 			line += "…"
 		}
-		d.Menu = append(d.Menu, frame.MenuItem{Key: it.Key, Does: it.Does, Line: line, Disabled: cmp.Or(it.disabled, m.mode.WhyForbidden(m, it.Line)), About: it.About})
+		forbidden := Unless(m.mode.WhyForbidden(m, it.Line) == "", m.T("the task does not allow it"))
+		d.Menu = append(d.Menu, frame.MenuItem{
+			Key: it.Key, Does: it.Does, Line: line, Disabled: cmp.Or(it.disabled, forbidden), About: it.About, IsHeading: it.IsHeading,
+		})
 	}
 	if f.Touch { // a tap chooses an item at once, so each one has its own description
 		d.Note = ""
@@ -280,12 +319,11 @@ func quit(m *Model) {
 // leaveOrAsk leaves the screen or ends the program. If the user would lose their work, it asks first.
 func leaveOrAsk(m *Model) {
 	isHalfSolved := m.mode.AwaitsMove(m) && m.state.Task.Moves > 0 && !m.state.Task.Reached
-	hasAttempt := m.role.Rights().InClass && isHalfSolved // students leave just to look at the class
 	switch {
 	case m.home != nil && !m.anyWork():
 		m.End()
 		return
-	case m.home == nil && !m.hasWork() && !hasAttempt:
+	case m.home == nil && !m.hasWork() && !isHalfSolved:
 		m.leave()
 		return
 	}

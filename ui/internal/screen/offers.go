@@ -104,6 +104,9 @@ func (m *Model) howToGoOn(r offer.Remedy) string {
 }
 
 func (m *Model) howToRestart(id view.NodeID) string {
+	if !m.Allows(act.Restart.Name()) {
+		return ""
+	}
 	if m.mustSelect(id) {
 		return m.F("%s selects %v, and %s restarts it", m.KeyOf(act.NextNode), id, m.KeyOf(act.Restart))
 	}

@@ -79,7 +79,7 @@ func (o Options) Open() (*Model, error) {
 		m.home.atStart, m.home.At = true, 0
 	}
 	if o.Course {
-		openCourse(m)
+		m.OpenCourse()
 	}
 	return m, nil
 }

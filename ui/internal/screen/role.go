@@ -56,6 +56,8 @@ type Rights struct {
 	links bool
 	// Solutions allows the solutions that a lesson withholds.
 	Solutions bool
+	// GetsNoSolutions withholds the solutions of all lessons, because a withheld task can be a copy of another lesson's.
+	GetsNoSolutions bool
 	// suspend allows suspending the process.
 	suspend bool
 	// motion allows moving pictures. ShortestPicture is the least time for a picture of a lesson that plays.

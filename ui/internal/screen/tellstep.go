@@ -137,7 +137,7 @@ func (m *Model) sayIdle() string {
 
 // whatIdleCanDo names the keys that change an idle cluster.
 func whatIdleCanDo(m *Model) string {
-	if m.offersKey(act.Put) {
+	if m.offersKey(act.Put) && m.Allows(act.Put.Name()) {
 		return m.F("Press %s to write a key, or %s to watch the heartbeats.", m.KeyOf(act.Put), m.KeyOf(act.Play))
 	}
 	return m.F("Press %s to watch the heartbeats.", m.KeyOf(act.Play))

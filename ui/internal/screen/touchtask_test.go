@@ -34,6 +34,12 @@ func tapsFor(m *Model, from Item, line string) []string {
 // tapMove makes a move by taps. A finger names a message by its number, and not by its link.
 func (s *screen) tapMove(line string) {
 	s.T.Helper()
+	if c, _ := command.Parse(line); c.Spec.Does(command.RunsToReady) {
+		for range c.Args.Int("COUNT") {
+			s.tapButton("actions", "next Ready")
+		}
+		return
+	}
 	taps := tapsFor(s.M, actionsMenu(s.M), line)
 	for _, f := range s.M.view().Messages {
 		link := fmt.Sprintf("%d->%d", f.From, f.To)

@@ -101,10 +101,11 @@ func runExample(m *Model, args []string) {
 
 func runWalk(m *Model, args []string) {
 	if len(args) == 0 {
-		openCourse(m)
+		m.OpenCourse()
 		return
 	}
 	m.lessons.Open(m, withHome(args[0]), whyNoFiles(m) == "")
 }
 
-func openCourse(m *Model) { m.lessons.OpenList(m) }
+// OpenCourse opens the list of the lessons.
+func (m *Model) OpenCourse() { m.lessons.OpenList(m) }

@@ -1,10 +1,14 @@
 package walk
 
 import (
+	"regexp"
 	"slices"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/grade"
+	"raftviz/cluster/script"
 	"raftviz/cluster/session"
+	"raftviz/cluster/view"
 	"raftviz/walkthrough"
 )
 
@@ -91,4 +95,20 @@ func (w *Walk) IsAttempt(b session.Branch) bool {
 // SolutionsOn returns the steps of the tasks whose solution the lesson has played on a branch.
 func (w *Walk) SolutionsOn(b session.Branch, all []session.Branch) []int {
 	return w.SolutionsBefore(Location{Branch: b.Name, At: b.Newest}, all)
+}
+
+// readyInCondition matches the parts of a condition that read a Ready.
+var readyInCondition = regexp.MustCompile(`\bready\(|\.(ready|readyWaiting|stage)\b`)
+
+// isAboutReady reports whether the goal of a task reads a Ready, or its solution acts at a stage.
+func isAboutReady(t *walkthrough.Task) bool {
+	actsAtStage := func(l script.Line) bool {
+		for _, argument := range l.Command.Args {
+			if stage, ok := argument.(view.Stage); ok && stage != view.NoStage {
+				return true
+			}
+		}
+		return l.Command.Spec == command.Find("stage")
+	}
+	return slices.ContainsFunc(t.Goal(), readyInCondition.MatchString) || slices.ContainsFunc(t.Solution, actsAtStage)
 }

@@ -41,11 +41,16 @@ type Walk struct {
 	headers map[int]*grade.Header
 	// terms are the terms that each step uses for the first time.
 	terms []walkthrough.Terms
+	// aboutReady has the result of isAboutReady for the step of each task.
+	aboutReady map[int]bool
 	// Urged is the number of the last step that has told the reader to choose an answer before it runs. Steps
 	// count from 1, and 0 is none.
 	Urged int
 	// Scroll is the first visible row of the text: see frame.Lesson.
 	Scroll int
+	// VisitedTask is the step of a task to which the reader has jumped without reading the steps before it, 0 for none.
+	// From there on, only solved tasks count as progress.
+	VisitedTask int
 	// Withholds is set if no history may contain a solution that later steps do not build on.
 	Withholds bool
 }
@@ -83,7 +88,14 @@ type Result struct {
 
 // New returns a lesson that has not begun. Begin or Follow must be called next.
 func New(l *walkthrough.Lesson, p *walkthrough.Progress, c *walkthrough.Course, presents *walkthrough.Presentation) *Walk {
-	return &Walk{Lesson: l, Progress: p, Course: c, Presents: presents, Running: true, Answers: map[int]int{}, headers: map[int]*grade.Header{}, terms: l.FirstTerms()}
+	aboutReady := map[int]bool{}
+	for _, step := range l.Tasks() {
+		aboutReady[step] = isAboutReady(l.Steps[step].Task)
+	}
+	return &Walk{
+		Lesson: l, Progress: p, Course: c, Presents: presents, Running: true,
+		Answers: map[int]int{}, headers: map[int]*grade.Header{}, terms: l.FirstTerms(), aboutReady: aboutReady,
+	}
 }
 
 // Begin notes where the cluster is before the first step.
@@ -247,12 +259,17 @@ func (w *Walk) Score() (right, asked int) {
 	return right, asked
 }
 
-// Next returns the next lesson, nil for none.
-func (w *Walk) Next() *walkthrough.Lesson {
-	if w.Course == nil {
-		return nil
+// detail returns how much of the cluster the shown step shows. A step without a view or a task keeps the detail of the one before.
+func (w *Walk) detail() walkthrough.Detail {
+	if q := w.OpenQuestion(); q != nil && q.Looks != (walkthrough.Look{}) {
+		return q.Looks.Detail
 	}
-	return w.Course.After(w.Lesson)
+	for _, s := range slices.Backward(w.Lesson.Steps[:min(w.Step+1, len(w.Lesson.Steps))]) {
+		if s.Looks.View != "" || s.Task != nil {
+			return s.Looks.Detail
+		}
+	}
+	return 0
 }
 
 // Save saves the reader's position, for the next time and for the speaker's notes.
@@ -263,6 +280,11 @@ func (w *Walk) Save() error {
 		r.Chosen[strconv.Itoa(step)] = w.Lesson.Steps[step].Question.Options[option-1].Right
 	}
 	r.Right, _ = w.Score()
+	if w.Step < w.VisitedTask {
+		w.VisitedTask = 0
+	} else if w.VisitedTask > 0 {
+		r = w.Progress.Of(w.Lesson)
+	}
 	if w.OpenTask() != nil && w.Attempt.Reached {
 		r.Solved = map[string]int{strconv.Itoa(w.Step): w.Attempt.Moves}
 	}
@@ -303,6 +325,9 @@ func (w *Walk) Shown(in lang.Language, away bool) *frame.Lesson {
 		Title: w.Lesson.Title, Number: w.Step + 1, Steps: len(w.Lesson.Steps), Step: w.Current(),
 		Ran: w.ShowsResult(), Chosen: w.Answers[w.Step] - 1, Right: -1, Away: away, Scroll: w.Scroll,
 	}
+	if !away {
+		l.Detail = w.detail()
+	}
 	if w.Current() == nil {
 		if right, asked := w.Score(); asked > 0 && len(w.Answers) > 0 {
 			l.Result = in.F("%d of %d questions answered right", right, asked)
@@ -313,8 +338,12 @@ func (w *Walk) Shown(in lang.Language, away bool) *frame.Lesson {
 		if n := w.Next(); n != nil {
 			l.Next = n.Title
 		}
+		if group := w.EndedGroup(); group != "" {
+			l.EndedGroup = in.Say(group)
+		}
 		return l
 	}
+	l.Task.IsAboutReady = w.aboutReady[w.Step]
 	l.Terms, l.Solves = w.terms[w.Step], w.Task() != nil && w.Ran
 	if w.OpenTask() != nil {
 		l.Task.Attempt = w.Attempt

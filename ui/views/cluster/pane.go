@@ -174,8 +174,12 @@ func (p *pane) draw(c grid.Canvas) {
 	}
 	inner := c.Box(style, border)
 	p.title(c, style)
-	p.foot(c, style)
 	inner = inner.Sub(grid.Rect{X: p.pad, W: inner.W() - 2*p.pad, H: inner.H()})
+	if !p.f.LessonDetail().HasReady() {
+		p.drawRows(inner)
+		return
+	}
+	p.foot(c, style)
 	if p.n.Unobserved() {
 		p.unobserved(inner)
 		return

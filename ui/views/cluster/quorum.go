@@ -16,9 +16,12 @@ import (
 )
 
 // quorum draws how many votes a candidate has, or how many voters have acknowledged a leader's next entry. It returns
-// false if the node collects neither, or if their number is not known.
+// false if the node collects neither, if their number is not known, or if it could answer the question of a lesson.
 func (p *pane) quorum(c grid.Canvas) bool {
 	n := p.n
+	if p.f.HasOpenQuestion() {
+		return false
+	}
 	if !n.Up || n.Config == nil || n.Unknown.Has(view.FactConfig|view.FactRole|view.FactProgress|view.FactLog|view.FactCommit) {
 		return false
 	}

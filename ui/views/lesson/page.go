@@ -161,9 +161,12 @@ func (p *page) end() {
 		p.line(paint.Plain(p.Solved))
 	}
 	p.gap()
-	if p.Next != "" {
+	switch {
+	case p.Next != "":
 		p.wrap("", paint.Label(p.T("next lesson")+" "), paint.In(paint.Strong, p.Next))
-	} else {
+	case p.EndedGroup != "":
+		p.wrap("", paint.Plain(p.F("This was the last lesson of the group “%s”.", p.EndedGroup)))
+	default:
 		p.wrap("", paint.Plain(p.T("This was the last lesson.")))
 	}
 }

@@ -68,32 +68,42 @@ func (p *page) unsolved(textRow int) int {
 }
 
 // Limits says in words what a student who has caused this number of faults may do.
-func Limits(in lang.Language, t *walkthrough.Task, faults int) (parts []string) {
-	switch most, limited := t.Limits.Faults(); {
-	case !limited:
-		parts = append(parts, in.T("any number of faults"))
-	case most == 0:
-		parts = append(parts, in.T("no faults"))
-	default:
-		parts = append(parts, in.F("faults left: %d of %d", most-faults, most))
-	}
+func Limits(in lang.Language, t *walkthrough.Task, faults int) []string {
+	parts := []string{faultsLeft(in, t, faults)}
 	if names := t.Limits.Only(); names != nil {
 		parts = append(parts, in.F("allowed: running, %s", strings.Join(names, ", ")))
 	}
 	if names := t.Limits.Without(); names != nil {
 		parts = append(parts, in.F("not allowed: %s", strings.Join(names, ", ")))
 	}
-	if names := t.Limits.Allowed(); names != nil {
-		parts = append(parts, in.F("also allowed: %s", strings.Join(names, ", ")))
+	return append(parts, permissions(in, t)...)
+}
+
+func faultsLeft(in lang.Language, t *walkthrough.Task, faults int) string {
+	switch most, limited := t.Limits.Faults(); {
+	case !limited:
+		return in.T("any number of faults")
+	case most == 0:
+		return in.T("no faults")
+	default:
+		return in.F("faults left: %d of %d", most-faults, most)
 	}
-	return parts
+}
+
+// permissions names the commands that only this task allows, nil for none.
+func permissions(in lang.Language, t *walkthrough.Task) []string {
+	if names := t.Limits.Allowed(); names != nil {
+		return []string{in.F("also allowed: %s", strings.Join(names, ", "))}
+	}
+	return nil
 }
 
 func (p *page) moves(count int) string { return p.Plural(count, "1 move", "%d moves") }
 
+// standing adds the moves and the faults. It does not list the allowed commands, because a refused move names them.
 func (p *page) standing() {
-	limits := strings.Join(Limits(p.Language, p.Step.Task, p.Task.Faults), " · ")
-	p.wrap("  ", paint.Plain(p.moves(p.Task.Moves)+" · "+limits))
+	parts := []string{p.moves(p.Task.Moves), faultsLeft(p.Language, p.Step.Task, p.Task.Faults)}
+	p.wrap("  ", paint.Plain(strings.Join(append(parts, permissions(p.Language, p.Step.Task)...), " · ")))
 }
 
 func (p *page) solved() {

@@ -18,6 +18,9 @@ func (s *sheet) note() []paint.Piece {
 	if s.chosen() >= 0 {
 		return s.explain(s.f.Selected, s.f.Cursors[frame.LogsPane].Number)
 	}
+	if s.f.HasOpenQuestion() || !s.f.LessonDetail().HasReady() {
+		return nil
+	}
 	if s.differ > 0 {
 		a, b := s.differing[0], s.differing[1]
 		return []paint.Piece{paint.In(paint.Bad, "≠ "), paint.Label(s.f.F("index %d is the first at which two logs differ: %v has %s, and %v has %s",

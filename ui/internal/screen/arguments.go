@@ -10,23 +10,29 @@ import (
 	"raftviz/ui/internal/act"
 )
 
-// This file lets the user choose the arguments of a command by taps.
+// This file lets the user choose the arguments of a command from menus.
 
 // tickCounts are the numbers of ticks on offer.
 var tickCounts = []string{"1", "2", "3", "5", "10", "20", "30", "50", "100"}
 
-// byTaps returns the items of a key's menu. Those that need arguments offer them, instead of opening the prompt.
+// byTaps returns the items of a key's menu for a touch screen.
 func byTaps(m *Model, items []Item) []Item {
 	return say.Each(items, func(it Item) Item {
-		switch it.Key = ""; {
-		case it.disabled != "" || m.mode.WhyForbidden(m, it.Line) != "":
-		case it.groupLine != nil:
-			return groupMenu(m, it.Does, it.groupLine, nil)
-		case it.endings != nil:
-			return withEndings(m, it)
-		}
-		return it
+		it.Key = ""
+		return withArguments(m, it)
 	})
+}
+
+// withArguments replaces an item that needs arguments by the menu of the usual ones, if it has any.
+func withArguments(m *Model, it Item) Item {
+	switch {
+	case it.disabled != "" || m.mode.WhyForbidden(m, it.Line) != "":
+	case it.groupLine != nil:
+		return groupMenu(m, it.Does, it.groupLine, nil)
+	case it.endings != nil:
+		return withEndings(m, it)
+	}
+	return it
 }
 
 // withEndings returns the menu of the commands that complete an item.
@@ -35,9 +41,9 @@ func withEndings(m *Model, it Item) Item {
 	return submenu(m, it.Does, append(items, typedItem(m, it.Line))...)
 }
 
-// typedItem opens the prompt with the beginning of a command.
+// typedItem opens the prompt with the beginning of a command. Typing in its menu does that too.
 func typedItem(m *Model, line string) Item {
-	return Item{Does: m.T("type something else"), Line: line, Complete: true}
+	return Item{Does: m.T("type something else"), Line: line, Complete: true, takesTyping: true}
 }
 
 // groupLine returns a command for some nodes. chosen and others are lists such as "1,2".
@@ -46,11 +52,15 @@ type groupLine func(chosen, others string) string
 func settleLine(chosen, _ string) string         { return "settle " + chosen }
 func partitionLine(chosen, others string) string { return "partition " + chosen + " | " + others }
 
-// groupMenu lets the user choose some of the nodes, one with each tap. Its last item runs the command.
+// groupMenu lets the user choose some of the nodes, one at a time. The item after them runs the command.
 func groupMenu(m *Model, title string, line groupLine, chosen []string) Item {
 	var items []Item
 	var in, out []string
-	for _, n := range m.view().Nodes {
+	reopen := func(m *Model, chosen []string, at int) {
+		groupMenu(m, title, line, chosen).Act(m)
+		m.overlay.(*Menu).At = at
+	}
+	for i, n := range m.view().Nodes {
 		word := m.view().Word(n.ID)
 		sign, next := "○ ", append(slices.Clone(chosen), word)
 		if slices.Contains(chosen, word) {
@@ -59,13 +69,14 @@ func groupMenu(m *Model, title string, line groupLine, chosen []string) Item {
 		} else {
 			out = append(out, word)
 		}
-		items = append(items, Item{Does: sign + m.Node(n.ID), Act: func(m *Model) { groupMenu(m, title, line, next).Act(m) }})
+		items = append(items, Item{Does: sign + m.Node(n.ID), Act: func(m *Model) { reopen(m, next, i) }})
 	}
 	run := Item{Does: m.T("done"), Line: line(strings.Join(in, ","), strings.Join(out, ","))}
 	if in == nil || out == nil {
-		run = Item{Does: m.T("choose some nodes, but not all"), Act: func(m *Model) { groupMenu(m, title, line, chosen).Act(m) }}
+		run = Item{Does: m.T("choose some nodes, but not all"), Act: func(m *Model) { reopen(m, chosen, 0) }}
 	}
-	return submenu(m, title, append(items, run)...)
+	name, _, _ := strings.Cut(line("", ""), " ")
+	return submenu(m, title, append(items, run, typedItem(m, name+" "))...)
 }
 
 // maxChoices is the number of keys, and of values for each, that fit on a phone.
@@ -114,6 +125,9 @@ func readMenu(m *Model, via string) Item {
 	}
 	return submenu(m, m.tapLabel(act.Get), append(items, typedItem(m, "get "))...)
 }
+
+// openReads opens the menu of the reads from the selected node.
+func openReads(m *Model) { readMenu(m, " via "+m.view().Word(m.selected)).Act(m) }
 
 // linkEndings returns the nodes to which a node has links, and the links that are cut, as words of commands.
 func linkEndings(v *view.View, from view.NodeID) (peers, cut []string) {
