@@ -12,7 +12,7 @@ import (
 
 // In the page, a command begins with a colon. Its output can follow, in which "…" stands for any text.
 func TestThePageAboutDebuggingHasTheRealOutput(t *testing.T) {
-	page, err := os.ReadFile("../../docs/debugging.md")
+	page, err := os.ReadFile("../../docs/asking.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -27,7 +27,7 @@ func (b *branch) refute(wanted, before *condition.Condition) say.Sayer {
 }
 
 // followsPaper reports whether the cluster has kept the assumptions of the Raft paper up to the shown step. With
-// AsyncStorageWrites, raft itself does not: see docs/raft-bugs.md.
+// AsyncStorageWrites, raft itself does not: see docs/versions.md.
 func (b *branch) followsPaper() bool {
 	for _, d := range b.done {
 		if d.command.LeavesRaft() {

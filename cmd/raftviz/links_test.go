@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -83,16 +84,53 @@ func TestLinksInTheDocumentationHaveATarget(t *testing.T) {
 }
 
 func TestFilesNamedInContributingExist(t *testing.T) {
-	// The examples on the page create these files.
-	created := []string{"cluster/testdata/scripts/reboot.raft", "cluster/safety/term_monotonic.go", "cluster/safety/term_monotonic_test.go"}
 	path := regexp.MustCompile("`((?:cluster|cmd|docs|kv|ui|walkthrough)/[\\w./-]+)`")
 	found := path.FindAllStringSubmatch(pages(t)["../../CONTRIBUTING.md"], -1)
 	if len(found) == 0 {
 		t.Error("the test finds no path in CONTRIBUTING.md")
 	}
 	for _, name := range found {
-		if _, err := os.Stat("../../" + name[1]); err != nil && !slices.Contains(created, name[1]) {
+		if _, err := os.Stat("../../" + name[1]); err != nil {
 			t.Errorf("CONTRIBUTING.md names a file that does not exist: %v", err)
+		}
+	}
+}
+
+// The program, its translations, the lessons and the scripts name pages by their paths.
+func TestPagesNamedOutsideTheDocumentationExist(t *testing.T) {
+	t.Parallel()
+	all, named := pages(t), 0
+	path := regexp.MustCompile(`\b(docs/[\w.-]+\.md|CONTRIBUTING\.md)(?:#([\w-]+))?`)
+	withText := []string{".go", ".po", ".md", ".ts", ".html", ".raft", ".txt", ".tmpl", ".dlv", ".yml", ""}
+	err := filepath.WalkDir("../..", func(file string, d fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case d.IsDir() && slices.Contains([]string{".git", ".cache", "dist", "node_modules", "released", "incidents"}, d.Name()):
+			return filepath.SkipDir
+		case d.IsDir() || !slices.Contains(withText, filepath.Ext(file)):
+			return nil
+		}
+		text, err := os.ReadFile(file)
+		for _, found := range path.FindAllStringSubmatch(string(text), -1) {
+			page, exists := all[filepath.Join("../..", found[1])]
+			if named++; !exists || found[2] != "" && !anchors(page)[found[2]] {
+				t.Errorf("%s names %s, which does not exist", file, found[0])
+			}
+		}
+		return err
+	})
+	if err != nil || named == 0 {
+		t.Errorf("the test has found %d names; error: %v", named, err)
+	}
+}
+
+func TestTheReadmeListsEachPage(t *testing.T) {
+	all := pages(t)
+	_, table, _ := strings.Cut(all["../../README.md"], "## The manual")
+	for file := range all {
+		if name := strings.TrimPrefix(filepath.ToSlash(file), "../../"); name != "README.md" && !strings.Contains(table, "]("+name+")") {
+			t.Errorf("the table in README.md lacks %s", name)
 		}
 	}
 }

@@ -36,7 +36,7 @@ func newOpen(in lang.Language) *cobra.Command {
 		Long: in.T("raftviz open reads the log files and the data directories of the members of a real cluster. It does\n"+
 			"not change them. It shows each change of leader and each time without a leader, and explains why this\n"+
 			"happened. See docs/open.md.") + "\n\n" +
-			in.T("It also checks recordings of your own program against the Ready contract. See docs/recordings.md."),
+			in.T("It also checks recordings of your own program against the Ready contract. See docs/open.md."),
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				return say.Errorf("open: no files are given; give the log files or data directories of the members, or - for standard input")

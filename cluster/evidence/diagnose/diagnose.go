@@ -16,7 +16,7 @@ import (
 // Cause is the cause of an incident. The JSON report contains the values, so they must not change.
 type Cause string
 
-// The causes. docs/open-reference.md says which evidence each of them needs.
+// The causes. docs/open-reference.md lists them.
 const (
 	StalledProcess    Cause = "stalled-process"
 	SlowDisk          Cause = "slow-disk"
