@@ -65,7 +65,8 @@ func currentLesson(c *walkthrough.Course, p *walkthrough.Progress) (l *walkthrou
 	afterFinished := 0
 	for _, group := range walkthrough.Groups {
 		for _, l := range say.Each(group.Names, c.Find) {
-			if all = append(all, l); p.Of(l).Finished {
+			all = append(all, l)
+			if p.Of(l).Finished {
 				afterFinished = len(all)
 			}
 		}

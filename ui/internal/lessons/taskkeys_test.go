@@ -110,7 +110,7 @@ func TestATaskAboutAReadyShowsIt(t *testing.T) {
 func TestARefusedMoveSaysWhatTheTaskAllows(t *testing.T) {
 	t.Parallel()
 	l := walkthrough.OwnLesson("en", "shape")
-	for _, keys := range [][]string{{"tab", "c"}, {"f", "p"}} {
+	for _, keys := range [][]string{{"tab", "c"}, {"f", "p"}, {"tab", "g"}} {
 		s := openTask(t, l, l.Tasks()[0])
 		s.Lacks("campaign,")
 		s.Press(keys...)

@@ -126,8 +126,14 @@ func readMenu(m *Model, via string) Item {
 	return submenu(m, m.tapLabel(act.Get), append(items, typedItem(m, "get "))...)
 }
 
-// openReads opens the menu of the reads from the selected node.
-func openReads(m *Model) { readMenu(m, " via "+m.view().Word(m.selected)).Act(m) }
+// openReads opens the menu of the reads from the selected node, unless a task forbids both kinds.
+func openReads(m *Model) {
+	if menu := readMenu(m, " via "+m.view().Word(m.selected)); menu.disabled == "" {
+		menu.Act(m)
+	} else {
+		m.ShowError(m.mode.WhyForbidden(m, "get "))
+	}
+}
 
 // linkEndings returns the nodes to which a node has links, and the links that are cut, as words of commands.
 func linkEndings(v *view.View, from view.NodeID) (peers, cut []string) {
