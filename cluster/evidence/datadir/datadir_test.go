@@ -338,3 +338,18 @@ func TestDecoderDescribesEntriesOfOtherPrograms(t *testing.T) {
 		}
 	}
 }
+
+func TestTheNameOfADirectoryGivesTheMemberOfAWALWithoutMetadata(t *testing.T) {
+	t.Parallel()
+	for folder, want := range map[string]view.NodeID{"raftexample-2": 2, "node-3/wal": 3, "mine/wal": 0} {
+		root := t.TempDir()
+		if err := os.MkdirAll(filepath.Dir(filepath.Join(root, folder)), 0o700); err != nil {
+			t.Fatal(err)
+		}
+		writeWAL(t, filepath.Join(root, folder), nil, 1, slices.Values([][]byte{[]byte("one")}))
+		c := read(t, Options{}, root)
+		if warns := strings.Contains(problems(c, root), "do not name their member"); c.Data.Member != want || warns != (want == 0) {
+			t.Errorf("%s belongs to %v, with the problems %q; want %v", folder, c.Data.Member, problems(c, root), want)
+		}
+	}
+}

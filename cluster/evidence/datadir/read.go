@@ -155,7 +155,8 @@ func (r *reader) file(path string, size int64) int32 {
 // The values of evidence.Data.Program.
 const etcd, raftexample, raftviz = "etcd", "raftexample", "raftviz"
 
-var lastNumber = regexp.MustCompile(`([0-9]+)/*$`)
+// lastNumber finds the member in the path of a WAL: raftexample-3, or node-3/wal of the small node.
+var lastNumber = regexp.MustCompile(`([0-9]+)(?:/+wal)?/*$`)
 
 // identify finds out which program and which member wrote the files. The metadata of the WAL says it: raftviz writes
 // its own name and the member's number, etcd writes the IDs of the member and of the cluster, and raftexample writes
@@ -192,7 +193,9 @@ func (r *reader) identify() {
 	if digits := lastNumber.FindStringSubmatch(filepath.ToSlash(r.place.WAL)); digits != nil {
 		id, _ := strconv.ParseUint(digits[1], 10, 64)
 		d.Member = view.NodeID(id)
+		return
 	}
+	r.problem(d.Dir, 0, say.New("The files do not name their member, so it is called n0. End the directory's name with the member's number."))
 }
 
 // readMember adds the name of a member from etcd's JSON description.
