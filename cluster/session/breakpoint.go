@@ -1,14 +1,12 @@
 package session
 
 import (
-	"cmp"
 	"errors"
 	"slices"
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
-	"raftviz/cluster/internal/spelling"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -123,7 +121,7 @@ func (s *Session) setBreakpoint(a command.Args) (say.Sayer, error) {
 	}
 	t := onCondition{stop.Condition}
 	output, err := s.addBreakpoint(t)
-	if doubt := cmp.Or(spelling.Doubt(t.String()), s.holdsAlready(t)); err == nil && doubt != nil {
+	if doubt := s.holdsAlready(t); err == nil && doubt != nil {
 		return say.Line("%s; %s", doubt, output), nil
 	}
 	return output, err

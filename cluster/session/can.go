@@ -8,9 +8,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/condition"
 	"raftviz/cluster/explore"
-	"raftviz/cluster/internal/spelling"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -46,7 +44,7 @@ func (s *Session) can(b *branch, a command.Args) (say.Sayer, error) {
 	case answer.Tries == 0:
 		return say.Line(`not found: the condition after "before" holds at this step already`), nil
 	case !answer.Found:
-		return notFound(answer, q.Wanted, from, b.lab.Given().LastTerm()), nil
+		return notFound(answer, from, b.lab.Given().LastTerm()), nil
 	}
 	way := &Way{From: b.at(), Condition: q.Wanted.String(), Script: answer.Script}
 	way.Linef("yes, with this script from step %d:", b.at())
@@ -64,7 +62,7 @@ func (s *Session) can(b *branch, a command.Args) (say.Sayer, error) {
 }
 
 // notFound returns the output of a search that has given up. givenTerm is the highest term of a given entry.
-func notFound(answer explore.Answer, wanted *condition.Condition, from *view.View, givenTerm uint64) say.Sayer {
+func notFound(answer explore.Answer, from *view.View, givenTerm uint64) say.Sayer {
 	var l say.Lines
 	l.Linef("not found in %d tries; this is no proof that it is impossible", answer.Tries)
 	l.Paragraph(say.New("Not tried: other settings, further broken rules, and the commands %s.", strings.Join(answer.Untried, ", ")))
@@ -79,9 +77,6 @@ func notFound(answer explore.Answer, wanted *condition.Condition, from *view.Vie
 		if r.Settings() != "" {
 			l.Linef("The effect of %v needs: cluster %s", r, r.Settings())
 		}
-	}
-	if doubt := spelling.Doubt(wanted.String()); doubt != nil {
-		l.Linef("%s", doubt)
 	}
 	return &l
 }

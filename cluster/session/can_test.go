@@ -200,6 +200,9 @@ func TestACrashBeforeTheFirstSaveViolatesNothingWithoutARuleOfRaft(t *testing.T)
 
 func TestCanNamesLikelyMistakes(t *testing.T) {
 	for _, tt := range labtest.Sample([]struct{ line, want string }{
+		{`expect !("election_safety" in violations)`, `try "election-safety"`},
+		{`expect "vote_twice" not in broken`, `no rule is called "vote_twice"`},
+		{`expect node(2).role != "Leader"`, `no role is called "Leader"; try "leader"`},
 		{`can node(2).role == "StateLeader" before step > 2`, `no role is called "StateLeader"; try "leader"`},
 		{`can leader == 2 before step > 2 without=crash, isolate`, "commit-old-term needs: cluster msgsize=0"},
 		{`can leader == n2`, "write 2 for its number"},

@@ -1,10 +1,10 @@
 package session
 
 import (
+	"slices"
 	"sync/atomic"
 
 	"raftviz/cluster"
-	"raftviz/cluster/command"
 	"raftviz/cluster/disk"
 	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/say"
@@ -20,14 +20,13 @@ type Limits struct {
 	Line int
 	// Files limits the size of the nodes' files, nil for no limit. All sessions of a guest share it.
 	Files *disk.Quota
-	// NoSearch forbids "can" and "explore" while it is true, except in the lines of a lesson. It can be nil.
+	// NoSearch forbids "can", "explore" and the replays of "why" while it is true, except in the lines of a lesson. It can be nil.
 	NoSearch *atomic.Bool
 }
 
-// forbidsSearch reports whether c is a search that is not allowed now. l can be nil.
-func (l *Limits) forbidsSearch(c command.Command) bool {
-	isOff := l != nil && l.NoSearch != nil && l.NoSearch.Load()
-	return isOff && c.Whole().Spec.Does(command.SearchesFuture, command.Explores)
+// forbidsSearch reports whether a line with these options must not search now. l can be nil.
+func (l *Limits) forbidsSearch(options []Option) bool {
+	return l != nil && l.NoSearch != nil && l.NoSearch.Load() && !slices.Contains(options, OfLesson)
 }
 
 // ForGuest returns a session for a guest. Its clusters have temporary directories, and no command of it can read or

@@ -309,15 +309,9 @@ func BenchmarkProof(b *testing.B) {
 
 func TestNotFoundSaysWhatMayHaveHiddenTheWay(t *testing.T) {
 	s := newSession(t, "cluster", "given 1 log=1,1,2,2", "given 2 log=1,1")
-	for question, want := range map[string]string{
-		"leader == 2":                     "No try has elected a leader up to term 2",
-		`"election_safety" in violations`: `try "election-safety"`,
-		`"vote_twice" in broken`:          `no rule is called "vote_twice"`,
-	} {
-		wanted, _ := conditionsOf(t, question)
-		if got := say.English(notFound(explore.Answer{}, wanted, s.View(), s.Lab().Given().LastTerm())); !strings.Contains(got, want) {
-			t.Errorf("%s: the answer is\n%s\nwant %q", question, got, want)
-		}
+	const want = "No try has elected a leader up to term 2"
+	if got := say.English(notFound(explore.Answer{}, s.View(), s.Lab().Given().LastTerm())); !strings.Contains(got, want) {
+		t.Errorf("the answer is\n%s\nwant %q", got, want)
 	}
 }
 

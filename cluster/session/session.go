@@ -162,7 +162,7 @@ func (s *Session) runCommand(c command.Command, options []Option) (output say.Sa
 	switch {
 	case !s.UsesFiles() && c.File() != "": // before the cluster lists the command, because a presenter can repeat that list
 		return nil, say.Errorf("%s: %w", c.Spec.Name, userfile.ErrDenied)
-	case s.limits.forbidsSearch(c) && !slices.Contains(options, OfLesson):
+	case s.limits.forbidsSearch(options) && c.Whole().Spec.Does(command.SearchesFuture, command.Explores):
 		return nil, say.Errorf("%s: the lesson of the class withholds its solutions, and allows no search", c.Spec.Name)
 	case s.recorded():
 		return s.readRecording(c)
@@ -216,7 +216,8 @@ func (s *Session) runOnBranch(c command.Command, options []Option) (output say.S
 	default:
 		output, err = s.act(c, options)
 	}
-	if err == nil && output != nil && !slices.Contains(options, WithoutForecast) && !slices.Contains(options, WithoutOutput) {
+	wantsReplays := !slices.Contains(options, WithoutForecast) && !slices.Contains(options, WithoutOutput)
+	if err == nil && output != nil && wantsReplays && !s.limits.forbidsSearch(options) {
 		output = s.withReplays(c, output)
 	}
 	return output, err

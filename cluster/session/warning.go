@@ -5,6 +5,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
+	"raftviz/cluster/internal/spelling"
 	"raftviz/cluster/say"
 )
 
@@ -46,5 +47,5 @@ func warningOfCondition(c *condition.Condition) *say.Text {
 	if c == nil {
 		return nil
 	}
-	return c.Warning()
+	return cmp.Or(c.Warning(), spelling.Doubt(c.String()))
 }
