@@ -59,17 +59,25 @@ func (f Finder) ownQuorum(n *view.Node, index uint64) Cause {
 // quorum returns the faults of a node's voters, if the other voters are no quorum. The node is a leader that waits for
 // the acknowledgements of an index, or a node that needs votes, whose index is 0.
 func (f Finder) quorum(n *view.Node, index uint64) Cause {
-	var hindered []view.NodeID
+	var hindered, delayed []view.NodeID
 	var faults []*say.Text
 	for _, id := range voters(n.Config) {
 		if c := f.voter(n, id, index); c.Text != nil {
 			hindered, faults = append(hindered, id), append(faults, c.Text)
+			if c.isDelay {
+				delayed = append(delayed, id)
+			}
 		}
 	}
 	if len(hindered) == 0 || n.Config.Majority(func(id view.NodeID) bool { return !slices.Contains(hindered, id) }) {
 		return Cause{}
 	}
-	return because(say.New("%v has no quorum without %s: %s", n.ID, say.Join(hindered, ", "), say.Join(slices.CompactFunc(faults, isSame), "; ")))
+	names, reasons := say.Join(hindered, ", "), say.Join(slices.CompactFunc(faults, isSame), "; ")
+	answers := func(id view.NodeID) bool { return !slices.Contains(hindered, id) || slices.Contains(delayed, id) }
+	if n.Config.Majority(answers) {
+		return because(say.New("%v still waits for a quorum, because of %s: %s", n.ID, names, reasons))
+	}
+	return because(say.New("%v has no quorum without %s: %s", n.ID, names, reasons))
 }
 
 func isSame(a, b *say.Text) bool { return a.String() == b.String() }
@@ -175,7 +183,7 @@ func (f Finder) held(matches func(*view.Message) bool) Cause {
 		return because(say.New("#%d %v->%v %v has not arrived: %s", m.ID, m.From, m.To, m.Type, o.Text()))
 	}
 	if ticks := int(m.Due) - f.v.Tick; ticks > 1 {
-		return because(say.New("#%d %v->%v %v is delayed for %d more ticks", m.ID, m.From, m.To, m.Type, ticks))
+		return Cause{Text: say.New("#%d %v->%v %v is delayed for %d more ticks", m.ID, m.From, m.To, m.Type, ticks), isDelay: true}
 	}
 	return Cause{}
 }

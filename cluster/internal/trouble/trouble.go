@@ -23,6 +23,8 @@ type Cause struct {
 	Obstacle view.Obstacle
 	// Repair has commands that may remove the fault, separated by ", ". They are no advice until a replay has tried them.
 	Repair string
+	// isDelay is set if the fault is only a message that takes time.
+	isDelay bool
 }
 
 func because(text *say.Text) Cause { return Cause{Text: text} }

@@ -61,12 +61,9 @@ func troubleFaultChecks() checks {
 		"%v gets no new messages from %v: %s": fact(func(s *statement) bool {
 			return !arrives(s.v, s.nodeID(1), s.nodeID(0)) || s.node(1).StalledTicks > 0
 		}),
-		"the answers of %v do not reach %v: %s": fact(func(s *statement) bool { return !arrives(s.v, s.nodeID(0), s.nodeID(1)) }),
-		"%v has no quorum without %s: %s": fact(func(s *statement) bool {
-			hasFault := func(id view.NodeID) bool { return slices.Contains(s.nodeIDs(2), id) || !sends(s.node(0)) }
-			isOther := func(id view.NodeID) bool { return !slices.Contains(s.nodeIDs(1), id) }
-			return every(s.nodeIDs(1), hasFault) && !hasQuorumOf(s.node(0).Config, isOther)
-		}),
+		"the answers of %v do not reach %v: %s":          fact(func(s *statement) bool { return !arrives(s.v, s.nodeID(0), s.nodeID(1)) }),
+		"%v has no quorum without %s: %s":                fact(needsHinderedVoters),
+		"%v still waits for a quorum, because of %s: %s": fact(needsHinderedVoters),
 		"link %v->%v loses %d%% of its messages": fact(func(s *statement) bool {
 			isQuoted := s.within("in %s: %s", "lost: #%d %v->%v %v: %s", "the client gets no answer: %s") != nil
 			return isQuoted || lossOf(s.v, s.nodeID(0), s.nodeID(1)) == s.int(2)
@@ -233,4 +230,11 @@ func troublePastChecks() checks {
 			return progressOf(v.Node(s.nodeID(1)), s.nodeID(0)) == nil
 		}),
 	}
+}
+
+// needsHinderedVoters reports whether a statement names a fault for each of its voters, and the other voters are no quorum.
+func needsHinderedVoters(s *statement) bool {
+	hasFault := func(id view.NodeID) bool { return slices.Contains(s.nodeIDs(2), id) || !sends(s.node(0)) }
+	isOther := func(id view.NodeID) bool { return !slices.Contains(s.nodeIDs(1), id) }
+	return every(s.nodeIDs(1), hasFault) && !hasQuorumOf(s.node(0).Config, isOther)
 }
