@@ -135,8 +135,6 @@ type Lesson struct {
 	Result, Next string
 	// EndedGroup is the title of the course's group of lessons that ends with this one, "" for none.
 	EndedGroup string
-	// Detail says how much of the cluster the step shows.
-	Detail walkthrough.Detail
 	// Solved says at the end how many tasks the reader has solved, "" for a lesson without tasks.
 	Solved string
 	// Scroll is the number of rows that the reader has scrolled down from the default

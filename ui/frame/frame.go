@@ -19,6 +19,7 @@ import (
 	"raftviz/ui/grid"
 	"raftviz/ui/lang"
 	"raftviz/ui/summary"
+	"raftviz/walkthrough"
 )
 
 // Frame has all data that one screen shows.
@@ -123,6 +124,10 @@ type Frame struct {
 	Status   Status
 	// located has the areas that Locate has added.
 	located []HitArea
+	// LessonDetail says how much of the cluster a lesson shows. HasOpenQuestion is set while its reader has not seen the
+	// answer to a question: a view must not explain what happens next then. Both also hold for a picture without the text.
+	LessonDetail    walkthrough.Detail
+	HasOpenQuestion bool
 	// Lesson, Prompt, Dialog and Home are nil if they are not open. Home hides the cluster.
 	Lesson *Lesson
 	Home   *Home

@@ -57,7 +57,7 @@ type Screen struct {
 	MarksMessages bool
 	// NeedsReady is set if the Ready has priority also below the text of a lesson.
 	NeedsReady bool
-	// LessonDetail is the result of Frame.LessonDetail.
+	// LessonDetail is that of the Frame.
 	LessonDetail walkthrough.Detail
 }
 

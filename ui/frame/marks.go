@@ -106,18 +106,3 @@ func (f *Frame) showMarked(l *List, top, rows int) int {
 	}
 	return top
 }
-
-// LessonDetail returns how much of the cluster the lesson shows now. Without a lesson, that is everything.
-func (f *Frame) LessonDetail() walkthrough.Detail {
-	if f.Lesson == nil {
-		return 0
-	}
-	return f.Lesson.Detail
-}
-
-// HasOpenQuestion reports whether the reader of a lesson has not seen the answer to its question. A view must not explain what
-// happens next then.
-func (f *Frame) HasOpenQuestion() bool {
-	l := f.Lesson
-	return l != nil && l.Step != nil && l.Step.Question != nil && !l.Ran && !l.Away
-}

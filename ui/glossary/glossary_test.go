@@ -37,7 +37,6 @@ func TestTermsAreSentencesWithASource(t *testing.T) {
 	}
 }
 
-
 func TestEveryStageAndPropertyIsExplained(t *testing.T) {
 	for _, s := range view.AllStages() {
 		if _, ok := Of(s.String()); !ok {

@@ -88,9 +88,9 @@ func Layout(f *frame.Frame, w, h int) frame.Layout {
 	}
 	if f.Lesson != nil {
 		s.Lesson = lesson.Rows(f.Language, f.Lesson, w)
-		s.NeedsReady, s.LessonDetail = f.Lesson.Task.IsAboutReady, f.Lesson.Detail
+		s.NeedsReady = f.Lesson.Task.IsAboutReady
 	}
-	s.Places = places.AreWanted(f)
+	s.Places, s.LessonDetail = places.AreWanted(f), f.LessonDetail
 	l := frame.Compute(s)
 	if isCovered := f.Prompt != nil && !l.HasCaption; isCovered || l.TooSmall {
 		return l

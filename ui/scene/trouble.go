@@ -18,7 +18,7 @@ import (
 func trouble(f *frame.Frame) (grid.Style, []string) {
 	v := f.View()
 	switch a := why.AvailabilityOf(v); {
-	case f.HasOpenQuestion():
+	case f.HasOpenQuestion:
 	case f.Unknown().Foreign(): // a node of another program is down only if that program has stopped it
 	case a.QuorumIsLost(), a.State == why.Unknown && !rolesUnknown(v):
 		return paint.Bad, lost(f, &a)

@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	tea "github.com/charmbracelet/bubbletea"
+
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/internal/walk"
@@ -80,5 +82,9 @@ func TestTheNextLessonStaysInItsGroup(t *testing.T) {
 	s.Press("up")
 	s.Shows("▸    ✓  5  ")
 	s.Click("The protocol")
+	s.Shows("▸    ✓  5  ")
+	s.Wheel(tea.MouseButtonWheelDown, 1)
+	s.Shows("▸      12  ")
+	s.Wheel(tea.MouseButtonWheelUp, 1)
 	s.Shows("▸    ✓  5  ")
 }

@@ -44,6 +44,9 @@ func (r *reader) supplyKeys(m *screen.Model, answered func(m *screen.Model, opti
 func (r *reader) Show(m *screen.Model, f *frame.Frame) {
 	w, away := r.walk, m.Away()
 	f.Title, f.Lesson = m.T("lesson"), w.Shown(m.Language, away)
+	if !away {
+		w.Conceal(f)
+	}
 	f.Lesson.CommandsKey = m.KeyOf(act.LessonChecks)
 	if !f.NoKeys {
 		f.Lesson.Task.Buttons = r.taskButtons(m)

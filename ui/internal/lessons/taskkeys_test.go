@@ -186,3 +186,15 @@ func TestTheMenuOfFaultsLeadsToASingleMessage(t *testing.T) {
 	s.Press("p", "enter", "enter", "r", "f", "o", "down", "enter", "down", "enter", "S")
 	s.Shows("Solved in")
 }
+
+func TestAdviceInATaskNamesNoForbiddenKey(t *testing.T) {
+	t.Parallel()
+	s := openTask(t, walkthrough.OwnLesson("en", "crash"), 15)
+	s.Press("S", ")")
+	s.Shows("is idle")
+	s.Lacks("write a key")
+
+	s = openTask(t, walkthrough.OwnLesson("en", "members"), 16)
+	s.Do("add 4", "run 40", "add 5", "run 1", "add 6")
+	s.Lacks("restarts it", "restarts n3")
+}

@@ -88,7 +88,7 @@ func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pict
 			h.goTo(h.Model, walk.Position{Step: i})
 		}
 		if !withText {
-			h.SwitchTo(screen.Lab())
+			h.SwitchTo(withoutText{screen.Lab(), h.walk})
 		}
 		pictures = append(pictures, panesOf(h.Draw(), h.Layout()).SVG(p.look()))
 		h.SwitchTo(lesson)
@@ -97,10 +97,21 @@ func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pict
 	return pictures, results, nil
 }
 
+// withoutText is the mode of a picture that has only the cluster of a lesson.
+type withoutText struct {
+	screen.Mode
+	walk *walk.Walk
+}
+
+func (w withoutText) Show(m *screen.Model, f *frame.Frame) {
+	w.walk.Conceal(f)
+	w.Mode.Show(m, f)
+}
+
 // panesOf returns the panes of a screen without the status and the rows around them, which can name keys.
 func panesOf(whole *grid.Grid, l frame.Layout) *grid.Grid {
 	bottom := l.Status.Y
-	if l.HasCaption { // the Ready is below it
+	if l.HasCaption && !l.Panes[frame.FieldsPane].Empty() { // the Ready is below it
 		whole.Canvas().Sub(l.Status).Clear()
 		bottom = l.Panes[frame.TimelinePane].Y
 	}

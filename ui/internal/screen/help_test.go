@@ -136,3 +136,9 @@ func TestANarrowFirstPageScrollsBeforeTheWholeHelp(t *testing.T) {
 	s.Press(" ")
 	s.Shows("A node is one server")
 }
+
+func TestAdviceCanBeTypedAsItIsPrinted(t *testing.T) {
+	s := open(t, 80, 24, "cluster seed=1", "settle", "campaign 1", "settle", "isolate 2")
+	s.Do("heal, put x 1, run 1", `expect node(2).kv["x"] == "1"`)
+	s.Do("put y 'a, step'", "settle", `expect node(2).kv["y"] == "a, step"`)
+}

@@ -92,8 +92,23 @@ func (s shell) run(line string) {
 			s.m.overlay = nil
 		}
 		s.m.home = nil
+		if commands := splitAdvice(line); commands != nil && WhyBusy(s.m) == "" {
+			s.m.runScript(commands, false)
+			return
+		}
 		s.m.runLine(s.m.withVersion(line), true)
 	}
+}
+
+// splitAdvice returns the commands of a line such as "heal, run 1", as the command "why" prints it. It returns nil for a line
+// that is one command, or that has other parts.
+func splitAdvice(line string) []string {
+	parts := strings.Split(line, ", ")
+	isNoCommand := func(part string) bool { return command.SpecOf(part) == nil }
+	if _, err := command.Parse(line); err == nil || len(parts) == 1 || slices.ContainsFunc(parts, isNoCommand) {
+		return nil
+	}
+	return parts
 }
 
 func (s shell) complete(line, last string) (choices []frame.Choice) {

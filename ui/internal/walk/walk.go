@@ -259,6 +259,11 @@ func (w *Walk) Score() (right, asked int) {
 	return right, asked
 }
 
+// Conceal hides the parts of the cluster that the lesson has not introduced, and what would answer its question.
+func (w *Walk) Conceal(f *frame.Frame) {
+	f.LessonDetail, f.HasOpenQuestion = w.detail(), w.Question() != nil && !w.ShowsResult()
+}
+
 // detail returns how much of the cluster the shown step shows. A step without a view or a task keeps the detail of the one before.
 func (w *Walk) detail() walkthrough.Detail {
 	if q := w.OpenQuestion(); q != nil && q.Looks != (walkthrough.Look{}) {
@@ -324,9 +329,6 @@ func (w *Walk) Shown(in lang.Language, away bool) *frame.Lesson {
 	l := &frame.Lesson{
 		Title: w.Lesson.Title, Number: w.Step + 1, Steps: len(w.Lesson.Steps), Step: w.Current(),
 		Ran: w.ShowsResult(), Chosen: w.Answers[w.Step] - 1, Right: -1, Away: away, Scroll: w.Scroll,
-	}
-	if !away {
-		l.Detail = w.detail()
 	}
 	if w.Current() == nil {
 		if right, asked := w.Score(); asked > 0 && len(w.Answers) > 0 {

@@ -175,7 +175,7 @@ func (p *pane) draw(c grid.Canvas) {
 	inner := c.Box(style, border)
 	p.title(c, style)
 	inner = inner.Sub(grid.Rect{X: p.pad, W: inner.W() - 2*p.pad, H: inner.H()})
-	if !p.f.LessonDetail().HasReady() {
+	if !p.f.LessonDetail.HasReady() {
 		p.drawRows(inner)
 		return
 	}

@@ -19,7 +19,7 @@ import (
 // false if the node collects neither, if their number is not known, or if it could answer the question of a lesson.
 func (p *pane) quorum(c grid.Canvas) bool {
 	n := p.n
-	if p.f.HasOpenQuestion() {
+	if p.f.HasOpenQuestion {
 		return false
 	}
 	if !n.Up || n.Config == nil || n.Unknown.Has(view.FactConfig|view.FactRole|view.FactProgress|view.FactLog|view.FactCommit) {

@@ -37,7 +37,7 @@ const minHighRows = 6
 func (p *pane) drawRows(c grid.Canvas) int {
 	p.flat, p.high = c.H() == 1, c.H() >= minHighRows
 	p.listRows(c)
-	room := c.H()-len(p.rows) >= len(p.n.Progress)-1 && p.f.LessonDetail().HasReady() // for all followers
+	room := c.H()-len(p.rows) >= len(p.n.Progress)-1 && p.f.LessonDetail.HasReady() // for all followers
 	for i := range p.n.Progress {
 		if pr := &p.n.Progress[i]; room && pr.ID != p.n.ID {
 			p.rows = append(p.rows, row{progressRank, func(p *pane, c grid.Canvas) { p.progress(c, pr) }})
@@ -67,7 +67,7 @@ func (p *pane) listRows(c grid.Canvas) {
 		p.listRecorded()
 		return
 	}
-	if !p.f.LessonDetail().HasReady() {
+	if !p.f.LessonDetail.HasReady() {
 		p.listSimple()
 		return
 	}
@@ -105,11 +105,11 @@ func (p *pane) listRows(c grid.Canvas) {
 // listSimple lists the rows for a lesson that introduces one part of a node at a time.
 func (p *pane) listSimple() {
 	p.rows = p.rows[:0]
-	if p.f.LessonDetail().HasLogs() {
+	if p.f.LessonDetail.HasLogs() {
 		p.rows = append(p.rows, row{1, (*pane).log})
 	}
 	p.rows = append(p.rows, row{2, (*pane).kv})
-	if p.f.LessonDetail().HasMessages() {
+	if p.f.LessonDetail.HasMessages() {
 		p.rows = append(p.rows, row{3, func(p *pane, c grid.Canvas) { p.labelled(c, p.f.T("vote"), p.vote()) }}, row{4, (*pane).timer})
 	}
 }

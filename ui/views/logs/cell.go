@@ -110,7 +110,7 @@ func (s *sheet) drawMarks(c grid.Canvas, col *column, i uint64, arriving bool, t
 	}
 	signs := len(list)
 	for k := range markOf {
-		if i > 0 && col.marks[k] == i && s.worded() && s.f.LessonDetail().HasReady() {
+		if i > 0 && col.marks[k] == i && s.worded() && s.f.LessonDetail.HasReady() {
 			list = append(list, &markOf[k])
 		}
 	}

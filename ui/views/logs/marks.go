@@ -119,7 +119,7 @@ func (s *sheet) role(state paint.State, room int) string {
 // headingMarks returns the marks of each row of the headings, for a pane of that height. If two words do not fit in a
 // column, each row has one mark, and labelled is set: its word is left of all columns.
 func (s *sheet) headingMarks(height int) (rows [][]int, labelled bool) {
-	if !s.f.LessonDetail().HasReady() {
+	if !s.f.LessonDetail.HasReady() {
 		return nil, false
 	}
 	fit := func(of ...int) bool {

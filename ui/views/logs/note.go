@@ -18,7 +18,7 @@ func (s *sheet) note() []paint.Piece {
 	if s.chosen() >= 0 {
 		return s.explain(s.f.Selected, s.f.Cursors[frame.LogsPane].Number)
 	}
-	if s.f.HasOpenQuestion() || !s.f.LessonDetail().HasReady() {
+	if s.f.HasOpenQuestion || !s.f.LessonDetail.HasReady() {
 		return nil
 	}
 	if s.differ > 0 {

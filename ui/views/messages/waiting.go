@@ -46,7 +46,7 @@ func loss(f *frame.Frame, r *view.Request) *say.Text {
 	switch fate := f.Summary.FateOfPut(f.View(), r); {
 	case fate == trace.Gone:
 		return say.New("is lost")
-	case fate != trace.Impossible, f.HasOpenQuestion():
+	case fate != trace.Impossible, f.HasOpenQuestion:
 		return nil
 	case isOverwritten(f, r):
 		return say.New("is overwritten")
