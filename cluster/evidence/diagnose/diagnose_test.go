@@ -82,6 +82,18 @@ func TestClusterWithoutLeaderHasItsFaultsButNotTheirSymptoms(t *testing.T) {
 	}
 }
 
+func TestTheAdvisedStartsRestoreTheQuorum(t *testing.T) {
+	t.Parallel()
+	for dir, want := range map[string]string{
+		"never-started":             "start alpha or 834b2a9f4092b95f.",     // two of four voters run
+		"member-that-never-started": "start alpha, beta, 5497fd67858b1d41.", // beta ends after the quorum is lost
+	} {
+		if report := Of(read(t, filepath.Join(incidents, dir))).String(); !strings.Contains(report, want) {
+			t.Errorf("the report on %s lacks %q:\n%s", dir, want, report)
+		}
+	}
+}
+
 func TestClockBehindTheOthersIsNoNegativeTime(t *testing.T) {
 	t.Parallel()
 	e := &evidence.Evidence{Members: []*evidence.Member{{ID: 1, Name: "alpha", ClockAhead: -int64(time.Minute)}}}

@@ -196,9 +196,26 @@ func (h *history) describeBlockade(b *blockade, span facts.Span, latest *blockad
 	if in.status == over && in.involved != nil {
 		in.LookAt = texts(say.New("why %s did not take part: the logs of the members and of the hosts", say.Join(in.involved, ", ")))
 	} else if in.involved != nil {
-		in.Fix = texts(say.New("start %s. If their data is lost, try the repair first on copies of the files: `raftviz open --lab DIR...`", say.Join(in.involved, " or ")))
+		in.Fix = texts(say.New("start %s. If their data is lost, try the repair first on copies of the files: `raftviz open --lab DIR...`", h.membersToStart(b.config, in.involved)))
 	}
 	return in
+}
+
+// membersToStart names the voters that a quorum lacks at the end of the logs: the missing ones, and those that ended
+// later. It offers a choice only if each of them is enough.
+func (h *history) membersToStart(config *view.Config, missing []view.NodeID) say.Sayer {
+	downs := h.lastingDowns()
+	isMissing := func(id view.NodeID) bool {
+		return slices.Contains(missing, id) || downs[id] != nil && config.IsVoter(id)
+	}
+	isTooLittle := func(started view.NodeID) bool {
+		return !config.Majority(func(id view.NodeID) bool { return id == started || !isMissing(id) })
+	}
+	ids := h.sorted(isMissing)
+	if slices.ContainsFunc(ids, isTooLittle) {
+		return say.Join(ids, ", ")
+	}
+	return say.Join(ids, " or ")
 }
 
 // nextLeaderTime returns the time of the first leadership that begins after a time, 0 for none.
