@@ -118,12 +118,24 @@ func (l *Lab) names(keep func(*member) bool) say.Sayer {
 	return listOf(ids)
 }
 
-// listOf returns IDs as text: "1, 2, 4", or "none".
+// listOf returns nodes as a command takes them: "1, 2, 4", the names of real members, or "none".
 func listOf(ids []view.NodeID) say.Sayer {
 	if len(ids) == 0 {
 		return say.Word("none")
 	}
-	return say.Join(say.Each(ids, func(id view.NodeID) string { return fmt.Sprintf("%d", id) }), ", ")
+	return say.Join(say.Each(ids, func(id view.NodeID) nodeWord { return nodeWord(id) }), ", ")
+}
+
+// nodeWord is a node that is printed as its name, or else as its number.
+type nodeWord view.NodeID
+
+func (w nodeWord) String() string { return fmt.Sprintf("%d", view.NodeID(w)) }
+
+func (w nodeWord) In(p say.Printer) string {
+	if p.NodeName == nil {
+		return w.String()
+	}
+	return cmp.Or(p.NodeName(uint64(w)), w.String())
 }
 
 // done records a step in which a method of m.node was called. failure is the error of that method.

@@ -106,6 +106,11 @@ func TestRemovingTheMemberThatNeverStartedMakesTheClusterSurviveAFailure(t *test
 	}
 }
 
+func TestAnErrorListsMembersByName(t *testing.T) {
+	s, _ := lab(t, backup(t, "never-started"))
+	do(t, s, "these nodes are up: gamma", "crash alpha", "crash beta", "tick beta")
+}
+
 func TestAnOldCopyPanicsOnlyWhileTheOthersRemember(t *testing.T) {
 	dir := backup(t, "data-lost")
 	s, ids := lab(t, dir, "alpha")
