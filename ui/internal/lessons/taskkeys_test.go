@@ -198,3 +198,20 @@ func TestAdviceInATaskNamesNoForbiddenKey(t *testing.T) {
 	s.Do("add 4", "run 40", "add 5", "run 1", "add 6")
 	s.Lacks("restarts it", "restarts n3")
 }
+
+func TestAdviceNamesARestartOnlyIfTheTaskAllowsIt(t *testing.T) {
+	t.Parallel()
+	for without, isNamed := range map[string]bool{"snapshot": true, "restart": false} {
+		l, err := walkthrough.Parse("a.md", strings.Replace(withTask, "faults=1 without=snapshot", "faults=3 without="+without, 1))
+		if err != nil {
+			t.Fatal(err)
+		}
+		s := openTask(t, l, 0)
+		s.Do("crash 1", "crash 2", "run 40")
+		s.Press("p")
+		view := s.M.View()
+		if strings.Contains(view, "restarts") != isNamed {
+			t.Errorf("without=%s gives\n%s", without, view)
+		}
+	}
+}

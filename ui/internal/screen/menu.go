@@ -111,11 +111,8 @@ func (me *Menu) move(items []Item, by int) {
 // click runs the command of item i. If the command is not complete, it offers the usual endings or opens the prompt. If the
 // item is disabled or forbidden, it shows the reason.
 func (me *Menu) click(m *Model, i int) {
-	it := me.Items(m)[i]
-	if it.IsHeading {
-		return
-	}
 	me.At = i
+	it := me.Items(m)[i]
 	if why := m.mode.WhyForbidden(m, it.Line); why != "" && it.disabled == "" {
 		m.overlay = nil // it would cover the reason
 		m.ShowError(why)
