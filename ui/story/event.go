@@ -17,6 +17,8 @@ func Event(before, after *view.View, e *view.Event) *say.Text {
 		return delivery(m)
 	case e.Kind == view.Dropped && m != nil:
 		return say.New("the network lost %s from %v to %v", content(m), m.From, m.To)
+	case e.Kind == view.Duplicated && m != nil:
+		return say.New("the network duplicated %s from %v to %v", content(m), m.From, m.To)
 	case was == nil:
 		return nil
 	case e.Kind == view.Overwrote:

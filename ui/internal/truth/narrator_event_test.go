@@ -57,7 +57,10 @@ func toldMessageChecks() checks {
 
 		"%v received %s from %v":            ofToldMessage(func(s *statement, m *view.Message) bool { return went(s, m, view.Delivered, 2, 0) }),
 		"the network lost %s from %v to %v": ofToldMessage(func(s *statement, m *view.Message) bool { return went(s, m, view.Dropped, 1, 2) }),
-		"a %v message":                      ofToldMessage(func(s *statement, m *view.Message) bool { return s.text(0) == m.Type.String() }),
+		"the network duplicated %s from %v to %v": ofToldMessage(func(s *statement, m *view.Message) bool {
+			return went(s, m, view.Duplicated, 1, 2)
+		}),
+		"a %v message": ofToldMessage(func(s *statement, m *view.Message) bool { return s.text(0) == m.Type.String() }),
 		"a MsgApp with %s": ofToldMessage(func(s *statement, m *view.Message) bool {
 			return m.Type == raftpb.MsgApp && len(m.Entries) == 1 && nameOf(&m.Entries[0]) == s.text(0)
 		}),
