@@ -156,7 +156,7 @@ func (c *classTerminal) press(keys, pattern string) []string {
 // solve opens the task of the class, and then is like press.
 func (c *classTerminal) solve(keys, pattern string) {
 	c.t.Helper()
-	c.press("a", "(?s)I hint.*settle") // the footer offers moves when the setup has run
+	c.press("a", "(?s)I hint.*next Ready") // the footer offers moves when the setup has run
 	c.press(keys, pattern)
 }
 
