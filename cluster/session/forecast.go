@@ -91,8 +91,9 @@ func forecastTicks(v *view.View, settings cluster.Settings) int {
 // forecast runs a replay of the shown step, and returns what has happened. It tries a put only after the run, because a new
 // entry changes who can be elected.
 func (s *Session) forecast(ticks int) (results []*say.Text, err error) {
-	e := experiment{ticks: ticks, check: s.replayCheck()}
-	if e.lab, err = s.scratchLab(s.Lab().StartInMemory, e.check); err != nil {
+	r := s.newReplayer()
+	e := experiment{ticks: ticks, check: r.check}
+	if e.lab, err = r.start(); err != nil {
 		return nil, err
 	}
 	if err = e.runUntouched(); err == nil {

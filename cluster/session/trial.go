@@ -22,11 +22,10 @@ func (s *Session) withTrial(c command.Command, answer say.Sayer) say.Sayer {
 	if goal == nil {
 		return answer
 	}
-	check := s.replayCheck()
+	r := s.newReplayer()
 	result, err := trial.Trial{
 		Goal: goal, History: b.lab.Kept(), At: b.at(), Ticks: forecastTicks(s.View(), b.lab.Settings()),
-		Replay: func() (*cluster.Lab, error) { return s.scratchLab(b.lab.StartInMemory, check) },
-		Do:     doOn, Check: check,
+		Replay: r.start, Do: doOn, Check: r.check,
 	}.Run()
 	var text say.Lines
 	text.Append(answer)

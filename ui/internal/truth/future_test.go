@@ -47,6 +47,7 @@ func (b *branch) run(ticks int) { b.until(ticks, func(*view.View) bool { return 
 
 // settle runs the command settle to its end. Each violation of safety interrupts it.
 func (b *branch) settle() {
+	b.lab.Watch(b.checkSettles)
 	for isViolation(b.lab.Settle()) {
 	}
 }

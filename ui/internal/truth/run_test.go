@@ -182,8 +182,18 @@ func (m *moment) branch() *branch {
 	if b.lab.Len()-1 != m.at {
 		panic(fmt.Sprintf("%s: the replay up to step %d has ended in step %d", m.name, m.at, b.lab.Len()-1))
 	}
+	b.session.Watch(b.checkSettles)
 	m.branches = append(m.branches, b)
 	return b
+}
+
+// checkSettles ends a command that stays in one tick. With broken rules, messages can cause each other for ever.
+func (b *branch) checkSettles(step int) error {
+	const maxStepsInTick = 20_000
+	if before := step - maxStepsInTick; before >= b.from && b.lab.Step(before).Tick == b.lab.Step(step).Tick {
+		return errors.New("the branch does not settle")
+	}
+	return nil
 }
 
 // view returns the cluster after the last step of the branch.
@@ -199,6 +209,7 @@ func isViolation(err error) bool { return errors.As(err, new(*cluster.Violated))
 
 // until runs the schedule until a condition holds, and reports whether it has held within a number of ticks.
 func (b *branch) until(ticks int, holds func(v *view.View) bool) bool {
+	b.lab.Watch(b.checkSettles)
 	for end := b.view().Tick + ticks; ; {
 		err := b.lab.Until(func(v *view.View) (bool, error) { return holds(v), nil }, end-b.view().Tick)
 		if !isViolation(err) {
