@@ -18,7 +18,7 @@ import (
 // The presenter switches between two views. Each has a text that the other one does not have.
 var (
 	viewKeys  = []string{"2", "1"}
-	viewTexts = []string{"the Ready loop", "in flight"}
+	viewTexts = []string{"save HardState and Entries", "applied "}
 )
 
 // watcher notes when a text appears in the output of a terminal.
