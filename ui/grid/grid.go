@@ -38,11 +38,7 @@ type Grid struct {
 // New returns a blank grid of w by h cells.
 func New(w, h int) *Grid {
 	w, h = max(w, 0), max(h, 0)
-	g := &Grid{w: w, h: h, cells: make([]cell, w*h)}
-	for i := range g.cells {
-		g.cells[i].r = ' '
-	}
-	return g
+	return &Grid{w: w, h: h, cells: slices.Repeat([]cell{{r: ' '}}, w*h)}
 }
 
 // Canvas returns a canvas of the whole grid.
