@@ -139,7 +139,7 @@ kill:
 BENCH = -run '^$$' -bench
 bench:
 	@go version
-	for round in $$(seq 11); do GOMAXPROCS=1 go test ./cluster $(BENCH) Puts -benchtime 1x || exit 1; done
+	for round in $$(seq 5); do GOMAXPROCS=1 go test ./cluster $(BENCH) Puts -benchtime 1x || exit 1; done
 	GOMAXPROCS=1 go test ./cluster $(BENCH) Flat/all_up -benchtime 1x
 	GOMAXPROCS=1 go test ./cluster $(BENCH) Start -benchtime 50x
 	GOMAXPROCS=1 go test ./cluster/session $(BENCH) 'Goto|Fork|Causes|Can'

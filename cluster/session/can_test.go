@@ -173,7 +173,7 @@ func BenchmarkCan(b *testing.B) {
 		question string
 	}{
 		{"figure7/yes", figure7, leadsNext(4)}, {"figure7/not-found", figure7, leadsNext(3)},
-		{"figure8/yes", figure8c, overwrites}, {"figure8/not-found", figure8e, overwrites},
+		{"figure8/yes", figure8c, overwrites}, {"figure8/no", figure8e, overwrites},
 		{"healthy/not-found", []string{"settle", "campaign 1", "settle"}, "can len(violations) > 0"},
 	} {
 		b.Run(tt.name, func(b *testing.B) {
