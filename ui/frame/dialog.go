@@ -133,7 +133,7 @@ type Lesson struct {
 	// Result says how many questions the reader has answered correctly. Next is the title of the
 	// next lesson, "" for none. Both are set at the end only.
 	Result, Next string
-	// EndedGroup is the title of the course's group of lessons that ends with this one, "" for none.
+	// EndedGroup is the title of this lesson's group. It is "" unless the lesson is the last one of the group.
 	EndedGroup string
 	// Solved says at the end how many tasks the reader has solved, "" for a lesson without tasks.
 	Solved string

@@ -18,7 +18,7 @@ import (
 // Course returns the lessons that a screen offers: the program's own course, and the user's files.
 func Course() screen.Lessons { return WithHomework(nil) }
 
-// WithHomework is Course with the lessons of a teacher before it.
+// WithHomework returns the course together with a teacher's lessons, which are listed first.
 func WithHomework(homework []*walkthrough.Lesson) screen.Lessons {
 	return library{&walkthrough.Course{Lessons: homework}}
 }

@@ -80,7 +80,7 @@ func isUseful(m *Model, b *binding) bool {
 	return b.hint.when == nil || b.hint.when(m)
 }
 
-// Allows reports whether the mode allows the action with this name. For a menu, one of its commands is enough.
+// Allows reports whether the mode allows the action with this name. A menu is allowed if any of its commands is.
 func (m *Model) Allows(action string) bool {
 	isAllowed := func(it Item) bool { return m.mode.WhyForbidden(m, it.Line) == "" }
 	switch b := m.named(action); b.id {

@@ -41,9 +41,13 @@ func (m *Model) keyFor(c command.Command) *binding {
 			return false
 		}
 		takesArguments := b.do != nil // it repeats, or has a form
-		ofKey := strings.Fields(b.line)
+		if takesArguments || b.line == c.String() {
+			return true
+		}
+		hasSameLength := len(strings.Fields(b.line)) == len(words)
 		isForAll := slices.Contains(words, "all")
-		return takesArguments || len(ofKey) == len(words) && (b.line == c.String() || !isForAll && b.target(m) != "")
+		actsOnSelection := b.target(m) != ""
+		return hasSameLength && actsOnSelection && !isForAll
 	})
 }
 

@@ -34,7 +34,7 @@ func (w *Walk) Next() *walkthrough.Lesson {
 	return w.Course.After(w.Lesson)
 }
 
-// EndedGroup returns the title of the lesson's group if it is the last one there, else "".
+// EndedGroup returns the title of the lesson's group. It returns "" unless the lesson is the last one of the group.
 func (w *Walk) EndedGroup() say.Word {
 	if g, at := w.group(); g != nil && at == len(g.Names)-1 {
 		return g.Title

@@ -49,7 +49,7 @@ type Walk struct {
 	// Scroll is the first visible row of the text: see frame.Lesson.
 	Scroll int
 	// VisitedTask is the step of a task to which the reader has jumped without reading the steps before it, 0 for none.
-	// From there on, only solved tasks count as progress.
+	// After such a jump, the progress records solved tasks, but no steps as read.
 	VisitedTask int
 	// Withholds is set if no history may contain a solution that later steps do not build on.
 	Withholds bool
