@@ -15,7 +15,8 @@ func (b *branch) refute(wanted, before *condition.Condition) say.Sayer {
 	if before != nil {
 		end = before.String()
 	}
-	reason := proof.Refute(&b.lab.Step(b.at()).View, wanted.String(), end)
+	settings := b.lab.Settings()
+	reason := proof.Refute(&b.lab.Step(b.at()).View, &settings, wanted.String(), end)
 	if reason == nil {
 		return nil
 	}
@@ -26,8 +27,7 @@ func (b *branch) refute(wanted, before *condition.Condition) say.Sayer {
 	return &l
 }
 
-// followsPaper reports whether the cluster has kept the assumptions of the Raft paper up to the shown step. With
-// AsyncStorageWrites, raft itself does not: see docs/versions.md.
+// followsPaper reports whether the cluster has kept the assumptions of the Raft paper up to the shown step.
 func (b *branch) followsPaper() bool {
 	for _, d := range b.done {
 		if d.command.LeavesRaft() {
@@ -37,7 +37,5 @@ func (b *branch) followsPaper() bool {
 			break
 		}
 	}
-	hasUnsafeSetting := b.lab.Settings().Async || b.lab.View().Timing.NoValidation
-	hasUnsafeStart := b.lab.Copied() || b.lab.Given().CanViolateSafety()
-	return !hasUnsafeSetting && !hasUnsafeStart
+	return !b.lab.Copied() && !b.lab.Given().CanViolateSafety()
 }

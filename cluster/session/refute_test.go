@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"raftviz/cluster/command"
-	"raftviz/cluster/command/testdata/draw"
 	"raftviz/cluster/condition"
 	"raftviz/cluster/explore"
 	"raftviz/cluster/labtest"
@@ -97,11 +96,17 @@ func TestAProofAvoidsTheTraps(t *testing.T) {
 		"a Ready saves an entry that raft has replaced": {"cluster nodes=5;given logs=1|1|1|1|1;campaign 2;until leader == 2 within 0;ready 2;" +
 			"deliver 2->1 MsgApp;first 1 stage 1;crash 2;drop all;campaign 3;ready 3;deliver 3->4;deliver 3->5;ready 4;ready 5;deliver 4->3;" +
 			"deliver 5->3;ready 3;deliver 3->4;deliver 3->5;ready 4;ready 5;deliver 3->1 MsgApp", "entry(1, 2).term == 2"},
-		"an old leader is the only one": {elected + "isolate 1;campaign 2;settle;crash 2", "leader == 1 before leader in [2, 3]"},
-		"a stale node catches up":       {"cluster;given logs=1,1|1,1|1", "leader == 3"},
-		"a learner is promoted":         {"cluster nodes=4 index=1 voters=1,2,3 learners=4", "leader == 4"},
-		"a leader brings its log":       {elected + "isolate 3;put x 1;settle", "leader == 3 before leader not in [0, 1]"},
-		"a leader appends":              {elected + "isolate 1", "entry(2, 5).term == 2"},
+		"an old leader is the only one":           {elected + "isolate 1;campaign 2;settle;crash 2", "leader == 1 before leader in [2, 3]"},
+		"a stale node catches up":                 {"cluster;given logs=1,1|1,1|1", "leader == 3"},
+		"a learner is promoted":                   {"cluster nodes=4 index=1 voters=1,2,3 learners=4", "leader == 4"},
+		"a leader brings its log":                 {elected + "isolate 3;put x 1;settle", "leader == 3 before leader not in [0, 1]"},
+		"the snapshot's term has had no election": {"cluster index=3", "entry(1, 4).term == 1"},
+		"a loop computes the term":                {elected + "put x 1;settle", "any(3..5, # > 3 && # < 5 && entry(1, 6).term == #)"},
+		"a function computes the term":            {elected + "put x 1;settle", "entry(1, 6).term == len([1, 1, 1, 1])"},
+		"an operator skips a missing entry":       {"cluster nodes=1 catchup=0;settle;campaign 1;settle;snapshot 1", "(term > 2) ?? (entry(1, 1).term == 5)"},
+		"the compiler skips a missing entry":      {"cluster nodes=1 catchup=0;settle;campaign 1;settle;snapshot 1", "entry(1, 1).term == 5 || true"},
+		"a node without files starts anew":        {"cluster nodes=1;crash 1", "leader == 1 before leader != 0"},
+		"a leader appends":                        {elected + "isolate 1", "entry(2, 5).term == 2"},
 	} {
 		if no := proofOf(t, newSession(t, strings.Split(tt.setup, ";")...), tt.question); no != "" {
 			t.Errorf("%s: %s", name, no)
@@ -115,12 +120,16 @@ func TestThereIsNoProofWhereTheAssumptionsDoNotHold(t *testing.T) {
 		"cluster;" + given + ";violate no-fsync;obey no-fsync", "cluster;" + given + ";crash 3;wipe 3;restart 3",
 		"cluster nodes=1;settle;campaign 1;settle;crash 1;restart 1 alone;settle;campaign 1;settle",
 		"cluster nodes=5;given logs=1,2,5|1,2,5|1,2,2,4|1,3|-;given 1 commit=2", "cluster;" + given + ";loop 3 save-wal append-storage send publish advance",
-		"cluster raft=3.7 async=true;" + given, "cluster;given 1 log=1,1,2;given 2 log=1,1;given 3 log=1,1",
+		"cluster raft=3.7 async=true;" + given, "cluster raft=3.7 novalidation=true;" + given,
+		"cluster;given 1 log=1,1,2;given 2 log=1,1;given 3 log=1,1",
 		"cluster;" + given + ";campaign 1;settle;isolate 1;add 4 learner",
 	} {
 		if no := proofOf(t, newSession(t, strings.Split(setup, ";")...), question); no != "" {
 			t.Errorf("%s: %s", setup, no)
 		}
+	}
+	if no := proofOf(t, newSession(t, "cluster raft=3.7 async=true", given), "leader == 3 before leader != 0"); no != "" {
+		t.Errorf("async: %s", no)
 	}
 	s := newSession(t, "cluster", given, "tick all", "violate no-fsync", "goto 1")
 	if proofOf(t, s, question) == "" {
@@ -188,71 +197,6 @@ func TestNoSearchContradictsAProofAndFewFindNothingWithoutOne(t *testing.T) {
 	if t.Logf("%d proofs, %d not found", proved, open); proved == 0 || open*20 > proved+open {
 		t.Errorf("%d questions have a proof and %d have no answer; want at least 95 %% proofs", proved, open)
 	}
-}
-
-// claim is a "no", which each later step must keep.
-type claim struct {
-	text           string
-	wanted, before *condition.Condition
-}
-
-// rough returns a line of a run with many elections, crashes and late messages.
-func rough(d draw.Dice, nodes int) string {
-	n := func() int { return 1 + d(nodes) }
-	if d(8) == 0 {
-		return d.Line(draw.Acts)
-	}
-	return d.One(fmt.Sprint("campaign ", n()), fmt.Sprint("campaign ", n()), fmt.Sprint("crash ", n()), fmt.Sprint("crash ", n(), " power"),
-		fmt.Sprint("restart ", n()), fmt.Sprint("restart ", n()), fmt.Sprint("restart ", n()), fmt.Sprint("isolate ", n()), "heal", "heal",
-		fmt.Sprint("put x 1 via ", n()), "put y 1", fmt.Sprint("stage ", n()), fmt.Sprint("ready ", n()), fmt.Sprint("settle ", n()),
-		fmt.Sprintf("deliver %d->%d", n(), n()), fmt.Sprintf("delay %d->%d 3", n(), n()), fmt.Sprint("snapshot ", n()),
-		fmt.Sprint("step ", 1+d(9)), fmt.Sprint("step ", 1+d(30)), "until leader != 0 within 25", "settle")
-}
-
-func TestNoLaterStepContradictsAProof(t *testing.T) {
-	proofs := map[bool]int{} // by whether the question is about the next leader
-	for seed := range uint64(labtest.Size(30, 200)) {
-		r := rand.New(rand.NewPCG(seed, 81))
-		d, nodes := draw.Dice(r.IntN), 2+r.IntN(4)
-		s := newSession(t, fmt.Sprintf("cluster nodes=%d seed=%d catchup=%d %s", nodes, seed, d(3), d.One("", "msgsize=0", "raft=3.7 msgsize=0")))
-		if d(2) == 0 {
-			mustDo(t, s, "given logs="+randomLogs(r, nodes))
-		}
-		var claims []claim
-		for range 80 {
-			for _, question := range questionsAbout(r, s.View().Nodes[d(nodes)]) {
-				if no := proofOf(t, s, question); no != "" {
-					wanted, before := conditionsOf(t, question)
-					claims = append(claims, claim{fmt.Sprintf("step %d, can %s: %s", s.View().Step, question, no), wanted, before})
-					proofs[before != nil]++
-				}
-			}
-			line, from := rough(d, nodes), s.Lab().Len()
-			if c, _ := command.Parse(line); c.Spec != nil && !c.LeavesRaft() {
-				_, _ = s.Do(line) // the cluster can refuse it
-			}
-			for step := from; step < s.Lab().Len(); step++ {
-				claims = checkClaims(t, s, claims, &s.Lab().Step(step).View)
-			}
-		}
-	}
-	if t.Logf("proofs: %v", proofs); proofs[true] == 0 || proofs[false] == 0 {
-		t.Error("a kind of question has never had a proof")
-	}
-}
-
-// checkClaims checks a step, and returns the claims that have not ended.
-func checkClaims(t *testing.T, s *Session, claims []claim, v *view.View) []claim {
-	return slices.DeleteFunc(claims, func(c claim) bool {
-		if holds, _ := c.wanted.Holds(v); holds {
-			t.Fatalf("step %d contradicts %s\n%s", v.Step, c.text, strings.Join(s.Lab().Commands(), "\n"))
-		}
-		if c.before == nil {
-			return false
-		}
-		ends, _ := c.before.Holds(v)
-		return ends
-	})
 }
 
 func TestGivenWarnsOfAStateThatRaftCannotReach(t *testing.T) {

@@ -21,7 +21,7 @@ func futureOf(v *view.View) (*Future, []source) {
 		return nil, nil
 	}
 	f := &Future{tree: tree{}, config: commonConfig(members)}
-	if f.config == nil {
+	if f.config == nil || len(f.config.Voters) == 0 { // a node without files writes the first entries again when it starts
 		return nil, nil
 	}
 	for _, n := range members {

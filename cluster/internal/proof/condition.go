@@ -9,10 +9,17 @@ import (
 	"raftviz/cluster/view"
 )
 
-// This file finds the values that a condition can have in a set of states. So a question can be written in any way.
+// This file finds the values that a condition can have in a set of states. It reads only these forms:
+//
+//   - numbers, strings, lists and short ranges of numbers, and len of a list;
+//   - leader, leaders, node(N).role, entry(N, I).term and entry(N, I).data;
+//   - the comparisons in compare.go;
+//   - !, && and ||, and any, all and none over a list, with #.
+//
+// Each other expression can have any value, so a question that depends on one is left to the search.
 
-// values has each value that an expression can have: ints, strings, bools, lists of ints, or unknown. It is empty if the
-// expression always fails, as a field of a missing entry does.
+// values has each value that an expression can have: ints, atLeast, strings, bools, lists of ints, or unknown. It is empty if
+// the expression always fails, as a field of a missing entry does.
 type values []any
 
 // unknown stands for any value.
@@ -205,43 +212,23 @@ func (s *states) binary(n *ast.BinaryNode) (vs values) {
 	case "||", "or":
 		return not(both(not(left), not(right)))
 	}
-	var canHold, canFail bool
+	compare, isListed := comparisons[n.Operator]
+	if !isListed {
+		return s.unknown()
+	}
 	for _, a := range left {
 		for _, b := range right {
-			holds, isKnown := compare(n.Operator, a, b)
-			if !isKnown {
+			results := compare(a, b)
+			if results == nil {
 				return s.unknown()
 			}
-			canHold, canFail = canHold || holds, canFail || !holds
+			vs = append(vs, results...)
 		}
 	}
-	return truth(canHold, canFail)
+	return truth(vs.canBe(true), vs.canBe(false))
 }
 
+// both returns the values of a && b. It assumes no order of evaluation, because expr's optimizer can skip either operand.
 func both(a, b values) values {
-	return truth(a.canBe(true) && b.canBe(true), a.canBe(false) || a.canBe(true) && b.canBe(false))
-}
-
-func compare(operator string, a, b any) (holds, isKnown bool) {
-	switch a := a.(type) {
-	case int:
-		return compareNumber(operator, a, b)
-	case string:
-		b, isString := b.(string)
-		return (a == b) == (operator == "=="), isString && (operator == "==" || operator == "!=")
-	case []int:
-		b, isList := b.([]int)
-		return slices.Equal(a, b) == (operator == "=="), isList && (operator == "==" || operator == "!=")
-	}
-	return false, false
-}
-
-func compareNumber(operator string, a int, b any) (holds, isKnown bool) {
-	switch b := b.(type) {
-	case []int:
-		return slices.Contains(b, a), operator == "in"
-	case int:
-		holds, isKnown = map[string]bool{"==": a == b, "!=": a != b, "<": a < b, "<=": a <= b, ">": a > b, ">=": a >= b}[operator]
-	}
-	return holds, isKnown
+	return truth(a.canBe(true) && b.canBe(true), a.canBe(false) || b.canBe(false))
 }

@@ -1,8 +1,6 @@
 package proof
 
 import (
-	"maps"
-	"math"
 	"slices"
 
 	"github.com/expr-lang/expr/ast"
@@ -13,23 +11,36 @@ import (
 )
 
 // Refute proves that a condition never holds, or never before another one. It returns the reason, nil if it has no proof.
-// before can be "". It can prove that a node is not the next leader, and that an entry is not overwritten.
+// before can be "". settings is the lab's *cluster.Settings. It can prove that a node is not the next leader, and that an
+// entry is not overwritten.
 //
 // The caller must know that the cluster has always followed the Raft paper: no node has broken a rule or lost its disk, and
 // no ID was used twice.
-func Refute(v *view.View, wanted, before string) *say.Text {
+func Refute(v *view.View, settings any, wanted, before string) *say.Text {
 	goal, err := parser.Parse(wanted)
 	f, sources := futureOf(v)
 	if err != nil || f == nil {
 		return nil
 	}
-	if end, err := parser.Parse(before); err == nil && len(v.Leaders()) == 0 { // a leader can give its log to any node
+	allowed := scopeOf(settings)
+	knowsCandidates := allowed&aboutLeader != 0 && len(v.Leaders()) == 0 // a leader can give its log to any node
+	if end, err := parser.Parse(before); err == nil && knowsCandidates {
 		if reason := f.refuteLeader(v, goal.Node, end.Node); reason != nil {
 			return reason
 		}
 	}
+	if allowed&aboutEntry == 0 {
+		return nil
+	}
 	f.afterElections(sources)
 	return f.refuteEntry(v, goal.Node)
+}
+
+// HoldsIfLeads reports whether a condition is known to ask for no more than that a node is the leader.
+func HoldsIfLeads(v *view.View, condition string, id view.NodeID) bool {
+	tree, err := parser.Parse(condition)
+	s := &states{nodes: idsOf(v), leader: id, knowsLeader: true}
+	return err == nil && !s.valuesOf(tree.Node).canBe(false)
 }
 
 func idsOf(v *view.View) []view.NodeID { return v.Where(func(*view.Node) bool { return true }) }
@@ -95,7 +106,7 @@ func (f *Future) refuteEntry(v *view.View, wanted ast.Node) *say.Text {
 		}
 		switch now := entryOf(v, index, e); {
 		case field == "term":
-			return e.samples(slices.AppendSeq(numbersIn(wanted), maps.Keys(f.tree)))
+			return e.values()
 		case field == "data" && now != "":
 			return values{now}
 		}
@@ -117,28 +128,15 @@ func entryOf(v *view.View, index uint64, e fate) string {
 	return ""
 }
 
-// samples returns enough of the terms to give each result of a comparison with some numbers, or with another entry.
-func (e fate) samples(numbers []uint64) (vs values) {
-	terms := slices.Clone(e.terms)
-	if e.newFrom != 0 {
-		terms = append(terms, e.newFrom, math.MaxInt)
-		terms = append(terms, slices.DeleteFunc(numbers, func(n uint64) bool { return n < e.newFrom })...)
-	}
-	for _, term := range terms {
+// values returns all terms that the entry can have.
+func (e fate) values() (vs values) {
+	for _, term := range e.terms {
 		vs = append(vs, int(term))
 	}
+	if e.newFrom != 0 {
+		vs = append(vs, atLeast(e.newFrom))
+	}
 	return vs
-}
-
-// numbersIn returns the numbers that an expression contains.
-func numbersIn(n ast.Node) (numbers []uint64) {
-	ast.Find(n, func(n ast.Node) bool {
-		if number, ok := n.(*ast.IntegerNode); ok {
-			numbers = append(numbers, uint64(number.Value))
-		}
-		return false
-	})
-	return numbers
 }
 
 func (e fate) say(index uint64) *say.Text {
