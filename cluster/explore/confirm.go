@@ -34,8 +34,9 @@ func textOf(f *Finding) string {
 
 // replay has the steps of a script that makes the condition of a Question true.
 type replay struct {
-	// from is the view at the question.
-	from *view.View
+	*inquiry
+	// earlierLines are the lab's commands before the question, and lines those of the script.
+	earlierLines, lines []string
 	// steps are those of the script. The first toGoal of them end with the one in which the condition has come true.
 	steps  []*view.Step
 	toGoal int
@@ -43,7 +44,7 @@ type replay struct {
 
 // confirmAnswer replays the script of a try on real files. It returns an error unless the condition comes true there too.
 func confirmAnswer(t *attempt) (*replay, error) {
-	r := &replay{from: t.inquiry.from, toGoal: 1}
+	r := &replay{inquiry: t.inquiry, lines: t.lines, toGoal: 1}
 	p := player{goal: t.goal, usesRealFiles: true}
 	p.onStep = func(s *view.Step) { r.steps = append(r.steps, s) }
 	p.onUndecided = func(*view.View) { r.toGoal++ }
@@ -51,6 +52,7 @@ func confirmAnswer(t *attempt) (*replay, error) {
 	if found == nil || found.verdict != reached {
 		return nil, cmp.Or(err, errUnconfirmed)
 	}
+	r.earlierLines = p.lab.Commands() // a player adds none
 	return r, err
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
+	"raftviz/cluster/internal/proof"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -16,29 +17,65 @@ import (
 // detour is a change to the premise of a question, which a script makes before the condition comes true.
 type detour struct {
 	what *say.Text
-	// before is the condition that forbids it. It is "" if withoutMembers does.
-	before string
+	// before is the condition that forbids it. It is "" if the commands in without must be forbidden instead.
+	before, without string
+	// mayBeNeeded is set if the condition may contradict that limit. The remark then does not advise it.
+	mayBeNeeded bool
 }
 
-// withoutMembers forbids the commands that propose a change of the members.
-const withoutMembers = "without=add,remove,change,leave-joint"
+// memberCommands propose a change of the members.
+const memberCommands = "add,remove,change,leave-joint"
+
+// limit returns the words of "can" that forbid the detour.
+func (d detour) limit() string {
+	if d.before != "" {
+		return "before " + d.before
+	}
+	return "without=" + d.without
+}
 
 func (d detour) tell(l *say.Lines) {
-	words := withoutMembers
-	if d.before != "" {
-		words = "before " + d.before
+	if d.mayBeNeeded {
+		l.Paragraph(d.what)
+		return
 	}
 	l.Paragraph(say.New("%s To forbid that, ask with:", d.what))
-	l.Append(say.Line("  %s", words))
+	l.Append(say.Line("  %s", d.limit()))
 }
 
 // detours returns the detours of a replay.
 func (r *replay) detours() (all []detour) {
 	if what := r.changeOfMembers(); what != nil {
-		all = append(all, detour{what: what})
+		all = append(all, detour{what: what, without: memberCommands})
+	}
+	if what := r.repeatedPut(); what != nil {
+		all = append(all, detour{what: what, without: "put"})
 	}
 	if winner := r.winner(); winner != 0 {
 		all = append(all, r.detourOfWinner(winner)...)
+	}
+	return all
+}
+
+// repeatedPut tells a put of the script that the condition can take for one from before the question, nil for none.
+func (r *replay) repeatedPut() *say.Text {
+	earlier, own := putsOf(r.earlierLines), putsOf(r.lines)
+	for _, wanted := range r.clues.writes {
+		fits := func(w write) bool { return w == wanted || w.key == wanted.key && wanted.value == "" }
+		if slices.ContainsFunc(earlier, fits) && slices.ContainsFunc(own, fits) {
+			return say.New("The script puts %s again, as a new request. It does not show that the earlier put can take effect.", wanted.key)
+		}
+	}
+	return nil
+}
+
+// putsOf returns what the puts among some lines write.
+func putsOf(texts []string) (all []write) {
+	put := command.SpecOf("put")
+	for _, l := range parseAll(texts) {
+		if l.Whole().Spec == put {
+			all = append(all, write{arg[string](l, "KEY"), arg[string](l, "VALUE")})
+		}
 	}
 	return all
 }
@@ -98,13 +135,19 @@ func (r *replay) detourOfWinner(id view.NodeID) []detour {
 	if present := r.from.Leaders(); len(present) > 0 {
 		noOtherLeader = fmt.Sprintf("leader not in [0, %s]", strings.Join(say.Each(present, r.number), ", "))
 	}
+	// A condition that asks for more, such as entries of two terms, can need an earlier leader.
+	asksOnlyWhoLeads := proof.HoldsIfLeads(r.from, r.Wanted.String(), id)
+	isSecond := earlier != 0 && asksOnlyWhoLeads
 	switch {
-	case earlier != 0 && isRepaired:
-		return []detour{{say.New("%v does not win with its present log: %v leads first, and the log changes.", id, earlier), noOtherLeader}}
-	case earlier != 0:
-		return []detour{{say.New("%v is not the next leader in this script: %v leads first.", id, earlier), noOtherLeader}}
+	case isSecond && isRepaired:
+		what := say.New("%v does not win with its present log: %v leads first, and the log changes.", id, earlier)
+		return []detour{{what: what, before: noOtherLeader}}
+	case isSecond:
+		what := say.New("%v is not the next leader in this script: %v leads first.", id, earlier)
+		return []detour{{what: what, before: noOtherLeader}}
 	case isRepaired:
-		return []detour{{say.New("%v does not win with its present log: the script first repairs it.", id), r.logChanges(id)}}
+		what := say.New("%v does not win with its present log: the script first repairs it.", id)
+		return []detour{{what: what, before: r.logChanges(id), mayBeNeeded: !asksOnlyWhoLeads}}
 	}
 	return nil
 }
@@ -169,7 +212,7 @@ func (in *inquiry) forbid(d detour) (err error) {
 		in.detourBegins, err = condition.Compile(d.before)
 		return err
 	}
-	admitted, limits := in.Admits, parse("can true "+withoutMembers).Args
+	admitted, limits := in.Admits, parse("can true "+d.limit()).Args
 	in.Admits = func(c command.Command, faults int) bool {
 		return command.Admit(limits, c, faults) == nil && (admitted == nil || admitted(c, faults))
 	}

@@ -35,6 +35,8 @@ func TestAYesNamesItsDetours(t *testing.T) {
 		led     = "settle; campaign 1; settle"
 		lagging = led + "; isolate 3; put x 1; settle; heal"
 		learner = "cluster nodes=4 index=1 voters=1,2,3 learners=4"
+		cutPut  = led + "; isolate 1; put y 1 via 1"
+		lostPut = cutPut + "; campaign 2; settle; heal; run 3"
 		forbid  = "To forbid that, ask with: "
 	)
 	for _, tt := range []struct{ name, setup, question, want, unwanted string }{
@@ -49,6 +51,16 @@ func TestAYesNamesItsDetours(t *testing.T) {
 		{"asked for the change", led, "can 4 in node(2).voters", "add 4", forbid},
 		{"the user's change", led + "; add 4", "can leader == 4", "n4 wins", "members"},
 		{"the goal is no election", "given logs=1,1 | 1,1 | 1", "can node(3).commit > 3 && term == 3", "wins", forbid},
+		{"two leaders in turn", "given logs=3 | 3 | 3", "can entry(2, 2).term == 4 && entry(3, 2).term == 5 && node(1).last == 1", "wins term 5", "next leader"},
+		{"the second leader is named", "given logs=3 | 3 | 3", "can leader == 3 && entry(2, 2).term == 4 && entry(3, 2).term == 5", "wins term 5", forbid},
+		{"two leaders at once", "settle", "can len(leaders) == 2", "wins", forbid},
+		{"a repair that the question needs", "given logs=1,1 | 1,1 | 1", "can leader == 3 && node(3).last > 2", "not win with its present log", forbid},
+		{"a lost put", lostPut, `can node(2).kv["y"] == "1"`, "puts y again, as a new request", "before"},
+		{"a lost key", lostPut, `can "y" in node(2).kv`, forbid + "without=put", "before"},
+		{"a lost put with names", "cluster names=a,b,c; " + strings.Replace(lostPut, "via 1", "via a", 1), `can node(2).kv.y == "1"`, "without=put", "before"},
+		{"another value", lostPut, `can node(2).kv.y == "2"`, "put y 2", forbid},
+		{"a put that can still commit", cutPut + "; heal", `can node(2).kv.y == "1"`, "yes", "put y"},
+		{"a put that the question does not name", led + "; put x 1; settle", "can node(1).last == 6 && term == 2", "put x 1", forbid},
 		{"violation", "violate vote-for-any-log", "can len(violations) > 0", "Raft would reject it", forbid},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
