@@ -79,12 +79,23 @@ func (p *parser) task(n ast.Node, options []string, line int) {
 		p.wrong(line, s.Looks.set(option))
 	}
 	errorsBefore, first := len(p.errors), line+1
+	p.warnOfPoints(lines[:solution], first)
 	s.Task.Text = p.taskText(lines[:student], first)
 	p.limits(lines[student], first+student)
 	p.checksAndHints(lines[student+1:solution], first+student+1)
 	p.solution(lines[solution+1:], first+solution+1)
 	if len(p.errors) == errorsBefore {
 		p.wrong(line, s.Task.checkParts())
+	}
+}
+
+// pointsComment matches a comment that begins with points, also in a form that a goal does not accept.
+var pointsComment = withAnySpace(`(?i)^\s*#\s*[(\[]?\d[\d.,]*\s*(points?\b|pts?\b|marks?\b|分(\PL|$))`)
+
+// warnOfPoints warns at the first comment of a task that gives points.
+func (p *parser) warnOfPoints(lines []string, first int) {
+	if at := slices.IndexFunc(lines, pointsComment.MatchString); at >= 0 {
+		p.warn(first+at, say.Errorf("points in a task have no effect; each task is worth one point"))
 	}
 }
 

@@ -1,6 +1,7 @@
 package walkthrough
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -76,6 +77,21 @@ func TestABlockTaskOfAnOlderLessonIsStillCode(t *testing.T) {
 		}
 		if s := l.Steps[0]; s.Task != nil || len(s.After) != 1 || s.After[0].Kind != Code || len(l.Warnings) != 1 {
 			t.Errorf("%s: the step is %+v, with the warnings %v", lines, s, l.Warnings)
+		}
+	}
+}
+
+func TestPointsInATaskGiveAWarning(t *testing.T) {
+	t.Parallel()
+	for comment, want := range map[string]bool{
+		"# 2 points: a": true, "#1 Point": true, "# (0.5 pts) a": true, "# 2 分：a": true, "# 2 nodes lead": false, "# 2 分区": false,
+	} {
+		l, err := Parse("a.md", taskLesson("student; "+comment+"; expect leader == 2"+electN2))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if strings.Contains(fmt.Sprint(l.Warnings), "a.md:17: points in a task have no effect") != want {
+			t.Errorf("%s: the warnings are %v", comment, l.Warnings)
 		}
 	}
 }
