@@ -86,7 +86,7 @@ func nameStudents(files []homework, keys []gradebook.Key) gradebook.Class {
 			known = append(known, gradebook.File{Path: f.path, Root: f.root, Student: h.Student, Key: h.Key})
 		}
 	}
-	class := gradebook.NewClass(known, keys)
+	class := gradebook.NewClass(gradebook.FindRoots(known, keys), keys)
 	for i, student := range class.Authors {
 		graded[i].student = student
 	}

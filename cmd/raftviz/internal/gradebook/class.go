@@ -63,8 +63,8 @@ func NewClass(files []File, keys []Key) Class {
 
 // identityOf keeps the namesakes of a platform apart. A name in the teacher's keys is always one student.
 func (r roster) identityOf(a author) identity {
-	if r.has(a.name) {
-		return identity{foldedName: folded(a.name)}
+	if listed := r.find(a.name); listed != "" {
+		return identity{foldedName: folded(listed)}
 	}
 	return identity{folded(a.name), a.number}
 }

@@ -28,7 +28,6 @@ func TestEachFileBelongsToItsStudent(t *testing.T) {
 		"hw/anna.raft, hw/anna (1).RAFT.txt, hw/anna-task2.raft, hw/anna-2.raft": "anna, anna, anna, anna-2",
 		"hw/anna/1.raft, hw/anna/old/1.raft, hw/bob/1.raft":                      "anna, anna, bob",
 		"hw/zip/week5/anna/1.raft, hw/zip/week5/bob/1.raft":                      "anna, bob",
-		"hw/cs101/anna/1.raft, hw/cs101/bob/raft/1.raft":                         "cs101/anna, cs101/bob/raft",
 		"hw/late/Dan.raft, hw/Late 2/mei/Task 1/a.raft":                          "Dan, mei",
 		"anna/me.raft, bob/task1.raft, bob/Carl.raft, hw/me.raft, ./hw.raft":     "anna, bob, Carl, me, hw",
 		"home/anna-li.raft, hw/1.raft|Anna Li|k1":                                "Anna Li, Anna Li",

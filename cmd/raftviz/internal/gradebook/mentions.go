@@ -15,7 +15,7 @@ type mention struct {
 // namesIn returns the names of the roster that stand in a text as whole words. A name does not count where it is a part of
 // a longer one: "anna-li-week5" has "Anna Li", and not "Li".
 func (r roster) namesIn(text string) (names []string) {
-	all := r.mentionsIn(wordsOf(text))
+	all := r.mentionsIn(spellingOf(text))
 	for _, m := range all {
 		if !slices.ContainsFunc(all, m.isPartOf) {
 			names = append(names, m.name)
@@ -24,14 +24,10 @@ func (r roster) namesIn(text string) (names []string) {
 	return distinct(names)
 }
 
-func (r roster) mentionsIn(words []string) (all []mention) {
-	for _, name := range r.names {
-		wanted := wordsOf(name)
-		if len(wanted) == 0 {
-			continue
-		}
-		for start := range len(words) - len(wanted) + 1 {
-			if end := start + len(wanted); slices.Equal(words[start:end], wanted) {
+func (r roster) mentionsIn(words spelling) (all []mention) {
+	for start := range words {
+		for end := start + 1; end <= len(words); end++ {
+			for _, name := range r.fitting(words[start:end]) {
 				all = append(all, mention{name, start, end})
 			}
 		}

@@ -19,6 +19,7 @@ import (
 // File is what is known about the author of a file.
 type File struct {
 	// Root is the folder that the teacher has given, or the file's own folder if they have given the file.
+	// FindRoots corrects it.
 	Path, Root string
 	// Student and Key are from the file's header, and can be "".
 	Student, Key string
@@ -51,13 +52,16 @@ type roster struct {
 	nameOfKey map[string]string
 	// names has the spelling of each folded name.
 	names map[string]string
+	// spellings has the words of each folded name.
+	spellings map[string]spelling
 }
 
 func newRoster(keys []Key) roster {
-	r := roster{map[string]string{}, map[string]string{}}
+	r := roster{map[string]string{}, map[string]string{}, map[string]spelling{}}
 	for _, k := range slices.Backward(keys) { // the first line of a key counts, as in raftviz serve
 		r.nameOfKey[k.Fingerprint] = k.owner().name
 		r.names[folded(k.owner().name)] = k.owner().name
+		r.spellings[folded(k.owner().name)] = spellingOf(k.owner().name)
 	}
 	return r
 }
@@ -66,20 +70,25 @@ func (k Key) owner() author {
 	return author{name: cmp.Or(k.Name, grade.NameOfKey(k.Fingerprint)), source: fromKey}
 }
 
-func (r roster) has(name string) bool { return r.names[folded(name)] != "" }
+func (r roster) has(name string) bool { return r.find(name) != "" }
 
 // authorOf trusts a platform more than the header, which a student can have copied.
 func (r roster) authorOf(f File) author {
 	if a, ok := exportedAuthor(f.Path); ok {
 		return a
 	}
-	if name, ok := r.nameOfKey[f.Key]; ok {
-		return author{name: name, source: fromKey}
-	}
-	if folded(f.Student) != "" {
-		return author{name: f.Student, source: fromHeader}
+	if a, ok := r.headerAuthor(f); ok {
+		return a
 	}
 	return r.guess(f)
+}
+
+// headerAuthor returns the owner of the header's key, or else the name in the header.
+func (r roster) headerAuthor(f File) (a author, ok bool) {
+	if name, ok := r.nameOfKey[f.Key]; ok {
+		return author{name: name, source: fromKey}, true
+	}
+	return author{name: f.Student, source: fromHeader}, folded(f.Student) != ""
 }
 
 // exported matches the names that learning platforms give. The groups are the student and their number.
@@ -102,17 +111,26 @@ var (
 	// ending matches what follows the student in the name of a file: "-task2 (1).raft.txt".
 	ending = regexp.MustCompile(`(?i)([-_ .]task[-_ ]?(\d+|[a-z]))?( \(\d+\))?(\.raft)?(\.txt)?$`)
 	// noPerson matches the usual names of folders and files that say what they contain: "late", "Week 5", "task_2".
+	// A submission with a long number is that of one student.
 	noPerson = regexp.MustCompile(`(?i)^(late|old|new|final|backup|src|zip|me|main|hw|homework|week|lab|` +
-		`(hand-?in|submission|assignment|exercise|task|solution|answer)s?|迟交|补交|作业)[-_ ]?\d*$`)
+		`(assignment|exercise|task|solution|answer)s?|hand-?ins|submissions|迟交|补交|作业)[-_ ]?\d*$|` +
+		`^(hand-?in|submission)[-_ ]?\d{0,2}$`)
+	// group matches the usual names of folders with several students: "Group A", "section2".
+	group = regexp.MustCompile(`(?i)^(group|section|class|tutorial)([-_ ].+|\d*|[a-z])$|[班组]$`)
 )
 
-// guess finds a name in the path. A name of the roster comes first, then the folders, then the file. The name has all
-// folders that can be a person's, because the path does not show which of them is the student's.
-func (r roster) guess(f File) author {
+// split returns the folders below Root, and the name of the file without its ending.
+func (f File) split() (folders []string, stem string) {
 	below, _ := filepath.Rel(f.Root, f.Path) // the path begins with Root
 	parts := strings.Split(below, string(filepath.Separator))
-	folders, file := parts[:len(parts)-1], parts[len(parts)-1]
-	stem := cmp.Or(ending.ReplaceAllString(file, ""), file)
+	file := parts[len(parts)-1]
+	return parts[:len(parts)-1], cmp.Or(ending.ReplaceAllString(file, ""), file)
+}
+
+// guess finds a name in the path. A name of the roster comes first, then the first folder that can be a person's, then
+// the file.
+func (r roster) guess(f File) author {
+	folders, stem := f.split()
 	if at := slices.IndexFunc(folders, r.has); at >= 0 {
 		return author{name: folders[at], source: fromFolder}
 	}
@@ -122,11 +140,16 @@ func (r roster) guess(f File) author {
 	if names := r.namesIn(stem); len(names) == 1 {
 		return author{name: names[0], source: fromFile}
 	}
-	if folders = slices.DeleteFunc(folders, noPerson.MatchString); len(folders) > 0 {
-		return author{name: strings.Join(folders, "/"), source: fromFolder}
-	}
-	if given := filepath.Base(f.Root); noPerson.MatchString(stem) && isPersonsFolder(given) {
+	persons, given := slices.DeleteFunc(slices.Clone(folders), noPerson.MatchString), filepath.Base(f.Root)
+	switch {
+	case len(persons) > 1 && group.MatchString(persons[0]):
+		return author{name: persons[0] + "/" + persons[1], source: fromFolder}
+	case len(persons) > 0:
+		return author{name: persons[0], source: fromFolder}
+	case noPerson.MatchString(stem) && isPersonsFolder(given):
 		return author{name: given, source: fromFolder}
+	case noPerson.MatchString(stem) && len(folders) > 0:
+		return author{name: folders[0], source: fromFolder}
 	}
 	return author{name: stem, source: fromFile}
 }

@@ -1,6 +1,7 @@
 package gradebook
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"path/filepath"
@@ -27,7 +28,7 @@ func notesOn(students []*student, r roster) (notes []string) {
 		list("students with a file that has none of their keys", (*student).hasFileWithoutOwnKey)
 	}
 	for _, s := range students {
-		notes = slices.Concat(notes, s.joinNotes(), s.ignoredNames())
+		notes = slices.Concat(notes, s.joinNotes(), s.headerNotes(r))
 	}
 	return append(notes, sharedKeys(students)...)
 }
@@ -63,14 +64,34 @@ func (s *student) fingerprints() []string {
 	return distinct(append(listed, say.Each(s.files, func(f authored) string { return f.Key })...))
 }
 
-// ignoredNames names the files that count for another name than that in their header.
-func (s *student) ignoredNames() (notes []string) {
+// headerNotes names the files whose header disagrees with their path or with their row.
+func (s *student) headerNotes(r roster) (notes []string) {
 	for _, f := range s.files {
-		if claimed := folded(f.Student); claimed != "" && claimed != s.foldedName {
+		if claimed, others := r.conflictIn(f.File); len(others) > 0 {
+			notes = append(notes, fmt.Sprintf("%s is named after %s, but its header says %s; it counts for %s",
+				f.Path, strings.Join(others, " and "), claimed, s.label))
+		}
+		if claimed := r.identityOf(author{name: f.Student}).foldedName; claimed != "" && claimed != s.foldedName {
 			notes = append(notes, fmt.Sprintf("%s counts for %s; the name %s in its header is ignored", f.Path, s.label, f.Student))
 		}
 	}
-	return notes
+	return distinct(notes)
+}
+
+// conflictIn returns the student in a file's header, and the students of the roster whom a part of its path names instead.
+func (r roster) conflictIn(f File) (claimed string, others []string) {
+	a, ok := r.headerAuthor(f)
+	if !ok {
+		return "", nil
+	}
+	claimed = cmp.Or(r.find(a.name), a.name)
+	folders, stem := f.split()
+	for _, part := range append(folders, stem) {
+		if names := r.namesIn(part); !slices.Contains(names, claimed) {
+			others = append(others, names...)
+		}
+	}
+	return claimed, distinct(others)
 }
 
 // sharedKeys names the students who have the same key. One of them can have copied a file.
