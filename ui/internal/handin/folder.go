@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"time"
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/grade"
@@ -28,11 +29,14 @@ const (
 type Folder struct {
 	dir  string
 	warn func(*say.Text)
+	now  func() time.Time
 
 	mu       sync.Mutex
 	students []*Student
 	// files has the scripts in the folder at the last look, in the order of their names.
 	files []file
+	// replaced has the same for the folder of the replaced files.
+	replaced []file
 	// writers has the student who has created each file since the server started.
 	writers map[string]*Student
 }
@@ -41,6 +45,8 @@ type Folder struct {
 type file struct {
 	grade.Header
 	fs.FileInfo
+	// handedIn is the time in the header, zero for none.
+	handedIn time.Time
 }
 
 // author returns the name in the header, or else that of the file.
@@ -49,7 +55,7 @@ func (f file) author() string { return cmp.Or(f.Student, strings.TrimSuffix(f.Na
 // New returns the folder at dir. If dir is "", the work stays in memory. warn gets each failed write, without a student's
 // name, and nil when no solution waits for the folder any more.
 func New(dir string, warn func(*say.Text)) *Folder {
-	return &Folder{dir: dir, warn: warn, writers: map[string]*Student{}}
+	return &Folder{dir: dir, warn: warn, now: time.Now, writers: map[string]*Student{}}
 }
 
 // Probe warns if the folder cannot be written, so that the teacher learns of it before the class.
@@ -69,25 +75,28 @@ func (f *Folder) Probe() {
 func (f *Folder) Accepts() bool { return f.dir != "" }
 
 // look reads the headers of new and changed files, because the teacher can edit the folder at any time.
-func (f *Folder) look() {
+func (f *Folder) look() { f.files = f.scan("", ending, f.files) }
+
+// scan returns the files with a suffix in a subfolder. It does not read those that are the same as before.
+func (f *Folder) scan(subfolder, suffix string, before []file) (files []file) {
 	known := map[string]file{}
-	for _, old := range f.files {
+	for _, old := range before {
 		known[old.Name()] = old
 	}
-	entries, _ := os.ReadDir(f.dir) // the next write reports the problem
-	f.files = nil
+	entries, _ := os.ReadDir(filepath.Join(f.dir, subfolder)) // the next write reports the problem
 	for _, entry := range entries {
 		info, err := entry.Info()
-		if err != nil || !info.Mode().IsRegular() || !strings.HasSuffix(info.Name(), ending) {
+		if err != nil || !info.Mode().IsRegular() || !strings.HasSuffix(info.Name(), suffix) {
 			continue
 		}
 		now, ok := known[info.Name()]
 		if !ok || !isUnchanged(now.FileInfo, info) {
-			text, _ := f.read(info.Name()) // an unreadable file belongs to no key
-			now = file{grade.ParseHeader(text), info}
+			text, _ := f.read(filepath.Join(subfolder, info.Name())) // an unreadable file belongs to no key
+			now = file{grade.ParseHeader(text), info, timeIn(text)}
 		}
-		f.files = append(f.files, now)
+		files = append(files, now)
 	}
+	return files
 }
 
 func isUnchanged(before, now fs.FileInfo) bool {

@@ -15,6 +15,7 @@ func TestGuestsWriteOnlyTheirOwnFiles(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	f := open(dir)
+	setDay(f, 1)
 	guests := []*Student{1: f.Join(1, "", nil), 2: f.Join(2, "", nil)}
 	if err := os.WriteFile(filepath.Join(dir, "old.raft"), []byte("last week"), 0o600); err != nil {
 		t.Fatal(err)
@@ -41,7 +42,11 @@ func TestGuestsWriteOnlyTheirOwnFiles(t *testing.T) {
 		text, _ := os.ReadFile(filepath.Join(dir, e.Name()))
 		got[strings.TrimSuffix(e.Name(), ".raft")] = string(text)
 	}
-	if want := map[string]string{"old": "last week", "anna": "second", "李明": "x", "2": "x", "3": "x", "4": "x", "5": "y"}; !maps.Equal(got, want) {
+	const at = "# time: 2021-03-01T12:00:00Z\n"
+	want := map[string]string{
+		"old": "last week", "anna": at + "second", "李明": at + "x", "2": at + "x", "3": at + "x", "4": at + "x", "5": at + "y", replacedDir: "",
+	}
+	if !maps.Equal(got, want) {
 		t.Errorf("the folder has %v, want %v", got, want)
 	}
 }

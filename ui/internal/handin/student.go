@@ -94,17 +94,20 @@ func (s *Student) rename(name string) {
 		}
 		if text, err := s.folder.read(own.Name()); err == nil {
 			own.Student = name
-			_ = s.folder.replace(own.Name(), own.Above(text)) // the teacher is warned, and the file still counts
+			_ = s.folder.replace(own.Name(), withTime(own.Header, own.handedIn, text)) // the teacher is warned, and the file still counts
 		}
 	}
 }
 
 // owns reports whether the student may replace a file.
-func (s *Student) owns(f file) bool {
+func (s *Student) owns(f file) bool { return s.hasWritten(f.Name(), f.Key) }
+
+// hasWritten reports whether the file with this name, and with this key in its header, is the student's.
+func (s *Student) hasWritten(name, key string) bool {
 	if s.key != "" {
-		return f.Key == s.key
+		return key == s.key
 	}
-	return s.folder.writers[f.Name()] == s
+	return s.folder.writers[name] == s
 }
 
 // isAuthor reports whether a file counts for the student. Without keys, the name decides.

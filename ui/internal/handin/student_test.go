@@ -32,6 +32,9 @@ func expectFiles(t *testing.T, f *Folder, want ...string) {
 	var got []string
 	entries, _ := os.ReadDir(f.dir)
 	for _, e := range entries {
+		if e.Name() == replacedDir {
+			continue
+		}
 		h := grade.ReadHeader(filepath.Join(f.dir, e.Name()))
 		got = append(got, fmt.Sprintf("%s %s %d", strings.TrimSuffix(e.Name(), ending), h.Student, h.Moves))
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"raftviz/cluster/grade"
 )
@@ -40,6 +41,8 @@ type task struct {
 	solved *grade.Header
 	// waiting is the best work that is not yet written, nil for none.
 	waiting *Work
+	// offered is the time of the waiting work. A better solution keeps the time of one that could not be written.
+	offered time.Time
 }
 
 // isSameTask is strict, so that a solution never replaces that of an edited task.
@@ -63,6 +66,9 @@ func isWorse(now, before grade.Header) bool {
 func (s *Student) Offer(w Work) (Receipt, error) {
 	defer s.lock()()
 	t := s.task(&w)
+	if t.waiting == nil || t.waiting.Moves == 0 {
+		t.offered = s.folder.now()
+	}
 	if t.waiting == nil || !isWorse(w.Header, t.waiting.Header) {
 		t.waiting = &w
 	}
@@ -73,7 +79,7 @@ func (s *Student) Offer(w Work) (Receipt, error) {
 func (s *Student) Force(w Work) (Receipt, error) {
 	defer s.lock()()
 	t := s.task(&w)
-	return s.write(t, w)
+	return s.write(t, w, s.folder.now())
 }
 
 // Flush writes the work that waits for a name or for the folder. It returns the student's name, and the number of tasks
@@ -173,7 +179,7 @@ func (s *Student) save(t *task) (r Receipt, err error) {
 	case s.hasBetter(*w), t.solved != nil && w.Session == "":
 		r = Receipt{Kept, s.name}
 	default:
-		r, err = s.write(t, *w)
+		r, err = s.write(t, *w, t.offered)
 	}
 	if err == nil {
 		t.waiting = nil
@@ -201,7 +207,7 @@ func (f *Folder) endWarning() {
 }
 
 // write creates or replaces the student's file for a task. The help that their files name stays.
-func (s *Student) write(t *task, w Work) (Receipt, error) {
+func (s *Student) write(t *task, w Work, offered time.Time) (Receipt, error) {
 	if t.solved != nil {
 		w.Hints, w.SawSolution = t.solved.Hints, t.solved.SawSolution
 	}
@@ -214,19 +220,18 @@ func (s *Student) write(t *task, w Work) (Receipt, error) {
 	at := slices.IndexFunc(files, s.owns)
 	if at < 0 {
 		stem := fmt.Sprintf("%s-task%d", s.stemWith(w.Task.Lesson), w.Task.Number)
-		return r, s.folder.create(s, stem, w.Above(w.Session))
+		return r, s.folder.create(s, stem, withTime(w.Header, offered, w.Session))
 	}
 	name := files[at].Name()
 	old, err := s.folder.read(name)
 	if err != nil {
 		return r, s.folder.failed(err)
 	}
-	text := w.Above(cmp.Or(w.Session, old))
-	if text == old {
+	if withTime(w.Header, timeIn(old), cmp.Or(w.Session, old)) == old {
 		return r, nil
 	}
-	if hasSession := (grade.Header{}).Above(old) != ""; hasSession {
+	if hasSession := withoutHeader(old) != ""; hasSession {
 		r.Effect = Replaced
 	}
-	return r, s.folder.replace(name, text)
+	return r, s.update(name, old, w, offered)
 }

@@ -1,0 +1,144 @@
+package handin
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"time"
+
+	"raftviz/cluster/disk"
+	"raftviz/cluster/grade"
+	"raftviz/cluster/session"
+)
+
+// This file writes the times and keeps the replaced files that cmd/raftviz reads for grade --due.
+
+const (
+	replacedDir = "replaced"
+	// maxReplaced is the number of a student's replaced files. They take at most a tenth of the space of their clusters.
+	maxReplaced = 100
+)
+
+var (
+	timeLine        = regexp.MustCompile(`\A(?:#.*\n)*?# time: (\S+)`)
+	replacedPattern = regexp.MustCompile(`^(.+\.raft)\.(\d+)\.bak$`)
+)
+
+// withTime returns a saved session below a header and a time. It leaves out a zero time.
+func withTime(h grade.Header, at time.Time, saved string) string {
+	if at.IsZero() {
+		return h.Above(saved)
+	}
+	return session.WithHeader(saved, h.String()+"# time: "+at.Format(time.RFC3339)+"\n")
+}
+
+// timeIn returns the time in the header of a text, or zero for none.
+func timeIn(text string) (at time.Time) {
+	if m := timeLine.FindStringSubmatch(text); m != nil {
+		at, _ = time.Parse(time.RFC3339, m[1])
+	}
+	return at
+}
+
+func withoutHeader(text string) string { return grade.Header{}.Above(text) }
+
+// version is a file that newer work has replaced.
+type version struct {
+	file
+	// original is the name that it had. A later version of that file has a higher number.
+	original string
+	number   int
+}
+
+// replacedName returns the path of a version within the folder. Older releases of grade skip it because of its ending.
+func replacedName(original string, number int) string {
+	return filepath.Join(replacedDir, fmt.Sprintf("%s.%d.bak", original, number))
+}
+
+// lifetime returns how long the version was the student's newest file.
+func (v version) lifetime() time.Duration { return v.ModTime().Sub(v.handedIn) }
+
+// versions returns the replaced files, by their number.
+func (f *Folder) versions() (all []version) {
+	f.replaced = f.scan(replacedDir, ".bak", f.replaced)
+	for _, kept := range f.replaced {
+		if m := replacedPattern.FindStringSubmatch(kept.Name()); m != nil {
+			number, _ := strconv.Atoi(m[2])
+			all = append(all, version{kept, m[1], number})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b version) int { return cmp.Compare(a.number, b.number) })
+	return all
+}
+
+// update writes a work into the student's file, which has the text old. Only another session changes the file's time.
+func (s *Student) update(name, old string, w Work, at time.Time) error {
+	if isSameSession := w.Session == "" || withoutHeader(w.Session) == withoutHeader(old); isSameSession {
+		return s.folder.replace(name, withTime(w.Header, timeIn(old), old))
+	}
+	text := withTime(w.Header, at, w.Session)
+	if hasOnlyHelp := withoutHeader(old) == ""; hasOnlyHelp {
+		return s.folder.replace(name, text)
+	}
+	return s.replaceAndKeep(name, text)
+}
+
+// replaceAndKeep replaces a file by new work. It fails if it cannot keep the old file, which can be the punctual one.
+func (s *Student) replaceAndKeep(name, text string) error {
+	f := s.folder
+	kept, err := f.keep(name)
+	if err != nil {
+		return f.failed(err)
+	}
+	if err := f.replace(name, text); err != nil {
+		_ = os.Remove(kept) // the next try copies it again
+		return err
+	}
+	for _, v := range s.surplus(f.versions()) {
+		_ = os.Remove(filepath.Join(f.dir, replacedDir, v.Name())) // the next replacement tries again
+	}
+	return nil
+}
+
+// keep copies a file to its next version, and returns the path of the copy.
+func (f *Folder) keep(name string) (path string, err error) {
+	data, err := os.ReadFile(filepath.Join(f.dir, name))
+	if err != nil {
+		return "", err
+	}
+	if err := os.MkdirAll(filepath.Join(f.dir, replacedDir), 0o700); err != nil {
+		return "", err
+	}
+	last := 0
+	for _, v := range f.versions() {
+		if v.original == name {
+			last = v.number
+		}
+	}
+	path = filepath.Join(f.dir, replacedName(name, last+1))
+	return path, disk.CreateOutput(path, data)
+}
+
+// surplus returns the student's versions that exceed their limit or that of the folder, but no first solution of a task.
+// The server does not know the deadline. So it gives up the most short-lived versions, which are the least likely to have
+// been the newest at that moment.
+func (s *Student) surplus(all []version) []version {
+	var firstSolutions, others []version
+	for _, v := range all {
+		isEarlier := func(first version) bool { return first.original == v.original && isSameTask(first.Task, v.Task) }
+		switch {
+		case !s.hasWritten(v.original, v.Key):
+		case v.Moves > 0 && !slices.ContainsFunc(firstSolutions, isEarlier):
+			firstSolutions = append(firstSolutions, v)
+		default:
+			others = append(others, v)
+		}
+	}
+	tooMany := max(len(firstSolutions)+len(others)-maxReplaced, len(all)-maxClassFiles, 0)
+	slices.SortStableFunc(others, func(a, b version) int { return cmp.Compare(a.lifetime(), b.lifetime()) })
+	return others[:min(tooMany, len(others))]
+}

@@ -1,0 +1,148 @@
+package handin
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftviz/cluster/grade"
+)
+
+const annasTask = "anna+week5-task1.raft"
+
+func march(day int) time.Time { return time.Date(2021, 3, day, 12, 0, 0, 0, time.UTC) }
+
+func setDay(f *Folder, day int) { f.now = func() time.Time { return march(day) } }
+
+func expectDay(t *testing.T, f *Folder, name string, day int) {
+	t.Helper()
+	text, err := f.read(name)
+	if want := fmt.Sprintf("# time: 2021-03-%02dT12:00:00Z\n", day); !strings.Contains(text, want) {
+		t.Fatalf("%s has %q (%v), want the day %d", name, text, err, day)
+	}
+}
+
+func expectReplaced(t *testing.T, f *Folder, want int) {
+	t.Helper()
+	if entries, _ := os.ReadDir(filepath.Join(f.dir, replacedDir)); len(entries) != want {
+		t.Fatalf("the replaced files are %v, want %d", entries, want)
+	}
+}
+
+func TestOnlyNewWorkGetsANewTimeAndKeepsTheOldFile(t *testing.T) {
+	f := open(t.TempDir())
+	anna, unsolved := withKey(f, "a", "Anna"), work(0, 1)
+	unsolved.Session = "settle\n"
+	for i, step := range []struct {
+		work          Work
+		day, replaced int
+	}{{work(0, 1), 1, 0}, {unsolved, 2, 0}, {work(0, 2), 2, 0}, {work(3, 2), 4, 1}, {work(3, 2), 4, 1}, {work(2, 2), 6, 2}} {
+		setDay(f, i+1)
+		_, err := anna.Offer(step.work)
+		must(t, err)
+		expectDay(t, f, annasTask, step.day)
+		expectReplaced(t, f, step.replaced)
+	}
+	expectDay(t, f, "replaced/"+annasTask+".2.bak", 4)
+	offer(t, withKey(open(f.dir), "a", "Anna Li"), work(9, 0), Kept)
+	expectDay(t, f, annasTask, 6)
+	expectList(t, open(f.dir), "Anna Li 2/2")
+}
+
+func TestAFileOfAnEarlierReleaseGetsNoTime(t *testing.T) {
+	f, w := open(t.TempDir()), work(2, 0)
+	w.Student, w.Key = "Ana", "a"
+	must(t, os.WriteFile(filepath.Join(f.dir, annasTask), []byte(w.Above(w.Session)), 0o600))
+	offer(t, withKey(f, "a", "Anna"), w, Created)
+	if text, _ := f.read(annasTask); !strings.Contains(text, "Anna") || strings.Contains(text, "time") {
+		t.Errorf("the file has %q", text)
+	}
+}
+
+func TestASessionHasTheServersTimeAndIsKept(t *testing.T) {
+	f := open(t.TempDir())
+	anna := withKey(f, "a", "Anna")
+	for i, session := range []string{"# time: 2000-01-01T00:00:00Z\nsettle\n", "settle\n", "crash 1\n", "crash 1\n"} {
+		setDay(f, i+1)
+		if _, err := anna.PutSession("", session); (err != nil) != (i == 2) {
+			t.Fatalf("session %d: %v", i, err)
+		}
+	}
+	expectDay(t, f, "anna.raft", 4)
+	expectDay(t, f, "replaced/anna.raft.1.bak", 1)
+	expectReplaced(t, f, 1)
+}
+
+func TestWaitingWorkHasTheTimeOfItsFirstSolution(t *testing.T) {
+	f := open(t.TempDir())
+	anna := f.Join(1, "", nil)
+	for i, w := range []Work{work(0, 1), work(3, 1), work(2, 1)} {
+		setDay(f, i+1)
+		offer(t, anna, w, NeedsName)
+	}
+	must(t, anna.SetName("Anna"))
+	f.List()
+	expectDay(t, f, annasTask, 2)
+}
+
+func TestAFileIsReplacedAndKeptOrNeither(t *testing.T) {
+	f := open(t.TempDir())
+	anna, obstacle := withKey(f, "a", "Anna"), filepath.Join(f.dir, replacedDir)
+	offer(t, anna, work(3, 0), Created)
+	must(t, os.WriteFile(obstacle, nil, 0o600))
+	_, err := anna.Force(work(2, 0))
+	expectError(t, err, "cannot be written")
+	must(t, os.Remove(obstacle))
+	_, err = anna.Force(work(grade.MaxBytes, 0))
+	expectError(t, err, "at most")
+	expectReplaced(t, f, 0)
+	expectList(t, f, "Anna 3/0")
+}
+
+func TestAtTheLimitTheMostShortLivedFileGoesButNoFirstSolution(t *testing.T) {
+	f := open(t.TempDir())
+	must(t, os.Mkdir(filepath.Join(f.dir, replacedDir), 0o700))
+	put := func(number int, key string, w Work, lifetime time.Duration) string {
+		w.Key = key
+		path := filepath.Join(f.dir, replacedName(annasTask, number))
+		must(t, os.WriteFile(path, []byte(withTime(w.Header, march(1), "settle\n")), 0o600))
+		must(t, os.Chtimes(path, time.Time{}, march(1).Add(lifetime)))
+		return path
+	}
+	otherTask := work(2, 0)
+	otherTask.Task.Goal = "0000000f"
+	put(1, "b", work(0, 0), 0)
+	put(2, "a", work(0, 0), time.Hour)
+	put(3, "a", otherTask, 0)
+	put(9, "a", work(5, 0), 0)
+	for i := range maxReplaced - 4 {
+		put(10+i, "a", work(4, 0), time.Hour)
+	}
+	shortLived := put(500, "a", work(4, 0), time.Minute)
+	setDay(f, 1)
+	anna := withKey(f, "a", "Anna")
+	offer(t, anna, work(3, 0), Created)
+	offer(t, anna, work(2, 0), Replaced)
+	expectReplaced(t, f, maxReplaced+1)
+	if _, err := os.Stat(shortLived); err == nil {
+		t.Error("another file than the most short-lived one is removed")
+	}
+}
+
+func TestAFullFolderKeepsOnlyFirstSolutions(t *testing.T) {
+	f := open(t.TempDir())
+	anna := f.Join(1, "", nil)
+	must(t, anna.SetName("Anna"))
+	for _, moves := range []int{4, 3, 2} {
+		_, err := anna.Offer(work(moves, 0))
+		must(t, err)
+	}
+	ofOthers := make([]version, maxClassFiles)
+	if got := anna.surplus(slices.Concat(f.versions(), ofOthers)); len(got) != 1 || got[0].Moves != 3 {
+		t.Errorf("these files are removed: %+v", got)
+	}
+}
