@@ -30,6 +30,8 @@ type grading struct {
 	time      time.Duration
 	// keys is the path of the teacher's file of keys, "" for none.
 	keys string
+	// due is the deadline, nil for none.
+	due *time.Time
 	// in is set only in the process that runs one student's script. It is the directory for the nodes' files.
 	in string
 	// language is that of a lesson of the course.
@@ -38,6 +40,7 @@ type grading struct {
 
 func newGrade(in lang.Language) *cobra.Command {
 	g := grading{language: in.Code()}
+	var due string
 	c := &cobra.Command{
 		Use:   "grade LESSON|DIR|GOAL.raft STUDENT.raft|DIR ...",
 		Short: in.T("run the scripts of students, and check whether they reach a goal"),
@@ -79,6 +82,14 @@ func newGrade(in lang.Language) *cobra.Command {
 			if err != nil {
 				return err
 			}
+			if c.Flags().Changed("due") {
+				if g.due, err = readDue(in, due); err != nil {
+					return err
+				}
+				files = withReplaced(files)
+			} else {
+				files = withoutReplaced(files)
+			}
 			class := nameStudents(files, keys)
 			ctx, stop := untilInterrupted(c.Context())
 			defer stop()
@@ -92,6 +103,7 @@ func newGrade(in lang.Language) *cobra.Command {
 	flags.BoolVar(&g.json, "json", false, in.T("print one JSON object for each file"))
 	flags.BoolVar(&g.csv, "csv", false, in.T("print a table for a spreadsheet, with a row for each student"))
 	flags.StringVar(&g.keys, "keys", "", in.T("take the students and their names from `FILE`, as for serve --keys"))
+	flags.StringVar(&due, "due", "", in.T("count only what was handed in by `TIME`, such as 2027-03-21 or \"2027-03-21 17:00\""))
 	numberFlag(flags, &g.steps, "steps", 100_000, 1, explore.MaxSteps, in.T("stop a student's commands after `N` steps"))
 	flags.DurationVar(&g.time, "time", 30*time.Second, in.T("stop a student's script after this `DURATION`"))
 	flags.StringVar(&g.in, "in", "", "")

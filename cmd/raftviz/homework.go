@@ -80,10 +80,9 @@ func nameStudents(files []homework, keys []gradebook.Key) gradebook.Class {
 	var known []gradebook.File
 	for i, f := range files {
 		if f.skipped == "" {
-			h := grade.ReadHeader(f.path)
-			files[i].header = h
+			files[i].header = grade.ReadHeader(f.path)
 			graded = append(graded, &files[i])
-			known = append(known, gradebook.File{Path: f.path, Root: f.root, Student: h.Student, Key: h.Key})
+			known = append(known, files[i].authorship())
 		}
 	}
 	class := gradebook.NewClass(gradebook.FindRoots(known, keys), keys)

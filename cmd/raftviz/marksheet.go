@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"github.com/charmbracelet/x/ansi"
@@ -29,6 +30,8 @@ type markSheet struct {
 	countsFiles bool
 	class       gradebook.Class
 	book        *gradebook.Book
+	// due is the deadline, nil for none.
+	due *time.Time
 	// width is that of the names of the files.
 	width int
 	// reached says for each student whether one of their files has reached its goal.
@@ -43,7 +46,14 @@ func newMarkSheet(g *grading, e exam, files []homework, class gradebook.Class, c
 	if s.ofLesson {
 		s.book = gradebook.NewForTasks(e.columns())
 	}
+	if g.due != nil {
+		s.due = g.due
+		s.book.AddLateColumn()
+	}
 	s.countsFiles = !s.ofLesson && !g.csv && g.keys == ""
+	if s.countsFiles {
+		s.class = gradebook.Class{}
+	}
 	for _, f := range files {
 		s.width = min(max(s.width, ansi.StringWidth(printable(f.path))), 40)
 	}
@@ -57,24 +67,58 @@ func (s *markSheet) add(f homework, m grade.Mark) error {
 		m.Student = f.student
 		s.noteFurtherHeader(f.path)
 	} else if s.countsFiles {
-		f.student = f.path
+		f.student = filepath.Clean(f.original())
+	}
+	at, isLate := s.timeOf(f)
+	if isLate {
+		return s.addLate(f, m, at)
 	}
 	s.reached[f.student] = s.reached[f.student] || m.Reached
 	again := s.book.Add(f.student, m.Index, s.exam.points(m))
 	if m.SawSolution {
-		s.book.SawSolution(f.student, m.Index, fmt.Sprintf("%s %d", m.Lesson, m.Task))
+		s.book.SawSolution(f.student, m.Index, taskName(m))
 	}
 	s.noteOtherLesson(f.header.Task.Lesson, m.Lesson)
 	switch {
 	case s.json:
 		s.clearBar()
-		return writeJSON(m.Result)
+		return writeJSON(m.Result, timing{Time: at})
 	case s.csv && again:
 		return s.printLine(f, fmt.Sprintf("%s; %s has another attempt, and the best one counts", describeMark(m), f.student))
 	case !s.csv, m.Error != "", m.TaskChanged && !m.Reached:
 		return s.printLine(f, describeMark(m))
 	}
 	return nil
+}
+
+func taskName(m grade.Mark) string { return fmt.Sprintf("%s %d", m.Lesson, m.Task) }
+
+// timeOf returns when a file was handed in, and notes a file that does not say it. Without a deadline, it returns zero.
+func (s *markSheet) timeOf(f homework) (at time.Time, isLate bool) {
+	if s.due == nil {
+		return at, false
+	}
+	at = handInTime(f.path, s.due.Location())
+	if at.IsZero() {
+		s.noteOnce(printable(f.path) + " has no time in its header, and counts")
+	}
+	return at, at.After(*s.due)
+}
+
+// addLate lists a mark that does not count, and prints it.
+func (s *markSheet) addLate(f homework, m grade.Mark, at time.Time) error {
+	work := filepath.Base(f.original())
+	if m.Task > 0 {
+		work = taskName(m)
+	}
+	s.book.AddLate(f.student, say.UTF8(work), gradebook.Late{At: at, Points: m.Points, Of: m.Of})
+	if !s.json {
+		return s.printLine(f, fmt.Sprintf("late (%s), does not count: %s", at.Format(time.DateTime), describeMark(m)))
+	}
+	late := timing{Time: at, Late: true, LatePoints: m.Points}
+	m.Reached, m.Points = false, 0
+	s.clearBar()
+	return writeJSON(m.Result, late)
 }
 
 // noteOtherLesson notes once that files are graded for a lesson with another name than that in their header.
@@ -122,9 +166,7 @@ func (s *markSheet) printLine(f homework, text string) error {
 
 // finish prints the table or the totals. It returns an error if a student lacks points.
 func (s *markSheet) finish() error {
-	if !s.countsFiles {
-		s.addClass()
-	}
+	s.addClass()
 	students, tasks := s.book.Students(), len(s.exam.columns())
 	if s.csv {
 		if err := s.book.WriteCSV(os.Stdout); err != nil {
@@ -201,12 +243,20 @@ func printable(name string) string {
 	return say.UTF8(name)
 }
 
+// timing has the fields that --due adds to the JSON of a result.
+type timing struct {
+	Time       time.Time `json:"time,omitzero"`
+	Late       bool      `json:"late,omitempty"`
+	LatePoints int       `json:"latePoints,omitempty"`
+}
+
 // writeJSON prints a result. If the path of its file is not UTF-8, it adds the exact bytes.
-func writeJSON(r grade.Result) error {
+func writeJSON(r grade.Result, when timing) error {
 	object := struct {
 		grade.Result
 		FileBytes []byte `json:"fileBytes,omitempty"`
-	}{Result: r}
+		timing
+	}{Result: r, timing: when}
 	if !utf8.ValidString(r.File) {
 		object.File, object.FileBytes = say.UTF8(r.File), []byte(r.File)
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net"
 	"os"
+	"strings"
 	"sync"
 
 	"github.com/spf13/cobra"
@@ -13,6 +14,7 @@ import (
 	"raftviz/classroom"
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
+	"raftviz/cmd/raftviz/internal/gradebook"
 	"raftviz/ui"
 	"raftviz/ui/config"
 	"raftviz/ui/lang"
@@ -80,6 +82,9 @@ func newServe(in lang.Language) *cobra.Command {
 
 // runUnattended serves without a presenter, until ctx ends.
 func (s *serve) runUnattended(ctx context.Context, server *classroom.Server) error {
+	if warning := s.sharedNamesWarning(); warning != nil {
+		fmt.Fprintln(os.Stderr, s.Say(warning))
+	}
 	fmt.Println(server.Hall.Join)
 	go s.printWarnings(ctx, server.Hall)
 	return server.Serve(ctx)
@@ -114,6 +119,19 @@ func (s *serve) printWarnings(ctx context.Context, hall *ui.Hall) {
 	for warning := range hall.Warnings(ctx) {
 		fmt.Fprintln(os.Stderr, s.Say(warning))
 	}
+}
+
+// sharedNamesWarning names the students whom grade cannot tell apart. It returns nil for none.
+func (s *serve) sharedNamesWarning() *say.Text {
+	if info, err := os.Stat(s.AuthorizedKeys); err != nil || !info.Mode().IsRegular() {
+		return nil // a pipe cannot be read again
+	}
+	keys, _ := readKeys(s.AuthorizedKeys) // the server reports the problems of the file
+	names := gradebook.SharedNames(keys)
+	if len(names) == 0 {
+		return nil
+	}
+	return say.New("warning: several keys have one name: %s; give different people different names", say.Printable(strings.Join(names, " · ")))
 }
 
 // join says how others connect.
@@ -159,6 +177,9 @@ func (s *serve) present(ctx context.Context, server *classroom.Server, name stri
 	checking.Go(func() {
 		server.Hall.AwaitPresenter(ctx) // the screen clears its status row when it opens the lesson
 		warnOfTasks(ctx, server.Hall, lessons)
+		if warning := s.sharedNamesWarning(); warning != nil && !hasWarning(server.Hall) {
+			server.Hall.Warn(warning)
+		}
 	})
 	served := make(chan error, 1)
 	go func() {

@@ -63,6 +63,31 @@ func TestMarksOfThreeStudentsSurviveAKilledServer(t *testing.T) {
 	}
 }
 
+func TestGradeReadsTheTimesAndTheReplacedFilesOfServe(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	keys := writeClassKeys(t, dir, "Anna Li")
+	_, address, _ := startClass(t, dir)
+	anna := joinClass(t, address, keys[0])
+	anna.solve(":tick 1\r:campaign 3\r:settle\r", "task 1 is handed in")
+	anna.press("q", "solve it on your own cluster")
+	anna.solve(":campaign 3\r:settle\r", "replaces your earlier file")
+	marks, _ := classCommand(dir, "grade", classLesson, filepath.Join(dir, "homework"), "--json", "--due", "2000-01-01").Output()
+	if strings.Count(string(marks), `"late":true,"latePoints":1`) != 2 {
+		t.Errorf("want two late solutions:\n%s", marks)
+	}
+}
+
+func TestServeWarnsOfTwoKeysWithOneName(t *testing.T) {
+	t.Parallel()
+	for _, mode := range []string{"--homework=true", "--homework=false"} {
+		dir := t.TempDir()
+		writeClassKeys(t, dir, "student@ubuntu", "Ben", "Student@Ubuntu")
+		teacher, _ := startServer(t, dir, mode, "--keys", filepath.Join(dir, "class.pub"), "tour")
+		teacher.press("", "several keys have one name: student@ubuntu;")
+	}
+}
+
 // writeWrongLesson writes a lesson whose solution misses its goal, and returns the path.
 func writeWrongLesson(t *testing.T, dir string) string {
 	const source = "+++\ntitle = 'A'\nlang = 'en'\nminutes = 1\n+++\n## A\n~~~task\nElect n2.\nstudent\nexpect leader == 2\nsolution:\nsettle\n~~~\n"

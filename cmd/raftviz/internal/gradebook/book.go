@@ -3,12 +3,14 @@ package gradebook
 
 import (
 	"encoding/csv"
+	"fmt"
 	"io"
 	"maps"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"raftviz/cluster/say"
 )
@@ -19,6 +21,14 @@ type Book struct {
 	rows    map[string]row
 	// seen has the tasks whose solution each student has seen, by their first column. It is nil for a goal.
 	seen map[string]map[int]string
+	// late has each student's late attempts, by the name of the task or file. It is nil without a deadline.
+	late map[string]map[string]Late
+}
+
+// Late is an attempt after the deadline, with the points that it would have got.
+type Late struct {
+	At         time.Time
+	Points, Of int
 }
 
 // row has the points of each task that a student has tried, by the task's first column.
@@ -56,6 +66,22 @@ func (b *Book) SawSolution(student string, column int, task string) {
 	b.seen[student][column] = task
 }
 
+// AddLateColumn gives the table a last column, which lists the attempts of AddLate.
+func (b *Book) AddLateColumn() { b.late = map[string]map[string]Late{} }
+
+// AddLate lists an attempt that does not count. For each task or file, the book keeps the first of the best attempts.
+func (b *Book) AddLate(student, work string, now Late) {
+	b.Add(student, 0, nil)
+	if b.late[student] == nil {
+		b.late[student] = map[string]Late{}
+	}
+	before, again := b.late[student][work]
+	isEarlier := now.Points == before.Points && now.At.Before(before.At)
+	if !again || now.Points > before.Points || isEarlier {
+		b.late[student][work] = now
+	}
+}
+
 // Students returns the names in alphabetical order.
 func (b *Book) Students() []string {
 	names := slices.Sorted(maps.Keys(b.rows))
@@ -77,6 +103,9 @@ func (b *Book) WriteCSV(w io.Writer) error {
 	if b.seen != nil {
 		headings = append(headings, "saw the solution")
 	}
+	if b.late != nil {
+		headings = append(headings, "late")
+	}
 	records := append([][]string{headings}, say.Each(b.Students(), b.record)...)
 	if _, err := io.WriteString(w, "\ufeff"); err != nil { // without this mark, Excel does not read the file as UTF-8
 		return err
@@ -91,12 +120,24 @@ func (b *Book) record(student string) []string {
 		copy(cells[first:], say.Each(points, strconv.Itoa))
 	}
 	record := slices.Concat([]string{asText(student)}, cells, []string{strconv.Itoa(b.Total(student))})
-	if b.seen == nil {
-		return record
+	if b.seen != nil {
+		seen := b.seen[student]
+		tasks := say.Each(slices.Sorted(maps.Keys(seen)), func(column int) string { return seen[column] })
+		record = append(record, asText(strings.Join(tasks, ", ")))
 	}
-	seen := b.seen[student]
-	tasks := say.Each(slices.Sorted(maps.Keys(seen)), func(column int) string { return seen[column] })
-	return append(record, asText(strings.Join(tasks, ", ")))
+	if b.late != nil {
+		record = append(record, asText(describeLate(b.late[student])))
+	}
+	return record
+}
+
+func describeLate(attempts map[string]Late) string {
+	var parts []string
+	for _, work := range slices.Sorted(maps.Keys(attempts)) {
+		late := attempts[work]
+		parts = append(parts, fmt.Sprintf("%s (%d of %d points at %s)", work, late.Points, late.Of, late.At.Format(time.DateTime)))
+	}
+	return strings.Join(parts, ", ")
 }
 
 var (

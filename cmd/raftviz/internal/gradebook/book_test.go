@@ -3,6 +3,7 @@ package gradebook
 import (
 	"strings"
 	"testing"
+	"time"
 )
 
 func TestNamesStayTextAndTheBestAttemptCounts(t *testing.T) {
@@ -31,6 +32,20 @@ func TestTheLastColumnHasTheSolutionsThatAStudentHasSeen(t *testing.T) {
 	b.SawSolution("Anna", 1, "=week 2")
 	var got strings.Builder
 	want := "\ufeffstudent,a,b,total,saw the solution\nAnna,,1,1,\"'=week 1, =week 2\"\nBen,,,0,\n"
+	if err := b.WriteCSV(&got); err != nil || got.String() != want {
+		t.Errorf("the table is %q (%v), want %q", &got, err, want)
+	}
+}
+
+func TestTheColumnLateHasTheFirstOfTheBestLateAttempts(t *testing.T) {
+	b := New([]string{"a"})
+	b.AddLateColumn()
+	b.Add("Ben", 0, []int{1})
+	for _, attempt := range []struct{ day, points int }{{1, 0}, {3, 1}, {2, 1}, {4, 1}, {5, 0}} {
+		b.AddLate("Anna", "=a", Late{At: time.Date(2027, 3, attempt.day, 0, 0, 0, 0, time.UTC), Points: attempt.points, Of: 1})
+	}
+	var got strings.Builder
+	want := "\ufeffstudent,a,total,late\nAnna,,0,'=a (1 of 1 points at 2027-03-02 00:00:00)\nBen,1,1,\n"
 	if err := b.WriteCSV(&got); err != nil || got.String() != want {
 		t.Errorf("the table is %q (%v), want %q", &got, err, want)
 	}

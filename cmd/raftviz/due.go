@@ -1,0 +1,144 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"time"
+
+	"raftviz/cluster/grade"
+	"raftviz/cluster/say"
+	"raftviz/cluster/script"
+	"raftviz/cmd/raftviz/internal/gradebook"
+	"raftviz/ui/lang"
+)
+
+// This file reads the times and the replaced files that ui/internal/handin writes. docs/teaching.md describes both.
+
+const replacedDir = "replaced"
+
+var (
+	replacedName = regexp.MustCompile(`^(.+\.raft)\.\d+\.bak$`)
+	timeLine     = regexp.MustCompile(`(?i)^# ?time ?[:：](.*)`)
+)
+
+// readDue returns the moment in the value of --due, and prints it.
+func readDue(in lang.Language, text string) (*time.Time, error) {
+	due, err := gradebook.ParseMoment(text, time.Local)
+	if err != nil {
+		return nil, say.Errorf(`grade: --due %q: %w; write for example "2027-03-21 17:00" or "2027-03-21 17:00 +08:00"`, text, err)
+	}
+	moment := due.Format("Monday 2006-01-02 15:04:05 UTC-07:00")
+	if zone, _ := due.Zone(); zone != "" && zone != "UTC" {
+		moment += " (" + zone + ")"
+	}
+	fmt.Fprintln(os.Stderr, in.F("due: %s", moment))
+	return &due, nil
+}
+
+// handInTime returns the time in a file's header in a zone, or zero for none.
+func handInTime(path string, zone *time.Location) time.Time {
+	if info, err := os.Lstat(path); err != nil || !info.Mode().IsRegular() {
+		return time.Time{} // it is not graded, and a pipe could block
+	}
+	_, text, _ := script.ReadFile(path, nil) // the file's mark has the error
+	for line := range strings.Lines(text) {
+		line = strings.Join(strings.Fields(line), " ")
+		if isCommand := line != "" && line[0] != '#'; isCommand {
+			break
+		}
+		if m := timeLine.FindStringSubmatch(line); m != nil {
+			if at, err := gradebook.ParseMoment(m[1], zone); err == nil {
+				return at.In(zone)
+			}
+		}
+	}
+	return time.Time{}
+}
+
+// original returns the path that a file had before serve replaced it. For other files, it returns their path.
+func (f homework) original() string {
+	dir, m := filepath.Dir(f.path), replacedName.FindStringSubmatch(filepath.Base(f.path))
+	if m == nil || filepath.Base(dir) != replacedDir {
+		return f.path
+	}
+	return filepath.Join(filepath.Dir(dir), m[1])
+}
+
+func (f homework) isReplaced() bool { return f.original() != f.path }
+
+// authorship returns what decides the student of a file. A replaced file stands in the place of the file that has replaced
+// it. It also takes the name in that file's header, which the student or the teacher can have corrected.
+func (f homework) authorship() gradebook.File {
+	known := gradebook.File{Path: f.original(), Root: f.root, Student: f.header.Student, Key: f.header.Key}
+	if !f.isReplaced() {
+		return known
+	}
+	if filepath.Clean(f.root) == filepath.Dir(f.path) {
+		known.Root = filepath.Dir(known.Path)
+	}
+	if newest := grade.ReadHeader(known.Path); newest.Student != "" && newest.Key == known.Key {
+		known.Student = newest.Student
+	}
+	return known
+}
+
+// withoutReplaced drops the replaced files in folders, and skips those that the teacher has named.
+func withoutReplaced(files []homework) (current []homework) {
+	for _, f := range files {
+		switch {
+		case !f.isReplaced():
+			current = append(current, f)
+		case f.skipped == "":
+			f.skipped = "serve has replaced it, so it counts only with --due"
+			current = append(current, f)
+		}
+	}
+	return current
+}
+
+// withReplaced returns the files, and once each file that one of them has replaced.
+func withReplaced(files []homework) (all []homework) {
+	added := map[string]bool{}
+	add := func(path, root string) {
+		if !added[path] {
+			added[path] = true
+			all = append(all, homework{path: path, root: root})
+		}
+	}
+	earlier := replacedBeside(files)
+	for _, f := range files {
+		if f.isReplaced() {
+			add(filepath.Clean(f.path), f.root)
+			continue
+		}
+		for _, path := range earlier[filepath.Clean(f.path)] {
+			add(path, f.root)
+		}
+		all = append(all, f)
+	}
+	return all
+}
+
+// replacedBeside returns the paths of the replaced files that belong to the folders of some files, by their original path.
+func replacedBeside(files []homework) map[string][]string {
+	dirs := map[string]bool{}
+	for _, f := range files {
+		dirs[filepath.Join(filepath.Dir(f.path), replacedDir)] = true
+	}
+	paths := map[string][]string{}
+	for dir := range dirs {
+		if info, err := os.Lstat(dir); err != nil || !info.IsDir() {
+			continue // grade follows no links
+		}
+		entries, _ := os.ReadDir(dir) // findHomework lists a folder that cannot be read
+		for _, entry := range entries {
+			if f := (homework{path: filepath.Join(dir, entry.Name())}); f.isReplaced() {
+				paths[f.original()] = append(paths[f.original()], f.path)
+			}
+		}
+	}
+	return paths
+}
