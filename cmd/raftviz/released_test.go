@@ -41,6 +41,9 @@ func hasPinsAndHandIns(dir string) bool {
 	return hasGivenAndTasks(dir) && filepath.Base(dir) != "a0fe4eb7"
 }
 
+// hasSmallNode reports whether a release is 0.7.0 or later. These also have show= and the lesson clients.
+func hasSmallNode(dir string) bool { return hasPinsAndHandIns(dir) && filepath.Base(dir) != "60dc77ce" }
+
 func releasedText(t *testing.T, dir, name string) string {
 	t.Helper()
 	data, err := os.ReadFile(filepath.Join(dir, name))
@@ -53,16 +56,22 @@ func releasedText(t *testing.T, dir, name string) string {
 // Each script runs once for each release, whose folder is $RELEASE.
 func TestReleasedFilesOpen(t *testing.T) {
 	for _, dir := range releases(t) {
-		if !labtest.Long() && !hasPinsAndHandIns(dir) { // the newer releases have each kind of file
+		if !labtest.Long() && !hasSmallNode(dir) { // the newer releases have each kind of file
 			continue
 		}
 		params := scripts(t, "testdata/released")
 		params.Cmds["answers"], params.Cmds["haslines"] = answersWith, hasLines
 		params.Cmds["hascolumns"] = hasColumns
+		params.Cmds["buildnode"], params.Cmds["haskeys"] = buildSmallNode, hasKeys
+		params.Cmds["replace"], params.Cmds["dialed"] = replaceText, isDialed
 		params.Condition = func(name string) (bool, error) {
 			switch name {
 			case "given":
 				return hasGivenAndTasks(dir), nil
+			case "smallnode", "show":
+				return hasSmallNode(dir), nil
+			case "long":
+				return labtest.Long(), nil
 			case "pins":
 				return hasPinsAndHandIns(dir), nil
 			}
@@ -71,6 +80,7 @@ func TestReleasedFilesOpen(t *testing.T) {
 		setup := params.Setup
 		params.Setup = func(e *testscript.Env) error {
 			e.Setenv("RELEASE", dir)
+			e.Setenv("REMOVED", fmt.Sprint("http://127.0.0.1:", labtest.FreePort()))
 			return setup(e)
 		}
 		t.Run(filepath.Base(dir), func(t *testing.T) {
@@ -161,6 +171,20 @@ func TestReleasedProgressKeepsItsAnswers(t *testing.T) {
 		p, err := walkthrough.OpenProgress(filepath.Join(dir, "progress.toml"))
 		if got := p.Of(lesson); err != nil || got.Step != 2 || got.Chosen["2"] != want {
 			t.Errorf("%s: got %+v, %v; want step 2 and the answer %s", filepath.Base(dir), got, err, want)
+		}
+	}
+}
+
+func TestReleasedProgressKeepsTheLessonClients(t *testing.T) {
+	lesson := walkthrough.Own("en").Find("clients")
+	for _, dir := range releases(t) {
+		if !hasSmallNode(dir) {
+			continue
+		}
+		want := lesson.Steps[1].Question.Options[1].Right
+		p, err := walkthrough.OpenProgress(filepath.Join(dir, "progress.toml"))
+		if got := p.Of(lesson); err != nil || got.Step != 1 || got.Chosen["1"] != want {
+			t.Errorf("%s: got %+v, %v; want step 1 and the answer %s", filepath.Base(dir), got, err, want)
 		}
 	}
 }

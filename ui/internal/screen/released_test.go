@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"fmt"
 	"os"
 	"strings"
 	"testing"
@@ -8,7 +9,7 @@ import (
 
 // The command share of the release has written the links: see cmd/raftviz/testdata/released/record.
 func TestReleasedLinksOpen(t *testing.T) {
-	for release, count := range map[string]int{"1b4c0dad": 2, "fa2f59df": 3, "a0fe4eb7": 3, "60dc77ce": 3} {
+	for release, count := range map[string]int{"1b4c0dad": 2, "fa2f59df": 3, "a0fe4eb7": 3, "60dc77ce": 3, "1a549184": 3} {
 		t.Run(release, func(t *testing.T) { openReleasedLinks(t, release, count) })
 	}
 }
@@ -26,8 +27,8 @@ func openReleasedLinks(t *testing.T, release string, count int) {
 	p := openAtHome(t, 120, 40)
 	p.Enter("open " + links[0])
 	p.Shows("opened from a link; the replay ended in the same state")
-	if p.M.at != 40 || p.M.selected != 5 {
-		t.Errorf("the screen shows step %d and selects %v, want step 40 and n5", p.M.at, p.M.selected)
+	if p.M.at != 40 || !strings.Contains(links[0], fmt.Sprintf("&node=%d&", uint64(p.M.selected))) {
+		t.Errorf("the screen shows step %d and selects %v, want step 40 and the node of %s", p.M.at, p.M.selected, links[0])
 	}
 
 	for _, toLesson := range links[1:] {

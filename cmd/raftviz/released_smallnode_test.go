@@ -1,0 +1,50 @@
+package main
+
+import (
+	"fmt"
+	"net"
+	"net/http"
+	"os"
+	"os/exec"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/rogpeppe/go-internal/testscript"
+)
+
+// This file has the commands of testdata/released/smallnode.txtar.
+
+// hasKeys is the command haskeys PORT COUNT. It waits until a small node has k1=v1, k2=v2 and so on.
+func hasKeys(ts *testscript.TestScript, _ bool, args []string) {
+	count, err := strconv.Atoi(args[1])
+	ts.Check(err)
+	for i := 1; i <= count; i++ {
+		await(ts, http.MethodGet, args[0], fmt.Sprint("k", i), "", http.StatusOK, fmt.Sprint("v", i))
+	}
+}
+
+// replaceText is the command replace FILE TEXT. It replaces the content of a file, which must exist.
+func replaceText(ts *testscript.TestScript, _ bool, args []string) {
+	ts.Check(os.Remove(ts.MkAbs(args[0])))
+	ts.Check(os.WriteFile(ts.MkAbs(args[0]), []byte(args[1]), 0o600))
+}
+
+// isDialed is the command dialed URL. It listens at the URL until a process connects.
+func isDialed(ts *testscript.TestScript, _ bool, args []string) {
+	listener, err := net.Listen("tcp", strings.TrimPrefix(args[0], "http://"))
+	ts.Check(err)
+	defer listener.Close()
+	ts.Check(listener.(*net.TCPListener).SetDeadline(time.Now().Add(time.Minute)))
+	conn, err := listener.Accept()
+	ts.Check(err)
+	ts.Check(conn.Close())
+}
+
+// buildSmallNode is the command buildnode FILE. It builds today's small node with the test's own environment, which
+// names Go's caches.
+func buildSmallNode(ts *testscript.TestScript, _ bool, args []string) {
+	if out, err := exec.Command("go", "build", "-o", ts.MkAbs(args[0]), "raftviz/cluster/program/smallnode").CombinedOutput(); err != nil {
+		ts.Fatalf("%v: %s", err, out)
+	}
+}
