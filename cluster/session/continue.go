@@ -122,7 +122,7 @@ func (s *Session) actOn(line string) (say.Sayer, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s.act(c, nil)
+	return s.act(c, []Option{UntilFlood}) // no script has breakpoints or "continue"
 }
 
 // rewind runs the command "rewind".

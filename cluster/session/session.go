@@ -59,6 +59,9 @@ const (
 	// UnlessIdle makes "next" stop at the end of the last work if the cluster is healthy, and would then only exchange
 	// heartbeats. Its output is then an Idle.
 	UnlessIdle
+	// UntilFlood ends "settle", "run" and "until" with an error if two nodes keep answering each other with the same
+	// messages. It is for a command that a user gives by hand. It has no effect in an attempt or in a live cluster.
+	UntilFlood
 )
 
 // redone marks a command that "redo" runs. Like any replay, it does not stop at breakpoints.
@@ -373,7 +376,7 @@ func (s *Session) act(c command.Command, options []Option) (output say.Sayer, er
 	b.ofLesson = ofLesson
 	before := b.lab.Len()
 	watch := s.watcher(b.lab, ofLesson || slices.Contains(options, redone))
-	output, err = b.runWatched(c, slices.Contains(options, Continued), watch)
+	output, err = b.runNotingFlood(c, options, watch)
 	if s.live() {
 		b.lab.Begin("") // the next steps belong to no command
 	}

@@ -139,7 +139,7 @@ func (m *Model) runLine(line string, typed bool, options ...session.Option) {
 		case m.at != before || out.Spec.Does(command.RunsToReady):
 			m.tell(before)
 		}
-	}, options...)
+	}, append(options, session.UntilFlood)...)
 }
 
 // start runs the lines that the program was started with. It waits until the size of the terminal
@@ -159,7 +159,7 @@ func (m *Model) start() {
 
 // runScript runs lines one after another, up to the first error. No other command may be running. atStart is
 // set for the script that the program was started with, which the user need not save.
-func (m *Model) runScript(lines []string, atStart bool) {
+func (m *Model) runScript(lines []string, atStart bool, options ...session.Option) {
 	m.Begin(lines[0], func(out Outcome) {
 		if atStart {
 			m.markAllSaved()
@@ -171,12 +171,12 @@ func (m *Model) runScript(lines []string, atStart bool) {
 		m.echo = out.Line
 		m.report(out, left)
 		if left > 0 && out.Err == nil {
-			m.runScript(lines[1:], atStart)
+			m.runScript(lines[1:], atStart, options...)
 		} else if out.Err == nil {
 			m.tellAfterScript(out)
 			m.warnAfterScript(out)
 		}
-	}, optionsInScript(lines)...)
+	}, append(optionsInScript(lines), options...)...)
 }
 
 // tellAfterScript replaces the last line of a script by a caption, unless that line has a result.

@@ -93,7 +93,7 @@ func (s shell) run(line string) {
 		}
 		s.m.home = nil
 		if commands := splitAdvice(line); commands != nil && WhyBusy(s.m) == "" {
-			s.m.runScript(commands, false)
+			s.m.runScript(commands, false, session.UntilFlood)
 			return
 		}
 		s.m.runLine(s.m.withVersion(line), true)
