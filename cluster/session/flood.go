@@ -1,6 +1,7 @@
 package session
 
 import (
+	"context"
 	"errors"
 	"slices"
 
@@ -28,10 +29,11 @@ func (b *branch) runNotingFlood(c command.Command, options []Option, watch func(
 		}
 		return err
 	})
+	userHasStopped := errors.As(err, new(*Break)) || errors.Is(err, context.Canceled)
 	switch {
 	case detector.Found == nil:
 		return output, err
-	case endingOf(err) == stoppedEarly && !errors.As(err, new(*Break)):
+	case endingOf(err) == stoppedEarly && !userHasStopped:
 		return output, say.Errorf("%w; %s", err, detector.Found)
 	}
 	return say.Join([]say.Sayer{output, say.Line("%s", detector.Found)}, ""), err

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -113,5 +114,22 @@ func TestALoopThatSendsTwiceFloodsWithAnIgnoredSnapshot(t *testing.T) {
 	output := mustDo(t, despiteViolations(t, oldSnapshot+"; loop all "+path), "first 1500 run 1")
 	if !strings.Contains(output, "n4 ignores the message: the snapshot's ConfState") {
 		t.Errorf("the output is %q", output)
+	}
+}
+
+// raftviz run does not print the error of an interrupt.
+func TestAStoppedCommandNamesTheFloodInItsOutput(t *testing.T) {
+	t.Parallel()
+	for _, stop := range []error{context.Canceled, &Break{say.New("hit")}} {
+		s := despiteViolations(t, lostCommit)
+		s.Watch(func(int) error {
+			if s.View().Tick == 7 {
+				return stop
+			}
+			return nil
+		})
+		if output, err := s.Do("run 10"); err != stop || !strings.Contains(say.English(output), "n3 and n1 flood") {
+			t.Errorf("run returns %v, %v", output, err)
+		}
 	}
 }
