@@ -47,6 +47,8 @@ func init() {
 			"%v is not the next leader in this script: %v leads first.":                  fact(leadsFirst),
 			"%v does not win with its present log: %v leads first, and the log changes.": fact(func(s *statement) bool { return leadsFirst(s) && winsWithOtherLog(s) }),
 			"%v does not win with its present log: the script first repairs it.":         fact(winsWithOtherLog),
+
+			"The script puts %s again, as a new request. It does not show that the earlier put can take effect.": fact(putsAgain),
 		}.and(wording("Only the end of the run is told here.", "%s To forbid that, ask with:", "%s.", "%s", "  %s", ", ", " and ")),
 	})
 }
@@ -59,12 +61,19 @@ func wayOf(s *statement) way { return s.more.(way) }
 // triesOfJudge ends a search that takes long, except in the scripts for this speaker.
 const triesOfJudge = 40
 
-// askWhoCanLead asks whether the last node can lead. If it is the only one, it also asks about a new member.
+// askWhoCanLead asks whether the last node can lead. If it is the only one, it also asks about a new member. If a put
+// waits, it asks whether that node can get its value.
 func askWhoCanLead(m *moment) {
 	last := m.v.Number(m.v.Nodes[len(m.v.Nodes)-1].ID)
 	askForWay(m, fmt.Sprintf("can leader == %d", last))
 	if len(m.v.Nodes) == 1 {
 		askForWay(m, fmt.Sprintf("can leader == %d", last+1))
+	}
+	for _, r := range m.v.Requests {
+		if r.Kind == view.PutRequest {
+			askForWay(m, fmt.Sprintf("can node(%d).kv[%q] == %q", last, r.Key, r.Value))
+			break
+		}
 	}
 }
 
@@ -147,6 +156,14 @@ func eachOverwrites(s *statement, nodes any, later uint64) bool {
 		return isReplaced && after.Lead == s.args[0] && before.Log.Last() >= index+later
 	}
 	return !slices.ContainsFunc(nodesNamedIn(nodes), func(id view.NodeID) bool { return !wayOf(s).anyChange(id, overwrites) })
+}
+
+// putsAgain checks that the key has a put from before the question, and one of the script.
+func putsAgain(s *statement) bool {
+	isPut := func(r *view.Request) bool { return r.Kind == view.PutRequest && r.Key == s.args[0] }
+	isNew := func(r *view.Request) bool { return isPut(r) && r.Step > s.v.Step }
+	hasNew := func(v *view.View) bool { return slices.ContainsFunc(v.Requests, isNew) }
+	return slices.ContainsFunc(s.v.Requests, isPut) && slices.ContainsFunc(wayOf(s), hasNew)
 }
 
 func leadsFirst(s *statement) bool {
