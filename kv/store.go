@@ -8,6 +8,8 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"maps"
+	"strings"
 )
 
 // Store applies committed entries in the order of the log. It is not safe for concurrent use, but
@@ -55,6 +57,10 @@ func (s *Store) Snapshot() ([]byte, error) {
 
 func (s *Store) hasDatabase() bool { return s.state != nil && s.state.db != nil }
 
+// memberPrefix begins the keys under which the small node keeps facts about members. No entry puts them, so a store that kept
+// them would differ from one that has applied the log.
+const memberPrefix = "\x00member/"
+
 // Recover replaces the content with that of a snapshot. If the snapshot has no data, the store is
 // empty afterwards, unless it has a Database. After an error the store is unchanged.
 func (s *Store) Recover(snapshot []byte) error {
@@ -70,6 +76,7 @@ func (s *Store) Recover(snapshot []byte) error {
 			return fmt.Errorf("snapshot is not a JSON map of strings: %w", err)
 		}
 	}
+	maps.DeleteFunc(content, func(key, _ string) bool { return strings.HasPrefix(key, memberPrefix) })
 	s.state = NewState(content)
 	return nil
 }

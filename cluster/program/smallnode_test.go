@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-func TestSmallNodeHasAtMost350Lines(t *testing.T) {
-	if lines := strings.Count(SmallNode(), "\n"); lines > 350 {
+func TestSmallNodeHasAtMost480Lines(t *testing.T) {
+	if lines := strings.Count(SmallNode(), "\n"); lines > 480 {
 		t.Errorf("the file has %d lines", lines)
 	}
 }

@@ -143,10 +143,11 @@ func (r *reader) readStore(s raftpb.Snapshot) {
 		}
 		return
 	}
-	content := map[string]string{}
-	if len(s.Data) > 0 && json.Unmarshal(s.Data, &content) != nil {
+	var store kv.Store
+	if store.Recover(s.Data) != nil {
 		return // another program wrote it
 	}
+	content := store.State().Map()
 	if !r.options.Values {
 		for key, value := range content {
 			content[key] = kv.HideValue([]byte(value))

@@ -1,7 +1,7 @@
 // This program is one node of a replicated key-value store on etcd's raft. Its flags, entries and requests are
 // those of etcd's raftexample. Begin to read at readyLoop.
-// A real service would add: an answer to a put only after its commit, request IDs against repeated puts, reads
-// through ReadIndex, PreVote and CheckQuorum, TLS and passwords, streamed snapshots, and the removal of old files.
+// A real service would add: client sessions against repeated puts, PreVote and CheckQuorum, TLS and passwords,
+// streamed snapshots, the removal of old files, and a transfer of the leadership before the leader is removed.
 package main
 
 import (
@@ -14,10 +14,13 @@ import (
 	"fmt"
 	"io"
 	"log"
+	"maps"
+	"math/rand/v2"
 	"net"
 	"net/http"
 	"os"
 	"os/signal"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -53,22 +56,37 @@ var (
 	logger    = zap.NewExample(zap.IncreaseLevel(zap.ErrorLevel))
 	urls      = map[uint64]string{} // the peer URLs from --cluster
 
-	mu                   sync.Mutex            // guards store, which only readyLoop changes
-	store                = map[string]string{} // the state machine
-	applied, snapshotted uint64                // the index of the store, and that of the last snapshot
-	confState            raftpb.ConfState      // the members at index applied
+	mu                   sync.Mutex              // guards waiting, and store and confState, which only readyLoop changes
+	store                = map[string]string{}   // the state machine
+	applied, snapshotted uint64                  // the index of the store, and that of the last snapshot
+	confState            raftpb.ConfState        // the members at index applied
+	waiting              = map[uint64]*request{} // by their IDs
 )
 
-type put struct{ Key, Val string } // its gob is the data of a normal entry
-type receiver struct{}             // gets the messages of other members, and the reports of the transport
+// memberPrefix and an ID are a key of the store that no client can send. Its value is the URL of an added member, or
+// "removed". So these facts follow from the log, and come with each snapshot. But raftexample and raftviz do not keep them.
+// After their snapshot, a node can lack a URL, or let a removed ID be added again. All members then accept that ID.
+const memberPrefix = "\x00member/"
+
+type put struct { // its gob is the data of a normal entry
+	Key, Val string
+	ID       uint64 // of the request that waits for this entry, 0 for none
+}
+
+type request struct { // a put or a read that waits for readyLoop
+	id        uint64
+	readIndex uint64 // 0 until the leader has confirmed a read
+	done      chan struct{}
+}
+
+type receiver struct{} // gets the messages of other members, and the reports of the transport
 
 // readyLoop gives raft its ticks, and does what each Ready asks for. The order matters:
 //   - Save a snapshot before the HardState, whose commit index can be beyond the end of the old log.
-//   - Sync after a snapshot. Save only buffers a HardState in which only the commit index is new, and a restart
-//     ignores a snapshot above the saved commit index.
 //   - Apply the snapshot before the entries, because it replaces the whole log and the whole store.
-//   - Save before Send. A vote or an acknowledgement promises that its data survives a crash.
+//   - Save and sync before Send. A vote or an acknowledgement promises that its data survives a crash.
 //   - Save before apply. The only voter of a cluster commits entries in the Ready that saves them.
+//   - Answer reads after apply, also in a Ready without ReadStates. An earlier read can wait for these entries.
 //   - Append before maybeSnapshot, which reads the term of the last applied entry from storage.
 //   - Advance last. From then on, raft reads these entries from storage, and counts the committed ones as applied.
 func readyLoop(ctx context.Context, ticker *time.Ticker) {
@@ -79,14 +97,13 @@ func readyLoop(ctx context.Context, ticker *time.Ticker) {
 		case rd := <-node.Ready():
 			saveSnapshot(rd.Snapshot)
 			must(wal.Save(rd.HardState, rd.Entries))
-			if !raft.IsEmptySnap(rd.Snapshot) {
-				must(wal.Sync())
-			}
+			syncCommit(rd)
 			applySnapshot(rd.Snapshot)
 			setHardState(rd.HardState)
 			must(storage.Append(rd.Entries))
 			transport.Send(refresh(rd.Messages))
 			apply(rd.CommittedEntries)
+			answerReads(rd.ReadStates)
 			maybeSnapshot()
 			node.Advance()
 		}
@@ -96,9 +113,21 @@ func readyLoop(ctx context.Context, ticker *time.Ticker) {
 // saveSnapshot writes the file before the WAL's record. A restart ignores a file without a record.
 func saveSnapshot(s raftpb.Snapshot) {
 	if !raft.IsEmptySnap(s) {
+		s.Data = get(json.Marshal(storeOf(s)))
 		must(snapshots.SaveSnap(s))
+		folder := get(fileutil.OpenDir("snap")) // SaveSnap syncs the file's content, but not its name
+		must(cmp.Or(folder.Sync(), folder.Close()))
 		at := s.Metadata
 		must(wal.SaveSnapshot(walpb.Snapshot{Index: at.Index, Term: at.Term, ConfState: &at.ConfState}))
+	}
+}
+
+// syncCommit makes a new commit index durable, which Save only buffers. A restart ignores a snapshot above the saved commit
+// index. And a node that forgets the commit of a removal can wait for ever for the vote of the removed member.
+func syncCommit(rd raft.Ready) {
+	changesMembers := func(e raftpb.Entry) bool { return e.Type != raftpb.EntryNormal }
+	if !raft.IsEmptySnap(rd.Snapshot) || slices.ContainsFunc(rd.CommittedEntries, changesMembers) {
+		must(wal.Sync())
 	}
 }
 
@@ -138,6 +167,7 @@ func apply(entries []raftpb.Entry) {
 			var p put
 			if gob.NewDecoder(bytes.NewReader(e.Data)).Decode(&p) == nil {
 				store[p.Key] = p.Val
+				finish(p.ID)
 			}
 		case raftpb.EntryConfChange:
 			var cc raftpb.ConfChange
@@ -160,12 +190,29 @@ func changeMembers(cc raftpb.ConfChangeV2) {
 		if c.Type == raftpb.ConfChangeAddNode {
 			voters = append(voters, c.NodeID)
 		}
-		if len(cc.Context) > 0 && urlOf(c.NodeID) == "" {
-			setURL(c.NodeID, string(cc.Context))
+		if len(cc.Context) > 0 && !isMember(c.NodeID) {
+			store[keyOf(c.NodeID)] = string(cc.Context)
 		}
 	}
 	if len(voters) > 0 { // else raft would panic
 		setMembers(*node.ApplyConfChange(cc))
+	}
+}
+
+// answerReads notes the index of each confirmed read: the leader's commit index when the read reached it. The store can
+// be behind that index, and lack a put that was already answered. So a read waits until that index is applied.
+func answerReads(confirmed []raft.ReadState) {
+	mu.Lock()
+	defer mu.Unlock()
+	for _, state := range confirmed {
+		if r := waiting[get(strconv.ParseUint(string(state.RequestCtx), 10, 64))]; r != nil {
+			r.readIndex = state.Index
+		}
+	}
+	for _, r := range waiting {
+		if r.readIndex != 0 && r.readIndex <= applied {
+			finish(r.id)
+		}
 	}
 }
 
@@ -208,81 +255,88 @@ func start(peers []raft.Peer) {
 	} else {
 		node = raft.RestartNode(c)
 	}
+	for _, name := range get(filepath.Glob("url-*")) { // a folder of raftviz 0.7.0 has the facts about members in files
+		store[memberPrefix+strings.TrimPrefix(name, "url-")] = string(get(os.ReadFile(name)))
+	}
 	loadStore(*s)
+}
+
+// storeOf returns the store in a snapshot. It adds the facts about members that only this node has.
+func storeOf(s raftpb.Snapshot) map[string]string {
+	content := maps.Clone(store)
+	maps.DeleteFunc(content, func(key, _ string) bool { return !strings.HasPrefix(key, memberPrefix) })
+	must(json.Unmarshal(s.Data, &content))
+	return content
 }
 
 func loadStore(s raftpb.Snapshot) {
 	mu.Lock()
 	defer mu.Unlock()
-	clear(store)
-	must(json.Unmarshal(s.Data, &store))
+	store = storeOf(s)
 	applied, snapshotted = s.Metadata.Index, s.Metadata.Index
 	setMembers(s.Metadata.ConfState)
 }
 
 // setMembers notes a new configuration, connects its members, and disconnects those that have left.
 func setMembers(now raftpb.ConfState) {
-	members := slices.Concat(now.Voters, now.Learners, now.VotersOutgoing)
-	for _, m := range slices.Concat(members, confState.Voters, confState.Learners, confState.VotersOutgoing) {
-		if !slices.Contains(members, m) {
-			setURL(m, "removed")
+	before := confState
+	confState = now
+	for _, m := range slices.Concat(membersOf(before), membersOf(now)) {
+		if !isMember(m) {
+			store[keyOf(m)] = "removed"
 		}
 		connect(m)
 	}
-	confState = now
 }
 
+func membersOf(c raftpb.ConfState) []uint64 {
+	return slices.Concat(c.Voters, c.Learners, c.VotersOutgoing)
+}
+func isMember(m uint64) bool  { return slices.Contains(membersOf(confState), m) }
+func isRemoved(m uint64) bool { return !isMember(m) && store[keyOf(m)] == "removed" }
+func keyOf(m uint64) string   { return fmt.Sprint(memberPrefix, m) }
+
 func connect(member uint64) {
-	switch url := urlOf(member); {
-	case url == "":
+	switch url := cmp.Or(urls[member], store[keyOf(member)]); {
+	case isRemoved(member) || member == *id:
+		if transport.Get(types.ID(member)) != nil {
+			transport.RemovePeer(types.ID(member))
+		}
+	case url == "" || url == "removed":
 		log.Printf("the URL of member %d is not known; restart this node with that URL in --cluster", member)
-	case url != "removed" && member != *id:
+	default:
 		transport.AddPeer(types.ID(member), []string{url})
-	case transport.Get(types.ID(member)) != nil:
-		transport.RemovePeer(types.ID(member))
 	}
 }
 
-// setURL saves the URL of a new member, or "removed" for one that has left for ever. A snapshot has neither.
-func setURL(member uint64, url string) {
-	f := get(os.Create(fmt.Sprint("url-", member)))
-	get(f.WriteString(url))
-	must(cmp.Or(f.Sync(), f.Close()))
-}
-
-func urlOf(member uint64) string {
-	saved, _ := os.ReadFile(fmt.Sprint("url-", member)) // most members have no file
-	return cmp.Or(string(saved), urls[member])
-}
-
 func (receiver) Process(ctx context.Context, m raftpb.Message) error {
-	_ = node.Step(ctx, m)
+	if m.To == *id { // raft does not check this, and a dead member may have had this address
+		_ = node.Step(ctx, m)
+	}
 	return nil // Step fails only during a stop, and rafthttp would print a panic for that
 }
 func (receiver) ReportUnreachable(to uint64)                     { node.ReportUnreachable(to) }
 func (receiver) ReportSnapshot(to uint64, s raft.SnapshotStatus) { node.ReportSnapshot(to, s) }
-func (receiver) IsIDRemoved(member uint64) bool                  { return urlOf(member) == "removed" }
-
-// serve answers a client. A proposal waits for a leader. 204 means that raft has it, not that it is committed.
-func serve(w http.ResponseWriter, r *http.Request) {
-	ctx, key := r.Context(), r.RequestURI
-	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, 1<<20))
-	member, _ := strconv.ParseUint(key[1:], 10, 64)
-	_, badURL := types.NewURLs([]string{string(body)})
+func (receiver) IsIDRemoved(member uint64) bool {
 	mu.Lock()
-	value, found := store[key]
-	mu.Unlock()
+	defer mu.Unlock()
+	return isRemoved(member)
+}
+
+// serve answers a client within five seconds. A proposal waits that long for a leader.
+func serve(w http.ResponseWriter, r *http.Request) {
+	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, 1<<20))
+	ctx, cancel := context.WithTimeout(r.Context(), 5*time.Second)
+	defer cancel()
+	isText := err == nil && utf8.ValidString(r.RequestURI) && utf8.Valid(body) // a snapshot is JSON
+	member, _ := strconv.ParseUint(r.RequestURI[1:], 10, 64)
+	_, badURL := types.NewURLs([]string{string(body)})
 	switch {
-	case r.Method == "GET" && found:
-		w.Header().Set("Content-Type", "text/plain; charset=utf-8")
-		fmt.Fprint(w, value)
 	case r.Method == "GET":
-		http.NotFound(w, r)
-	case r.Method == "PUT" && err == nil && utf8.ValidString(key) && utf8.Valid(body): // a snapshot is JSON
-		var data bytes.Buffer
-		must(gob.NewEncoder(&data).Encode(put{key, string(body)}))
-		answer(w, node.Propose(ctx, data.Bytes()))
-	case r.Method == "POST" && member != 0 && badURL == nil && urlOf(member) != "removed":
+		serveGet(ctx, w, r.RequestURI)
+	case r.Method == "PUT" && isText:
+		servePut(ctx, w, r.RequestURI, string(body))
+	case r.Method == "POST" && member != 0 && badURL == nil && !receiver{}.IsIDRemoved(member):
 		cc := raftpb.ConfChange{Type: raftpb.ConfChangeAddNode, NodeID: member, Context: body}
 		answer(w, node.ProposeConfChange(ctx, cc))
 	case r.Method == "DELETE" && member != 0:
@@ -293,12 +347,85 @@ func serve(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
+// servePut proposes a put. Propose returns no index, so the entry carries the ID by which apply finds the request again.
+func servePut(ctx context.Context, w http.ResponseWriter, uri, value string) {
+	key, waitsForCommit := cutParameter(uri, "wait=commit")
+	propose := func(requestID uint64) error {
+		var data bytes.Buffer
+		must(gob.NewEncoder(&data).Encode(put{key, value, requestID}))
+		return node.Propose(ctx, data.Bytes())
+	}
+	if waitsForCommit {
+		answer(w, await(ctx, propose))
+	} else {
+		answer(w, propose(0))
+	}
+}
+
+// serveGet reads the store, which can be stale. A linearizable read first lets the leader confirm its commit index.
+func serveGet(ctx context.Context, w http.ResponseWriter, uri string) {
+	key, isLinearizable := cutParameter(uri, "consistency=linearizable")
+	readIndex := func(requestID uint64) error { return node.ReadIndex(ctx, fmt.Append(nil, requestID)) }
+	if isLinearizable && await(ctx, readIndex) != nil {
+		http.Error(w, "no leader has confirmed the read in time; try again", http.StatusServiceUnavailable)
+		return
+	}
+	mu.Lock()
+	value, found := store[key]
+	mu.Unlock()
+	if !found {
+		http.Error(w, "404 page not found", http.StatusNotFound)
+		return
+	}
+	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
+	fmt.Fprint(w, value)
+}
+
+// await calls ask with the ID of a new request, and waits until readyLoop finishes it. raft reports no lost proposal or read.
+// So a timeout means "unknown": the entry can be lost, be committed later, or have come within a snapshot.
+func await(ctx context.Context, ask func(requestID uint64) error) error {
+	r := &request{id: rand.Uint64(), done: make(chan struct{})} // a counter would repeat on other nodes, and after a restart
+	mu.Lock()
+	waiting[r.id] = r // first, because the entry can be applied before ask returns
+	mu.Unlock()
+	defer func() { mu.Lock(); delete(waiting, r.id); mu.Unlock() }()
+	if err := ask(r.id); err != nil {
+		return err
+	}
+	select {
+	case <-r.done:
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+// finish wakes a request and forgets it, if it waits on this node. The caller holds mu.
+func finish(requestID uint64) {
+	if r := waiting[requestID]; r != nil {
+		close(r.done)
+		delete(waiting, requestID)
+	}
+}
+
+// answer ends a proposal. Without wait=commit, 204 means only that raft has got it. It can still be lost, and raft ignores
+// a change of the members while another one is pending.
 func answer(w http.ResponseWriter, err error) {
 	if err != nil {
-		http.Error(w, err.Error(), http.StatusServiceUnavailable)
+		http.Error(w, fmt.Sprintf("the result is unknown (%v); is there a leader?", err), http.StatusServiceUnavailable)
 		return
 	}
 	w.WriteHeader(http.StatusNoContent)
+}
+
+// cutParameter removes a parameter from the query. The rest is the key, because raftexample's key is the whole URI.
+func cutParameter(uri, parameter string) (key string, found bool) {
+	path, query, _ := strings.Cut(uri, "?")
+	parts := strings.Split(query, "&")
+	if i := slices.Index(parts, parameter); i >= 0 {
+		return strings.TrimSuffix(path+"?"+strings.Join(slices.Delete(parts, i, i+1), "&"), "?"), true
+	}
+	return uri, false
 }
 
 func main() {
