@@ -321,7 +321,7 @@ func (r *Ready) In(p say.Printer) string {
 	}
 	add(r.Soft != nil, "SoftState")
 	add(!raft.IsEmptyHardState(r.Hard), "HardState")
-	add(len(r.ReadStates) > 0, "ReadStates %d", len(r.ReadStates))
+	add(r.reads() > 0, "ReadStates %d", r.reads())
 	add(r.Snapshot != nil, "Snapshot")
 	add(len(r.Entries) > 0, "Entries %d", len(r.Entries))
 	add(len(r.CommittedEntries) > 0, "CommittedEntries %d", len(r.CommittedEntries))

@@ -92,6 +92,9 @@ func partGroup(rd *view.Ready, part view.ReadyPart) group {
 	case view.PartHardState:
 		g.rows = fieldsOf("HardState", rd.Hard).rows
 	case view.PartReadStates:
+		if rd.RecordedReads > 0 {
+			g.add("len", fmt.Sprint(rd.RecordedReads), "ReadStates")
+		}
 		for _, s := range rd.ReadStates {
 			g.add(fmt.Sprintf("%q", s.RequestCtx), fmt.Sprintf("Index %d", s.Index), "ReadIndex")
 		}

@@ -100,8 +100,8 @@ func currentReady(n *view.Node) say.Sayer {
 	if s := r.Snapshot; s != nil {
 		t.Row("Snapshot", say.New("%d/%d %s, %d bytes", s.Term, s.Index, s.Config.String(), len(s.Data)))
 	}
-	if len(r.ReadStates) > 0 {
-		t.Row("ReadStates", len(r.ReadStates))
+	if reads := len(r.ReadStates) + int(r.RecordedReads); reads > 0 {
+		t.Row("ReadStates", reads)
 	}
 	for i := range r.Entries {
 		t.Row("Entries", view.SayEntry(&r.Entries[i]))

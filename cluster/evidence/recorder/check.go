@@ -85,7 +85,8 @@ func (p *player) coverage() {
 	needs(calls("record.Applied"), func(m *member) bool { return m.applies }, rule.ApplyInOrder)
 	needs(say.New("the recording is shorter than %v", patience), func(m *member) bool { return m.judged }, rule.ApplyConfChanges, rule.AdvanceEach, rule.Tick)
 	needs(say.New("no restart is recorded"), func(m *member) bool { return m.restarts > 0 }, rule.KeepPromises)
-	p.result.Unchecked = append(p.result.Unchecked, say.New("%s, and fsync: a recording does not show them", say.Join(rest, ", ")))
+	p.result.Unchecked = append(p.result.Unchecked, say.New("%s, and fsync: a recording does not show them", say.Join(rest, ", ")),
+		say.New("reads: a recording has the number of ReadStates, but no indexes and no answers"))
 }
 
 // notChecked notes a hole in the recordings, once.

@@ -143,3 +143,8 @@ func TestAnotherOrderOfPeersHasItsCause(t *testing.T) {
 	t.Parallel()
 	check(t, "testdata/3.6/order", "n0 state-machine-safety", "m1 began with the peers m1, m2, m3, and m2 with m2, m1, m3 to do sort the peers")
 }
+
+func TestTheReportSaysThatReadsAreNotChecked(t *testing.T) {
+	t.Parallel()
+	check(t, "testdata/3.6/async", "", "not checked: reads")
+}

@@ -1,0 +1,13 @@
+package inspect
+
+import (
+	"testing"
+
+	"raftviz/cluster/view"
+)
+
+func TestRecordedReadsAreNoEmptyField(t *testing.T) {
+	if g := partGroup(&view.Ready{Foreign: true, RecordedReads: 2}, view.PartReadStates); len(g.rows) != 1 {
+		t.Errorf("ReadStates has the rows %v, want their number", g.rows)
+	}
+}
