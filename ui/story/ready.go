@@ -196,9 +196,14 @@ func (c caption) request() *say.Text {
 	if len(c.ReadStates) > 0 {
 		return say.New("%v may answer a read when it has applied index %d.", id, c.ReadStates[0].Index)
 	}
+	if c.RecordedReads > 0 {
+		return say.New("%v has taken a Ready that confirms reads. The recording lacks their indexes.", id)
+	}
 	for _, m := range c.sends {
 		switch {
-		case m.Type == raftpb.MsgProp, m.Type == raftpb.MsgReadIndex, m.Type == raftpb.MsgTransferLeader:
+		case m.Type == raftpb.MsgReadIndex:
+			return say.New("%v asks %v for the index of a read.", id, m.To)
+		case m.Type == raftpb.MsgProp, m.Type == raftpb.MsgTransferLeader:
 			return say.New("%v forwards a request to %v.", id, m.To)
 		case m.Type == raftpb.MsgTimeoutNow:
 			return say.New("%v asks %v to start an election at once.", id, m.To)

@@ -127,7 +127,7 @@ func (t *teller) course() Line {
 	if told.Text != nil && told.began == t.at {
 		return told
 	}
-	for _, part := range []func() Line{t.newLeader, t.put, t.change, t.restart, t.heal, t.cut} {
+	for _, part := range []func() Line{t.newLeader, t.put, t.read, t.change, t.restart, t.heal, t.cut} {
 		if l := part(); l.Text != nil && (told.Text == nil || l.before(told)) {
 			told = l
 		}

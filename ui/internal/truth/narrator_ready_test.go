@@ -220,7 +220,7 @@ func captionReplicationChecks() checks {
 }
 
 func captionRequestChecks() checks {
-	requests := []raftpb.MessageType{raftpb.MsgProp, raftpb.MsgReadIndex, raftpb.MsgTransferLeader}
+	requests := []raftpb.MessageType{raftpb.MsgProp, raftpb.MsgTransferLeader}
 	return checks{
 		"%v may answer a read when it has applied index %d.": aboutTaker(func(s *statement, _ *view.Node) bool {
 			return s.captioned().ReadStates[0].Index == s.number(1)
@@ -234,6 +234,7 @@ func captionRequestChecks() checks {
 		"%v checks for a read that it still leads.": aboutTaker(func(s *statement, n *view.Node) bool {
 			return leads(n) && slices.ContainsFunc(s.outgoing(), func(m *view.Message) bool { return m.Type == raftpb.MsgHeartbeat && m.Context != "" })
 		}),
+		"%v asks %v for the index of a read.":        aboutMessage(raftpb.MsgReadIndex, func(*statement, *view.Message) bool { return true }),
 		"%v asks %v to start an election at once.":   aboutMessage(raftpb.MsgTimeoutNow, func(*statement, *view.Message) bool { return true }),
 		"%v gives %v the index %d for its read.":     aboutMessage(raftpb.MsgReadIndexResp, func(s *statement, m *view.Message) bool { return m.Index == s.number(2) }),
 		"%v confirms for a read that it follows %v.": aboutMessage(raftpb.MsgHeartbeatResp, func(_ *statement, m *view.Message) bool { return m.Context != "" }),

@@ -20,7 +20,7 @@ func init() {
 		name: "narrator", source: []string{"ui/story/"}, steps: 60, speak: func(m *moment) { narrate(m); captionReady(m); tellEvents(m) },
 		checks: narratorElectionChecks().and(wording("%s."), narratorVoteChecks(), narratorPutChecks(), narratorPendingPutChecks(), narratorMemberChecks(),
 			narratorFaultChecks(), narratorLinkChecks(), narratorHeartbeatChecks(), narratorSnapshotChecks(), narratorCatchUpChecks(), narratorThreadChecks(), captionChecks(),
-			toldMessageChecks(), toldNodeChecks(), toldStepChecks()),
+			narratorReadChecks(), toldMessageChecks(), toldNodeChecks(), toldStepChecks()),
 	}, &speaker{name: "narrator-future", steps: 3, speak: narrate, checks: narratorStuckPredictions().and(narratorCoursePredictions())})
 }
 
