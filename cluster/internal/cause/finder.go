@@ -66,18 +66,19 @@ func (f Finder) filling(id view.NodeID, rd *view.Ready) *Filling {
 // steps, and returns no form if they have no such call. If rd is nil, it is the Ready that waits.
 func (f Finder) Line(id view.NodeID, rd *view.Ready, steps int) []say.Sayer {
 	return f.line(id, rd, steps, func(last *Part) []say.Sayer {
-		call := sayCall(f.h, last)
-		return []say.Sayer{say.New("%s in step %d", call, last.Step), call, sayCallBriefly(f.h, last), say.New("step %d", last.Step)}
+		call, brief := sayInTitle(f.h, last)
+		return []say.Sayer{say.New("%s in step %d", call, last.Step), call, brief, say.New("step %d", last.Step)}
 	})
 }
 
 // BriefLine is Line without the numbers of steps and messages.
 func (f Finder) BriefLine(id view.NodeID, rd *view.Ready, steps int) []say.Sayer {
 	return f.line(id, rd, steps, func(last *Part) []say.Sayer {
+		call, brief := sayInTitle(f.h, last)
 		if inputOf(f.h, last).message != nil {
-			return []say.Sayer{sayCallBriefly(f.h, last)}
+			return []say.Sayer{brief}
 		}
-		return []say.Sayer{sayCall(f.h, last), sayCallBriefly(f.h, last)}
+		return []say.Sayer{call, brief}
 	})
 }
 

@@ -37,15 +37,36 @@ func sayCall(h *history.Kept, p *Part) say.Sayer {
 	}
 }
 
-// sayCallBriefly is sayCall without the number of a message or the text of a request.
-func sayCallBriefly(h *history.Kept, p *Part) say.Sayer {
-	if m := inputOf(h, p).message; m != nil {
-		return say.New("%v from %v", m.Type, m.From)
+// occasions has words for the methods of a RawNode that program.SmallNode does not call.
+var occasions = map[calls.Method]say.Word{
+	calls.NewRawNode:     say.Word("the node's start"),
+	calls.Bootstrap:      say.Word("the node's start"),
+	calls.Campaign:       say.Word("a request to campaign"),
+	calls.TransferLeader: say.Word("a leadership transfer"),
+	calls.ForgetLeader:   say.Word("a request to forget the leader"),
+}
+
+// sayInTitle is sayCall for the title of a Ready. That stands beside the code of program.SmallNode, so it names only calls of
+// that program. The brief form lacks the number of a message and the text of a request.
+func sayInTitle(h *history.Kept, p *Part) (whole, brief say.Sayer) {
+	if occasion, ok := occasions[p.Call.Method]; ok {
+		return occasion, occasion
 	}
-	if p.Call.Method == calls.Step {
-		return say.New("call of %s", "Step("+p.Call.Type.String()+")")
+	whole = sayCall(h, p)
+	switch m := inputOf(h, p).message; {
+	case m != nil:
+		return whole, say.New("%v from %v", m.Type, m.From)
+	case p.Call.Method != calls.Step:
+		return whole, whole
+	case p.Call.Type == raftpb.MsgReadIndex:
+		return whole, say.New("call of %s", "ReadIndex")
+	case p.Call.Type != raftpb.MsgProp:
+		return whole, say.New("call of %s", "Step("+p.Call.Type.String()+")")
+	case h.Step(p.Step).Kind == view.KindMember:
+		change := say.New("call of %s", "ProposeConfChange")
+		return change, change
 	}
-	return sayCall(h, p)
+	return whole, say.New("call of %s", "Propose")
 }
 
 // sayAdded says what a Ready has from a call, nil for nothing.

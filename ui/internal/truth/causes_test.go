@@ -103,6 +103,7 @@ func (c calledIn) allowsCall(method string) bool {
 	kind, ok := map[string]view.EventKind{
 		"Tick": view.Ticked, "Campaign": view.Campaigned, "TransferLeader": view.TransferStarted, "ForgetLeader": view.ToldToForget,
 		"ReportUnreachable": view.Unreachable, "ReportSnapshot": view.SnapshotReported, "ApplyConfChange": view.ConfigChanged,
+		"Propose": view.Proposed, "ReadIndex": view.Proposed, "ProposeConfChange": view.ConfigProposed,
 		"Ready": view.Took, "Advance": view.Advanced,
 	}[method]
 	if ok {
@@ -149,7 +150,13 @@ func causeReadyChecks() checks {
 }
 
 func causeCallChecks() checks {
+	occasionOf := func(method string) check {
+		return ofCall(func(_ *statement, c calledIn) bool { return c.allowsCall(method) })
+	}
 	return checks{
+		"the node's start": occasionOf("NewRawNode"), "a request to campaign": occasionOf("Campaign"),
+		"a leadership transfer": occasionOf("TransferLeader"), "a request to forget the leader": occasionOf("ForgetLeader"),
+
 		"call of %s":           ofCall(func(s *statement, c calledIn) bool { return c.allowsCall(s.text(0)) }),
 		"call of Step with %v": ofCall(func(s *statement, c calledIn) bool { return c.allowsCall("Step(" + s.text(0) + ")") }),
 		"%v for %s": ofCall(func(s *statement, c calledIn) bool {
