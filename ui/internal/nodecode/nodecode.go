@@ -109,12 +109,16 @@ type Sites struct {
 	Tick, Take Line
 	// Stages has the call of each stage of the loop, and of the start. StartNode has that of RestartNode.
 	Stages [view.LoadStore + 1]Line
-	// Sync follows the call of SaveWAL, within an if. SetHardState comes before that of AppendStorage.
-	Sync, SetHardState Line
+	// Sync follows the call of SaveWAL, and AnswerReads that of Publish. SetHardState comes before that of AppendStorage.
+	Sync, AnswerReads, SetHardState Line
 	// Config comes before both ways to start raft. Bootstrap is the way of a new cluster.
 	Config, Bootstrap Line
 	// Start calls the function start. The others are calls into raft outside the loop.
-	Start, Step, Propose, ProposeAddition, ProposeRemoval, ApplyConfChange, ReportSnapshot Line
+	Start, Step, Propose, ReadIndex, ProposeAddition, ProposeRemoval, ApplyConfChange, ReportSnapshot Line
+	// Wait blocks a put or a read until the loop finishes it.
+	Wait Line
+	// AnswerAtOnce and AnswerAfterCommit answer a put. AnswerValue and AnswerNotFound answer a get or a read.
+	AnswerAtOnce, AnswerAfterCommit, AnswerValue, AnswerNotFound Line
 }
 
 // Find returns the sites. Callers must not change them.
@@ -141,13 +145,20 @@ var Find = sync.OnceValue(func() *Sites {
 			view.StartNode:       inStart("raft.RestartNode("),
 			view.LoadStore:       inStart("loadStore("),
 		},
-		Sync: inLoop("syncCommit("), SetHardState: inLoop("setHardState("),
+		Sync: inLoop("syncCommit("), AnswerReads: inLoop("answerReads("), SetHardState: inLoop("setHardState("),
 		Config: inStart("raft.Config{"), Bootstrap: inStart("raft.StartNode("),
 		Start: find("main", "start(")[0],
 		Step:  find("Process", "node.Step(")[0], Propose: find("servePut", "node.Propose(")[0],
 		ProposeAddition: changes[0], ProposeRemoval: changes[len(changes)-1],
 		ApplyConfChange: find("changeMembers", "node.ApplyConfChange(")[0],
 		ReportSnapshot:  find("ReportSnapshot", "node.ReportSnapshot(")[0],
+
+		ReadIndex:         find("serveGet", "node.ReadIndex(")[0],
+		Wait:              find("await", ".done:")[0],
+		AnswerAtOnce:      find("servePut", "propose(0)")[0],
+		AnswerAfterCommit: find("servePut", "await(")[0],
+		AnswerValue:       find("serveGet", "Fprint(")[0],
+		AnswerNotFound:    find("serveGet", "StatusNotFound")[0],
 	}
 })
 
@@ -170,7 +181,9 @@ func find(function, text string) (found []Line) {
 func (s *Sites) Of(stage view.Stage) (first, last Line) {
 	switch call := s.Stages[stage]; stage {
 	case view.SaveWAL:
-		return call, s.Sync + 1
+		return call, s.Sync
+	case view.Publish:
+		return call, s.AnswerReads
 	case view.AppendStorage:
 		return s.SetHardState, call
 	default:

@@ -3,6 +3,7 @@ package truth
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"go.etcd.io/etcd/raft/v3"
@@ -20,7 +21,7 @@ func init() {
 		name: "ready: stages", source: []string{"ui/views/ready/"}, steps: 2, speak: speakReady,
 		checks: readyTitleChecks().and(readyFieldChecks(), readyMessageChecks(), readyOutcomeChecks(), readyAppliedChecks(), readyCrashChecks(), readyOutlineChecks(), readySnapshotChecks(),
 			stagePlanChecks(), stageSaveChecks(), stagePastChecks(), stageSkipChecks(), stagePurposeChecks(), laneStageChecks(), lanePaneChecks(), codeChecks(),
-			wording("where entries are")),
+			readyClientChecks(), wording("where entries are")),
 	})
 }
 
@@ -58,6 +59,10 @@ func speakReady(m *moment) {
 // codeChecks returns the checks of the notes in the code pane.
 func codeChecks() checks {
 	return checks{
+		"not in the lab": fact(func(s *statement) bool {
+			isChange := func(e raftpb.Entry) bool { return e.Type != raftpb.EntryNormal }
+			return slices.ContainsFunc(s.lastReady().CommittedEntries, isChange)
+		}),
 		"not called": fact(leavesOutACall),
 		"The loop has changed. This pane shows it from the node's next Ready on.": fact(hasNewLoop),
 		"With AsyncStorageWrites the dim lines differ: two more goroutines save and apply, without Advance.": general(
@@ -66,6 +71,35 @@ func codeChecks() checks {
 			"RawNode.stepsOnAdvance of 3.7", func(s *statement) bool { return s.subject().Raft == view.Raft37 && !s.lab.Settings().Async }),
 	}.and(wording("This call goes into etcd. The program says about it:",
 		"Your loop calls the lab. A real node has this code for the same stage."))
+}
+
+// readyClientChecks returns the checks of the words about the clients of a node.
+func readyClientChecks() checks {
+	isAnswered := func(s *statement, confirmed raft.ReadState) bool {
+		id, err := strconv.ParseUint(string(confirmed.RequestCtx), 10, 64)
+		return err == nil && s.answerTo(id) != nil
+	}
+	return checks{
+		"client waits": fact(func(s *statement) bool {
+			return slices.ContainsFunc(s.v.Requests, func(r *view.Request) bool { return r.Node == s.id && !r.NoWait })
+		}),
+		"read index %s": fact(func(s *statement) bool {
+			isIndexOf := func(text string, r raft.ReadState) bool { return text == fmt.Sprint(r.Index) }
+			return slices.EqualFunc(strings.Split(s.text(0), ", "), s.lastReady().ReadStates, isIndexOf)
+		}),
+		"✓ answered": fact(func(s *statement) bool {
+			return every(s.lastReady().ReadStates, func(r raft.ReadState) bool { return isAnswered(s, r) })
+		}),
+		"after the apply": fact(func(s *statement) bool {
+			return slices.ContainsFunc(s.lastReady().ReadStates, func(r raft.ReadState) bool { return !isAnswered(s, r) && r.Index > s.subject().Applied })
+		}),
+		"lab: earlier": fact(func(s *statement) bool {
+			answer, at := s.lastEvent(func(e *view.Event) bool {
+				return e.Kind == view.Acknowledged && e.Node == s.id && e.Subject.(*view.Request).Kind == view.ReadRequest
+			})
+			return answer != nil && at >= s.lastReady().first && s.step(at).Stage != view.Publish
+		}),
+	}.and(wording("client"))
 }
 
 // hasNewLoop reports whether a loop has changed since the subject took its last Ready, which can be before a restart.

@@ -51,7 +51,7 @@ func (v *readyView) fields() []field {
 	}
 	return append(all, []field{
 		v.softState(rd.Soft, v.softBefore()),
-		{name: view.PartReadStates, value: v.readStates()},
+		{name: view.PartReadStates, value: v.readStates(), short: v.shortReadStates()},
 		{name: view.PartMustSync, value: mustSync, short: mustSync[:1], minor: true},
 	}...)
 }
@@ -168,6 +168,17 @@ func (v *readyView) readStates() []paint.Piece {
 		parts[i] = v.F("request %s may read at index %d", r.RequestCtx, r.Index)
 	}
 	return text(strings.Join(parts, v.T(", ")))
+}
+
+func (v *readyView) shortReadStates() []paint.Piece {
+	var indexes []string
+	for _, r := range v.rd.ReadStates {
+		indexes = append(indexes, fmt.Sprint(r.Index))
+	}
+	if indexes == nil {
+		return nil
+	}
+	return text(v.F("read index %s", strings.Join(indexes, ", ")))
 }
 
 // readCount returns the value of ReadStates if only their number is known.

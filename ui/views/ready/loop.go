@@ -16,12 +16,8 @@ import (
 func (p *smallNode) row(l nodecode.Line) codeRow {
 	r := codeRow{number: int(l), text: l.Text(), isPresent: l == p.present()}
 	r.state, r.hasMark = p.stateOf(l)
-	if isSyncCondition := l == p.Sync-1; isSyncCondition {
-		s, hasMark := p.stateOf(p.Sync)
-		r.isFaint = hasMark && s == skipped
-	}
-	if l == p.call.line {
-		r.remark = "· " + p.Node(p.call.node)
+	if r.hasMark {
+		r.remark = p.remark(l, r.state)
 	}
 	for _, broken := range p.faulty {
 		if slices.Contains(p.FaultsOf(broken), nodecode.Fault{Line: l, IsMissing: true}) {
@@ -29,6 +25,21 @@ func (p *smallNode) row(l nodecode.Line) codeRow {
 		}
 	}
 	return r
+}
+
+// remark returns the words beside a line with a mark, "" for none. They also say where a lab differs from the program.
+func (p *smallNode) remark(l nodecode.Line, s state) string {
+	switch {
+	case s == blocked:
+		return p.T("client waits")
+	case l == p.Sync && s == skipped && p.commitsChange():
+		return p.T("not in the lab")
+	case l == p.AnswerReads && s == done && p.rd != nil && p.stateAfterPublish() != done:
+		return p.T("lab: earlier")
+	case l == p.call.line:
+		return "· " + p.Node(p.ReadyNode())
+	}
+	return ""
 }
 
 // add adds a line, and below it each rule with which the node does something else there.
@@ -83,6 +94,7 @@ func (p *smallNode) addCallee(l *listing) {
 	}
 	if around != p.Loop.Function() {
 		p.addFunction(l, around)
+		p.addOutside(l)
 		return
 	}
 	isAboutLine := func(paragraph string) bool { return strings.Contains(paragraph, present.Method()) }
@@ -151,7 +163,7 @@ func (p *smallNode) addLoop(l *listing) {
 		p.add(l, line)
 	}
 	p.addOutside(l)
-	if len(l.rows) >= l.height { // one row stays free for a line below, so that the others do not move
+	if l.rowsAbove()+len(l.rows)+l.rowsBelow() > l.height {
 		l.rows = slices.DeleteFunc(l.rows, func(r codeRow) bool { return strings.TrimSpace(r.text) == "}" })
 	}
 	if isWrong := p.faulty != nil || !slices.Equal(stages, view.Stages()); isWrong && p.stage != view.NoStage {
@@ -171,14 +183,11 @@ func (v *readyView) loopOfCode() view.Loop {
 // keepFaultsVisible drops the lines that the Ready skips, if a pane is too low for all that process it.
 func (p *smallNode) keepFaultsVisible(l *listing) {
 	rowsBefore := int(p.Take - p.Loop + 1)
-	if len(l.rows)-rowsBefore+len(l.below) <= l.height-len(l.notes) {
+	if len(l.rows)-rowsBefore+l.rowsBelow() <= l.height-len(l.notes) {
 		return
 	}
 	isIdle := func(r codeRow) bool {
 		line := nodecode.Line(r.number)
-		if line == p.Sync-1 { // its condition
-			r = p.row(p.Sync)
-		}
 		hasFault := slices.ContainsFunc(p.faulty, func(broken rule.Rule) bool { return p.FaultsOf(broken)[0].Line == line })
 		return r.hasMark && r.state == skipped && !hasFault
 	}
@@ -197,16 +206,16 @@ func (p *smallNode) addStage(l *listing, s view.Stage) {
 			r.isFaint = true
 		case r.number == int(p.Stages[s]) && !p.loopOfCode().Has(s):
 			*r = p.notCalled(*r)
-		case !p.loopOfCode().Has(s):
+		case !p.loopOfCode().Has(s) && r.number != int(p.AnswerReads): // a lab answers reads with any loop
 			r.hasMark, r.isFaint = false, true
 		}
 	}
 }
 
-// addOutside puts lines of other functions below a listing: the present one, a change of the members that the Ready
-// applies, and the calls that the node leaves out.
+// addOutside puts lines of other functions below a listing: the present one, those of clients, a change of the members
+// that the Ready applies, and the calls that the node leaves out.
 func (p *smallNode) addOutside(l *listing) {
-	for _, line := range []nodecode.Line{p.call.line, p.ApplyConfChange, p.ReportSnapshot} {
+	for _, line := range []nodecode.Line{p.call.line, p.answer, p.Wait, p.ApplyConfChange, p.ReportSnapshot} {
 		isShown := slices.ContainsFunc(l.rows, func(r codeRow) bool { return r.number == int(line) })
 		if line == 0 || isShown {
 			continue

@@ -19,13 +19,14 @@ type hop struct {
 	to any
 }
 
-// routes has the destinations of the five parts, and of the responses of a MsgStorageAppend.
+// routes has the destinations of the five parts, of the ReadStates, and of the responses of a MsgStorageAppend.
 var routes = map[view.ReadyPart][]hop{
 	view.PartHardState:        {{view.SaveWAL, "WAL"}},
 	view.PartEntries:          {{view.SaveWAL, "WAL"}, {view.AppendStorage, "MemoryStorage"}},
 	view.PartMessages:         {{view.Send, say.Word("network")}},
 	view.PartResponses:        {{view.SendResponses, say.Word("network")}},
 	view.PartCommittedEntries: {{view.Publish, "kv"}},
+	view.PartReadStates:       {{view.NoStage, say.Word("client")}},
 	view.PartSnapshot:         {{view.SaveSnapshot, say.Word("file")}, {view.ApplySnapshot, "kv"}},
 }
 
@@ -135,6 +136,10 @@ func (v *readyView) drawField(c grid.Canvas, d *field) {
 	x := paint.Write(c, from, 0, to-minArrow, value...)
 	if v.rd == nil { // no stage is next yet
 		v.drawHop(c, x, to, route[0], toCome)
+		return
+	}
+	if d.name == view.PartReadStates {
+		v.drawWayOfReads(c, x, to)
 		return
 	}
 	v.drawRoute(c, x, to, d)

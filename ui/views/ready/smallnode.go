@@ -1,7 +1,6 @@
 package ready
 
 import (
-	"cmp"
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3"
@@ -20,16 +19,17 @@ type smallNode struct {
 	*nodecode.Sites
 	// stage is the chosen stage, NoStage while the node waits for a Ready.
 	stage view.Stage
-	// call is the call into raft that the shown step has made outside a Ready. Its line is 0 for none.
+	// call is the call that the shown step has made on the node, besides a stage. Its line is 0 for none.
 	call call
+	// answer is the line that has answered a client, 0 for none.
+	answer nodecode.Line
 	// faulty has the rules that the node breaks within a line.
 	faulty []rule.Rule
 }
 
-// call is a line that a step has run on a node.
+// call is a line that a step has run.
 type call struct {
 	line  nodecode.Line
-	node  view.NodeID
 	state state
 }
 
@@ -38,41 +38,48 @@ func (v *readyView) smallNode() *smallNode {
 	if isChosenByUser := p.stage != v.current(); !isChosenByUser {
 		p.call = p.callOf(v.askingStep())
 	}
+	p.answer = p.lineOfAnswer()
 	if v.node != nil {
 		p.faulty = slices.DeleteFunc(rule.All(), func(r rule.Rule) bool { return !p.changesLine(r) })
 	}
 	return p
 }
 
-// askingStep returns the shown step. If that has only started a node that a change adds, it returns the step of the change.
+// askingStep returns the shown step. If that has only started a node that a change adds, it returns the step of the change
+// for the node that has proposed it.
 func (v *readyView) askingStep() *view.Step {
 	shown := v.Step(v.At)
 	at := v.At
 	for at > v.Oldest && v.Step(at).Kind == view.KindStart {
 		at--
 	}
-	if change := v.Step(at); change.Kind == view.KindMember && change.Command == shown.Command {
+	if change := v.Step(at); change.Kind == view.KindMember && change.Command == shown.Command && change.Node == v.ReadyNode() {
 		return change
 	}
 	return shown
 }
 
-// callOf returns the call for a tick, a delivery, a put, a change of the members or a start in one step.
+// callOf returns the call for a tick, a delivery, a request, a change of the members, a snapshot or a start in one step.
 func (p *smallNode) callOf(s *view.Step) call {
-	acting := cmp.Or(s.Node, p.ReadyNode()) // the first step starts all nodes
+	if s.Node != 0 && s.Node != p.ReadyNode() { // the first step has no node, and starts all
+		return call{}
+	}
+	if !p.Settings.Async && p.hasAnsweredRead(s) {
+		return call{p.AnswerReads, done}
+	}
 	for i := 0; i < len(s.Events) && s.Kind != view.KindStage; i++ {
 		switch line := p.lineOf(&s.Events[i]); {
 		case line == 0:
 		case s.Refusal() != nil:
-			return call{line, acting, failed}
+			return call{line, failed}
 		default:
-			return call{line, acting, done}
+			return call{line, done}
 		}
 	}
 	return call{}
 }
 
-// lineOf returns the call into raft for an event, 0 for none.
+// lineOf returns the call for an event, 0 for none.
 func (p *smallNode) lineOf(e *view.Event) nodecode.Line {
 	switch request, _ := e.Subject.(*view.Request); {
 	case e.Kind == view.Ticked && e.Subject != view.StallTimer:
@@ -81,6 +88,10 @@ func (p *smallNode) lineOf(e *view.Event) nodecode.Line {
 		return p.Step
 	case e.Kind == view.Proposed && request.Kind == view.PutRequest:
 		return p.Propose
+	case e.Kind == view.Proposed && request.Kind == view.ReadRequest:
+		return p.ReadIndex
+	case e.Kind == view.TriggeredSnapshot:
+		return p.Stages[view.TriggerSnapshot]
 	case e.Kind == view.ConfigProposed && e.ProposesChange(raftpb.ConfChangeRemoveNode):
 		return p.ProposeRemoval
 	case e.Kind == view.ConfigProposed:
@@ -125,6 +136,10 @@ func (p *smallNode) stateOf(l nodecode.Line) (s state, ok bool) {
 	switch {
 	case l == p.call.line:
 		return p.call.state, true
+	case l == p.answer:
+		return done, true
+	case l == p.Wait:
+		return blocked, slices.ContainsFunc(p.View().Requests, p.waitsHere)
 	case p.stage == view.NoStage:
 		return next, l == p.Take && p.node != nil && p.node.Up
 	case p.stage.InStart() && (stage == view.StartNode || l == p.startOfRaft()):
@@ -145,6 +160,10 @@ func (p *smallNode) stateInLoop(l nodecode.Line) (s state, ok bool) {
 	switch {
 	case l == p.Sync:
 		return p.stateIf(p.rd.Snapshot != nil, view.SaveWAL), true
+	case l == p.AnswerReads:
+		return p.stateOfReads(), true
+	case stage == view.TriggerSnapshot && p.state(stage) == skipped && p.takenSnapshot() != nil: // a user has asked for it
+		return done, true
 	case l == p.SetHardState:
 		return p.stateIf(!raft.IsEmptyHardState(p.rd.Hard), view.AppendStorage), true
 	case stage == view.AppendStorage:
@@ -166,8 +185,12 @@ func (p *smallNode) stateOfChange() (s state, ok bool) {
 	if step := p.ran[view.Publish]; step != nil {
 		return done, eventOf(step, view.ConfigChanged) != nil
 	}
-	isChange := func(e raftpb.Entry) bool { return e.Type != raftpb.EntryNormal }
-	return p.state(view.Publish), slices.ContainsFunc(p.rd.CommittedEntries, isChange)
+	return p.state(view.Publish), p.commitsChange()
+}
+
+// commitsChange reports whether the Ready's CommittedEntries have a change of the members.
+func (p *smallNode) commitsChange() bool {
+	return slices.ContainsFunc(p.rd.CommittedEntries, func(e raftpb.Entry) bool { return e.Type != raftpb.EntryNormal })
 }
 
 // changesLine reports whether the node breaks a rule that changes a line. A rule counts when its stage runs, but the entries

@@ -12,6 +12,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/nodecode"
 	"raftviz/ui/paint"
 )
 
@@ -57,6 +58,22 @@ func (l *listing) alignLeft() {
 	for _, r := range l.rows {
 		l.shift = max(l.shift, indentation(r.text)+len(strings.TrimLeft(r.text, "\t"))-l.width)
 	}
+}
+
+// rowsAbove returns the most rows that the notes take.
+func (l *listing) rowsAbove() (rows int) {
+	for _, note := range l.notes {
+		rows += len(grid.Wrap(note, l.width))
+	}
+	return rows
+}
+
+// rowsBelow returns the height of the lines of other functions, with their heading.
+func (l *listing) rowsBelow() int {
+	if len(l.below) == 0 {
+		return 0
+	}
+	return 1 + len(l.below)
 }
 
 func indentation(line string) int {
@@ -124,14 +141,13 @@ func (l *listing) drawAround(c grid.Canvas, x int) (rest grid.Canvas) {
 	if slices.ContainsFunc(l.rows, isPresent) || slices.ContainsFunc(l.below, isPresent) {
 		keptRows = 4
 	}
-	below := l.below
-	if isLow := c.H() <= keptRows+len(below); isLow {
-		below = slices.DeleteFunc(below, func(r codeRow) bool { return !r.isPresent })
+	if isLow := c.H() <= keptRows+len(l.below); isLow {
+		l.below = slices.DeleteFunc(l.below, func(r codeRow) bool { return !r.isPresent })
 	}
 	top := 0
 	for _, note := range l.notes {
 		lines := grid.Wrap(note, c.W()-markColumn-1)
-		if keptRows > 0 && top+len(lines)+keptRows+len(below) > c.H() {
+		if keptRows > 0 && top+len(lines)+keptRows+l.rowsBelow() > c.H() {
 			break
 		}
 		for _, line := range lines {
@@ -139,16 +155,26 @@ func (l *listing) drawAround(c grid.Canvas, x int) (rest grid.Canvas) {
 			top++
 		}
 	}
-	height := max(min(len(l.rows), c.H()-top-len(below)), 0)
-	y := top + height
-	if len(below) > 0 && y+len(below) < c.H() {
-		c.Text(x+2, y, paint.Faint, "⋮") // they are far from the rows above
-		y++
-	}
-	for i, r := range below {
-		r.draw(c.Row(y+i), x, 0)
-	}
+	height := max(min(len(l.rows), c.H()-top-l.rowsBelow()), 0)
+	l.drawBelow(c.Sub(grid.Rect{Y: top + height, W: c.W(), H: c.H() - top - height}), x)
 	return c.Sub(grid.Rect{Y: top, W: c.W(), H: height})
+}
+
+// drawBelow draws the lines of other functions. A heading with the names of these separates them from the rows above.
+func (l *listing) drawBelow(c grid.Canvas, x int) {
+	if len(l.below) > 0 && c.H() > len(l.below) {
+		var names []string
+		for _, r := range l.below {
+			names = append(names, nodecode.Line(r.number).Function().Name)
+		}
+		c = paint.Heading(c, false, paint.CellOf(paint.Dim, strings.Join(slices.Compact(names), ", ")))
+	}
+	for y, r := range l.below {
+		if _, body, isWholeFunction := strings.Cut(r.text, " { "); isWholeFunction { // its head would hide the call
+			r.text = strings.TrimSuffix(body, " }")
+		}
+		r.draw(c.Row(y), x, 0)
+	}
 }
 
 // listing returns the user's own loop if the node has one, and else the small node. l has the size of the pane.

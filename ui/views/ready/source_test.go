@@ -60,8 +60,9 @@ func TestEachStepMarksItsLineOnEveryScreen(t *testing.T) {
 	}{
 		{1, led[:1], "✓", "start("},
 		{1, script(led, "tick 1"), "✓", "node.Tick()"},
-		{1, script(led, "tick 2"), "✓", "node.Tick() · n2"},
+		{2, script(led, "tick 2"), "✓", "node.Tick() · n2"},
 		{1, script(led, "put x 1"), "✓", "node.Propose("},
+		{2, script(led, "read x via 2"), "✓", "node.ReadIndex("},
 		{1, script(led, "add 4"), "✓", "node.ProposeConfChange("},
 		{1, script(led, "remove 3"), "✓", "node.ProposeConfChange("},
 		{2, script(led, "put x 1", "ready 1", "deliver 1->2"), "✓", "node.Step("},
@@ -98,9 +99,9 @@ func TestAStalledNodeHasNoTick(t *testing.T) {
 
 func TestLinesThatAReadySkipsAreMarked(t *testing.T) {
 	put := pane(frameOf(t, 1, script(led, "put x 1", takeReady)...), 60, 25)
-	matches(t, put, `– +saveSnapshot`, `– +must\(wal.Sync`, `– +setHardState`, `· +must\(storage.Append`, `– +apply\(`)
+	matches(t, put, `– +saveSnapshot`, `– +syncCommit`, `– +setHardState`, `· +must\(storage.Append`, `– +apply\(`)
 	snapshot := pane(frameOf(t, 2, script(receiving, "stage 2 2")...), 60, 25)
-	matches(t, snapshot, `✓ +must\(wal.Save`, `✓ +must\(wal.Sync`, `· +setHardState`, `– +must\(storage.Append`)
+	matches(t, snapshot, `✓ +must\(wal.Save`, `✓ +syncCommit`, `· +setHardState`, `– +must\(storage.Append`)
 }
 
 func TestAChangeOfTheMembersMarksApplyConfChange(t *testing.T) {
@@ -120,7 +121,7 @@ func TestTheKeyOpensTheFunctionThatTheLineCalls(t *testing.T) {
 	}{
 		{2, receiving, []string{"── saveSnapshot", `func saveSnapshot\(`, `wal.SaveSnapshot\(`}},
 		{1, script(committing, "stage 1 3"), []string{"── apply ", `func apply\(`}},
-		{1, script(led, "put x 1"), []string{"── serve", "into etcd", `✓ .*node.Propose\(`}},
+		{1, script(led, "put x 1"), []string{"── serve", "into etcd", `✓ .*node.Propose\(`, `╌ case <-r.done`}},
 		{1, script(led, "put x 1", "stage 1"), []string{"── readyLoop", `into etcd.*\n +\d+ +// - Append before`, `▶ must\(storage.Append`}},
 		{1, script(led, "tick 1"), []string{"// readyLoop gives raft its ticks", `✓ node.Tick`}},
 		{1, []string{"cluster raft=3.7 async=true", takeReady}, []string{`── the Ready loop.*\n +With AsyncStorageWrites`}},
@@ -171,7 +172,7 @@ func TestAWrongLoopShowsItsOrderAndItsMissingCalls(t *testing.T) {
 	}
 	matches(t, wrong("violate send-before-save"), `(?s)▶ +transport.Send.*saveSnapshot.*wal.Save`)
 	matches(t, wrong("violate skip-advance"), `✗ +node.Advance\(\) not called`)
-	matches(t, wrong("violate no-fsync"), `✗ +must\(wal.Sync\(\)\) not called`)
+	matches(t, wrong("violate no-fsync"), `✗ +syncCommit\(rd\) not called`)
 	matches(t, wrong("violate drop-confchange-apply"), `✗ .*ApplyConfChange.* not called`)
 	matches(t, wrong("violate forget-hardstate"), `wal.Save.*\n +↑ forget-hardstate: writes only entries`)
 	matches(t, wrong("loop all append-storage send publish advance"), `(?s)node.Advance.*✗ +must\(wal.Save[^\n]* not called`)
@@ -217,7 +218,7 @@ func TestAllCodeInThePaneIsALineOfTheProgram(t *testing.T) {
 }
 
 func TestStepsWithoutACallMarkNoLineOutsideTheLoop(t *testing.T) {
-	for _, lines := range [][]string{script(led, "read x"), script(led, "put x 1", "ready 1", "drop 1->2")} {
+	for _, lines := range [][]string{script(led, "isolate 1"), script(led, "put x 1 nowait", "ready 1", "drop 1->2")} {
 		if l := wholeListing(frameOf(t, 1, lines...)); l.below != nil {
 			t.Errorf("%s marks %s", lines[len(lines)-1], l.below[0].text)
 		}
@@ -300,7 +301,7 @@ func TestALowPaneShowsTheLinesThatBreakARule(t *testing.T) {
 		return pane(frameOf(t, 1, script(led, "violate "+broken, "put x 1", "stage 1")...), 44, 9)
 	}
 	matches(t, wrong("send-before-save"), `(?s)✓ +transport.Send.*▶ +must\(wal.Save.*node.Advance`)
-	matches(t, wrong("no-fsync"), `(?s)wal.Save.*↑ no-fsync.*if !raft.IsEmptySnap.*wal.Sync.*not called.*node.Advance`)
+	matches(t, wrong("no-fsync"), `(?s)wal.Save.*↑ no-fsync.*syncCommit.*not called.*node.Advance`)
 }
 
 func TestALowPaneKeepsASkippedLineThatBreaksARule(t *testing.T) {
@@ -341,5 +342,7 @@ func TestANodeThatDoesNotExistYetHasNoNewLoop(t *testing.T) {
 }
 
 func TestAStartByALaterCommandIsNoPartOfAChange(t *testing.T) {
-	matches(t, presentLine(frameOf(t, 1, script(led, "crash 2", "remove 3", "restart 2")...)), `start\(`)
+	lines := script(led, "crash 2", "remove 3", "restart 2")
+	matches(t, presentLine(frameOf(t, 2, lines...)), `start\(`)
+	matches(t, presentLine(frameOf(t, 1, lines...)), `node.Ready`)
 }

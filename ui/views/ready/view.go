@@ -62,6 +62,7 @@ const (
 	lost // the stage did not run, because the node went down before it
 	failed
 	needless // the stage did not run, because the node was removed and stopped before it
+	blocked  // only for a line of code, in which a client's request waits
 )
 
 // state returns the state of a stage. There must be a Ready.

@@ -1,0 +1,134 @@
+package ready
+
+import (
+	"slices"
+	"strconv"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/nodecode"
+	"raftviz/ui/paint"
+)
+
+// This file shows which clients of the node wait, and which have their answer. A lab has no stage for reads: it answers a
+// read in the first step in which the read is confirmed and its index is applied. So the marks follow from the events.
+
+// answersIn returns the requests whose clients the node has answered in some steps, oldest first.
+func (v *readyView) answersIn(steps ...*view.Step) (answered []*view.Request) {
+	for _, s := range steps {
+		for i := range s.Events {
+			e := &s.Events[i]
+			if r, ok := e.Subject.(*view.Request); ok && e.Node == v.ReadyNode() && isAnswer(s, e.Kind, r) {
+				answered = append(answered, r)
+			}
+		}
+	}
+	return answered
+}
+
+// isAnswer reports whether the client of a request gets its answer with an event of a step.
+func isAnswer(s *view.Step, kind view.EventKind, r *view.Request) bool {
+	if r.NoWait {
+		return kind == view.Proposed && s.Refusal() == nil
+	}
+	return kind == view.Acknowledged || kind == view.Got
+}
+
+func isRead(r *view.Request) bool { return r.Kind == view.ReadRequest }
+
+// waitsHere reports whether the client of an open request waits for the node.
+func (v *readyView) waitsHere(r *view.Request) bool { return r.Node == v.ReadyNode() && !r.NoWait }
+
+// lineOfAnswer returns the line that has sent the newest answer of the shown step or the shown Ready, 0 for none.
+func (p *smallNode) lineOfAnswer() nodecode.Line {
+	answered := p.answersIn(p.Frame.Step(p.At))
+	if answered == nil && p.rd != nil {
+		answered = p.answersIn(p.Ready...)
+	}
+	if answered == nil {
+		return 0
+	}
+	switch r := answered[len(answered)-1]; {
+	case r.NoWait:
+		return p.AnswerAtOnce
+	case r.Kind == view.PutRequest:
+		return p.AnswerAfterCommit
+	case r.Found:
+		return p.AnswerValue
+	}
+	return p.AnswerNotFound
+}
+
+// hasAnsweredRead reports whether the node has answered a read in one of some steps.
+func (v *readyView) hasAnsweredRead(steps ...*view.Step) bool {
+	return slices.ContainsFunc(v.answersIn(steps...), isRead)
+}
+
+// stateOfReads returns the state of the call of answerReads. There must be a Ready.
+func (p *smallNode) stateOfReads() state {
+	position := p.stateAfterPublish()
+	readWaits := slices.ContainsFunc(p.View().Requests, func(r *view.Request) bool { return isRead(r) && p.waitsHere(r) })
+	applies := len(p.rd.CommittedEntries) > 0 || p.rd.Snapshot != nil
+	switch {
+	case p.hasAnsweredRead(p.Ready...):
+		return done
+	case len(p.rd.ReadStates) > 0, readWaits && applies:
+		return position
+	}
+	return skipped
+}
+
+// stateAfterPublish returns the state of a line that follows the stage publish, and is no step of its own.
+func (p *smallNode) stateAfterPublish() state {
+	stages := withMissing(p.loop())
+	for _, stage := range stages[:slices.Index(stages, view.Publish)+1] {
+		switch s := p.state(stage); s {
+		case next, toCome:
+			return toCome
+		case lost, failed, needless:
+			return p.notRun()
+		}
+	}
+	return done
+}
+
+// drawWayOfReads is drawRoute for the ReadStates.
+func (v *readyView) drawWayOfReads(c grid.Canvas, x, to int) {
+	s := v.stateOfReadStates()
+	x, _ = v.drawHop(c, x, to, routes[view.PartReadStates][0], s)
+	switch {
+	case c.W() < minRoutedWidth:
+	case s == done:
+		paint.Write(c, x+1, 0, c.W()-1, paint.In(paint.Good, v.T("✓ answered")))
+	case s == toCome:
+		paint.Write(c, x+1, 0, c.W()-1, paint.Label(v.T("after the apply")))
+	}
+}
+
+// stateOfReadStates says whether the clients of the Ready's ReadStates have their answers.
+func (v *readyView) stateOfReadStates() state {
+	open := map[uint64]bool{}
+	for _, confirmed := range v.rd.ReadStates {
+		id, _ := strconv.ParseUint(string(confirmed.RequestCtx), 10, 64) // no read has the ID 0
+		open[id] = true
+	}
+	if slices.ContainsFunc(v.View().Requests, func(r *view.Request) bool { return open[r.ID] && v.waitsHere(r) }) {
+		return toCome
+	}
+	if len(v.Ready) > 0 {
+		first := v.Ready[0].Step
+		for at := first; at <= min(v.At, first+frame.LookBack) && len(open) > 0; at++ {
+			for _, r := range v.answersIn(v.Step(at)) {
+				delete(open, r.ID)
+			}
+		}
+	}
+	switch {
+	case len(open) == 0:
+		return done
+	case v.node.Down():
+		return lost
+	}
+	return needless // the client has given up, or a duplicated message has confirmed the read again
+}

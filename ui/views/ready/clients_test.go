@@ -1,0 +1,121 @@
+package ready
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/program"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+)
+
+// box returns the fields of the Ready alone.
+func box(f *frame.Frame, width int) string {
+	g := grid.New(width, 14)
+	Draw(f, g.Canvas())
+	return g.Render(grid.Plain())
+}
+
+func lacks(t *testing.T, text, pattern string) {
+	t.Helper()
+	if regexp.MustCompile(pattern).MatchString(text) {
+		t.Errorf("the pane matches %s:\n%s", pattern, text)
+	}
+}
+
+func TestTheCodeAgreesWithThePicture(t *testing.T) {
+	const (
+		waits   = `╌ case <-r.done: client waits`
+		answers = `answer\(w|Fprint|404`
+		// n2 takes a Ready with the index of its read, but lacks the entry at that index.
+		lagging = "cut 1->2;put x 1;settle;read x via 2;ready 2;settle 1;settle 3;deliver 3->1;heal;ready 1;deliver 1->2;first 1 stage 2"
+		// n1 has a confirmed read, and has not taken its Ready.
+		confirmed = "put x 1;settle;read x;ready 1;settle 2;deliver 2->1;"
+	)
+	for name, tt := range map[string]struct {
+		node              view.NodeID
+		lines, want, lack string
+	}{
+		"a put":                  {1, "put x 1", `── servePut, await ─+\n ✓ return node.Propose.*\n ` + waits, answers},
+		"a put in its Ready":     {1, "put x 1;stage 1", waits, answers},
+		"a forwarded put":        {2, "put x 1 via 2;ready 2", waits, answers},
+		"a put at another node":  {1, "put x 1 via 2", `Advance`, `r.done|Propose`},
+		"an applied put":         {1, "put x 1;settle", `✓ answer\(w, await`, `r.done|✓ +answerReads`},
+		"a second put":           {1, "put x 1;settle;put y 1", waits, answers},
+		"nowait":                 {1, "put x 1 nowait", `✓ answer\(w, propose\(0`, `await`},
+		"nowait, applied":        {1, "put x 1 nowait;settle", `✓ +apply`, answers},
+		"nowait, refused":        {2, "campaign 2;put x 1 via 2 nowait", `✗ return node.Propose`, answers},
+		"nowait at another node": {1, "put x 1 via 2 nowait", `Advance`, answers},
+		"a get":                  {1, "put x 1;settle;get x", `✓ fmt.Fprint`, `await`},
+		"a read":                 {2, "read x via 2", `✓ return node.ReadIndex.*\n ` + waits, answers},
+		"a forwarded read":       {2, "read x via 2;first 1 stage 2", `– +answerReads`, answers},
+		"an answered read":       {1, confirmed + takeReady, `index 5 ─+▶ client ✓ answered(?s).*✓ +answerReads.*✓ fmt.Fprint`, `r.done|lab:`},
+		"a read in the outline":  {1, confirmed + "note waits", `1 confirmed read ·+▷ client`, answers},
+		"a read before a save":   {1, confirmed + "put y 1 nowait;" + takeReady, `✓ +answerReads\(rd.ReadStates\) lab: earlier`, `r.done`},
+		"a read without publish": {1, "loop 1 send advance;read x;settle", `✓ +answerReads`, `r.done`},
+		"a second read":          {1, confirmed + takeReady + ";read y", `✓ answered(?s).*` + waits, `after the apply`},
+		"a Ready without stages": {1, confirmed + "loop 1 send;" + takeReady, `✓ +answerReads`, `r.done`},
+		"a missing key":          {2, "read x via 2;settle", `✓ http.Error\(w, "404`, `Fprint`},
+		"a read that lags":       {2, lagging, `·▷ client after the apply(?s).*✓ +answerReads.*` + waits, answers},
+		"it gets its entry":      {2, lagging + `;until node(2).stage == "publish"`, `· +answerReads`, answers},
+		"it has its entry":       {2, lagging + ";until node(2).applied == 5;stage 2", `✓ +answerReads(?s).*✓ fmt.Fprint`, `r.done`},
+		"it ends in a crash":     {2, lagging + ";crash 2", `·✗ client`, answers + `|r.done|answered`},
+		"an own snapshot":        {1, "put x 1;settle;snapshot 1", `own snapshot(?s).*✓ +maybeSnapshot`, `r.done`},
+		"an earlier snapshot":    {1, "put x 1;settle;snapshot 1;tick 2", `own snapshot(?s).*✓ +maybeSnapshot`, `✓ +node.Tick`},
+		"a snapshot and a Ready": {1, "put x 1;snapshot 1", `own snapshot(?s).*✓ +maybeSnapshot`, answers},
+		"a delivery":             {2, "put x 1;ready 1;deliver 1->2", `Advance\(\) *\n── Process ─+\n ✓ _ = node.Step`, `if `},
+		"another's delivery":     {3, "put x 1;ready 1;deliver 1->2", `for ctx(?s).*Advance`, `node.Step`},
+		"a new member":           {4, "add 4", `✓ start\(`, `node.ProposeConfChange`},
+		"a committed change":     {1, "remove 3;until node(1).commit == 5;stage 1", `– +syncCommit\(rd\) not in the lab`, answers},
+		"a committed put":        {1, "put x 1;until node(1).commit == 5;stage 1", `– +syncCommit(?s).*– +answerReads`, `not in the lab`},
+	} {
+		for _, version := range []string{"3.5", "3.7"} {
+			t.Run(name+" "+version, func(t *testing.T) {
+				f := frameOf(t, tt.node, strings.Split("cluster seed=5 raft="+version+";settle;campaign 1;settle;"+tt.lines, ";")...)
+				rowsOfNote := map[string]int{"3.7": 2}[version]
+				text := box(f, 72) + "\n" + pane(f, 46, 17+rowsOfNote) // as on a screen of 120×36
+				matches(t, text, tt.want)
+				lacks(t, text, tt.lack)
+			})
+		}
+	}
+}
+
+func TestTheStepThatAnswersAReadHasItsLine(t *testing.T) {
+	answered := script(led, "read x", "ready 1", "settle 2", "deliver 2->1", takeReady)
+	matches(t, presentLine(frameOf(t, 1, answered...)), `✓ answerReads`)
+	matches(t, presentLine(frameOf(t, 1, script(answered, "stage 1")...)), `✓ node.Advance`)
+
+	async := frameOf(t, 2, "cluster raft=3.7 async=true", "settle", "campaign 1", "settle", "read x via 2", "until len(ready(2)?.readStates ?? []) > 0")
+	matches(t, box(async, 100)+pane(async, 60, 30), `client ✓ answered`, `✓ http.Error`)
+	lacks(t, pane(async, 60, 30), `✓ +answerReads`)
+}
+
+func TestAUsersSnapshotLeavesAPlannedOneToCome(t *testing.T) {
+	f := frameOf(t, 1, "cluster nodes=1 snapshot=2", "settle", "campaign 1", "settle", "put x 1", takeReady, "snapshot 1", "stage 1")
+	matches(t, box(f, 72)+pane(f, 60, 30), `own snapshot`, `· +maybeSnapshot`)
+}
+
+func TestTheTitleNamesOnlyCallsOfTheProgram(t *testing.T) {
+	calls := regexp.MustCompile(`call of (\w+)`)
+	for _, lines := range []string{"crash 2;restart 2", "cluster", "campaign 2", "transfer 2", "put x 1", "read x", "remove 3", "tick 1",
+		"cluster raft=3.7;settle;campaign 1;settle;forget-leader 2"} {
+		titles := ""
+		for _, id := range []view.NodeID{1, 2} {
+			f := frameOf(t, id, script(led, strings.Split(lines, ";")...)...)
+			for width := 80; width < 140; width += 5 {
+				title, _, _ := strings.Cut(box(f, width), "\n")
+				titles += title + "\n"
+			}
+		}
+		matches(t, titles, "a Ready waits.*cause: ")
+		for _, call := range calls.FindAllStringSubmatch(titles, -1) {
+			if name := call[1]; name == "Step" || !strings.Contains(program.SmallNode(), "."+name+"(") {
+				t.Errorf("after %s, the title has a call of %s", lines, name)
+				break
+			}
+		}
+	}
+}
