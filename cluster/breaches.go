@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
@@ -20,7 +21,7 @@ func (r *Recording) Overdue(id view.NodeID, o rule.Obligation, waited fmt.String
 // checkContract adds the breaches of the current step. They do not end the command.
 func (r *recorder) checkContract(s *view.Step) {
 	for _, b := range r.contract.Check(s) {
-		b.Step, b.Source = s.Step, s.Source()
+		b.Step, b.Source = s.Step, cmp.Or(b.Source, s.Source())
 		if r.line.File != "" && (s.Kind == view.KindTake || s.Kind == view.KindStage && !s.Stage.InStart()) {
 			b.Source = new(r.line)
 		}

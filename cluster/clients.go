@@ -40,6 +40,9 @@ func (l *Lab) put(key, value string, via view.NodeID, noWait bool) error {
 		return err
 	}
 	r := l.newRequest(view.PutRequest, m, key, value)
+	if l.processes != nil {
+		return l.processes.request(m, r, !noWait)
+	}
 	r.NoWait = noWait
 	dropped, failure := l.propose(m, r)
 	return l.recordRequests(m, dropped, failure)
@@ -71,6 +74,9 @@ func (l *Lab) Read(key string, via view.NodeID) error {
 	if err != nil {
 		return err
 	}
+	if l.processes != nil {
+		return l.processes.read(m, key)
+	}
 	r := l.newRequest(view.ReadRequest, m, key, "")
 	if why := notServing(m); why != nil {
 		return l.recordRequests(m, why, nil)
@@ -92,6 +98,9 @@ func (l *Lab) Get(key string, via view.NodeID) error {
 		return err
 	}
 	r := &view.Request{Kind: view.GetRequest, Node: m.id, Key: key, Step: l.Len()}
+	if l.processes != nil {
+		return l.processes.request(m, r, false)
+	}
 	if why := notServing(m); why != nil {
 		return l.recordRequests(m, why, nil)
 	}
@@ -196,6 +205,9 @@ type leadership struct {
 // in raft.go), and ignores a leader's response from an earlier term. It reports neither. etcd
 // returns ErrLeaderChanged in this case.
 func (l *Lab) abandonReads(m *member) {
+	if m.stepped != nil {
+		return // a program can ask raft again
+	}
 	why := say.New("%v went from term %d to term %d", m.id, m.leadership.term, m.now.Term)
 	if m.leadership.leads {
 		why = say.New("%v no longer leads term %d", m.id, m.leadership.term)
@@ -222,7 +234,7 @@ func (l *Lab) abandonRead(m *view.Message, why *say.Text) {
 		return f.Type == m.Type && f.ID != m.ID && string(f.Entries[0].Data) == context
 	}
 	n := l.memberUp(reader)
-	if n == nil || n.node.Waits(context) || slices.ContainsFunc(l.net.InFlight(), duplicate) {
+	if n == nil || n.stepped != nil || n.node.Waits(context) || slices.ContainsFunc(l.net.InFlight(), duplicate) {
 		return
 	}
 	l.abandon(say.New("#%d %v->%v %v was lost: %s", m.ID, m.From, m.To, m.Type, why), func(r *view.Request) bool {

@@ -114,6 +114,9 @@ func lost(before *view.Node, m *member, damaged bool) *say.Text {
 	if damaged {
 		return say.New("its files are damaged")
 	}
+	if m.now.Unknown.Has(view.FactDisk) {
+		return say.New("its next start shows what it has kept")
+	}
 	if loss := view.Loss(before, &m.now); loss != nil {
 		return say.New("it lost %s", loss)
 	}

@@ -31,10 +31,11 @@ import (
 // views are immutable and need no lock.
 type Lab struct {
 	monitor
-	// mode is virtualTime, fromCopies, *rehearsal, recorded or *Live.
-	mode     mode
-	settings Settings
-	named    view.Names
+	// mode is virtualTime, fromCopies, *rehearsal, recorded, *Live or *processes. processes is set for the last one.
+	mode      mode
+	processes *processes
+	settings  Settings
+	named     view.Names
 	// first are the members with which the cluster begins, sorted by ID.
 	first []view.NodeID
 	// given is the state with which they begin: see WithGiven.
@@ -81,6 +82,8 @@ type member struct {
 	id view.NodeID
 	// node is nil if the member is down or runs in another process.
 	node *node.Node
+	// stepped is the process that node follows, nil for a node of raftviz.
+	stepped *stepped
 	// starting is the node while it starts in stages, else nil.
 	starting *node.Node
 	// begins says how a start in stages began.
@@ -271,6 +274,9 @@ func (l *Lab) startFirst(id view.NodeID) error {
 
 // startEmpty starts a new node with new files.
 func (l *Lab) startEmpty(id view.NodeID, b beginning) error {
+	if l.processes != nil {
+		return l.processes.launch(id)
+	}
 	files, err := l.dir.Create(id)
 	if err != nil {
 		return err
@@ -314,6 +320,9 @@ func (l *Lab) startFromSnapshot(id view.NodeID, index uint64) error {
 
 // reopen starts a node from its files.
 func (l *Lab) reopen(id view.NodeID) error {
+	if l.processes != nil {
+		return l.processes.launch(id)
+	}
 	files, recovered, err := l.dir.Reopen(id)
 	if err != nil {
 		return err
@@ -439,6 +448,9 @@ func (l *Lab) number() int {
 // Close stops all nodes without losing data, and removes a temporary directory.
 func (l *Lab) Close() error {
 	err := l.closeNodes()
+	if l.processes != nil {
+		err = cmp.Or(err, l.processes.cluster.Close())
+	}
 	if l.dir != nil {
 		err = cmp.Or(err, l.dir.Close())
 	}

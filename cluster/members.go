@@ -127,7 +127,12 @@ func (l *Lab) change(command string, via view.NodeID, cc raftpb.ConfChangeI, cha
 // the first case. err is the error of the step.
 func (l *Lab) proposeChange(m *member, cc raftpb.ConfChangeI) (dropped error, refused bool, err error) {
 	l.recorder.emit(view.ConfigProposedEvent(m.id, cc))
-	dropped, failure := m.node.ProposeConfChange(cc)
+	var failure error
+	if m.stepped != nil {
+		m.stepped.AskForChange(cc.AsV2().Changes[0])
+	} else {
+		dropped, failure = m.node.ProposeConfChange(cc)
+	}
 	l.updateMember(m, failure)
 	if dropped != nil {
 		l.recorder.emit(view.Event{Kind: view.Refused, Node: m.id, Reason: say.OfError(dropped)})

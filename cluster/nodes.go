@@ -156,6 +156,10 @@ func (l *Lab) updateMember(m *member, failure error) {
 	if m.node == nil {
 		return
 	}
+	if l.processes != nil {
+		l.processes.update(m, failure)
+		return
+	}
 	l.refresh(m)
 	if failure == nil {
 		failure = m.failure
@@ -230,6 +234,12 @@ func (l *Lab) down(m *member, failure *say.Text) (damaged bool) {
 		why = l.absence(m.id)
 	}
 	l.abandon(why, func(r *view.Request) bool { return r.Node == m.id })
+	if l.processes != nil {
+		m.now = downProcess(&m.now)
+		m.now.Failure, m.now.Removed = failure, m.removed
+		l.recorder.change(&m.now)
+		return false
+	}
 	// A stopped node is still stopped after its files were replaced.
 	wasClosed := m.now.Disk != nil && m.now.Disk.Closed && m.now.Failure == nil && failure == nil
 	m.now = view.Node{ID: m.id, Raft: l.version(m.id), Failure: failure, Removed: m.removed, CrashAt: m.crash.at, FailDiskAt: m.failDisk, Broken: m.broken, Loop: m.now.Loop}

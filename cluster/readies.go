@@ -103,6 +103,9 @@ func (l *Lab) work(m *member) error {
 }
 
 func (l *Lab) take(m *member) error {
+	if l.processes != nil {
+		return l.processes.runLoop(m)
+	}
 	return l.done(m, m.node.Take(), view.Step{Kind: view.KindTake})
 }
 
@@ -110,6 +113,9 @@ func (l *Lab) take(m *member) error {
 func (l *Lab) runStage(m *member) error { return l.runStageIn(m, view.RaftLane) }
 
 func (l *Lab) runStageIn(m *member, lane view.Lane) error {
+	if l.processes != nil {
+		return l.processes.runLoop(m)
+	}
 	_, stage := m.now.Work(lane)
 	if m.crash.at == stage {
 		power := m.crash.power

@@ -217,7 +217,7 @@ func (l *Lab) StartAgain() (*Lab, error) { return l.StartTraced(nil) }
 
 // StartInMemory is StartAgain for a lab like that of NewInMemory. A lab from Restore keeps real files, which can be large.
 func (l *Lab) StartInMemory() (*Lab, error) {
-	if l.Copied() {
+	if l.Copied() || l.processes != nil {
 		return l.StartAgain()
 	}
 	return newInMemory(l.settings, l.given)
@@ -225,6 +225,9 @@ func (l *Lab) StartInMemory() (*Lab, error) {
 
 // StartTraced is StartAgain for a lab that collects the stacks of one step in t.
 func (l *Lab) StartTraced(t *calls.Trace) (*Lab, error) {
+	if l.processes != nil {
+		return NewOfProgram(l.processes.asked, l.Program())
+	}
 	if l.Copied() {
 		return restoreTraced(l.settings, l.mode.sources(), t)
 	}

@@ -399,6 +399,8 @@ func upcomingWork(m *member) *say.Text {
 		return text
 	}
 	switch {
+	case m.stepped != nil && m.now.Ready != nil:
+		return say.New("%v runs %v of Ready #%d", m.id, m.now.NextStage(), m.now.Ready.Number)
 	case m.now.Stage == view.NoStage:
 		return say.New("%v takes its Ready", m.id)
 	case m.starting != nil && m.now.Stage == m.crash.at:

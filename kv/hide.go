@@ -56,6 +56,11 @@ func appendStandIn(dst, value []byte) []byte {
 	return append(dst, bytesSuffix(len(value))...)
 }
 
+// OfSize returns the stand-in for data of which only the size is known. It has no checksum.
+func OfSize(bytes int) []byte {
+	return []byte(unknown[:standInHead] + "(" + strconv.Itoa(bytes) + bytesSuffix(bytes))
+}
+
 func bytesSuffix(n int) string {
 	if n == 1 {
 		return " byte)"

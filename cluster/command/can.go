@@ -24,7 +24,7 @@ var canSpec = &Spec{
 		`"yes" with a script, "no" with a proof, or "not found", which proves nothing. It can prove that a node is not the next ` +
 		`leader, and that an entry is not overwritten. The cluster does not change.`,
 	Examples: []string{"can leader == 3 before leader != 0", "can entry(1, 3).term == 3"},
-	traits:   traits{onNodes, SearchesFuture, keepsClock, causesNoFault},
+	traits:   traits{onNodes, SearchesFuture, keepsClock, causesNoFault, needsReplays},
 	Look: func(*cluster.Lab, int, Args) (say.Sayer, error) { // only a session can replay
 		return nil, say.Errorf("can: this needs a lab that can be replayed; a recording runs no nodes")
 	},

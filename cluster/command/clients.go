@@ -19,7 +19,7 @@ var clientSpecs = []*Spec{
 		Help: `Without "via", the client asks the leader. If there is no leader, it asks the running node with the lowest number. ` +
 			`With "nowait", the client gets 204 at once, as from raftexample. The put can still be lost.`,
 		Examples: []string{"put x 1", "put x 1 via 2", "put greeting 'hello world'", "put x 1 nowait"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 		Run: func(l *cluster.Lab, a Args) error {
 			put := l.Put
 			if a["nowait"] == true {
@@ -34,7 +34,7 @@ var clientSpecs = []*Spec{
 		Summary:  "read a key from the store of one node; the value can be stale",
 		Help:     viaHelp,
 		Examples: []string{"get x", "get x via 3"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Get(a.Text("KEY"), a.Node("via")) },
 	},
 	{
@@ -43,7 +43,7 @@ var clientSpecs = []*Spec{
 		Summary:  "read a key with a linearizable read (ReadIndex)",
 		Help:     viaHelp,
 		Examples: []string{"read x", "read x via 3"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Read(a.Text("KEY"), a.Node("via")) },
 	},
 }

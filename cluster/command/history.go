@@ -22,7 +22,7 @@ var historySpecs = []*Spec{
 		Help: "The steps are in memory, so nothing runs again. If a command acts on the cluster while an older step is " +
 			"shown, a new branch starts at that step. No branch starts if the command only repeats what a branch has.",
 		Examples: []string{"back", "back 10"},
-		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 	},
 	{
 		Name:     "forward",
@@ -30,7 +30,7 @@ var historySpecs = []*Spec{
 		Summary:  "look at a later step",
 		Help:     "It stops at breakpoints.",
 		Examples: []string{"forward", "forward 10"},
-		traits:   traits{onAnySteps, GoesForward, keepsClock, causesNoFault},
+		traits:   traits{onAnySteps, GoesForward, keepsClock, causesNoFault, withPrograms},
 	},
 	{
 		Name:     "prev",
@@ -38,7 +38,7 @@ var historySpecs = []*Spec{
 		Summary:  "look at the step in which the previous Ready was taken",
 		Help:     `It counts the same Readies as "next". Before the first one, it goes to the oldest step.`,
 		Examples: []string{"prev", "prev 3"},
-		traits:   traits{onAnySteps, GoesBackToReady, keepsClock, causesNoFault},
+		traits:   traits{onAnySteps, GoesBackToReady, keepsClock, causesNoFault, withPrograms},
 	},
 	{
 		Name:    "goto",
@@ -48,7 +48,7 @@ var historySpecs = []*Spec{
 			"With \"newest\", the screen always shows the newest step. The steps of a recording also have wall-clock times " +
 			"in UTC. If you give a time, the first step at or after it is shown. A time without a date is on the day of the shown step.",
 		Examples: []string{"goto 0", "goto 24", "goto newest", "goto 14:46:23", "goto 2021-09-11 14:46:23.6"},
-		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 	},
 	{
 		Name:    "undo",
@@ -57,14 +57,14 @@ var historySpecs = []*Spec{
 			"branch at an older step, raftviz removes that branch instead. If the cluster played after the command, undo takes " +
 			"back these steps too. On a live cluster, no command can be undone.",
 		Examples: []string{"undo"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 	},
 	{
 		Name:     "redo",
 		Summary:  "run the undone command again",
 		Help:     "You can redo a command until another one acts on the cluster.",
 		Examples: []string{"redo"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 	},
 	{
 		Name:    "fork",
@@ -73,34 +73,34 @@ var historySpecs = []*Spec{
 		Help: "raftviz repeats the commands up to that step on a new cluster, whose files are in a temporary directory. " +
 			"The old branch does not change. Without NAME, the branch is called branch-1, branch-2 and so on.",
 		Examples: []string{"fork", "fork no-crash"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 	},
 	{
 		Name:     "branches",
 		Summary:  "list the branches",
 		Examples: []string{"branches"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 	},
 	{
 		Name:     "branch",
 		Params:   []Param{{Name: "NAME", Type: aBranch}},
 		Summary:  "go to another branch, at the step that was shown there last",
 		Examples: []string{"branch main"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 	},
 	{
 		Name:     "rename-branch",
 		Params:   []Param{{Name: "NAME", Type: aBranch}, {Name: "NEW", Type: aBranch}},
 		Summary:  "give a branch another name",
 		Examples: []string{"rename-branch branch-1 two-leaders"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 	},
 	{
 		Name:     "delete-branch",
 		Params:   []Param{{Name: "NAME", Type: aBranch}},
 		Summary:  "delete a branch that is not shown",
 		Examples: []string{"delete-branch branch-1"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 	},
 	{
 		Name:     "diff",
@@ -108,7 +108,7 @@ var historySpecs = []*Spec{
 		Summary:  "compare two steps or branches, node by node",
 		Help:     "The name of a branch means its newest step. Without B, A is compared with the shown step. For two branches, it begins with the first step at which they part.",
 		Examples: []string{"diff 0", "diff 3 24", "diff main", "diff main@24 branch-1@24"},
-		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 	},
 	{
 		Name:    "save",
@@ -118,14 +118,14 @@ var historySpecs = []*Spec{
 			`the checks that held. Its last line is a comment with checksums. "load" uses them to check the ` +
 			"replay.",
 		Examples: []string{"save election.raft"},
-		traits:   traits{onNodes, Saves, keepsClock, causesNoFault},
+		traits:   traits{onNodes, Saves, keepsClock, causesNoFault, withPrograms},
 	},
 	{
 		Name:     "save!",
 		Params:   []Param{{Name: "FILE", Type: aFile}},
 		Summary:  "write the branch to a file, and overwrite the file if it exists",
 		Examples: []string{"save! election.raft"},
-		traits:   traits{onNodes, Saves, keepsClock, causesNoFault},
+		traits:   traits{onNodes, Saves, keepsClock, causesNoFault, withPrograms},
 	},
 	{
 		Name:    "load",
@@ -134,8 +134,16 @@ var historySpecs = []*Spec{
 		Help: `The branch gets the name of the file. "load" says whether the replay of a saved session ended in ` +
 			`the same state. If a command fails, "load" reports the error, and the session does not change.`,
 		Examples:       []string{"load election.raft"},
-		traits:         traits{onNewLab, ownEffect, keepsClock, causesNoFault},
+		traits:         traits{onNewLab, ownEffect, keepsClock, causesNoFault, withPrograms},
 		NeedsNoCluster: true,
+	},
+	{
+		Name:    "rebuild",
+		Summary: "build your program again, and repeat the commands on a new branch",
+		Help: `This works in "raftviz debug". It shows the first step that differs from the present run, and says how both runs end. ` +
+			"After a compile error, nothing changes.",
+		Examples: []string{"rebuild"},
+		traits:   traits{onNewLab, ownEffect, keepsClock, causesNoFault, withPrograms},
 	},
 	{
 		Name:    "explore",
@@ -145,7 +153,7 @@ var historySpecs = []*Spec{
 			`can, and puts it on a new branch. The screen plays it from the beginning. The same nodes always have the same result. ` +
 			`"raftviz explore" has more settings.`,
 		Examples: []string{"explore"},
-		traits:   traits{onNewLab, Explores, keepsClock, causesNoFault},
+		traits:   traits{onNewLab, Explores, keepsClock, causesNoFault, needsReplays},
 	},
 	{
 		Name:    "breakpoint",
@@ -156,7 +164,7 @@ var historySpecs = []*Spec{
 			"when a node becomes the leader, \"commit\" when the cluster commits entries, and \"acknowledgement\" when a client " +
 			"gets its answer. A command that does not run the schedule, such as \"add\", ends first. Breakpoints are numbered from 1. A replay does not stop at them. \"break\" is short for \"breakpoint\".",
 		Examples:       []string{"breakpoint leader == 2", "breakpoint len(leaders) > 1", "breakpoint election"},
-		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
+		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 		NeedsNoCluster: true,
 	},
 	{
@@ -166,7 +174,7 @@ var historySpecs = []*Spec{
 		Help: `A watch is a breakpoint that shows the old and the new value. It also stops if the value appears or ` +
 			`disappears, as that of an entry can. "breakpoints" lists it, and "clear" removes it.`,
 		Examples:       []string{"watch node(1).commit", "watch entry(1, 5).term"},
-		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
+		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 		NeedsNoCluster: true,
 	},
 	{
@@ -177,20 +185,20 @@ var historySpecs = []*Spec{
 			`as with "run TICKS settled". Without "within", a lab runs for at most 1000 ticks, and a live cluster resumes. ` +
 			`Without breakpoints, a lab stays at its newest step.`,
 		Examples: []string{"continue", "continue within 50"},
-		traits:   traits{onAnySteps, ownEffect, movesClock, causesNoFault},
+		traits:   traits{onAnySteps, ownEffect, movesClock, causesNoFault, withPrograms},
 	},
 	{
 		Name:     "rewind",
 		Summary:  "go back to the previous breakpoint or watch",
 		Help:     `It stops at the same steps as "continue": after the change. If there is none, it shows the oldest step.`,
 		Examples: []string{"rewind"},
-		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 	},
 	{
 		Name:           "breakpoints",
 		Summary:        "list the breakpoints",
 		Examples:       []string{"breakpoints"},
-		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
+		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 		NeedsNoCluster: true,
 	},
 	{
@@ -198,7 +206,7 @@ var historySpecs = []*Spec{
 		Params:         []Param{{Name: "NUMBER", Type: number(1, maxPlace), Optional: true}},
 		Summary:        "remove one breakpoint, or all",
 		Examples:       []string{"clear", "clear 1"},
-		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
+		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 		NeedsNoCluster: true,
 	},
 }

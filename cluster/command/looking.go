@@ -18,7 +18,7 @@ var lookingSpecs = []*Spec{
 			`so it can be stale, and does not count. The other properties are checked after each step. "check" ` +
 			"also says whether entries can be committed. At the end of a script, linearizability is checked too.",
 		Examples: []string{"check"},
-		traits:   traits{onAnySteps, ChecksSafety, keepsClock, causesNoFault},
+		traits:   traits{onAnySteps, ChecksSafety, keepsClock, causesNoFault, withPrograms},
 		Run:      func(l *cluster.Lab, _ Args) error { return l.Check() },
 		Look:     func(l *cluster.Lab, at int, _ Args) (say.Sayer, error) { return properties(l, at), nil },
 	},
@@ -27,7 +27,7 @@ var lookingSpecs = []*Spec{
 		Params:   []Param{{Name: "PROPERTY", Type: aProperty}},
 		Summary:  "fail the script unless a safety property was violated",
 		Examples: []string{"violated election-safety"},
-		traits:   traits{onAnySteps, ExpectsViolation, keepsClock, causesNoFault},
+		traits:   traits{onAnySteps, ExpectsViolation, keepsClock, causesNoFault, withPrograms},
 		Checks:   true,
 		Look: func(l *cluster.Lab, at int, a Args) (say.Sayer, error) {
 			return nil, violated(l, at, a["PROPERTY"].(view.Property))
@@ -37,7 +37,7 @@ var lookingSpecs = []*Spec{
 		Name:     "contract",
 		Summary:  "fail the script if a node has breached the Ready contract",
 		Examples: []string{"contract"},
-		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 		Checks:   true,
 		Look:     unbreached,
 	},
@@ -46,7 +46,7 @@ var lookingSpecs = []*Spec{
 		Params:         []Param{{Name: "RULE", Type: aRule, Optional: true}},
 		Summary:        `list the rules that "violate" can break, or explain one`,
 		Examples:       []string{"rules", "rules no-fsync"},
-		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
+		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 		NeedsNoCluster: true,
 		Look:           func(_ *cluster.Lab, _ int, a Args) (say.Sayer, error) { return rules(a["RULE"].(rule.Rule)), nil },
 	},
@@ -55,7 +55,7 @@ var lookingSpecs = []*Spec{
 		Params:   []Param{{Name: "COND", Type: aCondition}},
 		Summary:  "fail the script unless a condition holds",
 		Examples: []string{"expect leader == 2", `expect node(3).kv["x"] == "1"`, "expect all(leaders, # != 1)"},
-		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 		Checks:   true,
 		Look: func(l *cluster.Lab, at int, a Args) (say.Sayer, error) {
 			return nil, expect(&l.Step(at).View, a["COND"].(*condition.Condition).Fresh())
@@ -68,7 +68,7 @@ var lookingSpecs = []*Spec{
 		Help: `"expect" looks at the newest step, and "happened" at all steps from the start of the cluster. If the ` +
 			"condition cannot be evaluated after a step, it does not hold there.",
 		Examples: []string{"happened leader != 0", "happened len(leaders) == 0"},
-		traits:   traits{onAnySteps, SearchesSteps, keepsClock, causesNoFault},
+		traits:   traits{onAnySteps, SearchesSteps, keepsClock, causesNoFault, withPrograms},
 		Checks:   true,
 		Look: func(l *cluster.Lab, at int, a Args) (say.Sayer, error) {
 			return nil, happened(l, at, a["COND"].(*condition.Condition).Fresh())
@@ -89,7 +89,7 @@ var lookingSpecs = []*Spec{
 			"harms a disk, or disturbs the network counts as one fault. Students can change a setting of the cluster or " +
 			`break a rule only if "allow" names it. Other commands of raftviz ignore this line.`,
 		Examples: []string{"student", "student faults=3", "student faults=0 allow=seed,election", "student without=restart-alone,add-again"},
-		traits:   traits{onAnySteps, MarksStudent, keepsClock, causesNoFault},
+		traits:   traits{onAnySteps, MarksStudent, keepsClock, causesNoFault, withPrograms},
 		Look:     func(*cluster.Lab, int, Args) (say.Sayer, error) { return nil, nil },
 	},
 	{
@@ -100,7 +100,7 @@ var lookingSpecs = []*Spec{
 			"says whether each is still in the WAL's buffer, not fsynced, or fsynced. It also lists the snapshot " +
 			"files, and says what the node would recover from its files now.",
 		Examples: []string{"show cluster", "show node 1", "show ready 1", "show messages", "show log", "show kv", "show disk 1"},
-		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 		Look: func(l *cluster.Lab, at int, a Args) (say.Sayer, error) {
 			return showTopic(l, at, a.Text("TOPIC"), a.Node("N"))
 		},
@@ -111,7 +111,7 @@ var lookingSpecs = []*Spec{
 		Summary:  "print the value of an expression at the shown step",
 		Help:     `EXPR is written like a condition, but can have any value. "help conditions" lists the names.`,
 		Examples: []string{"print node(1).commit", "print entry(1, 3)", "print map(messages, .type)"},
-		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 		Look:     printValue,
 	},
 	{
@@ -119,7 +119,7 @@ var lookingSpecs = []*Spec{
 		Params:   []Param{{Name: "TEXT", Type: anyText}},
 		Summary:  "add a step that has only a text",
 		Examples: []string{"note the leader is gone now"},
-		traits:   traits{onNodes, AddsNote, keepsClock, causesNoFault},
+		traits:   traits{onNodes, AddsNote, keepsClock, causesNoFault, withPrograms},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Note(a.Text("TEXT")) },
 	},
 	{
@@ -127,7 +127,7 @@ var lookingSpecs = []*Spec{
 		Params:         []Param{{Name: "COMMAND", Type: aCommand, Optional: true}},
 		Summary:        "list the commands, or explain one",
 		Examples:       []string{"help", "help crash", "help conditions"},
-		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
+		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 		NeedsNoCluster: true,
 		Look: func(l *cluster.Lab, _ int, a Args) (say.Sayer, error) {
 			return help(a.Text("COMMAND"), l != nil && l.Recorded()), nil
@@ -149,7 +149,7 @@ var lookingSpecs = []*Spec{
 			`that acted last. "why message NUMBER" says what became of the message, and why it was refused. It follows the calls back to the request, timeout or command that began the message. ` +
 			`"why election STEP" explains the last election up to an earlier step.`,
 		Examples: []string{"why leader", "why election", "why 3", "why 1 5", "why ready", "why ready 1", "why message 1"},
-		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 		Look: func(l *cluster.Lab, at int, a Args) (say.Sayer, error) {
 			return explain(l, at, a.Text("leader|election|N"), a.Int("I"))
 		},
@@ -166,7 +166,7 @@ var lookingSpecs = []*Spec{
 			"For a read it shows the read index, the heartbeats and answers that confirmed it, and the wait for the applied index. " +
 			`"trace change" follows the last change of the members, unless "change" is a key.`,
 		Examples: []string{"trace x", "trace x 1"},
-		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 		Look: func(l *cluster.Lab, at int, a Args) (say.Sayer, error) {
 			story, err := l.Trace(a.Text("KEY"), uint64(a.Int("REQUEST")), at)
 			if err != nil {

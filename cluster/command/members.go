@@ -14,14 +14,14 @@ import (
 var memberSpecs = []*Spec{
 	{
 		Name:    "add",
-		Params:  []Param{{Name: "N", Type: newNode}, {Word: "learner", Type: yesOrNo, Optional: true}, {Word: "again", Type: yesOrNo, Optional: true, fault: true}},
+		Params:  []Param{{Name: "N", Type: newNode}, {Word: "learner", Type: yesOrNo, Optional: true, programs: needsRequest}, {Word: "again", Type: yesOrNo, Optional: true, programs: needsRequest, fault: true}},
 		Summary: "propose a ConfChange that adds a voter or a learner",
 		Help: "A new node starts with an empty log, and the leader sends it the entries. If the node is a " +
 			`learner, "add" makes it a voter. An ID cannot be used a second time, so "add" refuses the ID of a ` +
 			`removed node. With "again", "add" uses the old ID anyway, to show the damage. "restart" then starts ` +
 			`the node from its old files, or, after "wipe", with an empty log.`,
 		Examples: []string{"add 4", "add 4 learner", "add 3 again"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 		Run: func(l *cluster.Lab, a Args) error {
 			if a.Bool("again") {
 				return l.AddAgain(a.Node("N"), a.Bool("learner"))
@@ -34,7 +34,7 @@ var memberSpecs = []*Spec{
 		Params:   []Param{{Name: "N", Type: aNode}},
 		Summary:  "propose a ConfChange that makes a learner a voter",
 		Examples: []string{"promote 4"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, needsRequest},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Promote(a.Node("N")) },
 	},
 	{
@@ -43,7 +43,7 @@ var memberSpecs = []*Spec{
 		Summary:  "propose a ConfChange that removes a node",
 		Help:     "The node stops when it has applied the change. If the change does not reach the node, the node keeps running.",
 		Examples: []string{"remove 3"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Remove(a.Node("N")) },
 	},
 	{
@@ -59,7 +59,7 @@ var memberSpecs = []*Spec{
 			`one. After "explicit", the command "leave-joint" ends the joint configuration. Otherwise raft ends ` +
 			"it automatically.",
 		Examples: []string{"change +4 +5 -1", "change ~4", "change +4 -1 explicit"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, needsRequest},
 		Run: func(l *cluster.Lab, a Args) error {
 			return l.ChangeVia(a.Node("via"), a["+4 ~5 -1"].([]raftpb.ConfChangeSingle), transitions[a.Text("auto|implicit|explicit")])
 		},
@@ -69,7 +69,7 @@ var memberSpecs = []*Spec{
 		Params:   []Param{via},
 		Summary:  "propose to leave the joint configuration",
 		Examples: []string{"leave-joint"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, needsRequest},
 		Run:      func(l *cluster.Lab, a Args) error { return l.LeaveJointVia(a.Node("via")) },
 	},
 	{
@@ -77,7 +77,7 @@ var memberSpecs = []*Spec{
 		Params:   []Param{{Name: "N", Type: upNode}},
 		Summary:  "transfer leadership to a node",
 		Examples: []string{"transfer 2"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Transfer(a.Node("N")) },
 	},
 }

@@ -25,7 +25,7 @@ var messageSpecs = []*Spec{
 		Summary:  "deliver messages in flight to their receivers, and do nothing else",
 		Help:     whichHelp,
 		Examples: []string{"deliver #41", "deliver 1->3", "deliver 1->3 MsgApp", "deliver MsgVote", "deliver ->3", "deliver all"},
-		traits:   traits{onNodes, Delivers, keepsClock, causesNoFault},
+		traits:   traits{onNodes, Delivers, keepsClock, causesNoFault, withPrograms},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Deliver(a["WHICH"].(cluster.Which)) },
 	},
 	{
@@ -34,7 +34,7 @@ var messageSpecs = []*Spec{
 		Summary:  "drop messages in flight",
 		Help:     whichHelp,
 		Examples: []string{"drop #41", "drop 1->3 MsgHeartbeat"},
-		traits:   traits{onNodes, DropsMessages, keepsClock, causesFault},
+		traits:   traits{onNodes, DropsMessages, keepsClock, causesFault, withPrograms},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Drop(a["WHICH"].(cluster.Which)) },
 	},
 	{
@@ -43,7 +43,7 @@ var messageSpecs = []*Spec{
 		Summary:  "send a copy of messages that are in flight",
 		Help:     whichHelp,
 		Examples: []string{"duplicate #41", "duplicate MsgApp"},
-		traits:   traits{onNodes, DefersMessages, keepsClock, causesFault},
+		traits:   traits{onNodes, DefersMessages, keepsClock, causesFault, withPrograms},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Duplicate(a["WHICH"].(cluster.Which)) },
 	},
 	{
@@ -52,7 +52,7 @@ var messageSpecs = []*Spec{
 		Summary:  "set when messages in flight arrive, in ticks from now",
 		Help:     whichHelp,
 		Examples: []string{"delay #41 3", "delay 1->3 MsgApp 5"},
-		traits:   traits{onNodes, DefersMessages, keepsClock, causesFault},
+		traits:   traits{onNodes, DefersMessages, keepsClock, causesFault, withPrograms},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Delay(a["WHICH"].(cluster.Which), a.Int("TICKS")) },
 	},
 	{
@@ -67,7 +67,7 @@ var messageSpecs = []*Spec{
 			"determines what happens to each message. An option that is left out keeps its value. Without options, the " +
 			"link is again as at the start of the cluster.",
 		Examples: []string{"link 1->2 delay=2..5 loss=10%", "link all delay=3", "link 1->2"},
-		traits:   traits{onNodes, SetsLink, keepsClock, causesFault},
+		traits:   traits{onNodes, SetsLink, keepsClock, causesFault, withPrograms},
 		remark:   remarkOnLink,
 		Run:      func(l *cluster.Lab, a Args) error { return l.SetLink(linkRule(l, a)) },
 	},
@@ -77,7 +77,7 @@ var messageSpecs = []*Spec{
 		Summary:  "lose every message that one node sends to another from now on",
 		Help:     "Messages that are in flight already still arrive, unless you drop them.",
 		Examples: []string{"cut 1->2"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesFault, withPrograms},
 		remark:   remarkOnCut,
 		Run:      func(l *cluster.Lab, a Args) error { return l.Cut(a["1->2"].(view.Link)) },
 	},
@@ -86,7 +86,7 @@ var messageSpecs = []*Spec{
 		Params:   []Param{{Name: "1->2", Type: aLink}},
 		Summary:  "undo cut",
 		Examples: []string{"mend 1->2"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Mend(a["1->2"].(view.Link)) },
 	},
 	{
@@ -96,7 +96,7 @@ var messageSpecs = []*Spec{
 		Help: "rafthttp reports this when it fails to send a message. If the leader has the other node in state " +
 			"replicate, it changes the state to probe. The link itself does not change.",
 		Examples: []string{"unreachable 1->2"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesFault, withPrograms},
 		Run:      func(l *cluster.Lab, a Args) error { return l.ReportUnreachable(a["1->2"].(view.Link)) },
 	},
 	{
@@ -105,7 +105,7 @@ var messageSpecs = []*Spec{
 		Summary:  "make the leader send a snapshot for which its raft has not asked",
 		Help:     "The snapshot has the leader's applied state. The leader's progress changes only when the answer arrives.",
 		Examples: []string{"send-snapshot 1->2"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, needsOwnNode},
 		Run:      func(l *cluster.Lab, a Args) error { return l.SendSnapshot(a["1->2"].(view.Link)) },
 	},
 	{
@@ -115,7 +115,7 @@ var messageSpecs = []*Spec{
 		Help: "If the leader has the other node in state snapshot, it changes the state to probe. The lab reports each " +
 			`snapshot itself, as rafthttp does, except after "violate no-report-snapshot".`,
 		Examples: []string{"report-snapshot 1->2", "report-snapshot 1->2 failed"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesFault, withPrograms},
 		Run: func(l *cluster.Lab, a Args) error {
 			status := raft.SnapshotFinish
 			if a.Bool("failed") {
@@ -131,7 +131,7 @@ var messageSpecs = []*Spec{
 		Help: "Nodes that are in no group form one more group. A new partition replaces the old one. " +
 			"Messages that are in flight already still arrive, unless you drop them.",
 		Examples: []string{"partition 1,2 | 3", "partition 1 | 2,3 | 4,5"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesFault, withPrograms},
 		remark:   remarkOnPartition,
 		Run:      func(l *cluster.Lab, a Args) error { return l.Partition(a["1,2 | 3"].([][]view.NodeID)) },
 	},
@@ -141,7 +141,7 @@ var messageSpecs = []*Spec{
 		Summary:  "separate one node from all others",
 		Help:     "Messages that are in flight already still arrive, unless you drop them.",
 		Examples: []string{"isolate 1"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesFault, withPrograms},
 		remark:   remarkOnIsolate,
 		Run:      func(l *cluster.Lab, a Args) error { return l.Isolate(a.Node("N")) },
 	},
@@ -150,7 +150,7 @@ var messageSpecs = []*Spec{
 		Summary:  "mend all links, and end the partition",
 		Help:     `It also removes the delay and the loss that the command "link" has set.`,
 		Examples: []string{"heal"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 		Run:      func(l *cluster.Lab, _ Args) error { return l.Heal() },
 	},
 }

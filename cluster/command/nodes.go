@@ -17,7 +17,7 @@ var nodeSpecs = []*Spec{
 		Params:   []Param{{Name: "N", Type: upNode}},
 		Summary:  "make a node start an election now",
 		Examples: []string{"campaign 2"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Campaign(a.Node("N")) },
 	},
 	{
@@ -27,15 +27,15 @@ var nodeSpecs = []*Spec{
 		Help: "This is raft's ForgetLeader, and needs raft 3.7. With CheckQuorum, a follower ignores vote requests for an " +
 			"election timeout after the leader's last message. A program that knows that the leader is dead can end this wait.",
 		Examples: []string{"forget-leader 2"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, needsOwnNode},
 		Run:      func(l *cluster.Lab, a Args) error { return l.ForgetLeader(a.Node("N")) },
 	},
 	{
 		Name: "crash",
 		Params: []Param{
 			{Name: "N", Type: upNode},
-			{Word: "at", Name: "STAGE", Type: aStage, Optional: true},
-			{Word: "power", Type: yesOrNo, Optional: true},
+			{Word: "at", Name: "STAGE", Type: aStage, Optional: true, programs: needsOwnNode},
+			{Word: "power", Type: yesOrNo, Optional: true, programs: needsDisk},
 		},
 		Summary: "kill a node's process, now or just before a stage of a Ready",
 		Help: `The data in the WAL's buffer is lost. With "power", the machine loses power, so data without an ` +
@@ -43,7 +43,7 @@ var nodeSpecs = []*Spec{
 			"that have nothing to do. The stages from load-snapshot to load-store belong to the node's start. With async=true, " +
 			"send-responses and report-applied take the place of advance.",
 		Examples: []string{"crash 2", "crash 2 at save-wal", "crash 2 at send power"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesFault, withPrograms},
 		Run:      runCrash,
 	},
 	{
@@ -53,17 +53,17 @@ var nodeSpecs = []*Spec{
 		Help: "The node closes its WAL, which also saves what was in the buffer. In raftexample, this happens when proposeC is closed. " +
 			`"crash" ends the process at once, and "restart" starts it again.`,
 		Examples: []string{"stop 2"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesFault, needsOwnNode},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Stop(a.Node("N")) },
 	},
 	{
 		Name: "restart",
 		Params: []Param{
 			{Name: "N", Type: offNode},
-			{Word: "alone", Type: yesOrNo, Optional: true, fault: true},
-			{Word: "slowly", Type: yesOrNo, Optional: true},
-			{Key: "raft", Name: "3.5|3.7", Type: aVersion, Optional: true, Doc: "the version of raft from now on, as in a rolling upgrade"},
-			{Key: "index", Name: "INDEX", Type: number(1, cluster.MaxEntries), Optional: true, Doc: "for a member that has never run, the index of the snapshot from which it starts"},
+			{Word: "alone", Type: yesOrNo, Optional: true, programs: needsDisk, fault: true},
+			{Word: "slowly", Type: yesOrNo, Optional: true, programs: needsOwnNode},
+			{Key: "raft", Name: "3.5|3.7", Type: aVersion, Optional: true, programs: needsOwnNode, Doc: "the version of raft from now on, as in a rolling upgrade"},
+			{Key: "index", Name: "INDEX", Type: number(1, cluster.MaxEntries), Optional: true, programs: needsDisk, Doc: "for a member that has never run, the index of the snapshot from which it starts"},
 		},
 		Summary: "start a node again from its WAL and snapshots",
 		Help: `With "slowly", only the first stage of the start runs. "stage" runs the next one, and "ready" all ` +
@@ -71,7 +71,7 @@ var nodeSpecs = []*Spec{
 			`The node is up after the last one. With "alone", the node starts as the only member of a new cluster, as with etcd's flag ` +
 			"--force-new-cluster. It drops the entries that it does not know to be committed, and removes all other members.",
 		Examples: []string{"restart 2", "restart 2 slowly", "restart 2 alone", "restart 2 raft=3.7"},
-		traits:   traits{onNodes, Restarts, keepsClock, causesNoFault},
+		traits:   traits{onNodes, Restarts, keepsClock, causesNoFault, withPrograms},
 		Run:      runRestart,
 	},
 	{
@@ -81,7 +81,7 @@ var nodeSpecs = []*Spec{
 		Help: "This works in a lab that was started from data directories with `raftviz open --lab`. DIR is another " +
 			"data directory of the same member, such as a backup. It is only read.",
 		Examples:   []string{"restore 3 /backup/gamma"},
-		traits:     traits{onNodes, ownEffect, keepsClock, causesFault},
+		traits:     traits{onNodes, ownEffect, keepsClock, causesFault, needsDisk},
 		ReadsFiles: true,
 		Run: func(l *cluster.Lab, a Args) error {
 			if d := a["DIR"].(Directory); d.Copy != nil {
@@ -99,7 +99,7 @@ var nodeSpecs = []*Spec{
 			`nodes go on meanwhile. "crash" ends the stall earlier. With async=true, lane=append stalls only the disk, and ` +
 			"lane=apply only the state machine. The queue of that thread grows, and raft goes on.",
 		Examples: []string{"stall 1 30", "stall 1 30 lane=append"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesFault, withPrograms},
 		Run:      runStall,
 	},
 	{
@@ -110,7 +110,7 @@ var nodeSpecs = []*Spec{
 			"acknowledged and for whom it voted. A member must never forget this, and the command shows the " +
 			"damage. To replace a member correctly, remove it, and add a new one with an unused ID.",
 		Examples: []string{"wipe 2"},
-		traits:   traits{onNodes, LosesFiles, keepsClock, causesFault},
+		traits:   traits{onNodes, LosesFiles, keepsClock, causesFault, needsDisk},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Wipe(a.Node("N")) },
 	},
 	{
@@ -120,7 +120,7 @@ var nodeSpecs = []*Spec{
 		Help: `TICKS must be from E to 2*E-1, where E is the cluster's setting "election". raft chooses from the ` +
 			"same range. The timeout is valid until raft chooses the next one.",
 		Examples: []string{"timeout 1 12"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 		Run:      func(l *cluster.Lab, a Args) error { return l.SetTimeout(a.Node("N"), a.Int("TICKS")) },
 	},
 	{
@@ -128,7 +128,7 @@ var nodeSpecs = []*Spec{
 		Params:   []Param{{Name: "N", Type: upNode}},
 		Summary:  "make a node take a snapshot and compact its log now",
 		Examples: []string{"snapshot 1"},
-		traits:   traits{onNodes, TakesSnapshot, keepsClock, causesNoFault},
+		traits:   traits{onNodes, TakesSnapshot, keepsClock, causesNoFault, needsOwnNode},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Snapshot(a.Node("N")) },
 	},
 	{
@@ -138,7 +138,7 @@ var nodeSpecs = []*Spec{
 		Help: "If the last snapshot is older than INDEX, the node takes a new one first. If a follower needs a removed " +
 			"entry, the leader sends it a snapshot.",
 		Examples: []string{"compact 1 11"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, needsOwnNode},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Compact(a.Node("N"), uint64(a.Int("INDEX"))) },
 	},
 	{
@@ -149,7 +149,7 @@ var nodeSpecs = []*Spec{
 			"stages only the snapshot file fails, because the WAL has allocated its space before. The node stops " +
 			`with the error, and acknowledges nothing that it has not saved. "restart" starts it again.`,
 		Examples: []string{"fail-disk 2 at save-wal"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesFault, needsDisk},
 		Run:      func(l *cluster.Lab, a Args) error { return l.FailDisk(a.Node("N"), a["at"].(view.Stage)) },
 	},
 	{
@@ -158,7 +158,7 @@ var nodeSpecs = []*Spec{
 		Summary:  "break a rule of the Ready contract or of Raft, to show the damage",
 		Help:     `Without "on", all nodes break the rule, also those that join later.`,
 		Examples: []string{"violate send-before-save", "violate no-fsync on 2"},
-		traits:   traits{onNodes, BreaksRule, keepsClock, causesNoFault},
+		traits:   traits{onNodes, BreaksRule, keepsClock, causesNoFault, needsOwnNode},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Violate(a["RULE"].(rule.Rule), a.Node("on")) },
 	},
 	{
@@ -166,7 +166,7 @@ var nodeSpecs = []*Spec{
 		Params:   []Param{{Name: "RULE", Type: aRule}, {Word: "on", Name: "N", Type: aNode, Optional: true}},
 		Summary:  "stop breaking a rule",
 		Examples: []string{"obey send-before-save", "obey no-fsync on 2"},
-		traits:   traits{onNodes, ObeysRule, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ObeysRule, keepsClock, causesNoFault, needsOwnNode},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Obey(a["RULE"].(rule.Rule), a.Node("on")) },
 	},
 	{
@@ -177,7 +177,7 @@ var nodeSpecs = []*Spec{
 			"save-hardstate-before-snapshot, snapshot-record-before-file, wait-for-nil, skip-snapshot-confstate and no-report-snapshot. " +
 			`A new cluster runs 3.6. Without "on", all nodes get the version, also those that join later. The version of raft stays the same.`,
 		Examples: []string{"raftexample 2020", "raftexample 3.6 on 2"},
-		traits:   traits{onNodes, BreaksRule, keepsClock, causesNoFault},
+		traits:   traits{onNodes, BreaksRule, keepsClock, causesNoFault, needsOwnNode},
 		Run: func(l *cluster.Lab, a Args) error {
 			return l.SetRaftexample2020(a.Text("2020|3.6") == "2020", a.Node("on"))
 		},
@@ -197,7 +197,7 @@ var nodeSpecs = []*Spec{
 			`"default" is the usual loop. A restart keeps the loop. "all" includes the nodes that join later. The name of a file ending in .go is a loop in Go: ` +
 			`see "raftviz loop". The command reads the file each time you give it. Replays and saved sessions keep that text.`,
 		Examples: []string{"loop 1 send save-wal advance", "loop all", "loop all default"},
-		traits:   traits{onNodes, SetsLoop, keepsClock, causesNoFault},
+		traits:   traits{onNodes, SetsLoop, keepsClock, causesNoFault, needsOwnNode},
 		Run:      runLoop,
 	},
 }

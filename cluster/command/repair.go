@@ -12,7 +12,7 @@ var repairSpecs = []*Spec{
 		Help: "This works in a lab from data directories of etcd: `raftviz open --lab`. The plan says whether the repair " +
 			"works and what it loses. Each step has its host, its commands and a check. raftviz never runs them.",
 		Examples: []string{"plan"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, needsOtherCluster},
 		Look: func(l *cluster.Lab, at int, _ Args) (say.Sayer, error) {
 			plan, err := l.Plan(at)
 			if err != nil {
@@ -25,7 +25,7 @@ var repairSpecs = []*Spec{
 		Name:     "disarm",
 		Summary:  "end etcd's alarms NOSPACE and CORRUPT, in a lab from data directories",
 		Examples: []string{"disarm"},
-		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, needsOtherCluster},
 		Run:      func(l *cluster.Lab, _ Args) error { return l.Disarm() },
 	},
 }

@@ -26,7 +26,7 @@ var setupSpecs = []*Spec{{
 		"cluster raft=3.7 stepdown=true",
 		"cluster raft=3.5,3.7,3.7",
 	},
-	traits: traits{onNewLab, startsCluster, keepsClock, causesNoFault},
+	traits: traits{onNewLab, startsCluster, keepsClock, causesNoFault, withPrograms},
 	Run:    func(*cluster.Lab, Args) error { return ErrSecondCluster },
 }, givenSpec}
 

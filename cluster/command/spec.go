@@ -97,6 +97,8 @@ type Param struct {
 	Default  any
 	// fault is set for a flag that makes a fault of a command that otherwise is none.
 	fault bool
+	// programs is set if the argument does not work with a user's program.
+	programs programUse
 	// since is the first version of raft that has a setting.
 	since view.RaftVersion
 	// released is the earlier Name of the argument, which stays its name in Args.

@@ -11,7 +11,7 @@ var staleSpec = &Spec{
 	Help: "A value is stale if a put of another value was acknowledged before, and the asked node has not applied it. " +
 		`For "read", use "violated linearizability".`,
 	Examples: []string{"got-stale"},
-	traits:   traits{onNodes, SearchesGets, keepsClock, causesNoFault},
+	traits:   traits{onNodes, SearchesGets, keepsClock, causesNoFault, withPrograms},
 	Checks:   true,
 	Look: func(l *cluster.Lab, at int, _ Args) (say.Sayer, error) {
 		if t := l.Step(at).Timing; t != nil && t.StaleGet > 0 {

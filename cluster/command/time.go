@@ -21,7 +21,7 @@ var timeSpecs = []*Spec{
 		Summary:  "tick a node's RawNode, and do nothing else",
 		Help:     `If a tick causes a Ready, the Ready waits. "tick all" ticks every node that is up, and advances the virtual clock.`,
 		Examples: []string{"tick 2", "tick all 12"},
-		traits:   traits{onNodes, TicksNodes, movesClock, causesNoFault},
+		traits:   traits{onNodes, TicksNodes, movesClock, causesNoFault, withPrograms},
 		Run:      runTick,
 	},
 	{
@@ -31,7 +31,7 @@ var timeSpecs = []*Spec{
 		Help: `With async=true, the node goes on in the first lane that has work: raft, append, apply. Then raft gets the responses ` +
 			`of the threads, and then the node takes the next Ready. With lane=raft, the Ready comes before the responses.`,
 		Examples: []string{"stage 1", "stage 1 2", "stage 1 lane=append"},
-		traits:   traits{onNodes, RunsStages, keepsClock, causesNoFault},
+		traits:   traits{onNodes, RunsStages, keepsClock, causesNoFault, withPrograms},
 		Run:      runStage,
 	},
 	{
@@ -40,7 +40,7 @@ var timeSpecs = []*Spec{
 		Summary:  "run all remaining stages of a node's Ready",
 		Help:     `With async=true, all lanes run until they are idle or stalled. With a lane, only this lane runs, and only for one Ready.`,
 		Examples: []string{"ready 1", "ready 1 lane=apply"},
-		traits:   traits{onNodes, RunsReady, keepsClock, causesNoFault},
+		traits:   traits{onNodes, RunsReady, keepsClock, causesNoFault, withPrograms},
 		Run:      runReady,
 	},
 	{
@@ -51,7 +51,7 @@ var timeSpecs = []*Spec{
 			`With "rounds", it uses the order of etcd raft's own tests: every node processes one Ready, then ` +
 			"every node receives its messages, then the storage threads of async=true empty their queues, and so on.",
 		Examples: []string{"settle", "settle 1,2", "settle 1,2 rounds"},
-		traits:   traits{onNodes, Settles, keepsClock, causesNoFault},
+		traits:   traits{onNodes, Settles, keepsClock, causesNoFault, withPrograms},
 		Run:      runSettle,
 	},
 	{
@@ -59,7 +59,7 @@ var timeSpecs = []*Spec{
 		Params:   []Param{{Name: "COUNT", Type: number(1, maxSteps), Optional: true, Default: 1}},
 		Summary:  "run the next action of the schedule",
 		Examples: []string{"step", "step 10"},
-		traits:   traits{onNodes, RunsSteps, stepsClock, causesNoFault},
+		traits:   traits{onNodes, RunsSteps, stepsClock, causesNoFault, withPrograms},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Next(a.Int("COUNT")) },
 	},
 	{
@@ -70,7 +70,7 @@ var timeSpecs = []*Spec{
 			`"next" says that the cluster is idle. At an older step and in a recording, it goes to the next recorded Ready, and ` +
 			`starts no branch. It stops at breakpoints.`,
 		Examples: []string{"next", "next 3"},
-		traits:   traits{onAnySteps, RunsToReady, stepsClock, causesNoFault},
+		traits:   traits{onAnySteps, RunsToReady, stepsClock, causesNoFault, withPrograms},
 		Run:      func(l *cluster.Lab, a Args) error { return l.NextReady(a.Int("COUNT")) },
 		Look:     explainIdle,
 	},
@@ -81,7 +81,7 @@ var timeSpecs = []*Spec{
 		Help: `In the lab, "run" begins with a tick, and settles after each one. With "settled", it first finishes the pending work. ` +
 			`It also does so after a breakpoint has stopped "run" or "continue".`,
 		Examples: []string{"run 20", "run 20 settled"},
-		traits:   traits{onNodes, RunsTicks, movesClock, causesNoFault},
+		traits:   traits{onNodes, RunsTicks, movesClock, causesNoFault, withPrograms},
 		Run:      runTicks,
 	},
 	{
@@ -95,7 +95,7 @@ var timeSpecs = []*Spec{
 			`true, "until" does nothing. If the condition is still false after TICKS ticks, "until" reports an ` +
 			"error.",
 		Examples: []string{"until leader != 0", "until node(3).commit >= 5 within 50"},
-		traits:   traits{onNodes, RunsUntil, movesClock, causesNoFault},
+		traits:   traits{onNodes, RunsUntil, movesClock, causesNoFault, withPrograms},
 		Checks:   true,
 		Run: func(l *cluster.Lab, a Args) error {
 			return until(l, a["COND"].(*condition.Condition).Fresh(), a.Int("within"), a.pin())
@@ -108,7 +108,7 @@ var timeSpecs = []*Spec{
 			`"stage", "ready", "deliver", "step" and "settle" work on a paused cluster. In the lab, "pause" does ` +
 			"nothing, because the lab runs only while a command runs.",
 		Examples:   []string{"pause"},
-		traits:     traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:     traits{onNodes, ownEffect, keepsClock, causesNoFault, needsOtherCluster},
 		OnlyPauses: true,
 		Run:        onLive((*cluster.Live).Pause),
 		Look:       explainLabClock,
@@ -117,7 +117,7 @@ var timeSpecs = []*Spec{
 		Name:       "resume",
 		Summary:    "let a paused live cluster run again",
 		Examples:   []string{"resume"},
-		traits:     traits{onNodes, ownEffect, keepsClock, causesNoFault},
+		traits:     traits{onNodes, ownEffect, keepsClock, causesNoFault, needsOtherCluster},
 		OnlyPauses: true,
 		Run:        onLive((*cluster.Live).Resume),
 		Look:       explainLabClock,
@@ -129,7 +129,7 @@ var timeSpecs = []*Spec{
 		Help: "COMMAND must be a command that acts on the cluster. It stops after COUNT steps. If a command was " +
 			`stopped early, "save" writes it in this form.`,
 		Examples: []string{"first 3 settle", "first 17 run 20"},
-		traits:   traits{onNodes, limitsCommand, movesClock, causesNoFault},
+		traits:   traits{onNodes, limitsCommand, movesClock, causesNoFault, withPrograms},
 		Run: func(l *cluster.Lab, a Args) error {
 			p := a[partUsage].(part)
 			return p.command.Replay(l, p.steps)

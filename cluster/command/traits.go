@@ -5,10 +5,11 @@ import "slices"
 // traits has what each row must decide. Other code asks for these, and not for the name of a command. Rows write them
 // without the names of the fields, so that the compiler demands all. No zero value is valid.
 type traits struct {
-	scope  scope
-	effect Effect
-	clock  clockUse
-	harm   harm
+	scope    scope
+	effect   Effect
+	clock    clockUse
+	harm     harm
+	programs programUse
 }
 
 // scope says where a command works. A command can still refuse for a reason of its own, as "undo" does on a live cluster.

@@ -8,6 +8,7 @@ import (
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/internal/debuggee"
 	"raftviz/cluster/node/internal/raw"
 	"raftviz/cluster/program"
 	"raftviz/cluster/rule"
@@ -64,6 +65,8 @@ type Config struct {
 	Unlocked func(write func() error) error
 	// Calls gets the calls into raft. It can be nil.
 	Calls *calls.Log
+	// Process is set if a user's program does the node's work. The driver runs it, and then calls Follow.
+	Process *debuggee.Process
 }
 
 // NewerConfig has the fields that raft.Config has only after 3.5, with the same names. AsyncStorageWrites gives the node
@@ -82,6 +85,8 @@ type Node struct {
 	storage *raft.MemoryStorage
 	files   *disk.Files
 	store   *kv.Store
+	// follower is nil without Config.Process.
+	follower *follower
 
 	// job is the current Ready of the loop. With threads, the loop only sends, and they have jobs of their own.
 	job

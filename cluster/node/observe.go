@@ -166,7 +166,7 @@ func (n *Node) View(v *view.Node) {
 		return
 	}
 	s := &n.seen
-	if !n.writing {
+	if !n.writing && n.follower == nil {
 		s.disk = n.files.Holds()
 	}
 	*v = view.Node{
@@ -183,6 +183,9 @@ func (n *Node) View(v *view.Node) {
 	}
 	if s.waiting || n.owesAdvance && n.readyView == nil {
 		v.Waiting = n.waiting()
+	}
+	if n.follower != nil {
+		v.Unknown = unknownOfProgram
 	}
 	if n.threads != nil {
 		v.Threads = n.threads.view()

@@ -12,6 +12,9 @@ import (
 
 // newRawNode calls NewRawNode of the node's version of raft.
 func (n *Node) newRawNode(c raft.Config) (raw.Node, error) {
+	if n.cfg.Process != nil {
+		return n.beginToFollow(), nil
+	}
 	n.breaker.Report = n.observeDeviation
 	rn, err := raw.New(raw.Config{
 		Version: n.cfg.Version, Raft: c, Newer: raw.NewerConfig(n.cfg.Newer), Calls: n.cfg.Calls, Breaker: &n.breaker,

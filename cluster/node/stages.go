@@ -38,23 +38,11 @@ func (n *Node) Take() (err error) {
 		n.loop = LoopOf(n.withIdle(calls), n.cfg.Broken)
 	}
 	n.reads = append(n.reads, n.ready.ReadStates...)
-	n.readyView = &view.Ready{
-		Number:           n.readies,
-		Soft:             n.ready.SoftState,
-		Hard:             n.ready.HardState,
-		ReadStates:       n.ready.ReadStates,
-		Entries:          n.ready.Entries,
-		CommittedEntries: n.ready.CommittedEntries,
-		MustSync:         n.ready.MustSync,
-		Async:            n.threads != nil,
-		Plan:             n.plan(),
-	}
+	n.readyView = n.viewOfReady()
+	n.readyView.Plan = n.plan()
 	if n.cfg.Code != nil {
 		n.readyView.Plan = n.planCalls()
 		n.readyView.Code = n.process.Code(n.calls)
-	}
-	if !raft.IsEmptySnap(n.ready.Snapshot) {
-		n.readyView.Snapshot = fromSnapshot(&n.ready.Snapshot)
 	}
 	n.readyView.Messages, err = n.messages()
 	if n.threads != nil {
@@ -64,6 +52,24 @@ func (n *Node) Take() (err error) {
 	n.events = slices.Insert(n.events, 0, view.Event{Kind: view.Took, Node: n.cfg.ID, Index: uint64(n.readies), Subject: n.readyView})
 	n.endReady()
 	return err
+}
+
+// viewOfReady returns the Ready that was just taken, without its messages and its plan.
+func (n *Node) viewOfReady() *view.Ready {
+	rd := &view.Ready{
+		Number:           n.readies,
+		Soft:             n.ready.SoftState,
+		Hard:             n.ready.HardState,
+		ReadStates:       n.ready.ReadStates,
+		Entries:          n.ready.Entries,
+		CommittedEntries: n.ready.CommittedEntries,
+		MustSync:         n.ready.MustSync,
+		Async:            n.threads != nil,
+	}
+	if !raft.IsEmptySnap(n.ready.Snapshot) {
+		rd.Snapshot = fromSnapshot(&n.ready.Snapshot)
+	}
+	return rd
 }
 
 // fromLog returns the same entries as a part of seen.log, if that has them. A step that kept
@@ -97,6 +103,10 @@ func (n *Node) messages() ([]*view.Message, error) {
 
 // RunStage runs the current stage of the current Ready.
 func (n *Node) RunStage() (err error) {
+	if n.follower != nil {
+		n.runStatement()
+		return nil
+	}
 	// Other goroutines can ask for the stage while it writes to the disk. So it stays
 	// the current one until it has ended.
 	defer func() {
@@ -180,14 +190,18 @@ func (n *Node) appendStorage(j *job) (err error) {
 	if err := n.storage.Append(rd.Entries); err != nil {
 		return err
 	}
-	e := view.Event{Kind: view.AppendedStorage, Count: int32(len(rd.Entries))}
+	n.observeAppended(rd.Entries)
+	return nil
+}
+
+func (n *Node) observeAppended(entries []raftpb.Entry) {
+	e := view.Event{Kind: view.AppendedStorage, Count: int32(len(entries))}
 	if e.Count > 0 {
-		n.observeStorage(rd.Entries[0].Index)
-		last := &rd.Entries[e.Count-1]
+		n.observeStorage(entries[0].Index)
+		last := &entries[e.Count-1]
 		e.Term, e.Index = last.Term, last.Index
 	}
 	n.emit(e)
-	return nil
 }
 
 func (n *Node) send(j *job) {

@@ -110,6 +110,8 @@ func (w *commandWriter) step(_ string, before *view.View, s *view.Step) {
 			w.running.answer = e
 		case e.Kind == view.Got, e.Kind == view.Held, e.Kind == view.Abandoned, e.Kind == view.Recovered, e.RepairedFiles():
 			w.running.show(e)
+		case isNewsOfProgram(s, e):
+			w.running.show(e)
 		case !ok, kind == moment.Snapshotted, kind == moment.Mended, kind == moment.Faulted: // the command says what it breaks and mends
 		case kind == moment.Committed:
 			w.running.committed = entryAt(s.View.Node(e.Node).Log, e.Index)
@@ -117,6 +119,16 @@ func (w *commandWriter) step(_ string, before *view.View, s *view.Step) {
 			w.running.show(e)
 		}
 	}
+}
+
+// isNewsOfProgram reports whether an event is an early answer of a stepped program, a warning at its first start, or among its
+// last output.
+func isNewsOfProgram(s *view.Step, e *view.Event) bool {
+	n := s.View.Node(e.Node)
+	if n == nil || !n.Unknown.Stepped() {
+		return false
+	}
+	return e.Kind == view.Answered || e.Kind == view.Warned && s.Step == 0 || e.Kind == view.Logged && n.Failure != nil
 }
 
 // entryAt returns the text of the entry at an index, only its position if the log does not have it any more.

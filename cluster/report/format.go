@@ -61,15 +61,15 @@ type jsonWriter struct {
 }
 
 func (w jsonWriter) step(command string, before *view.View, s *view.Step) {
-	_ = w.to.Encode(record.StepOf(before, s, command))
+	_ = w.to.Encode(withNulls(record.StepOf(before, s, command), &s.View))
 }
 
 func (w jsonWriter) end(lab *cluster.Lab, _ error) {
-	var final record.Final
+	var final any
 	if lab != nil {
-		final.Final = record.Of(lab.View())
+		final = withNulls(record.Of(lab.View()), lab.View())
 	}
-	_ = w.to.Encode(final)
+	_ = w.to.Encode(map[string]any{"final": final}) // a record.Final
 }
 
 // The trace is width columns wide. The first margin columns have the step, the tick and the node.

@@ -94,7 +94,7 @@ func (c *Checker) changed(was, n *view.Node) {
 	if was == nil || was.Unobserved() {
 		was = &view.Node{} // nothing is known of the node before the step
 	}
-	if n.Unknown != 0 {
+	if n.Unknown != 0 && !n.Unknown.Stepped() {
 		c.recording.changed(c, was, n)
 		return
 	}
@@ -222,7 +222,10 @@ func (c *Checker) quorumLacks(e *raftpb.Entry) bool {
 
 // event passes an event of the step to the checks that need it.
 func (c *Checker) event(e *view.Event) {
-	if n := c.now.Node(e.Node); n != nil && n.Unknown != 0 {
+	if n := c.now.Node(e.Node); n != nil && n.Unknown.Stepped() {
+		c.eventOfProgram(e)
+		return
+	} else if n != nil && n.Unknown != 0 {
 		c.recording.event(c, e)
 		return
 	}
@@ -249,6 +252,26 @@ func (c *Checker) event(e *view.Event) {
 	if n := c.now.Node(e.Node); n == nil || !n.Remote {
 		c.clients.event(c, e)
 	}
+}
+
+// eventOfProgram is event for a stepped program. Its store is unknown, so the entries that it has reported to raft
+// with Advance count as applied.
+func (c *Checker) eventOfProgram(e *view.Event) {
+	switch m := c.machines.machine(e.Node); e.Kind {
+	case view.Started:
+		*m = machine{}
+	case view.Advanced:
+		log := c.log(e.Node)
+		for i := max(m.last+1, log.First()); i <= min(c.now.Node(e.Node).Applied, log.Last()) && !m.wrong; i++ {
+			c.machines.compare(c, e.Node, m, log.Entry(i))
+			m.last = i
+		}
+	case view.Acknowledged:
+		if r := e.Subject.(*view.Request); r.Kind == view.PutRequest {
+			c.durability.acknowledged(c, e, r)
+		}
+	}
+	c.clients.event(c, e)
 }
 
 // log returns the log of a node, nil if the node does not exist or is unobserved.

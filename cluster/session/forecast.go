@@ -40,7 +40,7 @@ func (s *Session) withReplays(c command.Command, answer say.Sayer) say.Sayer {
 // fails, the answer names the error too.
 func (s *Session) withForecast(answer say.Sayer) (say.Sayer, error) {
 	b, v := s.current, s.View()
-	if b.checkReplayable("") != nil || !slices.ContainsFunc(v.Nodes, runs) || isHealthy(v) {
+	if !b.canTry() || !slices.ContainsFunc(v.Nodes, runs) || isHealthy(v) {
 		return answer, nil
 	}
 	var text say.Lines

@@ -31,7 +31,7 @@ func (s *Session) next(c command.Command, options []Option) (say.Sayer, error) {
 	if _, wasIdle := b.lab.Idle(b.at()); wasIdle {
 		return idle, nil
 	}
-	if b.at() > maxTrialSteps || b.checkReplayable("") != nil {
+	if b.at() > maxTrialSteps || !b.canTry() {
 		return s.act(c, options)
 	}
 	steps, endsIdle, err := s.tryNext()

@@ -78,6 +78,8 @@ func (s *Session) checkNewBranch(command, name string) error {
 		return say.Errorf("%s: there is a branch %s already; give another name", command, name)
 	case s.limits != nil && s.usersBranches() >= s.limits.Branches:
 		return say.Errorf("%s: there are %d branches, and no more are allowed here; delete-branch deletes one", command, s.limits.Branches)
+	case s.program != nil && len(s.branches) >= maxProgramBranches:
+		return say.Errorf("%s: there are %d branches, and no more are allowed here; delete-branch deletes one", command, maxProgramBranches)
 	case s.keep > 0 && s.keptSteps() >= maxKeptSteps:
 		return say.Errorf("%s: the branches have more than %d steps, and no more are allowed; delete-branch deletes one", command, maxKeptSteps)
 	case len(s.branches) == maxBranches:
@@ -122,7 +124,9 @@ func (b *branch) repeatAll(from *branch, steps int) error {
 		if b.lab.Len() == steps && d.end > steps {
 			break
 		}
-		if err := b.repeat(d, steps); err != nil {
+		before := b.newest()
+		err := b.repeat(d, steps)
+		if err := cmp.Or(b.checkSameSteps(from, before), err); err != nil {
 			return err
 		}
 	}

@@ -37,7 +37,7 @@ func (s *Session) saveTo(command, path string) (say.Sayer, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := s.files.Write(path, WithHeader(text, s.header)); err != nil {
+	if err := s.files.Write(path, WithHeader(text, s.savedHeader(path))); err != nil {
 		return nil, say.Errorf("%s: %s cannot be written: %w", command, path, script.Cause(err))
 	}
 	return say.Line("%d steps of %s are in %s", s.current.newest(), s.current.name, path), nil
@@ -85,7 +85,7 @@ func checkLines(text string) error {
 // commands returns the lines of a script that repeats the branch, and then the comments with their pins.
 func (b *branch) commands() string {
 	var text, pins strings.Builder
-	fmt.Fprintln(&text, command.Setup(b.lab.Settings()).Full())
+	fmt.Fprintln(&text, b.setup())
 	for _, line := range b.lab.Given().Commands {
 		fmt.Fprintln(&text, line)
 	}
@@ -214,7 +214,7 @@ func (s *Session) runLines(b *branch, stored *Stored, lines []script.Line) error
 	if i := slices.IndexFunc(lines, func(l script.Line) bool { return l.Command.StartsCluster() }); i >= 0 {
 		lines, settings = lines[i+1:], command.Settings(lines[i].Command.Args)
 	}
-	start := func() (*cluster.Lab, error) { return cluster.New(settings, "") }
+	start := func() (*cluster.Lab, error) { return s.newLab(settings, "") }
 	return s.build(b, start, stored.end.steps, func() error {
 		for _, line := range lines {
 			if s.limits != nil { // a guest's checks can be slow on purpose, and make no step
@@ -233,7 +233,8 @@ func (s *Session) runLines(b *branch, stored *Stored, lines []script.Line) error
 
 // runUnseen runs a command whose output nobody sees.
 func (s *Session) runUnseen(b *branch, c command.Command) (err error) {
-	switch {
+	switch err = s.checkProgram(c); {
+	case err != nil:
 	case c.Spec.Does(command.TracesStep, command.SearchesFuture): // they replay the lab only for their output
 	case c.Spec.Run == nil:
 		_, err = s.look(b, c)

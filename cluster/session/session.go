@@ -10,6 +10,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/internal/debuggee"
 	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -40,6 +41,8 @@ type Session struct {
 	limits *Limits
 	// header is the argument of SetHeader.
 	header string
+	// program is what new clusters run, nil for raftviz's own nodes.
+	program *debuggee.Program
 }
 
 // Option changes how one command runs.
@@ -156,6 +159,9 @@ func (s *Session) Run(c command.Command, options ...Option) (output say.Sayer, e
 	if c.Spec == nil {
 		return nil, nil
 	}
+	if err := s.checkProgram(c); err != nil {
+		return nil, err
+	}
 	output, err = s.runCommand(c, options)
 	return withWarning(c, output), err
 }
@@ -167,6 +173,8 @@ func (s *Session) runCommand(c command.Command, options []Option) (output say.Sa
 		return nil, say.Errorf("%s: %w", c.Spec.Name, userfile.ErrDenied)
 	case s.limits.forbidsSearch(options) && c.Whole().Spec.Does(command.SearchesFuture, command.Explores):
 		return nil, say.Errorf("%s: the lesson of the class withholds its solutions, and allows no search", c.Spec.Name)
+	case s.program != nil && slices.Contains(options, OfLesson):
+		return nil, say.Errorf("%s: a lesson needs raftviz's own nodes; run raftviz walk", c.Spec.Name)
 	case s.recorded():
 		return s.readRecording(c)
 	case s.live() && c.Spec.StartsLab():
@@ -283,6 +291,7 @@ var ownCommands = map[string]func(*Session, command.Args) (output say.Sayer, err
 	"save":          (*Session).save,
 	"save!":         (*Session).saveAnyway,
 	"load":          (*Session).load,
+	"rebuild":       (*Session).rebuild,
 	"explore":       (*Session).explore,
 	"breakpoint":    (*Session).setBreakpoint,
 	"watch":         (*Session).setWatch,
@@ -302,7 +311,7 @@ func (s *Session) start(settings cluster.Settings) (output say.Sayer, err error)
 	if err := s.checkNewBranch("cluster", name); err != nil {
 		return nil, err
 	}
-	lab, err := cluster.New(settings, dir)
+	lab, err := s.newLab(settings, dir)
 	if err != nil {
 		return nil, err
 	}

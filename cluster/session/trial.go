@@ -15,7 +15,7 @@ import (
 func (s *Session) withTrial(c command.Command, answer say.Sayer) say.Sayer {
 	b := s.current
 	id, index, ok := c.AsksForWait()
-	if !ok || b.checkReplayable("") != nil || b.at() > maxForecastSteps {
+	if !ok || !b.canTry() || b.at() > maxForecastSteps {
 		return answer
 	}
 	goal := b.goalOf(id, index)

@@ -234,6 +234,11 @@ const (
 	// decisions. Term is set if this helps a candidate to win that term. It concerns Count entries from Index on.
 	Deviated
 
+	// Only a user's program has the following kinds.
+
+	RanStatement // Node has run the statement of its loop in the line Count. Reason has its place and its text.
+	Answered     // Reason has an HTTP request to Node, and an answer that acknowledges nothing.
+
 	endOfKinds
 )
 

@@ -169,6 +169,8 @@ func (n *Node) BusyLane() Lane {
 	switch t := n.Threads; {
 	case n.Stage != NoStage && n.StalledTicks == 0:
 		return RaftLane
+	case n.Ready != nil && n.StalledTicks == 0 && n.Unknown.Stepped():
+		return RaftLane
 	case t == nil:
 		return NoLane
 	case t.Append.Runs():

@@ -171,9 +171,18 @@ type Code struct {
 	// Text is the content of the file. All Readies share it.
 	Text *string
 	// Calls has the line of the call for each stage of the Plan with which the Ready was taken. It is nil if a broken rule
-	// replaces the calls. Waits is the line that receives the next Ready. Lines count from 1.
+	// replaces the calls. Waits is the line that receives the next Ready. Lines count from 1. For a Foreign Ready,
+	// Calls has the statements that have run, and then the next one.
 	Calls []int
 	Waits int
+}
+
+// Next returns the line that runs next for a Foreign Ready.
+func (c *Code) Next() int {
+	if len(c.Calls) == 0 {
+		return c.Waits
+	}
+	return c.Calls[len(c.Calls)-1]
 }
 
 // IsStart reports whether r stands for the start of a node.

@@ -13,12 +13,18 @@ type RaftVersion uint8
 const (
 	Raft35 RaftVersion = iota // go.etcd.io/etcd/raft/v3, the default
 	Raft37                    // go.etcd.io/raft/v3
+	Raft36                    // only a user's program can run it
 )
 
 var raftVersionNames = []string{Raft35: "3.5", Raft37: "3.7"}
 
-// String returns "3.5" or "3.7".
-func (v RaftVersion) String() string { return raftVersionNames[v] }
+// String returns "3.5", "3.6" or "3.7".
+func (v RaftVersion) String() string {
+	if v == Raft36 {
+		return "3.6"
+	}
+	return raftVersionNames[v]
+}
 
 // AllVersions returns each version once, the oldest first.
 func AllVersions() (all Versions) {

@@ -312,8 +312,11 @@ func (n *Node) ProgressOf(id NodeID) Progress {
 	return Progress{}
 }
 
-// NextStage names the next stage for a sentence. It is "unknown" for another program.
+// NextStage names the next stage for a sentence. It is a line of a stepped program, and "unknown" for a recorded one.
 func (n *Node) NextStage() any {
+	if n.Unknown.Stepped() && n.Ready != nil {
+		return (&Source{File: n.Ready.Code.File, Line: n.Ready.Code.Next()}).String()
+	}
 	if n.Unknown.Foreign() {
 		return say.Word("unknown")
 	}

@@ -36,12 +36,16 @@ var eventKinds = [endOfKinds]eventKind{
 		}
 		return say.New("%v ticked: %s %d of %d", e.Node, e.Subject, e.Count, e.Bytes)
 	}},
-	Took:          {"took-ready", SubjectReady, Minor, "", sentence("%v took Ready #%d: %s", node, index, subject)},
-	SavedSnapshot: {"saved-snapshot", NoSubject, Usual, "disk,snapshot", sentence("%v saved snapshot %s of %d bytes: %s, %s", node, position, size, reason, synced)},
+	Took: {"took-ready", SubjectReady, Minor, "", sentence("%v took Ready #%d: %s", node, index, subject)},
+	SavedSnapshot: {"saved-snapshot", NoSubject, Usual, "disk,snapshot", either(reason,
+		sentence("%v saved snapshot %s of %d bytes: %s, %s", node, position, size, reason, synced),
+		sentence("%v saved the WAL's record of snapshot %s", node, position))},
 	SavedWAL: {"saved-wal", SubjectReady, Usual, "disk", either(foreign,
-		sentence("%v saved %s", node, saved),
+		savedByProgram,
 		sentence("%v saved %s to the WAL: %d bytes, %s", node, saved, size, synced))},
-	AppliedSnapshot: {"applied-snapshot", NoSubject, Usual, "snapshot", sentence("%v recovered MemoryStorage and store from snapshot %s", node, position)},
+	AppliedSnapshot: {"applied-snapshot", NoSubject, Usual, "snapshot", either(reason,
+		sentence("%v recovered %s from snapshot %s", node, reason, position),
+		sentence("%v recovered MemoryStorage and store from snapshot %s", node, position))},
 	AppendedStorage: {"appended-storage", NoSubject, Usual, "", either(count,
 		sentence("%v appended %s up to %s to MemoryStorage", node, entries, position),
 		sentence("%v set MemoryStorage's HardState", node))},
@@ -89,6 +93,9 @@ var eventKinds = [endOfKinds]eventKind{
 		if r := e.Subject.(*Request); r.Kind == ReadRequest {
 			return say.New("client's %s is answered by %v: %s", r, e.Node, r.Answer())
 		}
+		if e.Reason != nil {
+			return say.New("client's %s is acknowledged: %s", e.Subject, e.Reason)
+		}
 		return say.New("client's %s is acknowledged: %v applied %s", e.Subject, e.Node, position(e))
 	}},
 	Abandoned: {"abandoned", SubjectRequest, Warning, "client,crash", func(e *Event) *say.Text {
@@ -98,6 +105,9 @@ var eventKinds = [endOfKinds]eventKind{
 		return say.New("client's %s gets no answer: %s", e.Subject, e.Reason)
 	}},
 	Got: {"got", SubjectRequest, Usual, "client", func(e *Event) *say.Text {
+		if e.Reason != nil { // a program can have the value from anywhere
+			return say.New("client gets %s from %v", e.Subject.(*Request).Answer(), e.Node)
+		}
 		return say.New("client gets %s from %v's own store", e.Subject.(*Request).Answer(), e.Node)
 	}},
 	ConfigProposed:  {"config-proposed", NoSubject, Usual, "member", sentence("%v is asked for a configuration change: %s", node, reason)},
@@ -173,6 +183,9 @@ var eventKinds = [endOfKinds]eventKind{
 	ReadIndexed:   {"read-indexed", SubjectText, Usual, "client", sentence("%v noted its commit index %d as the read index of read request %s", node, index, subject)},
 	ReadConfirmed: {"read-confirmed", SubjectText, Usual, "client", sentence("%v confirmed read index %d of read request %s: %s", node, index, subject, reason)},
 
+	RanStatement: {"ran-statement", NoSubject, Minor, "", sentence("%v ran %s", node, reason)},
+	Answered:     {"answered", NoSubject, Usual, "client", sentence("%v: %s", node, reason)},
+
 	Queued: {"queued", SubjectLane, Usual, "", either(count,
 		sentence("%v queued the %s of Ready #%d for its %s, behind %d more", node, laneMessage, index, lane, count),
 		sentence("%v queued the %s of Ready #%d for its %s", node, laneMessage, index, lane))},
@@ -214,6 +227,19 @@ func started(e *Event) *say.Text {
 		return say.New("%v started with an empty disk; its log lists the members: %s", e.Node, Entries(int(e.Index)))
 	}
 	return say.New("%v started %s; last index %d", e.Node, e.Subject, e.Index)
+}
+
+// savedByProgram is the text of a SavedWAL event of another program. A recording does not have its fsync.
+func savedByProgram(e *Event) *say.Text {
+	switch isRecorded := e.Subject.(*Ready).Code == nil; {
+	case isRecorded:
+		return say.New("%v saved %s", e.Node, saved(e))
+	case e.Count == 0 && e.Reason == nil:
+		return say.New("%v called fsync for the WAL", e.Node)
+	case e.Synced:
+		return say.New("%v saved %s to the WAL, with fsync", e.Node, saved(e))
+	}
+	return say.New("%v saved %s to the WAL, without fsync", e.Node, saved(e))
 }
 
 func foreign(e *Event) any { return e.Subject.(*Ready).Foreign }

@@ -33,11 +33,13 @@ type member struct {
 	promised promises
 	// candidacy is its last election that began with an unsaved vote. It also outlives the process.
 	candidacy candidacy
+	// line is the statement of a stepped program that has run last, nil for other nodes.
+	line *view.Source
 	process
 }
 
-// Check checks the next step and returns its breaches, without Step and Source. Nodes in other processes are checked
-// there.
+// Check checks the next step and returns its breaches, without Step. Only those of a stepped program have a Source.
+// Nodes in other processes are checked there.
 func (c *Checker) Check(s *view.Step) []*view.Breach {
 	for i := range s.Events {
 		e := &s.Events[i]
@@ -59,8 +61,8 @@ func (c *Checker) Check(s *view.Step) []*view.Breach {
 	return found
 }
 
-// isUsualLoop reports whether a node runs in this process, and has one loop for the whole Ready.
-func isUsualLoop(n *view.Node) bool { return n.Unknown == 0 && !n.Remote && n.Threads == nil }
+// isUsualLoop reports whether a node runs in this process or is stepped by it, and has one loop for the whole Ready.
+func isUsualLoop(n *view.Node) bool { return !isRecorded(n) && !n.Remote && n.Threads == nil }
 
 // Overdue says that a node has had enough time for AdvanceEach, ApplyInOrder or ApplyConfChanges, or has run for this time without a
 // Tick. If the obligation is open, the next Check returns a breach.
@@ -109,7 +111,9 @@ func (m *member) event(s *view.Step, e *view.Event) {
 			m.elected(e.Term)
 		}
 	}
-	if m.rd != nil {
+	if m.rd != nil && m.stepped() {
+		m.eventOfProgram(s, e)
+	} else if m.rd != nil {
 		m.eventInReady(s, e)
 	}
 }
@@ -153,8 +157,10 @@ func (m *member) eventInReady(s *view.Step, e *view.Event) {
 	}
 }
 
-// recorded reports whether the node belongs to another program.
-func (m *member) recorded() bool { return m.now.Unknown != 0 }
+// recorded reports whether the node is in a recording of another program.
+func (m *member) recorded() bool { return isRecorded(m.now) }
+
+func isRecorded(n *view.Node) bool { return n.Unknown != 0 && !n.Unknown.Stepped() }
 
 // breach reports a breach in the current Ready.
 func (m *member) breach(o rule.Obligation, text *say.Text) { m.breachIn(m.rd.Number, o, text) }
@@ -162,6 +168,6 @@ func (m *member) breach(o rule.Obligation, text *say.Text) { m.breachIn(m.rd.Num
 func (m *member) breachIn(ready int, o rule.Obligation, text *say.Text) {
 	if !slices.Contains(m.reported, o) {
 		m.reported = append(m.reported, o)
-		m.checker.found = append(m.checker.found, &view.Breach{Obligation: o, Node: m.id, Ready: ready, Text: text})
+		m.checker.found = append(m.checker.found, &view.Breach{Obligation: o, Node: m.id, Ready: ready, Source: m.line, Text: text})
 	}
 }

@@ -46,6 +46,8 @@ type work struct {
 	hardUnsaved, voteUnsaved           bool
 	snapshotUnsaved, snapshotUnapplied bool
 	advanced                           bool
+	// commitUnsynced is set if a stepped program has only buffered the commit index of the Ready's snapshot.
+	commitUnsynced bool
 	// atAdvance is the node after Advance, if a ConfChange of the Ready was not applied then. It is nil in a recording.
 	atAdvance *view.Node
 	// lastEntry is the index of the last Applied event.
@@ -57,6 +59,8 @@ type promises struct {
 	vote                  *view.Message
 	index, term           uint64
 	voteReady, indexReady int
+	// voteLine and indexLine have sent them, in a stepped program.
+	voteLine, indexLine *view.Source
 }
 
 func (m *member) started(e *view.Event) {
@@ -70,8 +74,10 @@ func (m *member) started(e *view.Event) {
 	case e.Subject == view.StartAlone, e.Subject == view.StartToJoin: // it is a new member
 		m.promised = promises{}
 	case e.Index < p.index && e.KnowsLastIndex() && !n.Unknown.Has(view.FactLog):
+		m.line = p.indexLine
 		m.breachIn(p.indexReady, rule.KeepPromises, say.New("it acknowledged index %d, and restarted with a log that ends at %d", p.index, e.Index))
 	case v != nil && (n.Term < v.Term || n.Term == v.Term && n.Vote != v.To) && !n.Unknown.Has(view.FactTerm):
+		m.line = p.voteLine
 		m.breachIn(p.voteReady, rule.KeepPromises, say.New("it voted for %v in term %d, and restarted without this vote", v.To, v.Term))
 	}
 }
@@ -200,13 +206,14 @@ func (m *member) sent(e *view.Event) {
 		case x.Type == raftpb.MsgVote && m.voteUnsaved && !m.recorded():
 			m.candidacy = candidacy{request: x, ready: part.Number}
 		case x.Type == raftpb.MsgVoteResp:
-			m.promised.vote, m.promised.voteReady = x, part.Number
+			m.promised.vote, m.promised.voteReady, m.promised.voteLine = x, part.Number, m.line
 			if ordered && m.findWork(part.Number, func(w *work) bool { return w.voteUnsaved }) != nil {
 				m.breachIn(part.Number, rule.SaveBeforeSend, say.New("it sent its vote for %v before it saved the HardState", x.To))
 			}
 		case x.Type == raftpb.MsgAppResp:
 			if x.Term >= m.hard.Term && x.Index > m.promised.index { // a later leader may have replaced the entry
 				m.promised.index, m.promised.term, m.promised.indexReady = x.Index, x.Term, part.Number
+				m.promised.indexLine = m.line
 			}
 			// A restart uses a snapshot only up to the saved commit index.
 			what := func(w *work) *say.Text { return w.unsaved(x.Index, w.voteUnsaved || w.rd.Snapshot != nil) }
@@ -221,7 +228,7 @@ func (m *member) sent(e *view.Event) {
 // 10.2.1). But in raft 3.5 the only voter commits an entry at once, so the MsgApp also says that it is committed. etcd saves
 // first in this case (shouldWaitWALSync in server/etcdserver/raft.go).
 func (m *member) sentCommit(x *view.Message) {
-	savedEarlier := !m.recorded() && m.now.Saved() >= x.Commit // without Advance, raft returns saved entries again
+	savedEarlier := m.now.Unknown == 0 && m.now.Saved() >= x.Commit // without Advance, raft returns saved entries again
 	if what := m.unsaved(x.Commit, false); what != nil && !savedEarlier {
 		m.breach(rule.SaveBeforeSend, say.New("it sent %v the commit index %d before any node had saved %s", x.To, x.Commit, what))
 	}
@@ -258,7 +265,7 @@ func (m *member) appliedEntry(e *raftpb.Entry) {
 }
 
 func (m *member) tookSnapshot(index uint64) {
-	if index > m.applied && !m.recorded() {
+	if index > m.applied && m.now.Unknown == 0 {
 		m.breach(rule.SnapshotApplied, say.New("it took a snapshot at index %d, but had applied only index %d", index, m.applied))
 	}
 }
@@ -272,7 +279,7 @@ func (m *member) advance() {
 	if len(m.changes) > 0 && !m.recorded() {
 		m.atAdvance = m.now
 	}
-	if what := m.unsaved(^uint64(0), m.voteUnsaved || !m.recorded()); what != nil && m.showsSaves {
+	if what := m.unsaved(^uint64(0), m.voteUnsaved || m.now.Unknown == 0); what != nil && m.showsSaves {
 		m.breach(rule.SaveBeforeAdvance, say.New("it called Advance, but had not saved %s", what))
 	}
 	switch {
@@ -324,7 +331,7 @@ func (m *member) finished() {
 	if i := slices.IndexFunc(m.unsent, m.mustSend); i >= 0 {
 		m.breach(rule.SendAll, say.New("it did not send the %v to %v", m.unsent[i].Type, m.unsent[i].To))
 	}
-	if es := m.rd.CommittedEntries; len(es) > 0 && es[len(es)-1].Index > m.applied {
+	if es := m.rd.CommittedEntries; len(es) > 0 && es[len(es)-1].Index > m.applied && !m.stepped() {
 		m.breach(rule.ApplyInOrder, say.New("it did not apply the committed index %d", m.applied+1))
 	} else if len(m.changes) > 0 {
 		m.breach(rule.ApplyConfChanges, say.New("it did not call ApplyConfChange for %s", view.SayEntry(m.changes[0].entry)))

@@ -12,17 +12,17 @@ const (
 
 // Rows has the settings in the order in which a command prints them.
 var Rows = []*Row{
-	{Key: "nodes", Field: "Nodes", Default: 3, Min: 1, Max: view.MaxNodes, Doc: "number of nodes"},
-	{Key: "seed", Field: "Seed", Default: uint64(1), Doc: "determines all random choices"},
+	{Key: "nodes", Field: "Nodes", OfLab: true, Default: 3, Min: 1, Max: view.MaxNodes, Doc: "number of nodes"},
+	{Key: "seed", Field: "Seed", OfLab: true, Default: uint64(1), Doc: "determines all random choices"},
 	{Key: "election", Field: "Election", Raft: "ElectionTick", Default: 10, Min: 2, Max: MaxTicks, Doc: "raft's ElectionTick"},
 	{Key: "heartbeat", Field: "Heartbeat", Raft: "HeartbeatTick", Default: 1, Min: 1, Max: MaxTicks - 1, Below: "election", Doc: "raft's HeartbeatTick"},
 	{Key: "prevote", Field: "PreVote", Raft: "PreVote", Default: false, Doc: "raft's PreVote"},
 	{Key: "checkquorum", Field: "CheckQuorum", Raft: "CheckQuorum", Default: false, Doc: "raft's CheckQuorum"},
 	{Key: "snapshot", Field: "Snapshot", Default: 20, Min: 1, Max: MaxEntries, Doc: "applied entries between two snapshots"},
 	{Key: "catchup", Field: "CatchUp", Default: 5, Max: MaxEntries, Doc: "entries before a snapshot that stay in the log"},
-	{Key: "delay", Field: "Delay", Default: 0, Max: MaxTicks, Doc: "delay of messages, in ticks"},
+	{Key: "delay", Field: "Delay", OfLab: true, Default: 0, Max: MaxTicks, Doc: "delay of messages, in ticks"},
 	{Key: "index", Field: "Index", Usage: "INDEX", Min: 1, Max: MaxEntries, Doc: "index of the snapshot from which the nodes start"},
-	{Key: "names", Field: "Names", Usage: "alpha,beta", Doc: "names of nodes 1, 2 and so on, for commands and the screen"},
+	{Key: "names", Field: "Names", OfLab: true, Usage: "alpha,beta", Doc: "names of nodes 1, 2 and so on, for commands and the screen"},
 	{Key: "voters", Field: "Voters", Usage: "1,2", Doc: "voters in the snapshot from which the nodes start"},
 	{Key: "learners", Field: "Learners", Usage: "3", Doc: "learners in the snapshot from which the nodes start"},
 	{Key: "msgsize", Field: "MessageSize", Raft: "MaxSizePerMsg", Default: 1 << 20, Max: MaxBytes,

@@ -27,6 +27,8 @@ type Row struct {
 	Choices []string
 	// Since is the first version of raft that allows another value than zero.
 	Since view.RaftVersion
+	// OfLab is set if the setting also holds for a user's program, which decides the others itself.
+	OfLab bool
 	Doc   say.Word
 }
 

@@ -1,0 +1,42 @@
+package command
+
+import (
+	"reflect"
+
+	"raftviz/cluster/say"
+)
+
+// programUse says whether a command works if the nodes are processes of a user's program. Each value but the first is a reason
+// why it does not.
+type programUse uint8
+
+const (
+	withPrograms programUse = iota + 1
+	needsDisk
+	needsOwnNode
+	needsRequest
+	needsReplays
+	needsOtherCluster
+)
+
+var programRefusals = map[programUse]say.Word{
+	needsDisk:         "raftviz does not know the files of a program",
+	needsOwnNode:      "this needs raftviz's own node, and a program does only what its source says",
+	needsRequest:      "raftexample's REST API has no request for this",
+	needsReplays:      "this replays raftviz's own nodes, and not a program",
+	needsOtherCluster: "this needs a live cluster or a lab from data directories, and not a program",
+}
+
+// CheckProgram returns an error if the command does not work with a user's program.
+func (c Command) CheckProgram() error {
+	c = c.Whole()
+	if c.Spec.programs != withPrograms {
+		return say.Errorf("%s: %s", c.Spec.Name, programRefusals[c.Spec.programs])
+	}
+	for _, p := range c.Spec.Params {
+		if value := c.Args[p.key()]; p.programs != 0 && value != nil && !reflect.ValueOf(value).IsZero() {
+			return say.Errorf(`%s: "%s" is not possible here; %s`, c.Spec.Name, p.key(), programRefusals[p.programs])
+		}
+	}
+	return nil
+}

@@ -1,0 +1,126 @@
+package debuggee
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"net/url"
+	"slices"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// Call is an HTTP request of the lab.
+type Call struct {
+	// Request is nil for a change of the members.
+	Request *view.Request
+	// Waits is set for a put with WaitParameter.
+	Waits bool
+	wire.Response
+	http wire.Request
+}
+
+// Succeeded reports whether the program has done what was asked. A key without a value is no failure.
+func (c *Call) Succeeded() bool {
+	return c.Status/100 == 2 || c.Status == 404 && c.http.Method == "GET"
+}
+
+// Say returns the request with its answer.
+func (c *Call) Say() *say.Text {
+	const maxColumns = 100
+	request := say.Cut(c.http.Method+" "+c.http.Target, maxColumns)
+	body := say.Cut(say.Printable(strings.TrimSpace(c.Body)), maxColumns)
+	switch {
+	case c.Status == 0:
+		return say.New("%s has failed: %s", request, body)
+	case c.Succeeded() || c.Body == "":
+		return say.New("%s gets %d", request, c.Status)
+	}
+	return say.New("%s gets %d: %s", request, c.Status, body)
+}
+
+// clients has the lab's requests to a process.
+type clients struct {
+	calls         int
+	open, settled []*Call
+	// unseen has the puts and the reads that have not reached raft. asking is the request of the current command, or nil.
+	unseen []*view.Request
+	asking *view.Request
+}
+
+// Ask sends a put, a read or a get. A put that waits is answered after its commit.
+func (p *Process) Ask(r *view.Request, waits bool) {
+	c := &Call{Request: r, Waits: waits, http: wire.Request{Method: "GET", Target: "/" + url.PathEscape(r.Key)}}
+	switch r.Kind {
+	case view.PutRequest:
+		c.http.Method, c.http.Body = "PUT", r.Value
+	case view.ReadRequest:
+		c.http.Target += "?" + ReadParameter
+	}
+	if waits {
+		c.http.Target += "?" + WaitParameter
+	}
+	if r.Kind != view.GetRequest {
+		p.unseen = append(p.unseen, r)
+	}
+	p.send(c)
+}
+
+// AskForChange asks to add a voter, or to remove a member.
+func (p *Process) AskForChange(change raftpb.ConfChangeSingle) {
+	c := &Call{http: wire.Request{Method: "DELETE", Target: fmt.Sprint("/", change.NodeID)}}
+	if change.Type == raftpb.ConfChangeAddNode {
+		c.http.Method, c.http.Body = "POST", p.URL(view.NodeID(change.NodeID))
+	}
+	p.send(c)
+}
+
+func (p *Process) send(c *Call) {
+	p.calls++
+	c.http.Number = p.calls
+	p.open, p.asking = append(p.open, c), c.Request
+	p.Do(wire.Command{Kind: wire.Ask, Request: &c.http})
+	p.asking = nil
+}
+
+func (cs *clients) answered(r *wire.Response) {
+	i := slices.IndexFunc(cs.open, func(c *Call) bool { return c.http.Number == r.Number })
+	c := cs.open[i]
+	c.Response = *r
+	cs.open, cs.settled = slices.Delete(cs.open, i, i+1), append(cs.settled, c)
+	if mayStillPropose := c.Succeeded() && c.http.Method == "PUT"; !mayStillPropose {
+		cs.claim(func(r *view.Request) bool { return r == c.Request })
+	}
+}
+
+// Answers returns the calls that have got their answers since its last call, in the order of the requests.
+func (cs *clients) Answers() (all []*Call) {
+	all, cs.settled = cs.settled, nil
+	slices.SortFunc(all, func(a, b *Call) int { return cmp.Compare(a.Number, b.Number) })
+	return all
+}
+
+// claim removes the oldest unseen request that fits, and returns it. It returns nil if none does.
+func (cs *clients) claim(fits func(*view.Request) bool) (r *view.Request) {
+	if i := slices.IndexFunc(cs.unseen, fits); i >= 0 {
+		r = cs.unseen[i]
+		cs.unseen = slices.Delete(cs.unseen, i, i+1)
+	}
+	return r
+}
+
+// claimCause returns the request for which the program calls raft with some data, nil if that is not known. It is the one
+// that the program has just got, or else a put whose key and value are in the data.
+func (cs *clients) claimCause(kind view.RequestKind, data []byte) *view.Request {
+	if r := cs.claim(func(r *view.Request) bool { return r == cs.asking && r.Kind == kind }); r != nil || kind != view.PutRequest {
+		return r
+	}
+	return cs.claim(func(r *view.Request) bool {
+		return r.Kind == kind && bytes.Contains(data, []byte(r.Key)) && bytes.Contains(data, []byte(r.Value))
+	})
+}

@@ -1,0 +1,67 @@
+package debuggee
+
+import (
+	"encoding/json"
+	"maps"
+	"slices"
+
+	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// Cluster has what the processes of one lab share.
+type Cluster struct {
+	*Program
+	Host
+	labels labels
+	// sent has the messages in flight as their senders have made them, by their numbers.
+	sent map[int]json.RawMessage
+}
+
+// NewCluster returns a cluster without processes. The caller must close it.
+func NewCluster(p *Program) (*Cluster, error) {
+	host, err := p.NewHost()
+	if err != nil {
+		return nil, err
+	}
+	return &Cluster{Program: p, Host: host, labels: newLabels(), sent: map[int]json.RawMessage{}}, nil
+}
+
+// Launch starts a process, and waits until its loop waits for a Ready. If it does not get there, the result has an Err.
+func (c *Cluster) Launch(place Place) (*Process, error) {
+	pipe, err := c.Start(place)
+	if err != nil {
+		return nil, err
+	}
+	p := &Process{Cluster: c, pipe: pipe, proposed: map[string][][]byte{}}
+	p.Do(wire.Command{Kind: wire.Start})
+	switch start := p.Peek(); {
+	case p.err != nil:
+	case start == nil || start.Kind != wire.Start:
+		p.end(say.Errorf("it has not called raft.StartNode or raft.RestartNode in time"))
+	case !p.has(wire.Paused):
+		p.end(say.Errorf("it has not reached its Ready loop at %s:%d in time", c.File, c.Waits))
+	case start.Config.ID != uint64(place.ID):
+		p.end(say.Errorf("it has started raft with the ID %d; pass it {id}", start.Config.ID))
+	}
+	return p, nil
+}
+
+// Keep keeps the original of a message until its delivery.
+func (c *Cluster) Keep(number int, s *wire.Sent) { c.sent[number] = s.Raw }
+
+// Duplicate gives the copy of a message the same original.
+func (c *Cluster) Duplicate(original, duplicate int) { c.sent[duplicate] = c.sent[original] }
+
+// Forget drops the originals of messages that are no longer in flight, once they are the majority.
+func (c *Cluster) Forget(inFlight []view.InFlight) {
+	if len(c.sent) <= 2*len(inFlight) {
+		return
+	}
+	numbers := slices.Sorted(slices.Values(say.Each(inFlight, func(m view.InFlight) int { return m.ID })))
+	maps.DeleteFunc(c.sent, func(number int, _ json.RawMessage) bool {
+		_, isInFlight := slices.BinarySearch(numbers, number)
+		return !isInFlight
+	})
+}

@@ -1,0 +1,124 @@
+package debuggee
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// Process is the running program of one node.
+type Process struct {
+	*Cluster
+	pipe Pipe
+	err  error
+	// notes are those that the node has not read yet.
+	notes []*wire.Note
+	// line is the next statement of the loop, 0 while it waits for a Ready. isRunning is set if that line has begun.
+	line        int
+	isRunning   bool
+	isDismissed bool
+
+	clients
+	// proposed has the labels of the proposals that are not in a log or a Ready yet, by their real data, oldest first.
+	proposed map[string][][]byte
+}
+
+// Do runs a command. It does nothing after the end of the process.
+func (p *Process) Do(c wire.Command) {
+	if p.err != nil {
+		return
+	}
+	var notes []*wire.Note
+	notes, p.err = p.pipe.Exchange(c)
+	for _, n := range notes {
+		switch n.Kind {
+		case wire.Unsupported:
+			p.err = Unsupported(n.Text)
+			continue
+		case wire.Answer:
+			p.answered(n.Response)
+			continue
+		case wire.Paused:
+			p.line, p.isRunning = n.Line, false
+		}
+		p.label(n)
+		p.notes = append(p.notes, n)
+	}
+}
+
+// Run gives the loop its next Ready, or runs its next statement. It returns a *StillRunning if that does not end in time.
+// The next call then waits for it again.
+func (p *Process) Run() error {
+	kind := wire.Resume
+	if p.isRunning {
+		kind = wire.Wait
+	} else if p.line == 0 {
+		kind = wire.Take
+	}
+	p.isRunning = true
+	switch p.Do(wire.Command{Kind: kind}); {
+	case !p.isRunning || p.err != nil:
+		return nil
+	case p.line == 0:
+		return &StillRunning{say.New("still running another case of the select at %s:%d", p.File, p.Waits)}
+	}
+	return &StillRunning{say.New("still running %s:%d", p.File, p.line)}
+}
+
+// Deliver gives a message to the program's transport. It returns false if that refuses the sender as a removed member.
+func (p *Process) Deliver(m *view.Message) bool {
+	var original raftpb.Message
+	if m.Type == raftpb.MsgProp && json.Unmarshal(p.sent[m.ID], &original) == nil {
+		for i := range min(len(original.Entries), len(m.Entries)) {
+			p.expect(original.Entries[i].Data, m.Entries[i].Data)
+		}
+	}
+	p.Do(wire.Command{Kind: wire.Step, Peer: uint64(m.From), Message: p.sent[m.ID]})
+	return !p.has(wire.Reject)
+}
+
+// Dismiss tells the program's transport once that the others have removed this member.
+func (p *Process) Dismiss() {
+	if !p.isDismissed {
+		p.isDismissed = true
+		p.Do(wire.Command{Kind: wire.Dismiss})
+	}
+}
+
+func (p *Process) has(kind wire.Kind) bool {
+	return slices.ContainsFunc(p.notes, func(n *wire.Note) bool { return n.Kind == kind })
+}
+
+// Peek returns the oldest unread note, nil for none.
+func (p *Process) Peek() *wire.Note {
+	if len(p.notes) == 0 {
+		return nil
+	}
+	return p.notes[0]
+}
+
+// Next is Peek, but it marks the note as read.
+func (p *Process) Next() *wire.Note {
+	n := p.Peek()
+	if n != nil {
+		p.notes = p.notes[1:]
+	}
+	return n
+}
+
+// Err returns why the process has ended, nil while it runs.
+func (p *Process) Err() error { return p.err }
+
+// Kill ends the process with SIGKILL.
+func (p *Process) Kill() { p.end(say.Errorf("it was killed")) }
+
+func (p *Process) end(why error) {
+	p.pipe.Kill()
+	p.err = cmp.Or(p.err, why)
+}

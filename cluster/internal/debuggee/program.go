@@ -1,0 +1,104 @@
+// Package debuggee is what a lab knows about a user's program and its processes. It starts no process and reads no clock:
+// package debug does that, and only the command line calls it.
+//
+// A Process passes the lab's commands on, and keeps the notes that come back. Package node turns these into events.
+package debuggee
+
+import (
+	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// These are the parameters of a put that waits for its commit, and of a linearizable read.
+const (
+	WaitParameter = "wait=commit"
+	ReadParameter = "consistency=linearizable"
+)
+
+// Source is what the build has found in a program. It is immutable.
+type Source struct {
+	// Files has the texts of the user's Go files, by their paths from the working directory.
+	Files map[string]*string
+	// File has the Ready loop, which receives a Ready in the line Waits.
+	File  string
+	Waits int
+	Raft  view.RaftVersion
+	// KnowsWait and KnowsRead are set if the source names WaitParameter and ReadParameter.
+	KnowsWait, KnowsRead bool
+}
+
+// Program is one build of a user's program.
+type Program struct {
+	Source
+	// Name is its folder as the user has written it. Arguments are the user's own ones for it.
+	Name      string
+	Arguments []string
+	// NewHost prepares the processes of a new cluster.
+	NewHost func() (Host, error)
+	// Edited returns one of the Files whose text has changed since the build, "" for none. It is safe to call at any time.
+	Edited func() string
+	// Rebuild builds the same folder again. It calls check regularly, and ends with its error.
+	Rebuild func(check func() error) (*Program, error)
+}
+
+// Host starts the processes of one cluster.
+type Host interface {
+	Start(Place) (Pipe, error)
+	URL(view.NodeID) string
+	Close() error
+}
+
+// Place decides the arguments of a process. The process gets the URLs of the nodes up to LastPeer.
+type Place struct {
+	ID, LastPeer view.NodeID
+	Joins        bool
+}
+
+// Pipe leads to a process.
+type Pipe interface {
+	// Exchange sends a command, and returns the notes up to its end. After an error the process has ended, and the notes are
+	// its last ones.
+	Exchange(wire.Command) ([]*wire.Note, error)
+	// Kill ends the process with SIGKILL, and waits for that. It can be called again.
+	Kill()
+}
+
+// Exit is the error for a process that has ended by itself.
+type Exit struct {
+	// Status is like "exit status 1". IsClean is set for status 0, and IsUsage if the program has refused its flags.
+	Status           string
+	IsClean, IsUsage bool
+	// Panic is the message of a panic, or "". Place is its innermost frame in the user's files, or nil.
+	Panic    string
+	Place    *view.Source
+	LastLine string
+}
+
+func (e *Exit) Error() string           { return e.Say().String() }
+func (e *Exit) In(p say.Printer) string { return e.Say().In(p) }
+
+// Say returns the end of the process as a part of a sentence.
+func (e *Exit) Say() *say.Text {
+	switch {
+	case e.Panic != "" && e.Place != nil:
+		return say.New("%s (%s)", e.Panic, e.Place.String())
+	case e.Panic != "":
+		return say.New("%s", e.Panic)
+	case e.IsUsage:
+		return say.New("%s; give the program's flags after --, with {id}, {port} and {peers}", e.LastLine)
+	case e.LastLine == "":
+		return say.New("the program ended with %s", e.Status)
+	}
+	return say.New("the program ended with %s; its last output is: %s", e.Status, e.LastLine)
+}
+
+// StillRunning is the error for a statement that has not ended in time.
+type StillRunning struct{ *say.Text }
+
+func (e *StillRunning) Error() string { return e.String() }
+
+// Unsupported returns the error for a program that uses something that raftviz cannot step.
+func Unsupported(what any) error {
+	return say.Errorf("the program uses %s, which raftviz cannot step; the recorder in docs/open.md can show its Readies afterwards", what)
+}

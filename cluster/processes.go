@@ -1,0 +1,243 @@
+package cluster
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"reflect"
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/disk"
+	"raftviz/cluster/internal/debuggee"
+	"raftviz/cluster/internal/setting"
+	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/node"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// processes is the mode of a Lab in virtual time whose nodes are processes of a user's program.
+type processes struct {
+	virtualTime
+	cluster *debuggee.Cluster
+	// asked are the settings of the command "cluster". The Lab's own also have the program's raft.Config.
+	asked Settings
+	// places has the arguments of each node's first start, with which it also restarts.
+	places map[view.NodeID]debuggee.Place
+}
+
+// stepped is the process of a member that is up.
+type stepped struct {
+	*debuggee.Process
+	// outbox has the messages that the network has not got yet.
+	outbox []*view.Message
+	// answeredEarly has the IDs of the puts that have got their 204, and whose commit has not been seen.
+	answeredEarly map[uint64]bool
+	// finished is the index up to which the entries of such puts were looked for.
+	finished uint64
+}
+
+// NewOfProgram starts a cluster in virtual time with a process of a program for each node. Only package debug has programs.
+func NewOfProgram(s Settings, p *debuggee.Program) (*Lab, error) {
+	if err := cmp.Or(s.Validate(), s.checkForProgram()); err != nil {
+		return nil, err
+	}
+	c, err := debuggee.NewCluster(p)
+	if err != nil {
+		return nil, err
+	}
+	l := newLab(s, disk.InMemory(disk.Contents{Nodes: s.Nodes})) // it stays empty
+	l.processes = &processes{virtualTime{Lab: l}, c, s, map[view.NodeID]debuggee.Place{}}
+	l.mode, l.skipsPastFiles = l.processes, true
+	if err := l.start(); err != nil {
+		return nil, err
+	}
+	return l, nil
+}
+
+// Program returns the argument of NewOfProgram, nil for another cluster. It is safe to call at any time.
+func (l *Lab) Program() *debuggee.Program {
+	if l.processes == nil {
+		return nil
+	}
+	return l.processes.cluster.Program
+}
+
+// checkForProgram returns an error for a setting that a program decides itself.
+func (s Settings) checkForProgram() error {
+	for _, r := range setting.Rows {
+		if !r.OfLab && !reflect.DeepEqual(r.In(&s).Interface(), r.In(&defaults).Interface()) {
+			return say.Errorf("cluster: the program decides %s itself; change it in its source or its flags", r.Key)
+		}
+	}
+	return nil
+}
+
+// adopt takes raft's settings from the first process.
+func (l *processes) adopt(c *wire.Config) {
+	s := &l.settings
+	s.Election, s.Heartbeat, s.PreVote, s.CheckQuorum = c.ElectionTick, c.HeartbeatTick, c.PreVote, c.CheckQuorum
+	s.MessageSize, s.Uncommitted, s.CommittedSize = c.MaxSizePerMsg, c.MaxUncommittedEntriesSize, c.MaxCommittedSizePerReady
+	s.Inflight, s.InflightBytes = c.MaxInflightMsgs, c.MaxInflightBytes
+	s.NoForwarding, s.StepDown, s.NoValidation = c.DisableProposalForwarding, c.StepDownOnRemoval, c.DisableConfChangeValidation
+	s.Raft = view.Versions{l.cluster.Raft}
+	if c.LeaseReads {
+		s.ReadOnly = "lease"
+	}
+	l.recorder.safety, l.recorder.timing = newChecker(*s), s.timing()
+	l.recorder.timing.First = l.first
+}
+
+// launch starts the process of a node. If it does not start, that is an error in step 0, and later a node that stays down.
+func (l *processes) launch(id view.NodeID) error {
+	m, isFirstStep := l.ensureMember(id), l.recorder.steps == 0
+	if _, hasRun := l.places[id]; !hasRun {
+		last := max(l.members[len(l.members)-1].id, slices.Max(l.first))
+		l.places[id] = debuggee.Place{ID: id, LastPeer: last, Joins: !isFirstStep}
+	}
+	p, err := l.cluster.Launch(l.places[id])
+	switch {
+	case err != nil:
+		return err
+	case p.Err() != nil && isFirstStep:
+		return say.Errorf("%v does not start: %w", id, p.Err())
+	case p.Err() != nil:
+		l.failedToLaunch(m, p)
+		return nil
+	}
+	start := p.Peek()
+	if isFirstStep && id == l.first[0] {
+		l.adopt(start.Config)
+	}
+	m.stepped = &stepped{Process: p, answeredEarly: map[uint64]bool{}}
+	stored := disk.Recovered{Hard: start.Hard, Entries: start.Entries}
+	stored.Snapshot.Metadata = raftpb.SnapshotMetadata{Term: start.Term, Index: start.Index}
+	n, err := node.Start(l.config(id), l.dir.Closed(id), stored, l.first) // it bootstraps only if the program has
+	if err == nil {
+		err = l.started(id, n, beginning{how: view.StartRecorded})
+	}
+	if err != nil {
+		l.disconnect(id)
+		return err
+	}
+	l.updateMember(m, nil)
+	return nil
+}
+
+func (l *processes) failedToLaunch(m *member, p *debuggee.Process) {
+	l.stopped(m, p.Err())
+	for note := p.Next(); note != nil; note = p.Next() {
+		if note.Kind == wire.Output {
+			l.recorder.emit(view.Event{Kind: view.Logged, Node: m.id, Reason: say.New("%s", note.Text)})
+		}
+	}
+}
+
+func (l *processes) configure(c *node.Config) {
+	p := l.members.get(c.ID).stepped
+	c.Process = p.Process
+	// A lost message is reported to its sender, so the node must first have read all its notes.
+	c.Send = func(ms []*view.Message) { p.outbox = append(p.outbox, ms...) }
+}
+
+func (l *processes) disconnect(id view.NodeID) {
+	if m := l.members.get(id); m.stepped != nil {
+		m.stepped.Kill()
+		m.stepped = nil
+	}
+}
+
+// update is Lab.updateMember for a process.
+func (l *processes) update(m *member, failure error) {
+	failure = cmp.Or(failure, m.node.Follow())
+	l.refresh(m)
+	l.readAnswers(m)
+	outbox := m.stepped.outbox
+	m.stepped.outbox = nil
+	if l.send(m, outbox); failure != nil && m.node != nil {
+		l.stopped(m, failure)
+	}
+}
+
+// stopped records the end of a process that no command has killed.
+func (l *processes) stopped(m *member, why error) {
+	if errors.Is(why, context.Canceled) {
+		l.recorder.machineError = why
+	}
+	reason := say.OfError(why)
+	exit, hasExited := errors.AsType[*debuggee.Exit](why)
+	if hasExited {
+		reason = exit.Say()
+	}
+	if hasExited && exit.IsClean && m.removed {
+		l.recorder.emit(view.StoppedEvent(m.id, view.StoppedByRemoval, reason))
+		l.down(m, nil)
+		m.now.Disk.Closed = true
+		return
+	}
+	l.recorder.emit(view.StoppedEvent(m.id, view.StoppedByFailure, reason))
+	l.down(m, reason)
+}
+
+// downProcess returns a node whose process has ended. Only a restart shows what its files have. Until then it keeps its last
+// values, which are marked as unknown.
+func downProcess(last *view.Node) view.Node {
+	const unknown = view.FactTerm | view.FactLog | view.FactCommit | view.FactConfig |
+		view.FactApplied | view.FactDisk | view.FactStore | view.FactStages
+	return view.Node{
+		ID: last.ID, Raft: last.Raft, Unknown: unknown, Term: last.Term, Vote: last.Vote, Commit: last.Commit,
+		Log: cmp.Or(last.Log, view.NewLog(0, 0)), Config: cmp.Or(last.Config, &view.Config{}), Disk: new(*cmp.Or(last.Disk, &view.Disk{})),
+	}
+}
+
+// runLoop lets a program take its Ready or run its next statement. It makes no step while that still runs.
+func (l *processes) runLoop(m *member) error {
+	if err := m.stepped.Run(); err != nil {
+		return say.Errorf(`%v is %w; the next step waits for it again, and "crash %d" ends it`, m.id, err, m.id)
+	}
+	if m.now.Ready == nil {
+		return l.done(m, nil, view.Step{Kind: view.KindTake})
+	}
+	l.updateMember(m, m.node.RunStage())
+	return l.record(view.Step{Kind: view.KindStage, Stage: stageOf(l.recorder.events), Node: m.id})
+}
+
+var stagesOfEvents = map[view.EventKind]view.Stage{
+	view.SavedSnapshot: view.SaveSnapshot, view.SavedWAL: view.SaveWAL, view.AppliedSnapshot: view.ApplySnapshot,
+	view.AppendedStorage: view.AppendStorage, view.Sent: view.Send, view.TriggeredSnapshot: view.TriggerSnapshot,
+	view.Advanced: view.Advance,
+}
+
+// stageOf returns the first stage whose work a statement has done, NoStage for none.
+func stageOf(events []view.Event) view.Stage {
+	return cmp.Or(say.Each(events, func(e view.Event) view.Stage { return stagesOfEvents[e.Kind] })...)
+}
+
+// deliver gives a message to the program, which usually passes it to raft.
+func (l *processes) deliver(i int) error {
+	msg := l.net.InFlight()[i].Message
+	to := l.memberUp(msg.To)
+	if to == nil || to.stepped.Deliver(msg) {
+		return l.virtualTime.deliver(i)
+	}
+	l.net.Remove(i)
+	l.lost(msg, say.New("%v rejects the messages of removed members", msg.To), false)
+	l.updateMember(to, nil)
+	if from := l.memberUp(msg.From); from != nil {
+		from.removed = true
+		from.stepped.Dismiss()
+		l.updateMember(from, nil)
+	}
+	return l.record(view.Step{Kind: view.KindDeliver, Node: msg.To, Message: msg})
+}
+
+func (l *processes) beforeStep() {
+	for _, e := range l.recorder.events {
+		if e.Kind == view.Duplicated {
+			l.cluster.Duplicate(e.Subject.(*view.Message).ID, int(e.Count))
+		}
+	}
+	l.cluster.Forget(l.net.InFlight())
+}

@@ -1,0 +1,96 @@
+package cluster
+
+import (
+	"raftviz/cluster/internal/debuggee"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// This file has the requests of clients to a user's program. Only the program's answers end them.
+
+// request sends a put, a read or a get, and records a step. wantsCommit is set for a put that is to wait, if the program can.
+func (l *processes) request(m *member, r *view.Request, wantsCommit bool) error {
+	if r.Kind != view.GetRequest {
+		l.requests.add(r)
+	}
+	m.stepped.Ask(r, wantsCommit && l.cluster.KnowsWait)
+	if l.updateMember(m, nil); len(l.recorder.events) == 0 { // a get has no event before its answer
+		l.recorder.emit(view.Event{Kind: view.Answered, Node: m.id, Reason: say.New("%s has no answer yet", r)})
+	}
+	return l.record(view.Step{Kind: view.KindRequest, Node: m.id})
+}
+
+func (l *processes) read(m *member, key string) error {
+	if !l.cluster.KnowsRead {
+		return say.Errorf(`read: the program's source does not name the parameter %s; "get" sends a plain GET`, debuggee.ReadParameter)
+	}
+	return l.request(m, l.newRequest(view.ReadRequest, m, key, ""), false)
+}
+
+// readAnswers records the answers that a process has given.
+func (l *processes) readAnswers(m *member) {
+	for _, c := range m.stepped.Answers() {
+		switch r := c.Request; {
+		case !c.Succeeded() && (r == nil || r.Kind == view.GetRequest):
+			l.recorder.emit(view.Event{Kind: view.Refused, Node: m.id, Reason: c.Say()})
+		case !c.Succeeded():
+			l.abandon(c.Say(), func(other *view.Request) bool { return other == r })
+		case r == nil:
+			l.recorder.emit(view.Event{Kind: view.Answered, Node: m.id, Reason: c.Say()})
+		case r.Kind == view.PutRequest:
+			l.putAnswered(m, c)
+		default:
+			l.valueAnswered(m, c)
+		}
+	}
+	l.endEarlyPuts(m)
+}
+
+func (l *processes) valueAnswered(m *member, c *debuggee.Call) {
+	const notFound = 404
+	answer, kind := *c.Request, view.Got
+	if answer.Found = c.Status != notFound; answer.Found {
+		answer.Value = c.Body
+	}
+	if answer.Kind == view.ReadRequest {
+		kind = view.Acknowledged
+		l.requests.remove(c.Request)
+	}
+	l.recorder.emit(view.Event{Kind: kind, Node: m.id, Subject: &answer, Reason: c.Say()})
+}
+
+// putAnswered acknowledges a put that has asked to wait for its commit. The answer to a plain put promises nothing.
+func (l *processes) putAnswered(m *member, c *debuggee.Call) {
+	r := c.Request
+	entry := l.cluster.EntryOf(r, m.now.Log)
+	if isCommitted := entry != nil && entry.Index <= m.now.Commit; c.Waits || isCommitted && entry.Index <= m.now.Saved() {
+		l.acknowledge(m, r, c.Say())
+		return
+	}
+	if r.Step == l.Len() { // no step has the request yet
+		r.NoWait = true
+	}
+	m.stepped.answeredEarly[r.ID] = true
+	l.recorder.emit(view.Event{Kind: view.Answered, Node: m.id, Reason: say.New("%s, before its commit", c.Say())})
+}
+
+// endEarlyPuts ends the plain puts that raft has returned as committed, once the program has called Advance.
+func (l *processes) endEarlyPuts(m *member) {
+	p, log := m.stepped, m.now.Log
+	for index := max(p.finished+1, log.First()); index <= min(m.now.Applied, log.Last()); index++ {
+		if id := debuggee.RequestOf(log.Entry(index)); p.answeredEarly[id] {
+			delete(p.answeredEarly, id)
+			l.acknowledge(m, l.requests.find(id), say.New("%v has finished the Ready that commits it", m.id))
+		}
+	}
+	p.finished = m.now.Applied
+}
+
+func (l *processes) acknowledge(m *member, r *view.Request, how *say.Text) {
+	e := view.Event{Kind: view.Acknowledged, Node: m.id, Subject: r, Reason: how}
+	if entry := l.cluster.EntryOf(r, m.now.Log); entry != nil {
+		e.Term, e.Index = entry.Term, entry.Index
+	}
+	l.recorder.emit(e)
+	l.requests.remove(r)
+}

@@ -1,0 +1,115 @@
+package session
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/kballard/go-shellquote"
+
+	"raftviz/cluster"
+	"raftviz/cluster/command"
+	"raftviz/cluster/internal/debuggee"
+	"raftviz/cluster/internal/setting"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// This file has what differs in a session whose nodes are processes of a user's program.
+
+// maxProgramBranches is low, because each branch keeps its processes.
+const maxProgramBranches = 20
+
+// OfProgram is New for a session in which each cluster runs a program. Only package debug has programs.
+func OfProgram(p *debuggee.Program) *Session {
+	s := New("")
+	s.program = p
+	return s
+}
+
+// newLab starts a cluster. dir has the files of raftviz's own nodes.
+func (s *Session) newLab(settings cluster.Settings, dir string) (*cluster.Lab, error) {
+	if s.program != nil {
+		return cluster.NewOfProgram(settings, s.program)
+	}
+	return cluster.New(settings, dir)
+}
+
+// checkProgram returns an error if a command does not work with the session's program.
+func (s *Session) checkProgram(c command.Command) error {
+	if s.program == nil {
+		return nil
+	}
+	return c.CheckProgram()
+}
+
+// canTry reports whether a command may replay the branch only to see what would happen. A program is not started for that.
+func (b *branch) canTry() bool { return b.checkReplayable("") == nil && b.lab.Program() == nil }
+
+// setup returns the command that starts the branch's cluster. It leaves out the settings that a program decides.
+func (b *branch) setup() string {
+	if b.lab.Program() == nil {
+		return command.Setup(b.lab.Settings()).Full()
+	}
+	return command.Setup(b.ownSettings()).String()
+}
+
+// ownSettings returns the settings that do not come from the branch's program.
+func (b *branch) ownSettings() cluster.Settings {
+	all, own := b.lab.Settings(), cluster.Defaults()
+	for _, r := range setting.Rows {
+		if r.OfLab {
+			r.In(&own).Set(r.In(&all))
+		}
+	}
+	return own
+}
+
+// savedHeader returns the comments above a saved session. raftviz never reads the program from them.
+func (s *Session) savedHeader(path string) string {
+	p := s.current.lab.Program()
+	if p == nil {
+		return s.header
+	}
+	words := []string{"raftviz", "debug", "--run", path, p.Name}
+	if len(p.Arguments) > 0 {
+		words = slices.Concat(words, []string{"--"}, p.Arguments)
+	}
+	return fmt.Sprintf("# The nodes of this session are a program. To replay it: %s\n", say.Printable(shellquote.Join(words...)))
+}
+
+// checkSameSteps returns an error if the replay of a program differs from its run, from a step on.
+func (b *branch) checkSameSteps(run *branch, from int) error {
+	if b.lab.Program() == nil {
+		return nil
+	}
+	for i := max(from, b.lab.Oldest(), run.lab.Oldest()); i < min(b.lab.Len(), run.lab.Len()); i++ {
+		if was, now := firstDifference(run.lab.Step(i), b.lab.Step(i)); was != nil {
+			return say.Errorf(`the program does not repeat its run: step %d had "%s", and now has "%s"; you can still look at each step`, i, was, now)
+		}
+	}
+	return nil
+}
+
+// firstDifference returns the first events in which two steps differ, nil if there are none. Output does not count.
+func firstDifference(a, b *view.Step) (inA, inB say.Sayer) {
+	as, bs := deedsOf(a), deedsOf(b)
+	for i := range min(len(as), len(bs)) {
+		if say.English(as[i]) != say.English(bs[i]) {
+			return as[i], bs[i]
+		}
+	}
+	return nil, nil
+}
+
+func deedsOf(s *view.Step) (all []say.Sayer) {
+	for _, e := range s.Events {
+		if !isOutput(e) {
+			all = append(all, e)
+		}
+	}
+	return append(all, nothingMore)
+}
+
+const nothingMore say.Word = "nothing more"
+
+func isOutput(e view.Event) bool { return e.Kind == view.Logged || e.Kind == view.Raft }
