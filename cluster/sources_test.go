@@ -46,7 +46,7 @@ func TestNodeLeavesPrivateFieldsAndNewerVersionsToPackageRaw(t *testing.T) {
 }
 
 // wallClockPackages may use the wall clock. The lab does not import them.
-var wallClockPackages = []string{"live", "api", "watch", "evidence", "recorder", "program/smallnode"}
+var wallClockPackages = []string{"live", "api", "watch", "evidence", "recorder", "debug", "program/smallnode"}
 
 // timeFormats are the only files of the lab that may import time. They must not read the clock or wait.
 var timeFormats = []string{"walltime/walltime.go", "program/internal/interp/timers.go"}

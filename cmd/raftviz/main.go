@@ -63,6 +63,9 @@ func hasScreen(c *cobra.Command) bool {
 	if c.Flags().Changed("headless") {
 		return false
 	}
+	if c.Name() == "debug" {
+		return !c.Flags().Changed("run")
+	}
 	return c == c.Root() || slices.Contains([]string{"live", "open", "walk", "export", "serve"}, c.Name())
 }
 
@@ -128,7 +131,7 @@ func newRoot(in lang.Language) *cobra.Command {
 	l.screenFlags(in, root)
 	root.SetFlagErrorFunc(flagError)
 	root.PersistentPreRunE = checkGiven
-	root.AddCommand(newRun(in), newExplore(in), newLoop(in), newGrade(in), newScreenshot(in), newRecord(in), newInfo(in), newLive(in), newOpen(in), newWalk(in), newServe(in), newMan(root))
+	root.AddCommand(newRun(in), newExplore(in), newLoop(in), newDebug(in), newGrade(in), newScreenshot(in), newRecord(in), newInfo(in), newLive(in), newOpen(in), newWalk(in), newServe(in), newMan(root))
 	addLangFlag(in, root)
 	translateHelp(in, root)
 	return root
@@ -185,7 +188,7 @@ func version() string {
 }
 
 func newRun(in lang.Language) *cobra.Command {
-	var json, quiet, verbose bool
+	var output outputFlags
 	var dataDir string
 	var stackStep int
 	var versions view.Versions
@@ -198,20 +201,12 @@ func newRun(in lang.Language) *cobra.Command {
 			"a command \"until\" did not become true. It is 2 if the script or the flags are wrong."),
 		Args: oneArgument(1, "scripts", "run FILE, or - for stdin"),
 		RunE: func(c *cobra.Command, args []string) error {
-			format := readable()
-			switch {
-			case json && quiet:
-				return errors.New("run: --json and --quiet cannot be used together; one of them is allowed")
-			case verbose && (json || quiet):
-				return errors.New("run: --verbose cannot be used together with --json or --quiet; one of them is allowed")
-			case json && c.Flags().Changed("stack"):
+			format, err := output.format("run")
+			if err != nil {
+				return err
+			}
+			if output.json && c.Flags().Changed("stack") {
 				return errors.New("run: --json and --stack cannot be used together; one of them is allowed")
-			case verbose:
-				format = report.Trace
-			case json:
-				format = report.JSON
-			case quiet:
-				format = report.Quiet
 			}
 			if !c.Flags().Changed("stack") {
 				stackStep = noStack
@@ -220,13 +215,36 @@ func newRun(in lang.Language) *cobra.Command {
 			return runScript(c.Context(), args[0], dataDir, versions, format, stackStep)
 		},
 	}
-	run.Flags().BoolVar(&json, "json", false, in.T("print one JSON object for each step, and then the final view"))
-	run.Flags().BoolVar(&verbose, "verbose", false, in.T("print every step"))
-	run.Flags().BoolVar(&quiet, "quiet", false, in.T("print only failures"))
+	output.add(in, run)
 	run.Flags().StringVar(&dataDir, "data-dir", "", in.T("keep the nodes' files in `DIR` (default: a temporary directory)"))
 	numberFlag(run.Flags(), &stackStep, "stack", 0, 0, math.MaxInt32, in.T("at the end, print the lines of raft that ran in `STEP`"))
 	raftFlag(in, run.Flags(), &versions)
 	return run
+}
+
+// outputFlags choose what a script prints.
+type outputFlags struct{ json, quiet, verbose bool }
+
+func (o *outputFlags) add(in lang.Language, c *cobra.Command) {
+	c.Flags().BoolVar(&o.json, "json", false, in.T("print one JSON object for each step, and then the final view"))
+	c.Flags().BoolVar(&o.verbose, "verbose", false, in.T("print every step"))
+	c.Flags().BoolVar(&o.quiet, "quiet", false, in.T("print only failures"))
+}
+
+func (o outputFlags) format(command string) (format report.Format, err error) {
+	switch {
+	case o.json && o.quiet:
+		return format, errors.New(command + ": --json and --quiet cannot be used together; one of them is allowed")
+	case o.verbose && (o.json || o.quiet):
+		return format, errors.New(command + ": --verbose cannot be used together with --json or --quiet; one of them is allowed")
+	case o.verbose:
+		return report.Trace, nil
+	case o.json:
+		return report.JSON, nil
+	case o.quiet:
+		return report.Quiet, nil
+	}
+	return readable(), nil
 }
 
 // weights has the colours for the output of run. They are those of the terminal, which suit its background.
@@ -254,7 +272,11 @@ func runScript(ctx context.Context, path, dataDir string, versions view.Versions
 	s.UseRaft(versions)
 	ctx, stop := untilInterrupted(ctx)
 	defer stop()
-	on := session.New(dataDir)
+	return runOn(ctx, session.New(dataDir), s, format, stackStep)
+}
+
+// runOn runs a script in a session, and closes the session.
+func runOn(ctx context.Context, on *session.Session, s *script.Script, format report.Format, stackStep int) (err error) {
 	on.Keep(session.ScriptSteps)
 	defer func() { err = errors.Join(err, on.Close()) }()
 	on.Progress(func(int, int) error { return ctx.Err() })

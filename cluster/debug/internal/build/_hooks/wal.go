@@ -1,0 +1,49 @@
+//go:build go1.22
+
+package wal
+
+import (
+	"sync/atomic"
+
+	"go.etcd.io/etcd/server/v3/storage/wal/walpb"
+	"go.etcd.io/raft/v3"
+	"go.etcd.io/raft/v3/raftpb"
+
+	"raftviz/cluster/debug/internal/build/agent"
+	"raftviz/cluster/internal/wire"
+)
+
+// A WAL reserves two segments on the disk, and each node of each branch has one.
+func init() { SegmentSizeBytes = 4 << 20 }
+
+var raftvizSyncs atomic.Int64
+
+func (w *WAL) sync() error {
+	raftvizSyncs.Add(1)
+	return w.raftvizsync()
+}
+
+func (w *WAL) Sync() error {
+	err := w.raftvizSync()
+	if err == nil {
+		agent.Report(wire.Note{Kind: wire.Sync})
+	}
+	return err
+}
+
+func (w *WAL) Save(hard ptr[raftpb.HardState], entries []ptr[raftpb.Entry]) error {
+	syncs := raftvizSyncs.Load()
+	err := w.raftvizSave(hard, entries)
+	if isEmpty := raft.IsEmptyHardState(hard) && len(entries) == 0; err == nil && !isEmpty {
+		agent.Report(wire.Note{Kind: wire.Save, Hard: hard, Entries: entries, Synced: raftvizSyncs.Load() > syncs})
+	}
+	return err
+}
+
+func (w *WAL) SaveSnapshot(s ptr[walpb.Snapshot]) error {
+	err := w.raftvizSaveSnapshot(s)
+	if err == nil {
+		agent.Report(wire.Note{Kind: wire.SaveSnapshot, Term: agent.Number(s.Term), Index: agent.Number(s.Index)})
+	}
+	return err
+}

@@ -1,0 +1,165 @@
+//go:build unix && go1.22
+
+// Package agent runs inside a user's program. It does the commands of raftviz, and reports what the program does. The
+// hooks in raft, wal and rafthttp and the marks in the user's loop call it. raftviz itself only embeds its source.
+//
+// The build constraint of each file also sets its language version, because the package becomes a part of raft's module.
+package agent
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"runtime/metrics"
+	"sync"
+	"sync/atomic"
+	"syscall"
+	"time"
+
+	"raftviz/cluster/internal/wire"
+)
+
+var (
+	notesMu sync.Mutex
+	notes   *json.Encoder
+	// patience limits each wait for the program.
+	patience time.Duration
+)
+
+// Connect begins to serve raftviz.
+func Connect() {
+	for _, fd := range []int{wire.CommandsFD, wire.NotesFD, wire.OutputFD} {
+		syscall.CloseOnExec(fd)
+	}
+	_ = syscall.SetNonblock(wire.CommandsFD, true) // a goroutine in a system call would count as busy
+	notes = json.NewEncoder(os.NewFile(wire.NotesFD, "notes"))
+	commands := make(chan wire.Command)
+	go read(os.NewFile(wire.CommandsFD, "commands"), commands)
+	go serve(commands, os.NewFile(wire.OutputFD, "output"))
+	go limitMemory()
+}
+
+// read passes on the commands. When raftviz has ended, it kills the program and its children, which form a process group.
+func read(from *os.File, to chan<- wire.Command) {
+	for in := json.NewDecoder(from); ; {
+		var c wire.Command
+		if in.Decode(&c) != nil {
+			_ = syscall.Kill(-os.Getpid(), syscall.SIGKILL)
+			os.Exit(1)
+		}
+		to <- c
+	}
+}
+
+func serve(commands <-chan wire.Command, output *os.File) {
+	for c := range commands {
+		do(c)
+		_, _ = output.WriteString(wire.OutputMark)
+		write(wire.Note{Kind: wire.Done})
+	}
+}
+
+// do returns when the program has come to rest after a command.
+func do(c wire.Command) {
+	switch c.Kind {
+	case wire.Start:
+		clientPort, patience = c.Port, time.Duration(c.PatienceMillis)*time.Millisecond
+		awaitPause(startPatience)
+		reportListeners()
+	case wire.Take:
+		go node().Do(c)
+		awaitPause(patience)
+	case wire.Resume:
+		resume <- struct{}{}
+		awaitPause(patience)
+	case wire.Wait:
+		awaitPause(patience)
+	default:
+		begin(c)
+		awaitRest()
+	}
+}
+
+// begin starts a command that does not move the loop. The program's code can block, so it gets a goroutine.
+func begin(c wire.Command) {
+	switch c.Kind {
+	case wire.Ask:
+		unanswered.Add(1)
+		go ask(c.Request)
+	case wire.Tick:
+		node().Do(c)
+		advanceClock()
+	case wire.Campaign, wire.Transfer:
+		node().Do(c)
+	case wire.Dismiss:
+		giveToTransport(c)
+		time.Sleep(exitPatience)
+	default:
+		go giveToTransport(c)
+	}
+}
+
+const (
+	// startPatience is the time in which a program must reach its loop.
+	startPatience = 10 * time.Second
+	// exitPatience is the time in which a removed member can end. Many loops notice that only at their next tick.
+	exitPatience = 2 * time.Second
+)
+
+var transport atomic.Pointer[func(wire.Command)]
+
+// AttachTransport sets the function that does the commands for rafthttp.
+func AttachTransport(do func(wire.Command)) { transport.Store(&do) }
+
+func giveToTransport(c wire.Command) {
+	do := transport.Load()
+	if do == nil {
+		Refuse("a transport other than rafthttp")
+		return
+	}
+	(*do)(c)
+}
+
+// Report sends a note, unless raft has not started yet.
+func Report(n wire.Note) {
+	if node() != nil {
+		write(n)
+	}
+}
+
+// write sends a note at once, so that a crash of the program does not lose it.
+func write(n wire.Note) {
+	notesMu.Lock()
+	defer notesMu.Unlock()
+	if err := notes.Encode(&n); err != nil {
+		panic(err)
+	}
+}
+
+// Refuse ends a program that uses something that raftviz cannot step.
+func Refuse(what string) {
+	write(wire.Note{Kind: wire.Unsupported, Text: what})
+	os.Exit(1)
+}
+
+// maxMemoryBytes limits the memory that Go has taken for the program.
+const maxMemoryBytes = 1 << 30
+
+func limitMemory() {
+	used := []metrics.Sample{{Name: "/memory/classes/total:bytes"}}
+	for range time.Tick(50 * time.Millisecond) {
+		if metrics.Read(used); used[0].Value.Uint64() > maxMemoryBytes {
+			fmt.Fprintf(os.Stderr, "raftviz ends the program, because it uses more than %d MiB of memory\n", maxMemoryBytes>>20)
+			os.Exit(1)
+		}
+	}
+}
+
+// JSON encodes a value of raftpb.
+func JSON(value any) json.RawMessage {
+	encoded, err := json.Marshal(value)
+	if err != nil {
+		panic(err)
+	}
+	return encoded
+}

@@ -1,0 +1,55 @@
+//go:build unix && go1.22
+
+package agent
+
+import (
+	"time"
+
+	"raftviz/cluster/internal/wire"
+)
+
+var (
+	// paused gets the line at which the loop has stopped, 0 for its select.
+	paused = make(chan int, 1)
+	resume = make(chan struct{})
+	// isIdle is set while the loop has no Ready. Only the loop's goroutine uses it.
+	isIdle bool
+)
+
+// Mark stands before each statement that processes a Ready. It returns when raftviz runs that statement.
+func Mark(line int) {
+	isIdle = false
+	paused <- line
+	<-resume
+}
+
+// Waits is a further case of the loop's select, so Go calls it whenever the loop gets there. The case is never chosen.
+func Waits() <-chan struct{} {
+	if !isIdle {
+		isIdle = true
+		paused <- 0
+	}
+	return nil
+}
+
+// diskPatience is the time that a program can spend in a system call, such as an fsync on a busy disk.
+const diskPatience = 30 * time.Second
+
+// awaitPause reports where the loop stops next. It reports nothing if the loop still runs after a time.
+func awaitPause(limit time.Duration) {
+	timer := time.NewTicker(limit)
+	defer timer.Stop()
+	for began := time.Now(); ; {
+		select {
+		case line := <-paused:
+			awaitRest()
+			write(wire.Note{Kind: wire.Paused, Line: line})
+			return
+		case <-timer.C:
+			waitsForDisk := survey().inSystemCall && time.Since(began) < diskPatience
+			if !waitsForDisk && len(paused) == 0 {
+				return
+			}
+		}
+	}
+}

@@ -1,0 +1,82 @@
+//go:build unix && go1.22
+
+package agent
+
+import (
+	"runtime"
+	"slices"
+	"strings"
+	"time"
+)
+
+// This file finds the moment at which the program has done all that a command causes. A step ends there, so the work of
+// other goroutines and the answers to clients belong to the same step in each run.
+
+// handlerFrame is in the stack of each goroutine that serves an HTTP request.
+const handlerFrame = "net/http.serverHandler.ServeHTTP("
+
+// waitingStates begin the states in which a goroutine waits for another one, for the network or for the clock.
+var waitingStates = []string{"chan ", "select", "sync.", "IO wait", "sleep", "coroutine"}
+
+var (
+	// restless has the goroutines that have not come to rest in time. No later command waits for them.
+	restless []string
+	// hasOtherServer is set once a request has not been seen in a handler of net/http.
+	hasOtherServer bool
+	stacks         = make([]byte, 64<<10)
+)
+
+// activity says what the other goroutines do.
+type activity struct {
+	// busy has the names of those that do not wait.
+	busy         []string
+	inSystemCall bool
+	handlers     int64
+}
+
+// awaitRest returns when all other goroutines wait, and each request without an answer has reached its handler.
+func awaitRest() {
+	for began := time.Now(); ; {
+		runtime.Gosched()
+		requests := unanswered.Load()
+		a := survey()
+		isOnTheWay := a.handlers < requests && !hasOtherServer
+		switch {
+		case a.busy == nil && !isOnTheWay:
+			return
+		case time.Since(began) > patience:
+			restless, hasOtherServer = append(restless, a.busy...), hasOtherServer || a.busy == nil
+			return
+		case a.busy == nil || a.inSystemCall:
+			time.Sleep(20 * time.Microsecond) // Go polls the network only while no goroutine can run
+		}
+	}
+}
+
+func survey() (a activity) {
+	size := runtime.Stack(stacks, true)
+	for ; size == len(stacks); size = runtime.Stack(stacks, true) {
+		stacks = make([]byte, 2*len(stacks))
+	}
+	for _, stack := range strings.Split(string(stacks[:size]), "\n\n")[1:] { // the first one is the caller's
+		if strings.Contains(stack, handlerFrame) {
+			a.handlers++
+		}
+		if name, state, _ := strings.Cut(stack, " ["); !isWaiting(state) && !slices.Contains(restless, name) {
+			a.busy = append(a.busy, name)
+			a.inSystemCall = a.inSystemCall || strings.HasPrefix(state, "syscall")
+		}
+	}
+	return a
+}
+
+// isWaiting reads the state of a goroutine, which its frames follow.
+func isWaiting(state string) bool {
+	switch {
+	case strings.HasPrefix(state, "syscall"):
+		return strings.Contains(state, "os/signal.signal_recv(")
+	case strings.HasPrefix(state, "semacquire"): // the garbage collector has this state too
+		return strings.Contains(state, "sync.(*WaitGroup).Wait(")
+	}
+	return slices.ContainsFunc(waitingStates, func(prefix string) bool { return strings.HasPrefix(state, prefix) })
+}

@@ -1,0 +1,114 @@
+// Package build compiles a user's program so that raftviz can step it. It changes no file of the user: all changes are in
+// an overlay for "go build".
+//
+//   - packages.go asks Go for the program's packages, and refuses other shapes than raftexample's.
+//   - marks.go marks the statements of the user's Ready loop.
+//   - hooks.go adds the package agent and the files of _hooks to raft, wal and rafthttp.
+//   - overlay.go writes the overlay, also for modules in Go's module cache.
+package build
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	"raftviz/cluster/internal/debuggee"
+	"raftviz/cluster/say"
+)
+
+// Result is a program that was built.
+type Result struct {
+	debuggee.Source
+	Executable string
+	// ShownNames has the name in Source.Files for each of the user's files, by its name in a stack trace.
+	ShownNames map[string]string
+}
+
+// builder builds one program.
+type builder struct {
+	ctx context.Context
+	// dir is the folder of the main package, as the user has written it. work is the folder for all results.
+	dir, work string
+	overlay   overlay
+}
+
+// Program builds the main package in dir. It writes only into the empty folder work. An error has one line.
+func Program(ctx context.Context, dir, work string) (*Result, error) {
+	b := &builder{ctx: ctx, dir: dir, work: work, overlay: overlay{}}
+	r := &Result{Executable: filepath.Join(work, "program")}
+	packages, err := b.listPackages()
+	if err != nil {
+		return nil, err
+	}
+	libraries, err := librariesOf(packages)
+	if err != nil {
+		return nil, err
+	}
+	r.Raft = libraries.version
+	if err := b.markProgram(packages, libraries, r); err != nil {
+		return nil, err
+	}
+	if err := b.hook(libraries); err != nil {
+		return nil, err
+	}
+	return r, b.compile(r.Executable, libraries)
+}
+
+// compile builds with the overlay. With -trimpath, Go's build cache does not depend on the folder work.
+func (b *builder) compile(executable string, l *libraries) error {
+	file, err := b.overlay.write(b.work)
+	if err != nil {
+		return err
+	}
+	_, failure := b.runGo("build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-overlay", file, "-o", executable, ".")
+	if failure == nil {
+		return nil
+	}
+	// Only a build without the overlay tells whose error it is, and has the user's own columns.
+	if _, err := b.runGo("build", "-trimpath", "-buildvcs=false", "-o", os.DevNull, "."); err != nil {
+		return errCompile(err)
+	}
+	return l.errMisfit(failure)
+}
+
+func errCompile(err error) error { return say.Errorf("the program does not compile: %w", err) }
+
+// runGo runs the command go in the program's folder, and returns its output.
+func (b *builder) runGo(args ...string) ([]byte, error) {
+	cmd := exec.CommandContext(b.ctx, "go", args...)
+	cmd.Dir = b.dir
+	var complaints bytes.Buffer
+	cmd.Stderr = &complaints
+	output, err := cmd.Output()
+	switch {
+	case b.ctx.Err() != nil:
+		return nil, b.ctx.Err()
+	case errors.As(err, new(*exec.ExitError)):
+		return nil, errors.New(b.firstComplaint(complaints.String()))
+	}
+	return output, err
+}
+
+var (
+	// goChatter matches the lines of go that are no error.
+	goChatter = regexp.MustCompile(`(?m)^(# |go: downloading ).*\n`)
+	// relativePlace matches a place in a file, relative to the program's folder.
+	relativePlace = regexp.MustCompile(`^[^/\s:][^\s:]*\.go:\d+`)
+)
+
+// firstComplaint returns the first error of go in one line, with a path that is right in the user's own folder.
+func (b *builder) firstComplaint(complaints string) string {
+	joined := strings.ReplaceAll(goChatter.ReplaceAllString(complaints, ""), "\n\t", " ")
+	first, rest, _ := strings.Cut(strings.TrimSpace(joined), "\n")
+	first = relativePlace.ReplaceAllStringFunc(first, func(place string) string { return filepath.Join(b.dir, place) })
+	if rest != "" {
+		return fmt.Sprintf("%s (+%d)", first, strings.Count(rest, "\n")+1)
+	}
+	return first
+}

@@ -1,0 +1,119 @@
+package build
+
+import (
+	"embed"
+	"fmt"
+	"io/fs"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/view"
+)
+
+// A hook is a file for the package of a library. It declares some of the library's functions again. The originals get the
+// prefix raftviz, so the hook can call them.
+//
+//go:embed _hooks/*.go agent/*.go
+var sources embed.FS
+
+// The agent and package wire become packages of raft's module, because all hooked packages can import these.
+const (
+	agentFolder = "/raftviz/agent"
+	wireFolder  = "/raftviz/wire"
+)
+
+// raftHooks has the files that differ between the versions of raft.
+var raftHooks = map[view.RaftVersion][]string{
+	view.Raft35: {"raft_only35.go", "raft_upto36.go"},
+	view.Raft36: {"raft_from36.go", "raft_upto36.go"},
+	view.Raft37: {"raft_from36.go", "raft_only37.go"},
+}
+
+// hook is what one package gets.
+type hook struct {
+	*goPackage
+	files, replaced []string
+}
+
+func (l *libraries) hooks() []hook {
+	return []hook{
+		{l.raft, append([]string{"raft_node.go", "raft_state.go", "raft_storage.go"}, raftHooks[l.version]...), []string{
+			"StartNode", "RestartNode", "*MemoryStorage.Append", "*MemoryStorage.SetHardState", "*MemoryStorage.ApplySnapshot",
+			"*MemoryStorage.CreateSnapshot", "*MemoryStorage.Compact",
+		}},
+		{l.wal, []string{"wal.go"}, []string{"*WAL.Save", "*WAL.SaveSnapshot", "*WAL.Sync", "*WAL.sync"}},
+		{l.transport, []string{"rafthttp.go"}, []string{
+			"startPeer", "addPeerToProber", "*Transport.Start", "*Transport.Send", "*Transport.SendSnapshot",
+		}},
+	}
+}
+
+// hook adds the hooks and the agent to the overlay.
+func (b *builder) hook(l *libraries) error {
+	if err := b.reachModules(l); err != nil {
+		return err
+	}
+	for _, h := range l.hooks() {
+		if err := b.renameOriginals(h); err != nil {
+			return l.errMisfit(err)
+		}
+		for _, name := range h.files {
+			b.overlay[filepath.Join(h.Dir, "raftviz_"+name)] = l.adapted("_hooks/" + name)
+		}
+	}
+	agentFiles, _ := fs.Glob(sources, "agent/*.go") // the pattern is valid
+	for _, name := range agentFiles {
+		b.overlay[filepath.Join(l.raft.Dir, agentFolder, path.Base(name))] = l.adapted(name)
+	}
+	b.overlay[filepath.Join(l.raft.Dir, wireFolder, "wire.go")] = wire.Source
+	b.overlay[filepath.Join(l.raft.Dir, wireFolder, "values.go")] = l.adapted("_hooks/values.go")
+	return nil
+}
+
+// renameOriginals makes room for the functions of a hook. It fails if the package lacks one of them.
+func (b *builder) renameOriginals(h hook) error {
+	missing := slices.Clone(h.replaced)
+	for _, name := range h.GoFiles {
+		f, err := parseFile(filepath.Join(h.Dir, name), name)
+		if err != nil {
+			return err
+		}
+		for function, declaration := range functionsOf(f.File) {
+			if i := slices.Index(missing, function); i >= 0 {
+				missing = slices.Delete(missing, i, i+1)
+				f.insert(declaration.Name.Pos(), "raftviz")
+			}
+		}
+		if f.insertions != nil {
+			b.overlay[filepath.Join(h.Dir, name)] = f.changed()
+		}
+	}
+	if len(missing) > 0 {
+		return fmt.Errorf("package %s has no %s", h.Name, missing[0])
+	}
+	return nil
+}
+
+// pointerType matches ptr[T] in a hook. That is *T in version 3.7, and T before.
+var pointerType = regexp.MustCompile(`\bptr\[([\w.]+)\]`)
+
+// adapted returns an embedded file with the import paths and the types of the program's libraries.
+func (l *libraries) adapted(name string) string {
+	content, err := sources.ReadFile(name)
+	if err != nil {
+		panic(err)
+	}
+	paths := strings.NewReplacer(
+		raftPath, l.raft.ImportPath, walPath, l.wal.ImportPath,
+		"raftviz/cluster/debug/internal/build/agent", l.raft.ImportPath+agentFolder,
+		"raftviz/cluster/internal/wire", l.raft.ImportPath+wireFolder)
+	form := "$1"
+	if l.version == view.Raft37 {
+		form = "*$1"
+	}
+	return pointerType.ReplaceAllString(paths.Replace(string(content)), form)
+}

@@ -1,0 +1,139 @@
+package build
+
+import (
+	"fmt"
+	"go/ast"
+	"go/token"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftviz/cluster/internal/debuggee"
+	"raftviz/cluster/say"
+)
+
+// agentName is the name under which the user's files import the agent.
+const agentName = "raftvizagent"
+
+// timerCalls has the functions that the agent wraps under the same name, by their packages.
+var timerCalls = map[string][]string{"context": {"WithTimeout"}, "time": {"After", "Sleep"}}
+
+// marker changes the user's files, and notes what they use.
+type marker struct {
+	*debuggee.Source
+	// loops has the place of each Ready loop.
+	loops                 []string
+	usesNode, usesRawNode bool
+}
+
+// markProgram adds the user's changed files to the overlay, and describes them in r.
+func (b *builder) markProgram(packages []*goPackage, l *libraries, r *Result) error {
+	main, m := packages[len(packages)-1], &marker{Source: &r.Source}
+	r.Files, r.ShownNames = map[string]*string{}, map[string]string{}
+	for _, p := range packages {
+		if p.Module == nil || p.Module.Path != main.Module.Path {
+			continue
+		}
+		below, _ := filepath.Rel(main.Dir, p.Dir) // both are absolute
+		for _, name := range p.GoFiles {
+			shown := filepath.Join(b.dir, below, name)
+			f, err := parseFile(filepath.Join(p.Dir, name), shown)
+			if err != nil {
+				return errCompile(err)
+			}
+			r.Files[shown], r.ShownNames[p.ImportPath+"/"+name] = &f.text, shown
+			if m.markFile(f); f.insertions != nil {
+				f.insert(f.Name.End(), fmt.Sprintf("; import %s %q", agentName, l.raft.ImportPath+agentFolder))
+				b.overlay[filepath.Join(p.Dir, name)] = f.changed()
+			}
+		}
+	}
+	return m.checkShape(l)
+}
+
+func (m *marker) checkShape(l *libraries) error {
+	if m.usesRawNode && !m.usesNode {
+		return debuggee.Unsupported(say.Word("a RawNode"))
+	}
+	if err := l.checkShape(); err != nil {
+		return err
+	}
+	switch len(m.loops) {
+	case 0:
+		return say.Errorf(`the program's module has no Ready loop; it needs a select with a case like "case rd := <-node.Ready():"`)
+	case 1:
+		return nil
+	}
+	return say.Errorf("the program has a Ready loop at %s and another at %s; one is allowed", m.loops[0], m.loops[1])
+}
+
+func (m *marker) markFile(f *goFile) {
+	for n := range ast.Preorder(f.File) {
+		switch n := n.(type) {
+		case *ast.CommClause:
+			if receivesReady(n) {
+				m.markLoop(f, n)
+			}
+		case *ast.CallExpr:
+			if callee, isSelector := n.Fun.(*ast.SelectorExpr); isSelector {
+				m.markCall(f, callee)
+			}
+		case *ast.BasicLit:
+			m.readLiteral(n)
+		}
+	}
+}
+
+// receivesReady reports whether a case has the form "rd := <-x.Ready()".
+func receivesReady(c *ast.CommClause) bool {
+	assignment, ok := c.Comm.(*ast.AssignStmt)
+	if !ok {
+		return false
+	}
+	receive, ok := ast.Unparen(assignment.Rhs[0]).(*ast.UnaryExpr)
+	if !ok {
+		return false
+	}
+	call, ok := ast.Unparen(receive.X).(*ast.CallExpr)
+	if !ok {
+		return false
+	}
+	method, ok := call.Fun.(*ast.SelectorExpr)
+	return ok && method.Sel.Name == "Ready"
+}
+
+func (m *marker) markLoop(f *goFile, c *ast.CommClause) {
+	place := f.place(c.Pos())
+	m.File, m.Waits = place.Filename, place.Line
+	m.loops = append(m.loops, fmt.Sprintf("%s:%d", m.File, m.Waits))
+	f.insert(c.Pos(), fmt.Sprintf("case <-%s.Waits(): select {}; ", agentName))
+	mark := func(at token.Pos) { f.insert(at, fmt.Sprintf("%s.Mark(%d); ", agentName, f.place(at).Line)) }
+	for _, statement := range c.Body {
+		mark(statement.Pos())
+	}
+	if len(c.Body) == 0 {
+		mark(c.End())
+	}
+}
+
+func (m *marker) markCall(f *goFile, callee *ast.SelectorExpr) {
+	name := callee.Sel.Name
+	m.usesNode = m.usesNode || name == "StartNode" || name == "RestartNode"
+	m.usesRawNode = m.usesRawNode || name == "NewRawNode"
+	if slices.Contains(timerCalls[f.packageOf(callee)], name) {
+		f.insert(callee.Pos(), agentName+"."+name+"(")
+		f.insert(callee.End(), ")")
+	}
+}
+
+// readLiteral notes the parameters that the program knows. raftexample would take them for a part of the key.
+func (m *marker) readLiteral(literal *ast.BasicLit) {
+	text, _ := strconv.Unquote(literal.Value) // "" for a number
+	names := func(parameter string) bool {
+		name, _, _ := strings.Cut(parameter, "=")
+		return text == name || strings.TrimLeft(text, "?&") == parameter
+	}
+	m.KnowsWait = m.KnowsWait || names(debuggee.WaitParameter)
+	m.KnowsRead = m.KnowsRead || names(debuggee.ReadParameter)
+}

@@ -1,0 +1,77 @@
+package build
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"raftviz/cluster/say"
+)
+
+// overlay has the content with which Go sees some files, by their paths.
+type overlay map[string]string
+
+// write writes the files into a folder, and returns the argument for -overlay.
+func (o overlay) write(dir string) (string, error) {
+	var index struct{ Replace map[string]string }
+	index.Replace = map[string]string{}
+	for path, content := range o {
+		stored := filepath.Join(dir, fmt.Sprint(len(index.Replace), "-", filepath.Base(path)))
+		if err := os.WriteFile(stored, []byte(content), 0o600); err != nil {
+			return "", err
+		}
+		index.Replace[path] = stored
+	}
+	encoded, _ := json.Marshal(index) // it has only strings
+	file := filepath.Join(dir, "overlay.json")
+	return file, os.WriteFile(file, encoded, 0o600)
+}
+
+// reachModules lets the overlay change the libraries. Go refuses that in its module cache. So such a module is replaced by
+// a symbolic link to it, and its packages get their folders below that link.
+func (b *builder) reachModules(l *libraries) error {
+	if isVendored := l.raft.Module.Dir == ""; isVendored {
+		return b.listInVendor(l.raft)
+	}
+	var env struct{ GOMOD, GOWORK, GOMODCACHE string }
+	output, err := b.runGo("env", "-json", "GOMOD", "GOWORK", "GOMODCACHE")
+	if err == nil {
+		err = json.Unmarshal(output, &env)
+	}
+	if err != nil {
+		return err
+	}
+	isCached := func(path string) bool { return strings.HasPrefix(path, env.GOMODCACHE+string(filepath.Separator)) }
+	if isCached(env.GOMOD) {
+		return say.Errorf("%s is in Go's module cache; copy the program to a folder of your own", b.dir)
+	}
+	file, edit := env.GOMOD, []string{"mod", "edit", "-print"}
+	if env.GOWORK != "" && env.GOWORK != "off" {
+		file, edit[0] = env.GOWORK, "work"
+	}
+	for _, p := range []*goPackage{l.raft, l.wal, l.transport} {
+		if !isCached(p.Dir) {
+			continue
+		}
+		link := filepath.Join(b.work, strings.ReplaceAll(p.Module.Path, "/", "_"))
+		if err := os.Symlink(p.Module.Dir, link); err != nil && !os.IsExist(err) {
+			return err
+		}
+		p.Dir = link + strings.TrimPrefix(p.Dir, p.Module.Dir)
+		edit = append(edit, "-replace", p.Module.Path+"="+link)
+	}
+	output, err = b.runGo(edit...)
+	b.overlay[file] = string(output)
+	return err
+}
+
+// listInVendor adds the agent's packages to vendor/modules.txt.
+func (b *builder) listInVendor(raft *goPackage) error {
+	file := filepath.Join(strings.TrimSuffix(raft.Dir, raft.ImportPath), "modules.txt")
+	list, err := os.ReadFile(file)
+	line := "\n" + raft.ImportPath
+	b.overlay[file] = strings.Replace(string(list), line+"\n", line+line+agentFolder+line+wireFolder+"\n", 1)
+	return err
+}

@@ -1,0 +1,73 @@
+// Package host runs the processes of a user's program on this machine: it gives them folders, ports and arguments, and
+// reads their notes and their output.
+package host
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"raftviz/cluster/internal/debuggee"
+	"raftviz/cluster/view"
+)
+
+// Config says how a program runs.
+type Config struct {
+	Executable string
+	// Arguments is a result of the function Arguments.
+	Arguments []string
+	// ShownNames has the names of the user's files, by their names in a stack trace.
+	ShownNames map[string]string
+	// Patience is the time after which a statement counts as still running.
+	Patience time.Duration
+}
+
+// Host has the folders and the ports of one cluster. It implements debuggee.Host.
+type Host struct {
+	Config
+	ctx context.Context
+	dir string
+	ports
+	// portNames replaces the ports in a text, which differ in each run.
+	portNames *strings.Replacer
+}
+
+// New returns a host with a temporary folder. Its processes are killed when ctx ends.
+func New(ctx context.Context, c Config) (*Host, error) {
+	ports, err := reservePorts()
+	if err != nil {
+		return nil, err
+	}
+	h := &Host{Config: c, ctx: ctx, ports: ports}
+	var names []string
+	for id := view.NodeID(1); id <= view.MaxNodes; id++ {
+		names = append(names,
+			fmt.Sprint(":", h.clientPort(id)), fmt.Sprintf(":{port of %v}", id),
+			fmt.Sprint(":", h.peerPort(id)), fmt.Sprintf(":{peerport of %v}", id),
+			fmt.Sprint([]byte(h.URL(id))), fmt.Sprintf("{URL of %v}", id)) // as raft logs the Context of a ConfChange
+	}
+	h.portNames = strings.NewReplacer(names...)
+	h.dir, err = os.MkdirTemp("", "nodes-")
+	return h, err
+}
+
+// URL returns the peer URL of a node.
+func (h *Host) URL(id view.NodeID) string { return fmt.Sprint("http://127.0.0.1:", h.peerPort(id)) }
+
+// Start starts the process of a node in the node's own folder.
+func (h *Host) Start(place debuggee.Place) (debuggee.Pipe, error) {
+	dir := filepath.Join(h.dir, place.ID.String())
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return nil, err
+	}
+	return h.startProcess(place, dir)
+}
+
+// Close removes the folders. The caller must have killed the processes.
+func (h *Host) Close() error {
+	_ = h.claim.Close()
+	return os.RemoveAll(h.dir)
+}

@@ -1,0 +1,150 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"math"
+	"os"
+	"slices"
+	"time"
+
+	"github.com/charmbracelet/x/term"
+	"github.com/schollz/progressbar/v3"
+	"github.com/spf13/cobra"
+
+	"raftviz/cluster"
+	"raftviz/cluster/command"
+	"raftviz/cluster/debug"
+	"raftviz/cluster/report"
+	"raftviz/cluster/say"
+	"raftviz/cluster/script"
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/ui"
+	"raftviz/ui/lang"
+)
+
+// A statement counts as still running after these times. That ends a script, but the user of a screen can go on waiting.
+const scriptPatience, screenPatience = 10 * time.Second, 2 * time.Second
+
+// target is a program as the command line names it.
+type target struct {
+	dir       string
+	arguments []string
+}
+
+func newDebug(in lang.Language) *cobra.Command {
+	var file string
+	var output outputFlags
+	var l look
+	settings := cluster.Defaults()
+	c := &cobra.Command{
+		Use:   "debug [flags] DIR [-- ARGUMENT...]",
+		Short: in.T("step your own program, one statement of its Ready loop at a time"),
+		Long: in.T("raftviz debug builds the Go program in DIR, and starts a process of it for each node. It changes none\n" +
+			"of your files. The program must be shaped like etcd's raftexample: raft.Node, one Ready loop, etcd's wal\n" +
+			"and rafthttp.\n\n" +
+			"A process gets --id {id} --cluster {peers} --port {port}, and a new member also --join={join}. Your\n" +
+			"arguments after -- follow these, or replace them if they have {peers}. {peerport} is the port in the\n" +
+			"node's own peer URL."),
+		RunE: func(c *cobra.Command, args []string) error {
+			t, err := targetOf(c, args)
+			if err != nil {
+				return err
+			}
+			if err := checkDebugFlags(c); err != nil {
+				return err
+			}
+			if !c.Flags().Changed("run") {
+				if _, err := l.read(c); err != nil {
+					return err
+				}
+				return t.show(c.Context(), settings, l.Appearance)
+			}
+			format, err := output.format("debug")
+			if err != nil {
+				return err
+			}
+			return t.run(c.Context(), file, format)
+		},
+	}
+	c.Flags().StringVar(&file, "run", "", in.T("run the commands in `FILE` without a screen, as raftviz run does"))
+	output.add(in, c)
+	numberFlag(c.Flags(), &settings.Nodes, "nodes", 0, 1, view.MaxNodes, in.T("start with `N` nodes (default 3)"))
+	numberFlag(c.Flags(), &settings.Seed, "seed", 1, 0, math.MaxUint64, in.T("use the random seed `N`"))
+	l.screenFlags(in, c)
+	return c
+}
+
+// checkDebugFlags refuses a flag that would have no effect.
+func checkDebugFlags(c *cobra.Command) error {
+	switch given := c.Flags().Changed; {
+	case given("run") && (given("nodes") || given("seed")):
+		return say.Errorf("debug: a script has its own nodes and seed; begin it with a line such as: cluster nodes=5 seed=2")
+	case !given("run") && slices.ContainsFunc([]string{"json", "verbose", "quiet"}, given):
+		return say.Errorf("debug: --json, --verbose and --quiet need --run FILE")
+	}
+	return nil
+}
+
+func targetOf(c *cobra.Command, args []string) (t target, err error) {
+	if dash := c.ArgsLenAtDash(); dash >= 0 {
+		args, t.arguments = args[:dash], args[dash:]
+	}
+	if err := oneArgument(1, "folders", "debug DIR [-- ARGUMENT...]")(c, args); err != nil {
+		return t, err
+	}
+	t.dir = args[0]
+	return t, nil
+}
+
+// open builds the program, and returns a session without a cluster.
+func (t target) open(ctx context.Context, in lang.Language, patience time.Duration) (*session.Session, error) {
+	defer showWork(in.F("building %s", t.dir))()
+	program, err := debug.Build(ctx, t.dir, t.arguments, patience)
+	if err != nil {
+		return nil, say.Errorf("%s: %w", "debug", err)
+	}
+	return session.OfProgram(program), nil
+}
+
+// show opens the screen.
+func (t target) show(ctx context.Context, settings cluster.Settings, look ui.Appearance) error {
+	ctx, stop := untilInterrupted(ctx)
+	defer stop()
+	on, err := t.open(ctx, look.Language, screenPatience)
+	if err != nil {
+		return err
+	}
+	settings.Nodes = cmp.Or(settings.Nodes, cluster.Defaults().Nodes)
+	if _, err := on.Run(command.Setup(settings)); err != nil {
+		return say.Errorf("%s: %w", "debug", err)
+	}
+	return runScreen(context.WithoutCancel(ctx), ui.Options{Appearance: look, Session: on}) // it handles signals itself
+}
+
+// run runs a script on the program.
+func (t target) run(ctx context.Context, file string, format report.Format) error {
+	s, err := script.Open(file, os.Stdin)
+	if err != nil {
+		return err
+	}
+	ctx, stop := untilInterrupted(ctx)
+	defer stop()
+	on, err := t.open(ctx, lang.English, scriptPatience)
+	if err != nil {
+		return err
+	}
+	limitMemory()
+	return runOn(ctx, on, s, format, noStack)
+}
+
+// showWork shows a spinner and the time so far on a terminal, until the result is called.
+func showWork(text string) (end func()) {
+	if !term.IsTerminal(barOutput.Fd()) {
+		return func() {}
+	}
+	bar := progressbar.NewOptions(-1, progressbar.OptionSetWriter(barOutput), progressbar.OptionSetDescription(say.Printable(text)),
+		progressbar.OptionSetRenderBlankState(true), progressbar.OptionClearOnFinish())
+	return func() { _ = bar.Finish() }
+}
