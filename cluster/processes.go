@@ -177,7 +177,11 @@ func (l *processes) stopped(m *member, why error) {
 		m.now.Disk.Closed = true
 		return
 	}
-	l.recorder.emit(view.StoppedEvent(m.id, view.StoppedByFailure, reason))
+	e := view.StoppedEvent(m.id, view.StoppedByFailure, reason)
+	if hasExited && exit.Place != nil {
+		e.Subject = exit.Place
+	}
+	l.recorder.emit(e)
 	l.down(m, reason)
 }
 

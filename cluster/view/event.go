@@ -154,7 +154,7 @@ const (
 	Stalled         // Node is stalled for Count ticks. A Ticked event follows for each of them.
 	Wiped           // Node, which is down, has lost its files. Its log ended with Index.
 	Crashed         // Reason says how: see Event.LostPower. Subject names the lost data, Bytes is its size on disk.
-	Stopped         // Reason says why. See Event.StopCause.
+	Stopped         // Reason says why. See Event.StopCause. After a panic of a stepped program, Subject can be its *Source.
 	RuleBroken      // Node, or each node if it is 0, breaks the rule that is the Subject from now on.
 	RuleObeyed      // Node, or each node if it is 0, keeps the rule that is the Subject again.
 	// LoopChanged: Reason is the new Ready loop of Node, or of each node if it is 0. See Event.IsRepair.
