@@ -48,6 +48,7 @@ func page(t *testing.T) []byte {
 		"Renew": renew, "MaxLine": MaxLine, "Groups": groups, "Specs": Specs(), "Scopes": condition.Scopes(),
 		"Roles":  []string{"follower", "pre-candidate", "candidate", "leader"},
 		"Stages": stages, "Rules": rule.All(), "Algorithm": rule.Algorithm.Rules(), "MessageTypes": messageTypes(), "Faults": faultNames(),
+"NotInDebug": notInDebug,
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -81,4 +82,18 @@ func TestDocsMatchTheCommandTable(t *testing.T) {
 	if err != nil || !bytes.Equal(got, want) {
 		t.Errorf("docs/commands.md differs from the command table (error: %v); renew it with: %s", err, renew)
 	}
+}
+
+// notInDebug names what "raftviz debug" refuses of a command, "" for nothing.
+func notInDebug(s *Spec) string {
+	if s.programs != withPrograms {
+		return "this command"
+	}
+	var words []string
+	for _, p := range s.Params {
+		if p.programs != 0 {
+			words = append(words, "`"+p.key()+"`")
+		}
+	}
+	return strings.Join(words, ", ")
 }

@@ -13,7 +13,7 @@ func TestEveryCommandDeclaresItsTraits(t *testing.T) {
 		BreaksRule: {"on"}, ExpectsViolation: {"PROPERTY"}, SearchesSteps: {"COND"},
 	}
 	for _, s := range Specs() {
-		if s.scope == 0 || s.effect == 0 || s.clock == 0 {
+		if s.scope == 0 || s.effect == 0 || s.clock == 0 || s.programs == 0 {
 			t.Errorf("the row of %s needs the field traits: see traits.go", s.Name)
 		}
 		if s.InRecordings() && s.Run != nil && s.Look == nil {

@@ -17,11 +17,11 @@ import (
 // This file has the errors of a file that does not compile. Each says what to do, or at least quotes the line.
 
 func noLoop(file string) error {
-	return say.Errorf("%s has no function readyLoop(n Node), which is all that loop check takes; raftviz loop new FILE.go writes one, and the recorder checks a whole program: see docs/open.md", file)
+	return say.Errorf("%s has no function readyLoop(n Node), which is all that loop check takes; raftviz loop new FILE.go writes one, and raftviz debug DIR steps a whole program", file)
 }
 
 func wholeProgram(name string) error {
-	return say.Errorf("loop check takes only a function readyLoop(n Node), without %s; raftviz loop new FILE.go writes one, and the recorder checks a whole program: see docs/open.md", excerpt(name))
+	return say.Errorf("loop check takes only a function readyLoop(n Node), without %s; raftviz loop new FILE.go writes one, and raftviz debug DIR steps a whole program", excerpt(name))
 }
 
 func explainSyntax(file, source string, err error) error {

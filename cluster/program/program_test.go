@@ -71,7 +71,7 @@ func TestWrongProgramsHaveAnErrorWithTheLine(t *testing.T) {
 		"n.SaveWAL(rd.Entries)":                "the method is SaveWAL(raftpb.HardState, []raftpb.Entry)",
 		"fmt.Println()":                        `the import "fmt" is missing`,
 		"x := 1; x = rd":                       `Go does not compile "x := 1; x = rd // Write your code here.": cannot use rd`,
-		"raft.StartNode(nil, nil)":             "the recorder checks a whole program",
+		"raft.StartNode(nil, nil)":             "raftviz debug DIR steps a whole program",
 		"select { case <-n.Ready(): default: n.Advance() }": "a default beside n.Ready()",
 		"n.Send(rd.Entries)":                         "the method is Send([]raftpb.Message)",
 		"n.Send(rd.Messages":                         `Go does not compile "n.Send(rd.Messages`,
@@ -245,13 +245,13 @@ func TestBothFormsOfTheNewImportRun(t *testing.T) {
 }
 
 func TestAnotherKindOfFileGetsOneLine(t *testing.T) {
-	const recorder = "the recorder checks a whole program: see docs/open.md"
+	const wholeProgram = "raftviz debug DIR steps a whole program"
 	for source, want := range map[string]string{
-		"package main\nimport \"net/http\"\nfunc main() { http.ListenAndServe(addr, nil) }": recorder,
-		"package main\nfunc (rc *raftNode) readyLoop() {}":                                  recorder,
-		"package main\ntype app struct{}\nfunc readyLoop(a *app) {}":                        recorder,
+		"package main\nimport \"net/http\"\nfunc main() { http.ListenAndServe(addr, nil) }": wholeProgram,
+		"package main\nfunc (rc *raftNode) readyLoop() {}":                                  wholeProgram,
+		"package main\ntype app struct{}\nfunc readyLoop(a *app) {}":                        wholeProgram,
 		with("_ = deref(8)") + "func deref[T ~*int](p T) int { return *p }":                 "does not satisfy",
-		"module example": recorder,
+		"module example": wholeProgram,
 		"package main\nfunc readyLoop(n Node) {}":                            "the type Node is missing",
 		"package main\nfunc readyLoop(n Node) {":                             "a closing bracket is missing",
 		strings.Replace(template, "import (", `import ("net"`, 1):            "is not allowed; allowed are bytes",

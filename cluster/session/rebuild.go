@@ -125,8 +125,8 @@ func effectsOf(lab *cluster.Lab, from int) iter.Seq[deed] {
 	return func(yield func(deed) bool) {
 		for step := from; step < lab.Len(); step++ {
 			for _, e := range lab.Step(step).Events {
-				namesLine := e.Kind == view.RanStatement || e.Kind == view.Breached
-				if !namesLine && !isOutput(e) && !yield(deed{step, e}) {
+				namesLineOrStep := e.Kind == view.RanStatement || e.Kind == view.Breached || e.Kind == view.Violated
+				if !namesLineOrStep && !isOutput(e) && !yield(deed{step, e}) {
 					return
 				}
 			}

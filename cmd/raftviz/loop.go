@@ -156,7 +156,7 @@ func oneLoop(c *cobra.Command, args []string) error {
 	case len(args) == 0:
 		return oneArgument(1, "files", "loop check FILE.go")(c, args)
 	case len(args) > 1 || isFolder(args[0]):
-		return say.Errorf("check: loop check takes one file with a function readyLoop(n Node); raftviz loop new FILE.go writes one, and the recorder checks a whole program: see docs/open.md")
+		return say.Errorf("check: loop check takes one file with a function readyLoop(n Node); raftviz loop new FILE.go writes one, and raftviz debug DIR steps a whole program")
 	}
 	return nil
 }

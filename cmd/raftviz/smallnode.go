@@ -26,6 +26,10 @@ var (
 
 // smallNodeUsage says how to run the program in a folder. The ports are the defaults of raftviz live.
 const smallNodeUsage = `%[1]s has a whole node on etcd's raft; begin to read at readyLoop in main.go.
+To step it, one statement of its loop at a time:
+
+  raftviz debug %[1]s
+
 To make it the third member of a cluster, start two nodes, each in its own terminal:
 
   raftviz live --id 1
