@@ -77,6 +77,9 @@ func readQuestion(rest string, _ *view.View) (_ any, after string, err error) {
 		}
 		rest = m[1]
 	}
+	if words := strings.Fields(rest); len(words) == 2 && words[0] == "violated" {
+		return nil, "", say.Errorf(`"violated" is a command; the condition is: %q in violations`, words[1])
+	}
 	q.wanted, err = condition.Compile(rest)
 	return q, after, err
 }

@@ -48,7 +48,7 @@ func page(t *testing.T) []byte {
 		"Renew": renew, "MaxLine": MaxLine, "Groups": groups, "Specs": Specs(), "Scopes": condition.Scopes(),
 		"Roles":  []string{"follower", "pre-candidate", "candidate", "leader"},
 		"Stages": stages, "Rules": rule.All(), "Algorithm": rule.Algorithm.Rules(), "MessageTypes": messageTypes(), "Faults": faultNames(),
-"NotInDebug": notInDebug,
+		"NotInDebug": notInDebug,
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -44,7 +44,7 @@ func (s *Session) can(b *branch, a command.Args) (say.Sayer, error) {
 	case answer.Tries == 0:
 		return say.Line(`not found: the condition after "before" holds at this step already`), nil
 	case !answer.Found:
-		return notFound(answer, from, b.lab.Given().LastTerm()), nil
+		return notFound(answer, from, b.lab), nil
 	}
 	way := &Way{From: b.at(), Condition: q.Wanted.String(), Script: answer.Script}
 	way.Linef("yes, with this script from step %d:", b.at())
@@ -61,8 +61,10 @@ func (s *Session) can(b *branch, a command.Args) (say.Sayer, error) {
 	return way, nil
 }
 
-// notFound returns the output of a search that has given up. givenTerm is the highest term of a given entry.
-func notFound(answer explore.Answer, from *view.View, givenTerm uint64) say.Sayer {
+// notFound returns the output of a search that has given up.
+func notFound(answer explore.Answer, from *view.View, lab *cluster.Lab) say.Sayer {
+	givenTerm, present := lab.Given().LastTerm(), strings.Fields(command.Setup(lab.Settings()).Full())
+	isMissing := func(setting string) bool { return !slices.Contains(present, setting) }
 	var l say.Lines
 	l.Linef("not found in %d tries; this is no proof that it is impossible", answer.Tries)
 	l.Paragraph(say.New("Not tried: other settings, further broken rules, and the commands %s.", strings.Join(answer.Untried, ", ")))
@@ -74,7 +76,7 @@ func notFound(answer explore.Answer, from *view.View, givenTerm uint64) say.Saye
 		broken |= n.Broken
 	}
 	for _, r := range broken.Rules() {
-		if r.Settings() != "" {
+		if slices.ContainsFunc(strings.Fields(r.Settings()), isMissing) {
 			l.Linef("The effect of %v needs: cluster %s", r, r.Settings())
 		}
 	}

@@ -254,8 +254,23 @@ func BenchmarkProof(b *testing.B) {
 func TestNotFoundSaysWhatMayHaveHiddenTheWay(t *testing.T) {
 	s := newSession(t, "cluster", "given 1 log=1,1,2,2", "given 2 log=1,1")
 	const want = "No try has elected a leader up to term 2"
-	if got := say.English(notFound(explore.Answer{}, s.View(), s.Lab().Given().LastTerm())); !strings.Contains(got, want) {
+	if got := say.English(notFound(explore.Answer{}, s.View(), s.Lab())); !strings.Contains(got, want) {
 		t.Errorf("the answer is\n%s\nwant %q", got, want)
+	}
+}
+
+func TestNotFoundNamesOnlyASettingThatIsMissing(t *testing.T) {
+	for setup, isNamed := range map[string]bool{"cluster": true, "cluster msgsize=0": false} {
+		s := newSession(t, setup, "violate commit-old-term")
+		if got := say.English(notFound(explore.Answer{}, s.View(), s.Lab())); strings.Contains(got, "msgsize=0") != isNamed {
+			t.Errorf("%s: the answer is\n%s", setup, got)
+		}
+	}
+}
+
+func TestCanSaysHowToAskForAViolation(t *testing.T) {
+	if _, err := command.Parse("can violated durability"); err == nil || !strings.Contains(err.Error(), `"durability" in violations`) {
+		t.Errorf("the error is %v", err)
 	}
 }
 

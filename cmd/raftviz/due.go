@@ -122,6 +122,11 @@ func withReplaced(files []homework) (all []homework) {
 	return all
 }
 
+func hasReplacedFiles(dir string) bool {
+	info, err := os.Lstat(filepath.Join(dir, replacedDir))
+	return err == nil && info.IsDir()
+}
+
 // replacedBeside returns the paths of the replaced files that belong to the folders of some files, by their original path.
 func replacedBeside(files []homework) map[string][]string {
 	dirs := map[string]bool{}

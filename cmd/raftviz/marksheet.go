@@ -111,6 +111,9 @@ func (s *markSheet) addLate(f homework, m grade.Mark, at time.Time) error {
 	if m.Task > 0 {
 		work = taskName(m)
 	}
+	if dir := filepath.Dir(f.original()); !hasReplacedFiles(dir) {
+		s.noteOnce(printable(dir) + " has late files, and no folder " + replacedDir + "; if serve has made one, copy it too, because it can have punctual work")
+	}
 	s.book.AddLate(f.student, say.UTF8(work), gradebook.Late{At: at, Points: m.Points, Of: m.Of})
 	if !s.json {
 		return s.printLine(f, fmt.Sprintf("late (%s), does not count: %s", at.Format(time.DateTime), describeMark(m)))
