@@ -110,6 +110,6 @@ func deedsOf(s *view.Step) (all []say.Sayer) {
 	return append(all, nothingMore)
 }
 
-const nothingMore say.Word = "nothing more"
+const nothingMore = say.Word("nothing more")
 
 func isOutput(e view.Event) bool { return e.Kind == view.Logged || e.Kind == view.Raft }

@@ -7,7 +7,7 @@ import (
 
 // Links, requests and guests give their commands to such sessions.
 func TestASessionWithoutAProgramCannotGetOne(t *testing.T) {
-	guest := ForGuest(Limits{Line: 1000, Branches: 5, Steps: 1000, Commands: 100})
+	guest := ForGuest(Limits{Line: 1000, Branches: 5, Steps: 1000})
 	defer guest.Close()
 	for _, s := range []*Session{newSession(t, "cluster"), guest} {
 		for line, want := range map[string]string{
