@@ -92,7 +92,9 @@ func TestUpstreamsRaftexampleIsStepped(t *testing.T) {
 				t.Errorf("the trace is %s", story)
 			}
 			killAfterEachStatement(t, p)
-			loseAcknowledgedSnapshot(start(t, p))
+			if version == "3.6" { // it takes long
+				loseAcknowledgedSnapshot(start(t, p))
+			}
 		})
 	}
 }

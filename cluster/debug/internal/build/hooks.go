@@ -20,11 +20,9 @@ import (
 //go:embed _hooks/*.go agent/*.go
 var sources embed.FS
 
-// The agent and package wire become packages of raft's module, because all hooked packages can import these.
-const (
-	agentFolder = "/raftviz/agent"
-	wireFolder  = "/raftviz/wire"
-)
+// The files of agent and wire join two packages that raft imports. A new package would be missing in vendor/modules.txt,
+// which an overlay cannot change.
+const agentHome, wireHome = "confchange", "quorum"
 
 // raftHooks has the files that differ between the versions of raft.
 var raftHooks = map[view.RaftVersion][]string{
@@ -62,15 +60,15 @@ func (b *builder) hook(l *libraries) error {
 			return l.errMisfit(err)
 		}
 		for _, name := range h.files {
-			b.overlay[filepath.Join(h.Dir, "raftviz_"+name)] = l.adapted("_hooks/" + name)
+			b.overlay[filepath.Join(h.Dir, "raftviz_"+name)] = l.adapted(embedded("_hooks/" + name))
 		}
 	}
 	agentFiles, _ := fs.Glob(sources, "agent/*.go") // the pattern is valid
 	for _, name := range agentFiles {
-		b.overlay[filepath.Join(l.raft.Dir, agentFolder, path.Base(name))] = l.adapted(name)
+		b.overlay[filepath.Join(l.raft.Dir, agentHome, "raftviz_"+path.Base(name))] = l.adapted(embedded(name))
 	}
-	b.overlay[filepath.Join(l.raft.Dir, wireFolder, "wire.go")] = wire.Source
-	b.overlay[filepath.Join(l.raft.Dir, wireFolder, "values.go")] = l.adapted("_hooks/values.go")
+	b.overlay[filepath.Join(l.raft.Dir, wireHome, "raftviz_wire.go")] = l.adapted(wire.Source)
+	b.overlay[filepath.Join(l.raft.Dir, wireHome, "raftviz_values.go")] = l.adapted(embedded("_hooks/values.go"))
 	return nil
 }
 
@@ -101,19 +99,28 @@ func (b *builder) renameOriginals(h hook) error {
 // pointerType matches ptr[T] in a hook. That is *T in version 3.7, and T before.
 var pointerType = regexp.MustCompile(`\bptr\[([\w.]+)\]`)
 
-// adapted returns an embedded file with the import paths and the types of the program's libraries.
-func (l *libraries) adapted(name string) string {
+func embedded(name string) string {
 	content, err := sources.ReadFile(name)
 	if err != nil {
 		panic(err)
 	}
+	return string(content)
+}
+
+// importOf returns the import of one of raft's packages under another name.
+func (l *libraries) importOf(name, home string) string {
+	return fmt.Sprintf("%s %q", name, l.raft.ImportPath+"/"+home)
+}
+
+// adapted returns a source with the import paths and the types of the program's libraries.
+func (l *libraries) adapted(source string) string {
 	paths := strings.NewReplacer(
 		raftPath, l.raft.ImportPath, walPath, l.wal.ImportPath,
-		"raftviz/cluster/debug/internal/build/agent", l.raft.ImportPath+agentFolder,
-		"raftviz/cluster/internal/wire", l.raft.ImportPath+wireFolder)
+		"package agent", "package "+agentHome, `"raftviz/cluster/debug/internal/build/agent"`, l.importOf("agent", agentHome),
+		"package wire", "package "+wireHome, `"raftviz/cluster/internal/wire"`, l.importOf("wire", wireHome))
 	form := "$1"
 	if l.version == view.Raft37 {
 		form = "*$1"
 	}
-	return pointerType.ReplaceAllString(paths.Replace(string(content)), form)
+	return pointerType.ReplaceAllString(paths.Replace(source), form)
 }

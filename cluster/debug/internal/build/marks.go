@@ -44,7 +44,7 @@ func (b *builder) markProgram(packages []*goPackage, l *libraries, r *Result) er
 			}
 			r.Files[shown], r.ShownNames[p.ImportPath+"/"+name] = &f.text, shown
 			if m.markFile(f); f.insertions != nil {
-				f.insert(f.Name.End(), fmt.Sprintf("; import %s %q", agentName, l.raft.ImportPath+agentFolder))
+				f.insert(f.Name.End(), "; import "+l.importOf(agentName, agentHome))
 				b.overlay[filepath.Join(p.Dir, name)] = f.changed()
 			}
 		}

@@ -33,7 +33,7 @@ func (o overlay) write(dir string) (string, error) {
 // a symbolic link to it, and its packages get their folders below that link.
 func (b *builder) reachModules(l *libraries) error {
 	if isVendored := l.raft.Module.Dir == ""; isVendored {
-		return b.listInVendor(l.raft)
+		return nil
 	}
 	var env struct{ GOMOD, GOWORK, GOMODCACHE string }
 	output, err := b.runGo("env", "-json", "GOMOD", "GOWORK", "GOMODCACHE")
@@ -64,14 +64,5 @@ func (b *builder) reachModules(l *libraries) error {
 	}
 	output, err = b.runGo(edit...)
 	b.overlay[file] = string(output)
-	return err
-}
-
-// listInVendor adds the agent's packages to vendor/modules.txt.
-func (b *builder) listInVendor(raft *goPackage) error {
-	file := filepath.Join(strings.TrimSuffix(raft.Dir, raft.ImportPath), "modules.txt")
-	list, err := os.ReadFile(file)
-	line := "\n" + raft.ImportPath
-	b.overlay[file] = strings.Replace(string(list), line+"\n", line+line+agentFolder+line+wireFolder+"\n", 1)
 	return err
 }
