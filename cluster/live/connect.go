@@ -76,6 +76,11 @@ func (c *Cluster) up(id view.NodeID, empty bool) error {
 			return err
 		}
 	}
+	if empty && !c.config.Join {
+		if err := checkDistinct(c.config.Peers); err != nil {
+			return err
+		}
+	}
 	p, err := c.port(id)
 	if err != nil {
 		return err

@@ -118,12 +118,25 @@ func newMembers(c Config) (*members, error) {
 		if err := CheckURL(text); err != nil {
 			return nil, say.Errorf("cluster: member %d: %w", i+1, err)
 		}
-		if j := slices.Index(c.Peers, text); j < i && !anyPort(text) {
-			return nil, say.Errorf("cluster: members %d and %d are both at %s; give each member its own URL", j+1, i+1, text)
-		}
 		m.byID[view.NodeID(i+1)] = member{known: known{URL: text}}
 	}
+	if c.Node == 0 { // a single member checks this when it has read its files: see Cluster.up
+		if err := checkDistinct(c.Peers); err != nil {
+			return nil, err
+		}
+	}
 	return m, nil
+}
+
+// checkDistinct returns an error if two members have the same URL. It is for the first members of a cluster. A later one can
+// have the URL of a member that it replaces.
+func checkDistinct(peers []string) error {
+	for i, text := range peers {
+		if j := slices.Index(peers, text); j < i && !anyPort(text) {
+			return say.Errorf("cluster: members %d and %d are both at %s; give each member its own URL", j+1, i+1, text)
+		}
+	}
+	return nil
 }
 
 // CheckURL returns an error of one line if text is not the URL of a peer port.

@@ -23,12 +23,12 @@ func withoutThird(t *testing.T, puts int) *processes {
 	return p
 }
 
-// mustNotAddThird checks that a member refuses to add n3 again.
-func (f *fixture) mustNotAddThird(via view.NodeID) {
+// mustNotAdd checks that member via refuses to add a removed member again.
+func (f *fixture) mustNotAdd(removed, via view.NodeID) {
 	f.Helper()
-	err := f.cluster.Lab().Reconfigure(via, raftpb.ConfChange{Type: raftpb.ConfChangeAddNode, NodeID: 3}, func(error) {})
+	err := f.cluster.Lab().Reconfigure(via, raftpb.ConfChange{Type: raftpb.ConfChangeAddNode, NodeID: uint64(removed)}, func(error) {})
 	if !errors.As(err, new(*cluster.Spent)) {
-		f.Errorf("%v answers the change with %v, want that n3 was removed", via, err)
+		f.Errorf("%v answers the change with %v, want that %v was removed", via, err, removed)
 	}
 }
 
@@ -53,7 +53,7 @@ func TestARestartedMemberKnowsWhoWasRemoved(t *testing.T) {
 			}
 			p.start(1, p.peers, false) // the list already has n4, which is no member yet
 			p.putKeys(1, 1)
-			p.members[0].mustNotAddThird(1)
+			p.members[0].mustNotAdd(3, 1)
 			if v := p.members[0].cluster.Lab().View(); v.Node(3) == nil || !v.Node(3).Removed || v.Unused()[0] != 4 {
 				t.Errorf("the view has n3 as %+v and the unused IDs %v; want it removed, and n4 unused", v.Node(3), v.Unused())
 			}
@@ -70,7 +70,7 @@ func TestAMemberThatJoinsWithASnapshotLearnsWhoWasRemoved(t *testing.T) {
 		n := p.members[3].cluster.Lab().View().Node(3)
 		return n != nil && n.Removed
 	})
-	p.members[3].mustNotAddThird(4)
+	p.members[3].mustNotAdd(3, 4)
 }
 
 func TestALocalMemberThatWasDownAtItsRemovalIsNotAddedAgain(t *testing.T) {
@@ -78,5 +78,5 @@ func TestALocalMemberThatWasDownAtItsRemovalIsNotAddedAgain(t *testing.T) {
 	f := startSteady(t, func(*Config) {})
 	f.do("crash 3")
 	f.propose("remove 3", "3 not in node(1).voters")
-	f.mustNotAddThird(1)
+	f.mustNotAdd(3, 1)
 }

@@ -61,7 +61,7 @@ type Config struct {
 	Configured func(cc raftpb.ConfChangeV2, now *view.Config)
 	// Unlocked calls write, which waits for the disk. The driver can release its lock during the
 	// call, so that ticks, proposals and messages reach raft. If Unlocked is nil, the node calls
-	// write directly.
+	// write directly. A node with Unlocked also fsyncs the commit of each configuration change.
 	Unlocked func(write func() error) error
 	// Calls gets the calls into raft. It can be nil.
 	Calls *calls.Log

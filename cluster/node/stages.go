@@ -156,10 +156,11 @@ func (n *Node) saveWAL(j *job) error {
 		n.omit(rule.ForgetHardState, "save the HardState")
 		hs = raftpb.HardState{}
 	}
+	needsFsync := j.needsFsync() || n.isLive() && n.commitsConfChange(hs)
 	var w disk.Written
 	err := n.write(func() (err error) {
 		w, err = n.files.Save(hs, rd.Entries)
-		if err == nil && j.needsFsync() && !w.Synced {
+		if err == nil && needsFsync && !w.Synced {
 			w.Synced, err = n.files.Sync()
 		}
 		return err
@@ -175,6 +176,22 @@ func (n *Node) saveWAL(j *job) error {
 	n.emit(e)
 	return nil
 }
+
+// commitsConfChange reports whether a HardState commits a change that is not applied yet. A live node fsyncs such a
+// HardState. If it forgot the commit of a removal, it could wait for ever for the vote of the removed member. A node in
+// virtual time does not, like raftexample, because the steps of released scripts must not change.
+func (n *Node) commitsConfChange(hs raftpb.HardState) bool {
+	log := n.seen.log // the Ready's CommittedEntries can end before the commit index
+	for i := max(n.applied+1, log.First()); i <= min(hs.Commit, log.Last()); i++ {
+		if log.Entry(i).Type != raftpb.EntryNormal {
+			return true
+		}
+	}
+	return false
+}
+
+// isLive reports whether the node runs in real time. Only such a node waits for a disk.
+func (n *Node) isLive() bool { return n.cfg.Unlocked != nil }
 
 func (n *Node) appendStorage(j *job) (err error) {
 	defer n.guard(&err)
