@@ -248,8 +248,7 @@ func start(peers []raft.Peer) {
 	}
 	setHardState(hs)
 	must(storage.Append(entries))
-	c := &raft.Config{ID: *id, Storage: storage, ElectionTick: 10, HeartbeatTick: 1,
-		MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256}
+	c := &raft.Config{ID: *id, Storage: storage, ElectionTick: 10, HeartbeatTick: 1, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256}
 	if raft.IsEmptyHardState(hs) && !*join {
 		node = raft.StartNode(c, peers)
 	} else {
@@ -261,11 +260,15 @@ func start(peers []raft.Peer) {
 	loadStore(*s)
 }
 
-// storeOf returns the store in a snapshot. It adds the facts about members that only this node has.
+// storeOf returns the store in a snapshot. It adds the facts about members that only this node has, also who has left.
 func storeOf(s raftpb.Snapshot) map[string]string {
 	content := maps.Clone(store)
 	maps.DeleteFunc(content, func(key, _ string) bool { return !strings.HasPrefix(key, memberPrefix) })
 	must(json.Unmarshal(s.Data, &content))
+	stays := func(m uint64) bool { return slices.Contains(membersOf(s.Metadata.ConfState), m) }
+	for _, m := range slices.DeleteFunc(membersOf(confState), stays) {
+		content[keyOf(m)] = "removed"
+	}
 	return content
 }
 
