@@ -141,3 +141,13 @@ func TestReplicasWithTheSamePutsShareTheirState(t *testing.T) {
 		t.Error("two replicas that applied the same put have different States in memory")
 	}
 }
+
+func TestRecoverLeavesOutTheSmallNodesFactsAboutMembers(t *testing.T) {
+	s := NewStore(NewState(nil))
+	if err := s.Recover([]byte(`{"\u0000member/4": "removed", "member/4": "value"}`)); err != nil {
+		t.Fatal(err)
+	}
+	if got := s.State().Map(); !maps.Equal(got, map[string]string{"member/4": "value"}) {
+		t.Errorf("the content is %q, want only member/4", got)
+	}
+}

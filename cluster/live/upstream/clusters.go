@@ -45,7 +45,7 @@ func (c *Cluster) Add(k Kind, join bool) (*Node, error) {
 	}
 	n := &Node{
 		Kind: k, ID: len(c.members) + 1, URL: fmt.Sprint("http://127.0.0.1:", ports[0]), Port: ports[1],
-		program: c.programs[k], join: join, mode: c.mode,
+		program: c.programs[k], join: join, mode: c.mode, snapshotEntries: smallSnapshot,
 	}
 	n.Dir = filepath.Join(c.dir, fmt.Sprint("n", n.ID))
 	if err := os.MkdirAll(n.Dir, 0o700); err != nil {

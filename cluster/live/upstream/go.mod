@@ -5,6 +5,7 @@ go 1.26.0
 tool go.etcd.io/etcd/v3/contrib/raftexample
 
 require (
+	github.com/anishathalye/porcupine v1.3.1
 	github.com/creack/pty v1.1.24
 	go.etcd.io/etcd/server/v3 v3.6.8
 	go.etcd.io/raft/v3 v3.6.0

@@ -287,17 +287,24 @@ func (s *scenario) post(to *Node, kind, from, term uint64) {
 // postBytes is post for a message that is encoded already.
 func (s *scenario) postBytes(to *Node, body []byte) {
 	s.Helper()
-	r, err := http.NewRequest(http.MethodPost, to.URL+"/raft", bytes.NewReader(body))
+	if status := s.askPeerPort(to, http.MethodPost, "/raft", body); status != http.StatusNoContent {
+		s.Fatalf("%s refuses a message with status %d", to, status)
+	}
+}
+
+// askPeerPort sends a request with the headers of a member.
+func (s *scenario) askPeerPort(to *Node, method, path string, body []byte) (status int) {
+	s.Helper()
+	r, err := http.NewRequest(method, to.URL+path, bytes.NewReader(body))
 	s.must(err)
+	r.Close = true // a kept connection could belong to a process that was killed
 	r.Header.Set("X-Etcd-Cluster-ID", "1000")
 	r.Header.Set("X-Server-Version", "3.5.0")
 	r.Header.Set("X-Min-Cluster-Version", "3.0.0")
 	answer, err := http.DefaultClient.Do(r)
 	s.must(err)
 	answer.Body.Close()
-	if answer.StatusCode != http.StatusNoContent {
-		s.Fatalf("%s refuses a message with status %s", to, answer.Status)
-	}
+	return answer.StatusCode
 }
 
 // forwardTransfer asks a follower to transfer the leadership to the other follower. The follower must

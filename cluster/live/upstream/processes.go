@@ -23,7 +23,7 @@ const (
 	SmallNode
 )
 
-// smallSnapshot is the number of entries after which a SmallNode takes a snapshot.
+// smallSnapshot is the usual number of entries after which a SmallNode takes a snapshot.
 const smallSnapshot = 200
 
 func (k Kind) String() string {
@@ -65,6 +65,8 @@ type Node struct {
 	raft string
 	join bool
 	mode Mode
+	// snapshotEntries is the --snapshot of a SmallNode.
+	snapshotEntries int
 
 	cmd *exec.Cmd
 	// ended is closed when the process has ended and all its output was read.
@@ -86,7 +88,7 @@ func (n *Node) Start(members []string) error {
 		}
 	}
 	if n.Kind == SmallNode {
-		args = append(args, "--snapshot", strconv.Itoa(smallSnapshot))
+		args = append(args, "--snapshot", strconv.Itoa(n.snapshotEntries))
 	}
 	if n.join {
 		args = append(args, "--join")

@@ -1,8 +1,6 @@
 package upstream
 
 import (
-	"bytes"
-	"encoding/gob"
 	"io"
 	"net"
 	"net/http"
@@ -42,26 +40,19 @@ func forgetReplacedLog(s *scenario) {
 }
 
 func followUnusualEntries(s *scenario) {
-	change := func(cc raftpb.ConfChangeI) raftpb.Entry {
-		kind, data, err := raftpb.MarshalConfChange(cc)
-		s.must(err)
-		return raftpb.Entry{Type: kind, Data: data}
-	}
-	var put bytes.Buffer
-	s.must(gob.NewEncoder(&put).Encode(struct{ Key, Val string }{"/key", "last"}))
 	m := appendOf(2, []raftpb.Entry{
-		change(raftpb.ConfChange{Type: raftpb.ConfChangeAddNode, NodeID: 1}),
-		change(raftpb.ConfChange{Type: raftpb.ConfChangeAddLearnerNode, NodeID: 1}), // no voter would be left
-		change(raftpb.ConfChange{Type: raftpb.ConfChangeAddNode, NodeID: 3}),
-		change(raftpb.ConfChangeV2{Changes: []raftpb.ConfChangeSingle{ // no voter would be left
+		s.change(raftpb.ConfChange{Type: raftpb.ConfChangeAddNode, NodeID: 1}),
+		s.change(raftpb.ConfChange{Type: raftpb.ConfChangeAddLearnerNode, NodeID: 1}), // no voter would be left
+		s.change(raftpb.ConfChange{Type: raftpb.ConfChangeAddNode, NodeID: 3}),
+		s.change(raftpb.ConfChangeV2{Changes: []raftpb.ConfChangeSingle{ // no voter would be left
 			{Type: raftpb.ConfChangeRemoveNode, NodeID: 1}, {Type: raftpb.ConfChangeRemoveNode, NodeID: 3},
 		}}),
-		change(raftpb.ConfChangeV2{Changes: []raftpb.ConfChangeSingle{
+		s.change(raftpb.ConfChangeV2{Changes: []raftpb.ConfChangeSingle{
 			{Type: raftpb.ConfChangeAddLearnerNode, NodeID: 2}, {Type: raftpb.ConfChangeRemoveNode, NodeID: 3},
 		}}),
-		change(raftpb.ConfChangeV2{}),
+		s.change(raftpb.ConfChangeV2{}),
 		{Data: []byte("no gob")},
-		{Data: put.Bytes()},
+		s.putOf("/key", "last"),
 	})
 	m.Commit = uint64(len(m.Entries))
 	p := newPlayedLeader(s)
@@ -106,7 +97,10 @@ func newPlayedLeader(s *scenario) *playedLeader {
 	mux.HandleFunc("POST /raft", func(w http.ResponseWriter, r *http.Request) {
 		var m raftpb.Message
 		if body, err := io.ReadAll(r.Body); err == nil && m.Unmarshal(body) == nil {
-			p.answers <- m
+			select {
+			case p.answers <- m:
+			case <-s.Context().Done():
+			}
 		}
 		w.WriteHeader(http.StatusNoContent)
 	})
@@ -135,16 +129,40 @@ func (p *playedLeader) killAndStart() {
 }
 
 // ask sends the node a message, and returns its answer.
-func (p *playedLeader) ask(m raftpb.Message) (answer raftpb.Message) {
+func (p *playedLeader) ask(m raftpb.Message) raftpb.Message {
+	p.Helper()
+	p.send(m)
+	return p.receive()
+}
+
+// append adds an entry to the node's log, in term 2.
+func (p *playedLeader) append(index uint64, e raftpb.Entry) {
+	p.Helper()
+	e.Term, e.Index = 2, index
+	p.ask(raftpb.Message{Type: raftpb.MsgApp, Term: 2, LogTerm: 2, Index: index - 1, Entries: []raftpb.Entry{e}})
+}
+
+// commit sends the node a commit index, in term 2.
+func (p *playedLeader) commit(index uint64) {
+	p.Helper()
+	p.ask(raftpb.Message{Type: raftpb.MsgHeartbeat, Term: 2, Commit: index})
+}
+
+func (p *playedLeader) send(m raftpb.Message) {
 	p.Helper()
 	m.From, m.To = 1, 2
 	body, err := m.Marshal()
 	p.must(err)
 	p.postBytes(p.node, body)
+}
+
+// receive returns the node's next message.
+func (p *playedLeader) receive() (m raftpb.Message) {
+	p.Helper()
 	select {
-	case answer = <-p.answers:
+	case m = <-p.answers:
 	case <-time.After(electionTimeout):
-		p.Fatalf("the node does not answer %v", m.Type)
+		p.Fatal("the node sends no message")
 	}
-	return answer
+	return m
 }

@@ -2,6 +2,7 @@ package upstream
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -15,9 +16,12 @@ import (
 	"time"
 )
 
-var raceSmallNode = flag.Bool("race-small-node", false, "build the small node with the race detector")
+var (
+	raceSmallNode  = flag.Bool("race-small-node", false, "build the small node with the race detector")
+	builtSmallNode = flag.String("small-node", "", "the small node to test; built if empty")
+)
 
-// TestSmallNode tests the program of raftviz loop new --program. It is never skipped.
+// TestSmallNode tests the program of raftviz loop new --program. Only the case with raftexample can be skipped.
 func TestSmallNode(t *testing.T) {
 	t.Parallel()
 	programs := buildSmallNode(t)
@@ -34,6 +38,19 @@ func TestSmallNode(t *testing.T) {
 		{"keeps an acknowledged snapshot", three[:2], keepSnapshot},
 		{"forgets a replaced log", three[:2], forgetReplacedLog},
 		{"follows unusual entries", three[:2], followUnusualEntries},
+		{"survives a mix of faults", three, surviveMix},
+		{"survives a mix of faults with raftviz", []Kind{SmallNode, Raftviz, SmallNode}, surviveMix},
+		{"works with raftexample", []Kind{SmallNode, SmallNode, Upstream}, workWithRaftexample},
+		{"keeps the commit of a removal", three[:2], keepCommitOfRemoval},
+		{"ignores a message for another member", three[:2], ignoreMessageForOther},
+		{"keeps the facts about members", three[:2], keepFactsAboutMembers},
+		{"reads an old folder", three[:2], readOldFolder},
+		{"keeps the URL of a member that is added twice", three[:2], keepFirstURL},
+		{"accepts a member that is added again", three[:2], acceptMemberAddedAgain},
+		{"reads after apply", three[:2], readAfterApply},
+		{"answers a put after its commit", three[:2], answerPutAfterCommit},
+		{"answers without a leader", three[:2], answerWithoutLeader},
+		{"finds a parameter in a query", three[:1], findParameterInQuery},
 		{"keeps its last voter", three[:1], keepLastVoter},
 		{"refuses mistakes", three[:1], refuseMistakes},
 	} {
@@ -59,6 +76,10 @@ func buildSmallNode(t *testing.T) Programs {
 		if programs[Raftviz], err = BuildRaftviz(dir); err != nil {
 			t.Fatal(err)
 		}
+	}
+	if *builtSmallNode != "" {
+		programs[SmallNode] = *builtSmallNode
+		return programs
 	}
 	module := filepath.Join(dir, "my node")
 	if out, err := exec.Command(programs[Raftviz], "loop", "new", "--program", module).CombinedOutput(); err != nil {
@@ -110,6 +131,37 @@ func workWithRaftviz(s *scenario) {
 	s.lead(small)
 	s.remove(small)
 	s.putThroughEachNode()
+}
+
+func workWithRaftexample(s *scenario) {
+	small, other, example := s.Nodes[0], s.Nodes[1], s.Nodes[2]
+	var err error
+	example.program, err = BuildUpstream(s.TempDir())
+	if errors.Is(err, ErrNoModules) {
+		s.Skip("raftexample cannot be built: ", err)
+	}
+	s.must(err)
+	s.must(s.Start())
+	s.lead(small)
+
+	s.Log("raftexample loads a snapshot with facts about members")
+	s.remove(other)
+	other, err = s.Add(SmallNode, true)
+	s.must(err)
+	s.changeMembers("POST", other, other.URL)
+	s.must(s.Start(other))
+	s.putThroughEachNode()
+	s.kill(example)
+	early := s.fill(small, 5*smallSnapshot)
+	s.must(s.Start(example))
+	s.hasBySnapshot(example, early)
+
+	s.Log("raftexample commits a waiting put, and confirms a read")
+	s.lead(example)
+	s.answers(small, "PUT", "/key?wait=commit", "value", 204)
+	s.endsWith(other.begin("GET", "/key?consistency=linearizable", ""), "200 value")
+	s.putThroughEachNode()
+	s.endsWith(example.begin("GET", "/key", ""), "200 value")
 }
 
 // killTenTimes lets the small node and one node of raftviz commit puts, and kills both. The other node of raftviz was
