@@ -6,6 +6,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"syscall"
+	"time"
 
 	"go.etcd.io/raft/v3/raftpb"
 )
@@ -135,4 +137,27 @@ func (s *scenario) change(cc raftpb.ConfChangeI) raftpb.Entry {
 	kind, data, err := raftpb.MarshalConfChange(cc)
 	s.must(err)
 	return raftpb.Entry{Type: kind, Data: data}
+}
+
+// removePausedMember fills the connection to a member. Without a timeout, RemovePeer would wait for that write for ever.
+func removePausedMember(s *scenario) {
+	leader, paused := s.Nodes[0], s.Nodes[2]
+	s.must(s.Start())
+	s.lead(leader)
+	s.putThroughEachNode()
+	s.must(paused.cmd.Process.Signal(syscall.SIGSTOP))
+	for range 100 {
+		_, _, err := leader.Do("PUT", "/large?wait=commit", strings.Repeat("x", 100_000), electionTimeout)
+		s.must(err)
+	}
+	isRemoved := func() bool {
+		_, _, _ = leader.Do("DELETE", "/3", "", time.Second) // raft can drop it in an election
+		output, err := os.ReadFile(leader.log())
+		s.must(err)
+		return strings.LastIndex(string(output), "voters=(1 2)") > strings.LastIndex(string(output), "voters=(1 2 3)")
+	}
+	if !Poll(loadTimeout, isRemoved) {
+		s.Fatal("the member is not removed")
+	}
+	s.must(s.Replicate(leader, loadTimeout, s.Nodes[:2]...))
 }

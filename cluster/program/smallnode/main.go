@@ -64,8 +64,8 @@ var (
 )
 
 // memberPrefix and an ID are a key of the store that no client can send. Its value is the URL of an added member, or
-// "removed". So these facts follow from the log, and come with each snapshot. But raftexample and raftviz do not keep them.
-// After their snapshot, a node can lack a URL, or let a removed ID be added again. All members then accept that ID.
+// "removed". So these facts follow from the log, and come with this program's snapshots. A node lacks some while it is behind,
+// or after a snapshot of raftexample or raftviz. It can then let a removed ID be added again, and all members accept that ID.
 const memberPrefix = "\x00member/"
 
 type put struct { // its gob is the data of a normal entry
@@ -146,7 +146,7 @@ func setHardState(hs raftpb.HardState) {
 	}
 }
 
-// refresh puts the present state into each MsgSnap. A member ignores a snapshot from before it has joined.
+// refresh puts the present state into each MsgSnap. raft ignores a snapshot whose ConfState lacks the receiver.
 func refresh(messages []raftpb.Message) []raftpb.Message {
 	for i, m := range messages {
 		if m.Type == raftpb.MsgSnap {
@@ -194,7 +194,7 @@ func changeMembers(cc raftpb.ConfChangeV2) {
 			store[keyOf(c.NodeID)] = string(cc.Context)
 		}
 	}
-	if len(voters) > 0 { // else raft would panic
+	if len(voters) > 0 { // all nodes ignore the removal of the last voter, for which raft would panic
 		setMembers(*node.ApplyConfChange(cc))
 	}
 }
@@ -316,7 +316,7 @@ func (receiver) Process(ctx context.Context, m raftpb.Message) error {
 	if m.To == *id { // raft does not check this, and a dead member may have had this address
 		_ = node.Step(ctx, m)
 	}
-	return nil // Step fails only during a stop, and rafthttp would print a panic for that
+	return nil // Step fails only if this node or the connection ends, and rafthttp would print a panic for that
 }
 func (receiver) ReportUnreachable(to uint64)                     { node.ReportUnreachable(to) }
 func (receiver) ReportSnapshot(to uint64, s raft.SnapshotStatus) { node.ReportSnapshot(to, s) }
@@ -326,7 +326,7 @@ func (receiver) IsIDRemoved(member uint64) bool {
 	return isRemoved(member)
 }
 
-// serve answers a client within five seconds. A proposal waits that long for a leader.
+// serve answers a client within five seconds after its body has arrived. A proposal waits that long for a leader.
 func serve(w http.ResponseWriter, r *http.Request) {
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, 1<<20))
 	ctx, cancel := context.WithTimeout(r.Context(), 5*time.Second)
@@ -346,7 +346,7 @@ func serve(w http.ResponseWriter, r *http.Request) {
 		cc := raftpb.ConfChange{Type: raftpb.ConfChangeRemoveNode, NodeID: member}
 		answer(w, node.ProposeConfChange(ctx, cc))
 	default:
-		http.Error(w, "use GET /KEY, PUT /KEY with a text, POST /NEW-ID with a URL, or DELETE /ID", http.StatusBadRequest)
+		http.Error(w, "use GET /KEY, PUT /KEY with a text up to 1 MiB, POST /NEW-ID with a URL, or DELETE /ID", http.StatusBadRequest)
 	}
 }
 
@@ -370,7 +370,7 @@ func serveGet(ctx context.Context, w http.ResponseWriter, uri string) {
 	key, isLinearizable := cutParameter(uri, "consistency=linearizable")
 	readIndex := func(requestID uint64) error { return node.ReadIndex(ctx, fmt.Append(nil, requestID)) }
 	if isLinearizable && await(ctx, readIndex) != nil {
-		http.Error(w, "no leader has confirmed the read in time; try again", http.StatusServiceUnavailable)
+		http.Error(w, "no leader has confirmed the read in time, or this node is behind", http.StatusServiceUnavailable)
 		return
 	}
 	mu.Lock()
@@ -442,7 +442,7 @@ func main() {
 		log.Fatalf("--cluster needs a URL such as http://127.0.0.1:9021 for each member, also for member %d", *id)
 	}
 	own := types.MustNewURLs([]string{urls[*id]})
-	peerPort := get(net.Listen("tcp", own[0].Host))
+	peerPort := get(rafthttp.NewListener(own[0], nil)) // its timeouts end a write to a member that hangs
 	clientPort := get(net.Listen("tcp", net.JoinHostPort(own[0].Hostname(), *port)))
 	dir := fmt.Sprint("node-", *id)
 	log.SetPrefix(dir + " ")
@@ -458,7 +458,7 @@ func main() {
 		connect(member)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	go func() { log.Print(<-transport.ErrorC); stop() }() // the others say that this member was removed
+	go func() { log.Print(<-transport.ErrorC); stop() }() // stop when the others say that this member was removed
 	go func() { must(http.Serve(peerPort, transport.Handler())) }()
 	go func() { must(http.Serve(clientPort, http.HandlerFunc(serve))) }()
 	readyLoop(ctx, time.NewTicker(100*time.Millisecond))
