@@ -190,8 +190,12 @@ func (l *processes) stopped(m *member, why error) {
 func downProcess(last *view.Node) view.Node {
 	const unknown = view.FactTerm | view.FactLog | view.FactCommit | view.FactConfig |
 		view.FactApplied | view.FactDisk | view.FactStore | view.FactStages
+	commit := last.Commit
+	if last.Role == view.Leader { // see view.Committed.With
+		commit = min(commit, last.Saved())
+	}
 	return view.Node{
-		ID: last.ID, Raft: last.Raft, Unknown: unknown, Term: last.Term, Vote: last.Vote, Commit: last.Commit,
+		ID: last.ID, Raft: last.Raft, Unknown: unknown, Term: last.Term, Vote: last.Vote, Commit: commit,
 		Log: cmp.Or(last.Log, view.NewLog(0, 0)), Config: cmp.Or(last.Config, &view.Config{}), Disk: new(*cmp.Or(last.Disk, &view.Disk{})),
 	}
 }
