@@ -16,7 +16,7 @@ func OfChange(h *history.Kept, proposed, last int) *Story {
 		return nil
 	}
 	_, fault := h.Last(last, func(_ int, e *view.Event) bool { return e.Kind.VoidsGuarantees() })
-	t := &tracer{h: h, story: &Story{}, last: last, route: newRoute()}
+	t := &tracer{h: h, story: &Story{OfProgram: isOfProgram(&h.Step(last).View)}, last: last, route: newRoute()}
 	p := &put{tracer: t, unsafe: fault != nil, isIn: e.Proposes}
 	t.kind = p
 	t.tell(first, "%s", e)

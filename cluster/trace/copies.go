@@ -44,13 +44,13 @@ func (t *tracer) inLogs(step int, e *view.Event, entry *Entry) {
 // restarted tells what a node that starts no longer has of its work on the entry.
 func (t *tracer) restarted(step int, onNode *Copy, entry *Entry) {
 	n := t.node(step, onNode.Node)
-	if n == nil || !n.Up || n.Unknown != 0 {
+	if n == nil || !n.Up || n.Unknown != 0 && !t.story.OfProgram {
 		return
 	}
 	if onNode.Committed > 0 && n.Commit < entry.Index {
 		t.tell(step, "%v restarted with commit index %d, so it no longer knows that %v is committed", n.ID, n.Commit, entry)
 	}
-	if onNode.Applied > 0 && max(n.Applied, n.KV.Database().Applied) < entry.Index {
+	if !t.story.OfProgram && onNode.Applied > 0 && max(n.Applied, n.KV.Database().Applied) < entry.Index {
 		onNode.isUndone = true
 		t.tell(step, "%v restarted with applied index %d, so it has lost the effect of %v", n.ID, n.Applied, entry)
 	}
@@ -133,6 +133,8 @@ func (t *tracer) tellLoss(step int, e *view.Event, n *view.Node, entry *Entry) {
 	switch onNode, other := entry.on(n.ID), n.Log.Entry(entry.Index); {
 	case e.Kind == view.Wiped:
 		t.tell(step, "%v lost its disk, and %v with it", n.ID, entry)
+	case isEndedProcess(t.node(step-1, n.ID)):
+		t.tell(step, "%v restarted without %v", n.ID, entry)
 	case n.Up && other != nil:
 		t.tell(step, "%v's %v was overwritten by %s", n.ID, entry, view.SayEntry(other))
 	case n.Log.Compacted >= entry.Index:

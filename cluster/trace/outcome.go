@@ -17,7 +17,7 @@ func (p *put) outcome(v *view.View) *say.Text {
 	if p.story.Request.NoWait && p.answered {
 		return say.New("%s: %s", p.story.Fate.After204(), state)
 	}
-	if !p.waits() || n == nil || !n.Up {
+	if !p.waits() || n == nil || !n.Up || p.story.OfProgram {
 		return state
 	}
 	canApply := func(entry *Entry) bool { return p.canApply(v, n, entry) }
@@ -108,6 +108,9 @@ func (p *put) state(v *view.View) *say.Text {
 	}
 	if fate == Impossible {
 		return say.New("%v can never be committed, because %d/%d is committed", p.story.Entries[0], term, index)
+	}
+	if p.route.heldBy != 0 {
+		return say.New("%v has got the request, but no log or Ready has had it yet", p.route.heldBy)
 	}
 	if p.route.open() {
 		return say.New("it is on its way to a leader")

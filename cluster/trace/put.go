@@ -32,6 +32,10 @@ func (p *put) entryIn(m *view.Message) *raftpb.Entry {
 
 // received finds out whether raft has appended the put, or will forward it.
 func (p *put) received(step int, n *view.Node, m *view.Message, events []view.Event) {
+	if m == nil && p.story.OfProgram {
+		p.route.heldBy = n.ID
+		return
+	}
 	if n.Role != view.Leader {
 		p.route.queued[n.ID] = true
 		return
@@ -41,18 +45,21 @@ func (p *put) received(step int, n *view.Node, m *view.Message, events []view.Ev
 		count = len(m.Entries)
 	}
 	for i := range min(uint64(count), n.Log.Last()) {
-		e := n.Log.Entry(n.Log.Last() - i)
-		if !p.isIn(e) {
-			continue
+		if e := n.Log.Entry(n.Log.Last() - i); p.isIn(e) {
+			p.appended(step, n, e)
+			return
 		}
-		p.addEntry(e)
-		p.story.Entries[len(p.story.Entries)-1].untakenBy = n.ID
-		if p.story.Entries[0].is(e) {
-			p.tell(step, "%v appended it to its log as %d/%d", n.ID, e.Term, e.Index)
-		} else {
-			p.tell(step, "%v appended it again, as %d/%d: raft does not recognize a repeated proposal", n.ID, e.Term, e.Index)
-		}
-		return
+	}
+}
+
+// appended handles the step in which a leader has appended an entry with the put.
+func (p *put) appended(step int, n *view.Node, e *raftpb.Entry) {
+	p.addEntry(e)
+	p.story.Entries[len(p.story.Entries)-1].untakenBy = n.ID
+	if p.story.Entries[0].is(e) {
+		p.tell(step, "%v appended it to its log as %d/%d", n.ID, e.Term, e.Index)
+	} else {
+		p.tell(step, "%v appended it again, as %d/%d: raft does not recognize a repeated proposal", n.ID, e.Term, e.Index)
 	}
 }
 
@@ -64,6 +71,9 @@ func (p *put) addEntry(e *raftpb.Entry) {
 }
 
 func (p *put) event(step int, e *view.Event) {
+	if e.Node != 0 && e.Node == p.route.heldBy {
+		p.followHeld(step, e)
+	}
 	switch e.Kind {
 	case view.Delivered:
 		p.fromRemote(step, e.Subject.(*view.Message))

@@ -105,6 +105,7 @@ func (r *read) received(step int, n *view.Node, m *view.Message, _ []view.Event)
 	switch {
 	case m != nil && m.Type == raftpb.MsgReadIndexResp:
 		r.confirmed = true
+	case m == nil && r.story.OfProgram: // it need not have called ReadIndex
 	case n.Role != view.Leader: // a leader has events for what it does
 		r.route.queued[n.ID] = true
 	}
@@ -129,7 +130,8 @@ func (r *read) event(step int, e *view.Event) {
 	case view.Took:
 		r.tookState(step, e.Node, e.Subject.(*view.Ready))
 	case view.Published, view.AppliedSnapshot:
-		if r.taken && r.waits() && e.Node == r.story.Request.Node && e.Index >= r.index {
+		waitsForIndex := r.taken && r.waits() && !r.story.OfProgram
+		if waitsForIndex && e.Node == r.story.Request.Node && e.Index >= r.index {
 			r.tell(step, "%v has applied index %d, so the wait ends", e.Node, e.Index)
 		}
 	default:
@@ -303,7 +305,9 @@ func (r *read) tookState(step int, id view.NodeID, rd *view.Ready) {
 			continue
 		}
 		r.taken, r.index = true, state.Index
-		if applied := r.node(step, id).Applied; applied < state.Index {
+		if r.story.OfProgram {
+			r.tell(step, "%v took a Ready with read index %d", id, state.Index)
+		} else if applied := r.node(step, id).Applied; applied < state.Index {
 			r.tell(step, "%v took a Ready with read index %d, and waits: it has applied only index %d", id, state.Index, applied)
 		} else {
 			r.tell(step, "%v took a Ready with read index %d, which it has applied already", id, state.Index)
@@ -322,7 +326,7 @@ func (r *read) outcome(v *view.View) *say.Text {
 	if wait := r.wait(v); wait != nil {
 		return say.New("it is not answered yet: %s", wait)
 	}
-	if v.HasRemote() {
+	if v.HasRemote() || r.story.OfProgram {
 		return say.New("it is not answered yet; the client waits for %v", r.story.Request.Node)
 	}
 	return say.New("no node works on it any more, and raft does not repeat a read; it will never be answered")
@@ -332,7 +336,7 @@ func (r *read) outcome(v *view.View) *say.Text {
 func (r *read) wait(v *view.View) *say.Text {
 	reader := v.Node(r.story.Request.Node)
 	switch {
-	case reader == nil || reader.Unobserved():
+	case reader == nil || reader.Unobserved(), r.confirmed && r.story.OfProgram: // the rest is up to the program
 		return nil
 	case r.taken:
 		return say.New("%v has applied index %d, and waits for read index %d", reader.ID, reader.Applied, r.index)

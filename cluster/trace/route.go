@@ -17,6 +17,8 @@ type route struct {
 	// flying has the IDs of the messages in flight, and gone those that have arrived or are lost. If the sender runs in
 	// another process, the arrival can be recorded first.
 	flying, gone map[int]bool
+	// heldBy is the program that has got a put or a change which no log or Ready has had yet, 0 for none.
+	heldBy view.NodeID
 }
 
 func newRoute() route {
@@ -24,7 +26,7 @@ func newRoute() route {
 }
 
 // open reports whether a message still carries the request.
-func (r *route) open() bool { return len(r.queued)+len(r.unsent)+len(r.flying) > 0 }
+func (r *route) open() bool { return len(r.queued)+len(r.unsent)+len(r.flying) > 0 || r.heldBy != 0 }
 
 // follow updates the route after an event.
 func (t *tracer) follow(step int, e *view.Event, events []view.Event) {
@@ -49,6 +51,10 @@ func (t *tracer) follow(step int, e *view.Event, events []view.Event) {
 
 // took handles a node's new Ready.
 func (t *tracer) took(step int, id view.NodeID, rd *view.Ready) {
+	if t.story.OfProgram {
+		t.tookInProgram(step, id, rd)
+		return
+	}
 	r := &t.route
 	if !r.open() {
 		return

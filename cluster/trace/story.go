@@ -39,6 +39,8 @@ type Story struct {
 	Outcome *say.Text
 	// Fate is the result of Fate.Given for the put of a client, or for a change of the members.
 	Fate Fate
+	// OfProgram is set if the nodes are processes of a user's program. It is not known when they apply an entry.
+	OfProgram bool
 }
 
 // Moment is something that happened in a step.
@@ -112,7 +114,7 @@ func Of(all *history.History, key string, request uint64, last int) (*Story, err
 		}
 		chosen = requests[i]
 	}
-	s := &Story{Request: chosen, Others: idsOf(puts, chosen)}
+	s := &Story{Request: chosen, Others: idsOf(puts, chosen), OfProgram: isOfProgram(&h.Step(last).View)}
 	t := &tracer{h: h, story: s, last: last, route: newRoute()}
 	first := chosen.Step
 	if n := t.node(first, chosen.Node); n != nil && n.Remote {
@@ -196,7 +198,11 @@ func (e *Entry) fate(v *view.View) Fate {
 // committed reports whether the entry is committed in the cluster. After a violation of safety, nodes can have committed
 // different entries at its index.
 func (e *Entry) committed(v *view.View) bool {
-	return e.fate(v) == Committed || slices.ContainsFunc(e.Copies, func(c *Copy) bool { return c.Committed > 0 })
+	hasCommitted := func(c *Copy) bool {
+		isUndone := c.Saved == 0 && isEndedProcess(v.Node(c.Node))
+		return c.Committed > 0 && !isUndone
+	}
+	return e.fate(v) == Committed || slices.ContainsFunc(e.Copies, hasCommitted)
 }
 
 // on returns the copy on a node.

@@ -84,7 +84,8 @@ func (t *tracer) client(step int, e *view.Event, r *view.Request, events []view.
 		// It is another request. Requests in other processes can have the same ID.
 	case e.Kind == view.Proposed:
 		t.asked(step, e.Node)
-		t.ended = !t.receive(step, e.Node, nil, events)
+		isAccepted := t.receive(step, e.Node, nil, events)
+		t.ended = !isAccepted && !t.story.OfProgram // a program can answer anyway
 		if r.NoWait && !t.ended {
 			t.answered = true
 			t.tell(step, "%v answered 204, and did not wait for the commit", e.Node)
@@ -94,6 +95,9 @@ func (t *tracer) client(step int, e *view.Event, r *view.Request, events []view.
 	case e.Kind == view.Acknowledged && r.Kind == view.ReadRequest:
 		t.answered = true
 		t.tell(step, "answered by %v: %s", e.Node, r.Answer())
+	case e.Kind == view.Acknowledged && t.story.OfProgram:
+		t.answered = true
+		t.tell(step, "acknowledged: %s", e.Reason)
 	case e.Kind == view.Acknowledged:
 		t.answered = true
 		t.tell(step, "acknowledged: %v applied %d/%d", e.Node, e.Term, e.Index)

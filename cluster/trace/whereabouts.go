@@ -13,6 +13,9 @@ import (
 // for it. A view does not show raft's messages before their Ready. So each node that has received the put must have taken a
 // Ready since, or have gone down.
 func IsGone(v *view.View, r *view.Request, entries []raftpb.Entry) bool {
+	if len(entries) == 0 && mayBeHeld(v, r) {
+		return false
+	}
 	return isGone(v, func(e *raftpb.Entry) bool { return contains(e, r) }, entries)
 }
 
@@ -29,7 +32,9 @@ func isGone(v *view.View, isIn func(*raftpb.Entry) bool, entries []raftpb.Entry)
 
 // whereabouts says where an uncommitted entry is, nil for nowhere.
 func (e *Entry) whereabouts(v *view.View) *say.Text {
-	if holders := v.Where(e.inLogOf); len(holders) > 0 {
+	isUnknown := func(n *view.Node) bool { return n.Unobserved() || isEndedProcess(n) }
+	holds := func(n *view.Node) bool { return e.inLogOf(n) && !isEndedProcess(n) }
+	if holders := v.Where(holds); len(holders) > 0 {
 		return say.New("%v is not committed, but it is in the log of %s", e, say.Join(holders, ", "))
 	}
 	if m := findMessage(v, func(m *view.Message) bool { return m.Type == raftpb.MsgApp && e.isOneOf(m.Entries) }); m != nil {
@@ -38,7 +43,7 @@ func (e *Entry) whereabouts(v *view.View) *say.Text {
 	if removing := v.Where(e.isBeingRemoved); len(removing) > 0 {
 		return say.New("%v is in no log; %v has removed it, but has not saved this yet", e, removing[0])
 	}
-	if unknown := v.Where((*view.Node).Unobserved); len(unknown) > 0 {
+	if unknown := v.Where(isUnknown); len(unknown) > 0 {
 		return say.New("%v is in no known log; the log of %s is not known", e, say.Join(unknown, ", "))
 	}
 	return nil
@@ -52,7 +57,8 @@ func findMessage(v *view.View, matches func(*view.Message) bool) *view.Message {
 		}
 	}
 	for _, n := range v.Nodes {
-		if !slices.Contains(n.StagesLeft(), view.Send) {
+		programMaySend := n.Unknown.Stepped() && n.Ready != nil
+		if !programMaySend && !slices.Contains(n.StagesLeft(), view.Send) {
 			continue
 		}
 		if i := slices.IndexFunc(n.Ready.Messages, matches); i >= 0 {
@@ -72,5 +78,8 @@ func (e *Entry) isBeingRemoved(n *view.Node) bool {
 	inWAL := func(r *view.Remains) bool { return e.Index > r.Snapshot && r.Has(e.Term, e.Index) }
 	hasTwin := n.Log.Term(e.Index) == e.Term
 	isSaved := !hasTwin && (inWAL(n.Remains(false)) || inWAL(n.Remains(true)))
+	if n.Unknown.Stepped() { // only the indexes of its saves are known
+		isSaved = n.Saved() < e.Index && e.Index <= n.Disk.Last
+	}
 	return isSaved || e.untakenBy == n.ID || inReady(n.Ready) || n.QueuedFor(view.SaveWAL, inReady) != nil
 }

@@ -25,10 +25,11 @@ func Trace(s *trace.Story) say.Sayer {
 		l.Append(moment(m))
 	}
 	for _, e := range s.Entries {
-		l.Append(copies(e))
+		l.Append(copies(e, s.OfProgram))
 	}
 	l.Linef("%s", s.Outcome)
-	if s.Fate.IsLost() && len(s.Entries) > 0 && s.Request != nil && !s.Request.NoWait {
+	hasWaited := s.Request != nil && !s.Request.NoWait
+	if s.Fate.IsLost() && len(s.Entries) > 0 && hasWaited && !s.OfProgram {
 		l.Linef("a plain HTTP PUT, or put with nowait, would be answered 204, and lost")
 	}
 	if len(s.Others) > 0 {
@@ -48,15 +49,34 @@ func moment(m trace.Moment) say.Sayer {
 
 // copies returns a table with the nodes that have an entry, and the steps in which each one saved,
 // appended, committed and applied it. The table is empty if no node has the entry.
-func copies(e *trace.Entry) *say.Table {
+func copies(e *trace.Entry, ofProgram bool) *say.Table {
 	var t say.Table
 	if !slices.ContainsFunc(e.Copies, (*trace.Copy).Exists) {
 		return &t
+	}
+	if ofProgram {
+		return copiesInProgram(e)
 	}
 	t.Row(e, say.Word("saved"), say.Word("appended"), say.Word("committed"), say.Word("applied"))
 	for _, c := range e.Copies {
 		if c.Exists() {
 			t.Row(say.New("  %v", c.Node), saved(c), step(c.Appended), step(c.Committed), applied(c))
+		}
+	}
+	return &t
+}
+
+// copiesInProgram is copies without the column for applying. A snapshot is only known to reach MemoryStorage.
+func copiesInProgram(e *trace.Entry) *say.Table {
+	var t say.Table
+	t.Row(e, say.Word("saved"), say.Word("appended"), say.Word("committed"))
+	for _, c := range e.Copies {
+		appended := say.New("%s", step(c.Appended))
+		if c.Appended == 0 && c.Snapshot > 0 {
+			appended = say.New("%s, in a snapshot", step(c.Snapshot))
+		}
+		if c.Exists() {
+			t.Row(say.New("  %v", c.Node), saved(c), appended, step(c.Committed))
 		}
 	}
 	return &t
