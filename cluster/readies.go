@@ -7,6 +7,7 @@ import (
 	"syscall"
 
 	"raftviz/cluster/disk"
+	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -65,6 +66,9 @@ func (l *Lab) Ready(id view.NodeID) error {
 func noReady(command string, m *member, ran int) error {
 	if m.now.Loop == view.EmptyLoop {
 		return say.Errorf("%s: the Ready loop of %v is empty, so it never asks raft for a Ready; \"loop\" gives it stages", command, m.id)
+	}
+	if missing := trouble.MissingAdvance(&m.now); missing != nil {
+		return say.Errorf("%s: %s", command, missing)
 	}
 	for _, lane := range view.Lanes() {
 		if rd, _ := m.now.Work(lane); rd != nil && m.now.StalledIn(lane) > 0 {

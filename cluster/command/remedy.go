@@ -3,6 +3,7 @@ package command
 import (
 	"slices"
 
+	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -20,6 +21,9 @@ func Remedy(s *view.Step) *say.Text {
 	change := n.Log.NextConfChange(n.Applied + 1)
 	if change == 0 || change > n.Commit || n.Role == view.Leader || n.StalledLane() != view.NoLane {
 		return nil
+	}
+	if missing := trouble.MissingAdvance(n); missing != nil {
+		return missing
 	}
 	return say.New(`run "settle" before "campaign"`)
 }

@@ -89,6 +89,7 @@ func (n *Node) followTake() {
 	f, p := n.follower, n.cfg.Process
 	n.ready = n.raw.Ready()
 	n.readies++
+	n.owesAdvance = true
 	rd := n.viewOfReady()
 	rd.Foreign, rd.Code = true, &view.Code{File: p.File, Text: p.Files[p.File], Waits: p.Waits}
 	for i := range n.ready.Messages {
@@ -136,6 +137,7 @@ func (n *Node) followAdvance() {
 	}
 	n.emit(view.AdvancedEvent(n.cfg.ID, n.readies, false))
 	n.raw.Advance(n.ready)
+	n.owesAdvance = false
 	n.applied = *n.raft.Applied
 }
 

@@ -27,6 +27,9 @@ var errCommitted = errors.New("the put is committed")
 // withReplays adds to the answer of a command what the real nodes do after the shown step. After a forecast that was
 // cancelled, no further replay starts.
 func (s *Session) withReplays(c command.Command, answer say.Sayer) say.Sayer {
+	if s.program != nil {
+		return s.withoutReplays(c, answer)
+	}
 	if c.HasForecast() {
 		var err error
 		if answer, err = s.withForecast(answer); err != nil {
@@ -34,6 +37,20 @@ func (s *Session) withReplays(c command.Command, answer say.Sayer) say.Sayer {
 		}
 	}
 	return s.withTrial(c, answer)
+}
+
+// withoutReplays is withReplays for a user's program. It says that a forecast is missing, if another lab would have one.
+func (s *Session) withoutReplays(c command.Command, answer say.Sayer) say.Sayer {
+	id, index, asksForWait := c.AsksForWait()
+	waits := asksForWait && s.current.goalOf(id, index) != nil
+	isInTrouble := c.HasForecast() && !isHealthy(s.View())
+	if !waits && !isInTrouble {
+		return answer
+	}
+	var text say.Lines
+	text.Append(answer)
+	text.Linef("there is no forecast for a program")
+	return &text
 }
 
 // withForecast adds to an answer what the real nodes do after the shown step, if the cluster is in trouble. If the forecast

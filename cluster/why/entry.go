@@ -81,6 +81,9 @@ func (q *question) entry() {
 	case n.Unobserved():
 		q.Linef("%v runs in another process, so its log is not known here", n.ID)
 		return
+	case isEndedProcess(n):
+		q.isDown()
+		return
 	case q.index == 0:
 		q.Linef("there is no entry 0: a log begins with entry 1")
 	case q.index <= n.Log.Compacted:
@@ -239,7 +242,7 @@ func (q *question) leaderless() {
 	}
 	q.Linef("no node leads, and only a leader commits entries")
 	have := q.v.Where(func(n *view.Node) bool {
-		return q.n.Log.Entry(q.index) != nil && n.Log.Term(q.index) == q.n.Log.Term(q.index)
+		return !isEndedProcess(n) && q.n.Log.Entry(q.index) != nil && n.Log.Term(q.index) == q.n.Log.Term(q.index)
 	})
 	if len(have) > 0 {
 		q.Linef("it is in the logs of %s", say.Join(have, ", "))
@@ -304,6 +307,8 @@ func (q *question) isFirst(log *view.Log, index uint64) bool {
 func (q *question) application() {
 	n, r := q.n, q.n.Ready
 	switch {
+	case n.Unknown.Stepped():
+		q.handedOver()
 	case !n.Up && q.leader != nil && lostAcknowledged(q.leader, n):
 		q.Linef("it is not applied: %v is down", n.ID)
 		q.sayReason(q.replacement(n))

@@ -83,6 +83,8 @@ func Progress(h *history.Kept, at int) say.Sayer {
 	case a.State == Available && len(risks) > 0:
 		texts := say.Each(risks, func(c trouble.Cause) *say.Text { return c.Text })
 		return say.New("%v leads and reaches a quorum, but %s", a.Node, say.Join(texts, "; "))
+	case a.State == Available && q.v.Node(a.Node).Unknown.Stepped(): // the rest depends on its loop
+		return say.New("%v leads and reaches a quorum", a.Node)
 	case a.State == Available:
 		return say.New("%v leads, and entries can be committed", a.Node)
 	case a.State == Unknown:
@@ -133,7 +135,7 @@ func (q *question) leads(a *Availability, hasRisks, isHealthy bool) {
 	q.noVoter(l)
 	quorum, commits := leaderQuorum(q.v, l), a.State == Available && a.Node == l.ID
 	switch {
-	case commits && !hasRisks:
+	case commits && !hasRisks && !l.Unknown.Stepped():
 		q.Linef("it reaches %s, so it can commit entries", quorum.sayReached())
 	case l.StalledTicks > 0:
 	case quorum.lost():

@@ -125,7 +125,7 @@ func (q *question) isDown() {
 	switch {
 	case n.Failure != nil:
 		q.Linef("%v stopped by itself: %s", n.ID, n.FailureText())
-	case n.Unknown.Foreign():
+	case n.Unknown.Foreign() && !n.Unknown.Stepped():
 		q.Linef("the program stopped %v", n.ID)
 		return
 	case n.Remote:
@@ -133,6 +133,10 @@ func (q *question) isDown() {
 		return
 	default:
 		q.Linef("%v is down", n.ID)
+	}
+	if isEndedProcess(n) {
+		q.filesUnknown()
+		return
 	}
 	if q.leader != nil && lostAcknowledged(q.leader, n) {
 		q.sayReason(q.replacement(n)) // a restart would panic again
@@ -298,6 +302,8 @@ func (q *question) probing() *say.Text {
 func (q *question) ownWork() {
 	n := q.n
 	switch {
+	case n.Ready != nil && n.Unknown.Stepped():
+		q.sayReason(sayNextLine(n))
 	case n.Ready != nil && n.Ready.Foreign:
 		q.Linef("it has not finished Ready #%d; its stages are unknown", n.Ready.Number)
 	case n.Ready != nil:
@@ -305,7 +311,7 @@ func (q *question) ownWork() {
 	case n.ReadyWaiting:
 		q.Linef("a Ready waits to be taken")
 	}
-	if n.Applied < n.Commit {
+	if n.Applied < n.Commit && !n.Unknown.Stepped() {
 		q.Linef("it has applied entries up to index %d; its commit index is %d", n.Applied, n.Commit)
 	}
 }

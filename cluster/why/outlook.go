@@ -3,6 +3,7 @@ package why
 import (
 	"slices"
 
+	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -108,6 +109,10 @@ func (o *outlook) resume(n *view.Node) {
 		if n.Disk.Bootstraps {
 			o.bootstrap(n)
 		}
+	}
+	if missing := trouble.MissingAdvance(n); missing != nil { // it sends nothing any more
+		n.Up = false
+		o.setFate(n, missing)
 	}
 	if n.Up && n.Removed && !o.lingers(n) {
 		o.stop(n, say.New("%v was removed, and is about to stop", n.ID))
@@ -240,6 +245,9 @@ func (o *outlook) lossOfQuorum(l *view.Node, index uint64) *say.Text {
 }
 
 func (o *outlook) stop(n *view.Node, why *say.Text) {
+	if n.Unknown.Stepped() { // a program need not stop
+		why = say.New("%v is being removed from the cluster", n.ID)
+	}
 	n.Up, n.Removed = false, true
 	o.setFate(n, why)
 }

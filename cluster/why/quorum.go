@@ -109,7 +109,7 @@ func members(c *view.Config) []view.NodeID {
 // "tocommit is out of range" (commitTo in log.go). The log of a member in another process arrives
 // late, so lostAcknowledged is true for it only if the member has stopped with an error.
 func lostAcknowledged(l, n *view.Node) bool {
-	if n.Unobserved() || n.Remote && n.Failure == nil {
+	if n.Unobserved() || isEndedProcess(n) || n.Remote && n.Failure == nil {
 		return false
 	}
 	return min(l.ProgressOf(n.ID).Match, l.Commit) > n.Log.Last()

@@ -76,6 +76,8 @@ func (q *question) whyNoAcknowledgement(id view.NodeID, index uint64) *say.Text 
 		return q.v.Obstacle(id, id).Text()
 	case n.Unobserved():
 		return say.New("%v runs in another process; leader %v knows that it has the entries up to index %d", id, l.ID, p.Match)
+	case trouble.MissingAdvance(n) != nil:
+		return trouble.MissingAdvance(n)
 	case n == l:
 		return q.whyNotItself()
 	case n.Term > l.Term:
@@ -90,6 +92,9 @@ func (q *question) whyNoAcknowledgement(id view.NodeID, index uint64) *say.Text 
 func (q *question) whyNotItself() *say.Text {
 	if q.leader.Threads != nil {
 		return q.untilSaved(q.leader, say.New("raft counts the leader's own copy when the append thread has saved it"))
+	}
+	if q.leader.Unknown.Stepped() {
+		return q.untilAdvance(q.leader, say.New("raft counts the leader's own copy in Advance"))
 	}
 	return q.untilAdvance(q.leader, say.New("raft 3.7 counts the leader's own copy in Advance, after the save"))
 }
@@ -231,6 +236,8 @@ func (q *question) unsent(n *view.Node, name *say.Text, matches func(*view.Messa
 // unfinishedReady returns a reason if a node has a Ready to process, else nil.
 func (q *question) unfinishedReady(n *view.Node) *say.Text {
 	switch {
+	case n.Ready != nil && n.Unknown.Stepped():
+		return sayNextLine(n)
 	case n.Ready != nil:
 		return say.New("%v has not finished Ready #%d; the next stage is %v", n.ID, n.Ready.Number, n.NextStage())
 	case n.ReadyWaiting:

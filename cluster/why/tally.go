@@ -51,12 +51,18 @@ func (q *question) tallyHalf(which *say.Text, voters []view.NodeID, target uint6
 	q.Linef("leader %v, term %d; it needs %d of %d voters%s:", l.ID, l.Term, missing, len(voters), which)
 	for _, id := range voters {
 		p, n := l.ProgressOf(id), q.v.Node(id)
+		if p.Match >= target {
+			missing--
+		}
+		if isEndedProcess(n) {
+			q.Linef("  %v  is down, so its log is unknown (match %d)", id, p.Match)
+			continue
+		}
 		if p.Match < target {
 			r := q.whyNoAcknowledgement(id, target)
 			q.Linef("  %v  %s (match %d, %s): %s", id, q.lacks(n, p, target), p.Match, state(p), r)
 			continue
 		}
-		missing--
 		if n != nil && !n.Remote && !q.hasOfLeader(n, q.index) {
 			q.Linef("  %v  has acknowledged it, and has lost it since (match %d)", id, p.Match)
 		} else {

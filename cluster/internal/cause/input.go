@@ -20,7 +20,7 @@ type input struct {
 
 func inputOf(h *history.Kept, p *Part) input {
 	s := h.Step(p.Step)
-	if p.Call.Method == calls.Step && s.Kind == view.KindDeliver {
+	if p.Call.Method == calls.Step && s.Kind == view.KindDeliver && !isOwnCall(s, p) {
 		return input{message: s.Message}
 	}
 	rd := workedOn(h, s)
@@ -36,6 +36,12 @@ func inputOf(h *history.Kept, p *Part) input {
 		return input{ready: rd}
 	}
 	return input{}
+}
+
+// isOwnCall reports whether a user's program has made a call during a delivery, but not for its message. For example, Propose
+// waits until a message names the leader.
+func isOwnCall(s *view.Step, p *Part) bool {
+	return s.View.Node(p.Call.Node).Unknown.Stepped() && p.Call.Type != s.Message.Type
 }
 
 // workedOn returns the Ready whose stage or responses a step has processed, nil for none or if the step before is not kept.

@@ -33,7 +33,7 @@ func (f Finder) OfNoLeader(best view.NodeID) Cause {
 	if best != 0 && !slices.ContainsFunc(f.v.Nodes, hasQuorum) {
 		faults = f.ownQuorum(f.v.Node(best), 0)
 	}
-	return cmp.Or(faults, f.SlowVotes(), f.splitVote(), f.EndOfLead(0))
+	return cmp.Or(faults, f.SlowVotes(), f.splitVote(), f.firstMissingAdvance(), f.EndOfLead(0))
 }
 
 // OfMembers returns what keeps nodes from following the leader, and a configuration from ending.
@@ -63,7 +63,7 @@ func (f Finder) Risks() (all []Cause) {
 	}
 	for _, n := range f.v.Nodes {
 		if n.Up || n.Starting() {
-			all = append(all, f.disruptor(n), plannedFault(n))
+			all = append(all, f.disruptor(n), plannedFault(n), because(MissingAdvance(n)))
 		}
 	}
 	return known(append(all, f.unreliableLinks()...))

@@ -12,11 +12,11 @@ import (
 	"raftviz/cluster/view"
 )
 
-// stall returns the stall of a running node, or of one of its threads.
+// stall returns the stall of a running node, or of one of its threads. A missing Advance stalls a program too.
 func stall(n *view.Node) Cause {
 	lane := n.StalledLane()
 	if lane == view.NoLane {
-		return Cause{}
+		return because(MissingAdvance(n))
 	}
 	return because(n.SayStall(lane))
 }
@@ -48,7 +48,7 @@ func (f Finder) contact(l, n *view.Node) Cause {
 
 // commit returns what keeps a leader from committing an index.
 func (f Finder) commit(l *view.Node, index uint64) Cause {
-	return cmp.Or(f.ownQuorum(l, index), plannedFault(l))
+	return cmp.Or(because(MissingAdvance(l)), f.ownQuorum(l, index), plannedFault(l))
 }
 
 // ownQuorum is quorum for a node that can be stalled itself.
