@@ -44,7 +44,7 @@ func showTopic(l *cluster.Lab, at int, topic string, id view.NodeID) (say.Sayer,
 // showDisk describes the files of a node. The records of the WAL are those of the newest step,
 // because the files of earlier steps no longer exist.
 func showDisk(l *cluster.Lab, at int, n *view.Node) (say.Sayer, error) {
-	if n.Remote || l.Recorded() { // this process does not have the files
+	if n.Remote || l.Recorded() || n.Unknown.Stepped() { // this process does not have the files
 		return show.Disk(n), nil
 	}
 	files, err := l.Disk(n.ID)
@@ -101,9 +101,14 @@ func explain(l *cluster.Lab, at int, subject string, index int) (say.Sayer, erro
 	return why.EntryAt(h, at, l.Settings(), id, uint64(index)), nil
 }
 
-// help explains the command called name, or lists all commands if name is "". For a recording, it lists only the
-// commands that work there.
-func help(name string, recorded bool) say.Sayer {
+// isRefusedBy reports whether a lab is a recording or a program, and the command does not work there.
+func (s *Spec) isRefusedBy(l *cluster.Lab) bool {
+	return l.Recorded() && !s.InRecordings() || l.Program() != nil && s.programs != withPrograms
+}
+
+// help explains the command called name, or lists all commands if name is "". For a recording or a program, it lists
+// only the commands that work there. lab can be nil.
+func help(name string, lab *cluster.Lab) say.Sayer {
 	if name == conditionsTopic {
 		return conditionsHelp()
 	}
@@ -112,7 +117,7 @@ func help(name string, recorded bool) say.Sayer {
 	}
 	var t say.Table
 	for _, group := range groups {
-		specs := slices.DeleteFunc(slices.Clone(group.Specs), func(s *Spec) bool { return recorded && !s.InRecordings() })
+		specs := slices.DeleteFunc(slices.Clone(group.Specs), func(s *Spec) bool { return lab != nil && s.isRefusedBy(lab) })
 		if len(specs) > 0 {
 			t.Row(group.Name)
 		}

@@ -156,7 +156,9 @@ func properties(l *cluster.Lab, at int) *say.Table {
 		switch {
 		case found != nil:
 			state = found.WithCause(say.New("violated in step %d: %s", found.Steps[1], found.Text))
-		case needsEntries(p) && !slices.ContainsFunc(l.Step(at).View.Nodes, knowsLog):
+		case p == view.StateMachineSafety && l.Program() != nil:
+			state = say.New("holds for the entries that raft has returned")
+		case needsEntries(p) && l.Program() == nil && !slices.ContainsFunc(l.Step(at).View.Nodes, knowsLog):
 			state = say.New("not checked: the entries of all logs are unknown")
 		case p == view.Linearizability && l.Recorded():
 			state = say.New("not checked: a recording has no requests of clients")
@@ -167,18 +169,30 @@ func properties(l *cluster.Lab, at int) *say.Table {
 		}
 		t.Row(say.New("  %v", p), state)
 	}
-	name := say.New("  %s", say.Word("Ready contract"))
-	for _, b := range l.Breaches(at) {
-		t.Row(name, say.New("step %d: %s", b.Step, b))
-	}
-	if len(l.Breaches(at)) == 0 && !l.Recorded() {
-		t.Row(name, say.New("no node of this process has breached it"))
-	}
+	addContract(&t, l, at)
 	if l.Given().Exists() {
 		t.Row(say.New("  %s", say.Word("given logs")), originOf(l.Given()))
 	}
 	t.Row(say.New("  %s", say.Word("availability")), why.Progress(l.Kept(), at))
 	return &t
+}
+
+// addContract adds the rows about the Ready contract up to step at.
+func addContract(t *say.Table, l *cluster.Lab, at int) {
+	name := say.New("  %s", say.Word("Ready contract"))
+	for _, b := range l.Breaches(at) {
+		t.Row(name, say.New("step %d: %s", b.Step, b))
+	}
+	switch {
+	case len(l.Breaches(at)) > 0 || l.Recorded():
+	case l.Program() != nil:
+		t.Row(name, say.New("no breach was seen"))
+	default:
+		t.Row(name, say.New("no node of this process has breached it"))
+	}
+	if l.Program() != nil {
+		t.Row(say.New("  %s", say.Word("not checked")), say.New("applying, the store, the program's calls of Tick"))
+	}
 }
 
 // originOf says whether a run of Raft can produce given logs.

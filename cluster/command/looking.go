@@ -130,7 +130,7 @@ var lookingSpecs = []*Spec{
 		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 		NeedsNoCluster: true,
 		Look: func(l *cluster.Lab, _ int, a Args) (say.Sayer, error) {
-			return help(a.Text("COMMAND"), l != nil && l.Recorded()), nil
+			return help(a.Text("COMMAND"), l), nil
 		},
 	},
 	{

@@ -26,6 +26,9 @@ func (unknownValue) Is(target error) bool { return target == ErrUnknown }
 
 // unknownOf returns the error for an unknown value of a node.
 func unknownOf(n *view.Node, value string) error {
+	if n.Unknown.Stepped() {
+		return unknownValue{say.New("%s of %v is unknown, because raftviz sees only the raft of a program, while it runs", value, n.ID)}
+	}
 	if n.Remote {
 		return unknownValue{say.New("%s of %v is unknown, because the node runs in another process", value, n.ID)}
 	}
@@ -148,6 +151,8 @@ func (r *reader) unknownName(name string) error {
 	switch {
 	case record.KnowsOfCluster(r.view, name):
 		return nil
+	case slices.ContainsFunc(r.view.Nodes, func(n *view.Node) bool { return n.Unknown.Stepped() }):
+		return unknownValue{say.New("%s is unknown for a program", name)}
 	case r.view.HasRemote():
 		return unknownValue{say.New("%s is unknown, because nodes run in other processes", name)}
 	}

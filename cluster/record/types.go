@@ -102,15 +102,15 @@ type Node struct {
 	HeartbeatElapsed   int    `json:"heartbeatElapsed" expr:"heartbeatElapsed" fact:"timers" doc:"for a leader, the ticks since it last sent heartbeats"`
 	Ready              int    `json:"ready" expr:"ready" fact:"ready" doc:"the number of the Ready that it processes now, or 0"`
 	Stage              string `json:"stage" expr:"stage" fact:"ready,stages" doc:"the next stage of that Ready, or of its start"`
-	ReadyWaiting       bool   `json:"readyWaiting" expr:"readyWaiting" fact:"ready,stages" doc:"whether a Ready is waiting to be taken"`
+	ReadyWaiting       bool   `json:"readyWaiting" expr:"readyWaiting" fact:"ready,stages,stepped" doc:"whether a Ready is waiting to be taken"`
 	CrashAt            string `json:"crashAt" expr:"crashAt" fact:"stages" doc:"the stage before which it will crash"`
 	FailDiskAt         string `json:"failDiskAt" expr:"failDiskAt" fact:"stages" doc:"the stage in which its next write will fail"`
-	StalledTicks       int    `json:"stalledTicks,omitempty" expr:"stalledTicks" fact:"stages" doc:"how many more ticks it is stalled"`
+	StalledTicks       int    `json:"stalledTicks,omitempty" expr:"stalledTicks" fact:"stages,stepped" doc:"how many more ticks it is stalled"`
 	Broken             string `json:"broken" expr:"broken" fact:"stages" doc:"the rules that it breaks on purpose, separated by commas"`
 	Loop               string `json:"loop,omitempty" expr:"loop" fact:"stages" doc:"the stages that it runs for each Ready, separated by blanks, or empty; only if this is not the usual loop"`
 	Transferee         ID     `json:"transferee" expr:"transferee" fact:"progress" doc:"the node to which it is transferring its leadership, or 0"`
 	PendingConfIndex   uint64 `json:"pendingConfIndex" expr:"pendingConfIndex" fact:"progress" doc:"for a leader, the highest index at which a configuration change may be pending; else 0"`
-	Raft               string `json:"raft,omitempty" expr:"raft" fact:"stages" doc:"the version of raft that it runs; only if this is not 3.5"`
+	Raft               string `json:"raft,omitempty" expr:"raft" fact:"stages,stepped" doc:"the version of raft that it runs; only if this is not 3.5"`
 	AppendQueue        int    `json:"appendQueue,omitempty" expr:"appendQueue" fact:"stages" doc:"with async=true, the number of MsgStorageAppends that its append thread has not finished"`
 	AppendStage        string `json:"appendStage,omitempty" expr:"appendStage" fact:"stages" doc:"the next stage of its append thread"`
 	AppendStalledTicks int    `json:"appendStalledTicks,omitempty" expr:"appendStalledTicks" fact:"stages" doc:"how many more ticks its append thread is stalled"`

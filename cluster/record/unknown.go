@@ -28,6 +28,8 @@ type need struct {
 	inferred bool
 	// backlog is set if the field comes from view.Node.Backlog, which a watched process of another release does not send.
 	backlog bool
+	// stepped is set if the field is known for a user's program in a lab, although its stages are not.
+	stepped bool
 }
 
 // needs returns the need of each field of WholeNode, by its name in JSON. It panics if a field has no valid tag.
@@ -38,7 +40,8 @@ var needs = sync.OnceValue(func() map[string]need {
 			continue
 		}
 		words, inferred := strings.CutSuffix(f.Tag.Get("fact"), ",inferred")
-		n := need{inferred: inferred, backlog: words == "backlog"}
+		words, stepped := strings.CutSuffix(words, ",stepped")
+		n := need{inferred: inferred, backlog: words == "backlog", stepped: stepped}
 		for word := range strings.SplitSeq(words, ",") {
 			fact, ok := factNames[word]
 			if !ok {
@@ -67,6 +70,9 @@ func Knows(n *view.Node, field string) bool {
 	}
 	if need.backlog && lacksBacklog {
 		return false
+	}
+	if n.Unknown.Stepped() && (need.stepped || need.backlog && n.Up) {
+		return true
 	}
 	return !n.Unknown.Has(need.facts)
 }

@@ -223,6 +223,8 @@ func (w *commandWriter) end(lab *cluster.Lab, err error) {
 		w.block("safety", view.Bad, w.p.Say(say.New("violated: %s", say.Join(violated, ", "))))
 	} else if plan != nil && plan.Loss.Discards() != nil {
 		w.block("safety", view.Warning, w.p.Say(say.New("the steps show no violation, but see the loss of the repair")))
+	} else if lab.Program() != nil {
+		w.block("safety", view.Usual, w.p.Say(say.New("no property is violated; the program's store is not checked")))
 	} else {
 		w.block("safety", view.Usual, w.p.Say(say.New("no property is violated")))
 	}

@@ -57,7 +57,7 @@ func Cluster(v *view.View) say.Sayer {
 // versions says which nodes run which version of raft: "raft 3.5: n1; raft 3.7: n2, n3".
 func versions(v *view.View) say.Sayer {
 	var parts []*say.Text
-	for _, version := range view.AllVersions() {
+	for _, version := range append(view.AllVersions(), view.Raft36) {
 		if ids := v.Where(func(n *view.Node) bool { return !n.Unobserved() && n.Raft == version }); len(ids) > 0 {
 			parts = append(parts, say.New("raft %s: %s", version.String(), say.Join(ids, ", ")))
 		}

@@ -121,7 +121,11 @@ func currentReady(n *view.Node) say.Sayer {
 	var l say.Lines
 	l.Linef("Ready #%d of %v", r.Number, n.ID)
 	l.Append(&t)
-	l.Linef("stages: %s", plan(n))
+	if n.Unknown.Stepped() {
+		l.Linef("next line: %s", n.NextStage())
+	} else {
+		l.Linef("stages: %s", plan(n))
+	}
 	return &l
 }
 
