@@ -16,6 +16,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "causes", source: []string{"cluster/internal/cause/"}, steps: 3, speak: askForCauses,
 		checks: causeReadyChecks().and(causeCallChecks(), causeAddedChecks(), causeChangeChecks(), causeOriginChecks(), messageFateChecks(),
+			onlyOfPrograms(causeProgramChecks()),
 			wording("%s", "  %s", ", ", "; ", "none", "changes %s", "progress of %v: %s", "message #%d: %s", "… %d more calls",
 				`why: steps %d-%d have no message #%d; "show messages" and "show ready N" have the numbers`),
 			elsewhere("a recording does not show what each call into raft has added", "earlier calls are not in the steps that are kept",

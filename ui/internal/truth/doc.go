@@ -12,6 +12,8 @@
 // The runs come from seeds (generate_test.go), and from the scripts in testdata. A test fails if a statement is false,
 // or if the source of a speaker has a text without a check. `make truth` also fails for a check that no run reaches.
 //
+// A long test also asks some speakers about processes of the small node, as in "raftviz debug": see program_test.go.
+//
 // A false statement is printed with a script that ends in its step. These flags help to mend it:
 //
 //	go test ./ui/internal/truth -run TestEachStatementIsTrue -speaker why -seeds 1000-1999 -v

@@ -58,12 +58,7 @@ func TestEachStatementIsTrue(t *testing.T) {
 	if *seedsFlag != "" || *scriptsFlag != "" {
 		labtest.RealFiles(t)
 	}
-	first, last := 1, labtest.Size(2, 120)
-	if *seedsFlag != "" {
-		if _, err := fmt.Sscanf(*seedsFlag, "%d-%d", &first, &last); err != nil {
-			t.Fatalf("-seeds: %v", err)
-		}
-	}
+	first, last := chosenSeeds(t, labtest.Size(2, 120))
 	j := judge{}
 	if isWorker() {
 		j.work(t, first, last)
@@ -91,6 +86,17 @@ func TestEachStatementIsTrue(t *testing.T) {
 		j.merge(w.wait(t))
 	}
 	j.report(t, last-first+1, len(scripts))
+}
+
+// chosenSeeds returns the seeds of the flag, or else so many from 1 on.
+func chosenSeeds(t *testing.T, count int) (first, last int) {
+	if *seedsFlag == "" {
+		return 1, count
+	}
+	if _, err := fmt.Sscanf(*seedsFlag, "%d-%d", &first, &last); err != nil {
+		t.Fatalf("-seeds: %v", err)
+	}
+	return first, last
 }
 
 func chosenSpeakers() []*speaker {
@@ -190,7 +196,8 @@ func (j judge) run(r *run, steps []int, count func(*speaker) int) {
 	for i, step := range steps {
 		m := r.moment(step)
 		for _, sp := range chosenSpeakers() {
-			if i < count(sp) {
+			isAsked := !r.isOfProgram() || slices.Contains(programSpeakers, sp.name)
+			if isAsked && i < count(sp) {
 				m.heard = func(all []*statement) { j.answer(sp, all) }
 				sp.speak(m)
 			}
@@ -202,7 +209,7 @@ func (j judge) run(r *run, steps []int, count func(*speaker) int) {
 // answer judges the statements of one answer. It skips texts that the speaker only passes on, such as entries.
 func (j judge) answer(sp *speaker, all []*statement) {
 	for _, s := range all {
-		c, ok := sp.checks[s.format]
+		c, ok := sp.checkOf(s)
 		if !ok {
 			continue
 		}
@@ -237,7 +244,7 @@ func (j judge) report(t *testing.T, runs, scripts int) {
 	var total verdict
 	kinds := map[checkKind]int{}
 	for _, sp := range chosenSpeakers() {
-		for _, format := range sortedKeys(sp.checks) {
+		for _, format := range j.formatsOf(sp) {
 			kind, v := sp.checks[format].kind, j.verdict(sentence{sp.name, format})
 			claims := kind != kindWording && kind != kindElsewhere
 			if v.Judged == 0 {
@@ -258,6 +265,18 @@ func (j judge) report(t *testing.T, runs, scripts int) {
 	t.Logf("%d seeded runs and %d scripts: %d statements, of which %d are false; %d predictions were overtaken by a failing node",
 		runs, scripts, total.Judged, total.Wrong, total.Void)
 	t.Logf("kinds of sentences: %d facts, %d predictions, %d about Raft in general", kinds[kindFact], kinds[kindPrediction], kinds[kindGeneral])
+}
+
+// formatsOf returns the formats of a speaker that have a check or a verdict.
+func (j judge) formatsOf(sp *speaker) []string {
+	formats := sortedKeys(sp.checks)
+	for s := range j {
+		if s.Speaker == sp.name {
+			formats = append(formats, s.Format)
+		}
+	}
+	slices.Sort(formats)
+	return slices.Compact(formats)
 }
 
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }

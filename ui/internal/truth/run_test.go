@@ -24,6 +24,8 @@ type run struct {
 	lab     *cluster.Lab
 	lines   []line
 	past    *summary.Summary
+	// open returns a new session with the same kind of nodes.
+	open func() *session.Session
 }
 
 // line is a command of a run. end is the number of the last step after it.
@@ -33,18 +35,25 @@ type line struct {
 }
 
 func newRun(name string) *run {
-	return &run{name: name, session: session.New(""), past: &summary.Summary{}}
+	open := func() *session.Session { return session.New("") }
+	return &run{name: name, session: open(), open: open, past: &summary.Summary{}}
 }
 
 // do runs a command. If the command is not possible and makes no step, it is not a part of the run.
 func (r *run) do(text string) error {
-	_, err := r.session.Do(text)
+	_, err := r.answer(text)
+	return err
+}
+
+// answer is do, and also returns the output.
+func (r *run) answer(text string) (say.Sayer, error) {
+	output, err := r.session.Do(text)
 	isNew := r.lab != r.session.Lab() // after "cluster" and "given"
 	r.lab = r.session.Lab()
 	if r.lab != nil && (isNew || r.lines[len(r.lines)-1].end < r.lab.Len()-1) {
 		r.lines = append(r.lines, line{text, r.lab.Len() - 1})
 	}
-	return err
+	return output, err
 }
 
 // script returns the commands that lead to a step, and end there.
@@ -92,7 +101,11 @@ type moment struct {
 }
 
 func (r *run) moment(step int) *moment {
-	return &moment{run: r, at: step, v: &r.lab.Step(step).View, results: map[string]any{}}
+	v := &r.lab.Step(step).View
+	if r.isOfProgram() {
+		v = withoutUnknown(v)
+	}
+	return &moment{run: r, at: step, v: v, results: map[string]any{}}
 }
 
 // step returns a recorded step.
@@ -174,7 +187,7 @@ type branch struct {
 
 // branch replays the run up to the moment.
 func (m *moment) branch() *branch {
-	b := &branch{session: session.New(""), from: m.at}
+	b := &branch{session: m.open(), from: m.at}
 	for _, text := range m.script(m.at) {
 		_, _ = b.session.Do(text) // it can fail in the same way as in the run
 	}

@@ -113,6 +113,7 @@ func checkChecks() checks {
 		"cannot arise. %s": fact(warnsOfLogs),
 		"not decided: the test is exact only up to five nodes": fact(func(s *statement) bool { return len(s.lab.Step(0).Nodes) > 5 }),
 	}.and(
+		onlyOfPrograms(safetyProgramChecks()),
 		wording("  %s", "  %v", "%s", "Ready contract", "availability", "given logs"),
 		// These are errors of the commands expect, happened, until and violated. They only repeat the user's own condition.
 		wording("%s: %s: %s", "%v holds", "%v was violated", "does not hold", "never held", "no property was violated", "%v; %w"),
@@ -136,7 +137,7 @@ func summaryChecks() checks {
 			}
 			return s.text(0) == say.English(say.Join(found, ", "))
 		}),
-	}.and(wording(", ", "%s"), elsewhere("the steps show no violation, but see the loss of the repair"))
+	}.and(wording(", ", "%s"), onlyOfPrograms(safetyProgramChecks()), elsewhere("the steps show no violation, but see the loss of the repair"))
 }
 
 func warnsOfLogs(s *statement) bool {

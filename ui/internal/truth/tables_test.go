@@ -43,7 +43,7 @@ func tableRows(text say.Sayer) (rows [][]string) {
 
 func showsEachNode(s *statement) bool {
 	name := func(id view.NodeID) string { return strings.Replace(fmt.Sprintf("n%d", id), "n0", "-", 1) }
-	return slices.EqualFunc(tableRows(show.Cluster(s.v)), s.v.Nodes, func(row []string, n *view.Node) bool {
+	return slices.EqualFunc(tableRows(show.Cluster(&s.step(s.at).View)), s.v.Nodes, func(row []string, n *view.Node) bool {
 		log := fmt.Sprintf("%d-%d", n.Log.Compacted+1, n.Log.Last())
 		if n.Log.Compacted == n.Log.Last() {
 			log = fmt.Sprint("empty after ", n.Log.Last())
@@ -52,8 +52,22 @@ func showsEachNode(s *statement) bool {
 		if n.Config != nil {
 			want[len(want)-1] = n.Config.String()
 		}
+		if s.isOfProgram() {
+			hideUnknownCells(want, n)
+		}
 		return slices.Equal(row, want)
 	})
+}
+
+// hideUnknownCells changes the row of a program in "show cluster".
+func hideUnknownCells(row []string, n *view.Node) {
+	const term, vote, commit, applied, log, configuration = 2, 3, 5, 6, 7, 10
+	row[applied] = "?"
+	if !n.Up {
+		for _, column := range []int{term, vote, commit, log, configuration} {
+			row[column] = "?"
+		}
+	}
 }
 
 func roleCell(n *view.Node) string {
@@ -95,7 +109,7 @@ func readyCell(n *view.Node) string {
 }
 
 func showsEachEntry(s *statement) bool {
-	return every(tableRows(show.Log(s.v)), func(row []string) bool {
+	return every(tableRows(show.Log(&s.step(s.at).View)), func(row []string) bool {
 		var index uint64
 		_, _ = fmt.Sscan(row[0], &index)
 		return slices.EqualFunc(row[1:], s.v.Nodes, func(cell string, n *view.Node) bool {
@@ -108,6 +122,8 @@ func showsEachEntry(s *statement) bool {
 
 func entryCell(n *view.Node, index uint64) string {
 	switch e := n.Log.Entry(index); {
+	case n.Unknown.Has(view.FactLog):
+		return "?"
 	case index <= n.Log.Compacted:
 		return "● compacted"
 	case e == nil:
@@ -129,15 +145,26 @@ type copyRow struct{ saved, appended, committed, applied string }
 
 var noCopy = copyRow{"-", "-", "-", "-"}
 
+// cells returns the printed row. That of a program has no cell for applying.
+func (r copyRow) cells(n *view.Node) []string {
+	if !n.Unknown.Stepped() {
+		return []string{n.ID.String(), r.saved, r.appended, r.committed, r.applied}
+	}
+	if r.appended == "-" && strings.HasSuffix(r.applied, "snapshot") {
+		r.appended = r.applied
+	}
+	return []string{n.ID.String(), r.saved, r.appended, r.committed}
+}
+
 func listsEachCopy(s *statement) bool {
 	return every(s.more.(*trace.Story).Entries, func(e *trace.Entry) bool {
 		var want [][]string
 		for _, n := range s.v.Nodes {
 			if r := s.copyOn(n.ID, e); r != noCopy {
-				want = append(want, []string{n.ID.String(), r.saved, r.appended, r.committed, r.applied})
+				want = append(want, r.cells(n))
 			}
 		}
-		got := tableRows(show.Trace(&trace.Story{Entries: []*trace.Entry{e}}))
+		got := tableRows(show.Trace(&trace.Story{Entries: []*trace.Entry{e}, OfProgram: s.isOfProgram()}))
 		if !slices.EqualFunc(got, want, slices.Equal) {
 			s.detail = fmt.Sprintf("\nthe table of %v has %q, and the steps have %q", e, got, want)
 		}

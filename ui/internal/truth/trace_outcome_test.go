@@ -78,6 +78,7 @@ func (m *moment) messagesLeft() (all []*view.Message) {
 		all = append(all, f.Message)
 	}
 	for _, n := range m.v.Nodes {
+		all = append(all, m.unsentByProgram(n)...)
 		if slices.Contains(n.StagesLeft(), view.Send) {
 			all = append(all, n.Ready.Messages...)
 		}

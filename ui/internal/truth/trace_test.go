@@ -18,7 +18,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "trace", source: []string{"cluster/trace/", "cluster/command/show/trace.go"}, steps: 4, speak: speakTrace,
 		checks: traceClientChecks().and(traceRouteChecks(), traceLogChecks(), tracePutOutcomeChecks(), traceTableChecks(),
-			traceReadChecks(), traceLaterReadChecks(), traceReadOutcomeChecks(), traceQueueChecks(), obstacleChecks()),
+			traceReadChecks(), traceLaterReadChecks(), traceReadOutcomeChecks(), traceQueueChecks(), obstacleChecks(), onlyOfPrograms(traceProgramChecks())),
 	})
 }
 

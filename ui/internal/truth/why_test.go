@@ -19,6 +19,7 @@ func init() {
 			whyNodeChecks(), whyRoleChecks(), whyReplicationChecks(), whyReasonChecks(), whyNoMessageChecks(), whyStartChecks(),
 			whyEntryChecks(), whyVerdictChecks(), whyUncommittedChecks(), whyCommittedChecks(), whyApplicationChecks(),
 			whyTallyChecks(), whyCommonChecks(), whyThreadChecks(), whyQueueChecks(), threadStallChecks(), whyObservedChecks(),
+			onlyOfPrograms(whyProgramChecks()),
 		),
 	})
 }
