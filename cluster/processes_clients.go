@@ -35,6 +35,7 @@ func (l *processes) readAnswers(m *member) {
 			l.recorder.emit(view.Event{Kind: view.Refused, Node: m.id, Reason: c.Say()})
 		case !c.Succeeded():
 			l.abandon(c.Say(), func(other *view.Request) bool { return other == r })
+			l.recorder.events[len(l.recorder.events)-1].Count = int32(c.Status)
 		case r == nil:
 			l.recorder.emit(view.Event{Kind: view.Answered, Node: m.id, Reason: c.Say()})
 		case r.Kind == view.PutRequest:

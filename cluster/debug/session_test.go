@@ -79,7 +79,7 @@ func TestARequestWaitsForALeaderAndTimesOutInTicks(t *testing.T) {
 		t.Fatalf("the requests are %v", waiting)
 	}
 	r.do("tick 1")
-	r.saw(view.Abandoned, "PUT /x?wait=commit gets 503")
+	r.saw(view.Abandoned, "ends with an error: PUT /x?wait=commit gets 503")
 	r.saw(view.Abandoned, "GET /x?consistency=linearizable gets 503")
 }
 

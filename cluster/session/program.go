@@ -35,9 +35,12 @@ func (s *Session) newLab(settings cluster.Settings, dir string) (*cluster.Lab, e
 }
 
 // checkProgram returns an error if a command does not work with the session's program.
-func (s *Session) checkProgram(c command.Command) error {
+func (s *Session) checkProgram(c command.Command, options ...Option) error {
 	if s.program == nil {
 		return nil
+	}
+	if slices.Contains(options, OfLesson) {
+		return say.Errorf("%s: a lesson needs raftviz's own nodes; run raftviz walk", c.Spec.Name)
 	}
 	return c.CheckProgram()
 }

@@ -159,7 +159,7 @@ func (s *Session) Run(c command.Command, options ...Option) (output say.Sayer, e
 	if c.Spec == nil {
 		return nil, nil
 	}
-	if err := s.checkProgram(c); err != nil {
+	if err := s.checkProgram(c, options...); err != nil {
 		return nil, err
 	}
 	output, err = s.runCommand(c, options)
@@ -173,8 +173,6 @@ func (s *Session) runCommand(c command.Command, options []Option) (output say.Sa
 		return nil, say.Errorf("%s: %w", c.Spec.Name, userfile.ErrDenied)
 	case s.limits.forbidsSearch(options) && c.Whole().Spec.Does(command.SearchesFuture, command.Explores):
 		return nil, say.Errorf("%s: the lesson of the class withholds its solutions, and allows no search", c.Spec.Name)
-	case s.program != nil && slices.Contains(options, OfLesson):
-		return nil, say.Errorf("%s: a lesson needs raftviz's own nodes; run raftviz walk", c.Spec.Name)
 	case s.recorded():
 		return s.readRecording(c)
 	case s.live() && c.Spec.StartsLab():

@@ -143,7 +143,7 @@ const (
 	// Acknowledged: Subject is the client's request, with the answer of a read. A put was
 	// applied at Term, Index.
 	Acknowledged
-	Abandoned       // Subject is a request that gets no answer any more, Reason says why.
+	Abandoned       // Subject is a request that gets no answer any more, Reason says why. Count is a program's HTTP error.
 	Got             // Subject is a get with its answer.
 	ConfigProposed  // Reason is the change. See Event.ProposedChange.
 	TransferStarted // Node was asked to transfer the leadership to Peer.

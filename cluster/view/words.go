@@ -99,6 +99,9 @@ var eventKinds = [endOfKinds]eventKind{
 		return say.New("client's %s is acknowledged: %v applied %s", e.Subject, e.Node, position(e))
 	}},
 	Abandoned: {"abandoned", SubjectRequest, Warning, "client,crash", func(e *Event) *say.Text {
+		if e.Count != 0 {
+			return say.New("client's %s ends with an error: %s", e.Subject, e.Reason)
+		}
 		if e.Subject.(*Request).NoWait {
 			return say.New("client's %s was answered 204, but not acknowledged: %s", e.Subject, e.Reason)
 		}
@@ -286,6 +289,8 @@ func synced(e *Event) any {
 	switch {
 	case e.Synced && !required && slices.Contains(rd.Plan, SendResponses):
 		return say.New("fsync, because responses wait for the save")
+	case e.Synced && !required && slices.ContainsFunc(rd.CommittedEntries, isConfChange): // a live node syncs their commit
+		return say.New("fsync")
 	case e.Synced && !required: // a WAL that was just opened does not know its last HardState
 		return say.New("fsync, though MustSync is false: the WAL was just opened, or began a new segment")
 	case e.Synced:
@@ -295,6 +300,8 @@ func synced(e *Event) any {
 	}
 	return say.New("no fsync: MustSync is false")
 }
+
+func isConfChange(e raftpb.Entry) bool { return e.Type != raftpb.EntryNormal }
 
 // Entries returns the count with its noun: "1 entry", "3 entries".
 func Entries(n int) *say.Text {

@@ -119,3 +119,9 @@ func TestTheTitleNamesOnlyCallsOfTheProgram(t *testing.T) {
 		}
 	}
 }
+
+func TestALiveNodeRunsSyncCommitForAChange(t *testing.T) {
+	f := frameOf(t, 1, "settle", "campaign 1", "settle", "remove 3", "until node(1).commit == 5", "stage 1")
+	f.Live = true
+	matches(t, pane(f, 46, 17), `✓ +syncCommit`)
+}

@@ -159,7 +159,7 @@ func (p *smallNode) stateInLoop(l nodecode.Line) (s state, ok bool) {
 	stage := p.stageOf(l)
 	switch {
 	case l == p.Sync:
-		return p.stateIf(p.rd.Snapshot != nil, view.SaveWAL), true
+		return p.stateIf(p.rd.Snapshot != nil || p.syncsChange(), view.SaveWAL), true
 	case l == p.AnswerReads:
 		return p.stateOfReads(), true
 	case stage == view.TriggerSnapshot && p.state(stage) == skipped && p.takenSnapshot() != nil: // a user has asked for it
@@ -189,8 +189,8 @@ func (p *smallNode) stateOfChange() (s state, ok bool) {
 }
 
 // commitsChange reports whether the Ready's CommittedEntries have a change of the members.
-func (p *smallNode) commitsChange() bool {
-	return slices.ContainsFunc(p.rd.CommittedEntries, func(e raftpb.Entry) bool { return e.Type != raftpb.EntryNormal })
+func (v *readyView) commitsChange() bool {
+	return slices.ContainsFunc(v.rd.CommittedEntries, func(e raftpb.Entry) bool { return e.Type != raftpb.EntryNormal })
 }
 
 // changesLine reports whether the node breaks a rule that changes a line. A rule counts when its stage runs, but the entries

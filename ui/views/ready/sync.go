@@ -26,6 +26,8 @@ func (v *readyView) doesSaveWAL() string {
 		return v.T("This stage saves nothing, because the node leaves out the HardState.")
 	case wal.SegmentFull:
 		return v.F("This stage calls WAL.Save with %s. The WAL's segment is full, so the WAL fsyncs it and begins a new one.", data)
+	case v.syncsChange() && !rd.MustSync:
+		return v.F("This stage calls WAL.Save with %s. A live node adds WAL.Sync, because a change of the members is committed.", data)
 	case rd.Snapshot == nil && !v.responsesWait() && !flushes(wal, hs, rd.Entries):
 		if rd.MustSync {
 			return v.F("This stage calls WAL.Save with %s. The data stays in the WAL's buffer, although MustSync is true: the WAL has this term and vote already.", data)
@@ -43,6 +45,13 @@ func (v *readyView) doesSaveWAL() string {
 		return v.F("This stage calls WAL.Save with %s and fsyncs, although MustSync is false. After a start, etcd's WAL does not know the saved HardState, and takes every HardState as new.", data)
 	}
 	return v.F("This stage calls WAL.Save with %s and fsyncs, although MustSync is false. The last HardState in the WAL has another term or vote.", data)
+}
+
+// syncsChange reports whether a live node of this process fsyncs the Ready's HardState for a change of the members.
+func (v *readyView) syncsChange() bool {
+	savesCommit := !raft.IsEmptyHardState(v.rd.Hard) && !v.breaksIn(view.SaveWAL, rule.ForgetHardState)
+	canSync := v.Live && !v.node.Remote && !v.breaksIn(view.SaveWAL, rule.NoFsync)
+	return savesCommit && canSync && v.commitsChange()
 }
 
 // responsesWait reports whether the Ready has a MsgStorageAppend with responses, which is always fsynced.
@@ -68,6 +77,8 @@ func (v *readyView) whySynced() string {
 		return v.F("  because %s", v.syncReason())
 	case v.responsesWait():
 		return v.T("  but fsynced, because responses wait for the save")
+	case v.syncsChange():
+		return v.T("  but a live node fsyncs the commit of a change")
 	case wal.JustOpened:
 		return v.T("  but fsynced, because the WAL was just opened")
 	case flushes(wal, v.rd.Hard, nil):
