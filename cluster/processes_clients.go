@@ -72,7 +72,7 @@ func (l *processes) putAnswered(m *member, c *debuggee.Call) {
 		r.NoWait = true
 	}
 	m.stepped.answeredEarly[r.ID] = true
-	l.recorder.emit(view.Event{Kind: view.Answered, Node: m.id, Reason: say.New("%s, before its commit", c.Say())})
+	l.recorder.emit(view.Event{Kind: view.Answered, Node: m.id, Subject: r, Reason: say.New("%s, before its commit", c.Say())})
 }
 
 // endEarlyPuts ends the plain puts that raft has returned as committed, once the program has called Advance.

@@ -111,10 +111,16 @@ func violated(l *cluster.Lab, at int, p view.Property) error {
 	return NewUnmet("violated", say.New("%v holds", p), instead)
 }
 
-// unbreached returns an *Unmet if a node has breached the Ready contract up to step at.
+// unbreached returns an *Unmet if a node has breached the Ready contract up to step at, or if a user's program is down after
+// a failure.
 func unbreached(l *cluster.Lab, at int, _ Args) (say.Sayer, error) {
 	if found := l.Breaches(at); len(found) > 0 {
 		return nil, NewUnmet("contract", say.New("does not hold"), found[0])
+	}
+	for _, n := range l.Step(at).Nodes {
+		if n.Unknown.Stepped() && n.Failure != nil {
+			return nil, NewUnmet("contract", say.New("does not hold"), view.StoppedEvent(n.ID, view.StoppedByFailure, n.Failure))
+		}
 	}
 	return nil, nil
 }

@@ -34,7 +34,7 @@ var nodeSpecs = []*Spec{
 		Name: "crash",
 		Params: []Param{
 			{Name: "N", Type: upNode},
-			{Word: "at", Name: "STAGE", Type: aStage, Optional: true, programs: needsOwnNode},
+			{Word: "at", Name: "STAGE", Type: aStage, Optional: true, programs: needsStages},
 			{Word: "power", Type: yesOrNo, Optional: true, programs: needsDisk},
 		},
 		Summary: "kill a node's process, now or just before a stage of a Ready",

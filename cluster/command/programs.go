@@ -14,6 +14,7 @@ const (
 	withPrograms programUse = iota + 1
 	needsDisk
 	needsOwnNode
+	needsStages
 	needsRequest
 	needsReplays
 	needsOtherCluster
@@ -22,6 +23,7 @@ const (
 var programRefusals = map[programUse]say.Word{
 	needsDisk:         "raftviz does not know the files of a program",
 	needsOwnNode:      "this needs raftviz's own node, and a program does only what its source says",
+	needsStages:       `a program has no named stages; "stage N COUNT" runs some statements, and "crash N" then kills it`,
 	needsRequest:      "raftexample's REST API has no request for this",
 	needsReplays:      "this replays raftviz's own nodes, and not a program",
 	needsOtherCluster: "this needs a live cluster or a lab from data directories, and not a program",

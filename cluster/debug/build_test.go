@@ -41,6 +41,7 @@ func TestOtherProgramsGetOneLine(t *testing.T) {
 		"a transport other than rafthttp":       raft + "func main() { raft.RestartNode(nil) }",
 		"a log other than etcd's wal":           raft + transport + "func main() { raft.RestartNode(nil) }",
 		"has no Ready loop":                     edited(t, "<-node.Ready()", "<-make(chan raft.Ready)"),
+		"never calls Tick":                      edited(t, "node.Tick()", "time.Tick(1)"),
 		"one is allowed":                        edited(t) + "func more() { select { case _ = <-node.Ready(): } }",
 		":4: undefined: nod":                    edited(t, advance, "nod.Advance()"),
 		"missing ','":                           edited(t, advance, "node.Advance(1"),

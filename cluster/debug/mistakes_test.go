@@ -49,6 +49,7 @@ func TestAScriptFindsEachPlantedMistake(t *testing.T) {
 		"no save":          {[]string{save, ""}, "settle", []string{"had not saved entry 1/1"}, advance},
 		"a save of the wrong entries": {[]string{save, "must(wal.Save(rd.HardState, rd.CommittedEntries))", send, "",
 			advance, advance + "; " + send}, elected, []string{"had not saved entry 2/4"}, advance},
+		"no fsync":   {[]string{"	setHardState(hs)", "	wal.SetUnsafeNoFsync()"}, "settle", []string{"did not call fsync"}, save},
 		"no Append":  {[]string{store, ""}, "settle", []string{"had not appended entry 1/1"}, advance},
 		"no Advance": {[]string{advance, ""}, elected, []string{"did not call Advance"}, "\tmaybeSnapshot()"},
 		"no Send":    {[]string{send, ""}, elected, []string{"did not send the MsgVote"}, advance},
@@ -84,7 +85,7 @@ func TestAScriptFindsEachPlantedMistake(t *testing.T) {
 	}
 }
 
-// loopOfPackage has other names, a label, no ticker, and all work in one call.
+// loopOfPackage has other names, a label, and all work in one call.
 const loopOfPackage = `package engine
 
 import (
@@ -134,7 +135,7 @@ func TestCorrectVariantsHaveNoFinding(t *testing.T) {
 		head, loop, _ := strings.Cut(source, "for ctx.Err() == nil {")
 		_, loop, _ = strings.Cut(loop, "<-node.Ready():")
 		body, rest, _ := strings.Cut(loop, "\n\t\t}\n\t}")
-		dir := module(t, head+"engine.Engine{Raft: node, Handle: func(rd raft.Ready) {"+body+"}}.Run(ctx)"+rest)
+		dir := module(t, head+"go func() { for range ticker.C { node.Tick() } }()\nengine.Engine{Raft: node, Handle: func(rd raft.Ready) {"+body+"}}.Run(ctx)"+rest)
 		write(t, dir+"/engine/run.go", "\ufeff"+strings.ReplaceAll(loopOfPackage, "\n", "\r\n"))
 		runGo(t, dir, "work", "init", ".")
 		takeTour(t, build(t, dir, "--snapshot=4")).saw(view.RanStatement, "engine/run.go:22: e.Handle(work)\n")

@@ -48,6 +48,9 @@ func TestOutputAndTheEndOfAProcessBecomeEvents(t *testing.T) {
 		r := start(t, p)
 		r.do("cluster nodes=1; " + elected + "put " + key + " 1; settle")
 		r.saw(tt.kind, tt.want)
+		if tt.kind == view.Stopped {
+			r.fails("contract", "n1 stopped")
+		}
 		if size := len(r.events(view.Logged)); size > 30_000 {
 			t.Errorf("%s: the output has %d bytes", key, size)
 		}
@@ -73,7 +76,7 @@ func TestARequestWaitsForALeaderAndTimesOutInTicks(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
 	r := start(t, smallNode(t))
-	r.do("settle; put early 1 via 2; " + elected + "isolate 1; put x 1; read x; tick 1 49")
+	r.do("settle; put early 1 via 2; put plain 1 via 2 nowait; " + elected + "isolate 1; put x 1; read x; tick 1 49")
 	r.saw(view.Acknowledged, "put early=1")
 	if waiting := r.View().Requests; len(waiting) != 2 {
 		t.Fatalf("the requests are %v", waiting)
@@ -81,6 +84,11 @@ func TestARequestWaitsForALeaderAndTimesOutInTicks(t *testing.T) {
 	r.do("tick 1")
 	r.saw(view.Abandoned, "ends with an error: PUT /x?wait=commit gets 503")
 	r.saw(view.Abandoned, "GET /x?consistency=linearizable gets 503")
+	for key, want := range map[string]string{"plain": "PUT /plain gets 204", "x 3": "the client's PUT /x"} {
+		if story := r.do("trace " + key); !strings.Contains(story, want) {
+			t.Errorf("the trace lacks %q: %s", want, story)
+		}
+	}
 }
 
 func TestABranchThatDiffersIsRefused(t *testing.T) {

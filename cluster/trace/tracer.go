@@ -101,6 +101,9 @@ func (t *tracer) client(step int, e *view.Event, r *view.Request, events []view.
 	case e.Kind == view.Acknowledged:
 		t.answered = true
 		t.tell(step, "acknowledged: %v applied %d/%d", e.Node, e.Term, e.Index)
+	case e.Kind == view.Answered, e.Kind == view.Abandoned && e.Count != 0: // a program's early 204, or its error
+		t.ended = true
+		t.tell(step, "the client's %s", e.Reason)
 	case e.Kind == view.Abandoned:
 		t.ended = true
 		t.tell(step, "the client gets no answer: %s", e.Reason)

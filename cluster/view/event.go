@@ -237,7 +237,7 @@ const (
 	// Only a user's program has the following kinds.
 
 	RanStatement // Node has run the statement of its loop in the line Count. Reason has its place and its text.
-	Answered     // Reason has an HTTP request to Node, and an answer that acknowledges nothing.
+	Answered     // Reason has an HTTP request to Node, and an answer that acknowledges nothing. Subject can be a put.
 
 	endOfKinds
 )

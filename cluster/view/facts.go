@@ -28,4 +28,4 @@ func (all Facts) Foreign() bool { return all&(FactStages|FactReady) == FactStage
 
 // Stepped reports whether these unknown facts are those of a user's program in a lab. They are Foreign too. But raftviz sees
 // all of its raft, and each of its calls of the WAL, the Storage and the transport.
-func (all Facts) Stepped() bool { return all.Foreign() && !all.Has(FactTimers) }
+func (all Facts) Stepped() bool { return all.Foreign() && all&(FactTimers|FactStore) == FactStore }

@@ -1,6 +1,7 @@
 package truth
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -104,6 +105,9 @@ func (m *moment) unsentByProgram(n *view.Node) []*view.Message {
 
 func traceProgramChecks() checks {
 	return checks{
+		"the client's %s": fact(func(s *statement) bool {
+			return cmp.Or(s.ofClient(view.Answered), s.ofClient(view.Abandoned)).Reason.String() == s.text(0)
+		}),
 		"acknowledged: %s": fact(func(s *statement) bool { return s.ofClient(view.Acknowledged).Reason.String() == s.text(0) }),
 		"%v restarted without %v": fact(func(s *statement) bool {
 			return s.inStep(view.Started, s.nodeID(0)) != nil && s.holds(s.former(s.nodeID(0)), 1) && !s.holds(s.node(0), 1)

@@ -23,8 +23,8 @@ var timerCalls = map[string][]string{"context": {"WithTimeout"}, "time": {"After
 type marker struct {
 	*debuggee.Source
 	// loops has the place of each Ready loop.
-	loops                 []string
-	usesNode, usesRawNode bool
+	loops                           []string
+	usesNode, usesRawNode, usesTick bool
 }
 
 // markProgram adds the user's changed files to the overlay, and describes them in r.
@@ -59,13 +59,15 @@ func (m *marker) checkShape(l *libraries) error {
 	if err := l.checkShape(); err != nil {
 		return err
 	}
-	switch len(m.loops) {
-	case 0:
+	switch {
+	case len(m.loops) == 0:
 		return say.Errorf(`the program's module has no Ready loop; it needs a select with a case like "case rd := <-node.Ready():"`)
-	case 1:
-		return nil
+	case len(m.loops) > 1:
+		return say.Errorf("the program has a Ready loop at %s and another at %s; one is allowed", m.loops[0], m.loops[1])
+	case !m.usesTick: // the ticks of raftviz would hide this mistake
+		return say.Errorf("the program never calls Tick, so by itself it would have no elections and no heartbeats")
 	}
-	return say.Errorf("the program has a Ready loop at %s and another at %s; one is allowed", m.loops[0], m.loops[1])
+	return nil
 }
 
 func (m *marker) markFile(f *goFile) {
@@ -79,6 +81,8 @@ func (m *marker) markFile(f *goFile) {
 			if callee, isSelector := n.Fun.(*ast.SelectorExpr); isSelector {
 				m.markCall(f, callee)
 			}
+		case *ast.SelectorExpr:
+			m.usesTick = m.usesTick || n.Sel.Name == "Tick" && f.packageOf(n) == ""
 		case *ast.BasicLit:
 			m.readLiteral(n)
 		}

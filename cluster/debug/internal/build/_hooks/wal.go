@@ -19,13 +19,15 @@ func init() { SegmentSizeBytes = 4 << 20 }
 var raftvizSyncs atomic.Int64
 
 func (w *WAL) sync() error {
-	raftvizSyncs.Add(1)
+	if !w.unsafeNoSync {
+		raftvizSyncs.Add(1)
+	}
 	return w.raftvizsync()
 }
 
 func (w *WAL) Sync() error {
 	err := w.raftvizSync()
-	if err == nil {
+	if err == nil && !w.unsafeNoSync {
 		agent.Report(wire.Note{Kind: wire.Sync})
 	}
 	return err
