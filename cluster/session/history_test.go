@@ -77,6 +77,8 @@ func TestEveryExampleOfASessionRuns(t *testing.T) {
 				switch spec.Name {
 				case "redo":
 					mustDo(t, s, "undo")
+				case "rebuild": // it needs a program, so package debug tests it
+					return
 				case "delete-branch":
 					mustDo(t, s, "branch main")
 				}
