@@ -180,7 +180,7 @@ const (
 func (s *Screen) clusterAbove(body grid.Rect, panes *[Panes]grid.Rect) grid.Rect {
 	rows, _ := fewestRows(body.W, max(s.Nodes, 1))
 	isDetail := s.Page == LogsPage || s.Page == ProgressPage || s.Page == KeyValuePage
-	if !isDetail || !s.LessonDetail.HasReady() || s.Unknown != 0 || body.H-rows*voteBoxHeight < minDetail {
+	if !isDetail || !s.LessonDetail.HasReady() || s.isRecording() || body.H-rows*voteBoxHeight < minDetail {
 		return body
 	}
 	box, arrows := voteBoxHeight, 0

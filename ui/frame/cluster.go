@@ -59,6 +59,13 @@ func newClusterView(width int, n needs) clusterView {
 
 func (v *clusterView) wantsLoop() bool { return v.width >= minLoopWidth && !v.namesStages }
 
+func (v *clusterView) loopColumns() int {
+	if v.runsProgram {
+		return programColumns(v.width)
+	}
+	return loopWidth
+}
+
 // captionRows returns the rows that a usual caption needs. They stay free, so that nothing moves from step to step.
 func (v *clusterView) captionRows() int {
 	switch {
@@ -204,7 +211,7 @@ func arrangeCluster(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 		body, panes[EventsPane] = above(body, heights[ready])
 	}
 	if v.wantsLoop() && body.H >= fieldRows {
-		panes[FieldsPane], panes[SourcePane] = beside(body, body.W-loopWidth-gap)
+		panes[FieldsPane], panes[SourcePane] = beside(body, body.W-v.loopColumns()-gap)
 		return
 	}
 	stages := stagesRow

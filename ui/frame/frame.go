@@ -13,10 +13,12 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/disk"
+	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/filter"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/usercode"
 	"raftviz/ui/lang"
 	"raftviz/ui/summary"
 	"raftviz/walkthrough"
@@ -139,6 +141,8 @@ type Frame struct {
 	// Skims is set if the user does not follow single heartbeats. KeepsReady is set if Ready is not the last one of
 	// ReadyNode, because the later ones had only heartbeats. Its steps can then be older than Oldest.
 	Skims, KeepsReady bool
+	// Program is the source of the user's program, nil unless the nodes are its processes.
+	Program *usercode.Program
 }
 
 // Hint is a key and what it does. Target is the node or the message on which the key acts, "" for other
@@ -224,7 +228,23 @@ func (f *Frame) NodeWidth() int {
 }
 
 // Nodes returns the nodes at the step that is shown. The slice must not be changed.
-func (f *Frame) Nodes() []*view.Node { return f.Sorted(f.View().Nodes) }
+func (f *Frame) Nodes() []*view.Node {
+	if f.Unknown().Stepped() {
+		return say.Each(f.View().Nodes, withoutLastValues)
+	}
+	return f.Sorted(f.View().Nodes)
+}
+
+// withoutLastValues removes the values that a program had before it went down. Its files can have others.
+func withoutLastValues(n *view.Node) *view.Node {
+	if n.Up {
+		return n
+	}
+	down := *n
+	down.Term, down.Vote, down.Commit = 0, 0, 0
+	down.Log, down.Config = view.NewLog(0, 0), &view.Config{}
+	return &down
+}
 
 // Sorted returns nodes in the order in which the screen shows them: by ID, and in a recording by name. Members without a
 // name are the last ones.

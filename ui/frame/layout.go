@@ -35,7 +35,7 @@ type Screen struct {
 	// Nodes is the number of nodes in the cluster, and Leaders the number of those that lead.
 	Nodes, Leaders int
 	Page           Page
-	// Unknown are the facts that the files of a recording do not have.
+	// Unknown is that of the Frame.
 	Unknown view.Facts
 	// Copied is set for a lab that started from copies of data directories.
 	Copied bool
@@ -138,6 +138,8 @@ func (s *Screen) bars() (tabs, timeline int) {
 	}
 	return 1, 1
 }
+
+func (s *Screen) isRecording() bool { return s.Unknown != 0 && !s.Unknown.Stepped() }
 
 // hasReadyBox reports whether the screen has the cluster view with a Ready. That view fits any size.
 func (s *Screen) hasReadyBox() bool {

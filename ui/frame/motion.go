@@ -29,7 +29,7 @@ func (f *Frame) ReadyNode() view.NodeID { return cmp.Or(f.Acting, f.Selected) }
 func ActingNode(read func(i int) *view.Step, oldest, at int) view.NodeID {
 	for i := at; i >= oldest && i > at-LookBack; i-- {
 		s := read(i)
-		if n := s.View.Node(s.Node); n != nil && (s.Kind.IsWork() || n.ReadyWaiting || n.Unknown.Foreign() || takesSnapshot(s)) {
+		if n := s.View.Node(s.Node); n != nil && (s.Kind.IsWork() || n.ReadyWaiting || isRecordedProgram(n) || takesSnapshot(s)) {
 			return s.Node
 		}
 	}
@@ -39,3 +39,5 @@ func ActingNode(read func(i int) *view.Step, oldest, at int) view.NodeID {
 func takesSnapshot(s *view.Step) bool {
 	return slices.ContainsFunc(s.Events, func(e view.Event) bool { return e.Kind == view.TriggeredSnapshot })
 }
+
+func isRecordedProgram(n *view.Node) bool { return n.Unknown.Foreign() && !n.Unknown.Stepped() }

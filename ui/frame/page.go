@@ -56,12 +56,14 @@ type needs struct {
 	namesStages            bool
 	marksMessages          bool
 	needsReady             bool
+	runsProgram            bool
 	lessonDetail           walkthrough.Detail
 }
 
 func (s *Screen) needs() needs {
 	n := needs{nodes: max(s.Nodes, 1), leaders: s.Leaders, detail: s.Detail, namesStages: s.NamesStages, marksMessages: s.MarksMessages}
 	n.hasLesson, n.needsReady, n.lessonDetail = s.Lesson > 0, s.NeedsReady, s.LessonDetail
+	n.runsProgram = s.Unknown.Stepped()
 	n.belowLesson = n.hasLesson && s.W < minBeside
 	if s.Page == ProgressPage && s.W < FullWidth {
 		n.detail += wrappedFacts
@@ -74,6 +76,9 @@ func (s *Screen) arrangement() arrangement {
 	p := &pages[s.Page]
 	if p.recorded != nil && (s.Unknown.Has(view.FactReady) || s.Copied && s.Page == ClusterPage) {
 		return p.recorded
+	}
+	if s.Unknown.Stepped() && ofProgram[s.Page] != nil {
+		return ofProgram[s.Page]
 	}
 	if s.Unknown.Foreign() && s.Page == ReadyPage { // there is no code
 		return func(body grid.Rect, _ needs, panes *[Panes]grid.Rect) {

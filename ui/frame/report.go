@@ -84,10 +84,14 @@ func (f *Frame) Recorded() bool { return f.Report != nil }
 // HasReport reports whether the frame shows a recording with a diagnosis.
 func (f *Frame) HasReport() bool { return f.Recorded() && !f.Report.None }
 
-// Unknown returns the facts that the files of a recording do not have. It is 0 for clusters that run in raftviz.
+// Unknown returns the facts that a recording or a stepped program has of no node. It is 0 for raftviz's own nodes.
 func (f *Frame) Unknown() view.Facts {
 	if f.Recorded() {
 		return f.Report.Unknown
+	}
+	if f.Program != nil {
+		const knownWhileUp = view.FactTerm | view.FactLog | view.FactCommit | view.FactConfig
+		return f.View().Nodes[0].Unknown &^ knownWhileUp
 	}
 	return 0
 }

@@ -13,6 +13,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/filter"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/usercode"
 	"raftviz/ui/summary"
 )
 
@@ -102,7 +103,7 @@ func of(s *session.Session, page frame.Page) *frame.Frame {
 			return ""
 		},
 	}
-	f.Breaches, f.Causes = lab.Breaches(f.At), lab.Causes(f.At)
+	f.Breaches, f.Causes, f.Program = lab.Breaches(f.At), lab.Causes(f.At), usercode.Of(lab)
 	if page == frame.KeyValuePage {
 		f.Verdict = &frame.Verdict{Step: f.At, Operations: lab.Operations(f.At), Violations: lab.Linearizable(f.At)}
 	}

@@ -20,6 +20,9 @@ func describeEntry(f *frame.Frame, item frame.Item) *Description {
 	d := &Description{Title: nameOf(item), Term: "entry", see: []string{fmt.Sprintf("why %d %d", n.ID, item.Number)}}
 	e := n.Log.Entry(item.Number)
 	switch {
+	case n.Unknown.Has(view.FactLog):
+		d.sentences = []any{say.Word("its entries are unknown")}
+		return d
 	case e == nil && item.Number < n.Log.First():
 		d.Term = "Compacted"
 		d.sentences = []any{say.New("%v has compacted its log up to %s. The snapshot replaces this entry.",
@@ -45,6 +48,7 @@ func entryFields(e *raftpb.Entry) group {
 	g.set("data", view.SayData(e))
 	if len(e.Data) > 0 {
 		g.add("hex", hexOf(e.Data))
+		g.endsWithData = true
 	}
 	return g
 }
@@ -66,6 +70,8 @@ func statusOf(v *view.View, n *view.Node, e *raftpb.Entry) any {
 	have := n.Log.Entry(e.Index)
 	byTerm, byIndex := v.SupersededBy(e.Term, e.Index)
 	switch {
+	case n.Unknown.Has(view.FactLog):
+		return say.Word("its entries are unknown")
 	case e.Index < n.Log.First() && byIndex > 0:
 		return say.New("no: its snapshot has %d/%d instead", byTerm, byIndex)
 	case e.Index < n.Log.First() && !v.RunsRaft(): // the snapshot can have another entry
@@ -77,8 +83,15 @@ func statusOf(v *view.View, n *view.Node, e *raftpb.Entry) any {
 	case have.Term != e.Term || !bytes.Equal(have.Data, e.Data):
 		return say.New("no: it has %s at this index", view.SayEntry(have))
 	}
+	return stateOfEntry(n, e)
+}
+
+// stateOfEntry is statusOf for a node that has the entry.
+func stateOfEntry(n *view.Node, e *raftpb.Entry) any {
 	text := say.Word("not committed, as far as the node knows")
 	switch {
+	case n.Commit >= e.Index && n.Unknown.Has(view.FactApplied):
+		text = say.Word("is committed")
 	case n.Applied >= e.Index && n.Commit < e.Index:
 		text = say.Word("applied, but not committed, as far as the node knows")
 	case n.Applied >= e.Index:
@@ -86,7 +99,7 @@ func statusOf(v *view.View, n *view.Node, e *raftpb.Entry) any {
 	case n.Commit >= e.Index:
 		text = say.Word("committed, not applied yet")
 	}
-	if n.Disk != nil && n.Saved() < e.Index {
+	if n.Disk != nil && !n.Unknown.Has(view.FactDisk) && n.Saved() < e.Index {
 		return say.New("%s; not on its disk yet", text)
 	}
 	return text

@@ -40,6 +40,8 @@ type Description struct {
 type group struct {
 	title any
 	rows  []row
+	// endsWithData is set if the last row has the bytes of an entry or a snapshot.
+	endsWithData bool
 }
 
 // row is a field. means is the explanation of its name, nil for none.
@@ -88,8 +90,20 @@ func Describe(f *frame.Frame, item frame.Item) *Description {
 	} else {
 		d.causes = causesOf(f, item)
 	}
+	if f.Unknown().Stepped() {
+		d.dropData()
+	}
 	d.Language = f.Language
 	return d
+}
+
+// dropData removes the bytes of entries and snapshots. The steps of a program have only labels in their place.
+func (d *Description) dropData() {
+	for i, g := range d.groups {
+		if g.endsWithData {
+			d.groups[i].rows = g.rows[:len(g.rows)-1]
+		}
+	}
 }
 
 // nameOf returns a name for an item, which need not exist.

@@ -34,7 +34,15 @@ func describeNode(f *frame.Frame, item frame.Item) *Description {
 	for _, p := range whole.Progress {
 		progress.add(view.NodeID(p.ID), p, p.State)
 	}
-	d.add(state, ready, fieldsOf("configuration", whole.Configuration), progress, store(n), fieldsOf("disk", whole.Disk))
+	d.add(state, ready)
+	if !n.Unknown.Has(view.FactConfig) {
+		d.add(fieldsOf("configuration", whole.Configuration))
+	}
+	d.add(progress, store(n))
+	if n.Unknown.Has(view.FactDisk) {
+		return d
+	}
+	d.add(fieldsOf("disk", whole.Disk))
 	if !n.Unobserved() {
 		d.see = []string{fmt.Sprintf("show node %d", n.ID), fmt.Sprintf("show disk %d", n.ID)}
 	}
@@ -116,6 +124,10 @@ func describeConfiguration(f *frame.Frame, item frame.Item) *Description {
 		return nil
 	}
 	d := &Description{Title: say.New("the configuration that %v has applied", n.ID), Term: "configuration"}
+	if n.Unknown.Has(view.FactConfig) {
+		d.Title, d.sentences = nameOf(item), []any{say.Word("unknown")}
+		return d
+	}
 	if n.Down() && n.Unknown == 0 {
 		d.Title = say.New("the configuration in the snapshot of %v", n.ID)
 		if n.Disk.Snapshot == 0 && len(n.Config.Voters) > 0 {

@@ -145,5 +145,6 @@ func snapshotGroup(s *view.Snapshot) group {
 	g := fieldsOf("configuration", record.ConfigurationOf(&s.Config))
 	g.title = say.New("Snapshot %s", position(s.Term, s.Index))
 	g.add("data", say.New("%d bytes: %s", len(s.Data), fmt.Sprintf("%q", s.Data[:min(len(s.Data), maxSnapshotBytes)])), "Snapshot")
+	g.endsWithData = true
 	return g
 }

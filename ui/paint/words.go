@@ -138,6 +138,8 @@ func stateWhileDown(n *view.Node) State {
 	switch {
 	case n.Failure != nil:
 		return failed
+	case n.Unknown.Stepped():
+		return crashed
 	case n.Unknown.Foreign(), n.Disk != nil && n.Disk.Closed:
 		return ended
 	case n.Unknown != 0, n.Remote && n.Disk.Killed == nil: // a recording or another release does not always say why

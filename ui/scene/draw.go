@@ -65,14 +65,37 @@ var needs = [frame.Panes]need{
 	frame.InsidePane:     {view.FactReady | view.FactStages, "The files do not say what happens inside a member."},
 }
 
-// notInFiles draws a pane for which the files of a recording have nothing.
-func notInFiles(f *frame.Frame, p frame.Pane, c grid.Canvas) {
-	body := paint.Heading(c, f.Focus == p, []paint.Piece{paint.In(paint.Title, f.T(p.String()))})
-	why := f.Say(needs[p].why)
-	if f.Unknown().Foreign() {
-		why = f.T("The recording of another program does not have this.")
+// unseenInProgram says why a pane has nothing to show for a stepped program. The other panes have all that they need.
+var unseenInProgram = [frame.Panes]say.Word{
+	frame.StoresPane: "raftviz cannot see the store of your program. A get asks it for a key.",
+	frame.FilesPane:  "raftviz cannot see the files of your program. The events have its saves.",
+	frame.InsidePane: "raftviz cannot see the goroutines and channels of your program.",
+}
+
+// whyEmpty returns why the source of the steps has nothing for a pane, "" if it has something.
+func whyEmpty(unknown view.Facts, p frame.Pane) say.Word {
+	switch {
+	case unknown.Stepped():
+		return unseenInProgram[p]
+	case unknown.Foreign() && (unknown | view.FactDisk).Has(needs[p].facts):
+		return say.Word("The recording of another program does not have this.")
+	case unknown.Has(needs[p].facts):
+		return needs[p].why
 	}
-	paint.WriteWrapped(body, 3, 0, paint.Dim, why)
+	return ""
+}
+
+// drawPane draws a pane, or says why it has nothing to show.
+func drawPane(f *frame.Frame, p frame.Pane, c grid.Canvas) {
+	switch why := whyEmpty(f.Unknown(), p); {
+	case why != "":
+		body := paint.Heading(c, f.Focus == p, []paint.Piece{paint.In(paint.Title, f.T(p.String()))})
+		paint.WriteWrapped(body, 3, 0, paint.Dim, f.Say(why))
+	case f.Unknown().Foreign() && p == frame.StagesPane:
+		ready.DrawRecorded(f, c)
+	default:
+		panes[p](f, c)
+	}
 }
 
 // An explanation can take one in narratorShare rows of the screen.
@@ -83,7 +106,8 @@ func Layout(f *frame.Frame, w, h int) frame.Layout {
 	s := frame.Screen{W: w, H: h, Nodes: len(f.Nodes()), Leaders: len(f.View().Leaders()), Page: f.Page, Unknown: f.Unknown(), Copied: f.Copied, Zoom: f.Zoom, Quiet: f.Quiet(), Detail: f.DetailRows()}
 	if f.Page == frame.ClusterPage {
 		s.Detail = ready.Rows(f)
-		s.NamesStages = f.Settings.Async || f.Unknown().Foreign() || f.MarksKind(frame.Stage) // the loop has no lines for these
+		lacksCode := f.Unknown().Foreign() && f.Recorded()
+		s.NamesStages = f.Settings.Async || lacksCode || f.MarksKind(frame.Stage) // the loop has no lines for these
 		s.MarksMessages = f.MarksKind(frame.Message)
 	}
 	if f.Lesson != nil {
@@ -134,14 +158,8 @@ func Draw(f *frame.Frame, w, h int) *grid.Grid {
 	drawPlaces(f, c, l.Places)
 	f.ShowsStages = !l.Panes[frame.StagesPane].Empty() || !l.Panes[frame.SourcePane].Empty()
 	for p, r := range l.Panes {
-		switch pane := frame.Pane(p); {
-		case r.Empty():
-		case f.Unknown().Foreign() && pane == frame.StagesPane:
-			ready.DrawRecorded(f, c.Sub(r))
-		case f.Unknown().Has(needs[p].facts), f.Unknown().Foreign() && needs[p].facts == view.FactDisk:
-			notInFiles(f, pane, c.Sub(r))
-		default:
-			panes[p](f, c.Sub(r))
+		if !r.Empty() {
+			drawPane(f, frame.Pane(p), c.Sub(r))
 		}
 	}
 	lesson.Highlight(f, c)

@@ -212,6 +212,9 @@ func highestTerm(in lang.Language, v *view.View) []paint.Piece {
 	term := v.Term()
 	if term == 0 { // no node that is up has a term, so take it from the files
 		for _, n := range v.Nodes {
+			if n.Unknown.Stepped() {
+				return nil // its files are unknown
+			}
 			term = max(term, n.Term)
 		}
 	}
@@ -267,13 +270,13 @@ func rolesUnknown(v *view.View) bool {
 }
 
 // safety says whether all safety properties and the Ready contract hold. It returns one or two forms, the longer one first. In a recording, not
-// everything can be checked.
+// everything can be checked, and neither in a stepped program.
 func safety(f *frame.Frame) [][]paint.Piece {
 	in, violated := f.Language, f.View().Violated()
 	switch n := len(violated); {
 	case n == 0 && len(f.Breaches) > 0:
 		return [][]paint.Piece{{paint.In(paint.Warn, in.F("! breach of %v", f.Breaches[0].Obligation))}, {paint.In(paint.Warn, in.T("! breach"))}}
-	case n == 0 && f.Recorded():
+	case n == 0 && (f.Recorded() || f.Unknown().Stepped()):
 		return [][]paint.Piece{{paint.In(paint.Dim, in.T("no violation"))}}
 	case n == 0:
 		return [][]paint.Piece{{paint.In(paint.Good, in.T("✓ safe"))}}

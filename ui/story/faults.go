@@ -47,7 +47,7 @@ func (t *teller) unanswered(n *view.Node) *raftpb.Entry {
 // nil for other nodes.
 func (t *teller) unconfirmed(n *view.Node) *say.Text {
 	isOtherMember := t.lead != nil && n != t.lead && t.lead.Config.Has(n.ID)
-	if !isOtherMember || !t.caughtUp(n, t.at) || t.acknowledged(n, t.Committed.Index) {
+	if !isOtherMember || !seesApplying(n) || !t.caughtUp(n, t.at) || t.acknowledged(n, t.Committed.Index) {
 		return nil
 	}
 	return say.New("%v has applied all committed entries, but %v does not know yet that it has them.", n.ID, t.lead.ID)
@@ -65,6 +65,8 @@ func (t *teller) restart() Line {
 	case n.Lead == 0 && n.Term == started.Term:
 		cutOff := t.lead != nil && !t.reached(n)
 		return Line{Text: restarted(started), Ended: cutOff, began: began}
+	case t.caughtUp(n, t.at) && !seesApplying(n):
+		return ended(began, say.New("%v has caught up: raft has given it all committed entries.", n.ID))
 	case t.caughtUp(n, t.at):
 		return ended(began, cmp.Or(t.unconfirmed(n), t.caughtUpBy(n.ID, began), say.New("%v has caught up: it has applied all committed entries.", n.ID)))
 	case knowsLeader && t.follows(n) && !t.caughtUp(n, began):
@@ -75,7 +77,7 @@ func (t *teller) restart() Line {
 
 // restarted tells about a node as it was after its start.
 func restarted(n *view.Node) *say.Text {
-	if last := n.Log.Entry(n.Log.Last()); last != nil {
+	if last := n.Log.Entry(n.Log.Last()); last != nil && !n.Unknown.Has(view.FactDisk) {
 		return say.New("%v has read its log from its disk, up to %s. It does not know the leader until it gets a message.", n.ID, entry(last))
 	}
 	return say.New("%v runs again. It does not know the leader until it gets a message.", n.ID)

@@ -40,6 +40,8 @@ func (t *teller) pendingChange(index uint64) *say.Text {
 	}
 	change, takesEffect := view.SayConfChange(cc), t.foreseeable && why.CanApply(t.lead.Config, e)
 	switch {
+	case !seesApplying(t.lead):
+		return say.New("%v has the entry %q in its log.", t.lead.ID, change)
 	case takesEffect && !t.committed(index):
 		return say.New("%v has the entry %q. The change takes effect when the entry is committed and applied.", t.lead.ID, change)
 	case takesEffect && t.savedByMajority(index):

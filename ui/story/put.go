@@ -33,6 +33,9 @@ func written(o *summary.Operation) string {
 
 // index returns the index of a put in a node's log, 0 if the node does not have it.
 func (t *teller) index(n *view.Node, o *summary.Operation) uint64 {
+	if n.Unknown.Has(view.FactLog) {
+		return 0
+	}
 	if o.Committed > 0 && o.Committed <= t.at && o.Index <= n.Log.Last() && t.IsCommitted(n, o.Index) {
 		return o.Index // the log may have compacted it
 	}
@@ -63,6 +66,8 @@ func (t *teller) put() Line {
 	switch {
 	case !t.committed(index):
 		l.Text = t.replication(o, index)
+	case !seesApplying(t.lead):
+		l.Text, l.Ended = say.New("%s is committed.", written(o)), t.everywhere(applied)
 	case t.all(applied):
 		l.Text, l.Ended = say.New("%s is committed, and all nodes have applied it.", written(o)), true
 	case t.everywhere(applied):

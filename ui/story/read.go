@@ -31,6 +31,9 @@ func (t *teller) read() Line {
 	switch fate := o.FateAt(t.at); {
 	case fate == summary.Pending:
 		l := ongoing(o.Asked, say.New("The read of %s waits until %v has a confirmed read index, and has applied it.", key, o.Node))
+		if !seesApplying(t.Node(o.Node)) {
+			l.Text = say.New("The read of %s has no answer from %v yet.", key, o.Node)
+		}
 		l.Ended = !t.reached(t.Node(o.Node))
 		return l
 	case fate != summary.Acknowledged:

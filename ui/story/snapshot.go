@@ -81,6 +81,7 @@ func installs(n *view.Node) *say.Text {
 		return nil
 	}
 	switch {
+	case !seesApplying(n):
 	case n.Applied >= index:
 		return say.New("%v has applied the snapshot at index %d: it has replaced the content of its store and of MemoryStorage.", n.ID, index)
 	case n.Disk.Snapshot >= index:

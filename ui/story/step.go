@@ -21,6 +21,8 @@ func Step(before *view.View, s *view.Step) *say.Text {
 		return tick(was, n, e)
 	case e.Kind == view.Took && s.NewReady() == nil:
 		return say.New("%v has taken a Ready that has only heartbeats or their answers.", n.ID)
+	case e.Kind == view.RanStatement:
+		return statement(s)
 	case s.Kind == view.KindStage:
 		return stage(was, n, e)
 	}
@@ -53,6 +55,17 @@ func stage(was, n *view.Node, e *view.Event) *say.Text {
 		return say.New("%v has called Advance, so raft can give it the next Ready.", n.ID)
 	}
 	return nil
+}
+
+// statement names the line that a program has run, and the first thing that raftviz has seen in it, apart from output.
+func statement(s *view.Step) *say.Text {
+	line := s.Events[0].Count
+	for _, e := range s.Events[1:] {
+		if e.Kind != view.Raft && e.Kind != view.Logged {
+			return say.New("Line %d: %s.", line, e)
+		}
+	}
+	return say.New("%v has run line %d.", s.Node, line)
 }
 
 // Duty says why the order of the stages matters for the Ready that a step has taken, nil if it does not.

@@ -107,7 +107,10 @@ func (t *teller) deviation() *say.Text {
 }
 
 // isUnusual reports whether a node breaks a rule or has its own Ready loop.
-func isUnusual(n *view.Node) bool { return n.Broken != 0 || n.Loop.Own }
+func isUnusual(n *view.Node) bool { return n.Broken != 0 || n.Loop.Own || n.Unknown.Stepped() }
+
+// seesApplying reports whether the steps say what a node has applied. Otherwise Node.Applied is only raft's index.
+func seesApplying(n *view.Node) bool { return !n.Unknown.Has(view.FactApplied) }
 
 // course tells the most important thing that goes on in the cluster. It sets t.lead.
 func (t *teller) course() Line {
@@ -211,7 +214,7 @@ func (t *teller) committed(index uint64) bool {
 
 // has reports whether a node has the leader's entry at an index, in its log or in its snapshot. n can be nil.
 func (t *teller) has(n *view.Node, index uint64) bool {
-	if n == nil || index > n.Log.Last() {
+	if n == nil || n.Unknown.Has(view.FactLog) || index > n.Log.Last() {
 		return false
 	}
 	return n.Log.Term(index) == t.lead.Log.Term(index) || t.committed(index) && t.IsCommitted(n, index)

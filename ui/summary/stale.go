@@ -27,10 +27,14 @@ func (s *Summary) markStale(kept *history.Kept, step int, r *view.Request) {
 	if !ok || n == nil || !n.Up || n.Remote && r.Kind == view.ReadRequest {
 		return
 	}
-	if n.Applied >= s.highestAcknowledged {
+	applied := n.Applied
+	if n.Unknown.Has(view.FactApplied) {
+		applied = n.Commit // a program can have applied a newer put before its Advance
+	}
+	if applied >= s.highestAcknowledged {
 		return // the usual case needs no search
 	}
-	if put := r.MissedPut(n.Applied, s.acknowledgedPuts); put != nil {
+	if put := r.MissedPut(applied, s.acknowledgedPuts); put != nil {
 		newest := view.Request{Kind: r.Kind, Key: r.Key, Value: put.Value, Found: true}
 		s.Operations[i].Stale = say.New("%v had %s", put.Node, newest.Answer())
 	}

@@ -104,6 +104,8 @@ var looks = [...]struct {
 	view.Overtaken:         {noGlyph, noSign, idle, "apply thread"},
 	view.LaneStalled:       {commandGlyph, noSign, notable, "lane"},
 	view.LaneResumed:       {noGlyph, noSign, notable, "lane"},
+	view.RanStatement:      {noGlyph, noSign, idle, noTerm},
+	view.Answered:          {answerGlyph, noSign, notable, noTerm},
 }
 
 var (

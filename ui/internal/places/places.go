@@ -21,7 +21,7 @@ const (
 // AreWanted reports whether a frame shows the picture if it has the room.
 func AreWanted(f *frame.Frame) bool {
 	rd := f.ShownReady()
-	if f.Page != frame.ReadyPage || rd != nil && rd.IsStart() {
+	if f.Page != frame.ReadyPage || f.Unknown().Stepped() || rd != nil && rd.IsStart() {
 		return false
 	}
 	hasLongCode := f.RealSource || f.Stack != nil

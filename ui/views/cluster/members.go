@@ -48,7 +48,7 @@ func membersOf(f *frame.Frame) members {
 func bestInformed(v *view.View) (best *view.Node) {
 	leader := v.Leader()
 	for _, n := range v.Nodes {
-		isKnown := n.Config != nil && !n.Unknown.Has(view.FactConfig|view.FactLog|view.FactCommit|view.FactApplied)
+		isKnown := n.Unknown.Stepped() || n.Config != nil && !n.Unknown.Has(view.FactConfig|view.FactLog|view.FactCommit|view.FactApplied)
 		switch {
 		case !n.Up || !isKnown || len(n.Config.Voters) == 0:
 		case n.ID == leader:
@@ -145,6 +145,9 @@ func (m *members) parts(name func(view.NodeID) string) [][]paint.Piece {
 func (m *members) sayPending() string {
 	change := m.f.EntryText(m.pending)
 	if m.f.View().IsCommitted(m.on, m.pending.Index) {
+		if m.on.Unknown.Has(view.FactApplied) {
+			return m.f.F("%s is committed", change)
+		}
 		return m.f.F("%s is committed, not applied", change)
 	}
 	return m.f.F("%s is not committed", change)

@@ -63,6 +63,10 @@ func (p *pane) drawRows(c grid.Canvas) int {
 
 // listRows lists the rows in the order in which they are drawn on the canvas.
 func (p *pane) listRows(c grid.Canvas) {
+	if p.f.Unknown().Stepped() {
+		p.listProgram(c)
+		return
+	}
 	if p.f.Unknown().Has(view.FactReady | view.FactStages) {
 		p.listRecorded()
 		return
@@ -100,6 +104,23 @@ func (p *pane) listRows(c grid.Canvas) {
 	p.listDisk(c.H())
 	p.listConfig()
 	p.listNotices()
+}
+
+// listProgram lists the rows for a process of the user's program. They have only the state of its raft.
+func (p *pane) listProgram(c grid.Canvas) {
+	p.rows = p.rows[:0]
+	switch {
+	case p.n.Failure != nil:
+		p.rows = append(p.rows, p.failure(c)...)
+	case !p.n.Up:
+		p.rows = append(p.rows, row{0, (*pane).timer})
+		p.notice(1, paint.Dim, p.f.T("its files are unknown"), "")
+	default:
+		p.rows = append(p.rows, row{1, (*pane).log}, row{rulerRank, (*pane).ruler}, row{2, (*pane).commit},
+			row{votesRank, (*pane).votes}, row{3, (*pane).timer})
+		p.listConfig()
+		p.listNotices()
+	}
 }
 
 // listSimple lists the rows for a lesson that introduces one part of a node at a time.

@@ -93,7 +93,7 @@ func (p *pane) commit(c grid.Canvas) {
 		}
 		return
 	}
-	if p.narrowest < minTermWidth { // applied has its own row
+	if p.narrowest < minTermWidth || p.n.Unknown.Stepped() { // applied has its own row, or is unknown
 		p.labelled(c, p.f.T("commit"), commit)
 		return
 	}
@@ -191,7 +191,7 @@ func (p *pane) whyDown() string {
 		return p.f.Say(p.n.FailureText())
 	case p.n.Remote:
 		return p.f.T("down, in another process")
-	case p.n.Unknown != 0:
+	case p.n.Unknown != 0 && !p.n.Unknown.Stepped():
 		return p.f.T("its process does not run")
 	case p.n.ID != p.f.Selected && !p.f.Touch:
 		return p.f.F("down; select it, then %s", p.f.Key(act.Restart.Name(), "R"))

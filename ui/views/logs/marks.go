@@ -58,8 +58,18 @@ func marksOf(n, lead *view.Node) (at [marks]uint64) {
 			at[match], at[next] = p.Match, p.Next
 		}
 	}
+	for m := range at {
+		if !knowsMark(n, m) {
+			at[m] = 0
+		}
+	}
 	return at
 }
+
+// factOfMark has the fact on which a mark depends, besides the log.
+var factOfMark = [marks]view.Facts{applied: view.FactApplied, disk: view.FactDisk, snapshot: view.FactDisk}
+
+func knowsMark(n *view.Node, m int) bool { return !n.Unknown.Has(factOfMark[m]) }
 
 // minTermWidth is the least width of a column whose heading has the word "term".
 const minTermWidth = 20
@@ -76,6 +86,9 @@ func (s *sheet) heading(col *column, c grid.Canvas) {
 	term := " " + s.f.F("term %d", col.Term)
 	if s.width < minTermWidth {
 		start, term = "", " "+strconv.FormatUint(col.Term, 10)
+	}
+	if col.Unknown.Stepped() && !col.Up {
+		term = ""
 	}
 	x := title.Text(0, 0, style, start)
 	x = title.Within(x, 0, s.width-x-1, paint.Strong, s.f.Node(col.ID))
@@ -94,7 +107,8 @@ func (s *sheet) heading(col *column, c grid.Canvas) {
 	for y, row := range s.headings {
 		x := 0
 		for _, m := range row {
-			if (m == match || m == next) && col.marks[next] == 0 {
+			lacksProgress := (m == match || m == next) && col.marks[next] == 0
+			if lacksProgress || !knowsMark(col.Node, m) {
 				continue
 			}
 			if !s.labelled {
@@ -128,6 +142,12 @@ func (s *sheet) headingMarks(height int) (rows [][]int, labelled bool) {
 			width += grid.Width(s.f.Say(markOf[m].word)) + len(strconv.FormatUint(s.last+1, 10)) + 2
 		}
 		return width <= s.width-2
+	}
+	if s.f.Unknown().Stepped() {
+		if fit(commit) && fit(match, next) {
+			return [][]int{{commit}, {match, next}}, false
+		}
+		return [][]int{{commit}, {match}, {next}}, true
 	}
 	switch pairs, tall := fit(commit, applied) && fit(match, next), height >= minNoteHeight; {
 	case pairs && fit(commit, applied, disk):

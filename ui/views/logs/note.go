@@ -70,6 +70,8 @@ func (s *sheet) explain(id view.NodeID, i uint64) []paint.Piece {
 	name := paint.In(paint.Strong, s.f.Node(col.ID)+" ")
 	e := col.Log.Entry(i)
 	switch {
+	case col.Unknown.Has(view.FactLog):
+		return []paint.Piece{name, paint.Label(s.f.T("its entries are unknown"))}
 	case e == nil && i <= col.Log.Compacted:
 		return []paint.Piece{name, paint.Label(s.f.F("has compacted its log up to %d/%d: entry %d is in its snapshot", col.Log.CompactedTerm, col.Log.Compacted, i))}
 	case e == nil:
@@ -143,6 +145,8 @@ func (s *sheet) status(col *column, i uint64) string {
 	holds := func(id view.NodeID) bool { return slices.Contains(holders, id) }
 	var text string
 	switch committed, held := s.f.View().IsCommitted(col.Node, i), s.f.View().RunsRaft() && s.isHeldBack(col, i); {
+	case i <= col.Commit && !knowsMark(col.Node, applied):
+		text = s.f.T("is committed")
 	case i <= col.Applied && i > col.Commit:
 		text = s.f.T("is applied, but the node does not know that it is committed")
 	case i <= col.Applied:
@@ -159,7 +163,7 @@ func (s *sheet) status(col *column, i uint64) string {
 	default:
 		text = s.f.F("is not committed; it is in the logs of %s", s.f.NodeList(holders, " "))
 	}
-	if i > col.marks[disk] {
+	if i > col.marks[disk] && knowsMark(col.Node, disk) {
 		text += s.f.T(", not on disk yet")
 	}
 	return text

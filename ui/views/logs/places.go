@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 )
 
@@ -15,7 +16,7 @@ import (
 func NextPlace(f *frame.Frame, by int) (item frame.Item, text string) {
 	v := f.View()
 	n, lead := v.Node(f.Selected), v.Node(v.Leader())
-	if n == nil {
+	if n == nil || n.Unknown.Has(view.FactLog) {
 		return frame.Item{}, ""
 	}
 	first, last, at := int(n.Log.First()), int(n.Log.Last()), marksOf(n, lead)

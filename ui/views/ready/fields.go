@@ -148,7 +148,7 @@ func (v *readyView) hardState(hs raftpb.HardState, before *view.Disk, all bool) 
 // before returns what was on the disk when the node took the Ready. If that is not known,
 // it returns the Ready's own HardState.
 func (v *readyView) before() *view.Disk {
-	if v.taken != nil && !v.rd.Foreign {
+	if v.taken != nil && !isRecorded(v.taken) {
 		return hardBefore(v.taken)
 	}
 	if v.taken != nil && v.taken.Ready == v.rd { // the disk of another program is unknown
@@ -160,7 +160,7 @@ func (v *readyView) before() *view.Disk {
 }
 
 func (v *readyView) readStates() []paint.Piece {
-	if v.rd.Foreign {
+	if isRecorded(v.node) {
 		return v.readCount(int(v.rd.RecordedReads))
 	}
 	parts := make([]string, len(v.rd.ReadStates))
@@ -215,7 +215,7 @@ func (v *readyView) snapshot() []paint.Piece {
 	if s == nil {
 		return nil
 	}
-	if v.rd.Foreign { // the size is not recorded
+	if isRecorded(v.node) { // the size is not recorded
 		return text(fmt.Sprintf("%d/%d  %v", s.Term, s.Index, &s.Config))
 	}
 	return []paint.Piece{

@@ -141,6 +141,11 @@ func (v *readyView) stepAt(i int) *view.Step {
 	return v.ran[v.plan()[i]]
 }
 
+// countingEvents has the event whose Count says how many entries or messages a call for a stage has got.
+var countingEvents = map[view.Stage]view.EventKind{
+	view.SaveWAL: view.SavedWAL, view.AppendStorage: view.AppendedStorage, view.Send: view.Sent, view.Publish: view.Published,
+}
+
 // leftOut reports whether the calls for stage s that have run did not get all of a part.
 func (v *readyView) leftOut(part view.ReadyPart, s view.Stage) bool {
 	if v.rd.Code == nil || len(v.Ready) == 0 {
@@ -150,15 +155,15 @@ func (v *readyView) leftOut(part view.ReadyPart, s view.Stage) bool {
 		view.PartHardState: 1, view.PartEntries: len(v.rd.Entries),
 		view.PartMessages: len(v.rd.Messages), view.PartCommittedEntries: len(v.rd.CommittedEntries),
 	}[part]
+	kind, isCounted := countingEvents[s]
 	for _, step := range v.Ready {
 		for _, e := range step.Events {
 			switch {
-			case step.Stage != s:
 			case part == view.PartHardState:
 				if e.SavedHardState() {
 					left--
 				}
-			case e.Kind == view.SavedWAL, e.Kind == view.AppendedStorage, e.Kind == view.Sent, e.Kind == view.Published:
+			case isCounted && e.Kind == kind:
 				left -= int(e.Count)
 			}
 		}

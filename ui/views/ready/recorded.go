@@ -13,21 +13,49 @@ import (
 	"raftviz/ui/paint"
 )
 
-// DrawRecorded draws the Ready of another program: what the recording shows of its processing.
-// Each action has the time since the one before it.
+// isRecorded reports whether a node is one of another program's recording.
+func isRecorded(n *view.Node) bool { return n.Unknown.Foreign() && !n.Unknown.Stepped() }
+
+// DrawRecorded draws what another program has done with its Ready. In a low pane, a stepped program has its marked line instead.
 func DrawRecorded(f *frame.Frame, c grid.Canvas) {
-	body := paint.Heading(c, f.Focus == frame.StagesPane, paint.CellOf(paint.Title, f.T("what the program did")))
-	rd := f.ShownReady()
-	if rd == nil {
+	if f.Program != nil && c.H() <= 2 {
+		newReadyView(f).steppedCode().drawPresentLine(c)
 		return
 	}
-	const labelWidth = 11
-	var rows [][2]paint.Piece
-	row := func(label string, style grid.Style, text string) {
-		for _, line := range grid.Wrap(text, body.W()-labelWidth-4) {
-			rows, label = append(rows, [2]paint.Piece{paint.Label(label), paint.In(style, line)}), ""
-		}
+	body := paint.Heading(c, f.Focus == frame.StagesPane, paint.CellOf(paint.Title, f.T("what the program did")))
+	list := actions{width: body.W(), labelWidth: len("+100.123ms ")}
+	if f.Program != nil {
+		list.labelWidth = len(":1000 ")
+		newReadyView(f).listStatements(&list)
+	} else if rd := f.ShownReady(); rd != nil {
+		listRecorded(f, rd, &list)
 	}
+	for y, r := range list.rows[max(len(list.rows)-body.H(), 0):] {
+		paint.Write(body, 3, y, body.W(), r[0])
+		paint.Write(body, 3+list.labelWidth, y, body.W(), r[1])
+	}
+}
+
+// actions has the rows of DrawRecorded, each with a label and a text.
+type actions struct {
+	width, labelWidth int
+	rows              [][2]paint.Piece
+}
+
+func (a *actions) add(label string, style grid.Style, text string) {
+	for _, line := range grid.Wrap(text, a.width-a.labelWidth-4) {
+		a.rows, label = append(a.rows, [2]paint.Piece{paint.Label(label), paint.In(style, line)}), ""
+	}
+}
+
+// withoutNode returns the text of an event without the name of the node at its beginning.
+func withoutNode(f *frame.Frame, e *view.Event, id view.NodeID) string {
+	rest := strings.TrimPrefix(f.Say(e), f.Node(id))
+	return strings.TrimLeft(strings.TrimPrefix(rest, "'s "), " :：")
+}
+
+// listRecorded adds what a recording shows of a Ready. Each action has the time since the one before it.
+func listRecorded(f *frame.Frame, rd *view.Ready, to *actions) {
 	var seen []view.Stage
 	var before int64
 	for _, s := range recordedSteps(f, rd) {
@@ -39,15 +67,20 @@ func DrawRecorded(f *frame.Frame, c grid.Canvas) {
 			before = s.Time()
 		}
 		if s.Kind == view.KindStage {
-			row(took, paint.Text, strings.TrimLeft(strings.TrimPrefix(f.Say(e), f.Node(s.Node)), " :："))
+			to.add(took, paint.Text, withoutNode(f, e, s.Node))
 		}
 		if e.Kind != view.ConfigChanged && e.Kind != view.Lost {
 			seen = append(seen, s.Stage)
 		}
 		if last := &s.Events[len(s.Events)-1]; last.Kind == view.Breached {
-			row("", paint.Warn, "! "+f.Say(last))
+			to.add("", paint.Warn, "! "+f.Say(last))
 		}
 	}
+	listMissing(f, rd, seen, to)
+}
+
+// listMissing adds the calls that a recording does not have so far.
+func listMissing(f *frame.Frame, rd *view.Ready, seen []view.Stage, to *actions) {
 	var missing []string
 	lacks := func(s view.Stage, call string, needed bool) {
 		if needed && !slices.Contains(seen, s) {
@@ -59,16 +92,12 @@ func DrawRecorded(f *frame.Frame, c grid.Canvas) {
 	lacks(view.Publish, "record.Applied", len(rd.CommittedEntries) > 0)
 	// An old Ready can have steps that are out of reach.
 	if missing != nil && slices.Contains(seen, view.NoStage) {
-		row(f.T("unknown"), paint.Dim, f.F("the stages inside the program: so far no call of %s", strings.Join(missing, ", ")))
+		to.add(f.T("unknown"), paint.Dim, f.F("the stages inside the program: so far no call of %s", strings.Join(missing, ", ")))
 	}
 	if rd.Async {
-		row("", paint.Dim, f.T("AsyncStorageWrites: storage threads save and apply, and there is no Advance"))
+		to.add("", paint.Dim, f.T("AsyncStorageWrites: storage threads save and apply, and there is no Advance"))
 	} else if !slices.Contains(seen, view.Advance) {
-		row("", paint.Accent, f.T("Advance has not been called"))
-	}
-	for y, r := range rows[max(len(rows)-body.H(), 0):] {
-		paint.Write(body, 3, y, body.W(), r[0])
-		paint.Write(body, 3+labelWidth, y, body.W(), r[1])
+		to.add("", paint.Accent, f.T("Advance has not been called"))
 	}
 }
 

@@ -47,9 +47,11 @@ func (v *readyView) route(d *field) []hop {
 	return []hop{{view.Publish, "kv, ApplyConfChange"}}
 }
 
-// knownRoute returns the route of a field, nil if the node runs another program, whose destinations are not known.
+// knownRoute returns the route of a field, nil if it is not known. Of a stepped program, raftviz sees the saves and the sends.
 func (v *readyView) knownRoute(d *field) []hop {
-	if v.node.Unknown != 0 {
+	isSavedOrSent := d.name == view.PartHardState || d.name == view.PartEntries || d.name == view.PartMessages
+	isSeen := v.node.Unknown.Stepped() && isSavedOrSent
+	if v.node.Unknown != 0 && !isSeen {
 		return nil
 	}
 	return v.route(d)
@@ -136,6 +138,10 @@ func (v *readyView) drawField(c grid.Canvas, d *field) {
 	x := paint.Write(c, from, 0, to-minArrow, value...)
 	if v.rd == nil { // no stage is next yet
 		v.drawHop(c, x, to, route[0], toCome)
+		return
+	}
+	if v.rd.Foreign {
+		v.drawHop(c, x, to, route[0], v.seenState(d.name))
 		return
 	}
 	if d.name == view.PartReadStates {

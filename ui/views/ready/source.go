@@ -48,6 +48,8 @@ type listing struct {
 	rows, below []codeRow
 	// showsEnd is set if the last rows matter most.
 	showsEnd bool
+	// top is the row with which a long listing begins while the present line is visible there. It is 0 for no such row.
+	top int
 	// shift is the number of columns of indentation that no row gets.
 	shift int
 }
@@ -125,6 +127,9 @@ func (l *listing) near(height int) int {
 		present = slices.IndexFunc(l.rows, func(r codeRow) bool { return r.hasMark && r.state == next })
 	}
 	switch {
+	case l.top > 0:
+		top := max(min(l.top, present), present-height*3/4)
+		return top + height/3 // a list has a third of its rows above the result
 	case l.showsEnd && (present < 0 || present >= len(l.rows)-height):
 		return len(l.rows)
 	case present < height && !l.showsEnd:
@@ -179,6 +184,9 @@ func (l *listing) drawBelow(c grid.Canvas, x int) {
 
 // listing returns the user's own loop if the node has one, and else the small node. l has the size of the pane.
 func (v *readyView) listing(l listing) listing {
+	if v.Program != nil {
+		return v.steppedCode().listing(l)
+	}
 	p := v.smallNode()
 	rd := v.lastTaken()
 	if !v.RealSource && !p.stage.InStart() && v.awaitsOtherLoop(rd) {

@@ -302,6 +302,7 @@ var looks = [...]look{
 	needless: {"–", "did not run", paint.Dim, paint.Dim, paint.Dim},
 	failed:   {"✗", "failed", paint.Bad, paint.Bad, paint.Warn},
 	blocked:  {glyph: "╌", mark: paint.Warn}, // as the track of a client that waits
+	breached: {glyph: "!", mark: paint.Warn},
 }
 
 // note returns in a few words what a stage of the plan did or will do, or why it did not run.

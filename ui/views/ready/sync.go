@@ -73,7 +73,7 @@ func (v *readyView) whySynced() string {
 		wal = v.nodeBefore(saved).Disk
 	}
 	switch {
-	case v.rd.MustSync || !v.walSynced():
+	case v.rd.MustSync || v.rd.Foreign || !v.walSynced():
 		return v.F("  because %s", v.syncReason())
 	case v.responsesWait():
 		return v.T("  but fsynced, because responses wait for the save")
@@ -122,7 +122,7 @@ func (v *readyView) syncReason() string {
 // voteBefore returns the term and the vote with which raft has compared those of the Ready. The node had them when it took
 // the last Ready for which it has called Advance, or at its start. Only in a correct loop, they are those on its disk.
 func (v *readyView) voteBefore() (term uint64, vote view.NodeID) {
-	if v.taken != nil && !v.rd.Foreign {
+	if v.taken != nil && !isRecorded(v.taken) {
 		advanced := v.rd.Async // raft then compares with the last Ready
 		for i := v.Ready[0].Step - 1; i >= max(v.Oldest, v.At-frame.LookBack); i-- {
 			s := v.Step(i)
@@ -133,7 +133,7 @@ func (v *readyView) voteBefore() (term uint64, vote view.NodeID) {
 				n := s.View.Node(s.Node)
 				return n.Term, n.Vote
 			}
-			advanced = advanced || s.Stage == view.Advance
+			advanced = advanced || eventOf(s, view.Advanced) != nil
 		}
 	}
 	return v.before().Term, v.before().Vote

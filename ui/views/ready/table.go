@@ -78,8 +78,8 @@ func (v *readyView) title(room int) []paint.Piece {
 	var state paint.Piece
 	switch {
 	case v.InProgress():
-	case v.stoppedAt() != view.NoStage && v.notRun() == needless: // the heading says that the node was removed
-	case v.stoppedAt() != view.NoStage:
+	case v.isUnfinished() && v.notRun() == needless: // the heading says that the node was removed
+	case v.isUnfinished():
 		state = paint.In(paint.Bad, v.F(", not done: %s %s", name, v.whyDown()))
 	case v.KeepsReady:
 		state = paint.Label(grid.Fit(room-paint.Width(title), v.T(", then only heartbeats"), v.T(", then idle")))
@@ -124,7 +124,7 @@ func (v *readyView) none() string {
 	switch {
 	case v.node == nil:
 		return v.T("no such node")
-	case v.node.Unknown.Foreign():
+	case isRecorded(v.node):
 		return v.T("no recorded Ready")
 	case v.node.Unobserved():
 		return v.F("%v runs in another process, so its Readies are not known here", v.node.ID)
@@ -132,10 +132,17 @@ func (v *readyView) none() string {
 		return v.F("%v was removed", v.node.ID)
 	case v.node.Remote:
 		return v.noneElsewhere()
-	case !v.node.Up && v.node.Remains(false).Unusable():
+	case cannotStart(v.node):
 		return v.F("%v is down, and cannot start from its files", v.node.ID)
 	case !v.node.Up:
 		return v.F("%v is down: %s starts it again", v.node.ID, v.nodeKey(act.Restart, "R"))
+	}
+	return v.noneWhileUp()
+}
+
+// noneWhileUp is none for a node that runs here.
+func (v *readyView) noneWhileUp() string {
+	switch {
 	case v.node.Loop == view.EmptyLoop:
 		return v.F("%v: %s", v.node.ID, v.node.LoopGap())
 	case v.node.Threads != nil && (v.node.BusyLane() != view.NoLane || v.node.HasResponses()):
@@ -146,11 +153,24 @@ func (v *readyView) none() string {
 		return v.F("no Ready: %s", v.stall())
 	case v.panicsAtReady():
 		return v.T("a Ready waits, but raft 3.7 panics when it is taken: an Advance is missing")
+	case v.node.ReadyWaiting && v.node.Unknown.Stepped():
+		return v.F("a Ready waits: %s runs one line, %s runs all", v.nodeKey(act.Stage, "s"), v.nodeKey(act.Ready, "r"))
 	case v.node.ReadyWaiting:
 		return v.F("a Ready waits: %s runs one stage, %s runs all", v.nodeKey(act.Stage, "s"), v.nodeKey(act.Ready, "r"))
 	}
 	tick, put := v.KeyIf(!offer.Node(v.View(), v.Selected).Exists(), act.Tick.Name(), "t"), v.KeyIf(!offer.Put(v.View()).Exists(), act.Put.Name(), "p")
 	return v.F("no Ready: raft has nothing to do. %s ticks %v, %s proposes a put", tick, v.Selected, put)
+}
+
+// cannotStart reports whether a node is down, and its files are known to be unusable.
+func cannotStart(n *view.Node) bool {
+	return !n.Up && !n.Unknown.Has(view.FactDisk) && n.Remains(false).Unusable()
+}
+
+// isUnfinished reports whether the node went down while it processed the Ready.
+func (v *readyView) isUnfinished() bool {
+	line, _ := v.interruption()
+	return line != 0 || v.stoppedAt() != view.NoStage
 }
 
 // panicsAtReady reports whether a Ready waits, and raft panics when the node takes it.

@@ -63,6 +63,7 @@ const (
 	failed
 	needless // the stage did not run, because the node was removed and stopped before it
 	blocked  // only for a line of code, in which a client's request waits
+	breached // only for a line of a program, in which the node has breached the Ready contract
 )
 
 // state returns the state of a stage. There must be a Ready.

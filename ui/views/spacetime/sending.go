@@ -42,7 +42,7 @@ func (b *builder) send(s *view.Step) {
 
 // maySend reports whether a step is a send stage, or sends a snapshot by hand.
 func maySend(s *view.Step) bool {
-	return s.Kind == view.KindStage && s.Stage.Sends() || s.Kind == view.KindControl && sentIn(s) != nil
+	return s.Kind == view.KindStage && s.Stage.Sends() || sentIn(s) != nil
 }
 
 // sentIn returns the messages that a step gave to the network, nil for none.
@@ -58,6 +58,9 @@ func sentIn(s *view.Step) []*view.Message {
 
 // sentReady returns the Ready whose messages a step gave to the network, nil if it is no send stage.
 func sentReady(s *view.Step) *view.Ready {
+	if len(s.Events) > 0 && s.Events[0].Kind == view.RanStatement {
+		return sentByStatement(s)
+	}
 	if s.Kind != view.KindStage || !s.Stage.Sends() {
 		return nil
 	}
@@ -67,6 +70,20 @@ func sentReady(s *view.Step) *view.Ready {
 		}
 	}
 	return nil
+}
+
+// sentByStatement is sentReady for a statement of a program, which can save first, and can send several times.
+func sentByStatement(s *view.Step) (all *view.Ready) {
+	for _, e := range s.Events {
+		switch {
+		case e.Kind != view.Sent:
+		case all == nil:
+			all = new(*e.Subject.(*view.Ready))
+		default:
+			all.Messages = slices.Concat(all.Messages, e.SentMessages())
+		}
+	}
+	return all
 }
 
 // withArrows returns the messages of a send stage that need an arrow: those that are not folded, and have not already

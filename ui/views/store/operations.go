@@ -29,12 +29,7 @@ func DrawOperations(f *frame.Frame, c grid.Canvas) {
 	ops := f.Summary.OperationsUpTo(f.At)
 	title := []paint.Piece{paint.In(paint.Title, f.T("operations"))}
 	if len(ops) == 0 {
-		put := f.KeyIf(!offer.Put(f.View()).Exists(), act.Put.Name(), "p")
-		text := f.F("there are no client requests yet: %s puts a key, :read KEY reads it linearizably, %s reads it from the store of one node", put, f.Key(act.Get.Name(), "g"))
-		if f.Past() {
-			text = f.T("there were no client requests up to this step")
-		}
-		paint.WriteWrapped(paint.Heading(c, f.Focus == frame.OperationsPane, title), 3, 0, paint.Faint, text)
+		paint.WriteWrapped(paint.Heading(c, f.Focus == frame.OperationsPane, title), 3, 0, paint.Faint, noRequests(f))
 		return
 	}
 	body := c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
@@ -75,6 +70,15 @@ func DrawOperations(f *frame.Frame, c grid.Canvas) {
 		right = verdict(f, c.W()-10-paint.Width(title))
 	}
 	paint.Heading(c, f.Focus == frame.OperationsPane, title, right...)
+}
+
+// noRequests returns the text of the empty pane.
+func noRequests(f *frame.Frame) string {
+	if f.Past() || f.Unknown().Stepped() { // a program decides itself how it reads
+		return f.T("there were no client requests up to this step")
+	}
+	put := f.KeyIf(!offer.Put(f.View()).Exists(), act.Put.Name(), "p")
+	return f.F("there are no client requests yet: %s puts a key, :read KEY reads it linearizably, %s reads it from the store of one node", put, f.Key(act.Get.Name(), "g"))
 }
 
 // withReasonsBelow returns a list in which the reason of an outcome has rows of its own, if the outcome is wider than its
@@ -153,6 +157,8 @@ func fate(f *frame.Frame, o *summary.Operation) paint.Cell {
 		return paint.Cell{paint.In(paint.Good, in.T("✓ acknowledged")), paint.In(paint.Term(o.AcknowledgedTerm), fmt.Sprintf(" %d/%d", o.AcknowledgedTerm, o.AcknowledgedIndex))}
 	case o.Stale != nil:
 		return paint.Cell{paint.In(paint.Warn, in.T("≠ stale")), colon, answer, paint.Label(in.T("; ") + in.Say(o.Stale))}
+	case o.Kind == view.GetRequest && f.Unknown().Has(view.FactStore):
+		return paint.Cell{paint.In(paint.Good, in.T("✓ got")), colon, answer}
 	case o.Kind == view.GetRequest:
 		return paint.Cell{paint.In(paint.Good, in.T("✓ got")), colon, answer, paint.Label(in.T(", from the node's own store"))}
 	}

@@ -1,0 +1,25 @@
+package frame
+
+import "raftviz/ui/grid"
+
+// ofProgram has the views that a stepped program arranges differently. Its code needs more room, and its store and its disk
+// only a line.
+var ofProgram = [AllPages]arrangement{ReadyPage: arrangeCode, KeyValuePage: arrangeOperations, DiskPage: only(FilesPane)}
+
+// programColumns returns the part of a view's width for a program's lines, with their numbers and remarks.
+func programColumns(width int) int { return width * 55 / 100 }
+
+// arrangeCode shows a Ready and the program's code. A wide screen also lists what the statements have done.
+func arrangeCode(body grid.Rect, _ needs, panes *[Panes]grid.Rect) {
+	if body.W < minPair {
+		panes[FieldsPane], panes[SourcePane] = above(body, max(body.H*2/5, partRows))
+		return
+	}
+	body, panes[SourcePane] = beside(body, body.W-programColumns(body.W)-gap)
+	panes[FieldsPane], panes[StagesPane] = above(body, body.H/2)
+}
+
+func arrangeOperations(body grid.Rect, _ needs, panes *[Panes]grid.Rect) {
+	const titleAndReason = 3
+	panes[StoresPane], panes[OperationsPane] = above(body, titleAndReason)
+}

@@ -1,0 +1,247 @@
+package ready
+
+import (
+	"cmp"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"sort"
+	"strings"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/usercode"
+	"raftviz/ui/paint"
+)
+
+// This file has the code of a stepped program. Its Ready has no plan, so a line gets its mark from the step that has run it.
+
+// steppedCode is the user's code as one node runs it at the shown step.
+type steppedCode struct {
+	*readyView
+	// states has the marks of the loop's lines, and steps the step that has run each one for the shown Ready.
+	states map[int]state
+	steps  map[int]*view.Step
+	// present is the line that must be visible.
+	present view.Source
+	// failure is the event with which the process has ended by itself, nil for none.
+	failure *view.Event
+}
+
+func (v *readyView) steppedCode() *steppedCode {
+	p := &steppedCode{readyView: v, states: map[int]state{}, steps: map[int]*view.Step{}}
+	p.present = view.Source{File: v.Program.Loop.File, Line: v.Program.Waits}
+	if v.node == nil {
+		return p
+	}
+	if v.rd != nil {
+		p.markStatements()
+	}
+	if v.InProgress() {
+		p.present.Line = v.rd.Code.Next()
+	}
+	if v.node.Up {
+		p.states[p.present.Line] = next
+	} else {
+		p.markEnd()
+	}
+	for _, b := range v.Breaches {
+		if b.Step == v.At && b.Node == v.node.ID && b.Source != nil && p.failure == nil {
+			p.present = *b.Source
+		}
+	}
+	return p
+}
+
+func (p *steppedCode) markStatements() {
+	for _, s := range p.Ready {
+		if e := eventOf(s, view.RanStatement); e != nil {
+			p.states[int(e.Count)], p.steps[int(e.Count)] = done, s
+		}
+	}
+}
+
+// markEnd marks where the process of a node has ended.
+func (p *steppedCode) markEnd() {
+	if line, s := p.interruption(); line != 0 {
+		p.present.Line, p.states[line] = line, s
+	}
+	if p.failure = p.lastFailure(); p.failure == nil {
+		return
+	}
+	if place, hasPlace := p.failure.Subject.(*view.Source); hasPlace {
+		p.present = *place
+	}
+}
+
+// interruption returns the statement in which or before which a program has ended. line is 0 if it has finished its Ready.
+func (v *readyView) interruption() (line int, s state) {
+	if !v.node.Unknown.Stepped() || v.node.Up || len(v.Ready) == 0 {
+		return 0, done
+	}
+	last := v.Ready[len(v.Ready)-1]
+	if rd := last.View.Node(last.Node).Ready; rd != nil {
+		return rd.Code.Next(), v.notRun()
+	}
+	switch ran := eventOf(last, view.RanStatement); {
+	case ran == nil || !stopped(last):
+		return 0, done
+	case v.notRun() == needless:
+		return int(ran.Count), done
+	default:
+		return int(ran.Count), failed
+	}
+}
+
+// lastFailure returns the event of the node's Failure, nil if it has none or the step is not kept.
+func (p *steppedCode) lastFailure() *view.Event {
+	if p.node.Failure == nil {
+		return nil
+	}
+	hasFailed := func(i int) bool {
+		n := p.Step(p.Oldest + i).View.Node(p.node.ID)
+		return n != nil && n.Failure == p.node.Failure
+	}
+	for _, e := range p.Step(p.Oldest + sort.Search(p.At-p.Oldest, hasFailed)).Events {
+		if e.Kind == view.Stopped && e.Node == p.node.ID {
+			return &e
+		}
+	}
+	return nil
+}
+
+// listing returns the loop, the function that its present line calls, or the function that has panicked.
+func (p *steppedCode) listing(l listing) listing {
+	part := p.Program.Loop
+	isInLoop := part.Has(p.present.File, p.present.Line)
+	if !isInLoop {
+		part = p.Program.FunctionAt(p.present.File, p.present.Line)
+	}
+	if p.RealSource {
+		if callee, found := p.Program.Callee(p.present.Line); found && isInLoop {
+			part = callee
+		} else {
+			l.notes = []string{p.T("raftviz finds no function of your module to open here.")}
+		}
+	}
+	l.file = say.Printable(filepath.Base(part.File))
+	l.title = cmp.Or(part.Name, l.file)
+	l.shift = indentation(p.Program.Text(part.File, part.First))
+	if part == p.Program.Loop {
+		l.top = p.Program.Waits - part.First
+	}
+	p.addRows(&l, part)
+	return l
+}
+
+// addRows adds the lines of a part. Below a line, it names the node's breaches there.
+func (p *steppedCode) addRows(l *listing, part usercode.Part) {
+	for line := part.First; line <= part.Last; line++ {
+		place := view.Source{File: part.File, Line: line}
+		l.rows = append(l.rows, p.row(place))
+		for _, b := range p.breachesAt(place) {
+			l.rows = append(l.rows, codeRow{note: p.F("↑ breach of %v in step %d", b.Obligation, b.Step)})
+		}
+	}
+}
+
+func (p *steppedCode) row(place view.Source) codeRow {
+	r := codeRow{number: place.Line, text: p.Program.Text(place.File, place.Line), isPresent: place == p.present}
+	if place.File == p.Program.Loop.File {
+		r.state, r.hasMark = p.states[place.Line]
+		r.remark = p.seenIn(p.steps[place.Line])
+	}
+	switch {
+	case r.isPresent && p.failure != nil && p.failure.Subject != nil:
+		r.state, r.hasMark, r.remark = failed, true, "panic"
+	case r.state == lost, r.state == needless, r.state == failed: // a statement that blocks has begun before the kill
+		r.remark = p.T("not finished")
+	case r.state != next && p.breachesAt(place) != nil:
+		r.state, r.hasMark = breached, true
+	}
+	return r
+}
+
+func (p *steppedCode) breachesAt(place view.Source) (found []*view.Breach) {
+	for _, b := range p.Breaches {
+		if b.Node == p.ReadyNode() && b.Source != nil && *b.Source == place {
+			found = append(found, b)
+		}
+	}
+	return found
+}
+
+// callNames has the function of etcd for each event that stands for a program's call.
+var callNames = map[view.EventKind]string{
+	view.SavedSnapshot: "SaveSnapshot", view.AppliedSnapshot: "ApplySnapshot", view.TriggeredSnapshot: "CreateSnapshot",
+	view.Compacted: "Compact", view.ConfigChanged: "ApplyConfChange", view.ConfigSwitched: "ApplyConfChange", view.Advanced: "Advance",
+}
+
+// seenIn says in a few words what raftviz has seen in a statement. s can be nil.
+func (p *steppedCode) seenIn(s *view.Step) string {
+	if s == nil {
+		return ""
+	}
+	var words []string
+	for i := range s.Events {
+		if word := p.wordFor(&s.Events[i]); word != "" && !slices.Contains(words, word) {
+			words = append(words, word)
+		}
+	}
+	const maxWidth = 24 // the code needs the rest of the row
+	return grid.Clip(strings.Join(words, p.T(", ")), maxWidth)
+}
+
+func (p *steppedCode) wordFor(e *view.Event) string {
+	switch {
+	case e.Kind == view.SavedWAL && e.Synced:
+		return "WAL + fsync"
+	case e.Kind == view.SavedWAL:
+		return p.T("WAL, no fsync")
+	case e.Kind == view.AppendedStorage:
+		return "MemoryStorage"
+	case e.Kind == view.Sent:
+		return p.T("sent")
+	}
+	return callNames[e.Kind]
+}
+
+// drawPresentLine draws the marked line alone, where there is no room for the code.
+func (p *steppedCode) drawPresentLine(c grid.Canvas) {
+	r := p.row(p.present)
+	x := c.Text(3, 0, paint.Dim, frame.Short(&p.present))
+	r.number, r.text = 0, strings.TrimSpace(r.text)
+	r.draw(c.Row(0), x+1, 0)
+}
+
+// listStatements adds what each statement has done for the shown Ready, after the number of its line.
+func (v *readyView) listStatements(to *actions) {
+	for i := 1; i < len(v.Ready) && v.rd != nil; i++ {
+		events := v.Ready[i].Events
+		label := fmt.Sprintf(":%d", events[0].Count)
+		for _, e := range events[1:] {
+			if e.Kind == view.Raft {
+				continue
+			}
+			style := paint.Text
+			if e.Kind.Weight() >= view.Warning {
+				style = paint.Warn
+			}
+			to.add(label, style, withoutNode(v.Frame, &e, v.node.ID))
+			label = ""
+		}
+	}
+	if to.rows == nil {
+		to.add("", paint.Faint, v.T("The calls of each statement appear here."))
+	}
+}
+
+// seenState returns the state of a part's first hop. It is done when raftviz has seen the calls for all of the part.
+func (v *readyView) seenState(part view.ReadyPart) state {
+	if len(v.Ready) == 0 || v.leftOut(part, routes[part][0].stage) {
+		return toCome
+	}
+	return done
+}
