@@ -90,6 +90,9 @@ func (e *Engine) saveCrash(r any, stack []byte) error {
 	if last := e.last.Load(); last != nil && last.Lab.Recorded() {
 		return fmt.Errorf("%s; the stack trace is in %s.txt", bug, files)
 	}
+	if last := e.last.Load(); last != nil && last.Lab.Program() != nil {
+		return fmt.Errorf("%s; the stack trace is in %s.txt, and `raftviz debug --run %[2]s.raft` with your program repeats the session", bug, files)
+	}
 	return fmt.Errorf("%s; the stack trace is in %s.txt, and `raftviz run %[2]s.raft` repeats the session", bug, files)
 }
 
@@ -100,7 +103,7 @@ func (e *Engine) describeSession() (about, file string) {
 	if last := e.last.Load(); last != nil {
 		s := &last.State
 		about = fmt.Sprintf("seed %d, step %d of %d in %s\n", s.Settings.Seed, s.Branch.At, s.Branch.Newest, s.Branch.Name)
-		commands = append([]string{command.Setup(s.Settings).Full()}, s.Commands...)
+		commands = append([]string{command.Setup(ChosenSettings(last.Lab, s.Settings)).Full()}, s.Commands...)
 	}
 	if line := e.line.Load(); line != nil {
 		about += "running: " + *line + "\n"

@@ -61,3 +61,13 @@ func (s *State) Command(i int) string {
 	}
 	return s.Commands[i-1]
 }
+
+// ChosenSettings returns those of a lab's settings that the command "cluster" can have. A user's program decides the others.
+func ChosenSettings(lab *cluster.Lab, all cluster.Settings) cluster.Settings {
+	if lab.Program() == nil {
+		return all
+	}
+	chosen := cluster.Defaults()
+	chosen.Nodes, chosen.Seed, chosen.Delay, chosen.Names = all.Nodes, all.Seed, all.Delay, all.Names
+	return chosen
+}

@@ -39,7 +39,7 @@ func (m *Model) showView(p frame.Page) {
 
 // aboutView describes the view.
 func (v *viewer) aboutView() string {
-	if v.page == frame.ReadyPage && v.recorded() && v.recording.report.Unknown.Foreign() {
+	if v.page == frame.ReadyPage && (v.runsProgram() || v.recorded() && v.recording.report.Unknown.Foreign()) {
 		return v.language.T("what the program did")
 	}
 	return strings.ReplaceAll(v.language.Say(v.page.About()), "%v", v.language.Node(v.readyNode()))

@@ -119,9 +119,16 @@ func putMenu(m *Model, via string) Item {
 func readMenu(m *Model, via string) Item {
 	var items []Item
 	for _, key := range knownKeys(m) {
-		items = append(items,
-			Item{Does: m.F("%s from its own store", key), Line: "get " + key + via},
-			Item{Does: m.F("%s with ReadIndex", key), Line: "read " + key + via})
+		get := Item{Does: m.F("%s from its own store", key), Line: "get " + key + via}
+		read := Item{Does: m.F("%s with ReadIndex", key), Line: "read " + key + via}
+		program := m.trace.lab.Program()
+		if program != nil { // only the request is known, and not how the program answers it
+			get.Does, read.Does = "GET /"+key, "GET /"+key+"?consistency=linearizable"
+		}
+		items = append(items, get)
+		if program == nil || program.KnowsRead {
+			items = append(items, read)
+		}
 	}
 	return submenu(m, m.tapLabel(act.Get), append(items, typedItem(m, "get "))...)
 }

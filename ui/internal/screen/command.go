@@ -102,7 +102,8 @@ func (o Outcome) isIdle() bool {
 
 // running is the command that runs now.
 type running struct {
-	line string
+	line  string
+	began time.Time
 	// stopping is set when the user has asked it to stop.
 	stopping bool
 	// played is set if it has begun while the player was on. It can end after the pause.
@@ -207,7 +208,7 @@ func (m *Model) Begin(line string, then func(Outcome), options ...session.Option
 
 // BeginWork is Begin for any work of the engine. The status row shows line meanwhile.
 func (m *Model) BeginWork(line string, work func(*engine.Engine) engine.Outcome, then func(Outcome)) {
-	run := &running{line: line, then: then, played: m.play.On()}
+	run := &running{line: line, began: time.Now(), then: then, played: m.play.On()}
 	m.running, m.status = run, frame.Status{Line: line}
 	ended := make(chan engine.Outcome, 1)
 	go func() {
@@ -408,6 +409,8 @@ func (m *Model) shownStatus() frame.Status {
 	switch {
 	case m.running.stopping:
 		note = m.T("stopping…")
+	case command.SpecOf(m.running.line) == command.SpecOf(rebuildLine):
+		note = m.F("building and replaying… %d s, %s cancels", int(time.Since(m.running.began).Seconds()), m.KeyOf(act.Leave))
 	case m.running.cancel != nil && replay == nil:
 		note = m.F("reading the files… %s stops it", m.KeyOf(act.Leave))
 	case replay != nil && command.SpecOf(m.running.line).Does(command.SearchesFuture):

@@ -64,7 +64,7 @@ func (l *lookups) lookUp(m *Model) {
 	}
 	e, lab, id, at := m.engine, m.trace.lab, m.selected, m.at
 	switch {
-	case m.page == frame.DiskPage && m.wantsFiles():
+	case m.page == frame.DiskPage && !m.runsProgram() && m.wantsFiles():
 		if !m.Past() {
 			at = newestFiles
 		}

@@ -14,6 +14,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/engine"
 )
 
 // Menu is a list of commands to choose from. Its items are computed each time, so that they say
@@ -256,7 +257,7 @@ func breakpointItems(m *Model) []Item {
 // freshItems returns the menu of new clusters. They have the settings of the current cluster, with
 // at most one change. Each starts on a new branch, so that the current cluster stays.
 func freshItems(m *Model) []Item {
-	s := m.state.Settings
+	s := engine.ChosenSettings(m.trace.lab, m.state.Settings)
 	with := func(change func(*cluster.Settings)) string {
 		other := s
 		change(&other)
@@ -271,12 +272,14 @@ func freshItems(m *Model) []Item {
 		{Key: "a", Does: m.T("with the same settings"), Line: command.Setup(s).String()},
 		// A command leaves out the default seed, so the user can add another one at its end.
 		{Key: "o", Does: m.T("with another seed"), Line: with(func(o *cluster.Settings) { o.Seed = cluster.Defaults().Seed }) + " seed=", Complete: true},
-		{Key: "v", Does: vote, Line: with(func(o *cluster.Settings) {
+	}
+	if !m.runsProgram() { // a program has its own raft.Config
+		items = append(items, Item{Key: "v", Does: vote, Line: with(func(o *cluster.Settings) {
 			o.PreVote = !(s.PreVote && s.CheckQuorum)
 			o.CheckQuorum = o.PreVote
-		})},
+		})})
+		items = append(items, versionItems(m, with)...)
 	}
-	items = append(items, versionItems(m, with)...)
 	for _, n := range []int{1, 3, 5, 7, 9} {
 		if n == s.Nodes || s.Index != 0 { // a snapshot at Index has its own list of members
 			continue

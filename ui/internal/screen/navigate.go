@@ -154,6 +154,9 @@ func runsStage(s *view.Step) bool { return s.Kind == view.KindStage }
 
 // endsReady reports whether a step has told raft that work is done: with Advance, or with the responses of a storage thread.
 func endsReady(s *view.Step) bool {
+	if len(s.Events) > 0 && s.Events[0].Kind == view.RanStatement { // a program can do more before and after Advance
+		return s.View.Node(s.Node).Ready == nil
+	}
 	return runsStage(s) && s.Stage == view.Advance || s.Kind == view.KindResponses
 }
 

@@ -11,7 +11,8 @@ import (
 // This file has the menus whose items act on the selected node.
 
 func openNodeMenu(title say.Word, items func(m *Model) []Item) Action {
-	return func(m *Model) { m.OpenMenu(Menu{Title: m.Say(title), Items: items, aboutNode: true}) }
+	possible := func(m *Model) []Item { return possibleItems(m, items(m)) }
+	return func(m *Model) { m.OpenMenu(Menu{Title: m.Say(title), Items: possible, aboutNode: true}) }
 }
 
 // moveNode selects the next node for the items, or the previous one if by is -1.

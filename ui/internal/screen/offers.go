@@ -15,7 +15,7 @@ import (
 func (m *Model) offersKey(id act.ID) bool { return m.row(id).offered(m) }
 
 func (b *binding) offered(m *Model) bool {
-	return b.whyNot(m) == "" && (b.offeredIf == nil || b.offeredIf(m))
+	return b.whyNot(m) == "" && m.worksHere(b.line) && (b.offeredIf == nil || b.offeredIf(m))
 }
 
 func canPut(m *Model) bool      { return !offer.Put(m.view()).Exists() }

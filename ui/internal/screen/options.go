@@ -100,11 +100,18 @@ func (o Options) model() (*Model, error) {
 		m := newModel(o.Session, o.palette(), "")
 		if m.mode = o.Mode; m.mode == nil {
 			o.Session.Keep(keptSteps)
-			m.mode = &narrator{labMode: labMode{keepsFiles: o.DataDir != ""}}
+			m.mode = o.modeOfSession()
 		}
 		return m, nil
 	}
 	return o.lab()
+}
+
+func (o Options) modeOfSession() Mode {
+	if lab := o.Session.Lab(); lab != nil && lab.Program() != nil {
+		return &programMode{title: titleOf(lab.Program().Name)}
+	}
+	return &narrator{labMode: labMode{keepsFiles: o.DataDir != ""}}
 }
 
 // lab returns a screen with a new lab.

@@ -116,9 +116,12 @@ func (m *Model) playSteps() {
 	m.scheduleSteps()
 }
 
-func (labMode) PlayNext(m *Model) {
+func (labMode) PlayNext(m *Model) { m.playOn(m.play.Steps()) }
+
+// playOn makes or shows some steps for the player.
+func (m *Model) playOn(steps int) {
 	before := m.at
-	m.Begin(m.nextStep(m.play.Steps()), func(out Outcome) {
+	m.Begin(m.nextStep(steps), func(out Outcome) {
 		switch {
 		case errors.Is(out.Err, engine.ErrStopped):
 			m.report(out, 0)

@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/usercode"
 	"raftviz/ui/story"
 	"raftviz/ui/summary"
 )
@@ -96,6 +97,8 @@ func (s *shown) refusal(out Outcome) *view.Event {
 type trace struct {
 	// lab has made the steps. It is nil before the first command.
 	lab *cluster.Lab
+	// program is the source that the lab runs, nil for raftviz's own nodes.
+	program *usercode.Program
 	// kept stays readable when the lab drops steps.
 	kept        *history.Kept
 	oldest, len int

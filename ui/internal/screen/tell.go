@@ -292,6 +292,7 @@ func afterFirstPut(m *Model) string {
 	case !m.offersKey(act.Members):
 	case !happened(moment.Configured):
 		return m.F("Press %s to add or remove a member.", m.KeyOf(act.Members))
+	case !m.worksHere(m.row(act.Snapshot).line):
 	case !happened(moment.Snapshotted) && m.mustSelect(m.view().Leader()):
 		return m.F("For a snapshot on the leader, select %v with %s and press %s.", m.view().Leader(), m.KeyOf(act.NextNode), m.KeyOf(act.Snapshot))
 	case !happened(moment.Snapshotted) && m.offersKey(act.Snapshot):

@@ -6,6 +6,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/filter"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/usercode"
 	"raftviz/ui/lang"
 	"raftviz/ui/summary"
 	"raftviz/ui/views/events"
@@ -36,6 +37,7 @@ func (v *viewer) content() *frame.Frame {
 		Title:      v.language.T("lab"),
 		About:      v.language.F("seed %d", v.state.Settings.Seed),
 		Copied:     v.trace.lab != nil && v.trace.lab.Copied(),
+		Program:    v.trace.program,
 		Step:       step,
 		At:         v.at,
 		Oldest:     v.trace.oldest,
@@ -87,7 +89,7 @@ func (v *viewer) content() *frame.Frame {
 // lab. If it is another lab than before, they start again.
 func (v *viewer) grow(lab *cluster.Lab, steps int) {
 	if lab != v.trace.lab {
-		v.trace, v.summary = trace{lab: lab}, summary.Summary{}
+		v.trace, v.summary = trace{lab: lab, program: usercode.Of(lab)}, summary.Summary{}
 		*v.language = v.language.Naming(lab.View()).Brief(true)
 		if v.found != nil {
 			v.found = filter.New(v.found.Filter, *v.language, v.raftLog, steps)
@@ -103,6 +105,14 @@ func (v *viewer) grow(lab *cluster.Lab, steps int) {
 	if v.found != nil {
 		v.tops[frame.EventsPane] -= v.found.Drop(v.trace.oldest)
 	}
+}
+
+// pane returns the pane in focus. For a program, the code is the main pane of the view "ready".
+func (v *viewer) pane() frame.Pane {
+	if v.runsProgram() && v.page == frame.ReadyPage && v.focus[v.page] == frame.NoPane {
+		return frame.SourcePane
+	}
+	return v.selection.pane()
 }
 
 // node returns the selected node at the shown step, nil if the cluster has no such node.

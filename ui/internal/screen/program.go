@@ -1,0 +1,181 @@
+package screen
+
+import (
+	"path/filepath"
+	"slices"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster"
+	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+)
+
+// programMode is a lab whose nodes are processes of the user's program. Only a session from the command line has one. Lessons,
+// examples and links open screens with sessions of their own.
+type programMode struct {
+	narrator
+	// title names the program in the header.
+	title string
+	// edited is a file that has changed since the build that editedLab runs, "" for none.
+	edited    string
+	editedLab *cluster.Lab
+	// seenLab and seenAt are the step that was shown at the last search for trouble.
+	seenLab *cluster.Lab
+	seenAt  int
+}
+
+const (
+	// rebuildLine builds the program again.
+	rebuildLine = "rebuild"
+	// editInterval is the time between two searches for an edit.
+	editInterval = time.Second
+)
+
+// titleOf returns the folder of a program as the user has written it. If that is long or has no name, it returns the name.
+func titleOf(folder string) string {
+	const maxWidth = 14
+	if whole, err := filepath.Abs(folder); err == nil && (grid.Width(folder) > maxWidth || filepath.Clean(folder) == ".") {
+		folder = filepath.Base(whole)
+	}
+	return grid.Clip(say.Printable(folder), maxWidth)
+}
+
+func (p *programMode) Traits() Traits {
+	t := p.narrator.Traits()
+	t.Back = say.Word("Back to your program")
+	return t
+}
+
+func (p *programMode) Start(m *Model, lines []string) {
+	m.Begin(lines[0], func(Outcome) {
+		m.markAllSaved()
+		p.welcome(m)
+		for _, e := range m.trace.step(0).Events {
+			if e.Kind == view.Warned {
+				m.explain(sentences(m.F("%s.", e), howToStep(m)))
+				break
+			}
+		}
+		p.watchFiles(m)
+	})
+}
+
+func (p *programMode) Update(m *Model, msg tea.Msg) {
+	p.stopAtTrouble(m)
+	p.narrator.Update(m, msg)
+}
+
+func (p *programMode) Show(_ *Model, f *frame.Frame) { f.Title = p.title }
+
+func (p *programMode) Share(*Model) (SharedLink, error) {
+	return SharedLink{}, say.Errorf("a link cannot run your program; :save FILE writes a script for raftviz debug --run")
+}
+
+// watchFiles looks for an edit in the background, again and again. It rests while another screen covers this one.
+func (p *programMode) watchFiles(m *Model) {
+	lab := m.trace.lab
+	m.Async(tea.Tick(editInterval, func(time.Time) tea.Msg {
+		file := lab.Program().Edited()
+		return timer(func() {
+			p.noteEdit(m, lab, file)
+			p.watchFiles(m)
+		})
+	}))
+}
+
+// noteEdit takes the result of a search. The caption tells of an edit once, and the bottom line until the next build.
+func (p *programMode) noteEdit(m *Model, lab *cluster.Lab, file string) {
+	isNews := file != "" && p.edited == "" && lab == m.trace.lab
+	p.edited, p.editedLab = file, lab
+	if isNews && !m.Busy() {
+		m.ClearStatus()
+		m.explain(m.F("%s has changed. The command :%s builds the program again, and repeats your commands.", file, rebuildLine))
+	}
+}
+
+func (p *programMode) FirstKeys(m *Model, _ []frame.Hint) (keys []frame.Hint, more bool) {
+	if p.edited == "" || p.editedLab.Program() != m.trace.lab.Program() || m.Busy() {
+		return nil, true
+	}
+	return []frame.Hint{{Key: ":" + rebuildLine, Does: m.F("(%s has changed)", filepath.Base(p.edited))}}, true
+}
+
+// PlayNext makes the steps of a frame one by one, so that the player can stop at each.
+func (p *programMode) PlayNext(m *Model) {
+	for left := m.play.Steps(); left > 0 && m.play.On() && !m.Busy(); left-- {
+		m.playOn(1)
+		p.stopAtTrouble(m)
+	}
+}
+
+// stopAtTrouble looks for a failure or a breach in the shown step, and in those that the user has just passed. It pauses, and
+// selects the node, so that the code pane has the line.
+func (p *programMode) stopAtTrouble(m *Model) {
+	if m.Busy() || p.seenLab == m.trace.lab && p.seenAt == m.at {
+		return
+	}
+	first := m.at
+	if p.seenLab == m.trace.lab {
+		first = min(p.seenAt+1, m.at)
+	}
+	p.seenLab, p.seenAt = m.trace.lab, m.at
+	id, text := m.troubleSince(first)
+	if id == 0 {
+		return
+	}
+	m.play.Pause()
+	if !m.pinned {
+		m.selectNode(id)
+	}
+	if !m.status.Error { // an error has the failure already, or a violation
+		m.dropExplanation()
+		m.status = frame.Status{Line: m.status.Line, Note: m.joined(oneLine(text), m.status.Note), Error: true}
+	}
+}
+
+// troubleSince describes a failure, or else the first breach, from a step up to the shown one. id is 0 for neither.
+func (m *Model) troubleSince(first int) (id view.NodeID, text string) {
+	before := &m.trace.step(max(first-1, 0)).View
+	for _, n := range m.view().Nodes {
+		if was := before.Node(n.ID); n.Failure != nil && (was == nil || was.Failure != n.Failure) {
+			return n.ID, m.F("%v stopped: %s", n.ID, n.FailureText())
+		}
+	}
+	for _, b := range m.trace.lab.Breaches(m.at) {
+		if b.Step >= first {
+			return b.Node, m.Say(b)
+		}
+	}
+	return 0, ""
+}
+
+// runsProgram reports whether the nodes are processes of the user's program.
+func (s *shown) runsProgram() bool { return s.trace.program != nil }
+
+// worksHere reports false if the command of a key or of a menu does not work with the user's program. Of a line that is not
+// complete, only the name counts.
+func (s *shown) worksHere(line string) bool {
+	if !s.runsProgram() || command.SpecOf(line) == nil {
+		return true
+	}
+	c, err := command.Parse(line)
+	if err != nil {
+		c = command.Command{Spec: command.SpecOf(line)}
+	}
+	return c.CheckProgram() == nil
+}
+
+// possibleItems leaves out the items that do not work with the user's program.
+func possibleItems(m *Model, items []Item) []Item {
+	return slices.DeleteFunc(items, func(it Item) bool {
+		if len(it.endings) > 0 {
+			it.Line += it.endings[0]
+		}
+		return !m.worksHere(it.Line)
+	})
+}

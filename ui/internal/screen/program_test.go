@@ -1,0 +1,310 @@
+//go:build unix
+
+package screen
+
+import (
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/debug"
+	"raftviz/cluster/labtest"
+	smallnode "raftviz/cluster/program"
+	"raftviz/cluster/session"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/screen/screentest"
+)
+
+const saveCall, sendCall = "must(wal.Save(rd.HardState, rd.Entries))", "transport.Send(refresh(rd.Messages))"
+
+// sendsFirst is the small node with the mistake of sending before it saves.
+func sendsFirst() string {
+	return strings.NewReplacer("\t\t\t"+sendCall+"\n", "", saveCall, sendCall+"\n\t\t\t"+saveCall).Replace(smallnode.SmallNode())
+}
+
+func succeed(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func writeNode(t *testing.T, source string) {
+	succeed(t, os.WriteFile("node/main.go", []byte(source), 0o600))
+}
+
+// builtNode returns a new session of a program.
+type builtNode func() *session.Session
+
+// buildNode builds a source as ./node, in a new working directory.
+func buildNode(t *testing.T, source string) builtNode {
+	dir := t.TempDir()
+	succeed(t, os.Mkdir(filepath.Join(dir, "node"), 0o700))
+	for _, name := range []string{"go.mod", "go.sum"} {
+		text, err := os.ReadFile("../../../cmd/raftviz/smallnode/" + name + ".txt")
+		succeed(t, err)
+		succeed(t, os.WriteFile(filepath.Join(dir, "node", name), text, 0o600))
+	}
+	t.Setenv("XDG_STATE_HOME", t.TempDir())
+	t.Chdir(dir)
+	writeNode(t, source)
+	built, err := debug.Build(t.Context(), "./node", []string{"--snapshot", "6"}, time.Minute)
+	succeed(t, err)
+	return func() *session.Session { return session.OfProgram(built) }
+}
+
+// unsized returns a screen that has got no message yet.
+func (b builtNode) unsized(t *testing.T) *screen {
+	on := b()
+	_, err := on.Do("cluster")
+	succeed(t, err)
+	p, err := Options{Session: on, Lessons: TestLessons, Appearance: Appearance{PageURL: "https://example.org/"}}.Probe()
+	succeed(t, err)
+	return &screen{screentest.New[*Model](t, p)}
+}
+
+func (b builtNode) open(t *testing.T, lines ...string) *screen {
+	s := b.unsized(t)
+	s.Resize(120, 36)
+	s.Do(lines...)
+	return s
+}
+
+// showsCode fails unless the screen has these lines of code, with any indentation.
+func (s *screen) showsCode(lines ...string) {
+	s.T.Helper()
+	for _, line := range lines {
+		if !strings.Contains(oneLine(s.M.View()), line) {
+			s.T.Fatalf("the screen has no %q:\n%s", line, s.M.View())
+		}
+	}
+}
+
+func TestTheScreenOfAProgram(t *testing.T) {
+	labtest.OnlyLong(t)
+	pids := t.TempDir()
+	const put = "store[p.Key] = p.Val"
+	source := strings.Replace(smallnode.SmallNode(), put, `if println("got", p.Key); p.Key == "/boom" {`+"\npanic(\"planted\")\n}\n"+put, 1)
+	node := buildNode(t, source+fmt.Sprintf("func init() { os.WriteFile(fmt.Sprint(%q, os.Getpid()), nil, 0o600) }\n", pids+"/"))
+	for name, test := range map[string]func(*screen){
+		"marks": marksTheNextLine, "call": opensTheCall, "kill": showsAKill, "panic": showsAPanic, "unknown": saysWhatIsUnknown,
+		"inspector": inspectsNoLabels, "menus": offersOnlyWhatWorks, "other screens": returnsFromOtherScreens,
+		"heartbeats": foldsHeartbeats, "bug": namesDebugAfterABug,
+	} {
+		t.Run(name, func(t *testing.T) { test(node.open(t, "settle", "campaign 1", "settle")) })
+	}
+	for page := range frame.Pages {
+		t.Run("random keys in "+page.String(), func(t *testing.T) { takesRandomKeys(node.open(t, "until leader != 0"), page) })
+	}
+	started, _ := os.ReadDir(pids)
+	if len(started) == 0 {
+		t.Error("no process has written its ID")
+	}
+	for _, file := range started {
+		if pid, _ := strconv.Atoi(file.Name()); syscall.Kill(pid, 0) == nil {
+			t.Errorf("process %d is left over", pid)
+		}
+	}
+}
+
+func marksTheNextLine(s *screen) {
+	s.Do("put x 1")
+	s.showsCode("./node · seed 1", "no violation", "▶ case rd :=")
+	s.Press(")", "s", "s")
+	s.showsCode("✓ "+saveCall+" WAL + fsync", "▶ syncCommit(rd)", "entry 5 (put x=1)", "n1 saved 1 entry", "▶ WAL", "▷ network")
+	s.Do("stage 1 8")
+	s.Resize(80, 24)
+	s.showsCode("▶ node.Advance()", "▶ network")
+	s.Press("2")
+	s.showsCode("▶ node.Advance()", "✓ "+sendCall+" sent", "━▸ readyLoop")
+}
+
+func opensTheCall(s *screen) {
+	s.Do("put x 1", "next")
+	s.Press("V")
+	s.Shows("func saveSnapshot(")
+	s.Press("s")
+	s.Shows("no function of your module", saveCall)
+}
+
+func showsAKill(s *screen) {
+	s.Do("put x 1", "stage 1", "crash 1")
+	s.showsCode("✗ "+saveCall+" not finished", "n1 ✗ crashed", "━ ? ┓", "not done", "R restarts it")
+	s.Do("crash 2", "crash 3")
+	s.Press("8")
+	if header, _, _ := strings.Cut(s.M.View(), "\n"); strings.Contains(header, "term") || !strings.Contains(header, "no node is up") {
+		s.T.Errorf("the header is %q", header)
+	}
+	s.Resize(200, 50)
+	s.Press("1")
+	s.Lacks("2/5     put x=1")
+}
+
+func showsAPanic(s *screen) {
+	s.Do("put boom 1")
+	s.Press("tab", "P")
+	s.PlayToTheEnd()
+	s.showsCode("n1 stopped: panic: planted", `✗ panic("planted") panic`, "── apply main.go")
+	s.Press("8")
+	s.Shows("got /boom")
+}
+
+func saysWhatIsUnknown(s *screen) {
+	for key, what := range map[string]string{"6": "store", "7": "files", "9": "goroutines"} {
+		s.Press(key)
+		s.Shows("raftviz cannot see the " + what)
+	}
+	s.Press("2")
+	s.Lacks("entries are")
+}
+
+func inspectsNoLabels(s *screen) {
+	s.Do("put x 1", "settle")
+	s.Press("3", "end", "enter")
+	s.Shows("2/5 put x=1 of")
+	s.Lacks("hex")
+}
+
+func offersOnlyWhatWorks(s *screen) {
+	s.Do("put x 1", "settle", "add 4", "run 3")
+	s.Lacks("For a snapshot", "for a snapshot")
+	s.Press("f")
+	s.Shows("isolate")
+	s.Lacks("power", "before a stage", "rule")
+	s.Press("esc", "m")
+	s.Lacks("learner", "joint")
+	s.Press("esc", "g")
+	s.Shows("GET /x?consistency=linearizable")
+	s.Press("esc", "Z")
+	s.Shows("this needs raftviz's own node")
+	s.Press("C")
+	s.Lacks("PreVote", "raft 3.7")
+	s.Press("s")
+	s.Shows("./node · seed 2")
+}
+
+func returnsFromOtherScreens(s *screen) {
+	s.Enter("share")
+	s.Shows("a link cannot run your program")
+	s.Do("save run.raft")
+	s.Press("H")
+	s.Shows("Back to your program")
+	s.Press("esc")
+	for _, open := range []func(){
+		func() { s.Enter("walk 1") },
+		func() { s.Enter("examples put") },
+		func() { s.Enter("open run.raft") },
+		func() { s.Paste(s.M.addressOf(examples[0].link())) },
+	} {
+		if open(); s.M.runsProgram() {
+			s.T.Fatalf("the screen runs the program:\n%s", s.M.View())
+		}
+		s.M.overlay = nil // the saved state is not that of raftviz's own nodes
+		s.Press("q")
+		s.Do("step")
+		s.Shows("./node")
+	}
+}
+
+func foldsHeartbeats(s *screen) {
+	s.Do("run 5")
+	s.Press("8")
+	s.Shows("rounds of heartbeats")
+}
+
+func namesDebugAfterABug(s *screen) {
+	screentest.UseCrashDir(s.T.(*testing.T))
+	s.M.crash = engine.NewCrash(s.M.engine, func() {})
+	s.Send(func() { panic("a test") })
+	if err := s.M.crash.Err(); !strings.Contains(err.Error(), "raftviz debug --run") {
+		s.T.Error(err)
+	}
+}
+
+// ofOwnNodes matches texts that are true only of raftviz's own nodes, or of recordings.
+var ofOwnNodes = regexp.MustCompile(`applied (\d+ |it\b|up to)|and applied|on disk|empty disk|is fsynced|own store|recorded Ready|recording|save-wal|%!`)
+
+func takesRandomKeys(s *screen, page frame.Page) {
+	keys := strings.Fields(`) ) ) ) ( space space space s r t T S S d x D e c R R u V z w tab tab down up end left right } } o O 0 P Z
+		enter enter p,k,enter,1,enter,S p,j,enter,2,enter g,enter g,down,enter m,a m,r f,i f,h`)
+	sizes := [][2]int{{80, 24}, {120, 36}, {200, 50}, {44, 12}}
+	random := rand.New(rand.NewPCG(uint64(page), 0))
+	for range 50 {
+		size := sizes[random.IntN(len(sizes))]
+		s.Resize(size[0], size[1])
+		s.Press(strings.Split(keys[random.IntN(len(keys))], ",")...)
+		s.M.View()
+		s.M.overlay, s.M.page = nil, page // the glossary in a dialog is about any node
+		if claim := ofOwnNodes.FindString(s.M.View()); claim != "" {
+			s.T.Fatalf("the screen has %q:\n%s", claim, s.M.View())
+		}
+	}
+}
+
+func TestAnEditIsNoticedAndRebuilt(t *testing.T) {
+	labtest.OnlyLong(t)
+	s, msgs := buildNode(t, sendsFirst()).unsized(t), make(chan tea.Msg, 100)
+	update := func(msg tea.Msg) {
+		_, cmd := s.Update(msg)
+		screentest.Perform(cmd, msgs)
+	}
+	update(tea.WindowSizeMsg{Width: 120, Height: 36})
+	s.Enter("until leader != 0")
+	s.Shows("n1 breached save-before-send")
+
+	writeNode(t, "package")
+	for !strings.Contains(s.M.View(), "node/main.go has changed. The command :rebuild") {
+		select {
+		case msg := <-msgs:
+			update(msg)
+		case <-time.After(screentest.WaitLimit):
+			t.Fatal("the screen does not look for edits")
+		}
+	}
+	s.Enter("rebuild")
+	s.Shows("does not compile", ":rebuild (main.go has changed)", "! breach")
+
+	// The new build saves and sends in one statement.
+	writeNode(t, strings.NewReplacer(sendCall, "", saveCall, "{ "+saveCall+"; "+sendCall+" }").Replace(smallnode.SmallNode()))
+	s.SetMaxWait(0)
+	s.OpenPrompt("rebuild")
+	update(tea.KeyMsg{Type: tea.KeyEnter})
+	s.Shows("building and replaying…")
+	s.WaitUntilIdle(msgs)
+	s.Shows("the first one that differs", "now: no property is violated")
+	s.Press("esc", "}")
+	s.Lacks("has changed", "breach")
+	s.Press("4")
+	s.Shows("─ Vote ─")
+}
+
+// TestPictureOfAProgramIsFresh plays a program at the highest speed, until its breach stops it.
+func TestPictureOfAProgramIsFresh(t *testing.T) {
+	labtest.OnlyLong(t)
+	picture, err := filepath.Abs("../../../docs/pictures/debug.svg")
+	succeed(t, err)
+	s := buildNode(t, sendsFirst()).open(t)
+	s.Press("++++++", "P")
+	s.PlayToTheEnd()
+	s.showsCode("n1 breached save-before-send", "! "+sendCall, "↑ breach of save-before-send", "▶ "+saveCall)
+
+	s.Press("------", "left", "right")
+	want := s.M.draw().SVG(LookOf(s.M.appearance.Theme, true))
+	if flag.Lookup("update").Value.String() == "true" {
+		succeed(t, os.WriteFile(picture, []byte(want), 0o644))
+	}
+	if got, err := os.ReadFile(picture); string(got) != want {
+		t.Errorf("%s differs from the screen; renew it with: make pictures (%v)", picture, err)
+	}
+}
