@@ -18,7 +18,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "narrator", source: []string{"ui/story/"}, steps: 60, speak: func(m *moment) { narrate(m); captionReady(m); tellEvents(m) },
-		checks: narratorElectionChecks().and(wording("%s."), narratorVoteChecks(), narratorPutChecks(), narratorPendingPutChecks(), narratorMemberChecks(),
+		checks: narratorElectionChecks().and(onlyOfPrograms(narratorProgramChecks()), wording("%s."), narratorVoteChecks(), narratorPutChecks(), narratorPendingPutChecks(), narratorMemberChecks(),
 			narratorFaultChecks(), narratorLinkChecks(), narratorHeartbeatChecks(), narratorSnapshotChecks(), narratorCatchUpChecks(), narratorThreadChecks(), captionChecks(),
 			narratorReadChecks(), toldMessageChecks(), toldNodeChecks(), toldStepChecks()),
 	}, &speaker{name: "narrator-future", steps: 3, speak: narrate, checks: narratorStuckPredictions().and(narratorCoursePredictions())})

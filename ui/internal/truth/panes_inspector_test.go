@@ -24,7 +24,7 @@ func init() {
 				"events of step %d", "failure", "file %s", "first record", "index %d", "key %s", "message", "message #%d", "node", "on the nodes",
 				"operations, newest first", "outcome", "position", "progress", "progress of %v", "quorum", "request", "request %d", "see also",
 				"value", "written by", "read by", "outline", "outline up to etcd %s", "none", "on %v at step %d", "segment of the WAL", "sent", "snapshot file", "step", "store", "the configuration", "used", "violation", "what the words mean", "why"),
-			elsewhere("%d to %d", "place", "state", "the line in the log", "time", "unknown")),
+			elsewhere("%d to %d", "its entries are unknown", "is committed", "place", "state", "the line in the log", "time", "unknown")),
 	})
 }
 
@@ -51,6 +51,9 @@ func speakOfItems(m *moment) {
 		})
 	}
 	for _, item := range slices.Concat(itemsOfNode(n, f.Disk.Listing), m.itemsOfCluster()) {
+		if hasNoPane := item.Kind == frame.Key || item.Kind == frame.Stage; m.isOfProgram() && hasNoPane {
+			continue
+		}
 		describe(item)
 	}
 	older := *f
@@ -163,7 +166,7 @@ func inspectedItemChecks() checks {
 // entryStatusFormats has the texts that say what a node has at the index of an entry. Each node gets one.
 var entryStatusFormats = []string{
 	"compacted: the snapshot replaces it", "no: its snapshot has %d/%d instead", "no: its log ends at index %d", "no: it has %s at this index",
-	"its log is compacted up to index %d",
+	"its log is compacted up to index %d", "is committed", "its entries are unknown",
 	"not committed, as far as the node knows", "applied, but not committed, as far as the node knows", "committed and applied", "committed, not applied yet",
 }
 

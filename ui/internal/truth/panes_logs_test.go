@@ -19,7 +19,7 @@ func init() {
 		name: "pane of the logs", source: []string{"ui/views/logs/"}, steps: paneSteps, speak: speakOfLogs,
 		checks: logSignChecks().and(logNoteChecks(), logEntryChecks(), logConflictChecks(), logPlaceChecks(),
 			wording("logs", ", ", ", but %s", "commit", "applied", "disk", "snapshot"),
-			elsewhere("its entries are unknown", "≠ first difference",
+			elsewhere("its entries are unknown", "is committed", "≠ first difference",
 				"index %d is the first at which two logs differ: %v has %s, and %v has %s",
 				"Data directories do not say who leads. A node votes only for a candidate whose log is at least as up to date as its own (§5.4.1).")),
 	})
@@ -307,8 +307,9 @@ func logPlaceChecks() checks {
 	return checks{
 		place: fact(func(s *statement) bool {
 			n, index, names := s.node(0), s.number(2), strings.Split(s.text(3), ", ")
+			isApplied, isSnapshot := n.Applied == index && !s.isOfProgram(), n.Disk.Snapshot == index && !s.isOfProgram()
 			return n.Log.Term(index) == s.number(1) &&
-				slices.Contains(names, "applied") == (n.Applied == index) && slices.Contains(names, "snapshot") == (n.Disk.Snapshot == index)
+				slices.Contains(names, "applied") == isApplied && slices.Contains(names, "snapshot") == isSnapshot
 		}),
 		"first index":    at(func(_ *statement, n *view.Node, i uint64) bool { return n.Log.Compacted+1 == i }),
 		"last index":     at(func(_ *statement, n *view.Node, i uint64) bool { return n.Log.Last() == i }),

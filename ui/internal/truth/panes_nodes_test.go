@@ -22,7 +22,7 @@ func init() {
 			m.drawPane(topic{asked: "nodes"}, f, 80+m.at%3*20, 8+m.at%20, nodespane.Draw)
 		},
 		checks: boxValueChecks().and(boxStateChecks(), boxNoticeChecks(), boxGaugeChecks(), memberRowChecks(), boxSnapshotChecks(),
-			boxDiskChecks(), boxTimerChecks(), wording("log", "store ", "voters"),
+			boxDiskChecks(), boxTimerChecks(), onlyOfPrograms(boxProgramChecks()), wording("log", "store ", "voters"),
 			elsewhere("at", "at least %d/%d", "down, in another process", "follows ", "it", "its process does not run",
 				"knows no leader", "not a member any more", "no answer", "watched")),
 	})

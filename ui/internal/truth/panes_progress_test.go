@@ -17,7 +17,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "pane of the progress", source: []string{"ui/views/progress/"}, steps: paneSteps, speak: speakOfProgress,
-		checks: progressHeadChecks().and(progressRowChecks(), progressPauseChecks(), progressQuorumChecks(), configPaneChecks(), obstacleChecks(), waitingReadChecks(),
+		checks: progressHeadChecks().and(elsewhere(", committed"), progressRowChecks(), progressPauseChecks(), progressQuorumChecks(), configPaneChecks(), obstacleChecks(), waitingReadChecks(),
 			wording("progress", "member", "state", "active", "inflight", "node", "role", "term", "vote", "leader", "last", "commit", ":", ": ", "; ",
 				"for ", "majority", "incoming", "outgoing", "to commit", "held back", "new voters", "old voters", "nobody",
 				"a change", "configuration", "  applied by each node"),

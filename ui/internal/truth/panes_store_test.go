@@ -34,7 +34,9 @@ func speakOfStores(m *moment) {
 				f.Verdict = &frame.Verdict{Step: step, Operations: m.lab.Operations(step), Violations: m.lab.Linearizable(step)}
 			}
 		}
-		m.drawPane(topic{asked: "stores"}, f, 120, 8, store.Draw)
+		if !m.isOfProgram() {
+			m.drawPane(topic{asked: "stores"}, f, 120, 8, store.Draw)
+		}
 		m.drawPane(topic{asked: "operations"}, f, 150, rows, store.DrawOperations)
 	}
 }

@@ -11,7 +11,8 @@ import (
 )
 
 // programChecks replaces the checks of the speakers in a lab of processes.
-var programChecks = whyProgramChecks().and(advanceChecks(), causeProgramChecks(), traceProgramChecks(), safetyProgramChecks(), sharedProgramChecks())
+var programChecks = whyProgramChecks().and(advanceChecks(), causeProgramChecks(), traceProgramChecks(), safetyProgramChecks(), sharedProgramChecks(),
+	screenProgramChecks())
 
 // onlyOfPrograms returns a part of programChecks for a speaker's own table. Its texts are false in another lab.
 func onlyOfPrograms(c checks) checks { return elsewhere(sortedKeys(c)...) }

@@ -27,7 +27,7 @@ import (
 //   - No text may speak of what is unknown, or advise a command that a program refuses: see claimsUnknown.
 
 // programSpeakers has the names of the speakers that are asked about a program.
-var programSpeakers = []string{"why", "why, the cause", "causes", "trace", "trace-events", "reasons", "show", "check", "summary", "idle"}
+var programSpeakers = append([]string{"why", "why, the cause", "causes", "trace", "trace-events", "reasons", "show", "check", "summary", "idle"}, screenSpeakers...)
 
 func TestEachStatementAboutAProgramIsTrue(t *testing.T) {
 	labtest.OnlyLong(t)
@@ -151,7 +151,7 @@ func claimsUnknown(s *statement) bool {
 		}
 	}
 	_, hasOwnCheck := programChecks[s.format]
-	return unknownTopics.MatchString(s.format) && !hasOwnCheck && !slices.Contains(aboutRaftOnly, s.format)
+	return unknownTopics.MatchString(s.format) && !hasOwnCheck && !slices.Contains(aboutRaftOnly, s.format) && !claimsNothingOnScreen(s)
 }
 
 // checkOf returns the check of a statement. ok is false if the speaker only passes the text on.

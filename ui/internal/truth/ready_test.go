@@ -19,7 +19,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "ready: stages", source: []string{"ui/views/ready/"}, steps: 2, speak: speakReady,
-		checks: readyTitleChecks().and(readyFieldChecks(), readyMessageChecks(), readyOutcomeChecks(), readyAppliedChecks(), readyCrashChecks(), readyOutlineChecks(), readySnapshotChecks(),
+		checks: readyTitleChecks().and(onlyOfPrograms(codeProgramChecks()), readyFieldChecks(), readyMessageChecks(), readyOutcomeChecks(), readyAppliedChecks(), readyCrashChecks(), readyOutlineChecks(), readySnapshotChecks(),
 			stagePlanChecks(), stageSaveChecks(), stagePastChecks(), stageSkipChecks(), stagePurposeChecks(), laneStageChecks(), lanePaneChecks(), codeChecks(),
 			readyClientChecks(), wording("where entries are")),
 	})
@@ -32,6 +32,10 @@ func speakReady(m *moment) {
 		about := topic{asked: fmt.Sprint("view ready of ", id), id: id}
 		f := m.frameWithoutFiles(frame.ReadyPage, id)
 		m.judgeDrawing(about, drawing{}, 140, 9, func(c grid.Canvas) { ready.Draw(f, c) })
+		if m.isOfProgram() {
+			speakOfProgramsReady(m, about, f)
+			continue
+		}
 		if n := m.v.Node(id); n.StalledIn(view.AppendLane)+n.StalledIn(view.ApplyLane) > 0 {
 			m.judgeDrawing(about, drawing{}, 80, 2, func(c grid.Canvas) { ready.DrawLoop(f, c) }) // it has shorter texts
 		}
@@ -185,6 +189,9 @@ func (r *lastReady) failure(stage view.Stage) *view.Event {
 
 // complete reports whether all stages have run without an error.
 func (r *lastReady) complete() bool {
+	if r.Foreign {
+		return r.hasReturnedToSelect()
+	}
 	return every(r.Plan, func(s view.Stage) bool { return r.stepOf(s) != nil && r.failure(s) == nil })
 }
 
@@ -263,7 +270,7 @@ func readyTitleChecks() checks {
 		"%v has the fault %v: it %s. ": fact(func(s *statement) bool {
 			return slices.Contains(s.node(0).Broken.Names(), s.text(1))
 		}),
-		"%v: %s": fact(func(s *statement) bool { return len(s.node(0).Loop.Stages()) == 0 }),
+		"%v: %s": fact(func(s *statement) bool { return len(s.node(0).Loop.Stages()) == 0 || s.quotesProgram() }),
 		"it never calls Advance: raft 3.7 then counts neither its own vote nor its own entries, and panics at the next Ready if work still waits for Advance": general(
 			"RawNode.acceptReady of 3.7", func(s *statement) bool { return lacksAdvanceOn37(s.subject()) }),
 		"%v: %s. ": fact(func(s *statement) bool { return !slices.Contains(s.node(0).Loop.Stages(), view.Advance) }),
