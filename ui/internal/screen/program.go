@@ -129,7 +129,8 @@ func (p *programMode) stopAtTrouble(m *Model) {
 		return
 	}
 	m.play.Pause()
-	if !m.pinned {
+	tellsOtherError := m.status.Error && m.view().Node(id).Failure == nil
+	if !m.pinned && !tellsOtherError {
 		m.selectNode(id)
 	}
 	if !m.status.Error { // an error has the failure already, or a violation
