@@ -136,6 +136,7 @@ func TestConditionsAndJSONDoNotClaimWhatIsUnknown(t *testing.T) {
 			t.Errorf("%s is not always null", field)
 		}
 	}
+	start(t, r.Lab().Program()).do(elected + "expect available; campaign 3; expect !available")
 	for _, value := range []string{"len(node(1).kv)", "node(1).applied", "node(2).last", "node(2).term"} {
 		r.fails("expect "+value+" >= 0", "unknown")
 	}

@@ -54,7 +54,7 @@ func reportListeners() {
 	for fd := range searchedFDs {
 		_, noPeer := syscall.Getpeername(fd)
 		if own := addressOf(fd); noPeer != nil && own.Port() != 0 && !own.Addr().IsLoopback() {
-			write(wire.Note{Kind: wire.Listens, Text: own.String()})
+			write(wire.Note{Kind: wire.Listens, Text: strings.TrimSuffix(own.String(), fmt.Sprint(":", own.Port()))})
 		}
 	}
 }
