@@ -65,11 +65,29 @@ func TestCommandLinesInTheDocumentationWork(t *testing.T) {
 				c := exec.Command(args[0], args[1:]...)
 				c.Dir = dir
 				c.Env = append(os.Environ(), "HOME="+dir, "XDG_CONFIG_HOME=", "XDG_STATE_HOME=")
+				if line == "raftviz debug node" {
+					provideProgram(t, c)
+				}
 				if out, err := c.CombinedOutput(); err != nil && !strings.HasPrefix(string(out), "the screen needs a terminal") {
 					t.Errorf("%v: %s", err, out)
 				}
 			})
 		}
+	}
+}
+
+// provideProgram writes the folder "node" for c, and lets c find Go's settings and caches although it has a new home.
+func provideProgram(t *testing.T, c *exec.Cmd) {
+	t.Helper()
+	if out, err := exec.Command("raftviz", "loop", "new", "--program", filepath.Join(c.Dir, "node")).CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
+	for _, name := range []string{"GOENV", "GOCACHE", "GOMODCACHE"} {
+		value, err := exec.Command("go", "env", name).Output()
+		if err != nil {
+			t.Fatal(err)
+		}
+		c.Env = append(c.Env, name+"="+strings.TrimSpace(string(value)))
 	}
 }
 
