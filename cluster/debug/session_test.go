@@ -168,7 +168,7 @@ func TestRebuildShowsThatTheSameCommandsAreNowSafe(t *testing.T) {
 	r.do("expect len(leaders) == 2")
 
 	rebuilds("// moved\n"+edited(t, append(sendFirst, advance, advance+"\nlog.Print(1)")...), "build-1 takes the same course as main")
-	rebuilds(edited(t), "the first one that differs before: n1 sent", "now: n1 saved HardState", "both elected", "now: no property is violated")
+	rebuilds(edited(t), "the first one that differs before: n1 sent", "now: n1 saved HardState", "both elected", "save-before-send", "now: no property is violated")
 	r.do(`expect node(1).role == "candidate"; goto newest; expect leaders == [3]`)
 }
 

@@ -128,7 +128,9 @@ func isNewsOfProgram(s *view.Step, e *view.Event) bool {
 	if n == nil || !n.Unknown.Stepped() {
 		return false
 	}
-	return e.Kind == view.Answered || e.Kind == view.Warned && s.Step == 0 || e.Kind == view.Logged && n.Failure != nil
+	isStartWarning := e.Kind == view.Warned && s.Step == 0
+	isLastOutput := e.Kind == view.Logged && n.Failure != nil
+	return e.Kind == view.Answered || isStartWarning || isLastOutput
 }
 
 // entryAt returns the text of the entry at an index, only its position if the log does not have it any more.

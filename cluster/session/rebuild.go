@@ -3,6 +3,7 @@ package session
 import (
 	"errors"
 	"iter"
+	"slices"
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
@@ -79,26 +80,34 @@ func (b *branch) showDifference(old *branch, failures []*say.Text) say.Sayer {
 		l.Linef("further commands that fail now: %d", len(failures)-1)
 	}
 	l.Paragraph(say.New("at the end of the commands, in step %d", b.newest()))
-	l.Paragraph(say.New("  before: %s", worstFinding(old.lab)))
-	l.Paragraph(say.New("  now: %s", worstFinding(b.lab)))
+	for _, found := range findings(old.lab) {
+		l.Paragraph(say.New("  before: %s", found))
+	}
+	for _, found := range findings(b.lab) {
+		l.Paragraph(say.New("  now: %s", found))
+	}
 	return &l
 }
 
-// worstFinding says what the checks have found in a whole run.
-func worstFinding(lab *cluster.Lab) say.Sayer {
+// findings returns a violation, a failed node and a breach of a run, as far as it has them.
+func findings(lab *cluster.Lab) (all []say.Sayer) {
 	v := lab.View()
-	if found := append(lab.Linearizable(v.Step), v.Violations...); len(found) > 0 {
-		return found[0]
+	if violations := slices.Concat(lab.Linearizable(v.Step), v.Violations); len(violations) > 0 {
+		all = append(all, violations[0])
 	}
 	for _, n := range v.Nodes {
 		if n.Failure != nil {
-			return view.StoppedEvent(n.ID, view.StoppedByFailure, n.Failure)
+			all = append(all, view.StoppedEvent(n.ID, view.StoppedByFailure, n.Failure))
+			break
 		}
 	}
 	if breaches := lab.Breaches(v.Step); len(breaches) > 0 {
-		return breaches[0]
+		all = append(all, breaches[0])
 	}
-	return say.Word("no property is violated, and no breach was found")
+	if all == nil {
+		return []say.Sayer{say.Word("no property is violated, and no breach was found")}
+	}
+	return all
 }
 
 // deed is an event in words.

@@ -29,11 +29,17 @@ func (f *Frame) ReadyNode() view.NodeID { return cmp.Or(f.Acting, f.Selected) }
 func ActingNode(read func(i int) *view.Step, oldest, at int) view.NodeID {
 	for i := at; i >= oldest && i > at-LookBack; i-- {
 		s := read(i)
-		if n := s.View.Node(s.Node); n != nil && (s.Kind.IsWork() || n.ReadyWaiting || isRecordedProgram(n) || takesSnapshot(s)) {
+		if n := s.View.Node(s.Node); n != nil && actsIn(s, n) {
 			return s.Node
 		}
 	}
 	return 0
+}
+
+// actsIn reports whether the node of a step works in it, or has work after it.
+func actsIn(s *view.Step, n *view.Node) bool {
+	works := s.Kind.IsWork() || takesSnapshot(s)
+	return works || n.ReadyWaiting || isRecordedProgram(n)
 }
 
 func takesSnapshot(s *view.Step) bool {

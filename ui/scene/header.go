@@ -269,10 +269,14 @@ func rolesUnknown(v *view.View) bool {
 	return !slices.ContainsFunc(v.Nodes, func(n *view.Node) bool { return !n.Unknown.Has(view.FactRole) })
 }
 
-// safety says whether all safety properties and the Ready contract hold. It returns one or two forms, the longer one first. In a recording, not
-// everything can be checked, and neither in a stepped program.
+// safety says whether all safety properties and the Ready contract hold. It returns one or two forms, the longer one first. In a recording
+// or a stepped program, not everything can be checked.
 func safety(f *frame.Frame) [][]paint.Piece {
 	in, violated := f.Language, f.View().Violated()
+	hasWrongRead := f.Program != nil && f.Verdict != nil && len(f.Verdict.Violations) > 0
+	if hasWrongRead && len(violated) == 0 { // only "check" adds it to the view
+		violated = []view.Property{view.Linearizability}
+	}
 	switch n := len(violated); {
 	case n == 0 && len(f.Breaches) > 0:
 		return [][]paint.Piece{{paint.In(paint.Warn, in.F("! breach of %v", f.Breaches[0].Obligation))}, {paint.In(paint.Warn, in.T("! breach"))}}

@@ -53,7 +53,7 @@ func (p *Process) Do(c wire.Command) {
 }
 
 // Run gives the loop its next Ready, or runs its next statement. It returns a *StillRunning if that does not end in time.
-// The next call then waits for it again.
+// The next Run then waits for the same statement.
 func (p *Process) Run() error {
 	kind := wire.Resume
 	if p.isRunning {

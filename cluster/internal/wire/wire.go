@@ -161,9 +161,9 @@ type State struct {
 
 	ElectionElapsed, HeartbeatElapsed             int
 	Transferee, PendingConfIndex, UncommittedSize uint64
-	// Returned is the last committed index that raft does not return again.
+	// Returned is the index after which the CommittedEntries of the next Ready begin.
 	Applied, Returned, MaxCommittedBytes uint64
-	// Unstable counts the entries that raft does not know to be saved. Saving counts those that it does not return again.
+	// Unstable counts the entries of raft's unstable log. Saving counts those of them that raft has marked as being saved.
 	Unstable, Saving            uint64
 	SnapshotIndex, SnapshotTerm uint64
 	HasReady, HoldsCommitted    bool
@@ -171,7 +171,7 @@ type State struct {
 	NewEntries Entries `json:",omitempty"`
 	// NewResponses are the messages that must wait for the save. raft 3.5 has them among NewMessages.
 	NewMessages, NewResponses []Queued `json:",omitempty"`
-	// These reads wait for the leader's first commit, for a quorum, and for the next Ready.
+	// Postponed reads wait for the leader's first commit, Unconfirmed ones for a quorum, and Confirmed ones for a Ready.
 	Postponed, Unconfirmed, Confirmed []Read `json:",omitempty"`
 }
 

@@ -124,8 +124,8 @@ func (f *Folder) keep(name string) (path string, err error) {
 }
 
 // surplus returns the student's versions that exceed their limit or that of the folder, but no first solution of a task.
-// The server does not know the deadline. So it gives up the most short-lived versions, which are the least likely to have
-// been the newest at that moment.
+// The server does not know the deadline. So it deletes the versions that were replaced soonest: they are the least likely
+// to be the last one before the deadline.
 func (s *Student) surplus(all []version) []version {
 	var firstSolutions, others []version
 	for _, v := range all {

@@ -214,6 +214,8 @@ func (b *binding) whyNot(m *Model) string {
 // impossible reports whether a key never does anything in this session.
 func (b *binding) impossible(m *Model) bool {
 	switch t := m.mode.Traits(); {
+	case !m.worksHere(b.line):
+		return true
 	case t.ReadOnly && b.place == onMain:
 		why := b.whyNot(m)
 		return why == whyFixed(m) || why != "" && why == whyNoReadies(m)

@@ -118,6 +118,15 @@ func TestTheScreenOfAProgram(t *testing.T) {
 	}
 }
 
+func TestTheHeaderAgreesWithTheVerdictOnAProgramsReads(t *testing.T) {
+	labtest.OnlyLong(t)
+	appends := strings.Replace(smallnode.SmallNode(), "store[p.Key] = p.Val", "store[p.Key] += p.Val", 1)
+	s := buildNode(t, appends).open(t, "until leader != 0", "put x 1", "put x 2", "settle", "read x", "settle")
+	s.Press("6")
+	s.Shows("not linearizable")
+	s.Lacks("no violation")
+}
+
 func marksTheNextLine(s *screen) {
 	s.Do("put x 1")
 	s.showsCode("./node · seed 1", "no violation", "▶ case rd :=")
@@ -179,7 +188,10 @@ func inspectsNoLabels(s *screen) {
 func offersOnlyWhatWorks(s *screen) {
 	s.Do("put x 1", "settle", "add 4", "run 3")
 	s.Lacks("For a snapshot", "for a snapshot")
-	s.Press("f")
+	s.Press("?")
+	s.Shows("write a key")
+	s.Lacks("take a snapshot")
+	s.Press("esc", "f")
 	s.Shows("isolate")
 	s.Lacks("power", "before a stage", "rule")
 	s.Press("esc", "m")

@@ -16,7 +16,7 @@ import (
 	"raftviz/ui/paint"
 )
 
-// This file has the code of a stepped program. Its Ready has no plan, so a line gets its mark from the step that has run it.
+// This file draws the source of the user's program. Its stages are not known in advance, so the marks follow from past steps.
 
 // steppedCode is the user's code as one node runs it at the shown step.
 type steppedCode struct {

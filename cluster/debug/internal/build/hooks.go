@@ -20,8 +20,8 @@ import (
 //go:embed _hooks/*.go agent/*.go
 var sources embed.FS
 
-// The files of agent and wire join two packages that raft imports. A new package would be missing in vendor/modules.txt,
-// which an overlay cannot change.
+// The packages agent and wire are compiled as parts of these two packages of raft. A new package would need a line in
+// vendor/modules.txt, which an overlay cannot change.
 const agentHome, wireHome = "confchange", "quorum"
 
 // raftHooks has the files that differ between the versions of raft.

@@ -38,7 +38,7 @@ var methods = map[wire.Kind]calls.Method{
 	wire.Advance: calls.Advance,
 }
 
-// NewMirror returns the mirror of a process whose next note is its start. log gets the lines of raft's log.
+// NewMirror returns the Mirror of a process that has just started. It calls log for each line of raft's logger.
 func NewMirror(p *debuggee.Process, made *calls.Log, log func(wire.Log)) *Mirror {
 	start := p.Next()
 	r := &Mirror{process: p, log: log, boundary: &boundary{calls: made, version: p.Raft, call: calls.Call{Node: view.NodeID(start.Config.ID)}}}

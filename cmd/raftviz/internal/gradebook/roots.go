@@ -7,7 +7,7 @@ import (
 	"raftviz/cluster/say"
 )
 
-// FindRoots returns the files with the folder that contains the students as their Root. It can be below the given folder,
+// FindRoots returns the files with Root set to the folder that contains all students. That can be below the given folder,
 // as in an unpacked archive, or above it. One path does not show this: compare "cs101/anna" with "anna/first". As soon as
 // two students have a folder below the given one, no file in these folders changes the result.
 func FindRoots(files []File, keys []Key) []File {

@@ -2,7 +2,7 @@
 
 package wire
 
-// These values have the types of the program's own raft.
+// In the user's program, these are types of raftpb, which differ between the versions of raft.
 type (
 	HardState = any
 	ConfState = any

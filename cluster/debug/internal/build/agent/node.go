@@ -15,7 +15,7 @@ import (
 
 // Node is the raft.Node that the hook in package raft gives the program.
 type Node interface {
-	// Do does a Take, a Tick, a Campaign or a Transfer.
+	// Do runs a command for raft: it passes a Ready to the loop, ticks, campaigns or transfers the leadership.
 	Do(wire.Command)
 	// State and TakesProposals are called with the lock of Call.
 	State() *wire.State
