@@ -28,8 +28,7 @@ const (
 	littlePage = 17  // a view with fewer rows, such as one below a lesson, shows its main panes only
 )
 
-// LoopRows is the number of rows for the stages of a Ready as a list: a title and eight stages. A
-// pane with fewer rows shows all stages in one row.
+// LoopRows is the number of rows for a title and the eight stages of a Ready.
 const LoopRows = 9
 
 // Heights of the pane with the fields of a Ready.
@@ -122,46 +121,31 @@ func arrangeReport(body grid.Rect, _ needs, panes *[Panes]grid.Rect) {
 
 // Sizes of the panes of the Ready view.
 const (
-	explainedStages = 22 // the height of the stages with their explanations
-	usualStages     = 19 // the same for most stages. A long Ready can take the other rows.
-	codeRows        = 12 // a title and the shortest form of the whole loop
-	clusterRows     = 8  // the nodes, and also the messages
-	codeWidth       = 44 // the width for its lines
-	stagesRow       = 1  // the stages in one row
-	sourceLine      = 2  // a title and one line of code
+	codeRows    = 12 // a title and the shortest form of the whole loop
+	fullCode    = 19 // the same with the lines around the calls, and with the rows of a long caption
+	lowCode     = 8  // a title, some calls and the rows of a long caption
+	leastFields = partRows + 1
+	clusterRows = 8  // the nodes, and also the messages
+	codeWidth   = 44 // the width for the lines of the loop
+	stagesRow   = 1  // the stages in one row
 )
 
-// arrangeReady shows the fields of a Ready, and below them its stages and the code of the loop. A large screen has
+// arrangeReady shows the fields of a Ready, and below them the calls that process it. A large screen has
 // the nodes and their messages above them.
 func arrangeReady(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 	if rows, _ := fewestRows(body.W, max(n.nodes, 1)); body.H >= largePage && n.nodes > 0 && rows == 1 {
 		panes[NodesPane], body = above(body, clusterRows)
 		panes[MessagesPane], body = above(body, clusterRows)
 	}
-	stacks := body.H >= fieldRows+LoopRows+codeRows
-	switch {
-	case body.H < littlePage || body.W < FullWidth-gap && !stacks:
-		source := 0
-		if body.H > minPage {
-			source = max(sourceLine, body.H-minPage-sourceLine)
-		}
-		body, panes[SourcePane] = above(body, body.H-source)
-		panes[StagesPane], panes[FieldsPane] = above(body, stagesRow) // a tall status would cover them at the bottom
-	case body.W >= minPair:
-		usual := max(min(body.H-codeRows, codeRows), min(body.H-explainedStages, body.H*2/5), partRows)
-		panes[FieldsPane], body = above(body, max(usual, min(n.detail, body.H-usualStages)))
-		panes[StagesPane], panes[SourcePane] = halves(body)
-	case stacks:
-		body, panes[SourcePane] = above(body, body.H-codeRows)
-		fields := body.H / 2
-		if body.W < FullWidth-gap { // the notes of the stages need several rows each
-			fields = max(body.H*2/5, fieldRows)
-		}
-		panes[FieldsPane], panes[StagesPane] = above(body, fields)
-	default:
-		panes[FieldsPane], body = above(body, max(min(body.H-codeRows, codeRows), partRows))
-		panes[StagesPane], panes[SourcePane] = beside(body, body.W-codeWidth-gap)
+	if body.H < leastFields+lowCode {
+		panes[SourcePane], panes[FieldsPane] = above(body, stagesRow) // a tall status would cover the calls at the bottom
+		return
 	}
+	spare := body.H - fullCode
+	if body.W < minPair {
+		spare = body.H - codeRows - placesRows - narratorRows + 1
+	}
+	panes[FieldsPane], panes[SourcePane] = above(body, max(min(spare, body.H*2/5), leastFields))
 }
 
 // Heights of a view that has the cluster above a detail.
@@ -264,7 +248,7 @@ func arrangeKeyValue(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 }
 
 // arrangeDisk shows the selected node's files, and what a restart would recover. A large screen
-// has the stages of the Ready that writes the files, too.
+// has the calls of the Ready that writes the files, too.
 func arrangeDisk(body grid.Rect, _ needs, panes *[Panes]grid.Rect) {
 	if body.W < minPair {
 		panes[FilesPane], panes[RecoveryPane] = above(body, body.H*2/3)
@@ -272,7 +256,7 @@ func arrangeDisk(body grid.Rect, _ needs, panes *[Panes]grid.Rect) {
 	}
 	panes[FilesPane], body = beside(body, body.W*3/5)
 	if body.H >= largePage {
-		body, panes[StagesPane] = above(body, body.H/2)
+		body, panes[SourcePane] = above(body, body.H/2)
 	}
 	panes[RecoveryPane] = body
 }

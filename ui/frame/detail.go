@@ -1,6 +1,6 @@
 package frame
 
-// DetailRows estimates the number of rows that the logs, the progress, the stores or the fields of a Ready need, and is 0
+// DetailRows estimates the number of rows that the logs, the progress or the stores need, and is 0
 // for other views. It counts things that seldom change, so that the layout does not change at every step.
 func (f *Frame) DetailRows() int {
 	const (
@@ -18,10 +18,6 @@ func (f *Frame) DetailRows() int {
 	case ProgressPage:
 		members := len(nodes) + (len(nodes)+1)/2 // half of them can have a remark
 		return aroundMembers + members*max(len(f.View().Leaders()), 1)
-	case ReadyPage:
-		if rd := f.ShownReady(); rd != nil {
-			return fieldRows + len(rd.Entries) + len(rd.Messages) + len(rd.CommittedEntries)
-		}
 	case KeyValuePage:
 		rows := len(f.Summary.OperationsUpTo(f.At))
 		for _, n := range nodes {

@@ -91,7 +91,7 @@ type Frame struct {
 	Motion float64
 	// RealSource is set if the code pane shows the function that the marked line calls, instead of the Ready loop.
 	RealSource bool
-	// HidesPlaces is set while the frame is drawn if only the zoomed stages would show where the entries are.
+	// HidesPlaces is set while the frame is drawn if only the zoomed code would show where the entries are.
 	HidesPlaces bool
 	// ShowsStages is set while the frame is drawn if a pane has the next stage of the shown Ready.
 	ShowsStages bool

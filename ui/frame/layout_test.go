@@ -182,7 +182,7 @@ func TestATallStatusMovesNoPane(t *testing.T) {
 }
 
 func TestLargeScreensHaveAnAdditionalPane(t *testing.T) {
-	for page, pane := range map[Page]Pane{ProgressPage: LogsPane, KeyValuePage: LogsPane, DiskPage: StagesPane} {
+	for page, pane := range map[Page]Pane{ProgressPage: LogsPane, KeyValuePage: LogsPane, DiskPage: SourcePane} {
 		if large := Compute(Screen{W: 200, H: 60, Nodes: 3, Page: page}); large.Panes[pane].H < LoopRows {
 			t.Errorf("%v at 200x60: %v is %v, want at least %d rows", page, pane, large.Panes[pane], LoopRows)
 		}
@@ -225,9 +225,9 @@ func TestALongLessonLeavesSpaceForTheView(t *testing.T) {
 			t.Errorf("a lesson of %d rows leaves only the heading of the events", lesson)
 		}
 		s.Page = ReadyPage
-		if l = Compute(s); l.Panes[FieldsPane].H < 6 || l.Panes[StagesPane].H < stagesRow {
+		if l = Compute(s); l.Panes[FieldsPane].H < 6 || l.Panes[SourcePane].H < stagesRow {
 			t.Errorf("a lesson of %d rows leaves %d rows for the fields of a Ready and %d for its stages, want at least 6 and 1",
-				lesson, l.Panes[FieldsPane].H, l.Panes[StagesPane].H)
+				lesson, l.Panes[FieldsPane].H, l.Panes[SourcePane].H)
 		}
 	}
 }

@@ -82,7 +82,7 @@ func (s *Screen) arrangement() arrangement {
 	}
 	if s.Unknown.Foreign() && s.Page == ReadyPage { // there is no code
 		return func(body grid.Rect, _ needs, panes *[Panes]grid.Rect) {
-			panes[FieldsPane], panes[StagesPane] = above(body, body.H/2)
+			panes[FieldsPane], panes[SourcePane] = above(body, body.H/2)
 		}
 	}
 	return p.arrange
@@ -90,7 +90,7 @@ func (s *Screen) arrangement() arrangement {
 
 var pages = [AllPages]page{
 	{"cluster", "the nodes, and the messages in flight", NodesPane, arrangeCluster, arrangeRecorded},
-	{"ready", "the stages of %v's Ready, and the code of each", StagesPane, arrangeReady, only(StagesPane)},
+	{"ready", "the stages of %v's Ready, and the code of each", SourcePane, arrangeReady, only(SourcePane)},
 	{"logs", "a column for each node, a row for each index", LogsPane, only(LogsPane), nil},
 	{"space-time", "time goes from top to bottom; an arrow is a message", SpaceTimePane, only(SpaceTimePane), nil},
 	{"progress", "what the leader knows about each member", ProgressPane, arrangeProgress, nil},
@@ -145,8 +145,8 @@ const (
 	NodesPane
 	// MessagesPane has the messages in flight.
 	MessagesPane
-	// StagesPane has the stages of the selected node's Ready. FieldsPane has the fields of the
-	// Ready, and SourcePane the code that runs them.
+	// StagesPane has the names of the stages of the selected node's Ready. FieldsPane has the fields of the
+	// Ready, and SourcePane the calls that process it.
 	StagesPane
 	FieldsPane
 	SourcePane

@@ -3,19 +3,16 @@ package frame
 // placesRows is the height of the picture of the entries' places: a title, the indexes and five places.
 const placesRows = 7
 
-// minPlacesWidth is the width from which the picture is worth rows of the code.
-const minPlacesWidth = 58
+// namedCodeWidth is the width for the lines of the loop, with the names of their stages.
+const namedCodeWidth = 57
 
-// addPlaces gives the picture rows that the panes of the view ready can spare. The zoomed stages always make room.
+// addPlaces puts the picture beside the code, or above it if the code can spare the rows. The zoomed code always makes room.
 func (l *Layout) addPlaces(zoom Pane) {
-	stages, source, fields := &l.Panes[StagesPane], &l.Panes[SourcePane], &l.Panes[FieldsPane]
-	switch {
-	case zoom == StagesPane:
-		l.Places, *stages = above(*stages, min(placesRows, max(stages.H-stagesRow, 0)))
-	case zoom != NoPane:
-	case source.H >= codeRows+placesRows && source.W >= minPlacesWidth:
-		l.Places, *source = above(*source, placesRows)
-	case fields.H >= fieldRows+placesRows:
-		*fields, l.Places = above(*fields, fields.H-placesRows)
+	switch code := &l.Panes[SourcePane]; {
+	case zoom != NoPane && zoom != SourcePane:
+	case code.W >= minPair && code.H >= placesRows:
+		l.Places, *code = beside(*code, code.W-gap-max(namedCodeWidth, code.W*2/5))
+	case zoom == SourcePane || code.H >= codeRows+placesRows:
+		l.Places, *code = above(*code, min(placesRows, max(code.H-stagesRow, 0)))
 	}
 }

@@ -20,6 +20,10 @@ func causesOf(f *frame.Frame, item frame.Item) []cluster.Cause {
 			return f.Causes.EntryOfReady(item.Node, rd, item.Name, item.Number)
 		}
 		return f.Causes.Entry(item.Node, item.Number)
+	case frame.Code:
+		if rd := f.ShownReady(); rd != nil && !rd.IsStart() && f.Stack == nil {
+			return f.Causes.Ready(f.ReadyNode(), rd, "")
+		}
 	case frame.ReadyField, frame.Stage:
 		if rd := readyOf(f, item.Node); rd != nil && !rd.IsStart() {
 			return f.Causes.Ready(item.Node, rd, item.Name)

@@ -89,6 +89,9 @@ func stepFields(f *frame.Frame, s *view.Step) group {
 	head := *s
 	head.Events, head.Message = nil, nil // the events have their own group, and one has the message as its subject
 	g := fieldsOf("step", record.StepOf(&s.View, &head, f.Commands(int(s.Command))))
+	if s.Step == f.At && f.Upcoming != "" {
+		g.add(say.Word("next step"), f.Upcoming)
+	}
 	if f.Recorded() {
 		g.set("node", s.Node)
 		if s.Time() != 0 {

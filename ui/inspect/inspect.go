@@ -15,6 +15,7 @@ import (
 	"raftviz/ui/glossary"
 	"raftviz/ui/internal/act"
 	"raftviz/ui/lang"
+	"raftviz/ui/views/ready"
 )
 
 // Description is the description of one item. Titles, names and values are texts of package
@@ -73,6 +74,8 @@ func Describe(f *frame.Frame, item frame.Item) *Description {
 	describe := describers[item.Kind]
 	if item.Kind == frame.Code && f.Stack != nil {
 		describe = describeStackRow
+	} else if stage, _ := ready.Explain(f, item); stage != view.NoStage {
+		describe = describeCall
 	}
 	if describe == nil {
 		return nil

@@ -2,6 +2,7 @@ package inspect
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -10,6 +11,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/views/ready"
 )
 
 // readyOf returns the Ready that a node is processing, nil for none. For the selected node, it can
@@ -22,6 +24,17 @@ func readyOf(f *frame.Frame, id view.NodeID) *view.Ready {
 		return n.Ready
 	}
 	return nil
+}
+
+// describeCall describes the stage of a line of code or of a name, with the whole text of its caption.
+func describeCall(f *frame.Frame, item frame.Item) *Description {
+	stage, text := ready.Explain(f, item)
+	d := describeStage(f, frame.Item{Kind: frame.Stage, Node: f.ReadyNode(), Number: uint64(stage)})
+	d.sentences = []any{text}
+	if item.Kind == frame.Code {
+		d.Title = say.Join([]any{d.Title, fmt.Sprintf("%s:%d", item.Name, item.Number)}, " · ")
+	}
+	return d
 }
 
 func describeStage(f *frame.Frame, item frame.Item) *Description {
@@ -67,8 +80,24 @@ func describeReadyField(f *frame.Frame, item frame.Item) *Description {
 	if len(d.groups) == 0 {
 		d.sentences = []any{say.New("This field is empty. This Ready has %v.", rd)}
 	}
+	if n := f.View().Node(item.Node); n != nil && (part == view.PartEntries || part == view.PartCommittedEntries) {
+		d.add(placesGroup(n))
+	}
 	return d
 }
+
+// placesGroup returns the numbers behind the picture of where a node's entries are.
+func placesGroup(n *view.Node) group {
+	g := fieldsOf("node", record.WithoutLog(n).Node)
+	g.title = n.ID
+	g.rows = slices.DeleteFunc(g.rows, func(r row) bool {
+		name := fmt.Sprint(r.name)
+		return !slices.Contains(placeFields, name) || !record.Knows(n, name)
+	})
+	return g
+}
+
+var placeFields = []string{"commit", "applied", "raftApplied", "unstable", "unstableOffset", "storageFirst", "storageLast"}
 
 // readyParts has the parts of a Ready in the order in which they are shown.
 var readyParts = []view.ReadyPart{

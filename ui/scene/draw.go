@@ -87,15 +87,17 @@ func whyEmpty(unknown view.Facts, p frame.Pane) say.Word {
 
 // drawPane draws a pane, or says why it has nothing to show.
 func drawPane(f *frame.Frame, p frame.Pane, c grid.Canvas) {
-	switch why := whyEmpty(f.Unknown(), p); {
-	case why != "":
+	isCalls := p == frame.StagesPane || p == frame.SourcePane && f.Page == frame.ReadyPage && f.Program == nil
+	if isCalls && f.Unknown().Foreign() && whyEmpty(f.Unknown(), frame.StagesPane) == "" {
+		ready.DrawRecorded(f, c)
+		return
+	}
+	if why := whyEmpty(f.Unknown(), p); why != "" {
 		body := paint.Heading(c, f.Focus == p, []paint.Piece{paint.In(paint.Title, f.T(p.String()))})
 		paint.WriteWrapped(body, 3, 0, paint.Dim, f.Say(why))
-	case f.Unknown().Foreign() && p == frame.StagesPane:
-		ready.DrawRecorded(f, c)
-	default:
-		panes[p](f, c)
+		return
 	}
+	panes[p](f, c)
 }
 
 // An explanation can take one in narratorShare rows of the screen.
@@ -183,7 +185,7 @@ func promptRow(l *frame.Layout) int {
 	return l.Status.Y
 }
 
-// drawPlaces draws where the entries are. Without room for that, it lets the pane of the stages name the key.
+// drawPlaces draws where the entries are. Without room for that, it lets the code pane name the key.
 func drawPlaces(f *frame.Frame, c grid.Canvas, room grid.Rect) {
 	f.HidesPlaces = room.Empty() && places.AreWanted(f)
 	if !room.Empty() {

@@ -59,9 +59,9 @@ func TestANarrowWindowHasTheWholeExplanation(t *testing.T) {
 func TestANarrowWindowNamesTheNextStepOnlyIfItIsKnown(t *testing.T) {
 	f := sending(t, 3)
 	f.Page = frame.LogsPage
-	column(t, Draw(f, 44, 60).Render(grid.Plain()), `\n +next \w`)
+	column(t, Draw(f, 44, 60).Render(grid.Plain()), `\n +next: \w`)
 	f.Upcoming = ""
-	if screen := Draw(f, 44, 60).Render(grid.Plain()); regexp.MustCompile(`\n +next *\n`).MatchString(screen) {
+	if screen := Draw(f, 44, 60).Render(grid.Plain()); regexp.MustCompile(`\n +next: *\n`).MatchString(screen) {
 		t.Errorf("the screen has a label without a step:\n%s", screen)
 	}
 }
@@ -69,7 +69,7 @@ func TestANarrowWindowNamesTheNextStepOnlyIfItIsKnown(t *testing.T) {
 func TestATallNarrowWindowListsTheStages(t *testing.T) {
 	f := sending(t, 3)
 	f.Page = frame.ReadyPage
-	column(t, Draw(f, 50, 60).Render(grid.Plain()), `(?s)MsgApp x=1.*\n +✓ save-wal.*\n +. advance.*node\.Advance`)
+	column(t, Draw(f, 50, 60).Render(grid.Plain()), `(?s)MsgApp x=1.*\n +✓ +must\(wal.Save.*\n +▶ +node\.Advance`)
 }
 
 func TestNarrowColumnsKeepNamesAndShortValues(t *testing.T) {

@@ -25,7 +25,7 @@ func TestNineNodesOnASmallScreen(t *testing.T) {
 		for page := range frame.Pages {
 			f.Page, f.Status = page, status
 			got := Draw(f, 80, 24).Render(grid.Plain())
-			wanted := []string{"leader ★ " + lead.String(), "next " + f.Upcoming}
+			wanted := []string{"leader ★ " + lead.String(), "next: " + f.Upcoming}
 			if page == frame.ClusterPage { // its picture has both
 				wanted = []string{lead.String() + " ★", "▶ "}
 			}

@@ -23,7 +23,7 @@ func TestThePlacesOfEntriesAreAtMostOneKeyAway(t *testing.T) {
 		expect(200, 50, picture)
 		for _, h := range []int{23, 24} {
 			f.Zoom = frame.NoPane
-			expect(80, h, "─ z ")
+			expect(80, h, " z where entries are")
 			f.Zoom = f.Focus
 			expect(80, h, picture)
 		}

@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"cmp"
 	"regexp"
 	"strings"
 
@@ -8,6 +9,7 @@ import (
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
 	"raftviz/ui/views/messages"
+	"raftviz/ui/views/ready"
 )
 
 // This file draws the status: the caption of the shown step, or the result of a command.
@@ -18,10 +20,10 @@ const maxNote = 3
 // statusRow draws a command and its note.
 type statusRow struct{ frame.Status }
 
-// statusOf returns the status of a frame. A selected message explains itself there, unless a result needs the place.
+// statusOf returns the status of a frame. A selected message or call explains itself there, unless a result needs the place.
 func statusOf(f *frame.Frame) statusRow {
 	hasResult := f.Status.Note != "" && !f.Status.Explains
-	if text := messages.Caption(f); text != "" && !hasResult && !f.Status.Busy {
+	if text := cmp.Or(messages.Caption(f), ready.Caption(f)); text != "" && !hasResult && !f.Status.Busy {
 		return statusRow{frame.Status{Note: text, Explains: true}}
 	}
 	return statusRow{f.Status}
@@ -143,13 +145,16 @@ func (s statusRow) placeOfUpcoming(width int) (x, y int) {
 	return x, y
 }
 
-// next describes the step that comes after the shown one. text is "" if that step is unknown.
+// next describes the step that comes after the shown one. text is "" if that step is unknown or not shown.
 func next(f *frame.Frame) (label, text string) {
 	if f.Page == frame.ReportPage || f.InTransit {
 		return "", "" // the report is about the whole recording
 	}
+	if statusOf(f).Explains {
+		return "", "" // it would read like the end of the caption
+	}
 	if f.Upcoming != "" || !f.Past() {
-		return f.T("next "), f.Upcoming
+		return f.T("next: "), f.Upcoming
 	}
 	if then := f.Step(f.At + 1); len(then.Events) > 0 {
 		text = f.Say(then.Events[0])

@@ -25,7 +25,7 @@ func AreWanted(f *frame.Frame) bool {
 		return false
 	}
 	hasLongCode := f.RealSource || f.Stack != nil
-	return f.Zoom == frame.StagesPane || !hasLongCode && !f.Recorded()
+	return !hasLongCode && !f.Recorded()
 }
 
 // Draw draws the places of the node whose Ready is shown.

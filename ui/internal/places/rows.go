@@ -56,7 +56,7 @@ func (n *node) rows() []row {
 	rows := []row{
 		{"unstable", n.inUnstable, n.unstableNote()},
 		{"WAL", n.inWAL, n.walNote()},
-		{"MemoryStorage", n.inStorage, n.storageNote()},
+		{"MemoryStorage", n.inStorage, nil},
 		{say.Word("committed"), upTo(n.Commit), n.commitNote()},
 		{say.Word("applied"), upTo(n.Applied), n.appliedNote()},
 	}
@@ -125,7 +125,7 @@ func (n *node) unstableNote() *say.Text {
 	case n.raft.Snapshot != 0:
 		return say.New("snapshot %d/%d", n.Log.CompactedTerm, n.raft.Snapshot)
 	case n.raft.Offset > last:
-		return say.New("empty; offset %d", n.raft.Offset)
+		return nil
 	case !n.wal.Has(n.Log.Term(last), last):
 		return say.New("%d/%d is not saved yet", n.Log.Term(last), last)
 	case n.advanceEmptiesUnstable():
@@ -156,23 +156,19 @@ func (n *node) walNote() *say.Text {
 	case !synced.Has(n.wal.TermAt(n.wal.Last), n.wal.Last):
 		return say.New("not all is fsynced")
 	}
-	return say.New("a crash leaves this")
-}
-
-func (n *node) storageNote() *say.Text {
-	return say.New("first %d, last %d", n.raft.StorageFirst, n.raft.StorageLast)
+	return say.New("these survive a crash")
 }
 
 func (n *node) commitNote() *say.Text {
 	if n.Up && n.wal.Commit != n.Commit {
-		return say.New("%d; after a crash %d", n.Commit, n.wal.Commit)
+		return say.New("a crash resets it to %d", n.wal.Commit)
 	}
 	return nil
 }
 
 func (n *node) appliedNote() *say.Text {
 	if n.raft.Applied != n.Applied {
-		return say.New("%d; raft counts %d", n.Applied, n.raft.Applied)
+		return say.New("raft has counted up to %d", n.raft.Applied)
 	}
 	return nil
 }

@@ -150,6 +150,9 @@ func (m *Model) choose(p frame.Pane, t frame.Item) {
 		m.lookAt(t.Step) // so that all views show the incident
 		m.status = frame.Status{}
 	}
+	if isCall := t.Kind == frame.Code || t.Kind == frame.Stage; isCall && !m.status.Explains && !m.status.Busy {
+		m.status = frame.Status{} // an old result would hide the caption of the call
+	}
 	m.tops = m.drawn().Tops
 }
 
@@ -197,7 +200,7 @@ func togglePin(m *Model) {
 	m.ShowNote(m.T("following the node that acts"))
 }
 
-// toggleSource opens the call of the marked line, or goes back to the loop. It shows the code pane, if needed alone.
+// toggleSource opens the call of the selected or the marked line, or goes back to the loop. It shows the code pane, if needed alone.
 func toggleSource(m *Model) {
 	isOpen := m.page == frame.ReadyPage && (m.opensCall || m.shownStack() != nil)
 	m.stack = askedStack{}
@@ -208,7 +211,7 @@ func toggleSource(m *Model) {
 	if m.page != frame.ReadyPage {
 		m.showView(frame.ReadyPage)
 	}
-	m.opensCall = true
+	m.opensCall, m.cursors[frame.StagesPane] = true, m.cursors[frame.SourcePane] // the call stays chosen while the cursor moves in it
 	if m.Layout().Panes[frame.SourcePane].H < minCallRows {
 		m.focus[m.page], m.zoom = frame.SourcePane, true
 	}
@@ -219,6 +222,7 @@ const minCallRows = 6
 
 func closeCall(m *Model) {
 	m.opensCall = false
+	m.cursors[frame.SourcePane], m.cursors[frame.StagesPane] = m.cursors[frame.StagesPane], frame.Item{}
 	if m.zoom && m.pane() == frame.SourcePane {
 		m.focus[m.page], m.zoom = frame.NoPane, false
 	}
@@ -245,7 +249,7 @@ func toggleRaftLog(m *Model) {
 }
 
 // back does the first of these that is possible: it stops the running command, deselects the name, closes the call, shows the newest
-// step, stops playing, ends the zoom, deselects the event, clears the filter, or moves
+// step, stops playing, ends the zoom, deselects the event or the call, clears the filter, or moves
 // the focus to the main pane. It never quits. In a recording it does not change the step, and ends at the report.
 func back(m *Model) {
 	p := m.pane()
@@ -262,7 +266,7 @@ func back(m *Model) {
 		TogglePlay(m)
 	case m.zoom:
 		m.zoom = false
-	case m.cursors[p] != (frame.Item{}) && (p == frame.EventsPane || p == frame.SpaceTimePane):
+	case m.cursors[p] != (frame.Item{}) && (p == frame.EventsPane || p == frame.SpaceTimePane || p == frame.SourcePane):
 		m.cursors[p] = frame.Item{}
 	case m.found != nil:
 		m.clearFilter()

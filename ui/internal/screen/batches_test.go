@@ -17,13 +17,12 @@ func TestOnlyOneCallOfARepeatedStageIsTheNextOne(t *testing.T) {
 	if err := os.WriteFile("loop.go", []byte(loop), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	for width, views := range map[int][]string{80: {"1", "2"}, 200: {"2"}} { // a wide view 1 has the loop instead of the stages
-		s := open(t, width, 40, "cluster", "loop all loop.go", "step")
-		for _, view := range views {
-			s.Press(view)
-			s.Shows("▶ save-wal", "· save-wal")
-		}
-		s.Press("s")
-		s.Shows("✓ save-wal", "▶ save-wal", "stage 2 of")
-	}
+	s := open(t, 80, 40, "cluster", "loop all loop.go", "step")
+	s.Shows("▶ save-wal", "· save-wal")
+	s.Press("s")
+	s.Shows("✓ save-wal", "▶ save-wal")
+	s.Press("2")
+	s.Shows("▶     n.SaveWAL(", "stage 2 of")
+	s.Click("n.SaveWAL(")
+	s.Shows("save-wal · Step 3: n1 saved 1 entry", "calls WAL.Save")
 }

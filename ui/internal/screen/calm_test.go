@@ -4,44 +4,46 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"unicode"
-
-	"raftviz/ui/paint"
 )
 
-// duringAPut shows the moment at which the second follower has received a put.
-func duringAPut(t *testing.T) *screen {
-	t.Helper()
-	s := openNarrated(t, electedScript+"put x 1\nnext\nnext\nnext\n")
+// commitArrives stops where n1 has taken a Ready with a new commit index.
+var commitArrives = []string{"cluster seed=1", "until leader != 0", "settle", "put x 1", "next", "next", "next", "next", "next"}
+
+func TestTheViewReadyHasAtMost190Words(t *testing.T) {
+	s := withFlags(t)
 	s.Resize(120, 36)
-	s.Shows("n2 has received entry 5 (put x=1) from n3", "Ready #5 of n2", "the Ready loop")
-	return s
+	s.Do(commitArrives...)
+	s.Press("2")
+	s.Shows("Ready #6 of n1", "commit 4→5", "wal.Save", "where n1's entries are", "▏ ")
+	if words := regexp.MustCompile(`[A-Za-z]{2,}`).FindAllString(s.M.View(), -1); len(words) > 190 {
+		t.Errorf("the view has %d words:\n%s", len(words), s.M.View())
+	}
+	s.Lacks("This stage", "Messages[0]", "next n1")
 }
 
-func TestTheFirstViewHasAtMost70Numbers(t *testing.T) {
-	picture := duringAPut(t).M.View()
-	number := regexp.MustCompile(`\b\d+\b`) // a name such as n1 is no number
-	if n := len(number.FindAllString(picture, -1)); n > 70 {
-		t.Errorf("the screen has %d numbers:\n%s", n, picture)
+func TestASelectedCallIsExplainedAndOpened(t *testing.T) {
+	for _, size := range [][2]int{{80, 24}, {120, 36}} {
+		s := open(t, size[0], size[1], commitArrives...)
+		s.Press("2")
+		s.Click("apply(rd.CommittedEntries)")
+		s.Shows("publish · This stage applies 2/5")
+		s.Press("enter")
+		s.Shows("publish of n1 · main.go:", "║  publish · This stage")
+		s.Press("esc", "V", "down")
+		s.Shows("func apply(")
+		s.Press("V")
+		s.Shows("publish · This stage applies 2/5")
+		s.Press("esc")
+		s.Lacks("This stage")
 	}
 }
 
-func TestTheFirstPageOfTheHelpHasEachSignOfTheFirstView(t *testing.T) {
-	const borders, paused = "╭╮╰╯─│┏┓┗┛━┃", "▮" // the sign for a pause has its word beside it
-	s := duringAPut(t)
-	picture := s.M.View()
-	s.Press("?")
-	known := borders + paused
-	for _, line := range s.M.Frame().Dialog.Lines {
-		if len(line) > 0 && line[0].Style == paint.Strong { // the row of a sign; the key → explains no arrow
-			s.Shows(line[0].Text)
-			known += line[0].Text
-		}
-	}
-	for _, r := range picture {
-		if r > unicode.MaxASCII && !strings.ContainsRune(known, r) {
-			t.Errorf("the first page lacks the sign %c:\n%s", r, s.M.View())
-			known += string(r)
-		}
+func TestTheInspectorHasTheNextStepThatTheCaptionHides(t *testing.T) {
+	s := withFlags(t)
+	s.Do(commitArrives...)
+	s.Press("8")
+	s.Lacks("n1 runs save-wal")
+	if got := s.M.describe().Text(); !strings.Contains(got, "next step: n1 runs save-wal of Ready #6") {
+		t.Errorf("the newest event is described as:\n%s", got)
 	}
 }

@@ -73,7 +73,7 @@ func TestNewStepsDoNotMoveTheSelectedEvent(t *testing.T) {
 	s.Press("O", "k", "k", "k")
 	chosen := s.selectedEvent()
 	s.Press("    ")
-	s.Shows("5 newer steps below") // the caption takes the row of an older step
+	s.Shows("4 newer steps below")
 	if s.selectedEvent() != chosen {
 		t.Errorf("%+v is selected, want %+v", s.selectedEvent(), chosen)
 	}

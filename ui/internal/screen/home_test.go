@@ -290,15 +290,16 @@ func TestThingsToTryWorkAsWritten(t *testing.T) {
 	}
 }
 
-func TestTheNextStepStaysVisibleBelowTheStory(t *testing.T) {
+func TestTheStoryHasItsRowsToItself(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Press("enter")
 	p.PlayToTheEnd()
 	p.Press("3", "c")
-	p.Shows("n3 is down", "  next ")
+	p.Shows("n3 is down")
 	for _, k := range []string{" ", "P", " "} {
 		p.Press(k)
-		p.Shows(" ▏ n", "  next ")
+		p.Shows(" ▏ n")
+		p.Lacks("  next")
 	}
 }
 

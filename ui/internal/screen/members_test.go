@@ -65,7 +65,7 @@ func TestChoosingANodeForAnActionDoesNotPinTheReady(t *testing.T) {
 			t.Errorf("%s runs %q, want a command for n2", keys, s.M.status.Line)
 		}
 		s.Press("S", "p", "enter", "enter", " ")
-		s.Shows("of n1 · cause: ", "▶ save-wal")
+		s.Shows("of n1 · cause: ", "●··")
 	}
 }
 

@@ -97,12 +97,10 @@ func TestGoingBackShowsTheSameCaptions(t *testing.T) {
 	s.Shows("n1 starts")
 }
 
-func TestALabWithFlagsGivesEachHintOnceAndShowsTheNextStep(t *testing.T) {
+func TestALabWithFlagsGivesEachHintOnce(t *testing.T) {
 	s, all := withFlags(t), ""
-	s.Press("3") // view 1 does not name the next step
 	for range 160 {
 		all += s.M.status.Note + "\n"
-		s.Shows("  next " + s.M.Say(s.M.state.Upcoming)[:7])
 		s.Press(" ")
 	}
 	for _, hint := range []string{"A Ready is", "for the next Ready", "Press p to write a key, or"} {

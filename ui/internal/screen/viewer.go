@@ -107,14 +107,6 @@ func (v *viewer) grow(lab *cluster.Lab, steps int) {
 	}
 }
 
-// pane returns the pane in focus. For a program, the code is the main pane of the view "ready".
-func (v *viewer) pane() frame.Pane {
-	if v.runsProgram() && v.page == frame.ReadyPage && v.focus[v.page] == frame.NoPane {
-		return frame.SourcePane
-	}
-	return v.selection.pane()
-}
-
 // node returns the selected node at the shown step, nil if the cluster has no such node.
 func (v *viewer) node() *view.Node { return v.view().Node(v.selected) }
 

@@ -147,22 +147,23 @@ func readyFigures() []figure {
 		}),
 		field(`^Messages (Msg\w+) → (n\d) `, func(s *sighting) any { return spaced(s.firstMessage().Type, s.firstMessage().To) }),
 		field(`^(?:Messages|Responses) .*([▶▷]) network`, func(s *sighting) any { return either(s.ready().stepOf(stageOfPart[s.item.Name]) != nil, "▶", "▷") }),
-		{frame.FieldsPane, frame.Message, `^(Messages|Responses)\[(\d+)\] #(\d+) `, func(s *sighting) any {
-			name, list := "Messages", s.ready().Messages
-			isItem := func(m *view.Message) bool { return uint64(m.ID) == s.item.Number }
-			if !slices.ContainsFunc(list, isItem) {
-				name, list = "Responses", s.ready().Append.Responses
-			}
-			return spaced(name, slices.IndexFunc(list, isItem), s.item.Number)
+		{frame.FieldsPane, frame.Message, `^· #(\d+) (Msg\w+) → (n\d) `, func(s *sighting) any {
+			return spaced(s.item.Number, s.message().Type, s.message().To)
 		}},
 		field(`^MustSync (\w+) `, func(s *sighting) any { return s.ready().MustSync }),
-		{frame.FieldsPane, frame.Entry, `\[(\d+)\] (\d+)/(\d+) `, func(s *sighting) any {
-			e := s.entries()[s.number(0)]
-			return spaced(s.number(0), e.Term, e.Index)
+		{frame.FieldsPane, frame.Entry, `^· (\d+)/(\d+) `, func(s *sighting) any {
+			e := s.entries()[s.item.Number-s.entries()[0].Index]
+			return spaced(e.Term, e.Index)
 		}},
-		{frame.StagesPane, frame.Stage, `^([✓▶·✗]) ([a-z-]+) `, func(s *sighting) any {
-			stage := view.Stage(s.item.Number)
-			return spaced(s.signOfStage(stage), stage)
+		{frame.SourcePane, frame.Code, `([✓▶·✗]) \S.*\) ([a-z-]+) $`, func(s *sighting) any {
+			s.item.Node = s.f.ReadyNode()
+			s.n = s.v.Node(s.item.Node)
+			for _, stage := range s.ready().Plan {
+				if stage.String() == s.groups[1] {
+					return spaced(s.signOfStage(stage), stage)
+				}
+			}
+			return nil
 		}},
 	}
 }

@@ -70,6 +70,9 @@ func TestEachFigureIsTrue(t *testing.T) {
 			list := shownFrame(r.session, frame.ClusterPage, 1)
 			list.Zoom = frame.MessagesPane // without the nodes, the messages are a list
 			j.screen(m, list, size)
+			fields := shownFrame(r.session, frame.ReadyPage, m.nodesOfPanes()[0])
+			fields.Zoom = frame.FieldsPane // it has the entries and the messages
+			j.screen(m, fields, size)
 			m.close()
 		}
 		_ = r.session.Close()

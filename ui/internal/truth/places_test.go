@@ -51,12 +51,8 @@ func placesInMemoryChecks() checks {
 		"snapshot %d/%d": ofRaft(func(s *statement, r record.Node) bool {
 			return r.UnstableSnapshot == s.number(1) && s.subject().Log.Term(s.number(1)) == s.number(0)
 		}),
-		"empty; offset %d": ofRaft(func(s *statement, r record.Node) bool { return r.Unstable == 0 && r.UnstableOffset == s.number(0) }),
-		"first %d, last %d": ofRaft(func(s *statement, r record.Node) bool {
-			return r.StorageFirst == s.number(0) && r.StorageLast == s.number(1)
-		}),
-		"%d; raft counts %d": ofRaft(func(s *statement, r record.Node) bool {
-			return r.Applied == s.number(0) && r.RaftApplied == s.number(1)
+		"raft has counted up to %d": ofRaft(func(s *statement, r record.Node) bool {
+			return r.Applied != s.number(0) && r.RaftApplied == s.number(0)
 		}),
 		"%d/%d is not saved yet": ofRaft(func(s *statement, r record.Node) bool { return r.Last == s.number(1) && !s.lastEntrySurvives() }),
 		"saved, but still unstable": ofRaft(func(s *statement, r record.Node) bool {
@@ -75,9 +71,9 @@ func placesInMemoryChecks() checks {
 
 func placesOnDiskChecks() checks {
 	return checks{
-		"a crash leaves this": prediction(drawsWALAfterCrash), "a restart reads this": fact(drawsWALAfterCrash),
-		"%d; after a crash %d": prediction(func(s *statement) bool {
-			return s.subject().Commit == s.number(0) && (s.crashed("").Commit == s.number(1) || s.hasDamagedFiles())
+		"these survive a crash": prediction(drawsWALAfterCrash), "a restart reads this": fact(drawsWALAfterCrash),
+		"a crash resets it to %d": prediction(func(s *statement) bool {
+			return s.subject().Commit != s.number(0) && (s.crashed("").Commit == s.number(0) || s.hasDamagedFiles())
 		}),
 		"not enough for a restart": prediction(func(s *statement) bool {
 			return s.hasDamagedFiles() || s.crashed("").Commit > s.crashed("").Log.Last()

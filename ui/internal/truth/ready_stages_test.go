@@ -97,10 +97,6 @@ func stageSaveChecks() checks {
 			func(s *statement, r *lastReady, _ *view.Disk) bool {
 				return !r.MustSync && r.Snapshot != nil && s.savedHardSinceStart() && !s.walHadOtherVote()
 			}),
-		"; the lab adds this call": fact(func(s *statement) bool {
-			e := eventIn(s.lastReady().steps, s.id, view.AppendedStorage)
-			return e != nil && !raft.IsEmptyHardState(s.lastReady().Hard)
-		}),
 		" The lab adds the call SetHardState.": fact(func(s *statement) bool {
 			return !raft.IsEmptyHardState(s.lastReady().Hard)
 		}),
@@ -219,23 +215,14 @@ func stagePastChecks() checks {
 			return notRun(s) && s.int(3) == s.lastReady().Number
 		}),
 		"%v %s before the stage %v. The next start runs all stages again.": fact(func(s *statement) bool { return notRun(s) && s.lastReady().IsStart() }),
-		"not run: the node %s": fact(func(s *statement) bool { return !s.subject().Up && len(s.lastReady().steps) < len(s.lastReady().Plan) }),
 		"The stage %v failed, so %v stopped. A node must not send or apply data that it could not save. %s.": fact(func(s *statement) bool {
 			return failedWith(s, s.args[0].(view.Stage), s.text(2))
-		}),
-		"failed: %s": fact(func(s *statement) bool {
-			return slices.ContainsFunc(s.lastReady().Plan, func(stage view.Stage) bool { return failedWith(s, stage, s.text(0)) })
 		}),
 		"The stage %v has run.": fact(func(s *statement) bool { return s.lastReady().stepOf(s.args[0].(view.Stage)) != nil }),
 		"Step %d: %s.": fact(func(s *statement) bool {
 			step, selected := s.step(s.int(0)), s.drawing().stage
 			isSelected := selected == view.NoStage || selected == step.Stage
 			return isSelected && slices.Contains(s.lastReady().steps, step) && strings.HasPrefix(s.text(1), step.Events[0].String())
-		}),
-		"; %d lost": fact(func(s *statement) bool {
-			return slices.ContainsFunc(s.lastReady().steps, func(step *view.Step) bool {
-				return s.int(0) == count(step.Events, func(e view.Event) bool { return e.Kind == view.Lost })
-			})
 		}),
 	}
 }
@@ -268,13 +255,13 @@ func stageSkipChecks() checks {
 		return s.number(0) == s.lab.Settings().Snapshot+1 && s.appliedSinceSnapshot() < s.number(0)
 	}
 	return checks{
-		"The stage %v is skipped: %s.": fact(func(s *statement) bool { return !slices.Contains(s.lastReady().Plan, s.args[0].(view.Stage)) }),
-		"skipped: %s":                  fact(lacksAStage),
+		"The stage %v is skipped: %s.": fact(func(s *statement) bool {
+			stage := s.args[0].(view.Stage)
+			return !s.subject().Loop.Has(stage) || !slices.Contains(s.lastReady().Plan, stage)
+		}),
 		"the node's Ready loop does not have this stage": fact(func(s *statement) bool {
-			if stage := s.drawing().stage; stage != view.NoStage {
-				return !slices.Contains(s.lastReady().taken.Loop.Stages(), stage)
-			}
-			return lacksAStage(s)
+			lacks := func(n *view.Node) bool { return n != nil && !slices.Contains(n.Loop.Stages(), s.drawing().stage) }
+			return lacks(s.subject()) || lacks(s.lastReady().taken)
 		}),
 		"no Snapshot in this Ready":   lacks(func(r *lastReady) bool { return r.Snapshot == nil }),
 		"no Entries and no HardState": lacks(func(r *lastReady) bool { return len(r.Entries) == 0 && raft.IsEmptyHardState(r.Hard) }),
@@ -311,20 +298,12 @@ var stageOfPurpose = map[string]view.Stage{
 	"load the newest snapshot with a record in the WAL":               view.LoadSnapshot,
 }
 
-// stagePurposeChecks returns checks that each purpose stands beside the name of its stage.
+// stagePurposeChecks returns checks that each purpose is said about its stage.
 func stagePurposeChecks() checks {
-	all := checks{}
+	const source = "raftexample: serveChannels and replayWAL in raft.go"
+	all := checks{"The stage %v is there to %s.": general(source, func(s *statement) bool { return stageOfPurpose[s.text(1)] == s.args[0] })}
 	for purpose, stage := range stageOfPurpose {
-		all[purpose] = general("raftexample: serveChannels and replayWAL in raft.go", func(s *statement) bool {
-			return every(s.rowsWith("  "+purpose), func(row string) bool { return strings.Contains(row, " "+stage.String()+" ") })
-		})
+		all[purpose] = general(source, func(s *statement) bool { return s.drawing().stage == stage })
 	}
 	return all
-}
-
-// lacksAStage reports whether the shown loop lacks a stage. It is that of the last Ready, or of the one that waits.
-func lacksAStage(s *statement) bool {
-	lacks := func(n *view.Node) bool { return n != nil && len(n.Loop.Stages()) < len(view.Stages()) }
-	last := s.lastReady()
-	return lacks(s.subject()) || last != nil && lacks(last.taken)
 }

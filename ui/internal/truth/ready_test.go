@@ -13,6 +13,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/nodecode"
 	"raftviz/ui/views/ready"
 )
 
@@ -21,7 +22,7 @@ func init() {
 		name: "ready: stages", source: []string{"ui/views/ready/"}, steps: 2, speak: speakReady,
 		checks: readyTitleChecks().and(onlyOfPrograms(codeProgramChecks()), readyFieldChecks(), readyMessageChecks(), readyOutcomeChecks(), readyAppliedChecks(), readyCrashChecks(), readyOutlineChecks(), readySnapshotChecks(),
 			stagePlanChecks(), stageSaveChecks(), stagePastChecks(), stageSkipChecks(), stagePurposeChecks(), laneStageChecks(), lanePaneChecks(), codeChecks(),
-			readyClientChecks(), wording("where entries are")),
+			readyClientChecks(), wording("where entries are", "explain")),
 	})
 }
 
@@ -36,27 +37,29 @@ func speakReady(m *moment) {
 			speakOfProgramsReady(m, about, f)
 			continue
 		}
-		if n := m.v.Node(id); n.StalledIn(view.AppendLane)+n.StalledIn(view.ApplyLane) > 0 {
-			m.judgeDrawing(about, drawing{}, 80, 2, func(c grid.Canvas) { ready.DrawLoop(f, c) }) // it has shorter texts
-		}
 		m.judgeDrawing(about, drawing{}, 45, 25, func(c grid.Canvas) { ready.DrawSource(f, c) })
 		m.judgeDrawing(about, drawing{}, 140, 6, func(c grid.Canvas) { ready.Draw(m.frameWithoutFiles(frame.ClusterPage, id), c) })
+		m.judgeDrawing(about, drawing{}, 100, 14, func(c grid.Canvas) { ready.DrawLoop(f, c) })
+		wait := frame.Item{Kind: frame.Code, Step: m.at, Name: nodecode.File, Number: uint64(nodecode.Find().Take)}
+		m.judgeDrawing(about, drawing{}, 0, 0, func(grid.Canvas) { ready.Explain(f, wait) })
 		if m.v.Node(id).ReadyWaiting {
-			m.judgeDrawing(about, drawing{}, 100, 14, func(c grid.Canvas) { ready.DrawLoop(f, c) })
+			speakOfStages(m, about, f, view.Stages())
 			f.Page = frame.DiskPage // it still has the stages of the last Ready
+			m.judgeDrawing(about, drawing{}, 100, 25, func(c grid.Canvas) { ready.DrawSource(f, c) })
 		}
-		stages := []view.Stage{view.NoStage}
 		if rd := f.ShownReady(); rd != nil && (rd.IsStart() || rd.Async) {
-			stages = append(stages, rd.Plan...)
-		} else if rd != nil {
-			stages = append(stages, view.Stages()...)
+			speakOfStages(m, about, f, rd.Plan)
+		} else {
+			speakOfStages(m, about, f, view.Stages())
 		}
-		for _, stage := range stages {
-			if stage != view.NoStage {
-				f.Cursors[frame.StagesPane] = frame.Item{Kind: frame.Stage, Node: id, Step: m.at, Number: uint64(stage)}
-			}
-			m.judgeDrawing(about, drawing{stage: stage}, 100, 14, func(c grid.Canvas) { ready.DrawLoop(f, c) })
-		}
+	}
+}
+
+// speakOfStages asks for the caption of each stage.
+func speakOfStages(m *moment, about topic, f *frame.Frame, stages []view.Stage) {
+	for _, stage := range stages {
+		item := frame.Item{Kind: frame.Stage, Node: about.id, Step: m.at, Number: uint64(stage)}
+		m.judgeDrawing(about, drawing{stage: stage}, 0, 0, func(grid.Canvas) { ready.Explain(f, item) })
 	}
 }
 

@@ -6,8 +6,6 @@ import (
 
 	"go.etcd.io/etcd/raft/v3"
 
-	"raftviz/cluster/node"
-	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 )
 
@@ -159,15 +157,4 @@ func (v *readyView) isReplaced(part view.ReadyPart) bool {
 		return n.Up && !v.remainsIn(part, n.Remains(false))
 	}
 	return false
-}
-
-// stagesOfLanes returns all stages of the lanes, in the order in which the node has planned the shown Ready.
-func (v *readyView) stagesOfLanes() []view.Stage {
-	var broken rule.Set
-	if v.taken != nil {
-		broken = v.taken.Broken
-	} else if v.node != nil {
-		broken = v.node.Broken
-	}
-	return node.StagesOfLanes(broken)
 }

@@ -16,7 +16,6 @@ func BenchmarkReady200x60(b *testing.B) {
 	b.ReportAllocs()
 	for b.Loop() {
 		f.HitAreas = f.HitAreas[:0]
-		DrawLoop(f, g.Canvas().Sub(l.Panes[frame.StagesPane]))
 		Draw(f, g.Canvas().Sub(l.Panes[frame.FieldsPane]))
 		DrawSource(f, g.Canvas().Sub(l.Panes[frame.SourcePane]))
 	}

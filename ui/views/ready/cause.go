@@ -13,7 +13,8 @@ func (v *readyView) withCause(title []paint.Piece, room int) []paint.Piece {
 	}
 	causes := v.Causes.At(max(v.ReadyAt(), v.Oldest))
 	forms := causes.Line
-	if v.isOverview() {
+	canBeSelected := v.rd != nil
+	if v.isOverview() || canBeSelected && v.Focus != frame.FieldsPane {
 		forms = causes.BriefLine
 	}
 	for _, form := range forms(v.ReadyNode(), v.rd, frame.LookBack) {

@@ -1,7 +1,6 @@
 package ready
 
 import (
-	"slices"
 	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -12,63 +11,96 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/grid"
 	"raftviz/ui/internal/act"
-	"raftviz/ui/paint"
 )
 
-const (
-	maxTextWidth  = 96 // longer lines are hard to read
-	minGapsHeight = 14 // the least height of a pane with blank rows between the paragraphs
-)
-
-// explain draws what the chosen stage does, and what a crash would lose now. It leaves out the paragraphs
-// that do not fit.
-func (v *readyView) explain(c grid.Canvas) {
-	y := 0
-	for i, p := range v.paragraphs() {
-		lines := grid.Wrap(p.Text, min(c.W()-6, maxTextWidth))
-		if i > 0 && c.H() > minGapsHeight {
-			lines = slices.Insert(lines, 0, "")
-		}
-		if y+len(lines) > c.H() {
-			return
-		}
-		for _, line := range lines {
-			c.Text(3, y, paint.Accent, "▏")
-			c.Text(5, y, p.Style, line)
-			y++
-		}
+// Caption explains the call that the user has selected. It returns "" if none is selected.
+func Caption(f *frame.Frame) string {
+	if f.Focus != frame.SourcePane && f.Focus != frame.StagesPane {
+		return ""
 	}
+	_, text := Explain(f, f.Cursors[f.Focus])
+	return text
 }
 
-// paragraphs returns the explanation of the chosen stage. There must be a Ready.
-func (v *readyView) paragraphs() []paint.Piece {
-	s := v.chosen()
+// Explain returns the stage of a line of code or of a stage's name, and says what it does and what a crash would lose now.
+// The stage is NoStage for the line that waits for a Ready. The text is "" for all other items.
+func Explain(f *frame.Frame, item frame.Item) (view.Stage, string) {
+	if item.Step != f.At || f.Unknown().Foreign() || f.ReadyOwner() == nil {
+		return view.NoStage, ""
+	}
+	v := newReadyView(f)
+	s := v.stageOfItem(item)
+	var sentences []string
 	switch {
-	case s != view.NoStage:
-	case !v.node.ReadyWaiting: // the node's loop had no stage for the Ready
-		return nil
-	case v.node.Threads != nil && (v.node.BusyLane() != view.NoLane || v.node.HasResponses()): // the key runs these first
-		return nil
-	case v.node.StalledTicks > 0:
-		return []paint.Piece{paint.Plain(v.F("A Ready waits, but %s.", v.stall()))}
-	case v.panicsAtReady():
-		return []paint.Piece{paint.Plain(v.F("%s calls RawNode.Ready. raft 3.7 panics then, because the last Ready has had no Advance.", v.nodeKey(act.Stage, "s")))}
+	case s == view.NoStage && v.isWait(item):
+		sentences = []string{v.aboutWait()}
+	case s == view.NoStage:
+		return s, ""
+	case !v.hasStage(s):
+		sentences = []string{v.purpose(s)}
 	default:
-		return []paint.Piece{paint.Plain(v.F("%s calls RawNode.Ready. It returns everything that must be saved, sent and applied now.", v.nodeKey(act.Stage, "s")))}
+		sentences = v.aboutCalls(s, item)
 	}
-	var ps []paint.Piece
-	if v.state(s) != done || v.Cursors[frame.StagesPane] == v.stageItem(s) { // else the note of the stage says the same
-		ps = append(ps, paint.Plain(v.sentence(s)))
+	sentences = append(sentences, v.brokenRules())
+	if v.rd != nil && v.InProgress() && !v.rd.IsStart() {
+		sentences = append(sentences, v.crashNow())
 	}
-	if text := v.brokenRules(); text != "" {
-		ps = append(ps, paint.In(paint.Warn, text))
+	return s, strings.Join(strings.Fields(strings.Join(sentences, " ")), " ")
+}
+
+// aboutWait says what the call of RawNode.Ready does, "" unless it is the node's next call.
+func (v *readyView) aboutWait() string {
+	switch {
+	case v.current() != view.NoStage || !v.node.ReadyWaiting:
+		return ""
+	case v.hasLanes() && (v.node.BusyLane() != view.NoLane || v.node.HasResponses()): // the key runs these first
+		return ""
+	case v.node.StalledTicks > 0:
+		return v.F("A Ready waits, but %s.", v.stall())
+	case v.panicsAtReady():
+		return v.F("%s calls RawNode.Ready. raft 3.7 panics then, because the last Ready has had no Advance.", v.nodeKey(act.Stage, "s"))
 	}
-	if v.InProgress() && !v.rd.IsStart() {
-		ps = append(ps, paint.Label(v.crashNow()))
+	return v.F("%s calls RawNode.Ready. It returns everything that must be saved, sent and applied now.", v.nodeKey(act.Stage, "s"))
+}
+
+// purpose says what a stage is for, if no Ready with that stage is shown.
+func (v *readyView) purpose(s view.Stage) string {
+	if isOfLoop := !s.InStart() && !s.Responds(); isOfLoop && !v.node.Loop.Has(s) {
+		return v.F("The stage %v is skipped: %s.", s, v.T("the node's Ready loop does not have this stage"))
 	}
-	return ps
+	return v.F("The stage %v is there to %s.", s, purposes[s])
+}
+
+// aboutCalls explains a stage of the shown Ready. A user's loop can call it from several lines, and each has its own steps.
+func (v *readyView) aboutCalls(s view.Stage, item frame.Item) []string {
+	var sentences []string
+	if st := v.state(s); st == done || st == next || st == toCome { // the other sentences have the name
+		sentences = []string{s.String(), "·"}
+	}
+	calls := v.ownCalls(item)
+	for _, i := range calls {
+		step := v.stepAt(i)
+		if v.stateAt(i) != done || step == nil {
+			return append(sentences, v.sentence(v.plan()[i]))
+		}
+		sentences = append(sentences, v.eventsOf(step))
+	}
+	if calls == nil {
+		sentences = append(sentences, v.sentence(s))
+	}
+	return sentences
+}
+
+// eventsOf says what happened in the step of a stage.
+func (v *readyView) eventsOf(step *view.Step) string {
+	var events []string
+	for _, e := range step.Events {
+		if e.Kind != view.Raft {
+			events = append(events, v.Say(e))
+		}
+	}
+	return v.F("Step %d: %s.", step.View.Step, strings.Join(events, v.T("; ")))
 }
 
 // sentence returns what a stage did or will do, or why it did not run.
@@ -85,13 +117,7 @@ func (v *readyView) sentence(s view.Stage) string {
 		return v.F("The stage %v failed, so %v stopped. A node must not send or apply data that it could not save. %s.", s, v.node.ID, eventOf(v.ran[s], view.Stopped).Reason)
 	case done:
 		if step := v.ran[s]; step != nil {
-			var events []string
-			for _, e := range step.Events {
-				if e.Kind != view.Raft {
-					events = append(events, v.Say(e))
-				}
-			}
-			return v.F("Step %d: %s.", step.View.Step, strings.Join(events, v.T("; ")))
+			return v.eventsOf(step)
 		}
 		return v.F("The stage %v has run.", s) // its step is too old
 	}

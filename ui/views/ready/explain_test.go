@@ -83,15 +83,6 @@ func TestAHardStateWithThreeNewValuesIsNotCut(t *testing.T) {
 	}
 }
 
-func TestTheNoteOfSetHardStateSaysThatTheLabAddsIt(t *testing.T) {
-	for until, want := range map[string]bool{"until node(2).commit == 5": true, "until node(2).last == 5": false} {
-		v := newReadyView(frameOf(t, 2, script(led, "put x 1", until, "stage 2 2")...))
-		if got := v.note(slices.Index(v.plan(), view.AppendStorage)); strings.Contains(got, "the lab adds this call") != want {
-			t.Errorf("%s: the note is %q", until, got)
-		}
-	}
-}
-
 func TestAStageNamesTheCallThatTheLabAdds(t *testing.T) {
 	receives := []string{"isolate 2", "put x 1", "settle", "compact 1 5", "heal", "until ready(2).snapshot != nil"}
 	for _, test := range []struct {

@@ -24,8 +24,8 @@ const (
 	minQueueWidth = len("#10 #11 #12 ")
 	// maxQueueRows is the number of messages of a queue that get a row each.
 	maxQueueRows = 4
-	// explanationRows are kept free for the explanation of the chosen stage, before the queues get more than one row.
-	explanationRows = 4
+	// minIndentedWidth is the least width of a pane whose stages and queues begin behind the names of the lanes.
+	minIndentedWidth = 48
 )
 
 // lane has what is drawn of one lane.
@@ -40,6 +40,9 @@ type lane struct {
 	queueRows int
 }
 
+// hasLanes reports whether the node runs with AsyncStorageWrites.
+func (v *readyView) hasLanes() bool { return v.node != nil && v.node.Threads != nil }
+
 // drawLanes draws the lanes one below another: each with its queue, and the stages for the first Ready in it.
 func (v *readyView) drawLanes(c grid.Canvas) {
 	lanes := say.Each(view.Lanes(), func(l view.Lane) *lane { return v.lane(l, c.W()) })
@@ -48,7 +51,7 @@ func (v *readyView) drawLanes(c grid.Canvas) {
 		return
 	}
 	title := []paint.Piece{paint.In(paint.Title, v.T("lanes")), paint.Label(v.F(" of %s", v.Node(v.node.ID)))}
-	body := paint.Heading(c, v.Focus == frame.StagesPane, title, v.placesKey(c.W(), title)...)
+	body := paint.Heading(c, v.Focus == v.pane, title, v.placesKey(c.W(), title)...)
 	withStages := shareRows(lanes, body.H())
 	y := 0
 	for _, l := range lanes {
@@ -61,14 +64,11 @@ func (v *readyView) drawLanes(c grid.Canvas) {
 		}
 		y += v.drawQueue(body.Sub(grid.Rect{X: indent(c.W()), Y: y, W: body.W() - indent(c.W()) - 1, H: l.queueRows}), l)
 	}
-	if v.rd != nil {
-		v.explain(body.Sub(grid.Rect{Y: y, W: body.W(), H: body.H() - y}))
-	}
 }
 
 // indent returns the column of a lane's stages and queue, in a pane of that width.
 func indent(width int) int {
-	if width < minNotesWidth {
+	if width < minIndentedWidth {
 		return 5
 	}
 	return laneColumn
@@ -98,9 +98,9 @@ func shareRows(lanes []*lane, rows int) (withStages bool) {
 	if withStages = stageRows <= spare; withStages {
 		spare -= stageRows
 	}
-	for round := range maxQueueRows {
+	for range maxQueueRows {
 		for _, l := range lanes {
-			if hasRoom := spare > explanationRows || round == 0 && spare > 0; hasRoom && l.queueRows < len(l.queue) {
+			if spare > 0 && l.queueRows < len(l.queue) {
 				l.queueRows++
 				spare--
 			}
@@ -111,7 +111,7 @@ func shareRows(lanes []*lane, rows int) (withStages bool) {
 
 // drawLanesInARow draws the lanes side by side. A second row has their next stages.
 func (v *readyView) drawLanesInARow(c grid.Canvas, lanes []*lane) {
-	if v.Focus == frame.StagesPane {
+	if v.Focus == v.pane {
 		c.Text(0, 0, paint.AccentStrong, "━▸")
 	}
 	// Raft's lane has the least to show, and the append thread the most.
@@ -189,7 +189,7 @@ func (v *readyView) drawLaneStage(c grid.Canvas, x, y int, rd *view.Ready, s vie
 	}
 	l := looks[v.state(s)]
 	v.name(c, c.Text(x, y, l.mark, l.glyph+" "), y, s)
-	ends := &v.Ends[frame.StagesPane]
+	ends := &v.Ends[v.pane]
 	if ends[0].Kind != frame.Stage || ends[0].Step != v.At {
 		ends[0] = v.stageItem(s)
 	}

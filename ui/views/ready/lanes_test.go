@@ -29,6 +29,7 @@ func TestLanes(t *testing.T) {
 			part := func(x, y, w, h int) grid.Canvas { return g.Canvas().Sub(grid.Rect{X: x, Y: y, W: w, H: h}) }
 			Draw(f, part(0, 0, 100, 7))
 			DrawLoop(f, part(0, 7, 74, 17))
+			f.RealSource = true
 			DrawSource(f, part(76, 7, 44, 17))
 			DrawLoop(f, part(0, 24, 80, 2))
 			DrawLoop(f, part(0, 27, 35, 11))

@@ -166,7 +166,7 @@ func (p *smallNode) addLoop(l *listing) {
 	if l.rowsAbove()+len(l.rows)+l.rowsBelow() > l.height {
 		l.rows = slices.DeleteFunc(l.rows, func(r codeRow) bool { return strings.TrimSpace(r.text) == "}" })
 	}
-	if isWrong := p.faulty != nil || !slices.Equal(stages, view.Stages()); isWrong && p.stage != view.NoStage {
+	if isWrong := p.faulty != nil || !slices.Equal(stages, view.Stages()); isWrong && p.stage != view.NoStage && !p.needsAllLines() {
 		p.keepFaultsVisible(l)
 	}
 	l.alignLeft()

@@ -106,6 +106,8 @@ func withoutCode(f *frame.Frame, w, h int) *grid.Grid {
 		frame.SourcePane: func(f *frame.Frame, c grid.Canvas) {
 			v := newReadyView(f)
 			paint.Write(c, 0, 0, c.W(), v.otherCode(c.W())...)
+			_, text := Explain(f, f.Cursors[frame.StagesPane])
+			paint.WriteWrapped(c, 0, 1, paint.Text, text)
 		},
 	})
 }

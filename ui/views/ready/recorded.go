@@ -22,7 +22,7 @@ func DrawRecorded(f *frame.Frame, c grid.Canvas) {
 		newReadyView(f).steppedCode().drawPresentLine(c)
 		return
 	}
-	body := paint.Heading(c, f.Focus == frame.StagesPane, paint.CellOf(paint.Title, f.T("what the program did")))
+	body := paint.Heading(c, f.Focus == recordedPane(f), paint.CellOf(paint.Title, f.T("what the program did")))
 	list := actions{width: body.W(), labelWidth: len("+100.123ms ")}
 	if f.Program != nil {
 		list.labelWidth = len(":1000 ")
@@ -34,6 +34,14 @@ func DrawRecorded(f *frame.Frame, c grid.Canvas) {
 		paint.Write(body, 3, y, body.W(), r[0])
 		paint.Write(body, 3+list.labelWidth, y, body.W(), r[1])
 	}
+}
+
+// recordedPane returns the pane of DrawRecorded. A recording has no code, so its calls take that pane in the view ready.
+func recordedPane(f *frame.Frame) frame.Pane {
+	if f.Program == nil && f.Page == frame.ReadyPage {
+		return frame.SourcePane
+	}
+	return frame.StagesPane
 }
 
 // actions has the rows of DrawRecorded, each with a label and a text.

@@ -99,7 +99,7 @@ func (v *readyView) contentColumn(width int, name string) int {
 	if width < minAlignedWidth {
 		return 3 + max(len(view.PartHardState), len(name)) + 1
 	}
-	return max(valueColumn, 3+v.labelWidth+1)
+	return valueColumn
 }
 
 // within returns the first form of the value that fits in room columns, or else the narrowest one.

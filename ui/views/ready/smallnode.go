@@ -35,7 +35,7 @@ type call struct {
 
 func (v *readyView) smallNode() *smallNode {
 	p := &smallNode{readyView: v, Sites: nodecode.Find(), stage: v.chosen()}
-	if isChosenByUser := p.stage != v.current(); !isChosenByUser {
+	if isChosenByUser := p.stage != v.current() || v.openedLine() != 0; !isChosenByUser {
 		p.call = p.callOf(v.askingStep())
 	}
 	p.answer = p.lineOfAnswer()
@@ -109,6 +109,8 @@ func (p *smallNode) present() nodecode.Line {
 		return p.call.line
 	case p.stage == view.NoStage:
 		return p.Take
+	case p.openedLine() != 0:
+		return p.openedLine()
 	case p.stage == view.StartNode:
 		return p.startOfRaft()
 	case p.Settings.Async && !p.stage.InStart():

@@ -9,6 +9,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/act"
@@ -21,6 +22,7 @@ const (
 	markColumn      = 1  // for the state of a line that has no number. The cursor covers it.
 	levelWidth      = 2  // for each tab at the beginning of a line
 	minNumbersWidth = 54 // the least width of a pane with the numbers of the lines
+	minNamesWidth   = 63 // the same if the names of the stages stand beside the small node's loop
 	numberWidth     = 5
 )
 
@@ -36,6 +38,14 @@ type codeRow struct {
 	hasMark bool
 	// isPresent is set for the line that a step has just run, or that runs next.
 	isPresent, isFaint bool
+	// stage is the stage of the line, NoStage for none. showsStage is set if its name belongs in this row.
+	stage      view.Stage
+	showsStage bool
+}
+
+// width returns the number of columns for the code of a row that loses shift columns of its indentation.
+func (r codeRow) width(shift int) int {
+	return max(indentation(r.text)-shift, 0) + grid.Width(strings.TrimLeft(r.text, "\t"))
 }
 
 // listing is the content of the pane.
@@ -52,6 +62,8 @@ type listing struct {
 	top int
 	// shift is the number of columns of indentation that no row gets.
 	shift int
+	// A lesson points at markedRows rows from firstMarked on.
+	firstMarked, markedRows int
 }
 
 // alignLeft removes the indentation that all rows have, and as much more as the longest row needs.
@@ -89,17 +101,19 @@ func DrawSource(f *frame.Frame, c grid.Canvas) {
 		drawStack(f, c)
 		return
 	}
+	v := newReadyView(f)
+	v.pane = frame.SourcePane
 	x := markColumn
-	if c.W() >= minNumbersWidth {
+	if v.hasNumbers(c.W()) {
 		x += numberWidth + 1
 	}
-	v := newReadyView(f)
 	l := v.listing(listing{width: c.W() - x - 2, height: c.H() - 1})
-	title := []paint.Piece{paint.In(paint.Title, l.title)}
-	if l.title != l.file && x > markColumn {
-		title = append(title, paint.Label("  "+l.file))
+	v.addStages(&l)
+	if v.showsNames(&l, c) {
+		v.drawNames(c, &l, x)
+		return
 	}
-	body := paint.Heading(c, f.Focus == frame.SourcePane, title, v.otherCode(c.W()-paint.Width(title)-9)...)
+	body := v.drawCodeHeading(c, &l)
 	body = l.drawAround(body, x)
 	item := func(i int) frame.Item {
 		if l.rows[i].number == 0 {
@@ -115,9 +129,84 @@ func DrawSource(f *frame.Frame, c grid.Canvas) {
 	}
 	f.List(body, frame.List{
 		Pane: frame.SourcePane, Len: len(l.rows), Chosen: chosen, Item: item,
-		Near: l.near(body.H()),
-		Draw: func(row grid.Canvas, i int) { l.rows[i].draw(row, x, l.shift) },
+		Near: l.nearMarked(body.H()),
+		Draw: func(row grid.Canvas, i int) {
+			r := l.rows[i]
+			if r.showsStage {
+				row.Right(row.W(), 0, paint.Dim, r.stage.String())
+			}
+			r.draw(row, x, l.shift)
+			f.Locate(row, grid.Rect{X: x, W: row.W() - x, H: 1}, v.stageItem(r.stage))
+		},
 	})
+}
+
+// drawNames draws the stages instead of the loop. A high pane still has the lines of other functions below them.
+func (v *readyView) drawNames(c grid.Canvas, l *listing, x int) {
+	if top := c.H() - l.rowsBelow(); top >= frame.LoopRows+minLaneRows {
+		l.drawBelow(c.Sub(grid.Rect{Y: top, W: c.W(), H: l.rowsBelow()}), x)
+		c = c.Sub(grid.Rect{W: c.W(), H: top})
+	}
+	v.drawStages(c)
+}
+
+// drawCodeHeading draws the title and the keys of the code pane, and returns the canvas below them.
+func (v *readyView) drawCodeHeading(c grid.Canvas, l *listing) grid.Canvas {
+	title := []paint.Piece{paint.In(paint.Title, l.title)}
+	switch {
+	case v.Page == frame.DiskPage: // the pane of the fields is not shown
+		title = v.title(paint.TitleRoom(c.W(), nil))
+	case l.title != l.file && v.hasNumbers(c.W()) && !v.HidesPlaces:
+		title = append(title, paint.Label("  "+l.file))
+	}
+	var keys [][]paint.Piece
+	for _, key := range [][]paint.Piece{v.otherCode(c.W()), v.placesKey(c.W()-len("  V open the call"), title), v.explainKey()} {
+		if key != nil && keys != nil {
+			key = slices.Concat(text("  "), key)
+		}
+		if key != nil {
+			keys = append(keys, key)
+		}
+	}
+	return paint.Heading(c, v.Focus == frame.SourcePane, title, wholeKeys(keys, c.W()-paint.Width(title)-9)...)
+}
+
+// wholeKeys returns the first keys that fit a width.
+func wholeKeys(keys [][]paint.Piece, width int) (all []paint.Piece) {
+	for _, key := range keys {
+		if paint.Width(all)+paint.Width(key) > width {
+			break
+		}
+		all = append(all, key...)
+	}
+	return all
+}
+
+// explainKey names the key that selects a call, nil if one is selected.
+func (v *readyView) explainKey() []paint.Piece {
+	if v.NoKeys || v.Touch || v.Focus != frame.SourcePane || v.RealSource || v.Program != nil || v.hasSelectedLine() {
+		return nil
+	}
+	return []paint.Piece{paint.In(paint.Key, v.Key(act.Down.Name(), "↓")), paint.Label(" " + v.T("explain"))}
+}
+
+// hasNumbers reports whether a pane of that width has the numbers of the lines. In the small node's loop, the names of the
+// stages matter more.
+func (v *readyView) hasNumbers(width int) bool {
+	if v.Program != nil || v.RealSource || v.isOverview() || v.rd != nil && v.rd.Code != nil {
+		return width >= minNumbersWidth
+	}
+	return width >= minNamesWidth
+}
+
+// nearMarked is near, but scrolls as far as the rows that a lesson points at need.
+func (l *listing) nearMarked(height int) int {
+	near := l.near(height)
+	if l.markedRows == 0 {
+		return near
+	}
+	above := height / 3 // a list has a third of its rows above the result
+	return min(max(near, l.firstMarked+l.markedRows-height+above), l.firstMarked+above)
 }
 
 // near returns the row around which a list of this height shows the rows, so that the present or the next line is visible.

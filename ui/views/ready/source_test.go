@@ -22,6 +22,7 @@ var receiving = []string{"cluster seed=1 catchup=0", "settle", "campaign 1", "se
 // pane returns the code pane alone, in w by h cells.
 func pane(f *frame.Frame, w, h int) string {
 	g := grid.New(w, h)
+	f.Focus = frame.NoPane
 	DrawSource(f, g.Canvas())
 	return g.Render(grid.Plain())
 }
@@ -85,7 +86,7 @@ func TestEachStepMarksItsLineOnEveryScreen(t *testing.T) {
 			for _, size := range [][2]int{{80, 24}, {80, 40}, {120, 40}, {200, 60}} {
 				matches(t, draw(f, size[0], size[1]).Render(grid.Plain()), tt.mark+" .*"+regexp.QuoteMeta(tt.call))
 			}
-			matches(t, pane(f, 60, 2), tt.mark+" .*"+regexp.QuoteMeta(tt.call))
+			matches(t, pane(f, 60, minCodeRows), tt.mark+" .*"+regexp.QuoteMeta(tt.call))
 		})
 	}
 }
@@ -193,6 +194,8 @@ func TestNewerRaftSaysWhatDiffers(t *testing.T) {
 	async := slices.Concat([]string{"cluster raft=3.7 async=true"}, elected)
 	for _, more := range []string{"note taken", "step", "step 2", "step 3"} {
 		f := frameOf(t, 1, script(async, more)...)
+		matches(t, pane(f, 45, 12), "lanes of n1")
+		f.RealSource = true
 		matches(t, pane(f, 45, 12), "With AsyncStorageWrites")
 		if marked := regexp.MustCompile(`[✓▶·–✗] +(must|transport|apply|set|save|maybe|node.Advance).*`).FindString(pane(f, 45, 25)); marked != "" {
 			t.Errorf("after %s, a line of the plain loop is marked: %s", more, marked)
@@ -284,7 +287,8 @@ func TestAStartInStagesIsNoReadyAndNoSingleCall(t *testing.T) {
 
 func TestALowPaneKeepsItsRowForThePresentLine(t *testing.T) {
 	f := frameOf(t, 1, script(led, "violate drop-confchange-apply", "put x 1", takeReady)...)
-	matches(t, pane(f, 60, 2), `▶ +must\(wal.Save`)
+	matches(t, pane(f, 60, minCodeRows), `▶ +must\(wal.Save`)
+	matches(t, pane(f, 60, minCodeRows-1), `▶ save-wal`)
 }
 
 func TestWithAsyncTheStagesOfThePlainLoopAreDim(t *testing.T) {

@@ -3,7 +3,6 @@ package ready
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -13,49 +12,48 @@ import (
 	"raftviz/ui/paint"
 )
 
-// DrawLoop draws the stages of the Ready loop and the state of each. If there is room, it
-// explains the chosen stage.
-func DrawLoop(f *frame.Frame, c grid.Canvas) {
-	v := newReadyView(f)
-	if v.node != nil && v.node.Threads != nil {
+// DrawLoop draws the names and the states of a Ready's stages, for a screen that has no room for their code.
+func DrawLoop(f *frame.Frame, c grid.Canvas) { newReadyView(f).drawStages(c) }
+
+// drawStages draws the lanes of a node, or else its stages side by side and without a title. The pane of the fields has one.
+func (v *readyView) drawStages(c grid.Canvas) {
+	if v.hasLanes() {
 		v.drawLanes(c)
 		return
 	}
-	if c.H() < frame.LoopRows && c.W() >= minNotesWidth || c.H() <= 2 {
-		v.drawRow(c)
-		return
+	if v.Focus == v.pane {
+		c.Text(0, 0, paint.AccentStrong, "━▸")
 	}
-	title := []paint.Piece{paint.In(paint.Title, f.T("stages"))}
-	if f.Page == frame.DiskPage || f.Zoom == frame.StagesPane { // the pane of the fields is not shown
-		title = v.title(paint.TitleRoom(c.W(), nil))
-	}
-	body := paint.Heading(c, f.Focus == frame.StagesPane, title, v.placesKey(c.W(), title)...)
 	switch {
-	case v.rd == nil && c.W() < minNotesWidth:
-		v.drawAbout(body, 0, paint.Text)
-		return
-	case v.rd == nil:
-		v.purposes(body)
-		return
-	case c.W() < minNotesWidth:
-		v.names(body)
-		return
+	case v.rd != nil:
+		if rows := height(flow(v.plan(), c.W()-4, glyphWidth)); rows > 1 && rows <= c.H() {
+			v.names(c)
+		} else {
+			v.line(c)
+		}
+		if c.H() > 2 && v.MarksKind(frame.Stage) {
+			v.drawSkipped(c.Row(c.H() - 1))
+		}
+	case len(v.Ready) == 0 && c.H() > 1 && v.node != nil && v.node.Up:
+		v.drawAbout(c, 0, paint.Dim)
+	case v.Focus == v.pane:
+		c.Text(3, 0, paint.Faint, v.T("stages"))
 	}
-	// The explanation keeps its place, although the list can be shorter.
-	rows := min(frame.LoopRows-1, max(body.H()-2, 7))
-	if body.H() >= 2*frame.LoopRows {
-		rows += 2 // for long notes
+}
+
+// drawSkipped draws the stages that the Ready skips, because a lesson may point at them.
+func (v *readyView) drawSkipped(c grid.Canvas) {
+	x := c.Text(3, 0, looks[skipped].mark, looks[skipped].glyph+" ")
+	for _, s := range view.Stages() {
+		if v.hasStage(s) && v.state(s) == skipped {
+			x = v.name(c, x, 0, s) + 1
+		}
 	}
-	if body.H() >= minGapsHeight {
-		rows = max(rows, min(v.listHeight(body.W()), body.H()))
-	}
-	v.list(body.Sub(grid.Rect{W: body.W(), H: rows}))
-	v.explain(body.Sub(grid.Rect{Y: rows, W: body.W(), H: body.H() - rows}))
 }
 
 // placesKey names the key that shows where the entries are, beside a title. It returns nil if they are visible.
 func (v *readyView) placesKey(width int, title []paint.Piece) []paint.Piece {
-	if !v.HidesPlaces || v.NoKeys || v.Focus != frame.StagesPane {
+	if !v.HidesPlaces || v.NoKeys || v.Focus != v.pane {
 		return nil
 	}
 	key := paint.In(paint.Key, v.Key(act.Zoom.Name(), "z"))
@@ -65,32 +63,7 @@ func (v *readyView) placesKey(width int, title []paint.Piece) []paint.Piece {
 	return paint.Beside(width, title, key, paint.Label(" unstable"))
 }
 
-// minNotesWidth is the least width of a pane with a note beside each stage.
-const minNotesWidth = 48
-
-// drawRow draws the stages in one row without a title. The pane of the fields has one.
-func (v *readyView) drawRow(c grid.Canvas) {
-	if v.Focus == frame.StagesPane {
-		c.Text(0, 0, paint.AccentStrong, "━▸")
-	}
-	switch {
-	case v.rd != nil:
-		if places := flow(v.plan(), c.W()-4, glyphWidth); height(places) > 1 && height(places) <= c.H() {
-			v.names(c)
-			return
-		}
-		v.line(c)
-		if c.H() > 2 {
-			v.explain(c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1}))
-		}
-	case len(v.Ready) == 0 && c.H() > 1 && v.node != nil && v.node.Up:
-		v.drawAbout(c, 0, paint.Dim)
-	case v.Focus == frame.StagesPane:
-		c.Text(3, 0, paint.Faint, v.T("stages"))
-	}
-}
-
-// names draws the stages of the plan side by side in a narrow pane, and explains the chosen one below them.
+// names draws the stages of the plan side by side in several rows.
 func (v *readyView) names(c grid.Canvas) {
 	places := flow(v.plan(), c.W()-3, glyphWidth)
 	for i, p := range places {
@@ -98,82 +71,8 @@ func (v *readyView) names(c grid.Canvas) {
 		v.name(c, c.Text(3+p.x, p.y, l.mark, l.glyph+" "), p.y, p.Stage)
 	}
 	if plan := v.plan(); len(plan) > 0 {
-		v.Ends[frame.StagesPane] = [2]frame.Item{v.stageItem(plan[0]), v.stageItem(plan[len(plan)-1])}
+		v.Ends[v.pane] = [2]frame.Item{v.stageItem(plan[0]), v.stageItem(plan[len(plan)-1])}
 	}
-	rows := max(height(places), 1)
-	v.explain(c.Sub(grid.Rect{Y: rows, W: c.W() + 1, H: c.H() - rows}))
-}
-
-// noteColumn is the column in which the notes of the stages begin.
-const noteColumn = 3 + len("- trigger-snapshot") + 2
-
-// purposes draws what each stage is for.
-func (v *readyView) purposes(c grid.Canvas) {
-	y, width := 0, c.W()-noteColumn-1
-	for _, s := range v.stages() {
-		c.Text(5, y, paint.Dim, s.String())
-		purpose := v.Say(purposes[s])
-		if !v.loop().Has(s) && !s.Responds() {
-			purpose = v.F("skipped: %s", v.whySkipped(s))
-		}
-		lines := grid.Wrap(purpose, width)
-		if c.H() < 2*frame.LoopRows {
-			lines = []string{grid.Clip(purpose, width)}
-		}
-		for _, line := range lines {
-			c.Text(noteColumn, y, paint.Faint, line)
-			y++
-		}
-	}
-}
-
-// list draws each stage of the Ready with a note. The skipped stages are together below them.
-func (v *readyView) list(c grid.Canvas) {
-	width := c.W() - noteColumn - 1
-	skips := v.skipped(width)
-	spare, y := c.H()-len(v.plan())-height(skips), 0 // spare is the number of rows for long notes
-	for at, s := range v.plan() {
-		l, note := looks[v.stateAt(at)], v.note(at)
-		lines := grid.Wrap(note, width)
-		if len(lines)-1 > spare {
-			lines = []string{grid.Clip(note, width)}
-		}
-		row := c.Row(y)
-		paint.Write(row, 3, 0, noteColumn, paint.In(l.mark, l.glyph+" "), paint.In(l.name, s.String()))
-		for i, line := range lines {
-			c.Text(noteColumn, y+i, l.note, line)
-		}
-		v.Hit(frame.StagesPane, row, grid.Rect{W: row.W(), H: 1}, v.stageItem(s))
-		if v.Cursors[frame.StagesPane] == v.stageItem(s) {
-			v.Mark(frame.StagesPane, row)
-		}
-		spare -= len(lines) - 1
-		y += len(lines)
-	}
-	for i, n := range skips {
-		if i == 0 {
-			l := looks[skipped]
-			c.Text(3, y, l.mark, l.glyph+" "+v.Say(l.word))
-		}
-		v.name(c, noteColumn+n.x, y+n.y, n.Stage)
-	}
-	all := slices.Clone(v.plan())
-	for _, n := range skips {
-		all = append(all, n.Stage)
-	}
-	if len(all) > 0 {
-		v.Ends[frame.StagesPane] = [2]frame.Item{v.stageItem(all[0]), v.stageItem(all[len(all)-1])}
-	}
-}
-
-// listHeight returns the number of rows in which list draws all notes whole, in a pane of that width.
-func (v *readyView) listHeight(paneWidth int) int {
-	width := paneWidth - noteColumn - 1
-	rows := height(v.skipped(width))
-	for at := range v.plan() {
-		rows += len(grid.Wrap(v.note(at), width))
-	}
-	return rows
 }
 
 // place is the place of a stage's name among other names.
@@ -208,21 +107,13 @@ func height(places []place) int {
 	return places[len(places)-1].y + 1
 }
 
-// skipped returns the skipped stages, side by side in rows of the given width.
-func (v *readyView) skipped(width int) []place {
-	if v.rd.IsStart() || v.inLanes() {
-		return nil
-	}
-	return flow(slices.DeleteFunc(slices.Clone(view.Stages()), func(s view.Stage) bool { return v.state(s) != skipped }), width, 0)
-}
-
 // name draws the name of a stage that can be selected, and returns the column after it.
 func (v *readyView) name(c grid.Canvas, x, y int, s view.Stage) int {
 	name, item := s.String(), v.stageItem(s)
 	area := grid.Rect{X: x, Y: y, W: len(name), H: 1}
 	c.Text(x, y, looks[v.state(s)].name, name)
-	v.Hit(frame.StagesPane, c, area, item)
-	if v.Focus == frame.StagesPane && v.Cursors[frame.StagesPane] == item {
+	v.Hit(v.pane, c, area, item)
+	if v.Focus == v.pane && v.Cursors[v.pane] == item {
 		c.Sub(area).Select()
 	}
 	return x + len(name)
@@ -233,25 +124,26 @@ func (v *readyView) stageItem(s view.Stage) frame.Item {
 	return frame.Item{Kind: frame.Stage, Node: v.ReadyNode(), Step: v.At, Number: uint64(s)}
 }
 
-// chosen returns the stage to explain: the selected one, or the current one if none is
-// selected.
+// chosen returns the stage whose code is shown: the one that the user has selected by its name or opened, or else the
+// current one.
 func (v *readyView) chosen() view.Stage {
-	cursor := v.Cursors[frame.StagesPane]
-	s := view.Stage(cursor.Number)
-	isShown := v.rd != nil && (!v.inLanes() || slices.Contains(v.plan(), s)) // the lanes have no skipped stages
-	if isShown && cursor == v.stageItem(s) {
+	item := v.Cursors[frame.StagesPane]
+	if item.Kind == frame.Code && !v.RealSource {
+		return v.current()
+	}
+	if s := v.stageOfItem(item); s != view.NoStage && v.hasStage(s) {
 		return s
 	}
 	return v.current()
 }
 
-// stages returns all stages in the order in which the node runs them. Those that its loop does not
-// have come last.
-func (v *readyView) stages() []view.Stage {
-	if v.Settings.Async {
-		return v.stagesOfLanes()
+// hasStage reports whether a stage belongs to the shown Ready. The lanes and a start have no skipped stages.
+func (v *readyView) hasStage(s view.Stage) bool {
+	if v.rd == nil {
+		return false
 	}
-	return withMissing(v.loop())
+	canSkip := !v.inLanes() && !v.rd.IsStart() && !s.InStart()
+	return canSkip || slices.Contains(v.plan(), s)
 }
 
 // withMissing returns the stages of a loop, and then those that it lacks.
@@ -268,7 +160,7 @@ func withMissing(loop view.Loop) []view.Stage {
 // progress returns the progress of the Ready, for the title: "stage 2 of 5".
 func (v *readyView) progress() []paint.Piece {
 	switch {
-	case v.rd == nil || v.rd.Foreign, v.InProgress() && v.isOverview() && v.ShowsStages:
+	case v.rd == nil || v.rd.Foreign, v.InProgress() && v.ShowsStages && (v.isOverview() || v.rd.Code == nil): // a user's line can call several
 		return nil
 	case v.InProgress():
 		at := len(v.plan()) - len(v.node.StagesLeftOf(v.rd)) + 1
@@ -288,49 +180,20 @@ type look struct {
 	glyph string
 	// word is for the states in which a stage does not run to its end.
 	word say.Word
-	// mark is the style of the glyph, name that of the stage's name, and note that of the
-	// text beside it.
-	mark, name, note grid.Style
+	// mark is the style of the glyph, and name that of the stage's name.
+	mark, name grid.Style
 }
 
 var looks = [...]look{
-	skipped:  {"–", "skipped", paint.Faint, paint.Faint, paint.Faint},
-	done:     {"✓", "", paint.Good, paint.Text, paint.Text},
-	next:     {"▶", "", paint.AccentStrong, paint.AccentStrong, paint.Strong},
-	toCome:   {"·", "", paint.Dim, paint.Dim, paint.Dim},
-	lost:     {"✗", "did not run", paint.Bad, paint.Dim, paint.Dim},
-	needless: {"–", "did not run", paint.Dim, paint.Dim, paint.Dim},
-	failed:   {"✗", "failed", paint.Bad, paint.Bad, paint.Warn},
+	skipped:  {"–", "skipped", paint.Faint, paint.Faint},
+	done:     {"✓", "", paint.Good, paint.Text},
+	next:     {"▶", "", paint.AccentStrong, paint.AccentStrong},
+	toCome:   {"·", "", paint.Dim, paint.Dim},
+	lost:     {"✗", "did not run", paint.Bad, paint.Dim},
+	needless: {"–", "did not run", paint.Dim, paint.Dim},
+	failed:   {"✗", "failed", paint.Bad, paint.Bad},
 	blocked:  {glyph: "╌", mark: paint.Warn}, // as the track of a client that waits
 	breached: {glyph: "!", mark: paint.Warn},
-}
-
-// note returns in a few words what a stage of the plan did or will do, or why it did not run.
-func (v *readyView) note(at int) string {
-	s := v.plan()[at]
-	switch v.stateAt(at) {
-	case lost, needless:
-		return v.F("not run: the node %s", v.whyDown())
-	case failed:
-		return v.F("failed: %s", eventOf(v.ran[s], view.Stopped).Reason)
-	case done:
-		if step := v.stepAt(at); step != nil { // the first event says what the stage did
-			note, lost := strings.TrimPrefix(v.Say(step.Events[0]), v.Node(v.node.ID)+" "), 0
-			for _, e := range step.Events {
-				if e.Kind == view.Lost {
-					lost++
-				}
-			}
-			if lost > 0 {
-				note += v.F("; %d lost", lost)
-			}
-			if e := &step.Events[0]; e.Kind == view.AppendedStorage && e.Count == 0 {
-				note += v.T("; the lab adds this call")
-			}
-			return note
-		}
-	}
-	return v.Say(purposes[s])
 }
 
 // line draws the stages of the plan in one row. If they do not fit, "…" replaces the first

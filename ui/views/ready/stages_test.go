@@ -1,6 +1,7 @@
 package ready
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -8,8 +9,6 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
-	"raftviz/ui/inspect"
-	"raftviz/ui/internal/nodecode"
 )
 
 // TestSkippedStagesHaveAReason has Readies whose plan does not have some of the stages.
@@ -113,61 +112,76 @@ func TestEveryStageIsExplained(t *testing.T) {
 	}
 }
 
-// TestSelectedStageIsExplained selects each stage. The view explains it and shows its code
-// until the next step.
-func TestSelectedStageIsExplained(t *testing.T) {
-	f := frameOf(t, 1, script(committing, "stage 1")...)
-	draw(f, 120, 40)
-	items := frametest.Items(f, frame.Stage)
-	if len(items) != len(view.Stages()) {
-		t.Fatalf("%d stages can be selected, want %d", len(items), len(view.Stages()))
+// selectLine selects the line of the code pane that has a text.
+func selectLine(t *testing.T, f *frame.Frame, text string) {
+	t.Helper()
+	rows := strings.Split(draw(f, 120, 60).Render(grid.Plain()), "\n")
+	for _, a := range f.HitAreas {
+		if a.Item.Kind == frame.Code && !a.Rect.Empty() && strings.Contains(rows[a.Rect.Y], text) {
+			f.Focus, f.Cursors[frame.SourcePane] = frame.SourcePane, a.Item
+			return
+		}
 	}
-	for _, item := range items {
-		f.Cursors[frame.StagesPane] = item
-		s := view.Stage(item.Number)
-		v := newReadyView(f)
-		text := draw(f, 120, 40).Render(grid.Plain())
-		line := strings.TrimSpace(nodecode.Find().Stages[s].Text())
-		if v.chosen() != s || !strings.Contains(text, line) || !strings.Contains(presentLine(f), line) && s != view.AppendStorage {
-			t.Errorf("%v is selected, but not shown:\n%s", s, text)
+	t.Fatalf("no line has %q:\n%s", text, strings.Join(rows, "\n"))
+}
+
+func TestTheCaptionExplainsTheSelectedCallUntilTheNextStep(t *testing.T) {
+	f := frameOf(t, 1, script(committing, "stage 1")...)
+	if got := Caption(f); got != "" {
+		t.Errorf("no call is selected, but the caption is %q", got)
+	}
+	for line, want := range map[string]string{
+		"saveSnapshot(":  "The stage save-snapshot is skipped: no Snapshot in this Ready.",
+		"wal.Save(":      fmt.Sprintf("save-wal · Step %d: n1 saved", f.At),
+		"setHardState(":  "append-storage · This stage adds HardState to MemoryStorage",
+		"storage.Append": "append-storage · This stage adds HardState to MemoryStorage",
+		"transport.Send": "send · This stage gives these messages to the network",
+		"maybeSnapshot":  "a snapshot needs 21 applied entries",
+		"node.Advance":   "advance · This stage calls RawNode.Advance",
+	} {
+		selectLine(t, f, line)
+		if got := Caption(f); !strings.Contains(got, want) || !strings.Contains(got, "A crash now would lose") {
+			t.Errorf("the caption of %s is %q, want %q and what a crash loses", line, got, want)
 		}
 	}
 	f.At--
 	frametest.Select(f, 1)
-	if v := newReadyView(f); v.chosen() != view.SaveWAL {
-		t.Errorf("at another step %v is explained, want %v", v.chosen(), view.SaveWAL)
+	if got := Caption(f); got != "" {
+		t.Errorf("at another step, the caption is %q", got)
 	}
 }
 
-// TestEverythingCanBeSelected counts the items of a Ready with two entries and four messages.
-func TestEverythingCanBeSelected(t *testing.T) {
+func TestCallsAreExplainedWhileAReadyWaits(t *testing.T) {
+	f := frameOf(t, 1, script(led, "put x 1")...)
+	for line, want := range map[string]string{
+		"node.Ready()":   "s calls RawNode.Ready.",
+		"transport.Send": "The stage send is there to send the Messages to other nodes.",
+	} {
+		if selectLine(t, f, line); !strings.HasPrefix(Caption(f), want) {
+			t.Errorf("the caption of %s is %q, want %q", line, Caption(f), want)
+		}
+	}
+}
+
+// fieldItem returns a field of n1's Ready.
+func fieldItem(part view.ReadyPart) frame.Item {
+	return frame.Item{Kind: frame.ReadyField, Node: 1, Name: string(part)}
+}
+
+// The Ready has two entries and four messages.
+func TestOnlyTheSelectedFieldListsItsItems(t *testing.T) {
 	f := frameOf(t, 1, script(led, "put x 1", "put y 2", takeReady)...)
-	draw(f, 200, 60)
-	for kind, want := range map[frame.Kind]int{frame.Entry: 2, frame.Message: 4, frame.ReadyField: 8} {
-		if got := len(frametest.Items(f, kind)); got != want {
-			t.Errorf("%d items of kind %d can be selected, want %d", got, kind, want)
-		}
-	}
-	taken := f.Ready[0].View.Step
-	for _, m := range frametest.Items(f, frame.Message) {
-		if m.Step != taken {
-			t.Errorf("message %d belongs to step %d, but the Ready to step %d", m.Number, m.Step, taken)
-		}
-	}
-}
-
-// TestEverythingCanBeInspected opens the description of each item that can be selected.
-// Some of the messages are not sent yet.
-func TestEverythingCanBeInspected(t *testing.T) {
-	for _, lines := range [][]string{script(led, "put x 1", "put y 2", takeReady), script(committing, "ready 1")} {
-		f := frameOf(t, 1, lines...)
+	f.Focus = frame.FieldsPane
+	for part, want := range map[view.ReadyPart][3]int{view.PartHardState: {8, 0, 0}, view.PartEntries: {8, 2, 0}, view.PartMessages: {8, 0, 4}} {
+		f.Cursors[frame.FieldsPane] = fieldItem(part)
 		draw(f, 200, 60)
-		for _, s := range frametest.Some(t, f.HitAreas) {
-			if s.Item.Kind == frame.Code {
-				continue
-			}
-			if d := inspect.Describe(f, s.Item); d == nil || d.Term == "" {
-				t.Errorf("%+v is described as %+v", s.Item, d)
+		messages := frametest.Items(f, frame.Message)
+		if got := [3]int{len(frametest.Items(f, frame.ReadyField)), len(frametest.Items(f, frame.Entry)), len(messages)}; got != want {
+			t.Errorf("with %s selected, the fields, entries and messages are %v, want %v", part, got, want)
+		}
+		for _, m := range messages {
+			if taken := f.Ready[0].View.Step; m.Step != taken {
+				t.Errorf("message %d belongs to step %d, but the Ready to step %d", m.Number, m.Step, taken)
 			}
 		}
 	}

@@ -16,7 +16,7 @@ import (
 )
 
 // Draw draws the five parts of the Ready, each in its own row and on its way to its destination. Below them are the
-// other fields, and a row for each entry and message.
+// other fields. The selected field has a row for each of its entries and messages.
 func Draw(f *frame.Frame, c grid.Canvas) {
 	v := newReadyView(f)
 	body, right := c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1}), v.progress()
@@ -203,13 +203,10 @@ type row struct {
 	continues bool
 }
 
-// table draws the rows, and returns the number of those below the visible ones. The cluster view counts only the
+// table draws the rows, and returns the number of those below the visible ones. Without the focus, it counts only the
 // fields that are set.
 func (v *readyView) table(c grid.Canvas) (hidden int) {
 	rows := v.rows()
-	for _, r := range rows {
-		v.labelWidth = max(v.labelWidth, len(r.label()))
-	}
 	rows = v.spaced(v.fitted(v.wrapped(rows, c), c), c)
 	cursor := v.Cursors[frame.FieldsPane]
 	cursor.Node = v.ReadyNode() // a selected field stays selected when another node acts
@@ -220,7 +217,7 @@ func (v *readyView) table(c grid.Canvas) (hidden int) {
 		Draw:   func(c grid.Canvas, i int) { v.drawTableRow(c, rows[i]) },
 	})
 	below := rows[min(top+c.H(), len(rows)):]
-	if v.Page == frame.ReadyPage && v.node.Up {
+	if v.Focus == frame.FieldsPane && v.node.Up {
 		return len(below)
 	}
 	return countSet(below) // the title needs the room
@@ -237,10 +234,10 @@ func (v *readyView) drawTableRow(c grid.Canvas, r row) {
 	}
 }
 
-// rows returns the five parts, the other fields that have a value, the messages and entries, and the empty fields. The
+// rows returns the five parts, the other fields that have a value, and the empty fields. The
 // overview has only the parts and the fields that are set, until the user or a lesson points at a field.
 func (v *readyView) rows() []row {
-	var rows, items, empty []row
+	var rows, empty []row
 	fields := v.fields()
 	hasAllFields := !v.isOverview() || v.Focus == frame.FieldsPane || v.MarksKind(frame.ReadyField)
 	for i := range fields {
@@ -252,13 +249,35 @@ func (v *readyView) rows() []row {
 		default:
 			empty = append(empty, r)
 		}
-		if !v.isOverview() {
-			for k := range len(d.entries) + len(d.messages) + len(d.threads) {
-				items = append(items, row{field: d, item: k})
-			}
+		if items := d.items(); v.opens(d, items) {
+			rows = append(rows, items...)
 		}
 	}
-	return slices.Concat(rows, items, empty)
+	return slices.Concat(rows, empty)
+}
+
+// items returns a row for each entry and message of a field.
+func (d *field) items() []row {
+	rows := make([]row, len(d.entries)+len(d.messages)+len(d.threads))
+	for k := range rows {
+		rows[k] = row{field: d, item: k}
+	}
+	return rows
+}
+
+// opens reports whether the entries and messages of a field stand below it: while the field or one of them is selected, if
+// a lesson points at their kind, and in the zoomed pane.
+func (v *readyView) opens(d *field, items []row) bool {
+	switch {
+	case v.isOverview():
+		return false
+	case v.Zoom == frame.FieldsPane, d.entries != nil && v.MarksKind(frame.Entry), d.messages != nil && v.MarksKind(frame.Message):
+		return true
+	}
+	cursor := v.Cursors[frame.FieldsPane]
+	cursor.Node = v.ReadyNode()
+	isSelected := func(r row) bool { return v.item(r) == cursor }
+	return v.Focus == frame.FieldsPane && (isSelected(row{field: d, item: -1}) || slices.ContainsFunc(items, isSelected))
 }
 
 // wrapped gives the spare rows of a canvas to the fields, entries and messages that are too long for one row.
@@ -274,9 +293,9 @@ func (v *readyView) wrapped(rows []row, c grid.Canvas) []row {
 // lines breaks the content of a row into lines for a pane of that width. One of the five parts leaves room for its arrow,
 // and takes its short form before it takes a second line.
 func (v *readyView) lines(r row, width int) [][]paint.Piece {
-	from := v.contentColumn(width, r.label())
+	from := v.contentColumn(width, string(r.name))
 	if r.item >= 0 {
-		return paint.Lines(width-1-from, v.content(r)...)
+		return paint.Lines(width-1-from-itemIndent, v.content(r)...)
 	}
 	value, room := r.value, v.valueRoom(r.field, width)
 	if v.knownRoute(r.field) != nil && r.short != nil && paint.Width(value) > room {
@@ -333,24 +352,22 @@ func (r row) isLocal() bool {
 	return r.item >= len(r.messages) || r.name == view.PartResponses && r.messages[r.item].To == r.messages[r.item].From
 }
 
-// label returns the place of an entry or a message in its field: "Messages[0]". For a field, it returns its name.
-func (r row) label() string {
-	if r.item < 0 {
-		return string(r.name)
-	}
-	return fmt.Sprintf("%s[%d]", r.name, r.item)
-}
+// itemIndent is the room for the dash before an entry or a message.
+const itemIndent = 2
 
 // drawItem draws the row of an entry or a message, or a further row of a field.
 func (v *readyView) drawItem(c grid.Canvas, r row) {
-	label, line := r.label(), r.line
-	if !r.continues {
-		c.Text(3, 0, paint.Faint, label)
+	x, line := v.contentColumn(c.W(), string(r.name)), r.line
+	if r.item >= 0 {
+		if !r.continues {
+			c.Text(x, 0, paint.Faint, "·")
+		}
+		x += itemIndent
 	}
 	if line == nil {
 		line = v.content(r)
 	}
-	paint.Write(c, v.contentColumn(c.W(), label), 0, c.W()-1, line...)
+	paint.Write(c, x, 0, c.W()-1, line...)
 }
 
 // content describes the entry or message of a row.

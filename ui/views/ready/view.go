@@ -23,12 +23,12 @@ type readyView struct {
 	// ran has the step that ran each stage, nil if the stage did not run or its step is not
 	// known.
 	ran [view.ReportApplied + 1]*view.Step
-	// labelWidth is the width of the longest label in the table of the fields.
-	labelWidth int
+	// pane is the pane in which the stages are drawn.
+	pane frame.Pane
 }
 
 func newReadyView(f *frame.Frame) *readyView {
-	v := &readyView{Frame: f, rd: f.ShownReady(), node: f.ReadyOwner()}
+	v := &readyView{Frame: f, rd: f.ShownReady(), node: f.ReadyOwner(), pane: frame.StagesPane}
 	if v.showsWaiting() {
 		v.rd = nil
 	}
