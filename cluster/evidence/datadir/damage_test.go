@@ -202,6 +202,30 @@ func TestReadsWhileAMemberWrites(t *testing.T) {
 	}
 }
 
+// The bytes that were read lack a record, and have the later ones. Only the file tells a writer from damage.
+func TestARecordThatIsWrittenDuringTheReadIsNoDamage(t *testing.T) {
+	t.Parallel()
+	dir := copyAlpha(t)
+	s := segment{path: filepath.Join(dir, "member", "wal", walName)}
+	whole, err := os.ReadFile(s.path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	records := read(t, Options{}, dir).Data.Records
+	seen := bytes.Clone(whole)
+	clear(seen[records[3].Offset:records[4].Offset])
+	for want, file := range map[string][]byte{"This is normal if the member was running": whole, "A record is damaged": seen} {
+		if err := os.WriteFile(s.path, file, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		w := walReader{reader: &reader{Content: Content{Data: &evidence.Data{Names: view.Names{}}}}, parts: []*part{{}}}
+		w.content(s, seen, true)
+		if got := problems(&w.Content, dir); !strings.Contains(got, want) {
+			t.Errorf("the problems lack %q:\n%s", want, got)
+		}
+	}
+}
+
 func TestOlderEntriesAreReplaced(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "raftexample-2")

@@ -15,6 +15,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
+	"go.etcd.io/etcd/server/v3/wal/walpb"
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/evidence"
@@ -128,6 +129,11 @@ func (w *walReader) segment(s segment, last bool) bool {
 		return false
 	}
 	w.buffer = data
+	return w.content(s, data, last)
+}
+
+// content is like segment, for the bytes that were read from the file.
+func (w *walReader) content(s segment, data []byte, last bool) bool {
 	used, decoded := w.read(data, w.file(s.path, int64(len(data))))
 	if !decoded {
 		w.unusable(s.path, int64(used), say.New("A record cannot be decoded. The records from here on are not shown."))
@@ -140,7 +146,7 @@ func (w *walReader) segment(s segment, last bool) bool {
 		return last
 	case rest == 0:
 		return true
-	case last && disk.Torn(data, used, w.sum):
+	case last && (disk.Torn(data, used, w.sum) || w.isWholeNow(s, used)):
 		w.problem(s.path, int64(used), say.New("The last record is incomplete (%d bytes). This is normal if the member was running or was killed. A restart removes the record.", rest))
 		return true
 	case used == 0:
@@ -149,6 +155,17 @@ func (w *walReader) segment(s segment, last bool) bool {
 		w.unusable(s.path, int64(used), say.New("A record is damaged. The member cannot start from these files. The entries from here on are not shown."))
 	}
 	return false
+}
+
+// isWholeNow reads a file again, and reports whether it now has a valid record at an offset. Reading a file is not
+// atomic: it can miss a record that a running member is writing, and still see later ones.
+func (w *walReader) isWholeNow(s segment, offset int) bool {
+	data, err := disk.ReadFile(s.path, nil)
+	if err != nil || len(data) < offset {
+		return false
+	}
+	used, _ := disk.EachRecord(data[offset:], w.sum, func(*walpb.Record, int) {})
+	return used > 0
 }
 
 // read reads the records of a file. It reads several parts at the same time. used is the offset of the first record
