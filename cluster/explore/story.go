@@ -20,6 +20,7 @@ func (r *replay) story() say.Sayer {
 			all.note(r.before(i), s, &s.Events[j])
 		}
 	}
+	all = slices.DeleteFunc(all, r.wasDecidedBefore)
 	var l say.Lines
 	if len(all) > maxPassages {
 		all = all[len(all)-maxPassages:]
@@ -35,6 +36,16 @@ func (r *replay) story() say.Sayer {
 		d.tell(&l)
 	}
 	return &l
+}
+
+// wasDecidedBefore reports whether a passage has only late answers in an election that was won before the question.
+func (r *replay) wasDecidedBefore(p passage) bool {
+	el, isElection := p.(*election)
+	if !isElection {
+		return false
+	}
+	n := r.from.Node(el.candidate)
+	return n != nil && n.Role == view.Leader && n.Term == el.term
 }
 
 // passage is an *election or an *overwrite.

@@ -61,6 +61,7 @@ func TestAYesNamesItsDetours(t *testing.T) {
 		{"another value", lostPut, `can node(2).kv.y == "2"`, "put y 2", forbid},
 		{"a put that can still commit", cutPut + "; heal", `can node(2).kv.y == "1"`, "yes", "put y"},
 		{"a put that the question does not name", led + "; put x 1; settle", "can node(1).last == 6 && term == 2", "put x 1", forbid},
+		{"a late vote for a leader", led + "; campaign 2; ready 2; deliver 2->3; ready 3; deliver 3->2; put x 1 via 1", `can node(3).kv.x == "1"`, "n1 wins", "n2 asks"},
 		{"violation", "violate vote-for-any-log", "can len(violations) > 0", "Raft would reject it", forbid},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
