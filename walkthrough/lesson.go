@@ -35,6 +35,8 @@ type Lesson struct {
 	sharedAs string
 	// numbered gives Reached.Answers its meaning.
 	numbered numberedOptions
+	// retired is the lesson's entry in retiredNumbers.
+	retired []int
 	// Withholds keeps the solutions of the tasks, and searches for them, from the students of raftviz serve.
 	Withholds bool
 }

@@ -57,6 +57,7 @@ func readOwn(file string) *Lesson {
 	if err != nil {
 		panic(err) // a test reads all lessons
 	}
-	l.own, l.numbered = true, ownNumbered()[l.Name]
+	l.own, l.numbered, l.retired = true, ownNumbered()[l.Name], retiredNumbers[l.Name]
+	l.shuffle(orderSeed) // the order depends on the stored numbers
 	return l
 }

@@ -21,7 +21,7 @@ type Progress struct {
 	// path is the path of the file, "" for none.
 	path string
 	mu   sync.Mutex
-	// Lessons has the progress by Lesson.Key.
+	// Lessons has the progress by Lesson.Key. Its steps have their stored numbers: see Lesson.StoredNumber.
 	Lessons map[string]Reached `toml:"lessons"`
 	// unsaved has the keys that Set has changed since the last Save.
 	unsaved map[string]bool
@@ -46,6 +46,20 @@ type Reached struct {
 	Answers map[string]int `toml:"answers,omitempty"`
 	// Solved has the fewest moves with which the user has solved each task, by the number of the step, from 0.
 	Solved map[string]int `toml:"solved,omitempty"`
+	// Seen has the steps, from 0, whose result the user has seen. It is nil in the files of releases up to 1a549184.
+	// Progress.Of then fills it with the steps that the user has passed.
+	Seen []int `toml:"seen,omitempty"`
+}
+
+// passedSteps returns the steps before the position in a lesson, and all steps of a finished one.
+func (r Reached) passedSteps(l *Lesson) []int {
+	steps := []int{}
+	for step := range l.Steps {
+		if r.Finished || step < r.Step || step == r.Step && r.Done {
+			steps = append(steps, step)
+		}
+	}
+	return steps
 }
 
 // Moves returns the fewest moves with which the user has solved the task of a step, 0 if they have not solved it.
@@ -129,9 +143,13 @@ func (p *Progress) Of(l *Lesson) Reached {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	r := p.Lessons[l.Key()]
-	r.Step = min(max(r.Step, 0), len(l.Steps)-1)
 	if r.Chosen == nil && len(r.Answers) > 0 {
 		r.Chosen = l.numbered.chosen(r.Answers)
+	}
+	r = r.renumbered(l.StepOfNumber)
+	r.Step = min(max(r.Step, 0), len(l.Steps)-1)
+	if r.Seen == nil {
+		r.Seen = r.passedSteps(l)
 	}
 	return r
 }
@@ -160,7 +178,10 @@ func (p *Progress) Current(c *Course) (current *Lesson, begun bool) {
 func (p *Progress) Set(l *Lesson, r Reached) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	before := p.Lessons[l.Key()]
+	before, r := p.Lessons[l.Key()], l.stored(r)
+	if r.Seen == nil {
+		r.Seen = before.Seen
+	}
 	if r.Answers == nil {
 		r.Answers = before.Answers
 	}
@@ -203,6 +224,9 @@ func (r Reached) update(table map[string]any) {
 	}
 	if len(r.Solved) > 0 {
 		table["solved"] = r.Solved
+	}
+	if r.Seen != nil {
+		table["seen"] = r.Seen
 	}
 	delete(table, "chosen")
 	// Beside Answers, an empty table says that the user has started again.

@@ -19,7 +19,7 @@ func TestSavedProgressIsReadAgain(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := Reached{Step: 1, Done: true, Chosen: map[string]string{"0": "leader == 1"}, Right: 1}
+	want := Reached{Step: 1, Done: true, Chosen: map[string]string{"0": "leader == 1"}, Right: 1, Seen: []int{1}}
 	p.Set(ownLesson, want)
 	p.Set(otherLesson, Reached{Step: 1, Finished: true})
 	if err := p.Save(); err != nil {

@@ -109,7 +109,7 @@ func (l *Lesson) shuffle(seed int) {
 			continue
 		}
 		random := func(o Option) []byte {
-			sum := sha256.Sum256(fmt.Append(nil, seed, cmp.Or(l.sharedAs, l.Name), i, o.Right))
+			sum := sha256.Sum256(fmt.Append(nil, seed, cmp.Or(l.sharedAs, l.Name), l.StoredNumber(i), o.Right))
 			return sum[:]
 		}
 		slices.SortFunc(s.Question.Options, func(a, b Option) int { return bytes.Compare(random(a), random(b)) })

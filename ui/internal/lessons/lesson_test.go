@@ -331,8 +331,10 @@ func TestTheReaderGoesToAStepOfTheMenu(t *testing.T) {
 	s.Press("L", "up", "up", "enter")
 	s.at(1, false)
 	s.Press("L")
-	s.Shows("✓  1  Who leads")
-	s.Press("down", "down", "enter")
+	s.Lacks("✓  1  Who leads", "✓  2")
+	s.Press("L", " ", " ", "L")
+	s.Shows("✓  1  Who leads", "✓  2")
+	s.Press("down", "enter")
 	s.at(3, false)
 }
 

@@ -39,7 +39,8 @@ func (r *reader) Place(*screen.Model) (string, link.Link) {
 
 // linkToLesson returns the link to the reader's position.
 func linkToLesson(w *walk.Walk) (link.Link, error) {
-	l := link.Link{Step: min(w.Step+1, len(w.Lesson.Steps)), Ran: w.Ran || w.Current() == nil}
+	step := min(w.Step, len(w.Lesson.Steps)-1)
+	l := link.Link{Step: w.Lesson.StoredNumber(step) + 1, Ran: w.Ran || w.Current() == nil}
 	if walk.IsOfCourse(w.Lesson) {
 		l.Lesson = w.Lesson.Name
 		return l, nil
@@ -101,11 +102,12 @@ func checksOf(t *walkthrough.Task) (lines []script.Line) {
 
 // showLinkedStep opens a lesson at the step that a link names.
 func showLinkedStep(m *screen.Model, w Walk, l link.Link) error {
-	switch {
-	case l.Step == 0 || l.Step > len(w.Lesson.Steps):
-		return say.Errorf("the lesson has the steps 1 to %d", len(w.Lesson.Steps))
-	case l.Step != link.NoStep:
-		w.linked = &walk.Position{Step: l.Step - 1, Ran: l.Ran || len(w.Lesson.Steps[l.Step-1].Lines) == 0}
+	switch step, isSame := w.Lesson.StepOfNumber(l.Step - 1); {
+	case l.Step == link.NoStep:
+	case step < 0 || step >= len(w.Lesson.Steps):
+		return say.Errorf("the lesson has the steps 1 to %d", w.Lesson.StoredNumber(len(w.Lesson.Steps)-1)+1)
+	default:
+		w.linked = &walk.Position{Step: step, Ran: l.Ran && isSame || len(w.Lesson.Steps[step].Lines) == 0}
 	}
 	m.Open(Show(w))
 	return nil

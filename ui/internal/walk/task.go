@@ -28,12 +28,12 @@ func (w *Walk) OpenTask() *walkthrough.Task {
 	return w.Task()
 }
 
-// Passed reports whether a step has run, or for a task whether the reader has ever solved it.
+// Passed reports whether the reader has ever seen the result of a step, or has solved its task.
 func (w *Walk) Passed(step int) bool {
 	if w.Lesson.Steps[step].Task != nil {
 		return w.Progress.Of(w.Lesson).Moves(step) > 0
 	}
-	return step < len(w.Done)
+	return slices.Contains(w.seenSteps(), step)
 }
 
 // SolutionsBefore returns the steps of the tasks whose solution the lesson has played in the history of a location. A part

@@ -290,6 +290,7 @@ func (w *Walk) Save() error {
 	} else if w.VisitedTask > 0 {
 		r = w.Progress.Of(w.Lesson)
 	}
+	r.Seen = w.seenSteps()
 	if w.OpenTask() != nil && w.Attempt.Reached {
 		r.Solved = map[string]int{strconv.Itoa(w.Step): w.Attempt.Moves}
 	}
@@ -299,6 +300,15 @@ func (w *Walk) Save() error {
 	now.Step, now.Ran = w.Step, w.Ran
 	w.Presents.Set(now)
 	return errors.Join(w.Progress.Save(), w.Presents.Save())
+}
+
+// seenSteps returns the steps whose result the reader has ever seen, with the shown one.
+func (w *Walk) seenSteps() []int {
+	seen := w.Progress.Of(w.Lesson).Seen
+	if w.Ran && !slices.Contains(seen, w.Step) {
+		seen = append(seen, w.Step)
+	}
+	return seen
 }
 
 // Resume returns the saved position, or the first one if again is set or the reader has finished the lesson. It

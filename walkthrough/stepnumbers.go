@@ -1,0 +1,69 @@
+package walkthrough
+
+import (
+	"slices"
+	"strconv"
+)
+
+// Progress files and links name a step of the program's own course by a number that never changes. So they keep their
+// meaning when the lesson loses steps.
+
+// retiredNumbers has the numbers, from 0 and in rising order, that no step of a lesson has any more. The steps have the other
+// numbers in their order. If you join steps, retire all their numbers but the last.
+var retiredNumbers = map[string][]int{}
+
+// StoredNumber returns the number under which a step is stored. Both count from 0.
+func (l *Lesson) StoredNumber(step int) int {
+	number := step
+	for _, retired := range l.retired {
+		if retired <= number {
+			number++
+		}
+	}
+	return number
+}
+
+// StepOfNumber is the inverse of StoredNumber. For a step that the lesson has lost, it returns the one that has taken its
+// place, and isSame is false. The step can be beyond the lesson's end.
+func (l *Lesson) StepOfNumber(number int) (step int, isSame bool) {
+	retiredBefore, isRetired := slices.BinarySearch(l.retired, number)
+	step = number - retiredBefore
+	if wasLast := isRetired && step == len(l.Steps); wasLast {
+		step--
+	}
+	return step, !isRetired
+}
+
+// stored returns a progress with the numbers of the file.
+func (l *Lesson) stored(r Reached) Reached {
+	return r.renumbered(func(step int) (int, bool) { return l.StoredNumber(step), true })
+}
+
+// renumbered returns r with other numbers for its steps. It drops the results of a step for which isSame is false.
+func (r Reached) renumbered(number func(int) (other int, isSame bool)) Reached {
+	step, isSame := number(r.Step)
+	r.Step, r.Done = step, r.Done && isSame
+	r.Chosen, r.Solved = renumberKeys(r.Chosen, number), renumberKeys(r.Solved, number)
+	seen := r.Seen
+	r.Seen = seen[:0:0] // nil stays nil
+	for _, step := range seen {
+		if other, isSame := number(step); isSame {
+			r.Seen = append(r.Seen, other)
+		}
+	}
+	return r
+}
+
+func renumberKeys[V any](byStep map[string]V, number func(int) (other int, isSame bool)) map[string]V {
+	if byStep == nil {
+		return nil
+	}
+	result := map[string]V{}
+	for key, value := range byStep {
+		step, err := strconv.Atoi(key)
+		if other, isSame := number(step); err == nil && isSame {
+			result[strconv.Itoa(other)] = value
+		}
+	}
+	return result
+}
