@@ -147,12 +147,13 @@ var historySpecs = []*Spec{
 	},
 	{
 		Name:    "explore",
+		Params:  []Param{{Key: "runs", Name: "NUMBER", Type: number(1, exploredRuns), Optional: true, Default: exploredRuns, Doc: "ends the search after this number of runs"}},
 		Summary: "search for a short run in which the nodes violate a safety property",
 		Help: "raftviz runs clusters with random faults. Their nodes have the Ready loops and the broken rules of this branch. If a " +
 			"property is violated, if a node stops by itself, or if the cluster does not recover, raftviz makes the run as short as it " +
-			`can, and puts it on a new branch. The screen plays it from the beginning. The same nodes always have the same result. ` +
+			`can, and puts it on a new branch. The screen plays it from the beginning. Otherwise it names a breach of the Ready contract, if a run had one. The same nodes always have the same result. ` +
 			`"raftviz explore" has more settings.`,
-		Examples: []string{"explore"},
+		Examples: []string{"explore", "explore runs=100"},
 		traits:   traits{onNewLab, Explores, keepsClock, causesNoFault, needsReplays},
 	},
 	{
@@ -385,3 +386,6 @@ func BranchName(text string) string {
 	}
 	return name
 }
+
+// exploredRuns limits the runs of the command "explore". A wrong Ready loop fails much earlier, and a user waits for the result.
+const exploredRuns = 300

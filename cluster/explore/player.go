@@ -82,6 +82,17 @@ func (p *player) steps() int {
 	return p.lab.Len()
 }
 
+// firstBreach returns the first breach of the Ready contract so far, nil for none.
+func (p *player) firstBreach() *view.Breach {
+	if p.lab == nil {
+		return nil
+	}
+	if all := p.lab.Breaches(p.steps()); len(all) > 0 {
+		return all[0]
+	}
+	return nil
+}
+
 // startWork is the number of steps that take as long as the start of a node on real files. The runs of released seeds
 // depend on it.
 const startWork = 200

@@ -3,8 +3,12 @@ package explore
 import (
 	"cmp"
 	"context"
+	"maps"
+	"slices"
 	"sync"
 	"sync/atomic"
+
+	"raftviz/cluster/view"
 )
 
 // Result is the result of a search.
@@ -17,6 +21,8 @@ type Result struct {
 	Finding *Finding
 	// MoreSteps is the number of steps in aimed runs and in checks of recovery.
 	MoreSteps int64
+	// Breach is the first breach of the Ready contract in the lowest seed that has one, or nil. It need not have done harm.
+	Breach *view.Breach
 }
 
 // Search tries the seeds o.Seed, o.Seed+1 and so on, up to o.Workers at the same time. Each seed has a plain run and
@@ -24,7 +30,7 @@ type Result struct {
 // each seed it calls ended with the number of steps in its plain run. The calls do not overlap. ended may
 // be nil. The options must be valid.
 func Search(ctx context.Context, o Options, ended func(steps int)) (Result, error) {
-	s := &search{Options: o, ctx: ctx, ended: ended, steps: map[int]stepCounts{}}
+	s := &search{Options: o, ctx: ctx, ended: ended, trials: map[int]trialResult{}}
 	var workers sync.WaitGroup
 	for range o.Workers - 1 {
 		workers.Go(s.work)
@@ -32,11 +38,12 @@ func Search(ctx context.Context, o Options, ended func(steps int)) (Result, erro
 	s.work() // so that a caller with one worker can recover from a panic
 	workers.Wait()
 	r := Result{Finding: s.finding}
-	for run, steps := range s.steps {
-		if s.finding == nil || run <= s.found {
+	for _, run := range slices.Sorted(maps.Keys(s.trials)) {
+		if t := s.trials[run]; s.finding == nil || run <= s.found {
 			r.Seeds++
-			r.Steps += int64(steps.plain)
-			r.MoreSteps += int64(steps.more)
+			r.Steps += int64(t.steps.plain)
+			r.MoreSteps += int64(t.steps.more)
+			r.Breach = cmp.Or(r.Breach, t.breach)
 		}
 	}
 	return r, s.err
@@ -51,8 +58,8 @@ type search struct {
 	started atomic.Int64
 
 	mu sync.Mutex
-	// steps has the number of steps of each run that has ended.
-	steps map[int]stepCounts
+	// trials has the result of each run that has ended.
+	trials map[int]trialResult
 	// finding is the finding of the lowest run that has one. found is the number of that run.
 	finding *Finding
 	found   int
@@ -68,7 +75,7 @@ func (s *search) work() {
 		}
 		t := trial{Options: s.Options, seed: s.Seed + uint64(run), wanted: func() bool { return s.wanted(run) }}
 		finding, err := t.search()
-		s.end(run, t.steps, finding, err)
+		s.end(run, t.trialResult, finding, err)
 	}
 }
 
@@ -80,15 +87,15 @@ func (s *search) wanted(run int) bool {
 }
 
 // end records the result of a run.
-func (s *search) end(run int, steps stepCounts, finding *Finding, err error) {
+func (s *search) end(run int, t trialResult, finding *Finding, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.steps[run] = steps
+	s.trials[run] = t
 	if finding != nil && (s.finding == nil || run < s.found) {
 		s.finding, s.found = finding, run
 	}
 	s.err = cmp.Or(s.err, err)
 	if s.ended != nil {
-		s.ended(steps.plain)
+		s.ended(t.steps.plain)
 	}
 }

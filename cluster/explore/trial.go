@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster/random"
 	"raftviz/cluster/rule"
+	"raftviz/cluster/view"
 )
 
 // The limits of a trial count work, and not time, so that a seed always has the same result: see player.work.
@@ -30,8 +31,15 @@ type trial struct {
 	// plainWork is the work of the plain run. The aimed runs get as much to find something.
 	plainWork int
 	// aim is the aim of all further runs. If it is nil, each run chooses one.
-	aim   *aim
+	aim *aim
+	trialResult
+}
+
+// trialResult is what the runs of a seed have shown besides a finding.
+type trialResult struct {
 	steps stepCounts
+	// breach is the first breach of the Ready contract, nil for none.
+	breach *view.Breach
 }
 
 // stepCounts has the steps of a plain run, and the other steps of its seed.
@@ -130,6 +138,7 @@ func (t *trial) plainRun() (found *Finding, err error) {
 		found, err = p.finish()
 	}
 	t.steps.more += p.steps() - t.steps.plain
+	t.breach = p.firstBreach()
 	return found, err
 }
 
@@ -142,6 +151,7 @@ func (t *trial) aimedRunsUntil(g goal, limit int) (found *Finding, err error) {
 		found, err = r.play()
 		t.steps.more += r.player.steps()
 		t.work += r.player.work()
+		t.breach = cmp.Or(t.breach, r.player.firstBreach())
 		if found != nil {
 			t.aim, found.aim = r.aim, r.aim
 		}

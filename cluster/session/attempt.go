@@ -126,3 +126,10 @@ func IsOneMove(first, second command.Command) bool {
 func replacesCluster(c command.Command) bool {
 	return c.Spec.StartsLab() || c.Spec.Does(command.GivesState)
 }
+
+// triesOwnLoop reports whether a command is "explore" in an attempt whose student may change the Ready loop. The run that it
+// finds gets its own branch, and is no move.
+func (s *Session) triesOwnLoop(c command.Command) bool {
+	change, _ := command.Parse("loop all")
+	return c.Spec.Does(command.Explores) && s.current.rules.Admit(nil, change) == nil
+}

@@ -16,16 +16,22 @@ import (
 	"raftviz/cluster/view"
 )
 
-// The command "explore" makes at most exploredRuns runs with exploredSteps steps each. A wrong Ready loop fails much
-// earlier, and a user waits for the result.
-const (
-	exploredRuns  = 300
-	exploredSteps = 1000
-)
+// exploredSteps is the length of a run of the command "explore".
+const exploredSteps = 1000
+
+// Explored is the output of the command "explore".
+type Explored struct {
+	say.Sayer
+	// Harm says how the run on the new branch ends. It is nil if the search has found no such run.
+	Harm *say.Text
+	// Breach is set if there is no Harm, but a node has breached the Ready contract in one of the Runs.
+	Breach *view.Breach
+	Runs   int
+}
 
 // explore runs the command "explore". It searches for a short run in which the nodes violate a safety property, stop,
 // or do not recover. The nodes have the Ready loops and broken rules of the shown step. The run gets a new branch, which shows its last step.
-func (s *Session) explore(command.Args) (say.Sayer, error) {
+func (s *Session) explore(a command.Args) (say.Sayer, error) {
 	name := s.unused("found-%d")
 	if err := s.checkNewBranch("explore", name); err != nil {
 		return nil, err
@@ -37,19 +43,20 @@ func (s *Session) explore(command.Args) (say.Sayer, error) {
 		return nil, err
 	}
 	o := explore.Options{
-		Nodes: from.lab.Settings().Nodes, Steps: exploredSteps, Seeds: exploredRuns, Seed: 1,
+		Nodes: from.lab.Settings().Nodes, Steps: exploredSteps, Seeds: a.Int("runs"), Seed: 1,
 		Faults: explore.AllFaults, Setup: setupFor(behaviour), Sources: sources, Workers: runtime.NumCPU(),
 		Raft: from.lab.Settings().Raft, Async: from.lab.Settings().Async, FewerNodes: true,
 	}
 	if s.limits != nil {
 		o.Workers = 1 // guests share the processors
 	}
-	found, runs, err := s.search(o)
+	result, err := s.search(o)
 	if err != nil {
 		return nil, say.Errorf("explore: %w", err)
 	}
+	found := result.Finding
 	if found == nil {
-		return say.Line("explore: nothing was violated in %d runs with random faults", runs), nil
+		return withoutHarm(result), nil
 	}
 	b := &branch{name: name, shown: -1}
 	if err := s.play(b, found.Lines, sources); err != nil {
@@ -60,7 +67,16 @@ func (s *Session) explore(command.Args) (say.Sayer, error) {
 	if found.Kind() == explore.NoRecovery {
 		text = say.New("%v does not recover: all faults have ended, but it has not applied a new put", found.Node)
 	}
-	return say.Line("%s; %s", text, s.position()), nil
+	return Explored{Sayer: say.Line("%s; %s", text, s.position()), Harm: text, Runs: result.Seeds}, nil
+}
+
+// withoutHarm returns the output for a search without a finding.
+func withoutHarm(r explore.Result) Explored {
+	text := say.New("explore: nothing was violated in %d runs with random faults", r.Seeds)
+	if r.Breach != nil {
+		text = say.New("%s; %s", text, r.Breach)
+	}
+	return Explored{Sayer: say.Line("%s", text), Breach: r.Breach, Runs: r.Seeds}
 }
 
 // problem returns the last violation of the view, or says which node has stopped by itself.
@@ -76,10 +92,10 @@ func problem(v *view.View) *say.Text {
 	return nil
 }
 
-// search searches for a finding and makes its run as short as it can. It returns nil if there is none. The function that
+// search searches for a finding and makes its run as short as it can. The function that
 // Progress has set can end the search. It gets the number of runs, and then the number of attempts to make the run shorter,
 // with an unknown total.
-func (s *Session) search(o explore.Options) (found *explore.Finding, runs int, err error) {
+func (s *Session) search(o explore.Options) (explore.Result, error) {
 	ctx, cancel := context.WithCancelCause(context.Background())
 	defer cancel(nil)
 	if runtime.GOOS == "js" { // as "raftviz explore" does; in a page, no other cluster runs meanwhile
@@ -100,23 +116,30 @@ func (s *Session) search(o explore.Options) (found *explore.Finding, runs int, e
 	})
 	if err == nil && result.Finding != nil {
 		ended = 0
-		found, err = explore.Minimise(ctx, result.Finding, func(int) {
+		result.Finding, err = explore.Minimise(ctx, result.Finding, func(int) {
 			ended++
 			report(ended, 0)
 		})
 	}
 	if stopped := context.Cause(ctx); err == nil && stopped != nil {
-		return nil, 0, stopped
+		return explore.Result{}, stopped
 	}
-	return found, result.Seeds, err
+	return result, err
 }
 
-// behaviour returns the commands that gave the nodes their Ready loops and broken rules, up to the shown step.
+// behaviour returns the commands that gave the nodes their Ready loops and broken rules, up to the shown step. It leaves out
+// the loops that "loop all" has replaced, because a shortened run could keep one of them instead.
 func (b *branch) behaviour() (commands []command.Command) {
+	setsLoop := func(c command.Command) bool { return c.Spec.Does(command.SetsLoop) }
 	for _, d := range b.done {
-		if c := d.command.Whole(); d.end-1 <= b.at() && c.Spec.SetsBehaviour() {
-			commands = append(commands, c)
+		c := d.command.Whole()
+		if d.end-1 > b.at() || !c.Spec.SetsBehaviour() {
+			continue
 		}
+		if setsLoop(c) && c.Args.Node("N|all") == 0 {
+			commands = slices.DeleteFunc(commands, setsLoop)
+		}
+		commands = append(commands, c)
 	}
 	return commands
 }

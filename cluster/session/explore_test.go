@@ -38,3 +38,24 @@ func TestExploreEndsWhenTheUserStopsIt(t *testing.T) {
 		t.Errorf("there are %d branches, want 1", n)
 	}
 }
+
+func TestExploreNamesABreachWithoutHarm(t *testing.T) {
+	t.Parallel()
+	s := newSession(t, "cluster", "settle", "loop all save-snapshot apply-snapshot append-storage advance save-wal send publish")
+	if out := mustDo(t, s, "explore runs=2"); !strings.Contains(out, "nothing was violated in 2 runs") || !strings.Contains(out, "breached save-before-advance") {
+		t.Errorf("explore says %q", out)
+	}
+	mustDo(t, s, "loop all default")
+	if out := mustDo(t, s, "explore runs=2"); strings.Contains(out, "breached") {
+		t.Errorf("with the usual loop, explore says %q", out)
+	}
+}
+
+func TestExploreRunsOnlyTheLoopsThatTheNodesStillHave(t *testing.T) {
+	t.Parallel()
+	s := newSession(t, "cluster", "loop 1 send", "violate no-fsync", "loop all advance", "loop all send advance", "loop 2 publish")
+	const want = "settle; violate no-fsync; loop all send advance; loop 2 publish"
+	if got := strings.Join(setupFor(s.current.behaviour()), "; "); got != want {
+		t.Errorf("the runs begin with %q, want %q", got, want)
+	}
+}

@@ -177,7 +177,7 @@ func (s *Session) runCommand(c command.Command, options []Option) (output say.Sa
 		return s.readRecording(c)
 	case s.live() && c.Spec.StartsLab():
 		return nil, say.Errorf(`%s: a live session has only one cluster; to start others, run raftviz without "live"`, c.Spec.Name)
-	case s.inAttempt() && replacesCluster(c):
+	case s.inAttempt() && replacesCluster(c) && !s.triesOwnLoop(c):
 		return nil, say.Errorf("%s: the goal does not allow this command", c.Spec.Name)
 	case c.StartsCluster():
 		output, err = s.start(command.Settings(c.Args))
