@@ -50,6 +50,16 @@ func TestTasksOfTheCourseJudgeTheIdeaAndNotTheCommands(t *testing.T) {
 		},
 		"crash 16":    {"ready 1; deliver 1->2; stage 2; crash 2; settle", "ready 1; settle 3; settle 2; crash 2; settle"},
 		"snapshot 17": {"crash 3; put x 1; put x 2; settle; snapshot 1; restart 3; run 3", "isolate 3; put x 1; put x 2; settle; heal; run 3"},
+		"loop 1":      {"loop all publish send append-storage advance", "loop all advance append-storage send publish"},
+		"loop 2":      {"loop all default", "loop all append-storage send publish apply-snapshot advance"},
+		"loop 3": {
+			"loop all apply-snapshot append-storage send publish advance save-snapshot save-wal",
+			"loop all save-wal save-snapshot apply-snapshot append-storage send publish advance",
+		},
+		"loop 4": {
+			"loop all save-snapshot apply-snapshot append-storage save-wal publish advance send",
+			"loop all save-snapshot apply-snapshot append-storage publish save-wal send advance",
+		},
 		"minority 15": {"partition 1,5 | 2,3,4; run 40", "isolate 1; campaign 3; settle"},
 		"minority 16": {"campaign 3; ready 3; deliver MsgVote; settle", "crash 1; run 30; restart 1; run 5"},
 		"figure8 17": {
@@ -80,6 +90,7 @@ func TestTasksOfTheCourseJudgeTheIdeaAndNotTheCommands(t *testing.T) {
 			"change +4 -3 explicit; run 3; leave-joint; settle": true,
 		},
 		"find-the-bug 14": {"crash 3; put x 1; settle; crash 2 power": true},
+		"loop 4":          {"loop 1 default": false},
 	}
 	for _, l := range Own("en").All() {
 		for _, i := range l.Tasks() {

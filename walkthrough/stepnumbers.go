@@ -10,7 +10,9 @@ import (
 
 // retiredNumbers has the numbers, from 0 and in rising order, that no step of a lesson has any more. The steps have the other
 // numbers in their order. If you join steps, retire all their numbers but the last.
-var retiredNumbers = map[string][]int{}
+var retiredNumbers = map[string][]int{
+	"loop": {0, 1, 7, 8, 9, 10},
+}
 
 // StoredNumber returns the number under which a step is stored. Both count from 0.
 func (l *Lesson) StoredNumber(step int) int {

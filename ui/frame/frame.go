@@ -143,6 +143,10 @@ type Frame struct {
 	Skims, KeepsReady bool
 	// Program is the source of the user's program, nil unless the nodes are its processes.
 	Program *usercode.Program
+	// EditedLoop is the loop in which the user has selected a line to change it, nil for none. The code pane then has its
+	// order. OffersLoop is set if the pane names the key with which they begin.
+	EditedLoop *view.Loop
+	OffersLoop bool
 }
 
 // Hint is a key and what it does. Target is the node or the message on which the key acts, "" for other

@@ -116,7 +116,7 @@ func Layout(f *frame.Frame, w, h int) frame.Layout {
 		s.Lesson = lesson.Rows(f.Language, f.Lesson, w)
 		s.NeedsReady = f.Lesson.Task.IsAboutReady
 	}
-	s.Places, s.LessonDetail = places.AreWanted(f), f.LessonDetail
+	s.Places, s.LessonDetail = wantsPlaces(f, h), f.LessonDetail
 	l := frame.Compute(s)
 	if isCovered := f.Prompt != nil && !l.HasCaption; isCovered || l.TooSmall {
 		return l
@@ -185,9 +185,16 @@ func promptRow(l *frame.Layout) int {
 	return l.Status.Y
 }
 
+// wantsPlaces reports whether a screen of that height shows where the entries are, if it has room. A loop that the user
+// changes needs these rows in a lesson, and on a low screen.
+func wantsPlaces(f *frame.Frame, height int) bool {
+	isTight := f.Lesson != nil || height < frame.FullHeight
+	return places.AreWanted(f) && (f.EditedLoop == nil || !isTight)
+}
+
 // drawPlaces draws where the entries are. Without room for that, it lets the code pane name the key.
 func drawPlaces(f *frame.Frame, c grid.Canvas, room grid.Rect) {
-	f.HidesPlaces = room.Empty() && places.AreWanted(f)
+	f.HidesPlaces = room.Empty() && wantsPlaces(f, c.H())
 	if !room.Empty() {
 		places.Draw(f, c.Sub(room))
 	}

@@ -106,6 +106,15 @@ const (
 	Suspend          name = "suspend"
 )
 
+// The actions on the Ready loop in the code pane.
+const (
+	ChangeLoop  name = "change-loop"
+	WhatBreaks  name = "what-breaks"
+	SwitchCall  name = "switch-call"
+	EarlierCall name = "earlier-call"
+	LaterCall   name = "later-call"
+)
+
 // The actions of a lesson.
 const (
 	LessonNext        name = "lesson-next"

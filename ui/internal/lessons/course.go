@@ -134,6 +134,8 @@ func ProgressText(l *walkthrough.Lesson, p *walkthrough.Progress) string {
 
 func readingText(l *walkthrough.Lesson, r walkthrough.Reached) string {
 	switch {
+	case r.Finished && l.Questions() > 0 && r.Right > l.Questions(): // the lesson has lost questions since
+		return lang.Of(l.Language).F("✓ %d questions right", r.Right)
 	case r.Finished && l.Questions() > 0:
 		return lang.Of(l.Language).F("✓ %d of %d questions right", r.Right, l.Questions())
 	case r.Finished:

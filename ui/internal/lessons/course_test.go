@@ -9,6 +9,7 @@ import (
 	"raftviz/cluster/labtest"
 	"raftviz/ui/glossary"
 	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/screen/screentest"
 	"raftviz/walkthrough"
 )
 
@@ -108,5 +109,26 @@ func TestAStepShowsWhatItsTextTellsInThatOrder(t *testing.T) {
 			seen = seen[at+1:]
 		}
 		s.Lacks("log-matching") // a row of check
+	}
+}
+
+// The lesson had twelve steps and seven questions up to release 1a549184.
+func TestStoredProgressInTheLessonLoopKeepsItsMeaning(t *testing.T) {
+	l := walkthrough.OwnLesson("en", "loop")
+	progress, _ := walkthrough.OpenProgress("")
+	for step, want := range map[int]string{0: "An empty loop", 2: "An empty loop", 4: "A crash", 6: "Why the save comes first", 11: "Your own loop"} {
+		progress.Lessons["loop"] = walkthrough.Reached{Step: step}
+		if got := l.Steps[progress.Of(l).Step].Title; got != want {
+			t.Errorf("step %d opens %q, want %q", step, got, want)
+		}
+	}
+	const answer = `node(1).commit == 4`
+	progress.Lessons["loop"] = walkthrough.Reached{Step: 6, Chosen: map[string]string{"6": answer}}
+	if s := screentest.Open(t, 80, 24, Show(Walk{Lesson: l, Progress: progress}).Probe); len(walkOf(s.M).Answers) != 1 {
+		t.Errorf("the answer is lost:\n%s", s.M.View())
+	}
+	progress.Lessons["loop"] = walkthrough.Reached{Step: 11, Finished: true, Right: 6}
+	if got := ProgressText(l, progress); got != "✓ 6 questions right" {
+		t.Errorf("the finished lesson has the text %q", got)
 	}
 }

@@ -271,6 +271,9 @@ func (l *lessonMode) showStepView(m *screen.Model) {
 	}
 	showLook(m, looks)
 	m.PinNode(view.NodeID(looks.Node))
+	if l.walk.OpenTask() != nil && slices.Contains(l.needed, act.ID(act.ChangeLoop)) {
+		m.ShowLoop()
+	}
 }
 
 // saveProgress saves the reader's position. If this fails several times, it shows only the first

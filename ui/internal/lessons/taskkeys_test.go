@@ -26,6 +26,10 @@ var keysOfTasks = map[string]string{
 	"save-before-send 14": "n3 f a down enter n1 f x enter e S n3 R n2 e S",
 	"crash 16":            "n2 f a down down down down enter S",
 	"snapshot 17":         "n3 c p enter enter p enter enter S n1 Z n3 R S ) S",
+	"loop 1":              "down x down x down down x down down down down x",
+	"loop 2":              "down down down down x - - - -",
+	"loop 3":              "down down down down down x down x",
+	"loop 4":              "down down down down -",
 	"minority 15":         "f p enter down enter down down down down enter n3 e S",
 	"minority 16":         "w x x x n3 e S",
 	"figure8 17":          "n1 f x down enter e ) ) ) ) ) ) n1 c n3 e e S",
@@ -214,4 +218,28 @@ func TestAdviceNamesARestartOnlyIfTheTaskAllowsIt(t *testing.T) {
 			t.Errorf("without=%s gives\n%s", without, view)
 		}
 	}
+}
+
+func TestAskingWhatBreaksIsNoMoveOfATask(t *testing.T) {
+	t.Parallel()
+	s := openTask(t, walkthrough.OwnLesson("en", "loop"), 2)
+	s.Press("!")
+	s.Shows("The loop lacks wal.Save.", "has lost it")
+	s.Press("esc")
+	s.Shows("0 moves", "! what breaks?")
+	s.Press(strings.Fields(keysOfTasks["loop 3"])...)
+	s.Shows("Solved in 2 moves", "space next")
+}
+
+// Each task begins with a loop whose answer names what the task is about.
+func TestTheLessonLoopShowsTheFailureOfEachTask(t *testing.T) {
+	labtest.OnlyLong(t)
+	for step, want := range map[int]string{0: "does not recover", 1: "lacks applySnapshot", 3: "transport.Send before wal.Save"} {
+		s := openTask(t, walkthrough.OwnLesson("en", "loop"), step)
+		s.Press("!")
+		s.Shows(want)
+	}
+	s := openTask(t, walkthrough.OwnLesson("en", "loop"), 3)
+	s.Press(strings.Fields(keysOfTasks["loop 4"] + " !")...)
+	s.Shows("Nothing found")
 }

@@ -191,6 +191,26 @@ func (s *Sites) Of(stage view.Stage) (first, last Line) {
 	}
 }
 
+// IsInLoop reports whether a line belongs to the Ready loop.
+func (s *Sites) IsInLoop(l Line) bool { return s.Loop <= l && l <= s.LoopEnd }
+
+// StageOf returns the stage of the loop that has a line, NoStage for none.
+func (s *Sites) StageOf(l Line) view.Stage {
+	for _, stage := range view.Stages() {
+		if first, last := s.Of(stage); first <= l && l <= last {
+			return stage
+		}
+	}
+	return view.NoStage
+}
+
+// CallOf returns the name of the function that a stage of the loop calls, such as "wal.Save".
+func CallOf(stage view.Stage) string {
+	call := strings.TrimPrefix(strings.TrimSpace(Find().Stages[stage].Text()), "must(")
+	name, _, _ := strings.Cut(call, "(")
+	return name
+}
+
 // Fault is how a node that breaks a rule differs from a line of the program.
 type Fault struct {
 	Line Line

@@ -256,6 +256,8 @@ func back(m *Model) {
 	switch {
 	case m.running != nil:
 		m.stop()
+	case m.showsHarm():
+		returnToLoop(m)
 	case p == frame.InsidePane && m.cursors[p] != (frame.Item{}):
 		m.cursors[p] = frame.Item{}
 	case m.opensCall && m.page == frame.ReadyPage:

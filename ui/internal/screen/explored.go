@@ -11,7 +11,6 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/player"
 )
 
@@ -23,6 +22,8 @@ type exploredRun struct {
 	opening, result string
 	// skipsWait is set if ticks at the end only wait for a recovery.
 	skipsWait bool
+	// askedAt is set if the run answers the question "what breaks?".
+	askedAt *loopPlace
 	// said is the last sentence, and saidAt the step at which it was new.
 	said   string
 	saidAt int
@@ -67,7 +68,7 @@ func (f *exploredRun) tell(m *Model) {
 		f.said, f.saidAt = text, m.at
 	}
 	if m.at == f.end {
-		text += " " + m.F("This is the end: %s and then %s play it from the start.", m.KeyOf(act.FirstStep), m.KeyOf(act.Play))
+		text += m.afterRun()
 	}
 	m.explain(text)
 }
@@ -80,13 +81,21 @@ func (f *exploredRun) sentence(m *Model) string {
 	}
 	switch i := slices.IndexFunc(events, isMistake); {
 	case m.at == f.end:
-		return m.F("%s.", f.result)
+		return m.asSentence(f.result)
 	case m.at == f.begin:
 		return f.opening
 	case i >= 0:
 		return m.F("%s.", m.Say(events[i]))
 	}
 	return cmp.Or(m.Say(m.storyAt(m.at).Text), m.F("%s.", m.Say(events[0])))
+}
+
+// asSentence ends a text with a full stop, unless it ends with a question of raft.
+func (m *Model) asSentence(text string) string {
+	if strings.HasSuffix(text, "?") {
+		return text
+	}
+	return m.F("%s.", text)
 }
 
 // waitTicks is the number of ticks that the narrator plays of a cluster that does not recover. The others look the same.

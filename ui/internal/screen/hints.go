@@ -32,10 +32,26 @@ func (m *Model) hints() (keys, end []frame.Hint) {
 func (m *Model) usefulKeys() (keys, end []frame.Hint) {
 	ofLesson, taken := m.lessonHints()
 	keys, more := m.mode.FirstKeys(m, ofLesson)
+	keys, taken = m.withLoopKeys(keys, taken)
 	if !more {
 		return keys, m.appendHints(nil, atEnd, taken)
 	}
 	return m.withMainKeys(keys, taken)
+}
+
+// withLoopKeys puts the keys of the loop before those of a mode, and adds them to the taken keys. Only the key that goes on in a lesson
+// stays before them.
+func (m *Model) withLoopKeys(ofMode []frame.Hint, taken []string) (keys []frame.Hint, allTaken []string) {
+	ofLoop := m.loopHints()
+	if len(ofLoop) == 0 {
+		return ofMode, taken
+	}
+	for _, h := range ofLoop {
+		taken = append(taken, m.named(h.Action).keys...)
+	}
+	ofMode = slices.DeleteFunc(ofMode, func(h frame.Hint) bool { return h.Action == act.ChangeLoop.Name() })
+	goesOn := slices.IndexFunc(ofMode, func(h frame.Hint) bool { return h.Action == act.LessonNext.Name() })
+	return slices.Insert(ofMode, goesOn+1, ofLoop...), taken
 }
 
 func (labMode) FirstKeys(*Model, []frame.Hint) (keys []frame.Hint, more bool) { return nil, true }
@@ -86,6 +102,8 @@ func (m *Model) Allows(action string) bool {
 	switch b := m.named(action); b.id {
 	case act.Faults:
 		return slices.ContainsFunc(faultItems(m), isAllowed)
+	case act.WhatBreaks: // a task allows the search together with the command "loop"
+		return m.Allows(act.ChangeLoop.Name())
 	case act.Members:
 		return slices.ContainsFunc(memberItems(m), isAllowed)
 	default:

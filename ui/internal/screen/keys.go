@@ -80,12 +80,13 @@ const (
 	inForm
 	inPrompt
 	inFilter
+	inLoop
 )
 
 // placeNames has the headings of the places in the help.
 var placeNames = [...]say.Word{
 	"", "in a lesson", "in a menu", "in a dialog", "in a dialog's search",
-	"in a form", "in the : prompt", "in the / filter",
+	"in a form", "in the : prompt", "in the / filter", "in the Ready loop",
 }
 
 func (p place) String() string {
@@ -216,6 +217,8 @@ func (b *binding) impossible(m *Model) bool {
 	switch t := m.mode.Traits(); {
 	case !m.worksHere(b.line):
 		return true
+	case (b.place == inLoop || b.id == act.ChangeLoop) && (t.ReadOnly || !m.hasOwnLoop()):
+		return true
 	case t.ReadOnly && b.place == onMain:
 		why := b.whyNot(m)
 		return why == whyFixed(m) || why != "" && why == whyNoReadies(m)
@@ -270,9 +273,12 @@ func (m *Model) mainKey(k tea.KeyMsg) {
 	}
 }
 
-// bindingOf returns the binding of a key press on the main screen, nil for none. It prefers the action of a lesson if that
-// can run, or if the key has no other one.
+// bindingOf returns the binding of a key press on the main screen, nil for none. The keys of a selected loop come first. Then
+// it prefers the action of a lesson if that can run, or if the key has no other one.
 func (m *Model) bindingOf(k tea.KeyMsg) *binding {
+	if own := m.boundIn(inLoop, k); own != nil && m.hasLoopKeys() {
+		return own
+	}
 	main := m.boundIn(onMain, k)
 	if !m.hasLesson() {
 		return main

@@ -77,6 +77,8 @@ func keyTable() []binding {
 				why: []Reason{whyNoChange, whyNotRunning}, hint: always, taps: taps{ofNode: 1}},
 			{id: act.Restart, key: "R", does: "restart", more: "restart the node from its disk", line: "restart N",
 				why: []Reason{whyNoChange, whyNoRestart}, hint: whenPossible, taps: taps{ofNode: 2}},
+			{id: act.ChangeLoop, key: "M", does: "change the loop", more: "move the calls of the Ready loop, or switch them off", line: "loop all …",
+				do: (*Model).ShowLoop, why: []Reason{whyNoChange, whyNoOwnLoop}, offeredIf: canChangeLoop, taps: taps{ofCluster: 6}},
 		}),
 		group("views", viewKeys()),
 		group("views", []binding{
@@ -176,6 +178,7 @@ func keyTable() []binding {
 			{id: act.QuitAnywhere, key: "ctrl+c", does: "quit, also from a dialog"},
 			{id: act.Suspend, key: "ctrl+z", does: "suspend raftviz"},
 		}),
+		loopKeys(),
 		lessonKeys(),
 		overlayKeys(),
 	)

@@ -39,6 +39,8 @@ type Model struct {
 	stoodStill bool
 	// dragging is set while the mouse drags on the timeline.
 	dragging bool
+	// draggedRow is the row in which the mouse has begun to drag a call of the loop, 0 for none.
+	draggedRow int
 }
 
 // overlay is a prompt, a dialog or a menu. While it is open, keys and the mouse go to it.
@@ -177,6 +179,7 @@ func (m *Model) Frame() *frame.Frame {
 	if !m.Past() && m.running == nil && !f.InTransit {
 		f.Upcoming = m.Say(m.state.Upcoming)
 	}
+	f.OffersLoop = !m.hasLoopKeys() && !m.showsHarm() && m.hasOwnLoop() && whyFixed(m) == "" && !m.hasLesson()
 	showNews(m, f)
 	m.role.Show(m, f)
 	if f.Lesson != nil {

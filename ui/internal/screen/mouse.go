@@ -3,6 +3,7 @@ package screen
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
+	"raftviz/cluster/view"
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
 )
@@ -26,7 +27,7 @@ func (m *Model) mouse(e tea.MouseMsg) {
 	case e.Button == tea.MouseButtonLeft && e.Action == tea.MouseActionMotion && m.overlay == nil:
 		m.drag(e.X)
 	case e.Action == tea.MouseActionRelease:
-		m.dragging = false
+		m.release(e.X, e.Y)
 	}
 }
 
@@ -115,10 +116,20 @@ func (m *Model) click(x, y int) {
 		again := m.pane() == s.Pane && m.cursor(s.Pane) == s.Item
 		m.focus[m.page] = s.Pane
 		m.choose(s.Pane, s.Item)
-		if again && (!m.mode.AwaitsMove(m) || !offerActions(m, s, x, y)) {
+		if m.hasLoopKeys() && callOf(s.Item) != view.NoStage { // the user may drag it, or has missed a row with a finger
+			m.draggedRow = y
+		} else if again && (!m.mode.AwaitsMove(m) || !offerActions(m, s, x, y)) {
 			openSelected(m)
 		}
 	}
+}
+
+// release ends a drag.
+func (m *Model) release(x, y int) {
+	if m.draggedRow != 0 && m.draggedRow != y {
+		dropCall(m, x, y)
+	}
+	m.dragging, m.draggedRow = false, 0
 }
 
 // drag goes to the step at a column of the timeline, unless a command runs.

@@ -205,3 +205,21 @@ func BenchmarkBackInTheDiskView(b *testing.B) {
 	b.ReportMetric(percentile(keys, 99), "p99-ms")
 	b.ReportMetric(percentile(files, 50), "files-ms")
 }
+
+// BenchmarkWhatBreaks measures the processor time from the key to the answer, for each of the 120 orders.
+func BenchmarkWhatBreaks(b *testing.B) {
+	var seconds []float64
+	for b.Loop() {
+		for _, order := range allOrders() {
+			s := open(b, 80, 24, "cluster", "settle", loopLine(order))
+			s.Press("M")
+			began := cpuMillis(b, "self")
+			s.Press("!")
+			seconds = append(seconds, float64(cpuMillis(b, "self")-began)/1000)
+		}
+	}
+	slices.Sort(seconds)
+	b.ReportMetric(0, "ns/op")
+	b.ReportMetric(seconds[len(seconds)/2], "median-cpu-s")
+	b.ReportMetric(slices.Max(seconds), "worst-cpu-s")
+}

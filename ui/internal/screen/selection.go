@@ -77,6 +77,7 @@ func (s *selection) forget(oldest, newest int) {
 		t := &s.cursors[p]
 		ofStep := t.Kind == frame.Event || t.Kind == frame.Moment || t.Kind == frame.Operation
 		switch {
+		case t.Kind == frame.Code: // the call of a loop stays selected after an undo
 		case t.Step > newest, ofStep && t.Step < oldest:
 			*t = frame.Item{}
 		case t.Kind == frame.Message:

@@ -32,8 +32,12 @@ func touchButtons(m *Model, f *frame.Frame) []Button {
 	case m.home != nil:
 		return nil
 	}
+	ofMode := m.mode.Buttons(m)
+	if ofLoop := m.loopButtons(); ofLoop != nil {
+		return append(ofLoop, ofMode[len(ofMode)-1]) // the row has room only for the button that leads elsewhere
+	}
 	all := []Button{{actionsButton, m.Within("button", "actions")}, {viewButton, m.Within("button", "view")}}
-	return append(all, m.mode.Buttons(m)...)
+	return append(all, ofMode...)
 }
 
 func (labMode) Buttons(m *Model) []Button { return []Button{{act.Leave.Name(), m.KeyOf(act.Leave)}} }

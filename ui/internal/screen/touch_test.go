@@ -120,7 +120,7 @@ func TestTextsNameTheButtonsOfThePage(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, b := range keyTable() {
-		if b.button == "" || b.id == act.LessonSteps || b.id == act.LessonSkip { // the lesson supplies these two
+		if b.button == "" || b.id == act.LessonSteps || b.id == act.LessonSkip || b.place == inLoop { // touchButtons supplies these
 			continue
 		}
 		if want := fmt.Sprintf(`data-zh="%s">%s</button>`, lang.Chinese.Within("button", b.button), b.button); !strings.Contains(string(page), want) {

@@ -68,6 +68,7 @@ func (v *viewer) content() *frame.Frame {
 		Unfolded:   v.unfolded,
 		Commands:   func(i int) string { return briefLine(v.state.Command(i)) },
 	}
+	f.EditedLoop, f.Cursors[frame.SourcePane] = v.editedLoop(), v.cursor(frame.SourcePane)
 	f.KeepsReady = f.Ready != nil
 	if !f.KeepsReady {
 		f.Ready = frame.ReadySteps(step, acting, v.trace.oldest, v.at)
@@ -132,6 +133,8 @@ func (v *viewer) cursor(p frame.Pane) frame.Item {
 		return events.Newest(v.content())
 	case p == frame.ReportPane:
 		return v.recording.report.Selected(t)
+	case p == frame.SourcePane && v.selectsCode(): // each change of the loop is a step, and the line stays selected
+		t.Step = v.at
 	case p == frame.FieldsPane && t.Kind != frame.Nothing:
 		t.Node = v.readyNode()
 	case t.Kind == frame.Entry || t.Kind == frame.Key || t.Kind == frame.Identifier:

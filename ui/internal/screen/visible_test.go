@@ -105,17 +105,15 @@ func TestTheHeaderNamesTheLoopsThatDoNotSend(t *testing.T) {
 	s.Shows("n2 missing, no stage send on n1 ")
 }
 
-func TestTheLessonLoopShowsWholeTexts(t *testing.T) {
-	progress, _ := walkthrough.OpenProgress("")
-	_, l, err := walkthrough.FindOwn("en", "loop", progress)
-	if err != nil {
-		t.Fatal(err)
-	}
-	s := showLesson(t, 80, 24, l)
-	for step, texts := range map[int][]string{2: {"added 2/4"}, 3: {"\n   x ", "\n   y ", "\n   z "}} {
-		s.walkTo(walk.Position{Step: step, Ran: true})
-		s.Shows(texts...)
-		s.hides(`\w…`)
+func TestTheLessonLoopShowsAllCallsAndWholeTexts(t *testing.T) {
+	for _, language := range []string{"en", "zh"} {
+		l := walkthrough.OwnLesson(language, "loop")
+		s := showLesson(t, 80, 24, l)
+		for _, step := range l.Tasks() {
+			s.walkTo(walk.Position{Step: step})
+			s.Shows("saveSnapshot(", "wal.Save(", "applySnapshot(", "storage.Append(", "transport.Send(", " apply(", "maybeSnapshot(", "node.Advance(")
+			s.hides(`\w…`)
+		}
 	}
 }
 

@@ -37,6 +37,8 @@ func Explain(f *frame.Frame, item frame.Item) (view.Stage, string) {
 		sentences = []string{v.aboutWait()}
 	case s == view.NoStage:
 		return s, ""
+	case v.editsOtherLoop():
+		return s, v.F("The stage %v is there to %s.", s, purposes[s])
 	case !v.hasStage(s):
 		sentences = []string{v.purpose(s)}
 	default:

@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/loopedit"
 	"raftviz/ui/internal/nodecode"
 )
 
@@ -65,7 +66,7 @@ func (p *smallNode) listing(l listing) listing {
 	switch {
 	case p.RealSource:
 		p.addCallee(&l)
-	case p.stage.InStart():
+	case p.stage.InStart() && p.EditedLoop == nil:
 		p.addFunction(&l, p.Config.Function())
 		p.addOutside(&l)
 	default:
@@ -154,7 +155,7 @@ func (p *smallNode) addLoop(l *listing) {
 	}
 	stages := view.Stages()
 	if !p.Settings.Async {
-		stages = withMissing(p.loopOfCode())
+		stages = loopedit.Rows(p.loopOfCode())
 	}
 	for _, s := range stages {
 		p.addStage(l, s)
@@ -166,14 +167,21 @@ func (p *smallNode) addLoop(l *listing) {
 	if l.rowsAbove()+len(l.rows)+l.rowsBelow() > l.height {
 		l.rows = slices.DeleteFunc(l.rows, func(r codeRow) bool { return strings.TrimSpace(r.text) == "}" })
 	}
-	if isWrong := p.faulty != nil || !slices.Equal(stages, view.Stages()); isWrong && p.stage != view.NoStage && !p.needsAllLines() {
+	if p.EditedLoop != nil {
+		p.showChanges(l)
+		p.keepCallsVisible(l)
+	} else if isWrong := p.faulty != nil || !slices.Equal(stages, view.Stages()); isWrong && p.stage != view.NoStage && !p.needsAllLines() {
 		p.keepFaultsVisible(l)
 	}
 	l.alignLeft()
 }
 
-// loopOfCode returns the loop of the shown Ready, or while the node waits for a Ready the loop for that one.
+// loopOfCode returns the loop of the shown Ready, or while the node waits for a Ready the loop for that one. A loop
+// that the user changes comes first.
 func (v *readyView) loopOfCode() view.Loop {
+	if v.EditedLoop != nil {
+		return *v.EditedLoop
+	}
 	if v.node != nil && v.chosen() == view.NoStage {
 		return v.node.Loop
 	}

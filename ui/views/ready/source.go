@@ -31,6 +31,8 @@ type codeRow struct {
 	// number is the line's number in the file. It is 0 for a note, and for the rest of a comment.
 	number     int
 	text, note string
+	// extends is the number of the line above an empty row that makes it higher for a finger, else 0.
+	extends int
 	// remark stands at the end of the row.
 	remark string
 	// state counts if hasMark is set.
@@ -38,6 +40,7 @@ type codeRow struct {
 	hasMark bool
 	// isPresent is set for the line that a step has just run, or that runs next.
 	isPresent, isFaint bool
+	hidesNumber        bool
 	// stage is the stage of the line, NoStage for none. showsStage is set if its name belongs in this row.
 	stage      view.Stage
 	showsStage bool
@@ -137,6 +140,7 @@ func DrawSource(f *frame.Frame, c grid.Canvas) {
 			}
 			r.draw(row, x, l.shift)
 			f.Locate(row, grid.Rect{X: x, W: row.W() - x, H: 1}, v.stageItem(r.stage))
+			v.hitExtension(row, r)
 		},
 	})
 }
@@ -160,7 +164,7 @@ func (v *readyView) drawCodeHeading(c grid.Canvas, l *listing) grid.Canvas {
 		title = append(title, paint.Label("  "+l.file))
 	}
 	var keys [][]paint.Piece
-	for _, key := range [][]paint.Piece{v.otherCode(c.W()), v.placesKey(c.W()-len("  V open the call"), title), v.explainKey()} {
+	for _, key := range [][]paint.Piece{v.otherCode(c.W()), v.placesKey(c.W()-len("  V open the call"), title), v.explainKey(), v.changeKey()} {
 		if key != nil && keys != nil {
 			key = slices.Concat(text("  "), key)
 		}
@@ -187,7 +191,11 @@ func (v *readyView) explainKey() []paint.Piece {
 	if v.NoKeys || v.Touch || v.Focus != frame.SourcePane || v.RealSource || v.Program != nil || v.hasSelectedLine() {
 		return nil
 	}
-	return []paint.Piece{paint.In(paint.Key, v.Key(act.Down.Name(), "↓")), paint.Label(" " + v.T("explain"))}
+	does := v.T("explain")
+	if v.OffersLoop {
+		does = v.T("explain, change")
+	}
+	return []paint.Piece{paint.In(paint.Key, v.Key(act.Down.Name(), "↓")), paint.Label(" " + does)}
 }
 
 // hasNumbers reports whether a pane of that width has the numbers of the lines. In the small node's loop, the names of the
@@ -277,6 +285,9 @@ func (v *readyView) listing(l listing) listing {
 		return v.steppedCode().listing(l)
 	}
 	p := v.smallNode()
+	if v.EditedLoop != nil {
+		return p.listing(l)
+	}
 	rd := v.lastTaken()
 	if !v.RealSource && !p.stage.InStart() && v.awaitsOtherLoop(rd) {
 		l.notes = []string{v.T("The loop has changed. This pane shows it from the node's next Ready on.")}
@@ -313,7 +324,7 @@ func (r codeRow) draw(c grid.Canvas, x, shift int) {
 		code.Text(2, 0, paint.Warn, r.note)
 		return
 	}
-	if x > markColumn && r.number > 0 {
+	if x > markColumn && r.number > 0 && !r.hidesNumber {
 		c.Right(x-1, 0, paint.Faint, strconv.Itoa(r.number))
 	}
 	end := code.W()

@@ -1,0 +1,223 @@
+package screen
+
+import (
+	"cmp"
+	"slices"
+
+	"raftviz/cluster/node"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/loopedit"
+	"raftviz/ui/internal/nodecode"
+)
+
+// This file lets the user change the Ready loop in the code pane. Each change is a command "loop all".
+
+// loopKeys returns the keys that work while a line of the code pane is selected. They come before those of the main screen.
+func loopKeys() []binding {
+	changes := []Reason{whyNoChange, whyLoopIsFixed}
+	rows := []binding{
+		{id: act.WhatBreaks, key: "!", does: "what breaks?", more: "search for a run in which this loop does harm", line: whatBreaksLine,
+			do: askWhatBreaks, why: []Reason{whyNoChange, whyNoOwnLoop}, button: "what breaks?"},
+		{id: act.SwitchCall, key: "x", does: "on / off", more: "switch the call off, or add it at the end", line: "loop all …",
+			do: changeCall(switchCall), why: changes, button: "on / off"},
+		{id: act.EarlierCall, key: "- shift+up", does: "earlier", more: "move the call up", line: "loop all …",
+			do: changeCall(moveCall(-1)), why: changes, button: "earlier"},
+		{id: act.LaterCall, key: "+ = shift+down", does: "later", more: "move the call down", line: "loop all …",
+			do: changeCall(moveCall(1)), why: changes, button: "later"},
+	}
+	for i := range rows {
+		rows[i].place = inLoop
+	}
+	return rows
+}
+
+// loopActions are the actions of loopKeys.
+var loopActions = []act.ID{act.WhatBreaks, act.SwitchCall, act.EarlierCall, act.LaterCall}
+
+// hasOwnLoop reports whether the nodes are those of a lab, with a loop that the command "loop" can replace.
+func (v *viewer) hasOwnLoop() bool {
+	return !v.mode.Traits().realTime && !v.recorded() && !v.runsProgram() && !v.state.Settings.Async
+}
+
+// selectsCode reports whether a line of a lab's loop is selected, while the cluster stands still.
+func (v *viewer) selectsCode() bool {
+	showsOtherCode := v.opensCall || v.shownStack() != nil
+	isSelected := v.pane() == frame.SourcePane && v.cursors[frame.SourcePane].Kind == frame.Code
+	return isSelected && !showsOtherCode && v.hasOwnLoop() && !v.play.On()
+}
+
+// hasLoopKeys reports whether the keys of loopKeys work now.
+func (m *Model) hasLoopKeys() bool { return m.selectsCode() && !m.showsHarm() && whyFixed(m) == "" }
+
+// givenLoop returns the loop that the commands up to the shown step have given to the node of the code pane.
+func (v *viewer) givenLoop() (loop view.Loop, isGoFile bool) {
+	return loopedit.Given(v.commandsSoFar(), v.view(), v.readyNode())
+}
+
+// commandsSoFar returns the commands that have made the steps up to the shown one.
+func (v *viewer) commandsSoFar() []string {
+	return v.state.Commands[:min(int(v.trace.step(v.at).Command), len(v.state.Commands))]
+}
+
+// ruleChangesLoop reports whether the node of the code pane breaks a rule that moves or drops a stage.
+func (v *viewer) ruleChangesLoop() bool {
+	n := v.view().Node(v.readyNode())
+	return n != nil && node.LoopOf(view.Loop{}, n.Broken) != view.Loop{}
+}
+
+// editedLoop returns the loop in which the user has selected a line, nil if they cannot change it.
+func (v *viewer) editedLoop() *view.Loop {
+	line := nodecode.Line(v.cursors[frame.SourcePane].Number)
+	if !v.selectsCode() || !nodecode.Find().IsInLoop(line) || v.ruleChangesLoop() {
+		return nil
+	}
+	if loop, isGoFile := v.givenLoop(); !isGoFile {
+		return &loop
+	}
+	return nil
+}
+
+// callOf returns the stage of an item of the code pane, NoStage for none.
+func callOf(item frame.Item) view.Stage {
+	if item.Kind != frame.Code || item.Name != nodecode.File {
+		return view.NoStage
+	}
+	return nodecode.Find().StageOf(nodecode.Line(item.Number))
+}
+
+// selectCall selects the line that has the call of a stage.
+func (v *viewer) selectCall(s view.Stage) {
+	v.cursors[frame.SourcePane] = frame.Item{Kind: frame.Code, Step: v.at, Name: nodecode.File, Number: uint64(nodecode.Find().Stages[s])}
+}
+
+func canChangeLoop(m *Model) bool { return m.Allows(act.ChangeLoop.Name()) }
+
+func whyNoOwnLoop(m *Model) string {
+	if m.state.Settings.Async {
+		return m.T("with AsyncStorageWrites a node has three lanes, and cannot get a loop")
+	}
+	return Unless(m.hasOwnLoop(), m.T("the loop can be changed only in a lab"))
+}
+
+// whyLoopIsFixed returns why no key can change the loop of the code pane, "" if they can.
+func whyLoopIsFixed(m *Model) string {
+	if why := cmp.Or(whyNoOwnLoop(m), m.mode.WhyForbidden(m, "loop all")); why != "" {
+		return why
+	}
+	if _, isGoFile := m.givenLoop(); isGoFile {
+		return m.F("%v runs a loop in Go; edit its file, or type :loop all default", m.readyNode())
+	}
+	return Unless(!m.ruleChangesLoop(), m.F("%v breaks a rule that changes its loop", m.readyNode()))
+}
+
+// ShowLoop selects the first call of the Ready loop. It shows the code pane, if needed alone.
+func (m *Model) ShowLoop() {
+	if m.showsHarm() {
+		returnToLoop(m)
+		return
+	}
+	m.play.Pause()
+	m.opensCall, m.stack, m.cursors[frame.StagesPane] = false, askedStack{}, frame.Item{}
+	m.ClearStatus() // so that the caption explains the call
+	rows := frame.LoopRows * m.Frame().OptionRows()
+	hasRoom := func() bool { return m.Layout().Panes[frame.SourcePane].H > rows }
+	if !hasRoom() {
+		m.page, m.zoom = frame.ReadyPage, false
+	}
+	m.focus[m.page] = frame.SourcePane
+	m.zoom = m.zoom || !hasRoom()
+	if loop, isGoFile := m.givenLoop(); isGoFile {
+		m.moveCursor(frame.SourcePane, 1)
+	} else {
+		m.selectCall(loopedit.Rows(loop)[0])
+	}
+}
+
+// loopChange returns a loop after a change to one of its stages, or why that is not possible.
+type loopChange func(m *Model, loop view.Loop, s view.Stage) (changed view.Loop, why string)
+
+func switchCall(_ *Model, loop view.Loop, s view.Stage) (view.Loop, string) {
+	return loopedit.Switch(loop, s), ""
+}
+
+// moveCall returns the change that moves a call down by one place, or up if by is -1.
+func moveCall(by int) loopChange {
+	return func(m *Model, loop view.Loop, s view.Stage) (view.Loop, string) {
+		if !loop.Has(s) {
+			return loop, m.F("this call is off; %s switches it on", m.KeyOf(act.SwitchCall))
+		}
+		moved := loopedit.Place(loop, s, slices.Index(loop.Stages(), s)+by)
+		return moved, Unless(moved != loop, m.T("the call cannot move further"))
+	}
+}
+
+// changeCall returns the action that changes the selected call, and gives the loop to all nodes.
+func changeCall(change loopChange) Action {
+	return func(m *Model) {
+		loop, s := m.editedLoop(), callOf(m.cursors[frame.SourcePane])
+		if loop == nil || s == view.NoStage {
+			m.ShowError(m.F("select a call of the loop; %s selects the first one", m.KeyOf(act.ChangeLoop)))
+			return
+		}
+		changed, why := change(m, *loop, s)
+		if m.Refuse(why) {
+			return
+		}
+		m.Begin("loop all "+changed.String(), func(out Outcome) {
+			m.report(out, 0)
+			m.selectCall(s)
+			if out.Err == nil && !out.forked {
+				m.ShowNote(m.T("all nodes have this loop from their next Ready on"))
+			}
+		})
+	}
+}
+
+// dropCall moves the selected call to the place of the one at a cell, at the end of a drag.
+func dropCall(m *Model, x, y int) {
+	area := m.drawn().HitAt(x, y)
+	if area == nil || !m.hasLoopKeys() {
+		return
+	}
+	target := callOf(area.Item)
+	if target == view.NoStage || target == callOf(m.cursors[frame.SourcePane]) || m.Refuse(m.row(act.LaterCall).whyNot(m)) {
+		return
+	}
+	changeCall(func(m *Model, loop view.Loop, s view.Stage) (view.Loop, string) {
+		moved := loopedit.Place(loop, s, slices.Index(loopedit.Rows(loop), target))
+		return moved, Unless(moved != loop, m.T("the call cannot move further"))
+	})(m)
+}
+
+// loopHints returns the keys with which the bottom line begins while the user changes the loop, or watches its harm.
+func (m *Model) loopHints() (hints []frame.Hint) {
+	hint := func(id act.ID, does string) frame.Hint {
+		return frame.Hint{Key: m.KeyOf(id), Does: does, Action: id.Name()}
+	}
+	if m.showsHarm() {
+		return []frame.Hint{hint(act.Leave, m.Within("key", "back to the loop"))}
+	}
+	if !m.hasLoopKeys() {
+		return nil
+	}
+	if hints = m.Hints(loopActions...); len(hints) < len(loopActions) {
+		return hints
+	}
+	return append(hints, hint(act.Down, m.Within("key", "select")))
+}
+
+// loopButtons returns the buttons that replace these keys on a touch screen, nil for none. They stay while a command runs.
+func (m *Model) loopButtons() (all []Button) {
+	if m.showsHarm() {
+		return []Button{{act.ChangeLoop.Name(), m.Within("key", "back to the loop")}}
+	}
+	if !m.hasLoopKeys() || !canChangeLoop(m) {
+		return nil
+	}
+	for _, id := range loopActions {
+		all = append(all, m.ButtonFor(id))
+	}
+	return all
+}

@@ -1,0 +1,171 @@
+package screen
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
+)
+
+// sendsBeforeSave is the usual loop after save-wal has moved behind send.
+const sendsBeforeSave = "save-snapshot apply-snapshot append-storage send save-wal publish trigger-snapshot advance"
+
+const goLoop = "../../../cluster/session/testdata/released/loop.go"
+
+func wantLoop(t *testing.T, m *Model, want string) {
+	t.Helper()
+	for _, n := range m.view().Nodes {
+		if got := n.Loop.String(); got != want {
+			t.Fatalf("%v has the loop %q, want %q:\n%s", n.ID, got, want, m.View())
+		}
+	}
+}
+
+func TestKeysChangeTheLoopWithCommandsThatCanBeUndone(t *testing.T) {
+	for _, size := range [][2]int{{80, 24}, {120, 36}} {
+		s := open(t, size[0], size[1], "cluster", "settle", "campaign 1", "stage 1")
+		s.Lacks("what breaks?")
+		s.Press("M", "down", "+", "+", "+")
+		wantLoop(t, s.M, sendsBeforeSave)
+		s.Shows("! what breaks?", "x on / off", "- earlier", "+ later", "saveSnapshot(", "node.Advance()")
+		if rows := s.M.View(); strings.Index(rows, "transport.Send(") > strings.Index(rows, "wal.Save(") {
+			t.Errorf("the pane has the old order:\n%s", rows)
+		}
+		if saved, _ := s.M.Saved(); !strings.Contains(saved, "\nloop all "+sendsBeforeSave+"\n") {
+			t.Errorf("the session is\n%s", saved)
+		}
+		s.Press("u", "-", "-")
+		wantLoop(t, s.M, "default")
+		s.Press("x")
+		s.Shows("not called")
+		s.Press("-")
+		s.Shows("this call is off")
+		s.Press("x", "+")
+		s.Shows("cannot move further")
+		wantLoop(t, s.M, "save-snapshot apply-snapshot append-storage send publish trigger-snapshot advance save-wal")
+	}
+}
+
+func TestTheLoopOfTheShownNodeGoesToAllNodes(t *testing.T) {
+	s := open(t, 120, 36, "cluster", "settle", "loop 2 send advance", "crash 2")
+	s.Press("M", "+")
+	wantLoop(t, s.M, "advance send")
+}
+
+func TestTheMouseDragsACall(t *testing.T) {
+	s := open(t, 120, 36, "cluster", "settle")
+	s.Click("must(wal.Save(")
+	s.Click("must(wal.Save(")
+	wantLoop(t, s.M, "default")
+	x, from := s.Find("must(wal.Save(")
+	_, to := s.Find("transport.Send(")
+	s.LeftButton(x, from, tea.MouseActionPress)
+	s.LeftButton(x, to, tea.MouseActionRelease)
+	wantLoop(t, s.M, sendsBeforeSave)
+	for range 3 {
+		s.Click("earlier")
+	}
+	wantLoop(t, s.M, "default")
+}
+
+func TestAFingerChangesTheLoopAndAsksWhatBreaks(t *testing.T) {
+	s := open(t, 46, 36, "cluster", "settle")
+	useTouch(s.M)
+	press := func(label string) {
+		t.Helper()
+		buttons := touchButtons(s.M, s.M.Frame())
+		i := slices.IndexFunc(buttons, func(b Button) bool { return b.Label == label })
+		if i < 0 {
+			t.Fatalf("the buttons are %v, want %s", buttons, label)
+		}
+		s.Send(buttonPress(buttons[i].Name))
+	}
+	press("actions")
+	s.Click("change the loop")
+	x, y := s.Find("storage.Append(")
+	s.ClickAt(x, y+1) // a call has two rows
+	press("on / off")
+	press("what breaks?")
+	s.Shows("lacks storage.Append")
+	press("back to the loop")
+	press("on / off")
+	for range 4 {
+		press("earlier")
+	}
+	wantLoop(t, s.M, "default")
+}
+
+func TestTheLoopSaysWhyItCannotChange(t *testing.T) {
+	for line, want := range map[string]string{
+		"cluster raft=3.7 async=true": "cannot get a loop",
+		"violate send-before-save":    "breaks a rule that changes its loop",
+		"loop all " + goLoop:          "runs a loop in Go",
+	} {
+		s := open(t, 120, 36, "cluster", line, "settle")
+		steps := s.M.at
+		if s.Press("M"); !s.M.status.Error {
+			s.Shows("what breaks?")
+			s.Lacks("earlier")
+			s.Press("x")
+		}
+		if !strings.Contains(s.M.status.Note, want) || s.M.at != steps {
+			t.Errorf("after %q, the status is %q at step %d", line, s.M.status.Note, s.M.at)
+		}
+	}
+}
+
+func TestOnlyALabOffersToChangeTheLoop(t *testing.T) {
+	for name, change := range map[string]func(m *Model){
+		"live":      func(m *Model) { m.mode = realTimeMode{m.mode} },
+		"recording": func(m *Model) { m.recording = &Recording{} },
+	} {
+		m := open(t, 120, 36, "cluster", "settle").M
+		m.ShowLoop()
+		change(m)
+		if m.hasLoopKeys() || m.editedLoop() != nil || m.offersKey(act.ChangeLoop) || !m.row(act.WhatBreaks).impossible(m) {
+			t.Errorf("%s offers it", name)
+		}
+	}
+}
+
+type realTimeMode struct{ Mode }
+
+func (realTimeMode) Traits() Traits { return Traits{realTime: true} }
+
+func TestTheHarmPlaysFromItsReadyAndEscReturnsToTheLoop(t *testing.T) {
+	s := open(t, 80, 24, "cluster", "settle", "loop all send advance", "loop all "+sendsBeforeSave)
+	s.Press("M", "down", "!")
+	if step := s.M.trace.step(s.M.at); step.Kind != view.KindTake || !s.M.play.On() || s.M.page != frame.ClusterPage {
+		t.Fatalf("the harm does not play from a Ready:\n%s", s.M.View())
+	}
+	s.Shows("The loop calls transport.Send before wal.Save.", "esc back to the loop")
+	if notes, _ := playToTheEnd(s.M); !strings.Contains(notes, "breached save-before-send") {
+		t.Errorf("the narrator does not name the breach:\n%s", notes)
+	}
+	s.Shows("before wal.Save. The harm: n3 stopped")
+	s.Press("esc")
+	if names := say.Each(s.M.state.Branches, branchName); !slices.Equal(names, []string{"main"}) || callOf(s.M.cursor(s.M.pane())) != view.ApplySnapshot {
+		t.Errorf("the branches are %v:\n%s", names, s.M.View())
+	}
+	s.Shows("before wal.Save.", "what breaks?")
+	s.Press("u")
+	wantLoop(t, s.M, "send advance")
+}
+
+func TestABranchOnWhichTheUserHasWorkedStays(t *testing.T) {
+	for _, lines := range [][]string{{"goto newest", "restart 1"}, {"goto 1", "crash 1", "branch found-1"}} {
+		s := open(t, 120, 36, "cluster", "settle", "loop all send advance")
+		s.Press("M", "!", "P")
+		s.Do(lines...)
+		s.Press("esc")
+		if names := say.Each(s.M.state.Branches, branchName); s.M.state.Branch.Name != "main" || !slices.Contains(names, "found-1") {
+			t.Errorf("after %v, the screen is on %s of %v", lines, s.M.state.Branch.Name, names)
+		}
+	}
+}

@@ -1,0 +1,93 @@
+package screen
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftviz/cluster"
+	"raftviz/cluster/labtest"
+	"raftviz/cluster/session"
+)
+
+func branchName(b session.Branch) string { return b.Name }
+
+// mainCalls has the five stages that each put needs, and their calls.
+var mainCalls = map[string]string{
+	"save-wal": "wal.Save", "append-storage": "storage.Append", "send": "transport.Send", "publish": "apply", "advance": "node.Advance",
+}
+
+// allOrders returns the 120 orders of mainCalls.
+func allOrders() [][]string {
+	orders := [][]string{nil}
+	for _, stage := range []string{"save-wal", "append-storage", "send", "publish", "advance"} {
+		var longer [][]string
+		for _, order := range orders {
+			for i := range len(order) + 1 {
+				longer = append(longer, slices.Insert(slices.Clone(order), i, stage))
+			}
+		}
+		orders = longer
+	}
+	return orders
+}
+
+// loopLine returns the command for an order, with the stages for snapshots around it.
+func loopLine(order []string) string {
+	return "loop all save-snapshot apply-snapshot " + strings.Join(order, " ") + " trigger-snapshot"
+}
+
+// sentencesFor returns the sentence for each pair of stages that an order has in this sequence.
+func sentencesFor(order []string, pairs ...[2]string) (all []string) {
+	for _, p := range pairs {
+		if slices.Index(order, p[0]) < slices.Index(order, p[1]) {
+			all = append(all, "The loop calls "+mainCalls[p[0]]+" before "+mainCalls[p[1]]+". ")
+		}
+	}
+	return all
+}
+
+// endsInHarm replays a saved session, and reports whether a property is violated or a node has stopped by itself.
+func endsInHarm(t *testing.T, saved string) bool {
+	on := session.New("")
+	defer on.Close()
+	for line := range strings.Lines(saved) {
+		if _, err := on.Do(line); errors.As(err, new(*cluster.Violated)) {
+			return true
+		}
+	}
+	for _, n := range on.View().Nodes {
+		if n.Failure != nil {
+			return true
+		}
+	}
+	return false
+}
+
+// The expected answers come from raft's documentation, and not from the search or the checks of the contract.
+func TestEachOrderOfTheCallsGetsATrueAnswer(t *testing.T) {
+	for _, order := range labtest.Sample(allOrders(), 50) {
+		t.Run(strings.Join(order, ","), func(t *testing.T) {
+			t.Parallel()
+			harms := sentencesFor(order, [2]string{"send", "save-wal"}, [2]string{"publish", "save-wal"}, [2]string{"advance", "append-storage"})
+			breaches := sentencesFor(order, [2]string{"advance", "save-wal"}, [2]string{"advance", "publish"})
+			s := open(t, 160, 40, "cluster", "settle", loopLine(order))
+			s.Press("M", "!")
+			answer := s.M.status.Note
+			says := func(mistakes []string, rest string) bool {
+				return slices.ContainsFunc(mistakes, func(m string) bool { return strings.HasPrefix(answer, m+rest) })
+			}
+			switch saved, _ := s.M.Saved(); {
+			case strings.Contains(answer, "correct"), s.M.showsHarm() != (harms != nil):
+			case harms != nil && says(harms, "The harm: ") && strings.Contains(saved, strings.Join(order, " ")) && endsInHarm(t, saved):
+				return
+			case harms == nil && says(breaches, "No harm was found in 100 runs, but "):
+				return
+			case harms == nil && breaches == nil && strings.HasPrefix(answer, "Nothing found: 100 runs"):
+				return
+			}
+			t.Errorf("the answer is %q; want a harm of %q, or else a breach of %q", answer, harms, breaches)
+		})
+	}
+}
