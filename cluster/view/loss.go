@@ -103,3 +103,9 @@ func lostEntries(log *Log, remains func(term, index uint64) bool) *say.Text {
 		return say.New("entries %d/%d to %d/%d", log.Term(first), first, log.Term(last), last)
 	}
 }
+
+// keptItsFiles reports whether the event is a crash that has lost no entry, no snapshot and no HardState.
+func (e *Event) keptItsFiles() bool {
+	loss, isText := e.Subject.(*say.Text)
+	return e.Kind == Crashed && isText && loss != nil && loss.Format == "nothing is lost"
+}

@@ -14,6 +14,9 @@ import (
 
 // In returns the event as a sentence.
 func (e Event) In(p say.Printer) string {
+	if p.Brief && e.keptItsFiles() { // the screen also shows the store; programs read the released words
+		e.Subject = say.New("its log and HardState are on disk; its store was in memory")
+	}
 	return eventKinds[e.Kind].text(&e).In(p)
 }
 

@@ -174,12 +174,12 @@ func (s *Screen) clusterAbove(body grid.Rect, panes *[Panes]grid.Rect) grid.Rect
 	}
 	logsBelow := s.Page != LogsPage && body.W >= minPair // they would lose their place
 	switch {
-	case spare >= rows*narrowBoxHeight+manyMessages && s.Nodes >= manyNodes && !logsBelow:
-		box, arrows = narrowBoxHeight, manyMessages
-	case spare >= rows*narrowBoxHeight+highMessages:
-		box, arrows = narrowBoxHeight, highMessages
-	case spare >= narrowBoxHeight+lowMessages && rows == 1:
-		box, arrows = narrowBoxHeight, lowMessages
+	case spare >= rows*usualBoxHeight+manyMessages && s.Nodes >= manyNodes && !logsBelow:
+		box, arrows = usualBoxHeight, manyMessages
+	case spare >= rows*usualBoxHeight+highMessages:
+		box, arrows = usualBoxHeight, highMessages
+	case spare >= usualBoxHeight+lowMessages && rows == 1:
+		box, arrows = usualBoxHeight, lowMessages
 	case spare >= voteBoxHeight+lowMessages && rows == 1:
 		arrows = lowMessages
 	case spare >= rows*voteBoxHeight+highMessages:

@@ -8,37 +8,21 @@ import (
 	"raftviz/ui/paint"
 )
 
-const (
-	valueColumn = 18  // the column in which values begin
-	minMeaning  = 110 // in a narrower text, the explanations are below all fields, not beside the values
-)
+// valueColumn is the column in which values begin.
+const valueColumn = 18
 
-// Lines returns the description in lines of at most columns columns. If several fields have the
-// same explanation, only the first of them shows it.
+// Lines returns the description in lines of at most columns columns: what is true of the item, its values, its causes, and
+// last what the words mean.
 func (d *Description) Lines(columns int) []frame.Line {
 	w := writer{Language: d.Language, columns: columns}
 	w.paragraph(paint.Text, d.paragraph())
-	w.causes(d.causes)
-	if t, ok := glossary.Of(d.Term); ok {
-		w.paragraph(paint.Dim, t.Name+" — "+w.Say(explained(d.Term)))
-	}
-	var below []row
-	seen := map[string]bool{}
 	for _, g := range d.groups {
 		w.title(w.Say(g.title))
 		for _, r := range g.rows {
-			meaning := w.Say(r.means)
-			if r.means == nil || seen[meaning] {
-				meaning = ""
-			}
-			seen[meaning] = true
-			if columns < minMeaning && meaning != "" {
-				below = append(below, row{name: r.name, value: meaning})
-				meaning = ""
-			}
-			w.field(r.name, r.value, paint.Strong, meaning)
+			w.field(r.name, r.value, paint.Strong)
 		}
 	}
+	w.causes(d.causes)
 	if d.line != "" {
 		w.title(w.T("the line in the log"))
 		for _, line := range grid.Wrap(d.line, columns) {
@@ -54,13 +38,34 @@ func (d *Description) Lines(columns int) []frame.Line {
 		}
 		w.lines = append(w.lines, line)
 	}
-	if len(below) > 0 {
+	meanings := d.meanings()
+	if len(meanings) > 0 {
 		w.title(w.T("what the words mean"))
 	}
-	for _, r := range below {
-		w.field(r.name, r.value, paint.Dim, "")
+	for _, r := range meanings {
+		w.field(r.name, r.means, paint.Dim)
 	}
 	return w.lines
+}
+
+// meanings returns the explanations of the item's kind and of its fields. If several have the same one, only the first
+// of them is listed.
+func (d *Description) meanings() (all []row) {
+	seen := map[string]bool{"": true}
+	add := func(r row) {
+		if meaning := d.Say(r.means); !seen[meaning] {
+			seen[meaning], all = true, append(all, r)
+		}
+	}
+	if t, ok := glossary.Of(d.Term); ok {
+		add(row{name: t.Name, means: explained(d.Term)})
+	}
+	for _, g := range d.groups {
+		for _, r := range g.rows {
+			add(r)
+		}
+	}
+	return all
 }
 
 // writer writes the lines of a description.
@@ -92,25 +97,16 @@ func (w *writer) paragraph(style grid.Style, text string) {
 	}
 }
 
-// field writes the name and the value of a field, and its meaning beside them if there is one.
-func (w *writer) field(name, value any, style grid.Style, meaning string) {
-	room, beside := w.columns-valueColumn, w.columns
-	if w.columns >= minMeaning {
-		beside = valueColumn + room*2/5
-		room = beside - valueColumn - 2
+// field writes the name and the value of a field. A long name has a line of its own.
+func (w *writer) field(name, value any, style grid.Style) {
+	line := frame.Words(paint.Dim, grid.Clip(w.Say(name), w.columns))
+	if grid.Width(w.Say(name)) >= valueColumn {
+		w.lines, line = append(w.lines, line), nil
 	}
-	values, meanings := grid.Wrap(w.Say(value), room), grid.Wrap(meaning, w.columns-beside)
-	for i := range max(len(values), len(meanings)) {
-		var line frame.Line
-		if i == 0 {
-			line = frame.Words(paint.Dim, grid.Clip(w.Say(name), valueColumn-1))
-		}
-		if i < len(values) {
-			line = append(line, frame.Part{At: valueColumn, Style: style, Text: values[i]})
-		}
-		if i < len(meanings) {
-			line = append(line, frame.Part{At: beside, Style: paint.Dim, Text: meanings[i]})
-		}
+	for _, text := range grid.Wrap(w.Say(value), w.columns-valueColumn) {
+		w.lines, line = append(w.lines, append(line, frame.Part{At: valueColumn, Style: style, Text: text})), nil
+	}
+	if line != nil {
 		w.lines = append(w.lines, line)
 	}
 }

@@ -47,3 +47,65 @@ func TestTheInspectorHasTheNextStepThatTheCaptionHides(t *testing.T) {
 		t.Errorf("the newest event is described as:\n%s", got)
 	}
 }
+
+func TestACrashDoesNotSayThatNothingIsLostBesideALostStore(t *testing.T) {
+	s := ledByN1(t, "")
+	s.Do("put x 1", "settle", "put y 2", "ready 1", "crash 1")
+	s.Press("8")
+	s.Shows("its log and HardState are on disk; its store was in")
+	s.Lacks("nothing is lost")
+	if got := s.M.trace.step(s.M.at).Events[0].String(); got != "n1 crashed: nothing is lost" {
+		t.Errorf("programs read %q, want the released words", got)
+	}
+}
+
+func TestACutLinkIsDrawnBetweenItsNodes(t *testing.T) {
+	for cuts, want := range map[string]string{
+		"1->2 2->1": `│╌+ ✗ cut n1↔n2 ╌+│ +│`,
+		"3->2":      `│ +│╌+ ✗ cut n3→n2 ╌+│`,
+		"1->3":      `│╌+ ✗ cut n1→n3 ╌+│ *\n`,
+	} {
+		s := open(t, 80, 24, "cluster nodes=3 seed=1", "settle")
+		for link := range strings.FieldsSeq(cuts) {
+			s.Do("cut " + link)
+		}
+		if got := s.M.View(); !regexp.MustCompile(want).MatchString(got) || strings.Count(got, "✗ cut") != 1 {
+			t.Errorf("with %s, want one %s in:\n%s", cuts, want, got)
+		}
+	}
+}
+
+// n2 has acknowledged 2/5 without saving it. n1 has committed it, and n2 has later committed 3/5.
+func TestTheConflictMarkStandsOnTheEntryThatWillBeOverwritten(t *testing.T) {
+	s := ledByN1(t, "")
+	s.Do("crash 3", "violate send-before-save on 2", "put x 1 via 1", "ready 1", "deliver 1->2", "crash 2 at save-wal", "stage 2 2",
+		"settle 1", "crash 1", "restart 2", "restart 3", "settle", "campaign 2")
+	for range 2 { // each stops at a violation
+		s.Press(":", "settle", "enter")
+	}
+	s.Press("3")
+	s.Shows("▕2▏ put x=1 ✗", "n1 2/5 put x=1 conflicts with n2's 3/5")
+	s.Lacks("empty ✗")
+}
+
+func TestArrowsHaveFewerLabelsUntilOneIsSelected(t *testing.T) {
+	s := ledByN1(t, "")
+	s.Do("put x 1", "settle")
+	s.Press("4")
+	s.Shows(" 2/5 put x=1 ", "↑ shows all labels")
+	s.Lacks("AppResp", "App 2/4+1")
+	s.Press("up")
+	s.Shows("AppResp 5", "App 2/4+1")
+	s.Press("esc")
+	s.Lacks("AppResp")
+}
+
+func TestTheInspectorHasTheValuesFirst(t *testing.T) {
+	s := open(t, 80, 24, commitArrives...)
+	s.Press("2")
+	s.Click("HardState  ")
+	s.Press("enter")
+	if got := s.M.View(); !regexp.MustCompile(`(?s)╔═ HardState of.*term +2.*commit +5.*cause.*what the words mean`).MatchString(got) {
+		t.Errorf("the values do not come first:\n%s", got)
+	}
+}

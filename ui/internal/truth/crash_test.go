@@ -98,6 +98,9 @@ func (t *crashTrial) loses(text string) bool {
 	return !t.damaged() && t.loss() == text && (t.event == nil || fmt.Sprint(t.event.Subject) == want)
 }
 
+// keptOnScreen is how the screen says "nothing is lost".
+const keptOnScreen = "its log and HardState are on disk; its store was in memory"
+
 // This speaker is the Crashed event of each node whose process runs.
 func init() {
 	named := fact(func(s *statement) bool { return strings.Contains(s.more.(*crashTrial).loss(), s.String()) })
@@ -107,7 +110,10 @@ func init() {
 			for _, id := range m.nodesOfPanes() {
 				for _, power := range []bool{false, true} {
 					if t := m.crashOf(id, power); t.event != nil {
-						m.listen(topic{asked: fmt.Sprint("crash ", id, ", power: ", power), id: id, more: t}, func() { say.English(t.event) })
+						m.listen(topic{asked: fmt.Sprint("crash ", id, ", power: ", power), id: id, more: t}, func() {
+							say.English(t.event)
+							say.Printer{Brief: true}.Say(t.event)
+						})
 					}
 				}
 			}
@@ -115,6 +121,7 @@ func init() {
 		checks: checks{
 			"it lost %s":            fact(func(s *statement) bool { return s.more.(*crashTrial).loses(s.text(0)) }),
 			"nothing is lost":       fact(func(s *statement) bool { return s.more.(*crashTrial).loses("") }),
+			keptOnScreen:            fact(func(s *statement) bool { return s.more.(*crashTrial).loses("") }),
 			"its files are damaged": fact(func(s *statement) bool { return !s.more.(*crashTrial).restarted.Up }),
 
 			"its vote for %v at term %d": named,

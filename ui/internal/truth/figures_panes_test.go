@@ -219,6 +219,7 @@ func messageFigures() []figure {
 		of(frame.FieldsPane, `#(\d+) (Msg\w+) → (n\d) `, func(m *view.Message) any { return spaced(m.ID, m.Type, m.To) }),
 		of(frame.SpaceTimePane, `^(◀)|(▶) $`, func(m *view.Message) any { return either(m.To < m.From, "◀", "▶") }),
 		of(frame.SpaceTimePane, ` App (\d+)/(\d+)\+(\d+) `, func(m *view.Message) any { return spaced(m.LogTerm, m.Index, len(m.Entries)) }),
+		of(frame.SpaceTimePane, `─ (\d+)/(\d+)[ …]`, func(m *view.Message) any { return spaced(m.Entries[0].Term, m.Entries[0].Index) }),
 	}
 	for _, pane := range []frame.Pane{frame.MessagesPane, frame.FieldsPane} {
 		all = append(all,

@@ -73,6 +73,9 @@ func TestEachFigureIsTrue(t *testing.T) {
 			fields := shownFrame(r.session, frame.ReadyPage, m.nodesOfPanes()[0])
 			fields.Zoom = frame.FieldsPane // it has the entries and the messages
 			j.screen(m, fields, size)
+			arrows := shownFrame(r.session, frame.SpaceTimePage, 1)
+			arrows.Unfolded = true // it has all labels
+			j.screen(m, arrows, size)
 			m.close()
 		}
 		_ = r.session.Close()

@@ -156,8 +156,11 @@ func linkFaultChecks() checks {
 		"all links":     anyRule(func(_ *statement, r view.LinkRule) bool { return r.From == 0 }),
 		" delay %d..%d": anyRule(func(s *statement, r view.LinkRule) bool { return r.MinDelay == s.int(0) && r.MaxDelay == s.int(1) }),
 		" loss %d%%":    anyRule(func(s *statement, r view.LinkRule) bool { return r.LossPercent == s.int(0) }),
-		"cut %v→%v":     fact(func(s *statement) bool { return isCut(s.v, s.nodeID(0), s.nodeID(1)) }),
-		"all others":    fact(func(s *statement) bool { return len(s.v.Links.Groups) == 1 }),
+		"cut %v↔%v": fact(func(s *statement) bool {
+			return isCut(s.v, s.nodeID(0), s.nodeID(1)) && isCut(s.v, s.nodeID(1), s.nodeID(0))
+		}),
+		"cut %v→%v":  fact(func(s *statement) bool { return isCut(s.v, s.nodeID(0), s.nodeID(1)) }),
+		"all others": fact(func(s *statement) bool { return len(s.v.Links.Groups) == 1 }),
 		"network": fact(func(s *statement) bool { // it stands for faults that have no room
 			l := s.v.Links
 			return len(l.Groups)+len(l.Cut)+len(l.Rules) > 0

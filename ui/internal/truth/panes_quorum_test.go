@@ -40,13 +40,10 @@ func firstOwnUncommitted(leader *view.Node) uint64 {
 var listedMatches = regexp.MustCompile(`((?:n\d )+)at (\d+)`)
 
 func progressQuorumChecks() checks {
-	const matchIndex, allMatchIndex, acknowledgedBy = "%d of %d match index ", "all %d match index ", "acknowledged by "
-	// matchesIndex reports whether count of a half's total voters have the index that follows the statement.
-	matchesIndex := func(s *statement, count, total int) bool {
-		voters := s.halfOfLeader(s.countEarlier(matchIndex, allMatchIndex))
-		index := highestMatchOf(s.subject(), voters)
-		return count == len(matchingUpTo(s.subject(), voters, index)) && total == len(voters) && s.pane().has("%s%d:", s, index)
-	}
+	const hasIndex, halfHasIndex, acknowledgedBy = "has index ", "a majority has index ", "acknowledged by "
+	namesHighestMatch := fact(func(s *statement) bool {
+		return s.pane().has("%s%d (", s, highestMatchOf(s.subject(), s.halfOfLeader(s.countEarlier(halfHasIndex))))
+	})
 	matchesAreRight := fact(func(s *statement) bool {
 		return every(listedMatches.FindAllStringSubmatch(s.pane().all(), -1), func(match []string) bool {
 			return every(strings.Fields(match[1]), func(name string) bool {
@@ -61,13 +58,12 @@ func progressQuorumChecks() checks {
 		return has, slices.DeleteFunc(slices.Clone(voters), func(id view.NodeID) bool { return slices.Contains(has, id) })
 	}
 	return checks{
-		matchIndex:    fact(func(s *statement) bool { return matchesIndex(s, s.int(0), s.int(1)) }),
-		allMatchIndex: fact(func(s *statement) bool { return matchesIndex(s, s.int(0), s.int(0)) }),
-		" at %d":      matchesAreRight, " at %d,": matchesAreRight,
+		hasIndex: namesHighestMatch, halfHasIndex: namesHighestMatch,
+		" at %d": matchesAreRight, " at %d,": matchesAreRight,
 		"  both: index ": fact(func(s *statement) bool {
 			return s.pane().has("both: index %d ", min(highestMatchOf(s.subject(), s.halfOfLeader(0)), highestMatchOf(s.subject(), s.halfOfLeader(1))))
 		}),
-		"nothing: all entries up to %d/%d are committed": fact(func(s *statement) bool {
+		"all entries, up to %d/%d": fact(func(s *statement) bool {
 			return s.subject().Log.Last() == s.number(1) && s.wasCommitted(s.number(0), s.number(1))
 		}),
 		" from an earlier term: the leader commits it only together with %d/%d (§5.4.2, figure 8)": general("raftLog.maybeCommit", func(s *statement) bool {
@@ -103,17 +99,21 @@ func progressQuorumChecks() checks {
 func configRowsWith(words string, holds func(s *statement, n *view.Node, row string) bool) func(*statement) bool {
 	return func(s *statement) bool {
 		return s.pane().eachArea(frame.Configuration, func(_ frame.Item, row string) bool {
-			for name := range strings.FieldsSeq(row) {
-				if !strings.Contains(row, words) || len(name) != len("n1") || name[1] > '9' {
-					break
-				}
-				if !holds(s, s.v.Node(view.NodeID(name[1]-'0')), row) {
-					return false
-				}
-			}
-			return true
+			return !strings.Contains(row, words) || every(s.nodesOfConfigRow(row), func(n *view.Node) bool { return holds(s, n, row) })
 		})
 	}
+}
+
+// nodesOfConfigRow returns the nodes that a row of the configuration pane is about.
+func (s *statement) nodesOfConfigRow(row string) (nodes []*view.Node) {
+	names, _, _ := strings.Cut(row, ":")
+	if strings.Contains(names, "on all nodes") {
+		return s.v.Nodes
+	}
+	for _, name := range regexp.MustCompile(`n\d`).FindAllString(names, -1) {
+		nodes = append(nodes, s.v.Node(view.NodeID(name[1]-'0')))
+	}
+	return nodes
 }
 
 // listsMembers checks the nodes that follow a label in the configuration pane.

@@ -177,7 +177,7 @@ func spaceTimePanelChecks() checks {
 		}),
 		"from step %d on ": fact(func(s *statement) bool { return 0 < s.int(0) && s.int(0) <= s.at }),
 	}.and(
-		wording("(%s folds) ", "(%s unfolds) "),
+		wording("(%s folds) ", "(%s unfolds) ", "(%s shows all labels) "),
 		wording("space-time", "signs", "step", "step ", "tick", "  tick ", "now", "now %d", "now: step %d", ", ", "request",
 			"the pane is too narrow for all nodes; %s zooms", "─▶ append ", "─▶ heartbeat ", "─▶ snapshot", "─▶ vote "),
 		wording("leads", "while it leads", "candidate", "pre-candidate", "votes, new term", "commit advances", "sends", "answer follows",

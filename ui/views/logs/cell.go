@@ -49,7 +49,7 @@ func (s *sheet) cell(c grid.Canvas, col *column, i uint64) {
 	}
 	x := s.tile.Width() + 1
 	text := s.content(col, i, arriving)
-	end := s.drawMarks(c, col, i, arriving != nil && !missing, x+grid.WidthUpTo(strings.TrimPrefix(text, "put "), c.W()))
+	end := s.drawMarks(c, col, i, arriving != nil && !missing, x+grid.WidthUpTo(text, c.W()))
 	if value, put := strings.CutPrefix(text, "put "); put && grid.WidthUpTo(text, end-x) > end-x {
 		text = value // the key and the value distinguish entries, "put" does not
 	}
@@ -91,9 +91,9 @@ func (s *sheet) content(col *column, i uint64, arriving *view.Message) string {
 	return ""
 }
 
-// drawMarks draws the marks of an entry at the end of its cell, and returns the column in
-// front of them. taken is the column after the content of the entry.
-func (s *sheet) drawMarks(c grid.Canvas, col *column, i uint64, arriving bool, taken int) int {
+// drawMarks draws the marks of an entry behind its content, or over its end, and returns the column in
+// front of them. whole is the column after the content of the entry.
+func (s *sheet) drawMarks(c grid.Canvas, col *column, i uint64, arriving bool, whole int) int {
 	var room [marks + 4]*mark
 	list := room[:0]
 	if conflicts(s.f.View(), col.Node, s.lead, i) {
@@ -114,13 +114,19 @@ func (s *sheet) drawMarks(c grid.Canvas, col *column, i uint64, arriving bool, t
 			list = append(list, &markOf[k])
 		}
 	}
-	end := c.W()
-	if len(list) > signs {
-		end, list = s.drawWords(c, list[signs:], c.W()-taken-2*signs)-1, list[:signs]
+	words := s.words(list[signs:], c.W()-whole-2*signs)
+	list = list[:signs]
+	width := signs + min(signs, 1) + paint.Width(words)
+	end := min(whole+width, c.W())
+	if words != nil {
+		end = paint.WriteRight(c, end, 0, words[1:]...) - 1
 	}
 	x := max(end-len(list), s.tile.Width())
 	for k, m := range list {
 		c.Repeat(x+k, 0, 1, m.style, m.sign)
+	}
+	if width == 0 {
+		return c.W()
 	}
 	return x - min(len(list), 1)
 }
@@ -130,18 +136,25 @@ func (s *sheet) worded() bool {
 	return s.width >= minWordsWidth || s.width < minContentWidth && s.width > s.tile.Width()+len(" applied")
 }
 
-// drawWords draws the words of marks at the end of a cell, and returns their first column. It leaves out those after
-// the first that do not fit in room columns. The heading has all marks.
-func (s *sheet) drawWords(c grid.Canvas, list []*mark, room int) int {
-	ps := make([]paint.Piece, 0, 2*marks)
-	for k, m := range list {
-		word := s.f.Say(m.word)
-		if k > 0 && paint.Width(ps)+1+grid.Width(word) > room {
-			break
-		}
-		ps = append(ps, paint.Plain(" "), paint.In(m.style, word))
+// words returns the words of marks, each after a blank, nil for none. A pointer ties them to their entry. Only the first
+// word can exceed room columns, and then it has no pointer. The heading has all marks.
+func (s *sheet) words(list []*mark, room int) (ps []paint.Piece) {
+	if len(list) == 0 {
+		return nil
 	}
-	return paint.WriteRight(c, c.W(), 0, ps[1:]...)
+	ps = []paint.Piece{paint.Plain(" "), paint.In(paint.Faint, "◂")}
+	for k, m := range list {
+		word := []paint.Piece{paint.Plain(" "), paint.In(m.style, s.f.Say(m.word))}
+		switch {
+		case paint.Width(ps)+paint.Width(word) <= room:
+			ps = append(ps, word...)
+		case k == 0:
+			return word
+		default:
+			return ps
+		}
+	}
+	return ps
 }
 
 // isHeldBack reports whether a majority has the entry at an index, but the leader cannot commit it

@@ -14,8 +14,9 @@ func conflicts(v *view.View, n, lead *view.Node, i uint64) bool {
 	if e == nil {
 		return false
 	}
-	isLost := i > n.Commit && v.IsSuperseded(e.Term, i)
-	return isLost || conflictsWithLeader(v, n, lead, i)
+	// After a violation, the newest leader can have committed a second entry at the index. Its entry stays.
+	staysWithLeader := isNewest(v, lead) && lead.Commit >= i && lead.Log.Term(i) == e.Term
+	return isSuperseded(v, n, i) && !staysWithLeader || conflictsWithLeader(v, n, lead, i)
 }
 
 // conflictsWithLeader reports whether node n accepts the MsgApps of a leader that does not have n's entry at index i
@@ -24,11 +25,19 @@ func conflictsWithLeader(v *view.View, n, lead *view.Node, i uint64) bool {
 	if lead == nil || lead == n || lead.Term < n.Term || i < lead.Log.Compacted {
 		return false
 	}
-	if i > n.Commit && v.IsCommitted(n, i) {
+	if i > n.Commit && v.IsCommitted(n, i) && !isNewest(v, lead) {
 		return false // a later leader has committed it, so it is the entry of this leader that is lost
 	}
 	return lead.Log.Term(i) != n.Log.Term(i) || differs(n, lead, i)
 }
+
+// isSuperseded reports whether the cluster has committed an entry that excludes node n's uncommitted entry at index i.
+func isSuperseded(v *view.View, n *view.Node, i uint64) bool {
+	return i > n.Commit && v.IsSuperseded(n.Log.Term(i), i)
+}
+
+// isNewest reports whether no node has a later term than a leader. lead can be nil.
+func isNewest(v *view.View, lead *view.Node) bool { return lead != nil && lead.Term >= v.Term() }
 
 // differs reports whether two nodes have different entries with the same index and term. This
 // violates Log Matching (Raft §5.3), and happens only if a node breaks a rule. No MsgApp repairs

@@ -82,6 +82,9 @@ func (s *sheet) explain(id view.NodeID, i uint64) []paint.Piece {
 	if v := s.f.View(); v.RunsRaft() && conflicts(v, col.Node, s.lead, i) {
 		return []paint.Piece{paint.In(paint.Bad, "✗ "), name, position, content, paint.Label(" " + s.resolution(col, i))}
 	}
+	if isSuperseded(s.f.View(), col.Node, i) {
+		return []paint.Piece{name, position, content, paint.Label(" " + s.loss(col, i))}
+	}
 	return []paint.Piece{name, position, content, paint.Label(" " + s.status(col, i))}
 }
 

@@ -49,12 +49,14 @@ func drawWires(f *frame.Frame, c grid.Canvas) bool {
 	if !hang {
 		w.drawNames(c.Row(0))
 	}
-	w.drawLanes(c.Sub(grid.Rect{Y: top, W: c.W(), H: len(lanes)}), lanes)
-	if !lanes[len(lanes)-1].exists() {
+	below := c.Sub(grid.Rect{Y: top, W: c.W(), H: len(lanes)})
+	w.drawLanes(below, lanes)
+	faults := w.drawCuts(below, lanes)
+	if hasNoCut := faults == f.View().Links; hasNoCut && !lanes[len(lanes)-1].exists() {
 		w.nameGaps(c.Row(c.H() - 1))
 	}
 	row, client := c.Row(top-1), clientAt(f)
-	w.drawRest(row.Sub(w.drawClient(row, client)), client, hidden)
+	w.drawRest(row.Sub(w.drawClient(row, client)), client, hidden, faults)
 	if f.Focus == frame.MessagesPane {
 		row.Text(0, 0, paint.AccentStrong, "━▸")
 	}
@@ -70,6 +72,7 @@ func (w wires) drawBare(c grid.Canvas) bool {
 	}
 	w.drawPosts(c, c.H())
 	w.drawLanes(c, lanes)
+	w.drawCuts(c, lanes)
 	return true
 }
 
@@ -178,8 +181,7 @@ func (w wires) nameGaps(c grid.Canvas) {
 
 // drawsFaults reports whether the gaps show all faults of the network: there is only a partition, and the nodes of each
 // side are neighbours.
-func (w wires) drawsFaults() bool {
-	links := w.View().Links
+func (w wires) drawsFaults(links *view.Links) bool {
 	if len(links.Cut)+len(links.Rules) > 0 {
 		return false
 	}
@@ -207,9 +209,9 @@ func (w wires) removeHalfGaps(c grid.Canvas, left, right int) {
 	}
 }
 
-// drawRest says at the right end of a row what the picture does not show: messages without a lane, the faults of the network,
+// drawRest says at the right end of a row what the picture does not show: messages without a lane, the faults that are left,
 // and clients that wait at other nodes than the drawn one.
-func (w wires) drawRest(c grid.Canvas, drawn client, hidden int) {
+func (w wires) drawRest(c grid.Canvas, drawn client, hidden int, left *view.Links) {
 	v := w.View()
 	var parts [][]paint.Piece
 	add := func(part []paint.Piece) {
@@ -221,7 +223,7 @@ func (w wires) drawRest(c grid.Canvas, drawn client, hidden int) {
 	if hidden > 0 {
 		add([]paint.Piece{paint.Label(w.F("%d more in flight", hidden))})
 	}
-	if faults := links(w.Language, v.Links); faults != nil && !w.drawsFaults() {
+	if faults := links(w.Language, left); faults != nil && !w.drawsFaults(left) {
 		add(faults)
 	}
 	if drawn.Request != nil {

@@ -29,6 +29,14 @@ type group struct {
 	text []paint.Piece
 }
 
+// label names the nodes of a group: "on n1 n2:".
+func (g *group) label(f *frame.Frame) string {
+	if len(g.ids) > 1 && len(g.ids) == len(f.View().Nodes) {
+		return f.T("on all nodes:")
+	}
+	return f.F("on %s:", f.NodeList(g.ids, " "))
+}
+
 // configRows returns a paragraph for each group: the names of its nodes, and the text beside or below them.
 func configRows(f *frame.Frame, width int) (rows []row) {
 	var groups []group
@@ -47,20 +55,20 @@ func configRows(f *frame.Frame, width int) (rows []row) {
 	}
 	namesWidth := 0 // of the group with the longest names
 	for _, g := range groups {
-		namesWidth = max(namesWidth, grid.Width(f.NodeList(g.ids, " ")))
+		namesWidth = max(namesWidth, grid.Width(g.label(f)))
 	}
 	for _, g := range groups {
 		item := frame.Item{Kind: frame.Configuration, Node: selectedOr(f, g.ids)}
 		if namesWidth > width/3 { // the text would be a narrow column
-			rows = append(rows, row{item, func(c grid.Canvas) { c.Text(3, 0, paint.Strong, f.NodeList(g.ids, " ")) }})
+			rows = append(rows, row{item, func(c grid.Canvas) { c.Text(3, 0, paint.Strong, g.label(f)) }})
 			rows = append(rows, paragraphRows(frame.Item{}, 5, width, g.text...)...)
 			continue
 		}
-		paragraph := paragraphRows(item, 3+namesWidth+2, width, g.text...)
+		paragraph := paragraphRows(item, 3+namesWidth+1, width, g.text...)
 		draw := paragraph[0].draw
 		paragraph[0].draw = func(c grid.Canvas) {
 			draw(c)
-			c.Text(3, 0, paint.Strong, f.NodeList(g.ids, " "))
+			c.Text(3, 0, paint.Strong, g.label(f))
 		}
 		rows = append(rows, paragraph...)
 	}

@@ -112,7 +112,7 @@ func TestEachMemberOfTwoLeadersIsShownOrCounted(t *testing.T) {
 
 func TestAllVotersThatMatchAreCounted(t *testing.T) {
 	f := frametest.Of(t, frame.ProgressPage, "cluster nodes=5", "settle", "campaign 1", "settle", "crash 5", "put x 1", "settle")
-	if got := frametest.Panes(f, 80, 24, draw).Render(grid.Plain()); !strings.Contains(got, "4 of 5 match index 7") {
+	if got := frametest.Panes(f, 80, 24, draw).Render(grid.Plain()); !strings.Contains(got, "has index 7 (n1 n2 n3 n4 at 7, n5 at 6)") {
 		t.Errorf("want four voters at index 7:\n%s", got)
 	}
 }

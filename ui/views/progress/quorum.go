@@ -55,38 +55,29 @@ func quorum(f *frame.Frame, lead *view.Node) []fact {
 	return append(facts, nextFacts(f, &t, lead)...)
 }
 
-// halfFact lists the voters of half i of the configuration, the highest match first. A line
-// separates the majority with the highest matches from the other voters.
+// halfFact says which index a majority of half i of the configuration has. It lists the voters, the highest match first.
 func halfFact(in lang.Language, t *majority.Tally, i int) fact {
 	h := &t.Halves[i]
-	name := in.T("majority")
+	var name, has string
 	if len(t.Halves) > 1 {
-		name = [...]string{in.T("incoming"), in.T("outgoing")}[i]
-	}
-	matching, _ := h.Split(h.Index())
-	var count string
-	if len(matching) == len(h.Acks) && len(matching) > 1 {
-		count = in.F("all %d match index ", len(matching))
+		name, has = [...]string{in.T("incoming"), in.T("outgoing")}[i], in.T("a majority has index ")
 	} else {
-		count = in.F("%d of %d match index ", len(matching), len(h.Acks))
+		name, has = in.T("majority"), in.T("has index ")
 	}
-	ps := []paint.Piece{paint.Label(count), paint.In(paint.Strong, fmt.Sprint(h.Index())), paint.Label(in.T(":"))}
+	ps := []paint.Piece{paint.Label(has), paint.In(paint.Strong, fmt.Sprint(h.Index())), paint.Label(" (")}
 	for k, a := range h.Acks {
-		style := paint.Text
-		if k >= h.Need {
-			style = paint.Dim
-		}
-		if k == h.Need {
-			ps = append(ps, paint.In(paint.Faint, " │"))
-		}
-		ps = append(ps, paint.In(style, " "+in.Node(a.ID)))
-		switch last := k == len(h.Acks)-1; {
-		case last || k == h.Need-1:
-			ps = append(ps, paint.In(style, in.F(" at %d", a.Match)))
+		voter := in.Node(a.ID)
+		switch {
+		case k == len(h.Acks)-1:
+			voter += in.F(" at %d", a.Match)
 		case h.Acks[k+1].Match != a.Match:
-			ps = append(ps, paint.In(style, in.F(" at %d,", a.Match)))
+			voter += in.F(" at %d,", a.Match) + " "
+		default:
+			voter += " "
 		}
+		ps = append(ps, paint.Label(voter))
 	}
+	ps = append(ps, paint.Label(")"))
 	if i > 0 {
 		ps = append(ps, paint.Label(in.T("  both: index ")), paint.In(paint.Strong, fmt.Sprint(t.Index)))
 	}
@@ -99,8 +90,8 @@ func nextFacts(f *frame.Frame, t *majority.Tally, lead *view.Node) []fact {
 	next := fact{label: paint.Label(in.T("to commit"))}
 	switch {
 	case lead.Commit >= lead.Log.Last():
-		next.text = []paint.Piece{paint.Label(in.F("nothing: all entries up to %d/%d are committed", lead.Log.Term(lead.Commit), lead.Commit))}
-		return []fact{next}
+		all := in.F("all entries, up to %d/%d", lead.Log.Term(lead.Commit), lead.Commit)
+		return []fact{{paint.Label(in.T("committed")), []paint.Piece{paint.Label(all)}}}
 	case !f.View().RunsRaft():
 		return nil
 	case t.Next == 0:

@@ -1,12 +1,14 @@
 package spacetime
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
+	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
 )
@@ -19,10 +21,50 @@ func (p *picture) drawLabels() {
 			continue
 		}
 		start, length := p.longestLine(a)
-		if words := p.labelFor(a, length-2); words != "" {
+		if words := p.wordsFor(a, length-2); words != "" {
 			p.write(start+(length-grid.Width(words)-2)/2, p.y(a.end), paint.MessageStyle(a.Message), " ", words, " ")
 		}
 	}
+}
+
+// hasAllLabels reports whether each arrow has its type and its positions. Else only arrows with news have a label.
+func (p *picture) hasAllLabels() bool {
+	f := p.f
+	return f.Cursors[frame.SpaceTimePane].Kind != frame.Nothing || f.Unfolded || f.Recorded() || f.MarksKind(frame.Message)
+}
+
+// wordsFor returns the words on an arrow in at most so many columns, "" for none.
+func (p *picture) wordsFor(a *arrow, columns int) string {
+	if p.hasAllLabels() || !a.isPlain() {
+		return p.labelFor(a, columns)
+	}
+	if a.Type != raftpb.MsgApp && columns > 0 {
+		return "✓"
+	}
+	if len(a.Entries) == 0 {
+		return ""
+	}
+	first, last := &a.Entries[0], &a.Entries[len(a.Entries)-1]
+	at := number(first.Term) + "/" + number(first.Index)
+	forms := []string{at + " " + p.f.EntryText(first), at}
+	if len(a.Entries) > 1 {
+		forms = []string{at + "…" + number(last.Term) + "/" + number(last.Index)}
+	}
+	if i := slices.IndexFunc(forms, func(form string) bool { return grid.Width(form) <= columns }); i >= 0 {
+		return forms[i]
+	}
+	return p.labelFor(a, columns)
+}
+
+// isPlain reports whether an arrow is one message of replication that has arrived and has gone well.
+func (a *arrow) isPlain() bool {
+	isRoutine := a.Type == raftpb.MsgApp || a.Type == raftpb.MsgAppResp || a.Type == raftpb.MsgHeartbeatResp
+	return isRoutine && a.outcome == delivered && !a.Reject && !a.Partial && a.followers == 0
+}
+
+// hidesLabels reports whether a selection would give a visible arrow another label.
+func (p *picture) hidesLabels() bool {
+	return !p.hasAllLabels() && slices.ContainsFunc(p.arrows, func(a arrow) bool { return p.visible(a.end) && a.isPlain() })
 }
 
 // longestLine returns the longest piece of an arrow's horizontal part that no other line crosses.

@@ -74,6 +74,9 @@ func (p *picture) omissions() (notes string) {
 	case p.hasFolds():
 		notes += f.F("(%s unfolds) ", f.Key(act.Unfold.Name(), "O"))
 	}
+	if !f.NoKeys && !f.Touch && p.hidesLabels() {
+		notes += f.F("(%s shows all labels) ", f.Key(act.Up.Name(), "↑"))
+	}
 	return strings.TrimSpace(notes)
 }
 
