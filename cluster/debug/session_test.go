@@ -5,6 +5,7 @@ package debug_test
 import (
 	"context"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -170,6 +171,23 @@ func TestRebuildShowsThatTheSameCommandsAreNowSafe(t *testing.T) {
 	rebuilds("// moved\n"+edited(t, append(sendFirst, advance, advance+"\nlog.Print(1)")...), "build-1 takes the same course as main")
 	rebuilds(edited(t), "the first one that differs before: n1 sent", "now: n1 saved HardState", "both elected", "save-before-send", "now: no property is violated")
 	r.do(`expect node(1).role == "candidate"; goto newest; expect leaders == [3]`)
+}
+
+func TestRebuildRepeatsTheCommandsThatAFaultyBuildCouldNotRun(t *testing.T) {
+	labtest.OnlyLong(t)
+	t.Parallel()
+	p := smallNode(t)
+	r, file := start(t, p), p.Name+"/main.go"
+	r.do("settle; campaign 3; settle; put x 1; settle; put y 2; settle; crash 2; restart 2")
+	steps := r.View().Step
+	write(t, file, edited(t, onPut(`panic("boom")`)...))
+	if output := r.do("rebuild"); !strings.Contains(output, `"put y 2" fails now`) || !regexp.MustCompile(`now: step \d+: n3 stopped`).MatchString(output) {
+		t.Errorf("the output is %q", output)
+	}
+	write(t, file, edited(t))
+	r.do("goto newest; note later; rebuild; goto newest")
+	r.do(fmt.Sprintf(`expect step == %d && entry(2, 6).data == "put y=2"`, steps+1))
+	r.do(`undo; undo; rebuild; goto newest; expect !node(2).up`)
 }
 
 // BenchmarkStep reports the median time of a step with puts, beside that of raftviz's own nodes.

@@ -32,6 +32,8 @@ type branch struct {
 	// done has the commands that made steps and the checks that held, in order. Replays and
 	// saved sessions have the same commands.
 	done []doneCommand
+	// repeated is the zero value unless "rebuild" has made the branch.
+	repeated repeated
 	// running is the running command, nil for none.
 	running *command.Command
 	// shown is the number of the shown step. -1 means the newest, also after new steps.

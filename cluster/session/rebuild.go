@@ -29,7 +29,7 @@ func (s *Session) rebuild(command.Args) (say.Sayer, error) {
 	var failures []*say.Text
 	start := func() (*cluster.Lab, error) { return cluster.NewOfProgram(old.ownSettings(), program) }
 	if err := s.build(b, start, old.lab.Len(), func() (err error) {
-		failures, err = b.tryCommandsOf(old, check)
+		failures, err = b.tryCommands(old.givenCommands(), check)
 		return err
 	}); err != nil {
 		return nil, say.Errorf("%s: %w", "rebuild", err)
@@ -39,27 +39,40 @@ func (s *Session) rebuild(command.Args) (say.Sayer, error) {
 	return b.showDifference(old, failures), nil
 }
 
-// tryCommandsOf runs the commands with which another build has made its steps. Some may fail now, for example because their
-// message is never sent. Only an error of check ends the replay with an error.
-func (b *branch) tryCommandsOf(old *branch, check func() error) (failures []*say.Text, err error) {
-	begin := 1
-	for _, d := range old.done {
-		c, steps := d.command, d.end-begin
-		if begin = d.end; steps == 0 {
-			continue
+// repeated has the commands that "rebuild" has tried on a branch. A faulty build can cut them short, or make no step of them.
+type repeated struct {
+	commands []doneCommand
+	// done is the number of the branch's commands that they have become.
+	done int
+}
+
+// givenCommands returns the commands that the user has given to make the branch's steps, also to earlier builds.
+func (b *branch) givenCommands() []doneCommand {
+	all, begin := slices.Clone(b.repeated.commands), 1
+	for i, d := range b.done {
+		if i >= b.repeated.done && d.end > begin {
+			d.command = d.again(begin - 1)
+			all = append(all, d)
 		}
-		if d.ending == stoppedEarly {
-			c = c.First(steps)
-		}
-		_, failure := b.run(c, d.continued)
+		begin = d.end
+	}
+	return all
+}
+
+// tryCommands runs the commands of another build. Some may fail now, for example because their message is never sent. Only
+// an error of check ends the replay with an error.
+func (b *branch) tryCommands(commands []doneCommand, check func() error) (failures []*say.Text, err error) {
+	for _, d := range commands {
+		_, failure := b.run(d.command, d.continued)
 		if endingOf(failure) == stoppedEarly {
 			failures = append(failures, say.New(`"%s" fails now: %s`, d.text, say.OfError(failure)))
 		}
-		if err := check(); err != nil || errors.As(failure, new(*debuggee.StillRunning)) {
-			return failures, err
+		if err = check(); err != nil || errors.As(failure, new(*debuggee.StillRunning)) {
+			break
 		}
 	}
-	return failures, nil
+	b.repeated = repeated{commands, len(b.done)}
+	return failures, err
 }
 
 // showDifference shows the first step in which the branch differs from the old build's. It compares both for the user.
@@ -89,25 +102,35 @@ func (b *branch) showDifference(old *branch, failures []*say.Text) say.Sayer {
 	return &l
 }
 
-// findings returns a violation, a failed node and a breach of a run, as far as it has them.
+// findings returns the first violation, failure of a node and breach of a run, as far as it has them.
 func findings(lab *cluster.Lab) (all []say.Sayer) {
 	v := lab.View()
+	add := func(step int, found say.Sayer) { all = append(all, say.New("step %d: %s", step, found)) }
 	if violations := slices.Concat(lab.Linearizable(v.Step), v.Violations); len(violations) > 0 {
-		all = append(all, violations[0])
+		add(violations[0].Steps[1], violations[0])
 	}
-	for _, n := range v.Nodes {
-		if n.Failure != nil {
-			all = append(all, view.StoppedEvent(n.ID, view.StoppedByFailure, n.Failure))
-			break
-		}
+	if failure, hasFailed := firstFailure(lab); hasFailed {
+		add(failure.step, failure.text)
 	}
 	if breaches := lab.Breaches(v.Step); len(breaches) > 0 {
-		all = append(all, breaches[0])
+		add(breaches[0].Step, breaches[0])
 	}
 	if all == nil {
 		return []say.Sayer{say.Word("no property is violated, and no breach was found")}
 	}
 	return all
+}
+
+// firstFailure returns the first event with which a process has ended by itself.
+func firstFailure(lab *cluster.Lab) (first deed, found bool) {
+	for step := lab.Oldest(); step < lab.Len(); step++ {
+		for _, e := range lab.Step(step).Events {
+			if e.Kind == view.Stopped && e.StopCause() == view.StoppedByFailure {
+				return deed{step, e}, true
+			}
+		}
+	}
+	return first, false
 }
 
 // deed is an event in words.

@@ -128,6 +128,9 @@ func (s *Session) cut(b *branch, last int) error {
 	}
 	old := b.lab
 	b.lab, b.done, b.fork = shorter.lab, shorter.done, min(b.fork, last)
+	if len(b.done) < b.repeated.done {
+		b.repeated = repeated{} // the user has taken one of them back
+	}
 	s.limitForks(b, last)
 	return old.Close()
 }
