@@ -61,6 +61,7 @@ func TestAVendoredProgramRunsUnlessItsLibraryDoesNotFit(t *testing.T) {
 	t.Parallel()
 	dir := module(t, edited(t, `"id"`, `"node"`, `"cluster"`, `"peers"`))
 	runGo(t, dir, "mod", "vendor")
+	refused(t, dir, "also need {id}", "-peers", "{peers}")
 	start(t, build(t, dir, "-node={id}", "-peers", "{peers}", "-port", "{port}")).do(elected + "expect leader == 1")
 
 	replace := func(pattern, old, new string) {

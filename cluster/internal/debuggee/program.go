@@ -66,7 +66,7 @@ type Pipe interface {
 
 // Exit is the error for a process that has ended by itself.
 type Exit struct {
-	// Status is like "exit status 1". IsClean is set for status 0, and IsUsage if the program has refused its flags.
+	// Status is like "exit status 1". IsClean is set for status 0, and IsUsage if the program does not know a flag.
 	Status           string
 	IsClean, IsUsage bool
 	// Panic is the message of a panic, or "". Place is its innermost frame in the user's files, or nil.

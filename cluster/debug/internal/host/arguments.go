@@ -40,10 +40,13 @@ func Arguments(own []string) ([]string, error) {
 			return nil, say.Errorf("the placeholder %s is unknown; allowed are %s", name, strings.Join(slices.Sorted(maps.Keys(placeholders)), ", "))
 		}
 	}
-	if slices.Contains(used, "{peers}") {
-		return own, nil
+	switch {
+	case !slices.Contains(used, "{peers}"):
+		return slices.Concat(usualArguments, own), nil
+	case !slices.Contains(used, "{id}") && !slices.Contains(used, "{peerport}"):
+		return nil, say.Errorf("arguments with {peers} replace the usual ones, so they also need {id} and {port}")
 	}
-	return slices.Concat(usualArguments, own), nil
+	return own, nil
 }
 
 // argumentsOf fills in the placeholders. Only a node that joins gets a flag such as --join={join}.

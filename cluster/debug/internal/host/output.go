@@ -156,7 +156,7 @@ func (o *output) exit(state *os.ProcessState) *debuggee.Exit {
 	const usageStatus = 2
 	e := &debuggee.Exit{Status: state.String(), IsClean: state.Success(), Panic: o.panicText, Place: o.panicPlace, LastLine: o.last}
 	if state.ExitCode() == usageStatus && o.flagError != "" {
-		e.LastLine, e.IsUsage = o.flagError, true
+		e.LastLine, e.IsUsage = o.flagError, !strings.HasPrefix(o.flagError, "invalid value ")
 	}
 	return e
 }
