@@ -32,10 +32,26 @@ func (r *replay) story() say.Sayer {
 	if violations := r.steps[len(r.steps)-1].Violations[len(r.from.Violations):]; len(violations) > 0 {
 		l.Linef("%s", violations[0])
 	}
+	if remark := r.compaction(); remark != nil {
+		l.Paragraph(remark)
+	}
 	for _, d := range r.detours() {
 		d.tell(&l)
 	}
 	return &l
+}
+
+// compaction tells that a condition about entries has come true because a snapshot has replaced some, nil if it has not.
+func (r *replay) compaction() *say.Text {
+	if !r.clues.mentions("entry") || r.clues.mentions("first snapshot") {
+		return nil
+	}
+	for _, n := range r.steps[r.toGoal-1].Nodes {
+		if was := r.before(r.toGoal - 1).Node(n.ID); was != nil && n.Log.Compacted > was.Log.Compacted {
+			return say.New("The condition holds when a snapshot replaces the entries of %v up to index %d. Such an entry is nil, but not lost.", n.ID, n.Log.Compacted)
+		}
+	}
+	return nil
 }
 
 // wasDecidedBefore reports whether a passage has only late answers in an election that was won before the question.

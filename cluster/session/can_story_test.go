@@ -61,6 +61,8 @@ func TestAYesNamesItsDetours(t *testing.T) {
 		{"another value", lostPut, `can node(2).kv.y == "2"`, "put y 2", forbid},
 		{"a put that can still commit", cutPut + "; heal", `can node(2).kv.y == "1"`, "yes", "put y"},
 		{"a put that the question does not name", led + "; put x 1; settle", "can node(1).last == 6 && term == 2", "put x 1", forbid},
+		{"a compacted entry", "given logs=1,1,2 | 1,1,2 | 1,1,2; given 1 commit=3", "can entry(1, 3)?.term != 2", "Such an entry is nil, but not lost.", "overwrites"},
+		{"a question about compaction", led, "can entry(1, 1) == nil && node(1).first > 1", "yes", "not lost"},
 		{"a late vote for a leader", led + "; campaign 2; ready 2; deliver 2->3; ready 3; deliver 3->2; put x 1 via 1", `can node(3).kv.x == "1"`, "n1 wins", "n2 asks"},
 		{"violation", "violate vote-for-any-log", "can len(violations) > 0", "Raft would reject it", forbid},
 	} {

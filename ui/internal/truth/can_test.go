@@ -49,6 +49,12 @@ func init() {
 			"%v does not win with its present log: the script first repairs it.":         fact(winsWithOtherLog),
 
 			"The script puts %s again, as a new request. It does not show that the earlier put can take effect.": fact(putsAgain),
+
+			"The condition holds when a snapshot replaces the entries of %v up to index %d. Such an entry is nil, but not lost.": fact(func(s *statement) bool {
+				return wayOf(s).anyChange(s.args[0], func(before, after *view.Node) bool {
+					return after.Log.Compacted == s.args[1] && before.Log.Compacted < after.Log.Compacted
+				})
+			}),
 		}.and(wording("Only the end of the run is told here.", "%s To forbid that, ask with:", "%s.", "%s", "  %s", ", ", " and ")),
 	})
 }
@@ -68,6 +74,9 @@ func askWhoCanLead(m *moment) {
 	askForWay(m, fmt.Sprintf("can leader == %d", last))
 	if len(m.v.Nodes) == 1 {
 		askForWay(m, fmt.Sprintf("can leader == %d", last+1))
+	}
+	if strings.HasSuffix(m.name, "can-compacted.raft") {
+		askForWay(m, "can entry(1, 3)?.term != 2")
 	}
 	for _, r := range m.v.Requests {
 		if r.Kind == view.PutRequest {
