@@ -1,7 +1,9 @@
 package main
 
 import (
+	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -36,6 +38,16 @@ func readDue(in lang.Language, text string) (*time.Time, error) {
 	}
 	fmt.Fprintln(os.Stderr, in.F("due: %s", moment))
 	return &due, nil
+}
+
+// checkPathsExist returns an error for a missing path. It can be a part of the deadline, which would then be another one.
+func checkPathsExist(paths []string) error {
+	for _, path := range paths {
+		if _, err := os.Lstat(path); errors.Is(err, fs.ErrNotExist) {
+			return say.Errorf(`grade: %s does not exist; if it belongs to --due, write quotes: --due "2027-03-21 17:00"`, printable(path))
+		}
+	}
+	return nil
 }
 
 // handInTime returns the time in a file's header in a zone, or zero for none.

@@ -32,6 +32,8 @@ type grading struct {
 	keys string
 	// due is the deadline, nil for none.
 	due *time.Time
+	// ignoresReplaced is set if there are replaced files, and no deadline.
+	ignoresReplaced bool
 	// in is set only in the process that runs one student's script. It is the directory for the nodes' files.
 	in string
 	// language is that of a lesson of the course.
@@ -83,11 +85,15 @@ func newGrade(in lang.Language) *cobra.Command {
 				return err
 			}
 			if c.Flags().Changed("due") {
+				if err := checkPathsExist(args[1:]); err != nil {
+					return err
+				}
 				if g.due, err = readDue(in, due); err != nil {
 					return err
 				}
 				files = withReplaced(files)
 			} else {
+				g.ignoresReplaced = slices.ContainsFunc(files, homework.isReplaced)
 				files = withoutReplaced(files)
 			}
 			class := nameStudents(files, keys)

@@ -54,6 +54,9 @@ func newMarkSheet(g *grading, e exam, files []homework, class gradebook.Class, c
 	if s.countsFiles {
 		s.class = gradebook.Class{}
 	}
+	if g.ignoresReplaced {
+		s.noteOnce("the files that serve has replaced do not count, and can have more points; with --due, the best punctual one counts")
+	}
 	for _, f := range files {
 		s.width = min(max(s.width, ansi.StringWidth(printable(f.path))), 40)
 	}

@@ -75,12 +75,15 @@ func (f *Folder) versions() (all []version) {
 	return all
 }
 
-// update writes a work into the student's file, which has the text old. Only another session changes the file's time.
+// update writes a work into the student's file, which has the text old. Only another session changes the file's time, or a
+// look at the solution, which must not count against punctual work if it comes after the deadline.
 func (s *Student) update(name, old string, w Work, at time.Time) error {
-	if isSameSession := w.Session == "" || withoutHeader(w.Session) == withoutHeader(old); isSameSession {
+	isSameSession := w.Session == "" || withoutHeader(w.Session) == withoutHeader(old)
+	nowSeesSolution := w.SawSolution && !grade.ParseHeader(old).SawSolution
+	if isSameSession && !nowSeesSolution {
 		return s.folder.replace(name, withTime(w.Header, timeIn(old), old))
 	}
-	text := withTime(w.Header, at, w.Session)
+	text := withTime(w.Header, at, cmp.Or(w.Session, old))
 	if hasOnlyHelp := withoutHeader(old) == ""; hasOnlyHelp {
 		return s.folder.replace(name, text)
 	}

@@ -53,6 +53,22 @@ func TestOnlyNewWorkGetsANewTimeAndKeepsTheOldFile(t *testing.T) {
 	expectList(t, open(f.dir), "Anna Li 2/2")
 }
 
+func TestALookAtTheSolutionHasItsOwnTime(t *testing.T) {
+	f := open(t.TempDir())
+	anna, unsolved, looked := withKey(f, "a", "Anna"), work(0, 0), work(0, 0)
+	unsolved.Session, looked.SawSolution = "settle\n", true
+	for i, w := range []Work{unsolved, looked} {
+		setDay(f, i+1)
+		_, err := anna.Offer(w)
+		must(t, err)
+	}
+	expectDay(t, f, annasTask, 2)
+	expectDay(t, f, "replaced/"+annasTask+".1.bak", 1)
+	if text, _ := f.read(annasTask); !strings.Contains(text, "settle") || !grade.ParseHeader(text).SawSolution {
+		t.Errorf("the file has %q", text)
+	}
+}
+
 func TestAFileOfAnEarlierReleaseGetsNoTime(t *testing.T) {
 	f, w := open(t.TempDir()), work(2, 0)
 	w.Student, w.Key = "Ana", "a"
