@@ -1,7 +1,7 @@
 // This program is one node of a replicated key-value store on etcd's raft. Its flags, entries and requests are
 // those of etcd's raftexample. Begin to read at readyLoop.
-// A real service would add: client sessions against repeated puts, PreVote and CheckQuorum, TLS and passwords,
-// streamed snapshots, the removal of old files, and a transfer of the leadership before the leader is removed.
+// A real service would add: client sessions against repeated puts, a retry of dropped reads, PreVote and CheckQuorum, TLS and
+// passwords, streamed snapshots, the removal of old files, and a transfer of the leadership before the leader is removed.
 package main
 
 import (

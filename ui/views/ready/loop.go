@@ -37,10 +37,18 @@ func (p *smallNode) remark(l nodecode.Line, s state) string {
 		return p.T("not in the lab")
 	case l == p.AnswerReads && s == done && p.rd != nil && p.stateAfterPublish() != done:
 		return p.T("lab: earlier")
+	case l == p.call.line && s == failed && p.waitsForLeader(l):
+		return p.T("lab: does not wait")
 	case l == p.call.line:
 		return "· " + p.Node(p.ReadyNode())
 	}
 	return ""
+}
+
+// waitsForLeader reports whether the program's client would wait in a line, because the node knows no leader.
+func (p *smallNode) waitsForLeader(l nodecode.Line) bool {
+	isRequest := slices.Contains([]nodecode.Line{p.Propose, p.ReadIndex, p.ProposeAddition, p.ProposeRemoval}, l)
+	return isRequest && p.node.Up && p.node.Lead == 0
 }
 
 // add adds a line, and below it each rule with which the node does something else there.

@@ -80,6 +80,7 @@ func TestEachStepMarksItsLineOnEveryScreen(t *testing.T) {
 		{1, script(slowly, "stage 1"), "▶", "wal.ReadAll("},
 		{1, script(slowly, "stage 1 4"), "▶", "loadStore("},
 		{1, []string{"cluster seed=1", "settle", "put x 1 via 1"}, "✗", "node.Propose("},
+		{1, []string{"cluster seed=1", "settle", "read x via 1"}, "✗", "lab: does not wait"},
 	} {
 		t.Run(tt.lines[len(tt.lines)-1], func(t *testing.T) {
 			f := frameOf(t, tt.node, tt.lines...)
