@@ -2,6 +2,7 @@ package inspect
 
 import (
 	"fmt"
+	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -15,6 +16,9 @@ import (
 	"raftviz/ui/summary"
 )
 
+// numberedByReady has the kinds of events whose Index is the number of a Ready, and no position in a log.
+var numberedByReady = []view.EventKind{view.Took, view.Advanced, view.Breached, view.Queued, view.Responded, view.GotResponses}
+
 func describeEvent(f *frame.Frame, item frame.Item) *Description {
 	s := f.Step(item.Step)
 	if item.Number >= uint64(len(s.Events)) {
@@ -27,6 +31,9 @@ func describeEvent(f *frame.Frame, item frame.Item) *Description {
 	if f.Recorded() {                                   // then the IDs are long
 		g.set("node", e.Node)
 		g.set("peer", e.Peer)
+	}
+	if slices.Contains(numberedByReady, e.Kind) {
+		g.rename("index", "Ready")
 	}
 	d.add(g)
 	d.subject(f.View(), e)

@@ -185,6 +185,15 @@ func (g *group) set(name string, value any) {
 	}
 }
 
+// rename gives a field the name and the explanation of a term, if the group has the field.
+func (g *group) rename(name, term string) {
+	for i := range g.rows {
+		if g.rows[i].name == name {
+			g.rows[i].name, g.rows[i].means = term, explained(term)
+		}
+	}
+}
+
 // add adds groups. It leaves out those without fields.
 func (d *Description) add(groups ...group) {
 	for _, g := range groups {
