@@ -139,7 +139,7 @@ func withoutText(l *Lesson) []string {
 			all = append(all, line.Command.String())
 		}
 		if t := s.Task; t != nil {
-			all = append(all, fmt.Sprint(t.Limits, t.Checks, t.Always, len(t.Hints)))
+			all = append(all, fmt.Sprint(t.Limits, t.Checks, t.Always, len(t.Hints), t.hintsDone))
 		}
 		if s.Question != nil {
 			for _, o := range s.Question.Options {

@@ -9,11 +9,13 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/condition"
 	"raftviz/cluster/grade"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
+	"raftviz/cluster/view"
 )
 
 // Task is a goal that the reader reaches with commands of their own. Its solution is also in the Lines of its step, after
@@ -25,6 +27,20 @@ type Task struct {
 	// Text is the goal in words.
 	Text  []Span
 	Hints [][]Span
+	// hintsDone has the condition under which each hint is no longer needed, nil for none.
+	hintsDone []*condition.Condition
+}
+
+// NeededHints reports for each hint whether it is still needed, because its condition does not hold.
+func (t *Task) NeededHints(v *view.View) []bool {
+	needed := slices.Repeat([]bool{true}, len(t.Hints))
+	for i, done := range t.hintsDone {
+		if done != nil {
+			holds, _ := done.Fresh().Holds(v) // a condition that fails does not hold
+			needed[i] = !holds
+		}
+	}
+	return needed
 }
 
 // maxChecks limits the work after each step of a student.
@@ -153,9 +169,25 @@ func (p *parser) checksAndHints(lines []string, first int) {
 		for ; i+1 < len(lines) && indent(lines[i+1]) > indent(lines[begin]); i++ {
 			hint = append(hint, lines[i+1])
 		}
-		p.step.Task.Hints = append(p.step.Task.Hints, p.taskText(hint, first+begin))
+		p.hint(strings.Join(hint, "\n"), first+begin)
 		afterHint = i + 1
 	}
+}
+
+// hint reads "TEXT" or "TEXT :: CONDITION". If no condition follows the mark, all of it is text, as it was before hints had
+// conditions.
+func (p *parser) hint(source string, line int) {
+	var done *condition.Condition
+	if at := strings.LastIndex(source, conditionMark); at >= 0 {
+		var err error
+		if done, err = condition.Compile(strings.TrimSpace(source[at+len(conditionMark):])); err == nil {
+			source = source[:at]
+		} else {
+			p.warn(line, say.Errorf(`the hint is shown with its end, because no condition follows "::": %w`, err))
+		}
+	}
+	t := p.step.Task
+	t.Hints, t.hintsDone = append(t.Hints, p.taskText(strings.Split(source, "\n"), line)), append(t.hintsDone, done)
 }
 
 // taskCheck reads a check, and its words from the lines above it.

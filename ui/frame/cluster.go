@@ -123,7 +123,7 @@ func (v *clusterView) lessonTargets() []target {
 func taskTargets() []target {
 	return []target{
 		{nodes, flatBoxHeight, false}, {caption, 1, false}, {ready, usualParts + stagesRow, false}, {messages, bareArrows, false},
-		{ready, partRows + stagesRow, false}, {messages, minMessages, false}, {nodes, voteBoxHeight, false}, {messages, 5, false},
+		{nodes, voteBoxHeight, false}, {messages, 5, false}, {ready, partRows + stagesRow, false},
 	}
 }
 

@@ -25,6 +25,8 @@ type Task struct {
 	Allows func(action string) bool
 	// IsAboutReady is set if the reader must see the Ready to solve the task.
 	IsAboutReady bool
+	// NeededHints is the result of walkthrough.Task.NeededHints at the shown step. It is nil while no task is open.
+	NeededHints []bool
 	// Solvers of Students have solved the task. Both are 0 without a class.
 	Solvers, Students int
 }

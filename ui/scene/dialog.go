@@ -101,6 +101,9 @@ func (d dialogBox) foot(row grid.Canvas, more string) {
 // visible. It returns "" if nothing is hidden.
 func (d dialogBox) more(w, h int) string {
 	if top, rows := d.visibleItems(h); rows < len(d.Menu) {
+		if below := len(d.Menu) - top - rows; below > 0 {
+			return d.f.F("%d more ↓", below)
+		}
 		return d.f.F("%d–%d of %d", top+1, top+rows, len(d.Menu))
 	}
 	more := ""

@@ -112,7 +112,10 @@ func lessonItem(m *screen.Model, number string, w Walk) screen.Item {
 	if text := ProgressText(w.Lesson, w.Progress); text != "" {
 		about += " · " + text
 	}
-	return screen.Item{Does: fmt.Sprintf("%s %2s  %s", sign, number, w.Lesson.Title), About: about, Act: func(m *screen.Model) { openFrom(m, w) }}
+	return screen.Item{
+		Does: fmt.Sprintf("%s %2s  %s", sign, number, w.Lesson.Title), Number: number, About: about,
+		Act: func(m *screen.Model) { openFrom(m, w) },
+	}
 }
 
 // homeworkWalk returns a teacher's lesson. One of the course is in the reader's language.

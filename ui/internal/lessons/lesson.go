@@ -368,8 +368,8 @@ func (l *lessonMode) stepItems(m *screen.Model) []screen.Item {
 			sign = "✓ "
 		}
 		items[i] = screen.Item{
-			Does: fmt.Sprintf("%s%2d  %s", sign, i+1, s.Title),
-			Act:  func(m *screen.Model) { l.walkTo(m, w.Beginning(i)) },
+			Does: fmt.Sprintf("%s%2d  %s", sign, i+1, s.Title), Number: fmt.Sprint(i + 1),
+			Act: func(m *screen.Model) { l.walkTo(m, w.Beginning(i)) },
 		}
 	}
 	return items

@@ -53,6 +53,7 @@ func (r *reader) Show(m *screen.Model, f *frame.Frame) {
 	}
 	if w.OpenTask() != nil {
 		f.Lesson.Task.Allows = m.Allows
+		f.Lesson.Task.NeededHints = w.Task().NeededHints(f.View())
 	}
 	f.Lesson.OptionRows = f.OptionRows()
 	if w.OpenQuestion() != nil && !away {

@@ -99,14 +99,24 @@ func (l *lessonMode) hint(m *screen.Model) {
 		l.walk.Header().Hints++
 		l.noteHeader(m)
 	}
-	switch {
-	case a.Hints < len(l.walk.Task().Hints):
-		a.Hints++
+	switch next := l.nextHintOfAuthor(m); {
+	case next >= 0:
+		a.Hints, a.Searched, a.Move = next+1, false, ""
 	case a.Move != "":
 		m.Run(a.Move)
 	default:
 		l.searchMove(m)
 	}
+}
+
+// nextHintOfAuthor returns the first hint that the reader has not asked for and still needs, -1 for none. There must be a task.
+func (r *reader) nextHintOfAuthor(m *screen.Model) int {
+	for i, isNeeded := range r.walk.Task().NeededHints(shownView(m)) {
+		if isNeeded && i >= r.walk.Attempt.Hints {
+			return i
+		}
+	}
+	return -1
 }
 
 func (l *lessonMode) searchMove(m *screen.Model) {

@@ -9,6 +9,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/walk"
 	"raftviz/walkthrough"
 )
 
@@ -20,6 +21,10 @@ func (l *lessonMode) supplyTaskKeys(m *screen.Model) {
 	m.Supply(act.LessonSolution, l.playSolution, screen.WhyBusy, l.whyNoOpenTask, l.whyWithheld)
 	m.Supply(act.LessonSkip, l.leaveTask, screen.WhyBusy, l.whyNoTask)
 	m.Caption(act.NextNode, func(m *screen.Model) string { return screen.Unless(!l.AwaitsMove(m), m.Within("key", "node")) }) // saves room
+	m.Caption(act.NextReady, func(m *screen.Model) string {
+		isCrowded := l.AwaitsMove(m) && slices.Contains(l.needed, act.ID(act.Step))
+		return screen.Unless(!isCrowded, "Ready")
+	})
 }
 
 func (l *lessonMode) whyNoTask(m *screen.Model) string {
@@ -94,6 +99,9 @@ func (r *reader) neededActions(m *screen.Model, task *walkthrough.Task) []act.ID
 		if line.Command.Spec.Run != nil {
 			needed = append(needed, m.ActionsFor(line.Command)...)
 		}
+	}
+	if walk.ActsAtStage(task) { // single steps lead to that stage too
+		needed = append(needed, act.Step)
 	}
 	return needed
 }

@@ -2,6 +2,8 @@ package lessons
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -182,6 +184,19 @@ func TestLeavingAHalfSolvedTaskAsksFirst(t *testing.T) {
 	s.Lacks("restarts it")
 	s.Press("q")
 	s.Shows("without saving?")
+	file := filepath.Join(t.TempDir(), "moves.raft")
+	s.Press("s", file, "enter")
+	if text, err := os.ReadFile(file); err != nil || !strings.Contains(string(text), "\ncrash 1\n") {
+		t.Errorf("the file has %q (%v):\n%s", text, err, s.M.View())
+	}
+}
+
+func TestATaskAboutAVoteShowsItAndOffersASingleStep(t *testing.T) {
+	t.Parallel()
+	l := walkthrough.OwnLesson("en", "save-before-send")
+	s := openTask(t, l, l.Tasks()[0])
+	s.Press("tab", "e", "tab", "e", ")", ")", ")", ")", " ")
+	s.Shows("┃ vote n1", "● n3: MsgVoteResp", "space step")
 }
 
 func TestTheMenuOfFaultsLeadsToASingleMessage(t *testing.T) {

@@ -17,8 +17,7 @@ func (r *reader) whyWithheld(m *screen.Model) string {
 }
 
 func (r *reader) whyNoHint(m *screen.Model) string {
-	task := r.walk.Task()
-	hasHint := task != nil && r.walk.Attempt.Hints < len(task.Hints)
+	hasHint := r.walk.Task() != nil && r.nextHintOfAuthor(m) >= 0
 	return screen.Unless(hasHint || r.whyWithheld(m) == "", m.T("this task has no further hint"))
 }
 

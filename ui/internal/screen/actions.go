@@ -42,6 +42,9 @@ func (v *viewer) aboutView() string {
 	if v.page == frame.ReadyPage && (v.runsProgram() || v.recorded() && v.recording.report.Unknown.Foreign()) {
 		return v.language.T("what the program did")
 	}
+	if v.runsProgram() && (v.page == frame.DiskPage || v.page == frame.InsidePage) {
+		return v.language.T("unknown")
+	}
 	return strings.ReplaceAll(v.language.Say(v.page.About()), "%v", v.language.Node(v.readyNode()))
 }
 

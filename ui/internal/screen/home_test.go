@@ -420,7 +420,7 @@ func TestStepByHandStartsANewCluster(t *testing.T) {
 func TestAMenuThatDoesNotFitSaysSo(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Press("down", "enter")
-	p.Shows("1–16 of 27")
+	p.Shows("11 more ↓")
 }
 
 func TestTitlesOfALessonAreWhole(t *testing.T) {

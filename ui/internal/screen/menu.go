@@ -28,11 +28,15 @@ type Menu struct {
 	OpenedBy act.ID
 	// aboutNode is set if items act on the selected node.
 	aboutNode bool
+	// digits are those that the user has typed since another key.
+	digits string
 }
 
 // Item is a row of a menu.
 type Item struct {
 	Key, Does string
+	// Number selects the item when the user types it, "" for none.
+	Number string
 	// Line is the command. If complete is set, it is only the beginning, and the prompt opens.
 	Line     string
 	Complete bool
@@ -77,6 +81,9 @@ func (me *Menu) key(m *Model, k tea.KeyMsg) {
 		m.overlay.key(m, k)
 		return
 	}
+	if me.selectNumber(items, say.Narrow(k.String())) {
+		return
+	}
 	switch m.actionIn(inMenu, k) {
 	case act.MenuDown:
 		me.move(items, 1)
@@ -97,6 +104,18 @@ func (me *Menu) key(m *Model, k tea.KeyMsg) {
 			m.overlay = nil
 		}
 	}
+}
+
+// selectNumber selects the item whose number a key continues, or else begins. It reports whether there is one.
+func (me *Menu) selectNumber(items []Item, key string) bool {
+	for _, number := range []string{me.digits + key, key} {
+		if i := slices.IndexFunc(items, func(it Item) bool { return it.Number == number && number != "" }); i >= 0 {
+			me.At, me.digits = i, number
+			return true
+		}
+	}
+	me.digits = ""
+	return false
 }
 
 // move selects the next item, or the previous one if by is -1. The first item follows the last one.
@@ -333,15 +352,20 @@ func leaveOrAsk(m *Model) {
 		title, does, leave = m.T("quit without saving?"), m.T("quit: the session is lost"), (*Model).End
 	}
 	m.OpenMenu(Menu{Title: title, Items: func(m *Model) []Item {
-		if name := m.otherUnsavedBranch(); name != "" {
+		if names := m.otherUnsavedBranches(); names != nil {
+			loss := m.F("leave: the branch %s is lost", names[0])
+			if len(names) > 1 {
+				loss = m.F("leave: the branch %s and %d more are lost", names[0], len(names)-1)
+			}
 			return []Item{
-				{Key: "y", Does: m.F("leave: the branch %s is lost", name), Act: leave},
-				{Key: "b", Does: m.T("go to that branch, to save it too"), Line: "branch " + name, disabled: WhyBusy(m)},
+				{Key: "y", Does: loss, Act: leave},
+				{Key: "b", Does: m.T("go to that branch, to save it too"), Line: "branch " + names[0], disabled: WhyBusy(m)},
 			}
 		}
+		showsWork := m.hasWork() || isHalfSolved && m.home == nil
 		return []Item{
 			{Key: "y", Does: does, Act: leave},
-			{Key: "s", Does: m.T("save it as a script first"), Line: "save ", Complete: true, disabled: cmp.Or(WhyBusy(m), whyNoFiles(m), Unless(m.hasWork(), m.T("first go back to your cluster")))},
+			{Key: "s", Does: m.T("save it as a script first"), Line: "save ", Complete: true, disabled: cmp.Or(WhyBusy(m), whyNoFiles(m), Unless(showsWork, m.T("first go back to your cluster")))},
 		}
 	}})
 }

@@ -37,12 +37,13 @@ func (m *Model) MarkSaved() {
 	m.unsaved = slices.ContainsFunc(m.state.Branches, m.inFiles.lacks)
 }
 
-// otherUnsavedBranch names a branch with unsaved steps if the current one has none. Otherwise it returns "".
-func (m *Model) otherUnsavedBranch() string {
-	i := slices.IndexFunc(m.state.Branches, m.inFiles.lacks)
+// otherUnsavedBranches names the branches with unsaved steps if the current one has none. Otherwise it returns nil.
+func (m *Model) otherUnsavedBranches() (names []string) {
 	isCurrentSaved := m.inFiles[m.state.Branch.Name] >= m.state.Branch.Newest
-	if i < 0 || !isCurrentSaved || !m.hasWork() {
-		return ""
+	for _, b := range m.state.Branches {
+		if isCurrentSaved && m.hasWork() && m.inFiles.lacks(b) {
+			names = append(names, b.Name)
+		}
 	}
-	return m.state.Branches[i].Name
+	return names
 }

@@ -32,3 +32,11 @@ func TestSavingOneBranchDoesNotLoseTheOthers(t *testing.T) {
 		})
 	}
 }
+
+func TestLeavingCountsAllBranchesThatAreLost(t *testing.T) {
+	t.Chdir(t.TempDir())
+	s := open(t, 80, 24, "cluster")
+	s.Do("settle", "cluster nodes=5", "settle", "cluster nodes=2", "settle", "cluster nodes=1", "settle", "save a.raft")
+	s.Press("q")
+	s.Shows("the branch main and 2 more are lost")
+}

@@ -102,13 +102,17 @@ var readyInCondition = regexp.MustCompile(`\bready\(|\.(ready|readyWaiting|stage
 
 // isAboutReady reports whether the goal of a task reads a Ready, or its solution acts at a stage.
 func isAboutReady(t *walkthrough.Task) bool {
-	actsAtStage := func(l script.Line) bool {
+	return slices.ContainsFunc(t.Goal(), readyInCondition.MatchString) || ActsAtStage(t)
+}
+
+// ActsAtStage reports whether the solution of a task names a stage, or runs single stages.
+func ActsAtStage(t *walkthrough.Task) bool {
+	return slices.ContainsFunc(t.Solution, func(l script.Line) bool {
 		for _, argument := range l.Command.Args {
 			if stage, ok := argument.(view.Stage); ok && stage != view.NoStage {
 				return true
 			}
 		}
 		return l.Command.Spec == command.Find("stage")
-	}
-	return slices.ContainsFunc(t.Goal(), readyInCondition.MatchString) || slices.ContainsFunc(t.Solution, actsAtStage)
+	})
 }

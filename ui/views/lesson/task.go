@@ -10,11 +10,11 @@ import (
 	"raftviz/walkthrough"
 )
 
-// task adds a step with a task. Above a view, a hint or the result takes the place of the text before the task.
+// task adds a step with a task. Above a view, the text before the task gives way to the first move, a hint or the result.
 func (p *page) task() {
 	t, isOver := p.Step.Task, p.Ran || p.Task.Reached
 	showsHelp := p.Task.Hints > 0 || p.Task.Searched || p.Solves
-	if p.loose || !isOver && !showsHelp {
+	if hasBegun := isOver || showsHelp || p.Task.Moves > 0; p.loose || !hasBegun {
 		p.blocks(p.Step.Before, paint.Text)
 		p.gap()
 	}
@@ -117,10 +117,16 @@ func (p *page) script(label string, lines []string) {
 	p.wrap("▶ ", paint.Label(spaced(label)), paint.In(paint.Command, strings.Join(lines, "; ")))
 }
 
-// hints adds the hints that the reader has asked for. Above a view, it adds only the last one.
+// hints adds the hints that the reader has asked for, and still needs. Above a view, it adds only the last one.
 func (p *page) hints() {
+	var hints [][]walkthrough.Span
 	for i, hint := range p.Step.Task.Hints[:min(p.Task.Hints, len(p.Step.Task.Hints))] {
-		if p.loose || i == p.Task.Hints-1 && !p.Task.Searched {
+		if p.Task.NeededHints == nil || p.Task.NeededHints[i] {
+			hints = append(hints, hint)
+		}
+	}
+	for i, hint := range hints {
+		if p.loose || i == len(hints)-1 && !p.Task.Searched {
 			p.gap()
 			p.wrap("→ ", p.pieces(hint, paint.Text)...)
 		}

@@ -277,6 +277,13 @@ func (l laneSet) advance(flights []view.InFlight) (hidden int) {
 	return hidden
 }
 
+// showNewest gives the last lane to the newest message if it has none, because the reader's move has caused it.
+func (l laneSet) showNewest(flights []view.InFlight) {
+	if newest := flights[len(flights)-1]; l.find(newest.ID) < 0 {
+		l[len(l)-1] = arrow{newest, flying}
+	}
+}
+
 // lanesAt returns the arrow in each of so many lanes: the messages in flight, and those that ended in the shown step. A
 // message keeps the first lane that became free for it. hidden is the number of messages that still wait for a lane. ok is
 // false if too many are in flight.
@@ -292,6 +299,9 @@ func lanesAt(f *frame.Frame, count int) (lanes laneSet, hidden int, ok bool) {
 	lanes = make(laneSet, count)
 	for i := first; i <= f.At; i++ {
 		hidden = lanes.advance(f.Step(i).Messages)
+	}
+	if isInTask := f.Lesson != nil && f.Lesson.Task.Allows != nil; isInTask && hidden > 0 {
+		lanes.showNewest(f.View().Messages)
 	}
 	for _, e := range f.Step(f.At).Events {
 		m, isMessage := e.Subject.(*view.Message)
