@@ -90,7 +90,7 @@ func (s *Step) Begins() (setup, rest []script.Line) {
 type Look struct {
 	// View is the name of a view, "" for the current one.
 	View string
-	// Node is the node whose details are shown, 0 for the one that acted last.
+	// Node is the node whose details are shown, 0 for the one that the text is about, or that acted last.
 	Node int
 	// Zoom makes the view's main pane fill the screen.
 	Zoom bool

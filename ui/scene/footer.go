@@ -34,15 +34,20 @@ func keys(f *frame.Frame, c grid.Canvas) {
 }
 
 // lastKeys returns the keys at the right end of the row. A task does without the key that quits, if all of its own keys fit then.
+// The key that restarts does not count, because the box of the node names it too.
 func lastKeys(f *frame.Frame, width int) []frame.Hint {
-	fits := func(last []frame.Hint) bool { return hintsWidth(f.Keys)+hintsWidth(last) <= width }
-	if isInTask := f.Lesson != nil && f.Lesson.Task.Allows != nil; !isInTask || fits(f.Last) {
+	fits := func(keys, last []frame.Hint) bool { return hintsWidth(keys)+hintsWidth(last) <= width }
+	if isInTask := f.Lesson != nil && f.Lesson.Task.Allows != nil; !isInTask || fits(f.Keys, f.Last) {
 		return f.Last
 	}
-	if fewer := slices.DeleteFunc(slices.Clone(f.Last), func(k frame.Hint) bool { return k.Action == act.Quit.Name() }); fits(fewer) {
+	if fewer := withoutKey(f.Last, act.Quit); fits(withoutKey(f.Keys, act.Restart), fewer) {
 		return fewer
 	}
 	return f.Last
+}
+
+func withoutKey(hints []frame.Hint, action act.ID) []frame.Hint {
+	return slices.DeleteFunc(slices.Clone(hints), func(k frame.Hint) bool { return k.Action == action.Name() })
 }
 
 // hintsWidth returns the width of hints, each with the gap after it.

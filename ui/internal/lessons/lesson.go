@@ -274,6 +274,7 @@ func (l *lessonMode) showStepView(m *screen.Model) {
 	if l.walk.OpenTask() != nil && slices.Contains(l.needed, act.ID(act.ChangeLoop)) {
 		m.ShowLoop()
 	}
+	l.selectNodeOfText(m)
 }
 
 // saveProgress saves the reader's position. If this fails several times, it shows only the first

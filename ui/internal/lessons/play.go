@@ -128,6 +128,15 @@ func (l *lessonMode) endStep(m *screen.Model) {
 	if w := l.walk; w.Pending {
 		w.Pending, w.Scroll = false, 0
 		m.SelectActingNode()
+		l.selectNodeOfText(m)
+	}
+}
+
+// selectNodeOfText moves the frame to the node that the shown text is about. In a task, the reader's keys act on the
+// framed node, so the author chooses it.
+func (l *lessonMode) selectNodeOfText(m *screen.Model) {
+	if l.walk.OpenTask() == nil {
+		m.SelectNodeOf(l.walk.Current(), l.walk.ShowsResult())
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"raftviz/ui/inspect"
 	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/dialog"
+	"raftviz/ui/internal/subject"
 	"raftviz/ui/views/events"
 	"raftviz/ui/views/logs"
 )
@@ -45,7 +46,7 @@ func (v *viewer) aboutView() string {
 	if v.runsProgram() && (v.page == frame.DiskPage || v.page == frame.InsidePage) {
 		return v.language.T("unknown")
 	}
-	return strings.ReplaceAll(v.language.Say(v.page.About()), "%v", v.language.Node(v.readyNode()))
+	return strings.ReplaceAll(v.language.Say(v.page.About()), "%v", v.language.Node(v.situation().Node()))
 }
 
 // moveFocus returns an action that moves the focus to the next pane of the view, or to the
@@ -196,7 +197,7 @@ func togglePin(m *Model) {
 	if !m.playing() {
 		m.SelectActingNode()
 	}
-	if m.status.Explains && m.wentByReady() {
+	if m.status.Explains && subject.GoesByReady(m.status.Line) {
 		m.tell(m.at)
 		return
 	}
@@ -422,16 +423,13 @@ func whyStopped(m *Model, id view.NodeID) string {
 	return m.F("%v is down; %s restarts it", id, m.KeyOf(act.Restart))
 }
 
-// whyNoRestart returns why the selected node cannot be restarted, "" if it can.
+// whyNoRestart returns why the key restarts no node, "" if it restarts one.
 func whyNoRestart(m *Model) string {
-	switch down := m.nodeToRestart(); down {
-	case 0:
+	down, isClear := m.nodeToRestart()
+	if down == 0 {
 		return m.T("no node is down")
-	case m.selected:
-		return ""
-	default:
-		return m.F("%v is selected; select %v with %s first", m.selected, down, m.KeyOf(act.NextNode))
 	}
+	return Unless(isClear, m.F("%v is selected; select %v with %s first", m.selected, down, m.KeyOf(act.NextNode)))
 }
 
 // whyNoReady returns why the selected node has no Ready to process, "" if it has one.

@@ -14,11 +14,12 @@ import (
 
 // basicKey is a row of the first page.
 type basicKey struct {
-	// action names the action. If the row stands for several keys, last names the last one, and between is the text
-	// between the two keys.
-	action, last act.ID
-	between      string
-	does         say.Word
+	// action names the action. If the row stands for several keys, others names them, and between is the text between
+	// two keys.
+	action  act.ID
+	others  []act.ID
+	between string
+	does    say.Word
 }
 
 // basicKeys has the most important keys first. A screen shows the first basicKeyCount of those that work in its session.
@@ -26,20 +27,20 @@ type basicKey struct {
 var basicKeys = []basicKey{
 	{action: act.LessonNext, does: "go on with the lesson"},
 	{action: act.LessonBack, does: "go back in the lesson"},
-	{action: act.NextReady, between: " ", last: act.PreviousReady, does: "next Ready, previous Ready"},
+	{action: act.NextReady, between: " ", others: []act.ID{act.PreviousReady}, does: "next Ready, previous Ready"},
 	{action: act.Step, does: "the next step"},
 	{action: act.Play, does: "play or pause"},
-	{action: act.Back, between: " ", last: act.Forward, does: "look back, look forward"},
-	{action: act.View(frame.ClusterPage), between: " … ", last: act.View(frame.InsidePage), does: "choose a view"},
+	{action: act.Back, between: " ", others: []act.ID{act.Forward}, does: "look back, look forward"},
+	{action: act.View(frame.ClusterPage), between: " … ", others: []act.ID{act.View(frame.InsidePage)}, does: "choose a view"},
 	{action: act.NextNode, does: "select the next node"},
 	{action: act.Put, does: "write a key"},
 	{action: act.Members, does: "add or remove a member"},
 	{action: act.Snapshot, does: "take a snapshot"},
-	{action: act.Crash, between: " ", last: act.Restart, does: "crash a node, restart it"},
+	{action: act.Crash, between: " ", others: []act.ID{act.Restart, act.Faults}, does: "crash, restart, more faults"},
 	{action: act.Command, does: "type a command"},
 	{action: act.HomeScreen, does: "examples and the course"},
 	{action: act.Quit, does: "leave this screen"},
-	{action: act.Down, between: " ", last: act.Up, does: "select an item"},
+	{action: act.Down, between: " ", others: []act.ID{act.Up}, does: "select an item"},
 	{action: act.Inspect, does: "details of the selected item"},
 	{action: act.Filter, does: "filter the events"},
 	{action: act.Leave, does: "stop, or go back"},
@@ -95,8 +96,8 @@ func (h *helpPage) addBasicKeys(m *Model) {
 	lines := make([]frame.Line, rows)
 	for i, k := range keys {
 		x, label := i/rows*basicKeyWidth, m.KeyOf(k.action)
-		if k.last != nil {
-			label += k.between + m.KeyOf(k.last)
+		for _, other := range k.others {
+			label += k.between + m.KeyOf(other)
 		}
 		text := max(basicTextColumn, grid.Width(label)+1)
 		lines[i%rows] = append(lines[i%rows], frame.Part{At: x, Style: paint.Key, Text: label},

@@ -44,7 +44,7 @@ func (labMode) Press(m *Model, button string) {
 		m.named(button).perform(m)
 		return
 	}
-	m.play.Pause()
+	m.Pause()
 	m.inTurn(playFromBeginning)
 }
 

@@ -106,8 +106,6 @@ type running struct {
 	began time.Time
 	// stopping is set when the user has asked it to stop.
 	stopping bool
-	// played is set if it has begun while the player was on. It can end after the pause.
-	played bool
 	// then shows the outcome, and may run the next command.
 	then func(Outcome)
 	// cancel ends the reading of files. It is nil for a command.
@@ -208,7 +206,7 @@ func (m *Model) Begin(line string, then func(Outcome), options ...session.Option
 
 // BeginWork is Begin for any work of the engine. The status row shows line meanwhile.
 func (m *Model) BeginWork(line string, work func(*engine.Engine) engine.Outcome, then func(Outcome)) {
-	run := &running{line: line, began: time.Now(), then: then, played: m.play.On()}
+	run := &running{line: line, began: time.Now(), then: then}
 	m.running, m.status = run, frame.Status{Line: line}
 	ended := make(chan engine.Outcome, 1)
 	go func() {
@@ -264,9 +262,7 @@ func (m *Model) ran(out engine.Outcome) {
 		out.Err = engine.ErrStopped // it ended by itself, but the commands after it must not run
 	}
 	applied := m.applyOutcome(out)
-	if !run.played {
-		m.follow(applied)
-	}
+	m.follow(applied)
 	switch {
 	case out.Spec.Does(command.Saves) && out.Err == nil:
 		m.MarkSaved()
@@ -297,6 +293,9 @@ func (m *Model) applyOutcome(result engine.Outcome) Outcome {
 	m.notePace(out, shown)
 	isPause := out.Spec != nil && out.Spec.OnlyPauses // a live cluster makes steps until then
 	out.stepped = (out.Made() > 0 || out.Moved || m.at != shown) && !isPause
+	if isPause && !before.Paused && m.state.Paused && !m.Past() {
+		m.notePause()
+	}
 	m.adapt(m.view())
 	if m.at != shown || out.forked {
 		m.deselectSpaceTime()
@@ -358,7 +357,7 @@ func (m *Model) report(out Outcome, left int) {
 // Fail shows the error of a command, and pauses a lab that plays. left is the number of lines of a
 // script that do not run. If the error is too long for the status row, a dialog shows it.
 func (m *Model) Fail(out Outcome, left int) {
-	m.play.Pause()
+	m.Pause()
 	text := strings.TrimSpace(m.Say(out.Err))
 	first, more, _ := strings.Cut(text, "\n")
 	s := frame.Status{Line: out.Line, Note: oneLine(first), Error: true}

@@ -17,7 +17,7 @@
 //	to run lines    Run for the user, Begin for the mode itself
 //	to say          ShowNote, ShowError, Refuse, ClearStatus
 //	to play         Pause, PlayRecorded
-//	to point        ShowPage, PinNode, SelectActingNode
+//	to point        ShowPage, PinNode, SelectActingNode, SelectNodeOf
 //	to offer        Supply, OpenMenu, OpenText, and Open for another screen
 //	to follow       Scene, Mirror
 //

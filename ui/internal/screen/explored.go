@@ -59,7 +59,7 @@ func (m *Model) showsFinding() bool {
 // tell shows the sentence for the shown step in the status row.
 func (f *exploredRun) tell(m *Model) {
 	if m.play.On() && f.skipsWait && f.waitsInVain(m) {
-		m.play.Pause()
+		m.Pause()
 		m.Begin(fmt.Sprintf("goto %d", f.end), func(Outcome) { f.tell(m) })
 		return
 	}

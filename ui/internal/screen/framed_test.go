@@ -50,7 +50,9 @@ func TestOnlyStepsAndChoicesMoveTheFrame(t *testing.T) {
 		{"and after the choice of the same node", "alt+2 0 alt+2", 2, true},
 		{"another node ends the pin", "alt+2 0 tab", 3, false},
 		{"so does the same key", "alt+2 0 p enter enter 0", 1, false},
-		{"which leaves it while the cluster plays", "alt+2 0 p enter enter P 0 P", 2, false},
+		{"a pause does not move a pin", "alt+2 0 p enter enter P P", 2, true},
+		{"a restart moves it to the only node that is down", "alt+2 c alt+3 R", 2, false},
+		{"and ends a pin", "alt+2 c alt+3 0 R", 2, false},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			s := ledByN1(t, "")
@@ -67,7 +69,7 @@ func TestOnlyStepsAndChoicesMoveTheFrame(t *testing.T) {
 	}
 }
 
-func TestTheFrameStaysWhileTheClusterPlaysAndAtItsPause(t *testing.T) {
+func TestTheFrameStaysWhileTheClusterPlaysAndGoesToTheReadyAtItsPause(t *testing.T) {
 	for _, pause := range []string{"P", " ", "esc"} {
 		s := ledByN1(t, "")
 		s.Press("p", "enter", "enter", "alt+3", "P")
@@ -76,22 +78,51 @@ func TestTheFrameStaysWhileTheClusterPlaysAndAtItsPause(t *testing.T) {
 			s.PlayNext()
 		}
 		s.frames(3, 2)
+		s.Press("0", "0") // the end of a pin does not move the frame either
+		s.frames(3, 2)
 		s.Press(pause)
-		s.frames(3, 3)
+		s.frames(2, 2)
 		s.Press("P", "c", "R")
-		s.Status("restart 3", "")
+		s.Status("restart 2", "")
 	}
 }
 
-func TestAStepOfThePlayerThatEndsAfterThePauseLeavesTheFrame(t *testing.T) {
+func TestAPauseLeavesTheFrameToAnOpenMenuOfTheNode(t *testing.T) {
+	for name, openMenu := range map[string]func(*screen){
+		"key": func(s *screen) { s.Press("f"); s.Send(s.M.Pause) },
+		"tap": func(s *screen) { s.Send(func() { nodeMenu(s.M, 3).Act(s.M) }) },
+	} {
+		s := ledByN1(t, "")
+		s.Press("p", "enter", "enter", "alt+3", "P")
+		if openMenu(s); s.M.Plays() {
+			t.Fatalf("%s: the cluster plays", name)
+		}
+		s.frames(3, 3)
+	}
+}
+
+func TestAPauseInTheElectionKeepsTheCaptionAndTheReadyOnOneNode(t *testing.T) {
+	p := openAtHome(t, 80, 24)
+	p.Press("enter")
+	for p.M.at < 67 {
+		p.PlayNext()
+	}
+	p.Shows("Ready #2 of n1")
+	p.Press(" ")
+	p.Shows("Ready #2 of n1", "▏ n1 ")
+	p.frames(1, 1)
+}
+
+func TestAStepOfThePlayerThatEndsAfterThePauseMovesTheFrame(t *testing.T) {
 	s := ledByN1(t, "")
 	s.Press("p", "enter", "enter", "alt+3", "P")
 	s.SetMaxWait(-time.Hour)
 	due, _ := s.PlayerTimer()
 	_, cmd := s.Update(due)
 	s.M.Pause()
+	s.M.selectNode(3)
 	s.Wait(cmd)
-	s.frames(3, 3)
+	s.frames(1, 1)
 }
 
 func TestABreakpointMovesTheFrameToTheNodeThatHasReachedIt(t *testing.T) {
@@ -102,18 +133,33 @@ func TestABreakpointMovesTheFrameToTheNodeThatHasReachedIt(t *testing.T) {
 	s.frames(2, 2)
 }
 
-func TestTheFrameOfALiveClusterStaysAfterAPutAndAtItsPause(t *testing.T) {
+func TestTheFrameOfALiveClusterStaysAfterAPut(t *testing.T) {
 	s := openLive(t)
 	for _, key := range []string{"alt+1", "alt+2", "alt+3"} {
 		s.Press(key)
 		want := s.M.selected
 		s.Do("put x 1")
-		for s.M.engine.Snapshot().Steps < s.M.trace.len+3 { // the screen has not seen these steps
-			time.Sleep(time.Millisecond)
+		if s.passTime(); s.M.selected != want {
+			t.Errorf("%v has the frame, want %v", s.M.selected, want)
 		}
-		s.Press("P")
-		s.frames(want, want)
-		s.Press("P")
+	}
+}
+
+func TestThePauseOfALiveClusterMovesTheFrameToTheNodeThatHasActed(t *testing.T) {
+	for name, pause := range map[string]func(*screen){
+		"by the user": func(s *screen) { s.Press("P") },
+		"by a client": func(s *screen) { s.M.engine.Run("pause"); s.passTime() },
+	} {
+		s := openLive(t)
+		s.Do("crash 1", "put x 1")
+		s.Press("alt+1")
+		for s.M.view().Node(3).Applied < 5 {
+			time.Sleep(time.Millisecond)
+			s.passTime()
+		}
+		if pause(s); !s.M.state.Paused || s.M.selected == 1 {
+			t.Errorf("%s: the frame stays on the node that is down:\n%s", name, s.M.View())
+		}
 	}
 }
 
@@ -126,13 +172,25 @@ func TestKeysActOnTheFramedNodeOnTheWayToTheNextReady(t *testing.T) {
 	s.Status("crash 2", "")
 }
 
-func TestRestartSaysWhichNodeToSelect(t *testing.T) {
+func TestRestartNeedsNoChoiceIfOneNodeIsDown(t *testing.T) {
+	p := openAtHome(t, 120, 36)
+	p.Press("down", "down", "enter", strings.Repeat(")", 14), "c", ")")
+	p.frames(2, 2)
+	p.Shows("R restart n3", "t tick n2", "down; R restarts it")
+	p.Press("?", " ")
+	p.Shows("restart 3")
+	p.Press("esc", "R")
+	p.Status("restart 3", "")
+	p.frames(3, 3)
+}
+
+func TestRestartSaysWhichNodeToSelectIfSeveralAreDown(t *testing.T) {
 	s := ledByN1(t, "")
-	s.Press("alt+2", "c", "alt+1", "R")
+	s.Press("alt+2", "c", "alt+3", "c", "alt+1", "R")
 	s.Status("", "n1 is selected; select n2 with tab first")
 	s.Lacks("R restart n", "R restarts it")
-	s.Press("tab")
-	s.Shows("R restart n2", "R restarts it")
+	s.Press("alt+3")
+	s.Shows("R restart n3", "R restarts it", "select it, then R")
 }
 
 func TestTheViewsOfOneNodeShowTheFramedNode(t *testing.T) {
@@ -178,5 +236,8 @@ func TestTheNarratorSaysWhichNodeToSelect(t *testing.T) {
 	s := withFlags(t)
 	s.Do("until leader != 0", "settle", "crash 1", "put x 1", "settle")
 	s.Press(")")
+	s.Status("next", "Press R to restart n1")
+	s.Do("crash 2")
+	s.Press("alt+3", ")", ")")
 	s.Status("next", "Select n1 with tab. Then press R to restart it")
 }

@@ -139,7 +139,7 @@ func (u *keyUser) act() {
 		u.tapNode()
 	default:
 		c := nodeCommands[u.IntN(len(nodeCommands))]
-		u.check(c.line, func() { u.press(c.keys) })
+		u.check(c.keys, c.line, func() { u.press(c.keys) })
 	}
 }
 
@@ -163,11 +163,20 @@ func (u *keyUser) framedNode() view.NodeID {
 	}
 	for _, h := range f.Keys {
 		onNode := slices.ContainsFunc(nodeCommands, func(c struct{ keys, line string }) bool { return c.keys == h.Key })
-		if onNode && h.Target != name {
+		if onNode && h.Target != f.Node(u.targetOf(h.Key)) {
 			u.fail("%s is selected, but the bottom line has %+v", name, h)
 		}
 	}
 	return f.Selected
+}
+
+// targetOf returns the node on which keys must act: the framed one, but for R the only node that is down.
+func (u *keyUser) targetOf(keys string) view.NodeID {
+	down := slices.DeleteFunc(slices.Clone(u.M.view().Nodes), func(n *view.Node) bool { return n.Up || n.Starting() || n.Removed })
+	if keys == "R" && len(down) == 1 {
+		return down[0].ID
+	}
+	return u.M.selected
 }
 
 // tapNode opens the menu of a node, and crashes or restarts the node.
@@ -179,15 +188,16 @@ func (u *keyUser) tapNode() {
 	for _, label := range []string{"crash", "restart"} {
 		d := u.M.Frame().Dialog
 		if d != nil && whyNoChange(u.M) == "" && slices.ContainsFunc(d.Menu, func(it frame.MenuItem) bool { return it.Does == label }) {
-			u.check(label+" %s", func() { u.tapItems(label) })
+			u.check("", label+" %s", func() { u.tapItems(label) })
 		}
 	}
 	u.M.overlay = nil
 }
 
 // check does an action. It must be refused, or run a command for the framed node, or show a recorded step of that node.
-func (u *keyUser) check(line string, do func()) {
-	framed, before := u.framedNode(), u.M.engine.Last()
+func (u *keyUser) check(keys, line string, do func()) {
+	u.framedNode()
+	framed, before := u.targetOf(keys), u.M.engine.Last()
 	want := fmt.Sprintf(line, u.M.view().Word(framed))
 	do()
 	out := u.M.engine.Last()

@@ -12,6 +12,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/subject"
 )
 
 // Headless is a screen without a terminal. Its commands have ended when they return.
@@ -81,7 +82,7 @@ func (h Headless) PlayScript(s *script.Script, from int, show func(ended bool)) 
 	showsAll := func([]string) []session.Option { return nil }
 	return h.runLines(s, showsAll, func(out engine.Outcome, isLast bool) {
 		h.drawSteps(out, from, func() { show(false) })
-		if shown := h.showOutcome(out); isLast || goesByReady(out.Line) {
+		if shown := h.showOutcome(out); isLast || subject.GoesByReady(out.Line) {
 			h.tellAfterScript(shown)
 		}
 		show(true)

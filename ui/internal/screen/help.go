@@ -132,7 +132,7 @@ func (h *helpPage) addNow(m *Model) {
 		}
 		line := b.texts(m).line
 		if hint.Target != "" {
-			line = m.lineFor(line)
+			line = m.lineFor(strings.Replace(line, nodeTarget, " "+m.view().Word(b.node(m)), 1))
 		}
 		h.key(m, b, hint.Key, line)
 	}

@@ -14,13 +14,16 @@ import (
 const maxHints = 7
 
 // hints returns the hints for the bottom line: the first useful keys, and those that are always at its end. All keys that
-// name a node or a message name the same one.
+// name a node or a message name the same one, except the key that restarts.
 func (m *Model) hints() (keys, end []frame.Hint) {
 	useful, end := m.usefulKeys()
 	target := ""
 	for _, h := range useful {
-		target = cmp.Or(target, h.Target)
-		if len(keys) < maxHints && (h.Target == "" || h.Target == target) {
+		isFree := h.Target == "" || h.Action == act.Restart.Name()
+		if !isFree {
+			target = cmp.Or(target, h.Target)
+		}
+		if len(keys) < maxHints && (isFree || h.Target == target) {
 			keys = append(keys, h)
 		}
 	}

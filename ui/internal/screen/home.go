@@ -69,11 +69,12 @@ func closeHome(m *Model) {
 // otherHomeItems, and the rest of those follows the examples in their menu.
 func homeItems(m *Model) []Item {
 	byHand := Item{Does: m.T("Step by hand"), Line: m.T("nothing moves until you press a key"), Act: func(m *Model) { m.Open(Options{told: true}) }}
-	if own := ownCluster(m); own != nil {
+	switch own := ownCluster(m); {
+	case own == nil:
+	case own.trace.newest() == 0:
 		byHand.Act = returnTo(own)
-		if own != m && own.trace.newest() > 0 {
-			byHand.Line = m.F("your cluster is still at step %d", own.at)
-		}
+	default:
+		byHand.Line = m.T("a new cluster; your old one stays open")
 	}
 	others := otherHomeItems(m)
 	hidden := max(len(others)-1, 0)
@@ -122,7 +123,7 @@ func ownCluster(m *Model) *Model {
 		if m.mode.Traits().byHand || m.home != nil && m.home.atStart {
 			return m
 		}
-		if hasMoves := m.state.Task.Moves > 0; hasMoves || !m.mode.Traits().Reopens || m.hasWork() {
+		if !m.isDisposable() {
 			break
 		}
 	}

@@ -436,7 +436,25 @@ func TestTitlesOfALessonAreWhole(t *testing.T) {
 func TestTheHomeScreenSaysWhichClusterIsYours(t *testing.T) {
 	p := openAtHome(t, 120, 36)
 	p.Press("down", "down", "enter", "S", ":examples election", "enter", " ", "H")
-	p.Shows("your cluster is still at step 15", "Back to the example")
+	p.Shows("your old one stays open", "Back to the example")
+}
+
+func TestStepByHandKeepsTheOldClusterBelowTheNewOne(t *testing.T) {
+	p := openAtHome(t, 80, 24)
+	p.Press("down", "down", "enter", strings.Repeat(")", 14), "c")
+	old, at := p.M, p.M.at
+	for range 2 { // the second time, the cluster is still new
+		p.Press("H", "up", "up", "enter")
+		if p.showsNewest(0); len(p.All()) != 2 {
+			t.Fatalf("%d screens are open, want the old cluster and the new one", len(p.All()))
+		}
+	}
+	if p.Press("q", "esc"); p.M != old {
+		t.Fatalf("the screen is not the old cluster:\n%s", p.M.View())
+	}
+	p.showsNewest(at)
+	p.Press("q")
+	p.Shows("quit without saving?")
 }
 
 func TestTheHomeScreenGivesARunningClusterNoStep(t *testing.T) {
@@ -454,5 +472,8 @@ func TestSteppingByHandKeepsTheMovesOfATask(t *testing.T) {
 	}
 	if s.Press("t"); ownCluster(s.M) != nil {
 		t.Error("the way to the user's cluster closes a task with a move")
+	}
+	if s.Press("H"); s.M.replacedBy(s.M.below) {
+		t.Error("a new cluster replaces a task with a move")
 	}
 }

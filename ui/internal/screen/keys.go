@@ -9,6 +9,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/act"
@@ -302,6 +303,7 @@ func (b *binding) perform(m *Model) {
 	case b.do != nil:
 		b.do(m)
 	default:
+		m.selectNode(b.node(m))
 		m.Run(m.lineFor(b.line))
 	}
 }
@@ -317,12 +319,22 @@ func (v *viewer) lineFor(line string) string {
 	return strings.NewReplacer(messageTarget, fmt.Sprintf(" #%d", v.message()), nodeTarget, " "+v.view().Word(v.selected)).Replace(line)
 }
 
+// node returns the node on which a key acts. Only a restart can be for another node than the selected one.
+func (b *binding) node(m *Model) view.NodeID {
+	if b.id == act.Restart {
+		if down, isClear := m.nodeToRestart(); isClear {
+			return down
+		}
+	}
+	return m.selected
+}
+
 // target returns the node or message on which a key acts: "n3" or "#12". It returns "" for other
 // keys.
 func (b *binding) target(m *Model) string {
 	switch {
 	case strings.HasSuffix(b.line, nodeTarget):
-		return m.Node(m.selected)
+		return m.Node(b.node(m))
 	case strings.HasSuffix(b.line, messageTarget):
 		return fmt.Sprintf("#%d", m.message())
 	}

@@ -128,7 +128,9 @@ func TestTheBottomLineHasFewKeysAndOneTarget(t *testing.T) {
 		s.Press(key)
 		keys, targets := s.M.Frame().Keys, map[string]bool{"": true}
 		for _, h := range keys {
-			targets[h.Target] = true
+			if h.Key != "R" { // it names the node that is down
+				targets[h.Target] = true
+			}
 		}
 		if len(keys) > 7 || len(targets) > 2 {
 			t.Fatalf("at step %d, the bottom line has %v", s.M.at, keys)

@@ -60,7 +60,7 @@ func describeNoSteps(m *Model, spec *command.Spec, s *frame.Status) {
 	case spec != nil && spec.Checks:
 		s.Note = m.T("the check holds")
 	case spec != nil && spec.OfSession(): // such as "clear", which needs no steps
-	case spec.Does(command.Settles) && m.waitsForTick():
+	case spec.Does(command.Settles) && m.situation().WaitsForTick():
 		s.Explains, s.Note = true, m.F("Nothing happens without a tick. Press %s to tick all nodes, or %s to go on to the next Ready.",
 			m.KeyOf(act.TickAll), m.KeyOf(act.NextReady))
 	default:

@@ -95,7 +95,7 @@ type linkedMode struct {
 func (l *linkedMode) Start(m *Model, lines []string) {
 	m.Begin(lines[0], func(Outcome) {
 		m.page = l.page
-		m.selectNode(cmp.Or(l.node, m.actingNode(m.trace.oldest)))
+		m.selectNode(cmp.Or(l.node, m.situation().Acting()))
 		m.ShowNote(m.joined(m.T("opened from a link"), m.Say(l.compared)))
 		m.warnOfGivenTerms()
 	})

@@ -15,6 +15,7 @@ import (
 	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/subject"
 	"raftviz/ui/story"
 )
 
@@ -43,7 +44,7 @@ func (*liveMode) Traits() Traits {
 
 func (l *liveMode) Start(m *Model, lines []string) {
 	m.Begin(lines[0], func(Outcome) {
-		m.selectLeader(m.view())
+		m.selected = m.situation().BeforePlaying()
 		m.status = frame.Status{Note: cmp.Or(l.Warning, l.Hint), Error: l.Warning != ""}
 	})
 	l.poll(m)
@@ -75,24 +76,19 @@ func (l *liveMode) Describe(m *Model, out Outcome, s *frame.Status) {
 
 // tell says what happens at the shown step while the cluster is paused.
 func (l *liveMode) tell(m *Model, _ int) {
-	text := ""
-	if m.narrates() || m.wentByReady() && m.Past() {
-		text = m.withStage(m.readyCaption())
+	if !m.narrates() {
+		if c := m.caption(subject.Voice{}); c.Topic == subject.Ready {
+			m.showCaption(c, "")
+		} else {
+			m.dropExplanation()
+		}
+		return
 	}
-	if m.narrates() && text == "" {
-		text = m.withStory(m.Say(story.Live(m.trace.step, &m.summary, m.at)), "")
+	c, keys := m.caption(subject.Voice{Narrates: true, Story: m.Say(story.Live(m.trace.step, &m.summary, m.at))}), ""
+	if c.Topic != subject.Nothing && c.Topic != subject.Idle && !m.Past() {
+		keys = l.hints.once(m.at, m.F("Press %s for the next Ready, %s for one step, or %s to resume.", m.KeyOf(act.NextReady), m.KeyOf(act.Step), m.KeyOf(act.Play)))
 	}
-	switch {
-	case m.narrates() && m.endedIdle():
-		m.explain(sentences(m.sayIdle(), whatIdleCanDo(m)))
-	case text == "":
-		m.dropExplanation()
-	case m.Past():
-		m.explain(text)
-	default:
-		keys := m.F("Press %s for the next Ready, %s for one step, or %s to resume.", m.KeyOf(act.NextReady), m.KeyOf(act.Step), m.KeyOf(act.Play))
-		m.explain(sentences(text, l.hints.once(m.at, keys)))
-	}
+	m.showCaption(c, keys)
 }
 
 // poll reads the state of the live cluster when the next frame is due.
@@ -115,7 +111,7 @@ func (l *liveMode) polled(m *Model, now engine.Outcome) {
 	if now.Lab == nil || m.running != nil {
 		return
 	}
-	before := m.at
+	before, ran := m.at, m.playing()
 	m.grow(now.Lab, now.Steps)
 	m.state = now.State
 	at := m.state.At(m.trace.oldest, m.trace.newest())
@@ -127,6 +123,9 @@ func (l *liveMode) polled(m *Model, now engine.Outcome) {
 		m.at = at
 		m.adapt(m.view())
 		m.deselectSpaceTime()
+	}
+	if ran && !m.playing() {
+		m.notePause()
 	}
 	if m.status.Explains && (at != before || !m.state.Paused) { // a client can send a request, or resume the cluster
 		l.tell(m, m.at)

@@ -53,7 +53,7 @@ func (m *Model) hasLoopKeys() bool { return m.selectsCode() && !m.showsHarm() &&
 
 // givenLoop returns the loop that the commands up to the shown step have given to the node of the code pane.
 func (v *viewer) givenLoop() (loop view.Loop, isGoFile bool) {
-	return loopedit.Given(v.commandsSoFar(), v.view(), v.readyNode())
+	return loopedit.Given(v.commandsSoFar(), v.view(), v.situation().Node())
 }
 
 // commandsSoFar returns the commands that have made the steps up to the shown one.
@@ -63,7 +63,7 @@ func (v *viewer) commandsSoFar() []string {
 
 // ruleChangesLoop reports whether the node of the code pane breaks a rule that moves or drops a stage.
 func (v *viewer) ruleChangesLoop() bool {
-	n := v.view().Node(v.readyNode())
+	n := v.view().Node(v.situation().Node())
 	return n != nil && node.LoopOf(view.Loop{}, n.Broken) != view.Loop{}
 }
 
@@ -107,9 +107,9 @@ func whyLoopIsFixed(m *Model) string {
 		return why
 	}
 	if _, isGoFile := m.givenLoop(); isGoFile {
-		return m.F("%v runs a loop in Go; edit its file, or type :loop all default", m.readyNode())
+		return m.F("%v runs a loop in Go; edit its file, or type :loop all default", m.situation().Node())
 	}
-	return Unless(!m.ruleChangesLoop(), m.F("%v breaks a rule that changes its loop", m.readyNode()))
+	return Unless(!m.ruleChangesLoop(), m.F("%v breaks a rule that changes its loop", m.situation().Node()))
 }
 
 // ShowLoop selects the first call of the Ready loop. It shows the code pane, if needed alone.
@@ -118,7 +118,7 @@ func (m *Model) ShowLoop() {
 		returnToLoop(m)
 		return
 	}
-	m.play.Pause()
+	m.Pause()
 	m.opensCall, m.stack, m.cursors[frame.StagesPane] = false, askedStack{}, frame.Item{}
 	m.ClearStatus() // so that the caption explains the call
 	rows := frame.LoopRows * m.Frame().OptionRows()

@@ -16,7 +16,7 @@ import (
 // look returns the action that runs a line to go to another step. It pauses a lab that plays.
 func look(line string) Action {
 	return func(m *Model) {
-		m.play.Pause()
+		m.Pause()
 		m.Run(line)
 	}
 }
@@ -33,7 +33,7 @@ func lookAtNewest(m *Model) {
 
 // undo takes back the last command. If the lab plays, it pauses first, because it would make the same steps again.
 func undo(m *Model) {
-	m.play.Pause()
+	m.Pause()
 	m.Begin("undo", func(out Outcome) {
 		m.report(out, 0)
 		if out.Err != nil {
@@ -64,7 +64,7 @@ func lookAtConflict(m *Model) {
 	if m.at == step {
 		step = v.Steps[0]
 	}
-	m.play.Pause()
+	m.Pause()
 	m.Begin(fmt.Sprintf("goto %d", step), func(out Outcome) {
 		m.report(out, 0)
 		if out.Err != nil {

@@ -5,6 +5,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/subject"
 )
 
 // This file has the key that goes to the next Ready. Its command runs first, and the screen then draws the steps on the
@@ -31,7 +32,7 @@ func queued(do Action) Action { return func(m *Model) { m.inTurn(do) } }
 
 // whyBusyWithOther is WhyBusy, unless the running command goes to a Ready.
 func whyBusyWithOther(m *Model) string {
-	if m.running != nil && goesByReady(m.running.line) {
+	if m.running != nil && subject.GoesByReady(m.running.line) {
 		return ""
 	}
 	return WhyBusy(m)
@@ -44,7 +45,7 @@ func nextReady(m *Model) {
 		TogglePlay(m)
 	default:
 		from, newest := m.at, m.trace.newest()
-		m.play.Pause()
+		m.Pause()
 		m.runLine("next", false, session.UnlessIdle)
 		if mayMove(m) && m.page != frame.DiskPage && m.page != frame.ReportPage { // these do not follow the steps at once
 			t := &m.transit

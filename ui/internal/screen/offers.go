@@ -88,11 +88,12 @@ func (m *Model) remedy(o offer.Obstacle) string {
 // howToGoOn names the key for a remedy that needs steps. Without a majority, steps alone do not help.
 func (m *Model) howToGoOn(r offer.Remedy) string {
 	v := m.view()
+	down, _ := m.nodeToRestart()
 	switch {
 	case r == offer.Work && !m.playing():
 		return m.F("%s runs the pending Readies", m.KeyOf(act.Settle))
-	case m.nodeToRestart() != 0 && !hasMajority(v, func(_, to view.NodeID) bool { return v.Node(to) != nil && !v.Node(to).Down() }):
-		return m.howToRestart(m.nodeToRestart())
+	case down != 0 && !hasMajority(v, func(_, to view.NodeID) bool { return v.Node(to) != nil && !v.Node(to).Down() }):
+		return m.howToRestart()
 	case v.ClientNode() != 0 && !hasMajority(v, func(from, to view.NodeID) bool { return from == to || v.Links.Between(from, to) == nil }):
 		return m.F("%s and then h heals the network", m.KeyOf(act.Faults))
 	case m.playing() || !canStep(m):
@@ -103,11 +104,12 @@ func (m *Model) howToGoOn(r offer.Remedy) string {
 	return m.F("%s runs the cluster", m.KeyOf(act.Play))
 }
 
-func (m *Model) howToRestart(id view.NodeID) string {
+func (m *Model) howToRestart() string {
 	if !m.Allows(act.Restart.Name()) {
 		return ""
 	}
-	if m.mustSelect(id) {
+	id, isClear := m.nodeToRestart()
+	if !isClear && m.mustSelect(id) {
 		return m.F("%s selects %v, and %s restarts it", m.KeyOf(act.NextNode), id, m.KeyOf(act.Restart))
 	}
 	return m.F("%s restarts %v", m.KeyOf(act.Restart), id)

@@ -21,9 +21,6 @@ func (s *shown) Plays() bool { return s.play.On() }
 // Speed returns the speed of the player.
 func (s *shown) Speed() player.Speed { return s.play.Speed }
 
-// Pause stops the player. The status row stays as it is.
-func (s *shown) Pause() { s.play.Pause() }
-
 // PlayRecorded starts the player at the shown step, for steps that exist already.
 func (m *Model) PlayRecorded() {
 	m.play.Start(true)
@@ -31,9 +28,9 @@ func (m *Model) PlayRecorded() {
 }
 
 // EndReplay stops a player that has begun with recorded steps, if none of them is left.
-func (s *shown) EndReplay() {
-	if s.play.On() && s.play.Replays() && !s.Past() {
-		s.play.Pause()
+func (m *Model) EndReplay() {
+	if m.play.On() && m.play.Replays() && !m.Past() {
+		m.Pause()
 	}
 }
 
@@ -83,7 +80,7 @@ func step(m *Model) {
 func TogglePlay(m *Model) {
 	switch {
 	case m.play.On():
-		m.play.Pause()
+		m.Pause()
 		m.status = frame.Status{Line: m.status.Line, Note: m.T("paused")}
 		m.tell(m.at)
 	case m.clusterRuns() && !m.Past():
@@ -132,7 +129,7 @@ func (m *Model) playOn(steps int) {
 			m.report(out, 0)
 			m.holdResult()
 		case m.play.Replays() && !m.Past():
-			m.play.Pause()
+			m.Pause()
 			m.ShowNote(cmp.Or(m.Say(m.mode.Traits().Newest), m.F("this is the newest step; %s runs new steps", m.KeyOf(act.Play))))
 			m.tell(before)
 		default:

@@ -13,6 +13,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/subject"
 )
 
 // programMode is a lab whose nodes are processes of the user's program. Only a session from the command line has one. Lessons,
@@ -57,7 +58,7 @@ func (p *programMode) Start(m *Model, lines []string) {
 		p.welcome(m)
 		for _, e := range m.trace.step(0).Events {
 			if e.Kind == view.Warned {
-				m.explain(sentences(m.F("%s.", e), howToStep(m)))
+				m.explain(subject.Sentences(m.F("%s.", e), howToStep(m)))
 				break
 			}
 		}
@@ -128,7 +129,7 @@ func (p *programMode) stopAtTrouble(m *Model) {
 	if id == 0 {
 		return
 	}
-	m.play.Pause()
+	m.Pause()
 	tellsOtherError := m.status.Error && m.view().Node(id).Failure == nil
 	if !m.pinned && !tellsOtherError {
 		m.selectNode(id)

@@ -100,7 +100,7 @@ func TestTheScreenOfAProgram(t *testing.T) {
 	for name, test := range map[string]func(*screen){
 		"marks": marksTheNextLine, "call": opensTheCall, "kill": showsAKill, "panic": showsAPanic, "unknown": saysWhatIsUnknown,
 		"inspector": inspectsNoLabels, "menus": offersOnlyWhatWorks, "other screens": returnsFromOtherScreens,
-		"heartbeats": foldsHeartbeats, "bug": namesDebugAfterABug,
+		"heartbeats": foldsHeartbeats, "bug": namesDebugAfterABug, "subject": agreesOnTheSubject,
 	} {
 		t.Run(name, func(t *testing.T) { test(node.open(t, "settle", "campaign 1", "settle")) })
 	}

@@ -261,7 +261,7 @@ func (s shell) explainTerm(line string) bool {
 	if raftexample.Find(name) == nil {
 		return s.refuseUnknownTerm(line, name)
 	}
-	s.m.showDescription(inspect.Describe(s.m.Frame(), frame.Item{Kind: frame.Identifier, Node: s.m.readyNode(), Name: name}))
+	s.m.showDescription(inspect.Describe(s.m.Frame(), frame.Item{Kind: frame.Identifier, Node: s.m.situation().Node(), Name: name}))
 	return true
 }
 

@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/subject"
 )
 
 // This file decides what the result of a command is. The status row shows a result instead of the story or a hint.
@@ -18,7 +19,7 @@ import (
 // answered reports whether the output of a command says more than the header and the caption do.
 func (m *Model) answered(out Outcome) bool {
 	if out.Spec.Does(command.RunsToReady) && m.trace.step(m.trace.kept.BeforeArrivals(m.at)).NewReady() == nil || out.isIdle() {
-		return !m.endedIdle() // the caption says it
+		return !m.situation().EndedIdle(m.arrival()) // the caption says it
 	}
 	_, isPosition := out.Output.(session.Position)
 	return !isPosition && m.Say(out.Output) != ""
@@ -38,15 +39,12 @@ func (m *Model) readValue(out Outcome) string {
 	for step := out.Steps - 1; step >= max(out.First, m.trace.oldest); step-- {
 		for _, e := range slices.Backward(m.trace.step(step).Events) {
 			if e.Kind == view.Got || e.Kind == view.Acknowledged && e.Subject.(*view.Request).Kind == view.ReadRequest {
-				return m.Say(say.Cut(m.Say(e), maxReadValue))
+				return m.Say(say.Cut(m.Say(e), subject.MaxReadValue))
 			}
 		}
 	}
 	return ""
 }
-
-// maxReadValue is the length of an answer that fits into the status row of a small screen.
-const maxReadValue = 140
 
 // problemOf says that raft has refused a command, or which nodes have failed in it. It returns "" for neither.
 func (m *Model) problemOf(out Outcome) string {

@@ -135,7 +135,7 @@ func (s *Screens) show(o Options) error {
 	if limit := below.role.Rights().Screens; len(s.open) >= limit {
 		return cmp.Or(m.Close(), say.Errorf("%d screens are open, and no more are allowed; %s closes this one", limit, below.KeyOf(act.Quit)))
 	}
-	below.play.Pause()
+	below.Pause()
 	m.below = below
 	s.open = append(s.open, m)
 	return nil
@@ -149,7 +149,12 @@ func (m *Model) replacedBy(other *Model) bool {
 	if m.mode.Traits().Resumes && other.mode.Traits().Resumes {
 		return true
 	}
-	return m.home != nil && m.below != nil && m.mode.Traits().Reopens && !m.hasWork()
+	return m.home != nil && m.below != nil && m.isDisposable()
+}
+
+// isDisposable reports whether the user loses nothing with a screen, because they can open it again as it is.
+func (m *Model) isDisposable() bool {
+	return m.mode.Traits().Reopens && !m.hasWork() && m.state.Task.Moves == 0
 }
 
 // Err returns why the program has ended by itself: a screen has panicked, or the first one has got no cluster.
@@ -192,7 +197,7 @@ func (m *Model) prepare(line string, read func(context.Context) (Options, error)
 	if m.Refuse(WhyBusy(m)) {
 		return
 	}
-	m.play.Pause()
+	m.Pause()
 	ctx, cancel := context.WithCancel(context.Background())
 	run := &running{line: line, cancel: cancel}
 	m.running = run

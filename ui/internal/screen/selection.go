@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/subject"
 )
 
 // selection is the shown view, and the selected items of its panes.
@@ -20,8 +21,8 @@ type selection struct {
 	// lists.
 	cursors [frame.Panes]frame.Item
 	tops    [frame.Panes]int
-	// selected is the node with the heavy frame, on which keys act. pinned is set if steps do not move the frame. The
-	// file framed.go has the rule.
+	// selected is the node with the heavy frame, on which keys act. pinned is set if steps do not move the frame. Package
+	// subject has the rules.
 	selected view.NodeID
 	pinned   bool
 	// opensCall is set while the code pane shows the function that the marked line calls.
@@ -35,10 +36,7 @@ type selection struct {
 // pane returns the pane in focus.
 func (s *selection) pane() frame.Pane { return cmp.Or(s.focus[s.page], s.page.Main()) }
 
-// showsOneNode reports whether the view is about one node: its Ready, its files or its inside.
-func (s *selection) showsOneNode() bool {
-	return s.page == frame.ReadyPage || s.page == frame.DiskPage || s.page == frame.InsidePage
-}
+func (s *selection) showsOneNode() bool { return subject.ShowsOneNode(s.page) }
 
 // ShowPage shows a view, with the focus in its main pane. If zoom is set, that pane fills the view.
 func (s *selection) ShowPage(p frame.Page, zoom bool) { s.page, s.zoom, s.focus[p] = p, zoom, p.Main() }

@@ -5,10 +5,7 @@ import (
 	"strings"
 
 	"raftviz/ui/frame"
-	"raftviz/ui/grid"
-	"raftviz/ui/internal/player"
 	"raftviz/ui/lang"
-	"raftviz/ui/story"
 )
 
 // statusRow has the last command, and a note about it.
@@ -16,6 +13,7 @@ type statusRow struct {
 	language *lang.Language
 	status   frame.Status
 	held     heldResult
+	told     shownCaption
 	// echo is the last command if the screen shows it, else "". The command of a key is not shown.
 	echo string
 }
@@ -99,27 +97,3 @@ func thousands(n int) string {
 }
 
 func oneLine(s string) string { return strings.Join(strings.Fields(s), " ") }
-
-// showNews names the events of the mode's news in the status row, unless that row has another text. So a reader sees
-// a vote or a fault also in a view that has no place for it. The text never takes a second row from the picture.
-func showNews(m *Model, f *frame.Frame) {
-	step := m.mode.News(m)
-	if step == 0 || f.Status != (frame.Status{}) {
-		return
-	}
-	const margins = 4
-	f.Status = frame.Status{Explains: true, Note: grid.Clip(m.newsOf(step), m.width-margins)}
-}
-
-// newsOf names the most important events of a step.
-func (m *Model) newsOf(step int) string {
-	text, before, s := "", m.trace.step(max(step-1, m.trace.oldest)), m.trace.step(step)
-	for _, e := range player.News(s) {
-		sentence := m.Say(e)
-		if plain := story.Event(&before.View, &s.View, &e); plain != nil {
-			sentence = m.Say(plain)
-		}
-		text = m.joined(text, sentence)
-	}
-	return oneLine(text)
-}

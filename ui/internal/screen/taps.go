@@ -72,7 +72,9 @@ func offerActions(m *Model, s *frame.HitArea, x, y int) bool {
 func submenu(m *Model, title string, items ...Item) Item {
 	items = slices.DeleteFunc(items, func(it Item) bool { return it.disabled != "" || m.mode.WhyForbidden(m, it.Line) != "" })
 	return Item{Does: title + " …", disabled: Unless(len(items) > 0, m.T("nothing can be done here now")), Act: func(m *Model) {
+		target := m.selected // of the items
 		m.pauseLab()
+		m.selectNode(target)
 		m.OpenMenu(Menu{Title: title, Items: func(*Model) []Item { return items }})
 	}}
 }

@@ -17,6 +17,7 @@ import (
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/subject"
 	"raftviz/ui/story"
 )
 
@@ -87,7 +88,7 @@ func (n *narrator) run(m *Model, lines []script.Line) {
 			if n.paused {
 				m.status = frame.Status{}
 			} else {
-				m.selectLeader(m.view())
+				m.selected = m.situation().BeforePlaying()
 				m.startPlaying()
 			}
 			n.tell(m, m.at)
@@ -184,30 +185,22 @@ func (n *narrator) sentence(m *Model, l story.Line) (text string, routine bool) 
 func (n *narrator) tell(m *Model, before int) {
 	now := m.storyAt(m.at)
 	if n.guides && m.play.On() && !m.Past() && now.Ended && !m.storyAt(before).Ended {
-		m.play.Pause()
+		m.Pause()
 	}
-	caption, ready := m.Say(n.caption(m.trace.lab, m.at)), m.readyCaption()
+	own := m.Say(n.caption(m.trace.lab, m.at))
 	sentence, routine := n.sentence(m, now)
-	switch {
-	case m.endedIdle():
-		advice := cmp.Or(n.whatNext(m, true), whatIdleCanDo(m))
-		m.explain(around(m.sayIdle(), cmp.Or(m.endOfRead(), m.Say(now.Text)), advice))
-	case ready != "" && (caption == "" || m.wentByReady()):
-		m.explain(sentences(m.withStage(ready), m.endOfRead()))
-	case caption != "":
-		n.noteSaid(caption, m.at)
-		m.explain(around("", m.stepCaption(), sentences(caption, n.advice(m, now.Ended, routine))))
-	case sentence == "":
-		m.tellStep()
-	default:
-		n.noteSaid(sentence, m.at)
-		advice := n.advice(m, now.Ended, routine)
-		text := m.withStory(sentence, advice)
-		if needsWordOnReady(m) && fits(text, m.Say(wordOnReady), advice) {
-			text = sentences(text, n.hints.once(m.at, m.Say(wordOnReady)))
-		}
-		m.explain(sentences(text, advice))
+	c, advice := m.caption(subject.Voice{Narrates: true, Story: sentence, News: n.news, Example: own}), ""
+	switch c.Topic {
+	case subject.Idle:
+		advice = n.whatNext(m, true)
+	case subject.Example, subject.Story:
+		n.noteSaid(cmp.Or(own, sentence), m.at)
+		advice = n.advice(m, now.Ended, routine)
 	}
+	if c.Topic == subject.Story && needsWordOnReady(m) && c.HasRoom(advice, m.Say(wordOnReady)) {
+		advice = subject.Sentences(n.hints.once(m.at, m.Say(wordOnReady)), advice)
+	}
+	m.showCaption(c, advice)
 }
 
 func (n *narrator) noteSaid(text string, at int) {
@@ -221,7 +214,7 @@ const wordOnReady say.Word = "A Ready is raft's list of things to do: save, send
 // welcome says how to begin with a new cluster.
 func (n *narrator) welcome(m *Model) {
 	n.hints.once(m.at, howToStep(m))
-	m.explain(sentences(n.hints.once(m.at, m.Say(wordOnReady)), howToStep(m)))
+	m.explain(subject.Sentences(n.hints.once(m.at, m.Say(wordOnReady)), howToStep(m)))
 }
 
 func howToStep(m *Model) string {
@@ -240,6 +233,7 @@ func needsWordOnReady(m *Model) bool {
 // advice says which keys the user can press now, "" if that is not needed. ended is set if the line of the story has ended.
 func (n *narrator) advice(m *Model, ended, routine bool) string {
 	scriptEnds := len(n.ends) > 1 && m.trace.lab == n.lab && m.at == n.ends[len(n.ends)-1]
+	byStep := m.situation().WentByStep(m.arrival())
 	switch {
 	case n.question != "" && m.trace.lab == n.lab && m.at == n.ends[0]:
 		return m.F("Ask the nodes (%s and then %s): %s", m.KeyOf(act.Command), m.KeyOf(act.PromptOlderLine), n.question)
@@ -249,7 +243,7 @@ func (n *narrator) advice(m *Model, ended, routine bool) string {
 		return ""
 	case ended && !m.Past():
 		return n.proposals.once(m.at, n.whatNext(m, routine))
-	case m.status.Line == m.nextStep(1) || m.wentByReady() || m.wentByStep() && command.SpecOf(m.status.Line).OnlyRunsSchedule(): // somebody who steps knows these keys
+	case m.status.Line == m.nextStep(1) || subject.GoesByReady(m.status.Line) || byStep && command.SpecOf(m.status.Line).OnlyRunsSchedule(): // somebody who steps knows these keys
 		return ""
 	case n.example != nil && !m.Past(): // its user expects that it plays by itself
 		return n.proposals.once(m.at, howToStep(m))
@@ -261,13 +255,14 @@ func (n *narrator) advice(m *Model, ended, routine bool) string {
 // news, and watches heartbeats.
 func (n *narrator) whatNext(m *Model, routine bool) string {
 	v := m.view()
+	down, isClear := m.nodeToRestart()
 	switch l := v.Links; {
 	case l != nil && len(l.Cut)+len(l.Groups) > 0:
 		return m.F("Press %s and then h to heal every link, and %s to play on.", m.KeyOf(act.Faults), m.KeyOf(act.Play))
-	case m.mustSelect(m.nodeToRestart()):
-		return m.F("Select %v with %s. Then press %s to restart it, and %s to play on.", m.nodeToRestart(), m.KeyOf(act.NextNode), m.KeyOf(act.Restart), m.KeyOf(act.Play))
-	case m.nodeToRestart() != 0:
-		return m.F("Press %s to restart %v, and %s to play on.", m.KeyOf(act.Restart), m.nodeToRestart(), m.KeyOf(act.Play))
+	case !isClear && m.mustSelect(down):
+		return m.F("Select %v with %s. Then press %s to restart it, and %s to play on.", down, m.KeyOf(act.NextNode), m.KeyOf(act.Restart), m.KeyOf(act.Play))
+	case down != 0:
+		return m.F("Press %s to restart %v, and %s to play on.", m.KeyOf(act.Restart), down, m.KeyOf(act.Play))
 	case n.example == nil && len(m.summary.OperationsUpTo(m.at)) > 0:
 		return afterFirstPut(m)
 	case len(m.summary.OperationsUpTo(m.at)) > 0 && m.offersKey(act.Crash):
@@ -275,7 +270,7 @@ func (n *narrator) whatNext(m *Model, routine bool) string {
 			m.KeyOf(act.FirstStep), m.KeyOf(act.Play), m.KeyOf(act.Crash), m.selected, m.KeyOf(act.HomeScreen))
 	case m.summary.Count(moment.Configured, 0, m.at+1) > 0 && m.offersKey(act.Members):
 		return m.F("Press %s to change the members, or %s for what to do next.", m.KeyOf(act.Members), m.KeyOf(act.HomeScreen))
-	case !m.offersKey(act.Put) && m.endedIdle():
+	case !m.offersKey(act.Put) && m.situation().EndedIdle(m.arrival()):
 		return ""
 	case !m.offersKey(act.Put):
 		return howToStep(m)

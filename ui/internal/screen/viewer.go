@@ -6,6 +6,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/filter"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/subject"
 	"raftviz/ui/internal/usercode"
 	"raftviz/ui/lang"
 	"raftviz/ui/summary"
@@ -31,19 +32,16 @@ const usualHitAreas = 400
 
 // content returns a frame with the data of the panes.
 func (v *viewer) content() *frame.Frame {
-	step, acting := v.trace.step, v.readyNode()
 	f := &frame.Frame{
 		Language:   *v.language,
 		Title:      v.language.T("lab"),
 		About:      v.language.F("seed %d", v.state.Settings.Seed),
 		Copied:     v.trace.lab != nil && v.trace.lab.Copied(),
 		Program:    v.trace.program,
-		Step:       step,
+		Step:       v.trace.step,
 		At:         v.at,
 		Oldest:     v.trace.oldest,
 		Newest:     v.trace.newest(),
-		Ready:      v.keptReady(acting),
-		Skims:      v.skims(),
 		Settings:   v.state.Settings,
 		Summary:    &v.summary,
 		Texts:      v.texts,
@@ -53,9 +51,6 @@ func (v *viewer) content() *frame.Frame {
 		Branches:   v.state.Branches,
 		Playing:    v.play.On() || v.clusterRuns(),
 		Speed:      v.play.Speed.String(),
-		Selected:   v.selected,
-		Pinned:     v.pinned,
-		Acting:     acting,
 		Motion:     v.play.Motion.Left(),
 		Page:       v.page,
 		Focus:      v.pane(),
@@ -69,10 +64,7 @@ func (v *viewer) content() *frame.Frame {
 		Commands:   func(i int) string { return briefLine(v.state.Command(i)) },
 	}
 	f.EditedLoop, f.Cursors[frame.SourcePane] = v.editedLoop(), v.cursor(frame.SourcePane)
-	f.KeepsReady = f.Ready != nil
-	if !f.KeepsReady {
-		f.Ready = frame.ReadySteps(step, acting, v.trace.oldest, v.at)
-	}
+	v.situation().Subject().Show(f)
 	if v.trace.lab != nil {
 		f.Breaches = v.trace.lab.Breaches(v.at)
 		f.Causes, f.Stack = v.trace.lab.Causes(v.at), v.shownStack()
@@ -111,14 +103,9 @@ func (v *viewer) grow(lab *cluster.Lab, steps int) {
 // node returns the selected node at the shown step, nil if the cluster has no such node.
 func (v *viewer) node() *view.Node { return v.view().Node(v.selected) }
 
-// nodeToRestart returns the selected node if it is down, else the first node that is down, 0 if none is.
-func (v *viewer) nodeToRestart() view.NodeID {
-	for _, n := range append([]*view.Node{v.node()}, v.view().Nodes...) {
-		if n != nil && !n.Up && !n.Remote && !n.Removed && !n.Starting() {
-			return n.ID
-		}
-	}
-	return 0
+// nodeToRestart is subject.ToRestart for the shown step.
+func (v *viewer) nodeToRestart() (id view.NodeID, isClear bool) {
+	return subject.ToRestart(v.view(), v.selected)
 }
 
 // cursor returns the selected item of a pane. If no event is selected, it returns the newest event.
@@ -136,7 +123,7 @@ func (v *viewer) cursor(p frame.Pane) frame.Item {
 	case p == frame.SourcePane && v.selectsCode(): // each change of the loop is a step, and the line stays selected
 		t.Step = v.at
 	case p == frame.FieldsPane && t.Kind != frame.Nothing:
-		t.Node = v.readyNode()
+		t.Node = v.situation().Node()
 	case t.Kind == frame.Entry || t.Kind == frame.Key || t.Kind == frame.Identifier:
 		t.Node = v.selected
 	}

@@ -46,7 +46,7 @@ func TestTheLogsNameTheirIndexesInWords(t *testing.T) {
 	}
 }
 
-func TestStepByHandReturnsToItsCluster(t *testing.T) {
+func TestStepByHandReturnsToAClusterThatIsStillNew(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	choose := func() {
 		for homeItems(p.M)[p.M.home.At].Does != "Step by hand" {
@@ -55,17 +55,16 @@ func TestStepByHandReturnsToItsCluster(t *testing.T) {
 		p.Press("enter")
 	}
 	choose()
-	p.Press("T")
 	first := p.M
 	for _, keys := range [][]string{{"H"}, {"H", ":examples put", "enter", "H"}, {":examples put", "enter", ":walk tour", "enter", "H"}} {
 		p.Press(keys...)
-		if choose(); p.M != first || p.M.at != 3 || p.M.home != nil {
+		if choose(); p.M != first || p.M.at != 0 || p.M.home != nil {
 			t.Fatalf("after %q, the cluster is not shown:\n%s", keys, p.M.View())
 		}
 	}
 	p.Press(":examples put", "enter", "t", "H")
 	if choose(); len(p.All()) != 3 {
-		t.Errorf("%d screens are open, want both clusters with the user's commands and a new one", len(p.All()))
+		t.Errorf("%d screens are open, want the first one, the example with the user's command, and a new one", len(p.All()))
 	}
 }
 

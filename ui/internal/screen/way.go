@@ -23,7 +23,7 @@ type wayPager struct {
 func (m *Model) offerWay(out Outcome) {
 	way, isWay := out.Output.(*session.Way)
 	if p, isOpen := m.overlay.(*pager); isWay && isOpen {
-		m.play.Pause() // the script begins at the shown step
+		m.Pause() // the script begins at the shown step
 		m.overlay = &wayPager{p, way}
 	}
 }

@@ -107,7 +107,7 @@ func returnToLoop(m *Model) {
 	if m.trace.newest() == run.end && !hasChild {
 		lines = append(lines, "delete-branch "+found)
 	}
-	m.play.Pause()
+	m.Pause()
 	m.explored = nil
 	m.WaitLonger()
 	m.RunThrough(lines, func() {

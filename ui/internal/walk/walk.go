@@ -261,11 +261,11 @@ func (w *Walk) Score() (right, asked int) {
 
 // Conceal hides the parts of the cluster that the lesson has not introduced, and what would answer its question.
 func (w *Walk) Conceal(f *frame.Frame) {
-	f.LessonDetail, f.HasOpenQuestion = w.detail(), w.Question() != nil && !w.ShowsResult()
+	f.LessonDetail, f.HasOpenQuestion = w.Detail(), w.Question() != nil && !w.ShowsResult()
 }
 
-// detail returns how much of the cluster the shown step shows. A step without a view or a task keeps the detail of the one before.
-func (w *Walk) detail() walkthrough.Detail {
+// Detail returns how much of the cluster the shown step shows. A step without a view or a task keeps the detail of the one before.
+func (w *Walk) Detail() walkthrough.Detail {
 	if q := w.OpenQuestion(); q != nil && q.Looks != (walkthrough.Look{}) {
 		return q.Looks.Detail
 	}

@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/subject"
 	"raftviz/ui/paint"
 )
 
@@ -193,10 +194,16 @@ func (p *pane) whyDown() string {
 		return p.f.T("down, in another process")
 	case p.n.Unknown != 0 && !p.n.Unknown.Stepped():
 		return p.f.T("its process does not run")
-	case p.n.ID != p.f.Selected && !p.f.Touch:
+	case !p.isRestartedByKey() && !p.f.Touch:
 		return p.f.F("down; select it, then %s", p.f.Key(act.Restart.Name(), "R"))
 	}
 	return p.f.F("down; %s restarts it", p.f.Key(act.Restart.Name(), "R"))
+}
+
+// isRestartedByKey reports whether the key for a restart acts on this node.
+func (p *pane) isRestartedByKey() bool {
+	id, isClear := subject.ToRestart(p.f.View(), p.f.Selected)
+	return isClear && id == p.n.ID
 }
 
 // failure returns rows with the error that has stopped the node. They need at most half of the box.

@@ -1,0 +1,99 @@
+package screen
+
+import (
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/subject"
+)
+
+// This file shows the caption of the subject in the status row. The modes add their story, and advice about keys.
+
+// shownCaption is the last caption that was shown, and the node that it is about.
+type shownCaption struct {
+	text string
+	node view.NodeID
+}
+
+func (m *Model) arrival() subject.Arrival {
+	return subject.Arrival{Line: m.status.Line, ByKey: m.status.Line != "" && m.echo == "", StoodStill: m.stoodStill}
+}
+
+// caption returns the caption of the subject. v has what the mode adds.
+func (m *Model) caption(v subject.Voice) subject.Caption {
+	v.Language, v.Arrival, v.UnpinKey = m.Language, m.arrival(), m.KeyOf(act.FollowNode)
+	return m.situation().Subject().Caption(v)
+}
+
+// showCaption shows a caption, and then an advice, which can be "".
+func (m *Model) showCaption(c subject.Caption, advice string) {
+	if c.Topic == subject.Nothing {
+		m.dropExplanation()
+		return
+	}
+	if c.Topic == subject.Idle && advice == "" {
+		advice = whatIdleCanDo(m)
+	}
+	m.explain(c.Text(advice))
+	m.told = shownCaption{m.status.Note, m.situation().Node()}
+}
+
+// renewCaption replaces a caption if the frame has left its node.
+func (m *Model) renewCaption() {
+	isShown := m.status.Explains && m.status.Note == m.told.text
+	if isShown && m.told.node != m.selected && !m.playing() && !m.Busy() {
+		m.dropExplanation()
+		m.tell(m.at)
+	}
+}
+
+// tell gives a screen without a narrator the caption of the Ready or the step to which the user has gone. A note of the
+// command comes before that of a step, unless it is the position, which the header of a recording has.
+func (labMode) tell(m *Model, _ int) {
+	c := m.caption(subject.Voice{})
+	hasNote := m.status.Note != "" && !(m.mode.Traits().ReadOnly && m.situation().WentByStep(m.arrival()))
+	if c.Topic == subject.Idle || c.Topic == subject.Ready || !hasNote {
+		m.showCaption(c, "")
+	}
+}
+
+// whatIdleCanDo names the keys that change an idle cluster.
+func whatIdleCanDo(m *Model) string {
+	if m.offersKey(act.Put) && m.Allows(act.Put.Name()) {
+		return m.F("Press %s to write a key, or %s to watch the heartbeats.", m.KeyOf(act.Put), m.KeyOf(act.Play))
+	}
+	return m.F("Press %s to watch the heartbeats.", m.KeyOf(act.Play))
+}
+
+// showNews names the events of the mode's news in the status row, unless that row has another text. So a reader sees
+// a vote or a fault also in a view that has no place for it. The text never takes a second row from the picture. A
+// still picture with a Ready has no news of another node.
+func showNews(m *Model, f *frame.Frame) {
+	step := m.mode.News(m)
+	if step == 0 || f.Status != (frame.Status{}) {
+		return
+	}
+	in := m.situation()
+	hasReady := f.Page == frame.ClusterPage && (!m.hasLesson() || m.mode.Lesson().Detail().HasReady()) || f.Page == frame.ReadyPage
+	if hasReady && !in.Plays && !in.Passes && in.IsOfOther(m.trace.step(step)) {
+		return
+	}
+	const margins = 4
+	f.Status = frame.Status{Explains: true, Note: grid.Clip(in.News(m.Language, m.trace.step(step)), m.width-margins)}
+}
+
+// shownHints has the step at which each hint was shown first.
+type shownHints map[string]int
+
+// once returns a hint for the step `at`, "" if it was shown at another step.
+func (h *shownHints) once(at int, hint string) string {
+	if first, shown := (*h)[hint]; shown && first != at {
+		return ""
+	}
+	if *h == nil {
+		*h = shownHints{}
+	}
+	(*h)[hint] = at
+	return hint
+}

@@ -1,0 +1,35 @@
+package subject
+
+import (
+	"raftviz/cluster/command"
+)
+
+// Arrival is how the user has come to the shown step.
+type Arrival struct {
+	// Line is the last command, "" for none. ByKey is set if the user has not typed it.
+	Line  string
+	ByKey bool
+	// StoodStill is set if it has stopped the clock of an idle cluster.
+	StoodStill bool
+}
+
+// GoesByReady reports whether a command is "next" or "prev".
+func GoesByReady(line string) bool {
+	return command.SpecOf(line).Does(command.RunsToReady, command.GoesBackToReady)
+}
+
+// WentByStep reports whether the last command was about the shown step, and not about a state or a Ready.
+func (s Steps) WentByStep(a Arrival) bool {
+	spec := command.SpecOf(a.Line)
+	goesFar := GoesByReady(a.Line) || spec.Does(command.Settles, command.RunsUntil, command.RunsTicks)
+	return spec != nil && !spec.Checks && !goesFar && !s.Plays
+}
+
+// EndedIdle reports whether "next" has found the cluster idle at the shown step.
+func (s Steps) EndedIdle(a Arrival) bool {
+	if !GoesByReady(a.Line) {
+		return false
+	}
+	_, idle := s.Lab.Idle(s.At)
+	return idle || a.StoodStill
+}

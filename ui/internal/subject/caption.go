@@ -1,0 +1,98 @@
+package subject
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"raftviz/ui/grid"
+	"raftviz/ui/lang"
+)
+
+// Caption is the text below the picture. A sentence in it about a step or a Ready is about the node of the subject. If that
+// node is pinned, the sentence can be about another one, and then says so. The story is about the whole cluster.
+type Caption struct {
+	Topic Topic
+	// The caption leaves out optional if it would be too long.
+	first, optional, last string
+}
+
+// Topic is the main part of a caption.
+type Topic uint8
+
+// The topics, in the order in which they give way to each other.
+const (
+	Nothing Topic = iota
+	Step          // what the node has done in a step
+	Story         // the story, after the step if there is room
+	Example       // the text of an example
+	Ready         // the news of the node's Ready
+	Idle          // "next" has found no work
+)
+
+// Voice is what a screen adds to a caption.
+type Voice struct {
+	lang.Language
+	Arrival
+	// UnpinKey is the key that ends a pin.
+	UnpinKey string
+	// Narrates is set if the caption explains. Otherwise it only answers the last command, because an explanation would
+	// give away the answers of a lesson.
+	Narrates bool
+	// Story is the present sentence of the story. News is its last sentence that was not about heartbeats. Example is the
+	// own text of an example. Each can be "".
+	Story, News, Example string
+}
+
+// maxCaption is the number of columns that fit into two rows of a screen of 80 columns.
+const maxCaption = 145
+
+// Caption returns the caption of the subject.
+func (s Subject) Caption(v Voice) Caption {
+	t := teller{s, v}
+	if s.in.EndedIdle(v.Arrival) {
+		return Caption{Idle, t.idle(), cmp.Or(t.endOfRead(), v.News), ""}
+	}
+	if ready := t.ready(); ready != "" {
+		return Caption{Topic: Ready, first: Sentences(t.withStage(ready), t.endOfRead())}
+	}
+	step := t.step()
+	switch {
+	case v.Example != "":
+		return Caption{Example, "", step, v.Example}
+	case v.Story != "" && (step == "" || t.changedStory()): // the story is about the step already
+		return Caption{Story, v.Story, t.pin(), ""}
+	case v.Story != "":
+		return Caption{Story, step, v.Story, ""}
+	}
+	if step == "" && v.ByKey && !s.in.Plays { // a key must have an answer
+		step = t.lastStep()
+	}
+	if step == "" {
+		return Caption{}
+	}
+	return Caption{Topic: Step, first: step}
+}
+
+// Text returns the caption, and then an advice, which can be "".
+func (c Caption) Text(advice string) string {
+	return around(c.first, c.optional, Sentences(c.last, advice))
+}
+
+// HasRoom reports whether more sentences fit beside the caption and an advice.
+func (c Caption) HasRoom(advice, more string) bool { return fits(c.Text(advice), more) }
+
+// Sentences joins the texts that are not "".
+func Sentences(texts ...string) string {
+	return strings.Join(slices.DeleteFunc(texts, func(s string) bool { return s == "" }), " ")
+}
+
+func fits(texts ...string) bool { return grid.Width(Sentences(texts...)) <= maxCaption }
+
+// around joins three texts. It leaves out the middle one if the caption would be too long.
+func around(first, optional, last string) string {
+	if !fits(first, optional, last) {
+		optional = ""
+	}
+	return Sentences(first, optional, last)
+}

@@ -1,0 +1,109 @@
+// Package subject decides what the screen is about: one node, its Ready, and the caption. It computes them from the steps
+// and from the user's choice. It keeps no state, and knows no keys.
+//
+//	the user                the heavy frame                   the caption, the Ready and the code
+//	runs or shows steps     goes to the node that acts        that node
+//	chooses a node          goes there, until the next step   that node
+//	lets the cluster play   stays                             the node that acts
+//	pauses                  goes to the node that has acted   unchanged
+//	reads a lesson's step   goes to the node of the text      that node
+//	pins a node             stays                             that node
+//
+// The file moves.go has the second column. [Situation.Subject] and [Subject.Caption] have the third.
+package subject
+
+import (
+	"raftviz/cluster"
+	"raftviz/cluster/history"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/summary"
+)
+
+// Situation has everything on which the subject depends.
+type Situation struct {
+	Steps
+	Choice
+}
+
+// Steps are the steps of a cluster, and the way in which the screen shows them.
+type Steps struct {
+	Lab     *cluster.Lab
+	Kept    *history.Kept
+	Summary *summary.Summary
+	// Oldest is the number of the oldest step that is kept, and At that of the shown step.
+	Oldest, At int
+	// Plays is set while the shown step changes without a key press. Passes is set while it does so for another reason: on
+	// the way to the next Ready, or because the screen copies one that plays.
+	Plays, Passes bool
+	// Live is set for a cluster in real time, and Recorded for a recording. InLesson is set beside the text of a lesson.
+	Live, Recorded, InLesson bool
+}
+
+// Choice is what the user has chosen.
+type Choice struct {
+	// Framed is the node with the heavy frame, on which keys act. Pinned is set if steps do not move the frame.
+	Framed view.NodeID
+	Pinned bool
+	// Skimmed is set if the user has come to the shown step by running many steps: see SkimmedAfter.
+	Skimmed bool
+	Page    frame.Page
+}
+
+// Subject is what the screen is about.
+type Subject struct {
+	// Node is the node of the caption, of the Ready and of the code.
+	Node view.NodeID
+	// Ready has the steps of its current or last Ready, as frame.ReadySteps returns them. KeepsReady is set if it has
+	// had later ones, with only heartbeats.
+	Ready      []*view.Step
+	KeepsReady bool
+	in         Situation
+}
+
+// Subject returns what the screen is about.
+func (s Situation) Subject() Subject {
+	about := Subject{Node: s.Node(), in: s}
+	about.Ready = s.keptReady(about.Node)
+	about.KeepsReady = about.Ready != nil
+	if !about.KeepsReady {
+		about.Ready = frame.ReadySteps(s.Kept.Step, about.Node, s.Oldest, s.At)
+	}
+	return about
+}
+
+// Node returns the node of the subject: the framed one, or the one that acts while the cluster plays. The files of a
+// cluster that plays do not follow its steps, so their view stays with the framed node.
+func (s Situation) Node() view.NodeID {
+	moves := s.Plays || s.Passes
+	if !moves || s.Page == frame.DiskPage {
+		return s.Framed
+	}
+	return s.Acting()
+}
+
+// Show gives the subject to the panes of a frame.
+func (s Subject) Show(f *frame.Frame) {
+	f.Selected, f.Pinned, f.Skims = s.in.Framed, s.in.Pinned, s.in.skims()
+	f.Acting, f.Ready, f.KeepsReady = s.Node, s.Ready, s.KeepsReady
+}
+
+// IsOfOther reports whether a step belongs to another node than the subject.
+func (s Situation) IsOfOther(step *view.Step) bool {
+	id := s.nodeOf(step)
+	return id != 0 && id != s.Node()
+}
+
+// view returns the cluster after the shown step.
+func (s Steps) view() *view.View { return &s.Kept.Step(s.At).View }
+
+// ownStep returns the shown step. If messages have only arrived in it, it returns the step that has sent them.
+func (s Steps) ownStep() *view.Step { return s.Kept.Step(s.Kept.BeforeArrivals(s.At)) }
+
+// nodeOf returns the node of a step, 0 if it has none that the screen can be about.
+func (s Steps) nodeOf(step *view.Step) view.NodeID {
+	if n := s.view().Node(step.Node); n == nil || n.Unobserved() {
+		return 0
+	}
+	return step.Node
+}
