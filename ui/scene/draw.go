@@ -93,7 +93,11 @@ func drawPane(f *frame.Frame, p frame.Pane, c grid.Canvas) {
 		return
 	}
 	if why := whyEmpty(f.Unknown(), p); why != "" {
-		body := paint.Heading(c, f.Focus == p, []paint.Piece{paint.In(paint.Title, f.T(p.String()))})
+		name := p.String()
+		if isCalls {
+			name = frame.StagesPane.String()
+		}
+		body := paint.Heading(c, f.Focus == p, []paint.Piece{paint.In(paint.Title, f.T(name))})
 		paint.WriteWrapped(body, 3, 0, paint.Dim, f.Say(why))
 		return
 	}

@@ -160,7 +160,7 @@ func withMissing(loop view.Loop) []view.Stage {
 // progress returns the progress of the Ready, for the title: "stage 2 of 5".
 func (v *readyView) progress() []paint.Piece {
 	switch {
-	case v.rd == nil || v.rd.Foreign, v.InProgress() && v.ShowsStages && (v.isOverview() || v.rd.Code == nil): // a user's line can call several
+	case v.rd == nil || v.rd.Foreign, v.InProgress() && v.ShowsStages && (v.isOverview() || v.codeCountsStages()):
 		return nil
 	case v.InProgress():
 		at := len(v.plan()) - len(v.node.StagesLeftOf(v.rd)) + 1
@@ -174,6 +174,10 @@ func (v *readyView) progress() []paint.Piece {
 	}
 	return []paint.Piece{paint.In(paint.Good, v.T("✓ done"))}
 }
+
+// codeCountsStages reports whether the code shows how many stages are left. A user's line can call several, and those of a
+// start are far apart.
+func (v *readyView) codeCountsStages() bool { return v.rd.Code == nil && !v.rd.IsStart() }
 
 // look says how a stage in a certain state is drawn.
 type look struct {
