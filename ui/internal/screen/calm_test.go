@@ -80,12 +80,12 @@ func TestTheConflictMarkStandsOnTheEntryThatWillBeOverwritten(t *testing.T) {
 	s := ledByN1(t, "")
 	s.Do("crash 3", "violate send-before-save on 2", "put x 1 via 1", "ready 1", "deliver 1->2", "crash 2 at save-wal", "stage 2 2",
 		"settle 1", "crash 1", "restart 2", "restart 3", "settle", "campaign 2")
-	for range 2 { // each stops at a violation
-		s.Press(":", "settle", "enter")
-	}
 	s.Press("3")
-	s.Shows("▕2▏ put x=1 ✗", "n1 2/5 put x=1 conflicts with n2's 3/5")
-	s.Lacks("empty ✗")
+	for range 2 { // each stops at a violation: when n2 leads, and when it commits
+		s.Press(":", "settle", "enter")
+		s.Shows("▕2▏ put x=1 ✗", "n1 2/5 put x=1 was committed, but leader n2 does not have it")
+		s.Lacks("empty ✗")
+	}
 }
 
 func TestArrowsHaveFewerLabelsUntilOneIsSelected(t *testing.T) {

@@ -249,6 +249,10 @@ func logConflictChecks() checks {
 			notedEntry(func(s *statement, n *view.Node, _, i uint64) bool {
 				return leads(s.node(0)) && s.node(0).Log.Last() < i && s.isRemovedByReplication(n, i)
 			})),
+		"was committed, but leader %v does not have it, and will try to overwrite it": general("raftLog.maybeAppend",
+			notedEntry(func(s *statement, n *view.Node, term, i uint64) bool {
+				return s.wasCommitted(term, i) && leads(s.node(0)) && s.node(0).Term >= n.Term && s.node(0).Log.Term(i) != term
+			})),
 		"%v is not in the configuration of %v": fact(func(s *statement) bool { return progressOf(s.node(1), s.nodeID(0)) == nil }),
 		"conflicts with %v's %d/%d, although %v has committed it. raft never overwrites a committed entry": general("raftLog.maybeAppend",
 			notedEntry(func(s *statement, n *view.Node, term, i uint64) bool {

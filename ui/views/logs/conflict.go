@@ -14,8 +14,8 @@ func conflicts(v *view.View, n, lead *view.Node, i uint64) bool {
 	if e == nil {
 		return false
 	}
-	// After a violation, the newest leader can have committed a second entry at the index. Its entry stays.
-	staysWithLeader := isNewest(v, lead) && lead.Commit >= i && lead.Log.Term(i) == e.Term
+	// After a violation, the newest leader can lack the committed entry. Then its own entry stays.
+	staysWithLeader := isNewest(v, lead) && lead.Log.Term(i) == e.Term
 	return isSuperseded(v, n, i) && !staysWithLeader || conflictsWithLeader(v, n, lead, i)
 }
 

@@ -102,6 +102,8 @@ func (s *sheet) resolution(col *column, i uint64) string {
 		return s.f.F("is missing in leader %v's log, although %v has committed it. raft never overwrites a committed entry", l.ID, col.ID)
 	case committed:
 		return s.f.F("conflicts with %v's %d/%d, although %v has committed it. raft never overwrites a committed entry", l.ID, term, i, col.ID)
+	case s.f.View().IsCommitted(col.Node, i): // the node can still learn that from another one, and keep the entry
+		return s.f.F("was committed, but leader %v does not have it, and will try to overwrite it", l.ID)
 	case term == 0:
 		return s.f.F("is after the end of leader %v's log: it is removed when %v replicates its log", l.ID, l.ID) + s.obstacle(col)
 	}
