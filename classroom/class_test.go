@@ -147,7 +147,7 @@ func TestAClassVotesBreaksOffAndComesBack(t *testing.T) {
 	p := newPresenter(t)
 	first := connect(t, p.address, "student")
 	first.wait("What you will see")
-	for _, title := range []string{"2 of 16", "3 of 16"} {
+	for _, title := range []string{"2 of 15", "3 of 15"} {
 		p.press(toNextStep)
 		first.wait(title)
 	}
@@ -226,7 +226,7 @@ func TestOnlyConnectedStudentsCount(t *testing.T) {
 	p := newPresenter(t)
 	c := connect(t, p.address, "anna")
 	c.wait("you: student")
-	for _, text := range []string{"2 of 16", "5 answer"} { // the title of step 3 comes before its question
+	for _, text := range []string{"2 of 15", "5 answer"} { // the title of step 3 comes before its question
 		p.press(toNextStep)
 		c.wait(text)
 	}

@@ -39,17 +39,17 @@ func reaches(t *testing.T, step *Step, moves string) bool {
 // Each task has a way that differs from its solution, and a near miss within its limits. Waiting solves none.
 func TestTasksOfTheCourseJudgeTheIdeaAndNotTheCommands(t *testing.T) {
 	ways := map[string]struct{ right, wrong string }{
-		"tour 7":         {"transfer 2; settle", "campaign 2"},
-		"shape 15":       {"run 40; put y 3; run 1", "put x 1; run 40"},
-		"election 15":    {"campaign 1; campaign 2; settle 1,2; deliver 1->3; deliver 2->4", "campaign 1; campaign 2; campaign 3; campaign 4; settle"},
-		"election 16":    {"run 60; campaign 3; settle", "campaign 3; settle; campaign 3; settle"},
-		"replication 13": {"put x 1; ready 1; delay 1->3 5; settle", "put x 1; settle"},
-		"save-before-send 14": {
+		"tour 5":         {"transfer 2; settle", "campaign 2"},
+		"shape 13":       {"run 40; put y 3; run 1", "put x 1; run 40"},
+		"election 14":    {"campaign 1; campaign 2; settle 1,2; deliver 1->3; deliver 2->4", "campaign 1; campaign 2; campaign 3; campaign 4; settle"},
+		"election 15":    {"run 60; campaign 3; settle", "campaign 3; settle; campaign 3; settle"},
+		"replication 12": {"put x 1; ready 1; delay 1->3 5; settle", "put x 1; settle"},
+		"save-before-send 13": {
 			"cut 1->2; campaign 1; ready 1; deliver 1->3; stage 3; crash 3; settle; restart 3; settle; campaign 2; settle",
 			"cut 1->2; campaign 1; settle; crash 3; restart 3; campaign 2; settle",
 		},
-		"crash 16":    {"ready 1; deliver 1->2; stage 2; crash 2; settle", "ready 1; settle 3; settle 2; crash 2; settle"},
-		"snapshot 17": {"crash 3; put x 1; put x 2; settle; snapshot 1; restart 3; run 3", "isolate 3; put x 1; put x 2; settle; heal; run 3"},
+		"crash 14":    {"ready 1; deliver 1->2; stage 2; crash 2; settle", "ready 1; settle 3; settle 2; crash 2; settle"},
+		"snapshot 14": {"crash 3; put x 1; put x 2; settle; snapshot 1; restart 3; run 3", "isolate 3; put x 1; put x 2; settle; heal; run 3"},
 		"loop 1":      {"loop all publish send append-storage advance", "loop all advance append-storage send publish"},
 		"loop 2":      {"loop all default", "loop all append-storage send publish apply-snapshot advance"},
 		"loop 3": {

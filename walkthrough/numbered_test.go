@@ -39,7 +39,7 @@ func savedAgain(t *testing.T, lesson string, r Reached) (*Progress, string) {
 }
 
 func TestSaveKeepsOlderAnswersAndUnknownFields(t *testing.T) {
-	_, text := savedAgain(t, "election", Reached{Step: 9})
+	_, text := savedAgain(t, "election", Reached{Step: 8}) // its stored number is 9
 	for _, want := range []string{"step = 9", "reader = 'x'", "minutes = 7", "stars = 3", "2 = 1", "7 = 2", "1 = 3"} {
 		if !strings.Contains(text, want+"\n") {
 			t.Errorf("the file does not have %q:\n%s", want, text)

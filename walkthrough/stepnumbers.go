@@ -11,7 +11,16 @@ import (
 // retiredNumbers has the numbers, from 0 and in rising order, that no step of a lesson has any more. The steps have the other
 // numbers in their order. If you join steps, retire all their numbers but the last.
 var retiredNumbers = map[string][]int{
-	"loop": {0, 1, 7, 8, 9, 10},
+	"tour":             {3, 4},
+	"shape":            {3, 12},
+	"election":         {4},
+	"ready":            {7},
+	"replication":      {8},
+	"save-before-send": {5},
+	"crash":            {2, 5},
+	"snapshot":         {1, 7, 13},
+	"nil":              {5, 13},
+	"loop":             {0, 1, 7, 8, 9, 10},
 }
 
 // StoredNumber returns the number under which a step is stored. Both count from 0.

@@ -49,7 +49,7 @@ func TestPicturesAreFresh(t *testing.T) {
 // lessonPicture is the guide's picture of a lesson. lessonStep is the exported file of its step.
 const (
 	lessonPicture = "docs/pictures/lesson.svg"
-	lessonStep    = "election-12.svg"
+	lessonStep    = "election-11.svg"
 )
 
 // TestThePictureOfALessonIsFresh draws the step of a lesson that the guide shows.

@@ -90,7 +90,7 @@ func TestAStepShowsWhatItsTextTellsInThatOrder(t *testing.T) {
 		step   int
 		want   []string
 	}{
-		{"crash", 9, []string{"n2 received a MsgApp with entry 7 (put z=3) from n1", "n2 acknowledges index 7"}},
+		{"crash", 7, []string{"n2 received a MsgApp with entry 7 (put z=3) from n1", "n2 acknowledges index 7"}},
 		{"confstate", 5, []string{"n4 ignored"}},
 		{"figure8", 2, []string{"n1 became leader", "partitioned"}},
 		{"figure8", 10, []string{"and lost entry 7 (put x=blue)", "commit index is now 8"}},

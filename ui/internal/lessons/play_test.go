@@ -237,7 +237,7 @@ func (s *lessonScreen) checkPace() {
 }
 
 func TestTheVotesAreSeenToSplit(t *testing.T) {
-	s := openCourseAt(t, "election", 13)
+	s := openCourseAt(t, "election", 12)
 	s.Press(" ")
 	var refusals time.Duration
 	for s.lesson().PlaysStep(s.M) {
@@ -271,6 +271,7 @@ func TestTheStatusRowNamesTheLatestEventOfAStepThatPlays(t *testing.T) {
 
 func TestTheStatusRowNamesTheEventAlsoAfterAPauseAndAnArrow(t *testing.T) {
 	s := openCourseAt(t, "save-before-send", 6)
+	s.Press(" ") // the question asks for an answer first
 	s.Press(" ", "P")
 	s.Shows("n3 crashed: it lost its vote", "P play")
 	s.Press("right")
@@ -295,7 +296,7 @@ func TestTheStatusRowDoesNotNameTheFaultThatAReaderMustFind(t *testing.T) {
 }
 
 func TestTheFilesFollowAStepThatPlays(t *testing.T) {
-	s := openCourseAt(t, "crash", 10)
+	s := openCourseAt(t, "crash", 8)
 	s.Press(" ") // the question asks for an answer first
 	for s.startStep(); s.lesson().PlaysStep(s.M); s.PlayNext() {
 		if got := s.M.Frame().Disk.Step; got != s.M.At() {

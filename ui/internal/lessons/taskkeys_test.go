@@ -20,14 +20,14 @@ import (
 
 // keysOfTasks solves each task of the course. "n2" stands for as many presses of tab as select that node.
 var keysOfTasks = map[string]string{
-	"tour 7":              "n2 e S",
-	"shape 15":            "n2 e S p enter enter S",
-	"election 15":         "f p enter down enter down down down enter n1 e n3 e S",
-	"election 16":         "n2 e S n3 e S",
-	"replication 13":      "p enter enter r w down x S",
-	"save-before-send 14": "n3 f a down enter n1 f x enter e S n3 R n2 e S",
-	"crash 16":            "n2 f a down down down down enter S",
-	"snapshot 17":         "n3 c p enter enter p enter enter S n1 Z n3 R S ) S",
+	"tour 5":              "n2 e S",
+	"shape 13":            "n2 e S p enter enter S",
+	"election 14":         "f p enter down enter down down down enter n1 e n3 e S",
+	"election 15":         "n2 e S n3 e S",
+	"replication 12":      "p enter enter r w down x S",
+	"save-before-send 13": "n3 f a down enter n1 f x enter e S n3 R n2 e S",
+	"crash 14":            "n2 f a down down down down enter S",
+	"snapshot 14":         "n3 c p enter enter p enter enter S n1 Z n3 R S ) S",
 	"loop 1":              "down x down x down down x down down down down x",
 	"loop 2":              "down down down down x - - - -",
 	"loop 3":              "down down down down down x down x",
@@ -201,14 +201,14 @@ func TestATaskAboutAVoteShowsItAndOffersASingleStep(t *testing.T) {
 
 func TestTheMenuOfFaultsLeadsToASingleMessage(t *testing.T) {
 	t.Parallel()
-	s := openTask(t, walkthrough.OwnLesson("en", "replication"), 12)
+	s := openTask(t, walkthrough.OwnLesson("en", "replication"), 11)
 	s.Press("p", "enter", "enter", "r", "f", "o", "down", "enter", "down", "enter", "S")
 	s.Shows("Solved in")
 }
 
 func TestAdviceInATaskNamesNoForbiddenKey(t *testing.T) {
 	t.Parallel()
-	s := openTask(t, walkthrough.OwnLesson("en", "crash"), 15)
+	s := openTask(t, walkthrough.OwnLesson("en", "crash"), 13)
 	s.Press("S", ")")
 	s.Shows("is idle")
 	s.Lacks("write a key")

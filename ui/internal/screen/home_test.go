@@ -426,7 +426,7 @@ func TestAMenuThatDoesNotFitSaysSo(t *testing.T) {
 func TestTitlesOfALessonAreWhole(t *testing.T) {
 	p := openAtHome(t, 120, 40)
 	p.Press(":walk tour", "enter")
-	p.Shows("1 of 7: A lesson has a text and a", "   cluster ")
+	p.Shows("1 of 5: A lesson has a text and a", "   cluster ")
 	p.Press(" ", " ")
 	if strings.Contains(p.M.View(), "A tour of the…") {
 		t.Errorf("the title of the lesson is cut off:\n%s", p.M.View())
