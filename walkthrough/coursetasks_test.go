@@ -60,15 +60,15 @@ func TestTasksOfTheCourseJudgeTheIdeaAndNotTheCommands(t *testing.T) {
 			"loop all save-snapshot apply-snapshot append-storage save-wal publish advance send",
 			"loop all save-snapshot apply-snapshot append-storage publish save-wal send advance",
 		},
-		"minority 15": {"partition 1,5 | 2,3,4; run 40", "isolate 1; campaign 3; settle"},
-		"minority 16": {"campaign 3; ready 3; deliver MsgVote; settle", "crash 1; run 30; restart 1; run 5"},
-		"figure8 17": {
+		"minority 14": {"partition 1,5 | 2,3,4; run 40", "isolate 1; campaign 3; settle"},
+		"minority 15": {"campaign 3; ready 3; deliver MsgVote; settle", "crash 1; run 30; restart 1; run 5"},
+		"figure8 15": {
 			"isolate 3; campaign 1; until node(2).last == 2; ready 2; crash 1; heal; campaign 3; settle; campaign 3; settle",
 			"isolate 3; campaign 1; until node(2).last == 2; crash 2; crash 1; restart 2; heal; campaign 3; campaign 3; settle",
 		},
-		"members 17": {"add 4 learner; run 2; promote 4; run 2; remove 3; run 2", "add 4; run 2; remove 3; run 2"},
-		"prevote 16": {"run 8; transfer 3; run 8; stop 1", "crash 1; run 40"},
-		"reads 15":   {"put x 3; until node(1).applied == 6; get x via 2", "put x 2; get x via 3; settle 1,2; read x via 3; settle"},
+		"members 15": {"add 4 learner; run 2; promote 4; run 2; remove 3; run 2", "add 4; run 2; remove 3; run 2"},
+		"prevote 15": {"run 8; transfer 3; run 8; stop 1", "crash 1; run 40"},
+		"reads 12":   {"put x 3; until node(1).applied == 6; get x via 2", "put x 2; get x via 3; settle 1,2; read x via 3; settle"},
 		"clients 9":  {"crash 1 at publish; run 40", "crash 1; campaign 2; settle"},
 		"rules 2":    {"campaign 2; campaign 3; ready 2; ready 3; deliver all; settle", "campaign 1; settle; campaign 3; settle"},
 		"rules 4":    {"crash 2; put x 1; settle; restart 2; settle; campaign 2; settle", "put x 1; settle; campaign 3; settle"},
@@ -77,19 +77,19 @@ func TestTasksOfTheCourseJudgeTheIdeaAndNotTheCommands(t *testing.T) {
 			"cut 1->3; campaign 1; until node(1).commit == 2; isolate 1; campaign 3; campaign 3; settle",
 			"isolate 3; campaign 1; settle; crash 1; heal; campaign 3; campaign 3; settle",
 		},
-		"find-the-bug 14": {
+		"find-the-bug 13": {
 			"crash 3; put x 1; settle; crash 2 power; crash 1; restart 2; restart 3; run 40",
 			"crash 3; put x 1; settle; crash 2; crash 1; restart 2; restart 3; run 40",
 		},
 	}
 	// Further ways, and whether each reaches the goal.
 	further := map[string]map[string]bool{
-		"members 17": {
+		"members 15": {
 			"change +4 -3; run 3":                               true,
 			"change +4 -3 explicit; run 3":                      false,
 			"change +4 -3 explicit; run 3; leave-joint; settle": true,
 		},
-		"find-the-bug 14": {"crash 3; put x 1; settle; crash 2 power": true},
+		"find-the-bug 13": {"crash 3; put x 1; settle; crash 2 power": true},
 		"loop 4":          {"loop 1 default": false},
 	}
 	for _, l := range Own("en").All() {

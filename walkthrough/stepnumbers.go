@@ -20,7 +20,14 @@ var retiredNumbers = map[string][]int{
 	"crash":            {2, 5},
 	"snapshot":         {1, 7, 13},
 	"nil":              {5, 13},
+	"confstate":        {1},
 	"loop":             {0, 1, 7, 8, 9, 10},
+	"minority":         {9},
+	"figure8":          {2, 10},
+	"members":          {5, 9},
+	"prevote":          {3},
+	"reads":            {0, 5, 11},
+	"find-the-bug":     {3},
 }
 
 // StoredNumber returns the number under which a step is stored. Both count from 0.

@@ -32,13 +32,13 @@ var keysOfTasks = map[string]string{
 	"loop 2":              "down down down down x - - - -",
 	"loop 3":              "down down down down down x down x",
 	"loop 4":              "down down down down -",
-	"minority 15":         "f p enter down enter down down down down enter n3 e S",
-	"minority 16":         "w x x x n3 e S",
-	"figure8 17":          "n1 f x down enter e ) ) ) ) ) ) n1 c n3 e e S",
-	"members 17":          "m right right r S m a S",
-	"prevote 16":          "m right t S n1 c",
-	"reads 15":            "p enter 2 enter ) ) ) ) ) n3 g enter",
-	"find-the-bug 14":     "n1 f x down enter p enter enter S n2 f w",
+	"minority 14":         "f p enter down enter down down down down enter n3 e S",
+	"minority 15":         "w x x x n3 e S",
+	"figure8 15":          "n1 f x down enter e ) ) ) ) ) ) n1 c n3 e e S",
+	"members 15":          "m right right r S m a S",
+	"prevote 15":          "m right t S n1 c",
+	"reads 12":            "p enter 2 enter ) ) ) ) ) n3 g enter",
+	"find-the-bug 13":     "n1 f x down enter p enter enter S n2 f w",
 	"rules 2":             "n2 e n3 e S",
 	"rules 4":             "n3 f i p enter enter S f h n3 e S",
 	"rules 6":             "f h n3 e S",
@@ -213,7 +213,7 @@ func TestAdviceInATaskNamesNoForbiddenKey(t *testing.T) {
 	s.Shows("is idle")
 	s.Lacks("write a key")
 
-	s = openTask(t, walkthrough.OwnLesson("en", "members"), 16)
+	s = openTask(t, walkthrough.OwnLesson("en", "members"), 14)
 	s.Do("add 4", "run 40", "add 5", "run 1", "add 6")
 	s.Lacks("restarts it", "restarts n3")
 }
