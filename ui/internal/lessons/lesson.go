@@ -74,7 +74,7 @@ func newLessonMode(w Walk) *lessonMode {
 	}
 	l.reader = reader{
 		Mode: screen.Lab(), walk: walk.New(w.Lesson, w.Progress, w.Course, w.Presents),
-		comeBack: func(m *screen.Model) { l.walkTo(m, l.walk.Position) },
+		comeBack: l.returnToStep,
 	}
 	return l
 }
@@ -138,6 +138,15 @@ func (l *lessonMode) Start(m *screen.Model, lines []string) {
 		l.walk.Withholds = l.walk.Lesson.Withholds && user.InClass || user.GetsNoSolutions
 		l.reach(m, first, m.ExplainLessonsVersion)
 	}, session.OfLesson)
+}
+
+// returnToStep shows the cluster of the reader's position again. From the harm of a loop, it returns to that loop.
+func (l *lessonMode) returnToStep(m *screen.Model) {
+	if m.ShowsHarm() {
+		m.ShowLoop()
+		return
+	}
+	l.walkTo(m, l.walk.Position)
 }
 
 // walkTo goes to a position of the lesson at once.
@@ -271,7 +280,7 @@ func (l *lessonMode) showStepView(m *screen.Model) {
 	}
 	showLook(m, looks)
 	m.PinNode(view.NodeID(looks.Node))
-	if l.walk.OpenTask() != nil && slices.Contains(l.needed, act.ID(act.ChangeLoop)) {
+	if s.Task != nil && s.Task == l.attempted && slices.Contains(l.needed, act.ID(act.ChangeLoop)) {
 		m.ShowLoop()
 	}
 	l.selectNodeOfText(m)

@@ -240,10 +240,16 @@ func TestAskingWhatBreaksIsNoMoveOfATask(t *testing.T) {
 	s := openTask(t, walkthrough.OwnLesson("en", "loop"), 2)
 	s.Press("!")
 	s.Shows("The loop lacks wal.Save.", "has lost it")
-	s.Press("esc")
+	s.Press("L")
 	s.Shows("0 moves", "! what breaks?")
+	if branches := s.M.State().Branches; strings.HasPrefix(branches[len(branches)-1].Name, "found") {
+		t.Errorf("the branch of the harm is left: %+v", branches)
+	}
 	s.Press(strings.Fields(keysOfTasks["loop 3"])...)
 	s.Shows("Solved in 2 moves", "space next")
+	s.Press("Y")
+	s.PlayToTheEnd()
+	s.Shows("solution: loop all", "wal.Save(", "node.Advance(")
 }
 
 // Each task begins with a loop whose answer names what the task is about.

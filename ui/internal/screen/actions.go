@@ -260,7 +260,7 @@ func back(m *Model) {
 	switch {
 	case m.running != nil:
 		m.stop()
-	case m.showsHarm():
+	case m.ShowsHarm():
 		returnToLoop(m)
 	case p == frame.InsidePane && m.cursors[p] != (frame.Item{}):
 		m.cursors[p] = frame.Item{}

@@ -49,7 +49,7 @@ func (v *viewer) selectsCode() bool {
 }
 
 // hasLoopKeys reports whether the keys of loopKeys work now.
-func (m *Model) hasLoopKeys() bool { return m.selectsCode() && !m.showsHarm() && whyFixed(m) == "" }
+func (m *Model) hasLoopKeys() bool { return m.selectsCode() && !m.ShowsHarm() && whyFixed(m) == "" }
 
 // givenLoop returns the loop that the commands up to the shown step have given to the node of the code pane.
 func (v *viewer) givenLoop() (loop view.Loop, isGoFile bool) {
@@ -112,9 +112,10 @@ func whyLoopIsFixed(m *Model) string {
 	return Unless(!m.ruleChangesLoop(), m.F("%v breaks a rule that changes its loop", m.situation().Node()))
 }
 
-// ShowLoop selects the first call of the Ready loop. It shows the code pane, if needed alone.
+// ShowLoop selects the first call of the Ready loop. It shows the code pane, if needed alone. From a harm, it returns to
+// the loop that has done it.
 func (m *Model) ShowLoop() {
-	if m.showsHarm() {
+	if m.ShowsHarm() {
 		returnToLoop(m)
 		return
 	}
@@ -196,7 +197,7 @@ func (m *Model) loopHints() (hints []frame.Hint) {
 	hint := func(id act.ID, does string) frame.Hint {
 		return frame.Hint{Key: m.KeyOf(id), Does: does, Action: id.Name()}
 	}
-	if m.showsHarm() {
+	if m.ShowsHarm() {
 		return []frame.Hint{hint(act.Leave, m.Within("key", "back to the loop"))}
 	}
 	if !m.hasLoopKeys() {
@@ -210,7 +211,7 @@ func (m *Model) loopHints() (hints []frame.Hint) {
 
 // loopButtons returns the buttons that replace these keys on a touch screen, nil for none. They stay while a command runs.
 func (m *Model) loopButtons() (all []Button) {
-	if m.showsHarm() {
+	if m.ShowsHarm() {
 		return []Button{{act.ChangeLoop.Name(), m.Within("key", "back to the loop")}}
 	}
 	if !m.hasLoopKeys() || !canChangeLoop(m) {

@@ -180,7 +180,7 @@ func (m *Model) Frame() *frame.Frame {
 	if !m.Past() && m.running == nil && !f.InTransit {
 		f.Upcoming = m.Say(m.state.Upcoming)
 	}
-	f.OffersLoop = !m.hasLoopKeys() && !m.showsHarm() && m.hasOwnLoop() && whyFixed(m) == "" && !m.hasLesson()
+	f.OffersLoop = !m.hasLoopKeys() && !m.ShowsHarm() && m.hasOwnLoop() && whyFixed(m) == "" && !m.hasLesson()
 	showNews(m, f)
 	m.role.Show(m, f)
 	if f.Lesson != nil {

@@ -90,8 +90,8 @@ func (m *Model) readyOf(b *view.Breach) int {
 	return m.trace.oldest
 }
 
-// showsHarm reports whether the screen shows the branch with which the question was answered.
-func (m *Model) showsHarm() bool {
+// ShowsHarm reports whether the screen shows the branch with which the question was answered.
+func (m *Model) ShowsHarm() bool {
 	return m.explored != nil && m.explored.askedAt != nil && m.trace.lab == m.explored.lab
 }
 
@@ -118,7 +118,7 @@ func returnToLoop(m *Model) {
 
 // afterRun says what the user can do at the end of a run that was found.
 func (m *Model) afterRun() string {
-	if m.showsHarm() {
+	if m.ShowsHarm() {
 		return "" // the bottom line has the key, and the harm needs the rows
 	}
 	return " " + m.F("This is the end: %s and then %s play it from the start.", m.KeyOf(act.FirstStep), m.KeyOf(act.Play))

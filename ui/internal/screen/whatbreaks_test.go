@@ -79,7 +79,7 @@ func TestEachOrderOfTheCallsGetsATrueAnswer(t *testing.T) {
 				return slices.ContainsFunc(mistakes, func(m string) bool { return strings.HasPrefix(answer, m+rest) })
 			}
 			switch saved, _ := s.M.Saved(); {
-			case strings.Contains(answer, "correct"), s.M.showsHarm() != (harms != nil):
+			case strings.Contains(answer, "correct"), s.M.ShowsHarm() != (harms != nil):
 			case harms != nil && says(harms, "The harm: ") && strings.Contains(saved, strings.Join(order, " ")) && endsInHarm(t, saved):
 				return
 			case harms == nil && says(breaches, "No harm was found in 100 runs, but "):
