@@ -14,7 +14,11 @@ import (
 // keys draws the keys that are valid now, as many as fit. The user can click them.
 func keys(f *frame.Frame, c grid.Canvas) {
 	if f.Touch && c.W() < frame.FullWidth { // a tablet can have a keyboard
-		if isCovered := f.Home != nil || f.Dialog != nil || f.Prompt != nil; !isCovered && !f.Recorded() {
+		switch isCovered := f.Home != nil || f.Dialog != nil || f.Prompt != nil; {
+		case isCovered || f.Recorded():
+		case f.EditedLoop != nil:
+			c.Text(1, 0, paint.Dim, f.T("tap a call, and then a button"))
+		default:
 			c.Text(1, 0, paint.Dim, f.T("tap a node or a message for its actions"))
 		}
 		return

@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/usercode"
 )
 
 // sendsBeforeSave is the usual loop after save-wal has moved behind send.
@@ -88,6 +89,7 @@ func TestAFingerChangesTheLoopAndAsksWhatBreaks(t *testing.T) {
 	}
 	press("actions")
 	s.Click("change the loop")
+	s.Shows("tap a call")
 	x, y := s.Find("storage.Append(")
 	s.ClickAt(x, y+1) // a call has two rows
 	press("on / off")
@@ -123,6 +125,7 @@ func TestTheLoopSaysWhyItCannotChange(t *testing.T) {
 func TestOnlyALabOffersToChangeTheLoop(t *testing.T) {
 	for name, change := range map[string]func(m *Model){
 		"live":      func(m *Model) { m.mode = realTimeMode{m.mode} },
+		"program":   func(m *Model) { m.trace.program = &usercode.Program{} },
 		"recording": func(m *Model) { m.recording = &Recording{} },
 	} {
 		m := open(t, 120, 36, "cluster", "settle").M

@@ -2,6 +2,9 @@ package screen
 
 import (
 	"errors"
+	"maps"
+	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -9,6 +12,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
+	"raftviz/cluster/view"
 )
 
 func branchName(b session.Branch) string { return b.Name }
@@ -89,5 +93,33 @@ func TestEachOrderOfTheCallsGetsATrueAnswer(t *testing.T) {
 			}
 			t.Errorf("the answer is %q; want a harm of %q, or else a breach of %q", answer, harms, breaches)
 		})
+	}
+}
+
+func TestTheCallsThatAnAnswerNamesAreWrongInTheLoop(t *testing.T) {
+	labtest.OnlyLong(t)
+	calls := map[string]string{"save-snapshot": "saveSnapshot", "apply-snapshot": "applySnapshot", "trigger-snapshot": "maybeSnapshot"}
+	maps.Copy(calls, mainCalls)
+	position := func(stages []view.Stage, call string) int {
+		return slices.IndexFunc(stages, func(s view.Stage) bool { return calls[s.String()] == call })
+	}
+	named := regexp.MustCompile(`^The loop (?:lacks|calls (\S+) before) (\S+)\. The harm: `)
+	for seed := range uint64(30) {
+		stages := view.Stages()
+		rand.New(rand.NewPCG(seed, 0)).Shuffle(len(stages), func(i, j int) { stages[i], stages[j] = stages[j], stages[i] })
+		stages = slices.DeleteFunc(stages, func(s view.Stage) bool { return s == view.Stages()[seed%6] || s == view.Stage(seed%9) })
+		s := open(t, 160, 40, "cluster", "settle", "loop all "+view.LoopOf(stages).String())
+		s.Press("M", "!")
+		match := named.FindStringSubmatch(s.M.status.Note)
+		if match == nil {
+			t.Errorf("%v lacks a call, and has the answer %q", stages, s.M.status.Note)
+			continue
+		}
+		early, needed := position(stages, match[1]), position(stages, match[2])
+		isMissing := match[1] == "" && needed < 0
+		isInverted := 0 <= early && early < needed && position(view.Stages(), match[1]) > position(view.Stages(), match[2])
+		if !isMissing && !isInverted {
+			t.Errorf("%v has the answer %q", stages, s.M.status.Note)
+		}
 	}
 }
