@@ -39,12 +39,11 @@ func (m *Model) showCaption(c subject.Caption, advice string) {
 	m.told = shownCaption{m.status.Note, m.situation().Node()}
 }
 
-// renewCaption replaces a caption if the frame has left its node.
-func (m *Model) renewCaption() {
+// replaceStaleCaption names the selected node instead of a caption whose node the frame has left.
+func (m *Model) replaceStaleCaption() {
 	isShown := m.status.Explains && m.status.Note == m.told.text
 	if isShown && m.told.node != m.selected && !m.playing() && !m.Busy() {
-		m.dropExplanation()
-		m.tell(m.at)
+		m.chooseNode(m.selected)
 	}
 }
 

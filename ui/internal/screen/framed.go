@@ -51,6 +51,14 @@ func (m *Model) Pause() {
 	m.play.Pause()
 }
 
+// pauseAtStep stops the player because of the shown step, such as a crash, and selects the node of that step.
+func (m *Model) pauseAtStep() {
+	m.Pause()
+	if !m.choosesNode() {
+		m.selected = m.situation().AfterLook()
+	}
+}
+
 // notePause moves the frame at a pause, unless the user is about to act on the selected node.
 func (m *Model) notePause() {
 	if !m.choosesNode() {

@@ -87,6 +87,21 @@ func TestTheFrameStaysWhileTheClusterPlaysAndGoesToTheReadyAtItsPause(t *testing
 	}
 }
 
+func TestACrashThatPausesTheStoryMovesTheFrameToItsNode(t *testing.T) {
+	p := openAtHome(t, 80, 24)
+	p.Press(":examples put", "enter", ":crash 1", "enter")
+	p.Shows("paused", "n1 is down")
+	p.frames(1, 1)
+}
+
+func TestAChoiceWithoutANoteReplacesTheCaptionOfAnotherNode(t *testing.T) {
+	s := openNarrated(t, electedScript+"put x 1\nnext 2\n")
+	s.caption("n1 has received entry 5")
+	s.Press("m", "right", "esc")
+	s.frames(2, 2)
+	s.Status("", "n2 selected")
+}
+
 func TestAPauseLeavesTheFrameToAnOpenMenuOfTheNode(t *testing.T) {
 	for name, openMenu := range map[string]func(*screen){
 		"key": func(s *screen) { s.Press("f"); s.Send(s.M.Pause) },

@@ -85,7 +85,7 @@ func (m *Model) Update(msg tea.Msg) (model tea.Model, cmd tea.Cmd) {
 		m.overlay = m.home
 	}
 	m.mode.Update(m, msg)
-	m.renewCaption()
+	m.replaceStaleCaption()
 	m.searchMore()
 	return m, m.TakeCmds()
 }

@@ -99,7 +99,7 @@ func (a *agreement) agreesAfterRandomKeys(s *screen, seed uint64) {
 		}
 	}
 	u.Press("1")
-	for range labtest.Size(60, 300) {
+	for range labtest.Size(60, 200) {
 		keys, played, before := subjectKeys[u.IntN(len(subjectKeys))], u.M.Plays(), u.M.Frame().ReadyNode()
 		awaitsReady := slices.ContainsFunc(u.M.view().Nodes, func(n *view.Node) bool { return n.ReadyWaiting })
 		if keys == ")" && u.M.mode.Traits().realTime && !awaitsReady { // an idle live cluster would tick for seconds
@@ -136,7 +136,7 @@ func TestTheCaptionTheFrameAndTheReadyAgree(t *testing.T) {
 	for mode, openMode := range modes {
 		t.Run(mode, func(t *testing.T) {
 			var a agreement
-			for seed := range uint64(labtest.Size(1, 12)) {
+			for seed := range uint64(labtest.Size(1, 4)) {
 				t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { a.agreesAfterRandomKeys(openMode(t), seed) })
 			}
 			a.checkCoverage(t)

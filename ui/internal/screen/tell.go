@@ -185,7 +185,7 @@ func (n *narrator) sentence(m *Model, l story.Line) (text string, routine bool) 
 func (n *narrator) tell(m *Model, before int) {
 	now := m.storyAt(m.at)
 	if n.guides && m.play.On() && !m.Past() && now.Ended && !m.storyAt(before).Ended {
-		m.Pause()
+		m.pauseAtStep()
 	}
 	own := m.Say(n.caption(m.trace.lab, m.at))
 	sentence, routine := n.sentence(m, now)
