@@ -92,7 +92,7 @@ func TestArrowsHaveFewerLabelsUntilOneIsSelected(t *testing.T) {
 	s := ledByN1(t, "")
 	s.Do("put x 1", "settle")
 	s.Press("4")
-	s.Shows(" 2/5 put x=1 ", "↑ shows all labels")
+	s.Shows(" 2/5 put x=1 ", "─ ack 5 ─", "─ only commit 5 ─", "↑ shows all labels")
 	s.Lacks("AppResp", "App 2/4+1")
 	s.Press("up")
 	s.Shows("AppResp 5", "App 2/4+1")

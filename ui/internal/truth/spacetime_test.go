@@ -2,7 +2,9 @@ package truth
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -52,6 +54,19 @@ func marksEvent(matches func(s *statement, e *view.Event) bool, kinds ...view.Ev
 	})
 }
 
+// labelsArrow returns the check of a word on an arrow. A row with the word must deliver a message with the index after it.
+func labelsArrow(matches func(m *view.Message, index uint64) bool) check {
+	return fact(func(s *statement) bool {
+		label := regexp.MustCompile(" " + s.String() + `(\d+) `)
+		return every(s.diagramRows(), func(r diagramRow) bool {
+			return every(label.FindAllStringSubmatch(r.text, -1), func(found []string) bool {
+				index, _ := strconv.ParseUint(found[1], 10, 64)
+				return s.anyStep(r.first, r.last, func(step *view.Step) bool { return step.Kind == view.KindDeliver && matches(step.Message, index) })
+			})
+		})
+	})
+}
+
 func spaceTimeMarkChecks() checks {
 	term := func(s *statement, e *view.Event) bool { return e.Term == s.number(0) }
 	index := func(s *statement, e *view.Event) bool { return e.Index == s.number(0) }
@@ -77,6 +92,12 @@ func spaceTimeMarkChecks() checks {
 		}, view.ConfigChanged),
 		"next: %s": fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n.Stage == s.args[0] })
+		}),
+		"ack ": labelsArrow(func(m *view.Message, index uint64) bool {
+			return m.Type == raftpb.MsgAppResp && !m.Reject && m.Index == index
+		}),
+		"only commit ": labelsArrow(func(m *view.Message, index uint64) bool {
+			return m.Type == raftpb.MsgApp && len(m.Entries) == 0 && m.Commit == index
 		}),
 		"%d ticks":                fact(func(s *statement) bool { return s.hadQuietTicks(s.int(0)) }),
 		"%d rounds of heartbeats": fact(foldsRounds),

@@ -27,7 +27,7 @@ func (p *picture) drawLabels() {
 	}
 }
 
-// hasAllLabels reports whether each arrow has its type and its positions. Else only arrows with news have a label.
+// hasAllLabels reports whether each arrow has its type and its positions. Else a plain arrow has only its news.
 func (p *picture) hasAllLabels() bool {
 	f := p.f
 	return f.Cursors[frame.SpaceTimePane].Kind != frame.Nothing || f.Unfolded || f.Recorded() || f.MarksKind(frame.Message)
@@ -38,27 +38,34 @@ func (p *picture) wordsFor(a *arrow, columns int) string {
 	if p.hasAllLabels() || !a.isPlain() {
 		return p.labelFor(a, columns)
 	}
-	if a.Type != raftpb.MsgApp && columns > 0 {
-		return "✓"
-	}
-	if len(a.Entries) == 0 {
-		return ""
-	}
-	first, last := &a.Entries[0], &a.Entries[len(a.Entries)-1]
-	at := number(first.Term) + "/" + number(first.Index)
-	forms := []string{at + " " + p.f.EntryText(first), at}
-	if len(a.Entries) > 1 {
-		forms = []string{at + "…" + number(last.Term) + "/" + number(last.Index)}
-	}
-	if i := slices.IndexFunc(forms, func(form string) bool { return grid.Width(form) <= columns }); i >= 0 {
-		return forms[i]
+	switch news, content := p.newsOf(a); {
+	case content != "" && grid.Width(news)+1+grid.Width(content) <= columns:
+		return news + " " + content
+	case grid.Width(news) <= columns:
+		return news
 	}
 	return p.labelFor(a, columns)
 }
 
+// newsOf returns what a plain arrow tells its receiver. If it has one entry, content describes that.
+func (p *picture) newsOf(a *arrow) (news, content string) {
+	switch {
+	case a.Type == raftpb.MsgAppResp:
+		return p.f.T("ack ") + number(a.Index), ""
+	case len(a.Entries) == 0:
+		return p.f.T("only commit ") + number(a.Commit), ""
+	}
+	first, last := &a.Entries[0], &a.Entries[len(a.Entries)-1]
+	at := number(first.Term) + "/" + number(first.Index)
+	if len(a.Entries) > 1 {
+		return at + "…" + number(last.Term) + "/" + number(last.Index), ""
+	}
+	return at, p.f.EntryText(first)
+}
+
 // isPlain reports whether an arrow is one message of replication that has arrived and has gone well.
 func (a *arrow) isPlain() bool {
-	isRoutine := a.Type == raftpb.MsgApp || a.Type == raftpb.MsgAppResp || a.Type == raftpb.MsgHeartbeatResp
+	isRoutine := a.Type == raftpb.MsgApp || a.Type == raftpb.MsgAppResp
 	return isRoutine && a.outcome == delivered && !a.Reject && !a.Partial && a.followers == 0
 }
 
