@@ -250,9 +250,7 @@ func logConflictChecks() checks {
 				return leads(s.node(0)) && s.node(0).Log.Last() < i && s.isRemovedByReplication(n, i)
 			})),
 		"was committed, but leader %v does not have it, and will try to overwrite it": general("raftLog.maybeAppend",
-			notedEntry(func(s *statement, n *view.Node, term, i uint64) bool {
-				return s.wasCommitted(term, i) && leads(s.node(0)) && s.node(0).Term >= n.Term && s.node(0).Log.Term(i) != term
-			})),
+			notedEntry(leaderLacksCommitted)),
 		"%v is not in the configuration of %v": fact(func(s *statement) bool { return progressOf(s.node(1), s.nodeID(0)) == nil }),
 		"conflicts with %v's %d/%d, although %v has committed it. raft never overwrites a committed entry": general("raftLog.maybeAppend",
 			notedEntry(func(s *statement, n *view.Node, term, i uint64) bool {
@@ -278,6 +276,11 @@ func logConflictChecks() checks {
 			return leads(s.node(0)) && s.node(0).Term < s.number(1) && slices.ContainsFunc(s.v.Nodes, isAtTerm)
 		}),
 	}
+}
+
+// leaderLacksCommitted reports whether n accepts the leader in argument 0, which does not have n's committed entry term/i.
+func leaderLacksCommitted(s *statement, n *view.Node, term, i uint64) bool {
+	return s.wasCommitted(term, i) && leads(s.node(0)) && s.node(0).Term >= n.Term && s.node(0).Log.Term(i) != term
 }
 
 // isRemovedByReplication checks the promise that the leader in argument 0 removes an entry of n. The note must name an

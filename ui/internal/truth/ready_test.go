@@ -44,6 +44,9 @@ func speakReady(m *moment) {
 		m.judgeDrawing(about, drawing{}, 0, 0, func(grid.Canvas) { ready.Explain(f, wait) })
 		if m.v.Node(id).ReadyWaiting {
 			speakOfStages(m, about, f, view.Stages())
+			if f.Settings.Async {
+				speakOfStages(m, about, f, []view.Stage{view.SendResponses, view.ReportApplied})
+			}
 			f.Page = frame.DiskPage // it still has the stages of the last Ready
 			m.judgeDrawing(about, drawing{}, 100, 25, func(c grid.Canvas) { ready.DrawSource(f, c) })
 		}
