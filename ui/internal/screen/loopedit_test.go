@@ -59,6 +59,15 @@ func TestTheLoopOfTheShownNodeGoesToAllNodes(t *testing.T) {
 	wantLoop(t, s.M, "advance send")
 }
 
+func TestAChangedLoopHasNoMarksOfTheLastReady(t *testing.T) {
+	s := open(t, 160, 45, "cluster", "settle")
+	s.Press("2", "M")
+	s.Shows("✓     node.Advance()", "ApplyConfChange(cc)")
+	s.Press("down", "x")
+	s.Shows("not called")
+	s.Lacks("✓     node.Advance()", "ApplyConfChange(cc)", "not in the lab")
+}
+
 func TestTheMouseDragsACall(t *testing.T) {
 	s := open(t, 120, 36, "cluster", "settle")
 	s.Click("must(wal.Save(")

@@ -18,9 +18,12 @@ func (p *smallNode) showChanges(l *listing) {
 	for i := range l.rows {
 		r := &l.rows[i]
 		r.hidesNumber = p.EditedLoop.Own
-		if p.editsOtherLoop() && !r.isFaint {
+		if isOff := r.isFaint && r.hasMark; p.editsOtherLoop() && !isOff {
 			r.hasMark, r.isPresent, r.remark = false, false, ""
 		}
+	}
+	if p.editsOtherLoop() {
+		l.below = nil
 	}
 }
 
