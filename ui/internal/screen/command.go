@@ -277,7 +277,7 @@ func (m *Model) ran(out engine.Outcome) {
 func (m *Model) applyOutcome(result engine.Outcome) Outcome {
 	out := Outcome{Outcome: result}
 	m.echo, m.stoodStill = "", out.isIdle()
-	before, shown, past := m.state, m.state.Branch.At, m.Past()
+	before, shown, past, ran := m.state, m.state.Branch.At, m.Past(), m.clusterRuns()
 	if m.mode.Traits().realTime {
 		shown = m.at // the cluster may have made steps since
 	}
@@ -293,9 +293,7 @@ func (m *Model) applyOutcome(result engine.Outcome) Outcome {
 	m.notePace(out, shown)
 	isPause := out.Spec != nil && out.Spec.OnlyPauses // a live cluster makes steps until then
 	out.stepped = (out.Made() > 0 || out.Moved || m.at != shown) && !isPause
-	if isPause && !before.Paused && m.state.Paused && !m.Past() {
-		m.notePause()
-	}
+	m.noteLivePause(ran)
 	m.adapt(m.view())
 	if m.at != shown || out.forked {
 		m.deselectSpaceTime()

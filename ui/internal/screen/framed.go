@@ -59,6 +59,13 @@ func (m *Model) pauseAtStep() {
 	}
 }
 
+// noteLivePause is notePause if a live cluster has paused at the shown step. ran says whether it was running before.
+func (m *Model) noteLivePause(ran bool) {
+	if ran && !m.clusterRuns() && !m.Past() {
+		m.notePause()
+	}
+}
+
 // notePause moves the frame at a pause, unless the user is about to act on the selected node.
 func (m *Model) notePause() {
 	if !m.choosesNode() {

@@ -111,7 +111,7 @@ func (l *liveMode) polled(m *Model, now engine.Outcome) {
 	if now.Lab == nil || m.running != nil {
 		return
 	}
-	before, ran := m.at, m.playing()
+	before, ran := m.at, m.clusterRuns()
 	m.grow(now.Lab, now.Steps)
 	m.state = now.State
 	at := m.state.At(m.trace.oldest, m.trace.newest())
@@ -124,9 +124,7 @@ func (l *liveMode) polled(m *Model, now engine.Outcome) {
 		m.adapt(m.view())
 		m.deselectSpaceTime()
 	}
-	if ran && !m.playing() {
-		m.notePause()
-	}
+	m.noteLivePause(ran)
 	if m.status.Explains && (at != before || !m.state.Paused) { // a client can send a request, or resume the cluster
 		l.tell(m, m.at)
 	}
