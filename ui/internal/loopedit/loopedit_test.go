@@ -78,12 +78,16 @@ func TestBlameNamesTheMistakeThatLeadsToTheHarm(t *testing.T) {
 		{Node: 1, Obligation: rule.SaveBeforeSend}, {Node: 1, Obligation: rule.KeepPromises},
 		{Node: 2, Obligation: rule.SaveBeforeApply}, {Node: 1, Obligation: rule.SaveBeforeAdvance},
 	}
-	end := &view.View{Nodes: []*view.Node{{ID: 1, Loop: loop}, {ID: 2, Loop: loop}}}
-	if m, first := Blame(end, breaches); m != (Mistake{view.Publish, view.SaveWAL}) || first != breaches[2] {
+	end := &view.View{Nodes: []*view.Node{{ID: 1, Loop: loop, Up: true}, {ID: 2, Loop: loop, Up: true}}}
+	if m, first := Blame(end, end, breaches); m != (Mistake{view.Publish, view.SaveWAL}) || first != breaches[2] {
 		t.Errorf("the mistake is %v, first in %+v", m, first)
 	}
 	end.Nodes[0].Failure = say.New("%s", "a panic")
-	if m, first := Blame(end, breaches); m != (Mistake{view.Send, view.SaveWAL}) || first != breaches[0] {
+	if m, first := Blame(end, end, breaches); m != (Mistake{view.Send, view.SaveWAL}) || first != breaches[0] {
 		t.Errorf("after n1 has stopped, the mistake is %v, first in %+v", m, first)
+	}
+	down := &view.View{Nodes: []*view.Node{{ID: 1}, {ID: 2}}}
+	if m, _ := Blame(down, end, breaches); m.Early == view.Send {
+		t.Errorf("after n1 has failed to start, the mistake is %v", m)
 	}
 }

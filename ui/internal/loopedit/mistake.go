@@ -46,10 +46,28 @@ func MistakeOf(loop view.Loop, b *view.Breach) Mistake {
 	return Mistake{}
 }
 
+// RareMistakeOf returns a mistake that only a Ready with a snapshot and entries shows. Few runs have such a Ready.
+func RareMistakeOf(loop view.Loop) Mistake {
+	if !loop.Has(view.ApplySnapshot) {
+		return Mistake{}
+	}
+	return MistakeOf(loop, &view.Breach{Obligation: rule.SnapshotFirst})
+}
+
+// GapOf returns the first stage that a loop lacks among those without which no put is answered.
+func GapOf(loop view.Loop) Mistake {
+	for _, s := range []view.Stage{view.Advance, view.AppendStorage, view.Send, view.Publish} {
+		if !loop.Has(s) {
+			return Mistake{Needed: s}
+		}
+	}
+	return Mistake{}
+}
+
 // Blame returns the mistake behind the last breach before a harm, and the first breach that the same node has made with
-// it. end is the cluster with the harm. The results are zero if the loops explain no breach.
-func Blame(end *view.View, breaches []*view.Breach) (m Mistake, first *view.Breach) {
-	last := lastExplained(end, breaches)
+// it. before and end are the cluster before and after the step of the harm. The results are zero if the loops explain no breach.
+func Blame(before, end *view.View, breaches []*view.Breach) (m Mistake, first *view.Breach) {
+	last := lastExplained(before, end, breaches)
 	if last == nil {
 		return Mistake{}, nil
 	}
@@ -60,8 +78,8 @@ func Blame(end *view.View, breaches []*view.Breach) (m Mistake, first *view.Brea
 }
 
 // lastExplained returns the last breach that its node's loop explains, nil for none. If the harm is that a node has stopped,
-// only the breaches of that node count.
-func lastExplained(end *view.View, breaches []*view.Breach) *view.Breach {
+// only the breaches of that node count. A start reads only the node's files, so no early send makes it fail.
+func lastExplained(before, end *view.View, breaches []*view.Breach) *view.Breach {
 	hasStopped := func(n *view.Node) bool { return n.Failure != nil }
 	isFailure := len(end.Violations) == 0 && slices.ContainsFunc(end.Nodes, hasStopped)
 	var lateSave *view.Breach
@@ -69,6 +87,7 @@ func lastExplained(end *view.View, breaches []*view.Breach) *view.Breach {
 		n := end.Node(b.Node)
 		switch m := MistakeOf(n.Loop, b); {
 		case m == Mistake{}, isFailure && !hasStopped(n):
+		case isFailure && m.Early == view.Send && before.Node(n.ID).Down():
 		case b.Obligation == rule.SaveBeforeAdvance && m.Early != view.NoStage:
 			lateSave = b // it does harm through an earlier send or apply, which has a breach of its own
 		default:

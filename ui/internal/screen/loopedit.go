@@ -122,6 +122,17 @@ func (m *Model) ShowLoop() {
 	m.Pause()
 	m.opensCall, m.stack, m.cursors[frame.StagesPane] = false, askedStack{}, frame.Item{}
 	m.ClearStatus() // so that the caption explains the call
+	m.makeRoomForLoop()
+	if loop, isGoFile := m.givenLoop(); isGoFile {
+		m.moveCursor(frame.SourcePane, 1)
+	} else {
+		m.selectCall(loopedit.Rows(loop)[0])
+	}
+}
+
+// makeRoomForLoop gives the focus to a code pane that has a row for each call. It reports whether the panes have changed.
+func (m *Model) makeRoomForLoop() bool {
+	page, zoom := m.page, m.zoom
 	rows := frame.LoopRows * m.Frame().OptionRows()
 	hasRoom := func() bool { return m.Layout().Panes[frame.SourcePane].H > rows }
 	if !hasRoom() {
@@ -129,11 +140,7 @@ func (m *Model) ShowLoop() {
 	}
 	m.focus[m.page] = frame.SourcePane
 	m.zoom = m.zoom || !hasRoom()
-	if loop, isGoFile := m.givenLoop(); isGoFile {
-		m.moveCursor(frame.SourcePane, 1)
-	} else {
-		m.selectCall(loopedit.Rows(loop)[0])
-	}
+	return m.page != page || m.zoom != zoom
 }
 
 // loopChange returns a loop after a change to one of its stages, or why that is not possible.
@@ -161,6 +168,9 @@ func changeCall(change loopChange) Action {
 		if loop == nil || s == view.NoStage {
 			m.ShowError(m.F("select a call of the loop; %s selects the first one", m.KeyOf(act.ChangeLoop)))
 			return
+		}
+		if m.makeRoomForLoop() {
+			return // the user could not see what the key would change
 		}
 		changed, why := change(m, *loop, s)
 		if m.Refuse(why) {

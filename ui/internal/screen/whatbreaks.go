@@ -35,7 +35,7 @@ func askWhatBreaks(m *Model) {
 		case answer.Breach != nil:
 			m.showAnswer(m.sayBreach(answer))
 		default:
-			m.showAnswer(m.F("Nothing found: %d runs with random faults had no harm, and no breach of the Ready contract. This is no proof.", answer.Runs))
+			m.showAnswer(m.sayNothingFound(answer))
 		}
 	})
 }
@@ -46,6 +46,16 @@ func (m *Model) showAnswer(text string) {
 	if m.cutsStatus() {
 		m.OpenText(m.Within("key", "what breaks?"), text)
 	}
+}
+
+// sayNothingFound returns the answer for a search without a finding. It names a mistake that needs a rare Ready.
+func (m *Model) sayNothingFound(answer session.Explored) string {
+	loop, _ := m.givenLoop()
+	if rare := loopedit.RareMistakeOf(loop); rare.Early != view.NoStage {
+		return m.F("Nothing found in %d runs. But the loop calls %s before %s, which is wrong if one Ready has a snapshot and entries.",
+			answer.Runs, nodecode.CallOf(rare.Early), nodecode.CallOf(rare.Needed))
+	}
+	return m.F("Nothing found: %d runs with random faults had no harm, and no breach of the Ready contract. This is no proof.", answer.Runs)
 }
 
 // sayBreach returns the answer for a breach without a harm.
@@ -68,7 +78,11 @@ func (m *Model) afterMistake(mistake loopedit.Mistake, text string) string {
 
 // playHarm plays the run that the search has found, in the view of the cluster. It begins with the Ready that has the mistake.
 func (m *Model) playHarm(answer session.Explored, from *loopPlace) {
-	mistake, breach := loopedit.Blame(m.view(), m.trace.lab.Breaches(m.at))
+	before := &m.trace.step(max(m.at-1, m.trace.oldest)).View
+	mistake, breach := loopedit.Blame(before, m.view(), m.trace.lab.Breaches(m.at))
+	if loop, isGoFile := m.givenLoop(); breach == nil && !isGoFile {
+		mistake = loopedit.GapOf(loop)
+	}
 	text := m.afterMistake(mistake, m.F("The harm: %s", oneLine(m.Say(answer.Harm))))
 	m.cursors = [frame.Panes]frame.Item{}
 	m.ShowPage(frame.ClusterPage, false)
@@ -113,6 +127,7 @@ func returnToLoop(m *Model) {
 	m.RunThrough(lines, func() {
 		m.selection = run.askedAt.selection
 		m.ShowNote(run.opening)
+		m.makeRoomForLoop() // the screen can have become smaller
 	})
 }
 

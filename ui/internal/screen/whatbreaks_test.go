@@ -123,3 +123,38 @@ func TestTheCallsThatAnAnswerNamesAreWrongInTheLoop(t *testing.T) {
 		}
 	}
 }
+
+func TestAnAnswerNamesTheMistakeOfAnUnfinishedLoop(t *testing.T) {
+	for loop, want := range map[string]string{
+		"empty": "The loop lacks node.Advance. The harm: ",
+		"save-wal apply-snapshot append-storage send publish advance save-snapshot": "The loop calls wal.Save before saveSnapshot. The harm: ",
+		"save-snapshot save-wal append-storage send publish apply-snapshot advance": "Nothing found in 100 runs. " +
+			"But the loop calls storage.Append before applySnapshot",
+	} {
+		s := open(t, 160, 40, "cluster", "settle", "loop all "+loop)
+		s.Press("M", "!")
+		if got := s.M.status.Note; !strings.HasPrefix(got, want) {
+			t.Errorf("%s has the answer %q, want %q", loop, got, want)
+		}
+	}
+}
+
+func TestNoKeyChangesALoopThatIsNotShown(t *testing.T) {
+	const call = "must(wal.Save(rd.HardState, rd.Entries))"
+	s := open(t, 120, 36, "cluster", "settle", "loop all append-storage send save-wal publish advance")
+	s.Press("M", "!")
+	s.Resize(80, 24)
+	s.Press("esc")
+	s.Shows(call)
+
+	s = open(t, 80, 24, "cluster", "settle")
+	s.Press("2", "M")
+	s.Resize(80, 16)
+	s.M.zoom = false
+	s.Lacks(call)
+	before := s.M.at
+	if s.Press("x"); s.M.at != before {
+		t.Error("the key has changed the loop")
+	}
+	s.Shows(call)
+}

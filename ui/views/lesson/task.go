@@ -1,8 +1,11 @@
 package lesson
 
 import (
+	"slices"
 	"strings"
 
+	"raftviz/cluster/command"
+	"raftviz/cluster/script"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/lang"
@@ -107,7 +110,12 @@ func (p *page) standing() {
 }
 
 func (p *page) solved() {
-	p.wrap("✓ ", paint.In(paint.Good, p.F("Solved in %s. The solution has %s.", p.moves(p.Task.Moves), p.moves(p.Step.Task.Moves()))))
+	text := p.F("Solved in %s. The solution has %s.", p.moves(p.Task.Moves), p.moves(p.Step.Task.Moves()))
+	setsLoop := func(l script.Line) bool { return l.Command.Spec.Does(command.SetsLoop) }
+	if slices.ContainsFunc(p.Step.Task.Solution, setsLoop) { // one such command stands for many keys
+		text = p.F("Solved in %s.", p.moves(p.Task.Moves))
+	}
+	p.wrap("✓ ", paint.In(paint.Good, text))
 	if p.Task.Student != 0 {
 		p.script(p.F("student %d:", p.Task.Student), strings.Split(p.Task.Script, "\n"))
 	}
