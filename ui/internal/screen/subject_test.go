@@ -91,7 +91,7 @@ var subjectKeys = []string{
 }
 
 // agreesAfterRandomKeys also checks that a pause keeps the node of the Ready. A live cluster makes steps until it has paused.
-func (a *agreement) agreesAfterRandomKeys(s *screen, seed uint64) {
+func (a *agreement) agreesAfterRandomKeys(s *screen, seed uint64, presses int) {
 	u := keyUser{screen: s, Rand: rand.New(rand.NewPCG(seed, 92))}
 	check := func() {
 		if problem := a.problem(u.M); problem != "" {
@@ -99,7 +99,7 @@ func (a *agreement) agreesAfterRandomKeys(s *screen, seed uint64) {
 		}
 	}
 	u.Press("1")
-	for range labtest.Size(60, 200) {
+	for range presses {
 		keys, played, before := subjectKeys[u.IntN(len(subjectKeys))], u.M.Plays(), u.M.Frame().ReadyNode()
 		awaitsReady := slices.ContainsFunc(u.M.view().Nodes, func(n *view.Node) bool { return n.ReadyWaiting })
 		if keys == ")" && u.M.mode.Traits().realTime && !awaitsReady { // an idle live cluster would tick for seconds
@@ -137,7 +137,7 @@ func TestTheCaptionTheFrameAndTheReadyAgree(t *testing.T) {
 		t.Run(mode, func(t *testing.T) {
 			var a agreement
 			for seed := range uint64(labtest.Size(1, 4)) {
-				t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { a.agreesAfterRandomKeys(openMode(t), seed) })
+				t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { a.agreesAfterRandomKeys(openMode(t), seed, labtest.Size(60, 200)) })
 			}
 			a.checkCoverage(t)
 		})
@@ -146,7 +146,7 @@ func TestTheCaptionTheFrameAndTheReadyAgree(t *testing.T) {
 
 func agreesOnTheSubject(s *screen) {
 	var a agreement
-	a.agreesAfterRandomKeys(s, 0)
+	a.agreesAfterRandomKeys(s, 0, 200)
 	a.checkCoverage(s.T)
 }
 
