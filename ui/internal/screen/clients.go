@@ -277,9 +277,3 @@ func noAnswer(ctx context.Context, why string) error {
 	}
 	return ctx.Err()
 }
-
-// choosesNode reports whether a menu about the selected node is open.
-func (m *Model) choosesNode() bool {
-	me, ok := m.overlay.(*Menu)
-	return ok && me.aboutNode
-}

@@ -90,3 +90,9 @@ func (v *viewer) notePace(out Outcome, before int) {
 	isSingle := out.isOneStep() || out.Spec.Does(command.RunsStages, command.RunsReady) || v.Past()
 	v.skimmed = v.situation().SkimmedAfter(before, isSingle)
 }
+
+// choosesNode reports whether a menu about the selected node is open.
+func (m *Model) choosesNode() bool {
+	me, ok := m.overlay.(*Menu)
+	return ok && me.aboutNode
+}
