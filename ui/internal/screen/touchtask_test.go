@@ -2,12 +2,15 @@ package screen
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/nodecode"
 	"raftviz/ui/internal/screen/screentest"
 	"raftviz/walkthrough"
 )
@@ -40,6 +43,10 @@ func (s *screen) tapMove(line string) {
 		}
 		return
 	}
+	if c, _ := command.Parse(line); c.Spec.Does(command.SetsLoop) {
+		s.tapLoop(c.Args["STAGE..."].(view.Loop))
+		return
+	}
 	taps := tapsFor(s.M, actionsMenu(s.M), line)
 	for _, f := range s.M.view().Messages {
 		link := fmt.Sprintf("%d->%d", f.From, f.To)
@@ -51,6 +58,27 @@ func (s *screen) tapMove(line string) {
 		s.T.Fatalf("no taps lead to %q:\n%s", line, s.M.View())
 	}
 	s.tapButton("actions", taps...)
+}
+
+// tapLoop switches on the calls of a loop and moves them up to their places, until the task is solved.
+func (s *screen) tapLoop(want view.Loop) {
+	s.T.Helper()
+	for place, stage := range want.Stages() {
+		for range view.Stages() {
+			loop, _ := s.M.givenLoop()
+			if slices.Index(loop.Stages(), stage) == place || s.M.mode.Lesson().Attempt.Reached {
+				break
+			}
+			if callOf(s.M.cursors[frame.SourcePane]) != stage {
+				s.ClickAt(s.FindItem(frame.Item{Kind: frame.Code, Step: s.M.at, Name: nodecode.File, Number: uint64(nodecode.Find().Stages[stage])}))
+			}
+			if loop.Has(stage) {
+				s.tapButton("earlier")
+			} else {
+				s.tapButton("on / off")
+			}
+		}
+	}
 }
 
 func taskOfATeacher(t *testing.T) *walkthrough.Lesson {
