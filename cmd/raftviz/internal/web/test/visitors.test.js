@@ -29,6 +29,11 @@ async function tap(page, pattern, below = 7) {
   await page.touchscreen.tap(x + 10, y + below);
 }
 
+async function tapRow(page, pattern) {
+  const { x, y, width } = await page.locator(".xterm-rows > div", { hasText: pattern }).first().boundingBox();
+  await page.touchscreen.tap(x + width / 5, y + fingerHeight);
+}
+
 test("the picture and a sentence come before the program, and previews have a description", async () => {
   const page = await open("about:blank");
   const download = new Promise((resolve) => page.route("**/*.bin", resolve));
@@ -74,8 +79,8 @@ for (const [lang, step, skip, end] of [["en", "step", "[skip]", /questions answe
     for (const spoken = page.locator("#spoken-lesson"); !end.test(await spoken.textContent()); ) {
       const isTask = (await spoken.textContent()).includes(skip);
       if (!isTask && /^\? /m.test(await spoken.textContent())) {
-        await shows(page, /^ +2 \S/m);
-        await tap(page, /^ *2 $/, fingerHeight);
+        await shows(page, new RegExp(`── ${parseInt(await spoken.textContent())}\\D[^]*^ +2 \\S`, "m"));
+        await tapRow(page, /^\s+2 \S/); // a Chinese text can have a "2" between its letters
         await shows(page, /^ +▸ 2 /m);
         answers++;
       }
