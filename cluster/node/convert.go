@@ -6,6 +6,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/membership"
 	"raftviz/cluster/view"
 )
 
@@ -57,25 +58,13 @@ func ToSnapshot(v *view.Snapshot) raftpb.Snapshot {
 }
 
 // FromConfState converts a configuration for views.
-func FromConfState(cs *raftpb.ConfState) view.Config {
-	return view.Config{
-		Voters: convert[view.NodeID](cs.Voters), Outgoing: convert[view.NodeID](cs.VotersOutgoing),
-		Learners: convert[view.NodeID](cs.Learners), LearnersNext: convert[view.NodeID](cs.LearnersNext), AutoLeave: cs.AutoLeave,
-	}
-}
+func FromConfState(cs *raftpb.ConfState) view.Config { return membership.FromConfState(cs) }
 
 // ToConfState is the inverse of FromConfState.
-func ToConfState(c *view.Config) raftpb.ConfState {
-	return raftpb.ConfState{
-		Voters: convert[uint64](c.Voters), VotersOutgoing: convert[uint64](c.Outgoing),
-		Learners: convert[uint64](c.Learners), LearnersNext: convert[uint64](c.LearnersNext), AutoLeave: c.AutoLeave,
-	}
-}
+func ToConfState(c *view.Config) raftpb.ConfState { return membership.ToConfState(c) }
 
-func convert[To, From ~uint64](ids []From) []To {
-	var out []To
-	for _, id := range ids {
-		out = append(out, To(id))
-	}
-	return out
+// Reconfigure returns the configuration after a committed change, as raft applies it. It returns an error if
+// the change is not possible.
+func Reconfigure(c *view.Config, change raftpb.ConfChangeI) (*view.Config, error) {
+	return membership.Reconfigure(c, change)
 }

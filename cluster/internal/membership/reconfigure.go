@@ -1,4 +1,5 @@
-package node
+// Package membership changes and converts the configuration of a cluster, as raft does. It needs no running node.
+package membership
 
 import (
 	"slices"
@@ -71,4 +72,28 @@ func idSet(ids []view.NodeID) map[uint64]struct{} {
 		set[uint64(id)] = struct{}{}
 	}
 	return set
+}
+
+// FromConfState converts a configuration for views.
+func FromConfState(cs *raftpb.ConfState) view.Config {
+	return view.Config{
+		Voters: convert[view.NodeID](cs.Voters), Outgoing: convert[view.NodeID](cs.VotersOutgoing),
+		Learners: convert[view.NodeID](cs.Learners), LearnersNext: convert[view.NodeID](cs.LearnersNext), AutoLeave: cs.AutoLeave,
+	}
+}
+
+// ToConfState is the inverse of FromConfState.
+func ToConfState(c *view.Config) raftpb.ConfState {
+	return raftpb.ConfState{
+		Voters: convert[uint64](c.Voters), VotersOutgoing: convert[uint64](c.Outgoing),
+		Learners: convert[uint64](c.Learners), LearnersNext: convert[uint64](c.LearnersNext), AutoLeave: c.AutoLeave,
+	}
+}
+
+func convert[To, From ~uint64](ids []From) []To {
+	var out []To
+	for _, id := range ids {
+		out = append(out, To(id))
+	}
+	return out
 }
