@@ -1,7 +1,7 @@
 package cluster
 
 import (
-	"raftviz/cluster/internal/trouble"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -64,8 +64,8 @@ func unfinished(v *view.View) say.Sayer {
 		case !n.Up:
 		case n.StalledLane() != view.NoLane:
 			return n.SayStall(n.StalledLane())
-		case trouble.MissingAdvance(n) != nil:
-			return trouble.MissingAdvance(n)
+		case nodefacts.MissingAdvance(n) != nil:
+			return nodefacts.MissingAdvance(n)
 		case n.ReadyWaiting:
 			return say.New("a Ready waits at %v", n.ID)
 		}

@@ -7,7 +7,7 @@ import (
 	"syscall"
 
 	"raftviz/cluster/disk"
-	"raftviz/cluster/internal/trouble"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -67,7 +67,7 @@ func noReady(command string, m *member, ran int) error {
 	if m.now.Loop == view.EmptyLoop {
 		return say.Errorf("%s: the Ready loop of %v is empty, so it never asks raft for a Ready; \"loop\" gives it stages", command, m.id)
 	}
-	if missing := trouble.MissingAdvance(&m.now); missing != nil {
+	if missing := nodefacts.MissingAdvance(&m.now); missing != nil {
 		return say.Errorf("%s: %s", command, missing)
 	}
 	for _, lane := range view.Lanes() {

@@ -45,6 +45,55 @@ func TestNodeLeavesPrivateFieldsAndNewerVersionsToPackageRaw(t *testing.T) {
 	}
 }
 
+// ownDependencies returns the packages of raftviz that a package links, without itself.
+func ownDependencies(t *testing.T, pkg string) []string {
+	t.Helper()
+	out, err := exec.Command("go", "list", "-deps", pkg).Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return slices.DeleteFunc(strings.Fields(string(out)), func(dep string) bool { return dep == pkg || !strings.HasPrefix(dep, "raftviz/") })
+}
+
+func TestTheEstimateNeedsOnlyViews(t *testing.T) {
+	allowed := append(ownDependencies(t, "raftviz/cluster/view"),
+		"raftviz/cluster/view", "raftviz/cluster/internal/membership", "raftviz/cluster/internal/nodefacts")
+	for _, dep := range ownDependencies(t, "raftviz/cluster/internal/estimate") {
+		if !slices.Contains(allowed, dep) {
+			t.Errorf("the estimate depends on %s", dep)
+		}
+	}
+}
+
+func TestAProgramThatDecodesJSONLinksNoLab(t *testing.T) {
+	for _, pkg := range []string{"raftviz/cluster/record", "raftviz/cluster/condition"} {
+		for _, dep := range ownDependencies(t, pkg) {
+			if dep == "raftviz/cluster" || dep == "raftviz/cluster/node" || dep == "raftviz/cluster/why" {
+				t.Errorf("%s depends on %s", pkg, dep)
+			}
+		}
+	}
+}
+
+func TestTheEstimateDoesNotGrow(t *testing.T) {
+	const maxLines = 1821
+	files, err := filepath.Glob("internal/estimate/*.go")
+	if err != nil || len(files) == 0 {
+		t.Fatal(files, err)
+	}
+	lines := 0
+	for _, file := range slices.DeleteFunc(files, func(name string) bool { return strings.HasSuffix(name, "_test.go") }) {
+		source, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		lines += strings.Count(string(source), "\n")
+	}
+	if lines > maxLines {
+		t.Errorf("the estimate has %d lines, and may have %d: say less, or replay the real nodes", lines, maxLines)
+	}
+}
+
 // wallClockPackages may use the wall clock. The lab does not import them.
 var wallClockPackages = []string{"live", "api", "watch", "evidence", "recorder", "debug", "program/smallnode"}
 

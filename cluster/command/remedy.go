@@ -3,7 +3,7 @@ package command
 import (
 	"slices"
 
-	"raftviz/cluster/internal/trouble"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -22,7 +22,7 @@ func Remedy(s *view.Step) *say.Text {
 	if change == 0 || change > n.Commit || n.Role == view.Leader || n.StalledLane() != view.NoLane {
 		return nil
 	}
-	if missing := trouble.MissingAdvance(n); missing != nil {
+	if missing := nodefacts.MissingAdvance(n); missing != nil {
 		return missing
 	}
 	return say.New(`run "settle" before "campaign"`)

@@ -10,11 +10,11 @@ import (
 	"github.com/expr-lang/expr/ast"
 	"github.com/expr-lang/expr/conf"
 
+	"raftviz/cluster/internal/estimate"
 	"raftviz/cluster/record"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/cluster/why"
 )
 
 // reader makes the values of a condition's names from a view. It makes those that are
@@ -133,7 +133,7 @@ func (r *reader) read(v *view.View) {
 		GotStale: v.Timing != nil && v.Timing.StaleGet > 0,
 	}
 	if r.used["available"] {
-		r.env.Available = why.AvailabilityOf(v).State == why.Available
+		r.env.Available = estimate.AvailabilityOf(v).State == estimate.Available
 	}
 	if r.used["broken"] {
 		var broken rule.Set

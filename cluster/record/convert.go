@@ -5,9 +5,9 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/estimate"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/cluster/why"
 )
 
 func toID(id view.NodeID) ID { return ID(id) }
@@ -52,7 +52,7 @@ func Of(v *view.View) *View {
 func withoutLists(v *view.View) *View {
 	return &View{
 		Step: v.Step, Tick: v.Tick, Leader: ID(v.KnownLeader()), Term: v.Term(),
-		Available:  why.AvailabilityOf(v).State == why.Available,
+		Available:  estimate.AvailabilityOf(v).State == estimate.Available,
 		Nodes:      []WholeNode{},
 		Names:      v.Names,
 		Messages:   []Message{},

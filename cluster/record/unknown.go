@@ -6,8 +6,8 @@ import (
 	"strings"
 	"sync"
 
+	"raftviz/cluster/internal/estimate"
 	"raftviz/cluster/view"
-	"raftviz/cluster/why"
 )
 
 // This file says which values the source of a step knows. An unknown value is zero, or it is only what the files have
@@ -90,7 +90,7 @@ func KnowsOfCluster(v *view.View, name string) bool {
 	case "term":
 		return v.Term() != 0 || !slices.ContainsFunc(v.Nodes, mayRun)
 	case "available":
-		return knowsLeader(v) && why.AvailabilityOf(v).State != why.Unknown
+		return knowsLeader(v) && estimate.AvailabilityOf(v).State != estimate.Unknown
 	case "messages":
 		return len(v.Messages) > 0 || anyKnows(v, "ready") // logs have only a few messages
 	case "broken":

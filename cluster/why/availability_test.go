@@ -55,3 +55,13 @@ func TestAvailabilityOfARecording(t *testing.T) {
 		}
 	}
 }
+
+func TestTheMethodsOfAnAvailabilityReadItsFields(t *testing.T) {
+	a := AvailabilityOf(&view.View{Nodes: []*view.Node{{ID: 1}}})
+	if !a.QuorumIsLost() {
+		t.Fatalf("the only node is down, but the state is %d", a.State)
+	}
+	if a.State = Unknown; a.QuorumIsLost() {
+		t.Error("QuorumIsLost ignores the field State")
+	}
+}

@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -182,7 +183,7 @@ func (q *election) formerLeader() view.NodeID {
 // tellStart says which node started the election, and after which timeout.
 func (q *election) tellStart() {
 	n, before := q.node, q.h.Step(max(q.step-1, q.h.Oldest())).View.Node(q.node.ID)
-	r := requestOf(n, timing(q.v))
+	r := nodefacts.RequestOf(n, nodefacts.TimingOf(q.v))
 	if n.Role == view.Leader {
 		r.Term = n.Term
 	}
@@ -272,7 +273,7 @@ func (q *election) lastRound() (began int, candidate *view.Node, rd *round) {
 		last-- // that step belongs to the next election
 	}
 	candidate = q.h.Step(began).View.Node(q.node.ID)
-	return began, candidate, q.roundOf(requestOf(candidate, timing(q.v)), began, last)
+	return began, candidate, q.roundOf(nodefacts.RequestOf(candidate, nodefacts.TimingOf(q.v)), began, last)
 }
 
 // tellVotes says how each voter has reacted to the request.
@@ -281,7 +282,7 @@ func (q *election) tellVotes() {
 		q.Linef("a quorum granted its pre-vote by %s; then it asked for votes", q.moment(q.preWon))
 	}
 	_, candidate, rd := q.lastRound()
-	for _, id := range members(candidate.Config) {
+	for _, id := range nodefacts.AllVoters(candidate.Config) {
 		switch outcome := rd.outcome(id); {
 		case q.runs() && rd.isUncounted(candidate, id) && !recorded(q.v):
 			q.Linef("  %v  %s", id, q.vote(q.v.Node(candidate.ID), id, rd))
@@ -296,7 +297,7 @@ func (q *election) tellVotes() {
 			q.Linef("  %v  has not answered", id)
 		}
 	}
-	forced := slices.DeleteFunc(members(candidate.Config), func(id view.NodeID) bool { return !rd.ballot(id).forced })
+	forced := slices.DeleteFunc(nodefacts.AllVoters(candidate.Config), func(id view.NodeID) bool { return !rd.ballot(id).forced })
 	if len(forced) > 0 {
 		q.Linef("the MsgVote of a transfer overrides a lease; %s would have ignored any other candidate", names(forced, say.Word(" and ")))
 	}
@@ -313,7 +314,7 @@ func (q *election) tellEnd() {
 	case q.role == view.Follower:
 		q.Linef("%v did not win: it became a follower again in %s", id, q.moment(q.end))
 	default:
-		q.Linef("%v has not won yet; it needs %s", id, sayMajority(q.v.Node(id).Config))
+		q.Linef("%v has not won yet; it needs %s", id, nodefacts.SayMajority(q.v.Node(id).Config))
 		q.oldConfigurations([]view.NodeID{id})
 	}
 	if l := q.leader; l != nil && (q.role != view.Leader || l.ID != id) {

@@ -19,6 +19,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
@@ -81,7 +82,7 @@ func (q *question) entry() {
 	case n.Unobserved():
 		q.Linef("%v runs in another process, so its log is not known here", n.ID)
 		return
-	case isEndedProcess(n):
+	case nodefacts.IsEndedProcess(n):
 		q.isDown()
 		return
 	case q.index == 0:
@@ -138,7 +139,7 @@ func (q *question) notInLog() {
 		if q.v.IsCommitted(l, q.index) {
 			committed = say.New("committed")
 		}
-		q.Linef("leader %v has %s, which is %s", l.ID, entryOf(l, q.index), committed)
+		q.Linef("leader %v has %s, which is %s", l.ID, nodefacts.SayEntryAt(l, q.index), committed)
 		q.sayReason(q.whyNoAcknowledgement(q.n.ID, q.index))
 	}
 }
@@ -146,7 +147,7 @@ func (q *question) notInLog() {
 // committed answers for an entry that the node has committed.
 func (q *question) committed() {
 	n := q.n
-	q.Linef("%v's entry %s is committed", n.ID, entryOf(n, q.index))
+	q.Linef("%v's entry %s is committed", n.ID, nodefacts.SayEntryAt(n, q.index))
 	if n.Up && n.Role == view.Leader && n.Saved() < q.index && q.v.Committed.Index < q.index {
 		q.Linef("%v's commit index is %d, but it has counted itself before it has saved the entry", n.ID, n.Commit)
 	} else if n.Up {
@@ -173,7 +174,7 @@ func (q *question) superseded() {
 // beyondCommit answers for an entry after the node's commit index.
 func (q *question) beyondCommit() {
 	n, l := q.n, q.leader
-	switch entry := entryOf(n, q.index); {
+	switch entry := nodefacts.SayEntryAt(n, q.index); {
 	case q.v.IsCommitted(n, q.index):
 		q.Linef("%v's entry %s is committed, but %v does not know this yet (commit index %d)", n.ID, entry, n.ID, n.Commit)
 	case n.Applied >= q.index:
@@ -229,7 +230,7 @@ func (q *question) conflict() {
 	case first <= l.Log.Compacted:
 		q.Linef("leader %v, term %d, has compacted index %d; its snapshot replaces the log of %v when %v accepts it", l.ID, l.Term, first, n.ID, n.ID)
 	default:
-		q.Linef("leader %v, term %d, has %s instead; %v loses its entries from index %d on when %v accepts the leader's entry", l.ID, l.Term, entryOf(l, first), n.ID, first, n.ID)
+		q.Linef("leader %v, term %d, has %s instead; %v loses its entries from index %d on when %v accepts the leader's entry", l.ID, l.Term, nodefacts.SayEntryAt(l, first), n.ID, first, n.ID)
 	}
 	q.sayReason(q.whyNoAcknowledgement(n.ID, first))
 }
@@ -242,7 +243,7 @@ func (q *question) leaderless() {
 	}
 	q.Linef("no node leads, and only a leader commits entries")
 	have := q.v.Where(func(n *view.Node) bool {
-		return !isEndedProcess(n) && q.n.Log.Entry(q.index) != nil && n.Log.Term(q.index) == q.n.Log.Term(q.index)
+		return !nodefacts.IsEndedProcess(n) && q.n.Log.Entry(q.index) != nil && n.Log.Term(q.index) == q.n.Log.Term(q.index)
 	})
 	if len(have) > 0 {
 		q.Linef("it is in the logs of %s", say.Join(have, ", "))
@@ -256,13 +257,13 @@ func (q *question) unknownCommit() {
 	n, l := q.n, q.leader
 	q.Linef("leader %v has committed the entries up to %d/%d, but %v knows only of those up to index %d", l.ID, l.Log.Term(l.Commit), l.Commit, n.ID, n.Commit)
 	p := l.ProgressOf(n.ID)
-	if !n.Up || p.ID == 0 || p.Match < q.index || n.Term > l.Term || lostAcknowledged(l, n) {
+	if !n.Up || p.ID == 0 || p.Match < q.index || n.Term > l.Term || nodefacts.LostAcknowledged(l, n) {
 		// A heartbeat has no commit index above match (raft.sendHeartbeat).
 		q.sayReason(q.whyNoAcknowledgement(n.ID, q.index))
 		return
 	}
 	hasCommit := func(m *view.Message) bool {
-		return m.From == l.ID && m.To == n.ID && m.Commit >= q.index && isFromLeader(m)
+		return m.From == l.ID && m.To == n.ID && m.Commit >= q.index && nodefacts.IsFromLeader(m)
 	}
 	q.sayReason(cmp.Or(
 		q.inFlight(hasCommit, say.New(" with the commit index")),
@@ -287,7 +288,7 @@ func (q *question) otherConfig() bool {
 	case next == q.index:
 		q.Linef("it is a configuration change, and was committed under the old configuration")
 	case next != 0 && next <= l.Applied:
-		q.Linef("it was committed before the leader applied the configuration change %s", entryOf(l, next))
+		q.Linef("it was committed before the leader applied the configuration change %s", nodefacts.SayEntryAt(l, next))
 	case l.Log.Term(q.index) == l.Term && !l.Config.Majority(func(id view.NodeID) bool { return l.ProgressOf(id).Match >= q.index }):
 		q.Linef("it was committed under an earlier configuration")
 	default:
@@ -309,7 +310,7 @@ func (q *question) application() {
 	switch {
 	case n.Unknown.Stepped():
 		q.handedOver()
-	case !n.Up && q.leader != nil && lostAcknowledged(q.leader, n):
+	case !n.Up && q.leader != nil && nodefacts.LostAcknowledged(q.leader, n):
 		q.Linef("it is not applied: %v is down", n.ID)
 		q.sayReason(q.replacement(n))
 	case !n.Up:
@@ -317,7 +318,7 @@ func (q *question) application() {
 	case n.Applied >= q.index:
 		q.Linef("it is applied: %v's applied index is %d", n.ID, n.Applied)
 	case removalBefore(n, q.index) != 0:
-		q.Linef("it is not applied, and comes after %s, which removes %v", entryOf(n, removalBefore(n, q.index)), n.ID)
+		q.Linef("it is not applied, and comes after %s, which removes %v", nodefacts.SayEntryAt(n, removalBefore(n, q.index)), n.ID)
 	case n.Removed && n.StalledLane() != view.NoLane:
 		q.Linef("it is not applied; %v is stalled, and is about to stop, because it was removed", n.ID)
 	case n.Threads != nil:
@@ -326,7 +327,7 @@ func (q *question) application() {
 		q.Linef("it is not applied: the Ready loop of %v does not have the stage %v", n.ID, view.Publish)
 	case r != nil && r.Snapshot != nil && r.Snapshot.Index >= q.index:
 		q.stagesLeft(view.ApplySnapshot, say.New("in snapshot %d/%d of Ready #%d", r.Snapshot.Term, r.Snapshot.Index, r.Number))
-	case n.Broken.Has(rule.ApplyUncommittedEntries) && q.index <= lastTaken(n):
+	case n.Broken.Has(rule.ApplyUncommittedEntries) && q.index <= nodefacts.LastTaken(n):
 		q.Linef("it is not applied: %v applies Entries instead of CommittedEntries, and has saved this entry before", n.ID)
 	case r != nil && q.isCommittedIn(r):
 		q.stagesLeft(view.Publish, say.New("in CommittedEntries of Ready #%d", r.Number))
@@ -346,7 +347,7 @@ func (q *question) laterReady() {
 		q.Linef("it is not applied, and no Ready contains it")
 	case n.Ready == nil && q.isInWaitingReady():
 		q.Linef("it is not applied: it is in a Ready that waits to be taken")
-	case isLimited && !advances(n):
+	case isLimited && !nodefacts.Advances(n):
 		q.Linef("it is not applied: %s limits the committed entries that raft returns before Advance, and %v never calls Advance", limit, n.ID)
 	case n.Ready != nil:
 		q.Linef("it is not applied: it comes in a Ready after the current Ready #%d", n.Ready.Number)
@@ -363,7 +364,7 @@ func (q *question) committedLimit() (setting string, isLimited bool) {
 	if q.s.CommittedSize > 0 {
 		setting = "committedsize"
 	}
-	return setting, timing(q.v).CommittedBytes < cluster.Defaults().MessageSize
+	return setting, nodefacts.TimingOf(q.v).CommittedBytes < cluster.Defaults().MessageSize
 }
 
 // wasReturned reports whether raft has returned the entry in a Ready before the one that waits.
@@ -422,14 +423,15 @@ func (q *question) stagesLeft(applies view.Stage, where *say.Text) {
 	q.Linef("it is not applied: it is %s, and stage %v applies it; %s", where, applies, next)
 }
 
-// maxContent is the maximum width of an entry in an answer, in columns.
-const maxContent = 40
-
-// entryOf returns the entry at an index of a node's log: "2/7 put x=1".
-func entryOf(n *view.Node, index uint64) say.Sayer {
-	e := n.Log.Entry(index)
-	if e == nil {
-		return say.New("entry %d, compacted", index)
+// removalBefore returns the index of a change before an entry that a node has not applied and that removes it, 0 for none.
+func removalBefore(n *view.Node, index uint64) uint64 {
+	later := *n
+	for change := nodefacts.NextChange(&later, index-1); change != 0; change = nodefacts.NextChange(&later, index-1) {
+		was := later.Config.Has(n.ID)
+		later.Config, later.Applied = nodefacts.ConfigAfterEntry(later.Config, n.Log.Entry(change)), change
+		if was && !later.Config.Has(n.ID) {
+			return change
+		}
 	}
-	return say.Cut(view.SayEntry(e), maxContent)
+	return 0
 }

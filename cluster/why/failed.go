@@ -5,6 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -83,7 +84,7 @@ func (q *election) tellFailures(failed []*election) {
 func (q *election) course() course {
 	_, candidate, rd := q.lastRound()
 	c := course{request: rd.request.Type, down: q.down}
-	for _, id := range members(candidate.Config) {
+	for _, id := range nodefacts.AllVoters(candidate.Config) {
 		if id != candidate.ID {
 			c.misses |= rd.ballot(id).miss()
 		}
@@ -112,7 +113,7 @@ func (q *election) tellFailure() {
 	} else {
 		q.Linef("%v asked for votes in %s, to lead term %d; %s", candidate.ID, q.moment(began), rd.request.Term, q.sayEnd())
 	}
-	for _, id := range members(candidate.Config) {
+	for _, id := range nodefacts.AllVoters(candidate.Config) {
 		if vote := q.voteAtEnd(rd, id); vote != nil {
 			q.Linef("  %v  %s", id, vote)
 		}

@@ -8,6 +8,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -62,7 +63,7 @@ func (q *question) obstacles(a *Availability) []trouble.Cause {
 			return []trouble.Cause{{Text: q.v.Exchange(best, missing[0]).Text()}}
 		}
 		return []trouble.Cause{finder.OfNoLeader(best)}
-	case leaderQuorum(q.v, q.leader).lost(), Unsaved(q.v, q.leader).Exists(), q.leader.Transferee != 0: // both say the same
+	case nodefacts.LeaderQuorum(q.v, q.leader).Lost(), Unsaved(q.v, q.leader).Exists(), q.leader.Transferee != 0: // both say the same
 		return []trouble.Cause{cmp.Or(finder.OfLeader(), trouble.Cause{Text: a.Cause})}
 	default:
 		return []trouble.Cause{finder.OfLeader(), {Text: a.Cause}}
@@ -133,19 +134,19 @@ func (q *question) leads(a *Availability, hasRisks, isHealthy bool) {
 	l := q.leader
 	q.Linef("%v has led term %d since %s", l.ID, l.Term, q.momentOf(q.electedIn(l.ID)))
 	q.noVoter(l)
-	quorum, commits := leaderQuorum(q.v, l), a.State == Available && a.Node == l.ID
+	quorum, commits := nodefacts.LeaderQuorum(q.v, l), a.State == Available && a.Node == l.ID
 	switch {
 	case commits && !hasRisks && !l.Unknown.Stepped():
-		q.Linef("it reaches %s, so it can commit entries", quorum.sayReached())
+		q.Linef("it reaches %s, so it can commit entries", quorum.SayReached())
 	case l.StalledTicks > 0:
-	case quorum.lost():
-		q.Linef("it reaches %s, so it cannot commit entries", quorum.sayReached())
-		q.absentees(quorum.missing())
+	case quorum.Lost():
+		q.Linef("it reaches %s, so it cannot commit entries", quorum.SayReached())
+		q.absentees(quorum.Missing())
 		q.keepsLead()
 	default:
-		q.Linef("it reaches %s", quorum.sayReached())
+		q.Linef("it reaches %s", quorum.SayReached())
 		if a.State.Lost() {
-			q.absentees(members(l.Config))
+			q.absentees(nodefacts.AllVoters(l.Config))
 		}
 	}
 	q.otherLeaders()
@@ -154,8 +155,8 @@ func (q *question) leads(a *Availability, hasRisks, isHealthy bool) {
 	q.stalledThreads(commits)
 	if a.QuorumIsLost() {
 		q.Linef("%s", q.sayLoss())
-		q.oldConfigurations(q.v.Where(func(n *view.Node) bool { return n.Role != view.Leader && needsQuorum(n) }))
-	} else if commits && !isHealthy || candidateQuorum(q.v, l).lost() {
+		q.oldConfigurations(q.v.Where(func(n *view.Node) bool { return n.Role != view.Leader && nodefacts.NeedsQuorum(n) }))
+	} else if commits && !isHealthy || nodefacts.CandidateQuorum(q.v, l).Lost() {
 		q.successors()
 	}
 }
@@ -195,7 +196,7 @@ func (q *question) otherLeaders() {
 func (q *question) transfers() {
 	l := q.leader
 	if l.Transferee != 0 {
-		q.Linef("it is transferring its leadership to %v, and refuses proposals meanwhile, for at most %d more ticks", l.Transferee, quorumCheckIn(q.v, l))
+		q.Linef("it is transferring its leadership to %v, and refuses proposals meanwhile, for at most %d more ticks", l.Transferee, nodefacts.QuorumCheckIn(q.v, l))
 	}
 }
 
@@ -239,10 +240,10 @@ func (q *question) keepsLead() {
 	switch {
 	case !q.s.CheckQuorum:
 		q.Linef("CheckQuorum is off, so it does not step down for lack of a quorum")
-	case !l.Removed && configAfter(l, l.Log.Last()).IsVoter(l.ID):
-		q.Linef("CheckQuorum is on, so it steps down in %d ticks unless a quorum answers; a higher term can depose it sooner", stepDownIn(q.v, l))
+	case !l.Removed && nodefacts.ConfigAfter(l, l.Log.Last()).IsVoter(l.ID):
+		q.Linef("CheckQuorum is on, so it steps down in %d ticks unless a quorum answers; a higher term can depose it sooner", nodefacts.StepDownIn(q.v, l))
 	}
-	hears := func(n *view.Node) bool { return n.Up && n.StalledTicks == 0 && hearsHeartbeats(q.v, l, n) }
+	hears := func(n *view.Node) bool { return n.Up && n.StalledTicks == 0 && nodefacts.HearsHeartbeats(q.v, l, n) }
 	if ids := q.v.Where(hears); len(ids) > 0 {
 		q.Linef("its heartbeats still reach %s, and each one resets the election timer there", names(ids, say.Word(" and ")))
 	}

@@ -5,6 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -35,7 +36,7 @@ func (q *question) nobodyLeads(a *Availability) {
 		q.nextTimeout()
 		q.stalledThreads(false)
 	}
-	q.oldConfigurations(q.v.Where(needsQuorum))
+	q.oldConfigurations(q.v.Where(nodefacts.NeedsQuorum))
 }
 
 // hasPast reports whether a node has more than a bootstrap gives it: term 1, and a ConfChange for each member.
@@ -47,9 +48,9 @@ func hasPast(n *view.Node) bool {
 // quorumLost says what a cluster without a leader and without a quorum needs.
 func (q *question) quorumLost() {
 	q.Linef("%s", q.sayLoss())
-	if id, quorum := bestQuorum(q.v); id != 0 {
-		q.Linef("%v is connected to %s", id, quorum.sayReached())
-		q.absentees(quorum.missing())
+	if id, quorum := nodefacts.BestQuorum(q.v); id != 0 {
+		q.Linef("%v is connected to %s", id, quorum.SayReached())
+		q.absentees(quorum.Missing())
 		return
 	}
 	q.candidacies()
@@ -75,15 +76,15 @@ func (q *question) oldConfigurations(ids []view.NodeID) {
 	for _, at := range order {
 		n := q.v.Node(holders[at][0])
 		q.Linef("%s is in the log of %s; a candidate that has not applied it still needs %s",
-			entryOf(n, at.index), names(holders[at], say.Word(" and ")), sayMajority(n.Config))
+			nodefacts.SayEntryAt(n, at.index), names(holders[at], say.Word(" and ")), nodefacts.SayMajority(n.Config))
 	}
 }
 
 // pendingChange returns the change of the voters that a node has in its log, and cannot apply because it does not know
 // that the change is committed. It returns nil for none.
 func pendingChange(n *view.Node) *raftpb.Entry {
-	index := nextChange(n, n.Log.Last())
-	if !n.Up || index <= n.Commit || len(n.Config.Voters) == 0 || sameVoters(n.Config, changed(n.Config, n.Log.Entry(index))) {
+	index := nodefacts.NextChange(n, n.Log.Last())
+	if !n.Up || index <= n.Commit || len(n.Config.Voters) == 0 || sameVoters(n.Config, nodefacts.ConfigAfterEntry(n.Config, n.Log.Entry(index))) {
 		return nil
 	}
 	return n.Log.Entry(index)
@@ -106,8 +107,8 @@ func (q *question) absentees(ids []view.NodeID) {
 
 // nextTimeout names the voter that is nearest to its election timeout, unless a stalled thread hinders its election then.
 func (q *question) nextTimeout() {
-	left := func(id view.NodeID) int { return timeoutIn(q.v.Node(id)) }
-	if voters := q.v.Where(needsQuorum); len(voters) > 0 {
+	left := func(id view.NodeID) int { return nodefacts.TimeoutIn(q.v.Node(id)) }
+	if voters := q.v.Where(nodefacts.NeedsQuorum); len(voters) > 0 {
 		first := slices.MinFunc(voters, func(a, b view.NodeID) int { return left(a) - left(b) })
 		n := q.v.Node(first)
 		stall := n.StalledIn(view.AppendLane)
@@ -118,4 +119,9 @@ func (q *question) nextTimeout() {
 			q.Linef("%v is nearest to its election timeout, which ends in %d ticks", first, left(first))
 		}
 	}
+}
+
+// sameVoters reports whether two configurations need the same quorum.
+func sameVoters(a, b *view.Config) bool {
+	return slices.Equal(a.Voters, b.Voters) && slices.Equal(a.Outgoing, b.Outgoing)
 }

@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
@@ -134,11 +135,11 @@ func (q *question) isDown() {
 	default:
 		q.Linef("%v is down", n.ID)
 	}
-	if isEndedProcess(n) {
+	if nodefacts.IsEndedProcess(n) {
 		q.filesUnknown()
 		return
 	}
-	if q.leader != nil && lostAcknowledged(q.leader, n) {
+	if q.leader != nil && nodefacts.LostAcknowledged(q.leader, n) {
 		q.sayReason(q.replacement(n)) // a restart would panic again
 		return
 	}
@@ -175,7 +176,7 @@ func (q *question) isLeader() {
 	q.failedTransfer()
 	q.missedLeave()
 	if last := n.Log.Last(); n.Commit < last {
-		q.Linef("its log ends with %d/%d; the first entry after its commit index is %s", n.Log.Term(last), last, entryOf(n, n.Commit+1))
+		q.Linef("its log ends with %d/%d; the first entry after its commit index is %s", n.Log.Term(last), last, nodefacts.SayEntryAt(n, n.Commit+1))
 		q.index = n.Commit + 1
 		q.tally()
 		return
@@ -198,7 +199,7 @@ func (q *question) follows() {
 	default:
 		q.Linef("%v is a %s of %v at term %d", n.ID, word, n.Lead, n.Term)
 	}
-	if heardLeader(q.v, n) == nil {
+	if nodefacts.HeardLeader(q.v, n) == nil {
 		q.campaigns()
 	}
 	if l == nil {
@@ -211,7 +212,7 @@ func (q *question) follows() {
 	}
 	q.replication(p)
 	switch last := l.Log.Last(); {
-	case lostAcknowledged(l, n):
+	case nodefacts.LostAcknowledged(l, n):
 		q.sayReason(q.replacement(n))
 	case p.Match < last:
 		q.Linef("it has acknowledged entries up to index %d, but the log of %v ends with %d/%d", p.Match, l.ID, l.Log.Term(last), last)
@@ -231,7 +232,7 @@ func (q *question) campaigns() {
 		q.sayReason(unable)
 		return
 	}
-	q.Linef("it hears from no leader; its election timeout ends in %d ticks", timeoutIn(n))
+	q.Linef("it hears from no leader; its election timeout ends in %d ticks", nodefacts.TimeoutIn(n))
 	q.oldConfigurations([]view.NodeID{n.ID})
 }
 
@@ -246,7 +247,7 @@ func (q *question) replication(p view.Progress) {
 		q.Linef("%v probes it: the leader sends one MsgApp, and waits for the answer", l.ID)
 		q.Linef("%s", q.probing())
 	case p.Paused && q.isFullOfBytes(p):
-		q.Linef("its window of %d bytes is full: %v waits for an answer before it sends more entries", timing(q.v).InflightBytes, l.ID)
+		q.Linef("its window of %d bytes is full: %v waits for an answer before it sends more entries", nodefacts.TimingOf(q.v).InflightBytes, l.ID)
 	case p.Paused:
 		q.Linef("its window is full: %v has sent %d MsgApps, and waits for an answer before it sends more", l.ID, p.Inflight)
 	}
@@ -259,7 +260,7 @@ func (q *question) snapshot(p view.Progress) {
 	isSnapshot := func(m *view.Message) bool {
 		return m.Snapshot != nil && m.From == l.ID && m.To == p.ID && m.Term == l.Term
 	}
-	pending := pendingMessages(q.v, never)
+	pending := nodefacts.PendingMessages(q.v, nodefacts.Forever)
 	switch i := slices.IndexFunc(pending, isSnapshot); {
 	case p.Match >= l.Log.Compacted:
 		q.Linef("%v chose a snapshot before it knew that %v has the entries up to index %d; until there is a report about the "+

@@ -8,9 +8,6 @@ import (
 // This file has the answers that differ for a user's program in a lab. raftviz does not see what it applies, or what its files
 // have. So the values of a process that has ended are only the last ones that were seen.
 
-// isEndedProcess reports whether a node is a program that is down. n can be nil.
-func isEndedProcess(n *view.Node) bool { return n != nil && n.Unknown.Stepped() && !n.Up }
-
 // filesUnknown ends the answer about such a node.
 func (q *question) filesUnknown() { q.Linef("only a restart shows what %v has kept", q.n.ID) }
 

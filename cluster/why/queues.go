@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -15,7 +16,7 @@ import (
 // threadWork says that a thread is stalled, or which stage it runs next. It is nil for an idle thread.
 func (q *question) threadWork(n *view.Node, lane view.Lane) *say.Text {
 	switch rd, stage := n.Work(lane); {
-	case threadStall(n, lane) > 0:
+	case nodefacts.ThreadStall(n, lane) > 0:
 		return n.SayStall(lane)
 	case rd != nil:
 		return say.New("the next stage of the %s of %v is %v, for Ready #%d", lane.Title(), n.ID, stage, rd.Number)
@@ -128,5 +129,5 @@ func (q *question) placeInLanes() (where *say.Text, needed []view.Lane) {
 func (q *question) needsAppendThread() bool {
 	_, isLimited := q.committedLimit()
 	isHeldBack := !q.n.ReadyWaiting || !q.isInWaitingReady()
-	return q.index > lastStable(q.n) || q.n.AwaitsSnapshot() || isHeldBack && !isLimited
+	return q.index > nodefacts.LastStable(q.n) || q.n.AwaitsSnapshot() || isHeldBack && !isLimited
 }

@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -68,7 +69,7 @@ func (q *question) whyNoAcknowledgement(id view.NodeID, index uint64) *say.Text 
 		return say.New("%v was removed and has stopped", id)
 	case p.ID == 0:
 		return say.New("%v is not in the configuration of leader %v, which sends it nothing", id, l.ID)
-	case lostAcknowledged(l, n):
+	case nodefacts.LostAcknowledged(l, n):
 		return q.replacement(n)
 	case n.Down() && n.Remote:
 		return say.New("%v is down; it belongs to another process", id)
@@ -76,8 +77,8 @@ func (q *question) whyNoAcknowledgement(id view.NodeID, index uint64) *say.Text 
 		return q.v.Obstacle(id, id).Text()
 	case n.Unobserved():
 		return say.New("%v runs in another process; leader %v knows that it has the entries up to index %d", id, l.ID, p.Match)
-	case trouble.MissingAdvance(n) != nil:
-		return trouble.MissingAdvance(n)
+	case nodefacts.MissingAdvance(n) != nil:
+		return nodefacts.MissingAdvance(n)
 	case n == l:
 		return q.whyNotItself()
 	case n.Term > l.Term:
@@ -102,7 +103,7 @@ func (q *question) whyNotItself() *say.Text {
 // untilAdvance returns `why` as a reason, and adds how far a node is from its next Advance.
 func (q *question) untilAdvance(n *view.Node, why *say.Text) *say.Text {
 	next := q.unfinishedReady(n)
-	if next == nil || !advances(n) {
+	if next == nil || !nodefacts.Advances(n) {
 		return why
 	}
 	return say.New("%s; %s", why, next)
@@ -135,7 +136,7 @@ func (q *question) replacement(n *view.Node) *say.Text {
 // missing.
 func (q *question) whyNoResponse(n *view.Node, index uint64) *say.Text {
 	isAnswer := func(m *view.Message) bool {
-		return acknowledges(m, n.ID, q.leader.ID, index) && m.Term == q.leader.Term
+		return nodefacts.Acknowledges(m, n.ID, q.leader.ID, index) && m.Term == q.leader.Term
 	}
 	return cmp.Or(
 		q.inFlight(isAnswer, say.New(" with its acknowledgement")),
@@ -146,11 +147,6 @@ func (q *question) whyNoResponse(n *view.Node, index uint64) *say.Text {
 		q.waitsForReport(n.ID),
 		say.New("no acknowledgement of it is in flight"),
 	)
-}
-
-// acknowledges reports whether a message from a member to a leader acknowledges an index.
-func acknowledges(m *view.Message, member, leader view.NodeID, index uint64) bool {
-	return m.From == member && m.To == leader && m.Type == raftpb.MsgAppResp && !m.Reject && m.Index >= index
 }
 
 // whyNoEntry returns the reason for a member that lacks the entry. p is its progress.
@@ -180,14 +176,14 @@ func (q *question) pause(p view.Progress) *say.Text {
 	case p.State == view.StateProbe:
 		return say.New("the leader has paused its probe")
 	case q.isFullOfBytes(p):
-		return say.New("the window of %d bytes is full", timing(q.v).InflightBytes)
+		return say.New("the window of %d bytes is full", nodefacts.TimingOf(q.v).InflightBytes)
 	}
 	return say.New("the window of %d messages is full", p.Inflight)
 }
 
 // isFullOfBytes reports whether it is MaxInflightBytes that has paused a member in the state replicate.
 func (q *question) isFullOfBytes(p view.Progress) bool {
-	return timing(q.v).InflightBytes > 0 && int(p.Inflight) < timing(q.v).Inflight
+	return nodefacts.TimingOf(q.v).InflightBytes > 0 && int(p.Inflight) < nodefacts.TimingOf(q.v).Inflight
 }
 
 // waitsForReport returns a reason if the progress of a member is in the state snapshot, else nil.

@@ -3,6 +3,7 @@ package why
 import (
 	"slices"
 
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -45,7 +46,7 @@ func wentDown(e *view.Event, id view.NodeID) bool {
 // tellNoHeartbeat says why no heartbeat of a running leader reset the node's election timer.
 func (q *election) tellNoHeartbeat(v *view.View, l *view.Node) {
 	id, s := q.node.ID, q.silenceOf(l.ID)
-	inFlight := slices.IndexFunc(v.Messages, func(f view.InFlight) bool { return f.From == l.ID && f.To == id && isFromLeader(f.Message) })
+	inFlight := slices.IndexFunc(v.Messages, func(f view.InFlight) bool { return f.From == l.ID && f.To == id && nodefacts.IsFromLeader(f.Message) })
 	switch cut := v.Links.Between(l.ID, id); {
 	case !l.Config.Has(id):
 		q.Linef("%v was not in the configuration of %v, which sends heartbeats only to its members", id, l.ID)
@@ -85,7 +86,7 @@ func (q *election) silenceOf(lead view.NodeID) (s silence) {
 				s.stalled++
 			case e.Kind == view.Ticked && e.Node == lead && e.Subject == view.HeartbeatTimer:
 				s.ticks++
-			case m == nil || m.From != lead || m.To != q.node.ID || !isFromLeader(m):
+			case m == nil || m.From != lead || m.To != q.node.ID || !nodefacts.IsFromLeader(m):
 			case e.Kind == view.Lost || e.Kind == view.Dropped:
 				s.lost, s.whyLost = s.lost+1, whyLost(e)
 			case e.Kind == view.Ignored && m.Term < e.Term:
@@ -104,7 +105,7 @@ func (q *election) timerBegan() int {
 		if before == nil || !before.Up || after.ElectionElapsed < before.ElectionElapsed || after.Term != before.Term {
 			return step
 		}
-		if m := q.h.Step(step).Message; q.h.Step(step).Kind == view.KindDeliver && m.To == id && isFromLeader(m) && m.Term == after.Term {
+		if m := q.h.Step(step).Message; q.h.Step(step).Kind == view.KindDeliver && m.To == id && nodefacts.IsFromLeader(m) && m.Term == after.Term {
 			return step // the timer was 0 already
 		}
 	}

@@ -3,6 +3,7 @@ package why
 import (
 	"slices"
 
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -18,7 +19,7 @@ type support struct {
 }
 
 func supportOf(v *view.View, n *view.Node) (s support) {
-	for _, id := range members(n.Config) {
+	for _, id := range nodefacts.AllVoters(n.Config) {
 		switch o, stall := v.Exchange(n.ID, id), v.Promise(id, id); {
 		case id != n.ID && o.Lasting():
 			s.obstacles = append(s.obstacles, o.Text())
@@ -61,14 +62,14 @@ func (q *question) knowsAllLogs() bool {
 func (q *question) candidacies() {
 	var unopposed []view.NodeID
 	for _, n := range q.v.Nodes {
-		if !n.Up || asksForVotes(n) {
+		if !n.Up || nodefacts.AsksForVotes(n) {
 			continue
 		}
 		switch s, unable := supportOf(q.v, n), q.cannotCampaign(n); {
 		case unable != nil:
 			q.Linef("%s", unable)
 		case !q.knowsAllLogs():
-		case len(s.voters) == len(members(n.Config)):
+		case len(s.voters) == len(nodefacts.AllVoters(n.Config)):
 			unopposed = append(unopposed, n.ID)
 		case s.isQuorum(n.Config, 0):
 			others := slices.DeleteFunc(s.voters, func(id view.NodeID) bool { return id == n.ID })
@@ -92,7 +93,7 @@ func (q *question) successors() {
 	case !q.knowsAllLogs():
 	case len(able) > 0:
 		q.Linef("without it, %s can reach a quorum, and has a log that is new enough", names(able, say.Word(" or ")))
-	case slices.Equal(members(q.leader.Config), []view.NodeID{q.leader.ID}):
+	case slices.Equal(nodefacts.AllVoters(q.leader.Config), []view.NodeID{q.leader.ID}):
 		q.Linef("it is the only voter")
 	default:
 		q.Linef("without it, no other voter can get enough votes now")
@@ -112,7 +113,7 @@ func (q *question) cannotCampaign(n *view.Node) *say.Text {
 		return say.New("%v cannot ask for votes, because it has not finished applying a snapshot", n.ID)
 	case denial == view.DeniedByChange:
 		return say.New("%v cannot ask for votes, because it has not finished a Ready with a committed configuration change", n.ID)
-	case !countsItself(n):
+	case !nodefacts.CountsItself(n):
 		return say.New("%v does not call Advance, so raft 3.7 does not count it in its own quorum", n.ID)
 	}
 	return nil

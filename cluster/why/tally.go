@@ -3,6 +3,7 @@ package why
 import (
 	"slices"
 
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -20,7 +21,7 @@ func (q *question) tally() {
 	if term := l.Log.Term(q.index); l.Commit < q.index && term < l.Term {
 		q.Linef("it is from term %d, but %v leads term %d. raft counts nodes only for entries of the leader's own term "+
 			"(Raft 5.4.2, figure 8), so the leader's commit index passes this entry together with %s",
-			term, l.ID, l.Term, entryOf(l, target))
+			term, l.ID, l.Term, nodefacts.SayEntryAt(l, target))
 	}
 	var missing int
 	if l.Config.Joint() {
@@ -54,7 +55,7 @@ func (q *question) tallyHalf(which *say.Text, voters []view.NodeID, target uint6
 		if p.Match >= target {
 			missing--
 		}
-		if isEndedProcess(n) {
+		if nodefacts.IsEndedProcess(n) {
 			q.Linef("  %v  is down, so its log is unknown (match %d)", id, p.Match)
 			continue
 		}

@@ -6,45 +6,10 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
-
-// campaignTransfer is the Context of the vote requests of a leadership transfer. The voters then do not wait for the end
-// of a lease.
-const campaignTransfer = "CampaignTransfer"
-
-// requestOf returns the MsgVote or MsgPreVote that node n sends, or would send if its election timeout
-// ended now.
-func requestOf(n *view.Node, t view.Timing) *view.Message {
-	last := n.Log.Last()
-	r := &view.Message{Type: raftpb.MsgVote, From: n.ID, Term: n.Term + 1, LogTerm: n.Log.Term(last), Index: last}
-	if n.Role == view.Candidate {
-		r.Term = n.Term
-	} else if t.PreVote || n.Role == view.PreCandidate {
-		r.Type = raftpb.MsgPreVote
-	}
-	return r
-}
-
-// leaseLeft returns for how many more ticks a node ignores requests for votes of higher terms (inLease in raft.Step).
-func leaseLeft(t view.Timing, n *view.Node) int {
-	if !t.CheckQuorum || n.Lead == 0 {
-		return 0
-	}
-	return t.Election - int(n.ElectionElapsed)
-}
-
-// inLease reports whether a lease makes a voter ignore the request r, unless it belongs to a transfer.
-func inLease(voter *view.Node, r *view.Message, t view.Timing) bool {
-	return r.Term > voter.Term && leaseLeft(t, voter) > 0
-}
-
-// wouldGrant reports whether a voter that receives the request r votes for the sender.
-func wouldGrant(voter *view.Node, r *view.Message, t view.Timing) bool {
-	ignores := inLease(voter, r, t) && r.Context != campaignTransfer
-	return !ignores && voter.RejectionOf(r) == nil
-}
 
 // decision returns whether a voter has granted the request that it received in a step, and any known reason if not. voter
 // is the node before the step.
@@ -65,7 +30,7 @@ func (q *question) decision(step int, voter *view.Node, r *view.Message) (grante
 	if rejection := voter.RejectionOf(r); rejection != nil { // recordings and older processes do not have the event
 		return false, rejection.Reason()
 	}
-	return wouldGrant(voter, r, timing(q.v)), nil
+	return nodefacts.WouldGrant(voter, r, nodefacts.TimingOf(q.v)), nil
 }
 
 // round is one request of a candidate for votes or for pre-votes, and what has become of it at each voter.
@@ -163,7 +128,7 @@ func (b *ballot) request(q *question, step int, e *view.Event) {
 	case e.Kind == view.Delivered && voter != nil && voter.Up && decidesAnew:
 		b.decided, b.received, b.wentDown = true, step, false
 		b.granted, b.refusal = q.decision(step, voter, m)
-		b.forced = b.granted && m.Context == campaignTransfer && inLease(voter, m, timing(q.v))
+		b.forced = b.granted && m.Context == nodefacts.CampaignTransfer && nodefacts.InLease(voter, m, nodefacts.TimingOf(q.v))
 	}
 }
 
@@ -227,17 +192,17 @@ func (rd *round) isUncounted(candidate *view.Node, id view.NodeID) bool {
 
 // tallyVotes says for each voter whether it has voted for candidate n.
 func (q *question) tallyVotes(n *view.Node) {
-	r := requestOf(n, timing(q.v))
+	r := nodefacts.RequestOf(n, nodefacts.TimingOf(q.v))
 	if r.Type == raftpb.MsgPreVote {
-		q.Linef("%v asks whether it could win term %d (PreVote); it needs %s", n.ID, r.Term, sayMajority(n.Config))
+		q.Linef("%v asks whether it could win term %d (PreVote); it needs %s", n.ID, r.Term, nodefacts.SayMajority(n.Config))
 	} else {
-		q.Linef("%v asks for votes at term %d; it needs %s", n.ID, r.Term, sayMajority(n.Config))
+		q.Linef("%v asks for votes at term %d; it needs %s", n.ID, r.Term, nodefacts.SayMajority(n.Config))
 	}
 	rd := q.roundOf(r, q.roundBegan(n), q.at)
-	for _, id := range members(n.Config) {
+	for _, id := range nodefacts.AllVoters(n.Config) {
 		q.Linef("  %v  %s", id, q.vote(n, id, rd))
 	}
-	q.Linef("this election times out in %d ticks", timeoutIn(n))
+	q.Linef("this election times out in %d ticks", nodefacts.TimeoutIn(n))
 }
 
 // roundBegan returns the step in which a candidate or pre-candidate made its current request.

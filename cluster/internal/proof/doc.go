@@ -1,4 +1,4 @@
-// Package proof is raftviz's only model of Raft. It proves what no run of the real nodes can show: that something never
+// Package proof is a model of Raft. It proves what no run of the real nodes can show: that something never
 // happens.
 //
 //   - Arises decides whether any run can produce some logs (arise.go).

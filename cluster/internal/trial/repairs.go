@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/view"
 )
@@ -44,7 +45,7 @@ func shouldRestart(v *view.View, faults trouble.Finder, n *view.Node) bool {
 // hasLostEntries reports whether a node lacks committed entries that it has acknowledged to the leader.
 func hasLostEntries(v *view.View, n *view.Node) bool {
 	l := v.Node(v.Leader())
-	return l != nil && min(l.ProgressOf(n.ID).Match, l.Commit) > n.Log.Last()
+	return l != nil && nodefacts.LacksAcknowledged(l, n)
 }
 
 // lacksFiles reports whether a lab from data directories began without the files of a member that has run before, and has

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -63,7 +64,7 @@ func (f Finder) Risks() (all []Cause) {
 	}
 	for _, n := range f.v.Nodes {
 		if n.Up || n.Starting() {
-			all = append(all, f.disruptor(n), plannedFault(n), because(MissingAdvance(n)))
+			all = append(all, f.disruptor(n), plannedFault(n), because(nodefacts.MissingAdvance(n)))
 		}
 	}
 	return known(append(all, f.unreliableLinks()...))
@@ -118,7 +119,7 @@ func (f Finder) SlowVotes() (c Cause) {
 		if config.Majority(isFast) || f.v.HasRemote() {
 			return Cause{}
 		}
-		slow := slices.DeleteFunc(voters(config), isFast)[0]
+		slow := slices.DeleteFunc(nodefacts.AllVoters(config), isFast)[0]
 		c = cmp.Or(c, because(say.New("a round trip from %v to %v takes at least %d ticks, and the longest election timeout is %d",
 			id, slow, f.v.RoundTrip(id, slow), longest)))
 	}
@@ -150,11 +151,16 @@ func (f Finder) splitVote() Cause {
 	return because(say.New("the votes of term %d are split: %s", term, say.Join(shares, ", ")))
 }
 
-// voters returns the voters of both halves of a configuration, by ID.
-func voters(c *view.Config) []view.NodeID {
-	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(c.Voters, c.Outgoing))))
+func isRunningVoter(n *view.Node) bool {
+	return n.Up && n.Config != nil && slices.Contains(nodefacts.AllVoters(n.Config), n.ID)
 }
 
-func isRunningVoter(n *view.Node) bool {
-	return n.Up && n.Config != nil && slices.Contains(voters(n.Config), n.ID)
+// firstMissingAdvance returns the cause for the first node that has not called Advance.
+func (f Finder) firstMissingAdvance() Cause {
+	for _, n := range f.v.Nodes {
+		if text := nodefacts.MissingAdvance(n); text != nil {
+			return because(text)
+		}
+	}
+	return Cause{}
 }

@@ -7,6 +7,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -16,7 +17,7 @@ import (
 func stall(n *view.Node) Cause {
 	lane := n.StalledLane()
 	if lane == view.NoLane {
-		return because(MissingAdvance(n))
+		return because(nodefacts.MissingAdvance(n))
 	}
 	return because(n.SayStall(lane))
 }
@@ -48,7 +49,7 @@ func (f Finder) contact(l, n *view.Node) Cause {
 
 // commit returns what keeps a leader from committing an index.
 func (f Finder) commit(l *view.Node, index uint64) Cause {
-	return cmp.Or(because(MissingAdvance(l)), f.ownQuorum(l, index), plannedFault(l))
+	return cmp.Or(because(nodefacts.MissingAdvance(l)), f.ownQuorum(l, index), plannedFault(l))
 }
 
 // ownQuorum is quorum for a node that can be stalled itself.
@@ -61,7 +62,7 @@ func (f Finder) ownQuorum(n *view.Node, index uint64) Cause {
 func (f Finder) quorum(n *view.Node, index uint64) Cause {
 	var hindered, delayed []view.NodeID
 	var faults []*say.Text
-	for _, id := range voters(n.Config) {
+	for _, id := range nodefacts.AllVoters(n.Config) {
 		if c := f.voter(n, id, index); c.Text != nil {
 			hindered, faults = append(hindered, id), append(faults, c.Text)
 			if c.isDelay {

@@ -16,7 +16,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "why, the cause", source: []string{"cluster/internal/trouble/"}, steps: 3, speak: askForTrouble,
-		checks: troubleFaultChecks().and(onlyOfPrograms(advanceChecks()), troubleMessageChecks(), troubleMemberChecks(), troubleChangeChecks(), troubleTermChecks(),
+		checks: troubleFaultChecks().and(troubleMessageChecks(), troubleMemberChecks(), troubleChangeChecks(), troubleTermChecks(),
 			troublePastChecks(), troubleClusterChecks(), troubleLeadChecks(), wording("%s; %s", ", ", "; ")),
 	})
 }

@@ -11,15 +11,18 @@ import (
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "why", source: []string{"cluster/why/", "cluster/view/obstacle.go", "cluster/session/forecast.go", "cluster/internal/trial/"},
-		steps: 3, speak: askWhy,
+		name: "why", steps: 3, speak: askWhy,
+		source: []string{
+			"cluster/why/", "cluster/view/obstacle.go", "cluster/session/forecast.go", "cluster/internal/trial/",
+			"cluster/internal/estimate/", "cluster/internal/nodefacts/",
+		},
 		checks: unlessQuoted(obstacleChecks()).and(
 			whyLeaderChecks(), whyThreatChecks(), whyProspectChecks(), whySupportChecks(), whyTroubleChecks(), forecastChecks(), trialChecks(),
 			whyVoteChecks(), unlessQuoted(whyRefusalChecks()), whyElectionChecks(), whySilenceChecks(), whyUnsentChecks(), whyFailedChecks(), whyMissedVoteChecks(),
 			whyNodeChecks(), whyRoleChecks(), whyReplicationChecks(), whyReasonChecks(), whyNoMessageChecks(), whyStartChecks(),
 			whyEntryChecks(), whyVerdictChecks(), whyUncommittedChecks(), whyCommittedChecks(), whyApplicationChecks(),
 			whyTallyChecks(), whyCommonChecks(), whyThreadChecks(), whyQueueChecks(), threadStallChecks(), whyObservedChecks(),
-			onlyOfPrograms(whyProgramChecks()),
+			onlyOfPrograms(whyProgramChecks()), onlyOfPrograms(advanceChecks()),
 		),
 	})
 }

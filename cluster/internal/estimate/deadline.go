@@ -1,28 +1,31 @@
-package why
+package estimate
 
-import "raftviz/cluster/view"
+import (
+	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/view"
+)
 
 // This file predicts whether a leader steps down before a follower has caught up.
 
-// leadEndsIn returns the ticks until a leader steps down, or never. With CheckQuorum, a leader without a quorum steps down.
+// leadEndsIn returns the ticks until a leader steps down, or Forever. With CheckQuorum, a leader without a quorum steps down.
 // If CheckQuorum and PreVote are both off, a voter that gets no heartbeats starts an election, and its higher term makes the
 // leader step down.
 func (o *outlook) leadEndsIn(id view.NodeID) int {
 	v, l := o.now, o.now.Node(id)
 	switch {
-	case o.within != never:
-		return never
-	case o.Timing.CheckQuorum && candidateQuorum(v, l).lost():
-		return stepDownIn(v, l)
+	case o.within != nodefacts.Forever:
+		return nodefacts.Forever
+	case o.Timing.CheckQuorum && nodefacts.CandidateQuorum(v, l).Lost():
+		return nodefacts.StepDownIn(v, l)
 	case o.Timing.PreVote || o.Timing.CheckQuorum:
-		return never
+		return nodefacts.Forever
 	}
-	first := never
+	first := nodefacts.Forever
 	for _, n := range v.Nodes {
-		isUnheard := n.Up && n.Role != view.Leader && heardLeader(v, n) == nil
+		isUnheard := n.Up && n.Role != view.Leader && nodefacts.HeardLeader(v, n) == nil
 		if isUnheard && o.timesOut(n.ID) && o.disturbs(n.ID, id) {
 			delay, _ := v.Delays(n.ID, id)
-			first = min(first, timeoutIn(n)+delay)
+			first = min(first, nodefacts.TimeoutIn(n)+delay)
 		}
 	}
 	return first
@@ -34,22 +37,22 @@ func (o *outlook) answersAfterLead(l, n *view.Node) bool {
 	v, leader, member := o.now, o.now.Node(l.ID), o.now.Node(n.ID)
 	p := leader.ProgressOf(n.ID)
 	hasFullWindow := p.State == view.StateReplicate && p.Paused
-	sendsEntries := hasReadyAhead(leader) && !p.Paused || isAboutToSend(leader, n.ID) && !hasFullWindow
-	isAboutToAnswer := hasReadyAhead(member) || !threadsRest(member)
+	sendsEntries := nodefacts.HasReadyAhead(leader) && !p.Paused || nodefacts.IsAboutToSend(leader, n.ID) && !hasFullWindow
+	isAboutToAnswer := nodefacts.HasReadyAhead(member) || !threadsRest(member)
 	if sendsEntries || isAboutToAnswer || isPrefix(leader.Log, n.Log) {
 		return false
 	}
 	there, _ := v.Delays(l.ID, n.ID)
 	back, _ := v.Delays(n.ID, l.ID)
-	nextAnswer := max(nextSendIn(v, leader, n.ID)+there, int(member.StalledTicks)) + back
-	return min(nextAnswer, answerUnderWay(v, leader, n.ID, 0)) >= o.leadEndsIn(l.ID)
+	nextAnswer := max(nodefacts.NextSendIn(v, leader, n.ID)+there, int(member.StalledTicks)) + back
+	return min(nextAnswer, nodefacts.AnswerUnderWay(v, leader, n.ID, 0)) >= o.leadEndsIn(l.ID)
 }
 
 // getsOnlyProbes reports whether a follower stays in StateProbe until the leader steps down, because the follower or its
 // append thread is stalled. Such a follower gets only the entries of one MsgApp.
 func (o *outlook) getsOnlyProbes(l, n *view.Node) bool {
 	now, p := o.now.Node(n.ID), l.ProgressOf(n.ID)
-	stall := promisesIn(now)
+	stall := nodefacts.CanPromiseIn(now)
 	if stall == 0 || p.State != view.StateProbe {
 		return false
 	}

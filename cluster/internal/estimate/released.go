@@ -1,8 +1,9 @@
-package why
+package estimate
 
 import (
 	"slices"
 
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/view"
 )
 
@@ -23,9 +24,9 @@ func availableIn040(v *view.View) bool {
 func availableIn030(v *view.View) bool {
 	sends := func(n *view.Node) bool { return n != nil && !n.Down() && n.Loop.Has(view.Send) }
 	return slices.ContainsFunc(v.Leaders(), func(leader view.NodeID) bool {
-		return !quorumOf(v.Node(leader).Config, func(id view.NodeID) bool {
+		return !nodefacts.QuorumOf(v.Node(leader).Config, func(id view.NodeID) bool {
 			isLinked := v.Links.Between(leader, id) == nil && v.Links.Between(id, leader) == nil
 			return id == leader || isLinked && sends(v.Node(leader)) && sends(v.Node(id))
-		}).lost()
+		}).Lost()
 	})
 }

@@ -1,10 +1,11 @@
-package why
+package estimate
 
 import (
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/view"
 )
 
@@ -15,13 +16,13 @@ func (o *outlook) mayCampaign(later *view.Node) bool {
 	if !later.Up || later.Config == nil || !later.Config.IsVoter(later.ID) {
 		return false
 	}
-	return advances(now) && !owesAdvance(now) || !hasUnadvancedChange(now, later.Log, later.Commit)
+	return nodefacts.Advances(now) && !nodefacts.OwesAdvance(now) || !hasUnadvancedChange(now, later.Log, later.Commit)
 }
 
 // timesOut reports whether a node asks for votes when its timer ends, also if no further message reaches it.
 func (o *outlook) timesOut(id view.NodeID) bool {
 	alone := *o.now.Node(id)
-	if campaignsIn(&alone) >= timeoutIn(&alone) {
+	if campaignsIn(&alone) >= nodefacts.TimeoutIn(&alone) {
 		return false
 	}
 	alone.Role, alone.Threads = view.Follower, nil
@@ -38,7 +39,7 @@ func (o *outlook) canWin(n *view.Node, usable func(view.NodeID) bool) bool {
 
 // canGrant reports whether a candidate can get the vote of a voter in time.
 func (o *outlook) canGrant(voter view.NodeID, candidate *view.Node) bool {
-	if o.Exchange(candidate.ID, voter).Lasting() || voter == candidate.ID && !countsItself(candidate) {
+	if o.Exchange(candidate.ID, voter).Lasting() || voter == candidate.ID && !nodefacts.CountsItself(candidate) {
 		return false
 	}
 	return !o.Node(voter).Log.NewerThan(candidate.Log) && !tooSlow(&o.View, candidate.ID, voter)
@@ -62,7 +63,7 @@ func (o *outlook) getsVotes(c *view.Node) bool {
 		n := o.now.Node(id)
 		isGranted := func(f view.InFlight) bool {
 			isRequest := f.Type == raftpb.MsgVote && f.From == c.ID && f.To == id && f.Term == c.Term
-			return isRequest && n.Up && n.StalledTicks == 0 && wouldGrant(n, f.Message, timing(o.now))
+			return isRequest && n.Up && n.StalledTicks == 0 && nodefacts.WouldGrant(n, f.Message, nodefacts.TimingOf(o.now))
 		}
 		return n != nil && (n.Term == c.Term && n.Vote == c.ID || slices.ContainsFunc(o.now.Messages, isGranted))
 	})
@@ -80,8 +81,8 @@ func (o *outlook) electableInStalls() []view.NodeID {
 	return o.Where(func(n *view.Node) bool {
 		now := o.now.Node(n.ID)
 		runsInTime := func(id view.NodeID) bool {
-			stall := promisesIn(o.now.Node(id))
-			return stall == 0 || now.Role == view.Follower && stall < timeoutIn(now)
+			stall := nodefacts.CanPromiseIn(o.now.Node(id))
+			return stall == 0 || now.Role == view.Follower && stall < nodefacts.TimeoutIn(now)
 		}
 		return restless[n.ID] && now.StalledTicks == 0 && o.canWin(n, runsInTime)
 	})
@@ -96,7 +97,7 @@ func (o *outlook) electableAfterStalls() []view.NodeID {
 // electedBeforeLeaderRuns returns a node that can be elected because a pre-vote succeeds while the leader is stalled, 0 for
 // none. It uses an outlook without the leader, because the entries that the leader sends after its stall arrive too late.
 func (o *outlook) electedBeforeLeaderRuns() view.NodeID {
-	l, t := o.now.Node(o.now.Leader()), timing(o.now)
+	l, t := o.now.Node(o.now.Leader()), nodefacts.TimingOf(o.now)
 	if l == nil || l.StalledTicks == 0 || !t.PreVote {
 		return 0
 	}
@@ -107,12 +108,12 @@ func (o *outlook) electedBeforeLeaderRuns() view.NodeID {
 		hasNoLease := func(voter view.NodeID) bool {
 			return voter == id || leaseEndsIn(o.now, o.now.Node(voter)) <= timeout+t.Delay
 		}
-		asksBeforeLeaderSends := timeout < stall || timeout == stall && !hasReadyAhead(l)
+		asksBeforeLeaderSends := timeout < stall || timeout == stall && !nodefacts.HasReadyAhead(l)
 		switch {
 		case !without.canWin(without.Node(id), hasNoLease):
 		case timeout+2*t.Delay < stall: // its MsgVotes arrive before the leader's messages
 			return id
-		case asksBeforeLeaderSends && !hearsHeartbeats(o.now, l, n) && len(winners) > 0: // its new term deposes the leader
+		case asksBeforeLeaderSends && !nodefacts.HearsHeartbeats(o.now, l, n) && len(winners) > 0: // its new term deposes the leader
 			return winners[0]
 		}
 	}
@@ -126,8 +127,8 @@ func (o *outlook) outlastsElections(l *view.Node) bool {
 		return true
 	}
 	candidates := o.Where(func(n *view.Node) bool {
-		isHeard := hearsHeartbeats(&o.View, l, n) && heardInTime(o.now, o.now.Node(l.ID), o.now.Node(n.ID))
-		timesOut := !isHeard && (!timing(o.now).PreVote || o.winsLatePreVote(l, n))
+		isHeard := nodefacts.HearsHeartbeats(&o.View, l, n) && heardInTime(o.now, o.now.Node(l.ID), o.now.Node(n.ID))
+		timesOut := !isHeard && (!nodefacts.TimingOf(o.now).PreVote || o.winsLatePreVote(l, n))
 		return n != l && o.mayCampaign(n) && (timesOut || o.getsTimeoutNow(l, n))
 	})
 	keepsTerm := func(id view.NodeID) bool {
@@ -152,7 +153,7 @@ func (o *outlook) getsTimeoutNow(l, n *view.Node) bool {
 // disturbs reports whether a node gets the higher term of a candidate. With CheckQuorum, it ignores the request for a vote,
 // but the candidate answers a leader's heartbeat with its term.
 func (o *outlook) disturbs(candidate, id view.NodeID) bool {
-	if timing(o.now).CheckQuorum && candidate != id {
+	if nodefacts.TimingOf(o.now).CheckQuorum && candidate != id {
 		return !o.Exchange(id, candidate).Lasting() && o.Node(id).Role == view.Leader
 	}
 	return !o.Obstacle(candidate, id).Lasting()
@@ -172,8 +173,8 @@ func (o *outlook) restless(afterStalls bool) map[view.NodeID]bool {
 				continue
 			}
 			restless[n.ID], changed = true, true
-			for _, id := range members(n.Config) {
-				if !timing(o.now).PreVote && o.disturbs(n.ID, id) {
+			for _, id := range nodefacts.AllVoters(n.Config) {
+				if !nodefacts.TimingOf(o.now).PreVote && o.disturbs(n.ID, id) {
 					disturbed[id] = true
 				}
 			}
@@ -188,11 +189,11 @@ func (o *outlook) isQuiet(n *view.Node, disturbed map[view.NodeID]bool, afterSta
 		return false
 	}
 	for _, l := range o.Nodes {
-		if !l.Up || l.Role != view.Leader || disturbed[l.ID] || o.Timing.CheckQuorum && leaderQuorum(&o.View, l).lost() {
+		if !l.Up || l.Role != view.Leader || disturbed[l.ID] || o.Timing.CheckQuorum && nodefacts.LeaderQuorum(&o.View, l).Lost() {
 			continue
 		}
 		inTime := afterStalls && o.endsPreVotes(l, n) || heardInTime(o.now, o.now.Node(l.ID), o.now.Node(n.ID))
-		if l == n || hearsHeartbeats(&o.View, l, n) && inTime {
+		if l == n || nodefacts.HearsHeartbeats(&o.View, l, n) && inTime {
 			return true
 		}
 	}
@@ -204,8 +205,13 @@ func (o *outlook) isQuiet(n *view.Node, disturbed map[view.NodeID]bool, afterSta
 //   - if its log is newer, it rejects the MsgPreVote;
 //   - if it sends another message first, n becomes a follower again.
 func (o *outlook) endsPreVotes(l, n *view.Node) bool {
-	t, now := timing(o.now), o.now.Node(l.ID)
-	sendsFirst := hasReadyAhead(now) || l.Commit > now.Commit
+	t, now := nodefacts.TimingOf(o.now), o.now.Node(l.ID)
+	sendsFirst := nodefacts.HasReadyAhead(now) || l.Commit > now.Commit
 	refuses := t.CheckQuorum || o.received[l.ID].NewerThan(o.received[n.ID])
 	return t.PreVote && (refuses || now.StalledTicks == 0 || sendsFirst)
+}
+
+// WillCampaign reports whether a node can ask for votes, and no leader keeps its election timeout from ending.
+func WillCampaign(v *view.View, id view.NodeID) bool {
+	return outlookOf(v, nodefacts.Forever).restless(false)[id]
 }

@@ -1,10 +1,11 @@
-package why
+package estimate
 
 import (
 	"cmp"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/view"
 )
 
@@ -15,7 +16,7 @@ import (
 func (o *outlook) lead(l *view.Node) bool {
 	change := uint64(0)
 	if l.PendingConfIndex > l.Applied {
-		change = nextChange(l, l.Log.Last())
+		change = nodefacts.NextChange(l, l.Log.Last())
 	}
 	if by := o.answersWithHigherTerm(l); by != nil && !o.appliesBeforeAnswer(l, change, by.ID) {
 		o.depose(l, by.Term, by.ID)
@@ -28,18 +29,18 @@ func (o *outlook) lead(l *view.Node) bool {
 	}
 	o.broadcast(l)
 	if change != 0 && o.applyChanges(l) {
-		if o.within == never && answersTooSlowly(o.now, o.now.Node(l.ID), l.Config) {
+		if o.within == nodefacts.Forever && answersTooSlowly(o.now, o.now.Node(l.ID), l.Config) {
 			l.Role = view.Follower
 		}
 		return true
 	}
 	leave := raftpb.Entry{Type: raftpb.EntryConfChangeV2}
-	if change == 0 && o.leavesJoint(l) && CanApply(l.Config, &leave) {
+	if change == 0 && o.leavesJoint(l) && nodefacts.CanApply(l.Config, &leave) {
 		o.appendEntries(l, []raftpb.Entry{leave})
 		return true
 	}
 	if (isOvertaken || !o.commits(l)) && o.completesTransfer(l) {
-		o.campaign(o.Node(l.Transferee), campaignTransfer)
+		o.campaign(o.Node(l.Transferee), nodefacts.CampaignTransfer)
 		o.deliver()
 		return true
 	}
@@ -57,11 +58,11 @@ func (o *outlook) transferOvertakes(l *view.Node, change uint64) bool {
 	if change <= l.Commit || !o.completesTransfer(l) {
 		return false
 	}
-	stall := max(int(o.now.Node(l.ID).StalledTicks), promisesIn(o.now.Node(l.Transferee)))
+	stall := max(int(o.now.Node(l.ID).StalledTicks), nodefacts.CanPromiseIn(o.now.Node(l.Transferee)))
 	caughtUpIn := stall + commitTime(o.now)
 	deposedIn := caughtUpIn + o.now.RoundTrip(l.ID, l.Transferee) // MsgTimeoutNow to the transferee, and its MsgVote back
 	return !l.Config.Majority(func(id view.NodeID) bool {
-		return o.matchOf(l, id) >= change || o.acknowledges(l, id) && promisesIn(o.now.Node(id)) <= deposedIn
+		return o.matchOf(l, id) >= change || o.acknowledges(l, id) && nodefacts.CanPromiseIn(o.now.Node(id)) <= deposedIn
 	})
 }
 
@@ -96,7 +97,7 @@ func (o *outlook) commitsBacklogAtOnce(l *view.Node, change uint64) bool {
 func (o *outlook) leavesJoint(l *view.Node) bool {
 	isUsual := !l.Loop.Own && appliesChanges(l)
 	autoLeaveIsDue := l.Config.AutoLeave && l.PendingConfIndex <= l.Applied
-	return o.within == never && isUsual && autoLeaveIsDue && !o.transfersFirst(l)
+	return o.within == nodefacts.Forever && isUsual && autoLeaveIsDue && !o.transfersFirst(l)
 }
 
 // transfersFirst reports whether a leader transfers its leadership before raft can propose to leave a joint configuration.
@@ -114,7 +115,7 @@ func (o *outlook) answersWithHigherTerm(l *view.Node) *view.Node {
 		return nil
 	}
 	for _, n := range o.Nodes {
-		if l.Config.Has(n.ID) && o.Exchange(l.ID, n.ID).Kind == view.TermTooLow && threadStall(n, view.AppendLane) == 0 {
+		if l.Config.Has(n.ID) && o.Exchange(l.ID, n.ID).Kind == view.TermTooLow && nodefacts.ThreadStall(n, view.AppendLane) == 0 {
 			return n
 		}
 	}
@@ -144,7 +145,7 @@ func (o *outlook) sendNewCommit(n *view.Node) {
 func (o *outlook) broadcast(l *view.Node) {
 	for _, n := range o.Nodes {
 		isRival := n.Role == view.Leader && n.Term == l.Term
-		if !n.Up || isRival || !hearsHeartbeats(&o.View, l, n) || o.isAboutToLeaveTerm(n, l) {
+		if !n.Up || isRival || !nodefacts.HearsHeartbeats(&o.View, l, n) || o.isAboutToLeaveTerm(n, l) {
 			continue
 		}
 		n.Term, n.Role, n.Lead = l.Term, view.Follower, l.ID
@@ -203,10 +204,10 @@ func (o *outlook) matchOf(l *view.Node, id view.NodeID) uint64 {
 
 // acknowledges reports whether a member acknowledges the new entries of a leader.
 func (o *outlook) acknowledges(l *view.Node, id view.NodeID) bool {
-	if id == l.ID && !countsItself(l) {
+	if id == l.ID && !nodefacts.CountsItself(l) {
 		return false
 	}
-	return !o.Promise(l.ID, id).Exists() && !neverCatchesUp(o.now, o.now.Node(l.ID), o.now.Node(id))
+	return !o.Promise(l.ID, id).Exists() && !nodefacts.NeverCatchesUp(o.now, o.now.Node(l.ID), o.now.Node(id))
 }
 
 // commits reports whether a node leads, and a quorum acknowledges its entries.

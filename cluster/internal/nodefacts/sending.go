@@ -1,4 +1,4 @@
-package why
+package nodefacts
 
 import (
 	"slices"
@@ -8,11 +8,11 @@ import (
 	"raftviz/cluster/view"
 )
 
-// This file predicts when a leader next sends a message. All times are ticks from now.
+// This file computes when a leader next sends a message.
 
-// nextSendIn returns when a leader sends a member its next message, if no client makes a new request.
-func nextSendIn(v *view.View, l *view.Node, id view.NodeID) int {
-	if isAboutToSend(l, id) {
+// NextSendIn returns when a leader sends a member its next message, if no client makes a new request.
+func NextSendIn(v *view.View, l *view.Node, id view.NodeID) int {
+	if IsAboutToSend(l, id) {
 		return int(l.StalledTicks)
 	}
 	next, p := heartbeatIn(v, l), l.ProgressOf(id)
@@ -25,20 +25,20 @@ func nextSendIn(v *view.View, l *view.Node, id view.NodeID) int {
 	return max(next, int(l.StalledTicks))
 }
 
-// answerAheadIn returns when a leader gets a member's next answer, or never. Unlike answerUnderWay, it also counts an answer
+// answerAheadIn returns when a leader gets a member's next answer, or Forever. Unlike AnswerUnderWay, it also counts an answer
 // that is still in a Ready of the member.
 func answerAheadIn(v *view.View, l *view.Node, id view.NodeID) int {
-	next := answerUnderWay(v, l, id, 0)
-	if n := v.Node(id); !v.Obstacle(id, l.ID).Lasting() && hasReadyAhead(n) {
+	next := AnswerUnderWay(v, l, id, 0)
+	if n := v.Node(id); !v.Obstacle(id, l.ID).Lasting() && HasReadyAhead(n) {
 		back, _ := v.Delays(id, l.ID)
 		next = min(next, int(n.StalledTicks)+back)
 	}
 	return next
 }
 
-// commitIn returns when a leader gets the first answer that can commit an entry, or never.
+// commitIn returns when a leader gets the first answer that can commit an entry, or Forever.
 func commitIn(v *view.View, l *view.Node) int {
-	first := never
+	first := Forever
 	for _, p := range l.Progress {
 		if p.ID != l.ID && max(p.Match, l.Commit) < l.Log.Last() {
 			first = min(first, answerAheadIn(v, l, p.ID))
@@ -47,21 +47,21 @@ func commitIn(v *view.View, l *view.Node) int {
 	return first
 }
 
-// proposalIn returns when a leader gets the first MsgProp that is under way. It returns never if there is none, or during a
+// proposalIn returns when a leader gets the first MsgProp that is under way. It returns Forever if there is none, or during a
 // transfer.
 func proposalIn(v *view.View, l *view.Node) int {
 	isProposal := func(m *view.Message) bool { return m.Type == raftpb.MsgProp && m.To == l.ID && l.Transferee == 0 }
-	first := never
+	first := Forever
 	for _, f := range v.Messages {
 		if isProposal(f.Message) {
-			first = min(first, dueIn(v, f))
+			first = min(first, DueIn(v, f))
 		}
 	}
 	for _, n := range v.Nodes {
 		if n.Unknown != 0 || v.Obstacle(n.ID, l.ID).Lasting() {
 			continue
 		}
-		if slices.ContainsFunc(slices.Concat(unsentMessages(n), collectedRequests(n)), isProposal) {
+		if slices.ContainsFunc(slices.Concat(UnsentMessages(n), CollectedRequests(n)), isProposal) {
 			delay, _ := v.Delays(n.ID, l.ID)
 			first = min(first, int(n.StalledTicks)+delay)
 		}

@@ -1,8 +1,9 @@
-package why
+package estimate
 
 import (
 	"slices"
 
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -20,7 +21,7 @@ type Availability struct {
 	// Candidates has the nodes that ask for votes now. It can be nil if State is Available.
 	Candidates []view.NodeID
 	// quorum is that of Node, in the outlook.
-	quorum  quorum
+	quorum  nodefacts.Quorum
 	outlook *outlook
 	// held is set if the State is Deadlocked only because a leader keeps the others from asking for votes.
 	held bool
@@ -51,9 +52,9 @@ func (s State) Lost() bool { return s == Deadlocked || s == QuorumLost }
 
 // Missing returns the voters that Node cannot reach, sorted by ID. In a joint configuration, it
 // leaves out a half in which Node reaches a majority.
-func (a *Availability) Missing() []view.NodeID { return a.quorum.missing() }
+func (a *Availability) Missing() []view.NodeID { return a.quorum.Missing() }
 
-// AvailabilityOf estimates the availability of the cluster in v. The other answers get their estimates only from here.
+// AvailabilityOf estimates the availability of the cluster in v.
 func AvailabilityOf(v *view.View) Availability {
 	var a Availability
 	if leader := v.Leader(); leader != 0 {
@@ -65,53 +66,51 @@ func AvailabilityOf(v *view.View) Availability {
 		}
 		a.Cause = soon.hindrance(v.Node(leader))
 	}
-	a.outlook = outlookOf(v, never)
+	a.outlook = outlookOf(v, nodefacts.Forever)
 	a.predict()
 	a.considerRemovedFollower(v)
 	a.considerRemote(v)
-	a.Candidates = v.Where(asksForVotes)
+	a.Candidates = v.Where(nodefacts.AsksForVotes)
 	return a
-}
-
-func asksForVotes(n *view.Node) bool {
-	return n.Up && (n.Role == view.Candidate || n.Role == view.PreCandidate)
 }
 
 // commitTime returns the ticks in which a leader usually commits a new entry: a follower answers a heartbeat, and then the
 // entry. A message that arrives later does not prevent that.
-func commitTime(v *view.View) int { return timing(v).Heartbeat + 4*timing(v).Delay }
+func commitTime(v *view.View) int {
+	return nodefacts.TimingOf(v).Heartbeat + 4*nodefacts.TimingOf(v).Delay
+}
 
 // hindrance says why a leader cannot commit new entries, nil if it can. l is the leader as it is now.
 func (o *outlook) hindrance(l *view.Node) *say.Text {
 	v := o.now
-	switch quorum := leaderQuorum(v, l); {
+	switch quorum := nodefacts.LeaderQuorum(v, l); {
 	case l.StalledTicks > 0:
 		return v.Obstacle(l.ID, l.ID).Text()
-	case l.Removed && timing(v).Linger > timing(v).Election:
-		return say.New("%v was removed, but runs on for up to %d ticks (linger), and sends heartbeats while it leads", l.ID, timing(v).Linger)
+	case l.Removed && nodefacts.TimingOf(v).Linger > nodefacts.TimingOf(v).Election:
+		return say.New("%v was removed, but runs on for up to %d ticks (linger), and sends heartbeats while it leads", l.ID, nodefacts.TimingOf(v).Linger)
 	case l.Removed:
 		return o.fates[l.ID]
 	case len(l.Config.Voters) == 0: // a recording does not have the configuration
 		return say.New("%v leads, but its voters are not known", l.ID)
-	case quorum.lost():
-		return say.New("%v leads, but reaches %s (%s)", l.ID, quorum.sayReached(), v.Exchange(l.ID, quorum.missing()[0]).Text())
+	case quorum.Lost():
+		return say.New("%v leads, but reaches %s (%s)", l.ID, quorum.SayReached(), v.Exchange(l.ID, quorum.Missing()[0]).Text())
 	case l.Transferee != 0:
 		return say.New("%v refuses proposals while it transfers its leadership to %v", l.ID, l.Transferee)
-	case Unsaved(v, l).Exists():
-		return say.New("%v leads, but no quorum can save new entries: %s", l.ID, Unsaved(v, l).Text())
-	case RefusesPutsInStall(v, l) != view.NoLane:
-		return say.New("%v refuses puts, because its unapplied entries fill MaxUncommittedEntriesSize: %s", l.ID, l.SayStall(RefusesPutsInStall(v, l)))
+	case nodefacts.Unsaved(v, l).Exists():
+		return say.New("%v leads, but no quorum can save new entries: %s", l.ID, nodefacts.Unsaved(v, l).Text())
+	case nodefacts.RefusesPutsInStall(v, l) != view.NoLane:
+		return say.New("%v refuses puts, because its unapplied entries fill MaxUncommittedEntriesSize: %s", l.ID, l.SayStall(nodefacts.RefusesPutsInStall(v, l)))
 	case !l.Config.Has(l.ID):
 		return say.New("%v is not a member any more, and still leads; it drops all proposals", l.ID)
 	case refusesPutsForever(v, l):
 		return say.New("%v refuses puts: it does not call Advance, so its entries fill MaxUncommittedEntriesSize", l.ID)
-	case UncommittedIsFull(v, l) && !o.ignoresUncommitted:
+	case nodefacts.UncommittedIsFull(v, l) && !o.ignoresUncommitted:
 		return say.New("%v refuses puts, because its uncommitted entries fill MaxUncommittedEntriesSize", l.ID)
 	case o.commits(o.Node(l.ID)):
 		return nil
 	case o.fates[l.ID] != nil:
 		return o.fates[l.ID]
-	case !countsItself(l):
+	case !nodefacts.CountsItself(l):
 		return say.New("%v does not call Advance, so raft 3.7 does not count it in its own quorum", l.ID)
 	case unreportedSnapshot(v, l) != nil:
 		return unreportedSnapshot(v, l)
@@ -121,8 +120,8 @@ func (o *outlook) hindrance(l *view.Node) *say.Text {
 
 // unreportedSnapshot names a voter that is stuck because the leader does not call ReportSnapshot.
 func unreportedSnapshot(v *view.View, l *view.Node) *say.Text {
-	for _, id := range members(l.Config) {
-		if l.ProgressOf(id).State == view.StateSnapshot && neverCatchesUp(v, l, v.Node(id)) {
+	for _, id := range nodefacts.AllVoters(l.Config) {
+		if l.ProgressOf(id).State == view.StateSnapshot && nodefacts.NeverCatchesUp(v, l, v.Node(id)) {
 			return say.New("%v sends %v no entries, because it still waits for the report about its snapshot", l.ID, id)
 		}
 	}
@@ -155,9 +154,11 @@ func (a *Availability) predict() {
 		return
 	}
 	a.State = QuorumLost
-	a.Node, a.quorum = bestQuorum(&o.View)
-	a.held = slices.ContainsFunc(o.Nodes, func(n *view.Node) bool { return needsQuorum(n) && n.Role != view.Leader && o.canWin(n, anyNode) })
-	if a.Node != 0 && !a.quorum.lost() {
+	a.Node, a.quorum = nodefacts.BestQuorum(&o.View)
+	a.held = slices.ContainsFunc(o.Nodes, func(n *view.Node) bool {
+		return nodefacts.NeedsQuorum(n) && n.Role != view.Leader && o.canWin(n, anyNode)
+	})
+	if a.Node != 0 && !a.quorum.Lost() {
 		a.State = Deadlocked
 	}
 }
@@ -174,7 +175,7 @@ func (a *Availability) considerRemovedFollower(v *view.View) {
 		if n == l || !stops || pendingRemoval(l, n.ID) == 0 || !mayMissCommit(v, l, n.ID) {
 			continue
 		}
-		other := Availability{Cause: a.Cause, outlook: outlookWithUninformed(v, never, n.ID)}
+		other := Availability{Cause: a.Cause, outlook: outlookWithUninformed(v, nodefacts.Forever, n.ID)}
 		if other.predict(); other.State == Leaderless {
 			*a = other
 			return
@@ -186,32 +187,8 @@ func (a *Availability) considerRemovedFollower(v *view.View) {
 // leader does not send it if the inflight window is full, and the follower rejects it if it arrives out of order.
 func mayMissCommit(v *view.View, l *view.Node, id view.NodeID) bool {
 	unacknowledged := l.Log.Last() - l.ProgressOf(id).Match
-	windowCanFill := uint64(timing(v).Inflight) <= unacknowledged || timing(v).InflightBytes > 0
+	windowCanFill := uint64(nodefacts.TimingOf(v).Inflight) <= unacknowledged || nodefacts.TimingOf(v).InflightBytes > 0
 	return windowCanFill || hasRandomDelay(v, l.ID, id)
-}
-
-// needsQuorum reports whether a node is up, and is a voter or a leader in a known configuration.
-func needsQuorum(n *view.Node) bool {
-	knowsVoters := n.Config != nil && len(n.Config.Voters) > 0
-	return n.Up && knowsVoters && (n.Config.IsVoter(n.ID) || n.Role == view.Leader)
-}
-
-// bestQuorum returns the node with the best quorum among those that need one, 0 for none.
-func bestQuorum(v *view.View) (best view.NodeID, q quorum) {
-	for _, id := range v.Where(needsQuorum) {
-		if other := candidateQuorum(v, v.Node(id)); best == 0 || other.isBetter(q) {
-			best, q = id, other
-		}
-	}
-	return best, q
-}
-
-// isBetter reports whether q has a majority and the other has none, or else whether it reaches more voters.
-func (q quorum) isBetter(other quorum) bool {
-	if q.lost() != other.lost() {
-		return other.lost()
-	}
-	return q.reached() > other.reached()
 }
 
 // considerRemote corrects a.State if it depends on nodes in other processes. The State is Available
@@ -236,18 +213,18 @@ func (a *Availability) considerRemote(v *view.View) {
 // isUnclear reports whether the files of a recording do not say whether a node runs, or in which configuration.
 func isUnclear(n *view.Node) bool { return n.Unobserved() || n.Up && n.Unknown.Has(view.FactConfig) }
 
-// Matters reports whether an event is a usual cause of a change of the availability. A routine step, such as the delivery
-// of a message, can change it too.
-func Matters(e view.Event) bool {
-	switch e.Kind {
-	case view.Started, view.Crashed, view.Stopped, view.Ended, view.LinksChanged, view.LoopChanged, view.ConfigChanged, view.AppliedSnapshot,
-		view.RoleChanged, view.LeaderChanged, view.Watched, view.Unwatched, view.ActivityChanged,
-		view.ConfigSwitched, view.ConnectionLost, view.ConnectionBack, view.LogEnded,
-		view.TermChanged, view.Stalled, view.TransferStarted, view.TransferAborted, view.ConfigProposed, view.Dropped, view.Wiped,
-		view.RuleBroken, view.RuleObeyed, view.Recovered, view.LaneStalled, view.LaneResumed:
-		return true
-	case view.Ticked:
-		return e.EndsStall()
-	}
-	return false
+// Held reports whether the State is Deadlocked only because the heartbeats of a leader without a quorum keep the others
+// from asking for votes.
+func (a *Availability) Held() bool { return a.held }
+
+// QuorumIsLost reports whether no voter reaches a quorum at this step. Unlike the State, this is a fact. The estimate only
+// makes it false while something under way, such as a start, can bring the quorum back.
+func (a *Availability) QuorumIsLost() bool {
+	return a.State == QuorumLost && !nodefacts.AnyReachesQuorum(a.outlook.now)
+}
+
+// NeedsRemovedFollower reports whether a new leader can only be elected with the vote of a follower that is being removed.
+// That follower stops when it applies its removal, so it can vote only if it misses the commit.
+func (a *Availability) NeedsRemovedFollower() bool {
+	return a.outlook != nil && a.outlook.uninformed != 0
 }

@@ -1,9 +1,9 @@
-package why
+package estimate
 
 import (
 	"slices"
 
-	"raftviz/cluster/internal/trouble"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -28,7 +28,7 @@ type outlook struct {
 	within int
 	// ownLogs has the leaders whose logs are copies.
 	ownLogs []view.NodeID
-	// received has each node's log after receiveAll, before the leaders send more entries. It is set only if within is never.
+	// received has each node's log after receiveAll, before the leaders send more entries. It is set only if within is Forever.
 	received map[view.NodeID]*view.Log
 	// uninformed is a follower that does not learn the leader's new commit index, 0 for none.
 	uninformed view.NodeID
@@ -42,7 +42,7 @@ func outlookOf(v *view.View, within int) *outlook { return outlookWithUninformed
 
 // outlookWithUninformed is like outlookOf, but one follower does not learn the leader's new commit index.
 func outlookWithUninformed(v *view.View, within int, uninformed view.NodeID) *outlook {
-	if within == never {
+	if within == nodefacts.Forever {
 		v = afterRound(v)
 	}
 	o := &outlook{View: *v, now: v, within: within, uninformed: uninformed}
@@ -58,7 +58,7 @@ func outlookWithUninformed(v *view.View, within int, uninformed view.NodeID) *ou
 		o.resume(n)
 	}
 	o.receiveAll()
-	if within == never {
+	if within == nodefacts.Forever {
 		o.received = logsOf(o.Nodes)
 	}
 	for _, n := range v.Nodes {
@@ -97,7 +97,7 @@ func outlookWithout(v *view.View, n *view.Node) *outlook {
 	stopped.Up = false
 	without.Nodes = slices.Clone(v.Nodes)
 	without.Nodes[slices.Index(v.Nodes, n)] = &stopped
-	return outlookOf(&without, never)
+	return outlookOf(&without, nodefacts.Forever)
 }
 
 // resume ends the stall or the start of a node, and lets a follower apply its committed changes. A leader applies them
@@ -110,7 +110,7 @@ func (o *outlook) resume(n *view.Node) {
 			o.bootstrap(n)
 		}
 	}
-	if missing := trouble.MissingAdvance(n); missing != nil { // it sends nothing any more
+	if missing := nodefacts.MissingAdvance(n); missing != nil { // it sends nothing any more
 		n.Up = false
 		o.setFate(n, missing)
 	}
@@ -144,8 +144,8 @@ func (o *outlook) outrun(l *view.Node) {
 		later.Role = view.Follower
 		return
 	}
-	ticks := failedCheckIn(o.now, l)
-	if ticks != never && ticks != checkPassedByNewMembers(o.now, l, o.membersAfterAnswers(later)) {
+	ticks := nodefacts.FailedCheckIn(o.now, l)
+	if ticks != nodefacts.Forever && ticks != checkPassedByNewMembers(o.now, l, o.membersAfterAnswers(later)) {
 		o.sendNewCommit(later)
 		later.Role = view.Follower
 		o.setFate(l, say.New("%v steps down in %d ticks, before a quorum can answer it (CheckQuorum)", l.ID, ticks))
@@ -154,12 +154,12 @@ func (o *outlook) outrun(l *view.Node) {
 
 // membersAfterAnswers returns the configuration of a leader after its next change, if the answers under way commit that.
 func (o *outlook) membersAfterAnswers(l *view.Node) *view.Config {
-	change := nextChange(l, l.Log.Last())
+	change := nodefacts.NextChange(l, l.Log.Last())
 	hasIt := func(id view.NodeID) bool { return id == l.ID || o.matchOf(l, id) >= change }
 	if change == 0 || !appliesChanges(l) || !l.Config.Majority(hasIt) {
 		return l.Config
 	}
-	return changed(l.Config, l.Log.Entry(change))
+	return nodefacts.ConfigAfterEntry(l.Config, l.Log.Entry(change))
 }
 
 // applyChanges lets a node apply its committed changes of the configuration, and reports whether there were any. A node
@@ -170,20 +170,20 @@ func (o *outlook) applyChanges(n *view.Node) (applied bool) {
 	}
 	last := lastPublished(o.now, o.now.Node(n.ID), n.Log, lastAppliedInStalls(n, n.Commit))
 	if n.Broken.Has(rule.ApplyUncommittedEntries) {
-		n.Applied = max(n.Applied, lastTaken(o.now.Node(n.ID)))
+		n.Applied = max(n.Applied, nodefacts.LastTaken(o.now.Node(n.ID)))
 	}
 	if appliesUncommitted(n) {
 		last = n.Log.Last()
 	}
-	for index := nextChange(n, last); index != 0 && n.Up; index = nextChange(n, last) {
+	for index := nodefacts.NextChange(n, last); index != 0 && n.Up; index = nodefacts.NextChange(n, last) {
 		was := n.Config.Has(n.ID)
-		n.Config, n.Applied, applied = changed(n.Config, n.Log.Entry(index)), index, true
+		n.Config, n.Applied, applied = nodefacts.ConfigAfterEntry(n.Config, n.Log.Entry(index)), index, true
 		if n.Role == view.Leader {
 			o.leadWithChange(n, index)
 		}
 		isRemoved := was && !n.Config.Has(n.ID)
 		if isRemoved && !o.missesRemoval(n, last) && !o.lingers(n) && !o.isAddedAgain(n) {
-			o.stop(n, say.New("%v stops when it has applied %s", n.ID, entryOf(n, index)))
+			o.stop(n, say.New("%v stops when it has applied %s", n.ID, nodefacts.SayEntryAt(n, index)))
 		}
 	}
 	return applied
@@ -192,7 +192,7 @@ func (o *outlook) applyChanges(n *view.Node) (applied bool) {
 // lingers reports whether a removed follower still runs at the end of the outlook. A view does not say when the node was
 // removed, so lingers assumes that it runs for another Timing.Linger ticks.
 func (o *outlook) lingers(n *view.Node) bool {
-	return n.Role != view.Leader && o.within < timing(o.now).Linger
+	return n.Role != view.Leader && o.within < nodefacts.TimingOf(o.now).Linger
 }
 
 // isAddedAgain reports whether a later ConfChange in the log adds a removed node again before it stops. The log can have
@@ -202,7 +202,7 @@ func (o *outlook) isAddedAgain(n *view.Node) bool {
 		return false
 	}
 	l := o.Node(n.Lead)
-	return l != nil && o.commits(l) && configAfter(n, n.Log.Last()).Has(n.ID)
+	return l != nil && o.commits(l) && nodefacts.ConfigAfter(n, n.Log.Last()).Has(n.ID)
 }
 
 // missesRemoval reports whether a node runs on that has just applied its removal, because the same Ready has a further
@@ -213,9 +213,9 @@ func (o *outlook) missesRemoval(n *view.Node, last uint64) bool {
 	}
 	last = lastInReady(o.now, n.Log, n.Applied, last)
 	if o.Timing.NoValidation { // the node notes its removal then, unless the changes add it again
-		return configAfter(n, last).Has(n.ID)
+		return nodefacts.ConfigAfter(n, last).Has(n.ID)
 	}
-	return nextChange(n, last) != 0
+	return nodefacts.NextChange(n, last) != 0
 }
 
 // leadWithChange notes what becomes of a leader that has applied the change at an index.
@@ -223,7 +223,7 @@ func (o *outlook) leadWithChange(l *view.Node, index uint64) {
 	switch {
 	case o.Timing.StepDown && !l.Config.IsVoter(l.ID):
 		l.Role, l.Lead = view.Follower, 0
-		o.setFate(l, say.New("%v steps down when it has applied %s (StepDownOnRemoval)", l.ID, entryOf(l, index)))
+		o.setFate(l, say.New("%v steps down when it has applied %s (StepDownOnRemoval)", l.ID, nodefacts.SayEntryAt(l, index)))
 	case !o.commits(l) && o.fates[l.ID] == nil:
 		o.setFate(l, o.lossOfQuorum(l, index))
 	}
@@ -231,17 +231,17 @@ func (o *outlook) leadWithChange(l *view.Node, index uint64) {
 
 // lossOfQuorum says why a leader cannot commit after it has applied the change at an index.
 func (o *outlook) lossOfQuorum(l *view.Node, index uint64) *say.Text {
-	if nextChange(l, l.Log.Last()) != 0 { // one answer can commit both
-		return say.New("%v has not applied %s, and its log has a further change", l.ID, entryOf(l, index))
+	if nodefacts.NextChange(l, l.Log.Last()) != 0 { // one answer can commit both
+		return say.New("%v has not applied %s, and its log has a further change", l.ID, nodefacts.SayEntryAt(l, index))
 	}
 	answersLater := func(id view.NodeID) bool {
 		kind := o.Promise(l.ID, id).Kind
 		return o.acknowledges(l, id) || kind == view.NodeStalled || kind == view.AppendStalled
 	}
 	if l.Config.Majority(answersLater) {
-		return say.New("%v needs a stalled voter when it has applied %s", l.ID, entryOf(l, index))
+		return say.New("%v needs a stalled voter when it has applied %s", l.ID, nodefacts.SayEntryAt(l, index))
 	}
-	return say.New("%v reaches no quorum when it has applied %s", l.ID, entryOf(l, index))
+	return say.New("%v reaches no quorum when it has applied %s", l.ID, nodefacts.SayEntryAt(l, index))
 }
 
 func (o *outlook) stop(n *view.Node, why *say.Text) {

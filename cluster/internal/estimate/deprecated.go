@@ -1,16 +1,17 @@
-package why
+package estimate
 
 import (
 	"slices"
 
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/view"
 )
+
+// This file has the estimates that only deprecated methods of package why need.
 
 // NeedsLastCommit reports whether the State is Leaderless only if the others learn that the removal of the leader is
 // committed. Until then they need its vote. The leader stops when it has applied the removal, so flow control or a slow link
 // can prevent that.
-//
-// Deprecated: This is an estimate. The command "can" asks the real nodes.
 func (a *Availability) NeedsLastCommit() bool {
 	if a.State != Leaderless || a.Cause == nil {
 		return false
@@ -22,7 +23,7 @@ func (a *Availability) NeedsLastCommit() bool {
 	}
 	uninformed := outlookWithout(v, leader)
 	keepsQuorum := func(id view.NodeID) bool { // an overlapping change can remove a further voter
-		return o.Node(id).Up && !candidateQuorum(&o.View, uninformed.Node(id)).lost()
+		return o.Node(id).Up && !nodefacts.CandidateQuorum(&o.View, uninformed.Node(id)).Lost()
 	}
 	return !slices.ContainsFunc(uninformed.winners(), keepsQuorum)
 }
@@ -33,8 +34,6 @@ func (a *Availability) NeedsLastCommit() bool {
 //
 // Both results are 0 if some node can win without such a voter. They are also 0 with PreVote, because a failed pre-vote
 // raises no term.
-//
-// Deprecated: This is an estimate. The command "can" asks the real nodes.
 func (a *Availability) Rivals() (candidate, voter view.NodeID) {
 	o := a.outlook
 	if a.State != Leaderless || o.Timing == nil || o.Timing.PreVote {
@@ -47,7 +46,7 @@ func (a *Availability) Rivals() (candidate, voter view.NodeID) {
 		if o.canWin(n, func(other view.NodeID) bool { return !isRival(other) }) {
 			return 0, 0
 		}
-		voters := members(n.Config)
+		voters := nodefacts.AllVoters(n.Config)
 		grants := func(other view.NodeID) bool { return isRival(other) && o.canGrant(other, n) }
 		candidate, voter = id, voters[slices.IndexFunc(voters, grants)]
 	}

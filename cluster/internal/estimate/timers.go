@@ -1,30 +1,19 @@
-package why
+package estimate
 
 import (
-	"math"
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/view"
 )
 
 // All times in this file are ticks from now.
 
-// never is later than any other time.
-const never = math.MaxInt32
-
-// timing returns the settings of raft. They are zero in a recording.
-func timing(v *view.View) view.Timing {
-	if v.Timing == nil {
-		return view.Timing{}
-	}
-	return *v.Timing
-}
-
 // afterRound returns a view whose timers have the ticks that the nodes still get in an unfinished round.
 func afterRound(v *view.View) *view.View {
-	ticked := timing(v).Ticked
+	ticked := nodefacts.TimingOf(v).Ticked
 	if ticked == 0 {
 		return v
 	}
@@ -48,7 +37,7 @@ func afterTick(v *view.View, n view.Node) *view.Node {
 	}
 	n.ElectionElapsed++
 	if n.Role == view.Leader {
-		n.HeartbeatElapsed = (n.HeartbeatElapsed + 1) % int32(timing(v).Heartbeat)
+		n.HeartbeatElapsed = (n.HeartbeatElapsed + 1) % int32(nodefacts.TimingOf(v).Heartbeat)
 		if n.HeartbeatElapsed == 0 && n.Ready == nil {
 			n.ReadyWaiting, n.Waiting = true, withHeartbeats(&n)
 		}
@@ -63,7 +52,7 @@ func withHeartbeats(l *view.Node) *view.Waiting {
 	}
 	w := *l.Waiting
 	w.Messages = slices.Clone(w.Messages)
-	for _, id := range members(l.Config) {
+	for _, id := range nodefacts.AllVoters(l.Config) {
 		if id != l.ID {
 			w.Messages = w.Messages.Add(raftpb.MsgHeartbeat, id)
 		}
@@ -79,50 +68,33 @@ func hasRandomDelay(v *view.View, from, to view.NodeID) bool {
 
 // hasUnequalDelays reports whether a message can overtake another one.
 func hasUnequalDelays(v *view.View) bool {
-	differs := func(r view.LinkRule) bool { return r.MinDelay != r.MaxDelay || r.MaxDelay != timing(v).Delay }
-	return v.Links != nil && slices.ContainsFunc(v.Links.Rules, differs)
-}
-
-// dueIn returns when a message in flight arrives.
-func dueIn(v *view.View, f view.InFlight) int {
-	if f.Due == view.OnWire {
-		return 0
+	differs := func(r view.LinkRule) bool {
+		return r.MinDelay != r.MaxDelay || r.MaxDelay != nodefacts.TimingOf(v).Delay
 	}
-	return max(int(f.Due)-v.Tick, 0)
-}
-
-// timeoutIn returns when a node's election timeout ends, if no message resets the timer. The timer of a node that could
-// not campaign can be beyond its timeout.
-func timeoutIn(n *view.Node) int {
-	return int(n.StalledTicks + max(n.ElectionTimeout-n.ElectionElapsed, 1))
-}
-
-// heartbeatIn returns when a leader sends its next heartbeats.
-func heartbeatIn(v *view.View, l *view.Node) int {
-	return int(l.StalledTicks) + max(timing(v).Heartbeat-int(l.HeartbeatElapsed), 1)
+	return v.Links != nil && slices.ContainsFunc(v.Links.Rules, differs)
 }
 
 // isReplacedInStall reports whether a leader is stalled for so long that a pre-vote succeeds, if one can. A failed pre-vote
 // changes nothing, so there must be time for several tries.
 func isReplacedInStall(v *view.View, l *view.Node) bool {
 	const tries = 3
-	return timing(v).PreVote && int(l.StalledTicks) > tries*(longestTimeout(v)+1)
+	return nodefacts.TimingOf(v).PreVote && int(l.StalledTicks) > tries*(longestTimeout(v)+1)
 }
 
 // earlyTimeout returns when the election timeout of a node ends, if that is before a leader's message arrives because
-// of a stall or a slow link. It returns never otherwise.
+// of a stall or a slow link. It returns Forever otherwise.
 func earlyTimeout(v *view.View, n *view.Node) int {
 	if !n.Up || n.Role == view.Leader {
-		return never
+		return nodefacts.Forever
 	}
 	timeout, isOverdue := timeoutAfterMessages(v, n)
-	if l := heardLeader(v, n); l != nil {
+	if l := nodefacts.HeardLeader(v, n); l != nil {
 		delay, _ := v.Delays(l.ID, n.ID)
-		isDelayed := l.StalledTicks > 0 || delay > timing(v).Delay
-		isOverdue = isDelayed && timeout <= nextSendIn(v, l, n.ID)+delay
+		isDelayed := l.StalledTicks > 0 || delay > nodefacts.TimingOf(v).Delay
+		isOverdue = isDelayed && timeout <= nodefacts.NextSendIn(v, l, n.ID)+delay
 	}
 	if !isOverdue {
-		return never
+		return nodefacts.Forever
 	}
 	return timeout
 }
@@ -131,9 +103,9 @@ func earlyTimeout(v *view.View, n *view.Node) int {
 // is set if one of them arrives too late.
 func timeoutAfterMessages(v *view.View, n *view.Node) (timeout int, missed bool) {
 	if n.Starting() { // it has no timer yet
-		return timing(v).Election, false
+		return nodefacts.TimingOf(v).Election, false
 	}
-	timeout = timeoutIn(n)
+	timeout = nodefacts.TimeoutIn(n)
 	for _, arrival := range timerResets(v, n) {
 		if arrival >= timeout {
 			return timeout, true
@@ -146,8 +118,8 @@ func timeoutAfterMessages(v *view.View, n *view.Node) (timeout int, missed bool)
 // timerResets returns the times at which messages in flight reset a node's election timer, in ascending order.
 func timerResets(v *view.View, n *view.Node) (times []int) {
 	for _, f := range v.Messages {
-		if f.To == n.ID && f.Term >= n.Term && isFromLeader(f.Message) {
-			times = append(times, max(dueIn(v, f), int(n.StalledTicks)))
+		if f.To == n.ID && f.Term >= n.Term && nodefacts.IsFromLeader(f.Message) {
+			times = append(times, max(nodefacts.DueIn(v, f), int(n.StalledTicks)))
 		}
 	}
 	slices.Sort(times)
@@ -157,12 +129,12 @@ func timerResets(v *view.View, n *view.Node) (times []int) {
 // leaseEndsIn returns when the leader's lease ends on a follower. Until then, the follower ignores requests for votes. Only
 // the messages in flight renew the lease.
 func leaseEndsIn(v *view.View, n *view.Node) int {
-	if !timing(v).CheckQuorum {
+	if !nodefacts.TimingOf(v).CheckQuorum {
 		return 0
 	}
-	end := int(n.StalledTicks) + leaseLeft(timing(v), n)
+	end := int(n.StalledTicks) + nodefacts.LeaseLeft(nodefacts.TimingOf(v), n)
 	for _, reset := range timerResets(v, n) {
-		end = max(end, reset+timing(v).Election)
+		end = max(end, reset+nodefacts.TimingOf(v).Election)
 	}
 	return end
 }
@@ -177,23 +149,7 @@ func timeoutAsFollower(v *view.View, n *view.Node) int {
 }
 
 // longestTimeout returns the longest election timeout that raft draws.
-func longestTimeout(v *view.View) int { return 2*timing(v).Election - 1 }
-
-// hearsHeartbeats reports whether a node gets the heartbeats of leader l and accepts them.
-func hearsHeartbeats(v *view.View, l, n *view.Node) bool {
-	o := v.Obstacle(l.ID, n.ID)
-	return l.ID != n.ID && l.Config.Has(n.ID) && !o.Lasting() && o.Kind != view.TermTooLow
-}
-
-// heardLeader returns a leader whose heartbeats a node gets and accepts, nil for none.
-func heardLeader(v *view.View, n *view.Node) *view.Node {
-	for _, l := range v.Nodes {
-		if l.Up && l.Role == view.Leader && hearsHeartbeats(v, l, n) {
-			return l
-		}
-	}
-	return nil
-}
+func longestTimeout(v *view.View) int { return 2*nodefacts.TimingOf(v).Election - 1 }
 
 // heardInTime reports whether the next message that leader l sends reaches a node before it starts an election.
 func heardInTime(v *view.View, l, n *view.Node) bool {
@@ -201,10 +157,10 @@ func heardInTime(v *view.View, l, n *view.Node) bool {
 		return true
 	}
 	delay, _ := v.Delays(l.ID, n.ID)
-	next := nextSendIn(v, l, n.ID) + delay
+	next := nodefacts.NextSendIn(v, l, n.ID) + delay
 	timeout, _ := timeoutAfterMessages(v, n)
-	if timing(v).PreVote { // the message can also end the pre-vote
-		return next <= timeout+2*timing(v).Delay
+	if nodefacts.TimingOf(v).PreVote { // the message can also end the pre-vote
+		return next <= timeout+2*nodefacts.TimingOf(v).Delay
 	}
 	return next < timeout
 }
@@ -214,15 +170,5 @@ func staysNonVoter(v *view.View, n *view.Node) bool {
 	if !n.Up || n.Config == nil || n.Config.IsVoter(n.ID) {
 		return false
 	}
-	return nextChange(n, n.Commit) == 0 && !hasReadyAhead(n) && threadsRest(n) && len(timerResets(v, n)) == 0
-}
-
-// isFromLeader reports whether only a leader sends such a message. It resets the election timer of a node that accepts it.
-func isFromLeader(m *view.Message) bool {
-	return m.Type == raftpb.MsgApp || m.Type == raftpb.MsgHeartbeat || m.Type == raftpb.MsgSnap
-}
-
-// isAnswerToLeader reports whether a message answers one for which isFromLeader holds.
-func isAnswerToLeader(m *view.Message) bool {
-	return m.Type == raftpb.MsgAppResp || m.Type == raftpb.MsgHeartbeatResp
+	return nodefacts.NextChange(n, n.Commit) == 0 && !nodefacts.HasReadyAhead(n) && threadsRest(n) && len(timerResets(v, n)) == 0
 }

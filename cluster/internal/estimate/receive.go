@@ -1,10 +1,11 @@
-package why
+package estimate
 
 import (
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -16,7 +17,7 @@ import (
 func (o *outlook) receiveAll() {
 	candidates, firstTimeout := o.earlyCandidates()
 	early := min(o.within, firstTimeout-1)
-	o.queue = arrivals(o.now, 0, early, o.expectedMessages)
+	o.queue = nodefacts.Arrivals(o.now, 0, early, o.expectedMessages)
 	o.deliver()
 	if len(candidates) == 0 {
 		return
@@ -24,7 +25,7 @@ func (o *outlook) receiveAll() {
 	for _, n := range candidates {
 		o.campaign(n, "")
 	}
-	o.queue = append(o.queue, arrivals(o.now, early+1, never, o.expectedMessages)...)
+	o.queue = append(o.queue, nodefacts.Arrivals(o.now, early+1, nodefacts.Forever, o.expectedMessages)...)
 	o.deliver()
 }
 
@@ -40,12 +41,12 @@ func (o *outlook) deliver() {
 // earlyCandidates returns the voters whose election timeouts end before the next message of a stalled or distant leader
 // arrives, and when the first one ends. A pre-vote changes no term, so there are none with PreVote.
 func (o *outlook) earlyCandidates() (candidates []*view.Node, first int) {
-	first = never
-	if o.within != never || o.Timing.PreVote {
+	first = nodefacts.Forever
+	if o.within != nodefacts.Forever || o.Timing.PreVote {
 		return nil, first
 	}
 	for _, n := range o.now.Nodes {
-		if timeout := earlyTimeout(o.now, n); timeout != never && o.timesOut(n.ID) {
+		if timeout := earlyTimeout(o.now, n); timeout != nodefacts.Forever && o.timesOut(n.ID) {
 			candidates, first = append(candidates, o.Node(n.ID)), min(first, timeout)
 		}
 	}
@@ -66,7 +67,7 @@ func (o *outlook) receive(m *view.Message) {
 	case m.Term < n.Term:
 		o.answerOldTerm(m, n)
 		return
-	case isAnswerToLeader(m) && !membersAfterCommitted(n).Has(m.From): // ErrStepPeerNotFound
+	case nodefacts.IsAnswerToLeader(m) && !membersAfterCommitted(n).Has(m.From): // ErrStepPeerNotFound
 		return
 	}
 	if m.Term > n.Term && raisesTerm(o.now, m, n) {
@@ -75,12 +76,12 @@ func (o *outlook) receive(m *view.Message) {
 	}
 	switch {
 	case m.Type == raftpb.MsgTimeoutNow && n.Role == view.Follower && o.mayCampaign(n):
-		o.campaign(n, campaignTransfer)
-	case isFromLeader(m) && n.Role != view.Leader:
+		o.campaign(n, nodefacts.CampaignTransfer)
+	case nodefacts.IsFromLeader(m) && n.Role != view.Leader:
 		n.Role, n.Lead, n.ElectionElapsed = view.Follower, m.From, 0
 		o.replicate(m, n)
 		o.applyChanges(n)
-	case isAnswerToLeader(m):
+	case nodefacts.IsAnswerToLeader(m):
 		o.noteAnswer(m)
 	case m.Type == raftpb.MsgPreVote:
 		o.answerPreVote(m, n)
@@ -91,7 +92,7 @@ func (o *outlook) receive(m *view.Message) {
 
 // answerPreVote lets a node grant a pre-vote, if raft does.
 func (o *outlook) answerPreVote(m *view.Message, n *view.Node) {
-	if wouldGrant(n, m, *o.Timing) && !o.Obstacle(n.ID, m.From).Lasting() && promisesIn(n) == 0 {
+	if nodefacts.WouldGrant(n, m, *o.Timing) && !o.Obstacle(n.ID, m.From).Lasting() && nodefacts.CanPromiseIn(n) == 0 {
 		o.queue = append(o.queue, &view.Message{Type: raftpb.MsgPreVoteResp, From: n.ID, To: m.From, Term: m.Term})
 	}
 }
@@ -100,13 +101,13 @@ func (o *outlook) answerPreVote(m *view.Message, n *view.Node) {
 // leader has a quorum, because that leader can commit its next entry before the pre-vote ends.
 func (o *outlook) countPreVote(m *view.Message, n *view.Node) {
 	l := o.now.Node(o.now.Leader())
-	leaderHasQuorum := l != nil && !candidateQuorum(o.now, l).lost()
+	leaderHasQuorum := l != nil && !nodefacts.CandidateQuorum(o.now, l).Lost()
 	if n.Role != view.PreCandidate || m.Term != n.Term+1 || leaderHasQuorum {
 		return
 	}
 	o.preVotes = append(o.preVotes, view.Link{From: m.From, To: n.ID})
 	hasGranted := func(id view.NodeID) bool {
-		return id == n.ID && countsItself(n) || slices.Contains(o.preVotes, view.Link{From: id, To: n.ID})
+		return id == n.ID && nodefacts.CountsItself(n) || slices.Contains(o.preVotes, view.Link{From: id, To: n.ID})
 	}
 	if n.Config.Majority(hasGranted) {
 		o.campaign(n, "")
@@ -116,22 +117,22 @@ func (o *outlook) countPreVote(m *view.Message, n *view.Node) {
 // answerOldTerm lets a node answer a leader's message of an old term with its own term. Without PreVote and CheckQuorum,
 // raft ignores such a message in silence.
 func (o *outlook) answerOldTerm(m *view.Message, n *view.Node) {
-	answers := isFromLeader(m) && (o.Timing.PreVote || o.Timing.CheckQuorum)
-	if answers && !o.Obstacle(n.ID, m.From).Lasting() && threadStall(n, view.AppendLane) == 0 {
+	answers := nodefacts.IsFromLeader(m) && (o.Timing.PreVote || o.Timing.CheckQuorum)
+	if answers && !o.Obstacle(n.ID, m.From).Lasting() && nodefacts.ThreadStall(n, view.AppendLane) == 0 {
 		o.queue = append(o.queue, &view.Message{Type: raftpb.MsgAppResp, From: n.ID, To: m.From, Term: n.Term})
 	}
 }
 
 // acknowledge lets a follower answer a MsgApp: it has the entries up to an index.
 func (o *outlook) acknowledge(m *view.Message, n *view.Node, index uint64) {
-	if o.Obstacle(n.ID, n.Lead).Lasting() || promisesIn(n) > 0 {
+	if o.Obstacle(n.ID, n.Lead).Lasting() || nodefacts.CanPromiseIn(n) > 0 {
 		return
 	}
 	l := o.now.Node(m.From)
-	stallIsTooLong := o.now.Node(n.ID).StalledTicks > 0 && unansweredCheckIn(o.now, l) != never
+	stallIsTooLong := o.now.Node(n.ID).StalledTicks > 0 && nodefacts.UnansweredCheckIn(o.now, l) != nodefacts.Forever
 	back, _ := o.now.Delays(n.ID, l.ID)
 	arrival := arrivalIn(o.now, m) + back
-	linkIsTooSlow := arrival > 2*o.Timing.Delay && arrival >= failedCheckIn(o.now, l)
+	linkIsTooSlow := arrival > 2*o.Timing.Delay && arrival >= nodefacts.FailedCheckIn(o.now, l)
 	if !stallIsTooLong && !linkIsTooSlow {
 		o.queue = append(o.queue, acknowledgement(n, index))
 	}
@@ -157,7 +158,7 @@ func (o *outlook) noteAnswer(m *view.Message) {
 	o.answers[link] = max(o.answers[link], acknowledged)
 	hasIt := func(id view.NodeID) bool {
 		// raft 3.7 counts the leader after its save, which comes before the answer unless its append thread is stalled.
-		savesFirst := id == l.ID && o.acknowledges(l, id) && threadStall(o.now.Node(id), view.AppendLane) == 0
+		savesFirst := id == l.ID && o.acknowledges(l, id) && nodefacts.ThreadStall(o.now.Node(id), view.AppendLane) == 0
 		return savesFirst || o.matchOf(l, id) >= acknowledged
 	}
 	if acknowledged > l.Commit && l.Log.Term(acknowledged) == l.Term && counting.Majority(hasIt) {
@@ -214,7 +215,7 @@ func raisesTerm(v *view.View, m *view.Message, n *view.Node) bool {
 	case raftpb.MsgPreVoteResp:
 		return m.Reject
 	case raftpb.MsgVote:
-		return leaseLeft(timing(v), n) <= 0 || m.Context == campaignTransfer
+		return nodefacts.LeaseLeft(nodefacts.TimingOf(v), n) <= 0 || m.Context == nodefacts.CampaignTransfer
 	}
 	return true
 }
@@ -233,7 +234,7 @@ func (o *outlook) depose(n *view.Node, term uint64, by view.NodeID) {
 func (o *outlook) campaign(n *view.Node, context string) {
 	term := n.Term + 1
 	o.depose(n, term, n.ID)
-	for _, id := range members(n.Config) {
+	for _, id := range nodefacts.AllVoters(n.Config) {
 		if !o.Obstacle(n.ID, id).Lasting() {
 			o.queue = append(o.queue, &view.Message{Type: raftpb.MsgVote, From: n.ID, To: id, Term: term, Context: context})
 		}

@@ -1,0 +1,36 @@
+package nodefacts
+
+import (
+	"slices"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// This file has the facts about Advance, which a Ready loop can lack.
+
+func Advances(n *view.Node) bool { return !n.Loop.Own || n.Loop.Has(view.Advance) }
+
+// LastAdvanced returns raft's applied index after the node's current Ready. If the loop has no Advance, raft 3.5 returns
+// the committed entries after this index in each Ready. The current Ready can still have the stages of an earlier loop.
+func LastAdvanced(n *view.Node) uint64 {
+	if rd := n.Ready; rd != nil && len(rd.CommittedEntries) > 0 && slices.Contains(rd.Plan, view.Advance) {
+		return rd.CommittedEntries[len(rd.CommittedEntries)-1].Index
+	}
+	return n.RaftApplied()
+}
+
+// OwesAdvance reports whether raft 3.7 waits for the Advance of an earlier Ready. It panics at the next one.
+func OwesAdvance(n *view.Node) bool { return n.Waiting != nil && n.Waiting.Unadvanced > 0 }
+
+// CountsItself reports whether raft counts a node's own vote and its own entries. raft 3.7 does that only in Advance.
+func CountsItself(n *view.Node) bool { return n.Raft == view.Raft35 || Advances(n) }
+
+// MissingAdvance says that the loop of a user's program has ended a Ready without Advance. It returns nil otherwise.
+func MissingAdvance(n *view.Node) *say.Text {
+	withholdsReady := n.Waiting != nil && !n.ReadyWaiting
+	if !n.Unknown.Stepped() || !withholdsReady {
+		return nil
+	}
+	return say.New("%v has not called Advance for its last Ready, so raft gives it no new one", n.ID)
+}
