@@ -10,6 +10,10 @@ import (
 	"raftviz/cluster/view"
 )
 
+// lastingTimeouts is the time for which an advice must keep its goal, in election timeouts. A node that hears no leader starts
+// an election within two.
+const lastingTimeouts = 3
+
 // withTrial adds to an answer of "why" how the wait ends on replays of the shown step. A trial that fails is no error of the
 // command.
 func (s *Session) withTrial(c command.Command, answer say.Sayer) say.Sayer {
@@ -25,7 +29,8 @@ func (s *Session) withTrial(c command.Command, answer say.Sayer) say.Sayer {
 	r := s.newReplayer()
 	result, err := trial.Trial{
 		Goal: goal, History: b.lab.Kept(), At: b.at(), Ticks: forecastTicks(s.View(), b.lab.Settings()),
-		Replay: r.start, Do: doOn, Check: r.check,
+		Lasting: min(lastingTimeouts*b.lab.Settings().Election, maxForecastTicks),
+		Replay:  r.start, Do: doOn, Check: r.check,
 	}.Run()
 	var text say.Lines
 	text.Append(answer)

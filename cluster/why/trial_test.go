@@ -41,7 +41,15 @@ func TestWhyTriesBeforeItAdvises(t *testing.T) {
 			"overrides a lease; n3 would have ignored", ""},
 		"a transfer without a lease": {"cluster" + elected + "transfer 2;settle;why election", "n2 won", "lease"},
 		"given entries":              {"cluster;given logs=1,2 | 1,2 | 1,2;until leader != 0;why election", "it knew no leader", "had led before"},
-		"a long run":                 {"cluster" + elected + "run 1300;put x 1;why 1 5", "the Ready that waits on n1 has a MsgApp", "replay|try:"},
+		"a repair that commits a removal, and so loses the quorum": {"cluster" + elected + "crash 3;cut 2->1;remove 2;settle;why leader",
+			"try: mend 2->1, restart 3, run", ""},
+		"a removed node that deposes each leader": {"cluster" + elected + "isolate 3;remove 3;settle;heal;run 40;why leader",
+			"but it does not last in a replay with other commands, a leader has a quorum and commits its whole log; try: stop 3, run", ""},
+		"a leader whose next write fails": {"cluster" + elected + "put x 1;ready 1;fail-disk 2 at save-snapshot;fail-disk 1 at save-wal;why leader",
+			"but ", "try:"},
+		"a follower whose answers are lost": {"cluster" + elected + "cut 2->1;put x 1;settle;why 2",
+			"n2 neither leads nor follows a leader that gets its answers", ""},
+		"a long run": {"cluster" + elected + "run 1300;put x 1;why 1 5", "the Ready that waits on n1 has a MsgApp", "replay|try:"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := session.New("")

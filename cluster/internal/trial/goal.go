@@ -20,6 +20,9 @@ type Goal struct {
 	index uint64
 	// requests are commands that can help with this goal only.
 	requests []string
+	// isEvent is set if the goal holds only in the step that reaches it. needsPut is set for the goal of a leader: a put
+	// must be committed after it.
+	isEvent, needsPut bool
 }
 
 // unless returns the goal if it does not hold in a step, else nil.
@@ -47,7 +50,9 @@ func OfNode(h *history.Kept, at int, id view.NodeID) *Goal {
 	case n != nil && hasLostEntries(&now.View, n):
 		return replacement(&now.View, id)
 	case n != nil && n == l:
-		first = cmp.Or(commit(now, n, n.Commit+1), quorum(id).unless(now))
+		if first = cmp.Or(commit(now, n, n.Commit+1), quorum(id).unless(now)); first != nil {
+			first.needsPut = true
+		}
 	default:
 		first = following(id, joining(now, faults, id)).unless(now)
 	}
@@ -129,7 +134,8 @@ func hasQuorum(v *view.View, l *view.Node) bool {
 
 func following(id view.NodeID, requests []string) Goal {
 	return Goal{
-		reached: say.New("%v leads or follows a leader", id), missed: say.New("%v neither leads nor follows a leader", id),
+		reached: say.New("%v leads, or follows a leader that gets its answers", id),
+		missed:  say.New("%v neither leads nor follows a leader that gets its answers", id),
 		holds: func(s *view.Step) bool {
 			l := s.View.Node(s.Leader())
 			return l != nil && follows(&s.View, id, l)
@@ -171,6 +177,7 @@ func leadership() Goal {
 			l := s.View.Node(s.Leader())
 			return l != nil && l.Commit == l.Log.Last() && hasQuorum(&s.View, l)
 		},
+		needsPut: true,
 	}
 }
 
@@ -184,7 +191,8 @@ func firstRead(now *view.Step, id view.NodeID) *Goal {
 	answers := func(e view.Event) bool { return e.Kind == view.Acknowledged && e.Subject.(*view.Request).ID == read.ID }
 	return &Goal{
 		reached: say.New("%v answers the read of step %d", id, read.Step), missed: say.New("%v does not answer the read of step %d", id, read.Step),
-		holds: func(s *view.Step) bool { return slices.ContainsFunc(s.Events, answers) },
+		holds:   func(s *view.Step) bool { return slices.ContainsFunc(s.Events, answers) },
+		isEvent: true,
 	}
 }
 

@@ -21,9 +21,12 @@ func repairs(h *history.Kept, at int) []string {
 	v, faults := &h.Step(at).View, trouble.At(h, at)
 	all := linkRepairs(v)
 	for _, n := range v.Nodes {
-		if shouldRestart(v, faults, n) && !lacksFiles(h, v, n) {
+		switch {
+		case shouldRestart(v, faults, n) && !lacksFiles(h, v, n):
 			all = append(all, "restart "+v.Word(n.ID))
-		} else if n.Up && n.Loop.Own {
+		case n.Up && faults.IsUnwanted(n):
+			all = append(all, "stop "+v.Word(n.ID))
+		case n.Up && n.Loop.Own:
 			all = append(all, "loop "+v.Word(n.ID)+" default")
 		}
 	}

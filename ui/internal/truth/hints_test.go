@@ -17,10 +17,14 @@ const (
 	inTickFormat     = "in a replay, %s in this tick"
 	afterTicksFormat = "in a replay, %s after %d ticks"
 	repairFormat     = "in a replay with other commands, %s; try: %s"
+
+	answersReadFormat = "%v answers the read of step %d"
+	quorumFormat      = "a quorum follows %v"
+	leadershipFormat  = "a leader has a quorum and commits its whole log"
 )
 
-// hintHelps tries the commands after the "try:" of a statement, if it has one. They must reach the goal of the answer, or
-// only look. The judge calls it beside each check.
+// hintHelps tries the commands after the "try:" of a statement, if it has one. They must reach the goal of the answer for
+// good, or only look. The judge calls it beside each check.
 func (s *statement) hintHelps() bool {
 	const mark = "try: "
 	if !strings.Contains(s.format, mark) {
@@ -32,9 +36,61 @@ func (s *statement) hintHelps() bool {
 		return b.view().Step == s.at // the check of the sentence reads their answer
 	}
 	if s.format == repairFormat {
-		return s.part(0).reachedOn(b) != nil
+		return s.part(0).lastsAfter(commands)
 	}
-	return s.course().part(0).reachedOn(b) != nil
+	return s.course().part(0).lastsAfter(commands)
+}
+
+// lastingTicks returns the time for which an advice must keep its goal.
+func (m *moment) lastingTicks() int { return min(3*m.v.Timing.Election, 1000) }
+
+// lastsAfter reports whether the goal that s names holds when some commands end, and after each of the ticks that follow. If
+// the question is about a leader's quorum, a put must then be committed.
+func (s *statement) lastsAfter(commands string) bool {
+	b := s.branch()
+	if !every(strings.Split(commands, ", "), func(command string) bool { return b.do("%s", command) }) || s.reachedOn(b) == nil {
+		return false
+	}
+	if s.format == answersReadFormat {
+		return true
+	}
+	holds := func() bool { return s.goal().holds(s, b.lab.Step(b.lab.Len()-1)) }
+	for range s.lastingTicks() {
+		if !holds() || !b.do("run 1") {
+			return false
+		}
+	}
+	needsPut := s.format == quorumFormat || s.format == leadershipFormat
+	return holds() && (!needsPut || b.commitsPut(s.lastingTicks()))
+}
+
+// commitsPut reports whether the leader of a branch takes a put, and commits it within some ticks.
+func (b *branch) commitsPut(ticks int) bool {
+	l := b.view().Node(b.view().Leader())
+	if l == nil || !b.do("put x 1 via %d", l.ID) {
+		return false
+	}
+	b.do("run %d", ticks)
+	return b.view().CommittedTerm(l.Log.Last()+1) == l.Term
+}
+
+// lapses checks that the untouched replay has a step without the goal after its first step with it.
+func lapses(s *statement) bool {
+	g, b := s.course().part(0), s.untouched(s.course().courseTicks()+s.lastingTicks()+1)
+	for at := g.reachedOn(b).Step + 1; at < b.lab.Len(); at++ {
+		if !g.goal().holds(g, b.lab.Step(at)) {
+			return true
+		}
+	}
+	return false
+}
+
+// losesPut checks that no put is committed when the goal of the untouched replay has lasted.
+func losesPut(s *statement) bool {
+	b := s.branch()
+	b.do("settle")
+	b.do("run %d", s.course().courseTicks()+s.int(0))
+	return !b.commitsPut(s.lastingTicks())
 }
 
 // branchAfter returns a branch on which a list of commands has run, nil if one was refused.
@@ -75,22 +131,22 @@ var goals = []goal{
 		func(s *statement, step *view.Step) bool {
 			return isUp(step.View.Node(s.id)) && step.View.Node(s.id).Applied >= s.number(1)
 		}},
-	{"%v leads or follows a leader", "%v neither leads nor follows a leader", isAboutSubject,
+	{"%v leads, or follows a leader that gets its answers", "%v neither leads nor follows a leader that gets its answers", isAboutSubject,
 		func(s *statement, step *view.Step) bool { return followsLeader(&step.View, s.id) }},
 	{"a new member replaces %v", "no new member replaces %v", isAboutSubject,
 		func(s *statement, step *view.Step) bool {
 			isNew := func(n *view.Node) bool { return s.v.Node(n.ID) == nil && followsLeader(&step.View, n.ID) }
 			return slices.ContainsFunc(step.Nodes, isNew) && progressOf(step.View.Node(step.Leader()), s.id) == nil
 		}},
-	{"a quorum follows %v", "no quorum follows %v", isAboutSubject,
+	{quorumFormat, "no quorum follows %v", isAboutSubject,
 		func(s *statement, step *view.Step) bool { return step.Leader() == s.id && leaderIsFollowed(&step.View) }},
-	{"a leader has a quorum and commits its whole log", "no leader has a quorum and commits its whole log",
+	{leadershipFormat, "no leader has a quorum and commits its whole log",
 		func(s *statement) bool { return s.asked == "why leader" },
 		func(_ *statement, step *view.Step) bool {
 			l := step.View.Node(step.Leader())
 			return leaderIsFollowed(&step.View) && l.Commit == l.Log.Last()
 		}},
-	{"%v answers the read of step %d", "%v does not answer the read of step %d", isAboutSubject,
+	{answersReadFormat, "%v does not answer the read of step %d", isAboutSubject,
 		func(s *statement, step *view.Step) bool {
 			return hasEvent(step, func(e *view.Event) bool {
 				r, _ := e.Subject.(*view.Request)
@@ -123,9 +179,14 @@ func leaderIsFollowed(v *view.View) bool {
 	return l != nil && hasQuorumOf(l.Config, func(id view.NodeID) bool { return followsLeader(v, id) })
 }
 
+// goal returns the goal that s names.
+func (s *statement) goal() goal {
+	return goals[slices.IndexFunc(goals, func(g goal) bool { return s.format == g.reached || s.format == g.missed })]
+}
+
 // reachedOn returns the first step of a branch in which the goal that s names holds, nil for none.
 func (s *statement) reachedOn(b *branch) *view.Step {
-	g := goals[slices.IndexFunc(goals, func(g goal) bool { return s.format == g.reached || s.format == g.missed })]
+	g := s.goal()
 	for at := b.from + 1; at < b.lab.Len(); at++ {
 		if g.holds(s, b.lab.Step(at)) {
 			return b.lab.Step(at)
@@ -188,6 +249,19 @@ func trialChecks() checks {
 			return len(first.Violations) > len(s.v.Violations) || hasEvent(first, func(e *view.Event) bool { return e.Kind == view.Violated })
 		}),
 		repairFormat: prediction((*statement).hintHelps), "try: %s": prediction((*statement).hintHelps),
+		"but it lasts only after %d ticks": prediction(func(s *statement) bool {
+			return lapses(s) && s.course().part(0).lastsAfter(fmt.Sprint("settle, run ", s.int(0)))
+		}),
+		"but it does not last":                      prediction(lapses),
+		"but %d ticks later, a put does not commit": prediction(losesPut),
+		"but then a safety property is violated": prediction(func(s *statement) bool {
+			b := s.branch()
+			isSafe := b.do("settle") && b.do("run %d", s.course().courseTicks()+s.lastingTicks())
+			if isSafe {
+				b.commitsPut(s.lastingTicks())
+			}
+			return b.happened(func(e *view.Event) bool { return e.Kind == view.Violated }) != nil
+		}),
 		"#%d %v->%v %v":              prediction(arrivesBeforeGoal),
 		"the Ready that waits on %v": prediction(func(s *statement) bool { return s.node(0).ReadyWaiting && worksOn(s, s.nodeID(0)) }),
 		"the next Ready of %v":       prediction(func(s *statement) bool { return s.node(0).Ready != nil && worksOn(s, s.nodeID(0)) }),

@@ -1,0 +1,116 @@
+package trial
+
+import (
+	"cmp"
+	"errors"
+
+	"raftviz/cluster"
+	"raftviz/cluster/internal/cause"
+)
+
+// This file runs one replay, and judges it.
+
+// outcome is the result of one replay.
+type outcome struct {
+	// ran counts the commands that have run. If some are left, the next one was refused, or has violated safety.
+	ran int
+	// reached is set if the goal has held in a step. ticks and origin say when it first did, and what had led to it.
+	reached bool
+	ticks   int
+	origin  cause.Pending
+	// succeeds is set if the goal has lasted, and a put has then been committed if the goal needs one. waited has the
+	// ticks between the end of the commands and the beginning of that time.
+	succeeds bool
+	waited   int
+	// lapses is set if the goal was reached, and did not hold at the end of a tick after that.
+	lapses bool
+	// violates, timedOut and losesPut say why a replay has ended without success.
+	violates, timedOut, losesPut bool
+}
+
+// replay is a lab on which a search tries commands.
+type replay struct {
+	*search
+	outcome
+	lab *cluster.Lab
+}
+
+// try runs commands on a new replay. The goal must begin to last at most `patience` ticks after them.
+func (s *search) try(commands []string, patience int) outcome {
+	if s.err != nil {
+		return outcome{}
+	}
+	r := replay{search: s}
+	if r.lab, s.err = s.Replay(); s.err != nil {
+		return outcome{}
+	}
+	defer func() { s.err = cmp.Or(s.err, r.lab.Close()) }()
+	r.lab.Watch(r.afterStep)
+	for ; r.ran < len(commands); r.ran++ {
+		if !r.do(commands[r.ran]) {
+			return r.outcome
+		}
+	}
+	r.succeeds = r.waitUntilItLasts(patience) && (!s.Goal.needsPut || r.commitsPut())
+	return r.outcome
+}
+
+// afterStep notes the first step in which the goal holds.
+func (r *replay) afterStep(number int) error {
+	if step := r.lab.Step(number); !r.reached && r.Goal.holds(step) {
+		r.reached, r.ticks = true, step.Tick-r.History.Step(r.At).Tick
+		r.origin = cause.PendingAt(r.lab.Kept(), r.At, number, r.Goal.index)
+	}
+	r.err = r.Check()
+	return r.err
+}
+
+// do runs a command, and reports whether it has ended well.
+func (r *replay) do(command string) bool {
+	err := r.Do(r.lab, command)
+	r.violates = errors.As(err, new(*cluster.Violated))
+	return err == nil
+}
+
+// holds reports whether the goal holds at the last step.
+func (r *replay) holds() bool {
+	return r.reached && (r.Goal.isEvent || r.Goal.holds(r.lab.Step(r.lab.View().Step)))
+}
+
+// waitUntilItLasts runs ticks until the goal has held at the end of Lasting of them in a row.
+func (r *replay) waitUntilItLasts(patience int) bool {
+	for tick := 0; ; tick++ {
+		if !r.holds() {
+			r.waited, r.lapses = tick+1, r.reached
+		}
+		if r.timedOut = r.waited > patience; r.timedOut {
+			return false
+		}
+		if tick == r.waited+r.Lasting {
+			return true
+		}
+		if !r.do("run 1") {
+			return false
+		}
+	}
+}
+
+// commitsPut gives the leader a put, and reports whether it is committed within Lasting ticks.
+func (r *replay) commitsPut() bool {
+	v := r.lab.View()
+	l := v.Node(v.Leader())
+	if l == nil || !r.do(anyPut+" via "+v.Word(l.ID)) {
+		r.losesPut = !r.violates
+		return false
+	}
+	for range r.Lasting {
+		if !r.do("run 1") {
+			return false
+		}
+		if r.lab.View().CommittedTerm(l.Log.Last()+1) == l.Term {
+			return true
+		}
+	}
+	r.losesPut = true
+	return false
+}
