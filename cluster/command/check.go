@@ -6,9 +6,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/condition"
-	"raftviz/cluster/internal/given"
 	"raftviz/cluster/internal/pin"
-	"raftviz/cluster/internal/proof"
 	"raftviz/cluster/record"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -177,7 +175,7 @@ func properties(l *cluster.Lab, at int) *say.Table {
 	}
 	addContract(&t, l, at)
 	if l.Given().Exists() {
-		t.Row(say.New("  %s", say.Word("given logs")), originOf(l.Given()))
+		addOrigin(&t, l.Given())
 	}
 	t.Row(say.New("  %s", say.Word("availability")), why.Progress(l.Kept(), at))
 	return &t
@@ -199,17 +197,6 @@ func addContract(t *say.Table, l *cluster.Lab, at int) {
 	if l.Program() != nil {
 		t.Row(say.New("  %s", say.Word("not checked")), say.New("applying, the store, the program's calls of Tick"))
 	}
-}
-
-// originOf says whether a run of Raft can produce given logs.
-func originOf(s given.State) *say.Text {
-	switch verdict, reason := s.Arises(); verdict {
-	case proof.Possible:
-		return say.New("can arise in a run of Raft; the given terms and votes are not judged")
-	case proof.Impossible:
-		return say.New("cannot arise. %s", reason)
-	}
-	return say.New("not decided: the test is exact only up to five nodes")
 }
 
 // HasForecast reports whether the command asks if the cluster can commit. A session then tries that on a replay.

@@ -214,9 +214,14 @@ func TestGivenWarnsOfAStateThatRaftCannotReach(t *testing.T) {
 }
 
 func TestCheckSaysWhetherGivenLogsCanArise(t *testing.T) {
-	for logs, want := range map[string]string{"1|1|2": "can arise", "1,1|1,2,2|1,3": "cannot arise. The leader", "1|1|1|1|1|1": "not decided"} {
+	for logs, want := range map[string]string{
+		"1|1|2": "can arise", "1,1|1,2,2|1,3": "cannot arise. The leader", "1|1|1|1|1|1": "can arise", "1|1|2|3|5,5|5,7|5,7": "not decided",
+		"1,1,1|1,2,2,2|1": "in term 1 n1 wins with the votes of n1, n2, n3; it appends 1/1 to 1/3; it copies its log up to 1/1 to n2, n3 " +
+			"in term 2 n2 wins with the votes of n2, n3; it appends 2/2 to 2/4 availability",
+		"1,1|1,1|1,1|1,2|1,2": "in term 3 n1 wins with the votes of n1, n2, n3; it copies its log up to 1/2 to n2, n3 availability",
+	} {
 		s := newSession(t, fmt.Sprint("cluster nodes=", strings.Count(logs, "|")+1), "given logs="+logs)
-		if output, _ := s.Do("check"); !strings.Contains(say.English(output), want) {
+		if output, _ := s.Do("check"); !strings.Contains(strings.Join(strings.Fields(say.English(output)), " "), want) {
 			t.Errorf("%s: check says\n%s\nwant %q", logs, say.English(output), want)
 		}
 	}

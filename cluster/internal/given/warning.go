@@ -12,8 +12,8 @@ import (
 func (s State) Warning() *say.Text {
 	warnings := []*say.Text{s.secondLeader()}
 	if s.isComplete() {
-		if verdict, reason := s.Arises(); verdict == proof.Impossible {
-			warnings = append(warnings, say.New("warning: no run of Raft can produce these logs. %s", reason))
+		if origin := s.Arises(); origin.Verdict == proof.Impossible {
+			warnings = append(warnings, say.New("warning: no run of Raft can produce these logs. %s", origin.Reason))
 		}
 		if doubt := s.DoubtfulCommit(); doubt != nil {
 			warnings = append(warnings, say.New("warning: %s", doubt))
@@ -31,7 +31,10 @@ func (s State) isComplete() bool { return s.Exists() && len(s.nodes) == len(s.me
 func (s State) CanViolateSafety() bool { return s.secondLeader() != nil || s.DoubtfulCommit() != nil }
 
 // Arises decides whether a run of Raft can produce the logs. It ignores the given terms, votes and commit indexes.
-func (s State) Arises() (_ proof.Verdict, reason *say.Text) { return proof.Arises(s.logs()) }
+func (s State) Arises() proof.Origin { return proof.Arises(s.logs()) }
+
+// Member returns the node at a position of a proof.Term.
+func (s State) Member(position int) view.NodeID { return s.members[position] }
 
 func (s State) logs() []proof.Log {
 	return say.Each(s.members, func(id view.NodeID) proof.Log { return s.Of(id).Log })

@@ -2,6 +2,7 @@ package proof
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -55,21 +56,39 @@ const (
 // were overwritten later.
 const maxExactNodes = 5
 
+// maxUndone limits the terms that the search undoes in a larger cluster.
+const maxUndone = 20_000
+
+// Origin says whether some logs can arise, and how.
+type Origin struct {
+	Verdict Verdict
+	// History is set for Possible, and Reason for Impossible.
+	History []Term
+	Reason  *say.Text
+}
+
 // Arises decides whether a run can produce these logs, one for each voter. They must obey Log Matching, and each term must
-// begin at one index. reason is set for Impossible.
-func Arises(logs []Log) (_ Verdict, reason *say.Text) {
+// begin at one index.
+func Arises(logs []Log) Origin {
 	if reason := fork(logs); reason != nil {
-		return Impossible, reason
+		return Origin{Verdict: Impossible, Reason: reason}
 	}
-	if len(logs) > maxExactNodes {
-		return Undecided, nil
+	if history, ok := plainHistory(logs); ok {
+		return Origin{Verdict: Possible, History: history}
+	}
+	isExact := len(logs) <= maxExactNodes
+	u := undoing{quorum: quorumOf(logs), budget: maxUndone}
+	if isExact {
+		u.budget = math.MaxInt
 	}
 	// Each useful term without entries empties a log, so one such term for each node is enough.
-	u := undoing{quorum: quorumOf(logs)}
-	if u.undo(logs, lastTerm(logs)+uint64(len(logs))) {
-		return Possible, nil
+	switch found := u.undo(logs, lastTerm(logs)+uint64(len(logs))); {
+	case found:
+		return Origin{Verdict: Possible, History: u.history}
+	case isExact:
+		return Origin{Verdict: Impossible, Reason: u.reason()}
 	}
-	return Impossible, u.reason()
+	return Origin{}
 }
 
 func quorumOf(logs []Log) int { return len(logs)/2 + 1 }
@@ -122,6 +141,10 @@ func branches(logs []Log, term uint64, base Log) (found []Log) {
 // undoing searches for a run backwards, from the newest term on.
 type undoing struct {
 	quorum int
+	// budget is the number of terms that it may still undo.
+	budget int
+	// history has the terms of the run that it has found, oldest first.
+	history []Term
 	// defeats has the election at which each try has ended.
 	defeats []defeat
 }
@@ -139,15 +162,14 @@ func (u *undoing) undo(logs []Log, top uint64) bool {
 	if term == 0 {
 		return true
 	}
-	leader := 0 // the node with the most entries of the term can be its leader
-	for i, l := range logs {
-		if l.end().isNewerThan(logs[leader].end()) {
-			leader = i
-		}
+	if u.budget--; u.budget < 0 {
+		return false
 	}
+	leader := newest(logs)
 	if before, votes := undoTerm(logs, leader, term); votes < u.quorum {
 		u.defeats = append(u.defeats, defeat{term, before[leader], votes})
 	} else if u.undo(before, term-1) {
+		u.history = append(u.history, termBetween(term, leader, before, logs))
 		return true
 	}
 	return top > term && u.undoTermWithoutEntries(logs, top)
@@ -159,10 +181,22 @@ func (u *undoing) undoTermWithoutEntries(logs []Log, term uint64) bool {
 		before, votes := undoTerm(logs, leader, term)
 		hasSpreadEntries := !slices.EqualFunc(before, logs, func(a, b Log) bool { return len(a) == len(b) })
 		if hasSpreadEntries && votes >= u.quorum && u.undo(before, term-1) {
+			next := u.history[len(u.history)-1].Number + 1 // the lowest number that the term can have
+			u.history = append(u.history, termBetween(next, leader, before, logs))
 			return true
 		}
 	}
 	return false
+}
+
+// newest returns the node with the most entries of the last term, which can be its leader.
+func newest(logs []Log) (node int) {
+	for i, l := range logs {
+		if l.end().isNewerThan(logs[node].end()) {
+			node = i
+		}
+	}
+	return node
 }
 
 // undoTerm returns the logs before a term, and the votes that they give its leader. Each prefix of the leader's log can have

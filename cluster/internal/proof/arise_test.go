@@ -35,10 +35,11 @@ func TestArises(t *testing.T) {
 		"1,1|1,2,2|1,3":         {Impossible, "The leader of term 3 had the log 1. The newer logs 1,1 and 1,2,2 existed then, each on another node, so it got at most 1 of the 2 votes that it needs."},
 		"1|1|2|3|5,5|5,7|5,7":   {Undecided, ""}, // needs an overwritten entry of term 4
 		"1|2|3|4|5|-|-":         {Impossible, "The leader of term 5 had the log -. The newer logs 1, 2, 3 and 4 existed then, each on another node, so it got at most 3 of the 4 votes that it needs."},
+		figure7:                 {Possible, ""},
 		"1000000|1000000|1,1,1": {Possible, ""},
 	} {
-		if verdict, reason := Arises(logsOf(text)); verdict != want.verdict || reason.String() != want.reason {
-			t.Errorf("%s: the verdict is %d, %q; want %+v", text, verdict, reason, want)
+		if got := arises(t, logsOf(text)); got.Verdict != want.verdict || got.Reason.String() != want.reason {
+			t.Errorf("%s: the verdict is %d, %q; want %+v", text, got.Verdict, got.Reason, want)
 		}
 	}
 }
@@ -166,7 +167,8 @@ func TestArisesEqualsASearchThroughAllRuns(t *testing.T) {
 				for _, log := range s[:w.nodes] {
 					logs = append(logs, logsOf(strings.Join(strings.Split(log, ""), ","))...)
 				}
-				verdict, reason := Arises(logs)
+				origin := arises(t, logs)
+				verdict, reason := origin.Verdict, origin.Reason
 				if states++; verdict == Impossible {
 					impossible++
 				}

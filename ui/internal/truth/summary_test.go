@@ -18,7 +18,7 @@ import (
 // The sentences that these two take from package why have their checks in the speaker "why".
 func init() {
 	speakers = append(speakers,
-		&speaker{name: "check", source: []string{"cluster/command/check.go"}, steps: 1, speak: askCheck, checks: checkChecks()},
+		&speaker{name: "check", source: []string{"cluster/command/check.go", "cluster/command/origin.go"}, steps: 1, speak: askCheck, checks: checkChecks()},
 		&speaker{name: "trace of a joint change", source: []string{"cluster/command/joint.go"}, steps: 2, speak: askTraceOfChange, checks: checks{
 			`%v is still in the joint configuration, and raft has missed the moment to leave it; "leave-joint" leaves it`: prediction(staysJoint),
 		}},
@@ -109,11 +109,12 @@ func checkChecks() checks {
 		"step %d: %s":                             fact(isBreachStep),
 		"no node of this process has breached it": fact(func(s *statement) bool { return len(s.eventsOf(view.Breached)) == 0 }),
 		// The tests of package proof compare these verdicts with a search through all runs.
-		"can arise in a run of Raft; the given terms and votes are not judged": fact(func(s *statement) bool { return len(s.lab.Step(0).Nodes) <= 5 && !warnsOfLogs(s) }),
+		"can arise in a run of Raft; the given terms and votes are not judged": fact(func(s *statement) bool { return !warnsOfLogs(s) && historyEndsInGivenLogs(s) }),
 		"cannot arise. %s": fact(warnsOfLogs),
-		"not decided: the test is exact only up to five nodes": fact(func(s *statement) bool { return len(s.lab.Step(0).Nodes) > 5 }),
+		"not decided: no run was found, and the search is exact only up to five nodes": fact(func(s *statement) bool { return len(s.lab.Step(0).Nodes) > 5 }),
 	}.and(
 		onlyOfPrograms(safetyProgramChecks()),
+		wording("; ", ", ", historyTerm, historyWin, historyEntry, historyEntries, historyCopy), // historyEndsInGivenLogs reads them
 		wording("  %s", "  %v", "%s", "Ready contract", "availability", "given logs"),
 		// These are errors of the commands expect, happened, until and violated. They only repeat the user's own condition.
 		wording("%s: %s: %s", "%v holds", "%v was violated", "does not hold", "never held", "no property was violated", "%v; %w"),
