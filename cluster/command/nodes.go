@@ -73,6 +73,7 @@ var nodeSpecs = []*Spec{
 		Examples: []string{"restart 2", "restart 2 slowly", "restart 2 alone", "restart 2 raft=3.7"},
 		traits:   traits{onNodes, Restarts, keepsClock, causesNoFault, withPrograms},
 		Run:      runRestart,
+		remark:   remarkOnRestart,
 	},
 	{
 		Name:    "restore",

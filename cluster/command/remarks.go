@@ -3,11 +3,12 @@ package command
 import (
 	"slices"
 
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
-// This file says when a fault of the network does less than a user expects. Each remark is one line, for the status row.
+// This file says when a fault does less or more than a user expects. Each remark is one line, for the status row.
 
 func remarkOnCut(v *view.View, a Args) say.Sayer {
 	return stillArrive(v, func(l view.Link) bool { return l == a["1->2"] })
@@ -33,6 +34,21 @@ func remarkOnPartition(v *view.View, _ Args) say.Sayer {
 		return say.Line("this separates no nodes; write | between the groups")
 	}
 	return stillArrive(v, crosses)
+}
+
+// remarkOnRestart says if etcd cannot start the node alone. It adds the node again, ignores this change because the ID was
+// removed (ValidateConfigurationChange), and then removes the last voter.
+func remarkOnRestart(v *view.View, a Args) say.Sayer {
+	n := v.Node(a.Node("N"))
+	if !a.Bool("alone") || n == nil || !n.Up {
+		return nil
+	}
+	for i := n.Log.NextConfChange(n.Log.First()); i != 0; i = n.Log.NextConfChange(i + 1) {
+		if nodefacts.Removes(n.Log.Entry(i), n.ID) {
+			return say.Line("etcd would panic (removed all voters): it does not add the removed %v again", n.ID)
+		}
+	}
+	return nil
 }
 
 // stillArrive counts the messages in flight on some links, except those to a node that is down. It returns nil for none.

@@ -25,3 +25,17 @@ func TestAFaultOfTheNetworkSaysWhatItLeaves(t *testing.T) {
 	do(t, l, "settle")
 	do(t, l, "expect node(2).last == node(1).last")
 }
+
+func TestRestartAloneSaysWhereEtcdWouldPanic(t *testing.T) {
+	for end, want := range map[string]string{
+		"stop 2": "", "remove 2": "etcd would panic (removed all voters): it does not add the removed n2 again\n",
+	} {
+		l := lab(t)
+		for _, line := range []string{"restart 3", "run 2", end, "run 2"} {
+			do(t, l, line)
+		}
+		if got := do(t, l, "restart 2 alone"); got != want {
+			t.Errorf("after %s, it prints %q, want %q", end, got, want)
+		}
+	}
+}

@@ -129,6 +129,8 @@ func (n *Node) configured(cc raftpb.ConfChangeV2) {
 
 // possible returns an error if the current configuration does not allow the change.
 func (n *Node) possible(cc raftpb.ConfChangeV2) error {
-	_, err := Reconfigure(n.seen.config, cc)
-	return err
+	if _, err := Reconfigure(n.seen.config, cc); err != nil {
+		return say.Errorf("%s; raft's ApplyConfChange panics on this, so the lab skips it", say.OfError(err))
+	}
+	return nil
 }

@@ -108,7 +108,8 @@ func (w *commandWriter) step(_ string, before *view.View, s *view.Step) {
 		case e.Kind == view.Acknowledged:
 			w.running.answered++
 			w.running.answer = e
-		case e.Kind == view.Got, e.Kind == view.Held, e.Kind == view.Abandoned, e.Kind == view.Recovered, e.RepairedFiles():
+		case e.Kind == view.Got, e.Kind == view.Held, e.Kind == view.Abandoned, e.Kind == view.Recovered, e.RepairedFiles(),
+			e.Kind == view.ConfigRejected:
 			w.running.show(e)
 		case isNewsOfProgram(s, e):
 			w.running.show(e)

@@ -315,6 +315,8 @@ func (q *question) application() {
 		q.sayReason(q.replacement(n))
 	case !n.Up:
 		q.Linef("it is not applied: %v is down", n.ID)
+	case n.Applied >= q.index && q.rejection() != nil:
+		q.Linef("it has changed nothing: %s", q.rejection().Reason)
 	case n.Applied >= q.index:
 		q.Linef("it is applied: %v's applied index is %d", n.ID, n.Applied)
 	case removalBefore(n, q.index) != 0:
@@ -334,6 +336,17 @@ func (q *question) application() {
 	default:
 		q.laterReady()
 	}
+}
+
+// rejection returns the event in which the node has skipped the entry, because it is an impossible change. It is nil for none.
+func (q *question) rejection() *view.Event {
+	if q.h == nil {
+		return nil
+	}
+	_, e := q.h.Last(q.at, func(_ int, e *view.Event) bool {
+		return e.Kind == view.ConfigRejected && e.Node == q.n.ID && e.Index == q.index
+	})
+	return e
 }
 
 // laterReady says which Ready has a committed entry that is not in the current one.

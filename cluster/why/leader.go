@@ -152,6 +152,7 @@ func (q *question) leads(a *Availability, hasRisks, isHealthy bool) {
 	q.otherLeaders()
 	q.transfers()
 	q.missedLeave()
+	q.sayReason(cmp.Or(say.Each(l.Progress, q.unsentLeave)...))
 	q.stalledThreads(commits)
 	if a.QuorumIsLost() {
 		q.Linef("%s", q.sayLoss())

@@ -164,6 +164,7 @@ func (q *question) whyNoEntry(n *view.Node, p view.Progress, index uint64) *say.
 		inWaitingReady(l, n.ID, raftpb.MsgApp),
 		q.waitsForReport(n.ID),
 		q.pause(p),
+		q.unsentLeave(p),
 		say.New("no message with the entry is in flight"),
 	)
 }
@@ -179,6 +180,18 @@ func (q *question) pause(p view.Progress) *say.Text {
 		return say.New("the window of %d bytes is full", nodefacts.TimingOf(q.v).InflightBytes)
 	}
 	return say.New("the window of %d messages is full", p.Inflight)
+}
+
+// unsentLeave returns a reason if the next entry for a member is the one with which raft 3.5 leaves a joint configuration by
+// itself, else nil. Only that entry has no data (raft.advance).
+func (q *question) unsentLeave(p view.Progress) *say.Text {
+	l := q.leader
+	e := l.Log.Entry(p.Next)
+	isAutoLeave := e != nil && e.Type == raftpb.EntryConfChangeV2 && len(e.Data) == 0 && e.Term == l.Term
+	if !isAutoLeave || l.Raft != view.Raft35 || p.ID == l.ID || p.Match+1 != p.Next {
+		return nil
+	}
+	return say.New("raft 3.5 appends %s in Advance, and does not broadcast it", view.SayEntry(e))
 }
 
 // isFullOfBytes reports whether it is MaxInflightBytes that has paused a member in the state replicate.

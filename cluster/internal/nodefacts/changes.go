@@ -66,3 +66,11 @@ func SayEntryAt(n *view.Node, index uint64) say.Sayer {
 
 // CanApply reports whether the change in an entry is possible in a configuration. A node skips one that is not.
 func CanApply(c *view.Config, e *raftpb.Entry) bool { return ConfigAfterEntry(c, e) != c }
+
+// Removes reports whether an entry is a change that removes a node.
+func Removes(e *raftpb.Entry, id view.NodeID) bool {
+	cc, err := view.DecodeConfChange(e)
+	return err == nil && slices.ContainsFunc(cc.AsV2().Changes, func(c raftpb.ConfChangeSingle) bool {
+		return c.Type == raftpb.ConfChangeRemoveNode && c.NodeID == uint64(id)
+	})
+}

@@ -23,6 +23,8 @@ type Goal struct {
 	// isEvent is set if the goal holds only in the step that reaches it. needsPut is set for the goal of a leader: a put
 	// must be committed after it.
 	isEvent, needsPut bool
+	// worker is the node whose work the goal is, 0 for none. The work stays done if the node is removed, and stops.
+	worker view.NodeID
 }
 
 // unless returns the goal if it does not hold in a step, else nil.
@@ -117,7 +119,7 @@ func application(id view.NodeID, index uint64) Goal {
 	return Goal{
 		reached: say.New("%v applies entry %d", id, index), missed: say.New("%v does not apply entry %d", id, index),
 		holds: func(s *view.Step) bool { return s.View.Node(id).Up && s.View.Node(id).Applied >= index },
-		index: index,
+		index: index, worker: id,
 	}
 }
 
@@ -200,7 +202,7 @@ func endOfJoint(now *view.Step, id view.NodeID) *Goal {
 	return Goal{
 		reached: say.New("%v leaves the joint configuration", id), missed: say.New("%v does not leave the joint configuration", id),
 		holds:    func(s *view.Step) bool { n := s.View.Node(id); return n == nil || n.Up && !n.Config.Joint() },
-		requests: []string{"leave-joint"},
+		requests: []string{"leave-joint"}, worker: id,
 	}.unless(now)
 }
 
@@ -212,5 +214,6 @@ func rest(id view.NodeID) Goal {
 			hasQueued := n.Threads != nil && len(n.Threads.Append.Queue)+len(n.Threads.Apply.Queue)+len(n.Threads.Responses) > 0
 			return n.Up && n.Ready == nil && !n.ReadyWaiting && !hasQueued
 		},
+		worker: id,
 	}
 }

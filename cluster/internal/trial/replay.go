@@ -15,9 +15,10 @@ type outcome struct {
 	// ran counts the commands that have run. If some are left, the next one was refused, or has violated safety.
 	ran int
 	// reached is set if the goal has held in a step. ticks and origin say when it first did, and what had led to it.
-	reached bool
-	ticks   int
-	origin  cause.Pending
+	// leading counts the commands that had begun by then.
+	reached        bool
+	ticks, leading int
+	origin         cause.Pending
 	// succeeds is set if the goal has lasted, and a put has then been committed if the goal needs one. waited has the
 	// ticks between the end of the commands and the beginning of that time.
 	succeeds bool
@@ -59,7 +60,7 @@ func (s *search) try(commands []string, patience int) outcome {
 func (r *replay) afterStep(number int) error {
 	if step := r.lab.Step(number); !r.reached && r.Goal.holds(step) {
 		r.reached, r.ticks = true, step.Tick-r.History.Step(r.At).Tick
-		r.origin = cause.PendingAt(r.lab.Kept(), r.At, number, r.Goal.index)
+		r.leading, r.origin = r.ran+1, cause.PendingAt(r.lab.Kept(), r.At, number, r.Goal.index)
 	}
 	r.err = r.Check()
 	return r.err
@@ -74,7 +75,10 @@ func (r *replay) do(command string) bool {
 
 // holds reports whether the goal holds at the last step.
 func (r *replay) holds() bool {
-	return r.reached && (r.Goal.isEvent || r.Goal.holds(r.lab.Step(r.lab.View().Step)))
+	v := r.lab.View()
+	worker := v.Node(r.Goal.worker)
+	staysReached := r.Goal.isEvent || worker != nil && worker.Removed
+	return r.reached && (staysReached || r.Goal.holds(r.lab.Step(v.Step)))
 }
 
 // waitUntilItLasts runs ticks until the goal has held at the end of Lasting of them in a row.

@@ -76,10 +76,15 @@ func shortWait(ticks int) []string {
 	return commands[len(commands)-1:]
 }
 
-// firstSucceeding returns the first list of commands that succeeds without a further wait, nil for none.
+// firstSucceeding returns the first list of commands that succeeds without a further wait, nil for none. It leaves out
+// the commands after the goal, if it can.
 func (s *search) firstSucceeding(lists ...[]string) []string {
 	for _, commands := range lists {
-		if s.try(commands, 0).succeeds {
+		switch o := s.try(commands, 0); {
+		case !o.succeeds:
+		case o.leading < len(commands) && s.try(commands[:o.leading], 0).succeeds:
+			return commands[:o.leading]
+		default:
 			return commands
 		}
 	}

@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/trace"
 	"raftviz/cluster/view"
@@ -51,7 +52,7 @@ func (f Finder) removedBy(n *view.Node) (removal *raftpb.Entry) {
 				continue
 			}
 			newest, isOutside = entry.Index, !after.Config.Has(n.ID)
-			if removes(entry, n.ID) {
+			if nodefacts.Removes(entry, n.ID) {
 				removal = entry
 			}
 			knows = isOutside && (knows || e.Node == n.ID)
@@ -62,13 +63,6 @@ func (f Finder) removedBy(n *view.Node) (removal *raftpb.Entry) {
 		return nil
 	}
 	return removal
-}
-
-func removes(e *raftpb.Entry, id view.NodeID) bool {
-	cc, err := view.DecodeConfChange(e)
-	return err == nil && slices.ContainsFunc(cc.AsV2().Changes, func(c raftpb.ConfChangeSingle) bool {
-		return c.Type == raftpb.ConfChangeRemoveNode && c.NodeID == uint64(id)
-	})
 }
 
 // joint returns the cause for the leader and the leaving voters of a joint configuration that raft does not end by itself.

@@ -19,6 +19,9 @@ const (
 	repairFormat     = "in a replay with other commands, %s; try: %s"
 
 	answersReadFormat = "%v answers the read of step %d"
+	appliesFormat     = "%v applies entry %d"
+	leavesJointFormat = "%v leaves the joint configuration"
+	finishesFormat    = "%v finishes its Readies"
 	quorumFormat      = "a quorum follows %v"
 	leadershipFormat  = "a leader has a quorum and commits its whole log"
 )
@@ -54,7 +57,10 @@ func (s *statement) lastsAfter(commands string) bool {
 	if s.format == answersReadFormat {
 		return true
 	}
-	holds := func() bool { return s.goal().holds(s, b.lab.Step(b.lab.Len()-1)) }
+	isWork := slices.Contains([]string{appliesFormat, leavesJointFormat, finishesFormat}, s.format)
+	holds := func() bool {
+		return s.goal().holds(s, b.lab.Step(b.lab.Len()-1)) || isWork && b.view().Node(s.nodeID(0)).Removed
+	}
 	for range s.lastingTicks() {
 		if !holds() || !b.do("run 1") {
 			return false
@@ -124,7 +130,7 @@ var goals = []goal{
 			commits := func(n *view.Node) bool { return n.Commit >= s.number(1) && n.Log.Term(s.number(1)) == s.number(0) }
 			return slices.ContainsFunc(step.Nodes, commits)
 		}},
-	{"%v applies entry %d", "%v does not apply entry %d",
+	{appliesFormat, "%v does not apply entry %d",
 		func(s *statement) bool {
 			return isAboutSubject(s) && (s.number(1) == s.index || s.index == 0 && s.number(1) == s.leader().Log.Last())
 		},
@@ -153,13 +159,13 @@ var goals = []goal{
 				return e.Kind == view.Acknowledged && r.Kind == view.ReadRequest && r.Node == s.id && r.Step == s.int(1)
 			})
 		}},
-	{"%v leaves the joint configuration", "%v does not leave the joint configuration",
+	{leavesJointFormat, "%v does not leave the joint configuration",
 		func(s *statement) bool { return isAboutSubject(s) || s.asked == "why leader" && leads(s.node(0)) },
 		func(s *statement, step *view.Step) bool {
 			n := step.View.Node(s.nodeID(0))
 			return n.Up && len(n.Config.Outgoing) == 0
 		}},
-	{"%v finishes its Readies", "%v does not finish its Readies", isAboutSubject,
+	{finishesFormat, "%v does not finish its Readies", isAboutSubject,
 		func(s *statement, step *view.Step) bool {
 			n := step.View.Node(s.id)
 			isQueued := n.Threads != nil && (len(n.Threads.Append.Queue) > 0 || len(n.Threads.Apply.Queue) > 0 || n.HasResponses())

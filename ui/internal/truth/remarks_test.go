@@ -1,6 +1,7 @@
 package truth
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -10,11 +11,13 @@ import (
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "remarks", source: []string{"cluster/command/remarks.go"}, steps: 2, speak: partitionFirstNode,
+		name: "remarks", source: []string{"cluster/command/remarks.go"}, steps: 2,
+		speak: func(m *moment) { partitionFirstNode(m); restartAlone(m) },
 		checks: checks{
-			"this separates no nodes; write | between the groups": fact(func(s *statement) bool { return s.more == len(s.v.Nodes) }),
-			"1 message in flight still arrives":                   fact(func(s *statement) bool { return crossingMessages(s) == 1 }),
-			"%d messages in flight still arrive":                  fact(func(s *statement) bool { return crossingMessages(s) == s.args[0] }),
+			"this separates no nodes; write | between the groups":                         fact(func(s *statement) bool { return s.more == len(s.v.Nodes) }),
+			"etcd would panic (removed all voters): it does not add the removed %v again": general("etcd's createConfigChangeEnts", hasOwnRemoval),
+			"1 message in flight still arrives":                                           fact(func(s *statement) bool { return crossingMessages(s) == 1 }),
+			"%d messages in flight still arrive":                                          fact(func(s *statement) bool { return crossingMessages(s) == s.args[0] }),
 		},
 	})
 }
@@ -28,6 +31,27 @@ func partitionFirstNode(m *moment) {
 		output, _ := b.session.Do(line)
 		m.listen(topic{asked: line, more: size}, func() { say.English(output) })
 	}
+}
+
+// restartAlone starts each node that is down as the only member of a new cluster.
+func restartAlone(m *moment) {
+	for _, id := range m.v.Where((*view.Node).Down) {
+		line := fmt.Sprintf("restart %d alone", id)
+		output, _ := m.branch().session.Do(line)
+		m.listen(topic{asked: line, id: id}, func() { say.English(output) })
+	}
+}
+
+// hasOwnRemoval reports whether the files of the subject have a committed entry that removes it.
+func hasOwnRemoval(s *statement) bool {
+	n := s.subject()
+	for i := n.Log.First(); i <= n.Commit; i++ {
+		data := say.English(view.SayData(n.Log.Entry(i)))
+		if data == fmt.Sprint("remove ", n.ID) || strings.Contains(data, fmt.Sprint("-", n.ID)) {
+			return s.nodeID(0) == n.ID
+		}
+	}
+	return false
 }
 
 func crossingMessages(s *statement) (count int) {

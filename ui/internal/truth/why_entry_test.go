@@ -232,6 +232,10 @@ func whyApplicationChecks() checks {
 	}
 	lacks := func(n *view.Node, stage any) bool { return !slices.Contains(n.Loop.Stages(), stage.(view.Stage)) }
 	return checks{
+		"it has changed nothing: %s": fact(func(s *statement) bool {
+			e, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.ConfigRejected && e.Node == s.id && e.Index == s.index })
+			return e != nil
+		}),
 		"it is applied: %v's applied index is %d":                            fact(func(s *statement) bool { return s.node(0).Applied == s.number(1) && s.index <= s.number(1) }),
 		"it is not applied: %v is down":                                      fact(func(s *statement) bool { return !s.node(0).Up }),
 		"it is not applied: the Ready loop of %v does not have the stage %v": fact(unapplied(func(s *statement, n *view.Node) bool { return lacks(n, s.args[1]) })),

@@ -288,6 +288,15 @@ func whyNoMessageChecks() checks {
 			hasWholeRest := m.Type == raftpb.MsgApp && m.Index <= progressOf(l, s.member()).Match && m.Index+uint64(len(m.Entries)) == l.Log.Last()
 			return m.From == l.ID && m.To == s.member() && m.Term == l.Term && hasWholeRest
 		}),
+		"raft 3.5 appends %s in Advance, and does not broadcast it": general("raft.advance", func(s *statement) bool {
+			_, index := s.position(0)
+			l := s.leader()
+			at := s.at
+			for s.step(at-1).View.Node(l.ID).Log.Last() >= index {
+				at--
+			}
+			return l.Raft == view.Raft35 && hasEvent(s.step(at), func(e *view.Event) bool { return e.Kind == view.Advanced })
+		}),
 		"no acknowledgement of it is in flight": noneInFlight(func(s *statement, m *view.Message, l *view.Node) bool {
 			return m.From == s.member() && m.Type == raftpb.MsgAppResp && !m.Reject && m.Term == l.Term && m.Index >= l.Log.Last()
 		}),
