@@ -84,11 +84,13 @@ func whyReady(l *cluster.Lab, at int, node string, number int) (say.Sayer, error
 
 // whyLeader returns the output of "why leader". Released scripts can have a number after it, which has no meaning.
 func whyLeader(l *cluster.Lab, at, number int) say.Sayer {
-	var lines say.Lines
-	if number > 0 {
-		lines.Linef(`the number %d is ignored; for an earlier step, use "goto" first`, number)
+	output := why.Leader(l.Kept(), at, l.Settings())
+	if number == 0 {
+		return output
 	}
-	lines.Append(why.Leader(l.Kept(), at, l.Settings()))
+	var lines say.Lines
+	lines.Linef(`the number %d is ignored; for an earlier step, use "goto" first`, number)
+	lines.Append(output)
 	return &lines
 }
 

@@ -4,6 +4,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command/show"
 	"raftviz/cluster/condition"
+	"raftviz/cluster/internal/answer"
 	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
@@ -138,20 +139,24 @@ var lookingSpecs = []*Spec{
 		Params: []Param{
 			{Name: "leader|election|ready|message|N", released: "leader|election|N", Type: aSubject},
 			{Name: "I", Type: anIndexOrMessage, Optional: true},
+			{Word: "more", Type: yesOrNo, Optional: true},
 		},
 		Summary: "explain the leader, the last election, a Ready, a message, a node, or an entry",
-		Help: `"why leader" says how the leader keeps its leadership, or why there is no leader and whose log ` +
-			`is new enough for which votes. In a lab with a fault, it also runs a replay and reports what happens. ` +
-			`"why election" says what started the last election, why earlier ones failed, and who voted for the ` +
-			`candidate. "why N" says what node N waits for. "why N I" says why entry I in the log of node N is ` +
-			"committed and applied, or not. It lists which voters have the entry, and what delays the others, " +
-			`such as a cut link. "why ready [N [NUMBER]]" lists the calls into raft that filled the Ready of node N, or of the node ` +
+		Help: `"why leader" says who leads, or why no node does. "why N" says what node N waits for. "why N I" says whether entry I ` +
+			"in the log of node N is committed and applied. These three name the causes, what a replay does next, and commands to try. " +
+			`With "more", they add further facts, such as the votes and the acknowledgements of each node. ` +
+			`"why election" says what started the last election, why earlier ones failed, and who voted for the candidate. ` +
+			`"why ready [N [NUMBER]]" lists the calls into raft that filled the Ready of node N, or of the node ` +
 			`that acted last. "why message NUMBER" says what became of the message, and why it was refused. It follows the calls back to the request, timeout or command that began the message. ` +
 			`"why election STEP" explains the last election up to an earlier step.`,
-		Examples: []string{"why leader", "why election", "why 3", "why 1 5", "why ready", "why ready 1", "why message 1"},
+		Examples: []string{"why leader", "why election", "why 3", "why 1 5", "why 1 5 more", "why ready", "why ready 1", "why message 1"},
 		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 		Look: func(l *cluster.Lab, at int, a Args) (say.Sayer, error) {
-			return explain(l, at, a.Text("leader|election|N"), a.Int("I"))
+			output, err := explain(l, at, a.Text("leader|election|N"), a.Int("I"))
+			if rows, hasRows := output.(*answer.Answer); hasRows {
+				rows.IsWhole = a.Bool("more")
+			}
+			return output, err
 		},
 	},
 	canSpec,

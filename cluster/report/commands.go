@@ -11,6 +11,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/internal/answer"
 	"raftviz/cluster/moment"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
@@ -252,7 +253,11 @@ func (w *commandWriter) end(lab *cluster.Lab, err error) {
 func (w *commandWriter) leader(lab *cluster.Lab) {
 	v := lab.View()
 	if why.AvailabilityOf(v).State != why.Available {
-		w.block("leader", view.Warning, w.p.Say(why.Leader(lab.Kept(), v.Step, lab.Settings())))
+		output := why.Leader(lab.Kept(), v.Step, lab.Settings())
+		if rows, hasRows := output.(*answer.Answer); hasRows {
+			rows.IsWhole = false
+		}
+		w.block("leader", view.Warning, w.p.Say(output))
 		return
 	}
 	leaders := say.Each(v.Leaders(), func(id view.NodeID) string { return w.p.Sprintf("%v leads term %d", id, v.Node(id).Term) })

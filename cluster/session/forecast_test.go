@@ -15,11 +15,11 @@ func TestForecastLeavesTheLabAndTheResultOfCheck(t *testing.T) {
 		name, script, ending string
 		stop                 error
 	}{
-		{"healthy", "run 1", "entries can be committed", nil},
-		{"no leader", "crash 1", "and then a put commits", nil},
-		{"in the past", "crash 2; crash 3; crash 1; back 1", "does not commit in 100 ticks", nil},
+		{"healthy", "run 1", "n1 leads and reaches a quorum", nil},
+		{"no leader", "crash 1", "a leader with a quorum commits its log after 12 ticks", nil},
+		{"in the past", "crash 2; crash 3; crash 1; back 1", "for 100 ticks, no leader with a quorum commits its log", nil},
 		{"stopped", "link all loss=1%", "there is no forecast: stopped", errors.New("stopped")},
-		{"too long", "run 1300; crash 1", "there is no forecast after step 20000", nil},
+		{"too long", "run 1300; crash 1", "there is no forecast: there is no replay after step 20000", nil},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			s := session.New("")

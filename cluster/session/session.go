@@ -226,8 +226,8 @@ func (s *Session) runOnBranch(c command.Command, options []Option) (output say.S
 		output, err = s.act(c, options)
 	}
 	wantsReplays := !slices.Contains(options, WithoutForecast) && !slices.Contains(options, WithoutOutput)
-	if err == nil && output != nil && wantsReplays && !s.limits.forbidsSearch(options) {
-		output = s.withReplays(c, output)
+	if err == nil && output != nil && wantsReplays {
+		output = s.withReplays(c, output, !s.limits.forbidsSearch(options))
 	}
 	return output, err
 }

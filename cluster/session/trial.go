@@ -5,41 +5,86 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/internal/answer"
 	"raftviz/cluster/internal/trial"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
-// lastingTimeouts is the time for which an advice must keep its goal, in election timeouts. A node that hears no leader starts
-// an election within two.
-const lastingTimeouts = 3
-
-// withTrial adds to an answer of "why" how the wait ends on replays of the shown step. A trial that fails is no error of the
-// command.
-func (s *Session) withTrial(c command.Command, answer say.Sayer) say.Sayer {
-	b := s.current
-	id, index, ok := c.AsksForWait()
-	if !ok || !b.canTry() || b.at() > maxForecastSteps {
-		return answer
+// withReplays adds to the output of "why" or "check" what the real nodes do after the shown step. A replay that fails is no
+// error of the command. If mayReplay is false, the output only says that.
+func (s *Session) withReplays(c command.Command, output say.Sayer, mayReplay bool) say.Sayer {
+	if id, index, asksForWait := c.AsksForWait(); asksForWait {
+		a, hasRows := output.(*answer.Answer)
+		if !hasRows {
+			a = &answer.Answer{Plain: output}
+		}
+		if err := s.complete(a, id, index, mayReplay); err != nil {
+			a.Next, a.IsWhole = []*say.Text{say.New("unknown: %s", err)}, true
+		}
+		return a
 	}
-	goal := b.goalOf(id, index)
-	if goal == nil {
-		return answer
+	if !c.HasForecast() || !mayReplay || s.current.checkReplayable("") != nil || !isInTrouble(s.View()) {
+		return output
 	}
-	r := s.newReplayer()
-	result, err := trial.Trial{
-		Goal: goal, History: b.lab.Kept(), At: b.at(), Ticks: forecastTicks(s.View(), b.lab.Settings()),
-		Lasting: min(lastingTimeouts*b.lab.Settings().Election, maxForecastTicks),
-		Replay:  r.start, Do: doOn, Check: r.check,
-	}.Run()
 	var text say.Lines
-	text.Append(answer)
+	text.Append(output)
+	next, err := s.forecast()
 	if err != nil {
 		text.Linef("there is no forecast: %s", err)
-	} else {
-		text.Append(result)
+	} else if next != nil {
+		text.Linef("in a replay, %s", say.Join(next, "; "))
 	}
 	return &text
+}
+
+// forecast returns whether a leader commits entries on a replay.
+func (s *Session) forecast() ([]*say.Text, error) {
+	if err := s.whyNoReplay(); err != nil {
+		return nil, err
+	}
+	return s.trialOf(trial.Leadership(), 0).Forecast()
+}
+
+// complete adds the rows from replays to the answer about an entry, a node or the cluster, if that waits for something.
+func (s *Session) complete(a *answer.Answer, id view.NodeID, index uint64, mayReplay bool) error {
+	b := s.current
+	if b.checkReplayable("") != nil || b.lab.Recorded() {
+		return say.Errorf("only a new lab can be replayed")
+	}
+	goal := b.goalOf(id, index)
+	if goal == nil && id == 0 && isInTrouble(s.View()) {
+		goal = trial.Leadership()
+	}
+	switch err := s.whyNoReplay(); {
+	case goal == nil:
+		return nil
+	case err != nil:
+		return err
+	case !mayReplay:
+		return say.Errorf("replays are switched off now")
+	}
+	return s.trialOf(goal, id).Complete(a)
+}
+
+// whyNoReplay returns why the shown step of a lab that began without files has no replay, nil if it has one.
+func (s *Session) whyNoReplay() error {
+	switch b := s.current; {
+	case b.lab.Program() != nil:
+		return say.Errorf("a program is not replayed")
+	case b.at() > maxForecastSteps:
+		return say.Errorf("there is no replay after step %d", maxForecastSteps)
+	}
+	return nil
+}
+
+func (s *Session) trialOf(goal *trial.Goal, subject view.NodeID) trial.Trial {
+	b, r := s.current, s.newReplayer()
+	return trial.Trial{
+		Goal: goal, Subject: subject, History: b.lab.Kept(), At: b.at(),
+		Ticks: forecastTicks(s.View(), b.lab.Settings()), Lasting: min(lastingTimeouts*b.lab.Settings().Election, maxForecastTicks),
+		Replay: r.start, Do: doOn, Check: r.check,
+	}
 }
 
 // goalOf returns what an entry, a node or the cluster waits for at the shown step, nil for nothing.

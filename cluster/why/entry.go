@@ -19,6 +19,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/answer"
 	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/rule"
@@ -26,16 +27,23 @@ import (
 	"raftviz/cluster/view"
 )
 
-// question is a question about a cluster. Lines has the answer so far.
+// question is a question about a cluster.
 type question struct {
+	// Lines has the facts so far. rows has the short answer, and is nil for a question that only lists facts.
 	say.Lines
+	rows *answer.Answer
+	// reasons has the causes for rows.
+	reasons []*say.Text
+	// extendsFirst is set while the facts belong to the first line of rows.
+	extendsFirst bool
+
 	v *view.View
 	// leader is the leader of the highest term that has one, nil for none.
 	leader *view.Node
 	// n is the node that the question is about, and index the index of the entry.
 	n     *view.Node
 	index uint64
-	// said has the causes that the answer has named.
+	// said has the causes that Lines has named.
 	said []string
 
 	// h is the history, at the step of v, and s the cluster's settings. They are not set in the
@@ -68,9 +76,11 @@ func EntryAt(h *history.Kept, at int, s cluster.Settings, id view.NodeID, index 
 	if !q.v.RunsRaft() {
 		return q.onlyObserved(q.observedEntry)
 	}
+	q.useRows()
 	q.sayCause(trouble.At(h, at).OfEntry(q.n, index))
 	q.entry()
-	return &q.Lines
+	q.sayCause(trouble.PlannedFault(q.n))
+	return q.result()
 }
 
 func (q *question) entry() {
@@ -89,8 +99,8 @@ func (q *question) entry() {
 		q.Linef("there is no entry 0: a log begins with entry 1")
 	case q.index <= n.Log.Compacted:
 		q.Linef("%v's log no longer has entry %d: it begins after %d/%d", n.ID, q.index, n.Log.CompactedTerm, n.Log.Compacted)
-		q.Linef("a snapshot has only committed entries, so the entry is committed")
-		q.application()
+		q.sayFirst(say.New("a snapshot has only committed entries, so the entry is committed"))
+		q.inFirstLine(q.application)
 	case q.index > n.Log.Last():
 		q.notInLog()
 	case q.index <= n.Commit:
@@ -105,7 +115,9 @@ func (q *question) entry() {
 // replacedChange says which change of the configuration raft has replaced with the entry, if it has.
 func (q *question) replacedChange() {
 	if e := q.n.Log.Entry(q.index); q.h != nil && e != nil && len(e.Data) == 0 {
-		q.recall(0, func(r *view.Event) bool { return r.Kind == view.Refused && r.Index == e.Index && r.Term == e.Term })
+		q.inFirstLine(func() {
+			q.recall(0, func(r *view.Event) bool { return r.Kind == view.Refused && r.Index == e.Index && r.Term == e.Term })
+		})
 	}
 }
 
@@ -113,13 +125,13 @@ func (q *question) replacedChange() {
 func (q *question) brokenRules() {
 	concernsOnlyLeaders := q.n.Broken.Without(rule.NoReportSnapshot) == 0
 	if q.n.Broken != 0 && (q.n.Role == view.Leader || !concernsOnlyLeaders) {
-		q.Linef("%v has this fault on purpose: %v", q.n.ID, q.n.Broken)
+		q.sayReason(say.New("%v has this fault on purpose: %v", q.n.ID, q.n.Broken))
 	}
 	if loop := q.n.Loop; loop != (view.Loop{}) && loop != view.EmptyLoop {
 		q.Linef("its Ready loop has only these stages, in this order: %s", say.Join(loop.Stages(), ", "))
 	}
 	if gap := q.n.LoopGap(); gap != nil {
-		q.Linef("%s", gap)
+		q.sayReason(gap)
 	}
 }
 
@@ -131,15 +143,15 @@ func (q *question) notInLog() {
 	case l == nil:
 		q.leaderless()
 	case l == q.n:
-		q.Linef("it is the leader, so this entry does not exist yet")
+		q.sayReason(say.New("it is the leader, so this entry does not exist yet"))
 	case l.Log.Last() < q.index:
-		q.Linef("leader %v does not have it either: its log ends with index %d", l.ID, l.Log.Last())
+		q.sayReason(say.New("leader %v does not have it either: its log ends with index %d", l.ID, l.Log.Last()))
 	default:
 		committed := say.New("not committed")
 		if q.v.IsCommitted(l, q.index) {
 			committed = say.New("committed")
 		}
-		q.Linef("leader %v has %s, which is %s", l.ID, nodefacts.SayEntryAt(l, q.index), committed)
+		q.sayFirst(say.New("leader %v has %s, which is %s", l.ID, nodefacts.SayEntryAt(l, q.index), committed))
 		q.sayReason(q.whyNoAcknowledgement(q.n.ID, q.index))
 	}
 }
@@ -158,17 +170,17 @@ func (q *question) committed() {
 	if l := q.leader; l != nil && l.Commit >= q.index && q.sameAsLeaders() && !q.otherConfig() {
 		q.tally()
 	}
-	q.application()
+	q.inFirstLine(q.application)
 }
 
 // superseded explains an entry that conflicts with committed entries. It says "never" only while Raft's guarantees hold.
 func (q *question) superseded() {
 	_, fault := q.h.Last(q.at, func(_ int, e *view.Event) bool { return e.Kind.VoidsGuarantees() })
 	if fault != nil {
-		q.Linef("it conflicts with a committed entry of another term, so its commit would violate safety")
+		q.sayReason(say.New("it conflicts with a committed entry of another term, so its commit would violate safety"))
 		return
 	}
-	q.Linef("it can never be committed, because it conflicts with a committed entry of another term")
+	q.sayReason(say.New("it can never be committed, because it conflicts with a committed entry of another term"))
 }
 
 // beyondCommit answers for an entry after the node's commit index.
@@ -191,14 +203,14 @@ func (q *question) beyondCommit() {
 	}
 	deposed := l != nil && n.Up && n.Role == view.Leader && n.Term < l.Term
 	if deposed {
-		q.Linef("%v still leads term %d, but %v leads term %d; the nodes that know the newer term ignore %v", n.ID, n.Term, l.ID, l.Term, n.ID)
+		q.sayReason(say.New("%v still leads term %d, but %v leads term %d; the nodes that know the newer term ignore %v", n.ID, n.Term, l.ID, l.Term, n.ID))
 	}
 	switch {
 	case isDoomed && (l == nil || q.sameAsLeaders()): // no voter and no election helps
 	case l == nil:
 		q.leaderless()
 	case l.Term < n.Term && !q.sameAsLeaders():
-		q.Linef("%v still leads term %d, but %v is at term %d and ignores it", l.ID, l.Term, n.ID, n.Term)
+		q.sayReason(say.New("%v still leads term %d, but %v is at term %d and ignores it", l.ID, l.Term, n.ID, n.Term))
 	case !q.sameAsLeaders():
 		q.conflict()
 	case deposed:
@@ -225,12 +237,12 @@ func (q *question) conflict() {
 	}
 	switch {
 	case l.Log.Last() < first:
-		q.Linef("leader %v, term %d, has no entry %d; if it appends one and %v accepts it, that entry replaces this one", l.ID, l.Term, first, n.ID)
+		q.sayReason(say.New("leader %v, term %d, has no entry %d; if it appends one and %v accepts it, that entry replaces this one", l.ID, l.Term, first, n.ID))
 		return
 	case first <= l.Log.Compacted:
-		q.Linef("leader %v, term %d, has compacted index %d; its snapshot replaces the log of %v when %v accepts it", l.ID, l.Term, first, n.ID, n.ID)
+		q.sayReason(say.New("leader %v, term %d, has compacted index %d; its snapshot replaces the log of %v when %v accepts it", l.ID, l.Term, first, n.ID, n.ID))
 	default:
-		q.Linef("leader %v, term %d, has %s instead; %v loses its entries from index %d on when %v accepts the leader's entry", l.ID, l.Term, nodefacts.SayEntryAt(l, first), n.ID, first, n.ID)
+		q.sayReason(say.New("leader %v, term %d, has %s instead; %v loses its entries from index %d on when %v accepts the leader's entry", l.ID, l.Term, nodefacts.SayEntryAt(l, first), n.ID, first, n.ID))
 	}
 	q.sayReason(q.whyNoAcknowledgement(n.ID, first))
 }
@@ -238,10 +250,10 @@ func (q *question) conflict() {
 // leaderless answers if no node leads, or only an unobserved one.
 func (q *question) leaderless() {
 	if n := q.v.Node(q.v.KnownLeader()); n != nil {
-		q.Linef("%v leads term %d in another process, and only that process knows which nodes have the entry", n.ID, n.Term)
+		q.sayReason(say.New("%v leads term %d in another process, and only that process knows which nodes have the entry", n.ID, n.Term))
 		return
 	}
-	q.Linef("no node leads, and only a leader commits entries")
+	q.sayReason(say.New("no node leads, and only a leader commits entries"))
 	have := q.v.Where(func(n *view.Node) bool {
 		return !nodefacts.IsEndedProcess(n) && q.n.Log.Entry(q.index) != nil && n.Log.Term(q.index) == q.n.Log.Term(q.index)
 	})

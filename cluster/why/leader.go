@@ -25,20 +25,13 @@ func Leader(h *history.Kept, at int, s cluster.Settings) say.Sayer {
 		q.recordedLeader()
 		return &q.Lines
 	}
+	q.useRows()
 	a, finder := AvailabilityOf(q.v), trouble.At(h, at)
-	risks := finder.Risks()
-	causes := append(q.obstacles(&a), risks...)
-	if q.leader != nil { // a change does not explain why nobody leads
-		causes = append(causes, finder.ChangeOf(0))
-	}
-	if a.State == Available {
-		causes = append(causes, finder.OfMembers()...)
-	}
-	q.sayCause(cmp.Or(causes...))
+	causes := append(q.obstacles(&a), finder.Risks()...)
 	switch known := q.v.Node(q.v.KnownLeader()); {
 	case q.leader != nil:
-		q.failedTransfer()
-		q.leads(&a, len(risks) > 0, cmp.Or(causes...).Text == nil)
+		q.leads(&a)
+		causes = slices.Concat(causes, []trouble.Cause{finder.ChangeOf(0)}, finder.OfMembers())
 	case known != nil:
 		q.Linef("%v leads term %d in another process; it is not known here which nodes it reaches", known.ID, known.Term)
 	default:
@@ -47,13 +40,13 @@ func Leader(h *history.Kept, at int, s cluster.Settings) say.Sayer {
 	for _, c := range causes {
 		q.sayCause(c)
 	}
-	return &q.Lines
+	return q.result()
 }
 
 // obstacles returns why the cluster cannot commit entries, the main cause first. A cause can be zero.
 func (q *question) obstacles(a *Availability) []trouble.Cause {
 	switch finder := trouble.At(q.h, q.at); {
-	case a.State == Unknown, a.State == Available && (q.leader == nil || q.leader.ID == a.Node):
+	case a.State == Unknown, a.State == Available && q.leader == nil:
 		return nil
 	case !slices.ContainsFunc(q.v.Nodes, runs):
 		return []trouble.Cause{{Text: say.New("no node is up")}}
@@ -66,11 +59,25 @@ func (q *question) obstacles(a *Availability) []trouble.Cause {
 	case nodefacts.LeaderQuorum(q.v, q.leader).Lost(), Unsaved(q.v, q.leader).Exists(), q.leader.Transferee != 0: // both say the same
 		return []trouble.Cause{cmp.Or(finder.OfLeader(), trouble.Cause{Text: a.Cause})}
 	default:
-		return []trouble.Cause{finder.OfLeader(), {Text: a.Cause}}
+		return []trouble.Cause{finder.OfLeader(), {Text: q.presentCause(a)}}
 	}
 }
 
-// Progress says in one sentence whether the cluster can commit entries after step `at`, and if not, why. If the quorum is
+// presentCause returns the Cause of an estimate if it is a fact of this step, and nil if it is a prediction.
+func (q *question) presentCause(a *Availability) *say.Text {
+	l := q.leader
+	if l == nil {
+		return nil
+	}
+	refusesPuts := l.Transferee != 0 || !l.Config.Has(l.ID) || UncommittedIsFull(q.v, l) || RefusesPutsInStall(q.v, l) != view.NoLane
+	lacksVoters := nodefacts.LeaderQuorum(q.v, l).Lost() || Unsaved(q.v, l).Exists()
+	if l.StalledTicks > 0 || refusesPuts || lacksVoters || !nodefacts.Advances(l) {
+		return a.Cause
+	}
+	return nil
+}
+
+// Progress says in one sentence whether a leader reaches a quorum after step `at`, and what hinders it. If the quorum is
 // lost, the sentence also says since when.
 func Progress(h *history.Kept, at int) say.Sayer {
 	q := newQuestion(h, at, cluster.Settings{})
@@ -84,18 +91,20 @@ func Progress(h *history.Kept, at int) say.Sayer {
 	case a.State == Available && len(risks) > 0:
 		texts := say.Each(risks, func(c trouble.Cause) *say.Text { return c.Text })
 		return say.New("%v leads and reaches a quorum, but %s", a.Node, say.Join(texts, "; "))
-	case a.State == Available && q.v.Node(a.Node).Unknown.Stepped(): // the rest depends on its loop
-		return say.New("%v leads and reaches a quorum", a.Node)
-	case a.State == Available:
+	case a.State == Available && q.v.Node(a.Node).Unobserved(): // only the estimate can say anything
 		return say.New("%v leads, and entries can be committed", a.Node)
+	case a.State == Available:
+		return cmp.Or(cause, say.New("%v leads and reaches a quorum", a.Node))
 	case a.State == Unknown:
 		return say.New("not known, because it depends on nodes in other processes")
 	case a.QuorumIsLost():
 		state = q.sayLoss()
 	case a.Cause != nil && Unanswered(q.v, q.leader).Exists():
 		return a.Cause
-	case a.Cause != nil:
+	case q.presentCause(&a) != nil:
 		state = a.Cause
+	case q.leader != nil:
+		return cmp.Or(cause, say.New("%v leads and reaches a quorum", q.leader.ID))
 	case len(a.Candidates) > 0:
 		state = say.New("an election is running, started by %s", names(a.Candidates, say.Word(" and ")))
 	}
@@ -128,37 +137,38 @@ func (q *question) sayLoss() *say.Text {
 // runs reports whether a node is up or starting.
 func runs(n *view.Node) bool { return n.Up || n.Starting() }
 
-// leads describes the leader: which voters it reaches, and what can end its term. Unless the cluster is healthy, it
-// also says who could follow it.
-func (q *question) leads(a *Availability, hasRisks, isHealthy bool) {
+// leads describes the leader: which voters it reaches, and what can end its term.
+func (q *question) leads(a *Availability) {
 	l := q.leader
+	quorum := nodefacts.LeaderQuorum(q.v, l)
+	isCutOff := quorum.Lost() && l.StalledTicks == 0
+	if isCutOff {
+		q.Linef("%v leads term %d, but cannot commit: it reaches %s", l.ID, l.Term, quorum.SayReached())
+	}
 	q.Linef("%v has led term %d since %s", l.ID, l.Term, q.momentOf(q.electedIn(l.ID)))
 	q.noVoter(l)
-	quorum, commits := nodefacts.LeaderQuorum(q.v, l), a.State == Available && a.Node == l.ID
 	switch {
-	case commits && !hasRisks && !l.Unknown.Stepped():
-		q.Linef("it reaches %s, so it can commit entries", quorum.SayReached())
-	case l.StalledTicks > 0:
-	case quorum.Lost():
-		q.Linef("it reaches %s, so it cannot commit entries", quorum.SayReached())
+	case isCutOff:
+		for _, id := range quorum.Missing() {
+			q.sayReason(q.v.Exchange(l.ID, id).Text())
+		}
 		q.absentees(quorum.Missing())
 		q.keepsLead()
-	default:
-		q.Linef("it reaches %s", quorum.SayReached())
+	case l.StalledTicks == 0:
+		q.sayFirst(say.New("it reaches %s", quorum.SayReached()))
 		if a.State.Lost() {
 			q.absentees(nodefacts.AllVoters(l.Config))
 		}
 	}
 	q.otherLeaders()
 	q.transfers()
+	q.failedTransfer()
 	q.missedLeave()
 	q.sayReason(cmp.Or(say.Each(l.Progress, q.unsentLeave)...))
-	q.stalledThreads(commits)
+	q.stalledThreads(a.State == Available && a.Node == l.ID)
 	if a.QuorumIsLost() {
 		q.Linef("%s", q.sayLoss())
 		q.oldConfigurations(q.v.Where(func(n *view.Node) bool { return n.Role != view.Leader && nodefacts.NeedsQuorum(n) }))
-	} else if commits && !isHealthy || nodefacts.CandidateQuorum(q.v, l).Lost() {
-		q.successors()
 	}
 }
 
@@ -186,9 +196,9 @@ func (q *question) otherLeaders() {
 		switch n := q.v.Node(id); {
 		case n == q.leader:
 		case n.Term == q.leader.Term:
-			q.Linef("%v leads term %d too", id, n.Term)
+			q.sayFirst(say.New("%v leads term %d too", id, n.Term))
 		default:
-			q.Linef("%v still leads term %d, because it does not know term %d yet", id, n.Term, q.leader.Term)
+			q.sayFirst(say.New("%v still leads term %d, because it does not know term %d yet", id, n.Term, q.leader.Term))
 		}
 	}
 }
@@ -208,7 +218,7 @@ func (q *question) missedLeave() {
 	if !isDue || !MissedAutoLeave(l) {
 		return
 	}
-	q.Linef("its configuration is still joint: raft should leave it by itself, but the log has no entry for that")
+	q.sayReason(say.New("its configuration is still joint: raft should leave it by itself, but the log has no entry for that"))
 	if l.Raft != view.Raft35 {
 		q.Linef("raft 3.7 drops its own proposal to leave during a transfer, and repeats it only when it applies the next entry")
 	}

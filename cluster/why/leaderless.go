@@ -25,7 +25,7 @@ func (q *question) nobodyLeads(a *Availability) {
 	}
 	switch {
 	case a.State == Unknown:
-		q.Linef("the voters run in other processes, and their state is not known here")
+		q.sayReason(say.New("the voters run in other processes, and their state is not known here"))
 	case a.QuorumIsLost():
 		q.quorumLost()
 	default:
@@ -97,7 +97,7 @@ func (q *question) absentees(ids []view.NodeID) {
 		if n := q.v.Node(id); n == nil || n.Silent {
 			unstarted = true
 		} else if n.Down() && n.Failure != nil {
-			q.Linef("%v stopped by itself: %s", id, n.FailureText())
+			q.sayReason(say.New("%v stopped by itself: %s", id, n.FailureText()))
 		}
 	}
 	if unstarted {

@@ -22,7 +22,13 @@ func Node(h *history.Kept, at int, s cluster.Settings, id view.NodeID) say.Sayer
 	if q.n != nil && !q.v.RunsRaft() {
 		return q.onlyObserved(q.observedNode)
 	}
-	causes := trouble.At(h, at)
+	q.useRows()
+	q.node(id)
+	return q.result()
+}
+
+func (q *question) node(id view.NodeID) {
+	causes := trouble.At(q.h, q.at)
 	q.sayCause(causes.OfNode(id))
 	if id == q.v.Leader() {
 		q.sayCause(causes.ChangeOf(0))
@@ -30,13 +36,13 @@ func Node(h *history.Kept, at int, s cluster.Settings, id view.NodeID) say.Sayer
 	switch n := q.n; {
 	case n == nil:
 		q.neverStarted(id)
-		return &q.Lines
+		return
 	case recorded(q.v):
 		q.recordedNode()
-		return &q.Lines
+		return
 	case n.Starting():
 		q.isStarting()
-		return &q.Lines
+		return
 	case n.Removed && n.Up:
 		q.Linef("%v was removed from the cluster, and still runs", id)
 	case n.Removed:
@@ -60,9 +66,9 @@ func Node(h *history.Kept, at int, s cluster.Settings, id view.NodeID) say.Sayer
 		q.ownWork()
 		q.queues()
 		q.brokenRules()
+		q.sayCause(trouble.PlannedFault(q.n))
 	}
 	q.sayCause(causes.ChangeOf(id))
-	return &q.Lines
 }
 
 func (q *question) isStarting() {
@@ -87,7 +93,7 @@ func (q *question) notServing() {
 	if !n.WaitsForNil {
 		return
 	}
-	q.Linef("it serves no clients: its HTTP server starts only when newKVStore has received the nil that ends the replay")
+	q.sayReason(say.New("it serves no clients: its HTTP server starts only when newKVStore has received the nil that ends the replay"))
 	q.recall(0, func(e *view.Event) bool {
 		return e.Node == n.ID && e.Kind == view.Omitted && e.Subject == rule.WaitForNil
 	})
@@ -168,7 +174,7 @@ func (q *question) isLeader() {
 	q.Linef("%v leads term %d", n.ID, n.Term)
 	q.noVoter(n)
 	if q.leader.Term > n.Term {
-		q.Linef("%v leads the newer term %d, and the nodes that know this term ignore %v", q.leader.ID, q.leader.Term, n.ID)
+		q.sayReason(say.New("%v leads the newer term %d, and the nodes that know this term ignore %v", q.leader.ID, q.leader.Term, n.ID))
 		return
 	}
 	q.leader = n // after a violation, two nodes can lead one term
@@ -176,12 +182,12 @@ func (q *question) isLeader() {
 	q.failedTransfer()
 	q.missedLeave()
 	if last := n.Log.Last(); n.Commit < last {
-		q.Linef("its log ends with %d/%d; the first entry after its commit index is %s", n.Log.Term(last), last, nodefacts.SayEntryAt(n, n.Commit+1))
+		q.sayFirst(say.New("its log ends with %d/%d; the first entry after its commit index is %s", n.Log.Term(last), last, nodefacts.SayEntryAt(n, n.Commit+1)))
 		q.index = n.Commit + 1
 		q.tally()
 		return
 	}
-	q.Linef("all entries of its log are committed, up to %d/%d", n.Log.Term(n.Commit), n.Commit)
+	q.sayFirst(say.New("all entries of its log are committed, up to %d/%d", n.Log.Term(n.Commit), n.Commit))
 }
 
 // follows says what a follower or a learner waits for: a leader, or entries.
@@ -207,7 +213,7 @@ func (q *question) follows() {
 	}
 	p := q.leader.ProgressOf(n.ID)
 	if p.ID == 0 {
-		q.Linef("it is not in the configuration of leader %v, which sends it nothing", l.ID)
+		q.sayReason(say.New("it is not in the configuration of leader %v, which sends it nothing", l.ID))
 		return
 	}
 	q.replication(p)
@@ -215,13 +221,13 @@ func (q *question) follows() {
 	case nodefacts.LostAcknowledged(l, n):
 		q.sayReason(q.replacement(n))
 	case p.Match < last:
-		q.Linef("it has acknowledged entries up to index %d, but the log of %v ends with %d/%d", p.Match, l.ID, l.Log.Term(last), last)
+		q.sayFirst(say.New("it has acknowledged entries up to index %d, but the log of %v ends with %d/%d", p.Match, l.ID, l.Log.Term(last), last))
 		q.sayReason(q.whyNoAcknowledgement(n.ID, last))
 	case n.Commit < l.Commit:
 		q.index = l.Commit
 		q.unknownCommit()
 	case n.Log.Term(last) == l.Log.Term(last) || n.Log.Compacted > last:
-		q.Linef("it has all entries of the leader, up to %d/%d", l.Log.Term(last), last)
+		q.sayFirst(say.New("it has all entries of the leader, up to %d/%d", l.Log.Term(last), last))
 	}
 }
 

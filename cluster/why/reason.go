@@ -7,28 +7,11 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/internal/nodefacts"
-	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
 // This file says why something has not happened yet. A reason is a present fact, or nil for none.
-
-// sayCause adds a cause to the answer, if there is one. sayReason does not repeat it.
-func (q *question) sayCause(c trouble.Cause) {
-	if c.Text == nil {
-		return
-	}
-	q.sayReason(c.Text)
-	q.said = append(q.said, c.Text.String(), c.Obstacle.Text().String())
-}
-
-// sayReason adds a reason to the answer, if there is one.
-func (q *question) sayReason(r *say.Text) {
-	if r != nil && !slices.Contains(q.said, r.String()) {
-		q.Linef("%s", r)
-	}
-}
 
 // recall adds the last matching event since a step to the answer, if there is one.
 func (q *question) recall(since int, matches func(e *view.Event) bool) {

@@ -34,9 +34,9 @@ func supportOf(v *view.View, n *view.Node) (s support) {
 	return s
 }
 
-// isQuorum reports whether the supporting voters are a quorum. It leaves out the node `without`, which can be 0.
-func (s support) isQuorum(c *view.Config, without view.NodeID) bool {
-	return c.Majority(func(id view.NodeID) bool { return id != without && slices.Contains(s.voters, id) })
+// isQuorum reports whether the supporting voters are a quorum.
+func (s support) isQuorum(c *view.Config) bool {
+	return c.Majority(func(id view.NodeID) bool { return slices.Contains(s.voters, id) })
 }
 
 func (s support) sayMissing() say.Sayer {
@@ -71,7 +71,7 @@ func (q *question) candidacies() {
 		case !q.knowsAllLogs():
 		case len(s.voters) == len(nodefacts.AllVoters(n.Config)):
 			unopposed = append(unopposed, n.ID)
-		case s.isQuorum(n.Config, 0):
+		case s.isQuorum(n.Config):
 			others := slices.DeleteFunc(s.voters, func(id view.NodeID) bool { return id == n.ID })
 			q.Linef("by the logs, %s would vote for %v, which makes a quorum; %s", names(others, say.Word(" and ")), n.ID, s.sayOthers())
 		default:
@@ -80,23 +80,6 @@ func (q *question) candidacies() {
 	}
 	if len(unopposed) > 0 {
 		q.Linef("by the logs, all voters would vote for %s", names(unopposed, say.Word(" or ")))
-	}
-}
-
-// successors names the voters that have the support of a quorum without the leader.
-func (q *question) successors() {
-	able := q.v.Where(func(n *view.Node) bool {
-		isActive := n.Up && n.StalledTicks == 0
-		return n != q.leader && isActive && n.Config.IsVoter(n.ID) && supportOf(q.v, n).isQuorum(n.Config, q.leader.ID)
-	})
-	switch {
-	case !q.knowsAllLogs():
-	case len(able) > 0:
-		q.Linef("without it, %s can reach a quorum, and has a log that is new enough", names(able, say.Word(" or ")))
-	case slices.Equal(nodefacts.AllVoters(q.leader.Config), []view.NodeID{q.leader.ID}):
-		q.Linef("it is the only voter")
-	default:
-		q.Linef("without it, no other voter can get enough votes now")
 	}
 }
 

@@ -19,9 +19,9 @@ func (q *question) tally() {
 		target++
 	}
 	if term := l.Log.Term(q.index); l.Commit < q.index && term < l.Term {
-		q.Linef("it is from term %d, but %v leads term %d. raft counts nodes only for entries of the leader's own term "+
+		q.sayReason(say.New("it is from term %d, but %v leads term %d. raft counts nodes only for entries of the leader's own term "+
 			"(Raft 5.4.2, figure 8), so the leader's commit index passes this entry together with %s",
-			term, l.ID, l.Term, nodefacts.SayEntryAt(l, target))
+			term, l.ID, l.Term, nodefacts.SayEntryAt(l, target)))
 	}
 	var missing int
 	if l.Config.Joint() {
@@ -62,6 +62,9 @@ func (q *question) tallyHalf(which *say.Text, voters []view.NodeID, target uint6
 		if p.Match < target {
 			r := q.whyNoAcknowledgement(id, target)
 			q.Linef("  %v  %s (match %d, %s): %s", id, q.lacks(n, p, target), p.Match, state(p), r)
+			if q.rows != nil && l.Commit < q.index {
+				q.sayReason(say.New("%v has not acknowledged it: %s", id, r))
+			}
 			continue
 		}
 		if n != nil && !n.Remote && !q.hasOfLeader(n, q.index) {

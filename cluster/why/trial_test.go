@@ -16,25 +16,25 @@ const elected = ";settle;campaign 1;settle;"
 func TestWhyTriesBeforeItAdvises(t *testing.T) {
 	for name, c := range map[string]struct{ script, want, unwanted string }{
 		"an unrelated message": {"cluster" + elected + "tick 1;ready 1;deliver 1->3;ready 3;put x 1;why 1 5",
-			"2/5 is committed in this tick this begins with the Ready that waits on n1 try: ready 1, settle", "MsgHeartbeat"},
+			"2/5 is committed in this tick; this begins with the Ready that waits on n1 try ready 1, settle", "MsgHeartbeat"},
 		"a Ready behind another": {"cluster" + elected + "put x 1;stage 1 2;put y 1;why 1 6", "this begins with the next Ready of n1", ""},
-		"a message":              {"cluster" + elected + "put x 1;ready 1;drop 1->2;why 1 5", "#14 n1->n3 MsgApp try: deliver #14, settle", ""},
+		"a message":              {"cluster" + elected + "put x 1;ready 1;drop 1->2;why 1 5", "#14 n1->n3 MsgApp try deliver #14, settle", ""},
 		"a doomed entry": {"cluster" + elected + "isolate 1;put x 1 via 1;campaign 2;settle;crash 2;why 1 5",
-			"it can never be committed", "voters|quorum|replay|try:"},
+			"it can never be committed", "voters|quorum|next| try "},
 		"only the needed repairs": {"cluster nodes=5" + elected + "crash 2;crash 3;crash 4;cut 5->4;put x 1;why 1 7",
-			"2/7 is not committed in a replay with other commands, 2/7 is committed; try: restart 2, settle", ""},
-		"a repair that does not help": {"cluster" + elected + "crash 3;crash 1 at save-wal;put x 1;why 1 5", "2/5 is not committed", "try:"},
-		"a repair that is refused":    {"cluster" + elected + "crash 1;crash 2;why 2 5", "try: restart 2, run", "put x"},
-		"a member that lost entries":  {"cluster" + elected + "crash 3;wipe 3;why 3 3", "n3 has lost entries", "try:"},
-		"its replacement":             {"cluster" + elected + "crash 3;wipe 3;why 3", "a new member replaces n3; try: remove 3, run 1, add 4, settle", "restart"},
-		"a removed node":              {"cluster" + elected + "crash 3;remove 3;settle;why 3 1", "leave it down", "try:"},
+			"for 100 ticks, 2/7 is not committed try restart 2, settle", ""},
+		"a repair that does not help": {"cluster" + elected + "crash 3;crash 1 at save-wal;put x 1;why 1 5", "2/5 is not committed", " try "},
+		"a repair that is refused":    {"cluster" + elected + "crash 1;crash 2;why 2 5", "try restart 2, run", "put x"},
+		"a member that lost entries":  {"cluster" + elected + "crash 3;wipe 3;why 3 3", "n3 has lost entries", " try "},
+		"its replacement":             {"cluster" + elected + "crash 3;wipe 3;why 3", "no new member replaces n3 try remove 3, run 1, add 4, settle", "restart"},
+		"a removed node":              {"cluster" + elected + "crash 3;remove 3;settle;why 3 1", "leave it down", " try "},
 		"a stalled apply thread": {"cluster raft=3.7 async=true" + elected + "stall 1 30 lane=apply;add 4;settle;why 4",
 			"2/5 add n4 is committed, but leader n1 has not applied it; the apply thread of n1 is stalled", ""},
-		"votes by the logs": {"cluster;given logs=1,1,1 | 1,2 | 1;why leader", "n3 would vote for n1, which makes a quorum; n2 would refuse", "can reach"},
-		"a read":            {"cluster" + elected + "read x via 1;ready 1;drop all;why 1", "wait for a quorum of heartbeat answers: 1", ""},
-		"a missed auto-leave": {"cluster raft=3.7" + elected + "crash 3;change ~3 implicit;transfer 3;run 60;why 1",
+		"votes by the logs": {"cluster;given logs=1,1,1 | 1,2 | 1;why leader more", "n3 would vote for n1, which makes a quorum; n2 would refuse", "can reach"},
+		"a read":            {"cluster" + elected + "read x via 1;ready 1;drop all;why 1 more", "wait for a quorum of heartbeat answers: 1", ""},
+		"a missed auto-leave": {"cluster raft=3.7" + elected + "crash 3;change ~3 implicit;transfer 3;run 60;why 1 more",
 			"raft 3.7 drops its own proposal to leave during a transfer", ""},
-		"its repair": {"cluster raft=3.7" + elected + "crash 3;change ~3 implicit;transfer 3;run 60;why leader", "try: leave-joint, settle", ""},
+		"its repair": {"cluster raft=3.7" + elected + "crash 3;change ~3 implicit;transfer 3;run 60;why leader", "try leave-joint, settle", ""},
 		"an auto-leave under way": {"cluster raft=3.7 async=true" + elected + "change ~3 implicit;until len(node(1).outgoing) > 0;why 1",
 			"n1 leads", "still joint"},
 		"a transfer in a lease": {"cluster checkquorum=true" + elected + "transfer 2;ready 1;isolate 1;settle;why election",
@@ -42,19 +42,20 @@ func TestWhyTriesBeforeItAdvises(t *testing.T) {
 		"a transfer without a lease": {"cluster" + elected + "transfer 2;settle;why election", "n2 won", "lease"},
 		"given entries":              {"cluster;given logs=1,2 | 1,2 | 1,2;until leader != 0;why election", "it knew no leader", "had led before"},
 		"a repair that commits a removal, and so loses the quorum": {"cluster" + elected + "crash 3;cut 2->1;remove 2;settle;why leader",
-			"try: restart 3, run 1", ""},
+			"try restart 3, run 1", ""},
 		"a removed node that deposes each leader": {"cluster" + elected + "isolate 3;remove 3;settle;heal;run 40;why leader",
-			"but it does not last in a replay with other commands, a leader has a quorum and commits its whole log; try: stop 3, run", ""},
+			"but it does not last try stop 3, run", ""},
 		"a leader whose next write fails": {"cluster" + elected + "put x 1;ready 1;fail-disk 1 at save-wal;why leader",
-			"but it lasts only after 12 ticks try: settle, run 12", ""},
+			"but it lasts only after 12 ticks try settle, run 12", ""},
 		"a follower whose answers are lost": {"cluster" + elected + "cut 2->1;put x 1;settle;why 2",
 			"n2 neither leads nor follows a leader that gets its answers", ""},
 		"a change on which raft panics": {"cluster nodes=1" + elected + "remove 1;settle;why 1 3",
 			"it has changed nothing: removed all voters; raft's ApplyConfChange panics on this", "it is applied"},
 		"an auto-leave that is not sent": {"cluster heartbeat=5" + elected + "change ~3 implicit;settle;why 1 6",
-			"n2 lacks it (match 5, replicate): raft 3.5 appends 2/6 leave-joint in Advance, and does not broadcast it", ""},
+			"because n2 has not acknowledged it: raft 3.5 appends 2/6 leave-joint in Advance, and does not broadcast it", ""},
 		"its leader": {"cluster heartbeat=5" + elected + "change ~3 implicit;settle;why leader", "does not broadcast it", ""},
-		"a long run": {"cluster" + elected + "run 1300;put x 1;why 1 5", "the Ready that waits on n1 has a MsgApp", "replay|try:"},
+		"no node is up": {"cluster nodes=1" + elected + "crash 1;why 1 1", "next for 100 ticks, n1 does not apply entry 1 try restart 1", ""},
+		"a long run": {"cluster" + elected + "run 1300;put x 1;why 1 5", "next unknown: there is no replay after step 20000", " try "},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := session.New("")
@@ -79,7 +80,7 @@ func TestThereIsNoAdviceWithoutAReplay(t *testing.T) {
 	unshown, _ := s.Do("why 1 5", session.WithoutOutput)
 	h, settings := s.Lab().Kept(), s.Lab().Settings()
 	for _, answer := range []say.Sayer{unshown, why.Leader(h, s.At(), settings), why.Node(h, s.At(), settings, 2), why.Entry(s.View(), 1, 5)} {
-		if got := say.English(answer); strings.Contains(got, "try:") || strings.Contains(got, "replay") {
+		if got := say.English(answer); strings.Contains(got, "\ntry ") || strings.Contains(got, "\nnext ") {
 			t.Errorf("the answer is not only about the present:\n%s", got)
 		}
 	}
@@ -90,7 +91,7 @@ func TestATrialChangesNoRunAndCanBeCancelled(t *testing.T) {
 	defer s.Close()
 	do(t, s, "settle", "campaign 1", "settle", "crash 2", "crash 3", "put x 1")
 	before := s.View()
-	if got := do(t, s, "why 1 5"); !strings.Contains(got, "try: restart 2") || s.View() != before {
+	if got := do(t, s, "why 1 5"); !strings.Contains(got, "try restart 2") || s.View() != before {
 		t.Errorf("the lab went from step %d to %d, and the answer is: %s", before.Step, s.At(), got)
 	}
 	for _, line := range []string{"why 1 5", "why leader"} {
@@ -101,7 +102,7 @@ func TestATrialChangesNoRunAndCanBeCancelled(t *testing.T) {
 			}
 			return nil
 		})
-		if got := do(t, s, line); !strings.HasSuffix(got, "there is no forecast: stopped") || calls != allowed+1 {
+		if got := do(t, s, line); !strings.Contains(got, "next unknown: stopped") || calls != allowed+1 {
 			t.Errorf("%s went on for %d steps, and answered: %s", line, calls-allowed-1, got)
 		}
 	}
@@ -125,7 +126,7 @@ func BenchmarkWhy(b *testing.B) {
 				}
 				do(b, s, strings.Split(c.faults, ";")...)
 				for b.Loop() {
-					if got := do(b, s, c.question); !strings.Contains(got, "try:") {
+					if got := do(b, s, c.question); !strings.Contains(got, " try ") {
 						b.Fatalf("the answer has no advice: %s", got)
 					}
 				}

@@ -38,7 +38,7 @@ func (g Goal) unless(now *view.Step) *Goal {
 // OfCluster returns the goal of "why leader" after step `at`.
 func OfCluster(h *history.Kept, at int) *Goal {
 	now := h.Step(at)
-	return cmp.Or(leadership().unless(now), endOfJoint(now, now.Leader()))
+	return cmp.Or(Leadership().unless(now), endOfJoint(now, now.Leader()))
 }
 
 // OfNode returns the first thing that a node waits for after step `at`. The node need not exist.
@@ -47,6 +47,8 @@ func OfNode(h *history.Kept, at int, id view.NodeID) *Goal {
 	n, l := now.View.Node(id), now.View.Node(now.Leader())
 	var first *Goal
 	switch {
+	case n != nil && n.Up && faults.IsUnwanted(n): // it waits for nothing, but it can disrupt the members
+		return Leadership()
 	case n != nil && (n.Removed || faults.IsUnwanted(n)):
 		return nil
 	case n != nil && hasLostEntries(&now.View, n):
@@ -171,10 +173,11 @@ func quorum(id view.NodeID) Goal {
 	}
 }
 
-func leadership() Goal {
-	return Goal{
-		reached: say.New("a leader has a quorum and commits its whole log"),
-		missed:  say.New("no leader has a quorum and commits its whole log"),
+// Leadership returns the goal that a leader commits entries, even if it holds. A trial then shows whether it lasts.
+func Leadership() *Goal {
+	return &Goal{
+		reached: say.New("a leader with a quorum commits its log"),
+		missed:  say.New("no leader with a quorum commits its log"),
 		holds: func(s *view.Step) bool {
 			l := s.View.Node(s.Leader())
 			return l != nil && l.Commit == l.Log.Last() && hasQuorum(&s.View, l)

@@ -1,6 +1,7 @@
 package trial
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -8,6 +9,7 @@ import (
 	"raftviz/cluster/history"
 	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/internal/trouble"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -16,25 +18,48 @@ import (
 // maxMends is the number of cut links up to which each has its own command. More are healed at once.
 const maxMends = 4
 
-// repairs returns a command for each fault of the cluster after step `at`.
-func repairs(h *history.Kept, at int) []string {
+// repair is a command, and the fault that it removes. If it removes several, faults has the most telling one first.
+type repair struct {
+	command string
+	faults  []*say.Text
+}
+
+func repairOf(command string, fault *say.Text) repair { return repair{command, []*say.Text{fault}} }
+
+// repairs returns a command for each fault of the cluster after step `at`. subject is the node that was asked about, 0 for none.
+func repairs(h *history.Kept, at int, subject view.NodeID) []repair {
 	v, faults := &h.Step(at).View, trouble.At(h, at)
-	all := linkRepairs(v)
+	all := linkRepairs(v, subject)
 	for _, n := range v.Nodes {
 		switch {
 		case shouldRestart(v, faults, n) && !lacksFiles(h, v, n):
-			all = append(all, "restart "+v.Word(n.ID))
+			all = append(all, repairOf("restart "+v.Word(n.ID), view.SayDown(n.ID)))
 		case n.Up && faults.IsUnwanted(n):
-			all = append(all, "stop "+v.Word(n.ID))
+			all = append(all, repairOf("stop "+v.Word(n.ID), faults.Removal(n).Text))
 		case n.Up && n.Loop.Own:
-			all = append(all, "loop "+v.Word(n.ID)+" default")
+			all = append(all, repairOf("loop "+v.Word(n.ID)+" default", say.New("%v has its own Ready loop", n.ID)))
 		}
 	}
 	for _, id := range neverStarted(v) {
-		all = append(all, "restart "+v.Word(id))
+		all = append(all, repairOf("restart "+v.Word(id), v.Obstacle(id, id).Text()))
 	}
 	for _, n := range v.Nodes {
-		all = append(all, commandsOf(faults.OfSnapshot(n))...)
+		c := faults.OfSnapshot(n)
+		for _, command := range commandsOf(c) {
+			all = append(all, repairOf(command, c.Text))
+		}
+	}
+	return all
+}
+
+// restartsAfter returns the commands that wait for the planned faults of a replay, and then restart their nodes.
+func restartsAfter(v *view.View, downs []down) (all []repair) {
+	waited := 0
+	for _, d := range downs {
+		if n := v.Node(d.node); n != nil && trouble.PlannedFault(n).Text != nil {
+			wait := repair{command: fmt.Sprintf("run %d", max(d.ticks-waited, 1))}
+			all, waited = append(all, wait, repairOf("restart "+v.Word(n.ID), trouble.PlannedFault(n).Text)), d.ticks
+		}
 	}
 	return all
 }
@@ -70,12 +95,32 @@ func neverStarted(v *view.View) (ids []view.NodeID) {
 	return slices.DeleteFunc(slices.Compact(ids), func(id view.NodeID) bool { return v.Node(id) != nil })
 }
 
-func linkRepairs(v *view.View) (all []string) {
+func linkRepairs(v *view.View, subject view.NodeID) (all []repair) {
 	if len(v.Links.Groups) > 0 || len(v.Links.Rules) > 0 || len(v.Links.Cut) > maxMends {
-		return []string{"heal"}
+		return []repair{{"heal", linkFaults(v, cmp.Or(subject, v.Leader()))}}
 	}
 	for _, l := range v.Links.Cut {
-		all = append(all, "mend "+v.Word(l.From)+"->"+v.Word(l.To))
+		all = append(all, repairOf("mend "+v.Word(l.From)+"->"+v.Word(l.To), v.Links.Between(l.From, l.To)))
+	}
+	return all
+}
+
+// linkFaults names each link that loses messages, first those to a node. If there is none, it says that the links have rules.
+func linkFaults(v *view.View, first view.NodeID) (all []*say.Text) {
+	for _, to := range slices.Concat([]*view.Node{v.Node(first)}, v.Nodes) {
+		for _, from := range v.Nodes {
+			if to == nil || to == from {
+				continue
+			}
+			if cut := v.Links.Between(from.ID, to.ID); cut != nil {
+				all = append(all, cut)
+			} else if rule := v.Links.Rule(view.Link{From: from.ID, To: to.ID}); rule != nil && rule.LossPercent > 0 {
+				all = append(all, view.SayLossy(from.ID, to.ID, rule.LossPercent))
+			}
+		}
+	}
+	if all == nil {
+		return []*say.Text{say.New("the links have other settings than at the start")}
 	}
 	return all
 }

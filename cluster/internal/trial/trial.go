@@ -7,10 +7,10 @@ package trial
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"raftviz/cluster"
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/answer"
 	"raftviz/cluster/internal/cause"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -19,6 +19,8 @@ import (
 // Trial is a goal, and the means to try it.
 type Trial struct {
 	Goal *Goal
+	// Subject is the node that was asked about, 0 for none.
+	Subject view.NodeID
 	// History has the steps of the lab. The question is about the step At.
 	History *history.Kept
 	At      int
@@ -32,28 +34,38 @@ type Trial struct {
 	Check func() error
 }
 
-// Run returns what the replays have shown. The error is that of Replay or Check.
-func (t Trial) Run() (say.Sayer, error) {
+// Forecast returns what one replay does without further commands. The error is that of Replay or Check.
+func (t Trial) Forecast() ([]*say.Text, error) {
 	s := search{Trial: t}
-	var text say.Lines
 	untouched := s.tryAndWait(nil)
-	switch {
-	case untouched.reached:
-		s.tellCourse(&text, untouched)
-	case untouched.violates:
-		text.Linef("in a replay, a safety property is violated before %s", t.Goal.reached)
-	case untouched.timedOut:
-		text.Linef("in a replay of %d ticks, %s", t.Ticks, t.Goal.missed)
-	}
-	if untouched.succeeds {
-		if commands := s.patience(untouched); commands != nil {
-			text.Linef("try: %s", strings.Join(commands, ", "))
-		}
-	} else if commands := s.repair(); commands != nil {
-		text.Linef("in a replay with other commands, %s; try: %s", t.Goal.reached, strings.Join(commands, ", "))
-	}
-	return &text, s.err
+	return s.sayNext(untouched), s.err
 }
+
+// Complete gives an answer its forecast, its advice, and the faults that the advice removes. It changes nothing if it fails.
+func (t Trial) Complete(a *answer.Answer) error {
+	s := search{Trial: t}
+	untouched := s.tryAndWait(nil)
+	var needed []repair
+	var commands []string
+	switch {
+	case !untouched.succeeds:
+		needed, commands = s.repair(untouched)
+	case !s.holdsAtStart():
+		commands = s.patience(untouched)
+	}
+	if s.err != nil {
+		return s.err
+	}
+	a.Next, a.Try = s.sayNext(untouched), commands
+	for _, r := range slices.Backward(needed) {
+		if len(r.faults) > 0 && !slices.ContainsFunc(r.faults, a.Has) {
+			a.Insist(r.faults[0])
+		}
+	}
+	return nil
+}
+
+func (t Trial) holdsAtStart() bool { return t.Goal.holds(t.History.Step(t.At)) }
 
 // search is a trial while it runs.
 type search struct {
@@ -82,7 +94,7 @@ func (s *search) firstSucceeding(lists ...[]string) []string {
 	for _, commands := range lists {
 		switch o := s.try(commands, 0); {
 		case !o.succeeds:
-		case o.leading < len(commands) && s.try(commands[:o.leading], 0).succeeds:
+		case 0 < o.leading && o.leading < len(commands) && s.try(commands[:o.leading], 0).succeeds:
 			return commands[:o.leading]
 		default:
 			return commands
@@ -91,26 +103,39 @@ func (s *search) firstSucceeding(lists ...[]string) []string {
 	return nil
 }
 
-// tellCourse says how the untouched replay has first reached the goal, and what has gone wrong after that.
-func (s *search) tellCourse(text *say.Lines, o outcome) {
-	if o.ticks == 0 {
-		text.Linef("in a replay, %s in this tick", s.Goal.reached)
-	} else {
-		text.Linef("in a replay, %s after %d ticks", s.Goal.reached, o.ticks)
+// sayNext says what the untouched replay has done, and how it has ended.
+func (s *search) sayNext(o outcome) []*say.Text {
+	next := o.course
+	if origin, _ := describe(&s.History.Step(s.At).View, o.origin); origin != nil && len(next) == 1 {
+		next = append(next, say.New("this begins with %s", origin))
 	}
-	if origin, _ := describe(&s.History.Step(s.At).View, o.origin); origin != nil {
-		text.Linef("this begins with %s", origin)
+	if end := s.sayEnd(o); end != nil {
+		next = append(next, end)
 	}
-	switch {
-	case o.lapses && o.succeeds:
-		text.Linef("but it lasts only after %d ticks", o.waited)
-	case o.lapses:
-		text.Linef("but it does not last")
+	return next
+}
+
+// sayEnd says how a replay has ended, nil if its course says it.
+func (s *search) sayEnd(o outcome) *say.Text {
+	switch isNew := !s.holdsAtStart(); {
+	case o.violates && !o.reached:
+		return say.New("a safety property is violated before %s", s.Goal.reached)
 	case o.violates:
-		text.Linef("but then a safety property is violated")
+		return say.New("then a safety property is violated")
+	case o.timedOut && !o.reached:
+		return say.New("for %d ticks, %s", s.Ticks, s.Goal.missed)
 	case o.losesPut:
-		text.Linef("but %d ticks later, a put does not commit", s.Lasting)
+		return say.New("a put after %d ticks does not commit", o.waited+s.Lasting)
+	case isNew && o.lapses && o.succeeds:
+		return say.New("but it lasts only after %d ticks", o.waited)
+	case isNew && o.lapses:
+		return say.New("but it does not last")
+	case !isNew && o.succeeds:
+		return say.New("a put after %d ticks commits", o.waited+s.Lasting)
+	case o.timedOut:
+		return say.New("in %d ticks, no leader lasts for %d", s.Ticks, s.Lasting)
 	}
+	return nil
 }
 
 // patience returns commands that do the same as the untouched replay, nil if it finds none. If possible, the first one runs
@@ -142,11 +167,14 @@ func describe(v *view.View, p cause.Pending) (name *say.Text, command string) {
 	return say.New("the next Ready of %v", p.Node), "ready " + v.Word(p.Node)
 }
 
-// repair returns commands that succeed, nil if it finds none. It leaves out each repair that is not needed.
-func (s *search) repair() []string {
-	needed, o := s.sufficient(append(repairs(s.History, s.At), s.Goal.requests...))
+// repair returns repairs that succeed, and their commands with the wait after them. Both are nil if it finds none. It leaves
+// out each repair that is not needed.
+func (s *search) repair(untouched outcome) (needed []repair, commands []string) {
+	requests := say.Each(s.Goal.requests, func(command string) repair { return repair{command: command} })
+	restarts := restartsAfter(&s.History.Step(s.At).View, untouched.downs)
+	needed, o := s.sufficient(slices.Concat(repairs(s.History, s.At, s.Subject), restarts, requests))
 	if !o.succeeds {
-		return nil
+		return nil, nil
 	}
 	for i := len(needed) - 1; i >= 0 && len(needed) > 1; i-- {
 		fewer := slices.Delete(slices.Clone(needed), i, i+1)
@@ -154,12 +182,20 @@ func (s *search) repair() []string {
 			needed, o = fewer, without
 		}
 	}
-	return s.firstSucceeding(slices.Concat(needed, shortWait(o.waited)), slices.Concat(needed, wait(o.waited)))
+	first := commandsIn(needed)
+	if commands = s.firstSucceeding(slices.Concat(first, shortWait(o.waited)), slices.Concat(first, wait(o.waited))); commands == nil {
+		return nil, nil
+	}
+	return needed[:min(len(needed), len(commands))], commands
+}
+
+func commandsIn(all []repair) []string {
+	return say.Each(all, func(r repair) string { return r.command })
 }
 
 // sufficient returns repairs that succeed: all that the lab accepts, or else a single one. A repair can also hinder,
 // for example if it brings back a rival.
-func (s *search) sufficient(all []string) ([]string, outcome) {
+func (s *search) sufficient(all []repair) ([]repair, outcome) {
 	for len(all) > 0 {
 		o := s.tryAndWait(all)
 		if o.succeeds {
@@ -178,7 +214,7 @@ func (s *search) sufficient(all []string) ([]string, outcome) {
 	return nil, outcome{}
 }
 
-// tryAndWait runs commands, and then gives the goal the time of the trial.
-func (s *search) tryAndWait(commands []string) outcome {
-	return s.try(slices.Concat(commands, wait(0)), s.Ticks)
+// tryAndWait runs repairs, and then gives the goal the time of the trial.
+func (s *search) tryAndWait(repairs []repair) outcome {
+	return s.try(slices.Concat(commandsIn(repairs), wait(0)), s.Ticks)
 }

@@ -51,7 +51,7 @@ func (f Finder) OfMembers() (all []Cause) {
 		case l.Config.Has(n.ID):
 			all = append(all, cmp.Or(stall(n), f.contact(l, n), f.unusableSnapshot(l, n.ID)))
 		default:
-			all = append(all, f.removal(n))
+			all = append(all, f.Removal(n))
 		}
 	}
 	return known(append(all, f.joint(l)))
@@ -64,7 +64,7 @@ func (f Finder) Risks() (all []Cause) {
 	}
 	for _, n := range f.v.Nodes {
 		if n.Up || n.Starting() {
-			all = append(all, f.disruptor(n), plannedFault(n), because(nodefacts.MissingAdvance(n)))
+			all = append(all, f.disruptor(n), PlannedFault(n), because(nodefacts.MissingAdvance(n)))
 		}
 	}
 	return known(append(all, f.unreliableLinks()...))

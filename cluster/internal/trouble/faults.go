@@ -22,8 +22,8 @@ func stall(n *view.Node) Cause {
 	return because(n.SayStall(lane))
 }
 
-// plannedFault returns the crash or the failed write that a user has planned for a node.
-func plannedFault(n *view.Node) Cause {
+// PlannedFault returns the crash or the failed write that a user has planned for a node.
+func PlannedFault(n *view.Node) Cause {
 	switch {
 	case n.CrashAt != view.NoStage:
 		return because(say.New("%v is set to crash before its next stage %v", n.ID, n.CrashAt))
@@ -49,7 +49,7 @@ func (f Finder) contact(l, n *view.Node) Cause {
 
 // commit returns what keeps a leader from committing an index.
 func (f Finder) commit(l *view.Node, index uint64) Cause {
-	return cmp.Or(because(nodefacts.MissingAdvance(l)), f.ownQuorum(l, index), plannedFault(l))
+	return cmp.Or(because(nodefacts.MissingAdvance(l)), f.ownQuorum(l, index), PlannedFault(l))
 }
 
 // ownQuorum is quorum for a node that can be stalled itself.
@@ -98,7 +98,7 @@ func (f Finder) voter(n *view.Node, id view.NodeID, index uint64) Cause {
 	case index == 0:
 		return f.vote(n, f.v.Node(id))
 	}
-	return cmp.Or(f.replication(n, id, index), plannedFault(f.v.Node(id)))
+	return cmp.Or(f.replication(n, id, index), PlannedFault(f.v.Node(id)))
 }
 
 // vote returns what keeps a node from getting the vote of a voter that it reaches.
@@ -107,7 +107,7 @@ func (f Finder) vote(n, voter *view.Node) Cause {
 	if !hasVoted && voter.Log.NewerThan(n.Log) {
 		return because(say.New("%v has a newer log than %v", voter.ID, n.ID))
 	}
-	return cmp.Or(f.lossyLink(n.ID, voter.ID), f.lossyLink(voter.ID, n.ID), f.lostVote(n, voter.ID), plannedFault(voter))
+	return cmp.Or(f.lossyLink(n.ID, voter.ID), f.lossyLink(voter.ID, n.ID), f.lostVote(n, voter.ID), PlannedFault(voter))
 }
 
 // lostVote returns the loss of a candidate's last request to a voter, or of the answer.
@@ -127,6 +127,10 @@ func (f Finder) lostVote(n *view.Node, voter view.NodeID) Cause {
 // single message counts.
 func (f Finder) replication(l *view.Node, id view.NodeID, index uint64) Cause {
 	if c := f.unusableSnapshot(l, id); c.Text != nil {
+		return c
+	}
+	isSnapshot := func(m *view.Message) bool { return m.To == id && m.Snapshot != nil && carries(m, l, 0) }
+	if c := f.held(isSnapshot); c.Text != nil && l.ProgressOf(id).State == view.StateSnapshot { // no entries follow before it
 		return c
 	}
 	lossy := cmp.Or(f.lossyLink(l.ID, id), f.lossyLink(id, l.ID))

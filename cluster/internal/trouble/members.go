@@ -12,8 +12,8 @@ import (
 	"raftviz/cluster/view"
 )
 
-// removal returns the cause for a node that was removed, and has not learned this.
-func (f Finder) removal(n *view.Node) Cause {
+// Removal returns the cause for a node that was removed, and has not learned this.
+func (f Finder) Removal(n *view.Node) Cause {
 	e := f.removedBy(n)
 	if e == nil {
 		return Cause{}

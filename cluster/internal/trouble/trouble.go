@@ -67,9 +67,9 @@ func (f Finder) OfNode(id view.NodeID) Cause {
 	case n.Removed || n.Unobserved():
 		return Cause{}
 	case !n.Up:
-		return cmp.Or(f.removal(n), f.ChangeOf(id))
+		return cmp.Or(f.Removal(n), f.ChangeOf(id))
 	default:
-		return cmp.Or(f.removal(n), stall(n), f.unappliedChange(n), f.inRole(n), plannedFault(n), f.ChangeOf(id), f.joint(n))
+		return cmp.Or(f.Removal(n), stall(n), f.unappliedChange(n), f.inRole(n), PlannedFault(n), f.ChangeOf(id), f.joint(n))
 	}
 }
 
@@ -105,11 +105,11 @@ func (f Finder) OfEntry(n *view.Node, index uint64) Cause {
 	isBehind := f.leader != nil && n.Commit < index && index <= f.leader.Log.Last()
 	switch {
 	case n.Up && (isBehind || waitsForLeader):
-		return cmp.Or(f.removal(n), stall(n), f.inRole(n), plannedFault(n))
+		return cmp.Or(f.Removal(n), stall(n), f.inRole(n), PlannedFault(n))
 	case n.Up && index <= n.Commit:
 		return stall(n)
 	}
-	return f.removal(n)
+	return f.Removal(n)
 }
 
 // OfStory returns what a put, a read or a change of the members waits for, or the election by which it was lost.

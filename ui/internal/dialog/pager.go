@@ -31,6 +31,9 @@ type Pager struct {
 	Copied string
 	// Cause is the step that has caused the subject of the text, nil for none.
 	Cause *int
+	// Advice has the commands that the text advises, "" for none. IsShort is set if Rest has the text with further facts.
+	Advice  string
+	IsShort bool
 
 	// shown has the position in the text, and the search. Its Found is -1 if no line has the searched text.
 	shown frame.Dialog

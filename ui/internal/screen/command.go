@@ -10,11 +10,9 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/act"
-	"raftviz/ui/internal/dialog"
 	"raftviz/ui/internal/engine"
 	"raftviz/ui/scene"
 )
@@ -329,10 +327,10 @@ func (m *Model) report(out Outcome, left int) {
 		m.warnOfGivenTerms()
 	case out.First == 0:
 		m.status = frame.Status{Line: out.Line, Note: m.joined(m.dataDirNote(out), m.F("%s goes to the next Ready", m.KeyOf(act.NextReady)))}
-	case strings.Contains(output, "\n"):
+	case strings.Contains(output, "\n"), hasMore(answer):
 		m.status = frame.Status{Line: out.Line, Note: fork}
 		if left == 0 {
-			m.overlay = &pager{dialog.Pager{Title: out.Line, Lines: dialog.TextLines(output), Text: say.Printable(output) + "\n"}}
+			m.overlay = &pager{*m.outputPager(out.Line, answer)}
 			m.offerWay(out)
 		}
 	default:

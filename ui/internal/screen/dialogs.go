@@ -35,6 +35,10 @@ func (p *pager) place() place {
 }
 
 func (p *pager) key(m *Model, k tea.KeyMsg) {
+	if p.Advice != "" && !p.Searching() && m.actionIn(onMain, k) == act.Inspect {
+		m.openPrompt(p.Advice)
+		return
+	}
 	switch p.Key(m.dialogSize(), m.actionIn(p.place(), k), k) {
 	case dialog.Closed:
 		m.overlay = nil
@@ -70,6 +74,9 @@ func (p *pager) show(m *Model, f *frame.Frame) {
 	}
 	if p.Cause != nil && !p.Searching() && p.Copied == "" { // that note needs the room
 		d.Keys = append(d.Keys, frame.Hint{Key: m.KeyOf(act.GoThere), Does: m.F("go to step %d", *p.Cause), Action: act.GoThere.Name()})
+	}
+	if !p.Searching() {
+		keys = p.withAnswerKeys(m, keys)
 	}
 	d.Keys = append(d.Keys, keys...)
 	f.Dialog = d

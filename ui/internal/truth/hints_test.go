@@ -1,7 +1,6 @@
 package truth
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -14,34 +13,35 @@ import (
 // This file judges what "why" has found on replays, and each command after a "try:".
 
 const (
-	inTickFormat     = "in a replay, %s in this tick"
-	afterTicksFormat = "in a replay, %s after %d ticks"
-	repairFormat     = "in a replay with other commands, %s; try: %s"
+	inTickFormat     = "%s in this tick"
+	afterTicksFormat = "%s after %d ticks"
+	tryFormat        = "try       %s"
 
 	answersReadFormat = "%v answers the read of step %d"
 	appliesFormat     = "%v applies entry %d"
 	leavesJointFormat = "%v leaves the joint configuration"
 	finishesFormat    = "%v finishes its Readies"
 	quorumFormat      = "a quorum follows %v"
-	leadershipFormat  = "a leader has a quorum and commits its whole log"
+	leadershipFormat  = "a leader with a quorum commits its log"
 )
 
-// hintHelps tries the commands after the "try:" of a statement, if it has one. They must reach the goal of the answer for
-// good, or only look. The judge calls it beside each check.
+// hintHelps runs the command after the "try:" of a statement, if it has one. It must only look. The judge calls it beside
+// each check.
 func (s *statement) hintHelps() bool {
 	const mark = "try: "
 	if !strings.Contains(s.format, mark) {
 		return true
 	}
 	_, commands, _ := strings.Cut(s.String(), mark)
-	b := s.branchAfter(commands)
-	if strings.HasPrefix(commands, "why ") || strings.HasPrefix(commands, "stack ") {
-		return b.view().Step == s.at // the check of the sentence reads their answer
-	}
-	if s.format == repairFormat {
-		return s.part(0).lastsAfter(commands)
-	}
-	return s.course().part(0).lastsAfter(commands)
+	return s.branchAfter(commands).view().Step == s.at // the check of the sentence reads the answer
+}
+
+// adviceLasts checks that the commands of the row "try" reach the goal for good.
+func adviceLasts(s *statement) bool {
+	g := s.aim()
+	reached := *g
+	reached.format = g.goal().reached
+	return reached.lastsAfter(s.text(0))
 }
 
 // lastingTicks returns the time for which an advice must keep its goal.
@@ -51,11 +51,11 @@ func (m *moment) lastingTicks() int { return min(3*m.v.Timing.Election, 1000) }
 // the question is about a leader's quorum, a put must then be committed.
 func (s *statement) lastsAfter(commands string) bool {
 	b := s.branch()
-	if !every(strings.Split(commands, ", "), func(command string) bool { return b.do("%s", command) }) || s.reachedOn(b) == nil {
+	if !every(strings.Split(commands, ", "), func(command string) bool { return b.do("%s", command) }) {
 		return false
 	}
 	if s.format == answersReadFormat {
-		return true
+		return s.reachedOn(b) != nil
 	}
 	isWork := slices.Contains([]string{appliesFormat, leavesJointFormat, finishesFormat}, s.format)
 	holds := func() bool {
@@ -91,14 +91,6 @@ func lapses(s *statement) bool {
 	return false
 }
 
-// losesPut checks that no put is committed when the goal of the untouched replay has lasted.
-func losesPut(s *statement) bool {
-	b := s.branch()
-	b.do("settle")
-	b.do("run %d", s.course().courseTicks()+s.int(0))
-	return !b.commitsPut(s.lastingTicks())
-}
-
 // branchAfter returns a branch on which a list of commands has run, nil if one was refused.
 func (m *moment) branchAfter(commands string) *branch {
 	return remember(m, "after "+commands, func() *branch {
@@ -111,7 +103,15 @@ func (m *moment) branchAfter(commands string) *branch {
 }
 
 // course returns the statement that says when an untouched replay reaches the goal.
-func (s *statement) course() *statement { return s.after(inTickFormat, afterTicksFormat) }
+func (s *statement) course() *statement {
+	for _, other := range s.earlier {
+		isTimed := other.format == inTickFormat || other.format == afterTicksFormat
+		if isTimed && other.part(0).format != goesDownFormat && other.part(0).format != electedFormat {
+			return other
+		}
+	}
+	return nil
+}
 
 // goal is something that "why" can wait for.
 type goal struct {
@@ -146,8 +146,8 @@ var goals = []goal{
 		}},
 	{quorumFormat, "no quorum follows %v", isAboutSubject,
 		func(s *statement, step *view.Step) bool { return step.Leader() == s.id && leaderIsFollowed(&step.View) }},
-	{leadershipFormat, "no leader has a quorum and commits its whole log",
-		func(s *statement) bool { return s.asked == "why leader" },
+	{leadershipFormat, "no leader with a quorum commits its log",
+		func(s *statement) bool { return s.asked == "why leader" || s.asked == "check" || isUnwanted(s) },
 		func(_ *statement, step *view.Step) bool {
 			l := step.View.Node(step.Leader())
 			return leaderIsFollowed(&step.View) && l.Commit == l.Log.Last()
@@ -171,6 +171,11 @@ var goals = []goal{
 			isQueued := n.Threads != nil && (len(n.Threads.Append.Queue) > 0 || len(n.Threads.Apply.Queue) > 0 || n.HasResponses())
 			return n.Up && n.Ready == nil && !n.ReadyWaiting && !isQueued
 		}},
+}
+
+// isUnwanted reports whether the subject runs, and another node has a configuration without it.
+func isUnwanted(s *statement) bool {
+	return isUp(s.subject()) && slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n.Up && !n.Config.Has(s.id) })
 }
 
 func isAboutSubject(s *statement) bool { return s.nodeID(0) == s.id }
@@ -239,35 +244,15 @@ func arrivesBeforeGoal(s *statement) bool {
 }
 
 func trialChecks() checks {
-	takesTicks := prediction(func(s *statement) bool {
-		return s.part(0).reachedOn(s.untouched(s.courseTicks())).Tick == s.v.Tick+s.courseTicks()
-	})
 	worksOn := func(s *statement, id view.NodeID) bool {
 		return s.precedesGoal(func(step *view.Step) bool { return step.Node == id && step.Kind.IsWork() })
 	}
 	all := checks{
-		inTickFormat: takesTicks, afterTicksFormat: takesTicks,
-		"in a replay of %d ticks, %s": prediction(func(s *statement) bool { return s.part(1).reachedOn(s.untouched(s.int(0))) == nil }),
-		"in a replay, a safety property is violated before %s": prediction(func(s *statement) bool {
-			const longest = 1000
-			b := s.untouched(longest)
-			first := cmp.Or(s.part(0).reachedOn(b), b.lab.Step(b.lab.Len()-1))
-			return len(first.Violations) > len(s.v.Violations) || hasEvent(first, func(e *view.Event) bool { return e.Kind == view.Violated })
-		}),
-		repairFormat: prediction((*statement).hintHelps), "try: %s": prediction((*statement).hintHelps),
+		tryFormat: prediction(adviceLasts),
 		"but it lasts only after %d ticks": prediction(func(s *statement) bool {
 			return lapses(s) && s.course().part(0).lastsAfter(fmt.Sprint("settle, run ", s.int(0)))
 		}),
-		"but it does not last":                      prediction(lapses),
-		"but %d ticks later, a put does not commit": prediction(losesPut),
-		"but then a safety property is violated": prediction(func(s *statement) bool {
-			b := s.branch()
-			isSafe := b.do("settle") && b.do("run %d", s.course().courseTicks()+s.lastingTicks())
-			if isSafe {
-				b.commitsPut(s.lastingTicks())
-			}
-			return b.happened(func(e *view.Event) bool { return e.Kind == view.Violated }) != nil
-		}),
+		"but it does not last":       prediction(lapses),
 		"#%d %v->%v %v":              prediction(arrivesBeforeGoal),
 		"the Ready that waits on %v": prediction(func(s *statement) bool { return s.node(0).ReadyWaiting && worksOn(s, s.nodeID(0)) }),
 		"the next Ready of %v":       prediction(func(s *statement) bool { return s.node(0).Ready != nil && worksOn(s, s.nodeID(0)) }),

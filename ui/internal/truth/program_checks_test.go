@@ -50,12 +50,9 @@ func whyProgramChecks() checks {
 			})
 			return e != nil && s.node(0).Up
 		}),
-		"%v leads and reaches a quorum": fact(func(s *statement) bool {
-			return leads(s.node(0)) && hasQuorumOf(s.node(0).Config, func(id view.NodeID) bool { return answers(s.v, s.nodeID(0), id) })
-		}),
 		"raft counts the leader's own copy in Advance":                countsInAdvance,
 		"votes for itself, but raft counts this vote only in Advance": countsInAdvance,
-	}.and(wording("raftviz does not see whether the program has applied it", "there is no forecast for a program"))
+	}.and(wording("raftviz does not see whether the program has applied it"))
 }
 
 func runsLineNext(s *statement) bool {

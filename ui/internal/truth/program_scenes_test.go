@@ -60,7 +60,7 @@ var programScenes = []programScene{
 		crash 1
 		trace x => the log of n1 is not known
 		why 1 => n1 is down only a restart shows
-		why leader => there is no forecast for a program
+		why leader => unknown: a program is not replayed
 		judge
 		restart 1
 		trace x => n1 restarted without 2/5

@@ -12,15 +12,12 @@ import (
 func whyLeaderChecks() checks {
 	return checks{
 		"%v has led term %d since %s": fact(ledSince),
-		"%v leads, and entries can be committed": prediction(func(s *statement) bool {
-			return s.majoritySaves(s.node(0)) && s.is(s.commitsAtOnce(s.nodeID(0)), true)
+		"%v leads and reaches a quorum": fact(func(s *statement) bool {
+			l := s.node(0)
+			return leads(l) && hasQuorumOf(l.Config, func(id view.NodeID) bool { return answers(s.v, l.ID, id) })
 		}),
-		"it reaches %s, so it can commit entries": prediction(func(s *statement) bool {
-			right, quorum := s.leaderCounts(s.leader(), 0)
-			return right && quorum && s.majoritySaves(s.leader()) && s.is(s.commitsAtOnce(s.leader().ID), true)
-		}),
-		"it reaches %s, so it cannot commit entries": prediction(func(s *statement) bool { return s.lacksQuorum(s.leader(), 0) }),
-		"%v leads, but reaches %s (%s)":              prediction(func(s *statement) bool { return s.lacksQuorum(s.node(0), 1) }),
+		"%v leads term %d, but cannot commit: it reaches %s": prediction(func(s *statement) bool { return leadsTerm(s, 0) && s.lacksQuorum(s.node(0), 2) }),
+		"%v leads, but reaches %s (%s)":                      prediction(func(s *statement) bool { return s.lacksQuorum(s.node(0), 1) }),
 		"%v is a learner now, and still leads; it does not count itself in a quorum": general("raft.switchToConfig", func(s *statement) bool {
 			return leads(s.node(0)) && slices.Contains(s.node(0).Config.Learners, s.nodeID(0))
 		}),
@@ -45,14 +42,11 @@ func whyLeaderChecks() checks {
 		"its heartbeats still reach %s, and each one resets the election timer there": general("stepFollower: MsgHeartbeat", func(s *statement) bool {
 			return every(s.nodeIDs(0), s.acceptsHeartbeats)
 		}),
-	}
+	}.and(elsewhere("%v leads, and entries can be committed"))
 }
 
 func whyThreatChecks() checks {
 	return checks{
-		"it is the only voter": fact(func(s *statement) bool {
-			return slices.Equal(votersOf(s.leader().Config), []view.NodeID{s.leader().ID})
-		}),
 		"%v is about to lose its quorum to the higher term %d of %v": prediction(func(s *statement) bool {
 			return s.number(1) > s.node(0).Term && s.losesQuorum(s.node(0))
 		}),
@@ -85,9 +79,10 @@ func whyThreatChecks() checks {
 	}
 }
 
-// leadsWithoutVote reports whether the sentence before is about a leader with a version of raft that is no voter.
+// leadsWithoutVote reports whether an earlier sentence is about a leader with a version of raft that is no voter.
 func (s *statement) leadsWithoutVote(version view.RaftVersion) bool {
-	l := s.earlier[len(s.earlier)-1].node(0)
+	l := s.after("%v is a learner now, and still leads; it does not count itself in a quorum",
+		"%v is not a member any more, and still leads; it drops all proposals").node(0)
 	return !isVoter(l) && l.Raft == version
 }
 

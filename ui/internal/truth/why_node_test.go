@@ -201,9 +201,11 @@ func (m *moment) firstInWindow(leader view.NodeID, p *view.Progress) uint64 {
 	return first
 }
 
+const unacknowledgedFormat = "%v has not acknowledged it: %s"
+
 // member returns the node for which a reason says why it has not acknowledged an entry.
 func (s *statement) member() view.NodeID {
-	if row := s.within("  %v  %s (match %d, %s): %s"); row != nil {
+	if row := s.within("  %v  %s (match %d, %s): %s", unacknowledgedFormat); row != nil {
 		return row.nodeID(0)
 	}
 	return s.id
@@ -297,6 +299,7 @@ func whyNoMessageChecks() checks {
 			}
 			return l.Raft == view.Raft35 && hasEvent(s.step(at), func(e *view.Event) bool { return e.Kind == view.Advanced })
 		}),
+		unacknowledgedFormat: fact(func(s *statement) bool { return progressOf(s.leader(), s.nodeID(0)).Match < s.leader().Log.Last() }),
 		"no acknowledgement of it is in flight": noneInFlight(func(s *statement, m *view.Message, l *view.Node) bool {
 			return m.From == s.member() && m.Type == raftpb.MsgAppResp && !m.Reject && m.Term == l.Term && m.Index >= l.Log.Last()
 		}),

@@ -13,8 +13,8 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "why", steps: 3, speak: askWhy,
 		source: []string{
-			"cluster/why/", "cluster/view/obstacle.go", "cluster/session/forecast.go", "cluster/internal/trial/",
-			"cluster/internal/estimate/", "cluster/internal/nodefacts/",
+			"cluster/why/", "cluster/view/obstacle.go", "cluster/session/trial.go", "cluster/internal/trial/",
+			"cluster/internal/estimate/", "cluster/internal/nodefacts/", "cluster/internal/answer/",
 		},
 		checks: unlessQuoted(obstacleChecks()).and(
 			whyLeaderChecks(), whyThreatChecks(), whyProspectChecks(), whySupportChecks(), whyTroubleChecks(), forecastChecks(), trialChecks(),
@@ -29,21 +29,28 @@ func init() {
 
 func askWhy(m *moment) {
 	m.listen(topic{asked: "check"}, func() { say.English(why.Progress(m.lab.Kept(), m.at)) })
-	m.ask(topic{asked: "why leader"})
+	m.askForMore(topic{asked: "why leader"})
 	m.ask(topic{asked: "why election"})
 	for id := range view.NodeID(min(len(m.v.Nodes)+1, view.MaxNodes)) {
-		m.ask(topic{asked: fmt.Sprintf("why %d", id+1), id: id + 1})
+		m.askForMore(topic{asked: fmt.Sprintf("why %d", id+1), id: id + 1})
 	}
 	for _, n := range m.v.Nodes {
 		indices := []uint64{uint64(m.at) % (n.Log.Last() + 1), n.Applied + 1, n.Commit, n.Commit + 1, n.Log.Last(), n.Log.Last() + 1}
 		for _, index := range slices.Compact(slices.Sorted(slices.Values(indices))) {
 			about := topic{asked: fmt.Sprintf("why %d %d", n.ID, index), id: n.ID, index: index}
 			if index == n.Applied+1 || index == n.Log.Last() && index > 0 {
-				m.ask(about)
+				m.askForMore(about)
 			} else { // without replays, which take long
 				m.listen(about, func() { say.English(why.EntryAt(m.lab.Kept(), m.at, m.lab.Settings(), n.ID, index)) })
 			}
 		}
+	}
+}
+
+// askForMore judges the rows of an answer, and its further facts.
+func (m *moment) askForMore(about topic) {
+	if output, err := m.still().Do(about.asked + " more"); err == nil {
+		m.listen(about, func() { say.English(output) })
 	}
 }
 

@@ -25,10 +25,6 @@ func (s *statement) isSupported(id, without view.NodeID) bool {
 		holdsForMajority(n.Config, func(voter view.NodeID) bool { return voter != without && s.supports(voter, id) })
 }
 
-func (s *statement) supportedWithoutLeader() []view.NodeID {
-	return s.v.Where(func(n *view.Node) bool { return s.isSupported(n.ID, s.leader().ID) })
-}
-
 func whySupportChecks() checks {
 	const noQuorum = "%v cannot get enough votes now: %s"
 	const wouldVote = "by the logs, %s would vote for %v, which makes a quorum; %s"
@@ -47,12 +43,6 @@ func whySupportChecks() checks {
 		noQuorum: fact(func(s *statement) bool { return !s.isSupported(s.nodeID(0), 0) }),
 		"its log is older than that of %s": fact(func(s *statement) bool {
 			return every(s.nodeIDs(0), func(id view.NodeID) bool { return hasOlderLog(s.after(noQuorum).node(0), s.v.Node(id)) })
-		}),
-		"without it, %s can reach a quorum, and has a log that is new enough": fact(func(s *statement) bool {
-			return slices.Equal(s.nodeIDs(0), s.supportedWithoutLeader())
-		}),
-		"without it, no other voter can get enough votes now": fact(func(s *statement) bool {
-			return len(s.supportedWithoutLeader()) == 0
 		}),
 	}
 }
