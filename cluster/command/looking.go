@@ -17,7 +17,7 @@ var lookingSpecs = []*Spec{
 		Summary: "check linearizability, and print whether each safety property holds",
 		Help: "Linearizability is checked for the puts and reads of clients. A get reads the store of one node, " +
 			`so it can be stale, and does not count. The other properties are checked after each step. "check" ` +
-			"also says whether entries can be committed. At the end of a script, linearizability is checked too.",
+			"also says whether a leader reaches a quorum. At the end of a script, linearizability is checked too.",
 		Examples: []string{"check"},
 		traits:   traits{onAnySteps, ChecksSafety, keepsClock, causesNoFault, withPrograms},
 		Run:      func(l *cluster.Lab, _ Args) error { return l.Check() },

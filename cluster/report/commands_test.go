@@ -28,10 +28,8 @@ safety  no property is violated
 `},
 		"no leader": {"settle\ncampaign 1\nsettle\ncrash 1\ncrash 2", `
 steps   81 in 0 ticks
-leader  n3 has no quorum without n1, n2: n1 is down; n2 is down
-        no node has led since step 80 (tick 0); the last leader was n1
-        quorum lost since step 81: no voter reaches a majority
-        n3 is connected to 1 of 3 voters and needs 2
+leader  no node has led since step 80 (tick 0); the last leader was n1
+        because   n3 has no quorum without n1, n2: n1 is down; n2 is down
 safety  no property is violated
 `},
 		"an expectation fails": {"settle\ncampaign 1\nsettle\nexpect term == 2\nexpect leader == 2", `

@@ -102,11 +102,8 @@ func checkAnswer(t *testing.T, answer string, v *view.View, n *view.Node, index 
 		checkObservedAnswer(t, answer, n, index)
 		return
 	}
-	first, rest, _ := strings.Cut(strings.ReplaceAll(answer, "\n    ", " "), "\n")        // without the line breaks in a sentence
-	if !strings.HasPrefix(first, n.ID.String()+"'s entry") && n.Log.Entry(index) != nil { // the cause comes before the verdict
-		second, _, _ := strings.Cut(rest, "\n")
-		first += "; " + second
-	}
+	answer = strings.Join(strings.Fields(strings.ReplaceAll(answer, "\nbecause ", "; ")), " ")
+	first, _, _ := strings.Cut(strings.ReplaceAll(answer, " next ", "; "), "; ")
 	inLog := n.Log.Entry(index) != nil
 	if got, want := strings.Contains(first, "is not committed"), inLog && !v.IsCommitted(n, index); got != want {
 		t.Errorf("%v has commit %d, and the answer about entry %d is: %s", n.ID, n.Commit, index, first)
@@ -137,6 +134,8 @@ func suggested(answer string) (commands []string) {
 	for _, line := range lines {
 		if _, try, ok := strings.Cut(line, "try: "); ok {
 			commands = append(commands, try)
+		} else if try, ok := strings.CutPrefix(line, "try  "); ok {
+			commands = append(commands, strings.Join(strings.Fields(try), " "))
 		}
 	}
 	return commands

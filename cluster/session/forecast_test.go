@@ -18,7 +18,7 @@ func TestForecastLeavesTheLabAndTheResultOfCheck(t *testing.T) {
 		{"healthy", "run 1", "n1 leads and reaches a quorum", nil},
 		{"no leader", "crash 1", "a leader with a quorum commits its log after 12 ticks", nil},
 		{"in the past", "crash 2; crash 3; crash 1; back 1", "for 100 ticks, no leader with a quorum commits its log", nil},
-		{"stopped", "link all loss=1%", "there is no forecast: stopped", errors.New("stopped")},
+		{"stopped", "run 100; link all loss=1%", "there is no forecast: stopped", errors.New("stopped")},
 		{"too long", "run 1300; crash 1", "there is no forecast: there is no replay after step 20000", nil},
 	} {
 		t.Run(tt.name, func(t *testing.T) {

@@ -281,7 +281,7 @@ func TestCanSaysHowToAskForAViolation(t *testing.T) {
 
 func TestWhyAdvisesTheElectionThatCommitsAnEntry(t *testing.T) {
 	output, _ := newSession(t, "cluster", "given logs=1,1,2,2 | 1,1,2 | -").Do("why 1 4")
-	if got := say.English(output); !strings.Contains(got, "2/4 is committed; try: campaign 1") {
+	if got := say.English(output); !strings.Contains(got, "try       campaign 1") {
 		t.Errorf("the answer is\n%s", got)
 	}
 }

@@ -27,17 +27,17 @@ func lastAnswer(t *testing.T, lines ...string) string {
 // n2 is elected without a committed entry. It and its followers then answer each other for ever.
 func TestWhyEndsAReplayThatDoesNotSettle(t *testing.T) {
 	t.Parallel()
-	answer := lastAnswer(t, "cluster snapshot=6 catchup=5 index=5 raft=3.7", "violate vote-for-any-log", "campaign 1", "step 13",
+	answer := lastAnswer(t, "cluster snapshot=6 catchup=5 index=5 raft=3.7 election=40", "violate vote-for-any-log", "campaign 1", "step 13",
 		"isolate 2", "settle", "heal", "campaign 2", "step 27", "first 100 settle", "why leader")
-	if want := "there is no forecast: a replay does not settle within 20000 steps"; !strings.Contains(answer, want) {
+	if want := "unknown: a replay does not settle within 20000 steps"; !strings.Contains(answer, want) {
 		t.Errorf("the answer lacks %q:\n%s", want, answer)
 	}
 }
 
 func TestAForecastCanHaveManyStepsInManyTicks(t *testing.T) {
 	t.Parallel()
-	answer := lastAnswer(t, "cluster nodes=5 election=100", "settle", "campaign 1", "settle", "isolate 5", "why leader")
-	if !strings.Contains(answer, `with "run 1000"`) {
+	answer := lastAnswer(t, "cluster nodes=5 election=100", "settle", "campaign 1", "settle", "isolate 5", "why 5")
+	if !strings.Contains(answer, "for 1000 ticks") {
 		t.Errorf("the answer has no forecast:\n%s", answer)
 	}
 }

@@ -30,7 +30,7 @@ func TestWhyDoesNotDateWhatBeganBeforeTheKeptSteps(t *testing.T) {
 	if got := lastWords(t, s, "run 300", "why leader"); !strings.Contains(got, ") or earlier") {
 		t.Errorf("the election is not kept, but the answer is: %s", got)
 	}
-	if got := lastWords(t, s, "partition 1 | 2 | 3", "run 900", "why leader"); !strings.Contains(got, "or earlier: no voter") {
+	if got := lastWords(t, s, "partition 1 | 2 | 3", "run 900", "why leader more"); !strings.Contains(got, "or earlier: no voter") {
 		t.Errorf("the partition is not kept, but the answer is: %s", got)
 	}
 }

@@ -141,7 +141,7 @@ func TestWhyProposesToReplaceAMemberWithAnOldCopy(t *testing.T) {
 			t.Fatal(err)
 		}
 		text := s.View().Names.Printer().Say(output)
-		if strings.Contains(text, "restart") || !strings.Contains(strings.Join(strings.Fields(text), " "), "try: remove alpha, run 1, add 4") {
+		if strings.Contains(text, "restart") || !strings.Contains(strings.Join(strings.Fields(text), " "), "try remove alpha, run 1, add 4") {
 			t.Errorf("why alpha says\n%s", text)
 		}
 		do(t, s, "", "restart alpha", "run 3")

@@ -118,6 +118,8 @@ func (a *Answer) In(p say.Printer) string {
 	return text
 }
 
+func (a *Answer) String() string { return a.In(say.Printer{}) }
+
 func (a *Answer) rows(p say.Printer, causes []*say.Text) string {
 	var lines say.Lines
 	if a.Plain != nil {

@@ -22,8 +22,10 @@ type outcome struct {
 	reached bool
 	origin  cause.Pending
 	leading int
-	// course names that step, the first election and the first nodes that go down, in their order.
+	// course names that step, the first election and the first nodes that go down, in their order. The first toGoal
+	// texts end with that step.
 	course  []*say.Text
+	toGoal  int
 	downs   []down
 	elected bool
 	// succeeds is set if the goal has lasted, and a put has then been committed if the goal needs one. waited has the
@@ -86,6 +88,7 @@ func (r *replay) afterStep(number int) error {
 		r.reached, r.leading = true, r.ran+1
 		r.origin = cause.PendingAt(r.lab.Kept(), r.At, number, r.Goal.index)
 		r.course = append(r.course, sayWhen(r.Goal.reached, ticks))
+		r.toGoal = len(r.course)
 	}
 	r.err = r.Check()
 	return r.err

@@ -106,6 +106,9 @@ func (s *search) firstSucceeding(lists ...[]string) []string {
 // sayNext says what the untouched replay has done, and how it has ended.
 func (s *search) sayNext(o outcome) []*say.Text {
 	next := o.course
+	if o.succeeds && !o.lapses && o.toGoal > 0 { // later events do not matter
+		next = next[:o.toGoal]
+	}
 	if origin, _ := describe(&s.History.Step(s.At).View, o.origin); origin != nil && len(next) == 1 {
 		next = append(next, say.New("this begins with %s", origin))
 	}

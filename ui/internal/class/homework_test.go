@@ -32,7 +32,8 @@ func TestAStudentFindsTheHomeworkAndHandsItIn(t *testing.T) {
 	c.tells("withholds its solutions", "solution")
 	c.tells("the class withholds", "can leader == 3")
 	c.tells("can", "why leader")
-	c.student.Lacks("try:", "replay", "with \"run")
+	c.student.Shows("replays are switched off now")
+	c.student.Lacks("try  ", "ticks, ", "is elected")
 	c.student.Press("esc")
 	c.tells("task 1 is handed in as Anna", "campaign 3", "settle")
 	if _, err := os.Stat(filepath.Join(folder, "anna+week5-task1.raft")); err != nil {
