@@ -322,6 +322,8 @@ func (q *question) application() {
 	switch {
 	case n.Unknown.Stepped():
 		q.handedOver()
+	case !n.Up && n.Removed:
+		q.Linef("%v was removed and has stopped", n.ID)
 	case !n.Up && q.leader != nil && nodefacts.LostAcknowledged(q.leader, n):
 		q.Linef("it is not applied: %v is down", n.ID)
 		q.sayReason(q.replacement(n))

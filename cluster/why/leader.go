@@ -37,7 +37,7 @@ func Leader(h *history.Kept, at int, s cluster.Settings) say.Sayer {
 	default:
 		q.nobodyLeads(&a)
 	}
-	for _, c := range causes {
+	for _, c := range append(causes, say.Each(q.v.Nodes, finder.Wipe)...) {
 		q.sayCause(c)
 	}
 	return q.result()
@@ -46,7 +46,7 @@ func Leader(h *history.Kept, at int, s cluster.Settings) say.Sayer {
 // obstacles returns why the cluster cannot commit entries, the main cause first. A cause can be zero.
 func (q *question) obstacles(a *Availability) []trouble.Cause {
 	switch finder := trouble.At(q.h, q.at); {
-	case a.State == Unknown, a.State == Available && q.leader == nil:
+	case a.State == Unknown, a.State == Available && (q.leader == nil || q.leader.ID == a.Node && q.leader.Commit == q.leader.Log.Last()):
 		return nil
 	case !slices.ContainsFunc(q.v.Nodes, runs):
 		return []trouble.Cause{{Text: say.New("no node is up")}}
@@ -207,7 +207,8 @@ func (q *question) otherLeaders() {
 func (q *question) transfers() {
 	l := q.leader
 	if l.Transferee != 0 {
-		q.Linef("it is transferring its leadership to %v, and refuses proposals meanwhile, for at most %d more ticks", l.Transferee, nodefacts.QuorumCheckIn(q.v, l))
+		q.sayFirst(say.New("it is transferring its leadership to %v, and refuses proposals meanwhile, for at most %d more ticks",
+			l.Transferee, nodefacts.QuorumCheckIn(q.v, l)))
 	}
 }
 

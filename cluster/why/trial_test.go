@@ -53,9 +53,13 @@ func TestWhyTriesBeforeItAdvises(t *testing.T) {
 			"it has changed nothing: removed all voters; raft's ApplyConfChange panics on this", "it is applied"},
 		"an auto-leave that is not sent": {"cluster heartbeat=5" + elected + "change ~3 implicit;settle;why 1 6",
 			"because n2 has not acknowledged it: raft 3.5 appends 2/6 leave-joint in Advance, and does not broadcast it", ""},
-		"its leader": {"cluster heartbeat=5" + elected + "change ~3 implicit;settle;why leader", "does not broadcast it", ""},
-		"no node is up": {"cluster nodes=1" + elected + "crash 1;why 1 1", "next for 100 ticks, n1 does not apply entry 1 try restart 1", ""},
-		"a long run": {"cluster" + elected + "run 1300;put x 1;why 1 5", "next unknown: there is no replay after step 20000", " try "},
+		"its leader":                            {"cluster heartbeat=5" + elected + "change ~3 implicit;settle;why leader", "does not broadcast it", ""},
+		"no node is up":                         {"cluster nodes=1" + elected + "crash 1;why 1 1", "next for 100 ticks, n1 does not apply entry 1 try restart 1", ""},
+		"a leader without its files":            {"cluster" + elected + "crash 1;wipe 1;why 1", "n1 lost its files in step 81", "restart"},
+		"a link that loses a little":            {"cluster" + elected + "link all loss=1%;put x 1;why leader", "n1 still waits for a quorum", "no quorum"},
+		"a leader that has applied its removal": {"cluster" + elected + "remove 1;settle;why 1 5", "n1 was removed and has stopped", "not applied"},
+		"a transfer":                            {"cluster" + elected + "crash 3;transfer 3;settle;why leader", "refuses proposals meanwhile", ""},
+		"a long run":                            {"cluster" + elected + "run 1300;put x 1;why 1 5", "next unknown: there is no replay after step 20000", " try "},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := session.New("")

@@ -65,9 +65,10 @@ func restartsAfter(v *view.View, downs []down) (all []repair) {
 }
 
 // shouldRestart reports whether a node is down, and its restart does no harm after a goal is reached. A removed node can
-// disrupt the members, and one that has lost acknowledged entries panics at the next heartbeat.
+// disrupt the members, one that has lost acknowledged entries panics at the next heartbeat, and one without files can vote twice.
 func shouldRestart(v *view.View, faults trouble.Finder, n *view.Node) bool {
-	return n.Down() && !n.Starting() && !n.Removed && !hasLostEntries(v, n) && !faults.IsUnwanted(n)
+	hasForgotten := hasLostEntries(v, n) || faults.Wipe(n).Text != nil
+	return n.Down() && !n.Starting() && !n.Removed && !hasForgotten && !faults.IsUnwanted(n)
 }
 
 // hasLostEntries reports whether a node lacks committed entries that it has acknowledged to the leader.

@@ -33,6 +33,20 @@ func PlannedFault(n *view.Node) Cause {
 	return Cause{}
 }
 
+// Wipe returns the cause for a node that has lost its files, and has not run since.
+func (f Finder) Wipe(n *view.Node) Cause {
+	if !n.Down() || n.Log.Last() > 0 {
+		return Cause{}
+	}
+	step, e := f.h.Last(f.at, func(_ int, e *view.Event) bool {
+		return e.Node == n.ID && (e.Kind == view.Wiped || e.Kind == view.Started)
+	})
+	if e == nil || e.Kind != view.Wiped {
+		return Cause{}
+	}
+	return because(say.New("%v lost its files in step %d, so it must not return with its old ID", n.ID, step))
+}
+
 // contact returns the obstacle between a node and l, which leads or has led it.
 func (f Finder) contact(l, n *view.Node) Cause {
 	switch o := f.v.Exchange(l.ID, n.ID); {
@@ -168,7 +182,7 @@ func acknowledges(m *view.Message, l *view.Node, index uint64) bool {
 
 func (f Finder) lossyLink(from, to view.NodeID) Cause {
 	if r := f.v.Links.Rule(view.Link{From: from, To: to}); r != nil && r.LossPercent > 0 {
-		return because(view.SayLossy(from, to, r.LossPercent))
+		return Cause{Text: view.SayLossy(from, to, r.LossPercent), isDelay: true}
 	}
 	return Cause{}
 }

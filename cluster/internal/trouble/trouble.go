@@ -23,7 +23,7 @@ type Cause struct {
 	Obstacle view.Obstacle
 	// Repair has commands that may remove the fault, separated by ", ". They are no advice until a replay has tried them.
 	Repair string
-	// isDelay is set if the fault is only a message that takes time.
+	// isDelay is set if the fault is only that a message takes time, or several tries.
 	isDelay bool
 }
 
@@ -67,7 +67,7 @@ func (f Finder) OfNode(id view.NodeID) Cause {
 	case n.Removed || n.Unobserved():
 		return Cause{}
 	case !n.Up:
-		return cmp.Or(f.Removal(n), f.ChangeOf(id))
+		return cmp.Or(f.Removal(n), f.Wipe(n), f.ChangeOf(id))
 	default:
 		return cmp.Or(f.Removal(n), stall(n), f.unappliedChange(n), f.inRole(n), PlannedFault(n), f.ChangeOf(id), f.joint(n))
 	}

@@ -56,6 +56,9 @@ func troubleFaultChecks() checks {
 			_, index := s.position(0)
 			return leads(l) && s.holdsEntry(l, 0) && l.Applied < index && index <= l.Commit && longestStall(l) > 0
 		}),
+		"%v lost its files in step %d, so it must not return with its old ID": general("Raft §5.2: a vote is persistent", func(s *statement) bool {
+			return !s.node(0).Up && hasEvent(s.step(s.int(1)), func(e *view.Event) bool { return e.Kind == view.Wiped && e.Node == s.nodeID(0) })
+		}),
 		"%v is set to crash before its next stage %v":         fact(func(s *statement) bool { return s.node(0).CrashAt == s.args[1] }),
 		"the next write of %v in the stage %v is set to fail": fact(func(s *statement) bool { return s.node(0).FailDiskAt == s.args[1] }),
 		"%v gets no new messages from %v: %s": fact(func(s *statement) bool {
