@@ -77,7 +77,7 @@ func hasMessage(e *view.Event, match func(*view.Message) bool) bool {
 // Keys returns the keys of the store that an event is about: the key of a client's request, or
 // the keys in the entries of a message or a Ready. It leaves out deleted ranges of keys.
 func Keys(e *view.Event) (keys []string) {
-	for _, r := range ranges(e, kv.WrittenKeys) {
+	for _, r := range ranges(e, readingEachOnce()) {
 		if r.To == "" {
 			keys = append(keys, r.From)
 		}
@@ -113,6 +113,19 @@ func ranges(e *view.Event, written keyReader) (keys []kv.Range) {
 
 // keyReader returns the keys that the data of an entry writes.
 type keyReader func(data []byte) []kv.Range
+
+// readingEachOnce returns a keyReader that skips data which it has read. The messages of a Ready share the data of its
+// entries, and a key can be long.
+func readingEachOnce() keyReader {
+	read := map[*byte]bool{}
+	return func(data []byte) []kv.Range {
+		if len(data) == 0 || read[&data[0]] {
+			return nil
+		}
+		read[&data[0]] = true
+		return kv.WrittenKeys(data)
+	}
+}
 
 // writtenKeys is a keyReader that cuts a key of a put as soon as it is longer than those of the filter.
 func (f *Filter) writtenKeys(data []byte) []kv.Range {

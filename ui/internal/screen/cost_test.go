@@ -131,7 +131,9 @@ func TestTheCostOfLookingDoesNotDependOnTheSizeOfValues(t *testing.T) {
 				runtime.GC()
 				tw.press(fmt.Sprint((int(page)+seed)%int(frame.Pages) + 1))
 				tw.act("goto newest")
-				tw.act(d.Action())
+				if line := d.Action(); !needsAllData(line) { // no replay can repeat the put of the binary value
+					tw.act(line)
+				}
 				tw.act(d.One("put x LONG", "put y LONG via 2", "put LONG 2", "note LONG", "read x", "get binary"))
 				tw.act(fmt.Sprint("step ", 1+d(25)))
 				tw.press("esc")
