@@ -322,13 +322,8 @@ func (q *question) application() {
 	switch {
 	case n.Unknown.Stepped():
 		q.handedOver()
-	case !n.Up && n.Removed:
-		q.Linef("%v was removed and has stopped", n.ID)
-	case !n.Up && q.leader != nil && nodefacts.LostAcknowledged(q.leader, n):
-		q.Linef("it is not applied: %v is down", n.ID)
-		q.sayReason(q.replacement(n))
 	case !n.Up:
-		q.Linef("it is not applied: %v is down", n.ID)
+		q.notRunning()
 	case n.Applied >= q.index && q.rejection() != nil:
 		q.Linef("it has changed nothing: %s", q.rejection().Reason)
 	case n.Applied >= q.index:
@@ -349,6 +344,19 @@ func (q *question) application() {
 		q.stagesLeft(view.Publish, say.New("in CommittedEntries of Ready #%d", r.Number))
 	default:
 		q.laterReady()
+	}
+}
+
+// notRunning is application for a node that is down. A removed node has applied entries before it has stopped.
+func (q *question) notRunning() {
+	n := q.n
+	if n.Removed {
+		q.Linef("%v was removed and has stopped", n.ID)
+		return
+	}
+	q.Linef("it is not applied: %v is down", n.ID)
+	if q.leader != nil && nodefacts.LostAcknowledged(q.leader, n) {
+		q.sayReason(q.replacement(n))
 	}
 }
 

@@ -49,11 +49,10 @@ func (q *question) sayFirst(fact *say.Text) { q.inFirstLine(func() { q.Linef("%s
 
 // sayCause adds a cause, if there is one. sayReason does not repeat it.
 func (q *question) sayCause(c trouble.Cause) {
-	if c.Text == nil {
-		return
-	}
 	q.sayReason(c.Text)
-	q.said = append(q.said, c.Text.String(), c.Obstacle.Text().String())
+	if c.Text != nil && q.rows == nil {
+		q.said = append(q.said, c.Text.String(), c.Obstacle.Text().String())
+	}
 }
 
 // sayReason adds a reason, if there is one.

@@ -22,6 +22,9 @@ const (
 	maxLines = 12
 )
 
+// brief prints the texts that are only compared. It does not read a long value.
+var brief = say.Printer{Brief: true}
+
 // Answer is the answer to one question. A row without content is not printed.
 type Answer struct {
 	// First answers the question. Plain replaces it and the causes, for a source of which only observations are known.
@@ -39,12 +42,14 @@ type Answer struct {
 // Because adds causes, each only once. One that repeats only some faults becomes a further fact. A text can be nil.
 func (a *Answer) Because(causes ...*say.Text) {
 	for _, c := range causes {
+		if c == nil {
+			continue
+		}
 		if first, second, isPair := halves(c); isPair {
 			a.Because(first, second)
 			continue
 		}
 		switch named, missing := a.count(c); {
-		case c == nil:
 		case named == 0:
 			a.causes = append(a.causes, c)
 		case missing > 0:
@@ -55,7 +60,7 @@ func (a *Answer) Because(causes ...*say.Text) {
 
 // halves returns the two texts of which a text consists, if it is such a pair.
 func halves(t *say.Text) (first, second *say.Text, isPair bool) {
-	if t == nil || t.Format != "%s; %s" {
+	if t.Format != "%s; %s" {
 		return nil, nil, false
 	}
 	first, _ = t.Args[0].(*say.Text)
@@ -72,8 +77,8 @@ func (a *Answer) Has(cause *say.Text) bool {
 // count returns how many faults of a text the answer names, and how many it lacks. In "n3 gets no new messages from n1: n1
 // is down", the fault is the part after the colon.
 func (a *Answer) count(cause *say.Text) (named, missing int) {
-	said := say.English(say.Join(slices.Concat(a.First, a.causes), "; "))
-	for clause := range strings.SplitSeq(cause.String(), "; ") {
+	said := brief.Say(say.Join(slices.Concat(a.First, a.causes), "; "))
+	for clause := range strings.SplitSeq(brief.Say(cause), "; ") {
 		if parts := strings.Split(clause, ": "); strings.Contains(said, parts[len(parts)-1]) {
 			named++
 		} else {
@@ -97,7 +102,7 @@ func (a *Answer) Advice() string { return strings.Join(a.Try, ", ") }
 func (a *Answer) Whole() say.Sayer {
 	whole := *a
 	whole.IsWhole = true
-	if say.English(&whole) == say.English(a) {
+	if a.IsWhole || whole.In(brief) == a.In(brief) {
 		return nil
 	}
 	return &whole
