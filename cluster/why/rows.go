@@ -60,7 +60,7 @@ func (q *question) sayReason(r *say.Text) {
 	switch {
 	case q.rows != nil:
 		q.reasons = append(q.reasons, r)
-	case r != nil && !slices.Contains(q.said, r.String()):
+	case r != nil && (q.said == nil || !slices.Contains(q.said, r.String())):
 		q.Linef("%s", r)
 	}
 }

@@ -29,6 +29,9 @@ func init() {
 
 func askWhy(m *moment) {
 	m.listen(topic{asked: "check"}, func() { say.English(why.Progress(m.lab.Kept(), m.at)) })
+	if a := why.AvailabilityOf(m.v); a.Cause != nil && !a.QuorumIsLost() && m.v.RunsRaft() { // the header shows it
+		m.listen(topic{asked: "check"}, func() { say.English(a.Cause) })
+	}
 	m.askForMore(topic{asked: "why leader"})
 	m.ask(topic{asked: "why election"})
 	for id := range view.NodeID(min(len(m.v.Nodes)+1, view.MaxNodes)) {
