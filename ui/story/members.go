@@ -100,7 +100,7 @@ func (t *teller) added(id view.NodeID, began int) Line {
 	case n == nil || !t.reached(n):
 	case t.caughtUp(n, began) && t.hasLeadersLog(n):
 		return ended(began, cmp.Or(t.unconfirmed(n), joined(n)))
-	case !t.caughtUp(n, began) && t.follows(n):
+	case !t.caughtUp(n, began) && t.follows(n) && id != t.lead.ID:
 		return ongoing(began, say.New("%v is a member now. %v sends it the entries that it does not have.", id, t.lead.ID))
 	}
 	return Line{}

@@ -135,7 +135,7 @@ func (s *search) sayEnd(o outcome) *say.Text {
 		return say.New("but it does not last")
 	case !isNew && o.succeeds:
 		return say.New("a put after %d ticks commits", o.waited+s.Lasting)
-	case o.timedOut:
+	case !isNew && o.timedOut:
 		return say.New("in %d ticks, no leader lasts for %d", s.Ticks, s.Lasting)
 	}
 	return nil

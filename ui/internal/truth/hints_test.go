@@ -18,6 +18,7 @@ const (
 	tryFormat        = "try       %s"
 
 	answersReadFormat = "%v answers the read of step %d"
+	committedFormat   = "%d/%d is committed"
 	appliesFormat     = "%v applies entry %d"
 	leavesJointFormat = "%v leaves the joint configuration"
 	finishesFormat    = "%v finishes its Readies"
@@ -54,7 +55,7 @@ func (s *statement) lastsAfter(commands string) bool {
 	if !every(strings.Split(commands, ", "), func(command string) bool { return b.do("%s", command) }) {
 		return false
 	}
-	if s.format == answersReadFormat {
+	if s.format == answersReadFormat || s.format == committedFormat { // a crash or a compaction does not undo these
 		return s.reachedOn(b) != nil
 	}
 	isWork := slices.Contains([]string{appliesFormat, leavesJointFormat, finishesFormat}, s.format)
@@ -122,7 +123,7 @@ type goal struct {
 }
 
 var goals = []goal{
-	{"%d/%d is committed", "%d/%d is not committed",
+	{committedFormat, "%d/%d is not committed",
 		func(s *statement) bool {
 			return s.number(1) == s.entryIndex() && s.subject().Log.Term(s.number(1)) == s.number(0)
 		},

@@ -59,7 +59,7 @@ var programScenes = []programScene{
 		put x 1
 		crash 1
 		trace x => the log of n1 is not known
-		why 1 => n1 is down only a restart shows
+		why 1 => only a restart shows what n1 has kept
 		why leader => unknown: a program is not replayed
 		judge
 		restart 1
@@ -81,7 +81,7 @@ var programScenes = []programScene{
 		judge`},
 	{"a removal", electFirst + `
 		remove 1
-		why leader => n1 is being removed
+		why leader => the change "remove n1" of step
 		judge`},
 	{"no Advance", electFirst + `
 		put no-advance-2 1
@@ -107,7 +107,7 @@ var programScenes = []programScene{
 		put panic-2 1
 		settle
 		why 2 => planted
-		why 1 5 => n2 is down, so its log is unknown
+		why 1 5 more => n2 is down, so its log is unknown
 		judge`},
 }
 
