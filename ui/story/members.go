@@ -19,6 +19,9 @@ func (t *teller) change() Line {
 	if e == nil {
 		return Line{}
 	}
+	if t.step(began).View.Node(e.Node).Applied > t.lead.Log.Last() { // after "restart alone", it can be in another cluster
+		return Line{}
+	}
 	if c := t.lead.Config; c.Joint() {
 		return Line{Text: joint(c), Ended: !c.AutoLeave, began: began}
 	}
@@ -100,7 +103,7 @@ func (t *teller) added(id view.NodeID, began int) Line {
 	case n == nil || !t.reached(n):
 	case t.caughtUp(n, began) && t.hasLeadersLog(n):
 		return ended(began, cmp.Or(t.unconfirmed(n), joined(n)))
-	case !t.caughtUp(n, began) && t.follows(n) && id != t.lead.ID:
+	case !t.caughtUp(n, began) && t.follows(n):
 		return ongoing(began, say.New("%v is a member now. %v sends it the entries that it does not have.", id, t.lead.ID))
 	}
 	return Line{}
