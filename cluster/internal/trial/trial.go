@@ -158,8 +158,8 @@ func describe(v *view.View, p cause.Pending) (name *say.Text, command string) {
 		return say.New("#%d %v->%v %v", m.ID, m.From, m.To, m.Type), fmt.Sprintf("deliver #%d", m.ID)
 	case p.Timer == cause.LeaderTick:
 		return say.New("a heartbeat of %v", p.Node), ""
-	case p.Timer == cause.ElectionTick:
-		return say.New("an election timeout of %v", p.Node), ""
+	case p.Timer == cause.ElectionTick: // the course names the election
+		return nil, ""
 	case p.Ready != 0:
 		return say.New("Ready #%d of %v", p.Ready, p.Node), "ready " + v.Word(p.Node)
 	case p.Node == 0:

@@ -19,6 +19,7 @@ const (
 
 	answersReadFormat = "%v answers the read of step %d"
 	committedFormat   = "%d/%d is committed"
+	replacesFormat    = "a new member replaces %v"
 	appliesFormat     = "%v applies entry %d"
 	leavesJointFormat = "%v leaves the joint configuration"
 	finishesFormat    = "%v finishes its Readies"
@@ -140,7 +141,7 @@ var goals = []goal{
 		}},
 	{"%v leads, or follows a leader that gets its answers", "%v neither leads nor follows a leader that gets its answers", isAboutSubject,
 		func(s *statement, step *view.Step) bool { return followsLeader(&step.View, s.id) }},
-	{"a new member replaces %v", "no new member replaces %v", isAboutSubject,
+	{replacesFormat, "no new member replaces %v", isAboutSubject,
 		func(s *statement, step *view.Step) bool {
 			isNew := func(n *view.Node) bool { return s.v.Node(n.ID) == nil && followsLeader(&step.View, n.ID) }
 			return slices.ContainsFunc(step.Nodes, isNew) && progressOf(step.View.Node(step.Leader()), s.id) == nil
@@ -266,17 +267,13 @@ func trialChecks() checks {
 				return step.Kind == view.KindTick && step.Node == s.nodeID(0) && leads(step.View.Node(step.Node))
 			})
 		}),
-		"an election timeout of %v": prediction(func(s *statement) bool {
-			return s.precedesGoal(func(step *view.Step) bool {
-				return step.Kind == view.KindTick && step.Node == s.nodeID(0) && step.View.Node(step.Node).ElectionElapsed == 0
-			})
-		}),
 	}
 	for _, g := range goals {
 		isOpen := fact(func(s *statement) bool { return g.isAsked(s) && !g.holds(s, s.step(s.at)) })
 		all[g.reached], all[g.missed] = isOpen, isOpen
 	}
-	return all.and(wording("this begins with %s"))
+	delete(all, replacesFormat) // no replay reaches this goal without commands, so an answer names only its opposite
+	return all.and(wording("this begins with %s", replacesFormat))
 }
 
 // hasInWaitingReady checks that the next Ready of the node in argument 0 has a message of a type for a node.
