@@ -1,14 +1,3 @@
-// Package why explains a cluster in plain sentences. It answers four questions:
-//
-//   - Leader: who leads and how that node keeps its lead, or why no node leads.
-//   - Election: what started the last election, and who voted.
-//   - Node: what a node waits for.
-//   - Entry: why an entry of a node's log is committed or not, and applied or not.
-//
-// Availability estimates whether the cluster can commit entries at all.
-//
-// The package only reads recorded steps. Its answers use all nodes, links and messages, so
-// they contain more than one node can know. It advises no commands: a session tries those on a replay.
 package why
 
 import (
@@ -19,44 +8,12 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/history"
-	"raftviz/cluster/internal/answer"
 	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
-
-// question is a question about a cluster.
-type question struct {
-	// Lines has the facts so far. rows has the short answer, and is nil for a question that only lists facts.
-	say.Lines
-	rows *answer.Answer
-	// reasons has the causes for rows.
-	reasons []*say.Text
-	// extendsFirst is set while the facts belong to the first line of rows.
-	extendsFirst bool
-
-	v *view.View
-	// leader is the leader of the highest term that has one, nil for none.
-	leader *view.Node
-	// n is the node that the question is about, and index the index of the entry.
-	n     *view.Node
-	index uint64
-	// said has the causes that Lines has named.
-	said []string
-
-	// h is the history, at the step of v, and s the cluster's settings. They are not set in the
-	// questions of Entry.
-	h  *history.Kept
-	at int
-	s  cluster.Settings
-}
-
-func newQuestion(h *history.Kept, at int, s cluster.Settings) *question {
-	v := &h.Step(at).View
-	return &question{v: v, leader: v.Node(v.Leader()), h: h, at: at, s: s}
-}
 
 // Entry is EntryAt for a caller that has only a view. It leaves out what only earlier steps say.
 func Entry(v *view.View, id view.NodeID, index uint64) say.Sayer {

@@ -142,7 +142,10 @@ func (q *question) leads(a *Availability) {
 	l := q.leader
 	quorum := nodefacts.LeaderQuorum(q.v, l)
 	isCutOff := quorum.Lost() && l.StalledTicks == 0
-	if isCutOff {
+	switch {
+	case isCutOff && changeCanGiveQuorum(q.v, l):
+		q.Linef("%v leads term %d, but reaches %s", l.ID, l.Term, quorum.SayReached())
+	case isCutOff:
 		q.Linef("%v leads term %d, but cannot commit: it reaches %s", l.ID, l.Term, quorum.SayReached())
 	}
 	q.Linef("%v has led term %d since %s", l.ID, l.Term, q.momentOf(q.electedIn(l.ID)))
@@ -165,11 +168,15 @@ func (q *question) leads(a *Availability) {
 	q.failedTransfer()
 	q.missedLeave()
 	q.sayReason(cmp.Or(say.Each(l.Progress, q.unsentLeave)...))
-	q.stalledThreads(a.State == Available && a.Node == l.ID)
 	if a.QuorumIsLost() {
 		q.Linef("%s", q.sayLoss())
 		q.oldConfigurations(q.v.Where(func(n *view.Node) bool { return n.Role != view.Leader && nodefacts.NeedsQuorum(n) }))
 	}
+}
+
+// changeCanGiveQuorum reports whether a leader would reach a quorum if it applied the changes in its log.
+func changeCanGiveQuorum(v *view.View, l *view.Node) bool {
+	return nodefacts.ConfigAfter(l, l.Log.Last()).Majority(func(id view.NodeID) bool { return !v.Exchange(l.ID, id).Exists() })
 }
 
 // noVoter says that a leader is no voter any more, if this is so.
@@ -180,7 +187,7 @@ func (q *question) noVoter(l *view.Node) {
 	case l.Learner:
 		q.Linef("%v is a learner now, and still leads; it does not count itself in a quorum", l.ID)
 	default:
-		q.sayCause(trouble.Cause{Text: say.New("%v is not a member any more, and still leads; it drops all proposals", l.ID)})
+		q.sayReason(say.New("%v is not a member any more, and still leads; it drops all proposals", l.ID))
 	}
 	switch {
 	case l.Raft == view.Raft35:
@@ -249,11 +256,10 @@ func (q *question) failedTransfer() {
 // keepsLead says whether a leader without a quorum steps down, and whose election timers it still resets.
 func (q *question) keepsLead() {
 	l := q.leader
-	switch {
-	case !q.s.CheckQuorum:
+	if !q.s.CheckQuorum {
 		q.Linef("CheckQuorum is off, so it does not step down for lack of a quorum")
-	case !l.Removed && nodefacts.ConfigAfter(l, l.Log.Last()).IsVoter(l.ID):
-		q.Linef("CheckQuorum is on, so it steps down in %d ticks unless a quorum answers; a higher term can depose it sooner", nodefacts.StepDownIn(q.v, l))
+	} else {
+		q.Linef("CheckQuorum is on, and its next check is due in %d ticks", nodefacts.QuorumCheckIn(q.v, l))
 	}
 	hears := func(n *view.Node) bool { return n.Up && n.StalledTicks == 0 && nodefacts.HearsHeartbeats(q.v, l, n) }
 	if ids := q.v.Where(hears); len(ids) > 0 {

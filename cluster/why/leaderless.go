@@ -34,7 +34,6 @@ func (q *question) nobodyLeads(a *Availability) {
 		}
 		q.candidacies()
 		q.nextTimeout()
-		q.stalledThreads(false)
 	}
 	q.oldConfigurations(q.v.Where(nodefacts.NeedsQuorum))
 }

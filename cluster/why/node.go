@@ -263,9 +263,7 @@ func (q *question) replication(p view.Progress) {
 // state, so the index can be higher than that in the progress.
 func (q *question) snapshot(p view.Progress) {
 	l := q.leader
-	isSnapshot := func(m *view.Message) bool {
-		return m.Snapshot != nil && m.From == l.ID && m.To == p.ID && m.Term == l.Term
-	}
+	isSnapshot := func(m *view.Message) bool { return m.To == p.ID && m.Snapshot != nil && nodefacts.Carries(m, l, 0) }
 	pending := nodefacts.PendingMessages(q.v, nodefacts.Forever)
 	switch i := slices.IndexFunc(pending, isSnapshot); {
 	case p.Match >= l.Log.Compacted:

@@ -66,22 +66,6 @@ func (q *question) queues() {
 	q.sayReason(q.waitingResponses(n))
 }
 
-// stalledThreads says what the stalled threads of all nodes hold back. commits is set if the leader can commit entries.
-func (q *question) stalledThreads(commits bool) {
-	for _, n := range q.v.Nodes {
-		switch stall := n.SayStall(view.AppendLane); {
-		case stall == nil || n.StalledIn(view.AppendLane) == n.StalledTicks: // the whole node is stalled, or it has no threads
-		case n == q.leader && commits:
-			q.Linef("%s; it still sends new entries, and commits them through the others, but applies them only after its own save", stall)
-		default:
-			q.Linef("%s; its votes and acknowledgements wait until then", stall)
-		}
-		if stall := n.SayStall(view.ApplyLane); stall != nil && n.StalledIn(view.ApplyLane) != n.StalledTicks {
-			q.Linef("%s; it applies no entries until then", stall)
-		}
-	}
-}
-
 // queuedApplication says where a committed entry waits that a node with threads has not applied.
 func (q *question) queuedApplication() {
 	n := q.n

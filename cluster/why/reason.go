@@ -105,13 +105,13 @@ func (q *question) leaderTerm(index uint64) uint64 {
 	return q.leader.Log.Term(index)
 }
 
-// replacement says how to replace a member that has lost acknowledged entries. The new member needs
+// replacement says that a member has lost acknowledged entries. The new member needs
 // another ID, because the old one may also have lost a vote.
 func (q *question) replacement(n *view.Node) *say.Text {
 	l := q.leader
 	return say.New("%v has lost entries that it had acknowledged: its log ends with index %d, but leader %v has its "+
 		"acknowledgement up to index %d. So raft panics on the node whenever %v sends it a heartbeat (tocommit is "+
-		"out of range). Remove the node, and add a new member with an unused ID and an empty directory",
+		"out of range). Only a new member with an unused ID can replace it",
 		n.ID, n.Log.Last(), l.ID, l.ProgressOf(n.ID).Match, l.ID)
 }
 
@@ -135,10 +135,7 @@ func (q *question) whyNoResponse(n *view.Node, index uint64) *say.Text {
 // whyNoEntry returns the reason for a member that lacks the entry. p is its progress.
 func (q *question) whyNoEntry(n *view.Node, p view.Progress, index uint64) *say.Text {
 	l := q.leader
-	carries := func(m *view.Message) bool {
-		return m.From == l.ID && m.To == n.ID && m.Term == l.Term && (m.Type == raftpb.MsgSnap && m.Snapshot.Index >= index ||
-			m.Type == raftpb.MsgApp && m.Index < index && m.Index+uint64(len(m.Entries)) >= index)
-	}
+	carries := func(m *view.Message) bool { return m.To == n.ID && nodefacts.Carries(m, l, index) }
 	return cmp.Or(
 		q.inFlight(carries, say.New(" with the entry")),
 		q.cutOff(l.ID, n.ID),

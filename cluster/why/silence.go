@@ -51,7 +51,7 @@ func (q *election) tellNoHeartbeat(v *view.View, l *view.Node) {
 	case !l.Config.Has(id):
 		q.Linef("%v was not in the configuration of %v, which sends heartbeats only to its members", id, l.ID)
 	case s.ignored > 0:
-		q.sayCause(trouble.Cause{Text: trouble.At(q.h, q.step).HigherTerm(id, l)})
+		q.sayReason(trouble.At(q.h, q.step).HigherTerm(id, l))
 		q.Linef("%d messages from %v arrived, but %v ignored them, because their term %d was lower than its own", s.ignored, l.ID, id, s.ignoredTerm)
 	case cut != nil:
 		q.Linef("%s, since %s", view.Past(cut), q.timeOfLast(func(step int, e *view.Event) bool {

@@ -39,19 +39,12 @@ func (s support) isQuorum(c *view.Config) bool {
 	return c.Majority(func(id view.NodeID) bool { return slices.Contains(s.voters, id) })
 }
 
-func (s support) sayMissing() say.Sayer {
+// sayOthers says why the other voters give no vote. refusal says it of those with a newer log.
+func (s support) sayOthers(refusal *say.Text) say.Sayer {
 	if len(s.newer) == 0 {
 		return say.Join(s.obstacles, "; ")
 	}
-	return say.Join(append(s.obstacles, say.New("its log is older than that of %s", names(s.newer, say.Word(" and ")))), "; ")
-}
-
-// sayOthers says why the other voters give no vote.
-func (s support) sayOthers() say.Sayer {
-	if len(s.newer) == 0 {
-		return say.Join(s.obstacles, "; ")
-	}
-	return say.Join(append(s.obstacles, say.New("%s would refuse", names(s.newer, say.Word(" and ")))), "; ")
+	return say.Join(append(s.obstacles, refusal), "; ")
 }
 
 func (q *question) knowsAllLogs() bool {
@@ -65,7 +58,9 @@ func (q *question) candidacies() {
 		if !n.Up || nodefacts.AsksForVotes(n) {
 			continue
 		}
-		switch s, unable := supportOf(q.v, n), q.cannotCampaign(n); {
+		s := supportOf(q.v, n)
+		newer := names(s.newer, say.Word(" and "))
+		switch unable := q.cannotCampaign(n); {
 		case unable != nil:
 			q.Linef("%s", unable)
 		case !q.knowsAllLogs():
@@ -73,9 +68,10 @@ func (q *question) candidacies() {
 			unopposed = append(unopposed, n.ID)
 		case s.isQuorum(n.Config):
 			others := slices.DeleteFunc(s.voters, func(id view.NodeID) bool { return id == n.ID })
-			q.Linef("by the logs, %s would vote for %v, which makes a quorum; %s", names(others, say.Word(" and ")), n.ID, s.sayOthers())
+			q.Linef("by the logs, %s would vote for %v, which makes a quorum; %s", names(others, say.Word(" and ")), n.ID,
+				s.sayOthers(say.New("%s would refuse", newer)))
 		default:
-			q.Linef("%v cannot get enough votes now: %s", n.ID, s.sayMissing())
+			q.Linef("%v cannot get enough votes now: %s", n.ID, s.sayOthers(say.New("its log is older than that of %s", newer)))
 		}
 	}
 	if len(unopposed) > 0 {

@@ -59,7 +59,17 @@ func TestWhyTriesBeforeItAdvises(t *testing.T) {
 		"a link that loses a little":            {"cluster" + elected + "link all loss=1%;put x 1;why leader", "n1 still waits for a quorum", "no quorum"},
 		"a leader that has applied its removal": {"cluster" + elected + "remove 1;settle;why 1 5", "n1 was removed and has stopped", "not applied"},
 		"a transfer":                            {"cluster" + elected + "crash 3;transfer 3;settle;why leader", "refuses proposals meanwhile", ""},
-		"a long run":                            {"cluster" + elected + "run 1300;put x 1;why 1 5", "next unknown: there is no replay after step 20000", " try "},
+		"a long stall":                          {"cluster" + elected + "stall 2 5000;stall 3 5000;put x 1;why leader", "try crash 2, restart 2", ""},
+		"a quorum that is lost for good":        {"cluster" + elected + "crash 2;wipe 2;crash 3;wipe 3;why leader", "try stop 1, restart 1 alone", ""},
+		"a member of such a cluster":            {"cluster" + elected + "crash 2;wipe 2;crash 3;wipe 3;why 3", "restart 1 alone", "remove 3"},
+		"a survivor that lacks a commit":        {"cluster" + elected + "isolate 3;campaign 2;settle;crash 1;wipe 1;crash 2;wipe 2;why leader", "lost its files", "alone"},
+		"the survivor with all commits": {"cluster nodes=5" + elected + "isolate 1;campaign 2;settle;crash 3;wipe 3;crash 4;wipe 4;crash 5;wipe 5;why leader",
+			"restart 2 alone", ""},
+		"a quorum that a restart mends":  {"cluster" + elected + "crash 2;wipe 2;stall 3 5000;why leader", "restart 3", "alone"},
+		"an entry that has passed a cut": {"cluster" + elected + "put x 1;ready 1;cut 1->2;cut 1->3;why 1 5", "committed in this tick", "no quorum"},
+		"an answer behind a cut":         {"cluster" + elected + "put x 1;ready 1;deliver all;cut 1->2;cut 1->3;why 1 5", "committed in this tick", "no quorum"},
+		"an entry that gets no answer":   {"cluster" + elected + "put x 1;ready 1;isolate 1;why 1 5", "n1 has no quorum", ""},
+		"a long run":                     {"cluster" + elected + "run 1300;put x 1;why 1 5", "next unknown: there is no replay after step 20000", " try "},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := session.New("")

@@ -39,7 +39,10 @@ func hindered(f *frame.Frame, a *why.Availability) []string {
 	v := f.View()
 	l := v.Node(v.Leader())
 	long := "! " + f.Say(a.Cause)
+	hasPendingChange := l.Log.NextConfChange(l.Applied+1) != 0
 	switch o := why.Unanswered(v, l); {
+	case o.Exists() && hasPendingChange && !a.State.Lost(): // the change can give it a quorum
+		return []string{long, f.T("! commits are in doubt")}
 	case o.Exists():
 		return []string{f.F("! %v cannot commit: %s", l.ID, o.Text()), f.F("! %v cannot commit", l.ID)}
 	case l.StalledTicks > 0:
@@ -50,7 +53,7 @@ func hindered(f *frame.Frame, a *why.Availability) []string {
 		return []string{f.F("! %v cannot commit: %s", l.ID, why.Unsaved(v, l).Text()), f.F("! %v cannot commit", l.ID)}
 	case l.Unknown.Stepped(): // what follows depends on the program
 		return []string{long, f.T("! commits are in doubt")}
-	case a.State.Lost() && l.Log.NextConfChange(l.Applied+1) != 0:
+	case a.State.Lost() && hasPendingChange:
 		return []string{long, f.F("! %v may lose its quorum", l.ID)}
 	}
 	return []string{long, f.F("! %v soon cannot commit", l.ID)}

@@ -127,3 +127,10 @@ func IsFromLeader(m *view.Message) bool {
 func IsAnswerToLeader(m *view.Message) bool {
 	return m.Type == raftpb.MsgAppResp || m.Type == raftpb.MsgHeartbeatResp
 }
+
+// Carries reports whether a message has the entry of a leader at an index.
+func Carries(m *view.Message, l *view.Node, index uint64) bool {
+	inSnapshot := m.Snapshot != nil && m.Snapshot.Index >= index
+	inEntries := m.Type == raftpb.MsgApp && m.Index < index && index <= m.Index+uint64(len(m.Entries))
+	return m.From == l.ID && m.Term == l.Term && (inSnapshot || inEntries)
+}

@@ -26,6 +26,11 @@ type repair struct {
 
 func repairOf(command string, fault *say.Text) repair { return repair{command, []*say.Text{fault}} }
 
+// requestsOf returns repairs that name no fault.
+func requestsOf(commands ...string) []repair {
+	return say.Each(commands, func(command string) repair { return repair{command: command} })
+}
+
 // repairs returns a command for each fault of the cluster after step `at`. subject is the node that was asked about, 0 for none.
 func repairs(h *history.Kept, at int, subject view.NodeID) []repair {
 	v, faults := &h.Step(at).View, trouble.At(h, at)
@@ -49,7 +54,7 @@ func repairs(h *history.Kept, at int, subject view.NodeID) []repair {
 			all = append(all, repairOf(command, c.Text))
 		}
 	}
-	return all
+	return append(all, forcedRestart(v, faults)...)
 }
 
 // restartsAfter returns the commands that wait for the planned faults of a replay, and then restart their nodes.
@@ -68,7 +73,30 @@ func restartsAfter(v *view.View, downs []down) (all []repair) {
 // disrupt the members, one that has lost acknowledged entries panics at the next heartbeat, and one without files can vote twice.
 func shouldRestart(v *view.View, faults trouble.Finder, n *view.Node) bool {
 	hasForgotten := hasLostEntries(v, n) || faults.Wipe(n).Text != nil
-	return n.Down() && !n.Starting() && !n.Removed && !hasForgotten && !faults.IsUnwanted(n)
+	isWanted := !n.Removed && !faults.IsUnwanted(n)
+	return n.Down() && !n.Starting() && isWanted && !hasForgotten
+}
+
+// stallRepairs returns the commands that end each stall of more than some ticks.
+func stallRepairs(v *view.View, ticks int) (all []repair) {
+	for _, n := range v.Nodes {
+		if i := slices.IndexFunc(view.Lanes(), func(lane view.Lane) bool { return int(n.StalledIn(lane)) > ticks }); i >= 0 {
+			all = append(all, repairOf("crash "+v.Word(n.ID), n.SayStall(view.Lanes()[i])), repair{command: "restart " + v.Word(n.ID)})
+		}
+	}
+	return all
+}
+
+// forcedRestart returns the commands with which a voter starts a new cluster, if too many voters have lost their files. It
+// chooses only a voter that loses no committed entry by that.
+func forcedRestart(v *view.View, faults trouble.Finder) []repair {
+	hasFiles := func(id view.NodeID) bool { return v.Node(id) == nil || faults.Wipe(v.Node(id)).Text == nil }
+	for _, id := range v.Where(nodefacts.NeedsQuorum) {
+		if n, name := v.Node(id), v.Word(id); !n.Config.Majority(hasFiles) && n.Applied >= v.Committed.Index {
+			return requestsOf("stop "+name, "restart "+name+" alone", "settle", "campaign "+name, "settle")
+		}
+	}
+	return nil
 }
 
 // hasLostEntries reports whether a node lacks committed entries that it has acknowledged to the leader.

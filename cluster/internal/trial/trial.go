@@ -173,9 +173,9 @@ func describe(v *view.View, p cause.Pending) (name *say.Text, command string) {
 // repair returns repairs that succeed, and their commands with the wait after them. Both are nil if it finds none. It leaves
 // out each repair that is not needed.
 func (s *search) repair(untouched outcome) (needed []repair, commands []string) {
-	requests := say.Each(s.Goal.requests, func(command string) repair { return repair{command: command} })
-	restarts := restartsAfter(&s.History.Step(s.At).View, untouched.downs)
-	needed, o := s.sufficient(slices.Concat(repairs(s.History, s.At, s.Subject), restarts, requests))
+	v := &s.History.Step(s.At).View
+	restarts := slices.Concat(stallRepairs(v, s.Ticks-s.Lasting), restartsAfter(v, untouched.downs))
+	needed, o := s.sufficient(slices.Concat(repairs(s.History, s.At, s.Subject), restarts, requestsOf(s.Goal.requests...)))
 	if !o.succeeds {
 		return nil, nil
 	}

@@ -19,7 +19,7 @@ func (f Finder) OfLeader() Cause {
 		return c
 	}
 	if o := f.v.Exchange(l.ID, l.Transferee); o.Lasting() {
-		return Cause{Text: say.New("%v does not reach the target of its transfer: %s", l.ID, o.Text()), Obstacle: o}
+		return because(say.New("%v does not reach the target of its transfer: %s", l.ID, o.Text()))
 	}
 	return Cause{}
 }

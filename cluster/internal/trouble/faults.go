@@ -53,11 +53,11 @@ func (f Finder) contact(l, n *view.Node) Cause {
 	case !o.Exists():
 		return Cause{}
 	case o.Kind == view.TermTooLow:
-		return Cause{Text: both(o.Text(), f.HigherTerm(n.ID, l)), Obstacle: o}
+		return because(both(o.Text(), f.HigherTerm(n.ID, l)))
 	case o.From == l.ID:
-		return Cause{Text: say.New("%v gets no new messages from %v: %s", n.ID, l.ID, o.Text()), Obstacle: o}
+		return because(say.New("%v gets no new messages from %v: %s", n.ID, l.ID, o.Text()))
 	default:
-		return Cause{Text: say.New("the answers of %v do not reach %v: %s", n.ID, l.ID, o.Text()), Obstacle: o}
+		return because(say.New("the answers of %v do not reach %v: %s", n.ID, l.ID, o.Text()))
 	}
 }
 
@@ -68,7 +68,7 @@ func (f Finder) commit(l *view.Node, index uint64) Cause {
 
 // ownQuorum is quorum for a node that can be stalled itself.
 func (f Finder) ownQuorum(n *view.Node, index uint64) Cause {
-	return cmp.Or(blockedBy(f.v.Obstacle(n.ID, n.ID)), f.quorum(n, index))
+	return cmp.Or(because(f.v.Obstacle(n.ID, n.ID).Text()), f.quorum(n, index))
 }
 
 // quorum returns the faults of a node's voters, if the other voters are no quorum. The node is a leader that waits for
@@ -99,20 +99,32 @@ func isSame(a, b *say.Text) bool { return a.String() == b.String() }
 
 // voter is quorum for one voter.
 func (f Finder) voter(n *view.Node, id view.NodeID, index uint64) Cause {
-	isAnswer := func(m *view.Message) bool { return m.From == id && acknowledges(m, n, index) }
+	isAnswer := func(m *view.Message) bool { return m.Term == n.Term && nodefacts.Acknowledges(m, id, n.ID, index) }
 	switch o := f.v.Promise(n.ID, id); {
 	case index > 0 && n.ProgressOf(id).Match >= index:
 		return Cause{}
 	case index > 0 && f.isInFlight(isAnswer):
 		return f.held(isAnswer)
+	case o.Lasting() && index > 0 && f.hasPassedCut(n, id, index):
+		return Cause{}
 	case o.Kind == view.TermTooLow && n.Role == view.Follower: // it has not asked yet
 		return f.vote(n, f.v.Node(id))
 	case o.Exists() || id == n.ID:
-		return blockedBy(o)
+		return because(o.Text())
 	case index == 0:
 		return f.vote(n, f.v.Node(id))
 	}
 	return cmp.Or(f.replication(n, id, index), PlannedFault(f.v.Node(id)))
+}
+
+// hasPassedCut reports whether a member can acknowledge an entry without a further message of the leader.
+func (f Finder) hasPassedCut(l *view.Node, id view.NodeID, index uint64) bool {
+	if index > l.Log.Last() || f.v.Obstacle(id, l.ID).Exists() {
+		return false
+	}
+	n := f.v.Node(id)
+	isAnswering := n.Log.Term(index) == l.Log.Term(index) && (nodefacts.HasReadyAhead(n) || len(nodefacts.UnsentMessages(n)) > 0)
+	return isAnswering || f.isInFlight(func(m *view.Message) bool { return m.To == id && nodefacts.Carries(m, l, index) })
 }
 
 // vote returns what keeps a node from getting the vote of a voter that it reaches.
@@ -143,7 +155,7 @@ func (f Finder) replication(l *view.Node, id view.NodeID, index uint64) Cause {
 	if c := f.unusableSnapshot(l, id); c.Text != nil {
 		return c
 	}
-	isSnapshot := func(m *view.Message) bool { return m.To == id && m.Snapshot != nil && carries(m, l, 0) }
+	isSnapshot := func(m *view.Message) bool { return m.To == id && m.Snapshot != nil && nodefacts.Carries(m, l, 0) }
 	if c := f.held(isSnapshot); c.Text != nil && l.ProgressOf(id).State == view.StateSnapshot { // no entries follow before it
 		return c
 	}
@@ -152,7 +164,7 @@ func (f Finder) replication(l *view.Node, id view.NodeID, index uint64) Cause {
 		return cmp.Or(f.unreported(l, id), lossy)
 	}
 	isNeeded := func(m *view.Message) bool {
-		return m.To == id && carries(m, l, index) || m.From == id && acknowledges(m, l, index)
+		return m.To == id && nodefacts.Carries(m, l, index) || m.Term == l.Term && nodefacts.Acknowledges(m, id, l.ID, index)
 	}
 	if f.isInFlight(isNeeded) {
 		return cmp.Or(f.held(isNeeded), lossy)
@@ -166,18 +178,6 @@ func (f Finder) lostLast(l *view.Node, id view.NodeID) Cause {
 		return Cause{} // no message brings back acknowledged entries
 	}
 	return f.lost(l, func(m *view.Message) bool { return m.From == l.ID && m.To == id })
-}
-
-// carries reports whether a message has the entry of a leader at an index.
-func carries(m *view.Message, l *view.Node, index uint64) bool {
-	inSnapshot := m.Snapshot != nil && m.Snapshot.Index >= index
-	inEntries := m.Type == raftpb.MsgApp && m.Index < index && index <= m.Index+uint64(len(m.Entries))
-	return m.From == l.ID && m.Term == l.Term && (inSnapshot || inEntries)
-}
-
-// acknowledges reports whether a message acknowledges an index to a leader.
-func acknowledges(m *view.Message, l *view.Node, index uint64) bool {
-	return m.To == l.ID && m.Term == l.Term && m.Type == raftpb.MsgAppResp && !m.Reject && m.Index >= index
 }
 
 func (f Finder) lossyLink(from, to view.NodeID) Cause {
@@ -264,7 +264,7 @@ func (f Finder) unusableSnapshot(l *view.Node, id view.NodeID) Cause {
 
 // unreported returns the cause for a member that lacks a snapshot whose report the leader has omitted.
 func (f Finder) unreported(l *view.Node, id view.NodeID) Cause {
-	isNeeded := func(m *view.Message) bool { return m.To == id && m.Snapshot != nil && carries(m, l, 0) }
+	isNeeded := func(m *view.Message) bool { return m.To == id && m.Snapshot != nil && nodefacts.Carries(m, l, 0) }
 	if p := l.ProgressOf(id); p.State != view.StateSnapshot || f.v.Node(id).Log.Compacted > p.Match || f.isInFlight(isNeeded) {
 		return Cause{}
 	}

@@ -19,8 +19,6 @@ import (
 // Cause is a fault that holds something back. The zero value means that none is known.
 type Cause struct {
 	Text *say.Text
-	// Obstacle is the obstacle that the text names, if there is only one.
-	Obstacle view.Obstacle
 	// Repair has commands that may remove the fault, separated by ", ". They are no advice until a replay has tried them.
 	Repair string
 	// isDelay is set if the fault is only that a message takes time, or several tries.
@@ -36,8 +34,6 @@ func both(first, second *say.Text) *say.Text {
 	}
 	return say.New("%s; %s", first, second)
 }
-
-func blockedBy(o view.Obstacle) Cause { return Cause{Text: o.Text(), Obstacle: o} }
 
 // Finder finds causes after one step.
 type Finder struct {

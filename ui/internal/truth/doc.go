@@ -9,6 +9,8 @@
 //   - A prediction is tried on a branch.
 //   - A general statement about Raft names the function of raft, or the section of the paper, that it rests on.
 //
+// The rows of an answer must also agree with each other, and with the header: see agreement_test.go.
+//
 // The runs come from seeds (generate_test.go), and from the scripts in testdata. A test fails if a statement is false,
 // or if the source of a speaker has a text without a check. `make truth` also fails for a check that no run reaches.
 //

@@ -60,45 +60,12 @@ func threadOf(n *view.Node, name string) *view.Thread {
 	return &n.Threads.Apply
 }
 
-// notInStall returns the check of a sentence whose first argument says that a thread is stalled. The node must have no
-// matching event before the stall has ended.
-func notInStall(matches func(e *view.Event) bool) check {
-	return prediction(func(s *statement) bool {
-		stall, holds := s.part(0), true
-		s.future().eachTick(stall.nodeID(0), func(step *view.Step, ticks int) bool {
-			isStalled := ticks < stall.int(1) && step.View.Node(stall.nodeID(0)).Up
-			holds = !isStalled || !hasEvent(step, func(e *view.Event) bool { return e.Node == stall.nodeID(0) && matches(e) })
-			return holds && isStalled
-		})
-		return holds
-	})
-}
-
-// commitsWithoutOwnCopy checks that a leader commits a new entry, and does not apply it before it has saved it.
-func commitsWithoutOwnCopy(s *statement) bool {
-	l := s.part(0).node(0)
-	t := s.commitsAtOnce(l.ID)
-	appliesEarly := heldOn(t.on, func(v *view.View) bool {
-		n := v.Node(l.ID)
-		return leads(n) && n.Applied > max(l.Log.Last(), n.Saved())
-	})
-	return leads(l) && s.majoritySaves(l) && s.is(t, true) && !appliesEarly
-}
-
 func whyThreadChecks() checks {
 	return checks{
 		"%v leads, but no quorum can save new entries: %s": prediction(func(s *statement) bool { return s.cannotCommit(s.node(0)) }),
 		"%v refuses puts, because its unapplied entries fill MaxUncommittedEntriesSize: %s": prediction(func(s *statement) bool {
 			return s.part(1).nodeID(0) == s.nodeID(0) && s.refusesPut(s.nodeID(0))
 		}),
-		"%s; it still sends new entries, and commits them through the others, but applies them only after its own save": prediction(commitsWithoutOwnCopy),
-		"%s; its votes and acknowledgements wait until then": notInStall(func(e *view.Event) bool {
-			isPromise := func(m *view.Message) bool {
-				return m.Type == raftpb.MsgAppResp || m.Type == raftpb.MsgVoteResp || m.Type == raftpb.MsgPreVoteResp
-			}
-			return sendsMessage(e, isPromise)
-		}),
-		"%s; it applies no entries until then": notInStall(func(e *view.Event) bool { return e.Kind == view.Published }),
 		"raft counts the leader's own copy when the append thread has saved it": general("raft.appendEntry of 3.7: msgsAfterAppend", func(s *statement) bool {
 			l := s.leader()
 			return s.member() == l.ID && l.Threads != nil && progressOf(l, l.ID).Match < l.Log.Last()

@@ -17,7 +17,11 @@ func whyLeaderChecks() checks {
 			return leads(l) && hasQuorumOf(l.Config, func(id view.NodeID) bool { return answers(s.v, l.ID, id) })
 		}),
 		"%v leads term %d, but cannot commit: it reaches %s": prediction(func(s *statement) bool { return leadsTerm(s, 0) && s.lacksQuorum(s.node(0), 2) }),
-		"%v leads, but reaches %s (%s)":                      prediction(func(s *statement) bool { return s.lacksQuorum(s.node(0), 1) }),
+		"%v leads term %d, but reaches %s": fact(func(s *statement) bool {
+			right, quorum := s.leaderCounts(s.node(0), 2)
+			return leadsTerm(s, 0) && right && !quorum
+		}),
+		"%v leads, but reaches %s (%s)": prediction(func(s *statement) bool { return s.lacksQuorum(s.node(0), 1) }),
 		"%v is a learner now, and still leads; it does not count itself in a quorum": general("raft.switchToConfig", func(s *statement) bool {
 			return leads(s.node(0)) && slices.Contains(s.node(0).Config.Learners, s.nodeID(0))
 		}),
@@ -35,9 +39,12 @@ func whyLeaderChecks() checks {
 		"%v refuses proposals while it transfers its leadership to %v": prediction(func(s *statement) bool {
 			return s.node(0).Transferee == s.nodeID(1) && s.refusesPut(s.nodeID(0))
 		}),
-		"it is transferring its leadership to %v, and refuses proposals meanwhile, for at most %d more ticks":         prediction(transferEnds),
-		"CheckQuorum is on, so it steps down in %d ticks unless a quorum answers; a higher term can depose it sooner": prediction(stepsDown),
-		"CheckQuorum is off, so it does not step down for lack of a quorum":                                           prediction(staysLeader),
+		"it is transferring its leadership to %v, and refuses proposals meanwhile, for at most %d more ticks": prediction(transferEnds),
+		"CheckQuorum is on, and its next check is due in %d ticks": general("raft.tickHeartbeat", func(s *statement) bool {
+			l := s.leader()
+			return s.lab.Settings().CheckQuorum && s.int(0) == int(l.StalledTicks-l.ElectionElapsed)+s.electionTicks()
+		}),
+		"CheckQuorum is off, so it does not step down for lack of a quorum": prediction(staysLeader),
 		"it reaches %s": fact(func(s *statement) bool { right, quorum := s.leaderCounts(s.leader(), 0); return right && quorum }),
 		"its heartbeats still reach %s, and each one resets the election timer there": general("stepFollower: MsgHeartbeat", func(s *statement) bool {
 			return every(s.nodeIDs(0), s.acceptsHeartbeats)
@@ -207,21 +214,6 @@ func (s *statement) leadEnds() (end *view.Step, after int) {
 	})
 	s.void = s.future().overtaken()
 	return end, after
-}
-
-func stepsDown(s *statement) bool {
-	l := s.leader()
-	end, after := s.leadEnds()
-	if end != nil && after <= s.int(0) {
-		node := end.View.Node(l.ID)
-		hasHeardQuorum := node.Config != l.Config && node.Commit > l.Commit // it has committed a change meanwhile
-		return end.Kind == view.KindTick && after == s.int(0) || node.Term > l.Term || hasHeardQuorum
-	}
-	// It has heard from a quorum if a voter has answered that did not at the moment, or if it has another quorum now.
-	return s.future().happened(func(e *view.Event) bool {
-		isNews := e.Kind == view.Delivered && !answers(s.v, l.ID, e.Peer) && slices.Contains(votersOf(l.Config), e.Peer)
-		return e.Node == l.ID && (isNews || e.Kind == view.ConfigChanged)
-	}) != nil
 }
 
 func staysLeader(s *statement) bool {

@@ -248,8 +248,8 @@ func whyReasonChecks() checks {
 			return leads(s.node(1)) && progressOf(s.node(1), s.nodeID(0)) == nil
 		}),
 		"%v has lost entries that it had acknowledged: its log ends with index %d, but leader %v has its acknowledgement up to index %d. " +
-			"So raft panics on the node whenever %v sends it a heartbeat (tocommit is out of range). Remove the node, and add a new member " +
-			"with an unused ID and an empty directory": general("raftLog.commitTo", func(s *statement) bool {
+			"So raft panics on the node whenever %v sends it a heartbeat (tocommit is out of range). Only a new member " +
+			"with an unused ID can replace it": general("raftLog.commitTo", func(s *statement) bool {
 			l := s.node(2)
 			return s.node(0).Log.Last() == s.number(1) && progressOf(l, s.nodeID(0)).Match == s.number(3) && min(s.number(3), l.Commit) > s.number(1)
 		}),

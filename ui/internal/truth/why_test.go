@@ -52,9 +52,19 @@ func askWhy(m *moment) {
 
 // askForMore judges the rows of an answer, and its further facts.
 func (m *moment) askForMore(about topic) {
-	if output, err := m.still().Do(about.asked + " more"); err == nil {
-		m.listen(about, func() { say.English(output) })
-	}
+	output := m.outputOf(about.asked + " more")
+	m.listen(about, func() { say.English(output) })
+}
+
+// outputOf returns the output of a command that only looks, which is empty if it is refused. The speakers share its replays.
+func (m *moment) outputOf(question string) say.Sayer {
+	return remember(m, "output of "+question, func() say.Sayer {
+		output, err := m.still().Do(question)
+		if err != nil {
+			return &say.Lines{}
+		}
+		return output
+	})
 }
 
 // quotations has the formats that repeat a text of an earlier step. Their checks compare it with that step.

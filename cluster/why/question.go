@@ -1,0 +1,100 @@
+// Package why explains a cluster in plain sentences. It answers four questions:
+//
+//   - Leader: who leads and how that node keeps its lead, or why no node leads.
+//   - Election: what started the last election, and who voted.
+//   - Node: what a node waits for.
+//   - Entry: why an entry of a node's log is committed or not, and applied or not.
+//
+// Availability estimates whether the cluster can commit entries at all.
+//
+// The package only reads recorded steps. Its answers use all nodes, links and messages, so
+// they contain more than one node can know. It advises no commands: a session tries those on a replay.
+package why
+
+import (
+	"raftviz/cluster"
+	"raftviz/cluster/history"
+	"raftviz/cluster/internal/answer"
+	"raftviz/cluster/internal/trouble"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// question sorts the sentences about a cluster into the first line, the causes and the further facts. Without rows, they
+// all are lines in the order in which they are said.
+type question struct {
+	// Lines has the facts so far. rows has the short answer, and is nil for a question that only lists facts.
+	say.Lines
+	rows *answer.Answer
+	// reasons has the causes for rows.
+	reasons []*say.Text
+	// extendsFirst is set while the facts belong to the first line of rows.
+	extendsFirst bool
+
+	v *view.View
+	// leader is the leader of the highest term that has one, nil for none.
+	leader *view.Node
+	// n is the node that the question is about, and index the index of the entry.
+	n     *view.Node
+	index uint64
+
+	// h is the history, at the step of v, and s the cluster's settings. They are not set in the
+	// questions of Entry.
+	h  *history.Kept
+	at int
+	s  cluster.Settings
+}
+
+func newQuestion(h *history.Kept, at int, s cluster.Settings) *question {
+	v := &h.Step(at).View
+	return &question{v: v, leader: v.Node(v.Leader()), h: h, at: at, s: s}
+}
+
+// useRows gives the question a short answer, unless its steps only have observations.
+func (q *question) useRows() {
+	if !recorded(q.v) {
+		q.rows = &answer.Answer{IsWhole: true}
+	}
+}
+
+// result returns all that was said.
+func (q *question) result() say.Sayer {
+	if q.rows == nil {
+		return &q.Lines
+	}
+	q.rows.Facts = q.Lines
+	q.rows.Because(q.reasons...)
+	return q.rows
+}
+
+// Linef adds a fact. The first one answers the question.
+func (q *question) Linef(format string, args ...any) {
+	if q.rows != nil && (q.rows.First == nil || q.extendsFirst) {
+		q.rows.First = append(q.rows.First, say.New(format, args...))
+		return
+	}
+	q.Lines.Linef(format, args...)
+}
+
+// inFirstLine adds the facts that tell says to the first line.
+func (q *question) inFirstLine(tell func()) {
+	q.extendsFirst = true
+	tell()
+	q.extendsFirst = false
+}
+
+// sayFirst adds one fact to the first line.
+func (q *question) sayFirst(fact *say.Text) { q.inFirstLine(func() { q.Linef("%s", fact) }) }
+
+// sayCause adds a cause, if there is one.
+func (q *question) sayCause(c trouble.Cause) { q.sayReason(c.Text) }
+
+// sayReason adds a reason, if there is one.
+func (q *question) sayReason(r *say.Text) {
+	switch {
+	case q.rows != nil:
+		q.reasons = append(q.reasons, r)
+	case r != nil:
+		q.Linef("%s", r)
+	}
+}
