@@ -68,6 +68,8 @@ func TestWhyTriesBeforeItAdvises(t *testing.T) {
 		"a quorum that a restart mends":  {"cluster" + elected + "crash 2;wipe 2;stall 3 5000;why leader", "restart 3", "alone"},
 		"an entry that has passed a cut": {"cluster" + elected + "put x 1;ready 1;cut 1->2;cut 1->3;why 1 5", "committed in this tick", "no quorum"},
 		"an answer behind a cut":         {"cluster" + elected + "put x 1;ready 1;deliver all;cut 1->2;cut 1->3;why 1 5", "committed in this tick", "no quorum"},
+		"an answer before a higher term": {"cluster nodes=2" + elected + "put x 1;ready 1;deliver all;campaign 2;why 1 4", "committed in this tick", "no quorum"},
+		"messages that raft repeats":     {"cluster" + elected + "put x 1;ready 1;drop all;why 1 5", "n1 still waits for a quorum", "no quorum"},
 		"an entry that gets no answer":   {"cluster" + elected + "put x 1;ready 1;isolate 1;why 1 5", "n1 has no quorum", ""},
 		"a long run":                     {"cluster" + elected + "run 1300;put x 1;why 1 5", "next unknown: there is no replay after step 20000", " try "},
 	} {

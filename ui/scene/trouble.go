@@ -41,7 +41,7 @@ func hindered(f *frame.Frame, a *why.Availability) []string {
 	long := "! " + f.Say(a.Cause)
 	hasPendingChange := l.Log.NextConfChange(l.Applied+1) != 0
 	switch o := why.Unanswered(v, l); {
-	case o.Exists() && hasPendingChange && !a.State.Lost(): // the change can give it a quorum
+	case (o.Exists() || why.Unsaved(v, l).Exists()) && hasPendingChange && !a.State.Lost(): // the change can give it a quorum
 		return []string{long, f.T("! commits are in doubt")}
 	case o.Exists():
 		return []string{f.F("! %v cannot commit: %s", l.ID, o.Text()), f.F("! %v cannot commit", l.ID)}

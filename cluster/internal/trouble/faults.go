@@ -26,9 +26,9 @@ func stall(n *view.Node) Cause {
 func PlannedFault(n *view.Node) Cause {
 	switch {
 	case n.CrashAt != view.NoStage:
-		return because(say.New("%v is set to crash before its next stage %v", n.ID, n.CrashAt))
+		return Cause{Text: say.New("%v is set to crash before its next stage %v", n.ID, n.CrashAt), isDelay: true}
 	case n.FailDiskAt != view.NoStage:
-		return because(say.New("the next write of %v in the stage %v is set to fail", n.ID, n.FailDiskAt))
+		return Cause{Text: say.New("the next write of %v in the stage %v is set to fail", n.ID, n.FailDiskAt), isDelay: true}
 	}
 	return Cause{}
 }
@@ -89,7 +89,9 @@ func (f Finder) quorum(n *view.Node, index uint64) Cause {
 	}
 	names, reasons := say.Join(hindered, ", "), say.Join(slices.CompactFunc(faults, isSame), "; ")
 	answers := func(id view.NodeID) bool { return !slices.Contains(hindered, id) || slices.Contains(delayed, id) }
-	if n.Config.Majority(answers) {
+	mayAnswer := func(id view.NodeID) bool { return answers(id) && !f.v.Exchange(n.ID, id).Lasting() }
+	changeGivesQuorum := index > 0 && nodefacts.ConfigAfter(n, index-1).Majority(mayAnswer)
+	if n.Config.Majority(answers) || changeGivesQuorum {
 		return because(say.New("%v still waits for a quorum, because of %s: %s", n.ID, names, reasons))
 	}
 	return because(say.New("%v has no quorum without %s: %s", n.ID, names, reasons))
@@ -105,7 +107,7 @@ func (f Finder) voter(n *view.Node, id view.NodeID, index uint64) Cause {
 		return Cause{}
 	case index > 0 && f.isInFlight(isAnswer):
 		return f.held(isAnswer)
-	case o.Lasting() && index > 0 && f.hasPassedCut(n, id, index):
+	case (o.Lasting() || o.Kind == view.TermTooLow) && index > 0 && f.canStillAnswer(n, id, index):
 		return Cause{}
 	case o.Kind == view.TermTooLow && n.Role == view.Follower: // it has not asked yet
 		return f.vote(n, f.v.Node(id))
@@ -117,14 +119,14 @@ func (f Finder) voter(n *view.Node, id view.NodeID, index uint64) Cause {
 	return cmp.Or(f.replication(n, id, index), PlannedFault(f.v.Node(id)))
 }
 
-// hasPassedCut reports whether a member can acknowledge an entry without a further message of the leader.
-func (f Finder) hasPassedCut(l *view.Node, id view.NodeID, index uint64) bool {
+// canStillAnswer reports whether a member can acknowledge an entry without a further message of the leader.
+func (f Finder) canStillAnswer(l *view.Node, id view.NodeID, index uint64) bool {
 	if index > l.Log.Last() || f.v.Obstacle(id, l.ID).Exists() {
 		return false
 	}
 	n := f.v.Node(id)
 	isAnswering := n.Log.Term(index) == l.Log.Term(index) && (nodefacts.HasReadyAhead(n) || len(nodefacts.UnsentMessages(n)) > 0)
-	return isAnswering || f.isInFlight(func(m *view.Message) bool { return m.To == id && nodefacts.Carries(m, l, index) })
+	return isAnswering || f.isInFlight(func(m *view.Message) bool { return m.To == id && m.Term >= n.Term && nodefacts.Carries(m, l, index) })
 }
 
 // vote returns what keeps a node from getting the vote of a voter that it reaches.
@@ -228,9 +230,9 @@ func (f Finder) lost(l *view.Node, matches func(*view.Message) bool) Cause {
 	}
 	m := e.Subject.(*view.Message)
 	if e.Kind == view.Dropped {
-		return because(say.New("#%d %v->%v %v was dropped in step %d", m.ID, m.From, m.To, m.Type, step))
+		return Cause{Text: say.New("#%d %v->%v %v was dropped in step %d", m.ID, m.From, m.To, m.Type, step), isDelay: true}
 	}
-	return because(say.New("#%d %v->%v %v was lost in step %d: %s", m.ID, m.From, m.To, m.Type, step, view.Past(e.Reason)))
+	return Cause{Text: say.New("#%d %v->%v %v was lost in step %d: %s", m.ID, m.From, m.To, m.Type, step, view.Past(e.Reason)), isDelay: true}
 }
 
 // OfSnapshot returns why the leader's snapshot does not help a member: it is too old, or its report is missing.

@@ -21,7 +21,7 @@ type Cause struct {
 	Text *say.Text
 	// Repair has commands that may remove the fault, separated by ", ". They are no advice until a replay has tried them.
 	Repair string
-	// isDelay is set if the fault is only that a message takes time, or several tries.
+	// isDelay is set if the fault need not prevent an answer: it only takes time or several tries, or has not struck yet.
 	isDelay bool
 }
 
