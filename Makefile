@@ -103,9 +103,9 @@ copy-recorder:
 bench-recorder:
 	for raft in etcd raft; do (cd $(RECORDER)/$$raft && go test -run '^$$' -bench . -benchtime 100x) || exit 1; done
 
-# Compares the speed of raftviz and raftexample. docs/performance.md has the results.
+# Compares the speed of raftviz with raftexample, and with the builds in AGAINST. docs/performance.md has the results.
 bench-upstream:
-	cd cluster/live/upstream && go run ./bench -rounds 15
+	cd cluster/live/upstream && go run ./bench $(abspath $(AGAINST))
 
 # Tests the Windows build under Wine. This is skipped if Wine cannot be installed.
 windows:
@@ -216,11 +216,19 @@ accuracy-raftexample:
 
 # Runs the printed plans of seeded repairs on real etcd, and compares the results with the lab. docs/open.md has them.
 REPAIRS ?= 6001 6076
-repairs: etcd
+repairs: etcd repairs-combined
 	go build -o .cache/ ./cluster/evidence/incidents/repairs
 	seq $(REPAIRS) | xargs -n 1 -P 10 .cache/repairs record $(ETCD) .cache/repaired
 	printf '%s\n' 3.4 3.5 3.6 3.7 | xargs -n 1 -P 4 .cache/repairs revive $(ETCD) .cache/revived
 	@.cache/repairs score $$(seq -f '.cache/repaired/%.0f' $(REPAIRS))
+
+# Causes two faults at once on etcd 3.4 and 3.6, and follows the report. 81 seeds have each ordered pair of faults.
+.PHONY: repairs-combined
+COMBINED ?= 1001 1081
+repairs-combined: etcd
+	go build -o .cache/ ./cluster/evidence/incidents/repairs
+	for version in 3.4 3.6; do seq $(COMBINED) | xargs -n 1 -P 12 .cache/repairs combine $(ETCD) .cache/combined $$version || exit 1; done
+	@.cache/repairs tally $$(for version in 3.4 3.6; do seq -f ".cache/combined/$$version-%.0f" $(COMBINED); done)
 
 # Builds the files of a release in dist/: a static program for each system, the licences of what they link, completions
 # for shells, man pages and checksums. The version comes from the git tag.

@@ -36,6 +36,8 @@ type Evidence struct {
 	Problems []Problem
 	// Program is nil if no recording was read. Members has only what the other files mention.
 	Program *Program
+	// Twins has the processes and data directories that have the ID of another one.
+	Twins []repair.Twin
 }
 
 // Member returns the member with this ID, nil if there is none.
@@ -401,8 +403,15 @@ func (d *Data) CannotStart() *say.Text {
 	return nil
 }
 
-// Committed returns the last index that the member knew to be committed.
-func (d *Data) Committed() uint64 { return max(d.Hard.Commit, d.Applied) }
+// Committed returns the last index that the member knew to be committed. If etcd's database is lost, the snapshot files show
+// how far it had come, even if the WAL is cut off before them.
+func (d *Data) Committed() uint64 {
+	committed := max(d.Hard.Commit, d.Applied)
+	if f := d.Etcd; f != nil && len(f.Sums) == 0 && len(f.SnapshotFiles) > 0 {
+		return max(committed, f.SnapshotFiles[len(f.SnapshotFiles)-1].Index)
+	}
+	return committed
+}
 
 // Record has the entries and the HardState that one call of the WAL's Save wrote, or it is a snapshot record. If a
 // call saves no HardState, its entries are in the record of the next call, because the WAL does not separate them.

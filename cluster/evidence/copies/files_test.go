@@ -80,12 +80,13 @@ const (
 	ask, replace, restore       = "were not given", "member remove", "snapshot restore"
 	rebuild, rebuildAll, borrow = "move member/snap/db out", "move all files in member/snap out", "in its place"
 	borrowOlder                 = "move these files out of member/snap"
+	noSafeWay                   = "of ash raftviz knows no safe way"
 	noWay, healthy              = "knows no way to start", "show no problem"
 )
 
 func checkAdvice(t *testing.T, text, want string) {
 	t.Helper()
-	for _, advice := range []string{ask, replace, restore, rebuild, rebuildAll, borrow, borrowOlder, noWay, healthy} {
+	for _, advice := range []string{ask, replace, restore, rebuild, rebuildAll, borrow, borrowOlder, noSafeWay, noWay, healthy} {
 		if strings.Contains(text, advice) != (advice == want) {
 			t.Fatalf("want only the advice %q, but %q differs:\n%s", want, advice, text)
 		}
@@ -101,7 +102,7 @@ func TestEachStateOfTheFilesGetsItsAdvice(t *testing.T) {
 		{"whole", "lost", "after", "cedar80", replace, borrow, rebuildAll},
 		{"whole", "damaged", "after-3.7", "cedar80", replace, borrow, noWay},
 		{"damaged", "whole", always, "cedar80", replace, restore, restore},
-		{"damaged", "damaged", always, "cedar80", replace, replace, noWay},
+		{"damaged", "damaged", always, "cedar80", replace, noSafeWay, noWay},
 		{"whole", "absent", always, "cedar80", ask, ask, ask},
 		{"damaged", "absent", always, "cedar80", ask, ask, ask},
 		{"absent", "whole", always, "cedar80", ask, ask, ask},

@@ -2,6 +2,7 @@ package datadir
 
 import (
 	"bytes"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -151,6 +152,9 @@ func (w *walReader) content(s segment, data []byte, last bool) bool {
 		return true
 	case used == 0:
 		w.unusable(s.path, 0, say.New("The file does not begin with a valid record, or does not continue the file before it. The member cannot start from these files. The entries from here on are not shown."))
+	case last && len(data) >= used+8 && binary.LittleEndian.Uint64(data[used:])<<8>>8 > uint64(len(data)-used): // the top byte is padding
+		w.etcd.Doubt = say.New("The length of a record is damaged. Newer releases of etcd cut the WAL here, start, and vote without the later entries.")
+		w.unusable(s.path, int64(used), w.etcd.Doubt)
 	default:
 		w.unusable(s.path, int64(used), say.New("A record is damaged. The member cannot start from these files. The entries from here on are not shown."))
 	}

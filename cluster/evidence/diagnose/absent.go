@@ -40,7 +40,7 @@ func askFirst(e *evidence.Evidence, all []Incident) []Incident {
 func askForDirectories(e *evidence.Evidence) []*say.Text {
 	var unopened []view.NodeID
 	for _, s := range sourcesOf(e) {
-		if s.Log == nil {
+		if s.Log == nil && !hasCopiedDirectory(e, s.ID) {
 			unopened = append(unopened, s.ID)
 		}
 	}

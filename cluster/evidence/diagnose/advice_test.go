@@ -40,7 +40,7 @@ func TestOnlyASafeRevivalEndsWithAStart(t *testing.T) {
 			"no way for b1/wal; rebuild a1; rebuild b1; rebuild c1; start a1, b1, c1; spare a1; spare b1; spare c1", "a1**:≥0 b1**:≥0 c1**:≥0",
 		},
 		"the histories have diverged": {
-			"abCD bad-db | abx | unopened", "open c1; no way for b1/wal; rebuild a1; start none; open c1; spare a1; choose", "b1:≥2 a1**:≥1",
+			"abCD bad-db | abx | unopened", "open c1; spare a1; no safe way", "b1:≥2 a1**:≥1",
 		},
 		"the revived log would replace a committed entry": {
 			"abCD bad-db commit=2 | abx | unopened", "open c1; no way for a1/wal; rebuild a1; start none; open c1; spare a1", "b1:≥0 a1**:≥1",
@@ -54,13 +54,13 @@ func TestOnlyASafeRevivalEndsWithAStart(t *testing.T) {
 		"a removed member is not asked for": {"a | a | unopened removed", "", "a1:0 b1:0"},
 		"the others have a quorum":          {"ab bad-db | ab | ab", "replace a1; best is b1", "b1:0 c1:0 a1**:0"},
 		"the others have no quorum": {
-			"ab bad-db | ab | unopened", "open c1; rebuild a1; replace a1; best is b1; loses none known", "b1:≥0 a1**:≥0",
+			"ab bad-db | ab | unopened", "open c1; replace a1; rebuild a1; best is b1; loses none known", "b1:≥0 a1**:≥0",
 		},
 		"only an empty entry is newer": {
-			"ab- bad-db | ab | unopened", "open c1; rebuild a1; replace a1; b1 is behind; best is b1; loses none known", "b1:≥0 a1**:≥0",
+			"ab- bad-db | ab | unopened", "open c1; replace a1; rebuild a1; b1 is behind; best is b1; loses none known", "b1:≥0 a1**:≥0",
 		},
 		"a damaged WAL is no alternative": {
-			"a!b | ab bad-db | ab", "replace a1; rebuild b1; replace b1; best is c1; loses none known", "c1:≥0 b1**:≥0 a1**:≥0",
+			"a!b | ab bad-db | ab", "rebuild b1; replace a1; best is c1; loses none known", "c1:≥0 b1**:≥0 a1**:≥0",
 		},
 		"a revival keeps more than a restore": {
 			"abcd bad-db | ab!c | unopened", "open c1; rebuild a1; start none; open c1; spare a1; open c1; spare b1", "b1**:≥1 a1**:?",
@@ -101,14 +101,14 @@ func TestOnlyADatabaseThatTheWALContinuesIsLent(t *testing.T) {
 			"newest is a1/wal; open c1; no way for a1/wal; restore b1; loses at least 2; open c1; spare a1; open c1; spare b1; best is b1/db", "b1**:≥1 a1**:≥0",
 		},
 		"its member has lost its WAL": {
-			"a>bcd bad-db | abc lost-wal | unopened", "open c1; lend b1/db to a1; start none; open c1; spare a1", "b1*:≥1 a1**:?",
+			"a>bcd bad-db | abc lost-wal | unopened", "open c1; lend b1/db to a1; start none; open c1; spare a1; open c1; spare b1", "b1*:≥1 a1**:?",
 		},
 		"it is from another cluster": {
 			"a>bcd bad-db | abc cluster=2 | unopened", "open c1; no way for a1/wal; open c1; spare a1; b1 is behind; keep all", "b1:≥1 a1**:≥0",
 		},
 		"a third database disputes it": {
 			"a>bcd bad-db | abc | abc keys=xyz",
-			"no way for a1/wal; choose; spare a1; b1 is behind; c1 is behind; keep all", "b1:≥1 c1:≥1 a1**:≥0",
+			"no safe way; spare a1; keep all", "b1:≥1 c1:≥1 a1**:≥0",
 		},
 		"the version is unknown": {
 			"abcd snap=3 bad-db v=0 | ab v=0 | unopened", "open c1; no way for a1/wal; open c1; spare a1; b1 is behind; keep all", "b1:≥2 a1**:≥0",
@@ -140,13 +140,13 @@ func TestOnlyTheNewestUndisputedDatabaseIsRestored(t *testing.T) {
 		},
 		"the WAL is lost": {
 			"abcd lost-wal | ab | a!b",
-			"do not start a1; restore a1; loses unknown; keep c1/wal; replace c1; b1 is behind; best is a1/db", "a1*:? b1:≥2 c1**:≥2",
+			"do not start a1; restore a1; loses unknown; keep c1/wal; spare a1; b1 is behind; best is a1/db", "a1*:? b1:≥2 c1**:≥2",
 		},
 		"the newest database is disputed": {
-			"!abc | !xy | unopened", "choose; open c1; replace a1; open c1; replace b1", "a1**:? b1**:?",
+			"!abc | !xy | unopened", "no safe way; open c1; open c1", "a1**:? b1**:?",
 		},
 		"it does not continue the intact one": {
-			"!xyz | ab | unopened", "choose; open c1; replace a1; b1 is behind", "b1:? a1**:?",
+			"!xyz | ab | unopened", "no safe way; open c1", "b1:? a1**:?",
 		},
 		"an intact member has it too": {
 			"a!bc | abc | unopened", "open c1; replace a1; best is b1; loses unknown", "b1:? a1**:?",
@@ -154,8 +154,8 @@ func TestOnlyTheNewestUndisputedDatabaseIsRestored(t *testing.T) {
 		"only empty entries cannot be read": {
 			"ab!-- | ab | unopened", "open c1; replace a1; b1 is behind; best is b1; loses unknown", "b1:? a1**:?",
 		},
-		"a member with a cut WAL has another history": {"?xyz | ab | unopened", "choose; b1 is behind", "b1:? a1*:?"},
-		"the same without an intact member":           {"?xyz | !ab | unopened", "choose; open c1; replace b1", "a1*:? b1**:?"},
+		"a member with a cut WAL has another history": {"?xyz | ab | unopened", "no safe way", "b1:? a1*:?"},
+		"the same without an intact member":           {"?xyz | !ab | unopened", "no safe way; open c1", "a1*:? b1**:?"},
 		"the only directory is damaged": {
 			"a!bc", "replace a1; a1/db is intact; restore a1; loses unknown; keep a1/wal", "a1**:?",
 		},
@@ -174,7 +174,7 @@ func TestAMemberWithDataThatNoRepairKeepsIsNotReplaced(t *testing.T) {
 	t.Parallel()
 	checkAdvice(t, map[string]adviceCase{
 		"the newest damaged member counts": {
-			"a!b bad-db | ab | abc!d bad-db", "no way for c1/wal; replace a1; spare c1; b1 is behind; keep all", "b1:≥1 c1**:? a1**:≥2",
+			"a!b bad-db | ab | abc!d bad-db", "no way for c1/wal; spare c1; b1 is behind; keep all", "b1:≥1 c1**:? a1**:≥2",
 		},
 		"no member is intact": {
 			"a!b bad-db | abc!d bad-db | unopened", "open c1; no way for b1; open c1; spare a1; open c1; spare b1; keep all", "b1**:? a1**:≥2",
@@ -186,13 +186,13 @@ func TestAMemberWithDataThatNoRepairKeepsIsNotReplaced(t *testing.T) {
 			"a!b bad-db | abcd commit=3 | abcd commit=3", "replace a1; best is b1; b1/wal needs a quorum; loses none known", "b1:≥0 c1:≥0 a1**:≥2",
 		},
 		"a damaged log is not newer than the intact one": {
-			"abc!d bad-db | abcd | ab!cd bad-db", "replace a1; replace c1; best is b1; loses unknown", "b1:? a1**:≥1 c1**:≥2",
+			"abc!d bad-db | abcd | ab!cd bad-db", "no safe way; best is b1; loses unknown", "b1:? a1**:≥1 c1**:≥2",
 		},
 		"a member that is behind is replaced beside stranded data": {
-			"abc!d bad-db | ab | a!b", "no way for a1/wal; spare a1; replace c1; b1 is behind; keep all", "b1:≥1 a1**:? c1**:≥1",
+			"abc!d bad-db | ab | a!b", "no way for a1/wal; spare a1; b1 is behind; keep all", "b1:≥1 a1**:? c1**:≥1",
 		},
 		"a member with a lost WAL and another history can start": {
-			"abc lost-wal | abcd | aX", "choose; choose; best is b1; try c1/wal; loses at least 1", "b1:≥1 c1:≥3 a1*:≥1",
+			"abc lost-wal | abcd | aX", "no safe way; best is b1; loses at least 1", "b1:≥1 c1:≥3 a1*:≥1",
 		},
 		"only an entry that no quorum had is newer": {
 			"abc commit=2 bad-db | ab | abcd!e commit=2 bad-db | ab | ab",
@@ -232,24 +232,24 @@ func TestTheBestCopyIsNamedOnlyIfItIsGood(t *testing.T) {
 			"ab bad-db | ab commit=1 | ab commit=1", "replace a1; best is b1; b1/wal needs a quorum; loses 1", "b1:1 c1:1 a1**:0",
 		},
 		"one has other entries that are not committed": {"abx commit=2 | abCD | abCD", "best is b1", "b1:0 c1:0 a1:2"},
-		"a database differs from two":                  {"ab keys=xy | ab | ab", "a1 differs; choose", "b1:≥0 c1:≥0 a1:≥0"},
-		"two databases differ":                         {"ab keys=xy | ab | unopened", "choose", "a1:≥0 b1:≥0"},
-		"one was restored alone":                       {"ab rev=9 | ab | ab", "a1 differs; do not start a1", "b1:? c1:? a1:≥0"},
-		"one of two was restored":                      {"ab rev=9 | ab | unopened", "choose", "a1:≥0 b1:?"},
+		"a database differs from two":                  {"ab keys=xy | ab | ab", "a1 differs; replace a1", "b1:≥0 c1:≥0 a1:≥0"},
+		"two databases differ":                         {"ab keys=xy | ab | unopened", "no safe way", "a1:≥0 b1:≥0"},
+		"one was restored alone":                       {"ab rev=9 | ab | ab", "a1 differs; replace a1", "b1:≥0 c1:≥0 a1:≥0"},
+		"one of two was restored":                      {"ab rev=9 | ab | unopened", "a1 differs; open c1; replace a1", "b1:≥0 a1:≥0"},
 		"the logs explain the databases": {
-			"aX | ab | ab", "choose; choose; best is a1; try b1/wal; loses at least 1", "a1:≥1 b1:≥1 c1:≥1",
+			"aX | ab | ab", "choose; force a1; best is a1; loses at least 1", "a1:≥1 b1:≥1 c1:≥1",
 		},
 		"only logs that are not committed differ": {
-			"abx commit=2 keys=xy | aby commit=2 | aby commit=2", "a1 differs; choose", "b1:≥0 c1:≥0 a1:≥0",
+			"abx commit=2 keys=xy | aby commit=2 | aby commit=2", "a1 differs; choose; replace a1", "b1:≥0 c1:≥0 a1:≥0",
 		},
 		"a disputed database is not the best copy": {
-			"!xyz | ab | ab", "a1 differs; choose; replace a1; b1 is behind; c1 is behind", "b1:? c1:? a1**:≥0",
+			"!xyz | ab | ab", "a1 differs; choose; replace a1", "b1:? c1:? a1**:≥0",
 		},
 		"raftexample has no database": {
 			"a not-etcd | ab not-etcd | ab not-etcd", "a1 is behind; best is b1", "b1:0 c1:0 a1:1",
 		},
 		"one has other committed entries": {
-			"ax | abc | abc", "choose; best is b1; try a1/wal; loses at least 1", "b1:≥1 c1:≥1 a1:≥2",
+			"ax | abc | abc", "choose; replace a1; best is b1; loses at least 1", "b1:≥1 c1:≥1 a1:≥2",
 		},
 		"only the terms differ": {
 			"abX commit=2 | abc commit=2 | unopened", "best is a1; a1/wal needs a quorum; loses none known", "a1:≥0 b1:≥0",
@@ -262,14 +262,14 @@ func TestTheBestCopyIsNamedOnlyIfItIsGood(t *testing.T) {
 			"ab not-etcd learner | ab not-etcd | ab not-etcd", "", "a1:0 b1:0 c1:0",
 		},
 		"a newer database of another history gains nothing": {
-			"aX | abcd | a?bcd", "choose; choose; best is b1; try a1/wal; loses at least 1", "b1:≥1 a1:≥3 c1*:≥0",
+			"aX | abcd | a?bcd", "no safe way; best is b1; loses at least 1", "b1:≥1 a1:≥3 c1*:≥0",
 		},
 		"a disputed database gains nothing": {
-			"a!x bad-db | !abc | !xy", "choose; replace a1; replace b1; replace c1", "a1**:≥2 b1**:? c1**:?",
+			"a!x bad-db | !abc | !xy", "no safe way", "a1**:≥2 b1**:? c1**:?",
 		},
 		"a member differs in its log and its database": {
 			"abc | aX | !ab | !ab",
-			"b1 differs; choose; replace c1; replace d1; choose; best is a1; try b1/wal; loses at least 1", "a1:≥1 b1:≥2 c1**:≥1 d1**:≥1",
+			"b1 differs; choose; force a1; best is a1; loses at least 1", "a1:≥1 b1:≥2 c1**:≥1 d1**:≥1",
 		},
 	})
 }
@@ -278,13 +278,13 @@ func TestTheReportSaysHowToKeepWhatTheBestCopyLacks(t *testing.T) {
 	t.Parallel()
 	checkAdvice(t, map[string]adviceCase{
 		"a member that can start": {
-			"ab>cd bad-db | abXY | abcd", "replace a1; choose; best is b1; try c1/wal; loses at least 2", "b1:≥2 c1:≥2 a1**:≥2",
+			"ab>cd bad-db | abXY | abcd", "no safe way; best is b1; loses at least 2", "b1:≥2 c1:≥2 a1**:≥2",
 		},
 		"a member that needs a quorum": {
 			"ab | abc commit=2 | unopened", "best is b1; b1/wal needs a quorum; loses none known", "b1:≥0 a1:≥0",
 		},
 		"a member that can be revived": {
-			"ab>cd bad-db | ab | ab--", "replace a1; choose; b1 is behind; best is c1; revive a1/wal; loses 2", "c1:2 b1:2 a1**:0",
+			"ab>cd bad-db | ab | ab--", "no safe way; b1 is behind; best is c1; loses 2", "c1:2 b1:2 a1**:0",
 		},
 		"a database and a damaged WAL": {
 			"ab!c db=2 | a | unopened",

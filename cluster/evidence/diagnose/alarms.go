@@ -14,8 +14,9 @@ var (
 	whyNoSpace        = say.New("the database of a member has reached --quota-backend-bytes. The cluster refuses all writes until there is space again and the alarm is disarmed")
 	defragment        = say.New("run `etcdctl compact REVISION`, then `etcdctl defrag` for one member after the other, and then `etcdctl alarm disarm`")
 	defragmentLearner = say.New("if there is a learner, stop it before the disarm, and run `etcdutl defrag --data-dir DIR` (3.4: etcdctl). Otherwise it raises the alarm again")
+	makeRoom          = say.New("a compaction frees only old revisions. If the present keys fill the quota, first delete some, or restart each member with a higher --quota-backend-bytes. Otherwise the alarm returns")
 	freeSpace         = texts(
-		defragment, defragmentLearner,
+		defragment, makeRoom, defragmentLearner,
 		say.New("set --auto-compaction-retention, which removes old revisions"),
 	)
 )
@@ -36,7 +37,7 @@ func alarms(h *history) (all []Incident) {
 		if a.Name == "CORRUPT" {
 			in.Cause, in.LookAt = InconsistentData, texts(compareHashes)
 			in.Explanation = say.New("the members have different data. The alarm does not always name the member with the wrong data")
-			in.Fix = texts(say.New("keep a copy of the data directories of all members"), say.New("find the member with the wrong data before you replace one or disarm the alarm"))
+			in.Fix = texts(keepAllCopies, say.New("find the member with the wrong data before you replace one or disarm the alarm"))
 		}
 		if i := h.First(a.Lines, evidence.HashDiffers); i != facts.None && h.Lines[i].Peer != 0 {
 			in.Because = append(in.Because, Reason{say.New("the data of %v and %v differs", h.Lines[i].Member, h.Lines[i].Peer), h.source(i)})

@@ -43,7 +43,7 @@ func TestHardCases(t *testing.T) {
 		"bundle":                      {"stalled-process? gamma", stall},
 		"corrupt-alarm-3.5":           {"inconsistent-data", "the alarm CORRUPT is active"},
 		"corrupt-alarm-3.6":           {"inconsistent-data", "the alarm CORRUPT is active"},
-		"diff-bad-db":                 {"damaged-files alpha, damaged-files alpha, damaged-files alpha, killed? alpha", "to do first keep a copy of the data directory of alpha if the others have a quorum: remove alpha (ID eb90f2f360cbf0cc)"},
+		"diff-bad-db":                 {"damaged-files alpha, damaged-files alpha, damaged-files alpha, killed? alpha", "to do first keep a copy of the data directory of alpha stop alpha wait 10 s after each start, because etcd refuses changes while a member is missing or has just connected if the others have a quorum: remove alpha (ID eb90f2f360cbf0cc)"},
 		"down-plus-stalled-follower":  {"quorum-lost? alpha+beta, stalled-process? beta", "alpha was stopped"},
 		"exit-all-clear":              {"wrong-settings db7", "does not have the address"},
 		"export-csv":                  {"stalled-process? gamma", stall},

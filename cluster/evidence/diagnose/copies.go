@@ -152,6 +152,19 @@ func differsAt(a, b *view.Log) uint64 {
 	return at
 }
 
+// divergesAt returns the first index at which two members have different committed entries, 0 for none.
+func divergesAt(a, b *evidence.Data) uint64 {
+	if at := differsAt(a.Log, b.Log); at <= min(a.Committed(), b.Committed()) {
+		return at
+	}
+	return 0
+}
+
+// hasOtherHistory reports whether a member has committed entries that differ from those of d.
+func hasOtherHistory(e *evidence.Evidence, d *evidence.Data) bool {
+	return slices.ContainsFunc(e.Members, func(m *evidence.Member) bool { return m.Data != nil && divergesAt(m.Data, d) > 0 })
+}
+
 func isSame(a, b *view.Log, index uint64) bool {
 	x, y := a.Entry(index), b.Entry(index)
 	return x.Term == y.Term && x.Type == y.Type && bytes.Equal(x.Data, y.Data)
@@ -185,6 +198,8 @@ func (r *Report) Table() *say.Table {
 			row = append(row, c.cannotForce)
 		case c.Damaged:
 			row = append(row, say.New("%v; the member cannot start from these files", lost))
+		case c.differing > 0:
+			row = append(row, say.New("%v; its database differs", lost))
 		case c.cannotForce != nil:
 			row = append(row, say.New("%v; it cannot start a new cluster", lost))
 		default:
@@ -194,7 +209,9 @@ func (r *Report) Table() *say.Table {
 	}
 	if config := r.Evidence.Newest().Config; config != nil {
 		for _, m := range r.Evidence.Members {
-			if m.Data == nil && config.Has(m.ID) {
+			if hasCopiedDirectory(r.Evidence, m.ID) {
+				t.Row(m.ID, say.New("the data directory has the ID of another member"))
+			} else if m.Data == nil && config.Has(m.ID) {
 				t.Row(m.ID, say.New("the data directory was not opened"))
 			}
 		}

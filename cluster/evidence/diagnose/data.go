@@ -16,11 +16,15 @@ import (
 // hasUnreadWAL reports whether the last entries and the last term of a member are unknown.
 func hasUnreadWAL(d *evidence.Data) bool { return d.Etcd != nil && d.Etcd.UnreadWAL }
 
+func hasLostWAL(d *evidence.Data) bool {
+	return d.Etcd.LacksWAL() && !d.Etcd.LacksPart() && !d.Unusable
+}
+
 // damagedData returns an incident for each member that cannot start from its files.
 func damagedData(h *history) (all []Incident) {
 	for _, m := range h.Members {
 		d := m.Data
-		if d == nil || !showsDamage(d) {
+		if d == nil || !showsDamage(d) && !hasLostWAL(d) {
 			continue
 		}
 		in := Incident{
@@ -28,10 +32,15 @@ func damagedData(h *history) (all []Incident) {
 			Headline:    say.New("%v cannot start from its data directory: the files are damaged or incomplete", m.ID),
 			Explanation: say.New("raftviz can read the entries up to %s. Files are damaged if a host loses power, if a disk fails or is full, or if files are copied while the member runs", position(d.Log.Term(d.Log.Last()), d.Log.Last())),
 		}
-		if !d.Unusable {
+		if hasLostWAL(d) || hasUnreadWAL(d) && d.Etcd.Doubt != nil {
+			in.Headline = say.New("%v must not start from its data directory: the WAL is damaged or lost", m.ID)
+		} else if !d.Unusable {
 			in.Cause = DataLost
 			in.Headline = say.New("%v cannot start from its data directory: its log has lost entries that it had saved", m.ID)
 			in.Explanation = say.New("the log ends at index %d, but the member knew that index %d is committed. This happens after a power loss, or if files were deleted or copied one by one", d.Log.Last(), d.Hard.Commit)
+		}
+		if d.Committed() > max(d.Log.Last(), d.Applied, d.Hard.Commit) {
+			in.Because = []Reason{{Text: say.New("it has a snapshot file of index %d, so its WAL lacks committed entries", d.Committed())}}
 		}
 		in.Fix = askForDirectories(h.Evidence)
 		h.replace(&in, m.ID)
@@ -45,6 +54,23 @@ func damagedData(h *history) (all []Incident) {
 	return all
 }
 
+// shortWALs returns an incident for each member that can start, although its WAL ends before its other files do.
+func shortWALs(h *history) (all []Incident) {
+	for _, m := range h.Members {
+		d := m.Data
+		isShort := d != nil && canStart(d) && !d.Etcd.LacksWAL() && d.Committed() > d.Log.Last()
+		if !isShort || h.holdsStranded(m.ID) {
+			continue
+		}
+		all = append(all, Incident{
+			Cause: DataLost, Probable: true, Member: m.ID, weight: harmful,
+			Headline: say.New("the WAL of %v ends at index %d, but its other files reach index %d: probably, it has lost entries", m.ID, d.Log.Last(), d.Committed()),
+			LookAt:   texts(say.New("whether the copy is complete, and the log of %v. A member must not vote without entries that it has acknowledged", m.ID)),
+		})
+	}
+	return all
+}
+
 // differentData returns an incident for each member whose committed entries differ from those of the member that is
 // furthest ahead.
 func differentData(h *history) (all []Incident) {
@@ -53,24 +79,26 @@ func differentData(h *history) (all []Incident) {
 		if m.Data == nil || m.Data == best {
 			continue
 		}
-		at := differsAt(m.Data.Log, best.Log)
-		if at == 0 || at > min(m.Data.Committed(), best.Committed()) {
+		at := divergesAt(m.Data, best)
+		if at == 0 {
 			continue
 		}
-		all = append(all, Incident{
+		in := Incident{
 			Cause: InconsistentData, Member: m.ID, weight: lasting,
 			Headline: say.New("%v and %v have different committed entries from index %d on", best.Member, m.ID, at),
 			Explanation: h.forProgram(
 				say.New("this cannot happen in a healthy cluster. Either a member was restored from an old copy of its files and voted, or a member was started alone as a new cluster (--force-new-cluster)"),
 				say.New("this cannot happen in a healthy cluster. Perhaps a new member was started without --join, the first members got different lists of peers, or a member with old files has voted")),
 			Because: []Reason{h.entry(best, at), h.entry(m.Data, at)},
-			Fix: []*say.Text{
-				say.New("keep a copy of the data directories of all members"),
-				h.forProgram(
-					say.New("decide which data you want to keep, and replace the other members by new ones: `etcdctl member remove`, `etcdctl member add`, and an empty data directory"),
-					say.New("decide which data you want to keep, and replace the other members by ones with new IDs")),
-			},
-		})
+			Fix:     texts(keepAllCopies),
+		}
+		if h.OtherProgram {
+			in.Fix = append(in.Fix, say.New("decide which data you want to keep, and replace the other members by ones with new IDs"))
+		} else if best.Config != nil && !best.Config.Has(m.ID) { // they are two clusters
+			in.Fix = texts(noSafeWay)
+		}
+		in.suspect(m.ID, true)
+		all = append(all, in)
 	}
 	return all
 }
@@ -193,7 +221,9 @@ func dataNotes(e *evidence.Evidence, copies []Copy) (all []*say.Text) {
 		if c.cannotForce != nil {
 			all = append(all, say.New("%v: %s", c.Member, c.cannotForce))
 		}
-		if writes := lacking[i].Writes; len(writes.Keys) > 0 && c.Member != best.Member && !hasDamagedWAL(e.Member(c.Member).Data) {
+		d := e.Member(c.Member).Data
+		isOnlyBehind := d != best && !hasDamagedWAL(d) && !hasOtherHistory(e, d) && c.differing == 0
+		if writes := lacking[i].Writes; len(writes.Keys) > 0 && isOnlyBehind {
 			all = append(all, say.New("the files of %v lack the last writes of %s: %v was behind, or its files were copied earlier than the others", c.Member, writes, c.Member))
 		}
 	}
@@ -232,6 +262,7 @@ func compareWithNewest(e *evidence.Evidence, c Copy, lacking repair.Loss) *say.T
 		return say.New("the logs of %v and %v differ from index %d on: %s and %s. %v will replace its entries by those of the next leader",
 			best.Member, c.Member, at, position(best.Log.Term(at), at), position(d.Log.Term(at), at), c.Member)
 	case findStranded(e).revives(): // it catches up after the restart of all members
+	case c.differing > 0, best.Config != nil && !best.Config.Has(c.Member): // it must not catch up
 	case at == 0 && lacking.Entries > 0 && c.Last < best.Committed() && isIntact(d) && len(e.Lines) == 0:
 		return say.New("%v lacks the last %d committed entries, of which %v are writes. If it had acknowledged them before, do not start it from this copy while the others run. Replace it by a new member. If it was only down, and these are its latest files, start it: it catches up", c.Member, lacking.Entries, writes)
 	}
@@ -257,7 +288,7 @@ func whichToKeep(e *evidence.Evidence, copies []Copy) (all []*say.Text) {
 		return nil
 	}
 	all = texts(say.New("if you can keep only one data directory, keep that of %v", keep.Member))
-	if how := keep.loss.HowToKeep(sourcesOf(e)); how != nil {
+	if how := keep.loss.HowToKeep(sourcesOf(e)); how != nil && !hasOtherHistory(e, e.Member(keep.Member).Data) {
 		all = append(all, say.New("%s has newer writes than --force-new-cluster keeps. %s", keep.loss.File(), how))
 	}
 	if isEtcd := e.Member(keep.Member).Data.Etcd != nil; isEtcd && (keep.loss.AtLeast() || keep.Writes.Count > 0) {
@@ -304,7 +335,7 @@ func election(e *evidence.Evidence, config *view.Config) []*say.Text {
 		able++
 		if config.Majority(func(voter view.NodeID) bool {
 			d := starts(voter)
-			return d != nil && !isNewer(d.Log, candidate.Log)
+			return d != nil && !d.Log.NewerThan(candidate.Log)
 		}) {
 			leaders = append(leaders, m.ID)
 		}
@@ -320,11 +351,4 @@ func election(e *evidence.Evidence, config *view.Config) []*say.Text {
 		return []*say.Text{size} // the first incident warns against that start
 	}
 	return []*say.Text{size, say.New("if the members start from these data directories, they can elect a leader: %s", say.Join(leaders, " or "))}
-}
-
-// isNewer reports whether log a is newer than log b. Then the member with log a does not vote for the one with log b
-// (Raft 5.4.1).
-func isNewer(a, b *view.Log) bool {
-	x, y := a.Term(a.Last()), b.Term(b.Last())
-	return x > y || x == y && a.Last() > b.Last()
 }

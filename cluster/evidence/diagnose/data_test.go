@@ -139,5 +139,5 @@ func TestDifferentCommittedEntries(t *testing.T) {
 		log = log.Append(entry)
 	}
 	beta.Log = log
-	check(t, Of(e), "alpha and beta have different committed entries from index 139 on", "beta has 9/139 empty", "replace the other members by new ones")
+	check(t, Of(e), "alpha and beta have different committed entries from index 139 on", "beta has 9/139 empty", "knows no safe way")
 }

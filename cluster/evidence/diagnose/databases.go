@@ -21,12 +21,12 @@ func databases(e *evidence.Evidence) (all []*evidence.Data) {
 	return all
 }
 
-// differingFrom returns the members whose databases differ from that of d, although their logs do not explain it.
+// differingFrom returns the members whose databases differ from that of d, although neither their logs nor a
+// restore on them explains it.
 func differingFrom(e *evidence.Evidence, d *evidence.Data) []*evidence.Data {
 	return slices.DeleteFunc(databases(e), func(other *evidence.Data) bool {
 		differ, _ := repair.Differ(d.Etcd, other.Etcd)
-		at := differsAt(d.Log, other.Log)
-		return !differ || at > 0 && at <= min(d.Committed(), other.Committed())
+		return !differ || divergesAt(d, other) > 0 || other.Etcd.IsRestoredWithout(d.Etcd)
 	})
 }
 
@@ -46,16 +46,20 @@ func differentDatabases(h *history) []Incident {
 		Cause: InconsistentData, weight: grave,
 		Headline:    say.New("the databases of %v and %v differ", d.Member, others[0].Member),
 		Explanation: say.New("members that apply the same entries must have the same keys and revisions. They were restored from different snapshots, or a database was changed or damaged. raft does not repair this"),
-		Fix: texts(say.New("keep a copy of the data directories of all members"),
-			say.New("decide which data you want to keep, and replace the other members by new ones: `etcdctl member remove`, `etcdctl member add`, and an empty data directory")),
+		Fix:         texts(keepAllCopies),
 	}
 	if len(others) > len(differingFrom(h.Evidence, others[0])) {
 		in.Member, in.Headline = d.Member, say.New("the database of %v differs from those of %s", d.Member, membersOf(others))
 	}
-	if in.Member != 0 && d.Etcd.Restored() && !others[0].Etcd.Restored() {
+	if in.Member != 0 && d.Etcd.IsRestoredWithout(others[0].Etcd) {
 		in.Headline = say.New("%s: it was restored from a snapshot, and they were not", in.Headline)
-		in.Explanation = say.New("its database has writes that its log lacks. It would get these entries from the leader and apply them a second time, without an alarm")
-		in.Fix = texts(in.Fix[0], say.New("do not start %v from these files. Replace it by a new member, or restore the same snapshot on all members", d.Member))
+		in.Explanation = say.New("its database has writes that its log lacks. When it gets these entries from the leader, it applies them a second time, without an alarm")
+	}
+	for _, x := range databases(h.Evidence) {
+		isOnSameSide := slices.Contains(differingFrom(h.Evidence, x), others[0])
+		if isOnSameSide || in.Member == 0 {
+			in.suspect(x.Member, in.Member != 0)
+		}
 	}
 	for _, x := range append([]*evidence.Data{d}, others...) {
 		db := x.Keys.Database()
@@ -121,7 +125,7 @@ func storedAlarms(h *history) (all []Incident) {
 			Cause: NoSpace, weight: grave,
 			Headline: say.New("the alarm %s is active in the data directories, so a cluster that starts from them refuses writes", a.String()),
 			Because:  []Reason{{Text: say.New("%v has this alarm after index %d", d.Member, d.Committed())}},
-			Fix:      texts(defragment, defragmentLearner),
+			Fix:      texts(defragment, makeRoom, defragmentLearner),
 		}
 		if a.Type == kv.Corrupt {
 			in.Cause, in.Fix = InconsistentData, texts(say.New("find the member with the wrong data before you replace one or disarm the alarm"))

@@ -10,7 +10,7 @@ func TestTheReportKnowsEtcdsRules(t *testing.T) {
 	const fine = "the data directories show no problem; open the logs of the members to find out what happened"
 	for name, want := range map[string][]string{
 		"different-snapshots": {"the database of alpha differs from those of beta, gamma", "alpha has 25 keys", "beta has 55 keys"},
-		"restored-alone":      {"the database of gamma differs from those of alpha, beta: it was restored from a snapshot, and they were not", "do not start gamma"},
+		"restored-alone":      {"the database of gamma differs from those of alpha, beta: it was restored from a snapshot, and they were not", "stop gamma", "remove gamma"},
 		"corrupt":             {"the database of alpha differs from those of beta, gamma", "the alarm CORRUPT is active"},
 		"nospace":             {"the alarm NOSPACE is active in the data directories, so a cluster that starts from them refuses writes"},
 		"late-commit":         {fine, "the databases agree", "keep that of alpha", "2523     2     0\n", "2405     2     11\n"},

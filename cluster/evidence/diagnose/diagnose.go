@@ -86,6 +86,13 @@ type Incident struct {
 	clause *say.Text
 	// destructive is the sentence of Fix that replaces the data of Member, nil for none.
 	destructive *say.Text
+	// suspects has the members whose files are in doubt, and unfit those of them whose files must not be used.
+	suspects, unfit []view.NodeID
+	// isStranded is set for the incident of strandedData, which has a repair of its own.
+	isStranded bool
+	// outlived has the symptoms of Member that the end of its process does not explain, if they began by the time ranUntil.
+	outlived symptom
+	ranUntil int64
 	// confirmed is set if independent lines support a probable finding. A weaker finding does not explain it.
 	confirmed bool
 	// symptoms has the symptoms that the rule of the incident explains or is.
@@ -159,7 +166,9 @@ func Of(e *evidence.Evidence) *Report {
 	slices.SortStableFunc(all, func(a, b Incident) int {
 		return cmp.Or(cmp.Compare(a.group(), b.group()), cmp.Compare(b.weight, a.weight), cmp.Compare(a.Begin, b.Begin))
 	})
-	r := &Report{Evidence: e, Incidents: withProgram(e, askFirst(e, slices.Clone(all))), Copies: compareCopies(e), state: h.stateAtEnd(), unexplained: h.unexplainedErrors(all)}
+	r := &Report{Evidence: e, Copies: compareCopies(e), state: h.stateAtEnd(), unexplained: h.unexplainedErrors(all)}
+	h.adviseRepair(all, r.Copies, r.state)
+	r.Incidents = withProgram(e, askFirst(e, slices.Clone(all)))
 	r.warnings = h.unexplainedWarnings(all)
 	r.DataNotes = dataNotes(e, r.Copies)
 	for _, p := range e.Problems {

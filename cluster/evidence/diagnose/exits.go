@@ -26,9 +26,13 @@ func failedProcesses(h *history) (all []Incident) {
 func (h *history) failedProcess(p *facts.Life, line int) Incident {
 	in := Incident{Cause: Exited, Member: p.Member, Begin: h.Time(line), Because: []Reason{h.quote(line)}}
 	in.untimed, in.fatal = h.isUntimed(line), true
+	in.outlived, in.ranUntil = h.outlivedBy(p), p.To
 	h.untilRunning(&in, cmp.Or(p.Beside, p))
 	dir, hasOtherDir := h.otherDirs[p]
 	switch f := h.failureAt(line); {
+	case h.Is(line, evidence.CommitLost) && h.hasTwin(line):
+		in.Cause, in.Because[0].Text = Panicked, h.lostCommit(line)
+		in.Headline = say.New("%v panicked at %v: probably, the other process with its ID had acknowledged entries that it lacks", p.Member, h.clockOf(&in))
 	case h.Is(line, evidence.CommitLost) && hasOtherDir:
 		in.Because[0].Text = h.lostCommit(line)
 		h.describeOtherDir(&in, dir)
@@ -88,8 +92,11 @@ func (h *history) describeLostCommit(in *Incident, line int) {
 	}
 	in.Explanation = say.New("%v had acknowledged entries up to index %d or more, but now its log ends at index %d. A member must never lose entries that it has acknowledged", id, l.Index, l.Count)
 	in.Because[0].Text = h.lostCommit(line)
+	if d := h.Member(id).Data; in.status == unsettled && d != nil && d.Log.Last() == l.Count {
+		in.status = ongoing // its files are still the same
+	}
 	if h.replace(in, id) {
-		in.Fix = append(in.Fix, say.New("do not restart the other members before that. The panic would stop, but the data would still be lost"))
+		in.Fix = append(in.Fix, say.New("do not restart the other members to end the panic. It would stop, but the data would still be lost"))
 	}
 }
 
@@ -109,6 +116,11 @@ func (h *history) describeFailure(in *Incident, line int, f *failure) {
 		in.Headline = say.New("%v did not start after %v: %s", id, at, f.clause)
 	case in.untimed:
 		in.Headline = say.New("%v ended after %v: %s", id, at, in.hedged(f.clause))
+	case p.End == facts.None && l.Detail == evidence.Blocked && p.To-h.Time(line) > facts.Moment: // lines that are not understood follow
+		in.Headline = say.New("the start of %v was delayed at %v: %s", id, at, in.hedged(f.clause))
+		if in.status == ongoing {
+			in.status = unsettled
+		}
 	case p.End == facts.None:
 		in.Headline = say.New("%v did not finish its start at %v: %s", id, at, in.hedged(f.clause))
 	default:
@@ -129,6 +141,9 @@ func slowStarts(h *history) (all []Incident) {
 		in := Incident{Cause: f.cause, Probable: true, Member: p.Member, Begin: p.From, End: h.Time(i), weight: warning, status: over}
 		in.Headline = say.New("the start of %v was delayed at %v: %s", p.Member, h.clock(in.Begin), in.hedged(f.clause))
 		in.Explanation, in.Because = f.explanation, []Reason{h.quote(i)}
+		if next := h.afterWait(i); next != facts.None {
+			in.Because = append(in.Because, Reason{say.New("it still waited at %v, and had gone on by %v", h.at(i), h.at(next)), h.source(next)})
+		}
 		all = append(all, in)
 	}
 	return all
@@ -181,13 +196,26 @@ func (h *history) endsProcess(line, exit int) bool {
 	p := h.LifeOf(line)
 	if h.Is(line, evidence.Blocked) {
 		waitsForLock := strings.Contains(h.Text(line).Reason, "lock")
-		if !waitsForLock || !p.Ran && h.First(p.Lines, evidence.Created) == facts.None {
+		if !waitsForLock || !p.Ran && h.afterWait(line) == facts.None {
 			return true
 		}
 	}
 	exitFollows := exit != facts.None && h.Time(exit)-h.Time(line) <= facts.Shutdown
 	endsStart := line == p.Last() && p.Begun && !p.Ran
-	return exitFollows || endsStart
+	closeFollows := h.closedInStart(p) && line < p.Stop && h.Time(p.Stop)-h.Time(line) <= facts.Moment
+	return exitFollows || endsStart || closeFollows
+}
+
+// afterWait returns the first line that shows that a start went on after it had waited for its database, or None.
+func (h *history) afterWait(blocked int) int {
+	lines := h.LifeOf(blocked).Lines
+	return h.First(lines[slices.Index(lines, blocked):], evidence.Named, evidence.Revision, evidence.StartedMember, evidence.Restarted,
+		evidence.ForcedNew, evidence.Created, evidence.SimpleTokens)
+}
+
+// closedInStart reports whether etcd closed its server without a signal, and before it had run. It does so if its start fails.
+func (h *history) closedInStart(p *facts.Life) bool {
+	return !p.Ran && h.Is(p.Stop, evidence.Stopping) && h.First(p.Lines, evidence.Signal) == facts.None
 }
 
 // bySignal reports whether the status in a line of systemd is a signal from outside, or no error.
@@ -204,7 +232,7 @@ func (h *history) untilRunning(in *Incident, p *facts.Life) {
 	}
 	good, newest, removal := h.nextGood[p], h.LifeAt(p.Member, facts.Forever), h.removal(p.History, p.Member)
 	switch {
-	case good != nil && !good.Ran:
+	case good != nil && !h.gotPastStart(good):
 		in.status = unsettled
 	case good != nil:
 		in.weight, in.status, in.End = harmful, over, good.From
@@ -217,39 +245,36 @@ func (h *history) untilRunning(in *Incident, p *facts.Life) {
 	}
 }
 
+// gotPastStart reports whether a process has run for long enough to show that it does not fail like the one before it.
+func (h *history) gotPastStart(p *facts.Life) bool {
+	return p.Ran && (p.Published != facts.None || h.End-p.RanFrom > facts.Moment)
+}
+
 // wroteAfterEnd reports whether the log of a process goes on after its end. It then lacks the start of the next one.
 func (h *history) wroteAfterEnd(p *facts.Life) bool {
 	wroteKnownLine := p.End != facts.None && h.WroteBetween(p.Member, h.Time(p.End)+facts.Shutdown, facts.Forever) != facts.None
 	return wroteKnownLine || h.WarnedAfter(p) != facts.Forever
 }
 
-// replace adds the advice to replace a member whose data is bad, and reports whether it did. It is the only advice that
-// gives up the data of a named member, so it needs a certain incident that is not over.
+// replace notes that the data of a member is bad, and reports whether that is certain. Only then does the report advise giving
+// it up: see remedy.go.
 func (h *history) replace(in *Incident, id view.NodeID) bool {
 	if in.status == over {
 		return false
 	}
-	in.Fix = append(slices.Clip(in.Fix), say.New("first keep a copy of the data directory of %v", id))
-	if h.holdsStranded(id) {
-		in.Fix = append(in.Fix, say.New("do not replace %v yet: it has data that no intact data directory here has", id))
-		return false
-	}
 	_, filesAreElsewhere := h.otherDirs[h.LifeAt(id, facts.Forever)]
-	if in.Probable || in.Begin != 0 && in.status != ongoing || h.twoHistoriesRun || filesAreElsewhere {
-		in.Fix = append(in.Fix, say.New("examine the copy with `raftviz open DIR` before you change anything"))
-		return false
-	}
-	if h.OtherProgram {
+	mayBeOver := in.Begin != 0 && in.status != ongoing
+	isCertain := !in.Probable && !mayBeOver && !h.twoHistoriesRun && !filesAreElsewhere
+	in.suspect(id, isCertain && !h.holdsStranded(id))
+	in.Fix = append(slices.Clip(in.Fix), say.New("first keep a copy of the data directory of %v", id))
+	switch {
+	case h.holdsStranded(id):
+		in.Fix = append(in.Fix, say.New("do not replace %v yet: it has data that no intact data directory here has", id))
+	case h.OtherProgram && isCertain:
 		in.destructive = say.New("if the others have a quorum: remove %v, and add a member with a new ID and no files. In raftexample, these are the requests DELETE and POST, and a start with --join", id)
 		in.Fix = append(in.Fix, in.destructive)
-		return true
+	case h.OtherProgram:
+		in.Fix = append(in.Fix, examineFirst)
 	}
-	in.Fix = append(in.Fix, h.alternativeTo(id)...)
-	who := say.New("%v (ID %s)", id, hexID(id))
-	if hexID(id) == "" {
-		who = say.New("%v (the log lacks its ID: see `etcdctl member list`)", id)
-	}
-	in.destructive = say.New("if the others have a quorum: remove %s with `etcdctl member remove`, add it again with `etcdctl member add`, and start it with an empty data directory and --initial-cluster-state=existing", who)
-	in.Fix = append(in.Fix, in.destructive, say.New("if they have no quorum, or if there is no other member: try a repair on copies with `raftviz open --lab DIR...`. The last resort is a backup, restored into a new directory"))
-	return true
+	return in.unfit != nil
 }

@@ -68,7 +68,7 @@ var failures = []failure{
 		probable:    true,
 		parts:       []string{"flocked by another", "holds the file lock"},
 		clause:      say.New("another process holds the lock on its files"),
-		explanation: say.New("etcd has waited 10 s for its database. Another process has it open, or the file is very large"),
+		explanation: say.New("etcd has waited for its database. Another process has it open, or the file is very large"),
 		lookAt:      texts(say.New("which process has the files open: `lsof +D DIR`")),
 	}, {
 		cause:       WrongSettings,
@@ -189,7 +189,7 @@ var failures = []failure{
 		lookAt:      texts(say.New("`etcd --version` on this host, and the path /version of the other members")),
 	}, {
 		cause:       Unreachable,
-		parts:       []string{"cannot fetch cluster info", "could not retrieve cluster information", "failed to resolve", "no such host", "to finish joining etcd cluster"},
+		parts:       []string{"cannot fetch cluster info", "get cluster response", "could not retrieve cluster information", "failed to resolve", "no such host", "to finish joining etcd cluster"},
 		ofEmptyDir:  true,
 		clause:      say.New("it cannot join the other members"),
 		explanation: say.New("a new member needs an answer of the others. They do not run, have no quorum, or their addresses are wrong"),

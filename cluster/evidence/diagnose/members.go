@@ -136,7 +136,7 @@ func removedMembers(h *history) (all []Incident) {
 			Explanation: say.New("a removed member can never join again with its old ID. Its process ends after each start. A member that was started with --force-new-cluster also takes all others as removed"),
 			Because:     []Reason{{say.New("%v refused a message of %v at %v", h.Lines[first].Member, id, h.at(first)), h.source(first)}},
 			LookAt:      texts(say.New("whether `etcdctl member list` of the other members has %v", id)),
-			Fix:         texts(say.New("to use its host again, add a new member with `etcdctl member add`, and give it a new --data-dir")),
+			Fix:         texts(say.New("to use its host again, add a new member with `etcdctl member add` while all others run, and give it a new --data-dir")),
 		}
 		in.Headline = in.hedged(say.New("%v was removed from the cluster, and cannot run with its old data", id))
 		if own != facts.None {
@@ -146,7 +146,8 @@ func removedMembers(h *history) (all []Incident) {
 		if removal != facts.None {
 			since = removal
 		}
-		if p != nil && h.startedAsRemoved(p) || h.Time(end)-h.Time(since) > settling && h.SameClock(h.Lines[end].Member, h.Lines[since].Member) {
+		wasStartedAgain := slices.ContainsFunc(lines, func(i int) bool { return h.Lines[i].Member == id && h.startedAsRemoved(h.LifeOf(i)) })
+		if wasStartedAgain || h.Time(end)-h.Time(since) > settling && h.SameClock(h.Lines[end].Member, h.Lines[since].Member) {
 			in.weight = harmful
 		} else if removal != facts.None {
 			continue
@@ -213,7 +214,7 @@ func mixedClusters(h *history) (all []Incident) {
 		if t.Cluster != 0 && t.OtherCluster != 0 {
 			in.Because[0].Text = say.New("%v belongs to cluster %x, and received a message from a member of cluster %x", l.Member, t.Cluster, t.OtherCluster)
 		}
-		in.Fix = texts(say.New("stop the member that does not belong to the cluster"), say.New("to use its host again, add a new member with `etcdctl member add`, and give it a new --data-dir"))
+		in.Fix = texts(say.New("stop the member that does not belong to the cluster"), say.New("to use its host again, add a new member with `etcdctl member add` while all others run, and give it a new --data-dir"))
 		in.LookAt = texts(say.New("the cluster_id of each member in `etcdctl endpoint status -w json`. Usually the member that differs from most others is the wrong one"))
 		if h.OtherProgram {
 			in.Explanation, in.LookAt, in.Fix = nil, nil, in.Fix[:1]

@@ -275,6 +275,8 @@ func unreachable(h *history) (all []Incident) {
 			in.Explanation, in.Probable = say.New("its host was off, its address is wrong, or a firewall rejected the connection"), false
 		} else if o.How == facts.Aborted {
 			in.Explanation = say.New("the stream broke in the middle. So its process died, or a proxy or a firewall closed the connection")
+		} else if o.How == facts.Closed {
+			in.Explanation = say.New("the peer closed the connection, as a member does when it stops")
 		} else if o.WasRefused {
 			in.Explanation = say.New("the connection was refused. So no process listened at the peer address, or a firewall rejected it")
 		}

@@ -99,7 +99,7 @@ func (s *stranded) includes(d *evidence.Data) bool {
 	if s == nil || d == nil || isIntact(d) {
 		return false
 	}
-	return s.intact == nil || d.Committed() > s.intact.Log.Last() || s.lacksEntries() && isNewer(d.Log, s.intact.Log)
+	return s.intact == nil || d.Committed() > s.intact.Log.Last() || s.lacksEntries() && d.Log.NewerThan(s.intact.Log)
 }
 
 // holdsStranded reports whether replacing a member would discard data that no intact member has.
@@ -117,11 +117,11 @@ func strandedData(h *history) []Incident {
 	}
 	d := s.holder
 	in := Incident{
-		Cause: DamagedFiles, involved: []view.NodeID{d.Member}, weight: grave,
+		Cause: DamagedFiles, involved: []view.NodeID{d.Member}, weight: grave, isStranded: true,
 		Headline: say.New("the newest data in these files is that of %v, which cannot start", d.Member),
 		Because:  []Reason{{Text: say.New("%v knew that index %d is committed, and its log can be read up to index %d", d.Member, d.Committed(), d.Log.Last())}},
 		LookAt:   texts(say.New("whether a member that still runs, or another data directory, has this data too: compare the revisions (`etcdctl endpoint status -w json`). If so, repair the cluster from that member")),
-		Fix:      append(askForDirectories(h.Evidence), say.New("keep a copy of the data directories of all members")),
+		Fix:      append(askForDirectories(h.Evidence), keepAllCopies),
 	}
 	if canStart(d) {
 		if h.stateAtEnd().quorum == yes {
@@ -172,10 +172,14 @@ func howToRestore(e *evidence.Evidence, d *evidence.Data) []*say.Text {
 		command += " --wal-dir=NEW_WAL_DIR"
 		separateWAL = say.New("NEW_WAL_DIR must not exist before the restore. Start each member with it as --wal-dir, never with its old WAL")
 	}
+	restored := repair.Kept{Files: d.Etcd}
+	if d.Log.Entry(d.Applied) != nil { // the log shows which history the database has
+		restored.Log = d.Log.UpTo(d.Applied)
+	}
 	advice := append(leftOut(e, repair.Kept{Files: d.Etcd}),
 		say.New("to restore the database of %v, stop all members, and copy %s to each host. Run `%s` there, with the same MEMBERS (NAME=PEER_URL,...) and NEW_TOKEN. Then start each member from its NEW_DIR", d.Member, d.Etcd.Database.Path, program+command),
 		separateWAL,
-		say.New("a database can lack the last writes before a crash. With that of %v, %s", d.Member, repair.Kept{Files: d.Etcd}.Lacks(sourcesOf(e)).Text()),
+		say.New("a database can lack the last writes before a crash. With that of %v, %s", d.Member, restored.Lacks(sourcesOf(e)).Text()),
 		unreadRecords(e),
 	)
 	return slices.DeleteFunc(advice, func(t *say.Text) bool { return t == nil })

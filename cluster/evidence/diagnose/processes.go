@@ -36,6 +36,7 @@ func endedProcesses(h *history) (all []Incident) {
 		sudden := in.Cause == Killed
 		if p := d.Life; p != nil {
 			in.span.From = min(in.span.From, p.To)
+			in.outlived, in.ranUntil = h.outlivedBy(p), p.To
 			h.addRestart(&in, d)
 		}
 		h.describeEnd(&in, h.EndOf(d), sudden)
@@ -55,6 +56,17 @@ func (h *history) hasOtherCause(d *facts.Down) bool {
 	return endedForRestore || p.Removed != facts.None || h.failureLine(p) != facts.None
 }
 
+// outlivedBy returns the symptoms that a process has survived up to its last line. Only a stop takes time, and can cause them.
+func (h *history) outlivedBy(p *facts.Life) symptom {
+	switch leader, _ := h.LeaderOf(p, facts.Forever); {
+	case p.Stop != facts.None:
+		return 0
+	case leader != 0 && leader != p.Member:
+		return delays | lostLeader | handover
+	}
+	return delays | handover
+}
+
 // witness returns the connection that shows the end of a process. It is the zero value for none.
 func witness(d *facts.Down) *facts.Break {
 	if d.Life == nil {
@@ -67,7 +79,7 @@ func witness(d *facts.Down) *facts.Break {
 func (h *history) howEnded(d *facts.Down) Incident {
 	switch p, w := d.Life, witness(d); {
 	case p != nil && p.Stop != facts.None:
-		return Incident{Cause: Stopped, Because: []Reason{{say.New("%v was asked to stop at %v", d.Member, h.at(p.Stop)), h.source(p.Stop)}}}
+		return h.howClosed(p)
 	case p != nil && h.Is(p.End, evidence.Ended):
 		ended := Reason{say.New("its supervisor says that the process of %v ended at %v", d.Member, h.at(p.End)), h.source(p.End)}
 		return Incident{Cause: Killed, Probable: true, confirmed: true, Because: []Reason{ended}}
@@ -87,6 +99,20 @@ func (h *history) howEnded(d *facts.Down) Incident {
 		return Incident{Cause: Restarted}
 	}
 	return Incident{}
+}
+
+// howClosed is howEnded for a process that closed its server. Only a signal proves a stop: etcd writes the same lines after a
+// failed start, and after its removal.
+func (h *history) howClosed(p *facts.Life) Incident {
+	if h.First(p.Lines, evidence.Signal) != facts.None {
+		return Incident{Cause: Stopped, Because: []Reason{{say.New("%v was asked to stop at %v", p.Member, h.at(p.Stop)), h.source(p.Stop)}}}
+	}
+	in := Incident{Cause: Stopped, Probable: true, confirmed: true}
+	if h.closedInStart(p) && p.Begun {
+		in = Incident{Cause: Exited, weight: harmful}
+	}
+	in.Because = []Reason{{say.New("%v closed its server at %v, and no line shows a signal", p.Member, h.at(p.Stop)), h.source(p.Stop)}}
+	return in
 }
 
 // wouldShowStop reports whether one file has all lines from a process to the start of the next one.
@@ -141,6 +167,9 @@ func (h *history) describeEnd(in *Incident, ended facts.Span, sudden bool) {
 		in.Begin, in.untimed, when = ended.From, true, h.within(ended)
 	}
 	in.LookAt = texts(say.New("who stopped %v, if this was not planned", id))
+	if in.Cause == Exited {
+		in.LookAt = texts(say.New("the next lines of its log. etcd writes the error of a failed start last"))
+	}
 	if sudden {
 		in.weight = warning
 		in.Explanation = h.forProgram(
@@ -156,6 +185,7 @@ func (h *history) describeEnd(in *Incident, ended facts.Span, sudden bool) {
 	}
 	in.clause = in.hedged(map[Cause]*say.Text{
 		Stopped: say.New("%v was stopped", id), Killed: say.New("%v's process ended suddenly", id), Restarted: say.New("%v was restarted", id),
+		Exited: say.New("%v ended during its start", id),
 	}[in.Cause])
 	in.Headline = say.New("%s, %s", in.clause, when)
 }

@@ -196,7 +196,7 @@ func (h *history) describeBlockade(b *blockade, span facts.Span, latest *blockad
 	if in.status == over && in.involved != nil {
 		in.LookAt = texts(say.New("why %s did not take part: the logs of the members and of the hosts", say.Join(in.involved, ", ")))
 	} else if in.involved != nil {
-		in.Fix = texts(say.New("start %s. If their data is lost, try the repair first on copies of the files: `raftviz open --lab DIR...`", h.membersToStart(b.config, in.involved)))
+		in.Fix = texts(say.New("start %s. If their data is lost, %s", h.membersToStart(b.config, in.involved), noSafeWay))
 	}
 	return in
 }

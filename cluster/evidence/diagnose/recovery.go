@@ -44,10 +44,13 @@ func (h *history) describeRestore(restored []*facts.Life) Incident {
 func differentSnapshots(h *history) (all []Incident) {
 	for _, history := range h.Histories {
 		in := Incident{Cause: InconsistentData, weight: grave}
-		revisions := map[uint64]bool{}
+		revisions, inUse := map[uint64]bool{}, map[uint64]bool{}
 		for _, p := range history.Restored {
 			if i := h.First(p.Lines, evidence.Revision); i != facts.None {
 				revisions[h.Lines[i].Index], in.Begin = true, cmp.Or(in.Begin, p.From)
+				if h.dataReplaced(p) == facts.None {
+					inUse[h.Lines[i].Index] = true
+				}
 				in.Because = append(in.Because, Reason{say.New("%v began with revision %d", p.Member, h.Lines[i].Index), h.source(i)})
 			}
 		}
@@ -56,8 +59,8 @@ func differentSnapshots(h *history) (all []Incident) {
 		}
 		in.Headline = say.New("the members have different data: they were restored from different snapshots at %v", h.clock(in.Begin))
 		in.Explanation = say.New("raft does not notice this. Each member answers reads from its own data")
-		in.Fix = texts(say.New("keep a copy of the data directories of all members"), say.New("all members need the same snapshot, restored into new directories"))
-		if history != h.main {
+		in.Fix = texts(keepAllCopies, say.New("all members need the same snapshot, restored into new directories"))
+		if history != h.main || len(inUse) < 2 {
 			in.status, in.weight, in.Fix = over, harmful, nil
 		}
 		all = append(all, in)
@@ -148,7 +151,7 @@ func (h *history) describeSplitBrain(r *facts.Leadership, line int, certain bool
 			{say.New("%v was the leader at %v", r.Leader, h.at(r.Line)), h.source(r.Line)},
 			{say.New("%v was the leader at %v", old.Member, h.at(line)), h.source(line)},
 		},
-		Fix: texts(say.New("keep a copy of the data directories of all members"), say.New("send all clients to one of the clusters. Then compare the keys of both, and copy the missing writes")),
+		Fix: texts(keepAllCopies, say.New("send all clients to one of the clusters. Then compare the keys of both, and copy the missing writes")),
 	}
 	stillRuns := func(p *facts.Life) bool { return p.Next == nil && !h.Absent(p.Member, h.End, h.End) }
 	if stillRuns(old) && stillRuns(h.LifeOf(r.Line)) {

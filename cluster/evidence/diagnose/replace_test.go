@@ -39,7 +39,7 @@ func TestLogsAndDirectoriesTogetherGiveOneAdvice(t *testing.T) {
 	const allStop = led + "a1 5 stops\n b1 5 stops\n c1 5 stops\n"
 	for name, c := range map[string]struct{ story, directories, want string }{
 		"both show the damage":          {b1IsDamaged, "ab | a!b | ab", "replace b1; best is a1; loses none known"},
-		"another member is damaged too": {b1IsDamaged, "ab | ab | a!b", "replace c1; replace b1; best is a1; loses none known"},
+		"another member is damaged too": {b1IsDamaged, "ab | ab | a!b", "no safe way; best is a1; loses none known"},
 		"the log shows another fault":   {b1Starts + repeat(portInUse, "9"), "ab | a!b | ab", "replace b1; best is a1; loses none known"},
 		"the logged damage is over":     {b1IsDamaged + b1Recovers, "ab | a!b | ab", "replace b1; best is a1; loses none known"},
 		"a member is only behind":       {led, "a | ab | ab", "best is b1"},
@@ -91,7 +91,7 @@ func TestAMemberOfARecordedProgramIsNotReplacedWithEtcdctl(t *testing.T) {
 
 func TestAPartialRestoreNeedsMembersThatStillRunWithOldData(t *testing.T) {
 	t.Parallel()
-	const warning = "replace each restored member"
+	const warning = "endpoint hashkv"
 	const successor = "d1 30 starting an etcd server | name=c1\n d1 30 starting local member | cluster-id=cc\n d1 31 follows b1 3"
 	c1, b1Runs := repeat(restoredAt20, "c1"), "b1 21 connects c1\n"
 	stopped, follows := led+"a1 4 stops\n c1 5 stops\n", ledWithoutC1+c1+"c1 22 follows b1 3\n"
@@ -208,7 +208,7 @@ func TestALostWALWithoutADatabaseStrandsNothing(t *testing.T) {
 	for _, m := range e.Members {
 		m.Data.Etcd.Sums = nil
 	}
-	if advice, _ := adviceOf(Of(e)); advice != "" {
+	if advice, _ := adviceOf(Of(e)); advice != "no safe way" {
 		t.Error(advice)
 	}
 }
@@ -239,7 +239,7 @@ func TestEntriesOfAnotherTypeDiffer(t *testing.T) {
 
 func TestALongerLogOfAnOlderTermIsNotNewer(t *testing.T) {
 	t.Parallel()
-	if isNewer(situation("abcd").Newest().Log, situation("aX").Newest().Log) {
+	if situation("abcd").Newest().Log.NewerThan(situation("aX").Newest().Log) {
 		t.Error("the term comes first")
 	}
 }

@@ -61,7 +61,5 @@ func warnOfPartialRestore(in *Incident, others []view.NodeID) {
 	in.Headline = say.New("%s, but no log shows a restore on %s: their data can differ", in.Headline, say.Join(others, ", "))
 	in.Explanation = say.New("a restore with the same flags keeps the cluster ID, so the others accept the member. It can then apply their old entries a second time, and raft does not notice this")
 	in.LookAt = texts(say.New("the revisions in `etcdctl endpoint status --cluster -w json`. Members with the same applied index must have the same revision"), compareHashes)
-	in.Fix = texts(
-		say.New("keep a copy of the data directories of all members"),
-		say.New("if the data differs, replace each restored member with a new one, or restore the same snapshot on all members"))
+	in.Fix, in.suspects = texts(keepAllCopies), in.involved
 }

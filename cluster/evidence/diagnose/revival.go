@@ -59,7 +59,7 @@ func revivalOf(e *evidence.Evidence) (r revival) {
 
 // withNewerLog returns b if a is nil or has an older log, and otherwise a.
 func withNewerLog(a, b *evidence.Data) *evidence.Data {
-	if a == nil || isNewer(b.Log, a.Log) {
+	if a == nil || b.Log.NewerThan(a.Log) {
 		return b
 	}
 	return a
@@ -92,5 +92,5 @@ func (h *history) alternativeTo(id view.NodeID) []*say.Text {
 	if step == nil || !revivalOf(h.Evidence).needed {
 		return nil
 	}
-	return texts(say.New("its WAL is whole, so it need not be replaced. Stop it. Then, %s. Start it with the usual flags", step))
+	return texts(say.New("%v need not be replaced, because its WAL is whole. Stop it. Then, %s. Start it with the usual flags", id, step))
 }

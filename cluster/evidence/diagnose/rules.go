@@ -41,11 +41,11 @@ type rule struct {
 var rules = []rule{
 	{find: restores, explains: absence},
 	{find: loneRestores, needs: facts.Configs},
-	{find: differentSnapshots},
+	{find: differentSnapshots, needs: facts.Configs},
 	{find: forcedClusters, needs: facts.Stalls, explains: absence | lostMessages},
 	{find: splitBrains, needs: facts.Leaders | facts.Breaks | facts.Stalls},
-	{find: failedProcesses, needs: facts.Configs | facts.Breaks, explains: absence},
-	{find: duplicateStarts, needs: facts.Configs | facts.Downs},
+	{find: failedProcesses, needs: facts.Configs | facts.Leaders | facts.Breaks, explains: absence},
+	{find: duplicateStarts, needs: facts.Configs | facts.Leaders | facts.Downs},
 	{find: emptyStarts},
 	{find: knownErrors},
 	{find: slowStarts, explains: absence &^ lostLeader},
@@ -53,7 +53,8 @@ var rules = []rule{
 	{find: restartsAfterRemoval, needs: facts.Configs, explains: absence},
 	{find: bootstrappedJoiners, needs: facts.Configs},
 	{find: membershipChanges, needs: facts.Configs | facts.Barriers, explains: lostLeader | unanswered},
-	{find: endedProcesses, needs: facts.Configs | facts.Downs, explains: absence | handover},
+	{find: endedProcesses, needs: facts.Configs | facts.Leaders | facts.Downs, explains: absence | handover},
+	{find: twinProcesses, explains: absence | lostMessages},
 	{find: mixedClusters, explains: leaderless | unanswered | lostMessages},
 	{find: certificates, needs: facts.Leaders | facts.Barriers, explains: absence | lostMessages},
 	{find: wrongAddresses, needs: facts.Barriers, explains: absence | lostMessages},
@@ -83,7 +84,7 @@ var rules = []rule{
 }
 
 // dataRules read the data directories. Their findings have no times.
-var dataRules = []func(*history) []Incident{strandedData, damagedData, differentData, differentDatabases, storedAlarms, neverStarted, campaignedAlone}
+var dataRules = []func(*history) []Incident{twinDirectories, strandedData, damagedData, shortWALs, differentData, differentDatabases, storedAlarms, neverStarted, campaignedAlone}
 
 // applyRules returns the findings of all rules, without those that others explain.
 func (h *history) applyRules() []Incident {
@@ -118,10 +119,11 @@ func (h *history) applyDataRules(all []Incident) []Incident {
 			same := slices.IndexFunc(all, func(other Incident) bool {
 				return other.Cause == in.Cause && other.Member == in.Member && other.Begin != 0 && other.status != over
 			})
-			if same < 0 || all[same].Probable && in.destructive != nil {
+			if same < 0 || all[same].Probable && in.unfit != nil {
 				all = append(all, in)
 			} else {
 				all[same].Because = append(all[same].Because, in.Because...)
+				all[same].suspects, all[same].unfit = append(all[same].suspects, in.suspects...), append(all[same].unfit, in.unfit...)
 			}
 		}
 	}
@@ -160,7 +162,8 @@ func (r *rule) reaches(cause *Incident, id view.NodeID, is symptom) bool {
 func (in *Incident) suffices(other *Incident, is symptom) bool {
 	covers := other.span.From >= in.span.From-aftermath && other.span.To <= in.span.To+aftermath
 	weaker := in.isWeak() && !other.isWeak() && is&(lostMessages|silence) != 0
-	return (covers || is == lostLeader) && !weaker
+	ranOnAfterIt := is&in.outlived != 0 && other.Member == in.Member && other.Begin <= in.ranUntil
+	return (covers || is == lostLeader) && !weaker && !ranOnAfterIt
 }
 
 func (in *Incident) isWeak() bool { return in.Probable && !in.confirmed }

@@ -237,9 +237,10 @@ var ruleCases = map[string][]struct{ story, want string }{
 		{"c1 0" + restartsRaft + removedC1, ""},
 		{led + "a1 9 removed member | removed-remote-peer-id=c1\n c1 30 starts", ""},
 	},
-	"slowRequests": {{led + "a1 5" + slowApply + "2s", "slow-requests a1"}, {led + "a1 5" + slowApply + "1.2s", ""}},
-	"slowReads":    {{led + repeat("c1 #"+waitingRead, "5", "7", "9"), "slow-requests c1"}, {led + "c1 5" + waitingRead, ""}},
-	"clocks":       {{"a1 0" + drift + "a1 90" + drift, "clock-differs b1"}, {"a1 0" + drift, "clock-differs? b1"}},
+	"twinProcesses": {{led + "c1 5 stops\n" + c1Copies, "shared-id c1"}, {led, ""}},
+	"slowRequests":  {{led + "a1 5" + slowApply + "2s", "slow-requests a1"}, {led + "a1 5" + slowApply + "1.2s", ""}},
+	"slowReads":     {{led + repeat("c1 #"+waitingRead, "5", "7", "9"), "slow-requests c1"}, {led + "c1 5" + waitingRead, ""}},
+	"clocks":        {{"a1 0" + drift + "a1 90" + drift, "clock-differs b1"}, {"a1 0" + drift, "clock-differs? b1"}},
 }
 
 // summary returns incidents in the form of ruleCases.

@@ -39,6 +39,7 @@ func (h *history) describeDuplicate(in *Incident, p *facts.Life, line int) {
 		in.Headline = say.New("a second process of %v could not start after %v: %s", id, h.clock(in.Begin), clause)
 	}
 	in.weight, in.span, in.Fix, in.destructive = warning, p.Span, nil, nil
+	in.suspects, in.unfit = nil, nil
 	later, _ := slices.BinarySearch(first.Lines, p.Lines[0])
 	if later < len(first.Lines) && first.Verbose {
 		in.Because = append(in.Because, Reason{say.New("the first process still wrote a line at %v", h.at(first.Lines[later])), h.source(first.Lines[later])})

@@ -66,7 +66,7 @@ func TestAnotherDataDirectoryIsNoLossOfData(t *testing.T) {
 		"it runs empty":       {typo + startsEmpty + "b1 10 leads 2", wrong, back, replaced},
 		"etcd 3.4":            {"b1 0 etcd Version: 3.4.23\n b1 0 data dir = /data\n b1 1 leads 2\n b1 5 stops\n b1 9 etcd Version: 3.4.23\n b1 9 data dir = /x\n" + repeat(refused, "9"), wrong, back, replaced},
 		"one path is missing": {ranInData + repeat("b1 # etcd Version: 3.2.21\n"+refused, "7") + repeat(startsInTypo+panics, "9"), "data-lost b1, " + wrong, back, replaced},
-		"corrected":           {typo + repeat(refused, "9") + "b1 12 starting an etcd server | data-dir=/data\n b1 13 follows a1 2", wrong, "state over", back},
+		"corrected":           {typo + repeat(refused, "9") + "b1 12 starting an etcd server | data-dir=/data\n b1 13 follows a1 2\n b1 20 compacts 7", wrong, "state over", back},
 		"the files moved":     {typo + "b1 9 restarting local member\n b1 10 follows a1 2", "", "running", back},
 		"another spelling":    {ranInData + "b1 9 starting an etcd server | data-dir=/data/\n" + repeat(refused, "9"), "data-lost b1", replaced, back},
 		"after a damage": {ranInData + "b1 7 starting an etcd server | data-dir=/data\n b1 7 walpb: crc mismatch | level=fatal\n" + repeat(startsInTypo+refused, "9"),

@@ -1,10 +1,13 @@
 package diagnose
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/internal/facts"
+	"raftviz/cluster/internal/repair"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -87,6 +90,7 @@ func (h *history) stateAtEnd() state {
 		}
 	}
 	h.findQuorum(&s, config, outages)
+	s.probable = s.probable || s.quorum != unknown && slices.ContainsFunc(h.Twins, func(t repair.Twin) bool { return t.Host != 0 })
 	for _, a := range h.Alarms {
 		if a.Disarmed == facts.None && a.Defragmented == facts.None {
 			s.alarms = append(s.alarms, activeAlarm{a.Name, h.alarmStatus(a) != ongoing})
@@ -128,6 +132,8 @@ func (h *history) stateOf(id view.NodeID, d *facts.Down, o *facts.Outage) member
 	switch {
 	case h.removal(history, id) != facts.None:
 		m.state = removed
+	case p != nil && p.Fatal != facts.None && h.hasTwin(p.Fatal): // the others hear the twin
+		m.state = down
 	case d != nil:
 		m.state, m.probable = h.stateAfter(d, o)
 	case p != nil && p.Successor != nil:
@@ -253,6 +259,11 @@ func (o *poll) mayFollow(id view.NodeID) bool {
 	return o.states[id].state != down && (!known || leader != 0)
 }
 
+// showsQuorum reports whether there is a leader that a majority may follow. If config is nil, all named members count.
+func (o *poll) showsQuorum(config *view.Config) bool {
+	return o.leader != 0 && cmp.Or(config, &view.Config{Voters: slices.Collect(maps.Keys(o.states))}).Majority(o.mayFollow)
+}
+
 // findQuorum sets the leader and the quorum. A quorum is certain if the logs of a majority name the same leader at
 // their ends, and no connection between them is broken.
 func (h *history) findQuorum(s *state, config *view.Config, outages map[view.NodeID]*facts.Outage) {
@@ -266,12 +277,12 @@ func (h *history) findQuorum(s *state, config *view.Config, outages map[view.Nod
 		s.quorum = no
 		s.probable = config.Majority(func(id view.NodeID) bool {
 			_, known := o.follows[id]
-			outdated := known && h.End-o.states[id].time > h.ElectionTime()
-			return o.mayFollow(id) || o.states[id].probable || outdated
+			mayHaveLeader := len(config.Voters) == 1 || h.End-o.states[id].time > h.ElectionTime()
+			return o.mayFollow(id) || o.states[id].probable || known && mayHaveLeader
 		})
 	case config != nil && !config.Majority(func(id view.NodeID) bool { return o.mayFollow(id) && !h.wasNeverSeen(id) }):
 		s.quorum, s.probable = no, true
-	case o.leader != 0:
+	case o.showsQuorum(config):
 		s.quorum, s.leader, s.term = yes, o.leader, o.term
 		// A member that still looks for a leader can know more than the silent log of the leader.
 		doubted := slices.ContainsFunc(h.Searches, func(x *facts.Search) bool { return x.Found == facts.None && x.To > o.states[o.leader].time })

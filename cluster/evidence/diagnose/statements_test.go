@@ -51,7 +51,7 @@ func TestAnEmptyWALDirectoryIsNoEmptyDataDirectory(t *testing.T) {
 		"in etcd 3.4":        {repeat(withoutDir, "9") + "b1 9 dedicated WAL dir = /wal\n" + refused, "data-lost b1", keep, replace},
 		"the flag is lost":   {repeat(withDir, "0") + runs + repeat(withoutDir, "9") + refused, "data-lost b1", "had the WAL directory /wal at 12:00:00", replace},
 		"it began anew":      {repeat(withDir, "9") + startsEmpty + panics, "data-lost b1", keep, replace},
-		"it was repaired":    {repeat(withDir, "9") + refused + repeat(withDir, "20") + "b1 21 follows a1 2", "data-lost b1", "state over", keep},
+		"it was repaired":    {repeat(withDir, "9") + refused + repeat(withDir, "20") + "b1 21 follows a1 2\n b1 30 compacts 7", "data-lost b1", "state over", keep},
 		"there is none":      {repeat(withoutDir, "9") + refused, "data-lost b1", replace, "directory is empty"},
 		"it has an old copy": {repeat(withDir, "9") + panics, "data-lost b1", replace, keep},
 		"a short WAL":        {repeat(withDir, "9") + "b1 9 b1 state.commit 9 is out of range [1, 5] | level=panic", "data-lost b1", replace, keep},

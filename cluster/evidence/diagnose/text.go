@@ -40,24 +40,12 @@ const maxTimes = 5
 // Folded returns a report in which the repeats of an incident are left out. The incident says how often and when they
 // happened.
 func (r *Report) Folded() *Report {
-	type key struct {
-		cause                Cause
-		probable             bool
-		weight               weight
-		status               status
-		members, explanation string
-	}
-	folded, at := *r, map[key]int{}
+	folded, at := *r, map[likeness]int{}
 	folded.Incidents = nil
 	var times [][]string
 	untimed := map[int]bool{}
 	for _, in := range r.Incidents {
-		k := key{in.Cause, in.Probable, in.weight, in.status, fmt.Sprint(in.blamed()), cmp.Or(in.Explanation, in.Headline).Format}
-		if in.Begin == 0 || in.recorded {
-			k.explanation = in.Headline.String()
-		} else if (in.Cause == Exited || in.Cause == Panicked) && len(in.Because) > 0 {
-			k.explanation = digits.ReplaceAllString(in.Because[0].Text.String(), "")
-		}
+		k := in.likeness()
 		if _, ok := at[k]; !ok {
 			at[k], folded.Incidents, times = len(times), append(folded.Incidents, in), append(times, nil)
 		}
@@ -76,6 +64,25 @@ func (r *Report) Folded() *Report {
 		}
 	}
 	return &folded
+}
+
+// likeness is equal for the repeats of an incident.
+type likeness struct {
+	cause                Cause
+	probable             bool
+	weight               weight
+	status               status
+	members, explanation string
+}
+
+func (in *Incident) likeness() likeness {
+	k := likeness{in.Cause, in.Probable, in.weight, in.status, fmt.Sprint(in.blamed()), cmp.Or(in.Explanation, in.Headline).Format}
+	if in.Begin == 0 || in.recorded {
+		k.explanation = in.Headline.String()
+	} else if (in.Cause == Exited || in.Cause == Panicked) && len(in.Because) > 0 {
+		k.explanation = digits.ReplaceAllString(in.Because[0].Text.String(), "")
+	}
+	return k
 }
 
 var digits = regexp.MustCompile(`[0-9]+`)

@@ -139,7 +139,10 @@ func (r *reader) read(ctx context.Context, o Options, w window) error {
 	if err := in.joinHalves(ctx, places, data, datadir.Options{Values: o.Values, Decoder: o.Decoder}); err != nil {
 		return err
 	}
-	r.chooseData(data)
+	r.members = slices.DeleteFunc(data, func(c *datadir.Content) bool { return c == nil }) // nil was a separate WAL
+	for _, c := range r.members {
+		in.showData(c)
+	}
 	r.chooseLogs(files, errs)
 	if len(r.logs)+len(r.members)+len(r.inputs.recordings) == 0 {
 		return cmp.Or(in.skipped...)
@@ -148,22 +151,6 @@ func (r *reader) read(ctx context.Context, o Options, w window) error {
 		in.problems = append(in.problems, leftOut(err))
 	}
 	return nil
-}
-
-// chooseData leaves out further copies of a member's data that are deep in a folder, such as backups.
-func (r *reader) chooseData(all []*datadir.Content) {
-	for i, c := range all {
-		if c == nil {
-			continue // a separate WAL
-		}
-		r.inputs.showData(c)
-		same := slices.IndexFunc(r.members, func(m *datadir.Content) bool { return m.Data.Member == c.Data.Member })
-		if same >= 0 && !lacksID(c.Data) && i >= len(r.inputs.places) {
-			r.inputs.skipped = append(r.inputs.skipped, say.Errorf("%s is a data directory of the same member as %s", c.Data.Dir, r.members[same].Data.Dir))
-		} else {
-			r.members = append(r.members, c)
-		}
-	}
 }
 
 // chooseLogs leaves out the logs of other programs. It gets the logs and the error of each file.

@@ -81,10 +81,6 @@ func TestWrongPathsGetOneClearLine(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(other, "notes.log"), []byte("a shopping list\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	copied := filepath.Join(t.TempDir(), "old-alpha")
-	if err := os.CopyFS(copied, os.DirFS(incidents+"stalled-leader-with-data/alpha")); err != nil {
-		t.Fatal(err)
-	}
 	for _, c := range []struct {
 		paths []string
 		want  string
@@ -94,7 +90,6 @@ func TestWrongPathsGetOneClearLine(t *testing.T) {
 		{[]string{empty}, "has neither the data of a member nor a log"},
 		{[]string{other}, "has neither the data of a member nor a log"},
 		{[]string{filepath.Join(other, "notes.log")}, "has no line of etcd or raft"},
-		{[]string{incidents + "stalled-leader-with-data/alpha", copied}, "are data directories of the same member alpha"},
 		{[]string{incidents + "stalled-leader-with-data/alpha", incidents + "member-that-never-started/beta.log"}, "members of different clusters (beta: b828308a80d3b7d0; alpha: df589155262f8a10)"},
 	} {
 		_, err := Open(t.Context(), c.paths, Options{})

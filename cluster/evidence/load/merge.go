@@ -18,12 +18,11 @@ import (
 func (r *reader) evidence() (*evidence.Evidence, error) {
 	m := merger{e: &evidence.Evidence{}, names: view.Names{}, members: map[view.NodeID]*evidence.Member{}, withoutID: map[string]view.NodeID{}, siblings: map[string]string{}}
 	m.e.Problems = r.inputs.problems
+	m.separateTwins(r.logs)
 	m.addNames(r)
 	m.nameAfterFiles(r.logs)
 	m.addLogs(r.logs)
-	if err := m.addData(r.members); err != nil {
-		return nil, err
-	}
+	m.addData(r.members)
 	if err := m.findCluster(); err != nil {
 		return nil, err
 	}
@@ -61,15 +60,11 @@ func (m *merger) addNames(r *reader) {
 	}
 }
 
-func (m *merger) addData(all []*datadir.Content) error {
+func (m *merger) addData(all []*datadir.Content) {
 	m.findOwners(all)
-	for _, c := range all {
+	for _, c := range m.withoutTwins(all) {
 		d := c.Data
-		member := m.member(d.Member)
-		if member.Data != nil {
-			return say.Errorf("open: %s and %s are data directories of the same member %s; give one of them", member.Data.Dir, d.Dir, m.name(d.Member))
-		}
-		member.Data = d
+		m.member(d.Member).Data = d
 		for i := range d.Records {
 			d.Records[i].File += int32(len(m.e.Files))
 		}
@@ -78,7 +73,6 @@ func (m *merger) addData(all []*datadir.Content) error {
 		}
 		m.e.Problems = append(m.e.Problems, c.Problems...)
 	}
-	return nil
 }
 
 // addLogs adds the logs, and finds out who wrote the lines that do not say it.
@@ -181,6 +175,11 @@ func (m *merger) findAuthor(l *logs.Log) view.NodeID {
 	if slices.ContainsFunc(l.Lines, func(l evidence.Line) bool { return l.Member != 0 }) {
 		return 0
 	}
+	return m.madeUpID(name)
+}
+
+// madeUpID returns an ID for a member of which only a name is known.
+func (m *merger) madeUpID(name string) view.NodeID {
 	if m.withoutID[name] == 0 {
 		m.withoutID[name] = ^view.NodeID(len(m.withoutID)) // etcd's IDs are hashes, so they are never so high in practice
 	}

@@ -53,15 +53,19 @@ func onlyOne(ids []view.NodeID, i int) view.NodeID {
 // ownerOf returns the member whose name or --data-dir is in the path of a directory, 0 for none. The directory's own names
 // come first, because the logs can also have an earlier member with the same name.
 func (m *merger) ownerOf(c *datadir.Content, all []*datadir.Content) view.NodeID {
+	own := ownPath(c, all)
+	return cmp.Or(memberInPath(own, c.Data.Names), memberInPath(own, m.names), m.memberWithDataDir(absolute(folderOf(c.Data))))
+}
+
+// ownPath returns the part of a directory's path that the others do not share.
+func ownPath(c *datadir.Content, all []*datadir.Content) string {
 	var others []string
 	for _, other := range all {
 		if other != c {
 			others = append(others, absolute(folderOf(other.Data)))
 		}
 	}
-	path := absolute(folderOf(c.Data))
-	own := ownPart(path, others)
-	return cmp.Or(memberInPath(own, c.Data.Names), memberInPath(own, m.names), m.memberWithDataDir(path))
+	return ownPart(absolute(folderOf(c.Data)), others)
 }
 
 // absolute returns the absolute path, "" if the working directory is unknown.
@@ -128,8 +132,8 @@ func (m *merger) setOwner(c *datadir.Content, id view.NodeID) {
 	d := c.Data
 	if id == 0 {
 		name := folderOf(d) + "/"
-		id = ^view.NodeID(len(m.withoutID))
-		m.withoutID[name], m.names[id] = id, name
+		id = m.madeUpID(name)
+		m.names[id] = name
 		m.problem(d.Dir, say.New("No WAL says to which member this directory belongs. Name it after its member, and open it again."))
 	} else {
 		m.problem(d.Dir, say.New("No WAL says to which member this directory belongs. It is shown as %v, because of its name.", id))

@@ -117,7 +117,7 @@ func TestArchiveWithDataLeavesNoTemporaryFiles(t *testing.T) {
 	archive := filepath.Join(save(t, files{"case": logforms.Tar(all)}), "case")
 	expectNoTemporaryFiles(t)
 	e := open(t, archive)
-	if summary(e) != "alpha+D beta+L gamma" || !strings.Contains(problems(e), "of the same member as "+filepath.Join(archive, "case", "alpha")) {
+	if summary(e) != "alpha+D beta+L gamma" || len(e.Twins) != 1 || e.Twins[0].Original.File != filepath.Join(archive, "case", "alpha") {
 		t.Errorf("the members are %q, and the problems %q", summary(e), problems(e))
 	}
 	for _, f := range e.Files {

@@ -20,7 +20,7 @@ func (r *reader) understand(e *parsedLine, l *evidence.Line) bool {
 		*l = evidence.Line{Kind: evidence.Panicked}
 	case known:
 	case isError(e):
-		*l = evidence.Line{Detail: evidence.UnknownError, Index: shape(e.text)}
+		*l = evidence.Line{Detail: evidence.UnknownError}
 	case len(r.log.Lines) == 0 && e.ofRaft():
 		*l = evidence.Line{Detail: evidence.OtherRaftLine, Untimed: e.untimed}
 		id, _, _ := bytes.Cut(e.text, []byte(" "))
@@ -30,6 +30,8 @@ func (r *reader) understand(e *parsedLine, l *evidence.Line) bool {
 	}
 	if l.Detail != evidence.UnknownError {
 		r.log.File.Understood++
+	} else {
+		l.Index = shape(e.text)
 	}
 	l.Untimed = e.untimed
 	switch l.What() {

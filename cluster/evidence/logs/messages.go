@@ -79,6 +79,8 @@ var messages = []message{
 	// Connections: rafthttp.
 	{evidence.PeerActive, "peer became active", "peer-id=peer"},
 	{evidence.PeerActive, "peer {peer} became active", ""},
+	{evidence.SelfRemoved, "peer became inactive", "error=removal!"},
+	{evidence.SelfRemoved, "failed to {_} on {_} (the member has been permanently removed", ""},
 	{evidence.PeerInactive, "peer became inactive", "peer-id=peer error=reason"},
 	{evidence.PeerInactive, "peer {peer} became inactive", ""},
 	{evidence.StreamLost, "lost TCP streaming connection with remote peer", "remote-peer-id=peer error=reason"},
@@ -102,6 +104,8 @@ var messages = []message{
 	{evidence.WrongCluster, "request sent was ignored by remote peer due to cluster ID mismatch", "remote-peer-id=peer local-member-cluster-id=cluster remote-peer-cluster-id=other"},
 	{evidence.WrongCluster, "request sent was ignored due to cluster ID mismatch", "remote-peer-id=peer local-member-cluster-id=cluster remote-peer-cluster-id=other"},
 	{evidence.WrongCluster, "request sent was ignored (cluster ID mismatch: {_}[{peer}]={other}, local={cluster})", ""},
+	{evidence.UnknownError, "ignored streaming request; ID mismatch", "remote-peer-id-header=peer"},
+	{evidence.UnknownError, "streaming request ignored (ID mismatch got {peer} want {member})", ""},
 	{evidence.UnknownPeer, "failed to find remote peer in cluster", "remote-peer-id-from=peer"},
 	{evidence.UnknownPeer, "failed to find member {peer} in cluster {cluster}", ""},
 	{evidence.RemovedPeer, "rejected stream from remote peer because it was removed", "remote-peer-id-from=peer"},
@@ -196,6 +200,7 @@ var messages = []message{
 	{evidence.WrongVersion, "the running cluster version({_}) is {reason}er than the", ""},
 	{evidence.Panicked, "failed to start", "error=initial!"},
 	{evidence.Panicked, "fatal error: ", ""},
+	{evidence.UnknownError, "repaired WAL", ""}, // etcd has cut it, perhaps before acknowledged entries
 	{evidence.Blocked, "db file is flocked by another process, or taking too long", ""},
 	{evidence.Blocked, "another etcd process is using {_} and holds the file lock", ""},
 	{evidence.Blocked, "Failed to test {_} connection: this server is {_} member of the etcd cluster", ""},

@@ -163,7 +163,7 @@ func (p *parser) split(e *parsedLine, line []byte, depth int) {
 	if brace >= 0 {
 		start = start[:min(len(start), brace)]
 	}
-	if p.splitLogfmt(e, line, start, depth) {
+	if p.splitField(e, line, depth) || p.splitLogfmt(e, line, start, depth) {
 		return
 	}
 	if e.splitCapnslog(line, start) || e.splitConsole(line, start) || p.splitPD(e, line, start) || e.splitFabric(line, start) {
@@ -207,6 +207,18 @@ func (e *parsedLine) splitJSON(prefix, object []byte) bool {
 	e.prefix, e.json, e.logged, e.ofEtcd = prefix, object, true, true
 	e.setLevel(object[len(etcdJSON):])
 	return true
+}
+
+// loneField matches one field of a JSON document as grep prints it, perhaps after the file and the number of the line.
+var loneField = regexp.MustCompile(`^([^\s"{]*[:-])?\s*"[\w@.]+" ?: ?\[?"`)
+
+// splitField splits such a line, if the field has a message.
+func (p *parser) splitField(e *parsedLine, line []byte, depth int) bool {
+	quote := bytes.IndexByte(head(line), '"')
+	if quote < 0 || depth > 0 || !loneField.Match(head(line)) {
+		return false
+	}
+	return p.splitRecord(e, append(line[:quote:quote], ' '), line[quote:], depth)
 }
 
 // splitRecord splits the JSON object of a collector, such as those of Docker's json-file and "journalctl -o json".

@@ -102,6 +102,14 @@ func (f *Files) Restored() bool {
 	return db.Revision > int64(db.Applied)+1 || db.Revision > 1 && inFirstTerm
 }
 
+// IsRestoredWithout reports whether a snapshot was restored on this member, and not on the other one.
+func (f *Files) IsRestoredWithout(other *Files) bool {
+	if other.Restored() || other.BeganWithBackup {
+		return false
+	}
+	return f.Restored() || f.BeganWithBackup && other.Log.Entry(1) != nil
+}
+
 // stateAfter returns the content that a database has after the entries of a log up to an index. known is false if
 // the log lacks some of them, or if their results are unknown.
 func stateAfter(keys *kv.State, log *view.Log, index uint64) (after *kv.State, known bool) {

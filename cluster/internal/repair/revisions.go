@@ -110,7 +110,9 @@ func (l *Loss) compareDatabases(k Kept, discarded []Source) {
 	}
 	keys, revision := k.state()
 	writes := newest.Files.Revision() - revision
-	if writes <= 0 {
+	wasRestoredAlone := differ && !isAhead && newest.Files.IsRestoredWithout(k.Files)
+	appliedTwice := wasRestoredAlone && keys != nil && len(newest.Files.Keys.Different(keys)) == 0
+	if writes <= 0 || appliedTwice {
 		return
 	}
 	continues := !differ && uint64(writes) <= newest.Files.applied()-k.last()

@@ -17,6 +17,9 @@ import (
 const usage = `usage:
   repairs record ETCD DIR SEED      record DIR/SEED; ETCD is the directory of build-etcd
   repairs revive ETCD DIR VERSION   follow the advice for a damaged database, and count the lost puts
+  repairs combine ETCD DIR VERSION SEED
+                                    cause two faults, follow the report, and record DIR/VERSION-SEED
+  repairs tally RECORDING...        count the results of such recordings
   repairs score RECORDING...        rehearse the repairs again, and compare them with the recorded outcomes`
 
 // recording is the file outcome.json. The data directories from before the repair are in the folder "opened" beside it.
@@ -63,6 +66,15 @@ func main() {
 		fmt.Println(args[3], r.Version, r.Fault, r.Repair)
 	case len(args) == 4 && args[0] == "revive":
 		if !revive(must(filepath.Abs(args[1])), must(filepath.Abs(args[2])), args[3]) {
+			os.Exit(1)
+		}
+	case len(args) == 5 && args[0] == "combine":
+		into := must(filepath.Abs(filepath.Join(args[2], args[3]+"-"+args[4])))
+		c := combine(must(strconv.Atoi(args[4])), must(filepath.Abs(args[1])), args[3], into)
+		check(os.WriteFile(filepath.Join(into, "outcome.json"), must(json.MarshalIndent(c, "", " ")), 0o644))
+		fmt.Println(args[4], c.Version, c.Faults, c.Result)
+	case len(args) > 1 && args[0] == "tally":
+		if !tally(args[1:]) {
 			os.Exit(1)
 		}
 	case len(args) > 1 && args[0] == "score":

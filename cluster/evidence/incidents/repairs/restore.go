@@ -41,11 +41,8 @@ func (s *site) tryRestore(a advice, members []*member) {
 		return
 	}
 	s.Close()
-	_, all, _ := strings.Cut(etcdtest.InitialCluster(members...), "=")
+	check(s.restoreOn(members, a))
 	for _, m := range members {
-		check(os.RemoveAll(m.Path()))
-		values := strings.NewReplacer("FILE", filepath.Join("..", a.File), "NEW_DIR", m.Name, "NAME", m.Name, "PEER_URL", m.PeerURL(), "MEMBERS", all)
-		must(s.Run("etcdutl", strings.Fields(values.Replace(a.Arguments))...))
 		m.Start()
 	}
 	for _, m := range members {
@@ -57,6 +54,19 @@ func (s *site) tryRestore(a advice, members []*member) {
 			}
 		}
 	}
+}
+
+// restoreOn runs the advised command on the hosts of stopped members.
+func (s *site) restoreOn(members []*member, a advice) error {
+	_, all, _ := strings.Cut(etcdtest.InitialCluster(members...), "=")
+	for _, m := range members {
+		check(os.RemoveAll(m.Path()))
+		values := strings.NewReplacer("FILE", filepath.Join("..", a.File), "NEW_DIR", m.Name, "NAME", m.Name, "PEER_URL", m.PeerURL(), "MEMBERS", all)
+		if _, err := s.Run("etcdutl", strings.Fields(values.Replace(a.Arguments))...); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // hiddenLosses returns the mistakes about newer data. For writes that databases have, "unknown" is not enough.

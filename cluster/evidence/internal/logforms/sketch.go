@@ -64,6 +64,8 @@ func sketchLine(member string, at time.Time, text string) string {
 	for _, field := range parts[1:] {
 		if name, value, _ := strings.Cut(strings.TrimSpace(field), "="); name == "level" {
 			level = value
+		} else if name == "local-member-id" {
+			member = value
 		} else {
 			fields += fmt.Sprintf(",%q:%q", name, value)
 		}
