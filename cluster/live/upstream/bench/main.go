@@ -1,8 +1,8 @@
-// Bench compares raftviz with etcd's raftexample. It starts three processes of each program in
-// turn, and clients that send the next PUT as soon as the last one is answered. It runs in
-// cluster/live/upstream:
+// Bench compares raftviz with etcd's raftexample, and with other builds. Each round starts three
+// processes of each program in turn, and clients that send the next PUT as soon as the last one is
+// answered. It runs in cluster/live/upstream:
 //
-//	go run ./bench
+//	go run ./bench [OTHER-RAFTVIZ...]
 package main
 
 import (
@@ -26,15 +26,15 @@ type settings struct {
 
 func main() {
 	var s settings
-	flag.IntVar(&s.seconds, "seconds", 5, "how long each cluster is written to")
+	flag.IntVar(&s.seconds, "seconds", 1, "how long each cluster is written to")
 	flag.IntVar(&s.connections, "connections", 16, "keep-alive connections, each with one PUT at a time")
-	flag.IntVar(&s.rounds, "rounds", 3, "how often each program is measured")
+	flag.IntVar(&s.rounds, "rounds", 60, "how often each program is measured")
 	flag.BoolVar(&s.screen, "screen", true, "raftviz draws its screen, in a terminal of 120x40")
 	flag.Parse()
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	if err := run(ctx, s); err != nil {
+	if err := run(ctx, s, flag.Args()); err != nil {
 		stop()
 		fmt.Fprintln(os.Stderr, "bench:", err)
 		os.Exit(1)
@@ -42,7 +42,7 @@ func main() {
 }
 
 // run measures all rounds and prints the table.
-func run(ctx context.Context, s settings) error {
+func run(ctx context.Context, s settings, builds []string) error {
 	if s.seconds < 1 || s.connections < 1 || s.rounds < 1 {
 		return errors.New("-seconds, -connections and -rounds are 1 or more")
 	}
@@ -51,27 +51,52 @@ func run(ctx context.Context, s settings) error {
 		return err
 	}
 	defer func() { _ = os.RemoveAll(dir) }()
-	programs := upstream.Programs{}
-	if programs[upstream.Upstream], err = upstream.BuildUpstream(dir); err != nil {
-		return err
-	}
-	if programs[upstream.Raftviz], err = upstream.BuildRaftviz(dir); err != nil {
+	all, err := contenders(dir, builds)
+	if err != nil {
 		return err
 	}
 
-	results := map[upstream.Kind][]result{}
 	heading(s)
 	for round := range s.rounds {
-		for _, k := range []upstream.Kind{upstream.Upstream, upstream.Raftviz} {
-			r, err := measure(ctx, s, programs, filepath.Join(dir, fmt.Sprint(round, k)), k)
+		for turn := range all {
+			c := all[(round+turn)%len(all)] // each one is the first equally often
+			r, err := measure(ctx, s, upstream.Programs{c.kind: c.path}, filepath.Join(dir, "cluster"), c.kind)
 			if err != nil {
 				return err
 			}
-			r.round = fmt.Sprint(round + 1)
+			r.round, r.program = fmt.Sprint(round+1), c.name
 			fmt.Println(r)
-			results[k] = append(results[k], r)
+			c.results = append(c.results, r)
 		}
 	}
-	summary(results)
+	summary(all)
 	return nil
+}
+
+// contender is a program, with its result of each round.
+type contender struct {
+	name, path string
+	kind       upstream.Kind
+	results    []result
+}
+
+// contenders builds raftviz and raftexample in dir. It returns them in this order, and then the other builds of raftviz.
+func contenders(dir string, builds []string) ([]*contender, error) {
+	raftviz, err := upstream.BuildRaftviz(dir)
+	if err != nil {
+		return nil, err
+	}
+	example, err := upstream.BuildUpstream(dir)
+	if err != nil {
+		return nil, err
+	}
+	all := []*contender{{name: "raftviz", path: raftviz, kind: upstream.Raftviz}, {name: "upstream", path: example, kind: upstream.Upstream}}
+	for _, build := range builds {
+		path, err := filepath.Abs(build)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, &contender{name: build, path: path, kind: upstream.Raftviz})
+	}
+	return all, nil
 }

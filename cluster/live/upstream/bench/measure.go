@@ -31,7 +31,6 @@ func measure(ctx context.Context, s settings, programs upstream.Programs, dir st
 	if ctx.Err() != nil {
 		return r, ctx.Err()
 	}
-	r.kind = k
 	mode := upstream.OwnSession
 	if s.screen {
 		mode = upstream.WithScreen

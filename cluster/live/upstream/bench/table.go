@@ -4,14 +4,11 @@ import (
 	"fmt"
 	"slices"
 	"time"
-
-	"raftviz/cluster/live/upstream"
 )
 
 // result has the figures of one cluster, or the medians of several.
 type result struct {
-	round string
-	kind  upstream.Kind
+	round, program string
 	// rate is the number of answered PUTs per second.
 	rate float64
 	// p50 and p99 are percentiles of the time from a PUT to its answer.
@@ -33,25 +30,43 @@ func heading(s settings) {
 }
 
 func (r result) String() string {
-	return fmt.Sprintf("%-7s %-9s %8.0f %6.0f µs %6.0f µs %9.0f %9.1f ms %8.0f µs %5.1f %%", r.round, r.kind,
+	return fmt.Sprintf("%-7s %-9s %8.0f %6.0f µs %6.0f µs %9.0f %9.1f ms %8.0f µs %5.1f %%", r.round, r.program,
 		r.rate, micro(r.p50), micro(r.p99), r.commitRate, micro(r.catchUp)/1000, micro(r.cpu), r.lost)
 }
 
 // micro returns a duration in microseconds.
 func micro(d time.Duration) float64 { return float64(d) / float64(time.Microsecond) }
 
-// summary prints the medians of both programs, and raftviz's medians divided by raftexample's.
-func summary(results map[upstream.Kind][]result) {
-	u, v := medians(results[upstream.Upstream]), medians(results[upstream.Raftviz])
-	fmt.Printf("\n%v\n%v\n", u, v)
-	fmt.Printf("%-17s %8.2f %9.2f %9.2f %9.2f %12.2f %11.2f\n", "raftviz/upstream", v.rate/u.rate, ratio(v.p50, u.p50),
-		ratio(v.p99, u.p99), v.commitRate/u.commitRate, ratio(v.catchUp, u.catchUp), ratio(v.cpu, u.cpu))
+// figures are those that summary compares.
+var figures = []struct {
+	name  string
+	value func(result) float64
+}{
+	{"PUT/s", func(r result) float64 { return r.rate }},
+	{"p50", func(r result) float64 { return micro(r.p50) }},
+	{"p99", func(r result) float64 { return micro(r.p99) }},
+	{"commit/s", func(r result) float64 { return r.commitRate }},
+	{"CPU/commit", func(r result) float64 { return micro(r.cpu) }},
+}
+
+// summary prints the medians of each program, and compares the first one with each other.
+func summary(all []*contender) {
+	fmt.Println()
+	for _, c := range all {
+		fmt.Println(medians(c.results))
+	}
+	for _, other := range all[1:] {
+		fmt.Printf("\n%s divided by %s: the median of the rounds, and its %.0f %% interval\n", all[0].name, other.name, 100*confidence)
+		for _, f := range figures {
+			fmt.Printf("  %-10s  %v\n", f.name, compare(all[0].results, other.results, f.value))
+		}
+	}
 }
 
 // medians returns the median of each figure.
 func medians(of []result) result {
 	return result{
-		round: "median", kind: of[0].kind,
+		round: "median", program: of[0].program,
 		rate:       median(of, func(r result) float64 { return r.rate }),
 		p50:        median(of, func(r result) time.Duration { return r.p50 }),
 		p99:        median(of, func(r result) time.Duration { return r.p99 }),
@@ -61,8 +76,6 @@ func medians(of []result) result {
 		lost:       median(of, func(r result) float64 { return r.lost }),
 	}
 }
-
-func ratio(a, b time.Duration) float64 { return float64(a) / float64(b) }
 
 // median returns the median of one figure.
 func median[T float64 | time.Duration](all []result, figure func(result) T) T {
