@@ -143,7 +143,7 @@ func (q *question) leads(a *Availability) {
 	quorum := nodefacts.LeaderQuorum(q.v, l)
 	isCutOff := quorum.Lost() && l.StalledTicks == 0
 	switch {
-	case isCutOff && changeCanGiveQuorum(q.v, l):
+	case isCutOff && mayGetQuorum(q.v, l):
 		q.Linef("%v leads term %d, but reaches %s", l.ID, l.Term, quorum.SayReached())
 	case isCutOff:
 		q.Linef("%v leads term %d, but cannot commit: it reaches %s", l.ID, l.Term, quorum.SayReached())
@@ -174,9 +174,13 @@ func (q *question) leads(a *Availability) {
 	}
 }
 
-// changeCanGiveQuorum reports whether a leader would reach a quorum if it applied the changes in its log.
-func changeCanGiveQuorum(v *view.View, l *view.Node) bool {
-	return nodefacts.ConfigAfter(l, l.Log.Last()).Majority(func(id view.NodeID) bool { return !v.Exchange(l.ID, id).Exists() })
+// mayGetQuorum reports whether a leader may reach a quorum when nodes have started, or when it has applied its changes.
+func mayGetQuorum(v *view.View, l *view.Node) bool {
+	mayAnswer := func(id view.NodeID) bool {
+		o := v.Exchange(l.ID, id)
+		return !o.Exists() || nodefacts.EndsWithStart(v, o)
+	}
+	return l.Config.Majority(mayAnswer) || nodefacts.ConfigAfter(l, l.Log.Last()).Majority(mayAnswer)
 }
 
 // noVoter says that a leader is no voter any more, if this is so.

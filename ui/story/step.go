@@ -31,9 +31,9 @@ func Step(before *view.View, s *view.Step) *say.Text {
 
 func tick(was, n *view.Node, e *view.Event) *say.Text {
 	switch {
-	case was.Role != view.Leader && e.EndsTimeout():
+	case was.Role != view.Leader && e.EndsTimeout() && was.ElectionElapsed+1 >= was.ElectionTimeout:
 		return say.New("%v has ticked, and its election timeout has ended.", n.ID)
-	case e.Subject == view.HeartbeatTimer && e.EndsTimeout():
+	case was.Role == view.Leader && e.Subject == view.HeartbeatTimer && e.EndsTimeout():
 		return say.New("%v has ticked, and its next heartbeats are due.", n.ID)
 	case e.Subject == view.ElectionTimer && e.Count < e.Bytes:
 		return say.New("%v has ticked, and its election timer is down to %d.", n.ID, e.Bytes-e.Count)

@@ -49,6 +49,11 @@ func LeaderQuorum(v *view.View, l *view.Node) Quorum {
 	return QuorumOf(l.Config, func(id view.NodeID) bool { return !v.Exchange(l.ID, id).Exists() })
 }
 
+// EndsWithStart reports whether an obstacle is a node whose start has begun.
+func EndsWithStart(v *view.View, o view.Obstacle) bool {
+	return o.Kind == view.NodeDown && v.Node(o.Node).Starting()
+}
+
 // CandidateQuorum returns the voters that can answer a node's request for votes in a later term.
 func CandidateQuorum(v *view.View, n *view.Node) Quorum {
 	return QuorumOf(n.Config, func(id view.NodeID) bool { return !v.Exchange(n.ID, id).Lasting() })

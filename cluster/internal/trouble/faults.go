@@ -111,6 +111,8 @@ func (f Finder) voter(n *view.Node, id view.NodeID, index uint64) Cause {
 		return Cause{}
 	case o.Kind == view.TermTooLow && n.Role == view.Follower: // it has not asked yet
 		return f.vote(n, f.v.Node(id))
+	case nodefacts.EndsWithStart(f.v, o):
+		return Cause{Text: o.Text(), isDelay: true}
 	case o.Exists() || id == n.ID:
 		return because(o.Text())
 	case index == 0:

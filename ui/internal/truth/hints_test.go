@@ -175,9 +175,16 @@ var goals = []goal{
 		}},
 }
 
-// isUnwanted reports whether the subject runs, and another node has a configuration without it.
+// isUnwanted reports whether the subject runs, and the last configuration of another node lacks it.
 func isUnwanted(s *statement) bool {
-	return isUp(s.subject()) && slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n.Up && !n.Config.Has(s.id) })
+	return isUp(s.subject()) && slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool {
+		for at := s.at; at >= 0; at-- {
+			if was := s.step(at).View.Node(n.ID); isUp(was) {
+				return !was.Config.Has(s.id)
+			}
+		}
+		return false
+	})
 }
 
 func isAboutSubject(s *statement) bool { return s.nodeID(0) == s.id }
