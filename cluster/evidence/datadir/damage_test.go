@@ -226,6 +226,23 @@ func TestARecordThatIsWrittenDuringTheReadIsNoDamage(t *testing.T) {
 	}
 }
 
+func TestADamagedLengthNeedNotStopEtcd(t *testing.T) {
+	t.Parallel()
+	dir := copyAlpha(t)
+	path := filepath.Join(dir, "member", "wal", walName)
+	file, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	file[read(t, Options{}, dir).Data.Records[3].Offset+5] = 1
+	if err := os.WriteFile(path, file, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if got := problems(read(t, Options{}, dir), dir); !strings.Contains(got, "vote without the later entries") {
+		t.Error(got)
+	}
+}
+
 func TestOlderEntriesAreReplaced(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "raftexample-2")

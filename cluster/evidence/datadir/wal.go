@@ -152,7 +152,7 @@ func (w *walReader) content(s segment, data []byte, last bool) bool {
 		return true
 	case used == 0:
 		w.unusable(s.path, 0, say.New("The file does not begin with a valid record, or does not continue the file before it. The member cannot start from these files. The entries from here on are not shown."))
-	case last && len(data) >= used+8 && binary.LittleEndian.Uint64(data[used:])<<8>>8 > uint64(len(data)-used): // the top byte is padding
+	case last && exceedsFile(data[used:]):
 		w.etcd.Doubt = say.New("The length of a record is damaged. Newer releases of etcd cut the WAL here, start, and vote without the later entries.")
 		w.unusable(s.path, int64(used), w.etcd.Doubt)
 	default:
@@ -276,4 +276,9 @@ func (r *reader) snapshotReplaces(log *view.Log) bool {
 	next := log.Entry(s.Index + 1)
 	stale := r.Data.Program == raftviz && next != nil && 0 < next.Term && next.Term < s.Term
 	return stale || s.Index > log.Last()
+}
+
+// exceedsFile reports whether the rest of a segment begins with the length of a longer record. Its top byte is the padding.
+func exceedsFile(rest []byte) bool {
+	return len(rest) >= 8 && binary.LittleEndian.Uint64(rest)<<8>>8 > uint64(len(rest))
 }

@@ -264,11 +264,7 @@ func unreachable(h *history) (all []Incident) {
 			Because:     []Reason{h.broke(o.Line)},
 			LookAt:      h.whyUnreachable(o),
 		}
-		// A member that has stood still itself logs timeouts too, but only at the moment when it goes on.
-		mayHaveStoodStill := o.How == facts.TimedOut && o.Length() < facts.Moment
-		// A member that stops loses its streams too, and a log with only warnings does not show the stop.
-		mayHaveStopped := o.How == facts.Unanswered && !o.Inactive && !h.LifeOf(o.Line).Verbose
-		in.Probable = mayHaveStoodStill || mayHaveStopped
+		in.Probable = h.mayBeOwnFault(o)
 		if o.How == facts.Unresolved {
 			in.Explanation = say.New("the host name in its peer URL has no address. In Kubernetes, a pod that does not run or is not ready has none")
 		} else if strings.Contains(h.Text(o.Line).Reason, "no route") {
@@ -291,6 +287,15 @@ func unreachable(h *history) (all []Incident) {
 		all = append(all, in)
 	}
 	return all
+}
+
+// mayBeOwnFault reports whether the member that logs an outage can be its cause, and not the peer.
+func (h *history) mayBeOwnFault(o *facts.Outage) bool {
+	// A member that has stood still itself logs timeouts too, but only at the moment when it goes on.
+	mayHaveStoodStill := o.How == facts.TimedOut && o.Length() < facts.Moment
+	// A member that stops loses its streams too, and a log with only warnings does not show the stop.
+	mayHaveStopped := o.How == facts.Unanswered && !o.Inactive && !h.LifeOf(o.Line).Verbose
+	return mayHaveStoodStill || mayHaveStopped
 }
 
 // whyUnreachable says where to look for the cause of an outage.

@@ -127,3 +127,14 @@ func TestOnlyASignalProvesAStop(t *testing.T) {
 		"later":        {led + closes, "", "probably, b1 was stopped", "asked to stop"},
 	})
 }
+
+func TestThinEvidenceGivesNoComfort(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct{ story, has, lacks string }{
+		"etcd has cut a WAL":            {led + "b1 9 repaired WAL", "repaired WAL", "show no fault"},
+		"only the leader still runs":    {"a1 1 leads 2\n b1 1 follows a1 2\n c1 1 follows a1 2\n b1 5 stops\n c1 5 stops", "down: b1, c1", "a1 leads"},
+		"present keys can fill a quota": {led + "a1 5 alarm raised | level=warn | alarm=NOSPACE | from=a1", "alarm disarm|first delete some", "show no fault"},
+	} {
+		checkInOrder(t, name, flat(Of(sketch(t, c.story))), c.has, c.lacks)
+	}
+}

@@ -128,8 +128,9 @@ func TestDifferentSnapshotsNeedARestoreOnlyWhileTheirHistoryLasts(t *testing.T) 
 	if text := flat(Of(sketch(t, different))); !strings.Contains(text, advice) {
 		t.Error(text)
 	}
-	if text := flat(Of(sketch(t, again))); strings.Contains(text, advice) || !strings.Contains(text, "different snapshots") {
-		t.Error(text)
+	replaced := different + "b1 5 b1 [commit: 9, lastindex: 9, lastterm: 2] restored snapshot [index: 9, term: 2]\n b1 5 b1 [commit: 9] restored snapshot [index: 9, term: 2]"
+	for _, story := range []string{again, replaced} {
+		checkInOrder(t, story, flat(Of(sketch(t, story))), "different snapshots", advice)
 	}
 }
 
