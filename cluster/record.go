@@ -80,7 +80,7 @@ func (l *Lab) record(s view.Step) error {
 		found = r.safety.Check(&s)
 		r.violated(found)
 	}
-	s.Events, s.Violations = r.slabs.events.Keep(r.events), r.violations
+	s.Events, s.Violations = slab.Keep(&r.slabs.events, r.events), r.violations
 	r.history.AddCalls(&s.View, r.calls.EndStep())
 	r.append(&s)
 	r.events, r.changed = r.events[:0], r.changed[:0]
@@ -139,7 +139,7 @@ func (r *recorder) nodesNow() []*view.Node {
 	if len(r.changed) == 0 {
 		return r.nodes
 	}
-	nodes := r.slabs.nodeLists.Keep(r.nodes)
+	nodes := slab.Keep(&r.slabs.nodeLists, r.nodes)
 	for _, n := range r.changed {
 		i, known := slices.BinarySearchFunc(nodes, n.ID, byID)
 		if known {
@@ -231,16 +231,16 @@ type slabs struct {
 // keepNode returns an immutable copy of n. It shares equal parts with before, the same node in the
 // last step. before is nil for a new node.
 func (r *slabs) keepNode(n, before *view.Node) *view.Node {
-	kept := r.nodes.KeepOne(n)
+	kept := slab.KeepOne(&r.nodes, n)
 	if before != nil && *n.Disk == *before.Disk {
 		kept.Disk = before.Disk
 	} else {
-		kept.Disk = r.disks.KeepOne(n.Disk)
+		kept.Disk = slab.KeepOne(&r.disks, n.Disk)
 	}
 	if before != nil && slices.Equal(n.Progress, before.Progress) {
 		kept.Progress = before.Progress
 	} else {
-		kept.Progress = r.progress.Keep(n.Progress)
+		kept.Progress = slab.Keep(&r.progress, n.Progress)
 	}
 	return kept
 }

@@ -1,4 +1,4 @@
-package record
+package record_test
 
 import (
 	"bytes"
@@ -9,6 +9,7 @@ import (
 	"testing"
 	"text/template"
 
+	. "raftviz/cluster/record"
 	"raftviz/cluster/view"
 )
 

@@ -1,6 +1,10 @@
-package record
+package record_test
 
-import "testing"
+import (
+	"testing"
+
+	. "raftviz/cluster/record"
+)
 
 func TestFieldsKeepTheBracketsOfTexts(t *testing.T) {
 	got := map[string]string{}

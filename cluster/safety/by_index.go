@@ -2,26 +2,28 @@ package safety
 
 // byIndex maps the indices of a log to values that are not zero. Consecutive indices share a page. A map with
 // a key for each index costs a busy cluster a cache miss for each entry and check.
+//
+// It has no methods, because Go would compile them again in each package that uses a Lab.
 type byIndex[T comparable] map[uint64]*[pageLen]T
 
 const pageLen = 32
 
-// at returns the value at an index, zero for none.
-func (b byIndex[T]) at(index uint64) (value T) {
+// valueAt returns the value at an index, zero for none.
+func valueAt[T comparable](b byIndex[T], index uint64) (value T) {
 	if page := b[index/pageLen]; page != nil {
 		value = page[index%pageLen]
 	}
 	return value
 }
 
-// get returns the value at an index, and whether there is one.
-func (b byIndex[T]) get(index uint64) (T, bool) {
+// lookUp returns the value at an index, and whether there is one.
+func lookUp[T comparable](b byIndex[T], index uint64) (T, bool) {
 	var zero T
-	value := b.at(index)
+	value := valueAt(b, index)
 	return value, value != zero
 }
 
-func (b byIndex[T]) set(index uint64, value T) {
+func setAt[T comparable](b byIndex[T], index uint64, value T) {
 	page := b[index/pageLen]
 	if page == nil {
 		page = new([pageLen]T)
@@ -30,13 +32,13 @@ func (b byIndex[T]) set(index uint64, value T) {
 	page[index%pageLen] = value
 }
 
-func (b byIndex[T]) delete(index uint64) {
+func deleteAt[T comparable](b byIndex[T], index uint64) {
 	var zero T
-	b.set(index, zero)
+	setAt(b, index, zero)
 }
 
-// forget removes the values at the indices that are gone, and frees the empty pages.
-func (b byIndex[T]) forget(gone func(index uint64) bool) {
+// forgetIndices removes the values at the indices that are gone, and frees the empty pages.
+func forgetIndices[T comparable](b byIndex[T], gone func(index uint64) bool) {
 	var empty [pageLen]T
 	for number, page := range b {
 		for i := range uint64(pageLen) {

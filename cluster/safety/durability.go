@@ -73,9 +73,9 @@ func (p *durability) acknowledged(c *Checker, e *view.Event, r *view.Request) {
 		return // it was never in the node's log, so another property was violated before
 	}
 	a := ack{entry, withoutLargeValue(r), c.now.Node(e.Node).Term, c.now.Step}
-	p.acks.set(e.Index, a)
+	setAt(p.acks, e.Index, a)
 	p.last = max(p.last, e.Index)
-	k, committed := c.completeness.commits.get(e.Index)
+	k, committed := lookUp(c.completeness.commits, e.Index)
 	if committed && !same(k.entry, entry) {
 		p.lost(c, a, k.node, 0, k.step, say.New("%v had committed %s in its place", k.node, view.SayEntry(k.entry)))
 		return
@@ -96,7 +96,7 @@ func (p *durability) acknowledged(c *Checker, e *view.Event, r *view.Request) {
 // too early can be missing.
 func (p *durability) elected(c *Checker, n *view.Node, lacks uint64) {
 	p.early = slices.DeleteFunc(p.early, func(i uint64) bool {
-		_, committed := c.completeness.commits.get(i)
+		_, committed := lookUp(c.completeness.commits, i)
 		return committed
 	})
 	indices := slices.Clone(p.early)
@@ -138,7 +138,7 @@ func (c *Checker) checkCommittedKept(n *view.Node, was *view.Log, from uint64) {
 // firstLost returns the violation for the first of some commits that n has lost and a quorum lacks, nil for none.
 func (c *Checker) firstLost(commits byIndex[commit], n *view.Node, was *view.Log, from uint64) *view.Violation {
 	for i := max(from, n.Log.First()); i <= was.Last(); i++ {
-		k, isCommitted := commits.get(i)
+		k, isCommitted := lookUp(commits, i)
 		isLost := isCommitted && holds(was, k.entry) && !holds(n.Log, k.entry)
 		if isLost && c.quorumLacks(k.entry) {
 			return &view.Violation{
@@ -164,11 +164,11 @@ func (c *Checker) LostCommit(at int) *view.Violation {
 func (p *durability) take(indices []uint64, lost func(ack) bool) (first ack, more *say.Text) {
 	count := 0
 	for _, i := range indices {
-		a, ok := p.acks.get(i)
+		a, ok := lookUp(p.acks, i)
 		if !ok || !lost(a) {
 			continue
 		}
-		p.acks.delete(i)
+		deleteAt(p.acks, i)
 		if count++; count == 1 {
 			first = a
 		} else {
@@ -181,7 +181,7 @@ func (p *durability) take(indices []uint64, lost func(ack) bool) (first ack, mor
 // replaced checks an entry that node id has committed or applied. how is the format of the
 // violation's text. Its arguments are the node and the entry.
 func (p *durability) replaced(c *Checker, id view.NodeID, e *raftpb.Entry, how string) {
-	if a, ok := p.acks.get(e.Index); ok && !same(a.entry, e) {
+	if a, ok := lookUp(p.acks, e.Index); ok && !same(a.entry, e) {
 		p.lost(c, a, id, 0, c.now.Step, say.New(how, id, view.SayEntry(e)))
 	}
 }
@@ -189,7 +189,7 @@ func (p *durability) replaced(c *Checker, id view.NodeID, e *raftpb.Entry, how s
 // lost reports that write a is lost, because of something that node id did in step `step`. how
 // describes this. term is set if the node is a leader without the write, and 0 otherwise.
 func (p *durability) lost(c *Checker, a ack, id view.NodeID, term uint64, step int, how *say.Text) {
-	p.acks.delete(a.entry.Index)
+	deleteAt(p.acks, a.entry.Index)
 	c.report(view.Violation{
 		Property: view.Durability, Nodes: nodesOf(a.request.Node, id), Term: term, Index: a.entry.Index, Steps: [2]int{min(a.step, step)},
 		Text: say.New("%v was acknowledged at %d/%d, and %s", a.wholeRequest(), a.entry.Term, a.entry.Index, how),

@@ -25,14 +25,14 @@ func (c *Checker) Forget(oldest *view.Step) {
 
 // ForgetEntries is Forget, but keeps the clients' operations. So Linearizable still checks all of them.
 func (c *Checker) ForgetEntries(oldest *view.Step) {
-	c.completeness.commits.forget(c.gone)
-	c.completeness.missed.forget(c.gone)
-	c.durability.acks.forget(c.gone)
+	forgetIndices(c.completeness.commits, c.gone)
+	forgetIndices(c.completeness.missed, c.gone)
+	forgetIndices(c.durability.acks, c.gone)
 	c.durability.early = slices.DeleteFunc(c.durability.early, c.gone)
-	c.machines.entries.forget(func(index uint64) bool { return c.gone(index) && !c.clients.needsEntry(index) })
-	c.machines.configs.forget(c.gone)
+	forgetIndices(c.machines.entries, func(index uint64) bool { return c.gone(index) && !c.clients.needsEntry(index) })
+	forgetIndices(c.machines.configs, c.gone)
 	for term, first := range c.matching.first {
-		if first.forget(c.gone); len(first) == 0 {
+		if forgetIndices(first, c.gone); len(first) == 0 {
 			delete(c.matching.first, term)
 		}
 	}

@@ -31,7 +31,7 @@ type commit struct {
 
 // committed checks an entry that node n has committed in the step.
 func (p *leaderCompleteness) committed(c *Checker, n *view.Node, e *raftpb.Entry) {
-	if _, ok := p.commits.get(e.Index); ok {
+	if _, ok := lookUp(p.commits, e.Index); ok {
 		return
 	}
 	k := commit{e, n.ID, n.Term, c.now.Step}
@@ -43,7 +43,7 @@ func (p *leaderCompleteness) committed(c *Checker, n *view.Node, e *raftpb.Entry
 			return
 		}
 	}
-	p.commits.set(e.Index, k)
+	setAt(p.commits, e.Index, k)
 	p.last = max(p.last, e.Index)
 }
 
@@ -52,25 +52,25 @@ func (p *leaderCompleteness) committed(c *Checker, n *view.Node, e *raftpb.Entry
 // has all of them, because of log matching.
 func (p *leaderCompleteness) elected(c *Checker, n *view.Node) (lacks uint64) {
 	last := p.required(n, p.last)
-	if last == 0 || holds(n.Log, p.commits.at(last).entry) {
+	if last == 0 || holds(n.Log, valueAt(p.commits, last).entry) {
 		return 0
 	}
 	for i := last; i > 0; i = p.required(n, i-1) {
-		if !holds(n.Log, p.commits.at(i).entry) {
+		if !holds(n.Log, valueAt(p.commits, i).entry) {
 			lacks = i
 		}
 	}
-	p.report(c, &leader{node: n.ID, term: n.Term, step: c.now.Step}, p.commits.at(lacks))
+	p.report(c, &leader{node: n.ID, term: n.Term, step: c.now.Step}, valueAt(p.commits, lacks))
 	for i := last; i >= lacks; i = p.required(n, i-1) {
-		p.miss(p.commits.at(i))
-		p.commits.delete(i)
+		p.miss(valueAt(p.commits, i))
+		deleteAt(p.commits, i)
 	}
 	return lacks
 }
 
 func (p *leaderCompleteness) miss(k commit) {
-	if _, isKnown := p.missed.get(k.entry.Index); !isKnown {
-		p.missed.set(k.entry.Index, k)
+	if _, isKnown := lookUp(p.missed, k.entry.Index); !isKnown {
+		setAt(p.missed, k.entry.Index, k)
 	}
 }
 
@@ -79,7 +79,7 @@ func (p *leaderCompleteness) miss(k commit) {
 // compacted it.
 func (p *leaderCompleteness) required(n *view.Node, index uint64) uint64 {
 	for ; index > n.Log.Compacted; index-- {
-		if k, ok := p.commits.get(index); ok && k.term < n.Term {
+		if k, ok := lookUp(p.commits, index); ok && k.term < n.Term {
 			return index
 		}
 	}

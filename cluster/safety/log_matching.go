@@ -39,7 +39,7 @@ type pair struct {
 func (p *logMatching) check(c *Checker, n *view.Node, from uint64) {
 	for i := from; i <= n.Log.Last(); i++ {
 		e, before := n.Log.Entry(i), n.Log.Term(i-1)
-		first, ok := p.first[e.Term].get(i)
+		first, ok := lookUp(p.first[e.Term], i)
 		if ok && first.before == before && same(first.entry, e) {
 			continue
 		}
@@ -57,7 +57,7 @@ func (p *logMatching) check(c *Checker, n *view.Node, from uint64) {
 		if p.first[e.Term] == nil {
 			p.first[e.Term] = byIndex[firstEntry]{}
 		}
-		p.first[e.Term].set(i, firstEntry{e, before, c.now.Step})
+		setAt(p.first[e.Term], i, firstEntry{e, before, c.now.Step})
 	}
 }
 
@@ -92,4 +92,4 @@ func (p *logMatching) report(c *Checker, n *view.Node, other view.NodeID, step i
 }
 
 // firstSeen returns the step in which a log first had an entry at e's position.
-func (p *logMatching) firstSeen(e *raftpb.Entry) int { return p.first[e.Term].at(e.Index).step }
+func (p *logMatching) firstSeen(e *raftpb.Entry) int { return valueAt(p.first[e.Term], e.Index).step }

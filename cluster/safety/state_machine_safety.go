@@ -82,9 +82,9 @@ func (p *stateMachineSafety) applied(c *Checker, e *view.Event, entry *raftpb.En
 // compare compares an entry that node id has applied with the first one that was applied at this
 // index. It reports whether they are equal.
 func (p *stateMachineSafety) compare(c *Checker, id view.NodeID, m *machine, e *raftpb.Entry) bool {
-	first, ok := p.entries.get(e.Index)
+	first, ok := lookUp(p.entries, e.Index)
 	if !ok {
-		p.entries.set(e.Index, applied{e, c.now.Step, id})
+		setAt(p.entries, e.Index, applied{e, c.now.Step, id})
 	}
 	if !ok || same(first.entry, e) {
 		return true
@@ -127,9 +127,9 @@ func (p *stateMachineSafety) checkConfig(c *Checker, m *machine, e *view.Event, 
 	if e.Kind == view.ConfigRejected {
 		now.text = say.New("it was not applied")
 	}
-	first, ok := p.configs.get(entry.Index)
+	first, ok := lookUp(p.configs, entry.Index)
 	if !ok {
-		p.configs.set(entry.Index, now)
+		setAt(p.configs, entry.Index, now)
 	} else if first.text.String() != now.text.String() {
 		p.report(c, m, first.applied, e.Node, entry.Index,
 			say.New("after %s, on %v %s, but on %v %s", view.SayEntry(entry), first.node, first.text, e.Node, now.text))

@@ -1,9 +1,10 @@
-package why
+package why_test
 
 import (
 	"testing"
 
 	"raftviz/cluster/view"
+	. "raftviz/cluster/why"
 )
 
 // n1 runs in this process. The others run in other processes, and only their messages are known.

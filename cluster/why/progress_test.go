@@ -1,4 +1,4 @@
-package why
+package why_test
 
 import (
 	"fmt"
@@ -8,6 +8,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
+	. "raftviz/cluster/why"
 )
 
 // The test makes these states by hand, because a session would need many steps to reach them.

@@ -47,6 +47,9 @@ func TestCommandLinesInTheDocumentationWork(t *testing.T) {
 			t.Errorf("%s has only the command lines %q", name, lines)
 		}
 		for _, line := range lines {
+			if line == "raftviz debug node" && !labtest.Long() {
+				continue // with an empty cache, it compiles etcd a second time
+			}
 			t.Run(line, func(t *testing.T) {
 				t.Parallel()
 				dir := t.TempDir()

@@ -1,4 +1,4 @@
-package config
+package config_test
 
 import (
 	"errors"
@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/say"
+	. "raftviz/ui/config"
 	"raftviz/ui/frame"
 	"raftviz/ui/lang"
 )
@@ -159,7 +161,7 @@ func TestErrorsAreInChinese(t *testing.T) {
 		"TOML", "alt", "auto", "colour", "config", "ctrl", "ctrl-c", "dark", "docs", "enter", "false", "info", "keys", "light", "log",
 		"nothing", "okabe-ito", "pink", "plain", "raftviz", "space", "spce", "steps", "toml", "true", "yes",
 	}
-	allowed = append(append(allowed, settingNames()...), frame.PageNames()...)
+	allowed = append(append(allowed, say.Each(Settings, func(s Setting) string { return s.Name })...), frame.PageNames()...)
 	for _, a := range testActions {
 		allowed = append(allowed, a.Name)
 	}

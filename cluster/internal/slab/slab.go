@@ -8,30 +8,32 @@ const Bytes = 32 << 10
 
 // Slab keeps the values to which steps point, in large arrays. A step needs several small values, and separate allocations
 // would take most of its time. An array is freed when nothing points to any of its values. The zero value is ready to use.
+//
+// It has no methods, because Go would compile them again in each package that uses a Lab.
 type Slab[T any] struct {
 	array []T
 	used  int
 }
 
 // Keep returns a copy of values, nil for an empty slice.
-func (s *Slab[T]) Keep(values []T) []T {
+func Keep[T any](s *Slab[T], values []T) []T {
 	if len(values) == 0 {
 		return nil
 	}
-	kept := s.take(len(values))
+	kept := take(s, len(values))
 	copy(kept, values)
 	return kept
 }
 
 // KeepOne returns a copy of a value.
-func (s *Slab[T]) KeepOne(value *T) *T {
-	kept := &s.take(1)[0]
+func KeepOne[T any](s *Slab[T], value *T) *T {
+	kept := &take(s, 1)[0]
 	*kept = *value
 	return kept
 }
 
 // take returns n zero values.
-func (s *Slab[T]) take(n int) []T {
+func take[T any](s *Slab[T], n int) []T {
 	if s.used+n > len(s.array) {
 		isFirst := s.array == nil
 		s.array, s.used = make([]T, max(n, Bytes/int(unsafe.Sizeof(s.array[0])))), 0

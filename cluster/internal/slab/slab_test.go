@@ -10,7 +10,7 @@ func TestSlabKeepsSeparateCopies(t *testing.T) {
 	var got, want [][]int
 	for i, n := range []int{1, 0, 3, Bytes / 16, Bytes / 16, 2, Bytes, 1} {
 		values := slices.Repeat([]int{i + 1}, n)
-		got, want = append(got, s.Keep(values)), append(want, slices.Clone(values))
+		got, want = append(got, Keep(&s, values)), append(want, slices.Clone(values))
 		clear(values)
 	}
 	for i := range got {
