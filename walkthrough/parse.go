@@ -227,6 +227,9 @@ func (p *parser) notes(n *ast.HTMLBlock, line int) {
 	}
 }
 
+// optionLine matches an option of a question.
+var optionLine = regexp.MustCompile(`(?m)^- .+ :: `)
+
 // fenced reads a fenced block: commands, a question, a task, or code that is only shown.
 func (p *parser) fenced(n *ast.FencedCodeBlock, line int) {
 	var words []string
@@ -241,6 +244,8 @@ func (p *parser) fenced(n *ast.FencedCodeBlock, line int) {
 	case len(words) == 0 || words[0] != "question":
 		if _, _, isTask := partsOfTask(strings.Split(p.doc.lines(n), "\n")); isTask {
 			p.warn(line, say.Errorf(`this block is shown as code, with its solution; a task begins with the word "task"`))
+		} else if optionLine.MatchString(p.doc.lines(n)) {
+			p.warn(line, say.Errorf(`this block is shown as code, with its answer; a question begins with the word "question"`))
 		}
 		p.text(n, line)
 	case p.step.Question != nil:

@@ -118,6 +118,11 @@ func TestASavedSessionNamesItsProgramOnlyInAComment(t *testing.T) {
 	if output := r.do("load " + file); !strings.Contains(output, "same") {
 		t.Errorf("load says: %s", output)
 	}
+	write(t, file, "cluster\nuntil leader != 0\nexpect leader == 0\ncrash 1\n")
+	if output := r.do("load " + file); !strings.Contains(output, "a.raft:3: expect: does not hold") {
+		t.Errorf("load says: %s", output)
+	}
+	r.do("expect leader != 0 && node(1).up")
 	write(t, file, "cluster\ncrash 1 power\n")
 	r.fails("load "+file, `"power" is not possible here`)
 	if _, err := r.Do("rebuild", session.OfLesson); err == nil {

@@ -2,6 +2,7 @@ package report
 
 import (
 	"bufio"
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -207,6 +208,16 @@ func counted(n int, noun string) string {
 	return fmt.Sprintf("%d %s", n, noun)
 }
 
+// violatedAtEnd returns the violated properties. A script that has failed in a line has not reached its last check.
+func violatedAtEnd(lab *cluster.Lab, err error) []view.Property {
+	violated := lab.View().Violated()
+	isUnchecked := errors.As(err, new(*script.Error)) && !errors.Is(err, context.Canceled) && !slices.Contains(violated, view.Linearizability)
+	if isUnchecked && len(lab.Linearizable(lab.Len()-1)) > 0 {
+		return append(violated, view.Linearizability)
+	}
+	return violated
+}
+
 // end writes the summary.
 func (w *commandWriter) end(lab *cluster.Lab, err error) {
 	if lab == nil {
@@ -223,7 +234,7 @@ func (w *commandWriter) end(lab *cluster.Lab, err error) {
 	}
 	w.leader(lab)
 	plan, _ := lab.Plan(v.Step)
-	if violated := v.Violated(); len(violated) > 0 {
+	if violated := violatedAtEnd(lab, err); len(violated) > 0 {
 		w.block("safety", view.Bad, w.p.Say(say.New("violated: %s", say.Join(violated, ", "))))
 	} else if plan != nil && plan.Loss.Discards() != nil {
 		w.block("safety", view.Warning, w.p.Say(say.New("the steps show no violation, but see the loss of the repair")))

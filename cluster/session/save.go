@@ -1,6 +1,7 @@
 package session
 
 import (
+	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -12,11 +13,12 @@ import (
 	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/internal/homedir"
 )
 
 // save runs the command "save".
 func (s *Session) save(a command.Args) (say.Sayer, error) {
-	path := a.Text("FILE")
+	path := s.fileOf(a)
 	if _, err := s.files.Lstat(path); err == nil {
 		return nil, say.Errorf("save: %s exists; save! overwrites it", path)
 	}
@@ -25,11 +27,19 @@ func (s *Session) save(a command.Args) (say.Sayer, error) {
 
 // saveAnyway runs the command "save!".
 func (s *Session) saveAnyway(a command.Args) (say.Sayer, error) {
-	path := a.Text("FILE")
+	path := s.fileOf(a)
 	if info, err := s.files.Lstat(path); err == nil && !info.Mode().IsRegular() {
 		return nil, say.Errorf("save!: %s is not a regular file; give another name", path)
 	}
 	return s.saveTo("save!", path)
+}
+
+// fileOf returns the path of "save" or "load". A guest's error must not show the home directory.
+func (s *Session) fileOf(a command.Args) string {
+	if !s.files.Granted() {
+		return a.Text("FILE")
+	}
+	return homedir.Expand(a.Text("FILE"))
 }
 
 func (s *Session) saveTo(command, path string) (say.Sayer, error) {
@@ -154,7 +164,7 @@ func (d doneCommand) written(steps int) string {
 
 // load runs the command "load". After an error the session is unchanged.
 func (s *Session) load(a command.Args) (say.Sayer, error) {
-	path := a.Text("FILE")
+	path := s.fileOf(a)
 	name := strings.TrimSuffix(filepath.Base(path), filepath.Ext(path))
 	b := &branch{name: s.fresh(command.BranchName(name)), shown: -1}
 	err := s.checkNewBranch("load", b.name)
@@ -223,7 +233,12 @@ func (s *Session) runLines(b *branch, stored *Stored, lines []script.Line) error
 				}
 			}
 			err := s.runUnseen(b, line.Command)
-			if err := stored.Ran(line, b.lab, err); err != nil {
+			err = stored.Ran(line, b.lab, err)
+			if s.program != nil && errors.As(err, new(*command.Unmet)) { // "debug" has no other way to show this run
+				stored.differs = say.New("the script ends at a check: %s", err)
+				return nil
+			}
+			if err != nil {
 				return err
 			}
 		}

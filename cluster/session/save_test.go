@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"raftviz/cluster/command"
 )
 
 func TestOnlySaveWithExclamationMarkOverwritesAFile(t *testing.T) {
@@ -81,5 +83,25 @@ func TestASessionCanBeSavedAfterAPanic(t *testing.T) {
 func TestNothingCanBeSavedBeforeTheFirstCommand(t *testing.T) {
 	if text, err := New("").Saved(); err == nil {
 		t.Errorf("Saved returns %q, want an error", text)
+	}
+}
+
+func TestSaveAndLoadKnowTheHomeDirectory(t *testing.T) {
+	home := t.TempDir()
+	t.Setenv("HOME", home)
+	t.Setenv("USERPROFILE", home)
+	s := New("")
+	defer s.Close()
+	for _, line := range []string{"settle", "save ~/a.raft", "save! ~/a.raft", "load ~/a.raft"} {
+		if _, err := s.Do(line); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if _, err := os.Stat(filepath.Join(home, "a.raft")); err != nil {
+		t.Error(err)
+	}
+	save, _ := command.Parse("save ~/a.raft")
+	if path := ForGuest(Limits{}).fileOf(save.Args); path != "~/a.raft" {
+		t.Errorf("a guest gets the path %s", path)
 	}
 }

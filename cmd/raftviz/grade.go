@@ -145,7 +145,7 @@ func (g *grading) run(ctx context.Context, e exam, examName string, files []home
 	workers.Go(func() {
 		limited, cancel := context.WithTimeout(ctx, g.time)
 		defer cancel()
-		wrongTasks <- e.wrongTasks(limited)
+		wrongTasks <- append(e.wrongTasks(limited), g.trivialGoal(ctx, e, examName)...)
 	})
 	for range runtime.NumCPU() {
 		workers.Go(func() {
@@ -173,6 +173,17 @@ func (g *grading) run(ctx context.Context, e exam, examName string, files []home
 	}
 	sheet.warn(<-wrongTasks)
 	return sheet.finish()
+}
+
+// trivialGoal returns a warning if an empty script reaches a goal, as when a student's file is taken for it.
+func (g *grading) trivialGoal(ctx context.Context, e exam, examName string) []string {
+	if _, isGoal := e.(goalExam); !isGoal {
+		return nil
+	}
+	if marks, err := g.student(ctx, e, examName, os.DevNull); err != nil || !marks[0].Reached {
+		return nil
+	}
+	return []string{"an empty script reaches the goal " + printable(examName) + "; the first argument must be your goal"}
 }
 
 // student runs a student's script in a child process. An error is not the student's fault.

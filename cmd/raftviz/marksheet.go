@@ -195,6 +195,8 @@ func (s *markSheet) finish() error {
 		return nil
 	case s.ofLesson:
 		return &ui.ExitError{Code: report.ExitUnmet, Err: say.Errorf("%d of %d students have not solved all tasks", failed, len(students))}
+	case s.countsFiles:
+		return &ui.ExitError{Code: report.ExitUnmet, Err: say.Errorf("%d of %d files have not reached the goal", failed, len(students))}
 	}
 	return &ui.ExitError{Code: report.ExitUnmet, Err: say.Errorf("%d of %d students have not reached the goal", failed, len(students))}
 }

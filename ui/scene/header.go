@@ -273,7 +273,7 @@ func rolesUnknown(v *view.View) bool {
 // or a stepped program, not everything can be checked.
 func safety(f *frame.Frame) [][]paint.Piece {
 	in, violated := f.Language, f.View().Violated()
-	hasWrongRead := f.Program != nil && f.Verdict != nil && len(f.Verdict.Violations) > 0
+	hasWrongRead := f.Verdict != nil && len(f.Verdict.Violations) > 0
 	if hasWrongRead && len(violated) == 0 { // only "check" adds it to the view
 		violated = []view.Property{view.Linearizability}
 	}

@@ -329,7 +329,7 @@ func election(e *evidence.Evidence, config *view.Config) []*say.Text {
 	able, leaders := 0, []view.NodeID(nil)
 	for _, m := range e.Members { // sorted by name
 		candidate := starts(m.ID)
-		if candidate == nil || !slices.Contains(config.Voters, m.ID) {
+		if candidate == nil || !config.IsVoter(m.ID) {
 			continue
 		}
 		able++
@@ -342,6 +342,9 @@ func election(e *evidence.Evidence, config *view.Config) []*say.Text {
 	}
 	voters := len(config.Voters)
 	size := say.New("the cluster has %d voters, and a leader needs the votes of %d", voters, voters/2+1)
+	if config.Joint() {
+		size = say.New("the configuration is joint: a leader needs a majority of %s, and one of %s", say.Join(config.Voters, ", "), say.Join(config.Outgoing, ", "))
+	}
 	switch {
 	case able == 0:
 		return []*say.Text{size, say.New("none of them can start from these data directories")}

@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster/evidence/internal/logforms"
 	"raftviz/cluster/internal/repair"
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 )
 
 // The answers are the injected faults. Those of join-as-stop and lock-over are model-labelled.
@@ -136,5 +137,24 @@ func TestThinEvidenceGivesNoComfort(t *testing.T) {
 		"present keys can fill a quota": {led + "a1 5 alarm raised | level=warn | alarm=NOSPACE | from=a1", "alarm disarm|first delete some", "show no fault"},
 	} {
 		checkInOrder(t, name, flat(Of(sketch(t, c.story))), c.has, c.lacks)
+	}
+}
+
+func TestANewProcessEndsAFailureOnlyAfterItsStart(t *testing.T) {
+	t.Parallel()
+	const again = led + "b1 9 tocommit(9) is out of range [lastIndex(8)] | level=panic\n b1 12 starting an etcd server\n b1 12 follows a1 2\n"
+	for story, want := range map[string]status{again: unsettled, again + "b1 30 compacts 7": over} {
+		if r := Of(sketch(t, story)); r.Incidents[0].status != want {
+			t.Errorf("want the status %v:\n%s", want, r)
+		}
+	}
+}
+
+func TestADisputeNeedsASoundCopy(t *testing.T) {
+	t.Parallel()
+	e := situation("ab | unopened | unopened")
+	r := historyOf(e, 0).remedyFor([]Incident{{Cause: InconsistentData, suspects: []view.NodeID{0xa1}, unfit: []view.NodeID{0xa1}}}, compareCopies(e), state{})
+	if steps, _ := r.steps(false); len(steps) != 1 || steps[0] != noSafeWay {
+		t.Error(steps)
 	}
 }

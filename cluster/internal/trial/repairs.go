@@ -72,7 +72,7 @@ func restartsAfter(v *view.View, downs []down) (all []repair) {
 // shouldRestart reports whether a node is down, and its restart does no harm after a goal is reached. A removed node can
 // disrupt the members, one that has lost acknowledged entries panics at the next heartbeat, and one without files can vote twice.
 func shouldRestart(v *view.View, faults trouble.Finder, n *view.Node) bool {
-	hasForgotten := hasLostEntries(v, n) || faults.Wipe(n).Text != nil
+	hasForgotten := hasLostEntries(v, n) || faults.Wipe(n).Text != nil || faults.MissingCopy(n).Text != nil
 	isWanted := !n.Removed && !faults.IsUnwanted(n)
 	return n.Down() && !n.Starting() && isWanted && !hasForgotten
 }

@@ -47,6 +47,20 @@ func (f Finder) Wipe(n *view.Node) Cause {
 	return because(say.New("%v lost its files in step %d, so it must not return with its old ID", n.ID, step))
 }
 
+// MissingCopy returns the cause for a member of a lab from copies whose files were not opened, or cannot be used. Step 0 says which.
+func (f Finder) MissingCopy(n *view.Node) Cause {
+	if n == nil || !n.Down() || n.Log.Last() > 0 {
+		return Cause{}
+	}
+	step, e := f.h.Last(f.at, func(_ int, e *view.Event) bool {
+		return e.Node == n.ID && (e.Kind == view.Noted || e.Kind == view.Started || e.Kind == view.Wiped)
+	})
+	if e == nil || e.Kind != view.Noted || step > 0 {
+		return Cause{}
+	}
+	return because(e.Reason)
+}
+
 // contact returns the obstacle between a node and l, which leads or has led it.
 func (f Finder) contact(l, n *view.Node) Cause {
 	switch o := f.v.Exchange(l.ID, n.ID); {
@@ -114,7 +128,7 @@ func (f Finder) voter(n *view.Node, id view.NodeID, index uint64) Cause {
 	case nodefacts.EndsWithStart(f.v, o):
 		return Cause{Text: o.Text(), isDelay: true}
 	case o.Exists() || id == n.ID:
-		return because(o.Text())
+		return cmp.Or(f.MissingCopy(f.v.Node(id)), because(o.Text()))
 	case index == 0:
 		return f.vote(n, f.v.Node(id))
 	}

@@ -63,7 +63,7 @@ func (f Finder) OfNode(id view.NodeID) Cause {
 	case n.Removed || n.Unobserved():
 		return Cause{}
 	case !n.Up:
-		return cmp.Or(f.Removal(n), f.Wipe(n), f.ChangeOf(id))
+		return cmp.Or(f.Removal(n), f.Wipe(n), f.MissingCopy(n), f.ChangeOf(id))
 	default:
 		return cmp.Or(f.Removal(n), stall(n), f.unappliedChange(n), f.inRole(n), PlannedFault(n), f.ChangeOf(id), f.joint(n))
 	}

@@ -472,5 +472,8 @@ func WhyNoOlder(m *Model) string {
 func WhyNoNewer(m *Model) string { return Unless(m.Past(), m.T("this is the newest step")) }
 
 func whyNoViolation(m *Model) string {
+	if found := m.shownVerdict(); found != nil && len(found.Violations) > 0 {
+		return Unless(m.violation() != nil, m.T("a read is wrong; :check explains it"))
+	}
 	return Unless(m.violation() != nil, m.T("no property is violated"))
 }

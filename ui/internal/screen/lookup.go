@@ -69,7 +69,7 @@ func (l *lookups) lookUp(m *Model) {
 			at = newestFiles
 		}
 		l.find(m, func() finding { return findFiles(e, lab, id, at) })
-	case m.page == frame.KeyValuePage && m.wantsVerdict():
+	case (m.page == frame.KeyValuePage || m.hasAnsweredRead()) && m.wantsVerdict():
 		l.find(m, func() finding { return findVerdict(e, lab, at) })
 	}
 }
@@ -131,6 +131,13 @@ func (v *viewer) shownVerdict() *frame.Verdict {
 		return last
 	}
 	return nil
+}
+
+// hasAnsweredRead reports whether a read can have violated linearizability. The header then needs a verdict in each view.
+func (v *viewer) hasAnsweredRead() bool {
+	return v.fewOperations() && slices.ContainsFunc(v.summary.OperationsUpTo(v.at), func(o summary.Operation) bool {
+		return o.Kind == view.ReadRequest && o.FateAt(v.at) == summary.Acknowledged
+	})
 }
 
 // wantsVerdict reports whether the operations are to be checked now: the user has asked for it,

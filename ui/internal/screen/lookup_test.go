@@ -3,6 +3,7 @@ package screen
 import (
 	"fmt"
 	"reflect"
+	"strings"
 	"testing"
 	"time"
 
@@ -154,6 +155,18 @@ func TestOperationsAreCheckedWhenTheVerdictIsShown(t *testing.T) {
 	s.Shows("(1 operation)")
 	if v := s.M.known.verdict; v.Step != s.M.at {
 		t.Errorf("the verdict is for step %d, but the screen shows step %d", v.Step, s.M.at)
+	}
+}
+
+func TestTheHeaderShowsAStaleReadInEachView(t *testing.T) {
+	s := open(t, 120, 40)
+	s.Do("cluster readonly=lease checkquorum=true", "settle", "campaign 1", "settle", "isolate 1", "tick 2 25", "tick 3 25", "settle",
+		"campaign 2", "settle", "put x 2 via 2", "settle")
+	s.Lacks("✗ linearizability")
+	s.Do("read x via 1", "settle")
+	s.Shows("✗ linearizability")
+	if why := whyNoViolation(s.M); !strings.Contains(why, ":check") {
+		t.Errorf("the key for violations says %q", why)
 	}
 }
 
