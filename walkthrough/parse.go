@@ -227,8 +227,23 @@ func (p *parser) notes(n *ast.HTMLBlock, line int) {
 	}
 }
 
-// optionLine matches an option of a question.
-var optionLine = regexp.MustCompile(`(?m)^- .+ :: `)
+// These match an option of a question, and a check.
+var (
+	optionLine = regexp.MustCompile(`(?m)^- .+ :: `)
+	checkLine  = regexp.MustCompile(`(?m)^expect `)
+)
+
+// warnOfWrongFence warns of a block that is only shown, although it looks like a task, a question or commands.
+func (p *parser) warnOfWrongFence(block string, line int) {
+	switch _, _, isTask := partsOfTask(strings.Split(block, "\n")); {
+	case isTask:
+		p.warn(line, say.Errorf(`this block is shown as code, with its solution; a task begins with the word "task"`))
+	case optionLine.MatchString(block):
+		p.warn(line, say.Errorf(`this block is shown as code, with its answer; a question begins with the word "question"`))
+	case checkLine.MatchString(block) && !strings.Contains(block, "student"): // a lesson can quote a goal
+		p.warn(line, say.Errorf(`this block is shown as code, and does not run; commands begin with the word "raft"`))
+	}
+}
 
 // fenced reads a fenced block: commands, a question, a task, or code that is only shown.
 func (p *parser) fenced(n *ast.FencedCodeBlock, line int) {
@@ -242,11 +257,7 @@ func (p *parser) fenced(n *ast.FencedCodeBlock, line int) {
 	case len(words) > 0 && words[0] == "task":
 		p.task(n, words[1:], line)
 	case len(words) == 0 || words[0] != "question":
-		if _, _, isTask := partsOfTask(strings.Split(p.doc.lines(n), "\n")); isTask {
-			p.warn(line, say.Errorf(`this block is shown as code, with its solution; a task begins with the word "task"`))
-		} else if optionLine.MatchString(p.doc.lines(n)) {
-			p.warn(line, say.Errorf(`this block is shown as code, with its answer; a question begins with the word "question"`))
-		}
+		p.warnOfWrongFence(p.doc.lines(n), line)
 		p.text(n, line)
 	case p.step.Question != nil:
 		p.wrong(line, say.Errorf("the step has a question already; one is allowed"))

@@ -340,3 +340,18 @@ func TestDiffListsTheDifferences(t *testing.T) {
 	mustFail(t, s, "diff nope", "diff: unknown branch nope; branches are main, other")
 	mustFail(t, s, "diff main@999", fmt.Sprintf("diff: there is no step 999 in main; steps are 0-%d", here))
 }
+
+func TestDiffShowsAStaleReadWithoutACheck(t *testing.T) {
+	s := New("")
+	defer s.Close()
+	const script = "cluster readonly=lease checkquorum=true; settle; campaign 1; settle; isolate 1; tick 2 25; tick 3 25; settle; " +
+		"campaign 2; settle; put x 2 via 2; settle; fork stale; read x via 1; settle"
+	for line := range strings.SplitSeq(script, "; ") {
+		if _, err := s.Do(line); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if output, err := s.Do("diff main stale"); !strings.Contains(say.English(output), "linearizability") {
+		t.Error(say.English(output), err)
+	}
+}

@@ -13,13 +13,12 @@ import (
 	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
-	"raftviz/internal/homedir"
 )
 
 // save runs the command "save".
 func (s *Session) save(a command.Args) (say.Sayer, error) {
-	path := s.fileOf(a)
-	if _, err := s.files.Lstat(path); err == nil {
+	path := s.files.WithHome(a.Text("FILE"))
+	if info, err := s.files.Lstat(path); err == nil && info.Mode().IsRegular() {
 		return nil, say.Errorf("save: %s exists; save! overwrites it", path)
 	}
 	return s.saveTo("save", path)
@@ -27,22 +26,13 @@ func (s *Session) save(a command.Args) (say.Sayer, error) {
 
 // saveAnyway runs the command "save!".
 func (s *Session) saveAnyway(a command.Args) (say.Sayer, error) {
-	path := s.fileOf(a)
-	if info, err := s.files.Lstat(path); err == nil && !info.Mode().IsRegular() {
-		return nil, say.Errorf("save!: %s is not a regular file; give another name", path)
-	}
-	return s.saveTo("save!", path)
-}
-
-// fileOf returns the path of "save" or "load". A guest's error must not show the home directory.
-func (s *Session) fileOf(a command.Args) string {
-	if !s.files.Granted() {
-		return a.Text("FILE")
-	}
-	return homedir.Expand(a.Text("FILE"))
+	return s.saveTo("save!", s.files.WithHome(a.Text("FILE")))
 }
 
 func (s *Session) saveTo(command, path string) (say.Sayer, error) {
+	if info, err := s.files.Lstat(path); err == nil && !info.Mode().IsRegular() {
+		return nil, say.Errorf("%s: %s is not a regular file; give another name", command, path)
+	}
 	text, err := s.current.file(command)
 	if err != nil {
 		return nil, err
@@ -164,7 +154,7 @@ func (d doneCommand) written(steps int) string {
 
 // load runs the command "load". After an error the session is unchanged.
 func (s *Session) load(a command.Args) (say.Sayer, error) {
-	path := s.fileOf(a)
+	path := s.files.WithHome(a.Text("FILE"))
 	name := strings.TrimSuffix(filepath.Base(path), filepath.Ext(path))
 	b := &branch{name: s.fresh(command.BranchName(name)), shown: -1}
 	err := s.checkNewBranch("load", b.name)

@@ -5,8 +5,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"raftviz/cluster/command"
 )
 
 func TestOnlySaveWithExclamationMarkOverwritesAFile(t *testing.T) {
@@ -36,7 +34,7 @@ func TestSaveSaysWhyItFails(t *testing.T) {
 	s := newWithLeader(t)
 	missing := filepath.Join(dir, "no", "a.raft")
 	mustFail(t, s, "save "+missing, "save: "+missing+" cannot be written: no such file or directory")
-	mustFail(t, s, "save "+dir, "save: "+dir+" exists; save! overwrites it")
+	mustFail(t, s, "save "+dir, "save: "+dir+" is not a regular file; give another name")
 	mustFail(t, s, "save! "+dir, "save!: "+dir+" is not a regular file; give another name")
 	mustFail(t, s, "save! /dev/null", "save!: /dev/null is not a regular file; give another name")
 }
@@ -100,8 +98,8 @@ func TestSaveAndLoadKnowTheHomeDirectory(t *testing.T) {
 	if _, err := os.Stat(filepath.Join(home, "a.raft")); err != nil {
 		t.Error(err)
 	}
-	save, _ := command.Parse("save ~/a.raft")
-	if path := ForGuest(Limits{}).fileOf(save.Args); path != "~/a.raft" {
+	mustFail(t, s, "save ~", "save: "+home+" is not a regular file; give another name")
+	if path := ForGuest(Limits{}).files.WithHome("~/a.raft"); path != "~/a.raft" {
 		t.Errorf("a guest gets the path %s", path)
 	}
 }

@@ -14,7 +14,7 @@ func TestResultsIdentifyFilesWhoseNamesAreNotUTF8(t *testing.T) {
 	const zhang, wang = "\xd5\xc5\xc8\xfd", "\xcd\xf5\xce\xe5" // in GBK
 	dir := t.TempDir()
 	for name, text := range map[string]string{
-		"goal":          "cluster nodes=1\nexpect true",
+		"goal":          "cluster nodes=1\nexpect step > 0",
 		zhang + ".raft": "settle",
 		wang + ".raft":  "settle",
 		zhang + ".log":  `{"level":"warn","ts":"2026-01-01T00:00:00.000Z","caller":"wal/wal.go:805","msg":"slow fdatasync","took":"5s","expected-duration":"1s"}`,

@@ -343,7 +343,7 @@ func election(e *evidence.Evidence, config *view.Config) []*say.Text {
 	voters := len(config.Voters)
 	size := say.New("the cluster has %d voters, and a leader needs the votes of %d", voters, voters/2+1)
 	if config.Joint() {
-		size = say.New("the configuration is joint: a leader needs a majority of %s, and one of %s", say.Join(config.Voters, ", "), say.Join(config.Outgoing, ", "))
+		size = say.New("the configuration is joint: a leader needs a majority of %s, and a majority of %s", say.Join(config.Voters, ", "), say.Join(config.Outgoing, ", "))
 	}
 	switch {
 	case able == 0:

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 	"syscall"
 
 	"raftviz/cluster/disk"
@@ -33,6 +34,14 @@ func (a Access) Granted() bool { return a.granted }
 func (a Access) Beside(script string) Access {
 	a.folder, _ = filepath.Split(script)
 	return a
+}
+
+// WithHome replaces a ~ at the beginning of a typed path, as a shell does. A guest does not learn the home directory.
+func (a Access) WithHome(path string) string {
+	if home, err := os.UserHomeDir(); err == nil && a.granted && strings.HasPrefix(path+"/", "~/") {
+		return filepath.Join(home, path[1:])
+	}
+	return path
 }
 
 // Find returns the path of the file that Read reads.

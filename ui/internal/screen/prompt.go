@@ -12,7 +12,6 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
-	"raftviz/internal/homedir"
 	"raftviz/ui/config"
 	"raftviz/ui/filter"
 	"raftviz/ui/frame"
@@ -177,7 +176,7 @@ func fileWords(line string) (words []string) {
 		return nil
 	}
 	folder, begin := filepath.Split(rest)
-	d, err := os.Open(filepath.Clean(homedir.Expand(folder)))
+	d, err := os.Open(filepath.Clean(withHome(folder)))
 	if err != nil {
 		return nil
 	}
