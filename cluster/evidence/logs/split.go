@@ -215,7 +215,11 @@ var loneField = regexp.MustCompile(`^([^\s"{]*[:-])?\s*"[\w@.]+" ?: ?\[?"`)
 // splitField splits such a line, if the field has a message.
 func (p *parser) splitField(e *parsedLine, line []byte, depth int) bool {
 	quote := bytes.IndexByte(head(line), '"')
-	if quote < 0 || depth > 0 || !loneField.Match(head(line)) {
+	if quote < 0 || depth > 0 {
+		return false
+	}
+	followsWords := bytes.IndexByte(bytes.TrimSpace(line[:quote]), ' ') >= 0 // this is faster than the pattern
+	if followsWords || !loneField.Match(head(line)) {
 		return false
 	}
 	return p.splitRecord(e, append(line[:quote:quote], ' '), line[quote:], depth)
