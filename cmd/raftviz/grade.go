@@ -145,7 +145,7 @@ func (g *grading) run(ctx context.Context, e exam, examName string, files []home
 	workers.Go(func() {
 		limited, cancel := context.WithTimeout(ctx, g.time)
 		defer cancel()
-		wrongTasks <- append(e.wrongTasks(limited), g.trivialGoal(ctx, e, examName)...)
+		wrongTasks <- e.wrongTasks(limited)
 	})
 	for range runtime.NumCPU() {
 		workers.Go(func() {
@@ -172,6 +172,7 @@ func (g *grading) run(ctx context.Context, e exam, examName string, files []home
 		_ = bar.Add(1)
 	}
 	sheet.warn(<-wrongTasks)
+	sheet.warn(g.trivialGoal(ctx, e, examName)) // last, so that it takes no disk space from a student
 	return sheet.finish()
 }
 
