@@ -31,8 +31,8 @@ for (const { dir, add, remove } of [
   if (add) fs.copyFileSync(`_shims/${add}`, `${cache}/vendor/${dir}/shim.go`);
 }
 go("build", "-trimpath", "-ldflags=-s -w", "-o", `${cache}/raftviz.wasm`, ".");
-// Quality 9 would save a minute, but add 0.8 MB to the download.
-const params = { [zlib.constants.BROTLI_PARAM_QUALITY]: 10, [zlib.constants.BROTLI_PARAM_LGWIN]: 24 };
+// A lower quality would save minutes, but the download would exceed 10 MB.
+const params = { [zlib.constants.BROTLI_PARAM_QUALITY]: 11, [zlib.constants.BROTLI_PARAM_LGWIN]: 24 };
 const program = zlib.brotliCompressSync(fs.readFileSync(`${cache}/raftviz.wasm`), { params });
 
 const packages = new Set<string>();
