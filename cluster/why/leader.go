@@ -178,7 +178,7 @@ func (q *question) leads(a *Availability) {
 func mayGetQuorum(v *view.View, l *view.Node) bool {
 	mayAnswer := func(id view.NodeID) bool {
 		o := v.Exchange(l.ID, id)
-		return !o.Exists() || nodefacts.EndsWithStart(v, o)
+		return !o.Exists() || nodefacts.IsStartingNode(v, o)
 	}
 	return l.Config.Majority(mayAnswer) || nodefacts.ConfigAfter(l, l.Log.Last()).Majority(mayAnswer)
 }

@@ -49,8 +49,8 @@ func LeaderQuorum(v *view.View, l *view.Node) Quorum {
 	return QuorumOf(l.Config, func(id view.NodeID) bool { return !v.Exchange(l.ID, id).Exists() })
 }
 
-// EndsWithStart reports whether an obstacle is a node whose start has begun.
-func EndsWithStart(v *view.View, o view.Obstacle) bool {
+// IsStartingNode reports whether an obstacle is a node that is starting. Such an obstacle ends by itself.
+func IsStartingNode(v *view.View, o view.Obstacle) bool {
 	return o.Kind == view.NodeDown && v.Node(o.Node).Starting()
 }
 
@@ -95,8 +95,11 @@ func (q Quorum) SayReached() *say.Text {
 
 // SayMajority says how many voters a configuration needs: "2 of 3 voters".
 func SayMajority(c *view.Config) say.Sayer {
-	need := func(h half) *say.Text { return say.New("%d of %d voters", h.need(), len(h.voters)) }
-	return say.Join(say.Each(QuorumOf(c, func(view.NodeID) bool { return true }), need), " and ")
+	in, out := half{voters: c.Voters}, half{voters: c.Outgoing}
+	if c.Joint() {
+		return say.New("%d of %d voters, and %d of %d outgoing voters", in.need(), len(in.voters), out.need(), len(out.voters))
+	}
+	return say.New("%d of %d voters", in.need(), len(in.voters))
 }
 
 // AllVoters returns the voters of both halves of a configuration by ID, without duplicates.

@@ -35,30 +35,30 @@ func PlannedFault(n *view.Node) Cause {
 
 // Wipe returns the cause for a node that has lost its files, and has not run since.
 func (f Finder) Wipe(n *view.Node) Cause {
-	if !n.Down() || n.Log.Last() > 0 {
-		return Cause{}
+	if step, e := f.whyNoFiles(n); e != nil && e.Kind == view.Wiped {
+		return because(say.New("%v lost its files in step %d, so it must not return with its old ID", n.ID, step))
 	}
-	step, e := f.h.Last(f.at, func(_ int, e *view.Event) bool {
-		return e.Node == n.ID && (e.Kind == view.Wiped || e.Kind == view.Started)
-	})
-	if e == nil || e.Kind != view.Wiped {
-		return Cause{}
-	}
-	return because(say.New("%v lost its files in step %d, so it must not return with its old ID", n.ID, step))
+	return Cause{}
 }
 
-// MissingCopy returns the cause for a member of a lab from copies whose files were not opened, or cannot be used. Step 0 says which.
+// MissingCopy returns the cause for a member of a real cluster whose data directory the lab does not have, or cannot use.
 func (f Finder) MissingCopy(n *view.Node) Cause {
+	if _, e := f.whyNoFiles(n); e != nil && e.Kind == view.Noted {
+		return because(e.Reason)
+	}
+	return Cause{}
+}
+
+// whyNoFiles returns the last event about the files of a node that is down and has no log: its start, its wipe, or the note
+// about its copy in step 0. The event is nil for another node.
+func (f Finder) whyNoFiles(n *view.Node) (int, *view.Event) {
 	if n == nil || !n.Down() || n.Log.Last() > 0 {
-		return Cause{}
+		return 0, nil
 	}
-	step, e := f.h.Last(f.at, func(_ int, e *view.Event) bool {
-		return e.Node == n.ID && (e.Kind == view.Noted || e.Kind == view.Started || e.Kind == view.Wiped)
+	return f.h.Last(f.at, func(step int, e *view.Event) bool {
+		isAboutCopy := e.Kind == view.Noted && step == 0
+		return e.Node == n.ID && (e.Kind == view.Started || e.Kind == view.Wiped || isAboutCopy)
 	})
-	if e == nil || e.Kind != view.Noted || step > 0 {
-		return Cause{}
-	}
-	return because(e.Reason)
 }
 
 // contact returns the obstacle between a node and l, which leads or has led it.
@@ -88,21 +88,24 @@ func (f Finder) ownQuorum(n *view.Node, index uint64) Cause {
 // quorum returns the faults of a node's voters, if the other voters are no quorum. The node is a leader that waits for
 // the acknowledgements of an index, or a node that needs votes, whose index is 0.
 func (f Finder) quorum(n *view.Node, index uint64) Cause {
-	var hindered, delayed []view.NodeID
-	var faults []*say.Text
+	faults := map[view.NodeID]Cause{}
 	for _, id := range nodefacts.AllVoters(n.Config) {
-		if c := f.voter(n, id, index); c.Text != nil {
-			hindered, faults = append(hindered, id), append(faults, c.Text)
-			if c.isDelay {
-				delayed = append(delayed, id)
-			}
-		}
+		faults[id] = f.voter(n, id, index)
 	}
-	if len(hindered) == 0 || n.Config.Majority(func(id view.NodeID) bool { return !slices.Contains(hindered, id) }) {
+	isHealthy := func(id view.NodeID) bool { return faults[id].Text == nil }
+	missing := nodefacts.QuorumOf(n.Config, isHealthy).Missing()
+	if len(missing) == 0 {
 		return Cause{}
 	}
-	names, reasons := say.Join(hindered, ", "), say.Join(slices.CompactFunc(faults, isSame), "; ")
-	answers := func(id view.NodeID) bool { return !slices.Contains(hindered, id) || slices.Contains(delayed, id) }
+	var texts []*say.Text
+	for _, id := range missing {
+		texts = append(texts, faults[id].Text)
+	}
+	if n.Config.Joint() {
+		texts = append(texts, say.New("the joint configuration of %v needs %s", n.ID, nodefacts.SayMajority(n.Config)))
+	}
+	names, reasons := say.Join(missing, ", "), say.Join(slices.CompactFunc(texts, isSame), "; ")
+	answers := func(id view.NodeID) bool { return isHealthy(id) || faults[id].isDelay }
 	mayAnswer := func(id view.NodeID) bool { return answers(id) && !f.v.Exchange(n.ID, id).Lasting() }
 	changeGivesQuorum := index > 0 && nodefacts.ConfigAfter(n, index-1).Majority(mayAnswer)
 	if n.Config.Majority(answers) || changeGivesQuorum {
@@ -125,7 +128,7 @@ func (f Finder) voter(n *view.Node, id view.NodeID, index uint64) Cause {
 		return Cause{}
 	case o.Kind == view.TermTooLow && n.Role == view.Follower: // it has not asked yet
 		return f.vote(n, f.v.Node(id))
-	case nodefacts.EndsWithStart(f.v, o):
+	case nodefacts.IsStartingNode(f.v, o):
 		return Cause{Text: o.Text(), isDelay: true}
 	case o.Exists() || id == n.ID:
 		return cmp.Or(f.MissingCopy(f.v.Node(id)), because(o.Text()))

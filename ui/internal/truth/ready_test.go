@@ -43,7 +43,7 @@ func speakReady(m *moment) {
 		wait := frame.Item{Kind: frame.Code, Step: m.at, Name: nodecode.File, Number: uint64(nodecode.Find().Take)}
 		m.judgeDrawing(about, drawing{}, 0, 0, func(grid.Canvas) { ready.Explain(f, wait) })
 		if m.v.Node(id).ReadyWaiting {
-			speakOfStages(m, about, f, view.Stages())
+			speakOfStages(m, about, f, append(view.Stages(), view.LoadSnapshot))
 			if f.Settings.Async {
 				speakOfStages(m, about, f, []view.Stage{view.SendResponses, view.ReportApplied})
 			}

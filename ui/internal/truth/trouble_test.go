@@ -66,6 +66,7 @@ func troubleFaultChecks() checks {
 		}),
 		"the answers of %v do not reach %v: %s":          fact(func(s *statement) bool { return !arrives(s.v, s.nodeID(0), s.nodeID(1)) }),
 		"%v has no quorum without %s: %s":                fact(needsHinderedVoters),
+		"the joint configuration of %v needs %s":         fact(namesJointMajority),
 		"%v still waits for a quorum, because of %s: %s": fact(needsHinderedVoters),
 		"link %v->%v loses %d%% of its messages": fact(func(s *statement) bool {
 			isQuoted := s.within("in %s: %s", "lost: #%d %v->%v %v: %s", "the client gets no answer: %s") != nil
@@ -239,5 +240,15 @@ func troublePastChecks() checks {
 func needsHinderedVoters(s *statement) bool {
 	hasFault := func(id view.NodeID) bool { return slices.Contains(s.nodeIDs(2), id) || !sends(s.node(0)) }
 	isOther := func(id view.NodeID) bool { return !slices.Contains(s.nodeIDs(1), id) }
-	return every(s.nodeIDs(1), hasFault) && !hasQuorumOf(s.node(0).Config, isOther)
+	c := s.node(0).Config
+	isNeededIn := func(half []view.NodeID, id view.NodeID) bool {
+		return slices.Contains(half, id) && count(half, isOther) <= len(half)/2
+	}
+	isNeeded := func(id view.NodeID) bool { return isNeededIn(c.Voters, id) || isNeededIn(c.Outgoing, id) }
+	return every(s.nodeIDs(1), hasFault) && every(s.nodeIDs(1), isNeeded) && !hasQuorumOf(c, isOther)
+}
+
+func namesJointMajority(s *statement) bool {
+	c := s.node(0).Config
+	return len(c.Outgoing) > 0 && majorityOf(c) == s.text(1)
 }

@@ -141,13 +141,11 @@ func (s *statement) anyStep(from, to int, holds func(*view.Step) bool) bool {
 
 // majorityOf returns the text that says how many voters a configuration needs.
 func majorityOf(c *view.Config) string {
-	need := func(voters []view.NodeID) string {
-		return say.New("%d of %d voters", len(voters)/2+1, len(voters)).String()
+	in, out := len(c.Voters), len(c.Outgoing)
+	if out > 0 {
+		return say.New("%d of %d voters, and %d of %d outgoing voters", in/2+1, in, out/2+1, out).String()
 	}
-	if len(c.Outgoing) > 0 {
-		return need(c.Voters) + " and " + need(c.Outgoing)
-	}
-	return need(c.Voters)
+	return say.New("%d of %d voters", in/2+1, in).String()
 }
 
 // countsRight reports whether a text such as "2 of 3 voters and needs 2" has the numbers of the voters that are reached, and
@@ -172,6 +170,9 @@ func whyCommonChecks() checks {
 			return hasEvent(s.stepAt(0), func(e *view.Event) bool { return e.String() == s.text(1) })
 		}),
 		"%d of %d voters": general("quorum.MajorityConfig.VoteResult", func(s *statement) bool { return s.int(0) == s.int(1)/2+1 }),
+		"%d of %d voters, and %d of %d outgoing voters": general("quorum.JointConfig.VoteResult", func(s *statement) bool {
+			return s.int(0) == s.int(1)/2+1 && s.int(2) == s.int(3)/2+1
+		}),
 		"%d of %d voters and needs %d": general("quorum.MajorityConfig.VoteResult", func(s *statement) bool {
 			return s.int(0) <= s.int(1) && s.int(2) == s.int(1)/2+1
 		}),
