@@ -43,7 +43,8 @@ test-long:
 race: export GORACE = atexit_sleep_ms=0
 race:
 	go test -race -short -parallel 3 ./cmd/raftviz -run 'Live|Loop|Killed|Serve|TestScripts/(live|explore|serve)'
-	RAFTVIZ_TEST_EFFORT=3 go test -count 1 -race ./cmd/raftviz -run TestMarksOfThreeStudents
+	RAFTVIZ_TEST_EFFORT=3 go test -count 1 -race ./cmd/raftviz -run 'TestMarksOfThreeStudents|TestGradeReadsTheTimes'
+	RAFTVIZ_TEST_EFFORT=3 go test -count 1 -race -short ./cluster/live ./ui/internal/screen -run 'TestSoak|MistakeOfAnUnfinishedLoop'
 	go test -race -short -parallel 3 -timeout 20m ./classroom ./cluster ./cluster/api ./cluster/disk ./cluster/evidence/datadir \
 		./cluster/evidence/load ./cluster/explore ./cluster/history ./cluster/live ./cluster/watch ./kv $(SCREENS)
 

@@ -18,13 +18,14 @@ const requestsPerSecond = 500
 // TestSoak puts and reads while links fail and nodes crash. It checks that no property is violated. In a
 // long run it also checks that the heap stops growing once old steps are dropped.
 func TestSoak(t *testing.T) {
+	labtest.OnlyLong(t)
 	t.Parallel()
 	f := startCluster(t, 3, func(c *Config) {
 		c.Tick, c.DataDir, c.Keep = tick/4, t.TempDir(), 200_000
 		c.Settings.Snapshot, c.Settings.CatchUp = 1000, 500
 	})
 	f.do("until leader != 0", "resume")
-	began, length := time.Now(), time.Duration(labtest.Size(1, labtest.Rounds(2)))*time.Second
+	began, length := time.Now(), time.Duration(labtest.Rounds(2))*time.Second
 	stop, sent := make(chan struct{}), make(chan int)
 	go func() { sent <- f.sendRequests(stop) }()
 	var heaps []uint64

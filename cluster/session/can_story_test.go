@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 )
 
@@ -39,7 +40,7 @@ func TestAYesNamesItsDetours(t *testing.T) {
 		lostPut = cutPut + "; campaign 2; settle; heal; run 3"
 		forbid  = "To forbid that, ask with: "
 	)
-	for _, tt := range []struct{ name, setup, question, want, unwanted string }{
+	for _, tt := range labtest.Sample([]struct{ name, setup, question, want, unwanted string }{
 		{"catch-up", "given logs=1,1 | 1,1 | 1", "can leader == 3", "and the log changes. " + forbid + "before leader != 0", "without="},
 		{"learner", learner, "can leader == 4", "promotes n4 from learner to voter. " + forbid + "without=add,", "present log"},
 		{"new member", led, "can leader == 4", "changes the members: voters=(n1 n2 n3 n4)", "next leader"},
@@ -65,7 +66,7 @@ func TestAYesNamesItsDetours(t *testing.T) {
 		{"a question about compaction", led, "can entry(1, 1) == nil && node(1).first > 1", "yes", "not lost"},
 		{"a late vote for a leader", led + "; campaign 2; ready 2; deliver 2->3; ready 3; deliver 3->2; put x 1 via 1", `can node(3).kv.x == "1"`, "n1 wins", "n2 asks"},
 		{"violation", "violate vote-for-any-log", "can len(violations) > 0", "Raft would reject it", forbid},
-	} {
+	}, 5) {
 		t.Run(tt.name, func(t *testing.T) {
 			t.Parallel()
 			if got := tell(t, tt.setup, tt.question); !strings.Contains(got, tt.want) || strings.Contains(got, tt.unwanted) {

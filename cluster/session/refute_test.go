@@ -176,8 +176,9 @@ func search(t *testing.T, s *Session, question string) explore.Answer {
 }
 
 func TestNoSearchContradictsAProofAndFewFindNothingWithoutOne(t *testing.T) {
+	labtest.OnlyLong(t)
 	proved, open := 0, 0
-	for seed := range uint64(labtest.Size(2, 20)) {
+	for seed := range uint64(20) {
 		r := rand.New(rand.NewPCG(seed, 81))
 		nodes := 3 + 2*r.IntN(2)
 		setup := []string{fmt.Sprintf("cluster nodes=%d", nodes), "given logs=" + randomLogs(r, nodes)}

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 )
@@ -26,6 +27,7 @@ func lastAnswer(t *testing.T, lines ...string) string {
 
 // n2 is elected without a committed entry. It and its followers then answer each other for ever.
 func TestWhyEndsAReplayThatDoesNotSettle(t *testing.T) {
+	labtest.OnlyLong(t)
 	t.Parallel()
 	answer := lastAnswer(t, "cluster snapshot=6 catchup=5 index=5 raft=3.7 election=40", "violate vote-for-any-log", "campaign 1", "step 13",
 		"isolate 2", "settle", "heal", "campaign 2", "step 27", "first 100 settle", "why leader")

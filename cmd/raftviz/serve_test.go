@@ -64,6 +64,7 @@ func TestMarksOfThreeStudentsSurviveAKilledServer(t *testing.T) {
 }
 
 func TestGradeReadsTheTimesAndTheReplacedFilesOfServe(t *testing.T) {
+	labtest.OnlyLong(t)
 	t.Parallel()
 	dir := t.TempDir()
 	keys := writeClassKeys(t, dir, "Anna Li")

@@ -11,6 +11,7 @@ import (
 )
 
 // The answers are the injected faults. Those of join-as-stop and lock-over are model-labelled.
+// The WAL segments in these archives lack most of the zeros with which etcd fills them, because xz unpacks them slowly.
 func TestCopiesDoubleFaultsAndPastes(t *testing.T) {
 	t.Parallel()
 	for names, c := range map[string]struct{ has, lacks string }{

@@ -125,6 +125,7 @@ func TestTheCallsThatAnAnswerNamesAreWrongInTheLoop(t *testing.T) {
 }
 
 func TestAnAnswerNamesTheMistakeOfAnUnfinishedLoop(t *testing.T) {
+	labtest.OnlyLong(t)
 	for loop, want := range map[string]string{
 		"empty": "The loop lacks node.Advance. The harm: ",
 		"save-wal apply-snapshot append-storage send publish advance save-snapshot": "The loop calls wal.Save before saveSnapshot. The harm: ",

@@ -75,7 +75,7 @@ func TestEachStatementIsTrue(t *testing.T) {
 	case *seedsFlag != "":
 		scripts = nil
 	default:
-		scripts = labtest.Sample(scripts, 64)
+		scripts = labtest.Sample(scripts, 192)
 	}
 	workers, own := startWorkers(t, first, last)
 	for _, path := range scripts {
