@@ -161,7 +161,7 @@ func TestRebuildShowsThatTheSameCommandsAreNowSafe(t *testing.T) {
 			t.Errorf("the edited file is %q", edited)
 		}
 		output := r.do("rebuild")
-		if slices.ContainsFunc(want, func(w string) bool { return !strings.Contains(output, w) }) || r.Lab().Program().Edited() != "" {
+		if slices.ContainsFunc(want, func(w string) bool { return !regexp.MustCompile(w).MatchString(output) }) || r.Lab().Program().Edited() != "" {
 			t.Errorf("the output is %q, want %q", output, want)
 		}
 	}
@@ -174,7 +174,8 @@ func TestRebuildShowsThatTheSameCommandsAreNowSafe(t *testing.T) {
 	r.do("expect len(leaders) == 2")
 
 	rebuilds("// moved\n"+edited(t, append(sendFirst, advance, advance+"\nlog.Print(1)")...), "build-1 takes the same course as main")
-	rebuilds(edited(t), "the first one that differs before: n1 sent", "now: n1 saved HardState", "both elected", "save-before-send", "now: no property is violated")
+	rebuilds(edited(t), `first effect that differs before: step \d+: n1 sent`, `now: step \d+: n1 saved HardState`,
+		"both elected", "save-before-send", "now: no property is violated")
 	r.do(`expect node(1).role == "candidate"; goto newest; expect leaders == [3]`)
 }
 

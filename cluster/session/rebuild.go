@@ -75,14 +75,15 @@ func (b *branch) tryCommands(commands []doneCommand, check func() error) (failur
 	return failures, err
 }
 
-// showDifference shows the first step in which the branch differs from the old build's. It compares both for the user.
+// showDifference shows the first effect in which the branch differs from the old build's, and compares both for the user.
+// If a build lacks an effect, its next one stands in that place, so each has its own step.
 func (b *branch) showDifference(old *branch, failures []*say.Text) say.Sayer {
 	var l say.Lines
 	if was, now, differ := firstDifferentDeed(old.lab, b.lab); differ {
 		b.show(now.step)
-		l.Paragraph(say.New("%s stops at step %d, the first one that differs", b.name, now.step))
-		l.Paragraph(say.New("  before: %s", was.text))
-		l.Paragraph(say.New("  now: %s", now.text))
+		l.Paragraph(say.New("%s stops at step %d, at its first effect that differs", b.name, now.step))
+		l.Paragraph(say.New("  before: %s", was.withStep()))
+		l.Paragraph(say.New("  now: %s", now.withStep()))
 	} else {
 		l.Paragraph(say.New("%s takes the same course as %s", b.name, old.name))
 	}
@@ -93,26 +94,26 @@ func (b *branch) showDifference(old *branch, failures []*say.Text) say.Sayer {
 		l.Linef("further commands that fail now: %d", len(failures)-1)
 	}
 	l.Paragraph(say.New("at the end of the commands, in step %d", b.newest()))
-	for _, found := range findings(old.lab) {
+	for _, found := range old.findings() {
 		l.Paragraph(say.New("  before: %s", found))
 	}
-	for _, found := range findings(b.lab) {
+	for _, found := range b.findings() {
 		l.Paragraph(say.New("  now: %s", found))
 	}
 	return &l
 }
 
 // findings returns the first violation, failure of a node and breach of a run, as far as it has them.
-func findings(lab *cluster.Lab) (all []say.Sayer) {
-	v := lab.View()
-	add := func(step int, found say.Sayer) { all = append(all, say.New("step %d: %s", step, found)) }
-	if violations := slices.Concat(lab.Linearizable(v.Step), v.Violations); len(violations) > 0 {
-		add(violations[0].Steps[1], violations[0])
+func (b *branch) findings() (all []say.Sayer) {
+	v := b.checkedView(b.newest())
+	add := func(step int, found say.Sayer) { all = append(all, deed{step, found}.withStep()) }
+	if len(v.Violations) > 0 {
+		add(v.Violations[0].Steps[1], v.Violations[0])
 	}
-	if failure, hasFailed := firstFailure(lab); hasFailed {
+	if failure, hasFailed := firstFailure(b.lab); hasFailed {
 		add(failure.step, failure.text)
 	}
-	if breaches := lab.Breaches(v.Step); len(breaches) > 0 {
+	if breaches := b.lab.Breaches(v.Step); len(breaches) > 0 {
 		add(breaches[0].Step, breaches[0])
 	}
 	if all == nil {
@@ -138,6 +139,8 @@ type deed struct {
 	step int
 	text say.Sayer
 }
+
+func (d deed) withStep() say.Sayer { return say.New("step %d: %s", d.step, d.text) }
 
 // firstDifferentDeed compares two builds. An edit moves lines and adds statements, so only their effects count.
 func firstDifferentDeed(a, b *cluster.Lab) (inA, inB deed, differ bool) {

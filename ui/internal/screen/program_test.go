@@ -294,7 +294,7 @@ func TestAnEditIsNoticedAndRebuilt(t *testing.T) {
 	update(tea.KeyMsg{Type: tea.KeyEnter})
 	s.Shows("building and replaying…")
 	s.WaitUntilIdle(msgs)
-	s.Shows("the first one that differs", "now: no property is violated")
+	s.Shows("first effect that differs", "now: no property is violated")
 	s.Press("esc", "}")
 	s.Lacks("has changed", "breach")
 	s.Press("4")
