@@ -151,7 +151,7 @@ func (l *processes) disconnect(id view.NodeID) {
 
 // update is Lab.updateMember for a process.
 func (l *processes) update(m *member, failure error) {
-	failure = cmp.Or(failure, m.node.Follow())
+	failure = cmp.Or(failure, m.stepped.Follow())
 	l.refresh(m)
 	l.readAnswers(m)
 	outbox := m.stepped.outbox

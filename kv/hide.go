@@ -41,6 +41,9 @@ func isStandIn(data []byte) bool {
 
 // appendHead appends the beginning of the stand-in for data. The caller must append the text.
 func appendHead(dst, data []byte) []byte {
+	if len(data) == 0 { // without the random seed, the stand-in is the same in each process
+		return append(dst, unknown[:standInHead]...)
+	}
 	dst = append(dst, standInMark...)
 	return binary.LittleEndian.AppendUint64(dst, maphash.Bytes(seed, data))
 }
@@ -54,11 +57,6 @@ func appendStandIn(dst, value []byte) []byte {
 	dst = append(appendHead(dst, value), '(')
 	dst = strconv.AppendInt(dst, int64(len(value)), 10)
 	return append(dst, bytesSuffix(len(value))...)
-}
-
-// OfSize returns the stand-in for data of which only the size is known. It has no checksum.
-func OfSize(bytes int) []byte {
-	return []byte(unknown[:standInHead] + "(" + strconv.Itoa(bytes) + bytesSuffix(bytes))
 }
 
 func bytesSuffix(n int) string {

@@ -33,6 +33,7 @@ type follower struct {
 // beginToFollow reads the start of the process.
 func (n *Node) beginToFollow() *raw.Mirror {
 	p, r := n.cfg.Process, &n.start.recovered
+	p.Follow = n.follow
 	n.follower = &follower{lines: strings.Split(*p.Files[p.File], "\n"), taken: &view.Ready{Foreign: true}}
 	n.follower.mirror = raw.NewMirror(p, n.cfg.Calls, func(line wire.Log) {
 		if line.Text != "" {
@@ -45,8 +46,8 @@ func (n *Node) beginToFollow() *raw.Mirror {
 	return n.follower.mirror
 }
 
-// Follow reads what the program of Config.Process has done since the last call. The error says why the process has ended.
-func (n *Node) Follow() error {
+// follow is Process.Follow.
+func (n *Node) follow() error {
 	p := n.cfg.Process
 	for p.Peek() != nil {
 		if err := n.followNote(p.Peek()); err != nil {
@@ -119,7 +120,7 @@ func (n *Node) followPause(note *wire.Note) {
 	n.readyView = &rd
 }
 
-// runStatement emits the event for the statement that the process has run. Follow adds what it has done.
+// runStatement emits the event for the statement that the process has run. follow adds what it has done.
 func (n *Node) runStatement() {
 	const maxColumns = 60
 	code := n.readyView.Code

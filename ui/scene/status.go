@@ -23,10 +23,19 @@ type statusRow struct{ frame.Status }
 // statusOf returns the status of a frame. A selected message or call explains itself there, unless a result needs the place.
 func statusOf(f *frame.Frame) statusRow {
 	hasResult := f.Status.Note != "" && !f.Status.Explains
-	if text := cmp.Or(messages.Caption(f), ready.Caption(f)); text != "" && !hasResult && !f.Status.Busy {
+	if text := cmp.Or(messages.Caption(f), captionOfCall(f)); text != "" && !hasResult && !f.Status.Busy {
 		return statusRow{frame.Status{Note: text, Explains: true}}
 	}
 	return statusRow{f.Status}
+}
+
+// captionOfCall explains the call that the user has selected. It returns "" if none is selected.
+func captionOfCall(f *frame.Frame) string {
+	if f.Focus != frame.SourcePane && f.Focus != frame.StagesPane {
+		return ""
+	}
+	_, text := ready.Explain(f, f.Cursors[f.Focus])
+	return text
 }
 
 // Clipped reports whether the status needs more rows than a screen of w by h has for it.

@@ -145,7 +145,7 @@ func plainLabel(e *raftpb.Entry) []byte {
 	}
 	cc, err := view.DecodeConfChange(e)
 	if e.Type == raftpb.EntryNormal || err != nil {
-		return kv.OfSize(len(e.Data))
+		return kv.HidePart(nil, nil, len(e.Data))
 	}
 	if single, isSingle := cc.AsV1(); isSingle {
 		cc = raftpb.ConfChange{Type: single.Type, NodeID: single.NodeID}

@@ -15,6 +15,10 @@ import (
 // Process is the running program of one node.
 type Process struct {
 	*Cluster
+	// Follow lets the node read what the process has done since the last call. The error says why the process has ended.
+	// The node sets Follow when it starts.
+	Follow func() error
+
 	pipe Pipe
 	err  error
 	// notes are those that the node has not read yet.

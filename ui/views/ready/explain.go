@@ -14,15 +14,6 @@ import (
 	"raftviz/ui/internal/act"
 )
 
-// Caption explains the call that the user has selected. It returns "" if none is selected.
-func Caption(f *frame.Frame) string {
-	if f.Focus != frame.SourcePane && f.Focus != frame.StagesPane {
-		return ""
-	}
-	_, text := Explain(f, f.Cursors[f.Focus])
-	return text
-}
-
 // Explain returns the stage of a line of code or of a stage's name, and says what it does and what a crash would lose now.
 // The stage is NoStage for the line that waits for a Ready. The text is "" for all other items.
 func Explain(f *frame.Frame, item frame.Item) (view.Stage, string) {

@@ -125,9 +125,14 @@ func selectLine(t *testing.T, f *frame.Frame, text string) {
 	t.Fatalf("no line has %q:\n%s", text, strings.Join(rows, "\n"))
 }
 
+func captionOf(f *frame.Frame) string {
+	_, text := Explain(f, f.Cursors[f.Focus])
+	return text
+}
+
 func TestTheCaptionExplainsTheSelectedCallUntilTheNextStep(t *testing.T) {
 	f := frameOf(t, 1, script(committing, "stage 1")...)
-	if got := Caption(f); got != "" {
+	if got := captionOf(f); got != "" {
 		t.Errorf("no call is selected, but the caption is %q", got)
 	}
 	for line, want := range map[string]string{
@@ -140,13 +145,13 @@ func TestTheCaptionExplainsTheSelectedCallUntilTheNextStep(t *testing.T) {
 		"node.Advance":   "advance · This stage calls RawNode.Advance",
 	} {
 		selectLine(t, f, line)
-		if got := Caption(f); !strings.Contains(got, want) || !strings.Contains(got, "A crash now would lose") {
+		if got := captionOf(f); !strings.Contains(got, want) || !strings.Contains(got, "A crash now would lose") {
 			t.Errorf("the caption of %s is %q, want %q and what a crash loses", line, got, want)
 		}
 	}
 	f.At--
 	frametest.Select(f, 1)
-	if got := Caption(f); got != "" {
+	if got := captionOf(f); got != "" {
 		t.Errorf("at another step, the caption is %q", got)
 	}
 }
@@ -157,8 +162,8 @@ func TestCallsAreExplainedWhileAReadyWaits(t *testing.T) {
 		"node.Ready()":   "s calls RawNode.Ready.",
 		"transport.Send": "The stage send is there to send the Messages to other nodes.",
 	} {
-		if selectLine(t, f, line); !strings.HasPrefix(Caption(f), want) {
-			t.Errorf("the caption of %s is %q, want %q", line, Caption(f), want)
+		if selectLine(t, f, line); !strings.HasPrefix(captionOf(f), want) {
+			t.Errorf("the caption of %s is %q, want %q", line, captionOf(f), want)
 		}
 	}
 }

@@ -221,5 +221,5 @@ func (x *breakFinder) isStale(link Link, line int) bool {
 	return x.Time(line)-at < proberDelay
 }
 
-// IsIDMismatch reports whether a process says that it got a request for the member Peer, which it is not.
+// IsIDMismatch reports whether a process has refused a request because it was addressed to another ID. Peer is that ID.
 func IsIDMismatch(l *evidence.Line) bool { return l.Detail == evidence.UnknownError && l.Peer != 0 }
