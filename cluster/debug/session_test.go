@@ -196,6 +196,19 @@ func TestRebuildRepeatsTheCommandsThatAFaultyBuildCouldNotRun(t *testing.T) {
 	r.do(`undo; undo; rebuild; goto newest; expect !node(2).up`)
 }
 
+func TestRebuildRepeatsACommandThatMadeNoStep(t *testing.T) {
+	labtest.OnlyLong(t)
+	t.Parallel()
+	p := smallNode(t, "transport.Send(", "func(any) {}(")
+	r, saved := start(t, p), t.TempDir()+"/a.raft"
+	r.do("settle; campaign 1; settle; put x 1; settle; until term > 0; save " + saved)
+	if output := r.do("load " + saved); !strings.Contains(output, "same") {
+		t.Errorf("load says: %s", output)
+	}
+	write(t, p.Name+"/main.go", edited(t))
+	r.do("fork other; rebuild; goto newest; expect node(2).commit == 5")
+}
+
 // BenchmarkStep reports the median time of a step with puts, beside that of raftviz's own nodes.
 func BenchmarkStep(b *testing.B) {
 	p := build(b, module(b, edited(b)))

@@ -161,7 +161,8 @@ func (b *branch) run(c command.Command, continued bool) (output say.Sayer, err e
 	output, err = c.Do(b.lab)
 	b.running = nil
 	held := c.Spec.Run == nil && output == nil && err == nil
-	if b.lab.Len() > before || held {
+	isForRebuild := b.lab.Program() != nil && c.Spec.Run != nil && err == nil // it can make steps in another build
+	if b.lab.Len() > before || held || isForRebuild {
 		b.remember(c, endingOf(err), continued)
 	}
 	if made := b.lab.Len() - before; made > 0 && b.lab.Live() == nil {

@@ -46,11 +46,11 @@ type repeated struct {
 	done int
 }
 
-// givenCommands returns the commands that the user has given to make the branch's steps, also to earlier builds.
+// givenCommands returns the commands that the user has given on the branch, also to earlier builds. It leaves out checks.
 func (b *branch) givenCommands() []doneCommand {
 	all, begin := slices.Clone(b.repeated.commands), 1
 	for i, d := range b.done {
-		if i >= b.repeated.done && d.end > begin {
+		if i >= b.repeated.done && d.command.Spec.Run != nil {
 			d.command = d.again(begin - 1)
 			all = append(all, d)
 		}

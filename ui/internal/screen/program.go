@@ -93,7 +93,8 @@ func (p *programMode) watchFiles(m *Model) {
 func (p *programMode) noteEdit(m *Model, lab *cluster.Lab, file string) {
 	isNews := file != "" && p.edited == "" && lab == m.trace.lab
 	p.edited, p.editedLab = file, lab
-	if isNews && !m.Busy() {
+	showsFailedBuild := m.status.Error && m.status.Line == rebuildLine
+	if isNews && !m.Busy() && !showsFailedBuild {
 		m.ClearStatus()
 		m.explain(m.F("%s has changed. The command :%s builds the program again, and repeats your commands.", file, rebuildLine))
 	}

@@ -276,16 +276,21 @@ func TestAnEditIsNoticedAndRebuilt(t *testing.T) {
 	s.Shows("n1 breached save-before-send")
 
 	writeNode(t, "package")
+	deadline := time.After(screentest.WaitLimit)
 	for !strings.Contains(s.M.View(), "node/main.go has changed. The command :rebuild") {
 		select {
 		case msg := <-msgs:
 			update(msg)
-		case <-time.After(screentest.WaitLimit):
+		case <-deadline:
 			t.Fatal("the screen does not look for edits")
 		}
 	}
 	s.Enter("rebuild")
 	s.Shows("does not compile", ":rebuild (main.go has changed)", "! breach")
+	mode := s.M.mode.(*programMode)
+	mode.edited = "" // as if the build had failed before the edit was found
+	update(timer(func() { mode.noteEdit(s.M, s.M.trace.lab, "node/main.go") }))
+	s.Shows("does not compile")
 
 	// The new build saves and sends in one statement.
 	writeNode(t, strings.NewReplacer(sendCall, "", saveCall, "{ "+saveCall+"; "+sendCall+" }").Replace(smallnode.SmallNode()))
