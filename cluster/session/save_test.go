@@ -99,6 +99,9 @@ func TestSaveAndLoadKnowTheHomeDirectory(t *testing.T) {
 		t.Error(err)
 	}
 	mustFail(t, s, "save ~", "save: "+home+" is not a regular file; give another name")
+	if _, err := s.Do("save ~/folder/"); err == nil {
+		t.Error("the name of a folder has become a file")
+	}
 	if path := ForGuest(Limits{}).files.WithHome("~/a.raft"); path != "~/a.raft" {
 		t.Errorf("a guest gets the path %s", path)
 	}

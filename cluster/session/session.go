@@ -248,6 +248,7 @@ func (s *Session) readDirectory(c command.Command) (command.Command, error) {
 		return c, command.ErrNoDirectories
 	}
 	d := c.Args["DIR"].(command.Directory)
+	d.Path = s.files.WithHome(d.Path)
 	var err error
 	if d.Copy, err = s.readCopy(d.Path); err != nil {
 		return c, say.Errorf("%s: %w", c.Spec.Name, err)

@@ -39,7 +39,7 @@ func (a Access) Beside(script string) Access {
 // WithHome replaces a ~ at the beginning of a typed path, as a shell does. A guest does not learn the home directory.
 func (a Access) WithHome(path string) string {
 	if home, err := os.UserHomeDir(); err == nil && a.granted && strings.HasPrefix(path+"/", "~/") {
-		return filepath.Join(home, path[1:])
+		return home + filepath.FromSlash(path[1:]) // filepath.Join would remove a final slash
 	}
 	return path
 }
@@ -47,11 +47,11 @@ func (a Access) WithHome(path string) string {
 // Find returns the path of the file that Read reads.
 func (a Access) Find(path string) string {
 	if a.folder == "" || filepath.IsAbs(path) {
-		return path
+		return a.WithHome(path)
 	}
 	beside := a.folder + path // filepath.Join would remove "link/..", which the system follows
 	if _, err := a.Lstat(beside); err != nil {
-		return path
+		return a.WithHome(path)
 	}
 	return beside
 }
