@@ -191,7 +191,7 @@ func (l fromCopies) beginHere() error {
 		case c.Ended:
 			l.recorder.emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: say.New("%v is down, because its process had ended", c.ID)})
 		case c.Dir == "":
-			l.recorder.emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: say.New("%v is down and has no files", c.ID)})
+			l.recorder.emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: say.New("%v is down, and the lab has no copy of its files", c.ID)})
 		}
 	}
 	l.recorder.safety.SetCommittedBefore(newest.ID, newest.committed())

@@ -36,7 +36,7 @@ type Standing struct {
 
 // Begin starts an attempt at the shown step of a session. It ends the attempt before it.
 func (t *Task) Begin(on *session.Session) (*Attempt, error) {
-	p := newProgress(t)
+	p := newProgress(t, on.At())
 	if err := p.see(on.Lab(), on.At()); err != nil {
 		return nil, err
 	}

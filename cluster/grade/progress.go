@@ -39,9 +39,21 @@ type check struct {
 	heldAt int
 }
 
-func newProgress(t *Task) *progress {
-	prepare := func(c command.Command) check { return check{c, c.StepCheck(), never} }
+// newProgress returns the progress of an attempt whose setup has ended with the step start.
+func newProgress(t *Task, start int) *progress {
+	prepare := func(c command.Command) check { return check{c, stepCheckFrom(start, c), never} }
 	return &progress{checks: say.Each(t.Checks, prepare), always: say.Each(t.Always, prepare), ordered: t.Limits.ordered(), decidedAt: never}
+}
+
+// stepCheckFrom is Command.StepCheck for an attempt. The state after the setup counts, but a get in its last step does not.
+func stepCheckFrom(start int, c command.Command) func(*cluster.Lab, int) (bool, error) {
+	holds := c.StepCheck()
+	return func(lab *cluster.Lab, step int) (bool, error) {
+		if step == start && c.Spec.Does(command.SearchesGets) {
+			return false, nil
+		}
+		return holds(lab, step)
+	}
 }
 
 func (p *progress) reached() bool { return p.decidedAt != never && p.broken == "" }

@@ -50,6 +50,9 @@ func newOpen(in lang.Language) *cobra.Command {
 			if o.fail && (o.picture != "" || o.repair.lab) {
 				return say.Errorf("open: --fail works only with --report and --json")
 			}
+			if o.picture != "" && o.repair.lab && o.repair.script == "" {
+				return say.Errorf("open: --screenshot shows the files, and does not work with --lab")
+			}
 			if !o.repair.lab && !c.Flags().Changed("view") {
 				o.View = frame.ReportPage.String()
 			}

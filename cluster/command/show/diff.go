@@ -24,7 +24,7 @@ func Diff(a, b *view.View) say.Sayer {
 		d := &diff{p: p}
 		d.row(say.Word("cluster"), say.Word("tick"), ifKnownOfCluster(a, "tick", a.Tick), ifKnownOfCluster(b, "tick", b.Tick))
 		pairs(a.Nodes, b.Nodes, func(n *view.Node) view.NodeID { return n.ID }, d.node)
-		d.section(say.Word("messages, links, requests, violations"), func() {
+		d.section(say.Word("messages, links, pending requests, violations"), func() {
 			lines(d, say.Word("messages"), messages(a), messages(b))
 			lines(d, say.Word("links"), links(a.Links), links(b.Links))
 			lines(d, say.Word("requests"), requests(a), requests(b))

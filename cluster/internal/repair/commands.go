@@ -46,10 +46,21 @@ func (w *writer) header(steps string) {
 	if w.Loss.Discards() != nil {
 		w.comment(say.New("`raftviz open --report DIR...` says which data is the newest, and how to keep it."))
 	}
+	for _, s := range w.r.Sources {
+		if w.returnsWithoutFiles(s.ID) {
+			w.comment(say.New("%v returns with its old ID but without files, so it forgets its votes and entries. If its files are intact, open them too. Otherwise replace the member.", s.ID))
+		}
+	}
 	w.comment(say.New("This holds for the files that were opened. Stop the clients first, because later writes can be lost too. A key with a lease ends unless a client renews the lease."))
 	w.comment(say.New("Run one step at a time, and stop if a command or its check fails. Names and URLs come from the files, so read them first. Be root or the owner of the files. Give etcdctl its certificates and its user in ETCDCTL_ variables, and set these variables on each host:"))
 	w.declare(steps)
 	w.comment(say.New("A running etcd locks its database, so flock shows whether it runs."))
+}
+
+// returnsWithoutFiles reports whether a member that has run before the repair starts without files.
+func (p *Plan) returnsWithoutFiles(id view.NodeID) bool {
+	joins := func(a *Action) bool { return a.Kind == Join && a.Member == id }
+	return slices.ContainsFunc(p.r.Actions, joins) && newestOf(p.r.Sources).mayHaveStarted(id)
 }
 
 func (p *Plan) String() string { return p.In(p.end.Names.Printer()) }

@@ -182,3 +182,18 @@ func TestAPlanDefragmentsALearnerThatRuns(t *testing.T) {
 		t.Error("CORRUPT is taken for a full database")
 	}
 }
+
+func TestAPlanWarnsOfAMemberThatReturnsWithoutFiles(t *testing.T) {
+	const warning = "forgets its votes"
+	checkPlans(t, map[string]planCase{
+		"an old member": {warning, 1, func(s *story) { s.do(Join, 3, "leads up up") }},
+		"a restart":     {warning, 0, func(s *story) { s.do(Start, 3, "leads up up") }},
+		"a replacement": {warning, 0, func(s *story) { s.replace() }},
+		"a first start": {warning, 0, func(s *story) {
+			for _, source := range s.Sources {
+				source.Files.Members[3] = Member{PeerURLs: []string{"http://n3"}}
+			}
+			s.do(Join, 3, "leads up up")
+		}},
+	})
+}
