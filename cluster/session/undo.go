@@ -2,10 +2,13 @@ package session
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
+	"strings"
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 )
 
 // undoneCommand is a command that "undo" has taken back.
@@ -59,7 +62,7 @@ func (s *Session) undo(command.Args) (say.Sayer, error) {
 	}
 	s.undone = append(s.undone, undone)
 	s.current.show(before)
-	return tookBack(last, before, s.position()), nil
+	return tookBack(s.View(), last, before, s.position()), nil
 }
 
 // CanUndo reports whether "undo" has a command to take back.
@@ -75,7 +78,7 @@ func (s *Session) CanUndo() bool {
 
 // tookBack says which commands "undo" has taken back. before is the number of the step before them, and now says
 // which step is shown.
-func tookBack(commands []doneCommand, before int, now *say.Text) say.Sayer {
+func tookBack(v *view.View, commands []doneCommand, before int, now *say.Text) say.Sayer {
 	first := commands[0]
 	all := commands[len(commands)-1].end - 1 - before
 	played := all - (first.end - 1 - before)
@@ -85,11 +88,22 @@ func tookBack(commands []doneCommand, before int, now *say.Text) say.Sayer {
 	case first.command.Spec.Does(command.RunsSteps):
 		return say.Line("took back %d steps; %s", all, now)
 	case played == 0:
-		return say.Line(`took back "%s"; %s`, first.text, now)
+		return say.Line(`took back "%s"; %s`, first.withNames(v), now)
 	case played == 1:
-		return say.Line(`took back "%s" and the step after it; %s`, first.text, now)
+		return say.Line(`took back "%s" and the step after it; %s`, first.withNames(v), now)
 	}
-	return say.Line(`took back "%s" and the %d steps after it; %s`, first.text, played, now)
+	return say.Line(`took back "%s" and the %d steps after it; %s`, first.withNames(v), played, now)
+}
+
+// withNames returns the command's text with the name of a real member in place of its ID.
+func (d doneCommand) withNames(v *view.View) string {
+	text := d.text
+	for _, arg := range d.command.Whole().Args {
+		if id, isNode := arg.(view.NodeID); isNode {
+			text = strings.ReplaceAll(text, fmt.Sprintf("%d", id), v.Word(id))
+		}
+	}
+	return text
 }
 
 // again returns the command that makes the same steps again. before is the number of the step before them.

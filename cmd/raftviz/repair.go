@@ -65,7 +65,7 @@ func (o *opening) tryRepair(ctx context.Context, e *evidence.Evidence) (err erro
 	}
 	lab, err := copies.Start(e, o.repair.seed, state)
 	if err != nil {
-		return say.Errorf("open: %w", err)
+		return withNames{say.Errorf("open: %w", err), e.Names().Printer()}
 	}
 	on := session.Copied(lab, func(dir string) (*cluster.Copy, error) {
 		return copies.Read(dir, datadir.Options{Values: o.Values, Decoder: o.Decoder})

@@ -106,6 +106,14 @@ func TestRemovingTheMemberThatNeverStartedMakesTheClusterSurviveAFailure(t *test
 	}
 }
 
+func TestUndoNamesAMember(t *testing.T) {
+	s, _ := lab(t, backup(t, "never-started"))
+	do(t, s, "", "crash alpha")
+	if output, err := s.Do("undo"); err != nil || !strings.Contains(say.English(output), `"crash alpha"`) {
+		t.Errorf("undo says %v, %v", output, err)
+	}
+}
+
 func TestAnErrorListsMembersByName(t *testing.T) {
 	s, _ := lab(t, backup(t, "never-started"))
 	do(t, s, "these nodes are up: gamma", "crash alpha", "crash beta", "tick beta")

@@ -60,7 +60,7 @@ func (w *writer) header(steps string) {
 // returnsWithoutFiles reports whether a member that has run before the repair starts without files.
 func (p *Plan) returnsWithoutFiles(id view.NodeID) bool {
 	joins := func(a *Action) bool { return a.Kind == Join && a.Member == id }
-	return slices.ContainsFunc(p.r.Actions, joins) && newestOf(p.r.Sources).mayHaveStarted(id)
+	return slices.ContainsFunc(p.r.Actions, joins) && p.r.hasRun(id)
 }
 
 func (p *Plan) String() string { return p.In(p.end.Names.Printer()) }

@@ -64,17 +64,36 @@ func (p *Plan) judgeProcess(a *Action, m *memory) {
 		p.doubt(say.New("the files of %v have an old peer URL for it, at which new members would look for it", id))
 	case m.replaced[id]:
 		p.doubt(say.New("%v has lost entries, and panics if the leader of that time still leads", id))
+	case p.mayHaveLostEntries(a, m) && p.onlyRealLeaderRemembers(a):
+		p.doubt(say.New("%v panics if it lacks entries that it has acknowledged to %v, which still leads", id, a.Before.Leader()))
 	}
 	m.known = append(m.known, id)
 	if a.Kind == Join {
 		p.doubt(differing(others, m.files)) // it gets the database of the member that leads by chance
 	}
-	isOldMember := a.Kind == Start || a.Kind == Join && p.r.member(id).Name != ""
+	isOldMember := a.Kind == Start || a.Kind == Join && p.r.hasRun(id)
 	if isOldMember {
 		p.judgeStart(a.After, append(others, id), m.files)
 	} else if f := m.files[id]; f != nil {
 		p.doubt(f.Doubt)
 	}
+}
+
+// mayHaveLostEntries reports whether a member that has run before starts without files, or from a copy that is behind.
+func (p *Plan) mayHaveLostEntries(a *Action, m *memory) bool {
+	if a.Kind == Join {
+		return p.r.hasRun(a.Member)
+	}
+	_, hasOtherFiles := m.replaced[a.Member]
+	return hasOtherFiles && a.After.Node(a.Member).Log.Last() < newestOf(p.r.Sources).Committed
+}
+
+// onlyRealLeaderRemembers reports whether the leader at the end of the logs still leads when a member starts, and has no
+// acknowledgement of it in the lab. The lab has elected that leader again, so it lacks those of members that were down.
+func (p *Plan) onlyRealLeaderRemembers(a *Action) bool {
+	first, now := p.r.Begin.Node(p.r.Begin.Leader()), a.Before.Node(a.Before.Leader())
+	stillLeads := first != nil && now != nil && now.ID == first.ID && now.Term == first.Term
+	return stillLeads && first.ProgressOf(a.Member).Match == 0
 }
 
 // hasOldAddress reports whether the files of a member lack a later change of its peer URLs. f can be nil.

@@ -230,3 +230,36 @@ func TestAPlanCoversNoReuseOfAnID(t *testing.T) {
 		}
 	}
 }
+
+func TestALeaderThatKeptRunningCanRememberAMemberThatWasDown(t *testing.T) {
+	const panics = "does not know whether it works: n3 panics if it lacks entries that it has acknowledged to n1"
+	n3IsDown := func(tell func(*story)) func(*story) {
+		return func(s *story) {
+			s.begin("leads up down")
+			tell(s)
+			s.now = s.view("leads up up") // all have caught up
+			s.now.Step = len(s.Actions)
+		}
+	}
+	restore := func(s *story) { s.do(Restore, 3, "leads up down").Files = s.files(3) }
+	startWith := func(s *story, log string) { s.do(Start, 3, "leads up up").After.Node(3).Log = source(3, log, 1).Log }
+	checkVerdicts(t, map[string]verdictCase{
+		"without files":      {panics, n3IsDown(func(s *story) { s.do(Join, 3, "leads up up") })},
+		"from an old copy":   {panics, n3IsDown(func(s *story) { restore(s); startWith(s, "a") })},
+		"from a whole copy":  {works, n3IsDown(func(s *story) { restore(s); startWith(s, "abc") })},
+		"from its own files": {works, n3IsDown(func(s *story) { startWith(s, "a") })},
+		"after a transfer": {works, n3IsDown(func(s *story) {
+			s.do(Transfer, 2, "up leads down")
+			s.do(Join, 3, "up leads up")
+		})},
+		"in a later term": {works, n3IsDown(func(s *story) {
+			s.do(Transfer, 1, "leads up down").After.Node(1).Term++
+			s.do(Join, 3, "leads up up")
+		})},
+		"the lab can try it": {works, n3IsDown(func(s *story) {
+			s.Begin.Node(1).Progress = []view.Progress{{ID: 3, Match: 1}}
+			restore(s)
+			startWith(s, "a")
+		})},
+	})
+}

@@ -161,11 +161,6 @@ func (l Loss) Text() *say.Text {
 	return text
 }
 
-// mayHaveStarted reports false if the source shows that a member has never run. A member publishes its name when it starts.
-func (s Source) mayHaveStarted(id view.NodeID) bool {
-	return s.Files == nil || s.Files.Members[id].Name != ""
-}
-
 // Forced returns the part of the log that --force-new-cluster keeps.
 func (s Source) Forced() *view.Log {
 	return s.Log.UpTo(max(s.Log.Compacted, min(s.Committed, s.Log.Last())))
@@ -183,7 +178,7 @@ func lostEntries(sources []Source, lastOld uint64, kept ...*view.Log) (l Loss) {
 	committed, perhaps := &writes{to: &l.Writes, seen: map[kv.Range]bool{}}, &writes{to: &l.Perhaps, seen: map[kv.Range]bool{}}
 	var incomplete []view.NodeID
 	for i, s := range sources {
-		if s.Log == nil && newest.mayHaveStarted(s.ID) || s.incomplete() {
+		if started := newest.Files == nil || newest.Files.Members[s.ID].Name != ""; s.Log == nil && started || s.incomplete() {
 			incomplete = append(incomplete, s.ID)
 			l.Unknown = say.New("the files of %v are damaged or were not opened", say.Join(incomplete, ", "))
 		}

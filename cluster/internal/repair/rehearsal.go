@@ -164,6 +164,9 @@ func full(a *Action) bool {
 	return slices.ContainsFunc(a.Before.Node(a.Via).KV.Database().Alarms, func(a kv.Alarm) bool { return a.Type == kv.NoSpace })
 }
 
+// hasRun reports whether the files show that a member has run. A member publishes its name when it starts.
+func (r *Rehearsal) hasRun(id view.NodeID) bool { return r.member(id).Name != "" }
+
 // member returns the newest description of a member in the files, the zero value if there is none. Other files
 // complete it.
 func (r *Rehearsal) member(id view.NodeID) (m Member) {
