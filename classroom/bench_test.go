@@ -18,8 +18,20 @@ import (
 // The presenter switches between two views. Each has a text that the other one does not have.
 var (
 	viewKeys  = []string{"2", "1"}
-	viewTexts = []string{"save HardState and Entries", "applied "}
+	viewTexts = []string{"the Ready loop", "┏"}
 )
+
+// The benchmarks would wait for ever for a text that the screen has lost.
+func TestTheViewsHaveTheTextsThatTheBenchmarksAwait(t *testing.T) {
+	t.Parallel()
+	p := newPresenter(t)
+	c := connect(t, p.address, "student")
+	c.wait("What you will see")
+	for i, key := range viewKeys {
+		p.press(key)
+		c.wait(viewTexts[i])
+	}
+}
 
 // watcher notes when a text appears in the output of a terminal.
 type watcher struct {
