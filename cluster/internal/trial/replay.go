@@ -159,10 +159,13 @@ func (r *replay) commitsPut() bool {
 		return false
 	}
 	for range r.Lasting {
-		if !r.do("run 1") {
+		goesOn := r.do("run 1")
+		isCommitted := r.lab.View().CommittedTerm(l.Log.Last()+1) == l.Term
+		if !goesOn { // for example, the put has stopped the last node
+			r.losesPut = !r.violates && !isCommitted
 			return false
 		}
-		if r.lab.View().CommittedTerm(l.Log.Last()+1) == l.Term {
+		if isCommitted {
 			return true
 		}
 	}

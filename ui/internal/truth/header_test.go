@@ -39,7 +39,8 @@ func (s *statement) headerRow() string { return *s.more.(*string) + " " }
 // labels returns the check of a label. The row must have its value after it, unless there is no room for both.
 func labels(value func(s *statement) any) check {
 	return fact(func(s *statement) bool {
-		row := strings.NewReplacer(" in term ", " in ", " since step ", " since ", " more tick ", " more ").Replace(s.headerRow()) // these are no labels
+		facts, _, _ := strings.Cut(s.headerRow(), " ! ")                                                                         // a warning has no labels
+		row := strings.NewReplacer(" in term ", " in ", " since step ", " since ", " more tick ", " more ").Replace(facts + " ") // these are no labels
 		_, rest, shown := strings.Cut(row, s.format)
 		return !shown || strings.HasPrefix(rest, fmt.Sprint(value(s), " ")) || strings.Contains(rest, "…")
 	})
@@ -76,6 +77,12 @@ func leaderTerms(s *statement) (terms []string) {
 	return terms
 }
 
+// namesNewestStep checks the end of "step 5 of 9". The pane of the Ready has the same text after "stage", with its own check.
+func namesNewestStep(s *statement) bool {
+	isOfStages := len(s.earlier) > 0 && s.earlier[len(s.earlier)-1].format == "stage "
+	return isOfStages || s.int(0) == s.lab.Len()-1
+}
+
 func headerFactChecks() checks {
 	term := labels(func(s *statement) any { return headerTerm(s) })
 	return checks{
@@ -84,7 +91,7 @@ func headerFactChecks() checks {
 		"leader ":              labels(func(s *statement) any { return "★ " + s.nodesWhere(leads, " ") }),
 		"election ":            labels(func(s *statement) any { return s.nodesWhere(isCandidate, " ") }),
 		"term ":                term,
-		" of %d":               fact(func(s *statement) bool { return s.int(0) == s.lab.Len()-1 }),
+		" of %d":               fact(namesNewestStep),
 		"others reached term ": fact(func(s *statement) bool { return s.leader().Term < headerTerm(s) && term.holds(s) }),
 		" in term %d":          fact(func(s *statement) bool { return s.leader().Term == s.number(0) }),
 		"no leader  ":          fact(func(s *statement) bool { return s.leader() == nil }),

@@ -2,6 +2,7 @@ package truth
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -195,8 +196,11 @@ func (s *statement) explainsStageOf(lane view.Lane) bool {
 
 // eachLaneRow reports whether a condition holds for each lane in whose row the statement stands.
 func (s *statement) eachLaneRow(holds func(lane view.Lane) bool) bool {
+	whole := regexp.MustCompile(regexp.QuoteMeta(s.String()) + `(\D|$)`) // "stalled: 1" is not in "stalled: 15"
 	return every(view.Lanes(), func(lane view.Lane) bool {
-		isOfLane := func(row string) bool { return strings.HasPrefix(strings.TrimSpace(row), lane.String()+" ") }
+		isOfLane := func(row string) bool {
+			return strings.HasPrefix(strings.TrimSpace(row), lane.String()+" ") && whole.MatchString(row)
+		}
 		return !slices.ContainsFunc(s.rowsWith(s.String()), isOfLane) || holds(lane)
 	})
 }

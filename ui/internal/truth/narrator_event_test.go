@@ -126,7 +126,11 @@ func toldNodeChecks() checks {
 			return was.Role == view.Candidate && n.Vote == n.ID && was.Term < n.Term && n.Term == s.number(1)
 		}),
 		"%v counted its own MsgVoteResp": ofToldNode(func(s *statement, was, n *view.Node) bool {
-			return was.Vote == n.ID && n.Role != view.PreCandidate
+			vote := was.Vote
+			if n.Term > was.Term { // raft 3.5 counts it in the step that begins the election
+				vote = n.Vote
+			}
+			return vote == n.ID && n.Role != view.PreCandidate
 		}),
 		"%v overwrote its log from index %d on, and lost %s": ofToldNode(func(s *statement, was, n *view.Node) bool {
 			from, index := s.number(1), s.toldIndex(2)
