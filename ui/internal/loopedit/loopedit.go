@@ -40,8 +40,10 @@ func without(loop view.Loop, s view.Stage) []view.Stage {
 // Given returns the loop that the commands of a cluster have given to a node. isGoFile is set if the node runs a user's
 // file instead. A view cannot tell these apart, and its loop also has the effects of broken rules.
 func Given(commands []string, v *view.View, id view.NodeID) (loop view.Loop, isGoFile bool) {
+	const headBytes = 64 // enough for "first COUNT loop"
 	for _, line := range slices.Backward(commands) {
-		if !strings.Contains(line, "loop ") { // a frame has no time to parse each line
+		head := line[:min(len(line), headBytes)]
+		if !strings.Contains(head, "loop ") { // a frame has no time to parse each line, or to read long values
 			continue
 		}
 		c, err := (&command.Parser{View: v}).Parse(line)
