@@ -36,12 +36,17 @@ func (a Access) Beside(script string) Access {
 	return a
 }
 
-// WithHome replaces a ~ at the beginning of a typed path, as a shell does. A guest does not learn the home directory.
+// WithHome replaces a ~ at the beginning of a typed path, as a shell does, unless a file has exactly that path. A guest does
+// not learn the home directory.
 func (a Access) WithHome(path string) string {
-	if home, err := os.UserHomeDir(); err == nil && a.granted && strings.HasPrefix(path+"/", "~/") {
-		return home + filepath.FromSlash(path[1:]) // filepath.Join would remove a final slash
+	home, err := os.UserHomeDir()
+	if err != nil || !a.granted || !strings.HasPrefix(path+"/", "~/") {
+		return path
 	}
-	return path
+	if _, err := os.Lstat(path); err == nil {
+		return path
+	}
+	return home + filepath.FromSlash(path[1:]) // filepath.Join would remove a final slash
 }
 
 // Find returns the path of the file that Read reads.
