@@ -160,13 +160,14 @@ func (r *replay) commitsPut() bool {
 	}
 	for range r.Lasting {
 		goesOn := r.do("run 1")
-		isCommitted := r.lab.View().CommittedTerm(l.Log.Last()+1) == l.Term
-		if !goesOn { // for example, the put has stopped the last node
-			r.losesPut = !r.violates && !isCommitted
+		if r.violates {
 			return false
 		}
-		if isCommitted {
+		if r.lab.View().CommittedTerm(l.Log.Last()+1) == l.Term {
 			return true
+		}
+		if !goesOn { // for example, the put has stopped the last node
+			break
 		}
 	}
 	r.losesPut = true
