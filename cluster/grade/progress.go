@@ -39,7 +39,7 @@ type check struct {
 	heldAt int
 }
 
-// newProgress returns the progress of an attempt whose setup has ended with the step start.
+// newProgress returns the progress of an attempt that begins now. start is the last step of the setup.
 func newProgress(t *Task, start int) *progress {
 	prepare := func(c command.Command) check { return check{c, stepCheckFrom(start, c), never} }
 	return &progress{checks: say.Each(t.Checks, prepare), always: say.Each(t.Always, prepare), ordered: t.Limits.ordered(), decidedAt: never}

@@ -46,7 +46,7 @@ func (n *Node) beginToFollow() *raw.Mirror {
 	return n.follower.mirror
 }
 
-// follow is Process.Follow.
+// follow emits the events for what the process has done since the last call. It implements Process.Follow.
 func (n *Node) follow() error {
 	p := n.cfg.Process
 	for p.Peek() != nil {

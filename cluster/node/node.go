@@ -65,7 +65,7 @@ type Config struct {
 	Unlocked func(write func() error) error
 	// Calls gets the calls into raft. It can be nil.
 	Calls *calls.Log
-	// Process is set if a user's program does the node's work. The driver runs it, and then calls Process.Follow.
+	// Process is set if a user's program does the node's work. The lab calls Process.Follow after each step of it.
 	Process *debuggee.Process
 }
 

@@ -76,7 +76,7 @@ func (b *branch) tryCommands(commands []doneCommand, check func() error) (failur
 }
 
 // showDifference shows the first effect in which the branch differs from the old build's, and compares both for the user.
-// If a build lacks an effect, its next one stands in that place, so each has its own step.
+// The two effects can be in different steps, so it names both steps.
 func (b *branch) showDifference(old *branch, failures []*say.Text) say.Sayer {
 	var l say.Lines
 	if was, now, differ := firstDifferentDeed(old.lab, b.lab); differ {

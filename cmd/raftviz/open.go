@@ -50,7 +50,8 @@ func newOpen(in lang.Language) *cobra.Command {
 			if o.fail && (o.picture != "" || o.repair.lab) {
 				return say.Errorf("open: --fail works only with --report and --json")
 			}
-			if o.picture != "" && o.repair.lab && o.repair.script == "" {
+			wantsPictureOfLab := o.picture != "" && o.repair.lab && o.repair.script == ""
+			if wantsPictureOfLab && ui.CheckTerminal(ui.InsteadOfRecording) != nil { // on a terminal, the lab opens
 				return say.Errorf("open: --screenshot shows the files, and does not work with --lab")
 			}
 			if !o.repair.lab && !c.Flags().Changed("view") {

@@ -22,8 +22,8 @@ type State struct {
 	NoStrictCheck bool
 }
 
-// Logged returns the state of the cluster at the end of the logs. It is empty if there are no logs, or if none of the
-// members whose directories were opened ran then.
+// Logged returns the state of the cluster at the end of the logs. It is empty if there are no logs, or if no member with
+// an opened data directory was still running.
 func Logged(e *evidence.Evidence) (s State) {
 	var running []view.NodeID
 	ended := diagnose.Ended(e)

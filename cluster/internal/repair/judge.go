@@ -88,8 +88,8 @@ func (p *Plan) mayHaveLostEntries(a *Action, m *memory) bool {
 	return hasOtherFiles && a.After.Node(a.Member).Log.Last() < newestOf(p.r.Sources).Committed
 }
 
-// onlyRealLeaderRemembers reports whether the leader at the end of the logs still leads when a member starts, and has no
-// acknowledgement of it in the lab. The lab has elected that leader again, so it lacks those of members that were down.
+// onlyRealLeaderRemembers reports whether the real leader may have a Match for the starting member that the lab's leader lacks.
+// The lab begins with a new election, which resets Match. The real leader keeps Match until its term ends.
 func (p *Plan) onlyRealLeaderRemembers(a *Action) bool {
 	first, now := p.r.Begin.Node(p.r.Begin.Leader()), a.Before.Node(a.Before.Leader())
 	stillLeads := first != nil && now != nil && now.ID == first.ID && now.Term == first.Term

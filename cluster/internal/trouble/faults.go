@@ -41,7 +41,7 @@ func (f Finder) Wipe(n *view.Node) Cause {
 	return Cause{}
 }
 
-// MissingCopy returns the cause for a member of a real cluster whose data directory the lab does not have, or cannot use.
+// MissingCopy explains why a member of a real cluster is down in the lab: its data directory is missing or unusable.
 func (f Finder) MissingCopy(n *view.Node) Cause {
 	if _, e := f.whyNoFiles(n); e != nil && e.Kind == view.Noted {
 		return because(e.Reason)
