@@ -1,7 +1,7 @@
 # CI runs `make ci` (see .ci/run). The other targets are for developers.
 
 # RELEASE is the newest release.
-RELEASE = 1a549184
+RELEASE = 8903ad92
 
 # SCREENS are the packages that run a screen.
 SCREENS = ./ui $(addprefix ./ui/internal/,screen lessons class pictures)
