@@ -247,6 +247,29 @@ func TestADroppedProposalIsRefusedWithItsReason(t *testing.T) {
 	s.check(leader, "POST", "/4", "http://127.0.0.1:9", 503, why)
 }
 
+// raftexample and the small node of 0.7.0 store such keys.
+func TestAKeyWithAParameterCanBeReached(t *testing.T) {
+	t.Parallel()
+	s := serve(t)
+	leader, follower, _ := s.awaitLeader()
+	stored := []string{
+		"/alone?consistency=linearizable", "/both", "/both?consistency=linearizable", "/both?wait=commit",
+		"/middle?a=1&consistency=linearizable&b=2", "/two?wait=commit&consistency=linearizable",
+	}
+	for _, key := range stored {
+		if err := s.cluster.Lab().Offer(leader, key, "old "+key); err != nil {
+			t.Fatal(err)
+		}
+	}
+	s.check(follower, "PUT", "/last?wait=commit", "", 204, "")
+	for _, key := range stored {
+		s.check(follower, "GET", key, "", 200, "old "+key)
+	}
+	s.check(follower, "PUT", "/both?wait=commit", "new", 204, "")
+	s.check(follower, "GET", "/both", "", 200, "new")
+	s.check(follower, "GET", "/both?wait=commit", "", 200, "new")
+}
+
 func TestAFollowerServesLinearizableReads(t *testing.T) {
 	t.Parallel()
 	s := serve(t)

@@ -58,7 +58,7 @@ func TestAScriptFindsEachPlantedMistake(t *testing.T) {
 		"no Sync after a snapshot": {[]string{"\tsyncCommit(rd)", ""}, catchUp + "; crash 3; restart 3",
 			[]string{"before an fsync of its commit index", "restarted with a log that ends at 4"}, send},
 		"a read that does not wait": {[]string{" && r.readIndex <= applied", ""}, lateFollower, []string{"linearizability"}, ""},
-		"a put that does not wait": {[]string{"await(ctx, propose)", "propose(0)"}, elected + "isolate 1; put x 1; campaign 2; settle",
+		"a put that does not wait": {[]string{"w, await(ctx, propose)", "w, propose(0)"}, elected + "isolate 1; put x 1; campaign 2; settle",
 			[]string{"put x=1 (request 1) was acknowledged at 2/5"}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {

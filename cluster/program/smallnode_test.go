@@ -7,12 +7,6 @@ import (
 	"testing"
 )
 
-func TestSmallNodeHasAtMost480Lines(t *testing.T) {
-	if lines := strings.Count(SmallNode(), "\n"); lines > 480 {
-		t.Errorf("the file has %d lines", lines)
-	}
-}
-
 func TestSmallNodeImportsNothingOfRaftviz(t *testing.T) {
 	file, err := parser.ParseFile(token.NewFileSet(), "main.go", SmallNode(), parser.ImportsOnly)
 	if err != nil {

@@ -148,6 +148,23 @@ func (p *playedLeader) commit(index uint64) {
 	p.ask(raftpb.Message{Type: raftpb.MsgHeartbeat, Term: 2, Commit: index})
 }
 
+// appendAndCommit adds a committed entry to the node's log, in term 2. It does not wait for the answer.
+func (p *playedLeader) appendAndCommit(index uint64, e raftpb.Entry) {
+	p.Helper()
+	e.Term, e.Index = 2, index
+	p.send(raftpb.Message{Type: raftpb.MsgApp, Term: 2, LogTerm: 2, Index: index - 1, Entries: []raftpb.Entry{e}, Commit: index})
+}
+
+// proposal returns the next entry that the node proposes. It skips other messages.
+func (p *playedLeader) proposal() raftpb.Entry {
+	p.Helper()
+	for {
+		if m := p.receive(); m.Type == raftpb.MsgProp {
+			return m.Entries[0]
+		}
+	}
+}
+
 func (p *playedLeader) send(m raftpb.Message) {
 	p.Helper()
 	m.From, m.To = 1, 2

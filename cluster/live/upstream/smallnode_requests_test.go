@@ -63,6 +63,43 @@ func findParameterInQuery(s *scenario) {
 	}
 }
 
+// reachKeyWithParameter uses keys that raftexample and the small node of 0.7.0 store for a URI with a parameter.
+func reachKeyWithParameter(s *scenario) {
+	p := newPlayedLeader(s)
+	stored := []string{
+		"/alone?consistency=linearizable", "/both", "/both?consistency=linearizable", "/both?wait=commit",
+		"/middle?a=1&consistency=linearizable&b=2", "/two?wait=commit&consistency=linearizable",
+	}
+	entries := []raftpb.Entry{s.addition(1, "")}
+	for _, key := range stored {
+		entries = append(entries, s.putOf(key, "old "+key))
+	}
+	p.ask(appendOf(2, entries))
+	last := uint64(len(entries))
+	for _, key := range stored {
+		read := p.node.begin("GET", key, "")
+		if strings.Contains(key, "consistency") {
+			p.send(raftpb.Message{Type: raftpb.MsgReadIndexResp, Term: 2, Index: last, Entries: p.receive().Entries})
+		}
+		p.commit(last) // the first read arrives before the node has its key
+		s.endsWith(read, "200 old "+key)
+	}
+
+	put := func(uri string, entries int) {
+		response := p.node.begin("PUT", uri, "new")
+		for range entries {
+			last++
+			p.appendAndCommit(last, p.proposal())
+		}
+		s.endsWith(response, "204")
+	}
+	put("/both?wait=commit", 2)
+	put("/fresh?wait=commit", 1)
+	for _, uri := range []string{"/both", "/both?wait=commit", "/fresh", "/fresh?wait=commit"} {
+		s.endsWith(p.node.begin("GET", uri, ""), "200 new")
+	}
+}
+
 // begin sends a request in the background. The channel gets the status and the body, or an error.
 func (n *Node) begin(method, target, body string) <-chan string {
 	response := make(chan string, 1)

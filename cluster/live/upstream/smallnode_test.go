@@ -51,6 +51,7 @@ func TestSmallNode(t *testing.T) {
 		{"answers a put after its commit", three[:2], answerPutAfterCommit},
 		{"answers without a leader", three[:2], answerWithoutLeader},
 		{"finds a parameter in a query", three[:1], findParameterInQuery},
+		{"reaches a key that has a parameter", three[:2], reachKeyWithParameter},
 		{"removes a member that hangs", three, removePausedMember},
 		{"keeps its last voter", three[:1], keepLastVoter},
 		{"refuses mistakes", three[:1], refuseMistakes},

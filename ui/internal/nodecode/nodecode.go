@@ -156,7 +156,7 @@ var Find = sync.OnceValue(func() *Sites {
 		ReadIndex:         find("serveGet", "node.ReadIndex(")[0],
 		Wait:              find("await", ".done:")[0],
 		AnswerAtOnce:      find("servePut", "propose(0)")[0],
-		AnswerAfterCommit: find("servePut", "await(")[0],
+		AnswerAfterCommit: find("servePut", "answer(w, await(")[0],
 		AnswerValue:       find("serveGet", "Fprint(")[0],
 		AnswerNotFound:    find("serveGet", "StatusNotFound")[0],
 	}
