@@ -10,6 +10,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/internal/debuggee"
 	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
@@ -226,6 +227,10 @@ func (s *Session) runLines(b *branch, stored *Stored, lines []script.Line) error
 			err = stored.Ran(line, b.lab, err)
 			if s.program != nil && errors.As(err, new(*command.Unmet)) { // "debug" has no other way to show this run
 				stored.differs = say.New("the script ends at a check: %s", err)
+				return nil
+			}
+			if errors.As(err, new(*debuggee.StillRunning)) {
+				stored.differs = say.New("the script ends early: %s", err)
 				return nil
 			}
 			if err != nil {

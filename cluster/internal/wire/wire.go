@@ -66,6 +66,7 @@ const (
 	Unsupported    Kind = "unsupported"     // Text is a name of raft or rafthttp. The process ends.
 	Output         Kind = "output"          // Text is a line that the process has printed.
 	Paused         Kind = "paused"          // Line is the next statement, 0 if the loop waits for a Ready.
+	Stack          Kind = "stack"           // Text is the stack trace of a loop that has not paused in time.
 	Done           Kind = "done"            // ends the notes of a command
 )
 
