@@ -60,6 +60,7 @@ const maxBytes = 1 << 20
 // Parse reads the content of a configuration file. It returns the same errors as Load. If the file
 // has several mistakes, the error is about the first one. path is used in errors only.
 func Parse(path string, data []byte, actions []Action) (Config, error) {
+	data = withOrdinarySpaces(data)
 	var values map[string]any
 	if err := toml.Unmarshal(data, &values); err != nil {
 		line := 1
