@@ -32,27 +32,18 @@ func (o overlay) write(dir string) (string, error) {
 // reachModules lets the overlay change the libraries. Go refuses that in its module cache. So such a module is replaced by
 // a symbolic link to it, and its packages get their folders below that link.
 func (b *builder) reachModules(l *libraries) error {
-	if isVendored := l.raft.Module.Dir == ""; isVendored {
+	if l.isVendored() {
 		return nil
 	}
-	var env struct{ GOMOD, GOWORK, GOMODCACHE string }
-	output, err := b.runGo("env", "-json", "GOMOD", "GOWORK", "GOMODCACHE")
-	if err == nil {
-		err = json.Unmarshal(output, &env)
-	}
-	if err != nil {
-		return err
-	}
-	isCached := func(path string) bool { return strings.HasPrefix(path, env.GOMODCACHE+string(filepath.Separator)) }
-	if isCached(env.GOMOD) {
+	if b.settings.isCached(b.settings.GOMOD) {
 		return say.Errorf("%s is in Go's module cache; copy the program to a folder of your own", b.dir)
 	}
-	file, edit := env.GOMOD, []string{"mod", "edit", "-print"}
-	if env.GOWORK != "" && env.GOWORK != "off" {
-		file, edit[0] = env.GOWORK, "work"
+	file, edit := b.modFile, []string{"mod", "edit", "-print"}
+	if b.settings.isWorkspace() {
+		file, edit[0] = b.settings.GOWORK, "work"
 	}
 	for _, p := range []*goPackage{l.raft, l.wal, l.transport} {
-		if !isCached(p.Dir) {
+		if !b.settings.isCached(p.Dir) {
 			continue
 		}
 		link := filepath.Join(b.work, strings.ReplaceAll(p.Module.Path, "/", "_"))
@@ -62,7 +53,7 @@ func (b *builder) reachModules(l *libraries) error {
 		p.Dir = link + strings.TrimPrefix(p.Dir, p.Module.Dir)
 		edit = append(edit, "-replace", p.Module.Path+"="+link)
 	}
-	output, err = b.runGo(edit...)
+	output, err := b.runGo(append(edit, file)...)
 	b.overlay[file] = string(output)
 	return err
 }

@@ -7,7 +7,6 @@ import (
 	"os"
 	"os/exec"
 	"slices"
-	"strings"
 
 	"raftviz/cluster/internal/debuggee"
 	"raftviz/cluster/say"
@@ -27,15 +26,20 @@ type goModule struct {
 	Replace            *goModule
 }
 
-// listPackages returns all packages of the program. The last one is its main package.
-func (b *builder) listPackages() (all []*goPackage, err error) {
+// checkFolderAndGo returns an error if Go cannot run in the program's folder.
+func (b *builder) checkFolderAndGo() error {
 	if info, err := os.Stat(b.dir); err != nil || !info.IsDir() {
-		return nil, say.Errorf("%s is not a folder; give the folder with the source of the program's main package", b.dir)
+		return say.Errorf("%s is not a folder; give the folder with the source of the program's main package", b.dir)
 	}
 	if _, err := exec.LookPath("go"); err != nil {
-		return nil, say.Errorf("the command go is not in PATH; install Go, because raftviz builds the program with it")
+		return say.Errorf("the command go is not in PATH; install Go, because raftviz builds the program with it")
 	}
-	output, err := b.runGo("list", "-deps", "-json=ImportPath,Name,Dir,GoFiles,Module", ".")
+	return nil
+}
+
+// listPackages returns all packages of the program. The last one is its main package.
+func (b *builder) listPackages() (all []*goPackage, err error) {
+	output, err := b.runOnModule("list", "-deps", "-json=ImportPath,Name,Dir,GoFiles,Module", ".")
 	if err != nil {
 		return nil, errCompile(err)
 	}
@@ -55,6 +59,8 @@ func (b *builder) listPackages() (all []*goPackage, err error) {
 type libraries struct {
 	raft, wal, transport *goPackage
 	version              view.RaftVersion
+	// modules has the module of each package of the program, except those of the standard library.
+	modules []*goModule
 }
 
 // These are the import paths from etcd 3.6 on, with which the hooks are written.
@@ -72,9 +78,14 @@ func librariesOf(all []*goPackage) (*libraries, error) {
 		return nil
 	}
 	l := &libraries{
-		raft:      find(raftPath, "go.etcd.io/etcd/raft/v3", "go.etcd.io/etcd/raft", "github.com/coreos/etcd/raft"),
+		raft:      cmp.Or(find(raftPath, "go.etcd.io/etcd/raft/v3"), find(pathsBefore35...)),
 		wal:       find(walPath, "go.etcd.io/etcd/server/v3/wal"),
 		transport: find(transportPath),
+	}
+	for _, p := range all {
+		if p.Module != nil {
+			l.modules = append(l.modules, p.Module)
+		}
 	}
 	if l.raft == nil {
 		return nil, say.Errorf(`the program does not import etcd's raft; "raftviz loop new --program DIR" writes one that does`)
@@ -83,12 +94,13 @@ func librariesOf(all []*goPackage) (*libraries, error) {
 		if p == nil {
 			continue
 		}
-		var isKnown bool
-		if l.version, isKnown = p.Module.line(); !isKnown {
-			return nil, say.Errorf("the program uses %s %s; supported are the versions 3.5, 3.6 and 3.7", p.Module.Path, p.Module.version())
+		if err := checkVersion(p); err != nil {
+			return nil, err
 		}
 	}
-	return l, nil
+	var err error
+	l.version, err = versionOfCode(l.raft)
+	return l, err
 }
 
 // checkShape returns an error if the program lacks a library.
@@ -102,20 +114,5 @@ func (l *libraries) checkShape() error {
 	return nil
 }
 
-func (l *libraries) errMisfit(cause error) error {
-	return say.Errorf("the hooks of raftviz do not fit raft %s and etcd %s: %w", l.raft.Module.version(), l.wal.Module.version(), cause)
-}
-
-// version is "" for a module of a workspace.
-func (m *goModule) version() string { return cmp.Or(cmp.Or(m.Replace, m).Version, m.Version) }
-
-// line returns the first two numbers of a module's version. Only the compiler can judge a module without a version. If
-// that is raft, it is the one in etcd's own repository, which had it up to 3.5.
-func (m *goModule) line() (_ view.RaftVersion, isKnown bool) {
-	for version := range raftHooks {
-		if strings.HasPrefix(m.version(), "v"+version.String()+".") {
-			return version, true
-		}
-	}
-	return view.Raft35, m.version() == ""
-}
+// isVendored reports whether the libraries are in the program's folder vendor.
+func (l *libraries) isVendored() bool { return l.raft.Module.Dir == "" }
