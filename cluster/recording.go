@@ -45,7 +45,8 @@ func (l *Lab) Recorded() bool {
 // an event says that it was lost.
 //
 // changed has the new states of the nodes that the step changes. Their Log, KV, Config and Disk must not be nil. Add
-// copies the nodes, but not the values to which they point. So the caller must not change these values.
+// copies the nodes, but not the values to which they point. So the caller must not change these values. A node
+// without a Kind gets the one that its unknown facts imply.
 //
 // If the step violates a safety property, Add adds a Violated event to it.
 func (r *Recording) Add(s view.Step, changed ...*view.Node) {
@@ -68,9 +69,22 @@ func (r *Recording) Add(s view.Step, changed ...*view.Node) {
 		r.recorder.emit(e)
 	}
 	for _, n := range changed {
-		r.recorder.change(n)
+		r.recorder.change(withKind(n))
 	}
 	_ = r.record(s) // the error is a violation, which the step has as an event
+}
+
+// withKind returns a node that has a Kind. That is a copy if the Kind must be derived from the unknown facts.
+func withKind(n *view.Node) *view.Node {
+	if n.Kind != view.OwnNode || n.Unknown == 0 {
+		return n
+	}
+	derived := *n
+	derived.Kind = view.NodeFromFiles
+	if n.Unknown.Foreign() {
+		derived.Kind = view.RecordedProgram
+	}
+	return &derived
 }
 
 // Forget removes a message from the messages in flight. Use it if it is unknown whether the message was received.

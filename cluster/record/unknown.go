@@ -71,7 +71,7 @@ func Knows(n *view.Node, field string) bool {
 	if need.backlog && lacksBacklog {
 		return false
 	}
-	if n.Unknown.Stepped() && (need.stepped || need.backlog && n.Up) {
+	if n.Kind == view.SteppedProgram && (need.stepped || need.backlog && n.Up) {
 		return true
 	}
 	return !n.Unknown.Has(need.facts)

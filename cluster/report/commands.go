@@ -128,7 +128,7 @@ func (w *commandWriter) step(_ string, before *view.View, s *view.Step) {
 // last output.
 func isNewsOfProgram(s *view.Step, e *view.Event) bool {
 	n := s.View.Node(e.Node)
-	if n == nil || !n.Unknown.Stepped() {
+	if n == nil || n.Kind != view.SteppedProgram {
 		return false
 	}
 	isStartWarning := e.Kind == view.Warned && s.Step == 0

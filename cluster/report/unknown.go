@@ -14,7 +14,7 @@ type object map[string]json.RawMessage
 // withNulls returns a record.Step or a record.View for JSON. The fields of a stepped program that raftviz does not know
 // become null.
 func withNulls(value any, v *view.View) any {
-	if !slices.ContainsFunc(v.Nodes, func(n *view.Node) bool { return n.Unknown.Stepped() }) {
+	if !slices.ContainsFunc(v.Nodes, func(n *view.Node) bool { return n.Kind == view.SteppedProgram }) {
 		return value
 	}
 	whole := recoded[object](value)

@@ -94,7 +94,7 @@ func (c *Checker) changed(was, n *view.Node) {
 	if was == nil || was.Unobserved() {
 		was = &view.Node{} // nothing is known of the node before the step
 	}
-	if n.Unknown != 0 && !n.Unknown.Stepped() {
+	if n.IsRecorded() {
 		c.recording.changed(c, was, n)
 		return
 	}
@@ -222,7 +222,7 @@ func (c *Checker) quorumLacks(e *raftpb.Entry) bool {
 
 // event passes an event of the step to the checks that need it.
 func (c *Checker) event(e *view.Event) {
-	if n := c.now.Node(e.Node); n != nil && n.Unknown.Stepped() {
+	if n := c.now.Node(e.Node); n != nil && n.Kind == view.SteppedProgram {
 		c.eventOfProgram(e)
 		return
 	} else if n != nil && n.Unknown != 0 {

@@ -90,7 +90,7 @@ func (p *stateMachineSafety) compare(c *Checker, id view.NodeID, m *machine, e *
 		return true
 	}
 	text := say.New("%v applied %s, but %v applied %s at the same index", first.node, view.SayEntry(first.entry), id, view.SayEntry(e))
-	if n := c.now.Node(id); n != nil && n.Unknown.Stepped() {
+	if n := c.now.Node(id); n != nil && n.HidesApplying() {
 		text = say.New("%v got %s as committed, but %v got %s at the same index", first.node, view.SayEntry(first.entry), id, view.SayEntry(e))
 	}
 	p.report(c, m, first, id, e.Index, text)

@@ -9,10 +9,10 @@ import (
 // This file has what differs for a user's program in a lab. It can give a request to raft in any later step, or never.
 
 // isOfProgram reports whether the nodes of a view are processes of a user's program.
-func isOfProgram(v *view.View) bool { return len(v.Nodes) > 0 && v.Nodes[0].Unknown.Stepped() }
+func isOfProgram(v *view.View) bool { return len(v.Nodes) > 0 && v.Nodes[0].Kind == view.SteppedProgram }
 
 // isEndedProcess reports whether a node is a program that is down. Its Log is only the last one that was seen. n can be nil.
-func isEndedProcess(n *view.Node) bool { return n != nil && n.Unknown.Stepped() && !n.Up }
+func isEndedProcess(n *view.Node) bool { return n != nil && n.Kind == view.SteppedProgram && !n.Up }
 
 // tookInProgram is took for a program.
 func (t *tracer) tookInProgram(step int, id view.NodeID, rd *view.Ready) {

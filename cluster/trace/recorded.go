@@ -16,7 +16,7 @@ import (
 func ofEntry(h *history.Kept, key string, last int) *Story {
 	var newest *raftpb.Entry
 	for _, n := range h.Step(last).View.Nodes {
-		if n.Unknown == 0 || n.Unknown.Stepped() {
+		if !n.IsRecorded() {
 			return nil
 		}
 		for i := n.Log.Last(); i >= n.Log.First(); i-- {

@@ -57,7 +57,7 @@ func findMessage(v *view.View, matches func(*view.Message) bool) *view.Message {
 		}
 	}
 	for _, n := range v.Nodes {
-		programMaySend := n.Unknown.Stepped() && n.Ready != nil
+		programMaySend := n.Kind == view.SteppedProgram && n.Ready != nil
 		if !programMaySend && !slices.Contains(n.StagesLeft(), view.Send) {
 			continue
 		}
@@ -78,7 +78,7 @@ func (e *Entry) isBeingRemoved(n *view.Node) bool {
 	inWAL := func(r *view.Remains) bool { return e.Index > r.Snapshot && r.Has(e.Term, e.Index) }
 	hasTwin := n.Log.Term(e.Index) == e.Term
 	isSaved := !hasTwin && (inWAL(n.Remains(false)) || inWAL(n.Remains(true)))
-	if n.Unknown.Stepped() { // only the indexes of its saves are known
+	if n.HidesFiles() { // only the indexes of its saves are known
 		isSaved = n.Saved() < e.Index && e.Index <= n.Disk.Last
 	}
 	return isSaved || e.untakenBy == n.ID || inReady(n.Ready) || n.QueuedFor(view.SaveWAL, inReady) != nil

@@ -44,8 +44,7 @@ func (c Committed) With(n *Node) Committed {
 	}
 	// A leader counts its own entry before it has saved it. If it crashes then, no node has learned of the commit.
 	// With storage threads, it counts only what it has saved, and can commit through its followers before that.
-	showsSaves := !n.Unknown.Has(FactDisk) || n.Unknown.Stepped()
-	if n.Role == Leader && n.Threads == nil && n.Disk != nil && showsSaves {
+	if n.Role == Leader && n.Threads == nil && n.Disk != nil && n.ShowsSaves() {
 		last = min(last, n.Saved())
 	}
 	for c.Index < last {

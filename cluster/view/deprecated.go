@@ -73,3 +73,8 @@ const EventKinds = int(Recovered) + 1
 //
 // Deprecated: Use [NumAlwaysChecked], which counts later properties too.
 const AlwaysChecked = int(Linearizability - 1)
+
+// Stepped reports whether these unknown facts are those that a user's program in a lab had in release 8903ad92.
+//
+// Deprecated: Use Node.Kind.
+func (all Facts) Stepped() bool { return all.Foreign() && all&(FactTimers|FactStore) == FactStore }

@@ -25,7 +25,3 @@ func (all Facts) Has(f Facts) bool { return all&f != 0 }
 
 // Foreign reports whether these unknown facts are those of another program's recording: it has Readies, but no stages.
 func (all Facts) Foreign() bool { return all&(FactStages|FactReady) == FactStages }
-
-// Stepped reports whether these unknown facts are those of a user's program in a lab. They are Foreign too. But raftviz sees
-// all of its raft, and each of its calls of the WAL, the Storage and the transport.
-func (all Facts) Stepped() bool { return all.Foreign() && all&(FactTimers|FactStore) == FactStore }

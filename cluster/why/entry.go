@@ -277,7 +277,7 @@ func (q *question) isFirst(log *view.Log, index uint64) bool {
 func (q *question) application() {
 	n, r := q.n, q.n.Ready
 	switch {
-	case n.Unknown.Stepped():
+	case n.HidesApplying():
 		q.handedOver()
 	case !n.Up:
 		q.notRunning()

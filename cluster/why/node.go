@@ -132,7 +132,7 @@ func (q *question) isDown() {
 	switch {
 	case n.Failure != nil:
 		q.Linef("%v stopped by itself: %s", n.ID, n.FailureText())
-	case n.Unknown.Foreign() && !n.Unknown.Stepped():
+	case n.Kind == view.RecordedProgram:
 		q.Linef("the program stopped %v", n.ID)
 		return
 	case n.Remote:
@@ -307,7 +307,7 @@ func (q *question) probing() *say.Text {
 func (q *question) ownWork() {
 	n := q.n
 	switch {
-	case n.Ready != nil && n.Unknown.Stepped():
+	case n.Ready != nil && n.Kind == view.SteppedProgram:
 		q.sayReason(sayNextLine(n))
 	case n.Ready != nil && n.Ready.Foreign:
 		q.Linef("it has not finished Ready #%d; its stages are unknown", n.Ready.Number)
@@ -316,7 +316,7 @@ func (q *question) ownWork() {
 	case n.ReadyWaiting:
 		q.Linef("a Ready waits to be taken")
 	}
-	if n.Applied < n.Commit && !n.Unknown.Stepped() {
+	if n.Applied < n.Commit && !n.HidesApplying() {
 		q.Linef("it has applied entries up to index %d; its commit index is %d", n.Applied, n.Commit)
 	}
 }

@@ -77,7 +77,7 @@ func (q *question) whyNotItself() *say.Text {
 	if q.leader.Threads != nil {
 		return q.untilSaved(q.leader, say.New("raft counts the leader's own copy when the append thread has saved it"))
 	}
-	if q.leader.Unknown.Stepped() {
+	if q.leader.Kind == view.SteppedProgram {
 		return q.untilAdvance(q.leader, say.New("raft counts the leader's own copy in Advance"))
 	}
 	return q.untilAdvance(q.leader, say.New("raft 3.7 counts the leader's own copy in Advance, after the save"))
@@ -225,7 +225,7 @@ func (q *question) unsent(n *view.Node, name *say.Text, matches func(*view.Messa
 // unfinishedReady returns a reason if a node has a Ready to process, else nil.
 func (q *question) unfinishedReady(n *view.Node) *say.Text {
 	switch {
-	case n.Ready != nil && n.Unknown.Stepped():
+	case n.Ready != nil && n.Kind == view.SteppedProgram:
 		return sayNextLine(n)
 	case n.Ready != nil:
 		return say.New("%v has not finished Ready #%d; the next stage is %v", n.ID, n.Ready.Number, n.NextStage())

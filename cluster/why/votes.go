@@ -257,7 +257,7 @@ func (q *question) ownVote(n *view.Node, rd *round) *say.Text {
 	if n.Threads != nil {
 		return q.untilSaved(n, say.New("votes for itself, but raft counts this vote only when the append thread has saved it"))
 	}
-	if n.Unknown.Stepped() {
+	if n.Kind == view.SteppedProgram {
 		return q.untilAdvance(n, say.New("votes for itself, but raft counts this vote only in Advance"))
 	}
 	return q.untilAdvance(n, say.New("votes for itself, but raft 3.7 counts this vote only in Advance, after the save"))

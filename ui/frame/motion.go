@@ -46,4 +46,4 @@ func takesSnapshot(s *view.Step) bool {
 	return slices.ContainsFunc(s.Events, func(e view.Event) bool { return e.Kind == view.TriggeredSnapshot })
 }
 
-func isRecordedProgram(n *view.Node) bool { return n.Unknown.Foreign() && !n.Unknown.Stepped() }
+func isRecordedProgram(n *view.Node) bool { return n.Kind == view.RecordedProgram }

@@ -63,7 +63,7 @@ type needs struct {
 func (s *Screen) needs() needs {
 	n := needs{nodes: max(s.Nodes, 1), leaders: s.Leaders, detail: s.Detail, namesStages: s.NamesStages, marksMessages: s.MarksMessages}
 	n.hasLesson, n.needsReady, n.lessonDetail = s.Lesson > 0, s.NeedsReady, s.LessonDetail
-	n.runsProgram = s.Unknown.Stepped()
+	n.runsProgram = s.Kind == view.SteppedProgram
 	n.belowLesson = n.hasLesson && s.W < minBeside
 	if s.Page == ProgressPage && s.W < FullWidth {
 		n.detail += wrappedFacts
@@ -77,7 +77,7 @@ func (s *Screen) arrangement() arrangement {
 	if p.recorded != nil && (s.Unknown.Has(view.FactReady) || s.Copied && s.Page == ClusterPage) {
 		return p.recorded
 	}
-	if s.Unknown.Stepped() && ofProgram[s.Page] != nil {
+	if s.Kind == view.SteppedProgram && ofProgram[s.Page] != nil {
 		return ofProgram[s.Page]
 	}
 	if s.Unknown.Foreign() && s.Page == ReadyPage { // there is no code

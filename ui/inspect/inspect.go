@@ -93,7 +93,7 @@ func Describe(f *frame.Frame, item frame.Item) *Description {
 	} else {
 		d.causes = causesOf(f, item)
 	}
-	if f.Unknown().Stepped() {
+	if f.Kind() == view.SteppedProgram {
 		d.dropData()
 	}
 	d.Language = f.Language

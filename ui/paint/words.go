@@ -138,7 +138,7 @@ func stateWhileDown(n *view.Node) State {
 	switch {
 	case n.Failure != nil:
 		return failed
-	case n.Unknown.Stepped():
+	case n.Kind == view.SteppedProgram:
 		return crashed
 	case n.Unknown.Foreign(), n.Disk != nil && n.Disk.Closed:
 		return ended

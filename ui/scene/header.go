@@ -212,7 +212,7 @@ func highestTerm(in lang.Language, v *view.View) []paint.Piece {
 	term := v.Term()
 	if term == 0 { // no node that is up has a term, so take it from the files
 		for _, n := range v.Nodes {
-			if n.Unknown.Stepped() {
+			if n.HidesFiles() {
 				return nil // its files are unknown
 			}
 			term = max(term, n.Term)
@@ -280,7 +280,7 @@ func safety(f *frame.Frame) [][]paint.Piece {
 	switch n := len(violated); {
 	case n == 0 && len(f.Breaches) > 0:
 		return [][]paint.Piece{{paint.In(paint.Warn, in.F("! breach of %v", f.Breaches[0].Obligation))}, {paint.In(paint.Warn, in.T("! breach"))}}
-	case n == 0 && (f.Recorded() || f.Unknown().Stepped()):
+	case n == 0 && (f.Recorded() || f.Kind() == view.SteppedProgram):
 		return [][]paint.Piece{{paint.In(paint.Dim, in.T("no violation"))}}
 	case n == 0:
 		return [][]paint.Piece{{paint.In(paint.Good, in.T("✓ safe"))}}

@@ -19,7 +19,7 @@ func trouble(f *frame.Frame) (grid.Style, []string) {
 	v := f.View()
 	switch a := why.AvailabilityOf(v); {
 	case f.HasOpenQuestion:
-	case f.Unknown().Foreign() && f.Recorded(): // a node of another program is down only if that program has stopped it
+	case f.Kind() == view.RecordedProgram: // a node of another program is down only if that program has stopped it
 	case a.QuorumIsLost(), a.State == why.Unknown && !rolesUnknown(v):
 		return paint.Bad, lost(f, &a)
 	case f.Recorded(): // a recording does not say which messages arrive
@@ -51,7 +51,7 @@ func hindered(f *frame.Frame, a *why.Availability) []string {
 		return []string{long, f.F("! %v refuses puts", l.ID)}
 	case why.Unsaved(v, l).Exists():
 		return []string{f.F("! %v cannot commit: %s", l.ID, why.Unsaved(v, l).Text()), f.F("! %v cannot commit", l.ID)}
-	case l.Unknown.Stepped(): // what follows depends on the program
+	case l.Kind == view.SteppedProgram: // what follows depends on the program
 		return []string{long, f.T("! commits are in doubt")}
 	case a.State.Lost() && hasPendingChange:
 		return []string{long, f.F("! %v may lose its quorum", l.ID)}

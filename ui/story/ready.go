@@ -55,7 +55,7 @@ func (c caption) message(t raftpb.MessageType) *view.Message {
 // last names the last of some entries. Only the program that has recorded an entry knows what it means.
 func (c caption) last(entries []raftpb.Entry) say.Sayer {
 	e := &entries[len(entries)-1]
-	if c.Foreign && !c.node.Unknown.Stepped() {
+	if c.Foreign && c.node.Kind != view.SteppedProgram {
 		return say.New("entry %d", e.Index)
 	}
 	return entry(e)

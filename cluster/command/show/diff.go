@@ -30,7 +30,7 @@ func Diff(a, b *view.View) say.Sayer {
 			lines(d, say.Word("requests"), requests(a), requests(b))
 			lines(d, say.Word("violations"), a.Violations, b.Violations)
 		})
-		if slices.ContainsFunc(a.Nodes, func(n *view.Node) bool { return n.Unknown.Stepped() }) {
+		if slices.ContainsFunc(a.Nodes, (*view.Node).HidesStore) {
 			d.linef("the stores and the files of a program are not compared")
 		}
 		return d.text.String()

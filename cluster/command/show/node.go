@@ -121,7 +121,7 @@ func currentReady(n *view.Node) say.Sayer {
 	var l say.Lines
 	l.Linef("Ready #%d of %v", r.Number, n.ID)
 	l.Append(&t)
-	if n.Unknown.Stepped() {
+	if n.Kind == view.SteppedProgram {
 		l.Linef("next line: %s", n.NextStage())
 	} else {
 		l.Linef("stages: %s", plan(n))

@@ -97,6 +97,7 @@ func (p *player) start(m *member, r *Record) {
 		e = view.Event{Kind: view.Watched, Node: n.ID}
 	}
 	p.emit(e)
+	n.Kind = view.RecordedProgram
 	n.Up, n.Unknown, n.Overwritten = true, unknown, 0
 	n.Term, n.Vote, n.Commit = r.Hard.Term, view.NodeID(r.Hard.Vote), r.Hard.Commit
 	n.Role, n.Lead, n.Applied = view.Role(r.Soft.RaftState), view.NodeID(r.Soft.Lead), r.Applied

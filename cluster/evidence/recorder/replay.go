@@ -35,7 +35,8 @@ func play(members []Member, progress func(float64)) *player {
 	for _, m := range members {
 		total += len(m.Records)
 		p.members = append(p.members, &member{records: m.Records, now: view.Node{
-			ID: m.ID, Unknown: ^view.Facts(0), Log: view.NewLog(0, 0), KV: kv.NewState(nil), Config: &view.Config{}, Disk: &view.Disk{},
+			ID: m.ID, Kind: view.NodeFromFiles, Unknown: ^view.Facts(0),
+			Log: view.NewLog(0, 0), KV: kv.NewState(nil), Config: &view.Config{}, Disk: &view.Disk{},
 		}})
 	}
 	for m := p.next(); m != nil; m = p.next() {

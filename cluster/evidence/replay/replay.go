@@ -91,7 +91,7 @@ func (p *player) member(id view.NodeID) *member {
 	m := p.members[id]
 	if m == nil {
 		m = &member{lost: map[view.NodeID]bool{}, now: view.Node{
-			ID: id, Unknown: allFacts, Log: &view.Log{}, KV: p.empty, Config: &view.Config{}, Disk: &view.Disk{},
+			ID: id, Kind: view.NodeFromFiles, Unknown: allFacts, Log: &view.Log{}, KV: p.empty, Config: &view.Config{}, Disk: &view.Disk{},
 		}}
 		p.members[id] = m
 	}

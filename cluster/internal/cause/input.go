@@ -41,7 +41,7 @@ func inputOf(h *history.Kept, p *Part) input {
 // isOwnCall reports whether a user's program has made a call during a delivery, but not for its message. For example, Propose
 // waits until a message names the leader.
 func isOwnCall(s *view.Step, p *Part) bool {
-	return s.View.Node(p.Call.Node).Unknown.Stepped() && p.Call.Type != s.Message.Type
+	return s.View.Node(p.Call.Node).Kind == view.SteppedProgram && p.Call.Type != s.Message.Type
 }
 
 // workedOn returns the Ready whose stage or responses a step has processed, nil for none or if the step before is not kept.

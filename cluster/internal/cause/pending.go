@@ -90,7 +90,7 @@ func readyAfter(h *history.Kept, from int, l *Link) Pending {
 
 // isUnfinished reports whether a node has stages of a Ready left, or raft has yet to get its responses.
 func isUnfinished(n *view.Node, rd *view.Ready) bool {
-	if n.Unknown.Stepped() {
+	if n.Kind == view.SteppedProgram {
 		return n.Ready != nil && n.Ready.Number == rd.Number
 	}
 	if len(n.StagesLeftOf(rd)) > 0 {

@@ -188,7 +188,7 @@ func sayOrigin(h *history.Kept, c *Chain) say.Sayer {
 	case LeaderTick:
 		return say.New("it began in step %d with the heartbeat timeout of %v", c.Step, c.Node)
 	case Action:
-		if s := h.Step(c.Step); s.View.Nodes[0].Unknown.Stepped() && (s.Kind.IsWork() || s.Kind == view.KindDeliver) {
+		if s := h.Step(c.Step); s.View.Nodes[0].Kind == view.SteppedProgram && (s.Kind.IsWork() || s.Kind == view.KindDeliver) {
 			return say.New("it began in step %d with a call of the program on %v", c.Step, c.Node)
 		}
 		for _, e := range h.Step(c.Step).Events {

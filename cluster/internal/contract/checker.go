@@ -62,7 +62,7 @@ func (c *Checker) Check(s *view.Step) []*view.Breach {
 }
 
 // isUsualLoop reports whether a node runs in this process or is stepped by it, and has one loop for the whole Ready.
-func isUsualLoop(n *view.Node) bool { return !isRecorded(n) && !n.Remote && n.Threads == nil }
+func isUsualLoop(n *view.Node) bool { return !n.IsRecorded() && !n.Remote && n.Threads == nil }
 
 // Overdue says that a node has had enough time for AdvanceEach, ApplyInOrder or ApplyConfChanges, or has run for this time without a
 // Tick. If the obligation is open, the next Check returns a breach.
@@ -158,9 +158,7 @@ func (m *member) eventInReady(s *view.Step, e *view.Event) {
 }
 
 // recorded reports whether the node is in a recording of another program.
-func (m *member) recorded() bool { return isRecorded(m.now) }
-
-func isRecorded(n *view.Node) bool { return n.Unknown != 0 && !n.Unknown.Stepped() }
+func (m *member) recorded() bool { return m.now.IsRecorded() }
 
 // breach reports a breach in the current Ready.
 func (m *member) breach(o rule.Obligation, text *say.Text) { m.breachIn(m.rd.Number, o, text) }

@@ -11,7 +11,7 @@ import (
 )
 
 // stepped reports whether the node is a user's program in a lab. It has an event for all that it does, except for applying.
-func (m *member) stepped() bool { return m.now.Unknown.Stepped() }
+func (m *member) stepped() bool { return m.now.Kind == view.SteppedProgram }
 
 // eventOfProgram is eventInReady for such a node. Its calls can have any arguments.
 func (m *member) eventOfProgram(s *view.Step, e *view.Event) {

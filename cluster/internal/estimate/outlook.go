@@ -245,7 +245,7 @@ func (o *outlook) lossOfQuorum(l *view.Node, index uint64) *say.Text {
 }
 
 func (o *outlook) stop(n *view.Node, why *say.Text) {
-	if n.Unknown.Stepped() { // a program need not stop
+	if n.Kind == view.SteppedProgram { // a program need not stop
 		why = say.New("%v is being removed from the cluster", n.ID)
 	}
 	n.Up, n.Removed = false, true

@@ -29,7 +29,7 @@ func CountsItself(n *view.Node) bool { return n.Raft == view.Raft35 || Advances(
 // MissingAdvance says that the loop of a user's program has ended a Ready without Advance. It returns nil otherwise.
 func MissingAdvance(n *view.Node) *say.Text {
 	withholdsReady := n.Waiting != nil && !n.ReadyWaiting
-	if !n.Unknown.Stepped() || !withholdsReady {
+	if n.Kind != view.SteppedProgram || !withholdsReady {
 		return nil
 	}
 	return say.New("%v has not called Advance for its last Ready, so raft gives it no new one", n.ID)

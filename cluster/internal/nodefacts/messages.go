@@ -27,7 +27,7 @@ func Arrivals(v *view.View, from, upTo int, unsent func(*view.Node) []*view.Mess
 		}
 	}
 	for _, n := range v.Nodes {
-		if !n.Up || n.Unknown != 0 && !n.Unknown.Stepped() {
+		if !n.Up || n.IsRecorded() {
 			continue
 		}
 		for _, m := range unsent(n) {

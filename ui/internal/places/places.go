@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
@@ -21,7 +22,7 @@ const (
 // AreWanted reports whether a frame shows the picture if it has the room.
 func AreWanted(f *frame.Frame) bool {
 	rd := f.ShownReady()
-	if f.Page != frame.ReadyPage || f.Unknown().Stepped() || rd != nil && rd.IsStart() {
+	if f.Page != frame.ReadyPage || f.Kind() == view.SteppedProgram || rd != nil && rd.IsStart() {
 		return false
 	}
 	hasLongCode := f.RealSource || f.Stack != nil

@@ -91,7 +91,7 @@ func countsCalls(s *statement, c calledIn) bool {
 
 // unsentByProgram returns the messages of a program's current Ready that it has not sent.
 func (m *moment) unsentByProgram(n *view.Node) []*view.Message {
-	if !n.Unknown.Stepped() || n.Ready == nil {
+	if n.Kind != view.SteppedProgram || n.Ready == nil {
 		return nil
 	}
 	last, _ := m.lastEvent(func(e *view.Event) bool { return e.Node == n.ID && (e.Kind == view.Took || e.Kind == view.Sent) })

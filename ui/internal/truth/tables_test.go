@@ -147,7 +147,7 @@ var noCopy = copyRow{"-", "-", "-", "-"}
 
 // cells returns the printed row. That of a program has no cell for applying.
 func (r copyRow) cells(n *view.Node) []string {
-	if !n.Unknown.Stepped() {
+	if !n.HidesApplying() {
 		return []string{n.ID.String(), r.saved, r.appended, r.committed, r.applied}
 	}
 	if r.appended == "-" && strings.HasSuffix(r.applied, "snapshot") {

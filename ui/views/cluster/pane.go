@@ -143,7 +143,7 @@ func (p *pane) slim() bool { return p.narrowest < minPaddedWidth }
 
 // joinsVote reports whether the vote stands beside the commit index, and has no row. The text of a lesson can name that row.
 func (p *pane) joinsVote() bool {
-	return p.room() >= minWideWidth && p.f.Lesson == nil && !p.f.Recorded() && !p.f.Unknown().Stepped()
+	return p.room() >= minWideWidth && p.f.Lesson == nil && !p.f.Recorded() && p.f.Kind() != view.SteppedProgram
 }
 
 // room returns the width of the text in the narrowest box.
@@ -209,7 +209,7 @@ func (p *pane) title(c grid.Canvas, border grid.Style) {
 	if p.n.Term != p.was.Term {
 		termStyle |= grid.Highlight
 	}
-	if p.n.Unknown.Stepped() && !p.n.Up {
+	if p.n.HidesTerm() {
 		term, termStyle = "?", paint.Dim
 	}
 	if p.n.Role != p.was.Role || p.n.Up != p.was.Up {

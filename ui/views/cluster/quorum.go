@@ -103,7 +103,7 @@ func (p *pane) needs(missing string, isForEntry bool) []string {
 func votesFor(f *frame.Frame, n, was *view.Node) map[view.NodeID]bool {
 	role, answer := n.Role, raftpb.MsgVoteResp
 	switch {
-	case n.Remote || n.Unknown != 0 && !n.Unknown.Stepped(): // steps can be missing
+	case n.Remote || n.IsRecorded(): // steps can be missing
 		return nil
 	case role == view.PreCandidate:
 		answer = raftpb.MsgPreVoteResp

@@ -63,7 +63,7 @@ func (p *pane) drawRows(c grid.Canvas) int {
 
 // listRows lists the rows in the order in which they are drawn on the canvas.
 func (p *pane) listRows(c grid.Canvas) {
-	if p.f.Unknown().Stepped() {
+	if p.f.Kind() == view.SteppedProgram {
 		p.listProgram(c)
 		return
 	}

@@ -94,7 +94,7 @@ func (p *pane) commit(c grid.Canvas) {
 		}
 		return
 	}
-	if p.narrowest < minTermWidth || p.n.Unknown.Stepped() { // applied has its own row, or is unknown
+	if p.narrowest < minTermWidth || p.n.HidesApplying() { // applied has its own row, or is unknown
 		p.labelled(c, p.f.T("commit"), commit)
 		return
 	}
@@ -192,7 +192,7 @@ func (p *pane) whyDown() string {
 		return p.f.Say(p.n.FailureText())
 	case p.n.Remote:
 		return p.f.T("down, in another process")
-	case p.n.Unknown != 0 && !p.n.Unknown.Stepped():
+	case p.n.IsRecorded():
 		return p.f.T("its process does not run")
 	case !p.isRestartedByKey() && !p.f.Touch:
 		return p.f.F("down; select it, then %s", p.f.Key(act.Restart.Name(), "R"))

@@ -87,7 +87,7 @@ func (s *sheet) heading(col *column, c grid.Canvas) {
 	if s.width < minTermWidth {
 		start, term = "", " "+strconv.FormatUint(col.Term, 10)
 	}
-	if col.Unknown.Stepped() && !col.Up {
+	if col.HidesTerm() {
 		term = ""
 	}
 	x := title.Text(0, 0, style, start)
@@ -143,7 +143,7 @@ func (s *sheet) headingMarks(height int) (rows [][]int, labelled bool) {
 		}
 		return width <= s.width-2
 	}
-	if s.f.Unknown().Stepped() {
+	if s.f.Kind() == view.SteppedProgram {
 		if fit(commit) && fit(match, next) {
 			return [][]int{{commit}, {match, next}}, false
 		}

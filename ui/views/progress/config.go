@@ -202,7 +202,7 @@ func pendingRows(f *frame.Frame, width int) (rows []row) {
 		committed := slices.ContainsFunc(have, func(id view.NodeID) bool { return v.IsCommitted(v.Node(id), e.Index) })
 		var label, state string
 		switch term, index := v.SupersededBy(e.Term, e.Index); {
-		case committed && f.Unknown().Stepped():
+		case committed && f.Kind() == view.SteppedProgram:
 			label, state = "■ ", f.T(", committed")
 		case committed:
 			label, state = f.T("■ pending "), f.F(", committed, applied by %s", names(f.Language, appliers(f, e)))

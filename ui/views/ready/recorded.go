@@ -14,7 +14,7 @@ import (
 )
 
 // isRecorded reports whether a node is one of another program's recording.
-func isRecorded(n *view.Node) bool { return n.Unknown.Foreign() && !n.Unknown.Stepped() }
+func isRecorded(n *view.Node) bool { return n.Kind == view.RecordedProgram }
 
 // DrawRecorded draws what another program has done with its Ready. In a low pane, a stepped program has its marked line instead.
 func DrawRecorded(f *frame.Frame, c grid.Canvas) {

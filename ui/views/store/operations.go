@@ -74,7 +74,7 @@ func DrawOperations(f *frame.Frame, c grid.Canvas) {
 
 // noRequests returns the text of the empty pane.
 func noRequests(f *frame.Frame) string {
-	if f.Past() || f.Unknown().Stepped() { // a program decides itself how it reads
+	if f.Past() || f.Kind() == view.SteppedProgram { // a program decides itself how it reads
 		return f.T("there were no client requests up to this step")
 	}
 	put := f.KeyIf(!offer.Put(f.View()).Exists(), act.Put.Name(), "p")
