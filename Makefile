@@ -1,4 +1,4 @@
-# CI runs `make ci` (see .ci/run). The other targets are for developers.
+# `make ci` runs all that CI runs: .ci/run calls its two parts. The other targets are for developers.
 
 # RELEASE is the newest release.
 RELEASE = 8903ad92
@@ -6,9 +6,11 @@ RELEASE = 8903ad92
 # SCREENS are the packages that run a screen.
 SCREENS = ./ui $(addprefix ./ui/internal/,screen lessons class pictures)
 
-.PHONY: ci fmt vet lint complexity test test-long race example truth compat interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures etcd accuracy repairs tidy release windows
+.PHONY: ci checks fmt vet lint complexity test test-long race example truth compat interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures etcd accuracy repairs tidy release windows
 
-ci: fmt vet lint complexity test-long interop race web-test windows recorder compat example
+ci: test checks
+
+checks: fmt vet lint complexity test-long interop race web-test windows recorder compat example
 
 fmt:
 	@files="$$(gofmt -l */)"; test -z "$$files" || { echo "not gofmt'ed: $$files"; exit 1; }
@@ -34,7 +36,7 @@ complexity:
 test:
 	go test ./...
 
-# The long forms of the tests: all cases, and more repetitions.
+# The long forms of the tests: all cases, and more repetitions. Those of TestReleased… belong to compat.
 test-long:
 	bash .ci/long
 
