@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"fmt"
 	"net"
 	"net/http"
@@ -11,6 +12,7 @@ import (
 	"time"
 
 	"github.com/rogpeppe/go-internal/testscript"
+	"go.etcd.io/etcd/server/v3/etcdserver/api/snap"
 )
 
 // This file has the commands of testdata/released/smallnode.txtar.
@@ -28,6 +30,18 @@ func hasKeys(ts *testscript.TestScript, _ bool, args []string) {
 func replaceText(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Check(os.Remove(ts.MkAbs(args[0])))
 	ts.Check(os.WriteFile(ts.MkAbs(args[0]), []byte(args[1]), 0o600))
+}
+
+// replaceInSnapshot is the command replacesnap DIR OLD NEW. It replaces a text in the newest snapshot, which must have it.
+func replaceInSnapshot(ts *testscript.TestScript, _ bool, args []string) {
+	files := snap.New(nil, ts.MkAbs(args[0]))
+	newest, err := files.Load()
+	ts.Check(err)
+	if !bytes.Contains(newest.Data, []byte(args[1])) {
+		ts.Fatalf("the snapshot does not have %s", args[1])
+	}
+	newest.Data = bytes.ReplaceAll(newest.Data, []byte(args[1]), []byte(args[2]))
+	ts.Check(files.SaveSnap(*newest))
 }
 
 // isDialed is the command dialed URL. It listens at the URL until a process connects.

@@ -44,6 +44,9 @@ func hasPinsAndHandIns(dir string) bool {
 // hasSmallNode reports whether a release is 0.7.0 or later. These also have show= and the lesson clients.
 func hasSmallNode(dir string) bool { return hasPinsAndHandIns(dir) && filepath.Base(dir) != "60dc77ce" }
 
+// hasDeadline reports whether a release is 0.8.0 or later. The small node of these keeps URLs in its store.
+func hasDeadline(dir string) bool { return hasSmallNode(dir) && filepath.Base(dir) != "1a549184" }
+
 func releasedText(t *testing.T, dir, name string) string {
 	t.Helper()
 	data, err := os.ReadFile(filepath.Join(dir, name))
@@ -56,7 +59,7 @@ func releasedText(t *testing.T, dir, name string) string {
 // Each script runs once for each release, whose folder is $RELEASE.
 func TestReleasedFilesOpen(t *testing.T) {
 	for _, dir := range releases(t) {
-		if !labtest.Long() && !hasSmallNode(dir) { // the newer releases have each kind of file
+		if !labtest.Long() && !hasDeadline(dir) { // the newer releases have each kind of file
 			continue
 		}
 		params := scripts(t, "testdata/released")
@@ -64,12 +67,15 @@ func TestReleasedFilesOpen(t *testing.T) {
 		params.Cmds["hascolumns"] = hasColumns
 		params.Cmds["buildnode"], params.Cmds["haskeys"] = buildSmallNode, hasKeys
 		params.Cmds["replace"], params.Cmds["dialed"] = replaceText, isDialed
+		params.Cmds["replacesnap"] = replaceInSnapshot
 		params.Condition = func(name string) (bool, error) {
 			switch name {
 			case "given":
 				return hasGivenAndTasks(dir), nil
 			case "smallnode", "show":
 				return hasSmallNode(dir), nil
+			case "due", "urlinstore":
+				return hasDeadline(dir), nil
 			case "long":
 				return labtest.Long(), nil
 			case "pins":
@@ -80,6 +86,9 @@ func TestReleasedFilesOpen(t *testing.T) {
 		setup := params.Setup
 		params.Setup = func(e *testscript.Env) error {
 			e.Setenv("RELEASE", dir)
+			if hasDeadline(dir) {
+				e.Setenv("DUE", strings.TrimSpace(releasedText(t, dir, "class/due.txt")))
+			}
 			e.Setenv("REMOVED", fmt.Sprint("http://127.0.0.1:", labtest.FreePort()))
 			return setup(e)
 		}

@@ -1,0 +1,36 @@
+//go:build linux
+
+package main
+
+import (
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/labtest"
+)
+
+// From 0.8.0 on, a release has stepped its own small node: see testdata/released/record-debug. If the steps or the state
+// differ from a saved session, raftviz says so on stderr.
+func TestReleasedSessionsOfAProgramKeepTheirSteps(t *testing.T) {
+	labtest.OnlyLong(t)
+	t.Parallel()
+	sessions, _ := filepath.Glob("testdata/released/*/debug/*.raft")
+	if len(sessions) < 2 {
+		t.Fatalf("sessions are missing: %v", sessions)
+	}
+	for _, session := range sessions {
+		dir := t.TempDir()
+		if output, err := exec.Command("tar", "-C", dir, "-xzf", filepath.Dir(session)+"/program.tar.gz").CombinedOutput(); err != nil {
+			t.Fatalf("%v: %s", err, output)
+		}
+		run, complaints := exec.Command("raftviz", "debug", "--run", session, dir+"/stepped", "--", "--snapshot", "5"), new(strings.Builder)
+		run.Stderr = complaints
+		output, err := run.Output()
+		steps := submatches(`end: (\d+) steps`, releasedText(t, ".", session))[0][1]
+		if err != nil || complaints.Len() > 0 || submatches(`\nsteps +`+steps+` `, string(output)) == nil {
+			t.Errorf("%s does not make its %s steps: %v\n%s%s", session, steps, err, output, complaints)
+		}
+	}
+}
