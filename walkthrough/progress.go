@@ -39,7 +39,8 @@ type Reached struct {
 	// Chosen has the conditions of the chosen options, by the number of the step, from 0. A condition identifies
 	// an option in all languages, and also if the order of the options changes.
 	Chosen map[string]string `toml:"chosen,omitempty"`
-	// Right is the number of right answers. For a finished lesson it is the best result.
+	// Right is the number of right answers, also to questions that the lesson has lost. For a finished lesson it is the
+	// best result.
 	Right int `toml:"right"`
 	// Answers has the chosen options as release d5b0543 saved them: by their place in the lesson's file, from 1.
 	// If Chosen is nil, Progress.Of fills it from them.
@@ -51,11 +52,14 @@ type Reached struct {
 	Seen []int `toml:"seen,omitempty"`
 }
 
-// passedSteps returns the steps before the position in a lesson, and all steps of a finished one.
+// passedSteps returns the steps before the position in a lesson, and all steps of a finished one. It is for a file without
+// Seen, and leaves out the steps that its reader cannot have had, or may not have had.
 func (r Reached) passedSteps(l *Lesson) []int {
 	steps := []int{}
-	for step := range l.Steps {
-		if r.Finished || step < r.Step || step == r.Step && r.Done {
+	for step, s := range l.Steps {
+		isBehind := step < r.Step || step == r.Step && r.Done
+		isFinished := r.Finished && (s.Task == nil || r.Moves(step) > 0) // a task can be newer than the file
+		if (isBehind || isFinished) && !l.hasReusedNumber(step) {
 			steps = append(steps, step)
 		}
 	}
@@ -142,14 +146,19 @@ func notSaved(err error) error { return say.Errorf("your progress is not saved: 
 func (p *Progress) Of(l *Lesson) Reached {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	r := p.Lessons[l.Key()]
-	if r.Chosen == nil && len(r.Answers) > 0 {
-		r.Chosen = l.numbered.chosen(r.Answers)
-	}
-	r = r.renumbered(l.StepOfNumber)
+	r := p.Lessons[l.Key()].withOlderAnswers(l).renumbered(l.StepOfNumber)
 	r.Step = min(max(r.Step, 0), len(l.Steps)-1)
 	if r.Seen == nil {
+		r.Done = r.Done && !l.hasReusedNumber(r.Step)
 		r.Seen = r.passedSteps(l)
+	}
+	return r
+}
+
+// withOlderAnswers fills Chosen from Answers, if it is nil.
+func (r Reached) withOlderAnswers(l *Lesson) Reached {
+	if r.Chosen == nil && len(r.Answers) > 0 {
+		r.Chosen = l.numbered.chosen(r.Answers)
 	}
 	return r
 }
@@ -174,21 +183,16 @@ func (p *Progress) Current(c *Course) (current *Lesson, begun bool) {
 }
 
 // Set changes the progress in a lesson. A finished lesson stays finished, and keeps its best result. Solved tasks
-// stay solved. Set changes only the memory: Save writes the file.
+// stay solved, and the results of steps that the lesson has lost stay too. The number of right answers falls only if
+// r takes back an answer. Set changes only the memory: Save writes the file.
 func (p *Progress) Set(l *Lesson, r Reached) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	before, r := p.Lessons[l.Key()], l.stored(r)
-	if r.Seen == nil {
-		r.Seen = before.Seen
+	before := p.Lessons[l.Key()]
+	if r.Chosen != nil { // it takes the place of Answers
+		before = before.withOlderAnswers(l)
 	}
-	if r.Answers == nil {
-		r.Answers = before.Answers
-	}
-	if before.Finished {
-		r.Finished, r.Right = true, max(r.Right, before.Right)
-	}
-	p.Lessons[l.Key()] = r.withSolved(before)
+	p.Lessons[l.Key()] = l.withKept(l.stored(r), before)
 	p.unsaved[l.Key()] = true
 }
 

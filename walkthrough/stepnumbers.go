@@ -30,6 +30,15 @@ var retiredNumbers = map[string][]int{
 	"find-the-bug":     {3},
 }
 
+// reusedNumbers has the numbers that other steps had up to release 1a549184. They stay, because release 8903ad92 has stored
+// solved tasks under them. Never reuse another number.
+var reusedNumbers = map[string][]int{"loop": {2, 3, 4, 5}}
+
+// hasReusedNumber reports whether the step's number means another step in a progress without Seen.
+func (l *Lesson) hasReusedNumber(step int) bool {
+	return l.own && slices.Contains(reusedNumbers[l.Name], l.StoredNumber(step))
+}
+
 // StoredNumber returns the number under which a step is stored. Both count from 0.
 func (l *Lesson) StoredNumber(step int) int {
 	number := step
