@@ -6,10 +6,11 @@ import (
 	"testing"
 )
 
-// withQuestion returns the lesson shortened, whose step with the stored number 3 has the options a and b.
+// withQuestion returns the lesson shortened, whose steps with the stored numbers 0 and 3 have the options a and b.
 func withQuestion() *Lesson {
 	l := shortened()
 	l.Steps[1].Question = &Question{Options: []Option{{Right: "a"}, {Right: "b"}}}
+	l.Steps[0].Question = l.Steps[1].Question
 	return l
 }
 
@@ -22,7 +23,7 @@ func TestSetKeepsTheAnswersThatALessonCannotShow(t *testing.T) {
 	}{
 		"a lost step":            {"chosen = {1 = 'x', 3 = 'a'}", answers{"1": "a"}, answers{"1": "x", "3": "a"}, 2},
 		"a step beyond the end":  {"chosen = {9 = 'x'}", answers{}, answers{"9": "x"}, 2},
-		"a lost question":        {"chosen = {0 = 'x'}", nil, answers{"0": "x"}, 2},
+		"a lost question":        {"chosen = {4 = 'x'}", nil, answers{"4": "x"}, 2},
 		"a lost option":          {"chosen = {3 = 'x'}", answers{}, answers{"3": "x"}, 2},
 		"a new answer for it":    {"chosen = {3 = 'x'}", answers{"1": "b"}, answers{"3": "b"}, 2},
 		"a finished lesson":      {"finished = true\nchosen = {3 = 'a'}", answers{}, answers{"3": "a"}, 2},

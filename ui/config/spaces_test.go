@@ -9,7 +9,7 @@ import (
 )
 
 func TestOtherSpacesSeparateAsOrdinaryOnesDo(t *testing.T) {
-	const text = " # it's a \"comment\nnodes = 5 \n \ntheme = \"\"\"light\"\"\" # x\n[ keys ] \n  step = [ '\"', \"'\", \"\\\"\", '\\', \"#\" ]\n tick = 'x'"
+	const text = " # it's a \"\"\"comment\nnodes = 5 \n \ntheme = \"\"\"light\"\"\" # x\n[ keys ] \n  step = [ '\"', \"'\", \"\\\"\", '\\', \"#\" ]\n tick = 'x'"
 	want, err := Parse("config.toml", []byte(text), testActions)
 	if err != nil || len(want.Keys["step"]) != 4 {
 		t.Fatalf("got %+v, %v", want, err)
