@@ -57,6 +57,32 @@ func (f *inputs) addArchive(path string, depth int) (bool, error) {
 	return true, f.search(folder, depth+1)
 }
 
+// Unpack writes the regular files of one archive into a folder, within the limits of Open. It calls admit with the size
+// of each entry before it reads that entry, and stops at its error. It leaves archives in the archive packed.
+func Unpack(path, folder string, admit func(size int64) error) error {
+	file, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	info, err := file.Stat()
+	if err != nil {
+		return err
+	}
+	if content, err := new(unpack.Budget).Stream(bufio.NewReader(file)); err != nil || !unpack.IsArchive(content) {
+		return say.Errorf("it is empty, or no archive")
+	}
+	all := unpack.Extraction{
+		Budget:   new(unpack.Budget),
+		Folder:   folder,
+		Wanted:   func(string) bool { return true },
+		Admit:    admit,
+		Progress: func(int64) error { return nil },
+	}
+	all.Budget.Input(info.Size())
+	return all.Run(file, info.Size())
+}
+
 // shown returns the path for the user: "logs.zip/alpha.log" for a file that was unpacked.
 func (f *inputs) shown(path string) string {
 	for dir := path; len(f.archives) > 0 && dir != filepath.Dir(dir); dir = filepath.Dir(dir) {

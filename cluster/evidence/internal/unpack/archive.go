@@ -11,11 +11,18 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"unicode/utf8"
+
+	"golang.org/x/text/encoding/charmap"
 
 	"raftviz/cluster/say"
 )
 
-const zipMagic = "PK\x03\x04"
+const (
+	zipMagic = "PK\x03\x04"
+	// zipEncrypted is a bit in the flags of an entry.
+	zipEncrypted = 1
+)
 
 // IsArchive reports whether unpacked content is a tar or zip archive.
 func IsArchive(r *bufio.Reader) bool {
@@ -28,6 +35,8 @@ type Extraction struct {
 	Folder string
 	// Wanted selects files by their names. The files of data directories are always unpacked.
 	Wanted func(name string) bool
+	// Admit gets the unpacked size of each entry before it is read. Its error ends the work. It can be nil.
+	Admit func(size int64) error
 	// Progress gets the number of bytes of the archive that were read since its last call. Its error ends the work.
 	Progress func(n int64) error
 }
@@ -63,14 +72,32 @@ func (x Extraction) unzip(file *os.File, size int64) error {
 		return err
 	}
 	for _, f := range archive.File {
-		if err := cmp.Or(x.save(f.Name, f.FileInfo(), f.Open), x.Progress(int64(f.CompressedSize64))); err != nil {
+		if f.Flags&zipEncrypted != 0 {
+			return say.Errorf("it needs a password")
+		}
+		if err := cmp.Or(x.save(nameOf(f), f.FileInfo(), f.Open), x.Progress(int64(f.CompressedSize64))); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
+// nameOf returns the name of a ZIP's entry. The format says that a name which is not UTF-8 is in code page 437.
+func nameOf(f *zip.File) string {
+	if utf8.ValidString(f.Name) {
+		return f.Name
+	}
+	name, _ := charmap.CodePage437.NewDecoder().String(f.Name) // each byte has a character
+	return name
+}
+
 func (x Extraction) save(name string, info fs.FileInfo, open func() (io.ReadCloser, error)) error {
+	size := int64(min(uint64(info.Size()), maxBytes+1))
+	if x.Admit != nil {
+		if err := x.Admit(size); err != nil {
+			return err
+		}
+	}
 	if err := x.Budget.File(); err != nil || !info.Mode().IsRegular() && !isDataFolder(info) {
 		return err
 	}
@@ -86,7 +113,6 @@ func (x Extraction) save(name string, info fs.FileInfo, open func() (io.ReadClos
 	}
 	base, ext := filepath.Base(name), filepath.Ext(name)
 	data := isDataFile(base)
-	size := int64(min(uint64(info.Size()), maxBytes+1))
 	if data || ext == ".tmp" {
 		x.Budget.allowed.Add(min(size, 64<<20)) // etcd fills the files of a WAL with 64 MB of zeros
 	}
