@@ -1,9 +1,7 @@
 package main
 
 import (
-	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -26,28 +24,17 @@ var (
 	timeLine     = regexp.MustCompile(`(?i)^# ?time ?[:：](.*)`)
 )
 
-// readDue returns the moment in the value of --due, and prints it.
-func readDue(in lang.Language, text string) (*time.Time, error) {
+// readDue returns the moment in the value of --due, and prints it. paths are the arguments with the students' files.
+func readDue(in lang.Language, text string, paths []string) (*time.Time, error) {
+	if path, ok := firstMissing(paths); ok { // it can be a part of the deadline, which would then be another one
+		return nil, say.Errorf(`grade: %s does not exist; if it belongs to --due, write quotes: --due "2027-03-21 17:00"`, printable(path))
+	}
 	due, err := gradebook.ParseMoment(text, time.Local)
 	if err != nil {
 		return nil, say.Errorf(`grade: --due %q: %w; write for example "2027-03-21 17:00" or "2027-03-21 17:00 +08:00"`, text, err)
 	}
-	moment := due.Format("Monday 2006-01-02 15:04:05 UTC-07:00")
-	if zone, _ := due.Zone(); zone != "" && zone != "UTC" {
-		moment += " (" + zone + ")"
-	}
-	fmt.Fprintln(os.Stderr, in.F("due: %s", moment))
+	fmt.Fprintln(os.Stderr, in.F("due: %s", gradebook.FormatMoment(due, time.Local)))
 	return &due, nil
-}
-
-// checkPathsExist returns an error for a missing path. It can be a part of the deadline, which would then be another one.
-func checkPathsExist(paths []string) error {
-	for _, path := range paths {
-		if _, err := os.Lstat(path); errors.Is(err, fs.ErrNotExist) {
-			return say.Errorf(`grade: %s does not exist; if it belongs to --due, write quotes: --due "2027-03-21 17:00"`, printable(path))
-		}
-	}
-	return nil
 }
 
 // handInTime returns the time in a file's header in a zone, or zero for none.
@@ -84,14 +71,14 @@ func (f homework) isReplaced() bool { return f.original() != f.path }
 // authorship returns what decides the student of a file. A replaced file stands in the place of the file that has replaced
 // it. It also takes the name in that file's header, which the student or the teacher can have corrected.
 func (f homework) authorship() gradebook.File {
-	known := gradebook.File{Path: f.original(), Root: f.root, Student: f.header.Student, Key: f.header.Key}
+	known := gradebook.File{Path: f.in.nameOf(f.original()), Root: f.root, Student: f.header.Student, Key: f.header.Key, Task: f.header.Task.Number}
 	if !f.isReplaced() {
 		return known
 	}
-	if filepath.Clean(f.root) == filepath.Dir(f.path) {
+	if filepath.Clean(f.root) == filepath.Dir(f.name()) {
 		known.Root = filepath.Dir(known.Path)
 	}
-	if newest := grade.ReadHeader(known.Path); newest.Student != "" && newest.Key == known.Key {
+	if newest := grade.ReadHeader(f.original()); newest.Student != "" && newest.Key == known.Key {
 		known.Student = newest.Student
 	}
 	return known
@@ -114,20 +101,20 @@ func withoutReplaced(files []homework) (current []homework) {
 // withReplaced returns the files, and once each file that one of them has replaced.
 func withReplaced(files []homework) (all []homework) {
 	added := map[string]bool{}
-	add := func(path, root string) {
+	add := func(path string, beside homework) {
 		if !added[path] {
 			added[path] = true
-			all = append(all, homework{path: path, root: root})
+			all = append(all, homework{path: path, in: beside.in, root: beside.root})
 		}
 	}
 	earlier := replacedBeside(files)
 	for _, f := range files {
 		if f.isReplaced() {
-			add(filepath.Clean(f.path), f.root)
+			add(filepath.Clean(f.path), f)
 			continue
 		}
 		for _, path := range earlier[filepath.Clean(f.path)] {
-			add(path, f.root)
+			add(path, f)
 		}
 		all = append(all, f)
 	}

@@ -28,8 +28,8 @@ type grading struct {
 	json, csv bool
 	steps     int
 	time      time.Duration
-	// keys is the path of the teacher's file of keys, "" for none.
-	keys string
+	// class and keys are the paths of the teacher's class list and file of keys, "" for none.
+	class, keys string
 	// due is the deadline, nil for none.
 	due *time.Time
 	// ignoresReplaced is set if there are replaced files, and no deadline.
@@ -43,16 +43,17 @@ type grading struct {
 func newGrade(in lang.Language) *cobra.Command {
 	g := grading{language: in.Code()}
 	var due string
+	var lists []string
 	c := &cobra.Command{
-		Use:   "grade LESSON|DIR|GOAL.raft STUDENT.raft|DIR ...",
+		Use:   "grade LESSON|DIR|GOAL.raft STUDENT.raft|DIR|ZIP ...",
 		Short: in.T("run the scripts of students, and check whether they reach a goal"),
 		Long: in.T("raftviz grade runs each student's script on a cluster of its own, with the checks of a lesson's task or of\n" +
 			"the file GOAL. The student's file cannot change them. The first argument can also be a folder of lessons.\n" +
-			"For a folder of students, it runs all scripts, and lists the other files. It prints one line for each file,\n" +
+			"For a folder or a ZIP of students, it runs all scripts, and lists the other files. It prints one line for each file,\n" +
 			"with the points and with what is missing. See docs/teaching.md.\n\n" +
 			"The exit status is 0 if all students have reached all goals, 1 if one has not, and 2 if the flags are wrong,\n" +
 			"if the lesson or the goal cannot be read or set up, or if this machine cannot run a script."),
-		Example: "  raftviz grade week5.md homework/ --csv\n  raftviz grade two-leaders.raft homework/",
+		Example: "  raftviz grade week5.md homework/ --class names.csv --csv\n  raftviz grade two-leaders.raft homework/",
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) < 2 {
 				return say.Errorf("grade: %d files are given; a goal and at least one student are needed: raftviz grade GOAL.raft STUDENT.raft", len(args))
@@ -76,38 +77,23 @@ func newGrade(in lang.Language) *cobra.Command {
 			if goal, ok := e.(goalExam); ok {
 				goal.warnOfPoints(in)
 			}
-			keys, err := readKeys(g.keys)
-			if err != nil {
-				return err
-			}
-			files, err := findHomework(args[0], args[1:])
-			if err != nil {
-				return err
-			}
 			if c.Flags().Changed("due") {
-				if err := checkPathsExist(args[1:]); err != nil {
+				if g.due, err = readDue(in, due, args[1:]); err != nil {
 					return err
 				}
-				if g.due, err = readDue(in, due); err != nil {
-					return err
-				}
-				files = withReplaced(files)
-			} else {
-				g.ignoresReplaced = slices.ContainsFunc(files, homework.isReplaced)
-				files = withoutReplaced(files)
 			}
-			class := nameStudents(files, keys)
+			if g.class, err = classListIn(lists, args[1:]); err != nil {
+				return err
+			}
 			ctx, stop := untilInterrupted(c.Context())
 			defer stop()
-			if err := g.run(ctx, e, args[0], files, class); err != nil || slices.ContainsFunc(files, func(f homework) bool { return f.skipped == "" }) {
-				return err
-			}
-			return errNoScript(args[1])
+			return g.gradePaths(ctx, e, args[0], args[1:])
 		},
 	}
 	flags := c.Flags()
 	flags.BoolVar(&g.json, "json", false, in.T("print one JSON object for each file"))
 	flags.BoolVar(&g.csv, "csv", false, in.T("print a table for a spreadsheet, with a row for each student"))
+	flags.StringArrayVar(&lists, "class", nil, in.T("take the rows from the class list in `FILE`: a name on each line, or a CSV export"))
 	flags.StringVar(&g.keys, "keys", "", in.T("take the students and their names from `FILE`, as for serve --keys"))
 	flags.StringVar(&due, "due", "", in.T("count only what was handed in by `TIME`, such as 2027-03-21 or \"2027-03-21 17:00\""))
 	numberFlag(flags, &g.steps, "steps", 100_000, 1, explore.MaxSteps, in.T("stop a student's commands after `N` steps"))
@@ -115,6 +101,32 @@ func newGrade(in lang.Language) *cobra.Command {
 	flags.StringVar(&g.in, "in", "", "")
 	flags.Lookup("in").Hidden = true
 	return c
+}
+
+// gradePaths finds the files in some paths and their students, and grades them.
+func (g *grading) gradePaths(ctx context.Context, e exam, examName string, paths []string) error {
+	names, err := readNames(g.class, g.keys)
+	if err != nil {
+		return err
+	}
+	found := collector{ctx: ctx, goal: examName}
+	defer found.close()
+	if err := found.collect(paths); err != nil {
+		return err
+	}
+	files := found.files
+	if g.due != nil {
+		files = withReplaced(files)
+	} else {
+		g.ignoresReplaced = slices.ContainsFunc(files, homework.isReplaced)
+		files = withoutReplaced(files)
+	}
+	hasScript := slices.ContainsFunc(files, homework.isGraded)
+	class := names.nameStudents(files)
+	if err := g.run(ctx, e, examName, files, class); err != nil || hasScript {
+		return err
+	}
+	return errNoScript(paths[0])
 }
 
 // run runs the scripts, several at the same time, and prints the results in the order of the files. It stops at the
@@ -150,7 +162,7 @@ func (g *grading) run(ctx context.Context, e exam, examName string, files []home
 	for range runtime.NumCPU() {
 		workers.Go(func() {
 			for i := range next {
-				marks, err := g.student(ctx, e, examName, files[i].path)
+				marks, err := g.marksOf(ctx, e, examName, files[i])
 				results[i] <- graded{marks, err}
 			}
 		})
@@ -162,7 +174,7 @@ func (g *grading) run(ctx context.Context, e exam, examName string, files []home
 		}
 		r := <-result
 		if r.err != nil {
-			return say.Errorf("grade: %s is not graded: %w", printable(files[i].path), r.err)
+			return say.Errorf("grade: %s is not graded: %w", printable(files[i].name()), r.err)
 		}
 		for _, m := range r.marks {
 			if err := sheet.add(files[i], m); err != nil {
@@ -185,6 +197,18 @@ func (g *grading) trivialGoal(ctx context.Context, e exam, examName string) []st
 		return nil
 	}
 	return []string{"an empty script reaches the goal " + printable(examName) + "; the first argument must be your goal"}
+}
+
+// marksOf grades a file. An error is not the student's fault.
+func (g *grading) marksOf(ctx context.Context, e exam, examName string, f homework) ([]grade.Mark, error) {
+	if f.damage != nil {
+		return []grade.Mark{e.failed(f.path, f.damage)}, nil
+	}
+	marks, err := g.student(ctx, e, examName, f.path)
+	for i := range marks {
+		marks[i].Error = f.in.nameOf(marks[i].Error)
+	}
+	return marks, err
 }
 
 // student runs a student's script in a child process. An error is not the student's fault.

@@ -1,96 +1,110 @@
 package main
 
 import (
+	"context"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
-	"raftviz/classroom"
+	"github.com/schollz/progressbar/v3"
+
 	"raftviz/cluster/command"
 	"raftviz/cluster/disk"
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cmd/raftviz/internal/gradebook"
-	"raftviz/ui"
 )
 
 // homework is a file that a teacher has given to raftviz grade.
 type homework struct {
+	// path is where the file is on the disk. The teacher knows it by name().
 	path string
+	// in is the ZIP that has the file, nil for none.
+	in *archive
 	// skipped says why the file is not graded, "" if it is.
 	skipped string
-	// root is the given folder, or that of a given file.
+	// damage says why a ZIP cannot be unpacked. It is nil for other files.
+	damage error
+	// root is the name of the given folder, or of the folder of a given file.
 	root string
 	// header and student are set by nameStudents.
 	header  grade.Header
 	student string
 }
 
-// findHomework returns the given files, and all files in the given folders and below them.
-func findHomework(goal string, paths []string) (files []homework, err error) {
+func (f homework) name() string { return f.in.nameOf(f.path) }
+
+func (f homework) isGraded() bool { return f.skipped == "" }
+
+// collector finds the files in folders and ZIPs.
+type collector struct {
+	ctx context.Context
+	// goal is the path of the lesson or the goal.
+	goal string
+	// temp is the folder for unpacked files, "" before the first ZIP.
+	temp  string
+	bar   *progressbar.ProgressBar
+	files []homework
+}
+
+// collect finds the given files, and all files in the given folders and ZIPs. They can be read until close.
+func (c *collector) collect(paths []string) error {
+	defer c.clearBar()
 	for _, path := range paths {
 		if filepath.Base(path) == macFolder {
 			continue
 		}
-		if info, err := os.Lstat(path); err != nil || !info.IsDir() {
-			files = append(files, homework{path: path, root: filepath.Dir(path)}) // if it cannot be read, its line says so
-			continue
+		before := len(c.files)
+		if err := c.addGiven(path); err != nil {
+			return say.Errorf("grade: %w", err)
 		}
-		before := len(files)
-		err := filepath.WalkDir(path, func(file string, entry fs.DirEntry, err error) error {
-			switch {
-			case file == path, disk.IsMachineError(err):
-				return err
-			case err != nil:
-				files = append(files, homework{path: file, root: path}) // its line says that it cannot be read
-			case !entry.IsDir():
-				files = append(files, homework{path: file, root: path, skipped: whySkipped(goal, file, entry)})
-			case entry.Name() == ".git":
-				files = append(files, homework{path: file, skipped: "it is git's own folder"})
-				return filepath.SkipDir
-			case entry.Name() == macFolder:
-				return filepath.SkipDir
-			}
-			return nil
-		})
-		if err != nil {
-			return nil, say.Errorf("grade: %w", err)
-		}
-		if len(files) == before {
-			return nil, errNoScript(path)
+		if len(c.files) == before {
+			return errNoScript(path)
 		}
 	}
-	return files, nil
+	return nil
 }
 
-// readKeys returns the lines of the teacher's file of keys, nil if path is "".
-func readKeys(path string) ([]gradebook.Key, error) {
-	if path == "" {
-		return nil, nil
+func (c *collector) addGiven(path string) error {
+	info, err := os.Lstat(path)
+	switch {
+	case err == nil && info.IsDir():
+		return c.addFolder(homework{path: path, root: path})
+	case err == nil && info.Mode().IsRegular() && gradebook.IsZip(path):
+		return c.addZip(homework{path: path, root: filepath.Clean(path)})
 	}
-	keys, err := classroom.ReadKeys(path)
-	return say.Each(keys, func(k ui.GuestKey) gradebook.Key { return gradebook.Key{Fingerprint: k.Fingerprint, Name: k.Name()} }), err
+	c.files = append(c.files, homework{path: path, root: filepath.Dir(path)}) // if it cannot be read, its line says so
+	return nil
 }
 
-// nameStudents sets the student of each file that is graded, and returns the class.
-func nameStudents(files []homework, keys []gradebook.Key) gradebook.Class {
-	var graded []*homework
-	var known []gradebook.File
-	for i, f := range files {
-		if f.skipped == "" {
-			files[i].header = grade.ReadHeader(f.path)
-			graded = append(graded, &files[i])
-			known = append(known, files[i].authorship())
+func (c *collector) addFolder(folder homework) error {
+	return filepath.WalkDir(folder.path, func(path string, entry fs.DirEntry, err error) error {
+		file := homework{path: path, in: folder.in, root: folder.root}
+		switch {
+		case path == folder.path, disk.IsMachineError(err):
+			return err
+		case err != nil:
+			c.files = append(c.files, file) // its line says that it cannot be read
+		case entry.Type().IsRegular() && gradebook.IsZip(path) && !isMacMetadata(entry.Name()):
+			return c.addZip(file)
+		case !entry.IsDir():
+			file.skipped = whySkipped(c.goal, path, entry)
+			c.files = append(c.files, file)
+		case entry.Name() == ".git":
+			file.skipped = "it is git's own folder"
+			c.files = append(c.files, file)
+			return filepath.SkipDir
+		case entry.Name() == macFolder:
+			return filepath.SkipDir
 		}
-	}
-	class := gradebook.NewClass(gradebook.FindRoots(known, keys), keys)
-	for i, student := range class.Authors {
-		graded[i].student = student
-	}
-	return class
+		return nil
+	})
 }
+
+func isMacMetadata(name string) bool { return strings.HasPrefix(name, "._") }
 
 // macFolder is the folder with metadata that macOS adds to zip files.
 const macFolder = "__MACOSX"
@@ -108,12 +122,14 @@ func whySkipped(goal, file string, entry fs.DirEntry) string {
 	switch {
 	case os.SameFile(info, goalInfo):
 		return "it is the goal"
-	case strings.HasPrefix(name, "._"):
+	case isMacMetadata(name):
 		return "it has metadata of macOS"
 	case strings.HasSuffix(name, "~"), strings.HasSuffix(name, ".bak"):
 		return "it is an editor's backup"
 	case strings.HasSuffix(strings.TrimSuffix(name, ".txt"), ".raft"):
 		return ""
+	case slices.Contains([]string{".tar", ".gz", ".tgz", ".xz", ".bz2", ".7z", ".rar"}, filepath.Ext(name)):
+		return "it is an archive, but no ZIP; unpack it"
 	case !entry.Type().IsRegular():
 		return "it is a link or a special file"
 	}

@@ -26,7 +26,7 @@ type markSheet struct {
 	json, csv bool
 	exam      exam
 	ofLesson  bool
-	// countsFiles is set for the list of a goal without keys, which has no names.
+	// countsFiles is set for the list of a goal without keys or a class list, which has no names.
 	countsFiles bool
 	class       gradebook.Class
 	book        *gradebook.Book
@@ -50,25 +50,28 @@ func newMarkSheet(g *grading, e exam, files []homework, class gradebook.Class, c
 		s.due = g.due
 		s.book.AddLateColumn()
 	}
-	s.countsFiles = !s.ofLesson && !g.csv && g.keys == ""
+	s.countsFiles = !s.ofLesson && !g.csv && g.keys == "" && g.class == ""
 	if s.countsFiles {
 		s.class = gradebook.Class{}
+	}
+	if g.class != "" {
+		s.book.SetStudents(class.Students)
 	}
 	if g.ignoresReplaced {
 		s.noteOnce("the files that serve has replaced do not count, and can have more points; with --due, the best punctual one counts")
 	}
 	for _, f := range files {
-		s.width = min(max(s.width, ansi.StringWidth(printable(f.path))), 40)
+		s.width = min(max(s.width, ansi.StringWidth(printable(f.name()))), 40)
 	}
 	return s
 }
 
 // add enters a mark and prints it. Beside a table, it prints only what the teacher should look at.
 func (s *markSheet) add(f homework, m grade.Mark) error {
-	m.File = f.path // JSON can have changed it
+	m.File = f.name() // JSON can have changed it
 	if s.ofLesson {
 		m.Student = f.student
-		s.noteFurtherHeader(f.path)
+		s.noteFurtherHeader(f)
 	} else if s.countsFiles {
 		f.student = filepath.Clean(f.original())
 	}
@@ -96,30 +99,49 @@ func (s *markSheet) add(f homework, m grade.Mark) error {
 
 func taskName(m grade.Mark) string { return fmt.Sprintf("%s %d", m.Lesson, m.Task) }
 
-// timeOf returns when a file was handed in, and notes a file that does not say it. Without a deadline, it returns zero.
+// timeOf returns when a file was handed in: the later of the times in its header and in its path. It notes a file that
+// has neither. Without a deadline, it returns zero.
 func (s *markSheet) timeOf(f homework) (at time.Time, isLate bool) {
 	if s.due == nil {
 		return at, false
 	}
 	at = handInTime(f.path, s.due.Location())
-	if at.IsZero() {
-		s.noteOnce(printable(f.path) + " has no time in its header, and counts")
+	if dir := filepath.Dir(f.original()); at.After(*s.due) && !hasReplacedFiles(dir) {
+		s.noteOnce(printable(f.in.nameOf(dir)) + " has late files, and no folder " + replacedDir + "; if serve has made one, copy it too, because it can have punctual work")
 	}
-	return at, at.After(*s.due)
+	uploaded, err := gradebook.UploadTime(f.name(), s.due.Location())
+	if err != nil {
+		s.noteOnce(printable(f.name()) + " has a time in its path that cannot be read; check yourself whether it is late")
+	}
+	if uploaded.After(at) {
+		s.noteOnce("the times in the names have no zone, and are read in that of the deadline")
+		at = uploaded
+	}
+	switch {
+	case at.After(*s.due):
+		return at, true
+	case gradebook.IsCalledLate(f.name()):
+		s.noteOnce("a name that the platform has marked as late refers to the platform's deadline; if yours is later, rename the file")
+		return time.Time{}, true
+	case at.IsZero():
+		s.noteOnce(printable(f.name()) + " has no time in its header, and counts")
+	}
+	return at, false
 }
 
-// addLate lists a mark that does not count, and prints it.
+// addLate lists a mark that does not count, and prints it. at is zero if the time is unknown.
 func (s *markSheet) addLate(f homework, m grade.Mark, at time.Time) error {
 	work := filepath.Base(f.original())
 	if m.Task > 0 {
 		work = taskName(m)
 	}
-	if dir := filepath.Dir(f.original()); !hasReplacedFiles(dir) {
-		s.noteOnce(printable(dir) + " has late files, and no folder " + replacedDir + "; if serve has made one, copy it too, because it can have punctual work")
-	}
 	s.book.AddLate(f.student, say.UTF8(work), gradebook.Late{At: at, Points: m.Points, Of: m.Of})
 	if !s.json {
-		return s.printLine(f, fmt.Sprintf("late (%s), does not count: %s", at.Format(time.DateTime), describeMark(m)))
+		when := "marked by the platform"
+		if !at.IsZero() {
+			when = at.Format(time.DateTime)
+		}
+		return s.printLine(f, fmt.Sprintf("late (%s), does not count: %s", when, describeMark(m)))
 	}
 	late := timing{Time: at, Late: true, LatePoints: m.Points}
 	m.Reached, m.Points = false, 0
@@ -135,10 +157,10 @@ func (s *markSheet) noteOtherLesson(named, graded string) {
 }
 
 // noteFurtherHeader notes a file that has several tasks.
-func (s *markSheet) noteFurtherHeader(path string) {
-	if line := grade.FurtherHeaderLine(path); line > 0 {
+func (s *markSheet) noteFurtherHeader(f homework) {
+	if line := grade.FurtherHeaderLine(f.path); line > 0 {
 		s.noteOnce(fmt.Sprintf("%s:%d: a header begins in the middle of the file, which is graded as one attempt; "+
-			"put each task into a file of its own, with its header at the top", printable(path), line))
+			"put each task into a file of its own, with its header at the top", printable(f.name()), line))
 	}
 }
 
@@ -166,7 +188,7 @@ func (s *markSheet) printLine(f homework, text string) error {
 	if s.json || s.csv {
 		to = os.Stderr
 	}
-	_, err := fmt.Fprintln(to, say.Printable(padded(f.path, s.width)+"  "+text))
+	_, err := fmt.Fprintln(to, say.Printable(padded(f.name(), s.width)+"  "+text))
 	return err
 }
 

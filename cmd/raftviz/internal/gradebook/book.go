@@ -19,6 +19,8 @@ import (
 type Book struct {
 	columns []string
 	rows    map[string]row
+	// order has the students of a class list, nil for none.
+	order []string
 	// seen has the tasks whose solution each student has seen, by their first column. It is nil for a goal.
 	seen map[string]map[int]string
 	// late has each student's late attempts, by the name of the task or file. It is nil without a deadline.
@@ -27,6 +29,7 @@ type Book struct {
 
 // Late is an attempt after the deadline, with the points that it would have got.
 type Late struct {
+	// At is zero if only a platform's mark shows that the attempt is late.
 	At         time.Time
 	Points, Of int
 }
@@ -82,8 +85,14 @@ func (b *Book) AddLate(student, work string, now Late) {
 	}
 }
 
-// Students returns the names in alphabetical order.
+// SetStudents gives the table exactly these rows, in this order.
+func (b *Book) SetStudents(students []string) { b.order = students }
+
+// Students returns the names of SetStudents, or else all names in alphabetical order.
 func (b *Book) Students() []string {
+	if b.order != nil {
+		return b.order
+	}
 	names := slices.Sorted(maps.Keys(b.rows))
 	slices.SortStableFunc(names, func(x, y string) int { return strings.Compare(strings.ToLower(x), strings.ToLower(y)) })
 	return names
@@ -135,7 +144,11 @@ func describeLate(attempts map[string]Late) string {
 	var parts []string
 	for _, work := range slices.Sorted(maps.Keys(attempts)) {
 		late := attempts[work]
-		parts = append(parts, fmt.Sprintf("%s (%d of %d points at %s)", work, late.Points, late.Of, late.At.Format(time.DateTime)))
+		when := ""
+		if !late.At.IsZero() {
+			when = " at " + late.At.Format(time.DateTime)
+		}
+		parts = append(parts, fmt.Sprintf("%s (%d of %d points%s)", work, late.Points, late.Of, when))
 	}
 	return strings.Join(parts, ", ")
 }

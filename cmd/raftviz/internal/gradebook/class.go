@@ -10,8 +10,10 @@ import (
 
 // Class says who has a row, and for whom each file counts.
 type Class struct {
-	// Students has the name of each row, and Authors that of each file's row.
+	// Students has the name of each row, and Authors that of each file's row, or "" if the file counts for nobody.
 	Students, Authors []string
+	// Doubts says why a file counts for nobody, by the file's index.
+	Doubts map[int]string
 	// Notes says what was joined, ignored or guessed.
 	Notes []string
 }
@@ -34,8 +36,17 @@ type authored struct {
 	author
 }
 
-// NewClass finds the students of some files. Each name in keys has a row, also without a file. keys can be nil.
-func NewClass(files []File, keys []Key) Class {
+// GuessClass finds the students of some files without a class list. Each name in keys has a row, also without a file.
+// keys can be nil.
+func GuessClass(files []File, keys []Key) Class {
+	files, notes := newRoster(keys).readLayout(files)
+	class := newClass(files, keys)
+	class.Notes = append(class.Notes, notes...)
+	return class
+}
+
+// newClass is GuessClass for files whose layout is known.
+func newClass(files []File, keys []Key) Class {
 	roster := newRoster(keys)
 	var students []*student
 	known := map[identity]*student{}
@@ -58,7 +69,7 @@ func NewClass(files []File, keys []Key) Class {
 		return s
 	})
 	setLabels(students)
-	return Class{say.Each(students, labelOf), say.Each(authors, labelOf), notesOn(students, roster)}
+	return Class{Students: say.Each(students, labelOf), Authors: say.Each(authors, labelOf), Notes: notesOn(students, roster)}
 }
 
 // identityOf keeps the namesakes of a platform apart. A name in the teacher's keys is always one student.

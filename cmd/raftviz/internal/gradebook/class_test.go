@@ -42,7 +42,7 @@ func TestEachFileBelongsToItsStudent(t *testing.T) {
 		"hw/Week 5_ali_attempt_2026-03-01-10-11-12_a.raft, hw/ali.raft":          "ali, ali",
 		"hw/\xd5\xc5.raft, hw/\xcd\xf5.raft":                                     `\xd5\xc5, \xcd\xf5`,
 	} {
-		if got := strings.Join(NewClass(parseFiles(files), nil).Authors, ", "); got != want {
+		if got := strings.Join(newClass(parseFiles(files), nil).Authors, ", "); got != want {
 			t.Errorf("%s: the students are %s, want %s", files, got, want)
 		}
 	}
@@ -55,11 +55,11 @@ func TestTheTeachersKeysGiveTheNames(t *testing.T) {
 		"hw/cs101/anna_li/raft/1.raft, hw/resent/ben.raft, hw/ben/Anna Li.raft":   "Anna Li, Ben, Ben",
 		"hw/Ben_7_assignsubmission_file/copied.raft|Anna Li|k1, hw/1.raft|Ben|k2": "Ben, Ben",
 	} {
-		if got := strings.Join(NewClass(parseFiles(files), classKeys).Authors, ", "); got != want {
+		if got := strings.Join(newClass(parseFiles(files), classKeys).Authors, ", "); got != want {
 			t.Errorf("%s: the students are %s, want %s", files, got, want)
 		}
 	}
-	twice := NewClass(parseFiles("hw/1.raft|Ben|k1"), []Key{{"k1", "Anna"}, {"k1", "Ben"}})
+	twice := newClass(parseFiles("hw/1.raft|Ben|k1"), []Key{{"k1", "Anna"}, {"k1", "Ben"}})
 	if got := fmt.Sprint(twice.Authors, twice.Students); got != "[Anna] [Anna Ben]" {
 		t.Errorf("with one key on two lines, the author and the rows are %s", got)
 	}
@@ -77,7 +77,7 @@ func TestOneNameOfTheKeysInTheNameOfAFileIsItsStudent(t *testing.T) {
 		"anna-li-wei.raft": "anna-li-wei", "li-and-anna-li.raft": "li-and-anna-li", "j-doe-1.raft": "j-doe-1",
 		"anna-li-and-li.raft": "anna-li-and-li",
 	} {
-		if got := NewClass(parseFiles("hw/"+file), keys).Authors[0]; got != want {
+		if got := newClass(parseFiles("hw/"+file), keys).Authors[0]; got != want {
 			t.Errorf("%s: the student is %s, want %s", file, got, want)
 		}
 	}
@@ -93,10 +93,10 @@ func TestNotesSayWhatWasJoinedIgnoredOrGuessed(t *testing.T) {
 	}{
 		{"hw/1.raft|Li|k1, hw/2.raft|Li|k1, hw/3.raft|Li, hw/4.raft|Ben|k2", nil, nil},
 		{"hw/1.raft|Ben|k2", ben, nil},
-		{"hw/li.raft, hw/resent/a.raft", nil, []string{"names that are guessed from files: li", "names that are guessed from folders: resent"}},
+		{"hw/li.raft, hw/ben/a.raft", nil, []string{"names that are guessed from files: li", "names that are guessed from folders: ben"}},
 		{"hw/1.raft|Li|k1, hw/2.raft|Li|k2", nil, []string{"Li: one row joins the keys k1, k2" + advice}},
 		{"hw/1.raft|Li, hw/2.raft|LI", nil, []string{`Li: one row joins the spellings "LI", "Li"` + advice}},
-		{"a/1.raft|Li, b/1.raft|Li", nil, []string{"Li: one row joins the folders a, b" + advice}},
+		{"a/1.raft|Li, b/1.raft|Li", nil, []string{"Li: one row joins the folders a, b; " + askForList}},
 		{"hw/1.raft|Li|k1, hw/2.raft|Ben|k1", nil, []string{"several students have the key k1: Li, Ben"}},
 		{"./li_1_1000_a, ./li_2_1001_a", nil, []string{"namesakes that a platform's numbers keep apart: li (1), li (2)"}},
 		{"./Ben_1_1000_a||k2, ./Ben_2_1001_a||k2", ben, []string{"Ben: one row joins the numbers 1, 2" + advice}},
@@ -105,7 +105,7 @@ func TestNotesSayWhatWasJoinedIgnoredOrGuessed(t *testing.T) {
 		{"hw/week5-ben.raft", ben, []string{"names that are guessed from files: Ben", "students with a file that has none of their keys: Ben"}},
 		{"hw/1.raft|Ben", ben, []string{"students with a file that has none of their keys: Ben"}},
 	} {
-		if got := NewClass(parseFiles(tt.files), tt.keys).Notes; !slices.Equal(got, tt.want) {
+		if got := newClass(parseFiles(tt.files), tt.keys).Notes; !slices.Equal(got, tt.want) {
 			t.Errorf("%s: the notes are %q, want %q", tt.files, got, tt.want)
 		}
 	}
@@ -129,7 +129,7 @@ func nextAttempt(r *rand.Rand, earlier []attempt) attempt {
 	}
 	root := pick(r, "hw", "hw", "Ben")
 	path = filepath.Join(root, path, pick(r, name(), "week5-"+name(), name()+"+"+name(), "a", "task1")+pick(r, ".raft", " (1).raft", "-task2.raft"))
-	fresh := attempt{File{path, root, pick(r, "", name()), pick(r, "", "k1", "k2", "k3", "k9", "a")}, r.IntN(3), r.IntN(2)}
+	fresh := attempt{File{Path: path, Root: root, Student: pick(r, "", name()), Key: pick(r, "", "k1", "k2", "k3", "k9", "a")}, r.IntN(3), r.IntN(2)}
 	if len(earlier) == 0 {
 		return fresh
 	}
@@ -141,7 +141,7 @@ func nextAttempt(r *rand.Rand, earlier []attempt) attempt {
 }
 
 func bookOf(attempts []attempt, keys []Key) (*Book, Class) {
-	class := NewClass(say.Each(attempts, func(a attempt) File { return a.File }), keys)
+	class := newClass(say.Each(attempts, func(a attempt) File { return a.File }), keys)
 	b := New(make([]string, 3))
 	for _, student := range class.Students {
 		b.Add(student, 0, nil)

@@ -1,38 +1,74 @@
 package gradebook
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 )
 
-// mention is a name of the roster in the words of a text, from the word start up to the word before end.
+// mention is a place in a text that fits some names of the roster, from the word start up to the word before end.
 type mention struct {
-	name       string
+	names      []string
 	start, end int
 }
 
-// namesIn returns the names of the roster that stand in a text as whole words. A name does not count where it is a part of
-// a longer one: "anna-li-week5" has "Anna Li", and not "Li".
-func (r roster) namesIn(text string) (names []string) {
-	all := r.mentionsIn(spellingOf(text))
-	for _, m := range all {
-		if !slices.ContainsFunc(all, m.isPartOf) {
-			names = append(names, m.name)
-		}
+// matcher returns the names that some words fit.
+type matcher func(spelling) []string
+
+// namesIn returns the names of the roster that stand in a text as whole words.
+func (r roster) namesIn(text string) []string { return namesOf(mentionsIn(text, r.fitting)) }
+
+// ownerOf returns the only student of the roster after whom a folder is named, "" for none.
+func (r roster) ownerOf(folder string) string {
+	if r.has(folder) {
+		return r.find(folder)
+	}
+	if isContent(folder) || group.MatchString(folder) {
+		return ""
+	}
+	if names := namesOf(mentionsAmongFacts(folder, r.fitting)); len(names) == 1 {
+		return names[0]
+	}
+	return ""
+}
+
+func namesOf(mentions []mention) (names []string) {
+	for _, m := range mentions {
+		names = append(names, m.names...)
 	}
 	return distinct(names)
 }
 
-func (r roster) mentionsIn(words spelling) (all []mention) {
-	for start := range words {
-		for end := start + 1; end <= len(words); end++ {
-			for _, name := range r.fitting(words[start:end]) {
-				all = append(all, mention{name, start, end})
-			}
+// mentionsAmongFacts finds the names in a text that can also have IDs and dates. A full name must fit as a whole, because
+// "Anna Li Wang" is not "Anna Li".
+func mentionsAmongFacts(text string, fitting matcher) (all []mention) {
+	if names := fitting(spellingOf(text)); len(names) > 0 {
+		return []mention{{names: names}}
+	}
+	for _, field := range fieldsOf(text) {
+		if !isFullName(field) {
+			all = append(all, mentionsIn(field, fitting)...)
+		} else if names := fitting(spellingOf(field)); len(names) > 0 {
+			all = append(all, mention{names: names})
 		}
 	}
 	return all
+}
+
+// mentionsIn finds the names that stand in a text as whole words. A name does not count where it is a part of a longer
+// one: "anna-li-week5" has "Anna Li", and not "Li".
+func mentionsIn(text string, fitting matcher) []mention {
+	var all []mention
+	words := spellingOf(text)
+	for start := range words {
+		for end := start + 1; end <= len(words); end++ {
+			if names := fitting(words[start:end]); len(names) > 0 {
+				all = append(all, mention{names, start, end})
+			}
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(m mention) bool { return slices.ContainsFunc(all, m.isPartOf) })
 }
 
 func (m mention) isPartOf(other mention) bool {
@@ -40,7 +76,15 @@ func (m mention) isPartOf(other mention) bool {
 	return isShorter && other.start <= m.start && m.end <= other.end
 }
 
+// These find the places in "2021001张三的作业" at which Chinese needs no blank.
+var (
+	digitsAtHan = regexp.MustCompile(`(\d{4,})(\p{Han})|(\p{Han})(\d{4,})`)
+	hanContent  = regexp.MustCompile(`的?作业|第.[题次周]`)
+)
+
 // wordsOf returns the same words for "O'Neil, Bob" and "o-neil+bob".
 func wordsOf(text string) []string {
-	return strings.FieldsFunc(folded(text), func(r rune) bool { return !unicode.In(r, unicode.Letter, unicode.Mark, unicode.Number) })
+	text = digitsAtHan.ReplaceAllString(folded(text), "$1$3 $2$4")
+	text = hanContent.ReplaceAllString(text, " $0 ")
+	return strings.FieldsFunc(text, func(r rune) bool { return !unicode.In(r, unicode.Letter, unicode.Mark, unicode.Number) })
 }

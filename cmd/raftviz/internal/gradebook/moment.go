@@ -30,9 +30,9 @@ func ParseMoment(text string, local *time.Location) (time.Time, error) {
 	in := func(zone *time.Location) time.Time {
 		return time.Date(day.Year(), day.Month(), day.Day(), 0, 0, seconds, 0, zone)
 	}
-	zone := findZone(offset, zoneName, in(local))
-	if zone == nil {
-		return time.Time{}, say.Errorf("the zone is unknown")
+	zone, err := findZone(offset, zoneName, in(local))
+	if err != nil {
+		return time.Time{}, err
 	}
 	return in(zone), nil
 }
@@ -40,8 +40,6 @@ func ParseMoment(text string, local *time.Location) (time.Time, error) {
 const (
 	hourSeconds = 60 * 60
 	daySeconds  = 24 * hourSeconds
-	// maxOffsetHours is the largest distance of a zone from UTC.
-	maxOffsetHours = 14
 )
 
 var (
@@ -52,10 +50,9 @@ var (
 	offsetPattern = regexp.MustCompile(`(?i)\s(?:UTC|GMT)?([-+])(\d\d?)(?::?(\d\d))?\b`)
 	clock12       = regexp.MustCompile(`(?i)\b(1[0-2]|0?[1-9])(?:[:.](\d\d))?(?::(\d\d))?\s*([ap])\.?m\b`)
 	clock24       = regexp.MustCompile(`\b(\d\d?):(\d\d)(?::(\d\d))?\b`)
-	zoneWord      = regexp.MustCompile(`\b([A-Z][a-z]+(/[A-Z][\w+-]+)+|[A-Z]{2,3}T|(?i:z|utc|gmt|aoe))\b`)
 	weekday       = regexp.MustCompile(`\b(mon|tue|wed|thu|fri|sat|sun)[a-z]*`)
 	// dateFiller matches what stands between day, month and year.
-	dateFiller = regexp.MustCompile(`[-/.,年月日号]|\b(at|of)\b`)
+	dateFiller = regexp.MustCompile(`[-/.,()年月日号]|\b(at|of)\b`)
 	ordinal    = regexp.MustCompile(`(\d)(st|nd|rd|th)\b`)
 	longMonth  = regexp.MustCompile(`\b(jan|feb|mar|apr|jun|jul|aug|sep|oct|nov|dec)[a-z]+`)
 	// dayWithDots matches "3.4.2027". People who write dots put the day first.
@@ -98,39 +95,6 @@ func cutClock(text string) (rest string, seconds int, err error) {
 func number(digits string) int {
 	n, _ := strconv.Atoi(digits)
 	return n
-}
-
-// cutZoneName returns a text without the name of its zone, and that name, "" for none.
-func cutZoneName(text string) (rest, name string) {
-	for _, word := range zoneWord.FindAllString(text, -1) {
-		if isPartOfDate := word == "SAT" || word == "SEPT" || word == "OCT"; !isPartOfDate {
-			return strings.Replace(text, word, " ", 1), word
-		}
-	}
-	return text, ""
-}
-
-// findZone returns the zone for the groups of offsetPattern, or else for a name, nil for none. An abbreviation such as CST
-// has several meanings, so the zone of the local time comes first.
-func findZone(offset []string, name string, local time.Time) *time.Location {
-	if offset != nil {
-		hours, minutes := number(offset[2]), number(offset[3])
-		if hours > maxOffsetHours || minutes >= 60 {
-			return nil
-		}
-		sign := number(offset[1] + "1")
-		return time.FixedZone("", sign*(hours*hourSeconds+minutes*60))
-	}
-	switch localName, _ := local.Zone(); strings.ToUpper(name) {
-	case "Z", "UTC", "GMT":
-		return time.UTC
-	case "AOE": // anywhere on earth
-		return time.FixedZone("AoE", -12*hourSeconds)
-	case "", localName:
-		return local.Location()
-	}
-	zone, _ := time.LoadLocation(name)
-	return zone
 }
 
 // parseDate returns the beginning of a day in UTC.

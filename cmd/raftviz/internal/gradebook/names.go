@@ -3,7 +3,6 @@ package gradebook
 import (
 	"cmp"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -14,15 +13,22 @@ import (
 	"raftviz/cluster/say"
 )
 
-// This file finds the author of one file. It never looks at another file, so no file can take points from a student.
+// This file finds the author of one file, if there is no class list. Only readLayout looks at the other files.
 
 // File is what is known about the author of a file.
 type File struct {
 	// Root is the folder that the teacher has given, or the file's own folder if they have given the file.
-	// FindRoots corrects it.
+	// A ZIP is a folder in both.
 	Path, Root string
 	// Student and Key are from the file's header, and can be "".
 	Student, Key string
+	// Task is the number of the task in the header, 0 for none.
+	Task int
+
+	// groups are the first folders below Root that contain several students. readLayout sets them, and corrects Root.
+	groups []string
+	// uploader is the student of a file from Brightspace, if readLayout has found several uploads of theirs.
+	uploader string
 }
 
 // Key is a line of the teacher's file of keys. Name can be "".
@@ -91,71 +97,78 @@ func (r roster) headerAuthor(f File) (a author, ok bool) {
 	return author{name: f.Student, source: fromHeader}, folded(f.Student) != ""
 }
 
-// exported matches the names that learning platforms give. The groups are the student and their number.
-var exported = []*regexp.Regexp{
-	regexp.MustCompile(`([^/]+)_(\d+)_assignsubmission_`),                   // Moodle
-	regexp.MustCompile(`([^/_]+)(?:_LATE|_late)?_(\d+)_\d{4,}_[^/]+$`),      // Canvas
-	regexp.MustCompile(`_([^/_]+)()_attempt_\d{4}(?:-\d\d){5}(?:_[^/]+)?$`), // Blackboard, whose user names are unique
+// folders returns the folders below Root, as they are written.
+func (f File) folders() []string {
+	below, _ := filepath.Rel(f.Root, f.Path) // the path begins with Root
+	parts := partsOf(below)
+	return parts[:len(parts)-1]
 }
-
-func exportedAuthor(path string) (a author, ok bool) {
-	for _, pattern := range exported {
-		if m := pattern.FindStringSubmatch(filepath.ToSlash(path)); m != nil {
-			return author{m[1], m[2], fromPlatform}, true
-		}
-	}
-	return a, false
-}
-
-var (
-	// ending matches what follows the student in the name of a file: "-task2 (1).raft.txt".
-	ending = regexp.MustCompile(`(?i)([-_ .]task[-_ ]?(\d+|[a-z]))?( \(\d+\))?(\.raft)?(\.txt)?$`)
-	// noPerson matches the usual names of folders and files that say what they contain: "late", "Week 5", "task_2".
-	// A submission with a long number is that of one student.
-	noPerson = regexp.MustCompile(`(?i)^(late|old|new|final|backup|src|zip|me|main|hw|homework|week|lab|` +
-		`(assignment|exercise|task|solution|answer)s?|hand-?ins|submissions|迟交|补交|作业)[-_ ]?\d*$|` +
-		`^(hand-?in|submission)[-_ ]?\d{0,2}$`)
-	// group matches the usual names of folders with several students: "Group A", "section2".
-	group = regexp.MustCompile(`(?i)^(group|section|class|tutorial)([-_ ].+|\d*|[a-z])$|[班组]$`)
-)
 
 // split returns the folders below Root, and the name of the file without its ending.
 func (f File) split() (folders []string, stem string) {
-	below, _ := filepath.Rel(f.Root, f.Path) // the path begins with Root
-	parts := strings.Split(below, string(filepath.Separator))
-	file := parts[len(parts)-1]
-	return parts[:len(parts)-1], cmp.Or(ending.ReplaceAllString(file, ""), file)
+	return say.Each(f.folders(), folderName), stemOf(filepath.Base(f.Path))
+}
+
+func stemOf(file string) string { return cmp.Or(ending.ReplaceAllString(file, ""), file) }
+
+// folderName returns the name of a folder, which can be a ZIP.
+func folderName(written string) string {
+	if IsZip(written) {
+		return stemOf(written)
+	}
+	return written
+}
+
+// candidates returns the folders below Root that can be a person's, without those that contain several students.
+func (f File) candidates() []string {
+	folders, _ := f.split()
+	return slices.DeleteFunc(folders, isContent)[len(f.groups):]
 }
 
 // guess finds a name in the path. A name of the roster comes first, then the first folder that can be a person's, then
 // the file.
 func (r roster) guess(f File) author {
+	if a, ok := r.listedInPath(f); ok {
+		return a
+	}
 	folders, stem := f.split()
-	if at := slices.IndexFunc(folders, r.has); at >= 0 {
-		return author{name: folders[at], source: fromFolder}
-	}
-	if r.has(stem) {
-		return author{name: stem, source: fromFile}
-	}
-	if names := r.namesIn(stem); len(names) == 1 {
-		return author{name: names[0], source: fromFile}
-	}
-	persons, given := slices.DeleteFunc(slices.Clone(folders), noPerson.MatchString), filepath.Base(f.Root)
+	persons, given := f.candidates(), folderName(filepath.Base(f.Root))
+	inGroups := func(name string) string { return strings.Join(append(slices.Clone(f.groups), name), "/") }
 	switch {
-	case len(persons) > 1 && group.MatchString(persons[0]):
-		return author{name: persons[0] + "/" + persons[1], source: fromFolder}
+	case f.uploader != "":
+		return author{name: inGroups(f.uploader), source: fromFolder}
 	case len(persons) > 0:
-		return author{name: persons[0], source: fromFolder}
-	case noPerson.MatchString(stem) && isPersonsFolder(given):
-		return author{name: given, source: fromFolder}
-	case noPerson.MatchString(stem) && len(folders) > 0:
+		return author{name: inGroups(persons[0]), source: fromFolder}
+	case len(f.groups) > 0 && isContent(stem):
+		return author{name: strings.Join(f.groups, "/"), source: fromFolder}
+	case isContent(stem) && isPersonsFolder(given):
+		return author{name: cmp.Or(r.ownerOf(given), given), source: fromFolder}
+	case isContent(stem) && len(folders) > 0:
 		return author{name: folders[0], source: fromFolder}
 	}
-	return author{name: stem, source: fromFile}
+	return author{name: inGroups(stem), source: fromFile}
+}
+
+// listedInPath returns the student of the roster after whom a file or one of its folders is named.
+func (r roster) listedInPath(f File) (a author, ok bool) {
+	folders, stem := f.split()
+	if at := slices.IndexFunc(folders, r.has); at >= 0 {
+		return author{name: folders[at], source: fromFolder}, true
+	}
+	if r.has(stem) {
+		return author{name: stem, source: fromFile}, true
+	}
+	if names := r.namesIn(stem); len(names) == 1 {
+		return author{name: names[0], source: fromFile}, true
+	}
+	if owners := distinct(say.Each(folders, r.ownerOf)); len(owners) == 1 {
+		return author{name: owners[0], source: fromFolder}, true
+	}
+	return a, false
 }
 
 func isPersonsFolder(name string) bool {
-	return strings.Trim(name, `./\`) != "" && !noPerson.MatchString(name)
+	return strings.Trim(name, `./\`) != "" && !isContent(name)
 }
 
 // folded returns the same text for "Anna Li", "ANNA  LI" and the file name "anna_li". Invisible characters do not count.

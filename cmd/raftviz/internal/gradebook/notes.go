@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -30,7 +31,23 @@ func notesOn(students []*student, r roster) (notes []string) {
 	for _, s := range students {
 		notes = slices.Concat(notes, s.joinNotes(), s.headerNotes(r))
 	}
-	return append(notes, sharedKeys(students)...)
+	return slices.Concat(notes, sharedKeys(students), splitNames(students))
+}
+
+// splitNames names the rows that differ only in the folder of their group. They can be one student's.
+func splitNames(students []*student) (notes []string) {
+	rows := map[string][]string{}
+	for _, s := range students {
+		if s.number == "" {
+			rows[path.Base(s.foldedName)] = append(rows[path.Base(s.foldedName)], s.label)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(rows)) {
+		if len(rows[name]) > 1 {
+			notes = append(notes, fmt.Sprintf("%s count as different students; %s", strings.Join(rows[name], ", "), askForList))
+		}
+	}
+	return notes
 }
 
 func (s *student) hasNameFrom(from source) bool {
@@ -54,9 +71,16 @@ func (s *student) joinNotes() (notes []string) {
 	note("spellings", say.Each(s.spellings(), func(a author) string { return `"` + a.name + `"` }))
 	note("keys", s.fingerprints())
 	note("numbers", say.Each(s.files, func(f authored) string { return f.number }))
-	note("folders", say.Each(s.files, func(f authored) string { return filepath.Dir(f.Path) }))
+	if folders := distinct(say.Each(s.files, authored.folder)); len(folders) > 1 {
+		notes = append(notes, fmt.Sprintf("%s: one row joins the folders %s; %s", s.label, strings.Join(folders, ", "), askForList))
+	}
 	return notes
 }
+
+// askForList ends a note about a guess.
+const askForList = "if that is wrong, give the students' names with --class"
+
+func (f authored) folder() string { return filepath.Dir(f.Path) }
 
 // fingerprints returns the student's keys in the teacher's file and in the headers.
 func (s *student) fingerprints() []string {

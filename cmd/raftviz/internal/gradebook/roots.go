@@ -7,11 +7,10 @@ import (
 	"raftviz/cluster/say"
 )
 
-// FindRoots returns the files with Root set to the folder that contains all students. That can be below the given folder,
+// findRoots returns the files with Root set to the folder that contains all students. That can be below the given folder,
 // as in an unpacked archive, or above it. One path does not show this: compare "cs101/anna" with "anna/first". As soon as
 // two students have a folder below the given one, no file in these folders changes the result.
-func FindRoots(files []File, keys []Key) []File {
-	r := newRoster(keys)
+func (r roster) findRoots(files []File) []File {
 	given := map[string][]File{}
 	for _, f := range files {
 		given[f.Root] = append(given[f.Root], f)
@@ -35,8 +34,8 @@ func (r roster) wrappersOf(files []File) (wrappers []string) {
 	var paths [][]string
 	for _, f := range files {
 		folders, stem := f.split()
-		folders = slices.DeleteFunc(folders, noPerson.MatchString)
-		if namesSomebody := len(folders) > 0 || f.Student != "" || !noPerson.MatchString(stem); namesSomebody {
+		folders = slices.DeleteFunc(folders, isContent)
+		if namesSomebody := len(folders) > 0 || f.Student != "" || !isContent(stem); namesSomebody {
 			paths = append(paths, folders)
 		}
 	}
@@ -45,7 +44,7 @@ func (r roster) wrappersOf(files []File) (wrappers []string) {
 		inner, allHaveInner := foldersAt(paths, depth+1)
 		isShared := allHaveOuter && len(outer) == 1
 		containsStudents := allHaveInner || len(inner) > 1
-		if !isShared || !containsStudents || r.has(outer[0]) {
+		if !isShared || !containsStudents || r.ownerOf(outer[0]) != "" {
 			return wrappers
 		}
 		wrappers = append(wrappers, outer[0])
@@ -67,7 +66,7 @@ func (f File) below(wrappers []string) File {
 	for _, wrapper := range wrappers {
 		folders, _ := f.split()
 		end := slices.Index(folders, wrapper) + 1
-		f.Root = filepath.Join(f.Root, filepath.Join(folders[:end]...))
+		f.Root = filepath.Join(f.Root, filepath.Join(f.folders()[:end]...))
 	}
 	return f
 }
@@ -78,7 +77,7 @@ func (r roster) studentsFolders(given map[string][]File) map[string]bool {
 	for root, files := range given {
 		authors := slices.Compact(say.Each(files, r.authorOf))
 		hasOneFileName := len(authors) == 1 && authors[0].source == fromFile
-		if hasOneFileName && isPersonsFolder(filepath.Base(root)) {
+		if hasOneFileName && isPersonsFolder(folderName(filepath.Base(root))) {
 			rootsOf[authors[0]] = append(rootsOf[authors[0]], root)
 		}
 	}

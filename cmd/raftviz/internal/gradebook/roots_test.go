@@ -9,7 +9,7 @@ import (
 )
 
 func authorsIn(files string, keys []Key) []string {
-	return NewClass(FindRoots(parseFiles(files), keys), keys).Authors
+	return GuessClass(parseFiles(files), keys).Authors
 }
 
 func TestAStudentsFolderIsOneRow(t *testing.T) {

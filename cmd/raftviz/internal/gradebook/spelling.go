@@ -86,7 +86,15 @@ func (r roster) find(name string) string {
 
 // fitting returns the names of the roster with the same words in the same order, or else all that fit.
 func (r roster) fitting(s spelling) []string {
-	var same, similar []string
+	same, similar := r.compare(s)
+	if len(same) > 0 {
+		return same
+	}
+	return similar
+}
+
+// compare returns the names of the roster with the same words in the same order, and the others that fit.
+func (r roster) compare(s spelling) (same, similar []string) {
 	for name, listed := range r.spellings {
 		switch {
 		case len(s) > 0 && slices.Equal(s, listed):
@@ -95,10 +103,7 @@ func (r roster) fitting(s spelling) []string {
 			similar = append(similar, r.names[name])
 		}
 	}
-	if len(same) > 0 {
-		return same
-	}
-	return similar
+	return same, similar
 }
 
 // SharedNames returns the sorted names that fit several different keys.

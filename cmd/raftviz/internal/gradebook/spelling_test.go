@@ -53,7 +53,7 @@ func TestANoteNamesAFileWhoseNameAndHeaderDisagree(t *testing.T) {
 		"hw/cora-vik.raft":                                      "",
 	} {
 		files, got := parseFiles(file), ""
-		for _, note := range NewClass(files, keysOf("Ada Roy", "Cora Vik")).Notes {
+		for _, note := range newClass(files, keysOf("Ada Roy", "Cora Vik")).Notes {
 			if rest, ok := strings.CutPrefix(note, filepath.Clean(files[0].Path)); ok {
 				got += rest
 			}

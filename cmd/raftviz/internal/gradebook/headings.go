@@ -1,0 +1,110 @@
+package gradebook
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// This file reads a class list that has headings, as platforms and offices export it.
+
+// These match a heading in the form of headingOf.
+var (
+	firstNameHeading = regexp.MustCompile(`^(student)?((first|given|fore)(names?)?|vornamen?|prenoms?|名|名字)$`)
+	lastNameHeading  = regexp.MustCompile(`^(student)?((last|family|sur)(names?)?|nachname|familienname|nomdefamille|apellidos?|姓|姓氏)$`)
+	nameHeading      = regexp.MustCompile(`^((full|student|display|sortable)?names?|students?|participants?|vollstandigername|nom|nombre|(学生)?姓名|学生)$`)
+	idHeading        = regexp.MustCompile(`id$|ident|alias|preferred|login|user|mail|account|number|nummer|matri[kc]|benutzer|courriel|correo|^studentno$|学号|邮箱|账号|用户名`)
+)
+
+// headingOf returns the same text for "First name", "first_name" and "FirstName".
+func headingOf(cell string) string { return withoutAccents(strings.Join(wordsOf(cell), "")) }
+
+// isHeadings reports whether a row has the heading of a name, or only those of IDs.
+func isHeadings(r record) bool {
+	if columnsOf(r).hasName() {
+		return true
+	}
+	return !slices.ContainsFunc(r.cells, func(cell string) bool { return !onlyIDHeading.MatchString(headingOf(cell)) })
+}
+
+// onlyIDHeading is stricter than idHeading, which also matches the name David.
+var onlyIDHeading = regexp.MustCompile(`^(e?mail(address)?|login|user(name|id)|(student)?id|学号)?$`)
+
+// columns has the indexes of the columns of a class list, -1 for one that it lacks.
+type columns struct {
+	first, last, name int
+	ids               []int
+}
+
+func columnsOf(headings record) columns {
+	find := func(heading *regexp.Regexp) int {
+		return slices.IndexFunc(headings.cells, func(cell string) bool { return heading.MatchString(headingOf(cell)) })
+	}
+	c := columns{first: find(firstNameHeading), last: find(lastNameHeading), name: find(nameHeading)}
+	for i, cell := range headings.cells {
+		if idHeading.MatchString(headingOf(cell)) {
+			c.ids = append(c.ids, i)
+		}
+	}
+	return c
+}
+
+func (c columns) hasName() bool { return c.name >= 0 || c.first >= 0 && c.last >= 0 }
+
+// noStudent matches the rows that Canvas and spreadsheets add to the students.
+var noStudent = regexp.MustCompile(`(?i)^(points possible|student, test|test student|(grand )?total\b.*|sum|summe|average|合计|总计)$|[:：]`)
+
+// peopleBelow returns the students in the rows below the headings.
+func peopleBelow(headings record, rows []record) (people []Person) {
+	c := columnsOf(headings)
+	for _, r := range rows {
+		if len(headings.cells) == 1 { // the comma of "Li, Anna" separates no cells
+			r.cells = []string{strings.Join(r.cells, ", ")}
+		}
+		p := Person{Name: c.nameIn(r), IDs: c.idsIn(r), Line: r.line}
+		if p.Name == "" && len(p.IDs) > 0 {
+			p.Name = p.IDs[0]
+		}
+		isRepeatedHeading := slices.Equal(r.cells, headings.cells)
+		if p.Name != "" && !isRepeatedHeading && !noStudent.MatchString(p.Name) {
+			people = append(people, p)
+		}
+	}
+	return people
+}
+
+// nameIn returns the whole name. Beside one part of the name, the column "Name" can have the other part.
+func (c columns) nameIn(r record) string {
+	first, last, name := r.cell(c.first), r.cell(c.last), r.cell(c.name)
+	switch {
+	case c.first >= 0 && c.last >= 0:
+	case slices.Contains(wordsOf(name), folded(first+last)) && len(wordsOf(name)) > 1:
+		return name
+	case c.first >= 0:
+		last = name
+	default:
+		first = name
+	}
+	if han.MatchString(first + last) {
+		return last + first
+	}
+	return strings.TrimSpace(first + " " + last)
+}
+
+func (c columns) idsIn(r record) (ids []string) {
+	for i, cell := range r.cells {
+		isID := slices.Contains(c.ids, i) || strings.Contains(cell, "@")
+		if id := strings.TrimPrefix(cell, "#"); isID && len(wordsOf(id)) > 0 { // Brightspace writes "#ali"
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+// cell returns "" for a column that the row lacks.
+func (r record) cell(column int) string {
+	if column < 0 || column >= len(r.cells) {
+		return ""
+	}
+	return r.cells[column]
+}

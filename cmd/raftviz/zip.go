@@ -1,0 +1,134 @@
+package main
+
+import (
+	"cmp"
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"raftviz/cluster/disk"
+	"raftviz/cluster/evidence/load"
+	"raftviz/cluster/say"
+	"raftviz/cluster/script"
+)
+
+// These are the limits of docs/limits.md. The size of a ZIP includes that of the ZIPs in it.
+const (
+	// maxGivenZipBytes is for a ZIP on the command line, which can have a whole class.
+	maxGivenZipBytes = 4 << 30
+	maxZipBytes      = 64 << 20
+	// minEntryBytes is what an empty file or a folder counts, so that the number of entries has a limit too.
+	minEntryBytes = 4 << 10
+	maxZipDepth   = 4
+)
+
+// errClassTooLarge ends grade. Otherwise the ZIPs of one student could take the space that those of another need.
+var errClassTooLarge = say.Errorf("the ZIPs in it unpack to more than %d GiB; unpack it first", maxGivenZipBytes>>30)
+
+// archive is a ZIP of homework that is unpacked.
+type archive struct {
+	// name is the ZIP's path for the teacher, and folder is where its files are.
+	name, folder string
+	// outer is the ZIP around this one, nil for none.
+	outer    *archive
+	isGiven  bool
+	unpacked int64
+}
+
+// nameOf replaces the temporary folder in a path or a text by the name of the ZIP. a can be nil.
+func (a *archive) nameOf(text string) string {
+	if a == nil {
+		return text
+	}
+	return strings.ReplaceAll(text, a.folder, a.name)
+}
+
+func (a *archive) depth() int {
+	if a == nil {
+		return 0
+	}
+	return 1 + a.outer.depth()
+}
+
+// admit counts an entry for the ZIP and for those around it.
+func (a *archive) admit(size int64) error {
+	size = max(size, minEntryBytes)
+	for zip := a; zip != nil; zip = zip.outer {
+		switch exceeds := func(limit int64) bool { return zip.unpacked+size > limit }; {
+		case !zip.isGiven && exceeds(maxZipBytes):
+			return say.Errorf("it unpacks to more than %d MiB", maxZipBytes>>20)
+		case exceeds(maxGivenZipBytes) && zip != a:
+			return say.Errorf("%s: %w", printable(zip.name), errClassTooLarge)
+		case exceeds(maxGivenZipBytes):
+			return say.Errorf("it unpacks to more than %d GiB", maxGivenZipBytes>>30)
+		}
+	}
+	for zip := a; zip != nil; zip = zip.outer {
+		zip.unpacked += size
+	}
+	return nil
+}
+
+// addZip adds the files of a ZIP as those of a folder. A ZIP that cannot be unpacked is one file without points.
+func (c *collector) addZip(zip homework) error {
+	a := &archive{name: filepath.Clean(zip.name()), outer: zip.in}
+	a.isGiven = a.name == zip.root
+	err := c.unpack(zip.path, a)
+	if isFatal := errors.Is(err, errClassTooLarge) || c.ctx.Err() != nil; isFatal {
+		return cmp.Or(c.ctx.Err(), err)
+	}
+	if a.folder == "" || disk.IsMachineError(err) {
+		return say.Errorf("%s cannot be unpacked: %w; set TMPDIR to a folder with enough space", printable(a.name), script.Cause(err))
+	}
+	if err != nil {
+		zip.damage = say.Errorf("the ZIP cannot be unpacked: %s", a.nameOf(err.Error()))
+		zip.root = rootOfFile(zip, a)
+		c.files = append(c.files, zip)
+		return os.RemoveAll(a.folder)
+	}
+	before := len(c.files)
+	if err := c.addFolder(homework{path: a.folder, in: a, root: zip.root}); err != nil || len(c.files) > before {
+		return err
+	}
+	zip.skipped = "it has no file"
+	c.files = append(c.files, zip)
+	return nil
+}
+
+// rootOfFile returns the root of a ZIP that counts as a file, and not as a folder.
+func rootOfFile(zip homework, a *archive) string {
+	if a.isGiven {
+		return filepath.Dir(zip.root)
+	}
+	return zip.root
+}
+
+// unpack creates the folder of an archive, and fills it from the ZIP at path.
+func (c *collector) unpack(path string, a *archive) (err error) {
+	if c.temp == "" {
+		if c.temp, err = os.MkdirTemp("", "raftviz-zips-"); err != nil {
+			return err
+		}
+		c.bar = newBar(-1, inBytes, "unpack")
+	}
+	if a.folder, err = os.MkdirTemp(c.temp, ""); err != nil {
+		return err
+	}
+	if a.depth() > maxZipDepth {
+		return say.Errorf("it is packed more than %d times", maxZipDepth)
+	}
+	return load.Unpack(path, a.folder, func(size int64) error {
+		_ = c.bar.Add64(size)
+		return cmp.Or(c.ctx.Err(), a.admit(size))
+	})
+}
+
+func (c *collector) clearBar() {
+	if c.bar != nil {
+		_ = c.bar.Clear()
+	}
+}
+
+// close removes the unpacked files.
+func (c *collector) close() { _ = os.RemoveAll(c.temp) }
