@@ -56,22 +56,27 @@ func halfOf[T any](values []T, holds func(T) bool) bool {
 	return len(values) > 0 && 2*len(others) <= len(values)
 }
 
-// nameUses counts the folders of a level that have each folded name below them.
-type nameUses map[string]int
+// nameUses has the folders in which each folded name of a folder or a file stands, among those that can be a person's.
+type nameUses map[string]map[string]bool
 
-func usesOf(level []*folder) nameUses {
+func usesOf(files []File) nameUses {
 	uses := nameUses{}
-	for _, f := range level {
-		for _, name := range distinct(say.Each(f.names(), folded)) {
-			uses[name]++
+	for _, f := range files {
+		_, stem := f.split()
+		names := say.Each(append(f.candidates(), stem), folded)
+		for i := 1; i < len(names); i++ {
+			if uses[names[i]] == nil {
+				uses[names[i]] = map[string]bool{}
+			}
+			uses[names[i]][strings.Join(names[:i], "/")] = true
 		}
 	}
 	return uses
 }
 
-func (u nameUses) isShared(name string) bool { return u[folded(name)] > 1 }
+func (u nameUses) isShared(name string) bool { return len(u[folded(name)]) > 1 }
 
-// repeat reports whether the names below a folder also stand below its neighbours.
+// repeat reports whether the names below a folder also stand below other folders.
 func (u nameUses) repeat(names []string) bool { return halfOf(names, u.isShared) }
 
 func (f *folder) names() []string { return slices.Concat(f.inner, f.stems) }

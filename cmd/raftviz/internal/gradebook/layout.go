@@ -30,6 +30,7 @@ type layout struct {
 	roster
 	// named has the folded names that headers and platforms give.
 	named map[string]bool
+	uses  nameUses
 	notes []string
 	// mixed describes the folders that count as one student, although the names of their files could be students.
 	mixed []string
@@ -38,7 +39,7 @@ type layout struct {
 // readLayout returns the files with the folders around their students marked, and notes about what nothing has decided.
 func (r roster) readLayout(files []File) ([]File, []string) {
 	files = r.findRoots(files)
-	l := layout{roster: r, named: map[string]bool{}}
+	l := layout{roster: r, named: map[string]bool{}, uses: usesOf(files)}
 	var guessed []*File
 	for i, f := range files {
 		a := r.authorOf(f)
@@ -87,11 +88,10 @@ func (l *layout) readLevel(files []*File) {
 
 // readingsOf reads the folders of one level.
 func (l *layout) readingsOf(level []*folder) []reading {
-	uses := usesOf(level)
-	if areTasks(level, uses) {
+	if areTasks(level, l.uses) {
 		return slices.Repeat([]reading{sameStudents}, len(level))
 	}
-	readings := say.Each(level, func(f *folder) reading { return l.read(f, uses) })
+	readings := say.Each(level, func(f *folder) reading { return l.read(f) })
 	if haveEachTaskOnce(level) {
 		for i := range readings {
 			if readings[i] == undecided {
@@ -103,7 +103,7 @@ func (l *layout) readingsOf(level []*folder) []reading {
 		return readings
 	}
 	for i, f := range level { // a group can have only one student
-		hasOnlyOneName := len(f.inner) == 1 && !f.hasOwnFiles(uses) && !uses.repeat(f.inner)
+		hasOnlyOneName := len(f.inner) == 1 && !f.hasOwnFiles(l.uses) && !l.uses.repeat(f.inner)
 		if readings[i] == oneStudent && hasOnlyOneName && !l.isPerson(f.name) {
 			readings[i] = ownStudents
 		}
@@ -112,7 +112,7 @@ func (l *layout) readingsOf(level []*folder) []reading {
 }
 
 // read applies the rules for one folder, the most reliable first.
-func (l *layout) read(f *folder, uses nameUses) reading {
+func (l *layout) read(f *folder) reading {
 	if len(f.inner) == 0 {
 		return l.readFiles(f)
 	}
@@ -122,13 +122,13 @@ func (l *layout) read(f *folder, uses nameUses) reading {
 		return ownStudents
 	case isPerson && !hasPersons:
 		return oneStudent
-	case f.hasOwnFiles(uses) && len(f.inner) == 1, halfOf(f.inner, f.isNamedIn):
+	case f.hasOwnFiles(l.uses) && len(f.inner) == 1, halfOf(f.inner, f.isNamedIn):
 		return oneStudent
-	case hasPersons && !isPerson && uses.repeat(f.inner):
+	case hasPersons && !isPerson && l.uses.repeat(f.inner):
 		return sameStudents
 	case !isPerson && l.hasPersonsBelow(f):
 		return ownStudents
-	case len(f.inner) == 1, f.hasOwnFiles(uses), uses.repeat(f.inner), isSeries(f.inner):
+	case len(f.inner) == 1, f.hasOwnFiles(l.uses), l.uses.repeat(f.inner), isSeries(f.inner):
 		return oneStudent
 	}
 	return undecided

@@ -17,6 +17,8 @@ func TestTheOtherFoldersShowWhoTheStudentsAre(t *testing.T) {
 		"hw/usb/student1/a, hw/usb/student2/a, hw/dan/a":                      "usb/student1, usb/student2, dan",
 		"hw/usb/m1001/a, hw/usb/m1002/a, hw/dan/a":                            "usb/m1001, usb/m1002, dan",
 		"hw/usb/anna/a, hw/usb/bob/a, hw/cd/dan/a, hw/Eva Roy/xx/a":           "usb/anna, usb/bob, cd/dan, Eva Roy",
+		"hw/anna/xx/a, hw/anna/yy/a, hw/usb/bob/xx/a, hw/usb/bob/yy/a":        "anna, anna, usb, usb",
+		"hw/anna/xx/a, hw/anna/yy/a, hw/bob/xx/a|Bob Roy":                     "anna, anna, Bob Roy",
 		// A header shows that a name is a person's.
 		"hw/anna/xx/a, hw/anna/yy/a, hw/bob/a, hw/1.raft|anna": "anna, anna, bob, anna",
 		// A student's ZIP does not choose its student.
