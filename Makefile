@@ -78,7 +78,7 @@ interop:
 # Writes the module files of `raftviz loop new --program` again, with the versions of go.mod.
 .PHONY: program-module
 program-module:
-	dir=$$(mktemp -d) && trap 'rm -rf $$dir' EXIT && cp go.mod go.sum cluster/program/smallnode/main.go $$dir && \
+	dir=$$(mktemp -d) && trap 'rm -rf $$dir' EXIT && cp go.mod go.sum cluster/program/smallnode/*.go $$dir && \
 		go mod edit -C $$dir -module smallnode $$(go list -f '-droptool {{.ImportPath}}' tool) && go mod tidy -C $$dir && \
 		cp $$dir/go.mod cmd/raftviz/smallnode/go.mod.txt && cp $$dir/go.sum cmd/raftviz/smallnode/go.sum.txt
 

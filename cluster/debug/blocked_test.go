@@ -19,7 +19,7 @@ func TestLoadKeepsTheRunUpToABlockedStatementAndShowsItsStack(t *testing.T) {
 	p, file := must(debug.Build(t.Context(), module(t, source), nil, 3*time.Second)), t.TempDir()+"/a.raft"
 	write(t, file, "cluster nodes=1\nuntil leader != 0\nsettle\nput x 1\nsettle\ncrash 1\n")
 	r := start(t, p)
-	stack := fmt.Sprintf(", in sync.(*Mutex).Lock ← lockTwice (%s) ← apply (%s) ← ", placeOf(p, "func lockTwice"), placeOf(p, "lockTwice()"))
+	stack := fmt.Sprintf(", in sync.(*Mutex).Lock ← lockTwice (%s) ← applyCommand (%s) ← ", placeOf(p, "func lockTwice"), placeOf(p, "lockTwice()"))
 
 	if output := r.do("cluster; load " + file); !strings.Contains(output, "a.raft:5: ") || !strings.Contains(output, stack) {
 		t.Errorf("load says %q, want line 5 and %q", output, stack)

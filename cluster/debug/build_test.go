@@ -45,8 +45,8 @@ func TestOtherProgramsGetOneLine(t *testing.T) {
 		"one is allowed":                        edited(t) + "func more() { select { case _ = <-node.Ready(): } }",
 		":4: undefined: nod":                    edited(t, advance, "nod.Advance()"),
 		"missing ','":                           edited(t, advance, "node.Advance(1"),
-		"a Storage other than":                  edited(t, "Storage: storage", "Storage: struct{ raft.Storage }{storage}"),
-		"a second raft.Node":                    edited(t, "	loadStore(*s)", "	raft.RestartNode(c)"),
+		"a Storage other than":                  edited(t, " storage,\n", " struct{ raft.Storage }{storage},\n"),
+		"a second raft.Node":                    edited(t, "	loadStore(snapshot)", "	raft.RestartNode(config)"),
 		"n1 does not start: panic: too early (": edited(t, "	flag.Parse()", `	panic("too early")`),
 	} {
 		refused(t, module(t, source), want)
@@ -54,7 +54,7 @@ func TestOtherProgramsGetOneLine(t *testing.T) {
 	refused(t, module(t, edited(t, "	flag.Parse()", `	log.Fatal(os.Chdir("state"))`)), "no such file or directory; it runs in an empty temporary folder")
 	dir := module(t, edited(t))
 	refused(t, dir, "flag provided but not defined: -fast; give the program's flags after --", "--fast")
-	refused(t, module(t, edited(t, "&raft.Config{ID: *id", "&raft.Config{ID: 1")), "n2 does not start: it has started raft with the ID 1")
+	refused(t, module(t, edited(t, " *id,\n", " 1,\n")), "n2 does not start: it has started raft with the ID 1")
 }
 
 func TestAVendoredProgramRunsUnlessItsLibraryDoesNotFit(t *testing.T) {

@@ -17,12 +17,16 @@ import (
 const (
 	save    = "must(wal.Save(rd.HardState, rd.Entries))"
 	store   = "must(storage.Append(rd.Entries))"
-	send    = "transport.Send(refresh(rd.Messages))"
+	send    = "send(rd.Messages)"
 	advance = "node.Advance()"
 	first   = "saveSnapshot(rd.Snapshot)"
 )
 
-var sendFirst = []string{send, "", first, send + "\n" + first}
+// sendFirst moves only the messages. The fsync of send keeps its place among the other effects.
+var sendFirst = []string{
+	send, "", first, send + "\n" + first,
+	"func publish(entries []raftpb.Entry) {", "func publish(entries []raftpb.Entry) {\nif len(pendingChanges()) > 0 { must(wal.Sync()) }",
+}
 
 // voteTwice kills n2 after the first statement for its vote. If that sends the vote, n1 and n3 both win term 2.
 const voteTwice = "settle; cut 1->3; cut 3->1; campaign 1; ready 1; deliver 1->2; stage 2; crash 2; settle; restart 2; settle; campaign 3; settle"
@@ -49,16 +53,16 @@ func TestAScriptFindsEachPlantedMistake(t *testing.T) {
 		"no save":          {[]string{save, ""}, "settle", []string{"had not saved entry 1/1"}, advance},
 		"a save of the wrong entries": {[]string{save, "must(wal.Save(rd.HardState, rd.CommittedEntries))", send, "",
 			advance, advance + "; " + send}, elected, []string{"had not saved entry 2/4"}, advance},
-		"no fsync":   {[]string{"	setHardState(hs)", "	wal.SetUnsafeNoFsync()"}, "settle", []string{"did not call fsync"}, save},
+		"no fsync":   {[]string{"wal = openWAL(snapshot)", "wal = openWAL(snapshot); wal.SetUnsafeNoFsync()"}, "settle", []string{"did not call fsync"}, save},
 		"no Append":  {[]string{store, ""}, "settle", []string{"had not appended entry 1/1"}, advance},
-		"no Advance": {[]string{advance, ""}, elected, []string{"did not call Advance"}, "\tmaybeSnapshot()"},
+		"no Advance": {[]string{advance, ""}, elected, []string{"did not call Advance"}, "\ttriggerSnapshot()"},
 		"no Send":    {[]string{send, ""}, elected, []string{"did not send the MsgVote"}, advance},
-		"no ApplyConfChange": {[]string{"*node.ApplyConfChange(cc)", "raftpb.ConfState{Voters: voters}"}, "settle",
+		"no ApplyConfChange": {[]string{"node.ApplyConfChange(change)", "&raftpb.ConfState{Voters: []uint64{1, 2, 3}}"}, "settle",
 			[]string{"did not call ApplyConfChange for 1/1"}, advance},
-		"no Sync after a snapshot": {[]string{"\tsyncCommit(rd)", ""}, catchUp + "; crash 3; restart 3",
+		"no Sync after a snapshot": {[]string{"must(wal.Sync())\n\tmust(storage.ApplySnapshot", "\n\tmust(storage.ApplySnapshot"}, catchUp + "; crash 3; restart 3",
 			[]string{"before an fsync of its commit index", "restarted with a log that ends at 4"}, send},
 		"a read that does not wait": {[]string{" && r.readIndex <= applied", ""}, lateFollower, []string{"linearizability"}, ""},
-		"a put that does not wait": {[]string{"w, await(ctx, propose)", "w, propose(0)"}, elected + "isolate 1; put x 1; campaign 2; settle",
+		"a put that does not wait": {[]string{"if !waits {", "if true {"}, elected + "isolate 1; put x 1; campaign 2; settle",
 			[]string{"put x=1 (request 1) was acknowledged at 2/5"}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -120,12 +124,12 @@ func TestCorrectVariantsHaveNoFinding(t *testing.T) {
 	for name, edits := range map[string][]string{
 		"the leader sends first, and all apply after Advance": {
 			send, "if !leads { " + send + " }", first, "leads := node.Status().Lead == *id\nif leads { " + send + " }\n" + first,
-			advance, "", "apply(rd.CommittedEntries)", advance + "\napply(rd.CommittedEntries)",
+			advance, "", "publish(rd.CommittedEntries)", advance + "\npublish(rd.CommittedEntries)",
 		},
 		"single entries and messages, from a goroutine": {
 			save, "for i := range rd.Entries { must(wal.Save(raftpb.HardState{}, rd.Entries[i:i+1])) }\nmust(wal.Save(rd.HardState, nil))",
 			store, "for i := range rd.Entries { must(storage.Append(rd.Entries[i:i+1])) }",
-			send, "go func(all []raftpb.Message) { for i := range all { transport.Send(all[i:i+1]) } }(refresh(rd.Messages))",
+			send, "go func(all []raftpb.Message) { for i := range all { transport.Send(all[i:i+1]) } }(withCurrentSnapshot(rd.Messages))",
 		},
 	} {
 		t.Run(name, func(t *testing.T) { takeTour(t, smallNode(t, edits...)) })

@@ -19,13 +19,15 @@ import (
 	"raftviz/cluster/view"
 )
 
-// onPut returns the edit that runs some code for each put p that the small node applies.
-func onPut(code string) []string { return []string{"finish(p.ID)", "finish(p.ID)\n" + code} }
+// onPut returns the edit that runs some code for each put c that the small node applies.
+func onPut(code string) []string {
+	return []string{"finish(c.ID, outcome)", "finish(c.ID, outcome)\n" + code}
+}
 
 func TestOutputAndTheEndOfAProcessBecomeEvents(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
-	edits := onPut(`switch p.Key[1:] {
+	edits := onPut(`switch c.Key[1:] {
 		case "print": fmt.Print("no \x1b[2J line break")
 		case "flood": for i := range 5000 { fmt.Println(i, strings.Repeat("x", 5000)) }
 		case "panic": panic("boom")
@@ -108,7 +110,7 @@ func TestABranchThatDiffersIsRefused(t *testing.T) {
 func TestASavedSessionNamesItsProgramOnlyInAComment(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
-	p, file := smallNode(t, "ElectionTick: 10", "ElectionTick: 7, PreVote: true"), t.TempDir()+"/a.raft"
+	p, file := smallNode(t, "ElectionTick:    10", "ElectionTick: 7, PreVote: true"), t.TempDir()+"/a.raft"
 	r := start(t, p)
 	r.fails("cluster election=20", "the program decides election itself")
 	r.do("cluster seed=3; expect node(1).electionTimeout < 14; until leader != 0; put x 1; step 30; save " + file)

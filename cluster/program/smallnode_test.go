@@ -3,8 +3,14 @@ package program
 import (
 	"go/parser"
 	"go/token"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
+
+	"raftviz/cluster/labtest"
 )
 
 func TestSmallNodeImportsNothingOfRaftviz(t *testing.T) {
@@ -15,6 +21,32 @@ func TestSmallNodeImportsNothingOfRaftviz(t *testing.T) {
 	for _, imported := range file.Imports {
 		if strings.HasPrefix(imported.Path.Value, `"raftviz`) {
 			t.Errorf("the file imports %s", imported.Path.Value)
+		}
+	}
+}
+
+// SmallNode was one file in 0.7.0 and 0.8.0, and programs write it as main.go.
+func TestSmallNodeIsAWholeProgram(t *testing.T) {
+	labtest.OnlyLong(t)
+	file := filepath.Join(t.TempDir(), "main.go")
+	if err := os.WriteFile(file, []byte(SmallNode()), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if out, err := exec.Command("go", "build", "-o", os.DevNull, file).CombinedOutput(); err != nil {
+		t.Errorf("%v: %s", err, out)
+	}
+}
+
+func TestTheStoreImportsNothingOfEtcd(t *testing.T) {
+	if source := string(embedded(fs.ReadFile(SmallNodeFiles(), "store.go"))); strings.Contains(source, "go.etcd.io") {
+		t.Error("store.go imports a package of etcd")
+	}
+}
+
+func TestNoLineOfSmallNodeIsLongerThan120Columns(t *testing.T) {
+	for line := range strings.Lines(SmallNode()) {
+		if shown := strings.ReplaceAll(strings.TrimRight(line, "\r\n"), "\t", "    "); len(shown) > 120 {
+			t.Errorf("%q has %d columns", shown, len(shown))
 		}
 	}
 }

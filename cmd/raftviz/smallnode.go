@@ -3,6 +3,7 @@ package main
 import (
 	_ "embed"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -25,7 +26,7 @@ var (
 )
 
 // smallNodeUsage says how to run the program in a folder. The ports are the defaults of raftviz live.
-const smallNodeUsage = `%[1]s has a whole node on etcd's raft; begin to read at readyLoop in main.go.
+const smallNodeUsage = `%[1]s has a whole node on etcd's raft; begin to read at readyLoop in raft.go.
 To step it, one statement of its loop at a time:
 
   raftviz debug %[1]s
@@ -82,12 +83,34 @@ func checkProgramFolder(dir string) error {
 	return nil
 }
 
+type programFile struct{ name, text string }
+
+// programFiles returns the Go files of the small node, and then its module files.
+func programFiles() (files []programFile, err error) {
+	sources := program.SmallNodeFiles()
+	names, err := fs.Glob(sources, "*.go")
+	if err != nil {
+		return nil, err
+	}
+	for _, name := range names {
+		text, err := fs.ReadFile(sources, name)
+		if err != nil {
+			return nil, err
+		}
+		files = append(files, programFile{name, string(text)})
+	}
+	return append(files, programFile{"go.mod", smallNodeMod}, programFile{"go.sum", smallNodeSum}), nil
+}
+
 // writeProgram writes all files of the program, or none.
 func writeProgram(dir string) error {
 	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return say.Errorf("new: %w", err)
 	}
-	files := []struct{ name, text string }{{"main.go", program.SmallNode()}, {"go.mod", smallNodeMod}, {"go.sum", smallNodeSum}}
+	files, err := programFiles()
+	if err != nil {
+		return err
+	}
 	for i, f := range files {
 		if err := disk.CreateOutput(filepath.Join(dir, f.name), []byte(f.text)); err != nil {
 			for _, written := range files[:i] {

@@ -5,6 +5,7 @@ import (
 	"net"
 	"net/http"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"go.etcd.io/raft/v3/raftpb"
@@ -87,6 +88,8 @@ type playedLeader struct {
 	*scenario
 	node    *Node
 	answers chan raftpb.Message
+	// refuses is set if the leader treats the node as a removed member.
+	refuses atomic.Bool
 }
 
 func newPlayedLeader(s *scenario) *playedLeader {
@@ -95,6 +98,10 @@ func newPlayedLeader(s *scenario) *playedLeader {
 	s.must(err)
 	mux := http.NewServeMux()
 	mux.HandleFunc("POST /raft", func(w http.ResponseWriter, r *http.Request) {
+		if p.refuses.Load() {
+			w.WriteHeader(http.StatusForbidden)
+			return
+		}
 		var m raftpb.Message
 		if body, err := io.ReadAll(r.Body); err == nil && m.Unmarshal(body) == nil {
 			select {

@@ -114,25 +114,44 @@ func (m *mix) addMember() {
 	m.must(err)
 	m.Logf("%s is added", added)
 	m.start(added)
-	m.propose("POST", added, added.URL, func() bool { return added.knownLeader() != 0 })
+	m.change("POST", added, added.URL)
+	if !Poll(loadTimeout, func() bool { return added.knownLeader() != 0 }) {
+		m.Fatalf("%s finds no leader", added)
+	}
 }
 
 func (m *mix) removeMember(n *Node) {
 	m.Logf("%s is removed", n)
-	m.propose("DELETE", n, "", func() bool { return !n.Up() })
+	m.change("DELETE", n, "")
 	m.endsByItself(n)
 	m.Nodes = without(m.Nodes, n)
 	m.removed = append(m.removed, n)
 }
 
-// propose asks for a change until it has happened, as a client must. raft can lose or ignore it.
-func (m *mix) propose(method string, n *Node, body string, hasHappened func() bool) {
-	through := without(m.Up(), n)[0]
+// change asks for a change until it is confirmed, as a client must, because raft can lose or ignore it. Each node that has
+// caught up must then have it.
+func (m *mix) change(method string, n *Node, body string) {
+	others := without(m.Up(), n)
+	through := pick(m.random, others)
 	if !Poll(loadTimeout, func() bool {
-		_, _, _ = through.Do(method, fmt.Sprint("/", n.ID), body, electionTimeout)
-		return Poll(3*time.Second, hasHappened)
+		status, _, _ := through.Do(method, fmt.Sprintf("/%d?wait=commit", n.ID), body, electionTimeout)
+		return status == 204
 	}) {
-		m.Fatalf("%s /%d through %s has no effect", method, n.ID, through)
+		m.Fatalf("%s /%d through %s is not confirmed", method, n.ID, through)
+	}
+	check := func(other *Node, listed []int) {
+		if listed == nil || slices.Contains(listed, n.ID) != (method == "POST") {
+			m.Fatalf("%s /%d is confirmed, but %s lists %v", method, n.ID, other, listed)
+		}
+	}
+	check(through, through.listedMembers(membersPath))
+	for _, other := range others {
+		var listed []int
+		Poll(loadTimeout, func() bool { // raft drops a read during an election
+			listed = other.listedMembers(membersPath + "?consistency=linearizable")
+			return listed != nil
+		})
+		check(other, listed)
 	}
 }
 

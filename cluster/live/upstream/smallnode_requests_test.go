@@ -55,7 +55,7 @@ func findParameterInQuery(s *scenario) {
 	s.putThroughEachNode()
 	for target, key := range map[string]string{
 		"/only?%s": "/only", "/first?%s&a=1": "/first?a=1", "/last?a=1&%s": "/last?a=1", "/middle?b=2&%s&a=1": "/middle?b=2&a=1",
-		"/similar?await=commit&%s": "/similar?await=commit",
+		"/similar?await=commit&%s": "/similar?await=commit", "/question?a=?&%s": "/question?a=?",
 	} {
 		s.answers(n, "PUT", fmt.Sprintf(target, "wait=commit"), key, 204)
 		s.endsWith(n.begin("GET", key, ""), "200 "+key)

@@ -52,6 +52,11 @@ func TestSmallNode(t *testing.T) {
 		{"answers without a leader", three[:2], answerWithoutLeader},
 		{"finds a parameter in a query", three[:1], findParameterInQuery},
 		{"reaches a key that has a parameter", three[:2], reachKeyWithParameter},
+		{"answers a change only if it has taken effect", three[:2], answerChanges},
+		{"confirms its own removal", three[:2], confirmOwnRemoval},
+		{"keeps a key at the path of the members", three[:1], keepKeyAtPathOfMembers},
+		{"takes a new command in two files", three, takeNewCommand},
+		{"keeps a snapshot in a power loss", three[:2], keepSnapshotInPowerLoss},
 		{"removes a member that hangs", three, removePausedMember},
 		{"keeps its last voter", three[:1], keepLastVoter},
 		{"refuses mistakes", three[:1], refuseMistakes},
@@ -246,7 +251,8 @@ func formClusterAlone(s *scenario) {
 func keepLastVoter(s *scenario) {
 	s.must(s.Start())
 	s.putThroughEachNode()
-	s.answers(s.Nodes[0], "DELETE", "/1", "", 204)
+	s.answers(s.Nodes[0], "DELETE", "/1", "", 409)
+	s.answers(s.Nodes[0], "DELETE", "/1?wait=commit", "", 409)
 	s.putThroughEachNode()
 }
 

@@ -255,7 +255,7 @@ func TestAskingWhatBreaksIsNoMoveOfATask(t *testing.T) {
 // Each task begins with a loop whose answer names what the task is about.
 func TestTheLessonLoopShowsTheFailureOfEachTask(t *testing.T) {
 	labtest.OnlyLong(t)
-	for step, want := range map[int]string{0: "does not recover", 1: "lacks applySnapshot", 3: "transport.Send before wal.Save"} {
+	for step, want := range map[int]string{0: "does not recover", 1: "lacks applySnapshot", 3: "send before wal.Save"} {
 		s := openTask(t, walkthrough.OwnLesson("en", "loop"), step)
 		s.Press("!")
 		s.Shows(want)

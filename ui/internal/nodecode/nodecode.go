@@ -1,9 +1,10 @@
-// Package nodecode says which lines of program.SmallNode do what a lab's step does. It finds them by their text, so the
+// Package nodecode says which lines of the small node do what a lab's step does. It finds them by their text, so the
 // program has no marks for it.
 package nodecode
 
 import (
 	"fmt"
+	"io/fs"
 	"iter"
 	"slices"
 	"strings"
@@ -14,17 +15,44 @@ import (
 	"raftviz/cluster/view"
 )
 
-// File is the name under which `raftviz loop new --program` writes the program.
-const File = "main.go"
+// File is the file with the Ready loop, as `raftviz loop new --program` names it.
+const File = "raft.go"
 
-// Line is the number of a line of the program, from 1.
+// Line identifies a line of the program. The lines are numbered from 1 through all files. File comes first, so its lines have
+// their own numbers.
 type Line int
 
-// Text returns the line, with tabs for its indentation.
-func (l Line) Text() string { return lines()[l-1] }
+// sourceLine is the text and the place of a Line.
+type sourceLine struct {
+	text, file string
+	number     int
+}
 
-var lines = sync.OnceValue(func() []string {
-	return strings.Split(strings.ReplaceAll(program.SmallNode(), "\r\n", "\n"), "\n") // git can check out either
+// Text returns the line, with tabs for its indentation.
+func (l Line) Text() string { return lines()[l-1].text }
+
+// File returns the name of the line's file.
+func (l Line) File() string { return lines()[l-1].file }
+
+// Number returns the number of the line in its file, from 1.
+func (l Line) Number() int { return lines()[l-1].number }
+
+// At returns the line with a number in a file, 0 if the program has none.
+func At(file string, number int) Line {
+	return Line(1 + slices.IndexFunc(lines(), func(l sourceLine) bool { return l.number == number && l.file == file }))
+}
+
+var lines = sync.OnceValue(func() (all []sourceLine) {
+	files := program.SmallNodeFiles()
+	names, _ := fs.Glob(files, "*.go") // the files are embedded, so neither call fails
+	others := slices.DeleteFunc(names, func(name string) bool { return name == File })
+	for _, name := range append([]string{File}, others...) {
+		source, _ := fs.ReadFile(files, name)
+		for i, text := range strings.Split(string(source), "\n") {
+			all = append(all, sourceLine{strings.TrimSuffix(text, "\r"), name, i + 1}) // git can check out either line end
+		}
+	}
+	return all
 })
 
 // Function is a function or a method of the program.
@@ -35,9 +63,8 @@ type Function struct {
 }
 
 var functions = sync.OnceValue(func() (all []Function) {
-	text := lines()
-	for i, line := range text {
-		declaration, isFunction := strings.CutPrefix(line, "func ")
+	for i, line := range lines() {
+		declaration, isFunction := strings.CutPrefix(line.text, "func ")
 		if !isFunction {
 			continue
 		}
@@ -48,8 +75,8 @@ var functions = sync.OnceValue(func() (all []Function) {
 		for strings.HasPrefix((f.First - 1).Text(), "//") {
 			f.First--
 		}
-		if strings.HasSuffix(line, "{") {
-			f.Last += Line(slices.Index(text[i:], "}")) // gofmt indents all other braces
+		for f.Last.Text() != "}" { // gofmt indents all other braces, and the program has no function in one line
+			f.Last++
 		}
 		all = append(all, f)
 	}
@@ -86,7 +113,7 @@ func (l Line) Callee() (f Function, ok bool) {
 	}
 	for _, f := range functions() {
 		before, _, calls := strings.Cut(l.Text(), f.Name+"(")
-		checksError := f.Name == "must" || f.Name == "get"
+		checksError := f.Name == "must"
 		if calls && !checksError && strings.ContainsAny(before[len(before)-1:], "\t (") {
 			return f, true
 		}
@@ -109,12 +136,12 @@ type Sites struct {
 	Tick, Take Line
 	// Stages has the call of each stage of the loop, and of the start. StartNode has that of RestartNode.
 	Stages [view.LoadStore + 1]Line
-	// Sync follows the call of SaveWAL, and AnswerReads that of Publish. SetHardState comes before that of AppendStorage.
-	Sync, AnswerReads, SetHardState Line
+	// AnswerReads follows the call of Publish.
+	AnswerReads Line
 	// Config comes before both ways to start raft. Bootstrap is the way of a new cluster.
 	Config, Bootstrap Line
-	// Start calls the function start. The others are calls into raft outside the loop.
-	Start, Step, Propose, ReadIndex, ProposeAddition, ProposeRemoval, ApplyConfChange, ReportSnapshot Line
+	// Start calls the function startRaft. The others are calls into raft outside the loop.
+	Start, Step, Propose, ReadIndex, ProposeChange, ApplyConfChange, ReportSnapshot Line
 	// Wait blocks a put or a read until the loop finishes it.
 	Wait Line
 	// AnswerAtOnce and AnswerAfterCommit answer a put. AnswerValue and AnswerNotFound answer a get or a read.
@@ -123,9 +150,8 @@ type Sites struct {
 
 // Find returns the sites. Callers must not change them.
 var Find = sync.OnceValue(func() *Sites {
-	inLoop := func(text string) Line { return find("readyLoop", text)[0] }
-	inStart := func(text string) Line { return find("start", text)[0] }
-	changes := find("serve", "node.ProposeConfChange(")
+	inLoop := func(text string) Line { return find("readyLoop", text) }
+	inStart := func(text string) Line { return find("startRaft", text) }
 	return &Sites{
 		Loop: inLoop("for "), LoopEnd: inLoop("for ").Function().Last - 1,
 		Tick: inLoop("node.Tick("), Take: inLoop("node.Ready("),
@@ -134,61 +160,54 @@ var Find = sync.OnceValue(func() *Sites {
 			view.SaveWAL:         inLoop("wal.Save("),
 			view.ApplySnapshot:   inLoop("applySnapshot("),
 			view.AppendStorage:   inLoop("storage.Append("),
-			view.Send:            inLoop("transport.Send("),
-			view.Publish:         inLoop("apply("),
-			view.TriggerSnapshot: inLoop("maybeSnapshot("),
+			view.Send:            inLoop("send("),
+			view.Publish:         inLoop("publish("),
+			view.TriggerSnapshot: inLoop("triggerSnapshot("),
 			view.Advance:         inLoop("node.Advance("),
-			view.LoadSnapshot:    inStart("LoadNewestAvailable("),
-			view.OpenWAL:         inStart("wal.Open("),
-			view.ReadWAL:         inStart("wal.ReadAll("),
-			view.FillStorage:     inStart("storage.Append("),
+			view.LoadSnapshot:    inStart("loadSnapshot("),
+			view.OpenWAL:         inStart("openWAL("),
+			view.ReadWAL:         inStart("readWAL("),
+			view.FillStorage:     inStart("fillStorage("),
 			view.StartNode:       inStart("raft.RestartNode("),
 			view.LoadStore:       inStart("loadStore("),
 		},
-		Sync: inLoop("syncCommit("), AnswerReads: inLoop("answerReads("), SetHardState: inLoop("setHardState("),
-		Config: inStart("raft.Config{"), Bootstrap: inStart("raft.StartNode("),
-		Start: find("main", "start(")[0],
-		Step:  find("Process", "node.Step(")[0], Propose: find("servePut", "node.Propose(")[0],
-		ProposeAddition: changes[0], ProposeRemoval: changes[len(changes)-1],
-		ApplyConfChange: find("changeMembers", "node.ApplyConfChange(")[0],
-		ReportSnapshot:  find("ReportSnapshot", "node.ReportSnapshot(")[0],
+		AnswerReads: inLoop("answerReads("),
+		Config:      inStart("raft.Config{"), Bootstrap: inStart("raft.StartNode("),
 
-		ReadIndex:         find("serveGet", "node.ReadIndex(")[0],
-		Wait:              find("await", ".done:")[0],
-		AnswerAtOnce:      find("servePut", "propose(0)")[0],
-		AnswerAfterCommit: find("servePut", "answer(w, await(")[0],
-		AnswerValue:       find("serveGet", "Fprint(")[0],
-		AnswerNotFound:    find("serveGet", "StatusNotFound")[0],
+		Start:           find("main", "startRaft("),
+		Step:            find("Process", "node.Step("),
+		Propose:         find("propose", "node.Propose("),
+		ReadIndex:       find("catchUp", "node.ReadIndex("),
+		ProposeChange:   find("proposeChange", "node.ProposeConfChange("),
+		ApplyConfChange: find("applyChange", "node.ApplyConfChange("),
+		ReportSnapshot:  find("ReportSnapshot", "node.ReportSnapshot("),
+
+		Wait:              find("await", ".done:"),
+		AnswerAtOnce:      find("serveCommand", "propose(ctx"),
+		AnswerAfterCommit: find("serveCommand", "answer(w, outcome"),
+		AnswerValue:       find("serveGet", "Fprint("),
+		AnswerNotFound:    find("serveGet", "StatusNotFound"),
 	}
 })
 
-// find returns the lines of a function that have a text. The program is embedded, so a test finds each panic.
-func find(function, text string) (found []Line) {
+// find returns the first line of a function that has a text. The program is embedded, so a test finds each panic.
+func find(function, text string) Line {
 	for _, f := range functions() {
 		for l := f.Head; l <= f.Last && f.Name == function; l++ {
 			if strings.Contains(l.Text(), text) {
-				found = append(found, l)
+				return l
 			}
 		}
 	}
-	if found == nil {
-		panic(fmt.Sprintf("the function %s of the small node has no %q", function, text))
-	}
-	return found
+	panic(fmt.Sprintf("the function %s of the small node has no %q", function, text))
 }
 
 // Of returns the first and the last line of a stage of the loop.
 func (s *Sites) Of(stage view.Stage) (first, last Line) {
-	switch call := s.Stages[stage]; stage {
-	case view.SaveWAL:
-		return call, s.Sync
-	case view.Publish:
-		return call, s.AnswerReads
-	case view.AppendStorage:
-		return s.SetHardState, call
-	default:
-		return call, call
+	if stage == view.Publish {
+		return s.Stages[stage], s.AnswerReads
 	}
+	return s.Stages[stage], s.Stages[stage]
 }
 
 // IsInLoop reports whether a line belongs to the Ready loop.
@@ -224,10 +243,8 @@ func (s *Sites) FaultsOf(r rule.Rule) []Fault {
 	switch r {
 	case rule.SnapshotRecordBeforeFile:
 		return []Fault{{Line: s.Stages[view.SaveSnapshot]}}
-	case rule.ForgetHardState:
+	case rule.ForgetHardState, rule.NoFsync:
 		return []Fault{{Line: s.Stages[view.SaveWAL]}}
-	case rule.NoFsync:
-		return []Fault{{Line: s.Stages[view.SaveWAL]}, {Line: s.Sync, IsMissing: true}}
 	case rule.SkipSnapshotConfState:
 		return []Fault{{Line: s.Stages[view.Send]}}
 	case rule.ApplyBeforeCommit, rule.ApplyUncommittedEntries, rule.ReorderApply:

@@ -114,7 +114,7 @@ func TestAPutCanBeFollowedByACrashAndARestart(t *testing.T) {
 	}
 	p.Shows("CommittedEntries 2/5 put x=1")
 	p.Press("left", "right", "2")
-	p.Shows("apply(rd.CommittedEntries)")
+	p.Shows("publish(rd.CommittedEntries)")
 	p.Press("1", "P")
 	p.PlayToTheEnd()
 	p.Shows("x=1 is committed, and all nodes have applied it")

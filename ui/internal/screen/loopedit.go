@@ -69,7 +69,8 @@ func (v *viewer) ruleChangesLoop() bool {
 
 // editedLoop returns the loop in which the user has selected a line, nil if they cannot change it.
 func (v *viewer) editedLoop() *view.Loop {
-	line := nodecode.Line(v.cursors[frame.SourcePane].Number)
+	cursor := v.cursors[frame.SourcePane]
+	line := nodecode.At(cursor.Name, int(cursor.Number))
 	if !v.selectsCode() || !nodecode.Find().IsInLoop(line) || v.ruleChangesLoop() {
 		return nil
 	}

@@ -35,7 +35,7 @@ func TestKeysChangeTheLoopWithCommandsThatCanBeUndone(t *testing.T) {
 		s.Press("M", "down", "+", "+", "+")
 		wantLoop(t, s.M, sendsBeforeSave)
 		s.Shows("! what breaks?", "x on / off", "- earlier", "+ later", "saveSnapshot(", "node.Advance()")
-		if rows := s.M.View(); strings.Index(rows, "transport.Send(") > strings.Index(rows, "wal.Save(") {
+		if rows := s.M.View(); strings.Index(rows, "send(") > strings.Index(rows, "wal.Save(") {
 			t.Errorf("the pane has the old order:\n%s", rows)
 		}
 		if saved, _ := s.M.Saved(); !strings.Contains(saved, "\nloop all "+sendsBeforeSave+"\n") {
@@ -62,10 +62,10 @@ func TestTheLoopOfTheShownNodeGoesToAllNodes(t *testing.T) {
 func TestAChangedLoopHasNoMarksOfTheLastReady(t *testing.T) {
 	s := open(t, 160, 45, "cluster", "settle")
 	s.Press("2", "M")
-	s.Shows("✓     node.Advance()", "ApplyConfChange(cc)")
+	s.Shows("✓     node.Advance()", "ApplyConfChange(change)")
 	s.Press("down", "x")
 	s.Shows("not called")
-	s.Lacks("✓     node.Advance()", "ApplyConfChange(cc)", "not in the lab")
+	s.Lacks("✓     node.Advance()", "ApplyConfChange(change)")
 }
 
 func TestTheMouseDragsACall(t *testing.T) {
@@ -74,7 +74,7 @@ func TestTheMouseDragsACall(t *testing.T) {
 	s.Click("must(wal.Save(")
 	wantLoop(t, s.M, "default")
 	x, from := s.Find("must(wal.Save(")
-	_, to := s.Find("transport.Send(")
+	_, to := s.Find("send(")
 	s.LeftButton(x, from, tea.MouseActionPress)
 	s.LeftButton(x, to, tea.MouseActionRelease)
 	wantLoop(t, s.M, sendsBeforeSave)
@@ -156,7 +156,7 @@ func TestTheHarmPlaysFromItsReadyAndEscReturnsToTheLoop(t *testing.T) {
 	if step := s.M.trace.step(s.M.at); step.Kind != view.KindTake || !s.M.play.On() || s.M.page != frame.ClusterPage {
 		t.Fatalf("the harm does not play from a Ready:\n%s", s.M.View())
 	}
-	s.Shows("The loop calls transport.Send before wal.Save.", "esc back to the loop")
+	s.Shows("The loop calls send before wal.Save.", "esc back to the loop")
 	if notes, _ := playToTheEnd(s.M); !strings.Contains(notes, "breached save-before-send") {
 		t.Errorf("the narrator does not name the breach:\n%s", notes)
 	}

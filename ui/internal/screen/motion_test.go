@@ -52,19 +52,19 @@ func TestNothingMovesAtHighSpeed(t *testing.T) {
 func TestAKeyOpensTheCallOfTheMarkedLine(t *testing.T) {
 	s := beforeSend(t)
 	s.Press("V")
-	s.Shows("func refresh(", "V back")
+	s.Shows("func send(", "V back")
 	s.Press("V")
-	s.Shows("transport.Send(refresh(rd.Messages))")
+	s.Shows("send(rd.Messages)")
 	s.Press("V", "esc")
-	s.Shows("transport.Send(refresh(rd.Messages))", "V open the call")
+	s.Shows("send(rd.Messages)", "V open the call")
 	s.Press("V", "1", "V")
-	s.Shows("func refresh(")
+	s.Shows("func send(")
 }
 
 func TestTheCallOpensAlsoWhereALessonLeavesNoRoomForCode(t *testing.T) {
 	s := openLesson(t, 80, 24, screentest.SmallLesson)
 	s.Press("V")
-	s.Shows("V back to the loop", "func start(")
+	s.Shows("V back to the loop", "func startRaft(")
 	if s.Press("V"); s.M.zoom {
 		t.Errorf("the code pane stays alone:\n%s", s.M.View())
 	}

@@ -26,12 +26,12 @@ import (
 	"raftviz/ui/internal/screen/screentest"
 )
 
-const saveCall, sendCall = "must(wal.Save(rd.HardState, rd.Entries))", "transport.Send(refresh(rd.Messages))"
+const saveCall, sendCall = "must(wal.Save(rd.HardState, rd.Entries))", "send(rd.Messages)"
 
 // sendsFirst is the small node with the mistake of sending before it saves.
-func sendsFirst() string {
-	return strings.NewReplacer("\t\t\t"+sendCall+"\n", "", saveCall, sendCall+"\n\t\t\t"+saveCall).Replace(smallnode.SmallNode())
-}
+func sendsFirst() string { return sendBeforeSave.Replace(smallnode.SmallNode()) }
+
+var sendBeforeSave = strings.NewReplacer("\t\t\t"+sendCall+"\n", "", saveCall, sendCall+"\n\t\t\t"+saveCall)
 
 func succeed(t *testing.T, err error) {
 	t.Helper()
@@ -49,6 +49,11 @@ type builtNode func() *session.Session
 
 // buildNode builds a source as ./node, in a new working directory.
 func buildNode(t *testing.T, source string) builtNode {
+	return buildFiles(t, func() { writeNode(t, source) })
+}
+
+// buildFiles is buildNode with a function that writes the Go files.
+func buildFiles(t *testing.T, write func()) builtNode {
 	dir := t.TempDir()
 	succeed(t, os.Mkdir(filepath.Join(dir, "node"), 0o700))
 	for _, name := range []string{"go.mod", "go.sum"} {
@@ -58,7 +63,7 @@ func buildNode(t *testing.T, source string) builtNode {
 	}
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
 	t.Chdir(dir)
-	writeNode(t, source)
+	write()
 	built, err := debug.Build(t.Context(), "./node", []string{"--snapshot", "6"}, time.Minute)
 	succeed(t, err)
 	return func() *session.Session { return session.OfProgram(built) }
@@ -94,8 +99,8 @@ func (s *screen) showsCode(lines ...string) {
 func TestTheScreenOfAProgram(t *testing.T) {
 	labtest.OnlyLong(t)
 	pids := t.TempDir()
-	const put = "store[p.Key] = p.Val"
-	source := strings.Replace(smallnode.SmallNode(), put, `if println("got", p.Key); p.Key == "/boom" {`+"\npanic(\"planted\")\n}\n"+put, 1)
+	const put = "s.values[c.Key] = c.Val"
+	source := strings.Replace(smallnode.SmallNode(), put, `if println("got", c.Key); c.Key == "/boom" {`+"\npanic(\"planted\")\n}\n"+put, 1)
 	node := buildNode(t, source+fmt.Sprintf("func init() { os.WriteFile(fmt.Sprint(%q, os.Getpid()), nil, 0o600) }\n", pids+"/"))
 	for name, test := range map[string]func(*screen){
 		"marks": marksTheNextLine, "call": opensTheCall, "kill": showsAKill, "panic": showsAPanic, "unknown": saysWhatIsUnknown,
@@ -120,7 +125,7 @@ func TestTheScreenOfAProgram(t *testing.T) {
 
 func TestTheHeaderAgreesWithTheVerdictOnAProgramsReads(t *testing.T) {
 	labtest.OnlyLong(t)
-	appends := strings.Replace(smallnode.SmallNode(), "store[p.Key] = p.Val", "store[p.Key] += p.Val", 1)
+	appends := strings.Replace(smallnode.SmallNode(), "s.values[c.Key] = c.Val", "s.values[c.Key] += c.Val", 1)
 	s := buildNode(t, appends).open(t, "until leader != 0", "put x 1", "put x 2", "settle", "read x", "settle")
 	s.Press("6")
 	s.Shows("not linearizable")
@@ -131,8 +136,8 @@ func marksTheNextLine(s *screen) {
 	s.Do("put x 1")
 	s.showsCode("./node · seed 1", "no violation", "▶ case rd :=")
 	s.Press(")", "s", "s")
-	s.showsCode("✓ "+saveCall+" WAL + fsync", "▶ syncCommit(rd)", "entry 5 (put x=1)", "n1 saved 1 entry", "▶ WAL", "▷ network")
-	s.Do("stage 1 8")
+	s.showsCode("✓ "+saveCall+" WAL + fsync", "▶ applySnapshot(rd.Snapshot)", "entry 5 (put x=1)", "n1 saved 1 entry", "▶ WAL", "▷ network")
+	s.Do("stage 1 6")
 	s.Resize(80, 24)
 	s.showsCode("▶ node.Advance()", "▶ network")
 	s.Press("2")
@@ -311,7 +316,12 @@ func TestPictureOfAProgramIsFresh(t *testing.T) {
 	labtest.OnlyLong(t)
 	picture, err := filepath.Abs("../../../docs/pictures/debug.svg")
 	succeed(t, err)
-	s := buildNode(t, sendsFirst()).open(t)
+	s := buildFiles(t, func() {
+		succeed(t, os.CopyFS("node", smallnode.SmallNodeFiles()))
+		loop, err := os.ReadFile("node/raft.go")
+		succeed(t, err)
+		succeed(t, os.WriteFile("node/raft.go", []byte(sendBeforeSave.Replace(string(loop))), 0o600))
+	}).open(t)
 	s.Press("++++++", "P")
 	s.PlayToTheEnd()
 	s.showsCode("n1 breached save-before-send", "! "+sendCall, "↑ breach of save-before-send", "▶ "+saveCall)

@@ -19,7 +19,7 @@ func branchName(b session.Branch) string { return b.Name }
 
 // mainCalls has the five stages that each put needs, and their calls.
 var mainCalls = map[string]string{
-	"save-wal": "wal.Save", "append-storage": "storage.Append", "send": "transport.Send", "publish": "apply", "advance": "node.Advance",
+	"save-wal": "wal.Save", "append-storage": "storage.Append", "send": "send", "publish": "publish", "advance": "node.Advance",
 }
 
 // allOrders returns the 120 orders of mainCalls.
@@ -98,7 +98,7 @@ func TestEachOrderOfTheCallsGetsATrueAnswer(t *testing.T) {
 
 func TestTheCallsThatAnAnswerNamesAreWrongInTheLoop(t *testing.T) {
 	labtest.OnlyLong(t)
-	calls := map[string]string{"save-snapshot": "saveSnapshot", "apply-snapshot": "applySnapshot", "trigger-snapshot": "maybeSnapshot"}
+	calls := map[string]string{"save-snapshot": "saveSnapshot", "apply-snapshot": "applySnapshot", "trigger-snapshot": "triggerSnapshot"}
 	maps.Copy(calls, mainCalls)
 	position := func(stages []view.Stage, call string) int {
 		return slices.IndexFunc(stages, func(s view.Stage) bool { return calls[s.String()] == call })

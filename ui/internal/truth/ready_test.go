@@ -69,10 +69,6 @@ func speakOfStages(m *moment, about topic, f *frame.Frame, stages []view.Stage) 
 // codeChecks returns the checks of the notes in the code pane.
 func codeChecks() checks {
 	return checks{
-		"not in the lab": fact(func(s *statement) bool {
-			isChange := func(e raftpb.Entry) bool { return e.Type != raftpb.EntryNormal }
-			return slices.ContainsFunc(s.lastReady().CommittedEntries, isChange)
-		}),
 		"not called": fact(leavesOutACall),
 		"The loop has changed. This pane shows it from the node's next Ready on.": fact(hasNewLoop),
 		"With AsyncStorageWrites the dim lines differ: two more goroutines save and apply, without Advance.": general(

@@ -27,11 +27,14 @@ func (v *readyView) stageOfItem(item frame.Item) view.Stage {
 	case item.Kind != frame.Code || v.Program != nil:
 	case v.isOwnFile(item):
 		return v.ownStages()(int(item.Number))
-	case item.Name == nodecode.File:
-		return stageOfLine(nodecode.Line(item.Number))
+	default:
+		return stageOfLine(lineOfItem(item))
 	}
 	return view.NoStage
 }
+
+// lineOfItem returns the line of the small node that an item of code stands for, 0 for none.
+func lineOfItem(item frame.Item) nodecode.Line { return nodecode.At(item.Name, int(item.Number)) }
 
 // stageOfLine returns the stage to which a line of the small node belongs, NoStage for none.
 func stageOfLine(l nodecode.Line) view.Stage {
@@ -71,7 +74,7 @@ func (v *readyView) isWait(item frame.Item) bool {
 	if v.isOwnFile(item) {
 		return int(item.Number) == v.lastTaken().Code.Waits
 	}
-	return item.Kind == frame.Code && item.Name == nodecode.File && nodecode.Line(item.Number) == nodecode.Find().Take
+	return item.Kind == frame.Code && lineOfItem(item) == nodecode.Find().Take
 }
 
 // ownCalls returns the places in the plan that a line of the user's loop has called, nil for other items.
@@ -93,7 +96,7 @@ func (v *readyView) openedLine() nodecode.Line {
 	if !v.RealSource || item.Kind != frame.Code || v.isOwnFile(item) || v.stageOfItem(item) == view.NoStage {
 		return 0
 	}
-	return nodecode.Line(item.Number)
+	return lineOfItem(item)
 }
 
 // addStages gives each row of a listing its stage. The first line that a stage runs also gets the name, if that fits.
@@ -101,15 +104,15 @@ func (v *readyView) addStages(l *listing) {
 	if v.Program != nil {
 		return
 	}
-	stageOf := func(number int) view.Stage { return stageOfLine(nodecode.Line(number)) }
+	stageOf := func(r *codeRow) view.Stage { return stageOfLine(r.line) }
 	if v.isOwnFile(frame.Item{Kind: frame.Code, Name: l.file}) {
-		stageOf = v.ownStages()
+		stageOf = func(r *codeRow) view.Stage { return v.ownStages()(r.number) }
 	}
 	hasNames := !v.isOverview() && l.width >= minNamedCode
 	previous := view.NoStage
 	for i := range l.rows {
 		r := &l.rows[i]
-		r.stage = stageOf(r.number)
+		r.stage = stageOf(r)
 		isSkipped := r.hasMark && r.state == skipped
 		if r.stage == view.NoStage || r.stage == previous || isSkipped || r.remark != "" {
 			continue

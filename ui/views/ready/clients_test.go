@@ -27,7 +27,7 @@ func lacks(t *testing.T, text, pattern string) {
 
 func TestTheCodeAgreesWithThePicture(t *testing.T) {
 	const (
-		waits   = `╌ case <-r.done: client waits`
+		waits   = `╌ case outcome := <-r.done: client waits`
 		answers = `answer\(w|Fprint|404`
 		// n2 takes a Ready with the index of its read, but lacks the entry at that index.
 		lagging = "cut 1->2;put x 1;settle;read x via 2;ready 2;settle 1;settle 3;deliver 3->1;heal;ready 1;deliver 1->2;first 1 stage 2"
@@ -38,14 +38,14 @@ func TestTheCodeAgreesWithThePicture(t *testing.T) {
 		node              view.NodeID
 		lines, want, lack string
 	}{
-		"a put":                  {1, "put x 1", `── servePut, await ─+\n ✓ return node.Propose.*\n ` + waits, answers},
+		"a put":                  {1, "put x 1", `── propose, await ─+\n ✓ return node.Propose.*\n ` + waits, answers},
 		"a put in its Ready":     {1, "put x 1;stage 1", waits, answers},
 		"a forwarded put":        {2, "put x 1 via 2;ready 2", waits, answers},
 		"a put at another node":  {1, "put x 1 via 2", `Advance`, `r.done|Propose`},
-		"an applied put":         {1, "put x 1;settle", `✓ answer\(w, await`, `r.done|✓ +answerReads`},
+		"an applied put":         {1, "put x 1;settle", `✓ answer\(w, outcome`, `r.done|✓ +answerReads`},
 		"a second put":           {1, "put x 1;settle;put y 1", waits, answers},
-		"nowait":                 {1, "put x 1 nowait", `✓ answer\(w, propose\(0`, `await`},
-		"nowait, applied":        {1, "put x 1 nowait;settle", `✓ +apply`, answers},
+		"nowait":                 {1, "put x 1 nowait", `✓ answer\(w, result\{\}, propose`, `await`},
+		"nowait, applied":        {1, "put x 1 nowait;settle", `✓ +publish`, answers},
 		"nowait, refused":        {2, "campaign 2;put x 1 via 2 nowait", `✗ return node.Propose`, answers},
 		"nowait at another node": {1, "put x 1 via 2 nowait", `Advance`, answers},
 		"a get":                  {1, "put x 1;settle;get x", `✓ fmt.Fprint`, `await`},
@@ -62,14 +62,13 @@ func TestTheCodeAgreesWithThePicture(t *testing.T) {
 		"it gets its entry":      {2, lagging + `;until node(2).stage == "publish"`, `· +answerReads`, answers},
 		"it has its entry":       {2, lagging + ";until node(2).applied == 5;stage 2", `✓ +answerReads(?s).*✓ fmt.Fprint`, `r.done`},
 		"it ends in a crash":     {2, lagging + ";crash 2", `·✗ client`, answers + `|r.done|answered`},
-		"an own snapshot":        {1, "put x 1;settle;snapshot 1", `own snapshot(?s).*✓ +maybeSnapshot`, `r.done`},
-		"an earlier snapshot":    {1, "put x 1;settle;snapshot 1;tick 2", `own snapshot(?s).*✓ +maybeSnapshot`, `✓ +node.Tick`},
-		"a snapshot and a Ready": {1, "put x 1;snapshot 1", `own snapshot(?s).*✓ +maybeSnapshot`, answers},
+		"an own snapshot":        {1, "put x 1;settle;snapshot 1", `own snapshot(?s).*✓ +triggerSnapshot`, `r.done`},
+		"an earlier snapshot":    {1, "put x 1;settle;snapshot 1;tick 2", `own snapshot(?s).*✓ +triggerSnapshot`, `✓ +node.Tick`},
+		"a snapshot and a Ready": {1, "put x 1;snapshot 1", `own snapshot(?s).*✓ +triggerSnapshot`, answers},
 		"a delivery":             {2, "put x 1;ready 1;deliver 1->2", `Advance\(\) *\n── Process ─+\n ✓ _ = node.Step`, `if `},
 		"another's delivery":     {3, "put x 1;ready 1;deliver 1->2", `for ctx(?s).*Advance`, `node.Step`},
-		"a new member":           {4, "add 4", `✓ start\(`, `node.ProposeConfChange`},
-		"a committed change":     {1, "remove 3;until node(1).commit == 5;stage 1", `– +syncCommit\(rd\) not in the lab`, answers},
-		"a committed put":        {1, "put x 1;until node(1).commit == 5;stage 1", `– +syncCommit(?s).*– +answerReads`, `not in the lab`},
+		"a new member":           {4, "add 4", `✓ startRaft\(`, `node.ProposeConfChange`},
+		"a committed put":        {1, "put x 1;until node(1).commit == 5;stage 1", `– +answerReads`, answers},
 	} {
 		for _, version := range []string{"3.5", "3.7"} {
 			t.Run(name+" "+version, func(t *testing.T) {
@@ -95,7 +94,7 @@ func TestTheStepThatAnswersAReadHasItsLine(t *testing.T) {
 
 func TestAUsersSnapshotLeavesAPlannedOneToCome(t *testing.T) {
 	f := frameOf(t, 1, "cluster nodes=1 snapshot=2", "settle", "campaign 1", "settle", "put x 1", takeReady, "snapshot 1", "stage 1")
-	matches(t, box(f, 72)+pane(f, 60, 30), `own snapshot`, `· +maybeSnapshot`)
+	matches(t, box(f, 72)+pane(f, 60, 30), `own snapshot`, `· +triggerSnapshot`)
 }
 
 func TestTheTitleNamesOnlyCallsOfTheProgram(t *testing.T) {
@@ -118,10 +117,4 @@ func TestTheTitleNamesOnlyCallsOfTheProgram(t *testing.T) {
 			}
 		}
 	}
-}
-
-func TestALiveNodeRunsSyncCommitForAChange(t *testing.T) {
-	f := frameOf(t, 1, "settle", "campaign 1", "settle", "remove 3", "until node(1).commit == 5", "stage 1")
-	f.Live = true
-	matches(t, pane(f, 46, 17), `✓ +syncCommit`)
 }

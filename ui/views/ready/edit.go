@@ -36,7 +36,7 @@ func (p *smallNode) keepCallsVisible(l *listing) {
 	selected := int(p.Cursors[frame.SourcePane].Number)
 	l.notes, l.below = nil, nil
 	l.rows = slices.DeleteFunc(l.rows, func(r codeRow) bool {
-		isCall := r.number != 0 && slices.Contains(p.Stages[:], nodecode.Line(r.number))
+		isCall := r.line != 0 && slices.Contains(p.Stages[:], r.line)
 		return !isCall && r.number != selected
 	})
 	if !p.Touch || 2*len(l.rows) > l.height {

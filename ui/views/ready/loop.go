@@ -15,7 +15,7 @@ import (
 
 // row returns a line with its mark.
 func (p *smallNode) row(l nodecode.Line) codeRow {
-	r := codeRow{number: int(l), text: l.Text(), isPresent: l == p.present()}
+	r := codeRow{number: l.Number(), line: l, text: l.Text(), isPresent: l == p.present()}
 	r.state, r.hasMark = p.stateOf(l)
 	if r.hasMark {
 		r.remark = p.remark(l, r.state)
@@ -33,8 +33,6 @@ func (p *smallNode) remark(l nodecode.Line, s state) string {
 	switch {
 	case s == blocked:
 		return p.T("client waits")
-	case l == p.Sync && s == skipped && p.commitsChange():
-		return p.T("not in the lab")
 	case l == p.AnswerReads && s == done && p.rd != nil && p.stateAfterPublish() != done:
 		return p.T("lab: earlier")
 	case l == p.call.line && s == failed && p.waitsForLeader(l):
@@ -47,7 +45,7 @@ func (p *smallNode) remark(l nodecode.Line, s state) string {
 
 // waitsForLeader reports whether the program's client would wait in a line, because the node knows no leader.
 func (p *smallNode) waitsForLeader(l nodecode.Line) bool {
-	isRequest := slices.Contains([]nodecode.Line{p.Propose, p.ReadIndex, p.ProposeAddition, p.ProposeRemoval}, l)
+	isRequest := slices.Contains([]nodecode.Line{p.Propose, p.ReadIndex, p.ProposeChange}, l)
 	return isRequest && p.node.Up && p.node.Lead == 0
 }
 
@@ -131,7 +129,7 @@ func (p *smallNode) differences() []string {
 }
 
 func (p *smallNode) addFunction(l *listing, f nodecode.Function) {
-	l.title, l.rows = f.Name, commentRows(f, l.width, anyParagraph)
+	l.file, l.title, l.rows = f.Head.File(), f.Name, commentRows(f, l.width, anyParagraph)
 	for line := f.Head; line <= f.Last; line++ {
 		p.add(l, line)
 	}
@@ -147,7 +145,7 @@ func commentRows(f nodecode.Function, width int, isWanted func(paragraph string)
 		for i, text := range grid.Wrap(paragraph, width-len(slashes)) {
 			rows = append(rows, codeRow{text: slashes + text})
 			if i == 0 {
-				rows[len(rows)-1].number = int(first)
+				rows[len(rows)-1].number = first.Number()
 			}
 		}
 	}
@@ -203,8 +201,7 @@ func (p *smallNode) keepFaultsVisible(l *listing) {
 		return
 	}
 	isIdle := func(r codeRow) bool {
-		line := nodecode.Line(r.number)
-		hasFault := slices.ContainsFunc(p.faulty, func(broken rule.Rule) bool { return p.FaultsOf(broken)[0].Line == line })
+		hasFault := slices.ContainsFunc(p.faulty, func(broken rule.Rule) bool { return p.FaultsOf(broken)[0].Line == r.line })
 		return r.hasMark && r.state == skipped && !hasFault
 	}
 	l.rows = slices.DeleteFunc(l.rows, isIdle)
@@ -220,9 +217,9 @@ func (p *smallNode) addStage(l *listing, s view.Stage) {
 		switch r := &l.rows[i]; {
 		case p.Settings.Async:
 			r.isFaint = true
-		case r.number == int(p.Stages[s]) && !p.loopOfCode().Has(s):
+		case r.line == p.Stages[s] && !p.loopOfCode().Has(s):
 			*r = p.notCalled(*r)
-		case !p.loopOfCode().Has(s) && r.number != int(p.AnswerReads): // a lab answers reads with any loop
+		case !p.loopOfCode().Has(s) && r.line != p.AnswerReads: // a lab answers reads with any loop
 			r.hasMark, r.isFaint = false, true
 		}
 	}
@@ -232,7 +229,7 @@ func (p *smallNode) addStage(l *listing, s view.Stage) {
 // that the Ready applies, and the calls that the node leaves out.
 func (p *smallNode) addOutside(l *listing) {
 	for _, line := range []nodecode.Line{p.call.line, p.answer, p.Wait, p.ApplyConfChange, p.ReportSnapshot} {
-		isShown := slices.ContainsFunc(l.rows, func(r codeRow) bool { return r.number == int(line) })
+		isShown := slices.ContainsFunc(l.rows, func(r codeRow) bool { return r.line == line })
 		if line == 0 || isShown {
 			continue
 		}

@@ -4,7 +4,9 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"io/fs"
 	"slices"
+	"strings"
 	"testing"
 
 	"raftviz/cluster/program"
@@ -13,10 +15,18 @@ import (
 	"raftviz/ui/internal/nodecode"
 )
 
+func fileOfProgram(t *testing.T, name string) string {
+	text, err := fs.ReadFile(program.SmallNodeFiles(), name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
+
 // readyStatements returns the first line of each statement with which the program processes a Ready.
 func readyStatements(t *testing.T) (lines []nodecode.Line) {
 	set := token.NewFileSet()
-	file, err := parser.ParseFile(set, nodecode.File, program.SmallNode(), 0)
+	file, err := parser.ParseFile(set, nodecode.File, fileOfProgram(t, nodecode.File), 0)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -29,6 +39,22 @@ func readyStatements(t *testing.T) (lines []nodecode.Line) {
 		}
 	}
 	return lines
+}
+
+// A learner needs no table between the stages and the program.
+func TestEachFunctionOfAStageHasItsName(t *testing.T) {
+	for stage, line := range nodecode.Find().Stages {
+		if line == 0 {
+			continue
+		}
+		name := strings.ReplaceAll(view.Stage(stage).String(), "-", "")
+		if callee, isOwn := line.Callee(); isOwn && !strings.EqualFold(callee.Name, name) {
+			t.Errorf("the stage %v calls %s", view.Stage(stage), callee.Name)
+		}
+	}
+	if calls := len(readyStatements(t)); calls != len(view.Stages())+1 {
+		t.Errorf("the loop has %d calls, want the stages and answerReads", calls)
+	}
 }
 
 func TestTheProgramsCallsHaveTheOrderOfTheStages(t *testing.T) {

@@ -3,7 +3,6 @@ package ready
 import (
 	"slices"
 
-	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/rule"
@@ -92,10 +91,8 @@ func (p *smallNode) lineOf(e *view.Event) nodecode.Line {
 		return p.ReadIndex
 	case e.Kind == view.TriggeredSnapshot:
 		return p.Stages[view.TriggerSnapshot]
-	case e.Kind == view.ConfigProposed && e.ProposesChange(raftpb.ConfChangeRemoveNode):
-		return p.ProposeRemoval
 	case e.Kind == view.ConfigProposed:
-		return p.ProposeAddition
+		return p.ProposeChange
 	case e.Kind == view.Started:
 		return p.Start
 	}
@@ -115,8 +112,6 @@ func (p *smallNode) present() nodecode.Line {
 		return p.startOfRaft()
 	case p.Settings.Async && !p.stage.InStart():
 		return 0
-	case p.stage == view.AppendStorage && !raft.IsEmptyHardState(p.rd.Hard):
-		return p.SetHardState
 	}
 	return p.Stages[p.stage]
 }
@@ -160,26 +155,12 @@ func (p *smallNode) stateOf(l nodecode.Line) (s state, ok bool) {
 func (p *smallNode) stateInLoop(l nodecode.Line) (s state, ok bool) {
 	stage := p.stageOf(l)
 	switch {
-	case l == p.Sync:
-		return p.stateIf(p.rd.Snapshot != nil || p.syncsChange(), view.SaveWAL), true
 	case l == p.AnswerReads:
 		return p.stateOfReads(), true
 	case stage == view.TriggerSnapshot && p.state(stage) == skipped && p.takenSnapshot() != nil: // a user has asked for it
 		return done, true
-	case l == p.SetHardState:
-		return p.stateIf(!raft.IsEmptyHardState(p.rd.Hard), view.AppendStorage), true
-	case stage == view.AppendStorage:
-		return p.stateIf(len(p.rd.Entries) > 0, stage), true
 	}
 	return p.state(stage), stage != view.NoStage && !stage.InStart()
-}
-
-// stateIf returns the state of a stage for one of its calls.
-func (p *smallNode) stateIf(hasWork bool, s view.Stage) state {
-	if !hasWork {
-		return skipped
-	}
-	return p.state(s)
 }
 
 // stateOfChange returns the state of ApplyConfChange. ok is false if the Ready has no change of the members to apply.

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/cluster/program"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -59,7 +58,7 @@ func TestEachStepMarksItsLineOnEveryScreen(t *testing.T) {
 		mark  string
 		call  string
 	}{
-		{1, led[:1], "✓", "start("},
+		{1, led[:1], "✓", "startRaft("},
 		{1, script(led, "tick 1"), "✓", "node.Tick()"},
 		{2, script(led, "tick 2"), "✓", "node.Tick() · n2"},
 		{1, script(led, "put x 1"), "✓", "node.Propose("},
@@ -70,14 +69,14 @@ func TestEachStepMarksItsLineOnEveryScreen(t *testing.T) {
 		{1, script(led, "put x 1", "note waits"), "▶", "node.Ready()"},
 		{1, script(led, "put x 1", takeReady), "▶", "wal.Save("},
 		{1, script(led, "put x 1", "stage 1"), "▶", "storage.Append("},
-		{1, script(led, "put x 1", "stage 1 2"), "▶", "transport.Send("},
+		{1, script(led, "put x 1", "stage 1 2"), "▶", "send("},
 		{1, script(led, "put x 1", "stage 1 3"), "▶", "node.Advance()"},
-		{1, script(committing, "stage 1"), "▶", "setHardState("},
+		{1, script(committing, "stage 1"), "▶", "storage.Append("},
 		{2, receiving, "▶", "saveSnapshot("},
 		{2, script(receiving, "stage 2 2"), "▶", "applySnapshot("},
-		{1, script(led, "crash 1", "restart 1"), "✓", "start("},
-		{1, slowly, "▶", "wal.Open("},
-		{1, script(slowly, "stage 1"), "▶", "wal.ReadAll("},
+		{1, script(led, "crash 1", "restart 1"), "✓", "startRaft("},
+		{1, slowly, "▶", "openWAL("},
+		{1, script(slowly, "stage 1"), "▶", "readWAL("},
 		{1, script(slowly, "stage 1 4"), "▶", "loadStore("},
 		{1, []string{"cluster seed=1", "settle", "put x 1 via 1"}, "✗", "node.Propose("},
 		{1, []string{"cluster seed=1", "settle", "read x via 1"}, "✗", "lab: does not wait"},
@@ -101,9 +100,9 @@ func TestAStalledNodeHasNoTick(t *testing.T) {
 
 func TestLinesThatAReadySkipsAreMarked(t *testing.T) {
 	put := pane(frameOf(t, 1, script(led, "put x 1", takeReady)...), 60, 25)
-	matches(t, put, `– +saveSnapshot`, `– +syncCommit`, `– +setHardState`, `· +must\(storage.Append`, `– +apply\(`)
+	matches(t, put, `– +saveSnapshot`, `· +must\(storage.Append`, `– +publish\(`)
 	snapshot := pane(frameOf(t, 2, script(receiving, "stage 2 2")...), 60, 25)
-	matches(t, snapshot, `✓ +must\(wal.Save`, `✓ +syncCommit`, `· +setHardState`, `– +must\(storage.Append`)
+	matches(t, snapshot, `✓ +must\(wal.Save`, `[·▶] +applySnapshot`)
 }
 
 func TestAChangeOfTheMembersMarksApplyConfChange(t *testing.T) {
@@ -121,9 +120,9 @@ func TestTheKeyOpensTheFunctionThatTheLineCalls(t *testing.T) {
 		lines    []string
 		patterns []string
 	}{
-		{2, receiving, []string{"── saveSnapshot", `func saveSnapshot\(`, `wal.SaveSnapshot\(`}},
-		{1, script(committing, "stage 1 3"), []string{"── apply ", `func apply\(`}},
-		{1, script(led, "put x 1"), []string{"── serve", "into etcd", `✓ .*node.Propose\(`, `╌ case <-r.done`}},
+		{2, receiving, []string{"── saveSnapshot", `func saveSnapshot\(`, `writeSnapshot\(`}},
+		{1, script(committing, "stage 1 3"), []string{"── publish ", `func publish\(`}},
+		{1, script(led, "put x 1"), []string{"── propose  http.go", "into etcd", `✓ .*node.Propose\(`, `╌ case outcome := <-r.done`}},
 		{1, script(led, "put x 1", "stage 1"), []string{"── readyLoop", `into etcd.*\n +\d+ +// - Append before`, `▶ must\(storage.Append`}},
 		{1, script(led, "tick 1"), []string{"// readyLoop gives raft its ticks", `✓ node.Tick`}},
 		{1, []string{"cluster raft=3.7 async=true", takeReady}, []string{`── the Ready loop.*\n +With AsyncStorageWrites`}},
@@ -142,7 +141,7 @@ func TestTheCodeScrollsUntilTheNextStep(t *testing.T) {
 	matches(t, pane(f, 60, 6), `▸.*for ctx`)
 	later := frameOf(t, 1, script(lines, "stage 1 2")...)
 	later.Cursors, later.Tops = f.Cursors, f.Tops
-	matches(t, pane(later, 60, 6), `▶ +transport.Send`)
+	matches(t, pane(later, 60, 6), `▶ +send\(`)
 }
 
 // code returns the code and the notes of a listing, without its marks.
@@ -172,9 +171,9 @@ func TestAWrongLoopShowsItsOrderAndItsMissingCalls(t *testing.T) {
 	wrong := func(line string) string {
 		return pane(frameOf(t, 1, script(led, line, "put x 1", takeReady)...), 100, 30)
 	}
-	matches(t, wrong("violate send-before-save"), `(?s)▶ +transport.Send.*saveSnapshot.*wal.Save`)
+	matches(t, wrong("violate send-before-save"), `(?s)▶ +send\(.*saveSnapshot.*wal.Save`)
 	matches(t, wrong("violate skip-advance"), `✗ +node.Advance\(\) not called`)
-	matches(t, wrong("violate no-fsync"), `✗ +syncCommit\(rd\) not called`)
+	matches(t, wrong("violate no-fsync"), `wal.Save.*\n +↑ no-fsync`)
 	matches(t, wrong("violate drop-confchange-apply"), `✗ .*ApplyConfChange.* not called`)
 	matches(t, wrong("violate forget-hardstate"), `wal.Save.*\n +↑ forget-hardstate: writes only entries`)
 	matches(t, wrong("loop all append-storage send publish advance"), `(?s)node.Advance.*✗ +must\(wal.Save[^\n]* not called`)
@@ -198,23 +197,28 @@ func TestNewerRaftSaysWhatDiffers(t *testing.T) {
 		matches(t, pane(f, 45, 12), "lanes of n1")
 		f.RealSource = true
 		matches(t, pane(f, 45, 12), "With AsyncStorageWrites")
-		if marked := regexp.MustCompile(`[✓▶·–✗] +(must|transport|apply|set|save|maybe|node.Advance).*`).FindString(pane(f, 45, 25)); marked != "" {
+		if marked := regexp.MustCompile(`[✓▶·–✗] +(must|send|apply|publish|save|trigger|node.Advance).*`).FindString(pane(f, 45, 25)); marked != "" {
 			t.Errorf("after %s, a line of the plain loop is marked: %s", more, marked)
 		}
 	}
 }
 
 func TestAllCodeInThePaneIsALineOfTheProgram(t *testing.T) {
-	file := strings.Split(program.SmallNode(), "\n")
 	for _, lines := range [][]string{receiving, script(led, "violate send-before-save", "put x 1"), script(led, "crash 2", "restart 2 slowly")} {
 		for _, opens := range []bool{false, true} {
 			f := frameOf(t, 2, lines...)
 			f.RealSource = opens
 			l := wholeListing(f)
-			for _, r := range slices.Concat(l.rows, l.below) {
-				isCode := r.note == "" && !strings.HasPrefix(r.text, "// ")
-				if isCode && strings.TrimSpace(file[r.number-1]) != strings.TrimSpace(r.text) {
-					t.Errorf("line %d is shown as %q", r.number, r.text)
+			for i, r := range slices.Concat(l.rows, l.below) {
+				if isCode := r.note == "" && !strings.HasPrefix(r.text, "// "); !isCode {
+					continue
+				}
+				name := l.file
+				if i >= len(l.rows) {
+					name = r.line.File()
+				}
+				if file := strings.Split(fileOfProgram(t, name), "\n"); strings.TrimSpace(file[r.number-1]) != strings.TrimSpace(r.text) {
+					t.Errorf("%s:%d is shown as %q", name, r.number, r.text)
 				}
 			}
 		}
@@ -232,12 +236,12 @@ func TestStepsWithoutACallMarkNoLineOutsideTheLoop(t *testing.T) {
 func TestAStageThatTheUserSelectsIsThePresentLine(t *testing.T) {
 	f := frameOf(t, 1, script(led, "put x 1", takeReady, "tick 2")...)
 	f.Cursors[frame.StagesPane] = newReadyView(f).stageItem(view.Send)
-	matches(t, presentLine(f), "transport.Send")
+	matches(t, presentLine(f), `send\(`)
 }
 
 func TestAStartMarksTheWayThatItHasTaken(t *testing.T) {
 	restart, wiped := script(led, "crash 1", "restart 1 slowly"), script(led, "crash 1", "wipe 1", "restart 1 slowly")
-	matches(t, pane(frameOf(t, 1, script(restart, "stage 1 3")...), 70, 50), `▶ +c := &raft.Config`)
+	matches(t, pane(frameOf(t, 1, script(restart, "stage 1 3")...), 70, 50), `▶ +config := &raft.Config`)
 	matches(t, pane(frameOf(t, 1, script(restart, "stage 1 4")...), 70, 50), `✓ +node = raft.RestartNode`)
 	matches(t, pane(frameOf(t, 1, script(wiped, "stage 1 4")...), 70, 50), `✓ +node = raft.RestartNode`)
 	matches(t, pane(frameOf(t, 1, script(restart, "ready 1")...), 70, 50), `node.Ready\(\)`)
@@ -246,7 +250,7 @@ func TestAStartMarksTheWayThatItHasTaken(t *testing.T) {
 }
 
 func TestTheStepOfAStartHasTheShownNode(t *testing.T) {
-	matches(t, pane(frameOf(t, 2, led[:1]...), 70, 30), `start\(peers\) · n2`)
+	matches(t, pane(frameOf(t, 2, led[:1]...), 70, 30), `startRaft\(\) · n2`)
 }
 
 func TestANodeThatIsDownHasNoNextLine(t *testing.T) {
@@ -255,11 +259,10 @@ func TestANodeThatIsDownHasNoNextLine(t *testing.T) {
 	}
 }
 
-func TestARemovalHasItsOwnLine(t *testing.T) {
-	l := wholeListing(frameOf(t, 1, script(led, "remove 3")...))
-	if before := nodecode.Line(l.below[0].number - 1).Text(); !strings.Contains(before, "ConfChangeRemoveNode") {
-		t.Errorf("the marked line follows %s", before)
-	}
+func TestALineOfAnotherFunctionNamesItsFileBesideItsNumber(t *testing.T) {
+	f := frameOf(t, 1, script(led, "remove 3")...)
+	matches(t, pane(f, 80, 30), `── proposeChange \(http.go\) ─+\n +\d+ ✓ return node.ProposeConfChange`)
+	matches(t, pane(f, 60, 30), `── proposeChange ─+\n ✓ return node.ProposeConfChange`)
 }
 
 func TestANodeThatWaitsShowsTheRulesOfItsNextReady(t *testing.T) {
@@ -273,7 +276,7 @@ func TestAUsersLoopShowsTheSmallNodeOnlyForAStartAndOnRequest(t *testing.T) {
 	matches(t, pane(f, 90, 30), "── loop.go", `▶ +n.SaveWAL`)
 	f.RealSource = true
 	matches(t, pane(f, 90, 30), "Your loop calls the lab", `▶ must\(wal.Save`)
-	matches(t, pane(frameOf(t, 1, script(own, "crash 1", "restart 1 slowly")...), 90, 50), `▶ .*wal.Open`)
+	matches(t, pane(frameOf(t, 1, script(own, "crash 1", "restart 1 slowly")...), 90, 50), `▶ .*openWAL`)
 }
 
 func TestAStartInStagesIsNoReadyAndNoSingleCall(t *testing.T) {
@@ -305,8 +308,8 @@ func TestALowPaneShowsTheLinesThatBreakARule(t *testing.T) {
 	wrong := func(broken string) string {
 		return pane(frameOf(t, 1, script(led, "violate "+broken, "put x 1", "stage 1")...), 44, 9)
 	}
-	matches(t, wrong("send-before-save"), `(?s)✓ +transport.Send.*▶ +must\(wal.Save.*node.Advance`)
-	matches(t, wrong("no-fsync"), `(?s)wal.Save.*↑ no-fsync.*syncCommit.*not called.*node.Advance`)
+	matches(t, wrong("send-before-save"), `(?s)✓ +send\(.*▶ +must\(wal.Save.*node.Advance`)
+	matches(t, wrong("no-fsync"), `(?s)wal.Save.*↑ no-fsync.*node.Advance`)
 }
 
 func TestALowPaneKeepsASkippedLineThatBreaksARule(t *testing.T) {
@@ -348,6 +351,6 @@ func TestANodeThatDoesNotExistYetHasNoNewLoop(t *testing.T) {
 
 func TestAStartByALaterCommandIsNoPartOfAChange(t *testing.T) {
 	lines := script(led, "crash 2", "remove 3", "restart 2")
-	matches(t, presentLine(frameOf(t, 2, lines...)), `start\(`)
+	matches(t, presentLine(frameOf(t, 2, lines...)), `startRaft\(`)
 	matches(t, presentLine(frameOf(t, 1, lines...)), `node.Ready`)
 }

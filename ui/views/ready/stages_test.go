@@ -136,13 +136,12 @@ func TestTheCaptionExplainsTheSelectedCallUntilTheNextStep(t *testing.T) {
 		t.Errorf("no call is selected, but the caption is %q", got)
 	}
 	for line, want := range map[string]string{
-		"saveSnapshot(":  "The stage save-snapshot is skipped: no Snapshot in this Ready.",
-		"wal.Save(":      fmt.Sprintf("save-wal · Step %d: n1 saved", f.At),
-		"setHardState(":  "append-storage · This stage adds HardState to MemoryStorage",
-		"storage.Append": "append-storage · This stage adds HardState to MemoryStorage",
-		"transport.Send": "send · This stage gives these messages to the network",
-		"maybeSnapshot":  "a snapshot needs 21 applied entries",
-		"node.Advance":   "advance · This stage calls RawNode.Advance",
+		"saveSnapshot(":   "The stage save-snapshot is skipped: no Snapshot in this Ready.",
+		"wal.Save(":       fmt.Sprintf("save-wal · Step %d: n1 saved", f.At),
+		"storage.Append":  "append-storage · This stage adds HardState to MemoryStorage",
+		"send(rd":         "send · This stage gives these messages to the network",
+		"triggerSnapshot": "a snapshot needs 21 applied entries",
+		"node.Advance":    "advance · This stage calls RawNode.Advance",
 	} {
 		selectLine(t, f, line)
 		if got := captionOf(f); !strings.Contains(got, want) || !strings.Contains(got, "A crash now would lose") {
@@ -159,8 +158,8 @@ func TestTheCaptionExplainsTheSelectedCallUntilTheNextStep(t *testing.T) {
 func TestCallsAreExplainedWhileAReadyWaits(t *testing.T) {
 	f := frameOf(t, 1, script(led, "put x 1")...)
 	for line, want := range map[string]string{
-		"node.Ready()":   "s calls RawNode.Ready.",
-		"transport.Send": "The stage send is there to send the Messages to other nodes.",
+		"node.Ready()": "s calls RawNode.Ready.",
+		"send(rd":      "The stage send is there to send the Messages to other nodes.",
 	} {
 		if selectLine(t, f, line); !strings.HasPrefix(captionOf(f), want) {
 			t.Errorf("the caption of %s is %q, want %q", line, captionOf(f), want)
