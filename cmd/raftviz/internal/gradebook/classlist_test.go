@@ -14,7 +14,7 @@ var listed = []Person{
 	{"Wei Zhang", []string{"physics", "wz1", "5511"}, 4},
 	{"Wei Zhang", []string{"physics", "wz2", "Participant 77", "wei.zhang@example.edu"}, 5},
 	{"Wei Li", []string{"wli"}, 6},
-	{"Li Wei", []string{"lw"}, 7},
+	{"Li Wei", []string{"lw", "final", "Toby"}, 7},
 	{"Ben", nil, 8},
 	{"Ben", nil, 9},
 	{"张三", []string{"2021001"}, 10},
@@ -43,9 +43,10 @@ func TestAFileBelongsToTheOneStudentWhomItNames(t *testing.T) {
 		"Wei Zhang (wz1)": {"hw/zhangwei_5511_99111_a.raft", "hw/Zhang,Wei(wz1)/a.raft", "hw/wz1/a.raft|Wei Zhang"},
 		"Wei Zhang (wz2)": {"hw/Wei Zhang_77_assignsubmission_file/a.raft", "hw/Participant_77_assignsubmission_file/a.raft"},
 		"Wei Li":          {"hw/wei-li.raft", "hw/Li_Wei_wli_7001/a.raft", "hw/Wei Li_7_assignsubmission_file/a.raft"},
+		"Li Wei":          {"hw/Toby_7_assignsubmission_file/a.raft"},
 		"张三":              {"hw/2021001张三/a.raft", "hw/张三_2021001.raft", "hw/2021001.raft", "hw/张三的作业.raft"},
 
-		nobody: {"hw/zed.raft", "hw/1.raft", "hw/jg@example.com/b.raft", "hw/2027-03-21/b.raft"},
+		nobody: {"hw/zed.raft", "hw/1.raft", "hw/zed-2027.raft", "hw/final/b.raft", "hw/jg@example.com/b.raft", "hw/2027-03-21/b.raft"},
 		nobody + "; a part of the name fits José García": {"hw/jose.raft"},
 		nobody + "; a part of the name fits Anna Li":     {"hw/Anna Li Wang/b.raft", "hw/Anna Li Wang_7_assignsubmission_file_b.raft"},
 

@@ -19,6 +19,10 @@ func TestTheOtherFoldersShowWhoTheStudentsAre(t *testing.T) {
 		"hw/usb/anna/a, hw/usb/bob/a, hw/cd/dan/a, hw/Eva Roy/xx/a":           "usb/anna, usb/bob, cd/dan, Eva Roy",
 		"hw/anna/xx/a, hw/anna/yy/a, hw/usb/bob/xx/a, hw/usb/bob/yy/a":        "anna, anna, usb, usb",
 		"hw/anna/xx/a, hw/anna/yy/a, hw/bob/xx/a|Bob Roy":                     "anna, anna, Bob Roy",
+		"hw/anna/task1.raft, hw/anna/Red Herring/a, hw/bob/a":                 "anna, anna, bob",
+		"hw/anna/anna-xx/a, hw/anna/yy/a, hw/bob/a":                           "anna, anna, bob",
+		"hw/anna/go1/a, hw/anna/go2/a, hw/bob/20270301/a, hw/bob/20270412/a":  "anna, anna, bob, bob",
+		"hw/usb/Anna Li/a, hw/usb/Ben Roy/a, hw/cd/Anna Li/a":                 "Anna Li, Ben Roy, Anna Li",
 		// A header shows that a name is a person's.
 		"hw/anna/xx/a, hw/anna/yy/a, hw/bob/a, hw/1.raft|anna": "anna, anna, bob, anna",
 		// A student's ZIP does not choose its student.
@@ -74,5 +78,13 @@ func TestOnlySeveralUploadsLoseTheirTime(t *testing.T) {
 	}
 	if got := strings.Join(GuessClass(files, nil).Students, "; "); got != "1-5 - Ben; 2-5 - Eva - Mar 1, 2027 441 PM" {
 		t.Errorf("the rows are %s", got)
+	}
+}
+
+func TestOneFolderWithEachTaskOnceCanStillBeTwoStudents(t *testing.T) {
+	files := parseFiles("hw/usb/anna/a, hw/usb/bob/a, hw/dan/a")
+	files[0].Task, files[1].Task, files[2].Task = 1, 2, 1
+	if got := strings.Join(GuessClass(files, nil).Authors, ", "); got != "usb/anna, usb/bob, dan" {
+		t.Errorf("the students are %s", got)
 	}
 }
