@@ -37,12 +37,27 @@ func (l *Lab) Check() error {
 }
 
 // Linearizable returns a violation for each key whose puts and reads up to step number `at` are not
-// linearizable. It returns nil if any member runs in another process.
+// linearizable. It returns nil if any member runs in another process. For a user's program, it leaves out the keys
+// that it cannot judge: see Unjudged.
 func (l *Lab) Linearizable(at int) []*view.Violation {
 	if l.apart() {
 		return nil
 	}
+	if l.processes != nil {
+		confirmed, _ := l.processes.judge(at)
+		return confirmed
+	}
 	return l.recorder.safety.Linearizable(at)
+}
+
+// Unjudged says why Linearizable cannot judge the answers of a user's program for some key. It returns nil if there is no
+// such key, and for another cluster.
+func (l *Lab) Unjudged(at int) *say.Text {
+	if l.processes == nil {
+		return nil
+	}
+	_, unjudged := l.processes.judge(at)
+	return unjudged
 }
 
 // LostCommit returns a violation of durability up to step number `at` that is in no step, nil for none: see

@@ -64,8 +64,8 @@ func unfinished(v *view.View) say.Sayer {
 		case !n.Up:
 		case n.StalledLane() != view.NoLane:
 			return n.SayStall(n.StalledLane())
-		case nodefacts.MissingAdvance(n) != nil:
-			return nodefacts.MissingAdvance(n)
+		case nodefacts.Halt(n) != nil:
+			return nodefacts.Halt(n)
 		case n.ReadyWaiting:
 			return say.New("a Ready waits at %v", n.ID)
 		}

@@ -13,7 +13,7 @@ func (l *processes) request(m *member, r *view.Request, wantsCommit bool) error 
 	if r.Kind != view.GetRequest {
 		l.requests.add(r)
 	}
-	m.stepped.Ask(r, wantsCommit && l.cluster.KnowsWait)
+	m.stepped.Ask(r, wantsCommit)
 	if l.updateMember(m, nil); len(l.recorder.events) == 0 { // a get has no event before its answer
 		l.recorder.emit(view.Event{Kind: view.Answered, Node: m.id, Reason: say.New("%s has no answer yet", r)})
 	}
@@ -21,11 +21,14 @@ func (l *processes) request(m *member, r *view.Request, wantsCommit bool) error 
 }
 
 func (l *processes) read(m *member, key string) error {
-	if !l.cluster.KnowsRead {
-		return say.Errorf(`read: the program's source does not name the parameter %s; "get" sends a plain GET`, debuggee.ReadParameter)
+	if !l.cluster.Forms.Read.Exists() {
+		return say.Errorf(`read: no linearizable request of the program is known; give one to raftviz debug --read, or use "get"`)
 	}
 	return l.request(m, l.newRequest(view.ReadRequest, m, key, ""), false)
 }
+
+// getIsRead reports whether the user has declared the request of a get as linearizable.
+func (l *processes) getIsRead() bool { return l.cluster.Forms.Get == l.cluster.Forms.Read }
 
 // readAnswers records the answers that a process has given.
 func (l *processes) readAnswers(m *member) {
@@ -33,9 +36,11 @@ func (l *processes) readAnswers(m *member) {
 		switch r := c.Request; {
 		case !c.Succeeded() && (r == nil || r.Kind == view.GetRequest):
 			l.recorder.emit(view.Event{Kind: view.Refused, Node: m.id, Reason: c.Say()})
-		case !c.Succeeded():
+		case c.Status == 0:
 			l.abandon(c.Say(), func(other *view.Request) bool { return other == r })
-			l.recorder.events[len(l.recorder.events)-1].Count = int32(c.Status)
+		case !c.Succeeded(): // only the program knows what its error means
+			l.requests.remove(r)
+			l.recorder.emit(view.Event{Kind: view.Abandoned, Node: m.id, Count: int32(c.Status), Subject: r, Reason: c.Say()})
 		case r == nil:
 			l.recorder.emit(view.Event{Kind: view.Answered, Node: m.id, Reason: c.Say()})
 		case r.Kind == view.PutRequest:

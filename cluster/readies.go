@@ -67,8 +67,8 @@ func noReady(command string, m *member, ran int) error {
 	if m.now.Loop == view.EmptyLoop {
 		return say.Errorf("%s: the Ready loop of %v is empty, so it never asks raft for a Ready; \"loop\" gives it stages", command, m.id)
 	}
-	if missing := nodefacts.MissingAdvance(&m.now); missing != nil {
-		return say.Errorf("%s: %s", command, missing)
+	if halt := nodefacts.Halt(&m.now); halt != nil {
+		return say.Errorf("%s: %s", command, halt)
 	}
 	for _, lane := range view.Lanes() {
 		if rd, _ := m.now.Work(lane); rd != nil && m.now.StalledIn(lane) > 0 {

@@ -22,8 +22,8 @@ func Remedy(s *view.Step) *say.Text {
 	if change == 0 || change > n.Commit || n.Role == view.Leader || n.StalledLane() != view.NoLane {
 		return nil
 	}
-	if missing := nodefacts.MissingAdvance(n); missing != nil {
-		return missing
+	if halt := nodefacts.Halt(n); halt != nil {
+		return halt
 	}
 	return say.New(`run "settle" before "campaign"`)
 }

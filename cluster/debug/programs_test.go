@@ -87,7 +87,7 @@ func TestUpstreamsRaftexampleIsStepped(t *testing.T) {
 			}
 			r := takeTour(t, p)
 			r.saw(view.Warned, "n1: warning: the program listens on")
-			r.fails("read x", "does not name the parameter consistency=linearizable")
+			r.fails("read x", "no linearizable request of the program is known")
 			if story := r.do("trace lost"); !strings.Contains(story, "answered, and lost") {
 				t.Errorf("the trace is %s", story)
 			}

@@ -13,6 +13,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/internal/answer"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/moment"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
@@ -124,16 +125,16 @@ func (w *commandWriter) step(_ string, before *view.View, s *view.Step) {
 	}
 }
 
-// isNewsOfProgram reports whether an event is an early answer of a stepped program, a warning at its first start, or among its
-// last output.
+// isNewsOfProgram reports whether an event is an early answer of a stepped program, a warning at its first start or about a
+// halt, or among its last output.
 func isNewsOfProgram(s *view.Step, e *view.Event) bool {
 	n := s.View.Node(e.Node)
 	if n == nil || n.Kind != view.SteppedProgram {
 		return false
 	}
-	isStartWarning := e.Kind == view.Warned && s.Step == 0
+	isNewWarning := e.Kind == view.Warned && (s.Step == 0 || nodefacts.Halt(n) != nil)
 	isLastOutput := e.Kind == view.Logged && n.Failure != nil
-	return e.Kind == view.Answered || isStartWarning || isLastOutput
+	return e.Kind == view.Answered || isNewWarning || isLastOutput
 }
 
 // entryAt returns the text of the entry at an index, only its position if the log does not have it any more.
@@ -248,6 +249,9 @@ func (w *commandWriter) end(lab *cluster.Lab, err error) {
 			w.block("breach", view.Warning, say.WrapHanging(w.p.Sprintf("step %d: %s", b.Step, b), columns-indent, 2))
 		}
 	}
+	if lab.Program() != nil {
+		w.program(lab)
+	}
 	if plan != nil && ExitStatus(err) <= ExitUnmet {
 		weight := view.Usual
 		if plan.Fails != nil || plan.Doubt != nil || plan.Loss.Discards() != nil {
@@ -257,6 +261,23 @@ func (w *commandWriter) end(lab *cluster.Lab, err error) {
 	}
 	if err != nil {
 		w.block("status", view.Bad, fmt.Sprintf("%d, because %s", ExitStatus(err), reason(err)))
+	}
+}
+
+// program writes the part of the summary that only a user's program has.
+func (w *commandWriter) program(lab *cluster.Lab) {
+	write := func(name string, weight view.Weight, text *say.Text) {
+		w.block(name, weight, say.WrapHanging(w.p.Say(text), columns-indent, 2))
+	}
+	last := lab.Len() - 1
+	if why := lab.Unjudged(last); why != nil {
+		write("", view.Warning, say.New("linearizability is not checked: %s", why))
+	}
+	for _, warning := range lab.ProgramWarnings(last) {
+		write("warning", view.Warning, warning)
+	}
+	for _, guess := range lab.Program().Requests().Guesses {
+		write("assumed", view.Usual, guess)
 	}
 }
 

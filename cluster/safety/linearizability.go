@@ -149,14 +149,39 @@ func (c *Checker) Operations(at int) (count int) {
 // that is not, it returns a violation that describes the first read with a wrong answer.
 func (c *Checker) Linearizable(at int) []*view.Violation {
 	var found []*view.Violation
+	for _, wrong := range c.WrongReads(at) {
+		found = append(found, wrong.Violation)
+	}
+	return found
+}
+
+// WrongRead is a violation of linearizability, with its key.
+type WrongRead struct {
+	Violation *view.Violation
+	Key       string
+}
+
+// WrongReads is Linearizable, but it also returns the keys.
+func (c *Checker) WrongReads(at int) []WrongRead {
+	var found []WrongRead
 	for _, r := range c.clients.registers(at, c.clients.unlistedPuts(c.machines.entries)) {
 		if wrong := r.check(); wrong != nil {
 			v := wrong.violation
 			v.Cause = cmp.Or(c.clients.cause(r, wrong), c.unsaved.causeUpTo(at), c.deviations.suspect(v.Steps[1]))
-			found = append(found, v)
+			found = append(found, WrongRead{v, r.key})
 		}
 	}
 	return found
+}
+
+// PutValues returns the values that clients had put for a key up to step `at`, in the order of their requests.
+func (c *Checker) PutValues(key string, at int) (values []string) {
+	for _, id := range slices.Sorted(maps.Keys(c.clients.operations)) {
+		if r := c.clients.operations[id].request; r.Kind == view.PutRequest && r.Key == key && r.Step <= at {
+			values = append(values, r.Value)
+		}
+	}
+	return values
 }
 
 // registers returns a register for each key, with its operations up to step `at`. Each key can be

@@ -92,6 +92,12 @@ func (e *Event) SetWroteSnapshotFile(wrote bool) { e.Count = codeOf(wrote) }
 // WroteSnapshotFile reports whether the event has saved the file of a snapshot, and not only its record in the WAL.
 func (e *Event) WroteSnapshotFile() bool { return e.isFlagged(SavedSnapshot) }
 
+// SetRejectedByProgram marks a ConfigRejected event for a change that raft would have accepted.
+func (e *Event) SetRejectedByProgram() { e.Count = codeOf(true) }
+
+// RejectedByProgram reports whether a stepped program has rejected a change that raft would have accepted.
+func (e *Event) RejectedByProgram() bool { return e.isFlagged(ConfigRejected) }
+
 func (e *Event) isFlagged(kind EventKind) bool { return e.Kind == kind && e.Count == codeOf(true) }
 
 func codeOf(flag bool) int32 {

@@ -38,3 +38,6 @@ func (n *Node) HidesFiles() bool { return n.hides(FactDisk) }
 func (n *Node) HidesTerm() bool { return n.hides(FactTerm) }
 
 func (n *Node) hides(f Facts) bool { return n.Kind == SteppedProgram && n.Unknown.Has(f) }
+
+// waitsInPropose reports whether the Ready loop of a stepped program waits for a leader.
+func (n *Node) waitsInPropose() bool { return n.Waiting != nil && n.Waiting.BlockedAt != nil }

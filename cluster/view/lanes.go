@@ -169,7 +169,7 @@ func (n *Node) BusyLane() Lane {
 	switch t := n.Threads; {
 	case n.Stage != NoStage && n.StalledTicks == 0:
 		return RaftLane
-	case n.Ready != nil && n.StalledTicks == 0 && n.Kind == SteppedProgram:
+	case n.Ready != nil && n.StalledTicks == 0 && n.Kind == SteppedProgram && !n.waitsInPropose():
 		return RaftLane
 	case t == nil:
 		return NoLane

@@ -33,6 +33,9 @@ type Waiting struct {
 	SoftBefore raft.SoftState
 	// Responses counts the responses for other nodes in its MsgStorageAppend.
 	Responses MessageCounts
+	// StoppedAt is the line in which a stepped program has called Node.Stop. BlockedAt is the line in which its Ready loop waits
+	// in Propose for a leader. With either of them, the node takes no Ready.
+	StoppedAt, BlockedAt *Source
 }
 
 // Outline returns the Ready that waits, nil if none waits or if the source of the step does not know its content. The

@@ -60,8 +60,8 @@ func (q *question) whyNoAcknowledgement(id view.NodeID, index uint64) *say.Text 
 		return q.v.Obstacle(id, id).Text()
 	case n.Unobserved():
 		return say.New("%v runs in another process; leader %v knows that it has the entries up to index %d", id, l.ID, p.Match)
-	case nodefacts.MissingAdvance(n) != nil:
-		return nodefacts.MissingAdvance(n)
+	case nodefacts.Halt(n) != nil:
+		return nodefacts.Halt(n)
 	case n == l:
 		return q.whyNotItself()
 	case n.Term > l.Term:

@@ -35,6 +35,8 @@ type Operation struct {
 	// Stale is set for a get or a read that returned an old value. It has the newest value, and a node that had
 	// it: "n1 had x=2".
 	Stale *say.Text
+	// Status is the HTTP error with which a user's program has answered a Lost operation, 0 for none.
+	Status int
 
 	// forwarded is the number of MsgProps with a put that are on their way to a leader. A user can duplicate them.
 	forwarded int
@@ -186,6 +188,9 @@ func (s *Summary) end(step int, r *view.Request, e *view.Event, fate Fate) {
 		s.highestAcknowledged = max(s.highestAcknowledged, e.Index)
 	} else {
 		o.Why = e.Reason
+	}
+	if e.Kind == view.Abandoned {
+		o.Status = int(e.Count)
 	}
 }
 

@@ -20,6 +20,9 @@ import (
 type Checker struct {
 	members []*member
 	found   []*view.Breach
+	// decisions has the changes of the members that a stepped program has applied or rejected.
+	decisions        map[position]decision
+	hasAppliedChange bool
 }
 
 // member is what the checker knows about a node.
@@ -52,7 +55,7 @@ func (c *Checker) Check(s *view.Step) []*view.Breach {
 		}
 	}
 	if s.Kind == view.KindTake || s.Kind == view.KindStage {
-		if n := s.View.Node(s.Node); n != nil && n.Up && n.Ready == nil && isUsualLoop(n) {
+		if n := s.View.Node(s.Node); n != nil && n.Up && n.Ready == nil && isUsualLoop(n) && !hasStoppedRaft(n) {
 			c.member(n.ID).finished()
 		}
 	}

@@ -29,6 +29,9 @@ func (m *member) eventOfProgram(s *view.Step, e *view.Event) {
 	case view.Sent:
 		m.sent(e)
 		m.sentByProgram(e.Subject.(*view.Ready).Messages)
+	case view.ConfigChanged, view.ConfigRejected:
+		m.decidedByProgram(e)
+		m.appliedChange(e)
 	case view.Stopped, view.ConfigSwitched:
 	default:
 		m.eventInReady(s, e)
@@ -63,3 +66,38 @@ func (m *member) sentByProgram(sent []*view.Message) {
 		}
 	}
 }
+
+// position identifies an entry.
+type position struct{ term, index uint64 }
+
+// decision says what the first node has done with a committed change of the members.
+type decision struct {
+	node      view.NodeID
+	isApplied bool
+}
+
+// decidedByProgram checks that all nodes apply a change, or that all reject it. raft lets a program reject any change
+// (Node.ApplyConfChange). But a program that has never applied one has forgotten the call.
+func (m *member) decidedByProgram(e *view.Event) {
+	c, entry := m.checker, e.Subject.(*raftpb.Entry)
+	at, own := position{entry.Term, entry.Index}, decision{m.id, e.Kind == view.ConfigChanged}
+	first, isDecided := c.decisions[at]
+	switch {
+	case isDecided && own.isApplied && !first.isApplied:
+		m.breach(rule.ApplyConfChanges, say.New("it applied %s, which %v has rejected", view.SayEntry(entry), first.node))
+	case isDecided && !own.isApplied && first.isApplied:
+		m.breach(rule.ApplyConfChanges, say.New("it rejected %s, which %v has applied", view.SayEntry(entry), first.node))
+	case e.RejectedByProgram() && !c.hasAppliedChange:
+		m.breach(rule.ApplyConfChanges, say.New("it did not call ApplyConfChange for %s", view.SayEntry(entry)))
+	}
+	c.hasAppliedChange = c.hasAppliedChange || own.isApplied
+	if c.decisions == nil {
+		c.decisions = map[position]decision{}
+	}
+	if !isDecided {
+		c.decisions[at] = own
+	}
+}
+
+// hasStoppedRaft reports whether a stepped program has called Node.Stop. Its later calls have no events.
+func hasStoppedRaft(n *view.Node) bool { return n.Waiting != nil && n.Waiting.StoppedAt != nil }

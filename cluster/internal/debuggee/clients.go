@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
-	"net/url"
 	"slices"
 	"strings"
 
@@ -19,7 +18,7 @@ import (
 type Call struct {
 	// Request is nil for a change of the members.
 	Request *view.Request
-	// Waits is set for a put with WaitParameter.
+	// Waits is set for a put that the program answers after its commit.
 	Waits bool
 	wire.Response
 	http wire.Request
@@ -27,13 +26,16 @@ type Call struct {
 
 // Succeeded reports whether the program has done what was asked. A key without a value is no failure.
 func (c *Call) Succeeded() bool {
-	return c.Status/100 == 2 || c.Status == 404 && c.http.Method == "GET"
+	asksForValue := c.Request != nil && !c.isPut()
+	return c.Status/100 == 2 || c.Status == 404 && asksForValue
 }
+
+func (c *Call) isPut() bool { return c.Request != nil && c.Request.Kind == view.PutRequest }
 
 // Say returns the request with its answer.
 func (c *Call) Say() *say.Text {
 	const maxColumns = 100
-	request := say.Cut(c.http.Method+" "+c.http.Target, maxColumns)
+	request := say.Cut(c.http.String(), maxColumns)
 	body := say.Cut(say.Printable(strings.TrimSpace(c.Body)), maxColumns)
 	switch {
 	case c.Status == 0:
@@ -53,18 +55,18 @@ type clients struct {
 	asking *view.Request
 }
 
-// Ask sends a put, a read or a get. A put that waits is answered after its commit.
-func (p *Process) Ask(r *view.Request, waits bool) {
-	c := &Call{Request: r, Waits: waits, http: wire.Request{Method: "GET", Target: "/" + url.PathEscape(r.Key)}}
-	switch r.Kind {
-	case view.PutRequest:
-		c.http.Method, c.http.Body = "PUT", r.Value
-	case view.ReadRequest:
-		c.http.Target += "?" + ReadParameter
+// Ask sends a put, a read or a get. wantsCommit is set for a put that is to wait for its commit, if the program can do that.
+func (p *Process) Ask(r *view.Request, wantsCommit bool) {
+	form := p.Forms.Get
+	switch {
+	case r.Kind == view.ReadRequest:
+		form = p.Forms.Read
+	case r.Kind == view.PutRequest && wantsCommit:
+		form = cmp.Or(p.Forms.Put, p.Forms.PlainPut)
+	case r.Kind == view.PutRequest:
+		form = p.Forms.PlainPut
 	}
-	if waits {
-		c.http.Target += "?" + WaitParameter
-	}
+	c := &Call{Request: r, Waits: form == p.Forms.Put, http: form.Fill(r.Key, r.Value)}
 	if r.Kind != view.GetRequest {
 		p.unseen = append(p.unseen, r)
 	}
@@ -93,7 +95,7 @@ func (cs *clients) answered(r *wire.Response) {
 	c := cs.open[i]
 	c.Response = *r
 	cs.open, cs.settled = slices.Delete(cs.open, i, i+1), append(cs.settled, c)
-	if mayStillPropose := c.Succeeded() && c.http.Method == "PUT"; !mayStillPropose {
+	if mayStillPropose := c.Succeeded() && c.isPut(); !mayStillPropose {
 		cs.claim(func(r *view.Request) bool { return r == c.Request })
 	}
 }

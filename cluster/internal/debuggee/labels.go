@@ -193,10 +193,12 @@ func (p *Process) labelMessage(m *raftpb.Message, labelOfProposal func(*raftpb.E
 	}
 }
 
-func (p *Process) labelRead(context []byte) (label []byte) {
+// labelRead returns the label of a token. If the program asks raft again for the same request, the token keeps its label.
+func (p *Process) labelRead(context []byte) []byte {
+	label, isKnown := p.labels.contexts[string(context)]
 	if r := p.claimCause(view.ReadRequest, nil); r != nil {
 		label = fmt.Append(nil, r.ID)
-	} else {
+	} else if !isKnown {
 		p.labels.ownReads++
 		label = fmt.Append(nil, "own-", p.labels.ownReads)
 	}

@@ -110,9 +110,9 @@ func (o *outlook) resume(n *view.Node) {
 			o.bootstrap(n)
 		}
 	}
-	if missing := nodefacts.MissingAdvance(n); missing != nil { // it sends nothing any more
+	if halt := nodefacts.Halt(n); halt != nil { // it sends nothing any more
 		n.Up = false
-		o.setFate(n, missing)
+		o.setFate(n, halt)
 	}
 	if n.Up && n.Removed && !o.lingers(n) {
 		o.stop(n, say.New("%v was removed, and is about to stop", n.ID))

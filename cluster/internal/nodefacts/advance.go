@@ -26,11 +26,16 @@ func OwesAdvance(n *view.Node) bool { return n.Waiting != nil && n.Waiting.Unadv
 // CountsItself reports whether raft counts a node's own vote and its own entries. raft 3.7 does that only in Advance.
 func CountsItself(n *view.Node) bool { return n.Raft == view.Raft35 || Advances(n) }
 
-// MissingAdvance says that the loop of a user's program has ended a Ready without Advance. It returns nil otherwise.
-func MissingAdvance(n *view.Node) *say.Text {
-	withholdsReady := n.Waiting != nil && !n.ReadyWaiting
-	if n.Kind != view.SteppedProgram || !withholdsReady {
+// Halt says why a user's program processes no further Ready: it has stopped its node, its loop waits in Propose, or it has
+// ended a Ready without Advance. It returns nil otherwise.
+func Halt(n *view.Node) *say.Text {
+	switch w := n.Waiting; {
+	case n.Kind != view.SteppedProgram || w == nil || n.ReadyWaiting:
 		return nil
+	case w.StoppedAt != nil:
+		return say.New("%v has called Stop at %s, so raft gives it no Ready and takes no message", n.ID, w.StoppedAt.String())
+	case w.BlockedAt != nil:
+		return say.New("the Ready loop of %v waits in Propose at %s, so it takes no Ready until raft knows a leader", n.ID, w.BlockedAt.String())
 	}
 	return say.New("%v has not called Advance for its last Ready, so raft gives it no new one", n.ID)
 }

@@ -34,7 +34,7 @@ func (f Finder) OfNoLeader(best view.NodeID) Cause {
 	if best != 0 && !slices.ContainsFunc(f.v.Nodes, hasQuorum) {
 		faults = f.ownQuorum(f.v.Node(best), 0)
 	}
-	return cmp.Or(faults, f.SlowVotes(), f.splitVote(), f.firstMissingAdvance(), f.EndOfLead(0))
+	return cmp.Or(faults, f.SlowVotes(), f.splitVote(), f.firstHalt(), f.EndOfLead(0))
 }
 
 // OfMembers returns what keeps nodes from following the leader, and a configuration from ending.
@@ -64,7 +64,7 @@ func (f Finder) Risks() (all []Cause) {
 	}
 	for _, n := range f.v.Nodes {
 		if n.Up || n.Starting() {
-			all = append(all, f.disruptor(n), PlannedFault(n), because(nodefacts.MissingAdvance(n)))
+			all = append(all, f.disruptor(n), PlannedFault(n), because(nodefacts.Halt(n)))
 		}
 	}
 	return known(append(all, f.unreliableLinks()...))
@@ -155,10 +155,10 @@ func isRunningVoter(n *view.Node) bool {
 	return n.Up && n.Config != nil && slices.Contains(nodefacts.AllVoters(n.Config), n.ID)
 }
 
-// firstMissingAdvance returns the cause for the first node that has not called Advance.
-func (f Finder) firstMissingAdvance() Cause {
+// firstHalt returns the cause for the first program that processes no further Ready.
+func (f Finder) firstHalt() Cause {
 	for _, n := range f.v.Nodes {
-		if text := nodefacts.MissingAdvance(n); text != nil {
+		if text := nodefacts.Halt(n); text != nil {
 			return because(text)
 		}
 	}

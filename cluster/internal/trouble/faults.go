@@ -13,11 +13,11 @@ import (
 	"raftviz/cluster/view"
 )
 
-// stall returns the stall of a running node, or of one of its threads. A missing Advance stalls a program too.
+// stall returns the stall of a running node, or of one of its threads. A program can also halt: see nodefacts.Halt.
 func stall(n *view.Node) Cause {
 	lane := n.StalledLane()
 	if lane == view.NoLane {
-		return because(nodefacts.MissingAdvance(n))
+		return because(nodefacts.Halt(n))
 	}
 	return because(n.SayStall(lane))
 }
@@ -77,7 +77,7 @@ func (f Finder) contact(l, n *view.Node) Cause {
 
 // commit returns what keeps a leader from committing an index.
 func (f Finder) commit(l *view.Node, index uint64) Cause {
-	return cmp.Or(because(nodefacts.MissingAdvance(l)), f.ownQuorum(l, index), PlannedFault(l))
+	return cmp.Or(because(nodefacts.Halt(l)), f.ownQuorum(l, index), PlannedFault(l))
 }
 
 // ownQuorum is quorum for a node that can be stalled itself.

@@ -42,9 +42,10 @@ const (
 // These notes are the other calls into raft. They have a State too.
 const (
 	Bootstrap       Kind = "bootstrap"
-	Propose         Kind = "propose"    // Type and Data of the entry, Failed
-	ReadIndex       Kind = "read-index" // Data
-	ApplyConfChange Kind = "apply-conf-change"
+	Propose         Kind = "propose"           // Type and Data of the entry, Failed
+	ReadIndex       Kind = "read-index"        // Data
+	ApplyConfChange Kind = "apply-conf-change" // Data is the argument, as a ConfChangeV2.
+	Stop            Kind = "stop"              // Callers
 	Advance         Kind = "advance"
 	ForgetLeader    Kind = "forget-leader"
 )
@@ -61,6 +62,10 @@ const (
 	Compact        Kind = "compact"         // Index
 	Send           Kind = "send"            // Sent
 	Reject         Kind = "reject"          // IsIDRemoved has refused the sender of a message
+	Discard        Kind = "discard"         // the transport has paused the sender of a message
+	Setup          Kind = "setup"           // Transport
+	Blocked        Kind = "blocked"         // The loop waits in Propose for a leader. Callers
+	Released       Kind = "released"        // that call of Propose has returned
 	Answer         Kind = "answer"          // Response
 	Listens        Kind = "listens"         // Text is an address that is not loopback.
 	Unsupported    Kind = "unsupported"     // Text is a name of raft or rafthttp. The process ends.
@@ -79,6 +84,8 @@ type Command struct {
 	Failed  bool            `json:",omitempty"`
 	Message json.RawMessage `json:",omitempty"`
 	Request *Request        `json:",omitempty"`
+	// Connected has the nodes with which the process could have a connection now. Each command has it.
+	Connected []uint64 `json:",omitempty"`
 	// Port is the one for clients. PatienceMillis limits each wait for the program.
 	Port, PatienceMillis int `json:",omitempty"`
 }
@@ -89,6 +96,9 @@ type Request struct {
 	Method, Target, Body string
 }
 
+// String returns the method and the target.
+func (r Request) String() string { return r.Method + " " + r.Target }
+
 // Response answers the Request with the same Number. Status is 0 if there was no answer, and Body then has the error.
 type Response struct {
 	Number, Status int
@@ -98,21 +108,37 @@ type Response struct {
 // Note is one thing that the process has done.
 type Note struct {
 	Kind                    Kind
-	Term, Index, Peer, Type uint64    `json:",omitempty"`
-	Line, Bytes             int       `json:",omitempty"`
-	Synced, Failed          bool      `json:",omitempty"`
-	Text                    string    `json:",omitempty"`
-	Data                    []byte    `json:",omitempty"`
-	Hard                    HardState `json:",omitempty"`
-	Entries                 Entries   `json:",omitempty"`
-	Message                 Message   `json:",omitempty"`
-	Ready                   *Ready    `json:",omitempty"`
-	Sent                    []Sent    `json:",omitempty"`
-	Response                *Response `json:",omitempty"`
-	Config                  *Config   `json:",omitempty"`
+	Term, Index, Peer, Type uint64     `json:",omitempty"`
+	Line, Bytes             int        `json:",omitempty"`
+	Synced, Failed          bool       `json:",omitempty"`
+	Text                    string     `json:",omitempty"`
+	Data                    []byte     `json:",omitempty"`
+	Hard                    HardState  `json:",omitempty"`
+	Entries                 Entries    `json:",omitempty"`
+	Message                 Message    `json:",omitempty"`
+	Ready                   *Ready     `json:",omitempty"`
+	Sent                    []Sent     `json:",omitempty"`
+	Response                *Response  `json:",omitempty"`
+	Config                  *Config    `json:",omitempty"`
+	Transport               *Transport `json:",omitempty"`
+	// Callers has the stack of a call, from the innermost frame on.
+	Callers []Frame `json:",omitempty"`
 	// Logs has what raft has logged in a call. State is nil if the call has panicked or blocks.
 	Logs  []Log  `json:",omitempty"`
 	State *State `json:",omitempty"`
+}
+
+// Frame is a line in a stack. File has the import path of its package.
+type Frame struct {
+	File string
+	Line int
+}
+
+// Transport says how the program has set up rafthttp.
+type Transport struct {
+	ClusterID uint64
+	// HasHandler is set once the program has called Transport.Handler.
+	HasHandler bool
 }
 
 // Sent is a message that the program has given to its transport.
@@ -121,6 +147,8 @@ type Sent struct {
 	Raw json.RawMessage
 	// HasPeer is false if the transport does not know the receiver.
 	HasPeer bool
+	// IsPaused is set after Pause or CutPeer.
+	IsPaused bool `json:",omitempty"`
 	// Message is Raw after raftviz has decoded it.
 	Message Message `json:"-"`
 }

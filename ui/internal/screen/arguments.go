@@ -121,12 +121,14 @@ func readMenu(m *Model, via string) Item {
 	for _, key := range knownKeys(m) {
 		get := Item{Does: m.F("%s from its own store", key), Line: "get " + key + via}
 		read := Item{Does: m.F("%s with ReadIndex", key), Line: "read " + key + via}
-		program := m.trace.lab.Program()
-		if program != nil { // only the request is known, and not how the program answers it
-			get.Does, read.Does = "GET /"+key, "GET /"+key+"?consistency=linearizable"
+		offersRead := true
+		if program := m.trace.lab.Program(); program != nil { // only the request is known, and not how the program answers it
+			forms := program.Requests()
+			get.Does, read.Does = forms.Get.Fill(key, "").String(), forms.Read.Fill(key, "").String()
+			offersRead = forms.Read.Exists() && forms.Read != forms.Get
 		}
 		items = append(items, get)
-		if program == nil || program.KnowsRead {
+		if offersRead {
 			items = append(items, read)
 		}
 	}

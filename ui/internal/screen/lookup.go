@@ -179,7 +179,7 @@ func findFiles(e *engine.Engine, lab *cluster.Lab, id view.NodeID, at int) (f fi
 // busy or has another lab.
 func findVerdict(e *engine.Engine, lab *cluster.Lab, at int) (f finding) {
 	e.WithLab(lab, func() {
-		f = finding{lab: lab, verdict: &frame.Verdict{Step: at, Operations: lab.Operations(at), Violations: lab.Linearizable(at)}}
+		f = finding{lab: lab, verdict: &frame.Verdict{Step: at, Operations: lab.Operations(at), Violations: lab.Linearizable(at), Unjudged: lab.Unjudged(at)}}
 	})
 	return f
 }

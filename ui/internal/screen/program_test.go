@@ -125,9 +125,14 @@ func TestTheScreenOfAProgram(t *testing.T) {
 
 func TestTheHeaderAgreesWithTheVerdictOnAProgramsReads(t *testing.T) {
 	labtest.OnlyLong(t)
-	appends := strings.Replace(smallnode.SmallNode(), "s.values[c.Key] = c.Val", "s.values[c.Key] += c.Val", 1)
-	s := buildNode(t, appends).open(t, "until leader != 0", "put x 1", "put x 2", "settle", "read x", "settle")
+	// The key "log" appends its values. n2 ignores the value 2.
+	const put = "s.values[c.Key] = c.Val"
+	const planted = `if c.Key == "/log" { s.values[c.Key] += c.Val } else if os.Args[2] != "2" || c.Val != "2" { ` + put + ` }`
+	s := buildNode(t, strings.Replace(smallnode.SmallNode(), put, planted, 1)).open(t, "settle", "campaign 1", "settle")
+	s.Do("put log a", "put log b", "settle", "read log", "settle")
 	s.Press("6")
+	s.Shows("linearizability is not checked: the values of log", "no violation")
+	s.Do("put x 1", "settle", "put x 2", "settle", "read x via 2", "settle")
 	s.Shows("not linearizable")
 	s.Lacks("no violation")
 }

@@ -19,7 +19,8 @@ func init() {
 		name: "pane of the stores", source: []string{"ui/views/store/"}, steps: paneSteps, speak: speakOfStores,
 		checks: storePaneChecks().and(operationRowChecks(), operationReasonChecks(), verdictChecks(),
 			wording("stores", "key", "applied", "operations", "request", "on", "step", "outcome", "took", " more", ", ", ": ", "; "),
-			elsewhere("linearizability: not checked, because other processes have clients too", "not checked")),
+			elsewhere("linearizability: not checked, because other processes have clients too", "not checked"),
+			elsewhere("✗ error", "linearizability is not checked: %s")), // see programChecks
 	})
 }
 
@@ -110,7 +111,7 @@ func (m *moment) getsNoAnswer(r *view.Request) bool {
 }
 
 // fateFormats has the texts with which the outcome in a row begins.
-var fateFormats = []string{"○ pending", "✓ acknowledged", "✓ answered", "✓ got", "≠ stale", "✗ no answer", "✗ refused",
+var fateFormats = []string{"○ pending", "✓ acknowledged", "✓ answered", "✓ got", "≠ stale", "✗ no answer", "✗ refused", "✗ error",
 	committedInstead, committedBefore, "acknowledged, but %s", answeredOpen, answeredCommitted, answeredUnknown, answeredLost}
 
 // beginsOutcome reports whether a text is the first one about the outcome of its row, and not the reason of that one.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -70,7 +71,17 @@ func advanceChecks() checks {
 			})
 			return n.Up && n.Ready == nil && last.Kind == view.Took
 		}),
+		"%v has called Stop at %s, so raft gives it no Ready and takes no message":                    general("node.run: stop", wasWarnedOfHalt),
+		"the Ready loop of %v waits in Propose at %s, so it takes no Ready until raft knows a leader": general("node.run: propc", wasWarnedOfHalt),
 	}
+}
+
+// wasWarnedOfHalt checks that the node's last warning has named the line, and that it has taken no Ready since then.
+func wasWarnedOfHalt(s *statement) bool {
+	last, _ := s.lastEvent(func(e *view.Event) bool {
+		return e.Node == s.nodeID(0) && (e.Kind == view.Warned || e.Kind == view.Took || e.Kind == view.Started)
+	})
+	return s.node(0).Up && last.Kind == view.Warned && strings.Contains(last.Reason.String(), s.text(1))
 }
 
 func causeProgramChecks() checks {
@@ -125,7 +136,11 @@ func safetyProgramChecks() checks {
 		"holds for the entries that raft has returned":                fact(func(s *statement) bool { return s.violationOfRow() == nil }),
 		"no breach was seen":                                          fact(func(s *statement) bool { return len(s.eventsOf(view.Breached)) == 0 }),
 		"no property is violated; the program's store is not checked": fact(func(s *statement) bool { return len(s.eventsOf(view.Violated)) == 0 }),
-	}.and(wording("not checked", "applying, the store, the program's calls of Tick"))
+		// The small node has a put that replaces the value.
+		"not checked: %s":                    fact(func(*statement) bool { return false }),
+		"linearizability is not checked: %s": fact(func(*statement) bool { return false }),
+	}.and(wording("not checked", "warning", "assumed",
+		"applying, the store, the program's calls of Tick, the URLs and the server of its transport"))
 }
 
 // sharedProgramChecks has the texts that other sources have too, with other evidence.

@@ -136,6 +136,14 @@ func screenProgramChecks() checks {
 	return checks{
 		"open the call": fact(marksTheRightLines), // each code pane has this text
 		"no violation":  fact(func(s *statement) bool { return violatedProperties(s) == 0 }),
+		"✗ error": fact(ofRequest(func(s *statement, r *view.Request) bool {
+			e, _ := s.endOfRequest(r, view.Abandoned)
+			return strings.Contains(e.Reason.String(), fmt.Sprint("gets ", e.Count))
+		})),
+		"client gets an error: %s": fact(func(s *statement) bool {
+			e, _ := s.lastRequestWith(view.Abandoned)
+			return e.Count != 0 && e.Reason.String() == s.text(0)
+		}),
 		"✓ got": fact(ofRequest(func(s *statement, r *view.Request) bool {
 			return r.Kind == view.GetRequest && s.pane().has("%v %d ✓ got: %s ", r.Node, r.Step, r.Answer())
 		})),

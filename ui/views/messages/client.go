@@ -18,6 +18,8 @@ type client struct {
 	state clientState
 	// why is the reason of a refusal, or of a missing answer.
 	why *say.Text
+	// gotError is set if a user's program has answered with an error, in the state abandoned.
+	gotError bool
 	// moves is set if the shown step has brought the client into its state.
 	moves bool
 	// fate is that of the put, in the state answeredAtOnce.
@@ -105,7 +107,7 @@ func clientIn(f *frame.Frame, s *view.Step) (c client) {
 				c.state = answeredStale
 			}
 		case view.Abandoned:
-			c = client{Request: r, state: abandoned, why: e.Reason}
+			c = client{Request: r, state: abandoned, why: e.Reason, gotError: e.Count != 0}
 		case view.Refused: // the client does not learn that a leader has refused its forwarded put
 			if s.Kind == view.KindRequest {
 				c.state, c.why = refused, e.Reason
@@ -281,6 +283,8 @@ func (w wires) clientWords(cl client) []string {
 		return []string{w.T("client has its answer"), name}
 	case cl.state == refused:
 		return []string{w.F("client was refused: %s", cl.why), w.T("client was refused"), name}
+	case cl.state == abandoned && cl.gotError:
+		return []string{w.F("client gets an error: %s", cl.why), name}
 	case cl.state == abandoned:
 		return []string{w.F("client gets no answer: %s", cl.why), w.T("client gets no answer"), name}
 	case cl.moves:

@@ -139,6 +139,9 @@ func fate(f *frame.Frame, o *summary.Operation) paint.Cell {
 	}
 	switch o.FateIn(f.View()) {
 	case summary.Lost:
+		if o.Status != 0 {
+			return paint.Cell{paint.In(paint.Bad, in.T("✗ error")), colon, paint.Plain(in.Say(o.Why))}
+		}
 		return paint.Cell{paint.In(paint.Bad, in.T("✗ no answer")), colon, paint.Plain(in.Say(o.ReasonIn(f.View())))}
 	case summary.Refused:
 		return paint.Cell{paint.In(paint.Bad, in.T("✗ refused")), colon, paint.Plain(in.Say(o.Why))}
@@ -213,6 +216,8 @@ func verdict(f *frame.Frame, room int) []paint.Piece {
 		return []paint.Piece{paint.Label(grid.Fit(room, f.T("linearizability: not checked, because other processes have clients too"), f.T("not checked")))}
 	case v != nil && len(v.Violations) > 0:
 		return []paint.Piece{paint.In(paint.Bad, grid.Clip(f.F("✗ not linearizable: %s", cmp.Or(v.Violations[0].Cause, v.Violations[0].Text)), room))}
+	case v != nil && v.Unjudged != nil:
+		return []paint.Piece{paint.Label(grid.Clip(f.F("linearizability is not checked: %s", v.Unjudged), room))}
 	case v != nil && v.Operations == 0:
 		return []paint.Piece{paint.Label(f.T("linearizability: only puts and reads are checked"))}
 	case v != nil:

@@ -45,7 +45,7 @@ func (l *libraries) hooks() []hook {
 		}},
 		{l.wal, []string{"wal.go"}, []string{"*WAL.Save", "*WAL.SaveSnapshot", "*WAL.Sync", "*WAL.sync"}},
 		{l.transport, []string{"rafthttp.go"}, []string{
-			"startPeer", "addPeerToProber", "*Transport.Start", "*Transport.Send", "*Transport.SendSnapshot",
+			"startPeer", "addPeerToProber", "*Transport.Start", "*Transport.Handler", "*Transport.Send", "*Transport.SendSnapshot",
 		}},
 	}
 }
@@ -64,7 +64,7 @@ func (b *builder) hook(l *libraries) error {
 		}
 	}
 	agentFiles, _ := fs.Glob(sources, "agent/*.go") // the pattern is valid
-	for _, name := range agentFiles {
+	for _, name := range slices.DeleteFunc(agentFiles, func(name string) bool { return strings.HasSuffix(name, "_test.go") }) {
 		b.overlay[filepath.Join(l.raft.Dir, agentHome, "raftviz_"+path.Base(name))] = l.adapted(embedded(name))
 	}
 	b.overlay[filepath.Join(l.raft.Dir, wireHome, "raftviz_wire.go")] = l.adapted(wire.Source)

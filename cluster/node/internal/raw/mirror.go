@@ -63,6 +63,9 @@ func (r *Mirror) Follow(kind wire.Kind) *wire.Note {
 	return n
 }
 
+// FollowStop reads the note of Node.Stop, which is no call into the RawNode.
+func (r *Mirror) FollowStop() { r.read(r.process.Next()) }
+
 func (r *Mirror) read(n *wire.Note) {
 	for _, line := range n.Logs {
 		r.log(line)

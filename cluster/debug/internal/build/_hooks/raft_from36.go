@@ -29,6 +29,5 @@ func raftvizAddVersionConfig(shown *wire.Config, c *Config) {
 }
 
 func (n *raftvizNode) ForgetLeader(context.Context) error {
-	n.call(wire.Note{Kind: wire.ForgetLeader}, func() { _ = n.rn.ForgetLeader() })
-	return nil
+	return n.call(wire.Note{Kind: wire.ForgetLeader}, func() { _ = n.rn.ForgetLeader() })
 }

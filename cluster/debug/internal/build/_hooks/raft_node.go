@@ -60,21 +60,31 @@ func RestartNode(given *Config) Node {
 	return n
 }
 
-func (n *raftvizNode) call(note wire.Note, f func()) {
-	_ = agent.Call(note, func(*wire.Note) error { f(); return nil })
+// call returns ErrStopped after Stop, and else nil.
+func (n *raftvizNode) call(note wire.Note, f func()) error {
+	return raftvizError(agent.Call(note, func(*wire.Note) error { f(); return nil }))
+}
+
+func raftvizError(err error) error {
+	if err == agent.ErrStopped {
+		return ErrStopped
+	}
+	return err
 }
 
 func (n *raftvizNode) Do(c wire.Command) {
 	switch c.Kind {
 	case wire.Take:
 		var rd Ready
-		_ = agent.Call(wire.Note{Kind: wire.Take}, func(note *wire.Note) error {
+		err := agent.Call(wire.Note{Kind: wire.Take}, func(note *wire.Note) error {
 			rd = n.rn.Ready()
 			n.taken, note.Ready = &rd, raftvizReady(&rd)
 			n.reported.messages, n.reported.responses = 0, 0
 			return nil
 		})
-		n.readies <- rd
+		if err == nil {
+			n.hand(rd)
+		}
 	case wire.Tick:
 		n.call(wire.Note{Kind: wire.Tick}, func() {
 			n.rn.raft.randomizedElectionTimeout = c.Timeout
@@ -87,6 +97,14 @@ func (n *raftvizNode) Do(c wire.Command) {
 	}
 }
 
+// hand gives a Ready to the loop, unless the node is stopped first.
+func (n *raftvizNode) hand(rd Ready) {
+	select {
+	case n.readies <- rd:
+	case <-agent.Stopped():
+	}
+}
+
 func (n *raftvizNode) TakesProposals() bool {
 	if lead := n.rn.raft.lead; lead != n.lead {
 		n.lead, n.takesProposals = lead, lead != None
@@ -96,7 +114,7 @@ func (n *raftvizNode) TakesProposals() bool {
 
 // Tick does nothing, because only raftviz moves the clock.
 func (n *raftvizNode) Tick()               {}
-func (n *raftvizNode) Stop()               {}
+func (n *raftvizNode) Stop()               { agent.Stop() }
 func (n *raftvizNode) Ready() <-chan Ready { return n.readies }
 
 func (n *raftvizNode) Advance() {
@@ -108,17 +126,17 @@ func (n *raftvizNode) Advance() {
 		}
 	})
 	if isSurplus {
-		select {}
+		<-agent.Stopped()
 	}
 }
 
 func (n *raftvizNode) Campaign(context.Context) error {
-	n.call(wire.Note{Kind: wire.Campaign}, func() { _ = n.rn.Campaign() })
-	return nil
+	return n.call(wire.Note{Kind: wire.Campaign}, func() { _ = n.rn.Campaign() })
 }
 
 func (n *raftvizNode) Propose(ctx context.Context, data []byte) error {
-	return agent.Propose(ctx, wire.Note{Kind: wire.Propose, Data: data}, func(*wire.Note) error { return n.rn.Propose(data) })
+	note := wire.Note{Kind: wire.Propose, Data: data}
+	return raftvizError(agent.Propose(ctx, note, func(*wire.Note) error { return n.rn.Propose(data) }))
 }
 
 func (n *raftvizNode) ProposeConfChange(ctx context.Context, cc pb.ConfChangeI) error {
@@ -133,23 +151,30 @@ func (n *raftvizNode) ProposeConfChange(ctx context.Context, cc pb.ConfChangeI) 
 func (n *raftvizNode) stepProposal(ctx context.Context, m raftvizMessage, note wire.Note) error {
 	m.From = raftvizField(n.rn.raft.id)
 	if err := agent.Propose(ctx, note, func(*wire.Note) error { return n.rn.raft.Step(m) }); err != ErrProposalDropped {
-		return err
+		return raftvizError(err)
 	}
 	return nil
 }
 
 func (n *raftvizNode) Step(ctx context.Context, m raftvizMessage) error {
 	note := wire.Note{Kind: wire.Step, Message: agent.JSON(m)} // raft can change the entries
-	if pb.MessageType(agent.Number(m.Type)) == pb.MsgProp {
+	switch kind := pb.MessageType(agent.Number(m.Type)); {
+	case IsLocalMsg(kind):
+		return nil
+	case kind == pb.MsgProp:
 		return n.stepProposal(ctx, m, note)
 	}
-	_ = agent.Call(note, func(*wire.Note) error { return n.rn.Step(m) })
+	if err := agent.Call(note, func(*wire.Note) error { return n.rn.Step(m) }); err == agent.ErrStopped {
+		return ErrStopped
+	}
 	return nil
 }
 
-func (n *raftvizNode) ApplyConfChange(cc pb.ConfChangeI) (members *pb.ConfState) {
+func (n *raftvizNode) ApplyConfChange(cc pb.ConfChangeI) *pb.ConfState {
+	members := raftvizMembersAfterStop()
+	_, data, _ := pb.MarshalConfChange(cc.AsV2()) // it has only numbers and bytes
 	isMember := func() bool { return n.tracker().Progress[n.rn.raft.id] != nil }
-	n.call(wire.Note{Kind: wire.ApplyConfChange}, func() {
+	n.call(wire.Note{Kind: wire.ApplyConfChange, Data: data}, func() {
 		wasMember := isMember()
 		if members = n.rn.ApplyConfChange(cc); wasMember && !isMember() {
 			n.takesProposals = false
@@ -163,8 +188,7 @@ func (n *raftvizNode) TransferLeadership(_ context.Context, _, transferee uint64
 }
 
 func (n *raftvizNode) ReadIndex(_ context.Context, id []byte) error {
-	n.call(wire.Note{Kind: wire.ReadIndex, Data: id}, func() { n.rn.ReadIndex(id) })
-	return nil
+	return n.call(wire.Note{Kind: wire.ReadIndex, Data: id}, func() { n.rn.ReadIndex(id) })
 }
 
 func (n *raftvizNode) ReportUnreachable(id uint64) {
@@ -176,6 +200,6 @@ func (n *raftvizNode) ReportSnapshot(id uint64, status SnapshotStatus) {
 }
 
 func (n *raftvizNode) Status() (s Status) {
-	agent.Locked(func() { s = n.rn.Status() })
+	agent.Inspect(func() { s = n.rn.Status() })
 	return s
 }

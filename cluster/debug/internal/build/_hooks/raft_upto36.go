@@ -2,9 +2,15 @@
 
 package raft
 
-import "raftviz/cluster/internal/wire"
+import (
+	pb "go.etcd.io/raft/v3/raftpb"
+
+	"raftviz/cluster/internal/wire"
+)
 
 func raftvizField(value uint64) uint64 { return value }
+
+func raftvizMembersAfterStop() *pb.ConfState { return &pb.ConfState{} }
 
 func raftvizUnconfirmed(reads *readOnly) (all []wire.Read) {
 	for _, id := range reads.readIndexQueue {

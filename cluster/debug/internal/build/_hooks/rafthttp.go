@@ -5,7 +5,9 @@ package rafthttp
 import (
 	"context"
 	"encoding/json"
+	"net/http"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"go.etcd.io/etcd/client/pkg/v3/types"
@@ -20,34 +22,73 @@ import (
 // raftvizPeer opens no connection, because raftviz carries the messages.
 type raftvizPeer struct {
 	Peer
-	added time.Time
+	id       types.ID
+	added    time.Time
+	isPaused atomic.Bool
 }
 
-func startPeer(...any) Peer                  { return raftvizPeer{added: time.Now()} }
-func addPeerToProber(...any)                 {}
-func (raftvizPeer) update(types.URLs)        {}
-func (raftvizPeer) stop()                    {}
-func (p raftvizPeer) activeSince() time.Time { return p.added }
+func startPeer(_ *Transport, _ types.URLs, id types.ID, _ any) Peer {
+	return &raftvizPeer{id: id, added: time.Now()}
+}
+
+func addPeerToProber(...any)                  {}
+func (*raftvizPeer) send(ptr[raftpb.Message]) {}
+func (*raftvizPeer) update(types.URLs)        {}
+func (*raftvizPeer) stop()                    {}
+func (p *raftvizPeer) Pause()                 { p.isPaused.Store(true) }
+func (p *raftvizPeer) Resume()                { p.isPaused.Store(false) }
+func (p *raftvizPeer) activeSince() time.Time { return agent.ActiveSince(uint64(p.id), p.added) }
 
 // raftvizRemotes has the senders that the transport can answer without AddPeer, because their requests name their URLs.
 var raftvizRemotes sync.Map
 
 func (t *Transport) Start() error {
-	agent.AttachTransport(t.raftvizDo)
+	agent.AttachTransport(uint64(t.ClusterID), t.raftvizDo)
 	return t.raftvizStart()
+}
+
+func (t *Transport) Handler() http.Handler {
+	agent.NoteHandler(uint64(t.ClusterID))
+	return t.raftvizHandler()
 }
 
 func (t *Transport) Send(messages []ptr[raftpb.Message]) {
 	var sent []wire.Sent
-	for _, m := range messages {
-		if to := agent.Number(m.To); to != 0 {
-			_, isRemote := raftvizRemotes.Load(to)
-			sent = append(sent, wire.Sent{Raw: agent.JSON(m), HasPeer: isRemote || t.Get(types.ID(to)) != nil})
+	for i, m := range messages {
+		to := types.ID(agent.Number(m.To))
+		if to == 0 {
+			continue
 		}
+		if t.Get(to) != nil {
+			t.raftvizSend(messages[i : i+1]) // it only updates ServerStats
+		}
+		s := wire.Sent{Raw: agent.JSON(m)}
+		s.HasPeer, s.IsPaused = t.raftvizRoute(to)
+		sent = append(sent, s)
 	}
 	if sent != nil {
 		agent.Report(wire.Note{Kind: wire.Send, Sent: sent})
 	}
+}
+
+// raftvizRoute reports whether the transport knows a receiver, and whether it has paused that receiver.
+func (t *Transport) raftvizRoute(to types.ID) (isKnown, isPaused bool) {
+	t.mu.RLock()
+	defer t.mu.RUnlock()
+	if p, isPeer := t.peers[to].(*raftvizPeer); isPeer {
+		return true, p.isPaused.Load()
+	}
+	if g := t.remotes[to]; g != nil {
+		select {
+		case <-g.pipeline.stopc:
+			return true, true
+		default:
+			return true, false
+		}
+	}
+	_, hasNamedItself := raftvizRemotes.Load(uint64(to))
+	isStopped := t.peers == nil
+	return hasNamedItself && !isStopped, false
 }
 
 func (t *Transport) SendSnapshot(ptr[snap.Message]) { agent.Refuse("Transport.SendSnapshot") }
@@ -78,6 +119,12 @@ func (t *Transport) raftvizReceive(from uint64, encoded []byte) {
 	var m ptr[raftpb.Message]
 	if err := json.Unmarshal(encoded, &m); err != nil {
 		panic(err)
+	}
+	p, isPeer := t.Get(types.ID(from)).(*raftvizPeer)
+	usesStream := raftpb.MessageType(agent.Number(m.Type)) != raftpb.MsgSnap
+	if isPeer && p.isPaused.Load() && usesStream {
+		agent.Report(wire.Note{Kind: wire.Discard})
+		return
 	}
 	_ = t.Raft.Process(context.Background(), m)
 }

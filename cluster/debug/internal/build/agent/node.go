@@ -3,10 +3,10 @@
 package agent
 
 import (
-	"context"
+	"errors"
 	"fmt"
 	"reflect"
-	"slices"
+	"runtime"
 	"sync"
 	"sync/atomic"
 
@@ -24,18 +24,16 @@ type Node interface {
 
 var (
 	attached atomic.Value
-	// raftMu guards the RawNode, logs and held.
+	// raftMu guards the RawNode, logs, held and isStopped.
 	raftMu sync.Mutex
 	logs   []wire.Log
-	// held has the proposals that wait for a leader, oldest first.
-	held []*proposal
+	// isStopped is set after Node.Stop. stopped is closed then.
+	isStopped bool
+	stopped   = make(chan struct{})
 )
 
-type proposal struct {
-	note   wire.Note
-	call   func(*wire.Note) error
-	result chan error
-}
+// ErrStopped stands for raft.ErrStopped, which this package cannot import.
+var ErrStopped = errors.New("stopped")
 
 // Attach sets the program's only node.
 func Attach(n Node) {
@@ -49,13 +47,40 @@ func node() Node {
 	return n
 }
 
-// Call makes a call into the RawNode, and reports it. call can add to the note.
+// Call makes a call into the RawNode, and reports it. call can add to the note. After Stop, it only returns ErrStopped.
 func Call(note wire.Note, call func(*wire.Note) error) error {
 	raftMu.Lock()
 	defer raftMu.Unlock()
+	if isStopped {
+		return ErrStopped
+	}
 	err := observe(note, call)
 	releaseProposals()
 	return err
+}
+
+// Stop ends the node, and all calls that wait for it.
+func Stop() {
+	_ = Call(wire.Note{Kind: wire.Stop, Callers: callers()}, func(*wire.Note) error {
+		isStopped, held = true, nil
+		close(stopped)
+		return nil
+	})
+}
+
+// Stopped returns a channel that Stop closes.
+func Stopped() <-chan struct{} { return stopped }
+
+// callers returns the stack of the calling goroutine.
+func callers() (all []wire.Frame) {
+	var counters [32]uintptr
+	frames := runtime.CallersFrames(counters[:runtime.Callers(0, counters[:])])
+	for more := true; more; {
+		var f runtime.Frame
+		f, more = frames.Next()
+		all = append(all, wire.Frame{File: f.File, Line: f.Line})
+	}
+	return all
 }
 
 // observe also reports a call that panics.
@@ -66,38 +91,17 @@ func observe(note wire.Note, call func(*wire.Note) error) error {
 	}()
 	err := call(&note)
 	note.Failed, note.State = err != nil, node().State()
+	note.State.HasReady = note.State.HasReady && !isStopped
 	return err
 }
 
-// Propose is Call for a proposal. Like raft.Node, it blocks while there is no leader.
-func Propose(ctx context.Context, note wire.Note, call func(*wire.Note) error) error {
-	p := &proposal{note, call, make(chan error, 1)}
-	raftMu.Lock()
-	held = append(held, p)
-	releaseProposals()
-	raftMu.Unlock()
-	select {
-	case err := <-p.result:
-		return err
-	case <-ctx.Done():
-		Locked(func() { held = slices.DeleteFunc(held, func(other *proposal) bool { return other == p }) })
-		return ctx.Err()
-	}
-}
-
-func releaseProposals() {
-	for node().TakesProposals() && len(held) > 0 {
-		p := held[0]
-		held = held[1:]
-		p.result <- observe(p.note, p.call)
-	}
-}
-
-// Locked calls f with the lock of Call.
-func Locked(f func()) {
+// Inspect calls f with the lock of Call, unless the node is stopped.
+func Inspect(f func()) {
 	raftMu.Lock()
 	defer raftMu.Unlock()
-	f()
+	if !isStopped {
+		f()
+	}
 }
 
 // Number returns a number or a bool of raftpb as a number. raft 3.7 has pointers to them.

@@ -1,0 +1,89 @@
+package cluster
+
+import (
+	"slices"
+
+	"raftviz/cluster/internal/debuggee"
+	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// This file stands in for the connections of rafthttp between the processes of a user's program.
+
+// reaches implements debuggee.Cluster.Reaches. The first members start one after the other, but count as up together.
+func (l *processes) reaches(id view.NodeID) []view.NodeID {
+	others, links := slices.Clone(l.first), l.net.Links()
+	if l.recorder.steps > 0 {
+		others = say.Each(slices.DeleteFunc(slices.Clone(l.members), isDown), func(m *member) view.NodeID { return m.id })
+	}
+	return slices.DeleteFunc(others, func(other view.NodeID) bool {
+		return other == id || links.Between(id, other) != nil || links.Between(other, id) != nil
+	})
+}
+
+// deliver gives a message to the program, which usually passes it to raft.
+func (l *processes) deliver(i int) error {
+	msg := l.net.InFlight()[i].Message
+	to := l.memberUp(msg.To)
+	if to == nil {
+		return l.virtualTime.deliver(i)
+	}
+	if why := l.cluster.Refusal(msg); why != nil {
+		l.net.Remove(i)
+		l.lost(msg, why, true)
+		return l.record(view.Step{Kind: view.KindDeliver, Node: msg.To, Message: msg})
+	}
+	switch to.stepped.Deliver(msg) {
+	case debuggee.Received:
+		return l.virtualTime.deliver(i)
+	case debuggee.SenderPaused:
+		l.net.Remove(i)
+		l.lost(msg, debuggee.SayPaused(msg.To, msg.From), false)
+		l.updateMember(to, nil)
+	case debuggee.SenderRemoved:
+		l.net.Remove(i)
+		l.lost(msg, say.New("%v rejects the messages of removed members", msg.To), false)
+		l.updateMember(to, nil)
+		l.dismiss(msg.From)
+	}
+	return l.record(view.Step{Kind: view.KindDeliver, Node: msg.To, Message: msg})
+}
+
+// dismiss tells the transport of a node that the others have removed it.
+func (l *processes) dismiss(id view.NodeID) {
+	if m := l.memberUp(id); m != nil {
+		m.removed = true
+		m.stepped.Dismiss()
+		l.updateMember(m, nil)
+	}
+}
+
+// ProgramWarnings returns the likely mistakes of a user's program up to step number `at` that are neither a breach nor a
+// violation: messages that the transports have lost between members, and members that process no further Ready. It returns
+// nil for another cluster.
+func (l *Lab) ProgramWarnings(at int) []*say.Text {
+	if l.processes == nil {
+		return nil
+	}
+	v := &l.Step(at).View
+	members := newestConfig(v)
+	all := l.processes.cluster.Gaps(at, members.Has)
+	for _, n := range v.Nodes {
+		if halt := nodefacts.Halt(n); halt != nil && members.Has(n.ID) {
+			all = append(all, halt)
+		}
+	}
+	return all
+}
+
+// newestConfig returns the configuration of the node that has applied the most entries. If all are down, it has their last one.
+func newestConfig(v *view.View) *view.Config {
+	newest := v.Nodes[0]
+	for _, n := range v.Nodes {
+		if n.Applied > newest.Applied {
+			newest = n
+		}
+	}
+	return newest.Config
+}
