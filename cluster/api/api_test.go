@@ -253,10 +253,11 @@ func TestAKeyWithAParameterCanBeReached(t *testing.T) {
 	s := serve(t)
 	leader, follower, _ := s.awaitLeader()
 	stored := []string{
-		"/alone?consistency=linearizable", "/both", "/both?consistency=linearizable", "/both?wait=commit",
+		"/alone?consistency=linearizable", "/both", "/both?wait=commit",
 		"/middle?a=1&consistency=linearizable&b=2", "/two?wait=commit&consistency=linearizable",
 	}
-	for _, key := range stored {
+	const hidden = "/both?consistency=linearizable"
+	for _, key := range append(stored, hidden) {
 		if err := s.cluster.Lab().Offer(leader, key, "old "+key); err != nil {
 			t.Fatal(err)
 		}
@@ -268,6 +269,8 @@ func TestAKeyWithAParameterCanBeReached(t *testing.T) {
 	s.check(follower, "PUT", "/both?wait=commit", "new", 204, "")
 	s.check(follower, "GET", "/both", "", 200, "new")
 	s.check(follower, "GET", "/both?wait=commit", "", 200, "new")
+	s.check(follower, "GET", hidden, "", 200, "new") // it is a linearizable read of /both
+	s.check(follower, "GET", hidden+"&consistency=linearizable", "", 200, "old "+hidden)
 }
 
 func TestAFollowerServesLinearizableReads(t *testing.T) {

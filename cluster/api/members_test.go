@@ -28,6 +28,7 @@ func TestAChangeThatWaitsIsAppliedWhenItIsAnswered(t *testing.T) {
 	s.check(1, "POST", "/4?wait=commit", "http://127.0.0.1:9", 204, "")
 	s.check(1, "GET", "/_raftviz/members", "", 200, s.listOf(1, 2, 3, 4))
 	s.eventually("n2 has applied the addition", leaderIsIdle)
+	s.check(1, "POST", "/4?wait=commit", "http://127.0.0.1:8", 409, "this ID is a member with another URL; a new member needs a new ID\n")
 	s.check(2, "DELETE", "/4?wait=commit", "", 204, "")
 	s.check(3, "GET", "/_raftviz/members?consistency=linearizable", "", 200, s.listOf(1, 2, 3))
 

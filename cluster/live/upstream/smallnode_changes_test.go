@@ -34,6 +34,8 @@ func answerChanges(s *scenario) {
 		`200 [{"id":1,"url":%q,"learner":false},{"id":2,"url":%q,"learner":true},{"id":3,"url":%[3]q,"learner":false},{"id":4,"url":%[3]q,"learner":false}]`,
 		s.Nodes[0].URL, p.node.URL, url))
 
+	s.answers(p.node, "POST", "/1", url, 409)
+
 	s.Log("neither an ignored nor an uncommitted change gets 204")
 	ignored := []<-chan string{p.node.begin("POST", "/5", url), p.node.begin("DELETE", "/4?wait=commit", "")}
 	for i := range ignored {

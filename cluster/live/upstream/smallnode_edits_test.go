@@ -56,7 +56,7 @@ func takeNewCommand(s *scenario) {
 	s.buildEdited(
 		edit{file: "upgrade.go"},
 		edit{"store.go", "= iota\n", "= iota\nopDelete\n"},
-		edit{"store.go", "\tcase opPut:", "case opDelete:\ndelete(s.values, c.Key)\nreturn result{}\ncase opPut:"},
+		edit{"store.go", "\tcase opPut:", "case opDelete:\nold := s.values[c.Key]\ndelete(s.values, c.Key)\nreturn result{body: old}\ncase opPut:"},
 		edit{"http.go", "\tdefault:\n\t\thttp.Error(w, usage", `case r.Method == http.MethodDelete:
 			serveCommand(ctx, w, command{Op: opDelete, Key: key}, waits)
 		default:
@@ -67,7 +67,7 @@ func takeNewCommand(s *scenario) {
 	s.lead(leader)
 	s.answers(absent, "PUT", "/doomed?wait=commit", "value", 204)
 	s.kill(absent)
-	s.answers(leader, "DELETE", "/doomed?wait=commit", "", 204)
+	s.endsWith(leader.begin("DELETE", "/doomed?wait=commit", ""), "200 value")
 	s.answers(leader, "GET", "/doomed", "", 404)
 
 	s.Log("the key stays deleted after a received snapshot, and after a restart from it")

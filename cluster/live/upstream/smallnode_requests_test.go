@@ -67,23 +67,29 @@ func findParameterInQuery(s *scenario) {
 func reachKeyWithParameter(s *scenario) {
 	p := newPlayedLeader(s)
 	stored := []string{
-		"/alone?consistency=linearizable", "/both", "/both?consistency=linearizable", "/both?wait=commit",
+		"/alone?consistency=linearizable", "/both", "/both?wait=commit",
 		"/middle?a=1&consistency=linearizable&b=2", "/two?wait=commit&consistency=linearizable",
 	}
+	const hidden = "/both?consistency=linearizable"
 	entries := []raftpb.Entry{s.addition(1, "")}
-	for _, key := range stored {
+	for _, key := range append(stored, hidden) {
 		entries = append(entries, s.putOf(key, "old "+key))
 	}
 	p.ask(appendOf(2, entries))
 	last := uint64(len(entries))
-	for _, key := range stored {
-		read := p.node.begin("GET", key, "")
-		if strings.Contains(key, "consistency") {
+	get := func(uri, key string) {
+		read := p.node.begin("GET", uri, "")
+		if strings.Contains(uri, "consistency") {
 			p.send(raftpb.Message{Type: raftpb.MsgReadIndexResp, Term: 2, Index: last, Entries: p.receive().Entries})
 		}
 		p.commit(last) // the first read arrives before the node has its key
 		s.endsWith(read, "200 old "+key)
 	}
+	for _, key := range stored {
+		get(key, key)
+	}
+	get(hidden, "/both") // a linearizable read of a key comes first
+	get(hidden+"&consistency=linearizable", hidden)
 
 	put := func(uri string, entries int) {
 		response := p.node.begin("PUT", uri, "new")

@@ -23,3 +23,12 @@ func TestRestoreReplacesTheWholeState(t *testing.T) {
 		t.Error("/old is still there, although the snapshot lacks it")
 	}
 }
+
+func TestAnUnknownOperationStopsTheNode(t *testing.T) {
+	defer func() {
+		if recover() == nil {
+			t.Error("the store has skipped the command")
+		}
+	}()
+	newStore().apply(command{Op: -1})
+}
