@@ -9,7 +9,9 @@ import (
 // This file has what differs for a user's program in a lab. It can give a request to raft in any later step, or never.
 
 // isOfProgram reports whether the nodes of a view are processes of a user's program.
-func isOfProgram(v *view.View) bool { return len(v.Nodes) > 0 && v.Nodes[0].Kind == view.SteppedProgram }
+func isOfProgram(v *view.View) bool {
+	return len(v.Nodes) > 0 && v.Nodes[0].Kind == view.SteppedProgram
+}
 
 // isEndedProcess reports whether a node is a program that is down. Its Log is only the last one that was seen. n can be nil.
 func isEndedProcess(n *view.Node) bool { return n != nil && n.Kind == view.SteppedProgram && !n.Up }

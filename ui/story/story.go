@@ -107,7 +107,9 @@ func (t *teller) deviation() *say.Text {
 }
 
 // isUnusual reports whether a node breaks a rule or has its own Ready loop.
-func isUnusual(n *view.Node) bool { return n.Broken != 0 || n.Loop.Own || n.Kind == view.SteppedProgram }
+func isUnusual(n *view.Node) bool {
+	return n.Broken != 0 || n.Loop.Own || n.Kind == view.SteppedProgram
+}
 
 // seesApplying reports whether the steps say what a node has applied. Otherwise Node.Applied is only raft's index.
 func seesApplying(n *view.Node) bool { return !n.Unknown.Has(view.FactApplied) }
