@@ -89,5 +89,5 @@ func clientChecks() checks {
 			e, _ := s.lastRequestWith(view.Abandoned)
 			return e.Reason.String() == s.text(0)
 		}),
-	}.and(wording("client"), elsewhere("client gets an error: %s")) // see programChecks
+	}.and(wording("client"), elsewhere("client gets an error", "client gets an error: %s")) // see programChecks
 }

@@ -140,6 +140,10 @@ func screenProgramChecks() checks {
 			e, _ := s.endOfRequest(r, view.Abandoned)
 			return strings.Contains(e.Reason.String(), fmt.Sprint("gets ", e.Count))
 		})),
+		"client gets an error": fact(func(s *statement) bool {
+			e, r := s.lastRequestWith(view.Abandoned)
+			return e.Count != 0 && s.clientRowHas(r.Asks(), r)
+		}),
 		"client gets an error: %s": fact(func(s *statement) bool {
 			e, _ := s.lastRequestWith(view.Abandoned)
 			return e.Count != 0 && e.Reason.String() == s.text(0)

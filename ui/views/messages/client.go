@@ -284,7 +284,7 @@ func (w wires) clientWords(cl client) []string {
 	case cl.state == refused:
 		return []string{w.F("client was refused: %s", cl.why), w.T("client was refused"), name}
 	case cl.state == abandoned && cl.gotError:
-		return []string{w.F("client gets an error: %s", cl.why), name}
+		return []string{w.F("client gets an error: %s", cl.why), w.T("client gets an error"), name}
 	case cl.state == abandoned:
 		return []string{w.F("client gets no answer: %s", cl.why), w.T("client gets no answer"), name}
 	case cl.moves:
