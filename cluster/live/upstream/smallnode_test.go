@@ -56,6 +56,7 @@ func TestSmallNode(t *testing.T) {
 		{"confirms its own removal", three[:2], confirmOwnRemoval},
 		{"keeps a key at the path of the members", three[:1], keepKeyAtPathOfMembers},
 		{"takes a new command in two files", three, takeNewCommand},
+		{"keeps a reader's handler", three[:1], keepOwnHandler},
 		{"keeps a snapshot in a power loss", three[:2], keepSnapshotInPowerLoss},
 		{"removes a member that hangs", three, removePausedMember},
 		{"keeps its last voter", three[:1], keepLastVoter},
@@ -271,7 +272,7 @@ func refuseMistakes(s *scenario) {
 	for args, want := range map[string]string{
 		free:                             "already locked",
 		free + " --cluster " + n.URL:     "address already in use",
-		free + " --id 2":                 "also for member 2",
+		free + " --id 2":                 "for each ID from 1 to 2",
 		free + " --cluster 127.0.0.1:80": "--cluster needs a URL such as",
 	} {
 		ctx, cancel := context.WithTimeout(s.Context(), electionTimeout)

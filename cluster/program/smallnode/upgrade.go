@@ -14,6 +14,9 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 )
 
+// ownHandler is the handler that http.go gives to the server.
+var ownHandler = clientServer.Handler
+
 func init() {
 	upgradeFolder = readURLFiles
 	clientServer.Handler = http.HandlerFunc(serveOldKeys)
@@ -36,27 +39,27 @@ func readURLFiles() {
 	members.set(raftpb.ConfState{}, records)
 }
 
-// serveOldKeys stands before serve. In 0.7.0, wait=commit was part of the key. So a client that has put such a URI
+// serveOldKeys stands before ownHandler. In 0.7.0, wait=commit was part of the key. So a client that has put such a URI
 // must get its value back from the same URI.
 func serveOldKeys(w http.ResponseWriter, r *http.Request) {
 	key, hasParameter := cutParameter(r.RequestURI, waitForCommit)
 	if !hasParameter {
-		serve(w, r)
+		ownHandler.ServeHTTP(w, r)
 		return
 	}
 	oldKey, _ := cutParameter(r.RequestURI, linearizable)
 	switch {
 	case r.Method == http.MethodGet && !isStored(r.RequestURI) && !isStored(oldKey):
 		r.RequestURI = key
-		serve(w, r)
+		ownHandler.ServeHTTP(w, r)
 	case r.Method == http.MethodPut && isStored(r.RequestURI):
 		putBothKeys(w, r)
 	default:
-		serve(w, r)
+		ownHandler.ServeHTTP(w, r)
 	}
 }
 
-// putBothKeys sets the key that is the whole URI, and then lets serve set the key without the parameter.
+// putBothKeys sets the key that is the whole URI, and then lets ownHandler set the key without the parameter.
 func putBothKeys(w http.ResponseWriter, r *http.Request) {
 	value, isText := readText(w, r)
 	if !isText {
@@ -70,7 +73,7 @@ func putBothKeys(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	r.Body = io.NopCloser(strings.NewReader(value))
-	serve(w, r)
+	ownHandler.ServeHTTP(w, r)
 }
 
 func isStored(key string) bool {
