@@ -60,15 +60,15 @@ func (l *processes) dismiss(id view.NodeID) {
 }
 
 // ProgramWarnings returns the likely mistakes of a user's program up to step number `at` that are neither a breach nor a
-// violation: messages that the transports have lost between members, and members that process no further Ready. It returns
-// nil for another cluster.
+// violation: panics in HTTP handlers, messages that the transports have lost between members, and members that process no
+// further Ready. It returns nil for another cluster.
 func (l *Lab) ProgramWarnings(at int) []*say.Text {
 	if l.processes == nil {
 		return nil
 	}
 	v := &l.Step(at).View
 	members := newestConfig(v)
-	all := l.processes.cluster.Gaps(at, members.Has)
+	all := slices.Concat(l.processes.cluster.HandlerPanics(at), l.processes.cluster.Gaps(at, members.Has))
 	for _, n := range v.Nodes {
 		if halt := nodefacts.Halt(n); halt != nil && members.Has(n.ID) {
 			all = append(all, halt)

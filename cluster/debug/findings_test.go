@@ -45,9 +45,14 @@ func variants(place func(text string) string) map[string]variant {
 				"linearizability is not checked"}},
 		"a stale read beside a counter": {words: "stale", script: elected + "put c incr" + answered + "read c; " + staleRead, fails: "reads of x"},
 		"a value before the first put":  {words: "zero", script: elected + "read x" + answered, want: []string{"has read x=0 before any put"}},
-		"a conflict":                    {script: elected + "put x conflict" + answered, want: []string{"PUT /kv/x gets 409"}, unwanted: []string{"cannot know"}},
-		"a repeated token":              {words: "ask-again", script: tokenInReady + "tick 2; settle; contract"},
-		"one token for two reads":       {words: "one-token", script: tokenInReady + "read y via 2; settle; contract"},
+		"a put that changes another key": {words: "lower-case", script: elected + "put x 1" + answered + "put X 2" + answered + "read x" + answered,
+			want: []string{"has read x=2 after put X=2"}},
+		"a line end": {words: "line-end", script: elected + "put x 1" + answered + "read x" + answered, want: []string{`has read x=1\n after`}},
+		"a panic in a handler": {words: "panic", script: elected + "read x" + answered,
+			want: []string{"warning an HTTP handler of n1 has panicked in step ", "in a handler (" + place(`panic("in a handler")`) + ")"}},
+		"a conflict":              {script: elected + "put x conflict" + answered, want: []string{"PUT /kv/x gets 409"}, unwanted: []string{"cannot know"}},
+		"a repeated token":        {words: "ask-again", script: tokenInReady + "tick 2; settle; contract"},
+		"one token for two reads": {words: "one-token", script: tokenInReady + "read y via 2; settle; contract"},
 
 		"all skip a change":      {words: "skip", script: removal + threeVoters, want: []string{"has not called ApplyConfChange for it"}},
 		"all cancel a change":    {words: "cancel", script: removal + threeVoters, want: []string{"has set its NodeID to zero"}},
@@ -96,6 +101,12 @@ func TestAFindingRestsOnWhatTheProgramDoes(t *testing.T) {
 			v.check(t, p)
 		})
 	}
+	t.Run("a body has its content type", func(t *testing.T) {
+		write(t, file, "")
+		withJSON := *p
+		withJSON.Declared = must(debuggee.Declare(`PUT /kv/{key} ["{value}"]`, "GET /kv/{key}"))
+		variant{script: elected + "put x 1" + answered + "read x" + answered, want: []string{"x=some JSON"}}.check(t, &withJSON)
+	})
 	t.Run("a saved session and a new build keep the requests", func(t *testing.T) {
 		write(t, file, "")
 		r, saved := start(t, p), t.TempDir()+"/a.raft"

@@ -174,14 +174,14 @@ func (c *Checker) WrongReads(at int) []WrongRead {
 	return found
 }
 
-// PutValues returns the values that clients had put for a key up to step `at`, in the order of their requests.
-func (c *Checker) PutValues(key string, at int) (values []string) {
+// Puts returns the puts that clients had made up to step `at`, in the order of their requests.
+func (c *Checker) Puts(at int) (puts []*view.Request) {
 	for _, id := range slices.Sorted(maps.Keys(c.clients.operations)) {
-		if r := c.clients.operations[id].request; r.Kind == view.PutRequest && r.Key == key && r.Step <= at {
-			values = append(values, r.Value)
+		if r := c.clients.operations[id].request; r.Kind == view.PutRequest && r.Step <= at {
+			puts = append(puts, r)
 		}
 	}
-	return values
+	return puts
 }
 
 // registers returns a register for each key, with its operations up to step `at`. Each key can be

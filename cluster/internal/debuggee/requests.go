@@ -30,13 +30,14 @@ func (f Form) String() string {
 // Exists reports whether the form is a request.
 func (f Form) Exists() bool { return f != Form{} }
 
-// Fill returns the request for a key and a value. They are escaped in the target, but not in the body.
+// Fill returns the request for a key and a value. They are escaped in the target, and in a body of JSON or of a form.
 func (f Form) Fill(key, value string) wire.Request {
 	fill := func(text string, escape func(string) string) string {
 		return strings.NewReplacer("{key}", escape(key), "{value}", escape(value)).Replace(text)
 	}
 	path, query, hasQuery := strings.Cut(f.Target, "?")
-	r := wire.Request{Method: f.Method, Target: fill(path, url.PathEscape), Body: fill(f.Body, strings.Clone)}
+	contentType, escape := encodingOf(f.Body)
+	r := wire.Request{Method: f.Method, Target: fill(path, url.PathEscape), Body: fill(f.Body, escape), ContentType: contentType}
 	if hasQuery {
 		r.Target += "?" + fill(query, url.QueryEscape)
 	}

@@ -52,6 +52,20 @@ func TestTheRequestsAreDeclaredOrGuessed(t *testing.T) {
 	}
 }
 
+func TestABodyIsEscapedAsItsKindNeeds(t *testing.T) {
+	t.Parallel()
+	for body, want := range map[string]string{
+		"{value}":           ` "a" b`,
+		"{key} is {value}":  ` k is "a" b`,
+		`{"v": "{value}"}`:  `application/json {"v": "\"a\" b"}`,
+		"k={key}&v={value}": "application/x-www-form-urlencoded k=k&v=%22a%22+b",
+	} {
+		if r := (Form{"POST", "/", body}).Fill("k", `"a" b`); r.ContentType+" "+r.Body != want {
+			t.Errorf("%s: got %s %s, want %s", body, r.ContentType, r.Body, want)
+		}
+	}
+}
+
 func TestFlagsDeclareTheSameAgain(t *testing.T) {
 	t.Parallel()
 	for _, put := range []string{"none", "PUT /{key}", "POST /set {key} is {value}", "GET /set/{key}/{value}"} {

@@ -91,8 +91,7 @@ func (t *transports) note(g gap) {
 	}
 }
 
-// EndStep gives the gaps that were found since its last call the number of their step.
-func (t *transports) EndStep(step int) {
+func (t *transports) endStep(step int) {
 	for ; t.undated > 0; t.undated-- {
 		t.gaps[len(t.gaps)-t.undated].step = step
 	}

@@ -94,6 +94,7 @@ type Command struct {
 type Request struct {
 	Number               int
 	Method, Target, Body string
+	ContentType          string `json:",omitempty"`
 }
 
 // String returns the method and the target.

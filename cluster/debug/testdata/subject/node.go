@@ -109,6 +109,9 @@ func applyPut(p put) (status int) {
 		n, _ := strconv.Atoi(fmt.Sprint(old))
 		p.Value = strconv.Itoa(n + 1)
 	}
+	if is("lower-case") {
+		p.Key = strings.ToLower(p.Key)
+	}
 	store.Store(p.Key, p.Value)
 	return http.StatusNoContent
 }
@@ -150,6 +153,9 @@ func has(m *sync.Map, key string) func() bool {
 // servePut answers after the commit.
 func servePut(w http.ResponseWriter, r *http.Request) {
 	p := put{newRequestID(), r.PathValue("key"), string(get(io.ReadAll(r.Body)))}
+	if r.Header.Get("Content-Type") == "application/json" {
+		p.Value = "some JSON"
+	}
 	if is("propose-in-loop") {
 		toPropose <- get(json.Marshal(p))
 	} else if err := node.Propose(r.Context(), get(json.Marshal(p))); err != nil {
@@ -182,6 +188,10 @@ func serveRead(w http.ResponseWriter, r *http.Request) {
 	}
 	value, found := store.Load(r.PathValue("key"))
 	switch {
+	case is("panic"):
+		panic("in a handler")
+	case found && is("line-end"):
+		fmt.Fprintln(w, value)
 	case found:
 		fmt.Fprint(w, value)
 	case is("zero"):

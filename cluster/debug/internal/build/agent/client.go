@@ -39,6 +39,9 @@ func roundTrip(r *wire.Request) (status int, body []byte, err error) {
 	if err != nil {
 		return 0, nil, err
 	}
+	if r.ContentType != "" {
+		request.Header.Set("Content-Type", r.ContentType)
+	}
 	response, err := client.RoundTrip(request)
 	if err != nil {
 		return 0, nil, err
