@@ -55,7 +55,9 @@ func (c *Checker) Check(s *view.Step) []*view.Breach {
 		}
 	}
 	if s.Kind == view.KindTake || s.Kind == view.KindStage {
-		if n := s.View.Node(s.Node); n != nil && n.Up && n.Ready == nil && isUsualLoop(n) && !hasStoppedRaft(n) {
+		n := s.View.Node(s.Node)
+		hasEndedReady := n != nil && n.Up && n.Ready == nil
+		if hasEndedReady && isUsualLoop(n) && !hasStoppedRaft(n) {
 			c.member(n.ID).finished()
 		}
 	}

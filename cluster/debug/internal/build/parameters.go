@@ -46,7 +46,8 @@ func findLookup(in ast.Decl, name string) ast.Node {
 		switch n := n.(type) {
 		case *ast.CallExpr:
 			method, isMethod := n.Fun.(*ast.SelectorExpr)
-			if isMethod && slices.Contains(lookups, method.Sel.Name) && len(n.Args) > 0 && stringOf(n.Args[0]) == name && !isHeader(method.X) {
+			readsQuery := isMethod && slices.Contains(lookups, method.Sel.Name) && !isHeader(method.X)
+			if readsQuery && len(n.Args) > 0 && stringOf(n.Args[0]) == name {
 				return n
 			}
 		case *ast.IndexExpr:
