@@ -2,9 +2,16 @@
 
 package host
 
-import "os/exec"
+import (
+	"errors"
+	"os/exec"
+)
 
 // Supported reports whether programs can run on this system.
 const Supported = false
 
-func useProcessGroup(*exec.Cmd) {}
+type group struct{}
+
+func startGroup(*exec.Cmd) (*group, error) { return nil, errors.ErrUnsupported }
+
+func (*group) end(*exec.Cmd) {}

@@ -3,6 +3,7 @@
 package host
 
 import (
+	"os"
 	"os/exec"
 	"syscall"
 )
@@ -10,8 +11,48 @@ import (
 // Supported reports whether programs can run on this system.
 const Supported = true
 
-// useProcessGroup keeps the terminal's signals away from a process, and lets Cancel kill its children too.
-func useProcessGroup(cmd *exec.Cmd) {
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
+// group is the process group of a node: its process, the children of that process, and a shell that leads them. The shell
+// kills the group when raftviz has ended, in whatever way. The terminal's signals do not reach the group.
+type group struct {
+	leader *exec.Cmd
+	// lifeline is the other end of the shell's input.
+	lifeline *os.File
+}
+
+// startGroup starts a command in a new group. Its Cancel kills the whole group.
+func startGroup(cmd *exec.Cmd) (*group, error) {
+	input, lifeline, err := os.Pipe()
+	if err != nil {
+		return nil, err
+	}
+	defer input.Close()
+	g := &group{leader: exec.Command("/bin/sh", "-c", "read nothing; kill -s KILL 0"), lifeline: lifeline}
+	g.leader.Dir, g.leader.Stdin, g.leader.SysProcAttr = "/", input, &syscall.SysProcAttr{Setpgid: true}
+	if err := g.leader.Start(); err != nil {
+		closeAll(lifeline)
+		return nil, err
+	}
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pgid: g.leader.Process.Pid}
+	cmd.Cancel = g.kill
+	if err := cmd.Start(); err != nil {
+		g.end(cmd)
+		return nil, err
+	}
+	return g, nil
+}
+
+func (g *group) kill() error { return syscall.Kill(-g.leader.Process.Pid, syscall.SIGKILL) }
+
+// end kills the group, and waits for its command. It does nothing the second time, when the ID can belong to another group.
+func (g *group) end(cmd *exec.Cmd) {
+	if g.leader.ProcessState != nil {
+		return
+	}
+	_ = g.kill()
+	if cmd.Process != nil {
+		_ = cmd.Process.Kill() // it can have left the group
+		_ = cmd.Wait()
+	}
+	_ = g.leader.Wait()
+	closeAll(g.lifeline)
 }

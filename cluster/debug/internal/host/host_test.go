@@ -4,10 +4,12 @@ package host
 
 import (
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"raftviz/cluster/internal/debuggee"
 	"raftviz/cluster/internal/wire"
@@ -91,6 +93,26 @@ func TestAFolderIsEmptyAtFirstAndLastsUntilClose(t *testing.T) {
 	err := h.Close()
 	if left, _ := filepath.Glob("relative/*"); err != nil || left != nil {
 		t.Errorf("Close leaves %v: %v", left, err)
+	}
+}
+
+// The process ends by itself, as after a write to a pipe that nobody reads. So it cannot end its child.
+func TestTheChildOfAProcessEndsWithRaftviz(t *testing.T) {
+	h := shellHost(t, `sleep 1200 & exit`)
+	pipe, err := h.Start(debuggee.Place{ID: 1, LastPeer: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p := pipe.(*process)
+	defer p.Kill()
+	closeAll(p.commands)
+	if _, err := p.cmd.Process.Wait(); err != nil {
+		t.Fatal(err)
+	}
+	closeAll(p.group.lifeline) // as the end of raftviz does
+	_ = p.notes.SetDeadline(time.Now().Add(5 * time.Minute))
+	if _, err := io.ReadAll(p.notes); err != nil {
+		t.Errorf("a process still has the pipe of the notes: %v", err)
 	}
 }
 
