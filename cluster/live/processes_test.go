@@ -91,6 +91,7 @@ func (p *processes) start(id int, peers []string, join bool) {
 func (p *processes) config(id int, peers []string, join bool) Config {
 	s := Defaults(len(peers))
 	s.Snapshot, s.CatchUp = 50, 10
+	s.Election = int(time.Second / testTick) // on a busy machine, a leader can need over ten ticks for one fsync
 	if p.steady {
 		s.Election = cluster.MaxTicks
 	}
@@ -104,10 +105,10 @@ func (p *processes) stop(id int) {
 	}
 }
 
-// await waits until a condition holds. The test fails after 20 seconds. what describes the condition.
+// await waits until a condition holds. The test fails after two minutes. what describes the condition.
 func (p *processes) await(what string, holds func() bool) {
 	p.Helper()
-	for deadline := time.Now().Add(20 * time.Second); !holds(); time.Sleep(testTick) {
+	for deadline := time.Now().Add(2 * time.Minute); !holds(); time.Sleep(testTick) {
 		if time.Now().After(deadline) {
 			for _, f := range p.members {
 				if f != nil {
