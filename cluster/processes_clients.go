@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"raftviz/cluster/internal/debuggee"
+	"raftviz/cluster/internal/wire"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -13,10 +14,30 @@ func (l *processes) request(m *member, r *view.Request, wantsCommit bool) error 
 	if r.Kind != view.GetRequest {
 		l.requests.add(r)
 	}
-	m.stepped.Ask(r, wantsCommit)
+	l.newest = m.stepped.Ask(r, wantsCommit)
 	if l.updateMember(m, nil); len(l.recorder.events) == 0 { // a get has no event before its answer
 		l.recorder.emit(view.Event{Kind: view.Answered, Node: m.id, Reason: say.New("%s has no answer yet", r)})
 	}
+	if r.Kind == view.GetRequest {
+		return l.recordResult(m.id, l.compareWithLastGet(m, r.Key))
+	}
+	return l.record(view.Step{Kind: view.KindRequest, Node: m.id})
+}
+
+// sentRequest is a request of the command "http".
+type sentRequest struct {
+	wire.Request
+	step int
+}
+
+// sendOfUser sends the request of the command "http", and records a step.
+func (l *processes) sendOfUser(m *member, r wire.Request) error {
+	l.ofUser = append(l.ofUser, sentRequest{r, l.Len()})
+	l.newest = m.stepped.Send(r, debuggee.OfUser)
+	if l.newest.Answer() == (view.Answer{}) {
+		l.recorder.emit(view.Event{Kind: view.Answered, Node: m.id, Reason: say.New("%s has no answer yet", say.Printable(r.String()))})
+	}
+	l.updateMember(m, nil)
 	return l.record(view.Step{Kind: view.KindRequest, Node: m.id})
 }
 
@@ -34,6 +55,9 @@ func (l *processes) getIsRead() bool { return l.cluster.Forms.Get == l.cluster.F
 func (l *processes) readAnswers(m *member) {
 	for _, c := range m.stepped.Answers() {
 		switch r := c.Request; {
+		case c.Purpose == debuggee.OfComparison:
+		case c.Purpose == debuggee.OfUser:
+			l.recorder.emit(view.Event{Kind: view.Answered, Node: m.id, Reason: c.Say()})
 		case !c.Succeeded() && (r == nil || r.Kind == view.GetRequest):
 			l.recorder.emit(view.Event{Kind: view.Refused, Node: m.id, Reason: c.Say()})
 		case c.Status == 0:
@@ -53,9 +77,8 @@ func (l *processes) readAnswers(m *member) {
 }
 
 func (l *processes) valueAnswered(m *member, c *debuggee.Call) {
-	const notFound = 404
 	answer, kind := *c.Request, view.Got
-	if answer.Found = c.Status != notFound; answer.Found {
+	if answer.Found = c.Status != statusNotFound; answer.Found {
 		answer.Value = c.Body
 	}
 	if answer.Kind == view.ReadRequest {

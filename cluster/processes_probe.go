@@ -6,13 +6,16 @@ import (
 	"slices"
 	"strconv"
 
+	"raftviz/cluster/internal/agreement"
+	"raftviz/cluster/internal/wire"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
-// The check of linearizability assumes that a put replaces the value of its key, and changes no other key. A program can give a
-// put any meaning, such as "add 1", and the meaning can depend on the value. So a violation counts only if a probe shows this
-// for the same puts. The probe has a cluster of its own, without faults, and runs only when there is a violation.
+// The check of linearizability and the comparison with the log assume that a put replaces the value of its key, and that
+// nothing else changes it. A program can give a put any meaning, such as "add 1", and the meaning can depend on the value. So a
+// violation counts only if a probe shows this for the same writes. The probe has a cluster of its own, without faults, and runs
+// only when there is a violation.
 
 const (
 	// maxProbedPuts limits the time of a probe. It repeats so many puts of the key before the wrong answer, and so many of
@@ -25,8 +28,7 @@ const (
 // judge returns the violations that a probe confirms. unjudged says why the first other one does not count, nil for none.
 func (l *processes) judge(at int) (confirmed []*view.Violation, unjudged *say.Text) {
 	for _, wrong := range l.recorder.safety.WrongReads(at) {
-		puts := lastPuts(l.recorder.safety.Puts(wrong.Violation.Steps[1]), wrong.Key)
-		if doubt := l.probeOnce(wrong.Key, puts); doubt != nil {
+		if doubt := l.doubtAbout(wrong.Key, view.ReadRequest, wrong.Violation.Steps[1]); doubt != nil {
 			unjudged = cmp.Or(unjudged, say.New("the values of %s cannot be judged, because %s", wrong.Key, doubt))
 			continue
 		}
@@ -37,45 +39,101 @@ func (l *processes) judge(at int) (confirmed []*view.Violation, unjudged *say.Te
 	return confirmed, unjudged
 }
 
-// probedPut is a put that a probe repeats.
-type probedPut struct{ key, value string }
+// logDecides reports whether a get of a key must return the value of its last put. That also holds for a program that keeps
+// nothing, because no meaning of a put explains that.
+func (l *processes) logDecides(key string) bool {
+	return l.doubtAbout(key, view.GetRequest, l.Len()) == nil || l.probePlainPut(key).keepsNothing
+}
 
-// lastPuts returns the puts that a probe of a key repeats, in their order.
-func lastPuts(all []*view.Request, key string) (last []probedPut) {
+// showsPlainValues reports whether a get returns only the value, without a time or the name of the node.
+func (l *processes) showsPlainValues(key string) bool { return l.probePlainPut(key).doubt == nil }
+
+func (l *processes) probePlainPut(key string) probeResult {
+	return l.probeOnce(probe{key, view.GetRequest, []probedWrite{{key: key, value: "1"}}})
+}
+
+// doubtAbout returns nil if a key has had the value of its last put up to a step, and else the reason for doubt. kind is the
+// request that asks for the value.
+func (l *processes) doubtAbout(key string, kind view.RequestKind, at int) *say.Text {
+	var writes []timedWrite
+	for _, r := range l.recorder.safety.Puts(at) {
+		writes = append(writes, timedWrite{r.Step, probedWrite{key: r.Key, value: r.Value}})
+	}
+	for _, r := range l.ofUser {
+		if r.step > at || !r.MayWrite() {
+			continue
+		}
+		if l.cluster.Forms.Get.KeyIn(r.Target) == key || agreement.Names(r.Target+" "+r.Body, key) {
+			return say.New("%s may have changed it", say.Printable(r.String()))
+		}
+		writes = append(writes, timedWrite{r.step, probedWrite{http: r.Request}})
+	}
+	slices.SortStableFunc(writes, func(a, b timedWrite) int { return cmp.Compare(a.step, b.step) })
+	return l.probeOnce(probe{key, kind, lastWrites(writes, key)}).doubt
+}
+
+// probe asks for a key before some writes, and after each one.
+type probe struct {
+	key    string
+	kind   view.RequestKind
+	writes []probedWrite
+}
+
+// probedWrite is a put, or else a request of the command "http".
+type probedWrite struct {
+	key, value string
+	http       wire.Request
+}
+
+type timedWrite struct {
+	step int
+	probedWrite
+}
+
+// probeResult is what a probe has shown.
+type probeResult struct {
+	// doubt is nil if the key has had the value of its last put after each write.
+	doubt *say.Text
+	// keepsNothing is set if it has had no value after its first put.
+	keepsNothing bool
+}
+
+// lastWrites returns the writes that a probe of a key repeats, in their order.
+func lastWrites(all []timedWrite, key string) (last []probedWrite) {
 	taken := map[bool]int{}
-	for _, r := range slices.Backward(all) {
-		if isOwn := r.Key == key; taken[isOwn] < maxProbedPuts {
+	for _, w := range slices.Backward(all) {
+		if isOwn := w.key == key; taken[isOwn] < maxProbedPuts {
 			taken[isOwn]++
-			last = append(last, probedPut{r.Key, r.Value})
+			last = append(last, w.probedWrite)
 		}
 	}
 	slices.Reverse(last)
 	return last
 }
 
-// probeOnce returns nil if a key has the value of its last put after each of some puts, and else the reason for doubt.
-func (l *processes) probeOnce(key string, puts []probedPut) *say.Text {
-	name := fmt.Sprintf("%q %q", key, puts)
-	doubt, isKnown := l.probed[name]
+// probeOnce runs a probe, unless it has its result already.
+func (l *processes) probeOnce(p probe) probeResult {
+	name := fmt.Sprintf("%#v", p)
+	result, isKnown := l.probed[name]
 	if !isKnown {
-		doubt = l.probe(key, puts)
-		l.probed[name] = doubt
+		result = l.runProbe(p)
+		l.probed[name] = result
 	}
-	return doubt
+	return result
 }
 
-func (l *processes) probe(key string, puts []probedPut) *say.Text {
+func (l *processes) runProbe(p probe) probeResult {
 	s := Defaults()
 	s.Nodes = l.asked.Nodes
 	lab, err := NewOfProgram(s, l.Program())
 	if err != nil {
-		return sayFailedProbe(err)
+		return failedProbe(err)
 	}
 	defer lab.Close()
 	if err := lab.processes.elect(); err != nil {
-		return sayFailedProbe(err)
+		return failedProbe(err)
 	}
-	return lab.processes.tryPuts(key, puts)
+	return lab.processes.tryWrites(p)
 }
 
 // elect lets the first node campaign, and waits for a leader.
@@ -89,33 +147,65 @@ func (l *processes) elect() error {
 	return l.await(func(v *view.View) bool { return v.Leader() != 0 })
 }
 
-func sayFailedProbe(err error) *say.Text { return say.New("a probe has failed: %s", say.OfError(err)) }
+func failedProbe(err error) probeResult {
+	return probeResult{doubt: say.New("a probe has failed: %s", say.OfError(err))}
+}
 
-// tryPuts reads a key before the first put, and after each one. It repeats the last put, as the network can.
-func (l *processes) tryPuts(key string, puts []probedPut) *say.Text {
-	switch first, err := l.answerTo(func() error { return l.Read(key, 0) }); {
+// tryWrites runs a probe on this cluster. It repeats the last write, as the network can.
+func (l *processes) tryWrites(p probe) probeResult {
+	switch first, err := l.valueOf(p); {
 	case err != nil:
-		return sayFailedProbe(err)
+		return failedProbe(err)
 	case first.Found:
-		return say.New("a probe has read %s before any put", sayRead(first))
+		return probeResult{doubt: say.New("a probe has read %s before any put", sayRead(first))}
 	}
 	var want view.Request
-	for _, p := range slices.Concat(puts, puts[max(len(puts)-1, 0):]) {
-		put, err := l.answerTo(func() error { return l.Put(p.key, p.value, 0) })
+	for i, w := range slices.Concat(p.writes, p.writes[max(len(p.writes)-1, 0):]) {
+		written, err := l.write(w)
 		if err != nil {
-			return sayFailedProbe(err)
+			return failedProbe(err)
 		}
-		if p.key == key {
-			want.Found, want.Value = true, p.value
+		if w.key == p.key {
+			want.Found, want.Value = true, w.value
 		}
-		switch read, err := l.answerTo(func() error { return l.Read(key, 0) }); {
+		switch read, err := l.valueOf(p); {
 		case err != nil:
-			return sayFailedProbe(err)
-		case read.Found != want.Found || read.Found && read.Value != want.Value:
-			return say.New("a probe has read %s after %v", sayRead(read), put.Brief().Asks())
+			return failedProbe(err)
+		case read.Found != want.Found || read.Value != want.Value:
+			return probeResult{say.New("a probe has read %s after %v", sayRead(read), written), i == 0 && !read.Found}
 		}
 	}
-	return nil
+	return probeResult{}
+}
+
+// write makes a write of a probe, and returns its name. A put must succeed.
+func (l *processes) write(w probedWrite) (name string, err error) {
+	if w.key == "" {
+		_, err = l.answerTo(l.HTTP(w.http.Method, w.http.Target, w.http.Body, 0))
+		return say.Printable(w.http.String()), err
+	}
+	answer, err := l.answerTo(l.Put(w.key, w.value, 0))
+	if err == nil && !answer.HasValue() {
+		err = say.Errorf("%s", l.newest.Say())
+	}
+	put := view.Request{Kind: view.PutRequest, Key: w.key, Value: w.value}
+	return put.Brief().Asks(), err
+}
+
+// valueOf asks for the key of a probe. A get that fails finds no value.
+func (l *processes) valueOf(p probe) (*view.Request, error) {
+	ask := l.Get
+	if p.kind == view.ReadRequest {
+		ask = l.Read
+	}
+	answer, err := l.answerTo(ask(p.key, 0))
+	if err == nil && p.kind == view.ReadRequest && !answer.ShowsStore() {
+		err = say.Errorf("%s", l.newest.Say())
+	}
+	if !answer.HasValue() {
+		return &view.Request{Key: p.key}, err
+	}
+	return &view.Request{Key: p.key, Value: answer.Body, Found: true}, err
 }
 
 // sayRead returns the answer of a read, with escapes for a line end and other invisible characters.
@@ -126,26 +216,13 @@ func sayRead(read *view.Request) *say.Text {
 	return shown.Answer()
 }
 
-// answerTo makes a request, and runs the cluster until it is answered. It returns the request with its answer.
-func (l *processes) answerTo(ask func() error) (*view.Request, error) {
-	began := l.Len()
-	if err := ask(); err != nil {
-		return nil, err
+// answerTo runs the cluster until the last request has ended, and returns its answer. failure is the error of its command.
+func (l *processes) answerTo(failure error) (view.Answer, error) {
+	if failure != nil {
+		return view.Answer{}, failure
 	}
-	if err := l.await(func(v *view.View) bool { return len(v.Requests) == 0 }); err != nil {
-		return nil, err
-	}
-	for step := began; step < l.Len(); step++ {
-		for _, e := range l.Step(step).Events {
-			switch e.Kind {
-			case view.Acknowledged:
-				return e.Subject.(*view.Request), nil
-			case view.Abandoned:
-				return nil, say.Errorf("%s", e.Reason)
-			}
-		}
-	}
-	return nil, say.Errorf("a request has got no answer")
+	err := l.await(func(v *view.View) bool { return len(v.Requests) == 0 && v.Timing.Answer != view.Answer{} })
+	return l.View().Timing.Answer, err
 }
 
 // await runs the cluster until a condition holds, and then until it is at rest.

@@ -15,12 +15,13 @@ func (puts newestPuts) forget(oldest int) {
 	maps.DeleteFunc(puts, func(_ string, p view.AcknowledgedPut) bool { return p.Step < oldest })
 }
 
-// noteAnswers reads the answers to clients in the current step, and sets Timing.StaleGet.
+// noteAnswers reads the answers to clients in the current step, and sets Timing.Answer and Timing.StaleGet.
 func (l *Lab) noteAnswers() {
 	r := &l.recorder
 	if r.timing == nil {
 		return
 	}
+	r.noteAnswer()
 	for i := range r.events {
 		switch e := &r.events[i]; {
 		case e.Kind == view.Acknowledged:

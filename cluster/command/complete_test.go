@@ -64,7 +64,7 @@ func TestCompleteListsOnlyWordsThatFit(t *testing.T) {
 		{"show ", "cluster node ready messages log kv disk"},
 		{"show node ", "1 2 3"},
 		{"help cr", "crash"},
-		{"expect ", "tick step leader leaders available term messages violations broken gotStale node( entry( ready( readies("},
+		{"expect ", "tick step leader leaders available term messages violations broken gotStale caughtUp answer node( entry( ready( readies("},
 		{"breakpoint ready(2).s", "ready(2).softState ready(2).snapshot"},
 		{"print ready(2).hardState.v", "ready(2).hardState.vote"},
 		{"watch any(ready(2).entries, .d", ".data"},

@@ -175,7 +175,7 @@ func TestParseSaysWhatIsWrongAndWhatIsAllowed(t *testing.T) {
 		{"cluster nodes=3 nodes=4", `cluster: nodes is given twice; once is allowed`},
 		{"cluster prevote=yes", `cluster: prevote=yes is unknown; allowed are true, false`},
 		{"cluster seed=-1", `cluster: seed=-1 is not a seed; a whole number of 0-18446744073709551615 is allowed`},
-		{"until leder == 2", `until: column 1: unknown name "leder"; names are tick, step, leader, leaders, available, term, messages, violations, broken, gotStale, node(N), entry(N, I), ready(N), readies(N)`},
+		{"until leder == 2", `until: column 1: unknown name "leder"; names are tick, step, leader, leaders, available, term, messages, violations, broken, gotStale, caughtUp, answer, node(N), entry(N, I), ready(N), readies(N)`},
 		{"until leader == 2 within soon", `until: within "soon" is not a whole number; 0-100000 is allowed`},
 		{"expect", `expect: a condition is missing; it is an expression such as leader == 2`},
 		{"expect # nothing", `expect: a condition is missing; it is an expression such as leader == 2`},

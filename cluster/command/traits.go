@@ -78,6 +78,8 @@ const (
 	GivesState     // It replaces step 0 by one in which nodes have a given state.
 	SearchesFuture // It tries commands on replays of the lab, and prints a script.
 	SearchesGets   // It fails unless a get has returned a stale value.
+	Fills          // It proposes COUNT empty entries.
+	ComparesStores // It settles, and compares the stores.
 )
 
 // Does reports whether the command has one of the effects. s can be nil, as for a blank line.

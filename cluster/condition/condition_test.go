@@ -105,7 +105,7 @@ func TestHoldsUsesTheGivenView(t *testing.T) {
 func TestCompileSaysWhatIsWrong(t *testing.T) {
 	for _, tt := range []struct{ text, want string }{
 		{``, `a condition is missing; it is an expression such as leader == 2`},
-		{`leder == 2`, `column 1: unknown name "leder"; names are tick, step, leader, leaders, available, term, messages, violations, broken, gotStale, node(N), entry(N, I), ready(N), readies(N)`},
+		{`leder == 2`, `column 1: unknown name "leder"; names are tick, step, leader, leaders, available, term, messages, violations, broken, gotStale, caughtUp, answer, node(N), entry(N, I), ready(N), readies(N)`},
 		{`node(2).trm == 3`, `column 9: node(N) has no "trm"; it has id, up, remote, watched, silent, removed, waitsForNil, role, learner, term, vote,`},
 		{`all(messages, #.typ == "MsgApp")`, `column 17: a message has no "typ"; it has id, type, from, to, term, logTerm, index, commit, reject, entries, sent, due`},
 		{`entry(1, 5).value == 3`, `column 13: entry(N, I) has no "value"; it has term, index, type, data`},

@@ -23,7 +23,18 @@ type env struct {
 	Violations []string  `expr:"violations" doc:"the names of the violated safety properties"`
 	Broken     []string  `expr:"broken" doc:"the names of the rules that a node breaks on purpose"`
 	GotStale   bool      `expr:"gotStale" doc:"whether a get has returned a stale value so far, as for the command got-stale"`
+	CaughtUp   bool      `expr:"caughtUp" doc:"whether each member is up, follows the leader, and has applied its whole log"`
+	Answer     answer    `expr:"answer" doc:"the answer to the last put, get, read or http"`
 }
+
+// answer is a view.Answer.
+type answer struct {
+	Status int    `expr:"status" doc:"its HTTP status, such as 200, 204 or 404; 0 while there is no answer"`
+	Body   string `expr:"body" doc:"its body, such as the value of the key"`
+}
+
+// String returns the status, and the body in quotes.
+func (a answer) String() string { return fmt.Sprintf("%d %q", a.Status, a.Body) }
 
 // node is the value of node(N). Its own fields replace those of record.Node that have the same name in
 // a condition. For example, broken is a list here, and one text in JSON. Members are numbers as in
@@ -114,6 +125,7 @@ func Scopes() []Scope {
 		scope[hardState]("ready(N).hardState"),
 		scope[snapshot]("ready(N).snapshot"),
 		scope[readState]("ready(N).readStates[I]"),
+		scope[answer]("answer"),
 	}
 }
 

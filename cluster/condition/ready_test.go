@@ -21,6 +21,7 @@ func TestAMissingReadyIsNilAndHasEmptyFields(t *testing.T) {
 		`map(1..2, ready(#)) | map(.hardState) | map(.term)`:                          `[0, 0]`,
 		`readies(2) != [] || ready(2).messages != [] || readies(1) == []`:             `false`,
 		`string(readies(1)) + string(ready(1))`:                                       `"[Ready #6]Ready #6"`,
+		`let answer = 5; let caughtUp = 2; answer + caughtUp`:                         `7`,
 		`let ready = node(1).ready; let readies = 1; ready + readies`:                 `7`,
 	} {
 		x, err := CompileExpression(text)

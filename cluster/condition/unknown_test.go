@@ -108,8 +108,8 @@ func TestValuesOfTheClusterAndOfMessagesCanBeUnknown(t *testing.T) {
 		prefix, want string
 	}{
 		{exampleView(t), 0, "", ""},
-		{nothing, 0, "", "tick leader leaders available term messages broken"},
-		{elsewhere, 0, "", "leaders"},
+		{nothing, 0, "", "tick leader leaders available term messages broken caughtUp answer"},
+		{elsewhere, 0, "", "leaders caughtUp"},
 		{exampleView(t), 4, "messages[0].", ""},
 		{logged, 4, "messages[0].", "logTerm index commit entries sent due"},
 	} {

@@ -78,7 +78,7 @@ func Knows(n *view.Node, field string) bool {
 }
 
 // KnowsOfCluster reports whether the source of a view knows a value of the whole cluster: "tick", "leader", "leaders",
-// "term", "available", "messages" or "broken". It returns true for other names.
+// "term", "available", "messages", "broken", "answer" or "caughtUp". It returns true for other names.
 func KnowsOfCluster(v *view.View, name string) bool {
 	switch name {
 	case "tick":
@@ -95,6 +95,10 @@ func KnowsOfCluster(v *view.View, name string) bool {
 		return len(v.Messages) > 0 || anyKnows(v, "ready") // logs have only a few messages
 	case "broken":
 		return anyKnows(v, "broken")
+	case "answer":
+		return v.Origin == nil
+	case "caughtUp":
+		return v.Origin == nil && !slices.ContainsFunc(v.Nodes, (*view.Node).Unobserved)
 	}
 	return true
 }

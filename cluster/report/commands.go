@@ -112,7 +112,7 @@ func (w *commandWriter) step(_ string, before *view.View, s *view.Step) {
 			w.running.answered++
 			w.running.answer = e
 		case e.Kind == view.Got, e.Kind == view.Held, e.Kind == view.Abandoned, e.Kind == view.Recovered, e.RepairedFiles(),
-			e.Kind == view.ConfigRejected:
+			e.Kind == view.ConfigRejected, e.Kind == view.Compared && e.Index > 0:
 			w.running.show(e)
 		case isNewsOfProgram(s, e):
 			w.running.show(e)
@@ -239,7 +239,7 @@ func (w *commandWriter) end(lab *cluster.Lab, err error) {
 		w.block("safety", view.Bad, w.p.Say(say.New("violated: %s", say.Join(violated, ", "))))
 	} else if plan != nil && plan.Loss.Discards() != nil {
 		w.block("safety", view.Warning, w.p.Say(say.New("the steps show no violation, but see the loss of the repair")))
-	} else if lab.Program() != nil {
+	} else if lab.Program() != nil && v.Timing.Compared == nil {
 		w.block("safety", view.Usual, w.p.Say(say.New("no property is violated; the program's store is not checked")))
 	} else {
 		w.block("safety", view.Usual, w.p.Say(say.New("no property is violated")))

@@ -16,13 +16,27 @@ import (
 
 // Call is an HTTP request of the lab.
 type Call struct {
-	// Request is nil for a change of the members.
+	// Request is nil for a change of the members, and after Send.
 	Request *view.Request
+	Purpose Purpose
 	// Waits is set for a put that the program answers after its commit.
 	Waits bool
 	wire.Response
 	http wire.Request
 }
+
+// Purpose says who wants the answer to a Call.
+type Purpose uint8
+
+// These are the purposes.
+const (
+	OfLab        Purpose = iota // a put, a read, a get or a change of the members
+	OfUser                      // the command "http"
+	OfComparison                // the command "compare"; no event has the answer
+)
+
+// Answer returns the answer so far.
+func (c *Call) Answer() view.Answer { return view.Answer{Status: c.Status, Body: c.Body} }
 
 // Succeeded reports whether the program has done what was asked. A key without a value is no failure.
 func (c *Call) Succeeded() bool {
@@ -40,7 +54,7 @@ func (c *Call) Say() *say.Text {
 	switch {
 	case c.Status == 0:
 		return say.New("%s has failed: %s", request, body)
-	case c.Succeeded() || c.Body == "":
+	case c.Succeeded() && c.Purpose == OfLab || c.Body == "":
 		return say.New("%s gets %d", request, c.Status)
 	}
 	return say.New("%s gets %d: %s", request, c.Status, body)
@@ -56,7 +70,7 @@ type clients struct {
 }
 
 // Ask sends a put, a read or a get. wantsCommit is set for a put that is to wait for its commit, if the program can do that.
-func (p *Process) Ask(r *view.Request, wantsCommit bool) {
+func (p *Process) Ask(r *view.Request, wantsCommit bool) *Call {
 	form := p.Forms.Get
 	switch {
 	case r.Kind == view.ReadRequest:
@@ -71,6 +85,14 @@ func (p *Process) Ask(r *view.Request, wantsCommit bool) {
 		p.unseen = append(p.unseen, r)
 	}
 	p.send(c)
+	return c
+}
+
+// Send sends any request to the process's own port.
+func (p *Process) Send(r wire.Request, purpose Purpose) *Call {
+	c := &Call{Purpose: purpose, http: r}
+	p.send(c)
+	return c
 }
 
 // AskForChange asks to add a voter, or to remove a member.

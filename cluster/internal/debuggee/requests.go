@@ -44,6 +44,34 @@ func (f Form) Fill(key, value string) wire.Request {
 	return r
 }
 
+// KeyIn returns the key for which a target has the path of the form. It returns "" if there is none.
+func (f Form) KeyIn(target string) string {
+	path, _, _ := strings.Cut(target, "?")
+	ownPath, _, _ := strings.Cut(f.Target, "?")
+	before, after, hasKey := strings.Cut(ownPath, "{key}")
+	rest, hasBeginning := strings.CutPrefix(path, before)
+	escaped, hasEnd := strings.CutSuffix(rest, after)
+	key, err := url.PathUnescape(escaped)
+	if !hasKey || !hasBeginning || !hasEnd || err != nil || strings.Contains(escaped, "/") {
+		return ""
+	}
+	return key
+}
+
+// NewRequest returns a request with the content type that its body needs. The error says why the method or the target is not
+// valid. A valid target cannot name another host.
+func NewRequest(method, target, body string) (wire.Request, error) {
+	if method == "" || strings.Trim(method, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") != "" {
+		return wire.Request{}, say.Errorf("%q is no method; allowed are capital letters, such as GET", method)
+	}
+	_, invalid := url.ParseRequestURI(target)
+	if !strings.HasPrefix(target, "/") || strings.ContainsAny(target, " #") || invalid != nil {
+		return wire.Request{}, say.Errorf("%q is no path; it begins with / and has no blank, and a %% needs two hex digits", target)
+	}
+	contentType, _ := encodingOf(body)
+	return wire.Request{Method: method, Target: target, Body: body, ContentType: contentType}, nil
+}
+
 // plain returns the form without its query, unless that has a placeholder.
 func (f Form) plain() Form {
 	if path, query, _ := strings.Cut(f.Target, "?"); !placeholder.MatchString(query) {

@@ -36,6 +36,8 @@ const (
 	Resume  Kind = "resume"  // runs the next statement of the loop
 	Wait    Kind = "wait"    // waits again for the end of a Take or a Resume
 	Ask     Kind = "ask"     // sends the Request
+	Fill    Kind = "fill"    // gives raft the Message, a MsgProp. It causes a note Step.
+	Linger  Kind = "linger"  // lets one part in Parts of the patience pass on the real clock
 	Dismiss Kind = "dismiss" // tells the transport that the others have removed this member
 )
 
@@ -81,6 +83,7 @@ type Command struct {
 	Peer uint64 `json:",omitempty"`
 	// Timeout replaces raft's random election timeout.
 	Timeout int             `json:",omitempty"`
+	Parts   int             `json:",omitempty"`
 	Failed  bool            `json:",omitempty"`
 	Message json.RawMessage `json:",omitempty"`
 	Request *Request        `json:",omitempty"`
@@ -99,6 +102,9 @@ type Request struct {
 
 // String returns the method and the target.
 func (r Request) String() string { return r.Method + " " + r.Target }
+
+// MayWrite reports whether the method allows a change of the store.
+func (r Request) MayWrite() bool { return r.Method != "GET" && r.Method != "HEAD" }
 
 // Response answers the Request with the same Number. Status is 0 if there was no answer, and Body then has the error.
 type Response struct {

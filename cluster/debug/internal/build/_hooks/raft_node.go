@@ -94,6 +94,10 @@ func (n *raftvizNode) Do(c wire.Command) {
 		_ = n.Campaign(context.Background())
 	case wire.Transfer:
 		n.TransferLeadership(context.Background(), 0, c.Peer)
+	case wire.Fill:
+		var m raftvizMessage
+		agent.FromJSON(c.Message, &m)
+		_ = agent.Call(wire.Note{Kind: wire.Step, Message: c.Message}, func(*wire.Note) error { return n.rn.raft.Step(m) })
 	}
 }
 

@@ -4,7 +4,6 @@ package rafthttp
 
 import (
 	"context"
-	"encoding/json"
 	"net/http"
 	"sync"
 	"sync/atomic"
@@ -117,9 +116,7 @@ func (t *Transport) raftvizReceive(from uint64, encoded []byte) {
 		raftvizRemotes.Store(from, true)
 	}
 	var m ptr[raftpb.Message]
-	if err := json.Unmarshal(encoded, &m); err != nil {
-		panic(err)
-	}
+	agent.FromJSON(encoded, &m)
 	p, isPeer := t.Get(types.ID(from)).(*raftvizPeer)
 	usesStream := raftpb.MessageType(agent.Number(m.Type)) != raftpb.MsgSnap
 	if isPeer && p.isPaused.Load() && usesStream {

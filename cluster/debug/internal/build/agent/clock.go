@@ -78,9 +78,9 @@ func After(after func(time.Duration) <-chan time.Time) func(time.Duration) <-cha
 }
 
 // Sleep wraps time.Sleep.
-func Sleep(sleep func(time.Duration)) func(time.Duration) {
+func Sleep(func(time.Duration)) func(time.Duration) {
 	if !inHandler() {
-		return sleep
+		return napOrSleep
 	}
 	return func(d time.Duration) { <-After(time.After)(d) }
 }

@@ -36,7 +36,7 @@ type activity struct {
 
 // awaitRest returns when all other goroutines wait, and each request without an answer has reached its handler.
 func awaitRest() {
-	for began := time.Now(); ; {
+	for began := thisMoment(); ; {
 		runtime.Gosched()
 		requests := unanswered.Load()
 		a := survey()
@@ -44,7 +44,7 @@ func awaitRest() {
 		switch {
 		case a.busy == nil && !isOnTheWay:
 			return
-		case time.Since(began) > patience:
+		case time.Since(began.wall) > patience && (a.inSystemCall || !began.isHeldUp(a, patience)):
 			restless, hasOtherServer = append(restless, a.busy...), hasOtherServer || a.busy == nil
 			return
 		case a.busy == nil || a.inSystemCall:
