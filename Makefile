@@ -219,7 +219,7 @@ accuracy-raftexample:
 
 # Runs the printed plans of seeded repairs on real etcd, and compares the results with the lab. docs/open.md has them.
 REPAIRS ?= 6001 6076
-repairs: etcd repairs-combined
+repairs: etcd repairs-combined repairs-forked
 	go build -o .cache/ ./cluster/evidence/incidents/repairs
 	seq $(REPAIRS) | xargs -n 1 -P 10 .cache/repairs record $(ETCD) .cache/repaired
 	printf '%s\n' 3.4 3.5 3.6 3.7 | xargs -n 1 -P 4 .cache/repairs revive $(ETCD) .cache/revived
@@ -232,6 +232,14 @@ repairs-combined: etcd
 	go build -o .cache/ ./cluster/evidence/incidents/repairs
 	for version in 3.4 3.6; do seq $(COMBINED) | xargs -n 1 -P 12 .cache/repairs combine $(ETCD) .cache/combined $$version || exit 1; done
 	@.cache/repairs tally $$(for version in 3.4 3.6; do seq -f ".cache/combined/$$version-%.0f" $(COMBINED); done)
+
+# Causes two histories on etcd 3.4 and 3.6, and follows the report. 15 seeds have each variant.
+.PHONY: repairs-forked
+FORKED ?= 101 115
+repairs-forked: etcd
+	go build -o .cache/ ./cluster/evidence/incidents/repairs
+	for version in 3.4 3.6; do seq $(FORKED) | xargs -n 1 -P 3 .cache/repairs fork $(ETCD) .cache/forked $$version || exit 1; done
+	@.cache/repairs tally $$(for version in 3.4 3.6; do seq -f ".cache/forked/$$version-%.0f" $(FORKED); done)
 
 # Builds the files of a release in dist/: a static program for each system, the licences of what they link, completions
 # for shells, man pages and checksums. The version comes from the git tag.

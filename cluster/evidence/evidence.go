@@ -240,9 +240,9 @@ const (
 	BecameLeader
 	StartedElection  // Term. The member has heard nothing from a leader for an election timeout.
 	SentVoteRequest  // Message is MsgVote or MsgPreVote, Peer, Term, and LogTerm, Index of its own last entry.
-	GrantedVote      // Message is MsgVote or MsgPreVote, Peer asked for it, Term.
-	RejectedVote     // As GrantedVote, and LogTerm, Index of its own last entry.
-	IgnoredVote      // As GrantedVote. The leader's lease has not expired. Count is the number of remaining ticks.
+	GrantedVote      // Message is MsgVote or MsgPreVote, Peer asked for it, Term, and LogTerm, Index of its own last entry.
+	RejectedVote     // As GrantedVote.
+	IgnoredVote      // Message, Peer and Term as in GrantedVote. The leader's lease has not expired. Count is the number of remaining ticks.
 	ReceivedVote     // Message is MsgVoteResp or MsgPreVoteResp of Peer, Term.
 	ReceivedNoVote   // The same, but Peer has rejected.
 	CountedVotes     // Message, Count is the number of votes, Index the number of rejections.
@@ -318,7 +318,7 @@ const (
 	CutVote                                  // The member answered a request for a vote, but the rest of the line is cut off.
 	Promoted                                 // The learner Peer became a voter.
 	Compacted                                // The revisions before Index were removed, which needed Took. Count is the size of the database in bytes, 0 if unknown.
-	Defragmented                             // The database was defragmented, which needed Took if the line says it.
+	Defragmented                             // The database was defragmented, which needed Took. It then had Count bytes, and Index fewer than before. 0 is unknown for Took and Count.
 	AlarmActive                              // A request or a health check failed because of the alarm Text.Reason.
 	AlarmDisarmed                            // The alarm Text.Reason was disarmed.
 	HashDiffers                              // The leader found that its data differs from that of Peer, and raises the alarm CORRUPT.
@@ -336,6 +336,7 @@ const (
 	RejectedEntries                          // Peer rejected the leader's entries after Index.
 	Ended                                    // A supervisor says that the process has ended, but not why.
 	OtherRaftLine                            // An unknown message of raft. It is kept only as the first line of a log.
+	AlarmReported                            // An unknown message, perhaps of another program, has etcd's words for the active alarm Text.Reason.
 )
 
 // Merged reports whether the lines of this kind that a member writes within one second are merged into one. Such
@@ -343,7 +344,7 @@ const (
 func (k Kind) Merged() bool {
 	switch k {
 	case DroppedProposal, SlowApply, SlowHeartbeat, ClockDiffers, PeerUnreachable, WrongCluster, UnknownPeer,
-		RemovedPeer, DroppedMessage, RejectedConnection, NotPublished, NoLeader, AlarmActive, UnknownError, SlowRead, ReadTimedOut,
+		RemovedPeer, DroppedMessage, RejectedConnection, NotPublished, NoLeader, AlarmActive, AlarmReported, UnknownError, SlowRead, ReadTimedOut,
 		RejectedEntries:
 		return true
 	}

@@ -40,10 +40,10 @@ func TestOnlyASafeRevivalEndsWithAStart(t *testing.T) {
 			"no way for b1/wal; rebuild a1; rebuild b1; rebuild c1; start a1, b1, c1; spare a1; spare b1; spare c1", "a1**:≥0 b1**:≥0 c1**:≥0",
 		},
 		"the histories have diverged": {
-			"abCD bad-db | abx | unopened", "open c1; spare a1; no safe way", "b1:≥2 a1**:≥1",
+			"abCD bad-db | abx | unopened", "open c1; no safe way", "b1:≥2 a1**:≥1",
 		},
 		"the revived log would replace a committed entry": {
-			"abCD bad-db commit=2 | abx | unopened", "open c1; no way for a1/wal; rebuild a1; start none; open c1; spare a1", "b1:≥0 a1**:≥1",
+			"abCD bad-db commit=2 | abx | unopened", "open c1; no safe way", "b1:≥0 a1**:≥1",
 		},
 		"a removed member is not started": {
 			"abcd bad-db | ab | ab removed | unopened", "open d1; rebuild a1; start a1, b1; open d1; spare a1", "b1:≥2 c1*:≥2 a1**:≥0",
@@ -165,7 +165,7 @@ func TestOnlyTheNewestUndisputedDatabaseIsRestored(t *testing.T) {
 			"a!b | ?ab | unopened", "open c1; restore a1; loses unknown; keep a1/wal; open c1; spare a1; best is a1/db", "b1*:? a1**:?",
 		},
 		"an intact member has a newer database with other entries": {
-			"abX commit=2 | !ab | abcd", "replace b1; best is c1; a1/wal needs a quorum; loses none known", "c1:≥0 a1:≥2 b1**:≥2",
+			"abX commit=2 | !ab | abcd", "choose; force c1", "c1:≥0 a1:≥2 b1**:≥2",
 		},
 	})
 }
@@ -192,7 +192,7 @@ func TestAMemberWithDataThatNoRepairKeepsIsNotReplaced(t *testing.T) {
 			"abc!d bad-db | ab | a!b", "no way for a1/wal; spare a1; b1 is behind; keep all", "b1:≥1 a1**:? c1**:≥1",
 		},
 		"a member with a lost WAL and another history can start": {
-			"abc lost-wal | abcd | aX", "no safe way; best is b1; loses at least 1", "b1:≥1 c1:≥3 a1*:≥1",
+			"abc lost-wal | abcd | aX", "no safe way", "b1:≥1 c1:≥3 a1*:≥1",
 		},
 		"only an entry that no quorum had is newer": {
 			"abc commit=2 bad-db | ab | abcd!e commit=2 bad-db | ab | ab",
@@ -237,7 +237,7 @@ func TestTheBestCopyIsNamedOnlyIfItIsGood(t *testing.T) {
 		"one was restored alone":                       {"ab rev=9 | ab | ab", "a1 differs; replace a1", "b1:≥0 c1:≥0 a1:≥0"},
 		"one of two was restored":                      {"ab rev=9 | ab | unopened", "a1 differs; open c1; replace a1", "b1:≥0 a1:≥0"},
 		"the logs explain the databases": {
-			"aX | ab | ab", "choose; force a1; best is a1; loses at least 1", "a1:≥1 b1:≥1 c1:≥1",
+			"aX | ab | ab", "choose; force a1", "a1:≥1 b1:≥1 c1:≥1",
 		},
 		"only logs that are not committed differ": {
 			"abx commit=2 keys=xy | aby commit=2 | aby commit=2", "a1 differs; choose; replace a1", "b1:≥0 c1:≥0 a1:≥0",
@@ -249,7 +249,7 @@ func TestTheBestCopyIsNamedOnlyIfItIsGood(t *testing.T) {
 			"a not-etcd | ab not-etcd | ab not-etcd", "a1 is behind; best is b1", "b1:0 c1:0 a1:1",
 		},
 		"one has other committed entries": {
-			"ax | abc | abc", "choose; replace a1; best is b1; loses at least 1", "b1:≥1 c1:≥1 a1:≥2",
+			"ax | abc | abc", "choose; replace a1", "b1:≥1 c1:≥1 a1:≥2",
 		},
 		"only the terms differ": {
 			"abX commit=2 | abc commit=2 | unopened", "best is a1; a1/wal needs a quorum; loses none known", "a1:≥0 b1:≥0",
@@ -262,14 +262,14 @@ func TestTheBestCopyIsNamedOnlyIfItIsGood(t *testing.T) {
 			"ab not-etcd learner | ab not-etcd | ab not-etcd", "", "a1:0 b1:0 c1:0",
 		},
 		"a newer database of another history gains nothing": {
-			"aX | abcd | a?bcd", "no safe way; best is b1; loses at least 1", "b1:≥1 a1:≥3 c1*:≥0",
+			"aX | abcd | a?bcd", "no safe way", "b1:≥1 a1:≥3 c1*:≥0",
 		},
 		"a disputed database gains nothing": {
 			"a!x bad-db | !abc | !xy", "no safe way", "a1**:≥2 b1**:? c1**:?",
 		},
 		"a member differs in its log and its database": {
 			"abc | aX | !ab | !ab",
-			"b1 differs; choose; force a1; best is a1; loses at least 1", "a1:≥1 b1:≥2 c1**:≥1 d1**:≥1",
+			"choose; force a1; b1 differs", "a1:≥1 b1:≥2 c1**:≥1 d1**:≥1",
 		},
 	})
 }
@@ -278,13 +278,13 @@ func TestTheReportSaysHowToKeepWhatTheBestCopyLacks(t *testing.T) {
 	t.Parallel()
 	checkAdvice(t, map[string]adviceCase{
 		"a member that can start": {
-			"ab>cd bad-db | abXY | abcd", "no safe way; best is b1; loses at least 2", "b1:≥2 c1:≥2 a1**:≥2",
+			"ab>cd bad-db | abXY | abcd", "choose; force b1", "b1:≥2 c1:≥2 a1**:≥2",
 		},
 		"a member that needs a quorum": {
 			"ab | abc commit=2 | unopened", "best is b1; b1/wal needs a quorum; loses none known", "b1:≥0 a1:≥0",
 		},
 		"a member that can be revived": {
-			"ab>cd bad-db | ab | ab--", "no safe way; b1 is behind; best is c1; loses 2", "c1:2 b1:2 a1**:0",
+			"ab>cd bad-db | ab | ab--", "no safe way", "c1:2 b1:2 a1**:0",
 		},
 		"a database and a damaged WAL": {
 			"ab!c db=2 | a | unopened",

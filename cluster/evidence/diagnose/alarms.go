@@ -6,6 +6,7 @@ import (
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/internal/facts"
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 )
 
 var (
@@ -49,10 +50,37 @@ func alarms(h *history) (all []Incident) {
 			in.End, in.weight, in.Fix = h.Time(i), repeated, in.Fix[1:]
 			in.Headline = say.New("%s: probably, this was repaired at %v", in.Headline, h.clock(in.End))
 			in.Because = append(in.Because, Reason{say.New("%v was defragmented at %v, and no write failed after that", h.Lines[i].Member, h.at(i)), h.source(i)})
+		} else if a.Futile != facts.None {
+			h.describeFutile(&in, a.Futile)
 		}
 		all = append(all, in)
 	}
 	return all
+}
+
+// describeFutile replaces the usual repair of NOSPACE, because the defragmentation in a line has not helped.
+func (h *history) describeFutile(in *Incident, line int) {
+	l := &h.Lines[line]
+	result := say.New("%v was defragmented at %v, but the alarm returned", l.Member, h.at(line))
+	if l.Count > 0 {
+		result = say.New("the defragmentation of %v at %v freed almost nothing: %d of %d bytes", l.Member, h.at(line), l.Index, l.Count+l.Index)
+	}
+	in.Because = append(in.Because, Reason{result, h.source(line)})
+	in.Fix = texts(
+		say.New("restart each member with a higher --quota-backend-bytes, and then run `etcdctl alarm disarm`"),
+		say.New("or delete keys that you do not need. Their space is free only after a new compaction and defragmentation; disarm the alarm after these"),
+	)
+	if compaction := h.First(h.During(h.LifeOf(line), in.Begin-longQuiet, h.Time(line)), evidence.Compacted); compaction == facts.None {
+		in.LookAt = append(in.LookAt, say.New("whether `etcdctl compact REVISION` ran before the defragmentation. No line shows it, and without it old revisions keep their space"))
+	}
+}
+
+// isClient reports whether a log with no ID only names alarms. It can be that of any program, and not of a member.
+func (h *history) isClient(id view.NodeID) bool {
+	p := h.LifeAt(id, facts.Forever)
+	return p != nil && p.Previous == nil && hexID(id) == "" && !slices.ContainsFunc(p.Lines, func(i int) bool {
+		return !h.Is(i, evidence.AlarmReported, evidence.UnknownError) || !alarmName.MatchString(h.Text(i).Reason)
+	})
 }
 
 // alarmStatus says whether an alarm is active at the end of the logs. A version that logs that it raises an alarm also

@@ -91,8 +91,13 @@ func compareCopies(e *evidence.Evidence) (copies []Copy) {
 			copies = append(copies, c)
 		}
 	}
+	isForked := hasTwoHistories(e)
 	slices.SortStableFunc(copies, func(a, b Copy) int {
-		return cmp.Or(a.flaw()-b.flaw(), a.differing-b.differing, cmp.Compare(a.Lost, b.Lost), cmp.Compare(b.Term, a.Term), cmp.Compare(b.Last, a.Last))
+		writes := 0
+		if isForked { // the longer history can have fewer writes
+			writes = a.Writes.Count - b.Writes.Count
+		}
+		return cmp.Or(a.flaw()-b.flaw(), a.differing-b.differing, writes, cmp.Compare(a.Lost, b.Lost), cmp.Compare(b.Term, a.Term), cmp.Compare(b.Last, a.Last))
 	})
 	if len(copies) > 0 {
 		forced := copies[0]
@@ -150,19 +155,6 @@ func differsAt(a, b *view.Log) uint64 {
 		return 0
 	}
 	return at
-}
-
-// divergesAt returns the first index at which two members have different committed entries, 0 for none.
-func divergesAt(a, b *evidence.Data) uint64 {
-	if at := differsAt(a.Log, b.Log); at <= min(a.Committed(), b.Committed()) {
-		return at
-	}
-	return 0
-}
-
-// hasOtherHistory reports whether a member has committed entries that differ from those of d.
-func hasOtherHistory(e *evidence.Evidence, d *evidence.Data) bool {
-	return slices.ContainsFunc(e.Members, func(m *evidence.Member) bool { return m.Data != nil && divergesAt(m.Data, d) > 0 })
 }
 
 func isSame(a, b *view.Log, index uint64) bool {

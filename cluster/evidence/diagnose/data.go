@@ -71,38 +71,6 @@ func shortWALs(h *history) (all []Incident) {
 	return all
 }
 
-// differentData returns an incident for each member whose committed entries differ from those of the member that is
-// furthest ahead.
-func differentData(h *history) (all []Incident) {
-	best := h.Newest()
-	for _, m := range h.Members {
-		if m.Data == nil || m.Data == best {
-			continue
-		}
-		at := divergesAt(m.Data, best)
-		if at == 0 {
-			continue
-		}
-		in := Incident{
-			Cause: InconsistentData, Member: m.ID, weight: lasting,
-			Headline: say.New("%v and %v have different committed entries from index %d on", best.Member, m.ID, at),
-			Explanation: h.forProgram(
-				say.New("this cannot happen in a healthy cluster. Either a member was restored from an old copy of its files and voted, or a member was started alone as a new cluster (--force-new-cluster)"),
-				say.New("this cannot happen in a healthy cluster. Perhaps a new member was started without --join, the first members got different lists of peers, or a member with old files has voted")),
-			Because: []Reason{h.entry(best, at), h.entry(m.Data, at)},
-			Fix:     texts(keepAllCopies),
-		}
-		if h.OtherProgram {
-			in.Fix = append(in.Fix, say.New("decide which data you want to keep, and replace the other members by ones with new IDs"))
-		} else if best.Config != nil && !best.Config.Has(m.ID) { // they are two clusters
-			in.Fix = texts(noSafeWay)
-		}
-		in.suspect(m.ID, true)
-		all = append(all, in)
-	}
-	return all
-}
-
 // entry says which entry a member has at an index. It has the place of the entry in the member's files.
 func (h *history) entry(d *evidence.Data, index uint64) Reason {
 	return Reason{say.New("%v has %s", d.Member, view.SayEntry(d.Log.Entry(index))), h.saved(d, index)}
@@ -170,32 +138,6 @@ func addedAt(d *evidence.Data, id view.NodeID) (found uint64) {
 	return found
 }
 
-// campaignedAlone returns an incident for each member that started elections in terms that the others do not know.
-func campaignedAlone(h *history) (all []Incident) {
-	for _, m := range h.Members {
-		d := m.Data
-		if d == nil || hasUnreadWAL(d) || view.NodeID(d.Hard.Vote) != m.ID || d.Log.Term(d.Log.Last()) == d.Hard.Term {
-			continue // it did not start an election in this term, or it won the election
-		}
-		others := uint64(0)
-		for _, other := range h.Members {
-			if other != m && other.Data != nil && !hasUnreadWAL(other.Data) {
-				others = max(others, other.Data.Hard.Term)
-			}
-		}
-		if others == 0 || others >= d.Hard.Term {
-			continue
-		}
-		all = append(all, Incident{
-			Cause: HigherTerm, Probable: true, Member: m.ID, Term: others, NewTerm: d.Hard.Term, weight: warning,
-			Headline:    say.New("%v has term %d, but the others have term %d: probably, its requests for votes did not reach them", m.ID, d.Hard.Term, others),
-			Explanation: say.New("%v heard from no leader and started elections. When it reaches the others again, its higher term forces an election", m.ID),
-			LookAt:      []*say.Text{say.New("the network between %v and the others, and the log of %v", m.ID, m.ID)},
-		})
-	}
-	return all
-}
-
 // dataNotes says what the data directories show together. It says less if there are logs, because the incidents explain
 // more then.
 func dataNotes(e *evidence.Evidence, copies []Copy) (all []*say.Text) {
@@ -205,6 +147,9 @@ func dataNotes(e *evidence.Evidence, copies []Copy) (all []*say.Text) {
 	}
 	if awaitsFiles(e) {
 		return append(agreement(e), revisionNotes(copies)...)
+	}
+	if hasTwoHistories(e) {
+		return revisionNotes(copies) // the first incident compares them
 	}
 	if len(e.Lines) == 0 {
 		all = overview(e, len(copies) == 1)
@@ -222,7 +167,7 @@ func dataNotes(e *evidence.Evidence, copies []Copy) (all []*say.Text) {
 			all = append(all, say.New("%v: %s", c.Member, c.cannotForce))
 		}
 		d := e.Member(c.Member).Data
-		isOnlyBehind := d != best && !hasDamagedWAL(d) && !hasOtherHistory(e, d) && c.differing == 0
+		isOnlyBehind := d != best && !hasDamagedWAL(d) && c.differing == 0
 		if writes := lacking[i].Writes; len(writes.Keys) > 0 && isOnlyBehind {
 			all = append(all, say.New("the files of %v lack the last writes of %s: %v was behind, or its files were copied earlier than the others", c.Member, writes, c.Member))
 		}
@@ -256,7 +201,7 @@ func compareWithNewest(e *evidence.Evidence, c Copy, lacking repair.Loss) *say.T
 	}
 	switch {
 	case at > best.Committed():
-		return say.New("the logs of %v and %v differ from index %d on: %s and %s. These entries were not committed. All members will get those of the next leader",
+		return say.New("the logs of %v and %v differ from index %d on: %s and %s. No file shows that these entries were committed. All members will get those of the next leader",
 			best.Member, c.Member, at, position(best.Log.Term(at), at), position(d.Log.Term(at), at))
 	case at > d.Committed():
 		return say.New("the logs of %v and %v differ from index %d on: %s and %s. %v will replace its entries by those of the next leader",
@@ -288,7 +233,7 @@ func whichToKeep(e *evidence.Evidence, copies []Copy) (all []*say.Text) {
 		return nil
 	}
 	all = texts(say.New("if you can keep only one data directory, keep that of %v", keep.Member))
-	if how := keep.loss.HowToKeep(sourcesOf(e)); how != nil && !hasOtherHistory(e, e.Member(keep.Member).Data) {
+	if how := keep.loss.HowToKeep(sourcesOf(e)); how != nil {
 		all = append(all, say.New("%s has newer writes than --force-new-cluster keeps. %s", keep.loss.File(), how))
 	}
 	if isEtcd := e.Member(keep.Member).Data.Etcd != nil; isEtcd && (keep.loss.AtLeast() || keep.Writes.Count > 0) {

@@ -114,18 +114,6 @@ func TestCommitBeyondTheLog(t *testing.T) {
 		"the log ends at index 23, but the member knew that index 40 is committed")
 }
 
-func TestMemberThatCampaignedAlone(t *testing.T) {
-	t.Parallel()
-	e := data(t, "data-lost", "alpha", "beta", "gamma")
-	gamma := ofMember(e, "gamma")
-	gamma.Hard.Term, gamma.Hard.Vote = 7, uint64(gamma.Member)
-	check(t, Of(e), "gamma has term 7, but the others have term 2: probably, its requests for votes did not reach them")
-	gamma.Hard.Vote = uint64(ofMember(e, "beta").Member) // somebody else has campaigned
-	if in := Of(e).Incidents; len(in) > 0 {
-		t.Errorf("the report has the incident %q", in[0].Headline)
-	}
-}
-
 func TestDifferentCommittedEntries(t *testing.T) {
 	t.Parallel()
 	e := data(t, "stalled-leader-with-data", "alpha", "beta", "gamma")
@@ -139,5 +127,5 @@ func TestDifferentCommittedEntries(t *testing.T) {
 		log = log.Append(entry)
 	}
 	beta.Log = log
-	check(t, Of(e), "alpha and beta have different committed entries from index 139 on", "beta has 9/139 empty", "knows no safe way")
+	check(t, Of(e), "the members have two histories from index 139 on, and the newest log, that of beta, lacks committed writes of alpha: 2", "beta has 9/139 empty")
 }

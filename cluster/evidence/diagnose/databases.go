@@ -26,7 +26,7 @@ func databases(e *evidence.Evidence) (all []*evidence.Data) {
 func differingFrom(e *evidence.Evidence, d *evidence.Data) []*evidence.Data {
 	return slices.DeleteFunc(databases(e), func(other *evidence.Data) bool {
 		differ, _ := repair.Differ(d.Etcd, other.Etcd)
-		return !differ || divergesAt(d, other) > 0 || other.Etcd.IsRestoredWithout(d.Etcd)
+		return !differ || divergesAt(e, d, other) > 0 || other.Etcd.IsRestoredWithout(d.Etcd)
 	})
 }
 

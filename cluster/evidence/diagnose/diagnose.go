@@ -90,6 +90,9 @@ type Incident struct {
 	suspects, unfit []view.NodeID
 	// isStranded is set for the incident of strandedData, which has a repair of its own.
 	isStranded bool
+	// endangersWrites is set if some members can have acknowledged writes that the leader lacks. No other incident gives
+	// advice then.
+	endangersWrites bool
 	// outlived has the symptoms of Member that the end of its process does not explain, if they began by the time ranUntil.
 	outlived symptom
 	ranUntil int64
@@ -161,16 +164,17 @@ func Of(e *evidence.Evidence) *Report {
 	for _, r := range rules {
 		needs |= r.needs
 	}
-	h := historyOf(e, needs)
+	h := historyOf(withWholeLogs(e), needs)
 	all := h.applyRules()
 	slices.SortStableFunc(all, func(a, b Incident) int {
 		return cmp.Or(cmp.Compare(a.group(), b.group()), cmp.Compare(b.weight, a.weight), cmp.Compare(a.Begin, b.Begin))
 	})
-	r := &Report{Evidence: e, Copies: compareCopies(e), state: h.stateAtEnd(), unexplained: h.unexplainedErrors(all)}
+	r := &Report{Evidence: e, Copies: compareCopies(h.Evidence), state: h.stateAtEnd(), unexplained: h.unexplainedErrors(all)}
 	h.adviseRepair(all, r.Copies, r.state)
+	protectWrites(all)
 	r.Incidents = withProgram(e, askFirst(e, slices.Clone(all)))
 	r.warnings = h.unexplainedWarnings(all)
-	r.DataNotes = dataNotes(e, r.Copies)
+	r.DataNotes = dataNotes(h.Evidence, r.Copies)
 	for _, p := range e.Problems {
 		if !slices.ContainsFunc(all, func(in Incident) bool { return in.explains(&p) }) {
 			r.Problems = append(r.Problems, p)
@@ -181,7 +185,8 @@ func Of(e *evidence.Evidence) *Report {
 
 // The groups of incidents, in the order of the report. The weight decides within a group.
 const (
-	knownFaults = iota
+	endangeredWrites = iota
+	knownFaults
 	unexplainedWithoutLeader
 	knownEvents
 	unexplainedElections
@@ -191,6 +196,8 @@ const (
 // come first.
 func (in *Incident) group() int {
 	switch {
+	case in.endangersWrites:
+		return endangeredWrites
 	case in.Cause == Unknown && in.status == over:
 		return unexplainedElections
 	case in.Cause == Unknown:

@@ -40,15 +40,18 @@ func historyOf(e *evidence.Evidence, needs facts.Set) *history {
 	return h
 }
 
-// findMain sets main. A process whose log ends before the newest history began does not count.
+// findMain sets main. A process whose log ends before the newest history began does not count. Neither does an
+// old member that has ended beside a forced new cluster.
 func (h *history) findMain() {
-	newest, began := h.Histories[len(h.Histories)-1], int64(0)
-	if i := slices.IndexFunc(h.Lives, func(p *facts.Life) bool { return p.History == newest }); i >= 0 {
-		began = h.Lives[i].From
-	}
+	newest := last(h.Histories)
+	began := h.began(newest)
+	newestRuns := slices.ContainsFunc(h.Lives, func(p *facts.Life) bool {
+		return p.History == newest && p.Next == nil && p.Successor == nil && p.Ending() == facts.None
+	})
 	members := map[*facts.History]int{}
 	for _, p := range h.Lives {
-		if p.Next == nil && p.Successor == nil && p.To >= began {
+		hasGivenWay := newest.WasForcedFrom(p.History) && (p.Removed != facts.None || newestRuns && p.Ending() != facts.None)
+		if p.Next == nil && p.Successor == nil && p.To >= began && !hasGivenWay {
 			members[p.History]++
 		}
 	}
@@ -58,6 +61,20 @@ func (h *history) findMain() {
 		}
 	}
 	h.twoHistoriesRun = len(members) > 1
+}
+
+// began returns the time of the first process of a history, 0 if it has none.
+func (h *history) began(in *facts.History) int64 {
+	if i := slices.IndexFunc(h.Lives, func(p *facts.Life) bool { return p.History == in }); i >= 0 {
+		return h.Lives[i].From
+	}
+	return 0
+}
+
+// wasForcedOut reports whether the cluster went on without a member, because of --force-new-cluster.
+func (h *history) wasForcedOut(id view.NodeID) bool {
+	config := h.main.Config(facts.Forever)
+	return h.main.Forced != facts.None && config != nil && !config.Has(id)
 }
 
 // removal returns the line about the removal of a member, or None.
@@ -159,7 +176,9 @@ func (h *history) sorted(has func(view.NodeID) bool) (ids []view.NodeID) {
 	return ids
 }
 
-func (h *history) everyone() []view.NodeID { return h.sorted(func(view.NodeID) bool { return true }) }
+func (h *history) everyone() []view.NodeID {
+	return h.sorted(func(id view.NodeID) bool { return !h.isClient(id) })
+}
 
 func texts(all ...*say.Text) []*say.Text { return all }
 

@@ -195,7 +195,7 @@ func (h *history) describeBlockade(b *blockade, span facts.Span, latest *blockad
 	}
 	if in.status == over && in.involved != nil {
 		in.LookAt = texts(say.New("why %s did not take part: the logs of the members and of the hosts", say.Join(in.involved, ", ")))
-	} else if in.involved != nil {
+	} else if in.involved != nil && !h.main.WasForcedFrom(b.search.Life.History) {
 		in.Fix = texts(say.New("start %s. If their data is lost, %s", h.membersToStart(b.config, in.involved), noSafeWay))
 	}
 	return in

@@ -79,7 +79,6 @@ func forcedClusters(h *history) (all []Incident) {
 			Cause: ForcedNewCluster, Member: l.Member, Begin: p.From, End: p.From, weight: harmful, status: over, span: facts.Span{From: p.From, To: facts.Forever},
 			Explanation: h.explainForced(p),
 			Because:     []Reason{{say.New("the log of %v says this", l.Member), h.source(history.Forced)}},
-			Fix:         texts(say.New("remove this flag before the next start")),
 		}
 		mayRun := h.sorted(func(id view.NodeID) bool {
 			old := h.LifeAt(id, h.End)
@@ -94,10 +93,36 @@ func forcedClusters(h *history) (all []Incident) {
 		if p.Next != nil {
 			in.span.To = p.Next.From
 		}
-		h.name(&in, say.New("%v was started alone with --force-new-cluster", l.Member))
+		if !h.startedAgain(p) {
+			in.Fix = texts(say.New("remove this flag before the next start"))
+		}
+		if history == h.main && in.status == over {
+			in.Fix = append(in.Fix, h.howToGrow()...)
+		}
+		in.Headline = say.New("%v was started alone with --force-new-cluster, at %v", l.Member, h.clock(in.Begin))
 		all = append(all, in)
 	}
 	return all
+}
+
+// startedAgain reports whether a later process of a member has read its files. Its line shows whether it had the flag.
+func (h *history) startedAgain(forced *facts.Life) bool {
+	for p := forced.Next; p != nil; p = p.Next {
+		if h.First(p.Lines, evidence.Restarted, evidence.ForcedNew) != facts.None {
+			return true
+		}
+	}
+	return false
+}
+
+// howToGrow says how the old members join the main history, which is a forced one. It is nil once a member was added.
+func (h *history) howToGrow() []*say.Text {
+	config, before := h.main.Config(facts.Forever), h.main.Parent.Config(facts.Forever)
+	old := h.sorted(func(id view.NodeID) bool { return h.wasForcedOut(id) && (before == nil || before.Has(id)) })
+	if old == nil || len(config.Voters)+len(config.Learners) > 1 {
+		return nil
+	}
+	return texts(say.New("these are no longer members: %s. Do not start them with their old data, but keep it. Add one at a time with `etcdctl member add`, and start it with a new, empty --data-dir and --initial-cluster-state=existing", say.Join(old, ", ")))
 }
 
 // splitBrains finds old clusters that kept a leader while a forced new cluster had one too. It is certain if the old

@@ -42,6 +42,8 @@ type remedy struct {
 	config *view.Config
 	// givesUpBetter is set if the first of all copies has another history than best.
 	givesUpBetter bool
+	// fork is nil if the members have one history.
+	fork *fork
 }
 
 // adviseRepair gives the repair to the first incident about bad files, and removes all advice that competes with it.
@@ -71,8 +73,20 @@ func (h *history) adviseRepair(all []Incident, copies []Copy, s state) {
 	}
 }
 
+// protectWrites withdraws the advice of all other incidents if the first one is about writes that the leader can lack.
+func protectWrites(all []Incident) {
+	if len(all) == 0 || !all[0].endangersWrites {
+		return
+	}
+	for i := range all[1:] {
+		if in := &all[1+i]; in.Fix != nil {
+			in.Fix, in.destructive = texts(seeAbove), nil
+		}
+	}
+}
+
 func (h *history) remedyFor(all []Incident, copies []Copy, s state) *remedy {
-	r := &remedy{history: h, state: s, config: h.main.Config(facts.Forever)}
+	r := &remedy{history: h, state: s, config: h.main.Config(facts.Forever), fork: findFork(h.Evidence)}
 	for _, in := range all {
 		if in.status != over && in.suspects != nil {
 			r.suspects, r.unfit = append(r.suspects, in.suspects...), append(r.unfit, in.unfit...)
@@ -81,7 +95,7 @@ func (h *history) remedyFor(all []Incident, copies []Copy, s state) *remedy {
 	}
 	if i := slices.IndexFunc(copies, func(c Copy) bool { return c.flaw() == 0 && !r.isSuspect(c.Member) }); i >= 0 {
 		r.best = h.Member(copies[i].Member).Data
-		r.givesUpBetter = divergesAt(h.Member(copies[0].Member).Data, r.best) > 0
+		r.givesUpBetter = divergesAt(h.Evidence, h.Member(copies[0].Member).Data, r.best) > 0
 	}
 	if d := cmp.Or(r.best, h.Newest()); d != nil {
 		r.config = cmp.Or(d.Config, r.config)
@@ -115,10 +129,13 @@ func (r *remedy) steps(isStranded bool) (steps []*say.Text, destructive *say.Tex
 	case !isCertain && r.Newest() == nil:
 		return texts(examineFirst), nil
 	case isStranded, !isCertain, lacksSoundCopy, r.givesUpBetter, r.restIsInDoubt(): // no safe way
-	case r.othersAreQuorum(r.suspects), len(r.suspects) == 1 && !r.isDisputed:
+	case r.hasDiverged() && r.keptHistoryCanLead():
 		return r.replacement()
 	case r.hasDiverged() && r.best.Etcd != nil:
 		return r.forcedStart()
+	case r.fork != nil: // no safe way
+	case r.othersAreQuorum(r.suspects), len(r.suspects) == 1 && !r.isDisputed:
+		return r.replacement()
 	case !r.isDisputed && r.othersAreQuorum(r.beyondRevival()):
 		return r.replacement()
 	}
@@ -139,7 +156,19 @@ func (r *remedy) restIsInDoubt() bool {
 	return slices.ContainsFunc(r.Members, hasLostEntries) || slices.ContainsFunc(r.Twins, isAhead)
 }
 
-func (r *remedy) hasDiverged() bool { return r.best != nil && hasOtherHistory(r.Evidence, r.best) }
+// hasDiverged reports whether there are two histories, and best has the one that the repair keeps.
+func (r *remedy) hasDiverged() bool {
+	return r.fork != nil && r.best != nil && r.config != nil && slices.Contains(sideOf(r.Evidence, r.fork.kept, r.fork.at), r.best)
+}
+
+// keptHistoryCanLead reports whether the sound members of the kept history are a quorum, and no member that stays can have
+// the other one. A member that was not opened can.
+func (r *remedy) keptHistoryCanLead() bool {
+	side := sideOf(r.Evidence, r.best, r.fork.at)
+	return askForDirectories(r.Evidence) == nil && r.config.Majority(func(id view.NodeID) bool {
+		return !r.isSuspect(id) && slices.ContainsFunc(side, func(d *evidence.Data) bool { return d.Member == id })
+	})
+}
 
 // beyondRevival returns the suspects that must be replaced.
 func (r *remedy) beyondRevival() []view.NodeID {
@@ -191,7 +220,7 @@ func (r *remedy) forgetTwins() []*say.Text {
 // canVoteMeanwhile reports whether the quorum needs a member that only has a wrong database, and follows a sound leader.
 func (r *remedy) canVoteMeanwhile(replaced []view.NodeID) bool {
 	follows := len(replaced) == 1 && r.runs(replaced[0]) && r.state.quorum == yes && r.state.leader != replaced[0]
-	hasRightLog := r.isDisputed && r.Twins == nil && !r.hasDiverged()
+	hasRightLog := r.isDisputed && r.Twins == nil && r.fork == nil
 	return follows && hasRightLog && !r.othersAreQuorum(append(r.mayBeDown(), replaced...))
 }
 
@@ -203,7 +232,7 @@ func (r *remedy) mayBeDown() []view.NodeID {
 	})
 }
 
-// forcedStart keeps the history of a minority. A new member would copy that of the leader.
+// forcedStart keeps a history that has no quorum of its own. A new member would copy that of the leader.
 //
 // Older releases of etcd cut the log at the saved commit index, even if the database has applied more. So new members must get
 // the database in a snapshot. From 3.5 on, such releases also skip the removals that reuse these indexes.
@@ -217,7 +246,7 @@ func (r *remedy) forcedStart() (steps []*say.Text, destructive *say.Text) {
 		return append(r.loss(), howToRestore(r.Evidence, r.best)...), nil
 	}
 	start := say.New("start %v once with --force-new-cluster --snapshot-count=1. When it takes writes, restart it without both flags", r.best.Member)
-	destructive = say.New("add %s again, one at a time and 10 s apart: run `etcdctl member add`, and start the member with an empty data directory and --initial-cluster-state=existing", say.Join(others, ", "))
+	destructive = say.New("add %s again, one at a time and 10 s apart: run `etcdctl member add`, and start the member with an empty data directory and --initial-cluster-state=existing. If etcd answers \"unhealthy cluster\", wait and repeat the command", say.Join(others, ", "))
 	return append(r.loss(), say.New("stop all members"), start, destructive), destructive
 }
 
@@ -227,11 +256,24 @@ func (r *remedy) loss() []*say.Text {
 		return nil
 	}
 	loss := repair.Kept{Files: r.best.Etcd, Log: sourceOf(r.best).Forced()}.Lacks(sourcesOf(r.Evidence))
+	if r.fork != nil {
+		return r.choice(loss)
+	}
 	if loss.File() == "" {
 		return nil
 	}
 	return texts(say.New("decide which data you want to keep. These steps keep that of %v; %s. First stop the clients, and export what you need from %s: use `etcdctl get` there, or `raftviz open --values DIR`",
 		r.best.Member, loss.Text(), say.Join(r.suspects, " or ")))
+}
+
+// choice leaves the choice between two histories to the operator, and says what the steps lose.
+func (r *remedy) choice(loss repair.Loss) []*say.Text {
+	steps := texts(say.New("choose one history. These steps keep that of %v, because it lacks the fewest committed writes; %s. To keep that of %v instead, try the repair on the copies with `raftviz open --lab DIR...`",
+		r.best.Member, loss.Text(), r.fork.rival.Member))
+	if loss.File() == "" {
+		return steps
+	}
+	return append(steps, say.New("export the lost keys now, and write them again after the repair. `raftviz open --values DIR` shows their entries, and `etcdctl get` on %v its values. --json lists the committed keys as lostKeys of %v", r.fork.rival.Member, r.best.Member))
 }
 
 func (r *remedy) withIDs(ids []view.NodeID) say.Sayer {

@@ -42,11 +42,12 @@ var rules = []rule{
 	{find: restores, explains: absence},
 	{find: loneRestores, needs: facts.Configs},
 	{find: differentSnapshots, needs: facts.Configs},
-	{find: forcedClusters, needs: facts.Stalls, explains: absence | lostMessages},
+	{find: forcedClusters, needs: facts.Configs | facts.Stalls, explains: absence | lostMessages},
 	{find: splitBrains, needs: facts.Leaders | facts.Breaks | facts.Stalls},
 	{find: failedProcesses, needs: facts.Configs | facts.Leaders | facts.Breaks, explains: absence},
 	{find: duplicateStarts, needs: facts.Configs | facts.Leaders | facts.Downs},
 	{find: emptyStarts},
+	{find: wipedMembers, needs: facts.Configs | facts.Leaders | facts.Traffic},
 	{find: knownErrors},
 	{find: slowStarts, explains: absence &^ lostLeader},
 	{find: removedMembers, needs: facts.Configs | facts.Traffic, explains: absence | lostMessages | handover},
@@ -84,7 +85,7 @@ var rules = []rule{
 }
 
 // dataRules read the data directories. Their findings have no times.
-var dataRules = []func(*history) []Incident{twinDirectories, strandedData, damagedData, shortWALs, differentData, differentDatabases, storedAlarms, neverStarted, campaignedAlone}
+var dataRules = []func(*history) []Incident{twoHistories, overwrittenHistories, twinDirectories, strandedData, damagedData, shortWALs, differentDatabases, storedAlarms, neverStarted}
 
 // applyRules returns the findings of all rules, without those that others explain.
 func (h *history) applyRules() []Incident {
@@ -163,7 +164,8 @@ func (in *Incident) suffices(other *Incident, is symptom) bool {
 	covers := other.span.From >= in.span.From-aftermath && other.span.To <= in.span.To+aftermath
 	weaker := in.isWeak() && !other.isWeak() && is&(lostMessages|silence) != 0
 	ranOnAfterIt := is&in.outlived != 0 && other.Member == in.Member && other.Begin <= in.ranUntil
-	return (covers || is == lostLeader) && !weaker && !ranOnAfterIt
+	ledAfterIt := in.Cause == ForcedNewCluster && is == lostLeader && other.Begin > in.Begin+settling
+	return (covers || is == lostLeader) && !weaker && !ranOnAfterIt && !ledAfterIt
 }
 
 func (in *Incident) isWeak() bool { return in.Probable && !in.confirmed }

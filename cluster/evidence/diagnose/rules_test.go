@@ -107,6 +107,7 @@ var ruleCases = map[string][]struct{ story, want string }{
 	"loneRestores":    {{ledWithoutC1 + repeat(restoredAt20, "c1") + "c1 22 follows b1 3", "restored c1"}},
 	"duplicateStarts": {{led + repeat(portInUse, "9"), "wrong-settings b1"}},
 	"emptyStarts":     {{ranInData + repeat(startsInTypo, "9") + startsEmpty, "wrong-settings b1"}},
+	"wipedMembers":    {{b1IsWiped + emptyVote, "data-lost b1"}},
 	"forcedClusters":  {{led + forced, "forced-new-cluster c1"}},
 	"splitBrains": {
 		{led + forced + "a1 20 compacts 7\n c1 20 compacts 7", "split-brain? c1"},

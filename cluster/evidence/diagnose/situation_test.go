@@ -192,7 +192,7 @@ var gists = []struct {
 	{regexp.MustCompile(`^start (\w+) once with --force`), "force $1"},
 	{regexp.MustCompile(`^do not replace (\w+)`), "spare $1"},
 	{regexp.MustCompile(`^(\w+) lacks the last .* Replace it`), "$1 is behind"},
-	{regexp.MustCompile(`^decide which data`), "choose"},
+	{regexp.MustCompile(`^decide which data|^choose one history`), "choose"},
 	{regexp.MustCompile(`^the database of (\w+) differs`), "$1 differs"},
 	{regexp.MustCompile(`^if you can keep only one .* of (\w+)$`), "best is $1"},
 	{regexp.MustCompile(`^if you can keep only one .* of (\w+), and`), "best is $1/db"},

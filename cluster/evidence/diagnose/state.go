@@ -117,7 +117,7 @@ func (h *history) isListed(id view.NodeID, config *view.Config) bool {
 		return true
 	}
 	if p := h.LifeAt(id, facts.Forever); p != nil {
-		return p.Successor == nil
+		return p.Successor == nil && !h.isClient(id)
 	}
 	return config == nil
 }
@@ -130,7 +130,7 @@ func (h *history) stateOf(id view.NodeID, d *facts.Down, o *facts.Outage) member
 		m.time, history = p.To, p.History
 	}
 	switch {
-	case h.removal(history, id) != facts.None:
+	case h.removal(history, id) != facts.None, d != nil && h.wasForcedOut(id):
 		m.state = removed
 	case p != nil && p.Fatal != facts.None && h.hasTwin(p.Fatal): // the others hear the twin
 		m.state = down

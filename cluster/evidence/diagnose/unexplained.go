@@ -3,6 +3,7 @@ package diagnose
 import (
 	"cmp"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -27,7 +28,10 @@ type unexplained struct {
 // maxQuoted is the number of the most frequent unknown errors that the report quotes, and also that of the last ones.
 const maxQuoted = 3
 
-// unexplainedErrors returns the most frequent and the last unknown errors that no incident quotes, sorted by time.
+var alarmName = regexp.MustCompile(`NOSPACE|CORRUPT`)
+
+// unexplainedErrors returns the most frequent and the last unknown errors that no incident quotes, and all that name an
+// alarm. They are sorted by time.
 func (h *history) unexplainedErrors(incidents []Incident) []unexplained {
 	quoted, byShape := map[view.Source]bool{}, map[uint64]unexplained{}
 	for _, in := range incidents {
@@ -44,7 +48,8 @@ func (h *history) unexplainedErrors(incidents []Incident) []unexplained {
 	all := slices.SortedFunc(maps.Values(byShape), byTime)
 	if older := len(all) - maxQuoted; older > maxQuoted {
 		slices.SortStableFunc(all[:older], func(a, b unexplained) int { return cmp.Compare(b.Count, a.Count) })
-		all = slices.Delete(all, maxQuoted, older)
+		alarms := slices.DeleteFunc(slices.Clone(all[maxQuoted:older]), func(u unexplained) bool { return !alarmName.MatchString(h.Text(u.last).Reason) })
+		all = slices.Replace(all, maxQuoted, older, alarms...)
 		slices.SortFunc(all, byTime)
 	}
 	for i, u := range all {

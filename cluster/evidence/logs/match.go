@@ -50,6 +50,11 @@ var fieldSetters = map[string]func(*evidence.Line, []byte) bool{
 	"cluster": func(l *evidence.Line, b []byte) bool { return setHex(&text(l).Cluster, b) },
 	"other":   func(l *evidence.Line, b []byte) bool { return setHex(&text(l).OtherCluster, b) },
 	"former":  func(l *evidence.Line, b []byte) bool { return setHex(&l.Index, b) },
+	// freed is the change of a size. Index gets the decrease.
+	"freed": func(l *evidence.Line, b []byte) bool {
+		decrease, ok := bytes.CutPrefix(b, []byte("-"))
+		return !ok || setNumber(&l.Index, decrease)
+	},
 	// unit is the end of the name of a systemd unit that runs etcd, unlike etcd-backup.
 	"unit": func(_ *evidence.Line, b []byte) bool {
 		return len(b) == 0 || b[0] == '@' || isDigit(b[0]) || string(b) == "-member"

@@ -19,8 +19,10 @@ func (r *reader) understand(e *parsedLine, l *evidence.Line) bool {
 	case e.fatal && (!known || l.Kind != evidence.CommitLost):
 		*l = evidence.Line{Kind: evidence.Panicked}
 	case known:
+	case namesAlarm(e):
+		*l = alarmLine(e)
 	case isError(e):
-		*l = evidence.Line{Detail: evidence.UnknownError}
+		*l = errorLine(e)
 	case len(r.log.Lines) == 0 && e.ofRaft():
 		*l = evidence.Line{Detail: evidence.OtherRaftLine, Untimed: e.untimed}
 		id, _, _ := bytes.Cut(e.text, []byte(" "))

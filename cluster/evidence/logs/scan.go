@@ -247,7 +247,7 @@ func (s *scanner) take(line []byte, number int, offset int64) {
 		line = append(line[:len(line):len(line)], ellipsis...)
 	}
 	e := s.parse(line)
-	if s.isForeign(e) {
+	if !s.admit(e) {
 		return
 	}
 	w := s.writerOf(e)
@@ -287,6 +287,15 @@ var (
 	etcdPackage = regexp.MustCompile(`\| (etcdmain|etcdserver|embed|mvcc|wal)\b|\b(etcdmain|etcdserver|embed)/\w+\.go:`)
 	hostProgram = regexp.MustCompile(`etcd|systemd$|^init$|kernel|k3s|k0s|rke2`)
 )
+
+// admit reports whether a line is read. Of a foreign program, only lines about an alarm are, and never as a fatal error.
+func (s *scanner) admit(e *parsedLine) bool {
+	if !s.isForeign(e) {
+		return true
+	}
+	e.fatal = false
+	return namesAlarm(e)
+}
 
 // isForeign reports whether a line of a journal is from a program that has not run etcd or raft. Its errors and panics
 // are not the member's.

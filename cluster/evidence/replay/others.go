@@ -112,7 +112,7 @@ func describe(l *evidence.Line) (view.EventKind, *say.Text) {
 		return view.Warned, say.New("could not announce itself to the cluster: %s", reason)
 	case evidence.NoSpace:
 		return view.Warned, say.New("the database is full")
-	case evidence.AlarmRaised, evidence.AlarmActive:
+	case evidence.AlarmRaised, evidence.AlarmActive, evidence.AlarmReported:
 		return view.Warned, say.New("alarm %s", reason)
 	case evidence.SelfRemoved:
 		return view.Warned, say.New("found that it was removed from the cluster")

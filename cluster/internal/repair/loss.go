@@ -275,11 +275,15 @@ func newestOf(sources []Source) (newest Source) {
 }
 
 // mayHaveCommitted reports whether a quorum can have had an entry of s. A member that lacks committed entries counts,
-// because its files can be an old copy.
+// because its files can be an old copy, or can have replaced those that it has lost.
 func (s Source) mayHaveCommitted(e *raftpb.Entry, sources []Source, newest Source) bool {
+	lastCommitted := s.Log.Entry(s.Committed)
+	hasCommitted := func(o Source) bool {
+		return o.Log.Last() >= newest.Committed && (lastCommitted == nil || Keeps(lastCommitted, o.Log))
+	}
 	return s.Config == nil || s.Config.Majority(func(id view.NodeID) bool {
 		return !slices.ContainsFunc(sources, func(o Source) bool {
-			return o.ID == id && !o.incomplete() && o.Log.Last() >= newest.Committed && !Keeps(e, o.Log)
+			return o.ID == id && !o.incomplete() && hasCommitted(o) && !Keeps(e, o.Log)
 		})
 	})
 }

@@ -27,6 +27,8 @@ type combination struct {
 	Faults []string
 	// Cold is set if all members were down meanwhile, and those with a fault started first.
 	Cold, WithLogs bool
+	// SavedCommit has the members of a second history whose files have a commit index in it.
+	SavedCommit []string `json:",omitempty"`
 	// Advice has the report's sentences about what to do, and Result what has come of them.
 	Advice []string
 	Result result
@@ -41,6 +43,7 @@ const (
 	noAdvice  result = "no advice"
 	noSafeWay result = "no safe way"
 	repaired  result = "repaired"
+	tooLate   result = "overwritten before the report"
 	breached  result = "the advice failed"
 )
 
@@ -79,14 +82,9 @@ type blow struct {
 // combine runs the incident of a seed. 81 seeds in a row have each ordered pair of faults once.
 func combine(seed int, programs, version, into string) *combination {
 	log.SetPrefix(fmt.Sprintf("%s seed %d: ", version, seed))
-	dir, random := filepath.Join(into, "hosts"), rand.New(rand.NewPCG(uint64(seed), 3))
-	check(os.RemoveAll(into))
-	check(os.MkdirAll(dir, 0o700))
+	random := rand.New(rand.NewPCG(uint64(seed), 3))
 	c := &combination{Version: version, Members: []int{3, 3, 5}[random.IntN(3)], Cold: random.IntN(3) == 0, WithLogs: random.IntN(4) > 0}
-	s := &scene{site: &site{into: into, random: random, Cluster: etcdtest.New(etcdtest.Config{
-		Programs: programs, Version: version, Dir: dir, Number: 40_000 + 2000*slices.Index(etcdtest.Versions, version) + seed%2000,
-		Flags: []string{fmt.Sprint("--snapshot-count=", []int{20, 10_000}[random.IntN(2)])}, Fatal: log.Panic,
-	}, []string{"alpha", "beta", "gamma", "delta", "epsilon"}[:c.Members]...)}}
+	s := newScene(c, seed, programs, into, random)
 	defer s.clean()
 
 	order, all := random.Perm(c.Members), s.Members()
@@ -106,6 +104,17 @@ func combine(seed int, programs, version, into string) *combination {
 	c.Advice = adviceIn(into)
 	s.follow(c)
 	return c
+}
+
+// newScene empties the folder of a recording, and returns a cluster that does not run yet.
+func newScene(c *combination, seed int, programs, into string, random *rand.Rand) *scene {
+	dir := filepath.Join(into, "hosts")
+	check(os.RemoveAll(into))
+	check(os.MkdirAll(dir, 0o700))
+	return &scene{site: &site{into: into, random: random, Cluster: etcdtest.New(etcdtest.Config{
+		Programs: programs, Version: c.Version, Dir: dir, Number: 40_000 + 2000*slices.Index(etcdtest.Versions, c.Version) + seed%2000,
+		Flags: []string{fmt.Sprint("--snapshot-count=", []int{20, 10_000}[random.IntN(2)])}, Fatal: log.Panic,
+	}, []string{"alpha", "beta", "gamma", "delta", "epsilon"}[:c.Members]...)}}
 }
 
 // prepare starts the cluster, and takes the old copies and the snapshot between its puts.

@@ -47,6 +47,9 @@ type follower struct {
 	acted, isLeftAlone bool
 	// lacksQuorum is set if the condition of a replacement was false.
 	lacksQuorum bool
+	// repeatsAdd is set if the report says to repeat a refused `member add`. isTooLate is set if it says that a history is
+	// already overwritten.
+	repeatsAdd, isTooLate bool
 	// mayLose is the number of puts whose loss the report has announced.
 	mayLose int
 }
@@ -60,6 +63,8 @@ type instruction struct {
 // instructions has all advice that the faults can cause. Each row that matches a sentence runs.
 var instructions = []instruction{
 	{`^(first )?keep a copy|^before you change|^do not |^set --|^the advice for all members is above|^later writes can be|^to use its host again`, nil},
+	{`^stop the clients now|^if clients have written|^export the lost keys|^write these keys again`, nil},
+	{`^keep the data directories of .* Open the copies`, func(f *follower, _ []string) error { f.isLeftAlone = true; return nil }},
 	{`^raftviz knows no way to start a cluster with all`, nil},
 	{`^(if they have no quorum, .*)?raftviz knows no safe way|^start no member yet|^examine the copy`, func(f *follower, _ []string) error { f.isLeftAlone = true; return nil }},
 	{`lost writes: (?:at least )?(\w+)(?:.*; (\d+) more may)?`, (*follower).expectLoss},
@@ -75,7 +80,9 @@ var instructions = []instruction{
 	{`Then, on (\w+),.* Start it with the usual flags`, (*follower).startNamed},
 	{"^if the (?:others have|cluster has) a quorum: remove (.*) with `etcdctl member remove`", (*follower).replace},
 	{`^start (\w+) once with (.*)\. When it takes writes, restart it`, (*follower).force},
+	{`"unhealthy cluster", wait and repeat`, func(f *follower, _ []string) error { f.repeatsAdd = true; return nil }},
 	{`^add (.*) again, one at a time`, (*follower).add},
+	{`^stop the clients, and copy the data directory`, func(f *follower, _ []string) error { f.acted, f.isTooLate = true, true; return nil }},
 	{"copy (.+) to each host. Run `(?:etcdutl|ETCDCTL_API=3 etcdctl) ([^`]+)`", (*follower).restoreAll},
 }
 
@@ -90,7 +97,9 @@ func (s *scene) follow(c *combination) {
 	if f.isLeftAlone {
 		c.Result = noSafeWay
 	} else if f.acted && err == nil {
-		c.Result = repaired
+		if c.Result = repaired; f.isTooLate {
+			c.Result = tooLate
+		}
 		c.Lost, err = f.verify()
 	}
 	if err != nil {
@@ -266,7 +275,12 @@ func (f *follower) add(groups []string) error {
 		if !m.Ends(3 * electionTime) {
 			return fmt.Errorf("the old process of %s still runs", m.Name)
 		}
-		output, err := f.ctl("member", "add", m.Name, "--peer-urls="+m.PeerURL())
+		var output string
+		var err error
+		etcdtest.Eventually(time.Minute, func() bool {
+			output, err = f.ctl("member", "add", m.Name, "--peer-urls="+m.PeerURL())
+			return !f.repeatsAdd || !strings.Contains(output, "unhealthy cluster")
+		})
 		if err != nil {
 			return err
 		}

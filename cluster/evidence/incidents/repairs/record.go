@@ -210,7 +210,11 @@ func copyFiles(from, to string) {
 		if strings.HasSuffix(path, ".tmp") {
 			continue
 		}
-		file := must(os.Open(path))
+		file, err := os.Open(path)
+		if os.IsNotExist(err) { // a running member has removed it
+			continue
+		}
+		check(err)
 		data := must(io.ReadAll(io.LimitReader(file, maxBytes)))
 		check(file.Close())
 		target := filepath.Join(to, must(filepath.Rel(from, path)))

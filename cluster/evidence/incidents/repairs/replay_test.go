@@ -30,7 +30,7 @@ func TestTheLabPredictsWhatEtcdDid(t *testing.T) {
 	}
 }
 
-// These files are from "repairs combine". If the advice changes, record their seeds again.
+// These files are from "repairs combine" and "repairs fork". If the advice changes, record their seeds again.
 func TestTheAdviceForTwoFaultsIsTheOneThatWasFollowed(t *testing.T) {
 	for _, file := range labtest.Sample(archivesIn("testdata/combined"), 3) {
 		dir := unzip(t, file)

@@ -188,7 +188,7 @@ func (f *Facts) WroteBetween(id view.NodeID, from, to int64) int {
 	}
 	for _, i := range f.During(f.LifeAt(id, from), from, to) {
 		// These can come from systemd, or from the program around etcd.
-		if !f.Is(i, evidence.Exited, evidence.Ended, evidence.Panicked, evidence.UnknownError, evidence.Blocked, evidence.NotPublished, evidence.AlarmActive, evidence.Stopped) {
+		if !f.Is(i, evidence.Exited, evidence.Ended, evidence.Panicked, evidence.UnknownError, evidence.Blocked, evidence.NotPublished, evidence.AlarmActive, evidence.AlarmReported, evidence.Stopped) {
 			return i
 		}
 	}

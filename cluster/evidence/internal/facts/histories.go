@@ -51,6 +51,11 @@ func (h *History) Excludes(cluster uint64) bool {
 	return cluster != 0 && h.Cluster != 0 && h.Cluster != cluster
 }
 
+// WasForcedFrom reports whether one or more starts with --force-new-cluster led from an older history to h.
+func (h *History) WasForcedFrom(old *History) bool {
+	return h.Parent != nil && (h.Parent == old || h.Parent.WasForcedFrom(old))
+}
+
 func (f *Facts) findHistories() {
 	newest := map[uint64]*History{0: f.newHistory()} // by cluster
 	// withRaft has the last process of each member that got far enough to be in a history.
