@@ -99,6 +99,7 @@ func (w *commandWriter) step(_ string, before *view.View, s *view.Step) {
 	if before == nil {
 		w.p = s.View.Names.Printer()
 	}
+	w.p.Folds = s.HasFill()
 	w.running.steps++
 	if refused := s.Refusal(); refused != nil {
 		w.running.show(refused)

@@ -81,7 +81,7 @@ const (
 )
 
 // Trace writes each command, and a line for each step.
-func Trace(to *bufio.Writer, v *view.View) writer { return newTraceWriter(to, v) }
+func Trace(to *bufio.Writer, v *view.View) writer { return new(newTraceWriter(to, v)) }
 
 type traceWriter struct {
 	quietWriter
@@ -95,6 +95,7 @@ func newTraceWriter(to *bufio.Writer, v *view.View) traceWriter {
 	w := traceWriter{to: to}
 	if v != nil {
 		w.names, w.p = v.Names, v.Names.Printer()
+		w.p.Folds = v.HasFill()
 	}
 	return w
 }
@@ -122,7 +123,8 @@ func (w traceWriter) done(output say.Sayer, _ error) {
 }
 
 // step writes the events of the step in one line, and each message that raft logged in a line below.
-func (w traceWriter) step(_ string, before *view.View, s *view.Step) {
+func (w *traceWriter) step(_ string, before *view.View, s *view.Step) {
+	w.p.Folds = s.HasFill()
 	if before == nil {
 		fmt.Fprintln(w.to, " step  tick  node")
 	}

@@ -101,6 +101,8 @@ type Printer struct {
 	NodeName func(id uint64) string
 	// Brief cuts keys, values and other texts of any size, as a screen needs it: see Long.
 	Brief bool
+	// Folds prints a run of empty entries as one item. It is for a cluster that has had a fill.
+	Folds bool
 }
 
 // Printed is nil, except in tests that judge what raftviz says. There it is called for each text that is printed, and
@@ -131,7 +133,7 @@ func (p Printer) Sprintf(format string, args ...any) string {
 	if Printed != nil {
 		Printed(format, args)
 	}
-	if p.Translate == nil && p.NodeName == nil {
+	if p.Translate == nil && p.NodeName == nil && !p.Folds {
 		if p.Brief {
 			return p.briefEnglish(format, args)
 		}

@@ -78,7 +78,7 @@ func (n *Node) DeniesCampaign() Denial {
 	case isMember && !n.Config.IsVoter(n.ID):
 		return DeniedAsLearner
 	}
-	change := n.Log.confChangeIn(n.RaftApplied()+1, n.Commit)
+	change := n.Log.ConfChangeIn(n.RaftApplied()+1, n.Commit)
 	mayJoin := change > n.Applied
 	switch {
 	case !isMember && !mayJoin:

@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -61,6 +62,26 @@ type ComparedRow struct {
 	Wrong []NodeID
 	// Logged is the last committed put of the key, if it has decided which nodes are Wrong. Otherwise it is nil.
 	Logged *Request
+}
+
+// Name returns the key of the row, or its request if it has none.
+func (r *ComparedRow) Name() string { return cmp.Or(r.Key, r.Request) }
+
+// Disputes reports whether the answer of one of the comparison's nodes is wrong, or is one of several of which nothing says
+// which is right: the log has not decided, and no more nodes give this answer than some wrong one.
+func (r *ComparedRow) Disputes(nodes []NodeID, id NodeID) bool {
+	answerOf := func(id NodeID) Answer { return r.Answers[slices.Index(nodes, id)] }
+	agreeing := func(id NodeID) (count int) {
+		for _, a := range r.Answers {
+			if a.Means(answerOf(id)) {
+				count++
+			}
+		}
+		return count
+	}
+	isAsCommon := func(wrong NodeID) bool { return answerOf(wrong).ShowsStore() && agreeing(wrong) >= agreeing(id) }
+	isTie := r.Logged == nil && answerOf(id).ShowsStore() && slices.ContainsFunc(r.Wrong, isAsCommon)
+	return isTie || slices.Contains(r.Wrong, id)
 }
 
 // FirstWrong returns the first row with a wrong answer, nil for none.

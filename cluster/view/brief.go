@@ -53,13 +53,13 @@ type entryList struct{ entries []raftpb.Entry }
 func (l entryList) In(p say.Printer) string {
 	var texts []string
 	size := 0
-	for i := range l.entries {
+	for row := range Folded(l.entries, p.Folds) {
 		if p.Brief && size > briefTextBytes {
 			texts = append(texts, "…")
 			break
 		}
-		texts = append(texts, SayEntry(&l.entries[i]).In(p))
-		size += len(texts[i])
+		text := SayRow(row).In(p)
+		texts, size = append(texts, text), size+len(text)
 	}
 	return strings.Join(texts, p.Word(", "))
 }

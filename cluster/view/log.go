@@ -23,6 +23,8 @@ type Log struct {
 	// base is the index of chunks[0]'s first entry.
 	base   uint64
 	chunks []*chunk
+	// runs is the newest run of empty entries, nil for none. With it, a frame does not read a whole log to fold it.
+	runs *emptyRun
 }
 
 type chunk struct {
@@ -109,12 +111,17 @@ func (l *Log) Term(index uint64) uint64 {
 }
 
 // NextConfChange returns the index of the first configuration change at or after index, 0 if there is none.
-func (l *Log) NextConfChange(index uint64) uint64 { return l.confChangeIn(index, l.Last()) }
+func (l *Log) NextConfChange(index uint64) uint64 { return l.ConfChangeIn(index, l.Last()) }
 
-func (l *Log) confChangeIn(first, last uint64) uint64 {
+// ConfChangeIn returns the index of the first configuration change at the indexes first..last, 0 if there is none.
+func (l *Log) ConfChangeIn(first, last uint64) uint64 {
 	for i := max(first, l.First()); i <= min(last, l.Last()); i++ {
-		if l.Entry(i).Type != raftpb.EntryNormal {
+		e := l.Entry(i)
+		if e.Type != raftpb.EntryNormal {
 			return i
+		}
+		if isEmpty(e) && l.Term(i-1) == e.Term {
+			i = max(i, l.runAround(i).Last)
 		}
 	}
 	return 0
@@ -125,6 +132,7 @@ func (l *Log) confChangeIn(first, last uint64) uint64 {
 func (l *Log) Append(e raftpb.Entry) *Log {
 	next := *l
 	next.put(e)
+	next.findRuns(e.Index)
 	return &next
 }
 
@@ -133,6 +141,9 @@ func (l *Log) AppendAll(entries []raftpb.Entry) *Log {
 	next := *l
 	for _, e := range entries {
 		next.put(e)
+	}
+	if len(entries) > 0 {
+		next.findRuns(entries[0].Index)
 	}
 	return &next
 }
@@ -199,6 +210,7 @@ func (l *Log) UpTo(last uint64) *Log {
 	old := *l
 	old.last = last
 	old.chunks = nil
+	old.findRuns(last + 1)
 	if last >= l.base {
 		n := (last-l.base)/chunkLen + 1 // the number of chunks with entries up to last
 		old.chunks = l.chunks[:n:n]

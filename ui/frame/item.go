@@ -186,6 +186,16 @@ func (f *Frame) List(c grid.Canvas, l List) (top int) {
 	return top
 }
 
+// ItemOfRow returns the item of a row that stands for a span of numbers. That is the selected item of the pane if the row
+// has it, so that the arrow keys go on from there.
+func (f *Frame) ItemOfRow(p Pane, item Item, numbers view.Span) Item {
+	cursor := f.Cursors[p]
+	if cursor.Kind == item.Kind && cursor.Name == item.Name && numbers.Has(cursor.Number) {
+		item.Number = cursor.Number
+	}
+	return item
+}
+
 // MoreRows says that a list goes on below the visible rows: "↓ 2 more rows".
 func (f *Frame) MoreRows(n int) []paint.Piece {
 	return []paint.Piece{paint.In(paint.Key, "↓"), paint.Label(strings.TrimRight(f.Plural(n, " 1 more row ", " %d more rows "), " "))}

@@ -57,13 +57,14 @@ type needs struct {
 	marksMessages          bool
 	needsReady             bool
 	runsProgram            bool
+	compared               int
 	lessonDetail           walkthrough.Detail
 }
 
 func (s *Screen) needs() needs {
 	n := needs{nodes: max(s.Nodes, 1), leaders: s.Leaders, detail: s.Detail, namesStages: s.NamesStages, marksMessages: s.MarksMessages}
 	n.hasLesson, n.needsReady, n.lessonDetail = s.Lesson > 0, s.NeedsReady, s.LessonDetail
-	n.runsProgram = s.Kind == view.SteppedProgram
+	n.runsProgram, n.compared = s.Kind == view.SteppedProgram, s.Compared
 	n.belowLesson = n.hasLesson && s.W < minBeside
 	if s.Page == ProgressPage && s.W < FullWidth {
 		n.detail += wrappedFacts

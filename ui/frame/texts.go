@@ -1,9 +1,12 @@
 package frame
 
 import (
+	"strconv"
+
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
+	"raftviz/ui/grid"
 )
 
 // Texts is a cache for the texts of events and entries, because most frames show the same rows as
@@ -33,6 +36,19 @@ func (f *Frame) EntryText(e *raftpb.Entry) string {
 		return text()
 	}
 	return f.Texts.get(textKey{data: &e.Data[0]}, text)
+}
+
+// RowText returns the content of a row of view.Folds whose last entry is e. For room, see RunText.
+func (f *Frame) RowText(e *raftpb.Entry, row view.Span, room int) string {
+	if row.Len() == 1 {
+		return f.EntryText(e)
+	}
+	return f.RunText(row, room)
+}
+
+// RunText returns the longest text for a run of empty entries that fits in room columns.
+func (f *Frame) RunText(run view.Span, room int) string {
+	return grid.Fit(room, f.Say(view.EmptyEntries(run.Len())), f.F("%d empty", run.Len()), "×"+strconv.Itoa(run.Len()))
 }
 
 // get returns the text for a key. It calls text only if the cache does not have the key.

@@ -33,6 +33,9 @@ func describeEntry(f *frame.Frame, item frame.Item) *Description {
 		return d
 	}
 	d.Title = say.New("%s of %v", view.SayEntry(e), n.ID)
+	if run := f.View().FoldLogs([]*view.Node{n}).Around(e.Index); run.Len() > 1 {
+		d.sentences = []any{say.New("It is one of %s.", run.SayEmpty(e.Term))}
+	}
 	nodes := group{title: say.Word("on the nodes")}
 	for _, n := range f.Nodes() {
 		nodes.add(n.ID, statusOf(f.View(), n, e))

@@ -54,7 +54,7 @@ func (d *Description) subject(v *view.View, e *view.Event) {
 	case *view.Ready:
 		d.Term = "Ready"
 		for _, part := range readyParts {
-			d.add(partGroup(subject, part))
+			d.add(partGroup(subject, part, v.HasFill()))
 		}
 	case *raftpb.Entry:
 		d.Term = "entry"

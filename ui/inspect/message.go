@@ -53,7 +53,7 @@ func aboutMessage(v *view.View, m *view.Message) *Description {
 	if context := m.ReadContext(); context != "" {
 		fields.add("Context", context, "Context")
 	}
-	d.add(fields, entriesGroup("Entries", m.LogEntries()), snapshotGroup(m.Snapshot))
+	d.add(fields, entriesGroup("Entries", m.LogEntries(), v.HasFill()), snapshotGroup(m.Snapshot))
 	return d
 }
 

@@ -152,13 +152,9 @@ func quorum(c *view.Config) any {
 
 func describeKey(f *frame.Frame, item frame.Item) *Description {
 	d := &Description{Title: say.New("key %s", long(item.Name)), Term: "key", see: []string{"trace " + command.Quote(say.Shorten(item.Name, view.BriefBytes))}}
-	nodes := group{title: say.Word("on the nodes")}
-	for _, n := range f.Nodes() {
-		var value any = say.Word("no value")
-		if v, ok := n.KV.Get(item.Name); ok {
-			value = long(v)
-		}
-		nodes.add(n.ID, say.New("%s   (applied up to %d)", value, n.Applied))
+	nodes := valuesOf(f, item.Name)
+	if f.Kind() == view.SteppedProgram {
+		nodes = answersTo(f.Compared(), item.Name)
 	}
 	operations := group{title: say.Word("operations, newest first")}
 	all := f.Summary.OperationsUpTo(f.At)
@@ -173,4 +169,37 @@ func describeKey(f *frame.Frame, item frame.Item) *Description {
 	}
 	d.add(nodes, operations)
 	return d
+}
+
+// valuesOf returns the value of a key in each store.
+func valuesOf(f *frame.Frame, key string) group {
+	nodes := group{title: say.Word("on the nodes")}
+	for _, n := range f.Nodes() {
+		var value any = say.Word("no value")
+		if v, ok := n.KV.Get(key); ok {
+			value = long(v)
+		}
+		nodes.add(n.ID, say.New("%s   (applied up to %d)", value, n.Applied))
+	}
+	return nodes
+}
+
+// answersTo returns the answers in a row of a comparison. The group is empty if c is nil, or has no such row.
+func answersTo(c *view.Comparison, name string) (nodes group) {
+	if c == nil {
+		return nodes
+	}
+	i := slices.IndexFunc(c.Rows, func(r view.ComparedRow) bool { return r.Name() == name })
+	if i < 0 {
+		return nodes
+	}
+	nodes.title = say.New("asked in step %d, at index %d", c.Step, c.Applied)
+	for k, answer := range c.Rows[i].Answers {
+		var value any = answer
+		if answer.HasValue() {
+			value = long(answer.Body)
+		}
+		nodes.add(c.Nodes[k], value)
+	}
+	return nodes
 }

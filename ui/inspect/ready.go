@@ -73,9 +73,9 @@ func describeReadyField(f *frame.Frame, item frame.Item) *Description {
 	if part == view.PartEntries || part == view.PartSnapshot {
 		d.Term = "Ready " + item.Name // the glossary also has the fields of messages with these names
 	}
-	d.add(partGroup(rd, part))
+	d.add(partGroup(rd, part, f.View().HasFill()))
 	if part == view.PartMessages { // the responses are inside one of them, the MsgStorageAppend
-		d.add(partGroup(rd, view.PartResponses))
+		d.add(partGroup(rd, view.PartResponses, false))
 	}
 	if len(d.groups) == 0 {
 		d.sentences = []any{say.New("This field is empty. This Ready has %v.", rd)}
@@ -106,7 +106,7 @@ var readyParts = []view.ReadyPart{
 }
 
 // partGroup returns the group for a part of a Ready. It has no rows if the part is empty.
-func partGroup(rd *view.Ready, part view.ReadyPart) group {
+func partGroup(rd *view.Ready, part view.ReadyPart, folds bool) group {
 	g := group{title: part}
 	switch part {
 	case view.PartSoftState:
@@ -128,11 +128,11 @@ func partGroup(rd *view.Ready, part view.ReadyPart) group {
 			g.add(fmt.Sprintf("%q", s.RequestCtx), fmt.Sprintf("Index %d", s.Index), "ReadIndex")
 		}
 	case view.PartEntries:
-		return entriesGroup(string(part), rd.Entries)
+		return entriesGroup(string(part), rd.Entries, folds)
 	case view.PartSnapshot:
 		return snapshotGroup(rd.Snapshot)
 	case view.PartCommittedEntries:
-		return entriesGroup(string(part), rd.CommittedEntries)
+		return entriesGroup(string(part), rd.CommittedEntries, folds)
 	case view.PartMessages:
 		for _, m := range rd.Messages {
 			g.add(fmt.Sprintf("#%d", m.ID), m)
@@ -153,12 +153,16 @@ func partGroup(rd *view.Ready, part view.ReadyPart) group {
 	return g
 }
 
-// entriesGroup returns entries, each with its position and its content.
-func entriesGroup(title string, entries []raftpb.Entry) group {
+// entriesGroup returns entries, each with its position and its content. For folds, see view.Folded.
+func entriesGroup(title string, entries []raftpb.Entry, folds bool) group {
 	g := group{title: say.New("%s: %s", title, view.Entries(len(entries)))}
-	for i := range entries {
-		e := &entries[i]
-		g.add(position(e.Term, e.Index), view.SayData(e))
+	for row := range view.Folded(entries, folds) {
+		first, last := &row[0], &row[len(row)-1]
+		name := position(first.Term, first.Index)
+		if last.Index > first.Index {
+			name += "…" + position(last.Term, last.Index)
+		}
+		g.add(name, view.SayRowData(row))
 	}
 	return g
 }

@@ -30,6 +30,7 @@ type Language struct {
 	// names is nil if no member has a name. It is a pointer so that languages can be compared.
 	names *view.Names
 	brief bool
+	folds bool
 }
 
 // The languages.
@@ -185,12 +186,18 @@ func (l Language) Plural(n int, one, many string) string {
 	return l.F(many, n)
 }
 
+// Folding returns the same language, which prints a run of empty entries as one item if the cluster has had a fill.
+func (l Language) Folding(v *view.View) Language {
+	l.folds = v.HasFill()
+	return l
+}
+
 // Say returns the translated text of a value, such as an event or an error. It returns "" for nil.
 func (l Language) Say(value any) string { return l.printer().Say(value) }
 
 // printer returns the printer of package say for the language and its names.
 func (l Language) printer() say.Printer {
-	p := say.Printer{Brief: l.brief}
+	p := say.Printer{Brief: l.brief, Folds: l.folds}
 	if l.translations() != nil {
 		p.Translate = l.T
 	}

@@ -5,7 +5,6 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
-	"raftviz/ui/lang"
 )
 
 // Tile draws one entry of a log as a tile with the entry's term. The tile is filled if the
@@ -56,75 +55,5 @@ func (t Tile) DrawTerm(c grid.Canvas, x, y int, term uint64, isCommitted bool) {
 	c.Right(x+1+t.Digits, y, fill, strconv.FormatUint(term, 10))
 	if !t.Open {
 		c.Text(x+1+t.Digits, y, edge, right)
-	}
-}
-
-// Strip draws logs as rows of tiles. The tiles of all nodes begin at the same index, so that
-// the logs can be compared.
-type Strip struct {
-	// Scale is the label before the tiles. It is the first index, such as "12…", or "log" if the
-	// tiles begin with index 1.
-	Scale       string
-	first, last uint64 // the indexes that are drawn
-	tile        Tile
-}
-
-// NewStrip returns a strip with the newest entries that fit in columns.
-func NewStrip(in lang.Language, nodes []*view.Node, columns int) Strip {
-	var last, term uint64
-	for _, n := range nodes {
-		if !n.Removed || n.Up { // the log of a removed node that is down needs no space
-			last = max(last, n.Log.Last())
-		}
-		term = max(term, n.Log.Term(n.Log.Last()))
-	}
-	s := Strip{Scale: in.T("log"), first: 1, last: last, tile: TileFor(term)}
-	// If not all tiles fit, they lose their right edges, so that more of them fit.
-	s.tile.Open = uint64(max(columns, 0)/s.tile.Width()) < last
-	if fit := uint64(max(columns/s.tile.Width(), 1)); fit < last {
-		s.first = last - fit + 1
-		s.Scale = strconv.FormatUint(s.first, 10) + "…"
-	}
-	return s
-}
-
-// Draw draws the tiles of one node from column x on.
-func (s Strip) Draw(c grid.Canvas, x, y int, n *view.Node) {
-	for i := s.first; i <= s.last; i++ {
-		s.tile.Draw(c, x, y, n, i)
-		x += s.tile.Width()
-	}
-}
-
-// MarkChanges highlights the tiles that differ between two states of a node: new entries, and newly committed ones.
-func (s Strip) MarkChanges(c grid.Canvas, x, y int, was, n *view.Node) {
-	for i := max(s.first, n.Log.First()); i <= min(s.last, n.Log.Last()); i++ {
-		if n.Log.Term(i) != was.Log.Term(i) || i > was.Commit && i <= n.Commit {
-			c.Sub(grid.Rect{X: x + int(i-s.first)*s.tile.Width(), Y: y, W: s.tile.Width(), H: 1}).Restyle(func(style grid.Style) grid.Style {
-				if style == TermFilled(n.Log.Term(i)) {
-					return style
-				}
-				return Strong // without colours, Changed would look like a committed entry
-			})
-		}
-	}
-}
-
-// Column returns the column of an entry's term, from the first tile on. It is negative for an entry before the first tile.
-func (s Strip) Column(index uint64) int { return (int(index)-int(s.first))*s.tile.Width() + 1 }
-
-// Ruler draws the indexes of the tiles, as many as fit. The tiles begin in column x.
-func (s Strip) Ruler(c grid.Canvas, x, y int) {
-	every := uint64(1)
-	for _, every = range []uint64{1, 2, 5, 10, 20, 50, 100} {
-		if int(every)*s.tile.Width() > digits(s.last) {
-			break
-		}
-	}
-	for i := s.first; i <= s.last; i++ {
-		end := x + int(i-s.first)*s.tile.Width() + 1 + s.tile.Digits
-		if i%every == 0 && end-digits(i) >= x && end <= c.W() {
-			c.Right(end, y, Dim, strconv.FormatUint(i, 10))
-		}
 	}
 }

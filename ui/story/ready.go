@@ -19,7 +19,7 @@ func ReadyAt(step func(int) *view.Step, oldest, at int) *say.Text {
 	if rd == nil {
 		return nil
 	}
-	c := caption{Ready: rd, runsRaft: s.RunsRaft(), node: s.View.Node(s.Node), earlier: earlierThan(step, oldest, at)}
+	c := caption{Ready: rd, runsRaft: s.RunsRaft(), hasFill: s.HasFill(), node: s.View.Node(s.Node), earlier: earlierThan(step, oldest, at)}
 	c.sends = slices.DeleteFunc(slices.Concat(rd.Messages, rd.PeerResponses()), func(m *view.Message) bool { return m.To == s.Node })
 	news := cmp.Or(c.bootstrap(), c.win(), c.replaced(), c.rejection(), c.election(), c.newEntries(), c.commit(),
 		c.replication(), c.request(), c.role(), say.New("%v has taken Ready #%d.", s.Node, rd.Number))
@@ -38,6 +38,8 @@ type caption struct {
 	node *view.Node
 	earlier
 	runsRaft bool
+	// hasFill is the result of View.HasFill.
+	hasFill bool
 	// sends has the messages for other nodes, also those that wait for the append thread.
 	sends []*view.Message
 }
@@ -131,11 +133,23 @@ func (c caption) newEntries() *say.Text {
 		return say.New("%v has received a snapshot, which replaces its log up to index %d.", id, c.Snapshot.Index)
 	case len(c.Entries) == 0:
 	case c.node.Role == view.Leader:
-		return say.New("The leader %v has appended %s to its log.", id, c.last(c.Entries))
+		return c.appended()
 	case answer != nil && !answer.Reject && answer.Index == c.Entries[len(c.Entries)-1].Index:
 		return say.New("%v has received %s from %v.", id, c.all(c.Entries), answer.To)
 	}
 	return nil
+}
+
+// appended names the last entry of a leader, or its last run of empty entries.
+func (c caption) appended() *say.Text {
+	var last []raftpb.Entry
+	for row := range view.Folded(c.Entries, c.hasFill) {
+		last = row
+	}
+	if len(last) > 1 {
+		return say.New("The leader %v has appended the empty entries %d to %d.", c.node.ID, last[0].Index, last[len(last)-1].Index)
+	}
+	return say.New("The leader %v has appended %s to its log.", c.node.ID, c.last(last))
 }
 
 func (c caption) commit() *say.Text {

@@ -38,6 +38,8 @@ type Operation struct {
 	// Status is the HTTP error with which a user's program has answered a Lost operation, 0 for none.
 	Status int
 
+	// applied is the applied index of the node that has answered a get or a read.
+	applied uint64
 	// forwarded is the number of MsgProps with a put that are on their way to a leader. A user can duplicate them.
 	forwarded int
 	// ownTerm and ownIndex are the first entry that a leader has appended for a put, 0/0 for none.

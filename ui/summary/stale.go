@@ -27,6 +27,7 @@ func (s *Summary) markStale(kept *history.Kept, step int, r *view.Request) {
 	if !ok || n == nil || !n.Up || n.Remote && r.Kind == view.ReadRequest {
 		return
 	}
+	s.Operations[i].applied = n.Applied
 	applied := n.Applied
 	if n.Unknown.Has(view.FactApplied) {
 		applied = n.Commit // a program can have applied a newer put before its Advance

@@ -20,6 +20,8 @@ type Summary struct {
 	// Refusals are the configuration changes that failed, ordered by step.
 	Refusals []Refusal
 
+	// failed are the comparisons of the stores that have found a wrong answer, ordered by step.
+	failed []*view.Comparison
 	// proposals are the puts that a leader has appended, and whose fate is open.
 	proposals []proposal
 	// putSteps has for the ID of each put the step in which the client made the request.
@@ -131,6 +133,7 @@ func (s *Summary) Grow(lab *cluster.Lab, steps int) {
 			s.addState(kept.Step(step))
 		}
 		now, before := kept.Step(step), kept.Step(step-1)
+		s.addComparison(now)
 		work := s.workOf(now.Node)
 		work.add(now, before)
 		s.addIdle(now, before, work)

@@ -21,7 +21,11 @@ const diffWidth = 80
 // is before the bar. · means that a view does not have the item.
 func Diff(a, b *view.View) say.Sayer {
 	return say.Func(func(p say.Printer) string { // the layout of a line depends on the length of its words
-		d := &diff{p: p}
+		d := &diff{p: p, filled: a}
+		if b.HasFill() {
+			d.filled = b
+		}
+		d.p.Folds = d.filled.HasFill()
 		d.row(say.Word("cluster"), say.Word("tick"), ifKnownOfCluster(a, "tick", a.Tick), ifKnownOfCluster(b, "tick", b.Tick))
 		pairs(a.Nodes, b.Nodes, func(n *view.Node) view.NodeID { return n.ID }, d.node)
 		d.section(say.Word("messages, links, pending requests, violations"), func() {
@@ -61,6 +65,8 @@ func messages(v *view.View) []say.Sayer {
 type diff struct {
 	p    say.Printer
 	text strings.Builder
+	// filled is a view that has had a fill, if one of the two has.
+	filled *view.View
 }
 
 func (d *diff) linef(format string, args ...any) {
@@ -142,13 +148,14 @@ func (d *diff) fields(of view.NodeID, prefix string, a, b []record.Field) {
 
 // logs compares the entries that neither log has compacted. It stops after maxRows differences.
 func (d *diff) logs(a, b *view.Node) {
-	rows := 0
-	for i := max(a.Log.First(), b.Log.First()); i <= max(a.Log.Last(), b.Log.Last()); i++ {
+	rows, folds := 0, d.filled.FoldLogs([]*view.Node{a, b})
+	for i := max(a.Log.First(), b.Log.First()); i <= max(a.Log.Last(), b.Log.Last()); i = folds.Around(i).Last + 1 {
 		if rows == maxRows {
 			d.linef("%v: entries after index %d are not compared", a.ID, i-1)
 			return
 		}
-		if d.row(a.ID, say.New("log %d:", i), entryText(a.Log, i), entryText(b.Log, i)) {
+		span := folds.Around(i)
+		if d.row(a.ID, say.New("log %s:", span.String()), entryText(a.Log, span), entryText(b.Log, span)) {
 			rows++
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/charmbracelet/x/ansi"
+	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/record"
 	"raftviz/cluster/say"
@@ -30,7 +31,7 @@ func idOf(n *view.Node) any { return n.ID }
 // short truncates a text to the width of a cell.
 func short(text string) string { return ansi.Truncate(text, cellWidth, "…") }
 
-// Log returns the nodes' logs side by side, one index per line.
+// Log returns the nodes' logs side by side, one index or one run of empty entries per line.
 func Log(v *view.View) say.Sayer {
 	nodes := v.Nodes
 	first, last := uint64(math.MaxUint64), uint64(0)
@@ -44,21 +45,24 @@ func Log(v *view.View) say.Sayer {
 	}
 	var l say.Lines
 	l.Linef("term and content; ● committed, ○ not, · missing")
-	if last >= first+maxRows {
-		l.Linef("the logs have indexes %d to %d; the last %d are shown", first, last, maxRows)
-		first = last - maxRows + 1
+	folds := v.FoldLogs(nodes)
+	top, bottom := folds.Row(first), folds.Row(last)
+	if bottom >= top+maxRows {
+		top = bottom - maxRows + 1
+		l.Linef("the logs have indexes %d to %d; the last %d are shown", first, last, last+1-folds.In(top).First)
 	}
 	var t say.Table
 	row(&t, say.Word("index"), nodes, idOf)
-	for i := first; i <= last; i++ {
-		row(&t, i, nodes, func(n *view.Node) any { return logCell(n, i) })
+	for i := top; i <= bottom; i++ {
+		span := folds.In(i)
+		row(&t, span.String(), nodes, func(n *view.Node) any { return logCell(n, span) })
 	}
 	l.Append(&t)
 	return &l
 }
 
-func logCell(n *view.Node, index uint64) any {
-	mark := "○ "
+func logCell(n *view.Node, span view.Span) any {
+	mark, index := "○ ", span.Last
 	switch {
 	case !record.Knows(n, "log"):
 		return unknown
@@ -71,17 +75,25 @@ func logCell(n *view.Node, index uint64) any {
 	}
 	e := n.Log.Entry(index)
 	return say.Func(func(p say.Printer) string {
-		return short(fmt.Sprintf("%s%d %s", mark, e.Term, view.SayData(e).In(say.Printer{Brief: p.Brief})))
+		return short(fmt.Sprintf("%s%d %s", mark, e.Term, contentOf(e, span).In(say.Printer{Brief: p.Brief})))
 	})
 }
 
-// entryText returns the term and the content of an entry, "·" if the log does not have it.
-func entryText(l *view.Log, index uint64) string {
-	e := l.Entry(index)
+// contentOf returns the content of a row of a log. e is its last entry.
+func contentOf(e *raftpb.Entry, span view.Span) say.Sayer {
+	if span.Len() > 1 {
+		return view.EmptyEntries(span.Len())
+	}
+	return view.SayData(e)
+}
+
+// entryText returns the term and the content of a row, "·" if the log does not have it.
+func entryText(l *view.Log, span view.Span) string {
+	e := l.Entry(span.Last)
 	if e == nil {
 		return "·"
 	}
-	return fmt.Sprintf("%d %s", e.Term, view.DescribeData(e))
+	return fmt.Sprintf("%d %s", e.Term, say.English(contentOf(e, span)))
 }
 
 // KV returns the nodes' stores side by side, one key per line.

@@ -68,16 +68,17 @@ func progress(members []record.Progress) say.Sayer {
 // Ready returns the fields and the stages of the Ready that the node processes.
 // With AsyncStorageWrites, the queues of the threads follow.
 func Ready(n *view.Node) say.Sayer {
+	current := say.Func(func(p say.Printer) string { return currentReady(n, p.Folds).In(p) })
 	if n.Threads == nil {
-		return currentReady(n)
+		return current
 	}
 	var l say.Lines
-	l.Append(currentReady(n))
+	l.Append(current)
 	l.Append(lanes(n))
 	return &l
 }
 
-func currentReady(n *view.Node) say.Sayer {
+func currentReady(n *view.Node, folds bool) say.Sayer {
 	r := n.Ready
 	switch {
 	case !record.Knows(n, "ready"):
@@ -103,11 +104,11 @@ func currentReady(n *view.Node) say.Sayer {
 	if reads := len(r.ReadStates) + int(r.RecordedReads); reads > 0 {
 		t.Row("ReadStates", reads)
 	}
-	for i := range r.Entries {
-		t.Row("Entries", view.SayEntry(&r.Entries[i]))
+	for row := range view.Folded(r.Entries, folds) {
+		t.Row("Entries", view.SayRow(row))
 	}
-	for i := range r.CommittedEntries {
-		t.Row("CommittedEntries", view.SayEntry(&r.CommittedEntries[i]))
+	for row := range view.Folded(r.CommittedEntries, folds) {
+		t.Row("CommittedEntries", view.SayRow(row))
 	}
 	for _, m := range r.Messages {
 		t.Row("Messages", say.New("#%d %s", m.ID, m))

@@ -13,12 +13,7 @@ import (
 // NextChange returns the index of the first change of the configuration that a node has not applied, 0 if there is none up
 // to the index last.
 func NextChange(n *view.Node, last uint64) uint64 {
-	for i := max(n.Applied+1, n.Log.First()); i <= min(last, n.Log.Last()); i++ {
-		if n.Log.Entry(i).Type != raftpb.EntryNormal {
-			return i
-		}
-	}
-	return 0
+	return n.Log.ConfChangeIn(n.Applied+1, last)
 }
 
 // ConfigAfter returns the configuration of a node after it has applied its log up to an index.

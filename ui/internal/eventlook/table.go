@@ -106,8 +106,8 @@ var looks = [...]struct {
 	view.LaneResumed:       {noGlyph, noSign, notable, "lane"},
 	view.RanStatement:      {noGlyph, noSign, idle, noTerm},
 	view.Answered:          {answerGlyph, noSign, notable, noTerm},
-	view.Filled:            {commandGlyph, noSign, notable, noTerm},
-	view.Compared:          {answerGlyph, noSign, notable, noTerm},
+	view.Filled:            {commandGlyph, noSign, notable, "entry"},
+	view.Compared:          {commandGlyph, noSign, notable, "state-machine-safety"},
 }
 
 var (

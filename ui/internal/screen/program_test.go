@@ -137,6 +137,35 @@ func TestTheHeaderAgreesWithTheVerdictOnAProgramsReads(t *testing.T) {
 	s.Lacks("no violation")
 }
 
+func TestTheStoresOfAProgramHaveTheAnswersOfTheLastComparison(t *testing.T) {
+	labtest.OnlyLong(t)
+	// Each node stores its own ID under "own". n2 ignores the value 2.
+	const put = "s.values[c.Key] = c.Val"
+	const planted = `if c.Key == "/own" { s.values[c.Key] = os.Args[2] } else if os.Args[2] != "2" || c.Val != "2" { ` + put + ` }`
+	node := buildNode(t, strings.Replace(smallnode.SmallNode(), put, planted, 1))
+	t.Run("against the log", func(t *testing.T) {
+		s := node.open(t, "settle", "campaign 1", "settle", "put x 1", "compare")
+		s.Press("6")
+		s.showsCode(fmt.Sprintf("asked in step %d, at index 5", s.M.at), `key n1 n2 n3 x "1" "1" "1"`, "no violation")
+		s.Do("get x via 2", "put x 2", "settle", "get x via 2")
+		s.Enter("compare")
+		s.showsCode("✗ state-machine-safety", "≠ not the last put", `x "2" ≠ "1" "2" "2"`, "✓ got: x=1", "≠ differs: x=1")
+	})
+	t.Run("three gets", func(t *testing.T) {
+		s := node.open(t, "settle", "campaign 1", "settle", "put own x", "settle")
+		s.Enter("get own via 1", "get own via 2", "get own via 3")
+		s.Press("6")
+		s.showsCode("✗ state-machine-safety", `own ≠ "1" ≠ "2" ≠ "3"`)
+		s.Lacks("✓ got")
+	})
+	t.Run("nobody to ask", func(t *testing.T) {
+		s := node.open(t, "settle", "campaign 1", "settle", "put x 1", "settle", "crash 2", "crash 3", "crash 1", "restart 1", "compare")
+		s.Status("compare", "nothing is compared")
+		s.Press("1", "2", "3", "4", "5", "7", "8", "enter", "esc", "6")
+		s.Shows("had no key or no node to ask")
+	})
+}
+
 func marksTheNextLine(s *screen) {
 	s.Do("put x 1")
 	s.showsCode("./node · seed 1", "no violation", "▶ case rd :=")

@@ -31,14 +31,15 @@ func (m *Model) hasResult(out Outcome) bool {
 	return failed || m.answered(out) || m.readValue(out) != "" || m.dataDirNote(out) != ""
 }
 
-// readValue returns the last answer that a get or a read has received during a command, "" for none.
+// readValue returns the last answer that a get or a read has received during a command, or the result of its comparison.
+// It returns "" for none.
 func (m *Model) readValue(out Outcome) string {
 	if out.Spec.Does(command.RunsToReady) { // the caption of the Ready is its result
 		return ""
 	}
 	for step := out.Steps - 1; step >= max(out.First, m.trace.oldest); step-- {
 		for _, e := range slices.Backward(m.trace.step(step).Events) {
-			if e.Kind == view.Got || e.Kind == view.Acknowledged && e.Subject.(*view.Request).Kind == view.ReadRequest {
+			if e.Kind == view.Got || e.Kind == view.Compared || e.Kind == view.Acknowledged && e.Subject.(*view.Request).Kind == view.ReadRequest {
 				return m.Say(say.Cut(m.Say(e), subject.MaxReadValue))
 			}
 		}

@@ -95,6 +95,9 @@ func (c calledIn) allowsCall(method string) bool {
 	has := func(kind view.EventKind) bool {
 		return hasEvent(c.Step, func(e *view.Event) bool { return e.Kind == kind && e.Node == c.now.ID })
 	}
+	if has(view.Filled) {
+		return method == "Propose" || method == "Step(MsgProp)"
+	}
 	switch method {
 	case "NewRawNode", "Bootstrap":
 		return c.Kind == view.KindStart || c.Stage == view.StartNode

@@ -91,6 +91,7 @@ func (s *statement) hasWorked(id view.NodeID) bool {
 	outside := []view.EventKind{
 		view.Armed, view.DiskArmed, view.Stalled, view.Wiped, view.TimeoutSet, view.RuleBroken, view.RuleObeyed, view.LoopChanged,
 		view.Dropped, view.Duplicated, view.Delayed, view.Lost, view.Violated, view.Breached, view.Abandoned, view.Refused,
+		view.Compared,
 	}
 	return slices.ContainsFunc(s.step(s.at).Events, func(e view.Event) bool {
 		return e.Node == id && !slices.Contains(outside, e.Kind) && e.Subject != view.StallTimer
@@ -412,6 +413,7 @@ func insideCallChecks() checks {
 		"is added by the lab; raftexample's loop lacks it": callsOn("only replayWAL calls SetHardState", func(s *statement, e *view.Event) bool {
 			return e.Kind == view.AppendedStorage && !raft.IsEmptyHardState(s.lastReady().Hard)
 		}),
+		"proposes empty entries; raftexample does not do this":                        callsAt("it proposes only puts and changes", view.Filled),
 		"starts an election at once; raftexample does not do this":                    callsAt("it has no call of node.Campaign", view.Campaigned),
 		"makes a follower forget its leader; raftexample does not do this":            callsAt("it has no call of node.ForgetLeader", view.ToldToForget),
 		"sends a snapshot for which raft has not asked; raftexample does not do this": callsAt("it sends only the messages of a Ready", view.SentByHand),

@@ -117,7 +117,7 @@ func nameOf(e *raftpb.Entry) string {
 }
 
 func captionChecks() checks {
-	return captionRoleChecks().and(captionVoteChecks(), captionEntryChecks(), captionReplicationChecks(), captionRequestChecks(), captionLossChecks(),
+	return captionRoleChecks().and(captionVoteChecks(), captionEntryChecks(), captionReplicationChecks(), captionRequestChecks(), captionLossChecks(), captionRunChecks(),
 		wording("the log up to %s", " and "), elsewhere("entry %d"),
 		wording("the empty entry %d", "entry %d (%s)")) // the sentence around them compares them with nameOf
 }

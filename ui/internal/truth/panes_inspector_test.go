@@ -19,6 +19,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "pane of the inspector", source: []string{"ui/inspect/", "ui/summary/"}, steps: paneSteps, speak: speakOfItems,
 		checks: inspectedItemChecks().and(inspectedEntryChecks(), inspectedStepChecks(), inspectedFileChecks(), inspectedFateChecks(), operationReasonChecks(),
+			inspectorRunChecks(), elsewhere("asked in step %d, at index %d"),
 			wording(" ", ", ", " · ", "#%d", "%s (%s)", "%s of %v", "%s.", "%s: %s", "%v, %s", "%v %s", "HardState", "Snapshot %s", "WAL record %d", "a stage",
 				"after a crash", "after a power loss", "allocated", "arrives", "cause", "configuration", "delivery", "disk", "empty", "end", "ended in", "entry", "event", "result",
 				"events of step %d", "failure", "file %s", "first record", "index %d", "key %s", "message", "message #%d", "node", "on the nodes",

@@ -17,7 +17,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "pane of the logs", source: []string{"ui/views/logs/"}, steps: paneSteps, speak: speakOfLogs,
-		checks: logSignChecks().and(logNoteChecks(), logEntryChecks(), logConflictChecks(), logPlaceChecks(),
+		checks: logSignChecks().and(logNoteChecks(), logEntryChecks(), logConflictChecks(), logPlaceChecks(), logRunChecks(),
 			wording("logs", ", ", ", but %s", "commit", "applied", "disk", "snapshot"),
 			elsewhere("its entries are unknown", "is committed", "≠ first difference",
 				"index %d is the first at which two logs differ: %v has %s, and %v has %s",
@@ -61,7 +61,8 @@ func newestLeader(v *view.View) (leader *view.Node) {
 func cellsWith(sign string, holds func(s *statement, n *view.Node, index uint64) bool) check {
 	return fact(func(s *statement) bool {
 		return s.id != 0 || s.pane().eachArea(frame.Entry, func(item frame.Item, text string) bool {
-			isRow := strings.HasPrefix(strings.TrimLeft(text, "▸ "), fmt.Sprint(item.Number, " "))
+			label, _, _ := strings.Cut(strings.TrimLeft(text, "▸ "), " ")
+			isRow := label == fmt.Sprint(item.Number) || strings.HasSuffix(label, fmt.Sprint("…", item.Number))
 			return isRow || !strings.Contains(text, sign) || holds(s, s.v.Node(item.Node), item.Number)
 		})
 	})

@@ -17,7 +17,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "pane of the stores", source: []string{"ui/views/store/"}, steps: paneSteps, speak: speakOfStores,
-		checks: storePaneChecks().and(operationRowChecks(), operationReasonChecks(), verdictChecks(),
+		checks: storePaneChecks().and(operationRowChecks(), operationReasonChecks(), verdictChecks(), disputeChecks(), onlyOfPrograms(comparedProgramChecks()),
 			wording("stores", "key", "applied", "operations", "request", "on", "step", "outcome", "took", " more", ", ", ": ", "; "),
 			elsewhere("linearizability: not checked, because other processes have clients too", "not checked"),
 			elsewhere("✗ error", "linearizability is not checked: %s")), // see programChecks
@@ -35,9 +35,7 @@ func speakOfStores(m *moment) {
 				f.Verdict = &frame.Verdict{Step: step, Operations: m.lab.Operations(step), Violations: m.lab.Linearizable(step)}
 			}
 		}
-		if !m.isOfProgram() {
-			m.drawPane(topic{asked: "stores"}, f, 120, 8, store.Draw)
-		}
+		m.drawPane(topic{asked: "stores"}, f, 120, 8, store.Draw)
 		m.drawPane(topic{asked: "operations"}, f, 150, rows, store.DrawOperations)
 	}
 }

@@ -140,6 +140,7 @@ func safetyProgramChecks() checks {
 		"not checked: %s":                    fact(func(*statement) bool { return false }),
 		"linearizability is not checked: %s": fact(func(*statement) bool { return false }),
 	}.and(wording("not checked", "warning", "assumed",
+		`what "compare" has not asked for, the program's calls of Tick, the URLs and the server of its transport`,
 		"applying, the store, the program's calls of Tick, the URLs and the server of its transport"))
 }
 

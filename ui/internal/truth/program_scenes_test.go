@@ -41,6 +41,19 @@ var programScenes = []programScene{
 		judge
 		settle
 		judge`},
+	{"comparisons", electFirst + `
+		judge
+		compare
+		judge
+		put x 1
+		fill 5
+		step 3
+		judge
+		compare
+		check => what "compare" has not asked for
+		judge
+		http GET /x via 2
+		judge`},
 	{"requests without a leader", `
 		settle
 		put x 1 via 1

@@ -151,7 +151,7 @@ func screenProgramChecks() checks {
 		"✓ got": fact(ofRequest(func(s *statement, r *view.Request) bool {
 			return r.Kind == view.GetRequest && s.pane().has("%v %d ✓ got: %s ", r.Node, r.Step, r.Answer())
 		})),
-	}.and(codeProgramChecks(), narratorProgramChecks(), boxProgramChecks(), logProgramChecks(), wording("what the program did"))
+	}.and(codeProgramChecks(), narratorProgramChecks(), boxProgramChecks(), logProgramChecks(), comparedProgramChecks(), wording("what the program did"))
 }
 
 // aboutDutiesOrConfigurations has the screen's texts that say what raft demands, or in which applying is a call of ApplyConfChange.
@@ -169,7 +169,8 @@ var aboutDutiesOrConfigurations = []string{
 // claimsNothingOnScreen reports whether a text has a word of unknownTopics, but no claim about it.
 func claimsNothingOnScreen(s *statement) bool {
 	isNameOfView := s.format == "disk" && strings.HasPrefix(s.asked, "the header")
-	return isNameOfView || slices.Contains(aboutDutiesOrConfigurations, s.format)
+	isTitle := s.format == "stores"
+	return isNameOfView || isTitle || slices.Contains(aboutDutiesOrConfigurations, s.format)
 }
 
 // hasReturnedToSelect reports whether a program has run all statements for the Ready.

@@ -110,10 +110,10 @@ func readyCell(n *view.Node) string {
 
 func showsEachEntry(s *statement) bool {
 	return every(tableRows(show.Log(&s.step(s.at).View)), func(row []string) bool {
-		var index uint64
-		_, _ = fmt.Sscan(row[0], &index)
+		var index, last uint64
+		_, _ = fmt.Sscanf(row[0], "%d…%d", &index, &last)
 		return slices.EqualFunc(row[1:], s.v.Nodes, func(cell string, n *view.Node) bool {
-			want := entryCell(n, index)
+			want := runCell(n, index, last)
 			start, isShortened := strings.CutSuffix(cell, "…")
 			return cell == want || isShortened && strings.HasPrefix(want, start)
 		})

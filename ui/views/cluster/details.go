@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strconv"
 
+	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
 )
@@ -29,16 +30,19 @@ func (p *pane) details(c grid.Canvas) {
 // entries draws the last entries of the log, one in a row, and returns their number.
 func (p *pane) entries(c grid.Canvas) int {
 	l := p.n.Log
-	rows := min(int(l.Last()+1)-int(l.First()), c.H())
+	folds := p.f.View().FoldLogs([]*view.Node{p.n})
+	bottom := folds.Row(l.Last())
+	rows := min(int(bottom+1)-int(l.First()), c.H())
 	for y := range rows {
-		e := l.Entry(l.Last() - uint64(rows-1-y))
+		span := folds.In(bottom - uint64(rows-1-y))
+		e := l.Entry(span.Last)
 		mark, term := "■ ", paint.Term(e.Term)
 		if e.Index > p.n.Commit {
 			mark = "□ "
 		}
-		position := strconv.FormatUint(e.Term, 10) + "/" + strconv.FormatUint(e.Index, 10)
+		position := strconv.FormatUint(e.Term, 10) + "/" + span.String()
 		x := max(c.Text(c.Text(0, y, term, mark), y, term, position)+1, contentColumn)
-		c.Within(x, y, c.W()-x, paint.Text, p.f.EntryText(e))
+		c.Within(x, y, c.W()-x, paint.Text, p.f.RowText(e, span, c.W()-x))
 	}
 	return max(rows, 0)
 }

@@ -46,9 +46,10 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 		{Title: f.T("bytes"), Width: bytesWidth, Right: true, Hidden: narrow}, state,
 	}
 	t := files{f: f, l: l, narrow: narrow, Table: paint.NewTable(min(body.W(), maxTableWidth), columns...)}
+	t.folds = l.Folds(f.View().HasFill())
 	t.contentWidth = columns[contentColumn].Width + 1 // a cell can use one of the blanks after it
 	t.Head(body)
-	rows := len(l.Snapshots) + len(l.Segments) + len(l.Records)
+	rows := len(l.Snapshots) + len(l.Segments) + t.rowOf(len(l.Records))
 	f.List(body.Sub(grid.Rect{Y: 1, W: body.W(), H: body.H() - 1}), frame.List{
 		Pane: frame.FilesPane, Len: rows, Chosen: t.chosen(), Tail: true, Item: t.item, Draw: t.row,
 	})
@@ -135,6 +136,8 @@ func summary(f *frame.Frame, c grid.Canvas) (below int) {
 type files struct {
 	f *frame.Frame
 	l *disk.Listing
+	// folds has the records that share a row.
+	folds view.Folds
 	// narrow is set below minFullWidth.
 	narrow bool
 	*paint.Table
@@ -143,18 +146,21 @@ type files struct {
 	cut          paint.Footnotes
 }
 
-// at returns what row i shows: a snapshot file, a segment, or the record with that index.
+// rowOf returns the number of rows that the records before a record take.
+func (t *files) rowOf(record int) int { return int(t.folds.Row(uint64(record))) }
+
+// at returns what row i shows: a snapshot file, a segment, or the record with that index. Of a run, it returns the first record.
 func (t *files) at(i int) (snapshot *disk.SnapshotFile, segment *disk.Segment, record int) {
 	if i < len(t.l.Snapshots) {
 		return &t.l.Snapshots[i], nil, 0
 	}
 	i -= len(t.l.Snapshots)
 	// Before segment k, there are k segments and all of their records.
-	k := sort.Search(len(t.l.Segments), func(k int) bool { return t.l.Segments[k].First+k > i }) - 1
-	if s := &t.l.Segments[k]; s.First+k == i {
+	k := sort.Search(len(t.l.Segments), func(k int) bool { return t.rowOf(t.l.Segments[k].First)+k > i }) - 1
+	if s := &t.l.Segments[k]; t.rowOf(s.First)+k == i {
 		return nil, s, 0
 	}
-	return nil, nil, i - k - 1
+	return nil, nil, int(t.folds.In(uint64(i - k - 1)).First)
 }
 
 func (t *files) item(i int) frame.Item {
@@ -164,8 +170,14 @@ func (t *files) item(i int) frame.Item {
 	case segment != nil:
 		return frame.Item{Kind: frame.File, Node: t.f.Selected, Name: segment.Name}
 	default:
-		return frame.Item{Kind: frame.Record, Node: t.f.Selected, Number: uint64(record) + 1}
+		return t.f.ItemOfRow(frame.FilesPane, frame.Item{Kind: frame.Record, Node: t.f.Selected, Number: uint64(record) + 1}, t.numbers(record))
 	}
+}
+
+// numbers returns the numbers of the records that are in one row with a record. They count from 1.
+func (t *files) numbers(record int) view.Span {
+	row := t.folds.Around(uint64(record))
+	return view.Span{First: row.First + 1, Last: row.Last + 1}
 }
 
 // chosen returns the row that is selected, -1 if none is.
@@ -176,10 +188,10 @@ func (t *files) chosen() int {
 	}
 	if i := int(cursor.Number) - 1; cursor.Kind == frame.Record && i >= 0 && i < len(l.Records) {
 		segments := sort.Search(len(l.Segments), func(k int) bool { return l.Segments[k].First > i })
-		return len(l.Snapshots) + segments + i
+		return len(l.Snapshots) + segments + t.rowOf(i)
 	}
 	if i := slices.IndexFunc(l.Segments, func(s disk.Segment) bool { return s.Name == cursor.Name }); i >= 0 {
-		return len(l.Snapshots) + l.Segments[i].First + i
+		return len(l.Snapshots) + t.rowOf(l.Segments[i].First) + i
 	}
 	return slices.IndexFunc(l.Snapshots, func(s disk.SnapshotFile) bool { return s.Name == cursor.Name })
 }
@@ -242,7 +254,8 @@ func size(n int) string {
 
 // record draws a record. It marks a record with ✓ if a restart would use it, and dims the others.
 func (t *files) record(c grid.Canvas, i int) {
-	r := &t.l.Records[i]
+	row := t.folds.Around(uint64(i))
+	r := t.l.RecordIn(row)
 	mark, kind, text := "✓ ", paint.Text, paint.Text
 	switch {
 	case !r.Used:
@@ -260,6 +273,10 @@ func (t *files) record(c grid.Canvas, i int) {
 	if r.Kind == disk.KindHardState && grid.Width(content) > room { // the summary names term, vote and commit in this order
 		values := fmt.Sprintf("%d, %s, %d", r.Hard.Term, t.f.Node(view.NodeID(r.Hard.Vote)), r.Hard.Commit)
 		content = grid.Fit(room, strings.ReplaceAll(content, ", ", " "), values)
+	}
+	if row.Len() > 1 && grid.Width(content) > room {
+		position := fmt.Sprintf("%d/%v ", r.Term, view.Span{First: r.Index, Last: t.l.Records[row.Last].Index})
+		content = position + t.f.RunText(row, room-grid.Width(position))
 	}
 	if grid.WidthUpTo(content, room) > room {
 		t.cut.Add(paint.In(paint.Faint, fmt.Sprint("#", i+1)), content)

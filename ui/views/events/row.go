@@ -66,8 +66,8 @@ func (r *row) text(f *frame.Frame) (node, text string) {
 		return "", ticked(f.Language, r.ticks)
 	}
 	text = f.EventText(r.step, r.number)
-	if id := r.step.Events[r.number].Node; id != 0 {
-		node = f.Node(id)
+	if e := &r.step.Events[r.number]; e.Node != 0 && e.Kind != view.Compared { // a comparison is about several nodes
+		node = f.Node(e.Node)
 		rest, _ := strings.CutPrefix(text, node)
 		text = strings.TrimLeft(strings.TrimPrefix(rest, f.T("'s ")), ":： ")
 	}
@@ -117,7 +117,7 @@ func (r *row) draw(f *frame.Frame, t *paint.Table, c grid.Canvas, before *view.S
 		words = highlight(text, style, f.Found.Filter.Words())
 	}
 	sign := paint.In(style, eventlook.SignOf(e))
-	if f.Summary.IsStale(e) {
+	if f.Summary.IsStale(e) || f.Summary.IsDisputed(e, f.At) {
 		sign = paint.In(paint.Warn, "≠")
 	}
 	t.Row(c, step, paint.Cell{name, sign}, words, command)

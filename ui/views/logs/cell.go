@@ -22,8 +22,9 @@ func (s *sheet) room(col *column, c grid.Canvas) grid.Canvas {
 
 // row draws an index, and the entry that each node has there.
 func (s *sheet) row(c grid.Canvas, i int) {
-	index := s.first + uint64(i)
-	c.Right(s.gutter-1, 0, paint.Dim, strconv.FormatUint(index, 10))
+	span := s.indexesIn(i)
+	index := span.Last
+	c.Right(s.gutter-1, 0, paint.Dim, span.String())
 	for k := range s.columns {
 		col := &s.columns[k]
 		room := s.room(col, c)
@@ -53,9 +54,13 @@ func (s *sheet) cell(c grid.Canvas, col *column, i uint64) {
 	if value, put := strings.CutPrefix(text, "put "); put && grid.WidthUpTo(text, end-x) > end-x {
 		text = value // the key and the value distinguish entries, "put" does not
 	}
+	e, span := col.Log.Entry(i), s.folds.Around(i)
+	if e != nil && span.Len() > 1 && text != "" {
+		text = s.f.RowText(e, span, end-x)
+	}
 	c.Within(x, 0, end-x, style, text)
-	if e := col.Log.Entry(i); e != nil && s.needsFootnote(e.Term, text, end-x) {
-		s.cut.Add(paint.In(paint.Term(e.Term), fmt.Sprintf("%d/%d", e.Term, i)), s.f.EntryText(e))
+	if e != nil && s.needsFootnote(e.Term, text, end-x) {
+		s.cut.Add(paint.In(paint.Term(e.Term), fmt.Sprintf("%d/%v", e.Term, span)), s.f.RowText(e, span, maxColumnWidth))
 	}
 	if !col.Up {
 		c.Restyle(paint.Fade)
@@ -79,7 +84,7 @@ func (s *sheet) content(col *column, i uint64, arriving *view.Message) string {
 	case s.width < minContentWidth:
 		return ""
 	case e != nil:
-		return s.f.EntryText(e)
+		return s.f.RowText(e, s.folds.Around(i), maxColumnWidth)
 	case arriving != nil && s.width < minWordsWidth:
 		return arriving.Type.String()
 	case arriving != nil:

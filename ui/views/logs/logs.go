@@ -3,8 +3,6 @@
 package logs
 
 import (
-	"strconv"
-
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
@@ -42,7 +40,9 @@ type sheet struct {
 	differing [2]*column
 	// first and last are the indexes of the first and the last row.
 	first, last uint64
-	tile        paint.Tile
+	// folds has the indexes that share a row. A row looks like its last index.
+	folds view.Folds
+	tile  paint.Tile
 	// headings and labelled are the results of headingMarks.
 	headings [][]int
 	labelled bool
@@ -75,16 +75,17 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	if c.H() >= minNoteHeight {
 		rows -= noteRows
 	}
-	count := int(s.last+1) - int(s.first)
+	count := s.rowOf(s.last) + 1
 	list := frame.List{
-		Pane: frame.LogsPane, Len: count, Chosen: s.chosen(), Tail: s.differ == 0, Near: int(s.differ) - int(s.first), Draw: s.row,
+		Pane: frame.LogsPane, Len: count, Chosen: s.chosen(), Tail: s.differ == 0, Near: s.rowOf(s.differ), Draw: s.row,
 		Item: func(i int) frame.Item {
-			return frame.Item{Kind: frame.Entry, Node: f.Selected, Number: s.first + uint64(i)}
+			span := s.indexesIn(i)
+			return f.ItemOfRow(frame.LogsPane, frame.Item{Kind: frame.Entry, Node: f.Selected, Number: span.Last}, span)
 		},
 	}
 	top := f.Top(&list, max(rows, 0))
 	shown := max(min(rows, count-top), 0)
-	from, to := s.first+uint64(top), s.first+uint64(top+shown)
+	from, to := s.indexesIn(top).First, s.indexesIn(top+shown).First
 	title := []paint.Piece{paint.In(paint.Title, f.T("logs"))}
 	if shown < count {
 		title = append(title, paint.Label(" "+f.F("%d…%d of %d", from, to-1, s.last)))
@@ -137,7 +138,8 @@ func newSheet(f *frame.Frame, width int) *sheet {
 	s.first = max(s.first, 2) - 1 // a row for the last compacted entry
 	s.narrow = width < frame.FullWidth-2
 	s.tile = paint.TileFor(term)
-	s.gutter = 3 + max(len(strconv.FormatUint(s.last, 10)), 3) + 2
+	s.folds = s.fold(nodes)
+	s.gutter = 3 + max(s.widestIndex(), 3) + 2
 	s.width = min((width-s.gutter)/len(nodes), maxColumnWidth)
 	s.columns = make([]column, len(nodes))
 	for i, n := range nodes {
@@ -155,24 +157,29 @@ func (s *sheet) chosen() int {
 	if t.Kind != frame.Entry || t.Number < s.first || t.Number > s.last {
 		return -1
 	}
-	return int(t.Number - s.first)
+	return s.rowOf(t.Number)
 }
 
 // findArriving finds the messages in flight that carry an entry or a snapshot for the indexes
 // from..to-1.
 func (s *sheet) findArriving(from, to uint64) {
 	for _, m := range s.f.View().Messages {
-		var first, last uint64
-		switch {
-		case m.Type == raftpb.MsgApp:
-			first, last = m.Index+1, m.Index+uint64(len(m.Entries))
-		case m.Type == raftpb.MsgSnap && m.Snapshot != nil:
-			first, last = m.Snapshot.Index, m.Snapshot.Index
-		}
-		for i := max(first, from); i < min(last+1, to); i++ {
+		first, last := carriedBy(m.Message)
+		for i := s.endOfRow(max(first, from)); i < min(last+1, to); i = s.endOfRow(i + 1) {
 			s.arriving[place{m.To, i}] = m.Message
 		}
 	}
+}
+
+// carriedBy returns the indexes of a message's entries, or that of its snapshot.
+func carriedBy(m *view.Message) (first, last uint64) {
+	switch {
+	case m.Type == raftpb.MsgApp:
+		return m.Index + 1, m.Index + uint64(len(m.Entries))
+	case m.Type == raftpb.MsgSnap && m.Snapshot != nil:
+		return m.Snapshot.Index, m.Snapshot.Index
+	}
+	return 0, 0
 }
 
 // legend returns the meaning of the signs at the indexes from..to-1, as far as they fit in that many columns.
@@ -201,7 +208,7 @@ func (s *sheet) legend(from, to uint64, columns int) []paint.Piece {
 func (s *sheet) anyCell(from, to uint64, holds func(col *column, i uint64) bool) bool {
 	for k := range s.columns {
 		col := &s.columns[k]
-		for i := from; i < to && !col.Unknown.Has(view.FactLog); i++ {
+		for i := s.endOfRow(from); i < to && !col.Unknown.Has(view.FactLog); i = s.endOfRow(i + 1) {
 			if holds(col, i) {
 				return true
 			}

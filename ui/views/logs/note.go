@@ -79,6 +79,9 @@ func (s *sheet) explain(id view.NodeID, i uint64) []paint.Piece {
 	}
 	position := paint.In(paint.Term(e.Term), fmt.Sprintf("%d/%d ", e.Term, i))
 	content := paint.Plain(s.f.EntryText(e))
+	if span := s.folds.Around(i); span.Len() > 1 {
+		content = paint.Plain(s.f.F("(one of %s)", view.EmptyEntries(span.Len())))
+	}
 	if v := s.f.View(); v.RunsRaft() && conflicts(v, col.Node, s.lead, i) {
 		return []paint.Piece{paint.In(paint.Bad, "✗ "), name, position, content, paint.Label(" " + s.resolution(col, i))}
 	}

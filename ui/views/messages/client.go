@@ -35,10 +35,12 @@ const (
 	refused
 	abandoned
 	answeredStale
-	answeredAtOnce // see view.Request.NoWait
+	answeredDisputed // see summary.Summary.DisputedBy
+	answeredAtOnce   // see view.Request.NoWait
 )
 
-var clientStyles = [...]grid.Style{waits: paint.Warn, answered: paint.Good, refused: paint.Bad, abandoned: paint.Bad, answeredStale: paint.Warn, answeredAtOnce: paint.Good}
+var clientStyles = [...]grid.Style{waits: paint.Warn, answered: paint.Good, refused: paint.Bad, abandoned: paint.Bad, answeredStale: paint.Warn,
+	answeredDisputed: paint.Bad, answeredAtOnce: paint.Good}
 
 // style returns the style of the client's state. A request that ended in an earlier step is dim.
 func (c client) style() grid.Style {
@@ -105,6 +107,9 @@ func clientIn(f *frame.Frame, s *view.Step) (c client) {
 			c = client{Request: r, state: answered}
 			if f.Summary.IsStale(e) {
 				c.state = answeredStale
+			}
+			if f.Summary.IsDisputed(e, f.At) {
+				c.state = answeredDisputed
 			}
 		case view.Abandoned:
 			c = client{Request: r, state: abandoned, why: e.Reason, gotError: e.Count != 0}
@@ -257,7 +262,7 @@ func (w wires) answer(cl client) string {
 		return "✗ " + cl.Brief().Asks()
 	case cl.state == answeredAtOnce:
 		return "204" + strings.TrimPrefix(cl.Brief().Asks(), "put")
-	case cl.state == answeredStale:
+	case cl.state == answeredStale, cl.state == answeredDisputed:
 		return "≠ " + w.Say(cl.Answer())
 	case cl.state == answered && cl.Kind != view.PutRequest:
 		return "✓ " + w.Say(cl.Answer())
@@ -279,7 +284,7 @@ func (w wires) clientWords(cl client) []string {
 		return []string{w.Say(cl.fate.After204()), w.Say(shortFates[cl.fate]), name}
 	case cl.state == answeredStale:
 		return []string{w.T("client has a stale answer"), w.T("stale answer"), name}
-	case cl.state == answered:
+	case cl.state == answered, cl.state == answeredDisputed:
 		return []string{w.T("client has its answer"), name}
 	case cl.state == refused:
 		return []string{w.F("client was refused: %s", cl.why), w.T("client was refused"), name}

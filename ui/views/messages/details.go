@@ -111,10 +111,16 @@ func (d details) lines(width int) (lines [][]paint.Piece) {
 // lines for the first ones and the number of the others.
 func (d details) entries() (lines [][]paint.Piece) {
 	const most = 6
-	for i := range d.selected.LogEntries() {
-		e := &d.selected.Entries[i]
-		if i == most && len(d.selected.Entries) > most+1 {
-			return append(lines, []paint.Piece{paint.Label(d.F("and %s more", view.Entries(len(d.selected.Entries)-i)))})
+	left := len(d.selected.LogEntries())
+	for row := range view.Folded(d.selected.LogEntries(), d.View().HasFill()) {
+		if len(lines) == most && left > len(row) {
+			return append(lines, []paint.Piece{paint.Label(d.F("and %s more", view.Entries(left)))})
+		}
+		left -= len(row)
+		e := &row[0]
+		if len(row) > 1 {
+			lines = append(lines, []paint.Piece{paint.In(paint.Term(e.Term), d.Say(view.SayRow(row)))})
+			continue
 		}
 		lines = append(lines, []paint.Piece{
 			paint.In(paint.Term(e.Term), fmt.Sprintf("%-8s", fmt.Sprintf("%d/%d", e.Term, e.Index))), paint.Plain(d.EntryText(e)),

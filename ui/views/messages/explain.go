@@ -37,7 +37,7 @@ func Explain(m *view.Message) say.Sayer {
 	case raftpb.MsgTimeoutNow:
 		return say.New("%v transfers its leadership. It asks %v to start an election at once, without waiting for its timeout.", m.From, m.To)
 	case raftpb.MsgProp:
-		proposals := say.Each(m.Entries, func(e raftpb.Entry) say.Sayer { return view.SayData(&e) })
+		proposals := say.Each(slices.Collect(view.Folded(m.Entries, true)), view.SayRowData) // only a fill proposes several empty entries
 		return say.New("A follower forwards a proposal of %v to its leader %v: %s.", m.From, m.To, say.Join(proposals, ", "))
 	case raftpb.MsgReadIndex:
 		return say.New("Before a linearizable read, %v asks %v which index %v must have applied.", m.From, m.To, m.From)

@@ -20,7 +20,9 @@ type field struct {
 	// shortest a short one that does not fit, unless they are nil.
 	value, short, shortest []paint.Piece
 	// entries and messages are the content of a field that is a list, nil for other fields.
-	entries  []raftpb.Entry
+	entries []raftpb.Entry
+	// rows has the entries, divided by view.Folded.
+	rows     [][]raftpb.Entry
 	messages []*view.Message
 	// threads has the receivers of the storage messages, which follow the other messages.
 	threads []view.Lane
@@ -190,7 +192,7 @@ func (v *readyView) readCount(n int) []paint.Piece {
 }
 
 func (v *readyView) entries(name view.ReadyPart, es []raftpb.Entry) field {
-	d := field{name: name, entries: es}
+	d := field{name: name, entries: es, rows: slices.Collect(view.Folded(es, v.View().HasFill()))}
 	switch n := len(es); {
 	case n == 1:
 		d.value = v.entry(&es[0])
@@ -200,6 +202,14 @@ func (v *readyView) entries(name view.ReadyPart, es []raftpb.Entry) field {
 		d.shortest = d.short[:3]
 	}
 	return d
+}
+
+// entryRow describes a row of view.Folded.
+func (v *readyView) entryRow(row []raftpb.Entry) []paint.Piece {
+	if len(row) == 1 {
+		return v.entry(&row[0])
+	}
+	return []paint.Piece{position(&row[0]), paint.Label("… "), position(&row[len(row)-1]), paint.Plain(v.Say(view.SayRowData(row)))}
 }
 
 func (v *readyView) entry(e *raftpb.Entry) []paint.Piece {

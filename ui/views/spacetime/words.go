@@ -157,6 +157,10 @@ func (p *picture) shortText(e *view.Event) string {
 		return p.request(e) + " ✗"
 	case view.LaneStalled:
 		return p.f.F("%s stalls", e.Subject.(view.Lane).Title())
+	case view.Filled:
+		return "fill " + number(uint64(e.Count))
+	case view.Compared:
+		return "compare"
 	case view.Refused:
 		return p.f.T("refused")
 	}
@@ -178,7 +182,7 @@ func (p *picture) request(e *view.Event) string {
 
 // answerSign returns the sign after an answered request.
 func (p *picture) answerSign(e *view.Event) string {
-	if p.f.Summary.IsStale(e) {
+	if p.f.Summary.IsStale(e) || p.f.Summary.IsDisputed(e, p.f.At) {
 		return " ≠"
 	}
 	return " ✓"

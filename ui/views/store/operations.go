@@ -155,7 +155,9 @@ func fate(f *frame.Frame, o *summary.Operation) paint.Cell {
 		return paint.CellOf(paint.Accent, in.T("○ pending"))
 	}
 	answer := paint.Plain(in.Say(o.Answer()))
-	switch {
+	switch c := f.Summary.DisputedBy(o, f.At); {
+	case c != nil:
+		return paint.Cell{paint.In(paint.Bad, in.T("≠ differs")), colon, answer, paint.Label(in.F("; found in step %d", c.Step))}
 	case o.Kind == view.PutRequest:
 		return paint.Cell{paint.In(paint.Good, in.T("✓ acknowledged")), paint.In(paint.Term(o.AcknowledgedTerm), fmt.Sprintf(" %d/%d", o.AcknowledgedTerm, o.AcknowledgedIndex))}
 	case o.Stale != nil:
