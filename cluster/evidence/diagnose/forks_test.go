@@ -42,7 +42,7 @@ func TestTheRepairOfTwoHistoriesKeepsNoVoterOfTheOtherOne(t *testing.T) {
 		"one of five was not opened":        {"abc | abc | abc | aX | unopened", "start a1 once|add b1, c1, d1, e1 again", "member remove"},
 		"more entries, but fewer writes":    {"abc | aX--- | aX---", "lost writes: at least 1 (X)|export the lost keys|on b1|start a1 once", "member remove"},
 		"the new history has more writes":   {"ab | aXY | aXY", "keep that of b1|lost writes: at least 1 (b)|stop a1|remove a1", "force-new-cluster --"},
-		"the old side has not saved it all": {"abc commit=2 | aXYZ | aXYZ", "(b); 1 more may have been acknowledged (c)|remove a1", "start a1 once"},
+		"the old side has not saved it all": {"abc commit=2 | aXYZ | aXYZ", "lost writes: at least 1 (b); 1 more may have been acknowledged (c)|remove a1", "start a1 once"},
 		"a member began from a snapshot":    {"abc | aXYZ | aXYZ>", "history of b1, c1 has|remove a1", "start b1 once"},
 		"it hides the writes that it lacks": {"abcd | aX-- | aX-->", "lacks committed writes of a1: 3|start a1 once", "member remove"},
 		"no log has the place of the fork":  {"abcd | aX>Y | unopened", "from index 3 or an earlier one on|at least 2|no safe way", "member add"},
