@@ -1,10 +1,12 @@
 package command
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
 	"raftviz/cluster"
+	"raftviz/cluster/internal/answer"
 	"raftviz/cluster/internal/cause"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -13,9 +15,11 @@ import (
 
 // This file has the arguments of "why", and the commands about calls into raft.
 
-// aSubject is the type of the first argument of "why": "leader", "election", "ready", "ready N", "message" or a node.
+var subjectWords = []string{"leader", "commit", "put", "election", "ready", "message"}
+
+// aSubject is the type of the first argument of "why": a word such as "leader", "ready N", or a node.
 var aSubject = &Type{
-	allowed: say.New("leader, election, ready, message or a node; %s", nodesAllowed),
+	allowed: say.New("leader, commit, put, election, ready, message or a node; %s", nodesAllowed),
 	zero:    "",
 	names:   true,
 	read:    readSubject,
@@ -23,7 +27,7 @@ var aSubject = &Type{
 	candidates: func(v *view.View, before []string) []string {
 		switch strings.Join(before, " ") {
 		case "":
-			return append([]string{"leader", "election", "ready", "message"}, nodeWords(v, exists)...)
+			return append(slices.Clone(subjectWords), nodeWords(v, exists)...)
 		case "ready":
 			return nodeWords(v, exists)
 		case "message":
@@ -38,23 +42,14 @@ func readSubject(words []string) (value any, n int, err error) {
 	case word == "ready" && len(words) > 1:
 		id, err := readNode(words[1])
 		return "ready " + writeNode(id), 2, err
-	case word == "leader", word == "election", word == "ready", word == "message":
+	case slices.Contains(subjectWords, word):
 		return word, 1, nil
 	}
 	id, err := readNode(words[0])
 	if err != nil {
-		err = say.Errorf("%w; other subjects are leader, election, ready and message", err)
+		err = say.Errorf("%w; other subjects are leader, commit, put, election, ready and message", err)
 	}
 	return writeNode(id), 1, err
-}
-
-// AsksForWait reports whether the command is "why leader", "why N" or "why N I". id and index are 0 if it has none.
-func (c Command) AsksForWait() (id view.NodeID, index uint64, ok bool) {
-	subject, _ := c.Args["leader|election|N"].(string)
-	if id, err := readNode(subject); err == nil {
-		return id, uint64(c.Args.Int("I")), true
-	}
-	return 0, 0, subject == "leader"
 }
 
 func numbersInFlight(v *view.View) []string {
@@ -84,21 +79,24 @@ func whyReady(l *cluster.Lab, at int, node string, number int) (say.Sayer, error
 
 // whyLeader returns the output of "why leader". Released scripts can have a number after it, which has no meaning.
 func whyLeader(l *cluster.Lab, at, number int) say.Sayer {
-	output := why.Leader(l.Kept(), at, l.Settings())
 	if number == 0 {
-		return output
+		return whySubject(l, at, answer.Subject{})
 	}
 	var lines say.Lines
 	lines.Linef(`the number %d is ignored; for an earlier step, use "goto" first`, number)
-	lines.Append(output)
-	return &lines
+	lines.Append(why.Leader(l.Kept(), at, l.Settings()))
+	return about(answer.Subject{}, &lines)
 }
 
 func whyMessage(l *cluster.Lab, at, number int) (say.Sayer, error) {
 	if number == 0 {
 		return nil, say.Errorf("why: %w", missing("NUMBER", "why message NUMBER"))
 	}
-	return cause.WhyMessage(l.Kept(), at, number)
+	e, err := cause.WhyMessage(l.Kept(), at, number)
+	if err != nil {
+		return nil, err
+	}
+	return &answer.Answer{Plain: &e.Summary, Ground: e.Sender, Facts: e.Calls, FactsHaveGround: true}, nil
 }
 
 // aStepOrShown is the type of an optional step. It is -1 if it is left out.

@@ -96,3 +96,14 @@ func (a Args) Uint(key string) uint64 { return a[key].(uint64) }
 
 // Deprecated: Use a type assertion.
 func (a Args) Which(key string) cluster.Which { return a[key].(cluster.Which) }
+
+// AsksForWait reports whether the command is "why leader", "why N" or "why N I". id and index are 0 if it has none.
+//
+// Deprecated: The subject of "why" can depend on the step.
+func (c Command) AsksForWait() (id view.NodeID, index uint64, ok bool) {
+	subject, _ := c.Args["leader|election|N"].(string)
+	if id, err := readNode(subject); err == nil {
+		return id, uint64(c.Args.Int("I")), true
+	}
+	return 0, 0, subject == "leader"
+}

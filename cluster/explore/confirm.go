@@ -3,6 +3,7 @@ package explore
 import (
 	"cmp"
 
+	"raftviz/cluster/history"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -40,6 +41,8 @@ type replay struct {
 	// steps are those of the script. The first toGoal of them end with the one in which the condition has come true.
 	steps  []*view.Step
 	toGoal int
+	// history also has the steps before the question.
+	history *history.Kept
 }
 
 // confirmAnswer replays the script of a try on real files. It returns an error unless the condition comes true there too.
@@ -52,6 +55,7 @@ func confirmAnswer(t *attempt) (*replay, error) {
 	if found == nil || found.verdict != reached {
 		return nil, cmp.Or(err, errUnconfirmed)
 	}
+	r.history = p.lab.Kept()
 	r.earlierLines = p.lab.Commands() // a player adds none
 	return r, err
 }

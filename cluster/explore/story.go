@@ -12,7 +12,8 @@ import (
 // maxPassages keeps a story to a few lines.
 const maxPassages = 4
 
-// story tells the last elections and overwrites of a replay, its first violation, and its detours.
+// story tells the last elections and overwrites of a replay, its first violation, what makes the condition true, and
+// its detours.
 func (r *replay) story() say.Sayer {
 	var all passages
 	for i, s := range r.steps {
@@ -27,13 +28,18 @@ func (r *replay) story() say.Sayer {
 		l.Linef("Only the end of the run is told here.")
 	}
 	for _, e := range all {
+		if el, isElection := e.(*election); isElection {
+			el.earlier = r.earlierVoters(el)
+		}
 		e.tell(&l)
 	}
-	if violations := r.steps[len(r.steps)-1].Violations[len(r.from.Violations):]; len(violations) > 0 {
-		l.Linef("%s", violations[0])
+	for _, v := range r.violations() {
+		l.Linef("%s", v)
 	}
 	if remark := r.compaction(); remark != nil {
 		l.Paragraph(remark)
+	} else if ending := r.ending(); ending != nil {
+		l.Paragraph(ending)
 	}
 	for _, d := range r.detours() {
 		d.tell(&l)
@@ -52,6 +58,17 @@ func (r *replay) compaction() *say.Text {
 		}
 	}
 	return nil
+}
+
+// earlierVoters returns the other nodes that have voted in an election before the question.
+func (r *replay) earlierVoters(el *election) (ids []view.NodeID) {
+	r.history.Last(r.from.Step, func(_ int, e *view.Event) bool {
+		if e.Kind == view.Voted && e.Peer == el.candidate && e.Term == el.term && e.Node != e.Peer {
+			ids = withNode(ids, e.Node)
+		}
+		return false
+	})
+	return ids
 }
 
 // wasDecidedBefore reports whether a passage has only late answers in an election that was won before the question.
@@ -104,6 +121,8 @@ type election struct {
 	isWon bool
 	// The voters, by what the candidate's log has compared with theirs.
 	byTerm, byLength, byEqual []view.NodeID
+	// earlier has those that have voted before the question.
+	earlier []view.NodeID
 	// remarks tell the refusals, and the votes that Raft would have refused.
 	remarks []*say.Text
 }
@@ -140,6 +159,9 @@ func (el *election) tell(l *say.Lines) {
 		l.Linef("%v wins term %d with a log that ends at %d/%d.", el.candidate, el.term, el.end.term, el.end.index)
 	} else {
 		l.Linef("%v asks for votes in term %d with a log that ends at %d/%d.", el.candidate, el.term, el.end.term, el.end.index)
+	}
+	if el.earlier != nil {
+		l.Linef("  It has had the vote of %s since before the script.", sayNodes(el.earlier))
 	}
 	if el.byTerm != nil {
 		l.Linef("  It gets the vote of %s, because its last term is higher.", sayNodes(el.byTerm))

@@ -285,7 +285,7 @@ func (w *commandWriter) program(lab *cluster.Lab) {
 // leader writes who leads, or why no node can.
 func (w *commandWriter) leader(lab *cluster.Lab) {
 	v := lab.View()
-	if why.AvailabilityOf(v).State != why.Available {
+	if why.StandingOf(v).Leader == 0 {
 		output := why.Leader(lab.Kept(), v.Step, lab.Settings())
 		if rows, hasRows := output.(*answer.Answer); hasRows {
 			rows.IsWhole = false

@@ -25,7 +25,8 @@ func TestAYesTellsTheVotesAndTheOverwrites(t *testing.T) {
 		"It gets the vote of n2, n3 and n4, because its last term is higher. " +
 		"n1 refuses to vote for n5: its log ends at 4/3, and that of n5 only at 3/2. " +
 		"n5 overwrites 2/2 with 3/2 on n1, n2 and n3. " +
-		"This also removes the rest of the log of n1."
+		"This also removes the rest of the log of n1. " +
+		"The condition comes true in step 78: n2 overwrote 2/2 empty with 3/2."
 	if got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
@@ -73,5 +74,20 @@ func TestAYesNamesItsDetours(t *testing.T) {
 				t.Errorf("the answer is %s", got)
 			}
 		})
+	}
+}
+
+func TestAStoryHasAWholeQuorumAndEndsWithTheCondition(t *testing.T) {
+	const led = "settle; campaign 3; settle; "
+	for _, c := range []struct{ setup, question, want string }{
+		{"cluster nodes=5; settle; campaign 1; ready 1; deliver 1->2; ready 2; drop 1->4; drop 1->5", "can leader == 1 before leader != 0",
+			"It has had the vote of n2 since before the script. It gets the vote of n3"},
+		{"cluster; " + led + "put x 1; settle", "can gotStale faults=0", "answers with the old value x=1, although the put x="},
+		{"cluster; " + led + "violate drop-confchange-apply on 1; violate drop-confchange-apply on 2", `can "election-safety" in violations`,
+			"election-safety is violated"},
+	} {
+		if got := tell(t, c.setup, c.question); !strings.Contains(got, c.want) {
+			t.Errorf("%s: the answer lacks %q: %s", c.question, c.want, got)
+		}
 	}
 }

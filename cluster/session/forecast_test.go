@@ -16,8 +16,8 @@ func TestForecastLeavesTheLabAndTheResultOfCheck(t *testing.T) {
 		stop                 error
 	}{
 		{"healthy", "run 1", "n1 leads and reaches a quorum", nil},
-		{"no leader", "crash 1", "a leader with a quorum commits its log after 12 ticks", nil},
-		{"in the past", "crash 2; crash 3; crash 1; back 1", "for 100 ticks, no leader with a quorum commits its log", nil},
+		{"no leader", "crash 1", "after 12 ticks, n2 is elected, and new puts commit", nil},
+		{"in the past", "crash 2; crash 3; crash 1; back 1", "after 100 ticks, n1 still leads term 2, without a quorum", nil},
 		{"stopped", "run 100; link all loss=1%", "there is no forecast: stopped", errors.New("stopped")},
 		{"too long", "run 1300; crash 1", "there is no forecast: there is no replay after step 20000", nil},
 	} {

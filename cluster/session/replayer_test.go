@@ -39,7 +39,7 @@ func TestWhyEndsAReplayThatDoesNotSettle(t *testing.T) {
 func TestAForecastCanHaveManyStepsInManyTicks(t *testing.T) {
 	t.Parallel()
 	answer := lastAnswer(t, "cluster nodes=5 election=100", "settle", "campaign 1", "settle", "isolate 5", "why 5")
-	if !strings.Contains(answer, "for 1000 ticks") {
+	if !strings.Contains(answer, "after 1000 ticks") {
 		t.Errorf("the answer has no forecast:\n%s", answer)
 	}
 }

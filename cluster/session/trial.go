@@ -14,12 +14,8 @@ import (
 // withReplays adds to the output of "why" or "check" what the real nodes do after the shown step. A replay that fails is no
 // error of the command. If mayReplay is false, the output only says that.
 func (s *Session) withReplays(c command.Command, output say.Sayer, mayReplay bool) say.Sayer {
-	if id, index, asksForWait := c.AsksForWait(); asksForWait {
-		a, hasRows := output.(*answer.Answer)
-		if !hasRows {
-			a = &answer.Answer{Plain: output}
-		}
-		if err := s.complete(a, id, index, mayReplay); err != nil {
+	if a, hasRows := output.(*answer.Answer); hasRows && a.Subject != nil {
+		if err := s.complete(a, a.Subject.Node, a.Subject.Index, mayReplay); err != nil {
 			a.Next, a.IsWhole = []*say.Text{say.New("unknown: %s", err)}, true
 		}
 		return a
@@ -53,7 +49,8 @@ func (s *Session) complete(a *answer.Answer, id view.NodeID, index uint64, mayRe
 		return say.Errorf("only a new lab can be replayed")
 	}
 	goal := b.goalOf(id, index)
-	if goal == nil && id == 0 && isInTrouble(s.View()) {
+	isAboutLeader := id == 0 || index == 0 && id == s.View().Leader()
+	if goal == nil && isAboutLeader && isInTrouble(s.View()) {
 		goal = trial.Leadership()
 	}
 	switch err := s.whyNoReplay(); {

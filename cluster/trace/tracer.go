@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/history"
+	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -113,8 +114,9 @@ func (t *tracer) client(step int, e *view.Event, r *view.Request, events []view.
 // asked handles the step in which the client asked a node.
 func (t *tracer) asked(step int, id view.NodeID) {
 	n := t.node(step, id)
-	if !n.Up {
-		n = t.node(step-1, id) // the request can have made it fail
+	// The request can have made it fail, and minority-elect can have elected it after the request.
+	if !n.Up || n.Role == view.Leader && n.Broken.Has(rule.MinorityElect) {
+		n = t.node(step-1, id)
 	}
 	var state *say.Text
 	switch {

@@ -26,7 +26,7 @@ func TestAnswers(t *testing.T) {
 		"an election timeout": {"cluster seed=1;until leader != 0;why message 3", "with the election timeout of n3"},
 		"a heartbeat":         {"cluster" + elected + "run 1;why message 15", "with the heartbeat timeout of n1"},
 		"a forwarded put":     {"cluster" + elected + "put x 1 via 2;settle;why message #16", "step 80: client asks n2: put x=1"},
-		"a duplicate":         {"cluster;settle;campaign 1;ready 1;duplicate #1;why message 3", "#3 is a duplicate of #1 step 16, n1: call of Campaign"},
+		"a duplicate":         {"cluster;settle;campaign 1;ready 1;duplicate #1;why message 3 more", "#3 is a duplicate of #1 step 16, n1: call of Campaign"},
 		"a snapshot by hand":  {"cluster" + elected + "send-snapshot 1->2;why message 13", "raft has not asked for it"},
 		"a restart":           {"cluster" + elected + "stop 2;restart 2;why ready", "n2: call of NewRawNode adds CommittedEntries 1/1 to 2/4"},
 		"an own vote":         {"cluster nodes=1 raft=3.7;settle;campaign 1;ready 1;why ready", "Advance for Ready #2 changes role candidate→leader"},

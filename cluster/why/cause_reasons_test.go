@@ -157,7 +157,7 @@ func TestWhyMessageHasTheReasonTheFateAndThePostponedRequest(t *testing.T) {
 				s := session.New("")
 				defer s.Close()
 				do(t, s, strings.Split("cluster "+version+";"+c.script, ";")...)
-				if got := do(t, s, fmt.Sprint("why message ", lastMessage(s, c.last))); !strings.Contains(got, c.want) {
+				if got := do(t, s, fmt.Sprint("why message ", lastMessage(s, c.last), " more")); !strings.Contains(got, c.want) {
 					t.Errorf("the answer lacks %q:\n%s", c.want, got)
 				}
 			})

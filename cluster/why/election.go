@@ -30,15 +30,41 @@ func Election(h *history.Kept, at int, s cluster.Settings) say.Sayer {
 		}
 		return &q.Lines
 	}
+	q.useRows()
 	failed := q.failedBefore()
-	q.tellSlowLinks(failed)
-	q.tellCause()
-	q.tellStart()
 	q.follow()
+	if q.rows == nil {
+		q.tellInOrder()
+	} else {
+		q.tellInRows(failed)
+	}
+	q.tellSuccessor()
+	q.tellFailures(failed)
+	return q.result()
+}
+
+// tellInOrder tells the election of a recording line by line.
+func (q *election) tellInOrder() {
+	q.tellCause()
+	q.sayStart()
+	q.tellTimeout()
+	q.tellPreVote()
 	q.tellVotes()
 	q.tellEnd()
-	q.tellFailures(failed)
-	return &q.Lines
+}
+
+// tellInRows tells the result first, and then its causes. failed has the earlier elections.
+func (q *election) tellInRows(failed []*election) {
+	q.sayStart()
+	q.inFirstLine(q.tellEnd)
+	q.inCauses(func() {
+		q.tellSlowLinks(failed)
+		q.tellCause()
+		q.tellTimeout()
+		q.tellPreVote()
+		q.tellTurnout()
+	})
+	q.tellVotes()
 }
 
 // election is the question how the last election began, went on and ended.
@@ -180,14 +206,19 @@ func (q *election) formerLeader() view.NodeID {
 	return 0
 }
 
-// tellStart says which node started the election, and after which timeout.
-func (q *election) tellStart() {
-	n, before := q.node, q.h.Step(max(q.step-1, q.h.Oldest())).View.Node(q.node.ID)
+// sayStart says which node started the election.
+func (q *election) sayStart() {
+	n := q.node
 	r := nodefacts.RequestOf(n, nodefacts.TimingOf(q.v))
 	if n.Role == view.Leader {
 		r.Term = n.Term
 	}
 	q.Linef("%v started the last election in %s, to lead term %d", n.ID, q.moment(q.step), r.Term)
+}
+
+// tellTimeout says after which timeout the election began, if it did.
+func (q *election) tellTimeout() {
+	before := q.h.Step(max(q.step-1, q.h.Oldest())).View.Node(q.node.ID)
 	if q.cause != view.Ticked || before == nil {
 		return
 	}
@@ -276,11 +307,37 @@ func (q *election) lastRound() (began int, candidate *view.Node, rd *round) {
 	return began, candidate, q.roundOf(nodefacts.RequestOf(candidate, nodefacts.TimingOf(q.v)), began, last)
 }
 
-// tellVotes says how each voter has reacted to the request.
-func (q *election) tellVotes() {
+func (q *election) tellPreVote() {
 	if q.preWon > 0 {
 		q.Linef("a quorum granted its pre-vote by %s; then it asked for votes", q.moment(q.preWon))
 	}
+}
+
+// tellTurnout names the votes that the candidate has got. If it has not won, it also says what the other voters have done.
+func (q *election) tellTurnout() {
+	_, candidate, rd := q.lastRound()
+	counted := rd.counted(candidate)
+	if len(counted) > 0 && rd.request.Type == raftpb.MsgVote {
+		q.Linef("%s", sayVotes(counted, candidate.ID, rd.request.Term))
+	}
+	for _, id := range nodefacts.AllVoters(candidate.Config) {
+		isTold := id == candidate.ID || rd.request.Type == raftpb.MsgVote && slices.Contains(counted, id)
+		switch outcome := rd.outcome(id); {
+		case q.role == view.Leader:
+		case q.runs() && rd.isUncounted(candidate, id):
+			q.Linef("%v %s", id, q.vote(q.v.Node(candidate.ID), id, rd))
+		case outcome != nil && !isTold:
+			q.Linef("%v %s", id, outcome)
+		}
+	}
+	forced := slices.DeleteFunc(nodefacts.AllVoters(candidate.Config), func(id view.NodeID) bool { return !rd.ballot(id).forced })
+	if len(forced) > 0 {
+		q.Linef("the MsgVote of a transfer overrides a lease; %s would have ignored any other candidate", names(forced, say.Word(" and ")))
+	}
+}
+
+// tellVotes says how each voter has reacted to the request.
+func (q *election) tellVotes() {
 	_, candidate, rd := q.lastRound()
 	for _, id := range nodefacts.AllVoters(candidate.Config) {
 		switch outcome := rd.outcome(id); {
@@ -297,13 +354,9 @@ func (q *election) tellVotes() {
 			q.Linef("  %v  has not answered", id)
 		}
 	}
-	forced := slices.DeleteFunc(nodefacts.AllVoters(candidate.Config), func(id view.NodeID) bool { return !rd.ballot(id).forced })
-	if len(forced) > 0 {
-		q.Linef("the MsgVote of a transfer overrides a lease; %s would have ignored any other candidate", names(forced, say.Word(" and ")))
-	}
 }
 
-// tellEnd says how the election ended, and who leads now.
+// tellEnd says how the election ended.
 func (q *election) tellEnd() {
 	id := q.node.ID
 	switch {
@@ -313,12 +366,30 @@ func (q *election) tellEnd() {
 		q.Linef("%v won in %s", id, q.moment(q.end))
 	case q.role == view.Follower:
 		q.Linef("%v did not win: it became a follower again in %s", id, q.moment(q.end))
+	case q.isRefused():
+		q.Linef("%v has lost, because too many voters have refused", id)
+	case q.leader != nil && q.role == view.Candidate && q.leader.Term == q.v.Node(id).Term:
+		q.Linef("%v has lost, because %v has won this term", id, q.leader.ID)
 	default:
 		q.Linef("%v has not won yet; it needs %s", id, nodefacts.SayMajority(q.v.Node(id).Config))
-		q.oldConfigurations([]view.NodeID{id})
 	}
-	if l := q.leader; l != nil && (q.role != view.Leader || l.ID != id) {
+}
+
+// isRefused reports whether the voters that have not refused the last request are no quorum.
+func (q *election) isRefused() bool {
+	_, candidate, rd := q.lastRound()
+	return !recorded(q.v) && !candidate.Config.Majority(func(id view.NodeID) bool { return rd.ballot(id).miss() != missRefused })
+}
+
+// tellSuccessor says in which configuration a running election counts, and who leads now if that is not its winner.
+func (q *election) tellSuccessor() {
+	if q.runs() {
+		q.oldConfigurations([]view.NodeID{q.node.ID})
+	}
+	if l := q.leader; l != nil && (q.role != view.Leader || l.ID != q.node.ID) {
 		step, won := q.electedIn(l.ID)
-		q.Linef("%v has led term %d since %s; try: why election %d", l.ID, l.Term, q.momentOf(step, won), step)
+		q.inCauses(func() {
+			q.Linef("%v has led term %d since %s; try: why election %d", l.ID, l.Term, q.momentOf(step, won), step)
+		})
 	}
 }

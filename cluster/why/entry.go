@@ -34,10 +34,27 @@ func EntryAt(h *history.Kept, at int, s cluster.Settings, id view.NodeID, index 
 		return q.onlyObserved(q.observedEntry)
 	}
 	q.useRows()
-	q.sayCause(trouble.At(h, at).OfEntry(q.n, index))
+	q.sayCause(q.finder().OfEntry(q.n, index))
 	q.entry()
-	q.sayCause(trouble.PlannedFault(q.n))
+	q.entryConditions()
 	return q.result()
+}
+
+// entryConditions adds the present conditions of the nodes that the entry waits for.
+func (q *question) entryConditions() {
+	n, finder := q.n, q.finder()
+	isOpen := n.Log.Entry(q.index) != nil && !q.v.IsCommitted(n, q.index) && !q.v.IsSuperseded(n.Log.Term(q.index), q.index)
+	switch {
+	case n.Applied >= q.index:
+	case !isOpen:
+		q.sayCause(trouble.PlannedFault(n))
+	case q.leader == nil:
+		q.sayCause(finder.ConditionsOfVoters()...)
+	case q.sameAsLeaders():
+		q.sayCause(finder.Conditions(q.leader)...)
+	default:
+		q.sayCause(finder.Conditions(n)...)
+	}
 }
 
 func (q *question) entry() {
@@ -109,7 +126,7 @@ func (q *question) notInLog() {
 			committed = say.New("committed")
 		}
 		q.sayFirst(say.New("leader %v has %s, which is %s", l.ID, nodefacts.SayEntryAt(l, q.index), committed))
-		q.sayReason(q.whyNoAcknowledgement(q.n.ID, q.index))
+		q.sayCause(q.unacknowledged(q.n.ID, q.index))
 	}
 }
 
@@ -171,7 +188,7 @@ func (q *question) beyondCommit() {
 	case !q.sameAsLeaders():
 		q.conflict()
 	case deposed:
-		q.sayReason(q.whyNoAcknowledgement(n.ID, q.index))
+		q.sayCause(q.unacknowledged(n.ID, q.index))
 	case l.Commit >= q.index:
 		q.unknownCommit()
 	default:
@@ -201,7 +218,7 @@ func (q *question) conflict() {
 	default:
 		q.sayReason(say.New("leader %v, term %d, has %s instead; %v loses its entries from index %d on when %v accepts the leader's entry", l.ID, l.Term, nodefacts.SayEntryAt(l, first), n.ID, first, n.ID))
 	}
-	q.sayReason(q.whyNoAcknowledgement(n.ID, first))
+	q.sayCause(q.unacknowledged(n.ID, first))
 }
 
 // leaderless answers if no node leads, or only an unobserved one.
@@ -228,18 +245,22 @@ func (q *question) unknownCommit() {
 	p := l.ProgressOf(n.ID)
 	if !n.Up || p.ID == 0 || p.Match < q.index || n.Term > l.Term || nodefacts.LostAcknowledged(l, n) {
 		// A heartbeat has no commit index above match (raft.sendHeartbeat).
-		q.sayReason(q.whyNoAcknowledgement(n.ID, q.index))
+		q.sayCause(q.unacknowledged(n.ID, q.index))
 		return
 	}
 	hasCommit := func(m *view.Message) bool {
 		return m.From == l.ID && m.To == n.ID && m.Commit >= q.index && nodefacts.IsFromLeader(m)
 	}
-	q.sayReason(cmp.Or(
-		q.inFlight(hasCommit, say.New(" with the commit index")),
-		q.cutOff(l.ID, n.ID),
+	inFlight := q.inFlight(hasCommit, say.New(" with the commit index"))
+	if o := q.v.Obstacle(l.ID, n.ID); inFlight == nil && o.Lasting() {
+		q.sayCause(trouble.OfObstacle(q.v, o))
+		return
+	}
+	q.sayCause(trouble.Between(trouble.Message, l.ID, n.ID, cmp.Or(
+		inFlight,
 		q.unsent(l, say.New("the message with the commit index"), hasCommit),
 		say.New("no message with the commit index is in flight"),
-	))
+	)))
 }
 
 // otherConfig explains a committed entry if the leader had another configuration when it committed
@@ -285,8 +306,8 @@ func (q *question) application() {
 		q.Linef("it has changed nothing: %s", q.rejection().Reason)
 	case n.Applied >= q.index:
 		q.Linef("it is applied: %v's applied index is %d", n.ID, n.Applied)
-	case removalBefore(n, q.index) != 0:
-		q.Linef("it is not applied, and comes after %s, which removes %v", nodefacts.SayEntryAt(n, removalBefore(n, q.index)), n.ID)
+	case nodefacts.RemovalUpTo(n, q.index-1) != 0:
+		q.Linef("it is not applied, and comes after %s, which removes %v", nodefacts.SayEntryAt(n, nodefacts.RemovalUpTo(n, q.index-1)), n.ID)
 	case n.Removed && n.StalledLane() != view.NoLane:
 		q.Linef("it is not applied; %v is stalled, and is about to stop, because it was removed", n.ID)
 	case n.Threads != nil:
@@ -312,8 +333,9 @@ func (q *question) notRunning() {
 		return
 	}
 	q.Linef("it is not applied: %v is down", n.ID)
+	q.firstNames(q.obstacle(n.ID, n.ID))
 	if q.leader != nil && nodefacts.LostAcknowledged(q.leader, n) {
-		q.sayReason(q.replacement(n))
+		q.lostEntries(n)
 	}
 }
 
@@ -413,17 +435,4 @@ func (q *question) stagesLeft(applies view.Stage, where *say.Text) {
 		next = say.New("the next stage is %v", q.n.Stage)
 	}
 	q.Linef("it is not applied: it is %s, and stage %v applies it; %s", where, applies, next)
-}
-
-// removalBefore returns the index of a change before an entry that a node has not applied and that removes it, 0 for none.
-func removalBefore(n *view.Node, index uint64) uint64 {
-	later := *n
-	for change := nodefacts.NextChange(&later, index-1); change != 0; change = nodefacts.NextChange(&later, index-1) {
-		was := later.Config.Has(n.ID)
-		later.Config, later.Applied = nodefacts.ConfigAfterEntry(later.Config, n.Log.Entry(change)), change
-		if was && !later.Config.Has(n.ID) {
-			return change
-		}
-	}
-	return 0
 }

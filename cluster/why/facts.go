@@ -24,9 +24,11 @@ func Unanswered(v *view.View, leader *view.Node) view.Obstacle {
 	return v.Exchange(leader.ID, missing[0])
 }
 
-// Follows reports whether a node is a member that gets the entries of a leader, and acknowledges them.
+// Follows reports whether a node is a member that gets the entries of a leader, and acknowledges them. It is false for
+// a node that has its own removal in its log.
 func Follows(v *view.View, leader, n *view.Node) bool {
-	return leader.Config.Has(n.ID) && !v.Exchange(leader.ID, n.ID).Exists() && !nodefacts.NeverCatchesUp(v, leader, n)
+	stays := leader.Config.Has(n.ID) && nodefacts.RemovalUpTo(n, n.Log.Last()) == 0
+	return stays && !v.Exchange(leader.ID, n.ID).Exists() && !nodefacts.NeverCatchesUp(v, leader, n)
 }
 
 // Votes returns how many voters have voted for a candidate in its term. Their answers need not have arrived. ok is false if

@@ -26,55 +26,40 @@ func Leader(h *history.Kept, at int, s cluster.Settings) say.Sayer {
 		return &q.Lines
 	}
 	q.useRows()
-	a, finder := AvailabilityOf(q.v), trouble.At(h, at)
-	causes := append(q.obstacles(&a), finder.Risks()...)
+	a, finder := StandingOf(q.v), q.finder()
 	switch known := q.v.Node(q.v.KnownLeader()); {
 	case q.leader != nil:
 		q.leads(&a)
-		causes = slices.Concat(causes, []trouble.Cause{finder.ChangeOf(0)}, finder.OfMembers())
 	case known != nil:
 		q.Linef("%v leads term %d in another process; it is not known here which nodes it reaches", known.ID, known.Term)
 	default:
 		q.nobodyLeads(&a)
 	}
-	for _, c := range append(causes, say.Each(q.v.Nodes, finder.Wipe)...) {
-		q.sayCause(c)
-	}
+	q.sayCause(say.Each(q.v.Nodes, finder.Wipe)...)
+	q.sayCause(finder.Risks()...)
 	return q.result()
 }
 
-// obstacles returns why the cluster cannot commit entries, the main cause first. A cause can be zero.
-func (q *question) obstacles(a *Availability) []trouble.Cause {
-	switch finder := trouble.At(q.h, q.at); {
-	case a.State == Unknown, a.State == Available && (q.leader == nil || q.leader.ID == a.Node && q.leader.Commit == q.leader.Log.Last()):
-		return nil
+// mainCause returns what keeps the cluster from committing entries.
+func (q *question) mainCause(a *Standing) trouble.Cause {
+	switch {
+	case a.Unknown, a.Leader != 0 && (q.leader == nil || q.leader.ID == a.Leader && q.leader.Commit == q.leader.Log.Last()):
+		return trouble.Cause{}
 	case !slices.ContainsFunc(q.v.Nodes, runs):
-		return []trouble.Cause{{Text: say.New("no node is up")}}
-	case q.leader == nil:
-		best, missing := BestConnected(q.v)
-		if recorded(q.v) && len(missing) > 0 {
-			return []trouble.Cause{{Text: q.v.Exchange(best, missing[0]).Text()}}
-		}
-		return []trouble.Cause{finder.OfNoLeader(best)}
-	case nodefacts.LeaderQuorum(q.v, q.leader).Lost(), Unsaved(q.v, q.leader).Exists(), q.leader.Transferee != 0: // both say the same
-		return []trouble.Cause{cmp.Or(finder.OfLeader(), trouble.Cause{Text: a.Cause})}
-	default:
-		return []trouble.Cause{finder.OfLeader(), {Text: q.presentCause(a)}}
+		return trouble.Group(say.New("no node is up"), say.Each(q.v.Nodes, func(n *view.Node) trouble.Cause { return q.obstacle(n.ID, n.ID) })...)
+	case q.leader != nil:
+		return q.finder().OfLeader()
 	}
+	best, missing := BestConnected(q.v)
+	if recorded(q.v) && len(missing) > 0 {
+		return q.obstacle(best, missing[0])
+	}
+	return q.finder().OfNoLeader(best)
 }
 
-// presentCause returns the Cause of an estimate if it is a fact of this step, and nil if it is a prediction.
-func (q *question) presentCause(a *Availability) *say.Text {
-	l := q.leader
-	if l == nil {
-		return nil
-	}
-	refusesPuts := l.Transferee != 0 || !l.Config.Has(l.ID) || UncommittedIsFull(q.v, l) || RefusesPutsInStall(q.v, l) != view.NoLane
-	lacksVoters := nodefacts.LeaderQuorum(q.v, l).Lost() || Unsaved(q.v, l).Exists()
-	if l.StalledTicks > 0 || refusesPuts || lacksVoters || !nodefacts.Advances(l) {
-		return a.Cause
-	}
-	return nil
+// obstacle returns why one node gets no answer from another.
+func (q *question) obstacle(from, to view.NodeID) trouble.Cause {
+	return trouble.OfObstacle(q.v, q.v.Exchange(from, to))
 }
 
 // Progress says in one sentence whether a leader reaches a quorum after step `at`, and what hinders it. If the quorum is
@@ -82,33 +67,33 @@ func (q *question) presentCause(a *Availability) *say.Text {
 func Progress(h *history.Kept, at int) say.Sayer {
 	q := newQuestion(h, at, cluster.Settings{})
 	if !q.v.RunsRaft() {
-		return say.New("not estimated, because a rule of the algorithm was switched off")
+		return say.New("not judged, because a rule of the algorithm was switched off")
 	}
-	a := AvailabilityOf(q.v)
-	cause := cmp.Or(q.obstacles(&a)...).Text
+	a := StandingOf(q.v)
+	cause := q.mainCause(&a).Text
 	state := say.New("no node leads at this step")
 	switch risks := trouble.At(h, at).Risks(); {
-	case a.State == Available && len(risks) > 0:
+	case a.Leader != 0 && len(risks) > 0:
 		texts := say.Each(risks, func(c trouble.Cause) *say.Text { return c.Text })
-		return say.New("%v leads and reaches a quorum, but %s", a.Node, say.Join(texts, "; "))
-	case a.State == Available && q.v.Node(a.Node).Unobserved(): // only the estimate can say anything
-		return say.New("%v leads, and entries can be committed", a.Node)
-	case a.State == Available:
-		return cmp.Or(cause, say.New("%v leads and reaches a quorum", a.Node))
-	case a.State == Unknown:
+		return say.New("%v leads and reaches a quorum, but %s", a.Leader, say.Join(texts, "; "))
+	case a.Leader != 0 && q.v.Node(a.Leader).Unobserved():
+		return say.New("%v leads in another process", a.Leader)
+	case a.Leader != 0:
+		return cmp.Or(cause, say.New("%v leads and reaches a quorum", a.Leader))
+	case a.Unknown:
 		return say.New("not known, because it depends on nodes in other processes")
-	case a.QuorumIsLost():
+	case a.QuorumLost:
 		state = q.sayLoss()
-	case a.Cause != nil && Unanswered(q.v, q.leader).Exists():
-		return a.Cause
-	case q.presentCause(&a) != nil:
-		state = a.Cause
-	case q.leader != nil:
-		return cmp.Or(cause, say.New("%v leads and reaches a quorum", q.leader.ID))
-	case len(a.Candidates) > 0:
-		state = say.New("an election is running, started by %s", names(a.Candidates, say.Word(" and ")))
+	case a.Obstacle != nil && Unanswered(q.v, q.leader).Exists():
+		return a.Obstacle
+	case a.Obstacle != nil && (q.leader.StalledTicks > 0 || Unsaved(q.v, q.leader).Exists()): // both say the same
+		return cmp.Or(cause, a.Obstacle)
+	case a.Obstacle != nil:
+		state = a.Obstacle
+	case len(Candidates(q.v)) > 0:
+		state = say.New("an election is running, started by %s", names(Candidates(q.v), say.Word(" and ")))
 	}
-	if cause == nil || cause.String() == state.String() {
+	if cause == nil {
 		return state
 	}
 	return say.New("%s; %s", cause, state)
@@ -123,7 +108,7 @@ func (q *question) sayLoss() *say.Text {
 		if step > q.h.Oldest() && !slices.ContainsFunc(s.Events, Matters) {
 			continue
 		}
-		if a := AvailabilityOf(&s.View); !a.QuorumIsLost() {
+		if !StandingOf(&s.View).QuorumLost {
 			break
 		}
 		since, compared = step, compared+1
@@ -138,7 +123,7 @@ func (q *question) sayLoss() *say.Text {
 func runs(n *view.Node) bool { return n.Up || n.Starting() }
 
 // leads describes the leader: which voters it reaches, and what can end its term.
-func (q *question) leads(a *Availability) {
+func (q *question) leads(a *Standing) {
 	l := q.leader
 	quorum := nodefacts.LeaderQuorum(q.v, l)
 	isCutOff := quorum.Lost() && l.StalledTicks == 0
@@ -149,28 +134,48 @@ func (q *question) leads(a *Availability) {
 		q.Linef("%v leads term %d, but cannot commit: it reaches %s", l.ID, l.Term, quorum.SayReached())
 	}
 	q.Linef("%v has led term %d since %s", l.ID, l.Term, q.momentOf(q.electedIn(l.ID)))
-	q.noVoter(l)
-	switch {
-	case isCutOff:
-		for _, id := range quorum.Missing() {
-			q.sayReason(q.v.Exchange(l.ID, id).Text())
-		}
+	if isCutOff {
 		q.absentees(quorum.Missing())
-		q.keepsLead()
-	case l.StalledTicks == 0:
+		q.sayCause(q.finder().Conditions(l)...)
+	} else if l.StalledTicks == 0 {
 		q.sayFirst(say.New("it reaches %s", quorum.SayReached()))
-		if a.State.Lost() {
-			q.absentees(nodefacts.AllVoters(l.Config))
-		}
 	}
 	q.otherLeaders()
-	q.transfers()
-	q.failedTransfer()
-	q.missedLeave()
+	q.sayCause(q.mainCause(a))
+	q.leadership(l)
+	q.sayCause(q.finder().OfMembers()...)
+	q.sayCause(q.finder().Conditions(l)...)
 	q.sayReason(cmp.Or(say.Each(l.Progress, q.unsentLeave)...))
-	if a.QuorumIsLost() {
+	if a.Obstacle != nil && !a.QuorumLost {
+		q.candidacies()
+	}
+	if a.QuorumLost {
 		q.Linef("%s", q.sayLoss())
 		q.oldConfigurations(q.v.Where(func(n *view.Node) bool { return n.Role != view.Leader && nodefacts.NeedsQuorum(n) }))
+	}
+}
+
+// leadership says why a node leads, and what is unusual about its lead.
+func (q *question) leadership(l *view.Node) {
+	q.sayGround(l)
+	q.noVoter(l)
+	if nodefacts.LeaderQuorum(q.v, l).Lost() && l.StalledTicks == 0 {
+		q.keepsLead(l)
+	}
+	if l != q.leader {
+		return
+	}
+	q.transfers()
+	q.sayReason(nodefacts.NoRoom(q.v, l))
+	if l.Config.Has(l.ID) {
+		q.sayCause(trouble.Of(trouble.Change, 0, nodefacts.OwnRemoval(l)))
+	}
+	q.sayCause(q.finder().ChangeOf(0))
+	q.missedLeave()
+	for _, n := range q.v.Nodes {
+		if l.Config.Has(n.ID) && nodefacts.LostAcknowledged(l, n) {
+			q.lostEntries(n)
+		}
 	}
 }
 
@@ -189,7 +194,7 @@ func (q *question) noVoter(l *view.Node) {
 	case l.Config.IsVoter(l.ID):
 		return
 	case l.Learner:
-		q.Linef("%v is a learner now, and still leads; it does not count itself in a quorum", l.ID)
+		q.sayReason(say.New("%v is a learner now, and still leads; it does not count itself in a quorum", l.ID))
 	default:
 		q.sayReason(say.New("%v is not a member any more, and still leads; it drops all proposals", l.ID))
 	}
@@ -214,13 +219,16 @@ func (q *question) otherLeaders() {
 	}
 }
 
-// transfers says to which node the leader is transferring its leadership, if it does.
+// transfers says to which node the leader is transferring its leadership, and why that or an earlier transfer has failed.
 func (q *question) transfers() {
 	l := q.leader
-	if l.Transferee != 0 {
-		q.sayFirst(say.New("it is transferring its leadership to %v, and refuses proposals meanwhile, for at most %d more ticks",
-			l.Transferee, nodefacts.QuorumCheckIn(q.v, l)))
+	if l.Transferee == 0 {
+		q.failedTransfer()
+		return
 	}
+	q.sayFirst(say.New("it is transferring its leadership to %v, and refuses proposals meanwhile, for at most %d more ticks",
+		l.Transferee, nodefacts.QuorumCheckIn(q.v, l)))
+	q.inCauses(q.failedTransfer)
 }
 
 // missedLeave says that raft has not proposed the end of a joint configuration with auto-leave, if this is so.
@@ -258,16 +266,15 @@ func (q *question) failedTransfer() {
 }
 
 // keepsLead says whether a leader without a quorum steps down, and whose election timers it still resets.
-func (q *question) keepsLead() {
-	l := q.leader
-	if !q.s.CheckQuorum {
-		q.Linef("CheckQuorum is off, so it does not step down for lack of a quorum")
+func (q *question) keepsLead(l *view.Node) {
+	if q.s.CheckQuorum {
+		q.sayReason(say.New("CheckQuorum is on, and the next check of %v is due in %d ticks", l.ID, nodefacts.QuorumCheckIn(q.v, l)))
 	} else {
-		q.Linef("CheckQuorum is on, and its next check is due in %d ticks", nodefacts.QuorumCheckIn(q.v, l))
+		q.sayReason(say.New("CheckQuorum is off, so %v does not step down for lack of a quorum", l.ID))
 	}
 	hears := func(n *view.Node) bool { return n.Up && n.StalledTicks == 0 && nodefacts.HearsHeartbeats(q.v, l, n) }
-	if ids := q.v.Where(hears); len(ids) > 0 {
-		q.Linef("its heartbeats still reach %s, and each one resets the election timer there", names(ids, say.Word(" and ")))
+	if ids := q.v.Where(hears); len(ids) > 0 && l == q.leader {
+		q.sayReason(say.New("its heartbeats still reach %s, and each one resets the election timer there", names(ids, say.Word(" and "))))
 	}
 }
 

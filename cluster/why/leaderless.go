@@ -6,12 +6,13 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
 // nobodyLeads says why no node leads, whose log is new enough, and when the next election starts.
-func (q *question) nobodyLeads(a *Availability) {
+func (q *question) nobodyLeads(a *Standing) {
 	until, e := q.h.Last(q.at, func(step int, e *view.Event) bool { return Matters(*e) && q.h.Step(step-1).View.Leader() != 0 })
 	switch {
 	case e != nil:
@@ -23,19 +24,53 @@ func (q *question) nobodyLeads(a *Availability) {
 	default:
 		q.Linef("no node has led yet")
 	}
+	q.sayCause(q.finder().Refusals(0)...)
+	q.refusedCampaigns()
 	switch {
-	case a.State == Unknown:
+	case a.Unknown:
 		q.sayReason(say.New("the voters run in other processes, and their state is not known here"))
-	case a.QuorumIsLost():
+	case a.QuorumLost:
 		q.quorumLost()
 	default:
-		for _, id := range a.Candidates {
+		for _, id := range Candidates(q.v) {
 			q.tallyVotes(q.v.Node(id))
 		}
 		q.candidacies()
-		q.nextTimeout()
+	}
+	q.sayCause(q.mainCause(a))
+	q.sayCause(q.finder().ConditionsOfVoters()...)
+	if !a.QuorumLost && !a.Unknown {
+		q.nextElection()
 	}
 	q.oldConfigurations(q.v.Where(nodefacts.NeedsQuorum))
+}
+
+// refusedCampaigns names the voters whose stalled threads keep raft from starting an election.
+func (q *question) refusedCampaigns() {
+	for _, n := range q.v.Nodes {
+		if q.isRefusedCampaign(n) {
+			q.sayReason(q.cannotCampaign(n))
+		}
+	}
+}
+
+func (q *question) isRefusedCampaign(n *view.Node) bool {
+	if !n.Up || n.StalledLane() <= view.RaftLane {
+		return false
+	}
+	denial := n.DeniesCampaign()
+	return denial == view.DeniedByChange || denial == view.DeniedBySnapshot
+}
+
+// nextElection says that an election is running, or else whose timer is nearest to its end.
+func (q *question) nextElection() {
+	candidates := Candidates(q.v)
+	if len(candidates) == 0 {
+		q.inCauses(q.nextTimeout)
+		return
+	}
+	q.sayReason(say.New("an election is running, started by %s", names(candidates, say.Word(" and "))))
+	q.nextTimeout()
 }
 
 // hasPast reports whether a node has more than a bootstrap gives it: term 1, and a ConfChange for each member.
@@ -96,7 +131,7 @@ func (q *question) absentees(ids []view.NodeID) {
 		if n := q.v.Node(id); n == nil || n.Silent {
 			unstarted = true
 		} else if n.Down() && n.Failure != nil {
-			q.sayReason(say.New("%v stopped by itself: %s", id, n.FailureText()))
+			q.sayCause(trouble.Of(trouble.Down, id, say.New("%v stopped by itself: %s", id, n.FailureText())))
 		}
 	}
 	if unstarted {

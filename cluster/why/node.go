@@ -28,14 +28,18 @@ func Node(h *history.Kept, at int, s cluster.Settings, id view.NodeID) say.Sayer
 }
 
 func (q *question) node(id view.NodeID) {
-	causes := trouble.At(q.h, q.at)
+	causes := q.finder()
+	if q.n != nil && q.n.Up && q.n.Role != view.Leader && nodefacts.HeardLeader(q.v, q.n) == nil {
+		q.sayCause(causes.Refusals(id)...)
+	}
 	q.sayCause(causes.OfNode(id))
-	if id == q.v.Leader() {
-		q.sayCause(causes.ChangeOf(0))
+	if q.n != nil {
+		q.sayCause(causes.Conditions(q.n)...)
 	}
 	switch n := q.n; {
 	case n == nil:
 		q.neverStarted(id)
+		q.firstNames(q.obstacle(id, id))
 		return
 	case recorded(q.v):
 		q.recordedNode()
@@ -66,7 +70,6 @@ func (q *question) node(id view.NodeID) {
 		q.ownWork()
 		q.queues()
 		q.brokenRules()
-		q.sayCause(trouble.PlannedFault(q.n))
 	}
 	q.sayCause(causes.ChangeOf(id))
 }
@@ -140,16 +143,34 @@ func (q *question) isDown() {
 		return
 	default:
 		q.Linef("%v is down", n.ID)
+		q.sayReason(q.wentDownIn(n.ID))
 	}
+	q.firstNames(q.obstacle(n.ID, n.ID))
 	if nodefacts.IsEndedProcess(n) {
 		q.filesUnknown()
 		return
 	}
 	if q.leader != nil && nodefacts.LostAcknowledged(q.leader, n) {
-		q.sayReason(q.replacement(n)) // a restart would panic again
+		q.lostEntries(n) // a restart would panic again
 		return
 	}
 	q.Linef("its disk has the log up to index %d, and term %d", n.Disk.Last, n.Disk.Term)
+}
+
+// wentDownIn says in which step a node has crashed or was stopped, nil if the question has no such step. The loss of its
+// files replaces this.
+func (q *question) wentDownIn(id view.NodeID) *say.Text {
+	if q.h == nil || q.finder().Wipe(q.v.Node(id)).Text != nil {
+		return nil
+	}
+	switch step, e := q.h.Last(q.at, func(_ int, e *view.Event) bool { return wentDown(e, id) }); {
+	case e == nil:
+		return nil
+	case e.Kind == view.Crashed:
+		return say.New("%v crashed in step %d", id, step)
+	default:
+		return say.New("%v was stopped in step %d", id, step)
+	}
 }
 
 // isUnobserved says what a local leader knows about a node in another process.
@@ -172,15 +193,16 @@ func (q *question) isUnobserved() {
 func (q *question) isLeader() {
 	n := q.n
 	q.Linef("%v leads term %d", n.ID, n.Term)
-	q.noVoter(n)
 	if q.leader.Term > n.Term {
-		q.sayReason(say.New("%v leads the newer term %d, and the nodes that know this term ignore %v", q.leader.ID, q.leader.Term, n.ID))
+		q.sayFirst(say.New("%v leads the newer term %d, and the nodes that know this term ignore %v", q.leader.ID, q.leader.Term, n.ID))
+		q.leadership(n)
 		return
 	}
 	q.leader = n // after a violation, two nodes can lead one term
-	q.transfers()
-	q.failedTransfer()
-	q.missedLeave()
+	q.leadership(n)
+	if n.Applied < n.Log.Last() { // the question is what it waits for
+		q.rows.Ground = nil
+	}
 	if last := n.Log.Last(); n.Commit < last {
 		q.sayFirst(say.New("its log ends with %d/%d; the first entry after its commit index is %s", n.Log.Term(last), last, nodefacts.SayEntryAt(n, n.Commit+1)))
 		q.index = n.Commit + 1
@@ -219,10 +241,10 @@ func (q *question) follows() {
 	q.replication(p)
 	switch last := l.Log.Last(); {
 	case nodefacts.LostAcknowledged(l, n):
-		q.sayReason(q.replacement(n))
+		q.lostEntries(n)
 	case p.Match < last:
-		q.sayFirst(say.New("it has acknowledged entries up to index %d, but the log of %v ends with %d/%d", p.Match, l.ID, l.Log.Term(last), last))
-		q.sayReason(q.whyNoAcknowledgement(n.ID, last))
+		q.sayFirst(q.lag(p))
+		q.sayCause(q.unacknowledged(n.ID, last))
 	case n.Commit < l.Commit:
 		q.index = l.Commit
 		q.unknownCommit()
@@ -231,11 +253,20 @@ func (q *question) follows() {
 	}
 }
 
+// lag says how far the node is behind its leader. p is its progress, whose match is 0 until it answers in the leader's term.
+func (q *question) lag(p view.Progress) *say.Text {
+	own, l := q.n.Log, q.leader
+	if p.Match == 0 {
+		return say.New("its log ends with %d/%d, and it has acknowledged nothing to leader %v in term %d", own.Term(own.Last()), own.Last(), l.ID, l.Term)
+	}
+	return say.New("it has acknowledged entries up to index %d, but the log of %v ends with %d/%d", p.Match, l.ID, l.Log.Term(l.Log.Last()), l.Log.Last())
+}
+
 // campaigns says when the election timeout of a node ends that hears from no leader.
 func (q *question) campaigns() {
 	n := q.n
 	if unable := q.cannotCampaign(n); unable != nil {
-		q.sayReason(unable)
+		q.sayCause(trouble.Cause{Text: unable, Fault: trouble.OfStall(n, view.RaftLane).Fault})
 		return
 	}
 	q.Linef("it hears from no leader; its election timeout ends in %d ticks", nodefacts.TimeoutIn(n))

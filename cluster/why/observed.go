@@ -3,6 +3,7 @@ package why
 import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/answer"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -17,7 +18,7 @@ const maxQuoted = 20
 func (q *question) onlyObserved(tell func()) say.Sayer {
 	tell()
 	q.Linef("a rule of the algorithm was switched off, so this answer says only what was observed or tried")
-	return &q.Lines
+	return &answer.Answer{Plain: &q.Lines, IsWhole: true}
 }
 
 func (q *question) observedLeaders() {

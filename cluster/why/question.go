@@ -5,7 +5,7 @@
 //   - Node: what a node waits for.
 //   - Entry: why an entry of a node's log is committed or not, and applied or not.
 //
-// Availability estimates whether the cluster can commit entries at all.
+// Standing has the present facts that the header and the narrator state.
 //
 // The package only reads recorded steps. Its answers use all nodes, links and messages, so
 // they contain more than one node can know. It advises no commands: a session tries those on a replay.
@@ -27,9 +27,9 @@ type question struct {
 	say.Lines
 	rows *answer.Answer
 	// reasons has the causes for rows.
-	reasons []*say.Text
-	// extendsFirst is set while the facts belong to the first line of rows.
-	extendsFirst bool
+	reasons []trouble.Cause
+	// extendsFirst is set while the facts belong to the first line of rows, and areCauses while they are causes.
+	extendsFirst, areCauses bool
 
 	v *view.View
 	// leader is the leader of the highest term that has one, nil for none.
@@ -73,6 +73,10 @@ func (q *question) Linef(format string, args ...any) {
 		q.rows.First = append(q.rows.First, say.New(format, args...))
 		return
 	}
+	if q.rows != nil && q.areCauses {
+		q.sayReason(say.New(format, args...))
+		return
+	}
 	q.Lines.Linef(format, args...)
 }
 
@@ -83,18 +87,37 @@ func (q *question) inFirstLine(tell func()) {
 	q.extendsFirst = false
 }
 
+// inCauses adds the facts that tell says to the causes.
+func (q *question) inCauses(tell func()) {
+	q.areCauses = true
+	tell()
+	q.areCauses = false
+}
+
 // sayFirst adds one fact to the first line.
 func (q *question) sayFirst(fact *say.Text) { q.inFirstLine(func() { q.Linef("%s", fact) }) }
 
-// sayCause adds a cause, if there is one.
-func (q *question) sayCause(c trouble.Cause) { q.sayReason(c.Text) }
-
-// sayReason adds a reason, if there is one.
-func (q *question) sayReason(r *say.Text) {
-	switch {
-	case q.rows != nil:
-		q.reasons = append(q.reasons, r)
-	case r != nil:
-		q.Linef("%s", r)
+// firstNames notes that the first line has a fault, so that no cause repeats it.
+func (q *question) firstNames(c trouble.Cause) {
+	if q.rows != nil {
+		q.rows.Names(c)
 	}
 }
+
+// sayCause adds causes. A cause can be zero.
+func (q *question) sayCause(causes ...trouble.Cause) {
+	for _, c := range causes {
+		switch {
+		case q.rows != nil:
+			q.reasons = append(q.reasons, c)
+		case c.Text != nil:
+			q.Linef("%s", c.Text)
+		}
+	}
+}
+
+// sayReason adds a cause that no other sentence can repeat. The text can be nil.
+func (q *question) sayReason(r *say.Text) { q.sayCause(trouble.Cause{Text: r}) }
+
+// finder returns the finder of causes. The question must have a history.
+func (q *question) finder() trouble.Finder { return trouble.At(q.h, q.at) }

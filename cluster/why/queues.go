@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -58,10 +59,16 @@ func (q *question) queues() {
 	}
 	for _, lane := range []view.Lane{view.AppendLane, view.ApplyLane} {
 		work := q.threadWork(n, lane)
-		if length := len(n.Threads.Thread(lane).Queue); length > 0 {
+		length := len(n.Threads.Thread(lane).Queue)
+		if length > 0 {
 			work = say.New("%ss in its queue: %d; %s", lane.Message(), length, work)
 		}
-		q.sayReason(work)
+		switch isStalled := nodefacts.ThreadStall(n, lane) > 0; {
+		case !isStalled:
+			q.sayReason(work)
+		case length > 0: // the causes have the stall
+			q.Linef("%s", work)
+		}
 	}
 	q.sayReason(q.waitingResponses(n))
 }
@@ -78,6 +85,7 @@ func (q *question) queuedApplication() {
 	}
 	if longest != view.NoLane {
 		where = say.New("%s; %s", where, n.SayStall(longest))
+		q.firstNames(trouble.OfStall(n, longest))
 	}
 	q.Linef("it is not applied: %s", where)
 }

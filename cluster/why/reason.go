@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -53,7 +54,7 @@ func (q *question) whyNoAcknowledgement(id view.NodeID, index uint64) *say.Text 
 	case p.ID == 0:
 		return say.New("%v is not in the configuration of leader %v, which sends it nothing", id, l.ID)
 	case nodefacts.LostAcknowledged(l, n):
-		return q.replacement(n)
+		return q.sayLostEntries(n)
 	case n.Down() && n.Remote:
 		return say.New("%v is down; it belongs to another process", id)
 	case n.Down() || n.StalledTicks > 0:
@@ -105,14 +106,42 @@ func (q *question) leaderTerm(index uint64) uint64 {
 	return q.leader.Log.Term(index)
 }
 
-// replacement says that a member has lost acknowledged entries. The new member needs
-// another ID, because the old one may also have lost a vote.
-func (q *question) replacement(n *view.Node) *say.Text {
+// sayLostEntries says that a member has lost acknowledged entries.
+func (q *question) sayLostEntries(n *view.Node) *say.Text {
 	l := q.leader
-	return say.New("%v has lost entries that it had acknowledged: its log ends with index %d, but leader %v has its "+
-		"acknowledgement up to index %d. So raft panics on the node whenever %v sends it a heartbeat (tocommit is "+
-		"out of range). Only a new member with an unused ID can replace it",
-		n.ID, n.Log.Last(), l.ID, l.ProgressOf(n.ID).Match, l.ID)
+	return say.New("%v has lost entries: its log ends with index %d, but it has acknowledged index %d, so raft panics on it at each "+
+		"heartbeat of %v", n.ID, n.Log.Last(), l.ProgressOf(n.ID).Match, l.ID)
+}
+
+// lostEntries says that a member has lost acknowledged entries, and whether a new member can replace it. That one needs
+// another ID, because the old one may also have lost a vote.
+func (q *question) lostEntries(n *view.Node) {
+	l := q.leader
+	remedy := say.New("only a new member with an unused ID can replace %v", n.ID)
+	if !l.Config.Majority(func(id view.NodeID) bool { return q.v.Node(id) == nil || !nodefacts.LostAcknowledged(l, q.v.Node(id)) }) {
+		remedy = say.New("the quorum of %v is gone, so it cannot add a member", l.ID)
+	}
+	q.sayCause(trouble.Of(trouble.LostEntries, n.ID, say.New("%s; %s", q.sayLostEntries(n), remedy)))
+}
+
+// faultOf returns the fault that keeps a member from acknowledging the leader's entries.
+func (q *question) faultOf(id view.NodeID) trouble.Cause {
+	switch n := q.v.Node(id); {
+	case n != nil && nodefacts.LostAcknowledged(q.leader, n):
+		return trouble.Of(trouble.LostEntries, id, q.sayLostEntries(n))
+	case n != nil && nodefacts.Halt(n) != nil:
+		return trouble.Of(trouble.Loop, id, nodefacts.Halt(n))
+	}
+	return trouble.OfObstacle(q.v, q.v.Promise(q.leader.ID, id))
+}
+
+// unacknowledged is whyNoAcknowledgement as a cause. A fault comes before the place of a message.
+func (q *question) unacknowledged(id view.NodeID, index uint64) trouble.Cause {
+	isLocalMember := q.leader.Config.Has(id) && (q.v.Node(id) == nil || !q.v.Node(id).Remote)
+	if fault := q.faultOf(id); fault.Text != nil && isLocalMember {
+		return fault
+	}
+	return trouble.Between(trouble.Message, q.leader.ID, id, q.whyNoAcknowledgement(id, index))
 }
 
 // whyNoResponse returns the reason for a member that has the entry, so that only its MsgAppResp is
@@ -145,6 +174,7 @@ func (q *question) whyNoEntry(n *view.Node, p view.Progress, index uint64) *say.
 		q.waitsForReport(n.ID),
 		q.pause(p),
 		q.unsentLeave(p),
+		q.unfinishedReady(l),
 		say.New("no message with the entry is in flight"),
 	)
 }

@@ -49,11 +49,12 @@ func TestAnAnswerIsShortAndHasNoClauseTwice(t *testing.T) {
 	var lengths []int
 	for seed := range uint64(labtest.Size(12, 300)) {
 		s := withFaults(t, seed)
-		for _, question := range []string{"why leader", "why 1", "why 3", fmt.Sprint("why 2 ", s.View().Node(2).Log.Last())} {
+		for _, question := range []string{"why leader", "why", "why 1", "why 3", "why election", "why message 9", fmt.Sprint("why 2 ", s.View().Node(2).Log.Last())} {
 			output, err := s.Do(question)
 			answer := say.English(output)
 			lines := strings.Count(answer, "\n")
-			if lengths = append(lengths, lines); err != nil || lines > 12 || repeatedClause(answer) != "" {
+			hasNoVoters := question != "why election" // several voters can have the same reason
+			if lengths = append(lengths, lines); err != nil || lines > 12 || hasNoVoters && repeatedClause(answer) != "" {
 				t.Errorf("seed %d: %s has %d lines, repeats %q, and has the error %v:\n%s", seed, question, lines, repeatedClause(answer), err, answer)
 			}
 		}

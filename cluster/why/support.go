@@ -51,11 +51,11 @@ func (q *question) knowsAllLogs() bool {
 	return !slices.ContainsFunc(q.v.Nodes, (*view.Node).Unobserved)
 }
 
-// candidacies describes the support of each node that does not ask for votes yet.
+// candidacies describes the support of each follower.
 func (q *question) candidacies() {
 	var unopposed []view.NodeID
 	for _, n := range q.v.Nodes {
-		if !n.Up || nodefacts.AsksForVotes(n) {
+		if !n.Up || n.Role != view.Follower || q.leader == nil && q.isRefusedCampaign(n) {
 			continue
 		}
 		s := supportOf(q.v, n)

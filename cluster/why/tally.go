@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -31,6 +32,9 @@ func (q *question) tally() {
 	} else {
 		missing = q.tallyHalf(nil, l.Config.Voters, target)
 	}
+	if q.rows != nil && l.Commit < q.index {
+		q.awaitedVoters(target)
+	}
 	for _, id := range l.Config.Learners {
 		q.Linef("  %v  is a learner, so it does not count", id)
 	}
@@ -41,6 +45,38 @@ func (q *question) tally() {
 	default:
 		q.Linef("a quorum has it; the leader commits it when it counts the acknowledgements again")
 	}
+}
+
+// awaitedVoters names the voters that can still acknowledge the target, and says where one of them is with it. The conditions
+// of the leader have the others.
+func (q *question) awaitedVoters(target uint64) {
+	l := q.leader
+	ids := slices.DeleteFunc(nodefacts.AllVoters(l.Config), func(id view.NodeID) bool {
+		return l.ProgressOf(id).Match >= target || q.faultOf(id).Text != nil && !q.isUnderWay(id, target)
+	})
+	if len(ids) == 0 {
+		return
+	}
+	nearest := ids[0]
+	if i := slices.IndexFunc(ids, func(id view.NodeID) bool { return q.isUnderWay(id, target) }); i >= 0 {
+		nearest = ids[i]
+	} else if nearest == l.ID && len(ids) > 1 { // its own copy is seldom the last one
+		nearest = ids[1]
+	}
+	q.sayReason(say.New("%v waits for %s to acknowledge %d/%d", l.ID, names(ids, say.Word(" and ")), l.Log.Term(target), target))
+	q.sayCause(trouble.Between(trouble.Message, l.ID, nearest, say.New("for %v, %s", nearest, q.whyNoAcknowledgement(nearest, target))))
+}
+
+// isUnderWay reports whether the leader's entry at an index is on its way to a member whose answers arrive, or on its way back.
+func (q *question) isUnderWay(id view.NodeID, index uint64) bool {
+	l, n := q.leader, q.v.Node(id)
+	if id == l.ID || q.v.Obstacle(id, l.ID).Exists() || n.Term > l.Term || n.StalledLane() != view.NoLane {
+		return false
+	}
+	moves := func(m view.InFlight) bool {
+		return m.To == id && nodefacts.Carries(m.Message, l, index) || nodefacts.Acknowledges(m.Message, id, l.ID, index)
+	}
+	return slices.ContainsFunc(q.v.Messages, moves) || q.hasOfLeader(n, index) && (n.Ready != nil || n.ReadyWaiting)
 }
 
 // tallyHalf says for each voter of a half whether it has the entry, and if not, what delays it.
@@ -62,9 +98,6 @@ func (q *question) tallyHalf(which *say.Text, voters []view.NodeID, target uint6
 		if p.Match < target {
 			r := q.whyNoAcknowledgement(id, target)
 			q.Linef("  %v  %s (match %d, %s): %s", id, q.lacks(n, p, target), p.Match, state(p), r)
-			if q.rows != nil && l.Commit < q.index {
-				q.sayReason(say.New("%v has not acknowledged it: %s", id, r))
-			}
 			continue
 		}
 		if n != nil && !n.Remote && !q.hasOfLeader(n, q.index) {

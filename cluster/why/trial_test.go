@@ -16,17 +16,17 @@ const elected = ";settle;campaign 1;settle;"
 func TestWhyTriesBeforeItAdvises(t *testing.T) {
 	for name, c := range map[string]struct{ script, want, unwanted string }{
 		"an unrelated message": {"cluster" + elected + "tick 1;ready 1;deliver 1->3;ready 3;put x 1;why 1 5",
-			"2/5 is committed in this tick; this begins with the Ready that waits on n1 try ready 1, settle", "MsgHeartbeat"},
-		"a Ready behind another": {"cluster" + elected + "put x 1;stage 1 2;put y 1;why 1 6", "this begins with the next Ready of n1", ""},
-		"a message":              {"cluster" + elected + "put x 1;ready 1;drop 1->2;why 1 5", "#14 n1->n3 MsgApp try deliver #14, settle", ""},
+			"in this tick, 2/5 is committed try ready 1, settle", "MsgHeartbeat"},
+		"a Ready behind another": {"cluster" + elected + "put x 1;stage 1 2;put y 1;why 1 6", "n1 has not finished Ready", ""},
+		"a message":              {"cluster" + elected + "put x 1;ready 1;drop 1->2;why 1 5", "#14 n1->n3 MsgApp with the entry is in flight next in this tick, 2/5 is committed try deliver #14, settle", ""},
 		"a doomed entry": {"cluster" + elected + "isolate 1;put x 1 via 1;campaign 2;settle;crash 2;why 1 5",
 			"it can never be committed", "voters|quorum|next| try "},
 		"only the needed repairs": {"cluster nodes=5" + elected + "crash 2;crash 3;crash 4;cut 5->4;put x 1;why 1 7",
-			"for 100 ticks, 2/7 is not committed try restart 2, settle", ""},
-		"a repair that does not help": {"cluster" + elected + "crash 3;crash 1 at save-wal;put x 1;why 1 5", "2/5 is not committed", " try "},
+			"after 100 ticks, 2/7 is still not committed try restart 2, settle", ""},
+		"a repair that does not help": {"cluster" + elected + "crash 3;crash 1 at save-wal;put x 1;why 1 5", "in this tick, n1 crashes; after 100 ticks, 2/5 is still not committed", " try "},
 		"a repair that is refused":    {"cluster" + elected + "crash 1;crash 2;why 2 5", "try restart 2, run", "put x"},
 		"a member that lost entries":  {"cluster" + elected + "crash 3;wipe 3;why 3 3", "n3 has lost entries", " try "},
-		"its replacement":             {"cluster" + elected + "crash 3;wipe 3;why 3", "no new member replaces n3 try remove 3, run 1, add 4, settle", "restart"},
+		"its replacement":             {"cluster" + elected + "crash 3;wipe 3;why 3", "try remove 3, run 1, add 4, settle then after 1 tick, the new member n4 replaces n3", "restart"},
 		"a removed node":              {"cluster" + elected + "crash 3;remove 3;settle;why 3 1", "leave it down", " try "},
 		"a stalled apply thread": {"cluster raft=3.7 async=true" + elected + "stall 1 30 lane=apply;add 4;settle;why 4",
 			"2/5 add n4 is committed, but leader n1 has not applied it; the apply thread of n1 is stalled", ""},
@@ -44,17 +44,17 @@ func TestWhyTriesBeforeItAdvises(t *testing.T) {
 		"a repair that commits a removal, and so loses the quorum": {"cluster" + elected + "crash 3;cut 2->1;remove 2;settle;why leader",
 			"try restart 3, run 1", ""},
 		"a removed node that deposes each leader": {"cluster" + elected + "isolate 3;remove 3;settle;heal;run 40;why leader",
-			"but it does not last try stop 3, run", ""},
+			"try stop 3, run", ""},
 		"a leader whose next write fails": {"cluster" + elected + "put x 1;ready 1;fail-disk 1 at save-wal;why leader",
-			"but it lasts only after 12 ticks try settle, run 12", ""},
+			"n1 stops with an error; after 12 ticks, n2 is elected, and new puts commit try settle, run 12", ""},
 		"a follower whose answers are lost": {"cluster" + elected + "cut 2->1;put x 1;settle;why 2",
-			"n2 neither leads nor follows a leader that gets its answers", ""},
+			"n2 follows n1, which gets no answers from it", ""},
 		"a change on which raft panics": {"cluster nodes=1" + elected + "remove 1;settle;why 1 3",
 			"it has changed nothing: removed all voters; raft's ApplyConfChange panics on this", "it is applied"},
 		"an auto-leave that is not sent": {"cluster heartbeat=5" + elected + "change ~3 implicit;settle;why 1 6",
-			"because n2 has not acknowledged it: raft 3.5 appends 2/6 leave-joint in Advance, and does not broadcast it", ""},
+			"for n2, raft 3.5 appends 2/6 leave-joint in Advance, and does not broadcast it", ""},
 		"its leader":                            {"cluster heartbeat=5" + elected + "change ~3 implicit;settle;why leader", "does not broadcast it", ""},
-		"no node is up":                         {"cluster nodes=1" + elected + "crash 1;why 1 1", "next for 100 ticks, n1 does not apply entry 1 try restart 1", ""},
+		"no node is up":                         {"cluster nodes=1" + elected + "crash 1;why 1 1", "next n1 stays down try restart 1", ""},
 		"a leader without its files":            {"cluster" + elected + "crash 1;wipe 1;why 1", "n1 lost its files in step 81", "restart"},
 		"a link that loses a little":            {"cluster" + elected + "link all loss=1%;put x 1;why leader", "n1 still waits for a quorum", "no quorum"},
 		"a leader that has applied its removal": {"cluster" + elected + "remove 1;settle;why 1 5", "n1 was removed and has stopped", "not applied"},
@@ -66,26 +66,78 @@ func TestWhyTriesBeforeItAdvises(t *testing.T) {
 		"the survivor with all commits": {"cluster nodes=5" + elected + "isolate 1;campaign 2;settle;crash 3;wipe 3;crash 4;wipe 4;crash 5;wipe 5;why leader",
 			"restart 2 alone", ""},
 		"a quorum that a restart mends":  {"cluster" + elected + "crash 2;wipe 2;stall 3 5000;why leader", "restart 3", "alone"},
-		"an entry that has passed a cut": {"cluster" + elected + "put x 1;ready 1;cut 1->2;cut 1->3;why 1 5", "committed in this tick", "no quorum"},
-		"an answer behind a cut":         {"cluster" + elected + "put x 1;ready 1;deliver all;cut 1->2;cut 1->3;why 1 5", "committed in this tick", "no quorum"},
-		"an answer before a higher term": {"cluster nodes=2" + elected + "put x 1;ready 1;deliver all;campaign 2;why 1 4", "committed in this tick", "no quorum"},
+		"an entry that has passed a cut": {"cluster" + elected + "put x 1;ready 1;cut 1->2;cut 1->3;why 1 5", "next in this tick, 2/", "no quorum"},
+		"an answer behind a cut":         {"cluster" + elected + "put x 1;ready 1;deliver all;cut 1->2;cut 1->3;why 1 5", "next in this tick, 2/", "no quorum"},
+		"an answer before a higher term": {"cluster nodes=2" + elected + "put x 1;ready 1;deliver all;campaign 2;why 1 4", "next in this tick, 2/", "no quorum"},
 		"messages that raft repeats":     {"cluster" + elected + "put x 1;ready 1;drop all;why 1 5", "n1 still waits for a quorum", "no quorum"},
 		"an entry that gets no answer":   {"cluster" + elected + "put x 1;ready 1;isolate 1;why 1 5", "n1 has no quorum", ""},
 		"a long run":                     {"cluster" + elected + "run 1300;put x 1;why 1 5", "next unknown: there is no replay after step 20000", " try "},
 	} {
-		t.Run(name, func(t *testing.T) {
-			s := session.New("")
-			defer s.Close()
-			got := do(t, s, strings.Split(c.script, ";")...)
-			if !strings.Contains(got, c.want) {
-				t.Errorf("the answer lacks %q:\n%s", c.want, got)
-			}
-			for unwanted := range strings.SplitSeq(c.unwanted, "|") {
-				if unwanted != "" && strings.Contains(got, unwanted) {
-					t.Errorf("the answer has %q:\n%s", unwanted, got)
-				}
-			}
-		})
+		t.Run(name, func(t *testing.T) { checkAnswer(t, c.script, c.want, c.unwanted) })
+	}
+}
+
+func TestAnAnswerTellsWhatHappens(t *testing.T) {
+	const leased = "cluster prevote=true checkquorum=true" + elected + "cut 1->3;cut 3->1;run 30;"
+	for name, c := range map[string]struct{ script, want, unwanted string }{
+		"a healthy leader": {"cluster;until leader != 0;settle;why leader", "because the election timeout of n3 ended in step", "but|next|try"},
+		"its votes":        {"cluster nodes=5" + elected + "why 1", "n2 and n3 voted for n1 in term 2", ""},
+		"a healthy member": {"cluster" + elected + "crash 3;why 2", "n2 is a follower", "because"},
+		"a node that is down": {"cluster" + elected + "crash 3;run 2;why 3",
+			"n3 is down because n3 crashed in step 80 next n3 stays down try restart 3, run 1 then after 1 tick, n3 follows n1", ""},
+		"a new leader's member": {"cluster" + elected + "isolate 3;campaign 2;run 3;why 3", "its log ends with 2/4", "index 0"},
+		"a stalled election": {"cluster raft=3.7 async=true" + elected + "stall 3 60 lane=apply;add 4 learner;run 3;cut 1->2;put x 1;run 2;crash 1;run 30;why leader",
+			"because its own log is newer; n3 cannot ask for votes, because it has not finished a Ready", ""},
+		"CheckQuorum is off": {"cluster prevote=true" + elected + "cut 2->1;cut 3->1;put x 1;run 50;why leader", "CheckQuorum is off", ""},
+		"CheckQuorum is on":  {"cluster checkquorum=true" + elected + "isolate 1;why 1", "the next check of n1 is due in 10 ticks", ""},
+		"a successor":        {"cluster" + elected + "isolate 1;why leader more", "n3 would vote for n2", ""},
+		"each down voter":    {"cluster nodes=2 prevote=true" + elected + "add 3 learner;run 1;remove 1;run 2;crash 2;why leader", "n2 is down", ""},
+		"a joint member":     {"cluster" + elected + "change +4 -3 explicit;run 3;why 2", "because the change was explicit", ""},
+		"a stale leader":     {"cluster" + elected + "isolate 1;run 25;why 1", "n1 still leads term 2, without a quorum", ""},
+		"a lease":            {leased + "why 3", "because n2 ignored the request of n3 for its vote", ""},
+		"an ended lease":     {leased + "crash 2;why 3", "n2 is down", "lease"},
+		"a lost entry": {"cluster" + elected + "cut 1->2;cut 1->3;put x 1;settle;why 1 5",
+			"n2 is elected, and 2/5 is lost try mend 1->2, mend 1->3, run 1", "still"},
+		"a lost election": {"cluster" + elected + "cut 1->3;cut 2->3;run 60;why election", "n3 has lost", "not won yet"},
+		"a removal":       {"cluster" + elected + "remove 1;why leader", "n1 stops after its removal; after 12 ticks, n2 is elected, and new puts commit", ""},
+		"a lasting leader": {"cluster" + elected + "cut 3->1;run 2;why leader",
+			"next a put made now commits; after 30 ticks, n1 still leads term 2", " try "},
+		"an aborted transfer": {"cluster" + elected + "link 1->3 delay=6;link 3->1 delay=6;put x 1;ready 1;transfer 3;why leader",
+			"a put made now is refused; after 10 ticks, n1 aborts its transfer to n3, and new puts commit try run 10", ""},
+		"an election within a tick": {"cluster nodes=4 seed=126 raft=3.7 async=true;settle;campaign 2;settle;put a 1;settle;isolate 3;run 3;" +
+			"cut 2->1;cut 2->3;cut 2->4;run 12;why leader", "try heal, run 15 then after 15 ticks, n2 steps down for the higher term of n3", ""},
+		"a repair behind a stall": {"cluster raft=3.7 async=true" + elected + "change +4 -3 explicit;settle;stall 1 8 lane=apply;why 2", "leave-joint", ""},
+		"a repair that stops the leader": {"cluster" + elected + "change +4 -1 explicit;run 3;why leader",
+			"n1 stops after its removal; after 12 ticks, n2 is elected", ""},
+		"a wiped half": {"cluster nodes=2" + elected + "put x 1;settle;crash 2;wipe 2;restart 2;run 5;why 2",
+			"the quorum of n1 is gone, so it cannot add a member next n2 stays down try stop 1, restart 1 alone", "unused ID"},
+		"a planned crash": {"cluster" + elected + "crash 2 at save-wal;why leader", "a put made now commits, and with it n2 crashes", ""},
+
+		"a bare why without a leader": {"cluster;why", "no node has led yet", ""},
+		"a bare why with a put":       {"cluster" + elected + "put x 1;why", "n1's entry 2/5 put x=1 is not committed", ""},
+		"a bare why with a fault":     {"cluster" + elected + "isolate 3;why more", "n3 is a follower", ""},
+		"a bare why at rest":          {"cluster" + elected + "why", "n1 was told to campaign", ""},
+		"the oldest waiting entry":    {"cluster" + elected + "put x 1;put y 1;why commit", "n1 waits for n2 and n3 to acknowledge 2/5", ""},
+		"no waiting entry":            {"cluster" + elected + "why commit", "2/4 empty is committed", ""},
+		"the last put":                {"cluster" + elected + "put x 1;put y 1;why put", "2/6 put y=1 is not committed", ""},
+		"a refused put":               {"cluster;settle;put x 1 via 1;why put", "put x=1", "entry"},
+	} {
+		t.Run(name, func(t *testing.T) { checkAnswer(t, c.script, c.want, c.unwanted) })
+	}
+}
+
+// checkAnswer runs a script, and compares its last output. unwanted has texts that "|" separates.
+func checkAnswer(t *testing.T, script, want, unwanted string) {
+	s := session.New("")
+	defer s.Close()
+	got := do(t, s, strings.Split(script, ";")...)
+	if !strings.Contains(got, want) {
+		t.Errorf("the answer lacks %q:\n%s", want, got)
+	}
+	for text := range strings.SplitSeq(unwanted, "|") {
+		if text != "" && strings.Contains(got, text) {
+			t.Errorf("the answer has %q:\n%s", text, got)
+		}
 	}
 }
 

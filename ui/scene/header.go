@@ -242,8 +242,8 @@ func leaders(in lang.Language, v *view.View) []paint.Piece {
 		if rolesUnknown(v) {
 			return []paint.Piece{paint.Label(in.T("leader unknown"))}
 		}
-		if a := why.AvailabilityOf(v); len(a.Candidates) > 0 {
-			return []paint.Piece{paint.Label(in.T("election ")), paint.In(paint.Warn, in.NodeList(a.Candidates, " "))}
+		if candidates := why.Candidates(v); len(candidates) > 0 {
+			return []paint.Piece{paint.Label(in.T("election ")), paint.In(paint.Warn, in.NodeList(candidates, " "))}
 		}
 		return []paint.Piece{paint.In(paint.Warn, in.T("no leader  "))}
 	case 1:

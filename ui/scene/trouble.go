@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/cluster/why"
 	"raftviz/ui/frame"
@@ -11,37 +12,46 @@ import (
 	"raftviz/ui/paint"
 )
 
-// This file has the warnings that the header shows when the cluster cannot commit entries.
+// This file has the warnings of the header. Each is a present fact.
 
-// trouble says why the cluster cannot commit entries. It returns several forms of the text, the longest first. The style
-// is Bad if the quorum is lost. There are no texts if entries can be committed, or during a usual election.
+// leaderlessTimeouts is the number of election timeouts without a leader after which the header warns. The longest random
+// timeout is two of them, so this allows one split vote.
+const leaderlessTimeouts = 4
+
+// trouble says why the cluster does not commit entries. It returns several forms of the text, the longest first. The style
+// is Bad if the quorum is lost. There are no texts if nothing hinders a leader, or during a usual election.
 func trouble(f *frame.Frame) (grid.Style, []string) {
 	v := f.View()
-	switch a := why.AvailabilityOf(v); {
+	switch s := why.StandingOf(v); {
 	case f.HasOpenQuestion:
 	case f.Kind() == view.RecordedProgram: // a node of another program is down only if that program has stopped it
-	case a.QuorumIsLost(), a.State == why.Unknown && !rolesUnknown(v):
-		return paint.Bad, lost(f, &a)
+	case s.QuorumLost, s.Unknown && !rolesUnknown(v):
+		return paint.Bad, lost(f, s)
 	case f.Recorded(): // a recording does not say which messages arrive
-	case !v.RunsRaft() && len(v.Violations) > 0: // the other warnings are estimates
+	case !v.RunsRaft() && len(v.Violations) > 0: // the other warnings rest on Raft's rules
 	case !v.RunsRaft():
 		return paint.Warn, []string{f.T("! not Raft")}
-	case a.Cause != nil:
-		return paint.Warn, hindered(f, &a)
-	case a.State.Lost():
+	case s.Obstacle != nil:
+		return paint.Warn, hindered(f, s.Obstacle)
+	case v.KnownLeader() == 0 && isLongLeaderless(f):
 		return paint.Warn, []string{f.T("! no node leads; try :why leader"), f.T("! no node leads")}
 	}
 	return paint.Good, nil
 }
 
-// hindered says why the leader cannot commit entries. It returns a long and a short form.
-func hindered(f *frame.Frame, a *why.Availability) []string {
+func isLongLeaderless(f *frame.Frame) bool {
+	v, since := f.View(), f.Summary.Since(f.At)
+	return v.Timing != nil && since.State == why.Leaderless && v.Tick-since.Tick >= leaderlessTimeouts*v.Timing.Election
+}
+
+// hindered returns a long and a short form of the leader's obstacle.
+func hindered(f *frame.Frame, obstacle *say.Text) []string {
 	v := f.View()
 	l := v.Node(v.Leader())
-	long := "! " + f.Say(a.Cause)
-	hasPendingChange := l.Log.NextConfChange(l.Applied+1) != 0
+	long := "! " + f.Say(obstacle)
+	mayGetQuorum := l.Log.NextConfChange(l.Applied+1) != 0 || slices.ContainsFunc(v.Nodes, (*view.Node).Starting)
 	switch o := why.Unanswered(v, l); {
-	case (o.Exists() || why.Unsaved(v, l).Exists()) && hasPendingChange && !a.State.Lost(): // the change can give it a quorum
+	case (o.Exists() || why.Unsaved(v, l).Exists()) && mayGetQuorum:
 		return []string{long, f.T("! commits are in doubt")}
 	case o.Exists():
 		return []string{f.F("! %v cannot commit: %s", l.ID, o.Text()), f.F("! %v cannot commit", l.ID)}
@@ -51,23 +61,20 @@ func hindered(f *frame.Frame, a *why.Availability) []string {
 		return []string{long, f.F("! %v refuses puts", l.ID)}
 	case why.Unsaved(v, l).Exists():
 		return []string{f.F("! %v cannot commit: %s", l.ID, why.Unsaved(v, l).Text()), f.F("! %v cannot commit", l.ID)}
-	case l.Kind == view.SteppedProgram: // what follows depends on the program
-		return []string{long, f.T("! commits are in doubt")}
-	case a.State.Lost() && hasPendingChange:
-		return []string{long, f.F("! %v may lose its quorum", l.ID)}
 	}
-	return []string{long, f.F("! %v soon cannot commit", l.ID)}
+	return []string{long, f.T("! commits are in doubt")}
 }
 
 // lost says that no voter reaches a quorum, or that the leader is unknown. It returns several
 // forms of the text, the longest first. The longest form also names the missing voters, and the
 // step or tick at which this state began.
-func lost(f *frame.Frame, a *why.Availability) []string {
-	what, since, s := f.T("✗ quorum lost"), "", f.Summary.QuorumLostSince(f.At)
-	if a.State == why.Unknown {
-		what, s = f.T("? leader unknown"), f.Summary.Since(f.At)
+func lost(f *frame.Frame, standing why.Standing) []string {
+	what, since := f.T("✗ quorum lost"), ""
+	state, s := why.QuorumLost, f.Summary.QuorumLostSince(f.At)
+	if standing.Unknown {
+		what, state, s = f.T("? leader unknown"), why.Unknown, f.Summary.Since(f.At)
 	}
-	if s.State == a.State {
+	if s.State == state {
 		since = f.F(" since step %d", s.Step)
 		switch {
 		case f.Live:
@@ -76,10 +83,10 @@ func lost(f *frame.Frame, a *why.Availability) []string {
 			since = f.F(" since %s", f.Clock(s.Step))
 		}
 	}
-	if a.State == why.QuorumLost && !slices.ContainsFunc(f.View().Nodes, isUp) {
+	if standing.QuorumLost && !slices.ContainsFunc(f.View().Nodes, isUp) {
 		return []string{what + since + f.T(": no node is up"), f.T("✗ no node is up")}
 	}
-	if a.State == why.QuorumLost && !slices.ContainsFunc(f.View().Nodes, sends) {
+	if standing.QuorumLost && !slices.ContainsFunc(f.View().Nodes, sends) {
 		return []string{f.T("✗ no Ready loop sends messages"), f.T("✗ no node sends")}
 	}
 	return withMissing(f, what, since)

@@ -19,30 +19,38 @@ const (
 	held         say.Word = "Its heartbeats still arrive, and each one resets an election timer."
 )
 
-// election tells about a cluster that cannot commit entries now, but needs no repair.
-func (t *teller) election(a *why.Availability) Line {
+// election tells about a cluster in which some voter reaches a quorum, but no leader is free to commit entries.
+func (t *teller) election(s why.Standing) Line {
 	if l := t.restart(); l.Text != nil && l.began == t.at {
 		return l
 	}
-	candidate, leader := t.bestCandidate(a), t.Node(t.Leader())
+	candidate, leader := t.bestCandidate(), t.Node(t.Leader())
 	var text *say.Text
 	switch {
 	case leader != nil && t.handsOver(leader) && candidate == nil:
 		text = say.New("%v wants to hand its leadership over to %v, and refuses puts meanwhile.", leader.ID, leader.Transferee)
-	case a.State == why.Waiting && leader != nil:
-		text = t.hindered(a, noSuccessor)
-	case a.State == why.Waiting:
-		text = say.New("Nobody leads, and %s.", t.stalled().SayStall(t.stalled().StalledLane()))
 	case candidate != nil:
 		text = t.votes(candidate)
-	case leader != nil && t.isUnheard(leader) && !a.NeedsRemovedFollower():
-		text = t.unheard(leader)
-	case leader != nil:
-		text = t.hindered(a, noSuccessor)
-	default:
+	case leader == nil:
 		text = t.nobodyLeads()
+	case t.isUnheard(leader) && t.anyTimesOut():
+		text = t.unheard(leader)
+	case t.holdsOthersBack(leader):
+		return Line{Text: t.hindered(s, held), Ended: !t.Timing.CheckQuorum, began: t.at}
+	default:
+		text = t.hindered(s, noSuccessor)
 	}
 	return ongoing(t.at, text)
+}
+
+// anyTimesOut reports whether the election timer of a voter runs towards a campaign.
+func (t *teller) anyTimesOut() bool {
+	return t.first(func(n *view.Node) bool { return why.TimesOut(t.View, n) }) != nil
+}
+
+// holdsOthersBack reports whether a leader is cut off from the answers of a quorum, while each voter gets its heartbeats.
+func (t *teller) holdsOthersBack(leader *view.Node) bool {
+	return why.Unanswered(t.View, leader).Lasting() && t.isHeard(leader) && !t.anyTimesOut()
 }
 
 // handsOver reports whether a leader transfers its leadership, and has no worse problem.
@@ -51,9 +59,9 @@ func (t *teller) handsOver(leader *view.Node) bool {
 }
 
 // bestCandidate returns the candidate with most votes, nil if there is none.
-func (t *teller) bestCandidate(a *why.Availability) (best *view.Node) {
+func (t *teller) bestCandidate() (best *view.Node) {
 	most := -1
-	for _, id := range a.Candidates {
+	for _, id := range why.Candidates(t.View) {
 		if votes, _ := why.Votes(t.View, t.Node(id)); votes > most {
 			best, most = t.Node(id), votes
 		}
@@ -136,16 +144,39 @@ func (t *teller) unheard(leader *view.Node) *say.Text {
 }
 
 // hindered says why the leader cannot commit entries. then says how it goes on.
-func (t *teller) hindered(a *why.Availability, then any) *say.Text {
+func (t *teller) hindered(s why.Standing, then any) *say.Text {
 	leader := t.Node(t.Leader())
 	if o := why.Unanswered(t.View, leader); o.Exists() {
 		return say.New("%v leads, but cannot commit, because no majority answers it: %s. %s", leader.ID, o.Text(), then)
 	}
-	return say.New("%v leads, but not as usual: %s. %s", leader.ID, a.Cause, then)
+	return say.New("%v leads, but not as usual: %s. %s", leader.ID, s.Obstacle, then)
+}
+
+// anyHasWork reports whether a node with the usual loop is starting, or has a change to apply. It may campaign after that.
+func (t *teller) anyHasWork() bool {
+	hasWork := func(n *view.Node) bool { return n.Starting() || n.Up && n.DeniesCampaign() == view.DeniedByChange }
+	return t.hasUsualLoops() && t.first(hasWork) != nil
+}
+
+// isAskedToGiveWay reports whether a candidate of a later term than a leader's has a request under way that can reach it.
+func (t *teller) isAskedToGiveWay(leader *view.Node) bool {
+	return slices.ContainsFunc(t.Nodes, func(n *view.Node) bool {
+		if !n.Up || n.Role != view.Candidate || n.Term <= leader.Term || t.Obstacle(n.ID, leader.ID).Lasting() {
+			return false
+		}
+		isRequest := func(m view.InFlight) bool { return m.From == n.ID && m.Type == raftpb.MsgVote }
+		return n.ReadyWaiting || n.Ready != nil || slices.ContainsFunc(t.Messages, isRequest)
+	})
 }
 
 // nobodyLeads tells about a cluster that waits for an election timeout.
 func (t *teller) nobodyLeads() *say.Text {
+	if n := t.stalled(); n != nil {
+		return say.New("Nobody leads, and %s.", n.SayStall(n.StalledLane()))
+	}
+	if !t.anyTimesOut() && !t.anyHasWork() {
+		return say.New("Nobody leads. The command :why leader shows who reaches whom, and whose log is new enough.")
+	}
 	if up := t.first(func(n *view.Node) bool { return n.Up }); up != nil {
 		last := t.Node(up.Lead)
 		hasFailed := last != nil && !last.Up && !last.Removed
@@ -156,22 +187,15 @@ func (t *teller) nobodyLeads() *say.Text {
 	return say.New("Nobody leads. %s", nextElection)
 }
 
-// stuck tells about a cluster that cannot commit entries, and by the estimate needs a repair. It says only what is.
-func (t *teller) stuck(a *why.Availability) *say.Text {
-	switch {
-	case t.all((*view.Node).Down):
+// noQuorum tells about a cluster in which no voter reaches a quorum.
+func (t *teller) noQuorum() *say.Text {
+	if t.all((*view.Node).Down) {
 		return say.New("No node is up.")
-	case a.QuorumIsLost() && a.Node != 0:
-		if o := t.blockedPut(); o != nil {
-			return say.New("%s waits: no voter reaches a majority.", written(o))
-		}
-		return say.New("No voter reaches a majority. An election needs one, and so does each commit.")
-	case a.Cause == nil:
-		return say.New("Nobody leads. The command :why leader shows who reaches whom, and whose log is new enough.")
-	case a.Held() && t.isHeard(t.Node(t.Leader())):
-		return t.hindered(a, held)
 	}
-	return t.hindered(a, noSuccessor)
+	if o := t.blockedPut(); o != nil {
+		return say.New("%s waits: no voter reaches a majority.", written(o))
+	}
+	return say.New("No voter reaches a majority. An election needs one, and so does each commit.")
 }
 
 // isHeard reports whether another member gets and accepts the heartbeats of a leader.

@@ -96,7 +96,7 @@ func (t *teller) cut() Line {
 	}
 	o := t.Exchange(lead, n.ID)
 	text := say.New("%v gets no answer from %v: %s. %v still reaches a majority, and leads.", lead, n.ID, o.Text(), lead)
-	return Line{Text: text, Ended: o.Kind != view.TermTooLow || !why.WillCampaign(t.View, n.ID), began: began}
+	return Line{Text: text, Ended: o.Kind != view.TermTooLow || !why.TimesOut(t.View, n), began: began}
 }
 
 // stalledThread tells about a storage thread that is stalled while its node runs, nil if there is none.
@@ -122,7 +122,7 @@ func (t *teller) heal() Line {
 		return Line{}
 	}
 	lead := t.lead
-	disrupts := func(n *view.Node) bool { return n.Up && n.Term > lead.Term && why.WillCampaign(t.View, n.ID) }
+	disrupts := func(n *view.Node) bool { return n.Up && n.Term > lead.Term && why.TimesOut(t.View, n) }
 	switch stale := t.staleLeader(); {
 	case t.first(disrupts) != nil:
 		return ongoing(began, say.New("The nodes can reach one another again. One has asked for votes meanwhile, and has a higher term than %v. So there will be an election.", lead.ID))

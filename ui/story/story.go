@@ -10,6 +10,8 @@ import (
 	"cmp"
 	"slices"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/moment"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -41,9 +43,9 @@ type teller struct {
 	past *summary.Summary
 	at   int
 	*view.View
-	// lead is the leader that can commit entries, nil for none.
+	// lead is the leader that nothing hinders, nil for none.
 	lead *view.Node
-	// foreseeable is set if no node has departed from the usual Ready loop, and no pre-candidate is about to challenge the
+	// foreseeable is set if no node has departed from the usual Ready loop, and nothing challenges the
 	// leader. Only then does the story say what a node does next.
 	foreseeable bool
 	// live is set for a live cluster. There a client can have its answer before its put is committed.
@@ -116,18 +118,17 @@ func seesApplying(n *view.Node) bool { return !n.Unknown.Has(view.FactApplied) }
 
 // course tells the most important thing that goes on in the cluster. It sets t.lead.
 func (t *teller) course() Line {
-	a := why.AvailabilityOf(t.View)
+	s := why.StandingOf(t.View)
 	switch {
-	case a.State == why.Unknown:
+	case s.Unknown:
 		return Line{}
-	case a.State.Lost():
-		return ended(t.at, t.stuck(&a))
-	case a.State != why.Available:
-		return t.election(&a)
+	case s.QuorumLost:
+		return ended(t.at, t.noQuorum())
+	case s.Leader == 0, t.isAskedToGiveWay(t.Node(s.Leader)):
+		return t.election(s)
 	}
-	t.lead = t.Node(a.Node)
-	hasUsualLoops := !t.past.LoopChangedUpTo(t.at) && t.first(isUnusual) == nil
-	t.foreseeable = hasUsualLoops && t.everywhere(func(n *view.Node) bool { return n.Role != view.PreCandidate })
+	t.lead = t.Node(s.Leader)
+	t.foreseeable = t.hasUsualLoops() && !t.isChallenged()
 	told := t.crash()
 	if told.Text != nil && told.began == t.at {
 		return told
@@ -142,6 +143,21 @@ func (t *teller) course() Line {
 	}
 	told.Ended = told.Ended && t.atRest() && t.stalled() == nil // a stall ends by itself
 	return told
+}
+
+func (t *teller) hasUsualLoops() bool {
+	return !t.past.LoopChangedUpTo(t.at) && t.first(isUnusual) == nil
+}
+
+// isChallenged reports whether a message in flight, or a node that reaches the leader, asks for a later term.
+func (t *teller) isChallenged() bool {
+	lead := t.lead
+	isRival := func(n *view.Node) bool {
+		asksForLaterTerm := n.Role == view.PreCandidate || n.Term > lead.Term
+		return n.Up && asksForLaterTerm && !t.Obstacle(n.ID, lead.ID).Lasting()
+	}
+	endsTerm := func(m view.InFlight) bool { return m.Term > lead.Term || m.Type == raftpb.MsgTimeoutNow }
+	return t.first(isRival) != nil || slices.ContainsFunc(t.Messages, endsTerm)
 }
 
 // before reports whether l is told instead of other: the newest part that has not ended, or else the newest one.

@@ -56,7 +56,8 @@ type term struct {
 	term  uint64
 }
 
-// State says whether the cluster can commit entries. Step and Tick say when this state began.
+// State is the why.Standing of a cluster: Available for a leader that nothing hinders, Waiting for one with an obstacle, or
+// else QuorumLost, Unknown or Leaderless. Step and Tick say when this state began.
 type State struct {
 	Step, Tick int
 	why.State
@@ -90,7 +91,7 @@ func (s *Summary) TermAt(step int) uint64 { return last(s.terms, step).term }
 // Since returns the state of the cluster after a step, and when this state began.
 func (s *Summary) Since(step int) State { return last(s.states, step) }
 
-// QuorumLostSince is like Since, but its State is QuorumLost only for the steps with why.Availability.QuorumIsLost.
+// QuorumLostSince is like Since, but its State is Unknown for all steps in which it is not QuorumLost.
 func (s *Summary) QuorumLostSince(step int) State { return last(s.losses, step) }
 
 // LoopChangedUpTo reports whether a step up to this one has changed a Ready loop or the rules that it breaks. A node can
@@ -159,13 +160,26 @@ func (s *Summary) addLoopChange(step int, e *view.Event) {
 
 // addState adds the state of the cluster after a step if it has changed.
 func (s *Summary) addState(step *view.Step) {
-	a := why.AvailabilityOf(&step.View)
-	s.states = withState(s.states, step, a.State)
-	if a.QuorumIsLost() {
-		s.losses = withState(s.losses, step, why.QuorumLost)
-	} else {
-		s.losses = withState(s.losses, step, why.Unknown)
+	state := stateOf(why.StandingOf(&step.View))
+	s.states = withState(s.states, step, state)
+	if state != why.QuorumLost {
+		state = why.Unknown
 	}
+	s.losses = withState(s.losses, step, state)
+}
+
+func stateOf(s why.Standing) why.State {
+	switch {
+	case s.Leader != 0:
+		return why.Available
+	case s.Unknown:
+		return why.Unknown
+	case s.QuorumLost:
+		return why.QuorumLost
+	case s.Obstacle != nil:
+		return why.Waiting
+	}
+	return why.Leaderless
 }
 
 func withState(states []State, step *view.Step, state why.State) []State {

@@ -1,9 +1,10 @@
-// Package answer has the shape of the answers to "why leader", "why N" and "why N I":
+// Package answer has the shape of the answers of "why":
 //
 //	n1 leads term 2, but cannot commit: it reaches 1 of 3 voters and needs 2
-//	because   link n2->n1 is cut; n3 is down
-//	next      for 100 ticks, no leader with a quorum commits its log
-//	try       mend 2->1, restart 3, run 1
+//	because   n3 is down; link n2->n1 is cut
+//	next      after 100 ticks, n1 still leads term 2, without a quorum
+//	try       mend 2->1, settle
+//	then      in this tick, new puts commit
 //
 // Package why writes the first two rows from the recorded steps, and package trial the others from replays.
 package answer
@@ -12,90 +13,80 @@ import (
 	"slices"
 	"strings"
 
+	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 )
 
 const (
 	// width is that of say.Lines. margin is the column at which the text of a row begins.
 	width, margin = 72, 10
-	// maxLines limits a short answer. It leaves out the last causes if needed.
+	// maxLines limits a short answer. It leaves out the last causes if needed, and then the end of the first row.
 	maxLines = 12
 )
 
 // brief prints the texts that are only compared. It does not read a long value.
 var brief = say.Printer{Brief: true}
 
+// Subject is what a question is about: an entry of a node's log, the node if Index is 0, or the cluster if Node is 0 too.
+type Subject struct {
+	Node  view.NodeID
+	Index uint64
+}
+
 // Answer is the answer to one question. A row without content is not printed.
 type Answer struct {
-	// First answers the question. Plain replaces it and the causes, for a source of which only observations are known.
+	// Subject is nil if the question is about the past, so that no replay belongs to it.
+	Subject *Subject
+	// First answers the question. Plain replaces it with lines of its own.
 	First []*say.Text
 	Plain say.Sayer
-	// Next says what one replay has done, and Try has commands that succeed.
+	// Ground says why the first row is so, if that is no fault. The causes then follow it after a "but".
+	Ground *say.Text
+	// FactsHaveGround is set if the further facts repeat Ground. The whole answer then leaves it out.
+	FactsHaveGround bool
+	// Next says what a replay has done. Try has commands that succeed, and Then says what they do.
 	Next []*say.Text
 	Try  []string
+	Then []*say.Text
 	// Facts has further true facts. They follow the rows if IsWhole is set.
 	Facts   say.Lines
 	IsWhole bool
 	causes  []*say.Text
+	named   []trouble.Fault
 }
 
-// Because adds causes, each only once. One that repeats only some faults becomes a further fact. A text can be nil.
-func (a *Answer) Because(causes ...*say.Text) {
+// Because adds the causes whose faults the answer does not name yet. If it names a part of a group, the other parts follow
+// one by one. A cause can be zero.
+func (a *Answer) Because(causes ...trouble.Cause) {
 	for _, c := range causes {
-		if c == nil {
-			continue
-		}
-		if first, second, isPair := halves(c); isPair {
-			a.Because(first, second)
-			continue
-		}
-		switch named, missing := a.count(c); {
-		case named == 0:
-			a.causes = append(a.causes, c)
-		case missing > 0:
-			a.Facts.Linef("%s", c)
+		switch {
+		case c.Text == nil:
+		case a.Has(c):
+			a.Because(c.Parts()...)
+		default:
+			a.causes = append(a.causes, c.Text)
+			a.Names(c)
 		}
 	}
 }
 
-// halves returns the two texts of which a text consists, if it is such a pair.
-func halves(t *say.Text) (first, second *say.Text, isPair bool) {
-	if t.Format != "%s; %s" {
-		return nil, nil, false
+// Names notes that the answer has the faults of a cause, for example in its first row.
+func (a *Answer) Names(c trouble.Cause) {
+	if c.Fault.Kind != 0 {
+		a.named = append(a.named, c.Fault)
 	}
-	first, _ = t.Args[0].(*say.Text)
-	second, _ = t.Args[1].(*say.Text)
-	return first, second, first != nil && second != nil
-}
-
-// Has reports whether the answer names each fault of a text.
-func (a *Answer) Has(cause *say.Text) bool {
-	_, missing := a.count(cause)
-	return missing == 0
-}
-
-// count returns how many faults of a text the answer names, and how many it lacks. In "n3 gets no new messages from n1: n1
-// is down", the fault is the part after the colon.
-func (a *Answer) count(cause *say.Text) (named, missing int) {
-	said := brief.Say(say.Join(slices.Concat(a.First, a.causes), "; "))
-	for clause := range strings.SplitSeq(brief.Say(cause), "; ") {
-		if parts := strings.Split(clause, ": "); strings.Contains(said, parts[len(parts)-1]) {
-			named++
-		} else {
-			missing++
-		}
-	}
-	return named, missing
-}
-
-// Insist is Because for a cause that even the shortest answer must have.
-func (a *Answer) Insist(cause *say.Text) {
-	if !a.Has(cause) {
-		a.causes = slices.Insert(a.causes, 0, cause)
+	for _, part := range c.Parts() {
+		a.Names(part)
 	}
 }
 
-// Advice returns the commands of the last row as one line, "" for none.
+// Has reports whether the answer names a fault of a cause.
+func (a *Answer) Has(c trouble.Cause) bool {
+	return slices.Contains(a.named, c.Fault) || slices.ContainsFunc(c.Parts(), a.Has)
+}
+
+// Advice returns the commands of the row "try" as one line, "" for none.
 func (a *Answer) Advice() string { return strings.Join(a.Try, ", ") }
 
 // Whole returns the answer with its further facts, nil if it shows them already or has none.
@@ -110,37 +101,59 @@ func (a *Answer) Whole() say.Sayer {
 
 // In returns the rows, each with its line break.
 func (a *Answer) In(p say.Printer) string {
-	text := a.rows(p, a.causes)
+	first, because, future := a.firstRow(p), a.becauseRow(p, a.causes), a.futureRows(p)
 	if a.IsWhole {
 		if facts := a.Facts.In(p); facts != "" {
-			return text + "\n" + facts
+			return first + because + future + "\n" + facts
 		}
-		return text
+		return first + because + future
 	}
-	for kept := len(a.causes) - 1; kept > 0 && strings.Count(text, "\n") > maxLines; kept-- {
-		text = a.rows(p, append(a.causes[:kept:kept], say.New("…")))
+	for kept := len(a.causes) - 1; kept > 0 && lines(first+because+future) > maxLines; kept-- {
+		because = a.becauseRow(p, append(a.causes[:kept:kept], say.New("…")))
 	}
-	return text
+	if room := max(maxLines-lines(because+future), 2); lines(first) > room {
+		first = strings.Join(strings.SplitAfter(first, "\n")[:room-1], "") + "…\n"
+	}
+	return first + because + future
 }
 
 func (a *Answer) String() string { return a.In(say.Printer{}) }
 
-func (a *Answer) rows(p say.Printer, causes []*say.Text) string {
-	var lines say.Lines
+func lines(text string) int { return strings.Count(text, "\n") }
+
+func (a *Answer) firstRow(p say.Printer) string {
+	var text say.Lines
 	if a.Plain != nil {
-		lines.Append(a.Plain)
+		text.Append(a.Plain)
 	} else {
-		lines.Linef("%s", say.Join(a.First, "; "))
+		text.Linef("%s", say.Join(a.First, "; "))
 	}
-	text := lines.In(p)
-	if len(causes) > 0 && a.Plain == nil {
-		text += row(p, say.New("because   %s", say.Join(causes, "; ")))
+	return text.In(p)
+}
+
+func (a *Answer) becauseRow(p say.Printer, causes []*say.Text) string {
+	switch {
+	case a.IsWhole && a.FactsHaveGround && len(causes) == 0:
+		return ""
+	case a.Ground != nil && len(causes) > 0:
+		causes = []*say.Text{say.New("%s; but %s", a.Ground, say.Join(causes, "; "))}
+	case a.Ground != nil:
+		causes = []*say.Text{a.Ground}
+	case len(causes) == 0:
+		return ""
 	}
+	return row(p, say.New("because   %s", say.Join(causes, "; ")))
+}
+
+func (a *Answer) futureRows(p say.Printer) (text string) {
 	if len(a.Next) > 0 {
 		text += row(p, say.New("next      %s", say.Join(a.Next, "; ")))
 	}
 	if len(a.Try) > 0 {
 		text += row(p, say.New("try       %s", a.Advice()))
+	}
+	if len(a.Then) > 0 {
+		text += row(p, say.New("then      %s", say.Join(a.Then, "; ")))
 	}
 	return text
 }

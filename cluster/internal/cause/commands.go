@@ -87,24 +87,34 @@ func StackHint(h *history.Kept, at int) say.Sayer {
 	return say.New("for the last call that filled Ready #%d, try: stack %d", rd.Number, f.Parts[len(f.Parts)-1].Step)
 }
 
-// WhyMessage returns the output of "why message" after a step.
-func WhyMessage(h *history.Kept, at, number int) (say.Sayer, error) {
-	f := At(h, at)
+// Explanation has the parts of the output of "why message".
+type Explanation struct {
+	// Summary says what began the message, and what became of it.
+	Summary say.Lines
+	// Sender is the call that has made the message, nil for none. Calls lists all that have led to it.
+	Sender *say.Text
+	Calls  say.Lines
+}
+
+// WhyMessage explains a message after a step.
+func WhyMessage(h *history.Kept, at, number int) (*Explanation, error) {
+	f, e := At(h, at), &Explanation{}
 	if why := f.unobserved(0); why != nil {
-		return say.Line("%s", why), nil
+		e.Summary.Linef("%s", why)
+		return e, nil
 	}
 	c := OfMessage(h, at, number)
 	if c == nil {
 		return nil, say.Errorf(`why: steps %d-%d have no message #%d; "show messages" and "show ready N" have the numbers`, h.Oldest(), at, number)
 	}
-	var l say.Lines
-	l.Linef("message #%d: %s", number, sayOrigin(h, c))
-	write(&l, []Note{f.fate(number)})
-	if len(c.Links) > 0 {
-		l.Linef("these calls have led to it, the newest first:")
+	e.Summary.Linef("message #%d: %s", number, sayOrigin(h, c))
+	write(&e.Summary, []Note{f.fate(number)})
+	if notes := f.notesOfLinks(c.Links...); len(notes) > 0 {
+		e.Sender = say.New("%s", say.Join(append([]say.Sayer{notes[0].Heading}, notes[0].Details...), "; "))
+		e.Calls.Linef("these calls have led to it, the newest first:")
+		write(&e.Calls, notes)
 	}
-	write(&l, f.notesOfLinks(c.Links...))
-	return &l, nil
+	return e, nil
 }
 
 func write(l *say.Lines, notes []Note) {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -13,18 +14,37 @@ import (
 
 // Goal is what a node, an entry or the cluster waits for. The functions that return a goal return nil if nothing waits.
 type Goal struct {
-	// reached and missed say that the goal is reached, and that it is not.
-	reached, missed *say.Text
-	holds           func(*view.Step) bool
-	// index is the entry that the goal is about, 0 for none.
+	holds func(*view.Step) bool
+	// reached says that the goal holds in a view. It is nil for Leadership, which only a real put shows.
+	reached func(*view.View) *say.Text
+	// remains says what is so instead in the last view of a replay, nil for nothing. then is the view of the question.
+	remains func(then, last *view.View) *say.Text
+	// index is that of the entry that the goal is about, 0 for none. entry is set if the goal is its commit.
 	index uint64
+	entry position
 	// requests are commands that can help with this goal only.
 	requests []string
-	// isEvent is set if the goal holds only in the step that reaches it. needsPut is set for the goal of a leader: a put
-	// must be committed after it.
-	isEvent, needsPut bool
+	// isEvent is set if the goal holds only in the step that reaches it. triesPut is set if the question is about a leader.
+	isEvent, triesPut bool
 	// worker is the node whose work the goal is, 0 for none. The work stays done if the node is removed, and stops.
 	worker view.NodeID
+}
+
+func (g *Goal) isLeadership() bool { return g.reached == nil }
+
+// always returns a Goal.reached that does not depend on the view.
+func always(text *say.Text) func(*view.View) *say.Text {
+	return func(*view.View) *say.Text { return text }
+}
+
+// whileUp returns a Goal.remains about a node. It says nothing if the node is down, because an event tells that.
+func whileUp(id view.NodeID, tell func(*view.Node) *say.Text) func(_, last *view.View) *say.Text {
+	return func(_, last *view.View) *say.Text {
+		if n := last.Node(id); n != nil && n.Up {
+			return tell(n)
+		}
+		return nil
+	}
 }
 
 // unless returns the goal if it does not hold in a step, else nil.
@@ -38,7 +58,11 @@ func (g Goal) unless(now *view.Step) *Goal {
 // OfCluster returns the goal of "why leader" after step `at`.
 func OfCluster(h *history.Kept, at int) *Goal {
 	now := h.Step(at)
-	return cmp.Or(Leadership().unless(now), endOfJoint(now, now.Leader()))
+	g := cmp.Or(Leadership().unless(now), endOfJoint(now, now.Leader()))
+	if g != nil {
+		g.triesPut = true
+	}
+	return g
 }
 
 // OfNode returns the first thing that a node waits for after step `at`. The node need not exist.
@@ -53,10 +77,12 @@ func OfNode(h *history.Kept, at int, id view.NodeID) *Goal {
 		return nil
 	case n != nil && hasLostEntries(&now.View, n):
 		return replacement(&now.View, id)
-	case n != nil && n == l:
-		if first = cmp.Or(commit(now, n, n.Commit+1), quorum(id).unless(now)); first != nil {
-			first.needsPut = true
-		}
+	case n != nil && n == l && nodefacts.OwnRemoval(n) != nil:
+		return Leadership()
+	case n != nil && n.Up && n.Role == view.Leader:
+		lead := following(id, nil)
+		lead.triesPut = true
+		first = cmp.Or(commit(now, n, n.Commit+1), lead.unless(now))
 	default:
 		first = following(id, joining(now, faults, id)).unless(now)
 	}
@@ -87,9 +113,6 @@ func OfEntry(h *history.Kept, at int, id view.NodeID, index uint64) *Goal {
 	return g.unless(now)
 }
 
-// anyPut is a command that adds an entry.
-const anyPut = "put x 1"
-
 // commit returns the goal that an entry of a node's log is committed. It is nil for an entry that can never be.
 func commit(now *view.Step, n *view.Node, index uint64) *Goal {
 	if n.Log.Entry(index) == nil {
@@ -99,14 +122,18 @@ func commit(now *view.Step, n *view.Node, index uint64) *Goal {
 	if now.IsSuperseded(term, index) {
 		return nil
 	}
-	hasCommitted := func(n *view.Node) bool { return n.Commit >= index && n.Log.Term(index) == term }
+	entry := position{term, index}
 	return Goal{
-		reached: say.New("%d/%d is committed", term, index), missed: say.New("%d/%d is not committed", term, index),
-		holds: func(s *view.Step) bool {
-			return s.CommittedTerm(index) == term || slices.ContainsFunc(s.Nodes, hasCommitted)
-		},
-		index: index, requests: campaignOf(now, n),
+		holds:   func(s *view.Step) bool { return isCommitted(&s.View, entry) },
+		reached: always(say.New("%d/%d is committed", term, index)),
+		remains: func(_, _ *view.View) *say.Text { return say.New("%d/%d is still not committed", term, index) },
+		index:   index, entry: entry, requests: campaignOf(now, n),
 	}.unless(now)
+}
+
+func isCommitted(v *view.View, e position) bool {
+	hasCommitted := func(n *view.Node) bool { return n.Commit >= e.index && n.Log.Term(e.index) == e.term }
+	return v.CommittedTerm(e.index) == e.term || slices.ContainsFunc(v.Nodes, hasCommitted)
 }
 
 // campaignOf returns the command with which a node can lead, and so commit its own log. It is nil if a node leads.
@@ -119,9 +146,10 @@ func campaignOf(now *view.Step, n *view.Node) []string {
 
 func application(id view.NodeID, index uint64) Goal {
 	return Goal{
-		reached: say.New("%v applies entry %d", id, index), missed: say.New("%v does not apply entry %d", id, index),
-		holds: func(s *view.Step) bool { return s.View.Node(id).Up && s.View.Node(id).Applied >= index },
-		index: index, worker: id,
+		reached: always(say.New("%v applies entry %d", id, index)),
+		remains: whileUp(id, func(n *view.Node) *say.Text { return say.New("the applied index of %v is %d", id, n.Applied) }),
+		holds:   func(s *view.Step) bool { return s.View.Node(id).Up && s.View.Node(id).Applied >= index },
+		index:   index, worker: id,
 	}
 }
 
@@ -132,18 +160,29 @@ func follows(v *view.View, id view.NodeID, l *view.Node) bool {
 	return knowsLeader && l.Config.Has(id) && !v.Exchange(l.ID, id).Exists()
 }
 
-func hasQuorum(v *view.View, l *view.Node) bool {
+// leaderWorks reports whether nothing hinders the leader, a quorum follows it, and it has committed its log.
+func leaderWorks(v *view.View) bool {
+	l := v.Node(v.Leader())
+	if l == nil || l.Commit < l.Log.Last() || nodefacts.Hindrance(v, l) != nil {
+		return false
+	}
 	return l.Config.Majority(func(id view.NodeID) bool { return follows(v, id, l) })
 }
 
+// following returns the goal that a node follows the leader, or is a leader that nothing hinders.
 func following(id view.NodeID, requests []string) Goal {
 	return Goal{
-		reached: say.New("%v leads, or follows a leader that gets its answers", id),
-		missed:  say.New("%v neither leads nor follows a leader that gets its answers", id),
 		holds: func(s *view.Step) bool {
 			l := s.View.Node(s.Leader())
-			return l != nil && follows(&s.View, id, l)
+			return l != nil && follows(&s.View, id, l) && (l.ID != id || leaderWorks(&s.View))
 		},
+		reached: func(v *view.View) *say.Text {
+			if v.Leader() == id {
+				return say.New("a quorum follows %v", id)
+			}
+			return say.New("%v follows %v", id, v.Leader())
+		},
+		remains:  func(then, last *view.View) *say.Text { return sayRole(then, last, id) },
 		requests: requests,
 	}
 }
@@ -157,7 +196,8 @@ func replacement(v *view.View, id view.NodeID) *Goal {
 	// raft accepts the second change only after the first. That can take a heartbeat and two round trips.
 	pause := fmt.Sprintf("run %d", v.Timing.Heartbeat+4*v.Timing.Delay)
 	return &Goal{
-		reached: say.New("a new member replaces %v", id), missed: say.New("no new member replaces %v", id),
+		reached: always(say.New("the new member %v replaces %v", unused[0], id)),
+		remains: func(then, last *view.View) *say.Text { return sayRole(then, last, id) },
 		holds: func(s *view.Step) bool {
 			l := s.View.Node(s.Leader())
 			return l != nil && !l.Config.Has(id) && follows(&s.View, unused[0], l)
@@ -166,23 +206,17 @@ func replacement(v *view.View, id view.NodeID) *Goal {
 	}
 }
 
-func quorum(id view.NodeID) Goal {
-	return Goal{
-		reached: say.New("a quorum follows %v", id), missed: say.New("no quorum follows %v", id),
-		holds: func(s *view.Step) bool { return s.Leader() == id && hasQuorum(&s.View, s.View.Node(id)) },
-	}
-}
-
-// Leadership returns the goal that a leader commits entries, even if it holds. A trial then shows whether it lasts.
+// Leadership returns the goal that a leader commits puts, even if it holds. A trial then shows whether it lasts.
 func Leadership() *Goal {
 	return &Goal{
-		reached: say.New("a leader with a quorum commits its log"),
-		missed:  say.New("no leader with a quorum commits its log"),
-		holds: func(s *view.Step) bool {
-			l := s.View.Node(s.Leader())
-			return l != nil && l.Commit == l.Log.Last() && hasQuorum(&s.View, l)
+		holds: func(s *view.Step) bool { return leaderWorks(&s.View) },
+		remains: func(then, last *view.View) *say.Text {
+			if last.Leader() == 0 {
+				return say.New("no node leads")
+			}
+			return sayRole(then, last, last.Leader())
 		},
-		needsPut: true,
+		triesPut: true,
 	}
 }
 
@@ -195,7 +229,8 @@ func firstRead(now *view.Step, id view.NodeID) *Goal {
 	read := now.Requests[i]
 	answers := func(e view.Event) bool { return e.Kind == view.Acknowledged && e.Subject.(*view.Request).ID == read.ID }
 	return &Goal{
-		reached: say.New("%v answers the read of step %d", id, read.Step), missed: say.New("%v does not answer the read of step %d", id, read.Step),
+		reached: always(say.New("%v answers the read of step %d", id, read.Step)),
+		remains: whileUp(id, func(*view.Node) *say.Text { return say.New("the read of step %d has no answer", read.Step) }),
 		holds:   func(s *view.Step) bool { return slices.ContainsFunc(s.Events, answers) },
 		isEvent: true,
 	}
@@ -203,7 +238,8 @@ func firstRead(now *view.Step, id view.NodeID) *Goal {
 
 func endOfJoint(now *view.Step, id view.NodeID) *Goal {
 	return Goal{
-		reached: say.New("%v leaves the joint configuration", id), missed: say.New("%v does not leave the joint configuration", id),
+		reached:  always(say.New("%v leaves the joint configuration", id)),
+		remains:  whileUp(id, func(*view.Node) *say.Text { return say.New("the configuration of %v is still joint", id) }),
 		holds:    func(s *view.Step) bool { n := s.View.Node(id); return n == nil || n.Up && !n.Config.Joint() },
 		requests: []string{"leave-joint"}, worker: id,
 	}.unless(now)
@@ -211,7 +247,8 @@ func endOfJoint(now *view.Step, id view.NodeID) *Goal {
 
 func rest(id view.NodeID) Goal {
 	return Goal{
-		reached: say.New("%v finishes its Readies", id), missed: say.New("%v does not finish its Readies", id),
+		reached: always(say.New("%v finishes its Readies", id)),
+		remains: func(_, _ *view.View) *say.Text { return nil },
 		holds: func(s *view.Step) bool {
 			n := s.View.Node(id)
 			hasQueued := n.Threads != nil && len(n.Threads.Append.Queue)+len(n.Threads.Apply.Queue)+len(n.Threads.Responses) > 0

@@ -21,10 +21,14 @@ const maxMends = 4
 // repair is a command, and the fault that it removes. If it removes several, faults has the most telling one first.
 type repair struct {
 	command string
-	faults  []*say.Text
+	faults  []trouble.Cause
+	// risk says what the user must know before they run the command, nil for nothing.
+	risk *say.Text
 }
 
-func repairOf(command string, fault *say.Text) repair { return repair{command, []*say.Text{fault}} }
+func repairOf(command string, fault trouble.Cause) repair {
+	return repair{command: command, faults: []trouble.Cause{fault}}
+}
 
 // requestsOf returns repairs that name no fault.
 func requestsOf(commands ...string) []repair {
@@ -38,32 +42,32 @@ func repairs(h *history.Kept, at int, subject view.NodeID) []repair {
 	for _, n := range v.Nodes {
 		switch {
 		case shouldRestart(v, faults, n) && !lacksFiles(h, v, n):
-			all = append(all, repairOf("restart "+v.Word(n.ID), view.SayDown(n.ID)))
+			all = append(all, repairOf("restart "+v.Word(n.ID), trouble.Of(trouble.Down, n.ID, view.SayDown(n.ID))))
 		case n.Up && faults.IsUnwanted(n):
-			all = append(all, repairOf("stop "+v.Word(n.ID), faults.Removal(n).Text))
+			all = append(all, repairOf("stop "+v.Word(n.ID), faults.Removal(n)))
 		case n.Up && n.Loop.Own:
-			all = append(all, repairOf("loop "+v.Word(n.ID)+" default", say.New("%v has its own Ready loop", n.ID)))
+			all = append(all, repairOf("loop "+v.Word(n.ID)+" default", trouble.Of(trouble.Loop, n.ID, say.New("%v has its own Ready loop", n.ID))))
 		}
 	}
 	for _, id := range neverStarted(v) {
-		all = append(all, repairOf("restart "+v.Word(id), v.Obstacle(id, id).Text()))
+		all = append(all, repairOf("restart "+v.Word(id), trouble.OfObstacle(v, v.Obstacle(id, id))))
 	}
 	for _, n := range v.Nodes {
 		c := faults.OfSnapshot(n)
 		for _, command := range commandsOf(c) {
-			all = append(all, repairOf(command, c.Text))
+			all = append(all, repairOf(command, c))
 		}
 	}
 	return append(all, forcedRestart(v, faults)...)
 }
 
-// restartsAfter returns the commands that wait for the planned faults of a replay, and then restart their nodes.
-func restartsAfter(v *view.View, downs []down) (all []repair) {
+// restartsAfter returns the commands that wait for the planned faults among the events of a replay, and then restart their nodes.
+func restartsAfter(v *view.View, events []event) (all []repair) {
 	waited := 0
-	for _, d := range downs {
-		if n := v.Node(d.node); n != nil && trouble.PlannedFault(n).Text != nil {
-			wait := repair{command: fmt.Sprintf("run %d", max(d.ticks-waited, 1))}
-			all, waited = append(all, wait, repairOf("restart "+v.Word(n.ID), trouble.PlannedFault(n).Text)), d.ticks
+	for _, e := range events {
+		if n := v.Node(e.node); e.rank == stop && n != nil && trouble.PlannedFault(n).Text != nil {
+			wait := repair{command: fmt.Sprintf("run %d", max(e.ticks-waited, 1))}
+			all, waited = append(all, wait, repairOf("restart "+v.Word(n.ID), trouble.PlannedFault(n))), e.ticks
 		}
 	}
 	return all
@@ -81,7 +85,7 @@ func shouldRestart(v *view.View, faults trouble.Finder, n *view.Node) bool {
 func stallRepairs(v *view.View, ticks int) (all []repair) {
 	for _, n := range v.Nodes {
 		if i := slices.IndexFunc(view.Lanes(), func(lane view.Lane) bool { return int(n.StalledIn(lane)) > ticks }); i >= 0 {
-			all = append(all, repairOf("crash "+v.Word(n.ID), n.SayStall(view.Lanes()[i])), repair{command: "restart " + v.Word(n.ID)})
+			all = append(all, repairOf("crash "+v.Word(n.ID), trouble.OfStall(n, view.Lanes()[i])), repair{command: "restart " + v.Word(n.ID)})
 		}
 	}
 	return all
@@ -90,10 +94,14 @@ func stallRepairs(v *view.View, ticks int) (all []repair) {
 // forcedRestart returns the commands with which a voter starts a new cluster, if too many voters have lost their files. It
 // chooses only a voter that loses no committed entry by that.
 func forcedRestart(v *view.View, faults trouble.Finder) []repair {
-	hasFiles := func(id view.NodeID) bool { return v.Node(id) == nil || faults.Wipe(v.Node(id)).Text == nil }
+	hasFiles := func(id view.NodeID) bool {
+		n := v.Node(id)
+		return n == nil || faults.Wipe(n).Text == nil && !hasLostEntries(v, n)
+	}
 	for _, id := range v.Where(nodefacts.NeedsQuorum) {
 		if n, name := v.Node(id), v.Word(id); !n.Config.Majority(hasFiles) && n.Applied >= v.Committed.Index {
-			return requestsOf("stop "+name, "restart "+name+" alone", "settle", "campaign "+name, "settle")
+			alone := repair{command: "restart " + name + " alone", risk: say.New("%v has dropped all other members, so these must never return", id)}
+			return slices.Concat(requestsOf("stop "+name), []repair{alone}, requestsOf("settle", "campaign "+name, "settle"))
 		}
 	}
 	return nil
@@ -126,30 +134,30 @@ func neverStarted(v *view.View) (ids []view.NodeID) {
 
 func linkRepairs(v *view.View, subject view.NodeID) (all []repair) {
 	if len(v.Links.Groups) > 0 || len(v.Links.Rules) > 0 || len(v.Links.Cut) > maxMends {
-		return []repair{{"heal", linkFaults(v, cmp.Or(subject, v.Leader()))}}
+		return []repair{{command: "heal", faults: linkFaults(v, cmp.Or(subject, v.Leader()))}}
 	}
 	for _, l := range v.Links.Cut {
-		all = append(all, repairOf("mend "+v.Word(l.From)+"->"+v.Word(l.To), v.Links.Between(l.From, l.To)))
+		all = append(all, repairOf("mend "+v.Word(l.From)+"->"+v.Word(l.To), trouble.OfCut(v, l.From, l.To)))
 	}
 	return all
 }
 
 // linkFaults names each link that loses messages, first those to a node. If there is none, it says that the links have rules.
-func linkFaults(v *view.View, first view.NodeID) (all []*say.Text) {
+func linkFaults(v *view.View, first view.NodeID) (all []trouble.Cause) {
 	for _, to := range slices.Concat([]*view.Node{v.Node(first)}, v.Nodes) {
 		for _, from := range v.Nodes {
 			if to == nil || to == from {
 				continue
 			}
-			if cut := v.Links.Between(from.ID, to.ID); cut != nil {
+			if cut := trouble.OfCut(v, from.ID, to.ID); cut.Text != nil {
 				all = append(all, cut)
 			} else if rule := v.Links.Rule(view.Link{From: from.ID, To: to.ID}); rule != nil && rule.LossPercent > 0 {
-				all = append(all, view.SayLossy(from.ID, to.ID, rule.LossPercent))
+				all = append(all, trouble.Between(trouble.Link, from.ID, to.ID, view.SayLossy(from.ID, to.ID, rule.LossPercent)))
 			}
 		}
 	}
 	if all == nil {
-		return []*say.Text{say.New("the links have other settings than at the start")}
+		return []trouble.Cause{{Text: say.New("the links have other settings than at the start")}}
 	}
 	return all
 }

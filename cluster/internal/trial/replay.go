@@ -13,131 +13,145 @@ import (
 
 // This file runs one replay, and judges it.
 
+// demand is what a replay must achieve.
+type demand struct {
+	// patience is the number of ticks after the commands within which the goal must begin to last.
+	patience int
+	// needsLeader is set if one leader must work for all that time, and then commit a put.
+	needsLeader bool
+}
+
 // outcome is the result of one replay.
 type outcome struct {
 	// ran counts the commands that have run. If some are left, the next one was refused, or has violated safety.
 	ran int
-	// reached is set if the goal has held in a step. origin says what had first led to it, and leading counts the commands
-	// that had begun by then.
-	reached bool
-	origin  cause.Pending
-	leading int
-	// course names that step, the first election and the first nodes that go down, in their order. The first toGoal
-	// texts end with that step.
-	course  []*say.Text
-	toGoal  int
-	downs   []down
-	elected bool
-	// succeeds is set if the goal has lasted, and a put has then been committed if the goal needs one. waited has the
-	// ticks between the end of the commands and the beginning of that time.
-	succeeds bool
-	waited   int
-	// lapses is set if the goal was reached, and did not hold at the end of a tick after that.
-	lapses bool
-	// violates, timedOut and losesPut say why a replay has ended without success.
-	violates, timedOut, losesPut bool
+	// events has those before any put of the trial, and last is the view after them.
+	events []event
+	last   *view.View
+	// origin says what has first led to the goal.
+	origin cause.Pending
+	// lasts is set if the goal has lasted, and succeeds if the whole demand is met. That time began in the view `since`,
+	// `waited` ticks after the commands.
+	lasts, succeeds bool
+	since           *view.View
+	waited          int
+	// violates and losesEntry are set if the replay has had such an event.
+	violates, losesEntry bool
 }
 
-// down is a node that has gone down, some ticks after the question.
-type down struct {
-	node  view.NodeID
-	ticks int
+// told returns the events that a row tells. Those after the goal do not matter.
+func (o outcome) told() []event {
+	isLate := func(e event) bool { return o.lasts && e.step > o.since.Step }
+	return choose(slices.DeleteFunc(slices.Clone(o.events), isLate), o.lasts)
 }
-
-// maxDowns is the number of nodes that a course names.
-const maxDowns = 2
 
 // replay is a lab on which a search tries commands.
 type replay struct {
 	*search
 	outcome
 	lab *cluster.Lab
-	// isPutting is set when the replay has added a put. From then on, it is not what would happen anyway.
-	isPutting bool
+	// held is set if the goal has held in the step before, and reached if it has in any.
+	held, reached bool
 }
 
-// try runs commands on a new replay. The goal must begin to last at most `patience` ticks after them.
-func (s *search) try(commands []string, patience int) outcome {
+// onReplay calls play with a new replay, unless the search has failed.
+func (s *search) onReplay(play func(*replay)) {
 	if s.err != nil {
-		return outcome{}
+		return
 	}
-	r := replay{search: s}
-	r.reached = s.holdsAtStart()
+	r := &replay{search: s}
 	if r.lab, s.err = s.Replay(); s.err != nil {
-		return outcome{}
+		return
 	}
-	defer func() { s.err = cmp.Or(s.err, r.lab.Close()) }()
 	r.lab.Watch(r.afterStep)
-	for ; r.ran < len(commands); r.ran++ {
-		if !r.do(commands[r.ran]) {
-			return r.outcome
+	play(r)
+	s.err = cmp.Or(s.err, r.lab.Close())
+}
+
+// try runs commands on a new replay, and then waits for the goal.
+func (s *search) try(commands []string, d demand) (o outcome) {
+	s.onReplay(func(r *replay) {
+		r.lasts = r.run(commands) && r.waitUntilItLasts(d)
+		o = r.outcome
+		o.last = r.lab.View()
+		o.succeeds = o.lasts && (!d.needsLeader || r.commitsPut())
+	})
+	return o
+}
+
+// afterStep notes the events of a step.
+func (r *replay) afterStep(number int) error {
+	step, before := r.lab.Step(number), &r.lab.Step(number-1).View
+	note := func(e event) {
+		if e.text != nil {
+			e.step, e.ticks = number, step.Tick-r.now().Tick
+			r.events = append(r.events, e)
 		}
 	}
-	r.succeeds = r.waitUntilItLasts(patience) && (!s.Goal.needsPut || r.commitsPut())
-	return r.outcome
-}
-
-// afterStep notes the course.
-func (r *replay) afterStep(number int) error {
-	step := r.lab.Step(number)
-	ticks := step.Tick - r.History.Step(r.At).Tick
 	for i := range step.Events {
-		r.noteEvent(&step.Events[i], ticks)
+		note(eventOf(&step.Events[i], before, step, r.watched))
 	}
-	if !r.reached && r.Goal.holds(step) {
-		r.reached, r.leading = true, r.ran+1
-		r.origin = cause.PendingAt(r.lab.Kept(), r.At, number, r.Goal.index)
-		r.course = append(r.course, sayWhen(r.Goal.reached, ticks))
-		r.toGoal = len(r.course)
+	if !r.losesEntry && r.isLostIn(&step.View) {
+		r.losesEntry = true
+		note(event{rank: entryLost, text: say.New("%d/%d is lost", r.watched.term, r.watched.index)})
+	}
+	if r.Goal.reached != nil && r.reaches(step) {
+		note(event{rank: goalReached, text: r.Goal.reached(&step.View)})
 	}
 	r.err = r.Check()
 	return r.err
 }
 
-func (r *replay) noteEvent(e *view.Event, ticks int) {
-	switch {
-	case r.isPutting:
-	case (e.Kind == view.Crashed || e.Kind == view.Stopped) && len(r.downs) < maxDowns:
-		r.downs = append(r.downs, down{e.Node, ticks})
-		r.course = append(r.course, sayWhen(say.New("%v goes down", e.Node), ticks))
-	case e.Kind == view.RoleChanged && e.Subject == view.Leader && !r.elected:
-		r.elected = true
-		r.course = append(r.course, sayWhen(say.New("%v is elected", e.Node), ticks))
-	}
+// isLostIn reports whether the watched entry can never be committed in a view, although it could at the question.
+func (r *replay) isLostIn(v *view.View) bool {
+	e := r.watched
+	return e.index != 0 && v.IsSuperseded(e.term, e.index) && !r.now().IsSuperseded(e.term, e.index)
 }
 
-func sayWhen(what *say.Text, ticks int) *say.Text {
-	if ticks == 0 {
-		return say.New("%s in this tick", what)
+// reaches reports whether the goal holds in a step, and did not in the one before.
+func (r *replay) reaches(step *view.Step) bool {
+	held := r.held
+	r.held = r.Goal.holds(step)
+	if r.held && !r.reached {
+		r.reached, r.origin = true, cause.PendingAt(r.lab.Kept(), r.At, step.Step, r.Goal.index)
 	}
-	return say.New("%s after %d ticks", what, ticks)
+	return r.held && !held
 }
 
-// do runs a command, and reports whether it has ended well.
+// run runs commands, and reports whether all have ended well.
+func (r *replay) run(commands []string) bool {
+	for r.ran < len(commands) && r.do(commands[r.ran]) {
+		r.ran++
+	}
+	return r.ran == len(commands)
+}
+
+// do runs a command, and reports whether it has ended well. The lab refuses to wait if no node is up.
 func (r *replay) do(command string) bool {
 	err := r.Do(r.lab, command)
-	r.violates = errors.As(err, new(*cluster.Violated))
-	if isDead := !slices.ContainsFunc(r.lab.View().Nodes, func(n *view.Node) bool { return n.Up }); isDead && err != nil {
-		r.timedOut = !r.violates // the lab refuses to wait, because nothing can happen any more
-	}
+	r.violates = r.violates || errors.As(err, new(*cluster.Violated))
 	return err == nil
 }
 
-// holds reports whether the goal holds at the last step.
-func (r *replay) holds() bool {
+// holds reports whether the last step meets a demand.
+func (r *replay) holds(d demand) bool {
 	v := r.lab.View()
 	worker := v.Node(r.Goal.worker)
-	staysReached := r.Goal.isEvent || worker != nil && worker.Removed
-	return r.reached && (staysReached || r.Goal.holds(r.lab.Step(v.Step)))
+	staysReached := r.reached && (r.Goal.isEvent || worker != nil && worker.Removed)
+	return (staysReached || r.Goal.holds(r.lab.Step(v.Step))) && (!d.needsLeader || leaderWorks(v))
 }
 
-// waitUntilItLasts runs ticks until the goal has held at the end of Lasting of them in a row.
-func (r *replay) waitUntilItLasts(patience int) bool {
+// waitUntilItLasts runs ticks until a demand has been met at the end of Lasting of them in a row.
+func (r *replay) waitUntilItLasts(d demand) bool {
+	leaderTerm := func(v *view.View) uint64 { return v.Node(v.Leader()).Term }
 	for tick := 0; ; tick++ {
-		if !r.holds() {
-			r.waited, r.lapses = tick+1, r.reached
+		switch v := r.lab.View(); {
+		case !r.holds(d):
+			r.waited = tick + 1
+		case tick == r.waited, d.needsLeader && leaderTerm(v) != leaderTerm(r.since): // an election can fit into one tick
+			r.waited, r.since = tick, v
 		}
-		if r.timedOut = r.waited > patience; r.timedOut {
+		if isHopeless := r.losesEntry && r.Goal.entry == r.watched; isHopeless || r.waited > d.patience {
 			return false
 		}
 		if tick == r.waited+r.Lasting {
@@ -147,29 +161,4 @@ func (r *replay) waitUntilItLasts(patience int) bool {
 			return false
 		}
 	}
-}
-
-// commitsPut gives the leader a put, and reports whether it is committed within Lasting ticks.
-func (r *replay) commitsPut() bool {
-	v := r.lab.View()
-	l := v.Node(v.Leader())
-	r.isPutting = true
-	if l == nil || !r.do(anyPut+" via "+v.Word(l.ID)) {
-		r.losesPut = !r.violates
-		return false
-	}
-	for range r.Lasting {
-		goesOn := r.do("run 1")
-		if r.violates {
-			return false
-		}
-		if r.lab.View().CommittedTerm(l.Log.Last()+1) == l.Term {
-			return true
-		}
-		if !goesOn { // for example, the put has stopped the last node
-			break
-		}
-	}
-	r.losesPut = true
-	return false
 }

@@ -19,7 +19,7 @@ func (f Finder) OfLeader() Cause {
 		return c
 	}
 	if o := f.v.Exchange(l.ID, l.Transferee); o.Lasting() {
-		return because(say.New("%v does not reach the target of its transfer: %s", l.ID, o.Text()))
+		return OfObstacle(f.v, o).saying(say.New("%v does not reach the target of its transfer: %s", l.ID, o.Text()))
 	}
 	return Cause{}
 }
@@ -46,7 +46,7 @@ func (f Finder) OfMembers() (all []Cause) {
 	for _, n := range f.v.Nodes {
 		switch {
 		case n.Down() && l.Config.Has(n.ID):
-			all = append(all, because(f.v.Obstacle(n.ID, n.ID).Text()))
+			all = append(all, f.absence(n.ID))
 		case !n.Up:
 		case l.Config.Has(n.ID):
 			all = append(all, cmp.Or(stall(n), f.contact(l, n), f.unusableSnapshot(l, n.ID)))
@@ -64,14 +64,10 @@ func (f Finder) Risks() (all []Cause) {
 	}
 	for _, n := range f.v.Nodes {
 		if n.Up || n.Starting() {
-			all = append(all, f.disruptor(n), PlannedFault(n), because(nodefacts.Halt(n)))
+			all = append(all, f.disruptor(n), PlannedFault(n), halt(n))
 		}
 	}
 	return known(append(all, f.unreliableLinks()...))
-}
-
-func known(all []Cause) []Cause {
-	return slices.DeleteFunc(all, func(c Cause) bool { return c.Text == nil })
 }
 
 // disruptor returns the cause for a voter that gets no heartbeats, while its requests for votes arrive.
@@ -83,7 +79,7 @@ func (f Finder) disruptor(n *view.Node) Cause {
 	if f.v.Links.Between(l.ID, n.ID) == nil || f.v.Obstacle(n.ID, l.ID).Lasting() {
 		return Cause{}
 	}
-	return because(say.New("%v can send to %v, but not receive from it; such a node deposes the leader with ever higher terms, unless PreVote is on", n.ID, l.ID))
+	return Of(Disruptor, 0, say.New("%v can send to %v, but not receive from it; such a node deposes the leader with ever higher terms, unless PreVote is on", n.ID, l.ID))
 }
 
 // unreliableLinks says that the network can make an election timeout end at any time, if this is so.
@@ -158,8 +154,8 @@ func isRunningVoter(n *view.Node) bool {
 // firstHalt returns the cause for the first program that processes no further Ready.
 func (f Finder) firstHalt() Cause {
 	for _, n := range f.v.Nodes {
-		if text := nodefacts.Halt(n); text != nil {
-			return because(text)
+		if c := halt(n); c.Text != nil {
+			return c
 		}
 	}
 	return Cause{}

@@ -17,18 +17,20 @@ import (
 func stall(n *view.Node) Cause {
 	lane := n.StalledLane()
 	if lane == view.NoLane {
-		return because(nodefacts.Halt(n))
+		return halt(n)
 	}
-	return because(n.SayStall(lane))
+	return OfStall(n, lane)
 }
+
+func halt(n *view.Node) Cause { return Of(Loop, n.ID, nodefacts.Halt(n)) }
 
 // PlannedFault returns the crash or the failed write that a user has planned for a node.
 func PlannedFault(n *view.Node) Cause {
 	switch {
 	case n.CrashAt != view.NoStage:
-		return Cause{Text: say.New("%v is set to crash before its next stage %v", n.ID, n.CrashAt), isDelay: true}
+		return Of(Planned, n.ID, say.New("%v is set to crash before its next stage %v", n.ID, n.CrashAt)).delaying()
 	case n.FailDiskAt != view.NoStage:
-		return Cause{Text: say.New("the next write of %v in the stage %v is set to fail", n.ID, n.FailDiskAt), isDelay: true}
+		return Of(Planned, n.ID, say.New("the next write of %v in the stage %v is set to fail", n.ID, n.FailDiskAt)).delaying()
 	}
 	return Cause{}
 }
@@ -36,7 +38,7 @@ func PlannedFault(n *view.Node) Cause {
 // Wipe returns the cause for a node that has lost its files, and has not run since.
 func (f Finder) Wipe(n *view.Node) Cause {
 	if step, e := f.whyNoFiles(n); e != nil && e.Kind == view.Wiped {
-		return because(say.New("%v lost its files in step %d, so it must not return with its old ID", n.ID, step))
+		return Of(LostFiles, n.ID, say.New("%v lost its files in step %d, so it must not return with its old ID", n.ID, step))
 	}
 	return Cause{}
 }
@@ -44,7 +46,7 @@ func (f Finder) Wipe(n *view.Node) Cause {
 // MissingCopy explains why a member of a real cluster is down in the lab: its data directory is missing or unusable.
 func (f Finder) MissingCopy(n *view.Node) Cause {
 	if _, e := f.whyNoFiles(n); e != nil && e.Kind == view.Noted {
-		return because(e.Reason)
+		return Of(LostFiles, n.ID, e.Reason)
 	}
 	return Cause{}
 }
@@ -67,22 +69,22 @@ func (f Finder) contact(l, n *view.Node) Cause {
 	case !o.Exists():
 		return Cause{}
 	case o.Kind == view.TermTooLow:
-		return because(both(o.Text(), f.HigherTerm(n.ID, l)))
+		return OfObstacle(f.v, o).and(because(f.HigherTerm(n.ID, l)))
 	case o.From == l.ID:
-		return because(say.New("%v gets no new messages from %v: %s", n.ID, l.ID, o.Text()))
+		return OfObstacle(f.v, o).saying(say.New("%v gets no new messages from %v: %s", n.ID, l.ID, o.Text()))
 	default:
-		return because(say.New("the answers of %v do not reach %v: %s", n.ID, l.ID, o.Text()))
+		return OfObstacle(f.v, o).saying(say.New("the answers of %v do not reach %v: %s", n.ID, l.ID, o.Text()))
 	}
 }
 
 // commit returns what keeps a leader from committing an index.
 func (f Finder) commit(l *view.Node, index uint64) Cause {
-	return cmp.Or(because(nodefacts.Halt(l)), f.ownQuorum(l, index), PlannedFault(l))
+	return cmp.Or(halt(l), f.ownQuorum(l, index), PlannedFault(l))
 }
 
 // ownQuorum is quorum for a node that can be stalled itself.
 func (f Finder) ownQuorum(n *view.Node, index uint64) Cause {
-	return cmp.Or(because(f.v.Obstacle(n.ID, n.ID).Text()), f.quorum(n, index))
+	return cmp.Or(f.absence(n.ID), f.quorum(n, index))
 }
 
 // quorum returns the faults of a node's voters, if the other voters are no quorum. The node is a leader that waits for
@@ -97,24 +99,21 @@ func (f Finder) quorum(n *view.Node, index uint64) Cause {
 	if len(missing) == 0 {
 		return Cause{}
 	}
-	var texts []*say.Text
-	for _, id := range missing {
-		texts = append(texts, faults[id].Text)
-	}
+	parts := slices.CompactFunc(say.Each(missing, func(id view.NodeID) Cause { return faults[id] }), isSame)
 	if n.Config.Joint() {
-		texts = append(texts, say.New("the joint configuration of %v needs %s", n.ID, nodefacts.SayMajority(n.Config)))
+		parts = append(parts, because(say.New("the joint configuration of %v needs %s", n.ID, nodefacts.SayMajority(n.Config))))
 	}
-	names, reasons := say.Join(missing, ", "), say.Join(slices.CompactFunc(texts, isSame), "; ")
+	names, reasons := say.Join(missing, ", "), say.Join(say.Each(parts, func(c Cause) *say.Text { return c.Text }), "; ")
 	answers := func(id view.NodeID) bool { return isHealthy(id) || faults[id].isDelay }
 	mayAnswer := func(id view.NodeID) bool { return answers(id) && !f.v.Exchange(n.ID, id).Lasting() }
 	changeGivesQuorum := index > 0 && nodefacts.ConfigAfter(n, index-1).Majority(mayAnswer)
 	if n.Config.Majority(answers) || changeGivesQuorum {
-		return because(say.New("%v still waits for a quorum, because of %s: %s", n.ID, names, reasons))
+		return Group(say.New("%v still waits for a quorum, because of %s: %s", n.ID, names, reasons), parts...)
 	}
-	return because(say.New("%v has no quorum without %s: %s", n.ID, names, reasons))
+	return Group(say.New("%v has no quorum without %s: %s", n.ID, names, reasons), parts...)
 }
 
-func isSame(a, b *say.Text) bool { return a.String() == b.String() }
+func isSame(a, b Cause) bool { return a.Fault.Kind != 0 && a.Fault == b.Fault }
 
 // voter is quorum for one voter.
 func (f Finder) voter(n *view.Node, id view.NodeID, index uint64) Cause {
@@ -129,9 +128,9 @@ func (f Finder) voter(n *view.Node, id view.NodeID, index uint64) Cause {
 	case o.Kind == view.TermTooLow && n.Role == view.Follower: // it has not asked yet
 		return f.vote(n, f.v.Node(id))
 	case nodefacts.IsStartingNode(f.v, o):
-		return Cause{Text: o.Text(), isDelay: true}
+		return OfObstacle(f.v, o).delaying()
 	case o.Exists() || id == n.ID:
-		return cmp.Or(f.MissingCopy(f.v.Node(id)), because(o.Text()))
+		return cmp.Or(f.MissingCopy(f.v.Node(id)), OfObstacle(f.v, o))
 	case index == 0:
 		return f.vote(n, f.v.Node(id))
 	}
@@ -152,7 +151,7 @@ func (f Finder) canStillAnswer(l *view.Node, id view.NodeID, index uint64) bool 
 func (f Finder) vote(n, voter *view.Node) Cause {
 	hasVoted := n.Role == view.Candidate && voter.Term == n.Term && voter.Vote == n.ID
 	if !hasVoted && voter.Log.NewerThan(n.Log) {
-		return because(say.New("%v has a newer log than %v", voter.ID, n.ID))
+		return Between(NewerLog, voter.ID, n.ID, say.New("%v has a newer log than %v", voter.ID, n.ID))
 	}
 	return cmp.Or(f.lossyLink(n.ID, voter.ID), f.lossyLink(voter.ID, n.ID), f.lostVote(n, voter.ID), PlannedFault(voter))
 }
@@ -203,7 +202,7 @@ func (f Finder) lostLast(l *view.Node, id view.NodeID) Cause {
 
 func (f Finder) lossyLink(from, to view.NodeID) Cause {
 	if r := f.v.Links.Rule(view.Link{From: from, To: to}); r != nil && r.LossPercent > 0 {
-		return Cause{Text: view.SayLossy(from, to, r.LossPercent), isDelay: true}
+		return Between(Link, from, to, view.SayLossy(from, to, r.LossPercent)).delaying()
 	}
 	return Cause{}
 }
@@ -220,10 +219,10 @@ func (f Finder) held(matches func(*view.Message) bool) Cause {
 	}
 	m := slices.MinFunc(all, func(a, b view.InFlight) int { return cmp.Compare(a.Due, b.Due) })
 	if o := f.v.Obstacle(m.To, m.To); o.Exists() {
-		return because(say.New("#%d %v->%v %v has not arrived: %s", m.ID, m.From, m.To, m.Type, o.Text()))
+		return OfObstacle(f.v, o).saying(say.New("#%d %v->%v %v has not arrived: %s", m.ID, m.From, m.To, m.Type, o.Text()))
 	}
 	if ticks := int(m.Due) - f.v.Tick; ticks > 1 {
-		return Cause{Text: say.New("#%d %v->%v %v is delayed for %d more ticks", m.ID, m.From, m.To, m.Type, ticks), isDelay: true}
+		return Between(Message, m.From, m.To, say.New("#%d %v->%v %v is delayed for %d more ticks", m.ID, m.From, m.To, m.Type, ticks)).delaying()
 	}
 	return Cause{}
 }
@@ -249,9 +248,9 @@ func (f Finder) lost(l *view.Node, matches func(*view.Message) bool) Cause {
 	}
 	m := e.Subject.(*view.Message)
 	if e.Kind == view.Dropped {
-		return Cause{Text: say.New("#%d %v->%v %v was dropped in step %d", m.ID, m.From, m.To, m.Type, step), isDelay: true}
+		return Between(Message, m.From, m.To, say.New("#%d %v->%v %v was dropped in step %d", m.ID, m.From, m.To, m.Type, step)).delaying()
 	}
-	return Cause{Text: say.New("#%d %v->%v %v was lost in step %d: %s", m.ID, m.From, m.To, m.Type, step, view.Past(e.Reason)), isDelay: true}
+	return Between(Message, m.From, m.To, say.New("#%d %v->%v %v was lost in step %d: %s", m.ID, m.From, m.To, m.Type, step, view.Past(e.Reason))).delaying()
 }
 
 // OfSnapshot returns why the leader's snapshot does not help a member: it is too old, or its report is missing.
@@ -275,7 +274,7 @@ func (f Finder) unusableSnapshot(l *view.Node, id view.NodeID) Cause {
 	if sent.Config.Has(id) || sent.Index != l.Disk.Snapshot {
 		return Cause{}
 	}
-	c := because(say.New("%v ignores the snapshot of leader %v, because its ConfState %v lacks %v (%v)", id, l.ID, &sent.Config, id, rule.SkipSnapshotConfState))
+	c := Of(Snapshot, id, say.New("%v ignores the snapshot of leader %v, because its ConfState %v lacks %v (%v)", id, l.ID, &sent.Config, id, rule.SkipSnapshotConfState))
 	c.Repair = "snapshot " + f.v.Word(l.ID)
 	if report := f.unreported(l, id).Repair; report != "" {
 		c.Repair += ", " + report
@@ -300,7 +299,7 @@ func (f Finder) unreported(l *view.Node, id view.NodeID) Cause {
 	if loss := cmp.Or(f.lost(l, isNeeded), f.crashSince(sent, id)); loss.Text != nil {
 		text = say.New("%s; %s", text, loss.Text)
 	}
-	return Cause{Text: text, Repair: fmt.Sprintf("report-snapshot %s->%s failed", f.v.Word(l.ID), f.v.Word(id))}
+	return Cause{Text: text, Fault: Fault{Kind: Snapshot, Node: id}, Repair: fmt.Sprintf("report-snapshot %s->%s failed", f.v.Word(l.ID), f.v.Word(id))}
 }
 
 // crashSince returns the crash in which a node has lost the snapshot that it got in a step.

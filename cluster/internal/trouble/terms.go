@@ -28,11 +28,11 @@ func (f Finder) EndOfLead(id view.NodeID) Cause {
 	s := f.h.Step(step)
 	switch n := s.View.Node(e.Node); {
 	case !n.Up && n.Removed:
-		return because(say.New("leader %v was removed, and stopped in step %d", n.ID, step))
+		return Of(Down, n.ID, say.New("leader %v was removed, and stopped in step %d", n.ID, step))
 	case !n.Up && f.v.Node(n.ID).Up:
 		return because(say.New("leader %v went down in step %d, and restarted as a follower", n.ID, step))
 	case !n.Up:
-		return because(say.New("leader %v went down in step %d", n.ID, step))
+		return Of(Down, n.ID, say.New("leader %v went down in step %d", n.ID, step))
 	}
 	if text := At(f.h, step).deposal(e.Node); text != nil {
 		return because(text)

@@ -1,4 +1,4 @@
-// Package trouble finds the one cause with which the answers of "why" and "trace" begin.
+// Package trouble finds the causes in the answers of "why" and "trace": the main one, and all present conditions.
 //
 // It reads the recorded steps, and predicts nothing. A healthy cluster has no cause, even if work is under way.
 package trouble
@@ -15,17 +15,6 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/kv"
 )
-
-// Cause is a fault that holds something back. The zero value means that none is known.
-type Cause struct {
-	Text *say.Text
-	// Repair has commands that may remove the fault, separated by ", ". They are no advice until a replay has tried them.
-	Repair string
-	// isDelay is set if the fault need not prevent an answer: it only takes time or several tries, or has not struck yet.
-	isDelay bool
-}
-
-func because(text *say.Text) Cause { return Cause{Text: text} }
 
 // both joins two texts. Each can be nil.
 func both(first, second *say.Text) *say.Text {
@@ -122,7 +111,7 @@ func (f Finder) OfStory(s *trace.Story) Cause {
 			return f.commit(l, e.Index)
 		}
 		if !f.v.HasRemote() {
-			return because(both(f.OfNoLeader(0).Text, say.New("no leader has %d/%d in its log, and only a leader commits entries", e.Term, e.Index)))
+			return f.OfNoLeader(0).and(because(say.New("no leader has %d/%d in its log, and only a leader commits entries", e.Term, e.Index)))
 		}
 	}
 	isWaiting := func(r *view.Request) bool { return r.ID == s.Request.ID && r.Node == s.Request.Node }

@@ -7,9 +7,9 @@ func TestAnAnswerOfWhyHasMoreFactsAndGivesItsAdviceToThePrompt(t *testing.T) {
 	s.Do("crash 2", "crash 3", "put x 1", "settle")
 	s.Press(":", "why leader", "enter")
 	s.Shows("because   n2 is down; n3 is down", "try       restart 2, run 1", "enter try it", "↓ more")
-	s.Lacks("CheckQuorum")
+	s.Lacks("told to campaign")
 	s.Press("down")
-	s.Shows("CheckQuorum is off", "enter try it")
+	s.Shows("told to campaign", "enter try it")
 	s.Lacks("↓ more")
 	before := s.M.at
 	if s.Press("enter"); s.M.at != before {

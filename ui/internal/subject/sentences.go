@@ -128,7 +128,7 @@ func endsRead(e view.Event) bool {
 
 // idle says that "next" has found no work. A cluster that cannot commit is stuck, and its clock goes on.
 func (t teller) idle() string {
-	if why.AvailabilityOf(t.about.in.view()).State != why.Available {
+	if why.StandingOf(t.about.in.view()).Leader == 0 {
 		return t.T("No new Ready has come in two election timeouts.")
 	}
 	return t.T("The cluster is idle.")

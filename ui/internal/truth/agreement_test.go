@@ -44,16 +44,14 @@ func agreementChecks() checks {
 		"%v leads term %d, but cannot commit: it reaches %s": deniedBy(leaderCommitsAtOnce),
 		"! %v cannot commit":              deniedBy(leaderCommitsAtOnce),
 		"%v has no quorum without %s: %s": deniedBy(leaderCommitsAtOnce),
-		"! %v soon cannot commit":         deniedBy(leaderLasts),
 
 		"✗ quorum lost": deniedBy(anyLeaderLasts),
 		"quorum lost since step %d: no voter reaches a majority": deniedBy(anyLeaderLasts),
 
-		"✓ safe":                        deniedBy(func(s *statement) bool { return strings.Contains(s.headerRow(), "✓") && failsWithoutCause(s) }),
 		"%v leads and reaches a quorum": deniedBy(failsWithoutCause),
 
-		"%v's entry %s is committed":              deniedBy(says("%d/%d is not committed")),
-		"it is applied: %v's applied index is %d": deniedBy(says("%v does not apply entry %d")),
+		"%v's entry %s is committed":              deniedBy(says("%d/%d is still not committed")),
+		"it is applied: %v's applied index is %d": deniedBy(says("the applied index of %v is %d")),
 		"it can never be committed, because it conflicts with a committed entry of another term": deniedBy(says(committedFormat, tryFormat)),
 
 		"%s; leave it down, because a removed node can disrupt the members": deniedBy(func(s *statement) bool {
@@ -62,8 +60,7 @@ func agreementChecks() checks {
 		"%v lost its files in step %d, so it must not return with its old ID": deniedBy(func(s *statement) bool {
 			return s.advises(fmt.Sprintf("restart %d", s.nodeID(0)))
 		}),
-		"for %d ticks, %s": deniedBy(func(s *statement) bool { return says(s.part(1).goal().reached)(s) }),
-		"in a replay, %s":  deniedBy(differsFromNext),
+		"in a replay, %s": deniedBy(differsFromNext),
 	}
 }
 
@@ -95,35 +92,34 @@ func (s *statement) advises(command string) bool {
 	return try != nil && slices.Contains(strings.Split(try.text(0), ", "), command)
 }
 
+// inNext returns the first statement with one of the formats that is not in the row "then", nil for none.
+func (s *statement) inNext(formats ...string) *statement {
+	if other := s.beside(formats...); other != nil && other.within(thenFormat) == nil {
+		return other
+	}
+	return nil
+}
+
 // leaderCommitsAtOnce reports whether the leader in argument 0 commits in the replay, before a fault can have ended.
 func leaderCommitsAtOnce(s *statement) bool {
-	commit := s.beside(committedFormat, leadershipFormat, quorumFormat)
-	isOnlyLeader := leads(s.node(0)) && len(s.v.Leaders()) == 1 && s.beside(electedFormat) == nil
-	return isOnlyLeader && commit != nil && commit.within(inTickFormat) != nil
+	isOnlyLeader := leads(s.node(0)) && len(s.v.Leaders()) == 1 && s.inNext(electedFormat) == nil
+	commit := s.inNext(committedFormat, quorumFormat, putsCommitFormat)
+	return isOnlyLeader && (s.beside(putNowFormat) != nil || commit != nil && commit.within(inTickFormat) != nil)
 }
 
 // anyLeaderLasts reports whether the replay ends with a leader that commits a put.
-func anyLeaderLasts(s *statement) bool {
-	fails := says("but it does not last", "a put after %d ticks does not commit", "then a safety property is violated",
-		"a safety property is violated before %s")
-	return says(leadershipFormat, "a put after %d ticks commits")(s) && !fails(s)
-}
-
-// leaderLasts reports whether the present leader commits a put in the replay, and never has to wait.
-func leaderLasts(s *statement) bool {
-	put := s.beside("a put after %d ticks commits")
-	return put != nil && put.int(0) == s.lastingTicks() && s.beside(electedFormat) == nil
-}
+func anyLeaderLasts(s *statement) bool { return s.inNext(putsCommitFormat) != nil }
 
 // failsWithoutCause reports whether a leader commits nothing in the replay, and neither a cause nor an event explains this.
 func failsWithoutCause(s *statement) bool {
-	fails := says("no leader with a quorum commits its log", "a put after %d ticks does not commit", "in %d ticks, no leader lasts for %d")
-	return s.leader() != nil && s.v.RunsRaft() && fails(s) && s.beside("because   %s", goesDownFormat, electedFormat) == nil
+	isExplained := s.beside("%s; but %s", withPutFormat, electedFormat, "%v crashes", "%v stops with an error") != nil
+	hasCause := s.beside("because   %s") != nil && s.beside(groundFormats...) == nil
+	return s.leader() != nil && s.v.RunsRaft() && s.beside(putWaitsFormat) != nil && !isExplained && !hasCause
 }
 
 // differsFromNext reports whether "check" and "why leader" have the same goal, and tell different replays.
 func differsFromNext(s *statement) bool {
-	hasOtherGoal := s.beside(leavesJointFormat, "%v does not leave the joint configuration") != nil
+	hasOtherGoal := s.leader() != nil && len(s.leader().Config.Outgoing) > 0
 	next := s.beside("next      %s")
 	return !hasOtherGoal && (next == nil || next.text(0) != s.text(0) && s.beside("unknown: %s") == nil)
 }
@@ -135,15 +131,12 @@ func TestTheJudgeFindsAnAnswerThatContradictsItself(t *testing.T) {
 		t.Fatal(err)
 	}
 	m := r.moment(r.lab.Len() - 1)
-	leader, commits := m.v.Leader(), say.New(inTickFormat, say.New(leadershipFormat))
-	neverCommits := say.New("for %d ticks, %s", 100, say.New("no leader with a quorum commits its log"))
+	leader, commits, waits := m.v.Leader(), say.New(putNowFormat), say.New(putWaitsFormat)
 	for _, pair := range [][]*say.Text{
 		{say.New("! %v cannot commit", leader), commits},
-		{say.New("! %v soon cannot commit", leader), say.New("a put after %d ticks commits", 30)},
-		{say.New("✗ quorum lost"), commits},
-		{say.New("%v leads and reaches a quorum", leader), neverCommits},
-		{neverCommits, commits},
-		{say.New("in a replay, %s", commits), say.New("next      %s", neverCommits)},
+		{say.New("✗ quorum lost"), say.New(inTickFormat, say.New(putsCommitFormat))},
+		{say.New("%v leads and reaches a quorum", leader), waits},
+		{say.New("in a replay, %s", commits), say.New("next      %s", waits)},
 		{say.New("%v lost its files in step %d, so it must not return with its old ID", leader, 1), say.New(tryFormat, fmt.Sprintf("restart %d", leader))},
 	} {
 		m.heard = func(all []*statement) {

@@ -104,7 +104,7 @@ func whyObservedChecks() checks {
 	}
 	return checks{
 		"a rule of the algorithm was switched off, so this answer says only what was observed or tried": fact((*statement).lacksRule),
-		"not estimated, because a rule of the algorithm was switched off":                               fact((*statement).lacksRule),
+		"not judged, because a rule of the algorithm was switched off":                                  fact((*statement).lacksRule),
 		"%v has %s, and counts it as committed":                                                         has(true),
 		"%v has %s, and does not count it as committed":                                                 has(false),
 		"%v was elected leader of term %d in %s": fact(func(s *statement) bool {

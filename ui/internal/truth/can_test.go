@@ -10,6 +10,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/condition"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -23,7 +24,7 @@ const (
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "can", source: []string{"cluster/explore/story.go", "cluster/explore/detour.go"}, steps: 1, speak: askWhoCanLead,
+		name: "can", source: []string{"cluster/explore/story.go", "cluster/explore/ending.go", "cluster/explore/detour.go"}, steps: 1, speak: askWhoCanLead,
 		checks: checks{
 			winsTerm:   fact(func(s *statement) bool { return campaignsWithLog(s) && wayOf(s).leads(s.args[0], s.args[1]) }),
 			asksInTerm: fact(func(s *statement) bool { return campaignsWithLog(s) && !wayOf(s).leads(s.args[0], s.args[1]) }),
@@ -32,6 +33,22 @@ func init() {
 				return term == 0 && index > 0
 			}),
 			"  It gets the vote of %s, whose log ends there too.": votersHave(func(term, index int64) bool { return term == 0 && index == 0 }),
+			"  It has had the vote of %s since before the script.": fact(func(s *statement) bool {
+				campaign := s.after(winsTerm, asksInTerm).args
+				return every(nodesNamedIn(s.args[0]), func(id view.NodeID) bool {
+					return s.anyStep(0, s.at, func(x *view.Step) bool {
+						n := x.View.Node(id)
+						return n != nil && n.Vote == campaign[0] && n.Term == campaign[1]
+					})
+				})
+			}),
+			"The condition comes true in step %d: %s.": fact(comesTrue),
+			"%v answers with the old value %s=%s, although the put %s=%s was acknowledged in step %d.": fact(func(s *statement) bool {
+				return missesPut(s, 3, func(get *view.Request) bool { return get.Found && get.Value == s.args[2] && get.Value != s.args[4] })
+			}),
+			"%v answers that %s is not set, although the put %s=%s was acknowledged in step %d.": fact(func(s *statement) bool {
+				return missesPut(s, 2, func(get *view.Request) bool { return !get.Found })
+			}),
 			overwritesWith: fact(func(s *statement) bool { return eachOverwrites(s, s.args[5], 0) }),
 			"  This also removes the rest of the log of %s.": fact(func(s *statement) bool {
 				return eachOverwrites(s.after(overwritesWith), s.args[0], 1)
@@ -62,7 +79,37 @@ func init() {
 // way has the views of a script that "can" has found, beginning with that of the question.
 type way []*view.View
 
-func wayOf(s *statement) way { return s.more.(way) }
+// scriptOf returns the branch on which that script has run.
+func scriptOf(s *statement) *branch { return s.more.(*branch) }
+
+func wayOf(s *statement) (views way) {
+	for at := s.at; at < scriptOf(s).lab.Len(); at++ {
+		views = append(views, &scriptOf(s).lab.Step(at).View)
+	}
+	return views
+}
+
+// comesTrue checks that the condition of the question first holds in a step, and that the step has an event.
+func comesTrue(s *statement) bool {
+	text, _, _ := strings.Cut(strings.TrimPrefix(s.asked, "can "), " faults=")
+	c, err := condition.Compile(text)
+	first := slices.IndexFunc(wayOf(s), func(v *view.View) bool { holds, _ := c.Holds(v); return holds })
+	return err == nil && s.at+first == s.int(0) && hasEvent(scriptOf(s).lab.Step(s.int(0)), func(e *view.Event) bool { return e.String() == s.text(1) })
+}
+
+// missesPut checks that the node in argument 0 answers a get after a put was acknowledged. The key, the value and the step of
+// that put begin with argument i.
+func missesPut(s *statement, i int, answers func(get *view.Request) bool) bool {
+	isPut := func(e *view.Event) bool {
+		r, _ := e.Subject.(*view.Request)
+		return e.Kind == view.Acknowledged && r.Key == s.args[i] && r.Value == s.args[i+1]
+	}
+	got := scriptOf(s).happened(func(e *view.Event) bool {
+		get, _ := e.Subject.(*view.Request)
+		return e.Kind == view.Got && e.Node == s.nodeID(0) && get.Key == s.args[i] && get.Step > s.int(i+2) && answers(get)
+	})
+	return got != nil && hasEvent(scriptOf(s).lab.Step(s.int(i+2)), isPut)
+}
 
 // triesOfJudge ends a search that takes long, except in the scripts for this speaker.
 const triesOfJudge = 40
@@ -77,6 +124,9 @@ func askWhoCanLead(m *moment) {
 	}
 	if strings.HasSuffix(m.name, "can-compacted.raft") {
 		askForWay(m, "can entry(1, 3)?.term != 2")
+	}
+	if strings.Contains(m.name, "can-stale") {
+		askForWay(m, "can gotStale faults=0")
 	}
 	for _, r := range m.v.Requests {
 		if r.Kind == view.PutRequest {
@@ -104,11 +154,7 @@ func askForWay(m *moment, asked string) {
 	for _, line := range found.Script {
 		b.do("%s", line)
 	}
-	var views way
-	for at := m.at; at < b.lab.Len(); at++ {
-		views = append(views, &b.lab.Step(at).View)
-	}
-	m.listen(topic{asked: asked, more: views}, func() { say.English(output) })
+	m.listen(topic{asked: asked, more: b}, func() { say.English(output) })
 }
 
 // first returns the index of the first view in which a node has a property, -1 for none.

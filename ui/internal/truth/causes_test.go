@@ -41,13 +41,13 @@ func askForCauses(m *moment) {
 		})
 	}
 	for _, f := range m.v.Messages[:min(len(m.v.Messages), 4)] {
-		m.ask(topic{asked: fmt.Sprint("why message ", f.ID)})
+		m.askForMore(topic{asked: fmt.Sprint("why message ", f.ID)})
 	}
 	for at := m.at; at > max(m.at-recentSteps, 0); at-- {
 		if step := m.step(at); step.Kind == view.KindTake && step.Events[0].Kind == view.Took {
 			rd := step.Events[0].Subject.(*view.Ready)
 			if all := slices.Concat(rd.Messages, rd.PeerResponses(), rd.OwnResponses()); len(all) > 0 {
-				m.ask(topic{asked: fmt.Sprint("why message ", all[len(all)-1].ID)})
+				m.askForMore(topic{asked: fmt.Sprint("why message ", all[len(all)-1].ID)})
 			}
 		}
 	}

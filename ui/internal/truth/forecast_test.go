@@ -1,118 +1,280 @@
 package truth
 
 import (
-	"cmp"
+	"fmt"
 	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
 )
 
-// This file judges the events in the row "next", and how its replay ends. hints_test.go judges the goals.
+// This file judges the events in the rows "next" and "then", and what remains after them. hints_test.go judges the goals.
 
 const (
-	goesDownFormat = "%v goes down"
-	electedFormat  = "%v is elected"
+	inTickFormat     = "in this tick, %s"
+	afterTicksFormat = "after %d ticks, %s"
+	thenFormat       = "then      %s"
+	electedFormat    = "%v is elected"
+	putsCommitFormat = "new puts commit"
+	putNowFormat     = "a put made now commits"
+	putTakesFormat   = "a put made now takes %d ticks to commit"
+	putWaitsFormat   = "a put made now does not commit"
+	withPutFormat    = "%s, and with it %s"
 )
 
-// happensInTime checks that the event or the goal in argument 0 first occurs in the tick that the statement names.
-func happensInTime(s *statement) bool {
-	what, b := s.part(0), s.untouched(s.courseTicks())
-	switch what.format {
-	case goesDownFormat:
-		return heldOn(b, func(v *view.View) bool { return v.Tick == s.v.Tick+s.courseTicks() && !v.Node(what.nodeID(0)).Up })
-	case electedFormat:
+// tick returns the tick that the clause around a statement names.
+func (s *statement) tick() int {
+	if clause := s.within(inTickFormat, afterTicksFormat); clause.format == afterTicksFormat {
+		return s.v.Tick + clause.int(0)
+	}
+	return s.v.Tick
+}
+
+// untouched returns a new branch on which the pending work has ended, and the clock has run up to a tick.
+func (m *moment) untouched(tick int) *branch {
+	b := m.branch()
+	b.do("settle")
+	for b.view().Tick < tick && b.do("run 1") {
+	}
+	return b
+}
+
+// told returns the branch that a statement in "next" or "then" is about. It ends with the tick of the statement.
+func (s *statement) told() *branch {
+	if s.within(thenFormat) != nil {
+		return s.branchAfter(s.beside(tryFormat).text(0))
+	}
+	return remember(s.moment, fmt.Sprint("untouched ", s.tick()), func() *branch { return s.untouched(s.tick()) })
+}
+
+// happens returns the check that a step in the tick of the statement matches.
+func happens(matches func(s *statement, step, before *view.Step) bool) check {
+	return prediction(func(s *statement) bool {
+		b, isInTime := (*branch)(nil), func(*view.Step) bool { return true }
+		if s.within(withPutFormat) != nil {
+			b = s.putNow().branch
+		} else {
+			b, isInTime = s.told(), func(step *view.Step) bool { return step.Tick == s.tick() }
+		}
 		for at := b.from + 1; at < b.lab.Len(); at++ {
-			if step := b.lab.Step(at); hasEvent(step, isElected) {
-				return step.Node == what.nodeID(0) && step.Tick == s.v.Tick+s.courseTicks()
+			if step := b.lab.Step(at); isInTime(step) && matches(s, step, b.lab.Step(at-1)) {
+				return true
 			}
 		}
 		return false
-	}
-	return what.reachedOn(b).Tick == s.v.Tick+s.courseTicks()
+	})
 }
 
-// putCommits reports whether a put is committed that the leader gets after the ticks in argument 0.
-func putCommits(s *statement) bool {
-	b := s.branch()
-	b.do("settle")
-	b.do("run %d", s.int(0))
-	return b.commitsPut(s.lastingTicks())
+// happensTo is happens for an event of the node in argument 0.
+func happensTo(matches func(s *statement, e *view.Event) bool) check {
+	return happens(func(s *statement, step, _ *view.Step) bool {
+		return hasEvent(step, func(e *view.Event) bool { return e.Node == s.nodeID(0) && matches(s, e) })
+	})
 }
 
-// noLeaderLasts checks that no leader with a quorum begins to last within the ticks in argument 0.
-func noLeaderLasts(s *statement) bool {
-	b, held, g := s.branch(), 0, s.asLeadership()
-	b.do("settle")
-	for range s.int(0) + s.int(1) {
-		if held++; !g.goal().holds(g, b.lab.Step(b.lab.Len()-1)) {
-			held = 0
+// stepsDown is happens for a step in which the node in argument 0 ends its lead, and stays up.
+func stepsDown(how func(s *statement, step *view.Step, was, n *view.Node) bool) check {
+	return happens(func(s *statement, step, before *view.Step) bool {
+		was, n := before.View.Node(s.nodeID(0)), step.View.Node(s.nodeID(0))
+		return leads(was) && n.Up && (!leads(n) || n.Term > was.Term) && how(s, step, was, n)
+	})
+}
+
+// excludes reports whether a node has committed an entry that rules out the entry term/index.
+func excludes(v *view.View, term, index uint64) bool {
+	return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool {
+		last := min(n.Commit, index)
+		if last < n.Log.Compacted {
+			return v.Committed.Term(last) != term
 		}
-		if held > s.int(1) || !b.do("run 1") {
+		return last == index && n.Log.Term(last) != term || n.Log.Term(last) > term
+	})
+}
+
+func replayEventChecks() checks {
+	stops := func(cause view.StopCause) check {
+		return happensTo(func(_ *statement, e *view.Event) bool { return e.StopCause() == cause })
+	}
+	return checks{
+		electedFormat:                happensTo(func(_ *statement, e *view.Event) bool { return isElected(e) }),
+		"%v crashes":                 happensTo(func(_ *statement, e *view.Event) bool { return e.Kind == view.Crashed }),
+		"%v stops after its removal": stops(view.StoppedByRemoval), "%v stops with an error": stops(view.StoppedByFailure),
+		"%v steps down": stepsDown(func(*statement, *view.Step, *view.Node, *view.Node) bool { return true }),
+		"%v steps down for the higher term of %v": stepsDown(func(s *statement, step *view.Step, was, _ *view.Node) bool {
+			return step.Message.From == s.nodeID(1) && step.Message.Term > was.Term
+		}),
+		"%v steps down for lack of a quorum": stepsDown(func(s *statement, step *view.Step, was, n *view.Node) bool {
+			return step.Kind == view.KindTick && s.lab.Settings().CheckQuorum && n.Term == was.Term
+		}),
+		"%v overwrites %d/%d": happensTo(func(s *statement, e *view.Event) bool {
+			old, _ := e.Subject.(*raftpb.Entry)
+			return e.Kind == view.Overwrote && old.Term == s.number(1) && old.Index == s.number(2)
+		}),
+		"%v aborts its transfer to %v": happens(func(s *statement, step, before *view.Step) bool {
+			was, n := before.View.Node(s.nodeID(0)), step.View.Node(s.nodeID(0))
+			return was != nil && was.Transferee == s.nodeID(1) && leads(n) && n.Transferee != was.Transferee
+		}),
+		"a stall of %v ends": happens(func(s *statement, step, before *view.Step) bool {
+			stalled := func(x *view.Step) int {
+				raft, appending, applying := stallsOf(x.View.Node(s.nodeID(0)))
+				return min(raft, 1) + min(appending, 1) + min(applying, 1)
+			}
+			return stalled(step) < stalled(before)
+		}),
+		"%d/%d is lost": happens(func(s *statement, step, _ *view.Step) bool { return excludes(&step.View, s.number(0), s.number(1)) }),
+		"the property %v is violated": happens(func(s *statement, step, _ *view.Step) bool {
+			return hasEvent(step, func(e *view.Event) bool {
+				return e.Kind == view.Violated && e.Subject.(*view.Violation).Property == s.args[0]
+			})
+		}),
+	}
+}
+
+// remains returns the check of a statement about the end of a replay. n is the node in argument 0, if that is one.
+func remains(holds func(s *statement, v *view.View, n *view.Node) bool) check {
+	return prediction(func(s *statement) bool {
+		v := s.told().view()
+		var n *view.Node
+		if len(s.args) > 0 {
+			if id, isNode := s.args[0].(view.NodeID); isNode {
+				n = v.Node(id)
+			}
+		}
+		return v.Tick == s.tick() && holds(s, v, n)
+	})
+}
+
+func remainsChecks() checks {
+	hasRole := func(role view.Role) check {
+		return remains(func(s *statement, _ *view.View, n *view.Node) bool {
+			return n.Up && n.Role == role && n.Term == s.number(1)
+		})
+	}
+	takes := func(holds func(s *statement, v *view.View, id, lead view.NodeID) bool) check {
+		return remains(func(s *statement, v *view.View, n *view.Node) bool {
+			return n.Up && n.Lead == s.nodeID(1) && holds(s, v, n.ID, n.Lead)
+		})
+	}
+	return checks{
+		"%v is a candidate at term %d": hasRole(view.Candidate), "%v is a pre-candidate at term %d": hasRole(view.PreCandidate),
+		"%v is the leader of term %d": hasRole(view.Leader),
+		"%v still leads term %d":      prediction(func(s *statement) bool { return leadsTerm(s, 0) && hasRole(view.Leader).holds(s) }),
+		"%s, without a quorum": remains(func(s *statement, v *view.View, _ *view.Node) bool {
+			l := v.Node(s.part(0).nodeID(0))
+			return !hasQuorumOf(l.Config, func(id view.NodeID) bool { return answers(v, l.ID, id) })
+		}),
+		"no node leads":                                remains(func(_ *statement, v *view.View, _ *view.Node) bool { return !slices.ContainsFunc(v.Nodes, leads) }),
+		"%v knows no leader":                           remains(func(_ *statement, _ *view.View, n *view.Node) bool { return n.Up && n.Lead == 0 }),
+		"%v gets no messages from its leader %v":       takes(func(_ *statement, v *view.View, id, lead view.NodeID) bool { return !arrives(v, lead, id) }),
+		"%v follows %v, which gets no answers from it": takes(func(_ *statement, v *view.View, id, lead view.NodeID) bool { return !arrives(v, id, lead) }),
+		"%v takes %v for its leader, at term %d":       takes(func(s *statement, v *view.View, id, _ view.NodeID) bool { return v.Node(id).Term == s.number(2) }),
+		"the applied index of %v is %d":                remains(func(s *statement, _ *view.View, n *view.Node) bool { return n.Up && n.Applied == s.number(1) }),
+		"the configuration of %v is still joint":       remains(func(_ *statement, _ *view.View, n *view.Node) bool { return len(n.Config.Outgoing) > 0 }),
+		"%d/%d is still not committed": remains(func(s *statement, _ *view.View, _ *view.Node) bool {
+			return !heldOn(s.told(), func(v *view.View) bool { return commits(v, s.number(0), s.number(1)) })
+		}),
+		"the read of step %d has no answer": remains(func(s *statement, _ *view.View, _ *view.Node) bool {
+			return s.told().happened(func(e *view.Event) bool { return answersRead(e, s.id, s.int(0)) }) == nil
+		}),
+		"%v stays down": prediction(func(s *statement) bool {
+			return !s.node(0).Up && !s.untouched(s.v.Tick+s.electionTicks()).view().Node(s.nodeID(0)).Up
+		}),
+	}
+}
+
+// commits reports whether a node has committed an entry.
+func commits(v *view.View, term, index uint64) bool {
+	return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool { return n.Commit >= index && n.Log.Term(index) == term })
+}
+
+// put is a branch on which a leader has got a put. ticks is the time up to its commit, negative if there was none.
+type put struct {
+	*branch
+	isRefused   bool
+	term, index uint64
+	ticks       int
+}
+
+// put gives a leader a put, and runs at most some ticks until that is committed, is ruled out, or has violated safety.
+func (b *branch) put(leader view.NodeID, ticks int) put {
+	l := b.view().Node(leader)
+	p := put{branch: b, term: l.Term, index: l.Log.Last() + 1, ticks: -1}
+	violations := len(b.view().Violations)
+	b.do("put x 1 via %d", leader)
+	if p.isRefused = b.view().Node(leader).Log.Last() < p.index; p.isRefused {
+		return p
+	}
+	b.do("settle")
+	for tick := 0; len(b.view().Violations) == violations; tick++ {
+		if commits(b.view(), p.term, p.index) || b.view().Committed.Term(p.index) == p.term {
+			p.ticks = tick
+			break
+		}
+		if tick == ticks || b.view().IsSuperseded(p.term, p.index) || !b.do("run 1") {
 			break
 		}
 	}
-	return held <= s.int(1)
+	return p
 }
 
-// violatesSafety checks that a replay with or without a put violates a property.
-func violatesSafety(s *statement) bool {
-	const longest = 1000
-	isViolated := func(b *branch) bool {
-		return b.happened(func(e *view.Event) bool { return e.Kind == view.Violated }) != nil
+// putNow returns the put of "a put made now". It waits as long as the manual says.
+func (s *statement) putNow() put {
+	l := s.leader()
+	if s.id != 0 && leads(s.subject()) {
+		l = s.subject()
 	}
-	b, g, held := s.branch(), s.aim(), 0
-	b.do("settle")
-	for tick := 0; tick < longest && held <= s.lastingTicks() && !isViolated(b); tick++ {
-		if held++; !g.goal().holds(g, b.lab.Step(b.lab.Len()-1)) {
-			held = 0
-		}
-		if held <= s.lastingTicks() {
-			b.do("run 1")
+	wait := 0
+	for _, n := range s.v.Nodes {
+		if wait = max(wait, longestStall(n)); n.Up && n.Removed {
+			wait = max(wait, s.lab.Settings().Linger)
 		}
 	}
-	if !isViolated(b) {
-		b.commitsPut(s.lastingTicks())
-	}
-	return isViolated(b) || isViolated(s.untouched(longest))
+	return remember(s.moment, "put via "+l.ID.String(), func() put { return s.branch().put(l.ID, min(wait+10*s.electionTicks(), 1000)) })
 }
 
-// aim returns the statement that names the goal of an answer. If the leader has its quorum already, the answer names none.
-func (s *statement) aim() *statement {
-	namesGoal := func(other *statement) bool {
-		return slices.ContainsFunc(goals, func(g goal) bool { return other.format == g.reached || other.format == g.missed })
+// commitsPut reports whether the leader of a branch takes a put, and commits it within a heartbeat and two round trips.
+func (b *branch) commitsPut() bool {
+	v := b.view()
+	delay := b.lab.Settings().Delay
+	for _, r := range b.lab.Step(b.from).Links.Rules {
+		delay = max(delay, r.MaxDelay)
 	}
-	all := slices.Concat(s.earlier, s.later)
-	if i := slices.IndexFunc(all, namesGoal); i >= 0 {
-		return all[i]
-	}
-	return s.asLeadership()
+	return v.Leader() != 0 && b.put(v.Leader(), b.lab.Settings().Heartbeat+4*delay+1).ticks >= 0
 }
 
-func (s *statement) asLeadership() *statement {
-	return &statement{moment: s.moment, topic: s.topic, format: leadershipFormat}
+func putChecks() checks {
+	ofPut := func(holds func(s *statement, p put) bool) check {
+		return prediction(func(s *statement) bool { return holds(s, s.putNow()) })
+	}
+	return checks{
+		putNowFormat:                ofPut(func(_ *statement, p put) bool { return p.ticks == 0 }),
+		putTakesFormat:              ofPut(func(s *statement, p put) bool { return p.ticks == s.int(0) }),
+		putWaitsFormat:              ofPut(func(_ *statement, p put) bool { return !p.isRefused && p.ticks < 0 }),
+		"a put made now is refused": ofPut(func(_ *statement, p put) bool { return p.isRefused }),
+		"a put made now is lost":    ofPut(func(_ *statement, p put) bool { return p.ticks < 0 && excludes(p.view(), p.term, p.index) }),
+		"a put made now ends in a violation of safety": ofPut(func(_ *statement, p put) bool {
+			return p.happened(func(e *view.Event) bool { return e.Kind == view.Violated }) != nil
+		}),
+		putsCommitFormat: prediction(func(s *statement) bool {
+			if s.within(thenFormat) != nil {
+				return s.told().view().Tick == s.tick() // adviceLasts tries the put
+			}
+			return s.untouched(s.tick()).commitsPut()
+		}),
+	}
 }
 
 func forecastChecks() checks {
 	return checks{
-		inTickFormat: prediction(happensInTime), afterTicksFormat: prediction(happensInTime),
-		"for %d ticks, %s":                     prediction(func(s *statement) bool { return s.part(1).reachedOn(s.untouched(s.int(0))) == nil }),
-		"a put after %d ticks commits":         prediction(putCommits),
-		"a put after %d ticks does not commit": prediction(func(s *statement) bool { return !putCommits(s) }),
-		"in %d ticks, no leader lasts for %d":  prediction(noLeaderLasts),
-		"then a safety property is violated":   prediction(violatesSafety),
-		"a safety property is violated before %s": prediction(func(s *statement) bool {
-			const longest = 1000
-			b := s.untouched(longest)
-			first := cmp.Or(s.part(0).reachedOn(b), b.lab.Step(b.lab.Len()-1))
-			return len(first.Violations) > len(s.v.Violations) || hasEvent(first, func(e *view.Event) bool { return e.Kind == view.Violated })
-		}),
 		"%v has its own Ready loop": fact(func(s *statement) bool { return s.node(0).Loop.Own }),
 		"the links have other settings than at the start": fact(func(s *statement) bool {
 			return len(s.v.Links.Rules)+len(s.v.Links.Groups) > 0
 		}),
 	}.and(
-		wording(goesDownFormat, electedFormat), // happensInTime reads them
-		wording("because   %s", "next      %s", "…", "in a replay, %s", "unknown: %s", "there is no forecast: %s"),
+		replayEventChecks(), remainsChecks(), putChecks(),
+		wording(inTickFormat, afterTicksFormat, withPutFormat, "%s, and %s"), // the checks of their parts read them
+		wording("because   %s", "%s; but %s", "next      %s", thenFormat, "…", "in a replay, %s", "unknown: %s", "there is no forecast: %s"),
 		wording("only a new lab can be replayed", "replays are switched off now", "a program is not replayed", "there is no replay after step %d"),
 	)
 }

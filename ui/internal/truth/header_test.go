@@ -125,17 +125,12 @@ func violatedProperties(s *statement) int {
 }
 
 func headerSafetyChecks() checks {
-	// A green header beside a leader also says that all is well, so some leader must be able to commit.
-	green := prediction(func(s *statement) bool {
-		commits := func(n *view.Node) bool { return leads(n) && s.majoritySaves(n) && s.is(s.commitsAtOnce(n.ID), true) }
-		return violatedProperties(s) == 0 && (!strings.Contains(s.headerRow(), "✓") || s.leader() == nil || slices.ContainsFunc(s.v.Nodes, commits))
-	})
 	breached := func(s *statement) bool {
 		e, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.Breached })
 		return e != nil
 	}
 	return checks{
-		"✓ safe":        green,
+		"✓ safe":        fact(func(s *statement) bool { return violatedProperties(s) == 0 }),
 		"! not Raft":    fact((*statement).lacksRule),
 		"✗ violated":    fact(func(s *statement) bool { return violatedProperties(s) == 1 }),
 		"✗ %d violated": fact(func(s *statement) bool { return violatedProperties(s) == s.int(0) }),
@@ -147,7 +142,10 @@ func headerSafetyChecks() checks {
 }
 
 func headerTroubleChecks() checks {
-	noneLeads := fact(func(s *statement) bool { return s.leader() == nil })
+	noneLeads := fact(func(s *statement) bool {
+		hasLedLately := func(x *view.Step) bool { return x.Leader() != 0 && x.Tick > s.v.Tick-4*s.electionTicks() }
+		return !s.anyStep(0, s.at, hasLedLately)
+	})
 	noneSends := fact(func(s *statement) bool {
 		return every(s.v.Nodes, func(n *view.Node) bool { return !n.Up || !sends(n) })
 	})
@@ -170,12 +168,5 @@ func headerTroubleChecks() checks {
 		"! %v cannot commit":     prediction(func(s *statement) bool { return s.cannotCommit(s.node(0)) }),
 		"! %v is stalled":        fact(func(s *statement) bool { return leads(s.node(0)) && s.node(0).StalledTicks > 0 }),
 		"! %v refuses puts":      prediction(func(s *statement) bool { return s.refusesPut(s.nodeID(0)) }),
-		"! %v may lose its quorum": fact(func(s *statement) bool {
-			return leads(s.node(0)) && s.node(0).Log.NextConfChange(s.node(0).Applied+1) != 0
-		}),
-		"! %v soon cannot commit": prediction(func(s *statement) bool {
-			l := s.node(0)
-			return s.needsStalledVoter(l) || s.losesQuorum(l) || s.needsRemovedVoter(l)
-		}),
 	}
 }

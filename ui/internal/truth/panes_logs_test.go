@@ -220,6 +220,10 @@ func logEntryChecks() checks {
 		"is committed, but the node does not know it yet": fact(notedEntry(func(s *statement, n *view.Node, term, i uint64) bool {
 			return s.wasCommitted(term, i) && n.Commit < i
 		})),
+		"is in the logs of %s; another entry is committed at this index": fact(notedEntry(func(s *statement, _ *view.Node, term, i uint64) bool {
+			hasOther := func(n *view.Node) bool { return n.Commit >= i && n.Log.Term(i) != term }
+			return slices.Equal(s.nodeIDs(0), holdersOf(s.v, term, i)) && s.anyStep(0, s.at, func(x *view.Step) bool { return slices.ContainsFunc(x.Nodes, hasOther) })
+		})),
 		"is not committed; it is in the logs of %s": fact(notedEntry(func(s *statement, _ *view.Node, term, i uint64) bool {
 			return !s.wasCommitted(term, i) && slices.Equal(s.nodeIDs(0), holdersOf(s.v, term, i))
 		})),

@@ -92,7 +92,13 @@ func raftEventChecks() checks {
 		"its term %d is lower than %v's term %d; the answer has only the higher term": general("raft.Step: m.Term < r.Term", func(s *statement) bool {
 			return isOld(s) && !s.raftLogs("with lower term") && (s.v.Timing.PreVote || s.v.Timing.CheckQuorum)
 		}),
-		"%v knows no leader at term %d": fact(func(s *statement) bool { return s.node(0).Up && s.node(0).Lead == 0 && s.node(0).Term == s.number(1) }),
+		"%v knows no leader at term %d": fact(func(s *statement) bool {
+			n := s.node(0)
+			if s.inStep(view.Refused, n.ID) != nil && s.inStep(view.Deviated, n.ID) != nil { // minority-elect elects it after the refusal
+				n = s.former(n.ID)
+			}
+			return n.Up && n.Lead == 0 && n.Term == s.number(1)
+		}),
 		"%v is a %v, and only a follower accepts this message": general("raft.stepLeader, raft.stepCandidate", func(s *statement) bool {
 			return s.node(0).Role != view.Follower && s.node(0).Role.String() == s.text(1)
 		}),

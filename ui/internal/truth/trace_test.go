@@ -254,7 +254,11 @@ func traceRouteChecks() checks {
 		"lost: %s": fact(func(s *statement) bool {
 			id, m := s.step(s.at).Node, s.step(s.at).Message
 			got := s.ofClient(view.Proposed) != nil && !s.clientWaits() || m != nil && s.hasTraced(m)
-			return got && s.inStep(view.Refused, id) != nil && s.v.Node(id).Log.Last() == s.former(id).Log.Last()
+			last := s.former(id).Log.Last()
+			if s.inStep(view.Deviated, id) != nil && leads(s.v.Node(id)) && !leads(s.former(id)) {
+				last++ // the empty entry of a leader that minority-elect has made after the refusal
+			}
+			return got && s.inStep(view.Refused, id) != nil && s.v.Node(id).Log.Last() == last
 		}),
 		"lost: %v went down before it sent its message": fact(func(s *statement) bool {
 			_, got := s.lastEvent(func(e *view.Event) bool { return e.Node == s.nodeID(0) && s.getsTraced(e) })

@@ -17,7 +17,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "why, the cause", source: []string{"cluster/internal/trouble/"}, steps: 3, speak: askForTrouble,
 		checks: troubleFaultChecks().and(troubleMessageChecks(), troubleMemberChecks(), troubleChangeChecks(), troubleTermChecks(),
-			troublePastChecks(), troubleClusterChecks(), troubleLeadChecks(), wording("%s; %s", ", ", "; ")),
+			troublePastChecks(), troubleClusterChecks(), troubleLeadChecks(), troubleConditionChecks(), wording("%s; %s", ", ", "; ")),
 	})
 }
 
@@ -30,7 +30,7 @@ var pastTense = strings.NewReplacer(" is down", " was down", " is cut", " was cu
 
 func askForTrouble(m *moment) {
 	m.listen(topic{asked: "why leader"}, func() { say.English(why.Leader(m.lab.Kept(), m.at, m.lab.Settings())) }) // without its forecast
-	m.ask(topic{asked: "why election"})
+	m.askForMore(topic{asked: "why election"})
 	m.ask(topic{asked: "trace change"})
 	if e, _ := m.lastEvent(func(e *view.Event) bool { return e.Kind == view.Proposed }); e != nil {
 		r := e.Subject.(*view.Request)
@@ -51,7 +51,7 @@ func hasQuorumOf(c *view.Config, counts func(view.NodeID) bool) bool {
 
 func troubleFaultChecks() checks {
 	return checks{
-		"%s is committed, but leader %v has not applied it; %s": fact(func(s *statement) bool {
+		"%s is committed, but leader %v has not applied it": fact(func(s *statement) bool {
 			l := s.node(1)
 			_, index := s.position(0)
 			return leads(l) && s.holdsEntry(l, 0) && l.Applied < index && index <= l.Commit && longestStall(l) > 0
@@ -118,7 +118,7 @@ func troubleMessageChecks() checks {
 }
 
 func troubleMemberChecks() checks {
-	staysJoint := func(l *view.Node) bool { return leads(l) && len(l.Config.Outgoing) > 0 && !l.Config.AutoLeave }
+	isExplicit := func(n *view.Node) bool { return n.Up && len(n.Config.Outgoing) > 0 && !n.Config.AutoLeave }
 	return checks{
 		"%v was removed by %s, but has not applied its removal": fact(func(s *statement) bool {
 			id := s.nodeID(0)
@@ -129,12 +129,12 @@ func troubleMemberChecks() checks {
 			n := s.part(0).node(0)
 			return !n.Up && (s.leader() == nil || progressOf(s.leader(), n.ID) == nil)
 		}),
-		"%v stays a voter until leave-joint is proposed and applied": general("ConfChangeTransitionJointExplicit", func(s *statement) bool {
-			c := s.leader().Config
-			return staysJoint(s.leader()) && slices.Contains(c.Outgoing, s.nodeID(0)) && !slices.Contains(c.Voters, s.nodeID(0))
+		"the change was explicit, so %v stays a voter until leave-joint is applied": general("ConfChangeTransitionJointExplicit", func(s *statement) bool {
+			c := s.node(0).Config
+			return isExplicit(s.node(0)) && slices.Contains(c.Outgoing, s.nodeID(0)) && !slices.Contains(c.Voters, s.nodeID(0))
 		}),
-		"the configuration of %v stays joint until leave-joint is proposed and applied": general("ConfChangeTransitionJointExplicit",
-			func(s *statement) bool { return staysJoint(s.node(0)) }),
+		"the change was explicit, so the configuration stays joint until leave-joint is applied": general("ConfChangeTransitionJointExplicit",
+			func(s *statement) bool { return slices.ContainsFunc(s.v.Nodes, isExplicit) }),
 	}
 }
 

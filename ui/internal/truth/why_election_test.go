@@ -54,7 +54,7 @@ func (r request) is(m *view.Message) bool {
 
 // rowNode returns the node whose row of a list has the statement.
 func (s *statement) rowNode() view.NodeID {
-	return s.within("  %v  %s", "  %v  %s (match %d, %s): %s").nodeID(0)
+	return s.within("  %v  %s", "%v %s", "  %v  %s (match %d, %s): %s").nodeID(0)
 }
 
 // receipts returns the steps up to a step in which a voter has received the request.
@@ -286,7 +286,7 @@ func whyElectionChecks() checks {
 		"%v has not won yet; it needs %s":                  fact(func(s *statement) bool { return isCandidate(s.node(0)) && majorityOf(s.node(0).Config) == s.text(1) }),
 		"%v has led term %d since %s; try: why election %d": prediction(func(s *statement) bool {
 			output, _ := s.still().Do(fmt.Sprint("why election ", s.int(3)))
-			return ledSince(s) && strings.Contains(fmt.Sprint(output), fmt.Sprintf("%v won in step %d ", s.nodeID(0), s.int(3)))
+			return ledSince(s) && strings.Contains(strings.Join(strings.Fields(fmt.Sprint(output)), " "), fmt.Sprintf("%v won in step %d ", s.nodeID(0), s.int(3)))
 		}),
 	}
 }

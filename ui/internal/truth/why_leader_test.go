@@ -40,31 +40,29 @@ func whyLeaderChecks() checks {
 			return s.node(0).Transferee == s.nodeID(1) && s.refusesPut(s.nodeID(0))
 		}),
 		"it is transferring its leadership to %v, and refuses proposals meanwhile, for at most %d more ticks": prediction(transferEnds),
-		"CheckQuorum is on, and its next check is due in %d ticks": general("raft.tickHeartbeat", func(s *statement) bool {
-			l := s.leader()
-			return s.lab.Settings().CheckQuorum && s.int(0) == int(l.StalledTicks-l.ElectionElapsed)+s.electionTicks()
+		"CheckQuorum is on, and the next check of %v is due in %d ticks": general("raft.tickHeartbeat", func(s *statement) bool {
+			l := s.node(0)
+			return leads(l) && s.lab.Settings().CheckQuorum && s.int(1) == int(l.StalledTicks-l.ElectionElapsed)+s.electionTicks()
 		}),
-		"CheckQuorum is off, so it does not step down for lack of a quorum": prediction(staysLeader),
+		"CheckQuorum is off, so %v does not step down for lack of a quorum": prediction(staysLeader),
 		"it reaches %s": fact(func(s *statement) bool { right, quorum := s.leaderCounts(s.leader(), 0); return right && quorum }),
 		"its heartbeats still reach %s, and each one resets the election timer there": general("stepFollower: MsgHeartbeat", func(s *statement) bool {
 			return every(s.nodeIDs(0), s.acceptsHeartbeats)
 		}),
-	}.and(elsewhere("%v leads, and entries can be committed"))
+	}.and(elsewhere("%v leads in another process"))
 }
 
 func whyThreatChecks() checks {
 	return checks{
-		"%v is about to lose its quorum to the higher term %d of %v": prediction(func(s *statement) bool {
-			return s.number(1) > s.node(0).Term && s.losesQuorum(s.node(0))
+		"%v has applied its own removal, and still leads": fact(func(s *statement) bool { return leads(s.node(0)) && s.node(0).Removed }),
+		"%v is being removed by %s":                       fact(namesOwnRemoval),
+		"%v needs %v for a quorum, but cannot repair its log": prediction(func(s *statement) bool {
+			l, n := s.node(0), s.node(1)
+			isUnrepaired := func(v *view.View) bool {
+				return v.Node(l.ID).Config == l.Config && v.Node(n.ID).Log.Last() == n.Log.Last()
+			}
+			return n.Log.Last() < l.Commit && s.is(s.commitsWhile(l.ID, isUnrepaired), false)
 		}),
-		"%v steps down in %d ticks, before a quorum can answer it (CheckQuorum)": prediction(func(s *statement) bool {
-			end, after := s.leadEnds()
-			return end != nil && after <= s.int(1)
-		}),
-		"%v reaches no quorum when it has applied %s":              prediction(func(s *statement) bool { return s.holdsEntry(s.node(0), 1) && s.losesQuorum(s.node(0)) }),
-		"%v needs a stalled voter when it has applied %s":          prediction(func(s *statement) bool { return s.holdsEntry(s.node(0), 1) && s.needsStalledVoter(s.node(0)) }),
-		"%v stops when it has applied %s":                          prediction(func(s *statement) bool { return s.holdsEntry(s.node(0), 1) && s.stopsOnApplying(0, 1) }),
-		"%v steps down when it has applied %s (StepDownOnRemoval)": prediction(stepsDownOnApplying),
 		"%v refuses puts: it does not call Advance, so its entries fill MaxUncommittedEntriesSize": prediction(func(s *statement) bool {
 			return !s.node(0).Loop.Has(view.Advance) && s.refusesPut(s.nodeID(0))
 		}),
@@ -72,18 +70,19 @@ func whyThreatChecks() checks {
 		"%v sends %v no entries, because it still waits for the report about its snapshot": general("Progress.IsPaused", func(s *statement) bool {
 			return progressOf(s.node(0), s.nodeID(1)).State == view.StateSnapshot
 		}),
-		"%v was removed, but runs on for up to %d ticks (linger), and sends heartbeats while it leads": prediction(func(s *statement) bool {
-			return s.node(0).Removed && s.int(1) == s.lab.Settings().Linger && s.retires(s.nodeID(0))
-		}),
-		"%v has not applied %s, and its log has a further change": fact(func(s *statement) bool {
-			_, index := s.position(1)
-			return s.holdsEntry(s.node(0), 1) && s.node(0).Applied < index && s.node(0).Log.NextConfChange(index+1) != 0
-		}),
-		"%v was removed, and is about to stop": prediction(func(s *statement) bool { return s.node(0).Removed && s.retires(s.nodeID(0)) }),
-		"%v reaches a quorum, but too many of these voters cannot catch up or are about to stop": prediction(func(s *statement) bool {
-			return s.losesQuorum(s.node(0)) || s.needsRemovedVoter(s.node(0))
-		}),
 	}
+}
+
+// namesOwnRemoval checks that a leader has an unapplied change that removes it, or that ends a joint configuration without it.
+func namesOwnRemoval(s *statement) bool {
+	l := s.node(0)
+	_, index := s.position(1)
+	cc, _ := view.DecodeConfChange(l.Log.Entry(index))
+	removes := func(c raftpb.ConfChangeSingle) bool {
+		return c.Type == raftpb.ConfChangeRemoveNode && c.NodeID == uint64(l.ID)
+	}
+	isLeaving := !slices.Contains(l.Config.Voters, l.ID) || l.Log.NextConfChange(l.Applied+1) < index
+	return leads(l) && l.Applied < index && (slices.ContainsFunc(cc.AsV2().Changes, removes) || cc.AsV2().LeaveJoint() && isLeaving)
 }
 
 // leadsWithoutVote reports whether an earlier sentence is about a leader with a version of raft that is no voter.
@@ -91,17 +90,6 @@ func (s *statement) leadsWithoutVote(version view.RaftVersion) bool {
 	l := s.after("%v is a learner now, and still leads; it does not count itself in a quorum",
 		"%v is not a member any more, and still leads; it drops all proposals").node(0)
 	return !isVoter(l) && l.Raft == version
-}
-
-// stepsDownOnApplying checks that the leader in argument 0 does not lead its term after it has applied the entry in argument 1.
-func stepsDownOnApplying(s *statement) bool {
-	l := s.node(0)
-	term, index := s.position(1)
-	leadsOn := heldOn(s.future(), func(v *view.View) bool {
-		n := v.Node(l.ID)
-		return leads(n) && n.Term == l.Term && n.Applied >= index
-	})
-	return s.lab.Settings().StepDown && l.Log.Term(index) == term && !leadsOn
 }
 
 // leadsTerm reports whether the node in argument i leads the term in the next argument.
@@ -131,66 +119,9 @@ func (s *statement) lacksQuorum(l *view.Node, i int) bool {
 	return right && !quorum && s.is(t, false)
 }
 
-// losesQuorum checks that a leader commits no new entry once all that is under way has ended.
-func (s *statement) losesQuorum(l *view.Node) bool {
-	b := s.branch()
-	b.run(s.quietAfter() + s.electionTicks())
-	then := b.view().Node(l.ID)
-	if !leads(then) || then.Term != l.Term {
-		return true
-	}
-	b.propose(l.ID)
-	committed := func(v *view.View) bool { return v.Node(l.ID).Term == l.Term && v.Node(l.ID).Commit > then.Log.Last() }
-	return s.is(trial{b.until(s.quietAfter()+s.electionTicks(), committed), b}, false)
-}
-
-// needsStalledVoter checks that a leader gets a configuration in which it has a quorum only with a voter that is stalled
-// now, unless it loses its lead before.
-func (s *statement) needsStalledVoter(l *view.Node) bool {
-	isRunning := func(id view.NodeID) bool { return acknowledges(s.v, l.ID, id) }
-	s.void = s.future().overtaken()
-	return s.anyStalls() && heldOn(s.future(), func(v *view.View) bool {
-		n := v.Node(l.ID)
-		return !leads(n) || !holdsForMajority(n.Config, isRunning)
-	})
-}
-
-// needsRemovedVoter checks that a removed voter stops while the leader is stalled, and still needs that voter for a quorum.
-func (s *statement) needsRemovedVoter(l *view.Node) bool {
-	return heldOn(s.future(), func(v *view.View) bool {
-		n := v.Node(l.ID)
-		if !leads(n) || longestStall(n) == 0 {
-			return false
-		}
-		hasLeft := func(id view.NodeID) bool { return v.Node(id) != nil && v.Node(id).Removed }
-		counts := func(id view.NodeID) bool { return acknowledges(v, l.ID, id) }
-		return slices.ContainsFunc(votersOf(n.Config), hasLeft) && !holdsForMajority(n.Config, counts)
-	})
-}
-
-func (m *moment) anyStalls() bool {
-	return slices.ContainsFunc(m.v.Nodes, func(n *view.Node) bool { return longestStall(n) > 0 })
-}
-
 func (s *statement) refusesPut(id view.NodeID) bool {
 	b := s.branch()
 	return !b.do("put judge 1 via %d", id) || b.lab.Step(b.view().Step).Refusal() != nil
-}
-
-// retires reports whether a node stops in the future because it was removed.
-func (s *statement) retires(id view.NodeID) bool {
-	s.void = s.future().overtaken()
-	return s.future().happened(func(e *view.Event) bool { return e.Node == id && e.StopCause() == view.StoppedByRemoval }) != nil
-}
-
-// stopsOnApplying reports whether the node in one argument stops if it applies the entry in another one.
-func (s *statement) stopsOnApplying(node, entry int) bool {
-	term, index := s.position(entry)
-	applied := s.future().happened(func(e *view.Event) bool {
-		change, _ := e.Subject.(*raftpb.Entry)
-		return e.Kind == view.ConfigChanged && e.Node == s.nodeID(node) && change.Index == index && change.Term == term
-	})
-	return applied == nil || s.retires(s.nodeID(node))
 }
 
 func transferEnds(s *statement) bool {
@@ -202,10 +133,10 @@ func transferEnds(s *statement) bool {
 	return l.Transferee == s.nodeID(0) && ended && s.refusesPut(l.ID)
 }
 
-// leadEnds returns the step of the future in which the leader stops leading, and its ticks until then. The step is nil if
+// leadEnds returns the step of the future in which the leader in argument 0 stops leading, and its ticks until then. The step is nil if
 // it leads on.
 func (s *statement) leadEnds() (end *view.Step, after int) {
-	l := s.leader()
+	l := s.node(0)
 	s.future().eachTick(l.ID, func(step *view.Step, ticks int) bool {
 		if n := step.View.Node(l.ID); !leads(n) || n.Term != l.Term {
 			end, after = step, ticks
@@ -218,7 +149,7 @@ func (s *statement) leadEnds() (end *view.Step, after int) {
 
 func staysLeader(s *statement) bool {
 	end, _ := s.leadEnds()
-	return !s.lab.Settings().CheckQuorum && (end == nil || end.Kind == view.KindStage || end.View.Node(s.leader().ID).Removed || end.View.Node(s.leader().ID).Term > s.leader().Term)
+	return !s.lab.Settings().CheckQuorum && (end == nil || end.Kind == view.KindStage || end.View.Node(s.nodeID(0)).Removed || end.View.Node(s.nodeID(0)).Term > s.node(0).Term)
 }
 
 func whyProspectChecks() checks {
@@ -280,4 +211,10 @@ func ticksToTimeout(n *view.Node) int {
 
 func timesOutFirst(s *statement) bool {
 	return ticksToTimeout(s.node(0)) == s.int(1) && every(s.v.Nodes, func(n *view.Node) bool { return !n.Up || !isVoter(n) || ticksToTimeout(n) >= s.int(1) })
+}
+
+// retires reports whether a node stops in the future because it was removed.
+func (s *statement) retires(id view.NodeID) bool {
+	s.void = s.future().overtaken()
+	return s.future().happened(func(e *view.Event) bool { return e.Node == id && e.StopCause() == view.StoppedByRemoval }) != nil
 }

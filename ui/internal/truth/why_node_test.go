@@ -128,6 +128,9 @@ func whyReplicationChecks() checks {
 		"it has acknowledged entries up to index %d, but the log of %v ends with %d/%d": fact(func(s *statement) bool {
 			return progress(s).Match == s.number(0) && s.endsWith(s.node(1).Log, 2) && s.number(0) < s.number(3)
 		}),
+		"its log ends with %d/%d, and it has acknowledged nothing to leader %v in term %d": fact(func(s *statement) bool {
+			return s.endsWith(s.subject().Log, 0) && leadsTerm(s, 2) && progress(s).Match == 0
+		}),
 		"it has all entries of the leader, up to %d/%d": fact(func(s *statement) bool {
 			return s.endsWith(s.leader().Log, 0) && s.hasOfLeader(s.subject(), s.number(1))
 		}),
@@ -201,7 +204,7 @@ func (m *moment) firstInWindow(leader view.NodeID, p *view.Progress) uint64 {
 	return first
 }
 
-const unacknowledgedFormat = "%v has not acknowledged it: %s"
+const unacknowledgedFormat = "for %v, %s"
 
 // member returns the node for which a reason says why it has not acknowledged an entry.
 func (s *statement) member() view.NodeID {
@@ -247,11 +250,21 @@ func whyReasonChecks() checks {
 		"%v is not in the configuration of leader %v, which sends it nothing": general("raft.bcastAppend", func(s *statement) bool {
 			return leads(s.node(1)) && progressOf(s.node(1), s.nodeID(0)) == nil
 		}),
-		"%v has lost entries that it had acknowledged: its log ends with index %d, but leader %v has its acknowledgement up to index %d. " +
-			"So raft panics on the node whenever %v sends it a heartbeat (tocommit is out of range). Only a new member " +
-			"with an unused ID can replace it": general("raftLog.commitTo", func(s *statement) bool {
-			l := s.node(2)
-			return s.node(0).Log.Last() == s.number(1) && progressOf(l, s.nodeID(0)).Match == s.number(3) && min(s.number(3), l.Commit) > s.number(1)
+		"%v has lost entries: its log ends with index %d, but it has acknowledged index %d, so raft panics on it at each " +
+			"heartbeat of %v": general("raftLog.commitTo", func(s *statement) bool {
+			l := s.node(3)
+			return s.node(0).Log.Last() == s.number(1) && progressOf(l, s.nodeID(0)).Match == s.number(2) && min(s.number(2), l.Commit) > s.number(1)
+		}),
+		"only a new member with an unused ID can replace %v": general("Raft §5.2: a vote is persistent", func(s *statement) bool {
+			return !s.keepsAcknowledged(s.nodeID(0)) && hasQuorumOf(s.leader().Config, s.keepsAcknowledged)
+		}),
+		"the quorum of %v is gone, so it cannot add a member": general("stepLeader: a change is an entry", func(s *statement) bool {
+			return leads(s.node(0)) && !hasQuorumOf(s.node(0).Config, s.keepsAcknowledged)
+		}),
+		"%v waits for %s to acknowledge %d/%d": fact(func(s *statement) bool {
+			l := s.node(0)
+			isAwaited := func(id view.NodeID) bool { return progressOf(l, id).Match < s.number(3) }
+			return leads(l) && l.Log.Term(s.number(3)) == s.number(2) && l.Commit < s.number(3) && every(s.nodeIDs(1), isAwaited)
 		}),
 		"#%d %v->%v %v%s is in flight": fact(func(s *statement) bool { return s.inFlight() != nil }),
 		"#%d %v->%v %v%s waits: %v is stalled for %d more ticks": fact(func(s *statement) bool {
@@ -307,4 +320,10 @@ func whyNoMessageChecks() checks {
 			return m.From == l.ID && m.To == s.id && replicates(m) && m.Commit >= l.Commit
 		}),
 	}
+}
+
+// keepsAcknowledged reports whether a member has the committed entries that it has acknowledged to the leader.
+func (s *statement) keepsAcknowledged(id view.NodeID) bool {
+	l, n := s.leader(), s.v.Node(id)
+	return n == nil || n.Log.Last() >= min(progressOf(l, id).Match, l.Commit)
 }

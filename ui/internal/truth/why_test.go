@@ -14,14 +14,14 @@ func init() {
 		name: "why", steps: 3, speak: askWhy,
 		source: []string{
 			"cluster/why/", "cluster/view/obstacle.go", "cluster/session/trial.go", "cluster/internal/trial/",
-			"cluster/internal/estimate/", "cluster/internal/nodefacts/", "cluster/internal/answer/",
+			"cluster/internal/nodefacts/", "cluster/internal/answer/",
 		},
 		checks: unlessQuoted(obstacleChecks()).and(
 			whyLeaderChecks(), whyThreatChecks(), whyProspectChecks(), whySupportChecks(), whyTroubleChecks(), forecastChecks(), trialChecks(),
 			whyVoteChecks(), unlessQuoted(whyRefusalChecks()), whyElectionChecks(), whySilenceChecks(), whyUnsentChecks(), whyFailedChecks(), whyMissedVoteChecks(),
 			whyNodeChecks(), whyRoleChecks(), whyReplicationChecks(), whyReasonChecks(), whyNoMessageChecks(), whyStartChecks(),
 			whyEntryChecks(), whyVerdictChecks(), whyUncommittedChecks(), whyCommittedChecks(), whyApplicationChecks(),
-			whyTallyChecks(), whyCommonChecks(), whyThreadChecks(), whyQueueChecks(), threadStallChecks(), whyObservedChecks(),
+			whyTallyChecks(), whyCommonChecks(), whyThreadChecks(), whyQueueChecks(), threadStallChecks(), whyObservedChecks(), whyGroundChecks(),
 			onlyOfPrograms(whyProgramChecks()), onlyOfPrograms(advanceChecks()),
 		),
 	})
@@ -29,11 +29,11 @@ func init() {
 
 func askWhy(m *moment) {
 	m.listen(topic{asked: "check"}, func() { say.English(why.Progress(m.lab.Kept(), m.at)) })
-	if a := why.AvailabilityOf(m.v); a.Cause != nil && !a.QuorumIsLost() && m.v.RunsRaft() { // the header shows it
-		m.listen(topic{asked: "check"}, func() { say.English(a.Cause) })
+	if s := why.StandingOf(m.v); s.Obstacle != nil && !s.QuorumLost && m.v.RunsRaft() { // the header shows it
+		m.listen(topic{asked: "check"}, func() { say.English(s.Obstacle) })
 	}
 	m.askForMore(topic{asked: "why leader"})
-	m.ask(topic{asked: "why election"})
+	m.askForMore(topic{asked: "why election"})
 	for id := range view.NodeID(min(len(m.v.Nodes)+1, view.MaxNodes)) {
 		m.askForMore(topic{asked: fmt.Sprintf("why %d", id+1), id: id + 1})
 	}
@@ -193,7 +193,7 @@ func whyCommonChecks() checks {
 		}),
 	}.and(
 		// The checks of the texts around these use them.
-		wording("%s", "%s; %s", "  %v  %s", " and ", " or ", ", ", "; ", "%s, paused", "follower", "learner", "committed", "not committed",
+		wording("%s", "%s; %s", "  %v  %s", "%v %s", " and ", " or ", ", ", "; ", "%s, paused", "follower", "learner", "committed", "not committed",
 			"entry %d, compacted", "it was dropped", " of the incoming configuration", " of the outgoing configuration",
 			" with its acknowledgement", " with the commit index", " with the entry", "its acknowledgement", "its answer", "the MsgApp",
 			"the request", "the message with the commit index", "in CommittedEntries of Ready #%d", "in snapshot %d/%d of Ready #%d",
@@ -212,7 +212,7 @@ func whyCommonChecks() checks {
 			"leader %v knows that it has the entries up to index %d; its progress is in state %s",
 			"not known, because it depends on nodes in other processes", "the voters run in other processes, and their state is not known here"),
 		elsewhere("leader %v had begun to transfer its leadership", "%v rejected a MsgApp in %s, because its log lacked the entry before the new ones"),
-		elsewhere("%v leads, but its voters are not known", "step %d", "step %d (%s)", "%v %s", "%v has %s", "asks for votes", "follows %v", "knows no leader", "no member says that it leads",
+		elsewhere("%v leads, but its voters are not known", "step %d", "step %d (%s)", "%v has %s", "asks for votes", "follows %v", "knows no leader", "no member says that it leads",
 			"  %v  does not have it", "  %v  has another entry there: %s", "  %v  has it, and does not know that it is committed",
 			"  %v  has it, and knows that it is committed", "  %v  its log is unknown", "%v has no entry %d, or the files do not have it any more",
 			"is not known to run: there are no lines of it at this time", "it stopped by itself: %s",

@@ -168,6 +168,8 @@ func (s *sheet) status(col *column, i uint64) string {
 	case held && col.Config.Majority(holds):
 		return s.f.F("is on a majority (%s), but not committed: leader %v counts only entries of its own term %d (§5.4.2, figure 8)",
 			s.f.NodeList(holders, " "), s.lead.ID, s.lead.Term)
+	case !s.f.View().RunsRaft() && s.f.View().CommittedTerm(i) != 0: // a node can have committed both, and have crashed since
+		text = s.f.F("is in the logs of %s; another entry is committed at this index", s.f.NodeList(holders, " "))
 	default:
 		text = s.f.F("is not committed; it is in the logs of %s", s.f.NodeList(holders, " "))
 	}

@@ -171,7 +171,7 @@ test("given logs have an experiment, and the search of can shows progress, stops
   const page = await open(sessionLink("cluster seed=1\ngiven 1 log=1,2 term=4\ngiven 2 log=1,2 term=4"));
   await shows(page, /opened from a link/);
   await run(page, "given 3 log=1,3 term=4", /▕1▏▕3▏/);
-  await run(page, "why leader", /n1 is elected after 10 ticks/);
+  await run(page, "why leader", /after 10 ticks, n1 is elected/);
   await run(page, "can node(1).commit > node(1).last", /searching: try [1-9]/);
   await page.keyboard.press("Escape");
   await shows(page, /stopped; nothing has changed/);

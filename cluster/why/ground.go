@@ -1,0 +1,56 @@
+package why
+
+import (
+	"slices"
+
+	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// ground says why a node leads: what started its election, and who voted for it. It is nil if the kept steps do not show this.
+func (q *question) ground(l *view.Node) *say.Text {
+	won, e := q.electedIn(l.ID)
+	if e == nil {
+		return nil
+	}
+	el := &election{question: newQuestion(q.h, won, q.s)}
+	if !el.find() || el.node.ID != l.ID {
+		return nil
+	}
+	el.follow()
+	start := say.New("the election timeout of %v ended in step %d", l.ID, el.step)
+	switch el.cause {
+	case view.Campaigned:
+		start = say.New("%v was told to campaign in step %d", l.ID, el.step)
+	case view.RoleChanged:
+		start = say.New("a transfer of the leadership made %v campaign in step %d", l.ID, el.step)
+	}
+	_, candidate, rd := el.lastRound()
+	if voters := rd.counted(candidate); len(voters) > 0 {
+		return say.New("%s, and %s", start, sayVotes(voters, l.ID, l.Term))
+	}
+	return start
+}
+
+// counted returns the other voters whose votes have reached a candidate.
+func (rd *round) counted(candidate *view.Node) []view.NodeID {
+	return slices.DeleteFunc(nodefacts.AllVoters(candidate.Config), func(id view.NodeID) bool {
+		return id == candidate.ID || !rd.ballot(id).granted || !rd.ballot(id).counted
+	})
+}
+
+func sayVotes(voters []view.NodeID, candidate view.NodeID, term uint64) *say.Text {
+	return say.New("%s voted for %v in term %d", names(voters, say.Word(" and ")), candidate, term)
+}
+
+// sayGround says why a node leads. It is a further fact if the leader is hindered, because the hindrance matters more.
+func (q *question) sayGround(l *view.Node) {
+	switch ground := q.ground(l); {
+	case ground == nil || q.rows == nil:
+	case nodefacts.Hindrance(q.v, l) == nil && l.ID == q.v.Leader():
+		q.rows.Ground = ground
+	default:
+		q.Linef("%s", ground)
+	}
+}
