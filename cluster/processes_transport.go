@@ -77,6 +77,14 @@ func (l *Lab) ProgramWarnings(at int) []*say.Text {
 	return all
 }
 
+// HandlerPanics returns a sentence for each different panic in an HTTP handler of a user's program, up to step number `at`.
+func (l *Lab) HandlerPanics(at int) []*say.Text {
+	if l.processes == nil {
+		return nil
+	}
+	return l.processes.cluster.HandlerPanics(at)
+}
+
 // newestConfig returns the configuration of the node that has applied the most entries. If all are down, it has their last one.
 func newestConfig(v *view.View) *view.Config {
 	newest := v.Nodes[0]

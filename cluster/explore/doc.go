@@ -8,6 +8,11 @@
 // [Ask] uses the same player and shrinker to search for a way to a condition, with the moves in try.go.
 // The replay that confirms a way gives its story (story.go) and its changes to the premise of the question (detour.go).
 //
+// [SearchProgram] searches a user's program, whose nodes are processes. It has the same player and shrinker. It first learns what
+// the program can do (program_profile.go). Its runs (program_run.go) are episodes with faults (program_aims.go), each followed by
+// a recovery (program_recovery.go). program_player.go finds the harms, program_harm.go says which are one bug, and
+// program_story.go tells them.
+//
 // A run depends only on its seed and the options, so the result of a search does not depend on the
 // number of workers. Each worker is a goroutine with its own clusters.
 package explore

@@ -50,6 +50,8 @@ type Finding struct {
 	aim *aim
 	// sources are those of the Options.
 	sources map[string]*pin.Source
+	// harm is set for a user's program.
+	harm *harm
 }
 
 // NoRecovery is the Kind of a finding in which a put does not reach a member after all faults have ended.
@@ -96,6 +98,9 @@ var numbers = regexp.MustCompile(`[0-9a-f]*[0-9]+`)
 // like reports whether two findings show the same problem: they violate the same property, or their texts
 // differ only in numbers.
 func (f *Finding) like(g *Finding) bool {
+	if f.harm != nil {
+		return f.signature() == g.signature()
+	}
 	if f.verdict != g.verdict {
 		return false
 	}

@@ -6,6 +6,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/disk"
+	"raftviz/cluster/internal/debuggee"
 	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/program"
 	"raftviz/cluster/view"
@@ -23,6 +24,9 @@ type goal struct {
 	inquiry *inquiry
 	// sources are those of the Options.
 	sources map[string]*pin.Source
+	// program is the user's program that the nodes run, nil for raftviz's own nodes. It has harms of its own: see
+	// program_harm.go.
+	program *debuggee.Program
 }
 
 // player runs commands, one per line, on a new cluster. After each line it looks for a finding.
@@ -51,9 +55,14 @@ type player struct {
 	onUndecided func(*view.View)
 	// onStep gets each step of a try. It can be nil.
 	onStep func(*view.Step)
+	// isAnswerOwed is set if the last line has sent a user's program a put or a read, in a healthy cluster.
+	isAnswerOwed bool
 }
 
 func (p *player) newLab(s cluster.Settings) (*cluster.Lab, error) {
+	if p.program != nil {
+		return cluster.NewOfProgram(s, p.program)
+	}
 	if p.usesRealFiles {
 		return cluster.New(s, "")
 	}
@@ -148,6 +157,9 @@ func (p *player) do(text string) (*Finding, error) {
 func (p *player) doLine(l line) (*Finding, error) {
 	if p.inquiry != nil {
 		return p.ask(l)
+	}
+	if p.program != nil {
+		return p.doProgramLine(l)
 	}
 	before := p.steps()
 	err := p.run(l)

@@ -277,7 +277,7 @@ func (w *commandWriter) program(lab *cluster.Lab) {
 	for _, warning := range lab.ProgramWarnings(last) {
 		write("warning", view.Warning, warning)
 	}
-	for _, guess := range lab.Program().Requests().Guesses {
+	for _, guess := range lab.Program().Requests().Guesses() {
 		write("assumed", view.Usual, guess)
 	}
 }

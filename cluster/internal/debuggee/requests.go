@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net/url"
 	"regexp"
+	"slices"
 	"strings"
 
 	"raftviz/cluster/internal/wire"
@@ -120,6 +121,9 @@ var (
 	requestLine = regexp.MustCompile(`(?s)^\s*([A-Z]+) +(/[^\s#]*)(?: +(.*))?$`)
 )
 
+// Placeholder returns the first placeholder in a text, "" for none.
+func Placeholder(text string) string { return placeholder.FindString(text) }
+
 func parseForm(text string, kind view.RequestKind) (*Form, error) {
 	switch text {
 	case "":
@@ -164,8 +168,13 @@ type Requests struct {
 	Put, Read Form
 	// PlainPut and Get promise nothing, unless they are equal to Put and Read.
 	PlainPut, Get Form
-	// Guesses has a sentence for each of Put and Read that the user has not declared.
-	Guesses []*say.Text
+	// PutGuess and ReadGuess say what was guessed from the source. They are nil for a declared or a missing request.
+	PutGuess, ReadGuess *say.Text
+}
+
+// Guesses returns the guesses that are not nil.
+func (r Requests) Guesses() []*say.Text {
+	return slices.DeleteFunc([]*say.Text{r.PutGuess, r.ReadGuess}, func(t *say.Text) bool { return t == nil })
 }
 
 // Requests returns the declared requests, and guesses the others from the source.
@@ -182,11 +191,11 @@ func (p *Program) Requests() Requests {
 	r.Get = cmp.Or(r.Read.plain(), Form{"GET", resource, ""})
 	if p.Declared.Put == nil && p.WaitNamed != nil {
 		r.Put = Form{"PUT", resource + "?" + WaitParameter, "{value}"}
-		r.Guesses = append(r.Guesses, say.New("%s answers after the commit (guessed from %s; see --put)", r.Put.String(), p.WaitNamed.String()))
+		r.PutGuess = say.New("%s answers after the commit (guessed from %s; see --put)", r.Put.String(), p.WaitNamed.String())
 	}
 	if p.Declared.Read == nil && p.ReadNamed != nil {
 		r.Read = Form{"GET", resource + "?" + ReadParameter, ""}
-		r.Guesses = append(r.Guesses, say.New("%s is linearizable (guessed from %s; see --read)", r.Read.String(), p.ReadNamed.String()))
+		r.ReadGuess = say.New("%s is linearizable (guessed from %s; see --read)", r.Read.String(), p.ReadNamed.String())
 	}
 	return r
 }

@@ -46,8 +46,8 @@ func TestTheRequestsAreDeclaredOrGuessed(t *testing.T) {
 		if got := strings.Join(forms, " | "); got != tt.want {
 			t.Errorf("--put %q --read %q:\n got %s\nwant %s", tt.put, tt.read, got, tt.want)
 		}
-		if got := strings.Count(fmt.Sprint(r.Guesses), "main.go:7"); got != tt.guesses || len(r.Guesses) != got {
-			t.Errorf("--put %q --read %q: the guesses are %v", tt.put, tt.read, r.Guesses)
+		if got := strings.Count(fmt.Sprint(r.Guesses()), "main.go:7"); got != tt.guesses || len(r.Guesses()) != got {
+			t.Errorf("--put %q --read %q: the guesses are %v", tt.put, tt.read, r.Guesses())
 		}
 	}
 }

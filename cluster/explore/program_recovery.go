@@ -1,0 +1,138 @@
+package explore
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"raftviz/cluster"
+	"raftviz/cluster/internal/agreement"
+	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// This file decides whether a user's program recovers from its faults. A tick of three processes takes some 50 steps, so the
+// wait ends early if more time cannot help.
+
+const caughtUpLine = "until caughtUp"
+
+// The limits of the wait, in election timeouts.
+const (
+	// steadyTimeouts applies to one leader. Each of its heartbeats lets it send what a member lacks.
+	steadyTimeouts = 3
+	// gapTimeouts applies while the transports lose messages, which elections do not change.
+	gapTimeouts = 5
+)
+
+// maxWaitSteps ends a wait in which the nodes answer each other for ever.
+const maxWaitSteps = 30_000
+
+// recoveryWait runs the line caughtUpLine.
+type recoveryWait struct {
+	// ticks is the time that it has taken. isInVain is set if a correct program would have caught up.
+	ticks    int
+	isInVain bool
+}
+
+// errGivenUp is the error of a wait that has ended before the members have caught up.
+var errGivenUp = errors.New("the members have not caught up")
+
+// run waits until the members have caught up. It also ends when a node stops, or when a fault is left.
+func (w *recoveryWait) run(l *cluster.Lab) error {
+	begin, election := l.View(), l.Settings().Election
+	steadySince, term := begin.Tick, begin.Term()
+	return l.Until(func(v *view.View) (bool, error) {
+		if v.CaughtUp() {
+			return true, nil
+		}
+		if v.Leader() == 0 || v.Term() != term || hasLateMessage(v) {
+			steadySince, term = v.Tick, v.Term()
+		}
+		w.ticks = v.Tick - begin.Tick
+		isAtRest := len(v.Messages) == 0 && v.Timing.Ticked == 0 && !slices.ContainsFunc(v.Nodes, hasWork)
+		switch {
+		case stoppedMember(v) != nil, v.Step-begin.Step > maxWaitSteps, isAtRest && !hasNoFault(v):
+			return false, errGivenUp
+		case isAtRest:
+			w.isInVain = v.Tick-steadySince >= steadyTimeouts*election || w.ticks >= recoveryTimeouts*election ||
+				w.ticks >= gapTimeouts*election && lastGap(l) != nil
+		}
+		if w.isInVain {
+			return false, errGivenUp
+		}
+		return false, nil
+	}, 2*recoveryTimeouts*election)
+}
+
+func hasWork(n *view.Node) bool {
+	return nodefacts.Halt(n) == nil && (n.Ready != nil || n.ReadyWaiting)
+}
+
+func hasLateMessage(v *view.View) bool {
+	return slices.ContainsFunc(v.Messages, func(m view.InFlight) bool { return int(m.Due) > v.Tick })
+}
+
+// newestMembers returns the configuration of the node that has applied the most entries.
+func newestMembers(v *view.View) *view.Config {
+	return slices.MaxFunc(v.Nodes, func(a, b *view.Node) int { return cmp.Compare(a.Applied, b.Applied) }).Config
+}
+
+// hasLinkFault reports whether a link is cut, slow or lossy.
+func hasLinkFault(v *view.View) bool {
+	l := v.Links
+	return l != nil && len(l.Cut)+len(l.Groups)+len(l.Rules) > 0
+}
+
+// downMembers returns the members that do not run, also those that have never started.
+func downMembers(v *view.View) []view.NodeID {
+	return slices.DeleteFunc(slices.Clone(newestMembers(v).Voters), func(id view.NodeID) bool { return v.Node(id) != nil && v.Node(id).Up })
+}
+
+// formerMembers returns the nodes that still run after their removal. Raft lets them disturb the others.
+func formerMembers(v *view.View) []view.NodeID {
+	members := newestMembers(v)
+	return v.Where(func(n *view.Node) bool { return n.Up && !members.Has(n.ID) && (n.Removed || n.Config.Has(n.ID)) })
+}
+
+// hasNoFault reports whether Raft promises that the cluster recovers.
+func hasNoFault(v *view.View) bool {
+	return !hasLinkFault(v) && len(downMembers(v)) == 0 && len(formerMembers(v)) == 0 && !quorumLost(v)
+}
+
+// isHealthy reports whether a request must succeed now.
+func isHealthy(v *view.View) bool { return hasNoFault(v) && v.CaughtUp() && !hasLateMessage(v) }
+
+// lastGap returns why the transports have lost a message between two members, nil if they have lost none in the last two
+// election timeouts. There must have been no fault in that time.
+func lastGap(l *cluster.Lab) *say.Text {
+	now := l.View()
+	members, since := newestMembers(now), now.Tick-2*l.Settings().Election
+	for step := now.Step; step > 0 && l.Step(step).Tick > since; step-- {
+		for _, e := range l.Step(step).Events {
+			if m, isMessage := e.Subject.(*view.Message); e.Kind == view.Lost && isMessage && members.Has(m.From) && members.Has(m.To) {
+				return e.Reason
+			}
+		}
+	}
+	return nil
+}
+
+// lagging returns the finding for a wait that was in vain.
+func (p *player) lagging(ticks int) *Finding {
+	v := p.lab.View()
+	f := &Finding{harm: &harm{kind: laggingNode, subject: "unexplained"}}
+	h := f.harm
+	h.detail = say.New("no node leads after %d ticks", ticks)
+	if behind := v.Lagging(); len(behind) > 0 {
+		f.Node, h.detail = behind[0], say.New("after %d ticks, the leader %v still waits for %s", ticks, v.Leader(), agreement.SayNodes(behind))
+	}
+	cause := lastGap(p.lab)
+	for _, n := range v.Nodes {
+		cause = cmp.Or(cause, nodefacts.Halt(n))
+	}
+	if cause != nil {
+		h.detail, h.subject, h.isExplained = say.New("%s: %s", h.detail, cause), numbers.ReplaceAllString(cause.String(), "N"), true
+	}
+	return f
+}

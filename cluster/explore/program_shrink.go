@@ -1,0 +1,98 @@
+package explore
+
+import (
+	"context"
+	"slices"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/view"
+)
+
+// An attempt with a user's program starts processes, and takes a thousand times as long as one in memory. So its shrinker only
+// removes whole lines, in an order that needs few attempts.
+
+// firstAttempts is the number of times that a finding is repeated before it counts as not repeatable.
+const firstAttempts = 3
+
+// shrinkProgram returns the shortest finding like f that it finds before ctx ends. tried is called after each attempt.
+func shrinkProgram(ctx context.Context, f *Finding, g goal, tried func()) (*Finding, error) {
+	m := &minimiser{ctx: ctx, finding: f, tried: func(int) { tried() }}
+	g.contract = f.harm.kind == onlyBreach
+	var actions []action
+	for _, l := range parseAll(f.Lines) {
+		actions = append(actions, action{line: l})
+	}
+	s := &shrinker{minimiser: m, failed: map[string]bool{}}
+	for range firstAttempts {
+		if s.best == nil && m.active() {
+			s.best = m.attempt(slices.Clone(actions), g)
+		}
+	}
+	if s.best == nil {
+		return f, m.err
+	}
+	s.removeEpisodes()
+	s.removeRequests()
+	s.untilStable(s.removeLines)
+	s.simplifyLines()
+	return s.best.found, m.err
+}
+
+// firstRemovable is the index of the first line that can go. The lines before it start the cluster, and wait for a leader.
+const firstRemovable = 2
+
+// removeEpisodes tries to remove all episodes but the last, and then each alone. A comparison ends an episode.
+func (s *shrinker) removeEpisodes() {
+	bounds := []int{firstRemovable}
+	for at, d := range s.best.done[:len(s.best.done)-1] {
+		if at >= firstRemovable && d.line.does(command.ComparesStores) {
+			bounds = append(bounds, at+1)
+		}
+	}
+	last := len(bounds) - 1
+	if last > 1 && s.replace(firstRemovable, bounds[last]) {
+		return
+	}
+	for episode := last; episode > 0; episode-- {
+		if bounds[episode] < len(s.best.done) {
+			s.replace(bounds[episode-1], bounds[episode])
+		}
+	}
+}
+
+// removeRequests tries to remove all lines of one command at once. Most harms need no read, or no put.
+func (s *shrinker) removeRequests() {
+	tried := map[*command.Spec]bool{}
+	for _, d := range slices.Clone(s.best.done) {
+		spec, last := d.line.Spec, len(s.best.done)-1
+		if _, isRequest := d.line.Args["via"]; tried[spec] || !isRequest && !spec.Does(command.Fills, command.ComparesStores) {
+			continue
+		}
+		tried[spec] = true
+		actions := s.best.actions()
+		kept := slices.DeleteFunc(slices.Clone(actions[:last]), func(a action) bool { return a.line.Spec == spec })
+		if len(kept) < last {
+			s.try(append(kept, actions[last]))
+		}
+	}
+}
+
+// removeLines tries to remove each line, from the last one on. A `settle` that is left with nothing to do goes by itself.
+func (s *shrinker) removeLines() {
+	for at := len(s.best.done) - 2; at >= firstRemovable; at = min(at, len(s.best.done)-1) - 1 {
+		s.replace(at, at+1)
+	}
+}
+
+// simplifyLines replaces lines by those that a reader would prefer.
+func (s *shrinker) simplifyLines() {
+	for at := firstRemovable; at < len(s.best.done); at++ {
+		switch d := s.best.done[at]; {
+		case arg[view.NodeID](d.line, "via") != 0 && d.line.Spec == d.line.Whole().Spec:
+			s.replace(at, at+1, action{line: d.line.with("via", view.NodeID(0))})
+		case d.line.does(command.RunsStages) && s.best.lab.Step(d.end-1).View.Node(d.node).Ready == nil:
+			s.replace(at, at+1, lineAction("ready %d", d.node)) // a fix can change the number of statements
+		}
+	}
+	s.numberValuesInOrder()
+}
