@@ -67,7 +67,7 @@ func (p *Process) label(n *wire.Note) {
 	case wire.Step:
 		p.labelMessage(&n.Message, plainLabel)
 	}
-	p.labelEntries(n.Entries)
+	n.Entries = p.labelEntries(n.Entries)
 	for i := range n.Sent {
 		_ = json.Unmarshal(n.Sent[i].Raw, &n.Sent[i].Message) // the same types have decoded its Ready
 		p.labelMessage(&n.Sent[i].Message, plainLabel)
@@ -76,8 +76,7 @@ func (p *Process) label(n *wire.Note) {
 		p.labelState(n.State)
 	}
 	if rd := n.Ready; rd != nil {
-		p.labelEntries(rd.Entries)
-		p.labelEntries(rd.CommittedEntries)
+		rd.Entries, rd.CommittedEntries = p.labelEntries(rd.Entries), p.labelEntries(rd.CommittedEntries)
 		p.labelReads(rd.Reads)
 		clear(rd.Snapshot.Data)
 		for i := range rd.Messages {
@@ -87,7 +86,7 @@ func (p *Process) label(n *wire.Note) {
 }
 
 func (p *Process) labelState(s *wire.State) {
-	p.labelEntries(s.NewEntries)
+	s.NewEntries = p.labelEntries(s.NewEntries)
 	p.labelReads(s.Postponed)
 	p.labelReads(s.Unconfirmed)
 	p.labelReads(s.Confirmed)
@@ -156,10 +155,14 @@ func plainLabel(e *raftpb.Entry) []byte {
 	return label
 }
 
-// labelEntries labels entries of a log. An entry keeps the label that it has got when its leader appended it.
-func (p *Process) labelEntries(entries []raftpb.Entry) {
+// labelEntries unfolds and labels entries of a log. An entry keeps the label that it has got when its leader appended it.
+func (p *Process) labelEntries(entries []raftpb.Entry) []raftpb.Entry {
 	for i := range entries {
 		e := &entries[i]
+		if len(e.Data) == 0 {
+			e.Data = nil
+			continue
+		}
 		key := entryKey{e.Term, e.Index, crc32.ChecksumIEEE(e.Data)}
 		if label, isKnown := p.labels.entries[key]; isKnown {
 			e.Data = label
@@ -171,14 +174,16 @@ func (p *Process) labelEntries(entries []raftpb.Entry) {
 			p.labels.puts[id] = append(p.labels.puts[id], e.Index)
 		}
 	}
+	return wire.Unfolded(entries)
 }
 
 func (p *Process) labelMessage(m *raftpb.Message, labelOfProposal func(*raftpb.Entry) []byte) {
 	clear(m.Snapshot.Data)
 	switch m.Type {
 	case raftpb.MsgApp:
-		p.labelEntries(m.Entries)
+		m.Entries = p.labelEntries(m.Entries)
 	case raftpb.MsgProp:
+		m.Entries = wire.Unfolded(m.Entries)
 		for i := range m.Entries {
 			m.Entries[i].Data = labelOfProposal(&m.Entries[i])
 		}

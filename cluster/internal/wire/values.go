@@ -2,6 +2,7 @@ package wire
 
 import (
 	_ "embed"
+	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 )
@@ -16,6 +17,21 @@ type (
 	Message   = raftpb.Message
 	Messages  = []raftpb.Message
 )
+
+// Unfolded returns entries with their runs of empty entries unfolded: see MinFolded.
+func Unfolded(entries Entries) Entries {
+	for i := 0; i+2 < len(entries); i++ {
+		first, last, again := entries[i], entries[i+1], entries[i+2]
+		if isFolded := len(last.Data) == 0 && last.Index > first.Index && again.Index == last.Index; isFolded {
+			run := make(Entries, last.Index-first.Index)
+			for k := range run {
+				run[k] = raftpb.Entry{Term: first.Term, Index: first.Index + 1 + uint64(k)}
+			}
+			entries, i = slices.Replace(entries, i+1, i+3, run...), i+len(run)
+		}
+	}
+	return entries
+}
 
 // Source is the part of this package that a program gets.
 //

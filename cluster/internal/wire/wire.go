@@ -16,6 +16,10 @@ const (
 // OutputMark follows the output of each command.
 const OutputMark = "\x00raftviz\x00\n"
 
+// MinFolded is the length from which a run of empty entries with one term is folded. A list of entries then has only the first
+// one of the run, and its last one twice. Without this, JSON would take most of the time of the command "fill".
+const MinFolded = 8
+
 // Kind is the kind of a Command or of a Note. The comments name the fields that it uses.
 type Kind string
 

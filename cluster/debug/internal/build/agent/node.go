@@ -105,8 +105,10 @@ func Inspect(f func()) {
 }
 
 // Number returns a number or a bool of raftpb as a number. raft 3.7 has pointers to them.
-func Number(field any) uint64 {
-	switch v := reflect.Indirect(reflect.ValueOf(field)); {
+func Number(field any) uint64 { return numberIn(reflect.ValueOf(field)) }
+
+func numberIn(field reflect.Value) uint64 {
+	switch v := reflect.Indirect(field); {
 	case !v.IsValid() || v.IsZero():
 		return 0
 	case v.CanInt():

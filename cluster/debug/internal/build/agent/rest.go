@@ -15,6 +15,9 @@ import (
 // handlerFrame is in the stack of each goroutine that serves an HTTP request.
 const handlerFrame = "net/http.serverHandler.ServeHTTP("
 
+// signalFrame is in the stack of the goroutine that waits for signals.
+const signalFrame = "os/signal.signal_recv("
+
 // waitingStates begin the states in which a goroutine waits for another one, for the network or for the clock.
 var waitingStates = []string{"chan ", "select", "sync.", "IO wait", "sleep", "coroutine"}
 
@@ -32,10 +35,15 @@ type activity struct {
 	busy         []string
 	inSystemCall bool
 	handlers     int64
+	// awaitingSignals is 1 if the program has called signal.Notify.
+	awaitingSignals uint64
 }
 
 // awaitRest returns when all other goroutines wait, and each request without an answer has reached its handler.
 func awaitRest() {
+	if unanswered.Load() == 0 && isQuiet() {
+		return
+	}
 	for began := thisMoment(); ; {
 		runtime.Gosched()
 		requests := unanswered.Load()
@@ -43,6 +51,7 @@ func awaitRest() {
 		isOnTheWay := a.handlers < requests && !hasOtherServer
 		switch {
 		case a.busy == nil && !isOnTheWay:
+			atRest.outsideGo = a.awaitingSignals
 			return
 		case time.Since(began.wall) > patience && (a.inSystemCall || !began.isHeldUp(a, patience)):
 			restless, hasOtherServer = append(restless, a.busy...), hasOtherServer || a.busy == nil
@@ -62,6 +71,9 @@ func survey() (a activity) {
 		if strings.Contains(stack, handlerFrame) {
 			a.handlers++
 		}
+		if strings.Contains(stack, signalFrame) {
+			a.awaitingSignals++
+		}
 		if name, state, _ := strings.Cut(stack, " ["); !isWaiting(state) && !slices.Contains(restless, name) {
 			a.busy = append(a.busy, name)
 			a.inSystemCall = a.inSystemCall || strings.HasPrefix(state, "syscall")
@@ -74,7 +86,7 @@ func survey() (a activity) {
 func isWaiting(state string) bool {
 	switch {
 	case strings.HasPrefix(state, "syscall"):
-		return strings.Contains(state, "os/signal.signal_recv(")
+		return strings.Contains(state, signalFrame)
 	case strings.HasPrefix(state, "semacquire"): // the garbage collector has this state too
 		return strings.Contains(state, "sync.(*WaitGroup).Wait(")
 	}
