@@ -21,31 +21,31 @@ type programAim struct {
 var crashAim = &programAim{Crash, 4, (*programRun).crashInReady}
 
 var programAims = []*programAim{
-	{0, 1, (*programRun).work},
 	crashAim,
-	{Crash, 1, (*programRun).crashInElection},
+	{Crash | Partition, 6, (*programRun).leaveBehind},
 	{Crash, 4, (*programRun).restartSome},
-	{Crash | Partition, 4, (*programRun).leaveBehind},
 	{Partition, 3, (*programRun).replaceLeader},
-	{Messages | Delay | Partition, 2, (*programRun).loseOnOneLink},
+	{Members, 4, (*programRun).liveWithNewMembers},
+	{Messages | Delay | Partition, 3, (*programRun).loseOnOneLink},
+	{Crash, 1, (*programRun).crashInElection},
 	{Loss | Delay, 1, (*programRun).disturbNetwork},
 	{Elections, 1, (*programRun).electWhileWorking},
-	{Members, 4, (*programRun).liveWithNewMembers},
+	{0, 1, (*programRun).work},
 }
 
-func (r *programRun) isPossible(a *programAim) bool {
-	lacksRequests := a.needs == Members && !r.profile.changesMembers
-	return (a.needs == 0 || r.Faults.any(a.needs)) && !lacksRequests
-}
-
-func (r *programRun) anyProgramAim() *programAim {
-	var possible []*programAim
-	for _, a := range programAims {
-		if r.isPossible(a) {
-			possible = append(possible, slices.Repeat([]*programAim{a}, a.weight)...)
+// possibleAims returns each aim that the faults and the program allow, as often as its weight. The copies are spread out.
+func (r *programRun) possibleAims() (all []*programAim) {
+	for copies, isGrowing := 0, true; isGrowing; copies++ {
+		before := len(all)
+		for _, a := range programAims {
+			lacksRequests := a.needs == Members && !r.profile.changesMembers
+			if copies < a.weight && (a.needs == 0 || r.Faults.any(a.needs)) && !lacksRequests {
+				all = append(all, a)
+			}
 		}
+		isGrowing = len(all) > before
 	}
-	return possible[r.chance.Below(len(possible))]
+	return all
 }
 
 // work sends writes and reads without a fault.
@@ -124,7 +124,7 @@ func (r *programRun) crashInElection() {
 func (r *programRun) restartSome() {
 	c := r.chance
 	r.writeSome()
-	if c.OneIn(2) {
+	if !c.OneIn(3) {
 		r.snapshotAmongWrites()
 	}
 	restarted := r.restartOneOrAll()
@@ -175,8 +175,10 @@ func (r *programRun) leaveBehind() {
 		r.work()
 		return
 	}
-	r.writeSome()
-	needsSnapshot := r.profile.fill > 0 && !c.OneIn(3)
+	if r.putAll(); c.OneIn(2) {
+		r.writeSome()
+	}
+	needsSnapshot := r.profile.fill > 0 && !c.OneIn(4)
 	last := r.lab.Node(absent).Log.Last()
 	r.awayFrom(absent, func() {
 		if r.canChangeMembers() && c.OneIn(4) {
@@ -238,9 +240,7 @@ func (r *programRun) disturbSnapshot(id view.NodeID) {
 		r.do("drop %d->%d MsgSnap", r.leader(), id)
 	case choice == 3 && r.Faults.any(Crash):
 		r.recover()
-		r.writeSome()
-		r.do("crash %d", id)
-		r.do("restart %d", id)
+		r.restartOneOrAll()
 	case choice == 4:
 		r.recover()
 		r.snapshotAmongWrites()

@@ -47,7 +47,7 @@ func (p *player) doProgramLine(l line) (*Finding, error) {
 	case isViolation:
 		return p.harmed(l, p.violated(violated.Violation)), nil
 	case isStuck:
-		return p.harmed(l, &Finding{harm: &harm{kind: stuckLoop, detail: stuck.Text, isExplained: true}}), nil
+		return p.harmed(l, &Finding{Node: stuck.Node, harm: &harm{kind: stuckLoop, detail: stuck.Text, isExplained: true}}), nil
 	case wait != nil && wait.isInVain:
 		return p.harmed(parsef("%s within %d", caughtUpLine, wait.ticks), p.lagging(wait.ticks)), nil
 	case p.hasPanicked(before):

@@ -18,10 +18,11 @@ type programRun struct {
 	profile *profile
 	// ownRequests are those of the profile that this run sends. sent has the ones that it has sent, without placeholders.
 	ownRequests, sent []ownRequest
-	// keys are the keys of its puts.
+	// keys are the keys of its puts. They include those that the user's requests name, so that these find a value.
 	keys []string
-	// episode is the present one, nil before the first. breachedIn is the one with the first breach, nil for none.
-	episode, breachedIn *programAim
+	seed uint64
+	// breachedIn is the aim of the episode with the first breach, nil for none.
+	breachedIn *programAim
 }
 
 // answerTicks is the time in which a healthy cluster must answer a request. It needs no tick, unless the program sleeps.
@@ -30,10 +31,15 @@ const answerTicks = 10
 // newProgramRun starts the cluster of a run.
 func newProgramRun(o Options, g goal, p *profile, seed uint64) *programRun {
 	r := &programRun{aimedRun: &aimedRun{schedule: &schedule{Options: o, chance: random.NewStream(seed)}, player: player{goal: g}}, profile: p}
-	r.keys = keys
+	r.keys, r.seed = keys, seed
 	for _, request := range p.requests {
 		if len(p.requests) == 1 || !r.chance.OneIn(4) { // so a known bug of one request does not end each run
 			r.ownRequests = append(r.ownRequests, request)
+		}
+	}
+	for _, request := range r.ownRequests {
+		if key := p.forms.Get.KeyIn(request.filled(1).target); key != "" && !slices.Contains(r.keys, key) {
+			r.keys = append(slices.Clip(r.keys), key)
 		}
 	}
 	r.do("cluster nodes=%d", o.Nodes)
@@ -50,22 +56,32 @@ func (r *programRun) play(focus *programAim) {
 		r.interruptAt(r.anyNode(isUp), hasEntries) // it saves the first configuration
 	}
 	r.recover()
+	aims := r.possibleAims()
+	next := aims[r.seed%uint64(len(aims))] // so the first seeds have each aim
 	for left := c.Between(1, maxProgramEpisodes); left > 0 && r.goesOn(); left-- {
-		if r.episode = focus; focus == nil || !r.isPossible(focus) || c.OneIn(4) {
-			r.episode = r.anyProgramAim()
+		if slices.Contains(aims, focus) && !c.OneIn(4) {
+			next = focus
 		}
-		hadBreach := r.player.firstBreach() != nil
-		r.episode.play(r)
-		steps := r.Steps
-		r.Steps = MaxSteps
-		r.recoverAndCompare()
-		r.Steps = steps
-		if !hadBreach && r.player.firstBreach() != nil {
-			r.breachedIn = r.episode
-		}
+		r.playEpisode(next)
+		next = aims[c.Below(len(aims))]
 	}
+	r.withoutLimit(r.serveAgain)
+}
+
+func (r *programRun) playEpisode(a *programAim) {
+	hadBreach := r.player.firstBreach() != nil
+	a.play(r)
+	r.withoutLimit(r.recoverAndCompare)
+	if !hadBreach && r.player.firstBreach() != nil {
+		r.breachedIn = a
+	}
+}
+
+// withoutLimit calls do also if the run has made all its steps.
+func (r *programRun) withoutLimit(do func()) {
+	defer func(steps int) { r.Steps = steps }(r.Steps)
 	r.Steps = MaxSteps
-	r.serveAgain()
+	do()
 }
 
 // end closes the cluster. It returns the finding of the run, which can be a breach without harm.
@@ -109,12 +125,12 @@ func (r *programRun) recoverAndCompare() {
 func (r *programRun) serveAgain() {
 	r.recover()
 	r.putAndAwait("z", r.via(r.profile.followersPut))
-	for _, key := range keys {
-		if r.profile.forms.Read.Exists() {
-			r.recover()
+	if r.profile.forms.Read.Exists() {
+		r.recover()
+		for _, key := range keys {
 			r.do("read %s%s", key, r.via(r.profile.followersRead))
-			r.awaitValue()
 		}
+		r.awaitValue()
 	}
 	r.recoverAndCompare()
 }
@@ -155,14 +171,16 @@ func (r *programRun) write(via string) {
 	if len(r.sent) > 0 && c.OneIn(4) { // as a client does that has got no answer
 		request = r.sent[c.Below(len(r.sent))]
 	}
-	if key := r.profile.forms.Get.KeyIn(request.target); key != "" && !slices.Contains(r.keys, key) {
-		r.keys = append(slices.Clip(r.keys), key)
-		if c.OneIn(2) { // so the request finds a value
-			r.put(key, via)
-		}
-	}
 	r.sent = append(r.sent, request)
 	r.do("%s", request.line(via))
+}
+
+// putAll gives each key a value, so that a later write has something to change.
+func (r *programRun) putAll() {
+	for _, key := range r.keys {
+		r.put(key, "")
+	}
+	r.do("settle")
 }
 
 // writeSome sends some writes through any members. Some of them overlap.

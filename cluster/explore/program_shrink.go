@@ -33,7 +33,8 @@ func shrinkProgram(ctx context.Context, f *Finding, g goal, tried func()) (*Find
 	}
 	s.removeEpisodes()
 	s.removeRequests()
-	s.untilStable(s.removeLines)
+	s.removeLines(func(line) bool { return true })
+	s.removeLines(func(l line) bool { return l.Whole().Spec.OnlyRunsSchedule() || len(l.Args) == 0 }) // they can have lost their purpose
 	s.simplifyLines()
 	return s.best.found, m.err
 }
@@ -77,10 +78,12 @@ func (s *shrinker) removeRequests() {
 	}
 }
 
-// removeLines tries to remove each line, from the last one on. A `settle` that is left with nothing to do goes by itself.
-func (s *shrinker) removeLines() {
+// removeLines tries to remove each chosen line, from the last one on. A line that is left with nothing to do goes by itself.
+func (s *shrinker) removeLines(chosen func(line) bool) {
 	for at := len(s.best.done) - 2; at >= firstRemovable; at = min(at, len(s.best.done)-1) - 1 {
-		s.replace(at, at+1)
+		if chosen(s.best.done[at].line) {
+			s.replace(at, at+1)
+		}
 	}
 }
 
@@ -90,6 +93,10 @@ func (s *shrinker) simplifyLines() {
 		switch d := s.best.done[at]; {
 		case arg[view.NodeID](d.line, "via") != 0 && d.line.Spec == d.line.Whole().Spec:
 			s.replace(at, at+1, action{line: d.line.with("via", view.NodeID(0))})
+		case d.line.does(command.RunsUntil) && !waitsFor(d.line, "caughtUp") && at < len(s.best.done)-1:
+			if !s.replace(at, at+1, lineAction("settle")) {
+				s.replace(at, at+1, lineAction(caughtUpLine))
+			}
 		case d.line.does(command.RunsStages) && s.best.lab.Step(d.end-1).View.Node(d.node).Ready == nil:
 			s.replace(at, at+1, lineAction("ready %d", d.node)) // a fix can change the number of statements
 		}

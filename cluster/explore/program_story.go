@@ -79,7 +79,7 @@ func (f *Finding) sayHarm() *say.Text {
 	case stoppedNode:
 		return say.New("%v stopped: %s", f.Node, h.detail)
 	case stuckLoop:
-		return say.New("A loop is %s", h.detail)
+		return say.New("The loop of %v is %s.", f.Node, h.detail)
 	case laggingNode:
 		return say.New("No fault is left, but %s.", h.detail)
 	case noAnswer:

@@ -39,6 +39,8 @@ func roundTrip(r *wire.Request) (status int, body []byte, err error) {
 	if err != nil {
 		return 0, nil, err
 	}
+	// Without a body, the server has a goroutine that ends with the handler. Otherwise that of the connection must: see isQuiet.
+	request.Close = r.Body != ""
 	if r.ContentType != "" {
 		request.Header.Set("Content-Type", r.ContentType)
 	}

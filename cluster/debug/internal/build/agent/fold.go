@@ -100,34 +100,36 @@ func unfoldMessage(m reflect.Value) {
 	if entries.Len() == 0 {
 		return
 	}
-	f, whole := fieldsOf(entries), reflect.Zero(entries.Type())
+	f, whole := fieldsOf(entries), reflect.New(entries.Type()).Elem()
 	for i := 0; i < entries.Len(); i++ {
-		whole = reflect.Append(whole, entries.Index(i))
+		whole.Set(reflect.Append(whole, entries.Index(i)))
 		if i+2 >= entries.Len() {
 			continue
 		}
 		first, last := f.headOf(entries.Index(i)), f.headOf(entries.Index(i+1))
 		if isFolded := last.isEmpty && last.index > first.index && last == f.headOf(entries.Index(i+2)); isFolded {
-			for index := first.index + 1; index <= last.index; index++ {
-				whole = reflect.Append(whole, f.withIndex(entries.Index(i), index))
-			}
+			f.appendRun(whole, entries.Index(i), int(last.index-first.index))
 			i += 2
 		}
 	}
 	entries.Set(whole)
 }
 
-// withIndex returns a new empty entry like another one.
-func (f entryFields) withIndex(like reflect.Value, index uint64) reflect.Value {
-	fields := reflect.Indirect(like)
-	e := reflect.New(fields.Type())
-	e.Elem().FieldByIndex(f.kind).Set(fields.FieldByIndex(f.kind))
-	setNumber(e.Elem().FieldByIndex(f.term), numberIn(fields.FieldByIndex(f.term)))
-	setNumber(e.Elem().FieldByIndex(f.index), index)
-	if like.Kind() == reflect.Pointer {
-		return e
+// appendRun appends the empty entries that follow one.
+func (f entryFields) appendRun(entries, first reflect.Value, count int) {
+	head, like, begin := f.headOf(first), reflect.Indirect(first), entries.Len()
+	entries.Grow(count)
+	entries.SetLen(begin + count)
+	for i := range count {
+		e := entries.Index(begin + i)
+		if e.Kind() == reflect.Pointer {
+			e.Set(reflect.New(like.Type()))
+			e = e.Elem()
+		}
+		e.FieldByIndex(f.kind).Set(like.FieldByIndex(f.kind))
+		setNumber(e.FieldByIndex(f.term), head.term)
+		setNumber(e.FieldByIndex(f.index), head.index+1+uint64(i))
 	}
-	return e.Elem()
 }
 
 func setNumber(field reflect.Value, value uint64) {

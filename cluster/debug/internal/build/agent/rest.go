@@ -41,17 +41,17 @@ type activity struct {
 
 // awaitRest returns when all other goroutines wait, and each request without an answer has reached its handler.
 func awaitRest() {
-	if unanswered.Load() == 0 && isQuiet() {
+	if isQuiet() {
 		return
 	}
 	for began := thisMoment(); ; {
 		runtime.Gosched()
-		requests := unanswered.Load()
+		requests, counted := unanswered.Load(), countGoroutines()
 		a := survey()
 		isOnTheWay := a.handlers < requests && !hasOtherServer
 		switch {
 		case a.busy == nil && !isOnTheWay:
-			atRest.outsideGo = a.awaitingSignals
+			noteRest(counted, a)
 			return
 		case time.Since(began.wall) > patience && (a.inSystemCall || !began.isHeldUp(a, patience)):
 			restless, hasOtherServer = append(restless, a.busy...), hasOtherServer || a.busy == nil
