@@ -152,9 +152,10 @@ var historySpecs = []*Spec{
 		Help: "raftviz runs clusters with random faults. Their nodes have the Ready loops and the broken rules of this branch. If a " +
 			"property is violated, if a node stops by itself, or if the cluster does not recover, raftviz makes the run as short as it " +
 			`can, and puts it on a new branch. The screen plays it from the beginning. Otherwise it names a breach of the Ready contract, if a run had one. The same nodes always have the same result. ` +
+			`Your own program gets the search of "raftviz explore DIR", with the requests that you have sent with "http" on this branch. ` +
 			`"raftviz explore" has more settings.`,
 		Examples: []string{"explore", "explore runs=100"},
-		traits:   traits{onNewLab, Explores, keepsClock, causesNoFault, needsReplays},
+		traits:   traits{onNewLab, Explores, keepsClock, causesNoFault, withPrograms},
 	},
 	{
 		Name:    "breakpoint",

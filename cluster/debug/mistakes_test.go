@@ -37,34 +37,40 @@ func placeOf(p *debuggee.Program, text string) string {
 	return fmt.Sprintf("%s/main.go:%d", p.Name, strings.Count(before, "\n")+1)
 }
 
+var (
+	catchUp      = elected + "isolate 3; " + strings.Repeat("put x 1; settle; ", 11) + "heal; run 1"
+	lateFollower = elected + "put x 1; settle; put x 2; ready 1; drop 1->3; settle 1,2; drop 1->3; read x via 3; settle"
+)
+
+// plantedMistakes has edits of the small node, each with a script that shows its mistake.
+var plantedMistakes = map[string]struct {
+	edits  []string
+	script string
+	// want are parts of the findings. The breaches name the line with the text at.
+	want []string
+	at   string
+}{
+	"send before save": {sendFirst, voteTwice, []string{"its vote for n1 before it saved", "restarted without this vote", "both elected"}, send},
+	"no save":          {[]string{save, ""}, "settle", []string{"had not saved entry 1/1"}, advance},
+	"a save of the wrong entries": {[]string{save, "must(wal.Save(rd.HardState, rd.CommittedEntries))", send, "",
+		advance, advance + "; " + send}, elected, []string{"had not saved entry 2/4"}, advance},
+	"no fsync":   {[]string{"wal = openWAL(snapshot)", "wal = openWAL(snapshot); wal.SetUnsafeNoFsync()"}, "settle", []string{"did not call fsync"}, save},
+	"no Append":  {[]string{store, ""}, "settle", []string{"had not appended entry 1/1"}, advance},
+	"no Advance": {[]string{advance, ""}, elected, []string{"did not call Advance"}, "\ttriggerSnapshot()"},
+	"no Send":    {[]string{send, ""}, elected, []string{"did not send the MsgVote"}, advance},
+	"no ApplyConfChange": {[]string{"node.ApplyConfChange(change)", "&raftpb.ConfState{Voters: []uint64{1, 2, 3}}"}, "settle",
+		[]string{"did not call ApplyConfChange for 1/1"}, advance},
+	"no Sync after a snapshot": {[]string{"must(wal.Sync())\n\tmust(storage.ApplySnapshot", "\n\tmust(storage.ApplySnapshot"}, catchUp + "; crash 3; restart 3",
+		[]string{"before an fsync of its commit index", "restarted with a log that ends at 4"}, send},
+	"a read that does not wait": {[]string{" && r.readIndex <= applied", ""}, lateFollower, []string{"linearizability"}, ""},
+	"a put that does not wait": {[]string{"if !waits {", "if true {"}, elected + "isolate 1; put x 1; campaign 2; settle",
+		[]string{"put x=1 (request 1) was acknowledged at 2/5"}, ""},
+}
+
 func TestAScriptFindsEachPlantedMistake(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
-	catchUp := elected + "isolate 3; " + strings.Repeat("put x 1; settle; ", 11) + "heal; run 1"
-	lateFollower := elected + "put x 1; settle; put x 2; ready 1; drop 1->3; settle 1,2; drop 1->3; read x via 3; settle"
-	for name, tt := range map[string]struct {
-		edits  []string
-		script string
-		// want are parts of the findings. The breaches name the line with the text at.
-		want []string
-		at   string
-	}{
-		"send before save": {sendFirst, voteTwice, []string{"its vote for n1 before it saved", "restarted without this vote", "both elected"}, send},
-		"no save":          {[]string{save, ""}, "settle", []string{"had not saved entry 1/1"}, advance},
-		"a save of the wrong entries": {[]string{save, "must(wal.Save(rd.HardState, rd.CommittedEntries))", send, "",
-			advance, advance + "; " + send}, elected, []string{"had not saved entry 2/4"}, advance},
-		"no fsync":   {[]string{"wal = openWAL(snapshot)", "wal = openWAL(snapshot); wal.SetUnsafeNoFsync()"}, "settle", []string{"did not call fsync"}, save},
-		"no Append":  {[]string{store, ""}, "settle", []string{"had not appended entry 1/1"}, advance},
-		"no Advance": {[]string{advance, ""}, elected, []string{"did not call Advance"}, "\ttriggerSnapshot()"},
-		"no Send":    {[]string{send, ""}, elected, []string{"did not send the MsgVote"}, advance},
-		"no ApplyConfChange": {[]string{"node.ApplyConfChange(change)", "&raftpb.ConfState{Voters: []uint64{1, 2, 3}}"}, "settle",
-			[]string{"did not call ApplyConfChange for 1/1"}, advance},
-		"no Sync after a snapshot": {[]string{"must(wal.Sync())\n\tmust(storage.ApplySnapshot", "\n\tmust(storage.ApplySnapshot"}, catchUp + "; crash 3; restart 3",
-			[]string{"before an fsync of its commit index", "restarted with a log that ends at 4"}, send},
-		"a read that does not wait": {[]string{" && r.readIndex <= applied", ""}, lateFollower, []string{"linearizability"}, ""},
-		"a put that does not wait": {[]string{"if !waits {", "if true {"}, elected + "isolate 1; put x 1; campaign 2; settle",
-			[]string{"put x=1 (request 1) was acknowledged at 2/5"}, ""},
-	} {
+	for name, tt := range plantedMistakes {
 		t.Run(name, func(t *testing.T) {
 			r := start(t, smallNode(t, tt.edits...))
 			r.do(tt.script)

@@ -17,6 +17,9 @@ import (
 // ProgramFaults are the kinds of faults that a user's program can get.
 const ProgramFaults = AllFaults &^ (Power | Disk)
 
+// ProgramWorkers limits the default number of workers for a user's program. Each runs a process for each node.
+const ProgramWorkers = 4
+
 // ProgramOptions has the settings of a search in a user's program.
 type ProgramOptions struct {
 	// Options gives Nodes, Steps, Faults, Safety, Seed, Seeds and Workers. Each seed is one run.

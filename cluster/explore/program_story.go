@@ -161,16 +161,16 @@ func (f *Finding) deedOf(s *view.Step, e *view.Event) deed {
 		m := e.Subject.(*view.Message)
 		return deed{m.To, say.New("missed a %v", m.Type)}
 	case e.Kind == view.LinksChanged && !e.IsRepair():
-		return deedOfLinks(s.Links)
+		return deedOfLinks(f.harm.lab.Step(s.Step-1).Links, s.Links)
 	}
 	return deed{}
 }
 
-func deedOfLinks(l *view.Links) deed {
+func deedOfLinks(before, l *view.Links) deed {
 	switch {
-	case len(l.Groups) > 0:
+	case len(l.Groups) > len(before.Groups):
 		return deed{l.Groups[len(l.Groups)-1][0], say.New("was cut off")}
-	case len(l.Cut) > 0:
+	case len(l.Cut) > len(before.Cut):
 		last := l.Cut[len(l.Cut)-1]
 		return deed{last.From, say.New("could not reach %v", last.To)}
 	}

@@ -27,6 +27,8 @@ type Explored struct {
 	// Breach is set if there is no Harm, but a node has breached the Ready contract in one of the Runs.
 	Breach *view.Breach
 	Runs   int
+	// Title names the harm of a user's program, whose Harm is the whole story. Otherwise it is "".
+	Title say.Word
 }
 
 // explore runs the command "explore". It searches for a short run in which the nodes violate a safety property, stop,
@@ -35,6 +37,9 @@ func (s *Session) explore(a command.Args) (say.Sayer, error) {
 	name := s.unused("found-%d")
 	if err := s.checkNewBranch("explore", name); err != nil {
 		return nil, err
+	}
+	if s.program != nil {
+		return s.exploreProgram(name, a.Int("runs"))
 	}
 	from := s.current
 	behaviour := from.behaviour()

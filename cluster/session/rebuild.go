@@ -9,6 +9,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/internal/debuggee"
 	"raftviz/cluster/say"
+	"raftviz/cluster/script"
 	"raftviz/cluster/view"
 )
 
@@ -29,7 +30,7 @@ func (s *Session) rebuild(command.Args) (say.Sayer, error) {
 	var failures []*say.Text
 	start := func() (*cluster.Lab, error) { return cluster.NewOfProgram(old.ownSettings(), program) }
 	if err := s.build(b, start, old.lab.Len(), func() (err error) {
-		failures, err = b.tryCommands(old.givenCommands(), check)
+		failures, err = b.tryCommands(old.givenCommands(), old.scriptFailure != nil, check)
 		return err
 	}); err != nil {
 		return nil, say.Errorf("%s: %w", "rebuild", err)
@@ -46,6 +47,21 @@ type repeated struct {
 	done int
 }
 
+// failsScript reports whether an error is a failed check, or a statement that blocks.
+func failsScript(err error) bool {
+	return errors.As(err, new(*command.Unmet)) || errors.As(err, new(*debuggee.StillRunning))
+}
+
+// noteFailedScript lets "rebuild" repeat the lines of a script whole, including the last one, which has failed.
+func (b *branch) noteFailedScript(lines []script.Line, failure error) {
+	b.repeated, b.scriptFailure = repeated{done: len(b.done)}, say.OfError(failure)
+	for i, l := range lines {
+		if l.Command.Spec.Run != nil || i == len(lines)-1 {
+			b.repeated.commands = append(b.repeated.commands, doneCommand{command: l.Command, text: l.Command.String()})
+		}
+	}
+}
+
 // givenCommands returns the commands that the user has given on the branch, also to earlier builds. It leaves out checks.
 func (b *branch) givenCommands() []doneCommand {
 	all, begin := slices.Clone(b.repeated.commands), 1
@@ -60,11 +76,13 @@ func (b *branch) givenCommands() []doneCommand {
 }
 
 // tryCommands runs the commands of another build. Some may fail now, for example because their message is never sent. Only
-// an error of check ends the replay with an error.
-func (b *branch) tryCommands(commands []doneCommand, check func() error) (failures []*say.Text, err error) {
+// an error of check ends the replay with an error. hasFailed is set if the commands are those of a script that has failed.
+func (b *branch) tryCommands(commands []doneCommand, hasFailed bool, check func() error) (failures []*say.Text, err error) {
 	for _, d := range commands {
 		_, failure := b.run(d.command, d.continued)
-		if endingOf(failure) == stoppedEarly {
+		if hasFailed && b.scriptFailure == nil && failsScript(failure) {
+			b.scriptFailure = say.OfError(failure)
+		} else if endingOf(failure) == stoppedEarly {
 			failures = append(failures, say.New(`"%s" fails now: %s`, d.text, say.OfError(failure)))
 		}
 		if err = check(); err != nil || errors.As(failure, new(*debuggee.StillRunning)) {
@@ -103,7 +121,7 @@ func (b *branch) showDifference(old *branch, failures []*say.Text) say.Sayer {
 	return &l
 }
 
-// findings returns the first violation, failure of a node and breach of a run, as far as it has them.
+// findings returns the first violation, failure of a node, breach and failed line of a run, as far as it has them.
 func (b *branch) findings() (all []say.Sayer) {
 	v := b.checkedView(b.newest())
 	add := func(step int, found say.Sayer) { all = append(all, deed{step, found}.withStep()) }
@@ -115,6 +133,9 @@ func (b *branch) findings() (all []say.Sayer) {
 	}
 	if breaches := b.lab.Breaches(v.Step); len(breaches) > 0 {
 		add(breaches[0].Step, breaches[0])
+	}
+	if b.scriptFailure != nil {
+		all = append(all, say.New("the script fails: %s", b.scriptFailure))
 	}
 	if all == nil {
 		return []say.Sayer{say.Word("no property is violated, and no breach was found")}

@@ -10,7 +10,6 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/debuggee"
 	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
@@ -217,7 +216,7 @@ func (s *Session) runLines(b *branch, stored *Stored, lines []script.Line) error
 	}
 	start := func() (*cluster.Lab, error) { return s.newLab(settings, "") }
 	return s.build(b, start, stored.end.steps, func() error {
-		for _, line := range lines {
+		for i, line := range lines {
 			if s.limits != nil { // a guest's checks can be slow on purpose, and make no step
 				if err := s.progress(b.newest(), stored.end.steps); err != nil {
 					return err
@@ -225,12 +224,12 @@ func (s *Session) runLines(b *branch, stored *Stored, lines []script.Line) error
 			}
 			err := s.runUnseen(b, line.Command)
 			err = stored.Ran(line, b.lab, err)
-			if s.program != nil && errors.As(err, new(*command.Unmet)) { // "debug" has no other way to show this run
-				stored.differs = say.New("the script ends at a check: %s", err)
-				return nil
-			}
-			if errors.As(err, new(*debuggee.StillRunning)) {
+			if s.program != nil && failsScript(err) { // "debug" has no other way to show this run
 				stored.differs = say.New("the script ends early: %s", err)
+				if errors.As(err, new(*command.Unmet)) {
+					stored.differs = say.New("the script ends at a check: %s", err)
+				}
+				b.noteFailedScript(lines[:i+1], err)
 				return nil
 			}
 			if err != nil {

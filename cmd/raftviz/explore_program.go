@@ -35,9 +35,6 @@ var (
 	ownNodeFlags = []string{"raft", "async", "violate", "loop"}
 )
 
-// maxProgramWorkers limits the default of --workers. Each worker runs a process for each node.
-const maxProgramWorkers = 4
-
 // firstChanged returns the first of some flags that the command line has, "" for none.
 func firstChanged(c *cobra.Command, names []string) string {
 	if i := slices.IndexFunc(names, c.Flags().Changed); i >= 0 {
@@ -90,7 +87,7 @@ func (e *exploration) checkForProgram(c *cobra.Command) error {
 		return say.Errorf("explore: --faults: a program cannot get %s; allowed are %s", impossible.String(), explore.ProgramFaults.String())
 	}
 	if !given("workers") {
-		e.Workers = min(e.Workers, maxProgramWorkers)
+		e.Workers = min(e.Workers, explore.ProgramWorkers)
 	}
 	for _, request := range e.ownRequests {
 		if err := explore.CheckRequest(request); err != nil {
@@ -107,6 +104,9 @@ func (e *exploration) checkForProgram(c *cobra.Command) error {
 func (p *programExploration) run(ctx context.Context) error {
 	ctx, stop := untilInterrupted(ctx)
 	defer stop()
+	if os.Getenv("GOGC") == "" {
+		go paceGC(ctx)
+	}
 	began := time.Now()
 	result, err := p.search(ctx)
 	if err != nil {

@@ -31,6 +31,10 @@ To step it, one statement of its loop at a time:
 
   raftviz debug %[1]s
 
+After you have changed it, search it for bugs:
+
+  raftviz explore %[1]s -- --snapshot 100
+
 To make it the third member of a cluster, start two nodes, each in its own terminal:
 
   raftviz live --id 1

@@ -9,6 +9,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/player"
@@ -22,6 +23,8 @@ type exploredRun struct {
 	opening, result string
 	// skipsWait is set if ticks at the end only wait for a recovery.
 	skipsWait bool
+	// ofProgram is set for a run of the user's program. It has a step for each statement, so only its commands are told.
+	ofProgram bool
 	// askedAt is set if the run answers the question "what breaks?".
 	askedAt *loopPlace
 	// said is the last sentence, and saidAt the step at which it was new.
@@ -31,9 +34,28 @@ type exploredRun struct {
 
 // playFinding plays the run that "explore" has just found, from its beginning.
 func (m *Model) playFinding(out Outcome) {
+	if found, _ := out.Output.(session.Explored); found.Title != "" {
+		m.playBug(found)
+		return
+	}
 	m.playRun(&exploredRun{
 		lab: out.Lab, end: m.at, skipsWait: true, result: strings.TrimSpace(m.Say(out.Output)),
 		opening: m.F("raftviz has found a problem, and plays its %s from the beginning.", m.steps(m.at)),
+	})
+}
+
+// playBug plays the run of a bug in the user's program. It begins after the first election, which each such run has.
+func (m *Model) playBug(found session.Explored) {
+	begin := m.trace.oldest
+	for begin < m.at && m.trace.step(begin+1).Command <= 1 {
+		begin++
+	}
+	if begin == m.at {
+		begin = m.trace.oldest
+	}
+	m.playRun(&exploredRun{
+		lab: m.trace.lab, begin: begin, end: m.at, skipsWait: true, ofProgram: true,
+		opening: m.F("Found: %s. raftviz plays the run.", found.Title), result: oneLine(m.Say(found.Harm)),
 	})
 }
 
@@ -80,14 +102,25 @@ func (f *exploredRun) sentence(m *Model) string {
 		return slices.Contains([]view.EventKind{view.RuleBroken, view.LoopChanged, view.Breached, view.Omitted, view.Deviated, view.Violated}, e.Kind)
 	}
 	switch i := slices.IndexFunc(events, isMistake); {
+	case m.at == f.end && f.ofProgram:
+		return f.result
 	case m.at == f.end:
 		return m.asSentence(f.result)
 	case m.at == f.begin:
 		return f.opening
 	case i >= 0:
 		return m.F("%s.", m.Say(events[i]))
+	case f.ofProgram && m.play.On() && !f.isNews(m):
+		return f.said
 	}
 	return cmp.Or(m.Say(m.storyAt(m.at).Text), m.F("%s.", m.Say(events[0])))
+}
+
+// isNews reports whether the shown step of a program is more than its usual work: a request, a fault, a start or a snapshot.
+func (f *exploredRun) isNews(m *Model) bool {
+	s := m.trace.step(m.at)
+	isSnapshot := func(e view.Event) bool { return e.Kind == view.TriggeredSnapshot || e.Kind == view.AppliedSnapshot }
+	return !s.Kind.IsWork() && s.Kind != view.KindTick || slices.ContainsFunc(s.Events, isSnapshot)
 }
 
 // asSentence ends a text with a full stop, unless it ends with a question of raft.
@@ -104,7 +137,9 @@ const waitTicks = 2
 // waitsInVain reports whether the rest of the run only waits for a recovery that does not come.
 func (f *exploredRun) waitsInVain(m *Model) bool {
 	now, end := m.trace.step(m.at), m.trace.step(f.end)
-	if now.Command != end.Command || m.at == f.end || !command.SpecOf(m.state.Command(int(now.Command))).Does(command.RunsTicks) {
+	running := command.SpecOf(m.state.Command(int(now.Command)))
+	waits := running.Does(command.RunsTicks) || f.ofProgram && end.Tick-now.Tick > waitTicks
+	if now.Command != end.Command || m.at == f.end || !waits {
 		return false
 	}
 	begin := m.at
@@ -116,6 +151,9 @@ func (f *exploredRun) waitsInVain(m *Model) bool {
 
 // stay returns how long the player shows a step, 0 for the usual time. It gives time to read each new sentence.
 func (f *exploredRun) stay(m *Model) time.Duration {
+	if m.at != f.saidAt && f.ofProgram {
+		return player.Frame
+	}
 	if m.at != f.saidAt {
 		return 0
 	}

@@ -19,7 +19,7 @@ func loopKeys() []binding {
 	changes := []Reason{whyNoChange, whyLoopIsFixed}
 	rows := []binding{
 		{id: act.WhatBreaks, key: "!", does: "what breaks?", more: "search for a run in which this loop does harm", line: whatBreaksLine,
-			do: askWhatBreaks, why: []Reason{whyNoChange, whyNoOwnLoop}, button: "what breaks?"},
+			do: askWhatBreaks, why: []Reason{whyNoChange, whyNothingToSearch}, button: "what breaks?"},
 		{id: act.SwitchCall, key: "x", does: "on / off", more: "switch the call off, or add it at the end", line: "loop all …",
 			do: changeCall(switchCall), why: changes, button: "on / off"},
 		{id: act.EarlierCall, key: "- shift+up", does: "earlier", more: "move the call up", line: "loop all …",

@@ -23,7 +23,16 @@ type loopPlace struct {
 	selection selection
 }
 
+// searchesProgram reports whether a key asks the question about the user's program. It then works in each view.
+func (m *Model) searchesProgram(b *binding) bool { return b.id == act.WhatBreaks && m.runsProgram() }
+
+func whyNothingToSearch(m *Model) string { return Unless(m.runsProgram(), whyNoOwnLoop(m)) }
+
 func askWhatBreaks(m *Model) {
+	if m.runsProgram() {
+		m.Run(whatBreaksLine)
+		return
+	}
 	from := &loopPlace{m.state.Branch.Name, m.selection}
 	m.Begin(whatBreaksLine, func(out Outcome) {
 		answer, _ := out.Output.(session.Explored)

@@ -113,9 +113,9 @@ func (h *Host) awaitCommit(nodes []*plainNode, forms debuggee.Requests) (failure
 				return say.New("%v stopped: %s", n.id, say.OfError(err))
 			}
 		}
-		asked, key := nodes[round%len(nodes)].id, fmt.Sprint("plain", round)
-		request := put.Fill(key, "1")
-		if answer := h.ask(asked, request); !answer.HasValue() {
+		asked := nodes[round%len(nodes)].id
+		key := fmt.Sprint("plain-", asked) // so the value of an earlier round counts too
+		if answer := h.ask(asked, put.Fill(key, "1")); !answer.HasValue() {
 			failure = say.New("after %d s, %s gives %s", int(plainPatience.Seconds()), put.String(), say.New("%s on %v", answer, asked))
 			continue
 		}

@@ -1,0 +1,137 @@
+package explore
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/say"
+)
+
+func TestARequestBecomesACommand(t *testing.T) {
+	for text, want := range map[string]string{
+		"POST /counter/add":           "http POST /counter/add",
+		"  PUT  /{key}   once {n} ":   "http PUT /k 'once 7'",
+		`POST /set {"k":"{value}"}`:   `http POST /set '{"k":"7"}'`,
+		"/x":                          `"/x" is not METHOD /PATH [BODY]`,
+		"PUT /{id}":                   "the placeholder {id} is unknown",
+		"put /x":                      `"put" is no method`,
+		"GET http://127.0.0.1:2379/x": "is no path",
+	} {
+		request, err := parseRequest(text)
+		got := request.filled(7).line("")
+		if err != nil {
+			got = err.Error()
+		} else if parse(got).Spec == nil {
+			t.Errorf("%s is no command", got)
+		}
+		if !strings.Contains(got, want) {
+			t.Errorf("%s: got %s, want %s", text, got, want)
+		}
+	}
+}
+
+// findingAfter runs commands on raftviz's own nodes, and returns a finding of a kind on n2 at their end.
+func findingAfter(t *testing.T, kind harmKind, commands string) *Finding {
+	p := player{}
+	t.Cleanup(func() { _ = p.close() })
+	for line := range strings.SplitSeq("cluster catchup=0; settle; campaign 1; settle; "+commands, "; ") {
+		if _, err := p.do(line); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return p.completed(&Finding{Node: 2, harm: &harm{kind: kind, detail: say.New("n2 has failed at index 17")}})
+}
+
+func TestAStoreHasItsLastOrigin(t *testing.T) {
+	const leftBehind = "isolate 2; put x 1; settle; snapshot 1; heal; run 1"
+	for commands, want := range map[string]origin{
+		"crash 3; restart 3":                onlyEntries,
+		"crash 2; restart 2":                replayedLog,
+		"snapshot 2; crash 2; restart 2":    ownSnapshot,
+		leftBehind:                          receivedSnapshot,
+		leftBehind + "; crash 2; restart 2": ownSnapshot,
+		"crash 2; restart 2; " + leftBehind: receivedSnapshot,
+	} {
+		if got := findingAfter(t, stoppedNode, commands).originOfStore(); got != want {
+			t.Errorf("%s: got %d, want %d", commands, got, want)
+		}
+	}
+	if got := findingAfter(t, stoppedNode, "add 4; run 1").originOf(4); got != onlyEntries {
+		t.Errorf("a first start counts as %d", got)
+	}
+}
+
+func TestABreachStandsForAHarmOnlyIfItCanHaveCausedIt(t *testing.T) {
+	const sendsFirst = "violate send-before-save on 2; put x 1; settle; "
+	for _, tt := range []struct {
+		kind     harmKind
+		commands string
+		want     bool
+	}{
+		{stoppedNode, sendsFirst + "crash 2", true},
+		{stoppedNode, sendsFirst + "crash 3", false},
+		{stoppedNode, "crash 2; restart 2; run 1; " + sendsFirst + "run 1", false},
+		{onlyBreach, sendsFirst + "run 1", true},
+		{stoppedNode, "loop 2 save-wal append-storage publish advance; put x 1; settle", true},
+	} {
+		f := findingAfter(t, tt.kind, tt.commands)
+		if got := f.breachBefore() != nil; got != tt.want || (f.bugKey() != f.signature()) != tt.want {
+			t.Errorf("%s: got %v, and the key %s", tt.commands, got, f.bugKey())
+		}
+		if f.harm.isExplained = true; f.breachBefore() != nil {
+			t.Errorf("%s: a harm with its own cause is blamed on a breach", tt.commands)
+		}
+	}
+}
+
+func TestTheFaultsOfARunAreToldByNode(t *testing.T) {
+	for commands, want := range map[string]string{
+		"put x 1; settle":    "",
+		"crash 2; restart 2": "n2 crashed and restarted from its log.",
+		"isolate 2; put x 1; settle; snapshot 1; heal; run 1; crash 2; restart 2; campaign 3; settle": "n2 was cut off, got the leader's " +
+			"snapshot, crashed, and restarted from its snapshot. n3 was elected.",
+		"cut 1->3; link all loss=5%; add 4": "n1 could not reach n3. Messages were late or lost. n1 was asked to add n4.",
+	} {
+		if got := findingAfter(t, stoppedNode, commands).sayFaults().String(); got != want {
+			t.Errorf("%s: got %q, want %q", commands, got, want)
+		}
+	}
+}
+
+func TestAWaitIsInVainOnlyWithoutAFault(t *testing.T) {
+	for commands, want := range map[string]string{
+		"crash 1; restart 1":             "<nil> false",
+		"crash 2":                        "the members have not caught up false",
+		"isolate 2; put x 1":             "the members have not caught up false",
+		"put x 1; ready 1; delay 1->2 3": "<nil> false",
+		"loop 2 save-wal append-storage send advance; put x 1":         "the members have not caught up true",
+		"loop all append-storage advance; crash 1; restart 1; put x 1": "the members have not caught up true",
+	} {
+		var w recoveryWait
+		if err := w.run(findingAfter(t, laggingNode, commands).harm.lab); fmt.Sprint(err, " ", w.isInVain) != want {
+			t.Errorf("%s: got %v %v after %d ticks, want %s", commands, err, w.isInVain, w.ticks, want)
+		}
+	}
+}
+
+func TestRaftPromisesNothingWhileARemovedNodeRuns(t *testing.T) {
+	lab := findingAfter(t, laggingNode, "isolate 3; remove 3; settle; heal").harm.lab
+	if former := formerMembers(lab.View()); fmt.Sprint(former) != "[n3]" || hasNoFault(lab.View()) {
+		t.Errorf("the former members are %v", former)
+	}
+	if err := lab.Crash(3, false); err != nil || !hasNoFault(lab.View()) {
+		t.Errorf("a fault is left after its end: %v", err)
+	}
+}
+
+func TestTheFirstSeedsHaveEachAim(t *testing.T) {
+	r := programRun{aimedRun: &aimedRun{schedule: &schedule{Options: Options{Faults: ProgramFaults}}}, profile: &profile{changesMembers: true}}
+	first := map[*programAim]bool{}
+	for _, a := range r.possibleAims()[:len(programAims)] {
+		first[a] = true
+	}
+	if r.Faults = 0; len(first) != len(programAims) || len(r.possibleAims()) != 1 {
+		t.Errorf("the first seeds have %d aims, and %d need no fault", len(first), len(r.possibleAims()))
+	}
+}
