@@ -154,7 +154,7 @@ bench:
 	go test ./ui/internal/class $(BENCH) StudentAtAllLimits -benchtime 1x
 	go test ./ui/internal/screen $(BENCH) FirstFrame -benchtime 20x
 	go test ./ui/internal/screen $(BENCH) KeyToFrame/pty -benchtime 200x
-	go test ./cluster/debug $(BENCH) . -benchtime 1x
+	go test ./cluster/debug $(BENCH) . -benchtime 1x -timeout 1h
 	go test ./walkthrough $(BENCH) 'Check/^(members|all)$$' -benchtime 2x
 	go test ./cmd/raftviz/internal/loopcheck $(BENCH) Verdict -benchtime 1x
 	go test ./cmd/raftviz $(BENCH) Grade -benchtime 1x
