@@ -191,7 +191,7 @@ update:
 
 # Draws the pictures in docs/pictures.
 pictures:
-	go test ./cmd/raftviz -run 'Picture.*Fresh' -update
+	RAFTVIZ_TEST_EFFORT=3 go test ./cmd/raftviz -run 'Picture.*Fresh' -update
 	RAFTVIZ_TEST_EFFORT=3 go test ./ui/internal/screen -run 'Picture.*Fresh' -update
 
 # Builds real etcd 3.4 to 3.7. CI does not need it.

@@ -345,6 +345,17 @@ func TestAnEditIsNoticedAndRebuilt(t *testing.T) {
 	s.Shows("─ Vote ─")
 }
 
+func TestWhatBreaksPlaysTheFirstBugOfAProgram(t *testing.T) {
+	labtest.OnlyLong(t)
+	const restore = "values := map[string]string{} //"
+	s := buildNode(t, strings.Replace(smallnode.SmallNode(), restore, "snapshot = []byte(`{}`); "+restore, 1)).open(t)
+	s.SetMaxWait(time.Hour)
+	s.Press("!")
+	s.Shows("Found: A store is wrong after a")
+	s.PlayToTheEnd()
+	s.Shows("state-machine-safety", "The last put in the log is")
+}
+
 // TestPictureOfAProgramIsFresh plays a program at the highest speed, until its breach stops it.
 func TestPictureOfAProgramIsFresh(t *testing.T) {
 	labtest.OnlyLong(t)
