@@ -172,7 +172,8 @@ func (l *processes) compareWithLastGet(m *member, key string) *comparison {
 	}
 	l.gets[key] = now
 	isOfOtherNode := last.node != 0 && last.node != now.node
-	if !isOfOtherNode || last.applied != now.applied || last.answer.Means(now.answer) || !l.showsPlainValues(key) {
+	differs := isOfOtherNode && last.applied == now.applied && !last.answer.Means(now.answer)
+	if !differs || l.isKnownToDiffer(key, now.applied) || !l.showsPlainValues(key) {
 		return nil
 	}
 	past, topics := agreement.Read(l.Walk), []topic{{request: l.cluster.Forms.Get.Fill(key, "")}}
@@ -186,4 +187,11 @@ func (l *processes) compareWithLastGet(m *member, key string) *comparison {
 	}
 	c.Rows[0].Key = key
 	return c
+}
+
+// isKnownToDiffer reports whether the last comparison has found a key wrong at an index.
+func (l *processes) isKnownToDiffer(key string, applied uint64) bool {
+	last := l.View().Timing.Compared
+	isWrong := func(row view.ComparedRow) bool { return row.Key == key && len(row.Wrong) > 0 }
+	return last != nil && last.Applied == applied && slices.ContainsFunc(last.Rows, isWrong)
 }

@@ -67,7 +67,12 @@ func TestCompareFindsWrongStores(t *testing.T) {
 		p := smallNode(t, appliesRandom...)
 		start(t, p).violates(elected+"put l lock", "compare", "the stores differ at index 5: GET /l gives")
 		start(t, p).violates(elected+"http PUT /l lock", "compare", "the stores differ at index 5: GET /l gives")
-		start(t, p).violates(elected+"put l lock; settle; get l via 1", "get l via 2", "the stores differ")
+		r := start(t, p)
+		r.violates(elected+"put l lock; settle; get l via 1", "get l via 2", "the stores differ")
+		r.do("get l via 3")
+		if count := len(r.View().Violations); count != 1 {
+			t.Errorf("three gets cause %d violations", count)
+		}
 	})
 	t.Run("no store", func(t *testing.T) {
 		const want = "GET /x gives 404 on n1, n2 and n3, although the last put up to index 5 is x=1"

@@ -57,7 +57,7 @@ func (f *Finding) signature() string {
 // stands for it. Wrong values are told apart by what their node has gone through.
 func (f *Finding) bugKey() string {
 	if b := f.breachBefore(); b != nil {
-		return fmt.Sprint(b.Obligation, b.Source)
+		return keyOf(b)
 	}
 	isWrongValue := f.harm.kind == wrongStore || f.Property == view.Linearizability
 	switch origin := f.originOfStore(); {
@@ -74,19 +74,37 @@ func (f *Finding) bugKey() string {
 // harmlessWithoutCrash has the obligations that only protect against a crash of their node.
 var harmlessWithoutCrash = []rule.Obligation{rule.SaveBeforeSend, rule.SaveBeforeAdvance, rule.SaveInOrder, rule.SaveBeforeApply}
 
-// breachBefore returns the first breach of a run that can have led to its harm, nil for none.
+// breachBefore returns the first breach of a run that can have led to its harm, nil for none. If that breach is repeated,
+// it returns the last one before a crash.
 func (f *Finding) breachBefore() *view.Breach {
 	h := f.harm
 	if h.isExplained || h.kind == wrongStore {
 		return nil
 	}
-	for _, b := range h.lab.Breaches(f.steps - 1) {
-		if h.kind == onlyBreach || !slices.Contains(harmlessWithoutCrash, b.Obligation) || f.crashesAfter(b) {
+	all := h.lab.Breaches(f.steps - 1)
+	for _, b := range all {
+		if h.kind == onlyBreach || !slices.Contains(harmlessWithoutCrash, b.Obligation) {
 			return b
+		}
+		if f.crashesAfter(b) {
+			return f.lastLike(b, all)
 		}
 	}
 	return nil
 }
+
+// lastLike returns the last breach in the line of the first one that a crash of its node follows.
+func (f *Finding) lastLike(first *view.Breach, all []*view.Breach) *view.Breach {
+	for _, b := range slices.Backward(all) {
+		if keyOf(b) == keyOf(first) && f.crashesAfter(b) {
+			return b
+		}
+	}
+	return first
+}
+
+// keyOf is equal for the breaches of one obligation in one line.
+func keyOf(b *view.Breach) string { return fmt.Sprint(b.Obligation, b.Source) }
 
 func (f *Finding) crashesAfter(b *view.Breach) (crashes bool) {
 	f.eachEvent(func(s *view.Step, e *view.Event) {

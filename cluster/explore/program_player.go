@@ -126,7 +126,7 @@ func (p *player) breached() *Finding {
 	if b == nil {
 		return nil
 	}
-	h := &harm{kind: onlyBreach, detail: say.New("%s", b), subject: fmt.Sprint(b.Obligation, b.Source), check: "contract"}
+	h := &harm{kind: onlyBreach, detail: say.New("%s", b), subject: keyOf(b), check: "contract"}
 	return p.completed(&Finding{Node: b.Node, breached: b.Obligation, harm: h})
 }
 

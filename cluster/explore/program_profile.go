@@ -22,6 +22,8 @@ type profile struct {
 	followersPut, followersRead bool
 	// fill is the number of entries that causes a snapshot, 0 if none was seen.
 	fill int
+	// failsAtFill is set if the search for that number has ended with a finding.
+	failsAtFill bool
 	// changesMembers is set if the program has raftexample's requests for members.
 	changesMembers bool
 	// requests are the user's own ones that the runs send. remarks says what is odd about any.
@@ -85,15 +87,16 @@ var thresholds = []int{10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_0
 // learnThreshold learns after how many entries the program takes a snapshot.
 func (r *programRun) learnThreshold() {
 	for _, size := range thresholds {
-		if !r.goesOn() || r.profile.fill > 0 {
+		if !r.isReady() || r.profile.fill > 0 {
 			return
 		}
 		begin := r.player.steps()
 		r.do("fill %d", max(size+1-int(r.lab.Node(r.leader()).Log.Last()), 1))
-		r.do("settle")
+		r.recover()
 		if r.has(begin, view.TriggeredSnapshot) || r.has(begin, view.SavedSnapshot) {
 			r.profile.fill = size + 1
 		}
+		r.profile.failsAtFill = r.found != nil
 	}
 }
 
@@ -185,6 +188,8 @@ const quickThreshold = 1000
 
 func (p *profile) saySnapshots() *say.Text {
 	switch threshold := p.fill - 1; {
+	case p.fill == 0 && p.failsAtFill:
+		return say.New("snapshots: unknown, because the program fails before its first one")
 	case p.fill == 0:
 		return say.New("snapshots: it takes none within %d empty entries; if a flag lowers its threshold, give that after --", slices.Max(thresholds))
 	case threshold > quickThreshold:

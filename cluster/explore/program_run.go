@@ -58,7 +58,7 @@ func (r *programRun) play(focus *programAim) {
 	r.recover()
 	aims := r.possibleAims()
 	next := aims[r.seed%uint64(len(aims))] // so the first seeds have each aim
-	for left := c.Between(1, maxProgramEpisodes); left > 0 && r.goesOn(); left-- {
+	for left := c.Between(1, maxProgramEpisodes); left > 0 && r.isReady(); left-- {
 		if slices.Contains(aims, focus) && !c.OneIn(4) {
 			next = focus
 		}
@@ -67,6 +67,9 @@ func (r *programRun) play(focus *programAim) {
 	}
 	r.withoutLimit(r.serveAgain)
 }
+
+// isReady reports whether an episode can begin.
+func (r *programRun) isReady() bool { return r.goesOn() && isHealthy(r.lab.View()) }
 
 func (r *programRun) playEpisode(a *programAim) {
 	hadBreach := r.player.firstBreach() != nil

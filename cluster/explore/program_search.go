@@ -1,17 +1,12 @@
 package explore
 
 import (
-	"cmp"
 	"context"
-	"math"
 	"slices"
 	"sync"
 
-	"raftviz/cluster"
 	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/random"
 	"raftviz/cluster/say"
-	"raftviz/cluster/view"
 )
 
 // ProgramFaults are the kinds of faults that a user's program can get.
@@ -49,22 +44,6 @@ type ProgramResult struct {
 	Steps            int64
 	// Tried says what the runs had, and Unseen what they cannot show. Only the final result has them.
 	Tried, Unseen *say.Text
-}
-
-// Bug is a finding in a user's program, as its user gets it.
-type Bug struct {
-	Seed uint64
-	// Kind is the name of a property or an obligation, or another name of docs/explore.md.
-	Kind string
-	// Node is the node with the harm, 0 for none.
-	Node view.NodeID
-	// Title names the harm. Story has whole sentences.
-	Title say.Word
-	Story []*say.Text
-	// Lines are the commands of a script that fails. They are nil if only the plain build has the harm.
-	Lines []string
-	// Repeated is the number of the Replays that have had the harm again. An interrupt leaves both at 0.
-	Repeated, Replays int
 }
 
 // SearchProgram searches a user's program for bugs, and goes on after each. It first runs the plain build, and learns what the
@@ -141,9 +120,13 @@ func (s *programSearch) prepare(p *debuggee.Program) bool {
 	if s.fail(err); s.ctx.Err() != nil {
 		return false
 	}
-	if basic := s.learn((*programRun).learnRequests); basic != nil && basic.harm.kind != onlyBreach {
-		s.pursue(basic, nil)
-		return false
+	basic := s.learn((*programRun).learnRequests)
+	for basic != nil && basic.harm.kind != onlyBreach {
+		if bug := s.replayed(s.shrink(basic)); bug != nil {
+			s.report(bug)
+			return false
+		}
+		basic = s.learn((*programRun).learnRequests) // now with patience
 	}
 	findings := []*Finding{s.learn((*programRun).learnThreshold), s.learn((*programRun).learnMembers), s.learn((*programRun).learnOwnRequests)}
 	if s.ctx.Err() != nil {
@@ -178,8 +161,10 @@ func (s *programSearch) learn(part func(*programRun)) *Finding {
 	o.Steps = MaxSteps
 	r := newProgramRun(o, s.goal(), s.profile, s.Seed)
 	if r.lab != nil {
-		if r.recover(); r.goesOn() {
+		if r.recover(); r.isReady() {
 			part(r)
+		} else if r.goesOn() {
+			r.err = say.Errorf("the nodes do not come to rest, even without faults; raftviz debug shows what they do")
 		}
 	}
 	f, err := r.end()
@@ -235,128 +220,4 @@ func (s *programSearch) run(seed uint64, focus *programAim) *programRun {
 		f.Seed = seed
 	}
 	return r
-}
-
-// claim marks keys as known. It returns false, and marks nothing, if one of them is known already.
-func (s *programSearch) claim(keys ...string) (areNew bool) {
-	s.locked(func() error {
-		areNew = !slices.ContainsFunc(keys, func(key string) bool { return s.known[key] })
-		for _, key := range keys {
-			s.known[key] = s.known[key] || areNew
-		}
-		return nil
-	})
-	return areNew
-}
-
-// pursue reports a finding, unless its bug is known. breachedIn is the aim with its first breach, or nil.
-func (s *programSearch) pursue(f *Finding, breachedIn *programAim) {
-	key := f.bugKey()
-	if s.Safety && f.Property == view.NoProperty || !s.claim(key, key+f.signature()) {
-		return
-	}
-	s.countShortening(+1)
-	if f.breachBefore() != nil {
-		f = s.gravest(f, breachedIn)
-	}
-	short, err := shrinkProgram(s.ctx, f, s.goal(), s.worked)
-	s.fail(err)
-	isNew := short.bugKey() == key || s.claim(short.bugKey())
-	var bug *Bug
-	if isNew {
-		bug = s.replayed(short, f.Seed)
-	}
-	s.countShortening(-1)
-	if short.bugKey() != key || bug == nil { // so the first key stands for no reported bug
-		s.locked(func() error {
-			delete(s.known, key)
-			return nil
-		})
-	}
-	if bug != nil {
-		s.report(bug)
-	}
-}
-
-func (s *programSearch) countShortening(change int) {
-	s.locked(func() error {
-		s.result.Shortening += change
-		return nil
-	})
-}
-
-func (s *programSearch) report(bug *Bug) {
-	s.locked(func() error {
-		if s.err != nil || s.OnlyFirst && s.ctx.Err() != nil {
-			return nil
-		}
-		if s.err = s.Found(bug); s.err != nil || s.OnlyFirst {
-			s.cancel()
-		}
-		return nil
-	})
-}
-
-// The limit of the search for the harm of a breach, in steps. An empty entry counts as a part of a step.
-const breachWork, entriesPerStep = 40_000, 4
-
-// gravest makes more runs to find a graver harm that the breach of a finding does.
-func (s *programSearch) gravest(f *Finding, focus *programAim) *Finding {
-	seed := f.Seed
-	for run, work := uint64(1), 0; work < breachWork && f.harm.kind != violatedProperty && s.ctx.Err() == nil; run++ {
-		r := s.run(uint64(random.Below(math.MaxInt32, seed, run)), cmp.Or(focus, crashAim))
-		if s.worked(); r.lab == nil || s.ctx.Err() != nil {
-			break
-		}
-		work += r.player.steps() + int(r.lab.View().Committed.Index)/entriesPerStep
-		if other := r.found; other != nil && other.bugKey() == f.bugKey() && other.gravity() > f.gravity() {
-			f, other.Seed = other, seed
-		}
-	}
-	return f
-}
-
-// replays is the number of times that a script is run before it is reported.
-const replays = 3
-
-// replayed returns the bug of a finding, after it has replayed its lines as a script runs them. It returns nil if only the
-// haste of the search can have caused the finding. The search is patient from then on.
-func (s *programSearch) replayed(f *Finding, seed uint64) *Bug {
-	b := &Bug{Seed: seed, Kind: cmp.Or(harmNames[f.harm.kind], f.Kind()), Node: f.Node, Title: f.title(), Story: f.story(), Lines: f.script()}
-	var repeated [replays]bool
-	var players sync.WaitGroup
-	for i := range replays { // at the same time, because they mostly wait if a loop hangs
-		players.Go(func() {
-			again, err := (&player{goal: goal{program: s.patient, contract: f.harm.kind == onlyBreach}}).play(f.Lines)
-			s.fail(err)
-			repeated[i] = again != nil && again.like(f)
-		})
-	}
-	players.Wait()
-	if s.ctx.Err() != nil {
-		return b
-	}
-	b.Replays, b.Repeated = replays, len(slices.DeleteFunc(repeated[:], func(is bool) bool { return !is }))
-	needsPatience := f.harm.kind == stuckLoop || f.harm.kind == wrongStore
-	if b.Repeated == 0 && needsPatience && f.harm.lab.Program() != s.patient {
-		s.locked(func() error {
-			s.hasty = s.patient
-			delete(s.known, f.bugKey()+f.signature())
-			return nil
-		})
-		return nil
-	}
-	return b
-}
-
-// script returns the commands of a finding, with the check that fails. A script starts the usual cluster by itself.
-func (f *Finding) script() []string {
-	lines := slices.Clone(f.Lines)
-	if len(f.harm.lab.Step(0).Nodes) == cluster.Defaults().Nodes {
-		lines = lines[1:]
-	}
-	if f.harm.check != "" {
-		lines = append(lines, f.harm.check)
-	}
-	return lines
 }

@@ -3,7 +3,6 @@ package explore
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"raftviz/cluster/internal/agreement"
 	"raftviz/cluster/say"
@@ -204,18 +203,4 @@ func sayAnd(parts []*say.Text) *say.Text {
 		return say.New("%s and %s", parts[0], parts[1])
 	}
 	return agreement.SayAll(parts)
-}
-
-// Script returns the script of a bug, "" if it has none. Its comments have the story, and the command lines that have found it
-// and that run it.
-func (b *Bug) Script(foundBy, runBy string) string {
-	if b.Lines == nil {
-		return ""
-	}
-	script := []string{"# " + b.Title.String()}
-	for _, sentence := range b.Story {
-		script = append(script, comment(say.Printable(sentence.String()))...)
-	}
-	script = append(script, "#", "# Found by: "+foundBy, "# It fails until the mistake is fixed: "+runBy, "")
-	return strings.Join(append(script, b.Lines...), "\n") + "\n"
 }
