@@ -92,13 +92,7 @@ func raftEventChecks() checks {
 		"its term %d is lower than %v's term %d; the answer has only the higher term": general("raft.Step: m.Term < r.Term", func(s *statement) bool {
 			return isOld(s) && !s.raftLogs("with lower term") && (s.v.Timing.PreVote || s.v.Timing.CheckQuorum)
 		}),
-		"%v knows no leader at term %d": fact(func(s *statement) bool {
-			n := s.node(0)
-			if s.inStep(view.Refused, n.ID) != nil && s.inStep(view.Deviated, n.ID) != nil { // minority-elect elects it after the refusal
-				n = s.former(n.ID)
-			}
-			return n.Up && n.Lead == 0 && n.Term == s.number(1)
-		}),
+		"%v knows no leader at term %d": fact(knowsNoLeaderAtTerm),
 		"%v is a %v, and only a follower accepts this message": general("raft.stepLeader, raft.stepCandidate", func(s *statement) bool {
 			return s.node(0).Role != view.Follower && s.node(0).Role.String() == s.text(1)
 		}),
@@ -398,4 +392,13 @@ func waitsForReportOfSnapshot(s *statement) bool {
 func exceedsUncommittedBytes(s *statement) bool {
 	counted, limit := s.number(1), uint64(s.lab.Settings().Uncommitted)
 	return counted == s.subject().Backlog.UncommittedBytes && s.number(3) == limit && counted+uint64(s.int(2)) > limit
+}
+
+// knowsNoLeaderAtTerm checks the arguments node and term.
+func knowsNoLeaderAtTerm(s *statement) bool {
+	n := s.node(0)
+	if s.inStep(view.Refused, n.ID) != nil && s.inStep(view.Deviated, n.ID) != nil { // minority-elect elects it after the refusal
+		n = s.former(n.ID)
+	}
+	return n.Up && n.Lead == 0 && n.Term == s.number(1)
 }

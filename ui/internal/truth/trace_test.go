@@ -251,15 +251,7 @@ func traceRouteChecks() checks {
 		"#%d was duplicated as #%d":       ends(view.Duplicated),
 		"lost: #%d %v->%v %v was dropped": ends(view.Dropped),
 		"lost: #%d %v->%v %v: %s":         ends(view.Lost),
-		"lost: %s": fact(func(s *statement) bool {
-			id, m := s.step(s.at).Node, s.step(s.at).Message
-			got := s.ofClient(view.Proposed) != nil && !s.clientWaits() || m != nil && s.hasTraced(m)
-			last := s.former(id).Log.Last()
-			if s.inStep(view.Deviated, id) != nil && leads(s.v.Node(id)) && !leads(s.former(id)) {
-				last++ // the empty entry of a leader that minority-elect has made after the refusal
-			}
-			return got && s.inStep(view.Refused, id) != nil && s.v.Node(id).Log.Last() == last
-		}),
+		"lost: %s":                        fact(wasRefusedWithoutEntry),
 		"lost: %v went down before it sent its message": fact(func(s *statement) bool {
 			_, got := s.lastEvent(func(e *view.Event) bool { return e.Node == s.nodeID(0) && s.getsTraced(e) })
 			_, sent := s.lastEvent(func(e *view.Event) bool {
@@ -359,4 +351,15 @@ func (s *statement) lastSave(id view.NodeID) *view.Event {
 
 func hasPosition(entries []raftpb.Entry, term, index uint64) bool {
 	return slices.ContainsFunc(entries, func(e raftpb.Entry) bool { return e.Term == term && e.Index == index })
+}
+
+// wasRefusedWithoutEntry checks that a node has got the request, has refused it, and has appended nothing for it.
+func wasRefusedWithoutEntry(s *statement) bool {
+	id, m := s.step(s.at).Node, s.step(s.at).Message
+	got := s.ofClient(view.Proposed) != nil && !s.clientWaits() || m != nil && s.hasTraced(m)
+	last := s.former(id).Log.Last()
+	if s.inStep(view.Deviated, id) != nil && leads(s.v.Node(id)) && !leads(s.former(id)) {
+		last++ // the empty entry of a leader that minority-elect has made after the refusal
+	}
+	return got && s.inStep(view.Refused, id) != nil && s.v.Node(id).Log.Last() == last
 }

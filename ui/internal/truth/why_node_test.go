@@ -128,9 +128,7 @@ func whyReplicationChecks() checks {
 		"it has acknowledged entries up to index %d, but the log of %v ends with %d/%d": fact(func(s *statement) bool {
 			return progress(s).Match == s.number(0) && s.endsWith(s.node(1).Log, 2) && s.number(0) < s.number(3)
 		}),
-		"its log ends with %d/%d, and it has acknowledged nothing to leader %v in term %d": fact(func(s *statement) bool {
-			return s.endsWith(s.subject().Log, 0) && leadsTerm(s, 2) && progress(s).Match == 0
-		}),
+		"its log ends with %d/%d, and it has acknowledged nothing to leader %v in term %d": fact(hasAcknowledgedNothing),
 		"it has all entries of the leader, up to %d/%d": fact(func(s *statement) bool {
 			return s.endsWith(s.leader().Log, 0) && s.hasOfLeader(s.subject(), s.number(1))
 		}),
@@ -326,4 +324,9 @@ func whyNoMessageChecks() checks {
 func (s *statement) keepsAcknowledged(id view.NodeID) bool {
 	l, n := s.leader(), s.v.Node(id)
 	return n == nil || n.Log.Last() >= min(progressOf(l, id).Match, l.Commit)
+}
+
+// hasAcknowledgedNothing checks the end of the subject's log, the leader and its term.
+func hasAcknowledgedNothing(s *statement) bool {
+	return s.endsWith(s.subject().Log, 0) && leadsTerm(s, 2) && progressOf(s.node(2), s.id).Match == 0
 }
