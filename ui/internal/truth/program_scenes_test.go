@@ -94,7 +94,7 @@ var programScenes = []programScene{
 		judge`},
 	{"a removal", electFirst + `
 		remove 1
-		why leader => the change "remove n1" of step
+		why leader => n1 is being removed by 2/5 remove n1
 		judge`},
 	{"no Advance", electFirst + `
 		put no-advance-2 1
