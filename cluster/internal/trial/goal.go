@@ -26,6 +26,8 @@ type Goal struct {
 	requests []string
 	// isEvent is set if the goal holds only in the step that reaches it. triesPut is set if the question is about a leader.
 	isEvent, triesPut bool
+	// mayBeLead is set if the subject reaches the goal by leading, as well as by following. Such a lead must last.
+	mayBeLead bool
 	// worker is the node whose work the goal is, 0 for none. The work stays done if the node is removed, and stops.
 	worker view.NodeID
 }
@@ -183,7 +185,7 @@ func following(id view.NodeID, requests []string) Goal {
 			return say.New("%v follows %v", id, v.Leader())
 		},
 		remains:  func(then, last *view.View) *say.Text { return sayRole(then, last, id) },
-		requests: requests,
+		requests: requests, mayBeLead: true,
 	}
 }
 

@@ -144,11 +144,14 @@ func (r *replay) holds(d demand) bool {
 // waitUntilItLasts runs ticks until a demand has been met at the end of Lasting of them in a row.
 func (r *replay) waitUntilItLasts(d demand) bool {
 	leaderTerm := func(v *view.View) uint64 { return v.Node(v.Leader()).Term }
+	keepsLeader := func(v *view.View) bool {
+		return d.needsLeader || r.Goal.mayBeLead && (v.Leader() == r.Subject || r.since.Leader() == r.Subject)
+	}
 	for tick := 0; ; tick++ {
 		switch v := r.lab.View(); {
 		case !r.holds(d):
 			r.waited = tick + 1
-		case tick == r.waited, d.needsLeader && leaderTerm(v) != leaderTerm(r.since): // an election can fit into one tick
+		case tick == r.waited, keepsLeader(v) && leaderTerm(v) != leaderTerm(r.since): // an election can fit into one tick
 			r.waited, r.since = tick, v
 		}
 		if isHopeless := r.losesEntry && r.Goal.entry == r.watched; isHopeless || r.waited > d.patience {
