@@ -87,7 +87,11 @@ var (
 		},
 		"no peer for a new member": {
 			edits: []string{"added[single.NodeID] = string(change.Context)", ""},
-			want:  []string{"The cluster does not recover", "has no peer n4"},
+			want:  []string{"A member cannot reach another one", "has no peer n4"},
+		},
+		"a lost snapshot is not reported": {
+			edits: []string{"node.ReportSnapshot(", "func(uint64, raft.SnapshotStatus) {}("},
+			want:  []string{"The cluster does not recover", "still waits for"},
 		},
 		"a handler panics": {
 			edits: []string{"member, namesMember :=", `_ = body[len(r.Method)/5*9:]; member, namesMember :=`}, requests: []string{"PATCH /c"},

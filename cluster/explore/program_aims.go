@@ -17,17 +17,17 @@ type programAim struct {
 	play   func(*programRun)
 }
 
-// crashAim is the aim for a breach that needs no fault.
-var crashAim = &programAim{Crash, 4, (*programRun).crashInReady}
+// crashAims crash a node within a Ready. They look for the harm of a breach that needs no fault.
+var crashAims = []*programAim{{Crash, 4, (*programRun).crashInReady}, {Crash, 1, (*programRun).crashInElection}}
 
 var programAims = []*programAim{
-	crashAim,
+	crashAims[0],
 	{Crash | Partition, 6, (*programRun).leaveBehind},
 	{Crash, 4, (*programRun).restartSome},
 	{Partition, 3, (*programRun).replaceLeader},
 	{Members, 4, (*programRun).liveWithNewMembers},
 	{Messages | Delay | Partition, 3, (*programRun).loseOnOneLink},
-	{Crash, 1, (*programRun).crashInElection},
+	crashAims[1],
 	{Loss | Delay, 1, (*programRun).disturbNetwork},
 	{Elections, 1, (*programRun).electWhileWorking},
 	{0, 1, (*programRun).work},
@@ -230,18 +230,18 @@ func (r *programRun) compactBeyond(index uint64) {
 
 // disturbSnapshot disturbs a node that needs a snapshot: before it gets it, while it saves it, or afterwards.
 func (r *programRun) disturbSnapshot(id view.NodeID) {
-	switch choice := r.chance.Below(6); {
+	switch choice := r.chance.Below(7); {
 	case choice <= 1 && r.Faults.any(Crash):
 		r.interruptAt(id, hasLeadersSnapshot)
 		r.do("settle")
 		r.do("restart %d", id)
-	case choice == 2 && r.Faults.any(Messages):
+	case choice <= 3 && r.Faults.any(Messages):
 		r.do(`until any(messages, .type == "MsgSnap") within 1`)
 		r.do("drop %d->%d MsgSnap", r.leader(), id)
-	case choice == 3 && r.Faults.any(Crash):
+	case choice == 4 && r.Faults.any(Crash):
 		r.recover()
 		r.restartOneOrAll()
-	case choice == 4:
+	case choice == 5:
 		r.recover()
 		r.snapshotAmongWrites()
 	default:
@@ -278,7 +278,9 @@ func (r *programRun) replaceLeader() {
 	if c.OneIn(3) {
 		r.do("tick %d %d", old, requestTimeoutTicks)
 	}
-	r.do("settle")
+	if r.do("settle"); r.Faults.any(Crash) && c.OneIn(3) { // its files have entries that are never committed
+		r.do("crash %d", old)
+	}
 	if r.profile.fill > 0 && c.OneIn(4) {
 		r.compactBeyond(r.lab.Node(old).Log.Last())
 	}

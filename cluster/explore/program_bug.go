@@ -125,7 +125,7 @@ const breachWork, entriesPerStep = 40_000, 4
 func (s *programSearch) gravest(f *Finding, focus *programAim) *Finding {
 	seed := f.Seed
 	for run, work := uint64(1), 0; work < breachWork && f.harm.kind != violatedProperty && s.ctx.Err() == nil; run++ {
-		r := s.run(uint64(random.Below(math.MaxInt32, seed, run)), cmp.Or(focus, crashAim))
+		r := s.run(uint64(random.Below(math.MaxInt32, seed, run)), cmp.Or(focus, crashAims[run%uint64(len(crashAims))]))
 		if s.worked(); r.lab == nil || s.ctx.Err() != nil {
 			break
 		}

@@ -38,6 +38,8 @@ type harm struct {
 	check string
 	// isExplained is set if a mistake outside of the Ready contract is known to have caused it.
 	isExplained bool
+	// hasGap is set if that mistake is in a transport.
+	hasGap bool
 	// lab has the steps of the run. It is closed.
 	lab *cluster.Lab
 }

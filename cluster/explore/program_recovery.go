@@ -25,6 +25,9 @@ const (
 	gapTimeouts = 5
 )
 
+// leaderGapTicks applies while the leader's own messages are lost. The member can later campaign, and so hide the mistake.
+const leaderGapTicks = 5
+
 // maxWaitSteps ends a wait in which the nodes answer each other for ever.
 const maxWaitSteps = 30_000
 
@@ -55,14 +58,25 @@ func (w *recoveryWait) run(l *cluster.Lab) error {
 		case stoppedMember(v) != nil, v.Step-begin.Step > maxWaitSteps, isAtRest && !hasNoFault(v):
 			return false, errGivenUp
 		case isAtRest:
-			w.isInVain = v.Tick-steadySince >= steadyTimeouts*election || w.ticks >= recoveryTimeouts*election ||
-				w.ticks >= gapTimeouts*election && lastGap(l) != nil
+			w.isInVain = w.isLongEnough(l, v.Tick-steadySince)
 		}
 		if w.isInVain {
 			return false, errGivenUp
 		}
 		return false, nil
 	}, 2*recoveryTimeouts*election)
+}
+
+// isLongEnough reports whether a correct program would have caught up. The present leader has led for steadyTicks.
+func (w *recoveryWait) isLongEnough(l *cluster.Lab, steadyTicks int) bool {
+	election := l.Settings().Election
+	switch {
+	case steadyTicks >= steadyTimeouts*election, w.ticks >= recoveryTimeouts*election:
+		return true
+	case steadyTicks >= leaderGapTicks && lastGap(l, 1, l.View().Leader()) != nil:
+		return true
+	}
+	return w.ticks >= gapTimeouts*election && lastGap(l, 2*election, 0) != nil
 }
 
 func hasWork(n *view.Node) bool {
@@ -103,14 +117,15 @@ func hasNoFault(v *view.View) bool {
 // isHealthy reports whether a request must succeed now.
 func isHealthy(v *view.View) bool { return hasNoFault(v) && v.CaughtUp() && !hasLateMessage(v) }
 
-// lastGap returns why the transports have lost a message between two members, nil if they have lost none in the last two
-// election timeouts. There must have been no fault in that time.
-func lastGap(l *cluster.Lab) *say.Text {
+// lastGap returns why the transports have lost a message between two members in the last ticks, nil if they have lost none.
+// There must have been no fault in that time. If sender is not 0, only its messages count.
+func lastGap(l *cluster.Lab, ticks int, sender view.NodeID) *say.Text {
 	now := l.View()
-	members, since := newestMembers(now), now.Tick-2*l.Settings().Election
-	for step := now.Step; step > 0 && l.Step(step).Tick > since; step-- {
+	members := newestMembers(now)
+	for step := now.Step; step > 0 && l.Step(step).Tick > now.Tick-ticks; step-- {
 		for _, e := range l.Step(step).Events {
-			if m, isMessage := e.Subject.(*view.Message); e.Kind == view.Lost && isMessage && members.Has(m.From) && members.Has(m.To) {
+			m, isMessage := e.Subject.(*view.Message)
+			if e.Kind == view.Lost && isMessage && members.Has(m.From) && members.Has(m.To) && (sender == 0 || m.From == sender) {
 				return e.Reason
 			}
 		}
@@ -127,7 +142,8 @@ func (p *player) lagging(ticks int) *Finding {
 	if behind := v.Lagging(); len(behind) > 0 {
 		f.Node, h.detail = behind[0], say.New("after %d ticks, the leader %v still waits for %s", ticks, v.Leader(), agreement.SayNodes(behind))
 	}
-	cause := lastGap(p.lab)
+	cause := lastGap(p.lab, min(ticks-1, 2*p.lab.Settings().Election), 0)
+	h.hasGap = cause != nil
 	for _, n := range v.Nodes {
 		cause = cmp.Or(cause, nodefacts.Halt(n))
 	}

@@ -34,6 +34,8 @@ func (f *Finding) title() say.Word {
 	switch {
 	case f.harm.kind == wrongStore:
 		return f.titleOfStores()
+	case f.harm.hasGap:
+		return say.Word("A member cannot reach another one")
 	case f.harm.kind == stoppedNode && f.failsToStart():
 		return say.Word("A node cannot start")
 	}
