@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 
 	"raftviz/cluster"
@@ -136,7 +137,8 @@ func violatedAtStart(s *script.Script, lab *cluster.Lab) error {
 	if len(found) == 0 || s.Expects(found[0].Property) {
 		return nil
 	}
-	return &script.Error{Name: s.Name, Line: 1, Err: &cluster.Violated{Violation: found[0]}}
+	err := fmt.Errorf("the files had this before the first command: %w", &cluster.Violated{Violation: found[0]})
+	return &script.Error{Name: s.Name, Line: 1, Err: err}
 }
 
 // The exit statuses of a run: see ExitStatus.

@@ -206,3 +206,26 @@ func TestValuesCannotControlTheTerminal(t *testing.T) {
 		}
 	}
 }
+
+func TestAViolationAtTheStartIsNotBlamedOnTheFirstCommand(t *testing.T) {
+	dir := t.TempDir()
+	start := func(text string) error {
+		s, err := script.Parse("a.raft", text)
+		if err != nil {
+			t.Fatal(err)
+		}
+		on := session.New(dir)
+		defer on.Close()
+		if _, err := on.Do("cluster"); on.Lab() == nil {
+			t.Fatal(err)
+		}
+		return Run(t.Context(), s, on, new(bytes.Buffer), Quiet)
+	}
+	const split, before = "settle\ncampaign 1\nsettle\nisolate 3\nput x 1\nsettle\ncrash 3\nrestart 3 alone\ncampaign 3\nsettle", "before the first command"
+	if err := start(split); ExitStatus(err) != ExitUnmet || strings.Contains(err.Error(), before) {
+		t.Fatalf("the split ends with %v", err)
+	}
+	if err := start("note it runs"); ExitStatus(err) != ExitUnmet || !strings.Contains(err.Error(), before) {
+		t.Errorf("a start from its files ends with %v", err)
+	}
+}

@@ -63,7 +63,7 @@ func (r *reader) describeFiles() {
 	if files.Database.State == repair.Broken {
 		files.OldestStart = r.oldestStart()
 	}
-	files.Cluster, files.Log = d.Cluster, d.Log
+	files.Cluster, files.Log, files.Commit = d.Cluster, d.Log, d.Hard.Commit
 	files.Keys = cmp.Or(d.Keys, kv.Database{Partial: files.Doubt != nil}.State(nil, nil))
 	for id, m := range files.Members {
 		if m.Name != "" && d.Names[id] == "" {

@@ -48,7 +48,9 @@ func differentDatabases(h *history) []Incident {
 		Explanation: say.New("members that apply the same entries must have the same keys and revisions. They were restored from different snapshots, or a database was changed or damaged. raft does not repair this"),
 		Fix:         texts(keepAllCopies),
 	}
-	if len(others) > len(differingFrom(h.Evidence, others[0])) {
+	// A forced start can cut a write from the log. Then a majority of new members lacks it, and proves nothing.
+	hasMoreWrites := d.Etcd.HasUnloggedWrites(others[0].Etcd) && !d.Etcd.Restored() && !d.Etcd.BeganWithBackup
+	if len(others) > len(differingFrom(h.Evidence, others[0])) && !hasMoreWrites {
 		in.Member, in.Headline = d.Member, say.New("the database of %v differs from those of %s", d.Member, membersOf(others))
 	}
 	if in.Member != 0 && d.Etcd.IsRestoredWithout(others[0].Etcd) {
@@ -65,7 +67,8 @@ func differentDatabases(h *history) []Incident {
 		db := x.Keys.Database()
 		in.Because = append(in.Because, Reason{Text: say.New("%v has %v keys at revision %d, after index %d", x.Member, atLeast(x.Keys.Len(), db.Partial), db.Revision, db.Applied)})
 	}
-	if keys := d.Keys.Different(others[0].Keys); len(keys) > 0 && d.Applied == others[0].Applied {
+	needSameKeys := d.Applied == others[0].Applied || d.Applied > others[0].Applied && hasMoreWrites
+	if keys := d.Keys.Different(others[0].Keys); len(keys) > 0 && needSameKeys {
 		in.Because = append(in.Because, Reason{Text: say.New("these keys differ on %v and %v: %s", d.Member, others[0].Member, view.Writes{Keys: keys})})
 	} else {
 		in.Because = append(in.Because, Reason{Text: say.New("their checksums or revisions differ in a way that the applied indexes do not explain")})
@@ -91,7 +94,8 @@ func agreement(e *evidence.Evidence) (notes []*say.Text) {
 		}
 	}
 	if len(largest) > 1 {
-		notes = append(notes, say.New("the databases agree, as far as each has applied the log: %s", membersOf(largest)))
+		common := slices.Min(say.Each(largest, func(d *evidence.Data) int64 { return d.Etcd.Revision() }))
+		notes = append(notes, say.New("the databases agree up to revision %d: %s", common, membersOf(largest)))
 	}
 	if rest := slices.DeleteFunc(all, func(d *evidence.Data) bool { return slices.Contains(largest, d) }); len(rest) > 0 {
 		notes = append(notes, say.New("these databases were not compared, because their revisions or compactions are too far from the others: %s", membersOf(rest)))

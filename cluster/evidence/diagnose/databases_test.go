@@ -32,3 +32,16 @@ func TestAnUnusableCopyIsNeverTheOneToKeep(t *testing.T) {
 		t.Error(report)
 	}
 }
+
+func TestDatabasesAgreeOnlyAsFarAsTheyWereCompared(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct{ directories, has, lacks string }{
+		"one is behind":                 {"abc | abc db=2 | abc", "the databases agree up to revision 3: a1, b1, c1", "differ"},
+		"no entry has its new write":    {"ab- keys=abc | ab- db=2 | ab- db=2", "the databases of a1 and b1 differ|these keys differ on a1 and b1: c|no safe way", "agree|no problem|member remove"},
+		"a restore explains its writes": {"ab- keys=abcde | ab- | ab-", "the database of a1 differs from those of b1, c1: it was restored", "agree"},
+		"it began with a backup":        {"ab- keys=abc backup | ab- | ab-", "the database of a1 differs from those of b1, c1: it was restored", "agree"},
+		"a minority lacks a write":      {"ab- keys=a db=2 | ab- | ab-", "the database of a1 differs from those of b1, c1|remove a1", "agree"},
+	} {
+		checkInOrder(t, name, flat(Of(situation(c.directories))), c.has, c.lacks)
+	}
+}

@@ -13,7 +13,7 @@ import (
 // The files are from real etcd 3.4, and the answers are the injected faults.
 func TestTwoHistoriesAndStaleAdviceOnRealEtcd(t *testing.T) {
 	t.Parallel()
-	const repair = "stop the clients|copy the data directories|choose one history|lost writes: 0|start gamma once with --force-new-cluster|add alpha, beta again"
+	const repair = "stop the clients|copy the data directories|choose one history|lost writes: 0|start gamma once with --force-new-cluster --snapshot-count=1|can lack writes that the database has|add alpha, beta again"
 	for names, c := range map[string]struct{ has, lacks string }{
 		"two-histories": {"two histories from index 109 on, and the newest log, that of alpha, lacks committed writes of gamma: 200|b0, b1|history of alpha, beta has no|" + repair,
 			"will replace|was behind|member remove|keep only one|can elect"},
@@ -36,6 +36,9 @@ func TestTheRepairOfTwoHistoriesKeepsNoVoterOfTheOtherOne(t *testing.T) {
 	const forcesA1 = "choose one history|start a1 once|add b1, c1 again"
 	for name, c := range map[string]struct{ directories, has, lacks string }{
 		"no saved commit index":             {"abc | aX commit=1 | aX commit=1", "lacks committed writes of a1: 2|b1, c1 has no known|1 more may have been acknowledged (X)|" + forcesA1, "member remove"},
+		"the other choice has commands":     {"abc | aX | aX", "keep that of b1 instead|`restart b1 alone`|`plan`|on the screen|--view logs", "snapshot-count"},
+		"3.4 has applied more":              {"abc commit=2 db=3 v=4 | aX | aX", "start a1 once with --force-new-cluster --snapshot-count=1", "snapshot restore"},
+		"3.6 has applied more":              {"abc commit=2 db=3 v=6 | aX | aX", "to restore the database of a1", "start a1 once"},
 		"one saved commit index":            {"abc | aX | aX commit=1", forcesA1, "member remove"},
 		"the voter has no new entry":        {"abc | aX commit=1 | a", forcesA1, "member remove"},
 		"the voter was not opened":          {"abc | aX | unopened", "also open the data directories of c1|" + forcesA1, "member remove"},
@@ -118,6 +121,8 @@ func TestASecondFirstStartIsALostDataDirectory(t *testing.T) {
 	} {
 		checkInOrder(t, name, flat(Of(sketch(t, c.story))), c.has, c.lacks)
 	}
+	oneIsOpened := withData(t, b1IsWiped+a1IsKilled+emptyVote, "ab | unopened | unopened")
+	checkInOrder(t, "one is opened", flat(Of(oneIsOpened)), "keep the data directories of a1, c1 as they are", "member remove")
 	oneHistory := withData(t, b1IsWiped+a1IsKilled+emptyVote, "ab | ab | ab")
 	checkInOrder(t, "one history", flat(Of(oneHistory)), warns+"|These files cannot show it|start a1", "stop the clients")
 }

@@ -3,6 +3,7 @@ package diagnose
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/internal/facts"
@@ -233,19 +234,16 @@ func (r *remedy) mayBeDown() []view.NodeID {
 }
 
 // forcedStart keeps a history that has no quorum of its own. A new member would copy that of the leader.
-//
-// Older releases of etcd cut the log at the saved commit index, even if the database has applied more. So new members must get
-// the database in a snapshot. From 3.5 on, such releases also skip the removals that reuse these indexes.
 func (r *remedy) forcedStart() (steps []*say.Text, destructive *say.Text) {
 	others := r.sorted(func(id view.NodeID) bool { return r.config.Has(id) && id != r.best.Member })
-	reusable := r.best.Hard.Commit
-	if r.best.Etcd.Minor == 4 {
-		reusable += uint64(len(others))
-	}
-	if r.best.Applied > reusable {
+	if r.best.Etcd.NeedsRestore(len(others)) {
 		return append(r.loss(), howToRestore(r.Evidence, r.best)...), nil
 	}
-	start := say.New("start %v once with --force-new-cluster --snapshot-count=1. When it takes writes, restart it without both flags", r.best.Member)
+	flags, why := r.best.Etcd.ForceFlags()
+	start := say.New("start %v once with %s. When it takes writes, restart it with its usual flags", r.best.Member, strings.Join(flags, " "))
+	if why != nil {
+		start = say.New("%s. %s", start, why)
+	}
 	destructive = say.New("add %s again, one at a time and 10 s apart: run `etcdctl member add`, and start the member with an empty data directory and --initial-cluster-state=existing. If etcd answers \"unhealthy cluster\", wait and repeat the command", say.Join(others, ", "))
 	return append(r.loss(), say.New("stop all members"), start, destructive), destructive
 }
@@ -262,18 +260,19 @@ func (r *remedy) loss() []*say.Text {
 	if loss.File() == "" {
 		return nil
 	}
-	return texts(say.New("decide which data you want to keep. These steps keep that of %v; %s. First stop the clients, and export what you need from %s: use `etcdctl get` there, or `raftviz open --values DIR`",
+	return texts(say.New("decide which data you want to keep. These steps keep that of %v; %s. First stop the clients, and export what you need from %s: use `etcdctl get` there, or the screen of `raftviz open --values --view logs DIR`",
 		r.best.Member, loss.Text(), say.Join(r.suspects, " or ")))
 }
 
 // choice leaves the choice between two histories to the operator, and says what the steps lose.
 func (r *remedy) choice(loss repair.Loss) []*say.Text {
-	steps := texts(say.New("choose one history. These steps keep that of %v, because it lacks the fewest committed writes; %s. To keep that of %v instead, try the repair on the copies with `raftviz open --lab DIR...`",
-		r.best.Member, loss.Text(), r.fork.rival.Member))
+	rival := r.fork.rival.Member
+	steps := texts(say.New("choose one history. These steps keep that of %v, because it lacks the fewest committed writes; %s. To keep that of %v instead, run `raftviz open --lab DIR...` on the copies. There, `stop` each member that runs, and type `restart %v alone`, `run 50` and `plan`",
+		r.best.Member, loss.Text(), rival, rival))
 	if loss.File() == "" {
 		return steps
 	}
-	return append(steps, say.New("export the lost keys now, and write them again after the repair. `raftviz open --values DIR` shows their entries, and `etcdctl get` on %v its values. --json lists the committed keys as lostKeys of %v", r.fork.rival.Member, r.best.Member))
+	return append(steps, say.New("export the lost keys now, and write them again after the repair. `etcdctl get` on %v prints their values. Its entries are on the screen of `raftviz open --values --view logs DIR`, which cuts long values. --json lists only the committed keys, as lostKeys of %v", rival, r.best.Member))
 }
 
 func (r *remedy) withIDs(ids []view.NodeID) say.Sayer {

@@ -120,7 +120,7 @@ func (w words) data(m *evidence.Member, config *view.Config) *evidence.Data {
 	}
 	d.Program, d.Cluster = "etcd", w.number("cluster", 1)
 	d.Etcd = &repair.Files{
-		Minor: int(w.number("v", 5)), Cluster: d.Cluster, Log: log, Members: map[view.NodeID]repair.Member{}, Keys: kv.Database{}.State(nil, nil),
+		Minor: int(w.number("v", 5)), Cluster: d.Cluster, Log: log, Commit: d.Hard.Commit, Members: map[view.NodeID]repair.Member{}, Keys: kv.Database{}.State(nil, nil),
 		WAL: repair.Part{Path: m.Name + "/wal"}, Database: repair.Part{Path: m.Name + "/db"},
 		Snapshot: w.number("snap", log.Compacted), OldestStart: log.Compacted, BeganWithBackup: w.has("backup"),
 	}

@@ -137,16 +137,17 @@ func (h *history) describeVote(in *Incident, w wipe, vote int) {
 // protectOthers asks for the data directories that can still have the writes.
 func (h *history) protectOthers(in *Incident, w wipe, wipes []wipe) {
 	config := w.life.History.Config(facts.Forever)
-	unopened := h.sorted(func(id view.NodeID) bool {
+	holders := h.sorted(func(id view.NodeID) bool {
 		wasWiped := slices.ContainsFunc(wipes, func(other wipe) bool { return other.life.Member == id })
-		return !wasWiped && h.Member(id).Data == nil && (config == nil || config.Has(id))
+		return !wasWiped && (config == nil || config.Has(id))
 	})
+	isUnopened := func(id view.NodeID) bool { return h.Member(id).Data == nil }
 	switch {
 	case h.beganAnewAfter(w.life):
 		in.End, in.status, in.weight = h.began(h.main), over, harmful
-	case unopened != nil:
+	case slices.ContainsFunc(holders, isUnopened):
 		in.endangersWrites = true
-		in.Fix = texts(stopClients, say.New("keep the data directories of %s as they are. Open the copies of all members together with the logs: the report then says which writes each one has", say.Join(unopened, ", ")))
+		in.Fix = texts(stopClients, say.New("keep the data directories of %s as they are. Open the copies of all members together with the logs: the report then says which writes each one has", say.Join(holders, ", ")))
 	case !hasTwoHistories(h.Evidence) && overwrittenHistories(h) == nil:
 		in.LookAt = texts(say.New("whether the cluster has the last writes from before %v. These files cannot show it, because a leader's snapshot can replace a whole log", h.clock(in.Begin)))
 	}

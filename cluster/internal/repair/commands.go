@@ -51,6 +51,11 @@ func (w *writer) header(steps string) {
 			w.comment(say.New("%v returns with its old ID but without files, so it forgets its votes and entries. If its files are intact, open them too. Otherwise replace the member.", s.ID))
 		}
 	}
+	for _, a := range w.r.Actions {
+		if a.Kind == Force && a.Refused == nil && w.filesBefore(a).NeedsRestore(len(w.r.Sources)-1) {
+			w.comment(say.New("Do not run this plan on etcd 3.4, on 3.5 before 3.5.22, or on 3.6.0. They cut entries that %v has applied, so new members can lack writes. Restore its database instead, with `snapshot restore`.", a.Member))
+		}
+	}
 	w.comment(say.New("This holds for the files that were opened. Stop the clients first, because later writes can be lost too. A key with a lease ends unless a client renews the lease."))
 	w.comment(say.New("Run one step at a time, and stop if a command or its check fails. Names and URLs come from the files, so read them first. Be root or the owner of the files. Give etcdctl its certificates and its user in ETCDCTL_ variables, and set these variables on each host:"))
 	w.declare(steps)
@@ -148,14 +153,22 @@ func (w *writer) force(a *Action) {
 	if slices.Contains(w.first, id) {
 		w.copy(id) // the first copy was of a running member
 	}
-	w.start(id, say.New("start a new cluster"), w.alone(a.After, id), "--force-new-cluster")
+	title := say.New("start a new cluster")
+	flags, why := w.filesBefore(a).ForceFlags()
+	if why != nil {
+		title = say.New("%s. %s", title, why)
+	}
+	w.start(id, title, w.alone(a.After, id), flags...)
 	if a.Refused == nil {
-		w.stop(id, say.New("stop etcd, and remove --force-new-cluster from wherever you have put it"))
-		w.start(id, say.New("start etcd without --force-new-cluster"), w.serves(a.After, id))
+		w.stop(id, say.New("stop etcd, and remove %s from wherever you have put it", strings.Join(flags, " ")))
+		w.start(id, say.New("start etcd without %s", strings.Join(flags, " ")), w.serves(a.After, id))
 	}
 	replaced := slices.Collect(maps.Values(w.replaces))
 	w.free = a.Before.Where(func(n *view.Node) bool { return n.ID != id && !slices.Contains(replaced, n.ID) })
 }
+
+// filesBefore returns the opened or restored files of the member of an action, nil if it has none.
+func (p *Plan) filesBefore(a *Action) *Files { return p.r.lineageUpTo(a.Before.Step).files[a.Member] }
 
 // request writes an action that etcdctl does.
 func (w *writer) request(i int, a *Action) {

@@ -197,3 +197,26 @@ func TestAPlanWarnsOfAMemberThatReturnsWithoutFiles(t *testing.T) {
 		}},
 	})
 }
+
+func TestAPlanAllowsForReleasesThatCutAppliedEntries(t *testing.T) {
+	const flag, warning = "--snapshot-count=1 &", "Restore its database instead"
+	force := func(minor int, commit uint64) func(*story) {
+		return func(s *story) {
+			s.stopAll()
+			s.files(2).Minor, s.files(2).Commit = minor, commit
+			s.do(Force, 2, "gone leads gone")
+		}
+	}
+	checkPlans(t, map[string]planCase{
+		"3.4 saves a snapshot":                {flag, 1, force(4, 2)},
+		"the plan says why":                   {"can lack writes that the database has", 1, force(4, 2)},
+		"the version is unknown":              {flag, 1, force(0, 3)},
+		"3.5 has saved its commit index":      {flag, 0, force(5, 3)},
+		"it needs no warning":                 {warning, 0, force(5, 3)},
+		"3.5 has applied more":                {warning, 1, force(5, 2)},
+		"3.6 has applied more":                {warning, 1, force(6, 2)},
+		"3.7 keeps what it has applied":       {warning, 0, force(7, 2)},
+		"the removals of 3.4 fill the gap":    {warning, 0, force(4, 1)},
+		"3.4 has applied more than they fill": {warning, 1, force(4, 0)},
+	})
+}

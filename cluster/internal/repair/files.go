@@ -23,6 +23,8 @@ type Files struct {
 	Cluster uint64
 	Log     *view.Log
 	Members map[view.NodeID]Member
+	// Commit is the commit index in the WAL. etcd saves it late, so the database can have applied more.
+	Commit uint64
 	// Keys is the database from which etcd would start.
 	Keys *kv.State
 	// Compacted is the revision up to which old values are removed. It is -1 while a compaction runs.
@@ -126,6 +128,21 @@ func stateAfter(keys *kv.State, log *view.Log, index uint64) (after *kv.State, k
 	return store.State(), !store.State().Database().Partial
 }
 
+// HasUnloggedWrites reports whether a database has a higher revision than another one, although the log shows that it has
+// applied no further write.
+func (f *Files) HasUnloggedWrites(other *Files) bool {
+	if f.Revision() <= other.Revision() {
+		return false
+	}
+	for i := other.applied() + 1; i <= f.applied(); i++ {
+		e := f.Log.Entry(i)
+		if e == nil || isRequest(e) && kv.Announced(e.Data).Name == "" {
+			return false
+		}
+	}
+	return true
+}
+
 // Differ reports whether two databases cannot come from the same entries. compared is false if the files cannot tell.
 // Like etcd's own check, it compares the checksums at the newest revision that both have. A database that was restored
 // alone passes that check, but would apply entries a second time. So it must also reach the revision of the other one.
@@ -139,6 +156,9 @@ func Differ(a, b *Files) (differ, compared bool) {
 	}
 	if y.Revision < x.Revision || uint64(y.Revision-x.Revision) > y.Applied-x.Applied {
 		return true, true // an entry adds at most one revision
+	}
+	if b.HasUnloggedWrites(a) {
+		return true, true
 	}
 	if a.Restored() && x.Applied < y.Applied {
 		after, known := stateAfter(a.Keys, b.Log, y.Applied)

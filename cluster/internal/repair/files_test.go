@@ -29,6 +29,8 @@ func TestDatabasesDifferOnlyIfTheFilesShowIt(t *testing.T) {
 		return f
 	}
 	withLog := func(f *Files, log *view.Log) *Files { f.Log = log; return f }
+	const announcement = "\x08\x01\x12\x03PUT\x1a\x17/0/members/1/attributes\x22\x0c" + `{"name":"a"}` + "\x28\x00"
+	announces := emptyEntries(3).Append(raftpb.Entry{Term: 2, Index: 4, Data: []byte(announcement)})
 	unread := at(3, 4)
 	unread.Sums = nil
 	for name, c := range map[string]struct {
@@ -37,6 +39,11 @@ func TestDatabasesDifferOnlyIfTheFilesShowIt(t *testing.T) {
 	}{
 		"one was not read":                {at(3, 9), unread, unknown},
 		"a revision went back":            {at(3, 4), at(4, 3), differ},
+		"a write that no entry explains":  {at(3, 4), withLog(at(4, 5), emptyEntries(4)), differ},
+		"a member's name is no write":     {at(3, 4), withLog(at(4, 5), announces), differ},
+		"a write that a put explains":     {at(3, 4), at(4, 5), agree},
+		"no write, and no new revision":   {at(3, 4), withLog(at(4, 4), emptyEntries(4)), agree},
+		"the log lacks the last entry":    {at(2, 3), withLog(at(4, 4), emptyEntries(3)), agree},
 		"the log lacks the entries":       {at(2, 3), withLog(at(4, 5), nil), agree},
 		"restored at the same index":      {at(3, 9), withLog(at(3, 9), nil), agree},
 		"restored, and the log explains":  {at(3, 9), at(5, 11), agree},

@@ -149,7 +149,7 @@ func (f *Files) snapshotsAfter(index uint64) (names []string) {
 
 // NoWayToKeep says that no known repair uses the newer data in a file.
 func NoWayToKeep(path string) *say.Text {
-	return say.New("raftviz knows no way to start a cluster with all the data in %s. Keep these files: `raftviz open --values DIR` shows the entries and keys that can be read", path)
+	return say.New("raftviz knows no way to start a cluster with all the data in %s. Keep these files: the screen of `raftviz open --values DIR` shows the entries and keys that can be read, in the views logs and kv", path)
 }
 
 // LacksPart reports whether the WAL or the database was not given. f can be nil.

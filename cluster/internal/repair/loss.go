@@ -66,11 +66,19 @@ func (l Loss) File() string {
 
 // HowToKeep says how to keep the data in File. It returns nil if there is none.
 func (l Loss) HowToKeep(sources []Source) *say.Text {
-	switch h := l.holder.Holds(sources); {
-	case l.File() == "":
+	if l.File() == "" {
 		return nil
+	}
+	h := l.holder.Holds(sources)
+	var lacked view.Writes
+	if h.Way == AsItIs || h.Revival() != nil {
+		lacked = Lost(sources, h.Log).Writes
+	}
+	switch {
 	case h.Way == AsItIs && l.heldIndex > h.Committed:
 		return say.New("%v can start from its files, but without a quorum, raftviz knows no way to keep its entries after index %d", h.ID, h.Committed)
+	case lacked.Count > 0:
+		return say.New("%v has another history, so a repair that keeps it loses other writes: %d (%s). Choose one history", h.ID, lacked.Count, lacked)
 	case h.Way == AsItIs:
 		return say.New("%v can start from its files, so try a repair that keeps them", h.ID)
 	case h.Revival() != nil:

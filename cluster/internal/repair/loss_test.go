@@ -135,3 +135,15 @@ func TestTheNewestLostWriteIsSoughtInTheMostUsableFiles(t *testing.T) {
 		}
 	}
 }
+
+func TestAnotherHistoryIsNotAdvisedAsLossless(t *testing.T) {
+	for other, want := range map[string]string{
+		"ax": "n2 has another history, so a repair that keeps it loses other writes: 1 (x). Choose one history",
+		"a":  "n2 can start from its files, so try a repair that keeps them",
+	} {
+		all := []Source{withFiles(source(1, other, uint64(len(other)))), withFiles(source(2, "abc", 3))}
+		if got := Lost(all, all[0].Log).HowToKeep(all).String(); got != want {
+			t.Errorf("%s, want %s", got, want)
+		}
+	}
+}

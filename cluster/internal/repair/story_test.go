@@ -11,7 +11,7 @@ import (
 // withFiles gives a source the intact files of etcd 3.5, with a database that has applied the committed puts.
 func withFiles(s Source) Source {
 	s.Files = &Files{
-		Minor: 5, Cluster: 1, Log: s.Log, Members: map[view.NodeID]Member{},
+		Minor: 5, Cluster: 1, Log: s.Log, Commit: s.Committed, Members: map[view.NodeID]Member{},
 		WAL: Part{Path: fmt.Sprint(s.ID, "/wal")}, Database: Part{Path: fmt.Sprint(s.ID, "/db")},
 	}
 	for _, id := range s.Config.Voters {
