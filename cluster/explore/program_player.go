@@ -16,51 +16,69 @@ import (
 
 // This file judges the lines of a user's program. The lines of a run include its checks, so its script judges itself.
 
+// ranLine is a line that has run.
+type ranLine struct {
+	line
+	// before is the number of steps before it.
+	before int
+	err    error
+	// wait is the zero value unless the line has waited for the members to catch up.
+	wait recoveryWait
+}
+
 // doProgramLine is doLine for a user's program.
 func (p *player) doProgramLine(l line) (*Finding, error) {
 	if l.Spec == nil || l.CheckProgram() != nil {
 		return nil, nil
 	}
-	before, isAnswerOwed := p.steps(), p.isAnswerOwed
-	wasHealthy := p.lab != nil && isHealthy(p.lab.View())
-	var err error
-	var wait *recoveryWait
+	ran, wasHealthy := ranLine{line: l, before: p.steps()}, p.lab != nil && isHealthy(p.lab.View())
 	if waitsFor(l, "caughtUp") {
-		wait = &recoveryWait{}
-		err = wait.run(p.lab)
+		ran.err = ran.wait.run(p.lab)
 	} else {
-		err = p.run(l)
+		ran.err = p.run(l)
 	}
-	if p.lab == nil || endsSearch(err) || errors.Is(err, context.Canceled) {
-		return nil, err
+	if p.lab == nil || endsSearch(ran.err) || errors.Is(ran.err, context.Canceled) {
+		return nil, ran.err
 	}
-	made := p.steps() - before
-	p.isAnswerOwed = wasHealthy && made == 1 && requestOf(p.lab.Step(before)) != nil
-	stuck, isStuck := errors.AsType[*debuggee.StillRunning](err)
-	if made == 0 && !isStuck {
+	if f := p.harmOf(ran); f != nil {
+		return f, nil
+	}
+	made := p.steps() - ran.before
+	p.isAnswerOwed = wasHealthy && made == 1 && requestOf(p.lab.Step(ran.before)) != nil
+	if made == 0 {
 		return nil, nil
 	}
-	violated, isViolation := errors.AsType[*cluster.Violated](err)
-	switch stopped := stoppedMember(p.lab.View()); {
-	case stopped != nil:
-		return p.stopped(l, stopped, before), nil
-	case isViolation:
-		return p.harmed(l, p.violated(violated.Violation)), nil
-	case isStuck:
-		return p.harmed(l, &Finding{Node: stuck.Node, harm: &harm{kind: stuckLoop, detail: stuck.Text, isExplained: true}}), nil
-	case wait != nil && wait.isInVain:
-		return p.harmed(parsef("%s within %d", caughtUpLine, wait.ticks), p.lagging(wait.ticks)), nil
-	case p.hasPanicked(before):
-		return p.harmed(l, p.panicked()), nil
-	case isAnswerOwed && waitsFor(l, "answer") && err != nil && p.wasUndisturbed(before):
-		return p.harmed(l, p.unanswered(before-1)), nil
-	case err != nil:
+	if ran.err != nil {
 		l = l.first(made)
 	}
 	if p.note(l); p.contract {
 		return p.breached(), nil
 	}
 	return nil, nil
+}
+
+// harmOf returns the finding for the harm that a line has done or shown, nil for none.
+func (p *player) harmOf(ran ranLine) *Finding {
+	stuck, isStuck := errors.AsType[*debuggee.StillRunning](ran.err)
+	violated, isViolation := errors.AsType[*cluster.Violated](ran.err)
+	waitsInVain := p.isAnswerOwed && waitsFor(ran.line, "answer") && ran.err != nil
+	switch stopped := stoppedMember(p.lab.View()); {
+	case isStuck:
+		return p.harmed(ran.line, &Finding{Node: stuck.Node, harm: &harm{kind: stuckLoop, detail: stuck.Text, isExplained: true}})
+	case p.steps() == ran.before:
+		return nil
+	case stopped != nil:
+		return p.stopped(ran.line, stopped, ran.before)
+	case isViolation:
+		return p.harmed(ran.line, p.violated(violated.Violation))
+	case ran.wait.isInVain:
+		return p.harmed(parsef("%s within %d", caughtUpLine, ran.wait.ticks), p.lagging(ran.wait.ticks))
+	case p.hasPanicked(ran.before):
+		return p.harmed(ran.line, p.panicked())
+	case waitsInVain && p.wasUndisturbed(ran.before):
+		return p.harmed(ran.line, p.unanswered(ran.before-1))
+	}
+	return nil
 }
 
 // harmed notes the line that has a finding, and completes that.

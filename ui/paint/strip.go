@@ -15,8 +15,16 @@ type Strip struct {
 	// Scale is the label before the tiles. It is the first index, such as "12…", or "log" if the
 	// tiles begin with index 1.
 	Scale string
-	slots []slot
-	tile  Tile
+	// placed is behind a pointer, so that a Strip stays comparable. It is nil in the zero Strip.
+	placed *[]slot
+	tile   Tile
+}
+
+func (s Strip) slots() []slot {
+	if s.placed == nil {
+		return nil
+	}
+	return *s.placed
 }
 
 // slot is the place of a tile. It looks like its last index.
@@ -50,17 +58,17 @@ func NewFoldedStrip(in lang.Language, nodes []*view.Node, folds view.Folds, colu
 		s.tile.Open = true // without their right edges, more tiles fit
 		s.place(last, folds, columns)
 	}
-	if len(s.slots) > 0 && s.slots[0].First > 1 {
-		s.Scale = strconv.FormatUint(s.slots[0].First, 10) + "…"
+	if len(s.slots()) > 0 && s.slots()[0].First > 1 {
+		s.Scale = strconv.FormatUint(s.slots()[0].First, 10) + "…"
 	}
 	return s
 }
 
 // place chooses the newest slots that fit, but at least one. It reports whether the whole log fits.
 func (s *Strip) place(last uint64, folds view.Folds, columns int) bool {
-	s.slots = make([]slot, 0, min(last, uint64(max(columns/s.tile.Width(), 1))))
+	slots := make([]slot, 0, min(last, uint64(max(columns/s.tile.Width(), 1))))
 	taken := 0
-	for ; last > 0; last = s.slots[len(s.slots)-1].First - 1 {
+	for ; last > 0; last = slots[len(slots)-1].First - 1 {
 		next := slot{Span: folds.Around(last)}
 		switch {
 		case next.Len() == 1:
@@ -70,21 +78,22 @@ func (s *Strip) place(last uint64, folds view.Folds, columns int) bool {
 			next.count = "×" + strconv.Itoa(next.Len())
 		}
 		next.width = s.tile.Width() + grid.Width(next.count)
-		if len(s.slots) > 0 && taken+next.width > columns {
+		if len(slots) > 0 && taken+next.width > columns {
 			break
 		}
-		s.slots, taken = append(s.slots, next), taken+next.width
+		slots, taken = append(slots, next), taken+next.width
 	}
-	slices.Reverse(s.slots)
-	for i := 1; i < len(s.slots); i++ {
-		s.slots[i].x = s.slots[i-1].x + s.slots[i-1].width
+	slices.Reverse(slots)
+	for i := 1; i < len(slots); i++ {
+		slots[i].x = slots[i-1].x + slots[i-1].width
 	}
+	s.placed = &slots
 	return last == 0 && taken <= columns
 }
 
 // Draw draws the tiles of one node from column x on.
 func (s Strip) Draw(c grid.Canvas, x, y int, n *view.Node) {
-	for _, at := range s.slots {
+	for _, at := range s.slots() {
 		s.tile.Draw(c, x+at.x, y, n, at.Last)
 		if at.count == "" {
 			continue
@@ -99,7 +108,7 @@ func (s Strip) Draw(c grid.Canvas, x, y int, n *view.Node) {
 
 // MarkChanges highlights the tiles that differ between two states of a node: new entries, and newly committed ones.
 func (s Strip) MarkChanges(c grid.Canvas, x, y int, was, n *view.Node) {
-	for _, at := range s.slots {
+	for _, at := range s.slots() {
 		i := at.Last
 		isNewlyCommitted := i > was.Commit && i <= n.Commit
 		if n.Log.Entry(i) == nil || n.Log.Term(i) == was.Log.Term(i) && !isNewlyCommitted {
@@ -116,13 +125,13 @@ func (s Strip) MarkChanges(c grid.Canvas, x, y int, was, n *view.Node) {
 
 // Column returns the column of an entry's term, from the first tile on. It is negative for an entry before the first tile.
 func (s Strip) Column(index uint64) int {
-	if i := slices.IndexFunc(s.slots, func(at slot) bool { return at.Has(index) }); i >= 0 {
-		return s.slots[i].x + 1
+	if i := slices.IndexFunc(s.slots(), func(at slot) bool { return at.Has(index) }); i >= 0 {
+		return s.slots()[i].x + 1
 	}
-	if len(s.slots) == 0 {
+	if len(s.slots()) == 0 {
 		return (int(index)-1)*s.tile.Width() + 1
 	}
-	first, last := s.slots[0], s.slots[len(s.slots)-1]
+	first, last := s.slots()[0], s.slots()[len(s.slots())-1]
 	if index < first.First {
 		return 1 - int(first.First-index)*s.tile.Width()
 	}
@@ -131,20 +140,20 @@ func (s Strip) Column(index uint64) int {
 
 // Ruler draws the indexes of the tiles, as many as fit. The tiles begin in column x.
 func (s Strip) Ruler(c grid.Canvas, x, y int) {
-	if len(s.slots) == 0 {
+	if len(s.slots()) == 0 {
 		return
 	}
-	if slices.ContainsFunc(s.slots, func(at slot) bool { return at.Len() > 1 }) {
+	if slices.ContainsFunc(s.slots(), func(at slot) bool { return at.Len() > 1 }) {
 		s.foldedRuler(c, x, y)
 		return
 	}
 	every := uint64(1)
 	for _, every = range []uint64{1, 2, 5, 10, 20, 50, 100} {
-		if int(every)*s.tile.Width() > digits(s.slots[len(s.slots)-1].Last) {
+		if int(every)*s.tile.Width() > digits(s.slots()[len(s.slots())-1].Last) {
 			break
 		}
 	}
-	for _, at := range s.slots {
+	for _, at := range s.slots() {
 		end := x + at.x + 1 + s.tile.Digits
 		if at.Last%every == 0 && end-digits(at.Last) >= x && end <= c.W() {
 			c.Right(end, y, Dim, strconv.FormatUint(at.Last, 10))
@@ -156,7 +165,7 @@ func (s Strip) Ruler(c grid.Canvas, x, y int) {
 // last index of a run ends below the end of its count.
 func (s Strip) foldedRuler(c grid.Canvas, x, y int) {
 	free := c.W()
-	for _, at := range slices.Backward(s.slots) {
+	for _, at := range slices.Backward(s.slots()) {
 		end := x + at.x + 1 + s.tile.Digits
 		if at.Len() > 1 {
 			end = x + at.x + at.width
