@@ -18,7 +18,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftviz/cluster"
-	"raftviz/cluster/debug"
 	"raftviz/cluster/explore"
 	"raftviz/cluster/report"
 	"raftviz/cluster/say"
@@ -128,12 +127,8 @@ func (p *programExploration) run(ctx context.Context) error {
 }
 
 func (p *programExploration) search(ctx context.Context) (explore.ProgramResult, error) {
-	endWork := showWork(p.in.F("building %s", p.target.dir))
-	program, err := debug.BuildWith(ctx, p.target.dir, p.target.options(debug.ScriptPatience))
-	if endWork(); err != nil {
-		return explore.ProgramResult{}, err
-	}
-	endWork = showWork(p.in.F("trying %s without faults", p.target.dir))
+	endWork := func() {}
+	built := func() { endWork = showWork(p.in.F("trying %s without faults", p.target.dir)) }
 	defer func() { endWork() }()
 	timeIsOver := make(chan struct{})
 	o := explore.ProgramOptions{Options: p.Options, Requests: p.ownRequests, Enough: timeIsOver, Worked: p.showProgress}
@@ -148,7 +143,7 @@ func (p *programExploration) search(ctx context.Context) (explore.ProgramResult,
 		return p.printLearnt(learnt)
 	}
 	defer p.clearBar()
-	return explore.SearchProgram(ctx, program, o)
+	return p.target.search(ctx, p.in, built, o)
 }
 
 // textColumns is the width of the sentences.
