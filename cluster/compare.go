@@ -27,6 +27,10 @@ func (l *Lab) Compare() error {
 		first = c.Nodes[0]
 	}
 	summary := view.Event{Kind: view.Compared, Node: first, Index: c.Applied, Reason: c.say()}
+	isLeftOut := func(n *view.Node) bool { return !n.Removed && !slices.Contains(c.Nodes, n.ID) }
+	if others := l.View().Where(isLeftOut); first != 0 && len(others) > 0 {
+		summary.Reason = say.New("%s; not compared, because down or behind: %s", summary.Reason, agreement.SayNodes(others))
+	}
 	l.recorder.events = slices.Insert(l.recorder.events, 0, summary)
 	return l.recordResult(first, c)
 }

@@ -42,6 +42,8 @@ type harm struct {
 	hasGap bool
 	// lab has the steps of the run. It is closed.
 	lab *cluster.Lab
+	// ends has the number of steps after each line.
+	ends []int
 }
 
 // harmNames has the results of Finding.Kind that are not the name of a property or of an obligation.

@@ -88,7 +88,7 @@ func (p *player) harmed(l line, f *Finding) *Finding {
 }
 
 func (p *player) completed(f *Finding) *Finding {
-	f.Text, f.harm.lab = f.harm.detail.String(), p.lab
+	f.Text, f.harm.lab, f.harm.ends = f.harm.detail.String(), p.lab, p.ends
 	return p.with(f)
 }
 

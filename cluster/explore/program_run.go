@@ -18,6 +18,8 @@ type programRun struct {
 	profile *profile
 	// ownRequests are those of the profile that this run sends. sent has the ones that it has sent, without placeholders.
 	ownRequests, sent []ownRequest
+	// ownGets are the user's GETs without placeholders. The run sends each once, and "compare" repeats them.
+	ownGets []ownRequest
 	// keys are the keys of its puts. They include those that the user's requests name, so that these find a value.
 	keys []string
 	seed uint64
@@ -33,12 +35,14 @@ func newProgramRun(o Options, g goal, p *profile, seed uint64) *programRun {
 	r := &programRun{aimedRun: &aimedRun{schedule: &schedule{Options: o, chance: random.NewStream(seed)}, player: player{goal: g}}, profile: p}
 	r.keys, r.seed = keys, seed
 	for _, request := range p.requests {
-		if len(p.requests) == 1 || !r.chance.OneIn(4) { // so a known bug of one request does not end each run
+		if request.method == "GET" && request == request.filled(1) {
+			r.ownGets = append(r.ownGets, request)
+		} else if len(p.requests) == 1 || !r.chance.OneIn(4) { // so a known bug of one request does not end each run
 			r.ownRequests = append(r.ownRequests, request)
 		}
 	}
 	for _, request := range r.ownRequests {
-		if key := p.forms.Get.KeyIn(request.filled(1).target); key != "" && !slices.Contains(r.keys, key) {
+		if key := p.forms.Get.KeyIn(request.filled(1).target); key != "" && request.method != "GET" && !slices.Contains(r.keys, key) {
 			r.keys = append(slices.Clip(r.keys), key)
 		}
 	}
@@ -56,6 +60,9 @@ func (r *programRun) play(focus *programAim) {
 		r.interruptAt(r.anyNode(isUp), hasEntries) // it saves the first configuration
 	}
 	r.recover()
+	for _, request := range r.ownGets {
+		r.do("%s", request.line(""))
+	}
 	aims := r.possibleAims()
 	next := aims[r.seed%uint64(len(aims))] // so the first seeds have each aim
 	for left := c.Between(1, maxProgramEpisodes); left > 0 && r.isReady(); left-- {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/internal/agreement"
+	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -59,12 +60,23 @@ func (f *Finding) titleOfStores() say.Word {
 
 // story returns the sentences about a finding.
 func (f *Finding) story() (sentences []*say.Text) {
-	for _, part := range []*say.Text{f.sayFaults(), f.sayHarm(), f.sayCause()} {
+	for _, part := range []*say.Text{f.sayFaults(), f.sayBrokenPromise(), f.sayHarm(), f.sayCause()} {
 		if part != nil {
 			sentences = append(sentences, part)
 		}
 	}
 	return sentences
+}
+
+// sayBrokenPromise says what a node has lost in a crash although others relied on it, nil for nothing.
+func (f *Finding) sayBrokenPromise() *say.Text {
+	cause := f.breachBefore()
+	for _, b := range f.harm.lab.Breaches(f.steps - 1) {
+		if b.Obligation == rule.KeepPromises && cause != nil && b != cause && f.harm.kind != onlyBreach {
+			return say.New("%v broke a promise: %s.", b.Node, b.Text)
+		}
+	}
+	return nil
 }
 
 func (f *Finding) sayHarm() *say.Text {
@@ -95,7 +107,7 @@ func (f *Finding) sayHarm() *say.Text {
 // sayCause returns what the run shows about the cause, nil for nothing.
 func (f *Finding) sayCause() *say.Text {
 	if b := f.breachBefore(); b != nil && f.harm.kind != onlyBreach {
-		return say.New("Before that, %s.", b)
+		return say.New("Earlier in this run, %s.", b)
 	}
 	if f.harm.kind != wrongStore {
 		return nil
@@ -149,13 +161,15 @@ func (f *Finding) deedOf(s *view.Step, e *view.Event) deed {
 		if n := f.harm.lab.Step(s.Step - 1).View.Node(e.Node); n.Ready != nil {
 			return deed{e.Node, say.New("crashed before %v", n.NextStage())}
 		}
-		return deed{e.Node, say.New("crashed")}
+		return deed{e.Node, say.New("crashed between two Readies")}
 	case f.isRestart(s, e) && s.View.Node(e.Node).Log.Compacted > 0:
 		return deed{e.Node, say.New("restarted from its snapshot")}
 	case f.isRestart(s, e):
 		return deed{e.Node, say.New("restarted from its log")}
 	case takesSnapshot(e):
 		return deed{e.Node, say.New("got the leader's snapshot")}
+	case e == &s.Events[0] && f.ownWriteIn(s.Step) != "":
+		return deed{s.Node, say.New("got %s", f.ownWriteIn(s.Step))}
 	case e.Kind == view.ConfigProposed:
 		return deed{e.Node, say.New("was asked to %s", e.Reason)}
 	case e.Kind == view.Dropped:
@@ -165,6 +179,21 @@ func (f *Finding) deedOf(s *view.Step, e *view.Event) deed {
 		return deedOfLinks(f.harm.lab.Step(s.Step-1).Links, s.Links)
 	}
 	return deed{}
+}
+
+// ownWriteIn returns the user's own request that a step has sent, "" for none and for a GET.
+func (f *Finding) ownWriteIn(step int) string {
+	const maxBytes = 60
+	i := slices.Index(f.harm.ends, step+1)
+	if i < 0 {
+		return ""
+	}
+	l := parse(f.Lines[i])
+	request := ownRequest{arg[string](l, "METHOD"), arg[string](l, "PATH"), arg[string](l, "BODY")}
+	if request.method == "GET" {
+		return ""
+	}
+	return say.Shorten(request.String(), maxBytes)
 }
 
 func deedOfLinks(before, l *view.Links) deed {
@@ -186,7 +215,7 @@ func sayDeeds(deeds []deed) *say.Text {
 		for id != 0 && count < len(deeds) && deeds[count].node == id {
 			count++
 		}
-		done := sayAnd(say.Each(deeds[:count], func(d deed) *say.Text { return d.text }))
+		done := sayInOrder(say.Each(deeds[:count], func(d deed) *say.Text { return d.text }))
 		sentence := say.New("%v %s.", id, done)
 		if id == 0 {
 			sentence = say.New("%s.", done)
@@ -199,10 +228,14 @@ func sayDeeds(deeds []deed) *say.Text {
 	return all
 }
 
-// sayAnd returns "a", "a and b" or "a, b, and c".
-func sayAnd(parts []*say.Text) *say.Text {
-	if len(parts) == 2 {
-		return say.New("%s and %s", parts[0], parts[1])
+// sayInOrder returns "a", "a, and then b" or "a, b, and then c".
+func sayInOrder(parts []*say.Text) *say.Text {
+	all, last := parts[0], len(parts)-1
+	if last == 0 {
+		return all
 	}
-	return agreement.SayAll(parts)
+	for _, part := range parts[1:last] {
+		all = say.New("%s, %s", all, part)
+	}
+	return say.New("%s, and then %s", all, parts[last])
 }

@@ -88,9 +88,10 @@ func TestABreachStandsForAHarmOnlyIfItCanHaveCausedIt(t *testing.T) {
 func TestTheFaultsOfARunAreToldByNode(t *testing.T) {
 	for commands, want := range map[string]string{
 		"put x 1; settle":    "",
-		"crash 2; restart 2": "n2 crashed and restarted from its log.",
+		"crash 2; restart 2": "n2 crashed between two Readies, and then restarted from its log.",
 		"isolate 2; put x 1; settle; snapshot 1; heal; run 1; crash 2; restart 2; campaign 3; settle": "n2 was cut off, got the leader's " +
-			"snapshot, crashed, and restarted from its snapshot. n3 was elected.",
+			"snapshot, crashed between two Readies, and then restarted from its snapshot. n3 was elected.",
+		"http GET /x; http PUT /x 1 via 2":  "n2 got PUT /x 1.",
 		"cut 1->3; link all loss=5%; add 4": "n1 could not reach n3. Messages were late or lost. n1 was asked to add n4.",
 	} {
 		if got := findingAfter(t, stoppedNode, commands).sayFaults().String(); got != want {

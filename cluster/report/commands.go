@@ -55,6 +55,8 @@ type commandWriter struct {
 	width   int
 	// held and failed are the numbers of expectations.
 	held, failed int
+	// hasSnapshot is set once a node has taken or saved a snapshot.
+	hasSnapshot bool
 }
 
 // effect is what a command has done so far.
@@ -108,6 +110,7 @@ func (w *commandWriter) step(_ string, before *view.View, s *view.Step) {
 	for i := range s.Events {
 		e := &s.Events[i]
 		kind, ok := w.moments.Kind(s.View.Step, e)
+		w.hasSnapshot = w.hasSnapshot || e.Kind == view.TriggeredSnapshot || e.Kind == view.SavedSnapshot
 		switch {
 		case e.Kind == view.Acknowledged:
 			w.running.answered++
@@ -276,6 +279,9 @@ func (w *commandWriter) program(lab *cluster.Lab) {
 	}
 	for _, warning := range lab.ProgramWarnings(last) {
 		write("warning", view.Warning, warning)
+	}
+	if lab.View().HasFill() && !w.hasSnapshot {
+		write("warning", view.Warning, say.New(`"fill" has led to no snapshot; does the program have the arguments for which the script was written?`))
 	}
 	for _, guess := range lab.Program().Requests().Guesses() {
 		write("assumed", view.Usual, guess)

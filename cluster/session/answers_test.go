@@ -94,6 +94,9 @@ func TestCompareReportsStoresThatDiffer(t *testing.T) {
 	if c := s.View().Timing.Compared; len(c.Nodes) != 2 || c.FirstWrong() != nil {
 		t.Errorf("with a node that is behind, the result is %+v", c)
 	}
+	if text := s.Lab().Step(s.At()).Events[0].String(); !strings.HasSuffix(text, "down or behind: n3") {
+		t.Errorf("the event is %q", text)
+	}
 
 	s = newSession(t, "cluster", "settle", "campaign 1", "settle", "violate reorder-apply on 2", "isolate 2", "put x 1", "put x 2", "settle", "heal", "tick 1")
 	var err error

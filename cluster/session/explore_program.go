@@ -23,7 +23,7 @@ func (s *Session) exploreProgram(name string, runs int) (say.Sayer, error) {
 	case bug == nil:
 		return Explored{Sayer: withoutBug(result), Runs: result.Runs}, nil
 	}
-	story := say.New("%s. %s", bug.Title, say.Join(bug.Story, " "))
+	story := say.New("%s %s", say.New("%s.", bug.Title), say.Join(bug.Story, " "))
 	if bug.Lines == nil {
 		return Explored{Sayer: say.Line("%s", story), Runs: result.Runs}, nil
 	}

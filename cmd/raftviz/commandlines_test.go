@@ -62,8 +62,8 @@ func TestCommandLinesInTheDocumentationWork(t *testing.T) {
 					}
 				}
 				args := strings.Fields(placeholders.Replace(line))
-				if line == "raftviz explore" {
-					args = append(args, "--help") // it searches until it is interrupted
+				if line == "raftviz explore" || line == "raftviz explore raftexample" {
+					args = append(args, "--help") // they search for minutes; the test of the picture runs the second one
 				}
 				c := exec.Command(args[0], args[1:]...)
 				c.Dir = dir

@@ -6,13 +6,13 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/charmbracelet/x/term"
 	"github.com/kballard/go-shellquote"
 	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
@@ -48,7 +48,7 @@ type programExploration struct {
 	target target
 	in     lang.Language
 	// text gets what people read. With --json, that is the standard error.
-	text    io.Writer
+	text    *os.File
 	bar     *progressbar.ProgressBar
 	summary summary
 }
@@ -146,8 +146,16 @@ func (p *programExploration) search(ctx context.Context) (explore.ProgramResult,
 	return p.target.search(ctx, p.in, built, o)
 }
 
-// textColumns is the width of the sentences.
+// textColumns is the width of the sentences, unless the terminal is narrower.
 const textColumns = 100
+
+func (p *programExploration) columns() int {
+	const minColumns = 40
+	if width, _, err := term.GetSize(p.text.Fd()); err == nil && width >= minColumns {
+		return min(width, textColumns)
+	}
+	return textColumns
+}
 
 // print prints a text in lines. All but the first have two more blanks before them, if hangs is set.
 func (p *programExploration) print(indent int, text string, hangs bool) error {
@@ -156,7 +164,7 @@ func (p *programExploration) print(indent int, text string, hangs bool) error {
 		hanging = 2
 	}
 	p.clearBar()
-	for line := range strings.Lines(say.WrapHanging(say.Printable(text), textColumns-indent, hanging) + "\n") {
+	for line := range strings.Lines(say.WrapHanging(say.Printable(text), p.columns()-indent, hanging) + "\n") {
 		if _, err := fmt.Fprint(p.text, strings.Repeat(" ", indent), line); err != nil {
 			return err
 		}

@@ -140,8 +140,11 @@ func TestOnlyALabOffersToChangeTheLoop(t *testing.T) {
 		m := open(t, 120, 36, "cluster", "settle").M
 		m.ShowLoop()
 		change(m)
-		if m.hasLoopKeys() || m.editedLoop() != nil || m.offersKey(act.ChangeLoop) || !m.row(act.WhatBreaks).impossible(m) {
+		if m.hasLoopKeys() || m.editedLoop() != nil || m.offersKey(act.ChangeLoop) {
 			t.Errorf("%s offers it", name)
+		}
+		if canSearch := !m.row(act.WhatBreaks).impossible(m); canSearch != (name == "program") {
+			t.Errorf("%s offers the search: %v", name, canSearch)
 		}
 	}
 }

@@ -74,7 +74,10 @@ func DrawOperations(f *frame.Frame, c grid.Canvas) {
 
 // noRequests returns the text of the empty pane.
 func noRequests(f *frame.Frame) string {
-	if f.Past() || f.Kind() == view.SteppedProgram { // a program decides itself how it reads
+	if f.Kind() == view.SteppedProgram { // it decides itself how it reads, and the pane lacks the requests of "http"
+		return f.T("there was no put, get or read up to this step")
+	}
+	if f.Past() {
 		return f.T("there were no client requests up to this step")
 	}
 	put := f.KeyIf(!offer.Put(f.View()).Exists(), act.Put.Name(), "p")
