@@ -19,6 +19,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
+	"raftviz/cluster/view"
 )
 
 // searchOptions returns the options of "raftviz explore", but with one worker, so that the first finding is always the same.
@@ -131,6 +132,23 @@ func TestTheSearchTellsAMistakeWithAScriptThatFailsUntilItIsFixed(t *testing.T) 
 				t.Errorf("after the fix: %v", err)
 			}
 		})
+	}
+}
+
+// A script passes if it runs without the threshold for which it was written.
+func TestARunWarnsIfFillHasLedToNoSnapshot(t *testing.T) {
+	labtest.OnlyLong(t)
+	t.Parallel()
+	p := build(t, module(t, edited(t)), lowThreshold...)
+	for entries, warns := range map[string]bool{"10": true, "200": false} {
+		s := session.OfProgram(p)
+		defer s.Close()
+		var out strings.Builder
+		lines := "until caughtUp\nfill " + entries + "\nuntil caughtUp\n"
+		err := report.Run(t.Context(), must(script.Parse("fill", lines)), s, &out, report.Commands(func(_ view.Weight, text string) string { return text }))
+		if err != nil || strings.Contains(out.String(), "has led to no snapshot") != warns {
+			t.Errorf("fill %s: %v\n%s", entries, err, &out)
+		}
 	}
 }
 

@@ -31,7 +31,7 @@ func (p *player) doProgramLine(l line) (*Finding, error) {
 	if l.Spec == nil || l.CheckProgram() != nil {
 		return nil, nil
 	}
-	ran, wasHealthy := ranLine{line: l, before: p.steps()}, p.lab != nil && isHealthy(p.lab.View())
+	ran, wasHealthy := ranLine{line: l, before: p.steps()}, p.lab != nil && isHealthy(p.lab)
 	if waitsFor(l, "caughtUp") {
 		ran.err = ran.wait.run(p.lab)
 	} else {
@@ -119,7 +119,7 @@ func stoppedMember(v *view.View) *view.Node {
 func (p *player) stopped(l line, n *view.Node, before int) *Finding {
 	f := &Finding{Node: n.ID, harm: &harm{kind: stoppedNode, detail: n.Failure, check: fmt.Sprintf(`expect node(%d).failure == ""`, n.ID)}}
 	switch steps := p.failedAt(f, before) - before + 1; {
-	case waitsFor(l, "caughtUp") && hasNoFault(&p.lab.Step(before-1).View):
+	case waitsFor(l, "caughtUp") && hasNoFault(p.lab, &p.lab.Step(before-1).View):
 		l = parsef(`%s || node(%d).failure != ""`, caughtUpLine, n.ID)
 	case before+steps < p.steps() || l.Spec.Does(command.RunsUntil):
 		l = l.first(steps)

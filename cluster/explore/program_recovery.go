@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/internal/agreement"
 	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -55,7 +56,7 @@ func (w *recoveryWait) run(l *cluster.Lab) error {
 		w.ticks = v.Tick - begin.Tick
 		isAtRest := len(v.Messages) == 0 && v.Timing.Ticked == 0 && !slices.ContainsFunc(v.Nodes, hasWork)
 		switch {
-		case stoppedMember(v) != nil, v.Step-begin.Step > maxWaitSteps, isAtRest && !hasNoFault(v):
+		case stoppedMember(v) != nil, v.Step-begin.Step > maxWaitSteps, isAtRest && !hasNoFault(l, v):
 			return false, errGivenUp
 		case isAtRest:
 			w.isInVain = w.isLongEnough(l, v.Tick-steadySince)
@@ -98,9 +99,17 @@ func hasLinkFault(v *view.View) bool {
 	return l != nil && len(l.Cut)+len(l.Groups)+len(l.Rules) > 0
 }
 
-// downMembers returns the members that do not run, also those that have never started.
-func downMembers(v *view.View) []view.NodeID {
-	return slices.DeleteFunc(slices.Clone(newestMembers(v).Voters), func(id view.NodeID) bool { return v.Node(id) != nil && v.Node(id).Up })
+// downMembers returns the members that do not run in a view of a lab, also those that have never started. The running nodes
+// need not know the members, so a node counts until the steps show its removal.
+func downMembers(l *cluster.Lab, v *view.View) []view.NodeID {
+	past := trouble.At(l.Kept(), v.Step)
+	down := v.Where(func(n *view.Node) bool { return !n.Up && !n.Removed && !past.IsUnwanted(n) })
+	for _, id := range newestMembers(v).Voters {
+		if n := v.Node(id); (n == nil || !n.Up) && !slices.Contains(down, id) {
+			down = append(down, id)
+		}
+	}
+	return down
 }
 
 // formerMembers returns the nodes that still run after their removal. Raft lets them disturb the others.
@@ -109,13 +118,16 @@ func formerMembers(v *view.View) []view.NodeID {
 	return v.Where(func(n *view.Node) bool { return n.Up && !members.Has(n.ID) && (n.Removed || n.Config.Has(n.ID)) })
 }
 
-// hasNoFault reports whether Raft promises that the cluster recovers.
-func hasNoFault(v *view.View) bool {
-	return !hasLinkFault(v) && len(downMembers(v)) == 0 && len(formerMembers(v)) == 0 && !quorumLost(v)
+// hasNoFault reports whether Raft promises that the cluster recovers from a view of a lab.
+func hasNoFault(l *cluster.Lab, v *view.View) bool {
+	return !hasLinkFault(v) && len(downMembers(l, v)) == 0 && len(formerMembers(v)) == 0 && !quorumLost(v)
 }
 
 // isHealthy reports whether a request must succeed now.
-func isHealthy(v *view.View) bool { return hasNoFault(v) && v.CaughtUp() && !hasLateMessage(v) }
+func isHealthy(l *cluster.Lab) bool {
+	v := l.View()
+	return v.CaughtUp() && !hasLateMessage(v) && hasNoFault(l, v)
+}
 
 // lastGap returns why the transports have lost a message between two members in the last ticks, nil if they have lost none.
 // There must have been no fault in that time. If sender is not 0, only its messages count.

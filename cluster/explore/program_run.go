@@ -76,7 +76,7 @@ func (r *programRun) play(focus *programAim) {
 }
 
 // isReady reports whether an episode can begin.
-func (r *programRun) isReady() bool { return r.goesOn() && isHealthy(r.lab.View()) }
+func (r *programRun) isReady() bool { return r.goesOn() && isHealthy(r.lab) }
 
 func (r *programRun) playEpisode(a *programAim) {
 	hadBreach := r.player.firstBreach() != nil
@@ -108,12 +108,12 @@ func (r *programRun) answer() view.Answer { return r.lab.View().Timing.Answer }
 // then another node must start or stop.
 func (r *programRun) recover() {
 	const maxRounds = 3
-	for round := 0; round < maxRounds && r.goesOn() && !isHealthy(r.lab.View()); round++ {
+	for round := 0; round < maxRounds && r.goesOn() && !isHealthy(r.lab); round++ {
 		v := r.lab.View()
 		if hasLinkFault(v) {
 			r.do("heal")
 		}
-		for _, id := range downMembers(v) {
+		for _, id := range downMembers(r.lab, v) {
 			r.do("restart %d", id)
 		}
 		for _, id := range formerMembers(r.lab.View()) {

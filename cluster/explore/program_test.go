@@ -116,12 +116,25 @@ func TestAWaitIsInVainOnlyWithoutAFault(t *testing.T) {
 	}
 }
 
+func TestANodeIsMissedAlsoIfNoRunningNodeKnowsIt(t *testing.T) {
+	for commands, want := range map[string]string{
+		"crash 1; crash 2; crash 3; restart 1": "[n2 n3]",
+		"crash 1; crash 2; crash 3":            "[n1 n2 n3]",
+		"crash 3; remove 3; settle":            "[]",
+	} {
+		lab := findingAfter(t, laggingNode, commands).harm.lab
+		if got := fmt.Sprint(downMembers(lab, lab.View())); got != want {
+			t.Errorf("%s: got %s, want %s", commands, got, want)
+		}
+	}
+}
+
 func TestRaftPromisesNothingWhileARemovedNodeRuns(t *testing.T) {
 	lab := findingAfter(t, laggingNode, "isolate 3; remove 3; settle; heal").harm.lab
-	if former := formerMembers(lab.View()); fmt.Sprint(former) != "[n3]" || hasNoFault(lab.View()) {
+	if former := formerMembers(lab.View()); fmt.Sprint(former) != "[n3]" || hasNoFault(lab, lab.View()) {
 		t.Errorf("the former members are %v", former)
 	}
-	if err := lab.Crash(3, false); err != nil || !hasNoFault(lab.View()) {
+	if err := lab.Crash(3, false); err != nil || !hasNoFault(lab, lab.View()) {
 		t.Errorf("a fault is left after its end: %v", err)
 	}
 }
