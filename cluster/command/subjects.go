@@ -43,7 +43,9 @@ func raisedBy(v *view.View) answer.Subject {
 	if l == nil || l.Unobserved() || v.Timing == nil {
 		return answer.Subject{}
 	}
-	if l.Commit < l.Log.Last() && l.Log.Term(l.Commit) == l.Term {
+	// If only the empty entry of a new leader waits, the election is the question.
+	isNew := l.Log.Term(l.Commit) != l.Term
+	if l.Commit < l.Log.Last() && (!isNew || len(v.Requests) > 0) {
 		return answer.Subject{Node: l.ID, Index: l.Commit + 1}
 	}
 	for _, n := range v.Nodes {

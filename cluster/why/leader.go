@@ -146,12 +146,14 @@ func (q *question) leads(a *Standing) {
 	q.sayCause(q.finder().OfMembers()...)
 	q.sayCause(q.finder().Conditions(l)...)
 	q.sayReason(cmp.Or(say.Each(l.Progress, q.unsentLeave)...))
-	if a.Obstacle != nil && !a.QuorumLost {
-		q.candidacies()
-	}
-	if a.QuorumLost {
+	switch {
+	case a.QuorumLost:
 		q.Linef("%s", q.sayLoss())
 		q.oldConfigurations(q.v.Where(func(n *view.Node) bool { return n.Role != view.Leader && nodefacts.NeedsQuorum(n) }))
+	case a.Obstacle != nil:
+		q.candidacies()
+	case len(q.finder().Conditions(l)) > 0:
+		q.successors()
 	}
 }
 

@@ -79,6 +79,26 @@ func (q *question) candidacies() {
 	}
 }
 
+// successors names the voters that have the support of a quorum without the leader.
+func (q *question) successors() {
+	if !q.knowsAllLogs() {
+		return
+	}
+	able := q.v.Where(func(n *view.Node) bool {
+		if n == q.leader || !n.Up || n.StalledTicks > 0 || !n.Config.IsVoter(n.ID) {
+			return false
+		}
+		s := supportOf(q.v, n)
+		s.voters = slices.DeleteFunc(s.voters, func(id view.NodeID) bool { return id == q.leader.ID })
+		return s.isQuorum(n.Config)
+	})
+	if len(able) == 0 {
+		q.Linef("without %v, no other voter can get enough votes now", q.leader.ID)
+		return
+	}
+	q.Linef("%s can reach a quorum without %v, and has a log that is new enough", names(able, say.Word(" or ")), q.leader.ID)
+}
+
 // cannotCampaign says why a node cannot ask for votes now or count its own, nil if it can.
 func (q *question) cannotCampaign(n *view.Node) *say.Text {
 	switch denial := n.DeniesCampaign(); {

@@ -1,11 +1,8 @@
 package truth
 
 import (
-	"fmt"
 	"slices"
 	"strings"
-
-	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
 )
@@ -94,71 +91,6 @@ func (b *branch) propose(leader view.NodeID) {
 	b.do("put judge 1 via %d", leader)
 }
 
-// commitsAtOnce tries whether a leader commits a new entry in its term. It runs the schedule. If a timer or a pre-vote ends
-// first, or a message is lost by chance, it tries again without chance and pre-votes, and with only the leader's clock.
-func (m *moment) commitsAtOnce(id view.NodeID) trial {
-	return remember(m, fmt.Sprint("commits ", id), func() trial {
-		l := m.v.Node(id)
-		grown := func(v *view.View) bool { return v.Node(id).Log.Last() > l.Log.Last() }
-		committed := func(v *view.View) bool { return v.Node(id).Commit > l.Log.Last() && v.Node(id).Term == l.Term }
-		attempt := func(b *branch, rounds int, pass func()) trial {
-			for range rounds {
-				if !grown(b.view()) { // raft drops a proposal while too many entries are not committed
-					b.propose(id)
-				}
-				pass()
-				if heldOn(b, committed) {
-					return trial{true, b}
-				}
-			}
-			return trial{false, b}
-		}
-		b := m.branch()
-		plain := attempt(b, m.quietAfter()+m.electionTicks()+m.backlogTicks(l), func() { b.until(1, committed) })
-		preVotes := slices.ContainsFunc(m.v.Nodes, func(n *view.Node) bool { return n.Role == view.PreCandidate })
-		if raced := b.timerEnded() || preVotes || b.lostByChance(); plain.happened || !raced {
-			return plain
-		}
-		b = m.branchWithoutChance()
-		if preVotes {
-			b.dropPreVotes()
-		}
-		return attempt(b, 40, func() {
-			b.hurry(func(x *view.Message) bool { return x.Term == l.Term && x.Type != raftpb.MsgTimeoutNow })
-			b.do("tick %d", id)
-		})
-	})
-}
-
-// timerEnded reports whether an election timeout has ended on the branch. An only voter leads at once then, so its tick has
-// the heartbeat timer.
-func (b *branch) timerEnded() bool {
-	ends := func(e *view.Event) bool {
-		return e.Kind == view.Ticked && e.Subject == view.ElectionTimer && e.Count == 0 || isElected(e)
-	}
-	for step := b.from + 1; step < b.lab.Len(); step++ {
-		if s := b.lab.Step(step); s.Kind == view.KindTick && hasEvent(s, ends) {
-			return true
-		}
-	}
-	return false
-}
-
-// backlogTicks returns the time that a leader needs to send its whole log, if flow control allows one entry at a time.
-func (m *moment) backlogTicks(l *view.Node) int {
-	return int(l.Log.Last()-l.Log.Compacted) * (2*m.lab.Settings().Delay + m.lab.Settings().Heartbeat)
-}
-
-// dropPreVotes lets each node send its messages, and drops those of pre-votes.
-func (b *branch) dropPreVotes() {
-	for _, n := range b.view().Nodes {
-		b.do("ready %d", n.ID)
-		b.do("ready %d", n.ID) // the one that waited behind the current one
-	}
-	b.do("drop MsgPreVote")
-	b.do("drop MsgPreVoteResp")
-}
-
 // heldOn reports whether a condition has held after any step of a branch.
 func heldOn(b *branch, holds func(*view.View) bool) bool {
 	for step := b.lab.Len() - 1; step > b.from; step-- {
@@ -176,19 +108,6 @@ func (m *moment) commitsWhile(id view.NodeID, holds func(v *view.View) bool) tri
 	committed := func(v *view.View) bool { return v.Node(id).Commit > l.Log.Last() && v.Node(id).Term == l.Term }
 	b.until(2*m.electionTicks(), func(v *view.View) bool { return !holds(v) || !leads(v.Node(id)) || committed(v) })
 	return trial{holds(b.view()) && committed(b.view()), b}
-}
-
-// branchWithoutChance returns a branch whose links have no random loss, and their shortest delays.
-func (m *moment) branchWithoutChance() *branch {
-	b := m.branch()
-	for _, r := range m.v.Links.Rules {
-		link, loss := "all", r.LossPercent/100*100
-		if r.Link != (view.Link{}) {
-			link = fmt.Sprintf("%d->%d", r.From, r.To)
-		}
-		b.do("link %s delay=%d loss=%d%%", link, r.MinDelay, loss)
-	}
-	return b
 }
 
 // future returns a branch on which the schedule has run until each timer has ended twice.

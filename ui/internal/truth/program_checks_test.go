@@ -136,6 +136,9 @@ func safetyProgramChecks() checks {
 		"holds for the entries that raft has returned":                fact(func(s *statement) bool { return s.violationOfRow() == nil }),
 		"no breach was seen":                                          fact(func(s *statement) bool { return len(s.eventsOf(view.Breached)) == 0 }),
 		"no property is violated; the program's store is not checked": fact(func(s *statement) bool { return len(s.eventsOf(view.Violated)) == 0 }),
+		`"fill" has led to no snapshot; does the program have the arguments for which the script was written?`: fact(func(s *statement) bool {
+			return s.v.HasFill() && len(s.eventsOf(view.TriggeredSnapshot))+len(s.eventsOf(view.SavedSnapshot)) == 0
+		}),
 		// The small node has a put that replaces the value.
 		"not checked: %s":                    fact(func(*statement) bool { return false }),
 		"linearizability is not checked: %s": fact(func(*statement) bool { return false }),

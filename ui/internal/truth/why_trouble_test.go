@@ -25,6 +25,10 @@ func (s *statement) isSupported(id, without view.NodeID) bool {
 		holdsForMajority(n.Config, func(voter view.NodeID) bool { return voter != without && s.supports(voter, id) })
 }
 
+func (s *statement) supportedWithout(leader view.NodeID) []view.NodeID {
+	return s.v.Where(func(n *view.Node) bool { return s.isSupported(n.ID, leader) })
+}
+
 func whySupportChecks() checks {
 	const noQuorum = "%v cannot get enough votes now: %s"
 	const wouldVote = "by the logs, %s would vote for %v, which makes a quorum; %s"
@@ -39,6 +43,12 @@ func whySupportChecks() checks {
 		}),
 		"%s would refuse": fact(func(s *statement) bool {
 			return every(s.nodeIDs(0), func(id view.NodeID) bool { return hasOlderLog(s.after(wouldVote).node(1), s.v.Node(id)) })
+		}),
+		"%s can reach a quorum without %v, and has a log that is new enough": fact(func(s *statement) bool {
+			return slices.Equal(s.nodeIDs(0), s.supportedWithout(s.nodeID(1)))
+		}),
+		"without %v, no other voter can get enough votes now": fact(func(s *statement) bool {
+			return len(s.supportedWithout(s.nodeID(0))) == 0
 		}),
 		noQuorum: fact(func(s *statement) bool { return !s.isSupported(s.nodeID(0), 0) }),
 		"its log is older than that of %s": fact(func(s *statement) bool {
