@@ -154,7 +154,8 @@ func (p *player) lagging(ticks int) *Finding {
 	if behind := v.Lagging(); len(behind) > 0 {
 		f.Node, h.detail = behind[0], say.New("after %d ticks, the leader %v still waits for %s", ticks, v.Leader(), agreement.SayNodes(behind))
 	}
-	cause := lastGap(p.lab, min(ticks-1, 2*p.lab.Settings().Election), 0)
+	recent := min(ticks-1, 2*p.lab.Settings().Election)
+	cause := cmp.Or(lastGap(p.lab, recent, v.Leader()), lastGap(p.lab, recent, 0))
 	h.hasGap = cause != nil
 	for _, n := range v.Nodes {
 		cause = cmp.Or(cause, nodefacts.Halt(n))
