@@ -159,7 +159,7 @@ func TestAKeyUnfoldsSpaceTime(t *testing.T) {
 	s := elected(t, 80, 24)
 	s.Do("run 5")
 	s.Press("4")
-	s.Shows("4 rounds of heartbeats", "(O unfolds)")
+	s.Shows("4 rounds of heartbeats", "(key O unfolds)")
 	if s.Press("O"); strings.Contains(s.M.View(), "rounds of heartbeats") {
 		t.Errorf("O does not unfold the heartbeats:\n%s", s.M.View())
 	}

@@ -54,14 +54,21 @@ func marksEvent(matches func(s *statement, e *view.Event) bool, kinds ...view.Ev
 	})
 }
 
-// labelsArrow returns the check of a word on an arrow. A row with the word must deliver a message with the index after it.
+// labelsArrow returns the check of a word on an arrow. A row with the word must deliver or lose a message with the index
+// after it. In the last row, that message can be in flight.
 func labelsArrow(matches func(m *view.Message, index uint64) bool) check {
 	return fact(func(s *statement) bool {
-		label := regexp.MustCompile(" " + s.String() + `(\d+) `)
+		label := regexp.MustCompile(" " + s.String() + `(\d+)[ →,]`)
 		return every(s.diagramRows(), func(r diagramRow) bool {
 			return every(label.FindAllStringSubmatch(r.text, -1), func(found []string) bool {
 				index, _ := strconv.ParseUint(found[1], 10, 64)
-				return s.anyStep(r.first, r.last, func(step *view.Step) bool { return step.Kind == view.KindDeliver && matches(step.Message, index) })
+				ends := func(e *view.Event) bool {
+					m, ok := e.Subject.(*view.Message)
+					return ok && slices.Contains([]view.EventKind{view.Delivered, view.Lost, view.Dropped}, e.Kind) && matches(m, index)
+				}
+				flies := func(f view.InFlight) bool { return matches(f.Message, index) }
+				return s.anyStep(r.first, r.last, func(step *view.Step) bool { return hasEvent(step, ends) }) ||
+					r.last == s.at && slices.ContainsFunc(s.v.Messages, flies)
 			})
 		})
 	})
@@ -105,20 +112,16 @@ func spaceTimeMarkChecks() checks {
 	}
 }
 
-// hadQuietTicks reports whether so many ticks have passed without a delivery of more than heartbeats: those of the clock,
-// or of single nodes.
+// hadQuietTicks reports whether so many ticks of the clock have passed without a delivery of more than heartbeats.
 func (s *statement) hadQuietTicks(want int) bool {
-	since, single := 0, 0
+	since := 0
 	for i := range s.at + 1 {
 		step := s.step(i)
-		if step.Kind == view.KindTick {
-			single++
-		}
-		if step.Tick-since >= want || single >= want {
+		if step.Tick-since >= want {
 			return true
 		}
 		if step.Kind == view.KindDeliver && step.View.Node(step.Node) != nil && !isHeartbeatOrAnswer(step.Message) {
-			since, single = step.Tick, 0
+			since = step.Tick
 		}
 	}
 	return false
@@ -198,7 +201,7 @@ func spaceTimePanelChecks() checks {
 		}),
 		"from step %d on ": fact(func(s *statement) bool { return 0 < s.int(0) && s.int(0) <= s.at }),
 	}.and(
-		wording("(%s folds) ", "(%s unfolds) ", "(%s shows all labels) "),
+		wording("(key %s folds) ", "(key %s unfolds) ", "(%s shows all labels) "),
 		wording("space-time", "signs", "step", "step ", "tick", "  tick ", "now", "now %d", "now: step %d", ", ", "request",
 			"the pane is too narrow for all nodes; %s zooms", "─▶ append ", "─▶ heartbeat ", "─▶ snapshot", "─▶ vote "),
 		wording("leads", "while it leads", "candidate", "pre-candidate", "votes, new term", "commit advances", "sends", "answer follows",

@@ -40,5 +40,5 @@ func foldText(f *frame.Frame, idle *summary.Idle) string {
 	if f.NoKeys || f.Page != frame.EventsPage {
 		return text
 	}
-	return text + " " + f.F("(%s unfolds) ", f.Key(act.Unfold.Name(), "O"))
+	return text + " " + f.F("(key %s unfolds) ", f.Key(act.Unfold.Name(), "O"))
 }

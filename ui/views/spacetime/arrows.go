@@ -162,7 +162,7 @@ func (p *picture) messagesOnTracks(lane, side, level int) (words string, style g
 		if len(labels) == 0 {
 			style = paint.MessageStyle(a.Message)
 		}
-		if own := label(a.Message, level); own != last {
+		if own := p.label(a, level); own != last {
 			last, count, labels = own, 0, append(labels, own)
 		}
 		if count += a.followers + 1; count > 1 {

@@ -18,7 +18,6 @@ type builder struct {
 	maxBreaks int        // how many lost messages can share an arrow
 	previous  *view.View // the cluster after the previous step
 	tick      int        // the tick of the last row
-	ticked    int        // how many steps since the last row were ticks
 	recorded  bool       // the steps are from a recording
 	time      int64      // the wall-clock time of the last row of a recording, 0 if it is unknown
 	inFlight  []int      // the messages in flight, as indexes of arrows
@@ -101,9 +100,6 @@ func (b *builder) add(s *view.Step, oldest bool) {
 	case s.Kind == view.KindNetwork && !oldest:
 		b.changeMessage(s)
 	default:
-		if s.Kind == view.KindTick {
-			b.ticked++
-		}
 		if maySend(s) && !oldest {
 			b.send(s)
 		}
@@ -155,21 +151,18 @@ func (b *builder) since(s *view.Step) time.Duration {
 // row.
 func (b *builder) enter(s *view.Step, room bool) {
 	if room && b.open(s) {
-		b.row().last, b.row().after, b.ticked = s.View.Step, &s.View, 0
+		b.row().last, b.row().after = s.View.Step, &s.View
 		b.row().lastCommand, b.time = int(s.Command), cmp.Or(s.Time(), b.time)
 	} else {
 		b.newRow(s, eventful)
 	}
 }
 
-// newRow adds a row for a step, and before it a quiet row for the ticks that changed nothing.
+// newRow adds a row for a step, and before it a quiet row for the ticks of the clock that changed nothing.
 func (b *builder) newRow(s *view.Step, kind rowKind) {
 	ticks := s.Tick - b.tick - 1
 	if kind == present {
 		ticks++
-	}
-	if s.Tick == b.tick {
-		ticks = b.ticked // only single nodes ticked, not the whole cluster
 	}
 	switch {
 	case !b.recorded:
@@ -179,7 +172,7 @@ func (b *builder) newRow(s *view.Step, kind rowKind) {
 		b.time = cmp.Or(s.Time(), b.time)
 	}
 	b.rows = append(b.rows, row{kind: kind, first: s.View.Step, last: s.View.Step, command: int(s.Command), lastCommand: int(s.Command), after: &s.View})
-	b.tick, b.ticked = s.Tick, 0
+	b.tick = s.Tick
 	b.gaps, b.crossed = 0, 0
 	clear(b.on)
 }

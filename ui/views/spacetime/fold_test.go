@@ -29,7 +29,7 @@ func TestSixPutsAreNoKnot(t *testing.T) {
 	f := frametest.Of(t, frame.SpaceTimePage, sixPuts...)
 	check(t, f, 100, 50)
 	f.Unfolded = true
-	if got := drawn(f, 100, 200); strings.Contains(got, "×") || strings.Contains(got, "rounds") || !strings.Contains(got, "(O folds)") {
+	if got := drawn(f, 100, 200); strings.Contains(got, "×") || strings.Contains(got, "rounds") || !strings.Contains(got, "(key O folds)") {
 		t.Errorf("the unfolded diagram is\n%s", got)
 	}
 }

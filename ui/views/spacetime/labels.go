@@ -21,7 +21,7 @@ func (p *picture) drawLabels() {
 			continue
 		}
 		start, length := p.longestLine(a)
-		if words := p.wordsFor(a, length-2); words != "" {
+		if words := p.labelFor(a, length-2); words != "" {
 			p.write(start+(length-grid.Width(words)-2)/2, p.y(a.end), paint.MessageStyle(a.Message), " ", words, " ")
 		}
 	}
@@ -33,18 +33,18 @@ func (p *picture) hasAllLabels() bool {
 	return f.Cursors[frame.SpaceTimePane].Kind != frame.Nothing || f.Unfolded || f.Recorded() || f.MarksKind(frame.Message)
 }
 
-// wordsFor returns the words on an arrow in at most so many columns, "" for none.
-func (p *picture) wordsFor(a *arrow, columns int) string {
-	if p.hasAllLabels() || !a.isPlain() {
-		return p.labelFor(a, columns)
+// label returns the label of an arrow at a level. A plain message has the same one whether it arrives or not.
+func (p *picture) label(a *arrow, level int) string {
+	hasShortNews := a.Type != raftpb.MsgApp || len(a.Entries) > 0
+	needsType := level == labelLevels-1 || level > 0 && !hasShortNews
+	if p.hasAllLabels() || !a.isPlain() || needsType {
+		return countedLabel(a.Message, a.followers+1, level)
 	}
-	switch news, content := p.newsOf(a); {
-	case content != "" && grid.Width(news)+1+grid.Width(content) <= columns:
+	news, content := p.newsOf(a)
+	if level == 0 && content != "" {
 		return news + " " + content
-	case grid.Width(news) <= columns:
-		return news
 	}
-	return p.labelFor(a, columns)
+	return news
 }
 
 // newsOf returns what a plain arrow tells its receiver. If it has one entry, content describes that.
@@ -63,10 +63,10 @@ func (p *picture) newsOf(a *arrow) (news, content string) {
 	return at, p.f.EntryText(first)
 }
 
-// isPlain reports whether an arrow is one message of replication that has arrived and has gone well.
+// isPlain reports whether an arrow is one message of replication, and no refusal.
 func (a *arrow) isPlain() bool {
 	isRoutine := a.Type == raftpb.MsgApp || a.Type == raftpb.MsgAppResp
-	return isRoutine && a.outcome == delivered && !a.Reject && !a.Partial && a.followers == 0
+	return isRoutine && !a.Reject && !a.Partial && a.followers == 0
 }
 
 // hidesLabels reports whether a selection would give a visible arrow another label.
@@ -95,7 +95,7 @@ func (p *picture) longestLine(a *arrow) (start, length int) {
 // labelFor returns the longest label that fits into the given number of columns, "" if none does.
 func (p *picture) labelFor(a *arrow, columns int) string {
 	for level := range labelLevels {
-		words := a.label(level)
+		words := p.label(a, level)
 		if a.breaksOff() && level < labelLevels-1 {
 			words += p.receivers(a)
 		}
@@ -119,9 +119,6 @@ func (p *picture) receivers(a *arrow) string {
 
 // labelLevels is the number of labels that each message has. Level 0 is the longest one.
 const labelLevels = 3
-
-// label returns the label of an arrow at a level.
-func (a *arrow) label(level int) string { return countedLabel(a.Message, a.followers+1, level) }
 
 // countedLabel returns the label of so many messages like m. Several messages have their type and number: "App ×6".
 func countedLabel(m *view.Message, count, level int) string {

@@ -2,6 +2,7 @@ package spacetime
 
 import (
 	"regexp"
+	"strings"
 	"testing"
 
 	"raftviz/ui/frame"
@@ -20,4 +21,26 @@ func TestALostMessageShowsItsReceiver(t *testing.T) {
 			t.Errorf("%d columns do not have %s:\n%s", width, want, got)
 		}
 	}
+}
+
+func TestAMessageHasOneLabelWhetherItArrivesOrNot(t *testing.T) {
+	got := plainDiagram(t, "cluster", "settle", "campaign 1", "settle", "crash 3", "put x 1", "ready 1", "settle", "put y 2", "ready 1")
+	if strings.Contains(got, "App") || strings.Count(got, "2/5 put x=1") < 2 || !strings.Contains(got, "2/6 put y=2") {
+		t.Errorf("the delivered, lost and waiting entries have different labels:\n%s", got)
+	}
+}
+
+func TestAFoldedRowCountsOnlyTicksOfTheClock(t *testing.T) {
+	if got := plainDiagram(t, "cluster", "settle", "tick 1 3", "campaign 1"); strings.Contains(got, "3 ticks") {
+		t.Errorf("the clock has stood still:\n%s", got)
+	}
+	if got := plainDiagram(t, "cluster", "settle", "tick all 4", "crash 1"); !strings.Contains(got, "3 ticks") {
+		t.Errorf("the ticks 1 to 3 have no row:\n%s", got)
+	}
+}
+
+func plainDiagram(t *testing.T, script ...string) string {
+	g := grid.New(110, 22)
+	Draw(frametest.Of(t, frame.SpaceTimePage, script...), g.Canvas())
+	return g.Render(grid.Plain())
 }

@@ -70,9 +70,9 @@ func (p *picture) omissions() (notes string) {
 	switch {
 	case f.NoKeys:
 	case f.Unfolded:
-		notes += f.F("(%s folds) ", f.Key(act.Unfold.Name(), "O"))
+		notes += f.F("(key %s folds) ", f.Key(act.Unfold.Name(), "O"))
 	case p.hasFolds():
-		notes += f.F("(%s unfolds) ", f.Key(act.Unfold.Name(), "O"))
+		notes += f.F("(key %s unfolds) ", f.Key(act.Unfold.Name(), "O"))
 	}
 	if !f.NoKeys && !f.Touch && p.hidesLabels() {
 		notes += f.F("(%s shows all labels) ", f.Key(act.Up.Name(), "↑"))
