@@ -29,6 +29,9 @@ func header(f *frame.Frame, c grid.Canvas, hasBoxes bool) {
 	}
 	forms, need := facts(f, hasBoxes)
 	play, choices := playing(f), safety(f)
+	if isViolated := choices[0][0].Style == paint.Bad; isViolated {
+		need = forms[len(forms)-2] // the name of the property says more than the terms of the leaders
+	}
 	if style, texts := trouble(f); texts != nil {
 		choices, play = withTrouble(choices, style, texts), playingWithoutQuorum(play, c.W())
 		if style == paint.Bad {

@@ -107,8 +107,8 @@ func withMissing(f *frame.Frame, what, since string) []string {
 		return n.Up && !sends(n) && (n.ID == best || slices.Contains(missing, n.ID))
 	})
 	if len(mute) == 0 {
-		names := " " + f.NodeList(missing, " ")
-		return []string{what + since + f.F(":%s missing", names), what + since + f.T(":") + names, what + f.T(":") + names, what}
+		names := f.F(":%s missing", " "+f.NodeList(missing, " "))
+		return []string{what + since + names, what + names, what}
 	}
 	noSend := f.F("no stage send on %s", f.NodeList(mute, " "))
 	long := f.F("%s: %s", what+since, noSend)
@@ -121,14 +121,15 @@ func withMissing(f *frame.Frame, what, since string) []string {
 // withTrouble joins the results of the functions safety and trouble. It keeps the text of safety only if that is at least
 // as serious, because a green "safe" would look as if the cluster was healthy.
 func withTrouble(safe [][]paint.Piece, style grid.Style, texts []string) [][]paint.Piece {
-	choices := make([][]paint.Piece, len(texts))
-	for i, text := range texts {
-		choices[i] = []paint.Piece{paint.In(style, text)}
-		if safe[0][0].Style == paint.Bad || safe[0][0].Style == style {
-			choices[i] = slices.Concat(safe[min(i, len(safe)-1)], []paint.Piece{paint.Plain("  ")}, choices[i])
-		}
+	choices := say.Each(texts, func(text string) []paint.Piece { return []paint.Piece{paint.In(style, text)} })
+	if safe[0][0].Style != paint.Bad && safe[0][0].Style != style {
+		return choices
 	}
-	return choices
+	gap, shortest := []paint.Piece{paint.Plain("  ")}, choices[len(choices)-1]
+	for i := range choices { // the name of a property says more than the details of the trouble
+		choices[i] = slices.Concat(safe[0], gap, choices[i])
+	}
+	return append(choices, slices.Concat(safe[len(safe)-1], gap, shortest))
 }
 
 // playingWithoutQuorum changes the text of the function playing for a cluster that cannot commit

@@ -5,6 +5,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/clause"
 	"raftviz/ui/internal/subject"
 )
 
@@ -79,7 +80,8 @@ func showNews(m *Model, f *frame.Frame) {
 		return
 	}
 	const margins = 4
-	f.Status = frame.Status{Explains: true, Note: grid.Clip(in.News(m.Language, m.trace.step(step)), m.width-margins)}
+	news := clause.First(in.News(m.Language, m.trace.step(step)), m.width-margins)
+	f.Status = frame.Status{Explains: true, Note: grid.Clip(news, m.width-margins)}
 }
 
 // shownHints has the step at which each hint was shown first.

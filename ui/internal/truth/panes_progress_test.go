@@ -18,7 +18,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "pane of the progress", source: []string{"ui/views/progress/"}, steps: paneSteps, speak: speakOfProgress,
 		checks: progressHeadChecks().and(elsewhere(", committed"), progressRowChecks(), progressPauseChecks(), progressQuorumChecks(), configPaneChecks(), obstacleChecks(), waitingReadChecks(),
-			wording("progress", "member", "state", "active", "inflight", "node", "role", "term", "vote", "leader", "last", "commit", ":", ": ", "; ",
+			wording("progress", "member", "state", "active", "inflight", "node", "role", "term", "vote", "leader", "last", "commit", ": ", "; ",
 				"for ", "majority", "incoming", "outgoing", "to commit", "committed", "on all nodes:", "on %s:", "held back", "new voters", "old voters", "nobody",
 				"a change", "configuration", "  applied by each node"),
 			elsewhere("  leader %v, term %d, runs in another process", "The files do not say what a leader knows about the other members.",

@@ -11,6 +11,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/clause"
 	"raftviz/ui/internal/offer"
 	"raftviz/ui/paint"
 	"raftviz/ui/summary"
@@ -57,7 +58,10 @@ func DrawOperations(f *frame.Frame, c grid.Canvas) {
 		Item: func(i int) frame.Item {
 			return frame.Item{Kind: frame.Operation, Node: ops[i].Node, Step: ops[i].Asked, Number: ops[i].ID}
 		},
-		Draw: func(row grid.Canvas, i int) { table.Row(row, cells(f, &ops[i], fate(f, &ops[i]))...) },
+		Draw: func(row grid.Canvas, i int) {
+			_, room := table.Rest(outcomeColumn)
+			table.Row(row, cells(f, &ops[i], shortened(fate(f, &ops[i]), room))...)
+		},
 	}
 	if narrow && len(ops) < rows.H() {
 		const margins = 8 // the mark, the gaps between the columns, and the right edge
@@ -70,6 +74,19 @@ func DrawOperations(f *frame.Frame, c grid.Canvas) {
 		right = verdict(f, c.W()-10-paint.Width(title))
 	}
 	paint.Heading(c, f.Focus == frame.OperationsPane, title, right...)
+}
+
+// outcomeColumn is the position of the outcome in the table.
+const outcomeColumn = 4
+
+// shortened returns an outcome whose last piece has only the clauses that fit a width. If none does, the outcome stays whole.
+func shortened(outcome paint.Cell, width int) paint.Cell {
+	last := &outcome[len(outcome)-1]
+	room := width - paint.Width(outcome[:len(outcome)-1])
+	if text := clause.First(last.Text, room); grid.Width(text) <= room {
+		last.Text = text
+	}
+	return outcome
 }
 
 // noRequests returns the text of the empty pane.
@@ -220,7 +237,8 @@ func verdict(f *frame.Frame, room int) []paint.Piece {
 	case f.View().HasRemote():
 		return []paint.Piece{paint.Label(grid.Fit(room, f.T("linearizability: not checked, because other processes have clients too"), f.T("not checked")))}
 	case v != nil && len(v.Violations) > 0:
-		return []paint.Piece{paint.In(paint.Bad, grid.Clip(f.F("✗ not linearizable: %s", cmp.Or(v.Violations[0].Cause, v.Violations[0].Text)), room))}
+		text := f.F("✗ not linearizable: %s", cmp.Or(v.Violations[0].Cause, v.Violations[0].Text))
+		return []paint.Piece{paint.In(paint.Bad, grid.Clip(clause.First(text, room), room))}
 	case v != nil && v.Unjudged != nil:
 		return []paint.Piece{paint.Label(grid.Clip(f.F("linearizability is not checked: %s", v.Unjudged), room))}
 	case v != nil && v.Operations == 0:
