@@ -69,11 +69,15 @@ func TestChoosingANodeForAnActionDoesNotPinTheReady(t *testing.T) {
 	}
 }
 
-func TestAPinnedReadyNamesTheKeyThatFreesIt(t *testing.T) {
+func TestAPinNamesTheKeyThatFreesIt(t *testing.T) {
 	s := ledByN1(t, "")
 	s.M.remap(map[string][]string{"follow-node": {"f1"}})
-	s.Press("alt+2", "f1", "t", "p", "enter", "enter", "S")
-	s.Shows("of n2 (pinned, f1 frees it)")
+	s.Press("alt+2", "f1")
+	s.Shows("n2 is pinned; f1 follows the node that acts")
+	s.Press("t", "p", "enter", "enter", "S")
+	s.Shows("━ pinned ┛", "of n2, the last one")
+	s.Press("2")
+	s.Shows("of n2 (pinned)")
 	s.Press("f1")
 	s.Lacks("pinned")
 }

@@ -167,5 +167,5 @@ func readySnapshotChecks() checks {
 			es := s.lastReady().CommittedEntries
 			return s.crashOf(s.id, false).files.Killed.Snapshot.Index >= es[len(es)-1].Index
 		}),
-	}.and(wording(" (pinned, %s frees it)", " (%s unpins)"))
+	}.and(wording(" (pinned)"))
 }

@@ -5,6 +5,8 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
 )
 
 // level says how durable data is.
@@ -65,19 +67,43 @@ func (v *readyView) sentTooEarly() bool {
 	return v.state(view.Send) == done && v.rd.MustSync && (v.level(view.PartHardState) == inProcess || v.level(view.PartEntries) == inProcess)
 }
 
+// crashLine returns the line below the fields of the view ready, which says what a crash would lose now. It returns "" if
+// that is unknown or would answer a question, if the caption says it, and if the fields need the whole pane.
+func (v *readyView) crashLine(pane grid.Canvas) string {
+	const ownRows, margins = 2, 4 // the rows are for MustSync and for this line
+	n := v.node
+	hasFiles := n != nil && n.Up && !n.Remote && n.Disk != nil && !n.Unknown.Has(view.FactDisk) && v.Program == nil
+	needsRows := v.Focus == frame.FieldsPane || pane.H() < Rows(v.Frame)+ownRows
+	if !hasFiles || v.Page != frame.ReadyPage || v.HasOpenQuestion || needsRows || v.explainsCall() {
+		return ""
+	}
+	if line := v.crashLoss(); grid.Width(line) <= pane.W()-margins {
+		return line
+	}
+	return ""
+}
+
+// explainsCall reports whether the caption is about a selected call of a Ready in progress.
+func (v *readyView) explainsCall() bool {
+	isInCalls := v.Focus == frame.SourcePane || v.Focus == frame.StagesPane
+	return isInCalls && v.InProgress() && v.stageOfItem(v.Cursors[v.Focus]) != view.NoStage
+}
+
+// crashLoss says in one sentence what a crash would lose now.
+func (v *readyView) crashLoss() string {
+	switch loss := v.node.WouldLose(false); {
+	case v.node.Remains(false).Unusable():
+		return v.T("After a crash now, the node could not start from its files.")
+	case loss != nil:
+		return v.F("A crash now would lose %s.", loss)
+	}
+	return v.T("A crash now would lose no data.")
+}
+
 // crashNow returns what a crash would lose now. It names the loss of a power failure if that is another one.
 func (v *readyView) crashNow() string {
-	var text string
 	killed, powerLost := v.node.Remains(false), v.node.Remains(true)
-	loss := v.node.WouldLose(false)
-	switch {
-	case killed.Unusable():
-		text = v.T("After a crash now, the node could not start from its files.")
-	case loss == nil:
-		text = v.T("A crash now would lose no data.")
-	default:
-		text = v.F("A crash now would lose %s.", loss)
-	}
+	text, loss := v.crashLoss(), v.node.WouldLose(false)
 	switch powerLoss := v.node.WouldLose(true); {
 	case powerLost == killed || killed.Unusable():
 	case powerLost.Unusable():

@@ -8,7 +8,9 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 
 	"raftviz/cluster/view"
+	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
+	"raftviz/ui/grid"
 )
 
 // TestShownDurabilityIsWhatACrashLeaves runs a Ready stage by stage. Before each stage, the process of
@@ -135,5 +137,17 @@ func TestAPowerLossIsNamedIfItLosesMore(t *testing.T) {
 	v := newReadyView(frameOf(t, 1, script(led, "violate no-fsync", "put x 1", "stage 1 3")...))
 	if got, want := v.crashNow(), "A crash now would lose no data. A power loss would lose entry 2/5 put x=1."; got != want {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestTheViewReadySaysWhatACrashWouldLose(t *testing.T) {
+	for stages, want := range map[string]string{"first 1 stage 1": "A crash now would lose entry 2/5 put x=1.", "stage 1": "A crash now would lose no data."} {
+		f := frametest.Of(t, frame.ReadyPage, "cluster", "settle", "campaign 1", "settle", "put x 1", stages)
+		frametest.Select(f, 1)
+		g := grid.New(80, 7)
+		Draw(f, g.Canvas())
+		if got := g.Render(grid.Plain()); !strings.Contains(got, want) || !strings.Contains(got, "MustSync") {
+			t.Errorf("after %s, want %q and MustSync in\n%s", stages, want, got)
+		}
 	}
 }

@@ -16,14 +16,21 @@ import (
 // that has run with another loop. A mark ✓ would also look like a verdict.
 func (p *smallNode) showChanges(l *listing) {
 	for i := range l.rows {
-		r := &l.rows[i]
-		r.hidesNumber = p.EditedLoop.Own
+		l.rows[i].hidesNumber = p.EditedLoop.Own
+	}
+	p.hideOldMarks(l.rows)
+	if p.editsOtherLoop() {
+		l.below = nil
+	}
+}
+
+// hideOldMarks removes the marks of a Ready that has run with another loop than the edited one.
+func (p *smallNode) hideOldMarks(rows []codeRow) {
+	for i := range rows {
+		r := &rows[i]
 		if isOff := r.isFaint && r.hasMark; p.editsOtherLoop() && !isOff {
 			r.hasMark, r.isPresent, r.remark = false, false, ""
 		}
-	}
-	if p.editsOtherLoop() {
-		l.below = nil
 	}
 }
 

@@ -72,6 +72,8 @@ func (p *smallNode) listing(l listing) listing {
 	switch {
 	case p.RealSource:
 		p.addCallee(&l)
+		p.hideOldMarks(l.rows)
+		p.hideOldMarks(l.below)
 	case p.stage.InStart() && p.EditedLoop == nil:
 		p.addFunction(&l, p.Config.Function())
 		p.addOutside(&l)
@@ -110,6 +112,9 @@ func (p *smallNode) addCallee(l *listing) {
 		l.rows = commentRows(around, l.width, anyParagraph)
 	}
 	r := p.row(present)
+	if s := p.StageOf(present); s != view.NoStage && p.EditedLoop != nil && !p.EditedLoop.Has(s) {
+		r = p.notCalled(r)
+	}
 	r.text = strings.TrimSpace(r.text)
 	l.below = []codeRow{r}
 }
