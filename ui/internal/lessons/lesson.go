@@ -281,7 +281,7 @@ func (l *lessonMode) showStepView(m *screen.Model) {
 	showLook(m, looks)
 	m.PinNode(view.NodeID(looks.Node))
 	if s.Task != nil && s.Task == l.attempted && slices.Contains(l.needed, act.ID(act.ChangeLoop)) {
-		m.ShowLoop()
+		m.BeginLoop()
 	}
 	l.selectNodeOfText(m)
 }

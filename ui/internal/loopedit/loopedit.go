@@ -19,12 +19,37 @@ func Rows(loop view.Loop) []view.Stage {
 	return append(loop.Stages(), missing...)
 }
 
-// Switch returns the loop without a stage that it has, or with a missing stage at its end.
-func Switch(loop view.Loop, s view.Stage) view.Loop {
+// Switches remembers the places of the stages that a user has switched off. The zero value remembers none.
+type Switches struct {
+	// order has the stages of the last loop that lost one, and between them all that are off.
+	order []view.Stage
+}
+
+// Switch returns the loop without a stage that it has, or with a missing stage. That stage returns to the place where it was
+// switched off, or else comes last.
+func (sw *Switches) Switch(loop view.Loop, s view.Stage) view.Loop {
+	order := sw.around(loop)
 	if loop.Has(s) {
+		sw.order = order
 		return view.LoopOf(without(loop, s))
 	}
-	return view.LoopOf(append(loop.Stages(), s))
+	if !slices.Contains(order, s) {
+		order = append(order, s)
+	}
+	staysOff := func(other view.Stage) bool { return other != s && !loop.Has(other) }
+	return view.LoopOf(slices.DeleteFunc(order, staysOff))
+}
+
+// around returns the stages of a loop, and each remembered one that it lacks after the stage that came before it.
+func (sw *Switches) around(loop view.Loop) []view.Stage {
+	order, after := loop.Stages(), 0
+	for _, s := range sw.order {
+		if !loop.Has(s) {
+			order = slices.Insert(order, after, s)
+		}
+		after = slices.Index(order, s) + 1
+	}
+	return order
 }
 
 // Place returns the loop with a stage at a position, which counts from 0. It uses the nearest position that exists.

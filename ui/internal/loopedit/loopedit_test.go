@@ -21,16 +21,36 @@ func loopOf(t *testing.T, text string) view.Loop {
 func TestChangesOfALoop(t *testing.T) {
 	loop := loopOf(t, "save-wal send advance")
 	for want, got := range map[string]view.Loop{
-		"save-wal advance":              Switch(loop, view.Send),
-		"save-wal send advance publish": Switch(loop, view.Publish),
-		"empty":                         Switch(loopOf(t, "send"), view.Send),
+		"save-wal advance":              new(Switches).Switch(loop, view.Send),
+		"save-wal send advance publish": new(Switches).Switch(loop, view.Publish),
+		"empty":                         new(Switches).Switch(loopOf(t, "send"), view.Send),
 		"send save-wal advance":         Place(loop, view.Send, -1),
 		"send advance save-wal":         Place(loop, view.SaveWAL, 7),
 		"save-wal publish send advance": Place(loop, view.Publish, 1),
-		"default":                       Place(Switch(view.Loop{}, view.SaveWAL), view.SaveWAL, 1),
+		"default":                       Place(new(Switches).Switch(view.Loop{}, view.SaveWAL), view.SaveWAL, 1),
 	} {
 		if got.String() != want {
 			t.Errorf("the loop is %q, want %q", got, want)
+		}
+	}
+}
+
+// Any two calls are switched off, and then on again in either order.
+func TestCallsReturnToTheirPlaces(t *testing.T) {
+	for _, start := range []view.Loop{{}, loopOf(t, "advance send publish save-wal")} {
+		for _, a := range view.Stages() {
+			for _, b := range start.Stages() {
+				for _, keys := range [][]view.Stage{{a, a}, {a, b, b, a}, {a, b, a, b}} {
+					var sw Switches
+					loop := start
+					for _, s := range keys {
+						loop = sw.Switch(loop, s)
+					}
+					if loop != start {
+						t.Errorf("switching %v makes %q of %q", keys, loop, start)
+					}
+				}
+			}
 		}
 	}
 }

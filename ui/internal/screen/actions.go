@@ -49,6 +49,14 @@ func (v *viewer) aboutView() string {
 	return strings.ReplaceAll(v.language.Say(v.page.About()), "%v", v.language.Node(v.situation().Node()))
 }
 
+// toggleZoom shows only the pane in focus, or all panes. The keys of the loop end if its pane has no room for its calls.
+func toggleZoom(m *Model) {
+	m.zoom = !m.zoom
+	if m.selectsCode() && m.Layout().Panes[frame.SourcePane].H <= frame.LoopRows {
+		m.cursors[frame.SourcePane] = frame.Item{}
+	}
+}
+
 // moveFocus returns an action that moves the focus to the next pane of the view, or to the
 // previous one if by is -1.
 func moveFocus(by int) Action {
@@ -227,7 +235,7 @@ const minCallRows = 6
 func closeCall(m *Model) {
 	m.opensCall = false
 	m.cursors[frame.SourcePane], m.cursors[frame.StagesPane] = m.cursors[frame.StagesPane], frame.Item{}
-	if m.zoom && m.pane() == frame.SourcePane {
+	if m.zoom && m.pane() == frame.SourcePane && m.editedLoop() == nil {
 		m.focus[m.page], m.zoom = frame.NoPane, false
 	}
 }
@@ -254,7 +262,8 @@ func toggleRaftLog(m *Model) {
 
 // back does the first of these that is possible: it stops the running command, deselects the name, closes the call, shows the newest
 // step, stops playing, ends the zoom, deselects the event or the call, clears the filter, or moves
-// the focus to the main pane. It never quits. In a recording it does not change the step, and ends at the report.
+// the focus to the main pane. It never quits. It never hides the loop of a task. In a recording it does not change the step,
+// and ends at the report.
 func back(m *Model) {
 	p := m.pane()
 	switch {
@@ -270,6 +279,9 @@ func back(m *Model) {
 		m.mode.WayBack(m)(m)
 	case m.play.On():
 		TogglePlay(m)
+	case m.solvesLoop() && !m.Past():
+		m.ClearStatus()
+		m.makeRoomForLoop()
 	case m.zoom:
 		m.zoom = false
 	case m.cursors[p] != (frame.Item{}) && (p == frame.EventsPane || p == frame.SpaceTimePane || p == frame.SourcePane):

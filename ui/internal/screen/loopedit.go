@@ -20,7 +20,7 @@ func loopKeys() []binding {
 	rows := []binding{
 		{id: act.WhatBreaks, key: "!", does: "what breaks?", more: "search for a run in which this loop does harm", line: whatBreaksLine,
 			do: askWhatBreaks, why: []Reason{whyNoChange, whyNothingToSearch}, button: "what breaks?"},
-		{id: act.SwitchCall, key: "x", does: "on / off", more: "switch the call off, or add it at the end", line: "loop all …",
+		{id: act.SwitchCall, key: "x", does: "on / off", more: "switch the call off, or on again", line: "loop all …",
 			do: changeCall(switchCall), why: changes, button: "on / off"},
 		{id: act.EarlierCall, key: "- shift+up", does: "earlier", more: "move the call up", line: "loop all …",
 			do: changeCall(moveCall(-1)), why: changes, button: "earlier"},
@@ -69,9 +69,25 @@ func (v *viewer) ruleChangesLoop() bool {
 
 // editedLoop returns the loop in which the user has selected a line, nil if they cannot change it.
 func (v *viewer) editedLoop() *view.Loop {
-	cursor := v.cursors[frame.SourcePane]
-	line := nodecode.At(cursor.Name, int(cursor.Number))
-	if !v.selectsCode() || !nodecode.Find().IsInLoop(line) || v.ruleChangesLoop() {
+	if !v.selectsCode() {
+		return nil
+	}
+	return v.loopAround(v.cursors[frame.SourcePane])
+}
+
+// chosenLoop is editedLoop, also while the user reads a call that they have opened from there.
+func (v *viewer) chosenLoop() *view.Loop {
+	opened := v.cursors[frame.StagesPane]
+	if v.opensCall && opened.Kind == frame.Code && v.hasOwnLoop() && !v.play.On() {
+		return v.loopAround(opened)
+	}
+	return v.editedLoop()
+}
+
+// loopAround returns the loop that has a line of the code pane, nil if the user cannot change it.
+func (v *viewer) loopAround(item frame.Item) *view.Loop {
+	line := nodecode.At(item.Name, int(item.Number))
+	if !nodecode.Find().IsInLoop(line) || v.ruleChangesLoop() {
 		return nil
 	}
 	if loop, isGoFile := v.givenLoop(); !isGoFile {
@@ -131,6 +147,15 @@ func (m *Model) ShowLoop() {
 	}
 }
 
+// BeginLoop is ShowLoop for a new task. It forgets the places of the calls that were switched off before.
+func (m *Model) BeginLoop() {
+	m.switches = loopedit.Switches{}
+	m.ShowLoop()
+}
+
+// solvesLoop reports whether the user changes the loop for a task of a lesson.
+func (m *Model) solvesLoop() bool { return m.mode.AwaitsMove(m) && m.hasLoopKeys() && canChangeLoop(m) }
+
 // makeRoomForLoop gives the focus to a code pane that has a row for each call. It reports whether the panes have changed.
 func (m *Model) makeRoomForLoop() bool {
 	page, zoom := m.page, m.zoom
@@ -147,8 +172,8 @@ func (m *Model) makeRoomForLoop() bool {
 // loopChange returns a loop after a change to one of its stages, or why that is not possible.
 type loopChange func(m *Model, loop view.Loop, s view.Stage) (changed view.Loop, why string)
 
-func switchCall(_ *Model, loop view.Loop, s view.Stage) (view.Loop, string) {
-	return loopedit.Switch(loop, s), ""
+func switchCall(m *Model, loop view.Loop, s view.Stage) (view.Loop, string) {
+	return m.switches.Switch(loop, s), ""
 }
 
 // moveCall returns the change that moves a call down by one place, or up if by is -1.
@@ -214,10 +239,26 @@ func (m *Model) loopHints() (hints []frame.Hint) {
 	if !m.hasLoopKeys() {
 		return nil
 	}
-	if hints = m.Hints(loopActions...); len(hints) < len(loopActions) {
-		return hints
+	if len(m.Hints(act.SwitchCall)) == 0 {
+		return m.Hints(act.WhatBreaks)
 	}
-	return append(hints, hint(act.Down, m.Within("key", "select")))
+	return append(m.Hints(m.possibleChanges()...), hint(act.Down, m.Within("key", "select")))
+}
+
+// possibleChanges returns the actions of loopKeys that do something with the selected line.
+func (m *Model) possibleChanges() []act.ID {
+	loop, s := m.editedLoop(), callOf(m.cursors[frame.SourcePane])
+	if loop == nil || s == view.NoStage {
+		return []act.ID{act.WhatBreaks}
+	}
+	actions, stages := []act.ID{act.WhatBreaks, act.SwitchCall}, loop.Stages()
+	if loop.Has(s) && s != stages[0] {
+		actions = append(actions, act.EarlierCall)
+	}
+	if loop.Has(s) && s != stages[len(stages)-1] {
+		actions = append(actions, act.LaterCall)
+	}
+	return actions
 }
 
 // loopButtons returns the buttons that replace these keys on a touch screen, nil for none. They stay while a command runs.

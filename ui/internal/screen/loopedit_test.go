@@ -47,9 +47,10 @@ func TestKeysChangeTheLoopWithCommandsThatCanBeUndone(t *testing.T) {
 		s.Shows("not called")
 		s.Press("-")
 		s.Shows("this call is off")
-		s.Press("x", "+")
+		s.Press("x")
+		wantLoop(t, s.M, "default")
+		s.Press("-", "-")
 		s.Shows("cannot move further")
-		wantLoop(t, s.M, "save-snapshot apply-snapshot append-storage send publish trigger-snapshot advance save-wal")
 	}
 }
 
@@ -106,9 +107,6 @@ func TestAFingerChangesTheLoopAndAsksWhatBreaks(t *testing.T) {
 	s.Shows("lacks storage.Append")
 	press("back to the loop")
 	press("on / off")
-	for range 4 {
-		press("earlier")
-	}
 	wantLoop(t, s.M, "default")
 }
 
