@@ -59,6 +59,9 @@ func (l *Lesson) withLostSteps(seen, stored []int) []int {
 func (l *Lesson) hasOption(key, condition string) bool {
 	number, err := strconv.Atoi(key)
 	s := l.stepWith(number)
+	if l.own {
+		condition = shownValues.Replace(condition)
+	}
 	return err == nil && s != nil && s.Question != nil && slices.Contains(s.conditions(), condition)
 }
 

@@ -146,7 +146,7 @@ func notSaved(err error) error { return say.Errorf("your progress is not saved: 
 func (p *Progress) Of(l *Lesson) Reached {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	r := p.Lessons[l.Key()].withOlderAnswers(l).renumbered(l.StepOfNumber)
+	r := l.withValues(p.Lessons[l.Key()].withOlderAnswers(l), shownValues).renumbered(l.StepOfNumber)
 	r.Step = min(max(r.Step, 0), len(l.Steps)-1)
 	if r.Seen == nil {
 		r.Done = r.Done && !l.hasReusedNumber(r.Step)

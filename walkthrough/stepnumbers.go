@@ -1,8 +1,10 @@
 package walkthrough
 
 import (
+	"maps"
 	"slices"
 	"strconv"
+	"strings"
 )
 
 // Progress files and links name a step of the program's own course by a number that never changes. So they keep their
@@ -34,6 +36,25 @@ var retiredNumbers = map[string][]int{
 // solved tasks under them. Never reuse another number.
 var reusedNumbers = map[string][]int{"loop": {2, 3, 4, 5}}
 
+// An answer is stored as its condition. The lessons save-before-send and figure8 have renamed two values, and the stored
+// answers keep the old names.
+var (
+	storedValues = strings.NewReplacer(`"tea"`, `"red"`, `"milk"`, `"blue"`)
+	shownValues  = strings.NewReplacer(`"red"`, `"tea"`, `"blue"`, `"milk"`)
+)
+
+// withValues returns r with other values in the conditions of its answers. Only the program's own course has renamed any.
+func (l *Lesson) withValues(r Reached, values *strings.Replacer) Reached {
+	if !l.own {
+		return r
+	}
+	r.Chosen = maps.Clone(r.Chosen)
+	for step, condition := range r.Chosen {
+		r.Chosen[step] = values.Replace(condition)
+	}
+	return r
+}
+
 // hasReusedNumber reports whether the step's number means another step in a progress without Seen.
 func (l *Lesson) hasReusedNumber(step int) bool {
 	return l.own && slices.Contains(reusedNumbers[l.Name], l.StoredNumber(step))
@@ -61,9 +82,9 @@ func (l *Lesson) StepOfNumber(number int) (step int, isSame bool) {
 	return step, !isRetired
 }
 
-// stored returns a progress with the numbers of the file.
+// stored returns a progress with the numbers and the values of the file.
 func (l *Lesson) stored(r Reached) Reached {
-	return r.renumbered(func(step int) (int, bool) { return l.StoredNumber(step), true })
+	return l.withValues(r, storedValues).renumbered(func(step int) (int, bool) { return l.StoredNumber(step), true })
 }
 
 // renumbered returns r with other numbers for its steps. It drops the results of a step for which isSame is false.

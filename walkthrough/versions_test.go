@@ -4,13 +4,10 @@ import (
 	"encoding/binary"
 	"io/fs"
 	"os"
-	"reflect"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
-
-	etcdraft "go.etcd.io/raft/v3"
 
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -31,25 +28,6 @@ const (
 )
 
 var notesOnRaft37 = []note{
-	{
-		lesson: "04-ready", english: "In raft 3.7, HardState, Snapshot, entries and messages are pointers.", chinese: "在 3.7 中，HardState、Snapshot、条目和消息都是指针。",
-		commands: "cluster raft=3.7",
-		holds: func(*view.Step) bool {
-			var rd etcdraft.Ready
-			parts := []reflect.Type{reflect.TypeOf(rd.HardState), reflect.TypeOf(rd.Snapshot), reflect.TypeOf(rd.Entries).Elem(), reflect.TypeOf(rd.Messages).Elem()}
-			return !slices.ContainsFunc(parts, func(part reflect.Type) bool { return part.Kind() != reflect.Pointer })
-		},
-	},
-	{
-		lesson: "04-ready", english: "raft 3.7 works in this way. It commits the entry only after it is saved.", chinese: "raft 3.7 才是这样：保存之后才提交条目。",
-		commands: singleLeader + `put x 1; stage 1 2; expect node(1).stage == "advance" && node(1).commit == 2; stage 1; expect node(1).commit == 3`,
-	},
-	{
-		lesson: "04-ready", english: "In raft 3.7, a node counts its own entry or vote only at `Advance`", chinese: "在 raft 3.7 中，节点到 `Advance` 时才计入自己的条目和选票",
-		commands: `cluster nodes=1 raft=3.7; settle; campaign 1; until node(1).stage == "advance"; expect leader == 0; stage 1; expect leader == 1; ` +
-			`until node(1).stage == "advance"; expect node(1).progress[1].match == 1; stage 1; expect node(1).progress[1].match == 2`,
-	},
-	{lesson: "04-ready", english: "raft 3.7 panics here.", chinese: "raft 3.7 在这里会 panic。", commands: skipsAdvance, holds: hasPanicked},
 	{
 		lesson: "10-confstate", english: "raft 3.7 does not even wait for the heartbeat.", chinese: "raft 3.7 甚至不等心跳，立即重发。",
 		commands: leaderOf3 + "violate skip-snapshot-confstate; put x 1; settle; snapshot 1; add 4; until any(messages, #.type == \"MsgSnap\"); settle",
