@@ -191,7 +191,7 @@ func TestAClassVotesBreaksOffAndComesBack(t *testing.T) {
 	p.press(" ")
 	for _, c := range append(clients, first) {
 		if c != nil {
-			c.wait("✓ 1 command")
+			c.wait("5 + 10 is 15")
 		}
 	}
 	p.quit()
@@ -238,7 +238,7 @@ func TestOnlyConnectedStudentsCount(t *testing.T) {
 	c.press("2")
 	c.wait("you chose answer 2")
 	p.press(" ")
-	c.wait("✓ 1 command")
+	c.wait("5 + 10 is 15")
 	c.press("\x03")
 	p.quit()
 	out := ansi.Strip(string(p.output))

@@ -1,7 +1,6 @@
 package lessons
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -49,7 +48,7 @@ func (b library) Summary(in lang.Language, p *walkthrough.Progress) string {
 	}
 	course := walkthrough.Own(in.Code())
 	if l, begun := currentLesson(course, p); begun {
-		return in.F("%d lessons; go on with lesson %d", len(course.All()), course.Number(l))
+		return in.F("%d lessons; go on with “%s”", len(course.All()), l.Name)
 	}
 	minutes := 0
 	for _, l := range course.All() {
@@ -58,17 +57,21 @@ func (b library) Summary(in lang.Language, p *walkthrough.Progress) string {
 	return in.F("%d lessons, about %d minutes each", len(course.All()), minutes/len(course.All()))
 }
 
+// inOrderOfStudy returns the lessons of the program's own course, group by group.
+func inOrderOfStudy(c *walkthrough.Course) (all []*walkthrough.Lesson) {
+	for _, group := range walkthrough.Groups {
+		all = append(all, say.Each(group.Names, c.Find)...)
+	}
+	return all
+}
+
 // currentLesson returns the lesson of the program's own course with which the reader goes on, and whether they have begun the
 // course. That is a lesson which they have begun, or else the first unfinished one after the last finished one.
 func currentLesson(c *walkthrough.Course, p *walkthrough.Progress) (l *walkthrough.Lesson, begun bool) {
-	var all []*walkthrough.Lesson
-	afterFinished := 0
-	for _, group := range walkthrough.Groups {
-		for _, l := range say.Each(group.Names, c.Find) {
-			all = append(all, l)
-			if p.Of(l).Finished {
-				afterFinished = len(all)
-			}
+	all, afterFinished := inOrderOfStudy(c), 0
+	for i, l := range all {
+		if p.Of(l).Finished {
+			afterFinished = i + 1
 		}
 	}
 	return p.Current(&walkthrough.Course{Lessons: slices.Concat(all[afterFinished:], all[:afterFinished])})
@@ -104,8 +107,9 @@ func (b library) OpenList(m *screen.Model) {
 	m.OpenMenu(screen.Menu{Title: m.T("the course"), Items: func(*screen.Model) []screen.Item { return items }, At: at})
 }
 
+// lessonItem returns the row of a lesson. Its number selects it, but is not shown, because it is not its place in the course.
 func lessonItem(m *screen.Model, number string, w Walk) screen.Item {
-	sign, about := " ", m.F("%d minutes", w.Lesson.Minutes)
+	sign, about := " ", w.Lesson.Name+" · "+m.F("%d minutes", w.Lesson.Minutes)
 	if w.Progress.Of(w.Lesson).Finished {
 		sign = "✓"
 	}
@@ -113,7 +117,7 @@ func lessonItem(m *screen.Model, number string, w Walk) screen.Item {
 		about += " · " + text
 	}
 	return screen.Item{
-		Does: fmt.Sprintf("%s %2s  %s", sign, number, w.Lesson.Title), Number: number, About: about,
+		Does: sign + " " + w.Lesson.Title, Number: number, About: about,
 		Act: func(m *screen.Model) { openFrom(m, w) },
 	}
 }

@@ -592,16 +592,12 @@ func TestAQuestionIsAskedAboveItsSituation(t *testing.T) {
 	}
 }
 
-func TestAKeyOrAClickShowsFoldedCommands(t *testing.T) {
+func TestAKeyShowsFoldedCommands(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}} {
 		s := openLesson(t, size[0], size[1], strings.Replace(small, "## A put\n", "## A put\n\nA client writes.\n", 1))
 		s.Press(" ", " ", " ")
-		s.Shows("▶ 2 commands · E show")
-		s.Lacks("put x 1")
+		s.Lacks("put x 1", "2 commands")
 		s.Press("E")
-		s.Shows("put x 1")
-		s.Press("esc")
-		s.Click("2 commands")
 		s.Shows("put x 1")
 	}
 }

@@ -53,7 +53,7 @@ func TestTheListOfLessonsLeadsToTheNextTask(t *testing.T) {
 		p.Press(":", line.Command.String(), "enter")
 	}
 	p.Press(":", "walk", "enter", "t")
-	p.Shows("✓  1  ")
+	p.Shows("✓ Your turn: make n2 the leader")
 	p.Press("enter")
 	if next := walkOf(p.M).OpenTask(); next == nil || next == first {
 		t.Errorf("the screen does not show the next task:\n%s", p.M.View())

@@ -1,7 +1,6 @@
 package lessons
 
 import (
-	"fmt"
 	"slices"
 
 	"raftviz/ui/internal/screen"
@@ -14,7 +13,7 @@ func tasksItem(m *screen.Model, c *walkthrough.Course, p *walkthrough.Progress) 
 	var tasks []screen.Item
 	var isSolved []bool
 	solved := 0
-	for _, l := range c.All() {
+	for _, l := range inOrderOfStudy(c) {
 		solved += p.Solved(l)
 		for _, step := range l.Tasks() {
 			moves := p.Of(l).Moves(step)
@@ -25,7 +24,7 @@ func tasksItem(m *screen.Model, c *walkthrough.Course, p *walkthrough.Progress) 
 			open := func(m *screen.Model) {
 				openFrom(m, Walk{Lesson: l, Course: c, Progress: p, AtTask: true, linked: &walk.Position{Step: step}})
 			}
-			tasks = append(tasks, screen.Item{Does: fmt.Sprintf("%s %2d  %s", sign, c.Number(l), l.Steps[step].Title), About: about, Act: open})
+			tasks = append(tasks, screen.Item{Does: sign + " " + l.Steps[step].Title, About: about, Act: open})
 			isSolved = append(isSolved, moves > 0)
 		}
 	}
@@ -35,5 +34,5 @@ func tasksItem(m *screen.Model, c *walkthrough.Course, p *walkthrough.Progress) 
 	open := func(m *screen.Model) {
 		m.OpenMenu(screen.Menu{Title: m.T("the tasks"), Items: func(*screen.Model) []screen.Item { return tasks }, At: max(slices.Index(isSolved, false), 0)})
 	}
-	return []screen.Item{{Key: "t", Does: "      " + m.T("Your turn: the tasks …"), About: m.F("%d of %d tasks solved", solved, len(tasks)), Act: open}}
+	return []screen.Item{{Key: "t", Does: "  " + m.T("Your turn: the tasks …"), About: m.F("%d of %d tasks solved", solved, len(tasks)), Act: open}}
 }

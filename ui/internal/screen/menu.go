@@ -70,11 +70,21 @@ func openMenu(title say.Word, items func(m *Model) []Item) Action {
 // OpenMenu shows a menu above the screen. It must have at least one item.
 func (m *Model) OpenMenu(menu Menu) { m.overlay = &menu }
 
+// shownItems returns the items without those that a task forbids. If it forbids all, they stay and say so.
+func (me *Menu) shownItems(m *Model) []Item {
+	all := me.Items(m)
+	allowed := slices.DeleteFunc(slices.Clone(all), func(it Item) bool { return m.mode.WhyForbidden(m, it.Line) != "" })
+	if len(allowed) == 0 {
+		return all
+	}
+	return allowed
+}
+
 // selected returns the selected one of the items. They can become fewer while the menu is open, as when a student leaves.
 func (me *Menu) selected(items []Item) int { return min(me.At, len(items)-1) }
 
 func (me *Menu) key(m *Model, k tea.KeyMsg) {
-	items := me.Items(m)
+	items := me.shownItems(m)
 	me.At = me.selected(items)
 	if last := items[len(items)-1]; last.takesTyping && k.Type == tea.KeyRunes && !k.Alt {
 		m.openPrompt(last.Line)
@@ -98,11 +108,23 @@ func (me *Menu) key(m *Model, k tea.KeyMsg) {
 	case act.MenuPreviousNode:
 		me.moveNode(m, -1)
 	default:
-		if i := slices.IndexFunc(items, func(it Item) bool { return it.Key == say.Narrow(k.String()) }); i >= 0 {
-			me.click(m, i)
-		} else if me.OpenedBy != nil && m.actionIn(onLesson, k) == me.OpenedBy {
-			m.overlay = nil
-		}
+		me.otherKey(m, k)
+	}
+}
+
+// otherKey chooses the item of a key, or closes the menu with the key that has opened it. The key of a hidden item says why
+// the task forbids it.
+func (me *Menu) otherKey(m *Model, k tea.KeyMsg) {
+	hasKey := func(it Item) bool { return it.Key == say.Narrow(k.String()) }
+	all := me.Items(m)
+	switch shown, hidden := slices.IndexFunc(me.shownItems(m), hasKey), slices.IndexFunc(all, hasKey); {
+	case shown >= 0:
+		me.click(m, shown)
+	case hidden >= 0:
+		m.overlay = nil // it would cover the reason
+		m.ShowError(m.mode.WhyForbidden(m, all[hidden].Line))
+	case me.OpenedBy != nil && m.actionIn(onLesson, k) == me.OpenedBy:
+		m.overlay = nil
 	}
 }
 
@@ -132,7 +154,7 @@ func (me *Menu) move(items []Item, by int) {
 // item is disabled or forbidden, it shows the reason.
 func (me *Menu) click(m *Model, i int) {
 	me.At = i
-	it := me.Items(m)[i]
+	it := me.shownItems(m)[i]
 	if why := m.mode.WhyForbidden(m, it.Line); why != "" && it.disabled == "" {
 		m.overlay = nil // it would cover the reason
 		m.ShowError(why)
@@ -159,7 +181,7 @@ func (me *Menu) wheel(m *Model, by int) {
 	if !m.appearance.touch { // a swipe is slower than the wheel
 		by /= wheelRows
 	}
-	items := me.Items(m)
+	items := me.shownItems(m)
 	me.At = min(max(me.At+by, 0), len(items)-1)
 	switch {
 	case !items[me.At].IsHeading:
@@ -171,7 +193,7 @@ func (me *Menu) wheel(m *Model, by int) {
 }
 
 func (me *Menu) show(m *Model, f *frame.Frame) {
-	items := me.Items(m)
+	items := me.shownItems(m)
 	at := me.selected(items)
 	d := &frame.Dialog{Title: me.Title, Chosen: at, Note: items[at].About, Keys: m.placeHints(inMenu)}
 	if me.aboutNode {

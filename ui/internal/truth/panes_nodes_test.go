@@ -146,9 +146,9 @@ func boxNoticeChecks() checks {
 		"✗ fault: %s": fact(inBox(func(s *statement, n *view.Node) bool {
 			return slices.Equal(s.args[0].(rule.Set).Rules(), s.rulesBrokenBy(n.ID))
 		})),
-		"✗ %d faults":      fact(inBox(func(s *statement, n *view.Node) bool { return len(s.rulesBrokenBy(n.ID)) == s.int(0) })),
-		"✗ Ready loop: %s": fact(inBox(func(s *statement, n *view.Node) bool { return s.loopSetFor(n.ID) == s.text(0) })),
-		"✗ own Ready loop": fact(inBox(func(s *statement, n *view.Node) bool { return s.loopSetFor(n.ID) != "default" })),
+		"✗ %d faults":    fact(inBox(func(s *statement, n *view.Node) bool { return len(s.rulesBrokenBy(n.ID)) == s.int(0) })),
+		"Ready loop: %s": fact(inBox(func(s *statement, n *view.Node) bool { return s.loopSetFor(n.ID) == s.text(0) })),
+		"own Ready loop": fact(inBox(func(s *statement, n *view.Node) bool { return s.loopSetFor(n.ID) != "default" })),
 	}.and(laneBoxChecks())
 }
 

@@ -50,7 +50,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	p.placeStrip(logsOf(nodes))
 	for i, n := range nodes {
 		p.n, p.was = n, n
-		if before := f.Before(); before != nil && !(f.Live && f.Playing) {
+		if before := f.Before(); before != nil && !(f.Live && f.Playing) && !awaitsAnswer(f) {
 			p.was = cmp.Or(before.Node(n.ID), n)
 		}
 		p.draw(c.Sub(boxes[i]))
@@ -240,6 +240,11 @@ func (p *pane) role(s paint.State, room int) string {
 		return grid.Clip(short, room)
 	}
 	return s.Glyph
+}
+
+// awaitsAnswer reports whether a lesson asks a question now. A highlighted change could point at its answer.
+func awaitsAnswer(f *frame.Frame) bool {
+	return f.HasOpenQuestion && f.Lesson != nil && f.Lesson.Right < 0
 }
 
 // watched marks the box of a node that runs in another process, if this process receives the node's

@@ -166,12 +166,18 @@ func (p *pane) listNotices() {
 		p.notice(0, paint.Bad, p.f.F("✗ fault: %s", p.n.Broken), p.f.F("✗ %d faults", n))
 	} else if n == 1 {
 		p.notice(0, paint.Bad, p.f.F("✗ fault: %s", p.n.Broken), "✗ "+p.n.Broken.String())
-	} else if p.n.Loop != (view.Loop{}) {
-		p.notice(0, paint.Bad, p.f.F("✗ Ready loop: %s", p.n.Loop), p.f.T("✗ own Ready loop"))
+	} else if p.hasOtherLoop() {
+		p.notice(0, paint.Warn, p.f.F("Ready loop: %s", p.n.Loop), p.f.T("own Ready loop"))
 	}
 	if to := p.n.Transferee; to != 0 {
 		p.notice(-1, paint.Warn, p.f.F("→ transferring leadership to %s", to), p.f.F("→ transfer to %s", to), "★ → "+p.f.Node(to))
 	}
+}
+
+// hasOtherLoop reports whether the node has a changed loop that sets it apart from another node.
+func (p *pane) hasOtherLoop() bool {
+	differs := func(other *view.Node) bool { return other.Loop != p.n.Loop }
+	return p.n.Loop != (view.Loop{}) && slices.ContainsFunc(p.f.View().Nodes, differs)
 }
 
 // listStalledThreads adds a row for each storage thread that is stalled apart from the rest of the node.

@@ -149,7 +149,7 @@ func (p *pane) timer(c grid.Canvas) {
 		style = paint.Warn
 	}
 	count := paint.Text
-	if s := p.f.Step(p.f.At); s.Kind == view.KindTick && s.Node == n.ID && !p.f.Playing {
+	if s := p.f.Step(p.f.At); s.Kind == view.KindTick && s.Node == n.ID && !p.f.Playing && !awaitsAnswer(p.f) {
 		count = paint.Changed
 	}
 	// A narrow box gets a shorter label, and then loses the unit. Assume the widest count, so that nothing flickers.

@@ -2,6 +2,7 @@ package inside
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"raftviz/ui/frame"
@@ -118,7 +119,9 @@ func (p *pane) drawPicture(c grid.Canvas, s *shape) {
 		x := c.Text(1, y, d.style("snapshotterReady"), "main ")
 		d.drawLane(x, y, lane{way: "snapshotterReady", label: "snapshotterReady"})
 	}
-	d.drawSignals()
+	if p.f.Lesson == nil || p.f.Lesson.Away || slices.ContainsFunc(signals, d.isClosed) { // they would distract from a lesson
+		d.drawSignals()
+	}
 }
 
 // drawBox draws a box with a border, and returns the canvas for its content.
@@ -327,13 +330,18 @@ func drawLabel(row grid.Canvas, style grid.Style, label, cargo string) {
 	}
 }
 
+func (d *picture) isClosed(signal string) bool {
+	call := d.lastOn(signal)
+	return call != nil && call != d.moving
+}
+
 // drawSignals draws the channels that a stop closes. A closed one has a cross.
 func (d *picture) drawSignals() {
 	x := 1
 	for _, name := range signals {
 		row := cells(d.c, x, d.signals, x+len(name)+2)
 		mark := "· "
-		if call := d.lastOn(name); call != nil && call != d.moving {
+		if d.isClosed(name) {
 			mark = "✗ "
 		}
 		row.Text(row.Text(0, 0, d.style(name), mark), 0, d.style(name), name)

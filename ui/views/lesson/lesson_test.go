@@ -91,7 +91,7 @@ func TestFaultsFindsLongStepsAndUnknownTerms(t *testing.T) {
 		got = append(got, err.Error())
 	}
 	want := []string{
-		"a.md:8: the step has 15 rows on a screen of 80x24; 10 fit",
+		"a.md:8: the step has 14 rows on a screen of 80x24; 10 fit",
 		"a.md:8: the step has 14 rows when its commands have run, on a screen of 80x24; 10 fit",
 		`a.md:8: the glossary has no "flux"; a word in *asterisks* must be a term of the glossary`,
 	}
@@ -180,7 +180,7 @@ func TestTextAfterTheRunIsVisible(t *testing.T) {
 		Draw(f, g.Canvas(), true)
 		return g.Render(grid.Plain())
 	}
-	if s := draw(); !strings.Contains(s, "after 0") || !strings.Contains(s, "after 2") || !strings.Contains(s, "K 15 rows above") {
+	if s := draw(); !strings.Contains(s, "after 0") || !strings.Contains(s, "after 2") || !strings.Contains(s, "K 13 rows above") {
 		t.Errorf("after the run, the text is\n%s", s)
 	}
 	room := grid.Rect{W: 40, H: 12}

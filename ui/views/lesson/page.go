@@ -129,19 +129,11 @@ func (p *page) whole() {
 	}
 }
 
-// commands adds the commands after the setup: each in a row of its own if the page is loose. If they are folded, it adds
-// only their number, and the key that shows them.
+// commands adds the commands after the setup: each in a row of its own if the page is loose. It adds nothing if they are folded.
 func (p *page) commands(sign string) {
 	lines := p.Step.ActsAfterSetup()
 	switch {
-	case len(lines) == 0:
-	case !p.Step.ShowsCommands():
-		count := p.Plural(len(lines), "1 command", "%d commands")
-		p.rows = append(p.rows, row{
-			pieces: []paint.Piece{paint.In(paint.Accent, sign), paint.Label(count + " · "), paint.In(paint.Key, p.CommandsKey), paint.Label(" " + p.Within("key", "show"))},
-			item:   frame.Item{Kind: frame.Press, Name: act.LessonChecks.Name()},
-		})
-		p.enlarge(len(p.rows) - 1)
+	case len(lines) == 0, !p.Step.ShowsCommands():
 	case p.loose:
 		for _, line := range lines {
 			p.wrap(sign, paint.In(paint.Command, line))

@@ -79,7 +79,7 @@ func Limits(in lang.Language, t *walkthrough.Task, faults int) []string {
 	if names := t.Limits.Without(); names != nil {
 		parts = append(parts, in.F("not allowed: %s", strings.Join(names, ", ")))
 	}
-	return append(parts, permissions(in, t)...)
+	return append(parts, permissions(in, t.Limits.Allowed())...)
 }
 
 func faultsLeft(in lang.Language, t *walkthrough.Task, faults int) string {
@@ -94,8 +94,8 @@ func faultsLeft(in lang.Language, t *walkthrough.Task, faults int) string {
 }
 
 // permissions names the commands that only this task allows, nil for none.
-func permissions(in lang.Language, t *walkthrough.Task) []string {
-	if names := t.Limits.Allowed(); names != nil {
+func permissions(in lang.Language, names []string) []string {
+	if len(names) > 0 {
 		return []string{in.F("also allowed: %s", strings.Join(names, ", "))}
 	}
 	return nil
@@ -106,7 +106,9 @@ func (p *page) moves(count int) string { return p.Plural(count, "1 move", "%d mo
 // standing adds the moves and the faults. It does not list the allowed commands, because a refused move names them.
 func (p *page) standing() {
 	parts := []string{p.moves(p.Task.Moves), faultsLeft(p.Language, p.Step.Task, p.Task.Faults)}
-	p.wrap("  ", paint.Plain(strings.Join(append(parts, permissions(p.Language, p.Step.Task)...), " · ")))
+	hasKeys := func(name string) bool { return name == "loop" } // the bottom line has them
+	typed := slices.DeleteFunc(slices.Clone(p.Step.Task.Limits.Allowed()), hasKeys)
+	p.wrap("  ", paint.Plain(strings.Join(append(parts, permissions(p.Language, typed)...), " · ")))
 }
 
 func (p *page) solved() {

@@ -126,7 +126,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 func newSheet(f *frame.Frame, width int) *sheet {
 	v, nodes := f.View(), f.Nodes()
 	s := &sheet{f: f, lead: v.Node(v.Leader()), first: nodes[0].Log.First(), arriving: map[place]*view.Message{}}
-	if s.lead != nil {
+	if s.lead != nil && !f.HasOpenQuestion { // the sign could answer the question
 		tally := majority.Of(s.lead)
 		s.held = tally.HeldBack(s.lead)
 	}
