@@ -78,7 +78,7 @@ var (
 		"restore merges":   {restoreMerges, operations, []string{"wrong after a snapshot", "got the leader's snapshot", "GET /c gives"}, withOperations},
 		"applies twice":    {appliesTwice, operations, []string{"wrong after a restart", "restarted from its log", "each entry once"}, withOperations},
 		"snapshot early":   {edits: appliesSlowly, want: []string{"A store is wrong after a", "The last put in the log is"}},
-		"send before save": {edits: sendFirst, want: []string{"crashed before", "broke a promise", "breached save-before-send"}},
+		"send before save": {edits: sendFirst, want: []string{"crashed before", "although it had not", "breached save-before-send"}},
 		"read does not wait": {
 			edits: plantedMistakes["a read that does not wait"].edits, want: []string{"A read returns a wrong value", "had been acknowledged"},
 		},

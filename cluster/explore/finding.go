@@ -37,9 +37,13 @@ type Finding struct {
 	hasKnownCause bool
 	// faultLines is set if the cluster does not recover. It is the number of Lines before the check of recovery.
 	faultLines int
+	// key is that of the goal.
+	key string
 	// symptom is set if the finding is only a symptom, and afterSymptom if one comes before it: see symptom.go.
 	symptom      rule.Rule
 	afterSymptom bool
+	// isTextbook is set for a finding of Textbook. A shorter run would be harder to follow.
+	isTextbook bool
 	// steps is the number of steps that the Lines make.
 	steps int
 	// comments has the lines of the script that stand before each of the Lines, and after the last one. It is nil for none.
@@ -77,7 +81,7 @@ func (f *Finding) isAboutSafety() bool { return f.Property != view.NoProperty ||
 
 // goal returns the goal with which the finding's lines end in this finding.
 func (f *Finding) goal() goal {
-	g := goal{safety: f.Property != view.NoProperty, contract: f.breached != 0, passSymptoms: f.afterSymptom, sources: f.sources}
+	g := goal{safety: f.Property != view.NoProperty, contract: f.breached != 0, passSymptoms: f.afterSymptom, sources: f.sources, key: f.key}
 	if f.faultLines > 0 {
 		g.patience = recoveryTimeouts
 	}
@@ -169,7 +173,7 @@ func (f *Finding) Fails() string {
 // expectation returns a condition that is false if the node has failed, or has not recovered.
 func (f *Finding) expectation() string {
 	if f.faultLines > 0 {
-		return fmt.Sprintf(`%q in node(%d).kv`, probeKey, f.Node)
+		return fmt.Sprintf(`%q in node(%d).kv`, f.goal().probeKey(), f.Node)
 	}
 	return fmt.Sprintf(`node(%d).failure == ""`, f.Node)
 }

@@ -31,13 +31,16 @@ const (
 // usually takes less than a second, and at most ten for loops that are not written in Go.
 //
 // A run can depend on a needless detour, such as an election, in a way that no removal finds. So for a finding of Search,
-// Minimise also shrinks similar findings of the same seed.
+// Minimise also shrinks similar findings of the same seed. A finding of Textbook only gets the comments.
 func Minimise(ctx context.Context, f *Finding, tried func(commands int)) (*Finding, error) {
 	if ctx.Err() != nil {
 		return f, nil
 	}
 	m := &minimiser{ctx: ctx, finding: f, tried: tried}
 	m.blamesNodes, m.err = needsMisbehaviour(f)
+	if f.isTextbook {
+		return m.describeWhole()
+	}
 	if f.trial != nil {
 		m.trial = new(*f.trial)
 		m.trial.wanted = m.active
@@ -160,11 +163,7 @@ func (m *minimiser) shrink(f *Finding) *shrinker {
 	if f == nil {
 		return nil
 	}
-	var actions []action
-	for _, l := range parseAll(f.faults()) {
-		actions = append(actions, action{line: l})
-	}
-	g := f.goal()
+	actions, g := f.actions(), f.goal()
 	if g.patience > 0 {
 		hasty := g
 		hasty.patience = hastyTimeouts
@@ -175,6 +174,23 @@ func (m *minimiser) shrink(f *Finding) *shrinker {
 		}
 	}
 	return m.shrinkActions(actions, g)
+}
+
+// actions returns one action for each line that leads to the finding.
+func (f *Finding) actions() (actions []action) {
+	for _, l := range parseAll(f.faults()) {
+		actions = append(actions, action{line: l})
+	}
+	return actions
+}
+
+// describeWhole is describe for the finding as it is.
+func (m *minimiser) describeWhole() (*Finding, error) {
+	t := m.attempt(m.finding.actions(), m.finding.goal())
+	if t == nil {
+		return m.finding, m.err
+	}
+	return m.describe(t)
 }
 
 // describe returns the finding of an attempt, with its comments and its cause.

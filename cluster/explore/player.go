@@ -18,6 +18,8 @@ type goal struct {
 	safety, contract bool
 	// patience is the number of election timeouts in which the cluster must recover at the end, 0 for no such check.
 	patience int
+	// key is the key of the put in that check, "" for the usual one.
+	key string
 	// passSymptoms lets a run go on after a symptom: see symptom.go.
 	passSymptoms bool
 	// inquiry replaces all of these by the conditions of a Question. It is nil for none.

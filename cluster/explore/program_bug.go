@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"raftviz/cluster"
+	"raftviz/cluster/internal/harmstory"
 	"raftviz/cluster/random"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -24,7 +25,7 @@ type Bug struct {
 	Node view.NodeID
 	// Title names the harm. Story has whole sentences.
 	Title say.Word
-	Story []*say.Text
+	Story []harmstory.Sentence
 	// Lines are the commands of a script that fails. They are nil if only the plain build has the harm.
 	Lines []string
 	// Repeated is the number of the Replays that have had the harm again. An interrupt leaves both at 0.

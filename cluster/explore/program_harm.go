@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"raftviz/cluster"
-	"raftviz/cluster/rule"
+	"raftviz/cluster/internal/harmstory"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -75,57 +75,19 @@ func (f *Finding) bugKey() string {
 	return f.signature()
 }
 
-// harmlessWithoutCrash has the obligations that only protect against a crash of their node.
-var harmlessWithoutCrash = []rule.Obligation{rule.SaveBeforeSend, rule.SaveBeforeAdvance, rule.SaveInOrder, rule.SaveBeforeApply}
-
-// breachBefore returns the first breach of a run that can have led to its harm, nil for none. If that breach is repeated,
-// it returns the last one before a crash.
+// breachBefore returns the breach of a run that can have led to its harm, nil for none.
 func (f *Finding) breachBefore() *view.Breach {
-	h := f.harm
-	if h.isExplained || h.kind == wrongStore {
+	switch h := f.harm; {
+	case h.isExplained || h.kind == wrongStore:
 		return nil
+	case h.kind == onlyBreach:
+		return f.run().Breaches[0]
 	}
-	all := h.lab.Breaches(f.steps - 1)
-	for _, b := range all {
-		if h.kind == onlyBreach || !slices.Contains(harmlessWithoutCrash, b.Obligation) {
-			return b
-		}
-		if f.crashesAfter(b) {
-			return f.lastLike(b, all)
-		}
-	}
-	return nil
-}
-
-// lastLike returns the last breach in the line of the first one that a crash of its node follows.
-func (f *Finding) lastLike(first *view.Breach, all []*view.Breach) *view.Breach {
-	for _, b := range slices.Backward(all) {
-		if keyOf(b) == keyOf(first) && f.crashesAfter(b) {
-			return b
-		}
-	}
-	return first
+	return f.run().Cause()
 }
 
 // keyOf is equal for the breaches of one obligation in one line.
 func keyOf(b *view.Breach) string { return fmt.Sprint(b.Obligation, b.Source) }
-
-func (f *Finding) crashesAfter(b *view.Breach) (crashes bool) {
-	f.eachEvent(func(s *view.Step, e *view.Event) {
-		crashes = crashes || e.Kind == view.Crashed && e.Node == b.Node && s.Step > b.Step
-	})
-	return crashes
-}
-
-// eachEvent calls do for the events up to the harm.
-func (f *Finding) eachEvent(do func(*view.Step, *view.Event)) {
-	for step := range f.steps {
-		s := f.harm.lab.Step(step)
-		for i := range s.Events {
-			do(s, &s.Events[i])
-		}
-	}
-}
 
 // gravity is higher for a harm that says more about a breach.
 func (f *Finding) gravity() int {
@@ -166,26 +128,17 @@ func (f *Finding) wrongNodes() []view.NodeID {
 func (f *Finding) comparison() *view.Comparison { return f.harm.lab.Step(f.steps - 1).Timing.Compared }
 
 func (f *Finding) originOf(id view.NodeID) (o origin) {
-	f.eachEvent(func(s *view.Step, e *view.Event) {
+	run := f.run()
+	run.EachEvent(func(s *view.Step, e *view.Event) {
 		switch {
 		case e.Node != id:
-		case f.isRestart(s, e) && s.Node == id && s.View.Node(id).Log.Compacted > 0:
+		case run.IsRestart(s, e) && s.Node == id && s.View.Node(id).Log.Compacted > 0:
 			o = ownSnapshot
-		case f.isRestart(s, e):
+		case run.IsRestart(s, e):
 			o = replayedLog
-		case takesSnapshot(e):
+		case harmstory.TakesSnapshot(e):
 			o = receivedSnapshot
 		}
 	})
 	return o
-}
-
-// isRestart reports whether an event starts a node that has run before.
-func (f *Finding) isRestart(s *view.Step, e *view.Event) bool {
-	return e.Kind == view.Started && s.Step > 0 && f.harm.lab.Step(s.Step-1).View.Node(e.Node) != nil
-}
-
-// takesSnapshot reports whether a node takes a Ready with the leader's snapshot.
-func takesSnapshot(e *view.Event) bool {
-	return e.Kind == view.Took && e.Subject.(*view.Ready).Snapshot != nil
 }

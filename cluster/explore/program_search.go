@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"raftviz/cluster/internal/debuggee"
+	"raftviz/cluster/internal/harmstory"
 	"raftviz/cluster/say"
 )
 
@@ -149,9 +150,9 @@ func (s *programSearch) prepare(p *debuggee.Program) bool {
 }
 
 func plainBug(seed uint64, failure *say.Text) *Bug {
-	return &Bug{Seed: seed, Kind: "plain-build", Title: say.Word("The program commits no put by itself"), Story: []*say.Text{
-		say.New("Its plain build was started on loopback, but %s.", failure),
-		say.New("Under raftviz it commits, but there raftviz ticks raft and carries the messages. Look at its calls of Tick, and at the URLs and the server of its transport."),
+	return &Bug{Seed: seed, Kind: "plain-build", Title: say.Word("The program commits no put by itself"), Story: []harmstory.Sentence{
+		{Text: say.New("Its plain build was started on loopback, but %s.", failure)},
+		{Text: say.New("Under raftviz it commits, but there raftviz ticks raft and carries the messages. Look at its calls of Tick, and at the URLs and the server of its transport.")},
 	}}
 }
 

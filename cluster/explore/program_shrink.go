@@ -18,10 +18,7 @@ const firstAttempts = 3
 func shrinkProgram(ctx context.Context, f *Finding, g goal, tried func()) (*Finding, error) {
 	m := &minimiser{ctx: ctx, finding: f, tried: func(int) { tried() }}
 	g.contract = f.harm.kind == onlyBreach
-	var actions []action
-	for _, l := range parseAll(f.Lines) {
-		actions = append(actions, action{line: l})
-	}
+	actions := f.actions()
 	s := &shrinker{minimiser: m, failed: map[string]bool{}}
 	for range firstAttempts {
 		if s.best == nil && m.active() {

@@ -2,6 +2,7 @@ package explore
 
 import (
 	"raftviz/cluster"
+	"raftviz/cluster/internal/harmstory"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -29,7 +30,7 @@ func (t *tally) count(e *view.Event) {
 		t.linkFaults++
 	case e.Kind == view.RoleChanged && e.Subject == view.Leader:
 		t.elections++
-	case takesSnapshot(e):
+	case harmstory.TakesSnapshot(e):
 		t.snapshots++
 	case e.Kind == view.ConfigProposed:
 		t.changes++

@@ -85,18 +85,10 @@ func TestABreachStandsForAHarmOnlyIfItCanHaveCausedIt(t *testing.T) {
 	}
 }
 
-func TestTheFaultsOfARunAreToldByNode(t *testing.T) {
-	for commands, want := range map[string]string{
-		"put x 1; settle":    "",
-		"crash 2; restart 2": "n2 crashed between two Readies, and then restarted from its log.",
-		"isolate 2; put x 1; settle; snapshot 1; heal; run 1; crash 2; restart 2; campaign 3; settle": "n2 was cut off, got the leader's " +
-			"snapshot, crashed between two Readies, and then restarted from its snapshot. n3 was elected.",
-		"http GET /x; http PUT /x 1 via 2":  "n2 got PUT /x 1.",
-		"cut 1->3; link all loss=5%; add 4": "n1 could not reach n3. Messages were late or lost. n1 was asked to add n4.",
-	} {
-		if got := findingAfter(t, stoppedNode, commands).sayFaults().String(); got != want {
-			t.Errorf("%s: got %q, want %q", commands, got, want)
-		}
+func TestAStoryHasTheUsersOwnWrites(t *testing.T) {
+	story := findingAfter(t, laggingNode, "http GET /x; http PUT /x 1 via 2").story()
+	if got, want := story[0].String(), "n2 got PUT /x 1."; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 

@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -12,12 +13,10 @@ import (
 // to 14, because votes were split, or because removed nodes went on to campaign.
 const recoveryTimeouts = 30
 
-// The lines of a check of recovery. No other command uses the key.
-const (
-	probeKey = "probe"
-	probe    = "put " + probeKey + " 1"
-	oneTick  = "run 1"
-)
+const oneTick = "run 1"
+
+// probeKey returns the key that a check of recovery puts, with the value 1. No command of a random run uses the usual one.
+func (g goal) probeKey() string { return cmp.Or(g.key, "probe") }
 
 // recovery checks that a cluster recovers: after all faults have ended, a put must reach each member.
 type recovery struct {
@@ -46,7 +45,7 @@ func (p *player) checkRecovery() (*Finding, error) {
 			r.waited, r.retryAt = 0, 0 // a stall ends by itself
 		}
 		r.putIfLost()
-		if !r.do(oneTick) || lacking(p.lab.View()) == 0 {
+		if !r.do(oneTick) || p.lacking(p.lab.View()) == 0 {
 			return r.found, r.err
 		}
 	}
@@ -54,9 +53,9 @@ func (p *player) checkRecovery() (*Finding, error) {
 	if quorumLost(v) {
 		return nil, nil
 	}
-	f := &Finding{Node: lacking(v), faultLines: faults}
+	f := &Finding{Node: p.lacking(v), faultLines: faults, key: p.key}
 	f.Text = fmt.Sprintf("the cluster does not recover: %d ticks after the last fault, no node has applied a new put", limit)
-	if slices.ContainsFunc(v.Nodes, hasProbe) {
+	if slices.ContainsFunc(v.Nodes, p.hasProbe) {
 		f.Text = fmt.Sprintf("%v does not recover: %d ticks after the last fault, it has not applied a new put that is committed", f.Node, limit)
 	}
 	return p.with(f), nil
@@ -97,10 +96,10 @@ func (r *recovery) restartNodes() {
 func (r *recovery) putIfLost() {
 	v := r.lab.View()
 	leader := v.Node(v.Leader())
-	if leader == nil || slices.ContainsFunc(v.Nodes, hasProbe) {
+	if leader == nil || slices.ContainsFunc(v.Nodes, r.hasProbe) {
 		return
 	}
-	if leader.Term == r.term || r.waited < r.retryAt || !r.do(probe) {
+	if leader.Term == r.term || r.waited < r.retryAt || !r.do("put "+r.probeKey()+" 1") {
 		return
 	}
 	if r.lab.Step(r.steps()-1).Refusal() == nil {
@@ -115,17 +114,17 @@ func isStalled(n *view.Node) bool {
 	return slices.ContainsFunc(view.Lanes(), func(lane view.Lane) bool { return n.StalledIn(lane) > 0 })
 }
 
-func hasProbe(n *view.Node) bool {
+func (g goal) hasProbe(n *view.Node) bool {
 	if !n.Up {
 		return false
 	}
-	_, has := n.KV.Get(probeKey)
+	_, has := n.KV.Get(g.probeKey())
 	return has
 }
 
 // lacking returns the first member that has not applied the put, 0 for none. The members are those of the node that has
 // applied most. A node that has applied its removal or has failed is no member.
-func lacking(v *view.View) view.NodeID {
+func (g goal) lacking(v *view.View) view.NodeID {
 	newest := v.Nodes[0]
 	for _, n := range v.Nodes {
 		if n.Applied > newest.Applied {
@@ -134,7 +133,7 @@ func lacking(v *view.View) view.NodeID {
 	}
 	for _, n := range v.Nodes {
 		isMember := newest.Config.Has(n.ID) && !n.Removed && !hasFailed(n)
-		if isMember && !hasProbe(n) {
+		if isMember && !g.hasProbe(n) {
 			return n.ID
 		}
 	}

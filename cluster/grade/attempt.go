@@ -41,7 +41,7 @@ func (t *Task) Begin(on *session.Session) (*Attempt, error) {
 		return nil, err
 	}
 	admit := func(moves []session.Move, next command.Command) error { return t.Limits.Admit(next, faultsIn(moves)) }
-	branch, err := on.BeginAttempt(session.Rules{Admit: admit, See: p.see})
+	branch, err := on.BeginAttempt(session.Rules{Admit: admit, See: p.see, Solution: t.acts()})
 	if err != nil {
 		return nil, err
 	}

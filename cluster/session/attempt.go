@@ -16,6 +16,8 @@ type Rules struct {
 	Admit func(moves []Move, next command.Command) error
 	// See is called with each new step. Its error ends the command.
 	See func(lab *cluster.Lab, step int) error
+	// Solution has the commands of one way to the goal. "explore" leaves out the mistakes that its Ready loop has.
+	Solution []command.Command
 }
 
 // Move is a command of an attempt that has made steps. Commands "step" in a row are one move.

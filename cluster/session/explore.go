@@ -1,16 +1,13 @@
 package session
 
 import (
-	"context"
 	"runtime"
 	"slices"
 
-	"go.etcd.io/etcd/server/v3/wal"
-
 	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/disk"
 	"raftviz/cluster/explore"
+	"raftviz/cluster/internal/harmstory"
 	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -29,6 +26,12 @@ type Explored struct {
 	Runs   int
 	// Title names the harm of a user's program, whose Harm is the whole story. Otherwise it is "".
 	Title say.Word
+	// Story tells the Harm of a Ready loop or a program in plain words. Otherwise it is nil.
+	Story []harmstory.Sentence
+	// Mistake is the one of the loop that explains the Harm or the Breach. It is zero if none is known.
+	Mistake harmstory.Mistake
+	// IsPutOff is set if the search has only found mistakes that the solution of the task has too.
+	IsPutOff bool
 }
 
 // explore runs the command "explore". It searches for a short run in which the nodes violate a safety property, stop,
@@ -55,13 +58,13 @@ func (s *Session) explore(a command.Args) (say.Sayer, error) {
 	if s.limits != nil {
 		o.Workers = 1 // guests share the processors
 	}
-	result, err := s.search(o)
-	if err != nil {
+	search := &harmSearch{options: o, ofLoop: slices.ContainsFunc(behaviour, setsLoop), solution: from.solutionLoop()}
+	if err := s.search(search); err != nil {
 		return nil, say.Errorf("explore: %w", err)
 	}
-	found := result.Finding
+	found := search.found
 	if found == nil {
-		return withoutHarm(result), nil
+		return search.withoutHarm(s.View()), nil
 	}
 	b := &branch{name: name, shown: -1}
 	if err := s.play(b, found.Lines, sources); err != nil {
@@ -72,16 +75,11 @@ func (s *Session) explore(a command.Args) (say.Sayer, error) {
 	if found.Kind() == explore.NoRecovery {
 		text = say.New("%v does not recover: all faults have ended, but it has not applied a new put", found.Node)
 	}
-	return Explored{Sayer: say.Line("%s; %s", text, s.position()), Harm: text, Runs: result.Seeds}, nil
-}
-
-// withoutHarm returns the output for a search without a finding.
-func withoutHarm(r explore.Result) Explored {
-	text := say.New("explore: nothing was violated in %d runs with random faults", r.Seeds)
-	if r.Breach != nil {
-		text = say.New("%s; %s", text, r.Breach)
+	out := Explored{Sayer: say.Line("%s; %s", text, s.position()), Harm: text, Runs: search.runs}
+	if story := search.story; story != nil {
+		out.Story, out.Mistake = story.Sentences, story.Mistake
 	}
-	return Explored{Sayer: say.Line("%s", text), Breach: r.Breach, Runs: r.Seeds}
+	return out, nil
 }
 
 // problem returns the last violation of the view, or says which node has stopped by itself.
@@ -97,45 +95,11 @@ func problem(v *view.View) *say.Text {
 	return nil
 }
 
-// search searches for a finding and makes its run as short as it can. The function that
-// Progress has set can end the search. It gets the number of runs, and then the number of attempts to make the run shorter,
-// with an unknown total.
-func (s *Session) search(o explore.Options) (explore.Result, error) {
-	ctx, cancel := context.WithCancelCause(context.Background())
-	defer cancel(nil)
-	if runtime.GOOS == "js" { // as "raftviz explore" does; in a page, no other cluster runs meanwhile
-		defer disk.SetSegmentBytes(wal.SegmentSizeBytes)
-		disk.SetSegmentBytes(16 << 10)
-	}
-	report := func(done, total int) {
-		if s.progress != nil {
-			if err := s.progress(done, total); err != nil {
-				cancel(err)
-			}
-		}
-	}
-	ended := 0
-	result, err := explore.Search(ctx, o, func(int) {
-		ended++
-		report(ended, o.Seeds)
-	})
-	if err == nil && result.Finding != nil {
-		ended = 0
-		result.Finding, err = explore.Minimise(ctx, result.Finding, func(int) {
-			ended++
-			report(ended, 0)
-		})
-	}
-	if stopped := context.Cause(ctx); err == nil && stopped != nil {
-		return explore.Result{}, stopped
-	}
-	return result, err
-}
+func setsLoop(c command.Command) bool { return c.Spec.Does(command.SetsLoop) }
 
 // behaviour returns the commands that gave the nodes their Ready loops and broken rules, up to the shown step. It leaves out
 // the loops that "loop all" has replaced, because a shortened run could keep one of them instead.
 func (b *branch) behaviour() (commands []command.Command) {
-	setsLoop := func(c command.Command) bool { return c.Spec.Does(command.SetsLoop) }
 	for _, d := range b.done {
 		c := d.command.Whole()
 		if d.end-1 > b.at() || !c.Spec.SetsBehaviour() {

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 
 	"raftviz/cluster/explore"
+	"raftviz/cluster/internal/harmstory"
 	"raftviz/cluster/say"
 )
 
@@ -33,9 +34,10 @@ func (s *Session) exploreProgram(name string, runs int) (say.Sayer, error) {
 	}
 	s.add(b)
 	if bug.Repeated < bug.Replays {
-		story = say.New("%s Only %d of %d replays have had this harm, so this one may lack it.", story, bug.Repeated, bug.Replays)
+		doubt := say.New("Only %d of %d replays have had this harm, so this one may lack it.", bug.Repeated, bug.Replays)
+		story, bug.Story = say.New("%s %s", story, doubt), append(bug.Story, harmstory.Sentence{Text: doubt, From: s.At(), Step: s.At()})
 	}
-	return Explored{Sayer: say.Line("%s", story), Harm: story, Title: bug.Title, Runs: result.Runs}, nil
+	return Explored{Sayer: say.Line("%s", story), Harm: story, Title: bug.Title, Story: bug.Story, Runs: result.Runs}, nil
 }
 
 func withoutBug(r explore.ProgramResult) say.Sayer {

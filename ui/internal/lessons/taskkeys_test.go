@@ -239,7 +239,7 @@ func TestAskingWhatBreaksIsNoMoveOfATask(t *testing.T) {
 	t.Parallel()
 	s := openTask(t, walkthrough.OwnLesson("en", "loop"), 2)
 	s.Press("!")
-	s.Shows("The loop lacks wal.Save.", "has lost it")
+	s.Shows("The loop lacks wal.Save.")
 	s.Press("L")
 	s.Shows("0 moves", "! what breaks?")
 	if branches := s.M.State().Branches; strings.HasPrefix(branches[len(branches)-1].Name, "found") {
@@ -255,7 +255,7 @@ func TestAskingWhatBreaksIsNoMoveOfATask(t *testing.T) {
 // Each task begins with a loop whose answer names what the task is about.
 func TestTheLessonLoopShowsTheFailureOfEachTask(t *testing.T) {
 	labtest.OnlyLong(t)
-	for step, want := range map[int]string{0: "does not recover", 1: "lacks applySnapshot", 3: "send before wal.Save"} {
+	for step, want := range map[int]string{0: "lacks send", 1: "lacks applySnapshot", 3: "send before wal.Save"} {
 		s := openTask(t, walkthrough.OwnLesson("en", "loop"), step)
 		s.Press("!")
 		s.Shows(want)

@@ -1,5 +1,4 @@
-// Package loopedit has the changes that a user can make to a Ready loop in the code pane, and finds the calls that are
-// to blame for a breach.
+// Package loopedit has the changes that a user can make to a Ready loop in the code pane.
 package loopedit
 
 import (

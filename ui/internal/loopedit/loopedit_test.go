@@ -4,8 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/cluster/rule"
-	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -71,43 +69,5 @@ func TestGivenReturnsTheLastLoopOfANode(t *testing.T) {
 	}
 	if _, isGoFile := Given(commands, nil, 3); !isGoFile {
 		t.Error("n3 has no loop in Go")
-	}
-}
-
-func TestAMistakeIsOneThatTheLoopHas(t *testing.T) {
-	b := &view.Breach{Obligation: rule.SaveBeforeSend}
-	for loop, want := range map[string]Mistake{
-		"send save-wal":               {view.Send, view.SaveWAL},
-		"send":                        {Needed: view.SaveWAL},
-		"save-wal send save-snapshot": {view.Send, view.SaveSnapshot},
-		"default":                     {},
-	} {
-		if got := MistakeOf(loopOf(t, loop), b); got != want {
-			t.Errorf("the mistake of %q is %v, want %v", loop, got, want)
-		}
-	}
-	b.Source = &view.Source{}
-	if got := MistakeOf(loopOf(t, "send"), b); got != (Mistake{}) {
-		t.Errorf("a loop in Go has the mistake %v", got)
-	}
-}
-
-func TestBlameNamesTheMistakeThatLeadsToTheHarm(t *testing.T) {
-	loop := loopOf(t, "save-snapshot append-storage advance send publish save-wal")
-	breaches := []*view.Breach{
-		{Node: 1, Obligation: rule.SaveBeforeSend}, {Node: 1, Obligation: rule.KeepPromises},
-		{Node: 2, Obligation: rule.SaveBeforeApply}, {Node: 1, Obligation: rule.SaveBeforeAdvance},
-	}
-	end := &view.View{Nodes: []*view.Node{{ID: 1, Loop: loop, Up: true}, {ID: 2, Loop: loop, Up: true}}}
-	if m, first := Blame(end, end, breaches); m != (Mistake{view.Publish, view.SaveWAL}) || first != breaches[2] {
-		t.Errorf("the mistake is %v, first in %+v", m, first)
-	}
-	end.Nodes[0].Failure = say.New("%s", "a panic")
-	if m, first := Blame(end, end, breaches); m != (Mistake{view.Send, view.SaveWAL}) || first != breaches[0] {
-		t.Errorf("after n1 has stopped, the mistake is %v, first in %+v", m, first)
-	}
-	down := &view.View{Nodes: []*view.Node{{ID: 1}, {ID: 2}}}
-	if m, _ := Blame(down, end, breaches); m.Early == view.Send {
-		t.Errorf("after n1 has failed to start, the mistake is %v", m)
 	}
 }

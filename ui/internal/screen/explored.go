@@ -21,9 +21,11 @@ type exploredRun struct {
 	// The narrator says opening at the step begin, and result at the step end.
 	begin, end      int
 	opening, result string
+	// story has the sentences between these. If it is nil, the narrator tells each step.
+	story []toldAt
 	// skipsWait is set if ticks at the end only wait for a recovery.
 	skipsWait bool
-	// ofProgram is set for a run of the user's program. It has a step for each statement, so only its commands are told.
+	// ofProgram is set for a run of the user's program. It has a step for each statement, so it plays fast.
 	ofProgram bool
 	// askedAt is set if the run answers the question "what breaks?".
 	askedAt *loopPlace
@@ -32,30 +34,21 @@ type exploredRun struct {
 	saidAt int
 }
 
+// toldAt is a sentence of a story, and the step whose picture shows it.
+type toldAt struct {
+	step int
+	text string
+}
+
 // playFinding plays the run that "explore" has just found, from its beginning.
 func (m *Model) playFinding(out Outcome) {
-	if found, _ := out.Output.(session.Explored); found.Title != "" {
-		m.playBug(found)
+	if found, _ := out.Output.(session.Explored); found.Story != nil {
+		m.playStory(found, nil)
 		return
 	}
 	m.playRun(&exploredRun{
 		lab: out.Lab, end: m.at, skipsWait: true, result: strings.TrimSpace(m.Say(out.Output)),
 		opening: m.F("raftviz has found a problem, and plays its %s from the beginning.", m.steps(m.at)),
-	})
-}
-
-// playBug plays the run of a bug in the user's program. It begins after the first election, which each such run has.
-func (m *Model) playBug(found session.Explored) {
-	begin := m.trace.oldest
-	for begin < m.at && m.trace.step(begin+1).Command <= 1 {
-		begin++
-	}
-	if begin == m.at {
-		begin = m.trace.oldest
-	}
-	m.playRun(&exploredRun{
-		lab: m.trace.lab, begin: begin, end: m.at, skipsWait: true, ofProgram: true,
-		opening: m.F("Found: %s. raftviz plays the run.", found.Title), result: oneLine(m.Say(found.Harm)),
 	})
 }
 
@@ -102,25 +95,29 @@ func (f *exploredRun) sentence(m *Model) string {
 		return slices.Contains([]view.EventKind{view.RuleBroken, view.LoopChanged, view.Breached, view.Omitted, view.Deviated, view.Violated}, e.Kind)
 	}
 	switch i := slices.IndexFunc(events, isMistake); {
-	case m.at == f.end && f.ofProgram:
+	case m.at == f.end && f.story != nil:
 		return f.result
 	case m.at == f.end:
 		return m.asSentence(f.result)
 	case m.at == f.begin:
 		return f.opening
+	case f.story != nil && m.play.On():
+		return f.toldSoFar(m.at)
 	case i >= 0:
 		return m.F("%s.", m.Say(events[i]))
-	case f.ofProgram && m.play.On() && !f.isNews(m):
-		return f.said
 	}
 	return cmp.Or(m.Say(m.storyAt(m.at).Text), m.F("%s.", m.Say(events[0])))
 }
 
-// isNews reports whether the shown step of a program is more than its usual work: a request, a fault, a start or a snapshot.
-func (f *exploredRun) isNews(m *Model) bool {
-	s := m.trace.step(m.at)
-	isSnapshot := func(e view.Event) bool { return e.Kind == view.TriggeredSnapshot || e.Kind == view.AppliedSnapshot }
-	return !s.Kind.IsWork() && s.Kind != view.KindTick || slices.ContainsFunc(s.Events, isSnapshot)
+// toldSoFar returns the newest sentence of the story at a step, or the opening.
+func (f *exploredRun) toldSoFar(step int) string {
+	text := f.opening
+	for _, sentence := range f.story {
+		if sentence.step <= step {
+			text = sentence.text
+		}
+	}
+	return text
 }
 
 // asSentence ends a text with a full stop, unless it ends with a question of raft.
@@ -157,5 +154,9 @@ func (f *exploredRun) stay(m *Model) time.Duration {
 	if m.at != f.saidAt {
 		return 0
 	}
-	return max(columnTime*time.Duration(grid.Width(f.said)*int(player.Normal)/int(m.play.Speed)), m.play.Interval())
+	columns := grid.Width(f.said)
+	if f.story != nil { // the reader also looks for it in the picture
+		columns *= 2
+	}
+	return max(columnTime*time.Duration(columns*int(player.Normal)/int(m.play.Speed)), m.play.Interval())
 }

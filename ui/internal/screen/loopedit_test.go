@@ -151,17 +151,15 @@ type realTimeMode struct{ Mode }
 
 func (realTimeMode) Traits() Traits { return Traits{realTime: true} }
 
-func TestTheHarmPlaysFromItsReadyAndEscReturnsToTheLoop(t *testing.T) {
+func TestTheHarmPlaysFromItsFirstFaultAndEscReturnsToTheLoop(t *testing.T) {
 	s := open(t, 80, 24, "cluster", "settle", "loop all send advance", "loop all "+sendsBeforeSave)
 	s.Press("M", "down", "!")
-	if step := s.M.trace.step(s.M.at); step.Kind != view.KindTake || !s.M.play.On() || s.M.page != frame.ClusterPage {
-		t.Fatalf("the harm does not play from a Ready:\n%s", s.M.View())
+	if step := s.M.trace.step(s.M.at); step.Leader() != 1 || !s.M.play.On() || s.M.page != frame.ClusterPage {
+		t.Fatalf("the harm does not play from its first fault:\n%s", s.M.View())
 	}
 	s.Shows("The loop calls send before wal.Save.", "esc back to the loop")
-	if notes, _ := playToTheEnd(s.M); !strings.Contains(notes, "breached save-before-send") {
-		t.Errorf("the narrator does not name the breach:\n%s", notes)
-	}
-	s.Shows("before wal.Save. The harm: n3 stopped")
+	playToTheEnd(s.M)
+	s.Shows("before wal.Save. n3 was cut off", "is gone.")
 	s.Press("esc")
 	if names := say.Each(s.M.state.Branches, branchName); !slices.Equal(names, []string{"main"}) || callOf(s.M.cursor(s.M.pane())) != view.ApplySnapshot {
 		t.Errorf("the branches are %v:\n%s", names, s.M.View())

@@ -347,11 +347,11 @@ func TestAnEditIsNoticedAndRebuilt(t *testing.T) {
 
 func TestWhatBreaksPlaysTheFirstBugOfAProgram(t *testing.T) {
 	labtest.OnlyLong(t)
-	const restore = "values := map[string]string{} //"
-	s := buildNode(t, strings.Replace(smallnode.SmallNode(), restore, "snapshot = []byte(`{}`); "+restore, 1)).open(t)
+	// This mistake has only one harm. Of several, the first would depend on the speed of the workers.
+	s := buildNode(t, strings.Replace(smallnode.SmallNode(), "s.values[c.Key] = c.Val", "", 1)).open(t)
 	s.SetMaxWait(time.Hour)
 	s.Press("!")
-	s.Shows("Found: A store is wrong after a")
+	s.Shows("Found: A store does not have the last put")
 	s.PlayToTheEnd()
 	s.Shows("state-machine-safety", "The last put in the log is")
 }

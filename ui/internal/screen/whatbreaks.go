@@ -3,11 +3,11 @@ package screen
 import (
 	"slices"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/act"
-	"raftviz/ui/internal/loopedit"
 	"raftviz/ui/internal/nodecode"
 )
 
@@ -21,6 +21,7 @@ const whatBreaksLine = "explore runs=100"
 type loopPlace struct {
 	branch    string
 	selection selection
+	nodes     int
 }
 
 // searchesProgram reports whether a key asks the question about the user's program. It then works in each view.
@@ -33,18 +34,20 @@ func askWhatBreaks(m *Model) {
 		m.Run(whatBreaksLine)
 		return
 	}
-	from := &loopPlace{m.state.Branch.Name, m.selection}
+	from := &loopPlace{m.state.Branch.Name, m.selection, m.trace.lab.Settings().Nodes}
 	m.Begin(whatBreaksLine, func(out Outcome) {
 		answer, _ := out.Output.(session.Explored)
 		switch {
 		case out.Err != nil:
 			m.Fail(out, 0)
 		case answer.Harm != nil:
-			m.playHarm(answer, from)
+			m.playStory(answer, from)
+		case answer.IsPutOff:
+			m.showAnswer(m.T("Nothing found that this task asks for. The loop has another mistake, which comes later."))
 		case answer.Breach != nil:
-			m.showAnswer(m.sayBreach(answer))
+			m.showAnswer(m.afterMistake(answer, m.F("No harm was found in %d runs, but %s.", answer.Runs, answer.Breach)))
 		default:
-			m.showAnswer(m.sayNothingFound(answer))
+			m.showAnswer(m.F("Nothing found: %d runs with random faults had no harm, and no breach of the Ready contract. This is no proof.", answer.Runs))
 		}
 	})
 }
@@ -57,60 +60,55 @@ func (m *Model) showAnswer(text string) {
 	}
 }
 
-// sayNothingFound returns the answer for a search without a finding. It names a mistake that needs a rare Ready.
-func (m *Model) sayNothingFound(answer session.Explored) string {
-	loop, _ := m.givenLoop()
-	if rare := loopedit.RareMistakeOf(loop); rare.Early != view.NoStage {
-		return m.F("Nothing found in %d runs. But the loop calls %s before %s, which is wrong if one Ready has a snapshot and entries.",
-			answer.Runs, nodecode.CallOf(rare.Early), nodecode.CallOf(rare.Needed))
-	}
-	return m.F("Nothing found: %d runs with random faults had no harm, and no breach of the Ready contract. This is no proof.", answer.Runs)
-}
-
-// sayBreach returns the answer for a breach without a harm.
-func (m *Model) sayBreach(answer session.Explored) string {
-	loop, _ := loopedit.Given(m.commandsSoFar(), m.view(), answer.Breach.Node)
-	text := m.F("No harm was found in %d runs, but %s.", answer.Runs, answer.Breach)
-	return m.afterMistake(loopedit.MistakeOf(loop, answer.Breach), text)
-}
-
 // afterMistake returns a text after a sentence that names the calls of a mistake, as the code pane has them.
-func (m *Model) afterMistake(mistake loopedit.Mistake, text string) string {
-	switch {
-	case mistake == loopedit.Mistake{}:
+func (m *Model) afterMistake(answer session.Explored, text string) string {
+	switch mistake := answer.Mistake; {
+	case mistake.Needed == view.NoStage:
 		return text
 	case mistake.Early == view.NoStage:
 		return m.F("The loop lacks %s. %s", nodecode.CallOf(mistake.Needed), text)
+	default:
+		return m.F("The loop calls %s before %s. %s", nodecode.CallOf(mistake.Early), nodecode.CallOf(mistake.Needed), text)
 	}
-	return m.F("The loop calls %s before %s. %s", nodecode.CallOf(mistake.Early), nodecode.CallOf(mistake.Needed), text)
 }
 
-// playHarm plays the run that the search has found, in the view of the cluster. It begins with the Ready that has the mistake.
-func (m *Model) playHarm(answer session.Explored, from *loopPlace) {
-	before := &m.trace.step(max(m.at-1, m.trace.oldest)).View
-	mistake, breach := loopedit.Blame(before, m.view(), m.trace.lab.Breaches(m.at))
-	if loop, isGoFile := m.givenLoop(); breach == nil && !isGoFile {
-		mistake = loopedit.GapOf(loop)
-	}
-	text := m.afterMistake(mistake, m.F("The harm: %s", oneLine(m.Say(answer.Harm))))
-	m.cursors = [frame.Panes]frame.Item{}
-	m.ShowPage(frame.ClusterPage, false)
-	m.playRun(&exploredRun{
-		lab: m.trace.lab, begin: m.readyOf(breach), end: m.at, skipsWait: true, askedAt: from,
-		opening: m.asSentence(text), result: text,
-	})
-}
-
-// readyOf returns the step in which a node has taken the Ready of a breach. It returns the oldest step for nil.
-func (m *Model) readyOf(b *view.Breach) int {
-	if b != nil {
-		for step := b.Step - 1; step > m.trace.oldest; step-- {
-			if s := m.trace.step(step); s.Kind == view.KindTake && s.Node == b.Node {
-				return step
-			}
+// playStory plays the run that the search has found, and tells its story. from is nil unless the key has asked about a loop.
+func (m *Model) playStory(answer session.Explored, from *loopPlace) {
+	run := &exploredRun{lab: m.trace.lab, end: m.at, skipsWait: true, askedAt: from, ofProgram: answer.Title != ""}
+	var all say.Sayer = answer.Story[0]
+	for i, sentence := range answer.Story {
+		run.story = append(run.story, toldAt{sentence.Step, oneLine(m.Say(sentence))})
+		if i > 0 {
+			all = say.New("%s %s", all, sentence)
 		}
 	}
-	return m.trace.oldest
+	run.begin = m.beforeCommandOf(answer.Story[0].From)
+	run.opening, run.result = m.opening(answer, from), m.afterMistake(answer, oneLine(m.Say(all)))
+	if from != nil {
+		m.cursors = [frame.Panes]frame.Item{}
+		m.ShowPage(frame.ClusterPage, false)
+	}
+	m.playRun(run)
+}
+
+// opening returns the sentences before a story. They say if the run has another cluster than the user.
+func (m *Model) opening(answer session.Explored, from *loopPlace) string {
+	switch nodes := m.trace.lab.Settings().Nodes; {
+	case answer.Title != "":
+		return m.F("Found: %s. raftviz plays the run.", answer.Title)
+	case from != nil && from.nodes != nodes:
+		return m.afterMistake(answer, m.Plural(nodes, "This does harm in a cluster of only 1 node:", "This does harm in a cluster of %d nodes:"))
+	}
+	return m.afterMistake(answer, m.T("Watch what this can lead to:"))
+}
+
+// beforeCommandOf returns the step before the command that has made a step.
+func (m *Model) beforeCommandOf(step int) int {
+	step = min(step, m.at) // the replay of a program can be shorter than its run
+	for command := m.trace.step(step).Command; step > m.trace.oldest && m.trace.step(step).Command == command; {
+		step--
+	}
+	return step
 }
 
 // ShowsHarm reports whether the screen shows the branch with which the question was answered.
@@ -135,7 +133,7 @@ func returnToLoop(m *Model) {
 	m.WaitLonger()
 	m.RunThrough(lines, func() {
 		m.selection = run.askedAt.selection
-		m.ShowNote(run.opening)
+		m.ShowNote(run.result)
 		m.makeRoomForLoop() // the screen can have become smaller
 	})
 }

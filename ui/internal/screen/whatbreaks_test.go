@@ -84,7 +84,7 @@ func TestEachOrderOfTheCallsGetsATrueAnswer(t *testing.T) {
 			}
 			switch saved, _ := s.M.Saved(); {
 			case strings.Contains(answer, "correct"), s.M.ShowsHarm() != (harms != nil):
-			case harms != nil && says(harms, "The harm: ") && strings.Contains(saved, strings.Join(order, " ")) && endsInHarm(t, saved):
+			case harms != nil && says(harms, "") && strings.Contains(saved, strings.Join(order, " ")) && endsInHarm(t, saved):
 				return
 			case harms == nil && says(breaches, "No harm was found in 100 runs, but "):
 				return
@@ -103,7 +103,7 @@ func TestTheCallsThatAnAnswerNamesAreWrongInTheLoop(t *testing.T) {
 	position := func(stages []view.Stage, call string) int {
 		return slices.IndexFunc(stages, func(s view.Stage) bool { return calls[s.String()] == call })
 	}
-	named := regexp.MustCompile(`^The loop (?:lacks|calls (\S+) before) (\S+)\. The harm: `)
+	named := regexp.MustCompile(`^The loop (?:lacks|calls (\S+) before) (\S+)\. `)
 	for seed := range uint64(30) {
 		stages := view.Stages()
 		rand.New(rand.NewPCG(seed, 0)).Shuffle(len(stages), func(i, j int) { stages[i], stages[j] = stages[j], stages[i] })
@@ -127,16 +127,43 @@ func TestTheCallsThatAnAnswerNamesAreWrongInTheLoop(t *testing.T) {
 func TestAnAnswerNamesTheMistakeOfAnUnfinishedLoop(t *testing.T) {
 	labtest.OnlyLong(t)
 	for loop, want := range map[string]string{
-		"empty": "The loop lacks node.Advance. The harm: ",
-		"save-wal apply-snapshot append-storage send publish advance save-snapshot": "The loop calls wal.Save before saveSnapshot. The harm: ",
-		"save-snapshot save-wal append-storage send publish apply-snapshot advance": "Nothing found in 100 runs. " +
-			"But the loop calls storage.Append before applySnapshot",
+		"empty": "The loop lacks send. Watch",
+		"save-wal apply-snapshot append-storage send publish advance save-snapshot": "The loop calls wal.Save before saveSnapshot. Watch",
+		"save-snapshot save-wal append-storage send publish apply-snapshot advance": "The loop calls storage.Append before applySnapshot. Watch",
+		"save-snapshot apply-snapshot append-storage publish save-wal send advance": "The loop calls publish before wal.Save. " +
+			"This does harm in a cluster of only 1 node",
 	} {
 		s := open(t, 160, 40, "cluster", "settle", "loop all "+loop)
 		s.Press("M", "!")
 		if got := s.M.status.Note; !strings.HasPrefix(got, want) {
 			t.Errorf("%s has the answer %q, want %q", loop, got, want)
 		}
+	}
+}
+
+func TestEachSentenceAppearsWhenThePictureShowsIt(t *testing.T) {
+	s := open(t, 80, 24, "cluster", "settle", "loop all "+sendsBeforeSave)
+	s.Press("M", "!")
+	var told []string
+	for s.M.play.On() {
+		s.M.playSteps()
+		note, v := s.M.status.Note, s.M.view()
+		if len(told) > 0 && note == told[len(told)-1] {
+			continue
+		}
+		told = append(told, note)
+		isShown := map[int]bool{
+			1: v.Node(2).Up,
+			2: !v.Node(2).Up && v.Node(1).Up && strings.HasSuffix(note, "although it had not, and then crashed."),
+			3: !v.Node(1).Up && v.Node(2).Up && v.Leader() == 0 && strings.HasSuffix(note, "n2 restarted without x=1."),
+			4: v.Leader() == 3 && strings.HasSuffix(note, "n3 leads now, and x=1 is gone."),
+		}
+		if !isShown[len(told)] || s.M.cutsStatus() {
+			t.Errorf("text %d does not fit the picture:\n%s", len(told), s.M.View())
+		}
+	}
+	if len(told) != 4 {
+		t.Errorf("the texts are %q", told)
 	}
 }
 

@@ -1,0 +1,46 @@
+package explore
+
+import (
+	"raftviz/cluster"
+	"raftviz/cluster/internal/harmstory"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// Story tells a finding in plain words.
+type Story struct {
+	// Sentences has the promise, the faults and the harm. There are at most three.
+	Sentences []harmstory.Sentence
+	// Mistake is that of the loop. It is zero for a loop in Go, and if the run shows none.
+	Mistake harmstory.Mistake
+}
+
+// Story replays a finding of raftviz's own nodes, and tells it.
+func (f *Finding) Story() (*Story, error) {
+	p := &player{goal: f.goal()}
+	p.patience = 0 // the lines have the check of recovery
+	if _, err := p.play(f.Lines); err != nil {
+		return nil, err
+	}
+	run := runOf(p.lab, p.steps())
+	var harm *say.Text
+	switch f.Kind() {
+	case NoRecovery:
+		harm = run.SayWait(f.Node, p.probeKey())
+	case nodeFailure:
+		harm, _ = run.SayStop()
+	default:
+		harm = run.SayViolation()
+	}
+	cause := run.Cause()
+	return &Story{Sentences: run.Tell(cause, harm), Mistake: run.Mistake(cause)}, nil
+}
+
+// runOf returns the first steps of a lab.
+func runOf(l *cluster.Lab, steps int) harmstory.Run {
+	run := harmstory.Run{Steps: make([]*view.Step, steps), Breaches: l.Breaches(steps - 1)}
+	for i := range run.Steps {
+		run.Steps[i] = l.Step(i)
+	}
+	return run
+}
