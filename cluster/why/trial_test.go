@@ -111,6 +111,9 @@ func TestAnAnswerTellsWhatHappens(t *testing.T) {
 			"n1 stops after its removal; after 12 ticks, n2 is elected", ""},
 		"a wiped half": {"cluster nodes=2" + elected + "put x 1;settle;crash 2;wipe 2;restart 2;run 5;why 2",
 			"the quorum of n1 is gone, so it cannot add a member next n2 stays down try stop 1, restart 1 alone", "unused ID"},
+		"no try after which no put commits": {"cluster" + elected + "put x 1;until node(3).commit == 5;crash 1;crash 2;why 3 5", "n3 applies entry 5", " try "},
+		"a lease that has ended": {"cluster prevote=true checkquorum=true" + elected + "cut 1->3;cut 3->1;campaign 3;settle;crash 2;restart 2;why 3",
+			"link n1->n3 is cut", "lease"},
 		"a planned crash": {"cluster" + elected + "crash 2 at save-wal;why leader", "a put made now commits, and with it n2 crashes", ""},
 
 		"a bare why without a leader": {"cluster;why", "no node has led yet", ""},

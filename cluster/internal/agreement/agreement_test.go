@@ -33,6 +33,7 @@ func TestWrongNamesTheNodesThatDiffer(t *testing.T) {
 		"one differs":                        {question("a b b", 1), "[n1] false"},
 		"the log outvotes two":               {question("a b b", 1, "a"), "[n2 n3] true"},
 		"all contradict the log":             {question("404 404 404", 1, "a"), "[n1 n2 n3] true"},
+		"an error has the words of the put":  {question("503 a a", 1, "a", "an error of node 0"), "[n1] true"},
 		"all refuse a key of the log":        {question("503 503 503", 1, "a"), "[n1 n2 n3] true"},
 		"they differ within the log's range": {question("a b b", 1, "a", "b"), "[n1] false"},
 		"one does not answer":                {question("a a 0", 1), "[n3] false"},

@@ -13,6 +13,7 @@ import (
 
 const (
 	sendsFirst = "loop all save-snapshot apply-snapshot append-storage send save-wal publish advance; "
+	neverSaves = "loop all append-storage send publish advance; "
 	elected    = "campaign 1; settle; "
 	leftBehind = elected + "isolate 3; put x 1; settle; snapshot 1; heal; run 1; "
 )
@@ -79,6 +80,14 @@ func TestAStoryHasThePromiseTheFaultsAndTheHarm(t *testing.T) {
 		{3, "loop all save-wal append-storage send advance; " + elected + "put x 1; settle",
 			"n1 got a committed entry from raft, but did not apply it to its store.|" +
 				"Now x=1 is committed, but no store has it, and the client gets no answer."},
+		{3, neverSaves + elected + "isolate 3; crash 2 at advance; put x 1; settle; crash 1",
+			"n3 was cut off; n2 told n1 that it had saved x=1, although it had not, and then crashed.|" +
+				"n1 confirmed the put to the client, and then crashed.|Now no node has x=1, so the confirmed put is gone."},
+		{3, neverSaves + elected + "isolate 3; put x 1; settle; crash 2",
+			"n3 was cut off; n2 told n1 that it had saved x=1, although it had not.|n1 confirmed the put to the client; n2 crashed.|" +
+				"The harm: put x=1 (request 1) was acknowledged at 2/5, and n2 has lost it, so a quorum lacks it now."},
+		{3, "loop all save-wal append-storage send publish; " + elected + "put x 1; settle",
+			"n1 did not tell raft that it had finished a Ready.|n1 gets x=1 from raft again, and applies it a second time."},
 		{3, "loop all empty; campaign 1", "n1 began an election, but its loop does nothing that raft asks for.|Now no node leads, so no put can commit."},
 		{3, elected + "cut 1->3; link all loss=5%; add 4",
 			"n1 could not reach n3; the network lost or delayed messages; n1 was asked to add n4.|Now n1 leads, but no store gets a new put."},
