@@ -2,8 +2,12 @@ package session
 
 import (
 	"errors"
+	"slices"
 	"strings"
 	"testing"
+	"time"
+
+	"raftviz/cluster/view"
 )
 
 func TestExploreShowsARunThatBreaksTheLoopOfTheNodes(t *testing.T) {
@@ -57,5 +61,32 @@ func TestExploreRunsOnlyTheLoopsThatTheNodesStillHave(t *testing.T) {
 	const want = "settle; violate no-fsync; loop all send advance; loop 2 publish"
 	if got := strings.Join(setupFor(s.current.behaviour()), "; "); got != want {
 		t.Errorf("the runs begin with %q, want %q", got, want)
+	}
+}
+
+// BenchmarkWhatBreaks runs the command of the key "!" for each loop with one call moved or switched off.
+func BenchmarkWhatBreaks(b *testing.B) {
+	var loops []string
+	for i, stage := range view.Stages() {
+		others := slices.Delete(view.Stages(), i, i+1)
+		loops = append(loops, view.LoopOf(others).String())
+		for place := range view.Stages() {
+			loops = append(loops, view.LoopOf(slices.Insert(slices.Clone(others), place, stage)).String())
+		}
+	}
+	slices.Sort(loops)
+	for b.Loop() {
+		slowest := map[bool]time.Duration{}
+		for _, loop := range slices.Compact(slices.Clone(loops)) {
+			s, began := newSession(b, "settle", "loop all "+loop), time.Now()
+			out, err := s.Do("explore runs=100")
+			if err != nil {
+				b.Fatal(err)
+			}
+			hasHarm := out.(Explored).Harm != nil
+			slowest[hasHarm] = max(slowest[hasHarm], time.Since(began))
+		}
+		b.ReportMetric(slowest[true].Seconds(), "max-s/harm")
+		b.ReportMetric(slowest[false].Seconds(), "max-s/no-harm")
 	}
 }
