@@ -224,8 +224,7 @@ func (s *Summary) forget(oldest int) {
 		i, _ := slices.BinarySearch(steps, oldest)
 		s.marks.steps[k] = slices.Clone(steps[i:])
 	}
-	old := upTo(s.Operations, oldest-1)
-	pending := slices.DeleteFunc(slices.Clone(old), func(o Operation) bool { return o.Fate != Pending })
-	s.Operations = slices.Concat(pending, s.Operations[len(old):])
+	// A busy cluster has 100,000 operations, so they stay in their array.
+	s.Operations = slices.DeleteFunc(s.Operations, func(o Operation) bool { return o.Asked < oldest && o.Fate != Pending })
 	maps.DeleteFunc(s.putSteps, func(id uint64, step int) bool { return step < oldest && s.put(id) == nil })
 }
