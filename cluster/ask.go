@@ -37,7 +37,7 @@ func (l *Live) Ask(kind view.RequestKind, via view.NodeID, key, value string, do
 		return err
 	}
 	if done != nil {
-		l.clients[l.requests.lastID+1] = done // the ID of the new request
+		l.clients[l.requests.LastID()+1] = done // the ID of the new request
 	}
 	// An error of the step pauses the cluster. The client still gets an answer.
 	_ = l.Read(key, via)
@@ -98,7 +98,7 @@ func (l *Live) noteAnswers() {
 			l.answer(e.Subject.(*view.Request), e.Reason)
 		case view.Refused:
 			for _, asked := range l.recorder.events[:i] {
-				if r, _ := asked.Subject.(*view.Request); asked.Kind == view.Proposed && l.requests.find(r.ID) == nil { // raft has dropped it
+				if r, _ := asked.Subject.(*view.Request); asked.Kind == view.Proposed && l.requests.Find(r.ID) == nil { // raft has dropped it
 					l.answer(r, e.Reason)
 				}
 			}
@@ -128,7 +128,7 @@ const clientTicks = 50
 func (l *Live) expireRequests() {
 	last := &l.requestsAt[l.tick%clientTicks]
 	expired := *last
-	*last = l.requests.lastID
+	*last = l.requests.LastID()
 	l.abandon(say.New("%d ticks have passed", clientTicks), func(r *view.Request) bool { return r.ID <= expired && r.NoWait })
 	l.abandon(say.New("the client gave up after %d ticks", clientTicks), func(r *view.Request) bool { return r.ID <= expired })
 }
@@ -185,7 +185,7 @@ func (l *Live) Reconfigure(via view.NodeID, cc raftpb.ConfChange, done func(erro
 	if id := view.NodeID(cc.NodeID); cc.Type != raftpb.ConfChangeRemoveNode && l.isRemoved(id, m.now.Config) {
 		return &Spent{l.saySpent(id)}
 	}
-	cc.ID = l.requests.nextID()
+	cc.ID = l.requests.NextID()
 	from := m.now.Log.Last()
 	dropped, refused, _ := l.proposeChange(m, cc)
 	switch {

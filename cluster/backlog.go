@@ -43,7 +43,7 @@ func (l *Live) backlogBytes() int {
 		if !l.isBusy(m) {
 			continue
 		}
-		unanswered += l.requests.bytes[m.id]
+		unanswered += l.requests.BytesAt(m.id)
 		if slowest == nil || m.now.Applied < slowest.Applied {
 			slowest = &m.now
 		}

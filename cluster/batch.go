@@ -5,6 +5,7 @@ import (
 	"runtime"
 	"sync"
 
+	"raftviz/cluster/internal/pending"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -117,7 +118,7 @@ func (l *Live) proposeBatch(via view.NodeID, puts []*clientPut) {
 // takingPuts is like following, but also returns an error if too many puts wait for the node.
 func (l *Live) takingPuts(id view.NodeID) (*member, error) {
 	m, err := l.following(id)
-	if err == nil && l.requests.bytes[id] >= maxWaitingBytes {
+	if err == nil && l.requests.BytesAt(id) >= maxWaitingBytes {
 		err = say.Errorf("%v has %d MiB of requests without an answer; try again later", id, maxWaitingBytes>>20)
 	}
 	return m, err
@@ -126,7 +127,7 @@ func (l *Live) takingPuts(id view.NodeID) (*member, error) {
 // together returns how many of the first puts can share a MsgProp, at least 1. raft takes or drops a MsgProp as a
 // whole. So puts share one only if each of them would be taken alone.
 func (l *Live) together(m *member, puts []*clientPut) int {
-	room := min(maxBatchBytes, maxWaitingBytes-l.requests.bytes[m.id])
+	room := min(maxBatchBytes, maxWaitingBytes-l.requests.BytesAt(m.id))
 	bytes := 0
 	for i, p := range puts {
 		bytes += len(p.key) + len(p.value) + putOverheadBytes
@@ -143,7 +144,7 @@ func (l *Live) proposePuts(m *member, puts []*clientPut) {
 	for i, p := range puts {
 		asked[i] = l.newRequest(view.PutRequest, m, p.key, p.value)
 		asked[i].NoWait = p.noWait
-		l.uncheckedBytes += requestBytes(asked[i])
+		l.uncheckedBytes += pending.Size(asked[i])
 		if p.done != nil {
 			l.clients[asked[i].ID] = p.done
 		}

@@ -5,6 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/pending"
 	"raftviz/cluster/view"
 )
 
@@ -90,7 +91,7 @@ func clientBytes(events []view.Event) int {
 	for i := range events {
 		switch e := &events[i]; subject := e.Subject.(type) {
 		case *view.Request:
-			data, overhead = data+requestBytes(subject), overhead+eventBytes
+			data, overhead = data+pending.Size(subject), overhead+eventBytes
 		case *raftpb.Entry: // the store has its own copy of the value
 			data, overhead = data+len(subject.Data), overhead+entryBytes
 		case *view.Message:

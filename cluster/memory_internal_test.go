@@ -2,14 +2,13 @@ package cluster
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
-	"pgregory.net/rapid"
 
+	"raftviz/cluster/internal/pending"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 )
@@ -19,7 +18,7 @@ func (w *testLive) keptPutBytes() (bytes int) {
 	w.Walk(0, func(_ int, events []view.Event) bool {
 		for _, e := range events {
 			if e.Kind == view.Proposed {
-				bytes += requestBytes(e.Subject.(*view.Request))
+				bytes += pending.Size(e.Subject.(*view.Request))
 			}
 		}
 		return true
@@ -110,47 +109,4 @@ func TestAForgottenPutThatCommitsIsNoViolation(t *testing.T) {
 	if found := w.Linearizable(w.Len() - 1); read != "v" || len(found) > 0 {
 		t.Errorf("the read returns %q with the violations %v, want v and none", read, found)
 	}
-}
-
-// The requests behave like one list, of which views keep the beginning.
-func TestViewsKeepTheOldestRequests(t *testing.T) {
-	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
-		const listed = 3
-		r := newRequests(listed)
-		var want []*view.Request
-		var views, copies [][]*view.Request
-		t.Repeat(map[string]func(*rapid.T){
-			"add": func(t *rapid.T) {
-				from := len(want)
-				for range rapid.IntRange(1, 5).Draw(t, "count") {
-					want = append(want, &view.Request{ID: r.nextID(), Node: 1, Key: "x"})
-				}
-				r.add(want[from:]...)
-			},
-			"answer": func(t *rapid.T) {
-				if len(want) == 0 {
-					t.Skip()
-				}
-				i := rapid.IntRange(0, len(want)-1).Draw(t, "index")
-				r.remove(r.find(want[i].ID))
-				want = slices.Delete(want, i, i+1)
-			},
-			"abandon": func(t *rapid.T) {
-				every := rapid.Uint64Range(2, 5).Draw(t, "every")
-				lost := func(r *view.Request) bool { return r.ID%every == 0 }
-				r.removeAll(lost)
-				want = slices.DeleteFunc(want, lost)
-			},
-			"": func(t *rapid.T) {
-				if !slices.Equal(slices.Collect(r.all()), want) || len(r.listed) != min(listed, len(want)) || r.bytes[1] != len(want) {
-					t.Fatalf("%v are listed and %v are not, with %d bytes; want %v", r.listed, r.unlisted, r.bytes[1], want)
-				}
-				views, copies = append(views, r.listed), append(copies, slices.Clone(r.listed))
-			},
-		})
-		if fmt.Sprint(views) != fmt.Sprint(copies) {
-			t.Fatalf("the views have changed from %v to %v", copies, views)
-		}
-	})
 }

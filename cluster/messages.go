@@ -344,7 +344,7 @@ func (l *Lab) Counts(id view.NodeID) Counts {
 	if m := l.members.get(id); m != nil {
 		counts = m.traffic
 	}
-	for r := range l.requests.all() {
+	for r := range l.requests.All() {
 		if r.Node == id {
 			counts.Waiting++
 		}

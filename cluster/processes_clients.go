@@ -12,7 +12,7 @@ import (
 // request sends a put, a read or a get, and records a step. wantsCommit is set for a put that is to wait, if the program can.
 func (l *processes) request(m *member, r *view.Request, wantsCommit bool) error {
 	if r.Kind != view.GetRequest {
-		l.requests.add(r)
+		l.requests.Add(r)
 	}
 	l.newest = m.stepped.Ask(r, wantsCommit)
 	if l.updateMember(m, nil); len(l.recorder.events) == 0 { // a get has no event before its answer
@@ -63,7 +63,7 @@ func (l *processes) readAnswers(m *member) {
 		case c.Status == 0:
 			l.abandon(c.Say(), func(other *view.Request) bool { return other == r })
 		case !c.Succeeded(): // only the program knows what its error means
-			l.requests.remove(r)
+			l.requests.Remove(r)
 			l.recorder.emit(view.Event{Kind: view.Abandoned, Node: m.id, Count: int32(c.Status), Subject: r, Reason: c.Say()})
 		case r == nil:
 			l.recorder.emit(view.Event{Kind: view.Answered, Node: m.id, Reason: c.Say()})
@@ -83,7 +83,7 @@ func (l *processes) valueAnswered(m *member, c *debuggee.Call) {
 	}
 	if answer.Kind == view.ReadRequest {
 		kind = view.Acknowledged
-		l.requests.remove(c.Request)
+		l.requests.Remove(c.Request)
 	}
 	l.recorder.emit(view.Event{Kind: kind, Node: m.id, Subject: &answer, Reason: c.Say()})
 }
@@ -109,7 +109,7 @@ func (l *processes) endEarlyPuts(m *member) {
 	for index := max(p.finished+1, log.First()); index <= min(m.now.Applied, log.Last()); index++ {
 		if id := debuggee.RequestOf(log.Entry(index)); p.answeredEarly[id] {
 			delete(p.answeredEarly, id)
-			l.acknowledge(m, l.requests.find(id), say.New("%v has finished the Ready that commits it", m.id))
+			l.acknowledge(m, l.requests.Find(id), say.New("%v has finished the Ready that commits it", m.id))
 		}
 	}
 	p.finished = m.now.Applied
@@ -121,5 +121,5 @@ func (l *processes) acknowledge(m *member, r *view.Request, how *say.Text) {
 		e.Term, e.Index = entry.Term, entry.Index
 	}
 	l.recorder.emit(e)
-	l.requests.remove(r)
+	l.requests.Remove(r)
 }

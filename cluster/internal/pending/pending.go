@@ -1,4 +1,5 @@
-package cluster
+// Package pending keeps the clients' requests that have no answer yet, in a list that views can share.
+package pending
 
 import (
 	"cmp"
@@ -8,8 +9,8 @@ import (
 	"raftviz/cluster/view"
 )
 
-// requests has the clients' requests that have no answer yet.
-type requests struct {
+// Requests has the requests without an answer, and gives IDs to new ones.
+type Requests struct {
 	// lastID is the ID of the newest request.
 	lastID uint64
 	// listed has the oldest requests, at most maxListed, sorted by ID. Views share the slice, so its elements never
@@ -22,34 +23,43 @@ type requests struct {
 	bytes map[view.NodeID]int
 }
 
-// maxListedLive is the value of maxListed in a live cluster. There, thousands of requests can wait
-// for an answer, if clients do not wait for a commit.
-const maxListedLive = 64
-
-// newRequests returns an empty list. Views get at most maxListed of its requests.
-func newRequests(maxListed int) requests {
-	return requests{maxListed: maxListed, bytes: map[view.NodeID]int{}}
+// New returns an empty list. Views get at most maxListed of its requests.
+func New(maxListed int) Requests {
+	return Requests{maxListed: maxListed, bytes: map[view.NodeID]int{}}
 }
 
-// nextID returns the ID of a new request.
-func (r *requests) nextID() uint64 {
+// NextID returns the ID of a new request.
+func (r *Requests) NextID() uint64 {
 	r.lastID++
 	return r.lastID
 }
 
-// add adds the newest requests.
-func (r *requests) add(asked ...*view.Request) {
+// LastID returns the ID of the newest request, 0 for none.
+func (r *Requests) LastID() uint64 { return r.lastID }
+
+// SkipTo makes the IDs of new requests higher than id.
+func (r *Requests) SkipTo(id uint64) { r.lastID = max(r.lastID, id) }
+
+// Add adds the newest requests.
+func (r *Requests) Add(asked ...*view.Request) {
 	for _, one := range asked {
-		r.bytes[one.Node] += requestBytes(one)
+		r.bytes[one.Node] += Size(one)
 	}
 	room := min(len(asked), r.maxListed-len(r.listed))
 	r.listed, r.unlisted = append(r.listed, asked[:room]...), append(r.unlisted, asked[room:]...)
 }
 
-func requestBytes(r *view.Request) int { return len(r.Key) + len(r.Value) }
+// Size returns the size of the key and the value of a request, in bytes.
+func Size(r *view.Request) int { return len(r.Key) + len(r.Value) }
 
-// all returns the requests, oldest first.
-func (r *requests) all() iter.Seq[*view.Request] {
+// BytesAt returns the sum of the sizes of a node's requests.
+func (r *Requests) BytesAt(id view.NodeID) int { return r.bytes[id] }
+
+// Listed returns the oldest requests, for a view. The slice never changes.
+func (r *Requests) Listed() []*view.Request { return r.listed }
+
+// All returns the requests, oldest first.
+func (r *Requests) All() iter.Seq[*view.Request] {
 	return func(yield func(*view.Request) bool) {
 		for _, list := range [...][]*view.Request{r.listed, r.unlisted} {
 			for _, one := range list {
@@ -61,8 +71,8 @@ func (r *requests) all() iter.Seq[*view.Request] {
 	}
 }
 
-// find returns the request with this ID, nil if it does not wait for an answer.
-func (r *requests) find(id uint64) *view.Request {
+// Find returns the request with this ID, nil if it does not wait for an answer.
+func (r *Requests) Find(id uint64) *view.Request {
 	if i, found := searchRequest(r.listed, id); found {
 		return r.listed[i]
 	}
@@ -76,9 +86,9 @@ func searchRequest(list []*view.Request, id uint64) (index int, found bool) {
 	return slices.BinarySearchFunc(list, id, func(r *view.Request, id uint64) int { return cmp.Compare(r.ID, id) })
 }
 
-// remove removes a request that has its answer now.
-func (r *requests) remove(answered *view.Request) {
-	r.bytes[answered.Node] -= requestBytes(answered)
+// Remove removes a request that has its answer now.
+func (r *Requests) Remove(answered *view.Request) {
+	r.bytes[answered.Node] -= Size(answered)
 	switch i, listed := searchRequest(r.listed, answered.ID); {
 	case !listed:
 		i, _ = searchRequest(r.unlisted, answered.ID)
@@ -92,7 +102,7 @@ func (r *requests) remove(answered *view.Request) {
 }
 
 // removeUnlisted removes the i-th unlisted request. It moves the shorter side of the list.
-func (r *requests) removeUnlisted(i int) {
+func (r *Requests) removeUnlisted(i int) {
 	if i > len(r.unlisted)/2 {
 		r.unlisted = slices.Delete(r.unlisted, i, i+1)
 		return
@@ -103,19 +113,19 @@ func (r *requests) removeUnlisted(i int) {
 }
 
 // fillListed moves the oldest unlisted requests to listed, as long as that has room.
-func (r *requests) fillListed() {
+func (r *Requests) fillListed() {
 	for len(r.listed) < r.maxListed && len(r.unlisted) > 0 {
 		r.listed = append(r.listed, r.unlisted[0])
 		r.removeUnlisted(0)
 	}
 }
 
-// removeAll removes the requests for which lost returns true, and returns them, oldest first.
-func (r *requests) removeAll(lost func(*view.Request) bool) (removed []*view.Request) {
-	for one := range r.all() {
+// RemoveAll removes the requests for which lost returns true, and returns them, oldest first.
+func (r *Requests) RemoveAll(lost func(*view.Request) bool) (removed []*view.Request) {
+	for one := range r.All() {
 		if lost(one) {
 			removed = append(removed, one)
-			r.bytes[one.Node] -= requestBytes(one)
+			r.bytes[one.Node] -= Size(one)
 		}
 	}
 	if len(removed) > 0 {
