@@ -92,12 +92,12 @@ func (l *Live) following(id view.NodeID) (*member, error) {
 
 // noteAnswers finds the answers to clients in the events of the current step.
 func (l *Live) noteAnswers() {
-	for i, e := range l.recorder.events {
+	for i, e := range l.recorder.Events {
 		switch e.Kind {
 		case view.Acknowledged, view.Abandoned:
 			l.answer(e.Subject.(*view.Request), e.Reason)
 		case view.Refused:
-			for _, asked := range l.recorder.events[:i] {
+			for _, asked := range l.recorder.Events[:i] {
 				if r, _ := asked.Subject.(*view.Request); asked.Kind == view.Proposed && l.requests.Find(r.ID) == nil { // raft has dropped it
 					l.answer(r, e.Reason)
 				}

@@ -24,12 +24,12 @@ func (l *Lab) Check() error {
 	}
 	r := &l.recorder
 	found := slices.DeleteFunc(l.Linearizable(l.Len()-1), func(v *view.Violation) bool {
-		return slices.ContainsFunc(r.violations, func(known *view.Violation) bool { return known.String() == v.String() })
+		return slices.ContainsFunc(r.Violations(), func(known *view.Violation) bool { return known.String() == v.String() })
 	})
 	if len(found) == 0 {
 		return nil
 	}
-	r.violated(found)
+	r.Violate(found)
 	if err := l.record(view.Step{Kind: view.KindNote}); err != nil {
 		return err
 	}
@@ -47,7 +47,7 @@ func (l *Lab) Linearizable(at int) []*view.Violation {
 		confirmed, _ := l.processes.judge(at)
 		return confirmed
 	}
-	return l.recorder.safety.Linearizable(at)
+	return l.recorder.Safety.Linearizable(at)
 }
 
 // Unjudged says why Linearizable cannot judge the answers of a user's program for some key. It returns nil if there is no
@@ -62,7 +62,7 @@ func (l *Lab) Unjudged(at int) *say.Text {
 
 // LostCommit returns a violation of durability up to step number `at` that is in no step, nil for none: see
 // safety.Checker.LostCommit.
-func (l *Lab) LostCommit(at int) *view.Violation { return l.recorder.safety.LostCommit(at) }
+func (l *Lab) LostCommit(at int) *view.Violation { return l.recorder.Safety.LostCommit(at) }
 
 // Operations returns the number of puts and reads that Linearizable checks. It is 0 if any member
 // runs in another process.
@@ -70,7 +70,7 @@ func (l *Lab) Operations(at int) int {
 	if l.apart() {
 		return 0
 	}
-	return l.recorder.safety.Operations(at)
+	return l.recorder.Safety.Operations(at)
 }
 
 // apart reports whether any member runs in another process. It is safe to call at any time.

@@ -25,7 +25,7 @@ func TestCheckRecordsEachViolationOnce(t *testing.T) {
 	// n1 answers a read without the value of the put.
 	m := l.members[0]
 	r := l.newRequest(view.ReadRequest, m, "x", "")
-	l.recorder.emit(view.Event{Kind: view.Acknowledged, Node: 1, Subject: r})
+	l.recorder.Emit(view.Event{Kind: view.Acknowledged, Node: 1, Subject: r})
 	if err := l.record(view.Step{Kind: view.KindRequest, Node: 1}); err != nil {
 		t.Fatal(err)
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/internal/agreement"
+	"raftviz/cluster/internal/steplog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -31,7 +32,7 @@ func (l *Lab) Compare() error {
 	if others := l.View().Where(isLeftOut); first != 0 && len(others) > 0 {
 		summary.Reason = say.New("%s; not compared, because down or behind: %s", summary.Reason, agreement.SayNodes(others))
 	}
-	l.recorder.events = slices.Insert(l.recorder.events, 0, summary)
+	l.recorder.Events = slices.Insert(l.recorder.Events, 0, summary)
 	return l.recordResult(first, c)
 }
 
@@ -63,10 +64,10 @@ func (l *Lab) recordResult(id view.NodeID, c *comparison) error {
 	var found []*view.Violation
 	if c != nil {
 		c.Step = l.Len()
-		l.recorder.changeTiming().Compared = &c.Comparison
+		l.recorder.ChangeTiming().Compared = &c.Comparison
 		found = violationsOf(&c.Comparison)
 	}
-	l.recorder.violated(found)
+	l.recorder.Violate(found)
 	if err := l.record(view.Step{Kind: view.KindRequest, Node: id}); err != nil || found == nil {
 		return err
 	}
@@ -123,7 +124,7 @@ func (l *Lab) compareOwnStores() (*comparison, error) {
 		for _, id := range c.Nodes {
 			get := view.Request{Kind: view.GetRequest}
 			get.Value, get.Found = l.Node(id).KV.Get(key)
-			row.Answers = append(row.Answers, successOf(&get))
+			row.Answers = append(row.Answers, steplog.SuccessOf(&get))
 		}
 		var put *view.Request
 		var values []string

@@ -51,7 +51,7 @@ func (l *Lab) Disarm() error {
 	for _, a := range alarms {
 		dropped, failure := m.node.Propose(a.Disarm())
 		if err = failure; dropped != nil {
-			l.recorder.emit(view.Event{Kind: view.Refused, Node: m.id, Reason: say.OfError(dropped)})
+			l.recorder.Emit(view.Event{Kind: view.Refused, Node: m.id, Reason: say.OfError(dropped)})
 		}
 		if dropped != nil || failure != nil {
 			break
@@ -80,7 +80,7 @@ func newRehearsal(l fromCopies) *rehearsal {
 func (l *rehearsal) applied(cc raftpb.ConfChangeV2, config *view.Config) {
 	l.fromCopies.applied(cc, config)
 	for _, c := range cc.Changes {
-		l.notes.Applied(view.NodeID(c.NodeID), config, l.recorder.steps)
+		l.notes.Applied(view.NodeID(c.NodeID), config, l.recorder.Len())
 	}
 }
 
@@ -99,7 +99,7 @@ func (l *rehearsal) startedByItself(id view.NodeID) bool { return l.tick == 0 &&
 
 // beforeStep adds the actions that the events of the current step show.
 func (l *rehearsal) beforeStep() {
-	for _, e := range l.recorder.events {
+	for _, e := range l.recorder.Events {
 		var current *repair.Action
 		if all := l.notes.Actions; len(all) > 0 && all[len(all)-1].After == nil {
 			current = all[len(all)-1]

@@ -42,8 +42,8 @@ func (l *Lab) CrashAt(id view.NodeID, at view.Stage, power bool) error {
 	}
 	m.crash = plannedCrash{at, power}
 	m.now.CrashAt = at
-	l.recorder.change(&m.now)
-	l.recorder.emit(view.Event{Kind: view.Armed, Node: id, Subject: at})
+	l.recorder.Change(&m.now)
+	l.recorder.Emit(view.Event{Kind: view.Armed, Node: id, Subject: at})
 	return l.done(m, nil, view.Step{Kind: view.KindControl})
 }
 
@@ -61,7 +61,7 @@ func (l *Lab) FailDisk(id view.NodeID, at view.Stage) error {
 		return say.Errorf("fail-disk: stage %v does not write to the disk; allowed are %s", at, say.Join(writingStages, ", "))
 	}
 	m.failDisk = at
-	l.recorder.emit(view.Event{Kind: view.DiskArmed, Node: id, Subject: at})
+	l.recorder.Emit(view.Event{Kind: view.DiskArmed, Node: id, Subject: at})
 	return l.done(m, nil, view.Step{Kind: view.KindControl})
 }
 
@@ -99,12 +99,12 @@ func (l *Lab) end(m *member, closing error, e view.Event) error {
 		failure = say.OfError(closing)
 		l.noteMachineError(closing)
 	}
-	before, at := m.now, len(l.recorder.events)
-	l.recorder.emit(e)
+	before, at := m.now, len(l.recorder.Events)
+	l.recorder.Emit(e)
 	damaged := l.down(m, failure)
 	m.now.Disk.Closed = e.Kind == view.Stopped
 	if e.Kind == view.Crashed {
-		l.recorder.events[at].Subject = lost(&before, m, damaged || closing != nil)
+		l.recorder.Events[at].Subject = lost(&before, m, damaged || closing != nil)
 	}
 	return l.record(view.Step{Kind: view.KindControl, Node: m.id})
 }
@@ -193,7 +193,7 @@ func (l *Lab) startable(id view.NodeID) (*member, error) {
 
 // foundDamage records that a node cannot start from its damaged files, and marks it as down.
 func (l *Lab) foundDamage(m *member, damaged *disk.Damaged) {
-	l.recorder.emit(view.StoppedEvent(m.id, view.StoppedByFailure, say.New("its files are damaged: %s", damaged.Cause)))
+	l.recorder.Emit(view.StoppedEvent(m.id, view.StoppedByFailure, say.New("its files are damaged: %s", damaged.Cause)))
 	l.down(m, nil)
 }
 
@@ -226,16 +226,16 @@ func (l *Lab) runStartStage(m *member) error {
 	case err == nil && n.Stage() == view.NoStage:
 		m.starting = nil
 		if err = l.started(m.id, n, m.begins); err != nil { // it has closed the files
-			l.recorder.emit(view.StoppedEvent(m.id, view.StoppedByFailure, say.OfError(err)))
+			l.recorder.Emit(view.StoppedEvent(m.id, view.StoppedByFailure, say.OfError(err)))
 			l.down(m, say.OfError(err))
 		}
 	case err != nil:
-		l.recorder.events = append(l.recorder.events, n.Events()...)
+		l.recorder.EmitAll(n.Events())
 		l.fail(m, err)
 	default:
-		l.recorder.events = append(l.recorder.events, n.Events()...)
+		l.recorder.EmitAll(n.Events())
 		n.View(&m.now)
-		l.recorder.change(&m.now)
+		l.recorder.Change(&m.now)
 	}
 	return l.record(s)
 }
@@ -254,7 +254,7 @@ func (l *Lab) Wipe(id view.NodeID) error {
 		return say.Errorf("wipe: %w", err)
 	}
 	m.wiped, m.database, m.damage, m.keys = true, 0, nil, nil
-	l.recorder.emit(view.Event{Kind: view.Wiped, Node: id, Index: m.now.Log.Last()})
+	l.recorder.Emit(view.Event{Kind: view.Wiped, Node: id, Index: m.now.Log.Last()})
 	l.down(m, nil)
 	return l.record(view.Step{Kind: view.KindControl, Node: id})
 }
@@ -345,7 +345,7 @@ func (l *Lab) changeBehaviour(command string, on view.NodeID, change func(*behav
 		}
 		change(&m.behaviour)
 		if m.broken&rule.Algorithm != 0 {
-			l.recorder.leaveRaft()
+			l.recorder.ChangeTiming().Deviates = true
 		}
 		if n := m.process(); n != nil {
 			n.Behave(m.loop, nil, m.broken)
@@ -356,10 +356,10 @@ func (l *Lab) changeBehaviour(command string, on view.NodeID, change func(*behav
 			continue
 		}
 		m.now.Broken, m.now.Loop = m.broken, node.LoopOf(m.loop, m.broken)
-		l.recorder.change(&m.now)
+		l.recorder.Change(&m.now)
 	}
 	for _, e := range events {
-		l.recorder.emit(e)
+		l.recorder.Emit(e)
 	}
 	return l.record(view.Step{Kind: view.KindControl, Node: on})
 }
@@ -383,7 +383,7 @@ func (l *Lab) Stall(id view.NodeID, ticks int) error {
 	}
 	m.stall = stall{left: ticks, total: ticks}
 	stallThreads(m, ticks)
-	l.recorder.emit(view.Event{Kind: view.Stalled, Node: id, Count: int32(ticks)})
+	l.recorder.Emit(view.Event{Kind: view.Stalled, Node: id, Count: int32(ticks)})
 	return l.done(m, nil, view.Step{Kind: view.KindControl})
 }
 
@@ -391,7 +391,7 @@ func (l *Lab) Stall(id view.NodeID, ticks int) error {
 // the last tick of the stall, raft gets the reports that have waited.
 func (l *Lab) tickStalled(m *member) error {
 	m.stall.left--
-	l.recorder.emit(view.Event{
+	l.recorder.Emit(view.Event{
 		Kind: view.Ticked, Node: m.id, Subject: view.StallTimer,
 		Count: int32(m.stall.total - m.stall.left), Bytes: int32(m.stall.total),
 	})
@@ -420,7 +420,7 @@ func (l *Lab) passReport(m *member, r Report) {
 	case m.stall.left == 0 && r.Snapshot:
 		l.passSnapshotReport(m, r.Peer, r.Status)
 	case m.stall.left == 0:
-		l.recorder.emit(view.Event{Kind: view.Unreachable, Node: m.id, Peer: r.Peer})
+		l.recorder.Emit(view.Event{Kind: view.Unreachable, Node: m.id, Peer: r.Peer})
 		l.updateMember(m, m.node.ReportUnreachable(r.Peer))
 	case !slices.Contains(m.stall.reports, r):
 		m.stall.reports = append(m.stall.reports, r)

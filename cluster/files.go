@@ -13,8 +13,8 @@ func (l *Lab) noteFiles() {
 	if l.skipsPastFiles {
 		return
 	}
-	step := l.recorder.steps
-	for _, n := range l.recorder.changed {
+	step := l.recorder.Len()
+	for _, n := range l.recorder.Changed() {
 		switch m := l.members.get(n.ID); {
 		case m == nil || m.now.Remote:
 		case m.node == nil:

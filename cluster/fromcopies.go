@@ -51,7 +51,7 @@ func (l fromCopies) applied(cc raftpb.ConfChangeV2, _ *view.Config) {
 		m.removed = true
 		if m.node == nil {
 			m.now.Removed = true
-			l.recorder.change(&m.now)
+			l.recorder.Change(&m.now)
 		}
 	}
 }

@@ -49,8 +49,8 @@ func (l *Lab) WithGiven(command string, n given.Node) (*Lab, error) {
 			return nil, errors.Join(err, next.Close())
 		}
 	}
-	next.Keep(l.recorder.large.keep)
-	next.Watch(l.recorder.watch)
+	next.Keep(l.recorder.Limit())
+	next.Watch(l.recorder.Watch)
 	return next, nil
 }
 
@@ -106,8 +106,8 @@ func (l *Lab) startGiven(id view.NodeID) error {
 // beginAfterGiven tells the list of commands and the safety checks what came before step 0.
 func (l *Lab) beginAfterGiven() {
 	l.commands = slices.Clip(l.given.Commands)
-	l.recorder.safety.SetGivenTerm(l.given.LastTerm())
-	l.recorder.safety.SetGivenDoubt(l.given.DoubtfulCommit())
+	l.recorder.Safety.SetGivenTerm(l.given.LastTerm())
+	l.recorder.Safety.SetGivenDoubt(l.given.DoubtfulCommit())
 }
 
 // addFirstMembers sets the configuration at index 0, if no entries of the cluster list its first members. A node that

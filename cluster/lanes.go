@@ -47,7 +47,7 @@ func (l *Lab) StallIn(id view.NodeID, lane view.Lane, ticks int) error {
 	} else {
 		m.node.Threads().Stall(lane, ticks)
 	}
-	l.recorder.emit(view.Event{Kind: view.LaneStalled, Node: id, Count: int32(ticks), Subject: lane})
+	l.recorder.Emit(view.Event{Kind: view.LaneStalled, Node: id, Count: int32(ticks), Subject: lane})
 	return l.done(m, nil, view.Step{Kind: view.KindControl})
 }
 
@@ -190,7 +190,7 @@ func (l *Lab) tickThreads(m *member, stallHasEnded bool) {
 	}
 	for _, lane := range threads.Tick() {
 		if !stallHasEnded {
-			l.recorder.emit(view.Event{Kind: view.LaneResumed, Node: m.id, Subject: lane})
+			l.recorder.Emit(view.Event{Kind: view.LaneResumed, Node: m.id, Subject: lane})
 		}
 	}
 }

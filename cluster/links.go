@@ -81,7 +81,7 @@ func (l *Lab) Heal() error {
 
 // linksChanged records a change of the network.
 func (l *Lab) linksChanged(isRepair bool, what *say.Text) error {
-	l.recorder.emit(view.LinksChangedEvent(isRepair, what))
+	l.recorder.Emit(view.LinksChangedEvent(isRepair, what))
 	return l.record(view.Step{Kind: view.KindNetwork})
 }
 

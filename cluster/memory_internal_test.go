@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/internal/pending"
+	"raftviz/cluster/internal/steplog"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 )
@@ -42,11 +43,14 @@ func TestLargeValuesAreLimitedInStepsAndLogs(t *testing.T) {
 		}
 		w.exchange()
 	}
-	if got := w.keptPutBytes(); got == 0 || got > minLargeBytes {
-		t.Errorf("the kept steps have %d bytes of puts, want 1..%d", got, minLargeBytes)
+	if got := w.keptPutBytes(); got == 0 || got > steplog.MinLiveBytes {
+		t.Errorf("the kept steps have %d bytes of puts, want 1..%d", got, steplog.MinLiveBytes)
 	}
 	for _, n := range w.View().Nodes {
-		got := entriesBytes(n.Log.Slice(n.Log.First(), int(n.Log.Last()-n.Log.Compacted)))
+		got := 0
+		for _, e := range n.Log.Slice(n.Log.First(), int(n.Log.Last()-n.Log.Compacted)) {
+			got += len(e.Data)
+		}
 		if got < LiveLogBytes/2 || got > 2*LiveLogBytes {
 			t.Errorf("the log of %v has %d bytes, want %d..%d", n.ID, got, LiveLogBytes/2, 2*LiveLogBytes)
 		}
@@ -75,7 +79,7 @@ func TestStepsWithManyEntriesAreDroppedEarlier(t *testing.T) {
 	w := startBatching(t)
 	const keep, puts = 10_000, 256
 	w.Keep(keep)
-	for range minLargeBytes / entryBytes / puts / 2 { // three nodes apply each put
+	for range steplog.MinLiveBytes / steplog.EntryBytes / puts / 2 { // three nodes apply each put
 		w.offer(1, slices.Repeat([]string{"x"}, puts)...)
 		w.exchange()
 	}
@@ -96,7 +100,7 @@ func TestAForgottenPutThatCommitsIsNoViolation(t *testing.T) {
 		w.Clock()
 		w.exchange()
 	}
-	if got := w.recorder.safety.Operations(w.Len()); got != 0 {
+	if got := w.recorder.Safety.Operations(w.Len()); got != 0 {
 		t.Errorf("the check has %d operations, want none", got)
 	}
 	w.sent = slow

@@ -150,7 +150,7 @@ func (l *Lab) Deliver(w Which) error {
 func (l *Lab) Drop(w Which) error {
 	return l.each("drop", w, func(i int) error {
 		m := l.net.Remove(i).Message
-		l.recorder.emit(view.Event{Kind: view.Dropped, Node: m.From, Peer: m.To, Subject: m})
+		l.recorder.Emit(view.Event{Kind: view.Dropped, Node: m.From, Peer: m.To, Subject: m})
 		l.reportSnapshot(m, raft.SnapshotFailure)
 		l.abandonRead(m, say.New("it was dropped"))
 		return l.record(view.Step{Kind: view.KindNetwork, Message: m})
@@ -162,7 +162,7 @@ func (l *Lab) Duplicate(w Which) error {
 	return l.each("duplicate", w, func(i int) error {
 		m, id := l.net.InFlight()[i].Message, l.number()
 		l.net.Duplicate(i, id, l.tick)
-		l.recorder.emit(view.Event{Kind: view.Duplicated, Node: m.From, Peer: m.To, Count: int32(id), Subject: m})
+		l.recorder.Emit(view.Event{Kind: view.Duplicated, Node: m.From, Peer: m.To, Count: int32(id), Subject: m})
 		return l.record(view.Step{Kind: view.KindNetwork, Message: m})
 	})
 }
@@ -172,7 +172,7 @@ func (l *Lab) Delay(w Which, ticks int) error {
 	return l.each("delay", w, func(i int) error {
 		m := l.net.InFlight()[i].Message
 		l.net.Postpone(i, l.tick+ticks)
-		l.recorder.emit(view.Event{Kind: view.Delayed, Node: m.From, Peer: m.To, Count: int32(l.tick + ticks), Subject: m})
+		l.recorder.Emit(view.Event{Kind: view.Delayed, Node: m.From, Peer: m.To, Count: int32(l.tick + ticks), Subject: m})
 		return l.record(view.Step{Kind: view.KindNetwork, Message: m})
 	})
 }
@@ -191,14 +191,14 @@ func (l *Lab) giveToRaft(i int, raw raftpb.Message) error {
 	if from := l.members.get(msg.From); from != nil {
 		from.resends.received(msg)
 	}
-	l.recorder.emit(view.Event{Kind: view.Delivered, Node: msg.To, Peer: msg.From, Subject: msg})
+	l.recorder.Emit(view.Event{Kind: view.Delivered, Node: msg.To, Peer: msg.From, Subject: msg})
 	if why := to.node.Ignores(msg); why != nil && l.View().RunsRaft() {
-		l.recorder.emit(view.Event{Kind: view.Ignored, Node: msg.To, Peer: msg.From, Term: to.now.Term, Reason: why, Subject: msg})
+		l.recorder.Emit(view.Event{Kind: view.Ignored, Node: msg.To, Peer: msg.From, Term: to.now.Term, Reason: why, Subject: msg})
 	}
 	dropped, failure := to.node.Step(raw)
 	if dropped != nil {
-		l.recorder.events = append(l.recorder.events, to.node.Events()...)
-		l.recorder.emit(view.Event{Kind: view.Refused, Node: to.id, Reason: say.OfError(dropped)})
+		l.recorder.EmitAll(to.node.Events())
+		l.recorder.Emit(view.Event{Kind: view.Refused, Node: to.id, Reason: say.OfError(dropped)})
 	}
 	l.updateMember(to, failure)
 	l.abandonIgnoredRead(to, msg)
@@ -226,7 +226,7 @@ func (l *Lab) absence(id view.NodeID) *say.Text {
 
 // send sends the messages of a node's Ready.
 func (l *Lab) send(from *member, ms []*view.Message) {
-	l.recorder.events = append(l.recorder.events, from.node.Events()...)
+	l.recorder.EmitAll(from.node.Events())
 	for _, m := range ms {
 		from.traffic.Sent[m.Type]++
 		if to := l.members.get(m.To); to != nil {
@@ -254,7 +254,7 @@ type Report struct {
 // failed, and, if reported is set, that the receiver is unreachable. If a read needs the message,
 // the read ends.
 func (l *Lab) lost(m *view.Message, why *say.Text, reported bool) {
-	l.recorder.emit(view.Event{Kind: view.Lost, Node: m.From, Peer: m.To, Reason: why, Subject: m})
+	l.recorder.Emit(view.Event{Kind: view.Lost, Node: m.From, Peer: m.To, Reason: why, Subject: m})
 	from := l.memberUp(m.From)
 	if from != nil && reported {
 		l.passReport(from, Report{From: m.From, Peer: m.To})
@@ -270,7 +270,7 @@ func (l *Lab) ReportUnreachable(link view.Link) error {
 	if err := cmp.Or(err, l.known("unreachable", link.To)); err != nil {
 		return err
 	}
-	l.recorder.emit(view.Event{Kind: view.Unreachable, Node: link.From, Peer: link.To})
+	l.recorder.Emit(view.Event{Kind: view.Unreachable, Node: link.From, Peer: link.To})
 	return l.done(from, from.node.ReportUnreachable(link.To), view.Step{Kind: view.KindControl})
 }
 
@@ -289,7 +289,7 @@ func (l *Lab) ReportSnapshot(link view.Link, status raft.SnapshotStatus) error {
 	if err := cmp.Or(err, l.known("report-snapshot", link.To)); err != nil {
 		return err
 	}
-	l.recorder.emit(view.Event{Kind: view.SnapshotReported, Node: link.From, Peer: link.To, Reason: sayStatus(status)})
+	l.recorder.Emit(view.Event{Kind: view.SnapshotReported, Node: link.From, Peer: link.To, Reason: sayStatus(status)})
 	return l.done(from, from.node.ReportSnapshot(link.To, status), view.Step{Kind: view.KindControl})
 }
 
@@ -315,10 +315,10 @@ func (l *Lab) passSnapshotReport(from *member, peer view.NodeID, status raft.Sna
 	how := sayStatus(status)
 	if from.broken.Has(rule.NoReportSnapshot) {
 		what := say.New("tell raft that its snapshot to %v %s", peer, how)
-		l.recorder.emit(view.Event{Kind: view.Omitted, Node: from.id, Peer: peer, Subject: rule.NoReportSnapshot, Reason: what})
+		l.recorder.Emit(view.Event{Kind: view.Omitted, Node: from.id, Peer: peer, Subject: rule.NoReportSnapshot, Reason: what})
 		return
 	}
-	l.recorder.emit(view.Event{Kind: view.SnapshotReported, Node: from.id, Peer: peer, Reason: how})
+	l.recorder.Emit(view.Event{Kind: view.SnapshotReported, Node: from.id, Peer: peer, Reason: how})
 	l.updateMember(from, from.node.ReportSnapshot(peer, status))
 }
 

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"raftviz/cluster/internal/debuggee"
+	"raftviz/cluster/internal/steplog"
 	"raftviz/cluster/internal/wire"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -15,8 +16,8 @@ func (l *processes) request(m *member, r *view.Request, wantsCommit bool) error 
 		l.requests.Add(r)
 	}
 	l.newest = m.stepped.Ask(r, wantsCommit)
-	if l.updateMember(m, nil); len(l.recorder.events) == 0 { // a get has no event before its answer
-		l.recorder.emit(view.Event{Kind: view.Answered, Node: m.id, Reason: say.New("%s has no answer yet", r)})
+	if l.updateMember(m, nil); len(l.recorder.Events) == 0 { // a get has no event before its answer
+		l.recorder.Emit(view.Event{Kind: view.Answered, Node: m.id, Reason: say.New("%s has no answer yet", r)})
 	}
 	if r.Kind == view.GetRequest {
 		return l.recordResult(m.id, l.compareWithLastGet(m, r.Key))
@@ -35,7 +36,7 @@ func (l *processes) sendOfUser(m *member, r wire.Request) error {
 	l.ofUser = append(l.ofUser, sentRequest{r, l.Len()})
 	l.newest = m.stepped.Send(r, debuggee.OfUser)
 	if l.newest.Answer() == (view.Answer{}) {
-		l.recorder.emit(view.Event{Kind: view.Answered, Node: m.id, Reason: say.New("%s has no answer yet", say.Printable(r.String()))})
+		l.recorder.Emit(view.Event{Kind: view.Answered, Node: m.id, Reason: say.New("%s has no answer yet", say.Printable(r.String()))})
 	}
 	l.updateMember(m, nil)
 	return l.record(view.Step{Kind: view.KindRequest, Node: m.id})
@@ -57,16 +58,16 @@ func (l *processes) readAnswers(m *member) {
 		switch r := c.Request; {
 		case c.Purpose == debuggee.OfComparison:
 		case c.Purpose == debuggee.OfUser:
-			l.recorder.emit(view.Event{Kind: view.Answered, Node: m.id, Reason: c.Say()})
+			l.recorder.Emit(view.Event{Kind: view.Answered, Node: m.id, Reason: c.Say()})
 		case !c.Succeeded() && (r == nil || r.Kind == view.GetRequest):
-			l.recorder.emit(view.Event{Kind: view.Refused, Node: m.id, Reason: c.Say()})
+			l.recorder.Emit(view.Event{Kind: view.Refused, Node: m.id, Reason: c.Say()})
 		case c.Status == 0:
 			l.abandon(c.Say(), func(other *view.Request) bool { return other == r })
 		case !c.Succeeded(): // only the program knows what its error means
 			l.requests.Remove(r)
-			l.recorder.emit(view.Event{Kind: view.Abandoned, Node: m.id, Count: int32(c.Status), Subject: r, Reason: c.Say()})
+			l.recorder.Emit(view.Event{Kind: view.Abandoned, Node: m.id, Count: int32(c.Status), Subject: r, Reason: c.Say()})
 		case r == nil:
-			l.recorder.emit(view.Event{Kind: view.Answered, Node: m.id, Reason: c.Say()})
+			l.recorder.Emit(view.Event{Kind: view.Answered, Node: m.id, Reason: c.Say()})
 		case r.Kind == view.PutRequest:
 			l.putAnswered(m, c)
 		default:
@@ -78,14 +79,14 @@ func (l *processes) readAnswers(m *member) {
 
 func (l *processes) valueAnswered(m *member, c *debuggee.Call) {
 	answer, kind := *c.Request, view.Got
-	if answer.Found = c.Status != statusNotFound; answer.Found {
+	if answer.Found = c.Status != steplog.StatusNotFound; answer.Found {
 		answer.Value = c.Body
 	}
 	if answer.Kind == view.ReadRequest {
 		kind = view.Acknowledged
 		l.requests.Remove(c.Request)
 	}
-	l.recorder.emit(view.Event{Kind: kind, Node: m.id, Subject: &answer, Reason: c.Say()})
+	l.recorder.Emit(view.Event{Kind: kind, Node: m.id, Subject: &answer, Reason: c.Say()})
 }
 
 // putAnswered acknowledges a put that has asked to wait for its commit. The answer to a plain put promises nothing.
@@ -100,7 +101,7 @@ func (l *processes) putAnswered(m *member, c *debuggee.Call) {
 		r.NoWait = true
 	}
 	m.stepped.answeredEarly[r.ID] = true
-	l.recorder.emit(view.Event{Kind: view.Answered, Node: m.id, Subject: r, Reason: say.New("%s, before its commit", c.Say())})
+	l.recorder.Emit(view.Event{Kind: view.Answered, Node: m.id, Subject: r, Reason: say.New("%s, before its commit", c.Say())})
 }
 
 // endEarlyPuts ends the plain puts that raft has returned as committed, once the program has called Advance.
@@ -120,6 +121,6 @@ func (l *processes) acknowledge(m *member, r *view.Request, how *say.Text) {
 	if entry := l.cluster.EntryOf(r, m.now.Log); entry != nil {
 		e.Term, e.Index = entry.Term, entry.Index
 	}
-	l.recorder.emit(e)
+	l.recorder.Emit(e)
 	l.requests.Remove(r)
 }

@@ -62,9 +62,9 @@ func (l *processes) compareOnce() (*comparison, error) {
 // settleWhileAsking settles. What the requests so far have caused gets a step of its own before.
 func (l *processes) settleWhileAsking() error {
 	r := &l.recorder
-	if isPending := l.pendingNode(nil) != nil || l.pendingMessage(nil) >= 0; isPending && len(r.changed) > 0 {
-		id := r.changed[0].ID
-		r.events = slices.Insert(r.events, 0, view.Event{Kind: view.Compared, Node: id, Reason: say.New("the members are asked for their stores")})
+	if isPending := l.pendingNode(nil) != nil || l.pendingMessage(nil) >= 0; isPending && len(r.Changed()) > 0 {
+		id := r.Changed()[0].ID
+		r.Events = slices.Insert(r.Events, 0, view.Event{Kind: view.Compared, Node: id, Reason: say.New("the members are asked for their stores")})
 		if err := l.record(view.Step{Kind: view.KindRequest, Node: id}); err != nil {
 			return err
 		}

@@ -27,7 +27,7 @@ const (
 
 // judge returns the violations that a probe confirms. unjudged says why the first other one does not count, nil for none.
 func (l *processes) judge(at int) (confirmed []*view.Violation, unjudged *say.Text) {
-	for _, wrong := range l.recorder.safety.WrongReads(at) {
+	for _, wrong := range l.recorder.Safety.WrongReads(at) {
 		if doubt := l.doubtAbout(wrong.Key, view.ReadRequest, wrong.Violation.Steps[1]); doubt != nil {
 			unjudged = cmp.Or(unjudged, say.New("the values of %s cannot be judged, because %s", wrong.Key, doubt))
 			continue
@@ -56,7 +56,7 @@ func (l *processes) probePlainPut(key string) probeResult {
 // request that asks for the value.
 func (l *processes) doubtAbout(key string, kind view.RequestKind, at int) *say.Text {
 	var writes []timedWrite
-	for _, r := range l.recorder.safety.Puts(at) {
+	for _, r := range l.recorder.Safety.Puts(at) {
 		writes = append(writes, timedWrite{r.Step, probedWrite{key: r.Key, value: r.Value}})
 	}
 	for _, r := range l.ofUser {

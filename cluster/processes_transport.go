@@ -14,7 +14,7 @@ import (
 // reaches implements debuggee.Cluster.Reaches. The first members start one after the other, but count as up together.
 func (l *processes) reaches(id view.NodeID) []view.NodeID {
 	others, links := slices.Clone(l.first), l.net.Links()
-	if l.recorder.steps > 0 {
+	if l.recorder.Len() > 0 {
 		others = say.Each(slices.DeleteFunc(slices.Clone(l.members), isDown), func(m *member) view.NodeID { return m.id })
 	}
 	return slices.DeleteFunc(others, func(other view.NodeID) bool {

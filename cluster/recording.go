@@ -3,7 +3,7 @@ package cluster
 import (
 	"slices"
 
-	"raftviz/cluster/history"
+	"raftviz/cluster/internal/steplog"
 	"raftviz/cluster/network"
 	"raftviz/cluster/safety"
 	"raftviz/cluster/view"
@@ -20,7 +20,7 @@ type Recording struct{ *Lab }
 func NewRecording(names view.Names) *Recording {
 	l := &Lab{
 		settings: Defaults(), named: names, net: network.New(0, 0), empty: kv.NewState(nil),
-		recorder: recorder{history: history.New(), safety: safety.New()},
+		recorder: steplog.New(safety.New(), nil),
 	}
 	l.mode = recorded{virtualTime{Lab: l}}
 	return &Recording{l}
@@ -30,7 +30,7 @@ func NewRecording(names view.Names) *Recording {
 // it while one uses l.
 func (l *Lab) Reader() *Recording {
 	r := NewRecording(l.named)
-	r.settings, r.recorder.history = l.settings, l.recorder.history
+	r.settings, r.recorder.History = l.settings, l.recorder.History
 	return r
 }
 
@@ -66,10 +66,10 @@ func (r *Recording) Add(s view.Step, changed ...*view.Node) {
 				r.Forget(subject)
 			}
 		}
-		r.recorder.emit(e)
+		r.recorder.Emit(e)
 	}
 	for _, n := range changed {
-		r.recorder.change(withKind(n))
+		r.recorder.Change(withKind(n))
 	}
 	_ = r.record(s) // the error is a violation, which the step has as an event
 }

@@ -85,7 +85,7 @@ func (f *RemoteFeed) Take(s *RemoteStep) error {
 		}
 	}
 	f.forgetRefused()
-	if len(l.recorder.changed)+len(l.recorder.events) == 0 {
+	if len(l.recorder.Changed())+len(l.recorder.Events) == 0 {
 		return nil
 	}
 	if s.Message != nil {
@@ -118,13 +118,13 @@ func (f *RemoteFeed) begin(s *RemoteStep) error {
 			l.feeds[n.ID-1] = f
 			l.matcher.watch(n.ID)
 			f.update(m, n)
-			l.recorder.emit(view.Event{Kind: view.Watched, Node: n.ID, Count: int32(s.Skipped)})
+			l.recorder.Emit(view.Event{Kind: view.Watched, Node: n.ID, Count: int32(s.Skipped)})
 		}
 	}
 	switch {
 	case own && len(s.Nodes) > 0:
 		return ErrOwn
-	case len(l.recorder.changed) == 0:
+	case len(l.recorder.Changed()) == 0:
 		return ErrWatched
 	}
 	_ = l.record(view.Step{Kind: view.KindNetwork})
@@ -154,11 +154,11 @@ func (f *RemoteFeed) release(why *say.Text) {
 		l.feeds[m.id-1] = nil
 		m.now = unknownNode(m.id)
 		l.infer(m)
-		l.recorder.emit(view.Event{Kind: view.Unwatched, Node: m.id, Reason: why})
+		l.recorder.Emit(view.Event{Kind: view.Unwatched, Node: m.id, Reason: why})
 	}
 	clear(f.ids)
 	clear(f.requests)
-	if len(l.recorder.changed) > 0 {
+	if len(l.recorder.Changed()) > 0 {
 		_ = l.record(view.Step{Kind: view.KindNetwork})
 	}
 }
@@ -182,7 +182,7 @@ func (f *RemoteFeed) update(m *member, n *view.Node) {
 	m.now = *n
 	m.now.Remote, m.now.Watched = true, true
 	m.removed = n.Removed
-	f.lab.recorder.change(&m.now)
+	f.lab.recorder.Change(&m.now)
 }
 
 // numberAll gives the messages of a Ready their local numbers.
@@ -226,12 +226,12 @@ func (f *RemoteFeed) event(e view.Event) {
 	case *view.Request:
 		e.Subject = f.request(e.Kind, subject)
 	}
-	f.lab.recorder.emit(e)
+	f.lab.recorder.Emit(e)
 }
 
 // forgetRefused removes the requests of the current step if raft has refused them. No later event names them.
 func (f *RemoteFeed) forgetRefused() {
-	events := f.lab.recorder.events
+	events := f.lab.recorder.Events
 	if !slices.ContainsFunc(events, func(e view.Event) bool { return e.Kind == view.Refused }) {
 		return
 	}
@@ -245,7 +245,7 @@ func (f *RemoteFeed) forgetRefused() {
 // request returns the request of an event. Its Step is the local step in which it was proposed, or
 // the current step if that is not known.
 func (f *RemoteFeed) request(kind view.EventKind, r *view.Request) *view.Request {
-	r.Step = f.lab.recorder.steps
+	r.Step = f.lab.recorder.Len()
 	if r.Kind == view.GetRequest {
 		return r
 	}

@@ -28,7 +28,7 @@ func (l *Lab) RestartFrom(id view.NodeID, c *Copy) error {
 	if err := l.replaceFiles(m, c); err != nil {
 		return say.Errorf("restore: %w", err)
 	}
-	l.recorder.emit(view.Event{Kind: view.Noted, Node: id, Reason: say.New("%v got a copy of the files in %s", id, c.Dir)})
+	l.recorder.Emit(view.Event{Kind: view.Noted, Node: id, Reason: say.New("%v got a copy of the files in %s", id, c.Dir)})
 	l.mode.restored(c)
 	return l.Restart(id)
 }
@@ -65,7 +65,7 @@ func (l *Lab) reopenAlone(id view.NodeID) error {
 	for _, m := range l.members {
 		if m.id != id && m.node == nil {
 			m.removed, m.now.Removed = true, true
-			l.recorder.change(&m.now)
+			l.recorder.Change(&m.now)
 		}
 	}
 	return l.started(id, n, beginning{how: view.StartAlone, repaired: r.Repaired})
@@ -115,6 +115,6 @@ func removeOthers(id view.NodeID, r *disk.Recovered) (entries []raftpb.Entry) {
 // needless answers a command that stops a member that could not start, or starts one that could. It is no mistake,
 // because a script cannot know which members start from their files.
 func (l *Lab) needless(id view.NodeID, why *say.Text) error {
-	l.recorder.emit(view.Event{Kind: view.Refused, Node: id, Reason: why})
+	l.recorder.Emit(view.Event{Kind: view.Refused, Node: id, Reason: why})
 	return l.record(view.Step{Kind: view.KindControl, Node: id})
 }

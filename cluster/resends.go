@@ -77,6 +77,6 @@ func (l *Lab) deliverDue(i int) error {
 		why = say.New("%v ignores it: %s", m.To, ignored)
 	}
 	l.net.Postpone(i, l.tick+1)
-	l.recorder.emit(view.Event{Kind: view.Held, Node: m.From, Peer: m.To, Reason: why, Subject: m})
+	l.recorder.Emit(view.Event{Kind: view.Held, Node: m.From, Peer: m.To, Reason: why, Subject: m})
 	return l.record(view.Step{Kind: view.KindNetwork, Message: m})
 }

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"raftviz/cluster/disk"
-	"raftviz/cluster/history"
 	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/internal/steplog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"
@@ -39,8 +39,8 @@ func restoreTraced(s Settings, copies []Copy, t *calls.Trace) (*Lab, error) {
 	s.Nodes, s.Names = len(copies), nil
 	l := fromCopies{virtualTime{Lab: newLab(s, d)}, copies}
 	l.mode, l.first, l.named = l, nil, view.Names{}
-	l.recorder.calls.Trace = t
-	l.recorder.safety = nil // it begins with step 0, when the members have their last state
+	l.recorder.Calls.Trace = t
+	l.recorder.Safety = nil // it begins with step 0, when the members have their last state
 	ofEtcd := !slices.ContainsFunc(copies, func(c Copy) bool { return c.Dir != "" && c.Etcd == nil })
 	if ofEtcd {
 		l.empty = kv.Database{}.State(nil, nil)
@@ -168,7 +168,9 @@ func (l fromCopies) restoreOutdated() error {
 
 // beginHere makes the current state of the cluster step 0.
 func (l fromCopies) beginHere() error {
-	l.recorder = recorder{history: history.New(), safety: newChecker(l.settings), timing: l.settings.timing(), calls: l.recorder.calls.Restarted()}
+	restarted := l.recorder.Calls.Restarted()
+	l.recorder = steplog.New(newChecker(l.settings), l.settings.timing())
+	l.recorder.Calls = restarted
 	l.tick, l.round, l.lastMessage, l.resumed = 0, 0, 0, false
 	var newest *Copy // the one that knows the highest committed index
 	for i := range l.copies {
@@ -185,24 +187,24 @@ func (l fromCopies) beginHere() error {
 	for _, c := range l.copies {
 		switch {
 		case c.Damaged:
-			l.recorder.emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: downWithDamage(c.ID, c.damage())})
+			l.recorder.Emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: downWithDamage(c.ID, c.damage())})
 		case c.Outdated:
-			l.recorder.emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: say.New("%v is down and has its old files; the others remember the newer entries that it had acknowledged", c.ID)})
+			l.recorder.Emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: say.New("%v is down and has its old files; the others remember the newer entries that it had acknowledged", c.ID)})
 		case c.Ended:
-			l.recorder.emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: say.New("%v is down, because its process had ended", c.ID)})
+			l.recorder.Emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: say.New("%v is down, because its process had ended", c.ID)})
 		case c.Dir == "":
-			l.recorder.emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: say.New("%v is down, and the lab has no copy of its files", c.ID)})
+			l.recorder.Emit(view.Event{Kind: view.Noted, Node: c.ID, Reason: say.New("%v is down, and the lab has no copy of its files", c.ID)})
 		}
 	}
-	l.recorder.safety.SetCommittedBefore(newest.ID, newest.committed())
+	l.recorder.Safety.SetCommittedBefore(newest.ID, newest.committed())
 	for _, m := range l.members {
-		l.recorder.change(&m.now)
+		l.recorder.Change(&m.now)
 		if m.node == nil {
 			continue
 		}
-		l.recorder.emit(view.Event{Kind: view.Started, Node: m.id, Index: m.now.Log.Last(), Subject: view.StartFromFiles})
+		l.recorder.Emit(view.Event{Kind: view.Started, Node: m.id, Index: m.now.Log.Last(), Subject: view.StartFromFiles})
 		if m.now.Role == view.Leader {
-			l.recorder.emit(view.Event{Kind: view.RoleChanged, Node: m.id, Term: m.now.Term, Subject: view.Leader})
+			l.recorder.Emit(view.Event{Kind: view.RoleChanged, Node: m.id, Term: m.now.Term, Subject: view.Leader})
 		}
 	}
 	err := l.record(view.Step{Kind: view.KindStart})

@@ -85,7 +85,7 @@ func (l *Live) infer(m *member) {
 			m.now.Role = view.Leader
 		}
 	}
-	l.recorder.change(&m.now)
+	l.recorder.Change(&m.now)
 }
 
 // noteSilence finds the remote members that have sent nothing for two election timeouts, although
@@ -115,10 +115,10 @@ func (l *Live) noteSilence() {
 			continue
 		}
 		m.now.Silent = silent
-		l.recorder.change(&m.now)
+		l.recorder.Change(&m.now)
 		if !silent {
 			ticks = 0
 		}
-		l.recorder.emit(view.Event{Kind: view.ActivityChanged, Node: m.id, Count: int32(ticks)})
+		l.recorder.Emit(view.Event{Kind: view.ActivityChanged, Node: m.id, Count: int32(ticks)})
 	}
 }

@@ -22,10 +22,10 @@ func (l *Lab) RestartWith(version view.RaftVersion, id view.NodeID, restart func
 	if err := l.settings.supportedBy(version); err != nil {
 		return say.Errorf("restart: %w", err)
 	}
-	before, steps := l.version(id), l.recorder.steps
+	before, steps := l.version(id), l.recorder.Len()
 	l.versions[id] = version
 	err := restart(id)
-	if l.recorder.steps == steps { // a mistake changes nothing
+	if l.recorder.Len() == steps { // a mistake changes nothing
 		l.versions[id] = before
 	}
 	return err
@@ -66,6 +66,6 @@ func (l *Lab) ForgetLeader(id view.NodeID) error {
 	if !m.node.CanForgetLeader() {
 		return say.Errorf("forget-leader: %v runs raft %s, which has no ForgetLeader; it needs raft=%s", id, m.now.Raft.String(), view.Raft37.String())
 	}
-	l.recorder.emit(view.Event{Kind: view.ToldToForget, Node: id})
+	l.recorder.Emit(view.Event{Kind: view.ToldToForget, Node: id})
 	return l.done(m, m.node.ForgetLeader(), view.Step{Kind: view.KindControl})
 }

@@ -84,7 +84,7 @@ func (l *Live) loseOverdue() {
 // raft, because the transport does that.
 func (l *Live) loseOnWire(i int, why *say.Text) {
 	m := l.net.Remove(i).Message
-	l.recorder.emit(view.Event{Kind: view.Lost, Node: m.From, Peer: m.To, Reason: why, Subject: m})
+	l.recorder.Emit(view.Event{Kind: view.Lost, Node: m.From, Peer: m.To, Reason: why, Subject: m})
 	l.abandonRead(m, why)
 }
 
@@ -94,7 +94,7 @@ func (l *Live) deliver(i int) error {
 	if transit.Sender != 0 { // its delay ends now
 		l.net.Postpone(i, view.OnWire)
 		l.post(transit.Sender, i)
-		l.recorder.emit(view.Event{Kind: view.Delayed, Node: m.From, Peer: m.To, Count: int32(l.tick), Subject: m})
+		l.recorder.Emit(view.Event{Kind: view.Delayed, Node: m.From, Peer: m.To, Count: int32(l.tick), Subject: m})
 		return l.record(view.Step{Kind: view.KindNetwork, Message: m})
 	}
 	// The message has arrived and was admitted, but the node's state can have changed since.
@@ -155,7 +155,7 @@ func (l *Live) receive(m *raftpb.Message) error {
 	if i < 0 {
 		msg.ID = l.matcher.match(msg, false, l.Lab)
 		if why := l.net.Links().Between(msg.From, msg.To); why != nil && !l.local(msg.From) {
-			l.recorder.emit(view.Event{Kind: view.Lost, Node: msg.From, Peer: msg.To, Reason: why, Subject: msg})
+			l.recorder.Emit(view.Event{Kind: view.Lost, Node: msg.From, Peer: msg.To, Reason: why, Subject: msg})
 			_ = l.record(view.Step{Kind: view.KindNetwork, Node: msg.To, Message: msg})
 			return nil
 		}
@@ -169,7 +169,7 @@ func (l *Live) receive(m *raftpb.Message) error {
 		msg = l.net.InFlight()[i].Message
 		l.net.Postpone(i, l.tick)
 		l.net.SetTransit(msg.ID, network.Transit{Arrived: new(*m)})
-		l.recorder.emit(view.Event{Kind: view.Arrived, Node: msg.To, Peer: msg.From, Subject: msg})
+		l.recorder.Emit(view.Event{Kind: view.Arrived, Node: msg.To, Peer: msg.From, Subject: msg})
 		_ = l.record(view.Step{Kind: view.KindNetwork, Node: msg.To, Message: msg})
 	case refused != nil:
 		_ = l.reject(i, refused)

@@ -1,4 +1,4 @@
-package cluster
+package steplog
 
 import (
 	"maps"
@@ -16,23 +16,22 @@ func (puts newestPuts) forget(oldest int) {
 }
 
 // noteAnswers reads the answers to clients in the current step, and sets Timing.Answer and Timing.StaleGet.
-func (l *Lab) noteAnswers() {
-	r := &l.recorder
+func (r *Recorder) noteAnswers(v *view.View) {
 	if r.timing == nil {
 		return
 	}
 	r.noteAnswer()
-	for i := range r.events {
-		switch e := &r.events[i]; {
+	for i := range r.Events {
+		switch e := &r.Events[i]; {
 		case e.Kind == view.Acknowledged:
 			r.noteAcknowledged(e)
-		case e.Kind == view.Got && r.isStale(e.Subject.(*view.Request), l.Node(e.Node)):
-			r.changeTiming().StaleGet = r.steps
+		case e.Kind == view.Got && r.isStale(e.Subject.(*view.Request), v.Node(e.Node)):
+			r.ChangeTiming().StaleGet = r.steps
 		}
 	}
 }
 
-func (r *recorder) noteAcknowledged(e *view.Event) {
+func (r *Recorder) noteAcknowledged(e *view.Event) {
 	put := e.Subject.(*view.Request)
 	if put.Kind != view.PutRequest || e.Index <= r.newestPuts[put.Key].Index {
 		return
@@ -44,7 +43,7 @@ func (r *recorder) noteAcknowledged(e *view.Event) {
 }
 
 // isStale reports whether node n has answered a get with a stale value.
-func (r *recorder) isStale(get *view.Request, n *view.Node) bool {
+func (r *Recorder) isStale(get *view.Request, n *view.Node) bool {
 	put, isPut := r.newestPuts[get.Key]
 	return isPut && n != nil && get.MissedPut(n.Applied, slices.Values([]view.AcknowledgedPut{put})) != nil
 }

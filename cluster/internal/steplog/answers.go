@@ -1,4 +1,4 @@
-package cluster
+package steplog
 
 import "raftviz/cluster/view"
 
@@ -8,31 +8,31 @@ import "raftviz/cluster/view"
 const (
 	statusOK          = 200
 	statusNoContent   = 204
-	statusNotFound    = 404
+	StatusNotFound    = 404
 	statusUnavailable = 503
 )
 
-// asks notes that a command sends a request to one of raftviz's own nodes in the current step.
-func (r *recorder) asks(request *view.Request) {
+// Ask notes that a command sends a request to one of raftviz's own nodes in the current step.
+func (r *Recorder) Ask(request *view.Request) {
 	r.asked = request
-	r.setAnswer(view.Answer{})
+	r.SetAnswer(view.Answer{})
 }
 
-// setAnswer sets the answer from the current step on.
-func (r *recorder) setAnswer(a view.Answer) {
+// SetAnswer sets the answer from the current step on.
+func (r *Recorder) SetAnswer(a view.Answer) {
 	if r.timing.Answer != a {
-		r.changeTiming().Answer = a
+		r.ChangeTiming().Answer = a
 	}
 }
 
 // noteAnswer sets the answer if the events of the current step end the request of the last command.
-func (r *recorder) noteAnswer() {
+func (r *Recorder) noteAnswer() {
 	if r.asked == nil {
 		return
 	}
-	if a := answerIn(r.events, r.asked, r.steps); a.Status != 0 {
+	if a := answerIn(r.Events, r.asked, r.steps); a.Status != 0 {
 		r.asked = nil
-		r.setAnswer(a)
+		r.SetAnswer(a)
 	}
 }
 
@@ -47,22 +47,22 @@ func answerIn(events []view.Event, asked *view.Request, step int) view.Answer {
 		case e.Kind == view.Refused && isNew, e.Kind == view.Abandoned && isAboutAsked:
 			return view.Answer{Status: statusUnavailable, Body: e.Reason.String()}
 		case (e.Kind == view.Acknowledged || e.Kind == view.Got) && isAboutAsked:
-			return successOf(about)
+			return SuccessOf(about)
 		}
 	}
 	if asked.NoWait {
-		return successOf(asked)
+		return SuccessOf(asked)
 	}
 	return view.Answer{}
 }
 
-// successOf returns the answer to a request that has succeeded.
-func successOf(r *view.Request) view.Answer {
+// SuccessOf returns the answer to a request that has succeeded.
+func SuccessOf(r *view.Request) view.Answer {
 	switch {
 	case r.Kind == view.PutRequest:
 		return view.Answer{Status: statusNoContent}
 	case r.Found:
 		return view.Answer{Status: statusOK, Body: r.Value}
 	}
-	return view.Answer{Status: statusNotFound}
+	return view.Answer{Status: StatusNotFound}
 }

@@ -1,4 +1,4 @@
-package cluster
+package steplog
 
 import (
 	"unsafe"
@@ -9,27 +9,33 @@ import (
 	"raftviz/cluster/view"
 )
 
-// Keep limits the number of steps that the lab keeps, 0 for no limit. When there are more, the lab
-// drops the oldest eighth, and the safety checks forget the entries that only these steps had. The lab keeps fewer steps
-// while they are unusually large: because of snapshots or of many messages in flight, and in a live cluster also
-// because of many or large entries.
-func (l *Lab) Keep(steps int) {
-	l.recorder.history.Keep(steps)
-	if !l.Recorded() {
-		l.recorder.large.keep, l.recorder.large.live = steps, l.Live() != nil
-	}
+// Keep limits the number of kept steps, 0 for no limit. The recorder keeps fewer while they are large because of
+// snapshots or of many messages in flight. The check of linearizability forgets no operation.
+func (r *Recorder) Keep(steps int) {
+	r.History.Keep(steps)
+	r.large.keep = steps
 }
+
+// KeepLive is Keep for a live cluster. The clients' data also makes a step large, and their operations are forgotten with
+// their steps.
+func (r *Recorder) KeepLive(steps int) {
+	r.Keep(steps)
+	r.large.live = true
+}
+
+// Limit returns the argument of the last Keep or KeepLive.
+func (r *Recorder) Limit() int { return r.large.keep }
 
 const (
 	// largeBytes is the size from which a step is large. It is about the size of a usual step.
 	largeBytes = 512
-	// minLargeBytes is the room for large steps in a live cluster that keeps only a few steps. minLabBytes is that in
+	// MinLiveBytes is the room for large steps in a live cluster that keeps only a few steps. minLabBytes is that in
 	// a lab, of which a guest has many.
-	minLargeBytes = 16 << 20
-	minLabBytes   = 4 << 20
-	// entryBytes is about the memory that steps keep for an applied put without its data: its entry, its events and
+	MinLiveBytes = 16 << 20
+	minLabBytes  = 4 << 20
+	// EntryBytes is about the memory that steps keep for an applied put without its data: its entry, its events and
 	// its part of the store.
-	entryBytes = 1024
+	EntryBytes = 1024
 	// eventBytes is about the memory of another event, with its request or its reason.
 	eventBytes = 256
 )
@@ -58,7 +64,7 @@ func (l *largeSteps) add(s *view.Step) (stay int) {
 	l.list, l.bytes = append(l.list, largeStep{s.Step, size}), l.bytes+size
 	room := max(l.keep*largeBytes, minLabBytes)
 	if l.live {
-		room = max(room, minLargeBytes)
+		room = max(room, MinLiveBytes)
 	}
 	if l.bytes <= room {
 		return 0
@@ -93,7 +99,7 @@ func clientBytes(events []view.Event) int {
 		case *view.Request:
 			data, overhead = data+pending.Size(subject), overhead+eventBytes
 		case *raftpb.Entry: // the store has its own copy of the value
-			data, overhead = data+len(subject.Data), overhead+entryBytes
+			data, overhead = data+len(subject.Data), overhead+EntryBytes
 		case *view.Message:
 			data += entriesBytes(subject.Entries)
 		case *view.Ready:
@@ -102,7 +108,7 @@ func clientBytes(events []view.Event) int {
 			}
 		}
 	}
-	return data + max(overhead-entryBytes, 0)
+	return data + max(overhead-EntryBytes, 0)
 }
 
 // readyBytes returns the size of the data that is new in a Ready. The entries of a MsgApp are those of the log.
@@ -137,20 +143,20 @@ func copiedBytes[T any](before, now []T) int {
 }
 
 // append adds a step to the history, and drops old steps if there are too many.
-func (r *recorder) append(s *view.Step) {
+func (r *Recorder) append(s *view.Step) {
 	if r.large.keep > 0 {
 		if stay := r.large.add(s); stay > 0 {
-			r.history.Keep(stay)
-			defer r.history.Keep(r.large.keep)
+			r.History.Keep(stay)
+			defer r.History.Keep(r.large.keep)
 		}
 	}
-	if !r.history.Append(s) || r.safety == nil {
+	if !r.History.Append(s) || r.Safety == nil {
 		return
 	}
 	if r.large.keep > 0 && !r.large.live { // only commands make requests, and a script's verdict must not depend on its length
-		r.safety.ForgetEntries(r.history.Step(0))
+		r.Safety.ForgetEntries(r.History.Step(0))
 	} else {
-		r.safety.Forget(r.history.Step(0))
-		r.newestPuts.forget(r.history.Oldest())
+		r.Safety.Forget(r.History.Step(0))
+		r.newestPuts.forget(r.History.Oldest())
 	}
 }
