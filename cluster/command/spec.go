@@ -196,7 +196,7 @@ func init() {
 		{say.Word("Messages"), messageSpecs},
 		{say.Word("Clients"), clientSpecs},
 		{say.Word("Members"), memberSpecs},
-		{say.Word("Nodes"), nodeSpecs},
+		{say.Word("Nodes"), slices.Concat(electionSpecs, processSpecs, storageSpecs, behaviourSpecs)},
 		{say.Word("Repairs"), repairSpecs},
 		{say.Word("Looking and checking"), lookingSpecs},
 		{say.Word("History"), historySpecs},

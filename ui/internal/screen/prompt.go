@@ -304,3 +304,8 @@ func (m *Model) RefuseInput(problem string) {
 	}
 	m.ShowError(problem)
 }
+
+// promptWith returns an action that opens the prompt with this text in it.
+func promptWith(text string) Action {
+	return func(m *Model) { m.openPrompt(text) }
+}
