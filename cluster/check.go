@@ -22,18 +22,30 @@ func (l *Lab) Check() error {
 	if l.apart() {
 		return say.Errorf("check: the times of requests in other processes are not known; all nodes must run in this process")
 	}
-	r := &l.recorder
-	found := slices.DeleteFunc(l.Linearizable(l.Len()-1), func(v *view.Violation) bool {
-		return slices.ContainsFunc(r.Violations(), func(known *view.Violation) bool { return known.String() == v.String() })
-	})
+	found := l.unchecked(l.Len() - 1)
 	if len(found) == 0 {
 		return nil
 	}
-	r.Violate(found)
+	l.recorder.Violate(found)
 	if err := l.record(view.Step{Kind: view.KindNote}); err != nil {
 		return err
 	}
 	return l.mode.afterStep(&Violated{found[0]})
+}
+
+// CheckedView returns the view of step number `at`, with the violations that Check would add there. It makes no step.
+func (l *Lab) CheckedView(at int) *view.View {
+	v := l.Step(at).View
+	v.Violations = append(slices.Clip(v.Violations), l.unchecked(at)...)
+	return &v
+}
+
+// unchecked returns the violations of linearizability up to step number `at` that the step does not have.
+func (l *Lab) unchecked(at int) []*view.Violation {
+	known := l.Step(at).Violations
+	return slices.DeleteFunc(l.Linearizable(at), func(v *view.Violation) bool {
+		return slices.ContainsFunc(known, func(k *view.Violation) bool { return k.String() == v.String() })
+	})
 }
 
 // Linearizable returns a violation for each key whose puts and reads up to step number `at` are not

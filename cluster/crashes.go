@@ -112,10 +112,7 @@ func lost(before *view.Node, m *member, damaged bool) *say.Text {
 	if m.now.Unknown.Has(view.FactDisk) {
 		return say.New("its next start shows what it has kept")
 	}
-	if loss := view.Loss(before, &m.now); loss != nil {
-		return say.New("it lost %s", loss)
-	}
-	return say.New("nothing is lost")
+	return view.SayLoss(before, &m.now)
 }
 
 // Wipe removes all files of node id, which must be down. After a restart the node has lost its log

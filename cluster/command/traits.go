@@ -100,6 +100,9 @@ func (c Command) LeavesRaft() bool {
 	return c.Spec.Does(BreaksRule, SetsLoop, LosesFiles) || c.Args["alone"] == true || c.Args["again"] == true
 }
 
+// TicksAll reports whether the command ticks every node that is up, and does nothing else.
+func (c Command) TicksAll() bool { return c.Spec.Does(TicksNodes) && c.Args.Node("N|all") == 0 }
+
 // MovesClock reports whether the command can move the virtual clock without making a step.
 func (s *Spec) MovesClock() bool { return s.clock == movesClock }
 

@@ -215,12 +215,10 @@ func counted(n int, noun string) string {
 
 // violatedAtEnd returns the violated properties. A script that has failed in a line has not reached its last check.
 func violatedAtEnd(lab *cluster.Lab, err error) []view.Property {
-	violated := lab.View().Violated()
-	isUnchecked := errors.As(err, new(*script.Error)) && !errors.Is(err, context.Canceled) && !slices.Contains(violated, view.Linearizability)
-	if isUnchecked && len(lab.Linearizable(lab.Len()-1)) > 0 {
-		return append(violated, view.Linearizability)
+	if failedInLine := errors.As(err, new(*script.Error)) && !errors.Is(err, context.Canceled); failedInLine {
+		return lab.CheckedView(lab.Len() - 1).Violated()
 	}
-	return violated
+	return lab.View().Violated()
 }
 
 // end writes the summary.

@@ -98,6 +98,9 @@ func ReadAs(path string, stdin io.Reader, noun say.Word, maxBytes int) (name, te
 	return path, text, err
 }
 
+// WithHome replaces a ~ at the beginning of a typed path, as a shell does, unless a file has exactly that path.
+func WithHome(path string) string { return userfile.Local.WithHome(path) }
+
 // Cause returns an error without the path of the file.
 func Cause(err error) error { return userfile.Cause(err) }
 

@@ -27,16 +27,7 @@ func (s *Session) diff(a command.Args) (say.Sayer, error) {
 		}
 	}
 	head := say.Line("step %d of %s | step %d of %s", at, left.name, with, right.name)
-	return say.Join([]say.Sayer{parting, head, show.Diff(left.checkedView(at), right.checkedView(with))}, ""), nil
-}
-
-// checkedView returns the view of a step, with the violations of linearizability that no "check" has added.
-func (b *branch) checkedView(step int) *view.View {
-	v := b.lab.Step(step).View
-	if !slices.Contains(v.Violated(), view.Linearizability) {
-		v.Violations = slices.Concat(v.Violations, b.lab.Linearizable(step))
-	}
-	return &v
+	return say.Join([]say.Sayer{parting, head, show.Diff(left.lab.CheckedView(at), right.lab.CheckedView(with))}, ""), nil
 }
 
 // place returns the branch and the number of the step that p, an argument of diff, means. If p is nil, this is the

@@ -123,7 +123,7 @@ func (b *branch) showDifference(old *branch, failures []*say.Text) say.Sayer {
 
 // findings returns the first violation, failure of a node, breach and failed line of a run, as far as it has them.
 func (b *branch) findings() (all []say.Sayer) {
-	v := b.checkedView(b.newest())
+	v := b.lab.CheckedView(b.newest())
 	add := func(step int, found say.Sayer) { all = append(all, deed{step, found}.withStep()) }
 	if len(v.Violations) > 0 {
 		add(v.Violations[0].Steps[1], v.Violations[0])

@@ -110,9 +110,7 @@ func sameEffect(c, d command.Command, step *view.Step) bool {
 }
 
 // ticksOneNode reports whether c is "tick N", and not "tick all".
-func ticksOneNode(c command.Command) bool {
-	return c.Spec.Does(command.TicksNodes) && c.Args.Node("N|all") != 0
-}
+func ticksOneNode(c command.Command) bool { return c.Spec.Does(command.TicksNodes) && !c.TicksAll() }
 
 // movesClockUnseen reports whether c can move the clock after this step without making another step. This happens if
 // no node is up.

@@ -59,6 +59,16 @@ func Loss(before, after *Node) say.Sayer {
 	return lossOf(before, after, func(term, index uint64) bool { return index < after.Log.First() || after.Log.Term(index) == term })
 }
 
+var nothingLost = say.New("nothing is lost")
+
+// SayLoss is Loss as a clause, for the Subject of a Crashed event.
+func SayLoss(before, after *Node) *say.Text {
+	if loss := Loss(before, after); loss != nil {
+		return say.New("it lost %s", loss)
+	}
+	return nothingLost
+}
+
 // lossOf is Loss without after.Log. remains reports whether the files have an entry.
 func lossOf(before, after *Node, remains func(term, index uint64) bool) say.Sayer {
 	var parts []*say.Text
@@ -107,5 +117,5 @@ func lostEntries(log *Log, remains func(term, index uint64) bool) *say.Text {
 // keptItsFiles reports whether the event is a crash that has lost no entry, no snapshot and no HardState.
 func (e *Event) keptItsFiles() bool {
 	loss, isText := e.Subject.(*say.Text)
-	return e.Kind == Crashed && isText && loss != nil && loss.Format == "nothing is lost"
+	return e.Kind == Crashed && isText && loss != nil && loss.Format == nothingLost.Format
 }

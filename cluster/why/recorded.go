@@ -11,10 +11,8 @@ import (
 // This file has the answers for recordings of real clusters. Their files have no timers of raft, no progress of
 // the leader and no state of the network. So the answers have only what members have logged or saved.
 
-// recorded reports whether a view is from a recording that has only logs and data directories.
-func recorded(v *view.View) bool {
-	return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool { return n.Unknown.Has(view.FactTimers) })
-}
+// recorded reports whether a view is from a recording.
+func recorded(v *view.View) bool { return slices.ContainsFunc(v.Nodes, (*view.Node).IsRecorded) }
 
 // moment returns the number and the time of a step as text.
 func (q *question) moment(step int) *say.Text {

@@ -39,11 +39,9 @@ func ActingNode(read func(i int) *view.Step, oldest, at int) view.NodeID {
 // actsIn reports whether the node of a step works in it, or has work after it.
 func actsIn(s *view.Step, n *view.Node) bool {
 	works := s.Kind.IsWork() || takesSnapshot(s)
-	return works || n.ReadyWaiting || isRecordedProgram(n)
+	return works || n.ReadyWaiting || n.Kind == view.RecordedProgram
 }
 
 func takesSnapshot(s *view.Step) bool {
 	return slices.ContainsFunc(s.Events, func(e view.Event) bool { return e.Kind == view.TriggeredSnapshot })
 }
-
-func isRecordedProgram(n *view.Node) bool { return n.Kind == view.RecordedProgram }

@@ -86,9 +86,6 @@ func (r *Recorder) Violate(found []*view.Violation) {
 	}
 }
 
-// Violations returns all violations so far. The caller must not change them.
-func (r *Recorder) Violations() []*view.Violation { return r.violations }
-
 // FailWith makes Record return an error of this machine for the current step.
 func (r *Recorder) FailWith(err error) { r.machineError = err }
 

@@ -11,6 +11,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
+	"raftviz/cluster/script"
 	"raftviz/cluster/session"
 	"raftviz/ui/config"
 	"raftviz/ui/filter"
@@ -176,7 +177,7 @@ func fileWords(line string) (words []string) {
 		return nil
 	}
 	folder, begin := filepath.Split(rest)
-	d, err := os.Open(filepath.Clean(withHome(folder)))
+	d, err := os.Open(filepath.Clean(script.WithHome(folder)))
 	if err != nil {
 		return nil
 	}

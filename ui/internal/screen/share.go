@@ -9,6 +9,7 @@ import (
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
+	"raftviz/cluster/script"
 	"raftviz/ui/internal/dialog"
 	"raftviz/ui/internal/link"
 )
@@ -83,7 +84,7 @@ func saveScreenshot(m *Model, args []string) {
 		return
 	}
 	picture := m.draw().SVG(LookOf(m.appearance.Theme, lipgloss.HasDarkBackground()))
-	if err := disk.CreateOutput(withHome(args[0]), []byte(picture)); err != nil {
+	if err := disk.CreateOutput(script.WithHome(args[0]), []byte(picture)); err != nil {
 		m.ShowError(m.F("%s: %v", "screenshot", err))
 		return
 	}

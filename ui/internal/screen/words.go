@@ -6,6 +6,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
+	"raftviz/cluster/script"
 )
 
 // PromptWord is a line of the prompt that the screen runs itself, because it is not about the cluster: it
@@ -104,7 +105,7 @@ func runWalk(m *Model, args []string) {
 		m.OpenCourse()
 		return
 	}
-	m.lessons.Open(m, withHome(args[0]), whyNoFiles(m) == "")
+	m.lessons.Open(m, script.WithHome(args[0]), whyNoFiles(m) == "")
 }
 
 // OpenCourse opens the list of the lessons.

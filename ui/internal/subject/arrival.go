@@ -18,6 +18,12 @@ func GoesByReady(line string) bool {
 	return command.SpecOf(line).Does(command.RunsToReady, command.GoesBackToReady)
 }
 
+// tickedAll reports whether the last command has ticked every node.
+func (a Arrival) tickedAll() bool {
+	c, err := command.Parse(a.Line)
+	return err == nil && c.TicksAll()
+}
+
 // WentByStep reports whether the last command was about the shown step, and not about a state or a Ready.
 func (s Steps) WentByStep(a Arrival) bool {
 	spec := command.SpecOf(a.Line)

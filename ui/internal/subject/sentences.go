@@ -64,7 +64,7 @@ func (t teller) step() string {
 	in := t.about.in
 	switch s := in.ownStep(); {
 	case !in.WentByStep(t.Arrival) || in.At == 0: // step 0 starts all nodes
-	case t.Line == "tick all":
+	case t.tickedAll():
 		return t.T("Each node that is up has ticked.")
 	case !in.IsOfOther(s) || in.Pinned:
 		return Sentences(t.sayStep(s), t.pin())

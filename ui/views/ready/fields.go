@@ -150,7 +150,7 @@ func (v *readyView) hardState(hs raftpb.HardState, before *view.Disk, all bool) 
 // before returns what was on the disk when the node took the Ready. If that is not known,
 // it returns the Ready's own HardState.
 func (v *readyView) before() *view.Disk {
-	if v.taken != nil && !isRecorded(v.taken) {
+	if v.taken != nil && v.taken.Kind != view.RecordedProgram {
 		return hardBefore(v.taken)
 	}
 	if v.taken != nil && v.taken.Ready == v.rd { // the disk of another program is unknown
@@ -162,7 +162,7 @@ func (v *readyView) before() *view.Disk {
 }
 
 func (v *readyView) readStates() []paint.Piece {
-	if isRecorded(v.node) {
+	if v.node.Kind == view.RecordedProgram {
 		return v.readCount(int(v.rd.RecordedReads))
 	}
 	parts := make([]string, len(v.rd.ReadStates))
@@ -225,7 +225,7 @@ func (v *readyView) snapshot() []paint.Piece {
 	if s == nil {
 		return nil
 	}
-	if isRecorded(v.node) { // the size is not recorded
+	if v.node.Kind == view.RecordedProgram { // the size is not recorded
 		return text(fmt.Sprintf("%d/%d  %v", s.Term, s.Index, &s.Config))
 	}
 	return []paint.Piece{

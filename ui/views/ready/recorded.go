@@ -13,9 +13,6 @@ import (
 	"raftviz/ui/paint"
 )
 
-// isRecorded reports whether a node is one of another program's recording.
-func isRecorded(n *view.Node) bool { return n.Kind == view.RecordedProgram }
-
 // DrawRecorded draws what another program has done with its Ready. In a low pane, a stepped program has its marked line instead.
 func DrawRecorded(f *frame.Frame, c grid.Canvas) {
 	if f.Program != nil && c.H() <= 2 {

@@ -122,7 +122,7 @@ func (v *readyView) syncReason() string {
 // voteBefore returns the term and the vote with which raft has compared those of the Ready. The node had them when it took
 // the last Ready for which it has called Advance, or at its start. Only in a correct loop, they are those on its disk.
 func (v *readyView) voteBefore() (term uint64, vote view.NodeID) {
-	if v.taken != nil && !isRecorded(v.taken) {
+	if v.taken != nil && v.taken.Kind != view.RecordedProgram {
 		advanced := v.rd.Async // raft then compares with the last Ready
 		for i := v.Ready[0].Step - 1; i >= max(v.Oldest, v.At-frame.LookBack); i-- {
 			s := v.Step(i)
