@@ -62,8 +62,8 @@ func TestCommandLinesInTheDocumentationWork(t *testing.T) {
 					}
 				}
 				args := strings.Fields(placeholders.Replace(line))
-				if line == "raftviz explore" || line == "raftviz explore raftexample" {
-					args = append(args, "--help") // they search for minutes; the test of the picture runs the second one
+				if line == "raftviz explore" || line == "raftviz explore node" {
+					args = append(args, "--help") // they search for minutes
 				}
 				c := exec.Command(args[0], args[1:]...)
 				c.Dir = dir
