@@ -34,10 +34,15 @@ func (r Run) causeAmong(breaches []*view.Breach) *view.Breach {
 			}
 		}
 	}
-	if i := slices.IndexFunc(breaches, func(b *view.Breach) bool { return !slices.Contains(harmfulByCrash, b.Obligation) }); i >= 0 {
-		return breaches[i]
+	i := slices.IndexFunc(breaches, func(b *view.Breach) bool { return !slices.Contains(harmfulByCrash, b.Obligation) })
+	if i < 0 {
+		return nil
 	}
-	return nil
+	if breaches[i].Obligation == rule.SnapshotApplied { // each node takes a wrong snapshot, but only some start from theirs
+		isLoaded := func(b *view.Breach) bool { return b.Obligation == rule.SnapshotApplied && r.crashesAfter(b) }
+		i = max(i, slices.IndexFunc(breaches, isLoaded))
+	}
+	return breaches[i]
 }
 
 func (r Run) crashesAfter(b *view.Breach) (crashes bool) {

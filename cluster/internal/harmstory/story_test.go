@@ -127,6 +127,16 @@ func TestTheCauseIsABreachThatCanHaveLedToTheHarm(t *testing.T) {
 	}
 }
 
+func TestOfSeveralWrongSnapshotsTheCauseIsOneFromWhichANodeStarts(t *testing.T) {
+	const early = "loop all trigger-snapshot save-wal append-storage send publish advance; "
+	for commands, want := range map[string]view.NodeID{"": 1, "; crash 2; restart 2": 2} {
+		r := runOf(t, 3, early+elected+strings.Repeat("put x 1; settle; ", 20)+"settle"+commands)
+		if b := r.Cause(); b == nil || b.Obligation != rule.SnapshotApplied || b.Node != want {
+			t.Errorf("%q: the cause is %v, want the snapshot of %v", commands, b, want)
+		}
+	}
+}
+
 func TestAMistakeIsOneThatTheLoopHas(t *testing.T) {
 	b := &view.Breach{Obligation: rule.SaveBeforeSend}
 	for _, tt := range []struct {
