@@ -170,7 +170,7 @@ func TestTheHarmPlaysFromItsFirstFaultAndEscReturnsToTheLoop(t *testing.T) {
 }
 
 func TestABranchOnWhichTheUserHasWorkedStays(t *testing.T) {
-	for _, lines := range [][]string{{"goto newest", "restart 1"}, {"goto 1", "crash 1", "branch found-1"}} {
+	for _, lines := range [][]string{{"goto newest", "restart 1"}, {"goto 1", "crash 1", "branch found-1"}, {"goto newest", "undo"}} {
 		s := open(t, 120, 36, "cluster", "settle", "loop all send advance")
 		s.Press("M", "!", "P")
 		s.Do(lines...)
@@ -178,5 +178,18 @@ func TestABranchOnWhichTheUserHasWorkedStays(t *testing.T) {
 		if names := say.Each(s.M.state.Branches, branchName); s.M.state.Branch.Name != "main" || !slices.Contains(names, "found-1") {
 			t.Errorf("after %v, the screen is on %s of %v", lines, s.M.state.Branch.Name, names)
 		}
+	}
+}
+
+func TestABranchWithOtherStepsStaysAlthoughTheirNumberIsTheSame(t *testing.T) {
+	s := open(t, 120, 36, "cluster", "settle", "loop all send advance")
+	s.Press("M", "!", "P")
+	s.Do("goto newest", "undo")
+	for s.M.trace.newest() < s.M.explored.end {
+		s.Do("note mine")
+	}
+	s.Press("esc")
+	if names := say.Each(s.M.state.Branches, branchName); !slices.Equal(names, []string{"main", "found-1"}) {
+		t.Errorf("the branches are %v", names)
 	}
 }

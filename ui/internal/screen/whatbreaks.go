@@ -22,6 +22,8 @@ type loopPlace struct {
 	branch    string
 	selection selection
 	nodes     int
+	// found is the branch of the answer.
+	found string
 }
 
 // searchesProgram reports whether a key asks the question about the user's program. It then works in each view.
@@ -34,7 +36,7 @@ func askWhatBreaks(m *Model) {
 		m.Run(whatBreaksLine)
 		return
 	}
-	from := &loopPlace{m.state.Branch.Name, m.selection, m.trace.lab.Settings().Nodes}
+	from := &loopPlace{branch: m.state.Branch.Name, selection: m.selection, nodes: m.trace.lab.Settings().Nodes}
 	m.Begin(whatBreaksLine, func(out Outcome) {
 		answer, _ := out.Output.(session.Explored)
 		switch {
@@ -85,6 +87,7 @@ func (m *Model) playStory(answer session.Explored, from *loopPlace) {
 	run.begin = m.beforeCommandOf(answer.Story[0].From)
 	run.opening, run.result = m.opening(answer, from), m.afterMistake(answer, oneLine(m.Say(all)))
 	if from != nil {
+		from.found = m.state.Branch.Name
 		m.cursors = [frame.Panes]frame.Item{}
 		m.ShowPage(frame.ClusterPage, false)
 	}
@@ -113,7 +116,7 @@ func (m *Model) beforeCommandOf(step int) int {
 
 // ShowsHarm reports whether the screen shows the branch with which the question was answered.
 func (m *Model) ShowsHarm() bool {
-	return m.explored != nil && m.explored.askedAt != nil && m.trace.lab == m.explored.lab
+	return m.explored != nil && m.explored.askedAt != nil && m.state.Branch.Name == m.explored.askedAt.found
 }
 
 // returnToLoop goes back to where the user has asked. It deletes the branch of the answer, unless they have worked on it.
@@ -125,7 +128,8 @@ func returnToLoop(m *Model) {
 	run, found := m.explored, m.state.Branch.Name
 	lines := []string{"branch " + run.askedAt.branch}
 	hasChild := slices.ContainsFunc(m.state.Branches, func(b session.Branch) bool { return b.Parent == found })
-	if m.trace.newest() == run.end && !hasChild {
+	isUnchanged := m.trace.lab == run.lab && m.trace.newest() == run.end
+	if isUnchanged && !hasChild {
 		lines = append(lines, "delete-branch "+found)
 	}
 	m.Pause()
