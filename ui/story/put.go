@@ -100,6 +100,8 @@ func (t *teller) replication(o *summary.Operation, index uint64) *say.Text {
 		return say.New("%v has received %s. It saves it before it answers.", n.ID, what)
 	}
 	switch {
+	case lead.Commit >= index && lead.Saved() < index:
+		return say.New("raft counts %s as committed, but %v has not saved it yet.", what, lead.ID)
 	case !t.hasFollower() || t.first(holds) != nil:
 		return say.New("%s is in the log of %v, and is not committed yet.", what, lead.ID)
 	case lead.Saved() >= index:

@@ -230,6 +230,10 @@ func narratorPendingPutChecks() checks {
 		"%v has received %s. It saves it before it answers.": fact(func(s *statement) bool {
 			return open(s, 0, 1) && !leads(s.node(0)) && !savedEntry(s.node(0), s.narratedPut(1))
 		}),
+		"raft counts %s as committed, but %v has not saved it yet.": fact(func(s *statement) bool {
+			n, e := s.node(1), s.narratedPut(0)
+			return open(s, 1, 0) && n.Commit >= e.Index && !savedEntry(n, e)
+		}),
 		"%s is in the log of %v, and is not committed yet.": fact(func(s *statement) bool { return open(s, 1, 0) }),
 		"%v has saved %s, and sends it to the others.":      fact(func(s *statement) bool { return open(s, 0, 1) && savedEntry(s.node(0), s.narratedPut(1)) }),
 		"%v saves %s, and sends it to the others.":          fact(func(s *statement) bool { return open(s, 0, 1) && !savedEntry(s.node(0), s.narratedPut(1)) }),
