@@ -53,7 +53,7 @@ race:
 example:
 	go run ./cmd/raftviz run cluster/testdata/scripts/commands_example.raft
 
-# Judges the statements about 5,000 runs, whose seeds follow from the commit. CONTRIBUTING.md has the result.
+# Judges the statements about 5,000 runs, whose seeds follow from the commit. CONTRIBUTING.md has the method.
 # Fix faults with seeds below 1,000,000, which no commit selects.
 TRUTH ?= $(shell first=$$((1000000 + 0x$$(git rev-parse HEAD | cut -c 1-5) * 5000)) && echo $$first-$$((first + 4999)))
 truth:
