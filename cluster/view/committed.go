@@ -44,7 +44,7 @@ func (c Committed) With(n *Node) Committed {
 	}
 	// A leader counts its own entry before it has saved it. If it crashes then, no node has learned of the commit.
 	// With storage threads, it counts only what it has saved, and can commit through its followers before that.
-	if n.Role == Leader && n.Threads == nil && n.Disk != nil && n.ShowsSaves() {
+	if n.Role == Leader && n.Threads == nil && n.Disk != nil && n.showsSaves() {
 		last = min(last, n.Saved())
 	}
 	for c.Index < last {

@@ -21,8 +21,8 @@ const (
 // maker has set only Unknown.
 func (n *Node) IsRecorded() bool { return n.Unknown != 0 && n.Kind != SteppedProgram }
 
-// ShowsSaves reports whether the steps say up to which index the node has saved its log.
-func (n *Node) ShowsSaves() bool { return !n.Unknown.Has(FactDisk) || n.Kind == SteppedProgram }
+// showsSaves reports whether the steps say up to which index the node has saved its log.
+func (n *Node) showsSaves() bool { return !n.Unknown.Has(FactDisk) || n.Kind == SteppedProgram }
 
 // HidesApplying reports whether the node is a stepped program that does not show what it has applied. Its steps only
 // say which committed entries it got.

@@ -24,7 +24,7 @@ func TestKnownFactsDoNotChangeTheKindOfANode(t *testing.T) {
 	}
 	for _, tt := range tests {
 		n := &tt.node
-		got := answers{n.IsRecorded(), n.ShowsSaves(), n.HidesApplying(), n.HidesStore(), n.HidesFiles(), n.HidesTerm()}
+		got := answers{n.IsRecorded(), n.showsSaves(), n.HidesApplying(), n.HidesStore(), n.HidesFiles(), n.HidesTerm()}
 		if got != tt.want {
 			t.Errorf("%s: got %+v, want %+v", tt.name, got, tt.want)
 		}
