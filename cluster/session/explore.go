@@ -27,7 +27,7 @@ type Explored struct {
 	// Title names the harm of a user's program, whose Harm is the whole story. Otherwise it is "".
 	Title say.Word
 	// Story tells the Harm of a Ready loop or a program in plain words. Otherwise it is nil.
-	Story []harmstory.Sentence
+	Story *explore.Story
 	// Mistake is the one of the loop that explains the Harm or the Breach. It is zero if none is known.
 	Mistake harmstory.Mistake
 	// IsPutOff is set if the search has only found mistakes that the solution of the task has too.
@@ -77,7 +77,7 @@ func (s *Session) explore(a command.Args) (say.Sayer, error) {
 	}
 	out := Explored{Sayer: say.Line("%s; %s", text, s.position()), Harm: text, Runs: search.runs}
 	if story := search.story; story != nil {
-		out.Story, out.Mistake = story.Sentences, story.Mistake
+		out.Story, out.Mistake = story, story.Mistake
 	}
 	return out, nil
 }

@@ -37,7 +37,7 @@ func (s *Session) exploreProgram(name string, runs int) (say.Sayer, error) {
 		doubt := say.New("Only %d of %d replays have had this harm, so this one may lack it.", bug.Repeated, bug.Replays)
 		story, bug.Story = say.New("%s %s", story, doubt), append(bug.Story, harmstory.Sentence{Text: doubt, From: s.At(), Step: s.At()})
 	}
-	return Explored{Sayer: say.Line("%s", story), Harm: story, Title: bug.Title, Story: bug.Story, Runs: result.Runs}, nil
+	return Explored{Sayer: say.Line("%s", story), Harm: story, Title: bug.Title, Story: &explore.Story{Sentences: bug.Story}, Runs: result.Runs}, nil
 }
 
 func withoutBug(r explore.ProgramResult) say.Sayer {
