@@ -41,7 +41,7 @@ func parseLimit(flag, text string, clock int64) (walltime.Moment, error) {
 		}
 	}
 	if text != "" && !ok || m.Dated && (text < "1970" || text > "2262") { // other years do not fit into a time
-		return m, say.Errorf("open: %s %q is not a time; write 16:37, 2026-12-17 or 2026-12-17T16:37:19, in UTC or with a zone such as +02:00", flag, text)
+		return m, say.Errorf("open: %s %q is not a time; write 16:37, 2026-12-17 or 2026-12-17T16:37:19 in UTC, or 2026-12-17T16:37:19+02:00", flag, text)
 	}
 	return m, nil
 }

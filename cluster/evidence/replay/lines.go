@@ -131,6 +131,7 @@ func (p *player) applyLine(m *member, l *evidence.Line) {
 	case evidence.BecameLeader:
 		p.setTerm(m, l.Term)
 		p.setRole(m, view.Leader)
+		p.records.noteLeader(m)
 		n.Lead = n.ID
 	case evidence.SentVoteRequest:
 		p.setLastEntry(m, l)

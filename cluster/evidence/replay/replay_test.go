@@ -96,6 +96,24 @@ func TestRealClustersViolateNothing(t *testing.T) {
 	}
 }
 
+// A directory can be copied while its member runs, and a WAL can be damaged later.
+func TestAWALThatEndsEarlyViolatesNothing(t *testing.T) {
+	t.Parallel()
+	for _, name := range []string{"alpha", "beta", "gamma"} {
+		e := incident(t, "stalled-leader-with-data")
+		data := e.Member(e.Names().Find(name)).Data
+		data.Records = data.Records[:len(data.Records)/8]
+		for _, r := range data.Records {
+			if r.Hard.Term > 0 {
+				data.Hard = r.Hard
+			}
+		}
+		for _, v := range Of(e).View().Violations {
+			t.Errorf("with the beginning of the WAL of %s: %v", name, v)
+		}
+	}
+}
+
 // newest returns the state of a member after the last step.
 func newest(t *testing.T, r *cluster.Recording, name string) *view.Node {
 	t.Helper()

@@ -173,6 +173,14 @@ func (a *recordMerger) addVote(m *member, time int64) {
 	}
 }
 
+// noteLeader forgets what the WAL says about a member that has become leader, if the WAL ends before that term. A leader has
+// saved its term. So the files were copied earlier, or are cut off, and the member has had more entries.
+func (a *recordMerger) noteLeader(m *member) {
+	if w := a.walOf(m.now.ID); w != nil && w.data.Hard.Term < m.now.Term {
+		m.now.Unknown |= view.FactLog | view.FactCommit | view.FactApplied | view.FactStore | view.FactDisk
+	}
+}
+
 // findIndexes returns, for the lines that show it, the last index that the member had in its raft log at that
 // time. The keys are the indexes of the lines. For the last lines of a process, this is the index with which the
 // next process starts.
