@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftviz/cluster"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -115,4 +116,19 @@ func TestCommandsOnAFollowerReachTheLeader(t *testing.T) {
 		err := p.members[id-1].cluster.Lab().Ask(view.ReadRequest, view.NodeID(id), "x", "", func(a cluster.Answer) { answer <- a.Err })
 		return err == nil && <-answer == nil
 	})
+}
+
+func TestWhyDoesNotDenyAnEarlierLeaderOfAnotherProcess(t *testing.T) {
+	t.Parallel()
+	p := startProcesses(t, 3)
+	p.putKeys(1, 1)
+	lead := p.leader()
+	left := p.members[lead%3]
+	p.stop(lead)
+	p.stop((lead+1)%3 + 1)
+	p.await("no leader is known", func() bool { return left.cluster.Lab().View().KnownLeader() == 0 })
+	out, err := left.session.Do("why leader")
+	if err != nil || strings.Contains(say.English(out), "no node has led yet") {
+		t.Errorf("the answer is %v (%v)", out, err)
+	}
 }

@@ -17,6 +17,8 @@ func (q *question) nobodyLeads(a *Standing) {
 	switch {
 	case e != nil:
 		q.Linef("no node has led since %s; the last leader was %v", q.moment(until), q.h.Step(until-1).View.Leader())
+	case q.v.HasRemote(): // the steps lack the elections of other processes
+		q.Linef("no node is known to lead")
 	case q.h.Oldest() > 0:
 		q.Linef("no node has led in the steps that are kept")
 	case slices.ContainsFunc(q.h.Step(0).View.Nodes, hasPast):

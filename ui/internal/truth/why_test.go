@@ -210,7 +210,7 @@ func whyCommonChecks() checks {
 			"%v runs in another process, so its log is not known here", "%v runs in another process, which does not send its steps to this one",
 			"%v runs in another process; leader %v knows that it has the entries up to index %d",
 			"leader %v knows that it has the entries up to index %d; its progress is in state %s",
-			"not known, because it depends on nodes in other processes", "the voters run in other processes, and their state is not known here"),
+			"no node is known to lead", "not known, because it depends on nodes in other processes", "the voters run in other processes, and their state is not known here"),
 		elsewhere("leader %v had begun to transfer its leadership", "%v rejected a MsgApp in %s, because its log lacked the entry before the new ones"),
 		elsewhere("%v leads, but its voters are not known", "step %d", "step %d (%s)", "%v has %s", "asks for votes", "follows %v", "knows no leader", "no member says that it leads",
 			"  %v  does not have it", "  %v  has another entry there: %s", "  %v  has it, and does not know that it is committed",
