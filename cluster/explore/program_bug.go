@@ -42,7 +42,11 @@ func (b *Bug) Script(foundBy, runBy string) string {
 	for _, sentence := range b.Story {
 		script = append(script, comment(say.Printable(sentence.String()))...)
 	}
-	script = append(script, "#", "# Found by: "+foundBy, "# It fails until the mistake is fixed: "+runBy, "")
+	fails := "# It fails until the mistake is fixed: "
+	if b.Repeated < b.Replays {
+		fails = "# It fails only in some runs: "
+	}
+	script = append(script, "#", "# Found by: "+foundBy, fails+runBy, "")
 	return strings.Join(append(script, b.Lines...), "\n") + "\n"
 }
 
@@ -167,7 +171,16 @@ func (s *programSearch) replayed(f *Finding) *Bug {
 		})
 		return nil
 	}
+	b.addDoubt(f.steps - 1)
 	return b
+}
+
+// addDoubt ends the story with a warning if a replay has lacked the harm. step is the last one of the run.
+func (b *Bug) addDoubt(step int) {
+	if b.Repeated < b.Replays {
+		doubt := say.New("The same commands do not always give this harm, as with the order of a map, a clock or a random number. So repeat the script before you trust a fix.")
+		b.Story = append(b.Story, harmstory.Sentence{Text: doubt, From: step, Step: step})
+	}
 }
 
 // script returns the commands of a finding, with the check that fails. A script starts the usual cluster by itself.

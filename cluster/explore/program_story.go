@@ -136,7 +136,7 @@ func (f *Finding) sayCause() *say.Text {
 	case origin == replayedLog:
 		return say.New("So a restart does not give the store that applying each entry once gives.")
 	case row.Logged == nil && slices.Max(origins) == onlyEntries:
-		return say.New("No node has restarted or got a snapshot. So the answer depends on more than the committed entries.")
+		return say.New("None of these nodes has restarted or got a snapshot. So the answer depends on more than the committed entries.")
 	}
 	return nil
 }

@@ -141,3 +141,14 @@ func TestTheFirstSeedsHaveEachAim(t *testing.T) {
 		t.Errorf("the first seeds have %d aims, and %d need no fault", len(first), len(r.possibleAims()))
 	}
 }
+
+func TestAScriptPromisesToFailOnlyIfEachReplayHas(t *testing.T) {
+	for repeated, isCertain := range map[int]bool{3: true, 2: false, 0: false} {
+		b := &Bug{Lines: []string{"compare"}, Repeated: repeated, Replays: 3}
+		b.addDoubt(0)
+		script := b.Script("", "")
+		if strings.Contains(script, "fails until") != isCertain || strings.Contains(script, "do not always give") == isCertain {
+			t.Errorf("after %d of 3 replays, the script is\n%s", repeated, script)
+		}
+	}
+}

@@ -8,7 +8,6 @@ import (
 	"sync/atomic"
 
 	"raftviz/cluster/explore"
-	"raftviz/cluster/internal/harmstory"
 	"raftviz/cluster/say"
 )
 
@@ -33,10 +32,6 @@ func (s *Session) exploreProgram(name string, runs int) (say.Sayer, error) {
 		return nil, say.Errorf("explore: %w", err)
 	}
 	s.add(b)
-	if bug.Repeated < bug.Replays {
-		doubt := say.New("Only %d of %d replays have had this harm, so this one may lack it.", bug.Repeated, bug.Replays)
-		story, bug.Story = say.New("%s %s", story, doubt), append(bug.Story, harmstory.Sentence{Text: doubt, From: s.At(), Step: s.At()})
-	}
 	return Explored{Sayer: say.Line("%s", story), Harm: story, Title: bug.Title, Story: &explore.Story{Sentences: bug.Story}, Runs: result.Runs}, nil
 }
 

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -92,9 +91,6 @@ func (e *exploration) checkForProgram(c *cobra.Command) error {
 		if err := explore.CheckRequest(request); err != nil {
 			return say.Errorf("explore: --request: %w", err)
 		}
-	}
-	if _, err := os.Stat(filepath.Dir(e.out)); err != nil { // the first finding can take minutes
-		return say.Errorf("explore: --out: the folder %s does not exist", filepath.Dir(e.out))
 	}
 	return nil
 }
