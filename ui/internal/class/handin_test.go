@@ -269,7 +269,7 @@ func TestAHandedInSessionSaysWhetherItHasTheLessonsSolution(t *testing.T) {
 	c.guest().student = c.hall.folder.Join(1, "", nil)
 	c.student.Press("a")
 	c.tells("steps are handed in as own", "fork own", "campaign 3", "settle", "hand-in own")
-	c.tells("steps are handed in as lazy", "return", "skip", "skip", "tick 1", "hand-in lazy")
+	c.tells("steps are handed in as lazy", "return", "skip", "skip", "tick 1", "hand-in lazy", "hand-in lazy")
 	for file, want := range map[string]bool{"own.raft": false, "lazy.raft": true} {
 		if h := grade.ReadHeader(filepath.Join(dir, file)); h.SawSolution != want {
 			t.Errorf("%s has the header %+v", file, h)

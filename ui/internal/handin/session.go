@@ -34,6 +34,10 @@ func (s *Student) PutSession(typed, session string) (r Receipt, err error) {
 	if err := s.confirmName(name); err != nil {
 		return r, err
 	}
+	if isSecondName := s.name != "" && !isSameName(name, s.name); isSecondName && s.askedRename != name { // it can be meant as a label
+		s.askedRename = name
+		return r, say.Errorf("your name is %s; if you repeat the command, this session counts for %s", s.name, name)
+	}
 	if s.getsNumber(stemOf(name)) || unsafe.MatchString(strings.ReplaceAll(name, " ", "")) {
 		header.Student = name // the name of the file does not say whose it is
 	}

@@ -29,8 +29,9 @@ func TestGuestsWriteOnlyTheirOwnFiles(t *testing.T) {
 		{2, "ANNA", "x", "is in use"}, {2, "old", "x", "is in use"},
 		{2, "", "x", "give your name"}, {2, "../a", "x", "give your name"}, {2, `a\b`, "x", "give your name"},
 		{2, "-rf", "x", "give your name"}, {2, "a\x1b", "x", "give your name"}, {2, "a\n", "x", "give your name"},
-		{2, "李明", "x", ""}, {2, "2", "x", ""}, {2, "3", "x", ""}, {2, "4", "x", ""}, {2, "5", "x", ""},
-		{2, "6", "x", "no further file"}, {2, "5", "y", "repeat"}, {2, "5", "y", ""},
+		{2, "李明", "x", ""}, {2, "2", "x", "your name is 李明; if you repeat the command, this session counts for 2"}, {2, "2", "x", ""},
+		{2, "3", "x", "your name"}, {2, "3", "x", ""}, {2, "4", "x", "your name"}, {2, "4", "x", ""}, {2, "5", "x", "your name"}, {2, "5", "x", ""},
+		{2, "5", "y", "would replace"}, {2, "5", "y", ""}, {2, "6", "x", "your name"}, {2, "6", "x", "no further file"},
 	} {
 		if _, err := guests[c.guest].PutSession(c.name, c.session); (err == nil) != (c.err == "") || !strings.Contains(fmt.Sprint(err), c.err) {
 			t.Errorf("guest %d as %q: %v, want %q", c.guest, c.name, err, c.err)

@@ -153,10 +153,12 @@ func TestOnlyTheFirstSessionThatIsWrittenNamesTheStudent(t *testing.T) {
 	s := f.Join(1, "", nil)
 	_, err := s.PutSession("Ben", strings.Repeat("x", grade.MaxBytes+1))
 	expectError(t, err, "at most")
-	for _, typed := range []string{"Anna", "votes"} {
-		_, err := s.PutSession(typed, "settle\n")
-		must(t, err)
-	}
+	_, err = s.PutSession("Anna", "settle\n")
+	must(t, err)
+	_, err = s.PutSession("votes", "settle\n")
+	expectError(t, err, "your name is Anna")
+	_, err = s.PutSession("votes", "settle\n")
+	must(t, err)
 	offer(t, s, work(2, 0), Created)
 	expectError(t, s.SetName("Ann"), "your name is Anna")
 	must(t, s.SetName("Ann"))
