@@ -81,10 +81,20 @@ func (l *lessonMode) NoteMoves(m *screen.Model) {
 		l.stepped = !m.Plays() && command.SpecOf(m.Status().Line).Does(command.RunsSteps)
 		m.Pause()
 		l.saveProgress(m)
+		l.suggestSave(m)
 		m.Role().Worked(m)
 	}
 	if now.Broken != before.Broken {
 		m.Pause()
+	}
+}
+
+// suggestSave tells a student who works at home that their moves are not kept. A teacher's lesson can be homework.
+func (l *lessonMode) suggestSave(m *screen.Model) {
+	rights := m.Role().Rights()
+	isHomework := rights.Files && !rights.InClass && !l.walk.Lesson.Presented().Own
+	if isHomework && !m.Status().Error { // a violation is more important
+		m.ShowNote(m.T("to keep your moves, for example as homework, type :save FILE now"))
 	}
 }
 

@@ -86,7 +86,9 @@ func TestSaveInATaskNamesTheTaskAndTheHelp(t *testing.T) {
 	s := openWith(t, 200, 24, newWalk(t, withTask), screen.Appearance{})
 	s.Press("I", "Y", "C")
 	s.enter("campaign 2", "until leader == 2")
+	s.Shows("type :save FILE now")
 	file := s.savedFile()
+	s.Lacks("with the lesson's solution")
 	want := grade.Header{Task: walkOf(s.M).Lesson.TaskID(0), Moves: 2, Hints: 1, SawSolution: true}
 	if got := grade.ReadHeader(file); got != want {
 		t.Errorf("the header is %+v, want %+v", got, want)
@@ -95,6 +97,7 @@ func TestSaveInATaskNamesTheTaskAndTheHelp(t *testing.T) {
 	if got := grade.ReadHeader(s.savedFile()); got != (grade.Header{SawSolution: true}) {
 		t.Errorf("after the task, the header is %+v", got)
 	}
+	s.Shows("saved, but with the lesson's solution")
 	s.enter("load " + strconv.Quote(file))
 	s.Shows("the replay ended in the same state")
 }
