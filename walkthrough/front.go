@@ -52,7 +52,7 @@ func (p *parser) front(matter string) {
 	var f front
 	d := toml.NewDecoder(strings.NewReader(matter)).DisallowUnknownFields()
 	if err := d.Decode(&f); err != nil {
-		p.tomlError(err)
+		p.tomlError(matter, err)
 		return
 	}
 	l := p.lesson
@@ -76,7 +76,7 @@ func (p *parser) front(matter string) {
 }
 
 // tomlError adds an error of the TOML decoder to the errors of the lesson, with the line where it occurred.
-func (p *parser) tomlError(err error) {
+func (p *parser) tomlError(matter string, err error) {
 	var unknown *toml.StrictMissingError
 	var at *toml.DecodeError
 	switch {
@@ -87,6 +87,10 @@ func (p *parser) tomlError(err error) {
 		}
 	case errors.As(err, &at):
 		row, _ := at.Position()
+		if _, value, _ := strings.Cut(strings.Split(matter, "\n")[row-1], "="); strings.IndexAny(strings.TrimSpace(value), "“”„‘’") == 0 {
+			p.wrong(row, say.Errorf(`this quote is curly; write a text between two "`)) // the decoder names only its first byte
+			return
+		}
 		const columns = 160 // the message can contain a key of any length
 		p.wrong(row, errors.New(say.English(say.Cut(strings.TrimPrefix(at.Error(), "toml: "), columns))))
 	default:

@@ -183,7 +183,7 @@ func describe(n ast.Node) *say.Text {
 	case *ast.Heading:
 		return say.New("a heading of level %d", n.Level)
 	case *ast.HTMLBlock, *ast.RawHTML:
-		return say.New("HTML that is not a comment")
+		return say.New("HTML, or a speaker's note that is not a paragraph of its own")
 	case *ast.Image:
 		return say.New("an image")
 	case *ast.ThematicBreak:

@@ -43,6 +43,12 @@ func TestHelpAnswersAnUnknownNameAsATerm(t *testing.T) {
 	s.Lacks("did you mean")
 }
 
+func TestHelpKnowsTheWordsOfThePrompt(t *testing.T) {
+	s := open(t, 80, 24, "cluster seed=1")
+	s.Press(":help screenshot", "enter")
+	s.Shows("screenshot FILE.svg: save a picture of this screen")
+}
+
 func TestHelpExplainsTheMarksOfTheLogs(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=1", "settle", "campaign 1", "settle")
 	s.Press("?", " ")

@@ -259,6 +259,10 @@ func (s shell) explainTerm(line string) bool {
 		s.m.OpenText(title, text)
 		return true
 	}
+	if w := s.wordOf(name); w != nil && w.Name == name {
+		s.m.ShowNote(s.m.F("%s: %s", strings.TrimSpace(w.Name+" "+w.Usage), s.m.Say(w.About)))
+		return true
+	}
 	if raftexample.Find(name) == nil {
 		return s.refuseUnknownTerm(line, name)
 	}
