@@ -2,8 +2,6 @@
 // steps and calls, so it needs no replay.
 //
 // Filling and Chain are the answers as data. words.go, changes.go and finder.go turn them into sentences.
-//
-// Its tests run sessions: see cluster/why/cause_*_test.go.
 package cause
 
 import (
