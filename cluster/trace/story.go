@@ -4,8 +4,6 @@
 // heartbeats that confirmed it, and the wait for the applied index.
 //
 // It reads the events of all steps once, and the views of only a few steps.
-//
-// Its tests run sessions: see cluster/why/testdata/trace.
 package trace
 
 import (
