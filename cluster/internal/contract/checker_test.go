@@ -62,12 +62,15 @@ func failIn(stage view.Stage) view.Step {
 	return s
 }
 
-// requireBreach checks steps of a node. They must have only the breach want, or none if it is "".
+// requireBreach checks steps of a node. They must have only the breach want, or none if it is "". A step can bring
+// its own state of the node.
 func requireBreach(t *testing.T, c *Checker, n *view.Node, want string, steps ...view.Step) {
 	t.Helper()
 	var got []string
 	for _, s := range steps {
-		s.Nodes = []*view.Node{n}
+		if s.Nodes == nil {
+			s.Nodes = []*view.Node{n}
+		}
 		for _, b := range c.Check(&s) {
 			got = append(got, fmt.Sprintf("%v: %v", b.Obligation, b.Text))
 		}
