@@ -49,3 +49,22 @@ func TestOnlyAStopThatNoCommandCausesIsAnEvent(t *testing.T) {
 		}
 	}
 }
+
+func TestTheRoleOfANodeNamesWhatItLacks(t *testing.T) {
+	t.Parallel()
+	config := &view.Config{Voters: []view.NodeID{1, 2}}
+	cluster := func(term uint64, cut ...view.Link) *view.View {
+		return &view.View{Links: &view.Links{Cut: cut}, Nodes: []*view.Node{
+			{ID: 1, Up: true, Term: term, Lead: 1, Role: view.Leader, Config: config}, {ID: 2, Up: true, Term: term, Lead: 1, Config: config},
+		}}
+	}
+	for want, v := range map[string]*view.View{
+		"n1 still leads term 2|n2 takes n1 for its leader, at term 2":                    cluster(2),
+		"n1 is the leader of term 3|n2 takes n1 for its leader, at term 3":               cluster(3),
+		"n1 still leads term 2, without a quorum|n2 gets no messages from its leader n1": cluster(2, view.Link{From: 1, To: 2}),
+	} {
+		if got := sayRole(cluster(2), v, 1).String() + "|" + sayRole(cluster(2), v, 2).String(); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -1,7 +1,5 @@
 // Package trial finds out how the wait of a node, an entry or a cluster ends. It runs the real nodes on replays of a lab, and
 // advises only commands with which a replay has reached the goal, and has kept it.
-//
-// cluster/why/trial_test.go tests it with whole sessions.
 package trial
 
 import (
