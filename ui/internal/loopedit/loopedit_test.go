@@ -71,3 +71,23 @@ func TestGivenReturnsTheLastLoopOfANode(t *testing.T) {
 		t.Error("n3 has no loop in Go")
 	}
 }
+
+func TestGivenSkipsLinesThatSetNoLoop(t *testing.T) {
+	for want, commands := range map[string][]string{
+		"default": {"settle", "loop 2 send"},
+		"send":    {"loop all send", "loop 99 publish", "put x 1", "note loop 1 publish"},
+		"publish": {"loop 1 a.go", "first 1000000000 loop all publish"},
+	} {
+		if got, isGoFile := Given(commands, nil, 1); got.String() != want || isGoFile {
+			t.Errorf("%q give the loop %q, in Go: %t; want %q", commands, got, isGoFile, want)
+		}
+	}
+}
+
+func TestACallReturnsAfterTheOneThatCameBeforeIt(t *testing.T) {
+	var sw Switches
+	moved := Place(sw.Switch(loopOf(t, "save-wal send publish advance"), view.Send), view.SaveWAL, 1)
+	if got, want := sw.Switch(moved, view.Send).String(), "publish save-wal send advance"; got != want {
+		t.Errorf("the loop is %q, want %q", got, want)
+	}
+}
