@@ -72,3 +72,67 @@ func TestOnlyTheWholeAnswerExceedsTwelveLines(t *testing.T) {
 		}
 	}
 }
+
+func TestTheWholeAnswerExistsOnlyIfItSaysMore(t *testing.T) {
+	first, ground := []*say.Text{say.New("%s", "f")}, say.New("%s", "g")
+	var facts say.Lines
+	facts.Linef("%s", "fact")
+	for name, c := range map[string]struct {
+		answer   Answer
+		hasCause bool
+		want     string
+	}{
+		"no facts":             {Answer{First: first, Ground: ground}, true, ""},
+		"facts":                {Answer{First: first, Ground: ground, Facts: facts}, false, "f\nbecause   g\n\nfact\n"},
+		"it is whole":          {Answer{First: first, Facts: facts, IsWhole: true}, false, ""},
+		"facts with a ground":  {Answer{First: first, Ground: ground, Facts: facts, FactsHaveGround: true}, false, "f\n\nfact\n"},
+		"the same and a cause": {Answer{First: first, Ground: ground, Facts: facts, FactsHaveGround: true}, true, "f\nbecause   g; but c\n\nfact\n"},
+	} {
+		if c.hasCause {
+			c.answer.Because(trouble.Cause{Text: say.New("%s", "c")})
+		}
+		if got := say.English(c.answer.Whole()); got != c.want || !strings.Contains(c.answer.String(), "because") && c.answer.Ground != nil {
+			t.Errorf("%s: the short answer is %q, and the whole one is %q, want %q", name, c.answer.String(), got, c.want)
+		}
+	}
+}
+
+func TestAShortAnswerCutsItsCausesAndThenItsFirstRow(t *testing.T) {
+	long := strings.Repeat("c", 55) // each cause needs a line
+	for _, c := range []struct {
+		firstLines, causes, nextLines int
+		want                          string
+	}{
+		{9, 3, 0, "9 first lines, 3 causes, 0 cuts"},
+		{10, 3, 0, "10 first lines, 2 causes, 1 cuts"},
+		{12, 0, 0, "12 first lines, 0 causes, 0 cuts"},
+		{13, 3, 0, "10 first lines, 1 causes, 2 cuts"},
+		{5, 1, 12, "1 first lines, 1 causes, 1 cuts"},
+	} {
+		var first say.Lines
+		for range c.firstLines {
+			first.Linef("%s", "first")
+		}
+		a := Answer{Plain: &first}
+		for range c.causes {
+			a.Because(trouble.Cause{Text: say.New("%s", long)})
+		}
+		for range c.nextLines {
+			a.Next = append(a.Next, say.New("%s", strings.ToUpper(long)))
+		}
+		text := a.String()
+		if got := fmt.Sprintf("%d first lines, %d causes, %d cuts", strings.Count(text, "first"), strings.Count(text, long), strings.Count(text, "…")); got != c.want {
+			t.Errorf("%+v: got %s:\n%s", c, got, text)
+		}
+	}
+}
+
+func TestARowWrapsAfterColumn72(t *testing.T) {
+	word := strings.Repeat("w", 60)
+	for last, want := range map[string]string{"a": " a\n", "ab": "\n          ab\n"} {
+		a := Answer{First: []*say.Text{say.New("%s", "f"), say.New("%s", "g")}, Try: []string{word + " " + last}}
+		if got := a.String(); got != "f; g\ntry       "+word+want {
+			t.Errorf("the answer is %q", got)
+		}
+	}
+}
