@@ -88,6 +88,8 @@ func TestAStoryHasThePromiseTheFaultsAndTheHarm(t *testing.T) {
 				"The harm: put x=1 (request 1) was acknowledged at 2/5, and n2 has lost it, so a quorum lacks it now."},
 		{3, "loop all save-wal append-storage send publish; " + elected + "put x 1; settle",
 			"n1 did not tell raft that it had finished a Ready.|n1 gets x=1 from raft again, and applies it a second time."},
+		{3, "loop all save-wal append-storage publish advance; campaign 1; settle",
+			"n1 began an election, but did not send a request for a vote.|Now no node leads, so no put can commit."},
 		{3, "loop all empty; campaign 1", "n1 began an election, but its loop does nothing that raft asks for.|Now no node leads, so no put can commit."},
 		{3, elected + "cut 1->3; link all loss=5%; add 4",
 			"n1 could not reach n3; the network lost or delayed messages; n1 was asked to add n4.|Now n1 leads, but no store gets a new put."},
@@ -118,6 +120,7 @@ func TestTheCauseIsABreachThatCanHaveLedToTheHarm(t *testing.T) {
 		// A start reads only the node's files.
 		savesLast + elected + "isolate 3; put x 1; settle; snapshot 1; heal; tick 1; settle 1,2; settle 3; settle 1; " +
 			"crash 3 at save-snapshot; settle; restart 3": {view.SaveWAL, view.SaveSnapshot},
+		"loop all empty; campaign 1": {Needed: view.Send},
 		// The node that stops counts first.
 		"loop 2 save-wal append-storage send advance; loop 3 save-wal send publish advance; isolate 3; " + elected + "heal; run 1": {Needed: view.AppendStorage},
 	} {
