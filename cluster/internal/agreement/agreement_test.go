@@ -69,7 +69,7 @@ func TestTheWrongAnswersAreToldFirst(t *testing.T) {
 }
 
 func TestAKeyIsNamedOnlyAsAWholeWord(t *testing.T) {
-	for text, want := range map[string]bool{"/x": true, "/kv/x?a": true, `{"key":"x"}`: true, "/next x": true, "/next": false, "/x1": false, "": false} {
+	for text, want := range map[string]bool{"/x": true, "/kv/x?a": true, `{"key":"x"}`: true, "/next x": true, "/next": false, "/x1": false, "Zx": false, "ax": false, "x9": false, "x0": false, "xA": false, "xz": false, "": false} {
 		if Names(text, "x") != want {
 			t.Errorf("%q: got %v", text, !want)
 		}

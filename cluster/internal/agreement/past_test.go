@@ -59,3 +59,51 @@ func TestAStoreMayBeAheadAfterARestart(t *testing.T) {
 		t.Error("only a node below an index that it has got can be ahead")
 	}
 }
+
+func pastAfter(events ...view.Event) *Past {
+	return Read(func(_ int, each func(int, []view.Event) bool) { each(0, events) })
+}
+
+func TestOnlyProposedPutsAndTakenReadiesCount(t *testing.T) {
+	put := func(id uint64) view.Event {
+		return view.Event{Kind: view.Proposed, Subject: &view.Request{ID: id, Key: "x", Value: fmt.Sprint(id)}}
+	}
+	entry := func(index, id uint64) []raftpb.Entry {
+		return []raftpb.Entry{{Index: index, Data: kv.Put{Key: "x", ID: id}.Encode()}}
+	}
+	took := func(rd view.Ready) view.Event { return view.Event{Kind: view.Took, Node: 1, Subject: &rd} }
+	second := view.Ready{Entries: entry(2, 2), CommittedEntries: entry(2, 2)}
+	for name, tt := range map[string]struct {
+		events []view.Event
+		want   string
+	}{
+		"a later put":          {[]view.Event{put(2), took(second)}, "2 true [2]"},
+		"a forwarded put":      {[]view.Event{put(2), took(view.Ready{Messages: []*view.Message{{Entries: entry(0, 2)}}})}, "1 true [1]"},
+		"a read":               {[]view.Event{{Kind: view.Proposed, Subject: &view.Request{ID: 2, Kind: view.ReadRequest, Key: "x"}}}, "1 true [1]"},
+		"an answer":            {[]view.Event{{Kind: view.Abandoned, Subject: put(2).Subject}}, "1 true [1]"},
+		"a Ready that is sent": {[]view.Event{put(2), {Kind: view.Sent, Subject: &second}}, "1 true [1 2]"},
+		"a forgotten request":  {[]view.Event{took(second)}, "1 true [1]"},
+		"a restored index":     {[]view.Event{put(2), took(second), took(view.Ready{CommittedEntries: []raftpb.Entry{{Index: 2}}})}, "1 true [1]"},
+	} {
+		events := append([]view.Event{put(1), took(view.Ready{Entries: entry(1, 1), CommittedEntries: entry(1, 1)})}, tt.events...)
+		last, values := pastAfter(events...).Allowed("x", 2)
+		if got := fmt.Sprint(last.ID, last.Found, values); got != tt.want {
+			t.Errorf("%s: got %s, want %s", name, got, tt.want)
+		}
+	}
+}
+
+func TestAStoreMayBeAheadUpToASnapshot(t *testing.T) {
+	took := func(rd view.Ready) view.Event { return view.Event{Kind: view.Took, Node: 2, Subject: &rd} }
+	p := pastAfter(took(view.Ready{Snapshot: &view.Snapshot{Index: 9}}), took(view.Ready{CommittedEntries: []raftpb.Entry{{Index: 1}}}))
+	if !p.MayBeAhead(&view.Node{ID: 2, Applied: 8}) || p.MayBeAhead(&view.Node{ID: 2, Applied: 9}) {
+		t.Error("only a node below the index of its snapshot can be ahead")
+	}
+}
+
+func TestTheKeysComeFromRequestsAndStores(t *testing.T) {
+	p := pastAfter(view.Event{Kind: view.Got, Subject: &view.Request{Key: "z"}}, view.Event{Kind: view.Proposed, Subject: &view.Request{Key: "a"}})
+	if got := fmt.Sprint(p.KeysAnd([]*view.Node{{KV: kv.NewState(map[string]string{"m": "1"})}}), p.Keys()); got != "[a m z] [a z]" {
+		t.Errorf("the keys are %s", got)
+	}
+}
