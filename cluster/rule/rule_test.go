@@ -46,3 +46,60 @@ func TestEveryRuleIsExplained(t *testing.T) {
 		}
 	}
 }
+
+func TestSomeRulesNeedOneLoopOrTheThreads(t *testing.T) {
+	onlyInLoop := Algorithm.With(SendBeforeSave).With(PublishBeforeSave).With(ApplyBeforeCommit).With(ApplyUncommittedEntries).With(SkipAdvance)
+	for _, r := range Every.Rules() {
+		if r.Applies(false) != (r != RespondBeforeSave) || r.Applies(true) == onlyInLoop.Has(r) {
+			t.Errorf("%v applies in a loop: %t, and with threads: %t", r, r.Applies(false), r.Applies(true))
+		}
+	}
+}
+
+func TestARuleBelongsToTheContractOrToASectionOfThePaper(t *testing.T) {
+	if all := Every.Rules(); len(all) != int(count)-1 || all[0] != SendBeforeSave || Every.Has(None) {
+		t.Fatalf("the rules are %v", all)
+	}
+	for _, r := range Every.Rules() {
+		isOfPaper := r.Section() != ""
+		if Algorithm.Has(r) != isOfPaper || slices.Contains(All(), r) == isOfPaper || slices.Contains(Names(), r.String()) == isOfPaper {
+			t.Errorf("%v has the section %q, but is in other lists", r, r.Section())
+		}
+	}
+}
+
+func TestARuleBreachesItsObligation(t *testing.T) {
+	want := map[Rule]Obligation{
+		SendBeforeSave: SaveBeforeSend, SaveHardStateBeforeSnapshot: SaveInOrder, SnapshotRecordBeforeFile: SaveInOrder,
+		ForgetHardState: SaveBeforeAdvance, NoFsync: SaveBeforeAdvance, ForgetVoteOnRestart: KeepPromises, PublishBeforeSave: SaveBeforeApply,
+		ApplyBeforeCommit: ApplyInOrder, ApplyUncommittedEntries: ApplyInOrder, ReorderApply: ApplyInOrder, DropConfChangeApply: ApplyConfChanges,
+		SnapshotBeforeApply: SnapshotApplied, SkipAdvance: AdvanceEach, RespondBeforeSave: SaveBeforeRespond,
+	}
+	for _, r := range Every.Rules() {
+		if r.Breaches() != want[r] {
+			t.Errorf("%v breaches %q, want %q", r, r.Breaches(), want[r])
+		}
+	}
+}
+
+func TestEachObligationHasANameASummaryAndASource(t *testing.T) {
+	all := Obligations()
+	if len(all) != len(obligations)-1 || all[0].String() != "save-before-send" || all[0].Source() != "raft/doc.go; Ready.Messages" {
+		t.Fatalf("the obligations are %v", all)
+	}
+	for _, o := range all {
+		if o.String() == "" || !strings.Contains(string(o.Summary()), " ") || o.Source() == "" {
+			t.Errorf("obligation %d is %q, %q, %q", o, o, o.Summary(), o.Source())
+		}
+	}
+}
+
+func TestRaftexampleBrokeFiveRulesIn2020(t *testing.T) {
+	want := []Rule{SaveHardStateBeforeSnapshot, SnapshotRecordBeforeFile, WaitForNil, SkipSnapshotConfState, NoReportSnapshot}
+	if got := Raftexample2020.Rules(); !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+	if fewer := Raftexample2020.Without(WaitForNil); !Raftexample2020.HasAll(fewer) || fewer.HasAll(Raftexample2020) {
+		t.Error("a set must have all rules of its part, and the part must lack one")
+	}
+}
