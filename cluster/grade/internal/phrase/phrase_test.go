@@ -1,6 +1,7 @@
 package phrase
 
 import (
+	"strings"
 	"testing"
 
 	"raftviz/cluster/say"
@@ -28,6 +29,37 @@ func TestAConditionHasExactWordsOrNone(t *testing.T) {
 	} {
 		if got := say.English(Of(c[0])); got != c[1] {
 			t.Errorf("%s: got %q, want %q", c[0], got, c[1])
+		}
+	}
+}
+
+func TestEachOperatorAndNounHasItsOwnWords(t *testing.T) {
+	for condition, want := range map[string]string{
+		`!available or leader == 0 || step > 1`:         "no leader can commit new entries, or there is no leader, or the step is greater than 1",
+		`!node(1).learner`:                              "n1 is not a learner",
+		`!(term == 2)`:                                  "it is not true that the highest term is 2",
+		`term != 2 && any(messages, !#.reject)`:         "the highest term is not 2, and (for at least one of the messages in flight: it is not a rejection)",
+		`node(2).vote == 0`:                             "the chosen candidate of n2 is nobody",
+		`node(2).lead != leader`:                        "the leader of n2 is not the leader",
+		`node(1).outgoing != leaders`:                   "the outgoing voters of n1 are not the leaders",
+		`len(messages) >= len(node(1).voters)`:          "the number of messages in flight is at least the number of the voters of n1",
+		`node(1).commit > node(2).applied`:              "the commit index of n1 is greater than the applied index of n2",
+		`node(1).first < node(1).snapshot`:              "the first index of n1 is less than the snapshot index of n1",
+		`node(1).progress[2].next == entry(1, 2).index`: "the next index of n2 in the progress of n1 is the index of entry 2 on n1",
+		`all(messages, .to == 1 && .type == "MsgApp")`:  `for each of the messages in flight: the receiver is n1, and the type is "MsgApp"`,
+		`term + 1 > 2`:                                  "",
+		`max(1) > 2`:                                    "",
+		`one(leaders, node(#).up)`:                      "",
+		`node(1).reject`:                                "",
+		`node(1).role contains "x"`:                     "",
+		`leader in []`:                                  "",
+		`leader in [1, term]`:                           "",
+		`leader ==`:                                     "",
+		`term == 1` + strings.Repeat(" ", maxBytes-9):   "the highest term is 1",
+		`term == 1` + strings.Repeat(" ", maxBytes-9+1): "",
+	} {
+		if got := say.English(Of(condition)); got != want {
+			t.Errorf("%s: got %q, want %q", condition, got, want)
 		}
 	}
 }
