@@ -1,6 +1,4 @@
 // Package show writes parts of a view as text, for the commands show, diff and trace.
-//
-// Its tests are in package command.
 package show
 
 import (
