@@ -1,6 +1,7 @@
 package harmstory
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -99,5 +100,58 @@ func TestOnlyAShortPutIsQuoted(t *testing.T) {
 		if got := sayEntry(&e).String(); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
+	}
+}
+
+func TestAStageThatHasRunIsNotCalledMissing(t *testing.T) {
+	t.Parallel()
+	for o, kind := range map[rule.Obligation]view.EventKind{rule.ApplyInOrder: view.Published, rule.AdvanceEach: view.Advanced} {
+		for id, isMissing := range map[view.NodeID]bool{1: false, 2: true} {
+			r := runWith(view.Node{}, view.Event{Kind: view.Took, Subject: &view.Ready{CommittedEntries: make([]raftpb.Entry, 1)}})
+			r.end().Events = append(r.end().Events, view.Event{Kind: kind, Node: id})
+			if got := r.sayBreach(&view.Breach{Obligation: o, Node: 1, Step: 1}); (got != nil) != isMissing {
+				t.Errorf("%v after %v on %v: got %q", o, kind, id, got)
+			}
+		}
+	}
+}
+
+func TestTheStopOfARemovedNodeIsNoHarm(t *testing.T) {
+	t.Parallel()
+	if runWith(view.Node{Failure: say.New("%s", "panic"), Removed: true}, view.Event{}).FailsToStart() {
+		t.Error("a removed node fails to start")
+	}
+}
+
+func TestTheLostEntryIsTheAcknowledgedOneOfTheViolation(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		property view.Property
+		event    view.Event
+		isLost   bool
+	}{
+		{view.Durability, view.Event{Kind: view.Acknowledged, Index: 1}, true},
+		{view.Durability, view.Event{Kind: view.Published, Index: 1}, false},
+		{view.ElectionSafety, view.Event{Kind: view.Acknowledged, Index: 1}, false},
+	} {
+		r := runWith(view.Node{}, c.event)
+		r.end().Events = slices.Insert(r.end().Events, 0, view.Event{Kind: view.Acknowledged, Node: 1, Index: 2})
+		v := &view.Violation{Property: c.property, Index: 1}
+		v.Steps[0] = 1
+		if r.end().Violations = []*view.Violation{v}; (r.lostEntry() != nil) != c.isLost {
+			t.Errorf("%v with %v: got %v", c.property, c.event.Kind, r.lostEntry())
+		}
+	}
+}
+
+func TestOnlyALaterCrashOfItsNodeMakesABreachTheCause(t *testing.T) {
+	t.Parallel()
+	early := func(id view.NodeID, step int) *view.Breach {
+		return &view.Breach{Obligation: rule.SaveBeforeSend, Node: id, Step: step}
+	}
+	r := runWith(view.Node{}, view.CrashedEvent(1, false, 0))
+	r.Breaches = []*view.Breach{early(1, 0), early(1, 0), early(2, 0), early(1, 1)}
+	if got := slices.Index(r.Breaches, r.Cause()); got != 1 {
+		t.Errorf("the cause is breach %d, want 1", got)
 	}
 }
