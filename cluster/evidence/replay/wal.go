@@ -178,6 +178,7 @@ func (a *recordMerger) addVote(m *member, time int64) {
 func (a *recordMerger) noteLeader(m *member) {
 	if w := a.walOf(m.now.ID); w != nil && w.data.Hard.Term < m.now.Term {
 		m.now.Unknown |= view.FactLog | view.FactCommit | view.FactApplied | view.FactStore | view.FactDisk
+		m.now.Log, m.now.Commit, m.now.Applied, m.now.KV, m.now.Disk = &view.Log{}, 0, 0, a.player.empty, &view.Disk{}
 	}
 }
 

@@ -22,7 +22,7 @@ func conflicts(v *view.View, n, lead *view.Node, i uint64) bool {
 // conflictsWithLeader reports whether node n accepts the MsgApps of a leader that does not have n's entry at index i
 // (Raft §5.3). Indexes that the leader has compacted cannot be compared.
 func conflictsWithLeader(v *view.View, n, lead *view.Node, i uint64) bool {
-	if lead == nil || lead == n || lead.Term < n.Term || i < lead.Log.Compacted {
+	if lead == nil || lead == n || !showsLog(lead) || lead.Term < n.Term || i < lead.Log.Compacted {
 		return false
 	}
 	if i > n.Commit && v.IsCommitted(n, i) && !isNewest(v, lead) {
@@ -30,6 +30,9 @@ func conflictsWithLeader(v *view.View, n, lead *view.Node, i uint64) bool {
 	}
 	return lead.Log.Term(i) != n.Log.Term(i) || differs(n, lead, i)
 }
+
+// showsLog reports whether the Log of a node is its real one. It is not without its files, or in a process that is not watched.
+func showsLog(n *view.Node) bool { return !n.Unknown.Has(view.FactLog) && !n.Unobserved() }
 
 // isSuperseded reports whether the cluster has committed an entry that excludes node n's uncommitted entry at index i.
 func isSuperseded(v *view.View, n *view.Node, i uint64) bool {

@@ -42,6 +42,8 @@ func (s *sheet) note() []paint.Piece {
 	}
 	l := s.lead
 	switch waiting := l.Log.Last() - l.Commit; {
+	case !showsLog(l):
+		return []paint.Piece{paint.In(paint.Strong, s.f.Node(l.ID)+" "), paint.Label(s.f.T("its entries are unknown"))}
 	case s.held > 0:
 		return s.explain(l.ID, s.held)
 	case waiting > 0 && !s.waitsForMajority():
