@@ -85,10 +85,12 @@ func TestSaveInATaskNamesTheTaskAndTheHelp(t *testing.T) {
 	t.Parallel()
 	s := openWith(t, 200, 24, newWalk(t, withTask), screen.Appearance{})
 	s.Press("I", "Y", "C")
+	s.savedFile()
+	s.Shows("saved, but these moves do not solve task 1")
 	s.enter("campaign 2", "until leader == 2")
 	s.Shows("type :save FILE now")
 	file := s.savedFile()
-	s.Lacks("with the lesson's solution")
+	s.Lacks("saved, but")
 	want := grade.Header{Task: walkOf(s.M).Lesson.TaskID(0), Moves: 2, Hints: 1, SawSolution: true}
 	if got := grade.ReadHeader(file); got != want {
 		t.Errorf("the header is %+v, want %+v", got, want)

@@ -47,3 +47,24 @@ func (m *Model) otherUnsavedBranches() (names []string) {
 	}
 	return names
 }
+
+// beforeSave gives the engine the header of the file. It returns then, with a warning if a student could take the file
+// for their solution.
+func (m *Model) beforeSave(then func(Outcome)) func(Outcome) {
+	header := m.mode.Header(m)
+	m.engine.SetHeader(header)
+	var warning string
+	switch {
+	case header == nil:
+	case header.Task.Number == 0 && header.SawSolution:
+		warning = m.T("saved, but with the lesson's solution; to keep your own, save in the task as soon as you have solved it")
+	case header.Task.Number > 0 && m.mode.Lesson().IsAttempt(m.state.Branch) && !m.state.Task.Reached:
+		warning = m.F("saved, but these moves do not solve task %d", header.Task.Number)
+	}
+	return func(out Outcome) {
+		then(out)
+		if warning != "" && out.Err == nil {
+			m.ShowError(warning)
+		}
+	}
+}
