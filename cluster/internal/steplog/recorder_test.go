@@ -121,6 +121,7 @@ func TestTheAnswerIsThatToTheLastRequest(t *testing.T) {
 		"acknowledged":          {put, view.Event{Kind: view.Acknowledged, Subject: put}, 5, view.Answer{Status: 204}},
 		"another request":       {put, view.Event{Kind: view.Acknowledged, Subject: older}, 5, view.Answer{}},
 		"abandoned":             {put, view.Event{Kind: view.Abandoned, Subject: put, Reason: why}, 5, view.Answer{Status: 503, Body: "no leader"}},
+		"another abandoned":     {put, view.Event{Kind: view.Abandoned, Subject: older, Reason: why}, 5, view.Answer{}},
 		"refused":               {put, view.Event{Kind: view.Refused, Reason: why}, 1, view.Answer{Status: 503, Body: "no leader"}},
 		"a later refusal":       {put, view.Event{Kind: view.Refused, Reason: why}, 5, view.Answer{}},
 		"a put without waiting": {&view.Request{Kind: view.PutRequest, NoWait: true}, view.Event{Kind: view.Proposed}, 0, view.Answer{Status: 204}},
