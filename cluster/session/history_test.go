@@ -255,7 +255,7 @@ func TestAClusterThatStartedFromOldFilesCannotBeReplayed(t *testing.T) {
 		case run == 0 && err != nil:
 			t.Error(err)
 		case run == 1:
-			const why = `the nodes of main started from files of an earlier run, which a replay does not have; the command "cluster" starts a cluster without them`
+			const why = `the nodes of main started from files of an earlier run, which a replay does not have; start without --data-dir, or type "cluster" on the screen`
 			mustFail(t, s, "fork", "fork: "+why)
 			mustFail(t, s, "save "+dir+"/a.raft", "save: "+why)
 			mustDo(t, s, "back")
