@@ -128,11 +128,16 @@ func pendingChange(n *view.Node) *raftpb.Entry {
 
 // absentees names those of some nodes that have failed, and says if one has never started.
 func (q *question) absentees(ids []view.NodeID) {
-	unstarted := false
+	unstarted, firstWith := false, map[string]view.NodeID{}
 	for _, id := range ids {
-		if n := q.v.Node(id); n == nil || n.Silent {
+		switch n := q.v.Node(id); {
+		case n == nil || n.Silent:
 			unstarted = true
-		} else if n.Down() && n.Failure != nil {
+		case !n.Down() || n.Failure == nil:
+		case firstWith[n.FailureText().String()] != 0:
+			q.sayCause(trouble.Of(trouble.Down, id, say.New("%v stopped with the same error as %v", id, firstWith[n.FailureText().String()])))
+		default:
+			firstWith[n.FailureText().String()] = id
 			q.sayCause(trouble.Of(trouble.Down, id, say.New("%v stopped by itself: %s", id, n.FailureText())))
 		}
 	}

@@ -46,8 +46,13 @@ func (s *search) patience(o outcome) []string {
 	if command := commandFor(s.now(), o.origin); command != "" {
 		lists = slices.Insert(lists, 0, slices.Concat([]string{command}, shortWait(o.waited)))
 	}
-	commands, _ := s.firstSucceeding(demand{needsLeader: s.Goal.isLeadership()}, lists...)
-	return commands
+	for _, list := range slices.CompactFunc(lists, slices.Equal) {
+		commands, tried := s.firstSucceeding(demand{needsLeader: s.Goal.isLeadership()}, list)
+		if commands != nil && tried.since.Leader() == o.since.Leader() { // a shorter wait can elect another node
+			return commands
+		}
+	}
+	return nil
 }
 
 // commandFor returns the command that runs what is pending. It is "" for a timer, and if that is not known.

@@ -52,6 +52,8 @@ type replay struct {
 	lab *cluster.Lab
 	// held is set if the goal has held in the step before, and reached if it has in any.
 	held, reached bool
+	// waits is set after the commands.
+	waits bool
 }
 
 // onReplay calls play with a new replay, unless the search has failed.
@@ -83,7 +85,9 @@ func (s *search) try(commands []string, d demand) (o outcome) {
 func (r *replay) afterStep(number int) error {
 	step, before := r.lab.Step(number), &r.lab.Step(number-1).View
 	note := func(e event) {
-		if e.text != nil {
+		// The first tick of the wait ends the present round. That is neither "in this tick" nor after one.
+		endsRound := r.waits && step.Tick == r.now().Tick
+		if e.text != nil && !endsRound {
 			e.step, e.ticks = number, step.Tick-r.now().Tick
 			r.events = append(r.events, e)
 		}
@@ -147,6 +151,7 @@ func (r *replay) waitUntilItLasts(d demand) bool {
 	keepsLeader := func(v *view.View) bool {
 		return d.needsLeader || r.Goal.mayBeLead && (v.Leader() == r.Subject || r.since.Leader() == r.Subject)
 	}
+	r.waits = true
 	for tick := 0; ; tick++ {
 		switch v := r.lab.View(); {
 		case !r.holds(d):

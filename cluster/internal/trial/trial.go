@@ -130,7 +130,8 @@ func (s *search) forecast(o outcome) (next []*say.Text, waits bool) {
 	endsRow := func(e event) bool {
 		return e.rank == violation || e.rank == goalReached || e.rank == entryLost && s.Goal.entry == s.watched
 	}
-	if s.err == nil && !slices.ContainsFunc(events, endsRow) {
+	wasCommitted := s.Goal.entry.index != 0 && slices.ContainsFunc(o.events, func(e event) bool { return e.rank == goalReached })
+	if s.err == nil && !slices.ContainsFunc(events, endsRow) && !wasCommitted { // a sole voter can lose its commit again
 		next = append(next, s.sayRemains(o.last)...)
 	}
 	return next, waits

@@ -52,6 +52,7 @@ const (
 	Transfer                    // the leader transfers its leadership
 	Disruptor                   // a voter gets no heartbeats, while its requests for votes arrive
 	NoLeader                    // no node leads
+	Election                    // the node has begun an election with a higher term
 )
 
 // Of returns a cause that names a fault of one node. It is zero if the text is nil.

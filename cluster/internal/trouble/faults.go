@@ -69,7 +69,7 @@ func (f Finder) contact(l, n *view.Node) Cause {
 	case !o.Exists():
 		return Cause{}
 	case o.Kind == view.TermTooLow:
-		return OfObstacle(f.v, o).and(because(f.HigherTerm(n.ID, l)))
+		return OfObstacle(f.v, o).and(f.raisedTerm(n.ID, l))
 	case o.From == l.ID:
 		return OfObstacle(f.v, o).saying(say.New("%v gets no new messages from %v: %s", n.ID, l.ID, o.Text()))
 	default:

@@ -81,7 +81,10 @@ func (f Finder) electionOf(term uint64) (int, *view.Node) {
 }
 
 // HigherTerm says which election has first given a node a higher term than a leader has, nil if this is not known.
-func (f Finder) HigherTerm(id view.NodeID, l *view.Node) *say.Text {
+func (f Finder) HigherTerm(id view.NodeID, l *view.Node) *say.Text { return f.raisedTerm(id, l).Text }
+
+// raisedTerm is HigherTerm as a cause. Several nodes can have their term from the same election.
+func (f Finder) raisedTerm(id view.NodeID, l *view.Node) Cause {
 	step, e := f.h.Last(f.at, func(step int, e *view.Event) bool {
 		if e.Kind != view.TermChanged && e.Kind != view.RoleChanged || e.Node != id || e.Term <= l.Term {
 			return false
@@ -90,21 +93,21 @@ func (f Finder) HigherTerm(id view.NodeID, l *view.Node) *say.Text {
 		return before != nil && before.Up && before.Term <= l.Term
 	})
 	if e == nil || f.isRecording() {
-		return nil
+		return Cause{}
 	}
 	m := f.h.Step(step).Message
 	switch {
 	case m == nil:
 	case m.Type == raftpb.MsgTimeoutNow:
-		return say.New("%v had raised its term in step %d, because %v had begun to transfer its leadership", id, step, m.From)
+		return Of(Election, id, say.New("%v had raised its term in step %d, because %v had begun to transfer its leadership", id, step, m.From))
 	case f.h.Step(step).View.Node(id).Role == view.Follower:
-		return At(f.h, step-1).HigherTerm(m.From, l)
+		return At(f.h, step-1).raisedTerm(m.From, l)
 	default: // it has won a pre-vote
 		if chain := cause.OfMessage(f.h, step, m.ID); chain != nil && chain.Node == id {
 			step = chain.Step
 		}
 	}
-	return At(f.h, step).campaign(id, l.ID)
+	return Of(Election, id, At(f.h, step).campaign(id, l.ID))
 }
 
 // campaign says why a node has started an election against a leader in the finder's step, nil if it has not.

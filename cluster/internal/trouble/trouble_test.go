@@ -96,7 +96,7 @@ func (a *asker) causes(all ...trouble.Cause) {
 }
 
 var kindNames = strings.Fields(`None Down Link Partition Message Stall AppendStall ApplyStall Loop Planned HigherTerm NewerLog Lease
-	Removal LostFiles LostEntries Snapshot Change Joint Transfer Disruptor NoLeader`)
+	Removal LostFiles LostEntries Snapshot Change Joint Transfer Disruptor NoLeader Election`)
 
 func faultsOf(c trouble.Cause) (faults []string) {
 	if f := c.Fault; f.Kind != 0 {

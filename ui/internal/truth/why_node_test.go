@@ -34,6 +34,9 @@ func whyNodeChecks() checks {
 			b := s.branch()
 			return !s.node(0).Up && (!b.do("add %d", s.id) || b.lab.Step(s.at+1).Refusal() != nil)
 		}),
+		"%v stopped with the same error as %v": fact(func(s *statement) bool {
+			return !s.node(0).Up && !s.node(1).Up && s.node(0).FailureText().String() == s.node(1).FailureText().String()
+		}),
 		"%v stopped by itself: %s": fact(func(s *statement) bool { return !s.node(0).Up && s.node(0).FailureText().String() == s.text(1) }),
 		"its disk has the log up to index %d, and term %d": fact(func(s *statement) bool {
 			return s.subject().Log.Last() == s.number(0) && s.subject().Term == s.number(1)
