@@ -193,3 +193,11 @@ func TestABranchWithOtherStepsStaysAlthoughTheirNumberIsTheSame(t *testing.T) {
 		t.Errorf("the branches are %v", names)
 	}
 }
+
+func TestWhatBreaksPlaysTheHarmOfABrokenRule(t *testing.T) {
+	s := open(t, 120, 36, "cluster", "settle", "violate send-before-save")
+	s.Press("M", "!")
+	if !s.M.ShowsHarm() || !s.M.play.On() {
+		t.Errorf("no harm plays:\n%s", s.M.View())
+	}
+}

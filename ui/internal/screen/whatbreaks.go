@@ -77,15 +77,17 @@ func (m *Model) afterMistake(answer session.Explored, text string) string {
 // playStory plays the run that the search has found, and tells its story. from is nil unless the key has asked about a loop.
 func (m *Model) playStory(answer session.Explored, from *loopPlace) {
 	run := &exploredRun{lab: m.trace.lab, end: m.at, skipsWait: true, askedAt: from, ofProgram: answer.Title != ""}
-	sentences := answer.Story.Sentences
-	var all say.Sayer = sentences[0]
-	for i, sentence := range sentences {
-		run.story = append(run.story, toldAt{sentence.Step, oneLine(m.Say(sentence))})
-		if i > 0 {
-			all = say.New("%s %s", all, sentence)
+	all := say.Sayer(answer.Harm)
+	if answer.Story != nil { // a broken rule has none, so the narrator tells its steps
+		sentences := answer.Story.Sentences
+		all, run.begin = sentences[0], m.beforeCommandOf(sentences[0].From)
+		for i, sentence := range sentences {
+			run.story = append(run.story, toldAt{sentence.Step, oneLine(m.Say(sentence))})
+			if i > 0 {
+				all = say.New("%s %s", all, sentence)
+			}
 		}
 	}
-	run.begin = m.beforeCommandOf(sentences[0].From)
 	run.opening, run.result = m.opening(answer, from), m.afterMistake(answer, oneLine(m.Say(all)))
 	if from != nil {
 		from.found = m.state.Branch.Name
