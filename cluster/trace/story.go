@@ -163,7 +163,9 @@ func idsOf(requests []*view.Request, except *view.Request) (ids []uint64) {
 
 // contains reports whether a log entry is the put of a request. e may be nil.
 func contains(e *raftpb.Entry, r *view.Request) bool {
-	if e == nil || e.Type != raftpb.EntryNormal || len(e.Data) == 0 || !bytes.Contains(e.Data, []byte(r.Key)) {
+	const maxCompared = 32 // a longer key would be copied
+	beginning := []byte(r.Key[:min(len(r.Key), maxCompared)])
+	if e == nil || e.Type != raftpb.EntryNormal || len(e.Data) == 0 || !bytes.Contains(e.Data, beginning) {
 		return false
 	}
 	p, err := kv.Peek(e.Data, 0)
