@@ -55,8 +55,6 @@ type commandWriter struct {
 	width   int
 	// held and failed are the numbers of expectations.
 	held, failed int
-	// hasSnapshot is set once a node has taken or saved a snapshot.
-	hasSnapshot bool
 }
 
 // effect is what a command has done so far.
@@ -110,7 +108,6 @@ func (w *commandWriter) step(_ string, before *view.View, s *view.Step) {
 	for i := range s.Events {
 		e := &s.Events[i]
 		kind, ok := w.moments.Kind(s.View.Step, e)
-		w.hasSnapshot = w.hasSnapshot || e.Kind == view.TriggeredSnapshot || e.Kind == view.SavedSnapshot
 		switch {
 		case e.Kind == view.Acknowledged:
 			w.running.answered++
@@ -278,12 +275,20 @@ func (w *commandWriter) program(lab *cluster.Lab) {
 	for _, warning := range lab.ProgramWarnings(last) {
 		write("warning", view.Warning, warning)
 	}
-	if lab.View().HasFill() && !w.hasSnapshot {
+	if lab.View().HasFill() && lacksSnapshot(lab) {
 		write("warning", view.Warning, say.New(`"fill" has led to no snapshot; does the program have the arguments for which the script was written?`))
 	}
 	for _, guess := range lab.Program().Requests().Guesses() {
 		write("assumed", view.Usual, guess)
 	}
+}
+
+// lacksSnapshot reports whether it is known that no node has taken or saved a snapshot.
+func lacksSnapshot(lab *cluster.Lab) bool {
+	_, snapshot := lab.Kept().Last(lab.Len()-1, func(_ int, e *view.Event) bool {
+		return e.Kind == view.TriggeredSnapshot || e.Kind == view.SavedSnapshot
+	})
+	return snapshot == nil && lab.Oldest() == 0
 }
 
 // leader writes who leads, or why no node can.

@@ -54,6 +54,9 @@ func failsScript(err error) bool {
 
 // noteFailedScript lets "rebuild" repeat the lines of a script whole, including the last one, which has failed.
 func (b *branch) noteFailedScript(lines []script.Line, failure error) {
+	if inLine, ok := errors.AsType[*script.Error](failure); ok { // the repetition has no file, and both are shown together
+		failure = inLine.Err
+	}
 	b.repeated, b.scriptFailure = repeated{done: len(b.done)}, say.OfError(failure)
 	for i, l := range lines {
 		if l.Command.Spec.Run != nil || i == len(lines)-1 {
