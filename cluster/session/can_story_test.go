@@ -61,7 +61,7 @@ func TestAYesNamesItsDetours(t *testing.T) {
 		{"a lost key", lostPut, `can "y" in node(2).kv`, forbid + "without=put", "before"},
 		{"a lost put with names", "cluster names=a,b,c; " + strings.Replace(lostPut, "via 1", "via a", 1), `can node(2).kv.y == "1"`, "without=put", "before"},
 		{"another value", lostPut, `can node(2).kv.y == "2"`, "put y 2", forbid},
-		{"a put that can still commit", cutPut + "; heal", `can node(2).kv.y == "1"`, "yes", "put y"},
+		{"a put that can still commit", cutPut + "; heal", `can node(2).kv.y == "1"`, "yes", "put y 1"},
 		{"a put that the question does not name", led + "; put x 1; settle", "can node(1).last == 6 && term == 2", "put x 1", forbid},
 		{"a compacted entry", "given logs=1,1,2 | 1,1,2 | 1,1,2; given 1 commit=3", "can entry(1, 3)?.term != 2", "Such an entry is nil, but not lost.", "overwrites"},
 		{"a question about compaction", led, "can entry(1, 1) == nil && node(1).first > 1", "yes", "not lost"},
