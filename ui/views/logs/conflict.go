@@ -22,7 +22,8 @@ func conflicts(v *view.View, n, lead *view.Node, i uint64) bool {
 // conflictsWithLeader reports whether node n accepts the MsgApps of a leader that does not have n's entry at index i
 // (Raft §5.3). Indexes that the leader has compacted cannot be compared.
 func conflictsWithLeader(v *view.View, n, lead *view.Node, i uint64) bool {
-	if lead == nil || lead == n || !showsLog(lead) || lead.Term < n.Term || i < lead.Log.Compacted {
+	isLed := lead != nil && lead != n && lead.Term >= n.Term
+	if !isLed || !showsLog(lead) || i < lead.Log.Compacted {
 		return false
 	}
 	if i > n.Commit && v.IsCommitted(n, i) && !isNewest(v, lead) {
