@@ -86,7 +86,7 @@ func (r *Recorder) Violate(found []*view.Violation) {
 	}
 }
 
-// FailWith makes Record return an error of this machine for the current step.
+// FailWith makes the next Record return err. It is for a failure of the host machine, such as a full disk.
 func (r *Recorder) FailWith(err error) { r.machineError = err }
 
 // Record ends the current step. The caller has set what only the lab knows, such as the step's Kind and its messages.

@@ -72,9 +72,11 @@ func (v *readyView) sentTooEarly() bool {
 func (v *readyView) crashLine(pane grid.Canvas) string {
 	const ownRows, margins = 2, 4 // the rows are for MustSync and for this line
 	n := v.node
-	hasFiles := n != nil && n.Up && !n.Remote && n.Disk != nil && !n.Unknown.Has(view.FactDisk) && v.Program == nil
+	runsHere := n != nil && n.Up && !n.Remote && v.Program == nil
+	hasFiles := runsHere && n.Disk != nil && !n.Unknown.Has(view.FactDisk)
 	needsRows := v.Focus == frame.FieldsPane || pane.H() < Rows(v.Frame)+ownRows
-	if !hasFiles || v.Page != frame.ReadyPage || v.HasOpenQuestion || needsRows || v.explainsCall() {
+	isWanted := v.Page == frame.ReadyPage && !v.HasOpenQuestion && !needsRows
+	if !hasFiles || !isWanted || v.explainsCall() {
 		return ""
 	}
 	if line := v.crashLoss(); grid.Width(line) <= pane.W()-margins {
