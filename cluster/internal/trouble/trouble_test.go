@@ -2,68 +2,33 @@ package trouble_test
 
 import (
 	"fmt"
-	"strconv"
 	"strings"
 	"testing"
 
-	"github.com/cockroachdb/datadriven"
-
+	"raftviz/cluster/internal/casetest"
 	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/labtest"
-	"raftviz/cluster/session"
-	"raftviz/cluster/view"
 )
 
 func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
-// TestEachFaultHasItsCause runs each case in testdata on a new cluster. A line has commands, or else "?" and a question: see asker.ask.
-// The flag -rewrite writes the present answers into the files.
 func TestEachFaultHasItsCause(t *testing.T) {
-	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
-		t.Parallel()
-		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
-			a := &asker{t: t, s: session.New("")}
-			defer a.s.Close()
-			for line := range strings.SplitSeq(d.Input, "\n") {
-				if question, ok := strings.CutPrefix(line, "? "); ok {
-					a.println(line)
-					a.ask(append(strings.Fields(question), "", "", ""))
-					continue
-				}
-				for command := range strings.SplitSeq(line, "; ") {
-					if _, err := a.s.Do(command); err != nil {
-						d.Fatalf(t, "%s: %v", command, err)
-					}
-				}
-			}
-			return a.out.String()
-		})
-	})
-}
-
-func (a *asker) println(values ...any) { fmt.Fprintln(&a.out, values...) }
-
-// number returns 0 for a word that is no number.
-func number(word string) int {
-	n, _ := strconv.Atoi(word)
-	return n
+	casetest.RunQuestions(t, func(c *casetest.Case) casetest.Asker { return &asker{Case: c} })
 }
 
 // asker answers the questions of one case.
 type asker struct {
-	t   *testing.T
-	s   *session.Session
-	out strings.Builder
+	*casetest.Case
 }
 
-// ask answers a question about the shown step. Its first word is a method of the Finder, and the others are its arguments.
+// Ask answers a question about the shown step. Its first word is a method of the Finder, and the others are its arguments.
 // OfStory takes a key.
-func (a *asker) ask(words []string) {
-	lab, v, id := a.s.Lab(), a.s.View(), view.NodeID(number(words[1]))
+func (a *asker) Ask(q casetest.Question) {
+	lab, v, id := a.Session.Lab(), a.Session.View(), q.Node(1)
 	f, n := trouble.At(lab.Kept(), v.Step), v.Node(id)
 	methods := map[string]func(){
 		"OfNode":             func() { a.causes(f.OfNode(id)) },
-		"OfEntry":            func() { a.causes(f.OfEntry(n, uint64(number(words[2])))) },
+		"OfEntry":            func() { a.causes(f.OfEntry(n, q.Index(2))) },
 		"OfLeader":           func() { a.causes(f.OfLeader()) },
 		"OfNoLeader":         func() { a.causes(f.OfNoLeader(id)) },
 		"OfMembers":          func() { a.causes(f.OfMembers()...) },
@@ -74,23 +39,23 @@ func (a *asker) ask(words []string) {
 		"ConditionsOfVoters": func() { a.causes(f.ConditionsOfVoters()...) },
 		"EndOfLead":          func() { a.causes(f.EndOfLead(id)) },
 		"ChangeOf":           func() { a.causes(f.ChangeOf(id)) },
-		"IsUnwanted":         func() { a.println(f.IsUnwanted(n)) },
+		"IsUnwanted":         func() { a.Println(f.IsUnwanted(n)) },
 		"OfStory": func() {
-			story, err := lab.Trace(words[1], 0, v.Step)
+			story, err := lab.Trace(q.Word(1), 0, v.Step)
 			if err != nil {
-				a.t.Fatal(err)
+				a.T.Fatal(err)
 			}
 			a.causes(f.OfStory(story))
 		},
 	}
-	methods[words[0]]()
+	methods[q.Word(0)]()
 }
 
 // causes prints a line for each cause that is known: its text, its faults, and its repair.
 func (a *asker) causes(all ...trouble.Cause) {
 	for _, c := range all {
 		if c.Text != nil {
-			a.println(strings.TrimSpace(fmt.Sprint(c.Text, " ", faultsOf(c), " ", c.Repair)))
+			a.Println(strings.TrimSpace(fmt.Sprint(c.Text, " ", faultsOf(c), " ", c.Repair)))
 		}
 	}
 }
