@@ -63,11 +63,8 @@ func Parse(path string, data []byte, actions []Action) (Config, error) {
 	data = withOrdinarySpaces(data)
 	var values map[string]any
 	if err := toml.Unmarshal(data, &values); err != nil {
-		line := 1
-		if at, ok := errors.AsType[*toml.DecodeError](err); ok {
-			line, _ = at.Position()
-		}
-		return Config{}, say.Errorf("%s:%d: %s", path, line, say.Errorf("%s; the file must be TOML", strings.TrimPrefix(err.Error(), "toml: ")))
+		line, reason := syntaxError(data, err)
+		return Config{}, say.Errorf("%s:%d: %s", path, line, reason)
 	}
 	p := parser{lines: lines(data)}
 	var c Config
@@ -85,6 +82,21 @@ func Parse(path string, data []byte, actions []Action) (Config, error) {
 		return Config{}, say.Errorf("%s:%d: %s", path, first.line, first.err)
 	}
 	return c, nil
+}
+
+// syntaxError returns the line and the reason for an error of the TOML decoder.
+func syntaxError(data []byte, err error) (line int, reason error) {
+	reason = say.Errorf("%s; the file must be TOML", strings.TrimPrefix(err.Error(), "toml: "))
+	at, ok := errors.AsType[*toml.DecodeError](err)
+	if !ok {
+		return 1, reason
+	}
+	line, column := at.Position()
+	text := strings.Split(string(data), "\n")[line-1]
+	if rest := text[min(column-1, len(text)):]; strings.IndexAny(rest, "“”„‘’") == 0 {
+		reason = say.Errorf(`this quote is curly; write a text between two "`) // the decoder names only its first byte
+	}
+	return line, reason
 }
 
 // parser collects the mistakes in a file.

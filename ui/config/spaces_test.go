@@ -37,3 +37,19 @@ func TestAMistakeAfterANoBreakSpaceHasItsLine(t *testing.T) {
 		t.Errorf("the error is %v", err)
 	}
 }
+
+func TestACurlyQuoteIsNamed(t *testing.T) {
+	for text, wantCurly := range map[string]bool{
+		"theme = “light”":               true,
+		"theme\u00a0= ‘light’":          true,
+		"[keys]\nstep = [\"é\", “x”]\n": true,
+		"theme = light # “x”":           false,
+		"theme =":                       false,
+		"theme = [\n":                   false,
+	} {
+		_, err := Parse("config.toml", []byte(text), testActions)
+		if err == nil || strings.Contains(err.Error(), "this quote is curly") != wantCurly {
+			t.Errorf("%q gives the error %v", text, err)
+		}
+	}
+}
