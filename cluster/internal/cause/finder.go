@@ -42,7 +42,7 @@ func (f Finder) unobserved(id view.NodeID) say.Sayer {
 		return say.New("earlier calls are not in the steps that are kept")
 	}
 	v := &f.h.Step(f.at).View
-	if v.Timing == nil {
+	if v.IsRecorded() {
 		return say.New("a recording does not show what each call into raft has added")
 	}
 	if n := v.Node(id); n != nil && n.Remote {

@@ -12,7 +12,7 @@ import (
 // OfLeader returns what keeps the leader from taking or committing a new entry. The cluster must have a leader.
 func (f Finder) OfLeader() Cause {
 	l := f.leader
-	if f.isRecording() {
+	if f.v.IsRecorded() {
 		return Cause{}
 	}
 	if c := f.ownQuorum(l, l.Log.Last()+1); c.Text != nil || l.Transferee == 0 {
@@ -26,7 +26,7 @@ func (f Finder) OfLeader() Cause {
 
 // OfNoLeader returns why no node leads, if this is so. If each voter lacks a quorum, it names the faults around the voter `best`.
 func (f Finder) OfNoLeader(best view.NodeID) Cause {
-	if f.isRecording() || f.v.KnownLeader() != 0 {
+	if f.v.IsRecorded() || f.v.KnownLeader() != 0 {
 		return Cause{}
 	}
 	var faults Cause
@@ -40,7 +40,7 @@ func (f Finder) OfNoLeader(best view.NodeID) Cause {
 // OfMembers returns what keeps nodes from following the leader, and a configuration from ending.
 func (f Finder) OfMembers() (all []Cause) {
 	l := f.leader
-	if l == nil || f.isRecording() {
+	if l == nil || f.v.IsRecorded() {
 		return nil
 	}
 	for _, n := range f.v.Nodes {
@@ -59,7 +59,7 @@ func (f Finder) OfMembers() (all []Cause) {
 
 // Risks returns the faults that can stop a leader although it reaches a quorum.
 func (f Finder) Risks() (all []Cause) {
-	if f.isRecording() {
+	if f.v.IsRecorded() {
 		return nil
 	}
 	for _, n := range f.v.Nodes {

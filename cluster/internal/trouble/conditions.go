@@ -13,7 +13,7 @@ import (
 // Conditions returns the faults of a node, and those between it and the nodes that it depends on. A follower of a leader with
 // a quorum depends only on that leader.
 func (f Finder) Conditions(n *view.Node) []Cause {
-	if f.isRecording() || !n.Up {
+	if f.v.IsRecorded() || !n.Up {
 		return nil
 	}
 	all := append(ownFaults(n), f.Removal(n))
@@ -35,7 +35,7 @@ func (f Finder) Conditions(n *view.Node) []Cause {
 
 // ConditionsOfVoters is Conditions for a cluster in which no node leads.
 func (f Finder) ConditionsOfVoters() (all []Cause) {
-	if f.isRecording() {
+	if f.v.IsRecorded() {
 		return nil
 	}
 	for _, n := range f.v.Nodes {

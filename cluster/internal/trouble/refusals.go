@@ -19,7 +19,7 @@ const (
 // Refusals returns how voters have lately refused a candidate for a reason that can last: a lease, or a newer log. It has the
 // newest refusal of each voter since the last election was won. The candidate 0 stands for any.
 func (f Finder) Refusals(candidate view.NodeID) (all []Cause) {
-	if f.isRecording() {
+	if f.v.IsRecorded() {
 		return nil
 	}
 	oldest := f.v.Tick - refusalTimeouts*f.v.Timing.Election

@@ -92,7 +92,7 @@ func (f Finder) raisedTerm(id view.NodeID, l *view.Node) Cause {
 		before := f.h.Step(step - 1).View.Node(id)
 		return before != nil && before.Up && before.Term <= l.Term
 	})
-	if e == nil || f.isRecording() {
+	if e == nil || f.v.IsRecorded() {
 		return Cause{}
 	}
 	m := f.h.Step(step).Message

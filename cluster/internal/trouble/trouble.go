@@ -39,13 +39,10 @@ func At(h *history.Kept, step int) Finder {
 	return Finder{h, step, v, v.Node(v.Leader())}
 }
 
-// isRecording reports whether the steps are those of another program. They do not show its faults.
-func (f Finder) isRecording() bool { return f.v.Timing == nil }
-
 // OfNode returns what holds a node back. The node need not exist.
 func (f Finder) OfNode(id view.NodeID) Cause {
 	switch n := f.v.Node(id); {
-	case f.isRecording():
+	case f.v.IsRecorded():
 		return Cause{}
 	case n == nil:
 		return f.ChangeOf(id)
@@ -77,7 +74,7 @@ func (f Finder) inRole(n *view.Node) Cause {
 
 // OfEntry returns what keeps a node from getting, committing or applying the entry at an index.
 func (f Finder) OfEntry(n *view.Node, index uint64) Cause {
-	if f.isRecording() || n.Unobserved() || n.Up && index <= n.Applied {
+	if f.v.IsRecorded() || n.Unobserved() || n.Up && index <= n.Applied {
 		return Cause{}
 	}
 	if l := f.leaderWith(n.Log.Term(index), index); l != nil && !f.v.IsCommitted(n, index) {
@@ -99,7 +96,7 @@ func (f Finder) OfEntry(n *view.Node, index uint64) Cause {
 
 // OfStory returns what a put, a read or a change of the members waits for, or the election by which it was lost.
 func (f Finder) OfStory(s *trace.Story) Cause {
-	if f.isRecording() || !f.v.RunsRaft() || s.Fate.IsLost() && len(s.Entries) == 0 {
+	if f.v.IsRecorded() || !f.v.RunsRaft() || s.Fate.IsLost() && len(s.Entries) == 0 {
 		return Cause{}
 	}
 	if s.Fate != trace.Committed && len(s.Entries) > 0 {
