@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"os"
 	"slices"
@@ -18,9 +17,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/explore"
-	"raftviz/cluster/report"
 	"raftviz/cluster/say"
-	"raftviz/ui"
 	"raftviz/ui/config"
 	"raftviz/ui/lang"
 )
@@ -113,13 +110,7 @@ func (p *programExploration) run(ctx context.Context) error {
 	if err = p.printEnd(result); err == nil && p.json {
 		err = json.NewEncoder(os.Stdout).Encode(s)
 	}
-	switch {
-	case s.Finding != nil:
-		return errors.Join(err, &ui.ExitError{Code: report.ExitUnmet})
-	case s.Interrupted:
-		return errors.Join(err, context.Canceled)
-	}
-	return err
+	return s.exitError(err)
 }
 
 func (p *programExploration) search(ctx context.Context) (explore.ProgramResult, error) {
