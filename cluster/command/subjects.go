@@ -104,7 +104,9 @@ func whyPut(l *cluster.Lab, at int) (say.Sayer, error) {
 	}
 	a := &answer.Answer{First: []*say.Text{say.New("%s: %s", put, story.Outcome)}}
 	finder := trouble.At(l.Kept(), at)
-	a.Because(cmp.Or(finder.OfStory(story), finder.OfNoLeader(0)))
+	best, _ := why.BestConnected(v)
+	a.Because(trouble.OfUnappended(story)...)
+	a.Because(cmp.Or(finder.OfStory(story), finder.OfNoLeader(best)))
 	if why.StandingOf(v).Leader == 0 { // the question is when a new put commits
 		a.Subject = &answer.Subject{}
 	}

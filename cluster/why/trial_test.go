@@ -118,7 +118,11 @@ func TestAnAnswerTellsWhatHappens(t *testing.T) {
 		"the oldest waiting entry":    {"cluster" + elected + "put x 1;put y 1;why commit", "n1 waits for n2 and n3 to acknowledge 2/5", ""},
 		"no waiting entry":            {"cluster" + elected + "why commit", "2/4 empty is committed", ""},
 		"the last put":                {"cluster" + elected + "put x 1;put y 1;why put", "2/6 put y=1 is not committed", ""},
-		"a refused put":               {"cluster;settle;put x 1 via 1;why put", "put x=1", "entry"},
+		"a refused put":               {"cluster;settle;put x 1 via 1;why put", "because in step 16: lost: n1 knows no leader at term 1", "entry|the client asked"},
+		"a put without a quorum":      {"cluster;settle;crash 2;crash 3;put x 1;why put", "n2 is down; n3 is down", ""},
+		"a dropped proposal":          {"cluster" + elected + "put x 1 via 2;ready 2;drop all;crash 2;why put", "lost: #13 n2->n1 MsgProp was dropped", ""},
+		"a proposal in flight":        {"cluster" + elected + "put x 1 via 2;ready 2;why put", "on its way to a leader", "in step"},
+		"an overwritten put":          {"cluster" + elected + "isolate 1;put x 1 via 1;campaign 2;settle;heal;run 3;why put", "can never be committed", "appended it to its log as"},
 	} {
 		t.Run(name, func(t *testing.T) { checkAnswer(t, c.script, c.want, c.unwanted) })
 	}

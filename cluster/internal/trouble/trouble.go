@@ -125,6 +125,17 @@ func (f Finder) OfStory(s *trace.Story) Cause {
 	return cmp.Or(f.held(func(m *view.Message) bool { return forwards(m, s.Request) }), stall(n), f.inRole(n))
 }
 
+// OfUnappended returns what happened to a put that was lost before a leader appended it. It returns nothing for other puts.
+func OfUnappended(s *trace.Story) []Cause {
+	if !s.Fate.IsLost() || len(s.Entries) > 0 || len(s.Moments) == 0 {
+		return nil
+	}
+	afterAsking := s.Moments[1:]
+	return say.Each(afterAsking, func(m trace.Moment) Cause { return because(sayMoment(m)) })
+}
+
+func sayMoment(m trace.Moment) *say.Text { return say.New("in step %d: %s", m.Step, view.Past(m.Text)) }
+
 // forwards reports whether a message takes a put to the leader.
 func forwards(m *view.Message, r *view.Request) bool {
 	return m.Type == raftpb.MsgProp && slices.ContainsFunc(m.Entries, func(e raftpb.Entry) bool {
