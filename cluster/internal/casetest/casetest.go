@@ -1,14 +1,11 @@
-// Package casetest runs the cases in the folder testdata of a package's tests. The files have the format of datadriven,
-// and the flag -rewrite writes the present results into them. A line can have several commands, with "; " between them.
+// Package casetest runs the cases of table tests whose results are text. A line of a case can have several commands, with
+// "; " between them. Like the whole core, it does not import package testing.
 package casetest
 
 import (
 	"fmt"
 	"strconv"
 	"strings"
-	"testing"
-
-	"github.com/cockroachdb/datadriven"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
@@ -17,7 +14,6 @@ import (
 
 // Case is the cluster of one case, and what its questions have printed.
 type Case struct {
-	T       *testing.T
 	Session *session.Session
 	out     strings.Builder
 }
@@ -51,58 +47,51 @@ func (q Question) Node(i int) view.NodeID { return view.NodeID(q.Number(i)) }
 // Index returns word i as the index of an entry.
 func (q Question) Index(i int) uint64 { return uint64(q.Number(i)) }
 
-// Asker prints the answers to the questions of one case.
-type Asker interface{ Ask(Question) }
-
-// RunQuestions runs each case on a new cluster. A line has commands, or else "?" and a question. The result has the
-// questions and their answers.
-func RunQuestions(t *testing.T, newAsker func(*Case) Asker) {
-	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
-		t.Parallel()
-		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
-			c := &Case{T: t, Session: session.New("")}
-			defer c.Session.Close()
-			asker := newAsker(c)
-			for line := range strings.SplitSeq(d.Input, "\n") {
-				if question, ok := strings.CutPrefix(line, "? "); ok {
-					c.Println(line)
-					asker.Ask(strings.Fields(question))
-					continue
-				}
-				for command := range strings.SplitSeq(line, "; ") {
-					if _, err := c.Session.Do(command); err != nil {
-						d.Fatalf(t, "%s: %v", command, err)
-					}
-				}
+// Run runs the lines of the case on a new cluster. A line has commands, or else "?" and a question, which ask answers. The
+// result has the questions and their answers.
+func (c *Case) Run(lines string, ask func(Question)) (string, error) {
+	c.Session = session.New("")
+	defer c.Session.Close()
+	for line := range strings.SplitSeq(lines, "\n") {
+		if question, ok := strings.CutPrefix(line, "? "); ok {
+			c.Println(line)
+			ask(strings.Fields(question))
+			continue
+		}
+		for command := range strings.SplitSeq(line, "; ") {
+			if _, err := c.Session.Do(command); err != nil {
+				return "", fmt.Errorf("%s: %w", command, err)
 			}
-			return c.out.String()
-		})
-	})
+		}
+	}
+	return c.out.String(), nil
 }
 
-// RunCommands runs the cases of a file on one cluster, until the command `cluster` begins another. The result has the
-// output of the commands. Only `trace` may fail.
-func RunCommands(t *testing.T) {
-	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
-		t.Parallel()
-		s := session.New("")
-		defer func() { s.Close() }()
-		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
-			var out strings.Builder
-			for command := range strings.SplitSeq(strings.ReplaceAll(d.Input, "; ", "\n"), "\n") {
-				if strings.HasPrefix(command, "cluster") {
-					s.Close()
-					s = session.New("")
-				}
-				output, err := s.Do(command)
-				out.WriteString(say.English(output))
-				if err != nil && !strings.HasPrefix(command, "trace ") {
-					d.Fatalf(t, "%s: %v", command, err)
-				} else if err != nil {
-					out.WriteString(err.Error() + "\n")
-				}
-			}
-			return out.String()
-		})
-	})
+// Script runs the cases of a file on one cluster, until the command "cluster" begins another. The zero value has none.
+type Script struct{ session *session.Session }
+
+// Run returns the output of the commands of a case. Only "trace" may fail, and its error is a part of the output.
+func (s *Script) Run(lines string) (string, error) {
+	var out strings.Builder
+	for command := range strings.SplitSeq(strings.ReplaceAll(lines, "; ", "\n"), "\n") {
+		if s.session == nil || strings.HasPrefix(command, "cluster") {
+			s.Close()
+			s.session = session.New("")
+		}
+		output, err := s.session.Do(command)
+		out.WriteString(say.English(output))
+		if err != nil && !strings.HasPrefix(command, "trace ") {
+			return "", fmt.Errorf("%s: %w", command, err)
+		} else if err != nil {
+			out.WriteString(err.Error() + "\n")
+		}
+	}
+	return out.String(), nil
+}
+
+// Close closes the cluster.
+func (s *Script) Close() {
+	if s.session != nil {
+		_ = s.session.Close()
+	}
 }

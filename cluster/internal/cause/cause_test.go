@@ -6,6 +6,8 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/cockroachdb/datadriven"
+
 	"raftviz/cluster/history"
 	"raftviz/cluster/internal/casetest"
 	"raftviz/cluster/internal/cause"
@@ -16,18 +18,30 @@ import (
 
 func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
+// The flag -rewrite writes the present answers into the files.
 func TestEachAnswerNamesItsCalls(t *testing.T) {
-	casetest.RunQuestions(t, func(c *casetest.Case) casetest.Asker { return &asker{Case: c} })
+	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
+		t.Parallel()
+		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
+			a := &asker{t: t}
+			out, err := a.Run(d.Input, a.ask)
+			if err != nil {
+				d.Fatalf(t, "%v", err)
+			}
+			return out
+		})
+	})
 }
 
 // asker answers the questions of one case.
 type asker struct {
-	*casetest.Case
+	casetest.Case
+	t *testing.T
 	// oldest is the first step that the questions can see.
 	oldest int
 }
 
-// Ask answers a question about the shown step. Its words are one of:
+// ask answers a question about the shown step. Its words are one of:
 //
 //	forget STEPS             hide all but so many earlier steps from the next questions
 //	ready [NODE] [NUMBER]    WhyReady, or WhyNumberedReady
@@ -38,7 +52,7 @@ type asker struct {
 //	entry NODE INDEX         Entry
 //	step                     Step and StackHint
 //	pending STEPS [INDEX]    PendingAt for each of so many earlier steps, if it differs from the one before
-func (a *asker) Ask(q casetest.Question) {
+func (a *asker) ask(q casetest.Question) {
 	h, at := a.Session.Lab().Kept().Since(a.oldest), a.Session.View().Step
 	f, id := cause.At(h, at), q.Node(1)
 	switch q.Word(0) {
@@ -70,7 +84,7 @@ func (a *asker) Ask(q casetest.Question) {
 	case "pending":
 		a.pending(h, at-q.Number(1), q.Index(2))
 	default:
-		a.T.Fatalf("unknown question %q", q.Word(0))
+		a.t.Fatalf("unknown question %q", q.Word(0))
 	}
 }
 

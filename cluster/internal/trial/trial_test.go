@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/cockroachdb/datadriven"
+
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/internal/answer"
@@ -16,17 +18,29 @@ import (
 
 func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
+// The flag -rewrite writes the present answers into the files.
 func TestATrialAdvisesWhatAReplayHasReached(t *testing.T) {
-	casetest.RunQuestions(t, func(c *casetest.Case) casetest.Asker { return &asker{Case: c} })
+	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
+		t.Parallel()
+		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
+			a := &asker{t: t}
+			out, err := a.Run(d.Input, a.ask)
+			if err != nil {
+				d.Fatalf(t, "%v", err)
+			}
+			return out
+		})
+	})
 }
 
 // asker answers the questions of one case.
 type asker struct {
-	*casetest.Case
+	casetest.Case
+	t *testing.T
 }
 
-// Ask completes an empty answer about the shown step. The words are "cluster", "node ID" or "entry ID INDEX".
-func (a *asker) Ask(q casetest.Question) {
+// ask completes an empty answer about the shown step. The words are "cluster", "node ID" or "entry ID INDEX".
+func (a *asker) ask(q casetest.Question) {
 	h, at, id := a.Session.Lab().Kept(), a.Session.View().Step, q.Node(1)
 	var goal *trial.Goal
 	switch q.Word(0) {
@@ -43,7 +57,7 @@ func (a *asker) Ask(q casetest.Question) {
 	}
 	var rows answer.Answer
 	if err := trialOf(a.Session.Lab(), goal, id).Complete(&rows); err != nil {
-		a.T.Fatal(err)
+		a.t.Fatal(err)
 	}
 	a.Println(strings.TrimSpace(rows.String()))
 }

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/cockroachdb/datadriven"
+
 	"raftviz/cluster/internal/casetest"
 	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/labtest"
@@ -12,18 +14,30 @@ import (
 
 func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
+// The flag -rewrite writes the present answers into the files.
 func TestEachFaultHasItsCause(t *testing.T) {
-	casetest.RunQuestions(t, func(c *casetest.Case) casetest.Asker { return &asker{Case: c} })
+	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
+		t.Parallel()
+		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
+			a := &asker{t: t}
+			out, err := a.Run(d.Input, a.ask)
+			if err != nil {
+				d.Fatalf(t, "%v", err)
+			}
+			return out
+		})
+	})
 }
 
 // asker answers the questions of one case.
 type asker struct {
-	*casetest.Case
+	casetest.Case
+	t *testing.T
 }
 
-// Ask answers a question about the shown step. Its first word is a method of the Finder, and the others are its arguments.
+// ask answers a question about the shown step. Its first word is a method of the Finder, and the others are its arguments.
 // OfStory takes a key.
-func (a *asker) Ask(q casetest.Question) {
+func (a *asker) ask(q casetest.Question) {
 	lab, v, id := a.Session.Lab(), a.Session.View(), q.Node(1)
 	f, n := trouble.At(lab.Kept(), v.Step), v.Node(id)
 	methods := map[string]func(){
@@ -43,7 +57,7 @@ func (a *asker) Ask(q casetest.Question) {
 		"OfStory": func() {
 			story, err := lab.Trace(q.Word(1), 0, v.Step)
 			if err != nil {
-				a.T.Fatal(err)
+				a.t.Fatal(err)
 			}
 			a.causes(f.OfStory(story))
 		},
