@@ -82,7 +82,21 @@ func (v *View) IsCommitted(n *Node, index uint64) bool {
 	term := n.Log.Term(index)
 	// After a violation of safety, a node can have committed a second entry at the index.
 	hasCommitted := func(other *Node) bool { return other.Commit >= index && other.Log.Term(index) == term }
-	return term != 0 && (term == v.CommittedTerm(index) || slices.ContainsFunc(v.Nodes, hasCommitted))
+	return term != 0 && (term == v.CommittedTerm(index) || slices.ContainsFunc(v.Nodes, hasCommitted) || v.precedesCommitted(n, index))
+}
+
+// precedesCommitted reports whether n's log has a committed entry after an index whose committed term is not known. By Raft's
+// log matching, the entry at the index is then committed too.
+func (v *View) precedesCommitted(n *Node, index uint64) bool {
+	if !v.RunsRaft() || v.CommittedTerm(index) != 0 {
+		return false
+	}
+	for run := v.Committed.Newest; run != nil && run.First > index; run = run.Older {
+		if run.Term != 0 && n.Log.Term(run.First) == run.Term {
+			return true
+		}
+	}
+	return false
 }
 
 // IsSuperseded reports whether the entry term/index can never be committed. This is so if another entry is committed at
@@ -92,10 +106,11 @@ func (v *View) IsSuperseded(term, index uint64) bool {
 	if !v.RunsRaft() {
 		return false
 	}
-	if committed := v.CommittedTerm(index); committed != 0 {
-		return committed != term
+	if index > v.Committed.Index { // a leader's own commit index can be higher, but a crash can still undo that
+		return v.Committed.Term(v.Committed.Index) > term
 	}
-	return index > v.Committed.Index && v.Committed.Term(v.Committed.Index) > term
+	committed := v.CommittedTerm(index)
+	return committed != 0 && committed != term
 }
 
 // SupersededBy returns the committed entry that makes IsSuperseded true for the entry term/index. It returns 0/0 if
@@ -104,9 +119,7 @@ func (v *View) SupersededBy(term, index uint64) (byTerm, byIndex uint64) {
 	if !v.IsSuperseded(term, index) {
 		return 0, 0
 	}
-	if v.CommittedTerm(index) == 0 {
-		index = v.Committed.Index
-	}
+	index = min(index, v.Committed.Index)
 	return v.CommittedTerm(index), index
 }
 
