@@ -77,11 +77,12 @@ func isCommitted(v *view.View, e *raftpb.Entry) bool {
 	}
 	hasTwin := false
 	for _, n := range v.Nodes {
-		if own := n.Log.Entry(e.Index); own != nil && own.Term == e.Term && n.Commit >= e.Index {
-			if !isTwin(own, e.Data) {
+		if own := n.Log.Entry(e.Index); own != nil && own.Term == e.Term {
+			if isTwin(own, e.Data) {
+				hasTwin = true // also if n has not committed it, because a restart can forget a commit
+			} else if n.Commit >= e.Index {
 				return true
 			}
-			hasTwin = true
 		}
 	}
 	return !hasTwin
