@@ -46,8 +46,7 @@ func StandingOf(v *view.View) Standing {
 }
 
 // hasCommittedQuorum reports whether a node reaches a quorum of a configuration that it has not applied, but that is
-// committed, or that a message in flight to it can commit. After a restart, a node knows no members until it has applied
-// its log again.
+// committed, or that can still be committed. After a restart, a node knows no members until it has applied its log again.
 func hasCommittedQuorum(v *view.View, n *view.Node) bool {
 	if !n.Up || n.Unknown.Has(view.FactLog) || n.Unknown.Has(view.FactConfig) {
 		return false
@@ -62,11 +61,20 @@ func hasCommittedQuorum(v *view.View, n *view.Node) bool {
 			commit = min(m.Index, n.Log.Last())
 		}
 	}
+	if change := nodefacts.NextChange(n, n.Log.Last()); change > commit && canCommit(v, n, change) {
+		commit = change
+	}
 	if nodefacts.NextChange(n, commit) == 0 {
 		return false
 	}
 	config := nodefacts.ConfigAfter(n, commit)
 	return config.IsVoter(n.ID) && config.Majority(func(id view.NodeID) bool { return !v.Exchange(n.ID, id).Lasting() })
+}
+
+// canCommit reports whether a node leads, and a quorum has acknowledged an index, or can still do so.
+func canCommit(v *view.View, n *view.Node, index uint64) bool {
+	acknowledges := func(id view.NodeID) bool { return n.ProgressOf(id).Match >= index || !v.Exchange(n.ID, id).Lasting() }
+	return n.Role == view.Leader && n.Config.Majority(acknowledges)
 }
 
 // needsNoCommit reports whether a node leads, and applies changes of the members without a quorum.

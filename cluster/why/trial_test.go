@@ -119,10 +119,13 @@ func TestAnAnswerTellsWhatHappens(t *testing.T) {
 		"no waiting entry":            {"cluster" + elected + "why commit", "2/4 empty is committed", ""},
 		"the last put":                {"cluster" + elected + "put x 1;put y 1;why put", "2/6 put y=1 is not committed", ""},
 		"a refused put":               {"cluster;settle;put x 1 via 1;why put", "because in step 16: lost: n1 knows no leader at term 1", "entry|the client asked"},
-		"a put without a quorum":      {"cluster;settle;crash 2;crash 3;put x 1;why put", "n2 is down; n3 is down", ""},
-		"a dropped proposal":          {"cluster" + elected + "put x 1 via 2;ready 2;drop all;crash 2;why put", "lost: #13 n2->n1 MsgProp was dropped", ""},
-		"a proposal in flight":        {"cluster" + elected + "put x 1 via 2;ready 2;why put", "on its way to a leader", "in step"},
-		"an overwritten put":          {"cluster" + elected + "isolate 1;put x 1 via 1;campaign 2;settle;heal;run 3;why put", "can never be committed", "appended it to its log as"},
+		"a commit that is not saved":  {"cluster nodes=2;settle;campaign 2;settle;change ~2;settle;put y 1;campaign 1;why 2 5", "2/5 put y=1 is not committed", "never"},
+		"a half that has acknowledged": {"cluster raft=3.7;settle;campaign 2;settle;change +4 -3 implicit;cut 4->2;cut 2->1;settle;heal;cut 1->2;cut 2->3;cut 1->3;why leader more",
+			"new puts commit", "quorum lost"},
+		"a put without a quorum": {"cluster;settle;crash 2;crash 3;put x 1;why put", "n2 is down; n3 is down", ""},
+		"a dropped proposal":     {"cluster" + elected + "put x 1 via 2;ready 2;drop all;crash 2;why put", "lost: #13 n2->n1 MsgProp was dropped", ""},
+		"a proposal in flight":   {"cluster" + elected + "put x 1 via 2;ready 2;why put", "on its way to a leader", "in step"},
+		"an overwritten put":     {"cluster" + elected + "isolate 1;put x 1 via 1;campaign 2;settle;heal;run 3;why put", "can never be committed", "appended it to its log as"},
 	} {
 		t.Run(name, func(t *testing.T) { checkAnswer(t, c.script, c.want, c.unwanted) })
 	}

@@ -53,6 +53,8 @@ func (r *replay) put(leader view.NodeID, patience int) (fate, int) {
 			return violating, ticks
 		case isCommitted(now, entry):
 			return committed, ticks
+		case now.IsSuperseded(entry.term, entry.index) && !knowsConflict(now, entry):
+			return waiting, ticks
 		case now.IsSuperseded(entry.term, entry.index):
 			return lost, ticks
 		case ticks == patience || !goesOn:
@@ -60,6 +62,12 @@ func (r *replay) put(leader view.NodeID, patience int) (fate, int) {
 		}
 		goesOn = r.do("run 1")
 	}
+}
+
+// knowsConflict reports whether the commit index of a node shows that a superseded entry is lost. A crash can forget that.
+func knowsConflict(v *view.View, entry position) bool {
+	_, index := v.SupersededBy(entry.term, entry.index)
+	return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool { return n.Commit >= index })
 }
 
 // commitsPut reports whether the leader commits a put without a long wait.

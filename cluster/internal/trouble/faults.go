@@ -107,7 +107,8 @@ func (f Finder) quorum(n *view.Node, index uint64) Cause {
 	answers := func(id view.NodeID) bool { return isHealthy(id) || faults[id].isDelay }
 	mayAnswer := func(id view.NodeID) bool { return answers(id) && !f.v.Exchange(n.ID, id).Lasting() }
 	changeGivesQuorum := index > 0 && nodefacts.ConfigAfter(n, index-1).Majority(mayAnswer)
-	if n.Config.Majority(answers) || changeGivesQuorum {
+	commitsEarlierEntry := index > n.Commit+1 && f.quorum(n, n.Commit+1).Text == nil
+	if n.Config.Majority(answers) || changeGivesQuorum || commitsEarlierEntry {
 		return Group(say.New("%v still waits for a quorum, because of %s: %s", n.ID, names, reasons), parts...)
 	}
 	return Group(say.New("%v has no quorum without %s: %s", n.ID, names, reasons), parts...)
