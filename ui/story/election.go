@@ -152,9 +152,9 @@ func (t *teller) hindered(s why.Standing, then any) *say.Text {
 	return say.New("%v leads, but not as usual: %s. %s", leader.ID, s.Obstacle, then)
 }
 
-// anyHasWork reports whether a node with the usual loop is starting, or has a change to apply. It may campaign after that.
+// anyHasWork reports whether a node with the usual loop has a change to apply. It may campaign after that.
 func (t *teller) anyHasWork() bool {
-	hasWork := func(n *view.Node) bool { return n.Starting() || n.Up && n.DeniesCampaign() == view.DeniedByChange }
+	hasWork := func(n *view.Node) bool { return n.Up && n.DeniesCampaign() == view.DeniedByChange }
 	return t.hasUsualLoops() && t.first(hasWork) != nil
 }
 

@@ -100,10 +100,16 @@ func (c caption) rejection() *say.Text {
 	return nil
 }
 
+// isOwnCandidate reports whether a node is a candidate that has not given its vote away. Only a broken rule lets it do that.
+func isOwnCandidate(n *view.Node) bool {
+	votesForOther := n.Vote != 0 && n.Vote != n.ID
+	return n.Role == view.Candidate && !votesForOther
+}
+
 func (c caption) election() *say.Text {
 	n, changed := c.node, c.Soft != nil
 	switch {
-	case n.Role == view.Candidate && (changed || c.message(raftpb.MsgVote) != nil):
+	case isOwnCandidate(n) && (changed || c.message(raftpb.MsgVote) != nil):
 		return say.New("%v has started an election for term %d, and votes for itself.", n.ID, n.Term)
 	case n.Role == view.PreCandidate && (changed || c.message(raftpb.MsgPreVote) != nil):
 		return say.New("%v asks whether it would get the votes for term %d.", n.ID, n.Term+1)
