@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
@@ -135,6 +136,9 @@ func (p *pane) timer(c grid.Canvas) {
 		return
 	}
 	if p.noVotes && (n.Role == view.Leader || p.flat) && p.quorum(c) {
+		return
+	}
+	if n.Role == view.Candidate && n.Broken.Has(rule.MinorityElect) { // its next tick can elect it
 		return
 	}
 	label, now, limit := p.f.T("election"), int(n.ElectionElapsed), int(n.ElectionTimeout)
