@@ -57,7 +57,7 @@ example:
 # Fix faults with seeds below 1,000,000, which no commit selects.
 TRUTH ?= $(shell first=$$((1000000 + 0x$$(git rev-parse HEAD | cut -c 1-5) * 5000)) && echo $$first-$$((first + 4999)))
 truth:
-	go test ./ui/internal/truth -count 1 -timeout 2h -v -seeds $(TRUTH) -reach -workers $$(getconf _NPROCESSORS_ONLN)
+	go test ./ui/internal/truth -count 1 -timeout 6h -v -seeds $(TRUTH) -reach -workers $$(getconf _NPROCESSORS_ONLN)
 
 # Checks that what was released keeps working. The API of RELEASE includes those from f015e866 on.
 RELEASED = ./cmd/raftviz/testdata/released

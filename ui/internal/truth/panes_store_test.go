@@ -165,7 +165,6 @@ func operationRowChecks() checks {
 	}))
 	return checks{
 		"there were no client requests up to this step": hasNoRequests,
-		"there was no put, get or read up to this step": hasNoRequests,
 		"there are no client requests yet: %s puts a key, :read KEY reads it linearizably, %s reads it from the store of one node": hasNoRequests,
 
 		"○ pending":   fact(ofRequest(requestIsPending)),
