@@ -138,9 +138,14 @@ func (p *pane) timer(c grid.Canvas) {
 	if p.noVotes && (n.Role == view.Leader || p.flat) && p.quorum(c) {
 		return
 	}
-	if n.Role == view.Candidate && n.Broken.Has(rule.MinorityElect) { // its next tick can elect it
-		return
+	if anyTickCanElect := n.Role == view.Candidate && n.Broken.Has(rule.MinorityElect); !anyTickCanElect {
+		p.countdown(c)
 	}
+}
+
+// countdown draws the bar of a running timer, and the ticks that are left.
+func (p *pane) countdown(c grid.Canvas) {
+	n := p.n
 	label, now, limit := p.f.T("election"), int(n.ElectionElapsed), int(n.ElectionTimeout)
 	if n.Role == view.Leader {
 		label, now, limit = p.f.T("heartbeat"), int(n.HeartbeatElapsed), p.f.Settings.Heartbeat
