@@ -82,21 +82,13 @@ func (v *View) IsCommitted(n *Node, index uint64) bool {
 	term := n.Log.Term(index)
 	// After a violation of safety, a node can have committed a second entry at the index.
 	hasCommitted := func(other *Node) bool { return other.Commit >= index && other.Log.Term(index) == term }
-	return term != 0 && (term == v.CommittedTerm(index) || slices.ContainsFunc(v.Nodes, hasCommitted) || v.precedesCommitted(n, index))
+	return term != 0 && (term == v.CommittedTerm(index) || slices.ContainsFunc(v.Nodes, hasCommitted))
 }
 
-// precedesCommitted reports whether n's log has a committed entry after an index whose committed term is not known. By Raft's
-// log matching, the entry at the index is then committed too.
-func (v *View) precedesCommitted(n *Node, index uint64) bool {
-	if !v.RunsRaft() || v.CommittedTerm(index) != 0 {
-		return false
-	}
-	for run := v.Committed.Newest; run != nil && run.First > index; run = run.Older {
-		if run.Term != 0 && n.Log.Term(run.First) == run.Term {
-			return true
-		}
-	}
-	return false
+// CommitIsUnclear reports whether an index is committed, but only a snapshot has shown that. It is then not known which
+// entry is committed there.
+func (v *View) CommitIsUnclear(index uint64) bool {
+	return index <= v.Committed.Index && v.CommittedTerm(index) == 0
 }
 
 // IsSuperseded reports whether the entry term/index can never be committed. This is so if another entry is committed at

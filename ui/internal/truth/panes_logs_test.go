@@ -224,6 +224,12 @@ func logEntryChecks() checks {
 			hasOther := func(n *view.Node) bool { return n.Commit >= i && n.Log.Term(i) != term }
 			return slices.Equal(s.nodeIDs(0), holdersOf(s.v, term, i)) && s.anyStep(0, s.at, func(x *view.Step) bool { return slices.ContainsFunc(x.Nodes, hasOther) })
 		})),
+		"may be committed; it is in the logs of %s": fact(notedEntry(func(s *statement, n *view.Node, term, i uint64) bool {
+			isPassed := func(x *view.Step) bool {
+				return slices.ContainsFunc(x.Nodes, func(n *view.Node) bool { return n.Commit >= i })
+			}
+			return n.Commit < i && s.anyStep(0, s.at, isPassed) && slices.Equal(s.nodeIDs(0), holdersOf(s.v, term, i))
+		})),
 		"is not committed; it is in the logs of %s": fact(notedEntry(func(s *statement, _ *view.Node, term, i uint64) bool {
 			return !s.wasCommitted(term, i) && slices.Equal(s.nodeIDs(0), holdersOf(s.v, term, i))
 		})),

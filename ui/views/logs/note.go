@@ -170,13 +170,23 @@ func (s *sheet) status(col *column, i uint64) string {
 	case held && col.Config.Majority(holds):
 		return s.f.F("is on a majority (%s), but not committed: leader %v counts only entries of its own term %d (§5.4.2, figure 8)",
 			s.f.NodeList(holders, " "), s.lead.ID, s.lead.Term)
-	case !s.f.View().RunsRaft() && s.f.View().CommittedTerm(i) != 0: // a node can have committed both, and have crashed since
-		text = s.f.F("is in the logs of %s; another entry is committed at this index", s.f.NodeList(holders, " "))
 	default:
-		text = s.f.F("is not committed; it is in the logs of %s", s.f.NodeList(holders, " "))
+		text = s.withoutCommit(i, holders)
 	}
 	if i > col.marks[disk] && knowsMark(col.Node, disk) {
 		text += s.f.T(", not on disk yet")
 	}
 	return text
+}
+
+// withoutCommit returns the status of an entry that is not known to be committed. holders have it in their logs.
+func (s *sheet) withoutCommit(i uint64, holders []view.NodeID) string {
+	v, names := s.f.View(), s.f.NodeList(holders, " ")
+	switch {
+	case !v.RunsRaft() && v.CommittedTerm(i) != 0: // a node can have committed both, and have crashed since
+		return s.f.F("is in the logs of %s; another entry is committed at this index", names)
+	case v.CommitIsUnclear(i):
+		return s.f.F("may be committed; it is in the logs of %s", names)
+	}
+	return s.f.F("is not committed; it is in the logs of %s", names)
 }
