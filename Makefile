@@ -1,7 +1,7 @@
 # `make ci` runs all that CI runs: .ci/run calls its two parts. The other targets are for developers.
 
 # RELEASE is the newest release.
-RELEASE = 8903ad92
+RELEASE = 037236a7
 
 # SCREENS are the packages that run a screen.
 SCREENS = ./ui $(addprefix ./ui/internal/,screen lessons class pictures)

@@ -34,3 +34,27 @@ func TestReleasedSessionsOfAProgramKeepTheirSteps(t *testing.T) {
 		}
 	}
 }
+
+// From 0.9.0 on, a release has searched a program with a bug: see testdata/released/record-explore.
+func TestReleasedFindingsStillShowTheirBug(t *testing.T) {
+	labtest.OnlyLong(t)
+	t.Parallel()
+	findings, _ := filepath.Glob("testdata/released/*/explore/*.raft")
+	if len(findings) == 0 {
+		t.Fatal("the findings are missing")
+	}
+	for _, finding := range findings {
+		dir := t.TempDir()
+		if output, err := exec.Command("tar", "-C", dir, "-xzf", filepath.Dir(finding)+"/program.tar.gz").CombinedOutput(); err != nil {
+			t.Fatalf("%v: %s", err, output)
+		}
+		run := exec.Command("raftviz", "debug", "--run", finding, dir+"/faulty", "--", "--snapshot", "5")
+		output, _ := run.CombinedOutput()
+		released := releasedText(t, ".", strings.TrimSuffix(finding, ".raft")+".txt")
+		for _, pattern := range []string{`\nsteps +\d+ `, `[a-z-]+ is violated`} {
+			if want := submatches(pattern, released)[0][0]; run.ProcessState.ExitCode() != 1 || !strings.Contains(string(output), want) {
+				t.Errorf("%s does not fail with %q:\n%s", finding, want, output)
+			}
+		}
+	}
+}

@@ -47,6 +47,9 @@ func hasSmallNode(dir string) bool { return hasPinsAndHandIns(dir) && filepath.B
 // hasDeadline reports whether a release is 0.8.0 or later. The small node of these keeps URLs in its store.
 func hasDeadline(dir string) bool { return hasSmallNode(dir) && filepath.Base(dir) != "1a549184" }
 
+// hasClassList reports whether a release is 0.9.0 or later.
+func hasClassList(dir string) bool { return hasDeadline(dir) && filepath.Base(dir) != "8903ad92" }
+
 func releasedText(t *testing.T, dir, name string) string {
 	t.Helper()
 	data, err := os.ReadFile(filepath.Join(dir, name))
@@ -59,7 +62,7 @@ func releasedText(t *testing.T, dir, name string) string {
 // Each script runs once for each release, whose folder is $RELEASE.
 func TestReleasedFilesOpen(t *testing.T) {
 	for _, dir := range releases(t) {
-		if !labtest.Long() && !hasDeadline(dir) { // the newer releases have each kind of file
+		if !labtest.Long() && !hasClassList(dir) { // the newer releases have each kind of file
 			continue
 		}
 		params := scripts(t, "testdata/released")
@@ -76,6 +79,8 @@ func TestReleasedFilesOpen(t *testing.T) {
 				return hasSmallNode(dir), nil
 			case "due", "urlinstore":
 				return hasDeadline(dir), nil
+			case "list", "rebound":
+				return hasClassList(dir), nil
 			case "long":
 				return labtest.Long(), nil
 			case "pins":
