@@ -22,7 +22,7 @@ var historySpecs = []*Spec{
 		Help: "The steps are in memory, so nothing runs again. If a command acts on the cluster while an older step is " +
 			"shown, a new branch starts at that step. No branch starts if the command only repeats what a branch has.",
 		Examples: []string{"back", "back 10"},
-		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
+		traits:   traits{onAnySteps, GoesBack, keepsClock, causesNoFault, withPrograms},
 	},
 	{
 		Name:     "forward",
@@ -43,12 +43,13 @@ var historySpecs = []*Spec{
 	{
 		Name:    "goto",
 		Params:  []Param{{Name: "STEP", Type: aMoment}},
-		Summary: "look at a step of the branch",
+		Summary: "look at a step of the branch, or go to a tick",
 		Help: "If a command acts on the cluster while an older step is shown, a new branch starts at that step. " +
 			"With \"newest\", the screen always shows the newest step. The steps of a recording also have wall-clock times " +
-			"in UTC. If you give a time, the first step at or after it is shown. A time without a date is on the day of the shown step.",
-		Examples: []string{"goto 0", "goto 24", "goto newest", "goto 14:46:23", "goto 2021-09-11 14:46:23.6"},
-		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
+			"in UTC. If you give a time, the first step at or after it is shown. A time without a date is on the day of the shown step. " +
+			`"goto tick N" shows the end of a tick. For a later tick than the newest, the cluster runs as with "run TICKS settled".`,
+		Examples: []string{"goto 0", "goto 24", "goto tick 12", "goto newest", "goto 14:46:23", "goto 2021-09-11 14:46:23.6"},
+		traits:   traits{onAnySteps, GoesTo, keepsClock, causesNoFault, withPrograms},
 	},
 	{
 		Name:    "undo",
@@ -254,39 +255,51 @@ func readPlace(word string) (*Place, error) {
 	return &Place{name, -1}, err
 }
 
-// Moment is a step, or a wall-clock time in a recording.
+// Moment is a step, a tick, or a wall-clock time in a recording.
 type Moment struct {
 	// Step is the number of the step, if Time has no Text. Newest stands for the newest step.
 	Step int
 	Time walltime.Moment
+	// IsTick is set if Step is the number of a tick.
+	IsTick bool
 }
 
 // Newest is the Step of a Moment that means the newest step when the command runs.
 const Newest = -1
 
-const newestWord = "newest"
+const newestWord, tickWord = "newest", "tick"
 
-// String returns "24", "newest" or "2021-09-11 14:46:23".
+// String returns "24", "tick 12", "newest" or "2021-09-11 14:46:23".
 func (m Moment) String() string {
 	if m.Step == Newest {
 		return newestWord
+	}
+	if m.IsTick {
+		return tickWord + " " + strconv.Itoa(m.Step)
 	}
 	return cmp.Or(m.Time.Text, strconv.Itoa(m.Step))
 }
 
 // aMoment is the type of an argument that is a Moment.
 var aMoment = &Type{
-	allowed:    say.New("0-%d, newest, or a time such as 14:46:23 or 2021-09-11 14:46:23", maxPlace),
+	allowed:    say.New("0-%d, tick N, newest, or a time such as 14:46:23 or 2021-09-11 14:46:23", maxPlace),
 	zero:       Moment{},
 	read:       readMoment,
 	write:      func(value any) string { return value.(Moment).String() },
-	candidates: func(*view.View, []string) []string { return []string{newestWord} },
+	candidates: func(*view.View, []string) []string { return []string{newestWord, tickWord} },
 }
 
-// readMoment reads one word, or two if the first is a date.
+// readMoment reads one word, or two if the first is a date or "tick".
 func readMoment(words []string) (any, int, error) {
 	if words[0] == newestWord {
 		return Moment{Step: Newest}, 1, nil
+	}
+	if words[0] == tickWord {
+		if len(words) == 1 {
+			return nil, 1, say.Errorf(`needs a number, as in "goto tick 12"`)
+		}
+		tick, err := readNumber(words[1], 0, maxPlace)
+		return Moment{Step: tick, IsTick: true}, 2, err
 	}
 	for n := min(len(words), 2); n > 0; n-- {
 		if at, ok := walltime.Parse(strings.Join(words[:n], " ")); ok {

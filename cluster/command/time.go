@@ -76,10 +76,10 @@ var timeSpecs = []*Spec{
 	},
 	{
 		Name:    "run",
-		Params:  []Param{{Name: "TICKS", Type: number(1, maxTicks)}, {Word: "settled", Type: yesOrNo, Optional: true}},
+		Params:  []Param{{Name: "TICKS", Type: number(0, maxTicks)}, {Word: "settled", Type: yesOrNo, Optional: true}},
 		Summary: "run the schedule for a number of ticks",
 		Help: `In the lab, "run" begins with a tick, and settles after each one. With "settled", it first finishes the pending work. ` +
-			`It also does so after a breakpoint has stopped "run" or "continue".`,
+			`It also does so after a breakpoint has stopped "run" or "continue". "run 0 settled" only finishes the present tick.`,
 		Examples: []string{"run 20", "run 20 settled"},
 		traits:   traits{onNodes, RunsTicks, movesClock, causesNoFault, withPrograms},
 		Run:      runTicks,

@@ -80,6 +80,8 @@ const (
 	SearchesGets   // It fails unless a get has returned a stale value.
 	Fills          // It proposes COUNT empty entries.
 	ComparesStores // It settles, and compares the stores.
+	GoesBack       // It shows the step that is STEPS earlier.
+	GoesTo         // It shows the Moment STEP.
 )
 
 // Does reports whether the command has one of the effects. s can be nil, as for a blank line.

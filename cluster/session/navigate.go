@@ -41,6 +41,9 @@ func (s *Session) goTo(a command.Args) (say.Sayer, error) {
 	if to.Time.Text != "" {
 		return s.goToTime(to.Time)
 	}
+	if to.IsTick {
+		return s.goToTick(to.Step)
+	}
 	if to.Step == command.Newest {
 		b.shown = -1
 		return s.where(), nil

@@ -367,6 +367,9 @@ func (s *Session) act(c command.Command, options []Option) (output say.Sayer, er
 	if err := cmp.Or(s.limits.checkFiles(), s.checkCommands()); err != nil {
 		return nil, err
 	}
+	if err := s.checkTickIsAhead(c); err != nil && slices.Contains(options, UntilFlood) { // a script keeps its steps
+		return nil, err
+	}
 	if s.inAttempt() {
 		return s.move(c, options)
 	}

@@ -47,7 +47,7 @@ func (q *question) nobodyLeads(a *Standing) {
 	q.oldConfigurations(q.v.Where(nodefacts.NeedsQuorum))
 }
 
-// refusedCampaigns names the voters whose stalled threads keep raft from starting an election.
+// refusedCampaigns names the voters for which raft cannot start an election, if it has tried, or if a thread is stalled.
 func (q *question) refusedCampaigns() {
 	for _, n := range q.v.Nodes {
 		if q.isRefusedCampaign(n) {
@@ -57,11 +57,21 @@ func (q *question) refusedCampaigns() {
 }
 
 func (q *question) isRefusedCampaign(n *view.Node) bool {
-	if !n.Up || n.StalledLane() <= view.RaftLane {
+	if !n.Up {
 		return false
 	}
 	denial := n.DeniesCampaign()
-	return denial == view.DeniedByChange || denial == view.DeniedBySnapshot
+	mustApply := denial == view.DeniedByChange || denial == view.DeniedBySnapshot
+	return mustApply && (n.StalledLane() > view.RaftLane || q.hasTimedOutInVain(n.ID))
+}
+
+// hasTimedOutInVain reports whether raft has refused a campaign in a tick of a node, since its last Advance or start.
+func (q *question) hasTimedOutInVain(id view.NodeID) bool {
+	_, e := q.h.Last(q.at, func(step int, e *view.Event) bool {
+		isRefusal := e.Kind == view.Refused && q.h.Step(step).Kind == view.KindTick
+		return e.Node == id && (isRefusal || e.Kind == view.Advanced || e.Kind == view.Started)
+	})
+	return e != nil && e.Kind == view.Refused
 }
 
 // nextElection says that an election is running, or else whose timer is nearest to its end.

@@ -1,0 +1,75 @@
+package session
+
+import (
+	"regexp"
+	"strconv"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/condition"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// This file has the command "goto tick".
+
+// goToTick shows the step in which a tick has ended. If that step is not recorded, the cluster runs on from its newest step.
+// A breakpoint stops the way forward.
+func (s *Session) goToTick(number int) (say.Sayer, error) {
+	b := s.current
+	if s.View().IsRecorded() {
+		return nil, say.Errorf("goto: the files have no ticks; give a time, or the number of a step")
+	}
+	kept := b.lab.Kept()
+	if oldest := kept.Step(kept.Oldest()).Tick; number < oldest {
+		return nil, say.Errorf("goto: tick %d is no longer kept; the oldest one is %d", number, oldest)
+	}
+	tick := kept.Tick(number, b.newest())
+	if isRecorded := tick.Number >= number && !tick.IsOpen; isRecorded {
+		err := s.forwardTo(tick.Last)
+		return s.where(), err
+	}
+	if err := s.forwardTo(b.newest()); err != nil {
+		return s.where(), err
+	}
+	if !b.lab.MovesByHand() {
+		return say.Line("the end of tick %d is not recorded; %s", number, s.position()), nil
+	}
+	if s.live() {
+		return nil, s.runLiveTicks(max(number-tick.Number, 0))
+	}
+	return s.actOn(settledRun(max(number-tick.Number, 0)))
+}
+
+// runLiveTicks is "run TICKS settled" for a live cluster that stays paused.
+func (s *Session) runLiveTicks(ticks int) error {
+	v := s.View()
+	for range v.Where(func(n *view.Node) bool { return n.Up && !n.Remote && v.Timing.Ticked != 0 && n.ID > v.Timing.Ticked }) {
+		if _, err := s.actOn("step"); err != nil { // the rest of the round
+			return err
+		}
+	}
+	_, err := s.actOn("settle")
+	for ; ticks > 0 && err == nil; ticks-- {
+		if _, err = s.actOn("tick all"); err == nil {
+			_, err = s.actOn("settle")
+		}
+	}
+	return err
+}
+
+var exactTick = regexp.MustCompile(`^tick *== *(\d+)$`)
+
+// checkTickIsAhead returns an error for an "until" that waits for a tick which has passed.
+func (s *Session) checkTickIsAhead(c command.Command) error {
+	if !c.Spec.Does(command.RunsUntil) {
+		return nil
+	}
+	match := exactTick.FindStringSubmatch(c.Args["COND"].(*condition.Condition).String())
+	if match == nil {
+		return nil
+	}
+	if tick, err := strconv.Atoi(match[1]); err == nil && tick < s.View().Tick {
+		return say.Errorf(`until: tick %d has passed; "goto tick %d" looks at it`, tick, tick)
+	}
+	return nil
+}
