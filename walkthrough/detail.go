@@ -11,13 +11,14 @@ const (
 	upToNodes Detail = iota + 1
 	upToMessages
 	upToLogs
+	withTicks
 )
 
 // detailOf reads the value of the option "show".
 func detailOf(value string) (Detail, error) {
-	d, ok := map[string]Detail{"nodes": upToNodes, "messages": upToMessages, "logs": upToLogs}[value]
+	d, ok := map[string]Detail{"nodes": upToNodes, "messages": upToMessages, "logs": upToLogs, "ticks": withTicks}[value]
 	if !ok {
-		return 0, say.Errorf("show is %q; allowed are nodes, messages and logs", excerpt(value))
+		return 0, say.Errorf("show is %q; allowed are nodes, messages, logs and ticks", excerpt(value))
 	}
 	return d, nil
 }
@@ -29,7 +30,10 @@ func (d Detail) HasMessages() bool { return d != upToNodes }
 func (d Detail) HasLogs() bool { return d == upToLogs || d.HasReady() }
 
 // HasReady reports whether the step shows Readies, disks and indexes such as match.
-func (d Detail) HasReady() bool { return d == 0 }
+func (d Detail) HasReady() bool { return d == 0 || d.HasTicks() }
+
+// HasTicks reports whether the step begins with the box of the tick in the place of the Ready.
+func (d Detail) HasTicks() bool { return d == withTicks }
 
 // checkDetail returns an error if the step has the option "show" where it cannot work.
 func (s *Step) checkDetail() error {
@@ -43,5 +47,5 @@ func (s *Step) checkDetail() error {
 }
 
 func (l Look) viewHasDetail() bool {
-	return l.Detail.HasReady() || l.View == "cluster" || l.View == "logs" && l.Detail.HasLogs()
+	return l.Detail == 0 || l.View == "cluster" || l.View == "logs" && l.Detail == upToLogs
 }

@@ -127,6 +127,21 @@ func taskTargets() []target {
 	}
 }
 
+// tickTargets returns the order if the box of a tick has the place of the Ready. Each node needs a row in it.
+func (v *clusterView) tickTargets() []target {
+	const title, axis, electionWaves = 1, 1, 4
+	all := []target{
+		{nodes, 1, false}, {caption, 1, false}, {ready, title + v.nodes, false}, {caption, v.captionRows(), false},
+		{ready, title + axis + v.nodes, false}, {nodes, flatBoxHeight, true}, {messages, bareArrows, true}, {messages, electionWaves, false},
+		{nodes, voteBoxHeight, false}, {messages, electionWaves + 1, false}, {nodes, usualBoxHeight, false}, {messages, electionWaves + 3, false},
+		{ready, title + axis + 2*v.nodes, true}, {caption, v.captionRows() + 1, false}, {nodes, diskBoxHeight, true}, {messages, 2*electionWaves + 1, false},
+	}
+	if v.hasEventsBeside {
+		return append(all, target{nodes, 22, false}, target{ready, allRows, false})
+	}
+	return append(all, target{events, minEventsRows, true}, target{events, allRows, false})
+}
+
 // simpleTargets returns the order for a lesson that has not introduced the Ready yet.
 func (v *clusterView) simpleTargets() []target {
 	const arrows = 6
@@ -148,6 +163,8 @@ func (v *clusterView) heights(left int) (heights [sections]int) {
 	switch least := ClusterPage.minHeight(v.width, v.nodes) + 1; {
 	case !v.lessonDetail.HasReady():
 		targets = v.simpleTargets()
+	case v.hasTick:
+		targets = v.tickTargets()
 	case !v.belowLesson || left > littlePage || left < least:
 	case v.needsReady:
 		targets = taskTargets()
@@ -209,6 +226,10 @@ func arrangeCluster(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 	}
 	if !v.hasEventsBeside {
 		body, panes[EventsPane] = above(body, heights[ready])
+	}
+	if n.hasTick {
+		panes[FieldsPane] = body
+		return
 	}
 	if v.wantsLoop() && body.H >= fieldRows {
 		panes[FieldsPane], panes[SourcePane] = beside(body, body.W-v.loopColumns()-gap)

@@ -8,8 +8,11 @@ import (
 	"raftviz/cluster/view"
 )
 
-// Before returns the cluster before the step that is shown, nil if it is not known.
+// Before returns the cluster before the step or the tick that is shown, nil if it is not known.
 func (f *Frame) Before() *view.View {
+	if f.Tick != nil {
+		return f.Tick.Before
+	}
 	if f.At <= f.Oldest {
 		return nil
 	}

@@ -56,6 +56,7 @@ type needs struct {
 	namesStages            bool
 	marksMessages          bool
 	needsReady             bool
+	hasTick                bool
 	runsProgram            bool
 	compared               int
 	lessonDetail           walkthrough.Detail
@@ -65,6 +66,7 @@ func (s *Screen) needs() needs {
 	n := needs{nodes: max(s.Nodes, 1), leaders: s.Leaders, detail: s.Detail, namesStages: s.NamesStages, marksMessages: s.MarksMessages}
 	n.hasLesson, n.needsReady, n.lessonDetail = s.Lesson > 0, s.NeedsReady, s.LessonDetail
 	n.runsProgram, n.compared = s.Kind == view.SteppedProgram, s.Compared
+	n.hasTick = s.HasTick
 	n.belowLesson = n.hasLesson && s.W < minBeside
 	if s.Page == ProgressPage && s.W < FullWidth {
 		n.detail += wrappedFacts

@@ -22,6 +22,9 @@ func describeNode(f *frame.Frame, item frame.Item) *Description {
 		d.add(recorded(n), store(n))
 		return d
 	}
+	if f.Tick != nil {
+		d.addTick(f.Tick, f.Tick.Row(n.ID))
+	}
 	whole := record.WithoutLog(n)
 	state := fieldsOf("node", whole.Node)
 	state.rows = slices.DeleteFunc(state.rows, func(r row) bool { return !record.Knows(n, fmt.Sprint(r.name)) })

@@ -166,7 +166,7 @@ func facts(f *frame.Frame, hasBoxes bool) (forms []form, need form) {
 	if hasBoxes {
 		term = nil
 	}
-	tick := []paint.Piece{paint.Label(f.T("tick ")), paint.In(paint.Strong, fmt.Sprint(v.Tick))}
+	tick := clock(f)
 	if !f.Past() {
 		step := []paint.Piece{paint.Label(f.T("step ")), paint.In(paint.Strong, fmt.Sprint(v.Step))}
 		need = form{lead, tick}

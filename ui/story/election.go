@@ -9,6 +9,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/cluster/why"
+	"raftviz/ui/internal/ticks"
 	"raftviz/ui/summary"
 )
 
@@ -29,6 +30,8 @@ func (t *teller) election(s why.Standing) Line {
 	switch {
 	case leader != nil && t.handsOver(leader) && candidate == nil:
 		text = say.New("%v wants to hand its leadership over to %v, and refuses puts meanwhile.", leader.ID, leader.Transferee)
+	case ticks.SplitVote(t.View) != nil:
+		text = ticks.SplitVote(t.View)
 	case candidate != nil:
 		text = t.votes(candidate)
 	case leader == nil:
@@ -73,7 +76,7 @@ func (t *teller) bestCandidate() (best *view.Node) {
 func (t *teller) votes(candidate *view.Node) *say.Text {
 	id := candidate.ID
 	if candidate.Role == view.PreCandidate {
-		return say.New("%v asks whether the others would vote for it. It starts an election only if a majority would.", id)
+		return say.New("%v is a pre-candidate. It starts an election only if a majority would vote for it.", id)
 	}
 	began, answers := t.campaign(candidate)
 	if began != nil && !candidate.Config.Joint() {
@@ -99,9 +102,9 @@ func (t *teller) votes(candidate *view.Node) *say.Text {
 		return say.New("%v is the only voter. Its own vote counts when it has saved it.", id)
 	}
 	if began != nil && began.Kind == view.KindTick {
-		return say.New("%v has heard from no leader for too long, and asks the others for their votes.", id)
+		return say.New("%v has heard from no leader for too long, and waits for the votes of the others.", id)
 	}
-	return say.New("%v has started an election, and asks the others for their votes.", id)
+	return say.New("%v has started an election, and waits for the votes of the others.", id)
 }
 
 // campaign returns the step in which the election of a candidate began, nil if that is too long ago. answers says for each
@@ -266,7 +269,7 @@ func (t *teller) firstEntry() *say.Text {
 	if !t.hasFollower() {
 		return say.New("%v has a majority of the votes, and leads. Its first entry is not committed yet.", t.lead.ID)
 	}
-	return say.New("%v has a majority of the votes, and leads. It sends the others an empty entry.", t.lead.ID)
+	return say.New("%v has a majority of the votes, and leads. It has an empty entry for the others.", t.lead.ID)
 }
 
 // staleLeader returns a leader of a lower term, nil for none.

@@ -132,7 +132,7 @@ func (t *teller) heal() Line {
 		applied := t.everywhere(func(n *view.Node) bool { return t.caughtUp(n, began) })
 		return Line{Text: t.together(began), Ended: applied, began: began}
 	case t.everywhere(t.follows):
-		return ongoing(began, say.New("The nodes can reach one another again. %v sends the others the entries that they do not have.", lead.ID))
+		return ongoing(began, say.New("The nodes can reach one another again. %v must send the others the entries that they do not have.", lead.ID))
 	}
 	return ended(began, say.New("The nodes can reach one another again, but their logs differ."))
 }

@@ -104,7 +104,7 @@ func (t *teller) added(id view.NodeID, began int) Line {
 	case t.caughtUp(n, began) && t.hasLeadersLog(n):
 		return ended(began, cmp.Or(t.unconfirmed(n), joined(n)))
 	case !t.caughtUp(n, began) && t.follows(n):
-		return ongoing(began, say.New("%v is a member now. %v sends it the entries that it does not have.", id, t.lead.ID))
+		return ongoing(began, say.New("%v is a member now. %v must send it the entries that it does not have.", id, t.lead.ID))
 	}
 	return Line{}
 }

@@ -94,10 +94,10 @@ func (t *teller) replication(o *summary.Operation, index uint64) *say.Text {
 	what, lead := written(o), t.lead
 	holds := func(n *view.Node) bool { return n != lead && t.follows(n) && t.has(n, index) }
 	if n := t.first(func(n *view.Node) bool { return holds(n) && n.Saved() >= index && t.answers(n, index) }); n != nil {
-		return say.New("%v has saved %s, and answers the leader.", n.ID, what)
+		return say.New("%v has saved %s, so it may answer the leader.", n.ID, what)
 	}
 	if n := t.first(func(n *view.Node) bool { return holds(n) && n.Saved() < index }); n != nil {
-		return say.New("%v has received %s. It saves it before it answers.", n.ID, what)
+		return say.New("%v has received %s. It must save it before it answers.", n.ID, what)
 	}
 	switch {
 	case lead.Commit >= index && lead.Saved() < index:
@@ -105,11 +105,9 @@ func (t *teller) replication(o *summary.Operation, index uint64) *say.Text {
 	case !t.hasFollower() || t.first(holds) != nil:
 		return say.New("%s is in the log of %v, and is not committed yet.", what, lead.ID)
 	case lead.Saved() >= index:
-		return say.New("%v has saved %s, and sends it to the others.", lead.ID, what)
-	case t.at > o.Asked:
-		return say.New("%v saves %s, and sends it to the others.", lead.ID, what)
+		return say.New("%v has saved %s. The others still wait for it.", lead.ID, what)
 	}
-	return say.New("%s waits at %v. Watch how it is saved, sent and committed.", what, lead.ID)
+	return say.New("%s waits at %v to be saved and committed.", what, lead.ID)
 }
 
 // answers reports whether a follower's acknowledgement of an index is in its Ready, is in flight, or has arrived.
@@ -140,9 +138,9 @@ func (t *teller) application(o *summary.Operation, index uint64) *say.Text {
 	case lead.Commit < index || !usual:
 		return say.New("%s is committed, but %v has not applied it yet.", what, lead.ID)
 	case !t.live && !o.NoWait && o.Node == lead.ID && o.FateAt(t.at) == summary.Pending:
-		return say.New("A majority has saved %s, so it is committed. %v applies it, and answers the client.", what, lead.ID)
+		return say.New("A majority has saved %s, so it is committed. %v must apply it, and answer the client.", what, lead.ID)
 	}
-	return say.New("A majority has saved %s, so it is committed. %v applies it.", what, lead.ID)
+	return say.New("A majority has saved %s, so it is committed. %v must apply it.", what, lead.ID)
 }
 
 // oldPutOnMajority returns the last put if a majority has its entry, but it is not committed because it comes from an

@@ -112,7 +112,7 @@ func (c caption) election() *say.Text {
 	case isOwnCandidate(n) && (changed || c.message(raftpb.MsgVote) != nil):
 		return say.New("%v has started an election for term %d, and votes for itself.", n.ID, n.Term)
 	case n.Role == view.PreCandidate && (changed || c.message(raftpb.MsgPreVote) != nil):
-		return say.New("%v asks whether it would get the votes for term %d.", n.ID, n.Term+1)
+		return say.New("%v wants to know whether it would get the votes for term %d.", n.ID, n.Term+1)
 	}
 	return c.vote()
 }
@@ -222,11 +222,11 @@ func (c caption) request() *say.Text {
 	for _, m := range c.sends {
 		switch {
 		case m.Type == raftpb.MsgReadIndex:
-			return say.New("%v asks %v for the index of a read.", id, m.To)
+			return say.New("%v needs the index of a read from %v.", id, m.To)
 		case m.Type == raftpb.MsgProp, m.Type == raftpb.MsgTransferLeader:
 			return say.New("%v forwards a request to %v.", id, m.To)
 		case m.Type == raftpb.MsgTimeoutNow:
-			return say.New("%v asks %v to start an election at once.", id, m.To)
+			return say.New("%v wants %v to start an election at once.", id, m.To)
 		case m.Type == raftpb.MsgReadIndexResp:
 			return say.New("%v gives %v the index %d for its read.", id, m.To, m.Index)
 		case m.Type == raftpb.MsgHeartbeat && m.Context != "":
@@ -244,7 +244,7 @@ func (c caption) checkForRead() *say.Text {
 		return nil
 	}
 	if isRepeated := c.indexedRead == nil && c.node.WaitingReads().Queued.Len > 0; isRepeated {
-		return say.New("%v still has no quorum for a read, so each heartbeat asks again.", c.node.ID)
+		return say.New("%v still has no quorum for a read, so each heartbeat repeats the question.", c.node.ID)
 	}
 	return say.New("%v checks for a read that it still leads.", c.node.ID)
 }

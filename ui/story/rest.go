@@ -69,20 +69,27 @@ func (t *teller) heartbeats(l Line) *say.Text {
 		return nil
 	}
 	if n := t.first(func(n *view.Node) bool { return t.lead.Config.Has(n.ID) && !t.reached(n) }); n != nil {
-		return say.New("%v sends heartbeats to show that it still leads. It gets no answer from %v: %s.", t.lead.ID, n.ID, t.Exchange(t.lead.ID, n.ID).Text())
+		return say.New("%v has sent heartbeats to show that it still leads. It gets no answer from %v: %s.", t.lead.ID, n.ID, t.Exchange(t.lead.ID, n.ID).Text())
 	}
-	return say.New("%v sends heartbeats to show that it still leads. Each one restarts the receiver's election timeout.", t.lead.ID)
+	return say.New("%v has sent heartbeats to show that it still leads. Each one restarts the receiver's election timeout.", t.lead.ID)
 }
 
-// lastRound returns the step of the last tick that has made the leader send heartbeats, 0 if it finds none.
+// lastRound returns the step of the last tick whose heartbeats the leader has sent, 0 if it finds none.
 func (t *teller) lastRound() int {
+	hasSent := false
+	sendsHeartbeat := func(e view.Event) bool {
+		return slices.ContainsFunc(e.SentMessages(), func(m *view.Message) bool {
+			return m.Type == raftpb.MsgHeartbeat && m.From == t.lead.ID && m.Term == t.lead.Term
+		})
+	}
 	for at := t.at; at > max(t.at-lookBack, 0); at-- {
 		s := t.step(at)
 		n := s.View.Node(t.lead.ID)
 		if n == nil || n.Role != view.Leader {
 			break
 		}
-		if s.Kind == view.KindTick && s.Node == n.ID && n.HeartbeatElapsed == 0 && n.ReadyWaiting {
+		hasSent = hasSent || slices.ContainsFunc(s.Events, sendsHeartbeat)
+		if hasSent && s.Kind == view.KindTick && s.Node == n.ID && n.HeartbeatElapsed == 0 && n.ReadyWaiting {
 			return at
 		}
 	}

@@ -28,6 +28,8 @@ func Answer(option int) ID { return name("lesson-answer-" + strconv.Itoa(option)
 
 // The actions of the main screen.
 const (
+	NextTick         name = "next-tick"
+	PreviousTick     name = "previous-tick"
 	NextReady        name = "next-ready"
 	Step             name = "step"
 	Play             name = "play"

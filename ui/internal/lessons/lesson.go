@@ -88,6 +88,7 @@ func (l *lessonMode) supplyKeys(m *screen.Model) {
 	m.Supply(act.LessonReplay, l.replayStep, whyNotInLesson, screen.WhyBusy, l.whyNoReplay)
 	m.Supply(act.LessonSteps, l.openSteps, screen.WhyBusy)
 	m.Supply(act.Play, l.playOrPause, screen.WhyBusy)
+	m.Supply(act.NextTick, l.nextTick, screen.WhyNoNextTick)
 	m.Supply(act.Back, l.lookBack, screen.WhyBusy, screen.WhyNoOlder)
 	m.Supply(act.Forward, l.lookForward, screen.WhyBusy, l.whyNoForward)
 	if l.walk.Presents != nil {
@@ -101,6 +102,9 @@ func (l *lessonMode) FirstKeys(m *screen.Model, ofLesson []frame.Hint) (keys []f
 	keys = l.hints(m, ofLesson)
 	if l.AwaitsMove(m) && !l.walk.Attempt.Reached {
 		return l.moveHints(m), false
+	}
+	if l.walk.Detail().HasTicks() && (l.beforeStep(m) || l.midStep(m)) {
+		keys = slices.Insert(keys, min(1, len(keys)), m.Hints(act.NextTick)...)
 	}
 	if l.PlaysStep(m) {
 		keys = slices.Insert(keys, min(1, len(keys)), frame.Hint{Key: m.KeyOf(act.Play), Does: m.Within("key", "pause"), Action: act.Play.Name()})
@@ -279,6 +283,7 @@ func (l *lessonMode) showStepView(m *screen.Model) {
 		looks = q.Looks
 	}
 	showLook(m, looks)
+	m.ShowTicks(l.walk.Detail().HasTicks())
 	m.PinNode(view.NodeID(looks.Node))
 	if s.Task != nil && s.Task == l.attempted && slices.Contains(l.needed, act.ID(act.ChangeLoop)) {
 		m.BeginLoop()

@@ -230,6 +230,34 @@ func (l *lessonMode) lookForward(m *screen.Model) {
 	}
 }
 
+// nextTick shows the next tick of the passage. In a step about ticks, it runs the step's commands if needed, and stops at
+// their end. Elsewhere it runs a tick of the reader's own.
+func (l *lessonMode) nextTick(m *screen.Model) {
+	isAboutTicks := l.walk.Detail().HasTicks() && l.walk.Task() == nil && !m.Away()
+	switch {
+	case !isAboutTicks && !l.midStep(m):
+		screen.NextTick(m)
+	case m.Refuse(screen.WhyBusy(m)):
+	case l.midStep(m):
+		m.ShowTicks(true)
+		lookWith(m, fmt.Sprint("goto ", min(m.TickEndAfter(m.At()), l.walk.Passage().To)))
+	case l.walk.Ran || l.walk.Current() == nil:
+		m.ShowNote(m.F("the step ends here; %s goes on", m.KeyOf(act.LessonNext)))
+	case !l.urgeAnswer(m):
+		l.runFirstTick(m)
+	}
+}
+
+// runFirstTick runs the commands of the step, and shows the first tick that they have made.
+func (l *lessonMode) runFirstTick(m *screen.Model) {
+	l.reach(m, l.walk.After(l.walk.Position), func() {
+		if p, ok := l.passage(m); ok && m.TickEndAfter(p.From) < p.To && !m.Status().Error {
+			l.walk.Pending = true
+			l.rewindStep(m, m.TickEndAfter(p.From), false)
+		}
+	})
+}
+
 // lookWith pauses, and runs a command that shows another step.
 func lookWith(m *screen.Model, line string) {
 	m.Pause()

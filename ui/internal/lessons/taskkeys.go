@@ -82,7 +82,7 @@ func (r *reader) taskButtons(m *screen.Model) []frame.Hint {
 // movesInTasks are the actions that the bottom line can offer in a task, the most useful first. The last ones are also in the
 // menu of the faults.
 var movesInTasks = []act.ID{
-	act.Leave, act.ChangeLoop, act.NextReady, act.Settle, act.Deliver, act.Drop, act.Duplicate, act.NextPane, act.Stage, act.Ready, act.Step, act.Tick,
+	act.Leave, act.ChangeLoop, act.NextReady, act.Settle, act.Deliver, act.Drop, act.Duplicate, act.NextPane, act.Stage, act.Ready, act.Step, act.NextTick, act.Tick,
 	act.TickAll, act.Campaign, act.Put, act.Get, act.Members, act.Faults, act.NextNode, act.Command, act.Restart, act.Crash, act.Snapshot,
 }
 

@@ -27,6 +27,7 @@ type basicKey struct {
 var basicKeys = []basicKey{
 	{action: act.LessonNext, does: "go on with the lesson"},
 	{action: act.LessonBack, does: "go back in the lesson"},
+	{action: act.NextTick, between: " ", others: []act.ID{act.PreviousTick}, does: "next tick, previous tick"},
 	{action: act.NextReady, between: " ", others: []act.ID{act.PreviousReady}, does: "next Ready, previous Ready"},
 	{action: act.Step, does: "the next step"},
 	{action: act.Play, does: "play or pause"},
@@ -35,7 +36,6 @@ var basicKeys = []basicKey{
 	{action: act.NextNode, does: "select the next node"},
 	{action: act.Put, does: "write a key"},
 	{action: act.Members, does: "add or remove a member"},
-	{action: act.Snapshot, does: "take a snapshot"},
 	{action: act.Crash, between: " ", others: []act.ID{act.Restart, act.Faults}, does: "crash, restart, more faults"},
 	{action: act.Command, does: "type a command"},
 	{action: act.HomeScreen, does: "examples and the course"},

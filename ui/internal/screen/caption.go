@@ -36,6 +36,9 @@ func (m *Model) showCaption(c subject.Caption, advice string) {
 	if c.Topic == subject.Idle && advice == "" {
 		advice = whatIdleCanDo(m)
 	}
+	if c.Topic == subject.Timers {
+		advice = tickAdvice(m)
+	}
 	m.explain(c.Text(advice))
 	m.told = shownCaption{m.status.Note, m.situation().Node()}
 }
@@ -53,7 +56,7 @@ func (m *Model) replaceStaleCaption() {
 func (labMode) tell(m *Model, _ int) {
 	c := m.caption(subject.Voice{})
 	hasNote := m.status.Note != "" && !(m.mode.Traits().ReadOnly && m.situation().WentByStep(m.arrival()))
-	if c.Topic == subject.Idle || c.Topic == subject.Ready || !hasNote {
+	if c.Topic >= subject.Ready || !hasNote {
 		m.showCaption(c, "")
 	}
 }

@@ -45,10 +45,10 @@ func TestSettleNamesTheKeyIfOnlyATickHelps(t *testing.T) {
 	s.Status("settle", "nothing to do")
 	s.Do("crash 3")
 	s.Press("S")
-	s.caption("Nothing happens without a tick. Press T")
+	s.caption("Nothing happens without a tick. Press .")
 	s.Do("campaign 1", "settle 2")
 	s.Status("settle 2", "nothing to do") // n1 needs no tick
-	openNarrated(t, electedScript+"crash 3\nsettle\n").caption("Press T")
+	openNarrated(t, electedScript+"crash 3\nsettle\n").caption("Press .")
 }
 
 func TestEachStepHasAShortCaptionOfItsOwn(t *testing.T) {

@@ -112,6 +112,10 @@ func (m *Model) chooseNode(id view.NodeID) {
 		return
 	}
 	m.selectNode(id)
+	if m.showsTickBox() && m.status.Explains { // the caption of a tick is about all nodes
+		m.told.node = id
+		return
+	}
 	m.ShowNote(m.F("%v selected; %s inspects it, %s pins it", id, m.KeyOf(act.Inspect), m.KeyOf(act.FollowNode)))
 }
 

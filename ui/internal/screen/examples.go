@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"cmp"
 	"embed"
 	"slices"
 
@@ -35,6 +36,12 @@ var examples = []example{
 	{"leave", "A member leaves", frame.ClusterPage, player.Normal, nil},
 	{"crash", "A crash between two stages", frame.ClusterPage, narratedSpeed, nil},
 	{"minority", "A leader without a majority", frame.ClusterPage, narratedSpeed, nil},
+	{"split-vote", "A split vote, tick by tick", frame.ClusterPage, byTicks, []say.Word{
+		1: "The leader n3 is down. By chance, n1 and n2 have the same election timeout.",
+	}},
+	{"checkquorum", "CheckQuorum, tick by tick", frame.ClusterPage, byTicks, []say.Word{
+		1: "The leader n3 is cut off. With CheckQuorum, it checks every 10 ticks whether a majority has answered.",
+	}},
 	{"figure8", "A majority's entry is lost", frame.LogsPage, 2 * player.Normal, []say.Word{
 		"Five nodes have the same log. Watch index 7: a majority will save an entry there, and still lose it.",
 		"n1 campaigns for term 2, and wins. Then it reaches only n2.",
@@ -138,3 +145,8 @@ func showExample(name string) Action {
 
 // narratedSpeed is the speed at which each stage can be read.
 const narratedSpeed player.Speed = 2
+
+// byTicks is the speed of an example that does not play. The user steps it tick by tick.
+const byTicks player.Speed = 0
+
+func (e *example) playSpeed() player.Speed { return cmp.Or(e.speed, player.Normal) }

@@ -18,6 +18,7 @@ func (v *viewer) situation() subject.Situation {
 		Steps: subject.Steps{
 			Lab: v.trace.lab, Kept: v.trace.kept, Summary: &v.summary, Oldest: v.trace.oldest, At: v.at,
 			Plays: v.playing(), Passes: v.inTransit || t.CopiesPlay, Live: t.realTime, Recorded: v.recorded(), InLesson: v.hasLesson(),
+			Tick: v.shownTick(),
 		},
 		Choice: subject.Choice{Framed: v.selected, Pinned: v.pinned, Skimmed: v.skimmed, Page: v.page},
 	}

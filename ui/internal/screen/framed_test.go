@@ -191,7 +191,7 @@ func TestRestartNeedsNoChoiceIfOneNodeIsDown(t *testing.T) {
 	p := openAtHome(t, 120, 36)
 	p.Press("down", "down", "enter", strings.Repeat(")", 14), "c", ")")
 	p.frames(2, 2)
-	p.Shows("R restart n3", "t tick n2", "down; R restarts it")
+	p.Shows("R restart n3", "c crash n2", "down; R restarts it")
 	p.Press("?", " ")
 	p.Shows("restart 3")
 	p.Press("esc", "R")

@@ -81,8 +81,11 @@ func (h Headless) RunScriptUpTo(s *script.Script, last int) error {
 func (h Headless) PlayScript(s *script.Script, from int, show func(ended bool)) error {
 	showsAll := func([]string) []session.Option { return nil }
 	return h.runLines(s, showsAll, func(out engine.Outcome, isLast bool) {
-		h.drawSteps(out, from, func() { show(false) })
-		if shown := h.showOutcome(out); isLast || subject.GoesByReady(out.Line) {
+		isTick := subject.GoesByTick(out.Line) // it is one picture, as after the key
+		if !isTick {
+			h.drawSteps(out, from, func() { show(false) })
+		}
+		if shown := h.showOutcome(out); isLast || isTick || subject.GoesByReady(out.Line) {
 			h.tellAfterScript(shown)
 		}
 		show(true)

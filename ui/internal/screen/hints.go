@@ -93,7 +93,7 @@ func (m *Model) Hints(actions ...act.ID) (hints []frame.Hint) {
 // isUseful reports whether a key that a mode asks for is worth its hint now.
 func isUseful(m *Model, b *binding) bool {
 	switch b.id {
-	case act.NextReady, act.Stage, act.Ready:
+	case act.NextTick, act.NextReady, act.Stage, act.Ready:
 		return paused(m) && !(b.replay != nil && m.replays())
 	}
 	return b.hint.when == nil || b.hint.when(m)
@@ -133,12 +133,21 @@ func (m *Model) withMainKeys(keys []frame.Hint, taken []string) (all, end []fram
 func (m *Model) appendHints(hints []frame.Hint, r rank, taken []string) []frame.Hint {
 	for i := range m.keys {
 		b, h := &m.keys[i], m.keys[i].hint
-		if b.place != onMain || h.rank != r || b.replay != nil && m.replays() || h.when != nil && !h.when(m) || !b.offered(m) || slices.Contains(taken, b.keys[0]) {
+		if b.place != onMain || b.rank(m) != r || b.replay != nil && m.replays() || h.when != nil && !h.when(m) || !b.offered(m) || slices.Contains(taken, b.keys[0]) {
 			continue
 		}
 		hints = append(hints, b.hintNow(m))
 	}
 	return hints
+}
+
+// rank returns the rank of a key's hint. The key for a tick leaves the front to the keys of another view or of an older step,
+// unless the user goes by ticks.
+func (b *binding) rank(m *Model) rank {
+	if b.id == act.NextTick && b.hint.rank == urgent && !m.byTicks && (m.page != frame.ClusterPage || m.Past()) {
+		return usual
+	}
+	return b.hint.rank
 }
 
 // hintNow returns the hint for a key of the main screen or of a lesson.

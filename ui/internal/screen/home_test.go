@@ -80,7 +80,7 @@ func TestAnElectionIsExplainedWhileItPlays(t *testing.T) {
 		p.PlayNext()
 	}
 	want := []string{
-		"Nobody leads", "n3 has heard from no leader for too long, and asks the others for their votes", "n1 has voted for n3, but its answer has not arrived", "n3 has a majority of the votes, and leads",
+		"Nobody leads", "n3 has heard from no leader for too long, and waits for the votes of the others", "n1 has voted for n3, but its answer has not arrived", "n3 has a majority of the votes, and leads",
 		"n3 leads, and its first entry is committed",
 	}
 	if !slices.Equal(said, want) {
@@ -98,7 +98,7 @@ func TestYourFirstReadyHasTheKeysOfTheMainJob(t *testing.T) {
 	_, section, _ := strings.Cut(string(page), "\n## Your first Ready\n")
 	section, _, _ = strings.Cut(section, "\n## ")
 	keys := typed(section)
-	if want := strings.Fields("↓ enter ) p enter x=1 ) CommittedEntries m → r ) Z m a ) Snapshot ( space t P 2 1 H q ?"); !slices.Equal(keys, want) {
+	if want := strings.Fields("↓ enter ) p enter x=1 ) CommittedEntries m → r ) Z m a ) Snapshot ( space P 2 1 H q ?"); !slices.Equal(keys, want) {
 		t.Fatalf("the README has the keys %q; TestANewcomerSeesEachReadyOfTheMainJobWithin55Keys begins with those of %q", keys, want)
 	}
 }

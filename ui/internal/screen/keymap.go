@@ -77,8 +77,13 @@ func (km *keymap) KeyOf(id act.ID) string {
 // boundIn returns the binding of a key in a place, nil for none. Full-width punctuation without a binding of its own has
 // that of its ASCII form.
 func (km *keymap) boundIn(p place, k tea.KeyMsg) *binding {
+	return km.boundAmong(func(b *binding) bool { return b.place == p }, k)
+}
+
+// boundAmong is boundIn for the bindings that match.
+func (km *keymap) boundAmong(matches func(*binding) bool, k tea.KeyMsg) *binding {
 	boundTo := func(key string) *binding {
-		return km.binding(func(b *binding) bool { return b.place == p && slices.Contains(b.keys, key) && b.id != km.hidden })
+		return km.binding(func(b *binding) bool { return matches(b) && slices.Contains(b.keys, key) && b.id != km.hidden })
 	}
 	return cmp.Or(boundTo(k.String()), boundTo(say.Narrow(k.String())))
 }

@@ -13,8 +13,9 @@ import (
 
 func TestNoKeyHasTwoActionsInOnePlace(t *testing.T) {
 	type press struct {
-		place place
-		key   string
+		place   place
+		key     string
+		onEntry bool
 	}
 	seen := map[press]string{}
 	for _, b := range keyTable() {
@@ -22,7 +23,7 @@ func TestNoKeyHasTwoActionsInOnePlace(t *testing.T) {
 			continue // no session has both the report and the view with the same key: see otherView
 		}
 		for _, k := range b.keys {
-			p := press{b.place, k}
+			p := press{b.place, k, b.isForEntries()}
 			if before, ok := seen[p]; ok {
 				t.Errorf("the key %q has two actions: %q and %q", k, before, b.does)
 			}
@@ -114,9 +115,9 @@ func TestTheBottomLineBeginsWithTheKeysForBeginners(t *testing.T) {
 	s := open(t, 80, 24)
 	s.Do("until leader != 0", "settle")
 	s.Press("alt+3")
-	s.Shows(" ) next Ready  space step  P play  t tick n3  p put  m members   ? help")
+	s.Shows(" . tick  ) next Ready  space step  P play  p put  m members      ? help")
 	s.M.width = 120
-	s.Shows("t tick n3", "c crash n3")
+	s.Shows("c crash n3")
 	s.Press("tab")
 	s.Shows("c crash n1")
 }

@@ -61,8 +61,8 @@ func describeNoSteps(m *Model, spec *command.Spec, s *frame.Status) {
 		s.Note = m.T("the check holds")
 	case spec != nil && spec.OfSession(): // such as "clear", which needs no steps
 	case spec.Does(command.Settles) && m.situation().WaitsForTick():
-		s.Explains, s.Note = true, m.F("Nothing happens without a tick. Press %s to tick all nodes, or %s to go on to the next Ready.",
-			m.KeyOf(act.TickAll), m.KeyOf(act.NextReady))
+		s.Explains, s.Note = true, m.F("Nothing happens without a tick. Press %s for a tick, or %s to go on to the next Ready.",
+			m.KeyOf(act.NextTick), m.KeyOf(act.NextReady))
 	default:
 		s.Note = m.T("nothing to do")
 	}

@@ -77,7 +77,7 @@ func (l *liveMode) Describe(m *Model, out Outcome, s *frame.Status) {
 // tell says what happens at the shown step while the cluster is paused.
 func (l *liveMode) tell(m *Model, _ int) {
 	if !m.narrates() {
-		if c := m.caption(subject.Voice{}); c.Topic == subject.Ready {
+		if c := m.caption(subject.Voice{}); c.Topic == subject.Ready || c.Topic == subject.Tick && m.Past() {
 			m.showCaption(c, "")
 		} else {
 			m.dropExplanation()
@@ -85,7 +85,7 @@ func (l *liveMode) tell(m *Model, _ int) {
 		return
 	}
 	c, keys := m.caption(subject.Voice{Narrates: true, Story: m.Say(story.Live(m.trace.step, &m.summary, m.at))}), ""
-	if c.Topic != subject.Nothing && c.Topic != subject.Idle && !m.Past() {
+	if c.Topic != subject.Nothing && c.Topic != subject.Idle && c.Topic != subject.Tick && !m.Past() {
 		keys = l.hints.once(m.at, m.F("Press %s for the next Ready, %s for one step, or %s to resume.", m.KeyOf(act.NextReady), m.KeyOf(act.Step), m.KeyOf(act.Play)))
 	}
 	m.showCaption(c, keys)

@@ -88,7 +88,7 @@ func TestALiveClusterRunsUntilItIsPaused(t *testing.T) {
 	fl.Press("S")
 	fl.WaitFor("y=2 is committed")
 	fl.Press("T", "S")
-	fl.WaitFor("n2 sends heartbeats")
+	fl.WaitFor("sent heartbeats")
 	m := fl.quitLive()
 	if !strings.Contains(m.View(), "live · here") || !strings.Contains(m.View(), "▮▮ paused") || !strings.Contains(m.View(), "P resume") {
 		t.Errorf("the last screen is\n%s", m.View())

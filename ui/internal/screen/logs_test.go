@@ -17,7 +17,7 @@ func TestKeysSelectEntriesOfTheLogs(t *testing.T) {
 			t.Fatalf("%+v is selected, want entry %d of n%d", got, index, node)
 		}
 	}
-	s.Press("3", "alt+1", ",")
+	s.Press("3", "alt+1", "end", "k", ".")
 	checkSelected(1, 6)
 	s.Status("", "first conflict")
 	s.Press(",")
@@ -39,8 +39,9 @@ func TestKeysSelectEntriesOfTheLogs(t *testing.T) {
 	s.Press("end")
 	checkSelected(2, 6)
 	s.Shows("n2 3/6 empty")
-	s.Press("1", ".")
-	s.Status("", ". next place: this key works only in the logs; 3 shows them")
+	s.M.remap(map[string][]string{"next-place": {"f1"}})
+	s.Press("1", "f1")
+	s.Status("", "f1 next place: this key works only in the logs; 3 shows them")
 }
 
 // TestKeysSelectMembersAndConfigurations uses the two panes of the progress view.

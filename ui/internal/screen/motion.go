@@ -48,7 +48,7 @@ func mayMove(m *Model) bool {
 
 // moves reports whether the shown step can move something on the screen.
 func moves(m *Model) bool {
-	if !mayMove(m) {
+	if !mayMove(m) || m.showsTickBox() {
 		return false
 	}
 	shows := func(p frame.Pane) bool { return !m.Layout().Panes[p].Empty() }

@@ -112,6 +112,8 @@ func (m *Model) click(x, y int) {
 	case s.Pane == frame.TimelinePane:
 		m.dragging = true
 		m.drag(x)
+	case s.Pane == frame.FieldsPane && s.Item.Kind == frame.Moment: // a column in the chart of the timers
+		m.lookAt(s.Item.Step)
 	default:
 		again := m.pane() == s.Pane && m.cursor(s.Pane) == s.Item
 		m.focus[m.page] = s.Pane

@@ -30,9 +30,9 @@ func (t *transit) skip() { t.pictures = nil }
 // queued returns an action that waits for the running command, so that no fast press is lost.
 func queued(do Action) Action { return func(m *Model) { m.inTurn(do) } }
 
-// whyBusyWithOther is WhyBusy, unless the running command goes to a Ready.
+// whyBusyWithOther is WhyBusy, unless the running command goes to a Ready or to a tick.
 func whyBusyWithOther(m *Model) string {
-	if m.running != nil && subject.GoesByReady(m.running.line) {
+	if m.running != nil && (subject.GoesByReady(m.running.line) || subject.GoesByTick(m.running.line)) {
 		return ""
 	}
 	return WhyBusy(m)

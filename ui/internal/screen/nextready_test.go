@@ -117,7 +117,7 @@ func TestALabWithFlagsPlaysOnAfterTheElection(t *testing.T) {
 	for range 150 {
 		s.PlayNext()
 	}
-	if s.Shows("n3 sends heartbeats"); !s.M.play.On() {
+	if s.Shows("n3 has sent heartbeats"); !s.M.play.On() {
 		t.Errorf("the lab has paused at step %d", s.M.at)
 	}
 }
@@ -172,7 +172,7 @@ func TestALinkWithNextOpensAndOffersTheKeysOfTheMainJob(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Send(func() { openLink(p.M, sessionLink("cluster seed=1\nnext 7\n")) })
 	p.Press(")")
-	p.Shows("n1 has received the empty entry 4", "t tick n1  p put  m members", "q leave")
+	p.Shows("n1 has received the empty entry 4", ". tick", "p put  m members", "q leave")
 }
 
 func TestNextSaysWhatBecomesOfARead(t *testing.T) {

@@ -79,7 +79,7 @@ func TestAScreenReaderGetsTheTexts(t *testing.T) {
 	}
 	hears(func(s spoken) string { return s.choice }, "Watch an election")
 	p.Enter("open " + testPage + "#v=1&lesson=election&step=2")
-	hears(func(s spoken) string { return s.lesson }, "2 of 15: Ticks\nraft does not read a clock. The program calls its function Tick regularly")
+	hears(func(s spoken) string { return s.lesson }, "2 of 15: Ticks\nraft reads no clock. The program calls its function Tick regularly")
 	p.Enter("why leader")
 	hears(func(s spoken) string { return s.dialog }, "no node has led yet")
 	p.Enter("crash 9")

@@ -31,6 +31,8 @@ type selection struct {
 	unfolded bool
 	// skimmed is set if the user has come to the shown step by running many steps: see notePace.
 	skimmed bool
+	// byTicks is set while the user goes by whole ticks: see noteStepSize.
+	byTicks bool
 }
 
 // pane returns the pane in focus.

@@ -257,7 +257,7 @@ func TestTheFrameGoesToTheNodeThatALessonIsAbout(t *testing.T) {
 func TestTheCaptionOfAPinnedNodeSaysThatAnotherOneActs(t *testing.T) {
 	s := openNarrated(t, electedScript+"put x 1\nnext\n")
 	s.Press("alt+2", "0", " ")
-	s.caption("n3 has saved x=1, and sends it to the others. The screen stays on n2.")
+	s.caption("n3 has saved x=1. The others still wait for it. The screen stays on n2.")
 	s.Press(" ")
 	s.caption("where raft reads the log. The screen stays on n2.")
 }

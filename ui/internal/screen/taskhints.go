@@ -40,7 +40,7 @@ func (m *Model) keyFor(c command.Command) *binding {
 		if b.place != onMain || b.id == act.Faults || b.id == act.Until || command.SpecOf(b.line) != c.Spec {
 			return false
 		}
-		takesArguments := b.do != nil // it repeats, or has a form
+		takesArguments := b.do != nil && b.id != act.TickAll // it repeats, or has a form
 		if takesArguments || b.line == c.String() {
 			return true
 		}

@@ -83,7 +83,9 @@ func (n *narrator) run(m *Model, lines []script.Line) {
 	if len(lines) == 0 {
 		m.Begin(fmt.Sprintf("goto %d", n.ends[0]), func(Outcome) {
 			e := n.example
-			n.lab, m.page, m.play.Speed = m.trace.lab, e.page, e.speed
+			n.lab, m.page, m.play.Speed = m.trace.lab, e.page, e.playSpeed()
+			n.paused = n.paused || e.speed == byTicks
+			m.ShowTicks(e.speed == byTicks)
 			m.markAllSaved()
 			if n.paused {
 				m.status = frame.Status{}
@@ -133,7 +135,7 @@ func (n *narrator) Stay(m *Model) time.Duration {
 	case m.at < n.Beginning(m):
 		return player.Frame
 	case n.example != nil && m.at == n.saidAt:
-		return max(columnTime*time.Duration(grid.Width(m.status.Note)*int(n.example.speed)/int(m.play.Speed)), m.play.Interval())
+		return max(columnTime*time.Duration(grid.Width(m.status.Note)*int(n.example.playSpeed())/int(m.play.Speed)), m.play.Interval())
 	case n.guides && m.trace.step(m.at).Term() <= 1:
 		return player.Frame
 	}
@@ -151,7 +153,7 @@ func (n *narrator) Beginning(m *Model) int {
 // isWork reports whether there are other commands than the script of an example and the steps of the player.
 func (n *narrator) isWork(commands []string) bool {
 	return n.example == nil || slices.ContainsFunc(commands, func(line string) bool {
-		return !slices.Contains(n.script, line) && !command.SpecOf(line).Does(command.RunsSteps, command.RunsToReady)
+		return !slices.Contains(n.script, line) && !command.SpecOf(line).Does(command.RunsSteps, command.RunsToReady) && !subject.GoesByTick(line)
 	})
 }
 
@@ -191,6 +193,11 @@ func (n *narrator) tell(m *Model, before int) {
 	sentence, routine := n.sentence(m, now)
 	c, advice := m.caption(subject.Voice{Narrates: true, Story: sentence, News: n.news, Example: own}), ""
 	switch c.Topic {
+	case subject.Tick:
+		if own != "" && n.example.speed == byTicks {
+			m.explain(subject.Sentences(own, tickAdvice(m)))
+			return
+		}
 	case subject.Idle:
 		advice = n.whatNext(m, true)
 	case subject.Example, subject.Story:

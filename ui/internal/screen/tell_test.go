@@ -96,7 +96,7 @@ func TestTheNarratorExplainsHeartbeatsAfterTheNews(t *testing.T) {
 	p.Shows("x=1 is committed, and all nodes have applied it")
 	p.Press("P")
 	for range 100 {
-		p.Shows("n3 sends heartbeats")
+		p.Shows("n3 has sent heartbeats")
 		p.PlayNext()
 	}
 	if !p.M.play.On() {

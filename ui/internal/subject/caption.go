@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftviz/cluster/command"
 	"raftviz/ui/grid"
 	"raftviz/ui/lang"
 )
@@ -28,6 +29,8 @@ const (
 	Example       // the text of an example
 	Ready         // the news of the node's Ready
 	Idle          // "next" has found no work
+	Tick          // the events of a whole tick
+	Timers        // what "tick" has done, and what waits
 )
 
 // Voice is what a screen adds to a caption.
@@ -50,6 +53,12 @@ const maxCaption = 145
 // Caption returns the caption of the subject.
 func (s Subject) Caption(v Voice) Caption {
 	t := teller{s, v}
+	if command.SpecOf(v.Line).Does(command.TicksNodes) && !s.in.Plays {
+		return t.onlyTimers()
+	}
+	if s.in.isAboutTick() {
+		return t.wholeTick()
+	}
 	if s.in.EndedIdle(v.Arrival) {
 		return Caption{Idle, t.idle(), cmp.Or(t.endOfRead(), v.News), ""}
 	}

@@ -14,7 +14,7 @@ import (
 // its "|" are for Situation.with, and the others for voiceOf. The flag -rewrite writes the present captions into the file.
 func TestTheCaptionAnswersTheLastCommand(t *testing.T) {
 	t.Parallel()
-	topics := []string{Nothing: "nothing", Step: "step", Story: "story", Example: "example", Ready: "Ready", Idle: "idle"}
+	topics := []string{Nothing: "nothing", Step: "step", Story: "story", Example: "example", Ready: "Ready", Idle: "idle", "tick", "timers"}
 	datadriven.RunTest(t, "testdata/captions.txt", func(t *testing.T, d *datadriven.TestData) (out string) {
 		lines := strings.Split(d.Input, "\n")
 		s, _ := after(t, lines[0])

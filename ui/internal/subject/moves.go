@@ -24,6 +24,9 @@ func (s Situation) AfterLook() view.NodeID {
 	if s.Pinned || s.Plays {
 		return s.Framed
 	}
+	if s.isAboutTick() {
+		return s.nodeOfTick()
+	}
 	if id := s.nodeOf(s.ownStep()); id != 0 {
 		return id
 	}
@@ -37,6 +40,9 @@ func (s Situation) AfterSteps(first int) view.NodeID {
 		return s.Framed
 	}
 	first = max(first, s.Oldest)
+	if s.isAboutTick() {
+		return s.nodeOfTick()
+	}
 	return cmp.Or(s.onlyNode(first, max(first, s.ownStep().Step)), s.actingSince(first))
 }
 

@@ -3,6 +3,7 @@
 //
 //	the user                the heavy frame                   the caption, the Ready and the code
 //	runs or shows steps     goes to the node that acts        that node
+//	runs or shows ticks     goes to the node of the news      the whole tick
 //	chooses a node          goes there, until the next step   that node
 //	lets the cluster play   stays                             the node that acts
 //	pauses                  goes to the node that has acted   unchanged
@@ -17,6 +18,7 @@ import (
 	"raftviz/cluster/history"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/ticks"
 	"raftviz/ui/summary"
 )
 
@@ -38,6 +40,8 @@ type Steps struct {
 	Plays, Passes bool
 	// Live is set for a cluster in real time, and Recorded for a recording. InLesson is set beside the text of a lesson.
 	Live, Recorded, InLesson bool
+	// Tick is the tick of the shown step, nil unless the user goes by ticks.
+	Tick *ticks.Summary
 }
 
 // Choice is what the user has chosen.

@@ -36,7 +36,7 @@ func wireChecks() checks {
 		}),
 		"partition": fact(namesOnlyPartitions),
 		"%s: %s":    fact(func(s *statement) bool { return !strings.HasPrefix(s.asked, "caption") || s.captionHasFields() }), // else it only joins
-	}
+	}.and(wording(" 1 more message", " %d more messages")) // TestWavesWithoutARowAreCounted checks the number
 }
 
 // hadIndex reports whether the log of a node has reached an index in a step up to the moment.

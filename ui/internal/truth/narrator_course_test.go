@@ -44,11 +44,11 @@ func narratorVoteChecks() checks {
 	}
 	firstOpen := func(s *statement) bool { return leads(s.node(0)) && !firstCommitted(s) }
 	return checks{
-		"%v asks whether the others would vote for it. It starts an election only if a majority would.": general("stepCandidate: VoteWon of a pre-candidate",
+		"%v is a pre-candidate. It starts an election only if a majority would vote for it.": general("stepCandidate: VoteWon of a pre-candidate",
 			func(s *statement) bool { return s.node(0).Up && s.node(0).Role == view.PreCandidate }),
 		"%v has %d of the %d votes that it needs.":                fact(countsVotes),
 		"%v has voted for %v, but its answer has not arrived. %s": fact(voteIsOnItsWay),
-		"%v has heard from no leader for too long, and asks the others for their votes.": fact(func(s *statement) bool {
+		"%v has heard from no leader for too long, and waits for the votes of the others.": fact(func(s *statement) bool {
 			_, at := s.lastEvent(func(e *view.Event) bool { return e.Node == s.nodeID(0) && startsElection(e) })
 			return s.node(0).Role == view.Candidate && s.step(at).Kind == view.KindTick
 		}),
@@ -56,8 +56,8 @@ func narratorVoteChecks() checks {
 			n := s.node(0)
 			return n.Role == view.Candidate && slices.Equal(votersOf(n.Config), []view.NodeID{n.ID}) && len(s.votesInRaftsLog(n.ID)) == 0
 		}),
-		"%v has started an election, and asks the others for their votes.":                 fact(func(s *statement) bool { return s.node(0).Role == view.Candidate }),
-		"%v has a majority of the votes, and leads. It sends the others an empty entry.":   fact(firstOpen),
+		"%v has started an election, and waits for the votes of the others.":               fact(func(s *statement) bool { return s.node(0).Role == view.Candidate }),
+		"%v has a majority of the votes, and leads. It has an empty entry for the others.": fact(firstOpen),
 		"%v has a majority of the votes, and leads. Its first entry is not committed yet.": fact(firstOpen),
 		"%v leads, and its first entry is committed.":                                      fact(firstCommitted),
 		"%v leads, and its first entry is committed. %v does not know yet that it is committed.": fact(func(s *statement) bool {
@@ -198,7 +198,7 @@ func narratorNewMemberChecks() checks {
 			n := s.node(0)
 			return hasJoined(s) && n.Log.First() <= n.Log.Last() && n.Log.First() == s.number(1)+1 && s.number(1) > 0
 		}),
-		"%v is a member now. %v sends it the entries that it does not have.": fact(func(s *statement) bool {
+		"%v is a member now. %v must send it the entries that it does not have.": fact(func(s *statement) bool {
 			return isNew(s) && leads(s.node(1)) && answers(s.v, s.nodeID(1), s.nodeID(0))
 		}),
 	}
@@ -263,22 +263,18 @@ func crashedBeforeAnswer(s *statement) bool {
 	return !s.node(0).Up && isSaved && answered <= got.View.Step && s.leadsMajority(s.node(2))
 }
 
-// sendsHeartbeats reports whether a node leads, and has sent heartbeats in its term or has them in its next Ready.
+// sendsHeartbeats reports whether a node leads, and has sent heartbeats in its term.
 func sendsHeartbeats(s *statement) bool {
 	l := s.node(0)
 	isHeartbeat := func(m *view.Message) bool { return m.Type == raftpb.MsgHeartbeat && m.From == l.ID && m.Term == l.Term }
 	sent, _ := s.lastEvent(func(e *view.Event) bool { return sendsMessage(e, isHeartbeat) })
-	ticked := s.newestStep(func(step *view.Step) bool {
-		return step.Node == l.ID && (step.Kind == view.KindTick || step.Kind == view.KindTake)
-	})
-	prepared := l.Ready != nil && slices.ContainsFunc(l.Ready.Messages, isHeartbeat) || l.ReadyWaiting && ticked.Kind == view.KindTick
-	return s.leadsMajority(l) && (sent != nil || prepared)
+	return s.leadsMajority(l) && sent != nil
 }
 
 func narratorHeartbeatChecks() checks {
 	return checks{
-		"%v sends heartbeats to show that it still leads. Each one restarts the receiver's election timeout.": general("stepFollower: MsgHeartbeat", sendsHeartbeats),
-		"%v sends heartbeats to show that it still leads. It gets no answer from %v: %s.": fact(func(s *statement) bool {
+		"%v has sent heartbeats to show that it still leads. Each one restarts the receiver's election timeout.": general("stepFollower: MsgHeartbeat", sendsHeartbeats),
+		"%v has sent heartbeats to show that it still leads. It gets no answer from %v: %s.": fact(func(s *statement) bool {
 			return sendsHeartbeats(s) && !answers(s.v, s.nodeID(0), s.nodeID(1)) && s.obstacleHolds(2)
 		}),
 	}
@@ -301,7 +297,7 @@ func narratorLinkChecks() checks {
 			func(s *statement) bool {
 				return healed(s) && slices.ContainsFunc(s.answerersOf(s.node(0)), func(n *view.Node) bool { return leads(n) && n.Term < s.node(0).Term })
 			}),
-		"The nodes can reach one another again. %v sends the others the entries that they do not have.": fact(func(s *statement) bool {
+		"The nodes can reach one another again. %v must send the others the entries that they do not have.": fact(func(s *statement) bool {
 			return healed(s) && leads(s.node(0)) && !allLogsAlike(s)
 		}),
 		"The nodes can reach one another again, but their logs differ.":     fact(func(s *statement) bool { return healed(s) && !allLogsAlike(s) }),

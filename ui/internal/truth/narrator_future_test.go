@@ -99,7 +99,7 @@ func narratorCoursePredictions() checks {
 		return s.leaderGetsTo(func(v *view.View) bool { return v.Node(s.nodeID(1)).Applied >= s.narratedPut(0).Index })
 	}
 	return checks{
-		"%v has a majority of the votes, and leads. It sends the others an empty entry.": prediction(func(s *statement) bool {
+		"%v has a majority of the votes, and leads. It has an empty entry for the others.": prediction(func(s *statement) bool {
 			l := s.node(0)
 			first := l.Log.Last()
 			for l.Log.Term(first-1) == l.Term {
@@ -107,14 +107,15 @@ func narratorCoursePredictions() checks {
 			}
 			return len(l.Log.Entry(first).Data) == 0 && s.othersGet(l.Log.Entry(first))
 		}),
-		"%s waits at %v. Watch how it is saved, sent and committed.": prediction(func(s *statement) bool {
+		"%s waits at %v to be saved and committed.": prediction(func(s *statement) bool {
 			e := s.narratedPut(0)
-			return s.othersGet(e) && s.leaderGetsTo(func(v *view.View) bool { return v.Node(s.nodeID(1)).Commit >= e.Index })
+			return s.othersGet(e) && s.leaderGetsTo(func(v *view.View) bool {
+				return v.Node(s.nodeID(1)).Commit >= e.Index && savedEntry(v.Node(s.nodeID(1)), e)
+			})
 		}),
-		"%v saves %s, and sends it to the others.":                    savesAndSends,
-		"%v has saved %s, and sends it to the others.":                savesAndSends,
-		"%v has received %s. It saves it before it answers.":          prediction(savesBeforeAnswer),
-		"A majority has saved %s, so it is committed. %v applies it.": prediction(applies),
+		"%v has saved %s. The others still wait for it.":                 savesAndSends,
+		"%v has received %s. It must save it before it answers.":         prediction(savesBeforeAnswer),
+		"A majority has saved %s, so it is committed. %v must apply it.": prediction(applies),
 		"%s is committed: a majority has saved it, although %v has not. The leader applies it after its own save.": prediction(func(s *statement) bool {
 			id, e := s.nodeID(1), s.narratedPut(0)
 			early := heldOn(s.future(), func(v *view.View) bool {
@@ -122,7 +123,7 @@ func narratorCoursePredictions() checks {
 			})
 			return applies(s) && !early
 		}),
-		"A majority has saved %s, so it is committed. %v applies it, and answers the client.": prediction(func(s *statement) bool {
+		"A majority has saved %s, so it is committed. %v must apply it, and answer the client.": prediction(func(s *statement) bool {
 			id := s.waitingPut(0).ID
 			answered := s.future().happened(func(e *view.Event) bool { return e.Kind == view.Acknowledged && e.Subject.(*view.Request).ID == id })
 			return s.is(trial{answered != nil, s.future()}, true)
@@ -136,9 +137,9 @@ func narratorCoursePredictions() checks {
 		"A majority has saved the entry %q, so it is committed. Each node changes its list of members when it applies the entry.": prediction(func(s *statement) bool {
 			return s.changesMembers(0)
 		}),
-		"%v is a member now. %v sends it the entries that it does not have.":                         prediction(catchesUp),
+		"%v is a member now. %v must send it the entries that it does not have.":                     prediction(catchesUp),
 		"%v has heard from the leader. Now it learns which entries are committed, and applies them.": prediction(catchesUp),
-		"The nodes can reach one another again. %v sends the others the entries that they do not have.": prediction(func(s *statement) bool {
+		"The nodes can reach one another again. %v must send the others the entries that they do not have.": prediction(func(s *statement) bool {
 			return s.othersGet(lastEntryOf(s.node(0)))
 		}),
 		"The nodes can reach one another again. One has asked for votes meanwhile, and has a higher term than %v. So there will be an election.": prediction(

@@ -150,7 +150,7 @@ func captionVoteChecks() checks {
 		"%v has started an election for term %d, and votes for itself.": aboutTaker(func(s *statement, n *view.Node) bool {
 			return n.Term == s.number(1) && n.Vote == n.ID
 		}),
-		"%v asks whether it would get the votes for term %d.": aboutTaker(func(s *statement, n *view.Node) bool {
+		"%v wants to know whether it would get the votes for term %d.": aboutTaker(func(s *statement, n *view.Node) bool {
 			return n.Role == view.PreCandidate && n.Term+1 == s.number(1)
 		}),
 		"%v gives %v its vote for term %d.": aboutMessage(raftpb.MsgVoteResp, func(s *statement, m *view.Message) bool { return !m.Reject && hasVoted(s) }),
@@ -228,14 +228,14 @@ func captionRequestChecks() checks {
 		"%v forwards a request to %v.": aboutTaker(func(s *statement, _ *view.Node) bool {
 			return slices.ContainsFunc(s.outgoing(), func(m *view.Message) bool { return m.To == s.nodeID(1) && slices.Contains(requests, m.Type) })
 		}),
-		"%v still has no quorum for a read, so each heartbeat asks again.": aboutTaker(func(s *statement, n *view.Node) bool {
+		"%v still has no quorum for a read, so each heartbeat repeats the question.": aboutTaker(func(s *statement, n *view.Node) bool {
 			return leads(n) && slices.ContainsFunc(s.outgoing(), func(m *view.Message) bool { return m.Type == raftpb.MsgHeartbeat && m.Context != "" })
 		}),
 		"%v checks for a read that it still leads.": aboutTaker(func(s *statement, n *view.Node) bool {
 			return leads(n) && slices.ContainsFunc(s.outgoing(), func(m *view.Message) bool { return m.Type == raftpb.MsgHeartbeat && m.Context != "" })
 		}),
-		"%v asks %v for the index of a read.":        aboutMessage(raftpb.MsgReadIndex, func(*statement, *view.Message) bool { return true }),
-		"%v asks %v to start an election at once.":   aboutMessage(raftpb.MsgTimeoutNow, func(*statement, *view.Message) bool { return true }),
+		"%v needs the index of a read from %v.":      aboutMessage(raftpb.MsgReadIndex, func(*statement, *view.Message) bool { return true }),
+		"%v wants %v to start an election at once.":  aboutMessage(raftpb.MsgTimeoutNow, func(*statement, *view.Message) bool { return true }),
 		"%v gives %v the index %d for its read.":     aboutMessage(raftpb.MsgReadIndexResp, func(s *statement, m *view.Message) bool { return m.Index == s.number(2) }),
 		"%v confirms for a read that it follows %v.": aboutMessage(raftpb.MsgHeartbeatResp, func(_ *statement, m *view.Message) bool { return m.Context != "" }),
 	}

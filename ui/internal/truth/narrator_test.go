@@ -201,10 +201,10 @@ func narratorPutChecks() checks {
 		}),
 		"%s is committed, and %v has applied it.":         fact(func(s *statement) bool { return committed(s) && appliedEntry(s.node(1), s.narratedPut(0)) }),
 		"%s is committed, but %v has not applied it yet.": fact(func(s *statement) bool { return committed(s) && !appliedEntry(s.node(1), s.narratedPut(0)) }),
-		"A majority has saved %s, so it is committed. %v applies it, and answers the client.": fact(func(s *statement) bool {
+		"A majority has saved %s, so it is committed. %v must apply it, and answer the client.": fact(func(s *statement) bool {
 			return appliesNext(s) && s.waitingPut(0).Node == s.nodeID(1)
 		}),
-		"A majority has saved %s, so it is committed. %v applies it.": fact(appliesNext),
+		"A majority has saved %s, so it is committed. %v must apply it.": fact(appliesNext),
 	}
 }
 
@@ -220,14 +220,14 @@ func narratorPendingPutChecks() checks {
 		"%s waits at %v until the leader has it.": fact(func(s *statement) bool {
 			return s.waitingPut(0).Node == s.nodeID(1) && s.narratedPut(0) == nil && !s.putWasCommitted(0)
 		}),
-		"%v has saved %s, and answers the leader.": fact(func(s *statement) bool {
+		"%v has saved %s, so it may answer the leader.": fact(func(s *statement) bool {
 			n, e := s.node(0), s.narratedPut(1)
 			sent, _ := s.lastEvent(func(event *view.Event) bool { return sendsMessage(event, acknowledgesEntry(n.ID, e)) })
 			next := slices.Contains(n.StagesLeft(), view.Send) && slices.ContainsFunc(n.Ready.Messages, acknowledgesEntry(n.ID, e))
 			next = next || slices.ContainsFunc(queuedResponses(n), acknowledgesEntry(n.ID, e))
 			return savedEntry(n, e) && arrives(s.v, n.ID, s.narratedLeader().ID) && (sent != nil || next)
 		}),
-		"%v has received %s. It saves it before it answers.": fact(func(s *statement) bool {
+		"%v has received %s. It must save it before it answers.": fact(func(s *statement) bool {
 			return open(s, 0, 1) && !leads(s.node(0)) && !savedEntry(s.node(0), s.narratedPut(1))
 		}),
 		"raft counts %s as committed, but %v has not saved it yet.": fact(func(s *statement) bool {
@@ -235,10 +235,9 @@ func narratorPendingPutChecks() checks {
 			return open(s, 1, 0) && n.Commit >= e.Index && !savedEntry(n, e)
 		}),
 		"%s is in the log of %v, and is not committed yet.": fact(func(s *statement) bool { return open(s, 1, 0) }),
-		"%v has saved %s, and sends it to the others.":      fact(func(s *statement) bool { return open(s, 0, 1) && savedEntry(s.node(0), s.narratedPut(1)) }),
-		"%v saves %s, and sends it to the others.":          fact(func(s *statement) bool { return open(s, 0, 1) && !savedEntry(s.node(0), s.narratedPut(1)) }),
-		"%s waits at %v. Watch how it is saved, sent and committed.": fact(func(s *statement) bool {
-			return open(s, 1, 0) && s.waitingPut(0).Node == s.nodeID(1)
+		"%v has saved %s. The others still wait for it.":    fact(func(s *statement) bool { return open(s, 0, 1) && savedEntry(s.node(0), s.narratedPut(1)) }),
+		"%s waits at %v to be saved and committed.": fact(func(s *statement) bool {
+			return open(s, 1, 0) && leads(s.node(1)) && !savedEntry(s.node(1), s.narratedPut(0))
 		}),
 	}
 }

@@ -12,7 +12,7 @@ import (
 // This file has the checks of the timer in a box.
 
 // timerRow matches the ticks that are left, in a row of a box or on its border.
-var timerRow = regexp.MustCompile(`[│┃╰┗][ ─━]*(?:election|heartbeat|timer) [^│┃\d]*(\d+)`)
+var timerRow = regexp.MustCompile(`[│┃╰┗][ ─━]*(?:election|heartbeat|timer|transfer|quorum check|check) [^│┃\d]*(\d+)`)
 
 func boxTimerChecks() checks {
 	// A box also prints these texts to measure them, so the check reads the number in the picture.
@@ -22,9 +22,12 @@ func boxTimerChecks() checks {
 		isShown := timerRow.MatchString(s.boxText(n)) || s.format == "%d ticks" || s.format == "%d ticks left"
 		return ok && isShown && labelShows(s.boxText(n), timerRow, ticks)
 	}))
+	checksQuorum := fact(inBox(func(s *statement, n *view.Node) bool { return leads(n) && s.lab.Settings().CheckQuorum }))
 	return checks{
 		"%d ticks left": left, "1 tick left": left, "%d ticks": left, "1 tick": left,
-		"heartbeat": fact(inBox(func(_ *statement, n *view.Node) bool { return leads(n) })),
+		"heartbeat":    fact(inBox(func(_ *statement, n *view.Node) bool { return leads(n) })),
+		"transfer":     fact(inBox(func(_ *statement, n *view.Node) bool { return leads(n) && n.Transferee != 0 })),
+		"quorum check": checksQuorum, "check": checksQuorum,
 		"election": fact(inBox(func(s *statement, n *view.Node) bool {
 			return !strings.Contains(timerRow.FindString(s.boxText(n)), "election") || !leads(n) && !slices.Contains(n.Config.Learners, n.ID)
 		})),
@@ -32,18 +35,18 @@ func boxTimerChecks() checks {
 }
 
 // ticksUntilTimeout ticks a node on a branch until its timer begins again or has reached the timeout. The nodes share the
-// branch, on which no message arrives. ok is false if a leader steps down first.
+// branch, on which no message arrives. ok is false if a leader fails first.
 func (m *moment) ticksUntilTimeout(n *view.Node) (ticks int, ok bool) {
 	ticks = remember(m, fmt.Sprint("ticks until the timeout ", n.ID), func() int {
 		b := remember(m, "timers", m.branch)
 		for ticks := 0; ; ticks++ {
 			now := b.view().Node(n.ID)
 			elapsed := now.ElectionElapsed
-			if leads(n) {
+			if leads(n) && n.Transferee == 0 && !m.lab.Settings().CheckQuorum {
 				elapsed = now.HeartbeatElapsed
 			}
 			switch {
-			case leads(n) && !leads(now):
+			case leads(n) && !now.Up:
 				return -1
 			case ticks > 0 && elapsed == 0, !leads(n) && elapsed >= n.ElectionTimeout && (ticks > 0 || !isVoter(n)):
 				return ticks

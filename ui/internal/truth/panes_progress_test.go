@@ -50,7 +50,7 @@ func progressHeadChecks() checks {
 			})
 		}),
 		"  there is no leader": fact(func(s *statement) bool { return newestLeader(s.v) == nil }),
-		"A follower starts an election after its election timeout. %s ticks the selected node, and %s tells it to campaign.": prediction(func(s *statement) bool {
+		"A follower starts an election after its election timeout. %s runs a tick, and %s tells the selected node to campaign.": prediction(func(s *statement) bool {
 			b := remember(s.moment, "election keys", s.branch)
 			return isVoter(s.subject()) && b.do("tick %d", s.id) && b.do("campaign %d", s.id)
 		}),

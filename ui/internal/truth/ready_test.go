@@ -264,7 +264,7 @@ func readyTitleChecks() checks {
 		"A Ready waits, but %s.": waits,
 		"a Ready waits, but %s":  waits,
 		"no Ready: %s":           fact(func(s *statement) bool { return s.subject().Ready == nil && !s.subject().ReadyWaiting }),
-		"no Ready: raft has nothing to do. %s ticks %v, %s proposes a put": prediction(func(s *statement) bool {
+		"no Ready: raft has nothing to do. %s runs a tick, %s proposes a put": prediction(func(s *statement) bool {
 			b := s.branch()
 			return !b.do("stage %d", s.id) && b.do("tick %d", s.nodeID(1))
 		}),

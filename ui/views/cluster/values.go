@@ -1,10 +1,8 @@
 package cluster
 
 import (
-	"strconv"
 	"strings"
 
-	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
@@ -113,81 +111,6 @@ func (p *pane) commit(c grid.Canvas) {
 
 func (p *pane) applied() paint.Piece {
 	return value(p.known(view.FactApplied, p.n.Applied), p.n.Applied != p.was.Applied)
-}
-
-// minBarWidth is the least width of a timer's bar, with the gap after it.
-const minBarWidth = 3
-
-// timer draws the timer of the node's next election or heartbeat. If the node is down or stalled,
-// it draws that instead.
-func (p *pane) timer(c grid.Canvas) {
-	n := p.n
-	p.timed = true
-	if !n.Up {
-		style := paint.Bad
-		if n.Removed {
-			style = paint.Dim
-		}
-		c.Text(0, 0, style, grid.Fit(c.W(), p.whyDown(), paint.StateOf(n).Words(p.f.Language)[0]))
-		return
-	}
-	if left := n.StalledTicks; left > 0 {
-		c.Text(0, 0, paint.Warn, grid.Fit(c.W(), p.f.F("stalled for %d more ticks", left), p.f.F("stalled: %d", left)))
-		return
-	}
-	if p.noVotes && (n.Role == view.Leader || p.flat) && p.quorum(c) {
-		return
-	}
-	if anyTickCanElect := n.Role == view.Candidate && n.Broken.Has(rule.MinorityElect); !anyTickCanElect {
-		p.countdown(c)
-	}
-}
-
-// countdown draws the bar of a running timer, and the ticks that are left.
-func (p *pane) countdown(c grid.Canvas) {
-	n := p.n
-	label, now, limit := p.f.T("election"), int(n.ElectionElapsed), int(n.ElectionTimeout)
-	if n.Role == view.Leader {
-		label, now, limit = p.f.T("heartbeat"), int(n.HeartbeatElapsed), p.f.Settings.Heartbeat
-	}
-	style := paint.Accent
-	switch {
-	case n.Learner:
-		label, style = p.f.T("timer"), paint.Dim // it never campaigns
-	case n.Role != view.Leader && limit-now <= 2:
-		style = paint.Warn
-	}
-	count := paint.Text
-	if s := p.f.Step(p.f.At); s.Kind == view.KindTick && s.Node == n.ID && !p.f.Playing && !awaitsAnswer(p.f) {
-		count = paint.Changed
-	}
-	// A narrow box gets a shorter label, and then loses the unit. Assume the widest count, so that nothing flickers.
-	left, end := ticksLeft(n, now, limit), c.W()
-	fits := func(format string) bool {
-		widest := grid.Width(format) - len("%d") + len(strconv.Itoa(limit))
-		return p.valueColumn(label)+minBarWidth+1+widest <= p.room()
-	}
-	if !fits(p.f.T("%d ticks")) {
-		label = p.f.T("timer")
-	}
-	switch {
-	case fits(p.f.T("%d ticks left")):
-		end = c.Right(end, 0, count, p.f.Plural(left, "1 tick left", "%d ticks left")) - 1
-	case fits(p.f.T("%d ticks")):
-		end = c.Right(end, 0, count, p.f.Plural(left, "1 tick", "%d ticks")) - 1
-	case fits("%d"):
-		end = c.Right(end, 0, count, strconv.Itoa(left)) - 1
-	}
-	c.Text(0, 0, paint.Dim, label)
-	paint.Bar(c, p.valueColumn(label), end, now, limit, style)
-}
-
-// ticksLeft returns the ticks until a timer runs out. A voter that is beyond its timeout campaigns in its next tick.
-func ticksLeft(n *view.Node, now, limit int) int {
-	if n.Config != nil && n.Config.IsVoter(n.ID) {
-		return max(limit-now, 1)
-	}
-	return max(limit-now, 0)
 }
 
 // whyDown returns why the node is down, or how to restart it.

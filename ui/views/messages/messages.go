@@ -21,6 +21,10 @@ import (
 // nodes or messages, it lists them, oldest first. The zoomed list also describes the selected message, the clients that
 // wait for an answer, and the faults of the network.
 func Draw(f *frame.Frame, c grid.Canvas) {
+	if showsWaves(f) {
+		drawWaves(f, c)
+		return
+	}
 	if drawWires(f, c) {
 		return
 	}

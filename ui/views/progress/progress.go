@@ -172,8 +172,8 @@ func electionAdvice(f *frame.Frame) string {
 	if why != nil {
 		return f.F("A follower starts an election after its election timeout, but %s.", why)
 	}
-	return f.F("A follower starts an election after its election timeout. %s ticks the selected node, and %s tells it to campaign.",
-		f.Key(act.Tick.Name(), "t"), f.KeyIf(!offer.Campaign(f.View(), f.Selected).Exists(), act.Campaign.Name(), "e"))
+	return f.F("A follower starts an election after its election timeout. %s runs a tick, and %s tells the selected node to campaign.",
+		f.Key(act.NextTick.Name(), "."), f.KeyIf(!offer.Campaign(f.View(), f.Selected).Exists(), act.Campaign.Name(), "e"))
 }
 
 // nodeCells returns the cells of a node for drawLeaderless.

@@ -1,0 +1,148 @@
+package screen
+
+import (
+	"fmt"
+
+	"raftviz/cluster"
+	"raftviz/cluster/command"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/subject"
+	"raftviz/ui/internal/ticks"
+)
+
+// This file has the keys that go by whole ticks, and decides when the box of the tick replaces the Ready.
+
+// NextTick goes to the end of the next tick, or of the unfinished one. A live cluster that runs only pauses.
+func NextTick(m *Model) {
+	m.inTurn(func(m *Model) {
+		if m.clusterRuns() && !m.Past() {
+			TogglePlay(m)
+			return
+		}
+		from, next := m.at, ticks.Next(m.trace.kept, m.at, m.trace.newest())
+		goToTick(m, next)
+		// A live cluster can wait for a message that TCP has lost. Then the tick never comes to rest.
+		if isStuck := m.mode.Traits().realTime && m.at == from && !m.Busy() && !m.status.Error; isStuck {
+			goToTick(m, next+1)
+		}
+	})
+}
+
+// TickEndAfter returns the first later step in which a tick has ended, or else the newest one.
+func (m *Model) TickEndAfter(step int) int {
+	next := ticks.Next(m.trace.kept, step, m.trace.newest())
+	if tick := m.trace.kept.Tick(next, m.trace.newest()); tick.Number >= next {
+		return tick.Last
+	}
+	return m.trace.newest()
+}
+
+func goToTick(m *Model, number int) { look(fmt.Sprintf("goto tick %d", number))(m) }
+
+// tickAll begins a tick, and shows what that does to the timers.
+func tickAll(m *Model) {
+	m.ShowTicks(true)
+	m.Run("tick all")
+}
+
+func previousTick(m *Model) {
+	m.ShowTicks(true)
+	m.lookAt(ticks.PreviousEnd(m.trace.kept, m.at))
+}
+
+// previousReady goes to the previous Ready. The command skips heartbeats, but they are all that most ticks have to show.
+func previousReady(m *Model) {
+	isHeartbeat := func(s *view.Step) bool { return s.Kind == view.KindTake && s.NewReady() == nil }
+	heartbeat := 0
+	if m.byTicks || isHeartbeat(m.trace.step(m.at)) && !m.recorded() {
+		for i := ticks.PreviousEnd(m.trace.kept, m.at) + 1; i < m.at; i++ {
+			if s := m.trace.step(i); isHeartbeat(s) {
+				heartbeat = i
+			} else if s.NewReady() != nil {
+				heartbeat = 0
+				break
+			}
+		}
+	}
+	if heartbeat == 0 {
+		look("prev")(m)
+		return
+	}
+	m.ShowTicks(false)
+	m.lookAt(heartbeat)
+}
+
+// whyNoTicks returns why the steps have no ticks, "" if they have some.
+func whyNoTicks(m *Model) string {
+	if !m.view().IsRecorded() {
+		return ""
+	}
+	return m.F("the files have no ticks; %s and %s show their steps", m.KeyOf(act.Back), m.KeyOf(act.Forward))
+}
+
+// WhyNoNextTick returns why NextTick can do nothing, "" if it can.
+func WhyNoNextTick(m *Model) string {
+	if why := whyBusyWithOther(m); why != "" || m.Past() {
+		return why
+	}
+	return whyFixed(m)
+}
+
+// ShowTicks lets the box of the tick replace the Ready, or brings the Ready back.
+func (s *selection) ShowTicks(on bool) {
+	s.byTicks = on
+	if on && s.page == frame.ClusterPage && s.hasFocusOnCode() {
+		s.focus[s.page], s.zoom = frame.NoPane, false
+	}
+}
+
+func (s *selection) hasFocusOnCode() bool {
+	return s.pane() == frame.SourcePane || s.pane() == frame.StagesPane
+}
+
+// showsTickBox reports whether the box of the tick stands in the place of the Ready.
+func (s *selection) showsTickBox() bool {
+	return s.byTicks && s.page == frame.ClusterPage && !s.hasFocusOnCode()
+}
+
+// noteStepSize notes whether a command has gone by ticks, or by smaller steps. Other commands keep the size.
+func (v *viewer) noteStepSize(out Outcome) {
+	switch {
+	case subject.GoesByTick(out.Line) && (out.Err == nil || out.stepped):
+		v.ShowTicks(true)
+	case out.Spec.Does(command.RunsToReady, command.GoesBackToReady, command.RunsSteps, command.GoesForward, command.GoesBack,
+		command.RunsStages, command.RunsReady, command.SetsLoop, command.TracesStep, command.Explores):
+		v.ShowTicks(false)
+	}
+}
+
+// tickCache keeps the last summary, because an update asks for it several times.
+type tickCache struct {
+	lab        *cluster.Lab
+	oldest, at int
+	summary    *ticks.Summary
+}
+
+// shownTick returns the summary of the shown tick, nil unless the user goes by ticks.
+func (v *viewer) shownTick() *ticks.Summary {
+	if !v.byTicks || v.trace.len == 0 {
+		return nil
+	}
+	if c := v.tick; c.lab != v.trace.lab || c.oldest != v.trace.oldest || c.at != v.at {
+		v.tick = tickCache{v.trace.lab, v.trace.oldest, v.at, ticks.At(v.trace.kept, v.at)}
+	}
+	return v.tick.summary
+}
+
+// tickAdvice offers the key for a whole tick after a command that has only moved timers.
+func tickAdvice(m *Model) string {
+	if !m.offersKey(act.NextTick) || !m.Allows(act.NextTick.Name()) {
+		return ""
+	}
+	if ticks.Next(m.trace.kept, m.at, m.trace.newest()) == m.view().Tick {
+		return m.F("Press %s to finish the tick.", m.KeyOf(act.NextTick))
+	}
+	return m.F("Press %s for a whole tick.", m.KeyOf(act.NextTick))
+}

@@ -1,0 +1,182 @@
+// Package tickbox draws the box about a tick: a chart of the election timers, and what the tick has done to each node.
+package tickbox
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/ticks"
+	"raftviz/ui/paint"
+)
+
+// The box has the place of the Ready.
+const pane = frame.FieldsPane
+
+// Widths in the box.
+const (
+	nameColumn   = 3  // after the mark of the selected row
+	changesWidth = 48 // the changes of an election fit into one row
+	minChart     = 10
+	gap          = 2
+)
+
+// box has what the rows share.
+type box struct {
+	*frame.Frame
+	// columns are the ticks that fit. The first one is in the column chartX.
+	columns          []ticks.Column
+	chartX, changesX int
+}
+
+// Draw draws f.Tick. If the pane has the room, each node gets two rows.
+func Draw(f *frame.Frame, c grid.Canvas) {
+	b := box{Frame: f, chartX: nameColumn + f.NodeWidth() + 1}
+	width := min(max(c.W()-b.chartX-gap-changesWidth, minChart), ticks.MaxColumns)
+	b.columns, b.changesX = f.Tick.Chart[max(len(f.Tick.Chart)-width, 0):], b.chartX+width+gap
+
+	c = b.drawHeading(c)
+	rows, y, height := f.Tick.Rows, 0, 1
+	if c.H() > len(rows) {
+		b.drawAxis(c.Row(0))
+		y++
+	}
+	if c.H()-y >= 2*len(rows) {
+		height = 2
+	}
+	selected := slices.IndexFunc(rows, func(r ticks.Row) bool { return r.Now.ID == f.Selected })
+	for i := max(selected+1-c.H(), 0); i < len(rows); i++ {
+		b.drawRow(c.Sub(grid.Rect{Y: y, W: c.W(), H: height}), &rows[i])
+		y += height
+	}
+	for i, column := range b.columns {
+		f.HitClickOnly(pane, c, grid.Rect{X: b.chartX + i, W: 1, H: y}, frame.Item{Kind: frame.Moment, Step: column.Step})
+	}
+}
+
+// drawHeading draws the title and the keys, and returns the canvas below them.
+func (b box) drawHeading(c grid.Canvas) grid.Canvas {
+	s := b.Tick
+	name := b.F("tick %d", s.After.Tick)
+	switch s.Phase {
+	case ticks.Open:
+		name = b.F("tick %d, unfinished", s.After.Tick)
+	case ticks.Between:
+		name = b.F("after tick %d", s.After.Tick)
+	}
+	title := []paint.Piece{paint.In(paint.Title, name), paint.Label(" · " + b.T("election timers"))}
+	if s.Skipped > 0 {
+		title[1] = paint.Label(" · " + b.F("only its last %d steps", s.After.Step-s.Before.Step))
+	}
+	keys := b.keys()
+	for len(keys) > 0 && paint.Beside(c.W(), title, keys...) == nil {
+		keys = keys[:len(keys)-2]
+	}
+	return paint.Heading(c, b.Focus == pane, title, keys...)
+}
+
+// keys returns two pieces for each key that the heading offers. A lesson has its own keys.
+func (b box) keys() (all []paint.Piece) {
+	if b.NoKeys || b.Touch || b.Lesson != nil {
+		return nil
+	}
+	add := func(action act.ID, usual, does string) {
+		key := b.Key(action.Name(), usual)
+		if all != nil {
+			key = "  " + key
+		}
+		all = append(all, paint.In(paint.Key, key), paint.Label(" "+does))
+	}
+	if b.Tick.HasReadies {
+		add(act.PreviousReady, "(", b.T("its Readies"))
+	}
+	if b.At > b.Oldest {
+		add(act.PreviousTick, ",", b.T("tick back"))
+	}
+	add(act.Inspect, "enter", b.T("counters"))
+	return all
+}
+
+// drawAxis numbers each tenth tick, and explains the signs.
+func (b box) drawAxis(c grid.Canvas) {
+	for i, column := range b.columns {
+		if number := strconv.Itoa(column.Tick); column.Tick%10 == 0 && b.chartX+i+len(number) < b.changesX {
+			c.Text(b.chartX+i, 0, paint.Dim, number)
+		}
+	}
+	sign := func(s paint.Piece, means string) []paint.Piece {
+		return []paint.Piece{s, paint.Label(" " + means + "  ")}
+	}
+	paint.Write(c, b.changesX, 0, c.W()+gap, paint.Fitting(c.W()-b.changesX+gap, sign(paint.In(paint.Accent, "▁▄▇"), b.T("timer")),
+		sign(campaigns, b.T("campaigns")), sign(leads, b.T("leads")), sign(down, b.T("down")))...)
+}
+
+func (b box) drawRow(c grid.Canvas, r *ticks.Row) {
+	id := r.Now.ID
+	b.Hit(pane, c, grid.Rect{W: c.W(), H: c.H()}, frame.Item{Kind: frame.Node, Node: id})
+	c.Text(nameColumn, 0, paint.Strong, b.Node(id))
+	if id == b.Selected {
+		c.Text(1, 0, paint.AccentStrong, "▸")
+	}
+	for i, column := range b.columns {
+		sign := signOf(column, id)
+		c.Text(b.chartX+i, 0, sign.Style, sign.Text)
+	}
+	b.drawChanges(c.Sub(grid.Rect{X: b.changesX, W: c.W() - b.changesX, H: c.H()}), r)
+}
+
+// drawChanges draws the changes of a node that fit. It breaks a line only between two of them.
+func (b box) drawChanges(c grid.Canvas, r *ticks.Row) {
+	changes := b.Tick.Changes(r)
+	if changes == nil {
+		c.Text(0, 0, paint.Dim, paint.StateOf(r.Now).Words(b.Language)[0])
+	}
+	x, y := 0, 0
+	for _, change := range changes {
+		text, style := b.Say(change.Text), paint.AccentStrong
+		if change.IsRoutine {
+			style = paint.Text
+		}
+		if c.H() == 1 && len(r.Roles) > 2 { // a pre-vote and an election would leave no room for the term
+			text = strings.NewReplacer(b.Say(view.PreCandidate), "◇", b.Say(view.Candidate), "◆").Replace(text)
+		}
+		if x > 0 && x+grid.Width(text) > c.W() {
+			x, y = 0, y+1
+		}
+		x = c.Text(x, y, style, grid.Clip(text, c.W())) + gap
+	}
+}
+
+// The signs of the chart.
+var (
+	campaigns = paint.In(paint.Candidate, "◆")
+	leads     = paint.In(paint.Leader, "★")
+	down      = paint.In(paint.Bad, "✗")
+	// levels has no full block, because that would touch the row above.
+	levels = []string{"▁", "▂", "▃", "▄", "▅", "▆", "▇"}
+)
+
+// signOf returns the sign of a node in a column. The height of a timer is electionElapsed, relative to the timeout.
+func signOf(column ticks.Column, id view.NodeID) paint.Piece {
+	switch n := column.Node(id); {
+	case n == nil || n.Unobserved() || n.Removed && !n.Up:
+		return paint.Plain(" ")
+	case !n.Up:
+		return down
+	case n.StalledTicks > 0:
+		return paint.In(paint.Warn, "·")
+	case n.Role == view.Leader:
+		return leads
+	case slices.Contains(column.Campaigners, id):
+		return campaigns
+	default:
+		// Only a timer at 0 has the lowest level, so that each reset can be seen.
+		top, lastTick := len(levels)-1, max(int(n.ElectionTimeout)-1, 1)
+		level := (int(n.ElectionElapsed)*top + lastTick - 1) / lastTick
+		return paint.In(paint.Term(n.Term), levels[min(max(level, 0), top)])
+	}
+}

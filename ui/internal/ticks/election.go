@@ -1,0 +1,174 @@
+package ticks
+
+import (
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// This file has the news about elections. Each function returns nil if it has none.
+
+func (r *Row) hasWon() bool { return r.became(view.Leader) && leads(r.Now) }
+
+func (s *Summary) hasElected() bool { return s.where((*Row).hasWon) != nil }
+
+func (s *Summary) won(r *Row) *say.Text {
+	if !r.hasWon() {
+		return nil
+	}
+	return s.afterTimeout(r, say.New("%v has won the election, and leads term %d.", r.Now.ID, r.Now.Term))
+}
+
+// afterTimeout puts the cause of a campaign before a text, if that was the node's timer.
+func (s *Summary) afterTimeout(r *Row, text *say.Text) *say.Text {
+	switch n := r.Ticked; {
+	case !r.timedOut():
+		return text
+	case n.Lead != 0:
+		return say.New("%v got no heartbeat from %v for %d ticks, so its timer ran out. %s", n.ID, n.Lead, n.ElectionElapsed+1, text)
+	default:
+		return say.New("The election timer of %v ran out. %s", n.ID, text)
+	}
+}
+
+// isNewCandidate reports whether the node has begun an election for its present term, and has not won it.
+func (r *Row) isNewCandidate() bool {
+	return r.became(view.Candidate) && r.Now.Up && r.Now.Vote == r.Now.ID && !r.became(view.Leader)
+}
+
+// newRivals returns the nodes that have begun an election for the highest term, nil unless they are several.
+func (s *Summary) newRivals() []view.NodeID {
+	ids := s.where(func(r *Row) bool { return r.isNewCandidate() && r.Now.Term == s.After.Term() })
+	if len(ids) < 2 {
+		return nil
+	}
+	return ids
+}
+
+// rivals tells of candidates whose timers have run out together.
+func (s *Summary) rivals() *say.Text {
+	ids := s.newRivals()
+	if ids == nil || slices.ContainsFunc(ids, func(id view.NodeID) bool { return !s.Row(id).timedOut() }) {
+		return nil
+	}
+	return say.New("The election timers of %s ran out.", list(ids))
+}
+
+func (s *Summary) campaigned(r *Row) *say.Text {
+	switch n := r.Now; {
+	case s.rivals() != nil && slices.Contains(s.newRivals(), n.ID):
+	case r.isNewCandidate():
+		return s.afterTimeout(r, say.New("%v has started an election for term %d.", n.ID, n.Term))
+	case r.became(view.PreCandidate) && n.Role == view.PreCandidate && s.failedPreVote(r) == nil:
+		return s.afterTimeout(r, say.New("%v has started a pre-vote.", n.ID))
+	}
+	return nil
+}
+
+func refusedCampaign(r *Row) *say.Text {
+	switch n := r.Now; {
+	case r.Refusal != nil && r.timedOut():
+		return say.New("The election timer of %v ran out, but raft refused %s.", n.ID, r.Refusal.Reason)
+	case r.Ticks == 0 || !n.Up || leads(n) || n.ElectionElapsed < n.ElectionTimeout || r.Was.ElectionElapsed >= r.Was.ElectionTimeout:
+	case !n.Config.IsVoter(n.ID):
+		return say.New("The election timer of %v ran out, but it is no voter, so it does not campaign.", n.ID)
+	case n.AwaitsSnapshot():
+		return say.New("The election timer of %v ran out, but it must apply a snapshot before it campaigns.", n.ID)
+	}
+	return nil
+}
+
+// failedPreVote tells of a pre-vote whose last message has ended, and that has not made the node a candidate.
+func (s *Summary) failedPreVote(r *Row) *say.Text {
+	n := r.Now
+	hasAsked := r.became(view.PreCandidate) || r.Was.Role == view.PreCandidate
+	isUnchanged := n.Up && n.Term == r.Was.Term
+	hasMoved := s.hasWave(n.ID, raftpb.MsgPreVote, raftpb.MsgPreVoteResp)
+	if !hasAsked || !isUnchanged || !hasMoved || n.Role == view.PreCandidate && isPolling(s.After, n.ID) {
+		return nil
+	}
+	return say.New("The pre-vote of %v has failed: it got no majority, and stays in term %d.", n.ID, n.Term)
+}
+
+// isPolling reports whether a request of a node for votes or pre-votes, or an answer, can still be under way.
+func isPolling(v *view.View, id view.NodeID) bool {
+	polls := func(m view.InFlight) bool {
+		isRequest := m.Type == raftpb.MsgVote || m.Type == raftpb.MsgPreVote
+		isAnswer := m.Type == raftpb.MsgVoteResp || m.Type == raftpb.MsgPreVoteResp
+		return isRequest && m.From == id || isAnswer && m.To == id
+	}
+	return v.HasRemote() || slices.ContainsFunc(v.Nodes, hasWork) || slices.ContainsFunc(v.Messages, polls)
+}
+
+// hasWork reports whether a node has a Ready that it has not finished. It can be stalled.
+func hasWork(n *view.Node) bool {
+	hasQueue := n.Threads != nil && len(n.Threads.Append.Queue)+len(n.Threads.Responses) > 0
+	return n.Up && (n.ReadyWaiting || n.Ready != nil || hasQueue)
+}
+
+// voted tells who has voted for a candidate.
+func (s *Summary) voted(r *Row) *say.Text {
+	n := r.Now
+	voters := s.where(func(o *Row) bool {
+		return o.hasNewVote() && o.Now.Vote == n.ID && o.Now.Term == n.Term && o.Now.ID != n.ID
+	})
+	if voters == nil {
+		return nil
+	}
+	return say.New("%s voted for %v.", list(voters), n.ID)
+}
+
+func (r *Row) hasNewVote() bool {
+	was, n := r.Was, r.Now
+	isNew := n.Term > was.Term || n.Term == was.Term && n.Vote != was.Vote // a restart can bring back an older vote
+	return n.Up && !was.HidesTerm() && n.Vote != 0 && isNew
+}
+
+// refusedVotes tells whose refusals have reached a candidate, unless a split vote explains them.
+func (s *Summary) refusedVotes(r *Row) *say.Text {
+	i := slices.IndexFunc(s.Waves, func(w Wave) bool {
+		return w.Hub == r.Now.ID && w.Fate == Delivered && w.First.Type == raftpb.MsgVoteResp && w.First.Reject
+	})
+	if i < 0 || SplitVote(s.After) != nil {
+		return nil
+	}
+	return say.New("%s refused to vote for %v.", list(s.Waves[i].Peers), r.Now.ID)
+}
+
+func (s *Summary) newSplitVote() *say.Text {
+	if s.Before.Term() == s.After.Term() && SplitVote(s.Before) != nil {
+		return nil
+	}
+	return SplitVote(s.After)
+}
+
+// SplitVote says that several nodes have campaigned in the highest term, that a majority has voted, and that the votes
+// which are given or under way elect none of them. It returns nil otherwise.
+func SplitVote(v *view.View) *say.Text {
+	term := v.Term()
+	voteOf := func(id view.NodeID) view.NodeID {
+		if n := v.Node(id); n != nil && n.Term == term {
+			return n.Vote
+		}
+		return 0
+	}
+	rivals := v.Where(func(n *view.Node) bool { return voteOf(n.ID) == n.ID })
+	knowsWinner := func(n *view.Node) bool { return n.Term == term && n.Lead != 0 || n.Log.Term(n.Log.Last()) == term }
+	if len(rivals) < 2 || v.IsRecorded() || v.HasRemote() || slices.ContainsFunc(v.Nodes, knowsWinner) {
+		return nil
+	}
+	for _, rival := range rivals {
+		mayVoteForIt := func(id view.NodeID) bool {
+			isUndecided := voteOf(id) == 0 && v.Node(id) != nil && v.Node(id).Up
+			return voteOf(id) == rival || isUndecided && isPolling(v, rival)
+		}
+		config := v.Node(rival).Config
+		if config.Majority(mayVoteForIt) || !config.Majority(func(id view.NodeID) bool { return voteOf(id) != 0 }) {
+			return nil
+		}
+	}
+	return say.New("Split vote: %s voted for themselves in term %d, and none has a majority.", list(rivals), term)
+}

@@ -1,0 +1,219 @@
+// Package ticks summarizes one tick of a cluster: what it has done to the timer and the state of each node, and which
+// messages it has moved. A summary is computed from recorded steps alone, and knows nothing of the screen.
+//
+// A tick has all steps since the end of the tick before: the user's requests and other pending work, the tick of each
+// node, and all that follows from it. history.TickSpan says where it ends.
+package ticks
+
+import (
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/history"
+	"raftviz/cluster/view"
+)
+
+// Summary is what has happened in some consecutive steps. It is immutable.
+type Summary struct {
+	// Before and After are the cluster around the steps. After.Tick is the number of the tick.
+	Before, After *view.View
+	Phase         Phase
+	// Skipped is the number of earlier steps of a very long tick that the summary leaves out.
+	Skipped int
+	// Rows has a row for each node of After.
+	Rows []Row
+	// Waves are the messages that have ended in the steps, or are in flight after them.
+	Waves []Wave
+	// HasReadies is set if a node has taken a Ready.
+	HasReadies bool
+	// Chart has the recent ticks, oldest first. The last column is for After.Tick.
+	Chart []Column
+}
+
+// Phase says which part of a tick a summary has.
+type Phase uint8
+
+// The phases.
+const (
+	Ended   Phase = iota // the whole tick
+	Open                 // the beginning of a tick, whose rest is pending
+	Between              // the steps since the end of the tick
+)
+
+// Row is what has happened to one node.
+type Row struct {
+	// Was and Now are the node around the steps. For a new node, Was is its first state.
+	Was, Now *view.Node
+	// Ticks is the number of times that its raft has ticked.
+	Ticks int
+	// Ticked is the node just before its last tick, or before the last one in which its timer ran out. It is nil without ticks.
+	Ticked *view.Node
+	// RanOut is set if electionElapsed has reached its limit, and raft has acted on that.
+	RanOut bool
+	// Roles are the roles that the node has taken, in their order. A repeated campaign counts too.
+	Roles []view.Role
+	// ResetBy is the last message that has reset the election timer, nil for none. ResetAt is electionElapsed before that.
+	ResetBy *view.Message
+	ResetAt int32
+	// SentHeartbeats is set if the node has given heartbeats to the network.
+	SentHeartbeats bool
+	// Each of these is the last such event of the node, nil for none. Refusal is that of a campaign after a timeout.
+	Refusal, SteppedDown, AbortedTransfer, AppliedSnapshot *view.Event
+}
+
+// maxSteps limits the steps that a summary reads, so that its cost does not depend on the history.
+const maxSteps = 20_000
+
+// At returns the summary of the tick to which a step belongs, up to that step. It reads no later step. It returns nil for
+// a recording, which has no clock.
+func At(kept *history.Kept, at int) *Summary {
+	if kept.Step(at).IsRecorded() {
+		return nil
+	}
+	s := Of(kept, PreviousEnd(kept, at), at)
+	switch tick := kept.Tick(s.After.Tick, at); {
+	case tick.IsOpen:
+		s.Phase = Open
+	case tick.Last < at:
+		s.Phase = Between
+	}
+	s.Chart = chart(kept, at)
+	return s
+}
+
+// PreviousEnd returns the last step before `at` in which a tick has ended, or else the oldest step.
+func PreviousEnd(kept *history.Kept, at int) int {
+	tick := kept.Tick(kept.Step(at).Tick, at)
+	switch {
+	case tick.Last < at:
+		return tick.Last
+	case tick.First == kept.Oldest():
+		return tick.First
+	}
+	return kept.Tick(kept.Step(tick.First-1).Tick, at).Last
+}
+
+// Next returns the number of the first tick that ends after the step `at`. It need not be recorded up to the step newest.
+func Next(kept *history.Kept, at, newest int) int {
+	tick := kept.Tick(kept.Step(at).Tick, newest)
+	if tick.IsOpen || at < tick.Last {
+		return tick.Number
+	}
+	return tick.Number + 1
+}
+
+// Of returns the summary of the steps after `before`, up to last. It has no Phase and no Chart.
+func Of(kept *history.Kept, before, last int) *Summary {
+	from := max(before, last-maxSteps)
+	s := &Summary{Before: &kept.Step(from).View, After: &kept.Step(last).View, Skipped: from - before}
+	for _, n := range s.After.Nodes {
+		s.Rows = append(s.Rows, Row{Was: s.Before.Node(n.ID), Now: n})
+	}
+	for i := from + 1; i <= last; i++ {
+		s.addStep(&kept.Step(i-1).View, kept.Step(i))
+	}
+	for _, m := range s.After.Messages {
+		s.addMessage(m.Message, InFlight)
+	}
+	return s
+}
+
+// Row returns the row of a node, nil if there is none.
+func (s *Summary) Row(id view.NodeID) *Row {
+	for i := range s.Rows {
+		if s.Rows[i].Now.ID == id {
+			return &s.Rows[i]
+		}
+	}
+	return nil
+}
+
+func (s *Summary) addStep(before *view.View, step *view.Step) {
+	s.HasReadies = s.HasReadies || step.Kind == view.KindTake
+	for i := range s.Rows {
+		if r := &s.Rows[i]; r.Was == nil {
+			r.Was = step.View.Node(r.Now.ID)
+		}
+	}
+	for i := range step.Events {
+		s.addEvent(step, &step.Events[i])
+	}
+	r, was, now := s.Row(step.Node), before.Node(step.Node), step.View.Node(step.Node)
+	if r == nil || !hasTimers(was) || !hasTimers(now) {
+		return
+	}
+	if now.Role != was.Role || campaigns(step, was, now) {
+		r.Roles = append(r.Roles, now.Role)
+	}
+	switch {
+	case step.Kind == view.KindTick:
+		r.addTick(step, was, now)
+	case step.Kind == view.KindDeliver && now.ElectionElapsed < was.ElectionElapsed && was.Role != view.Leader:
+		r.ResetBy, r.ResetAt = step.Message, was.ElectionElapsed
+	}
+}
+
+func (s *Summary) addEvent(step *view.Step, e *view.Event) {
+	if m, isMessage := e.Subject.(*view.Message); isMessage && fates[e.Kind] != 0 {
+		s.addMessage(m, fates[e.Kind])
+	}
+	switch r := s.Row(e.Node); {
+	case r == nil:
+	case e.Kind == view.Refused && step.Kind == view.KindTick:
+		r.Refusal = e
+	case e.Kind == view.SteppedDown:
+		r.SteppedDown = e
+	case e.Kind == view.TransferAborted:
+		r.AbortedTransfer = e
+	case slices.ContainsFunc(e.SentMessages(), func(m *view.Message) bool { return m.Type == raftpb.MsgHeartbeat }):
+		r.SentHeartbeats = true
+	case e.Kind == view.AppliedSnapshot:
+		r.AppliedSnapshot = e
+	}
+}
+
+// addTick counts a tick if raft has got it. A stalled node gets none, and a user's program need not call Tick.
+func (r *Row) addTick(step *view.Step, was, now *view.Node) {
+	switch {
+	case runsOut(step, was, now):
+		r.Ticked, r.RanOut = was, true
+	case now.ElectionElapsed != was.ElectionElapsed+1:
+		return
+	case !r.RanOut:
+		r.Ticked = was
+	}
+	r.Ticks++
+}
+
+// timedOut reports whether the election timer of the node has run out. That of a leader has another purpose.
+func (r *Row) timedOut() bool { return r.RanOut && r.Ticked.Role != view.Leader }
+
+func (r *Row) became(role view.Role) bool { return slices.Contains(r.Roles, role) }
+
+// limitOf returns the value with which a tick compares the electionElapsed of a node: see tickElection and tickHeartbeat in
+// raft.go.
+func limitOf(v *view.View, n *view.Node) int32 {
+	if n.Role == view.Leader {
+		return int32(v.Timing.Election)
+	}
+	return n.ElectionTimeout
+}
+
+// runsOut reports whether a step is a tick in which electionElapsed has reached its limit, and has begun again.
+func runsOut(step *view.Step, was, now *view.Node) bool {
+	isTick := step.Kind == view.KindTick && was.StalledTicks == 0
+	return isTick && now.ElectionElapsed == 0 && was.ElectionElapsed+1 >= limitOf(&step.View, was)
+}
+
+// campaigns reports whether a node has begun an election or a pre-vote in a step.
+func campaigns(step *view.Step, was, now *view.Node) bool {
+	if now.Role == view.PreCandidate { // a repeated pre-vote changes neither the role nor the term
+		isRefused := slices.ContainsFunc(step.Events, func(e view.Event) bool { return e.Kind == view.Refused })
+		return was.Role != now.Role || runsOut(step, was, now) && !isRefused
+	}
+	return now.Role == view.Candidate && now.Term != was.Term
+}
+
+// hasTimers reports whether a node is up, and its timers are known. n can be nil.
+func hasTimers(n *view.Node) bool { return n != nil && n.Up && !n.Unknown.Has(view.FactTimers) }

@@ -1,0 +1,159 @@
+package messages
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/ticks"
+	"raftviz/ui/paint"
+)
+
+// This file draws the messages of a whole tick. One row has all messages of a kind that a node sends or gets.
+
+// minWaveGap is the least distance of two lines between which a label fits.
+const minWaveGap = len("|HeartbeatResp>")
+
+// showsWaves reports whether the pane has the messages of the tick. Keys and lessons can point only at messages in flight.
+func showsWaves(f *frame.Frame) bool {
+	return f.Tick != nil && len(f.Tick.Waves) > 0 && f.Focus != frame.MessagesPane && !f.MarksKind(frame.Message)
+}
+
+// drawWaves draws the waves as arrows, or lists them if the lines of the nodes are too close.
+func drawWaves(f *frame.Frame, c grid.Canvas) {
+	posts, hang := postsFor(f, c)
+	w, waves := wires{f, posts}, f.Tick.Waves
+	hasArrows := hang && len(posts) > 1 && posts[1].x-posts[0].x >= minWaveGap
+	if hasArrows {
+		w.drawPosts(c, c.H())
+	}
+	top := 0
+	if len(waves) != c.H() && c.H() > 1 { // the first row has the client, the faults, and what is left out
+		top = 1
+	}
+	waves, hidden := mainWaves(waves, c.H()-top)
+	if top > 0 {
+		w.drawAboveWaves(c.Row(0), hasArrows, hidden)
+	}
+	for i, wave := range waves {
+		if row := c.Row(top + i); hasArrows && w.hasPosts(wave) {
+			w.drawWave(row, wave)
+		} else {
+			w.listWave(row, wave)
+		}
+	}
+}
+
+func (w wires) drawAboveWaves(c grid.Canvas, hasArrows bool, hidden int) {
+	drawn := client{}
+	if hasArrows {
+		drawn = clientAt(w.Frame)
+		c = c.Sub(w.drawClient(c, drawn))
+	}
+	if hidden > 0 {
+		c.Right(c.W()-1, 0, paint.Dim, w.Plural(hidden, " 1 more message", " %d more messages"))
+	} else {
+		w.drawRest(c, drawn, 0, w.View().Links)
+	}
+}
+
+// mainWaves returns the waves that fit into some rows, and the number of messages in the others. Heartbeats give way
+// first, then lost messages, and then the last ones.
+func mainWaves(all []ticks.Wave, rows int) (shown []ticks.Wave, hidden int) {
+	shown = slices.Clone(all)
+	for _, givesWay := range []func(ticks.Wave) bool{
+		func(w ticks.Wave) bool { return w.First.Type == raftpb.MsgHeartbeatResp },
+		func(w ticks.Wave) bool { return w.First.Type == raftpb.MsgHeartbeat },
+		func(w ticks.Wave) bool { return w.Fate == ticks.Lost },
+		func(ticks.Wave) bool { return true },
+	} {
+		for i := len(shown) - 1; i >= 0 && len(shown) > rows; i-- {
+			if givesWay(shown[i]) {
+				hidden += shown[i].Count
+				shown = slices.Delete(shown, i, i+1)
+			}
+		}
+	}
+	return shown, hidden
+}
+
+func (w wires) hasPosts(wave ticks.Wave) bool {
+	for _, peer := range wave.Peers {
+		if peer == wave.Hub || w.post(peer) < 0 {
+			return false
+		}
+	}
+	return w.post(wave.Hub) >= 0
+}
+
+// drawWave draws an arrow between the hub and each peer. The arrows on one side share their line, and all share a label.
+func (w wires) drawWave(c grid.Canvas, wave ticks.Wave) {
+	hub, style := w.post(wave.Hub), paint.MessageStyle(wave.First)
+	between := func(from, to int) track {
+		from, to = w.posts[from].x, w.posts[to].x
+		return track{c, from, cmp.Compare(to, from), max(to-from, from-to) - 1}
+	}
+	var tracks []track
+	for _, peer := range wave.Peers {
+		t := between(hub, w.post(peer))
+		if wave.IsAnswer {
+			t = between(w.post(peer), hub)
+		}
+		if tracks = append(tracks, t); wave.Fate == ticks.InFlight {
+			t.fill(1, t.length, style, '·', '·')
+		} else {
+			t.fill(1, t.length, style, '─', '─')
+		}
+	}
+	for _, t := range tracks {
+		t.fill(0, 0, style, '├', '┤')
+		if t.by != tracks[0].by && !wave.IsAnswer {
+			t.fill(0, 0, style, '┼', '┼')
+		}
+		switch wave.Fate {
+		case ticks.Delivered:
+			t.fill(t.length, t.length, style, '▶', '◀')
+		case ticks.InFlight:
+			t.fill(t.length, t.length, style, '▷', '◁')
+		case ticks.Lost:
+			t.fill(t.length, t.length, paint.LossStyle(w.View(), wave.First), '✗', '✗')
+		}
+	}
+	gap := between(hub, hub+cmp.Compare(w.post(wave.Peers[0]), hub))
+	label := w.waveLabel(wave, gap.length-2)
+	c.Text(gap.left(1, gap.length)+(gap.length-grid.Width(label))/2, 0, style, label)
+}
+
+// waveLabel returns the longest label of a wave that fits in width columns. The head of an arrow also shows its fate.
+func (w wires) waveLabel(wave ticks.Wave, width int) string {
+	kind := wave.First.Type.String()
+	if m := wave.First; m.Reject || m.Type == raftpb.MsgVoteResp || m.Type == raftpb.MsgPreVoteResp {
+		kind += " " + w.gist(m)
+	}
+	whole, short := kind, strings.TrimPrefix(kind, "Msg")
+	if wave.Count > len(wave.Peers) {
+		whole += fmt.Sprint(" ×", wave.Count)
+	}
+	switch wave.Fate {
+	case ticks.Lost:
+		whole += " " + w.Say(fateWords[lost])
+	case ticks.InFlight:
+		whole += " " + w.T("in flight")
+	}
+	return grid.Fit(width, " "+whole+" ", " "+kind+" ", " "+short+" ", short, strings.Replace(short, "Resp", "", 1))
+}
+
+// listWave writes a wave as "n3 → n1 n2 MsgVote".
+func (w wires) listWave(c grid.Canvas, wave ticks.Wave) {
+	from, to := w.Node(wave.Hub), w.NodeList(wave.Peers, " ")
+	if wave.IsAnswer {
+		from, to = to, from
+	}
+	style := paint.MessageStyle(wave.First)
+	paint.Write(c, 3, 0, c.W(), paint.In(paint.Strong, from), paint.In(style, " → "), paint.In(paint.Strong, to), paint.In(style, " "+w.waveLabel(wave, c.W())))
+}
