@@ -33,7 +33,7 @@ func TestWithKeysNoNameLetsAUserIn(t *testing.T) {
 		return c
 	}
 	c := withKey("anna")
-	c.wait("Watch an election")
+	c.wait("Explore a cluster")
 	c.press("\x1b")
 	c.wait("for the next Ready")
 	c.press(":cluster seed=4711\r")
@@ -51,7 +51,7 @@ func TestIdleConnectionsLockNobodyOut(t *testing.T) {
 	s := serve(t, Options{Users: 2})
 	address := s.Addr().String()
 	seated := connect(t, address, "anna")
-	seated.wait("Watch an election")
+	seated.wait("Explore a cluster")
 	var first net.Conn
 	for i := range 100 {
 		conn, err := net.Dial("tcp", address)
@@ -65,7 +65,7 @@ func TestIdleConnectionsLockNobodyOut(t *testing.T) {
 			first = conn
 		}
 	}
-	connect(t, address, "ben").wait("Watch an election")
+	connect(t, address, "ben").wait("Explore a cluster")
 	if _, err := io.ReadAll(first); err != nil {
 		t.Errorf("the oldest idle connection is not closed: %v", err)
 	}
@@ -77,8 +77,8 @@ func TestReturningClosesTheOldConnection(t *testing.T) {
 	t.Parallel()
 	address := serve(t, Options{}).Addr().String()
 	old := connect(t, address, "anna")
-	old.wait("Watch an election")
-	connect(t, address, old.own).wait("Watch an election")
+	old.wait("Explore a cluster")
+	connect(t, address, old.own).wait("Explore a cluster")
 	var closed atomic.Bool
 	go func() {
 		_ = old.conn.Wait()
@@ -90,7 +90,7 @@ func TestReturningClosesTheOldConnection(t *testing.T) {
 func TestAStudentHasALimitOfScreens(t *testing.T) {
 	t.Parallel()
 	c := connect(t, serve(t, Options{}).Addr().String(), "anna")
-	c.wait("Watch an election")
+	c.wait("Explore a cluster")
 	c.press("\x1b")
 	c.wait("for the next Ready")
 	for i := range 5 {
@@ -172,7 +172,7 @@ func TestOnlyTheCodeOfAPlaceLeadsToIt(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c.wait("Watch an election")
+	c.wait("Explore a cluster")
 	back, _, err := dial(s.Addr().String(), own, "")
 	if err != nil {
 		t.Fatalf("the user cannot come back without the code of the class: %v", err)

@@ -38,7 +38,7 @@ func TestAUserComesBackToTheSameCluster(t *testing.T) {
 	t.Parallel()
 	address := serve(t, Options{}).Addr().String()
 	c := connect(t, address, "anna")
-	c.wait("Watch an election")
+	c.wait("Explore a cluster")
 	c.press("\x1b")
 	c.wait("for the next Ready")
 	c.press(":put x hello\r")
@@ -51,7 +51,7 @@ func TestAUserComesBackToTheSameCluster(t *testing.T) {
 	c.breakOff()
 
 	other := connect(t, address, "anna")
-	other.wait("Watch an election") // the name alone brings nobody to the place of another user
+	other.wait("Explore a cluster") // the name alone brings nobody to the place of another user
 
 	c = connect(t, address, c.own)
 	c.wait("x=hello")
@@ -170,7 +170,7 @@ func TestOnlyAuthorizedKeysLetAUserIn(t *testing.T) {
 func TestTheServerIsFull(t *testing.T) {
 	t.Parallel()
 	address := serve(t, Options{Users: 1}).Addr().String()
-	connect(t, address, "anna").wait("Watch an election")
+	connect(t, address, "anna").wait("Explore a cluster")
 	connect(t, address, "ben").wait("there are 1 users, and no more places")
 }
 
@@ -198,7 +198,7 @@ func TestASessionThatIsHandedInCanBeGraded(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "homework")
 	c := connect(t, serve(t, Options{HandIn: dir}).Addr().String(), "anna")
-	c.wait("Watch an election")
+	c.wait("Explore a cluster")
 	c.press("\x1b")
 	c.wait("for the next Ready")
 	c.press("\x1b[200~cluster nodes=5 seed=1\nuntil leader != 0\nisolate 5\nuntil len(leaders) == 2\nwhy 9\x1b[201~\r")
@@ -225,5 +225,5 @@ func TestANewcomerIsToldWhyNoClusterStarts(t *testing.T) {
 		return len(s.places) == 0
 	})
 	t.Setenv("TMPDIR", writable)
-	connect(t, s.Addr().String(), "anna").wait("Watch an election")
+	connect(t, s.Addr().String(), "anna").wait("Explore a cluster")
 }

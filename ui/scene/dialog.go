@@ -36,10 +36,15 @@ func (d dialogBox) draw(screen grid.Canvas) {
 	d.fields(body, y)
 	if d.Note != "" {
 		style := paint.Dim
-		if len(d.Fields) > 0 {
+		if len(d.Fields) > 0 || d.Warns {
 			style = paint.Warn
 		}
-		body.Within(0, body.H()-1, body.W(), style, d.Note)
+		if lines := grid.Wrap(d.Note, body.W()); len(lines) == 2 && style == paint.Warn { // the row above the note is blank
+			body.Text(0, body.H()-2, style, lines[0])
+			body.Text(0, body.H()-1, style, lines[1])
+		} else {
+			body.Within(0, body.H()-1, body.W(), style, d.Note)
+		}
 	}
 	d.foot(c.Row(c.H()-1), d.more(body.W(), h))
 }

@@ -61,7 +61,7 @@ func TestAGuestCanPasteWhatTheyCanHandIn(t *testing.T) {
 				switch text = ansi.Strip(text); {
 				case strings.Contains(text, tt.want):
 					report()
-				case strings.Contains(text, "Watch an election"):
+				case strings.Contains(text, "Explore a cluster"):
 					paste()
 				}
 			})

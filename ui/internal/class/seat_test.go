@@ -39,7 +39,7 @@ func showSeat(t *testing.T, s *Seat, after func()) <-chan error {
 	seen, ended := make(chan error, 1), make(chan error, 1)
 	var once sync.Once
 	screen := writerFunc(func(text string) {
-		if strings.Contains(ansi.Strip(text), "Watch an election") {
+		if strings.Contains(ansi.Strip(text), "Explore a cluster") {
 			once.Do(func() { seen <- nil; after() })
 		}
 	})

@@ -15,7 +15,9 @@ import (
 
 // Pager shows a text that may be longer than the screen.
 type Pager struct {
-	Title string
+	// YieldsToKeys is set for a refusal, which can name keys of the main screen. Such a key closes the dialog, and acts.
+	YieldsToKeys bool
+	Title        string
 	// Lines returns the text for a width in columns.
 	Lines func(width int) []frame.Line
 	// Words has more words that the search finds in a line, by the number of the line. It may be nil.

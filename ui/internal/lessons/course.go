@@ -50,11 +50,7 @@ func (b library) Summary(in lang.Language, p *walkthrough.Progress) string {
 	if l, begun := currentLesson(course, p); begun {
 		return in.F("%d lessons; go on with “%s”", len(course.All()), l.Name)
 	}
-	minutes := 0
-	for _, l := range course.All() {
-		minutes += l.Minutes
-	}
-	return in.F("%d lessons, about %d minutes each", len(course.All()), minutes/len(course.All()))
+	return in.F("%d lessons, to take alone or to present", len(course.All()))
 }
 
 // inOrderOfStudy returns the lessons of the program's own course, group by group.

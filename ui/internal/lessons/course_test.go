@@ -52,7 +52,7 @@ func TestHelpGivesEtcdsNameForAWordOfThePaper(t *testing.T) {
 
 // playNews plays the shown step of a lesson. It returns the lines of the status row, and the time of each one.
 func (s *lessonScreen) playNews() (lines []string, times []time.Duration) {
-	s.Send(func() { s.lesson().runStep(s.M, true) })
+	s.Send(func() { s.lesson().runStep(s.M) })
 	for ; s.lesson().PlaysStep(s.M); s.PlayNext() {
 		if note := s.M.Frame().Status.Note; lines == nil || note != lines[len(lines)-1] {
 			lines, times = append(lines, note), append(times, 0)

@@ -90,7 +90,7 @@ func (l *lessonMode) supplyKeys(m *screen.Model) {
 	m.Supply(act.Play, l.playOrPause, screen.WhyBusy)
 	m.Supply(act.NextTick, l.nextTick, screen.WhyNoNextTick)
 	m.Supply(act.Back, l.lookBack, screen.WhyBusy, screen.WhyNoOlder)
-	m.Supply(act.Forward, l.lookForward, screen.WhyBusy, l.whyNoForward)
+	m.Supply(act.Forward, l.lookForward, screen.WhyBusy)
 	if l.walk.Presents != nil {
 		m.Supply(act.LessonPresentNext, l.next, whyNotInLesson, screen.WhyBusy)
 		m.Supply(act.LessonPresentBack, l.back, whyNotInLesson, screen.WhyBusy)
@@ -340,7 +340,7 @@ func (l *lessonMode) next(m *screen.Model) {
 		l.showInStep(m, w.Passage().To)
 	case l.beforeStep(m):
 		m.ClearStatus()
-		l.runStep(m, true)
+		l.runStep(m)
 	case w.Current() != nil:
 		m.ClearStatus()
 		l.walkTo(m, w.After(w.Position))

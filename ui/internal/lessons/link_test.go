@@ -126,13 +126,13 @@ func TestLeavingALessonReturnsToTheHomeScreen(t *testing.T) {
 	p.Press("down", "down", "enter")
 	p.Shows("1 of ", "One PUT, three stores")
 	p.Press(" ", "q")
-	p.Shows("Watch an election", "go on with “shape”")
+	p.Shows("Explore a cluster", "go on with “shape”")
 	p.Press(":walk ready", "enter")
 	p.Shows("What is in a Ready")
 	p.Press(":walk election", "enter") // it replaces the other lesson
 	p.Shows("Ticks, timeouts")
 	p.Press("q")
-	p.Shows("Watch an election")
+	p.Shows("Explore a cluster")
 }
 
 func TestEscLeavesALesson(t *testing.T) {
@@ -146,5 +146,5 @@ func TestEscLeavesALesson(t *testing.T) {
 	p.Press("H")
 	p.Shows("Back to the lesson")
 	p.Press("esc", "esc")
-	p.Shows("Watch an election", "go on with “election”")
+	p.Shows("Explore a cluster", "go on with “election”")
 }

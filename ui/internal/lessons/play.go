@@ -140,16 +140,15 @@ func (l *lessonMode) selectNodeOfText(m *screen.Model) {
 	}
 }
 
-// runStep runs the commands of the step, and shows the first step of the cluster that they have made. If plays is set,
-// the others follow by themselves.
-func (l *lessonMode) runStep(m *screen.Model, plays bool) {
+// runStep runs the commands of the step, and plays the steps of the cluster that they have made.
+func (l *lessonMode) runStep(m *screen.Model) {
 	l.reach(m, l.walk.After(l.walk.Position), func() {
 		p, ok := l.passage(m)
 		if !ok || p.From+1 == p.To || m.Status().Error {
 			return
 		}
 		l.walk.Pending = true
-		l.rewindStep(m, p.From+1, plays)
+		l.rewindStep(m, p.From+1, true)
 	})
 }
 
@@ -202,7 +201,7 @@ func (l *lessonMode) playOrPause(m *screen.Model) {
 	case !l.beforeStep(m) || m.Plays():
 		screen.TogglePlay(m)
 	case !l.urgeAnswer(m):
-		l.runStep(m, true)
+		l.runStep(m)
 	}
 }
 
@@ -216,17 +215,13 @@ func (l *lessonMode) lookBack(m *screen.Model) {
 	lookWith(m, "back")
 }
 
-// lookForward shows the next step of the cluster. It runs the step's commands if needed, and stops at the end
-// of the passage.
+// lookForward shows the next step of the cluster while the reader looks at single steps, or solves a task. Otherwise it goes on
+// with the lesson.
 func (l *lessonMode) lookForward(m *screen.Model) {
-	p, ok := l.passage(m)
-	switch {
-	case ok && m.At() == p.To:
-		m.ShowNote(m.F("the step ends here; %s goes on", m.KeyOf(act.LessonNext)))
-	case !l.beforeStep(m):
-		lookWith(m, "forward")
-	case !l.urgeAnswer(m):
-		l.runStep(m, false)
+	if m.Away() || l.whyStillSolving(m) != "" || l.midStep(m) && !m.Plays() {
+		screen.Forward(m)
+	} else {
+		l.next(m)
 	}
 }
 
@@ -262,14 +257,6 @@ func (l *lessonMode) runFirstTick(m *screen.Model) {
 func lookWith(m *screen.Model, line string) {
 	m.Pause()
 	m.Run(line)
-}
-
-// whyNoForward returns why lookForward can do nothing, "" if it can.
-func (l *lessonMode) whyNoForward(m *screen.Model) string {
-	if _, ok := l.passage(m); ok || l.beforeStep(m) {
-		return ""
-	}
-	return screen.WhyNoNewer(m)
 }
 
 func (l *lessonMode) replayStep(m *screen.Model) {

@@ -161,7 +161,7 @@ func (l *lessonMode) playSolution(m *screen.Model) {
 		l.PlayMoves(m, strings.Join(l.walk.Current().ActsAfterSetup(), "\n"), 0)
 		return
 	}
-	l.runStep(m, true)
+	l.runStep(m)
 }
 
 // leaveTask goes to the next step, and does not show the solution.

@@ -29,6 +29,7 @@ const (
 	Write               // Put a key.
 	ChangeConfig        // Change the members.
 	OtherNode           // Select another node.
+	Finish              // Let the leader finish a membership change or a transfer.
 )
 
 const (
@@ -153,7 +154,7 @@ func Transfer(v *view.View, id view.NodeID) Obstacle {
 }
 
 func transferring(n *view.Node) Obstacle {
-	return Obstacle{say.New("%v transfers its leadership", n.ID), Wait}
+	return Obstacle{say.New("%v transfers its leadership", n.ID), Finish}
 }
 
 // leader returns the obstacle for any request that needs a leader. If there is none, the view has a ClientNode.
@@ -188,7 +189,7 @@ func anyChange(v *view.View) Obstacle {
 	}
 	switch n.DeniesChange(v.Timing, 0, false) {
 	case view.DeniedByChange:
-		return Obstacle{say.New("%v must first finish entry %d", n.ID, n.PendingConfIndex), Wait}
+		return Obstacle{say.New("%v must first finish entry %d", n.ID, n.PendingConfIndex), Finish}
 	case view.DeniedByLostChange:
 		return Obstacle{say.New("%v first needs a new entry", n.ID), Write}
 	}

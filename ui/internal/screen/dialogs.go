@@ -39,6 +39,10 @@ func (p *pager) key(m *Model, k tea.KeyMsg) {
 		m.openPrompt(p.Advice)
 		return
 	}
+	if p.YieldsToKeys && !p.Searching() && m.actionIn(onMain, k) == act.Faults { // else it would turn the page
+		m.Perform(act.Faults)
+		return
+	}
 	switch p.Key(m.dialogSize(), m.actionIn(p.place(), k), k) {
 	case dialog.Closed:
 		m.overlay = nil
@@ -51,6 +55,9 @@ func (p *pager) key(m *Model, k tea.KeyMsg) {
 		case action == act.GoThere && p.Cause != nil:
 			m.overlay = nil
 			m.lookAt(*p.Cause)
+		case action != nil && p.YieldsToKeys:
+			m.overlay = nil
+			m.mainKey(k)
 		}
 	}
 }
@@ -83,14 +90,21 @@ func (p *pager) show(m *Model, f *frame.Frame) {
 }
 
 // form is the overlay for a put.
-type form struct{ *dialog.Form }
+type form struct {
+	*dialog.Form
+	// runsFirst is set if the form has offered to run the cluster until it has a leader.
+	runsFirst bool
+}
 
 func openPut(m *Model) {
 	fo := dialog.NewForm(m.Language, m.lastPut)
-	if o := offer.Put(m.view()); o.Exists() {
+	o := offer.Put(m.view())
+	if m.canRunFirst(o) {
+		fo.Note = m.joined(m.Say(o.Why), m.F("%s first runs until a leader is ready", m.KeyOf(act.FormEnter)))
+	} else if o.Exists() {
 		fo.Note = m.joined(m.Say(o.Why), m.remedyFromDialog(o, act.FormClose))
 	}
-	fo.Keys, m.overlay = m.placeHints(inForm), &form{fo}
+	fo.Keys, m.overlay = m.placeHints(inForm), &form{fo, m.canRunFirst(o)}
 }
 
 func (fo *form) key(m *Model, k tea.KeyMsg) {
@@ -100,7 +114,12 @@ func (fo *form) key(m *Model, k tea.KeyMsg) {
 	case dialog.Submitted:
 		put := fo.Put()
 		m.overlay, m.lastPut = nil, put
-		m.inTurn(func(m *Model) { m.Run(put.Line()) })
+		request := func(m *Model) { m.Run(put.Line()) }
+		if fo.runsFirst {
+			m.inTurn(func(m *Model) { m.runFirst(request) })
+		} else {
+			m.inTurn(request)
+		}
 	}
 }
 

@@ -30,7 +30,7 @@ var examples = []example{
 	{"election", "An election", frame.ClusterPage, narratedSpeed, nil},
 	{"put", "A write, stage by stage", frame.ClusterPage, narratedSpeed, nil},
 	{"snapshot", "A snapshot is taken and sent", frame.ClusterPage, narratedSpeed, []say.Word{
-		"n1 is down, and has missed six puts. Watch how n3 takes a snapshot, and how n1 gets it after a restart.",
+		"n1 is down, and has missed six puts. n3 will take a snapshot, and n1 will get it after a restart.",
 	}},
 	{"join", "A member joins", frame.ClusterPage, player.Normal, nil},
 	{"leave", "A member leaves", frame.ClusterPage, player.Normal, nil},
@@ -43,7 +43,7 @@ var examples = []example{
 		1: "The leader n3 is cut off. With CheckQuorum, it checks every 10 ticks whether a majority has answered.",
 	}},
 	{"figure8", "A majority's entry is lost", frame.LogsPage, 2 * player.Normal, []say.Word{
-		"Five nodes have the same log. Watch index 7: a majority will save an entry there, and still lose it.",
+		"Five nodes have the same log. A majority will save an entry at index 7, and still lose it.",
 		"n1 campaigns for term 2, and wins. Then it reaches only n2.",
 		"n1 appends x=blue at index 7. Only n2 gets it, so it is not committed.",
 		"n1 crashes. n5 campaigns for term 3, and wins with the votes of n3 and n4.",

@@ -191,7 +191,7 @@ func TestRestartNeedsNoChoiceIfOneNodeIsDown(t *testing.T) {
 	p := openAtHome(t, 120, 36)
 	p.Press("down", "down", "enter", strings.Repeat(")", 14), "c", ")")
 	p.frames(2, 2)
-	p.Shows("R restart n3", "c crash n2", "down; R restarts it")
+	p.Shows("R restart n3", "down; R restarts it")
 	p.Press("?", " ")
 	p.Shows("restart 3")
 	p.Press("esc", "R")
@@ -205,6 +205,7 @@ func TestRestartSaysWhichNodeToSelectIfSeveralAreDown(t *testing.T) {
 	s.Status("", "n1 is selected; select n2 with tab first")
 	s.Lacks("R restart n", "R restarts it")
 	s.Press("alt+3")
+	s.Resize(100, 24)
 	s.Shows("R restart n3", "R restarts it", "select it, then R")
 }
 

@@ -133,7 +133,7 @@ func (m *Model) withMainKeys(keys []frame.Hint, taken []string) (all, end []fram
 func (m *Model) appendHints(hints []frame.Hint, r rank, taken []string) []frame.Hint {
 	for i := range m.keys {
 		b, h := &m.keys[i], m.keys[i].hint
-		if b.place != onMain || b.rank(m) != r || b.replay != nil && m.replays() || h.when != nil && !h.when(m) || !b.offered(m) || slices.Contains(taken, b.keys[0]) {
+		if b.place != onMain || b.rank(m) != r || b.replay != nil && m.replays() || h.when != nil && !h.when(m) || !b.isInBottomLine(m) || slices.Contains(taken, b.keys[0]) {
 			continue
 		}
 		hints = append(hints, b.hintNow(m))
@@ -141,9 +141,21 @@ func (m *Model) appendHints(hints []frame.Hint, r rank, taken []string) []frame.
 	return hints
 }
 
+// isInBottomLine is offered, but keeps the keys for a put and for the members. Their dialogs name the next step if raft would refuse.
+func (b *binding) isInBottomLine(m *Model) bool {
+	if b.id == act.Put || b.id == act.Members {
+		return b.whyNot(m) == "" && m.worksHere(b.line)
+	}
+	return b.offered(m)
+}
+
 // rank returns the rank of a key's hint. The key for a tick leaves the front to the keys of another view or of an older step,
-// unless the user goes by ticks.
+// unless the user goes by ticks. On a narrow screen, the key that restarts leaves it too, because the node's box names that key.
 func (b *binding) rank(m *Model) rank {
+	const roomForRestart = 96
+	if b.id == act.Restart && b.hint.rank == urgent && m.width < roomForRestart && m.page == frame.ClusterPage && canStep(m) {
+		return usual
+	}
 	if b.id == act.NextTick && b.hint.rank == urgent && !m.byTicks && (m.page != frame.ClusterPage || m.Past()) {
 		return usual
 	}

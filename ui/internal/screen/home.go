@@ -68,7 +68,7 @@ func closeHome(m *Model) {
 // homeItems returns the menu, which has at most five items. The first four keep their rows. The fifth is the last of
 // otherHomeItems, and the rest of those follows the examples in their menu.
 func homeItems(m *Model) []Item {
-	byHand := Item{Does: m.T("Step by hand"), Line: m.T("nothing moves until you press a key"), Act: func(m *Model) { m.Open(Options{told: true}) }}
+	byHand := Item{Does: m.T("Step by hand"), Line: m.T("debug it tick by tick, or Ready by Ready"), Act: func(m *Model) { m.Open(Options{told: true}) }}
 	switch own := ownCluster(m); {
 	case own == nil:
 	case own.trace.newest() == 0:
@@ -83,8 +83,8 @@ func homeItems(m *Model) []Item {
 		more.Does = m.T("Examples and more")
 	}
 	return append([]Item{
-		{Does: m.T("Watch an election"), Line: m.F("plays slowly; %s pauses, %s looks back", m.KeyOf(act.Step), m.KeyOf(act.Back)), Act: showExample("election")},
-		{Does: m.T("Take the course"), Line: m.home.lessons, Act: (*Model).OpenCourse},
+		{Does: m.T("Explore a cluster"), Line: m.T("see an election, then put keys and crash nodes"), Act: showExample("election")},
+		{Does: m.T("Classroom walkthrough"), Line: m.home.lessons, Act: (*Model).OpenCourse},
 		byHand,
 		more,
 	}, others[hidden:]...)

@@ -59,7 +59,7 @@ func TestHomeScreenCanBeHidden(t *testing.T) {
 		t.Error("the program begins with the home screen, although the user has hidden it")
 	}
 	p.Press("esc", "H")
-	p.Shows("Watch an election")
+	p.Shows("Explore a cluster")
 	p.Press("x")
 	if hidesHome(p.M.role) {
 		t.Error("x does not show the home screen again")
@@ -87,7 +87,7 @@ func TestAnElectionIsExplainedWhileItPlays(t *testing.T) {
 		t.Errorf("the status row says %q, want %q", said, want)
 	}
 	p.Press("q")
-	p.Shows("Take the course") // it does not ask, because the user has done nothing
+	p.Shows("Classroom walkthrough") // it does not ask, because the user has done nothing
 }
 
 func TestYourFirstReadyHasTheKeysOfTheMainJob(t *testing.T) {
@@ -126,7 +126,7 @@ func TestAPutCanBeFollowedByACrashAndARestart(t *testing.T) {
 	p.Press("R")
 	p.Shows("n3 has read its log from its disk")
 	p.Press("H")
-	p.Shows("Take the course")
+	p.Shows("Classroom walkthrough")
 	p.Press("q")
 	p.Shows("quit without saving?")
 }
@@ -159,7 +159,7 @@ func TestAnExampleGoesOnWithTheUsersCommands(t *testing.T) {
 	}
 	example, at := p.M, p.M.at
 	p.Press("H")
-	p.Shows("Take the course")
+	p.Shows("Classroom walkthrough")
 	p.Press("esc")
 	if p.M != example || p.M.at != at || p.M.overlay != nil {
 		t.Errorf("esc shows step %d, want the example at step %d", p.M.at, at)
@@ -171,7 +171,7 @@ func TestAnExampleGoesOnWithTheUsersCommands(t *testing.T) {
 func TestAFileThatCannotBeOpenedKeepsTheUserInTheProgram(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Press("up", "enter", "nowhere.log", "enter")
-	p.Shows("nowhere.log does not exist", "Watch an election")
+	p.Shows("nowhere.log does not exist", "Explore a cluster")
 	p.Press(":walk nowhere", "enter")
 	p.Shows(`there is no lesson "nowhere"`)
 	p.Press(":examples nowhere", "enter")
@@ -357,7 +357,7 @@ func TestTheHomeScreenLosesNothing(t *testing.T) {
 	var text string
 	for _, back := range []string{"esc", "H", "enter"} {
 		p.Press("H")
-		p.Shows("Back to your cluster", fmt.Sprintf("it is still at step %d", at), "Watch an election")
+		p.Shows("Back to your cluster", fmt.Sprintf("it is still at step %d", at), "Explore a cluster")
 		if p.M.play.On() {
 			t.Error("the cluster goes on behind the home screen")
 		}

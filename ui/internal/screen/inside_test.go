@@ -87,7 +87,7 @@ func TestTheCallsOfAStepMoveOneAfterAnother(t *testing.T) {
 func TestTheHomeScreenPlaysRaftexample(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Press("down", "down", "down", "enter", "up", "up", "up", "up", "enter")
-	p.Shows("raftexample on n1 (etcd 3.6)", "Watch a PUT, a GET")
+	p.Shows("raftexample on n1 (etcd 3.6)", "Next come a PUT")
 	p.PlayToTheEnd()
 	p.M.play.Motion.Stop()
 	p.Shows("n1 serves x=1 again", `▲ "1"`)

@@ -89,6 +89,8 @@ func TestALiveClusterRunsUntilItIsPaused(t *testing.T) {
 	fl.WaitFor("y=2 is committed")
 	fl.Press("T", "S")
 	fl.WaitFor("sent heartbeats")
+	fl.Press(":put z 3", "enter", ".")
+	fl.WaitFor("n2 has committed its log up to")
 	m := fl.quitLive()
 	if !strings.Contains(m.View(), "live · here") || !strings.Contains(m.View(), "▮▮ paused") || !strings.Contains(m.View(), "P resume") {
 		t.Errorf("the last screen is\n%s", m.View())

@@ -30,6 +30,8 @@ type Menu struct {
 	aboutNode bool
 	// digits are those that the user has typed since another key.
 	digits string
+	// refused says why the last key or click has chosen nothing, and what helps. The menu would cover the status row.
+	refused string
 }
 
 // Item is a row of a menu.
@@ -49,6 +51,8 @@ type Item struct {
 	About string
 	// disabled is the reason why the item cannot be chosen, "" if it can. remedy names the key that helps then.
 	disabled, remedy string
+	// runsFirst is set if a disabled item offers to run the cluster until it is possible.
+	runsFirst bool
 	// onNode is set if the item acts on the selected node.
 	onNode bool
 	// takesTyping is set if any text that the user types in the menu continues Line at the prompt.
@@ -85,7 +89,7 @@ func (me *Menu) selected(items []Item) int { return min(me.At, len(items)-1) }
 
 func (me *Menu) key(m *Model, k tea.KeyMsg) {
 	items := me.shownItems(m)
-	me.At = me.selected(items)
+	me.At, me.refused = me.selected(items), ""
 	if last := items[len(items)-1]; last.takesTyping && k.Type == tea.KeyRunes && !k.Alt {
 		m.openPrompt(last.Line)
 		m.overlay.key(m, k)
@@ -119,7 +123,7 @@ func (me *Menu) otherKey(m *Model, k tea.KeyMsg) {
 	all := me.Items(m)
 	switch shown, hidden := slices.IndexFunc(me.shownItems(m), hasKey), slices.IndexFunc(all, hasKey); {
 	case shown >= 0:
-		me.click(m, shown)
+		me.chooseNow(m, shown)
 	case hidden >= 0:
 		m.overlay = nil // it would cover the reason
 		m.ShowError(m.mode.WhyForbidden(m, all[hidden].Line))
@@ -150,9 +154,18 @@ func (me *Menu) move(items []Item, by int) {
 	}
 }
 
-// click runs the command of item i. If the command is not complete, it offers the usual endings or opens the prompt. If the
-// item is disabled or forbidden, it shows the reason.
+// click chooses item i. If the menu shows its offer to run the cluster first, click accepts that.
 func (me *Menu) click(m *Model, i int) {
+	if i == me.At && me.shownItems(m)[i].runsFirst {
+		me.chooseAfterRun(m)
+	} else {
+		me.chooseNow(m, i)
+	}
+}
+
+// chooseNow runs the command of item i. If the command is not complete, it offers the usual endings or opens the prompt. If the
+// item is disabled or forbidden, it shows the reason.
+func (me *Menu) chooseNow(m *Model, i int) {
 	me.At = i
 	it := me.shownItems(m)[i]
 	if why := m.mode.WhyForbidden(m, it.Line); why != "" && it.disabled == "" {
@@ -162,7 +175,7 @@ func (me *Menu) click(m *Model, i int) {
 	}
 	it = withArguments(m, it)
 	if it.disabled != "" {
-		m.status = frame.Status{Line: it.Line, Note: m.joined(it.disabled, it.remedy), Error: true}
+		me.refused = m.joined(it.disabled, it.remedy)
 		return
 	}
 	m.overlay = nil
@@ -182,7 +195,7 @@ func (me *Menu) wheel(m *Model, by int) {
 		by /= wheelRows
 	}
 	items := me.shownItems(m)
-	me.At = min(max(me.At+by, 0), len(items)-1)
+	me.At, me.refused = min(max(me.At+by, 0), len(items)-1), ""
 	switch {
 	case !items[me.At].IsHeading:
 	case by < 0 && me.At > 0:
@@ -211,6 +224,12 @@ func (me *Menu) show(m *Model, f *frame.Frame) {
 	}
 	if f.Touch { // a tap chooses an item at once, so each one has its own description
 		d.Note = ""
+	}
+	if items[at].runsFirst {
+		d.Note = m.joined(items[at].disabled, items[at].remedy)
+	}
+	if me.refused != "" {
+		d.Note, d.Warns = me.refused, true
 	}
 	f.Dialog = d
 }

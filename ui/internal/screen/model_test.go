@@ -177,7 +177,7 @@ func TestEveryKeyOfOneMessageIsHandled(t *testing.T) {
 func TestADisabledKeySaysWhy(t *testing.T) {
 	for keys, want := range map[string]string{
 		"d": "no message is in flight", "R": "no node is down", "llcs": "n3 is down",
-		"Ss": "n3 has no Ready", "]": "this is the newest step", "Y": "? shows the keys", "mt": "no node leads",
+		"Ss": "n3 has no Ready", "]": "this is the newest step", "Y": "? shows the keys",
 	} {
 		s := open(t, 80, 24)
 		if keys == "Ss" {

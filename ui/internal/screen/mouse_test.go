@@ -19,7 +19,7 @@ func TestAClickChoosesAMenuItem(t *testing.T) {
 	steps := s.M.trace.len
 	s.Press("f")
 	s.Click("crash n2 now")
-	if s.M.overlay == nil || s.M.trace.len != steps || !s.M.status.Error {
+	if s.M.overlay == nil || s.M.trace.len != steps || s.M.Frame().Dialog.Note != "it is down" {
 		t.Errorf("a click chooses an item that is disabled, because n2 is down: status %+v", s.M.status)
 	}
 	s.Click("make n2 break a rule")

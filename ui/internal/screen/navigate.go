@@ -21,6 +21,15 @@ func look(line string) Action {
 	}
 }
 
+// Forward shows the next step. At the newest one, it makes a step.
+func Forward(m *Model) {
+	if m.Past() {
+		look("forward")(m)
+	} else {
+		step(m)
+	}
+}
+
 func (m *Model) lookAt(step int) { look(fmt.Sprintf("goto %d", step))(m) }
 
 // toNewest is the command that goes to the newest step. The screen then also shows the steps that follow.

@@ -94,8 +94,8 @@ func whyNoReadies(m *Model) string {
 	return Unless(!lacks, m.T("the files have no Readies"))
 }
 
-// whyNoNextReady returns why no later Ready can be shown or made, "" if one can.
-func whyNoNextReady(m *Model) string {
+// whyNothingFollows returns why no later step can be shown or made, "" if one can.
+func whyNothingFollows(m *Model) string {
 	if m.mode.Traits().ReadOnly {
 		return WhyNoNewer(m)
 	}

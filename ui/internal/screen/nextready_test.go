@@ -103,7 +103,7 @@ func TestALabWithFlagsGivesEachHintOnce(t *testing.T) {
 		all += s.M.status.Note + "\n"
 		s.Press(" ")
 	}
-	for _, hint := range []string{"A Ready is", "for the next Ready", "Press p to write a key, or"} {
+	for _, hint := range []string{"list of things to do", "Press )", "Press p to write a key, or"} {
 		if n := strings.Count(all, hint); n != 1 {
 			t.Errorf("%d steps have %q", n, hint)
 		}

@@ -67,7 +67,7 @@ func (m *Model) remedyAfter(out Outcome) string {
 // remedy names the key that helps with an obstacle, "" for none.
 func (m *Model) remedy(o offer.Obstacle) string {
 	switch o.Remedy {
-	case offer.Work, offer.Wait, offer.Elect:
+	case offer.Work, offer.Wait, offer.Elect, offer.Finish:
 		return m.howToGoOn(o.Remedy)
 	case offer.Write:
 		if put := offer.Put(m.view()); put.Exists() {
@@ -87,14 +87,12 @@ func (m *Model) remedy(o offer.Obstacle) string {
 
 // howToGoOn names the key for a remedy that needs steps. Without a majority, steps alone do not help.
 func (m *Model) howToGoOn(r offer.Remedy) string {
-	v := m.view()
-	down, _ := m.nodeToRestart()
 	switch {
 	case r == offer.Work && !m.playing():
 		return m.F("%s runs the pending Readies", m.KeyOf(act.Settle))
-	case down != 0 && !hasMajority(v, func(_, to view.NodeID) bool { return v.Node(to) != nil && !v.Node(to).Down() }):
+	case m.needsRestart():
 		return m.howToRestart()
-	case v.ClientNode() != 0 && !hasMajority(v, func(from, to view.NodeID) bool { return from == to || v.Links.Between(from, to) == nil }):
+	case m.needsHealing():
 		return m.F("%s and then h heals the network", m.KeyOf(act.Faults))
 	case m.playing() || !canStep(m):
 		return ""
@@ -102,6 +100,19 @@ func (m *Model) howToGoOn(r offer.Remedy) string {
 		return m.F("%s starts an election", m.KeyOf(act.Campaign))
 	}
 	return m.F("%s runs the cluster", m.KeyOf(act.Play))
+}
+
+// needsRestart reports whether too many voters are down for a majority.
+func (m *Model) needsRestart() bool {
+	v := m.view()
+	down, _ := m.nodeToRestart()
+	return down != 0 && !hasMajority(v, func(_, to view.NodeID) bool { return v.Node(to) != nil && !v.Node(to).Down() })
+}
+
+// needsHealing reports whether the network separates each node from a majority.
+func (m *Model) needsHealing() bool {
+	v := m.view()
+	return v.ClientNode() != 0 && !hasMajority(v, func(from, to view.NodeID) bool { return from == to || v.Links.Between(from, to) == nil })
 }
 
 func (m *Model) howToRestart() string {
@@ -121,10 +132,10 @@ func (m *Model) mustSelect(id view.NodeID) bool {
 	return id != 0 && id != m.selected && !m.appearance.touch
 }
 
-// hasMajority reports whether a node that is up reaches a majority of its voters, or does not know its voters yet.
+// hasMajority reports whether a node that is up reaches a majority of its voters, or has yet to apply the entries that add them.
 func hasMajority(v *view.View, reaches func(from, to view.NodeID) bool) bool {
 	return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool {
-		return n.Up && (len(n.Config.Voters) == 0 || n.Config.Majority(func(to view.NodeID) bool { return reaches(n.ID, to) }))
+		return n.Up && (len(n.Config.Voters) == 0 && n.Log.Last() > 0 || n.Config.Majority(func(to view.NodeID) bool { return reaches(n.ID, to) }))
 	})
 }
 
@@ -132,6 +143,9 @@ func hasMajority(v *view.View, reaches func(from, to view.NodeID) bool) bool {
 func (m *Model) unlessObstacle(o offer.Obstacle, it Item) Item {
 	if o.Exists() && it.disabled == "" {
 		it.disabled, it.remedy = m.Say(o.Why), m.remedyFromDialog(o, act.MenuClose)
+		if it.runsFirst = it.Key != "" && m.canRunFirst(o); it.runsFirst {
+			it.remedy = m.F("%s first runs until a leader is ready", m.KeyOf(act.MenuChoose))
+		}
 	}
 	return it
 }

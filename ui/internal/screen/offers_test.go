@@ -47,7 +47,7 @@ func (s *screen) disturb(r *rand.Rand) {
 // acceptOffer presses the keys of a random offer, and returns them. The test fails if they end in an error.
 func (s *screen) acceptOffer(r *rand.Rand) string {
 	var offers [][]string
-	for _, name := range strings.Fields("step stage ready tick tick-all settle deliver drop campaign snapshot crash restart") {
+	for _, name := range strings.Fields("next-tick step stage ready tick tick-all settle deliver drop campaign snapshot crash restart") {
 		if s.M.offersKey(s.M.named(name).id) {
 			offers = append(offers, s.M.named(name).firstKey())
 		}
@@ -72,17 +72,13 @@ func (s *screen) acceptOffer(r *rand.Rand) string {
 	keys := offers[r.IntN(len(offers))]
 	s.M.status = frame.Status{}
 	s.Press(keys...)
+	if me, isOpen := s.M.overlay.(*Menu); isOpen && me.refused != "" {
+		s.M.ShowError(me.refused)
+	}
 	if st := s.M.status; st.Error {
 		s.T.Fatalf("%q was offered, but: %s: %s\n%s", keys, st.Line, st.Note, strings.Join(s.M.state.Commands, "; "))
 	}
 	return strings.Join(keys, " ")
-}
-
-func TestTheBottomLineOffersAPutOnlyWithALeader(t *testing.T) {
-	s := open(t, 80, 24)
-	s.Lacks("p put", "u undo")
-	s.Do("until leader != 0", "settle")
-	s.Shows("p put")
 }
 
 func TestARefusalNamesTheKeyThatHelps(t *testing.T) {
@@ -90,22 +86,24 @@ func TestARefusalNamesTheKeyThatHelps(t *testing.T) {
 	for _, tt := range []struct{ before, keys, want string }{
 		{"note new", "e", "f1 runs the pending Readies"},
 		{"note new", "Z", "f1 runs the pending Readies"},
-		{"note new", "p enter enter", "f2 runs the cluster"},
-		{"note new", "m a", "no node leads; after esc, f2 runs the cluster"},
-		{"settle", "p enter enter", "e starts an election"},
+		{"put x 1", "", "f2 runs the cluster"},
+		{"note new", "m a", "no node leads; enter first runs until a leader is ready"},
+		{"settle; put x 1", "", "e starts an election"},
 		{"settle; crash 2; crash 3", "p enter enter", "tab selects n2, and f3 restarts it"},
 		{"settle; isolate 1; isolate 2", "p enter enter", "f and then h heals"},
 		{led, "alt+1 e", "tab selects another node"},
 		{led, "alt+1 m t", "→ selects another node"},
 		{led, "Z Z", "p puts a key"},
-		{led + "; add 4", "m a", "f2 runs the cluster"},
+		{led + "; add 4", "m a", "enter first runs"},
 		{led + "; change +4 explicit; settle", "m a", "J leaves it"},
 	} {
 		s := open(t, 80, 24)
 		s.M.remap(map[string][]string{"settle": {"f1"}, "play": {"f2"}, "restart": {"f3"}})
-		s.Do(strings.Split(tt.before, "; ")...)
+		s.Enter(strings.Split(tt.before, "; ")...)
 		s.Press(strings.Fields(tt.keys)...)
-		if st := s.M.status; !st.Error || !strings.Contains(st.Note, tt.want) {
+		if s.M.overlay != nil {
+			s.Shows(tt.want)
+		} else if st := s.M.status; !st.Error || !strings.Contains(st.Note, tt.want) {
 			t.Errorf("after %q and the keys %q, the status is %+v; want an error with %q", tt.before, tt.keys, st, tt.want)
 		}
 	}

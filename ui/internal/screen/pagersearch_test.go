@@ -68,7 +68,9 @@ func TestTheWholeHelpBeginsWithTheSelectedItem(t *testing.T) {
 	s.Press("esc", "8", "?", " ")
 	s.Shows("filter by words")
 	s.Press("esc", "3", "?", " ")
-	s.Shows("a column for each node", "on a log entry: the next commit")
+	s.Shows("a column for each node")
+	s.Press("esc", "down", "?", " ")
+	s.Shows("on a log entry: the next commit")
 }
 
 func TestNextMatchAfterTheLastIsTheFirst(t *testing.T) {

@@ -77,7 +77,7 @@ func TestAScreenReaderGetsTheTexts(t *testing.T) {
 			t.Errorf("got %+v, want %q", s, want)
 		}
 	}
-	hears(func(s spoken) string { return s.choice }, "Watch an election")
+	hears(func(s spoken) string { return s.choice }, "Explore a cluster")
 	p.Enter("open " + testPage + "#v=1&lesson=election&step=2")
 	hears(func(s spoken) string { return s.lesson }, "2 of 15: Ticks\nraft reads no clock. The program calls its function Tick regularly")
 	p.Enter("why leader")

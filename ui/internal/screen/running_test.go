@@ -2,6 +2,7 @@ package screen
 
 import (
 	"errors"
+	"strings"
 	"testing"
 	"time"
 
@@ -169,7 +170,9 @@ func TestQuitAsksWhileACommandMakesSteps(t *testing.T) {
 	s.M.Update(screentest.Runes("q"))
 	s.Shows("quit without saving?")
 	s.M.Update(screentest.Runes("s"))
-	s.Status("save ", "a command is running")
+	if note := s.M.Frame().Dialog.Note; !strings.Contains(note, "a command is running") {
+		t.Errorf("the menu says %q", note)
+	}
 	s.M.Update(tea.KeyMsg{Type: tea.KeyEsc}) // closes the menu
 	s.M.Update(tea.KeyMsg{Type: tea.KeyEsc}) // stops the command
 	s.WaitUntilIdle(msgs)

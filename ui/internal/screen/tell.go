@@ -13,9 +13,11 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/offer"
 	"raftviz/ui/internal/player"
 	"raftviz/ui/internal/subject"
 	"raftviz/ui/story"
@@ -194,6 +196,9 @@ func (n *narrator) tell(m *Model, before int) {
 	c, advice := m.caption(subject.Voice{Narrates: true, Story: sentence, News: n.news, Example: own}), ""
 	switch c.Topic {
 	case subject.Tick:
+		if !m.Past() && (m.needsRestart() || m.needsHealing()) { // ticks alone lead nowhere
+			advice = m.F("There is no majority: %s.", m.howToGoOn(offer.Wait))
+		}
 		if own != "" && n.example.speed == byTicks {
 			m.explain(subject.Sentences(own, tickAdvice(m)))
 			return
@@ -221,7 +226,23 @@ const wordOnReady say.Word = "A Ready is raft's list of things to do: save, send
 // welcome says how to begin with a new cluster.
 func (n *narrator) welcome(m *Model) {
 	n.hints.once(m.at, howToStep(m))
-	m.explain(subject.Sentences(n.hints.once(m.at, m.Say(wordOnReady)), howToStep(m)))
+	nodes := m.view().Nodes
+	hasPast := func(n *view.Node) bool { return n.Term != 1 || int(n.Log.Last()) != len(nodes) }
+	what := m.Plural(len(nodes), "One node has started, and the entry in its log adds it as a member.",
+		"%[1]d nodes have started without a leader, and the %[1]d entries in each log add the members.")
+	if slices.ContainsFunc(nodes, hasPast) {
+		what = m.Say(m.storyAt(m.at).Text)
+	}
+	n.hints.once(m.at, m.Say(wordOnReady))
+	m.explain(subject.Sentences(what, m.F("Press %s for the first Ready: raft's list of things to do.", m.KeyOf(act.NextReady))))
+}
+
+// keyToGoOn names the key that goes on in the user's size of step.
+func keyToGoOn(m *Model) string {
+	if m.byTicks {
+		return tickAdvice(m)
+	}
+	return m.F("Press %s for the next Ready.", m.KeyOf(act.NextReady))
 }
 
 func howToStep(m *Model) string {
@@ -248,12 +269,16 @@ func (n *narrator) advice(m *Model, ended, routine bool) string {
 		return m.F("This is the end: %s and then %s play it from the start.", m.KeyOf(act.FirstStep), m.KeyOf(act.Play))
 	case m.play.On():
 		return ""
+	case m.byTicks && !m.Past() && !ended:
+		return keyToGoOn(m)
 	case ended && !m.Past():
 		return n.proposals.once(m.at, n.whatNext(m, routine))
 	case m.status.Line == m.nextStep(1) || subject.GoesByReady(m.status.Line) || byStep && command.SpecOf(m.status.Line).OnlyRunsSchedule(): // somebody who steps knows these keys
 		return ""
 	case n.example != nil && !m.Past(): // its user expects that it plays by itself
 		return n.proposals.once(m.at, howToStep(m))
+	case !m.Past() && slices.Contains([]view.Kind{view.KindRequest, view.KindMember}, m.trace.step(m.at).Kind): // the request waits
+		return keyToGoOn(m)
 	}
 	return n.hints.once(m.at, howToStep(m))
 }

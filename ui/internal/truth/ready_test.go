@@ -255,7 +255,8 @@ func readyTitleChecks() checks {
 			s.void = t.crashedAgain
 			return !s.subject().Up && t.restarted.Up
 		}),
-		"%v is down, and cannot start from its files":                                              prediction(func(s *statement) bool { return !s.crashOf(s.id, false).restarted.Up }),
+		"%v is down, and cannot start from its files": prediction(func(s *statement) bool { return !s.crashOf(s.id, false).restarted.Up }),
+		"a Ready waits": prediction((*statement).takesReady),
 		"a Ready waits: %s runs one stage, %s runs all":                                            prediction((*statement).takesReady),
 		"%s calls RawNode.Ready. It returns everything that must be saved, sent and applied now.":  prediction((*statement).takesReady),
 		"a Ready waits, but raft 3.7 panics when it is taken: an Advance is missing":               prediction(panicsAtReady),

@@ -75,6 +75,10 @@ func (p *pane) listRows(c grid.Canvas) {
 		p.listSimple()
 		return
 	}
+	if hasLeft := p.n.Removed && !p.n.Up && p.n.Failure == nil; hasLeft && p.f.Lesson == nil { // view 3 still has its log
+		p.rows = append(p.rows[:0], row{0, (*pane).timer})
+		return
+	}
 	commit, log, timer := 1, 2, 3
 	isCrowded := p.belowMembers && p.n.StalledTicks == 0
 	if p.n.Up && (isCrowded || len(p.n.Broken.Rules()) > 0) {

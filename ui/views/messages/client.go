@@ -74,7 +74,7 @@ func recentClient(f *frame.Frame) client {
 	if rs := f.View().Requests; len(rs) > 0 {
 		return client{Request: newestWaiting(f, rs)}
 	}
-	for i := f.At; i >= f.Oldest && i > f.At-frame.RecentSteps; i-- {
+	for i := f.At; i >= f.Oldest && i > f.At-frame.RecentSteps && !endsAnswer(f, f.Step(i)); i-- {
 		// A node that serves no clients refuses without recording a request. Show no client then: the answer to an older
 		// request would look like the answer to this one.
 		if c := clientIn(f, f.Step(i)); c.state != waits {
@@ -82,6 +82,14 @@ func recentClient(f *frame.Frame) client {
 		}
 	}
 	return client{}
+}
+
+// endsAnswer reports whether the answers up to a step are no longer worth showing: the user has turned to the members, or the
+// clock has moved on. The text of a lesson can still be about them.
+func endsAnswer(f *frame.Frame, s *view.Step) bool {
+	const shownTicks = 2
+	isOld := f.View().Tick-s.Tick > shownTicks && !f.Live
+	return f.Lesson == nil && (s.Kind == view.KindMember || isOld)
 }
 
 // newestWaiting returns the newest of the open requests whose client can still get an answer, or else the oldest one.

@@ -284,6 +284,12 @@ func (l laneSet) showNewest(flights []view.InFlight) {
 	}
 }
 
+// hasRunToRest reports whether many steps have led to a cluster without work. Its last delivery is of no interest.
+func hasRunToRest(f *frame.Frame) bool {
+	works := func(n *view.Node) bool { return n.ReadyWaiting || n.Ready != nil }
+	return f.Skims && !f.Playing && !f.InTransit && len(f.View().Messages) == 0 && !slices.ContainsFunc(f.View().Nodes, works)
+}
+
 // lanesAt returns the arrow in each of so many lanes: the messages in flight, and those that ended in the shown step. A
 // message keeps the first lane that became free for it. hidden is the number of messages that still wait for a lane. ok is
 // false if too many are in flight.
@@ -305,7 +311,7 @@ func lanesAt(f *frame.Frame, count int) (lanes laneSet, hidden int, ok bool) {
 	}
 	for _, e := range f.Step(f.At).Events {
 		m, isMessage := e.Subject.(*view.Message)
-		if !isMessage || fates[e.Kind] == gone {
+		if !isMessage || fates[e.Kind] == gone || e.Kind == view.Delivered && hasRunToRest(f) {
 			continue
 		}
 		k := lanes.find(m.ID)

@@ -15,7 +15,7 @@ async function load() {
     const times = [], rest = [];
     while (times.length < 5) {
       const page = await open(url);
-      const shown = await page.waitForFunction(() => globalThis.screenText().includes("Watch an election") && performance.now());
+      const shown = await page.waitForFunction(() => globalThis.screenText().includes("Explore a cluster") && performance.now());
       times.push(await shown.jsonValue());
       if (url === address) rest.push(times.at(-1) - (await page.evaluate(() => performance.getEntriesByType("resource")[0].responseEnd)));
       await page.close();
@@ -81,7 +81,7 @@ async function lessons() {
     }
     times.push(performance.now() - start);
   }
-  await shows(page, /Watch an election/);
+  await shows(page, /Explore a cluster/);
   for (let n = 0; n < fs.readdirSync(`${root}/walkthrough/course/en`).length; n++) {
     await timed(() => page.goto(`${address}#v=1&lesson=${n}`));
     // The key } ends a step that plays. The key 1 answers a question, if there is one. X skips a task.

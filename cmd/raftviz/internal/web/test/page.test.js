@@ -142,7 +142,7 @@ test("a button closes a menu, and leaves the cluster behind it as it is", async 
   await page.keyboard.type("j\r");
   await shows(page, /═ the course ═/);
   await press(page, "step");
-  await shows(page, /^(?![^]*═ the course ═)[^]*Watch an election/);
+  await shows(page, /^(?![^]*═ the course ═)[^]*Explore a cluster/);
   await press(page, "step");
   await shows(page, /step 0 +tick/);
   await press(page, "step");

@@ -4,7 +4,7 @@ import fs from "node:fs";
 import { deflateSync } from "node:zlib";
 import { address, open, run, shows } from "./browser.js";
 
-export const home = /Watch an election/;
+export const home = /Explore a cluster/;
 export const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
 export const sessionLink = (script) => `${address}#v=1&session=${deflateSync(script).toString("base64url")}`;
 

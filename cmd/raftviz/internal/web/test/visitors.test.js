@@ -240,7 +240,7 @@ test("a teacher drops their lessons, and links one", async (t) => {
 
 test("the keyboard reaches the buttons, and a screen reader gets the texts", async () => {
   const page = await atHome();
-  await hears(page, /Watch an election/);
+  await hears(page, /Explore a cluster/);
   await isAccessible(page);
   await page.keyboard.press("Enter");
   await hears(page, /asks for votes/);

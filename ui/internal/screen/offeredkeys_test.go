@@ -1,0 +1,183 @@
+package screen
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/labtest"
+	"raftviz/cluster/view"
+	"raftviz/ui/internal/act"
+)
+
+// ordinaryStates are scripts for the states that a newcomer meets. n1 leads after LED.
+var ordinaryStates = []string{
+	"note new", "settle; campaign 1", "LED", "LED; put x 1", "LED; add 4", "LED; crash 2", "LED; crash 1", "LED; crash 2; crash 3",
+	"LED; crash 1; crash 2", "LED; remove 1; settle", "LED; back 9", "LED; tick all", "tick 1 20", "LED; isolate 1; isolate 2", "LED; run 1 settled",
+}
+
+// namedKey matches a key in a hint: "Press p to", ", or P to", "; R restarts".
+var namedKey = regexp.MustCompile(`(?:[Pp]ress|[;:,]|, or|, and|with|then) (space|enter|tab|esc|[A-Zb-z.(){}])(?:\.| (?:to|for|and then|first|[a-z]+s)\b)`)
+
+// promises has what each offered key must have done after one press. The keys of a dialog follow it.
+var promises = map[act.ID]struct {
+	then []string
+	kept func(m *Model, before *view.View) bool
+}{
+	act.NextTick: {nil, func(m *Model, before *view.View) bool {
+		isAtRest := !slices.ContainsFunc(m.view().Nodes, func(n *view.Node) bool { return n.ReadyWaiting || n.Ready != nil })
+		return m.at > before.Step && m.view().Tick <= before.Tick+1 && isAtRest
+	}},
+	act.NextReady: {nil, func(m *Model, before *view.View) bool { return m.at > before.Step && m.Step(m.at).NewReady() != nil }},
+	act.Step:      {nil, func(m *Model, before *view.View) bool { return m.at == before.Step+1 }},
+	act.Play:      {[]string{"P"}, func(m *Model, before *view.View) bool { return m.at > before.Step }},
+	act.Put:       {[]string{"enter", "enter"}, func(m *Model, before *view.View) bool { return hasAccepted(m, before, view.Proposed) }},
+	act.Members:   {[]string{"enter"}, func(m *Model, before *view.View) bool { return hasAccepted(m, before, view.ConfigProposed) }},
+	act.Crash:     {nil, func(m *Model, before *view.View) bool { return hasAccepted(m, before, view.Crashed) }},
+	act.Restart:   {nil, func(m *Model, before *view.View) bool { return hasAccepted(m, before, view.Started) }},
+	act.Back:      {nil, func(m *Model, before *view.View) bool { return m.at == before.Step-1 }},
+	act.FirstStep: {nil, func(m *Model, _ *view.View) bool { return m.at == 0 }},
+	act.Newest:    {nil, func(m *Model, _ *view.View) bool { return !m.Past() }},
+	act.NextNode:  {nil, func(m *Model, _ *view.View) bool { return !m.status.Error }},
+	act.Undo:      {nil, func(m *Model, before *view.View) bool { return m.at < before.Step }},
+
+	act.Faults:     {nil, func(m *Model, _ *view.View) bool { return m.overlay != nil }},
+	act.HomeScreen: {nil, func(m *Model, _ *view.View) bool { return m.AtHome() }},
+}
+
+func hasAccepted(m *Model, before *view.View, kind view.EventKind) bool {
+	step, e := m.trace.kept.Last(m.at, func(_ int, e *view.Event) bool { return e.Kind == kind })
+	return e != nil && step > before.Step && !m.status.Error
+}
+
+// keysIn returns the actions whose keys a text names. The h of "f and then h" belongs to a menu.
+func (s *screen) keysIn(text string) (ids []act.ID) {
+	for _, match := range namedKey.FindAllStringSubmatch(text, -1) {
+		if b := s.M.binding(func(b *binding) bool { return b.place == onMain && s.M.KeyOf(b.id) == match[1] }); b != nil && b.id != act.Leave {
+			ids = append(ids, b.id)
+		}
+	}
+	return ids
+}
+
+func (s *screen) offeredKeys() (ids []act.ID) {
+	for _, h := range s.M.Frame().Keys {
+		ids = append(ids, s.M.named(h.Action).id)
+	}
+	for _, id := range s.keysIn(s.M.status.Note) {
+		if !slices.Contains(ids, id) {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+// keeps presses a key, and reports whether it has done what it says. hint is the text that the user then reads.
+func (s *screen) keeps(id act.ID) (kept bool, hint string) {
+	promise, isKnown := promises[id]
+	if !isKnown {
+		s.T.Fatalf("the offered key %v has no promise:\n%s", id, s.M.View())
+	}
+	before := s.M.view()
+	s.Press(slices.Concat(s.M.row(id).firstKey(), promise.then)...)
+	kept, hint = promise.kept(s.M, before), s.M.status.Note
+	if d := s.M.Frame().Dialog; d != nil {
+		hint, _ = spokenDialog(d)
+		hint += " " + d.Note
+	}
+	if s.M.overlay != nil {
+		s.Press("esc")
+	}
+	return kept, hint
+}
+
+// keepPressing presses a key while the screen offers it. If it ever does not do what it says, it must name a key that does.
+func (s *screen) keepPressing(id act.ID) {
+	for i := 0; i < 25 && slices.Contains(s.offeredKeys(), id) && len(s.M.view().Nodes) < view.MaxNodes; i++ {
+		kept, hint := s.keeps(id)
+		if kept {
+			continue
+		}
+		others := slices.DeleteFunc(s.keysIn(hint), func(other act.ID) bool { return other == id })
+		if len(others) == 0 {
+			s.T.Errorf("press %d of %v does nothing, and %q names no other key", i+1, id, hint)
+		} else if kept, _ := s.keeps(others[0]); !kept {
+			s.T.Errorf("after %v, the key of %q does nothing", id, hint)
+		}
+		return
+	}
+}
+
+func TestEachOfferedKeyDoesWhatItSaysOrNamesAKeyThatDoes(t *testing.T) {
+	t.Parallel()
+	for seed := range labtest.Size(1, 4) {
+		for _, state := range ordinaryStates {
+			t.Run(fmt.Sprint(seed, " ", state), func(t *testing.T) {
+				reach := func() *screen {
+					s := openToTick(t, fmt.Sprintf("cluster seed=%d raft=%s", seed+1, []string{"3.5", "3.7"}[seed%2]))
+					s.Do(strings.Split(strings.Replace(state, "LED", "settle; campaign 1; settle; run 1", 1), "; ")...)
+					return s
+				}
+				s := reach()
+				if !s.M.Past() {
+					s.Shows("p put  m members")
+				}
+				for _, id := range s.offeredKeys() {
+					reach().keepPressing(id)
+				}
+			})
+		}
+	}
+}
+
+func TestARequestWithoutALeaderOffersToRunFirst(t *testing.T) {
+	for _, cluster := range []string{"cluster", "cluster delay=2", "cluster raft=3.7 async=true"} {
+		s := openToTick(t, cluster)
+		s.Press("p")
+		s.Shows("no node leads; enter first runs until a leader is ready")
+		s.Press("enter", "enter")
+		s.Shows("x=1 waits at", "Press ) for the next Ready")
+
+		s = openToTick(t, cluster)
+		s.Press("m", "right", "r")
+		s.isAtTick(0, 0)
+		s.Press("enter")
+		s.Status("remove 2", "")
+	}
+}
+
+func TestARunForALeaderEndsIfNoneComes(t *testing.T) {
+	s := openToTick(t, "cluster delay=1", "violate fixed-timeout")
+	s.Press("p", "enter", "enter")
+	s.Shows("no leader is ready by tick 200")
+}
+
+func TestAKeyThatARefusalNamesWorksInItsDialog(t *testing.T) {
+	s := openToTick(t, "run 20", "add 4")
+	s.Resize(60, 24)
+	s.Enter("add 5")
+	s.Shows("esc close")
+	if s.Press("P"); !s.M.Plays() || s.M.overlay != nil {
+		t.Errorf("the cluster does not play:\n%s", s.M.View())
+	}
+}
+
+func TestTheRightArrowMakesAStep(t *testing.T) {
+	s := openToTick(t)
+	s.Press("right", "right", "left", "right", "right")
+	s.showsNewest(3)
+}
+
+func TestTheClusterViewDropsWhatIsOver(t *testing.T) {
+	s := openToTick(t, "run 20", "put x 1")
+	s.Press("S")
+	s.Shows("✓ put x=1")
+	s.Lacks("MsgAppResp ✓")
+	s.Press("alt+1", "m", "r", "S")
+	s.Lacks("✓ put x=1")
+	if got := strings.Count(s.M.View(), " log  "); got != 2 {
+		t.Errorf("%d boxes have a log, want those of the two members:\n%s", got, s.M.View())
+	}
+}

@@ -1,0 +1,68 @@
+package screen
+
+import (
+	"errors"
+	"fmt"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/session"
+	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/offer"
+)
+
+// This file offers to run the cluster for a request that needs a leader, and then makes the request.
+
+// maxElections is the number of election timeouts for which a request waits.
+const maxElections = 20
+
+// untilLeaderIsReady returns the command that runs until a leader accepts puts and membership changes.
+func untilLeaderIsReady(m *Model) string {
+	const maxTicks = 100_000
+	return fmt.Sprintf("until leader != 0 && node(leader).transferee == 0 && node(leader).applied >= node(leader).pendingConfIndex within %d",
+		min(maxElections*m.state.Settings.Election, maxTicks))
+}
+
+// finishTick is the command that ends the present tick, so that the request begins in a cluster at rest.
+const finishTick = "run 0 settled"
+
+// canRunFirst reports whether the screen offers to run the cluster until an obstacle is gone.
+func (m *Model) canRunFirst(o offer.Obstacle) bool {
+	if o.Remedy != offer.Elect && o.Remedy != offer.Finish || m.mode.Traits().realTime {
+		return false
+	}
+	isAllowed := m.mode.WhyForbidden(m, untilLeaderIsReady(m)) == "" && m.mode.WhyForbidden(m, finishTick) == ""
+	return isAllowed && canStep(m) && !m.needsRestart() && !m.needsHealing()
+}
+
+// runFirst runs the cluster until a leader is ready, and then makes a request. The selected node and the size of the steps stay.
+func (m *Model) runFirst(request Action) {
+	selected, byTicks := m.selected, m.byTicks
+	m.Begin(untilLeaderIsReady(m), func(out Outcome) {
+		switch {
+		case errors.As(out.Err, new(*command.Unmet)):
+			m.ShowError(m.F("no leader is ready by tick %d; %s and then why leader explains it", m.view().Tick, m.KeyOf(act.Command)))
+		case out.Err != nil:
+			m.report(out, 0)
+		default:
+			m.Begin(finishTick, func(out Outcome) {
+				if out.Err != nil {
+					m.report(out, 0)
+					return
+				}
+				m.selected, m.byTicks = selected, byTicks
+				request(m)
+			}, session.UntilFlood, session.Continued)
+		}
+	}, session.UntilFlood)
+}
+
+// chooseAfterRun runs the cluster, and then chooses the selected item of the menu. If that is still disabled, the menu says why.
+func (me *Menu) chooseAfterRun(m *Model) {
+	m.overlay = nil
+	m.inTurn(func(m *Model) {
+		m.runFirst(func(m *Model) {
+			m.overlay = me
+			me.chooseNow(m, me.selected(me.shownItems(m)))
+		})
+	})
+}
