@@ -235,7 +235,8 @@ func (l *lessonMode) nextTick(m *screen.Model) {
 	case m.Refuse(screen.WhyBusy(m)):
 	case l.midStep(m):
 		m.ShowTicks(true)
-		lookWith(m, fmt.Sprint("goto ", min(m.TickEndAfter(m.At()), l.walk.Passage().To)))
+		m.Pause()
+		l.showInStep(m, min(m.TickEndAfter(m.At()), l.walk.Passage().To))
 	case l.walk.Ran || l.walk.Current() == nil:
 		m.ShowNote(m.F("the step ends here; %s goes on", m.KeyOf(act.LessonNext)))
 	case !l.urgeAnswer(m):

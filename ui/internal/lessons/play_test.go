@@ -97,9 +97,9 @@ func TestAStepPlaysAgainWithItsResult(t *testing.T) {
 	s.Status("", "motion = false")
 }
 
-func TestTheArrowsStayInTheStep(t *testing.T) {
+func TestTheArrowsLookAtAPausedStepAndThenGoOn(t *testing.T) {
 	s := openPlaying(t, small)
-	s.Press("right")
+	s.Press("right", "P")
 	if s.M.At() != 1 || s.M.Plays() {
 		t.Fatalf("→ shows step %d, playing %t; want step 1, paused", s.M.At(), s.M.Plays())
 	}
@@ -118,8 +118,7 @@ func TestTheArrowsStayInTheStep(t *testing.T) {
 	s.at(3, true)
 	s.Status("", "the step begins here")
 	s.Press("backspace", "backspace", "backspace", "right")
-	s.at(1, true)
-	s.Status("", "the step ends here")
+	s.at(2, true)
 }
 
 func TestPPlaysFreelyOnlyAfterTheEndOfTheStep(t *testing.T) {

@@ -226,3 +226,11 @@ func BenchmarkTick(b *testing.B) {
 		})
 	}
 }
+
+func TestARecordingSaysThatItHasNoTicks(t *testing.T) {
+	s := openIncident(t, 80, 24, "member-that-never-started")
+	for _, keys := range [][]string{{"."}, {","}, {":goto tick 1", "enter"}} {
+		s.Press(keys...)
+		s.Shows("the files have no ticks")
+	}
+}

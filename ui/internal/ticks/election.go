@@ -69,12 +69,13 @@ func (s *Summary) campaigned(r *Row) *say.Text {
 }
 
 func refusedCampaign(r *Row) *say.Text {
+	isOverdue := func(n *view.Node) bool { return n.Up && !leads(n) && n.ElectionElapsed >= n.ElectionTimeout }
 	switch n := r.Now; {
 	case r.Refusal != nil && r.timedOut():
 		return say.New("The election timer of %v ran out, but raft refused %s.", n.ID, r.Refusal.Reason)
-	case r.Ticks == 0 || !n.Up || leads(n) || n.ElectionElapsed < n.ElectionTimeout || r.Was.ElectionElapsed >= r.Was.ElectionTimeout:
+	case r.Ticks == 0 || !isOverdue(n) || isOverdue(r.Was):
 	case !n.Config.IsVoter(n.ID):
-		return say.New("The election timer of %v ran out, but it is no voter, so it does not campaign.", n.ID)
+		return say.New("The election timer of %v ran out, but it is no voter in its configuration, so it does not campaign.", n.ID)
 	case n.AwaitsSnapshot():
 		return say.New("The election timer of %v ran out, but it must apply a snapshot before it campaigns.", n.ID)
 	}

@@ -56,7 +56,7 @@ func TestTheMostImportantEventComesFirst(t *testing.T) {
 		{"cluster prevote=true delay=1; run 15 settled", "The election timer of n3 ran out. n3 has started a pre-vote."},
 		{led + "crash 1; transfer 1; run 10 settled", "n3 has given up the transfer to n1: no vote request of n1 has ended the term within 10 ticks."},
 		{"tick 1 16", "The election timer of n1 ran out, but raft refused an election: n1 must apply configuration changes first."},
-		{led + "add 4 learner; run 3 settled; tick 4 20", "The election timer of n4 ran out, but it is no voter, so it does not campaign."},
+		{led + "add 4 learner; run 3 settled; tick 4 20", "The election timer of n4 ran out, but it is no voter in its configuration, so it does not campaign."},
 	} {
 		s := last(t, c.script)
 		texts := append(say.Each(s.News(), func(n News) *say.Text { return n.Text }), s.Routine()...)

@@ -37,6 +37,11 @@ func speakReady(m *moment) {
 			speakOfProgramsReady(m, about, f)
 			continue
 		}
+		if m.at == 0 {
+			welcomed := *f
+			welcomed.Status.Explains = true
+			m.judgeDrawing(about, drawing{}, 140, 9, func(c grid.Canvas) { ready.Draw(&welcomed, c) })
+		}
 		m.judgeDrawing(about, drawing{}, 45, 25, func(c grid.Canvas) { ready.DrawSource(f, c) })
 		m.judgeDrawing(about, drawing{}, 140, 6, func(c grid.Canvas) { ready.Draw(m.frameWithoutFiles(frame.ClusterPage, id), c) })
 		m.judgeDrawing(about, drawing{}, 100, 14, func(c grid.Canvas) { ready.DrawLoop(f, c) })

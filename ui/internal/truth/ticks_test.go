@@ -120,8 +120,8 @@ func tickTimeoutChecks() checks {
 		"%v got no heartbeat from %v for %d ticks, so its timer ran out. %s": fact(func(s *statement) bool {
 			return ranOut(s) && s.tickFinds(s.nodeID(0), func(was *view.Node) bool { return was.Lead == s.nodeID(1) && int(was.ElectionElapsed)+1 == s.int(2) })
 		}),
-		"The election timer of %v ran out, but raft refused %s.":                         fact(func(s *statement) bool { return ranOut(s) && s.tickHas(s.nodeID(0), view.Refused) }),
-		"The election timer of %v ran out, but it is no voter, so it does not campaign.": general("raft.promotable", func(s *statement) bool { return ranOut(s) && !isVoter(s.node(0)) }),
+		"The election timer of %v ran out, but raft refused %s.":                                              fact(func(s *statement) bool { return ranOut(s) && s.tickHas(s.nodeID(0), view.Refused) }),
+		"The election timer of %v ran out, but it is no voter in its configuration, so it does not campaign.": general("raft.promotable", func(s *statement) bool { return ranOut(s) && !isVoter(s.node(0)) }),
 		"The election timer of %v ran out, but it must apply a snapshot before it campaigns.": general("raft.promotable", func(s *statement) bool {
 			return ranOut(s) && s.node(0).Backlog.Snapshot
 		}),

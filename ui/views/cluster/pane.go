@@ -192,7 +192,9 @@ func (p *pane) draw(c grid.Canvas) {
 		edge.Clear()
 		p.timer(edge.Sub(grid.Rect{X: p.pad, W: inner.W(), H: 1}))
 	}
-	p.details(inner.Sub(grid.Rect{Y: rows, W: inner.W(), H: inner.H() - rows}))
+	if !p.hasLeft() {
+		p.details(inner.Sub(grid.Rect{Y: rows, W: inner.W(), H: inner.H() - rows}))
+	}
 	if !p.n.Up {
 		inner.Restyle(paint.Fade)
 	}

@@ -75,7 +75,7 @@ func (p *pane) listRows(c grid.Canvas) {
 		p.listSimple()
 		return
 	}
-	if hasLeft := p.n.Removed && !p.n.Up && p.n.Failure == nil; hasLeft && p.f.Lesson == nil { // view 3 still has its log
+	if p.hasLeft() {
 		p.rows = append(p.rows[:0], row{0, (*pane).timer})
 		return
 	}
@@ -108,6 +108,11 @@ func (p *pane) listRows(c grid.Canvas) {
 	p.listDisk(c.H())
 	p.listConfig()
 	p.listNotices()
+}
+
+// hasLeft reports whether the box says only that its node was removed. The view of the logs still has its entries.
+func (p *pane) hasLeft() bool {
+	return p.n.Removed && !p.n.Up && p.n.Failure == nil && p.f.Lesson == nil && !p.f.Recorded()
 }
 
 // listProgram lists the rows for a process of the user's program. They have only the state of its raft.

@@ -1,0 +1,33 @@
+package lessons
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+func TestTheTickKeyGoesThroughAStepAboutTicks(t *testing.T) {
+	s := openCourseAt(t, "election", 2)
+	s.Shows("election timers", ". tick")
+	for tick := 1; tick <= 5; tick++ {
+		s.Lacks("The chart shows")
+		s.Press(".")
+		s.Shows(fmt.Sprintf("timer %d→%d of 16", tick-1, tick))
+	}
+	s.Press(".")
+	s.Shows("The chart shows", "tick 5 ·", "the step ends here")
+	s.Press(",")
+	s.Shows("tick 4 ·")
+	s.Press(".", " ", ".")
+	s.Shows("tick 5 ·", "choose an answer")
+}
+
+func TestTheTickKeyIsAMoveInATask(t *testing.T) {
+	s := openLesson(t, 80, 24, withTask)
+	s.Press("alt+2", "e", ".")
+	s.Shows("Solved in 2 moves", "election timers")
+
+	s = openLesson(t, 80, 24, strings.Replace(withTask, "student ", "student without=run\n# ", 1))
+	s.Press(".")
+	s.Shows("the goal does not allow")
+}
