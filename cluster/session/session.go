@@ -364,10 +364,7 @@ func (s *Session) look(b *branch, c command.Command) (output say.Sayer, err erro
 // shown or because it belongs to a lesson, the command runs on a new branch. That branch is removed again
 // if the command makes no step, or if another branch has the same steps already.
 func (s *Session) act(c command.Command, options []Option) (output say.Sayer, err error) {
-	if err := cmp.Or(s.limits.checkFiles(), s.checkCommands()); err != nil {
-		return nil, err
-	}
-	if err := s.checkTickIsAhead(c); err != nil && slices.Contains(options, UntilFlood) { // a script keeps its steps
+	if err := cmp.Or(s.limits.checkFiles(), s.checkCommands(), s.checkTickIsAhead(c, options)); err != nil {
 		return nil, err
 	}
 	if s.inAttempt() {

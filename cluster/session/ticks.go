@@ -2,6 +2,7 @@ package session
 
 import (
 	"regexp"
+	"slices"
 	"strconv"
 
 	"raftviz/cluster/command"
@@ -59,9 +60,10 @@ func (s *Session) runLiveTicks(ticks int) error {
 
 var exactTick = regexp.MustCompile(`^tick *== *(\d+)$`)
 
-// checkTickIsAhead returns an error for an "until" that waits for a tick which has passed.
-func (s *Session) checkTickIsAhead(c command.Command) error {
-	if !c.Spec.Does(command.RunsUntil) {
+// checkTickIsAhead returns an error for an "until" that waits for a tick which has passed. It checks only a command that
+// the user gives by hand, because a script must keep its steps.
+func (s *Session) checkTickIsAhead(c command.Command, options []Option) error {
+	if !c.Spec.Does(command.RunsUntil) || !slices.Contains(options, UntilFlood) {
 		return nil
 	}
 	match := exactTick.FindStringSubmatch(c.Args["COND"].(*condition.Condition).String())

@@ -61,7 +61,7 @@ func TestHelpExplainsTheMarksOfTheLogs(t *testing.T) {
 }
 
 func TestASearchInTheHelpFindsTheFirstStep(t *testing.T) {
-	s := open(t, 80, 24, "cluster seed=1", "settle")
+	s := open(t, 100, 24, "cluster seed=1", "settle")
 	s.Press("?", "/", "beginning")
 	if line := s.foundLine(); !strings.HasPrefix(line, "{") {
 		t.Errorf("the search finds %q, want the key {", line)

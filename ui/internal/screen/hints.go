@@ -13,6 +13,9 @@ import (
 // maxHints is the number of keys that the bottom line offers before those at its end. The help has the others.
 const maxHints = 7
 
+// roomyLine is the width from which the bottom line has room for maxHints keys.
+const roomyLine = 96
+
 // hints returns the hints for the bottom line: the first useful keys, and those that are always at its end. All keys that
 // name a node or a message name the same one, except the key that restarts.
 func (m *Model) hints() (keys, end []frame.Hint) {
@@ -149,14 +152,13 @@ func (b *binding) isInBottomLine(m *Model) bool {
 	return b.offered(m)
 }
 
-// rank returns the rank of a key's hint. The key for a tick leaves the front to the keys of another view or of an older step,
+// rank returns the rank of a key's hint. The key for a tick leaves the front to the keys of another view,
 // unless the user goes by ticks. On a narrow screen, the key that restarts leaves it too, because the node's box names that key.
 func (b *binding) rank(m *Model) rank {
-	const roomForRestart = 96
-	if b.id == act.Restart && b.hint.rank == urgent && m.width < roomForRestart && m.page == frame.ClusterPage && canStep(m) {
+	if b.id == act.Restart && b.hint.rank == urgent && m.width < roomyLine && m.page == frame.ClusterPage && canStep(m) {
 		return usual
 	}
-	if b.id == act.NextTick && b.hint.rank == urgent && !m.byTicks && (m.page != frame.ClusterPage || m.Past()) {
+	if b.id == act.NextTick && b.hint.rank == urgent && !m.byTicks && m.page != frame.ClusterPage {
 		return usual
 	}
 	return b.hint.rank

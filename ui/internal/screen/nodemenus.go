@@ -70,7 +70,7 @@ func faultsOf(m *Model, id view.NodeID) []Item {
 		{Key: "x", Does: m.T("cut one direction of a link"), Line: "cut " + word + "->", Complete: true, endings: peers, onNode: true},
 		{Key: "m", Does: m.T("mend a cut link"), Line: "mend ", Complete: true, endings: cut, disabled: uncut},
 		{Key: "h", Does: m.T("heal every link and partition"), Line: "heal", disabled: whole},
-		{Key: "l", Does: m.T("make all links slow or lossy"), Line: "link all ", Complete: true, endings: []string{"delay=1", "delay=1..4", "loss=20%"}},
+		{Key: "l", Does: m.T("make all links slow or lossy"), Line: "link all ", Complete: true, endings: []string{"delay=1", "delay=1..4", "delay=15", "loss=20%"}},
 		{Key: "c", Does: m.F("crash %v now", id), Line: "crash " + word, disabled: down, onNode: true},
 		{Key: "a", Does: m.F("crash %v before a stage", id), Line: "crash " + word + " at ", Complete: true, endings: stages, disabled: down, onNode: true},
 		{Key: "w", Does: m.F("cut the power of %v's machine", id), Line: "crash " + word + " power", disabled: down, onNode: true},

@@ -261,7 +261,6 @@ func needsWordOnReady(m *Model) bool {
 // advice says which keys the user can press now, "" if that is not needed. ended is set if the line of the story has ended.
 func (n *narrator) advice(m *Model, ended, routine bool) string {
 	scriptEnds := len(n.ends) > 1 && m.trace.lab == n.lab && m.at == n.ends[len(n.ends)-1]
-	byStep := m.situation().WentByStep(m.arrival())
 	switch {
 	case n.question != "" && m.trace.lab == n.lab && m.at == n.ends[0]:
 		return m.F("Ask the nodes (%s and then %s): %s", m.KeyOf(act.Command), m.KeyOf(act.PromptOlderLine), n.question)
@@ -273,7 +272,7 @@ func (n *narrator) advice(m *Model, ended, routine bool) string {
 		return keyToGoOn(m)
 	case ended && !m.Past():
 		return n.proposals.once(m.at, n.whatNext(m, routine))
-	case m.status.Line == m.nextStep(1) || subject.GoesByReady(m.status.Line) || byStep && command.SpecOf(m.status.Line).OnlyRunsSchedule(): // somebody who steps knows these keys
+	case hasStepped(m): // somebody who steps knows these keys
 		return ""
 	case n.example != nil && !m.Past(): // its user expects that it plays by itself
 		return n.proposals.once(m.at, howToStep(m))
@@ -281,6 +280,13 @@ func (n *narrator) advice(m *Model, ended, routine bool) string {
 		return keyToGoOn(m)
 	}
 	return n.hints.once(m.at, howToStep(m))
+}
+
+// hasStepped reports whether the last command has gone by a step or by a Ready.
+func hasStepped(m *Model) bool {
+	line := m.status.Line
+	ranOneStep := m.situation().WentByStep(m.arrival()) && command.SpecOf(line).OnlyRunsSchedule()
+	return line == m.nextStep(1) || subject.GoesByReady(line) || ranOneStep
 }
 
 // whatNext proposes what the user can do when nothing new happens by itself. routine is set if the user has read the

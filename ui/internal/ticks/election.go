@@ -27,6 +27,10 @@ func (s *Summary) afterTimeout(r *Row, text *say.Text) *say.Text {
 	switch n := r.Ticked; {
 	case !r.timedOut():
 		return text
+	case slices.Contains(s.rivals(), n.ID):
+		return s.afterRivals(text)
+	case isHeartbeatUnderWay(s.After, n.Lead, n.ID):
+		return say.New("The timer of %v ran out after %d ticks, while a heartbeat of %v is still in flight. %s", n.ID, n.ElectionElapsed+1, n.Lead, text)
 	case n.Lead != 0:
 		return say.New("%v got no heartbeat from %v for %d ticks, so its timer ran out. %s", n.ID, n.Lead, n.ElectionElapsed+1, text)
 	default:
@@ -39,27 +43,38 @@ func (r *Row) isNewCandidate() bool {
 	return r.became(view.Candidate) && r.Now.Up && r.Now.Vote == r.Now.ID && !r.became(view.Leader)
 }
 
-// newRivals returns the nodes that have begun an election for the highest term, nil unless they are several.
-func (s *Summary) newRivals() []view.NodeID {
-	ids := s.where(func(r *Row) bool { return r.isNewCandidate() && r.Now.Term == s.After.Term() })
+// rivals returns the nodes whose timers have started elections for the highest term, nil unless they are several.
+func (s *Summary) rivals() []view.NodeID {
+	ids := s.where(func(r *Row) bool {
+		return r.timedOut() && r.became(view.Candidate) && r.Now.Vote == r.Now.ID && r.Now.Term == s.After.Term()
+	})
 	if len(ids) < 2 {
 		return nil
 	}
 	return ids
 }
 
-// rivals tells of candidates whose timers have run out together.
-func (s *Summary) rivals() *say.Text {
-	ids := s.newRivals()
-	if ids == nil || slices.ContainsFunc(ids, func(id view.NodeID) bool { return !s.Row(id).timedOut() }) {
-		return nil
+// afterRivals puts the timeouts of the rivals before a text, if there are any.
+func (s *Summary) afterRivals(text *say.Text) *say.Text {
+	if s.rivals() == nil {
+		return text
 	}
-	return say.New("The election timers of %s ran out.", list(ids))
+	return say.New("The election timers of %s ran out. %s", list(s.rivals()), text)
+}
+
+// isHeartbeatUnderWay reports whether a heartbeat is in flight, and is not due yet.
+func isHeartbeatUnderWay(v *view.View, from, to view.NodeID) bool {
+	return slices.ContainsFunc(v.Messages, func(m view.InFlight) bool {
+		return m.Type == raftpb.MsgHeartbeat && m.From == from && m.To == to && int(m.Due) > v.Tick
+	})
 }
 
 func (s *Summary) campaigned(r *Row) *say.Text {
 	switch n := r.Now; {
-	case s.rivals() != nil && slices.Contains(s.newRivals(), n.ID):
+	case slices.Contains(s.rivals(), n.ID):
+		if !s.hasElected() && s.newSplitVote() == nil { // these name the rivals
+			return s.afterRivals(say.New("Each has started an election for term %d.", n.Term))
+		}
 	case r.isNewCandidate():
 		return s.afterTimeout(r, say.New("%v has started an election for term %d.", n.ID, n.Term))
 	case r.became(view.PreCandidate) && n.Role == view.PreCandidate && s.failedPreVote(r) == nil:
@@ -139,11 +154,18 @@ func (s *Summary) refusedVotes(r *Row) *say.Text {
 	return say.New("%s refused to vote for %v.", list(s.Waves[i].Peers), r.Now.ID)
 }
 
+// isOutvoted reports whether refusals have made a candidate a follower of nobody.
+func (r *Row) isOutvoted() bool {
+	n := r.Now
+	return r.GaveUpCandidacy && n.Role == view.Follower && n.Vote == n.ID && n.Lead == 0
+}
+
 func (s *Summary) newSplitVote() *say.Text {
-	if s.Before.Term() == s.After.Term() && SplitVote(s.Before) != nil {
+	wasSplit := s.Before.Term() == s.After.Term() && SplitVote(s.Before) != nil
+	if wasSplit || SplitVote(s.After) == nil {
 		return nil
 	}
-	return SplitVote(s.After)
+	return s.afterRivals(SplitVote(s.After))
 }
 
 // SplitVote says that several nodes have campaigned in the highest term, that a majority has voted, and that the votes

@@ -34,14 +34,13 @@ func (s *Summary) News() (all []News) {
 	addFirst(lostQuorum, s.won)
 	add(s.newSplitVote(), 0)
 	addFirst(abortedTransfer, s.failedPreVote, refusedCampaign)
-	add(s.rivals(), 0)
 	addFirst(s.campaigned, gaveWay, s.voted, s.refusedVotes, wentDown, committed, appliedSnapshot, s.received, s.learntCommit)
 	return all
 }
 
 // Routine returns the sentences for a summary without news, the most important first.
 func (s *Summary) Routine() []*say.Text {
-	all := []*say.Text{SplitVote(s.After), s.heartbeats(), s.nearestTimeout(), s.staleLeader()}
+	all := []*say.Text{SplitVote(s.After), s.passedCheck(), s.heartbeats(), s.staleLeader(), s.staleHeartbeat(), s.nearestTimeout()}
 	if all = slices.DeleteFunc(all, func(t *say.Text) bool { return t == nil }); len(all) > 0 {
 		return all
 	}
@@ -180,8 +179,39 @@ func (s *Summary) nearestTimeout() *say.Text {
 func (s *Summary) staleLeader() *say.Text {
 	v := s.After
 	for _, id := range v.Leaders() {
-		if n := v.Node(id); n.Term < v.Node(v.Leader()).Term {
+		switch n := v.Node(id); {
+		case n.Term == v.Node(v.Leader()).Term:
+		case v.Timing.CheckQuorum || n.Remote:
 			return say.New("%v still leads the older term %d.", id, n.Term)
+		default:
+			return say.New("%v still leads the older term %d, and CheckQuorum is off.", id, n.Term)
+		}
+	}
+	return nil
+}
+
+// passedCheck tells whose answers have let a leader pass CheckQuorum. They can be older than a fault.
+func (s *Summary) passedCheck() *say.Text {
+	for _, r := range s.Rows {
+		if !s.After.Timing.CheckQuorum || !r.RanOut || !leads(r.Ticked) || !leads(r.Now) || r.Roles != nil {
+			continue
+		}
+		active := s.After.Where(func(n *view.Node) bool { return n.ID != r.Now.ID && r.Ticked.ProgressOf(n.ID).RecentActive })
+		if active != nil {
+			return say.New("%v has passed its quorum check: %s had been active since its timer began.", r.Now.ID, list(active))
+		}
+	}
+	return nil
+}
+
+// staleHeartbeat tells of a heartbeat that has come too late.
+func (s *Summary) staleHeartbeat() *say.Text {
+	for _, r := range s.Rows {
+		if r.Ignored == nil {
+			continue
+		}
+		if m := r.Ignored.Subject.(*view.Message); m.Type == raftpb.MsgHeartbeat && m.Term < r.Ignored.Term {
+			return say.New("%v has ignored a heartbeat of the older term %d.", r.Now.ID, m.Term)
 		}
 	}
 	return nil

@@ -37,7 +37,9 @@ func (s *Summary) Changes(r *Row) (all []Change) {
 	if n.Commit != was.Commit && !was.Unknown.Has(view.FactCommit) {
 		add(say.New("commit %d→%d", was.Commit, n.Commit), false)
 	}
-	if r.hasNewVote() && n.Vote == n.ID && !leads(n) {
+	if r.isOutvoted() {
+		add(say.New("outvoted"), false)
+	} else if r.hasNewVote() && n.Vote == n.ID && !leads(n) {
 		add(say.New("voted for itself"), false)
 	}
 	switch {

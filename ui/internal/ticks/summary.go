@@ -53,13 +53,15 @@ type Row struct {
 	RanOut bool
 	// Roles are the roles that the node has taken, in their order. A repeated campaign counts too.
 	Roles []view.Role
+	// GaveUpCandidacy is set if a refused vote has made it a follower.
+	GaveUpCandidacy bool
 	// ResetBy is the last message that has reset the election timer, nil for none. ResetAt is electionElapsed before that.
 	ResetBy *view.Message
 	ResetAt int32
 	// SentHeartbeats is set if the node has given heartbeats to the network.
 	SentHeartbeats bool
 	// Each of these is the last such event of the node, nil for none. Refusal is that of a campaign after a timeout.
-	Refusal, SteppedDown, AbortedTransfer, AppliedSnapshot *view.Event
+	Refusal, SteppedDown, AbortedTransfer, AppliedSnapshot, Ignored *view.Event
 }
 
 // maxSteps limits the steps that a summary reads, so that its cost does not depend on the history.
@@ -145,6 +147,7 @@ func (s *Summary) addStep(before *view.View, step *view.Step) {
 	}
 	if now.Role != was.Role || campaigns(step, was, now) {
 		r.Roles = append(r.Roles, now.Role)
+		r.GaveUpCandidacy = now.Role == view.Follower && step.Message != nil && step.Message.Type == raftpb.MsgVoteResp
 	}
 	switch {
 	case step.Kind == view.KindTick:
@@ -162,6 +165,8 @@ func (s *Summary) addEvent(step *view.Step, e *view.Event) {
 	case r == nil:
 	case e.Kind == view.Refused && step.Kind == view.KindTick:
 		r.Refusal = e
+	case e.Kind == view.Ignored:
+		r.Ignored = e
 	case e.Kind == view.SteppedDown:
 		r.SteppedDown = e
 	case e.Kind == view.TransferAborted:

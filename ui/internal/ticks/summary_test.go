@@ -50,11 +50,14 @@ func TestTheMostImportantEventComesFirst(t *testing.T) {
 		{led + "put x 1; run 1 settled", "n3 has committed its log up to entry 5 (put x=1)."},
 		{led + "crash 3; run 12", "n2 got no heartbeat from n3 for 12 ticks, so its timer ran out. n2 has won the election, and leads term 3."},
 		{led + "link all delay=15; run 2", "Heartbeats of n3 are still in flight."},
-		{sameTimers + "run 12", "Split vote: n1 and n2 voted for themselves in term 3, and none has a majority."},
+		{sameTimers + "run 12", "The election timers of n1 and n2 ran out. Split vote: n1 and n2 voted for themselves in term 3, and none has a majority."},
 		{withCheck + "isolate 3; run 15", "n3 has stepped down: it has no quorum without n1 and n2, which did not answer in time (CheckQuorum)."},
 		{"cluster prevote=true;" + led + "isolate 2; run 12", "The pre-vote of n2 has failed: it got no majority, and stays in term 2."},
 		{"cluster prevote=true delay=1; run 15 settled", "The election timer of n3 ran out. n3 has started a pre-vote."},
 		{led + "crash 1; transfer 1; run 10 settled", "n3 has given up the transfer to n1: no vote request of n1 has ended the term within 10 ticks."},
+		{"settle; timeout 1 15; run 15", "The election timers of n1 and n3 ran out. n1 has won the election, and leads term 2."},
+		{withCheck + "isolate 3; run 5", "n3 has passed its quorum check: n1 and n2 had been active since its timer began."},
+		{led + "link all delay=15; run 12", "The timer of n2 ran out after 12 ticks, while a heartbeat of n3 is still in flight. n2 has started an election for term 3."},
 		{"tick 1 16", "The election timer of n1 ran out, but raft refused an election: n1 must apply configuration changes first."},
 		{led + "add 4 learner; run 3 settled; tick 4 20", "The election timer of n4 ran out, but it is no voter in its configuration, so it does not campaign."},
 	} {
@@ -80,6 +83,7 @@ func TestARowHasTheChangesAndRaftsComparison(t *testing.T) {
 		{led + "tick all", 3, "heartbeats wait", "electionElapsed 6 < electionTimeout 10, heartbeatElapsed 1 ≥ heartbeatTimeout 1"},
 		{withCheck + "run 5", 3, "sent heartbeats, passed its quorum check", "electionElapsed 10 ≥ electionTimeout 10, heartbeatElapsed 1 ≥ heartbeatTimeout 1"},
 		{withCheck + "isolate 3; run 15", 3, "leader→follower, timer 0 of 16", "electionElapsed 10 ≥ electionTimeout 10"},
+		{"settle; timeout 1 15; timeout 2 15; run 15", 1, "timeout→candidate→follower, term 1→2, outvoted, timer 0 of 17", "electionElapsed 15 ≥ randomizedElectionTimeout 15"},
 		{led + "stall 1 5; run 2", 1, "stalled", ""},
 		{led + "crash 1; run 1", 1, "", ""},
 	} {

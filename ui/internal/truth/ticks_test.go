@@ -17,7 +17,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "ticks", source: []string{"ui/internal/ticks/"}, steps: 30, speak: speakTick,
-		checks: tickTimeoutChecks().and(tickElectionChecks(), tickLogChecks(), tickRoutineChecks(), tickWaitChecks(), tickRowChecks(), tickTimerChecks(), tickLeaderChecks()),
+		checks: tickTimeoutChecks().and(tickElectionChecks(), tickLogChecks(), tickRoutineChecks(), tickWaitChecks(), tickRowChecks(), tickTimerChecks(), tickLeaderChecks(), tickLateChecks()),
 	})
 }
 
@@ -115,8 +115,8 @@ func (s *statement) eachNode(i int, holds func(n *view.Node) bool) bool {
 func tickTimeoutChecks() checks {
 	ranOut := func(s *statement) bool { return s.timerRanOut(s.nodeID(0)) }
 	return checks{
-		"The election timer of %v ran out. %s": fact(ranOut),
-		"The election timers of %s ran out.":   fact(func(s *statement) bool { return every(s.nodeIDs(0), s.timerRanOut) }),
+		"The election timer of %v ran out. %s":  fact(ranOut),
+		"The election timers of %s ran out. %s": fact(func(s *statement) bool { return every(s.nodeIDs(0), s.timerRanOut) }),
 		"%v got no heartbeat from %v for %d ticks, so its timer ran out. %s": fact(func(s *statement) bool {
 			return ranOut(s) && s.tickFinds(s.nodeID(0), func(was *view.Node) bool { return was.Lead == s.nodeID(1) && int(was.ElectionElapsed)+1 == s.int(2) })
 		}),
@@ -227,6 +227,41 @@ func tickRoutineChecks() checks {
 			})
 		}),
 		"%v still leads the older term %d.": fact(func(s *statement) bool { return leadsTerm(s, 0) && s.number(1) < s.leader().Term }),
+	}
+}
+
+// tickLateChecks has the sentences about messages and leaders that are out of date, and about lost elections.
+func tickLateChecks() checks {
+	return checks{
+		"The timer of %v ran out after %d ticks, while a heartbeat of %v is still in flight. %s": fact(func(s *statement) bool {
+			id := s.nodeID(0)
+			isLate := func(m view.InFlight) bool { return isHeartbeatOf(s.nodeID(2), m.Message) && m.To == id }
+			hasCount := func(was *view.Node) bool { return int(was.ElectionElapsed)+1 == s.int(1) }
+			return s.timerRanOut(id) && s.tickFinds(id, hasCount) && slices.ContainsFunc(s.v.Messages, isLate)
+		}),
+		"%v has ignored a heartbeat of the older term %d.": fact(func(s *statement) bool {
+			return s.tickDelivers(s.nodeID(0), func(m *view.Message, was *view.Node) bool {
+				return isHeartbeatOf(m.From, m) && m.Term == s.number(1) && m.Term < was.Term
+			})
+		}),
+		"%v still leads the older term %d, and CheckQuorum is off.": fact(func(s *statement) bool {
+			return leadsTerm(s, 0) && s.number(1) < s.leader().Term && !s.lab.Settings().CheckQuorum
+		}),
+		"%v has passed its quorum check: %s had been active since its timer began.": fact(func(s *statement) bool {
+			return leads(s.node(0)) && s.tickFinds(s.nodeID(0), func(was *view.Node) bool {
+				isActive := func(n *view.Node) bool { return was.ProgressOf(n.ID).RecentActive }
+				return int(was.ElectionElapsed)+1 >= s.lab.Settings().Election && s.eachNode(1, isActive)
+			})
+		}),
+		"Each has started an election for term %d.": fact(func(s *statement) bool {
+			return s.within("The election timers of %s ran out. %s").eachNode(0, func(n *view.Node) bool { return n.Term == s.number(0) && n.Vote == n.ID })
+		}),
+		"outvoted": fact(func(s *statement) bool {
+			refuses := func(m *view.Message, was *view.Node) bool {
+				return m.Type == raftpb.MsgVoteResp && m.Reject && was.Role == view.Candidate
+			}
+			return s.subject().Role == view.Follower && s.tickDelivers(s.id, refuses)
+		}),
 	}
 }
 

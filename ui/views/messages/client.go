@@ -88,7 +88,7 @@ func recentClient(f *frame.Frame) client {
 // clock has moved on. The text of a lesson can still be about them.
 func endsAnswer(f *frame.Frame, s *view.Step) bool {
 	const shownTicks = 2
-	isOld := f.View().Tick-s.Tick > shownTicks && !f.Live
+	isOld := f.View().Tick-s.Tick > shownTicks && !f.Live || f.Tick != nil && s.Step <= f.Tick.Before.Step
 	return f.Lesson == nil && (s.Kind == view.KindMember || isOld)
 }
 
