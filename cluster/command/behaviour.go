@@ -19,6 +19,7 @@ var behaviourSpecs = []*Spec{
 		Summary:  "break a rule of the Ready contract or of Raft, to show the damage",
 		Help:     `Without "on", all nodes break the rule, also those that join later.`,
 		Examples: []string{"violate send-before-save", "violate no-fsync on 2"},
+		guessed:  "bug inject",
 		traits:   traits{onNodes, BreaksRule, keepsClock, causesNoFault, needsOwnNode},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Violate(a["RULE"].(rule.Rule), a.Node("on")) },
 	},

@@ -114,6 +114,7 @@ var stackSpec = &Spec{
 		"queue whenever raft calls its Storage or its Logger. Code that calls neither is not seen. The source comes from Go's " +
 		`module cache. "bt" is short for "stack".`,
 	Examples: []string{"stack", "stack 0", "stack 0 frame=2"},
+	guessed:  "backtrace where frame",
 	traits:   traits{onAnySteps, TracesStep, keepsClock, causesNoFault, needsReplays},
 	Look: func(*cluster.Lab, int, Args) (say.Sayer, error) { // a session replays instead
 		return say.Line("these steps cannot be replayed here, so their stacks are not known"), nil

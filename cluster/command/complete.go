@@ -17,7 +17,7 @@ func Complete(line string, v *view.View) []string {
 	start := strings.LastIndexAny(line, blanks) + 1
 	last := line[start:]
 	name, rest := cutName(strings.TrimLeft(line[:start], blanks))
-	spec := Find(name)
+	spec := findTyped(name)
 	var next []string
 	switch {
 	case name == "":

@@ -11,6 +11,7 @@ var electionSpecs = []*Spec{
 		Params:   []Param{{Name: "N", Type: upNode}},
 		Summary:  "make a node start an election now",
 		Examples: []string{"campaign 2"},
+		guessed:  "elect election vote request-vote candidate hup start-election become-leader make-leader",
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Campaign(a.Node("N")) },
 	},
@@ -31,6 +32,7 @@ var electionSpecs = []*Spec{
 		Help: `TICKS must be from E to 2*E-1, where E is the cluster's setting "election". raft chooses from the ` +
 			"same range. The timeout is valid until raft chooses the next one.",
 		Examples: []string{"timeout 1 12"},
+		guessed:  "timer expire election-timeout",
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 		Run:      func(l *cluster.Lab, a Args) error { return l.SetTimeout(a.Node("N"), a.Int("TICKS")) },
 	},

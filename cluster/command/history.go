@@ -23,6 +23,7 @@ var historySpecs = []*Spec{
 			"shown, a new branch starts at that step. No branch starts if the command only repeats what a branch has.",
 		Examples: []string{"back", "back 10"},
 		traits:   traits{onAnySteps, GoesBack, keepsClock, causesNoFault, withPrograms},
+		guessed:  "reverse reverse-step backward backwards step-back",
 	},
 	{
 		Name:     "forward",
@@ -38,6 +39,7 @@ var historySpecs = []*Spec{
 		Summary:  "look at the step in which the previous Ready was taken",
 		Help:     `It counts the same Readies as "next". Before the first one, it goes to the oldest step.`,
 		Examples: []string{"prev", "prev 3"},
+		guessed:  "previous reverse-next",
 		traits:   traits{onAnySteps, GoesBackToReady, keepsClock, causesNoFault, withPrograms},
 	},
 	{
@@ -58,6 +60,7 @@ var historySpecs = []*Spec{
 			"branch at an older step, raftviz removes that branch instead. If the cluster played after the command, undo takes " +
 			"back these steps too. On a live cluster, no command can be undone.",
 		Examples: []string{"undo"},
+		guessed:  "u revert rollback",
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 	},
 	{
@@ -87,6 +90,7 @@ var historySpecs = []*Spec{
 		Params:   []Param{{Name: "NAME", Type: aBranch}},
 		Summary:  "go to another branch, at the step that was shown there last",
 		Examples: []string{"branch main"},
+		guessed:  "checkout switch",
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 	},
 	{
@@ -119,6 +123,7 @@ var historySpecs = []*Spec{
 			`the checks that held. Its last line is a comment with checksums. "load" uses them to check the ` +
 			"replay.",
 		Examples: []string{"save election.raft"},
+		guessed:  "w wq export record",
 		traits:   traits{onNodes, Saves, keepsClock, causesNoFault, withPrograms},
 	},
 	{
@@ -135,6 +140,7 @@ var historySpecs = []*Spec{
 		Help: `The branch gets the name of the file. "load" says whether the replay of a saved session ended in ` +
 			`the same state. If a command fails, "load" reports the error, and the session does not change.`,
 		Examples:       []string{"load election.raft"},
+		guessed:        "source import replay",
 		traits:         traits{onNewLab, ownEffect, keepsClock, causesNoFault, withPrograms},
 		NeedsNoCluster: true,
 	},
@@ -156,6 +162,7 @@ var historySpecs = []*Spec{
 			`Your own program gets the search of "raftviz explore DIR", with the requests that you have sent with "http" on this branch. ` +
 			`"raftviz explore" has more settings.`,
 		Examples: []string{"explore", "explore runs=100"},
+		guessed:  "fuzz chaos random",
 		traits:   traits{onNewLab, Explores, keepsClock, causesNoFault, withPrograms},
 	},
 	{
@@ -167,6 +174,7 @@ var historySpecs = []*Spec{
 			"when a node becomes the leader, \"commit\" when the cluster commits entries, and \"acknowledgement\" when a client " +
 			"gets its answer. A command that does not run the schedule, such as \"add\", ends first. Breakpoints are numbered from 1. A replay does not stop at them. \"break\" is short for \"breakpoint\".",
 		Examples:       []string{"breakpoint leader == 2", "breakpoint len(leaders) > 1", "breakpoint election"},
+		guessed:        "b bp tbreak",
 		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 		NeedsNoCluster: true,
 	},
@@ -177,6 +185,7 @@ var historySpecs = []*Spec{
 		Help: `A watch is a breakpoint that shows the old and the new value. It also stops if the value appears or ` +
 			`disappears, as that of an entry can. "breakpoints" lists it, and "clear" removes it.`,
 		Examples:       []string{"watch node(1).commit", "watch entry(1, 5).term"},
+		guessed:        "watchpoint monitor",
 		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 		NeedsNoCluster: true,
 	},
@@ -188,6 +197,7 @@ var historySpecs = []*Spec{
 			`as with "run TICKS settled". Without "within", a lab runs for at most 1000 ticks, and a live cluster resumes. ` +
 			`Without breakpoints, a lab stays at its newest step.`,
 		Examples: []string{"continue", "continue within 50"},
+		guessed:  "c cont",
 		traits:   traits{onAnySteps, ownEffect, movesClock, causesNoFault, withPrograms},
 	},
 	{
@@ -195,6 +205,7 @@ var historySpecs = []*Spec{
 		Summary:  "go back to the previous breakpoint or watch",
 		Help:     `It stops at the same steps as "continue": after the change. If there is none, it shows the oldest step.`,
 		Examples: []string{"rewind"},
+		guessed:  "rc reverse-continue",
 		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 	},
 	{
@@ -209,6 +220,7 @@ var historySpecs = []*Spec{
 		Params:         []Param{{Name: "NUMBER", Type: number(1, maxPlace), Optional: true}},
 		Summary:        "remove one breakpoint, or all",
 		Examples:       []string{"clear", "clear 1"},
+		guessed:        "clear-all unwatch delete-breakpoint",
 		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 		NeedsNoCluster: true,
 	},

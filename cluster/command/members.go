@@ -21,6 +21,8 @@ var memberSpecs = []*Spec{
 			`removed node. With "again", "add" uses the old ID anyway, to show the damage. "restart" then starts ` +
 			`the node from its old files, or, after "wipe", with an empty log.`,
 		Examples: []string{"add 4", "add 4 learner", "add 3 again"},
+		guessed:  "join new-node new-member create-node spawn grow scale learner",
+		respell:  numberFirst,
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 		Run: func(l *cluster.Lab, a Args) error {
 			if a.Bool("again") {
@@ -34,6 +36,7 @@ var memberSpecs = []*Spec{
 		Params:   []Param{{Name: "N", Type: aNode}},
 		Summary:  "propose a ConfChange that makes a learner a voter",
 		Examples: []string{"promote 4"},
+		guessed:  "voter",
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, needsRequest},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Promote(a.Node("N")) },
 	},
@@ -43,6 +46,7 @@ var memberSpecs = []*Spec{
 		Summary:  "propose a ConfChange that removes a node",
 		Help:     "The node stops when it has applied the change. If the change does not reach the node, the node keeps running.",
 		Examples: []string{"remove 3"},
+		guessed:  "rm leave kick evict shrink decommission delete-node delete-member del-node",
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Remove(a.Node("N")) },
 	},
@@ -59,6 +63,7 @@ var memberSpecs = []*Spec{
 			`one. After "explicit", the command "leave-joint" ends the joint configuration. Otherwise raft ends ` +
 			"it automatically.",
 		Examples: []string{"change +4 +5 -1", "change ~4", "change +4 -1 explicit"},
+		guessed:  "conf-change reconfigure reconfig membership joint demote replace",
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, needsRequest},
 		Run: func(l *cluster.Lab, a Args) error {
 			return l.ChangeVia(a.Node("via"), a["+4 ~5 -1"].([]raftpb.ConfChangeSingle), transitions[a.Text("auto|implicit|explicit")])
@@ -77,6 +82,7 @@ var memberSpecs = []*Spec{
 		Params:   []Param{{Name: "N", Type: upNode}},
 		Summary:  "transfer leadership to a node",
 		Examples: []string{"transfer 2"},
+		guessed:  "move-leader step-down resign abdicate handover takeover failover",
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, withPrograms},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Transfer(a.Node("N")) },
 	},
@@ -152,4 +158,12 @@ func changeWords(v *view.View, before []string) []string {
 		}
 	}
 	return words
+}
+
+// numberFirst turns "learner n4", as a log shows it, into "n4 learner".
+func numberFirst(words []string) []string {
+	if len(words) < 2 || !strings.EqualFold(words[0], "learner") {
+		return nil
+	}
+	return append([]string{words[1], words[0]}, words[2:]...)
 }

@@ -102,11 +102,11 @@ func (p *Parser) parse(line string) (Command, error) {
 		return Command{}, err
 	}
 	name, rest := cutName(line)
-	spec := Find(say.Narrow(name))
+	spec := findTyped(name)
 	if spec == nil {
-		return Command{}, say.Errorf("unknown command %q; %s", excerpt(name), suggestion(name))
+		return Command{}, say.Errorf("unknown command %q; %s", excerpt(name), suggestion(line))
 	}
-	args, err := spec.parse(rest, p.View)
+	args, err := spec.parse(rest, p.View, name != strings.ToLower(name))
 	if err != nil {
 		return Command{}, say.Errorf("%s: %w", name, err)
 	}
@@ -141,9 +141,9 @@ func cutName(line string) (name, rest string) {
 	return line, ""
 }
 
-// parse reads the text after the command's name.
-func (s *Spec) parse(rest string, v *view.View) (Args, error) {
-	r := argReader{spec: s, view: v, params: s.Params, args: make(Args, len(s.Params))}
+// parse reads the text after the command's name. anyCase is as in argReader.
+func (s *Spec) parse(rest string, v *view.View, anyCase bool) (Args, error) {
+	r := argReader{spec: s, view: v, anyCase: anyCase, params: s.Params, args: make(Args, len(s.Params))}
 	for _, p := range s.Params {
 		if p.Optional {
 			r.args[p.key()] = p.fallback()
@@ -163,7 +163,7 @@ func (s *Spec) parse(rest string, v *view.View) (Args, error) {
 	if r.words, err = Split(cutComment(rest, shellParts)); err != nil {
 		return nil, err
 	}
-	if err := r.read(); err != nil || s.checkArgs == nil {
+	if err := r.readAnyNotation(); err != nil || s.checkArgs == nil {
 		return r.args, err
 	}
 	return r.args, s.checkArgs(s, r.args)
@@ -182,6 +182,22 @@ type argReader struct {
 	words []string
 	// view is as in Parser.
 	view *view.View
+	// anyCase allows capitals in fixed words, such as VIA. It is set if the command's name has capitals. In other lines,
+	// such a word can be a value.
+	anyCase bool
+}
+
+// readAnyNotation is read. If the words are wrong, it tries Spec.respell.
+func (r *argReader) readAnyNotation() error {
+	words := r.words
+	err := r.read()
+	if err == nil || r.spec.respell == nil {
+		return err
+	}
+	if r.words = r.spec.respell(words); r.words == nil {
+		return err
+	}
+	return r.read()
 }
 
 // read reads the positional arguments, then the others in any order.
@@ -225,12 +241,24 @@ func (r *argReader) read() error {
 
 // named returns the argument that the next word names, nil for none.
 func (r *argReader) named() *Param {
+	word := say.Narrow(r.words[0])
+	if r.anyCase {
+		word = strings.Map(lowerASCII, word)
+	}
 	for i, p := range r.params {
-		if p.isNamedBy(say.Narrow(r.words[0])) {
+		if p.isNamedBy(word) {
 			return &r.params[i]
 		}
 	}
 	return nil
+}
+
+// lowerASCII is unicode.ToLower for ASCII only, so that a word keeps its length in bytes.
+func lowerASCII(r rune) rune {
+	if r > unicode.MaxASCII {
+		return r
+	}
+	return unicode.ToLower(r)
 }
 
 // value reads the value of an argument.
@@ -246,6 +274,9 @@ func (r *argReader) value(p Param) error {
 		words = replaceMembers(words, r.view)
 	}
 	value, n, err := p.Type.read(words)
+	if err != nil && r.anyCase && !p.Type.asTyped {
+		value, n, err = p.Type.read(say.Each(words, strings.ToLower))
+	}
 	if err != nil {
 		return say.Errorf("%s %w", p.subject(r.words[:n]), err)
 	}

@@ -182,7 +182,7 @@ func TestParseSaysWhatIsWrongAndWhatIsAllowed(t *testing.T) {
 		{"note", `note: TEXT is missing; text to the end of the line is allowed`},
 		{"show node 12", `show: N "12" is out of range; nodes are 1-9`},
 		{"show time", `show: TOPIC "time" is unknown; allowed are cluster, node, ready, messages, log, kv, disk`},
-		{"help tik", `help: COMMAND "tik" is not a command; did you mean tick?`},
+		{"help tik", `help: COMMAND "tik" is not a command or a term; did you mean tick?`},
 		{"given\u00a01\u00a0log=1,2", pastedSpace},
 		{"given 1 log=1,2\u3000term=3", pastedSpace},
 		{"\u00a0# a comment", pastedSpace},

@@ -26,8 +26,9 @@ var setupSpecs = []*Spec{{
 		"cluster raft=3.7 stepdown=true",
 		"cluster raft=3.5,3.7,3.7",
 	},
-	traits: traits{onNewLab, startsCluster, keepsClock, causesNoFault, withPrograms},
-	Run:    func(*cluster.Lab, Args) error { return ErrSecondCluster },
+	guessed: "new reset init bootstrap create setup seed config configure settings prevote checkquorum",
+	traits:  traits{onNewLab, startsCluster, keepsClock, causesNoFault, withPrograms},
+	Run:     func(*cluster.Lab, Args) error { return ErrSecondCluster },
 }, givenSpec}
 
 // settingParams returns one argument for each setting.

@@ -23,6 +23,9 @@ type Spec struct {
 	Name string
 	// alias is another first word that Find accepts, "" for none. Lines are always printed with the name.
 	alias string
+	// guessed has words that people try for the command, separated by blanks. They only lead to a suggestion. With
+	// "logs=log", the suggestion has the argument log. A hyphen also stands for a blank, or for nothing.
+	guessed string
 	// Params are its arguments in the order in which they are printed. The positional ones
 	// come first.
 	Params []Param
@@ -55,6 +58,9 @@ type Spec struct {
 	OnlyPauses bool
 	// checkArgs returns an error if the arguments do not fit together. It can be nil.
 	checkArgs func(*Spec, Args) error
+	// respell returns the usual words for arguments in another notation, nil for none. It only gets words that are wrong
+	// as they stand. It can be nil.
+	respell func(words []string) []string
 	// remark returns the output of a Run that has succeeded, nil for none. It gets the view after it, and can be nil.
 	remark func(*view.View, Args) say.Sayer
 }
@@ -227,32 +233,8 @@ func Find(name string) *Spec {
 // SpecOf returns the command with which a line begins, nil for none. The rest of the line can be wrong or incomplete.
 func SpecOf(line string) *Spec {
 	name, _ := cutName(strings.TrimSpace(line))
-	return Find(say.Narrow(name))
+	return findTyped(name)
 }
 
-// suggestion returns a hint for an unknown command: a command with a similar name, or help.
-func suggestion(name string) *say.Text {
-	const maxTypos = 2
-	for typos := 1; typos <= maxTypos; typos++ {
-		for _, s := range specs {
-			if typos < len(s.Name) && similar(name, s.Name, typos) {
-				return say.New("did you mean %s?", s.Name)
-			}
-		}
-	}
-	return say.New(`"help" lists the commands`)
-}
-
-// similar reports whether a and b differ by at most this number of typos. A typo is one letter that is
-// inserted, deleted or replaced.
-func similar(a, b string, typos int) bool {
-	switch {
-	case typos < 0:
-		return false
-	case a == "" || b == "":
-		return len(a)+len(b) <= typos
-	case a[0] == b[0]:
-		return similar(a[1:], b[1:], typos)
-	}
-	return similar(a[1:], b, typos-1) || similar(a, b[1:], typos-1) || similar(a[1:], b[1:], typos-1)
-}
+// findTyped is Find for a name that can have capitals and full-width punctuation.
+func findTyped(name string) *Spec { return Find(strings.ToLower(say.Narrow(name))) }

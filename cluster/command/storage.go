@@ -12,6 +12,7 @@ var storageSpecs = []*Spec{
 		Params:   []Param{{Name: "N", Type: upNode}},
 		Summary:  "make a node take a snapshot and compact its log now",
 		Examples: []string{"snapshot 1"},
+		guessed:  "snap checkpoint backup",
 		traits:   traits{onNodes, TakesSnapshot, keepsClock, causesNoFault, needsOwnNode},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Snapshot(a.Node("N")) },
 	},
@@ -22,6 +23,7 @@ var storageSpecs = []*Spec{
 		Help: "If the last snapshot is older than INDEX, the node takes a new one first. If a follower needs a removed " +
 			"entry, the leader sends it a snapshot.",
 		Examples: []string{"compact 1 11"},
+		guessed:  "compaction truncate trim defrag",
 		traits:   traits{onNodes, ownEffect, keepsClock, causesNoFault, needsOwnNode},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Compact(a.Node("N"), uint64(a.Int("INDEX"))) },
 	},
@@ -33,6 +35,7 @@ var storageSpecs = []*Spec{
 			"stages only the snapshot file fails, because the WAL has allocated its space before. The node stops " +
 			`with the error, and acknowledges nothing that it has not saved. "restart" starts it again.`,
 		Examples: []string{"fail-disk 2 at save-wal"},
+		guessed:  "corrupt disk-full",
 		traits:   traits{onNodes, ownEffect, keepsClock, causesFault, needsDisk},
 		Run:      func(l *cluster.Lab, a Args) error { return l.FailDisk(a.Node("N"), a["at"].(view.Stage)) },
 	},

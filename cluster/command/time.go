@@ -21,6 +21,7 @@ var timeSpecs = []*Spec{
 		Summary:  "tick a node's RawNode, and do nothing else",
 		Help:     `If a tick causes a Ready, the Ready waits. "tick all" ticks every node that is up, and advances the virtual clock.`,
 		Examples: []string{"tick 2", "tick all 12"},
+		guessed:  "t clock time heartbeat beat",
 		traits:   traits{onNodes, TicksNodes, movesClock, causesNoFault, withPrograms},
 		Run:      runTick,
 	},
@@ -31,6 +32,7 @@ var timeSpecs = []*Spec{
 		Help: `With async=true, the node goes on in the first lane that has work: raft, append, apply. Then raft gets the responses ` +
 			`of the threads, and then the node takes the next Ready. With lane=raft, the Ready comes before the responses.`,
 		Examples: []string{"stage 1", "stage 1 2", "stage 1 lane=append"},
+		guessed:  "stepi si substep persist fsync",
 		traits:   traits{onNodes, RunsStages, keepsClock, causesNoFault, withPrograms},
 		Run:      runStage,
 	},
@@ -40,6 +42,7 @@ var timeSpecs = []*Spec{
 		Summary:  "run all remaining stages of a node's Ready",
 		Help:     `With async=true, all lanes run until they are idle or stalled. With a lane, only this lane runs, and only for one Ready.`,
 		Examples: []string{"ready 1", "ready 1 lane=apply"},
+		guessed:  "advance process apply handle finish",
 		traits:   traits{onNodes, RunsReady, keepsClock, causesNoFault, withPrograms},
 		Run:      runReady,
 	},
@@ -51,6 +54,7 @@ var timeSpecs = []*Spec{
 			`With "rounds", it uses the order of etcd raft's own tests: every node processes one Ready, then ` +
 			"every node receives its messages, then the storage threads of async=true empty their queues, and so on.",
 		Examples: []string{"settle", "settle 1,2", "settle 1,2 rounds"},
+		guessed:  "commit replicate sync flush drain stabilize converge catch-up append-entries",
 		traits:   traits{onNodes, Settles, keepsClock, causesNoFault, withPrograms},
 		Run:      runSettle,
 	},
@@ -59,6 +63,7 @@ var timeSpecs = []*Spec{
 		Params:   []Param{{Name: "COUNT", Type: number(1, maxSteps), Optional: true, Default: 1}},
 		Summary:  "run the next action of the schedule",
 		Examples: []string{"step", "step 10"},
+		guessed:  "s single-step",
 		traits:   traits{onNodes, RunsSteps, stepsClock, causesNoFault, withPrograms},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Next(a.Int("COUNT")) },
 	},
@@ -70,6 +75,7 @@ var timeSpecs = []*Spec{
 			`"next" says that the cluster is idle. At an older step and in a recording, it goes to the next recorded Ready, and ` +
 			`starts no branch. It stops at breakpoints.`,
 		Examples: []string{"next", "next 3"},
+		guessed:  "n next-ready step-over",
 		traits:   traits{onAnySteps, RunsToReady, stepsClock, causesNoFault, withPrograms},
 		Run:      func(l *cluster.Lab, a Args) error { return l.NextReady(a.Int("COUNT")) },
 		Look:     explainIdle,
@@ -81,6 +87,7 @@ var timeSpecs = []*Spec{
 		Help: `In the lab, "run" begins with a tick, and settles after each one. With "settled", it first finishes the pending work. ` +
 			`It also does so after a breakpoint has stopped "run" or "continue". "run 0 settled" only finishes the present tick.`,
 		Examples: []string{"run 20", "run 20 settled"},
+		guessed:  "r play go start wait sleep simulate fast-forward",
 		traits:   traits{onNodes, RunsTicks, movesClock, causesNoFault, withPrograms},
 		Run:      runTicks,
 	},
@@ -95,6 +102,7 @@ var timeSpecs = []*Spec{
 			`true, "until" does nothing. If the condition is still false after TICKS ticks, "until" reports an ` +
 			"error.",
 		Examples: []string{"until leader != 0", "until node(3).commit >= 5 within 50"},
+		guessed:  "wait wait-for run-until await",
 		traits:   traits{onNodes, RunsUntil, movesClock, causesNoFault, withPrograms},
 		Checks:   true,
 		Run: func(l *cluster.Lab, a Args) error {
@@ -108,6 +116,7 @@ var timeSpecs = []*Spec{
 			`"stage", "ready", "deliver", "step" and "settle" work on a paused cluster. In the lab, "pause" does ` +
 			"nothing, because the lab runs only while a command runs.",
 		Examples:   []string{"pause"},
+		guessed:    "freeze suspend",
 		traits:     traits{onNodes, ownEffect, keepsClock, causesNoFault, needsOtherCluster},
 		OnlyPauses: true,
 		Run:        onLive((*cluster.Live).Pause),
@@ -117,6 +126,7 @@ var timeSpecs = []*Spec{
 		Name:       "resume",
 		Summary:    "let a paused live cluster run again",
 		Examples:   []string{"resume"},
+		guessed:    "unpause unfreeze",
 		traits:     traits{onNodes, ownEffect, keepsClock, causesNoFault, needsOtherCluster},
 		OnlyPauses: true,
 		Run:        onLive((*cluster.Live).Resume),

@@ -122,15 +122,6 @@ var (
 		}, Quote).keptAsTyped()
 	// aFile is the path of a file. It has its own value, so that Spec.NamesFiles recognizes it.
 	aFile = func() *Type { t := *nonEmptyText; return &t }()
-	// aCommand is the name of a command.
-	aCommand = oneWord(say.Word("the name of a command, or conditions"), "",
-		func(name string) (string, error) {
-			if Find(name) == nil && name != conditionsTopic {
-				return "", say.Errorf("is not a command; %s", suggestion(name))
-			}
-			return name, nil
-		}, sameWord,
-	).withCandidates(func(*view.View) []string { return append(commandNames(), conditionsTopic) })
 
 	yesOrNo   = oneOf(true, false)
 	aStage    = oneOf(view.AllStages()...)
