@@ -25,9 +25,9 @@ var explainedBy = map[string]string{
 	"probe": "State", "replicate": "State", "stateprobe": "State", "statereplicate": "State", "statesnapshot": "State",
 	"inflights": "Inflight",
 	"majority":  "quorum",
-	"election":  "candidate", "split vote": "ElectionTimeout",
-	"204":   "request",
-	"confc": "node.run", "tickc": "node.run", "readyc": "node.run",
+	"election":  "candidate",
+	"204":       "request",
+	"confc":     "node.run", "readyc": "node.run",
 	"node.step": "raft.Step", "rawnode.step": "raft.Step",
 	"probesent": "Paused", "msgappflowpaused": "Paused", "ispaused": "Paused",
 	"progresstracker": "progress",
@@ -65,6 +65,7 @@ var inChinese = map[string]string{
 	"校验和": "checksum", "文件": "file", "键": "key", "操作": "operation", "请求": "request", "请求 ID": "serial number", "读索引": "ReadIndex",
 	"线性一致": "linearizable", "线性一致性": "linearizability", "持久性": "durability", "选举安全性": "election-safety",
 	"日志匹配": "log-matching", "领导者完整性": "leader-completeness", "状态机安全性": "state-machine-safety", "硬状态": "HardState",
+	"空条目": "no-op entry", "脑裂": "split brain", "状态机": "state machine", "租约": "lease", "选举": "candidate",
 	"软状态": "SoftState", "追加线程": "append thread", "应用线程": "apply thread",
 }
 

@@ -27,6 +27,8 @@ var specialCases = map[string]say.Word{
 	"MsgTimeoutNow":    "Only a voter starts an election, and not before it has applied a received snapshot or a committed configuration change.",
 	"Commit":           "Voters that join later may still lack the entry. After a restart, the commit index can be lower than before.",
 	"MsgPreVoteResp":   "In raft 3.7, a pre-candidate also sends one to itself.",
+	"no-op entry":      "MemoryStorage has another dummy entry, which only holds the position before its first entry.",
+	"tickc":            "A loop that ticks and handles Readies in one select gives raft no ticks during a slow Ready.",
 	"State":            "The wait also ends if the application reports that it could not send the snapshot.",
 }
 

@@ -3,6 +3,7 @@ package glossary
 // Terms has all terms.
 var Terms = []Term{
 	// Nodes.
+	{"Raft", "Raft is a consensus algorithm. Its nodes elect a leader, which copies its log to the others. So all nodes apply the same commands in the same order.", "Raft §5"},
 	{"node", "A node is one server of the cluster. It has a raft state machine, a log, files and a copy of the key-value store.", "Raft §5.1"},
 	{"RaftState", "A node is a follower, a pre-candidate, a candidate or a leader. A pre-candidate asks whether it could win an election, before it starts one.", "Raft §5.1; etcd raft/raft.go"},
 	{"follower", "A follower receives entries from the leader of its term. If it is a voter and hears from no leader until its election timeout, it starts an election.", "Raft §5.1, §5.2"},
@@ -16,6 +17,7 @@ var Terms = []Term{
 	{"Applied", "The applied index is the highest index that the node has applied to its store. It is never higher than the commit index.", "Raft §5.3"},
 	{"Index", "An index is a position in the log. The first entry has index 1.", "Raft §5.3"},
 	{"entry", "An entry is one command in the log, with its index and the term of its leader. Entries with the same index and term are the same on all nodes.", "Raft §5.3"},
+	{"no-op entry", "A new leader appends an entry without data, also called an empty or dummy entry. When it is committed, so are all earlier entries of that log.", "Raft §5.4.2, §8; etcd raft/raft.go becomeLeader"},
 	{"log", "The log is a list of entries. All nodes agree on the committed entries, and apply them in the same order.", "Raft §5.3"},
 	{"last index", "The last index is the end of the node's log. Nodes compare the last entries of two logs to find which log is more up to date.", "Raft §5.4.1"},
 	{"first index", "The first index is the index of the first entry that the log still has. Earlier entries were compacted.", "Raft §7"},
@@ -23,6 +25,8 @@ var Terms = []Term{
 	{"ElectionElapsed", "A follower counts the ticks since it last heard from the leader or voted. At ElectionTimeout, a voter starts an election. A leader counts up to ElectionTick, for CheckQuorum and transfers.", "Raft §5.2; etcd raft/raft.go"},
 	{"ElectionTimeout", "After this number of ticks without a leader, a follower starts an election. The number is random, so that two nodes rarely start at once.", "Raft §5.2"},
 	{"HeartbeatElapsed", "The leader counts these ticks up to HeartbeatTick. Then it sends heartbeats, and begins again.", "Raft §5.2; etcd raft/raft.go"},
+	{"split vote", "In a split vote, several candidates share the votes of a term, and none gets a quorum. Random timeouts make it unlikely that the next election ends in the same way.", "Raft §5.2"},
+	{"split brain", "After a partition, two nodes can both believe that they lead. Their terms differ, and only a leader that a quorum follows can commit new entries.", "Raft §5.2, §8"},
 	{"Transferee", "The leader is transferring its leadership to this node. Meanwhile, it refuses proposals.", "thesis §3.10"},
 	{"Learner", "A learner receives the log, but it does not count for a quorum and starts no election. A new member can catch up as a learner before a quorum depends on it.", "thesis §4.2.1"},
 	{"Removed", "The node has applied the configuration change that removed it from the cluster.", "Raft §6"},
@@ -119,6 +123,7 @@ var Terms = []Term{
 	{"ConfChangeTransitionJointExplicit", "With this transition, a change always enters a joint configuration. The application must propose to leave it.", "etcd raftpb/raft.proto"},
 	// Files.
 	{"WAL", "The WAL is the write-ahead log on disk. A node saves entries and HardStates there before it acknowledges entries or grants a vote.", "etcd server/wal"},
+	{"fsync", "An fsync waits until the operating system has written a file to the disk. Only then is the data sure to survive a power loss.", "etcd server/wal"},
 	{"record", "A record is one part of the WAL, such as an entry, a HardState or the position of a snapshot. Each record has a checksum.", "etcd server/wal/walpb"},
 	{"Where", "A crash loses data in the WAL's buffer. A power loss also loses data that the operating system has not written to the disk. Only fsynced data is safe.", "etcd server/wal"},
 	{"file", "This file is in the node's data directory.", "etcd server/wal, server/etcdserver/api/snap"},
@@ -130,6 +135,7 @@ var Terms = []Term{
 	{"disk Snapshot", "This is the index of the last snapshot that the node has saved, or has loaded at its start.", "etcd server/etcdserver/api/snap"},
 	{"checksum", "A checksum shows whether a file is damaged. Recovery ignores a snapshot file whose checksum is wrong.", "etcd server/etcdserver/api/snap"},
 	// Clients and safety properties.
+	{"state machine", "The state machine is the application to which a node applies the committed entries. Here it is a key-value store.", "Raft §2"},
 	{"key", "This is a key of the replicated store. Each node has its own copy of the store, with the entries that it has applied.", "Raft §2, §5.3"},
 	{"operation", "An operation is a client's request together with its answer.", "Raft §8"},
 	{"request", "A request is a put or a read of a client. A put is acknowledged when the node that received it has applied it. A plain HTTP PUT gets its 204 before that, and can still be lost.", "Raft §8"},
@@ -137,7 +143,11 @@ var Terms = []Term{
 	{"serial number", "A client gives each request a serial number as its ID, and repeats a request with the same one. The state machine remembers the IDs that it has applied, and so applies each request once.", "Raft §8; thesis §6.3"},
 	{"proposal", "A proposal asks the leader to append an entry to the log. Other nodes forward a proposal to the leader, or drop it.", "etcd raft/node.go"},
 	{"ReadIndex", "The read index is the leader's commit index when it takes a read. A node can answer the read when a quorum or the lease has confirmed the leader, and the node has applied this index.", "thesis §6.4"},
+	{"stale read", "A stale read returns a value that an acknowledged write has already replaced. It can happen if a node reads its own store without ReadIndex.", "Raft §8"},
+	{"lease", "With a lease, a leader answers reads without asking a quorum. It trusts that no other leader is elected within an election timeout. This needs CheckQuorum, and clocks of similar speed.", "thesis §6.4.1"},
 	{"linearizable", "An operation is linearizable if it seems to take effect at one moment between its request and its answer.", "Raft §8"},
+	{"safety", "Safety means that nothing wrong ever happens, such as two leaders in one term, or the loss of a committed entry. It does not depend on timing.", "Raft fig. 3, §5.4"},
+	{"liveness", "Liveness means that the cluster goes on committing entries. It needs a quorum that runs, and messages that are much faster than an election timeout.", "Raft §5.6"},
 	{"election-safety", "At most one leader is elected in a term.", "Raft fig. 3, §5.2"},
 	{"leader-append-only", "A leader never overwrites or deletes entries in its log. It only appends new ones.", "Raft fig. 3, §5.3"},
 	{"log-matching", "If two logs have an entry with the same index and term, the logs are the same up to that entry.", "Raft fig. 3, §5.3"},
@@ -151,6 +161,9 @@ var Terms = []Term{
 	// Names in raft's source.
 	{"RawNode", "A RawNode is raft without a goroutine. The program calls Tick and Step, takes each Ready, and calls Advance. The interface Node runs a RawNode in a goroutine.", "etcd raft/rawnode.go"},
 	{"node.run", "This goroutine owns the RawNode. The methods of the interface Node talk to it through channels: propc, recvc, confc, tickc, readyc and advancec. raftviz calls the RawNode itself.", "etcd raft/node.go"},
+	{"StartNode", "StartNode is only for the first members of a new cluster, and panics without peers. A node that joins calls RestartNode with an empty Storage.", "etcd raft/node.go"},
+	{"RestartNode", "RestartNode starts raft from its Storage, without a list of peers. A node calls it after a restart, or with an empty Storage when it joins a cluster.", "etcd raft/node.go"},
+	{"tickc", "Node.Tick sends a tick to node.run through this channel. It buffers 128 ticks. If it is full, Node.Tick drops the tick and logs a warning.", "etcd raft/node.go"},
 	{"propc", "Node.Propose sends a proposal to node.run through this channel. node.run does not read it while the node knows no leader, so Propose blocks then.", "etcd raft/node.go"},
 	{"recvc", "Node.Step sends a message from the network to node.run through this channel. A forwarded proposal goes through propc instead.", "etcd raft/node.go"},
 	{"advancec", "Node.Advance signals on this channel that the Ready is done. Until then, node.run offers no further Ready on readyc.", "etcd raft/node.go"},

@@ -61,6 +61,7 @@ func (fo *Form) Key(action act.ID, k tea.KeyMsg) Result {
 	case act.FormEnter:
 		switch {
 		case fo.Field == putKey:
+			fo.splitKey()
 			fo.Field++
 		case fo.Put().Key == "":
 			fo.Field, fo.Note = putKey, fo.in.T("the key is empty")
@@ -83,6 +84,16 @@ func (fo *Form) Key(action act.ID, k tea.KeyMsg) Result {
 		fo.Note = ""
 	}
 	return Handled
+}
+
+// splitKey moves the 5 of a typed "x=5" into the field of the value, unless the user has typed a value. Only enter does
+// this, so that a key can still contain "=".
+func (fo *Form) splitKey() {
+	key, value := &fo.Fields[putKey], &fo.Fields[putValue]
+	before, after, found := strings.Cut(key.Input.Value(), "=")
+	if found && before != "" && !key.Given && value.Given {
+		key.Input, value.Input = prompt.NewInput(strings.TrimSpace(before)), prompt.NewInput(strings.TrimSpace(after))
+	}
 }
 
 // Put returns what the user has typed.

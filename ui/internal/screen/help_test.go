@@ -27,7 +27,7 @@ func TestHelpExplainsTermsAndCommands(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=1", "settle")
 	for asked, want := range map[string]string{
 		"Ready": "etcd raft/node.go", "msgapp": "AppendEntries", "put": "put KEY VALUE",
-		"step": "step [COUNT]", "Step": "Step gives raft a message", "propc": "Node.Propose sends", "tickc": "owns the RawNode",
+		"step": "step [COUNT]", "Step": "Step gives raft a message", "propc": "Node.Propose sends", "tickc": "Node.Tick sends a tick",
 		"预写日志": "write-ahead log", "提议": "A proposal asks",
 	} {
 		s.Press(":help "+asked, "enter")

@@ -17,7 +17,6 @@ import (
 	"raftviz/ui/filter"
 	"raftviz/ui/frame"
 	"raftviz/ui/glossary"
-	"raftviz/ui/inspect"
 	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/prompt"
 	"raftviz/ui/internal/raftexample"
@@ -93,6 +92,9 @@ func (s shell) run(line string) {
 			s.m.overlay = nil
 		}
 		s.m.home = nil
+		if s.answerGuess(line) {
+			return
+		}
 		if commands := splitAdvice(line); commands != nil && WhyBusy(s.m) == "" {
 			s.m.runScript(commands, false, session.UntilFlood)
 			return
@@ -241,46 +243,6 @@ func completeFilter(_, last string) (choices []frame.Choice) {
 // HistoryFile returns the file for the lines that are typed at the prompt, "" if the user has no
 // directory for it.
 func HistoryFile() string { return config.StateFile("history") }
-
-// helpWord is the command that explains a command. On the screen, it also explains a term of raft or a name of raftexample.
-const helpWord = "help "
-
-// explainTerm shows the explanation of a term or a name. It returns false if the line does not ask for one.
-func (s shell) explainTerm(line string) bool {
-	name, asks := strings.CutPrefix(line, helpWord)
-	if name = strings.TrimSpace(name); !asks || command.Find(name) != nil {
-		return false
-	}
-	if t, ok := glossary.Of(name); ok {
-		title, text := t.Name, s.m.Say(t.InFull())+"\n\n"+t.Source
-		if w, ok := glossary.OfPaper(name); ok {
-			title, text = w.Name, s.m.F("%s is a name in the Raft paper. In etcd's raft: %s.", w.Name, w.InEtcd)+"\n\n"+text
-		}
-		s.m.OpenText(title, text)
-		return true
-	}
-	if w := s.wordOf(name); w != nil && w.Name == name {
-		s.m.ShowNote(s.m.F("%s: %s", strings.TrimSpace(w.Name+" "+w.Usage), s.m.Say(w.About)))
-		return true
-	}
-	if raftexample.Find(name) == nil {
-		return s.refuseUnknownTerm(line, name)
-	}
-	s.m.showDescription(inspect.Describe(s.m.Frame(), frame.Item{Kind: frame.Identifier, Node: s.m.situation().Node(), Name: name}))
-	return true
-}
-
-// refuseUnknownTerm says that the help has nothing about a name. It returns false if the command "help" knows it.
-func (s shell) refuseUnknownTerm(line, name string) bool {
-	if _, err := command.Parse(line); err == nil {
-		return false
-	}
-	s.m.ShowError(s.m.F("help: there is no term or command %q; the help (%s) ends with all terms", say.Shorten(name, maxTermBytes), s.m.KeyOf(act.Help)))
-	return true
-}
-
-// maxTermBytes is how much of an unknown name an error repeats.
-const maxTermBytes = 40
 
 // helpWords returns the names of the paper and of raftexample that complete the argument of help.
 func helpWords(line, last string) (words []string) {

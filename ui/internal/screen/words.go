@@ -16,6 +16,8 @@ type PromptWord struct {
 	// Usage has the arguments, "" for none.
 	Usage string
 	About say.Word
+	// guessed has words that people try instead, separated by blanks.
+	guessed string
 	// files is set if the word is only for files.
 	files bool
 	// Split cuts the line into words. If it is nil, quotes work as in a shell.
@@ -35,12 +37,14 @@ const (
 // newShell returns a shell with the words that the user can type now.
 func newShell(m *Model) shell {
 	all := []PromptWord{
-		{Name: homeWord, About: "what to do first", Run: withoutArguments(openHome)},
-		{Name: "walk", Usage: "[NAME|FILE|DIR]", About: "take a lesson of the course", Run: runWalk, complete: func(m *Model) []string { return m.lessons.Names(m.Language) }},
-		{Name: examplesWord, Usage: "[NAME]", About: "short examples of what can happen", Run: runExample, complete: func(*Model) []string { return exampleNames() }},
+		{Name: homeWord, guessed: "menu welcome", About: "what to do first", Run: withoutArguments(openHome)},
+		{Name: "walk", guessed: "walkthrough lesson lessons course tutorial learn tour quiz present classroom teach",
+			Usage: "[NAME|FILE|DIR]", About: "take a lesson of the course", Run: runWalk, complete: func(m *Model) []string { return m.lessons.Names(m.Language) }},
+		{Name: examplesWord, guessed: "example demo demos scenario scenarios",
+			Usage: "[NAME]", About: "short examples of what can happen", Run: runExample, complete: func(*Model) []string { return exampleNames() }},
 		{Name: "open", Usage: "FILE|DIR...", About: "open your own cluster, or a script", files: true, Run: openFiles},
-		{Name: "share", About: "copy a link to this screen", Run: withoutArguments(share)},
-		{Name: "screenshot", Usage: "FILE.svg", About: "save a picture of this screen", files: true, Run: saveScreenshot},
+		{Name: "share", guessed: "url permalink", About: "copy a link to this screen", Run: withoutArguments(share)},
+		{Name: "screenshot", guessed: "picture svg capture", Usage: "FILE.svg", About: "save a picture of this screen", files: true, Run: saveScreenshot},
 		{Name: "quit", About: "end the program", Run: withoutArguments(quit)},
 	}
 	all = slices.Concat(all, m.role.Words(), m.mode.Words())
@@ -49,7 +53,7 @@ func newShell(m *Model) shell {
 
 // wordOf returns the word with which a line begins, nil if the session runs the line. q stands for quit.
 func (s shell) wordOf(line string) *PromptWord {
-	name, _, _ := strings.Cut(strings.TrimSpace(line), " ")
+	name, _, _ := strings.Cut(strings.ToLower(strings.TrimSpace(line)), " ")
 	if name == "q" {
 		name = "quit"
 	}
