@@ -171,3 +171,16 @@ func TestAMembersFileOfAnEarlierVersionIsRead(t *testing.T) {
 		t.Errorf("the URL of n4 is %q, want %q", got, p.peers[3])
 	}
 }
+
+func TestAFurtherMemberIsWarnedOfAForgottenJoin(t *testing.T) {
+	t.Parallel()
+	for _, join := range []bool{false, true} {
+		p := newProcesses(t, 2)
+		p.start(1, p.peers[:1], false)
+		p.start(2, p.peers[:2], join)
+		text := p.members[1].cluster.Warning
+		if warns := text != nil && strings.HasPrefix(text.String(), "--join is missing: n1"); warns == join {
+			t.Errorf("with join %t, the warning is %v", join, text)
+		}
+	}
+}

@@ -28,7 +28,9 @@ import (
 // not, so after compaction a restarted raftexample has voters that it cannot reach (its bug
 // 19). Here a file in the data directory keeps the URLs.
 type members struct {
-	mu sync.Mutex
+	// listed is the number of Config.Peers.
+	listed int
+	mu     sync.Mutex
 	// node is the only member that runs in this process. It is 0 if all members run here, except
 	// for those that other processes have added.
 	node view.NodeID
@@ -105,12 +107,12 @@ func (m *members) reachable() []view.NodeID {
 // newMembers returns the members that a cluster is started with. It returns an error if the Config is
 // not valid.
 func newMembers(c Config) (*members, error) {
-	m := &members{node: c.Node, byID: map[view.NodeID]member{}}
+	m := &members{listed: len(c.Peers), node: c.Node, byID: map[view.NodeID]member{}}
 	switch {
 	case len(c.Peers) == 0 || len(c.Peers) > view.MaxNodes:
 		return nil, say.Errorf("cluster: %d members are named; allowed is 1..%d", len(c.Peers), view.MaxNodes)
 	case int(c.Node) > len(c.Peers):
-		return nil, say.Errorf("id: member %d is not in the cluster; allowed is 1..%d", c.Node, len(c.Peers))
+		return nil, say.Errorf("id: member %d is not in the cluster; allowed is 1..%d; a new member needs --join, and its URL at the end of --cluster", c.Node, len(c.Peers))
 	case c.Join && c.Node == 0:
 		return nil, say.Errorf("join: only one member can join; give its ID with --id")
 	}

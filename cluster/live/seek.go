@@ -27,6 +27,13 @@ const askTime = time.Second
 // maxMembersBytes is the maximum size of such an answer.
 const maxMembersBytes = 16 << 10
 
+// aboutMember is the answer at membersPath/N.
+type aboutMember struct {
+	known
+	// Unlisted is set if the process was started with a list of members that ends before this one.
+	Unlisted bool `json:"unlisted,omitempty"`
+}
+
 // serve answers a request below membersPath.
 func (m *members) serve(w http.ResponseWriter, r *http.Request) {
 	if r.Method != http.MethodGet {
@@ -43,7 +50,7 @@ func (m *members) serve(w http.ResponseWriter, r *http.Request) {
 			http.NotFound(w, r)
 			return
 		}
-		answer = m.get(view.NodeID(id)).known
+		answer = aboutMember{m.get(view.NodeID(id)).known, id > m.listed}
 	} else {
 		urls := map[view.NodeID]string{}
 		for _, id := range m.reachable() {
@@ -62,10 +69,10 @@ type Forgotten struct{ error }
 // checkNew asks all other members whether member id, whose files are empty, has voted or acknowledged
 // entries before: see known.Promised. If so, the member must not start, and checkNew returns a
 // *Forgotten. checkNew ignores members that do not answer within askTime. If a member answers, but
-// does not know this path, like raftexample, checkNew sets the warning.
+// does not know this path, like raftexample, checkNew sets the warning. It also warns of a forgotten Join.
 func (c *Cluster) checkNew(id view.NodeID) error {
 	peers := slices.DeleteFunc(c.members.reachable(), func(peer view.NodeID) bool { return peer == id })
-	said := make([]known, len(peers))
+	said := make([]aboutMember, len(peers))
 	unable := make([]bool, len(peers))
 	var asked sync.WaitGroup
 	for i, peer := range peers {
@@ -75,11 +82,14 @@ func (c *Cluster) checkNew(id view.NodeID) error {
 		})
 	}
 	asked.Wait()
-	if i := slices.IndexFunc(said, func(k known) bool { return k.Promised }); i >= 0 {
+	if i := slices.IndexFunc(said, func(k aboutMember) bool { return k.Promised }); i >= 0 {
 		return &Forgotten{say.Errorf("%[1]v has no files, but %[2]v knows that %[1]v has acknowledged entries or voted before; remove %[1]v, and add a new member with an unused ID and an empty directory", id, peers[i])}
 	}
 	if i := slices.Index(unable, true); i >= 0 {
 		c.Warning = say.New("%[1]v cannot say whether %[2]v has acknowledged entries before; if %[2]v has lost its files, acknowledged writes can be lost", peers[i], id)
+	}
+	if i := slices.IndexFunc(said, func(k aboutMember) bool { return k.Unlisted }); i >= 0 && !c.config.Join {
+		c.Warning = say.New("--join is missing: %[1]v was started without %[2]v, so %[2]v begins a log of its own; remove %[2]v, and start a member with an unused ID and --join", peers[i], id)
 	}
 	return nil
 }
