@@ -283,7 +283,7 @@ func safety(f *frame.Frame) [][]paint.Piece {
 	switch n := len(violated); {
 	case n == 0 && len(f.Breaches) > 0:
 		return [][]paint.Piece{{paint.In(paint.Warn, in.F("! breach of %v", f.Breaches[0].Obligation))}, {paint.In(paint.Warn, in.T("! breach"))}}
-	case n == 0 && (f.Recorded() || f.Kind() == view.SteppedProgram):
+	case n == 0 && (f.Recorded() || f.Kind() == view.SteppedProgram || f.HasOpenQuestion): // a question hides the warnings
 		return [][]paint.Piece{{paint.In(paint.Dim, in.T("no violation"))}}
 	case n == 0:
 		return [][]paint.Piece{{paint.In(paint.Good, in.T("✓ safe"))}}

@@ -49,12 +49,12 @@ func hindered(f *frame.Frame, obstacle *say.Text) []string {
 	v := f.View()
 	l := v.Node(v.Leader())
 	long := "! " + f.Say(obstacle)
-	mayGetQuorum := l.Log.NextConfChange(l.Applied+1) != 0 || slices.ContainsFunc(v.Nodes, (*view.Node).Starting)
+	mayGetQuorum := mayApplyChange(v, l) || slices.ContainsFunc(v.Nodes, (*view.Node).Starting)
 	switch o := why.Unanswered(v, l); {
 	case (o.Exists() || why.Unsaved(v, l).Exists()) && mayGetQuorum:
 		return []string{long, f.T("! commits are in doubt")}
 	case o.Exists():
-		return []string{f.F("! %v cannot commit: %s", l.ID, o.Text()), f.F("! %v cannot commit", l.ID)}
+		return unanswered(f, l, o)
 	case l.StalledTicks > 0:
 		return []string{long, f.F("! %v is stalled", l.ID)}
 	case l.Transferee != 0, why.UncommittedIsFull(v, l), why.RefusesPutsInStall(v, l) != view.NoLane:
@@ -63,6 +63,46 @@ func hindered(f *frame.Frame, obstacle *say.Text) []string {
 		return []string{f.F("! %v cannot commit: %s", l.ID, why.Unsaved(v, l).Text()), f.F("! %v cannot commit", l.ID)}
 	}
 	return []string{long, f.T("! commits are in doubt")}
+}
+
+// mayApplyChange reports whether a leader has a membership change that can still take effect.
+func mayApplyChange(v *view.View, l *view.Node) bool {
+	change := l.Log.NextConfChange(l.Applied + 1)
+	if change == 0 {
+		return false
+	}
+	return change <= l.Commit || l.Broken != 0 || l.Config.Majority(func(id view.NodeID) bool { return mayAcknowledge(v, l, id, change) })
+}
+
+// mayAcknowledge reports whether a leader has a member's acknowledgement of an index, or may get it while the faults last.
+func mayAcknowledge(v *view.View, l *view.Node, id view.NodeID, index uint64) bool {
+	n := v.Node(id)
+	if n == nil || l.ProgressOf(id).Match >= index || !v.Exchange(l.ID, id).Lasting() {
+		return true
+	}
+	for _, m := range v.Messages {
+		if m.From == id || m.To == id && n.Up {
+			return true
+		}
+	}
+	return n.Up && n.Log.Last() >= index
+}
+
+// unanswered says why a leader reaches no quorum. All forms but the shortest name each voter that it does not reach.
+func unanswered(f *frame.Frame, l *view.Node, first view.Obstacle) []string {
+	v := f.View()
+	missing := v.Where(func(n *view.Node) bool { return l.Config.IsVoter(n.ID) && v.Exchange(l.ID, n.ID).Exists() })
+	long, short := f.F("! %v cannot commit: %s", l.ID, first.Text()), f.F("! %v cannot commit", l.ID)
+	reasons := []view.Obstacle{first}
+	for _, id := range missing {
+		if o := v.Exchange(l.ID, id); !slices.Contains(reasons, o) {
+			long, reasons = long+f.T(", ")+f.Say(o.Text()), append(reasons, o)
+		}
+	}
+	if len(reasons) == 1 {
+		return []string{long, short}
+	}
+	return []string{long, f.F("! %v cannot commit: %s missing", l.ID, f.NodeList(missing, " ")), short}
 }
 
 // lost says that no voter reaches a quorum, or that the leader is unknown. It returns several

@@ -166,7 +166,10 @@ func headerTroubleChecks() checks {
 		}),
 		"! %v cannot commit: %s": prediction(func(s *statement) bool { return s.obstacleHolds(1) && s.cannotCommit(s.node(0)) }),
 		"! %v cannot commit":     prediction(func(s *statement) bool { return s.cannotCommit(s.node(0)) }),
-		"! %v is stalled":        fact(func(s *statement) bool { return leads(s.node(0)) && s.node(0).StalledTicks > 0 }),
-		"! %v refuses puts":      prediction(func(s *statement) bool { return s.refusesPut(s.nodeID(0)) }),
+		"! %v cannot commit: %s missing": prediction(func(s *statement) bool {
+			return s.cannotCommit(s.node(0)) && every(s.nodeIDs(1), func(id view.NodeID) bool { return !acknowledges(s.v, s.nodeID(0), id) })
+		}),
+		"! %v is stalled":   fact(func(s *statement) bool { return leads(s.node(0)) && s.node(0).StalledTicks > 0 }),
+		"! %v refuses puts": prediction(func(s *statement) bool { return s.refusesPut(s.nodeID(0)) }),
 	}
 }
