@@ -241,7 +241,9 @@ func TestAskingWhatBreaksIsNoMoveOfATask(t *testing.T) {
 	s.Press("!")
 	s.Shows("The loop lacks wal.Save.")
 	s.Press("L")
-	s.Shows("0 moves", "! what breaks?")
+	if s.Shows("! what breaks?"); s.M.State().Task.Moves != 0 {
+		t.Error("the question counts as a move")
+	}
 	if branches := s.M.State().Branches; strings.HasPrefix(branches[len(branches)-1].Name, "found") {
 		t.Errorf("the branch of the harm is left: %+v", branches)
 	}

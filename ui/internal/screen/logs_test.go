@@ -56,3 +56,10 @@ func TestKeysSelectMembersAndConfigurations(t *testing.T) {
 		t.Errorf("%+v is selected, want %+v", got, want)
 	}
 }
+
+func TestAStoppedNodeHasNoAppliedIndex(t *testing.T) {
+	s := open(t, 80, 24, "cluster seed=1", "until leader != 0", "settle", "remove 1", "run 30")
+	s.Press("3")
+	s.Shows("applied –")
+	s.Lacks("applied 0")
+}

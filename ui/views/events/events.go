@@ -36,9 +36,8 @@ func title(in lang.Language) []paint.Piece {
 // textColumn is the column of the table that has the event.
 const textColumn = 2
 
-// newTable returns the columns of the list: step, node, event and command. A recording has the time instead of the
-// step, and the place in a file instead of the command. A narrow pane has neither commands nor places. Only the view of the
-// events has the commands.
+// newTable returns the columns of the list: step, node and event. A recording has the time instead of the step, and in a
+// wide pane also the place in a file.
 func newTable(f *frame.Frame, width int) *paint.Table {
 	if f.Recorded() {
 		return paint.NewTable(width,
@@ -47,7 +46,7 @@ func newTable(f *frame.Frame, width int) *paint.Table {
 	}
 	return paint.NewTable(width,
 		paint.Column{Width: max(len(strconv.Itoa(f.Newest)), 3), Right: true}, paint.Column{Width: f.NodeWidth() + len(" s")}, paint.Column{},
-		paint.Column{Width: 1, Right: true, Optional: true, Hidden: width < 70 || f.Page != frame.EventsPage})
+		paint.Column{Width: 1, Right: true, Optional: true, Hidden: true})
 }
 
 // fitting sets the heights of the rows, and returns those that fit. Long texts need several lines. The

@@ -74,21 +74,15 @@ func (r *row) text(f *frame.Frame) (node, text string) {
 	return node, text
 }
 
-// draw draws the row. It leaves out the step and the command if those of the row before are the same,
+// draw draws the row. It leaves out the step if that of the row before is the same,
 // except in the first row that is visible.
 func (r *row) draw(f *frame.Frame, t *paint.Table, c grid.Canvas, before *view.Step, top bool) {
-	var step, command paint.Cell
+	var step, place paint.Cell
 	if top || before.View.Step != r.step.View.Step {
 		step = paint.CellOf(paint.Faint, strconv.Itoa(r.step.View.Step))
 		if f.Recorded() {
 			step = paint.CellOf(paint.Faint, f.Clock(r.step.View.Step))
-			command = paint.CellOf(paint.Faint, f.Place(r.step))
-		}
-	}
-	if f.Commands != nil && !f.Recorded() {
-		if line := f.Commands(int(r.step.Command)); line != "" && (top || line != f.Commands(int(before.Command))) {
-			const widest = 40
-			command = paint.Cell{paint.In(paint.Faint, "‹ "), paint.In(paint.Command, grid.Clip(line, widest))}
+			place = paint.CellOf(paint.Faint, f.Place(r.step))
 		}
 	}
 	e := &r.step.Events[r.number]
@@ -110,7 +104,7 @@ func (r *row) draw(f *frame.Frame, t *paint.Table, c grid.Canvas, before *view.S
 		for y, line := range lines[1:] {
 			c.Text(x, y+1, style, line)
 		}
-		text, command = lines[0], nil
+		text, place = lines[0], nil
 	}
 	words := paint.CellOf(style, text)
 	if f.Found != nil {
@@ -120,7 +114,7 @@ func (r *row) draw(f *frame.Frame, t *paint.Table, c grid.Canvas, before *view.S
 	if f.Summary.IsStale(e) || f.Summary.IsDisputed(e, f.At) {
 		sign = paint.In(paint.Warn, "≠")
 	}
-	t.Row(c, step, paint.Cell{name, sign}, words, command)
+	t.Row(c, step, paint.Cell{name, sign}, words, place)
 }
 
 // ticked lists the nodes that ticked, with their timers: "ticked: n1 3 of 10, n2 1 of 2".

@@ -108,7 +108,13 @@ func (p *page) standing() {
 	parts := []string{p.moves(p.Task.Moves), faultsLeft(p.Language, p.Step.Task, p.Task.Faults)}
 	hasKeys := func(name string) bool { return name == "loop" } // the bottom line has them
 	typed := slices.DeleteFunc(slices.Clone(p.Step.Task.Limits.Allowed()), hasKeys)
-	p.wrap("  ", paint.Plain(strings.Join(append(parts, permissions(p.Language, typed)...), " · ")))
+	most, limited := p.Step.Task.Limits.Faults()
+	if isAboutLoop := len(typed) < len(p.Step.Task.Limits.Allowed()); isAboutLoop && limited && most == 0 {
+		parts = nil // the faults that try the loop are not the reader's, and its moves are not compared
+	}
+	if parts = append(parts, permissions(p.Language, typed)...); parts != nil {
+		p.wrap("  ", paint.Plain(strings.Join(parts, " · ")))
+	}
 }
 
 func (p *page) solved() {

@@ -50,9 +50,9 @@ func (s *sheet) cell(c grid.Canvas, col *column, i uint64) {
 	}
 	x := s.tile.Width() + 1
 	text := s.content(col, i, arriving)
-	end := s.drawMarks(c, col, i, arriving != nil && !missing, x+grid.WidthUpTo(text, c.W()))
-	if value, put := strings.CutPrefix(text, "put "); put && grid.WidthUpTo(text, end-x) > end-x {
-		text = value // the key and the value distinguish entries, "put" does not
+	end := s.drawMarks(c, col, i, arriving != nil && !missing, x+grid.WidthUpTo(text, c.W()), x+grid.WidthUpTo(brief(text), c.W()))
+	if grid.WidthUpTo(text, end-x) > end-x {
+		text = brief(text)
 	}
 	e, span := col.Log.Entry(i), s.folds.Around(i)
 	if e != nil && span.Len() > 1 && text != "" {
@@ -65,6 +65,14 @@ func (s *sheet) cell(c grid.Canvas, col *column, i uint64) {
 	if !col.Up {
 		c.Restyle(paint.Fade)
 	}
+}
+
+// brief returns the content of an entry without a verb that does not distinguish it from others.
+func brief(text string) string {
+	if strings.HasPrefix(text, "add learner ") {
+		return strings.TrimPrefix(text, "add ")
+	}
+	return strings.TrimPrefix(text, "put ")
 }
 
 // needsFootnote reports whether the content of an entry belongs below the logs. text is that of its cell, which has room
@@ -97,8 +105,8 @@ func (s *sheet) content(col *column, i uint64, arriving *view.Message) string {
 }
 
 // drawMarks draws the marks of an entry behind its content, or over its end, and returns the column in
-// front of them. whole is the column after the content of the entry.
-func (s *sheet) drawMarks(c grid.Canvas, col *column, i uint64, arriving bool, whole int) int {
+// front of them. whole is the column after the content of the entry, and least that after its brief form.
+func (s *sheet) drawMarks(c grid.Canvas, col *column, i uint64, arriving bool, whole, least int) int {
 	var room [marks + 4]*mark
 	list := room[:0]
 	if conflicts(s.f.View(), col.Node, s.lead, i) {
@@ -120,6 +128,9 @@ func (s *sheet) drawMarks(c grid.Canvas, col *column, i uint64, arriving bool, w
 		}
 	}
 	words := s.words(list[signs:], c.W()-whole-2*signs)
+	if s.f.Lesson != nil && least+paint.Width(words) > c.W() { // its text talks about the entry
+		words = nil
+	}
 	list = list[:signs]
 	width := signs + min(signs, 1) + paint.Width(words)
 	end := min(whole+width, c.W())

@@ -114,7 +114,11 @@ func (s *sheet) heading(col *column, c grid.Canvas) {
 			if !s.labelled {
 				x = room.Text(x, 1+y, markOf[m].style, s.f.Say(markOf[m].word)) + 1
 			}
-			x = room.Within(x, 1+y, room.W()-x, paint.Strong, strconv.FormatUint(col.marks[m], 10)) + 1
+			index := strconv.FormatUint(col.marks[m], 10)
+			if m == applied && col.Down() && col.Applied == 0 { // the index has ended with the process
+				index = "–"
+			}
+			x = room.Within(x, 1+y, room.W()-x, paint.Strong, index) + 1
 		}
 	}
 	if !col.Up {

@@ -33,7 +33,8 @@ func newGutter(f *frame.Frame, width int) gutter {
 	g := gutter{step: 3 + max(len(strconv.Itoa(f.Newest)), 4)}
 	g.tick = g.step + 2 + max(len(strconv.Itoa(f.Step(f.Newest).Tick)), 3)
 	g.command = g.tick
-	if f.Commands != nil && width-g.tick-commandWidth >= len(f.Nodes())*(readableLane+3) {
+	// The commands of a lesson are too long for the column, and its text has those that matter.
+	if f.Commands != nil && f.Lesson == nil && width-g.tick-commandWidth >= len(f.Nodes())*(readableLane+3) {
 		g.command += commandWidth
 	}
 	g.width = g.command + 1
