@@ -107,6 +107,9 @@ func Run(ctx context.Context, o Options) error {
 	return withStatus(screen.Run(ctx, o.firstScreen()))
 }
 
+// PresentationFile returns the file through which the speaker's notes follow a presentation.
+func PresentationFile() string { return lessons.PresentationFile() }
+
 // RunNotes shows the speaker's notes until the user quits. path is the file to which the
 // presentation writes its position. The error can be an *ExitError: see Run.
 func RunNotes(ctx context.Context, path string, a Appearance) error {

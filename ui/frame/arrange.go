@@ -165,7 +165,7 @@ func (s *Screen) clusterAbove(body grid.Rect, panes *[Panes]grid.Rect) grid.Rect
 	rows, _ := fewestRows(body.W, max(s.Nodes, 1))
 	isDetail := s.Page == LogsPage || s.Page == ProgressPage || s.Page == KeyValuePage
 	if !isDetail || !s.LessonDetail.HasReady() || s.isRecording() || body.H-rows*voteBoxHeight < minDetail {
-		return body
+		return s.boxesAbove(body, NoPane, panes)
 	}
 	box, arrows := voteBoxHeight, 0
 	spare := body.H - s.needs().detail - narratorRows
@@ -189,6 +189,34 @@ func (s *Screen) clusterAbove(body grid.Rect, panes *[Panes]grid.Rect) grid.Rect
 	panes[MessagesPane], body = above(body, arrows)
 	return body
 }
+
+// boxesAbove keeps the nodes in sight while a lesson is presented, if the view can spare the rows and lacks them. It returns
+// the rest of the view.
+func (s *Screen) boxesAbove(body grid.Rect, zoom Pane, panes *[Panes]grid.Rect) grid.Rect {
+	if !s.Presented || zoom == NodesPane {
+		return body
+	}
+	var own [Panes]grid.Rect
+	if zoom == NoPane {
+		s.arrangement()(body, s.needs(), &own)
+	}
+	rows, _ := fewestRows(body.W, max(s.Nodes, 1))
+	box, arrows, least := usualBoxHeight, 0, minBelowBoxes
+	if !s.LessonDetail.HasReady() { // the boxes and the logs have less to show
+		box, arrows, least = voteBoxHeight, lowMessages, littlePage
+	}
+	if !own[NodesPane].Empty() || body.H-rows*box-arrows < least {
+		return body
+	}
+	panes[NodesPane], body = above(body, rows*box)
+	if arrows > 0 {
+		panes[MessagesPane], body = above(body, arrows)
+	}
+	return body
+}
+
+// minBelowBoxes is the height that any view keeps below the nodes of a presented lesson.
+const minBelowBoxes = 28
 
 // Heights of the panes of the progress view, if they are below one another.
 const (

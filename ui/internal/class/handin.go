@@ -247,5 +247,8 @@ func (g *guest) handInTasks(m *screen.Model, name string) (note string, err erro
 		g.refused = work
 		return m.T("your earlier solution is better, and stays; to replace it, repeat :hand-in"), err
 	}
+	if err == nil {
+		m.MarkSaved()
+	}
 	return receiptText(m, r, work), err
 }

@@ -326,3 +326,22 @@ func TestTheQuestionsOfHandInAreShownWhole(t *testing.T) {
 	c.tells(":hand-in WORD", "undo", "hand-in")
 	c.tells("this replaces", "hand-in")
 }
+
+func TestAHandInSavesTheMovesOfAnUnsolvedTask(t *testing.T) {
+	c := openTaskClass(t)
+	c.student.Press("a")
+	c.tells("leave the task?", "tick 1", "walk tour")
+	c.student.Press("esc")
+	if c.tells("handed in unsolved", "hand-in Anna"); c.student.M.HasUnsavedMoves() {
+		t.Error("the moves count as unsaved")
+	}
+}
+
+func TestNobodyInAClassPresentsFromTheList(t *testing.T) {
+	c := openTaskClass(t)
+	for _, user := range []*program{c.teacher, c.student} {
+		user.Enter("walk")
+		user.Shows("the course")
+		user.Lacks("p present")
+	}
+}

@@ -78,11 +78,12 @@ func currentLesson(c *walkthrough.Course, p *walkthrough.Progress) (l *walkthrou
 func (b library) OpenList(m *screen.Model) {
 	course, progress := courseOf(m)
 	var items []screen.Item
-	at := 0
+	at, present := 0, map[int]screen.Action{}
 	add := func(number string, w Walk, isCurrent bool) {
 		if isCurrent && at == 0 {
 			at = len(items)
 		}
+		present[len(items)] = func(m *screen.Model) { openPresented(m, w) }
 		items = append(items, lessonItem(m, number, w))
 	}
 	if b.homework.Lessons == nil {
@@ -100,7 +101,7 @@ func (b library) OpenList(m *screen.Model) {
 			add(strconv.Itoa(course.Number(l)), Walk{Lesson: l, Course: course, Progress: progress}, l == current)
 		}
 	}
-	m.OpenMenu(screen.Menu{Title: m.T("the course"), Items: func(*screen.Model) []screen.Item { return items }, At: at})
+	m.OpenLessonList(screen.Menu{Title: m.T("the course"), Items: func(*screen.Model) []screen.Item { return items }, At: at}, present)
 }
 
 // lessonItem returns the row of a lesson. Its number selects it, but is not shown, because it is not its place in the course.
@@ -154,7 +155,11 @@ func openFrom(m *screen.Model, w Walk) {
 	if now := m.Mode().Lesson(); now != nil {
 		w.Progress, w.Presents = now.Progress, now.Presents
 	}
-	m.Open(Show(w))
+	if now, ok := m.Mode().(*lessonMode); ok && now.endsPresentation {
+		w = withOwnPresentation(w)
+	}
+	w.continues = true
+	askBeforeLoss(m, func(m *screen.Model) { m.Open(Show(w)) })
 }
 
 // Open prefers a teacher's lesson to one of the course with the same name. A number is always that of the course.

@@ -40,6 +40,10 @@ type Walk struct {
 	linked *walk.Position
 	// untrusted is set if the text of the lesson comes from a link.
 	untrusted bool
+	// endsPresentation is set if Presents ends with the screen.
+	endsPresentation bool
+	// continues is set if a presentation has begun with another lesson.
+	continues bool
 }
 
 // lessonMode is a lab in which a lesson runs the commands.
@@ -48,6 +52,8 @@ type lessonMode struct {
 	stepPlayer
 	solver
 	again, atTask bool
+	// These are as in Walk.
+	endsPresentation, continues bool
 	// firstStep is the step at which the screen has opened. A presenter has passed the tasks before it.
 	firstStep int
 	// linked is the position that a link names, until it is shown. A link alone does not change the progress.
@@ -67,7 +73,7 @@ func Drive(w Walk) (o screen.Options, goTo func(m *screen.Model, p walk.Position
 }
 
 func newLessonMode(w Walk) *lessonMode {
-	l := &lessonMode{again: w.Again, atTask: w.AtTask, linked: w.linked}
+	l := &lessonMode{again: w.Again, atTask: w.AtTask, linked: w.linked, endsPresentation: w.endsPresentation, continues: w.continues}
 	if tasks := w.Lesson.Tasks(); w.AtTask && w.linked == nil && tasks != nil {
 		unsolved := slices.IndexFunc(tasks, func(step int) bool { return w.Progress.Of(w.Lesson).Moves(step) == 0 })
 		l.linked = &walk.Position{Step: tasks[max(unsolved, 0)]}
@@ -140,7 +146,10 @@ func (l *lessonMode) Start(m *screen.Model, lines []string) {
 		}
 		user := m.Role().Rights()
 		l.walk.Withholds = l.walk.Lesson.Withholds && user.InClass || user.GetsNoSolutions
-		l.reach(m, first, m.ExplainLessonsVersion)
+		l.reach(m, first, func() {
+			l.advisePresenter(m)
+			m.ExplainLessonsVersion()
+		})
 	}, session.OfLesson)
 }
 
@@ -359,8 +368,7 @@ func (l *lessonMode) back(m *screen.Model) {
 		m.ShowNote(m.T("this is the first step"))
 		return
 	}
-	m.ClearStatus()
-	l.walkTo(m, p)
+	l.turnTo(m, p)
 }
 
 // openSteps opens the menu of the steps. If the reader has left the lesson, it returns to the
@@ -384,7 +392,7 @@ func (l *lessonMode) stepItems(m *screen.Model) []screen.Item {
 		}
 		items[i] = screen.Item{
 			Does: fmt.Sprintf("%s%2d  %s", sign, i+1, s.Title), Number: fmt.Sprint(i + 1),
-			Act: func(m *screen.Model) { l.walkTo(m, w.Beginning(i)) },
+			Act: func(m *screen.Model) { l.turnTo(m, w.Beginning(i)) },
 		}
 	}
 	return items

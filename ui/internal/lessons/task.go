@@ -89,11 +89,9 @@ func (l *lessonMode) NoteMoves(m *screen.Model) {
 	}
 }
 
-// suggestSave tells a student who works at home that their moves are not kept. A teacher's lesson can be homework.
+// suggestSave tells a student who works at home that their moves are not kept.
 func (l *lessonMode) suggestSave(m *screen.Model) {
-	rights := m.Role().Rights()
-	isHomework := rights.Files && !rights.InClass && !l.walk.Lesson.Presented().Own
-	if isHomework && !m.Status().Error { // a violation is more important
+	if m.MayBeHomework() && !m.Status().Error { // a violation is more important
 		m.ShowNote(m.T("to keep your moves, for example as homework, type :save FILE now"))
 	}
 }
@@ -166,8 +164,40 @@ func (l *lessonMode) playSolution(m *screen.Model) {
 
 // leaveTask goes to the next step, and does not show the solution.
 func (l *lessonMode) leaveTask(m *screen.Model) {
+	l.turnTo(m, l.walk.Beginning(l.walk.Step+1))
+}
+
+// turnTo is walkTo for a reader who may leave a task. A session has only one attempt, so another task discards its moves.
+func (l *lessonMode) turnTo(m *screen.Model, p walk.Position) {
 	m.ClearStatus()
-	l.walkTo(m, l.walk.Beginning(l.walk.Step+1))
+	switch steps := l.walk.Lesson.Steps; {
+	case !risksMoves(m) || p.Step == l.walk.Step:
+		l.walkTo(m, p)
+	case p.Step < len(steps) && steps[p.Step].Task != nil:
+		askBeforeLoss(m, func(m *screen.Model) { l.walkTo(m, p) })
+	default:
+		note := m.F("step %d keeps your moves until you open another task or leave the lesson", l.walk.Step+1)
+		l.reach(m, p, func() { m.ShowNote(note) })
+	}
+}
+
+// risksMoves reports whether the reader would miss their moves. Those of a presenter are only a demonstration.
+func risksMoves(m *screen.Model) bool {
+	return m.HasUnsavedMoves() && m.Mode().Lesson().Presents == nil && !m.Role().Rights().Presents
+}
+
+// askBeforeLoss does an action that ends the attempt at a task. If the reader would miss their moves, it asks first.
+func askBeforeLoss(m *screen.Model, leave screen.Action) {
+	if !risksMoves(m) {
+		leave(m)
+		return
+	}
+	items := []screen.Item{{Key: "y", Does: m.T("leave: your moves are lost"), Act: leave}}
+	if m.Role().Rights().Files {
+		items = append(items, screen.Item{Key: "s", Does: m.T("save it as a script first"), Line: "save ", Complete: true})
+	}
+	m.Pause()
+	m.OpenMenu(screen.Menu{Title: m.T("leave the task?"), Items: func(*screen.Model) []screen.Item { return items }})
 }
 
 func (l *lessonMode) PlayMoves(m *screen.Model, moves string, student int) {

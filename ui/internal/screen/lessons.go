@@ -1,6 +1,11 @@
 package screen
 
 import (
+	"slices"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/ui/frame"
 	"raftviz/ui/internal/link"
 	"raftviz/ui/lang"
 	"raftviz/walkthrough"
@@ -18,4 +23,37 @@ type Lessons interface {
 	Names(in lang.Language) []string
 	// Summary describes the course and a reader's position in it. Any goroutine may call it.
 	Summary(in lang.Language, p *walkthrough.Progress) string
+}
+
+// lessonList is a menu with a key that presents the selected lesson. Like the keys of items, that key cannot be changed.
+type lessonList struct {
+	Menu
+	present map[int]Action
+}
+
+const presentKey = "p"
+
+// OpenLessonList is OpenMenu for lessons. present has the action that presents each one, by the index of its item. Only a
+// user who is alone at a terminal gets it: the notes need a file, and a class has its presenter.
+func (m *Model) OpenLessonList(menu Menu, present map[int]Action) {
+	if user := m.role.Rights(); !user.Files || user.InClass || inPage {
+		present = nil
+	}
+	m.overlay = &lessonList{menu, present}
+}
+
+func (l *lessonList) key(m *Model, k tea.KeyMsg) {
+	if present := l.present[l.At]; present != nil && k.String() == presentKey && m.boundIn(inMenu, k) == nil {
+		m.overlay = nil
+		present(m)
+		return
+	}
+	l.Menu.key(m, k)
+}
+
+func (l *lessonList) show(m *Model, f *frame.Frame) {
+	l.Menu.show(m, f)
+	if keys := f.Dialog.Keys; l.present[l.At] != nil {
+		f.Dialog.Keys = slices.Insert(keys, min(1, len(keys)), frame.Hint{Key: presentKey, Does: m.Within("key", "present")})
+	}
 }

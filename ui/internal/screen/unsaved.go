@@ -37,6 +37,20 @@ func (m *Model) MarkSaved() {
 	m.unsaved = slices.ContainsFunc(m.state.Branches, m.inFiles.lacks)
 }
 
+// HasUnsavedMoves reports whether the open task has moves that the user still needs, and has neither saved nor handed in.
+func (m *Model) HasUnsavedMoves() bool {
+	if !m.mode.AwaitsMove(m) || m.state.Task.Moves == 0 {
+		return false
+	}
+	return m.inFiles.lacks(m.state.Branch) && (!m.state.Task.Reached || m.MayBeHomework())
+}
+
+// MayBeHomework reports whether the screen has a teacher's lesson, whose solutions the user must save themselves.
+func (m *Model) MayBeHomework() bool {
+	user, w := m.role.Rights(), m.mode.Lesson()
+	return user.Files && !user.InClass && w != nil && !w.Lesson.Presented().Own
+}
+
 // otherUnsavedBranches names the branches with unsaved steps if the current one has none. Otherwise it returns nil.
 func (m *Model) otherUnsavedBranches() (names []string) {
 	isCurrentSaved := m.inFiles[m.state.Branch.Name] >= m.state.Branch.Newest

@@ -338,7 +338,7 @@ func (w *Walk) Resume(again bool) Position {
 func (w *Walk) Shown(in lang.Language, away bool) *frame.Lesson {
 	l := &frame.Lesson{
 		Title: w.Lesson.Title, Number: w.Step + 1, Steps: len(w.Lesson.Steps), Step: w.Current(),
-		Ran: w.ShowsResult(), Chosen: w.Answers[w.Step] - 1, Right: -1, Away: away, Scroll: w.Scroll,
+		Ran: w.ShowsResult(), Chosen: w.Answers[w.Step] - 1, Right: -1, Away: away, Scroll: w.Scroll, Presented: w.Presents != nil,
 	}
 	if w.Current() == nil {
 		if right, asked := w.Score(); asked > 0 && len(w.Answers) > 0 {
