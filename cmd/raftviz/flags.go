@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -70,6 +71,11 @@ func flagError(c *cobra.Command, err error) error {
 	var wrong *pflag.InvalidValueError
 	if !errors.As(err, &wrong) && c.Flags().Lookup("put") != nil && c.Flags().NArg() > 0 {
 		return say.Errorf("%w; the flags of your program follow --, and %s --help lists the others", err, c.CommandPath())
+	}
+	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
+		if hint := flagHint(c, cmp.Or(unknown.GetSpecifiedShortnames(), unknown.GetSpecifiedName())); hint != nil {
+			return say.Errorf("%w; %s", err, hint)
+		}
 	}
 	if wrong == nil {
 		return say.Errorf("%w; %s --help lists the flags", err, c.CommandPath())

@@ -45,8 +45,9 @@ func newGrade(in lang.Language) *cobra.Command {
 	var due string
 	var lists []string
 	c := &cobra.Command{
-		Use:   "grade LESSON|DIR|GOAL.raft STUDENT.raft|DIR|ZIP ...",
-		Short: in.T("run the scripts of students, and check whether they reach a goal"),
+		Use:        "grade LESSON|DIR|GOAL.raft STUDENT.raft|DIR|ZIP ...",
+		SuggestFor: []string{"mark", "marks", "score", "homework"},
+		Short:      in.T("run the scripts of students, and check whether they reach a goal"),
 		Long: in.T("raftviz grade runs each student's script on a cluster of its own, with the checks of a lesson's task or of\n" +
 			"the file GOAL. The student's file cannot change them. The first argument can also be a folder of lessons.\n" +
 			"For a folder or a ZIP of students, it runs all scripts, and lists the other files. It prints one line for each file,\n" +

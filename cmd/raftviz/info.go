@@ -22,8 +22,9 @@ func newInfo(in lang.Language) *cobra.Command {
 	var l look
 	var keys bool
 	c := &cobra.Command{
-		Use:   "info",
-		Short: in.T("print the paths of all files, and the settings of the screen"),
+		Use:        "info",
+		SuggestFor: []string{"config", "settings", "env", "doctor", "about", "keys"},
+		Short:      in.T("print the paths of all files, and the settings of the screen"),
 		Long: in.T("raftviz info prints the paths of all files that raftviz uses, and the settings of the screen in this\n" +
 			"terminal.\n\n" +
 			"With --keys, it prints all actions with their keys, in the format of the configuration file."),

@@ -70,6 +70,7 @@ func translateHelp(in lang.Language, root *cobra.Command) {
 	cobra.AddTemplateFunc("withDefaults", func(flags string) string { return defaults.ReplaceAllString(flags, translated) })
 	headings := strings.NewReplacer(
 		"Usage:", in.T("Usage:"),
+		"Aliases:", in.T("Aliases:"),
 		"Examples:", in.T("Examples:"),
 		"Available Commands:", in.T("Available Commands:"),
 		"Global Flags:", in.T("Global Flags:"),

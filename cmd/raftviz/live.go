@@ -56,8 +56,9 @@ const (
 func newLive(in lang.Language) *cobra.Command {
 	o := liveOptions{settings: live.Defaults(0)}
 	c := &cobra.Command{
-		Use:   "live",
-		Short: in.T("run a cluster in real time, over TCP, with raftexample's REST API"),
+		Use:        "live",
+		SuggestFor: []string{"real", "realtime", "raftexample", "node", "join", "server", "kvstore"},
+		Short:      in.T("run a cluster in real time, over TCP, with raftexample's REST API"),
 		Long: in.T("raftviz live runs three nodes in this process. Each node has its own goroutine. The nodes use real TCP\n" +
 			"and real fsync, and tick every 100 ms. This command puts a value through the first node:\n\n" +
 			"  curl -L http://127.0.0.1:12380/key -XPUT -d value\n\n" +

@@ -95,8 +95,11 @@ func newRoot(in lang.Language) *cobra.Command {
 	root := &cobra.Command{
 		Use:   "raftviz",
 		Short: in.T("show what etcd's raft does, one stage of a Ready at a time"),
-		Long: in.T("raftviz runs a cluster of etcd's raft in one process. It shows, one step at a time, what each\n" +
-			"node does with every Ready. Without a subcommand, it opens the screen."),
+		Long: in.T("raftviz runs a cluster of etcd's raft in one process. It shows, one step at a time, what each\n"+
+			"node does with every Ready. Without a subcommand, it opens the screen.") + "\n\n" +
+			in.T("  raftviz                          explore a cluster: p puts a key, m adds a member\n"+
+				"  raftviz --nodes 3                step it: . runs one tick, ) goes to the next Ready\n"+
+				"  raftviz walk --present election  present a lesson of the classroom walkthrough"),
 		Args:          noCommand,
 		Version:       version(),
 		SilenceUsage:  true,
@@ -131,10 +134,26 @@ func newRoot(in lang.Language) *cobra.Command {
 	l.screenFlags(in, root)
 	root.SetFlagErrorFunc(flagError)
 	root.PersistentPreRunE = checkGiven
-	root.AddCommand(newRun(in), newExplore(in), newLoop(in), newDebug(in), newGrade(in), newScreenshot(in), newRecord(in), newInfo(in), newLive(in), newOpen(in), newWalk(in), newServe(in), newMan(root))
+	addGroup(root, "learn", in.T("Learn:"), newWalk(in), newRun(in), newExplore(in))
+	addGroup(root, "teach", in.T("Teach:"), newServe(in), newGrade(in))
+	addGroup(root, "program", in.T("Your own program:"), newLoop(in), newDebug(in))
+	addGroup(root, "real", in.T("A real cluster:"), newLive(in), newOpen(in))
+	addGroup(root, "tools", in.T("Tools:"), newScreenshot(in), newRecord(in), newInfo(in), newVersion(in), newMan(root))
+	root.SetHelpCommandGroupID("tools")
+	root.SetCompletionCommandGroupID("tools")
 	addLangFlag(in, root)
 	translateHelp(in, root)
+	explainTopics(in, root)
 	return root
+}
+
+// addGroup adds subcommands under a heading of the help.
+func addGroup(root *cobra.Command, id, title string, commands ...*cobra.Command) {
+	root.AddGroup(&cobra.Group{ID: id, Title: title})
+	for _, c := range commands {
+		c.GroupID = id
+	}
+	root.AddCommand(commands...)
 }
 
 // clusterFlags are the flags of users who know what they want to see. With one of them, the program begins with
@@ -150,7 +169,7 @@ func noCommand(c *cobra.Command, args []string) error {
 	if http := c.Flags().Lookup("http"); len(args) == 1 && http.Changed && http.Value.String() == http.NoOptDefVal && strings.Contains(args[0], ":") {
 		return nil
 	}
-	return say.Errorf("unknown command %q; raftviz run FILE runs a script, raftviz --help lists the commands", args[0])
+	return unknownCommand(c, args)
 }
 
 // noArguments returns an error if a command has arguments.
@@ -168,7 +187,19 @@ func oneArgument(least int, things say.Word, usage string) cobra.PositionalArgs 
 		if len(args) == 1 || len(args) == 0 && least == 0 {
 			return nil
 		}
+		if len(args) > 1 && c.Flags().Lookup(args[0]) != nil {
+			return say.Errorf("%s: unexpected %q; %s", c.Name(), args[0], didYouMean("--"+args[0]))
+		}
 		return say.Errorf("%s: %d %s are given; one is allowed: raftviz %s", c.Name(), len(args), things, usage)
+	}
+}
+
+func newVersion(in lang.Language) *cobra.Command {
+	return &cobra.Command{
+		Use:   "version",
+		Short: in.T("print the versions of raftviz and of etcd's raft"),
+		Args:  noArguments,
+		Run:   func(*cobra.Command, []string) { fmt.Println("raftviz version", version()) },
 	}
 }
 
@@ -193,8 +224,9 @@ func newRun(in lang.Language) *cobra.Command {
 	var stackStep int
 	var versions view.Versions
 	run := &cobra.Command{
-		Use:   "run FILE|-",
-		Short: in.T("run a script of commands without a screen"),
+		Use:        "run FILE|-",
+		SuggestFor: []string{"script", "exec", "execute", "batch"},
+		Short:      in.T("run a script of commands without a screen"),
 		Long: in.T("raftviz run runs the commands in FILE, or from standard input if you write - for FILE. It prints\n" +
 			"what each command did, and at the end who leads and which expectations held.\n\n" +
 			"The exit status is 0 if all expectations held. It is 1 if an expectation failed, or if the condition of\n" +

@@ -31,8 +31,9 @@ type opening struct {
 func newOpen(in lang.Language) *cobra.Command {
 	var o opening
 	c := &cobra.Command{
-		Use:   "open FILE|DIR...",
-		Short: in.T("show what happened in a real cluster, from its log files and data directories"),
+		Use:        "open FILE|DIR...",
+		SuggestFor: []string{"analyze", "analyse", "inspect", "diagnose", "logs", "log", "wal", "import", "etcd"},
+		Short:      in.T("show what happened in a real cluster, from its log files and data directories"),
 		Long: in.T("raftviz open reads the log files and the data directories of the members of a real cluster. It does\n"+
 			"not change them. It shows each change of leader and each time without a leader, and explains why this\n"+
 			"happened. See docs/open.md.") + "\n\n" +

@@ -77,8 +77,9 @@ func newScreenshot(in lang.Language) *cobra.Command {
 	var p picture
 	var at int
 	c := &cobra.Command{
-		Use:   "screenshot SCRIPT|- -o FILE.svg|FILE.txt",
-		Short: in.T("run a script, and save the screen as a picture or as text"),
+		Use:        "screenshot SCRIPT|- -o FILE.svg|FILE.txt",
+		SuggestFor: []string{"svg", "png", "picture", "image", "render", "export"},
+		Short:      in.T("run a script, and save the screen as a picture or as text"),
 		Long: in.T("raftviz screenshot runs a script, and draws the screen after the last step, or after the step that --at\n" +
 			"names. It needs no terminal. The same script always gives the same bytes.\n\n" +
 			"A violated safety property is no error: the picture shows it, and the exit status is 0. The exit status\n" +
@@ -103,8 +104,9 @@ func newRecord(in lang.Language) *cobra.Command {
 	var p picture
 	var pace time.Duration
 	c := &cobra.Command{
-		Use:   "record SCRIPT|- -o FILE.cast|FILE.svg",
-		Short: in.T("record the screen while a script runs, as asciicast v2 or as a moving SVG picture"),
+		Use:        "record SCRIPT|- -o FILE.cast|FILE.svg",
+		SuggestFor: []string{"cast", "gif", "video", "asciinema", "animate"},
+		Short:      in.T("record the screen while a script runs, as asciicast v2 or as a moving SVG picture"),
 		Long: in.T("raftviz record runs a script, and records the screen during and after each command. asciinema can play\n" +
 			"the recording (asciicast v2). raftviz record needs no terminal. The same script always gives the same\n" +
 			"bytes.\n\n" +

@@ -91,8 +91,7 @@ func (f nameFinder) flags(path ...string) {
 			f.add(name, m[2], m[1])
 		}
 	}
-	_, below, _ := strings.Cut(help, "Available Commands:\n")
-	below, _, _ = strings.Cut(below, "\n\n")
+	below := regexp.MustCompile(`(?s)\n(Available Commands|Learn):\n.*?\nFlags:`).FindString(help)
 	for _, m := range submatches(`^  (\w+)`, below) {
 		f.flags(slices.Concat(path, m[1:])...)
 	}

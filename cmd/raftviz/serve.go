@@ -35,8 +35,9 @@ const guestSegmentBytes = 64 << 10
 func newServe(in lang.Language) *cobra.Command {
 	s := serve{Options: classroom.Options{HostKey: config.StateFile("ssh_host_ed25519")}}
 	c := &cobra.Command{
-		Use:   "serve [LESSON]",
-		Short: in.T("show raftviz to others over SSH, so that they need to install nothing"),
+		Use:        "serve [LESSON]",
+		SuggestFor: []string{"classroom", "class", "teach", "teacher", "server", "host", "ssh", "share", "students"},
+		Short:      in.T("show raftviz to others over SSH, so that they need to install nothing"),
 		Long: in.T("raftviz serve gives everybody who connects with ssh the course and a lab of their own. They reach\n" +
 			"no files and no shell. With a lesson, you present it in this terminal, and they follow, answer its questions,\n" +
 			"and try things on clusters of their own. With --homework, or without a terminal, nobody presents: each student\n" +
@@ -166,7 +167,7 @@ func (s *serve) present(ctx context.Context, server *classroom.Server, name stri
 	if err != nil {
 		return err
 	}
-	presents := walkthrough.Present(presentationFile())
+	presents := walkthrough.Present(ui.PresentationFile())
 	ctx, stop := context.WithCancel(ctx)
 	lessons := []*walkthrough.Lesson{lesson}
 	if course != nil {

@@ -17,7 +17,6 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/ui"
-	"raftviz/ui/config"
 	"raftviz/ui/lang"
 	"raftviz/ui/views/lesson"
 	"raftviz/walkthrough"
@@ -32,14 +31,16 @@ type walk struct {
 func newWalk(in lang.Language) *cobra.Command {
 	var w walk
 	c := &cobra.Command{
-		Use:   "walk [NAME|FILE|DIR]",
-		Short: in.T("open a course on etcd's raft, with a real cluster beside the text"),
+		Use:        "walk [NAME|FILE|DIR]",
+		Aliases:    []string{"walkthrough"},
+		SuggestFor: []string{"lesson", "lessons", "course", "tutorial", "learn", "guide", "intro", "quiz", "list", "classroom", "class", "teach"},
+		Short:      in.T("open a course on etcd's raft, with a real cluster beside the text"),
 		Long: in.T("raftviz walk lists the lessons of the course, with your progress. With the name or the number of a\n" +
 			"lesson, it opens that lesson at the step where you left it. The screen shows the text and a cluster that\n" +
 			"does what the text says.\n\n" +
 			"FILE is your own lesson. DIR is a folder with lessons: raftviz opens the first one that you have not\n" +
 			"finished.\n\nOn a terminal you choose a lesson from the list. In a pipe, the list is printed."),
-		Example: "  raftviz walk election\n  raftviz walk --present 6",
+		Example: "  raftviz walk election\n  raftviz walk --present election",
 		Args:    oneArgument(0, "lessons", "walk NAME|FILE|DIR"),
 		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) (names []string, _ cobra.ShellCompDirective) {
 			if len(args) > 0 {
@@ -59,7 +60,7 @@ func newWalk(in lang.Language) *cobra.Command {
 				return say.Errorf("walk: --notes cannot be used with a lesson or with --present; it follows the lesson that another terminal presents")
 			case w.notes:
 				endsItself.Store(true)
-				return ui.RunNotes(c.Context(), presentationFile(), w.Appearance)
+				return ui.RunNotes(c.Context(), ui.PresentationFile(), w.Appearance)
 			case len(args) == 0 && w.present:
 				return say.Errorf("walk: --present needs a lesson: raftviz walk --present NAME|FILE|DIR")
 			case len(args) == 0 && ui.CheckTerminal(ui.InsteadOfLab) == nil:
@@ -98,7 +99,7 @@ func (w *walk) open(c *cobra.Command, name string) (err error) {
 	}
 	o := ui.Walk{Lesson: lesson, Course: course, Progress: progress, Again: w.again, AtTask: w.task}
 	if w.present {
-		o.Presents = walkthrough.Present(presentationFile())
+		o.Presents = walkthrough.Present(ui.PresentationFile())
 		defer func() { err = errors.Join(err, o.Presents.End()) }()
 	}
 	return errors.Join(runScreen(c.Context(), ui.Options{Walk: &o, Appearance: w.Appearance}), notSaved)
@@ -111,18 +112,20 @@ func listLessons(in lang.Language) error {
 	for _, group := range walkthrough.Groups {
 		fmt.Println(in.Say(group.Title))
 		for _, name := range group.Names {
-			printLesson(in, c, c.Find(name), progress)
+			printLesson(in, c.Find(name), progress)
 		}
 		fmt.Println()
 	}
 	fmt.Println(in.T("raftviz walk NAME opens a lesson at the step where you left it"))
 	fmt.Println(in.T("raftviz walk NAME --task opens its next task, which has the sign ?"))
+	fmt.Println(in.T("raftviz walk NAME --present presents it to a class"))
 	return err
 }
 
-// printLesson prints the row of a lesson, and below it the progress and the tasks.
-func printLesson(in lang.Language, c *walkthrough.Course, l *walkthrough.Lesson, progress *walkthrough.Progress) {
-	head := fmt.Sprintf("%2d %-16s %s  ", c.Number(l), l.Name, in.F("%2d min", l.Minutes))
+// printLesson prints the row of a lesson, and below it the progress and the tasks. It leaves out the lesson's number, which
+// is not its place in the course.
+func printLesson(in lang.Language, l *walkthrough.Lesson, progress *walkthrough.Progress) {
+	head := fmt.Sprintf("  %-16s %s  ", l.Name, in.F("%2d min", l.Minutes))
 	fmt.Println(head + l.Title)
 	if text := ui.ProgressText(l, progress); text != "" {
 		fmt.Println(strings.Repeat(" ", ansi.StringWidth(head)) + text)
@@ -135,8 +138,6 @@ func printLesson(in lang.Language, c *walkthrough.Course, l *walkthrough.Lesson,
 		fmt.Println(strings.Repeat(" ", ansi.StringWidth(head)) + sign + l.Steps[step].Title)
 	}
 }
-
-func presentationFile() string { return config.StateFile("presented.toml") }
 
 func newWalkCheck(in lang.Language) *cobra.Command {
 	return &cobra.Command{
