@@ -32,7 +32,9 @@ func TestHintsLeadAGuestThroughEachTaskOfTheCourse(t *testing.T) {
 				if w.Step < step { // other steps stand between the tasks
 					s.Send(func() { s.lesson().walkTo(s.M, w.Beginning(step)) })
 				}
-				s.Shows("0 moves", "I hint")
+				if s.Shows("I hint"); w.Attempt.Moves != 0 {
+					s.failf("the task begins with moves")
+				}
 				s.Press(strings.Repeat("I", len(w.Task().Hints)+2*w.Task().Moves()))
 				s.Shows("Solved in")
 				s.Press("X")

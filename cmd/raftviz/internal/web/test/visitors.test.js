@@ -131,7 +131,7 @@ test("taps solve a task on a phone, and change the view", async () => {
 test("a finger asks what breaks, and moves a call of the loop", async () => {
   const page = await open(`${address}#v=1&lesson=loop&step=6`, phone);
   const button = (name) => page.getByRole("button", { name, exact: true }).tap();
-  await shows(page, /0 moves[^]*send\([^]*wal\.Save/);
+  await shows(page, /○ [^]*send\([^]*wal\.Save/);
   await page.getByRole("button", { name: "what breaks?" }).waitFor();
   await isAccessible(page);
   await button("what breaks?");
