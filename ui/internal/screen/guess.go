@@ -16,6 +16,7 @@ import (
 // guessedForKeys has the words that people type for a key, besides those in its row.
 var guessedForKeys = map[act.ID]string{
 	act.Play:     "start go auto autoplay animate",
+	act.NextTick: "ticks nexttick steptick",
 	act.Faster:   "fast",
 	act.Slower:   "slow",
 	act.Members:  "member membership",
