@@ -52,6 +52,7 @@ var historySpecs = []*Spec{
 			`"goto tick N" shows the end of a tick. For a later tick than the newest, the cluster runs as with "run TICKS settled".`,
 		Examples: []string{"goto 0", "goto 24", "goto tick 12", "goto newest", "goto 14:46:23", "goto 2021-09-11 14:46:23.6"},
 		traits:   traits{onAnySteps, GoesTo, keepsClock, causesNoFault, withPrograms},
+		guessed:  "jump seek",
 	},
 	{
 		Name:    "undo",

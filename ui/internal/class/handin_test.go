@@ -335,6 +335,8 @@ func TestAHandInSavesTheMovesOfAnUnsolvedTask(t *testing.T) {
 	if c.tells("handed in unsolved", "hand-in Anna"); c.student.M.HasUnsavedMoves() {
 		t.Error("the moves count as unsaved")
 	}
+	c.student.Press("q")
+	c.student.Lacks("without saving")
 }
 
 func TestNobodyInAClassPresentsFromTheList(t *testing.T) {

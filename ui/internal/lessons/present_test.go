@@ -89,6 +89,8 @@ func TestLeavingATaskSaysWhatBecomesOfItsMoves(t *testing.T) {
 	s.Shows("step 1 keeps your moves")
 	s.Press("backspace")
 	s.Shows("1 move")
+	s.Press("H", "q")
+	s.Shows("quit without saving?")
 
 	second := "## Second\n```task\nCrash n3.\nstudent faults=1\nexpect !node(3).up\nsolution:\ncrash 3\n```\n"
 	twoTasks := strings.Replace(withTask, "## Afterwards", second+"## Afterwards", 1)

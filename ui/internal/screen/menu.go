@@ -378,12 +378,12 @@ func quit(m *Model) {
 
 // leaveOrAsk leaves the screen or ends the program. If the user would lose their work, it asks first.
 func leaveOrAsk(m *Model) {
-	isHalfSolved := m.mode.AwaitsMove(m) && m.state.Task.Moves > 0 && !m.state.Task.Reached
+	hasMoves := m.HasUnsavedMoves()
 	switch {
 	case m.home != nil && !m.anyWork():
 		m.End()
 		return
-	case m.home == nil && !m.hasWork() && !isHalfSolved:
+	case m.home == nil && !m.hasWork() && !hasMoves:
 		m.leave()
 		return
 	}
@@ -403,7 +403,7 @@ func leaveOrAsk(m *Model) {
 				{Key: "b", Does: m.T("go to that branch, to save it too"), Line: "branch " + names[0], disabled: WhyBusy(m)},
 			}
 		}
-		showsWork := m.hasWork() || isHalfSolved && m.home == nil
+		showsWork := m.hasWork() || hasMoves && m.home == nil
 		return []Item{
 			{Key: "y", Does: does, Act: leave},
 			{Key: "s", Does: m.T("save it as a script first"), Line: "save ", Complete: true, disabled: cmp.Or(WhyBusy(m), whyNoFiles(m), Unless(showsWork, m.T("first go back to your cluster")))},
@@ -412,7 +412,9 @@ func leaveOrAsk(m *Model) {
 }
 
 // anyWork reports whether the user loses something on this screen, or on those below it, when the program ends.
-func (m *Model) anyWork() bool { return m.hasWork() || m.below != nil && m.below.anyWork() }
+func (m *Model) anyWork() bool {
+	return m.hasWork() || m.HasUnsavedMoves() || m.below != nil && m.below.anyWork()
+}
 
 // hasWork reports whether the user loses something when the screen closes.
 func (m *Model) hasWork() bool {

@@ -110,6 +110,9 @@ func (p *pane) commit(c grid.Canvas) {
 }
 
 func (p *pane) applied() paint.Piece {
+	if p.n.Down() && p.n.Applied == 0 && !p.f.Recorded() { // the index has ended with the process
+		return value("—", false)
+	}
 	return value(p.known(view.FactApplied, p.n.Applied), p.n.Applied != p.was.Applied)
 }
 
