@@ -187,10 +187,20 @@ type argReader struct {
 	anyCase bool
 }
 
+// beginsWithNounOfNode reports whether the first argument is a node, and has a noun before it, as in "crash node 2".
+func (s *Spec) beginsWithNounOfNode(words []string) bool {
+	takesNode := len(s.Params) > 0 && (s.Params[0].Name == "N" || s.Params[0].Name == "N|all")
+	return takesNode && len(words) > 1 && slices.Contains([]string{"node", "member", "server"}, strings.ToLower(words[0]))
+}
+
 // readAnyNotation is read. If the words are wrong, it tries Spec.respell.
 func (r *argReader) readAnyNotation() error {
 	words := r.words
 	err := r.read()
+	if err != nil && r.spec.beginsWithNounOfNode(words) {
+		r.words = words[1:]
+		return r.read()
+	}
 	if err == nil || r.spec.respell == nil {
 		return err
 	}

@@ -170,10 +170,15 @@ func (l *lessonMode) leaveTask(m *screen.Model) {
 // turnTo is walkTo for a reader who may leave a task. A session has only one attempt, so another task discards its moves.
 func (l *lessonMode) turnTo(m *screen.Model, p walk.Position) {
 	m.ClearStatus()
-	switch steps := l.walk.Lesson.Steps; {
+	steps := l.walk.Lesson.Steps
+	opensTask := p.Step < len(steps) && steps[p.Step].Task != nil
+	leavesSolved := l.walk.OpenTask() != nil && l.walk.Attempt.Reached && p.Step > l.walk.Step
+	switch {
+	case !risksMoves(m) && leavesSolved && !opensTask:
+		l.reach(m, p, func() { m.ShowNote(m.T("this is the lesson's own cluster again, without your moves")) })
 	case !risksMoves(m) || p.Step == l.walk.Step:
 		l.walkTo(m, p)
-	case p.Step < len(steps) && steps[p.Step].Task != nil:
+	case opensTask:
 		askBeforeLoss(m, func(m *screen.Model) { l.walkTo(m, p) })
 	default:
 		note := m.F("step %d keeps your moves until you open another task or leave the lesson", l.walk.Step+1)

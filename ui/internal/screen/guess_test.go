@@ -12,6 +12,7 @@ func TestAGuessNamesItsKeyOrWord(t *testing.T) {
 		"spacetime": "press 4 for", "reset": "or type cluster", "speed 2": "press +", "tutorial": "did you mean walk?", "wlak": "did you mean walk?",
 		"theme dark": "it is a setting", "kill 1": "did you mean crash?", "del x": "no delete",
 		"help zoom": "press z", "help qourum": "did you mean quorum?", "HELP dummy entry": "A new leader appends", "help StartNode": "panics",
+		"walk election --present": "its list offers to present", "resume": "P plays or pauses", "timeout node 2 11": "11 ticks", "put node x 1": "✗ put:",
 		"help no-fsync": "never calls fsync",
 	} {
 		s.Press(":"+line, "enter")
@@ -31,5 +32,13 @@ func TestThePutFormReadsAnAssignment(t *testing.T) {
 		if got := s.M.State().Commands; !slices.Contains(got, want) {
 			t.Errorf("%q runs %q, want %s", keys, got, want)
 		}
+	}
+}
+
+func TestATypedPauseStopsThePlayer(t *testing.T) {
+	s := open(t, 80, 24)
+	s.Press("P")
+	if s.Enter("pause"); s.M.Plays() {
+		t.Error("the lab plays on")
 	}
 }

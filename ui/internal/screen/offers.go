@@ -5,6 +5,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/view"
+	"raftviz/cluster/why"
 	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/offer"
 )
@@ -94,9 +95,11 @@ func (m *Model) howToGoOn(r offer.Remedy) string {
 		return m.howToRestart()
 	case m.needsHealing():
 		return m.F("%s and then h heals the network", m.KeyOf(act.Faults))
+	case m.playing() && r == offer.Elect:
+		return m.T("try again when a node leads")
 	case m.playing() || !canStep(m):
 		return ""
-	case r == offer.Elect && m.offersKey(act.Campaign) && m.node().Role == view.Follower:
+	case r == offer.Elect && m.offersKey(act.Campaign) && len(why.Candidates(m.view())) == 0 && m.node().Role == view.Follower:
 		return m.F("%s starts an election", m.KeyOf(act.Campaign))
 	}
 	return m.F("%s runs the cluster", m.KeyOf(act.Play))

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"raftviz/cluster/command"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -91,6 +92,16 @@ func TogglePlay(m *Model) {
 		m.startPlaying()
 		m.playSteps()
 	}
+}
+
+// pausesPlayer lets a typed "pause" stop the player of a lab, and reports whether it has. "resume" does not start the player,
+// because a pasted script must make the steps that it makes in a file.
+func pausesPlayer(m *Model, line string) bool {
+	if !m.play.On() || m.mode.Traits().realTime || command.SpecOf(line) != command.Find("pause") {
+		return false
+	}
+	m.Perform(act.Play)
+	return true
 }
 
 func (m *Model) startPlaying() {

@@ -92,7 +92,7 @@ func (s shell) run(line string) {
 			s.m.overlay = nil
 		}
 		s.m.home = nil
-		if s.answerGuess(line) {
+		if s.answerGuess(line) || pausesPlayer(s.m, line) {
 			return
 		}
 		if commands := splitAdvice(line); commands != nil && WhyBusy(s.m) == "" {

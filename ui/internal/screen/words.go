@@ -38,7 +38,7 @@ const (
 func newShell(m *Model) shell {
 	all := []PromptWord{
 		{Name: homeWord, guessed: "menu welcome", About: "what to do first", Run: withoutArguments(openHome)},
-		{Name: "walk", guessed: "walkthrough lesson lessons course tutorial learn tour quiz present classroom teach",
+		{Name: "walk", guessed: "walkthrough lesson lessons course tutorial learn tour quiz task tasks exercises slides lecture present classroom teach",
 			Usage: "[NAME|FILE|DIR]", About: "take a lesson of the course", Run: runWalk, complete: func(m *Model) []string { return m.lessons.Names(m.Language) }},
 		{Name: examplesWord, guessed: "example demo demos scenario scenarios",
 			Usage: "[NAME]", About: "short examples of what can happen", Run: runExample, complete: func(*Model) []string { return exampleNames() }},
@@ -107,6 +107,10 @@ func runExample(m *Model, args []string) {
 func runWalk(m *Model, args []string) {
 	if len(args) == 0 {
 		m.OpenCourse()
+		return
+	}
+	if slices.ContainsFunc(args, func(word string) bool { return strings.HasPrefix(word, "--") }) {
+		m.ShowError(m.T("walk: it has no flags here; type only walk, and its list offers to present a lesson or to open a task"))
 		return
 	}
 	m.lessons.Open(m, script.WithHome(args[0]), whyNoFiles(m) == "")

@@ -188,6 +188,16 @@ test("the search of the lesson loop finds the run of the native program", async 
   assert.equal(commands, fs.readFileSync(`${root}/ui/internal/screen/testdata/TestTheSearchOfTheLessonLoop.golden`, "utf8"));
 });
 
+test("the keys for ticks elect a leader, and go back", async () => {
+  const page = await atHome(address);
+  await page.keyboard.press("Escape");
+  await shows(page, /step 0 +tick/);
+  await page.keyboard.type(".".repeat(15));
+  await shows(page, /n3 has won the election[^]*tick 15 · election timers/);
+  await page.keyboard.press(",");
+  await shows(page, /tick 14 · election timers/);
+});
+
 test("taps, swipes, buttons, pasting, the size and the theme reach the program", async () => {
   const page = await atHome(address, { hasTouch: true });
   const item = await page.getByText("Step by hand").boundingBox();
