@@ -13,8 +13,9 @@ import (
 
 // shownCaption is the last caption that was shown, and the node that it is about.
 type shownCaption struct {
-	text string
-	node view.NodeID
+	text  string
+	node  view.NodeID
+	topic subject.Topic
 }
 
 func (m *Model) arrival() subject.Arrival {
@@ -40,7 +41,7 @@ func (m *Model) showCaption(c subject.Caption, advice string) {
 		advice = tickAdvice(m)
 	}
 	m.explain(c.Text(advice))
-	m.told = shownCaption{m.status.Note, m.situation().Node()}
+	m.told = shownCaption{m.status.Note, m.situation().Node(), c.Topic}
 }
 
 // replaceStaleCaption names the selected node instead of a caption whose node the frame has left.

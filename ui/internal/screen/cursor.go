@@ -112,7 +112,7 @@ func (m *Model) chooseNode(id view.NodeID) {
 		return
 	}
 	m.selectNode(id)
-	if m.showsTickBox() && m.status.Explains { // the caption of a tick is about all nodes
+	if m.showsTickBox() && m.status.Explains && m.told.topic == subject.Tick { // the caption of a tick is about all nodes
 		m.told.node = id
 		return
 	}

@@ -40,10 +40,11 @@ func (s Situation) AfterSteps(first int) view.NodeID {
 		return s.Framed
 	}
 	first = max(first, s.Oldest)
+	only := s.onlyNode(first, max(first, s.ownStep().Step))
 	if s.isAboutTick() {
-		return s.nodeOfTick()
+		return cmp.Or(only, s.nodeOfTick())
 	}
-	return cmp.Or(s.onlyNode(first, max(first, s.ownStep().Step)), s.actingSince(first))
+	return cmp.Or(only, s.actingSince(first))
 }
 
 // AtPause returns the framed node after a cluster has stopped playing. It is the node that the screen was about.

@@ -272,7 +272,7 @@ func readyTitleChecks() checks {
 		"no Ready: %s":           fact(func(s *statement) bool { return s.subject().Ready == nil && !s.subject().ReadyWaiting }),
 		"no Ready: raft has nothing to do. %s runs a tick, %s proposes a put": prediction(func(s *statement) bool {
 			b := s.branch()
-			return !b.do("stage %d", s.id) && b.do("tick %d", s.nodeID(1))
+			return !b.do("stage %d", s.id) && b.do("run 1 settled")
 		}),
 		"%v is stalled for %d more ticks":   obstacleChecks()["%v is stalled for %d more ticks"],
 		"%v runs the raftexample of 2020. ": fact(func(s *statement) bool { return s.runs2020(s.nodeID(0)) }),
