@@ -37,7 +37,7 @@ func readyLoop(ctx context.Context, ticker *time.Ticker) {
 			node.Tick()
 		case rd := <-node.Ready():
 			saveSnapshot(rd.Snapshot)
-			saveWAL(rd) // rd.HardState, rd.Entries
+			must(wal.Save(rd.HardState, rd.Entries))
 			applySnapshot(rd.Snapshot)
 			must(storage.Append(rd.Entries))
 			send(rd.Messages)
@@ -61,20 +61,14 @@ func saveSnapshot(snapshot raftpb.Snapshot) {
 	writeSnapshot(snapshot)
 }
 
-// saveWAL writes the HardState and the entries to the disk. A restart ignores a snapshot above the saved commit
-// index, and wal.Save only buffers a new commit index. So the WAL is synced before send acknowledges a snapshot.
-func saveWAL(rd raft.Ready) {
-	must(wal.Save(rd.HardState, rd.Entries))
-	if !raft.IsEmptySnap(rd.Snapshot) {
-		must(wal.Sync())
-	}
-}
-
-// applySnapshot replaces the log and the store by the leader's snapshot.
+// applySnapshot replaces the log and the store by the leader's snapshot. A restart ignores a snapshot above the
+// saved commit index, and wal.Save only buffers a new commit index. So the WAL is synced before send acknowledges
+// the snapshot.
 func applySnapshot(snapshot raftpb.Snapshot) {
 	if raft.IsEmptySnap(snapshot) {
 		return
 	}
+	must(wal.Sync())
 	must(storage.ApplySnapshot(snapshot))
 	loadStore(snapshot)
 }
@@ -162,7 +156,8 @@ func answerReads(confirmed []raft.ReadState) {
 	waiting.finishReads(appliedIndex)
 }
 
-// triggerSnapshot takes a snapshot after many entries, and shortens the log.
+// triggerSnapshot takes a snapshot after many entries, and shortens the log. The log keeps the entries since the
+// snapshot before: slow followers need them, and until Advance raft can still read the entries of this Ready.
 func triggerSnapshot() {
 	if appliedIndex-snapshotIndex <= *snapEvery {
 		return
@@ -171,22 +166,10 @@ func triggerSnapshot() {
 	writeSnapshot(snapshot)
 	_, err := storage.CreateSnapshot(appliedIndex, &snapshot.Metadata.ConfState, snapshot.Data)
 	must(err)
-	snapshotIndex = appliedIndex
-	compactLog()
-}
 
-// compactLog removes the entries before the snapshot, but keeps some for slow followers. It also keeps those that
-// raft does not count as applied. raft can still read them until Advance.
-func compactLog() {
-	kept := *snapEvery
-	if *keptEntries >= 0 {
-		kept = uint64(*keptEntries)
-	}
-	if snapshotIndex <= kept {
-		return
-	}
-	err := storage.Compact(min(snapshotIndex-kept, node.Status().Applied))
+	err = storage.Compact(snapshotIndex)
 	if !errors.Is(err, raft.ErrCompacted) { // after a start or a received snapshot, these entries are gone already
 		must(err)
 	}
+	snapshotIndex = appliedIndex
 }

@@ -7,7 +7,6 @@ import (
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/differences"
 	"raftviz/ui/internal/loopedit"
 	"raftviz/ui/internal/nodecode"
 )
@@ -29,15 +28,25 @@ func (p *smallNode) row(l nodecode.Line) codeRow {
 	return r
 }
 
-// remark returns the words beside a line with a mark, "" for none.
+// remark returns the words beside a line with a mark, "" for none. They also say where a lab differs from the program.
 func (p *smallNode) remark(l nodecode.Line, s state) string {
 	switch {
 	case s == blocked:
 		return p.T("client waits")
+	case l == p.AnswerReads && s == done && p.rd != nil && p.stateAfterPublish() != done:
+		return p.T("lab: earlier")
+	case l == p.call.line && s == failed && p.waitsForLeader(l):
+		return p.T("lab: does not wait")
 	case l == p.call.line:
 		return "· " + p.Node(p.ReadyNode())
 	}
 	return ""
+}
+
+// waitsForLeader reports whether the program's client would wait in a line, because the node knows no leader.
+func (p *smallNode) waitsForLeader(l nodecode.Line) bool {
+	isRequest := slices.Contains([]nodecode.Line{p.Propose, p.ReadIndex, p.ProposeChange}, l)
+	return isRequest && p.node.Up && p.node.Lead == 0
 }
 
 // add adds a line, and below it each rule with which the node does something else there.
@@ -112,12 +121,10 @@ func (p *smallNode) addCallee(l *listing) {
 
 func anyParagraph(string) bool { return true }
 
-// differences says what the program would do differently in this step, or else how the node's raft differs from the program's.
+// differences says how the node's raft differs from the program's.
 func (p *smallNode) differences() []string {
-	switch remark := differences.Remark(p.Frame, differences.SmallNode, p.ReadyNode()); {
+	switch {
 	case p.node == nil:
-	case remark != "":
-		return []string{p.Say(remark)}
 	case p.Settings.Async:
 		return []string{p.T("With AsyncStorageWrites the dim lines differ: two more goroutines save and apply, without Advance.")}
 	case p.node.Raft != view.Raft35:
@@ -150,7 +157,7 @@ func commentRows(f nodecode.Function, width int, isWanted func(paragraph string)
 	return rows
 }
 
-// addLoop adds the loop with the stages in the node's order. It also adds those that it never runs. A short pane has no rows
+// addLoop adds the loop with the stages in the node's order. Those that it never runs come last. A short pane has no rows
 // for closing braces.
 func (p *smallNode) addLoop(l *listing) {
 	l.title, l.showsEnd = p.T("the Ready loop"), true
@@ -159,7 +166,7 @@ func (p *smallNode) addLoop(l *listing) {
 	}
 	stages := view.Stages()
 	if !p.Settings.Async {
-		stages = loopedit.Rows(p.Editor.Rows).Of(p.loopOfCode())
+		stages = loopedit.Rows(p.loopOfCode())
 	}
 	for _, s := range stages {
 		p.addStage(l, s)
@@ -173,11 +180,8 @@ func (p *smallNode) addLoop(l *listing) {
 	}
 	if p.EditedLoop != nil {
 		p.showChanges(l)
-		l.alignLeft() // first, so that the calls keep their columns
 		p.keepCallsVisible(l)
-		return
-	}
-	if isWrong := p.faulty != nil || !slices.Equal(stages, view.Stages()); isWrong && p.stage != view.NoStage && !p.needsAllLines() {
+	} else if isWrong := p.faulty != nil || !slices.Equal(stages, view.Stages()); isWrong && p.stage != view.NoStage && !p.needsAllLines() {
 		p.keepFaultsVisible(l)
 	}
 	l.alignLeft()
@@ -220,7 +224,7 @@ func (p *smallNode) addStage(l *listing, s view.Stage) {
 			r.isFaint = true
 		case r.line == p.Stages[s] && !p.loopOfCode().Has(s):
 			*r = p.notCalled(*r)
-		case !p.loopOfCode().Has(s) && p.EditedLoop != nil: // answerReads is switched with publish
+		case !p.loopOfCode().Has(s) && r.line != p.AnswerReads: // a lab answers reads with any loop
 			r.hasMark, r.isFaint = false, true
 		}
 	}
