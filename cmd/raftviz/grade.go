@@ -6,9 +6,11 @@ import (
 	"encoding/json"
 	"errors"
 	"os"
+	"path/filepath"
 	"runtime"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"time"
 
@@ -110,6 +112,7 @@ func (g *grading) gradePaths(ctx context.Context, e exam, examName string, paths
 	if err != nil {
 		return err
 	}
+	names.topics = filepath.Base(examName) + " " + strings.Join(e.columns(), " ")
 	found := collector{ctx: ctx, goal: examName}
 	defer found.close()
 	if err := found.collect(paths); err != nil {
@@ -170,7 +173,9 @@ func (g *grading) run(ctx context.Context, e exam, examName string, files []home
 	}
 	for i, result := range results {
 		if files[i].skipped != "" {
-			sheet.skip(files[i])
+			if err := sheet.skip(files[i]); err != nil {
+				return err
+			}
 			continue
 		}
 		r := <-result

@@ -30,7 +30,8 @@ type homework struct {
 	damage error
 	// root is the name of the given folder, or of the folder of a given file.
 	root string
-	// header and student are set by nameStudents.
+	// header, student and doubt are set by nameStudents.
+	doubt   gradebook.Doubt
 	header  grade.Header
 	student string
 }

@@ -24,6 +24,8 @@ const maxListBytes = 4 << 20
 type teachersNames struct {
 	people []gradebook.Person
 	keys   []gradebook.Key
+	// topics has the titles of the homework and its tasks.
+	topics string
 }
 
 // classListIn returns the only value of --class, "" for none. With a list, a mistyped path would look like students without
@@ -96,19 +98,24 @@ func (names teachersNames) nameStudents(files []homework) gradebook.Class {
 			files[i].header = grade.ReadHeader(f.path)
 			graded = append(graded, &files[i])
 			known = append(known, files[i].authorship())
+			known[len(known)-1].Topics = names.topics
 		}
 	}
-	class := names.classOf(known)
+	class, lost := names.classOf(known), 0
 	for i, student := range class.Authors {
 		f := graded[i]
-		f.student, f.skipped = student, class.Doubts[i]
+		f.student, f.doubt = student, class.Doubts[i]
+		if student == "" && f.doubt.Reason != "" {
+			f.skipped = f.doubt.Reason
+			lost++
+		}
 		if f.damage != nil && !f.isGraded() {
 			f.skipped = f.damage.Error() // it can be the ZIP of the whole class
 		}
 	}
-	if len(class.Doubts) > 0 {
+	if lost > 0 {
 		class.Notes = append(class.Notes, fmt.Sprintf("%d of %d files count for nobody; "+
-			"correct their names, headers or keys, or add the student or a column \"alias\" to the class list", len(class.Doubts), len(known)))
+			"correct their names, headers or keys, or add the student or a column \"alias\" to the class list", lost, len(known)))
 	}
 	return class
 }
