@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -32,6 +33,8 @@ type grading struct {
 	time      time.Duration
 	// class and keys are the paths of the teacher's class list and file of keys, "" for none.
 	class, keys string
+	// columns is the value of --columns.
+	columns string
 	// due is the deadline, nil for none.
 	due *time.Time
 	// ignoresReplaced is set if there are replaced files, and no deadline.
@@ -90,13 +93,14 @@ func newGrade(in lang.Language) *cobra.Command {
 			}
 			ctx, stop := untilInterrupted(c.Context())
 			defer stop()
-			return g.gradePaths(ctx, e, args[0], args[1:])
+			return g.gradePaths(ctx, in, e, args[0], args[1:])
 		},
 	}
 	flags := c.Flags()
 	flags.BoolVar(&g.json, "json", false, in.T("print one JSON object for each file"))
 	flags.BoolVar(&g.csv, "csv", false, in.T("print a table for a spreadsheet, with a row for each student"))
 	flags.StringArrayVar(&lists, "class", nil, in.T("take the rows from the class list in `FILE`: a name on each line, or a CSV export"))
+	flags.StringVar(&g.columns, "columns", "", in.T("read these `COLUMNS` of the class list, such as name=Naam,id=Login or first=2,last=1"))
 	flags.StringVar(&g.keys, "keys", "", in.T("take the students and their names from `FILE`, as for serve --keys"))
 	flags.StringVar(&due, "due", "", in.T("count only what was handed in by `TIME`, such as 2027-03-21 or \"2027-03-21 17:00\""))
 	numberFlag(flags, &g.steps, "steps", 100_000, 1, explore.MaxSteps, in.T("stop a student's commands after `N` steps"))
@@ -107,8 +111,15 @@ func newGrade(in lang.Language) *cobra.Command {
 }
 
 // gradePaths finds the files in some paths and their students, and grades them.
-func (g *grading) gradePaths(ctx context.Context, e exam, examName string, paths []string) error {
-	names, err := readNames(g.class, g.keys)
+func (g *grading) gradePaths(ctx context.Context, in lang.Language, e exam, examName string, paths []string) error {
+	columns, err := gradebook.ParseColumns(g.columns)
+	if err != nil {
+		return err
+	}
+	if columns != nil && g.class == "" {
+		return say.Errorf("grade: --columns needs a class list; give it with --class")
+	}
+	names, err := readNames(g.class, g.keys, columns)
 	if err != nil {
 		return err
 	}
@@ -117,6 +128,9 @@ func (g *grading) gradePaths(ctx context.Context, e exam, examName string, paths
 	defer found.close()
 	if err := found.collect(paths); err != nil {
 		return err
+	}
+	for _, note := range names.reading {
+		fmt.Fprintln(os.Stderr, say.Printable(in.Say(note)))
 	}
 	files := found.files
 	if g.due != nil {

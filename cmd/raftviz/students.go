@@ -24,6 +24,8 @@ const maxListBytes = 4 << 20
 type teachersNames struct {
 	people []gradebook.Person
 	keys   []gradebook.Key
+	// reading says how the class list was read.
+	reading []*say.Text
 	// topics has the titles of the homework and its tasks.
 	topics string
 }
@@ -55,14 +57,16 @@ func firstMissing(paths []string) (path string, ok bool) {
 }
 
 // readNames reads the class list and the file of keys. Each path can be "".
-func readNames(listPath, keysPath string) (names teachersNames, err error) {
+func readNames(listPath, keysPath string, columns gradebook.Columns) (names teachersNames, err error) {
 	if listPath != "" {
-		if names.people, err = readList(listPath); err != nil {
+		list, err := readList(listPath, columns)
+		if err != nil {
 			return names, err
 		}
+		names.people, names.reading = list.People, list.Notes
 	}
 	if names.keys, err = readKeys(keysPath); err != nil {
-		if _, listErr := readList(keysPath); listErr == nil {
+		if _, listErr := readList(keysPath, nil); listErr == nil {
 			err = say.Errorf("%w; give a list of names with --class", err)
 		}
 	}
@@ -78,15 +82,15 @@ func readKeys(path string) ([]gradebook.Key, error) {
 	return say.Each(keys, func(k ui.GuestKey) gradebook.Key { return gradebook.Key{Fingerprint: k.Fingerprint, Name: k.Name()} }), err
 }
 
-func readList(path string) ([]gradebook.Person, error) {
+func readList(path string, columns gradebook.Columns) (gradebook.List, error) {
 	if slices.Contains([]string{".xlsx", ".xls", ".ods", ".numbers"}, strings.ToLower(filepath.Ext(path))) {
-		return nil, say.Errorf(`%s: the file is a spreadsheet; save the list as "CSV UTF-8"`, path)
+		return gradebook.List{}, say.Errorf(`%s: the file is a spreadsheet; save the list as "CSV UTF-8"`, path)
 	}
 	_, text, err := script.ReadAs(path, nil, say.Word("a class list"), maxListBytes)
 	if err != nil {
-		return nil, err
+		return gradebook.List{}, err
 	}
-	return gradebook.ParseList(path, text)
+	return gradebook.ParseList(path, text, columns)
 }
 
 // nameStudents sets the student of each file that is graded, and returns the class. It skips a file that has no student.

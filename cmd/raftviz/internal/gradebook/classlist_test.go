@@ -9,16 +9,16 @@ import (
 )
 
 var listed = []Person{
-	{"José García", []string{"jg@example.edu", "2027"}, 1},
-	{"Anna Li", []string{"ali", "1"}, 2},
-	{"Anna Meier", []string{"anna"}, 3},
-	{"Wei Zhang", []string{"physics", "wz1", "5511"}, 4},
-	{"Wei Zhang", []string{"physics", "wz2", "Participant 77", "wei.zhang@example.edu"}, 5},
-	{"Wei Li", []string{"wli"}, 6},
-	{"Li Wei", []string{"lw", "final", "Toby"}, 7},
-	{"Ben", nil, 8},
-	{"Ben", nil, 9},
-	{"张三", []string{"2021001"}, 10},
+	{Name: "José García", IDs: []string{"jg@example.edu", "2027"}, Line: 1},
+	{Name: "Anna Li", IDs: []string{"ali", "1"}, Line: 2},
+	{Name: "Anna Meier", IDs: []string{"anna"}, Line: 3},
+	{Name: "Wei Zhang", IDs: []string{"physics", "wz1", "5511"}, Line: 4},
+	{Name: "Wei Zhang", IDs: []string{"physics", "wz2", "Participant 77", "wei.zhang@example.edu"}, Line: 5},
+	{Name: "Wei Li", IDs: []string{"wli"}, Line: 6},
+	{Name: "Li Wei", IDs: []string{"lw", "final", "Toby"}, Line: 7},
+	{Name: "Ben", Line: 8},
+	{Name: "Ben", Line: 9},
+	{Name: "张三", IDs: []string{"2021001"}, Line: 10},
 }
 
 func TestTheRowsAreExactlyTheClassList(t *testing.T) {

@@ -3,6 +3,7 @@ package gradebook
 import (
 	"encoding/csv"
 	"errors"
+	"fmt"
 	"io"
 	"regexp"
 	"slices"
@@ -29,23 +30,63 @@ type record struct {
 	line  int
 }
 
-// ParseList reads a class list: a table with headings, or one student on each line. Errors begin with file.
-func ParseList(file, text string) ([]Person, error) {
+// List is a class list.
+type List struct {
+	People []Person
+	// Notes say how the list was read.
+	Notes []*say.Text
+}
+
+// ParseList reads a class list: a table with headings, or one student on each line. chosen can be nil. Errors begin with file.
+func ParseList(file, text string, chosen Columns) (List, error) {
 	text, ok := asUTF8(text)
 	if !ok {
-		return nil, say.Errorf(`%s: the encoding is unknown; save the list as "CSV UTF-8"`, file)
+		return List{}, say.Errorf(`%s: the encoding is unknown; save the list as "CSV UTF-8"`, file)
 	}
 	if sshKey.MatchString(text) {
-		return nil, say.Errorf("%s: the file has SSH keys; give it with --keys", file)
+		return List{}, say.Errorf("%s: the file has SSH keys; give it with --keys", file)
 	}
-	people, err := parsePeople(text)
+	records, err := splitText(text, chosen)
 	if err != nil {
-		return nil, say.Errorf("%s:%w", file, err)
+		return List{}, say.Errorf("%s:%w", file, err)
 	}
-	if len(people) == 0 {
-		return nil, say.Errorf("%s: the list has no student; write one name on each line", file)
+	return listOf(file, records, chosen)
+}
+
+// listOf finds the students in the rows of a list.
+func listOf(file string, records []record, chosen Columns) (List, error) {
+	rows := slices.DeleteFunc(slices.Clone(records), record.isComment)
+	t, err := tableOf(rows, chosen)
+	if err != nil {
+		return List{}, say.Errorf("%s: %w", file, err)
 	}
-	return withoutRepeats(people), nil
+	people, err := t.people()
+	if err != nil {
+		return List{}, say.Errorf("%s:%w", file, err)
+	}
+	if people = withoutRepeats(people); len(people) == 0 {
+		return List{}, say.Errorf("%s: the list has no student; write one name on each line", file)
+	}
+	list := List{people, []*say.Text{say.New("%s: students: %d; %s", file, len(people), t.describe())}}
+	isUsed := map[int]bool{t.headings.line: true}
+	for _, p := range people {
+		isUsed[p.Line] = true
+	}
+	if dropped := slices.DeleteFunc(records, func(r record) bool { return isUsed[r.line] }); len(dropped) > 0 {
+		list.Notes = append(list.Notes, say.New("%s: dropped rows: %s", file, strings.Join(say.Each(dropped, record.excerpt), ", ")))
+	}
+	return list, nil
+}
+
+func (r record) excerpt() string {
+	return fmt.Sprintf("%d %.40q", r.line, cleanCell(strings.Join(r.cells, " ")))
+}
+
+func (r record) isEmpty() bool { return len(wordsOf(strings.Join(r.cells, " "))) == 0 }
+
+// isComment is also true for the line with which Excel learns the separator. A "#" alone is the heading of a column.
+func (r record) isComment() bool {
+	return strings.HasPrefix(r.cells[0], "# ") || strings.HasPrefix(r.cells[0], "sep=")
 }
 
 var (
@@ -75,29 +116,25 @@ func asUTF8(text string) (decoded string, ok bool) {
 	return decoded, err == nil
 }
 
-// parsePeople looks for the headings with each separator. Its errors begin with the line.
-func parsePeople(text string) ([]Person, error) {
+// splitText returns the rows for the separator that gives headings, or else for the first one that the text has. Its errors
+// begin with the line.
+func splitText(text string, chosen Columns) ([]record, error) {
 	used := slices.DeleteFunc(slices.Clone(separators), func(r rune) bool { return !strings.ContainsRune(text, r) })
 	if len(used) == 0 {
 		used = separators
 	}
 	for _, separator := range used {
-		records, err := recordsOf(text, separator)
-		if at := slices.IndexFunc(records, isHeadings); at >= 0 {
-			return peopleBelow(records[at], records[at+1:]), err
+		if records, err := recordsOf(text, separator); findHeadings(records, chosen) >= 0 {
+			return records, err
 		}
 	}
-	if used[0] == ',' && !tightComma.MatchString(text) && !idInName.MatchString(text) {
+	if used[0] == ',' && chosen == nil && !tightComma.MatchString(text) && !idInName.MatchString(text) {
 		used[0] = '\t' // each line is one name, such as "Li, Anna"
 	}
-	records, err := recordsOf(text, used[0])
-	if err != nil {
-		return nil, err
-	}
-	return peopleWithoutHeadings(records)
+	return recordsOf(text, used[0])
 }
 
-// recordsOf returns the rows up to the first error, without empty rows and comments.
+// recordsOf returns the rows up to the first error, without empty rows.
 func recordsOf(text string, separator rune) (records []record, err error) {
 	reader := csv.NewReader(strings.NewReader(text + "\n\n")) // a quotation that is not closed takes these lines
 	reader.Comma, reader.FieldsPerRecord, reader.LazyQuotes = separator, -1, true
@@ -113,22 +150,17 @@ func recordsOf(text string, separator rune) (records []record, err error) {
 		if isOpen := strings.HasSuffix(cells[len(cells)-1], "\n\n"); isOpen {
 			return records, say.Errorf("%d: a quotation mark is not closed", line)
 		}
-		cells = say.Each(cells, cleanCell)
-		if len(wordsOf(strings.Join(cells, " "))) > 0 && !comment.MatchString(cells[0]) {
-			records = append(records, record{cells, line})
+		if r := (record{say.Each(cells, cleanCell), line}); !r.isEmpty() {
+			records = append(records, r)
 		}
 	}
 }
 
-var (
-	// comment matches a comment, and the line with which Excel learns the separator.
-	comment = regexp.MustCompile(`^(#( |$)|sep=)`)
-	// excelText matches the forms that keep a number text in Excel: ="007" and '007.
-	excelText = regexp.MustCompile(`^="(.*)"$|^'(\d.*)$`)
-)
+// excelText matches the forms in which spreadsheets write an ID that is a number: ="007", '007 and 7001.0.
+var excelText = regexp.MustCompile(`^="(.*)"$|^'(\d.*)$|^(\d+)[.,]00?$`)
 
 func cleanCell(cell string) string {
-	return excelText.ReplaceAllString(strings.Join(strings.Fields(cell), " "), "$1$2")
+	return excelText.ReplaceAllString(strings.Join(strings.Fields(cell), " "), "$1$2$3")
 }
 
 // withoutRepeats drops a line that repeats the name and the IDs of an earlier one. Without IDs, it can be a namesake.
@@ -156,17 +188,17 @@ func peopleWithoutHeadings(records []record) (people []Person, err error) {
 	for _, r := range records {
 		names, ids := splitCells(r.cells)
 		switch {
-		case noStudent.MatchString(r.cells[0]):
+		case noStudent.MatchString(joinParts(names)):
 		case len(names) > 2:
-			return nil, say.Errorf(`%d: it is unclear which cells are the name; add a first line such as "First name,Last name,Login"`, r.line)
+			return nil, say.Errorf(`%d: it is unclear which cells are the name; name the columns, as in --columns first=1,last=2,id=3`, r.line)
 		case len(names) > 0:
-			people = append(people, Person{joinParts(names), ids, r.line})
+			people = append(people, Person{Name: joinParts(names), IDs: ids, Line: r.line})
 		case len(ids) > 0:
-			people = append(people, Person{ids[0], ids, r.line})
+			people = append(people, Person{Name: ids[0], IDs: ids, Line: r.line})
 		}
 	}
 	if len(people) > 1 && hasUnknownHeadings(people) {
-		return nil, say.Errorf(`%d: the headings are unknown; use for example "First name,Last name,Email"`, people[0].Line)
+		return nil, say.Errorf(`%d: the headings are unknown; name the columns, as in --columns first=1,last=2,id=3`, people[0].Line)
 	}
 	return people, nil
 }
