@@ -57,6 +57,15 @@ func handInTime(path string, zone *time.Location) time.Time {
 	return time.Time{}
 }
 
+// unusedDates returns the dates in the file's path, from the given folder on.
+func (f homework) unusedDates() []string {
+	path, err := filepath.Rel(filepath.Dir(filepath.Clean(f.root)), f.name())
+	if err != nil {
+		path = f.name()
+	}
+	return gradebook.UnusedDates(path, f.person)
+}
+
 // original returns the path that a file had before serve replaced it. For other files, it returns their path.
 func (f homework) original() string {
 	dir, m := filepath.Dir(f.path), replacedName.FindStringSubmatch(filepath.Base(f.path))

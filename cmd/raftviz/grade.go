@@ -99,7 +99,7 @@ func newGrade(in lang.Language) *cobra.Command {
 	flags := c.Flags()
 	flags.BoolVar(&g.json, "json", false, in.T("print one JSON object for each file"))
 	flags.BoolVar(&g.csv, "csv", false, in.T("print a table for a spreadsheet, with a row for each student"))
-	flags.StringArrayVar(&lists, "class", nil, in.T("take the rows from the class list in `FILE`: a name on each line, or a CSV export"))
+	flags.StringArrayVar(&lists, "class", nil, in.T("take the rows from the class list in `FILE`: a name on each line, or a table in CSV or XLSX"))
 	flags.StringVar(&g.columns, "columns", "", in.T("read these `COLUMNS` of the class list, such as name=Naam,id=Login or first=2,last=1"))
 	flags.StringVar(&g.keys, "keys", "", in.T("take the students and their names from `FILE`, as for serve --keys"))
 	flags.StringVar(&due, "due", "", in.T("count only what was handed in by `TIME`, such as 2027-03-21 or \"2027-03-21 17:00\""))
@@ -129,7 +129,7 @@ func (g *grading) gradePaths(ctx context.Context, in lang.Language, e exam, exam
 	if err := found.collect(paths); err != nil {
 		return err
 	}
-	for _, note := range names.reading {
+	for _, note := range slices.Concat(names.reading, found.notes) {
 		fmt.Fprintln(os.Stderr, say.Printable(in.Say(note)))
 	}
 	files := found.files

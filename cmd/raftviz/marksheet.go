@@ -32,6 +32,8 @@ type markSheet struct {
 	book        *gradebook.Book
 	// due is the deadline, nil for none.
 	due *time.Time
+	// hasOneRoot is set if all files are in one given folder or ZIP, and from several students.
+	hasOneRoot bool
 	// width is that of the names of the files.
 	width int
 	// reached says for each student whether one of their files has reached its goal.
@@ -48,6 +50,8 @@ func newMarkSheet(g *grading, e exam, files []homework, class gradebook.Class, c
 	}
 	if g.due != nil {
 		s.due = g.due
+		s.hasOneRoot = len(slices.Compact(slices.Clone(class.Authors))) > 1 &&
+			!slices.ContainsFunc(files, func(f homework) bool { return f.root != files[0].root })
 		s.book.AddLateColumn()
 	}
 	s.countsFiles = !s.ofLesson && !g.csv && g.keys == "" && g.class == ""
@@ -76,6 +80,9 @@ func (s *markSheet) add(f homework, m grade.Mark) error {
 		f.student = filepath.Clean(f.original())
 	}
 	at, isLate := s.timeOf(f)
+	if s.due != nil && !isLate {
+		s.doubtTime(&f)
+	}
 	if f.doubt.Reason != "" {
 		s.noteOnce("check " + s.addDoubt(f))
 	}
@@ -130,6 +137,28 @@ func (s *markSheet) timeOf(f homework) (at time.Time, isLate bool) {
 		s.noteOnce(printable(f.name()) + " has no time in its header, and counts")
 	}
 	return at, false
+}
+
+// doubtTime adds the signs that a file which counts is late to its doubt.
+func (s *markSheet) doubtTime(f *homework) {
+	doubt := func(reason string) {
+		f.doubt = gradebook.Doubt{Reason: strings.TrimPrefix(f.doubt.Reason+"; "+reason, "; "), Students: []string{f.student}}
+	}
+	for _, date := range f.unusedDates() {
+		if gradebook.IsPunctual(date, *s.due) || s.isOfDownload(*f, date) {
+			s.noteOnce("the date " + date + " in a path is not used")
+		} else {
+			doubt("it can be late, because the date " + date + " in its path is not used")
+		}
+	}
+	if f.person.Late != "" {
+		doubt(fmt.Sprintf("it can be late, because the class list says %q", f.person.Late))
+	}
+}
+
+// isOfDownload reports whether a date is in the name of the folder or the ZIP that has the whole class.
+func (s *markSheet) isOfDownload(f homework, date string) bool {
+	return s.hasOneRoot && slices.Contains(gradebook.UnusedDates(filepath.Base(f.root), f.person), date)
 }
 
 // addLate lists a mark that does not count, and prints it. at is zero if the time is unknown.

@@ -1,19 +1,19 @@
 package main
 
 import (
+	"archive/zip"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
-	"path/filepath"
 	"slices"
-	"strings"
 
 	"raftviz/classroom"
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cmd/raftviz/internal/gradebook"
+	"raftviz/cmd/raftviz/internal/office"
 	"raftviz/ui"
 )
 
@@ -82,9 +82,43 @@ func readKeys(path string) ([]gradebook.Key, error) {
 	return say.Each(keys, func(k ui.GuestKey) gradebook.Key { return gradebook.Key{Fingerprint: k.Fingerprint, Name: k.Name()} }), err
 }
 
+// The content of a list decides its format, because platforms also call text ".xls".
+const zipMagic, oldExcelMagic = "PK\x03\x04", "\xd0\xcf\x11\xe0"
+
+// magicOf returns the first bytes of a regular file, and else "". A pipe can be read only once.
+func magicOf(path string) string {
+	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
+		return ""
+	}
+	file, err := os.Open(path)
+	if err != nil {
+		return ""
+	}
+	defer file.Close()
+	magic := make([]byte, len(zipMagic))
+	n, _ := file.Read(magic)
+	return string(magic[:n])
+}
+
+func readSheet(path string) (office.Sheet, error) {
+	files, err := zip.OpenReader(path)
+	if err != nil {
+		return office.Sheet{}, err
+	}
+	defer files.Close()
+	return office.ReadSheet(files)
+}
+
 func readList(path string, columns gradebook.Columns) (gradebook.List, error) {
-	if slices.Contains([]string{".xlsx", ".xls", ".ods", ".numbers"}, strings.ToLower(filepath.Ext(path))) {
-		return gradebook.List{}, say.Errorf(`%s: the file is a spreadsheet; save the list as "CSV UTF-8"`, path)
+	switch magicOf(path) {
+	case oldExcelMagic:
+		return gradebook.List{}, say.Errorf(`%s: the file has the format of Excel 97, or a password; save the list as XLSX or "CSV UTF-8"`, path)
+	case zipMagic:
+		sheet, err := readSheet(path)
+		if err != nil {
+			return gradebook.List{}, say.Errorf(`%s: cannot be read as XLSX: %w; save the list as "CSV UTF-8"`, path, err)
+		}
+		return gradebook.ListInSheet(path, sheet, columns)
 	}
 	_, text, err := script.ReadAs(path, nil, say.Word("a class list"), maxListBytes)
 	if err != nil {
@@ -112,6 +146,9 @@ func (names teachersNames) nameStudents(files []homework) gradebook.Class {
 		if student == "" && f.doubt.Reason != "" {
 			f.skipped = f.doubt.Reason
 			lost++
+		}
+		if row := slices.Index(class.Students, student); row >= 0 && names.people != nil {
+			f.person = names.people[row]
 		}
 		if f.damage != nil && !f.isGraded() {
 			f.skipped = f.damage.Error() // it can be the ZIP of the whole class

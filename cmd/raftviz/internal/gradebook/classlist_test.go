@@ -82,6 +82,7 @@ func TestAFileCountsIsListedOrCountsForNobody(t *testing.T) {
 	people := []Person{
 		{Name: "Anna Li", IDs: []string{"ali", "20270101"}}, {Name: "Jan Novak", IDs: []string{"jnovak", "Teilnehmer/in4102"}},
 		{Name: "Jana Roth", IDs: []string{"jnovak_2", "20270102"}}, {Name: "Wei Xu", IDs: []string{"70103"}}, {Name: "Xu Wei"},
+		{Name: "Ada Maria Roy"},
 	}
 	const at = "_attempt_2027-03-21-10-59-59_a.raft"
 	// The result is that of the first file. "?" marks a doubt.
@@ -96,14 +97,18 @@ func TestAFileCountsIsListedOrCountsForNobody(t *testing.T) {
 		"Wei Xu":    {"hw/0070103.raft", "hw/wei-xu.raft, hw/anna-li.raft"},
 		"Anna Li?": {
 			"hw/anna-li-wang.raft", "hw/Anna Li Wang/b.raft", "hw/ali_2/a.raft", "hw/Week 5_b_ali" + at, "hw/20270101-赵强.raft",
+			"hw/anna-li-li.raft", "hw/2027018-anna-li.raft, hw/20270102-jana-roth.raft",
+			"hw/Extra Credit/ali.raft, hw/jnovak.raft", "hw/Extra Credit/ali/a.raft, hw/jnovak/a.raft",
 			"hw/nsmith/anna-li.raft", "hw/ali.raft|Eva Kern", "hw/anna-li - Eva Kern.raft", "hw/20270188-anna-li.raft",
 			"hw/Group A/Anna Li/a.raft, hw/Group B/Anna Li/a.raft", "hw/lianna_1_1000_a.raft, hw/lianna_2_1001_a.raft",
 		},
-		"Jana Roth?": {"hw/jnovak_2.raft, hw/ali_2.raft"},
-		"Wei Xu?":    {"hw/wei-xu.raft, hw/li-anna.raft"},
+		"Jana Roth?":     {"hw/jnovak_2.raft, hw/ali_2.raft"},
+		"Ada Maria Roy?": {"hw/Ada Roy/ada-maria-roy.raft"},
+		"Wei Xu?":        {"hw/wei-xu.raft, hw/li-anna.raft"},
 		"?": {
-			"hw/Natalie Smith_1234_assignsubmission_file/anna-li.raft", "hw/Natalie Smith/anna-li.raft", "hw/Week 5_jnovak_3" + at,
+			"hw/Natalie Smith_1234_assignsubmission_file/anna-li.raft", "hw/Natalie Smith/anna-li.raft, hw/jnovak/a.raft", "hw/Week 5_jnovak_3" + at,
 			"hw/Jan Novak_4103_assignsubmission_file/a.raft", "hw/20270188-anna-li.raft, hw/20270102-jana-roth.raft",
+			"hw/DS_Week_5_2027/Eva Kern_9_assignsubmission_file/ali.raft",
 			"from Anna Li/nora/a.raft, from Anna Li/jnovak/a.raft", "hw/Week 5_zed" + at + "|Anna Li, hw/Week 5_jnovak" + at,
 		},
 	} {

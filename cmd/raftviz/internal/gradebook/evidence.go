@@ -68,7 +68,7 @@ func (l classList) evidenceOf(f File, common []string) *evidence {
 	}
 	for i, part := range parts {
 		path, isFile := filepath.Join(parts[:i+1]...), i == len(parts)-1
-		if u, ok := uploadIn(part, isFile, l.isLogin); ok && e.upload == (upload{}) && (i >= first || u.isCertain()) {
+		if u, ok := uploadIn(part, isFile, l.isLogin); ok && e.upload == (upload{}) && (u.isCertain() || i >= first && l.namesStudent(u)) {
 			e.upload, part = u, u.rest
 			e.fields = append(e.fields, l.uploaderFields(u, path)...)
 		}
@@ -82,6 +82,11 @@ func (l classList) evidenceOf(f File, common []string) *evidence {
 		e.fields = append(e.fields, l.field(a.name, inHeader, ""))
 	}
 	return e
+}
+
+// namesStudent tells the folders of ILIAS and Sakai from others of the same form, such as "DS_Week_5_2027".
+func (l classList) namesStudent(u upload) bool {
+	return claimedIn(l.uploaderFields(u, "")...) != nil && !isContent(u.login)
 }
 
 // fieldsIn splits the name of a folder or a file, unless that would cut a name or an address.

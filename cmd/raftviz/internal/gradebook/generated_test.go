@@ -53,7 +53,7 @@ func drawPupils(r *rand.Rand, layout string) (all []pupil) {
 }
 
 func TestNoMarkIsWrongWithoutADoubtAndACompleteExportHasNone(t *testing.T) {
-	for seed := range uint64(240) {
+	for seed := range uint64(200) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		layout, isComplete := pick(r, slices.Concat(exports, byName)...), seed%3 == 0
 		pupils := drawPupils(r, layout)

@@ -58,7 +58,7 @@ func (c columns) peopleBelow(headings record, rows []record) (people []Person) {
 		if len(headings.cells) == 1 { // the comma of "Li, Anna" separates no cells
 			r.cells = []string{strings.Join(r.cells, ", ")}
 		}
-		p := Person{Name: c.nameIn(r), IDs: c.idsIn(r), Line: r.line}
+		p := Person{Name: c.nameIn(r), IDs: c.idsIn(r), Line: r.line, Late: lateIn(headings, r)}
 		if p.Name == "" && len(p.IDs) > 0 {
 			p.Name = p.IDs[0]
 		}

@@ -8,11 +8,9 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode/utf8"
-
-	"golang.org/x/text/encoding/charmap"
 
 	"raftviz/cluster/say"
+	"raftviz/cmd/raftviz/internal/office"
 )
 
 // Person is a student of a class list.
@@ -22,6 +20,8 @@ type Person struct {
 	IDs []string
 	// Line is the line of the list, counted from 1.
 	Line int
+	// Late is what the list says about late work, "" for nothing.
+	Late string
 }
 
 // record is a row of a class list, with the blanks around its cells removed.
@@ -39,9 +39,12 @@ type List struct {
 
 // ParseList reads a class list: a table with headings, or one student on each line. chosen can be nil. Errors begin with file.
 func ParseList(file, text string, chosen Columns) (List, error) {
-	text, ok := asUTF8(text)
+	text, guess, ok := office.Decode(text)
 	if !ok {
 		return List{}, say.Errorf(`%s: the encoding is unknown; save the list as "CSV UTF-8"`, file)
+	}
+	if markup.MatchString(text) {
+		return List{}, say.Errorf(`%s: the file is HTML or XML; save the list as XLSX or "CSV UTF-8"`, file)
 	}
 	if sshKey.MatchString(text) {
 		return List{}, say.Errorf("%s: the file has SSH keys; give it with --keys", file)
@@ -50,7 +53,30 @@ func ParseList(file, text string, chosen Columns) (List, error) {
 	if err != nil {
 		return List{}, say.Errorf("%s:%w", file, err)
 	}
-	return listOf(file, records, chosen)
+	list, err := listOf(file, records, chosen)
+	if guess != "" {
+		list.Notes = append(list.Notes, say.New("%s: it is not UTF-8; it is read as %s, which is a guess", file, guess))
+	}
+	return list, err
+}
+
+// ListInSheet is ParseList for a sheet of a workbook.
+func ListInSheet(file string, sheet office.Sheet, chosen Columns) (List, error) {
+	width := 0
+	for _, cells := range sheet.Rows {
+		width = max(width, len(cells))
+	}
+	var records []record
+	for i, cells := range sheet.Rows {
+		if r := (record{append(say.Each(cells, cleanCell), make([]string, width-len(cells))...), i + 1}); !r.isEmpty() {
+			records = append(records, r)
+		}
+	}
+	list, err := listOf(file, records, chosen)
+	if sheet.Others != nil {
+		list.Notes = append(list.Notes, say.New("%s: only the sheet %q is read, and not %s", file, sheet.Name, strings.Join(sheet.Others, ", ")))
+	}
+	return list, err
 }
 
 // listOf finds the students in the rows of a list.
@@ -90,31 +116,12 @@ func (r record) isComment() bool {
 }
 
 var (
+	markup     = regexp.MustCompile(`(?i)^\s*<(\?xml|!doctype|html|head|meta|style|div|table)[\s>]`)
 	sshKey     = regexp.MustCompile(`(?m)^(ssh-|ecdsa-|sk-)\S+ AAAA|^---- BEGIN SSH2`)
 	tightComma = regexp.MustCompile(`(?m),(\S|$)|,.*,`)
 	// separators are those that spreadsheets write between cells. A name can contain a comma, so that comes last.
 	separators = []rune{'\t', ';', '|', ','}
 )
-
-// asUTF8 also reads Windows-1252, in which Excel saves a CSV file in western countries. Its names have few bytes above
-// ASCII in a row. Other encodings have more, and cannot be told apart.
-func asUTF8(text string) (decoded string, ok bool) {
-	if utf8.ValidString(text) {
-		return text, true
-	}
-	const maxAccentsInARow = 3
-	run := 0
-	for _, b := range []byte(text) {
-		if run++; b < utf8.RuneSelf {
-			run = 0
-		}
-		if run > maxAccentsInARow {
-			return "", false
-		}
-	}
-	decoded, err := charmap.Windows1252.NewDecoder().String(text)
-	return decoded, err == nil
-}
 
 // splitText returns the rows for the separator that gives headings, or else for the first one that the text has. Its errors
 // begin with the line.
@@ -156,11 +163,23 @@ func recordsOf(text string, separator rune) (records []record, err error) {
 	}
 }
 
-// excelText matches the forms in which spreadsheets write an ID that is a number: ="007", '007 and 7001.0.
-var excelText = regexp.MustCompile(`^="(.*)"$|^'(\d.*)$|^(\d+)[.,]00?$`)
+// These match the forms in which spreadsheets write an ID that is a number.
+var (
+	// excelText matches ="007", '007 and 7001.0.
+	excelText = regexp.MustCompile(`^="(.*)"$|^'(\d.*)$|^(\d+)[.,]00?$`)
+	thousands = regexp.MustCompile(`^[1-9]\d{0,2}([,. '’]\d{3})+$`)
+	exponent  = regexp.MustCompile(`^(\d)[.,](\d+)[eE]\+?(\d\d?)$`)
+)
 
 func cleanCell(cell string) string {
-	return excelText.ReplaceAllString(strings.Join(strings.Fields(cell), " "), "$1$2$3")
+	cell = excelText.ReplaceAllString(strings.Join(strings.Fields(cell), " "), "$1$2$3")
+	if thousands.MatchString(cell) {
+		return strings.Join(wordsOf(cell), "")
+	}
+	if m := exponent.FindStringSubmatch(cell); m != nil && len(m[2]) >= number(m[3]) { // a shorter one has lost digits
+		return m[1] + m[2][:number(m[3])]
+	}
+	return cell
 }
 
 // withoutRepeats drops a line that repeats the name and the IDs of an earlier one. Without IDs, it can be a namesake.

@@ -41,7 +41,7 @@ func TestAClassListIsReadAsTeachersHaveIt(t *testing.T) {
 		"Li, Anna=5511=0071": {
 			"Student,ID,SIS User ID,\"Week 5\n(12)\"\n    Points Possible,,,2\n\"Li, Anna\",5511,=\"0071\",1\n\"Student, Test\",9,,\n",
 		},
-		"张三=2021001": {"2021001 张三", "2021001张三", "序号,学号,姓名\n1,2021001,张三", "名,姓,学号\n三,张,2021001"},
+		"张三=2021001": {"2021001 张三", "2021001张三", "2.021.001;张三", "2.021001E+06;张三", "序号,学号,姓名\n1,2021001,张三", "名,姓,学号\n三,张,2021001"},
 		"Anna Li=a@x.edu; Ben Roy=b@x.edu": {
 			"Anna Li,a@x.edu,Student\nBen Roy,b@x.edu,Student\n",
 			"Naam,E-mailadres,Rol\nAnna Li,a@x.edu,Student\nBen Roy,b@x.edu,Docent\n",
@@ -67,13 +67,13 @@ func TestAClassListIsReadAsTeachersHaveIt(t *testing.T) {
 
 func TestAnUnclearClassListIsRefused(t *testing.T) {
 	for text, want := range map[string]string{
-		"":                                   "list: the list has no student",
-		"First name,Last name\n":             "list: the list has no student",
-		"\xd5\xc5\xc8\xfd\n":                 "list: the encoding is unknown",
-		"ssh-ed25519 AAAAC3 Anna Li\n":       "list: the file has SSH keys",
-		"Name,Login\n\"Anna Li,ali\nBen,b\n": "list:2: a quotation mark is not closed",
-		"Ben\nAnna,Li,Physics\n":             "list:2: it is unclear which cells are the name",
-		"Imię,Adres\nAnna,a@example.edu\n":   "list:1: the headings are unknown",
+		"":                       "list: the list has no student",
+		"First name,Last name\n": "list: the list has no student",
+		"\xc0\xed\xed\xe0 \xcf\xe5\xf2\xf0\xee\xe2\xe0\n": "list: the encoding is unknown",
+		"ssh-ed25519 AAAAC3 Anna Li\n":                    "list: the file has SSH keys",
+		"Name,Login\n\"Anna Li,ali\nBen,b\n":              "list:2: a quotation mark is not closed",
+		"Ben\nAnna,Li,Physics\n":                          "list:2: it is unclear which cells are the name",
+		"Imię,Adres\nAnna,a@example.edu\n":                "list:1: the headings are unknown",
 	} {
 		if _, err := ParseList("list", text, nil); !strings.HasPrefix(fmt.Sprint(err), want) {
 			t.Errorf("%q gives %v, want %s", text, err, want)

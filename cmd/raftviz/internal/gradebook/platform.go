@@ -41,8 +41,8 @@ var uploadForms = []struct {
 	{sakai, regexp.MustCompile(`^(?P<name>[^()]+,[^()]*[^() ])\((?P<login>[^() ]{2,})\)$`)},
 }
 
-// attemptWord matches "attempt" in Blackboard's languages. With any word, it would also match the names that students choose.
-const attemptWord = `(?i:attempt|versuch|intento|tentativ[aeo]|poging|försök|[^\x00-\x7f]+)`
+// attemptWord matches "attempt" in some languages. With any word, it would also match the name of Blackboard's whole download.
+const attemptWord = `(?i:attempt|versuch|intento|tentativ[aeo]|poging|försök|尝试|嘗試|試行|시도)`
 
 // uploadIn reads the name of a file or a folder. isLogin finds the beginning of a login that has underscores.
 func uploadIn(name string, isFile bool, isLogin func(string) bool) (u upload, ok bool) {
@@ -53,7 +53,7 @@ func uploadIn(name string, isFile bool, isLogin func(string) bool) (u upload, ok
 		}
 		part := func(group string) string { return record{cells: m}.cell(form.SubexpIndex(group)) }
 		u = upload{form.platform, part("name"), part("number"), part("login"), part("title"), part("rest")}
-		isOwnName := !isFile && !IsZip(name) || isContent(u.name) || year.MatchString(part("file")) && len(u.number) <= 2
+		isOwnName := !isFile && !IsZip(name) || len(u.number) <= 2 && (isContent(u.name) || year.MatchString(part("file")))
 		if u.platform != canvas || !isOwnName { // "hw_1_2027_anna-li" is not from Canvas
 			return u.withLongestLogin(isLogin), true
 		}

@@ -80,6 +80,8 @@ type survey struct {
 	students map[int]bool
 	withWord sets[placedWord, int]
 	inFolder sets[string, int]
+	// aroundStudents has the folders that contain the folder of a student.
+	aroundStudents map[string]bool
 	// agreeing has those with a tag that the list confirms, and differing those with another.
 	agreeing, differing sets[tagKind, int]
 	// reordered is set if a path has a name in another order than the list.
@@ -88,7 +90,7 @@ type survey struct {
 
 func (l classList) survey(all []*evidence) *survey {
 	s := &survey{classList: l, students: map[int]bool{}, withWord: sets[placedWord, int]{}, inFolder: sets[string, int]{},
-		agreeing: sets[tagKind, int]{}, differing: sets[tagKind, int]{}}
+		aroundStudents: map[string]bool{}, agreeing: sets[tagKind, int]{}, differing: sets[tagKind, int]{}}
 	for _, e := range all {
 		if len(e.students) == 1 {
 			s.add(e, e.students[0])
@@ -99,6 +101,9 @@ func (l classList) survey(all []*evidence) *survey {
 
 func (s *survey) add(e *evidence, student int) {
 	s.students[student] = true
+	if at := e.anchor(); e.isFolder(at) {
+		s.aroundStudents[filepath.Dir(e.fields[at].path)] = true
+	}
 	s.withWord.add(placedWord{plain: e.upload.title}, student)
 	for _, f := range e.fields {
 		s.inFolder.add(f.path, student)

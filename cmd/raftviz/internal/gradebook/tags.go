@@ -53,8 +53,8 @@ func (l classList) tagsOf(e *evidence, student int) (tags []tag) {
 		return slices.ContainsFunc(ids, func(id string) bool { return longNumber.MatchString(id) && len(id) == len(number) })
 	}
 	numbers := e.numbers()
-	if at := slices.IndexFunc(numbers, isAlike); at >= 0 {
-		tags = append(tags, tag{numberInName, numbers[at], slices.ContainsFunc(numbers, isOwn), true})
+	if at := slices.IndexFunc(numbers, isAlike); numbers != nil && slices.ContainsFunc(ids, longNumber.MatchString) {
+		tags = append(tags, tag{numberInName, numbers[max(at, 0)], slices.ContainsFunc(numbers, isOwn), at >= 0})
 	}
 	if u.number != "" && slices.ContainsFunc(ids, isNumber) {
 		isOfWorksheet := u.platform == moodle && slices.ContainsFunc(l.people[student].IDs, participant.MatchString)
@@ -82,7 +82,7 @@ func (s *survey) otherTag(e *evidence, student int) (found objection) {
 		isOnlyParticipant := t.kind == numberOfUpload && e.upload.platform == moodle && t.isAlike && differing == 1
 		switch {
 		case t.agrees, differing >= minOwnNumbering+chanceAgreement*agreeing:
-		case agreeing >= differing, isOnlyParticipant:
+		case agreeing >= differing && (t.isAlike || t.kind != numberInName), isOnlyParticipant:
 			return objection{reason, true}
 		case t.isAlike, agreeing > 0:
 			found = objection{reason: reason}

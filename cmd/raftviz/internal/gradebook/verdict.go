@@ -3,6 +3,7 @@ package gradebook
 import (
 	"fmt"
 	"maps"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -18,7 +19,7 @@ type objection struct {
 
 // objectionTo returns the first contradiction, or else the first doubt.
 func (s *survey) objectionTo(e *evidence, student int) (first objection) {
-	for _, rule := range []func(*evidence, int) objection{s.otherUploader, s.otherTag, s.otherWords, s.longerLogin, s.shorterID, s.otherOrder} {
+	for _, rule := range []func(*evidence, int) objection{s.otherUploader, s.otherTag, s.otherWords, s.shorterName, s.longerLogin, s.shorterID, s.otherOrder} {
 		if o := rule(e, student); o.contradicts {
 			return o
 		} else if first.reason == "" {
@@ -53,7 +54,7 @@ func (s *survey) otherWords(e *evidence, student int) (found objection) {
 			continue
 		}
 		isOthersFolder := e.isFolderAboveAnchor(i) && isFullName(f.text) && len(left) == len(f.words)
-		if isOthersFolder {
+		if isOthersFolder && s.isStudentsPlace(f.path) && !e.isFolder(e.anchor()) {
 			return objection{fmt.Sprintf("is in the folder of %s, who is not in the class list", f.text), true}
 		}
 		if found.reason == "" {
@@ -63,10 +64,16 @@ func (s *survey) otherWords(e *evidence, student int) (found objection) {
 	return found
 }
 
+// isStudentsPlace reports whether a folder stands beside that of a student. Elsewhere it can be "Extra Credit".
+func (s *survey) isStudentsPlace(folder string) bool { return s.aroundStudents[filepath.Dir(folder)] }
+
+func (e *evidence) isFolder(i int) bool {
+	path := e.fields[i].path
+	return path != "" && slices.ContainsFunc(e.fields, func(f field) bool { return len(f.path) > len(path) })
+}
+
 func (e *evidence) isFolderAboveAnchor(i int) bool {
-	anchor, path := e.anchor(), e.fields[i].path
-	hasInner := slices.ContainsFunc(e.fields, func(f field) bool { return len(f.path) > len(path) })
-	return i < anchor && path != e.fields[anchor].path && hasInner
+	return i < e.anchor() && e.fields[i].path != e.fields[e.anchor()].path && e.isFolder(i)
 }
 
 // canNameAuthor reports whether a field stands where the name of the author would, or is written like a name. The folder of a
@@ -92,8 +99,9 @@ func (s *survey) leftOver(e *evidence, f field, student int) (left []string) {
 	if len(f.claims) == 0 && (isContent(f.text) || group.MatchString(f.text)) {
 		return nil
 	}
+	hasName := slices.ContainsFunc(f.claims, func(c claim) bool { return !c.isID })
 	for i, w := range f.words {
-		isOwn := f.isClaimed(i) || s.spellings[student].has(w)
+		isOwn := f.isClaimed(i) || !hasName && s.spellings[student].has(w)
 		isShared := s.isShared(placedWord{w.plain, len(f.claims) > 0}) && (f.role != uploaderName || e.upload.platform != moodle)
 		if !isOwn && !isShared && (f.canExtendID(i) || !f.describesWork(i, e.Topics)) {
 			left = append(left, w.written)
@@ -119,6 +127,22 @@ func (f field) describesWork(i int, topics string) bool {
 	isOfDate := month.MatchString(w) && slices.ContainsFunc(plainWords(f.words), isNumber)
 	return isNumber(w) || isFiller(w) || isOfDate || isContent(w) || hanContent.MatchString(w) || group.MatchString(w) ||
 		slices.Contains(otherWords, w) || slices.Contains(wordsOf(topics), w)
+}
+
+// shorterName objects to "Anna Li" beside "Anna Maria Li", unless an ID shows that both are one person.
+func (s *survey) shorterName(e *evidence, student int) objection {
+	isOther := func(w word) bool { return !s.spellings[student].has(w) }
+	for i, f := range e.fields {
+		isShorter := len(f.claims) == 0 && len(f.words) > 1 && !slices.ContainsFunc(f.words, isOther)
+		if isShorter && !e.hasID() && (i < e.anchor() || s.canNameAuthor(e, i)) {
+			return objection{reason: fmt.Sprintf("%q is only a part of that name", f.text)}
+		}
+	}
+	return objection{}
+}
+
+func (e *evidence) hasID() bool {
+	return slices.ContainsFunc(e.claims(), func(c claim) bool { return c.isID })
 }
 
 // longerLogin objects if the end of Blackboard's title can be the beginning of the login.
@@ -187,8 +211,8 @@ func twoPeople(counted []*evidence) map[*evidence]objection {
 		students := len(sources)
 		maps.DeleteFunc(sources, func(_ int, own map[string]bool) bool { return len(own) == 1 })
 		for _, e := range counted {
-			own, hasID := sources[e.students[0]], slices.ContainsFunc(e.claims(), func(c claim) bool { return c.isID })
-			if own != nil && !hasID && (!isMost(len(sources), students) || sourceOf(e) == e.upload.number) {
+			own := sources[e.students[0]]
+			if own != nil && !e.hasID() && (!isMost(len(sources), students) || sourceOf(e) == e.upload.number) {
 				found[e] = objection{reason: "the files with this name can be from different people: " + strings.Join(slices.Sorted(maps.Keys(own)), ", ")}
 			}
 		}
