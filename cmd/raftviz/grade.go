@@ -56,7 +56,7 @@ func newGrade(in lang.Language) *cobra.Command {
 		Long: in.T("raftviz grade runs each student's script on a cluster of its own, with the checks of a lesson's task or of\n" +
 			"the file GOAL. The student's file cannot change them. The first argument can also be a folder of lessons.\n" +
 			"For a folder or a ZIP of students, it runs all scripts, and lists the other files. It prints one line for each file,\n" +
-			"with the points and with what is missing. See docs/teaching.md.\n\n" +
+			"with the points and with what is missing. See docs/grading.md.\n\n" +
 			"The exit status is 0 if all students have reached all goals, 1 if one has not, and 2 if the flags are wrong,\n" +
 			"if the lesson or the goal cannot be read or set up, or if this machine cannot run a script."),
 		Example: "  raftviz grade week5.md homework/ --class names.csv --csv\n  raftviz grade two-leaders.raft homework/",
