@@ -104,7 +104,7 @@ func TestEntriesCountForAGuestWhereverTheyAre(t *testing.T) {
 		{withLeader + "; isolate 1; fill 8000; settle", "crash 1; restart 1", 150}, // read from the WAL
 		{"cluster nodes=1; given 1 log=1; until leader != 0", "fill 110000", 12},   // in no message
 		{largeStore, "crash 1; restart 1", 220},
-		{largeStore, "put x 1; settle; snapshot 1; send-snapshot 1->2; drop all", 220},
+		{largeStore + "; put x 1; settle", "send-snapshot 1->2", 400},
 	} {
 		checkMemory(t, c.once, c.repeated, c.times, 20_000)
 	}

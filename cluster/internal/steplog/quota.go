@@ -5,8 +5,9 @@ import (
 	"raftviz/cluster/view"
 )
 
-// entryBytes is the size of a raftpb.Entry. Its copies share the data, which the limits of commands and files count.
-const entryBytes = 48
+// entryBytes is twice the size of a raftpb.Entry, because raft and the views each have a copy. They share the data, which the
+// limits of commands and files count.
+const entryBytes = 96
 
 // bytesOf estimates the memory that a step has taken for entries and snapshots. Steps, messages and raft's queues can all
 // keep it. made has the step's calls into raft, and queued is the number of entries in their messages.
