@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/keyuri"
 	"raftviz/cluster/view"
 )
 
@@ -167,7 +166,7 @@ func TestCutParameterRemovesOnlyThisParameter(t *testing.T) {
 		{"/x?Wait=commit", "/x?Wait=commit", false},
 		{"/x?a?wait=commit", "/x?a?wait=commit", false},
 	} {
-		rest, found := keyuri.Cut(c.uri, keyuri.WaitForCommit)
+		rest, found := cutParameter(c.uri, waitForCommit)
 		if rest != c.rest || found != c.found {
 			t.Errorf("%s is cut to %s, %v; want %s, %v", c.uri, rest, found, c.rest, c.found)
 		}
