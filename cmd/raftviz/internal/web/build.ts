@@ -51,12 +51,25 @@ const script = bundle("page.ts", { WORKER_SOURCE: JSON.stringify(bundle("worker.
 const style = bundle("@xterm/xterm/css/xterm.css");
 
 const goNotices = execFileSync("bash", [`${root}/.ci/notices`, "js/wasm"], { env: { ...process.env, PROGRAM: process.cwd() } });
-const notices = goNotices + "\n\n" + [...packages].sort().map((dir) => {
+const scriptNotices = [...packages].sort().map((dir) => {
   const { name, version, license } = JSON.parse(read(`${dir}/package.json`));
   const files = fs.readdirSync(dir).filter((file) => /^(licen[cs]e|notice)/i.test(file));
   if (!files.length && license !== "Apache-2.0") throw new Error(`${name} has no licence file`); // memfs has that text
   return [`======== ${name} ${version} (${license})`, ...files.map((file) => read(`${dir}/${file}`))].join("\n\n");
 }).join("\n\n");
+const notices = withoutRepeats(`${goNotices}\n\n${scriptNotices}`);
+
+/** withoutRepeats prints a text that several libraries share once, below all their titles. */
+function withoutRepeats(all: string): string {
+  const [introduction, ...sections] = all.split(/^(?=[=]{8} )/m);
+  const titles = new Map<string, string>();
+  for (const section of sections) {
+    const title = section.split("\n", 1)[0];
+    const text = section.slice(title.length).trimEnd();
+    titles.set(text, `${titles.get(text) ?? ""}\n${title}`);
+  }
+  return introduction + [...titles].map(([text, title]) => `${title}${text}\n`).join("");
+}
 
 /** picture returns a picture of the documentation as an address for an attribute. */
 function picture(name: string) {
