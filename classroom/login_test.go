@@ -35,7 +35,7 @@ func TestWithKeysNoNameLetsAUserIn(t *testing.T) {
 	c := withKey("anna")
 	c.wait("Explore a cluster")
 	c.press("\x1b")
-	c.wait("for the next Ready")
+	c.wait("for the first Ready")
 	c.press(":cluster seed=4711\r")
 	c.wait("seed 4711")
 	for _, name := range []string{string(key.PublicKey().Marshal()), "anna", ""} {
@@ -70,7 +70,7 @@ func TestIdleConnectionsLockNobodyOut(t *testing.T) {
 		t.Errorf("the oldest idle connection is not closed: %v", err)
 	}
 	seated.press("\x1b")
-	seated.wait("for the next Ready")
+	seated.wait("for the first Ready")
 }
 
 func TestReturningClosesTheOldConnection(t *testing.T) {
@@ -92,7 +92,7 @@ func TestAStudentHasALimitOfScreens(t *testing.T) {
 	c := connect(t, serve(t, Options{}).Addr().String(), "anna")
 	c.wait("Explore a cluster")
 	c.press("\x1b")
-	c.wait("for the next Ready")
+	c.wait("for the first Ready")
 	for i := range 5 {
 		c.press(fmt.Sprintf(":cluster seed=90%d\r", i))
 		c.wait(fmt.Sprintf("seed 90%d", i))

@@ -40,7 +40,7 @@ func TestAUserComesBackToTheSameCluster(t *testing.T) {
 	c := connect(t, address, "anna")
 	c.wait("Explore a cluster")
 	c.press("\x1b")
-	c.wait("for the next Ready")
+	c.wait("for the first Ready")
 	c.press(":put x hello\r")
 	c.wait("no leader")
 	c.press(":until leader != 0\r")
@@ -200,7 +200,7 @@ func TestASessionThatIsHandedInCanBeGraded(t *testing.T) {
 	c := connect(t, serve(t, Options{HandIn: dir}).Addr().String(), "anna")
 	c.wait("Explore a cluster")
 	c.press("\x1b")
-	c.wait("for the next Ready")
+	c.wait("for the first Ready")
 	c.press("\x1b[200~cluster nodes=5 seed=1\nuntil leader != 0\nisolate 5\nuntil len(leaders) == 2\nwhy 9\x1b[201~\r")
 	c.wait("n9 was never started") // the answer to the last line
 	c.press(":hand-in Anna Li\r")
