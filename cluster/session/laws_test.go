@@ -68,6 +68,13 @@ func onlyLooks(s *command.Spec) bool {
 	return draw.Looks(s) || s.OfSession() && s.InRecordings() && !s.MovesClock()
 }
 
+// runsToTick reports whether a line goes to a tick that may not have ended. The cluster then runs to it.
+func runsToTick(s *Session, line string) bool {
+	c, _ := command.Parse(line)
+	to, _ := c.Args["STEP"].(command.Moment)
+	return to.IsTick && to.Step >= s.current.lab.View().Tick
+}
+
 func TestLookingChangesNothing(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		d := dice(t)
@@ -75,7 +82,9 @@ func TestLookingChangesNothing(t *testing.T) {
 		plain, watched := started(t, setup), started(t, setup)
 		for range 15 {
 			for range 3 {
-				question(t, watched, d.Line(onlyLooks))
+				if line := d.Line(onlyLooks); !runsToTick(watched, line) {
+					question(t, watched, line)
+				}
 			}
 			mustDo(t, watched, "goto newest")
 			try(t, watched, "watch "+d.One("node(2).electionElapsed", "len(messages)", "step"))
