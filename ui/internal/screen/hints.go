@@ -155,7 +155,9 @@ func (b *binding) isInBottomLine(m *Model) bool {
 // rank returns the rank of a key's hint. The key for a tick leaves the front to the keys of another view,
 // unless the user goes by ticks. On a narrow screen, the key that restarts leaves it too, because the node's box names that key.
 func (b *binding) rank(m *Model) rank {
-	if b.id == act.Restart && b.hint.rank == urgent && m.width < roomyLine && m.page == frame.ClusterPage && canStep(m) {
+	isUrgentRestart := b.id == act.Restart && b.hint.rank == urgent
+	isNarrowClusterView := m.width < roomyLine && m.page == frame.ClusterPage
+	if isUrgentRestart && isNarrowClusterView && canStep(m) {
 		return usual
 	}
 	if b.id == act.NextTick && b.hint.rank == urgent && !m.byTicks && m.page != frame.ClusterPage {

@@ -103,7 +103,8 @@ func (s *Summary) failedPreVote(r *Row) *say.Text {
 	hasAsked := r.became(view.PreCandidate) || r.Was.Role == view.PreCandidate
 	isUnchanged := n.Up && n.Term == r.Was.Term
 	hasMoved := s.hasWave(n.ID, raftpb.MsgPreVote, raftpb.MsgPreVoteResp)
-	if !hasAsked || !isUnchanged || !hasMoved || n.Role == view.PreCandidate && isPolling(s.After, n.ID) {
+	awaitsAnswers := n.Role == view.PreCandidate && isPolling(s.After, n.ID)
+	if !hasAsked || !isUnchanged || !hasMoved || awaitsAnswers {
 		return nil
 	}
 	return say.New("The pre-vote of %v has failed: it got no majority, and stays in term %d.", n.ID, n.Term)

@@ -91,8 +91,10 @@ const maxData = 30
 func committed(r *Row) *say.Text {
 	n := r.Now
 	e := n.Log.Entry(n.Commit)
+	isOfOwnTerm := e != nil && e.Term == n.Term
+	awaitsSave := n.Saved() < n.Commit && n.Threads == nil
 	switch {
-	case !leads(n) || n.Commit <= r.Was.Commit || e == nil || e.Term != n.Term || n.Saved() < n.Commit && n.Threads == nil:
+	case !leads(n) || n.Commit <= r.Was.Commit || !isOfOwnTerm || awaitsSave:
 		return nil
 	case len(e.Data) == 0 && r.became(view.Leader):
 		return nil

@@ -47,7 +47,8 @@ type Row struct {
 	Was, Now *view.Node
 	// Ticks is the number of times that its raft has ticked.
 	Ticks int
-	// Ticked is the node just before its last tick, or before the last one in which its timer ran out. It is nil without ticks.
+	// Ticked is the node's state just before its timer last ran out. If the timer did not run out, it is the state before
+	// the last tick. It is nil if the node had no tick.
 	Ticked *view.Node
 	// RanOut is set if electionElapsed has reached its limit, and raft has acted on that.
 	RanOut bool
@@ -96,7 +97,7 @@ func PreviousEnd(kept *history.Kept, at int) int {
 	return kept.Tick(kept.Step(tick.First-1).Tick, at).Last
 }
 
-// Next returns the number of the first tick that ends after the step `at`. It need not be recorded up to the step newest.
+// Next returns the number of the first tick that ends after the step `at`. That tick may not have run yet.
 func Next(kept *history.Kept, at, newest int) int {
 	tick := kept.Tick(kept.Step(at).Tick, newest)
 	if tick.IsOpen || at < tick.Last {
