@@ -92,9 +92,12 @@ func committed(r *Row) *say.Text {
 	n := r.Now
 	e := n.Log.Entry(n.Commit)
 	isOfOwnTerm := e != nil && e.Term == n.Term
+	if !leads(n) || n.Commit <= r.Was.Commit || !isOfOwnTerm {
+		return nil
+	}
 	awaitsSave := n.Saved() < n.Commit && n.Threads == nil
 	switch {
-	case !leads(n) || n.Commit <= r.Was.Commit || !isOfOwnTerm || awaitsSave:
+	case awaitsSave:
 		return nil
 	case len(e.Data) == 0 && r.became(view.Leader):
 		return nil
