@@ -7,7 +7,8 @@ import (
 	"raftviz/cluster/view"
 )
 
-// The lab fsyncs after a received snapshot. A start that fails only for this reason says so, and no other failure does.
+// The lab fsyncs after a received snapshot. Only the raftexample of 2020 names this as the cause of a failure, because the
+// small node has the same fsync.
 func TestAFailureNamesTheExtraFsyncOnlyIfItIsTheCause(t *testing.T) {
 	t.Parallel()
 	const (
@@ -41,10 +42,14 @@ func TestAFailureNamesTheExtraFsyncOnlyIfItIsTheCause(t *testing.T) {
 			if n.Failure == nil {
 				t.Fatal("n2 has not failed")
 			}
+			if n.Disk.FailsByExtraSync != test.want {
+				t.Errorf("FailsByExtraSync is %v", !test.want)
+			}
+			isNamed := test.want && strings.Contains(test.commands, "raftexample 2020")
 			_, stop := l.Kept().Last(l.Len()-1, func(_ int, e *view.Event) bool { return e.Kind == view.Stopped })
 			for _, text := range []string{n.FailureText().String(), stop.Reason.String()} {
-				if strings.Contains(text, "the lab's extra fsync") != test.want {
-					t.Errorf("n2 has stopped with %q; want the extra fsync in it: %v", text, test.want)
+				if strings.Contains(text, "the lab's extra fsync") != isNamed {
+					t.Errorf("n2 has stopped with %q; want the extra fsync in it: %v", text, isNamed)
 				}
 			}
 			if strings.Contains(n.Failure.String(), "fsync") {

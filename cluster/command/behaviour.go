@@ -51,6 +51,7 @@ var behaviourSpecs = []*Spec{
 			{Key: "schedule", Name: "NUMBER", Type: number(0, maxSchedule), Optional: true, Doc: "runs the goroutines of a Go file in one of the orders of loop check; 0 is the usual one"},
 			{Word: "strict", Type: yesOrNo, Optional: true, Doc: "refuses a Go file where loop check cannot decide"},
 			{Word: "large", Type: yesOrNo, Optional: true, Doc: "lets the limits of a Go file grow with its Readies, as in the large tasks of loop check"},
+			{Word: asCode, Type: yesOrNo, Optional: true, Doc: "runs the stages as the code on the screen would: with raft.Node, and without the lab's checks for missing stages"},
 		},
 		Summary: "choose which stages a node runs for each Ready, and in which order",
 		Help: "The node never runs a stage that you leave out. Without advance, raft 3.5's RawNode returns the same Ready again, and the " +
@@ -58,13 +59,16 @@ var behaviourSpecs = []*Spec{
 			"empty loop, the node never asks raft for a Ready. If a stage needs the result of a missing stage, the node stops. " +
 			`"default" is the usual loop. A restart keeps the loop. "all" includes the nodes that join later. The name of a file ending in .go is a loop in Go: ` +
 			`see "raftviz loop". The command reads the file each time you give it. Replays and saved sessions keep that text.`,
-		Examples: []string{"loop 1 send save-wal advance", "loop all", "loop all default"},
+		Examples: []string{"loop 1 send save-wal advance", "loop all", "loop all default", "loop all save-wal send as-code"},
 		traits:   traits{onNodes, SetsLoop, keepsClock, causesNoFault, needsOwnNode},
 		Run:      runLoop,
 	},
 }
 
-const maxSchedule = 1_000_000
+const (
+	maxSchedule = 1_000_000
+	asCode      = "as-code"
+)
 
 func runLoop(l *cluster.Lab, a Args) error {
 	var o program.Options
@@ -72,11 +76,17 @@ func runLoop(l *cluster.Lab, a Args) error {
 	o.Strict, _ = a["strict"].(bool)
 	o.Large, _ = a["large"].(bool)
 	if file, ok := a["STAGE..."].(goFile); ok {
+		if a[asCode] == true {
+			return say.Errorf("loop: \"as-code\" needs a list of stages")
+		}
 		o.Source = a.pin().Source
 		return l.SetProgramWith(string(file), a.Node("N|all"), o)
 	}
 	if o != (program.Options{}) {
 		return say.Errorf("loop: schedule=, \"strict\" and \"large\" need a Go file")
+	}
+	if a[asCode] == true {
+		return l.SetLoopAsCode(a["STAGE..."].(view.Loop), a.Node("N|all"))
 	}
 	return l.SetLoop(a["STAGE..."].(view.Loop), a.Node("N|all"))
 }
@@ -103,6 +113,9 @@ var aLoop = &Type{
 	read: func(words []string) (any, int, error) {
 		if IsLoopFile(words[0]) {
 			return goFile(words[0]), 1, nil
+		}
+		if end := slices.Index(words, asCode); end >= 0 {
+			words = words[:end]
 		}
 		loop, err := view.ParseLoop(words)
 		return loop, len(words), err

@@ -154,8 +154,11 @@ var historySpecs = []*Spec{
 		traits:   traits{onNewLab, ownEffect, keepsClock, causesNoFault, withPrograms},
 	},
 	{
-		Name:    "explore",
-		Params:  []Param{{Key: "runs", Name: "NUMBER", Type: number(1, exploredRuns), Optional: true, Default: exploredRuns, Doc: "ends the search after this number of runs"}},
+		Name: "explore",
+		Params: []Param{
+			{Key: "runs", Name: "NUMBER", Type: number(1, exploredRuns), Optional: true, Default: exploredRuns, Doc: "ends the search after this number of runs"},
+			{Word: asCode, Type: yesOrNo, Optional: true, Doc: "gives this word to each loop of stages: see the command loop"},
+		},
 		Summary: "search for a short run in which the nodes violate a safety property",
 		Help: "raftviz runs clusters with random faults. Their nodes have the Ready loops and the broken rules of this branch. If a " +
 			"property is violated, if a node stops by itself, or if the cluster does not recover, raftviz makes the run as short as it " +

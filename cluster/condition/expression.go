@@ -102,6 +102,14 @@ func (r *reader) useWholeValues() {
 	}
 }
 
+// useArgumentsOf makes the reader fill all fields if a builtin function reads fields that the text does not name.
+func (r *reader) useArgumentsOf(builtin string) {
+	if builtin == "toJSON" {
+		r.useWholeValues()
+		r.used["entries"] = true
+	}
+}
+
 // canRead pays for reading all of a value, and reports whether the budget was enough.
 func (b *budget) canRead(value any) (enough bool) {
 	defer func() {

@@ -16,6 +16,7 @@ func TestAMissingReadyIsNilAndHasEmptyFields(t *testing.T) {
 		`[ready(2), ready(3), ready(4), readies(2), readies(4)]`:                      `[nil, nil, nil, [], []]`,
 		`[ready(2) == nil, ready(2).snapshot == nil, ready(2).entries == []]`:         `[true, true, true]`,
 		`[ready(2).snapshot.index, ready(1).hardState.term, ready(4).softState.role]`: `[0, 0, ""]`,
+		`toJSON(ready(1)) contains "put x=1"`:                                         `true`,
 		`ready(2)?.snapshot?.index > 0`:                                               `false`,
 		`let rd = ready(2); rd.snapshot.index`:                                        `0`,
 		`map(1..2, ready(#)) | map(.hardState) | map(.term)`:                          `[0, 0]`,

@@ -15,7 +15,7 @@ import (
 
 // These are statements of the small node's loop.
 const (
-	save    = "must(wal.Save(rd.HardState, rd.Entries))"
+	save    = "saveWAL(rd)"
 	store   = "must(storage.Append(rd.Entries))"
 	send    = "send(rd.Messages)"
 	advance = "node.Advance()"
@@ -60,7 +60,7 @@ var plantedMistakes = map[string]struct {
 	"no Send":    {[]string{send, ""}, elected, []string{"did not send the MsgVote"}, advance},
 	"no ApplyConfChange": {[]string{"node.ApplyConfChange(change)", "&raftpb.ConfState{Voters: []uint64{1, 2, 3}}"}, "settle",
 		[]string{"did not call ApplyConfChange for 1/1"}, advance},
-	"no Sync after a snapshot": {[]string{"must(wal.Sync())\n\tmust(storage.ApplySnapshot", "\n\tmust(storage.ApplySnapshot"}, catchUp + "; crash 3; restart 3",
+	"no Sync after a snapshot": {[]string{"if !raft.IsEmptySnap(rd.Snapshot) {", "if false {"}, catchUp + "; crash 3; restart 3",
 		[]string{"before an fsync of its commit index", "restarted with a log that ends at 4"}, send},
 	"a read that does not wait": {[]string{" && r.readIndex <= applied", ""}, lateFollower, []string{"linearizability"}, ""},
 	"a put that does not wait": {[]string{"if !waits {", "if true {"}, elected + "isolate 1; put x 1; campaign 2; settle",
@@ -133,7 +133,7 @@ func TestCorrectVariantsHaveNoFinding(t *testing.T) {
 			advance, "", "publish(rd.CommittedEntries)", advance + "\npublish(rd.CommittedEntries)",
 		},
 		"single entries and messages, from a goroutine": {
-			save, "for i := range rd.Entries { must(wal.Save(raftpb.HardState{}, rd.Entries[i:i+1])) }\nmust(wal.Save(rd.HardState, nil))",
+			save, "for i := range rd.Entries { must(wal.Save(raftpb.HardState{}, rd.Entries[i:i+1])) }\nsaveWAL(raft.Ready{HardState: rd.HardState, Snapshot: rd.Snapshot})",
 			store, "for i := range rd.Entries { must(storage.Append(rd.Entries[i:i+1])) }",
 			send, "go func(all []raftpb.Message) { for i := range all { transport.Send(all[i:i+1]) } }(withCurrentSnapshot(rd.Messages))",
 		},

@@ -42,6 +42,20 @@ var situations = []situation{
 	{" catchup=0", leftBehind + "put y 2; " + overtaken},
 }
 
+// situationsAsCode follow these for a loop with the word as-code, in which no check of the lab stops a node early.
+var situationsAsCode = []situation{
+	{lines: electFirst + `put x 1; until node(1).stage == "append-storage" within 1; put y 2; settle`},
+	{" catchup=0", leftBehind + "put y 2; " + overtaken + "; put z 3; settle"},
+	{" snapshot=4", electFirst + "isolate {last}; put x 1; settle; heal; run 1"},
+}
+
+func (o *Options) situations() []situation {
+	if slices.ContainsFunc(o.Setup, func(text string) bool { return parse(text).Args["as-code"] == true }) {
+		return slices.Concat(situations, situationsAsCode)
+	}
+	return situations
+}
+
 // scripts returns the lines of each run of a situation, without the setup.
 func (s situation) scripts(nodes int) (all [][]string) {
 	ids := make([]view.NodeID, nodes)
@@ -108,7 +122,7 @@ func (o *Options) textbookScripts() (all [][]string) {
 		}
 	}
 	for _, nodes := range sizes {
-		for _, s := range situations {
+		for _, s := range o.situations() {
 			start := fmt.Sprintf("cluster nodes=%d%s", nodes, s.settings)
 			if len(o.Raft) > 0 {
 				start += " raft=" + o.Raft.String()

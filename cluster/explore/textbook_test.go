@@ -61,7 +61,8 @@ func loopsWithOneChange() (loops []string) {
 
 func TestEachLoopWithOneChangeGetsPlainWords(t *testing.T) {
 	for _, loop := range labtest.Sample(loopsWithOneChange(), 15) {
-		for _, version := range (view.Versions{view.Raft35, view.Raft37}) {
+		for i, version := range (view.Versions{view.Raft35, view.Raft37, view.Raft35, view.Raft37}) {
+			loop := loop + []string{"", " as-code"}[i/2]
 			_, story := textbookStory(t, Options{Nodes: 3, Raft: view.Versions{version}, Setup: WithLoop(loop), FewerNodes: true})
 			for _, riddle := range []string{"made a mistake", "The harm:", "stopped:", "fsync", "faults"} {
 				if strings.Contains(story, riddle) || strings.Count(story, ".") > 3 {
@@ -74,7 +75,7 @@ func TestEachLoopWithOneChangeGetsPlainWords(t *testing.T) {
 
 func TestNoSituationHarmsTheUsualLoop(t *testing.T) {
 	for _, nodes := range labtest.Sample([]int{3, 1, 2, 4, 5, 9}, 6) {
-		o := Options{Nodes: nodes, Setup: []string{"settle"}}
+		o := Options{Nodes: nodes, Setup: WithLoop("default as-code")}
 		for _, lines := range o.textbookScripts() {
 			if f, err := (&player{goal: goal{patience: hastyTimeouts, key: "x"}}).play(lines); f != nil || err != nil {
 				t.Errorf("%q: %+v, %v", lines, f, err)

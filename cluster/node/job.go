@@ -20,6 +20,8 @@ type job struct {
 	// snapshotFileMissing is set while the WAL has a record of the Ready's snapshot, but the
 	// snapshot file does not exist yet (rule.SnapshotRecordBeforeFile).
 	snapshotFileMissing bool
+	// asCode is set if the node processes the Ready as the small node would.
+	asCode bool
 	// responses is zero without AsyncStorageWrites.
 	responses raw.StorageResponses
 }

@@ -59,9 +59,10 @@ func (n *Node) endReady() {
 	}
 	advanced := slices.Contains(n.readyView.Plan, view.Advance)
 	n.readyView = nil
-	n.seen.waiting = n.raw.HasReady()
+	n.hangs = n.asCode && !advanced
+	n.seen.waiting = !n.hangs && n.raw.HasReady()
 	n.repeats = n.seen.waiting && !advanced && n.raw.RepeatsReady()
-	n.owesAdvance = !advanced && n.threads == nil && !n.raw.RepeatsReady()
+	n.owesAdvance = n.hangs || !advanced && n.threads == nil && !n.raw.RepeatsReady()
 }
 
 // Repeats reports whether the next Ready has nothing new, because the node has not called Advance for the last one.
@@ -69,11 +70,12 @@ func (n *Node) endReady() {
 func (n *Node) Repeats() bool { return n.repeats }
 
 // A stage can need what another stage does before it. In a wrong loop it can be missing. The following
-// methods then return an error, which stops the node, as log.Fatal would stop raftexample.
+// methods then return an error, which stops the node, as log.Fatal would stop raftexample. The small node has no
+// such checks, so a loop that runs as code skips them.
 
 // checkAppend returns an error if the Ready's entries cannot follow those in MemoryStorage.
 func (n *Node) checkAppend(j *job, entries []raftpb.Entry) error {
-	if len(entries) == 0 {
+	if len(entries) == 0 || j.asCode {
 		return nil
 	}
 	last, err := n.storage.LastIndex()
@@ -90,7 +92,7 @@ func (n *Node) checkAppend(j *job, entries []raftpb.Entry) error {
 // checks this in entriesToApply.
 func (n *Node) checkPublish(j *job) error {
 	es := j.ready.CommittedEntries
-	if len(es) == 0 || es[0].Index <= n.applied+1 || n.breaks(rule.ApplyUncommittedEntries) {
+	if len(es) == 0 || j.asCode || es[0].Index <= n.applied+1 || n.breaks(rule.ApplyUncommittedEntries) {
 		return nil
 	}
 	return say.Errorf("publish cannot apply entry %d/%d: the store has applied only index %d", es[0].Term, es[0].Index, n.applied)
@@ -99,6 +101,9 @@ func (n *Node) checkPublish(j *job) error {
 // checkStored returns an error if MemoryStorage does not have the last entry of the Ready, or its snapshot if
 // there are no entries. After Advance, raft reads them only there.
 func (n *Node) checkStored() error {
+	if n.asCode {
+		return nil
+	}
 	last, by := raftpb.Entry{Term: n.ready.Snapshot.Metadata.Term, Index: n.ready.Snapshot.Metadata.Index}, view.ApplySnapshot
 	if k := len(n.ready.Entries); k > 0 {
 		last, by = n.ready.Entries[k-1], view.AppendStorage

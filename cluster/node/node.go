@@ -38,6 +38,8 @@ type Config struct {
 	Broken rule.Set
 	// Loop has the stages that the node runs for each Ready.
 	Loop view.Loop
+	// LoopAsCode makes the node run its Loop as the small node would: see SetLoopAsCode.
+	LoopAsCode bool
 	// Program chooses the Loop for each Ready, nil for none.
 	Program Program
 	// Code is the Loop if a user has written it in Go, else nil. The driver must then call StopCode at the node's end.
@@ -108,6 +110,8 @@ type Node struct {
 	repeats bool
 	// owesAdvance is set if the last Ready has ended without Advance, and raft does not repeat it.
 	owesAdvance bool
+	// hangs is set while raft.Node would withhold the next Ready, because the last one has ended without Advance.
+	hangs bool
 	// start is the state of the node's start, nil once the node runs.
 	start *start
 	// late.snapshot is a snapshot that the store loads only after it has applied the entry at index

@@ -90,6 +90,9 @@ func Unapplied(log *view.Log, role view.Role, applied uint64, committed []raftpb
 // this Ready: more than SnapshotEntries entries are then applied since the last one,
 // or more than LogBytes.
 func (n *Node) willSnapshot() bool {
+	if n.asCode {
+		return n.snapshotIsDue() || n.logTooLarge()
+	}
 	applied, snapshotted := n.applied, n.snapshotted
 	if !raft.IsEmptySnap(n.ready.Snapshot) {
 		applied = n.ready.Snapshot.Metadata.Index

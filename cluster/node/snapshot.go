@@ -89,8 +89,14 @@ func (n *Node) applySnapshot(j *job) error {
 func (n *Node) Snapshot() error { return n.snapshotAt(n.applied) }
 
 // triggerSnapshot takes a snapshot at the last entry of the Ready. If this stage runs
-// before publish, the store does not have these entries yet, and the snapshot is wrong.
-func (n *Node) triggerSnapshot(j *job) error { return n.snapshotAt(max(n.applied, j.lastToApply())) }
+// before publish, the store does not have these entries yet, and the snapshot is wrong. The
+// small node takes it at the index that the store has applied.
+func (n *Node) triggerSnapshot(j *job) error {
+	if j.asCode {
+		return n.snapshotAsCode()
+	}
+	return n.snapshotAt(max(n.applied, j.lastToApply()))
+}
 
 // snapshotAt takes a snapshot of the store, and records it as the one at index.
 func (n *Node) snapshotAt(index uint64) (err error) {
@@ -107,15 +113,15 @@ func (n *Node) snapshotAt(index uint64) (err error) {
 		n.refuse("a snapshot: nothing was applied since the last one")
 		return nil
 	}
-	if last, err := n.storage.LastIndex(); err != nil || index > last {
-		return cmp.Or(err, say.Errorf("a snapshot at index %d is not possible: MemoryStorage ends with index %d, because append-storage has not run", index, last))
-	}
 	return n.snapshot(index)
 }
 
 // snapshot saves the content of the store as the snapshot at index. It then
 // compacts the log, but keeps the last CatchUpEntries entries before the snapshot.
 func (n *Node) snapshot(index uint64) error {
+	if last, err := n.storage.LastIndex(); err != nil || index > last {
+		return cmp.Or(err, say.Errorf("a snapshot at index %d is not possible: MemoryStorage ends with index %d, because append-storage has not run", index, last))
+	}
 	var s raftpb.Snapshot
 	err := n.writeSnapshot(func() error {
 		data, err := n.store.Snapshot()

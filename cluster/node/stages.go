@@ -28,7 +28,7 @@ func (n *Node) Take() (err error) {
 	n.ready.CommittedEntries = n.fromLog(n.ready.CommittedEntries)
 	n.seen.waiting = false
 	n.readies++
-	n.stageIndex, n.snapshotFileMissing = 0, false
+	n.stageIndex, n.snapshotFileMissing, n.asCode = 0, false, n.runsAsCode()
 	calls, err := n.runProgram()
 	if err != nil {
 		return err
@@ -112,6 +112,9 @@ func (n *Node) RunStage() (err error) {
 	defer func() {
 		n.stageIndex++
 		n.endReady()
+		if err == nil {
+			err = n.advanceLate() // the loop can have changed during this Ready
+		}
 	}()
 	if n.calls != nil {
 		n.source.Line = n.calls[n.stageIndex].Line

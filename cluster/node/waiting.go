@@ -12,7 +12,7 @@ func sameOutline(a, b *view.Waiting) bool {
 	states := a.Soft == b.Soft && a.SoftBefore == b.SoftBefore && a.Hard == b.Hard && a.Snapshot == b.Snapshot
 	entries := a.Entries == b.Entries && a.Unapplied == b.Unapplied && a.Committed == b.Committed
 	readsAndMessages := a.Reads == b.Reads && slices.Equal(a.Messages, b.Messages) && slices.Equal(a.Responses, b.Responses)
-	missingAdvance := a.Repeats == b.Repeats && a.Unadvanced == b.Unadvanced && a.Panics == b.Panics
+	missingAdvance := a.Repeats == b.Repeats && a.Unadvanced == b.Unadvanced && a.Panics == b.Panics && a.Withheld == b.Withheld
 	return states && entries && readsAndMessages && missingAdvance
 }
 
@@ -29,6 +29,7 @@ func (n *Node) waiting() *view.Waiting {
 		Unapplied: s.commit + 1 - min(first, s.commit+1),
 		Reads:     next.Reads,
 		Messages:  next.Messages,
+		Withheld:  n.hangs,
 		Repeats:   n.repeats,
 		Responses: next.Responses,
 	}
@@ -37,7 +38,7 @@ func (n *Node) waiting() *view.Waiting {
 	}
 	if n.owesAdvance {
 		w.Unadvanced = next.Returned - min(*n.raft.Applied, next.Returned)
-		w.Panics = next.AwaitsAdvance && n.readyView == nil
+		w.Panics = next.AwaitsAdvance && n.readyView == nil && !n.hangs
 	}
 	if !next.HoldsCommitted {
 		w.Committed = n.committedThatFit(first, s.commit-next.Withheld, next.ApplyingBytes)

@@ -35,7 +35,7 @@ var descriptions = [count]description{
 			"commit index in its HardState is beyond the end of its log. raft then refuses to start (loadState in " +
 			"raft/raft.go). raftexample has this bug up to etcd 3.5, and step 1 of raft's README gives the same order. " +
 			"But if only the commit index is new, wal.Save just buffers the HardState, and raftexample survives this " +
-			"crash. The lab fails then too, because it adds an fsync after a snapshot, and its failure says so.",
+			"crash. The lab and the small node fail then too, because they fsync after a snapshot.",
 	},
 	SnapshotRecordBeforeFile: {
 		name:    "snapshot-record-before-file",

@@ -90,7 +90,11 @@ func (l Loop) Gap() *say.Text {
 
 // LoopGap is Loop.Gap for the node's version of raft.
 func (n *Node) LoopGap() *say.Text {
-	if n.Raft == Raft35 || n.Loop == EmptyLoop || n.Loop.Has(Advance) {
+	lacksAdvance := n.Loop != EmptyLoop && !n.Loop.Has(Advance)
+	if lacksAdvance && n.LoopAsCode {
+		return say.New("it never calls Advance, so raft.Node gives it no further Ready")
+	}
+	if n.Raft == Raft35 || !lacksAdvance {
 		return n.Loop.Gap()
 	}
 	return say.New("it never calls Advance: raft 3.7 then counts neither its own vote nor its own entries, and panics at the next Ready if work still waits for Advance")

@@ -36,6 +36,8 @@ type Waiting struct {
 	// StoppedAt is the line in which a stepped program has called Node.Stop. BlockedAt is the line in which its Ready loop waits
 	// in Propose for a leader. With either of them, the node takes no Ready.
 	StoppedAt, BlockedAt *Source
+	// Withheld is set if a node with LoopAsCode gets no Ready, because it has not called Advance.
+	Withheld bool
 }
 
 // Outline returns the Ready that waits, nil if none waits or if the source of the step does not know its content. The

@@ -38,7 +38,7 @@ func marking(f *frame.Frame, m walkthrough.Mark) *frame.Frame {
 
 func TestTheClusterViewHasEachFactOnce(t *testing.T) {
 	screen := usual(answering(t))
-	for _, fact := range []string{"leader", "step 137", "Ready #5", "MsgAppResp ✓", "wal.Save"} {
+	for _, fact := range []string{"leader", "step 137", "Ready #5", "MsgAppResp ✓", "saveWAL"} {
 		if n := strings.Count(screen, fact); n != 1 {
 			t.Errorf("the screen has %q %d times:\n%s", fact, n, screen)
 		}
@@ -59,7 +59,7 @@ func TestTheHeaderExplainsTwoLeaders(t *testing.T) {
 func TestALargeScreenAddsTheEventsAndTheDisks(t *testing.T) {
 	for _, size := range [][2]int{{200, 50}, {120, 50}} {
 		screen := Draw(answering(t), size[0], size[1]).Render(grid.Plain())
-		for _, pattern := range []string{"── events", "on disk +up to entry 4", "took Ready #5", `▶ +must\(wal.Save`} {
+		for _, pattern := range []string{"── events", "on disk +up to entry 4", "took Ready #5", `▶ +saveWAL`} {
 			column(t, screen, pattern)
 		}
 		lacks(t, screen, "‹ next")

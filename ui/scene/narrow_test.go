@@ -69,7 +69,7 @@ func TestANarrowWindowNamesTheNextStepOnlyIfItIsKnown(t *testing.T) {
 func TestATallNarrowWindowListsTheStages(t *testing.T) {
 	f := sending(t, 3)
 	f.Page = frame.ReadyPage
-	column(t, Draw(f, 50, 60).Render(grid.Plain()), `(?s)MsgApp x=1.*\n +✓ +must\(wal.Save.*\n +▶ +node\.Advance`)
+	column(t, Draw(f, 50, 60).Render(grid.Plain()), `(?s)MsgApp x=1.*\n +✓ +saveWAL.*\n +▶ +node\.Advance`)
 }
 
 func TestNarrowColumnsKeepNamesAndShortValues(t *testing.T) {

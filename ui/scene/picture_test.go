@@ -157,7 +157,7 @@ func TestEveryNodeShowsItsTimer(t *testing.T) {
 func TestTheCodeHasTheOrderOfTheNode(t *testing.T) {
 	f := ledByN3(t, "violate send-before-save on 3", "put x 1", "stage 3")
 	f.Page = frame.ReadyPage
-	column(t, smallest(f), `(?s)✓ +send\(.*▶ +must\(wal.Save\(rd.HardState, rd.Entries\)\).*· +node.Advance\(\)`)
+	column(t, smallest(f), `(?s)✓ +send\(.*▶ +saveWAL\(rd\) // rd.HardState, rd.Entries.*· +node.Advance\(\)`)
 	column(t, smallest(f), "network ✗ too early")
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"
@@ -45,12 +46,16 @@ func (r Run) hasHeld(id view.NodeID, e *raftpb.Entry) bool {
 // SayViolation returns the harm of a run that ends with a violation.
 func (r Run) SayViolation() *say.Text {
 	v, lost := r.violation(), r.lostEntry()
-	leader := r.end().View.Node(r.end().Leader())
+	leader, actor := r.end().View.Node(r.end().Leader()), r.end().View.Node(r.end().Node)
 	switch {
 	case v.Property == view.ElectionSafety && len(v.Nodes) == 2:
 		return say.New("Now term %d has had two leaders, %v and %v.", v.Term, v.Nodes[0], v.Nodes[1])
 	case v.Property == view.StateMachineSafety && r.appliedAgain() != nil:
 		return say.New("%v gets %s from raft again, and applies it a second time.", r.end().Node, sayEntry(r.appliedAgain()))
+	case v.Property == view.StateMachineSafety && lacksPut(actor, v.Index):
+		return say.New("Now %s is committed, but the store of %v goes on without it.", sayEntry(actor.Log.Entry(v.Index)), actor.ID)
+	case v.Property == view.LeaderAppendOnly && r.end().Kind == view.KindRequest:
+		return say.New("Now %v gets a put, and raft uses index %d a second time.", r.end().Node, v.Index)
 	case lost == nil:
 		return say.New("The harm: %s.", v.Text)
 	case leader != nil && !holds(leader, lost):
@@ -59,6 +64,16 @@ func (r Run) SayViolation() *say.Text {
 		return say.New("Now no node has %s, so the confirmed put is gone.", sayEntry(lost))
 	}
 	return say.New("The harm: %s.", v.Text)
+}
+
+// lacksPut reports whether a node has gone past the committed put at an index, and its store lacks that key. n can be nil.
+func lacksPut(n *view.Node, index uint64) bool {
+	if n == nil || n.KV == nil || index > min(n.Applied, n.Commit) || n.Log.Entry(index) == nil {
+		return false
+	}
+	put, _ := kv.Decode(n.Log.Entry(index).Data)
+	_, has := n.KV.Get(put.Key)
+	return !has && isPutOf(n.Log.Entry(index), put.Key)
 }
 
 // appliedAgain returns an entry that a node applies in the last step, and has applied since its start. It returns nil for none.
@@ -92,6 +107,7 @@ var notices = []struct {
 	{"missing log entry", say.Word("its log would have a gap")},
 	{" has not added ", say.Word("raft has dropped its own copy, and cannot find it in the storage")},
 	{"append-storage cannot add entry", say.Word("its log would have a gap")},
+	{"a snapshot at index", say.Word("the last entry of that snapshot is not in its storage")},
 	{"publish cannot apply entry", say.Word("its store would skip committed entries")},
 }
 
@@ -126,6 +142,8 @@ func (r Run) SayWait(id view.NodeID, key string) *say.Text {
 	switch {
 	case slices.ContainsFunc(r.end().Nodes, hasPut):
 		return say.New("Now %s=1 is committed, but the store of %v does not get it.", key, id)
+	case l != nil && nodefacts.Halt(l) != nil:
+		return say.New("Now raft gives %v no further Ready, so no put can commit.", l.ID)
 	case l == nil:
 		return say.New("Now no node leads, so no put can commit.")
 	case isPutOf(l.Log.Entry(l.Commit), key):

@@ -150,6 +150,8 @@ func (r Run) sayBreach(b *view.Breach) *say.Text {
 		return say.New("did not tell raft that it had finished a Ready")
 	case o == rule.SendAll && !slices.ContainsFunc(rd.Messages, isNoRequestForVote):
 		return say.New("began an election, but did not send a request for a vote")
+	case o == rule.SnapshotApplied && omits(view.AppendedStorage) && len(rd.Entries) > 0:
+		return say.New("began a snapshot before it had appended the entries of its Ready")
 	case rd.Snapshot != nil:
 		return sayBreachWithSnapshot(o, rd)
 	case o == rule.AppendBeforeAdvance && len(rd.Entries) > 0:

@@ -27,10 +27,10 @@ func OwesAdvance(n *view.Node) bool { return n.Waiting != nil && n.Waiting.Unadv
 func CountsItself(n *view.Node) bool { return n.Raft == view.Raft35 || Advances(n) }
 
 // Halt says why a user's program processes no further Ready: it has stopped its node, its loop waits in Propose, or it has
-// ended a Ready without Advance. It returns nil otherwise.
+// ended a Ready without Advance. The last can also happen to a node with LoopAsCode. Halt returns nil otherwise.
 func Halt(n *view.Node) *say.Text {
 	switch w := n.Waiting; {
-	case n.Kind != view.SteppedProgram || w == nil || n.ReadyWaiting:
+	case w == nil || n.ReadyWaiting || n.Kind != view.SteppedProgram && !w.Withheld:
 		return nil
 	case w.StoppedAt != nil:
 		return say.New("%v has called Stop at %s, so raft gives it no Ready and takes no message", n.ID, w.StoppedAt.String())

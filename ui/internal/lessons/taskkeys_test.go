@@ -28,9 +28,9 @@ var keysOfTasks = map[string]string{
 	"save-before-send 13": "n3 f a down enter n1 f x enter e S n3 R n2 e S",
 	"crash 14":            "n2 f a down down down down enter S",
 	"snapshot 14":         "n3 c p enter enter p enter enter S n1 Z n3 R S ) S",
-	"loop 1":              "down x down x down down x down down down down x",
-	"loop 2":              "down down down down x - - - -",
-	"loop 3":              "down down down down down x down x",
+	"loop 1":              "x down x - down down down x down down down down x",
+	"loop 2":              "down down down down down x - - - -",
+	"loop 3":              "down down down down down down x down x",
 	"loop 4":              "down down down down -",
 	"minority 14":         "f p enter down enter down down down down enter n3 e S",
 	"minority 15":         "w x x x n3 e S",
@@ -239,7 +239,7 @@ func TestAskingWhatBreaksIsNoMoveOfATask(t *testing.T) {
 	t.Parallel()
 	s := openTask(t, walkthrough.OwnLesson("en", "loop"), 2)
 	s.Press("!")
-	s.Shows("The loop lacks wal.Save.")
+	s.Shows("The loop lacks saveWAL.")
 	s.Press("L")
 	if s.Shows("! what breaks?"); s.M.State().Task.Moves != 0 {
 		t.Error("the question counts as a move")
@@ -251,13 +251,13 @@ func TestAskingWhatBreaksIsNoMoveOfATask(t *testing.T) {
 	s.Shows("Solved in 2 moves", "space next")
 	s.Press("Y")
 	s.PlayToTheEnd()
-	s.Shows("solution: loop all", "wal.Save(", "node.Advance(")
+	s.Shows("solution: loop all", "saveWAL(", "node.Advance(")
 }
 
 // Each task begins with a loop whose answer names what the task is about.
 func TestTheLessonLoopShowsTheFailureOfEachTask(t *testing.T) {
 	labtest.OnlyLong(t)
-	for step, want := range map[int]string{0: "lacks send", 1: "lacks applySnapshot", 3: "send before wal.Save"} {
+	for step, want := range map[int]string{0: "lacks send", 1: "lacks applySnapshot", 3: "send before saveWAL"} {
 		s := openTask(t, walkthrough.OwnLesson("en", "loop"), step)
 		s.Press("!")
 		s.Shows(want)

@@ -21,9 +21,9 @@ func TestInATaskTheAnswerBlamesNoCallThatComesLater(t *testing.T) {
 		{1, "append-storage send publish advance", "lacks applySnapshot"},
 		{1, "apply-snapshot append-storage send publish advance save-wal", putOff},
 		{2, "apply-snapshot append-storage send publish advance save-wal", "lacks saveSnapshot"},
-		{2, "apply-snapshot append-storage send publish advance save-wal save-snapshot", "calls wal.Save before saveSnapshot"},
+		{2, "apply-snapshot append-storage send publish advance save-wal save-snapshot", "calls saveWAL before saveSnapshot"},
 		{2, "apply-snapshot append-storage send publish advance save-snapshot save-wal", putOff},
-		{3, "save-snapshot apply-snapshot append-storage publish save-wal send advance", "calls publish before wal.Save"},
+		{3, "save-snapshot apply-snapshot append-storage publish save-wal send advance", "calls publish before saveWAL"},
 	}, 4) {
 		s := openTask(t, walkthrough.OwnLesson("en", "loop"), tt.step)
 		s.Do("loop all " + tt.loop)

@@ -10,55 +10,41 @@ import (
 	"raftviz/cluster/view"
 )
 
-// Rows returns all stages in the order of the code pane. Those that the loop lacks come last. They are sorted by name,
+// Rows has all stages in the order of the code pane, also those that are off. It is nil until the user changes a loop.
+type Rows []view.Stage
+
+// Of returns the rows for a loop. The stages that are off keep their rows. Without earlier rows they come last, sorted by name,
 // so that a lesson does not give the usual order away.
-func Rows(loop view.Loop) []view.Stage {
-	missing := slices.DeleteFunc(view.Stages(), loop.Has)
-	slices.SortFunc(missing, func(a, b view.Stage) int { return cmp.Compare(a.String(), b.String()) })
-	return append(loop.Stages(), missing...)
-}
-
-// Switches remembers the places of the stages that a user has switched off. The zero value remembers none.
-type Switches struct {
-	// order has the stages of the last loop that lost one, and between them all that are off.
-	order []view.Stage
-}
-
-// Switch returns the loop without a stage that it has, or with a missing stage. That stage returns to the place where it was
-// switched off, or else comes last.
-func (sw *Switches) Switch(loop view.Loop, s view.Stage) view.Loop {
-	order := sw.around(loop)
-	if loop.Has(s) {
-		sw.order = order
-		return view.LoopOf(without(loop, s))
+func (r Rows) Of(loop view.Loop) Rows {
+	on := loop.Stages()
+	if r == nil {
+		off := slices.DeleteFunc(view.Stages(), loop.Has)
+		slices.SortFunc(off, func(a, b view.Stage) int { return cmp.Compare(a.String(), b.String()) })
+		return append(on, off...)
 	}
-	if !slices.Contains(order, s) {
-		order = append(order, s)
-	}
-	staysOff := func(other view.Stage) bool { return other != s && !loop.Has(other) }
-	return view.LoopOf(slices.DeleteFunc(order, staysOff))
-}
-
-// around returns the stages of a loop, and each remembered one that it lacks after the stage that came before it.
-func (sw *Switches) around(loop view.Loop) []view.Stage {
-	order, after := loop.Stages(), 0
-	for _, s := range sw.order {
-		if !loop.Has(s) {
-			order = slices.Insert(order, after, s)
+	rows := slices.Clone(r)
+	for i, s := range rows {
+		if loop.Has(s) {
+			rows[i], on = on[0], on[1:]
 		}
-		after = slices.Index(order, s) + 1
 	}
-	return order
+	return rows
 }
 
-// Place returns the loop with a stage at a position, which counts from 0. It uses the nearest position that exists.
-func Place(loop view.Loop, s view.Stage, position int) view.Loop {
-	others := without(loop, s)
-	return view.LoopOf(slices.Insert(others, min(max(position, 0), len(others)), s))
+// Move returns the rows after a stage has moved to the row of another one.
+func (r Rows) Move(s, to view.Stage) Rows {
+	from := slices.Index(r, s)
+	return slices.Insert(slices.Delete(slices.Clone(r), from, from+1), slices.Index(r, to), s)
 }
 
-func without(loop view.Loop, s view.Stage) []view.Stage {
-	return slices.DeleteFunc(loop.Stages(), func(other view.Stage) bool { return other == s })
+// Loop returns the loop of the stages that are on.
+func (r Rows) Loop(isOn func(view.Stage) bool) view.Loop {
+	return view.LoopOf(slices.DeleteFunc(slices.Clone(r), func(s view.Stage) bool { return !isOn(s) }))
+}
+
+// Switch returns a loop with a stage switched off or on, in its row.
+func (r Rows) Switch(loop view.Loop, s view.Stage) view.Loop {
+	return r.Loop(func(other view.Stage) bool { return loop.Has(other) != (other == s) })
 }
 
 // Given returns the loop that the commands of a cluster have given to a node. isGoFile is set if the node runs a user's

@@ -1,6 +1,7 @@
 package loopedit
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -18,14 +19,14 @@ func loopOf(t *testing.T, text string) view.Loop {
 
 func TestChangesOfALoop(t *testing.T) {
 	loop := loopOf(t, "save-wal send advance")
+	rows := Rows(view.Stages())
 	for want, got := range map[string]view.Loop{
-		"save-wal advance":              new(Switches).Switch(loop, view.Send),
-		"save-wal send advance publish": new(Switches).Switch(loop, view.Publish),
-		"empty":                         new(Switches).Switch(loopOf(t, "send"), view.Send),
-		"send save-wal advance":         Place(loop, view.Send, -1),
-		"send advance save-wal":         Place(loop, view.SaveWAL, 7),
-		"save-wal publish send advance": Place(loop, view.Publish, 1),
-		"default":                       Place(new(Switches).Switch(view.Loop{}, view.SaveWAL), view.SaveWAL, 1),
+		"save-wal advance":              rows.Switch(loop, view.Send),
+		"save-wal send publish advance": rows.Switch(loop, view.Publish),
+		"empty":                         rows.Switch(loopOf(t, "send"), view.Send),
+		"send save-wal advance":         rows.Move(view.Send, view.SaveWAL).Loop(loop.Has),
+		"send advance save-wal":         rows.Move(view.SaveWAL, view.Advance).Loop(loop.Has),
+		"advance send save-wal":         rows.Of(loopOf(t, "advance send save-wal")).Loop(loop.Has),
 	} {
 		if got.String() != want {
 			t.Errorf("the loop is %q, want %q", got, want)
@@ -33,16 +34,18 @@ func TestChangesOfALoop(t *testing.T) {
 	}
 }
 
-// Any two calls are switched off, and then on again in either order.
-func TestCallsReturnToTheirPlaces(t *testing.T) {
-	for _, start := range []view.Loop{{}, loopOf(t, "advance send publish save-wal")} {
+// Any two calls are switched, and then switched back in either order.
+func TestSwitchingMovesNoRow(t *testing.T) {
+	for _, start := range []view.Loop{{}, view.EmptyLoop, loopOf(t, "advance send publish save-wal")} {
+		rows := Rows(nil).Of(start)
 		for _, a := range view.Stages() {
-			for _, b := range start.Stages() {
-				for _, keys := range [][]view.Stage{{a, a}, {a, b, b, a}, {a, b, a, b}} {
-					var sw Switches
+			for _, b := range view.Stages() {
+				for _, keys := range [][]view.Stage{{a, b, b, a}, {a, b, a, b}} {
 					loop := start
 					for _, s := range keys {
-						loop = sw.Switch(loop, s)
+						if loop = rows.Switch(loop, s); !slices.Equal(rows.Of(loop), rows) {
+							t.Errorf("switching %v moves the rows %v to %v", keys, rows, rows.Of(loop))
+						}
 					}
 					if loop != start {
 						t.Errorf("switching %v makes %q of %q", keys, loop, start)
@@ -55,7 +58,7 @@ func TestCallsReturnToTheirPlaces(t *testing.T) {
 
 func TestTheRowsDoNotGiveTheUsualOrderAway(t *testing.T) {
 	const want = "send advance append-storage apply-snapshot publish save-snapshot save-wal trigger-snapshot"
-	if got := view.LoopOf(Rows(loopOf(t, "send"))).String(); got != want {
+	if got := view.LoopOf(Rows(nil).Of(loopOf(t, "send"))).String(); got != want {
 		t.Errorf("the rows are %s", got)
 	}
 }
@@ -81,13 +84,5 @@ func TestGivenSkipsLinesThatSetNoLoop(t *testing.T) {
 		if got, isGoFile := Given(commands, nil, 1); got.String() != want || isGoFile {
 			t.Errorf("%q give the loop %q, in Go: %t; want %q", commands, got, isGoFile, want)
 		}
-	}
-}
-
-func TestACallReturnsAfterTheOneThatCameBeforeIt(t *testing.T) {
-	var sw Switches
-	moved := Place(sw.Switch(loopOf(t, "save-wal send publish advance"), view.Send), view.SaveWAL, 1)
-	if got, want := sw.Switch(moved, view.Send).String(), "publish save-wal send advance"; got != want {
-		t.Errorf("the loop is %q, want %q", got, want)
 	}
 }

@@ -121,7 +121,7 @@ func (l Line) Callee() (f Function, ok bool) {
 	return f, false
 }
 
-// Method returns the name of the first method that the line calls, such as "Save". It is "" for none.
+// Method returns the name of the first method that the line calls, such as "Append". It is "" for none.
 func (l Line) Method() string {
 	_, call, _ := strings.Cut(l.Text(), ".")
 	name, _, _ := strings.Cut(call, "(")
@@ -157,7 +157,7 @@ var Find = sync.OnceValue(func() *Sites {
 		Tick: inLoop("node.Tick("), Take: inLoop("node.Ready("),
 		Stages: [...]Line{
 			view.SaveSnapshot:    inLoop("saveSnapshot("),
-			view.SaveWAL:         inLoop("wal.Save("),
+			view.SaveWAL:         inLoop("saveWAL("),
 			view.ApplySnapshot:   inLoop("applySnapshot("),
 			view.AppendStorage:   inLoop("storage.Append("),
 			view.Send:            inLoop("send("),
@@ -223,7 +223,7 @@ func (s *Sites) StageOf(l Line) view.Stage {
 	return view.NoStage
 }
 
-// CallOf returns the name of the function that a stage of the loop calls, such as "wal.Save".
+// CallOf returns the name of the function that a stage of the loop calls, such as "storage.Append".
 func CallOf(stage view.Stage) string {
 	call := strings.TrimPrefix(strings.TrimSpace(Find().Stages[stage].Text()), "must(")
 	name, _, _ := strings.Cut(call, "(")

@@ -51,6 +51,9 @@ func (p *Process) storedRange() (first, last uint64) {
 	if p.Starting() {
 		return first, last
 	}
+	if b := p.Backlog; b != nil && b.Stored != nil { // the steps of another release lack it
+		return b.Stored.Compacted + 1, p.StorageLast()
+	}
 search:
 	for e, then := range p.eventsBack() {
 		caughtUp := then.Ready == nil && !then.ReadyWaiting && then.Loop != view.EmptyLoop

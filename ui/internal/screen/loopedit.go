@@ -138,18 +138,19 @@ func (m *Model) ShowLoop() {
 	}
 	m.Pause()
 	m.opensCall, m.stack, m.cursors[frame.StagesPane] = false, askedStack{}, frame.Item{}
+	m.editor.Top = 0
 	m.ClearStatus() // so that the caption explains the call
 	m.makeRoomForLoop()
 	if loop, isGoFile := m.givenLoop(); isGoFile {
 		m.moveCursor(frame.SourcePane, 1)
 	} else {
-		m.selectCall(loopedit.Rows(loop)[0])
+		m.selectCall(m.loopRows(loop)[0])
 	}
 }
 
 // BeginLoop is ShowLoop for a new task. It forgets the places of the calls that were switched off before.
 func (m *Model) BeginLoop() {
-	m.switches = loopedit.Switches{}
+	m.editor = frame.Editor{}
 	m.ShowLoop()
 }
 
@@ -173,17 +174,50 @@ func (m *Model) makeRoomForLoop() bool {
 type loopChange func(m *Model, loop view.Loop, s view.Stage) (changed view.Loop, why string)
 
 func switchCall(m *Model, loop view.Loop, s view.Stage) (view.Loop, string) {
-	return m.switches.Switch(loop, s), ""
+	return m.loopRows(loop).Switch(loop, s), ""
 }
 
-// moveCall returns the change that moves a call down by one place, or up if by is -1.
+// moveCall returns the change that moves a call below the next one that is on, or up if by is -1.
 func moveCall(by int) loopChange {
 	return func(m *Model, loop view.Loop, s view.Stage) (view.Loop, string) {
 		if !loop.Has(s) {
 			return loop, m.F("this call is off; %s switches it on", m.KeyOf(act.SwitchCall))
 		}
-		moved := loopedit.Place(loop, s, slices.Index(loop.Stages(), s)+by)
-		return moved, Unless(moved != loop, m.T("the call cannot move further"))
+		stages := loop.Stages()
+		place := slices.Index(stages, s) + by
+		if place < 0 || place == len(stages) {
+			return loop, m.T("the call cannot move further")
+		}
+		return moveCallTo(stages[place])(m, loop, s)
+	}
+}
+
+// moveCallTo returns the change that moves a call to the row of another one.
+func moveCallTo(target view.Stage) loopChange {
+	return func(m *Model, loop view.Loop, s view.Stage) (view.Loop, string) {
+		rows := m.loopRows(loop).Move(s, target)
+		m.editor.Rows = rows
+		return rows.Loop(loop.Has), ""
+	}
+}
+
+func (v *viewer) loopRows(loop view.Loop) loopedit.Rows { return loopedit.Rows(v.editor.Rows).Of(loop) }
+
+// holdRows keeps a call in the row that it has in a drawn frame. It ignores other items.
+func (v *viewer) holdRows(f *frame.Frame, call frame.Item) {
+	i := slices.IndexFunc(f.HitAreas, func(a frame.HitArea) bool { return a.Item == call && !a.Rect.Empty() })
+	if i < 0 || callOf(call) == view.NoStage {
+		return
+	}
+	loop, _ := v.givenLoop()
+	v.editor.Top = f.HitAreas[i].Rect.Y
+	for _, s := range v.loopRows(loop) {
+		for line, last := nodecode.Find().Of(s); line <= last; line++ {
+			if uint64(line) == call.Number {
+				return
+			}
+			v.editor.Top--
+		}
 	}
 }
 
@@ -198,11 +232,13 @@ func changeCall(change loopChange) Action {
 		if m.makeRoomForLoop() {
 			return // the user could not see what the key would change
 		}
+		m.holdRows(m.drawn(), m.cursors[frame.SourcePane])
+		m.editor.Rows = m.loopRows(*loop)
 		changed, why := change(m, *loop, s)
-		if m.Refuse(why) {
+		if m.Refuse(why) || changed == *loop { // a call can have passed only calls that are off
 			return
 		}
-		m.Begin("loop all "+changed.String(), func(out Outcome) {
+		m.Begin("loop all "+changed.String()+" as-code", func(out Outcome) {
 			m.report(out, 0)
 			m.selectCall(s)
 			if out.Err == nil && !out.forked {
@@ -212,20 +248,22 @@ func changeCall(change loopChange) Action {
 	}
 }
 
-// dropCall moves the selected call to the place of the one at a cell, at the end of a drag.
-func dropCall(m *Model, x, y int) {
-	area := m.drawn().HitAt(x, y)
-	if area == nil || !m.hasLoopKeys() {
-		return
+// dropTarget returns the other call at a cell to which the mouse has dragged the selected one, NoStage for none.
+func (m *Model) dropTarget(x, y int) view.Stage {
+	if m.draggedRow == 0 || m.draggedRow == y || !m.hasLoopKeys() {
+		return view.NoStage
 	}
-	target := callOf(area.Item)
-	if target == view.NoStage || target == callOf(m.cursors[frame.SourcePane]) || m.Refuse(m.row(act.LaterCall).whyNot(m)) {
-		return
+	if area := m.drawn().HitAt(x, y); area != nil && callOf(area.Item) != callOf(m.cursors[frame.SourcePane]) {
+		return callOf(area.Item)
 	}
-	changeCall(func(m *Model, loop view.Loop, s view.Stage) (view.Loop, string) {
-		moved := loopedit.Place(loop, s, slices.Index(loopedit.Rows(loop), target))
-		return moved, Unless(moved != loop, m.T("the call cannot move further"))
-	})(m)
+	return view.NoStage
+}
+
+// dropCall moves the selected call to the row of another one, at the end of a drag.
+func dropCall(m *Model, target view.Stage) {
+	if !m.Refuse(m.row(act.LaterCall).whyNot(m)) {
+		changeCall(moveCallTo(target))(m)
+	}
 }
 
 // loopHints returns the keys with which the bottom line begins while the user changes the loop, or watches its harm.

@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -11,6 +12,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/nodecode"
 	"raftviz/ui/internal/usercode"
 )
 
@@ -35,10 +37,10 @@ func TestKeysChangeTheLoopWithCommandsThatCanBeUndone(t *testing.T) {
 		s.Press("M", "down", "+", "+", "+")
 		wantLoop(t, s.M, sendsBeforeSave)
 		s.Shows("! what breaks?", "x on / off", "- earlier", "+ later", "saveSnapshot(", "node.Advance()")
-		if rows := s.M.View(); strings.Index(rows, "send(") > strings.Index(rows, "wal.Save(") {
+		if rows := s.M.View(); strings.Index(rows, "send(") > strings.Index(rows, "saveWAL(") {
 			t.Errorf("the pane has the old order:\n%s", rows)
 		}
-		if saved, _ := s.M.Saved(); !strings.Contains(saved, "\nloop all "+sendsBeforeSave+"\n") {
+		if saved, _ := s.M.Saved(); !strings.Contains(saved, "\nloop all "+sendsBeforeSave+" as-code\n") {
 			t.Errorf("the session is\n%s", saved)
 		}
 		s.Press("u", "-", "-")
@@ -71,10 +73,10 @@ func TestAChangedLoopHasNoMarksOfTheLastReady(t *testing.T) {
 
 func TestTheMouseDragsACall(t *testing.T) {
 	s := open(t, 120, 36, "cluster", "settle")
-	s.Click("must(wal.Save(")
-	s.Click("must(wal.Save(")
+	s.Click("saveWAL(")
+	s.Click("saveWAL(")
 	wantLoop(t, s.M, "default")
-	x, from := s.Find("must(wal.Save(")
+	x, from := s.Find("saveWAL(")
 	_, to := s.Find("send(")
 	s.LeftButton(x, from, tea.MouseActionPress)
 	s.LeftButton(x, to, tea.MouseActionRelease)
@@ -83,6 +85,61 @@ func TestTheMouseDragsACall(t *testing.T) {
 		s.Click("earlier")
 	}
 	wantLoop(t, s.M, "default")
+}
+
+// rowsOfCalls returns the row of the screen for each stage.
+func (s *screen) rowsOfCalls() []int {
+	return say.Each(view.Stages(), func(stage view.Stage) int {
+		_, y := s.Find(nodecode.CallOf(stage) + "(")
+		return y
+	})
+}
+
+func TestTheRowsStayWhileACallIsClickedSwitchedAndDragged(t *testing.T) {
+	for _, tt := range []struct {
+		w, h int
+		view string
+	}{{140, 40, "1"}, {200, 60, "1"}, {120, 36, "2"}, {80, 24, "2"}} {
+		s := open(t, tt.w, tt.h, "cluster", "settle", "campaign 1", "settle", "put x 1")
+		if tt.h == 24 { // the lines of the put would hide calls
+			s.Do("settle", "tick 1", "note waits")
+		}
+		s.Press(tt.view)
+		want := s.rowsOfCalls()
+		check := func(after string) {
+			if got := s.rowsOfCalls(); !slices.Equal(got, want) {
+				t.Fatalf("after %s, the calls are in the rows %v, want %v:\n%s", after, got, want, s.M.View())
+			}
+		}
+		x, from := s.Find("send(")
+		s.ClickAt(x, from)
+		check("a click")
+		for range 2 {
+			s.Press("x")
+			check("a switch")
+		}
+		_, to := s.Find("saveWAL(")
+		s.LeftButton(x, from, tea.MouseActionPress)
+		s.LeftButton(x, to, tea.MouseActionMotion)
+		check("a drag")
+		if !regexp.MustCompile(`→[ 0-9–✓]*saveWAL`).MatchString(s.M.View()) {
+			t.Errorf("the target has no mark:\n%s", s.M.View())
+		}
+		s.LeftButton(x, to, tea.MouseActionRelease)
+		wantLoop(t, s.M, "save-snapshot send save-wal apply-snapshot append-storage publish trigger-snapshot advance")
+		if _, y := s.Find("send("); y != to {
+			t.Errorf("send is in row %d, want %d", y, to)
+		}
+	}
+}
+
+func TestWithoutAdvanceTheAnswerIsThatOfRaftNode(t *testing.T) {
+	s := open(t, 120, 36, "cluster", "settle", "loop all save-wal append-storage send publish")
+	s.Press("M", "!")
+	playToTheEnd(s.M)
+	if note := s.M.status.Note; !strings.Contains(note, "Now raft gives n1 no further Ready") {
+		t.Errorf("the story is %q", note)
+	}
 }
 
 func TestAFingerChangesTheLoopAndAsksWhatBreaks(t *testing.T) {
@@ -157,20 +214,20 @@ func TestTheHarmPlaysFromItsFirstFaultAndEscReturnsToTheLoop(t *testing.T) {
 	if step := s.M.trace.step(s.M.at); step.Leader() != 1 || !s.M.play.On() || s.M.page != frame.ClusterPage {
 		t.Fatalf("the harm does not play from its first fault:\n%s", s.M.View())
 	}
-	s.Shows("The loop calls send before wal.Save.", "esc back to the loop")
+	s.Shows("The loop calls send before saveWAL.", "esc back to the loop")
 	playToTheEnd(s.M)
-	s.Shows("before wal.Save. n3 was cut off", "is gone.")
+	s.Shows("before saveWAL. n3 was cut off", "is gone.")
 	s.Press("esc")
 	if names := say.Each(s.M.state.Branches, branchName); !slices.Equal(names, []string{"main"}) || callOf(s.M.cursor(s.M.pane())) != view.ApplySnapshot {
 		t.Errorf("the branches are %v:\n%s", names, s.M.View())
 	}
-	s.Shows("before wal.Save.", "what breaks?")
+	s.Shows("before saveWAL.", "what breaks?")
 	s.Press("u")
 	wantLoop(t, s.M, "send advance")
 }
 
 func TestABranchOnWhichTheUserHasWorkedStays(t *testing.T) {
-	for _, lines := range [][]string{{"goto newest", "restart 1"}, {"goto 1", "crash 1", "branch found-1"}, {"goto newest", "undo"}} {
+	for _, lines := range [][]string{{"goto newest", "crash 1"}, {"goto 1", "crash 1", "branch found-1"}, {"goto newest", "undo"}} {
 		s := open(t, 120, 36, "cluster", "settle", "loop all send advance")
 		s.Press("M", "!", "P")
 		s.Do(lines...)
@@ -200,4 +257,15 @@ func TestWhatBreaksPlaysTheHarmOfABrokenRule(t *testing.T) {
 	if !s.M.ShowsHarm() || !s.M.play.On() {
 		t.Errorf("no harm plays:\n%s", s.M.View())
 	}
+}
+
+func TestBothKindsOfCodeGetTheRemarkAboutANewSnapshot(t *testing.T) {
+	s := open(t, 120, 36, "cluster catchup=0", "settle", "campaign 1", "settle", "isolate 3", "put x 1", "settle", "snapshot 1", "put y 1", "settle", "heal")
+	s.Lacks("has a new snapshot")
+	s.Do(`until any(ready(1).messages, .type == "MsgSnap")`, "ready 1")
+	s.Shows("The MsgSnap has a new snapshot.")
+	s.Resize(80, 24)
+	s.Shows("a snapshot at 6, made anew")
+	s.Press("9")
+	s.Shows("raftexample would send the saved one.")
 }

@@ -10,7 +10,6 @@ import (
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/dialog"
 	"raftviz/ui/internal/engine"
-	"raftviz/ui/internal/loopedit"
 	"raftviz/ui/internal/player"
 	"raftviz/ui/internal/prompt"
 	"raftviz/ui/lang"
@@ -19,9 +18,6 @@ import (
 
 // Model is the state of the screen. Update changes it, and View only reads it.
 type Model struct {
-	// switches has the places of the calls that the user has switched off.
-	switches loopedit.Switches
-
 	// Language translates the texts of the screen: m.T and m.F.
 	lang.Language
 	user

@@ -26,6 +26,7 @@ func (m *Model) mouse(e tea.MouseMsg) {
 		m.click(e.X, e.Y)
 	case e.Button == tea.MouseButtonLeft && e.Action == tea.MouseActionMotion && m.overlay == nil:
 		m.drag(e.X)
+		m.editor.Target = m.dropTarget(e.X, e.Y)
 	case e.Action == tea.MouseActionRelease:
 		m.release(e.X, e.Y)
 	}
@@ -116,6 +117,7 @@ func (m *Model) click(x, y int) {
 		m.lookAt(s.Item.Step)
 	default:
 		again := m.pane() == s.Pane && m.cursor(s.Pane) == s.Item
+		m.holdRows(f, s.Item)
 		m.focus[m.page] = s.Pane
 		m.choose(s.Pane, s.Item)
 		if m.hasLoopKeys() && callOf(s.Item) != view.NoStage { // the user may drag it, or has missed a row with a finger
@@ -128,10 +130,10 @@ func (m *Model) click(x, y int) {
 
 // release ends a drag.
 func (m *Model) release(x, y int) {
-	if m.draggedRow != 0 && m.draggedRow != y {
-		dropCall(m, x, y)
+	if target := m.dropTarget(x, y); target != view.NoStage {
+		dropCall(m, target)
 	}
-	m.dragging, m.draggedRow = false, 0
+	m.dragging, m.draggedRow, m.editor.Target = false, 0, view.NoStage
 }
 
 // drag goes to the step at a column of the timeline, unless a command runs.

@@ -26,7 +26,7 @@ import (
 	"raftviz/ui/internal/screen/screentest"
 )
 
-const saveCall, sendCall = "must(wal.Save(rd.HardState, rd.Entries))", "send(rd.Messages)"
+const saveCall, sendCall = "saveWAL(rd) // rd.HardState, rd.Entries", "send(rd.Messages)"
 
 // sendsFirst is the small node with the mistake of sending before it saves.
 func sendsFirst() string { return sendBeforeSave.Replace(smallnode.SmallNode()) }
@@ -182,8 +182,8 @@ func opensTheCall(s *screen) {
 	s.Do("put x 1", "next")
 	s.Press("V")
 	s.Shows("func saveSnapshot(")
-	s.Press("s")
-	s.Shows("no function of your module", saveCall)
+	s.Press("s", "s", "s")
+	s.Shows("no function of your module", "must(storage.Append(rd.Entries))")
 }
 
 func showsAKill(s *screen) {
@@ -332,7 +332,7 @@ func TestAnEditIsNoticedAndRebuilt(t *testing.T) {
 	s.Shows("does not compile")
 
 	// The new build saves and sends in one statement.
-	writeNode(t, strings.NewReplacer(sendCall, "", saveCall, "{ "+saveCall+"; "+sendCall+" }").Replace(smallnode.SmallNode()))
+	writeNode(t, strings.NewReplacer(sendCall, "", saveCall, "{ saveWAL(rd); "+sendCall+" }").Replace(smallnode.SmallNode()))
 	s.SetMaxWait(0)
 	s.OpenPrompt("rebuild")
 	update(tea.KeyMsg{Type: tea.KeyEnter})

@@ -60,7 +60,7 @@ func (s *screen) tapMove(line string) {
 	s.tapButton("actions", taps...)
 }
 
-// tapLoop switches on the calls of a loop and moves them up to their places, until the task is solved.
+// tapLoop switches on the calls of a loop and moves them to their places, until the task is solved.
 func (s *screen) tapLoop(want view.Loop) {
 	s.T.Helper()
 	for place, stage := range want.Stages() {
@@ -72,10 +72,13 @@ func (s *screen) tapLoop(want view.Loop) {
 			if callOf(s.M.cursors[frame.SourcePane]) != stage {
 				s.ClickAt(s.FindItem(frame.Item{Kind: frame.Code, Step: s.M.at, Name: nodecode.File, Number: uint64(nodecode.Find().Stages[stage])}))
 			}
-			if loop.Has(stage) {
-				s.tapButton("earlier")
-			} else {
+			switch now := slices.Index(loop.Stages(), stage); {
+			case now < 0:
 				s.tapButton("on / off")
+			case now < place:
+				s.tapButton("later")
+			default:
+				s.tapButton("earlier")
 			}
 		}
 	}

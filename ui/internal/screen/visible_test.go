@@ -110,7 +110,7 @@ func TestTheLessonLoopShowsAllCallsAndWholeTexts(t *testing.T) {
 		s := showLesson(t, 80, 24, l)
 		for _, step := range l.Tasks() {
 			s.walkTo(walk.Position{Step: step})
-			s.Shows("saveSnapshot(", "wal.Save(", "applySnapshot(", "storage.Append(", "send(", "publish(", "triggerSnapshot(", "node.Advance(")
+			s.Shows("saveSnapshot(", "saveWAL(", "applySnapshot(", "storage.Append(", "send(", "publish(", "triggerSnapshot(", "node.Advance(")
 			s.hides(`\w…`)
 		}
 	}

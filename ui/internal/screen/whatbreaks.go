@@ -37,7 +37,7 @@ func askWhatBreaks(m *Model) {
 		return
 	}
 	from := &loopPlace{branch: m.state.Branch.Name, selection: m.selection, nodes: m.trace.lab.Settings().Nodes}
-	m.Begin(whatBreaksLine, func(out Outcome) {
+	m.Begin(whatBreaksLine+" as-code", func(out Outcome) {
 		answer, _ := out.Output.(session.Explored)
 		switch {
 		case out.Err != nil:
@@ -47,11 +47,20 @@ func askWhatBreaks(m *Model) {
 		case answer.IsPutOff:
 			m.showAnswer(m.T("Nothing found that this task asks for. The loop has another mistake, which comes later."))
 		case answer.Breach != nil:
-			m.showAnswer(m.afterMistake(answer, m.F("No harm was found in %d runs, but %s.", answer.Runs, answer.Breach)))
+			m.showAnswer(m.afterMistake(answer, m.breachText(answer)))
 		default:
 			m.showAnswer(m.F("Nothing found: %d runs with random faults had no harm, and no breach of the Ready contract. This is no proof.", answer.Runs))
 		}
 	})
+}
+
+// breachText tells a breach without a harm.
+func (m *Model) breachText(answer session.Explored) string {
+	text := m.F("No harm was found in %d runs, but %s.", answer.Runs, answer.Breach)
+	if answer.Mistake.Early == view.Advance {
+		return m.F("%s After node.Advance, raft runs beside the other calls. The lab cannot make a race within a call.", text)
+	}
+	return text
 }
 
 // showAnswer shows a text as the result of the search.

@@ -19,7 +19,7 @@ func branchName(b session.Branch) string { return b.Name }
 
 // mainCalls has the five stages that each put needs, and their calls.
 var mainCalls = map[string]string{
-	"save-wal": "wal.Save", "append-storage": "storage.Append", "send": "send", "publish": "publish", "advance": "node.Advance",
+	"save-wal": "saveWAL", "append-storage": "storage.Append", "send": "send", "publish": "publish", "advance": "node.Advance",
 }
 
 // allOrders returns the 120 orders of mainCalls.
@@ -86,7 +86,7 @@ func TestEachOrderOfTheCallsGetsATrueAnswer(t *testing.T) {
 			case strings.Contains(answer, "correct"), s.M.ShowsHarm() != (harms != nil):
 			case harms != nil && says(harms, "") && strings.Contains(saved, strings.Join(order, " ")) && endsInHarm(t, saved):
 				return
-			case harms == nil && says(breaches, "No harm was found in 100 runs, but "):
+			case harms == nil && says(breaches, "No harm was found in 100 runs, but ") && strings.Contains(answer, "cannot make a race"):
 				return
 			case harms == nil && breaches == nil && strings.HasPrefix(answer, "Nothing found: 100 runs"):
 				return
@@ -128,9 +128,9 @@ func TestAnAnswerNamesTheMistakeOfAnUnfinishedLoop(t *testing.T) {
 	labtest.OnlyLong(t)
 	for loop, want := range map[string]string{
 		"empty": "The loop lacks send. Watch",
-		"save-wal apply-snapshot append-storage send publish advance save-snapshot": "The loop calls wal.Save before saveSnapshot. Watch",
+		"save-wal apply-snapshot append-storage send publish advance save-snapshot": "The loop calls saveWAL before saveSnapshot. Watch",
 		"save-snapshot save-wal append-storage send publish apply-snapshot advance": "The loop calls storage.Append before applySnapshot. Watch",
-		"save-snapshot apply-snapshot append-storage publish save-wal send advance": "The loop calls publish before wal.Save. " +
+		"save-snapshot apply-snapshot append-storage publish save-wal send advance": "The loop calls publish before saveWAL. " +
 			"This does harm in a cluster of only 1 node",
 	} {
 		s := open(t, 160, 40, "cluster", "settle", "loop all "+loop)
@@ -168,7 +168,7 @@ func TestEachSentenceAppearsWhenThePictureShowsIt(t *testing.T) {
 }
 
 func TestNoKeyChangesALoopThatIsNotShown(t *testing.T) {
-	const call = "must(wal.Save(rd.HardState, rd.Entries))"
+	const call = "saveWAL(rd)"
 	s := open(t, 120, 36, "cluster", "settle", "loop all append-storage send save-wal publish advance")
 	s.Press("M", "!")
 	s.Resize(80, 24)

@@ -154,6 +154,8 @@ func readySnapshotChecks() checks {
 	})
 	return checks{
 		"%v wrote its own snapshot at %d to a file": took, "own snapshot at %d": took,
+		"%s, newer than the saved one at %d": fact(func(s *statement) bool { return s.args[1] == s.subject().Disk.Snapshot && sendsUnsavedSnapshot(s) }),
+		"%s, made anew":                      fact(sendsUnsavedSnapshot),
 		"the MsgSnap for %v has a snapshot at %d": fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.lastReady().Messages, func(m *view.Message) bool {
 				return m.To == s.nodeID(0) && m.Snapshot != nil && m.Snapshot.Index == s.number(1)
@@ -168,4 +170,9 @@ func readySnapshotChecks() checks {
 			return s.crashOf(s.id, false).files.Killed.Snapshot.Index >= es[len(es)-1].Index
 		}),
 	}.and(wording(" (pinned)"))
+}
+
+func sendsUnsavedSnapshot(s *statement) bool {
+	isUnsaved := func(m *view.Message) bool { return m.Snapshot != nil && m.Snapshot.Index > s.subject().Disk.Snapshot }
+	return slices.ContainsFunc(s.lastReady().Messages, isUnsaved)
 }

@@ -21,7 +21,7 @@ func narratorStuckPredictions() checks {
 		"%v wants to hand its leadership over to %v, and refuses puts meanwhile.":                prediction(func(s *statement) bool { return s.refusesPut(s.nodeID(0)) }),
 		"%v leads, but not as usual: %s. %s": prediction(func(s *statement) bool {
 			cause := s.part(1)
-			holds := whyLeaderChecks().and(whyThreatChecks(), obstacleChecks(), whyThreadChecks(), whyCommonChecks())[cause.format].holds(cause)
+			holds := whyLeaderChecks().and(whyThreatChecks(), obstacleChecks(), whyThreadChecks(), whyCommonChecks(), advanceChecks())[cause.format].holds(cause)
 			s.void = cause.void
 			return holds
 		}),

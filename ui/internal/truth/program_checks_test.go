@@ -12,7 +12,7 @@ import (
 )
 
 // programChecks replaces the checks of the speakers in a lab of processes.
-var programChecks = whyProgramChecks().and(advanceChecks(), causeProgramChecks(), traceProgramChecks(), safetyProgramChecks(), sharedProgramChecks(),
+var programChecks = whyProgramChecks().and(advanceChecks(), haltChecks(), causeProgramChecks(), traceProgramChecks(), safetyProgramChecks(), sharedProgramChecks(),
 	screenProgramChecks())
 
 // onlyOfPrograms returns a part of programChecks for a speaker's own table. Its texts are false in another lab.
@@ -71,6 +71,11 @@ func advanceChecks() checks {
 			})
 			return n.Up && n.Ready == nil && last.Kind == view.Took
 		}),
+	}
+}
+
+func haltChecks() checks {
+	return checks{
 		"%v has called Stop at %s, so raft gives it no Ready and takes no message":                    general("node.run: stop", wasWarnedOfHalt),
 		"the Ready loop of %v waits in Propose at %s, so it takes no Ready until raft knows a leader": general("node.run: propc", wasWarnedOfHalt),
 	}

@@ -65,7 +65,7 @@ func buildSmallNode(t *testing.T) func() *session.Session {
 	if runtime.GOOS == "windows" {
 		t.Skip("stepping a program needs Unix")
 	}
-	const save, advance = "must(wal.Save(rd.HardState, rd.Entries))", "node.Advance()"
+	const save, advance = "saveWAL(rd)", "node.Advance()"
 	plant := strings.NewReplacer(
 		save, `if makes("panic", rd) { panic("planted") } else if !makes("no-save", rd) { `+save+` }`,
 		advance, `if !makes("no-advance", rd) { `+advance+` }`,

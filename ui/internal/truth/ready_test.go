@@ -104,13 +104,6 @@ func readyClientChecks() checks {
 		"after the apply": fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.lastReady().ReadStates, func(r raft.ReadState) bool { return !isAnswered(s, r) && r.Index > s.subject().Applied })
 		}),
-		"lab: does not wait": fact(func(s *statement) bool { return s.subject().Up && s.subject().Lead == 0 }),
-		"lab: earlier": fact(func(s *statement) bool {
-			answer, at := s.lastEvent(func(e *view.Event) bool {
-				return e.Kind == view.Acknowledged && e.Node == s.id && e.Subject.(*view.Request).Kind == view.ReadRequest
-			})
-			return answer != nil && at >= s.lastReady().first && s.step(at).Stage != view.Publish
-		}),
 	}.and(wording("client"))
 }
 

@@ -22,7 +22,7 @@ func init() {
 			whyNodeChecks(), whyRoleChecks(), whyReplicationChecks(), whyReasonChecks(), whyNoMessageChecks(), whyStartChecks(),
 			whyEntryChecks(), whyVerdictChecks(), whyUncommittedChecks(), whyCommittedChecks(), whyApplicationChecks(),
 			whyTallyChecks(), whyCommonChecks(), whyThreadChecks(), whyQueueChecks(), threadStallChecks(), whyObservedChecks(), whyGroundChecks(),
-			onlyOfPrograms(whyProgramChecks()), onlyOfPrograms(advanceChecks()),
+			onlyOfPrograms(whyProgramChecks()), advanceChecks(), onlyOfPrograms(haltChecks()),
 		),
 	})
 }
@@ -181,6 +181,10 @@ func whyCommonChecks() checks {
 		"its Ready loop is empty: it never asks raft for a Ready, so it saves, sends and applies nothing": prediction(func(s *statement) bool {
 			return s.future().happened(func(e *view.Event) bool { return e.Node == s.id && e.Kind == view.Took }) == nil
 		}),
+		"it never calls Advance, so raft.Node gives it no further Ready": general(
+			"node.run: advancec", func(s *statement) bool {
+				return s.subject().LoopAsCode && !slices.Contains(s.subject().Loop.Stages(), view.Advance)
+			}),
 		"it never calls Advance: raft 3.5's RawNode then returns the same Ready again, and raft.Node would return no further Ready": general(
 			"RawNode.HasReady; node.run", func(s *statement) bool { return !slices.Contains(s.subject().Loop.Stages(), view.Advance) }),
 		"it never calls Advance: raft 3.7 then counts neither its own vote nor its own entries, and panics at the next Ready if work still waits for Advance": general(

@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/differences"
 	"raftviz/ui/internal/process"
 	"raftviz/ui/internal/raftexample"
 	"raftviz/ui/paint"
@@ -84,6 +85,7 @@ func drawNode(f *frame.Frame, c grid.Canvas, id view.NodeID) {
 		p.offerItems()
 	}
 	body := paint.Heading(c, isMain && f.Focus == frame.InsidePane, title, p.headline(room)...)
+	body = p.drawDifference(body)
 	switch {
 	case body.W() < besideWidth:
 		p.drawStacked(body)
@@ -92,6 +94,18 @@ func drawNode(f *frame.Frame, c grid.Canvas, id view.NodeID) {
 	default:
 		p.drawInBands(body)
 	}
+}
+
+// drawDifference says in the last rows what raftexample would do differently in this step. It returns the other rows.
+func (p *pane) drawDifference(c grid.Canvas) grid.Canvas {
+	remark := differences.Remark(p.f, differences.Raftexample, p.ID)
+	if remark == "" {
+		return c
+	}
+	text := p.f.Say(remark)
+	rest, last := top(c, max(c.H()-wrappedRows(text, c.W()-2), flat.rows))
+	drawEntry(last, 2, "", paint.In(paint.Warn, text))
+	return rest
 }
 
 // drawStacked draws the parts one below another.

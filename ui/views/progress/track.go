@@ -39,7 +39,8 @@ func newTrack(f *frame.Frame, lead *view.Node, maxColumns int) track {
 	room := uint64(max(maxColumns, 1))
 	t := track{view: f.View(), lead: lead, first: last + 1 - min(room, last)}
 	breached := slices.ContainsFunc(f.Breaches, func(b *view.Breach) bool { return b.Node == lead.ID && b.Obligation == rule.SendAll })
-	t.withholds = breached || !lead.Loop.Has(view.Send) || lead.Kind == view.SteppedProgram
+	hangs := lead.Waiting != nil && lead.Waiting.Withheld
+	t.withholds = breached || hangs || !lead.Loop.Has(view.Send) || lead.Kind == view.SteppedProgram
 	for _, p := range lead.Progress {
 		t.first = min(t.first, p.Match)
 	}

@@ -16,7 +16,7 @@ import (
 const minCodeRows = 6
 
 // minNamedCode is the width in which each line of the small node's loop has room for the name of its stage.
-const minNamedCode = len("    must(wal.Save(rd.HardState, rd.Entries)) save-wal")
+const minNamedCode = len("    saveWAL(rd) // rd.HardState, rd.Entries  save-wal")
 
 // stageOfItem returns the stage of a line of code or of a name, NoStage for other items and for those of another step.
 func (v *readyView) stageOfItem(item frame.Item) view.Stage {
@@ -113,7 +113,7 @@ func (v *readyView) addStages(l *listing) {
 	for i := range l.rows {
 		r := &l.rows[i]
 		r.stage = stageOf(r)
-		isSkipped := r.hasMark && r.state == skipped
+		isSkipped := r.hasMark && r.state == skipped || r.isFaint && v.EditedLoop != nil
 		if r.stage == view.NoStage || r.stage == previous || isSkipped || r.remark != "" {
 			continue
 		}

@@ -3,6 +3,7 @@ package ready
 import (
 	"slices"
 
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/act"
@@ -34,18 +35,45 @@ func (p *smallNode) hideOldMarks(rows []codeRow) {
 	}
 }
 
-// keepCallsVisible leaves only one line for each stage if the pane is too low for all lines. The selected line stays too. On a
-// touch screen each call gets two rows, if they fit.
+// keepCallsVisible gives the calls the rows that they had, as far as they all fit there. The other lines get the rows around them.
 func (p *smallNode) keepCallsVisible(l *listing) {
-	if !p.Touch && l.rowsAbove()+len(l.rows)+l.rowsBelow() <= l.height {
+	isCall := func(r codeRow) bool { return p.StageOf(r.line) != view.NoStage }
+	first, end := slices.IndexFunc(l.rows, isCall), len(l.rows)
+	for !isCall(l.rows[end-1]) {
+		end--
+	}
+	spare := l.height - (end - first)
+	if p.Touch || spare < 0 {
+		p.keepOnlyCalls(l)
 		return
 	}
+	selected := slices.IndexFunc(l.rows, func(r codeRow) bool { return r.number == int(p.Cursors[frame.SourcePane].Number) })
+	above := l.rowsAbove() + first
+	if p.Editor.Top > 0 {
+		above = p.Editor.Top - l.y
+	} else if above >= spare { // calls in the last rows would move with the height of the caption
+		above = 0
+	}
+	above = max(min(above, spare), first-selected, 0)
+	if l.rowsAbove()+first > above {
+		l.notes = nil
+	}
+	above -= l.rowsAbove()
+	l.rows = slices.Concat(make([]codeRow, max(above-first, 0)), l.rows[max(first-above, 0):])
+	if room := l.height - l.rowsAbove(); len(l.rows)+l.rowsBelow() > room {
+		l.below, l.rows = nil, l.rows[:min(len(l.rows), max(room, above+max(end, selected+1)-first))]
+	}
+}
+
+// keepOnlyCalls leaves one line for each stage, and the selected line. On a touch screen each call gets two rows, if they fit.
+func (p *smallNode) keepOnlyCalls(l *listing) {
 	selected := int(p.Cursors[frame.SourcePane].Number)
 	l.notes, l.below = nil, nil
 	l.rows = slices.DeleteFunc(l.rows, func(r codeRow) bool {
 		isCall := r.line != 0 && slices.Contains(p.Stages[:], r.line)
 		return !isCall && r.number != selected
 	})
+	l.alignLeft()
 	if !p.Touch || 2*len(l.rows) > l.height {
 		return
 	}
@@ -54,6 +82,14 @@ func (p *smallNode) keepCallsVisible(l *listing) {
 		spaced = append(spaced, r, codeRow{extends: r.number})
 	}
 	l.rows = spaced
+}
+
+// markTarget marks the row that a dragged call will get.
+func (v *readyView) markTarget(row grid.Canvas, r codeRow) {
+	if target := v.Editor.Target; target != view.NoStage && r.line == nodecode.Find().Stages[target] {
+		row.Restyle(func(grid.Style) grid.Style { return paint.AccentStrong })
+		row.Text(markColumn, 0, paint.AccentStrong, "→")
+	}
 }
 
 // hitExtension lets a tap on an empty row select the line above it.

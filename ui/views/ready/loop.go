@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/differences"
 	"raftviz/ui/internal/loopedit"
 	"raftviz/ui/internal/nodecode"
 )
@@ -28,25 +29,15 @@ func (p *smallNode) row(l nodecode.Line) codeRow {
 	return r
 }
 
-// remark returns the words beside a line with a mark, "" for none. They also say where a lab differs from the program.
+// remark returns the words beside a line with a mark, "" for none.
 func (p *smallNode) remark(l nodecode.Line, s state) string {
 	switch {
 	case s == blocked:
 		return p.T("client waits")
-	case l == p.AnswerReads && s == done && p.rd != nil && p.stateAfterPublish() != done:
-		return p.T("lab: earlier")
-	case l == p.call.line && s == failed && p.waitsForLeader(l):
-		return p.T("lab: does not wait")
 	case l == p.call.line:
 		return "· " + p.Node(p.ReadyNode())
 	}
 	return ""
-}
-
-// waitsForLeader reports whether the program's client would wait in a line, because the node knows no leader.
-func (p *smallNode) waitsForLeader(l nodecode.Line) bool {
-	isRequest := slices.Contains([]nodecode.Line{p.Propose, p.ReadIndex, p.ProposeChange}, l)
-	return isRequest && p.node.Up && p.node.Lead == 0
 }
 
 // add adds a line, and below it each rule with which the node does something else there.
@@ -121,10 +112,12 @@ func (p *smallNode) addCallee(l *listing) {
 
 func anyParagraph(string) bool { return true }
 
-// differences says how the node's raft differs from the program's.
+// differences says what the program would do differently in this step, or else how the node's raft differs from the program's.
 func (p *smallNode) differences() []string {
-	switch {
+	switch remark := differences.Remark(p.Frame, differences.SmallNode, p.ReadyNode()); {
 	case p.node == nil:
+	case remark != "":
+		return []string{p.Say(remark)}
 	case p.Settings.Async:
 		return []string{p.T("With AsyncStorageWrites the dim lines differ: two more goroutines save and apply, without Advance.")}
 	case p.node.Raft != view.Raft35:
@@ -157,7 +150,7 @@ func commentRows(f nodecode.Function, width int, isWanted func(paragraph string)
 	return rows
 }
 
-// addLoop adds the loop with the stages in the node's order. Those that it never runs come last. A short pane has no rows
+// addLoop adds the loop with the stages in the node's order. It also adds those that it never runs. A short pane has no rows
 // for closing braces.
 func (p *smallNode) addLoop(l *listing) {
 	l.title, l.showsEnd = p.T("the Ready loop"), true
@@ -166,7 +159,7 @@ func (p *smallNode) addLoop(l *listing) {
 	}
 	stages := view.Stages()
 	if !p.Settings.Async {
-		stages = loopedit.Rows(p.loopOfCode())
+		stages = loopedit.Rows(p.Editor.Rows).Of(p.loopOfCode())
 	}
 	for _, s := range stages {
 		p.addStage(l, s)
@@ -180,8 +173,11 @@ func (p *smallNode) addLoop(l *listing) {
 	}
 	if p.EditedLoop != nil {
 		p.showChanges(l)
+		l.alignLeft() // first, so that the calls keep their columns
 		p.keepCallsVisible(l)
-	} else if isWrong := p.faulty != nil || !slices.Equal(stages, view.Stages()); isWrong && p.stage != view.NoStage && !p.needsAllLines() {
+		return
+	}
+	if isWrong := p.faulty != nil || !slices.Equal(stages, view.Stages()); isWrong && p.stage != view.NoStage && !p.needsAllLines() {
 		p.keepFaultsVisible(l)
 	}
 	l.alignLeft()
@@ -224,7 +220,7 @@ func (p *smallNode) addStage(l *listing, s view.Stage) {
 			r.isFaint = true
 		case r.line == p.Stages[s] && !p.loopOfCode().Has(s):
 			*r = p.notCalled(*r)
-		case !p.loopOfCode().Has(s) && r.line != p.AnswerReads: // a lab answers reads with any loop
+		case !p.loopOfCode().Has(s) && p.EditedLoop != nil: // answerReads is switched with publish
 			r.hasMark, r.isFaint = false, true
 		}
 	}

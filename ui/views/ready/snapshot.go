@@ -19,13 +19,22 @@ func (v *readyView) ownSnapshot(width int) string {
 	}
 	for i := 0; v.rd != nil && i < len(v.rd.Messages); i++ {
 		if m := v.rd.Messages[i]; m.Snapshot != nil {
-			return grid.Fit(width, v.F("the MsgSnap for %v has a snapshot at %d", m.To, m.Snapshot.Index), "MsgSnap → "+v.Node(m.To))
+			return v.sentSnapshot(m, width)
 		}
 	}
 	if e := eventOf(v.Step(v.At), view.Started); e != nil && e.Node == v.node.ID && v.node.Log.Compacted > 0 {
 		return grid.Clip(v.F("started from the snapshot at %d", v.node.Log.Compacted), width)
 	}
 	return ""
+}
+
+// sentSnapshot is ownSnapshot for a MsgSnap.
+func (v *readyView) sentSnapshot(m *view.Message, width int) string {
+	text, short := v.F("the MsgSnap for %v has a snapshot at %d", m.To, m.Snapshot.Index), "MsgSnap → "+v.Node(m.To)
+	if saved := v.node.Disk.Snapshot; 0 < saved && saved < m.Snapshot.Index {
+		return grid.Fit(width, v.F("%s, newer than the saved one at %d", text, saved), v.F("%s, made anew", text), text, short)
+	}
+	return grid.Fit(width, text, short)
 }
 
 // takenSnapshot returns the event of the last snapshot that the node has taken since the beginning of the shown Ready, or

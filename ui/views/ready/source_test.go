@@ -67,7 +67,7 @@ func TestEachStepMarksItsLineOnEveryScreen(t *testing.T) {
 		{1, script(led, "remove 3"), "✓", "node.ProposeConfChange("},
 		{2, script(led, "put x 1", "ready 1", "deliver 1->2"), "✓", "node.Step("},
 		{1, script(led, "put x 1", "note waits"), "▶", "node.Ready()"},
-		{1, script(led, "put x 1", takeReady), "▶", "wal.Save("},
+		{1, script(led, "put x 1", takeReady), "▶", "saveWAL("},
 		{1, script(led, "put x 1", "stage 1"), "▶", "storage.Append("},
 		{1, script(led, "put x 1", "stage 1 2"), "▶", "send("},
 		{1, script(led, "put x 1", "stage 1 3"), "▶", "node.Advance()"},
@@ -79,7 +79,7 @@ func TestEachStepMarksItsLineOnEveryScreen(t *testing.T) {
 		{1, script(slowly, "stage 1"), "▶", "readWAL("},
 		{1, script(slowly, "stage 1 4"), "▶", "loadStore("},
 		{1, []string{"cluster seed=1", "settle", "put x 1 via 1"}, "✗", "node.Propose("},
-		{1, []string{"cluster seed=1", "settle", "read x via 1"}, "✗", "lab: does not wait"},
+		{1, []string{"cluster seed=1", "settle", "read x via 1"}, "✗", "node.ReadIndex("},
 	} {
 		t.Run(tt.lines[len(tt.lines)-1], func(t *testing.T) {
 			f := frameOf(t, tt.node, tt.lines...)
@@ -102,7 +102,7 @@ func TestLinesThatAReadySkipsAreMarked(t *testing.T) {
 	put := pane(frameOf(t, 1, script(led, "put x 1", takeReady)...), 60, 25)
 	matches(t, put, `– +saveSnapshot`, `· +must\(storage.Append`, `– +publish\(`)
 	snapshot := pane(frameOf(t, 2, script(receiving, "stage 2 2")...), 60, 25)
-	matches(t, snapshot, `✓ +must\(wal.Save`, `[·▶] +applySnapshot`)
+	matches(t, snapshot, `✓ +saveWAL`, `[·▶] +applySnapshot`)
 }
 
 func TestAChangeOfTheMembersMarksApplyConfChange(t *testing.T) {
@@ -171,12 +171,12 @@ func TestAWrongLoopShowsItsOrderAndItsMissingCalls(t *testing.T) {
 	wrong := func(line string) string {
 		return pane(frameOf(t, 1, script(led, line, "put x 1", takeReady)...), 100, 30)
 	}
-	matches(t, wrong("violate send-before-save"), `(?s)▶ +send\(.*saveSnapshot.*wal.Save`)
+	matches(t, wrong("violate send-before-save"), `(?s)▶ +send\(.*saveSnapshot.*saveWAL`)
 	matches(t, wrong("violate skip-advance"), `✗ +node.Advance\(\) not called`)
-	matches(t, wrong("violate no-fsync"), `wal.Save.*\n +↑ no-fsync`)
+	matches(t, wrong("violate no-fsync"), `saveWAL.*\n +↑ no-fsync`)
 	matches(t, wrong("violate drop-confchange-apply"), `✗ .*ApplyConfChange.* not called`)
-	matches(t, wrong("violate forget-hardstate"), `wal.Save.*\n +↑ forget-hardstate: writes only entries`)
-	matches(t, wrong("loop all append-storage send publish advance"), `(?s)node.Advance.*✗ +must\(wal.Save[^\n]* not called`)
+	matches(t, wrong("violate forget-hardstate"), `saveWAL.*\n +↑ forget-hardstate: writes only entries`)
+	matches(t, wrong("loop all append-storage send publish advance"), `(?s)node.Advance.*✗ +saveWAL[^\n]* not called`)
 }
 
 // A rule that the node breaks from now on has not changed the stage that has run.
@@ -190,7 +190,7 @@ func TestARuleCountsFromItsStageOn(t *testing.T) {
 
 func TestNewerRaftSaysWhatDiffers(t *testing.T) {
 	elected := []string{"settle", "campaign 1", "settle", "put x 1", takeReady}
-	matches(t, pane(frameOf(t, 1, slices.Concat([]string{"cluster raft=3.7"}, elected)...), 45, 12), "raft 3.7 has pointers", `▶ +must\(wal.Save`)
+	matches(t, pane(frameOf(t, 1, slices.Concat([]string{"cluster raft=3.7"}, elected)...), 45, 12), "raft 3.7 has pointers", `▶ +saveWAL`)
 	async := slices.Concat([]string{"cluster raft=3.7 async=true"}, elected)
 	for _, more := range []string{"note taken", "step", "step 2", "step 3"} {
 		f := frameOf(t, 1, script(async, more)...)
@@ -275,7 +275,7 @@ func TestAUsersLoopShowsTheSmallNodeOnlyForAStartAndOnRequest(t *testing.T) {
 	f := frameOf(t, 1, own...)
 	matches(t, pane(f, 90, 30), "── loop.go", `▶ +n.SaveWAL`)
 	f.RealSource = true
-	matches(t, pane(f, 90, 30), "Your loop calls the lab", `▶ must\(wal.Save`)
+	matches(t, pane(f, 90, 30), "Your loop calls the lab", `func saveWAL`)
 	matches(t, pane(frameOf(t, 1, script(own, "crash 1", "restart 1 slowly")...), 90, 50), `▶ .*openWAL`)
 }
 
@@ -291,7 +291,7 @@ func TestAStartInStagesIsNoReadyAndNoSingleCall(t *testing.T) {
 
 func TestALowPaneKeepsItsRowForThePresentLine(t *testing.T) {
 	f := frameOf(t, 1, script(led, "violate drop-confchange-apply", "put x 1", takeReady)...)
-	matches(t, pane(f, 60, minCodeRows), `▶ +must\(wal.Save`)
+	matches(t, pane(f, 60, minCodeRows), `▶ +saveWAL`)
 	matches(t, pane(f, 60, minCodeRows-1), `▶ save-wal`)
 }
 
@@ -308,8 +308,8 @@ func TestALowPaneShowsTheLinesThatBreakARule(t *testing.T) {
 	wrong := func(broken string) string {
 		return pane(frameOf(t, 1, script(led, "violate "+broken, "put x 1", "stage 1")...), 44, 9)
 	}
-	matches(t, wrong("send-before-save"), `(?s)✓ +send\(.*▶ +must\(wal.Save.*node.Advance`)
-	matches(t, wrong("no-fsync"), `(?s)wal.Save.*↑ no-fsync.*node.Advance`)
+	matches(t, wrong("send-before-save"), `(?s)✓ +send\(.*▶ +saveWAL.*node.Advance`)
+	matches(t, wrong("no-fsync"), `(?s)saveWAL.*↑ no-fsync.*node.Advance`)
 }
 
 func TestALowPaneKeepsASkippedLineThatBreaksARule(t *testing.T) {
@@ -353,4 +353,9 @@ func TestAStartByALaterCommandIsNoPartOfAChange(t *testing.T) {
 	lines := script(led, "crash 2", "remove 3", "restart 2")
 	matches(t, presentLine(frameOf(t, 2, lines...)), `startRaft\(`)
 	matches(t, presentLine(frameOf(t, 1, lines...)), `node.Ready`)
+}
+
+func TestThePaneSaysWhereTheCodeWouldDiffer(t *testing.T) {
+	matches(t, pane(frameOf(t, 1, "cluster", "settle", "put x 1 via 1"), 46, 16), "This code would wait for a leader.")
+	matches(t, pane(frameOf(t, 1, "cluster", "settle", "read x via 1"), 46, 16), "This code would let the read time out.")
 }

@@ -137,7 +137,7 @@ func TestTheCaptionExplainsTheSelectedCallUntilTheNextStep(t *testing.T) {
 	}
 	for line, want := range map[string]string{
 		"saveSnapshot(":   "The stage save-snapshot is skipped: no Snapshot in this Ready.",
-		"wal.Save(":       fmt.Sprintf("save-wal · Step %d: n1 saved", f.At),
+		"saveWAL(":        fmt.Sprintf("save-wal · Step %d: n1 saved", f.At),
 		"storage.Append":  "append-storage · This stage adds HardState to MemoryStorage",
 		"send(rd":         "send · This stage gives these messages to the network",
 		"triggerSnapshot": "a snapshot needs 21 applied entries",

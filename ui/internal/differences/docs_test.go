@@ -1,0 +1,62 @@
+package differences
+
+import (
+	"cmp"
+	"flag"
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+
+	"raftviz/ui/lang"
+)
+
+var update = flag.Bool("update", false, "write the tables in the manual again")
+
+const (
+	renew     = "go test ./ui/internal/differences -run TestDocs -update"
+	tableMark = "<!-- This table is generated: " + renew + " -->\n\n"
+)
+
+var chineseNames = map[string]string{
+	"no leader":                       "没有 leader",
+	"replayed removal":                "重放移除条目",
+	"message to a removed member":     "发给已移除成员的消息",
+	"snapshot in a MsgSnap":           "MsgSnap 中的快照",
+	"fsync after a received snapshot": "收到快照后的 fsync",
+	"compaction":                      "压缩",
+	"loop without Advance":            "没有 Advance 的循环",
+	"loop without Append":             "没有 Append 的循环",
+	"snapshot before publish":         "publish 之前的快照",
+	"timeout of a pre-candidate":      "pre-candidate 的超时",
+	"stale entries at a restart":      "重启时的过期条目",
+	"second bootstrap":                "再次初始化",
+}
+
+func TestDocsHaveTheTable(t *testing.T) {
+	for _, page := range []struct {
+		file, head string
+		of         Program
+		in         lang.Language
+		names      map[string]string
+	}{
+		{"loops.md", "| what | the small node | the lab |", SmallNode, lang.English, nil},
+		{"raftexample.md", "| what | raftexample | the lab |", Raftexample, lang.English, nil},
+		{"raftexample.zh.md", "| 项目 | raftexample | 实验环境 |", Raftexample, lang.Chinese, chineseNames},
+	} {
+		want := page.head + "\n|---|---|---|"
+		for _, r := range table {
+			if r.of&page.of != 0 {
+				want += fmt.Sprintf("\n| %s | %s | %s |", cmp.Or(page.names[r.name], r.name), page.in.Say(r.code), page.in.Say(r.lab))
+			}
+		}
+		file := "../../../docs/" + page.file
+		before, rest, found := strings.Cut(string(must(os.ReadFile(file))), tableMark)
+		switch got, after, _ := strings.Cut(rest, "\n\n"); {
+		case found && *update:
+			write(t, file, before+tableMark+want+"\n\n"+after)
+		case got != want:
+			t.Errorf("%s lacks the table; renew it with: %s", page.file, renew)
+		}
+	}
+}
