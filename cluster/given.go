@@ -51,6 +51,7 @@ func (l *Lab) WithGiven(command string, n given.Node) (*Lab, error) {
 	}
 	next.Keep(l.recorder.Limit())
 	next.Watch(l.recorder.Watch)
+	next.recorder.Charge = l.recorder.Charge
 	return next, nil
 }
 

@@ -460,3 +460,16 @@ func TestThePortOfANodeThatWaitsForANilIsClosed(t *testing.T) {
 	restart("obey", " slowly") // the stages follow by themselves
 	s.eventually("the port is open again", listens)
 }
+
+func TestTheCommandHTTPNamesTheKeysOfTheAPI(t *testing.T) {
+	s := serve(t)
+	leader, _, _ := s.awaitLeader()
+	for i, uri := range []string{"/b", "/a/b", "/caf%E9", "/a%20b?c=d"} {
+		s.do("http PUT %s v", uri)
+		s.eventually("the put is applied", func(v *view.View) bool { return v.Node(leader).KV.Len() > i })
+		s.check(leader, "GET", uri, "", 200, "v")
+	}
+	if _, err := session.Live(s.cluster.Lab()).Do("http PUT /metrics v"); err == nil {
+		t.Error("a reserved path is a key")
+	}
+}

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"raftviz/cluster"
+	"raftviz/cluster/internal/keyuri"
 	"raftviz/cluster/view"
 )
 
@@ -166,7 +167,7 @@ func TestCutParameterRemovesOnlyThisParameter(t *testing.T) {
 		{"/x?Wait=commit", "/x?Wait=commit", false},
 		{"/x?a?wait=commit", "/x?a?wait=commit", false},
 	} {
-		rest, found := cutParameter(c.uri, waitForCommit)
+		rest, found := keyuri.Cut(c.uri, keyuri.WaitForCommit)
 		if rest != c.rest || found != c.found {
 			t.Errorf("%s is cut to %s, %v; want %s, %v", c.uri, rest, found, c.rest, c.found)
 		}

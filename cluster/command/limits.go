@@ -17,6 +17,8 @@ func Admit(limits Args, c Command, faults int) error {
 		return say.Errorf("%s: the goal does not allow this command", spec.Name)
 	case slices.Contains(limits.names("without"), form):
 		return say.Errorf("%s: the goal does not allow this command", form)
+	case spec.actsAs != nil && slices.Contains(limits.names("without"), spec.actsAs(c.Whole().Args)):
+		return say.Errorf("%s: this counts as %s, which the goal does not allow", spec.Name, spec.actsAs(c.Whole().Args))
 	case leavesOut(limits, spec):
 		return say.Errorf("%s: the goal does not allow this command; it allows %s, and running the cluster", spec.Name, strings.Join(limits.names("only"), ", "))
 	case isLimited && c.IsFault() && faults >= most:

@@ -46,6 +46,9 @@ type Spec struct {
 	Checks bool
 	// Each row must set its traits.
 	traits
+	// actsAs names another command whose effect this one has with some arguments, "" for none. A goal that forbids that
+	// command forbids this use too. It can be nil.
+	actsAs func(Args) string
 	// Fault is set if the command causes a fault, such as a crash or a lost message. Rows do not set it: it follows from
 	// harm. For one line with its arguments, see Command.IsFault.
 	Fault bool

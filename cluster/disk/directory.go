@@ -51,6 +51,9 @@ type Directory struct {
 	unsynced map[view.NodeID]*unsynced
 	// quota is nil if the files have no limit: see Charge.
 	quota *Quota
+	// memoryQuota is the argument of Charge, also for files in memory. chargedBytes is the sum of ChargeMemory.
+	memoryQuota  *Quota
+	chargedBytes int
 	// removals has the result of nextRemoval for each folder of a WAL. removedBytes is the size of all that they keep.
 	removals     map[string]*removal
 	removedBytes int
@@ -347,6 +350,7 @@ func (d *Directory) Wipe(id view.NodeID) error {
 // Close unlocks the directory, or removes it if it is temporary. The nodes' files must be
 // closed before.
 func (d *Directory) Close() error {
+	d.ChargeMemory(-d.chargedBytes)
 	if d.temporary {
 		return d.medium.removeFolder(d.path)
 	}

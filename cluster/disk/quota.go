@@ -23,7 +23,7 @@ type Quota struct {
 	paths []string
 	// atMost is an upper bound for the size of the files. Writes add to it, and only a measurement lowers it.
 	atMost int64
-	// inMemory is the size of the files in memory, which atMost does not include.
+	// inMemory is the size of the files in memory and the sum of ChargeMemory, which atMost does not include.
 	inMemory int64
 }
 
@@ -48,6 +48,7 @@ func (q *Quota) Exceeded() bool {
 
 // Charge makes the files of the directory count towards a quota, which can be nil.
 func (d *Directory) Charge(q *Quota) {
+	d.memoryQuota = q
 	if m, ok := d.medium.(*memory); ok {
 		m.charge(q)
 		return
@@ -59,6 +60,12 @@ func (d *Directory) Charge(q *Quota) {
 	defer q.mu.Unlock()
 	q.paths = append(q.paths, d.path)
 	q.measure()
+}
+
+// ChargeMemory makes memory of the directory's nodes count towards its quota, until Close.
+func (d *Directory) ChargeMemory(bytes int) {
+	d.chargedBytes += bytes
+	d.memoryQuota.addInMemory(bytes)
 }
 
 // measure sets atMost to the size of the files, and forgets the directories that were removed. The caller holds q.mu.

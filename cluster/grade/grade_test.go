@@ -45,19 +45,19 @@ func TestExercisesHaveASolution(t *testing.T) {
 	}
 }
 
-// TestExampleInTheDocumentationIsCorrect grades the student's file in docs/teaching.md with the goal above it.
+// TestExampleInTheDocumentationIsCorrect grades the student's file in docs/grading.md with the goal above it.
 func TestExampleInTheDocumentationIsCorrect(t *testing.T) {
 	t.Parallel()
-	page, err := os.ReadFile("../../docs/teaching.md")
+	page, err := os.ReadFile("../../docs/grading.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	blocks := regexp.MustCompile("(?s)```raft\n(.*?)```").FindAllStringSubmatch(string(page), -1)
 	if len(blocks) != 2 {
-		t.Fatalf("docs/teaching.md has %d scripts, want a goal and a student's file", len(blocks))
+		t.Fatalf("docs/grading.md has %d scripts, want a goal and a student's file", len(blocks))
 	}
 	if file, err := os.ReadFile("../../docs/exercises/two-leaders.raft"); err != nil || string(file) != blocks[0][1] {
-		t.Errorf("docs/exercises/two-leaders.raft is not the goal in docs/teaching.md (%v)", err)
+		t.Errorf("docs/exercises/two-leaders.raft is not the goal in docs/grading.md (%v)", err)
 	}
 	if r := open(t, blocks[0][1]).Run(write(t, blocks[1][1]), t.TempDir(), 10_000); !r.Reached || r.Points != 3 {
 		t.Errorf("the result is %+v", r)

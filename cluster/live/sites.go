@@ -5,15 +5,13 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
+
+	"raftviz/cluster/internal/keyuri"
 )
 
 // Reserved reports whether a path, with or without a query, belongs to raftviz itself. Clients
 // cannot use it as a key.
-func Reserved(uri string) bool {
-	path, _, _ := strings.Cut(uri, "?")
-	first, _, _ := strings.Cut(strings.TrimPrefix(path, "/"), "/")
-	return first == "_raftviz" || first == "metrics"
-}
+func Reserved(uri string) bool { return keyuri.Reserved(uri) }
 
 // RefuseOtherSites returns a handler that protects h from web pages of other sites. Such pages can
 // send requests through a browser on this machine. The handler refuses their writes, and their reads

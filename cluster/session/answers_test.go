@@ -110,3 +110,18 @@ func TestCompareReportsStoresThatDiffer(t *testing.T) {
 		t.Errorf("the error is %v, want %q", err, want)
 	}
 }
+
+func TestHTTPDecodesOnlyAKeyThatPutWouldTake(t *testing.T) {
+	t.Parallel()
+	s := newSession(t, "cluster", "settle", "campaign 1", "settle")
+	for path, key := range map[string]string{"caf%E9": "caf%E9", "a%0A": "a%0A", "%1B": "%1B", "caf%C3%A9": "café", "a%09": "a\t"} {
+		mustDo(t, s, "http PUT /"+path+" 1")
+		mustDo(t, s, "settle")
+		if _, found := s.View().Node(2).KV.Get(key); !found {
+			t.Errorf("/%s has not set %q", path, key)
+		}
+	}
+	if err := s.Lab().Put("caf\xe9", "1", 0); err == nil {
+		t.Error("the lab takes a key that a snapshot would damage")
+	}
+}

@@ -18,7 +18,7 @@ type Limits struct {
 	Branches int
 	// Line is the maximum length of a command line in bytes. It also limits keys and values.
 	Line int
-	// Files limits the size of the nodes' files, nil for no limit. All sessions of a guest share it.
+	// Files limits the size of the nodes' files and entries, nil for no limit. All sessions of a guest share it.
 	Files *disk.Quota
 	// NoSearch forbids "can", "explore" and the replays of "why" while it is true, except in the lines of a lesson. It can be nil.
 	NoSearch *atomic.Bool
@@ -87,10 +87,10 @@ func (l *Limits) quota() *disk.Quota {
 	return l.Files
 }
 
-// checkFiles returns an error if the files of the guest's clusters are too large.
+// checkFiles returns an error if the files and entries of the guest's clusters are too large.
 func (l *Limits) checkFiles() error {
 	if !l.quota().Exceeded() {
 		return nil
 	}
-	return say.Errorf("the files of your clusters have more than %d MiB; \"cluster\" starts a new one, and delete-branch deletes an old one", l.Files.Bytes()>>20)
+	return say.Errorf("the entries and the files of your clusters have more than %d MiB; \"cluster\" starts a new one, and delete-branch deletes an old one", l.Files.Bytes()>>20)
 }

@@ -15,7 +15,7 @@ import (
 	"raftviz/ui/lang"
 )
 
-// This file reads the times and the replaced files that ui/internal/handin writes. docs/teaching.md describes both.
+// This file reads the times and the replaced files that ui/internal/handin writes. docs/grading.md describes both.
 
 const replacedDir = "replaced"
 
@@ -55,6 +55,15 @@ func handInTime(path string, zone *time.Location) time.Time {
 		}
 	}
 	return time.Time{}
+}
+
+// unusedDates returns the dates in the file's path, from the given folder on.
+func (f homework) unusedDates() []string {
+	path, err := filepath.Rel(filepath.Dir(filepath.Clean(f.root)), f.name())
+	if err != nil {
+		path = f.name()
+	}
+	return gradebook.UnusedDates(path, f.person)
 }
 
 // original returns the path that a file had before serve replaced it. For other files, it returns their path.

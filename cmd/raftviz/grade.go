@@ -5,10 +5,13 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"os"
+	"path/filepath"
 	"runtime"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"time"
 
@@ -30,6 +33,8 @@ type grading struct {
 	time      time.Duration
 	// class and keys are the paths of the teacher's class list and file of keys, "" for none.
 	class, keys string
+	// columns is the value of --columns.
+	columns string
 	// due is the deadline, nil for none.
 	due *time.Time
 	// ignoresReplaced is set if there are replaced files, and no deadline.
@@ -51,7 +56,7 @@ func newGrade(in lang.Language) *cobra.Command {
 		Long: in.T("raftviz grade runs each student's script on a cluster of its own, with the checks of a lesson's task or of\n" +
 			"the file GOAL. The student's file cannot change them. The first argument can also be a folder of lessons.\n" +
 			"For a folder or a ZIP of students, it runs all scripts, and lists the other files. It prints one line for each file,\n" +
-			"with the points and with what is missing. See docs/teaching.md.\n\n" +
+			"with the points and with what is missing. See docs/grading.md.\n\n" +
 			"The exit status is 0 if all students have reached all goals, 1 if one has not, and 2 if the flags are wrong,\n" +
 			"if the lesson or the goal cannot be read or set up, or if this machine cannot run a script."),
 		Example: "  raftviz grade week5.md homework/ --class names.csv --csv\n  raftviz grade two-leaders.raft homework/",
@@ -88,13 +93,14 @@ func newGrade(in lang.Language) *cobra.Command {
 			}
 			ctx, stop := untilInterrupted(c.Context())
 			defer stop()
-			return g.gradePaths(ctx, e, args[0], args[1:])
+			return g.gradePaths(ctx, in, e, args[0], args[1:])
 		},
 	}
 	flags := c.Flags()
 	flags.BoolVar(&g.json, "json", false, in.T("print one JSON object for each file"))
 	flags.BoolVar(&g.csv, "csv", false, in.T("print a table for a spreadsheet, with a row for each student"))
-	flags.StringArrayVar(&lists, "class", nil, in.T("take the rows from the class list in `FILE`: a name on each line, or a CSV export"))
+	flags.StringArrayVar(&lists, "class", nil, in.T("take the rows from the class list in `FILE`: a name on each line, or a table in CSV or XLSX"))
+	flags.StringVar(&g.columns, "columns", "", in.T("read these `COLUMNS` of the class list, such as name=Naam,id=Login or first=2,last=1"))
 	flags.StringVar(&g.keys, "keys", "", in.T("take the students and their names from `FILE`, as for serve --keys"))
 	flags.StringVar(&due, "due", "", in.T("count only what was handed in by `TIME`, such as 2027-03-21 or \"2027-03-21 17:00\""))
 	numberFlag(flags, &g.steps, "steps", 100_000, 1, explore.MaxSteps, in.T("stop a student's commands after `N` steps"))
@@ -105,15 +111,26 @@ func newGrade(in lang.Language) *cobra.Command {
 }
 
 // gradePaths finds the files in some paths and their students, and grades them.
-func (g *grading) gradePaths(ctx context.Context, e exam, examName string, paths []string) error {
-	names, err := readNames(g.class, g.keys)
+func (g *grading) gradePaths(ctx context.Context, in lang.Language, e exam, examName string, paths []string) error {
+	columns, err := gradebook.ParseColumns(g.columns)
 	if err != nil {
 		return err
 	}
+	if columns != nil && g.class == "" {
+		return say.Errorf("grade: --columns needs a class list; give it with --class")
+	}
+	names, err := readNames(g.class, g.keys, columns)
+	if err != nil {
+		return err
+	}
+	names.topics = filepath.Base(examName) + " " + strings.Join(e.columns(), " ")
 	found := collector{ctx: ctx, goal: examName}
 	defer found.close()
 	if err := found.collect(paths); err != nil {
 		return err
+	}
+	for _, note := range slices.Concat(names.reading, found.notes) {
+		fmt.Fprintln(os.Stderr, say.Printable(in.Say(note)))
 	}
 	files := found.files
 	if g.due != nil {
@@ -170,7 +187,9 @@ func (g *grading) run(ctx context.Context, e exam, examName string, files []home
 	}
 	for i, result := range results {
 		if files[i].skipped != "" {
-			sheet.skip(files[i])
+			if err := sheet.skip(files[i]); err != nil {
+				return err
+			}
 			continue
 		}
 		r := <-result

@@ -30,7 +30,9 @@ type homework struct {
 	damage error
 	// root is the name of the given folder, or of the folder of a given file.
 	root string
-	// header and student are set by nameStudents.
+	// The other fields are set by nameStudents. person is zero without a class list.
+	person  gradebook.Person
+	doubt   gradebook.Doubt
 	header  grade.Header
 	student string
 }
@@ -48,6 +50,8 @@ type collector struct {
 	temp  string
 	bar   *progressbar.ProgressBar
 	files []homework
+	// notes say what was guessed or renamed in the ZIPs.
+	notes []*say.Text
 }
 
 // collect finds the given files, and all files in the given folders and ZIPs. They can be read until close.

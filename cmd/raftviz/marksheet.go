@@ -32,6 +32,8 @@ type markSheet struct {
 	book        *gradebook.Book
 	// due is the deadline, nil for none.
 	due *time.Time
+	// hasOneRoot is set if all files are in one given folder or ZIP, and from several students.
+	hasOneRoot bool
 	// width is that of the names of the files.
 	width int
 	// reached says for each student whether one of their files has reached its goal.
@@ -48,6 +50,8 @@ func newMarkSheet(g *grading, e exam, files []homework, class gradebook.Class, c
 	}
 	if g.due != nil {
 		s.due = g.due
+		s.hasOneRoot = len(slices.Compact(slices.Clone(class.Authors))) > 1 &&
+			!slices.ContainsFunc(files, func(f homework) bool { return f.root != files[0].root })
 		s.book.AddLateColumn()
 	}
 	s.countsFiles = !s.ofLesson && !g.csv && g.keys == "" && g.class == ""
@@ -76,6 +80,12 @@ func (s *markSheet) add(f homework, m grade.Mark) error {
 		f.student = filepath.Clean(f.original())
 	}
 	at, isLate := s.timeOf(f)
+	if s.due != nil && !isLate {
+		s.doubtTime(&f)
+	}
+	if f.doubt.Reason != "" {
+		s.noteOnce("check " + s.addDoubt(f))
+	}
 	if isLate {
 		return s.addLate(f, m, at)
 	}
@@ -88,7 +98,7 @@ func (s *markSheet) add(f homework, m grade.Mark) error {
 	switch {
 	case s.json:
 		s.clearBar()
-		return writeJSON(m.Result, timing{Time: at})
+		return writeJSON(m.Result, timing{Time: at}, f.doubt.Reason)
 	case s.csv && again:
 		return s.printLine(f, fmt.Sprintf("%s; %s has another attempt, and the best one counts", describeMark(m), f.student))
 	case !s.csv, m.Error != "", m.TaskChanged && !m.Reached:
@@ -129,6 +139,28 @@ func (s *markSheet) timeOf(f homework) (at time.Time, isLate bool) {
 	return at, false
 }
 
+// doubtTime adds the signs that a file which counts is late to its doubt.
+func (s *markSheet) doubtTime(f *homework) {
+	doubt := func(reason string) {
+		f.doubt = gradebook.Doubt{Reason: strings.TrimPrefix(f.doubt.Reason+"; "+reason, "; "), Students: []string{f.student}}
+	}
+	for _, date := range f.unusedDates() {
+		if gradebook.IsPunctual(date, *s.due) || s.isOfDownload(*f, date) {
+			s.noteOnce("the date " + date + " in a path is not used")
+		} else {
+			doubt("it can be late, because the date " + date + " in its path is not used")
+		}
+	}
+	if f.person.Late != "" {
+		doubt(fmt.Sprintf("it can be late, because the class list says %q", f.person.Late))
+	}
+}
+
+// isOfDownload reports whether a date is in the name of the folder or the ZIP that has the whole class.
+func (s *markSheet) isOfDownload(f homework, date string) bool {
+	return s.hasOneRoot && slices.Contains(gradebook.UnusedDates(filepath.Base(f.root), f.person), date)
+}
+
 // addLate lists a mark that does not count, and prints it. at is zero if the time is unknown.
 func (s *markSheet) addLate(f homework, m grade.Mark, at time.Time) error {
 	work := filepath.Base(f.original())
@@ -146,7 +178,7 @@ func (s *markSheet) addLate(f homework, m grade.Mark, at time.Time) error {
 	late := timing{Time: at, Late: true, LatePoints: m.Points}
 	m.Reached, m.Points = false, 0
 	s.clearBar()
-	return writeJSON(m.Result, late)
+	return writeJSON(m.Result, late, f.doubt.Reason)
 }
 
 // noteOtherLesson notes once that files are graded for a lesson with another name than that in their header.
@@ -179,7 +211,35 @@ func (s *markSheet) warn(warnings []string) {
 }
 
 // skip prints why a file is not graded.
-func (s *markSheet) skip(f homework) { _ = s.printLine(f, "skipped: "+f.skipped) }
+func (s *markSheet) skip(f homework) error {
+	_ = s.printLine(f, "skipped: "+f.skipped)
+	if f.doubt.Reason == "" {
+		return nil
+	}
+	f.doubt.Reason = "it counts for nobody: " + f.skipped
+	s.addDoubt(f)
+	if !s.json {
+		return nil
+	}
+	return writeJSON(grade.Result{File: f.name(), Missing: []grade.Missing{}}, timing{}, f.doubt.Reason)
+}
+
+// addDoubt writes the doubt about a file into the rows that it concerns, and returns that text.
+func (s *markSheet) addDoubt(f homework) string {
+	text := printable(f.name()) + ": " + say.UTF8(f.doubt.Reason)
+	for _, student := range f.doubt.Students {
+		s.book.AddDoubt(student, text)
+	}
+	return text
+}
+
+// withDoubts returns a student's name for the list of totals.
+func (s *markSheet) withDoubts(student string) string {
+	if doubts := s.book.Doubts(student); doubts != "" {
+		return student + "  (check " + doubts + ")"
+	}
+	return student
+}
 
 // printLine prints a text about a file. With --json and --csv, standard output has only the data.
 func (s *markSheet) printLine(f homework, text string) error {
@@ -203,7 +263,7 @@ func (s *markSheet) finish() error {
 	} else if s.ofLesson && !s.json {
 		fmt.Println()
 		for _, student := range students {
-			fmt.Printf("%d of %d  %s\n", s.book.Total(student), tasks, say.Printable(student))
+			fmt.Printf("%d of %d  %s\n", s.book.Total(student), tasks, say.Printable(s.withDoubts(student)))
 		}
 	}
 	failed := 0
@@ -281,12 +341,13 @@ type timing struct {
 }
 
 // writeJSON prints a result. If the path of its file is not UTF-8, it adds the exact bytes.
-func writeJSON(r grade.Result, when timing) error {
+func writeJSON(r grade.Result, when timing, doubt string) error {
 	object := struct {
 		grade.Result
 		FileBytes []byte `json:"fileBytes,omitempty"`
 		timing
-	}{Result: r, timing: when}
+		Doubt string `json:"doubt,omitempty"`
+	}{Result: r, timing: when, Doubt: say.UTF8(doubt)}
 	if !utf8.ValidString(r.File) {
 		object.File, object.FileBytes = say.UTF8(r.File), []byte(r.File)
 	}

@@ -1,19 +1,19 @@
 package main
 
 import (
+	"archive/zip"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
-	"path/filepath"
 	"slices"
-	"strings"
 
 	"raftviz/classroom"
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cmd/raftviz/internal/gradebook"
+	"raftviz/cmd/raftviz/internal/office"
 	"raftviz/ui"
 )
 
@@ -24,6 +24,10 @@ const maxListBytes = 4 << 20
 type teachersNames struct {
 	people []gradebook.Person
 	keys   []gradebook.Key
+	// reading says how the class list was read.
+	reading []*say.Text
+	// topics has the titles of the homework and its tasks.
+	topics string
 }
 
 // classListIn returns the only value of --class, "" for none. With a list, a mistyped path would look like students without
@@ -53,14 +57,16 @@ func firstMissing(paths []string) (path string, ok bool) {
 }
 
 // readNames reads the class list and the file of keys. Each path can be "".
-func readNames(listPath, keysPath string) (names teachersNames, err error) {
+func readNames(listPath, keysPath string, columns gradebook.Columns) (names teachersNames, err error) {
 	if listPath != "" {
-		if names.people, err = readList(listPath); err != nil {
+		list, err := readList(listPath, columns)
+		if err != nil {
 			return names, err
 		}
+		names.people, names.reading = list.People, list.Notes
 	}
 	if names.keys, err = readKeys(keysPath); err != nil {
-		if _, listErr := readList(keysPath); listErr == nil {
+		if _, listErr := readList(keysPath, nil); listErr == nil {
 			err = say.Errorf("%w; give a list of names with --class", err)
 		}
 	}
@@ -76,15 +82,49 @@ func readKeys(path string) ([]gradebook.Key, error) {
 	return say.Each(keys, func(k ui.GuestKey) gradebook.Key { return gradebook.Key{Fingerprint: k.Fingerprint, Name: k.Name()} }), err
 }
 
-func readList(path string) ([]gradebook.Person, error) {
-	if slices.Contains([]string{".xlsx", ".xls", ".ods", ".numbers"}, strings.ToLower(filepath.Ext(path))) {
-		return nil, say.Errorf(`%s: the file is a spreadsheet; save the list as "CSV UTF-8"`, path)
+// The content of a list decides its format, because platforms also call text ".xls".
+const zipMagic, oldExcelMagic = "PK\x03\x04", "\xd0\xcf\x11\xe0"
+
+// magicOf returns the first bytes of a regular file, and else "". A pipe can be read only once.
+func magicOf(path string) string {
+	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
+		return ""
+	}
+	file, err := os.Open(path)
+	if err != nil {
+		return ""
+	}
+	defer file.Close()
+	magic := make([]byte, len(zipMagic))
+	n, _ := file.Read(magic)
+	return string(magic[:n])
+}
+
+func readSheet(path string) (office.Sheet, error) {
+	files, err := zip.OpenReader(path)
+	if err != nil {
+		return office.Sheet{}, err
+	}
+	defer files.Close()
+	return office.ReadSheet(files)
+}
+
+func readList(path string, columns gradebook.Columns) (gradebook.List, error) {
+	switch magicOf(path) {
+	case oldExcelMagic:
+		return gradebook.List{}, say.Errorf(`%s: the file has the format of Excel 97, or a password; save the list as XLSX or "CSV UTF-8"`, path)
+	case zipMagic:
+		sheet, err := readSheet(path)
+		if err != nil {
+			return gradebook.List{}, say.Errorf(`%s: cannot be read as XLSX: %w; save the list as "CSV UTF-8"`, path, err)
+		}
+		return gradebook.ListInSheet(path, sheet, columns)
 	}
 	_, text, err := script.ReadAs(path, nil, say.Word("a class list"), maxListBytes)
 	if err != nil {
-		return nil, err
+		return gradebook.List{}, err
 	}
-	return gradebook.ParseList(path, text)
+	return gradebook.ParseList(path, text, columns)
 }
 
 // nameStudents sets the student of each file that is graded, and returns the class. It skips a file that has no student.
@@ -96,19 +136,27 @@ func (names teachersNames) nameStudents(files []homework) gradebook.Class {
 			files[i].header = grade.ReadHeader(f.path)
 			graded = append(graded, &files[i])
 			known = append(known, files[i].authorship())
+			known[len(known)-1].Topics = names.topics
 		}
 	}
-	class := names.classOf(known)
+	class, lost := names.classOf(known), 0
 	for i, student := range class.Authors {
 		f := graded[i]
-		f.student, f.skipped = student, class.Doubts[i]
+		f.student, f.doubt = student, class.Doubts[i]
+		if student == "" && f.doubt.Reason != "" {
+			f.skipped = f.doubt.Reason
+			lost++
+		}
+		if row := slices.Index(class.Students, student); row >= 0 && names.people != nil {
+			f.person = names.people[row]
+		}
 		if f.damage != nil && !f.isGraded() {
 			f.skipped = f.damage.Error() // it can be the ZIP of the whole class
 		}
 	}
-	if len(class.Doubts) > 0 {
+	if lost > 0 {
 		class.Notes = append(class.Notes, fmt.Sprintf("%d of %d files count for nobody; "+
-			"correct their names, headers or keys, or add the student or a column \"alias\" to the class list", len(class.Doubts), len(known)))
+			"correct their names, headers or keys, or add the student or a column \"alias\" to the class list", lost, len(known)))
 	}
 	return class
 }

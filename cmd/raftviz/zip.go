@@ -1,6 +1,7 @@
 package main
 
 import (
+	"archive/zip"
 	"cmp"
 	"errors"
 	"os"
@@ -11,6 +12,7 @@ import (
 	"raftviz/cluster/evidence/load"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/cmd/raftviz/internal/office"
 )
 
 // These are the limits of docs/limits.md. The size of a ZIP includes that of the ZIPs in it.
@@ -118,9 +120,13 @@ func (c *collector) unpack(path string, a *archive) (err error) {
 	if a.depth() > maxZipDepth {
 		return say.Errorf("it is packed more than %d times", maxZipDepth)
 	}
-	return load.Unpack(path, a.folder, func(size int64) error {
+	return load.UnpackRenamed(path, a.folder, func(size int64) error {
 		_ = c.bar.Add64(size)
 		return cmp.Or(c.ctx.Err(), a.admit(size))
+	}, func(entries []*zip.File) {
+		for _, note := range office.FixNames(entries) {
+			c.notes = append(c.notes, say.New("%s: %s", printable(a.name), note))
+		}
 	})
 }
 

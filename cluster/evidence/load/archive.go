@@ -1,6 +1,7 @@
 package load
 
 import (
+	"archive/zip"
 	"bufio"
 	"cmp"
 	"os"
@@ -60,6 +61,11 @@ func (f *inputs) addArchive(path string, depth int) (bool, error) {
 // Unpack writes the regular files of one archive into a folder, within the limits of Open. It calls admit with the size
 // of each entry before it reads that entry, and stops at its error. It leaves archives in the archive packed.
 func Unpack(path, folder string, admit func(size int64) error) error {
+	return UnpackRenamed(path, folder, admit, nil)
+}
+
+// UnpackRenamed is like Unpack, but lets rename change the names of a ZIP's entries first. rename can be nil.
+func UnpackRenamed(path, folder string, admit func(size int64) error, rename func([]*zip.File)) error {
 	file, err := os.Open(path)
 	if err != nil {
 		return err
@@ -77,6 +83,7 @@ func Unpack(path, folder string, admit func(size int64) error) error {
 		Folder:   folder,
 		Wanted:   func(string) bool { return true },
 		Admit:    admit,
+		Rename:   rename,
 		Progress: func(int64) error { return nil },
 	}
 	all.Budget.Input(info.Size())

@@ -30,6 +30,8 @@ type Recorder struct {
 	Contract contract.Checker
 	// Watch is called with the number of each new step, nil for none.
 	Watch func(step int) error
+	// Charge is called before Watch, with the memory that the step has taken for entries and snapshots. It can be nil.
+	Charge func(bytes int)
 
 	// steps is equal to History.Len(), which needs a lock.
 	steps int
@@ -104,7 +106,12 @@ func (r *Recorder) Record(s *view.Step, ticked view.NodeID) (*view.Violation, er
 	s.Timing = r.timingOf(s, ticked)
 	found := r.check(s)
 	s.Events, s.Violations = slab.Keep(&r.slabs.events, r.Events), r.violations
-	r.History.AddCalls(&s.View, r.Calls.EndStep())
+	queued := r.Calls.QueuedEntries
+	made := r.Calls.EndStep()
+	if r.Charge != nil {
+		r.Charge(bytesOf(s, made, queued))
+	}
+	r.History.AddCalls(&s.View, made)
 	r.append(s)
 	r.Events, r.changed = r.Events[:0], r.changed[:0]
 	r.steps++

@@ -25,6 +25,8 @@ type Book struct {
 	seen map[string]map[int]string
 	// late has each student's late attempts, by the name of the task or file. It is nil without a deadline.
 	late map[string]map[string]Late
+	// doubts has what the teacher should check in each row. It is nil for a table without this column.
+	doubts map[string][]string
 }
 
 // Late is an attempt after the deadline, with the points that it would have got.
@@ -69,7 +71,7 @@ func (b *Book) SawSolution(student string, column int, task string) {
 	b.seen[student][column] = task
 }
 
-// AddLateColumn gives the table a last column, which lists the attempts of AddLate.
+// AddLateColumn gives the table a column that lists the attempts of AddLate.
 func (b *Book) AddLateColumn() { b.late = map[string]map[string]Late{} }
 
 // AddLate lists an attempt that does not count. For each task or file, the book keeps the first of the best attempts.
@@ -85,8 +87,28 @@ func (b *Book) AddLate(student, work string, now Late) {
 	}
 }
 
-// SetStudents gives the table exactly these rows, in this order.
-func (b *Book) SetStudents(students []string) { b.order = students }
+// SetStudents gives the table exactly these rows, in this order, and the column of doubts.
+func (b *Book) SetStudents(students []string) { b.order, b.doubts = students, map[string][]string{} }
+
+// AddDoubt adds a text to the last column of a student's row.
+func (b *Book) AddDoubt(student, text string) {
+	if b.doubts == nil {
+		b.doubts = map[string][]string{}
+	}
+	if !slices.Contains(b.doubts[student], text) {
+		b.doubts[student] = append(b.doubts[student], text)
+	}
+}
+
+// Doubts returns the last cell of a student's row.
+func (b *Book) Doubts(student string) string {
+	const maxListed = 10 // with a wrong class list, each row would name each file
+	doubts := b.doubts[student]
+	if len(doubts) > maxListed {
+		doubts = append(doubts[:maxListed:maxListed], fmt.Sprintf("and %d more", len(doubts)-maxListed))
+	}
+	return strings.Join(doubts, " | ")
+}
 
 // Students returns the names of SetStudents, or else all names in alphabetical order.
 func (b *Book) Students() []string {
@@ -115,6 +137,9 @@ func (b *Book) WriteCSV(w io.Writer) error {
 	if b.late != nil {
 		headings = append(headings, "late")
 	}
+	if b.doubts != nil {
+		headings = append(headings, "doubts")
+	}
 	records := append([][]string{headings}, say.Each(b.Students(), b.record)...)
 	if _, err := io.WriteString(w, "\ufeff"); err != nil { // without this mark, Excel does not read the file as UTF-8
 		return err
@@ -136,6 +161,9 @@ func (b *Book) record(student string) []string {
 	}
 	if b.late != nil {
 		record = append(record, asText(describeLate(b.late[student])))
+	}
+	if b.doubts != nil {
+		record = append(record, asText(b.Doubts(student)))
 	}
 	return record
 }

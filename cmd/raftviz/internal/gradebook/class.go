@@ -12,10 +12,17 @@ import (
 type Class struct {
 	// Students has the name of each row, and Authors that of each file's row, or "" if the file counts for nobody.
 	Students, Authors []string
-	// Doubts says why a file counts for nobody, by the file's index.
-	Doubts map[int]string
+	// Doubts says why a file counts for nobody, or why the teacher should check it, by the file's index.
+	Doubts map[int]Doubt
 	// Notes says what was joined, ignored or guessed.
 	Notes []string
+}
+
+// Doubt is a reason to check a file.
+type Doubt struct {
+	Reason string
+	// Students has the rows whose marks can be wrong because of it.
+	Students []string
 }
 
 // identity is what the files of one student have in common. It follows from one file and the teacher's keys.

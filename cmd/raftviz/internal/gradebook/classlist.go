@@ -1,6 +1,7 @@
 package gradebook
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 	"regexp"
@@ -19,34 +20,75 @@ type classList struct {
 	// withName and withID have the students with each folded name, and with each ID in the form of idOf.
 	withName, withID map[string][]int
 	isAddress        map[string]bool
+	// withExactID has the students with each ID in lower case, with its punctuation.
+	withExactID map[string][]int
+	// spellings has each student's name, and shortIDs their IDs as they stand in paths.
+	spellings []spelling
+	shortIDs  map[int][]string
+	// fitting has the results of studentsNamed.
+	fitting map[string][]int
 }
 
 // MatchClass finds the student of each file in a class list. The rows are exactly its people. keys can be nil.
 func MatchClass(files []File, people []Person, keys []Key) Class {
 	l := newClassList(people, keys)
-	class := Class{Students: l.labels, Authors: make([]string, len(files)), Doubts: map[int]string{}}
 	common := commonRoot(files)
-	filesOf := map[int][]File{}
-	for i, f := range files {
-		e := l.evidenceOf(f, common)
-		switch fitting := e.students(); {
-		case len(fitting) != 1:
+	all := say.Each(files, func(f File) *evidence { return l.evidenceOf(f, common) })
+	dropSharedClaims(all)
+	l.addGivenFolder(all, common)
+	for _, e := range all {
+		l.choose(e)
+	}
+	objections := l.objectionsTo(all)
+	class := Class{Students: l.labels, Authors: make([]string, len(files)), Doubts: map[int]Doubt{}}
+	for i, e := range all {
+		switch o := objections[e]; {
+		case len(e.students) != 1:
 			class.Doubts[i] = l.describe(e)
-		case l.isOthersUpload(e.uploader, fitting[0]):
-			class.Doubts[i] = fmt.Sprintf("it names %s, but was uploaded by %s, who is not in the class list", l.list(fitting), e.uploader.name)
+		case o.contradicts:
+			class.Doubts[i] = l.doubt("it names %s", e.students).but(o)
+		case o.reason != "":
+			class.Doubts[i] = l.doubt("it counts for %s", e.students).but(o)
+			fallthrough
 		default:
-			class.Authors[i] = l.labels[fitting[0]]
-			filesOf[fitting[0]] = append(filesOf[fitting[0]], f)
+			class.Authors[i] = l.labels[e.students[0]]
 		}
 	}
-	class.Notes = l.notesOn(filesOf)
+	class.noteAbsent()
 	return class
 }
 
+// objectionsTo judges the files that fit one student.
+func (l classList) objectionsTo(all []*evidence) map[*evidence]objection {
+	s, objections := l.survey(all), map[*evidence]objection{}
+	var counted []*evidence
+	for _, e := range all {
+		if len(e.students) != 1 {
+			continue
+		}
+		if objections[e] = s.objectionTo(e, e.students[0]); !objections[e].contradicts {
+			counted = append(counted, e)
+		}
+	}
+	for e, o := range twoPeople(counted) {
+		objections[e] = cmp.Or(objections[e], o)
+	}
+	return objections
+}
+
+// doubt returns a doubt about some students, whose names replace the %s in format.
+func (l classList) doubt(format string, students []int) Doubt {
+	return Doubt{fmt.Sprintf(format, l.list(students)), say.Each(students, func(student int) string { return l.labels[student] })}
+}
+
+func (d Doubt) but(o objection) Doubt { return Doubt{d.Reason + ", but " + o.reason, d.Students} }
+
 func newClassList(people []Person, keys []Key) classList {
-	l := classList{people: people, keys: newRoster(keys), withName: map[string][]int{}, withID: map[string][]int{}, isAddress: map[string]bool{}}
+	l := classList{people: people, keys: newRoster(keys), withName: map[string][]int{}, withID: map[string][]int{}, isAddress: map[string]bool{},
+		withExactID: map[string][]int{}, shortIDs: map[int][]string{}, fitting: map[string][]int{}}
 	l.names = newRoster(say.Each(people, func(p Person) Key { return Key{Name: p.Name} }))
 	for student, p := range people {
+		l.spellings = append(l.spellings, spellingOf(p.Name))
 		l.withName[folded(p.Name)] = append(l.withName[folded(p.Name)], student)
 		for _, id := range p.IDs {
 			l.addID(student, id)
@@ -59,7 +101,7 @@ func newClassList(people []Person, keys []Key) classList {
 }
 
 // participant matches the ID in Moodle's grading worksheet, whose number stands in the names of its folders.
-var participant = regexp.MustCompile(`^\pL[\pL/]* (\d+)$`)
+var participant = regexp.MustCompile(`^\pL+(?: |/\pL+ ?|\p{Han})(\d+)$`)
 
 // addID adds an ID, and the short form that stands in paths.
 func (l classList) addID(student int, id string) {
@@ -67,13 +109,22 @@ func (l classList) addID(student int, id string) {
 	for _, form := range distinct([]string{idOf(spellingOf(id)), idOf(spellingOf(short))}) {
 		l.withID[form] = append(l.withID[form], student)
 	}
+	for _, form := range distinct([]string{strings.ToLower(id), strings.ToLower(short)}) {
+		l.withExactID[form] = append(l.withExactID[form], student)
+	}
+	l.shortIDs[student] = append(l.shortIDs[student], strings.ToLower(short))
 	if isAddress {
 		l.isAddress[idOf(spellingOf(id))] = true
 	}
 }
 
+// idOf returns the same text for all spellings of an ID. A spreadsheet drops the zeros before a number.
 func idOf(s spelling) string {
-	return strings.Join(say.Each(s, func(w word) string { return w.plain }), " ")
+	id := strings.Join(plainWords(s), " ")
+	if short := strings.TrimLeft(id, "0"); isNumber(id) && len(short) >= minIDDigits {
+		return short
+	}
+	return id
 }
 
 // labelOf returns the name of a student's row. Namesakes also get an ID of their own, or else their line.
@@ -106,15 +157,16 @@ func commonRoot(files []File) []string {
 }
 
 // describe says why a file counts for nobody.
-func (l classList) describe(e evidence) string {
+func (l classList) describe(e *evidence) Doubt {
 	if named := e.named(); len(named) > 0 {
-		return "it fits several students of the class list: " + l.list(named)
+		return l.doubt("it fits several students of the class list: %s", named)
 	}
 	const nobody, maxSimilar = "it fits no student of the class list", 3
-	if similar := l.similarTo(e.texts); len(similar) > 0 && len(similar) <= maxSimilar {
-		return nobody + "; a part of the name fits " + l.list(similar)
+	texts := say.Each(e.fields, func(f field) string { return f.text })
+	if similar := l.similarTo(texts); len(similar) > 0 && len(similar) <= maxSimilar {
+		return l.doubt(nobody+"; a part of the name fits %s", similar)
 	}
-	return nobody
+	return Doubt{Reason: nobody}
 }
 
 // similarTo returns the students whose names have the most words in common with some texts.
@@ -136,37 +188,15 @@ func (l classList) list(students []int) string {
 	return strings.Join(say.Each(students, func(student int) string { return l.labels[student] }), "; ")
 }
 
-// notesOn names the students without a file, and those whose files can be from two people.
-func (l classList) notesOn(filesOf map[int][]File) (notes []string) {
-	var absent []int
-	for student, label := range l.labels {
-		files := filesOf[student]
-		if len(files) == 0 {
-			absent = append(absent, student)
-		}
-		if sources := distinct(say.Each(files, sourceOf)); len(sources) > 1 {
-			folders := distinct(say.Each(files, placeOf))
-			notes = append(notes, fmt.Sprintf("%s: one row joins %s; if these are different people, add the other to the class list",
-				label, strings.Join(folders, ", ")))
-		}
-	}
+// noteAbsent names the students without a file. A file that resembles nobody can be theirs.
+func (c *Class) noteAbsent() {
+	absent := slices.DeleteFunc(slices.Clone(c.Students), func(student string) bool { return slices.Contains(c.Authors, student) })
 	if len(absent) > 0 {
-		notes = append(notes, "students without a file: "+l.list(absent))
+		c.Notes = append(c.Notes, "students without a file: "+strings.Join(absent, "; "))
 	}
-	return notes
-}
-
-// sourceOf returns the same text for two files if only the folders of tasks, attempts or days are different.
-func sourceOf(f File) string {
-	folders := say.Each(partsOf(filepath.Dir(f.Path)), folderName)
-	exported, _ := exportedAuthor(f.Path)
-	return strings.Join(slices.DeleteFunc(folders, isContent), "/") + "/" + exported.number
-}
-
-// placeOf returns the folder of a file, or the file if a platform's number stands in its own name.
-func placeOf(f File) string {
-	if _, isExported := exportedAuthor(filepath.Base(f.Path)); isExported {
-		return f.Path
+	for i, d := range c.Doubts {
+		if d.Students == nil {
+			c.Doubts[i] = Doubt{d.Reason, absent}
+		}
 	}
-	return filepath.Dir(f.Path)
 }

@@ -9,118 +9,180 @@ import (
 	"raftviz/cluster/say"
 )
 
-// evidence has the students of a class list whom the header and the path of one file name.
-type evidence struct {
-	// texts are the folders, the name of the file, and the names from its header and from a platform.
-	texts []string
-	// claims has the students for each name or ID in the texts. The file's student must be in all claims.
-	claims [][]int
-	// hints only choose among students with similar names. The most reliable comes first.
-	hints [][]int
-	// uploader is the student whom a platform names. It is zero for none.
-	uploader author
-}
+// This file finds the students of a class list whom one file names. verdict.go decides whether the file counts.
+
+// role says where a field comes from.
+type role int
 
 const (
-	// minIDDigits keeps the numbers of tasks and days from being read as those of students.
-	minIDDigits = 4
-	// maxPlatformDigits is the usual length of the numbers that a platform writes beside a name. They can be equal to the
-	// ID of another student.
-	maxPlatformDigits = 5
+	inPath role = iota
+	inHeader
+	uploaderName
+	uploaderLogin
 )
+
+// field is a text that can name a student: the name of a folder or a file, or a piece of it.
+type field struct {
+	text string
+	role role
+	// path ends with the folder or the file whose name has the field. It is "" for the header.
+	path   string
+	words  spelling
+	claims []claim
+}
+
+// claim is a whole name or ID in a field, with the students whom it fits.
+type claim struct {
+	mention
+	students []int
+	isID     bool
+}
+
+// evidence has what the path and the header of one file say.
+type evidence struct {
+	File
+	// fields begins with the outermost folder, and ends with the header.
+	fields []field
+	// upload is zero if no platform has named the file.
+	upload upload
+	// students fit all claims. bySpelling is set if only the order or the accents of a name have chosen among them.
+	students   []int
+	bySpelling bool
+}
+
+// minIDDigits keeps the numbers of tasks and days from being read as those of students.
+const minIDDigits = 4
 
 var (
 	year = regexp.MustCompile(`^20\d\d$`)
-	// anonymous matches what Moodle writes in place of a name for blind marking.
-	anonymous = regexp.MustCompile(`^(Participant|Teilnehmer)`)
+	// betweenFields matches what platforms and raftviz serve write between a student and the name of their work.
+	betweenFields = regexp.MustCompile(` - |\+`)
 )
 
-// evidenceOf reads a file's header, and its path below the folder that is common to all files. The name of that folder
-// counts only if nothing else names a student.
-func (l classList) evidenceOf(f File, common []string) (e evidence) {
-	if uploader, ok := exportedAuthor(f.Path); ok {
-		e.uploader, e.hints = uploader, [][]int{l.withID[uploader.number], l.withID[idOf(spellingOf(uploader.name))]}
-		if owners := l.withID[uploader.number]; owners != nil && anonymous.MatchString(uploader.name) {
-			e.claims = append(e.claims, owners)
+// evidenceOf reads a file's header, and its path below the folder that is common to all files.
+func (l classList) evidenceOf(f File, common []string) *evidence {
+	e, parts := &evidence{File: f}, partsOf(filepath.Clean(f.Path))
+	first := len(common)
+	if slices.Equal(common, []string{"."}) {
+		first = 0
+	}
+	for i, part := range parts {
+		path, isFile := filepath.Join(parts[:i+1]...), i == len(parts)-1
+		if u, ok := uploadIn(part, isFile, l.isLogin); ok && e.upload == (upload{}) && (u.isCertain() || i >= first && l.namesStudent(u)) {
+			e.upload, part = u, u.rest
+			e.fields = append(e.fields, l.uploaderFields(u, path)...)
 		}
-		l.read(&e, uploader.name)
+		if isFile {
+			e.fields = append(e.fields, l.fieldsIn(stemOf(part), path)...)
+		} else if i >= first {
+			e.fields = append(e.fields, l.fieldsIn(folderName(part), path)...)
+		}
 	}
 	if a, ok := l.keys.headerAuthor(f); ok {
-		l.read(&e, a.name)
-	}
-	parts := partsOf(filepath.Clean(f.Path))
-	if !slices.Equal(common, []string{"."}) {
-		parts = parts[len(common):]
-	}
-	for _, folder := range parts[:len(parts)-1] {
-		l.read(&e, folderName(folder))
-	}
-	l.read(&e, stemOf(parts[len(parts)-1]))
-	if len(e.claims) == 0 && len(common) > 0 {
-		l.read(&e, folderName(common[len(common)-1]))
-	}
-	for _, text := range e.texts {
-		for _, field := range fieldsOf(text) {
-			e.hints = append(e.hints, l.withName[folded(field)]) // the exact spelling
-		}
+		e.fields = append(e.fields, l.field(a.name, inHeader, ""))
 	}
 	return e
 }
 
-// read adds the names and the IDs in a text. One that only says what a folder contains names nobody, unless it is the whole
-// name of a student.
-func (l classList) read(e *evidence, text string) {
-	e.texts = append(e.texts, text)
-	if isContent(text) && l.withName[folded(text)] == nil {
-		return
+// namesStudent tells the folders of ILIAS and Sakai from others of the same form, such as "DS_Week_5_2027".
+func (l classList) namesStudent(u upload) bool {
+	return claimedIn(l.uploaderFields(u, "")...) != nil && !isContent(u.login)
+}
+
+// fieldsIn splits the name of a folder or a file, unless that would cut a name or an address.
+func (l classList) fieldsIn(name, path string) []field {
+	whole := l.field(name, inPath, path)
+	pieces := say.Each(betweenFields.Split(name, -1), func(text string) field { return l.field(text, inPath, path) })
+	if !slices.Equal(claimedIn(pieces...), claimedIn(whole)) && len(whole.claims) == 1 {
+		return []field{whole}
 	}
-	mentions := mentionsAmongFacts(text, l.namesLike)
-	for _, m := range mentions {
-		e.claims = append(e.claims, l.studentsNamed(m.names))
+	return pieces
+}
+
+// claimedIn returns the words of each claim.
+func claimedIn(fields ...field) (texts []string) {
+	for _, f := range fields {
+		texts = append(texts, say.Each(f.claims, claim.text)...)
 	}
-	wordsOfNames := strings.Fields(idOf(spellingOf(strings.Join(namesOf(mentions), " "))))
-	for _, id := range l.idsIn(text) {
-		canBeOfPlatform := len(mentions) > 0 && len(id) <= maxPlatformDigits || e.uploader.name != ""
-		switch {
-		case slices.Contains(wordsOfNames, id):
-		case isNumber(id) && canBeOfPlatform:
-			e.hints = append(e.hints, l.withID[id])
-		default:
-			e.claims = append(e.claims, l.studentsMeantBy(id))
-		}
+	return texts
+}
+
+func (c claim) text() string { return c.names[0] }
+
+func (l classList) uploaderFields(u upload, path string) []field {
+	name, login := l.field(u.name, uploaderName, path), l.field(u.login, uploaderLogin, path)
+	if u.isAnonymous() {
+		name = field{text: u.number, role: uploaderName, path: path}
+		name.claimFor(l.withExactID[u.number])
+	}
+	login.claimFor(l.withExactID[strings.ToLower(u.login)])
+	return []field{name, login}
+}
+
+// claimFor makes the whole field an ID of some students, if there are any.
+func (f *field) claimFor(owners []int) {
+	if len(owners) > 0 {
+		f.claims = []claim{{mention{[]string{f.text}, 0, len(f.words)}, owners, true}}
 	}
 }
 
-// namesLike returns all names that fit, because a platform can write "Wei Li" as "Li_Wei".
-func (l classList) namesLike(s spelling) []string { return slices.Concat(l.names.compare(s)) }
+// field finds the longest names and IDs in a text. One that only says what a folder contains names nobody, unless it is the
+// whole name of a student.
+func (l classList) field(text string, r role, path string) field {
+	f := field{text: text, role: r, path: path, words: spellingOf(text)}
+	if isContent(text) && l.withName[folded(text)] == nil {
+		return f
+	}
+	for _, m := range mentionsIn(text, func(s spelling) []string {
+		if l.isID(s, text) || len(l.studentsNamed(s)) > 0 {
+			return []string{idOf(s)}
+		}
+		return nil
+	}) {
+		words := f.words[m.start:m.end]
+		c := claim{mention: m, students: l.studentsNamed(words)}
+		if l.isID(words, text) {
+			c.isID = len(c.students) == 0
+			c.students = slices.Concat(c.students, l.studentsMeantBy(idOf(words), text))
+		}
+		f.claims = append(f.claims, c)
+	}
+	return f
+}
 
-func (l classList) studentsNamed(names []string) (students []int) {
-	for _, name := range names {
-		students = append(students, l.withName[folded(name)]...)
+// studentsNamed returns all whose names fit in any order, because a platform can write "Wei Li" as "Li_Wei".
+func (l classList) studentsNamed(s spelling) []int {
+	key := strings.Join(say.Each(s, func(w word) string { return w.written }), " ")
+	students, known := l.fitting[key]
+	if !known {
+		for _, name := range slices.Concat(l.names.compare(s)) {
+			students = append(students, l.withName[folded(name)]...)
+		}
+		l.fitting[key] = students
 	}
 	return students
 }
 
-// idsIn returns the IDs of the list that stand in a text as whole words. An address counts only as a whole.
-func (l classList) idsIn(text string) []string {
-	return namesOf(mentionsAmongFacts(text, func(s spelling) []string {
-		id := idOf(s)
-		isShortNumber := len(id) < minIDDigits && isNumber(id)
-		canBeYear := year.MatchString(id) && id != text
-		isPartOfAddress := strings.Contains(text, "@") && !l.isAddress[id]
-		if l.withID[id] == nil || isShortNumber || canBeYear || isPartOfAddress {
-			return nil
-		}
-		return []string{id}
-	}))
+// isID reports whether some words of a text are an ID of the list. An address counts only as a whole.
+func (l classList) isID(s spelling, text string) bool {
+	id := idOf(s)
+	if l.withID[id] == nil {
+		return false
+	}
+	isShortNumber := isNumber(id) && len(s[0].plain) < minIDDigits
+	canBeYear := year.MatchString(id) && id != text
+	isPartOfAddress := strings.Contains(text, "@") && !l.isAddress[id]
+	return !isShortNumber && !canBeYear && !isPartOfAddress
 }
+
+func (l classList) isLogin(text string) bool { return l.withExactID[strings.ToLower(text)] != nil }
 
 func isNumber(text string) bool { return strings.Trim(text, "0123456789") == "" }
 
-// studentsMeantBy returns the owners of an ID, and those for whom it is their name or a word of it. The login ali does not
-// show whether a file is from its owner or from Ali Khan.
-func (l classList) studentsMeantBy(id string) []int {
-	students := slices.Concat(l.withID[id], l.studentsNamed(l.namesLike(spellingOf(id))))
+// studentsMeantBy returns the owners of an ID in a text, and those for whom it is a word of their name. The login ali does not
+// show whether a file is from its owner or from Ali Khan. Punctuation chooses between a.li and a_li.
+func (l classList) studentsMeantBy(id, text string) []int {
+	students := narrowed(slices.Clone(l.withID[id]), l.withExactID[strings.ToLower(text)])
 	for student := range l.people {
 		if slices.Contains(l.wordsOf(student), id) {
 			students = append(students, student)
@@ -130,41 +192,55 @@ func (l classList) studentsMeantBy(id string) []int {
 }
 
 // wordsOf returns the words of a student's name, without accents.
-func (l classList) wordsOf(student int) []string {
-	return say.Each(l.names.spellings[folded(l.people[student].Name)], func(w word) string { return w.plain })
-}
+func (l classList) wordsOf(student int) []string { return plainWords(l.spellings[student]) }
 
-// isOthersUpload reports whether Moodle or Canvas names somebody who has nothing in common with a student. Blackboard
-// writes only a login, which the list can lack.
-func (l classList) isOthersUpload(uploader author, student int) bool {
-	if uploader.number == "" || anonymous.MatchString(uploader.name) {
-		return false
-	}
-	var own evidence
-	l.read(&own, uploader.name)
-	hasWord := func(word string) bool { return strings.Contains(idOf(spellingOf(uploader.name)), word) }
-	return len(own.claims) == 0 && !slices.ContainsFunc(l.wordsOf(student), hasWord)
+func plainWords(s spelling) []string { return say.Each(s, func(w word) string { return w.plain }) }
+
+func (e *evidence) claims() []claim {
+	return slices.Concat(say.Each(e.fields, func(f field) []claim { return f.claims })...)
 }
 
 // named returns the students in any claim, in the order of the list.
-func (e evidence) named() []int {
-	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(e.claims...))))
+func (e *evidence) named() []int {
+	all := slices.Concat(say.Each(e.claims(), func(c claim) []int { return c.students })...)
+	return slices.Compact(slices.Sorted(slices.Values(all)))
 }
 
-// students returns those who fit all claims, and as many hints as possible.
-func (e evidence) students() []int {
-	students := e.named()
-	for _, claim := range e.claims {
-		students = inBoth(students, claim)
+// choose sets the students of a file. A platform's number, and then the exact spelling, choose among similar names.
+func (l classList) choose(e *evidence) {
+	e.students = e.named()
+	for _, c := range e.claims() {
+		e.students = inBoth(e.students, c.students)
 	}
-	for _, hint := range e.hints {
-		if fewer := inBoth(students, hint); len(fewer) > 0 {
-			students = fewer
+	e.students = narrowed(e.students, l.withExactID[e.upload.number])
+	e.bySpelling = len(e.students) > 1
+	for _, f := range e.fields {
+		if f.role == uploaderName && e.upload.platform == ilias { // it writes the last name first, without a comma
+			continue
 		}
+		for _, text := range fieldsOf(f.text) {
+			e.students = narrowed(e.students, l.withName[folded(text)])
+		}
+	}
+}
+
+// narrowed returns the students who fit a hint, or all if none does.
+func narrowed(students, hint []int) []int {
+	if fewer := inBoth(students, hint); len(fewer) > 0 {
+		return fewer
 	}
 	return students
 }
 
 func inBoth(a, b []int) []int {
 	return slices.DeleteFunc(slices.Clone(a), func(student int) bool { return !slices.Contains(b, student) })
+}
+
+// anchor returns the index of the outermost field that names a student. The student has chosen the names below it.
+func (e *evidence) anchor() int {
+	return slices.IndexFunc(e.fields, func(f field) bool { return len(f.claims) > 0 })
+}
+
+func (f field) isClaimed(word int) bool {
+	return slices.ContainsFunc(f.claims, func(c claim) bool { return c.start <= word && word < c.end })
 }

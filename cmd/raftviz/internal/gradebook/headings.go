@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// This file reads a class list that has headings, as platforms and offices export it.
+// This file reads the rows of a class list whose columns are known.
 
 // These match a heading in the form of headingOf.
 var (
@@ -19,28 +19,25 @@ var (
 // headingOf returns the same text for "First name", "first_name" and "FirstName".
 func headingOf(cell string) string { return withoutAccents(strings.Join(wordsOf(cell), "")) }
 
-// isHeadings reports whether a row has the heading of a name, or only those of IDs.
-func isHeadings(r record) bool {
-	if columnsOf(r).hasName() {
-		return true
-	}
-	return !slices.ContainsFunc(r.cells, func(cell string) bool { return !onlyIDHeading.MatchString(headingOf(cell)) })
-}
-
 // onlyIDHeading is stricter than idHeading, which also matches the name David.
-var onlyIDHeading = regexp.MustCompile(`^(e?mail(address)?|login|user(name|id)|(student)?id|学号)?$`)
+var onlyIDHeading = regexp.MustCompile(`^(e?mail(address)?|login|user(name|id)|(student)?id|identifier|学号)$`)
 
 // columns has the indexes of the columns of a class list, -1 for one that it lacks.
 type columns struct {
 	first, last, name int
 	ids               []int
+	// given is the column of GitHub Classroom with what the teacher has written. Each student has chosen its "name".
+	given int
 }
 
 func columnsOf(headings record) columns {
 	find := func(heading *regexp.Regexp) int {
 		return slices.IndexFunc(headings.cells, func(cell string) bool { return heading.MatchString(headingOf(cell)) })
 	}
-	c := columns{first: find(firstNameHeading), last: find(lastNameHeading), name: find(nameHeading)}
+	c := columns{first: find(firstNameHeading), last: find(lastNameHeading), name: find(nameHeading), given: -1}
+	if headings.find("github_username") >= 0 {
+		c.given = headings.find("identifier")
+	}
 	for i, cell := range headings.cells {
 		if idHeading.MatchString(headingOf(cell)) {
 			c.ids = append(c.ids, i)
@@ -55,18 +52,20 @@ func (c columns) hasName() bool { return c.name >= 0 || c.first >= 0 && c.last >
 var noStudent = regexp.MustCompile(`(?i)^(points possible|student, test|test student|(grand )?total\b.*|sum|summe|average|合计|总计)$|[:：]`)
 
 // peopleBelow returns the students in the rows below the headings.
-func peopleBelow(headings record, rows []record) (people []Person) {
-	c := columnsOf(headings)
+func (c columns) peopleBelow(headings record, rows []record) (people []Person) {
+	hasIDs := slices.ContainsFunc(rows, func(r record) bool { return len(c.idsIn(r)) > 0 })
 	for _, r := range rows {
 		if len(headings.cells) == 1 { // the comma of "Li, Anna" separates no cells
 			r.cells = []string{strings.Join(r.cells, ", ")}
 		}
-		p := Person{Name: c.nameIn(r), IDs: c.idsIn(r), Line: r.line}
+		p := Person{Name: c.nameIn(r), IDs: c.idsIn(r), Line: r.line, Late: lateIn(headings, r)}
 		if p.Name == "" && len(p.IDs) > 0 {
 			p.Name = p.IDs[0]
 		}
 		isRepeatedHeading := slices.Equal(r.cells, headings.cells)
-		if p.Name != "" && !isRepeatedHeading && !noStudent.MatchString(p.Name) {
+		// Google Classroom has the rows "Date" and "Points" above the students.
+		isSubheading := people == nil && hasIDs && p.IDs == nil && min(c.first, c.last) >= 0 && (r.cell(c.first) == "" || r.cell(c.last) == "")
+		if p.Name != "" && !isSubheading && !isRepeatedHeading && !noStudent.MatchString(p.Name) {
 			people = append(people, p)
 		}
 	}
@@ -77,8 +76,10 @@ func peopleBelow(headings record, rows []record) (people []Person) {
 func (c columns) nameIn(r record) string {
 	first, last, name := r.cell(c.first), r.cell(c.last), r.cell(c.name)
 	switch {
+	case isWholeName(r.cell(c.given)):
+		return r.cell(c.given)
 	case c.first >= 0 && c.last >= 0:
-	case slices.Contains(wordsOf(name), folded(first+last)) && len(wordsOf(name)) > 1:
+	case isPartOfName(first+last, name):
 		return name
 	case c.first >= 0:
 		last = name
@@ -93,7 +94,7 @@ func (c columns) nameIn(r record) string {
 
 func (c columns) idsIn(r record) (ids []string) {
 	for i, cell := range r.cells {
-		isID := slices.Contains(c.ids, i) || strings.Contains(cell, "@")
+		isID := slices.Contains(c.ids, i) && (i != c.given || !isWholeName(cell)) || strings.Contains(cell, "@")
 		if id := strings.TrimPrefix(cell, "#"); isID && len(wordsOf(id)) > 0 { // Brightspace writes "#ali"
 			ids = append(ids, id)
 		}
@@ -107,4 +108,16 @@ func (r record) cell(column int) string {
 		return ""
 	}
 	return r.cells[column]
+}
+
+// find returns the column with a heading, -1 for none.
+func (r record) find(heading string) int {
+	return slices.IndexFunc(r.cells, func(cell string) bool { return headingOf(cell) == headingOf(heading) })
+}
+
+func isWholeName(cell string) bool { return isFullName(cell) || chineseName.MatchString(cell) }
+
+func isPartOfName(part, name string) bool {
+	words, all := wordsOf(part), wordsOf(name)
+	return len(words) < len(all) && !slices.ContainsFunc(words, func(word string) bool { return !slices.Contains(all, word) })
 }

@@ -3,15 +3,14 @@ package gradebook
 import (
 	"encoding/csv"
 	"errors"
+	"fmt"
 	"io"
 	"regexp"
 	"slices"
 	"strings"
-	"unicode/utf8"
-
-	"golang.org/x/text/encoding/charmap"
 
 	"raftviz/cluster/say"
+	"raftviz/cmd/raftviz/internal/office"
 )
 
 // Person is a student of a class list.
@@ -21,6 +20,8 @@ type Person struct {
 	IDs []string
 	// Line is the line of the list, counted from 1.
 	Line int
+	// Late is what the list says about late work, "" for nothing.
+	Late string
 }
 
 // record is a row of a class list, with the blanks around its cells removed.
@@ -29,75 +30,118 @@ type record struct {
 	line  int
 }
 
-// ParseList reads a class list: a table with headings, or one student on each line. Errors begin with file.
-func ParseList(file, text string) ([]Person, error) {
-	text, ok := asUTF8(text)
+// List is a class list.
+type List struct {
+	People []Person
+	// Notes say how the list was read.
+	Notes []*say.Text
+}
+
+// ParseList reads a class list: a table with headings, or one student on each line. chosen can be nil. Errors begin with file.
+func ParseList(file, text string, chosen Columns) (List, error) {
+	text, guess, ok := office.Decode(text)
 	if !ok {
-		return nil, say.Errorf(`%s: the encoding is unknown; save the list as "CSV UTF-8"`, file)
+		return List{}, say.Errorf(`%s: the encoding is unknown; save the list as "CSV UTF-8"`, file)
+	}
+	if markup.MatchString(text) {
+		return List{}, say.Errorf(`%s: the file is HTML or XML; save the list as XLSX or "CSV UTF-8"`, file)
 	}
 	if sshKey.MatchString(text) {
-		return nil, say.Errorf("%s: the file has SSH keys; give it with --keys", file)
+		return List{}, say.Errorf("%s: the file has SSH keys; give it with --keys", file)
 	}
-	people, err := parsePeople(text)
+	records, err := splitText(text, chosen)
 	if err != nil {
-		return nil, say.Errorf("%s:%w", file, err)
+		return List{}, say.Errorf("%s:%w", file, err)
 	}
-	if len(people) == 0 {
-		return nil, say.Errorf("%s: the list has no student; write one name on each line", file)
+	list, err := listOf(file, records, chosen)
+	if guess != "" {
+		list.Notes = append(list.Notes, say.New("%s: it is not UTF-8; it is read as %s, which is a guess", file, guess))
 	}
-	return withoutRepeats(people), nil
+	return list, err
+}
+
+// ListInSheet is ParseList for a sheet of a workbook.
+func ListInSheet(file string, sheet office.Sheet, chosen Columns) (List, error) {
+	width := 0
+	for _, cells := range sheet.Rows {
+		width = max(width, len(cells))
+	}
+	var records []record
+	for i, cells := range sheet.Rows {
+		if r := (record{append(say.Each(cells, cleanCell), make([]string, width-len(cells))...), i + 1}); !r.isEmpty() {
+			records = append(records, r)
+		}
+	}
+	list, err := listOf(file, records, chosen)
+	if sheet.Others != nil {
+		list.Notes = append(list.Notes, say.New("%s: only the sheet %q is read, and not %s", file, sheet.Name, strings.Join(sheet.Others, ", ")))
+	}
+	return list, err
+}
+
+// listOf finds the students in the rows of a list.
+func listOf(file string, records []record, chosen Columns) (List, error) {
+	rows := slices.DeleteFunc(slices.Clone(records), record.isComment)
+	t, err := tableOf(rows, chosen)
+	if err != nil {
+		return List{}, say.Errorf("%s: %w", file, err)
+	}
+	people, err := t.people()
+	if err != nil {
+		return List{}, say.Errorf("%s:%w", file, err)
+	}
+	if people = withoutRepeats(people); len(people) == 0 {
+		return List{}, say.Errorf("%s: the list has no student; write one name on each line", file)
+	}
+	list := List{people, []*say.Text{say.New("%s: students: %d; %s", file, len(people), t.describe())}}
+	isUsed := map[int]bool{t.headings.line: true}
+	for _, p := range people {
+		isUsed[p.Line] = true
+	}
+	if dropped := slices.DeleteFunc(records, func(r record) bool { return isUsed[r.line] }); len(dropped) > 0 {
+		list.Notes = append(list.Notes, say.New("%s: dropped rows: %s", file, strings.Join(say.Each(dropped, record.excerpt), ", ")))
+	}
+	return list, nil
+}
+
+func (r record) excerpt() string {
+	return fmt.Sprintf("%d %.40q", r.line, cleanCell(strings.Join(r.cells, " ")))
+}
+
+func (r record) isEmpty() bool { return len(wordsOf(strings.Join(r.cells, " "))) == 0 }
+
+// isComment is also true for the line with which Excel learns the separator. A "#" alone is the heading of a column.
+func (r record) isComment() bool {
+	return strings.HasPrefix(r.cells[0], "# ") || strings.HasPrefix(r.cells[0], "sep=")
 }
 
 var (
+	markup     = regexp.MustCompile(`(?i)^\s*<(\?xml|!doctype|html|head|meta|style|div|table)[\s>]`)
 	sshKey     = regexp.MustCompile(`(?m)^(ssh-|ecdsa-|sk-)\S+ AAAA|^---- BEGIN SSH2`)
 	tightComma = regexp.MustCompile(`(?m),(\S|$)|,.*,`)
 	// separators are those that spreadsheets write between cells. A name can contain a comma, so that comes last.
 	separators = []rune{'\t', ';', '|', ','}
 )
 
-// asUTF8 also reads Windows-1252, in which Excel saves a CSV file in western countries. Its names have few bytes above
-// ASCII in a row. Other encodings have more, and cannot be told apart.
-func asUTF8(text string) (decoded string, ok bool) {
-	if utf8.ValidString(text) {
-		return text, true
-	}
-	const maxAccentsInARow = 3
-	run := 0
-	for _, b := range []byte(text) {
-		if run++; b < utf8.RuneSelf {
-			run = 0
-		}
-		if run > maxAccentsInARow {
-			return "", false
-		}
-	}
-	decoded, err := charmap.Windows1252.NewDecoder().String(text)
-	return decoded, err == nil
-}
-
-// parsePeople looks for the headings with each separator. Its errors begin with the line.
-func parsePeople(text string) ([]Person, error) {
+// splitText returns the rows for the separator that gives headings, or else for the first one that the text has. Its errors
+// begin with the line.
+func splitText(text string, chosen Columns) ([]record, error) {
 	used := slices.DeleteFunc(slices.Clone(separators), func(r rune) bool { return !strings.ContainsRune(text, r) })
 	if len(used) == 0 {
 		used = separators
 	}
 	for _, separator := range used {
-		records, err := recordsOf(text, separator)
-		if at := slices.IndexFunc(records, isHeadings); at >= 0 {
-			return peopleBelow(records[at], records[at+1:]), err
+		if records, err := recordsOf(text, separator); findHeadings(records, chosen) >= 0 {
+			return records, err
 		}
 	}
-	if used[0] == ',' && !tightComma.MatchString(text) && !idInName.MatchString(text) {
+	if used[0] == ',' && chosen == nil && !tightComma.MatchString(text) && !idInName.MatchString(text) {
 		used[0] = '\t' // each line is one name, such as "Li, Anna"
 	}
-	records, err := recordsOf(text, used[0])
-	if err != nil {
-		return nil, err
-	}
-	return peopleWithoutHeadings(records)
+	return recordsOf(text, used[0])
 }
 
-// recordsOf returns the rows up to the first error, without empty rows and comments.
+// recordsOf returns the rows up to the first error, without empty rows.
 func recordsOf(text string, separator rune) (records []record, err error) {
 	reader := csv.NewReader(strings.NewReader(text + "\n\n")) // a quotation that is not closed takes these lines
 	reader.Comma, reader.FieldsPerRecord, reader.LazyQuotes = separator, -1, true
@@ -113,22 +157,29 @@ func recordsOf(text string, separator rune) (records []record, err error) {
 		if isOpen := strings.HasSuffix(cells[len(cells)-1], "\n\n"); isOpen {
 			return records, say.Errorf("%d: a quotation mark is not closed", line)
 		}
-		cells = say.Each(cells, cleanCell)
-		if len(wordsOf(strings.Join(cells, " "))) > 0 && !comment.MatchString(cells[0]) {
-			records = append(records, record{cells, line})
+		if r := (record{say.Each(cells, cleanCell), line}); !r.isEmpty() {
+			records = append(records, r)
 		}
 	}
 }
 
+// These match the forms in which spreadsheets write an ID that is a number.
 var (
-	// comment matches a comment, and the line with which Excel learns the separator.
-	comment = regexp.MustCompile(`^(#( |$)|sep=)`)
-	// excelText matches the forms that keep a number text in Excel: ="007" and '007.
-	excelText = regexp.MustCompile(`^="(.*)"$|^'(\d.*)$`)
+	// excelText matches ="007", '007 and 7001.0.
+	excelText = regexp.MustCompile(`^="(.*)"$|^'(\d.*)$|^(\d+)[.,]00?$`)
+	thousands = regexp.MustCompile(`^[1-9]\d{0,2}([,. '’]\d{3})+$`)
+	exponent  = regexp.MustCompile(`^(\d)[.,](\d+)[eE]\+?(\d\d?)$`)
 )
 
 func cleanCell(cell string) string {
-	return excelText.ReplaceAllString(strings.Join(strings.Fields(cell), " "), "$1$2")
+	cell = excelText.ReplaceAllString(strings.Join(strings.Fields(cell), " "), "$1$2$3")
+	if thousands.MatchString(cell) {
+		return strings.Join(wordsOf(cell), "")
+	}
+	if m := exponent.FindStringSubmatch(cell); m != nil && len(m[2]) >= number(m[3]) { // a shorter one has lost digits
+		return m[1] + m[2][:number(m[3])]
+	}
+	return cell
 }
 
 // withoutRepeats drops a line that repeats the name and the IDs of an earlier one. Without IDs, it can be a namesake.
@@ -156,17 +207,17 @@ func peopleWithoutHeadings(records []record) (people []Person, err error) {
 	for _, r := range records {
 		names, ids := splitCells(r.cells)
 		switch {
-		case noStudent.MatchString(r.cells[0]):
+		case noStudent.MatchString(joinParts(names)):
 		case len(names) > 2:
-			return nil, say.Errorf(`%d: it is unclear which cells are the name; add a first line such as "First name,Last name,Login"`, r.line)
+			return nil, say.Errorf(`%d: it is unclear which cells are the name; name the columns, as in --columns first=1,last=2,id=3`, r.line)
 		case len(names) > 0:
-			people = append(people, Person{joinParts(names), ids, r.line})
+			people = append(people, Person{Name: joinParts(names), IDs: ids, Line: r.line})
 		case len(ids) > 0:
-			people = append(people, Person{ids[0], ids, r.line})
+			people = append(people, Person{Name: ids[0], IDs: ids, Line: r.line})
 		}
 	}
 	if len(people) > 1 && hasUnknownHeadings(people) {
-		return nil, say.Errorf(`%d: the headings are unknown; use for example "First name,Last name,Email"`, people[0].Line)
+		return nil, say.Errorf(`%d: the headings are unknown; name the columns, as in --columns first=1,last=2,id=3`, people[0].Line)
 	}
 	return people, nil
 }

@@ -17,6 +17,9 @@ func TestAClassListIsReadAsTeachersHaveIt(t *testing.T) {
 	for want, texts := range map[string][]string{
 		"Anna Li; José García": {
 			"Anna Li\nJosé García",
+			"#,Name,Group\n1,Anna Li,A\n2,José García,B\n",
+			"Anna Li,Student\nJosé García,Student\n",
+			"Students\nFirst name,Last name\nAnna,Li\nJosé,García\n",
 			"# week 5\nStudents:\n\n  Anna\u00a0Li \n\nJosé  García\n\n",
 			"Name\nAnna Li\nJosé García\nTotal: 2\n",
 			"1. Anna Li\n2. José García\n",
@@ -38,16 +41,25 @@ func TestAClassListIsReadAsTeachersHaveIt(t *testing.T) {
 		"Li, Anna=5511=0071": {
 			"Student,ID,SIS User ID,\"Week 5\n(12)\"\n    Points Possible,,,2\n\"Li, Anna\",5511,=\"0071\",1\n\"Student, Test\",9,,\n",
 		},
-		"张三=2021001":                  {"2021001 张三", "2021001张三", "序号,学号,姓名\n1,2021001,张三", "名,姓,学号\n三,张,2021001"},
-		"David; Sid":                  {"David\nSid\n"},
-		"Wei Zhang; Wei Zhang":        {"Wei Zhang\nWei Zhang\n"},
-		"Student 1; Student 2":        {"Student 1\nStudent 2\n"},
-		"ali=ali; dr=dr":              {"Login\nali\ndr\n"},
-		"a@example.edu=a@example.edu": {"a@example.edu\n", "Email\na@example.edu\n"},
+		"张三=2021001": {"2021001 张三", "2021001张三", "2.021.001;张三", "2.021001E+06;张三", "序号,学号,姓名\n1,2021001,张三", "名,姓,学号\n三,张,2021001"},
+		"Anna Li=a@x.edu; Ben Roy=b@x.edu": {
+			"Anna Li,a@x.edu,Student\nBen Roy,b@x.edu,Student\n",
+			"Naam,E-mailadres,Rol\nAnna Li,a@x.edu,Student\nBen Roy,b@x.edu,Docent\n",
+			"Last Name,First Name,Email Address,Week 5\nDate,,,21-Mar-2027\nPoints,,,2\nLi,Anna,a@x.edu,\nRoy,Ben,b@x.edu,\n",
+		},
+		"Sum Wing; Li Anna":             {"Sum,Wing\nLi,Anna\nSum,2\n"},
+		"Anna Maria Li":                 {"Name,First name\nAnna Maria Li,Anna Maria\n"},
+		"Yang Li=yl9":                   {"identifier,github_username,name\nYang Li,yl9,Leo\n"},
+		"Participant 41=Participant 41": {"Identifier,Status,Grade\nParticipant 41,Submitted,\n"},
+		"David; Sid":                    {"David\nSid\n"},
+		"Wei Zhang; Wei Zhang":          {"Wei Zhang\nWei Zhang\n"},
+		"Student 1; Student 2":          {"Student 1\nStudent 2\n"},
+		"ali=ali; dr=dr":                {"Login\nali\ndr\n"},
+		"a@example.edu=a@example.edu":   {"a@example.edu\n", "Email\na@example.edu\n"},
 	} {
 		for _, text := range texts {
-			if people, err := ParseList("list", text); err != nil || describePeople(people) != want {
-				t.Errorf("%q has %q (%v), want %q", text, describePeople(people), err, want)
+			if list, err := ParseList("list", text, nil); err != nil || describePeople(list.People) != want {
+				t.Errorf("%q has %q (%v), want %q", text, describePeople(list.People), err, want)
 			}
 		}
 	}
@@ -55,15 +67,15 @@ func TestAClassListIsReadAsTeachersHaveIt(t *testing.T) {
 
 func TestAnUnclearClassListIsRefused(t *testing.T) {
 	for text, want := range map[string]string{
-		"":                                   "list: the list has no student",
-		"First name,Last name\n":             "list: the list has no student",
-		"\xd5\xc5\xc8\xfd\n":                 "list: the encoding is unknown",
-		"ssh-ed25519 AAAAC3 Anna Li\n":       "list: the file has SSH keys",
-		"Name,Login\n\"Anna Li,ali\nBen,b\n": "list:2: a quotation mark is not closed",
-		"Ben\nAnna,Li,Physics\n":             "list:2: it is unclear which cells are the name",
-		"Imię,Adres\nAnna,a@example.edu\n":   "list:1: the headings are unknown",
+		"":                       "list: the list has no student",
+		"First name,Last name\n": "list: the list has no student",
+		"\xc0\xed\xed\xe0 \xcf\xe5\xf2\xf0\xee\xe2\xe0\n": "list: the encoding is unknown",
+		"ssh-ed25519 AAAAC3 Anna Li\n":                    "list: the file has SSH keys",
+		"Name,Login\n\"Anna Li,ali\nBen,b\n":              "list:2: a quotation mark is not closed",
+		"Ben\nAnna,Li,Physics\n":                          "list:2: it is unclear which cells are the name",
+		"Imię,Adres\nAnna,a@example.edu\n":                "list:1: the headings are unknown",
 	} {
-		if _, err := ParseList("list", text); !strings.HasPrefix(fmt.Sprint(err), want) {
+		if _, err := ParseList("list", text, nil); !strings.HasPrefix(fmt.Sprint(err), want) {
 			t.Errorf("%q gives %v, want %s", text, err, want)
 		}
 	}
@@ -73,7 +85,8 @@ func FuzzParseList(f *testing.F) {
 	f.Add("First name;Last name;Login\nAnna;Li;ali\n", "hw/Li_Anna_ali_7/a.raft")
 	f.Add("Anna Li\nAnna Li\n(\n", "hw/anna-li.raft")
 	f.Fuzz(func(t *testing.T, text, path string) {
-		people, err := ParseList("list", text)
+		list, err := ParseList("list", text, nil)
+		people := list.People
 		if err != nil || len(path) > 255 {
 			return
 		}

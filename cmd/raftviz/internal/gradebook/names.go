@@ -24,6 +24,8 @@ type File struct {
 	Student, Key string
 	// Task is the number of the task in the header, 0 for none.
 	Task int
+	// Topics has the titles of the homework and its tasks. Their words are no part of a name.
+	Topics string
 
 	// groups are the first folders below Root that contain several students. readLayout sets them, and corrects Root.
 	groups []string

@@ -1,0 +1,36 @@
+// Package keyuri says what a request to one of raftviz's own nodes means. The REST API, the command "http" and the limits of
+// a goal share it.
+package keyuri
+
+import (
+	"slices"
+	"strings"
+)
+
+// These query parameters are not in raftexample's API. They are not part of the key.
+const (
+	WaitForCommit = "wait=commit"
+	Linearizable  = "consistency=linearizable"
+)
+
+// Cut removes a query parameter from a URI and reports whether it was there. The
+// rest does not change, because raftexample's key is the whole URI as the client sent it.
+func Cut(uri, parameter string) (rest string, found bool) {
+	path, query, _ := strings.Cut(uri, "?")
+	parts := strings.Split(query, "&")
+	kept := slices.DeleteFunc(slices.Clone(parts), func(part string) bool { return part == parameter })
+	switch len(kept) {
+	case len(parts):
+		return uri, false
+	case 0:
+		return path, true
+	}
+	return path + "?" + strings.Join(kept, "&"), true
+}
+
+// Reserved reports whether a path, with or without a query, belongs to raftviz itself.
+func Reserved(uri string) bool {
+	path, _, _ := strings.Cut(uri, "?")
+	first, _, _ := strings.Cut(strings.TrimPrefix(path, "/"), "/")
+	return first == "_raftviz" || first == "metrics"
+}
