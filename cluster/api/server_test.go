@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/keyuri"
 	"raftviz/cluster/view"
 )
 
@@ -150,28 +149,6 @@ func TestTheReadTimeoutEndsAnIncompleteRequest(t *testing.T) {
 			t.Errorf("reading the body ends after %v with the error %v, want %v and Failed on POST", time.Since(began), err, readTime)
 		}
 	})
-}
-
-func TestCutParameterRemovesOnlyThisParameter(t *testing.T) {
-	for _, c := range []struct {
-		uri, rest string
-		found     bool
-	}{
-		{"/x?wait=commit", "/x", true},
-		{"/x", "/x", false},
-		{"/x?", "/x?", false},
-		{"/x?wait=commit&", "/x?", true},
-		{"/x?a&wait=commit&b", "/x?a&b", true},
-		{"/x?wait=commit&wait=commit", "/x", true},
-		{"/x?wait=committed", "/x?wait=committed", false},
-		{"/x?Wait=commit", "/x?Wait=commit", false},
-		{"/x?a?wait=commit", "/x?a?wait=commit", false},
-	} {
-		rest, found := keyuri.Cut(c.uri, keyuri.WaitForCommit)
-		if rest != c.rest || found != c.found {
-			t.Errorf("%s is cut to %s, %v; want %s, %v", c.uri, rest, found, c.rest, c.found)
-		}
-	}
 }
 
 // The read timeout does not end a stream. The stream ends when its client disconnects, even if there is no

@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -221,7 +222,9 @@ func (s *markSheet) skip(f homework) error {
 	if !s.json {
 		return nil
 	}
-	return writeJSON(grade.Result{File: f.name(), Missing: []grade.Missing{}}, timing{}, f.doubt.Reason)
+	result := s.exam.failed(f.path, errors.New(f.skipped)).Result
+	result.File = f.name()
+	return writeJSON(result, timing{}, f.doubt.Reason)
 }
 
 // addDoubt writes the doubt about a file into the rows that it concerns, and returns that text.
