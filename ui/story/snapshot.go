@@ -43,6 +43,9 @@ func (t *teller) snapshot() *say.Text {
 	for _, m := range t.Messages {
 		switch to := t.Node(m.To); {
 		case m.From != t.lead.ID || to == nil || !t.reached(to):
+		case m.Snapshot != nil && replacesSaved(t.lead, to, m.Snapshot):
+			return say.New("%v has compacted up to entry %d, so it sends %v a new snapshot at index %d. raftexample would send the saved one at %d.",
+				m.From, t.lead.Log.Compacted, m.To, m.Snapshot.Index, t.lead.Disk.Snapshot)
 		case m.Snapshot != nil:
 			return say.New("%v sends %v its snapshot at index %d in a MsgSnap, in place of the entries up to there.", m.From, m.To, m.Snapshot.Index)
 		case m.Type == raftpb.MsgApp && len(m.Entries) > 0 && m.Index == to.Log.Last() && keptFor(t.lead, to):
@@ -119,4 +122,10 @@ func (t *teller) caughtUpBy(id view.NodeID, since int) *say.Text {
 		return say.New("%v has caught up without a snapshot: %v had kept %s up to its snapshot, and no older one was missing.", id, lead.ID, kept(lead))
 	}
 	return nil
+}
+
+// replacesSaved reports whether one of raftviz's own leaders has made a new snapshot for a node that lacks compacted entries.
+func replacesSaved(lead, to *view.Node, sent *view.Snapshot) bool {
+	isOwn := !lead.IsRecorded() && lead.Unknown == 0
+	return isOwn && to.Log.Last() < lead.Log.Compacted && 0 < lead.Disk.Snapshot && lead.Disk.Snapshot < sent.Index
 }

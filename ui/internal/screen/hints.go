@@ -136,10 +136,14 @@ func (m *Model) withMainKeys(keys []frame.Hint, taken []string) (all, end []fram
 func (m *Model) appendHints(hints []frame.Hint, r rank, taken []string) []frame.Hint {
 	for i := range m.keys {
 		b, h := &m.keys[i], m.keys[i].hint
-		if b.place != onMain || b.rank(m) != r || b.replay != nil && m.replays() || h.when != nil && !h.when(m) || !b.isInBottomLine(m) || slices.Contains(taken, b.keys[0]) {
+		if b.place != onMain || b.rank(m) != r {
 			continue
 		}
-		hints = append(hints, b.hintNow(m))
+		isHiddenByReplay := b.replay != nil && m.replays()
+		isUseful := !isHiddenByReplay && (h.when == nil || h.when(m))
+		if isUseful && b.isInBottomLine(m) && !slices.Contains(taken, b.keys[0]) {
+			hints = append(hints, b.hintNow(m))
+		}
 	}
 	return hints
 }

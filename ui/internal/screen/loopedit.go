@@ -138,7 +138,7 @@ func (m *Model) ShowLoop() {
 	}
 	m.Pause()
 	m.opensCall, m.stack, m.cursors[frame.StagesPane] = false, askedStack{}, frame.Item{}
-	m.editor.Top = 0
+	m.editor.Top, m.editor.Held = 0, false
 	m.ClearStatus() // so that the caption explains the call
 	m.makeRoomForLoop()
 	if loop, isGoFile := m.givenLoop(); isGoFile {

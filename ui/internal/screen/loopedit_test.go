@@ -133,6 +133,17 @@ func TestTheRowsStayWhileACallIsClickedSwitchedAndDragged(t *testing.T) {
 	}
 }
 
+func TestALowPaneDoesNotScrollDuringADrag(t *testing.T) {
+	s := open(t, 120, 30, "cluster", "settle", "campaign 1", "settle", "put x 1")
+	s.Lacks("node.Advance")
+	x, from := s.Find("send(")
+	_, to := s.Find("saveWAL(")
+	s.LeftButton(x, from, tea.MouseActionPress)
+	s.LeftButton(x, to, tea.MouseActionRelease)
+	wantLoop(t, s.M, "save-snapshot send save-wal apply-snapshot append-storage publish trigger-snapshot advance")
+	s.Shows("node.Advance")
+}
+
 func TestWithoutAdvanceTheAnswerIsThatOfRaftNode(t *testing.T) {
 	s := open(t, 120, 36, "cluster", "settle", "loop all save-wal append-storage send publish")
 	s.Press("M", "!")
@@ -268,4 +279,11 @@ func TestBothKindsOfCodeGetTheRemarkAboutANewSnapshot(t *testing.T) {
 	s.Shows("a snapshot at 6, made anew")
 	s.Press("9")
 	s.Shows("raftexample would send the saved one.")
+}
+
+func TestABoxShowsThatHiddenEntriesAreCompacted(t *testing.T) {
+	s := open(t, 80, 24, "cluster nodes=4", "settle", "campaign 1", "settle", "put x 1", "put x 2", "settle")
+	s.Lacks("░")
+	s.Do("snapshot 1")
+	s.Shows("3…  ░▐")
 }

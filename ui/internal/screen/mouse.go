@@ -121,7 +121,7 @@ func (m *Model) click(x, y int) {
 		m.focus[m.page] = s.Pane
 		m.choose(s.Pane, s.Item)
 		if m.hasLoopKeys() && callOf(s.Item) != view.NoStage { // the user may drag it, or has missed a row with a finger
-			m.draggedRow = y
+			m.draggedRow, m.editor.Held = y, true
 		} else if again && (!m.mode.AwaitsMove(m) || !offerActions(m, s, x, y)) {
 			openSelected(m)
 		}
@@ -133,7 +133,8 @@ func (m *Model) release(x, y int) {
 	if target := m.dropTarget(x, y); target != view.NoStage {
 		dropCall(m, target)
 	}
-	m.dragging, m.draggedRow, m.editor.Target = false, 0, view.NoStage
+	m.dragging, m.draggedRow = false, 0
+	m.editor.Held, m.editor.Target = false, view.NoStage
 }
 
 // drag goes to the step at a column of the timeline, unless a command runs.

@@ -254,6 +254,13 @@ func narratorSnapshotChecks() checks {
 		}),
 		"%v has taken a snapshot at index %d. Its log keeps %s up to there. A follower gets the snapshot only if it needs older ones.": general("raft.maybeSendAppend",
 			func(s *statement) bool { return took(s) && keepsUpTo(s.node(0), s.number(1), s.text(2)) }),
+		"%v has compacted up to entry %d, so it sends %v a new snapshot at index %d. raftexample would send the saved one at %d.": fact(func(s *statement) bool {
+			lead := s.node(0)
+			isSent := slices.ContainsFunc(s.v.Messages, func(m view.InFlight) bool {
+				return m.Type == raftpb.MsgSnap && m.From == lead.ID && m.To == s.nodeID(2) && m.Snapshot.Index == s.number(3)
+			})
+			return isSent && lead.Log.First() == s.number(1)+1 && lead.Disk.Snapshot == s.number(4) && s.number(4) < s.number(3)
+		}),
 		"%v sends %v its snapshot at index %d in a MsgSnap, in place of the entries up to there.": fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.v.Messages, func(m view.InFlight) bool {
 				return m.Type == raftpb.MsgSnap && m.From == s.nodeID(0) && m.To == s.nodeID(1) && m.Snapshot.Index == s.number(2)

@@ -27,6 +27,7 @@ func init() {
 func TestNoCaptionSaysThatWaitingWorkHappens(t *testing.T) {
 	deed := regexp.MustCompile(`\b(sends|saves|asks|Watch)\b`)
 	allowed := []string{
+		"%v has compacted up to entry %d, so it sends %v a new snapshot at index %d. raftexample would send the saved one at %d.",
 		"%v sends %v its snapshot at index %d in a MsgSnap, in place of the entries up to there.",
 		"%v needs entry %d, but the log of %v now begins at %d. When the leader finds this out, it sends its snapshot.",
 		"%v has applied the change, and sends %v no new entries. Other members still have to apply it.",

@@ -174,6 +174,10 @@ func (p *pane) log(c grid.Canvas) {
 	if p.stripColumn > 0 {
 		c.Text(0, 0, paint.Dim, label)
 	}
+	hidesCompacted := p.n.Log.Compacted > 0 && p.strip.Column(p.n.Log.Compacted) < 0
+	if hidesCompacted && grid.Width(label) < p.stripColumn {
+		c.Text(p.stripColumn-1, 0, paint.Faint, "░")
+	}
 	p.strip.Draw(c, p.stripColumn, 0, p.n)
 	p.strip.MarkChanges(c, p.stripColumn, 0, p.was, p.n)
 }

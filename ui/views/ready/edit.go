@@ -47,6 +47,11 @@ func (p *smallNode) keepCallsVisible(l *listing) {
 		p.keepOnlyCalls(l)
 		return
 	}
+	if p.Editor.Held {
+		l.startAt(first, p.Editor.Top-l.y)
+		l.cutAfter(0)
+		return
+	}
 	selected := slices.IndexFunc(l.rows, func(r codeRow) bool { return r.number == int(p.Cursors[frame.SourcePane].Number) })
 	above := l.rowsAbove() + first
 	if p.Editor.Top > 0 {
@@ -54,14 +59,24 @@ func (p *smallNode) keepCallsVisible(l *listing) {
 	} else if above >= spare { // calls in the last rows would move with the height of the caption
 		above = 0
 	}
-	above = max(min(above, spare), first-selected, 0)
-	if l.rowsAbove()+first > above {
+	place := l.startAt(first, max(min(above, spare), first-selected, 0))
+	l.cutAfter(place + max(end, selected+1) - first)
+}
+
+// startAt adds empty rows or removes the first ones, so that rows[i] is in row y of the pane. It returns the new index.
+func (l *listing) startAt(i, y int) int {
+	if l.rowsAbove()+i > y {
 		l.notes = nil
 	}
-	above -= l.rowsAbove()
-	l.rows = slices.Concat(make([]codeRow, max(above-first, 0)), l.rows[max(first-above, 0):])
+	place := y - l.rowsAbove()
+	l.rows = slices.Concat(make([]codeRow, max(place-i, 0)), l.rows[min(max(i-place, 0), len(l.rows)):])
+	return place
+}
+
+// cutAfter removes the last rows if they do not fit, so that the list does not scroll. It keeps the first `needed` rows.
+func (l *listing) cutAfter(needed int) {
 	if room := l.height - l.rowsAbove(); len(l.rows)+l.rowsBelow() > room {
-		l.below, l.rows = nil, l.rows[:min(len(l.rows), max(room, above+max(end, selected+1)-first))]
+		l.below, l.rows = nil, l.rows[:min(len(l.rows), max(room, needed))]
 	}
 }
 

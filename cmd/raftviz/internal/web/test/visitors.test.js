@@ -131,17 +131,17 @@ test("taps solve a task on a phone, and change the view", async () => {
 test("a finger asks what breaks, and moves a call of the loop", async () => {
   const page = await open(`${address}#v=1&lesson=loop&step=6`, phone);
   const button = (name) => page.getByRole("button", { name, exact: true }).tap();
-  await shows(page, /○ [^]*send\([^]*wal\.Save/);
+  await shows(page, /○ [^]*send\([^]*saveWAL/);
   await page.getByRole("button", { name: "what breaks?" }).waitFor();
   await isAccessible(page);
   await button("what breaks?");
-  await shows(page, /The loop calls send before\s+wal\.Save/);
+  await shows(page, /The loop calls send before\s+saveWAL/);
   await button("back to the loop");
   await shows(page, /▸ +saveSnapshot/);
   await tap(page, /^ *send\b/);
   await shows(page, /▸ +send\(/);
   await button("later");
-  await shows(page, /Solved in 1 move[^]*wal\.Save[^]*send\(/);
+  await shows(page, /Solved in 1 move[^]*saveWAL[^]*send\(/);
 });
 
 test("a tap on a node moves the heavy frame, and the actions and the buttons follow it", async () => {
