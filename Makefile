@@ -1,4 +1,4 @@
-# `make ci` runs all that CI runs: .ci/run calls its two parts. The other targets are for developers.
+# `make ci` runs all that CI runs. CONTRIBUTING.md says how long each check takes.
 
 # RELEASE is the newest release.
 RELEASE = 037236a7
@@ -6,11 +6,20 @@ RELEASE = 037236a7
 # SCREENS are the packages that run a screen.
 SCREENS = ./ui $(addprefix ./ui/internal/,screen lessons class pictures)
 
-.PHONY: ci checks fmt vet lint complexity test test-long race example truth compat interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures etcd accuracy repairs tidy release windows
+.PHONY: ci quick api fmt vet lint complexity test test-long race truth compat interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures etcd accuracy repairs tidy release windows
 
-ci: test checks
+ci:
+	bash .ci/run
 
-checks: fmt vet lint complexity test-long interop race web-test windows recorder compat example
+# Runs a target for .ci/run.
+timed-%:
+	@bash .ci/timed $* $(MAKE) $*
+
+# Checks the code, and tests the packages in which a Go file differs from the commit SINCE.
+SINCE ?= HEAD
+CHANGED = $(sort $(dir $(shell git diff --name-only --diff-filter=d $(SINCE) '*.go'; git ls-files --others --exclude-standard '*.go')))
+quick: fmt complexity vet
+	go test ./cluster $(filter $(CHANGED:%/=raftviz/%),$(shell go list ./...))
 
 fmt:
 	@files="$$(gofmt -l */)"; test -z "$$files" || { echo "not gofmt'ed: $$files"; exit 1; }
@@ -36,7 +45,7 @@ complexity:
 test:
 	go test ./...
 
-# The long forms of the tests: all cases, and more repetitions. Those of TestReleased… belong to compat.
+# The long forms of the tests: all cases, and more repetitions.
 test-long:
 	bash .ci/long
 
@@ -50,9 +59,6 @@ race:
 	go test -race -short -parallel 3 -timeout 20m ./classroom ./cluster ./cluster/api ./cluster/disk ./cluster/evidence/datadir \
 		./cluster/evidence/load ./cluster/explore ./cluster/history ./cluster/live ./cluster/watch ./kv $(SCREENS)
 
-example:
-	go run ./cmd/raftviz run cluster/testdata/scripts/commands_example.raft
-
 # Judges the statements about 5,000 runs, whose seeds follow from the commit. CONTRIBUTING.md has the method.
 # Fix faults with seeds below 1,000,000, which no commit selects.
 TRUTH ?= $(shell first=$$((1000000 + 0x$$(git rev-parse HEAD | cut -c 1-5) * 5000)) && echo $$first-$$((first + 4999)))
@@ -61,10 +67,13 @@ truth:
 
 # Checks that what was released keeps working. The API of RELEASE includes those from f015e866 on.
 RELEASED = ./cmd/raftviz/testdata/released
-compat:
+compat: api
+	RAFTVIZ_TEST_EFFORT=3 go test -count 1 ./cmd/raftviz ./cluster/session ./cluster/steps ./cluster/watch $(SCREENS) -run TestReleased
+
+# The part of compat that test and test-long lack.
+api:
 	bash .ci/apidiff $(RELEASE)
 	go run $(RELEASED)/d5b0543/program | diff $(RELEASED)/d5b0543/program/output.txt -
-	RAFTVIZ_TEST_EFFORT=3 go test -count 1 ./cmd/raftviz ./cluster/session ./cluster/steps ./cluster/watch $(SCREENS) -run TestReleased
 	for files in $(abspath $(wildcard $(RELEASED)/*/recording)); do \
 		go test ./cluster/evidence/recorder -recordings $$files || exit 1; \
 	done
@@ -73,6 +82,7 @@ compat:
 # are skipped if raftexample cannot be downloaded, but those of the small node are not. Go does not see changes outside
 # of a module, so it must not cache the results.
 interop:
+	@go list -C cluster/live/upstream go.etcd.io/etcd/v3/contrib/raftexample >/dev/null || echo "skipped: raftexample cannot be downloaded"
 	cd cluster/live/upstream && go vet ./... && go test -count 1 -parallel 3 ./...
 
 # Writes the module files of `raftviz loop new --program` again, with the versions of go.mod.

@@ -9,10 +9,23 @@ permissions:
   contents: read
 
 jobs:
-  ci:
+  check:
+    strategy:
+      fail-fast: false
+      matrix:
+        targets:
+          - fmt complexity vet lint
+          - test
+          - test-long
+          - race
+          - web-test windows
+          - api interop recorder
+    name: ${{ matrix.targets }}
     runs-on: ubuntu-latest
     container: golang:1.26 # .ci/run installs Debian's packages, as root
-    timeout-minutes: 90
+    timeout-minutes: 60
+    env:
+      GOCACHE: /go/cache
     steps:
       - uses: actions/checkout@v5
         with:
@@ -21,5 +34,12 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 24
+      - uses: actions/cache@v4
+        with:
+          path: |
+            /go/cache
+            /go/pkg/mod
+          key: go/${{ matrix.targets }}/${{ github.sha }}
+          restore-keys: go/${{ matrix.targets }}/
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: bash .ci/run
+      - run: bash .ci/run ${{ matrix.targets }}
