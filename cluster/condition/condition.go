@@ -71,11 +71,11 @@ func Compile(text string) (*Condition, error) {
 	case len(text) > maxLength:
 		return nil, say.Errorf("the condition is too long; at most %d bytes are allowed", maxLength)
 	}
-	e, err := newEvaluator(text, expr.AsBool())
+	warning, err := checked.check(text)
 	if err != nil {
 		return nil, err
 	}
-	return &Condition{text: text, warning: e.reader.warning}, nil
+	return &Condition{text: text, warning: warning}, nil
 }
 
 func newEvaluator(text string, options ...expr.Option) (e *evaluator, err error) {

@@ -94,7 +94,7 @@ func TestNoLaterStepContradictsAProof(t *testing.T) {
 			mustDo(t, s, "given logs="+randomLogs(r, nodes))
 		}
 		var claims []claim
-		for range 80 {
+		for range labtest.Size(15, 80) {
 			n := s.View().Nodes[d(nodes)]
 			for _, question := range append(questionsAbout(r, n), computedQuestions(d, n)...) {
 				if no := proofOf(t, s, question); no != "" {

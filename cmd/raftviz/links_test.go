@@ -112,7 +112,8 @@ func TestPagesNamedOutsideTheDocumentationExist(t *testing.T) {
 			return nil
 		}
 		text, err := os.ReadFile(file)
-		for _, found := range path.FindAllStringSubmatch(string(text), -1) {
+		lines := slices.DeleteFunc(strings.Split(string(text), "\n"), func(line string) bool { return !strings.Contains(line, ".md") })
+		for _, found := range path.FindAllStringSubmatch(strings.Join(lines, "\n"), -1) { // the pattern is slow on whole files
 			page, exists := all[filepath.Join("../..", found[1])]
 			if named++; !exists || found[2] != "" && !anchors(page)[found[2]] {
 				t.Errorf("%s names %s, which does not exist", file, found[0])

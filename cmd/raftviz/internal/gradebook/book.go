@@ -183,7 +183,7 @@ func describeLate(attempts map[string]Late) string {
 
 var (
 	// noText matches a cell that a spreadsheet could read as a formula, a number or a truth value.
-	noText = regexp.MustCompile(`(?i)^(\PL|true$|false$)`)
+	noText = regexp.MustCompile(`^(\PL|(?i:true|false)$)`)
 	// laterFormula matches a formula for the spreadsheets that begin a cell at a semicolon.
 	laterFormula = regexp.MustCompile(`;([ "]*[-+=@])`)
 )

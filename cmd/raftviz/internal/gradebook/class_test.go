@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 )
 
@@ -163,7 +164,7 @@ func keepsRow(b *Book, student string, points int) bool {
 }
 
 func TestAddingAFileNeverLowersPointsOrRemovesARow(t *testing.T) {
-	for seed := range uint64(200) {
+	for seed := range uint64(labtest.Size(30, 200)) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		keys := pick(r, nil, classKeys)
 		var attempts []attempt

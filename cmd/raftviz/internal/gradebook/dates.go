@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 )
 
@@ -14,17 +15,20 @@ const (
 	monthPattern = `(?:1[0-2]|0?[1-9])`
 )
 
-// dateInName has a date as its first group. A date without a year needs the name of its month, or two dots.
-var dateInName = regexp.MustCompile(`(?i)(?:^|\D)(` + strings.Join([]string{
-	`20\d\d[-_. /]` + monthPattern + `[-_. /]` + dayPattern,
-	dayPattern + `[-_.]` + dayPattern + `[-_.]20\d\d`,
-	`20\d\d(?:1[0-2]|0[1-9])(?:3[01]|[12]\d|0[1-9])`,
-	`(?:20\d\d年)?` + monthPattern + `月` + dayPattern,
-	dayPattern + `(?:st|nd|rd|th|\.)?[- ]?(?:de )?\pL{3,10}\.?,?[- ]?(?:de )?20\d\d`,
-	`\b` + monthName + `[-. ]*` + dayPattern + `(?:(?:st|nd|rd|th)?[-, ]+20\d\d)?`,
-	`\b` + dayPattern + `(?:st|nd|rd|th)?[-. ]*` + monthName + `\b`,
-	`[0-3]\d[-.](?:0[1-9]|[12]\d|3[01])[-.][23]\d|` + dayPattern + `\.` + monthPattern + `\.(?:\d\d|\B)`,
-}, "|") + `)(?:\d{4}|\d{6})?(?:\D|$)`)
+// dateInName has a date as its first group. A date without a year needs the name of its month, or two dots. Compiling it
+// would take a third of the start of raftviz.
+var dateInName = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`(?i)(?:^|\D)(` + strings.Join([]string{
+		`20\d\d[-_. /]` + monthPattern + `[-_. /]` + dayPattern,
+		dayPattern + `[-_.]` + dayPattern + `[-_.]20\d\d`,
+		`20\d\d(?:1[0-2]|0[1-9])(?:3[01]|[12]\d|0[1-9])`,
+		`(?:20\d\d年)?` + monthPattern + `月` + dayPattern,
+		dayPattern + `(?:st|nd|rd|th|\.)?[- ]?(?:de )?\pL{3,10}\.?,?[- ]?(?:de )?20\d\d`,
+		`\b` + monthName + `[-. ]*` + dayPattern + `(?:(?:st|nd|rd|th)?[-, ]+20\d\d)?`,
+		`\b` + dayPattern + `(?:st|nd|rd|th)?[-. ]*` + monthName + `\b`,
+		`[0-3]\d[-.](?:0[1-9]|[12]\d|3[01])[-.][23]\d|` + dayPattern + `\.` + monthPattern + `\.(?:\d\d|\B)`,
+	}, "|") + `)(?:\d{4}|\d{6})?(?:\D|$)`)
+})
 
 // UnusedDates returns the dates in a path in which UploadTime finds no time. A student's number or name is no date.
 func UnusedDates(path string, student Person) (dates []string) {
@@ -33,7 +37,7 @@ func UnusedDates(path string, student Person) (dates []string) {
 	}
 	text := strings.ReplaceAll(strings.Join(partsOf(path), "/"), "_", " ")
 	text = underscoredDate.ReplaceAllString(text, "$1-$2-$3")
-	for at := dateInName.FindStringSubmatchIndex(text); at != nil; at = dateInName.FindStringSubmatchIndex(text) {
+	for at := dateInName().FindStringSubmatchIndex(text); at != nil; at = dateInName().FindStringSubmatchIndex(text) {
 		date := text[at[2]:at[3]]
 		isID := slices.ContainsFunc(student.IDs, func(id string) bool { return strings.Contains(id, date) })
 		isName := slices.ContainsFunc(spellingOf(date), spellingOf(student.Name).has) && !slices.ContainsFunc(wordsOf(date), year.MatchString)

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftviz/cluster/labtest"
 )
 
 func authorsIn(files string, keys []Key) []string {
@@ -45,7 +47,7 @@ func TestAStudentsFolderIsOneRow(t *testing.T) {
 }
 
 func TestNoFileInAStudentsFolderChangesARow(t *testing.T) {
-	for seed := range uint64(200) {
+	for seed := range uint64(labtest.Size(30, 200)) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		class := pick(r, "hw", "hw/cs101", "hw/zip/cs101/fall")
 		var files, want []string
