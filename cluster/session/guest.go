@@ -92,5 +92,5 @@ func (l *Limits) checkFiles() error {
 	if !l.quota().Exceeded() {
 		return nil
 	}
-	return say.Errorf("the entries and the files of your clusters have more than %d MiB; \"cluster\" starts a new one, and delete-branch deletes an old one", l.Files.Bytes()>>20)
+	return say.Errorf("the entries and the files of your clusters have more than %d MiB; in the lab or lesson with the largest one, type \"cluster\" and then delete-branch", l.Files.Bytes()>>20)
 }

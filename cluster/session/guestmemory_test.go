@@ -123,3 +123,14 @@ func TestAGuestCanFillAgainAfterDeletingTheCluster(t *testing.T) {
 		mustDo(t, s, line)
 	}
 }
+
+func TestADuplicateCountsItsEntries(t *testing.T) {
+	t.Parallel()
+	s := guestWith(t, disk.NewQuota(3<<20))
+	for line := range strings.SplitSeq(withLeader+"; fill 4000; ready 1; duplicate all", ";") {
+		mustDo(t, s, line)
+	}
+	if _, err := s.Do("duplicate all"); err == nil || !strings.Contains(err.Error(), quotaReached) {
+		t.Errorf("the error is %v", err)
+	}
+}

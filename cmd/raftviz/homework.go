@@ -126,6 +126,8 @@ func whySkipped(goal, file string, entry fs.DirEntry) string {
 	switch {
 	case os.SameFile(info, goalInfo):
 		return "it is the goal"
+	case filepath.Base(filepath.Dir(file)) == "Feedback Attachment(s)":
+		return "Sakai lists it as the teacher's feedback"
 	case isMacMetadata(name):
 		return "it has metadata of macOS"
 	case strings.HasSuffix(name, "~"), strings.HasSuffix(name, ".bak"):

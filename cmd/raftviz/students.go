@@ -129,7 +129,7 @@ func readList(path string, columns gradebook.Columns) (gradebook.List, error) {
 
 // nameStudents sets the student of each file that is graded, and returns the class. It skips a file that has no student.
 func (names teachersNames) nameStudents(files []homework) gradebook.Class {
-	var graded []*homework
+	var graded, unread []*homework
 	var known []gradebook.File
 	for i, f := range files {
 		if f.isGraded() {
@@ -137,6 +137,8 @@ func (names teachersNames) nameStudents(files []homework) gradebook.Class {
 			graded = append(graded, &files[i])
 			known = append(known, files[i].authorship())
 			known[len(known)-1].Topics = names.topics
+		} else {
+			unread = append(unread, &files[i])
 		}
 	}
 	class, lost := names.classOf(known), 0
@@ -152,13 +154,28 @@ func (names teachersNames) nameStudents(files []homework) gradebook.Class {
 		}
 		if f.damage != nil && !f.isGraded() {
 			f.skipped = f.damage.Error() // it can be the ZIP of the whole class
+		} else if f.damage != nil && names.people != nil {
+			f.doubt = gradebook.Doubt{Reason: f.damage.Error(), Students: []string{student}}
 		}
 	}
+	names.doubtUnread(unread, class.Authors)
 	if lost > 0 {
 		class.Notes = append(class.Notes, fmt.Sprintf("%d of %d files count for nobody; "+
 			"correct their names, headers or keys, or add the student or a column \"alias\" to the class list", lost, len(known)))
 	}
 	return class
+}
+
+// doubtUnread gives a doubt to each skipped file of a listed student who has no graded one, because it can contain their work.
+func (names teachersNames) doubtUnread(unread []*homework, authors []string) {
+	if names.people == nil || unread == nil {
+		return
+	}
+	for i, student := range names.classOf(say.Each(unread, (*homework).authorship)).Authors {
+		if student != "" && !slices.Contains(authors, student) {
+			unread[i].doubt = gradebook.Doubt{Reason: unread[i].skipped, Students: []string{student}}
+		}
+	}
 }
 
 func (names teachersNames) classOf(files []gradebook.File) gradebook.Class {

@@ -20,8 +20,14 @@ func bytesOf(s *view.Step, made []calls.Call, queued int) int {
 		}
 	}
 	for _, e := range s.Events {
-		if m, ok := e.Subject.(*view.Message); ok && m.Snapshot != nil {
+		m, ok := e.Subject.(*view.Message)
+		if ok && m.Snapshot != nil {
 			bytes += len(m.Snapshot.Data)
+		}
+		if ok && e.Kind == view.Duplicated { // the copies share their entries, but a checksum or JSON reads each copy
+			for i := range m.Entries {
+				bytes += entryBytes + len(m.Entries[i].Data)
+			}
 		}
 	}
 	return bytes

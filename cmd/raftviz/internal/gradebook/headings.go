@@ -14,6 +14,8 @@ var (
 	lastNameHeading  = regexp.MustCompile(`^(student)?((last|family|sur)(names?)?|nachname|familienname|nomdefamille|apellidos?|姓|姓氏)$`)
 	nameHeading      = regexp.MustCompile(`^((full|student|display|sortable)?names?|students?|participants?|vollstandigername|nom|nombre|(学生)?姓名|学生)$`)
 	idHeading        = regexp.MustCompile(`id$|ident|alias|preferred|login|user|mail|account|number|nummer|matri[kc]|benutzer|courriel|correo|^studentno$|学号|邮箱|账号|用户名`)
+	// othersHeading matches a column about another person, such as "Tutor email".
+	othersHeading = regexp.MustCompile(`tutor|teacher|instructor|advis[eo]r|supervisor|mentor|grader|marker|partner|parent|guardian|betreuer|导师|教师|家长`)
 )
 
 // headingOf returns the same text for "First name", "first_name" and "FirstName".
@@ -26,6 +28,8 @@ var onlyIDHeading = regexp.MustCompile(`^(e?mail(address)?|login|user(name|id)|(
 type columns struct {
 	first, last, name int
 	ids               []int
+	// ofOthers has the columns whose addresses are not those of the student.
+	ofOthers []int
 	// given is the column of GitHub Classroom with what the teacher has written. Each student has chosen its "name".
 	given int
 }
@@ -39,7 +43,9 @@ func columnsOf(headings record) columns {
 		c.given = headings.find("identifier")
 	}
 	for i, cell := range headings.cells {
-		if idHeading.MatchString(headingOf(cell)) {
+		if othersHeading.MatchString(headingOf(cell)) {
+			c.ofOthers = append(c.ofOthers, i)
+		} else if idHeading.MatchString(headingOf(cell)) {
 			c.ids = append(c.ids, i)
 		}
 	}
@@ -94,7 +100,9 @@ func (c columns) nameIn(r record) string {
 
 func (c columns) idsIn(r record) (ids []string) {
 	for i, cell := range r.cells {
-		isID := slices.Contains(c.ids, i) && (i != c.given || !isWholeName(cell)) || strings.Contains(cell, "@")
+		isGivenName := i == c.given && isWholeName(cell)
+		isOwnAddress := strings.Contains(cell, "@") && !slices.Contains(c.ofOthers, i)
+		isID := slices.Contains(c.ids, i) && !isGivenName || isOwnAddress
 		if id := strings.TrimPrefix(cell, "#"); isID && len(wordsOf(id)) > 0 { // Brightspace writes "#ali"
 			ids = append(ids, id)
 		}

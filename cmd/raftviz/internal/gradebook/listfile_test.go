@@ -44,6 +44,8 @@ func TestAClassListIsReadAsTeachersHaveIt(t *testing.T) {
 		"张三=2021001": {"2021001 张三", "2021001张三", "2.021.001;张三", "2.021001E+06;张三", "序号,学号,姓名\n1,2021001,张三", "名,姓,学号\n三,张,2021001"},
 		"Anna Li=a@x.edu; Ben Roy=b@x.edu": {
 			"Anna Li,a@x.edu,Student\nBen Roy,b@x.edu,Student\n",
+			"Name,Email,,Name,Email\nAnna Li,a@x.edu,,Ben Roy,b@x.edu\n",
+			"Name,Email,Tutor email\nAnna Li,a@x.edu,t@x.edu\nBen Roy,b@x.edu,a@x.edu\n",
 			"Naam,E-mailadres,Rol\nAnna Li,a@x.edu,Student\nBen Roy,b@x.edu,Docent\n",
 			"Last Name,First Name,Email Address,Week 5\nDate,,,21-Mar-2027\nPoints,,,2\nLi,Anna,a@x.edu,\nRoy,Ben,b@x.edu,\n",
 		},

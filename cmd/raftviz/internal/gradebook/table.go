@@ -99,6 +99,7 @@ func tableOf(rows []record, chosen Columns) (t table, err error) {
 	}
 	if t.rows = rows[at+1:]; at >= 0 {
 		t.headings = rows[at]
+		t = t.withBlocksStacked(chosen)
 	}
 	c, names := columnsOf(t.headings), columnsWhere(t.rows, isWholeName)
 	switch {
@@ -113,6 +114,37 @@ func tableOf(rows []record, chosen Columns) (t table, err error) {
 	}
 	t.columns = &c
 	return t, err
+}
+
+// withBlocksStacked returns a table with one student in each row. A list for printing can have several side by side, with the
+// same headings. The numbers in chosen would lose their meaning, so they keep the table as it is.
+func (t table) withBlocksStacked(chosen Columns) table {
+	places := map[string][]int{}
+	var headings []string
+	for i, heading := range t.headings.cells {
+		if places[heading] == nil {
+			headings = append(headings, heading)
+		}
+		places[heading] = append(places[heading], i)
+	}
+	c := columnsOf(t.headings)
+	blocks := len(places[t.headings.cell(max(c.name, c.last))])
+	if !c.hasName() || blocks < 2 || slices.ContainsFunc(chosen, func(c chosenColumn) bool { return isNumber(c.heading) }) {
+		return t
+	}
+	stacked := table{headings: record{headings, t.headings.line}}
+	for block := range blocks {
+		for _, r := range t.rows {
+			cells := make([]string, len(headings))
+			for i, heading := range headings {
+				if block < len(places[heading]) {
+					cells[i] = r.cell(places[heading][block])
+				}
+			}
+			stacked.rows = append(stacked.rows, record{cells, r.line})
+		}
+	}
+	return stacked
 }
 
 func looksLikeID(cell string) bool {
@@ -146,6 +178,10 @@ func (t table) choose(chosen Columns) (columns, error) {
 			c.ids = append(c.ids, at)
 		}
 	}
+	if c.ids != nil { // the teacher has named all IDs
+		known.ofOthers = columnsWhere(t.rows, func(string) bool { return true })
+	}
+	c.ofOthers = known.ofOthers
 	if max(c.name, c.first, c.last) < 0 {
 		known.ids = c.ids
 		return known, nil
