@@ -21,7 +21,11 @@ import (
 //	{each}   each other node of that majority, in a line of its own. A single node is its own follower.
 //	{all}    each node, in a line of its own
 //	{stage}  each stage, in a run of its own
-type situation struct{ settings, lines string }
+type situation struct {
+	settings, lines string
+	// onlyAsCode is set if the situation needs a loop with the word as-code, in which no check of the lab stops a node early.
+	onlyAsCode bool
+}
 
 const (
 	electFirst = "campaign 1; settle; "
@@ -36,24 +40,20 @@ var situations = []situation{
 	{lines: "campaign 1; settle"},
 	{lines: electFirst + "partition {away}; crash {each} at {stage}; put x 1; settle; crash 1; heal; restart {each}; campaign {last}; settle"},
 	{lines: electFirst + "put x 1; settle; crash {all}; restart {all}; settle; campaign 1; settle"},
-	{" catchup=0", leftBehind + "settle"},
-	{" catchup=0", leftBehind + "settle; crash {last}; restart {last}"},
-	{" catchup=0", leftBehind + "crash {last} at {stage}; settle; restart {last}"},
-	{" catchup=0", leftBehind + "put y 2; " + overtaken},
-}
-
-// situationsAsCode follow these for a loop with the word as-code, in which no check of the lab stops a node early.
-var situationsAsCode = []situation{
-	{lines: electFirst + `put x 1; until node(1).stage == "append-storage" within 1; put y 2; settle`},
-	{" catchup=0", leftBehind + "put y 2; " + overtaken + "; put z 3; settle"},
-	{" snapshot=4", electFirst + "isolate {last}; put x 1; settle; heal; run 1"},
+	{onlyAsCode: true, lines: electFirst + `put x 1; until node(1).stage == "append-storage" within 1; put y 2; settle`},
+	{settings: " catchup=0", lines: leftBehind + "settle"},
+	{settings: " catchup=0", lines: leftBehind + "settle; crash {last}; restart {last}"},
+	{settings: " catchup=0", lines: leftBehind + "crash {last} at {stage}; settle; restart {last}"},
+	{settings: " catchup=0", lines: leftBehind + "put y 2; " + overtaken},
+	{onlyAsCode: true, settings: " catchup=0", lines: leftBehind + "put y 2; " + overtaken + "; put z 3; settle"},
+	{onlyAsCode: true, settings: " snapshot=4", lines: electFirst + "isolate {last}; put x 1; settle; heal; run 1"},
 }
 
 func (o *Options) situations() []situation {
 	if slices.ContainsFunc(o.Setup, func(text string) bool { return parse(text).Args["as-code"] == true }) {
-		return slices.Concat(situations, situationsAsCode)
+		return situations
 	}
-	return situations
+	return slices.DeleteFunc(slices.Clone(situations), func(s situation) bool { return s.onlyAsCode })
 }
 
 // scripts returns the lines of each run of a situation, without the setup.

@@ -33,3 +33,13 @@ func TestInATaskTheAnswerBlamesNoCallThatComesLater(t *testing.T) {
 		}
 	}
 }
+
+func TestAnEarlyAdvanceIsNotBlamedForAMissingSnapshot(t *testing.T) {
+	s := openTask(t, walkthrough.OwnLesson("en", "loop"), 0)
+	s.Do("loop all advance append-storage publish send")
+	s.Press("!")
+	s.PlayToTheEnd()
+	if got := s.M.Status().Note; !strings.Contains(got, "a second time") {
+		t.Errorf("the story is %q", got)
+	}
+}

@@ -28,7 +28,7 @@ func NewHeadless(o Options, width, height int) (Headless, error) {
 	on := session.New("")
 	on.Keep(session.ScriptSteps)
 	m := newModel(on, grid.Plain(), o.Commands...)
-	m.mode = cmp.Or[Mode](o.Mode, &narrator{})
+	m.SwitchTo(cmp.Or[Mode](o.Mode, &narrator{}))
 	if o.Recording != nil {
 		m = o.Recording.model(grid.Plain())
 	}

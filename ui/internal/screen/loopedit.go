@@ -150,8 +150,16 @@ func (m *Model) ShowLoop() {
 
 // BeginLoop is ShowLoop for a new task. It forgets the places of the calls that were switched off before.
 func (m *Model) BeginLoop() {
-	m.editor = frame.Editor{}
+	m.resetEditor()
 	m.ShowLoop()
+}
+
+// resetEditor gives the calls that are off their usual rows, except in a lesson, which can ask for these.
+func (m *Model) resetEditor() {
+	m.editor = frame.Editor{}
+	if m.mode.Lesson() == nil {
+		m.editor.Rows = view.Stages()
+	}
 }
 
 // solvesLoop reports whether the user changes the loop for a task of a lesson.

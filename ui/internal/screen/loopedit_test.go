@@ -58,7 +58,7 @@ func TestKeysChangeTheLoopWithCommandsThatCanBeUndone(t *testing.T) {
 
 func TestTheLoopOfTheShownNodeGoesToAllNodes(t *testing.T) {
 	s := open(t, 120, 36, "cluster", "settle", "loop 2 send advance", "crash 2")
-	s.Press("M", "+")
+	s.Press("M", "down", "down", "down", "down", "+")
 	wantLoop(t, s.M, "advance send")
 }
 
@@ -286,4 +286,16 @@ func TestABoxShowsThatHiddenEntriesAreCompacted(t *testing.T) {
 	s.Lacks("░")
 	s.Do("snapshot 1")
 	s.Shows("3…  ░▐")
+}
+
+func TestTheSelectedCallOpensAlsoWhileAReadyWaits(t *testing.T) {
+	s := open(t, 80, 24, "cluster", "settle", "campaign 1", "settle", "put x 1")
+	s.Press("M", "down", "V")
+	s.Shows("func saveWAL")
+}
+
+func TestACallThatAScriptHasSwitchedOffReturnsToItsUsualPlace(t *testing.T) {
+	s := open(t, 120, 36, "cluster", "settle", "loop all save-snapshot apply-snapshot append-storage send publish trigger-snapshot advance")
+	s.Press("M", "down", "x")
+	wantLoop(t, s.M, "default")
 }

@@ -130,7 +130,10 @@ type Traits struct {
 func (m *Model) Mode() Mode { return m.mode }
 
 // SwitchTo replaces the mode of a screen that has started. The cluster and the supplied keys stay.
-func (m *Model) SwitchTo(mode Mode) { m.mode = mode }
+func (m *Model) SwitchTo(mode Mode) {
+	m.mode = mode
+	m.resetEditor()
+}
 
 // when returns the action if the condition holds, else nil.
 func when(holds bool, do Action) Action {

@@ -59,7 +59,8 @@ func newModel(d engine.Driver, palette *grid.Palette, lines ...string) *Model {
 	m := &Model{user: user{role: localUser{}, palette: palette, terminal: io.Discard}, runner: runner{engine: engine.New(d, yield), script: lines, maxWait: maxWait}}
 	in := &m.Language
 	m.keymap, m.statusRow, m.viewer = newKeymap(in), statusRow{language: in}, viewer{language: in, texts: frame.Texts{}}
-	m.mode, m.selected, m.play.Speed = labMode{}, 1, player.Normal
+	m.selected, m.play.Speed = 1, player.Normal
+	m.SwitchTo(labMode{})
 	return m
 }
 

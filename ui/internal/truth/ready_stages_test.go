@@ -283,7 +283,7 @@ var stageOfPurpose = map[string]view.Stage{
 	"save the leader's snapshot in a file and the WAL":                view.SaveSnapshot,
 	"save HardState and Entries in the WAL, fsync if needed":          view.SaveWAL,
 	"load the leader's snapshot into memory and the store":            view.ApplySnapshot,
-	"add HardState and Entries to memory":                             view.AppendStorage,
+	"add the Entries to MemoryStorage":                                view.AppendStorage,
 	"send the Messages to other nodes":                                view.Send,
 	"apply committed puts and ConfChanges":                            view.Publish,
 	"snapshot the store and compact the log":                          view.TriggerSnapshot,

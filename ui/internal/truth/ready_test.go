@@ -104,7 +104,7 @@ func readyClientChecks() checks {
 		"after the apply": fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.lastReady().ReadStates, func(r raft.ReadState) bool { return !isAnswered(s, r) && r.Index > s.subject().Applied })
 		}),
-	}.and(wording("client"))
+	}.and(wording("client", "with publish", "from the next Ready on"))
 }
 
 // hasNewLoop reports whether a loop has changed since the subject took its last Ready, which can be before a restart.

@@ -20,8 +20,13 @@ func (p *smallNode) showChanges(l *listing) {
 		l.rows[i].hidesNumber = p.EditedLoop.Own
 	}
 	p.hideOldMarks(l.rows)
+	reads := slices.IndexFunc(l.rows, func(r codeRow) bool { return r.line == p.AnswerReads })
+	l.rows[reads].remark = p.T("with publish") // the keys move and switch both lines together
 	if p.editsOtherLoop() {
 		l.below = nil
+		if p.node != nil && p.node.Ready != nil {
+			l.title = p.T("from the next Ready on")
+		}
 	}
 }
 

@@ -122,7 +122,7 @@ var purposes = [...]say.Word{
 	view.SaveSnapshot:    "save the leader's snapshot in a file and the WAL",
 	view.SaveWAL:         "save HardState and Entries in the WAL, fsync if needed",
 	view.ApplySnapshot:   "load the leader's snapshot into memory and the store",
-	view.AppendStorage:   "add HardState and Entries to memory",
+	view.AppendStorage:   "add the Entries to MemoryStorage",
 	view.Send:            "send the Messages to other nodes",
 	view.Publish:         "apply committed puts and ConfChanges",
 	view.TriggerSnapshot: "snapshot the store and compact the log",

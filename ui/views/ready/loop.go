@@ -220,7 +220,7 @@ func (p *smallNode) addStage(l *listing, s view.Stage) {
 			r.isFaint = true
 		case r.line == p.Stages[s] && !p.loopOfCode().Has(s):
 			*r = p.notCalled(*r)
-		case !p.loopOfCode().Has(s) && p.EditedLoop != nil: // answerReads is switched with publish
+		case r.line == p.AnswerReads && p.EditedLoop != nil && !p.EditedLoop.Has(s):
 			r.hasMark, r.isFaint = false, true
 		}
 	}

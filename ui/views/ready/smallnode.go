@@ -102,12 +102,12 @@ func (p *smallNode) lineOf(e *view.Event) nodecode.Line {
 // present returns the line that the step has just run, or else the one that runs next. It is 0 if the program has none.
 func (p *smallNode) present() nodecode.Line {
 	switch {
+	case p.openedLine() != 0:
+		return p.openedLine()
 	case p.call.line != 0:
 		return p.call.line
 	case p.stage == view.NoStage:
 		return p.Take
-	case p.openedLine() != 0:
-		return p.openedLine()
 	case p.stage == view.StartNode:
 		return p.startOfRaft()
 	case p.Settings.Async && !p.stage.InStart():
