@@ -77,7 +77,7 @@ func TestThePictureOfALessonIsFresh(t *testing.T) {
 	checkShown(t, lessonPicture)
 }
 
-// TestThePictureOfAnIncidentIsFresh draws the report about a real cluster that the README shows.
+// TestThePictureOfAnIncidentIsFresh draws the report about a real cluster that docs/open.md shows.
 func TestThePictureOfAnIncidentIsFresh(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	const shown = "docs/pictures/incident.svg"
@@ -102,7 +102,7 @@ func TestThePictureOfAnIncidentIsFresh(t *testing.T) {
 // checkShown checks that a page shows a picture.
 func checkShown(t *testing.T, picture string) {
 	t.Helper()
-	for _, page := range []string{"README.md", "docs/guide.md", "docs/raftexample.md"} {
+	for _, page := range []string{"README.md", "docs/guide.md", "docs/raftexample.md", "docs/debug.md", "docs/open.md"} {
 		text, err := os.ReadFile(page)
 		if err != nil {
 			t.Fatal(err)
