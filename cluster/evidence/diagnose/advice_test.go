@@ -45,6 +45,9 @@ func TestOnlyASafeRevivalEndsWithAStart(t *testing.T) {
 		"the revived log would replace a committed entry": {
 			"abCD bad-db commit=2 | abx | unopened", "open c1; no safe way", "b1:≥0 a1**:≥1",
 		},
+		"a damaged log continues the entry that the revived one would replace": {
+			"abCD bad-db commit=2 | abx | abxYZ!W commit=3", "no way for c1/wal; rebuild a1; start none; spare a1; spare c1", "b1:≥0 c1**:≥0 a1**:≥1",
+		},
 		"a removed member is not started": {
 			"abcd bad-db | ab | ab removed | unopened", "open d1; rebuild a1; start a1, b1; open d1; spare a1", "b1:≥2 c1*:≥2 a1**:≥0",
 		},
