@@ -337,6 +337,7 @@ const (
 	Ended                                    // A supervisor says that the process has ended, but not why.
 	OtherRaftLine                            // An unknown message of raft. It is kept only as the first line of a log.
 	AlarmReported                            // An unknown message, perhaps of another program, has etcd's words for the active alarm Text.Reason.
+	Replaying                                // The start has reached the point at which etcd applies its old entries again. Text.Version can be set.
 )
 
 // Merged reports whether the lines of this kind that a member writes within one second are merged into one. Such

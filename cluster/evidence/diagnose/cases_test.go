@@ -199,7 +199,7 @@ func TestPastedLinesGetTheRightWords(t *testing.T) {
 		"the same line for old changes":      zap(0, "info", "added member", "added-peer-id", "b1"),
 		"found no other error":               zap(0, "warn", "failed to start etcd", "error", "permission denied") + "\n" + zap(0, "fatal", "discovery failed", "error", "permission denied"),
 		`at data\new\db`:                     `2020-03-04 10:00:01.000001 C | mvcc/backend: cannot open database at data\new\db (There is not enough space on the disk.)`,
-		"to 2019-03-04": "    Mar 04 10:00:01 alpha etcd[4]: 2019-03-04 10:00:01.000001 C | etcdmain: permission denied\n" +
+		"at 2019-03-04": "    Mar 04 10:00:01 alpha etcd[4]: 2019-03-04 10:00:01.000001 C | etcdmain: permission denied\n" +
 			"    Mar 04 10:00:01 alpha systemd[1]: etcd.service: Main process exited, code=exited, status=1/FAILURE",
 		"the reads of alpha were slow": zap(0, "warn", "waiting for ReadIndex response took too long, retrying"),
 		"alpha has known no leader":    "2015/03/04 10:00:01 raft: a1 is starting a new election at term 7\n2015/03/04 10:00:03 raft: a1 is starting a new election at term 8",

@@ -74,11 +74,15 @@ type Incident struct {
 	LookAt, Fix []*say.Text
 	// involved has other members that the incident concerns.
 	involved []view.NodeID
+	// observer is the member that has the symptom, if that is not Member. Otherwise it is 0.
+	observer view.NodeID
 	// weight says how important the incident is.
 	weight weight
 	status status
 	// span is the time in which the incident can explain others. If it is zero, it is the time from Begin to End.
 	span facts.Span
+	// explainsUntil extends span for the symptoms of the incident, but not for finding its own cause.
+	explainsUntil int64
 	// affected has further members whose symptoms the incident explains, and deposes the leaders whose loss it explains
 	// in addition to those of Member and involved.
 	affected, deposes []view.NodeID
@@ -169,7 +173,8 @@ func Of(e *evidence.Evidence) *Report {
 	slices.SortStableFunc(all, func(a, b Incident) int {
 		return cmp.Or(cmp.Compare(a.group(), b.group()), cmp.Compare(b.weight, a.weight), cmp.Compare(a.Begin, b.Begin))
 	})
-	r := &Report{Evidence: e, Copies: compareCopies(h.Evidence), state: h.stateAtEnd(), unexplained: h.unexplainedErrors(all)}
+	unknownErrors := h.absorbFailedRequests(all)
+	r := &Report{Evidence: e, Copies: compareCopies(h.Evidence), state: h.stateAtEnd(), unexplained: h.unexplainedErrors(unknownErrors, all)}
 	h.adviseRepair(all, r.Copies, r.state)
 	protectWrites(all)
 	r.Incidents = withProgram(e, askFirst(e, slices.Clone(all)))

@@ -11,60 +11,67 @@ import (
 	"raftviz/cluster/view"
 )
 
-// lostLeaders finds each leader that lost its leadership. The first reason says what happened. The cause is unknown,
-// unless another rule explains it, or the way in which the leader lost makes a stall or a cut probable.
+// lostLeaders finds each leader that lost its leadership, except those of cutOffLeaders. The cause is unknown,
+// unless another rule explains it, or the way in which the leader lost makes a stall probable.
 func lostLeaders(h *history) (all []Incident) {
 	for _, r := range h.Leaders {
 		if r.Lost == facts.None || r.Next == nil && h.LifeOf(r.Lost).EndsAt(r.Lost) {
 			continue
 		}
-		restart := h.unnoticedRestart(r)
-		if restart != facts.None {
-			r = new(*r)
-			r.Lost = restart
+		if !h.wasLeftOut(r) {
+			all = append(all, h.lostLeadership(r))
 		}
-		id, at := r.Leader, h.clock(h.Time(r.Lost))
-		in := Incident{Cause: Unknown, Member: id, Leader: id, Term: r.Term, Begin: h.Time(r.Lost), weight: harmful, affected: h.everyone()}
-		in.span = facts.Span{From: in.Begin - h.ElectionTime(), To: h.Latest(r.Lost)}
-		if h.Is(r.Line, evidence.BecameLeader, evidence.ElectedLeader) {
-			in.span.From = min(max(in.span.From, h.Time(r.Line)), in.Begin)
-		}
-		in.Because = []Reason{{say.New("%v lost its leadership at %v", id, at), h.source(r.Lost)}}
-		in.LookAt = texts(say.New("the load, the disk and the network of %v's host at %v", id, at))
-		clause := say.New("the cause is unknown")
-		switch {
-		case restart != facts.None:
-			clause = say.New("a new process of %v started at %v", id, at)
-		case h.Is(r.Resigned, evidence.SteppedDown):
-			in.Explanation = say.New("no quorum answered %v for an election timeout: the others did not run, the network was cut, or %v was too slow to send heartbeats", id, id)
-			in.Because = append(in.Because, Reason{say.New("%v stepped down at %v, because no quorum answered it", id, h.at(r.Resigned)), h.source(r.Resigned)})
-			if h.wasLeftOut(r) {
-				in.Cause, in.Probable, clause = NetworkCut, true, say.New("%v was cut off from the others", id)
-				in.Explanation = say.New("%v stepped down on time, so it ran. The others elected a leader without it, so they ran too", id)
-			}
-		case h.Is(r.Resigned, evidence.HigherTerm) && slices.Contains([]raftpb.MessageType{raftpb.MsgApp, raftpb.MsgHeartbeat}, h.Lines[r.Resigned].Message) && !h.wroteMeanwhile(r):
-			in.Cause, in.Probable, clause = StalledProcess, true, say.New("%v's process stood still", id)
-			in.Explanation = say.New("a leader that loses its connections steps down by itself. %v did not. So its process stood still, or it could receive messages but not send any", id)
-		case r.Resigned == facts.None && r.Next != nil && !h.sawTimeout(r):
-			in.weight, in.Explanation = notice, say.New("these logs do not show whether %v transferred its leadership or failed", id)
-			in.LookAt = texts(say.New("the log of %v at %v; open it together with the others", id, at))
-		case r.Resigned == facts.None:
-			if h.fellSilent(id, r.Lost) {
-				in.Cause, in.Probable, clause = StalledProcess, true, say.New("%v's process stood still, or its disk was slow", id)
-			}
-			in.Explanation = say.New("the others heard nothing from %v: its process ended or stood still, its disk was slow, or its messages were lost", id)
-			in.LookAt = append(in.LookAt, say.New("the log of %v at %v; open it together with the others", id, at))
-		}
-		if r.Next != nil {
-			h.addNextLeader(&in, r)
-		}
-		if in.noticedLate = h.lostUnseen(r); in.noticedLate {
-			in.Because[0].Text = say.New("the leadership of %v in term %d ended with its process", id, r.Term)
-		}
-		in.Headline = say.New("%s: %s", in.Because[0].Text, in.hedged(clause))
-		all = append(all, in)
 	}
 	return all
+}
+
+// lostLeadership returns the incident of a leadership that has ended. The first reason says what happened.
+func (h *history) lostLeadership(r *facts.Leadership) Incident {
+	restart := h.unnoticedRestart(r)
+	if restart != facts.None {
+		r = new(*r)
+		r.Lost = restart
+	}
+	id, at := r.Leader, h.clock(h.Time(r.Lost))
+	in := Incident{Cause: Unknown, Member: id, Leader: id, Term: r.Term, Begin: h.Time(r.Lost), weight: harmful, affected: h.everyone()}
+	in.span = facts.Span{From: in.Begin - h.ElectionTime(), To: h.Latest(r.Lost)}
+	if h.Is(r.Line, evidence.BecameLeader, evidence.ElectedLeader) {
+		in.span.From = min(max(in.span.From, h.Time(r.Line)), in.Begin)
+	}
+	in.Because = []Reason{{say.New("%v lost its leadership at %v", id, at), h.source(r.Lost)}}
+	in.LookAt = texts(say.New("the load, the disk and the network of %v's host at %v", id, at))
+	clause := say.New("the cause is unknown")
+	switch {
+	case restart != facts.None:
+		clause = say.New("a new process of %v started at %v", id, at)
+	case h.Is(r.Resigned, evidence.SteppedDown):
+		in.Explanation = say.New("no quorum answered %v for an election timeout: the others did not run, the network was cut, or %v was too slow to send heartbeats", id, id)
+		in.Because = append(in.Because, Reason{say.New("%v stepped down at %v, because no quorum answered it", id, h.at(r.Resigned)), h.source(r.Resigned)})
+		if h.wasLeftOut(r) {
+			in.Cause, in.Probable, clause = NetworkCut, true, say.New("%v was cut off from the others", id)
+			in.Explanation = say.New("%v stepped down on time, so it ran. The others elected a leader without it, so they ran too", id)
+		}
+	case h.Is(r.Resigned, evidence.HigherTerm) && slices.Contains([]raftpb.MessageType{raftpb.MsgApp, raftpb.MsgHeartbeat}, h.Lines[r.Resigned].Message) && !h.wroteMeanwhile(r):
+		in.Cause, in.Probable, clause = StalledProcess, true, say.New("%v's process stood still", id)
+		in.Explanation = say.New("a leader that loses its connections steps down by itself. %v did not. So its process stood still, or it could receive messages but not send any", id)
+	case r.Resigned == facts.None && r.Next != nil && !h.sawTimeout(r):
+		in.weight, in.Explanation = notice, say.New("these logs do not show whether %v transferred its leadership or failed", id)
+		in.LookAt = texts(say.New("the log of %v at %v; open it together with the others", id, at))
+	case r.Resigned == facts.None:
+		if h.fellSilent(id, r.Lost) {
+			in.Cause, in.Probable, clause = StalledProcess, true, say.New("%v's process stood still, or its disk was slow", id)
+		}
+		in.Explanation = say.New("the others heard nothing from %v: its process ended or stood still, its disk was slow, or its messages were lost", id)
+		in.LookAt = append(in.LookAt, say.New("the log of %v at %v; open it together with the others", id, at))
+	}
+	if r.Next != nil {
+		h.addNextLeader(&in, r)
+	}
+	if in.noticedLate = h.lostUnseen(r); in.noticedLate {
+		in.Because[0].Text = say.New("the leadership of %v in term %d ended with its process", id, r.Term)
+	}
+	in.Headline = say.New("%s: %s", in.Because[0].Text, in.hedged(clause))
+	return in
 }
 
 // lostUnseen reports whether a leadership ended with its process, and the first sign of this is much later: a line of a
@@ -105,7 +112,7 @@ func (h *history) unnoticedRestart(r *facts.Leadership) int {
 
 // wasLeftOut reports whether a leader stepped down without a sign of slowness, and the others elected the next one without it.
 func (h *history) wasLeftOut(r *facts.Leadership) bool {
-	if r.Next == nil || r.Next.Leader == r.Leader {
+	if !h.Is(r.Resigned, evidence.SteppedDown) || r.Next == nil || r.Next.Leader == r.Leader {
 		return false
 	}
 	p, at, elected := h.LifeOf(r.Resigned), h.Time(r.Resigned), h.Time(r.Next.Line)
@@ -268,7 +275,7 @@ func splitVotes(h *history) (all []Incident) {
 		first, end := lines[0], last(lines)
 		in := Incident{
 			Cause: SplitVotes, Begin: h.Time(first), End: h.Time(end), weight: repeated, affected: h.everyone(),
-			Headline:    say.New("%d elections failed from %v to %v: the votes were split", len(lines), h.at(first), h.at(end)),
+			Headline:    say.New("%d elections failed %s: the votes were split", len(lines), h.periodOf(lines)),
 			Explanation: say.New("several members became candidates at almost the same time and voted for themselves, so none got a majority"),
 			Because:     []Reason{{say.New("the first of these elections was for term %d, and the last one for term %d", h.Lines[first].Term, h.Lines[end].Term), h.source(first, end)}},
 			Fix:         h.forEtcd(say.New("set --election-timeout to at least ten times the round-trip time between the members")),

@@ -259,7 +259,7 @@ func TestPrefixesOfRaftexamplesLines(t *testing.T) {
 	for log, want := range map[string]string{
 		"raft2026/01/01 12:00:00 INFO: 1 became leader at term 2\n" + fails: "running: a", // other programs can go on
 		`12:00:00 {"level":"info","msg":"1 became leader at term 2"}`:       "is ambiguous",
-		`{"level":"info","msg":"1 became leader at term 2"}`:                "(--:--:-- UTC)",
+		`{"level":"info","msg":"1 became leader at term 2"}`:                "The lines have no times",
 	} {
 		if r := reportOfFiles(t, map[string][]byte{"a.log": []byte(log)}); !strings.Contains(flat(r), want) {
 			t.Errorf("want %q:\n%s", want, r)

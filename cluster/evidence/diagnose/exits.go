@@ -77,6 +77,9 @@ func (h *history) failureAt(line int) *failure {
 		return wrongVersion(h.Text(i).Reason)
 	}
 	f := failureOf(h.Text(line).Reason)
+	if strings.Contains(h.Text(line).Reason, unknownRemoval) {
+		return cmp.Or(h.replayedRemoval(h.LifeOf(line)), f)
+	}
 	if f != nil && h.OtherProgram && !f.general {
 		return &failure{cause: f.cause, clause: f.clause, probable: f.probable}
 	}

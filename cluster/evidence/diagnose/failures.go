@@ -135,6 +135,12 @@ var failures = []failure{
 		lookAt:      texts(say.New("whether --data-dir is right and its volume is mounted. A member that was just added needs --initial-cluster-state=existing")),
 		replace:     true,
 	}, {
+		cause:       Panicked,
+		parts:       []string{unknownRemoval},
+		general:     true,
+		clause:      say.New("it applied the removal of a member that it does not know"),
+		explanation: say.New("rafthttp panics if it must remove a peer that was never added, or was removed before. The entry is committed, so a start can apply it again"),
+	}, {
 		cause:       InconsistentData,
 		parts:       []string{"found data inconsistency with peers"},
 		clause:      say.New("its data differs from the data of the others"),

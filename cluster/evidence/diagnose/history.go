@@ -56,7 +56,8 @@ func (h *history) findMain() {
 		}
 	}
 	for _, history := range h.Histories {
-		if members[history] >= members[h.main] {
+		winsTie := members[history] == members[h.main] && !h.failedBeside(history, h.main)
+		if members[history] > members[h.main] || winsTie {
 			h.main = history
 		}
 	}
@@ -100,6 +101,16 @@ func (h *history) episodes(lines []int, maxPause int64) [][]int {
 
 // at returns the time of a line with milliseconds.
 func (h *history) at(line int) *say.Text { return orLater(h.CanBeLater(line), h.millis(h.Time(line))) }
+
+// periodOf returns the time from the first to the last of some lines.
+func (h *history) periodOf(lines []int) *say.Text {
+	end := last(lines)
+	text := period(h.millis(h.Time(lines[0])), h.millis(h.Time(end)))
+	if h.CanBeLater(end) {
+		return say.New("%s or later", text)
+	}
+	return text
+}
 
 // clockOf returns the time at which an incident began.
 func (h *history) clockOf(in *Incident) *say.Text { return orLater(in.untimed, h.clock(in.Begin)) }

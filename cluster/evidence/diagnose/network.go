@@ -168,37 +168,6 @@ func (h *history) sides(in *Incident, gaps []gap) *say.Text {
 	return say.New("the network was cut between %s on one side and %s on the other", say.Join(small, ", "), say.Join(large, ", "))
 }
 
-// isolatedMembers finds the members whose connections to several others timed out together. Without the logs of the
-// others, a fault of its own network is only probable.
-func isolatedMembers(h *history) (all []Incident) {
-	const together = 2 * facts.Second // the streams to all peers time out within one interval of their heartbeats
-	silent := slices.DeleteFunc(slices.Clone(h.Breaks), func(b *facts.Break) bool {
-		return b.How != facts.TimedOut || h.Absent(b.Peer, b.From, b.To) || h.Absent(b.Member, b.From-facts.Moment, b.From)
-	})
-	for _, group := range facts.Episodes(silent, together, func(b *facts.Break) (view.NodeID, facts.Span) { return b.Member, b.Span }) {
-		first, end := group[0], slices.MaxFunc(group, func(a, b *facts.Break) int { return cmp.Compare(a.To, b.To) })
-		peers := h.sorted(func(id view.NodeID) bool {
-			return slices.ContainsFunc(group, func(b *facts.Break) bool { return b.Peer == id })
-		})
-		if len(peers) < 2 {
-			continue
-		}
-		in := Incident{
-			Cause: NetworkCut, Probable: true, Member: first.Member, Begin: first.From, weight: harmful, affected: peers,
-			span:        facts.Span{From: first.From - aftermath, To: end.To},
-			Explanation: say.New("the connections timed out or found no route. So a firewall or the network drops packets, or the other hosts are off. A host without a process would refuse them"),
-			Because:     []Reason{h.broke(first.Line), h.broke(last(group).Line)},
-			LookAt:      texts(say.New("the network of %v's host, and the logs of the other members", first.Member)),
-		}
-		if end.Back != facts.None {
-			in.End, in.status = end.To, over
-		}
-		h.name(&in, say.New("the network was cut between %s on one side and %s on the other", first.Member, say.Join(peers, ", ")))
-		all = append(all, in)
-	}
-	return all
-}
-
 // ignoredCandidates finds the members that kept asking for votes while the others had a leader. It is probable that the
 // leader's messages did not reach them.
 func ignoredCandidates(h *history) (all []Incident) {

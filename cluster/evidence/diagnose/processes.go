@@ -152,6 +152,7 @@ func (h *history) addRestart(in *Incident, d *facts.Down) {
 	if in.Cause == Killed {
 		quick = witness(d).How == facts.Aborted && d.Length() < instantRestart
 	}
+	quick = quick && h.Time(start) != 0 // lines without times show no length
 	if quick && h.nextGood[p] == p.Next && p.Next.History == p.History && !h.HasNewFiles(p.Next) {
 		in.Cause, in.Probable = Restarted, false
 	}
@@ -180,7 +181,8 @@ func (h *history) describeEnd(in *Incident, ended facts.Span, sudden bool) {
 	if !h.Member(id).HasLog {
 		in.LookAt = append(in.LookAt, say.New("the log of %v %s; open it together with the others", id, when))
 	}
-	if sudden && in.End == 0 && !h.wasForcedOut(id) {
+	isMissing := in.End == 0 && in.status != over
+	if sudden && isMissing && !h.wasForcedOut(id) {
 		in.weight, in.Fix = harmful, texts(say.New("start %v, if it does not run yet", id))
 	}
 	in.clause = in.hedged(map[Cause]*say.Text{

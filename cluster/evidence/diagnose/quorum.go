@@ -174,31 +174,58 @@ func (h *history) describeBlockade(b *blockade, span facts.Span, latest *blockad
 			in.Because = append(in.Because, Reason{hedged(!l.certain, say.New("%v was missing from %v on", id, h.millis(l.From))), h.source(l.line)})
 		}
 	}
-	what, voters := say.New("the cluster had no quorum from %v on", h.clock(in.Begin)), len(b.config.Voters)
-	if latest.ended() || len(h.Leaders) > 0 && h.Time(last(h.Leaders).Line) > span.To && last(h.Leaders).Term != 0 {
-		in.End, in.status, in.weight = span.To, over, repeated
-		what = say.New("the cluster had no quorum from %v to %v", h.clock(in.Begin), h.clock(in.End))
-		if next := h.nextLeaderTime(span.To); !latest.ended() && next-span.To > h.ElectionTime() {
-			in.End, what = next, say.New("the cluster had no quorum from %v on, and the next leader in the logs is at %v", h.clock(in.Begin), h.clock(next))
-		}
-	} else if span.To >= h.End && (b.certain || b.tooFew) {
+	if span.To >= h.End && (b.certain || b.tooFew) {
 		in.status = ongoing
 	}
-	switch silent := h.silentVoters(b); {
-	case b.tooFew:
-		in.Headline = in.hedged(say.New("%s: only %d of %d voters ran, and %d are needed", what, voters-len(in.involved), voters, voters/2+1))
-	case silent != nil:
-		h.blameSilent(&in, silent)
-		in.Headline = say.New("%s: probably, %s did not run or could not be reached", what, say.Join(in.involved, ", "))
-	default:
-		in.Headline = in.hedged(say.New("%s: the members that ran did not elect a leader", what))
+	cluster, outsiders := say.New("the cluster"), h.outsiders(b.search.Life, span)
+	if len(outsiders) > 0 {
+		cluster = say.New("the cluster of %v", b.search.Life.Member)
 	}
+	what := h.endBlockade(&in, cluster, latest)
+	h.explainBlockade(&in, what, b, outsiders)
 	if in.status == over && in.involved != nil {
 		in.LookAt = texts(say.New("why %s did not take part: the logs of the members and of the hosts", say.Join(in.involved, ", ")))
 	} else if in.involved != nil && !h.main.WasForcedFrom(b.search.Life.History) {
 		in.Fix = texts(say.New("start %s. If their data is lost, %s", h.membersToStart(b.config, in.involved), noSafeWay))
 	}
 	return in
+}
+
+// endBlockade ends a lost quorum if a leader follows its latest blockade. It returns the beginning of the headline.
+func (h *history) endBlockade(in *Incident, cluster *say.Text, latest *blockade) *say.Text {
+	begin, next := h.clock(in.Begin), h.nextLeaderTime(latest.search.Life.History, in.span.To)
+	leaderFollows := next != 0 && last(h.Leaders).Term != 0
+	if !latest.ended() && !leaderFollows {
+		return say.New("%s had no quorum from %v on", cluster, begin)
+	}
+	in.End, in.status, in.weight = in.span.To, over, repeated
+	if !latest.ended() && next-in.End > h.ElectionTime() {
+		in.End = next
+		return say.New("%s had no quorum from %v on, and the next leader in the logs is at %v", cluster, begin, h.clock(next))
+	}
+	return say.New("%s had no quorum %s", cluster, period(begin, h.clock(in.End)))
+}
+
+// explainBlockade completes the headline of a lost quorum with its reason.
+func (h *history) explainBlockade(in *Incident, what *say.Text, b *blockade, outsiders map[view.NodeID]outsider) {
+	if b.tooFew {
+		voters := len(b.config.Voters)
+		in.Headline = in.hedged(say.New("%s: only %d of %d voters ran, and %d are needed", what, voters-len(in.involved), voters, voters/2+1))
+		return
+	}
+	if voters := h.blameOutsiders(in, b.config, outsiders); voters != nil {
+		in.Headline = in.hedged(say.New("%s: it needs votes of members of another cluster: %s", what, say.Join(voters, ", ")))
+		return
+	}
+	switch silent := h.silentVoters(b); {
+	case silent != nil:
+		h.blameSilent(in, silent)
+		in.Headline = say.New("%s: probably, %s did not run or could not be reached", what, say.Join(in.involved, ", "))
+	case len(outsiders) > 0:
+		in.Headline = in.hedged(say.New("%s: its members did not elect a leader", what))
+	default:
+		in.Headline = in.hedged(say.New("%s: the members that ran did not elect a leader", what))
+	}
 }
 
 // membersToStart names the voters that a quorum lacks at the end of the logs: the missing ones, and those that ended
@@ -218,10 +245,16 @@ func (h *history) membersToStart(config *view.Config, missing []view.NodeID) say
 	return say.Join(ids, " or ")
 }
 
-// nextLeaderTime returns the time of the first leadership that begins after a time, 0 for none.
-func (h *history) nextLeaderTime(after int64) int64 {
+// nextLeaderTime returns the time of the first leadership that begins after a time, 0 for none. The leaders of unrelated
+// clusters that ran by then do not count.
+func (h *history) nextLeaderTime(in *facts.History, after int64) int64 {
 	for _, r := range h.Leaders {
-		if at := h.Time(r.Line); at > after {
+		at := h.Time(r.Line)
+		if at <= after {
+			continue
+		}
+		runsBeside := areUnrelated(r.History, in) && h.began(r.History) < after
+		if !runsBeside {
 			return at
 		}
 	}

@@ -131,7 +131,7 @@ func defragmentations(h *history) (all []Incident) {
 // waited returns lines about slow reads as evidence.
 func (h *history) waited(lines []int) Reason {
 	first, end := lines[0], last(lines)
-	return Reason{say.New("reads of %v waited for the leader's answer from %v to %v", h.Lines[first].Member, h.at(first), h.at(end)), h.source(first, end)}
+	return Reason{say.New("reads of %v waited for the leader's answer %s", h.Lines[first].Member, h.periodOf(lines)), h.source(first, end)}
 }
 
 // slowReads finds linearizable reads that waited for their ReadIndex. One retry is normal when the leader changes.

@@ -70,10 +70,12 @@ var rules = []rule{
 	{find: lostQuorums, needs: facts.Leaders | facts.Breaks | facts.Downs | facts.Stalls, explains: lostLeader | leaderless | delays},
 	{find: splitVotes, needs: facts.Configs | facts.Leaders, explains: leaderless | delays},
 	{find: cuts, needs: facts.Traffic | facts.Breaks | facts.Stalls, is: lostMessages, explains: absence},
-	{find: isolatedMembers, needs: facts.Breaks | facts.Stalls, is: unanswered, explains: absence},
-	{find: ignoredCandidates, needs: facts.Leaders | facts.Stalls, is: unanswered, explains: unanswered},
+	{find: isolatedMembers, needs: facts.Leaders | facts.Breaks | facts.Stalls, is: unanswered, explains: absence},
+	{find: ignoredCandidates, needs: facts.Leaders | facts.Stalls, is: unanswered, explains: absence &^ lostLeader},
 	{find: unheardFollowers, needs: facts.Leaders | facts.Stalls, is: lostMessages | unanswered, explains: unanswered | delays},
 	{find: lateHeartbeats, is: delays, explains: lostLeader | delays},
+	{find: cutOffLeaders, needs: facts.Leaders | facts.Breaks | facts.Stalls, is: lostLeader, explains: absence &^ lostLeader},
+	{find: unreachableQuorums, needs: facts.Leaders | facts.Breaks, is: leaderless, explains: absence},
 	{find: lostLeaders, needs: facts.Leaders | facts.Breaks | facts.Stalls, is: lostLeader, explains: leaderless | delays},
 	{find: searches, needs: facts.Leaders | facts.Breaks, is: leaderless, explains: delays},
 	{find: unpublished, needs: facts.Leaders, is: leaderless},
@@ -101,6 +103,7 @@ func (h *history) applyRules() []Incident {
 				cause.absorb(&in, r.is)
 				continue
 			}
+			in.span.To = max(in.span.To, in.explainsUntil)
 			kept = append(kept, &in)
 			for _, id := range slices.Concat(in.blamed(), in.affected, in.deposes) {
 				found[n].Add(id, in.span, &in)
@@ -133,12 +136,13 @@ func (h *history) applyDataRules(all []Incident) []Incident {
 
 // causeOf returns the finding that explains a symptom, nil for none. found has the findings of the first rules.
 func causeOf(in *Incident, is symptom, found []facts.Index[view.NodeID, *Incident]) *Incident {
+	id := cmp.Or(in.observer, in.Member)
 	for n := range found {
 		if rules[n].explains&is == 0 {
 			continue
 		}
-		for _, cause := range found[n].During(in.Member, in.span.From, in.span.To) {
-			if rules[n].reaches(cause, in.Member, is) && cause.suffices(in, is) {
+		for _, cause := range found[n].During(id, in.span.From, in.span.To) {
+			if rules[n].reaches(cause, id, is) && cause.suffices(in, is) {
 				return cause
 			}
 		}
@@ -164,8 +168,10 @@ func (in *Incident) suffices(other *Incident, is symptom) bool {
 	covers := other.span.From >= in.span.From-aftermath && other.span.To <= in.span.To+aftermath
 	weaker := in.isWeak() && !other.isWeak() && is&(lostMessages|silence) != 0
 	ranOnAfterIt := is&in.outlived != 0 && other.Member == in.Member && other.Begin <= in.ranUntil
+	observedItAlive := other.observer != 0 && other.observer == in.Member && other.Begin <= in.ranUntil
 	ledAfterIt := in.Cause == ForcedNewCluster && is == lostLeader && other.Begin > in.Begin+settling
-	return (covers || is == lostLeader) && !weaker && !ranOnAfterIt && !ledAfterIt
+	isOutOfOrder := ranOnAfterIt || observedItAlive || ledAfterIt
+	return (covers || is == lostLeader) && !weaker && !isOutOfOrder
 }
 
 func (in *Incident) isWeak() bool { return in.Probable && !in.confirmed }
@@ -186,12 +192,21 @@ func (in *Incident) absorb(other *Incident, is symptom) {
 			in.weight = harmful
 		}
 		if in.clause != nil && !other.noticedLate {
-			in.Headline = say.New("%s: %s", other.Because[0].Text, in.clause)
+			needsHedge := other.Begin == 0 && !in.Probable // without times, the two can be hours apart
+			in.Headline = say.New("%s: %s", other.Because[0].Text, hedged(needsHedge, in.clause))
 			in.Because = append(in.Because, other.Because[1:]...)
 			return
 		}
 		fallthrough
 	case len(in.Because) < maxReasons && is&(lostLeader|handover|delays|silence) != 0:
 		in.Because = append(in.Because, other.Because[0])
+	case len(in.Because) < maxReasons && in.keptFromLeader(other, is):
+		in.Because = append(in.Because, other.Because[0])
 	}
+}
+
+// keptFromLeader reports whether a symptom is the search of the member that an incident has cut off.
+func (in *Incident) keptFromLeader(other *Incident, is symptom) bool {
+	isSearch := is == leaderless && other.Cause == Unknown
+	return isSearch && (other.Member == in.observer || other.Member == in.Member && in.isOfNetwork())
 }

@@ -208,9 +208,17 @@ var ruleCases = map[string][]struct{ story, want string }{
 		{led + repeat("c1 #"+waitingRead+"b1 #"+waitingRead, "5", "7", "9", "11"), ""},
 	},
 	"lateHeartbeats": {{led + "a1 5" + lateBeat + "700ms", "slow-disk? a1"}, {led + "a1 5" + lateBeat + "50ms", ""}},
+	"cutOffLeaders":  {{led + b1Wins + "a1 10.9 steps-down 2", "network-cut? a1"}, {led + b1Wins, ""}},
+	"unreachableQuorums": {
+		{led + repeat("a1 10 loses-stream # connection reset\n", "b1", "c1") + a1Searches, "unreachable b1+c1"},
+		{led + a1Searches, ""},
+		{"a1 9 starts\n" + repeat("a1 10 loses-stream # connection reset\n", "b1", "c1") + "a1 11 campaigns 1\n a1 13 follows b1 2", ""},
+		{led + repeat("c1 9 loses-stream # connection reset\n", "a1", "b1") + "c1 10 campaigns 2\n c1 11 follows b1 3", ""},
+		{led + "b1 10 loses-stream c1 connection reset\n c1 10 loses-stream b1 connection reset\n" + a1Searches, ""},
+	},
 	"lostLeaders": {
 		{led + b1Wins, "unknown a1"},
-		{led + b1Wins + "a1 10.9 steps-down 2", "network-cut? a1"},
+		{led + b1Wins + "a1 10.9 steps-down 2", ""},
 		{led + b1Wins + "a1 10.5" + lateBeat + "900ms\n a1 10.9 steps-down 2", "unknown a1"},
 		{led, ""},
 	},

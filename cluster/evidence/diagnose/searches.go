@@ -45,7 +45,7 @@ func searches(h *history) (all []Incident) {
 			LookAt:      texts(say.New("the logs of the other members, which say whether they had a leader")),
 		}
 		if s.Found != facts.None {
-			in.End, in.status, in.Headline = s.To, over, say.New("%v knew no leader from %v to %v", id, h.clock(s.From), h.clock(s.To))
+			in.End, in.status, in.Headline = s.To, over, say.New("%v knew no leader %s", id, period(h.clock(s.From), h.clock(s.To)))
 			all = append(all, in)
 			continue
 		}
@@ -94,8 +94,5 @@ func (h *history) describePastSearch(in *Incident, s *facts.Search, later int) {
 
 // campaigned returns the elections of a search as evidence.
 func (h *history) campaigned(s *facts.Search) Reason {
-	if s.Length() == 0 {
-		return Reason{say.New("%v knew no leader at %v", s.Life.Member, h.millis(s.From)), h.source(s.Line)}
-	}
-	return Reason{say.New("%v knew no leader from %v to %v", s.Life.Member, h.millis(s.From), h.millis(s.To)), h.source(s.Line)}
+	return Reason{say.New("%v knew no leader %s", s.Life.Member, period(h.millis(s.From), h.millis(s.To))), h.source(s.Line)}
 }

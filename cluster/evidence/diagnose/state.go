@@ -33,6 +33,8 @@ type state struct {
 	leader    view.NodeID
 	term      uint64
 	quorum    string
+	// clusterOf is a member of the cluster that quorum is about. It is 0 unless several clusters run.
+	clusterOf view.NodeID
 	// probable is about the leader and the quorum.
 	probable bool
 	// leaderless has the members that say that they know no leader.
@@ -90,6 +92,7 @@ func (h *history) stateAtEnd() state {
 		}
 	}
 	h.findQuorum(&s, config, outages)
+	s.clusterOf = h.mainAmongSeveral()
 	s.probable = s.probable || s.quorum != unknown && slices.ContainsFunc(h.Twins, func(t repair.Twin) bool { return t.Host != 0 })
 	for _, a := range h.Alarms {
 		if a.Disarmed == facts.None && a.Defragmented == facts.None {
@@ -306,15 +309,7 @@ func (r *Report) State() (lines []*say.Text) {
 	if len(s.members) == 0 {
 		return nil
 	}
-	cluster := map[string]*say.Text{
-		yes:     say.New("%v leads term %d with a quorum", s.leader, s.term),
-		no:      say.New("there is no leader with a quorum"),
-		unknown: say.New("the leader and the quorum are unknown"),
-	}[s.quorum]
-	if s.quorum == unknown && s.leaderless != nil {
-		cluster = say.New("no leader is known to %s; the logs do not show whether the others have one", say.Join(s.leaderless, ", "))
-	}
-	lines = texts(say.New("at the end of the logs (%v): %s", orLater(s.endsLater, s.clock(s.time)+" UTC"), hedged(s.probable, cluster)))
+	lines = texts(s.headline())
 	var groups []*say.Text
 	for _, group := range []struct {
 		state string
@@ -335,6 +330,25 @@ func (r *Report) State() (lines []*say.Text) {
 		lines = append(lines, hedged(a.Probable, say.New("the alarm %s is active, and writes fail", a.Name)))
 	}
 	return lines
+}
+
+// headline says who leads at the end of the logs, and whether there is a quorum.
+func (s *state) headline() *say.Text {
+	cluster := map[string]*say.Text{
+		yes:     say.New("%v leads term %d with a quorum", s.leader, s.term),
+		no:      say.New("there is no leader with a quorum"),
+		unknown: say.New("the leader and the quorum are unknown"),
+	}[s.quorum]
+	if s.quorum == unknown && s.leaderless != nil {
+		cluster = say.New("no leader is known to %s; the logs do not show whether the others have one", say.Join(s.leaderless, ", "))
+	}
+	if s.quorum == no && s.clusterOf != 0 {
+		cluster = say.New("the cluster of %v has no leader with a quorum", s.clusterOf)
+	}
+	if s.time == 0 {
+		return say.New("at the end of the logs: %s", hedged(s.probable, cluster))
+	}
+	return say.New("at the end of the logs (%v): %s", orLater(s.endsLater, s.clock(s.time)+" UTC"), hedged(s.probable, cluster))
 }
 
 func (r *Report) describeMember(m memberState) *say.Text {

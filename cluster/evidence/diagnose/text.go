@@ -200,8 +200,8 @@ func (r *Report) evidenceText(p say.Printer) string {
 		for _, f := range e.Files {
 			to = max(to, f.Last) // also lines that were not kept
 		}
-		b.WriteString(say.New("read: %s, from %s to %s; all times are UTC",
-			files(r.FileCount()), time.Unix(0, from).UTC().Format(time.DateTime), time.Unix(0, to).UTC().Format(time.DateTime)).In(p) + "\n")
+		covered := period(time.Unix(0, from).UTC().Format(time.DateTime), time.Unix(0, to).UTC().Format(time.DateTime))
+		b.WriteString(say.New("read: %s, %s; all times are UTC", files(r.FileCount()), covered).In(p) + "\n")
 	}
 	return b.String() + paragraphs(r.Notes(), p)
 }

@@ -3,6 +3,8 @@ package diagnose
 import (
 	"fmt"
 	"time"
+
+	"raftviz/cluster/say"
 )
 
 // calendar formats the times of one report.
@@ -27,6 +29,14 @@ func (h calendar) format(t int64, layout string) string {
 		layout = "2006-01-02 " + layout
 	}
 	return time.Unix(0, t).UTC().Format(layout)
+}
+
+// period returns "from … to …" for two formatted times, and "at …" if they are the same.
+func period(from, to string) *say.Text {
+	if from == to {
+		return say.New("at %v", from)
+	}
+	return say.New("from %v to %v", from, to)
 }
 
 // rounded is a duration that is printed with two or three digits: "292 ms", "2.9 s", "12 s", "5 min".

@@ -32,14 +32,14 @@ var alarmName = regexp.MustCompile(`NOSPACE|CORRUPT`)
 
 // unexplainedErrors returns the most frequent and the last unknown errors that no incident quotes, and all that name an
 // alarm. They are sorted by time.
-func (h *history) unexplainedErrors(incidents []Incident) []unexplained {
+func (h *history) unexplainedErrors(lines []int, incidents []Incident) []unexplained {
 	quoted, byShape := map[view.Source]bool{}, map[uint64]unexplained{}
 	for _, in := range incidents {
 		if len(in.Because) > 0 && len(in.Because[0].Lines) > 0 {
 			quoted[in.Because[0].Lines[0]] = true
 		}
 	}
-	for _, i := range h.All(evidence.UnknownError) {
+	for _, i := range lines {
 		if l := &h.Lines[i]; !quoted[h.Source(l)] && !h.announcesFatal(i) {
 			byShape[l.Index] = unexplained{Count: byShape[l.Index].Count + int(l.Count), last: i}
 		}

@@ -67,9 +67,10 @@ func (p *parser) readEnvelope(e *parsedLine) {
 			word = r.appendHost(nil)
 		}
 		pid := pidLength(rest[n:])
+		followsHost := len(host) > 0 && e.times > 0 && rest[n-1] == ':'
 		switch {
 		case e.process != nil:
-		case pid > 0 || len(host) > 0 && e.times > 0 && rest[n-1] == ':':
+		case pid > 0 || string(word) == syslogTag || followsHost:
 			host = host[lastWord:]
 			e.host, e.process = host, rest[:n+pid]
 		case isName(word):

@@ -149,11 +149,14 @@ func (e *parsedLine) splitFabric(line, start []byte) bool {
 // can change this format, for example to "2026/12/17 16:37:03 raft.go:764: INFO: ".
 // etcd 2 and shortened lines have only the name of a package: "raft: ". On a terminal, k3s writes "FATA[0004] ".
 func (p *parser) splitPlain(e *parsedLine, line, start []byte) {
+	if e.splitLoggerRest(line) {
+		return
+	}
 	from := max(index(start, "raft20"), index(start, "raft 20"), 0)
 	if _, n := p.parseTime(line[from:]); n == 0 {
 		from = 0
 	}
-	e.text = p.cutEnvelope(line[from:])
+	e.text = cutSyslogTag(p.cutEnvelope(line[from:]))
 	if _, n := p.parseTime(e.text); n > 0 {
 		e.text = bytes.TrimLeft(e.text[n:], " ")
 	}

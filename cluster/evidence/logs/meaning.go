@@ -21,7 +21,7 @@ func (r *reader) understand(e *parsedLine, l *evidence.Line) bool {
 	case known:
 	case namesAlarm(e):
 		*l = alarmLine(e)
-	case isError(e):
+	case r.isError(e):
 		*l = errorLine(e)
 	case len(r.log.Lines) == 0 && e.ofRaft():
 		*l = evidence.Line{Detail: evidence.OtherRaftLine, Untimed: e.untimed}
@@ -87,11 +87,11 @@ func (r *reader) match(e *parsedLine, l *evidence.Line) bool {
 var errorWords = []string{"error", "failed", "cannot", "couldn't", "denied", "bind: ", "no space", "no such", "already been bootstrapped"}
 
 // isError reports whether a line with an unknown message is an error.
-func isError(e *parsedLine) bool {
+func (r *reader) isError(e *parsedLine) bool {
 	if e.level != levelInfo || e.logged {
 		return e.level == levelError || e.level == levelWarn && (e.field(errorKey) != nil || containsAny(e.text, "timed out", "failed", "error", "/health", "alarm raised"))
 	}
-	return containsAny(e.process, "etcd[", "etcd:") && containsAny(e.text, errorWords...)
+	return (e.namesEtcd() || r.isBareMessage(e)) && containsAny(e.text, errorWords...)
 }
 
 // shape returns a hash of the beginning of a message without its numbers and IDs.

@@ -84,6 +84,8 @@ type scanner struct {
 	uncounted int
 	// known is set if a line was kept.
 	known bool
+	// lacksTimes is set if a line of etcd came before any time.
+	lacksTimes bool
 }
 
 // writer has the lines of one host.
@@ -111,6 +113,8 @@ func (s *scanner) scan(path string) (all []*Log, err error) {
 		return nil, s.ctx.Err()
 	case unpack.IsFatal(damage) || damage != io.EOF && !s.known:
 		return nil, say.Errorf("cannot read %s: %w", s.Name, damage)
+	case !s.known && s.lacksTimes:
+		return nil, noLog{say.New("%s has lines of etcd without times, and raftviz knows none of their messages; give the whole log with its times", s.Name)}
 	case !s.known:
 		return nil, noLog{say.New("%s has no line of etcd or raft", s.Name)}
 	}
@@ -133,6 +137,8 @@ func (s *scanner) addProblems(log *Log, damage error) {
 	}
 	if s.badTime != "" && slices.ContainsFunc(s.writers, (*writer).isMostlyUntimed) {
 		add(0, say.New("The time %q is ambiguous or has an unknown form, so raftviz ignores it. Export times as in 2026-12-17T16:37:01Z.", s.badTime))
+	} else if !slices.ContainsFunc(s.writers, func(w *writer) bool { return w.last != 0 }) {
+		add(0, say.New("The lines have no times, so raftviz reads them in their order. It cannot find the faults that only times show, such as a stalled process."))
 	}
 	if damage != io.EOF {
 		add(s.bytes, say.New("The rest of the file cannot be read: %v.", damage))
@@ -252,9 +258,7 @@ func (s *scanner) take(line []byte, number int, offset int64) {
 	}
 	w := s.writerOf(e)
 	if e.at == 0 {
-		if w.untimed++; s.badTime == "" && w.untimed < 10 {
-			s.badTime = string(unknownTime.Find(e.prefix))
-		}
+		s.noteUntimed(w, e)
 	}
 	e.untimed = e.at == 0
 	e.at = cmp.Or(e.at, w.last)
@@ -279,6 +283,17 @@ func (s *scanner) take(line []byte, number int, offset int64) {
 		r.log.EtcdFailed = r.log.EtcdFailed || e.fatal && etcdPackage.Match(line)
 	} else if e.logged {
 		s.current = w
+	}
+}
+
+// noteUntimed counts a line without a time, and notes what the user must be told about it.
+func (s *scanner) noteUntimed(w *writer, e *parsedLine) {
+	w.untimed++
+	if s.badTime == "" && w.untimed < 10 {
+		s.badTime = string(unknownTime.Find(e.prefix))
+	}
+	if w.last == 0 && e.namesEtcd() {
+		s.lacksTimes = true
 	}
 }
 

@@ -23,7 +23,7 @@ func (p *player) inSameStep(first, i int) bool {
 		return false
 	}
 	switch l.What() {
-	case evidence.SimpleTokens, evidence.StoredMember, evidence.Revision, evidence.Created, evidence.BecameFollower, evidence.BecamePreCandidate, evidence.BecameCandidate, evidence.BecameLeader,
+	case evidence.Replaying, evidence.SimpleTokens, evidence.StoredMember, evidence.Revision, evidence.Created, evidence.BecameFollower, evidence.BecamePreCandidate, evidence.BecameCandidate, evidence.BecameLeader,
 		evidence.SentVoteRequest, evidence.GrantedVote, evidence.RejectedVote, evidence.ReceivedVote, evidence.CountedVotes,
 		evidence.ElectedLeader, evidence.ChangedLeader, evidence.LostLeader,
 		evidence.SwitchedConfig, evidence.AddedMember, evidence.RemovedMember:

@@ -126,7 +126,19 @@ func (f *Facts) Replays(line int) bool {
 	if p.Published != None {
 		return line < p.Published
 	}
+	if f.isNearReplay(line) {
+		return true
+	}
 	return p.Begun && f.Time(line)-p.From < maxReplay && !(f.OtherProgram && f.caughtUp(p, line))
+}
+
+// isNearReplay reports whether a process logged that it replays its entries shortly before a line, or at the same moment.
+// This shows a start that was slow, or whose first lines are missing.
+func (f *Facts) isNearReplay(line int) bool {
+	const window = 5 * Second // etcd adds no member until its peers have been connected for this time
+	signs, t := f.LifeOf(line).replays, f.Time(line)
+	n := sort.Search(len(signs), func(i int) bool { return f.Time(signs[i]) > t-window })
+	return n < len(signs) && f.Time(signs[n]) <= t+Moment
 }
 
 // caughtUp reports whether a process had applied its old changes of the members before a line. raft starts no election

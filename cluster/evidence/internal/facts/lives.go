@@ -40,8 +40,9 @@ type Life struct {
 	// Witness is the first connection of another member that was closed at the end of the process, nil for none.
 	Witness *Break
 
-	stages int   // has a bit for each of the startStages that the process has passed
-	views  []int // the lines with which it learned or lost a leader
+	stages  int   // has a bit for each of the startStages that the process has passed
+	views   []int // the lines with which it learned or lost a leader
+	replays []int // its lines of kind Replaying
 }
 
 // startStages are the lines that a process writes once while it starts, in their order. No version writes all of them.
@@ -244,6 +245,8 @@ func (f *Facts) addToLife(p *Life, i int) {
 		}
 	case evidence.Signal, evidence.Stopping, evidence.ServerStops:
 		once(&p.Stop)
+	case evidence.Replaying:
+		p.replays = append(p.replays, i)
 	case evidence.SelfRemoved:
 		once(&p.Removed)
 	case evidence.Panicked, evidence.CommitLost:
