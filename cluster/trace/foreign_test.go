@@ -1,4 +1,4 @@
-package trace
+package trace_test
 
 import (
 	"fmt"
@@ -9,6 +9,7 @@ import (
 
 	"raftviz/cluster/history"
 	"raftviz/cluster/say"
+	. "raftviz/cluster/trace"
 	"raftviz/cluster/view"
 	"raftviz/kv"
 )

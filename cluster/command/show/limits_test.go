@@ -1,4 +1,4 @@
-package show
+package show_test
 
 import (
 	"errors"
@@ -9,8 +9,10 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	. "raftviz/cluster/command/show"
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
+	"raftviz/cluster/trace"
 	"raftviz/cluster/view"
 	"raftviz/kv"
 )
@@ -77,7 +79,8 @@ func TestATraceListsTenOtherPuts(t *testing.T) {
 	t.Parallel()
 	ids := []uint64{1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12}
 	for count, want := range map[int]string{10: "1 2 3 4 5 6 7 8 9 10", 12: "2 earlier ones and 3 4 5 6 7 8 9 10 11 12"} {
-		if got := requestNumbers(ids[:count]).String(); got != want {
+		story := &trace.Story{Request: &view.Request{Key: "x"}, Outcome: say.New("%s", "end"), Others: ids[:count]}
+		if _, got, _ := strings.Cut(squeezed(Trace(story)), "other puts of x: "); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

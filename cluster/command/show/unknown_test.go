@@ -1,9 +1,10 @@
-package show
+package show_test
 
 import (
 	"strings"
 	"testing"
 
+	. "raftviz/cluster/command/show"
 	"raftviz/cluster/say"
 	"raftviz/cluster/trace"
 	"raftviz/cluster/view"
@@ -19,7 +20,8 @@ func TestARoleSaysWhatIsKnownOfTheNode(t *testing.T) {
 		"?":                     {Up: true, Unknown: view.FactRole},
 		"stopped: full":         {Failure: say.New("%s", "full"), Disk: &view.Disk{}},
 	} {
-		if got := say.English(role(&n)); got != want {
+		n.ID, n.Log, n.Config, n.Disk = 1, view.NewLog(0, 0), &view.Config{}, &view.Disk{}
+		if got, _, _ := strings.Cut(say.English(Node(&n)), "\n"); got != "n1: "+want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

@@ -141,7 +141,7 @@ func (f Finder) Step() []Note {
 
 func (f Finder) notesOfFilling(filling *Filling, field view.ReadyPart) []Note {
 	parts := slices.DeleteFunc(filling.Parts, func(p Part) bool { return !p.fills(field) })
-	notes := f.notes(len(parts), func(i int) *Link { return &Link{Part: parts[i]} })
+	notes := f.Notes(len(parts), func(i int) *Link { return &Link{Part: parts[i]} })
 	if filling.Incomplete {
 		notes = slices.Insert(notes, 0, remark(say.New("earlier calls are not in the steps that are kept")))
 	}
@@ -174,14 +174,14 @@ func (f Finder) Entry(id view.NodeID, index uint64) []Note {
 }
 
 func (f Finder) notesOfLinks(links ...Link) []Note {
-	return f.notes(len(links), func(i int) *Link { return &links[i] })
+	return f.Notes(len(links), func(i int) *Link { return &links[i] })
 }
 
 // listedAtEachEnd limits a list of calls. A batch or a follower that catches up can have thousands.
 const listedAtEachEnd = 20
 
-// notes returns the notes of so many links.
-func (f Finder) notes(count int, link func(i int) *Link) (notes []Note) {
+// Notes returns the notes of so many links.
+func (f Finder) Notes(count int, link func(i int) *Link) (notes []Note) {
 	for i := 0; i < count; i++ {
 		if between := count - 2*listedAtEachEnd; i == listedAtEachEnd && between > 1 {
 			notes = append(notes, remark(say.New("… %d more calls", between)))

@@ -1,4 +1,4 @@
-package cause
+package cause_test
 
 import (
 	"fmt"
@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/history"
+	. "raftviz/cluster/internal/cause"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -18,7 +19,7 @@ func TestALongListHasTwentyCallsAtEachEnd(t *testing.T) {
 		42: "41 notes: 19, … 2 more calls, 22",
 		50: "41 notes: 19, … 10 more calls, 30",
 	} {
-		notes := Finder{}.notes(count, duplicate)
+		notes := Finder{}.Notes(count, duplicate)
 		if got := fmt.Sprintf("%d notes: %d, %s, %d", len(notes), notes[19].Step, notes[20].Heading, notes[21].Step); got != want {
 			t.Errorf("%d calls give %q, want %q", count, got, want)
 		}

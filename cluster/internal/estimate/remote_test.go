@@ -1,8 +1,9 @@
-package estimate
+package estimate_test
 
 import (
 	"testing"
 
+	. "raftviz/cluster/internal/estimate"
 	"raftviz/cluster/view"
 )
 

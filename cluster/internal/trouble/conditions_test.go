@@ -1,14 +1,16 @@
-package trouble
+package trouble_test
 
 import (
 	"testing"
 
+	"raftviz/cluster/history"
+	. "raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
-// threeVoters returns a finder for a cluster that n1 leads, after a change.
-func threeVoters(change func(v *view.View)) Finder {
+// conditionsOfLeader returns the conditions of n1, which leads three voters, after a change.
+func conditionsOfLeader(change func(v *view.View)) []Cause {
 	v := &view.View{Links: &view.Links{}, Timing: &view.Timing{Election: 10}}
 	config := &view.Config{Voters: []view.NodeID{1, 2, 3}}
 	for _, id := range config.Voters {
@@ -16,7 +18,9 @@ func threeVoters(change func(v *view.View)) Finder {
 	}
 	v.Nodes[0].Role = view.Leader
 	change(v)
-	return Finder{v: v, leader: v.Nodes[0]}
+	h := history.New()
+	h.Append(&view.Step{View: *v})
+	return At(h.Kept(), 0).Conditions(v.Nodes[0])
 }
 
 func TestTheFaultsAroundALeader(t *testing.T) {
@@ -35,8 +39,7 @@ func TestTheFaultsAroundALeader(t *testing.T) {
 		"a planned crash": {func(v *view.View) { v.Nodes[1].CrashAt = view.Send }, "n2 is set to crash before its next stage send", Fault{Planned, 2, 0}},
 		"a higher term":   {func(v *view.View) { v.Nodes[1].Term = 5 }, "n2 is at term 5, and ignores messages of term 2", Fault{HigherTerm, 2, 1}},
 	} {
-		f := threeVoters(c.change)
-		first := append(known(f.around(f.leader, f.leader.Config.Voters)), Cause{})[0]
+		first := append(conditionsOfLeader(c.change), Cause{})[0]
 		if first.Text.String() != c.want || first.Fault != c.first {
 			t.Errorf("%s: the first cause is %q with %v, want %q with %v", name, first.Text, first.Fault, c.want, c.first)
 		}
@@ -50,7 +53,7 @@ func TestAStalledNodeHasOneStall(t *testing.T) {
 	}{
 		{0, ""}, {7, "n1 is stalled for 7 more ticks"},
 	} {
-		causes := known(ownFaults(&view.Node{ID: 1, Up: true, StalledTicks: c.node}))
+		causes := conditionsOfLeader(func(v *view.View) { v.Nodes[0].StalledTicks, v.Nodes[0].Config.Voters = c.node, []view.NodeID{1} })
 		if got := say.English(say.Join(say.Each(causes, func(c Cause) *say.Text { return c.Text }), "; ")); got != c.want {
 			t.Errorf("the faults are %q, want %q", got, c.want)
 		}
