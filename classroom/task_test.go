@@ -49,7 +49,7 @@ func TestTwoStudentsSolveATaskAndTheTeacherShowsOneSolution(t *testing.T) {
 	teacherSees("2 of 2 have solved it", second.press, ":tick 2 20\r:settle\r")
 	first.press("q")
 	first.wait("solve it on your own cluster")
-	teacherSees("play the solution of student 2", p.press, "A")
+	teacherSees("show everybody the solution of student 2", p.press, "A")
 	p.press("\r")
 	first.wait("student 2: tick 2 20; settle")
 	p.quit()

@@ -210,7 +210,11 @@ func explainTopics(in lang.Language, root *cobra.Command) {
 	help.Run = func(c *cobra.Command, args []string) {
 		named, _, _ := root.Find(args)
 		asked, err := command.Parse("help " + strings.Join(args, " "))
-		if len(args) == 0 || named != root || err != nil {
+		isSubcommand := len(args) == 0 || named != root
+		if !isSubcommand && err != nil {
+			defer fmt.Fprintln(os.Stderr, in.F("%v", err)) // below the general help, where the user looks
+		}
+		if isSubcommand || err != nil {
 			ofSubcommand(c, args)
 			return
 		}

@@ -63,7 +63,7 @@ func newMarkSheet(g *grading, e exam, files []homework, class gradebook.Class, c
 		s.book.SetStudents(class.Students)
 	}
 	if g.ignoresReplaced {
-		s.noteOnce("the files that serve has replaced do not count, and can have more points; with --due, the best punctual one counts")
+		s.noteOnce("the files that serve has replaced do not count, and can have more points; with --due, the best one before the deadline counts")
 	}
 	for _, f := range files {
 		s.width = min(max(s.width, ansi.StringWidth(printable(f.name()))), 40)
@@ -118,7 +118,7 @@ func (s *markSheet) timeOf(f homework) (at time.Time, isLate bool) {
 	}
 	at = handInTime(f.path, s.due.Location())
 	if dir := filepath.Dir(f.original()); at.After(*s.due) && !hasReplacedFiles(dir) {
-		s.noteOnce(printable(f.in.nameOf(dir)) + " has late files, and no folder " + replacedDir + "; if serve has made one, copy it too, because it can have punctual work")
+		s.noteOnce(printable(f.in.nameOf(dir)) + " has late files, and no folder " + replacedDir + "; if serve has made one, copy it too, because it can have work from before the deadline")
 	}
 	uploaded, err := gradebook.UploadTime(f.name(), s.due.Location())
 	if err != nil {

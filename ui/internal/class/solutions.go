@@ -64,7 +64,7 @@ func (p *presenter) solutionItems(m *screen.Model) (items []screen.Item) {
 			continue
 		}
 		items = append(items, screen.Item{
-			Does: m.F("play the solution of student %d", s.student), About: m.Plural(s.moves, "1 move", "%d moves"),
+			Does: m.F("show everybody the solution of student %d", s.student), About: m.Plural(s.moves, "1 move", "%d moves"),
 			Act: func(m *screen.Model) { m.Mode().PlayMoves(m, s.script, s.student) },
 		})
 	}

@@ -10,7 +10,19 @@ import (
 	"raftviz/cluster/view"
 )
 
-// Rows has all stages in the order of the code pane, also those that are off. It is nil until the user changes a loop.
+// Editor keeps the rows of the code pane still while the user changes the loop.
+type Editor struct {
+	// Rows has all stages in the order of the last change, also those that are off. If it is nil, these come last.
+	Rows Rows
+	// Top is the row of the screen in which the first call stays if all calls fit then. It is 0 for none.
+	Top int
+	// Held is set while the mouse holds a call. The first call then stays in the row Top, also if not all calls fit.
+	Held bool
+	// Target is the call to whose row the mouse has dragged the selected one, NoStage for none.
+	Target view.Stage
+}
+
+// Rows has all stages in the order of the code pane, also those that are off.
 type Rows []view.Stage
 
 // Of returns the rows for a loop. The stages that are off keep their rows. Without earlier rows they come last, sorted by name,

@@ -156,7 +156,7 @@ func (m *Model) BeginLoop() {
 
 // resetEditor gives the calls that are off their usual rows, except in a lesson, which can ask for these.
 func (m *Model) resetEditor() {
-	m.editor = frame.Editor{}
+	m.editor = loopedit.Editor{}
 	if m.mode.Lesson() == nil {
 		m.editor.Rows = view.Stages()
 	}
@@ -209,7 +209,7 @@ func moveCallTo(target view.Stage) loopChange {
 	}
 }
 
-func (v *viewer) loopRows(loop view.Loop) loopedit.Rows { return loopedit.Rows(v.editor.Rows).Of(loop) }
+func (v *viewer) loopRows(loop view.Loop) loopedit.Rows { return v.editor.Rows.Of(loop) }
 
 // holdRows keeps a call in the row that it has in a drawn frame. It ignores other items.
 func (v *viewer) holdRows(f *frame.Frame, call frame.Item) {

@@ -10,6 +10,7 @@ import (
 	"raftviz/ui/inspect"
 	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/raftexample"
+	"raftviz/ui/internal/termsearch"
 )
 
 // This file answers "help TERM", on the screen and in scripts.
@@ -24,7 +25,7 @@ const helpWord = "help "
 func findTerm(name string) (title string, paragraphs []say.Sayer) {
 	t, ok := glossary.Of(name)
 	if !ok && raftexample.Find(name) == nil {
-		t, ok = glossary.Search(name)
+		t, ok = termsearch.Find(name)
 	}
 	if !ok {
 		return "", nil

@@ -8,7 +8,6 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/differences"
-	"raftviz/ui/internal/loopedit"
 	"raftviz/ui/internal/nodecode"
 )
 
@@ -159,7 +158,7 @@ func (p *smallNode) addLoop(l *listing) {
 	}
 	stages := view.Stages()
 	if !p.Settings.Async {
-		stages = loopedit.Rows(p.Editor.Rows).Of(p.loopOfCode())
+		stages = p.Editor.Rows.Of(p.loopOfCode())
 	}
 	for _, s := range stages {
 		p.addStage(l, s)

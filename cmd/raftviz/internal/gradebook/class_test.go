@@ -99,7 +99,7 @@ func TestNotesSayWhatWasJoinedIgnoredOrGuessed(t *testing.T) {
 		{"hw/1.raft|Li, hw/2.raft|LI", nil, []string{`Li: one row joins the spellings "LI", "Li"` + advice}},
 		{"a/1.raft|Li, b/1.raft|Li", nil, []string{"Li: one row joins the folders a, b; " + askForList}},
 		{"hw/1.raft|Li|k1, hw/2.raft|Ben|k1", nil, []string{"several students have the key k1: Li, Ben"}},
-		{"./li_1_1000_a, ./li_2_1001_a", nil, []string{"namesakes that a platform's numbers keep apart: li (1), li (2)"}},
+		{"./li_1_1000_a, ./li_2_1001_a", nil, []string{"students with the same name, whom a platform's numbers keep apart: li (1), li (2)"}},
 		{"./Ben_1_1000_a||k2, ./Ben_2_1001_a||k2", ben, []string{"Ben: one row joins the numbers 1, 2" + advice}},
 		{"./1.raft|Li|k2", ben, []string{filepath.FromSlash("./1.raft") + " counts for Ben; the name Li in its header is ignored"}},
 		{"hw/1.raft|Li", ben, []string{"students without a file: Ben", "names that are not in the file of keys: Li"}},

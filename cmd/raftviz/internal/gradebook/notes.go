@@ -22,7 +22,7 @@ func notesOn(students []*student, r roster) (notes []string) {
 	}
 	list("names that are guessed from files", func(s *student) bool { return s.hasNameFrom(fromFile) })
 	list("names that are guessed from folders", func(s *student) bool { return s.hasNameFrom(fromFolder) })
-	list("namesakes that a platform's numbers keep apart", func(s *student) bool { return folded(s.label) != s.foldedName })
+	list("students with the same name, whom a platform's numbers keep apart", func(s *student) bool { return folded(s.label) != s.foldedName })
 	list("students without a file", func(s *student) bool { return len(s.files) == 0 })
 	if len(r.names) > 0 {
 		list("names that are not in the file of keys", func(s *student) bool { return len(s.keys) == 0 })

@@ -1,10 +1,12 @@
-package glossary
+// Package termsearch finds the term of the glossary that a learner means.
+package termsearch
 
 import (
 	"slices"
 	"strings"
 
 	"raftviz/cluster/say"
+	"raftviz/ui/glossary"
 )
 
 // learnersWords has other words for a term, separated by commas, by the term's name.
@@ -54,26 +56,26 @@ var learnersWords = map[string]string{
 	"leader-completeness": "election restriction, up-to-date",
 }
 
-// Search is like Of, but also knows the words of learners. It ignores blanks, hyphens and the s of a plural.
-func Search(text string) (t Term, ok bool) {
+// Find is like glossary.Of, but also knows the words of learners. It ignores blanks, hyphens and the s of a plural.
+func Find(text string) (t glossary.Term, ok bool) {
 	want := folded(text)
 	isWanted := func(name string) bool { return folded(name) == want }
-	if t, ok := Of(text); ok || want == "" {
+	if t, ok := glossary.Of(text); ok || want == "" {
 		return t, ok
 	}
-	for _, t := range Terms {
+	for _, t := range glossary.Terms {
 		if isWanted(t.Name) || slices.ContainsFunc(strings.Split(learnersWords[t.Name], ","), isWanted) {
 			return t, true
 		}
 	}
-	names := say.Each(PaperWords, func(w PaperWord) string { return w.Name })
+	names := say.Each(glossary.PaperWords, func(w glossary.PaperWord) string { return w.Name })
 	if i := slices.IndexFunc(names, isWanted); i >= 0 {
-		return Of(names[i])
+		return glossary.Of(names[i])
 	}
 	if dot := strings.LastIndexByte(text, '.'); dot >= 0 { // such as Progress.Match
-		return Search(text[dot+1:])
+		return Find(text[dot+1:])
 	}
-	return Of(want)
+	return glossary.Of(want)
 }
 
 var separators = strings.NewReplacer(" ", "", "-", "", "_", "", "()", "")

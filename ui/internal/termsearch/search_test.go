@@ -1,4 +1,4 @@
-package glossary
+package termsearch
 
 import (
 	"strings"
@@ -16,7 +16,7 @@ func TestSearchKnowsTheWordsOfLearners(t *testing.T) {
 		}
 	}
 	for word, name := range want {
-		if term, _ := Search(word); term.Name != name {
+		if term, _ := Find(word); term.Name != name {
 			t.Errorf("%s leads to %q, want %q", word, term.Name, name)
 		}
 	}
