@@ -1,6 +1,8 @@
 package command
 
 import (
+	"strconv"
+
 	"raftviz/cluster"
 	"raftviz/cluster/condition"
 	"raftviz/cluster/say"
@@ -17,7 +19,7 @@ const (
 var timeSpecs = []*Spec{
 	{
 		Name:     "tick",
-		Params:   []Param{{Name: "N|all", Type: orAll(upNode)}, {Name: "COUNT", Type: number(1, maxTicks), Optional: true, Default: 1}},
+		Params:   []Param{{Name: "N|all", Type: tickedNode()}, {Name: "COUNT", Type: number(1, maxTicks), Optional: true, Default: 1}},
 		Summary:  "tick a node's RawNode, and do nothing else",
 		Help:     `If a tick causes a Ready, the Ready waits. "tick all" ticks every node that is up, and advances the virtual clock.`,
 		Examples: []string{"tick 2", "tick all 12"},
@@ -245,4 +247,18 @@ func Join(a, b Command) (joined Command, ok bool) {
 		return Command{}, false
 	}
 	return Command{a.Spec, Args{"COUNT": a.Args.Int("COUNT") + b.Args.Int("COUNT")}}, true
+}
+
+// tickedNode returns the type of the first argument of "tick". Users often take it for a number of ticks.
+func tickedNode() *Type {
+	t := orAll(upNode)
+	read := t.read
+	t.read = func(words []string) (any, int, error) {
+		value, used, err := read(words)
+		if count, _ := strconv.Atoi(words[0]); err != nil && count > view.MaxNodes && count <= maxTicks {
+			err = say.Errorf("%w; \"run %d\" runs that many ticks", err, count)
+		}
+		return value, used, err
+	}
+	return t
 }

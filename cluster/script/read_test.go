@@ -16,7 +16,7 @@ func TestReadSaysWhatIsWrongWithAScript(t *testing.T) {
 		{"control character", "settle\nnote \x1b[31m\n", `stdin:2: the line has the control character '\x1b'; a command is one line of text`},
 		{"too large", strings.Repeat("# 34567\n", MaxSize/8) + "\n", "stdin: is too large; a script has at most 16 MiB"},
 		{"huge line", "settle\n\nnote " + strings.Repeat("x", command.MaxLine), "stdin:3: the line is 65541 bytes long; at most 65536 are allowed"},
-		{"several lines", "settle\ntik\n\ntick 12", "stdin:2: unknown command \"tik\"; did you mean tick?\nstdin:4: tick: \"12\" is out of range; nodes are 1-9"},
+		{"several lines", "settle\ntik\n\ntick 12", "stdin:2: unknown command \"tik\"; did you mean tick?\nstdin:4: tick: \"12\" is out of range; nodes are 1-9; \"run 12\" runs that many ticks"},
 		{"second cluster", "cluster\ncluster", "stdin:2: cluster: there is a cluster already; in a script, only the first command can start one"},
 		{"late cluster", "help\nsettle\ncluster", "stdin:3: cluster: there is a cluster already; in a script, only the first command can start one"},
 	} {

@@ -51,7 +51,7 @@ func NewForm(in lang.Language, last Put) *Form {
 	return &Form{in: in, Dialog: frame.Dialog{Title: in.Within("key", "put"), Fields: []frame.Field{
 		putKey:   {Name: in.T("key"), Input: prompt.NewInput(key), Given: true},
 		putValue: {Name: in.T("value"), Input: prompt.NewInput(value), Given: true},
-		putVia:   {Name: in.T("via"), About: in.T("the leader; if none, the first node that is up"), Input: prompt.NewInput("")},
+		putVia:   {Name: in.T("via"), About: in.T("the leader, unless you name a node"), Input: prompt.NewInput("")},
 	}}}
 }
 

@@ -124,7 +124,7 @@ func (m *Model) howToRestart() string {
 	}
 	id, isClear := m.nodeToRestart()
 	if !isClear && m.mustSelect(id) {
-		return m.F("%s selects %v, and %s restarts it", m.KeyOf(act.NextNode), id, m.KeyOf(act.Restart))
+		return m.F("select %v with %s, and %s restarts it", id, m.KeyOf(act.NextNode), m.KeyOf(act.Restart))
 	}
 	return m.F("%s restarts %v", m.KeyOf(act.Restart), id)
 }

@@ -89,7 +89,7 @@ func TestARefusalNamesTheKeyThatHelps(t *testing.T) {
 		{"put x 1", "", "f2 runs the cluster"},
 		{"note new", "m a", "no node leads; enter first runs until a leader is ready"},
 		{"settle; put x 1", "", "e starts an election"},
-		{"settle; crash 2; crash 3", "p enter enter", "tab selects n2, and f3 restarts it"},
+		{"settle; crash 2; crash 3", "p enter enter", "select n2 with tab, and f3 restarts it"},
 		{"settle; isolate 1; isolate 2", "p enter enter", "f and then h heals"},
 		{led, "alt+1 e", "tab selects another node"},
 		{led, "alt+1 m t", "→ selects another node"},
