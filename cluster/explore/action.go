@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -184,4 +185,9 @@ func setupOf(actions []action) int {
 		return i + 1
 	}
 	return len(actions)
+}
+
+// actionsOf returns one action for each line of a run.
+func actionsOf(lines []string) []action {
+	return say.Each(parseAll(lines), func(l line) action { return action{line: l} })
 }

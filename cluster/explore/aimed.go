@@ -16,8 +16,8 @@ import (
 type aimedRun struct {
 	// schedule has the random numbers, and makes the lines that plain runs have too.
 	*schedule
-	player player
-	aim    *aim
+	judge *violationJudge
+	aim   *aim
 	// possible has the aims that the faults of the Options allow.
 	possible []*aim
 	found    *Finding
@@ -29,7 +29,7 @@ const minEpisodes, maxEpisodes = 2, 7
 
 // newAimedRun returns a run with an aim. If that is nil, the seed chooses one.
 func newAimedRun(o Options, g goal, seed uint64, at *aim) *aimedRun {
-	r := &aimedRun{schedule: &schedule{Options: o, chance: random.NewStream(seed)}, player: player{goal: g}, aim: at}
+	r := &aimedRun{schedule: &schedule{Options: o, chance: random.NewStream(seed)}, judge: g.inMemory(), aim: at}
 	for _, a := range aims {
 		if a.isPossible(o.Faults) {
 			r.possible = append(r.possible, a)
@@ -64,7 +64,7 @@ func (r *aimedRun) setUp(seed uint64) {
 		r.Setup = []string{"settle"} // the first configuration is the same in every run, and teaches nothing
 	}
 	odds := 5 // a strike finds more if each node breaks the rule
-	if r.player.passSymptoms && r.aim == &atMembers {
+	if r.judge.passSymptoms && r.aim == &atMembers {
 		odds = 1 // only nodes that differ get different quorums
 	}
 	r.start(line, odds)
@@ -85,24 +85,24 @@ func (r *aimedRun) play() (*Finding, error) {
 		r.readEverywhere()
 	}
 	if r.found == nil && r.err == nil {
-		r.found, r.err = r.player.finish()
+		r.found, r.err = r.judge.finish()
 	}
-	return r.found, errors.Join(r.err, r.player.close())
+	return r.found, errors.Join(r.err, r.judge.close())
 }
 
 // goesOn reports whether the run has no result yet, and can make more steps.
 func (r *aimedRun) goesOn() bool {
-	return r.found == nil && r.err == nil && r.player.steps() < r.Steps
+	return r.found == nil && r.err == nil && r.judge.steps() < r.Steps
 }
 
 // flush runs the lines that the schedule has. After the end of the run it only removes them.
 func (r *aimedRun) flush() {
 	for _, line := range r.lines {
 		if r.goesOn() {
-			r.found, r.err = r.player.do(line)
+			r.found, r.err = r.judge.do(line)
 		}
 	}
-	r.lines, r.lab = r.lines[:0], r.player.lab
+	r.lines, r.lab = r.lines[:0], r.judge.lab
 }
 
 // do runs the lines that the schedule has, and then another one.
@@ -113,8 +113,8 @@ func (r *aimedRun) do(format string, args ...any) {
 
 // settle settles the cluster, also if a symptom ends the command early.
 func (r *aimedRun) settle() {
-	for passed := -1; passed != r.player.passed; {
-		passed = r.player.passed
+	for passed := -1; passed != r.judge.passed; {
+		passed = r.judge.passed
 		r.do("settle")
 	}
 }

@@ -138,7 +138,7 @@ func (r *aimedRun) changeMembers() {
 	} else {
 		change()
 	}
-	if r.Faults.any(Partition) && (r.player.passSymptoms || c.OneIn(2)) {
+	if r.Faults.any(Partition) && (r.judge.passSymptoms || c.OneIn(2)) {
 		r.divide()
 	}
 }

@@ -10,9 +10,10 @@ import (
 )
 
 // attempt runs actions on a new cluster, and writes a line for each. It skips the actions that are not possible.
-type attempt struct {
-	player
-	found *Finding
+type attempt[F any] struct {
+	*player
+	judge runJudge[F]
+	found *F
 	err   error
 	// done has the actions that have made steps.
 	done []doneAction
@@ -26,36 +27,38 @@ type doneAction struct {
 	begin, end int
 }
 
-func newAttempt(g goal) *attempt { return &attempt{player: player{goal: g}, senders: map[int]int{}} }
+// newAttempt returns an attempt without actions. The caller must close it.
+func newAttempt[F any](j runJudge[F]) *attempt[F] {
+	return &attempt[F]{player: j.embedded(), judge: j, senders: map[int]int{}}
+}
 
 // perform runs actions until there is a finding. The lab of the result is closed, but has its steps.
-func perform(actions []action, g goal) *attempt {
-	t := newAttempt(g)
+func perform[F any](actions []action, j runJudge[F]) *attempt[F] {
+	t := newAttempt(j)
 	for _, a := range actions {
 		if t.goesOn() {
 			t.perform(a)
 		}
 	}
-	if t.goesOn() && g.patience > 0 {
-		t.found, t.err = t.checkRecovery()
+	if t.goesOn() {
+		t.found, t.err = j.Conclude()
 	}
 	t.err = errors.Join(t.err, t.close())
-	if g.inquiry != nil {
-		g.inquiry.charge(t)
-	}
 	return t
 }
 
-func (t *attempt) goesOn() bool { return t.found == nil && t.err == nil }
+// goesOn reports whether the attempt has no result yet.
+func (t *attempt[F]) goesOn() bool { return t.found == nil && t.err == nil }
 
 // do runs a line, and reports whether it has made a step.
-func (t *attempt) do(l line) bool {
+func (t *attempt[F]) do(l line) bool {
 	before := t.steps()
-	t.found, t.err = t.doLine(l)
+	t.found, t.err = t.judge.DoLine(l)
 	return t.steps() > before
 }
 
-func (t *attempt) perform(a action) {
+// perform runs an action, if it is possible.
+func (t *attempt[F]) perform(a action) {
 	begin := t.steps()
 	if a.renew != nil {
 		a.line = a.renew(t.lab.View())
@@ -81,7 +84,7 @@ func (t *attempt) perform(a action) {
 }
 
 // resume runs a line. If a symptom ends it early, it runs the line again for the rest.
-func (t *attempt) resume(l line) {
+func (t *attempt[F]) resume(l line) {
 	for {
 		passed := t.passed
 		if t.do(l); !t.goesOn() || t.passed == passed {
@@ -96,7 +99,7 @@ func (t *attempt) resume(l line) {
 }
 
 // work lets a node work on its Ready.
-func (t *attempt) work(a action) {
+func (t *attempt[F]) work(a action) {
 	switch {
 	case a.takeOnly:
 		t.do(parsef("first 1 ready %d", a.node))
@@ -118,7 +121,7 @@ func (t *attempt) work(a action) {
 
 // carry applies the action to the most similar message in flight, which becomes the action's message. The line has the
 // number of the message only if its link and type are not enough.
-func (t *attempt) carry(a *action) {
+func (t *attempt[F]) carry(a *action) {
 	var alike []*view.Message
 	for _, m := range t.lab.InFlight() {
 		if m.From == a.message.From && m.To == a.message.To && m.Type == a.message.Type {
@@ -148,12 +151,12 @@ func (t *attempt) carry(a *action) {
 func linkAndType(m *view.Message) string { return fmt.Sprintf("%d->%d %v", m.From, m.To, m.Type) }
 
 // isHeard reports whether a later action needs a message that the action at an index has sent.
-func (t *attempt) isHeard(at int) bool {
+func (t *attempt[F]) isHeard(at int) bool {
 	return slices.ContainsFunc(t.done[at:], func(d doneAction) bool { return d.message != nil && d.sender == t.done[at].id })
 }
 
 // actions returns the actions that have made steps.
-func (t *attempt) actions() []action {
+func (t *attempt[F]) actions() []action {
 	actions := make([]action, len(t.done))
 	for i, d := range t.done {
 		actions[i] = d.action
@@ -163,7 +166,7 @@ func (t *attempt) actions() []action {
 
 // singleActions returns actions that make the same steps, without the commands that run the schedule. `settle` and `run`
 // stay unless all is set, and `settle` always stays in the setup.
-func (t *attempt) singleActions(all bool) (actions []action) {
+func (t *attempt[F]) singleActions(all bool) (actions []action) {
 	power := map[view.NodeID]bool{}
 	setup := setupOf(t.actions())
 	// pending has the steps of the last commands that run the schedule. The work on one Ready can span several of them.

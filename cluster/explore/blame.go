@@ -31,7 +31,7 @@ func blameOf(f *Finding) (string, error) {
 
 // withoutMisbehaviour plays the lines of a finding with correct nodes, and returns their finding, nil for none.
 func withoutMisbehaviour(f *Finding) (*Finding, error) {
-	p := player{goal: goal{contract: f.breached != 0, patience: f.goal().patience, key: f.key}}
+	p := goal{contract: f.breached != 0, patience: f.goal().patience, key: f.key}.inMemory()
 	correct := slices.DeleteFunc(parseAll(f.faults()), func(l line) bool { return l.does(misbehaviour...) })
 	return p.play(append(say.Each(correct, func(l line) string { return l.text }), "check"))
 }

@@ -54,14 +54,14 @@ func correctLoop(c *random.Stream) []view.Stage { return randomOrder(c, required
 
 // loopRun is a run with random faults, in which the nodes have random loops.
 type loopRun struct {
-	player
+	*violationJudge
 	*schedule
 	loop func(*random.Stream) []view.Stage
 }
 
 func newLoopRun(seed uint64, loop func(*random.Stream) []view.Stage) *loopRun {
 	sizes := []int{1, 2, 2, 3, 3, 3, 4, 5, 6, 7}
-	r := &loopRun{schedule: newSchedule(Options{Nodes: sizes[seed%10], Faults: AllFaults}, seed), loop: loop}
+	r := &loopRun{schedule: newSchedule(Options{Nodes: sizes[seed%10], Faults: AllFaults}, seed), violationJudge: goal{}.inMemory(), loop: loop}
 	r.schedule.lines[0] += r.moreSettings()
 	r.add("settle")
 	r.changeLoop([]string{"all", "1", "1"}[r.chance.Below(3)])
@@ -165,14 +165,14 @@ func (r *loopRun) play(t *testing.T) string {
 	r.contract = true
 	t.Cleanup(func() { _ = r.close() })
 	for count, line := 0, ""; line != "check"; count++ {
-		if line = "check"; r.player.steps() < loopRunSteps && count < loopRunLines {
-			line = r.next(r.player.lab)
+		if line = "check"; r.violationJudge.steps() < loopRunSteps && count < loopRunLines {
+			line = r.next(r.violationJudge.lab)
 		}
 		found, err := r.do(line)
 		if err != nil {
 			t.Fatal(err)
 		}
-		v := r.player.lab.View()
+		v := r.violationJudge.lab.View()
 		switch n := v.Node(v.Leader()); {
 		case found != nil && found.Property == view.Linearizability && v.Violations[0].Cause != nil:
 			t.Log(found.Text)
@@ -200,8 +200,8 @@ func TestEachViolationFollowsABreach(t *testing.T) {
 	eachSeed(t, labtest.Size(42, labtest.Rounds(300)), func(t *testing.T, seed uint64) {
 		r := newLoopRun(seed, anyLoop)
 		harm := r.play(t)
-		if l := r.player.lab; harm != "" && len(l.Breaches(l.Len())) == 0 {
-			t.Errorf("no breach comes before this: %s\n%s", harm, strings.Join(r.player.lines, "\n"))
+		if l := r.violationJudge.lab; harm != "" && len(l.Breaches(l.Len())) == 0 {
+			t.Errorf("no breach comes before this: %s\n%s", harm, strings.Join(r.violationJudge.lines, "\n"))
 		}
 	})
 }
@@ -210,7 +210,7 @@ func TestCorrectLoopsGetNoBreachAndDoNoHarm(t *testing.T) {
 	eachSeed(t, labtest.Size(14, labtest.Rounds(100)), func(t *testing.T, seed uint64) {
 		r := newLoopRun(seed, correctLoop)
 		if harm := r.play(t); harm != "" {
-			t.Errorf("%s\n%s", harm, strings.Join(r.player.lines, "\n"))
+			t.Errorf("%s\n%s", harm, strings.Join(r.violationJudge.lines, "\n"))
 		}
 	})
 }

@@ -190,7 +190,7 @@ var effortWithoutDetours = effort{work: 20_000}
 
 // searchWithout searches again, with the limits that forbid some detours. It returns nil if there are none, or if it finds
 // nothing.
-func (in *inquiry) searchWithout(detours []detour) (*attempt, error) {
+func (in *inquiry) searchWithout(detours []detour) (*attempt[outcome], error) {
 	if len(detours) == 0 {
 		return nil, nil
 	}

@@ -2,7 +2,6 @@ package explore
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"syscall"
@@ -29,8 +28,6 @@ type Finding struct {
 	// Blame says in one sentence whether a broken rule or a loop is the cause. Only Minimise sets it.
 	Blame string
 
-	// verdict is set instead of a problem if the run has ended a try for a Question.
-	verdict verdict
 	// breached is set if the finding is only a breach: see Options.Contract.
 	breached rule.Obligation
 	// hasKnownCause is set for a violation with a view.Violation.Cause.
@@ -54,8 +51,6 @@ type Finding struct {
 	aim *aim
 	// sources are those of the Options.
 	sources map[string]*pin.Source
-	// harm is set for a user's program.
-	harm *harm
 }
 
 // NoRecovery is the Kind of a finding in which a put does not reach a member after all faults have ended.
@@ -96,23 +91,14 @@ func (f *Finding) faults() []string {
 	return f.Lines
 }
 
-// numbers matches node IDs, indexes and terms in a text.
-var numbers = regexp.MustCompile(`[0-9a-f]*[0-9]+`)
-
 // like reports whether two findings show the same problem: they violate the same property, or their texts
 // differ only in numbers.
 func (f *Finding) like(g *Finding) bool {
-	if f.harm != nil {
-		return f.signature() == g.signature()
-	}
-	if f.verdict != g.verdict {
-		return false
-	}
 	if f.breached != 0 || g.breached != 0 {
 		return f.breached == g.breached
 	}
 	return f.Property == g.Property &&
-		(f.Property != view.NoProperty || numbers.ReplaceAllString(f.Text, "N") == numbers.ReplaceAllString(g.Text, "N"))
+		(f.Property != view.NoProperty || withoutNumbers(f.Text) == withoutNumbers(g.Text))
 }
 
 // failure returns a finding for the first node that has failed, nil for none.

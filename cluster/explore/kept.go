@@ -24,8 +24,6 @@ func faultsOf(v *view.View) userFaults {
 
 func isOut(n *view.Node) bool { return !n.Up || isStalled(n) }
 
-func isDisturbed(l *view.Links) bool { return l != nil && len(l.Cut)+len(l.Groups)+len(l.Rules) > 0 }
-
 // isBlocked reports whether a link is cut, or crosses a partition.
 func isBlocked(l *view.Links, from, to view.NodeID) bool { return l.Between(from, to) != nil }
 

@@ -3,9 +3,6 @@ package explore
 import (
 	"cmp"
 	"context"
-	"errors"
-
-	"raftviz/cluster/program"
 )
 
 // The limits of Minimise count work, and not time, so that a finding always gets the same script: see player.work. On one
@@ -14,9 +11,9 @@ const (
 	// similarWork limits the search for one similar finding.
 	similarWork = 25_000
 	// After usualWork, Minimise takes a further finding only if its script has more than goodLines. After moreWork it
-	// takes none. maxWork ends it; only a long plain run needs so much.
-	usualWork, moreWork, maxWork = 30_000, 250_000, 1_500_000
-	goodLines                    = 24
+	// takes none.
+	usualWork, moreWork = 30_000, 250_000
+	goodLines           = 24
 	// maxFindings is the number of findings that Minimise shrinks at most.
 	maxFindings = 4
 	// readableLines is the length of a script that fits on a small screen.
@@ -36,7 +33,7 @@ func Minimise(ctx context.Context, f *Finding, tried func(commands int)) (*Findi
 	if ctx.Err() != nil {
 		return f, nil
 	}
-	m := &minimiser{ctx: ctx, finding: f, tried: tried}
+	m := &minimiser{budget: budget{ctx: ctx}, finding: f, tried: tried}
 	m.blamesNodes, m.err = needsMisbehaviour(f)
 	if f.isTextbook {
 		return m.describeWhole()
@@ -66,7 +63,7 @@ func Minimise(ctx context.Context, f *Finding, tried func(commands int)) (*Findi
 
 // minimiser has what the attempts for all findings share.
 type minimiser struct {
-	ctx     context.Context
+	budget
 	finding *Finding
 	// blamesNodes is set if the finding needs a broken rule or a loop.
 	blamesNodes bool
@@ -76,15 +73,8 @@ type minimiser struct {
 	trial *trial
 	tried func(commands int)
 	// shortest is the attempt with the fewest lines so far, nil for none. Its lines need not be single actions.
-	shortest *attempt
-	work     int
-	// lastID is the id of the newest action.
-	lastID int
-	err    error
+	shortest *attempt[Finding]
 }
-
-// active reports whether the search continues: ctx has not ended, there was no error, and work is left.
-func (m *minimiser) active() bool { return m.err == nil && m.ctx.Err() == nil && m.work < maxWork }
 
 // wantsMore reports whether another finding is worth its work. best can be nil.
 func (m *minimiser) wantsMore(best *shrinker) bool {
@@ -128,31 +118,30 @@ func (m *minimiser) needsNodes(f *Finding) bool {
 	return needs
 }
 
-// attempt runs actions, and returns the attempt if it has the same problem as the finding, else nil.
-func (m *minimiser) attempt(actions []action, g goal) *attempt {
-	for i := range actions {
-		if actions[i].id == 0 {
-			m.lastID++
-			actions[i].id = m.lastID
-		}
+func (m *minimiser) shrinkerFor(g goal) *reducer[Finding] {
+	return newShrinker(&m.budget, sameProblem{m, g})
+}
+
+// sameProblem accepts the attempts that show the problem of the minimiser's finding.
+type sameProblem struct {
+	*minimiser
+	goal goal
+}
+
+func (p sameProblem) NewJudge() runJudge[Finding] { return p.goal.inMemory() }
+
+func (p sameProblem) Accepts(t *attempt[Finding]) bool {
+	isSame := t.err == nil && t.found != nil && p.isSame(t.found)
+	isShortest := p.shortest == nil || len(t.lines) < len(p.shortest.lines)
+	if isSame && isShortest && p.goal.patience != hastyTimeouts {
+		p.shortest = t
 	}
-	t := perform(actions, g)
-	m.work += t.player.work()
-	if !errors.Is(t.err, program.ErrUnsupported) { // other actions can lead a loop in Go to a line that cannot run
-		m.err = cmp.Or(m.err, t.err)
+	if p.tried != nil && p.shortest != nil {
+		p.tried(len(p.shortest.lines))
+	} else if p.tried != nil {
+		p.tried(len(p.finding.Lines))
 	}
-	switch {
-	case t.err != nil || t.found == nil || !m.isSame(t.found):
-		t = nil
-	case g.patience != hastyTimeouts && (m.shortest == nil || len(t.lines) < len(m.shortest.lines)):
-		m.shortest = t
-	}
-	if m.tried != nil && m.shortest != nil {
-		m.tried(len(m.shortest.lines))
-	} else if m.tried != nil {
-		m.tried(len(m.finding.Lines))
-	}
-	return t
+	return isSame
 }
 
 // hastyTimeouts replaces recoveryTimeouts while a script is shrunk, because the wait takes most of an attempt's time.
@@ -163,12 +152,12 @@ func (m *minimiser) shrink(f *Finding) *shrinker {
 	if f == nil {
 		return nil
 	}
-	actions, g := f.actions(), f.goal()
+	actions, g := actionsOf(f.faults()), f.goal()
 	if g.patience > 0 {
 		hasty := g
 		hasty.patience = hastyTimeouts
 		if s := m.shrinkActions(actions, hasty); s != nil {
-			if s.best = m.attempt(s.best.actions(), g); s.best != nil {
+			if s.best = m.shrinkerFor(g).attempt(s.best.actions()); s.best != nil {
 				return s
 			}
 		}
@@ -176,17 +165,9 @@ func (m *minimiser) shrink(f *Finding) *shrinker {
 	return m.shrinkActions(actions, g)
 }
 
-// actions returns one action for each line that leads to the finding.
-func (f *Finding) actions() (actions []action) {
-	for _, l := range parseAll(f.faults()) {
-		actions = append(actions, action{line: l})
-	}
-	return actions
-}
-
 // describeWhole is describe for the finding as it is.
 func (m *minimiser) describeWhole() (*Finding, error) {
-	t := m.attempt(m.finding.actions(), m.finding.goal())
+	t := m.shrinkerFor(m.finding.goal()).attempt(actionsOf(m.finding.faults()))
 	if t == nil {
 		return m.finding, m.err
 	}
@@ -194,9 +175,9 @@ func (m *minimiser) describeWhole() (*Finding, error) {
 }
 
 // describe returns the finding of an attempt, with its comments and its cause.
-func (m *minimiser) describe(t *attempt) (*Finding, error) {
+func (m *minimiser) describe(t *attempt[Finding]) (*Finding, error) {
 	f := t.found
-	f.Seed, f.trial, f.comments = m.finding.Seed, m.finding.trial, commentsOf(t)
+	f.Seed, f.trial, f.comments = m.finding.Seed, m.finding.trial, commentsOf(toldRun{t})
 	blame, err := blameOf(f)
 	f.Blame = blame
 	return f, cmp.Or(m.err, err, confirm(f))

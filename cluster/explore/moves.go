@@ -292,14 +292,3 @@ func (s *schedule) member() {
 		s.add("leave-joint")
 	}
 }
-
-// newNode returns the lowest ID that no node has had. If all IDs are used, it returns the ID of a
-// random node.
-func (s *schedule) newNode() view.NodeID {
-	for id := view.NodeID(1); id <= view.MaxNodes; id++ {
-		if s.lab.Node(id) == nil {
-			return id
-		}
-	}
-	return s.anyNode(isAny)
-}

@@ -94,7 +94,7 @@ func (r *programRun) crashInReady() {
 
 // healAndElect repairs the links, and lets a node campaign.
 func (r *programRun) healAndElect(id view.NodeID) {
-	if hasLinkFault(r.lab.View()) {
+	if isDisturbed(r.lab.View().Links) {
 		r.do("heal")
 	}
 	if r.Faults.any(Elections) && id != 0 {
@@ -318,7 +318,7 @@ func (r *programRun) loseOnOneLink() {
 	if c.OneIn(4) { // its requests time out, and their entries are applied later
 		r.do("tick %d %d", follower, requestTimeoutTicks)
 	}
-	if hasLinkFault(r.lab.View()) {
+	if isDisturbed(r.lab.View().Links) {
 		r.do("heal")
 	}
 	r.read(follower)
@@ -402,6 +402,6 @@ func (r *programRun) changeMember() {
 	case choice >= 6 && isSettled && len(newestMembers(v).Voters) >= minVotersForRemoval:
 		r.do("remove %d", r.anyMember())
 	case hasRoom:
-		r.do("add %d", r.newNode())
+		r.do("add %d", newNode(r.chance, r.lab))
 	}
 }

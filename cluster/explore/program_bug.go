@@ -63,7 +63,7 @@ func (s *programSearch) claim(keys ...string) (areNew bool) {
 }
 
 // pursue reports a finding, unless its bug is known. breachedIn is the aim with its first breach, or nil.
-func (s *programSearch) pursue(f *Finding, breachedIn *programAim) {
+func (s *programSearch) pursue(f *finding, breachedIn *programAim) {
 	key := f.bugKey()
 	if s.Safety && f.Property == view.NoProperty || !s.claim(key, key+f.signature()) {
 		return
@@ -104,8 +104,8 @@ func (s *programSearch) countShortening(change int) {
 	})
 }
 
-func (s *programSearch) shrink(f *Finding) *Finding {
-	short, err := shrinkProgram(s.ctx, f, s.goal(), s.worked)
+func (s *programSearch) shrink(f *finding) *finding {
+	short, err := shrinkProgram(s.ctx, f, s.criteria(), s.worked)
 	s.fail(err)
 	short.Seed = f.Seed
 	return short
@@ -127,14 +127,14 @@ func (s *programSearch) report(bug *Bug) {
 const breachWork, entriesPerStep = 40_000, 4
 
 // gravest makes more runs to find a graver harm that the breach of a finding does.
-func (s *programSearch) gravest(f *Finding, focus *programAim) *Finding {
+func (s *programSearch) gravest(f *finding, focus *programAim) *finding {
 	seed := f.Seed
-	for run, work := uint64(1), 0; work < breachWork && f.harm.kind != violatedProperty && s.ctx.Err() == nil; run++ {
+	for run, work := uint64(1), 0; work < breachWork && f.kind != violatedProperty && s.ctx.Err() == nil; run++ {
 		r := s.run(uint64(random.Below(math.MaxInt32, seed, run)), cmp.Or(focus, crashAims[run%uint64(len(crashAims))]))
 		if s.worked(); r.lab == nil || s.ctx.Err() != nil {
 			break
 		}
-		work += r.player.steps() + int(r.lab.View().Committed.Index)/entriesPerStep
+		work += r.judge.steps() + int(r.lab.View().Committed.Index)/entriesPerStep
 		if other := r.found; other != nil && other.bugKey() == f.bugKey() && other.gravity() > f.gravity() {
 			f, other.Seed = other, seed
 		}
@@ -147,15 +147,15 @@ const replays = 3
 
 // replayed returns the bug of a finding, after it has replayed its lines as a script runs them. It returns nil if only the
 // haste of the search can have caused the finding. The search is patient from then on.
-func (s *programSearch) replayed(f *Finding) *Bug {
-	b := &Bug{Seed: f.Seed, Kind: cmp.Or(harmNames[f.harm.kind], f.Kind()), Node: f.Node, Title: f.title(), Story: f.story(), Lines: f.script()}
+func (s *programSearch) replayed(f *finding) *Bug {
+	b := &Bug{Seed: f.Seed, Kind: f.name(), Node: f.Node, Title: f.title(), Story: f.story(), Lines: f.script()}
 	var repeated [replays]bool
 	var players sync.WaitGroup
 	for i := range replays { // at the same time, because they mostly wait if a loop hangs
 		players.Go(func() {
-			again, err := (&player{goal: goal{program: s.patient, contract: f.harm.kind == onlyBreach}}).play(f.Lines)
+			again, err := play(criteria{program: s.patient, contract: f.kind == onlyBreach}.newJudge(), f.Lines)
 			s.fail(err)
-			repeated[i] = again != nil && again.like(f)
+			repeated[i] = f.like(again)
 		})
 	}
 	players.Wait()
@@ -163,8 +163,8 @@ func (s *programSearch) replayed(f *Finding) *Bug {
 		return b
 	}
 	b.Replays, b.Repeated = replays, len(slices.DeleteFunc(repeated[:], func(is bool) bool { return !is }))
-	needsPatience := f.harm.kind == stuckLoop || f.harm.kind == wrongStore
-	if b.Repeated == 0 && needsPatience && f.harm.lab.Program() != s.patient {
+	needsPatience := f.kind == stuckLoop || f.kind == wrongStore
+	if b.Repeated == 0 && needsPatience && f.lab.Program() != s.patient {
 		s.locked(func() error {
 			s.hasty = s.patient
 			return nil
@@ -184,13 +184,13 @@ func (b *Bug) addDoubt(step int) {
 }
 
 // script returns the commands of a finding, with the check that fails. A script starts the usual cluster by itself.
-func (f *Finding) script() []string {
+func (f *finding) script() []string {
 	lines := slices.Clone(f.Lines)
-	if len(f.harm.lab.Step(0).Nodes) == cluster.Defaults().Nodes {
+	if len(f.lab.Step(0).Nodes) == cluster.Defaults().Nodes {
 		lines = lines[1:]
 	}
-	if f.harm.check != "" {
-		lines = append(lines, f.harm.check)
+	if f.check != "" {
+		lines = append(lines, f.check)
 	}
 	return lines
 }

@@ -27,8 +27,16 @@ const (
 	onlyBreach   // the Ready contract is breached, without a harm so far
 )
 
-// harm is what only the finding of a user's program has.
-type harm struct {
+// finding is a harm in one run.
+type finding struct {
+	Seed uint64
+	// Property is the violated one, or NoProperty. Node has the harm, and can be 0.
+	Property view.Property
+	Node     view.NodeID
+	// Lines are the commands of the run, and steps is the number of its steps.
+	Lines []string
+	steps int
+
 	kind harmKind
 	// detail is the harm in words. Two findings of a kind are alike if it differs only in numbers.
 	detail *say.Text
@@ -46,41 +54,53 @@ type harm struct {
 	ends []int
 }
 
-// harmNames has the results of Finding.Kind that are not the name of a property or of an obligation.
+// harmNames has the values of Bug.Kind that are not the name of a property or of an obligation.
 var harmNames = map[harmKind]string{
-	stoppedNode: nodeFailure, stuckLoop: "stuck-loop", laggingNode: NoRecovery, noAnswer: "no-answer", handlerPanic: "handler-panic",
+	stoppedNode: "node-failure", stuckLoop: "stuck-loop", laggingNode: "no-recovery", noAnswer: "no-answer", handlerPanic: "handler-panic",
+}
+
+// name returns the value of Bug.Kind.
+func (f *finding) name() string {
+	if f.kind == onlyBreach {
+		return f.breachBefore().Obligation.String()
+	}
+	return cmp.Or(harmNames[f.kind], f.Property.String())
+}
+
+// like reports whether another finding, which can be nil, shows the same harm.
+func (f *finding) like(other *finding) bool {
+	return other != nil && f.signature() == other.signature()
 }
 
 // signature is equal for findings that are alike.
-func (f *Finding) signature() string {
-	h := f.harm
-	return fmt.Sprint(h.kind, f.Property, cmp.Or(h.subject, numbers.ReplaceAllString(h.detail.String(), "N")))
+func (f *finding) signature() string {
+	return fmt.Sprint(f.kind, f.Property, cmp.Or(f.subject, withoutNumbers(f.detail.String())))
 }
 
 // bugKey is equal for the findings that count as one bug. One mistake can do several harms, so a breach that comes before a harm
 // stands for it. Wrong values are told apart by what their node has gone through.
-func (f *Finding) bugKey() string {
+func (f *finding) bugKey() string {
 	if b := f.breachBefore(); b != nil {
 		return keyOf(b)
 	}
-	isWrongValue := f.harm.kind == wrongStore || f.Property == view.Linearizability
+	isWrongValue := f.kind == wrongStore || f.Property == view.Linearizability
 	switch origin := f.originOfStore(); {
 	case isWrongValue && origin.hasSnapshot():
 		return "snapshot"
 	case isWrongValue && origin == replayedLog:
 		return "restart"
-	case f.harm.kind == wrongStore:
+	case f.kind == wrongStore:
 		return "apply"
 	}
 	return f.signature()
 }
 
 // breachBefore returns the breach of a run that can have led to its harm, nil for none.
-func (f *Finding) breachBefore() *view.Breach {
-	switch h := f.harm; {
-	case h.isExplained || h.kind == wrongStore:
+func (f *finding) breachBefore() *view.Breach {
+	switch {
+	case f.isExplained || f.kind == wrongStore:
 		return nil
-	case h.kind == onlyBreach:
+	case f.kind == onlyBreach:
 		return f.run().Breaches[0]
 	}
 	return f.run().Cause()
@@ -90,8 +110,8 @@ func (f *Finding) breachBefore() *view.Breach {
 func keyOf(b *view.Breach) string { return fmt.Sprint(b.Obligation, b.Source) }
 
 // gravity is higher for a harm that says more about a breach.
-func (f *Finding) gravity() int {
-	switch f.harm.kind {
+func (f *finding) gravity() int {
+	switch f.kind {
 	case onlyBreach:
 		return 0
 	case violatedProperty:
@@ -113,21 +133,21 @@ const (
 func (o origin) hasSnapshot() bool { return o >= ownSnapshot }
 
 // originOfStore returns the plainest origin among the nodes with a wrong value. A harm that needs no restart is not due to one.
-func (f *Finding) originOfStore() origin {
+func (f *finding) originOfStore() origin {
 	return slices.Min(say.Each(f.wrongNodes(), f.originOf))
 }
 
 // wrongNodes returns the nodes whose answers are wrong, or else the node of the finding.
-func (f *Finding) wrongNodes() []view.NodeID {
-	if f.harm.kind == wrongStore {
+func (f *finding) wrongNodes() []view.NodeID {
+	if f.kind == wrongStore {
 		return f.comparison().FirstWrong().Wrong
 	}
 	return []view.NodeID{f.Node}
 }
 
-func (f *Finding) comparison() *view.Comparison { return f.harm.lab.Step(f.steps - 1).Timing.Compared }
+func (f *finding) comparison() *view.Comparison { return f.lab.Step(f.steps - 1).Timing.Compared }
 
-func (f *Finding) originOf(id view.NodeID) (o origin) {
+func (f *finding) originOf(id view.NodeID) (o origin) {
 	run := f.run()
 	run.EachEvent(func(s *view.Step, e *view.Event) {
 		switch {

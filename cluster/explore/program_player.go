@@ -26,70 +26,93 @@ type ranLine struct {
 	wait recoveryWait
 }
 
-// doProgramLine is doLine for a user's program.
-func (p *player) doProgramLine(l line) (*Finding, error) {
+// criteria says how a run is judged.
+type criteria struct {
+	program *debuggee.Program
+	// contract makes a breach of the Ready contract end the run.
+	contract bool
+}
+
+// harmJudge looks for the harms in one run.
+type harmJudge struct {
+	player
+	criteria
+	// isAnswerOwed is set if the last line has sent a put or a read, in a healthy cluster.
+	isAnswerOwed bool
+}
+
+func (c criteria) newJudge() *harmJudge {
+	newLab := func(s cluster.Settings) (*cluster.Lab, error) { return cluster.NewOfProgram(s, c.program) }
+	return &harmJudge{player: player{newLab: newLab}, criteria: c}
+}
+
+// Conclude finds nothing, because the lines include the checks.
+func (*harmJudge) Conclude() (*finding, error) { return nil, nil }
+
+// DoLine runs a line, and returns the harm that it has done or shown.
+func (j *harmJudge) DoLine(l line) (*finding, error) {
 	if l.Spec == nil || l.CheckProgram() != nil {
 		return nil, nil
 	}
-	ran, wasHealthy := ranLine{line: l, before: p.steps()}, p.lab != nil && isHealthy(p.lab)
+	ran, wasHealthy := ranLine{line: l, before: j.steps()}, j.lab != nil && isHealthy(j.lab)
 	if waitsFor(l, "caughtUp") {
-		ran.err = ran.wait.run(p.lab)
+		ran.err = ran.wait.run(j.lab)
 	} else {
-		ran.err = p.run(l)
+		ran.err = j.run(l)
 	}
-	if p.lab == nil || endsSearch(ran.err) || errors.Is(ran.err, context.Canceled) {
+	if j.lab == nil || endsSearch(ran.err) || errors.Is(ran.err, context.Canceled) {
 		return nil, ran.err
 	}
-	if f := p.harmOf(ran); f != nil {
+	if f := j.harmOf(ran); f != nil {
 		return f, nil
 	}
-	made := p.steps() - ran.before
-	p.isAnswerOwed = wasHealthy && made == 1 && requestOf(p.lab.Step(ran.before)) != nil
+	made := j.steps() - ran.before
+	j.isAnswerOwed = wasHealthy && made == 1 && requestOf(j.lab.Step(ran.before)) != nil
 	if made == 0 {
 		return nil, nil
 	}
 	if ran.err != nil {
 		l = l.first(made)
 	}
-	if p.note(l); p.contract {
-		return p.breached(), nil
+	if j.note(l); j.contract {
+		return j.breached(), nil
 	}
 	return nil, nil
 }
 
 // harmOf returns the finding for the harm that a line has done or shown, nil for none.
-func (p *player) harmOf(ran ranLine) *Finding {
+func (j *harmJudge) harmOf(ran ranLine) *finding {
 	stuck, isStuck := errors.AsType[*debuggee.StillRunning](ran.err)
 	violated, isViolation := errors.AsType[*cluster.Violated](ran.err)
-	waitsInVain := p.isAnswerOwed && waitsFor(ran.line, "answer") && ran.err != nil
-	switch stopped := stoppedMember(p.lab.View()); {
+	waitsInVain := j.isAnswerOwed && waitsFor(ran.line, "answer") && ran.err != nil
+	switch stopped := stoppedMember(j.lab.View()); {
 	case isStuck:
-		return p.harmed(ran.line, &Finding{Node: stuck.Node, harm: &harm{kind: stuckLoop, detail: stuck.Text, isExplained: true}})
-	case p.steps() == ran.before:
+		return j.harmed(ran.line, &finding{Node: stuck.Node, kind: stuckLoop, detail: stuck.Text, isExplained: true})
+	case j.steps() == ran.before:
 		return nil
 	case stopped != nil:
-		return p.stopped(ran.line, stopped, ran.before)
+		return j.stopped(ran.line, stopped, ran.before)
 	case isViolation:
-		return p.harmed(ran.line, p.violated(violated.Violation))
+		return j.harmed(ran.line, j.violated(violated.Violation))
 	case ran.wait.isInVain:
-		return p.harmed(parsef("%s within %d", caughtUpLine, ran.wait.ticks), p.lagging(ran.wait.ticks))
-	case p.hasPanicked(ran.before):
-		return p.harmed(ran.line, p.panicked())
-	case waitsInVain && p.wasUndisturbed(ran.before):
-		return p.harmed(ran.line, p.unanswered(ran.before-1))
+		return j.harmed(parsef("%s within %d", caughtUpLine, ran.wait.ticks), j.lagging(ran.wait.ticks))
+	case j.hasPanicked(ran.before):
+		return j.harmed(ran.line, j.panicked())
+	case waitsInVain && j.wasUndisturbed(ran.before):
+		return j.harmed(ran.line, j.unanswered(ran.before-1))
 	}
 	return nil
 }
 
 // harmed notes the line that has a finding, and completes that.
-func (p *player) harmed(l line, f *Finding) *Finding {
-	p.note(l)
-	return p.completed(f)
+func (j *harmJudge) harmed(l line, f *finding) *finding {
+	j.note(l)
+	return j.completed(f)
 }
 
-func (p *player) completed(f *Finding) *Finding {
-	f.Text, f.harm.lab, f.harm.ends = f.harm.detail.String(), p.lab, p.ends
-	return p.with(f)
+func (j *harmJudge) completed(f *finding) *finding {
+	f.Lines, f.steps, f.lab, f.ends = j.lines, j.steps(), j.lab, j.ends
+	return f
 }
 
 // waitsFor reports whether a line waits for a condition that begins with a name, such as caughtUp, and is not cut short.
@@ -116,66 +139,66 @@ func stoppedMember(v *view.View) *view.Node {
 }
 
 // stopped returns the finding for a node that has stopped in a line. The script then ends at that step.
-func (p *player) stopped(l line, n *view.Node, before int) *Finding {
-	f := &Finding{Node: n.ID, harm: &harm{kind: stoppedNode, detail: n.Failure, check: fmt.Sprintf(`expect node(%d).failure == ""`, n.ID)}}
-	switch steps := p.failedAt(f, before) - before + 1; {
-	case waitsFor(l, "caughtUp") && hasNoFault(p.lab, &p.lab.Step(before-1).View):
+func (j *harmJudge) stopped(l line, n *view.Node, before int) *finding {
+	f := &finding{Node: n.ID, kind: stoppedNode, detail: n.Failure, check: fmt.Sprintf(`expect node(%d).failure == ""`, n.ID)}
+	switch steps := j.failedAt(n.ID, before) - before + 1; {
+	case waitsFor(l, "caughtUp") && hasNoFault(j.lab, &j.lab.Step(before-1).View):
 		l = parsef(`%s || node(%d).failure != ""`, caughtUpLine, n.ID)
-	case before+steps < p.steps() || l.Spec.Does(command.RunsUntil):
+	case before+steps < j.steps() || l.Spec.Does(command.RunsUntil):
 		l = l.first(steps)
 	}
-	return p.harmed(l, f)
+	return j.harmed(l, f)
 }
 
-func (p *player) violated(v *view.Violation) *Finding {
-	f := &Finding{Property: v.Property, Node: v.Nodes[0], harm: &harm{kind: violatedProperty, detail: v.Text, subject: v.Property.String()}}
-	if c := p.lab.View().Timing.Compared; c != nil && c.Step == p.steps()-1 && c.FirstWrong() != nil {
-		f.harm.kind, f.harm.subject = wrongStore, c.FirstWrong().Request
+func (j *harmJudge) violated(v *view.Violation) *finding {
+	f := &finding{Property: v.Property, Node: v.Nodes[0], kind: violatedProperty, detail: v.Text, subject: v.Property.String()}
+	if c := j.lab.View().Timing.Compared; c != nil && c.Step == j.steps()-1 && c.FirstWrong() != nil {
+		f.kind, f.subject = wrongStore, c.FirstWrong().Request
 	}
 	if v.Property == view.Linearizability {
-		f.Node = p.lab.Step(v.Steps[1]).Node // it has answered the read
+		f.Node = j.lab.Step(v.Steps[1]).Node // it has answered the read
 	}
 	return f
 }
 
 // breached returns the finding for the first breach so far, nil for none.
-func (p *player) breached() *Finding {
-	b := p.firstBreach()
+func (j *harmJudge) breached() *finding {
+	b := j.firstBreach()
 	if b == nil {
 		return nil
 	}
-	h := &harm{kind: onlyBreach, detail: say.New("%s", b), subject: keyOf(b), check: "contract"}
-	return p.completed(&Finding{Node: b.Node, breached: b.Obligation, harm: h})
+	f := &finding{Node: b.Node, kind: onlyBreach, detail: say.New("%s", b), subject: keyOf(b), check: "contract"}
+	return j.completed(f)
 }
 
 // hasPanicked reports whether a handler has panicked from a step on, and the last request has lost its connection.
-func (p *player) hasPanicked(from int) bool {
-	answer := p.lab.View().Timing.Answer
+func (j *harmJudge) hasPanicked(from int) bool {
+	answer := j.lab.View().Timing.Answer
 	hasFailed := answer.Status == 0 && answer.Body != ""
-	return hasFailed && len(p.lab.HandlerPanics(p.steps()-1)) > len(p.lab.HandlerPanics(from-1))
+	return hasFailed && len(j.lab.HandlerPanics(j.steps()-1)) > len(j.lab.HandlerPanics(from-1))
 }
 
-func (p *player) panicked() *Finding {
-	all := p.lab.HandlerPanics(p.steps() - 1)
+func (j *harmJudge) panicked() *finding {
+	all := j.lab.HandlerPanics(j.steps() - 1)
 	const keepsConnection = `expect answer.status != 0 || answer.body == ""`
-	return &Finding{harm: &harm{kind: handlerPanic, detail: all[len(all)-1], check: keepsConnection, isExplained: true}}
+	return &finding{kind: handlerPanic, detail: all[len(all)-1], check: keepsConnection, isExplained: true}
 }
 
 // wasUndisturbed reports whether the cluster has had the same leader from a step on.
-func (p *player) wasUndisturbed(from int) bool {
-	then, now := p.lab.Step(from), p.lab.View()
+func (j *harmJudge) wasUndisturbed(from int) bool {
+	then, now := j.lab.Step(from), j.lab.View()
 	return then.Leader() == now.Leader() && then.Term() == now.Term()
 }
 
 // unanswered returns the finding for the request of a step, which has not succeeded in a healthy cluster.
-func (p *player) unanswered(step int) *Finding {
-	s, answer := p.lab.Step(step), p.lab.View().Timing.Answer
+func (j *harmJudge) unanswered(step int) *finding {
+	s, answer := j.lab.Step(step), j.lab.View().Timing.Answer
 	request := requestOf(s)
-	h := &harm{kind: noAnswer, subject: fmt.Sprint(request.Kind, answer.Status)}
-	h.detail = say.New("%v has not answered %s within %d ticks", s.Node, request.Asks(), answerTicks)
+	f := &finding{Node: s.Node, kind: noAnswer, subject: fmt.Sprint(request.Kind, answer.Status)}
+	f.detail = say.New("%v has not answered %s within %d ticks", s.Node, request.Asks(), answerTicks)
 	if answer.Status != 0 {
 		const maxBytes = 100
-		h.detail = say.New("%v answers %s with %d %q", s.Node, request.Asks(), answer.Status, say.Shorten(strings.TrimSpace(answer.Body), maxBytes))
+		f.detail = say.New("%v answers %s with %d %q", s.Node, request.Asks(), answer.Status, say.Shorten(strings.TrimSpace(answer.Body), maxBytes))
 	}
-	return &Finding{Node: s.Node, harm: h}
+	return f
 }

@@ -66,7 +66,7 @@ func (r *programRun) putForm() debuggee.Form {
 
 // learnFollowers learns whether followers serve requests. A program may leave them to its leader.
 func (r *programRun) learnFollowers() {
-	p, follower := r.profile, r.other(r.leader())
+	p, follower := r.profile, r.anyFollower()
 	if follower == 0 {
 		return
 	}
@@ -90,7 +90,7 @@ func (r *programRun) learnThreshold() {
 		if !r.isReady() || r.profile.fill > 0 {
 			return
 		}
-		begin := r.player.steps()
+		begin := r.judge.steps()
 		r.do("fill %d", max(size+1-int(r.lab.Node(r.leader()).Log.Last()), 1))
 		r.recover()
 		if r.has(begin, view.TriggeredSnapshot) || r.has(begin, view.SavedSnapshot) {
@@ -104,7 +104,7 @@ func (r *programRun) learnThreshold() {
 func (r *programRun) learnMembers() {
 	leader := r.leader()
 	begin := r.lab.Node(leader).Log.Last()
-	r.do("add %d", r.newNode())
+	r.do("add %d", newNode(r.chance, r.lab))
 	r.do("settle")
 	added := r.lab.Node(leader).Log.Entry(begin + 1)
 	r.profile.changesMembers = added != nil && added.Type != raftpb.EntryNormal

@@ -93,12 +93,6 @@ func newestMembers(v *view.View) *view.Config {
 	return slices.MaxFunc(v.Nodes, func(a, b *view.Node) int { return cmp.Compare(a.Applied, b.Applied) }).Config
 }
 
-// hasLinkFault reports whether a link is cut, slow or lossy.
-func hasLinkFault(v *view.View) bool {
-	l := v.Links
-	return l != nil && len(l.Cut)+len(l.Groups)+len(l.Rules) > 0
-}
-
 // downMembers returns the members that do not run in a view of a lab, also those that have never started. The running nodes
 // need not know the members, so a node counts until the steps show its removal.
 func downMembers(l *cluster.Lab, v *view.View) []view.NodeID {
@@ -120,7 +114,7 @@ func formerMembers(v *view.View) []view.NodeID {
 
 // hasNoFault reports whether Raft promises that the cluster recovers from a view of a lab.
 func hasNoFault(l *cluster.Lab, v *view.View) bool {
-	return !hasLinkFault(v) && len(downMembers(l, v)) == 0 && len(formerMembers(v)) == 0 && !quorumLost(v)
+	return !isDisturbed(v.Links) && len(downMembers(l, v)) == 0 && len(formerMembers(v)) == 0 && !quorumLost(v)
 }
 
 // isHealthy reports whether a request must succeed now.
@@ -146,22 +140,21 @@ func lastGap(l *cluster.Lab, ticks int, sender view.NodeID) *say.Text {
 }
 
 // lagging returns the finding for a wait that was in vain.
-func (p *player) lagging(ticks int) *Finding {
-	v := p.lab.View()
-	f := &Finding{harm: &harm{kind: laggingNode, subject: "unexplained"}}
-	h := f.harm
-	h.detail = say.New("no node leads after %d ticks", ticks)
+func (j *harmJudge) lagging(ticks int) *finding {
+	v := j.lab.View()
+	f := &finding{kind: laggingNode, subject: "unexplained"}
+	f.detail = say.New("no node leads after %d ticks", ticks)
 	if behind := v.Lagging(); len(behind) > 0 {
-		f.Node, h.detail = behind[0], say.New("after %d ticks, the leader %v still waits for %s", ticks, v.Leader(), agreement.SayNodes(behind))
+		f.Node, f.detail = behind[0], say.New("after %d ticks, the leader %v still waits for %s", ticks, v.Leader(), agreement.SayNodes(behind))
 	}
-	recent := min(ticks-1, 2*p.lab.Settings().Election)
-	cause := cmp.Or(lastGap(p.lab, recent, v.Leader()), lastGap(p.lab, recent, 0))
-	h.hasGap = cause != nil
+	recent := min(ticks-1, 2*j.lab.Settings().Election)
+	cause := cmp.Or(lastGap(j.lab, recent, v.Leader()), lastGap(j.lab, recent, 0))
+	f.hasGap = cause != nil
 	for _, n := range v.Nodes {
 		cause = cmp.Or(cause, nodefacts.Halt(n))
 	}
 	if cause != nil {
-		h.detail, h.subject, h.isExplained = say.New("%s: %s", h.detail, cause), numbers.ReplaceAllString(cause.String(), "N"), true
+		f.detail, f.subject, f.isExplained = say.New("%s: %s", f.detail, cause), withoutNumbers(cause.String()), true
 	}
 	return f
 }

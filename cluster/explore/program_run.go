@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftviz/cluster"
 	"raftviz/cluster/random"
 	"raftviz/cluster/view"
 )
@@ -14,7 +15,16 @@ import (
 //
 // Its lines name what they wait for, and count no steps. So they keep their meaning if others are removed, and after a fix.
 type programRun struct {
-	*aimedRun
+	Options
+	chance *random.Stream
+	judge  *harmJudge
+	// lab is that of the judge, nil if the cluster has not started.
+	lab   *cluster.Lab
+	found *finding
+	err   error
+	// puts is the number of puts so far. Each put has its number as its value.
+	puts int
+
 	profile *profile
 	// ownRequests are those of the profile that this run sends. sent has the ones that it has sent, without placeholders.
 	ownRequests, sent []ownRequest
@@ -31,9 +41,9 @@ type programRun struct {
 const answerTicks = 10
 
 // newProgramRun starts the cluster of a run.
-func newProgramRun(o Options, g goal, p *profile, seed uint64) *programRun {
-	r := &programRun{aimedRun: &aimedRun{schedule: &schedule{Options: o, chance: random.NewStream(seed)}, player: player{goal: g}}, profile: p}
-	r.keys, r.seed = keys, seed
+func newProgramRun(o Options, c criteria, p *profile, seed uint64) *programRun {
+	r := &programRun{Options: o, chance: random.NewStream(seed), judge: c.newJudge(), profile: p}
+	r.keys, r.seed = usualKeys, seed
 	for _, request := range p.requests {
 		if request.method == "GET" && request == request.filled(1) {
 			r.ownGets = append(r.ownGets, request)
@@ -48,6 +58,37 @@ func newProgramRun(o Options, g goal, p *profile, seed uint64) *programRun {
 	}
 	r.do("cluster nodes=%d", o.Nodes)
 	return r
+}
+
+// usualKeys has few keys, so that requests conflict.
+var usualKeys = []string{"x", "y"}
+
+// maxRunSteps limits the checks of a run, because all its steps are kept in memory.
+const maxRunSteps = 1_000_000
+
+// goesOn reports whether the run has no result yet, and can make more steps.
+func (r *programRun) goesOn() bool {
+	return r.found == nil && r.err == nil && r.judge.steps() < r.Steps
+}
+
+// do runs a line, unless the run has ended.
+func (r *programRun) do(format string, args ...any) {
+	if r.goesOn() {
+		r.found, r.err = r.judge.DoLine(parsef(format, args...))
+		r.lab = r.judge.lab
+	}
+}
+
+// put sends a put. via is "" or " via N".
+func (r *programRun) put(key, via string) {
+	r.puts++
+	r.do("put %s %d%s", key, r.puts, via)
+}
+
+func (r *programRun) leader() view.NodeID { return r.lab.View().Leader() }
+
+func (r *programRun) anyNode(keep func(*view.Node) bool) view.NodeID {
+	return anyNode(r.chance, r.lab, keep)
 }
 
 // maxProgramEpisodes is low, because each further episode makes a finding slower to shorten.
@@ -79,10 +120,10 @@ func (r *programRun) play(focus *programAim) {
 func (r *programRun) isReady() bool { return r.goesOn() && isHealthy(r.lab) }
 
 func (r *programRun) playEpisode(a *programAim) {
-	hadBreach := r.player.firstBreach() != nil
+	hadBreach := r.judge.firstBreach() != nil
 	a.play(r)
 	r.withoutLimit(r.recoverAndCompare)
-	if !hadBreach && r.player.firstBreach() != nil {
+	if !hadBreach && r.judge.firstBreach() != nil {
 		r.breachedIn = a
 	}
 }
@@ -90,16 +131,16 @@ func (r *programRun) playEpisode(a *programAim) {
 // withoutLimit calls do also if the run has made all its steps.
 func (r *programRun) withoutLimit(do func()) {
 	defer func(steps int) { r.Steps = steps }(r.Steps)
-	r.Steps = MaxSteps
+	r.Steps = maxRunSteps
 	do()
 }
 
 // end closes the cluster. It returns the finding of the run, which can be a breach without harm.
-func (r *programRun) end() (*Finding, error) {
+func (r *programRun) end() (*finding, error) {
 	if r.found == nil && r.err == nil {
-		r.found = r.player.breached()
+		r.found = r.judge.breached()
 	}
-	return r.found, errors.Join(r.err, r.player.close())
+	return r.found, errors.Join(r.err, r.judge.close())
 }
 
 func (r *programRun) answer() view.Answer { return r.lab.View().Timing.Answer }
@@ -110,7 +151,7 @@ func (r *programRun) recover() {
 	const maxRounds = 3
 	for round := 0; round < maxRounds && r.goesOn() && !isHealthy(r.lab); round++ {
 		v := r.lab.View()
-		if hasLinkFault(v) {
+		if isDisturbed(v.Links) {
 			r.do("heal")
 		}
 		for _, id := range downMembers(r.lab, v) {
@@ -137,7 +178,7 @@ func (r *programRun) serveAgain() {
 	r.putAndAwait("z", r.via(r.profile.followersPut))
 	if r.profile.forms.Read.Exists() {
 		r.recover()
-		for _, key := range keys {
+		for _, key := range usualKeys {
 			r.do("read %s%s", key, r.via(r.profile.followersRead))
 		}
 		r.awaitValue()
@@ -174,7 +215,6 @@ func (r *programRun) write(via string) {
 	c := r.chance
 	if len(r.ownRequests) == 0 || c.OneIn(3) {
 		r.put(r.keys[c.Below(len(r.keys))], via)
-		r.flush()
 		return
 	}
 	request := r.ownRequests[c.Below(len(r.ownRequests))].filled(len(r.sent) + 1)
@@ -209,7 +249,7 @@ func (r *programRun) writeSome() {
 // read asks a node for a key, if the program has a linearizable read.
 func (r *programRun) read(id view.NodeID) {
 	if r.profile.forms.Read.Exists() && id != 0 {
-		for _, key := range keys {
+		for _, key := range usualKeys {
 			r.do("read %s via %d", key, id)
 		}
 	}
@@ -250,10 +290,10 @@ func (r *programRun) interruptAt(id view.NodeID, condition string) {
 	}
 	followsPromise, count := r.chance.OneIn(2), r.chance.Between(0, maxStatements)
 	for ran := 0; r.goesOn() && r.lab.Node(id).Ready != nil && (followsPromise || ran < count); ran++ {
-		before := r.player.steps()
+		before := r.judge.steps()
 		r.do("stage %d", id)
 		hasPromised := r.has(before, view.Sent) || r.has(before, view.Acknowledged) || r.has(before, view.SavedSnapshot) && r.chance.OneIn(3)
-		if followsPromise && hasPromised || r.player.steps() == before {
+		if followsPromise && hasPromised || r.judge.steps() == before {
 			break
 		}
 	}

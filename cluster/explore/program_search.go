@@ -107,12 +107,12 @@ func (s *programSearch) fail(err error) { s.locked(func() error { return err }) 
 
 func (s *programSearch) worked() { s.locked(func() error { return s.Worked(s.result) }) }
 
-func (s *programSearch) goal() (g goal) {
+func (s *programSearch) criteria() (c criteria) {
 	s.locked(func() error {
-		g.program = s.hasty
+		c.program = s.hasty
 		return nil
 	})
-	return g
+	return c
 }
 
 // prepare runs the plain build, and fills the profile. It returns false if the program does not work even without faults.
@@ -122,14 +122,14 @@ func (s *programSearch) prepare(p *debuggee.Program) bool {
 		return false
 	}
 	basic := s.learn((*programRun).learnRequests)
-	for basic != nil && basic.harm.kind != onlyBreach {
+	for basic != nil && basic.kind != onlyBreach {
 		if bug := s.replayed(s.shrink(basic)); bug != nil {
 			s.report(bug)
 			return false
 		}
 		basic = s.learn((*programRun).learnRequests) // now with patience
 	}
-	findings := []*Finding{s.learn((*programRun).learnThreshold), s.learn((*programRun).learnMembers), s.learn((*programRun).learnOwnRequests)}
+	findings := []*finding{s.learn((*programRun).learnThreshold), s.learn((*programRun).learnMembers), s.learn((*programRun).learnOwnRequests)}
 	if s.ctx.Err() != nil {
 		return false
 	}
@@ -142,7 +142,7 @@ func (s *programSearch) prepare(p *debuggee.Program) bool {
 		s.report(plainBug(s.Seed, plainFailure))
 	}
 	for _, f := range findings {
-		if f != nil && f.harm.kind != onlyBreach { // the runs meet a breach again, and know its aim
+		if f != nil && f.kind != onlyBreach { // the runs meet a breach again, and know its aim
 			s.pursue(f, nil)
 		}
 	}
@@ -157,10 +157,10 @@ func plainBug(seed uint64, failure *say.Text) *Bug {
 }
 
 // learn runs one part of the profile on a new cluster, and returns its finding.
-func (s *programSearch) learn(part func(*programRun)) *Finding {
+func (s *programSearch) learn(part func(*programRun)) *finding {
 	o := s.Options
-	o.Steps = MaxSteps
-	r := newProgramRun(o, s.goal(), s.profile, s.Seed)
+	o.Steps = maxRunSteps
+	r := newProgramRun(o, s.criteria(), s.profile, s.Seed)
 	if r.lab != nil {
 		if r.recover(); r.isReady() {
 			part(r)
@@ -186,7 +186,7 @@ func (s *programSearch) work() {
 		}
 		s.locked(func() error {
 			s.result.Runs++
-			s.result.Steps += int64(r.player.steps())
+			s.result.Steps += int64(r.judge.steps())
 			s.tally.add(r.lab)
 			return s.Worked(s.result)
 		})
@@ -212,7 +212,7 @@ func (s *programSearch) nextSeed() (seed uint64, isWanted bool) {
 
 // run makes the run of a seed. If focus is not nil, most of its episodes have that aim.
 func (s *programSearch) run(seed uint64, focus *programAim) *programRun {
-	r := newProgramRun(s.Options, s.goal(), s.profile, seed)
+	r := newProgramRun(s.Options, s.criteria(), s.profile, seed)
 	if r.lab != nil {
 		r.play(focus)
 	}

@@ -15,32 +15,48 @@ import (
 const firstAttempts = 3
 
 // shrinkProgram returns the shortest finding like f that it finds before ctx ends. tried is called after each attempt.
-func shrinkProgram(ctx context.Context, f *Finding, g goal, tried func()) (*Finding, error) {
-	m := &minimiser{ctx: ctx, finding: f, tried: func(int) { tried() }}
-	g.contract = f.harm.kind == onlyBreach
-	actions := f.actions()
-	s := &shrinker{minimiser: m, failed: map[string]bool{}}
+func shrinkProgram(ctx context.Context, f *finding, c criteria, tried func()) (*finding, error) {
+	c.contract = f.kind == onlyBreach
+	actions := actionsOf(f.Lines)
+	s := lineShrinker{newShrinker(&budget{ctx: ctx}, sameHarm{c, f, tried})}
 	for range firstAttempts {
-		if s.best == nil && m.active() {
-			s.best = m.attempt(slices.Clone(actions), g)
+		if s.best == nil && s.active() {
+			s.best = s.attempt(slices.Clone(actions))
 		}
 	}
 	if s.best == nil {
-		return f, m.err
+		return f, s.err
 	}
 	s.removeEpisodes()
 	s.removeRequests()
 	s.removeLines(func(line) bool { return true })
 	s.removeLines(func(l line) bool { return l.Whole().Spec.OnlyRunsSchedule() || len(l.Args) == 0 }) // they can have lost their purpose
 	s.simplifyLines()
-	return s.best.found, m.err
+	return s.best.found, s.err
+}
+
+// lineShrinker has the passes that shorten the run of a program.
+type lineShrinker struct{ *reducer[finding] }
+
+// sameHarm accepts the attempts that have a finding like the wanted one.
+type sameHarm struct {
+	criteria
+	wanted *finding
+	tried  func()
+}
+
+func (h sameHarm) NewJudge() runJudge[finding] { return h.newJudge() }
+
+func (h sameHarm) Accepts(t *attempt[finding]) bool {
+	h.tried()
+	return t.err == nil && h.wanted.like(t.found)
 }
 
 // firstRemovable is the index of the first line that can go. The lines before it start the cluster, and wait for a leader.
 const firstRemovable = 2
 
 // removeEpisodes tries to remove all episodes but the last, and then each alone. A comparison ends an episode.
-func (s *shrinker) removeEpisodes() {
+func (s lineShrinker) removeEpisodes() {
 	bounds := []int{firstRemovable}
 	for at, d := range s.best.done[:len(s.best.done)-1] {
 		if at >= firstRemovable && d.line.does(command.ComparesStores) {
@@ -59,7 +75,7 @@ func (s *shrinker) removeEpisodes() {
 }
 
 // removeRequests tries to remove all lines of one command at once. Most harms need no read, or no put.
-func (s *shrinker) removeRequests() {
+func (s lineShrinker) removeRequests() {
 	tried := map[*command.Spec]bool{}
 	for _, d := range slices.Clone(s.best.done) {
 		spec, last := d.line.Spec, len(s.best.done)-1
@@ -76,7 +92,7 @@ func (s *shrinker) removeRequests() {
 }
 
 // removeLines tries to remove each chosen line, from the last one on. A line that is left with nothing to do goes by itself.
-func (s *shrinker) removeLines(chosen func(line) bool) {
+func (s lineShrinker) removeLines(chosen func(line) bool) {
 	for at := len(s.best.done) - 2; at >= firstRemovable; at = min(at, len(s.best.done)-1) - 1 {
 		if chosen(s.best.done[at].line) {
 			s.replace(at, at+1)
@@ -85,7 +101,7 @@ func (s *shrinker) removeLines(chosen func(line) bool) {
 }
 
 // simplifyLines replaces lines by those that a reader would prefer.
-func (s *shrinker) simplifyLines() {
+func (s lineShrinker) simplifyLines() {
 	for at := firstRemovable; at < len(s.best.done); at++ {
 		switch d := s.best.done[at]; {
 		case arg[view.NodeID](d.line, "via") != 0 && d.line.Spec == d.line.Whole().Spec:

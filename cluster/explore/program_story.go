@@ -31,19 +31,19 @@ var harmTitles = map[harmKind]say.Word{
 }
 
 // title names the harm.
-func (f *Finding) title() say.Word {
+func (f *finding) title() say.Word {
 	switch {
-	case f.harm.kind == wrongStore:
+	case f.kind == wrongStore:
 		return f.titleOfStores()
-	case f.harm.hasGap:
+	case f.hasGap:
 		return say.Word("A member cannot reach another one")
-	case f.harm.kind == stoppedNode && f.run().FailsToStart():
+	case f.kind == stoppedNode && f.run().FailsToStart():
 		return say.Word("A node cannot start")
 	}
-	return cmp.Or(propertyTitles[f.Property], harmTitles[f.harm.kind])
+	return cmp.Or(propertyTitles[f.Property], harmTitles[f.kind])
 }
 
-func (f *Finding) titleOfStores() say.Word {
+func (f *finding) titleOfStores() say.Word {
 	switch f.originOfStore() {
 	case receivedSnapshot:
 		return say.Word("A store is wrong after a snapshot")
@@ -57,9 +57,9 @@ func (f *Finding) titleOfStores() say.Word {
 }
 
 // story returns the sentences about a finding. What the run shows about the place of the mistake follows them.
-func (f *Finding) story() []harmstory.Sentence {
+func (f *finding) story() []harmstory.Sentence {
 	run, cause := f.run(), f.breachBefore()
-	if f.harm.kind == onlyBreach { // the harm tells it
+	if f.kind == onlyBreach { // the harm tells it
 		cause = nil
 	}
 	run.Requests = f.ownWrites()
@@ -72,21 +72,21 @@ func (f *Finding) story() []harmstory.Sentence {
 	return sentences
 }
 
-func (f *Finding) run() harmstory.Run { return runOf(f.harm.lab, f.steps) }
+func (f *finding) run() harmstory.Run { return runOf(f.lab, f.steps) }
 
 // sayFailure quotes the failure of a node if the harm has other words for it. Otherwise it returns nil.
-func (f *Finding) sayFailure() *say.Text {
-	if f.harm.kind != stoppedNode {
+func (f *finding) sayFailure() *say.Text {
+	if f.kind != stoppedNode {
 		return nil
 	}
 	if _, isPlain := f.run().SayStop(); !isPlain {
 		return nil
 	}
-	return say.New("It printed: %s", f.harm.detail)
+	return say.New("It printed: %s", f.detail)
 }
 
-func (f *Finding) sayHarm() *say.Text {
-	switch h := f.harm; h.kind {
+func (f *finding) sayHarm() *say.Text {
+	switch f.kind {
 	case wrongStore:
 		c := f.comparison()
 		row := c.FirstWrong()
@@ -101,24 +101,24 @@ func (f *Finding) sayHarm() *say.Text {
 	case violatedProperty:
 		return f.run().SayViolation()
 	case stuckLoop:
-		return say.New("The loop of %v is %s.", f.Node, h.detail)
+		return say.New("The loop of %v is %s.", f.Node, f.detail)
 	case laggingNode:
-		return say.New("No fault is left, but %s.", h.detail)
+		return say.New("No fault is left, but %s.", f.detail)
 	case noAnswer:
-		return say.New("All members have caught up, but %s.", h.detail)
+		return say.New("All members have caught up, but %s.", f.detail)
 	case onlyBreach:
-		return say.New("%s. The search has found no harm from it.", h.detail)
+		return say.New("%s. The search has found no harm from it.", f.detail)
 	default:
-		return say.New("The harm: %s.", h.detail)
+		return say.New("The harm: %s.", f.detail)
 	}
 }
 
 // sayCause returns what the run shows about the cause, nil for nothing.
-func (f *Finding) sayCause() *say.Text {
-	if b := f.breachBefore(); b != nil && f.harm.kind != onlyBreach {
+func (f *finding) sayCause() *say.Text {
+	if b := f.breachBefore(); b != nil && f.kind != onlyBreach {
 		return say.New("Earlier in this run, %s.", b)
 	}
-	if f.harm.kind != wrongStore {
+	if f.kind != wrongStore {
 		return nil
 	}
 	c := f.comparison()
@@ -142,10 +142,10 @@ func (f *Finding) sayCause() *say.Text {
 }
 
 // ownWrites returns the user's own requests by their step, except for GETs.
-func (f *Finding) ownWrites() map[int]string {
+func (f *finding) ownWrites() map[int]string {
 	const maxBytes = 60
 	writes := map[int]string{}
-	for i, end := range f.harm.ends {
+	for i, end := range f.ends {
 		l := parse(f.Lines[i])
 		request := ownRequest{arg[string](l, "METHOD"), arg[string](l, "PATH"), arg[string](l, "BODY")}
 		if request.method != "" && request.method != "GET" {

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster"
 	"raftviz/cluster/say"
 )
 
@@ -32,15 +33,16 @@ func TestARequestBecomesACommand(t *testing.T) {
 }
 
 // findingAfter runs commands on raftviz's own nodes, and returns a finding of a kind on n2 at their end.
-func findingAfter(t *testing.T, kind harmKind, commands string) *Finding {
-	p := player{}
+func findingAfter(t *testing.T, kind harmKind, commands string) *finding {
+	p := harmJudge{player: player{newLab: cluster.NewInMemory}}
 	t.Cleanup(func() { _ = p.close() })
 	for line := range strings.SplitSeq("cluster catchup=0; settle; campaign 1; settle; "+commands, "; ") {
-		if _, err := p.do(line); err != nil {
+		if err := p.run(parse(line)); err != nil {
 			t.Fatal(err)
 		}
+		p.note(parse(line))
 	}
-	return p.completed(&Finding{Node: 2, harm: &harm{kind: kind, detail: say.New("n2 has failed at index 17")}})
+	return p.completed(&finding{Node: 2, kind: kind, detail: say.New("n2 has failed at index 17")})
 }
 
 func TestAStoreHasItsLastOrigin(t *testing.T) {
@@ -79,7 +81,7 @@ func TestABreachStandsForAHarmOnlyIfItCanHaveCausedIt(t *testing.T) {
 		if got := f.breachBefore() != nil; got != tt.want || (f.bugKey() != f.signature()) != tt.want {
 			t.Errorf("%s: got %v, and the key %s", tt.commands, got, f.bugKey())
 		}
-		if f.harm.isExplained = true; f.breachBefore() != nil {
+		if f.isExplained = true; f.breachBefore() != nil {
 			t.Errorf("%s: a harm with its own cause is blamed on a breach", tt.commands)
 		}
 	}
@@ -102,7 +104,7 @@ func TestAWaitIsInVainOnlyWithoutAFault(t *testing.T) {
 		"loop all append-storage advance; crash 1; restart 1; put x 1": "the members have not caught up true",
 	} {
 		var w recoveryWait
-		if err := w.run(findingAfter(t, laggingNode, commands).harm.lab); fmt.Sprint(err, " ", w.isInVain) != want {
+		if err := w.run(findingAfter(t, laggingNode, commands).lab); fmt.Sprint(err, " ", w.isInVain) != want {
 			t.Errorf("%s: got %v %v after %d ticks, want %s", commands, err, w.isInVain, w.ticks, want)
 		}
 	}
@@ -114,7 +116,7 @@ func TestANodeIsMissedAlsoIfNoRunningNodeKnowsIt(t *testing.T) {
 		"crash 1; crash 2; crash 3":            "[n1 n2 n3]",
 		"crash 3; remove 3; settle":            "[]",
 	} {
-		lab := findingAfter(t, laggingNode, commands).harm.lab
+		lab := findingAfter(t, laggingNode, commands).lab
 		if got := fmt.Sprint(downMembers(lab, lab.View())); got != want {
 			t.Errorf("%s: got %s, want %s", commands, got, want)
 		}
@@ -122,7 +124,7 @@ func TestANodeIsMissedAlsoIfNoRunningNodeKnowsIt(t *testing.T) {
 }
 
 func TestRaftPromisesNothingWhileARemovedNodeRuns(t *testing.T) {
-	lab := findingAfter(t, laggingNode, "isolate 3; remove 3; settle; heal").harm.lab
+	lab := findingAfter(t, laggingNode, "isolate 3; remove 3; settle; heal").lab
 	if former := formerMembers(lab.View()); fmt.Sprint(former) != "[n3]" || hasNoFault(lab, lab.View()) {
 		t.Errorf("the former members are %v", former)
 	}
@@ -132,7 +134,7 @@ func TestRaftPromisesNothingWhileARemovedNodeRuns(t *testing.T) {
 }
 
 func TestTheFirstSeedsHaveEachAim(t *testing.T) {
-	r := programRun{aimedRun: &aimedRun{schedule: &schedule{Options: Options{Faults: ProgramFaults}}}, profile: &profile{changesMembers: true}}
+	r := programRun{Options: Options{Faults: ProgramFaults}, profile: &profile{changesMembers: true}}
 	first := map[*programAim]bool{}
 	for _, a := range r.possibleAims()[:len(programAims)] {
 		first[a] = true

@@ -58,7 +58,7 @@ type effort struct {
 const memoryStartWork, lineWork = 15, 1
 
 // charge counts the work of a run that has ended.
-func (in *inquiry) charge(t *attempt) {
+func (in *inquiry) charge(t *attempt[outcome]) {
 	perStart := memoryStartWork
 	if in.StartTry == nil || t.lab != nil && t.lab.Copied() {
 		perStart = startWork
@@ -99,19 +99,19 @@ func (e effort) ask(q Question, from *view.View) (Answer, error) {
 }
 
 // answer returns the Answer for a try that has reached the condition. If the try makes detours, it prefers one without them.
-func (in *inquiry) answer(t *attempt) (Answer, error) {
-	r, err := confirmAnswer(t)
+func (in *inquiry) answer(t *attempt[outcome]) (Answer, error) {
+	r, err := in.confirmAnswer(t)
 	if err == nil && in.Rules == nil {
-		var direct *attempt
+		var direct *attempt[outcome]
 		if direct, err = in.searchWithout(r.detours()); direct != nil && err == nil {
 			t = direct
-			r, err = confirmAnswer(t)
+			r, err = in.confirmAnswer(t)
 		}
 	}
 	if err != nil {
 		return Answer{}, err
 	}
-	a := Answer{Found: true, Script: t.lines, Tries: in.tries, EndsFault: t.endsUserFault}
+	a := Answer{Found: true, Script: t.lines, Tries: in.tries, EndsFault: t.found.endsUserFault}
 	if in.Rules == nil {
 		a.Story = r.story()
 	}
@@ -154,7 +154,7 @@ func (in *inquiry) rounds() []userFaults {
 const shortAnswer, workForShorter = 8, 20_000
 
 // search returns a shortened try that reaches the condition, nil for none. The work of earlier rounds counts.
-func (in *inquiry) search(e effort) (best *attempt, err error) {
+func (in *inquiry) search(e effort) (best *attempt[outcome], err error) {
 	plain := append(in.Rules.plans(), plainPlans(in.from, in.clues)...)
 	for i := 0; in.work < e.work || best == nil && i < len(plain)+e.randomTries; i++ {
 		plan := in.randomPlan(i)
@@ -165,10 +165,10 @@ func (in *inquiry) search(e effort) (best *attempt, err error) {
 		if t.err != nil {
 			return nil, t.err
 		}
-		if !t.hasReached() {
+		if !hasReached(t) {
 			continue
 		}
-		if t, err = shorten(t); err != nil || len(t.lines) <= shortAnswer || in.Rules != nil {
+		if t, err = in.shorten(t); err != nil || len(t.lines) <= shortAnswer || in.Rules != nil {
 			return t, err
 		}
 		if best == nil || len(t.lines) < len(best.lines) {
@@ -179,7 +179,7 @@ func (in *inquiry) search(e effort) (best *attempt, err error) {
 	return best, nil
 }
 
-func (t *attempt) hasReached() bool { return t.found != nil && t.found.verdict == reached }
+func hasReached(t *attempt[outcome]) bool { return t.found != nil && t.found.verdict == reached }
 
 // randomPlan returns the plan for a try. The plans take turns.
 func (in *inquiry) randomPlan(turn int) func(*try) {
@@ -200,18 +200,28 @@ func (in *inquiry) admits(l line, faults int) bool {
 }
 
 // shorten returns a try without the lines that it does not need.
-func shorten(t *attempt) (*attempt, error) {
-	s := &shrinker{minimiser: &minimiser{ctx: context.Background(), finding: t.found}, best: t, failed: map[string]bool{}}
+func (in *inquiry) shorten(t *attempt[outcome]) (*attempt[outcome], error) {
+	s := newShrinker(&budget{ctx: context.Background()}, in)
+	s.best = t
 	s.removeParts(beginsScene, 0)
 	s.untilStable(func() {
-		s.preferSettle()
+		preferSettle(s)
 		s.removeEach(func(int) bool { return true })
 	})
 	return s.best, s.err
 }
 
+// NewJudge returns the judge for an attempt to shorten a try.
+func (in *inquiry) NewJudge() runJudge[outcome] { return in.newTryJudge() }
+
+// Accepts reports whether such an attempt has reached the condition, and counts its work.
+func (in *inquiry) Accepts(t *attempt[outcome]) bool {
+	in.charge(t)
+	return t.err == nil && hasReached(t)
+}
+
 // preferSettle tries a plain `settle` in place of each other command that runs the schedule.
-func (s *shrinker) preferSettle() {
+func preferSettle(s *reducer[outcome]) {
 	settle := lineAction("settle")
 	for at := 1; at < len(s.best.done); at++ {
 		if l := s.best.done[at].line; l.Spec.OnlyRunsSchedule() && l.text != settle.line.text {

@@ -9,10 +9,6 @@ import (
 	"raftviz/cluster/view"
 )
 
-// recoveryTimeouts is the number of election timeouts in which a cluster must recover. Correct clusters have needed up
-// to 14, because votes were split, or because removed nodes went on to campaign.
-const recoveryTimeouts = 30
-
 const oneTick = "run 1"
 
 // probeKey returns the key that a check of recovery puts, with the value 1. No command of a random run uses the usual one.
@@ -20,7 +16,7 @@ func (g goal) probeKey() string { return cmp.Or(g.key, "probe") }
 
 // recovery checks that a cluster recovers: after all faults have ended, a put must reach each member.
 type recovery struct {
-	*player
+	*violationJudge
 	found *Finding
 	err   error
 	// waited is the number of ticks since the last fault has ended.
@@ -33,32 +29,32 @@ type recovery struct {
 
 // checkRecovery ends all faults, and waits for the put. It returns nil if the put has reached each member, or if the
 // quorum is lost for good. It also returns the findings of other kinds that occur meanwhile.
-func (p *player) checkRecovery() (*Finding, error) {
-	r := recovery{player: p}
-	faults := len(p.lines)
+func (j *violationJudge) checkRecovery() (*Finding, error) {
+	r := recovery{violationJudge: j}
+	faults := len(j.lines)
 	// The timeouts of a search are short, so they would leave too few ticks for the delays that are still in flight.
-	limit := p.patience * max(p.lab.Settings().Election, cluster.Defaults().Election)
+	limit := j.patience * max(j.lab.Settings().Election, cluster.Defaults().Election)
 	r.mendLinks()
 	for ; r.waited < limit; r.waited++ {
 		r.restartNodes()
-		if slices.ContainsFunc(p.lab.View().Nodes, isStalled) {
+		if slices.ContainsFunc(j.lab.View().Nodes, isStalled) {
 			r.waited, r.retryAt = 0, 0 // a stall ends by itself
 		}
 		r.putIfLost()
-		if !r.do(oneTick) || p.lacking(p.lab.View()) == 0 {
+		if !r.do(oneTick) || j.lacking(j.lab.View()) == 0 {
 			return r.found, r.err
 		}
 	}
-	v := p.lab.View()
+	v := j.lab.View()
 	if quorumLost(v) {
 		return nil, nil
 	}
-	f := &Finding{Node: p.lacking(v), faultLines: faults, key: p.key}
+	f := &Finding{Node: j.lacking(v), faultLines: faults, key: j.key}
 	f.Text = fmt.Sprintf("the cluster does not recover: %d ticks after the last fault, no node has applied a new put", limit)
-	if slices.ContainsFunc(v.Nodes, p.hasProbe) {
+	if slices.ContainsFunc(v.Nodes, j.hasProbe) {
 		f.Text = fmt.Sprintf("%v does not recover: %d ticks after the last fault, it has not applied a new put that is committed", f.Node, limit)
 	}
-	return p.with(f), nil
+	return j.with(f), nil
 }
 
 // do runs a line, unless the check has ended. It reports whether the check can go on: the line has made steps without
@@ -66,7 +62,7 @@ func (p *player) checkRecovery() (*Finding, error) {
 func (r *recovery) do(line string) bool {
 	before := r.steps()
 	if r.found == nil && r.err == nil {
-		r.found, r.err = r.player.do(line)
+		r.found, r.err = r.violationJudge.do(line)
 	}
 	made := r.steps() - before
 	return r.found == nil && r.err == nil && made > 0 && made < maxSettleSteps
@@ -74,7 +70,7 @@ func (r *recovery) do(line string) bool {
 
 // mendLinks repairs the network. It also ends the delay of the cluster's settings, which can be too long for an election.
 func (r *recovery) mendLinks() {
-	if l := r.lab.View().Links; l != nil && len(l.Cut)+len(l.Groups)+len(l.Rules) > 0 {
+	if isDisturbed(r.lab.View().Links) {
 		r.do("heal")
 	}
 	if r.lab.Settings().Delay > 0 {
@@ -110,10 +106,6 @@ func (r *recovery) putIfLost() {
 	r.refusals++
 }
 
-func isStalled(n *view.Node) bool {
-	return slices.ContainsFunc(view.Lanes(), func(lane view.Lane) bool { return n.StalledIn(lane) > 0 })
-}
-
 func (g goal) hasProbe(n *view.Node) bool {
 	if !n.Up {
 		return false
@@ -138,13 +130,4 @@ func (g goal) lacking(v *view.View) view.NodeID {
 		}
 	}
 	return 0
-}
-
-// quorumLost reports whether a node cannot get a quorum, because too many voters of its configuration have stopped for
-// good. Raft allows this: if the leader of two removes itself and stops, the other node may never learn of the commit.
-func quorumLost(v *view.View) bool {
-	runs := func(id view.NodeID) bool { return v.Node(id) != nil && v.Node(id).Up }
-	return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool {
-		return n.Up && len(n.Config.Voters) > 0 && !n.Config.Majority(runs)
-	})
 }

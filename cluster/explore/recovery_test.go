@@ -29,7 +29,7 @@ func TestTheCheckOfRecovery(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			p := player{goal: goal{patience: recoveryTimeouts}}
+			p := goal{patience: recoveryTimeouts}.inMemory()
 			lines := strings.Split(test.commands, "; ")
 			found, err := p.play(lines)
 			if err != nil || len(p.lines) <= len(lines) {

@@ -59,7 +59,7 @@ func optionsOf(t *testing.T, comment string) Options {
 
 func TestThePlainRunOfAReleasedSeedHasTheSameKindOfFinding(t *testing.T) {
 	releasedScripts(t, func(t *testing.T, lines []string) {
-		want, err := (&player{goal: goal{safety: strings.Contains(lines[0], "is violated")}}).play(lines[3:])
+		want, err := (goal{safety: strings.Contains(lines[0], "is violated")}).inMemory().play(lines[3:])
 		if err != nil || want == nil {
 			t.Fatal(want, err)
 		}
@@ -74,7 +74,7 @@ func TestThePlainRunOfAReleasedSeedHasTheSameKindOfFinding(t *testing.T) {
 func TestAReleasedScriptHasTheSameFindingInTheSameStep(t *testing.T) {
 	releasedScripts(t, func(t *testing.T, lines []string) {
 		want := strings.TrimPrefix(lines[0], "# ")
-		found, err := (&player{goal: goal{safety: strings.Contains(want, "is violated")}}).play(lines[3:])
+		found, err := (goal{safety: strings.Contains(want, "is violated")}).inMemory().play(lines[3:])
 		if err != nil || found == nil || found.Text != want {
 			t.Errorf("the script finds %+v with the error %v, want %s", found, err, want)
 		}

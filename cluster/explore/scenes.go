@@ -17,13 +17,14 @@ const (
 	maxScenes     = 6
 	// maxSentences limits the comment of a scene. A cluster that does not recover repeats itself for hundreds of ticks.
 	maxSentences = 9
-	// commentWidth is the largest number of columns in a comment.
-	commentWidth = 100
 )
+
+// toldRun is an attempt whose script gets comments.
+type toldRun struct{ *attempt[Finding] }
 
 // commentsOf returns the comments that stand before each line of an attempt, and before the check that follows the last one.
 // They tell what happens in each scene, and mark the breach and the harm. All of it comes from the events of the steps.
-func commentsOf(t *attempt) [][]string {
+func commentsOf(t toldRun) [][]string {
 	comments := make([][]string, len(t.lines)+1)
 	begins := scenesOf(t)
 	for i, from := range begins[:len(begins)-1] {
@@ -52,7 +53,7 @@ func commentsOf(t *attempt) [][]string {
 
 // scenesOf returns the index of the first line of each scene, and the number of lines. The lines before the first scene are
 // the setup.
-func scenesOf(t *attempt) (begins []int) {
+func scenesOf(t toldRun) (begins []int) {
 	lines := make([]action, len(t.lines))
 	for i, l := range parseAll(t.lines) {
 		lines[i].line = l
@@ -71,7 +72,7 @@ func scenesOf(t *attempt) (begins []int) {
 	return append(begins, len(lines))
 }
 
-func (t *attempt) isInRecovery(line int) bool {
+func (t toldRun) isInRecovery(line int) bool {
 	return t.found.faultLines > 0 && line >= t.found.faultLines
 }
 
@@ -82,7 +83,7 @@ func opensScene(l line) bool {
 }
 
 // eachEvent calls f for the events of the lines from index `from` up to, but not including, `to`.
-func (t *attempt) eachEvent(from, to int, f func(*view.Step, *view.Event)) {
+func (t toldRun) eachEvent(from, to int, f func(*view.Step, *view.Event)) {
 	begin := 0
 	if from > 0 {
 		begin = t.ends[from-1]
@@ -99,7 +100,7 @@ func (t *attempt) eachEvent(from, to int, f func(*view.Step, *view.Event)) {
 var details = []view.EventKind{view.SavedWAL, view.CommitAdvanced, view.Applied, view.Voted, view.Proposed}
 
 // tell returns the sentences about a scene.
-func (t *attempt) tell(from, to int) []string {
+func (t toldRun) tell(from, to int) []string {
 	var sentences []string
 	for omitted := range len(details) + 1 {
 		if sentences = t.tellWithout(from, to, details[:omitted]); len(sentences) <= maxSentences {
@@ -111,7 +112,7 @@ func (t *attempt) tell(from, to int) []string {
 
 // tellWithout returns the sentences about a scene, but none for some kinds of events. It tells nothing twice that happens
 // again and again while the cluster should recover.
-func (t *attempt) tellWithout(from, to int, omitted []view.EventKind) (sentences []string) {
+func (t toldRun) tellWithout(from, to int, omitted []view.EventKind) (sentences []string) {
 	waits := t.isInRecovery(from)
 	if waits {
 		sentences = []string{"From here on there are no faults."}
@@ -138,7 +139,7 @@ func withFullStop(text string) string {
 
 // remarks returns what a reader must know about one line: a breach, a symptom, or which message a number means. told has the
 // mistakes that were named already.
-func (t *attempt) remarks(line int, told map[string]bool) (remarks []string) {
+func (t toldRun) remarks(line int, told map[string]bool) (remarks []string) {
 	once := func(key any, text string) {
 		if !told[fmt.Sprint(key)] {
 			told[fmt.Sprint(key)] = true
@@ -174,16 +175,4 @@ func sendsOldSnapshot(n *view.Node, rd *view.Ready) bool {
 	return n.Broken.Has(rule.SkipSnapshotConfState) && slices.ContainsFunc(rd.Messages, func(m *view.Message) bool {
 		return m.Snapshot != nil && m.Snapshot.Config.String() != n.Config.String()
 	})
-}
-
-// comment returns a text as lines of a comment.
-func comment(text string) (lines []string) {
-	line := "#"
-	for _, word := range strings.Fields(text) {
-		if len(line)+1+len(word) > commentWidth && line != "#" {
-			lines, line = append(lines, line), "#"
-		}
-		line += " " + word
-	}
-	return append(lines, line)
 }

@@ -215,26 +215,13 @@ func (s *schedule) put(key, via string) {
 	s.add("put %s %d%s", key, s.puts, via)
 }
 
-// anyNode returns a random node for which keep returns true, 0 if there is none.
-func (s *schedule) anyNode(keep func(*view.Node) bool) view.NodeID {
-	ids := s.lab.View().Where(keep)
-	if len(ids) == 0 {
-		return 0
-	}
-	return ids[s.chance.Below(len(ids))]
-}
-
-func isAny(*view.Node) bool       { return true }
-func isUp(n *view.Node) bool      { return n.Up }
-func isDown(n *view.Node) bool    { return !n.Up && !n.Removed }
-func isLeader(n *view.Node) bool  { return n.Up && n.Role == view.Leader }
-func isLearner(n *view.Node) bool { return n.Learner }
-func hasReady(n *view.Node) bool  { return isBusy(n) || n.ReadyWaiting }
-
-// isBusy reports whether a node can go on with a Ready that it has taken.
-func isBusy(n *view.Node) bool { return n.BusyLane() != view.NoLane || n.HasResponses() }
-
 func hasSnapshot(n *view.Node) bool {
 	rd, _ := n.Work(n.BusyLane())
 	return isBusy(n) && rd != nil && rd.Snapshot != nil
 }
+
+func (s *schedule) anyNode(keep func(*view.Node) bool) view.NodeID {
+	return anyNode(s.chance, s.lab, keep)
+}
+
+func (s *schedule) newNode() view.NodeID { return newNode(s.chance, s.lab) }

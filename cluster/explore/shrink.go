@@ -1,23 +1,17 @@
 package explore
 
 import (
-	"fmt"
-	"math"
 	"slices"
-	"strings"
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/view"
 )
 
-// shrinker removes the actions of one run that its finding does not need. It removes large parts first, and then smaller
-// ones. This is delta debugging (Zeller and Hildebrandt 2002, "Simplifying and isolating failure-inducing input").
+// shrinker has the passes that shorten a run of raftviz's own nodes.
 type shrinker struct {
-	*minimiser
-	// best is the last attempt that had the finding.
-	best *attempt
-	// failed has a key for each list of actions that has not had the finding.
-	failed map[string]bool
+	*reducer[Finding]
+	// mayRemoveNodes is Options.FewerNodes.
+	mayRemoveNodes bool
 	// isSplit is set once `settle` was split into single actions.
 	isSplit bool
 }
@@ -27,10 +21,11 @@ type shrinker struct {
 // It first works with `settle` in place of routine actions. That command adapts to what is left, so whole scenes can go.
 // Then it removes single Readies and messages.
 func (m *minimiser) shrinkActions(actions []action, g goal) *shrinker {
-	s := &shrinker{minimiser: m, best: m.attempt(actions, g), failed: map[string]bool{}}
-	if s.best == nil {
+	s := &shrinker{reducer: m.shrinkerFor(g), mayRemoveNodes: m.trial != nil && m.trial.FewerNodes}
+	if s.best = s.attempt(actions); s.best == nil {
 		return nil
 	}
+	s.findsAfterActions = s.best.found.faultLines > 0
 	if slices.ContainsFunc(actions, func(a action) bool { return a.line.does(command.RunsSteps) }) {
 		s.removeSettings()
 		s.removeParts(func(action) bool { return true }, plainParts)
@@ -95,95 +90,6 @@ const stepsPerLine = 4
 // length measures the best script, without the steps that only wait for a recovery.
 func (s *shrinker) length() int {
 	return len(s.best.lines)*stepsPerLine + s.best.done[len(s.best.done)-1].end
-}
-
-// try is adopt while the search is active.
-func (s *shrinker) try(actions []action) bool { return s.active() && s.adopt(actions) }
-
-// adopt runs actions. If they have the finding, they become the best ones, and adopt returns true.
-func (s *shrinker) adopt(actions []action) bool {
-	var key strings.Builder
-	for _, a := range actions {
-		fmt.Fprintln(&key, a.id, a.node, a.line.text, a.through, a.takeOnly)
-	}
-	if s.failed[key.String()] {
-		return false
-	}
-	t := s.attempt(actions, s.best.goal)
-	if t == nil {
-		s.failed[key.String()] = true
-		return false
-	}
-	s.best = t
-	return true
-}
-
-// replace tries the best actions with others in place of those from index `from` up to, but not including, `to`.
-func (s *shrinker) replace(from, to int, others ...action) bool {
-	return s.active() && s.adopt(slices.Replace(s.best.actions(), from, to, others...))
-}
-
-// untilStable repeats a pass while it removes more than one action. Another round would seldom find more.
-func (s *shrinker) untilStable(pass func()) {
-	for before := math.MaxInt; len(s.best.done) < before-1; {
-		before = len(s.best.done)
-		pass()
-	}
-}
-
-// beginsScene reports whether an action begins a part of the run that has a purpose of its own.
-func beginsScene(a action) bool {
-	return a.line.text != "" && !a.line.does(command.Settles, command.Restarts)
-}
-
-// parts returns the index of each action after the setup that begins a part, and the end of the last part.
-func (s *shrinker) parts(begins func(action) bool) (bounds []int) {
-	actions := s.best.actions()
-	for i := setupOf(actions); i < len(actions); i++ {
-		if len(bounds) == 0 || begins(actions[i]) {
-			bounds = append(bounds, i)
-		}
-	}
-	return append(bounds, s.removable())
-}
-
-// removable returns the number of actions before the one that has the finding.
-func (s *shrinker) removable() int {
-	if s.best.found.faultLines > 0 {
-		return len(s.best.done) // the finding comes after all of them
-	}
-	return len(s.best.done) - 1
-}
-
-// removeParts tries to remove half of the parts, then quarters, and so on. It ends with single parts, or with a fraction
-// 1/finest of them if finest is not 0.
-func (s *shrinker) removeParts(begins func(action) bool, finest int) {
-	count, smallest := len(s.parts(begins)), 1
-	if finest > 0 {
-		smallest = max(1, count/finest)
-	}
-	for size := max(1, count/2); size >= smallest; size /= 2 {
-		for at := 0; s.active(); {
-			bounds := s.parts(begins)
-			if at >= len(bounds)-1 {
-				break
-			}
-			from, to := bounds[at], bounds[min(at+size, len(bounds)-1)]
-			if from >= to || !s.replace(from, to) {
-				at += size
-			}
-		}
-	}
-}
-
-// removeEach tries to remove each action alone whose index is chosen. It begins with the first one, because the actions that
-// depend on a removed one are not possible any more, and go with it.
-func (s *shrinker) removeEach(chosen func(at int) bool) {
-	for at := 1; at < s.removable(); {
-		if !chosen(at) || !s.replace(at, at+1) {
-			at++
-		}
-	}
 }
 
 // removeBystanders tries to remove all actions from which no chain of messages leads to a later command or to the finding.
@@ -294,13 +200,4 @@ func (s *shrinker) summaries(from, to int) [][]action {
 		summaries = append(summaries, []action{lineAction("run %d", mostTicks)})
 	}
 	return summaries
-}
-
-// listOf returns nodes as commands read them: "1,2".
-func listOf(nodes []view.NodeID) string {
-	var words []string
-	for _, id := range nodes {
-		words = append(words, fmt.Sprintf("%d", id))
-	}
-	return strings.Join(words, ",")
 }

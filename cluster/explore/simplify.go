@@ -101,7 +101,7 @@ func (s *shrinker) removeNodes() {
 	for id := all[len(all)-1].ID; id >= 1; id-- {
 		nodes := s.best.lab.Settings().Nodes
 		isFirst := int(id) <= nodes
-		if isFirst && (nodes == 1 || s.trial == nil || !s.trial.FewerNodes) {
+		if isFirst && (nodes == 1 || !s.mayRemoveNodes) {
 			return
 		}
 		actions := renumbered(s.best.actions(), func(old view.NodeID) view.NodeID {
@@ -144,20 +144,6 @@ func (s *shrinker) numberNodesInOrder() {
 		}
 		return old
 	}))
-}
-
-// numberValuesInOrder gives the puts the values 1, 2, 3 and so on.
-func (s *shrinker) numberValuesInOrder() {
-	actions, puts := s.best.actions(), 0
-	for i, a := range actions {
-		if _, writes := a.line.Args["VALUE"]; writes {
-			puts++
-			actions[i].line = a.line.with("VALUE", fmt.Sprint(puts))
-		}
-	}
-	if !slices.EqualFunc(actions, s.best.actions(), func(a, b action) bool { return a.line.text == b.line.text }) {
-		s.try(actions)
-	}
 }
 
 // numbering returns the new number of a node, 0 if the node does not exist any more.

@@ -137,7 +137,7 @@ func (o *Options) textbookScripts() (all [][]string) {
 
 // harmIn returns the finding of a script, if Textbook does not leave it out.
 func (o *Options) harmIn(lines []string, accepts func(*Story) bool) (*Finding, error) {
-	f, err := (&player{goal: goal{patience: hastyTimeouts, key: "x", sources: o.Sources}}).play(lines)
+	f, err := (goal{patience: hastyTimeouts, key: "x", sources: o.Sources}).inMemory().play(lines)
 	if f == nil || err != nil {
 		return nil, err
 	}

@@ -77,7 +77,7 @@ func TestNoSituationHarmsTheUsualLoop(t *testing.T) {
 	for _, nodes := range labtest.Sample([]int{3, 1, 2, 4, 5, 9}, 6) {
 		o := Options{Nodes: nodes, Setup: WithLoop("default as-code")}
 		for _, lines := range o.textbookScripts() {
-			if f, err := (&player{goal: goal{patience: hastyTimeouts, key: "x"}}).play(lines); f != nil || err != nil {
+			if f, err := (goal{patience: hastyTimeouts, key: "x"}).inMemory().play(lines); f != nil || err != nil {
 				t.Errorf("%q: %+v, %v", lines, f, err)
 			}
 		}

@@ -1,10 +1,8 @@
 package explore
 
 import (
-	"raftviz/cluster"
 	"raftviz/cluster/internal/harmstory"
 	"raftviz/cluster/say"
-	"raftviz/cluster/view"
 )
 
 // Story tells a finding in plain words.
@@ -17,7 +15,7 @@ type Story struct {
 
 // Story replays a finding of raftviz's own nodes, and tells it.
 func (f *Finding) Story() (*Story, error) {
-	p := &player{goal: f.goal()}
+	p := f.goal().inMemory()
 	p.patience = 0 // the lines have the check of recovery
 	if _, err := p.play(f.Lines); err != nil {
 		return nil, err
@@ -34,13 +32,4 @@ func (f *Finding) Story() (*Story, error) {
 	}
 	cause := run.Cause()
 	return &Story{Sentences: run.Tell(cause, harm), Mistake: run.Mistake(cause)}, nil
-}
-
-// runOf returns the first steps of a lab.
-func runOf(l *cluster.Lab, steps int) harmstory.Run {
-	run := harmstory.Run{Steps: make([]*view.Step, steps), Breaches: l.Breaches(steps - 1)}
-	for i := range run.Steps {
-		run.Steps[i] = l.Step(i)
-	}
-	return run
 }

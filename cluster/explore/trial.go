@@ -127,7 +127,7 @@ func (t *trial) dueToNodes(f *Finding, g goal, at *aim, limit int) (*Finding, er
 
 // plainRun makes the plain run until there is a finding, the run has enough steps, or it is no longer wanted.
 func (t *trial) plainRun() (found *Finding, err error) {
-	p := player{goal: t.goal()}
+	p := t.goal().inMemory()
 	defer func() { err = errors.Join(err, p.close()) }()
 	s := newSchedule(t.Options, t.seed)
 	for found == nil && err == nil && p.steps() < t.Steps && t.wanted() {
@@ -149,9 +149,9 @@ func (t *trial) aimedRunsUntil(g goal, limit int) (found *Finding, err error) {
 		seed := random.Below(math.MaxInt32, t.seed, uint64(t.aimedRuns))
 		r := newAimedRun(t.Options, g, uint64(seed), t.aim)
 		found, err = r.play()
-		t.steps.more += r.player.steps()
-		t.work += r.player.work()
-		t.breach = cmp.Or(t.breach, r.player.firstBreach())
+		t.steps.more += r.judge.steps()
+		t.work += r.judge.work()
+		t.breach = cmp.Or(t.breach, r.judge.firstBreach())
 		if found != nil {
 			t.aim, found.aim = r.aim, r.aim
 		}

@@ -11,9 +11,10 @@ import (
 
 // try is one run for a Question. Its methods are moves, which look at the cluster and run a few commands.
 type try struct {
-	*attempt
-	chance *random.Stream
-	puts   int
+	*attempt[outcome]
+	inquiry *inquiry
+	chance  *random.Stream
+	puts    int
 	// writes are those of the clues, or a part of them.
 	writes []write
 	// kinds are the moves from which it chooses.
@@ -23,15 +24,16 @@ type try struct {
 }
 
 // try runs a plan on a new lab.
-func (in *inquiry) try(plan func(*try)) *attempt {
+func (in *inquiry) try(plan func(*try)) *attempt[outcome] {
 	in.tries++
-	t := &try{attempt: newAttempt(goal{inquiry: in}), chance: random.NewStream(in.seed<<32 + uint64(in.tries))}
+	j := in.newTryJudge()
+	t := &try{attempt: newAttempt(j), inquiry: in, chance: random.NewStream(in.seed<<32 + uint64(in.tries))}
 	t.writes = in.clues.writes
 	if len(t.writes) > 1 && in.tries > 1 && t.chance.OneIn(2) { // the condition can also name a write that must be missing
 		t.writes = []write{oneOf(t, t.writes)}
 	}
 	if in.Wanted != nil {
-		t.closest.distance, t.onUndecided = in.Wanted.Distance(in.from), t.measure
+		t.closest.distance, j.onUndecided = in.Wanted.Distance(in.from), t.measure
 	}
 	if t.command("cluster"); t.goesOn() {
 		plan(t)

@@ -60,7 +60,7 @@ var errMissed = errors.New("the try has ended")
 // lineWatch judges the steps of one line.
 type lineWatch struct {
 	*inquiry
-	player *player
+	try *tryJudge
 	// verdict is the first one that is not undecided, and `at` is its step.
 	verdict verdict
 	at      int
@@ -70,21 +70,21 @@ type lineWatch struct {
 
 // step judges a new step. The line goes on after the condition has come true, because a whole line is easier to read.
 func (w *lineWatch) step(number int) error {
-	s := w.player.lab.Step(number)
-	if w.player.onStep != nil {
-		w.player.onStep(s)
+	s := w.try.lab.Step(number)
+	if w.try.onStep != nil {
+		w.try.onStep(s)
 	}
-	if w.isUseless(w.player.lab, s) {
+	if w.isUseless(w.try.lab, s) {
 		w.verdict = cmp.Or(w.verdict, missed)
 		return errMissed
 	}
 	if w.verdict == undecided {
 		w.at = number
 		w.verdict, w.err = w.judgeStep(s)
-		w.player.endsUserFault = w.player.endsUserFault || w.faults.endIn(&s.View)
+		w.try.endsUserFault = w.try.endsUserFault || w.faults.endIn(&s.View)
 	}
-	if w.verdict == undecided && w.player.onUndecided != nil {
-		w.player.onUndecided(&s.View)
+	if w.verdict == undecided && w.try.onUndecided != nil {
+		w.try.onUndecided(&s.View)
 	}
 	if w.err = cmp.Or(w.err, w.Progress(w.tries)); w.verdict == missed {
 		return errMissed
@@ -93,63 +93,95 @@ func (w *lineWatch) step(number int) error {
 }
 
 func (w *lineWatch) judgeStep(s *view.Step) (verdict, error) {
-	if ofTask := w.player.judge; ofTask != nil {
-		return ofTask.verdict(w.player.lab, s.View.Step)
+	if ofTask := w.try.ofTask; ofTask != nil {
+		return ofTask.verdict(w.try.lab, s.View.Step)
 	}
 	return w.judge(&s.View)
 }
 
-// ask is doLine for a Question. The first line stands for its Start. The finding has only a verdict.
-func (p *player) ask(l line) (found *Finding, err error) {
-	rules := p.inquiry.Rules
-	if p.lab == nil {
+// outcome is the end of a try.
+type outcome struct {
+	verdict       verdict
+	endsUserFault bool
+}
+
+// tryJudge judges the lines of one try.
+type tryJudge struct {
+	player
+	inquiry *inquiry
+	start   func() (*cluster.Lab, error)
+	// ofTask and usedFaults are for the Rules of a Question.
+	ofTask     Judge
+	usedFaults int
+	// endsUserFault is set once a fault has ended that the lab had at the Question.
+	endsUserFault bool
+	// onUndecided gets each step after which the try goes on. It can be nil.
+	onUndecided func(*view.View)
+	// onStep gets each step. It can be nil.
+	onStep func(*view.Step)
+}
+
+func (in *inquiry) newTryJudge() *tryJudge {
+	if in.StartTry == nil {
+		return &tryJudge{inquiry: in, start: in.Start}
+	}
+	return &tryJudge{inquiry: in, start: in.StartTry}
+}
+
+// Conclude finds nothing, because only a step decides a try.
+func (*tryJudge) Conclude() (*outcome, error) { return nil, nil }
+
+// DoLine runs a line of the try. The first one stands for Question.Start.
+func (j *tryJudge) DoLine(l line) (found *outcome, err error) {
+	rules := j.inquiry.Rules
+	if j.lab == nil {
 		if rules != nil {
-			p.judge = rules.NewJudge()
+			j.ofTask = rules.NewJudge()
 		}
-		if p.lab, err = p.startForQuestion(); err == nil {
-			p.starts += len(p.lab.View().Nodes)
+		if j.lab, err = j.start(); err == nil {
+			j.starts += len(j.lab.View().Nodes)
 		}
 		return nil, err
 	}
-	if !p.inquiry.admits(l, p.usedFaults) {
+	if !j.inquiry.admits(l, j.usedFaults) {
 		return nil, nil
 	}
-	before, w := p.steps(), lineWatch{inquiry: p.inquiry, player: p}
-	p.lab.Watch(w.step)
-	err = p.run(l)
+	before, w := j.steps(), lineWatch{inquiry: j.inquiry, try: j}
+	j.lab.Watch(w.step)
+	err = j.run(l)
 	switch {
 	case endsSearch(err):
 		return nil, err
-	case w.err != nil || p.steps() == before:
+	case w.err != nil || j.steps() == before:
 		return nil, w.err
 	}
-	p.inquiry.tried[l.Whole().Spec] = true
+	j.inquiry.tried[l.Whole().Spec] = true
 	if l.IsFault() {
-		p.usedFaults++
+		j.usedFaults++
 	}
-	last := p.steps() - 1
+	last := j.steps() - 1
 	if w.verdict == reached && rules == nil { // a task stays solved
-		if still, _ := holds(w.Wanted, p.lab.View()); !still || err != nil {
+		if still, _ := holds(w.Wanted, j.lab.View()); !still || err != nil {
 			last = w.at
 		}
 	}
-	p.noteUpTo(l, before, last, err)
+	j.noteUpTo(l, before, last, err)
 	if w.verdict == undecided {
 		return nil, nil
 	}
-	return p.with(&Finding{verdict: w.verdict}), nil
+	return &outcome{w.verdict, j.endsUserFault}, nil
 }
 
 // noteUpTo notes the steps from `first` to `last` of a line that has ended with err. The script expects their violation.
-func (p *player) noteUpTo(l line, first, last int, err error) {
+func (j *tryJudge) noteUpTo(l line, first, last int, err error) {
 	violated, isViolation := errors.AsType[*cluster.Violated](err)
 	switch {
-	case last < p.steps()-1 || err != nil && !isViolation:
-		p.note(l.first(last - first + 1))
+	case last < j.steps()-1 || err != nil && !isViolation:
+		j.note(l.first(last - first + 1))
 	case isViolation:
-		p.note(l)
-		p.note(parsef("violated %v", violated.Property))
+		j.note(l)
+		j.note(parsef("violated %v", violated.Property))
 	default:
-		p.note(l)
+		j.note(l)
 	}
 }

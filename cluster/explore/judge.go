@@ -1,0 +1,131 @@
+package explore
+
+import (
+	"errors"
+
+	"raftviz/cluster"
+	"raftviz/cluster/command"
+	"raftviz/cluster/internal/pin"
+	"raftviz/cluster/view"
+)
+
+// goal says what counts as a finding.
+type goal struct {
+	// safety and contract are those of the Options.
+	safety, contract bool
+	// patience is the number of election timeouts in which the cluster must recover at the end, 0 for no such check.
+	patience int
+	// key is the key of the put in that check, "" for the usual one.
+	key string
+	// passSymptoms lets a run go on after a symptom: see symptom.go.
+	passSymptoms bool
+	// sources are those of the Options.
+	sources map[string]*pin.Source
+}
+
+// violationJudge looks for violations, nodes that stop, and clusters that do not recover, in a run of raftviz's own nodes.
+type violationJudge struct {
+	player
+	goal
+}
+
+// inMemory returns the judge for a run of a search.
+func (g goal) inMemory() *violationJudge {
+	return &violationJudge{player{newLab: cluster.NewInMemory}, g}
+}
+
+// onRealFiles returns the judge for a replay.
+func (g goal) onRealFiles() *violationJudge {
+	newLab := func(s cluster.Settings) (*cluster.Lab, error) { return cluster.New(s, "") }
+	return &violationJudge{player{newLab: newLab}, g}
+}
+
+// Play runs lines on a new cluster until there is a finding, and returns nil if there is none.
+// It skips lines that are not possible.
+func Play(lines []string) (*Finding, error) { return goal{}.onRealFiles().play(lines) }
+
+// PlayAndRecover is Play with the check of recovery after the last line.
+func PlayAndRecover(lines []string) (*Finding, error) {
+	return goal{patience: recoveryTimeouts}.onRealFiles().play(lines)
+}
+
+func (j *violationJudge) play(lines []string) (*Finding, error) { return play(j, lines) }
+
+func (j *violationJudge) do(text string) (*Finding, error) { return j.DoLine(j.parse(text)) }
+
+// DoLine runs a line and returns its finding, nil for none. It ignores a line that makes no step, even
+// if the line fails, because random commands are not always possible. If a line fails after some
+// steps, only these steps count.
+func (j *violationJudge) DoLine(l line) (*Finding, error) {
+	if l.Spec.Does(command.SetsLoop) {
+		l.Command = l.WithPin(pin.Pin{Source: j.sources[l.File()]})
+	}
+	before := j.steps()
+	err := j.run(l)
+	if j.lab == nil || endsSearch(err) {
+		return nil, err
+	}
+	made := j.steps() - before
+	if made == 0 {
+		return nil, nil
+	}
+	found := failure(j.lab)
+	violated, isViolation := errors.AsType[*cluster.Violated](err)
+	switch {
+	case isViolation:
+		j.note(l)
+		return j.violation(violated.Violation), nil
+	case found != nil && !j.safety:
+		if until := j.failedAt(found.Node, before) - before + 1; until < made || err != nil {
+			l = l.first(until)
+		}
+	default:
+		found = nil
+		if b := j.lab.Breaches(j.steps()); j.contract && len(b) > 0 {
+			found = &Finding{Text: b[0].String(), breached: b[0].Obligation}
+		}
+		if err != nil {
+			l = l.first(made)
+		}
+	}
+	j.note(l)
+	return j.with(found), nil
+}
+
+// with gives a finding the lines so far, and returns it. f can be nil.
+func (j *violationJudge) with(f *Finding) *Finding {
+	if f != nil {
+		f.Lines, f.steps, f.afterSymptom = j.lines, j.steps(), j.passed > 0
+		f.sources = j.sources
+	}
+	return f
+}
+
+// violation returns the finding for the violation that has ended a line. It returns nil for a symptom after which the run
+// must go on. The script then expects it.
+func (j *violationJudge) violation(v *view.Violation) *Finding {
+	if j.passSymptoms && v.Property == view.StateMachineSafety {
+		if j.passed++; j.passed == 1 {
+			j.note(parsef("violated %v", v.Property))
+		}
+		return nil
+	}
+	return j.with(&Finding{Property: v.Property, Text: v.String(), symptom: symptomOf(j.lab.View(), v), hasKnownCause: v.Cause != nil && j.lab.View().RunsRaft()})
+}
+
+// finish ends a run. It checks whether the clients' requests are linearizable, and whether the cluster recovers.
+func (j *violationJudge) finish() (*Finding, error) {
+	found, err := j.do("check")
+	if found != nil || err != nil {
+		return found, err
+	}
+	return j.Conclude()
+}
+
+// Conclude checks whether the cluster recovers, if the goal asks for that.
+func (j *violationJudge) Conclude() (*Finding, error) {
+	if j.patience == 0 || j.lab == nil {
+		return nil, nil
+	}
+	return j.checkRecovery()
+}
