@@ -7,6 +7,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/random"
 	"raftviz/cluster/view"
 )
@@ -87,12 +88,12 @@ func (r *aimedRun) play() (*Finding, error) {
 	if r.found == nil && r.err == nil {
 		r.found, r.err = r.judge.finish()
 	}
-	return r.found, errors.Join(r.err, r.judge.close())
+	return r.found, errors.Join(r.err, r.judge.Close())
 }
 
 // goesOn reports whether the run has no result yet, and can make more steps.
 func (r *aimedRun) goesOn() bool {
-	return r.found == nil && r.err == nil && r.judge.steps() < r.Steps
+	return r.found == nil && r.err == nil && r.judge.Steps() < r.Steps
 }
 
 // flush runs the lines that the schedule has. After the end of the run it only removes them.
@@ -102,7 +103,7 @@ func (r *aimedRun) flush() {
 			r.found, r.err = r.judge.do(line)
 		}
 	}
-	r.lines, r.lab = r.lines[:0], r.judge.lab
+	r.lines, r.lab = r.lines[:0], r.judge.Lab
 }
 
 // do runs the lines that the schedule has, and then another one.
@@ -113,8 +114,8 @@ func (r *aimedRun) do(format string, args ...any) {
 
 // settle settles the cluster, also if a symptom ends the command early.
 func (r *aimedRun) settle() {
-	for passed := -1; passed != r.judge.passed; {
-		passed = r.judge.passed
+	for passed := -1; passed != r.judge.Passed; {
+		passed = r.judge.Passed
 		r.do("settle")
 	}
 }
@@ -144,7 +145,7 @@ func (r *aimedRun) heartbeat() { r.do("tick %d", r.leader()) }
 // readEverywhere reads the key of the puts through each node, so that a wrong store gives a client a wrong answer.
 func (r *aimedRun) readEverywhere() {
 	r.elect()
-	for _, id := range r.lab.View().Where(isUp) {
+	for _, id := range r.lab.View().Where(engine.IsUp) {
 		r.do("read x via %d", id)
 		r.settle()
 	}
@@ -159,7 +160,7 @@ func (r *aimedRun) walk(stop func(*view.Message) bool) *view.Message {
 	r.flush()
 	for i := 0; i < maxWalk && r.goesOn(); i++ {
 		v := r.lab.View()
-		if ready := slices.IndexFunc(v.Nodes, hasReady); ready >= 0 {
+		if ready := slices.IndexFunc(v.Nodes, engine.HasReady); ready >= 0 {
 			r.do("ready %d", v.Nodes[ready].ID)
 			continue
 		}

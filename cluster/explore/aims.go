@@ -6,6 +6,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
+	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/view"
 )
 
@@ -57,7 +58,7 @@ func (r *aimedRun) interruptPut() {
 
 // interruptVote makes two nodes campaign in the same term, and interrupts a node that is asked for its vote.
 func (r *aimedRun) interruptVote() {
-	one := r.anyNode(isUp)
+	one := r.anyNode(engine.IsUp)
 	r.do("campaign %d", one)
 	r.do("campaign %d", r.other(one))
 	r.strike(raftpb.MsgVote)
@@ -106,7 +107,7 @@ func (r *aimedRun) without(id view.NodeID, do func()) {
 
 // restartFromSnapshot restarts a node that has a snapshot, and entries after it.
 func (r *aimedRun) restartFromSnapshot() {
-	id := r.anyNode(isUp)
+	id := r.anyNode(engine.IsUp)
 	if r.chance.OneIn(2) {
 		r.do("snapshot %d", id)
 	}
@@ -149,7 +150,7 @@ func (r *aimedRun) divide() {
 	r.flush()
 	for _, group := range r.lab.View().Links.Groups {
 		id := group[r.chance.Below(len(group))]
-		if !isLeader(r.lab.Node(id)) && r.Faults.any(Elections) {
+		if !engine.IsLeader(r.lab.Node(id)) && r.Faults.any(Elections) {
 			r.do("campaign %d", id)
 			r.settle()
 		}
@@ -164,7 +165,7 @@ func (r *aimedRun) divide() {
 // workWhileStalled stalls a storage thread of a node, so that its other lanes run ahead. The node can win an election
 // meanwhile, and one follower can miss its entries. In the end the thread continues, or the node crashes with what is in its queue.
 func (r *aimedRun) workWhileStalled() {
-	c, id := r.chance, r.anyNode(isUp)
+	c, id := r.chance, r.anyNode(engine.IsUp)
 	campaigns := r.Faults.any(Elections) && c.OneIn(2)
 	r.do("stall %d 1 lane=%v", id, r.anyThread())
 	var first *view.Message // the first entries that the node sends as leader
@@ -199,7 +200,7 @@ func (r *aimedRun) replayToOldLeader() {
 	old := r.leader()
 	var copies []int
 	for range r.chance.Between(1, 2) {
-		r.anyRequest(r.anyNode(isUp))
+		r.anyRequest(r.anyNode(engine.IsUp))
 		r.walk(func(m *view.Message) bool {
 			// raft does not recognize a repeated proposal, and says so. An application must.
 			if m.To == old && m.Type != raftpb.MsgProp {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/say"
 )
 
@@ -13,9 +14,9 @@ import (
 // without them.
 func blameOf(f *Finding) (string, error) {
 	var suspects []string
-	for _, l := range parseAll(f.faults()) {
-		if l.does(misbehaviour...) {
-			suspects = append(suspects, fmt.Sprintf("`%s`", l.text))
+	for _, l := range engine.ParseAll(f.faults()) {
+		if l.Does(engine.Misbehaviour...) {
+			suspects = append(suspects, fmt.Sprintf("`%s`", l.Text))
 		}
 	}
 	if len(suspects) == 0 {
@@ -32,13 +33,13 @@ func blameOf(f *Finding) (string, error) {
 // withoutMisbehaviour plays the lines of a finding with correct nodes, and returns their finding, nil for none.
 func withoutMisbehaviour(f *Finding) (*Finding, error) {
 	p := goal{contract: f.breached != 0, patience: f.goal().patience, key: f.key}.inMemory()
-	correct := slices.DeleteFunc(parseAll(f.faults()), func(l line) bool { return l.does(misbehaviour...) })
-	return p.play(append(say.Each(correct, func(l line) string { return l.text }), "check"))
+	correct := slices.DeleteFunc(engine.ParseAll(f.faults()), func(l engine.Line) bool { return l.Does(engine.Misbehaviour...) })
+	return p.play(append(say.Each(correct, func(l engine.Line) string { return l.Text }), "check"))
 }
 
 // needsMisbehaviour reports whether a finding has a broken rule or a loop, and does not occur without them.
 func needsMisbehaviour(f *Finding) (bool, error) {
-	if !anyDoes(f.Lines, misbehaviour...) {
+	if !engine.AnyDoes(f.Lines, engine.Misbehaviour...) {
 		return false, nil
 	}
 	without, err := withoutMisbehaviour(f)
@@ -51,7 +52,7 @@ func blameRaft(f *Finding) string {
 	switch {
 	case f.hasKnownCause:
 		return correct + ": raft itself is the cause."
-	case anyDoes(f.Lines, command.LosesFiles):
+	case engine.AnyDoes(f.Lines, command.LosesFiles):
 		return correct + ". But a node loses its files, which Raft does not allow."
 	}
 	return correct + ". So the cause is raft itself, or a bug of raftviz."

@@ -1,6 +1,10 @@
 package explore
 
-import "cmp"
+import (
+	"cmp"
+
+	"raftviz/cluster/explore/internal/engine"
+)
 
 // confirm returns an error unless the lines of a finding end on real files as they do in memory.
 func confirm(f *Finding) error {
@@ -10,8 +14,8 @@ func confirm(f *Finding) error {
 		return err
 	}
 	got, err := onFiles.play(f.faults())
-	if onFiles.steps() != inMemory.steps() || textOf(got) != textOf(want) {
-		return cmp.Or(err, errUnconfirmed)
+	if onFiles.Steps() != inMemory.Steps() || textOf(got) != textOf(want) {
+		return cmp.Or(err, engine.ErrUnconfirmed)
 	}
 	return err
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/random"
 	"raftviz/cluster/view"
@@ -102,16 +103,16 @@ func (r *loopRun) changeLoop(nodes any) {
 
 // changeOneLoop gives one node a loop of its own, as a program does that has another order as leader.
 func (r *loopRun) changeOneLoop(s *schedule) {
-	if id := s.anyNode(isLeader); id != 0 && s.chance.OneIn(2) {
+	if id := s.anyNode(engine.IsLeader); id != 0 && s.chance.OneIn(2) {
 		r.changeLoop(id)
 	} else {
-		r.changeLoop(s.anyNode(isAny))
+		r.changeLoop(s.anyNode(engine.IsAny))
 	}
 }
 
 // changeMembers prefers learners that become voters, and joint configurations that raft ends by itself.
 func changeMembers(s *schedule) {
-	switch learner := s.anyNode(isLearner); {
+	switch learner := s.anyNode(engine.IsLearner); {
 	case learner != 0 && s.chance.OneIn(2):
 		s.add("promote %d", learner)
 	case s.chance.OneIn(2):
@@ -123,9 +124,9 @@ func changeMembers(s *schedule) {
 
 // interruptReady stops a node between two stages. The node gets requests and messages there, and sometimes crashes.
 func (r *loopRun) interruptReady(s *schedule) {
-	c, id := s.chance, s.anyNode(isLeader)
+	c, id := s.chance, s.anyNode(engine.IsLeader)
 	if id == 0 || c.OneIn(2) {
-		id = s.anyNode(isUp)
+		id = s.anyNode(engine.IsUp)
 	}
 	others := strings.NewReplacer("[", "", "]", "", "n", "", " ", ",").Replace(
 		fmt.Sprint(s.lab.View().Where(func(n *view.Node) bool { return n.Up && n.ID != id })))
@@ -152,7 +153,7 @@ func (r *loopRun) interruptReady(s *schedule) {
 	if c.OneIn(2) {
 		s.crashAndRestart(id)
 		s.add("first 100 settle")
-		s.add("campaign %d", []view.NodeID{id, s.anyNode(isUp)}[c.Below(2)])
+		s.add("campaign %d", []view.NodeID{id, s.anyNode(engine.IsUp)}[c.Below(2)])
 	}
 }
 
@@ -163,16 +164,16 @@ const loopRunSteps, loopRunLines = 2000, 500
 // linearizable for a known cause.
 func (r *loopRun) play(t *testing.T) string {
 	r.contract = true
-	t.Cleanup(func() { _ = r.close() })
+	t.Cleanup(func() { _ = r.Close() })
 	for count, line := 0, ""; line != "check"; count++ {
-		if line = "check"; r.violationJudge.steps() < loopRunSteps && count < loopRunLines {
-			line = r.next(r.violationJudge.lab)
+		if line = "check"; r.violationJudge.Steps() < loopRunSteps && count < loopRunLines {
+			line = r.next(r.violationJudge.Lab)
 		}
 		found, err := r.do(line)
 		if err != nil {
 			t.Fatal(err)
 		}
-		v := r.violationJudge.lab.View()
+		v := r.violationJudge.Lab.View()
 		switch n := v.Node(v.Leader()); {
 		case found != nil && found.Property == view.Linearizability && v.Violations[0].Cause != nil:
 			t.Log(found.Text)
@@ -200,8 +201,8 @@ func TestEachViolationFollowsABreach(t *testing.T) {
 	eachSeed(t, labtest.Size(42, labtest.Rounds(300)), func(t *testing.T, seed uint64) {
 		r := newLoopRun(seed, anyLoop)
 		harm := r.play(t)
-		if l := r.violationJudge.lab; harm != "" && len(l.Breaches(l.Len())) == 0 {
-			t.Errorf("no breach comes before this: %s\n%s", harm, strings.Join(r.violationJudge.lines, "\n"))
+		if l := r.violationJudge.Lab; harm != "" && len(l.Breaches(l.Len())) == 0 {
+			t.Errorf("no breach comes before this: %s\n%s", harm, strings.Join(r.violationJudge.Lines, "\n"))
 		}
 	})
 }
@@ -210,7 +211,7 @@ func TestCorrectLoopsGetNoBreachAndDoNoHarm(t *testing.T) {
 	eachSeed(t, labtest.Size(14, labtest.Rounds(100)), func(t *testing.T, seed uint64) {
 		r := newLoopRun(seed, correctLoop)
 		if harm := r.play(t); harm != "" {
-			t.Errorf("%s\n%s", harm, strings.Join(r.violationJudge.lines, "\n"))
+			t.Errorf("%s\n%s", harm, strings.Join(r.violationJudge.Lines, "\n"))
 		}
 	})
 }

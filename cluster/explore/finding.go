@@ -7,6 +7,7 @@ import (
 	"syscall"
 
 	"raftviz/cluster"
+	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
@@ -78,7 +79,7 @@ func (f *Finding) isAboutSafety() bool { return f.Property != view.NoProperty ||
 func (f *Finding) goal() goal {
 	g := goal{safety: f.Property != view.NoProperty, contract: f.breached != 0, passSymptoms: f.afterSymptom, sources: f.sources, key: f.key}
 	if f.faultLines > 0 {
-		g.patience = recoveryTimeouts
+		g.patience = engine.RecoveryTimeouts
 	}
 	return g
 }
@@ -98,7 +99,7 @@ func (f *Finding) like(g *Finding) bool {
 		return f.breached == g.breached
 	}
 	return f.Property == g.Property &&
-		(f.Property != view.NoProperty || withoutNumbers(f.Text) == withoutNumbers(g.Text))
+		(f.Property != view.NoProperty || engine.WithoutNumbers(f.Text) == engine.WithoutNumbers(g.Text))
 }
 
 // failure returns a finding for the first node that has failed, nil for none.
@@ -121,7 +122,7 @@ func hasFailed(n *view.Node) bool {
 func (f *Finding) Script(commandLine string) string {
 	script := []string{"# " + strings.ReplaceAll(f.Text, "\n", " ")}
 	if f.Blame != "" {
-		script = append(script, comment(f.Blame)...)
+		script = append(script, engine.Comment(f.Blame)...)
 	}
 	script = append(script, "# Found by: "+commandLine,
 		"# raftviz run FILE fails with exit status 1; raftviz --script FILE opens the step where it breaks.")

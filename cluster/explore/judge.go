@@ -5,6 +5,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/view"
 )
@@ -25,19 +26,19 @@ type goal struct {
 
 // violationJudge looks for violations, nodes that stop, and clusters that do not recover, in a run of raftviz's own nodes.
 type violationJudge struct {
-	player
+	engine.Player
 	goal
 }
 
 // inMemory returns the judge for a run of a search.
 func (g goal) inMemory() *violationJudge {
-	return &violationJudge{player{newLab: cluster.NewInMemory}, g}
+	return &violationJudge{engine.Player{NewLab: cluster.NewInMemory}, g}
 }
 
 // onRealFiles returns the judge for a replay.
 func (g goal) onRealFiles() *violationJudge {
 	newLab := func(s cluster.Settings) (*cluster.Lab, error) { return cluster.New(s, "") }
-	return &violationJudge{player{newLab: newLab}, g}
+	return &violationJudge{engine.Player{NewLab: newLab}, g}
 }
 
 // Play runs lines on a new cluster until there is a finding, and returns nil if there is none.
@@ -46,56 +47,56 @@ func Play(lines []string) (*Finding, error) { return goal{}.onRealFiles().play(l
 
 // PlayAndRecover is Play with the check of recovery after the last line.
 func PlayAndRecover(lines []string) (*Finding, error) {
-	return goal{patience: recoveryTimeouts}.onRealFiles().play(lines)
+	return goal{patience: engine.RecoveryTimeouts}.onRealFiles().play(lines)
 }
 
-func (j *violationJudge) play(lines []string) (*Finding, error) { return play(j, lines) }
+func (j *violationJudge) play(lines []string) (*Finding, error) { return engine.Play(j, lines) }
 
-func (j *violationJudge) do(text string) (*Finding, error) { return j.DoLine(j.parse(text)) }
+func (j *violationJudge) do(text string) (*Finding, error) { return j.DoLine(j.Parse(text)) }
 
 // DoLine runs a line and returns its finding, nil for none. It ignores a line that makes no step, even
 // if the line fails, because random commands are not always possible. If a line fails after some
 // steps, only these steps count.
-func (j *violationJudge) DoLine(l line) (*Finding, error) {
+func (j *violationJudge) DoLine(l engine.Line) (*Finding, error) {
 	if l.Spec.Does(command.SetsLoop) {
 		l.Command = l.WithPin(pin.Pin{Source: j.sources[l.File()]})
 	}
-	before := j.steps()
-	err := j.run(l)
-	if j.lab == nil || endsSearch(err) {
+	before := j.Steps()
+	err := j.Run(l)
+	if j.Lab == nil || engine.EndsSearch(err) {
 		return nil, err
 	}
-	made := j.steps() - before
+	made := j.Steps() - before
 	if made == 0 {
 		return nil, nil
 	}
-	found := failure(j.lab)
+	found := failure(j.Lab)
 	violated, isViolation := errors.AsType[*cluster.Violated](err)
 	switch {
 	case isViolation:
-		j.note(l)
+		j.Note(l)
 		return j.violation(violated.Violation), nil
 	case found != nil && !j.safety:
-		if until := j.failedAt(found.Node, before) - before + 1; until < made || err != nil {
-			l = l.first(until)
+		if until := j.FailedAt(found.Node, before) - before + 1; until < made || err != nil {
+			l = l.CutAfter(until)
 		}
 	default:
 		found = nil
-		if b := j.lab.Breaches(j.steps()); j.contract && len(b) > 0 {
+		if b := j.Lab.Breaches(j.Steps()); j.contract && len(b) > 0 {
 			found = &Finding{Text: b[0].String(), breached: b[0].Obligation}
 		}
 		if err != nil {
-			l = l.first(made)
+			l = l.CutAfter(made)
 		}
 	}
-	j.note(l)
+	j.Note(l)
 	return j.with(found), nil
 }
 
 // with gives a finding the lines so far, and returns it. f can be nil.
 func (j *violationJudge) with(f *Finding) *Finding {
 	if f != nil {
-		f.Lines, f.steps, f.afterSymptom = j.lines, j.steps(), j.passed > 0
+		f.Lines, f.steps, f.afterSymptom = j.Lines, j.Steps(), j.Passed > 0
 		f.sources = j.sources
 	}
 	return f
@@ -105,12 +106,12 @@ func (j *violationJudge) with(f *Finding) *Finding {
 // must go on. The script then expects it.
 func (j *violationJudge) violation(v *view.Violation) *Finding {
 	if j.passSymptoms && v.Property == view.StateMachineSafety {
-		if j.passed++; j.passed == 1 {
-			j.note(parsef("violated %v", v.Property))
+		if j.Passed++; j.Passed == 1 {
+			j.Note(engine.Parsef("violated %v", v.Property))
 		}
 		return nil
 	}
-	return j.with(&Finding{Property: v.Property, Text: v.String(), symptom: symptomOf(j.lab.View(), v), hasKnownCause: v.Cause != nil && j.lab.View().RunsRaft()})
+	return j.with(&Finding{Property: v.Property, Text: v.String(), symptom: symptomOf(j.Lab.View(), v), hasKnownCause: v.Cause != nil && j.Lab.View().RunsRaft()})
 }
 
 // finish ends a run. It checks whether the clients' requests are linearizable, and whether the cluster recovers.
@@ -124,7 +125,7 @@ func (j *violationJudge) finish() (*Finding, error) {
 
 // Conclude checks whether the cluster recovers, if the goal asks for that.
 func (j *violationJudge) Conclude() (*Finding, error) {
-	if j.patience == 0 || j.lab == nil {
+	if j.patience == 0 || j.Lab == nil {
 		return nil, nil
 	}
 	return j.checkRecovery()

@@ -3,9 +3,11 @@ package explore
 import (
 	"cmp"
 	"context"
+
+	"raftviz/cluster/explore/internal/engine"
 )
 
-// The limits of Minimise count work, and not time, so that a finding always gets the same script: see player.work. On one
+// The limits of Minimise count work, and not time, so that a finding always gets the same script: see engine.Player.Work. On one
 // core, 150,000 take about a second.
 const (
 	// similarWork limits the search for one similar finding.
@@ -33,14 +35,14 @@ func Minimise(ctx context.Context, f *Finding, tried func(commands int)) (*Findi
 	if ctx.Err() != nil {
 		return f, nil
 	}
-	m := &minimiser{budget: budget{ctx: ctx}, finding: f, tried: tried}
-	m.blamesNodes, m.err = needsMisbehaviour(f)
+	m := &minimiser{Budget: engine.Budget{Ctx: ctx}, finding: f, tried: tried}
+	m.blamesNodes, m.Err = needsMisbehaviour(f)
 	if f.isTextbook {
 		return m.describeWhole()
 	}
 	if f.trial != nil {
 		m.trial = new(*f.trial)
-		m.trial.wanted = m.active
+		m.trial.wanted = m.Active
 	}
 	best := m.shrink(f)
 	for count := 1; count < maxFindings && m.wantsMore(best); count++ {
@@ -48,22 +50,22 @@ func Minimise(ctx context.Context, f *Finding, tried func(commands int)) (*Findi
 			best = other
 		}
 	}
-	if best != nil && m.blamesNodes && !m.needsNodes(best.best.found) {
+	if best != nil && m.blamesNodes && !m.needsNodes(best.Best.Found) {
 		m.isStrict, m.shortest = true, nil
 		best = m.shrink(f)
 	}
-	if best == nil || m.err != nil {
-		return f, m.err
+	if best == nil || m.Err != nil {
+		return f, m.Err
 	}
-	if len(best.best.lines) > max(maxLines, len(m.shortest.lines)) {
+	if len(best.Best.Lines) > max(maxLines, len(m.shortest.Lines)) {
 		return m.describe(m.shortest) // the work has ended too early
 	}
-	return m.describe(best.best)
+	return m.describe(best.Best)
 }
 
 // minimiser has what the attempts for all findings share.
 type minimiser struct {
-	budget
+	engine.Budget
 	finding *Finding
 	// blamesNodes is set if the finding needs a broken rule or a loop.
 	blamesNodes bool
@@ -73,28 +75,28 @@ type minimiser struct {
 	trial *trial
 	tried func(commands int)
 	// shortest is the attempt with the fewest lines so far, nil for none. Its lines need not be single actions.
-	shortest *attempt[Finding]
+	shortest *engine.Attempt[Finding]
 }
 
 // wantsMore reports whether another finding is worth its work. best can be nil.
 func (m *minimiser) wantsMore(best *shrinker) bool {
-	if m.trial == nil || !m.active() || m.work >= moreWork {
+	if m.trial == nil || !m.Active() || m.Work >= moreWork {
 		return false
 	}
-	return best == nil || m.work < usualWork || len(best.best.lines) > goodLines
+	return best == nil || m.Work < usualWork || len(best.Best.Lines) > goodLines
 }
 
 // similar returns another finding of the same kind, nil if it finds none soon.
 func (m *minimiser) similar() *Finding {
 	t := m.trial
 	before := t.work
-	defer func() { m.work += t.work - before }()
+	defer func() { m.Work += t.work - before }()
 	for {
 		if t.aimedRuns%2 == 0 && !m.finding.afterSymptom {
 			t.aim = nil // another aim can have a shorter way to the same finding
 		}
 		found, err := t.aimedRunsUntil(m.finding.goal(), before+similarWork)
-		m.err = cmp.Or(m.err, err)
+		m.Err = cmp.Or(m.Err, err)
 		if found == nil || m.isSame(found) {
 			return found
 		}
@@ -104,7 +106,7 @@ func (m *minimiser) similar() *Finding {
 // isSame reports whether f shows the problem of the finding. A bug of raft can violate the same property as a broken rule,
 // often in fewer steps, but it is another problem.
 func (m *minimiser) isSame(f *Finding) bool {
-	isDueToRaft := f.hasKnownCause || !anyDoes(f.Lines, misbehaviour...)
+	isDueToRaft := f.hasKnownCause || !engine.AnyDoes(f.Lines, engine.Misbehaviour...)
 	if !f.like(m.finding) || m.blamesNodes && isDueToRaft {
 		return false
 	}
@@ -114,12 +116,12 @@ func (m *minimiser) isSame(f *Finding) bool {
 // needsNodes is needsMisbehaviour, and keeps its error.
 func (m *minimiser) needsNodes(f *Finding) bool {
 	needs, err := needsMisbehaviour(f)
-	m.err = cmp.Or(m.err, err)
+	m.Err = cmp.Or(m.Err, err)
 	return needs
 }
 
-func (m *minimiser) shrinkerFor(g goal) *reducer[Finding] {
-	return newShrinker(&m.budget, sameProblem{m, g})
+func (m *minimiser) shrinkerFor(g goal) *engine.Shrinker[Finding] {
+	return engine.NewShrinker(&m.Budget, sameProblem{m, g})
 }
 
 // sameProblem accepts the attempts that show the problem of the minimiser's finding.
@@ -128,16 +130,16 @@ type sameProblem struct {
 	goal goal
 }
 
-func (p sameProblem) NewJudge() runJudge[Finding] { return p.goal.inMemory() }
+func (p sameProblem) NewJudge() engine.Judge[Finding] { return p.goal.inMemory() }
 
-func (p sameProblem) Accepts(t *attempt[Finding]) bool {
-	isSame := t.err == nil && t.found != nil && p.isSame(t.found)
-	isShortest := p.shortest == nil || len(t.lines) < len(p.shortest.lines)
+func (p sameProblem) Accepts(t *engine.Attempt[Finding]) bool {
+	isSame := t.Err == nil && t.Found != nil && p.isSame(t.Found)
+	isShortest := p.shortest == nil || len(t.Lines) < len(p.shortest.Lines)
 	if isSame && isShortest && p.goal.patience != hastyTimeouts {
 		p.shortest = t
 	}
 	if p.tried != nil && p.shortest != nil {
-		p.tried(len(p.shortest.lines))
+		p.tried(len(p.shortest.Lines))
 	} else if p.tried != nil {
 		p.tried(len(p.finding.Lines))
 	}
@@ -152,12 +154,12 @@ func (m *minimiser) shrink(f *Finding) *shrinker {
 	if f == nil {
 		return nil
 	}
-	actions, g := actionsOf(f.faults()), f.goal()
+	actions, g := engine.ActionsOf(f.faults()), f.goal()
 	if g.patience > 0 {
 		hasty := g
 		hasty.patience = hastyTimeouts
 		if s := m.shrinkActions(actions, hasty); s != nil {
-			if s.best = m.shrinkerFor(g).attempt(s.best.actions()); s.best != nil {
+			if s.Best = m.shrinkerFor(g).Attempt(s.Best.Actions()); s.Best != nil {
 				return s
 			}
 		}
@@ -167,18 +169,18 @@ func (m *minimiser) shrink(f *Finding) *shrinker {
 
 // describeWhole is describe for the finding as it is.
 func (m *minimiser) describeWhole() (*Finding, error) {
-	t := m.shrinkerFor(m.finding.goal()).attempt(actionsOf(m.finding.faults()))
+	t := m.shrinkerFor(m.finding.goal()).Attempt(engine.ActionsOf(m.finding.faults()))
 	if t == nil {
-		return m.finding, m.err
+		return m.finding, m.Err
 	}
 	return m.describe(t)
 }
 
 // describe returns the finding of an attempt, with its comments and its cause.
-func (m *minimiser) describe(t *attempt[Finding]) (*Finding, error) {
-	f := t.found
+func (m *minimiser) describe(t *engine.Attempt[Finding]) (*Finding, error) {
+	f := t.Found
 	f.Seed, f.trial, f.comments = m.finding.Seed, m.finding.trial, commentsOf(toldRun{t})
 	blame, err := blameOf(f)
 	f.Blame = blame
-	return f, cmp.Or(m.err, err, confirm(f))
+	return f, cmp.Or(m.Err, err, confirm(f))
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/view"
 )
 
@@ -32,7 +33,7 @@ var moves = []move{
 	{Elections, 5, (*schedule).campaignTwice},
 	{Elections, 2, (*schedule).tickOrTransfer},
 	{Members, 4, (*schedule).member},
-	{AllFaults, 1, func(s *schedule) { s.add("snapshot %d", s.anyNode(isUp)) }},
+	{AllFaults, 1, func(s *schedule) { s.add("snapshot %d", s.anyNode(engine.IsUp)) }},
 }
 
 // power returns the end of a crash command: " power" if the machine loses power, or "" if only the
@@ -46,7 +47,7 @@ func (s *schedule) power() string {
 
 // crash crashes a node, and usually restarts it at once.
 func (s *schedule) crash() {
-	id := s.anyNode(isUp)
+	id := s.anyNode(engine.IsUp)
 	s.add("crash %d%s", id, s.power())
 	if !s.chance.OneIn(4) {
 		s.add("restart %d", id)
@@ -55,7 +56,7 @@ func (s *schedule) crash() {
 
 // crashAtStage makes a node crash before a stage, and usually restarts it later.
 func (s *schedule) crashAtStage() {
-	id, stages := s.anyNode(isUp), view.Stages()
+	id, stages := s.anyNode(engine.IsUp), view.Stages()
 	if s.isAsync() {
 		stages = slices.DeleteFunc(view.AllStages(), func(s view.Stage) bool { return s.Lane() == view.NoLane })
 	}
@@ -99,7 +100,7 @@ func (s *schedule) crashSeveral() {
 // After the restart it gets a snapshot. The cluster then makes single steps, so that stepOrCrash
 // can crash a node at any point of this.
 func (s *schedule) makeFollowerLag() {
-	id := s.anyNode(isUp)
+	id := s.anyNode(engine.IsUp)
 	s.add("crash %d%s", id, s.power())
 	for range s.snapshot + s.chance.Below(s.snapshot) {
 		s.put("x", "")
@@ -128,7 +129,7 @@ const (
 
 // stallThread stalls a storage thread of a node, often for longer than an election takes.
 func (s *schedule) stallThread() {
-	s.add("stall %d %d lane=%v", s.anyNode(isUp), s.chance.Between(1, 3*s.election), s.anyThread())
+	s.add("stall %d %d lane=%v", s.anyNode(engine.IsUp), s.chance.Between(1, 3*s.election), s.anyThread())
 }
 
 func (s *schedule) anyThread() view.Lane {
@@ -142,7 +143,7 @@ func (s *schedule) anyThread() view.Lane {
 var writing = []view.Stage{view.SaveSnapshot, view.SaveWAL, view.TriggerSnapshot}
 
 func (s *schedule) failDisk() {
-	s.add("fail-disk %d at %v", s.anyNode(isUp), writing[s.chance.Below(len(writing))])
+	s.add("fail-disk %d at %v", s.anyNode(engine.IsUp), writing[s.chance.Below(len(writing))])
 }
 
 // partition cuts a link, isolates a node, splits the cluster, or repairs all links.
@@ -151,7 +152,7 @@ func (s *schedule) partition() {
 	case 0:
 		s.add("cut %s", s.anyLink())
 	case 1:
-		s.add("isolate %d", s.anyNode(isUp))
+		s.add("isolate %d", s.anyNode(engine.IsUp))
 	case 2:
 		s.add("heal")
 	default:
@@ -175,7 +176,7 @@ func (s *schedule) split() {
 // enough time to elect a new leader.
 func (s *schedule) isolateLeader() {
 	c := s.chance
-	id := s.anyNode(isLeader)
+	id := s.anyNode(engine.IsLeader)
 	if id == 0 {
 		return
 	}
@@ -197,7 +198,7 @@ func (s *schedule) isolateLeader() {
 
 // anyLink returns one direction between two nodes, such as "1->2".
 func (s *schedule) anyLink() string {
-	from := s.anyNode(isAny)
+	from := s.anyNode(engine.IsAny)
 	to := s.anyNode(func(n *view.Node) bool { return n.ID != from })
 	if to == 0 {
 		to = from
@@ -244,7 +245,7 @@ func (s *schedule) message() {
 	}
 }
 
-func (s *schedule) campaign() { s.add("campaign %d", s.anyNode(isUp)) }
+func (s *schedule) campaign() { s.add("campaign %d", s.anyNode(engine.IsUp)) }
 
 // campaignTwice makes two nodes campaign at the same time. Sometimes a node crashes during the
 // election.
@@ -253,14 +254,14 @@ func (s *schedule) campaignTwice() {
 	s.campaign()
 	s.steps(2, 25)
 	if s.Faults.any(Crash|Power) && s.chance.OneIn(2) {
-		s.crashAndRestart(s.anyNode(isUp))
+		s.crashAndRestart(s.anyNode(engine.IsUp))
 		s.steps(2, 25)
 	}
 }
 
 // tickOrTransfer ticks only one node, sets its election timeout, or transfers the leadership to it.
 func (s *schedule) tickOrTransfer() {
-	c, id := s.chance, s.anyNode(isUp)
+	c, id := s.chance, s.anyNode(engine.IsUp)
 	switch c.Below(3) {
 	case 0:
 		s.add("tick %d %d", id, c.Between(1, 2*s.election))
@@ -273,14 +274,14 @@ func (s *schedule) tickOrTransfer() {
 
 // member changes the membership.
 func (s *schedule) member() {
-	c, id := s.chance, s.anyNode(isUp)
+	c, id := s.chance, s.anyNode(engine.IsUp)
 	switch c.Below(6) {
 	case 0:
 		s.add("add %d", s.newNode())
 	case 1:
 		s.add("add %d learner", s.newNode())
 	case 2:
-		if learner := s.anyNode(isLearner); learner != 0 {
+		if learner := s.anyNode(engine.IsLearner); learner != 0 {
 			s.add("promote %d", learner)
 		}
 	case 3:

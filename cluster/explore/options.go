@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
@@ -56,7 +57,7 @@ func (o *Options) isAsync() bool {
 
 // misbehaves reports whether the nodes break a rule, or have a loop of their own.
 func (o *Options) misbehaves() bool {
-	return len(o.Violate) > 0 || anyDoes(o.Setup, misbehaviour...)
+	return len(o.Violate) > 0 || engine.AnyDoes(o.Setup, engine.Misbehaviour...)
 }
 
 // Validate returns an error if the rules, the loop and the versions of raft do not go together. It does not check the
@@ -68,7 +69,7 @@ func (o *Options) Validate() error {
 	if len(o.Raft) > 0 && slices.Min(o.Raft) < view.Raft37 {
 		return say.Errorf("AsyncStorageWrites needs raft %s on all nodes", view.Raft37.String())
 	}
-	if anyDoes(o.Setup, command.SetsLoop) {
+	if engine.AnyDoes(o.Setup, command.SetsLoop) {
 		return say.Errorf("with AsyncStorageWrites a node has three lanes, and cannot get a loop")
 	}
 	for _, r := range o.Violate {
@@ -83,7 +84,7 @@ func (o *Options) Validate() error {
 func (o *Options) goal() goal {
 	g := goal{safety: o.Safety, contract: o.Contract, sources: o.Sources}
 	if o.Recovery || o.misbehaves() && !o.Safety {
-		g.patience = recoveryTimeouts
+		g.patience = engine.RecoveryTimeouts
 	}
 	return g
 }
@@ -102,26 +103,26 @@ type Faults uint16
 // The kinds of faults.
 const (
 	// Crash kills processes, at once or before a stage, and restarts them.
-	Crash Faults = 1 << iota
+	Crash = Faults(engine.Crash)
 	// Power makes the machine of a node lose power, so data without fsync is lost.
-	Power
+	Power = Faults(engine.Power)
 	// Disk makes a write fail.
-	Disk
+	Disk = Faults(engine.Disk)
 	// Partition cuts links, isolates nodes and splits the cluster.
-	Partition
+	Partition = Faults(engine.Partition)
 	// Loss makes links lose messages.
-	Loss
+	Loss = Faults(engine.Loss)
 	// Delay delays links and messages.
-	Delay
+	Delay = Faults(engine.Delay)
 	// Messages drops, duplicates and reorders single messages.
-	Messages
+	Messages = Faults(engine.Messages)
 	// Elections makes nodes campaign, transfer leadership and time out early.
-	Elections
+	Elections = Faults(engine.Elections)
 	// Members adds, promotes and removes nodes.
-	Members
+	Members = Faults(engine.Members)
 	// Replay keeps copies of messages, and delivers them to a leader that was cut off and replaced. It is not one of
 	// AllFaults, because raft 3.5 itself answers a stale read then.
-	Replay
+	Replay = Faults(engine.Replay)
 
 	AllFaults = Members<<1 - 1
 )

@@ -1,12 +1,10 @@
 package explore
 
 import (
-	"context"
-
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
-	"raftviz/cluster/say"
+	"raftviz/cluster/explore/internal/can"
 	"raftviz/cluster/view"
 )
 
@@ -29,203 +27,30 @@ type Question struct {
 	seed uint64
 }
 
-// Answer is the result of Ask.
-type Answer struct {
-	// Found is set if the condition has come true. Otherwise it can still be possible.
-	Found bool
-	// Script has the commands after which the condition holds.
-	Script []string
-	// Tries is 0 if one of the two conditions holds from the beginning.
-	Tries int
-	// Story says what happens in the script, and how it changes the premise of the question. It is nil in a task, and if
-	// there is no script.
-	Story say.Sayer
-	// EndsFault is set if the script ends a crash, a stall or a fault of the network that the lab had.
-	EndsFault bool
-	// Untried has the names of the faults and other moves that no try has made, if nothing was found.
-	Untried []string
+// Rules replace the conditions of a Question by the goal and the limits of a task.
+type Rules struct {
+	// Admits reports whether a try that has caused this number of faults may run a command.
+	Admits func(c command.Command, faults int) bool
+	// NewJudge returns the judge for one try.
+	NewJudge func() Judge
+	// Known are scripts that have reached the goal from other steps. The search begins with their ends.
+	Known [][]command.Command
 }
 
-// effort says when a search gives up. It counts work, and not time, so that a question always has the same answer.
-type effort struct {
-	// work counts steps. Starts of nodes and lines count as the steps that take as long.
-	work int
-	// randomTries are also made if long replays have used up the work.
-	randomTries int
-}
+// Judge is called with each step of a try, until the try has reached the goal or can no longer reach it.
+type Judge func(lab *cluster.Lab, step int) (isReached, isMissed bool, err error)
 
-// The work of starting a node with files in memory, and of reading and checking a line.
-const memoryStartWork, lineWork = 15, 1
-
-// charge counts the work of a run that has ended.
-func (in *inquiry) charge(t *attempt[outcome]) {
-	perStart := memoryStartWork
-	if in.StartTry == nil || t.lab != nil && t.lab.Copied() {
-		perStart = startWork
-	}
-	in.work += t.steps() + t.starts*perStart + len(t.done)*lineWork
-}
-
-// usualEffort takes one to two seconds on one core.
-var usualEffort = effort{work: 120_000, randomTries: 10}
-
-// maxTrySteps ends a try in which the nodes do not come to rest.
-const maxTrySteps = 5000
+// Answer is the result of Ask: whether the condition has come true, and the script and the story of that way.
+type Answer can.Answer
 
 // Ask searches for a short script that makes the condition true. from is the view of the labs that q.Start returns.
-func Ask(q Question, from *view.View) (Answer, error) { return usualEffort.ask(q, from) }
-
-func (e effort) ask(q Question, from *view.View) (Answer, error) {
-	in := &inquiry{Question: q, from: from, faults: faultsOf(from), clues: cluesOf(q.Wanted, from), tried: map[*command.Spec]bool{}}
-	if v, err := in.judge(from); v != undecided || err != nil {
-		return Answer{Found: v == reached}, err
+func Ask(q Question, from *view.View) (Answer, error) {
+	asked := can.Question{
+		Start: q.Start, Wanted: q.Wanted, Before: q.Before, Progress: q.Progress, StartTry: q.StartTry, Admits: q.Admits, Seed: q.seed,
 	}
-	if q.Rules != nil {
-		in.Admits = q.Rules.Admits
+	if r := q.Rules; r != nil {
+		asked.Rules = &can.Rules{Admits: r.Admits, Known: r.Known, NewJudge: func() can.Judge { return can.Judge(r.NewJudge()) }}
 	}
-	in.weighMoves()
-	rounds := in.rounds()
-	for i, kept := range rounds {
-		in.kept = kept
-		t, err := in.search(effort{work: e.work * (i + 1) / len(rounds), randomTries: e.randomTries / len(rounds)})
-		if err != nil {
-			return Answer{}, err
-		}
-		if t != nil {
-			return in.answer(t)
-		}
-	}
-	return Answer{Tries: in.tries, Untried: in.untried()}, nil
-}
-
-// answer returns the Answer for a try that has reached the condition. If the try makes detours, it prefers one without them.
-func (in *inquiry) answer(t *attempt[outcome]) (Answer, error) {
-	r, err := in.confirmAnswer(t)
-	if err == nil && in.Rules == nil {
-		var direct *attempt[outcome]
-		if direct, err = in.searchWithout(r.detours()); direct != nil && err == nil {
-			t = direct
-			r, err = in.confirmAnswer(t)
-		}
-	}
-	if err != nil {
-		return Answer{}, err
-	}
-	a := Answer{Found: true, Script: t.lines, Tries: in.tries, EndsFault: t.found.endsUserFault}
-	if in.Rules == nil {
-		a.Story = r.story()
-	}
-	return a, nil
-}
-
-// inquiry is what all tries for a Question share.
-type inquiry struct {
-	Question
-	from  *view.View
-	clues *clues
-	// kept is the part of the faults that the tries of this round must not end.
-	faults, kept userFaults
-	// detourBegins ends a try like Before. It can be nil.
-	detourBegins *condition.Condition
-	// moves are the allowed moves, and likelyMoves those that affect what the condition mentions.
-	moves, likelyMoves []tryMove
-	// approaches begin with the closest one.
-	approaches []*approach
-	// tried has the commands that have made a step.
-	tried       map[*command.Spec]bool
-	tries, work int
-	// focused counts the tries with the plan focus.
-	focused int
-}
-
-// rounds returns the faults that each round of the search keeps. The first one keeps all, except in a task.
-func (in *inquiry) rounds() []userFaults {
-	var last userFaults
-	if in.Rules != nil || !in.faults.exist() {
-		return []userFaults{last}
-	}
-	if !in.admits(parse("heal"), 0) { // another partition would do the same
-		last.links = in.faults.links
-	}
-	return []userFaults{in.faults, last}
-}
-
-// After a script of more than shortAnswer lines, the search looks for a shorter one with this much work.
-const shortAnswer, workForShorter = 8, 20_000
-
-// search returns a shortened try that reaches the condition, nil for none. The work of earlier rounds counts.
-func (in *inquiry) search(e effort) (best *attempt[outcome], err error) {
-	plain := append(in.Rules.plans(), plainPlans(in.from, in.clues)...)
-	for i := 0; in.work < e.work || best == nil && i < len(plain)+e.randomTries; i++ {
-		plan := in.randomPlan(i)
-		if i < len(plain) {
-			plan = plain[i]
-		}
-		t := in.try(plan)
-		if t.err != nil {
-			return nil, t.err
-		}
-		if !hasReached(t) {
-			continue
-		}
-		if t, err = in.shorten(t); err != nil || len(t.lines) <= shortAnswer || in.Rules != nil {
-			return t, err
-		}
-		if best == nil || len(t.lines) < len(best.lines) {
-			best = t
-		}
-		e.work, in.approaches = min(e.work, in.work+workForShorter), nil
-	}
-	return best, nil
-}
-
-func hasReached(t *attempt[outcome]) bool { return t.found != nil && t.found.verdict == reached }
-
-// randomPlan returns the plan for a try. The plans take turns.
-func (in *inquiry) randomPlan(turn int) func(*try) {
-	switch {
-	case turn%2 == 1 && in.approaches != nil:
-		return (*try).extend
-	case turn%10 == 0:
-		return (*try).changeLeaders
-	case turn%3 == 0 && in.likelyMoves != nil:
-		return (*try).focus
-	}
-	return (*try).moveAtRandom
-}
-
-// admits reports whether a try that has caused this number of faults may run a line.
-func (in *inquiry) admits(l line, faults int) bool {
-	return in.Admits == nil || l.Spec == nil || in.Admits(l.Command, faults)
-}
-
-// shorten returns a try without the lines that it does not need.
-func (in *inquiry) shorten(t *attempt[outcome]) (*attempt[outcome], error) {
-	s := newShrinker(&budget{ctx: context.Background()}, in)
-	s.best = t
-	s.removeParts(beginsScene, 0)
-	s.untilStable(func() {
-		preferSettle(s)
-		s.removeEach(func(int) bool { return true })
-	})
-	return s.best, s.err
-}
-
-// NewJudge returns the judge for an attempt to shorten a try.
-func (in *inquiry) NewJudge() runJudge[outcome] { return in.newTryJudge() }
-
-// Accepts reports whether such an attempt has reached the condition, and counts its work.
-func (in *inquiry) Accepts(t *attempt[outcome]) bool {
-	in.charge(t)
-	return t.err == nil && hasReached(t)
-}
-
-// preferSettle tries a plain `settle` in place of each other command that runs the schedule.
-func preferSettle(s *reducer[outcome]) {
-	settle := lineAction("settle")
-	for at := 1; at < len(s.best.done); at++ {
-		if l := s.best.done[at].line; l.Spec.OnlyRunsSchedule() && l.text != settle.line.text {
-			s.replace(at, at+1, settle)
-		}
-	}
+	answer, err := can.Ask(asked, from)
+	return Answer(answer), err
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"raftviz/cluster"
+	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/view"
 )
 
@@ -31,22 +32,22 @@ type recovery struct {
 // quorum is lost for good. It also returns the findings of other kinds that occur meanwhile.
 func (j *violationJudge) checkRecovery() (*Finding, error) {
 	r := recovery{violationJudge: j}
-	faults := len(j.lines)
+	faults := len(j.Lines)
 	// The timeouts of a search are short, so they would leave too few ticks for the delays that are still in flight.
-	limit := j.patience * max(j.lab.Settings().Election, cluster.Defaults().Election)
+	limit := j.patience * max(j.Lab.Settings().Election, cluster.Defaults().Election)
 	r.mendLinks()
 	for ; r.waited < limit; r.waited++ {
 		r.restartNodes()
-		if slices.ContainsFunc(j.lab.View().Nodes, isStalled) {
+		if slices.ContainsFunc(j.Lab.View().Nodes, engine.IsStalled) {
 			r.waited, r.retryAt = 0, 0 // a stall ends by itself
 		}
 		r.putIfLost()
-		if !r.do(oneTick) || j.lacking(j.lab.View()) == 0 {
+		if !r.do(oneTick) || j.lacking(j.Lab.View()) == 0 {
 			return r.found, r.err
 		}
 	}
-	v := j.lab.View()
-	if quorumLost(v) {
+	v := j.Lab.View()
+	if engine.QuorumLost(v) {
 		return nil, nil
 	}
 	f := &Finding{Node: j.lacking(v), faultLines: faults, key: j.key}
@@ -60,20 +61,20 @@ func (j *violationJudge) checkRecovery() (*Finding, error) {
 // do runs a line, unless the check has ended. It reports whether the check can go on: the line has made steps without
 // a finding, and has ended by itself.
 func (r *recovery) do(line string) bool {
-	before := r.steps()
+	before := r.Steps()
 	if r.found == nil && r.err == nil {
 		r.found, r.err = r.violationJudge.do(line)
 	}
-	made := r.steps() - before
-	return r.found == nil && r.err == nil && made > 0 && made < maxSettleSteps
+	made := r.Steps() - before
+	return r.found == nil && r.err == nil && made > 0 && made < engine.MaxSettleSteps
 }
 
 // mendLinks repairs the network. It also ends the delay of the cluster's settings, which can be too long for an election.
 func (r *recovery) mendLinks() {
-	if isDisturbed(r.lab.View().Links) {
+	if engine.IsDisturbed(r.Lab.View().Links) {
 		r.do("heal")
 	}
-	if r.lab.Settings().Delay > 0 {
+	if r.Lab.Settings().Delay > 0 {
 		r.do("link all delay=0")
 	}
 }
@@ -81,8 +82,8 @@ func (r *recovery) mendLinks() {
 // restartNodes restarts the nodes that a fault has stopped. A crash that was planned earlier can still occur, so the
 // time begins again then.
 func (r *recovery) restartNodes() {
-	for _, n := range r.lab.View().Nodes {
-		if isDown(n) && !n.Starting() && !hasFailed(n) && r.do(fmt.Sprintf("restart %d", n.ID)) {
+	for _, n := range r.Lab.View().Nodes {
+		if engine.IsDown(n) && !n.Starting() && !hasFailed(n) && r.do(fmt.Sprintf("restart %d", n.ID)) {
 			r.waited, r.retryAt = 0, 0
 		}
 	}
@@ -90,7 +91,7 @@ func (r *recovery) restartNodes() {
 
 // putIfLost gives the put to each new leader until a node has applied it, because a change of the leader can lose it.
 func (r *recovery) putIfLost() {
-	v := r.lab.View()
+	v := r.Lab.View()
 	leader := v.Node(v.Leader())
 	if leader == nil || slices.ContainsFunc(v.Nodes, r.hasProbe) {
 		return
@@ -98,11 +99,11 @@ func (r *recovery) putIfLost() {
 	if leader.Term == r.term || r.waited < r.retryAt || !r.do("put "+r.probeKey()+" 1") {
 		return
 	}
-	if r.lab.Step(r.steps()-1).Refusal() == nil {
+	if r.Lab.Step(r.Steps()-1).Refusal() == nil {
 		r.term = leader.Term
 		return
 	}
-	r.retryAt = r.waited + r.lab.Settings().Election<<r.refusals
+	r.retryAt = r.waited + r.Lab.Settings().Election<<r.refusals
 	r.refusals++
 }
 

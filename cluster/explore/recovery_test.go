@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/rule"
 )
 
@@ -29,11 +30,11 @@ func TestTheCheckOfRecovery(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			p := goal{patience: recoveryTimeouts}.inMemory()
+			p := goal{patience: engine.RecoveryTimeouts}.inMemory()
 			lines := strings.Split(test.commands, "; ")
 			found, err := p.play(lines)
-			if err != nil || len(p.lines) <= len(lines) {
-				t.Fatalf("these lines have run, with the error %v: %q", err, p.lines)
+			if err != nil || len(p.Lines) <= len(lines) {
+				t.Fatalf("these lines have run, with the error %v: %q", err, p.Lines)
 			}
 			got := ""
 			if found != nil {

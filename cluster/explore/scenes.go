@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 )
@@ -20,33 +21,33 @@ const (
 )
 
 // toldRun is an attempt whose script gets comments.
-type toldRun struct{ *attempt[Finding] }
+type toldRun struct{ *engine.Attempt[Finding] }
 
 // commentsOf returns the comments that stand before each line of an attempt, and before the check that follows the last one.
 // They tell what happens in each scene, and mark the breach and the harm. All of it comes from the events of the steps.
 func commentsOf(t toldRun) [][]string {
-	comments := make([][]string, len(t.lines)+1)
+	comments := make([][]string, len(t.Lines)+1)
 	begins := scenesOf(t)
 	for i, from := range begins[:len(begins)-1] {
 		text := fmt.Sprintf("Scene %d. %s", i+1, strings.Join(t.tell(from, begins[i+1]), " "))
-		comments[from] = append([]string{""}, comment(strings.TrimSpace(text))...)
+		comments[from] = append([]string{""}, engine.Comment(strings.TrimSpace(text))...)
 	}
 	told := map[string]bool{}
-	if index := t.lab.Settings().Index; index > 0 {
+	if index := t.Lab.Settings().Index; index > 0 {
 		comments[0] = []string{fmt.Sprintf("# The nodes start from a snapshot at index %d.", index)}
 	}
 	comments[0] = slices.Insert(comments[0], 0, "")
-	for i := range t.lines {
+	for i := range t.Lines {
 		for _, remark := range t.remarks(i, told) {
-			comments[i] = append(comments[i], comment(remark)...)
+			comments[i] = append(comments[i], engine.Comment(remark)...)
 		}
 	}
-	f, last := t.found, len(t.lines)-1
+	f, last := t.Found, len(t.Lines)-1
 	if f.faultLines > 0 {
 		last++
 	}
 	if f.breached == 0 {
-		comments[last] = append(comments[last], comment(withFullStop("The harm: "+f.Text))...)
+		comments[last] = append(comments[last], engine.Comment(withFullStop("The harm: "+f.Text))...)
 	}
 	return comments
 }
@@ -54,17 +55,17 @@ func commentsOf(t toldRun) [][]string {
 // scenesOf returns the index of the first line of each scene, and the number of lines. The lines before the first scene are
 // the setup.
 func scenesOf(t toldRun) (begins []int) {
-	lines := make([]action, len(t.lines))
-	for i, l := range parseAll(t.lines) {
-		lines[i].line = l
+	lines := make([]engine.Action, len(t.Lines))
+	for i, l := range engine.ParseAll(t.Lines) {
+		lines[i].Line = l
 	}
-	setup := min(setupOf(lines), len(lines)-1)
+	setup := min(engine.SetupOf(lines), len(lines)-1)
 	size := max(minSceneLines, (len(lines)-setup)/maxScenes)
 	begins = []int{setup}
 	for i := setup + 1; i < len(lines); i++ {
 		isLongEnough := i-begins[len(begins)-1] >= size
-		beginsRecovery := i == t.found.faultLines
-		isTurn := opensScene(lines[i].line) && !opensScene(lines[i-1].line) && !t.isInRecovery(i)
+		beginsRecovery := i == t.Found.faultLines
+		isTurn := opensScene(lines[i].Line) && !opensScene(lines[i-1].Line) && !t.isInRecovery(i)
 		if isLongEnough && isTurn || beginsRecovery {
 			begins = append(begins, i)
 		}
@@ -73,23 +74,23 @@ func scenesOf(t toldRun) (begins []int) {
 }
 
 func (t toldRun) isInRecovery(line int) bool {
-	return t.found.faultLines > 0 && line >= t.found.faultLines
+	return t.Found.faultLines > 0 && line >= t.Found.faultLines
 }
 
 // opensScene reports whether a line is a decision of somebody outside the cluster.
-func opensScene(l line) bool {
-	continues := l.does(command.RunsReady, command.RunsStages, command.Delivers, command.Settles, command.Restarts, command.DefersMessages)
-	return !continues && !l.does(command.ChecksSafety, command.ExpectsViolation)
+func opensScene(l engine.Line) bool {
+	continues := l.Does(command.RunsReady, command.RunsStages, command.Delivers, command.Settles, command.Restarts, command.DefersMessages)
+	return !continues && !l.Does(command.ChecksSafety, command.ExpectsViolation)
 }
 
 // eachEvent calls f for the events of the lines from index `from` up to, but not including, `to`.
 func (t toldRun) eachEvent(from, to int, f func(*view.Step, *view.Event)) {
 	begin := 0
 	if from > 0 {
-		begin = t.ends[from-1]
+		begin = t.Ends[from-1]
 	}
-	for step := begin; step < t.ends[to-1]; step++ {
-		s := t.lab.Step(step)
+	for step := begin; step < t.Ends[to-1]; step++ {
+		s := t.Lab.Step(step)
 		for i := range s.Events {
 			f(s, &s.Events[i])
 		}
@@ -121,7 +122,7 @@ func (t toldRun) tellWithout(from, to int, omitted []view.EventKind) (sentences 
 		if slices.Contains(omitted, e.Kind) {
 			return
 		}
-		text := sentenceOf(t.lab.Step(max(0, s.Step-1)), s, e)
+		text := sentenceOf(t.Lab.Step(max(0, s.Step-1)), s, e)
 		if text != "" && !(waits && slices.Contains(sentences, text+".")) {
 			sentences = append(sentences, text+".")
 		}
@@ -146,7 +147,7 @@ func (t toldRun) remarks(line int, told map[string]bool) (remarks []string) {
 			remarks = append(remarks, text)
 		}
 	}
-	hasNumber := arg[cluster.Which](parse(t.lines[line]), "WHICH").ID != 0
+	hasNumber := engine.Arg[cluster.Which](engine.Parse(t.Lines[line]), "WHICH").ID != 0
 	t.eachEvent(line, line+1, func(s *view.Step, e *view.Event) {
 		switch {
 		case e.Kind == view.RuleBroken && e.Node == 0:
@@ -161,7 +162,7 @@ func (t toldRun) remarks(line int, told map[string]bool) (remarks []string) {
 			once(e.Node, fmt.Sprintf("The breach: %v did not %v.", e.Node, e.Reason))
 		case e.Kind == view.Sent && sendsOldSnapshot(s.View.Node(e.Node), e.Subject.(*view.Ready)):
 			once(e.Node, fmt.Sprintf("The breach: %v %s.", e.Node, rule.SkipSnapshotConfState.Summary()))
-		case e.Kind == view.Violated && t.found.afterSymptom && e.Subject.(*view.Violation).Property == view.StateMachineSafety:
+		case e.Kind == view.Violated && t.Found.afterSymptom && e.Subject.(*view.Violation).Property == view.StateMachineSafety:
 			once("symptom", fmt.Sprintf("The mistake shows at once, and the script expects that: %v. The harm comes later.", e.Subject.(*view.Violation).Text))
 		case s.Message != nil && hasNumber:
 			once(s.Step, fmt.Sprintf("#%d is %v.", s.Message.ID, s.Message))

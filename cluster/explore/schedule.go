@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"raftviz/cluster"
+	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/random"
 	"raftviz/cluster/view"
 )
@@ -106,7 +107,7 @@ func (s *schedule) next(l *cluster.Lab) string {
 // round adds the lines of one round.
 func (s *schedule) round() {
 	switch {
-	case s.anyNode(isUp) == 0:
+	case s.anyNode(engine.IsUp) == 0:
 		s.restartAll()
 	case s.singleSteps > 0:
 		s.singleSteps--
@@ -135,7 +136,7 @@ func (s *schedule) fault() {
 		s.request()
 	}
 	s.fewSteps()
-	if id := s.anyNode(isDown); id != 0 && c.OneIn(2) {
+	if id := s.anyNode(engine.IsDown); id != 0 && c.OneIn(2) {
 		s.add("restart %d", id)
 	}
 }
@@ -143,7 +144,7 @@ func (s *schedule) fault() {
 // fewSteps adds a line that runs one stage or one Ready of a node, some ticks, or some steps.
 func (s *schedule) fewSteps() {
 	c := s.chance
-	id := s.anyNode(hasReady)
+	id := s.anyNode(engine.HasReady)
 	switch {
 	case id != 0 && s.isAsync() && c.OneIn(3):
 		s.add("stage %d lane=%v", id, view.Lanes()[c.Below(len(view.Lanes()))])
@@ -178,8 +179,8 @@ func (s *schedule) restartAll() {
 			s.add("restart %d", n.ID)
 		}
 	}
-	if len(s.lines) == before && s.anyNode(isUp) == 0 {
-		s.add("restart %d", s.anyNode(isAny))
+	if len(s.lines) == before && s.anyNode(engine.IsUp) == 0 {
+		s.add("restart %d", s.anyNode(engine.IsAny))
 	}
 }
 
@@ -200,7 +201,7 @@ func (s *schedule) anyKey() string { return keys[s.chance.Below(len(keys))] }
 func (s *schedule) request() {
 	key, via := s.anyKey(), ""
 	if s.chance.OneIn(2) {
-		via = fmt.Sprintf(" via %d", s.anyNode(isUp))
+		via = fmt.Sprintf(" via %d", s.anyNode(engine.IsUp))
 	}
 	if s.chance.OneIn(4) {
 		s.add("read %s%s", key, via)
@@ -217,11 +218,11 @@ func (s *schedule) put(key, via string) {
 
 func hasSnapshot(n *view.Node) bool {
 	rd, _ := n.Work(n.BusyLane())
-	return isBusy(n) && rd != nil && rd.Snapshot != nil
+	return engine.IsBusy(n) && rd != nil && rd.Snapshot != nil
 }
 
 func (s *schedule) anyNode(keep func(*view.Node) bool) view.NodeID {
-	return anyNode(s.chance, s.lab, keep)
+	return engine.AnyNode(s.chance, s.lab, keep)
 }
 
-func (s *schedule) newNode() view.NodeID { return newNode(s.chance, s.lab) }
+func (s *schedule) newNode() view.NodeID { return engine.NewNode(s.chance, s.lab) }

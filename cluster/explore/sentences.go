@@ -7,6 +7,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/view"
 )
 
@@ -102,7 +103,7 @@ func tellCrash(h happening) string {
 		text = fmt.Sprintf("%v loses power", h.Node)
 	}
 	n := h.before.View.Node(h.Node)
-	if rd, stage := n.Work(n.BusyLane()); isBusy(n) && rd != nil {
+	if rd, stage := n.Work(n.BusyLane()); engine.IsBusy(n) && rd != nil {
 		if next := slices.Index(rd.Plan, stage); next > 0 {
 			text += fmt.Sprintf(" between %v and %v", rd.Plan[next-1], stage)
 		}
@@ -166,7 +167,7 @@ func tellSaved(h happening) string {
 // tellLateMessage tells of a message about a read that reaches a leader after another node was elected.
 func tellLateMessage(h happening) string {
 	n, m := h.before.View.Node(h.Node), h.message()
-	isReplaced := isLeader(n) && h.before.Leader() != n.ID
+	isReplaced := engine.IsLeader(n) && h.before.Leader() != n.ID
 	isAboutRead := m.Type == raftpb.MsgReadIndex || m.Type == raftpb.MsgHeartbeatResp && m.Context != ""
 	return onlyIf(isReplaced && isAboutRead, "%v still leads term %d, and gets a %v from %v", n.ID, n.Term, m.Type, m.From)
 }

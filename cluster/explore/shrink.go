@@ -4,12 +4,13 @@ import (
 	"slices"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/view"
 )
 
 // shrinker has the passes that shorten a run of raftviz's own nodes.
 type shrinker struct {
-	*reducer[Finding]
+	*engine.Shrinker[Finding]
 	// mayRemoveNodes is Options.FewerNodes.
 	mayRemoveNodes bool
 	// isSplit is set once `settle` was split into single actions.
@@ -20,28 +21,28 @@ type shrinker struct {
 //
 // It first works with `settle` in place of routine actions. That command adapts to what is left, so whole scenes can go.
 // Then it removes single Readies and messages.
-func (m *minimiser) shrinkActions(actions []action, g goal) *shrinker {
-	s := &shrinker{reducer: m.shrinkerFor(g), mayRemoveNodes: m.trial != nil && m.trial.FewerNodes}
-	if s.best = s.attempt(actions); s.best == nil {
+func (m *minimiser) shrinkActions(actions []engine.Action, g goal) *shrinker {
+	s := &shrinker{Shrinker: m.shrinkerFor(g), mayRemoveNodes: m.trial != nil && m.trial.FewerNodes}
+	if s.Best = s.Attempt(actions); s.Best == nil {
 		return nil
 	}
-	s.findsAfterActions = s.best.found.faultLines > 0
-	if slices.ContainsFunc(actions, func(a action) bool { return a.line.does(command.RunsSteps) }) {
+	s.FindsAfterActions = s.Best.Found.faultLines > 0
+	if slices.ContainsFunc(actions, func(a engine.Action) bool { return a.Line.Does(command.RunsSteps) }) {
 		s.removeSettings()
-		s.removeParts(func(action) bool { return true }, plainParts)
+		s.RemoveParts(func(engine.Action) bool { return true }, plainParts)
 	}
-	s.try(s.best.singleActions(false))
+	s.Try(s.Best.SingleActions(false))
 	s.replaceTimeouts()
 	s.skipToLeader()
 	s.joinRoutine(0)
-	s.removeParts(beginsScene, 0)
+	s.RemoveParts(engine.BeginsScene, 0)
 	s.removeNodes()
 	s.removeSettings()
-	s.untilStable(func() {
-		s.removeEach(func(at int) bool { return !s.best.done[at].isRoutine() })
+	s.UntilStable(func() {
+		s.RemoveEach(func(at int) bool { return !s.Best.Done[at].IsRoutine() })
 		s.skipToLeader()
 	})
-	if s.best.done[len(s.best.done)-1].end > maxSplitSteps || !s.splitAndShrink() {
+	if s.Best.Done[len(s.Best.Done)-1].End > maxSplitSteps || !s.splitAndShrink() {
 		s.removeNodes()
 		s.simplify()
 	}
@@ -54,19 +55,19 @@ const maxSplitSteps = 250
 // splitAndShrink removes single Readies and messages. If the result is long, `settle` replaces its first scenes again. It
 // returns false and changes nothing if the script is then longer than it was, and than is readable.
 func (s *shrinker) splitAndShrink() bool {
-	coarse := s.best
-	s.isSplit = s.try(s.best.singleActions(true))
+	coarse := s.Best
+	s.isSplit = s.Try(s.Best.SingleActions(true))
 	s.removeBystanders()
-	s.untilStable(func() {
+	s.UntilStable(func() {
 		// If work has sent a message that is needed, it is needed too.
-		s.removeEach(func(at int) bool { return !s.best.done[at].isWork() || !s.best.isHeard(at) })
+		s.RemoveEach(func(at int) bool { return !s.Best.Done[at].IsWork() || !s.Best.IsHeard(at) })
 	})
 	s.removeNodes()
 	s.simplify()
 	s.joinRoutine(readableLines)
-	s.makePlainer(len(s.best.done) - 1)
-	if len(s.best.lines) > max(readableLines, len(coarse.lines)) {
-		s.best = coarse
+	s.makePlainer(len(s.Best.Done) - 1)
+	if len(s.Best.Lines) > max(readableLines, len(coarse.Lines)) {
+		s.Best = coarse
 		return false
 	}
 	return true
@@ -89,42 +90,42 @@ const stepsPerLine = 4
 
 // length measures the best script, without the steps that only wait for a recovery.
 func (s *shrinker) length() int {
-	return len(s.best.lines)*stepsPerLine + s.best.done[len(s.best.done)-1].end
+	return len(s.Best.Lines)*stepsPerLine + s.Best.Done[len(s.Best.Done)-1].End
 }
 
 // removeBystanders tries to remove all actions from which no chain of messages leads to a later command or to the finding.
 func (s *shrinker) removeBystanders() {
 	needsNode, needsSender := map[view.NodeID]bool{}, map[int]bool{}
-	var kept []action
-	for at, d := range slices.Backward(s.best.done) {
-		isNeededLater := needsNode[d.node] || needsSender[d.id]
-		if d.line.text != "" || at >= s.removable() || isNeededLater || d.node == 0 {
-			kept = append(kept, d.action)
-			needsNode[d.node], needsSender[d.sender] = true, true
+	var kept []engine.Action
+	for at, d := range slices.Backward(s.Best.Done) {
+		isNeededLater := needsNode[d.Node] || needsSender[d.ID]
+		if d.Line.Text != "" || at >= s.Removable() || isNeededLater || d.Node == 0 {
+			kept = append(kept, d.Action)
+			needsNode[d.Node], needsSender[d.Sender] = true, true
 		}
 	}
 	slices.Reverse(kept)
-	if len(kept) < len(s.best.done) {
-		s.try(kept)
+	if len(kept) < len(s.Best.Done) {
+		s.Try(kept)
 	}
 }
 
 // replaceTimeouts replaces the ticks that lead to an election by `campaign`. It first tries to remove the heartbeats too.
 func (s *shrinker) replaceTimeouts() {
-	var withHeartbeats, without []action
-	for _, d := range s.best.done {
+	var withHeartbeats, without []engine.Action
+	for _, d := range s.Best.Done {
 		switch {
-		case d.campaigns:
-			d.action = lineAction("campaign %d", d.node)
+		case d.Campaigns:
+			d.Action = engine.LineAction("campaign %d", d.Node)
 			fallthrough
-		case !d.line.does(command.TicksNodes):
-			withHeartbeats, without = append(withHeartbeats, d.action), append(without, d.action)
-		case isLeader(s.best.lab.Step(d.begin).View.Node(d.node)):
-			withHeartbeats = append(withHeartbeats, d.action)
+		case !d.Line.Does(command.TicksNodes):
+			withHeartbeats, without = append(withHeartbeats, d.Action), append(without, d.Action)
+		case engine.IsLeader(s.Best.Lab.Step(d.Begin).View.Node(d.Node)):
+			withHeartbeats = append(withHeartbeats, d.Action)
 		}
 	}
-	if len(without) < len(s.best.done) && !s.try(without) {
-		s.try(withHeartbeats)
+	if len(without) < len(s.Best.Done) && !s.Try(without) {
+		s.Try(withHeartbeats)
 	}
 }
 
@@ -133,14 +134,14 @@ const maxSkips = 6
 
 // skipToLeader replaces all actions before a scene by the election of the node that leads there.
 func (s *shrinker) skipToLeader() {
-	bounds := s.parts(beginsScene)
+	bounds := s.Parts(engine.BeginsScene)
 	setup, last := bounds[0], len(bounds)-2
 	for scene := last; scene > max(1, last-maxSkips); scene-- {
-		var election []action
-		if id := s.best.lab.Step(s.best.done[bounds[scene]].begin - 1).Leader(); id != 0 {
-			election = []action{lineAction("campaign %d", id), lineAction("settle")}
+		var election []engine.Action
+		if id := s.Best.Lab.Step(s.Best.Done[bounds[scene]].Begin - 1).Leader(); id != 0 {
+			election = []engine.Action{engine.LineAction("campaign %d", id), engine.LineAction("settle")}
 		}
-		if bounds[scene]-setup > len(election) && s.replace(setup, bounds[scene], election...) {
+		if bounds[scene]-setup > len(election) && s.Replace(setup, bounds[scene], election...) {
 			return
 		}
 	}
@@ -152,14 +153,14 @@ const minJoined = 3
 // joinRoutine replaces consecutive routine actions by one command, until the script has at most a number of lines. It never
 // includes the action of the finding. It first tries to include ticks.
 func (s *shrinker) joinRoutine(lines int) {
-	isRoutineOrTick := func(a action) bool { return a.isRoutine() || a.line.does(command.TicksNodes) }
-	for _, joins := range []func(action) bool{isRoutineOrTick, action.isRoutine} {
-		for from := setupOf(s.best.actions()); from < s.removable() && len(s.best.lines) > lines; from++ {
+	isRoutineOrTick := func(a engine.Action) bool { return a.IsRoutine() || a.Line.Does(command.TicksNodes) }
+	for _, joins := range []func(engine.Action) bool{isRoutineOrTick, engine.Action.IsRoutine} {
+		for from := engine.SetupOf(s.Best.Actions()); from < s.Removable() && len(s.Best.Lines) > lines; from++ {
 			to := from
-			for to < s.removable() && joins(s.best.done[to].action) {
+			for to < s.Removable() && joins(s.Best.Done[to].Action) {
 				to++
 			}
-			replaces := func(others []action) bool { return s.replace(from, to, others...) }
+			replaces := func(others []engine.Action) bool { return s.Replace(from, to, others...) }
 			if to-from >= minJoined && !slices.ContainsFunc(s.summaries(from, to), replaces) {
 				from = to
 			}
@@ -168,36 +169,36 @@ func (s *shrinker) joinRoutine(lines int) {
 }
 
 // summaries returns the commands that may do the same as some routine actions and ticks, the plainest first.
-func (s *shrinker) summaries(from, to int) [][]action {
+func (s *shrinker) summaries(from, to int) [][]engine.Action {
 	var nodes []view.NodeID
 	ticks, mostTicks := map[view.NodeID]int{}, 0
-	for _, d := range s.best.done[from:to] {
-		nodes = append(nodes, d.node)
-		if d.line.does(command.TicksNodes) {
-			ticks[d.node]++
-			mostTicks = max(mostTicks, ticks[d.node])
+	for _, d := range s.Best.Done[from:to] {
+		nodes = append(nodes, d.Node)
+		if d.Line.Does(command.TicksNodes) {
+			ticks[d.Node]++
+			mostTicks = max(mostTicks, ticks[d.Node])
 		}
 	}
 	slices.Sort(nodes)
 	nodes = slices.Compact(nodes)
-	before, after := s.best.lab.Step(s.best.done[from].begin-1), s.best.lab.Step(s.best.done[to-1].end-1)
-	settle := lineAction("settle")
-	summaries := [][]action{{settle}}
+	before, after := s.Best.Lab.Step(s.Best.Done[from].Begin-1), s.Best.Lab.Step(s.Best.Done[to-1].End-1)
+	settle := engine.LineAction("settle")
+	summaries := [][]engine.Action{{settle}}
 	switch {
 	case mostTicks == 0 && len(nodes) < len(after.Nodes):
-		return append(summaries, []action{lineAction("settle %s", listOf(nodes))})
+		return append(summaries, []engine.Action{engine.LineAction("settle %s", engine.ListOf(nodes))})
 	case mostTicks == 0 && len(nodes) == len(after.Nodes) && s.isSplit:
 		for i := range nodes { // a node that must stay behind can have given a vote, which another node can give too
-			summaries = append(summaries, []action{lineAction("settle %s", listOf(slices.Delete(slices.Clone(nodes), i, i+1)))})
+			summaries = append(summaries, []engine.Action{engine.LineAction("settle %s", engine.ListOf(slices.Delete(slices.Clone(nodes), i, i+1)))})
 		}
 		return summaries
 	case mostTicks == 0:
 		return summaries
 	case after.Leader() != before.Leader() && after.Leader() != 0:
-		summaries = append(summaries, []action{lineAction("campaign %d", after.Leader()), settle})
+		summaries = append(summaries, []engine.Action{engine.LineAction("campaign %d", after.Leader()), settle})
 	}
 	if to-from > minJoined*mostTicks { // else the ticks are those of one node, and no time passes
-		summaries = append(summaries, []action{lineAction("run %d", mostTicks)})
+		summaries = append(summaries, []engine.Action{engine.LineAction("run %d", mostTicks)})
 	}
 	return summaries
 }

@@ -8,60 +8,61 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/view"
 )
 
 // simplify makes the remaining actions plainer, where the finding stays.
 func (s *shrinker) simplify() {
 	s.removeSettings()
-	for at := 1; at < len(s.best.done); at++ {
+	for at := 1; at < len(s.Best.Done); at++ {
 		s.makePlainer(at)
 	}
 	s.startFromSnapshot()
-	s.removeEach(func(at int) bool { return s.best.done[at].line.does(command.TakesSnapshot) })
+	s.RemoveEach(func(at int) bool { return s.Best.Done[at].Line.Does(command.TakesSnapshot) })
 	s.numberNodesInOrder()
-	s.numberValuesInOrder()
+	s.NumberValuesInOrder()
 	s.deliverTogether()
 }
 
 // deliverTogether tries to deliver all messages of a link and type where a line picks one of them, and needs its number.
 func (s *shrinker) deliverTogether() {
-	for at := 1; at < len(s.best.done); at++ {
-		d := s.best.done[at]
+	for at := 1; at < len(s.Best.Done); at++ {
+		d := s.Best.Done[at]
 		isAlike := func(m view.InFlight) bool {
-			return m.ID != d.message.ID && linkAndType(m.Message) == linkAndType(d.message)
+			return m.ID != d.Message.ID && engine.LinkAndType(m.Message) == engine.LinkAndType(d.Message)
 		}
-		if d.verb.Does(command.Delivers) && slices.ContainsFunc(s.best.lab.Step(d.begin-1).Messages, isAlike) {
-			s.replace(at, at+1, action{id: d.id, line: parse("deliver " + linkAndType(d.message))})
+		if d.Verb.Does(command.Delivers) && slices.ContainsFunc(s.Best.Lab.Step(d.Begin-1).Messages, isAlike) {
+			s.Replace(at, at+1, engine.Action{ID: d.ID, Line: engine.Parse("deliver " + engine.LinkAndType(d.Message))})
 		}
 	}
 }
 
 // makePlainer replaces the action at an index by the first plainer one with which the finding stays.
 func (s *shrinker) makePlainer(at int) {
-	for _, plainer := range s.plainer(s.best.done[at]) {
-		if s.replace(at, at+1, plainer) {
+	for _, plainer := range s.plainer(s.Best.Done[at]) {
+		if s.Replace(at, at+1, plainer) {
 			return
 		}
 	}
 }
 
 // plainer returns the actions that a reader would prefer to d.
-func (s *shrinker) plainer(d doneAction) (others []action) {
-	with := func(l line) { others = append(others, action{id: d.id, line: l}) }
+func (s *shrinker) plainer(d engine.DoneAction) (others []engine.Action) {
+	with := func(l engine.Line) { others = append(others, engine.Action{ID: d.ID, Line: l}) }
 	switch {
-	case d.isWork() && !d.isRoutine():
-		others = append(others, action{id: d.id, node: d.node})
-	case d.line.does(command.BreaksRule) && arg[view.NodeID](d.line, "on") == 0 && s.best.lab.Settings().Nodes > 1:
-		for _, n := range s.best.lab.Step(d.begin).Nodes {
-			with(d.line.with("on", n.ID))
+	case d.IsWork() && !d.IsRoutine():
+		others = append(others, engine.Action{ID: d.ID, Node: d.Node})
+	case d.Line.Does(command.BreaksRule) && engine.Arg[view.NodeID](d.Line, "on") == 0 && s.Best.Lab.Settings().Nodes > 1:
+		for _, n := range s.Best.Lab.Step(d.Begin).Nodes {
+			with(d.Line.With("on", n.ID))
 		}
-	case arg[bool](d.line, "power"):
-		with(d.line.with("power", false))
-	case d.isSettle() && d.end == s.best.steps() && s.best.found.Kind() == nodeFailure:
-		with(parsef(`until node(%d).failure != ""`, s.best.found.Node)) // in place of `first COUNT settle`
-	case d.line.does(command.Restarts) && arg[string](d.line, "raft") != "":
-		with(d.line.with("raft", ""))
+	case engine.Arg[bool](d.Line, "power"):
+		with(d.Line.With("power", false))
+	case d.IsSettle() && d.End == s.Best.Steps() && s.Best.Found.Kind() == nodeFailure:
+		with(engine.Parsef(`until node(%d).failure != ""`, s.Best.Found.Node)) // in place of `first COUNT settle`
+	case d.Line.Does(command.Restarts) && engine.Arg[string](d.Line, "raft") != "":
+		with(d.Line.With("raft", ""))
 	}
 	return others
 }
@@ -74,10 +75,10 @@ func (s *shrinker) removeSettings() {
 		return slices.Contains([]string{"cluster", "nodes", "raft", "async"}, key)
 	}
 	without := func(removed func(string) bool) bool {
-		words := slices.DeleteFunc(strings.Fields(s.best.done[0].line.text), removed)
-		return s.replace(0, 1, action{id: s.best.done[0].id, line: parse(strings.Join(words, " "))})
+		words := slices.DeleteFunc(strings.Fields(s.Best.Done[0].Line.Text), removed)
+		return s.Replace(0, 1, engine.Action{ID: s.Best.Done[0].ID, Line: engine.Parse(strings.Join(words, " "))})
 	}
-	optional := slices.DeleteFunc(strings.Fields(s.best.done[0].line.text), isChosen)
+	optional := slices.DeleteFunc(strings.Fields(s.Best.Done[0].Line.Text), isChosen)
 	if len(optional) == 0 || without(func(word string) bool { return !isChosen(word) }) {
 		return
 	}
@@ -88,23 +89,23 @@ func (s *shrinker) removeSettings() {
 
 // startFromSnapshot spares the script the steps in which the nodes apply their first configuration.
 func (s *shrinker) startFromSnapshot() {
-	settings, actions := s.best.lab.Settings(), s.best.actions()
+	settings, actions := s.Best.Lab.Settings(), s.Best.Actions()
 	if settings.Index == 0 {
-		actions[0].line = parsef("%s index=%d", actions[0].line.text, settings.Nodes) // the entries keep their indexes
-		s.try(actions)
+		actions[0].Line = engine.Parsef("%s index=%d", actions[0].Line.Text, settings.Nodes) // the entries keep their indexes
+		s.Try(actions)
 	}
 }
 
 // removeNodes tries to do without each node that joins, and without each of the first nodes if the Options allow it.
 func (s *shrinker) removeNodes() {
-	all := s.best.lab.View().Nodes
+	all := s.Best.Lab.View().Nodes
 	for id := all[len(all)-1].ID; id >= 1; id-- {
-		nodes := s.best.lab.Settings().Nodes
+		nodes := s.Best.Lab.Settings().Nodes
 		isFirst := int(id) <= nodes
 		if isFirst && (nodes == 1 || !s.mayRemoveNodes) {
 			return
 		}
-		actions := renumbered(s.best.actions(), func(old view.NodeID) view.NodeID {
+		actions := renumbered(s.Best.Actions(), func(old view.NodeID) view.NodeID {
 			switch {
 			case old == id:
 				return 0
@@ -114,23 +115,23 @@ func (s *shrinker) removeNodes() {
 			return old
 		})
 		if isFirst {
-			actions[0].line = parse(strings.Replace(actions[0].line.text, fmt.Sprintf("nodes=%d", nodes), fmt.Sprintf("nodes=%d", nodes-1), 1))
+			actions[0].Line = engine.Parse(strings.Replace(actions[0].Line.Text, fmt.Sprintf("nodes=%d", nodes), fmt.Sprintf("nodes=%d", nodes-1), 1))
 		}
-		s.try(actions)
+		s.Try(actions)
 	}
 }
 
 // numberNodesInOrder gives the first nodes their numbers in the order in which they act.
 func (s *shrinker) numberNodesInOrder() {
-	first := view.NodeID(s.best.lab.Settings().Nodes)
+	first := view.NodeID(s.Best.Lab.Settings().Nodes)
 	var order []view.NodeID
 	add := func(id view.NodeID) {
 		if id != 0 && id <= first && !slices.Contains(order, id) {
 			order = append(order, id)
 		}
 	}
-	for _, d := range s.best.done[setupOf(s.best.actions()):] {
-		add(d.node)
+	for _, d := range s.Best.Done[engine.SetupOf(s.Best.Actions()):] {
+		add(d.Node)
 	}
 	for id := range first {
 		add(id + 1)
@@ -138,7 +139,7 @@ func (s *shrinker) numberNodesInOrder() {
 	if slices.IsSorted(order) {
 		return
 	}
-	s.try(renumbered(s.best.actions(), func(old view.NodeID) view.NodeID {
+	s.Try(renumbered(s.Best.Actions(), func(old view.NodeID) view.NodeID {
 		if i := slices.Index(order, old); i >= 0 {
 			return view.NodeID(i + 1)
 		}
@@ -150,20 +151,20 @@ func (s *shrinker) numberNodesInOrder() {
 type numbering func(view.NodeID) view.NodeID
 
 // renumbered returns the actions with other numbers for the nodes. It leaves out those of a node that does not exist any more.
-func renumbered(actions []action, number numbering) []action {
+func renumbered(actions []engine.Action, number numbering) []engine.Action {
 	kept := actions[:1:1]
 	for _, a := range actions[1:] {
 		exists := true
 		switch {
-		case a.message != nil:
-			m := *a.message
+		case a.Message != nil:
+			m := *a.Message
 			m.From, m.To = number(m.From), number(m.To)
-			a.message = &m // no message is in flight from or to node 0
-		case a.isWork():
-			a.node = number(a.node)
-			exists = a.node != 0
+			a.Message = &m // no message is in flight from or to node 0
+		case a.IsWork():
+			a.Node = number(a.Node)
+			exists = a.Node != 0
 		default:
-			a.line, exists = number.line(a.line)
+			a.Line, exists = number.line(a.Line)
 		}
 		if exists {
 			kept = append(kept, a)
@@ -173,13 +174,13 @@ func renumbered(actions []action, number numbering) []action {
 }
 
 // line returns a command with other numbers. ok is false if it needs a node that does not exist any more.
-func (number numbering) line(l line) (changed line, ok bool) {
-	c := l.editable()
+func (number numbering) line(l engine.Line) (changed engine.Line, ok bool) {
+	c := l.Editable()
 	for key, arg := range c.Args {
 		switch arg := arg.(type) {
 		case view.NodeID:
 			if arg != 0 && number(arg) == 0 {
-				return line{}, false
+				return engine.Line{}, false
 			}
 			c.Args[key] = number(arg)
 		case view.Link:
@@ -197,7 +198,7 @@ func (number numbering) line(l line) (changed line, ok bool) {
 			c.Args[key] = slices.DeleteFunc(arg, func(c raftpb.ConfChangeSingle) bool { return c.NodeID == 0 })
 		}
 	}
-	return parse(c.String()), true // the parser refuses a link or a group that has lost its nodes
+	return engine.Parse(c.String()), true // the parser refuses a link or a group that has lost its nodes
 }
 
 func (number numbering) list(nodes []view.NodeID) (kept []view.NodeID) {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftviz/cluster"
+	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/view"
 )
 
@@ -50,7 +51,7 @@ var situations = []situation{
 }
 
 func (o *Options) situations() []situation {
-	if slices.ContainsFunc(o.Setup, func(text string) bool { return parse(text).Args["as-code"] == true }) {
+	if slices.ContainsFunc(o.Setup, func(text string) bool { return engine.Parse(text).Args["as-code"] == true }) {
 		return situations
 	}
 	return slices.DeleteFunc(slices.Clone(situations), func(s situation) bool { return s.onlyAsCode })
@@ -64,7 +65,7 @@ func (s situation) scripts(nodes int) (all [][]string) {
 	}
 	majority := nodes/2 + 1
 	repeated := map[string][]view.NodeID{"{all}": ids, "{each}": ids[min(1, nodes-1):majority]}
-	named := strings.NewReplacer("{last}", listOf(ids[nodes-1:]), "{others}", listOf(ids[:nodes-1]), "{away}", listOf(ids[majority:]))
+	named := strings.NewReplacer("{last}", engine.ListOf(ids[nodes-1:]), "{others}", engine.ListOf(ids[:nodes-1]), "{away}", engine.ListOf(ids[majority:]))
 	var lines []string
 	for line := range strings.SplitSeq(named.Replace(s.lines), "; ") {
 		lines = append(lines, repeat(line, repeated)...)

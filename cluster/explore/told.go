@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/internal/harmstory"
 	"raftviz/cluster/say"
 )
@@ -20,7 +21,7 @@ func (f *Finding) Story() (*Story, error) {
 	if _, err := p.play(f.Lines); err != nil {
 		return nil, err
 	}
-	run := runOf(p.lab, p.steps())
+	run := engine.RunOf(p.Lab, p.Steps())
 	var harm *say.Text
 	switch f.Kind() {
 	case NoRecovery:

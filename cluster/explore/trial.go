@@ -10,7 +10,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-// The limits of a trial count work, and not time, so that a seed always has the same result: see player.work.
+// The limits of a trial count work, and not time, so that a seed always has the same result: see engine.Player.Work.
 const (
 	// plainerFactor limits the search for a plainer finding, as a multiple of Options.Steps, and maxPlainerWork for long runs.
 	plainerFactor, maxPlainerWork = 5, 15_000
@@ -128,17 +128,17 @@ func (t *trial) dueToNodes(f *Finding, g goal, at *aim, limit int) (*Finding, er
 // plainRun makes the plain run until there is a finding, the run has enough steps, or it is no longer wanted.
 func (t *trial) plainRun() (found *Finding, err error) {
 	p := t.goal().inMemory()
-	defer func() { err = errors.Join(err, p.close()) }()
+	defer func() { err = errors.Join(err, p.Close()) }()
 	s := newSchedule(t.Options, t.seed)
-	for found == nil && err == nil && p.steps() < t.Steps && t.wanted() {
-		found, err = p.do(s.next(p.lab))
+	for found == nil && err == nil && p.Steps() < t.Steps && t.wanted() {
+		found, err = p.do(s.next(p.Lab))
 	}
-	t.steps.plain, t.plainWork = p.steps(), p.work()
+	t.steps.plain, t.plainWork = p.Steps(), p.Work()
 	if found == nil && err == nil && t.wanted() {
 		found, err = p.finish()
 	}
-	t.steps.more += p.steps() - t.steps.plain
-	t.breach = p.firstBreach()
+	t.steps.more += p.Steps() - t.steps.plain
+	t.breach = p.FirstBreach()
 	return found, err
 }
 
@@ -149,9 +149,9 @@ func (t *trial) aimedRunsUntil(g goal, limit int) (found *Finding, err error) {
 		seed := random.Below(math.MaxInt32, t.seed, uint64(t.aimedRuns))
 		r := newAimedRun(t.Options, g, uint64(seed), t.aim)
 		found, err = r.play()
-		t.steps.more += r.judge.steps()
-		t.work += r.judge.work()
-		t.breach = cmp.Or(t.breach, r.judge.firstBreach())
+		t.steps.more += r.judge.Steps()
+		t.work += r.judge.Work()
+		t.breach = cmp.Or(t.breach, r.judge.FirstBreach())
 		if found != nil {
 			t.aim, found.aim = r.aim, r.aim
 		}

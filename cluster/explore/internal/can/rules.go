@@ -1,0 +1,73 @@
+package can
+
+import (
+	"slices"
+
+	"raftviz/cluster"
+	"raftviz/cluster/command"
+	"raftviz/cluster/explore/internal/engine"
+	"raftviz/cluster/view"
+)
+
+// Rules is explore.Rules, which documents the fields.
+type Rules struct {
+	Admits   func(c command.Command, faults int) bool
+	NewJudge func() Judge
+	Known    [][]command.Command
+}
+
+// Judge is called with each step of a try, until the try has reached the goal or can no longer reach it.
+type Judge func(lab *cluster.Lab, step int) (isReached, isMissed bool, err error)
+
+func (j Judge) verdict(lab *cluster.Lab, step int) (verdict, error) {
+	switch isReached, isMissed, err := j(lab, step); {
+	case isReached:
+		return reached, err
+	case isMissed:
+		return missed, err
+	default:
+		return undecided, err
+	}
+}
+
+// maxKnownLines limits the tries for one known script.
+const maxKnownLines = 50
+
+// plans returns a try for each end of a known script, the shortest first, and then for the whole script after a repair. So
+// a student who follows the answers comes closer with each move. r can be nil.
+func (r *Rules) plans() (plans []func(*try)) {
+	if r == nil {
+		return nil
+	}
+	for _, script := range r.Known {
+		for count := 1; count <= min(len(script), maxKnownLines); count++ {
+			plans = append(plans, func(t *try) { t.follow(script[len(script)-count:]) })
+		}
+		plans = append(plans, func(t *try) {
+			t.repair()
+			t.carryOn()
+			t.follow(script)
+			t.carryOn()
+		})
+	}
+	return plans
+}
+
+// moves returns the random moves. Parts of the known scripts add the commands that no other move has. r can be nil.
+func (r *Rules) moves() []tryMove {
+	if r == nil {
+		return tryMoves
+	}
+	known := slices.Concat(r.Known...)
+	followPart := func(t *try, _ view.NodeID) { t.follow(known[t.chance.Below(len(known)+1):]) }
+	return append(slices.Clone(tryMoves), tryMove{weight: 20, play: followPart})
+}
+
+// follow runs the commands that are possible.
+func (t *try) follow(script []command.Command) {
+	for _, c := range script {
+		if t.GoesOn() {
+			t.Perform(engine.Action{Line: engine.Line{Command: c, Text: c.String()}})
+		}
+	}
+}

@@ -1,0 +1,302 @@
+package programsearch
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"raftviz/cluster"
+	"raftviz/cluster/explore/internal/engine"
+	"raftviz/cluster/random"
+	"raftviz/cluster/view"
+)
+
+// programRun is a run of a user's program. Each of its episodes begins in a healthy cluster, and ends with the recovery and a
+// comparison of the stores. A later write could hide a difference, so it does not wait for the end of the run.
+//
+// Its lines name what they wait for, and count no steps. So they keep their meaning if others are removed, and after a fix.
+type programRun struct {
+	Options
+	chance *random.Stream
+	judge  *harmJudge
+	// lab is that of the judge, nil if the cluster has not started.
+	lab   *cluster.Lab
+	found *finding
+	err   error
+	// puts is the number of puts so far. Each put has its number as its value.
+	puts int
+
+	profile *profile
+	// ownRequests are those of the profile that this run sends. sent has the ones that it has sent, without placeholders.
+	ownRequests, sent []ownRequest
+	// ownGets are the user's GETs without placeholders. The run sends each once, and "compare" repeats them.
+	ownGets []ownRequest
+	// keys are the keys of its puts. They include those that the user's requests name, so that these find a value.
+	keys []string
+	seed uint64
+	// breachedIn is the aim of the episode with the first breach, nil for none.
+	breachedIn *aim
+}
+
+// answerTicks is the time in which a healthy cluster must answer a request. It needs no tick, unless the program sleeps.
+const answerTicks = 10
+
+// newRun starts the cluster of a run.
+func newRun(o Options, c criteria, p *profile, seed uint64) *programRun {
+	r := &programRun{Options: o, chance: random.NewStream(seed), judge: c.newJudge(), profile: p}
+	r.keys, r.seed = usualKeys, seed
+	for _, request := range p.requests {
+		if request.method == "GET" && request == request.filled(1) {
+			r.ownGets = append(r.ownGets, request)
+		} else if len(p.requests) == 1 || !r.chance.OneIn(4) { // so a known bug of one request does not end each run
+			r.ownRequests = append(r.ownRequests, request)
+		}
+	}
+	for _, request := range r.ownRequests {
+		if key := p.forms.Get.KeyIn(request.filled(1).target); key != "" && request.method != "GET" && !slices.Contains(r.keys, key) {
+			r.keys = append(slices.Clip(r.keys), key)
+		}
+	}
+	r.do("cluster nodes=%d", o.Nodes)
+	return r
+}
+
+// usualKeys has few keys, so that requests conflict.
+var usualKeys = []string{"x", "y"}
+
+// maxRunSteps limits the checks of a run, because all its steps are kept in memory.
+const maxRunSteps = 1_000_000
+
+// goesOn reports whether the run has no result yet, and can make more steps.
+func (r *programRun) goesOn() bool {
+	return r.found == nil && r.err == nil && r.judge.Steps() < r.Steps
+}
+
+// do runs a line, unless the run has ended.
+func (r *programRun) do(format string, args ...any) {
+	if r.goesOn() {
+		r.found, r.err = r.judge.DoLine(engine.Parsef(format, args...))
+		r.lab = r.judge.Lab
+	}
+}
+
+// put sends a put. via is "" or " via N".
+func (r *programRun) put(key, via string) {
+	r.puts++
+	r.do("put %s %d%s", key, r.puts, via)
+}
+
+func (r *programRun) leader() view.NodeID { return r.lab.View().Leader() }
+
+func (r *programRun) anyNode(keep func(*view.Node) bool) view.NodeID {
+	return engine.AnyNode(r.chance, r.lab, keep)
+}
+
+// maxEpisodes is low, because each further episode makes a finding slower to shorten.
+const maxEpisodes = 3
+
+// play makes the episodes and the ending. If focus is not nil, most episodes have that aim.
+func (r *programRun) play(focus *aim) {
+	c := r.chance
+	if r.Faults.Any(engine.Crash) && c.OneIn(12) {
+		r.interruptAt(r.anyNode(engine.IsUp), hasEntries) // it saves the first configuration
+	}
+	r.recover()
+	for _, request := range r.ownGets {
+		r.do("%s", request.line(""))
+	}
+	possible := r.possibleAims()
+	next := possible[r.seed%uint64(len(possible))] // so the first seeds have each aim
+	for left := c.Between(1, maxEpisodes); left > 0 && r.isReady(); left-- {
+		if slices.Contains(possible, focus) && !c.OneIn(4) {
+			next = focus
+		}
+		r.playEpisode(next)
+		next = possible[c.Below(len(possible))]
+	}
+	r.withoutLimit(r.serveAgain)
+}
+
+// isReady reports whether an episode can begin.
+func (r *programRun) isReady() bool { return r.goesOn() && isHealthy(r.lab) }
+
+func (r *programRun) playEpisode(a *aim) {
+	hadBreach := r.judge.FirstBreach() != nil
+	a.play(r)
+	r.withoutLimit(r.recoverAndCompare)
+	if !hadBreach && r.judge.FirstBreach() != nil {
+		r.breachedIn = a
+	}
+}
+
+// withoutLimit calls do also if the run has made all its steps.
+func (r *programRun) withoutLimit(do func()) {
+	defer func(steps int) { r.Steps = steps }(r.Steps)
+	r.Steps = maxRunSteps
+	do()
+}
+
+// end closes the cluster. It returns the finding of the run, which can be a breach without harm.
+func (r *programRun) end() (*finding, error) {
+	if r.found == nil && r.err == nil {
+		r.found = r.judge.breached()
+	}
+	return r.found, errors.Join(r.err, r.judge.Close())
+}
+
+func (r *programRun) answer() view.Answer { return r.lab.View().Timing.Answer }
+
+// recover ends all faults, and waits until the members have caught up. A change of the members can commit meanwhile, and
+// then another node must start or stop.
+func (r *programRun) recover() {
+	const maxRounds = 3
+	for round := 0; round < maxRounds && r.goesOn() && !isHealthy(r.lab); round++ {
+		v := r.lab.View()
+		if engine.IsDisturbed(v.Links) {
+			r.do("heal")
+		}
+		for _, id := range downMembers(r.lab, v) {
+			r.do("restart %d", id)
+		}
+		for _, id := range formerMembers(r.lab.View()) {
+			r.do("crash %d", id)
+		}
+		if r.do(caughtUpLine); r.lab.View().CaughtUp() && hasLateMessage(r.lab.View()) {
+			r.do("run %d", maxDelay)
+		}
+	}
+}
+
+func (r *programRun) recoverAndCompare() {
+	r.recover()
+	r.do("compare")
+	r.do("check")
+}
+
+// serveAgain requires that a put and the reads succeed after all faults.
+func (r *programRun) serveAgain() {
+	r.recover()
+	r.putAndAwait("z", r.via(r.profile.followersPut))
+	if r.profile.forms.Read.Exists() {
+		r.recover()
+		for _, key := range usualKeys {
+			r.do("read %s%s", key, r.via(r.profile.followersRead))
+		}
+		r.awaitValue()
+	}
+	r.recoverAndCompare()
+}
+
+func (r *programRun) putAndAwait(key, via string) {
+	r.put(key, via)
+	r.do("until answer.status == %d within %d", r.profile.putStatus, answerTicks)
+}
+
+func (r *programRun) awaitValue() { r.do("until answer.status in [200, 404] within %d", answerTicks) }
+
+// via returns "" for the leader, or " via N" for any member if followers serve a request.
+func (r *programRun) via(followersServe bool) string {
+	if id := r.anyMember(); followersServe && id != 0 && id != r.leader() {
+		return fmt.Sprintf(" via %d", id)
+	}
+	return ""
+}
+
+// anyMember returns a member that is up and is none of some nodes, 0 if there is none.
+func (r *programRun) anyMember(except ...view.NodeID) view.NodeID {
+	members := newestMembers(r.lab.View())
+	return r.anyNode(func(n *view.Node) bool { return n.Up && members.Has(n.ID) && !slices.Contains(except, n.ID) })
+}
+
+// anyFollower returns a member that is up and does not lead, 0 if there is none.
+func (r *programRun) anyFollower() view.NodeID { return r.anyMember(r.leader()) }
+
+// write sends a put, or one of the user's requests. via is "" or " via N".
+func (r *programRun) write(via string) {
+	c := r.chance
+	if len(r.ownRequests) == 0 || c.OneIn(3) {
+		r.put(r.keys[c.Below(len(r.keys))], via)
+		return
+	}
+	request := r.ownRequests[c.Below(len(r.ownRequests))].filled(len(r.sent) + 1)
+	if len(r.sent) > 0 && c.OneIn(4) { // as a client does that has got no answer
+		request = r.sent[c.Below(len(r.sent))]
+	}
+	r.sent = append(r.sent, request)
+	r.do("%s", request.line(via))
+}
+
+// putAll gives each key a value, so that a later write has something to change.
+func (r *programRun) putAll() {
+	for _, key := range r.keys {
+		r.put(key, "")
+	}
+	r.do("settle")
+}
+
+// writeSome sends some writes through any members. Some of them overlap.
+func (r *programRun) writeSome() {
+	most := 2
+	if len(r.ownRequests) > 0 {
+		most = 4
+	}
+	for left := r.chance.Between(1, most); left > 0; left-- {
+		if r.write(r.via(r.profile.followersPut)); left == 1 || r.chance.OneIn(2) {
+			r.do("settle")
+		}
+	}
+}
+
+// read asks a node for a key, if the program has a linearizable read.
+func (r *programRun) read(id view.NodeID) {
+	if r.profile.forms.Read.Exists() && id != 0 {
+		for _, key := range usualKeys {
+			r.do("read %s via %d", key, id)
+		}
+	}
+}
+
+// fill proposes enough entries for a snapshot, if the program takes any.
+func (r *programRun) fill() {
+	if r.profile.fill > 0 {
+		r.do("fill %d", r.profile.fill)
+	}
+}
+
+// These are conditions on the Ready of a node.
+const (
+	hasEntries         = "len(ready(%d).entries) > 0"
+	hasCommitted       = "len(ready(%d).committedEntries) > 0"
+	hasVote            = "ready(%d).hardState.vote != 0"
+	hasLeadersSnapshot = "ready(%d).snapshot != nil"
+)
+
+// reach runs the cluster until a node has taken a Ready with a condition, and reports whether it has.
+func (r *programRun) reach(id view.NodeID, condition string) bool {
+	if id == 0 {
+		return false
+	}
+	r.do("until %s within 1", fmt.Sprintf(condition, id))
+	return r.goesOn() && r.lab.Node(id).Ready != nil
+}
+
+// maxStatements is above the number of statements in the usual loops.
+const maxStatements = 12
+
+// interruptAt lets a node run some statements of a Ready with a condition, and then crashes it. Half of these crashes follow
+// the first statement that others can notice, because a promise is then easiest to break.
+func (r *programRun) interruptAt(id view.NodeID, condition string) {
+	if !r.reach(id, condition) {
+		return
+	}
+	followsPromise, count := r.chance.OneIn(2), r.chance.Between(0, maxStatements)
+	for ran := 0; r.goesOn() && r.lab.Node(id).Ready != nil && (followsPromise || ran < count); ran++ {
+		before := r.judge.Steps()
+		r.do("stage %d", id)
+		hasPromised := r.has(before, view.Sent) || r.has(before, view.Acknowledged) || r.has(before, view.SavedSnapshot) && r.chance.OneIn(3)
+		if followsPromise && hasPromised || r.judge.Steps() == before {
+			break
+		}
+	}
+	r.do("crash %d", id)
+}
