@@ -158,5 +158,34 @@ func (f *exploredRun) stay(m *Model) time.Duration {
 	if f.story != nil { // the reader also looks for it in the picture
 		columns *= 2
 	}
+	if f.ofProgram { // the end has the whole story again
+		columns = min(columns, int(programReading/columnTime)/f.pauses())
+	}
 	return max(columnTime*time.Duration(columns*int(player.Normal)/int(m.play.Speed)), m.play.Interval())
+}
+
+// At normal speed, the run of a program takes at most these times for its steps, and for its sentences before the harm.
+const programPlaying, programReading = 5 * time.Second, 10 * time.Second
+
+// pauses returns the number of sentences before the harm, with the opening.
+func (f *exploredRun) pauses() int {
+	count := 1
+	for _, sentence := range f.story {
+		if sentence.step < f.end {
+			count++
+		}
+	}
+	return count
+}
+
+// stride returns the number of steps for one frame of a program's run. It stops at each sentence. usual is that of the player.
+func (f *exploredRun) stride(at, usual int) int {
+	const frames = int(programPlaying / player.Frame)
+	next := min(at+max(usual, (f.end-f.begin)/frames+1), f.end)
+	for _, sentence := range f.story {
+		if sentence.step > at {
+			next = min(next, sentence.step)
+		}
+	}
+	return max(next-at, 1)
 }

@@ -3,6 +3,7 @@ package screen
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"raftviz/cluster/labtest"
 )
@@ -47,5 +48,22 @@ func TestAScriptGoesOnAfterAViolationThatItsNextLineExpects(t *testing.T) {
 	s := open(t, 120, 40, "cluster", "violate reorder-apply on 1", "settle", "violated state-machine-safety", "crash 2")
 	if s.M.view().Node(2).Up {
 		t.Errorf("the last line has not run; the status is %q", s.M.status.Note)
+	}
+}
+
+func TestTheRunOfAProgramReachesItsHarmWithinTwentySeconds(t *testing.T) {
+	m := open(t, 80, 24, "cluster", "run 60").M
+	long := strings.Repeat("word ", 60)
+	story := []toldAt{{101, "first " + long}, {102, "second " + long}, {m.at, "harm"}}
+	m.playRun(&exploredRun{lab: m.trace.lab, end: m.at, ofProgram: true, opening: long, story: story, result: "harm"})
+	var took time.Duration
+	var notes string
+	for m.play.On() {
+		took += m.untilNextStep()
+		m.playSteps()
+		notes += m.status.Note
+	}
+	if took > 20*time.Second || m.Past() || !strings.Contains(notes, "first") || !strings.Contains(notes, "second") {
+		t.Errorf("it is at step %d after %v, and has said: %.200s", m.at, took, notes)
 	}
 }

@@ -124,7 +124,13 @@ func (m *Model) playSteps() {
 	m.scheduleSteps()
 }
 
-func (labMode) PlayNext(m *Model) { m.playOn(m.play.Steps()) }
+func (labMode) PlayNext(m *Model) {
+	if m.showsFinding() && m.explored.ofProgram {
+		m.playOn(m.explored.stride(m.at, m.play.Steps()))
+		return
+	}
+	m.playOn(m.play.Steps())
+}
 
 // playOn makes or shows some steps for the player.
 func (m *Model) playOn(steps int) {
