@@ -32,6 +32,11 @@ func (l *Lab) Compare() error {
 	if others := l.View().Where(isLeftOut); first != 0 && len(others) > 0 {
 		summary.Reason = say.New("%s; not compared, because down or behind: %s", summary.Reason, agreement.SayNodes(others))
 	}
+	for _, row := range c.Rows {
+		if row.Varies {
+			summary.Reason = say.New("%s; %s", summary.Reason, agreement.SayVaries(row.Request))
+		}
+	}
 	l.recorder.Events = slices.Insert(l.recorder.Events, 0, summary)
 	return l.recordResult(first, c)
 }
@@ -41,6 +46,7 @@ type comparison struct {
 	view.Comparison
 	// asked is the number of keys and other requests, and answered that of those to which some node has shown its store.
 	asked, answered int
+	askedGets
 }
 
 // say returns the result in a sentence.
@@ -53,6 +59,8 @@ func (c *comparison) say() *say.Text {
 		return say.New("the stores of %s are compared at index %d", nodes, c.Applied)
 	case c.asked == 0:
 		return say.New("nothing is compared: no key was used")
+	case c.answered == 0 && slices.ContainsFunc(c.Rows, func(r view.ComparedRow) bool { return r.Varies }):
+		return say.New("nothing is compared")
 	case c.answered == 0:
 		return say.New("nothing is compared: no value has come from %s", nodes)
 	}
@@ -85,6 +93,9 @@ func violationsOf(c *view.Comparison) []*view.Violation {
 	if row.Logged != nil {
 		v.Steps[0] = row.Logged.Step
 		v.Text = say.New("%s, although the last put up to index %d is %s", agreement.SayAnswers(c.Nodes, row), c.Applied, row.Logged.Answer())
+	}
+	if row.Overlap != nil {
+		v.Text = say.New("%s; %s", agreement.SayAnswers(c.Nodes, row), row.Overlap)
 	}
 	return []*view.Violation{v}
 }

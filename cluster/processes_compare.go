@@ -13,10 +13,6 @@ import (
 
 // This file compares the stores of a user's program. raftviz sees them only through GET.
 
-// lingerParts has the waits between the attempts of a comparison, as parts of the program's patience. A program can apply
-// entries on the real clock, long after its loop has got them. So a difference counts only if it lasts.
-var lingerParts = []int{100, 30, 10}
-
 // topic is something that a comparison asks for.
 type topic struct {
 	request wire.Request
@@ -24,38 +20,44 @@ type topic struct {
 	key string
 }
 
-// compare implements Lab.Compare.
-func (l *processes) compare() (*comparison, error) { return l.whileWrong(l.compareOnce) }
+// asking says when a comparison waits for the answers that need the cluster, such as that of a linearizable GET.
+type asking uint8
 
-// whileWrong repeats a comparison while it has a wrong answer, and lets the processes run on the real clock meanwhile.
-func (l *processes) whileWrong(compare func() (*comparison, error)) (*comparison, error) {
-	c, err := compare()
-	for _, parts := range lingerParts {
-		if err != nil || c.FirstWrong() == nil {
-			break
-		}
-		if m := l.nextUp(0); m != nil {
-			m.stepped.Do(wire.Command{Kind: wire.Linger, Parts: parts})
-			l.updateMember(m, nil)
-		}
-		c, err = compare()
-	}
-	return c, err
+const (
+	allAtOnce asking = iota
+	oneByOne
+	withoutSteps // it does not wait
+)
+
+// askedGets is what only the comparison of a program has.
+type askedGets struct {
+	// topics has an element for each row.
+	topics []topic
+	// neededCluster is set if an answer has not come at once. hasOverlapped is set if other requests were sent meanwhile.
+	neededCluster, hasOverlapped bool
+	// hasProposed is set if a GET has proposed an entry. early names one that was answered before its commit, nil for none.
+	hasProposed bool
+	early       *say.Text
 }
 
-func (l *processes) compareOnce() (*comparison, error) {
+func (l *processes) compareOnce(how asking) (*comparison, error) {
 	if err := l.settleWhileAsking(); err != nil {
 		return nil, err
 	}
 	past := agreement.Read(l.Walk)
-	c, topics := l.newComparison(isAtRestIn(past)), l.topics(past)
-	calls := l.askAll(c.Nodes, topics)
-	if slices.ContainsFunc(slices.Concat(calls...), isOpen) { // a linearizable GET needs the cluster
-		if err := l.settleWhileAsking(); err != nil {
-			return nil, err
-		}
+	return l.compareTopics(l.topics(past), past, how)
+}
+
+func (l *processes) compareTopics(topics []topic, past *agreement.Past, how asking) (*comparison, error) {
+	c := l.newComparison(isAtRestIn(past))
+	c.topics = topics
+	calls, err := l.askAll(c, how)
+	if err != nil {
+		return nil, err
 	}
-	l.judgeAll(c, topics, calls, past)
+	for i, t := range topics {
+		l.addRow(c, t, calls[i], past)
+	}
 	return c, nil
 }
 
@@ -104,40 +106,76 @@ func (l *processes) topics(past *agreement.Past) (all []topic) {
 	return all
 }
 
-// askAll returns for each topic the call to each node. A node can stop meanwhile, and then has not answered.
-func (l *processes) askAll(nodes []view.NodeID, topics []topic) [][]*debuggee.Call {
-	calls := make([][]*debuggee.Call, len(topics))
-	for i, t := range topics {
-		for _, id := range nodes {
-			call := &debuggee.Call{}
-			if m := l.memberUp(id); m != nil {
-				call = m.stepped.Send(t.request, debuggee.OfComparison)
-				l.updateMember(m, nil)
+// askAll returns for each topic the call to each node.
+func (l *processes) askAll(c *comparison, how asking) ([][]*debuggee.Call, error) {
+	calls := make([][]*debuggee.Call, len(c.topics))
+	for i, t := range c.topics {
+		for _, id := range c.Nodes {
+			call := l.askFor(t, id)
+			calls[i], c.neededCluster = append(calls[i], call), c.neededCluster || isOpen(call)
+			if how != oneByOne || !isOpen(call) {
+				continue
 			}
-			calls[i] = append(calls[i], call)
+			if err := l.settleWhileAsking(); err != nil {
+				return nil, err
+			}
 		}
 	}
-	return calls
+	c.hasOverlapped = how == allAtOnce && slices.ContainsFunc(slices.Concat(calls...), isOpen)
+	if c.hasOverlapped {
+		return calls, l.settleWhileAsking()
+	}
+	return calls, nil
 }
 
-// judgeAll adds a row for each topic to a comparison.
-func (l *processes) judgeAll(c *comparison, topics []topic, calls [][]*debuggee.Call, past *agreement.Past) {
-	for i, t := range topics {
-		row := view.ComparedRow{Request: t.request.String(), Key: t.key, Answers: say.Each(calls[i], (*debuggee.Call).Answer)}
-		q := agreement.Question{Nodes: c.Nodes, Answers: row.Answers, Leader: l.leaderOfAll(c.Nodes)}
-		var put *view.Request
-		if t.key != "" {
-			put, q.Logged = past.Allowed(t.key, c.Applied)
-		}
-		if judgeRow(&row, q, put); row.Logged != nil && !l.logDecides(t.key) {
-			q.Logged = nil
-			judgeRow(&row, q, nil)
-		}
-		c.Rows, c.asked = append(c.Rows, row), c.asked+1
-		if slices.ContainsFunc(row.Answers, view.Answer.ShowsStore) {
-			c.answered++
+// askFor sends a GET. The node can have stopped during the comparison, and then does not answer.
+func (l *processes) askFor(t topic, id view.NodeID) *debuggee.Call {
+	m := l.memberUp(id)
+	if m == nil {
+		return &debuggee.Call{}
+	}
+	call := m.stepped.Send(t.request, debuggee.OfComparison)
+	l.updateMember(m, nil)
+	return call
+}
+
+// addRow judges the answers of the nodes to a topic.
+func (l *processes) addRow(c *comparison, t topic, calls []*debuggee.Call, past *agreement.Past) {
+	row := view.ComparedRow{Request: t.request.String(), Key: t.key, Answers: say.Each(calls, (*debuggee.Call).Answer), Varies: l.varying[t.request]}
+	if !row.Varies {
+		l.judgeAnswers(c, &row, past)
+	}
+	c.Rows, c.asked = append(c.Rows, row), c.asked+1
+	if !row.Varies && slices.ContainsFunc(row.Answers, view.Answer.ShowsStore) {
+		c.answered++
+	}
+	for i, call := range calls {
+		c.hasProposed = c.hasProposed || call.HasProposed()
+		if call.IsEarly && c.early == nil {
+			c.early = say.New("%v has answered %s before it had that request's own entry as committed", c.Nodes[i], say.OneLine(row.Request))
 		}
 	}
+}
+
+func (l *processes) judgeAnswers(c *comparison, row *view.ComparedRow, past *agreement.Past) {
+	q := agreement.Question{Nodes: c.Nodes, Answers: row.Answers, Leader: l.leaderOfAll(c.Nodes)}
+	var put *view.Request
+	if row.Key != "" {
+		put, q.Logged = past.Allowed(row.Key, c.Applied)
+	}
+	if judgeRow(row, q, put); row.Logged != nil && !l.logDecides(put) {
+		q.Logged = nil
+		judgeRow(row, q, nil)
+	}
+	if row.Wrong != nil && l.isOnlyGuessed(row.Key, past) && l.differsFromStart(row.Key) {
+		row.Wrong = nil
+	}
+}
+
+// isOnlyGuessed reports whether a key is known only from the path of a write. Nobody has asked for its GET then.
+func (l *processes) isOnlyGuessed(key string, past *agreement.Past) bool {
+	isItsGet := func(r sentRequest) bool { return r.Request == l.cluster.Forms.Get.Fill(key, "") }
+	return key != "" && !slices.Contains(past.Keys(), key) && !slices.ContainsFunc(l.ofUser, isItsGet)
 }
 
 // leaderOfAll returns the leader if the members have caught up with it, and the network has no fault. Otherwise it returns 0.
@@ -177,11 +215,9 @@ func (l *processes) compareWithLastGet(m *member, key string) *comparison {
 		return nil
 	}
 	past, topics := agreement.Read(l.Walk), []topic{{request: l.cluster.Forms.Get.Fill(key, "")}}
-	c, _ := l.whileWrong(func() (*comparison, error) {
-		c := l.newComparison(isAtRestIn(past))
-		l.judgeAll(c, topics, l.askAll(c.Nodes, topics), past)
-		return c, nil
-	})
+	compare := func() (*comparison, error) { return l.compareTopics(topics, past, withoutSteps) }
+	c, _ := compare() // only a step can fail
+	c, _ = l.confirm(c, compare)
 	if c.FirstWrong() == nil {
 		return nil
 	}

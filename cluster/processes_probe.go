@@ -28,7 +28,7 @@ const (
 // judge returns the violations that a probe confirms. unjudged says why the first other one does not count, nil for none.
 func (l *processes) judge(at int) (confirmed []*view.Violation, unjudged *say.Text) {
 	for _, wrong := range l.recorder.Safety.WrongReads(at) {
-		if doubt := l.doubtAbout(wrong.Key, view.ReadRequest, wrong.Violation.Steps[1]); doubt != nil {
+		if doubt := l.doubtAboutRead(wrong.Key, wrong.Violation.Steps[1]); doubt != nil {
 			unjudged = cmp.Or(unjudged, say.New("the values of %s cannot be judged, because %s", wrong.Key, doubt))
 			continue
 		}
@@ -39,14 +39,48 @@ func (l *processes) judge(at int) (confirmed []*view.Violation, unjudged *say.Te
 	return confirmed, unjudged
 }
 
-// logDecides reports whether a get of a key must return the value of its last put. That also holds for a program that keeps
-// nothing, because no meaning of a put explains that.
-func (l *processes) logDecides(key string) bool {
-	return l.doubtAbout(key, view.GetRequest, l.Len()) == nil || l.probePlainPut(key).keepsNothing
+// logDecides reports whether a get must return the value of the last put of its key. That also holds for a program that keeps
+// nothing, because no meaning of a put explains that. A later entry without a label can be the retry of any put.
+func (l *processes) logDecides(last *view.Request) bool {
+	if l.cluster.HasFurtherEntry(last.Step, l.Len()) || l.changeByItself(last.Step, l.Len()) != nil {
+		return false
+	}
+	if l.doubtAbout(last.Key, view.GetRequest, l.Len()) == nil {
+		return true
+	}
+	return l.cluster.Forms.GetShowsPut() && l.probePlainPut(last.Key).keepsNothing
+}
+
+// changeByItself returns why a value can have changed without a request between two steps, as by its expiry. Otherwise it is nil.
+func (l *processes) changeByItself(from, to int) *say.Text {
+	switch {
+	case l.cluster.HasUnaskedEntry(from, to):
+		return say.New("the program has committed an entry of its own, which may have changed it")
+	case slices.ContainsFunc(l.clockMoves, func(step int) bool { return from <= step && step <= to }):
+		return say.New("it may have expired when the clock moved")
+	}
+	return nil
+}
+
+// doubtAboutRead is doubtAbout for a read that was answered in a step.
+func (l *processes) doubtAboutRead(key string, at int) *say.Text {
+	firstPut := at
+	for _, put := range l.recorder.Safety.Puts(at) {
+		if put.Key == key {
+			firstPut = min(firstPut, put.Step)
+		}
+	}
+	if doubt := l.changeByItself(firstPut, at); doubt != nil {
+		return doubt
+	}
+	return l.doubtAbout(key, view.ReadRequest, at)
 }
 
 // showsPlainValues reports whether a get returns only the value, without a time or the name of the node.
 func (l *processes) showsPlainValues(key string) bool { return l.probePlainPut(key).doubt == nil }
+
+// differsFromStart reports whether the nodes answer a get differently before any write, as a page that names its node does.
+func (l *processes) differsFromStart(key string) bool { return l.probePlainPut(key).differsByNode }
 
 func (l *processes) probePlainPut(key string) probeResult {
 	return l.probeOnce(probe{key, view.GetRequest, []probedWrite{{key: key, value: "1"}}})
@@ -96,6 +130,8 @@ type probeResult struct {
 	doubt *say.Text
 	// keepsNothing is set if it has had no value after its first put.
 	keepsNothing bool
+	// differsByNode is set if two nodes have had different values before any write.
+	differsByNode bool
 }
 
 // lastWrites returns the writes that a probe of a key repeats, in their order.
@@ -151,16 +187,24 @@ func failedProbe(err error) probeResult {
 	return probeResult{doubt: say.New("a probe has failed: %s", say.OfError(err))}
 }
 
-// tryWrites runs a probe on this cluster. It repeats the last write, as the network can.
+// tryWrites runs a probe on this cluster. It repeats the last write, as the network can. It also repeats the user's requests
+// at the end, because a later put can overtake them.
 func (l *processes) tryWrites(p probe) probeResult {
+	began := l.tick
 	switch first, err := l.valueOf(p); {
 	case err != nil:
 		return failedProbe(err)
+	case p.kind == view.GetRequest && l.tick > began:
+		return probeResult{doubt: say.New("a get needs ticks, and a comparison makes none")}
 	case first.Found:
-		return probeResult{doubt: say.New("a probe has read %s before any put", sayRead(first))}
+		get := l.cluster.Forms.Get.Fill(p.key, "")                                            // a get would start a probe of its own
+		other, _ := l.answerTo(l.HTTP(get.Method, get.Target, get.Body, slices.Max(l.first))) // an error leaves it without a value
+		differs := other.HasValue() && other.Body != first.Value
+		return probeResult{doubt: say.New("a probe has read %s before any put", sayRead(first)), differsByNode: differs}
 	}
 	var want view.Request
-	for i, w := range slices.Concat(p.writes, p.writes[max(len(p.writes)-1, 0):]) {
+	ofUser := slices.DeleteFunc(slices.Clone(p.writes), func(w probedWrite) bool { return w.key != "" })
+	for i, w := range slices.Concat(p.writes, p.writes[max(len(p.writes)-1, 0):], ofUser) {
 		written, err := l.write(w)
 		if err != nil {
 			return failedProbe(err)
@@ -172,7 +216,7 @@ func (l *processes) tryWrites(p probe) probeResult {
 		case err != nil:
 			return failedProbe(err)
 		case read.Found != want.Found || read.Value != want.Value:
-			return probeResult{say.New("a probe has read %s after %v", sayRead(read), written), i == 0 && !read.Found}
+			return probeResult{doubt: say.New("a probe has read %s after %v", sayRead(read), written), keepsNothing: i == 0 && !read.Found}
 		}
 	}
 	return probeResult{}

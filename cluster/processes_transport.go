@@ -60,8 +60,8 @@ func (l *processes) dismiss(id view.NodeID) {
 }
 
 // ProgramWarnings returns the likely mistakes of a user's program up to step number `at` that are neither a breach nor a
-// violation: panics in HTTP handlers, messages that the transports have lost between members, and members that process no
-// further Ready. It returns nil for another cluster.
+// violation: panics in HTTP handlers, messages that the transports have lost between members, entries that were committed
+// twice, and members that process no further Ready. It returns nil for another cluster.
 func (l *Lab) ProgramWarnings(at int) []*say.Text {
 	if l.processes == nil {
 		return nil
@@ -69,6 +69,7 @@ func (l *Lab) ProgramWarnings(at int) []*say.Text {
 	v := &l.Step(at).View
 	members := newestConfig(v)
 	all := slices.Concat(l.processes.cluster.HandlerPanics(at), l.processes.cluster.Gaps(at, members.Has))
+	all = append(all, say.Each(l.processes.cluster.Repeats(at), debuggee.Repeat.Say)...)
 	for _, n := range v.Nodes {
 		if halt := nodefacts.Halt(n); halt != nil && members.Has(n.ID) {
 			all = append(all, halt)

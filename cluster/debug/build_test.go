@@ -51,7 +51,7 @@ func TestOtherProgramsGetOneLine(t *testing.T) {
 	} {
 		refused(t, module(t, source), want)
 	}
-	refused(t, module(t, edited(t, "	flag.Parse()", `	log.Fatal(os.Chdir("state"))`)), "no such file or directory; it runs in an empty temporary folder")
+	refused(t, module(t, edited(t, "	flag.Parse()", `	log.Fatal(os.Chdir("state"))`)), "no such file or directory; it runs in a temporary folder, and --files DIR")
 	dir := module(t, edited(t))
 	refused(t, dir, "flag provided but not defined: -fast; give the program's flags after --", "--fast")
 	refused(t, module(t, edited(t, " *id,\n", " 1,\n")), "n2 does not start: it has started raft with the ID 1")

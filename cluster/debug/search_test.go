@@ -4,6 +4,7 @@ package debug_test
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"maps"
 	"runtime"
@@ -12,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"raftviz/cluster/debug"
 	"raftviz/cluster/explore"
 	"raftviz/cluster/internal/debuggee"
 	"raftviz/cluster/labtest"
@@ -92,7 +94,11 @@ var (
 		},
 		"a lost snapshot is not reported": {
 			edits: []string{"node.ReportSnapshot(", "func(uint64, raft.SnapshotStatus) {}("},
-			want:  []string{"The cluster does not recover", "still waits for"},
+			want:  []string{"The cluster does not recover", "still waits for", "waits for a report about its snapshot"},
+		},
+		"apply reads the clock": {
+			edits:    []string{setValue, setValue + `; if c.Val == "lock" && time.Since(time.Unix(` + fmt.Sprint(time.Now().Unix()) + `, 0)) > 12*time.Hour { s.values[c.Key] = "free" }`},
+			requests: []string{"PUT /l lock"}, want: []string{"wrong after a restart", "time.Now"},
 		},
 		"a handler panics": {
 			edits: []string{"member, namesMember :=", `_ = body[len(r.Method)/5*9:]; member, namesMember :=`}, requests: []string{"PATCH /c"},
@@ -199,6 +205,31 @@ func TestThePlainBuildMustCommit(t *testing.T) {
 	o.OnlyFirst = true
 	if bugs, _ := search(t, p, o); len(bugs) != 1 || bugs[0].Kind != "plain-build" {
 		t.Errorf("the findings are %q", say.Each(bugs, tell))
+	}
+}
+
+// The program ticks slowly, and a put ends it while it may still lack a leader.
+func TestThePlainBuildGetsTimeForItsElection(t *testing.T) {
+	labtest.OnlyLong(t)
+	t.Parallel()
+	p := smallNode(t, "time.NewTicker(tickInterval)", "time.NewTicker(4*tickInterval)",
+		"return node.Propose(ctx, data)", `if time.Since(began) < 10*time.Second { log.Fatal("no leader") }; return node.Propose(ctx, data)`,
+		"func newStore()", "var began = time.Now()\nfunc newStore()")
+	if failure := must(p.RunPlain(t.Context(), 3)); failure != nil {
+		t.Error(failure)
+	}
+}
+
+func TestAProgramWithoutKeysIsSearchedInAPreparedFolder(t *testing.T) {
+	labtest.OnlyLong(t)
+	t.Parallel()
+	files := t.TempDir()
+	write(t, files+"/data/settings", "")
+	dir := module(t, edited(t, "\tflag.Parse()", `flag.Parse(); must(os.Chdir("data"))`, "r.Method == http.MethodPut &&", `r.Method == "PATCH" &&`))
+	p := must(debug.BuildWith(t.Context(), dir, debug.Options{Arguments: lowThreshold, Patience: patience, Files: files}))
+	bugs, result := search(t, p, searchOptions(3, "PATCH /o/a {n}\n{n}", "GET /o/a"))
+	if len(bugs) > 0 || result.Notes.Requests[0].Succeeded == 0 || strings.Contains(result.Unseen.String(), "real transport") {
+		t.Error(say.Each(bugs, tell), result.Notes, result.Unseen)
 	}
 }
 

@@ -10,6 +10,8 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/report"
+	"raftviz/cluster/script"
 	"raftviz/cluster/view"
 )
 
@@ -126,5 +128,40 @@ func TestScriptsGetTheAnswersOfAProgram(t *testing.T) {
 	r.do("isolate 3; fill 1; fill 2; settle; put y 2; fill 1000; put y 3; settle; fill 9; settle; heal; until caughtUp; compare")
 	r.do("expect all(1..3, node(#).commit == 1019); get y via 3; expect answer.body == '3'")
 	r.saw(view.AppliedSnapshot, "n3 recovered")
+	r.findsNothing()
+}
+
+func TestAnAnswerKeepsAllItsBytes(t *testing.T) {
+	labtest.OnlyLong(t)
+	t.Parallel()
+	p := smallNode(t, "body, isText := readText(w, r)", `switch r.URL.Path {
+		case "/o/binary": w.Write([]byte{byte(0x80 + *id)}); return
+		case "/o/long": fmt.Fprintf(w, "%600000s%600000d", "", *id); return
+		case "/lines": fmt.Fprint(w, "a\nb"); return
+		}
+		body, isText := readText(w, r)`)
+	start(t, p).violates(elected+"http GET /o/binary", "compare", `"\x82" on n2`)
+	start(t, p).violates(elected+"http GET /o/long", "compare", "in the part that is not shown")
+	var out strings.Builder
+	format := report.Commands(func(_ view.Weight, text string) string { return text })
+	err := report.Run(t.Context(), must(script.Parse("lines", "http GET /lines via 1\nget lines via 1")), start(t, p).Session, &out, format)
+	if err != nil || strings.Count(out.String(), `a\nb`) != 2 {
+		t.Errorf("%v\n%s", err, &out)
+	}
+}
+
+func TestAHandlerThatProposesAgainGetsOnlyAWarning(t *testing.T) {
+	labtest.OnlyLong(t)
+	t.Parallel()
+	r := start(t, smallNode(t, "outcome, err := proposeAndWait(ctx, c)", `first, cancel := context.WithTimeout(ctx, 300*time.Millisecond)
+		defer cancel()
+		outcome, err := proposeAndWait(first, c)
+		if err != nil { outcome, err = proposeAndWait(ctx, c) }`))
+	if out := r.do(elected + "put x 1; settle; isolate 2; put x 2 via 2; settle; heal; run 4; compare; check"); strings.Contains(out, "twice") {
+		t.Errorf("the first proposal was lost, but check says: %s", out)
+	}
+	if out := r.do("isolate 1; put x 3; tick 1 4; heal; until caughtUp; check"); !strings.Contains(out, "has committed its entry twice") {
+		t.Errorf("check says: %s", out)
+	}
 	r.findsNothing()
 }

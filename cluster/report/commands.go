@@ -157,7 +157,7 @@ func (w *commandWriter) done(output say.Sayer, err error) {
 		if f.omitted > 0 && i == len(f.shown)-1 {
 			w.line(view.Minor, fmt.Sprintf("… %d more events like these …", f.omitted))
 		}
-		w.line(e.Kind.Weight(), e.In(w.p))
+		w.line(e.Kind.Weight(), say.OneLine(e.In(w.p)))
 	}
 	if f.remedy != nil {
 		w.line(view.Usual, f.remedy.In(w.p))
@@ -167,7 +167,7 @@ func (w *commandWriter) done(output say.Sayer, err error) {
 	}
 	switch {
 	case f.answered == 1:
-		w.line(view.Usual, f.answer.In(w.p))
+		w.line(view.Usual, say.OneLine(f.answer.In(w.p)))
 	case f.answered > 1:
 		w.line(view.Usual, fmt.Sprintf("%d requests of clients are answered", f.answered))
 	}

@@ -145,7 +145,7 @@ func (w *traceWriter) step(_ string, before *view.View, s *view.Step) {
 // name. raft has the messages that raft logged, and texts has all other events.
 func eventTexts(p say.Printer, events []view.Event, node string) (texts, raft []string) {
 	for _, e := range events {
-		text := say.Printable(e.In(p))
+		text := say.OneLine(e.In(p))
 		if node != "" {
 			text = strings.TrimPrefix(strings.TrimPrefix(text, node+"'s "), node+" ")
 		}

@@ -22,6 +22,9 @@ var obeyed = regexp.MustCompile(`[\x00-\x08\x0b-\x1f\x7f-\x{9f}\x{61c}\x{200e}\x
 // characters, so it escapes those that a terminal obeys, and bytes that are not UTF-8.
 func Printable(text string) string { return obeyed.ReplaceAllStringFunc(UTF8(text), Escape) }
 
+// OneLine is Printable, but also escapes line breaks.
+func OneLine(text string) string { return strings.ReplaceAll(Printable(text), "\n", `\n`) }
+
 // UTF8 returns a text with an escape sequence such as `\xd5` for each byte that is not UTF-8. Terminals and JSON
 // replace all these bytes with the same character, so two names of files in another encoding would look the same.
 func UTF8(text string) string {

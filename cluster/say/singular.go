@@ -11,10 +11,11 @@ var (
 	// counted matches the words after a count: a noun, and the verb that belongs to it, if there is one.
 	counted = regexp.MustCompile(`^ (?:(?:more|older|applied|committed|connected|incoming|pasted) )?` +
 		`(bytes|clusters|commands|entries|files|keys|lessons|lines|members|messages|minutes|MsgApps|nodes|operations|` +
+		`changes|comparisons|crashes|elections|faults|snapshots|` +
 		`questions|records|requests|runs|seeds|stages|steps|students|ticks|voters|votes)\b` +
 		`(?:(?: (?:of|from) [^,;:]*?)? (are|have|wait|were)\b)?`)
 	// irregular has the singular forms that do not just lack the final s.
-	irregular = map[string]string{"entries": "entry", "are": "is", "have": "has", "wait": "waits", "were": "was"}
+	irregular = map[string]string{"crashes": "crash", "entries": "entry", "are": "is", "have": "has", "wait": "waits", "were": "was"}
 )
 
 // singular returns a format in which the English words after each count of 1 are singular: "in %d tick". It runs when a

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 
 	"raftviz/cluster/explore"
+	"raftviz/cluster/internal/debuggee"
 	"raftviz/cluster/say"
 )
 
@@ -39,6 +40,11 @@ func withoutBug(r explore.ProgramResult) say.Sayer {
 	var l say.Lines
 	l.Paragraph(say.New("Nothing was found in %d runs. This is no proof.", r.Runs))
 	l.Paragraph(say.New("The runs had %s.", r.Tried))
+	if r.Notes != nil {
+		for _, note := range r.Notes.Sentences {
+			l.Paragraph(note)
+		}
+	}
 	l.Paragraph(say.New("The search cannot see: %s.", r.Unseen))
 	return &l
 }
@@ -88,7 +94,8 @@ const exploredProgramSteps = 3000
 func (b *branch) ownRequests() (all []string) {
 	for _, d := range b.done {
 		if a := d.command.Whole().Args; a["METHOD"] != nil {
-			request := strings.Join([]string{a.Text("METHOD"), a.Text("PATH"), a.Text("BODY")}, " ")
+			body, _ := debuggee.BodyOf(a) // the command has run
+			request := strings.Join([]string{a.Text("METHOD"), a.Text("PATH"), body}, " ")
 			if explore.CheckRequest(request) == nil && !slices.Contains(all, request) {
 				all = append(all, request)
 			}

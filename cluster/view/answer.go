@@ -62,6 +62,10 @@ type ComparedRow struct {
 	Wrong []NodeID
 	// Logged is the last committed put of the key, if it has decided which nodes are Wrong. Otherwise it is nil.
 	Logged *Request
+	// Varies is set if one node has answered differently each time without a write. No answer is Wrong then.
+	Varies bool
+	// Overlap is set if the answers are Wrong only while several requests are open. It says so.
+	Overlap *say.Text
 }
 
 // Name returns the key of the row, or its request if it has none.

@@ -26,7 +26,7 @@ import (
 
 // programFlags need a user's program, and ownNodeFlags need raftviz's own nodes.
 var (
-	programFlags = []string{"put", "read", "request"}
+	programFlags = []string{"put", "read", "request", "files"}
 	ownNodeFlags = []string{"raft", "async", "violate", "loop"}
 )
 
@@ -55,7 +55,7 @@ func (e *exploration) runProgram(c *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	t.requests = e.declared
+	t.declarations = e.declared
 	if err := e.checkForProgram(c); err != nil {
 		return err
 	}
@@ -151,7 +151,7 @@ func (p *programExploration) print(indent int, text string, hangs bool) error {
 		hanging = 2
 	}
 	p.clearBar()
-	for line := range strings.Lines(say.WrapHanging(say.Printable(text), p.columns()-indent, hanging) + "\n") {
+	for line := range strings.Lines(say.WrapHanging(say.OneLine(text), p.columns()-indent, hanging) + "\n") {
 		if _, err := fmt.Fprint(p.text, strings.Repeat(" ", indent), line); err != nil {
 			return err
 		}
@@ -249,7 +249,9 @@ func (p *programExploration) printEnd(r explore.ProgramResult) error {
 		lines = append(lines, in.F("%s in %d runs, in %.0f s. One mistake can hide or cause another, so search again after a fix.", found, r.Runs, s.Seconds))
 	}
 	if r.Runs > 0 {
-		lines = append(lines, in.F("The runs had %s.", r.Tried), in.F("The search cannot see: %s.", r.Unseen))
+		lines = append(lines, in.F("The runs had %s.", r.Tried))
+		lines = append(lines, p.keepNotes(r)...)
+		lines = append(lines, in.F("The search cannot see: %s.", r.Unseen))
 	}
 	errs := []error{p.print(0, "", false)}
 	for _, line := range lines {
@@ -262,9 +264,20 @@ func (p *programExploration) printEnd(r explore.ProgramResult) error {
 	return cmp.Or(errs...)
 }
 
+// keepNotes adds the notes of a search to the summary, and returns their sentences.
+func (p *programExploration) keepNotes(r explore.ProgramResult) (lines []string) {
+	for _, c := range r.Notes.Requests {
+		p.summary.Requests = append(p.summary.Requests, requestCount{c.Request, c.Sent, c.Succeeded})
+	}
+	for _, note := range r.Notes.Sentences {
+		p.summary.Notes, lines = append(p.summary.Notes, note.String()), append(lines, p.in.Say(note))
+	}
+	return lines
+}
+
 // debugLine returns the command line that gives a script to raftviz debug with a flag.
 func (p *programExploration) debugLine(flag, file string) string {
-	return shellquote.Join(slices.Concat([]string{"raftviz", "debug", flag, file}, p.target.words())...)
+	return shellLine(slices.Concat([]string{"raftviz", "debug", flag, file}, p.target.words()))
 }
 
 // again returns the command line that finds the same bug again, with only its seed.
@@ -281,5 +294,19 @@ func (p *programExploration) again(seed uint64) string {
 	for _, request := range p.ownRequests {
 		add(true, "--request", request)
 	}
-	return say.Printable(shellquote.Join(append(words, p.target.words()...)...))
+	if p.Safety {
+		words = append(words, "--safety")
+	}
+	return shellLine(append(words, p.target.words()...))
+}
+
+// shellLine returns words as one line for a shell. A word with a control character gets the form $'…'.
+func shellLine(words []string) string {
+	escape := strings.NewReplacer(`\`, `\\`, `'`, `\'`).Replace
+	return strings.Join(say.Each(words, func(word string) string {
+		if say.OneLine(word) == word {
+			return shellquote.Join(word)
+		}
+		return "$'" + say.OneLine(escape(word)) + "'"
+	}), " ")
 }

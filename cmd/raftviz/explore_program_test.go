@@ -124,3 +124,9 @@ func TestAnInterruptedSearchKeepsItsFindingAndLeavesNothing(t *testing.T) {
 	awaitProcesses(t, c.tmp, 0)
 	checkEmpty(t, c.tmp)
 }
+
+func TestACommandLineStaysOneLine(t *testing.T) {
+	if got, want := shellLine([]string{"a b", "it's\n\\"}), `'a b' $'it\'s\n\\'`; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}

@@ -87,7 +87,23 @@ func SayAnswers(nodes []view.NodeID, row *view.ComparedRow) *say.Text {
 		same := slices.DeleteFunc(left, func(id view.NodeID) bool { return slices.Contains(others, id) })
 		parts, left = append(parts, say.New("%s on %s", a, SayNodes(same))), others
 	}
-	return say.New("%s gives %s", say.Printable(row.Request), SayAll(parts))
+	text := say.New("%s gives %s", say.Printable(row.Request), SayAll(parts))
+	if hidesDifference(row.Answers) {
+		return say.New("%s; they differ in the part that is not shown", text)
+	}
+	return text
+}
+
+// hidesDifference reports whether two different answers look the same when they are shortened.
+func hidesDifference(answers []view.Answer) bool {
+	return slices.ContainsFunc(answers, func(a view.Answer) bool {
+		return slices.ContainsFunc(answers, func(b view.Answer) bool { return !a.Means(b) && a.String() == b.String() })
+	})
+}
+
+// SayVaries says why a GET is not compared.
+func SayVaries(request string) *say.Text {
+	return say.New("%s cannot be compared, because its answer changes when one node is asked twice", say.OneLine(request))
 }
 
 // SayNodes returns "n1", "n1 and n3" or "n1, n2 and n3".

@@ -4,7 +4,11 @@ import (
 	"encoding/json"
 	"net/url"
 	"regexp"
+	"strconv"
 	"strings"
+	"unicode/utf8"
+
+	"raftviz/cluster/say"
 )
 
 var (
@@ -32,4 +36,31 @@ func escapeJSON(text string) string {
 	encoder.SetEscapeHTML(false)
 	_ = encoder.Encode(text) // each string can be encoded
 	return strings.TrimSuffix(strings.TrimPrefix(line.String(), `"`), "\"\n")
+}
+
+// Escaped is the word after a body of the command "http" that has Go's escape sequences. A command is one line.
+const Escaped = "escaped"
+
+// EscapeBody returns a body as it stands before Escaped.
+func EscapeBody(body string) string {
+	quoted := strconv.Quote(body)
+	return strings.ReplaceAll(quoted[1:len(quoted)-1], `\"`, `"`)
+}
+
+// BodyOf returns the body in the arguments of the command "http".
+func BodyOf(args map[string]any) (string, error) {
+	rest, _ := args["BODY"].(string)
+	if args[Escaped] != Escaped {
+		return rest, nil
+	}
+	var body strings.Builder
+	for rest != "" {
+		r, isCharacter, tail, err := strconv.UnquoteChar(rest, 0)
+		if err != nil || !isCharacter && r >= utf8.RuneSelf {
+			return "", say.Errorf("http: the body has a wrong escape sequence; allowed are sequences such as %s", `\n, \r, \\, \x00, \u00e9`)
+		}
+		body.WriteRune(r)
+		rest = tail
+	}
+	return body.String(), nil
 }

@@ -23,6 +23,9 @@ type Call struct {
 	Waits bool
 	wire.Response
 	http wire.Request
+	// IsEarly is set if the answer has come before the node had the request's own entry as committed.
+	IsEarly bool
+	entries entriesOfCall
 }
 
 // Purpose says who wants the answer to a Call.
@@ -38,6 +41,9 @@ const (
 // Answer returns the answer so far.
 func (c *Call) Answer() view.Answer { return view.Answer{Status: c.Status, Body: c.Body} }
 
+// HasProposed reports whether the request is known to have proposed an entry.
+func (c *Call) HasProposed() bool { return c.entries.isProposed }
+
 // Succeeded reports whether the program has done what was asked. A key without a value is no failure.
 func (c *Call) Succeeded() bool {
 	asksForValue := c.Request != nil && !c.isPut()
@@ -50,7 +56,7 @@ func (c *Call) isPut() bool { return c.Request != nil && c.Request.Kind == view.
 func (c *Call) Say() *say.Text {
 	const maxColumns = 100
 	request := say.Cut(c.http.String(), maxColumns)
-	body := say.Cut(say.Printable(strings.TrimSpace(c.Body)), maxColumns)
+	body := say.Cut(say.OneLine(strings.TrimSpace(c.Body)), maxColumns)
 	switch {
 	case c.Status == 0:
 		return say.New("%s has failed: %s", request, body)
@@ -91,6 +97,9 @@ func (p *Process) Ask(r *view.Request, wantsCommit bool) *Call {
 // Send sends any request to the process's own port.
 func (p *Process) Send(r wire.Request, purpose Purpose) *Call {
 	c := &Call{Purpose: purpose, http: r}
+	if purpose == OfUser {
+		p.UserCalls = append(p.UserCalls, c)
+	}
 	p.send(c)
 	return c
 }
@@ -115,7 +124,10 @@ func (p *Process) send(c *Call) {
 func (cs *clients) answered(r *wire.Response) {
 	i := slices.IndexFunc(cs.open, func(c *Call) bool { return c.http.Number == r.Number })
 	c := cs.open[i]
-	c.Response = *r
+	c.Response, c.IsEarly = *r, c.entries.isPending()
+	if r.Binary != nil {
+		c.Body, c.Binary = string(r.Binary), nil
+	}
 	cs.open, cs.settled = slices.Delete(cs.open, i, i+1), append(cs.settled, c)
 	if mayStillPropose := c.Succeeded() && c.isPut(); !mayStillPropose {
 		cs.claim(func(r *view.Request) bool { return r == c.Request })

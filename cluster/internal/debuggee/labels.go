@@ -1,6 +1,7 @@
 package debuggee
 
 import (
+	"crypto/sha256"
 	"encoding/json"
 	"fmt"
 	"hash/crc32"
@@ -105,6 +106,7 @@ func (p *Process) labelProposal(e *raftpb.Entry, isDropped bool) []byte {
 	if r == nil {
 		return plainLabel(e)
 	}
+	p.origins[sha256.Sum256(e.Data)].isPut = true
 	label := kv.Put{Key: r.Key, Val: r.Value, ID: r.ID}.Encode()
 	if !isDropped {
 		p.expect(e.Data, label)

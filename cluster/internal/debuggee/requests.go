@@ -172,6 +172,11 @@ type Requests struct {
 	PutGuess, ReadGuess *say.Text
 }
 
+// GetShowsPut reports whether Get must show the value of a put: it has the same path, or the user has declared a read.
+func (r Requests) GetShowsPut() bool {
+	return r.Get.Target == r.PlainPut.Target || r.Read.Exists() && r.ReadGuess == nil
+}
+
 // Guesses returns the guesses that are not nil.
 func (r Requests) Guesses() []*say.Text {
 	return slices.DeleteFunc([]*say.Text{r.PutGuess, r.ReadGuess}, func(t *say.Text) bool { return t == nil })

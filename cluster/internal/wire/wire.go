@@ -37,18 +37,19 @@ const (
 
 // These are the other commands.
 const (
-	Resume  Kind = "resume"  // runs the next statement of the loop
-	Wait    Kind = "wait"    // waits again for the end of a Take or a Resume
-	Ask     Kind = "ask"     // sends the Request
-	Fill    Kind = "fill"    // gives raft the Message, a MsgProp. It causes a note Step.
-	Linger  Kind = "linger"  // lets one part in Parts of the patience pass on the real clock
-	Dismiss Kind = "dismiss" // tells the transport that the others have removed this member
+	Resume   Kind = "resume"    // runs the next statement of the loop
+	Wait     Kind = "wait"      // waits again for the end of a Take or a Resume
+	Ask      Kind = "ask"       // sends the Request
+	Fill     Kind = "fill"      // gives raft the Message, a MsgProp. It causes a note Step.
+	Linger   Kind = "linger"    // lets one part in Parts of the patience pass on the real clock
+	TimeTick Kind = "time-tick" // measures the time between the program's own calls of Tick. Note: Millis, 0 if unknown.
+	Dismiss  Kind = "dismiss"   // tells the transport that the others have removed this member
 )
 
 // These notes are the other calls into raft. They have a State too.
 const (
 	Bootstrap       Kind = "bootstrap"
-	Propose         Kind = "propose"           // Type and Data of the entry, Failed
+	Propose         Kind = "propose"           // Type and Data of the entry, Failed, Request
 	ReadIndex       Kind = "read-index"        // Data
 	ApplyConfChange Kind = "apply-conf-change" // Data is the argument, as a ConfChangeV2.
 	Stop            Kind = "stop"              // Callers
@@ -93,6 +94,8 @@ type Command struct {
 	Request *Request        `json:",omitempty"`
 	// Connected has the nodes with which the process could have a connection now. Each command has it.
 	Connected []uint64 `json:",omitempty"`
+	// LaterSeconds is the time by which the program's clock is ahead of the real one. Each command has it.
+	LaterSeconds int `json:",omitempty"`
 	// Port is the one for clients. PatienceMillis limits each wait for the program.
 	Port, PatienceMillis int `json:",omitempty"`
 }
@@ -114,13 +117,15 @@ func (r Request) MayWrite() bool { return r.Method != "GET" && r.Method != "HEAD
 type Response struct {
 	Number, Status int
 	Body           string
+	// Binary replaces Body on the pipe, if JSON would damage its bytes.
+	Binary []byte `json:",omitempty"`
 }
 
 // Note is one thing that the process has done.
 type Note struct {
 	Kind                    Kind
 	Term, Index, Peer, Type uint64     `json:",omitempty"`
-	Line, Bytes             int        `json:",omitempty"`
+	Line, Bytes, Millis     int        `json:",omitempty"`
 	Synced, Failed          bool       `json:",omitempty"`
 	Text                    string     `json:",omitempty"`
 	Data                    []byte     `json:",omitempty"`
@@ -132,6 +137,8 @@ type Note struct {
 	Response                *Response  `json:",omitempty"`
 	Config                  *Config    `json:",omitempty"`
 	Transport               *Transport `json:",omitempty"`
+	// Request is the Number of the request for which the program proposes, 0 if that is not known.
+	Request int `json:",omitempty"`
 	// Callers has the stack of a call, from the innermost frame on.
 	Callers []Frame `json:",omitempty"`
 	// Logs has what raft has logged in a call. State is nil if the call has panicked or blocks.

@@ -131,3 +131,13 @@ func TestABlockOfPortsIsClaimedAndChecked(t *testing.T) {
 		t.Errorf("the check of a block with a used port returns %v", err)
 	}
 }
+
+func TestTheFilesOfANodeHaveNoLink(t *testing.T) {
+	dir := t.TempDir()
+	if CheckNodeFiles(dir) != nil || CheckNodeFiles(dir+"/missing") == nil {
+		t.Error("only a folder must be accepted")
+	}
+	if err := os.Symlink(dir, dir+"/link"); err != nil || CheckNodeFiles(dir) == nil {
+		t.Errorf("a link is accepted (%v)", err)
+	}
+}

@@ -41,13 +41,13 @@ func (b *Bug) Script(foundBy, runBy string) string {
 	}
 	script := []string{"# " + b.Title.String()}
 	for _, sentence := range b.Story {
-		script = append(script, engine.Comment(say.Printable(sentence.String()))...)
+		script = append(script, engine.Comment(say.OneLine(sentence.String()))...)
 	}
 	fails := "# It fails until the mistake is fixed: "
 	if b.Repeated < b.Replays {
 		fails = "# It fails only in some runs: "
 	}
-	script = append(script, "#", "# Found by: "+foundBy, fails+runBy, "")
+	script = append(script, "#", "# Found by: "+say.OneLine(foundBy), fails+say.OneLine(runBy), "")
 	return strings.Join(append(script, b.Lines...), "\n") + "\n"
 }
 
@@ -154,7 +154,7 @@ func (s *search) replayed(f *finding) *Bug {
 	var players sync.WaitGroup
 	for i := range replays { // at the same time, because they mostly wait if a loop hangs
 		players.Go(func() {
-			again, err := engine.Play(criteria{program: s.patient, contract: f.kind == onlyBreach}.newJudge(), f.Lines)
+			again, err := engine.Play(criteria{program: s.patient, safety: s.Safety, contract: f.kind == onlyBreach}.newJudge(), f.Lines)
 			s.fail(err)
 			repeated[i] = f.like(again)
 		})

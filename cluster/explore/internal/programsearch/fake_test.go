@@ -50,6 +50,7 @@ func (f fake) program() *debuggee.Program {
 		},
 		RunPlain: func(context.Context, int) (*say.Text, error) { return nil, nil },
 	}
+	p.RunPlainWith = func(context.Context, int, *debuggee.Change) (*say.Text, error) { return nil, nil }
 	p.ForSearch = func(context.Context) (hasty, patient *debuggee.Program) { return new(*p), p }
 	return p
 }
@@ -333,7 +334,7 @@ func (p *fakeProcess) serve(r *wire.Request) {
 func (p *fakeProcess) propose(r *wire.Request) bool {
 	id := p.await(r)
 	data := encode(fakeCommand{id, r.Method, pathOf(r), r.Body})
-	p.called(wire.Note{Kind: wire.Propose, Data: data}, p.Propose(data))
+	p.called(wire.Note{Kind: wire.Propose, Data: data, Request: r.Number}, p.Propose(data))
 	p.after(p.retryTicks, func() {
 		if p.waiting[id] != nil {
 			delete(p.waiting, id)

@@ -3,6 +3,7 @@ package programsearch
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 
 	"raftviz/cluster"
@@ -21,9 +22,10 @@ const (
 	violatedProperty harmKind = iota + 1
 	wrongStore                // a comparison has failed
 	stoppedNode
+	removalPanic // a node has panicked after its own removal
 	stuckLoop    // a statement of the loop does not end
 	laggingNode  // the members do not catch up, although no fault is left
-	noAnswer     // a put or a read does not succeed, although no fault is left
+	noAnswer     // a request does not succeed, although no fault is left
 	handlerPanic // net/http has recovered from a panic
 	onlyBreach   // the Ready contract is breached, without a harm so far
 )
@@ -47,6 +49,10 @@ type finding struct {
 	check string
 	// isExplained is set if a mistake outside of the Ready contract is known to have caused it.
 	isExplained bool
+	// cause is the key of that mistake, if raft shows it.
+	cause string
+	// needsAllLines is set if a correct program could fail a shorter script, as a pop waits without the push before it.
+	needsAllLines bool
 	// hasGap is set if that mistake is in a transport.
 	hasGap bool
 	// lab has the steps of the run. It is closed.
@@ -57,7 +63,8 @@ type finding struct {
 
 // harmNames has the values of Bug.Kind that are not the name of a property or of an obligation.
 var harmNames = map[harmKind]string{
-	stoppedNode: "node-failure", stuckLoop: "stuck-loop", laggingNode: "no-recovery", noAnswer: "no-answer", handlerPanic: "handler-panic",
+	stoppedNode: "node-failure", removalPanic: "node-failure",
+	stuckLoop: "stuck-loop", laggingNode: "no-recovery", noAnswer: "no-answer", handlerPanic: "handler-panic",
 }
 
 // name returns the value of Bug.Kind.
@@ -75,26 +82,45 @@ func (f *finding) like(other *finding) bool {
 
 // signature is equal for findings that are alike.
 func (f *finding) signature() string {
-	return fmt.Sprint(f.kind, f.Property, cmp.Or(f.subject, engine.WithoutNumbers(f.detail.String())))
+	return fmt.Sprint(f.kind, f.Property, cmp.Or(f.cause, f.subject, withoutNumbers(f.detail)))
 }
 
-// bugKey is equal for the findings that count as one bug. One mistake can do several harms, so a breach that comes before a harm
-// stands for it. Wrong values are told apart by what their node has gone through.
+// sourceLine matches a place in the program.
+var sourceLine = regexp.MustCompile(`\.go:\d+`)
+
+// withoutNumbers is equal for sentences that differ only in nodes, indexes and terms, and name the same lines.
+func withoutNumbers(t *say.Text) string {
+	text := t.String()
+	return fmt.Sprint(engine.WithoutNumbers(text), sourceLine.FindAllString(text, -1))
+}
+
+// bugKey is equal for the findings that count as one bug. One mistake can do several harms, so a known cause or a breach that
+// comes before a harm stands for it. Wrong values are told apart by their part of the store, and by where it has come from.
 func (f *finding) bugKey() string {
 	if b := f.breachBefore(); b != nil {
 		return keyOf(b)
 	}
-	isWrongValue := f.kind == wrongStore || f.Property == view.Linearizability
-	switch origin := f.originOfStore(); {
-	case isWrongValue && origin.hasSnapshot():
-		return "snapshot"
-	case isWrongValue && origin == replayedLog:
-		return "restart"
-	case f.kind == wrongStore:
-		return "apply"
+	switch {
+	case f.kind == wrongStore && f.comparison().FirstWrong().Overlap == nil:
+		return fmt.Sprintln(partOf(f.comparison().FirstWrong()), f.originOfStore(), f.hasMovedClock())
+	case f.Property == view.Linearizability && f.originOfStore() != onlyEntries:
+		return fmt.Sprintln(keysOfPuts, f.originOfStore(), false)
 	}
-	return f.signature()
+	return cmp.Or(f.cause, f.signature())
 }
+
+// keysOfPuts is the part of a store that the search's own puts write.
+const keysOfPuts = "puts"
+
+// partOf returns a key for the part of a store that a row shows. GET /item/1 and GET /item/2 show the same part.
+func partOf(row *view.ComparedRow) string {
+	if slices.Contains(usualKeys, row.Key) || row.Key == lastKey || row.Logged != nil {
+		return keysOfPuts
+	}
+	return engine.WithoutNumbers(row.Request)
+}
+
+func (f *finding) hasMovedClock() bool { return f.lab.Processes().LaterSeconds > 0 }
 
 // breachBefore returns the breach of a run that can have led to its harm, nil for none.
 func (f *finding) breachBefore() *view.Breach {

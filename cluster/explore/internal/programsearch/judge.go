@@ -3,12 +3,11 @@ package programsearch
 import (
 	"context"
 	"errors"
-	"fmt"
+	"slices"
 	"strings"
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/condition"
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/internal/debuggee"
 	"raftviz/cluster/say"
@@ -25,6 +24,8 @@ type ranLine struct {
 	err    error
 	// wait is the zero value unless the line has waited for the members to catch up.
 	wait recoveryWait
+	// asked is nil unless the line has waited for an answer that is owed.
+	asked *owedRequest
 }
 
 // criteria says how a run is judged.
@@ -32,14 +33,18 @@ type criteria struct {
 	program *debuggee.Program
 	// contract makes a breach of the Ready contract end the run.
 	contract bool
+	// safety lets a run go on after each harm that violates no property, except for a loop that hangs.
+	safety bool
 }
 
 // harmJudge looks for the harms in one run.
 type harmJudge struct {
 	engine.Player
 	criteria
-	// isAnswerOwed is set if the last line has sent a put or a read, in a healthy cluster.
-	isAnswerOwed bool
+	// owed is the request of the last line, if each correct program must answer it. Otherwise it is nil.
+	owed *owedRequest
+	// hasPaused is set if the last lines have only let a healthy cluster run for an election timeout.
+	hasPaused bool
 }
 
 func (c criteria) newJudge() *harmJudge {
@@ -55,60 +60,89 @@ func (j *harmJudge) DoLine(l engine.Line) (*finding, error) {
 	if l.Spec == nil || l.CheckProgram() != nil {
 		return nil, nil
 	}
-	ran, wasHealthy := ranLine{Line: l, before: j.Steps()}, j.Lab != nil && isHealthy(j.Lab)
-	if waitsFor(l, "caughtUp") {
-		ran.err = ran.wait.run(j.Lab)
-	} else {
-		ran.err = j.Run(l)
-	}
+	wasHealthy := j.Lab != nil && isHealthy(j.Lab)
+	ran := j.runLine(l)
 	if j.Lab == nil || engine.EndsSearch(ran.err) || errors.Is(ran.err, context.Canceled) {
 		return nil, ran.err
 	}
-	if f := j.harmOf(ran); f != nil {
-		return f, nil
+	if err := j.Lab.Processes().Unsupported; err != nil {
+		return nil, err
+	}
+	if last, f := j.harmOf(ran); f != nil && j.counts(f) {
+		j.Note(last)
+		return j.completed(f), nil
 	}
 	made := j.Steps() - ran.before
-	j.isAnswerOwed = wasHealthy && made == 1 && requestOf(j.Lab.Step(ran.before)) != nil
 	if made == 0 {
 		return nil, nil
 	}
+	j.noteRequest(ran, wasHealthy)
 	if ran.err != nil {
-		l = l.CutAfter(made)
+		ran.Line = ran.CutAfter(made)
 	}
-	if j.Note(l); j.contract {
+	if j.Note(ran.Line); j.contract {
 		return j.breached(), nil
 	}
 	return nil, nil
 }
 
-// harmOf returns the finding for the harm that a line has done or shown, nil for none.
-func (j *harmJudge) harmOf(ran ranLine) *finding {
-	stuck, isStuck := errors.AsType[*debuggee.StillRunning](ran.err)
-	violated, isViolation := errors.AsType[*cluster.Violated](ran.err)
-	waitsInVain := j.isAnswerOwed && waitsFor(ran.Line, "answer") && ran.err != nil
-	switch stopped := stoppedMember(j.Lab.View()); {
-	case isStuck:
-		return j.harmed(ran.Line, &finding{Node: stuck.Node, kind: stuckLoop, detail: stuck.Text, isExplained: true})
-	case j.Steps() == ran.before:
-		return nil
-	case stopped != nil:
-		return j.stopped(ran.Line, stopped, ran.before)
-	case isViolation:
-		return j.harmed(ran.Line, j.violated(violated.Violation))
-	case ran.wait.isInVain:
-		return j.harmed(engine.Parsef("%s within %d", caughtUpLine, ran.wait.ticks), j.lagging(ran.wait.ticks))
-	case j.hasPanicked(ran.before):
-		return j.harmed(ran.Line, j.panicked())
-	case waitsInVain && j.wasUndisturbed(ran.before):
-		return j.harmed(ran.Line, j.unanswered(ran.before-1))
+// runLine runs a line. The judge itself decides how long a check waits, and skips the wait for an answer that is not owed.
+func (j *harmJudge) runLine(l engine.Line) ranLine {
+	ran := ranLine{Line: l, before: j.Steps()}
+	switch {
+	case waitsFor(l, caughtUp):
+		ran.err = ran.wait.run(j.Lab)
+		if ran.err == nil && ran.wait.ticks >= l.Args.Int("within") {
+			ran.Line = l.With("within", 2*ran.wait.ticks)
+		}
+	case !waitsFor(l, isAnswered) && !waitsFor(l, isServed):
+		ran.err = j.Run(l)
+	case j.owed != nil:
+		ran.asked, j.owed = j.owed, nil
+		ran.asked.mustBeServed = waitsFor(l, isServed)
+		ran.Line = engine.Parsef("until %s within %d", isAnswered, answerTicks)
+		ran.err = j.Run(ran.Line)
 	}
-	return nil
+	return ran
 }
 
-// harmed notes the line that has a finding, and completes that.
-func (j *harmJudge) harmed(l engine.Line, f *finding) *finding {
-	j.Note(l)
-	return j.completed(f)
+// counts reports whether a harm ends the run. After a jump of its clock, a correct program can end leases or stop. But its
+// nodes must still show the same store.
+func (j *harmJudge) counts(f *finding) bool {
+	if j.Lab.Processes().LaterSeconds == 0 {
+		return true
+	}
+	return f.kind == wrongStore && showStores(j.Lab.View().Timing.Compared.FirstWrong())
+}
+
+// showStores reports whether each node has shown its store.
+func showStores(row *view.ComparedRow) bool {
+	return !slices.ContainsFunc(row.Answers, func(a view.Answer) bool { return !a.ShowsStore() })
+}
+
+// harmOf returns the finding for the harm that a line has done or shown, nil for none. last replaces the line in its script.
+func (j *harmJudge) harmOf(ran ranLine) (last engine.Line, f *finding) {
+	stuck, isStuck := errors.AsType[*debuggee.StillRunning](ran.err)
+	violated, isViolation := errors.AsType[*cluster.Violated](ran.err)
+	switch stopped := failedNode(j.Lab, j.Lab.View()); {
+	case isStuck:
+		return ran.Line, &finding{Node: stuck.Node, kind: stuckLoop, detail: stuck.Text, isExplained: true}
+	case j.Steps() == ran.before && ran.asked == nil:
+		return ran.Line, nil
+	case stopped != nil && !j.safety:
+		return j.stopped(ran.Line, stopped, ran.before)
+	case isViolation:
+		return ran.Line, j.violated(violated.Violation)
+	case j.safety:
+		return ran.Line, nil
+	case ran.wait.isInVain:
+		return engine.Parsef("%s within %d", caughtUpLine, ran.wait.ticks), j.lagging(ran.wait.ticks)
+	case j.hasPanicked(ran.before):
+		return ran.Line, j.panicked()
+	case ran.asked != nil:
+		return j.judgeAnswer(ran.asked)
+	}
+	return ran.Line, nil
 }
 
 func (j *harmJudge) completed(f *finding) *finding {
@@ -116,45 +150,18 @@ func (j *harmJudge) completed(f *finding) *finding {
 	return f
 }
 
-// waitsFor reports whether a line waits for a condition that begins with a name, such as caughtUp, and is not cut short.
-func waitsFor(l engine.Line, name string) bool {
-	return l.Spec.Does(command.RunsUntil) && strings.HasPrefix(engine.Arg[*condition.Condition](l, "COND").String(), name)
-}
-
-// requestOf returns the put or the read that a client sends in a step, nil for none.
-func requestOf(s *view.Step) *view.Request {
-	if e := &s.Events[0]; e.Kind == view.Proposed {
-		return e.Subject.(*view.Request)
-	}
-	return nil
-}
-
-// stoppedMember returns the first node that has stopped by itself, nil for none. A removed node may end in any way.
-func stoppedMember(v *view.View) *view.Node {
-	for _, n := range v.Nodes {
-		if n.Failure != nil && !n.Removed {
-			return n
-		}
-	}
-	return nil
-}
-
-// stopped returns the finding for a node that has stopped in a line. The script then ends at that step.
-func (j *harmJudge) stopped(l engine.Line, n *view.Node, before int) *finding {
-	f := &finding{Node: n.ID, kind: stoppedNode, detail: n.Failure, check: fmt.Sprintf(`expect node(%d).failure == ""`, n.ID)}
-	switch steps := j.FailedAt(n.ID, before) - before + 1; {
-	case waitsFor(l, "caughtUp") && hasNoFault(j.Lab, &j.Lab.Step(before-1).View):
-		l = engine.Parsef(`%s || node(%d).failure != ""`, caughtUpLine, n.ID)
-	case before+steps < j.Steps() || l.Spec.Does(command.RunsUntil):
-		l = l.CutAfter(steps)
-	}
-	return j.harmed(l, f)
+// waitsFor reports whether a line waits for one of the search's conditions or for an alternative to it, and is not cut short.
+func waitsFor(l engine.Line, wanted string) bool {
+	return l.Spec.Does(command.RunsUntil) && slices.Contains(strings.Split(l.Condition().String(), " || "), wanted)
 }
 
 func (j *harmJudge) violated(v *view.Violation) *finding {
 	f := &finding{Property: v.Property, Node: v.Nodes[0], kind: violatedProperty, detail: v.Text, subject: v.Property.String()}
 	if c := j.Lab.View().Timing.Compared; c != nil && c.Step == j.Steps()-1 && c.FirstWrong() != nil {
 		f.kind, f.subject = wrongStore, c.FirstWrong().Request
+		if c.FirstWrong().Overlap != nil {
+			f.subject = "overlap"
+		}
 	}
 	if v.Property == view.Linearizability {
 		f.Node = j.Lab.Step(v.Steps[1]).Node // it has answered the read
@@ -183,23 +190,4 @@ func (j *harmJudge) panicked() *finding {
 	all := j.Lab.HandlerPanics(j.Steps() - 1)
 	const keepsConnection = `expect answer.status != 0 || answer.body == ""`
 	return &finding{kind: handlerPanic, detail: all[len(all)-1], check: keepsConnection, isExplained: true}
-}
-
-// wasUndisturbed reports whether the cluster has had the same leader from a step on.
-func (j *harmJudge) wasUndisturbed(from int) bool {
-	then, now := j.Lab.Step(from), j.Lab.View()
-	return then.Leader() == now.Leader() && then.Term() == now.Term()
-}
-
-// unanswered returns the finding for the request of a step, which has not succeeded in a healthy cluster.
-func (j *harmJudge) unanswered(step int) *finding {
-	s, answer := j.Lab.Step(step), j.Lab.View().Timing.Answer
-	request := requestOf(s)
-	f := &finding{Node: s.Node, kind: noAnswer, subject: fmt.Sprint(request.Kind, answer.Status)}
-	f.detail = say.New("%v has not answered %s within %d ticks", s.Node, request.Asks(), answerTicks)
-	if answer.Status != 0 {
-		const maxBytes = 100
-		f.detail = say.New("%v answers %s with %d %q", s.Node, request.Asks(), answer.Status, say.Shorten(strings.TrimSpace(answer.Body), maxBytes))
-	}
-	return f
 }

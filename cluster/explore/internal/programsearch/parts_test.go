@@ -15,6 +15,10 @@ func TestARequestBecomesACommand(t *testing.T) {
 		"POST /counter/add":           "http POST /counter/add",
 		"  PUT  /{key}   once {n} ":   "http PUT /k 'once 7'",
 		`POST /set {"k":"{value}"}`:   `http POST /set '{"k":"7"}'`,
+		"POST /o {\n\"a\\\":1\r}":     `http POST /o '{\n"a\\":1\r}' escaped`,
+		"POST /o escaped":             "http POST /o escaped",
+		"POST /o \xff":                "cannot stand in a script",
+		"POST /o via":                 "cannot stand in a script",
 		"/x":                          `"/x" is not METHOD /PATH [BODY]`,
 		"PUT /{id}":                   "the placeholder {id} is unknown",
 		"put /x":                      `"put" is no method`,
@@ -153,5 +157,21 @@ func TestAScriptPromisesToFailOnlyIfEachReplayHas(t *testing.T) {
 		if strings.Contains(script, "fails until") != isCertain || strings.Contains(script, "do not always give") == isCertain {
 			t.Errorf("after %d of 3 replays, the script is\n%s", repeated, script)
 		}
+	}
+}
+
+func TestEachLineOfAScriptsHeaderIsAComment(t *testing.T) {
+	script := (&Bug{Lines: []string{"compare"}}).Script("found\nby", "run\nby")
+	if strings.Contains(script, "\nby") {
+		t.Error(script)
+	}
+}
+
+func TestPanicsInDifferentLinesDiffer(t *testing.T) {
+	key := func(index, line int) string {
+		return withoutNumbers(say.New("index %d is out of range (store.go:%d)", index, line))
+	}
+	if key(1, 10) != key(2, 10) || key(1, 10) == key(1, 20) {
+		t.Error(key(1, 10), key(2, 10), key(1, 20))
 	}
 }

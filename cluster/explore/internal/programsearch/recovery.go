@@ -7,7 +7,6 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/agreement"
 	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
@@ -17,7 +16,10 @@ import (
 // This file decides whether a user's program recovers from its faults. A tick of three processes takes some 50 steps, so the
 // wait ends early if more time cannot help.
 
-const caughtUpLine = "until caughtUp"
+const (
+	caughtUp     = "caughtUp"
+	caughtUpLine = "until " + caughtUp
+)
 
 // The limits of the wait, in election timeouts.
 const (
@@ -27,8 +29,8 @@ const (
 	gapTimeouts = 5
 )
 
-// leaderGapTicks applies while the leader's own messages are lost. The member can later campaign, and so hide the mistake.
-const leaderGapTicks = 5
+// leaderGapHeartbeats applies while the leader's own messages are lost. The member can later campaign, and so hide the mistake.
+const leaderGapHeartbeats = 5
 
 // maxWaitSteps ends a wait in which the nodes answer each other for ever.
 const maxWaitSteps = 30_000
@@ -57,7 +59,7 @@ func (w *recoveryWait) run(l *cluster.Lab) error {
 		w.ticks = v.Tick - begin.Tick
 		isAtRest := len(v.Messages) == 0 && v.Timing.Ticked == 0 && !slices.ContainsFunc(v.Nodes, hasWork)
 		switch {
-		case stoppedMember(v) != nil, v.Step-begin.Step > maxWaitSteps, isAtRest && !hasNoFault(l, v):
+		case failedNode(l, v) != nil, v.Step-begin.Step > maxWaitSteps, isAtRest && !hasNoFault(l, v):
 			return false, errGivenUp
 		case isAtRest:
 			w.isInVain = w.isLongEnough(l, v.Tick-steadySince)
@@ -75,7 +77,7 @@ func (w *recoveryWait) isLongEnough(l *cluster.Lab, steadyTicks int) bool {
 	switch {
 	case steadyTicks >= steadyTimeouts*election, w.ticks >= engine.RecoveryTimeouts*election:
 		return true
-	case steadyTicks >= leaderGapTicks && lastGap(l, 1, l.View().Leader()) != nil:
+	case steadyTicks >= leaderGapHeartbeats*l.Settings().Heartbeat && lastGap(l, 1, l.View().Leader()) != nil:
 		return true
 	}
 	return w.ticks >= gapTimeouts*election && lastGap(l, 2*election, 0) != nil
@@ -138,24 +140,4 @@ func lastGap(l *cluster.Lab, ticks int, sender view.NodeID) *say.Text {
 		}
 	}
 	return nil
-}
-
-// lagging returns the finding for a wait that was in vain.
-func (j *harmJudge) lagging(ticks int) *finding {
-	v := j.Lab.View()
-	f := &finding{kind: laggingNode, subject: "unexplained"}
-	f.detail = say.New("no node leads after %d ticks", ticks)
-	if behind := v.Lagging(); len(behind) > 0 {
-		f.Node, f.detail = behind[0], say.New("after %d ticks, the leader %v still waits for %s", ticks, v.Leader(), agreement.SayNodes(behind))
-	}
-	recent := min(ticks-1, 2*j.Lab.Settings().Election)
-	cause := cmp.Or(lastGap(j.Lab, recent, v.Leader()), lastGap(j.Lab, recent, 0))
-	f.hasGap = cause != nil
-	for _, n := range v.Nodes {
-		cause = cmp.Or(cause, nodefacts.Halt(n))
-	}
-	if cause != nil {
-		f.detail, f.subject, f.isExplained = say.New("%s: %s", f.detail, cause), engine.WithoutNumbers(cause.String()), true
-	}
-	return f
 }

@@ -3,10 +3,14 @@ package programsearch
 import (
 	"fmt"
 	"strings"
+	"unicode"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/internal/debuggee"
+	"raftviz/cluster/internal/wire"
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 )
 
 // ownRequest is a request that the user has given to the search. Its target and its body can have the placeholders {n}, {key}
@@ -29,8 +33,27 @@ func parseRequest(text string) (r ownRequest, err error) {
 	if name := debuggee.Placeholder(filled.target + " " + filled.body); name != "" {
 		return r, say.Errorf("the placeholder %s is unknown; allowed are %s", name, "{key}, {n}, {value}")
 	}
-	_, err = debuggee.NewRequest(filled.method, filled.target, filled.body)
-	return r, err
+	if _, err = debuggee.NewRequest(filled.method, filled.target, filled.body); err != nil {
+		return r, err
+	}
+	if requestIn(engine.Parse(filled.line(""))) != filled {
+		return r, say.Errorf(`%q cannot stand in a script; allowed is UTF-8 text that the command "http" takes`, say.Shorten(text, view.BriefBytes))
+	}
+	return r, nil
+}
+
+// requestIn returns the request of the command "http", and the zero value for another line.
+func requestIn(l engine.Line) ownRequest {
+	body, _ := debuggee.BodyOf(l.Args) // parseRequest refuses a body that does not come back
+	return ownRequest{engine.Arg[string](l, "METHOD"), engine.Arg[string](l, "PATH"), body}
+}
+
+func (r ownRequest) isGet() bool { return r.method == "GET" }
+
+// onWire returns a request without placeholders as the program gets it.
+func (r ownRequest) onWire() wire.Request {
+	request, _ := debuggee.NewRequest(r.method, r.target, r.body) // parseRequest has checked it
+	return request
 }
 
 // CheckRequest returns an error unless a text is valid in Options.Requests.
@@ -48,12 +71,14 @@ func (r ownRequest) filled(number int) ownRequest {
 // line returns the command that sends the request. via is "" or " via N".
 func (r ownRequest) line(via string) string {
 	line := "http " + r.method + " " + command.Quote(r.target)
-	if r.body != "" {
+	if strings.ContainsFunc(r.body, unicode.IsControl) {
+		line += " " + command.Quote(debuggee.EscapeBody(r.body)) + " " + debuggee.Escaped
+	} else if r.body != "" {
 		line += " " + command.Quote(r.body)
 	}
 	return line + via
 }
 
 func (r ownRequest) String() string {
-	return say.Printable(strings.TrimSpace(r.method + " " + r.target + " " + r.body))
+	return say.OneLine(strings.TrimSpace(r.method + " " + r.target + " " + r.body))
 }

@@ -1,12 +1,14 @@
 package programsearch
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
 
 	"raftviz/cluster"
 	"raftviz/cluster/explore/internal/engine"
+	"raftviz/cluster/internal/debuggee"
 	"raftviz/cluster/random"
 	"raftviz/cluster/view"
 )
@@ -27,8 +29,11 @@ type programRun struct {
 	puts int
 
 	profile *profile
-	// ownRequests are those of the profile that this run sends. sent has the ones that it has sent, without placeholders.
-	ownRequests, sent []ownRequest
+	// ownRequests are those of the profile that this run sends. sent has the ones that it has sent.
+	ownRequests []ownRequest
+	sent        []sentRequest
+	// calls has the calls for each of the user's requests.
+	calls map[ownRequest][]*debuggee.Call
 	// ownGets are the user's GETs without placeholders. The run sends each once, and "compare" repeats them.
 	ownGets []ownRequest
 	// keys are the keys of its puts. They include those that the user's requests name, so that these find a value.
@@ -38,25 +43,12 @@ type programRun struct {
 	breachedIn *aim
 }
 
-// answerTicks is the time in which a healthy cluster must answer a request. It needs no tick, unless the program sleeps.
-const answerTicks = 10
-
 // newRun starts the cluster of a run.
 func newRun(o Options, c criteria, p *profile, seed uint64) *programRun {
 	r := &programRun{Options: o, chance: random.NewStream(seed), judge: c.newJudge(), profile: p}
 	r.keys, r.seed = usualKeys, seed
-	for _, request := range p.requests {
-		if request.method == "GET" && request == request.filled(1) {
-			r.ownGets = append(r.ownGets, request)
-		} else if len(p.requests) == 1 || !r.chance.OneIn(4) { // so a known bug of one request does not end each run
-			r.ownRequests = append(r.ownRequests, request)
-		}
-	}
-	for _, request := range r.ownRequests {
-		if key := p.forms.Get.KeyIn(request.filled(1).target); key != "" && request.method != "GET" && !slices.Contains(r.keys, key) {
-			r.keys = append(slices.Clip(r.keys), key)
-		}
-	}
+	r.calls = map[ownRequest][]*debuggee.Call{}
+	r.chooseRequests()
 	r.do("cluster nodes=%d", o.Nodes)
 	return r
 }
@@ -80,12 +72,6 @@ func (r *programRun) do(format string, args ...any) {
 	}
 }
 
-// put sends a put. via is "" or " via N".
-func (r *programRun) put(key, via string) {
-	r.puts++
-	r.do("put %s %d%s", key, r.puts, via)
-}
-
 func (r *programRun) leader() view.NodeID { return r.lab.View().Leader() }
 
 func (r *programRun) anyNode(keep func(*view.Node) bool) view.NodeID {
@@ -103,7 +89,7 @@ func (r *programRun) play(focus *aim) {
 	}
 	r.recover()
 	for _, request := range r.ownGets {
-		r.do("%s", request.line(""))
+		r.send(sentRequest{request, request}, "")
 	}
 	possible := r.possibleAims()
 	next := possible[r.seed%uint64(len(possible))] // so the first seeds have each aim
@@ -115,6 +101,9 @@ func (r *programRun) play(focus *aim) {
 		next = possible[c.Below(len(possible))]
 	}
 	r.withoutLimit(r.serveAgain)
+	if r.profile.readsClock && r.Faults.Any(engine.Crash) && r.seed%clockSeeds == 1 {
+		r.withoutLimit(r.restartLater)
+	}
 }
 
 // isReady reports whether an episode can begin.
@@ -173,33 +162,41 @@ func (r *programRun) recoverAndCompare() {
 	r.do("check")
 }
 
+// lastKey is the key of the put that must succeed at the end.
+const lastKey = "z"
+
 // serveAgain requires that a put and the reads succeed after all faults.
 func (r *programRun) serveAgain() {
-	r.recover()
-	r.putAndAwait("z", r.via(r.profile.followersPut))
+	if r.recover(); !r.profile.hasKeys {
+		r.writeSome()
+	} else {
+		r.askTwice(r.putLine(lastKey, r.via(r.profile.followersPut)), isServed)
+	}
 	if r.profile.forms.Read.Exists() {
 		r.recover()
-		for _, key := range usualKeys {
-			r.do("read %s%s", key, r.via(r.profile.followersRead))
-		}
-		r.awaitValue()
+		r.do("read %s%s", usualKeys[0], r.via(r.profile.followersRead))
+		r.askTwice("read "+usualKeys[1]+r.via(r.profile.followersRead), isServed)
 	}
 	r.recoverAndCompare()
 }
 
-func (r *programRun) putAndAwait(key, via string) {
-	r.put(key, via)
-	r.do("until answer.status == %d within %d", r.profile.putStatus, answerTicks)
-}
+// clockSeeds is the number of seeds of which one moves the clock.
+const clockSeeds = 4
 
-func (r *programRun) awaitValue() { r.do("until answer.status in [200, 404] within %d", answerTicks) }
+// laterSeconds is longer than most leases.
+const laterSeconds = 24 * 60 * 60
 
-// via returns "" for the leader, or " via N" for any member if followers serve a request.
-func (r *programRun) via(followersServe bool) string {
-	if id := r.anyMember(); followersServe && id != 0 && id != r.leader() {
-		return fmt.Sprintf(" via %d", id)
-	}
-	return ""
+// restartLater lets a node apply its log again at a later time. Each write comes twice, so that the second meets the first.
+func (r *programRun) restartLater() {
+	r.putAll()
+	r.sendAll()
+	r.sendAll()
+	r.recover()
+	id := cmp.Or(r.anyFollower(), r.anyMember())
+	r.do("crash %d", id)
+	r.do("restart %d later=%d", id, laterSeconds)
+	r.recover()
+	r.do("compare")
 }
 
 // anyMember returns a member that is up and is none of some nodes, 0 if there is none.
@@ -210,51 +207,6 @@ func (r *programRun) anyMember(except ...view.NodeID) view.NodeID {
 
 // anyFollower returns a member that is up and does not lead, 0 if there is none.
 func (r *programRun) anyFollower() view.NodeID { return r.anyMember(r.leader()) }
-
-// write sends a put, or one of the user's requests. via is "" or " via N".
-func (r *programRun) write(via string) {
-	c := r.chance
-	if len(r.ownRequests) == 0 || c.OneIn(3) {
-		r.put(r.keys[c.Below(len(r.keys))], via)
-		return
-	}
-	request := r.ownRequests[c.Below(len(r.ownRequests))].filled(len(r.sent) + 1)
-	if len(r.sent) > 0 && c.OneIn(4) { // as a client does that has got no answer
-		request = r.sent[c.Below(len(r.sent))]
-	}
-	r.sent = append(r.sent, request)
-	r.do("%s", request.line(via))
-}
-
-// putAll gives each key a value, so that a later write has something to change.
-func (r *programRun) putAll() {
-	for _, key := range r.keys {
-		r.put(key, "")
-	}
-	r.do("settle")
-}
-
-// writeSome sends some writes through any members. Some of them overlap.
-func (r *programRun) writeSome() {
-	most := 2
-	if len(r.ownRequests) > 0 {
-		most = 4
-	}
-	for left := r.chance.Between(1, most); left > 0; left-- {
-		if r.write(r.via(r.profile.followersPut)); left == 1 || r.chance.OneIn(2) {
-			r.do("settle")
-		}
-	}
-}
-
-// read asks a node for a key, if the program has a linearizable read.
-func (r *programRun) read(id view.NodeID) {
-	if r.profile.forms.Read.Exists() && id != 0 {
-		for _, key := range usualKeys {
-			r.do("read %s via %d", key, id)
-		}
-	}
-}
 
 // fill proposes enough entries for a snapshot, if the program takes any.
 func (r *programRun) fill() {

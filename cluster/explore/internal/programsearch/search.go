@@ -2,12 +2,10 @@ package programsearch
 
 import (
 	"context"
-	"slices"
 	"sync"
 
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/harmstory"
 	"raftviz/cluster/say"
 )
 
@@ -33,14 +31,18 @@ type Result struct {
 	Steps            int64
 	// Tried says what the runs had, and Unseen what they cannot show. Only the final result has them.
 	Tried, Unseen *say.Text
+	// Notes is nil before the final result.
+	Notes *Notes
 }
 
-// Search searches a user's program for bugs, and goes on after each. It first runs the plain build, and learns what the
-// program can do. It ends after o.Seeds runs, or when ctx ends, which is no error.
+// Search searches a user's program for bugs, and goes on after each. It first learns what the program can do, and runs
+// its plain build. It ends after o.Seeds runs, or when ctx ends, which is no error.
 func Search(ctx context.Context, p *debuggee.Program, o Options) (Result, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	s := &search{Options: o, ctx: ctx, cancel: cancel, profile: &profile{forms: p.Requests()}, known: map[string]bool{}}
+	s := &search{Options: o, ctx: ctx, cancel: cancel, known: map[string]bool{}}
+	s.profile = &profile{forms: p.Requests(), readsClock: p.ReadsClock, atLeader: map[ownRequest]outcome{}}
+	s.tally.warnings = map[string]*say.Text{}
 	s.hasty, s.patient = p.ForSearch(ctx)
 	for _, text := range o.Requests {
 		request, err := parseRequest(text)
@@ -57,6 +59,7 @@ func Search(ctx context.Context, p *debuggee.Program, o Options) (Result, error)
 		workers.Wait()
 	}
 	s.result.Tried, s.result.Unseen = s.tally.say(), say.New("%s", say.Join(s.profile.unseen(), "; "))
+	s.result.Notes = s.tally.notes()
 	return s.result, s.err
 }
 
@@ -97,72 +100,10 @@ func (s *search) worked() { s.locked(func() error { return s.Worked(s.result) })
 
 func (s *search) criteria() (c criteria) {
 	s.locked(func() error {
-		c.program = s.hasty
+		c = criteria{program: s.hasty, safety: s.Safety}
 		return nil
 	})
 	return c
-}
-
-// prepare runs the plain build, and fills the profile. It returns false if the program does not work even without faults.
-func (s *search) prepare(p *debuggee.Program) bool {
-	plainFailure, err := p.RunPlain(s.ctx, s.Nodes)
-	if s.fail(err); s.ctx.Err() != nil {
-		return false
-	}
-	basic := s.learn((*programRun).learnRequests)
-	for basic != nil && basic.kind != onlyBreach {
-		if bug := s.replayed(s.shrink(basic)); bug != nil {
-			s.report(bug)
-			return false
-		}
-		basic = s.learn((*programRun).learnRequests) // now with patience
-	}
-	findings := []*finding{s.learn((*programRun).learnThreshold), s.learn((*programRun).learnMembers), s.learn((*programRun).learnOwnRequests)}
-	if s.ctx.Err() != nil {
-		return false
-	}
-	learnt := s.profile.learnt()
-	if plainFailure == nil {
-		learnt = slices.Insert(learnt, 0, say.New("the plain build commits a put on loopback, with its real transport"))
-	}
-	s.locked(func() error { return s.Learnt(learnt) })
-	if plainFailure != nil {
-		s.report(plainBug(s.Seed, plainFailure))
-	}
-	for _, f := range findings {
-		if f != nil && f.kind != onlyBreach { // the runs meet a breach again, and know its aim
-			s.pursue(f, nil)
-		}
-	}
-	return true
-}
-
-func plainBug(seed uint64, failure *say.Text) *Bug {
-	return &Bug{Seed: seed, Kind: "plain-build", Title: say.Word("The program commits no put by itself"), Story: []harmstory.Sentence{
-		{Text: say.New("Its plain build was started on loopback, but %s.", failure)},
-		{Text: say.New("Under raftviz it commits, but there raftviz ticks raft and carries the messages. Look at its calls of Tick, and at the URLs and the server of its transport.")},
-	}}
-}
-
-// learn runs one part of the profile on a new cluster, and returns its finding.
-func (s *search) learn(part func(*programRun)) *finding {
-	o := s.Options
-	o.Steps = maxRunSteps
-	r := newRun(o, s.criteria(), s.profile, s.Seed)
-	if r.lab != nil {
-		if r.recover(); r.isReady() {
-			part(r)
-		} else if r.goesOn() {
-			r.err = say.Errorf("the nodes do not come to rest, even without faults; raftviz debug shows what they do")
-		}
-	}
-	f, err := r.end()
-	if s.fail(err); s.ctx.Err() != nil || f == nil {
-		return nil
-	}
-	s.worked()
-	f.Seed = s.Seed
-	return f
 }
 
 // work makes runs until the search needs no more.
@@ -175,7 +116,7 @@ func (s *search) work() {
 		s.locked(func() error {
 			s.result.Runs++
 			s.result.Steps += int64(r.judge.Steps())
-			s.tally.add(r.lab)
+			s.tally.add(r)
 			return s.Worked(s.result)
 		})
 		if r.found != nil {

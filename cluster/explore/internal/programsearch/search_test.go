@@ -11,7 +11,6 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/wire"
 	"raftviz/cluster/say"
 )
 
@@ -50,6 +49,7 @@ func (s searched) search(t *testing.T, count int) (bugs []*Bug, err error) {
 		return nil
 	}
 	result, err := Search(t.Context(), s.program(), o)
+	said = append(said, result.Notes.Sentences...)
 	text := fmt.Sprintln(say.English(say.Join(append(said, result.Tried, result.Unseen), "\n")), err)
 	missing := slices.DeleteFunc(slices.Clone(s.want), func(part string) bool { return strings.Contains(text, part) })
 	if len(bugs) != count || len(missing) > 0 {
@@ -81,44 +81,3 @@ func each(t *testing.T, cases map[string]searched, check func(*testing.T, search
 }
 
 var listRequests = []string{"POST /o/list {n}", "GET /o/list"}
-
-func refusesAtFollowers(p *fakeProcess, r *wire.Request) bool {
-	return !p.leads() && p.answer(r, 503, "no leader")
-}
-
-// correctPrograms each break an assumption that a search could make.
-var correctPrograms = map[string]searched{
-	"a plain store":    {Options: Options{Seeds: 10, Requests: listRequests}, want: []string{"it replaces the value", "after at most 10 entries"}},
-	"followers refuse": {fake: fake{serves: refusesAtFollowers}},
-}
-
-func TestACorrectProgramHasNoFinding(t *testing.T) {
-	each(t, correctPrograms, func(t *testing.T, s searched) {
-		if _, err := s.search(t, 0); err != nil {
-			t.Error(err)
-		}
-	})
-}
-
-var wrongPrograms = map[string]searched{
-	"it keeps nothing": {
-		fake: fake{applies: func(p *fakeProcess, c fakeCommand) bool { return p.finish(c.ID, 204, "") }},
-		want: []string{"A store does not have the last put"},
-	},
-	"restore loses the store":  {fake: fake{restored: func(p *fakeProcess) { clear(p.store) }}, want: []string{"a snapshot and its restore"}},
-	"it sends before it saves": {fake: fake{sendsFirst: true}, want: []string{"although it had not", "breached save-before-send"}},
-}
-
-func TestAMistakeGetsAScriptThatFailsOnlyWithIt(t *testing.T) {
-	each(t, wrongPrograms, func(t *testing.T, s searched) {
-		s.OnlyFirst, s.Seeds = true, 100
-		for _, b := range must(s.search(t, 1)) {
-			if _, err := runScript(s.program(), b.Lines); err == nil || b.Repeated != replays {
-				t.Errorf("%q gives %v, and %d replays have failed", b.Lines, err, b.Repeated)
-			}
-			if _, err := runScript(fake{}.program(), b.Lines); err != nil {
-				t.Errorf("%q fails without the mistake: %v", b.Lines, err)
-			}
-		}
-	})
-}

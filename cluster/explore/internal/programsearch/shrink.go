@@ -17,6 +17,9 @@ const firstAttempts = 3
 
 // shrink returns the shortest finding like f that it finds before ctx ends. tried is called after each attempt.
 func shrink(ctx context.Context, f *finding, c criteria, tried func()) (*finding, error) {
+	if f.needsAllLines {
+		return f, nil
+	}
 	c.contract = f.kind == onlyBreach
 	actions := engine.ActionsOf(f.Lines)
 	s := lineShrinker{engine.NewShrinker(&engine.Budget{Ctx: ctx}, sameHarm{c, f, tried})}
@@ -107,10 +110,12 @@ func (s lineShrinker) simplifyLines() {
 		switch d := s.Best.Done[at]; {
 		case engine.Arg[view.NodeID](d.Line, "via") != 0 && d.Line.Spec == d.Line.Whole().Spec:
 			s.Replace(at, at+1, engine.Action{Line: d.Line.With("via", view.NodeID(0))})
-		case d.Line.Does(command.RunsUntil) && !waitsFor(d.Line, "caughtUp") && at < len(s.Best.Done)-1:
+		case d.Line.Does(command.RunsUntil) && !waitsFor(d.Line, caughtUp) && at < len(s.Best.Done)-1:
 			if !s.Replace(at, at+1, engine.LineAction("settle")) {
 				s.Replace(at, at+1, engine.LineAction(caughtUpLine))
 			}
+		case engine.Arg[int](d.Line, "later") > 0:
+			s.Replace(at, at+1, engine.LineAction("restart %d", d.Node))
 		case d.Line.Does(command.RunsStages) && s.Best.Lab.Step(d.End-1).View.Node(d.Node).Ready == nil:
 			s.Replace(at, at+1, engine.LineAction("ready %d", d.Node)) // a fix can change the number of statements
 		}

@@ -24,6 +24,7 @@ var propertyTitles = map[view.Property]say.Word{
 var harmTitles = map[harmKind]say.Word{
 	violatedProperty: say.Word("The logs contradict each other"),
 	stoppedNode:      say.Word("A node stops by itself"),
+	removalPanic:     say.Word("A node panics at its own removal"),
 	stuckLoop:        say.Word("The Ready loop hangs"),
 	laggingNode:      say.Word("The cluster does not recover"),
 	noAnswer:         say.Word("A request fails in a healthy cluster"),
@@ -45,6 +46,9 @@ func (f *finding) title() say.Word {
 }
 
 func (f *finding) titleOfStores() say.Word {
+	if f.comparison().FirstWrong().Overlap != nil {
+		return say.Word("Requests that overlap get wrong answers")
+	}
 	switch f.originOfStore() {
 	case receivedSnapshot:
 		return say.Word("A store is wrong after a snapshot")
@@ -99,6 +103,8 @@ func (f *finding) sayHarm() *say.Text {
 	case stoppedNode:
 		harm, _ := f.run().SayStop()
 		return harm
+	case removalPanic:
+		return say.New("%v was removed, and then stopped with %s.", f.Node, f.detail)
 	case violatedProperty:
 		return f.run().SayViolation()
 	case stuckLoop:
@@ -122,15 +128,25 @@ func (f *finding) sayCause() *say.Text {
 	if f.kind != wrongStore {
 		return nil
 	}
+	if overlap := f.comparison().FirstWrong().Overlap; overlap != nil {
+		return say.New("But %s. Check that the ID by which a request finds its result is unique among all nodes and restarts.", overlap)
+	}
+	if f.hasMovedClock() {
+		return say.New("Before the restart, the clocks of all nodes moved forward by %d s. Look for time.Now where an entry is applied: the proposer must put the time into the entry.", f.lab.Processes().LaterSeconds)
+	}
+	return f.sayCauseOfStores()
+}
+
+// sayCauseOfStores returns what the origins of the stores show, nil for nothing.
+func (f *finding) sayCauseOfStores() *say.Text {
 	c := f.comparison()
 	row := c.FirstWrong()
 	origins := say.Each(c.Nodes, f.originOf)
 	hasWitness := row.Logged != nil || slices.Contains(origins, onlyEntries)
-	hidesStore := slices.ContainsFunc(row.Answers, func(a view.Answer) bool { return !a.ShowsStore() })
 	switch origin := f.originOfStore(); {
 	case !slices.ContainsFunc(row.Answers, view.Answer.HasValue) && origin == onlyEntries:
-		return say.New("If the program has other requests for a put and a value, give them with --put and --read.")
-	case hidesStore, !hasWitness:
+		return say.New("If the program has other requests for a put and a value, give them with --put and --read. If it has no keys, give its requests with --request.")
+	case !showStores(row), !hasWitness:
 		return nil
 	case origin.hasSnapshot():
 		return say.New("So a snapshot and its restore do not give the store that applying the entries gives.")
@@ -147,9 +163,8 @@ func (f *finding) ownWrites() map[int]string {
 	const maxBytes = 60
 	writes := map[int]string{}
 	for i, end := range f.ends {
-		l := engine.Parse(f.Lines[i])
-		request := ownRequest{engine.Arg[string](l, "METHOD"), engine.Arg[string](l, "PATH"), engine.Arg[string](l, "BODY")}
-		if request.method != "" && request.method != "GET" {
+		request := requestIn(engine.Parse(f.Lines[i]))
+		if request.method != "" && !request.isGet() {
 			writes[end-1] = say.Shorten(request.String(), maxBytes)
 		}
 	}

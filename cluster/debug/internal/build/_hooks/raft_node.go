@@ -116,8 +116,8 @@ func (n *raftvizNode) TakesProposals() bool {
 	return n.takesProposals
 }
 
-// Tick does nothing, because only raftviz moves the clock.
-func (n *raftvizNode) Tick()               {}
+// Tick does not tick raft, because only raftviz moves the clock.
+func (n *raftvizNode) Tick()               { agent.NoteTick() }
 func (n *raftvizNode) Stop()               { agent.Stop() }
 func (n *raftvizNode) Ready() <-chan Ready { return n.readies }
 

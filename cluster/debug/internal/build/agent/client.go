@@ -3,13 +3,17 @@
 package agent
 
 import (
+	"crypto/sha256"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
 	"net/netip"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"syscall"
+	"unicode/utf8"
 
 	"raftviz/cluster/internal/wire"
 )
@@ -21,7 +25,8 @@ var (
 	unanswered atomic.Int64
 )
 
-const maxAnswerBytes = 1 << 20
+// An answer keeps its first keptAnswerBytes, and has a hash in place of the rest. maxAnswerBytes ends an endless one.
+const keptAnswerBytes, maxAnswerBytes = 1 << 20, 1 << 30
 
 func ask(r *wire.Request) {
 	defer unanswered.Add(-1)
@@ -31,7 +36,11 @@ func ask(r *wire.Request) {
 		parts := strings.Split(err.Error(), ": ")
 		status, body = 0, []byte(parts[len(parts)-1])
 	}
-	write(wire.Note{Kind: wire.Answer, Response: &wire.Response{Number: r.Number, Status: status, Body: string(body)}})
+	response := &wire.Response{Number: r.Number, Status: status, Body: string(body)}
+	if !utf8.Valid(body) {
+		response.Body, response.Binary = "", body
+	}
+	write(wire.Note{Kind: wire.Answer, Response: response})
 }
 
 func roundTrip(r *wire.Request) (status int, body []byte, err error) {
@@ -49,8 +58,46 @@ func roundTrip(r *wire.Request) (status int, body []byte, err error) {
 		return 0, nil, err
 	}
 	defer response.Body.Close()
-	body, err = io.ReadAll(io.LimitReader(response.Body, maxAnswerBytes))
+	body, err = readBody(response.Body)
 	return response.StatusCode, body, err
+}
+
+// readBody returns different results for different bodies, also for long ones.
+func readBody(from io.Reader) ([]byte, error) {
+	body, err := io.ReadAll(io.LimitReader(from, keptAnswerBytes))
+	if err != nil || len(body) < keptAnswerBytes {
+		return body, err
+	}
+	hash := sha256.New()
+	rest, err := io.Copy(hash, io.LimitReader(from, maxAnswerBytes))
+	if rest == maxAnswerBytes {
+		return nil, errors.New("the answer has more than 1 GiB")
+	}
+	if rest > 0 {
+		body = fmt.Appendf(body, "… (%d more bytes with the SHA-256 %x)", rest, hash.Sum(nil))
+	}
+	return body, err
+}
+
+var (
+	// asking is the number of the request that the current command sends, 0 for none.
+	asking atomic.Int64
+	// handlers has the last request for which the goroutine of a handler has proposed.
+	handlers sync.Map
+)
+
+// currentRequest returns the number of the request for which the caller proposes, 0 if that is not known.
+func currentRequest() int {
+	number := int(asking.Load())
+	if !inHandler() {
+		return number
+	}
+	if number != 0 {
+		handlers.Store(ownGoroutine(), number)
+	}
+	known, _ := handlers.Load(ownGoroutine())
+	number, _ = known.(int)
+	return number
 }
 
 // reportListeners reports each socket of the process that other machines can reach.

@@ -33,7 +33,7 @@ type timer struct {
 func startTimer(d time.Duration, fire func()) *timer {
 	timersMu.Lock()
 	defer timersMu.Unlock()
-	t := &timer{d, time.Now().Add(d), fire}
+	t := &timer{d, programTime().Add(d), fire}
 	timers = append(timers, t)
 	return t
 }
@@ -42,7 +42,7 @@ func startTimer(d time.Duration, fire func()) *timer {
 func anchorDeadlines() {
 	timersMu.Lock()
 	defer timersMu.Unlock()
-	now := time.Now()
+	now := programTime()
 	for _, t := range timers {
 		t.due = now.Add(t.left)
 	}
@@ -72,7 +72,7 @@ func After(after func(time.Duration) <-chan time.Time) func(time.Duration) <-cha
 			return after(d)
 		}
 		fired := make(chan time.Time, 1)
-		startTimer(d, func() { fired <- time.Now() })
+		startTimer(d, func() { fired <- programTime() })
 		return fired
 	}
 }

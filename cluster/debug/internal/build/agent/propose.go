@@ -30,6 +30,9 @@ var (
 
 // Propose is Call for a proposal. Like raft.Node, it blocks while there is no leader.
 func Propose(ctx context.Context, note wire.Note, call func(*wire.Note) error) error {
+	if note.Kind == wire.Propose {
+		note.Request = currentRequest()
+	}
 	p := &proposal{note: note, call: call, result: make(chan error, 1)}
 	Inspect(func() {
 		held = append(held, p)

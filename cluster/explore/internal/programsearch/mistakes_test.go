@@ -1,0 +1,125 @@
+package programsearch
+
+import (
+	"strings"
+	"testing"
+
+	"raftviz/cluster/explore/internal/engine"
+	"raftviz/cluster/internal/debuggee"
+	"raftviz/cluster/internal/wire"
+)
+
+// appliesByNode stores the name of the node for each of the user's writes.
+func appliesByNode(p *fakeProcess, c fakeCommand) bool {
+	if c.Method == "POST" {
+		p.store[c.Key] += p.ID.String()
+	}
+	return false
+}
+
+var wrongPrograms = map[string]searched{
+	"it keeps nothing":         {fake: ignoresPuts, want: []string{"A store does not have the last put"}},
+	"restore loses the store":  {fake: fake{restored: func(p *fakeProcess) { clear(p.store) }}, want: []string{"a snapshot and its restore"}},
+	"it sends before it saves": {fake: fake{sendsFirst: true}, want: []string{"although it had not", "breached save-before-send"}},
+	"a put times out at followers": {
+		fake: fake{applies: func(p *fakeProcess, c fakeCommand) bool {
+			p.store[c.Key] = c.Value
+			return !p.leads()
+		}},
+		want: []string{"a follower does not answer a put", "has not answered put y 1 within 25 ticks"},
+	},
+	"followers ignore a read": {
+		fake: ignoring(func(p *fakeProcess, r *wire.Request) bool { return isRead(r) && !p.leads() }), want: []string{"has not answered read y"},
+	},
+	"followers ignore a request": {
+		fake:    ignoring(func(p *fakeProcess, r *wire.Request) bool { return r.Target == "/o/pop" && !p.leads() }),
+		Options: Options{Requests: []string{"POST /o/push", "POST /o/pop"}}, want: []string{"has not answered POST /o/pop", "http POST /o/push"},
+	},
+	"it refuses after a restart": {
+		fake: refusing(503, func(p *fakeProcess, r *wire.Request) bool { return p.hasRestarted && r.Method == "PUT" }), want: []string{`with 503 "no"`},
+	},
+	"a body has a line break": {
+		fake:    fake{applies: func(p *fakeProcess, c fakeCommand) bool { return c.Value == "a\nb" && appliesByNode(p, c) }},
+		Options: Options{Requests: []string{"POST /o/list a\nb", "GET /o/list"}}, want: []string{"The stores differ", `got POST /o/list a\nb`},
+	},
+	"the IDs of requests collide": {
+		fake:  fake{sharesIDs: true, serves: func(p *fakeProcess, r *wire.Request) bool { return r.Method == "GET" && p.propose(r) }},
+		adapt: declaring("", "none"), want: []string{"Requests that overlap", "one request at a time"},
+	},
+	"it panics at its removal": {
+		fake: exiting(&debuggee.Exit{Panic: "panic: close of closed channel"}, isRemoved), Options: Options{Faults: engine.Members},
+		want: []string{"panics at its own removal", "close of closed channel"},
+	},
+	"it sends an old snapshot": {
+		fake: fake{sendsOldSnapshot: true}, Options: Options{Faults: engine.Members}, want: []string{"ignores the snapshot that fake.go:2 sends"},
+	},
+	"it does not report a snapshot": {fake: fake{omitsReport: true}, want: []string{"waits for a report about its snapshot"}},
+	"apply reads the clock": {
+		fake:  fake{applies: func(p *fakeProcess, c fakeCommand) bool { return p.command.LaterSeconds > 0 && appliesByNode(p, c) }},
+		adapt: readingClock, Options: withList, want: []string{"time.Now", "later=86400"},
+	},
+}
+
+func TestAMistakeGetsAScriptThatFailsOnlyWithIt(t *testing.T) {
+	each(t, wrongPrograms, func(t *testing.T, s searched) {
+		s.OnlyFirst, s.Seeds = true, 100
+		for _, b := range must(s.search(t, 1)) {
+			if _, err := runScript(s.program(), b.Lines); err == nil || b.Repeated != replays {
+				t.Errorf("%q gives %v, and %d replays have failed", b.Lines, err, b.Repeated)
+			}
+			if _, err := runScript(fake{}.program(), b.Lines); err != nil {
+				t.Errorf("%q fails without the mistake: %v", b.Lines, err)
+			}
+		}
+	})
+}
+
+func TestFindingsAreTheSameOnlyIfTheirCausesAre(t *testing.T) {
+	t.Parallel()
+	const elected = "settle; campaign 1; settle; "
+	p := fake{sendsOldSnapshot: true, bootstrapsOnce: true, omitsReport: true, applies: appliesByNode}.program()
+	keys := map[string]bool{}
+	for want, script := range map[string]string{
+		"raft knows no voters": "crash 1; restart 1; crash 2; restart 2; crash 3; restart 3; until caughtUp",
+		"lacks n4":             elected + "fill 10; settle; add 4; until caughtUp",
+		"waits for a report":   elected + `isolate 2; fill 10; settle; heal; until any(messages, .type == "MsgSnap"); drop all; until caughtUp`,
+		"GET /o/a":             elected + "http POST /o/a; http GET /o/a; compare",
+		"GET /o/b":             elected + "http POST /o/b; http GET /o/b; compare",
+	} {
+		f := must(engine.Play(criteria{program: p}.newJudge(), strings.Split("cluster; "+script, "; ")))
+		if f == nil || !strings.Contains(f.detail.String(), want) || keys[f.bugKey()] {
+			t.Fatalf("%s: the finding is %v, after %v", want, f, keys)
+		}
+		keys[f.bugKey()] = true
+	}
+}
+
+func TestABugIsReportedOnce(t *testing.T) {
+	t.Parallel()
+	s := searched{fake: fake{applies: appliesByNode}, Options: Options{Seeds: 6, Faults: engine.Elections, Requests: listRequests}}
+	must(s.search(t, 1))
+}
+
+func TestWithSafetyARunGoesOnAfterANodeHasStopped(t *testing.T) {
+	t.Parallel()
+	f := exiting(&debuggee.Exit{}, func(p *fakeProcess) bool { return p.ID == 1 && p.store["/o/list"] != "" })
+	f.applies = appliesByNode
+	s := searched{fake: f, Options: Options{Safety: true, OnlyFirst: true, Seeds: 5, Requests: listRequests}, want: []string{"GET /o/list gives"}}
+	must(s.search(t, 1))
+}
+
+func TestOnlyARetryCountsAsARepeatedEntry(t *testing.T) {
+	t.Parallel()
+	twoParts := fake{serves: func(p *fakeProcess, r *wire.Request) bool {
+		p.propose(r)
+		clear(p.waiting)
+		return false
+	}}
+	script := strings.Split("settle; campaign 1; settle; isolate 1; http POST /o/list a; tick 1 3; heal; until caughtUp", "; ")
+	for want, f := range []fake{twoParts, {retryTicks: 2}} {
+		lab := must(runScript(f.program(), script))
+		if got := lab.ProgramWarnings(lab.Len() - 1); len(got) != want {
+			t.Errorf("the warnings are %v, want %d", got, want)
+		}
+	}
+}

@@ -1,0 +1,72 @@
+package programsearch
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster"
+	"raftviz/cluster/command"
+	"raftviz/cluster/explore/internal/engine"
+	"raftviz/cluster/internal/debuggee"
+	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/view"
+)
+
+// This file judges the nodes that stop by themselves.
+
+// failedNode returns the first node that has stopped by itself, nil for none. A removed node may exit with any status, and refuse
+// to start again. But it must not panic while it runs.
+func failedNode(l *cluster.Lab, v *view.View) *view.Node {
+	for _, n := range v.Nodes {
+		if n.Failure != nil && (!wasRemoved(l, v, n) || hasPanickedAfterStart(l, v, n.ID)) {
+			return n
+		}
+	}
+	return nil
+}
+
+// wasRemoved reports whether a node was removed. After a restart, the node itself need not know it.
+func wasRemoved(l *cluster.Lab, v *view.View, n *view.Node) bool {
+	if n.Removed {
+		return true
+	}
+	_, removal := l.Kept().Last(v.Step, func(_ int, e *view.Event) bool {
+		return e.Kind == view.ConfigChanged && nodefacts.Removes(e.Subject.(*raftpb.Entry), n.ID)
+	})
+	return removal != nil && !newestMembers(v).Has(n.ID)
+}
+
+func hasPanickedAfterStart(l *cluster.Lab, v *view.View, id view.NodeID) bool {
+	if exit := l.Processes().Exits[id]; exit == nil || exit.Panic == "" {
+		return false
+	}
+	step, stop := l.Kept().Last(v.Step, func(_ int, e *view.Event) bool { return e.Kind == view.Stopped && e.Node == id })
+	return stop != nil && l.Step(step).Kind != view.KindStart
+}
+
+// stopped returns the finding for a node that has stopped in a line. The script then ends at that step.
+func (j *harmJudge) stopped(l engine.Line, n *view.Node, before int) (engine.Line, *finding) {
+	f := &finding{Node: n.ID, kind: stoppedNode, detail: n.Failure, check: fmt.Sprintf(`expect node(%d).failure == ""`, n.ID)}
+	if wasRemoved(j.Lab, j.Lab.View(), n) {
+		f.kind, f.isExplained = removalPanic, true
+		f.check = fmt.Sprintf(`expect not (node(%d).failure startsWith %q)`, n.ID, strings.Fields(n.Failure.String())[0])
+	}
+	switch steps := j.FailedAt(n.ID, before) - before + 1; {
+	case waitsFor(l, caughtUp) && hasNoFault(j.Lab, &j.Lab.Step(before-1).View):
+		l = engine.Parsef(`%s || node(%d).failure != ""`, caughtUpLine, n.ID)
+	case before+steps < j.Steps() || l.Spec.Does(command.RunsUntil):
+		l = l.CutAfter(steps)
+	}
+	return l, f
+}
+
+// exit returns how the process of a stopped node has ended. It is the zero value for another finding, and for nil.
+func (f *finding) exit() *debuggee.Exit {
+	if f == nil || f.kind != stoppedNode {
+		return &debuggee.Exit{}
+	}
+	return cmp.Or(f.lab.Processes().Exits[f.Node], &debuggee.Exit{})
+}

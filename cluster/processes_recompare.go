@@ -1,0 +1,101 @@
+package cluster
+
+import (
+	"slices"
+
+	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// This file asks again before a difference between the answers of a user's program counts.
+
+// lingerParts has the waits between the attempts of a comparison, as parts of the program's patience. A program can apply
+// entries on the real clock, long after its loop has got them. So a difference counts only if it lasts.
+var lingerParts = []int{100, 30, 10}
+
+// These are the numbers of further attempts that look for an answer that changes by itself. The order of a small map changes in
+// one of eight. A GET that needs the cluster takes many steps.
+const localRepeats, clusterRepeats = 16, 2
+
+// compare implements Lab.Compare. The first attempt sends all GETs at once, which takes the fewest steps.
+func (l *processes) compare() (*comparison, error) {
+	first, err := l.compareOnce(allAtOnce)
+	if err != nil || first.FirstWrong() == nil {
+		return first, err
+	}
+	oneAtATime := func() (*comparison, error) { return l.compareOnce(oneByOne) }
+	c, err := l.confirm(first, oneAtATime)
+	if err != nil || c.FirstWrong() != nil || !first.neededCluster {
+		return c, err
+	}
+	return l.compareOverlapping(oneAtATime)
+}
+
+// compareOverlapping looks for answers that are wrong only while requests overlap. A wrong answer counts if its request has
+// proposed an entry, and the nodes agree again afterwards.
+func (l *processes) compareOverlapping(oneAtATime func() (*comparison, error)) (*comparison, error) {
+	c, err := l.compareOnce(allAtOnce)
+	if err != nil || c.FirstWrong() == nil {
+		return c, err
+	}
+	after, err := oneAtATime()
+	if err != nil {
+		return nil, err
+	}
+	if after.FirstWrong() != nil || !c.hasProposed {
+		return l.confirm(after, oneAtATime)
+	}
+	row := c.FirstWrong()
+	row.Overlap = say.New("the nodes agree if they get one request at a time")
+	if c.early != nil {
+		row.Overlap = say.New("%s; %s", row.Overlap, c.early)
+	}
+	return c, nil
+}
+
+// confirm repeats a comparison while it has a wrong answer, and lets the processes run on the real clock meanwhile.
+func (l *processes) confirm(c *comparison, again func() (*comparison, error)) (*comparison, error) {
+	attempts := len(lingerParts) + localRepeats
+	if c.neededCluster {
+		attempts = len(lingerParts) + clusterRepeats
+	}
+	changes := map[wire.Request]int{}
+	for attempt := 0; attempt < attempts && c.FirstWrong() != nil; attempt++ {
+		if m := l.nextUp(0); m != nil && attempt < len(lingerParts) {
+			m.stepped.Do(wire.Command{Kind: wire.Linger, Parts: lingerParts[attempt]})
+			l.updateMember(m, nil)
+		}
+		next, err := again()
+		if err != nil {
+			return nil, err
+		}
+		for _, request := range next.changedSince(c) {
+			changes[request]++
+			l.varying[request] = changes[request] >= len(lingerParts) || l.varying[request]
+		}
+		c = next
+	}
+	for i, t := range c.topics {
+		if row := &c.Rows[i]; row.Wrong != nil && row.Logged == nil && changes[t.request] > 0 {
+			row.Wrong, row.Varies = nil, true
+			c.answered--
+		}
+	}
+	return c, nil
+}
+
+// changedSince returns the requests that a node has answered with another value before. It leaves out those that the log
+// decides, because their value follows the puts.
+func (c *comparison) changedSince(before *comparison) (changed []wire.Request) {
+	if before.hasOverlapped || !slices.Equal(c.Nodes, before.Nodes) {
+		return nil
+	}
+	stays := func(a, b view.Answer) bool { return a.Means(b) || !a.HasValue() || !b.HasValue() }
+	for i, row := range c.Rows {
+		if row.Logged == nil && !slices.EqualFunc(row.Answers, before.Rows[i].Answers, stays) {
+			changed = append(changed, c.topics[i].request)
+		}
+	}
+	return changed
+}
