@@ -96,7 +96,7 @@ func snapshotCause(l *cluster.Lab, id view.NodeID) cause {
 		place := l.Step(step - 1).View.Node(leader.ID).NextStage()
 		return cause{"old ConfState", say.New("%v ignores the snapshot that %v sends, because its ConfState %v lacks %v", id, place, &sent.Snapshot.Config, id)}
 	case leader.ProgressOf(id).State == view.StateSnapshot && l.Step(step).Tick < v.Tick-maxDelay:
-		return cause{"no report", say.New("%v waits for a report about its snapshot, and sends %v no entries until then; the ReportSnapshot that the transport calls has not called raft's", leader.ID, id)}
+		return cause{"no report", say.New("%v waits for a report about its snapshot, and sends %v no entries until then; the program has not called Node.ReportSnapshot for it", leader.ID, id)}
 	}
 	return cause{}
 }

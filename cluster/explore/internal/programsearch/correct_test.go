@@ -83,7 +83,11 @@ var correctPrograms = map[string]searched{
 	"a handler proposes again": {
 		fake: fake{retryTicks: 10}, Options: Options{Seeds: 3, Faults: engine.Partition}, want: []string{"has committed its entry twice"},
 	},
-	"a GET has a remaining time":     {fake: showingTime(1), Options: Options{Seed: 1, Requests: listRequests}, want: []string{"GET /o/list cannot be compared"}},
+	"a GET has a remaining time": {fake: showingTime(1), Options: Options{Seed: 1, Requests: listRequests}, want: []string{"GET /o/list cannot be compared"}},
+	"a GET has the time": {
+		fake:    fake{serves: func(p *fakeProcess, r *wire.Request) bool { return isOwn(r) && p.answer(r, 200, fmt.Sprint(r.Number)) }},
+		Options: Options{Requests: []string{"GET /o/now"}}, want: []string{"GET /o/now cannot be compared"},
+	},
 	"it has no keys":                 {fake: withoutKeys, Options: Options{Seeds: 4, Requests: listRequests}, want: []string{"no keys: PUT /{key}?wait=commit gets 400", "the effect of a write"}},
 	"it takes puts, but has no keys": {fake: ignoresPuts, Options: withList, want: []string{"no keys: GET /{key} gets 404"}},
 	"its put is a push":              {adapt: declaring("POST /o/list {key}={value}", "none"), want: []string{"no keys", "POST /o/list {key}={value}: ", "no GET has shown a write"}},
@@ -174,4 +178,11 @@ func TestAProgramThatCannotBeTestedIsAnErrorWithARemedy(t *testing.T) {
 			t.Error("there is no error")
 		}
 	})
+}
+
+func TestAGuessedGetNeedNotShowAPush(t *testing.T) {
+	p := searched{adapt: declaring("POST /o/list {key}={value}", "none")}.program()
+	if _, err := runScript(p, []string{caughtUpLine, "put x 1", "compare"}); err != nil {
+		t.Error(err)
+	}
 }

@@ -115,8 +115,12 @@ func TestOnlyARetryCountsAsARepeatedEntry(t *testing.T) {
 		clear(p.waiting)
 		return false
 	}}
-	script := strings.Split("settle; campaign 1; settle; isolate 1; http POST /o/list a; tick 1 3; heal; until caughtUp", "; ")
-	for want, f := range []fake{twoParts, {retryTicks: 2}} {
+	withoutIDs := fake{serves: func(p *fakeProcess, r *wire.Request) bool {
+		p.counter = 0
+		return p.propose(r)
+	}}
+	script := strings.Split("settle; campaign 1; settle; isolate 1; http POST /o/list a; http POST /o/list a; tick 1 3; heal; until caughtUp", "; ")
+	for f, want := range map[*fake]int{&twoParts: 0, &withoutIDs: 0, {retryTicks: 2}: 2} {
 		lab := must(runScript(f.program(), script))
 		if got := lab.ProgramWarnings(lab.Len() - 1); len(got) != want {
 			t.Errorf("the warnings are %v, want %d", got, want)

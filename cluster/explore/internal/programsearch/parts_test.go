@@ -175,3 +175,12 @@ func TestPanicsInDifferentLinesDiffer(t *testing.T) {
 		t.Error(key(1, 10), key(2, 10), key(1, 20))
 	}
 }
+
+func TestAnEscapedBodyMustBeValidAndForAProgram(t *testing.T) {
+	lab := findingAfter(t, laggingNode, "settle").lab
+	for body, want := range map[string]string{`\n`: "only your own program", `\q`: "wrong escape", `\xff`: "wrong escape"} {
+		if _, err := engine.Parsef("http PUT /x '%s' escaped", body).Do(lab); !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("%s: got %v, want %q", body, err, want)
+		}
+	}
+}
