@@ -29,7 +29,7 @@ type DoneAction struct {
 
 // NewAttempt returns an attempt without actions. The caller must close it.
 func NewAttempt[F any](j Judge[F]) *Attempt[F] {
-	return &Attempt[F]{Player: j.embedded(), judge: j, senders: map[int]int{}}
+	return &Attempt[F]{Player: j.Embedded(), judge: j, senders: map[int]int{}}
 }
 
 // perform runs actions until there is a finding. The lab of the result is closed, but has its steps.

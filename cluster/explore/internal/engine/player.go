@@ -18,12 +18,12 @@ type Judge[F any] interface {
 	DoLine(Line) (*F, error)
 	// Conclude is called after the last line, if no line has had a finding.
 	Conclude() (*F, error)
-	embedded() *Player
+	Embedded() *Player
 }
 
 // Play runs lines until there is a finding, and closes the lab. It returns nil if there is none.
 func Play[F any](j Judge[F], lines []string) (found *F, err error) {
-	p := j.embedded()
+	p := j.Embedded()
 	defer func() { err = errors.Join(err, p.Close()) }()
 	for _, text := range lines {
 		if found, err = j.DoLine(p.Parse(text)); found != nil || err != nil {
@@ -51,7 +51,8 @@ type Player struct {
 	Passed int
 }
 
-func (p *Player) embedded() *Player { return p }
+// Embedded gives the engine the player of a Judge.
+func (p *Player) Embedded() *Player { return p }
 
 // Parse reads a line, which can have the names of the lab's members.
 func (p *Player) Parse(text string) Line {

@@ -86,7 +86,7 @@ var correctPrograms = map[string]searched{
 	"a GET has a remaining time": {fake: showingTime(1), Options: Options{Seed: 1, Requests: listRequests}, want: []string{"GET /o/list cannot be compared"}},
 	"a GET has the time": {
 		fake:    fake{serves: func(p *fakeProcess, r *wire.Request) bool { return isOwn(r) && p.answer(r, 200, fmt.Sprint(r.Number)) }},
-		Options: Options{Requests: []string{"GET /o/now"}}, want: []string{"GET /o/now cannot be compared"},
+		Options: Options{Requests: []string{"GET /o/now"}}, want: []string{"GET /o/now cannot be compared", "GET /o/now: 0 sent"},
 	},
 	"it has no keys":                 {fake: withoutKeys, Options: Options{Seeds: 4, Requests: listRequests}, want: []string{"no keys: PUT /{key}?wait=commit gets 400", "the effect of a write"}},
 	"it takes puts, but has no keys": {fake: ignoresPuts, Options: withList, want: []string{"no keys: GET /{key} gets 404"}},
