@@ -15,11 +15,11 @@ import (
 
 // This file has the arguments of "why", and the commands about calls into raft.
 
-var subjectWords = []string{"leader", "commit", "put", "election", "ready", "message"}
+var subjectWords = []string{"leader", "commit", "put", "read", "election", "ready", "message"}
 
 // aSubject is the type of the first argument of "why": a word such as "leader", "ready N", or a node.
 var aSubject = &Type{
-	allowed: say.New("leader, commit, put, election, ready, message or a node; %s", nodesAllowed),
+	allowed: say.New("leader, commit, put, read, election, ready, message or a node; %s", nodesAllowed),
 	zero:    "",
 	names:   true,
 	read:    readSubject,

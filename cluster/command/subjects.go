@@ -1,21 +1,21 @@
 package command
 
 import (
-	"cmp"
 	"slices"
 
 	"raftviz/cluster"
 	"raftviz/cluster/internal/answer"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/cluster/why"
 )
 
-// This file finds the subject of a bare "why", of "why commit" and of "why put".
+// This file finds the subject of a bare "why", and of "why commit".
 
 // whySubject returns the output of "why" about an entry, a node or the cluster.
-func whySubject(l *cluster.Lab, at int, s answer.Subject) say.Sayer {
+func whySubject(l *cluster.Lab, at int, s answer.Subject) *answer.Answer {
 	h := l.Kept()
 	switch {
 	case s.Node == 0:
@@ -36,28 +36,75 @@ func about(s answer.Subject, output say.Sayer) *answer.Answer {
 	return a
 }
 
-// raisedBy returns the question that a view raises: why no leader commits, why an entry waits, or why a member does not
-// follow. If nothing waits, it is why this node leads.
-func raisedBy(v *view.View) answer.Subject {
+// whyBare returns the output of "why" without a subject. It explains the first of these: a leader or an entry that waits, a
+// violation, a broken node, a request, and the election. The first row always has a violation and a read that waits.
+func whyBare(l *cluster.Lab, at int) (say.Sayer, error) {
+	v := &l.Step(at).View
+	subject, waits := waitingSubject(v)
+	var a *answer.Answer
+	read, put := newestWaiting(l, v, view.ReadRequest), newestWaiting(l, v, view.PutRequest)
+	switch {
+	case waits:
+		a = whySubject(l, at, subject)
+		if len(v.Violations) > 0 {
+			a.First = slices.Insert(a.First, 0, say.New("%v is violated", v.Violations[0].Property))
+		}
+	case len(v.Violations) > 0:
+		a = &answer.Answer{First: []*say.Text{say.New("%s", v.Violations[0])}}
+		a.Because(trouble.At(l.Kept(), at).OfViolation(v.Violations[0])...)
+	case read != nil && (brokenNode(v) == 0 || brokenNode(v) == read.Node):
+		return whyRequest(l, at, read)
+	case put != nil && brokenNode(v) == 0:
+		return whyRequest(l, at, put)
+	default:
+		a = whySubject(l, at, answer.Subject{Node: brokenNode(v)})
+	}
+	if read != nil {
+		a.First = append(a.First, say.New("the read of step %d waits at %v", read.Step, read.Node))
+	}
+	return a, nil
+}
+
+// waitingSubject returns the cluster if no leader is known to work, or else the first entry that waits for its commit.
+func waitingSubject(v *view.View) (s answer.Subject, waits bool) {
 	l := v.Node(why.StandingOf(v).Leader)
-	if l == nil || l.Unobserved() || v.Timing == nil {
-		return answer.Subject{}
+	if l == nil || l.Unobserved() || v.IsRecorded() {
+		return answer.Subject{}, true
 	}
 	// If only the empty entry of a new leader waits, the election is the question.
 	isNew := l.Log.Term(l.Commit) != l.Term
-	if l.Commit < l.Log.Last() && (!isNew || len(v.Requests) > 0) {
-		return answer.Subject{Node: l.ID, Index: l.Commit + 1}
-	}
-	for _, n := range v.Nodes {
-		isStuck := !why.Follows(v, l, n) || n.StalledLane() != view.NoLane
-		if l.Config.Has(n.ID) && isStuck {
-			return answer.Subject{Node: n.ID}
+	return answer.Subject{Node: l.ID, Index: l.Commit + 1}, l.Commit < l.Log.Last() && (!isNew || len(v.Requests) > 0)
+}
+
+// newestWaiting returns the newest request of a kind that has no answer, and whose step is kept. It is nil for none.
+func newestWaiting(l *cluster.Lab, v *view.View, kind view.RequestKind) *view.Request {
+	for _, r := range slices.Backward(v.Requests) {
+		if r.Kind == kind && v.Node(r.Node) != nil && r.Step > l.Kept().Oldest() {
+			return r
 		}
 	}
-	if i := slices.IndexFunc(v.Requests, func(r *view.Request) bool { return v.Node(r.Node) != nil }); i >= 0 {
-		return answer.Subject{Node: v.Requests[i].Node}
+	return nil
+}
+
+// brokenNode returns the first member that does not work with the leader, or else a node that runs without being a member.
+// It returns 0 for none. The cluster must have a leader that works.
+func brokenNode(v *view.View) view.NodeID {
+	l := v.Node(why.StandingOf(v).Leader)
+	for _, id := range slices.Concat(nodefacts.AllVoters(l.Config), l.Config.Learners) {
+		if n := v.Node(id); n == nil || !why.Follows(v, l, n) || isBroken(n) {
+			return id
+		}
 	}
-	return answer.Subject{}
+	if outside := v.Where(func(n *view.Node) bool { return n.Up && !n.Removed && !l.Config.Has(n.ID) }); len(outside) > 0 {
+		return outside[0]
+	}
+	return 0
+}
+
+// isBroken reports whether a node cannot do its work, whatever its links do.
+func isBroken(n *view.Node) bool {
+	hasStopped := n.StalledLane() != view.NoLane || nodefacts.Halt(n) != nil
+	return hasStopped || n.WaitsForNil || n.LoopGap() != nil || len(trouble.WithoutMembers(n)) > 0
 }
 
 // whyCommit returns the output of "why commit". It is about the first entry after the commit index of the leader, or else
@@ -76,39 +123,4 @@ func whyCommit(l *cluster.Lab, at int) say.Sayer {
 		return whySubject(l, at, answer.Subject{})
 	}
 	return whySubject(l, at, answer.Subject{Node: n.ID, Index: min(n.Commit+1, n.Log.Last())})
-}
-
-// whyPut returns the output of "why put". It is about the entry of the last put, as long as a log has that.
-func whyPut(l *cluster.Lab, at int) (say.Sayer, error) {
-	_, e := l.Kept().Last(at, func(_ int, e *view.Event) bool {
-		return e.Kind == view.Proposed && e.Subject.(*view.Request).Kind == view.PutRequest
-	})
-	if e == nil {
-		return nil, say.Errorf(`why: the kept steps have no put; make one with "put KEY VALUE"`)
-	}
-	put, v := e.Subject.(*view.Request), &l.Step(at).View
-	story, err := l.Trace(put.Key, put.ID, at)
-	if err != nil {
-		return nil, err
-	}
-	if len(story.Entries) > 0 {
-		entry := story.Entries[len(story.Entries)-1]
-		holders := v.Where(func(n *view.Node) bool {
-			return n.Up && n.Log.Entry(entry.Index) != nil && n.Log.Term(entry.Index) == entry.Term
-		})
-		for _, id := range slices.Concat([]view.NodeID{put.Node, v.Leader()}, holders) {
-			if slices.Contains(holders, id) {
-				return whySubject(l, at, answer.Subject{Node: id, Index: entry.Index}), nil
-			}
-		}
-	}
-	a := &answer.Answer{First: []*say.Text{say.New("%s: %s", put, story.Outcome)}}
-	finder := trouble.At(l.Kept(), at)
-	best, _ := why.BestConnected(v)
-	a.Because(trouble.OfUnappended(story)...)
-	a.Because(cmp.Or(finder.OfStory(story), finder.OfNoLeader(best)))
-	if why.StandingOf(v).Leader == 0 { // the question is when a new put commits
-		a.Subject = &answer.Subject{}
-	}
-	return a, nil
 }

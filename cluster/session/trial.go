@@ -15,7 +15,7 @@ import (
 // error of the command. If mayReplay is false, the output only says that.
 func (s *Session) withReplays(c command.Command, output say.Sayer, mayReplay bool) say.Sayer {
 	if a, hasRows := output.(*answer.Answer); hasRows && a.Subject != nil {
-		if err := s.complete(a, a.Subject.Node, a.Subject.Index, mayReplay); err != nil {
+		if err := s.complete(a, mayReplay); err != nil {
 			a.Next, a.IsWhole = []*say.Text{say.New("unknown: %s", err)}, true
 		}
 		return a
@@ -42,14 +42,14 @@ func (s *Session) forecast() ([]*say.Text, error) {
 	return s.trialOf(trial.Leadership(), 0).Forecast()
 }
 
-// complete adds the rows from replays to the answer about an entry, a node or the cluster, if that waits for something.
-func (s *Session) complete(a *answer.Answer, id view.NodeID, index uint64, mayReplay bool) error {
-	b := s.current
+// complete adds the rows from replays to the answer about a subject, if that waits for something.
+func (s *Session) complete(a *answer.Answer, mayReplay bool) error {
+	b, about := s.current, *a.Subject
 	if b.checkReplayable("") != nil || b.lab.Recorded() {
 		return say.Errorf("only a new lab can be replayed")
 	}
-	goal := b.goalOf(id, index)
-	isAboutLeader := id == 0 || index == 0 && id == s.View().Leader()
+	goal := b.goalOf(about)
+	isAboutLeader := about == answer.Subject{} || about == answer.Subject{Node: s.View().Leader()}
 	if goal == nil && isAboutLeader && isInTrouble(s.View()) {
 		goal = trial.Leadership()
 	}
@@ -61,7 +61,9 @@ func (s *Session) complete(a *answer.Answer, id view.NodeID, index uint64, mayRe
 	case !mayReplay:
 		return say.Errorf("replays are switched off now")
 	}
-	return s.trialOf(goal, id).Complete(a)
+	t := s.trialOf(goal, about.Node)
+	t.Request, t.Resend = about.Request, about.Resend
+	return t.Complete(a)
 }
 
 // whyNoReplay returns why the shown step of a lab that began without files has no replay, nil if it has one.
@@ -84,16 +86,17 @@ func (s *Session) trialOf(goal *trial.Goal, subject view.NodeID) trial.Trial {
 	}
 }
 
-// goalOf returns what an entry, a node or the cluster waits for at the shown step, nil for nothing.
-func (b *branch) goalOf(id view.NodeID, index uint64) *trial.Goal {
+// goalOf returns what a subject waits for at the shown step, nil for nothing.
+func (b *branch) goalOf(s answer.Subject) *trial.Goal {
 	switch {
-	case id == 0:
-		return trial.OfCluster(b.lab.Kept(), b.at())
-	case index == 0:
-		return trial.OfNode(b.lab.Kept(), b.at(), id)
-	default:
-		return trial.OfEntry(b.lab.Kept(), b.at(), id, index)
+	case s.Index != 0:
+		return trial.OfEntry(b.lab.Kept(), b.at(), s.Node, s.Index)
+	case s.Request != nil:
+		return trial.OfRequest(b.lab, b.at(), s.Request)
+	case s.Node != 0:
+		return trial.OfNode(b.lab.Kept(), b.at(), s.Node)
 	}
+	return trial.OfCluster(b.lab.Kept(), b.at())
 }
 
 // doOn runs a command that acts on a replay.

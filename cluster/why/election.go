@@ -59,11 +59,17 @@ func (q *election) tellInRows(failed []*election) {
 	q.inFirstLine(q.tellEnd)
 	q.inCauses(func() {
 		q.tellSlowLinks(failed)
+		q.tellSplit(failed)
 		q.tellCause()
-		q.tellTimeout()
-		q.tellPreVote()
-		q.tellTurnout()
+		if q.role == view.Leader {
+			q.tellTimeout()
+			q.tellTurnout()
+		} else { // the voters decide why it has not won
+			q.tellTurnout()
+			q.tellTimeout()
+		}
 	})
+	q.tellPreVote()
 	q.tellVotes()
 }
 
@@ -226,13 +232,13 @@ func (q *election) tellTimeout() {
 	case recorded(q.v):
 		q.tellRecorded(lead)
 	case lead == 0 && (q.h.Oldest() > 0 || slices.ContainsFunc(q.h.Step(0).Nodes, hasPast)):
-		q.Linef("its election timeout had ended after %d ticks in which it knew no leader", ticks)
+		q.Linef("the election timeout of %v had ended after %d ticks in which it knew no leader", q.node.ID, ticks)
 	case lead == 0:
-		q.Linef("its election timeout had ended after %d ticks, and no node had led before", ticks)
+		q.Linef("the election timeout of %v had ended after %d ticks, and no node had led before", q.node.ID, ticks)
 	case before.Lead != 0:
-		q.Linef("its election timeout had ended: it had heard nothing from leader %v for %d ticks", lead, ticks)
+		q.Linef("the election timeout of %v had ended: it had heard nothing from leader %v for %d ticks", q.node.ID, lead, ticks)
 	default:
-		q.Linef("its election timeout had ended after %d ticks in which it knew no leader; the last leader was %v", ticks, lead)
+		q.Linef("the election timeout of %v had ended after %d ticks in which it knew no leader; the last leader was %v", q.node.ID, ticks, lead)
 	}
 }
 

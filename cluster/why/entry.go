@@ -47,13 +47,13 @@ func (q *question) entryConditions() {
 	switch {
 	case n.Applied >= q.index:
 	case !isOpen:
-		q.sayCause(trouble.PlannedFault(n))
+		q.sayRanked(trouble.Background, trouble.PlannedFault(n))
 	case q.leader == nil:
-		q.sayCause(finder.ConditionsOfVoters()...)
+		q.conditionsOfElection()
 	case q.sameAsLeaders():
-		q.sayCause(finder.Conditions(q.leader)...)
+		q.sayConditions(q.leader.ID, finder.Conditions(q.leader))
 	default:
-		q.sayCause(finder.Conditions(n)...)
+		q.sayRanked(trouble.Background, finder.Conditions(n)...)
 	}
 }
 
@@ -83,7 +83,8 @@ func (q *question) entry() {
 		q.beyondCommit()
 	}
 	q.replacedChange()
-	q.brokenRules()
+	q.noOp()
+	q.brokenRules(q.index > min(n.Commit, n.Applied))
 }
 
 // replacedChange says which change of the configuration raft has replaced with the entry, if it has.
@@ -95,17 +96,12 @@ func (q *question) replacedChange() {
 	}
 }
 
-// brokenRules names the rules that the node breaks, and its Ready loop if this is not the usual one.
-func (q *question) brokenRules() {
-	concernsOnlyLeaders := q.n.Broken.Without(rule.NoReportSnapshot) == 0
-	if q.n.Broken != 0 && (q.n.Role == view.Leader || !concernsOnlyLeaders) {
-		q.sayReason(say.New("%v has this fault on purpose: %v", q.n.ID, q.n.Broken))
-	}
-	if loop := q.n.Loop; loop != (view.Loop{}) && loop != view.EmptyLoop {
-		q.Linef("its Ready loop has only these stages, in this order: %s", say.Join(loop.Stages(), ", "))
-	}
-	if gap := q.n.LoopGap(); gap != nil {
-		q.sayReason(gap)
+// noOp explains the empty entry with which a term begins.
+func (q *question) noOp() {
+	e := q.n.Log.Entry(q.index)
+	isEmpty := e != nil && e.Type == raftpb.EntryNormal && len(e.Data) == 0
+	if isEmpty && q.n.Log.Term(q.index-1) < e.Term {
+		q.sayFirst(say.New("a new leader appends this no-op entry, so that it can commit the entries of older terms and serve reads"))
 	}
 }
 
@@ -151,10 +147,10 @@ func (q *question) committed() {
 func (q *question) superseded() {
 	_, fault := q.h.Last(q.at, func(_ int, e *view.Event) bool { return e.Kind.VoidsGuarantees() })
 	if fault != nil {
-		q.sayReason(say.New("it conflicts with a committed entry of another term, so its commit would violate safety"))
+		q.sayFirst(say.New("it conflicts with a committed entry of another term, so its commit would violate safety"))
 		return
 	}
-	q.sayReason(say.New("it can never be committed, because it conflicts with a committed entry of another term"))
+	q.sayFirst(say.New("it can never be committed, because it conflicts with a committed entry of another term"))
 }
 
 // beyondCommit answers for an entry after the node's commit index.

@@ -49,10 +49,40 @@ func (q *election) failedBefore() (all []*election) {
 	return all
 }
 
-// tellSlowLinks names links that were too slow for the last failed election, and are still too slow for each voter.
+// tellSlowLinks names links that were too slow for an earlier election or for the last leader, and are still as slow.
 func (q *election) tellSlowLinks(failed []*election) {
-	if len(failed) > 0 && !recorded(q.v) && trouble.At(q.h, failed[0].step).SlowVotes().Text != nil {
-		q.sayCause(trouble.At(q.h, q.at).SlowVotes())
+	since := q.step
+	isLate := func(f *election) bool { return f.course().misses&missLate != 0 }
+	if i := slices.IndexFunc(failed, isLate); i >= 0 {
+		since = failed[i].step
+	} else if !q.runs() && !q.timedOutBesideLeader() {
+		return
+	}
+	if slowLinks(trouble.At(q.h, since)).Text != nil {
+		q.sayRanked(trouble.Root, slowLinks(q.finder()))
+	}
+}
+
+func slowLinks(f trouble.Finder) trouble.Cause {
+	_, slow := f.UnreliableLinks()
+	return trouble.First(f.SlowVotes(), slow)
+}
+
+// timedOutBesideLeader reports whether a timeout began the election, although the last leader could reach the node.
+func (q *election) timedOutBesideLeader() bool {
+	lead := q.formerLeader()
+	return q.cause == view.Ticked && lead != 0 && !q.h.Step(q.step).View.Obstacle(lead, q.node.ID).Exists()
+}
+
+// tellSplit says that the election was needed because the votes of the term before were split, if this is so.
+func (q *election) tellSplit(failed []*election) {
+	_, _, own := q.lastRound()
+	for _, f := range failed[:min(len(failed), len(q.v.Nodes))] { // a term has at most one election of each node
+		_, _, rd := f.lastRound()
+		if rivals := f.splitAmong(rd); len(rivals) > 1 && rd.request.Term+1 == own.request.Term {
+			q.Linef("no node won term %d, because its votes were split between %s", rd.request.Term, names(rivals, say.Word(" and ")))
+			return
+		}
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -44,13 +45,26 @@ func sayVotes(voters []view.NodeID, candidate view.NodeID, term uint64) *say.Tex
 	return say.New("%s voted for %v in term %d", names(voters, say.Word(" and ")), candidate, term)
 }
 
-// sayGround says why a node leads. It is a further fact if the leader is hindered, because the hindrance matters more.
+// sayGround says why a node leads. Its election is only a further fact if something else matters more.
 func (q *question) sayGround(l *view.Node) {
-	switch ground := q.ground(l); {
-	case ground == nil || q.rows == nil:
-	case nodefacts.Hindrance(q.v, l) == nil && l.ID == q.v.Leader():
-		q.rows.Ground = ground
-	default:
-		q.Linef("%s", ground)
+	ground, alone := q.ground(l), q.finder().RestartAlone()
+	isAlone := alone.Fault.Node == l.ID && len(l.Config.Voters) == 1
+	if isAlone {
+		q.sayRanked(trouble.Root, alone)
 	}
+	switch {
+	case ground == nil || q.rows == nil:
+	case isAlone, q.isHindered(l):
+		q.Linef("%s", ground)
+	default:
+		q.rows.Ground = ground
+	}
+}
+
+// isHindered reports whether a leader is stale, or a fault holds it or its entries back.
+func (q *question) isHindered(l *view.Node) bool {
+	if l.ID != q.v.Leader() || nodefacts.Hindrance(q.v, l) != nil {
+		return true
+	}
+	return l.Commit < l.Log.Last() && q.finder().OfLeader().Text != nil
 }

@@ -35,8 +35,10 @@ func Leader(h *history.Kept, at int, s cluster.Settings) say.Sayer {
 	default:
 		q.nobodyLeads(&a)
 	}
-	q.sayCause(say.Each(q.v.Nodes, finder.Wipe)...)
-	q.sayCause(finder.Risks()...)
+	q.sayRanked(trouble.Root, finder.SecondHistory())
+	q.sayRanked(trouble.Background, say.Each(q.v.Nodes, finder.EarlierWipe)...)
+	q.sayRanked(trouble.Background, say.Each(q.v.Nodes, trouble.NotServing)...)
+	q.sayRanked(trouble.Background, finder.Risks()...)
 	return q.result()
 }
 
@@ -135,16 +137,19 @@ func (q *question) leads(a *Standing) {
 	}
 	q.Linef("%v has led term %d since %s", l.ID, l.Term, q.momentOf(q.electedIn(l.ID)))
 	if isCutOff {
+		q.firstNames(trouble.Cause{Fault: trouble.Fault{Kind: trouble.Quorum, Node: l.ID}})
+		q.sayCause(q.finder().OfLeader())
 		q.absentees(quorum.Missing())
-		q.sayCause(q.finder().Conditions(l)...)
 	} else if l.StalledTicks == 0 {
 		q.sayFirst(say.New("it reaches %s", quorum.SayReached()))
 	}
 	q.otherLeaders()
-	q.sayCause(q.mainCause(a))
+	if !isCutOff {
+		q.sayCause(q.mainCause(a))
+	}
 	q.leadership(l)
-	q.sayCause(q.finder().OfMembers()...)
-	q.sayCause(q.finder().Conditions(l)...)
+	q.sayRanked(trouble.Background, q.finder().OfMembers()...)
+	q.sayRanked(trouble.Background, q.finder().Conditions(l)...)
 	q.sayReason(cmp.Or(say.Each(l.Progress, q.unsentLeave)...))
 	switch {
 	case a.QuorumLost:
@@ -172,7 +177,7 @@ func (q *question) leadership(l *view.Node) {
 	if l.Config.Has(l.ID) {
 		q.sayCause(trouble.Of(trouble.Change, 0, nodefacts.OwnRemoval(l)))
 	}
-	q.sayCause(q.finder().ChangeOf(0))
+	q.sayRanked(trouble.Background, q.finder().ChangeOf(0))
 	q.missedLeave()
 	for _, n := range q.v.Nodes {
 		if l.Config.Has(n.ID) && nodefacts.LostAcknowledged(l, n) {

@@ -26,8 +26,15 @@ func (q *question) nobodyLeads(a *Standing) {
 	default:
 		q.Linef("no node has led yet")
 	}
-	q.sayCause(q.finder().Refusals(0)...)
+	q.sayRanked(trouble.Blocking, q.finder().SlowVotes())
 	q.refusedCampaigns()
+	q.sayCause(q.mainCause(a))
+	q.sayCause(q.finder().Refusals(0)...)
+	q.inabilities()
+	if slices.ContainsFunc(q.v.Nodes, hasPast) && !a.QuorumLost { // before the first election, no link matters
+		lossy, slow := q.finder().UnreliableLinks()
+		q.sayRanked(trouble.Blocking, lossy, slow)
+	}
 	switch {
 	case a.Unknown:
 		q.sayReason(say.New("the voters run in other processes, and their state is not known here"))
@@ -39,8 +46,7 @@ func (q *question) nobodyLeads(a *Standing) {
 		}
 		q.candidacies()
 	}
-	q.sayCause(q.mainCause(a))
-	q.sayCause(q.finder().ConditionsOfVoters()...)
+	q.conditionsOfElection()
 	if !a.QuorumLost && !a.Unknown {
 		q.nextElection()
 	}
@@ -51,7 +57,7 @@ func (q *question) nobodyLeads(a *Standing) {
 func (q *question) refusedCampaigns() {
 	for _, n := range q.v.Nodes {
 		if q.isRefusedCampaign(n) {
-			q.sayReason(q.cannotCampaign(n))
+			q.sayCause(q.inability(n))
 		}
 	}
 }
@@ -100,7 +106,7 @@ func (q *question) quorumLost() {
 		return
 	}
 	q.candidacies()
-	q.absentees(q.v.Where((*view.Node).Down))
+	q.absentees(q.v.Where(func(n *view.Node) bool { return n.Down() && !n.Removed }))
 }
 
 // oldConfigurations names those of some nodes that count votes in an old configuration: their log has a change of the
@@ -136,19 +142,18 @@ func pendingChange(n *view.Node) *raftpb.Entry {
 	return n.Log.Entry(index)
 }
 
-// absentees names those of some nodes that have failed, and says if one has never started.
+// absentees names those of some voters that do not run, and says if one has never started. A quorum needs these voters.
 func (q *question) absentees(ids []view.NodeID) {
-	unstarted, firstWith := false, map[string]view.NodeID{}
+	unstarted := false
 	for _, id := range ids {
 		switch n := q.v.Node(id); {
 		case n == nil || n.Silent:
 			unstarted = true
-		case !n.Down() || n.Failure == nil:
-		case firstWith[n.FailureText().String()] != 0:
-			q.sayCause(trouble.Of(trouble.Down, id, say.New("%v stopped with the same error as %v", id, firstWith[n.FailureText().String()])))
-		default:
-			firstWith[n.FailureText().String()] = id
-			q.sayCause(trouble.Of(trouble.Down, id, say.New("%v stopped by itself: %s", id, n.FailureText())))
+		case n.Down() && n.Failure != nil:
+			q.sayRanked(trouble.Root, q.failureOf(n))
+		case n.Down():
+			q.sayRanked(trouble.Root, q.finder().Wipe(n))
+			q.sayCause(q.obstacle(id, id))
 		}
 	}
 	if unstarted {

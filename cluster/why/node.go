@@ -34,7 +34,7 @@ func (q *question) node(id view.NodeID) {
 	}
 	q.sayCause(causes.OfNode(id))
 	if q.n != nil {
-		q.sayCause(causes.Conditions(q.n)...)
+		q.conditionsOfNode()
 	}
 	switch n := q.n; {
 	case n == nil:
@@ -49,7 +49,7 @@ func (q *question) node(id view.NodeID) {
 		return
 	case n.Removed && n.Up:
 		q.Linef("%v was removed from the cluster, and still runs", id)
-	case n.Removed:
+	case n.Removed && causes.ReusedID(n).Text == nil:
 		q.Linef("%v was removed from the cluster and has stopped; its ID cannot be used again", id)
 	case n.Down():
 		q.isDown()
@@ -69,9 +69,23 @@ func (q *question) node(id view.NodeID) {
 		q.reads()
 		q.ownWork()
 		q.queues()
-		q.brokenRules()
+		q.brokenRules(true)
 	}
 	q.sayCause(causes.ChangeOf(id))
+}
+
+// conditionsOfNode adds the faults around the node, and a restart that has split its cluster.
+func (q *question) conditionsOfNode() {
+	n, causes := q.n, q.finder()
+	q.sayRanked(trouble.Root, causes.SecondHistory())
+	if causes.WasDropped(n) {
+		q.sayRanked(trouble.Root, causes.RestartAlone())
+	}
+	q.sayCause(causes.EarlierWipe(n))
+	if change := trouble.Lines(causes.ChangeOf(n.ID)); len(change) > 0 && n.Up && n.Log.Last() == 0 { // it waits to be added
+		q.sayRanked(trouble.Root, change[0])
+	}
+	q.sayRanked(trouble.Background, causes.Conditions(n)...)
 }
 
 func (q *question) isStarting() {
@@ -96,7 +110,7 @@ func (q *question) notServing() {
 	if !n.WaitsForNil {
 		return
 	}
-	q.sayReason(say.New("it serves no clients: its HTTP server starts only when newKVStore has received the nil that ends the replay"))
+	q.sayCause(trouble.NotServing(n))
 	q.recall(0, func(e *view.Event) bool {
 		return e.Node == n.ID && e.Kind == view.Omitted && e.Subject == rule.WaitForNil
 	})
@@ -111,7 +125,7 @@ func (q *question) reads() {
 		}
 	}
 	if waiting > 0 {
-		q.Linef("reads that it has not answered: %d", waiting)
+		q.sayFirst(say.New("reads that it has not answered: %d", waiting))
 	}
 	if queued := n.WaitingReads().Queued.Len; queued > 0 {
 		q.Linef("read requests that wait for a quorum of heartbeat answers: %d", queued)
@@ -143,7 +157,7 @@ func (q *question) isDown() {
 		return
 	default:
 		q.Linef("%v is down", n.ID)
-		q.sayReason(q.wentDownIn(n.ID))
+		q.sayRanked(trouble.Root, trouble.Cause{Text: q.wentDownIn(n.ID)})
 	}
 	q.firstNames(q.obstacle(n.ID, n.ID))
 	if nodefacts.IsEndedProcess(n) {
@@ -162,6 +176,9 @@ func (q *question) isDown() {
 func (q *question) wentDownIn(id view.NodeID) *say.Text {
 	if q.h == nil || q.finder().Wipe(q.v.Node(id)).Text != nil {
 		return nil
+	}
+	if reused := q.finder().ReusedID(q.v.Node(id)); reused.Text != nil {
+		return reused.Text
 	}
 	switch step, e := q.h.Last(q.at, func(_ int, e *view.Event) bool { return wentDown(e, id) }); {
 	case e == nil:
@@ -238,6 +255,9 @@ func (q *question) follows() {
 		q.sayReason(say.New("it is not in the configuration of leader %v, which sends it nothing", l.ID))
 		return
 	}
+	if q.faultOf(n.ID).Text == nil {
+		q.sayCause(q.finder().RecentStart(n))
+	}
 	q.replication(p)
 	switch last := l.Log.Last(); {
 	case nodefacts.LostAcknowledged(l, n):
@@ -265,11 +285,18 @@ func (q *question) lag(p view.Progress) *say.Text {
 // campaigns says when the election timeout of a node ends that hears from no leader.
 func (q *question) campaigns() {
 	n := q.n
-	if unable := q.cannotCampaign(n); unable != nil {
-		q.sayCause(trouble.Cause{Text: unable, Fault: trouble.OfStall(n, view.RaftLane).Fault})
+	if unable := q.inability(n); unable.Text != nil {
+		q.sayRanked(q.rankOfInability(), unable)
+		if q.v.KnownLeader() == 0 {
+			q.inCauses(q.nextTimeout)
+		}
 		return
 	}
-	q.Linef("it hears from no leader; its election timeout ends in %d ticks", nodefacts.TimeoutIn(n))
+	rank := trouble.Background
+	if q.leader != nil { // the node waits for that leader
+		rank = trouble.Aside
+	}
+	q.sayRanked(rank, trouble.Cause{Text: say.New("%v hears from no leader; its election timeout ends in %d ticks", n.ID, nodefacts.TimeoutIn(n))})
 	q.oldConfigurations([]view.NodeID{n.ID})
 }
 

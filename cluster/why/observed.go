@@ -81,7 +81,7 @@ func (q *question) observedNode() {
 		q.Linef("%v is a %v at term %d", n.ID, say.Word(n.Role.String()), n.Term)
 		q.observedLog()
 		q.ownWork()
-		q.brokenRules()
+		q.brokenRules(true)
 	case n.Failure != nil:
 		q.Linef("%v stopped by itself: %s", n.ID, n.Failure)
 	default:

@@ -63,7 +63,9 @@ func (q *question) result() say.Sayer {
 		return &q.Lines
 	}
 	q.rows.Facts = q.Lines
-	q.rows.Because(q.reasons...)
+	for _, c := range trouble.Lines(q.reasons...) {
+		q.rows.Because(q.withReasonOfStop(c))
+	}
 	return q.rows
 }
 
@@ -114,6 +116,11 @@ func (q *question) sayCause(causes ...trouble.Cause) {
 			q.Linef("%s", c.Text)
 		}
 	}
+}
+
+// sayRanked is sayCause for causes whose place does not follow from their faults.
+func (q *question) sayRanked(rank trouble.Rank, causes ...trouble.Cause) {
+	q.sayCause(trouble.Ranked(rank, causes...)...)
 }
 
 // sayReason adds a cause that no other sentence can repeat. The text can be nil.

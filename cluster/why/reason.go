@@ -121,7 +121,10 @@ func (q *question) lostEntries(n *view.Node) {
 	if !l.Config.Majority(func(id view.NodeID) bool { return q.v.Node(id) == nil || !nodefacts.LostAcknowledged(l, q.v.Node(id)) }) {
 		remedy = say.New("the quorum of %v is gone, so it cannot add a member", l.ID)
 	}
-	q.sayCause(trouble.Of(trouble.LostEntries, n.ID, say.New("%s; %s", q.sayLostEntries(n), remedy)))
+	if q.rows != nil {
+		q.sayCause(q.finder().EarlierWipe(n))
+	}
+	q.sayCause(trouble.Of(trouble.LostEntries, n.ID, say.New("%s; %s", q.sayLostEntries(n), remedy)), q.rulesInEffect(n))
 }
 
 // faultOf returns the fault that keeps a member from acknowledging the leader's entries.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -116,4 +117,40 @@ func (q *question) cannotCampaign(n *view.Node) *say.Text {
 		return say.New("%v does not call Advance, so raft 3.7 does not count it in its own quorum", n.ID)
 	}
 	return nil
+}
+
+// inability is cannotCampaign as a cause. It also says why a node knows no members.
+func (q *question) inability(n *view.Node) trouble.Cause {
+	unknown := trouble.First(trouble.WithoutMembers(n)...)
+	return trouble.First(trouble.OfStall(n, view.RaftLane), unknown, trouble.Of(trouble.NoCampaign, n.ID, q.cannotCampaign(n)))
+}
+
+// rankOfInability says how much it matters that a node cannot campaign. It decides if no node can.
+func (q *question) rankOfInability() trouble.Rank {
+	mayCampaign := func(n *view.Node) bool {
+		return n.Unobserved() || n.Starting() || n.Up && (n.Applied < n.Commit || q.cannotCampaign(n) == nil)
+	}
+	switch {
+	case q.leader != nil:
+		return trouble.Aside
+	case slices.ContainsFunc(q.v.Nodes, mayCampaign):
+		return trouble.Background
+	case slices.ContainsFunc(q.v.Nodes, (*view.Node).Down):
+		return trouble.Blocking
+	}
+	return trouble.Root
+}
+
+// inabilities says why the running nodes cannot campaign, if none can.
+func (q *question) inabilities() {
+	rank := q.rankOfInability()
+	q.sayRanked(rank, trouble.WithoutMembers(q.v.Nodes...)...)
+	running := q.v.Where(func(n *view.Node) bool { return n.Up })
+	if rank == trouble.Background || len(running) == 0 {
+		return
+	}
+	for _, id := range running {
+		q.sayRanked(rank, q.inability(q.v.Node(id)))
+	}
+	q.sayRanked(rank, trouble.First(say.Each(q.v.Nodes, q.rulesInEffect)...))
 }

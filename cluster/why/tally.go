@@ -3,6 +3,8 @@ package why
 import (
 	"slices"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
@@ -33,7 +35,7 @@ func (q *question) tally() {
 		missing = q.tallyHalf(nil, l.Config.Voters, target)
 	}
 	if q.rows != nil && l.Commit < q.index {
-		q.awaitedVoters(target)
+		q.awaitedVoters(target, missing)
 	}
 	for _, id := range l.Config.Learners {
 		q.Linef("  %v  is a learner, so it does not count", id)
@@ -48,8 +50,8 @@ func (q *question) tally() {
 }
 
 // awaitedVoters names the voters that can still acknowledge the target, and says where one of them is with it. The conditions
-// of the leader have the others.
-func (q *question) awaitedVoters(target uint64) {
+// of the leader have the others. missing is the number of acknowledgements that a quorum lacks.
+func (q *question) awaitedVoters(target uint64, missing int) {
 	l := q.leader
 	ids := slices.DeleteFunc(nodefacts.AllVoters(l.Config), func(id view.NodeID) bool {
 		return l.ProgressOf(id).Match >= target || q.faultOf(id).Text != nil && !q.isUnderWay(id, target)
@@ -63,8 +65,42 @@ func (q *question) awaitedVoters(target uint64) {
 	} else if nearest == l.ID && len(ids) > 1 { // its own copy is seldom the last one
 		nearest = ids[1]
 	}
-	q.sayReason(say.New("%v waits for %s to acknowledge %d/%d", l.ID, names(ids, say.Word(" and ")), l.Log.Term(target), target))
+	waits := q.sayAwaited(ids, target, missing)
+	if q.isUnsent(nearest, target) {
+		q.sayReason(say.New("%v has not sent %d/%d yet: %s", l.ID, l.Log.Term(target), target, q.unfinishedReady(l)))
+		q.sayReason(waits)
+		return
+	}
+	q.sayReason(waits)
 	q.sayCause(trouble.Between(trouble.Message, l.ID, nearest, say.New("for %v, %s", nearest, q.whyNoAcknowledgement(nearest, target))))
+}
+
+// sayAwaited names the voters whose acknowledgements can come, and says if the leader needs only some of them.
+func (q *question) sayAwaited(ids []view.NodeID, target uint64, missing int) *say.Text {
+	l := q.leader
+	waits := say.New("%v waits for %s to acknowledge %d/%d", l.ID, names(ids, say.Word(" and ")), l.Log.Term(target), target)
+	switch {
+	case l.Config.Joint() || missing == 0 || missing >= len(ids):
+		return waits
+	case missing == 1:
+		return say.New("%s; one answer is enough", waits)
+	}
+	return say.New("%s; %d answers are enough", waits, missing)
+}
+
+// isUnsent reports whether the leader has sent an entry to nobody, and has a MsgApp for a member in its Ready.
+func (q *question) isUnsent(id view.NodeID, index uint64) bool {
+	l := q.leader
+	carries := func(m *view.Message) bool { return nodefacts.Carries(m, l, index) }
+	isInReady := slices.Contains(l.StagesLeft(), view.Send) && slices.ContainsFunc(l.Ready.Messages, carries)
+	if !isInReady && inWaitingReady(l, id, raftpb.MsgApp) == nil {
+		return false
+	}
+	_, e := q.h.Last(q.at, func(_ int, e *view.Event) bool {
+		sends := e.Kind == view.Sent && e.Node == l.ID && slices.ContainsFunc(e.Subject.(*view.Ready).Messages, carries)
+		return sends || became(e, l.ID, view.Leader)
+	})
+	return e != nil && e.Kind != view.Sent
 }
 
 // isUnderWay reports whether the leader's entry at an index is on its way to a member whose answers arrive, or on its way back.

@@ -1,7 +1,8 @@
 // Package answer has the shape of the answers of "why":
 //
 //	n1 leads term 2, but cannot commit: it reaches 1 of 3 voters and needs 2
-//	because   n3 is down; link n2->n1 is cut
+//	because   n3 is down
+//	          link n2->n1 is cut
 //	next      after 100 ticks, n1 still leads term 2, without a quorum
 //	try       mend 2->1, settle
 //	then      in this tick, new puts commit
@@ -10,7 +11,6 @@
 package answer
 
 import (
-	"slices"
 	"strings"
 
 	"raftviz/cluster/internal/trouble"
@@ -32,13 +32,16 @@ var brief = say.Printer{Brief: true}
 type Subject struct {
 	Node  view.NodeID
 	Index uint64
+	// Request is set if the question is about a put or a read. Resend is the command that sends it again, "" for none.
+	Request *view.Request
+	Resend  string
 }
 
 // Answer is the answer to one question. A row without content is not printed.
 type Answer struct {
 	// Subject is nil if the question is about the past, so that no replay belongs to it.
 	Subject *Subject
-	// First answers the question. Plain replaces it with lines of its own.
+	// First answers the question. Plain follows it with lines of its own.
 	First []*say.Text
 	Plain say.Sayer
 	// Ground says why the first row is so, if that is no fault. The causes then follow it after a "but".
@@ -52,38 +55,9 @@ type Answer struct {
 	// Facts has further true facts. They follow the rows if IsWhole is set.
 	Facts   say.Lines
 	IsWhole bool
-	causes  []*say.Text
-	named   []trouble.Fault
-}
-
-// Because adds the causes whose faults the answer does not name yet. If it names a part of a group, the other parts follow
-// one by one. A cause can be zero.
-func (a *Answer) Because(causes ...trouble.Cause) {
-	for _, c := range causes {
-		switch {
-		case c.Text == nil:
-		case a.Has(c):
-			a.Because(c.Parts()...)
-		default:
-			a.causes = append(a.causes, c.Text)
-			a.Names(c)
-		}
-	}
-}
-
-// Names notes that the answer has the faults of a cause, for example in its first row.
-func (a *Answer) Names(c trouble.Cause) {
-	if c.Fault.Kind != 0 {
-		a.named = append(a.named, c.Fault)
-	}
-	for _, part := range c.Parts() {
-		a.Names(part)
-	}
-}
-
-// Has reports whether the answer names a fault of a cause.
-func (a *Answer) Has(c trouble.Cause) bool {
-	return slices.Contains(a.named, c.Fault) || slices.ContainsFunc(c.Parts(), a.Has)
+	// causes can name a fault twice. named has the faults that the first row names.
+	causes []trouble.Cause
+	named  []trouble.Fault
 }
 
 // Advice returns the commands of the row "try" as one line, "" for none.
@@ -101,15 +75,18 @@ func (a *Answer) Whole() say.Sayer {
 
 // In returns the rows, each with its line break.
 func (a *Answer) In(p say.Printer) string {
-	first, because, future := a.firstRow(p), a.becauseRow(p, a.causes), a.futureRows(p)
+	main, rest := a.sortedCauses()
+	first, because := a.firstRow(p), a.becauseRow(p, main)
 	if a.IsWhole {
+		rows := first + because + alsoRow(p, rest) + a.futureRows(p)
 		if facts := a.Facts.In(p); facts != "" {
-			return first + because + future + "\n" + facts
+			return rows + "\n" + facts
 		}
-		return first + because + future
+		return rows
 	}
-	for kept := len(a.causes) - 1; kept > 0 && lines(first+because+future) > maxLines; kept-- {
-		because = a.becauseRow(p, append(a.causes[:kept:kept], say.New("…")))
+	future := a.futureRows(p)
+	for kept := len(main) - 1; kept > 0 && lines(first+because+future) > maxLines; kept-- {
+		because = a.becauseRow(p, main[:kept])
 	}
 	if room := max(maxLines-lines(because+future), 2); lines(first) > room {
 		first = strings.Join(strings.SplitAfter(first, "\n")[:room-1], "") + "…\n"
@@ -123,26 +100,13 @@ func lines(text string) int { return strings.Count(text, "\n") }
 
 func (a *Answer) firstRow(p say.Printer) string {
 	var text say.Lines
-	if a.Plain != nil {
-		text.Append(a.Plain)
-	} else {
+	if len(a.First) > 0 {
 		text.Linef("%s", say.Join(a.First, "; "))
 	}
-	return text.In(p)
-}
-
-func (a *Answer) becauseRow(p say.Printer, causes []*say.Text) string {
-	switch {
-	case a.IsWhole && a.FactsHaveGround && len(causes) == 0:
-		return ""
-	case a.Ground != nil && len(causes) > 0:
-		causes = []*say.Text{say.New("%s; but %s", a.Ground, say.Join(causes, "; "))}
-	case a.Ground != nil:
-		causes = []*say.Text{a.Ground}
-	case len(causes) == 0:
-		return ""
+	if a.Plain != nil {
+		text.Append(a.Plain)
 	}
-	return row(p, say.New("because   %s", say.Join(causes, "; ")))
+	return text.In(p)
 }
 
 func (a *Answer) futureRows(p say.Printer) (text string) {

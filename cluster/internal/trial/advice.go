@@ -79,7 +79,13 @@ func (s *search) repair(untouched outcome) advice {
 			needed, o = fewer, without
 		}
 	}
-	commands, o := s.firstSucceeding(demand{needsLeader: true}, s.withWaits(commandsIn(needed), o.waited)...)
+	return s.adviceOf(commandsIn(needed), o.waited, needed)
+}
+
+// adviceOf completes commands with a wait, and says what they do. The goal has come some ticks after them. needed has the repairs
+// among them.
+func (s *search) adviceOf(commands []string, ticks int, needed []repair) advice {
+	commands, o := s.firstSucceeding(demand{needsLeader: true}, s.withWaits(commands, ticks)...)
 	if commands == nil {
 		return advice{}
 	}

@@ -30,6 +30,10 @@ type Goal struct {
 	mayBeLead bool
 	// worker is the node whose work the goal is, 0 for none. The work stays done if the node is removed, and stops.
 	worker view.NodeID
+	// fallback is the goal for the advice if no repair reaches this one, nil for none.
+	fallback *Goal
+	// isResent is set if the goal is the answer to a request that the client has yet to send again.
+	isResent bool
 }
 
 func (g *Goal) isLeadership() bool { return g.reached == nil }
@@ -73,15 +77,21 @@ func OfNode(h *history.Kept, at int, id view.NodeID) *Goal {
 	n, l := now.View.Node(id), now.View.Node(now.Leader())
 	var first *Goal
 	switch {
-	case n != nil && n.Up && faults.IsUnwanted(n): // it waits for nothing, but it can disrupt the members
+	case n == nil:
+		return following(id, joining(now, faults, id)).unless(now)
+	case l != nil && faults.ReusedID(n).Text != nil:
+		back := following(id, nil)
+		back.fallback = replacement(&now.View, id)
+		return &back
+	case n.Up && faults.IsUnwanted(n): // it waits for nothing, but it can disrupt the members
 		return Leadership()
-	case n != nil && (n.Removed || faults.IsUnwanted(n)):
+	case n.Removed || faults.IsUnwanted(n):
 		return nil
-	case n != nil && hasLostEntries(&now.View, n):
+	case hasLostEntries(&now.View, n):
 		return replacement(&now.View, id)
-	case n != nil && n == l && nodefacts.OwnRemoval(n) != nil:
+	case n == l && nodefacts.OwnRemoval(n) != nil:
 		return Leadership()
-	case n != nil && n.Up && n.Role == view.Leader:
+	case n.Up && n.Role == view.Leader:
 		lead := following(id, nil)
 		lead.triesPut = true
 		first = cmp.Or(commit(now, n, n.Commit+1), lead.unless(now))
@@ -219,22 +229,6 @@ func Leadership() *Goal {
 			return sayRole(then, last, last.Leader())
 		},
 		triesPut: true,
-	}
-}
-
-// firstRead returns the goal that a node answers its oldest read.
-func firstRead(now *view.Step, id view.NodeID) *Goal {
-	i := slices.IndexFunc(now.Requests, func(r *view.Request) bool { return r.Node == id && r.Kind == view.ReadRequest })
-	if i < 0 {
-		return nil
-	}
-	read := now.Requests[i]
-	answers := func(e view.Event) bool { return e.Kind == view.Acknowledged && e.Subject.(*view.Request).ID == read.ID }
-	return &Goal{
-		reached: always(say.New("%v answers the read of step %d", id, read.Step)),
-		remains: whileUp(id, func(*view.Node) *say.Text { return say.New("the read of step %d has no answer", read.Step) }),
-		holds:   func(s *view.Step) bool { return slices.ContainsFunc(s.Events, answers) },
-		isEvent: true,
 	}
 }
 

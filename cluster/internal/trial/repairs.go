@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"raftviz/cluster/history"
 	"raftviz/cluster/internal/nodefacts"
@@ -54,7 +53,7 @@ func repairs(h *history.Kept, at int, subject view.NodeID) []repair {
 	}
 	for _, n := range v.Nodes {
 		c := faults.OfSnapshot(n)
-		for _, command := range commandsOf(c) {
+		for _, command := range c.Repair {
 			all = append(all, repairOf(command, c))
 		}
 	}
@@ -168,7 +167,7 @@ func isMember(v *view.View, id view.NodeID) bool {
 
 // joining returns the command that makes a node a member: the change that has failed, or else a new one.
 func joining(now *view.Step, faults trouble.Finder, id view.NodeID) []string {
-	switch failed := commandsOf(faults.ChangeOf(id)); {
+	switch failed := faults.ChangeOf(id).Repair; {
 	case isMember(&now.View, id):
 		return nil
 	case failed == nil && now.View.Node(id) == nil:
@@ -176,11 +175,4 @@ func joining(now *view.Step, faults trouble.Finder, id view.NodeID) []string {
 	default:
 		return failed
 	}
-}
-
-func commandsOf(c trouble.Cause) []string {
-	if c.Repair == "" {
-		return nil
-	}
-	return strings.Split(c.Repair, ", ")
 }

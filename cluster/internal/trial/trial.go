@@ -19,6 +19,9 @@ type Trial struct {
 	Goal *Goal
 	// Subject is the node that was asked about, 0 for none.
 	Subject view.NodeID
+	// Request is the put or the read that was asked about, nil for none. Resend is the command that sends it again, "" for none.
+	Request *view.Request
+	Resend  string
 	// History has the steps of the lab. The question is about the step At.
 	History *history.Kept
 	At      int
@@ -42,23 +45,13 @@ func (t Trial) Forecast() ([]*say.Text, error) {
 // Complete gives an answer its forecast, its advice, and the faults that the advice removes. It changes nothing if it fails.
 func (t Trial) Complete(a *answer.Answer) error {
 	s := newSearch(t)
-	untouched := s.untouched()
-	next, waits := s.forecast(untouched)
-	var found advice
-	switch {
-	case !untouched.succeeds:
-		found = s.repair(untouched)
-	case waits:
-		found.commands = s.patience(untouched)
-	}
+	next, found := s.solve()
 	if s.err != nil {
 		return s.err
 	}
 	a.Next, a.Try, a.Then = next, found.commands, found.effects
 	for _, r := range found.needed {
-		if len(r.faults) > 0 && !slices.ContainsFunc(r.faults, a.Has) {
-			a.Because(r.faults[0])
-		}
+		a.Repairs(r.faults)
 	}
 	return nil
 }
@@ -78,6 +71,43 @@ func newSearch(t Trial) *search {
 		s.watched = firstUncommitted(s.now(), n)
 	}
 	return s
+}
+
+// solve returns the forecast and the advice.
+func (s *search) solve() (next []*say.Text, found advice) {
+	if s.Goal.isResent {
+		return nil, s.resend(outcome{})
+	}
+	untouched := s.untouched()
+	next, waits := s.forecast(untouched)
+	switch {
+	case !untouched.succeeds:
+		found = s.repairOrReplace(untouched)
+	case waits:
+		found.commands = s.patience(untouched)
+	}
+	return next, found
+}
+
+// repairOrReplace returns a repair for the goal. If there is none, it gives up the node or the request, and tries a new one.
+func (s *search) repairOrReplace(untouched outcome) advice {
+	found := s.repair(untouched)
+	switch {
+	case found.commands != nil:
+		return found
+	case s.Goal.fallback != nil:
+		return s.forGoal(s.Goal.fallback, func(other *search) advice { return other.repair(untouched) })
+	}
+	return s.resend(untouched)
+}
+
+// forGoal runs a search for another goal, and keeps its error.
+func (s *search) forGoal(g *Goal, find func(*search) advice) advice {
+	other := *s
+	other.Goal, other.Request, other.Resend = g, nil, ""
+	found := find(&other)
+	s.err = other.err
+	return found
 }
 
 // firstUncommitted returns the first entry of a node's log that the cluster has not committed.

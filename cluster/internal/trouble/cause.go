@@ -13,12 +13,15 @@ type Cause struct {
 	// Fault is what the sentence names. Two sentences with the same Fault are one cause. It is zero for a sentence that has
 	// parts, and for one that no other can repeat.
 	Fault Fault
-	// Repair has commands that may remove the fault, separated by ", ". They are no advice until a replay has tried them.
-	Repair string
+	// Repair has commands that may remove the fault. They are no advice until a replay has tried them.
+	Repair []string
+	// rank is 0 if it follows from the kind of the fault.
+	rank Rank
 	// isDelay is set if the fault need not prevent an answer: it only takes time or several tries, or has not struck yet.
 	isDelay bool
-	// parts is a pointer, so that a Cause is comparable.
-	parts *[]Cause
+	// parts has the causes that the text says. isList is set if they say all of it, so that each can have its own line.
+	parts  []Cause
+	isList bool
 }
 
 // Fault identifies a cause by its kind and its nodes. A kind that names no node exists once in a cluster.
@@ -53,6 +56,10 @@ const (
 	Disruptor                   // a voter gets no heartbeats, while its requests for votes arrive
 	NoLeader                    // no node leads
 	Election                    // the node has begun an election with a higher term
+	Quorum                      // Node lacks a quorum
+	NoCampaign                  // Node cannot ask for votes
+	Rules                       // Node breaks rules on purpose
+	Alone                       // Node was restarted as the only member of a new cluster
 )
 
 // Of returns a cause that names a fault of one node. It is zero if the text is nil.
@@ -107,15 +114,51 @@ func OfStall(n *view.Node, lane view.Lane) Cause {
 // Group returns a cause whose text says several others. Zero parts are left out.
 func Group(text *say.Text, parts ...Cause) Cause {
 	parts = known(slices.Clone(parts))
-	return Cause{Text: text, parts: &parts}
+	return Cause{Text: text, parts: parts}
+}
+
+// list is Group for a text that says no more than its parts.
+func list(text *say.Text, parts ...Cause) Cause {
+	c := Group(text, parts...)
+	c.isList = true
+	return c
 }
 
 // Parts returns the causes that the text of c says, nil if it is no Group.
-func (c Cause) Parts() []Cause {
-	if c.parts == nil {
-		return nil
+func (c Cause) Parts() []Cause { return c.parts }
+
+// Lines returns the known causes, with each list replaced by its parts.
+func Lines(causes ...Cause) (all []Cause) {
+	for _, c := range causes {
+		switch {
+		case c.isList:
+			all = append(all, Lines(c.parts...)...)
+		case c.Text != nil:
+			all = append(all, c)
+		}
 	}
-	return *c.parts
+	return all
+}
+
+// Faults returns the faults that c and its parts name.
+func (c Cause) Faults() (all []Fault) {
+	if c.Fault.Kind != 0 {
+		all = append(all, c.Fault)
+	}
+	for _, part := range c.parts {
+		all = append(all, part.Faults()...)
+	}
+	return all
+}
+
+// First returns the first cause that is known.
+func First(causes ...Cause) Cause {
+	for _, c := range causes {
+		if c.Text != nil {
+			return c
+		}
+	}
+	return Cause{}
 }
 
 func because(text *say.Text) Cause { return Cause{Text: text} }
@@ -140,7 +183,7 @@ func (c Cause) and(other Cause) Cause {
 	case other.Text == nil:
 		return c
 	}
-	return Group(both(c.Text, other.Text), c, other)
+	return list(both(c.Text, other.Text), c, other)
 }
 
 func known(all []Cause) []Cause {

@@ -1,7 +1,6 @@
 package trouble
 
 import (
-	"cmp"
 	"slices"
 
 	"raftviz/cluster/internal/nodefacts"
@@ -34,7 +33,7 @@ func (f Finder) OfNoLeader(best view.NodeID) Cause {
 	if best != 0 && !slices.ContainsFunc(f.v.Nodes, hasQuorum) {
 		faults = f.ownQuorum(f.v.Node(best), 0)
 	}
-	return cmp.Or(faults, f.SlowVotes(), f.splitVote(), f.firstHalt(), f.EndOfLead(0))
+	return First(faults, f.SlowVotes(), f.splitVote(), f.firstHalt(), f.EndOfLead(0))
 }
 
 // OfMembers returns what keeps nodes from following the leader, and a configuration from ending.
@@ -49,7 +48,7 @@ func (f Finder) OfMembers() (all []Cause) {
 			all = append(all, f.absence(n.ID))
 		case !n.Up:
 		case l.Config.Has(n.ID):
-			all = append(all, cmp.Or(stall(n), f.contact(l, n), f.unusableSnapshot(l, n.ID)))
+			all = append(all, First(stall(n), f.contact(l, n), f.unusableSnapshot(l, n.ID)))
 		default:
 			all = append(all, f.Removal(n))
 		}
@@ -67,7 +66,8 @@ func (f Finder) Risks() (all []Cause) {
 			all = append(all, f.disruptor(n), PlannedFault(n), halt(n))
 		}
 	}
-	return known(append(all, f.unreliableLinks()...))
+	lossy, slow := f.UnreliableLinks()
+	return known(append(all, lossy, slow))
 }
 
 // disruptor returns the cause for a voter that gets no heartbeats, while its requests for votes arrive.
@@ -82,8 +82,8 @@ func (f Finder) disruptor(n *view.Node) Cause {
 	return Of(Disruptor, 0, say.New("%v can send to %v, but not receive from it; such a node deposes the leader with ever higher terms, unless PreVote is on", n.ID, l.ID))
 }
 
-// unreliableLinks says that the network can make an election timeout end at any time, if this is so.
-func (f Finder) unreliableLinks() (all []Cause) {
+// UnreliableLinks says that the network can make an election timeout end at any time, if this is so.
+func (f Finder) UnreliableLinks() (lossy, slow Cause) {
 	loss, delay := 0, 0
 	for _, from := range f.v.Nodes {
 		for _, to := range f.v.Nodes {
@@ -98,12 +98,12 @@ func (f Finder) unreliableLinks() (all []Cause) {
 		}
 	}
 	if loss > 0 {
-		all = append(all, because(say.New("links lose up to %d%% of their messages, so a request or its answer can be lost", loss)))
+		lossy = Of(Link, 0, say.New("links lose up to %d%% of their messages, so a request or its answer can be lost", loss))
 	}
 	if 2*delay >= f.v.Timing.Election {
-		all = append(all, because(say.New("messages take up to %d ticks, so an election timeout can end before an answer arrives", delay)))
+		slow = Of(Message, 0, say.New("messages take up to %d ticks, so an election timeout can end before an answer arrives", delay))
 	}
-	return all
+	return lossy, slow
 }
 
 // SlowVotes names a slow link, if no voter has a quorum of links that are fast enough for an election.
@@ -116,7 +116,7 @@ func (f Finder) SlowVotes() (c Cause) {
 			return Cause{}
 		}
 		slow := slices.DeleteFunc(nodefacts.AllVoters(config), isFast)[0]
-		c = cmp.Or(c, because(say.New("a round trip from %v to %v takes at least %d ticks, and the longest election timeout is %d",
+		c = First(c, Of(Message, 0, say.New("a round trip from %v to %v takes at least %d ticks, and the longest election timeout is %d",
 			id, slow, f.v.RoundTrip(id, slow), longest)))
 	}
 	return c

@@ -28,7 +28,7 @@ func (f Finder) Conditions(n *view.Node) []Cause {
 	case n.Role != view.Follower || l == nil:
 		all = append(all, f.around(n, nodefacts.AllVoters(n.Config))...)
 	case isMember && nodefacts.LeaderQuorum(f.v, l).Lost():
-		all = append(all, f.quorum(l, l.Log.Last()+1))
+		all = append(all, f.ownQuorum(l, l.Log.Last()+1))
 	}
 	return known(append(all, f.joint(n)))
 }
@@ -96,7 +96,6 @@ func (f Finder) around(n *view.Node, ids []view.NodeID) []Cause {
 // links returns the faults of the links between a node and others, in both directions. Some causes can be zero.
 func (f Finder) links(id view.NodeID, others ...view.NodeID) []Cause {
 	var partitioned, cut, lossy []Cause
-	var apart []view.NodeID
 	var cutNames []*say.Text
 	for _, other := range others {
 		for _, link := range []view.Link{{From: id, To: other}, {From: other, To: id}} {
@@ -105,14 +104,12 @@ func (f Finder) links(id view.NodeID, others ...view.NodeID) []Cause {
 				cut, cutNames = append(cut, c), append(cutNames, say.New("%v->%v", link.From, link.To))
 			case c.Fault.Kind != Partition:
 				lossy = append(lossy, f.lossyLink(link.From, link.To))
-			case !slices.Contains(apart, other):
-				partitioned, apart = append(partitioned, c), append(apart, other)
+			default:
+				partitioned = append(partitioned, c)
 			}
 		}
 	}
-	if len(partitioned) > 1 {
-		partitioned = []Cause{Group(say.New("%v is partitioned from %s", id, say.Join(apart, ", ")), partitioned...)}
-	}
+	partitioned = withOnePartition(id, slices.CompactFunc(partitioned, isSame))
 	if len(cut) > 1 {
 		cut = []Cause{Group(say.New("the links %s are cut", say.Join(cutNames, ", ")), cut...)}
 	}
@@ -121,4 +118,24 @@ func (f Finder) links(id view.NodeID, others ...view.NodeID) []Cause {
 		lossy = nil
 	}
 	return slices.Concat(partitioned, cut, lossy)
+}
+
+// withOnePartition returns causes in which one sentence, the first, replaces several about the partition around a node.
+func withOnePartition(id view.NodeID, causes []Cause) []Cause {
+	var partitioned, others []Cause
+	var apart []view.NodeID
+	for _, c := range causes {
+		switch f := c.Fault; {
+		case f.Kind != Partition:
+			others = append(others, c)
+		case f.Node == id:
+			partitioned, apart = append(partitioned, c), append(apart, f.Peer)
+		default:
+			partitioned, apart = append(partitioned, c), append(apart, f.Node)
+		}
+	}
+	if len(partitioned) < 2 {
+		return causes
+	}
+	return slices.Insert(others, 0, Group(say.New("%v is partitioned from %s", id, say.Join(apart, ", ")), partitioned...))
 }

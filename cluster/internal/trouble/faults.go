@@ -79,12 +79,12 @@ func (f Finder) contact(l, n *view.Node) Cause {
 
 // commit returns what keeps a leader from committing an index.
 func (f Finder) commit(l *view.Node, index uint64) Cause {
-	return cmp.Or(halt(l), f.ownQuorum(l, index), PlannedFault(l))
+	return First(halt(l), f.ownQuorum(l, index), PlannedFault(l))
 }
 
 // ownQuorum is quorum for a node that can be stalled itself.
 func (f Finder) ownQuorum(n *view.Node, index uint64) Cause {
-	return cmp.Or(f.absence(n.ID), f.quorum(n, index))
+	return First(f.absence(n.ID), f.quorum(n, index))
 }
 
 // quorum returns the faults of a node's voters, if the other voters are no quorum. The node is a leader that waits for
@@ -108,10 +108,14 @@ func (f Finder) quorum(n *view.Node, index uint64) Cause {
 	mayAnswer := func(id view.NodeID) bool { return answers(id) && !f.v.Exchange(n.ID, id).Lasting() }
 	changeGivesQuorum := index > 0 && nodefacts.ConfigAfter(n, index-1).Majority(mayAnswer)
 	commitsEarlierEntry := index > n.Commit+1 && f.quorum(n, n.Commit+1).Text == nil
+	result := say.New("%v has no quorum without %s", n.ID, names)
+	whole := say.New("%v has no quorum without %s: %s", n.ID, names, reasons)
 	if n.Config.Majority(answers) || changeGivesQuorum || commitsEarlierEntry {
-		return Group(say.New("%v still waits for a quorum, because of %s: %s", n.ID, names, reasons), parts...)
+		result = say.New("%v still waits for a quorum, because of %s", n.ID, names)
+		whole = say.New("%v still waits for a quorum, because of %s: %s", n.ID, names, reasons)
 	}
-	return Group(say.New("%v has no quorum without %s: %s", n.ID, names, reasons), parts...)
+	lines := append(withOnePartition(n.ID, parts), Of(Quorum, n.ID, result))
+	return list(whole, lines...)
 }
 
 func isSame(a, b Cause) bool { return a.Fault.Kind != 0 && a.Fault == b.Fault }
@@ -131,11 +135,11 @@ func (f Finder) voter(n *view.Node, id view.NodeID, index uint64) Cause {
 	case nodefacts.IsStartingNode(f.v, o):
 		return OfObstacle(f.v, o).delaying()
 	case o.Exists() || id == n.ID:
-		return cmp.Or(f.MissingCopy(f.v.Node(id)), OfObstacle(f.v, o))
+		return First(f.MissingCopy(f.v.Node(id)), OfObstacle(f.v, o))
 	case index == 0:
 		return f.vote(n, f.v.Node(id))
 	}
-	return cmp.Or(f.replication(n, id, index), PlannedFault(f.v.Node(id)))
+	return First(f.replication(n, id, index), PlannedFault(f.v.Node(id)))
 }
 
 // canStillAnswer reports whether a member can acknowledge an entry without a further message of the leader.
@@ -154,7 +158,7 @@ func (f Finder) vote(n, voter *view.Node) Cause {
 	if !hasVoted && voter.Log.NewerThan(n.Log) {
 		return Between(NewerLog, voter.ID, n.ID, say.New("%v has a newer log than %v", voter.ID, n.ID))
 	}
-	return cmp.Or(f.lossyLink(n.ID, voter.ID), f.lossyLink(voter.ID, n.ID), f.lostVote(n, voter.ID), PlannedFault(voter))
+	return First(f.lossyLink(n.ID, voter.ID), f.lossyLink(voter.ID, n.ID), f.lostVote(n, voter.ID), PlannedFault(voter))
 }
 
 // lostVote returns the loss of a candidate's last request to a voter, or of the answer.
@@ -180,17 +184,17 @@ func (f Finder) replication(l *view.Node, id view.NodeID, index uint64) Cause {
 	if c := f.held(isSnapshot); c.Text != nil && l.ProgressOf(id).State == view.StateSnapshot { // no entries follow before it
 		return c
 	}
-	lossy := cmp.Or(f.lossyLink(l.ID, id), f.lossyLink(id, l.ID))
+	lossy := First(f.lossyLink(l.ID, id), f.lossyLink(id, l.ID))
 	if index > l.Log.Last() {
-		return cmp.Or(f.unreported(l, id), lossy)
+		return First(f.unreported(l, id), lossy)
 	}
 	isNeeded := func(m *view.Message) bool {
 		return m.To == id && nodefacts.Carries(m, l, index) || m.Term == l.Term && nodefacts.Acknowledges(m, id, l.ID, index)
 	}
 	if f.isInFlight(isNeeded) {
-		return cmp.Or(f.held(isNeeded), lossy)
+		return First(f.held(isNeeded), lossy)
 	}
-	return cmp.Or(f.unreported(l, id), lossy, f.lost(l, isNeeded), f.lostLast(l, id))
+	return First(f.unreported(l, id), lossy, f.lost(l, isNeeded), f.lostLast(l, id))
 }
 
 // lostLast returns the loss of a leader's last message to a member. It outlasts a fault that has just been repaired.
@@ -259,7 +263,7 @@ func (f Finder) OfSnapshot(n *view.Node) Cause {
 	if f.leader == nil || !f.leader.Config.Has(n.ID) {
 		return Cause{}
 	}
-	return cmp.Or(f.unusableSnapshot(f.leader, n.ID), f.unreported(f.leader, n.ID))
+	return First(f.unusableSnapshot(f.leader, n.ID), f.unreported(f.leader, n.ID))
 }
 
 // unusableSnapshot returns the cause for a member that needs a snapshot, if the leader's snapshot is older than its membership.
@@ -276,10 +280,7 @@ func (f Finder) unusableSnapshot(l *view.Node, id view.NodeID) Cause {
 		return Cause{}
 	}
 	c := Of(Snapshot, id, say.New("%v ignores the snapshot of leader %v, because its ConfState %v lacks %v (%v)", id, l.ID, &sent.Config, id, rule.SkipSnapshotConfState))
-	c.Repair = "snapshot " + f.v.Word(l.ID)
-	if report := f.unreported(l, id).Repair; report != "" {
-		c.Repair += ", " + report
-	}
+	c.Repair = append([]string{"snapshot " + f.v.Word(l.ID)}, f.unreported(l, id).Repair...)
 	return c
 }
 
@@ -297,10 +298,11 @@ func (f Finder) unreported(l *view.Node, id view.NodeID) Cause {
 		return Cause{}
 	}
 	text := say.New("leader %v sends %v no entries, because it has not called ReportSnapshot (%v)", l.ID, id, rule.NoReportSnapshot)
-	if loss := cmp.Or(f.lost(l, isNeeded), f.crashSince(sent, id)); loss.Text != nil {
+	if loss := First(f.lost(l, isNeeded), f.crashSince(sent, id)); loss.Text != nil {
 		text = say.New("%s; %s", text, loss.Text)
 	}
-	return Cause{Text: text, Fault: Fault{Kind: Snapshot, Node: id}, Repair: fmt.Sprintf("report-snapshot %s->%s failed", f.v.Word(l.ID), f.v.Word(id))}
+	report := fmt.Sprintf("report-snapshot %s->%s failed", f.v.Word(l.ID), f.v.Word(id))
+	return Cause{Text: text, Fault: Fault{Kind: Snapshot, Node: id}, Repair: []string{report}}
 }
 
 // crashSince returns the crash in which a node has lost the snapshot that it got in a step.

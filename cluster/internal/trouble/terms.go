@@ -34,8 +34,8 @@ func (f Finder) EndOfLead(id view.NodeID) Cause {
 	case !n.Up:
 		return Of(Down, n.ID, say.New("leader %v went down in step %d", n.ID, step))
 	}
-	if text := At(f.h, step).deposal(e.Node); text != nil {
-		return because(text)
+	if c := At(f.h, step).deposal(e.Node); c.Text != nil {
+		return c
 	}
 	if i := slices.IndexFunc(s.Events, func(e view.Event) bool { return e.Kind == view.SteppedDown }); i >= 0 {
 		return because(say.New("%v stepped down in step %d: %s", e.Node, step, s.Events[i].Reason))
@@ -43,15 +43,15 @@ func (f Finder) EndOfLead(id view.NodeID) Cause {
 	return because(say.New("%v stepped down in step %d", e.Node, step)) // an older process sends no reason
 }
 
-// deposal says whose message has deposed a leader in the finder's step, and where its term came from. It returns nil if the
+// deposal says whose message has deposed a leader in the finder's step, and where its term came from. It is zero if the
 // step has not done that.
-func (f Finder) deposal(id view.NodeID) *say.Text {
+func (f Finder) deposal(id view.NodeID) Cause {
 	m, l := f.h.Step(f.at).Message, f.h.Step(f.at-1).View.Node(id)
 	if m == nil || l == nil || l.Role != view.Leader || m.To != id || m.Term <= l.Term {
-		return nil
+		return Cause{}
 	}
 	text := say.New("%v deposed %v in step %d: its %v #%d had term %d", m.From, id, f.at, m.Type, m.ID, m.Term)
-	return both(text, f.HigherTerm(m.From, l))
+	return because(text).and(f.raisedTerm(m.From, l))
 }
 
 // electedWithout returns the election of the leader whose committed entry rules out an older one.
@@ -66,7 +66,7 @@ func (f Finder) electedWithout(term, index uint64) Cause {
 		return Cause{}
 	}
 	text := say.New("%v was elected in step %d without %d/%d in its log", l.ID, step, term, index)
-	return because(both(text, At(f.h, step).HigherTerm(l.ID, old)))
+	return because(text).and(At(f.h, step).raisedTerm(l.ID, old))
 }
 
 // electionOf returns the step in which the leader of a term was elected, and the leader as it was then. It is nil for none.

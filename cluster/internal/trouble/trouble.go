@@ -5,15 +5,12 @@ package trouble
 
 import (
 	"cmp"
-	"slices"
-
-	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/trace"
 	"raftviz/cluster/view"
-	"raftviz/kv"
 )
 
 // both joins two texts. Each can be nil.
@@ -49,9 +46,9 @@ func (f Finder) OfNode(id view.NodeID) Cause {
 	case n.Removed || n.Unobserved():
 		return Cause{}
 	case !n.Up:
-		return cmp.Or(f.Removal(n), f.Wipe(n), f.MissingCopy(n), f.ChangeOf(id))
+		return First(f.Removal(n), f.Wipe(n), f.MissingCopy(n), f.ChangeOf(id))
 	default:
-		return cmp.Or(f.Removal(n), stall(n), f.unappliedChange(n), f.inRole(n), PlannedFault(n), f.ChangeOf(id), f.joint(n))
+		return First(f.Removal(n), stall(n), f.unappliedChange(n), f.inRole(n), PlannedFault(n), f.ChangeOf(id), f.joint(n))
 	}
 }
 
@@ -61,7 +58,7 @@ func (f Finder) inRole(n *view.Node) Cause {
 	case n.Role == view.Leader:
 		return f.quorum(n, n.Commit+1)
 	case l != nil && l.Config.Has(n.ID):
-		return cmp.Or(f.contact(l, n), f.lostVote(n, l.ID), f.replication(l, n.ID, l.ProgressOf(n.ID).Match+1), f.lostLast(l, n.ID))
+		return First(f.contact(l, n), f.lostVote(n, l.ID), f.replication(l, n.ID, l.ProgressOf(n.ID).Match+1), f.lostLast(l, n.ID))
 	}
 	var contact, votes Cause
 	if lead := f.v.Node(n.Lead); lead != nil {
@@ -69,7 +66,7 @@ func (f Finder) inRole(n *view.Node) Cause {
 	} else if isRunningVoter(n) {
 		votes = f.quorum(n, 0)
 	}
-	return cmp.Or(contact, votes, f.OfNoLeader(0))
+	return First(contact, votes, f.OfNoLeader(0))
 }
 
 // OfEntry returns what keeps a node from getting, committing or applying the entry at an index.
@@ -79,7 +76,7 @@ func (f Finder) OfEntry(n *view.Node, index uint64) Cause {
 	}
 	if l := f.leaderWith(n.Log.Term(index), index); l != nil && !f.v.IsCommitted(n, index) {
 		if f.v.IsSuperseded(n.Log.Term(index), index) { // no quorum helps
-			return Cause{}
+			return f.isolation(l)
 		}
 		return f.commit(l, index)
 	}
@@ -87,11 +84,19 @@ func (f Finder) OfEntry(n *view.Node, index uint64) Cause {
 	isBehind := f.leader != nil && n.Commit < index && index <= f.leader.Log.Last()
 	switch {
 	case n.Up && (isBehind || waitsForLeader):
-		return cmp.Or(f.Removal(n), stall(n), f.inRole(n), PlannedFault(n))
+		return First(f.Removal(n), stall(n), f.inRole(n), PlannedFault(n))
 	case n.Up && index <= n.Commit:
 		return stall(n)
 	}
 	return f.Removal(n)
+}
+
+// isolation returns the faults of the links between a leader and its voters, if they leave it no quorum.
+func (f Finder) isolation(l *view.Node) (c Cause) {
+	for _, fault := range f.links(l.ID, nodefacts.LeaderQuorum(f.v, l).Missing()...) {
+		c = c.and(fault)
+	}
+	return c
 }
 
 // OfStory returns what a put, a read or a change of the members waits for, or the election by which it was lost.
@@ -111,8 +116,7 @@ func (f Finder) OfStory(s *trace.Story) Cause {
 			return f.OfNoLeader(0).and(because(say.New("no leader has %d/%d in its log, and only a leader commits entries", e.Term, e.Index)))
 		}
 	}
-	isWaiting := func(r *view.Request) bool { return r.ID == s.Request.ID && r.Node == s.Request.Node }
-	if s.Request == nil || !slices.ContainsFunc(f.v.Requests, isWaiting) {
+	if s.Request == nil || !Waits(f.v, s.Request) {
 		return Cause{}
 	}
 	n := f.v.Node(s.Request.Node)
@@ -122,27 +126,10 @@ func (f Finder) OfStory(s *trace.Story) Cause {
 	if len(s.Entries) > 0 {
 		return f.OfEntry(n, s.Entries[0].Index)
 	}
-	return cmp.Or(f.held(func(m *view.Message) bool { return forwards(m, s.Request) }), stall(n), f.inRole(n))
-}
-
-// OfUnappended returns what happened to a put that was lost before a leader appended it. It returns nothing for other puts.
-func OfUnappended(s *trace.Story) []Cause {
-	if !s.Fate.IsLost() || len(s.Entries) > 0 || len(s.Moments) == 0 {
-		return nil
-	}
-	afterAsking := s.Moments[1:]
-	return say.Each(afterAsking, func(m trace.Moment) Cause { return because(sayMoment(m)) })
+	return First(f.held(func(m *view.Message) bool { return forwards(m, s.Request) }), stall(n), f.inRole(n))
 }
 
 func sayMoment(m trace.Moment) *say.Text { return say.New("in step %d: %s", m.Step, view.Past(m.Text)) }
-
-// forwards reports whether a message takes a put to the leader.
-func forwards(m *view.Message, r *view.Request) bool {
-	return m.Type == raftpb.MsgProp && slices.ContainsFunc(m.Entries, func(e raftpb.Entry) bool {
-		put, err := kv.Peek(e.Data, 0)
-		return err == nil && put.ID == r.ID
-	})
-}
 
 // leaderWith returns the leader of the highest term among those that have an entry, nil for none.
 func (f Finder) leaderWith(term, index uint64) (l *view.Node) {

@@ -69,13 +69,13 @@ func (a *asker) ask(q casetest.Question) {
 func (a *asker) causes(all ...trouble.Cause) {
 	for _, c := range all {
 		if c.Text != nil {
-			a.Println(strings.TrimSpace(fmt.Sprint(c.Text, " ", faultsOf(c), " ", c.Repair)))
+			a.Println(strings.TrimSpace(fmt.Sprint(c.Text, " ", faultsOf(c), " ", strings.Join(c.Repair, ", "))))
 		}
 	}
 }
 
 var kindNames = strings.Fields(`None Down Link Partition Message Stall AppendStall ApplyStall Loop Planned HigherTerm NewerLog Lease
-	Removal LostFiles LostEntries Snapshot Change Joint Transfer Disruptor NoLeader Election`)
+	Removal LostFiles LostEntries Snapshot Change Joint Transfer Disruptor NoLeader Election Quorum NoCampaign Rules Alone`)
 
 func faultsOf(c trouble.Cause) (faults []string) {
 	if f := c.Fault; f.Kind != 0 {

@@ -44,6 +44,7 @@ func agreementChecks() checks {
 		"%v leads term %d, but cannot commit: it reaches %s": deniedBy(leaderCommitsAtOnce),
 		"! %v cannot commit":              deniedBy(leaderCommitsAtOnce),
 		"%v has no quorum without %s: %s": deniedBy(leaderCommitsAtOnce),
+		"%v has no quorum without %s":     deniedBy(leaderCommitsAtOnce),
 
 		"✗ quorum lost": deniedBy(anyLeaderLasts),
 		"quorum lost since step %d: no voter reaches a majority": deniedBy(anyLeaderLasts),
@@ -112,9 +113,15 @@ func anyLeaderLasts(s *statement) bool { return s.inNext(putsCommitFormat) != ni
 
 // failsWithoutCause reports whether a leader commits nothing in the replay, and neither a cause nor an event explains this.
 func failsWithoutCause(s *statement) bool {
-	isExplained := s.beside("%s; but %s", withPutFormat, electedFormat, "%v crashes", "%v stops with an error") != nil
-	hasCause := s.beside("because   %s") != nil && s.beside(groundFormats...) == nil
+	isExplained := s.beside("but %s", withPutFormat, electedFormat, "%v crashes", "%v stops with an error") != nil
+	hasCause := s.beside("because   %s") != nil && !s.beginsWithGround()
 	return s.leader() != nil && s.v.RunsRaft() && s.beside(putWaitsFormat) != nil && !isExplained && !hasCause
+}
+
+// beginsWithGround reports whether the row "because" begins with the election of the leader.
+func (s *statement) beginsWithGround() bool {
+	ground := s.beside(groundFormats...)
+	return ground != nil && ground.within("because   %s") != nil
 }
 
 // differsFromNext reports whether "check" and "why leader" have the same goal, and tell different replays.

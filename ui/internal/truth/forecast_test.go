@@ -177,6 +177,9 @@ func remainsChecks() checks {
 		"the read of step %d has no answer": remains(func(s *statement, _ *view.View, _ *view.Node) bool {
 			return s.told().happened(func(e *view.Event) bool { return answersRead(e, s.id, s.int(0)) }) == nil
 		}),
+		"the put of step %d is not acknowledged": remains(func(s *statement, _ *view.View, _ *view.Node) bool {
+			return s.traced().Step == s.int(0) && s.told().happened(s.isAbout(view.Acknowledged)) == nil
+		}),
 		"%v stays down": prediction(func(s *statement) bool {
 			return !s.node(0).Up && !s.untouched(s.v.Tick+s.electionTicks()).view().Node(s.nodeID(0)).Up
 		}),
@@ -274,7 +277,7 @@ func forecastChecks() checks {
 	}.and(
 		replayEventChecks(), remainsChecks(), putChecks(),
 		wording(inTickFormat, afterTicksFormat, withPutFormat, "%s, and %s"), // the checks of their parts read them
-		wording("because   %s", "%s; but %s", "next      %s", thenFormat, "…", "in a replay, %s", "unknown: %s", "there is no forecast: %s"),
+		wording("because   %s", "but %s", "also      %s", "next      %s", thenFormat, "in a replay, %s", "unknown: %s", "there is no forecast: %s"),
 		wording("only a new lab can be replayed", "replays are switched off now", "a program is not replayed", "there is no replay after step %d"),
 	)
 }

@@ -127,6 +127,10 @@ var goals = map[string]goal{
 		func(s *statement, step *view.Step) bool {
 			return hasEvent(step, func(e *view.Event) bool { return answersRead(e, s.id, s.int(1)) })
 		}, forGood},
+	"the put of step %d is acknowledged": {func(s *statement) bool { return s.traced().Step == s.int(0) },
+		func(s *statement, step *view.Step) bool { return hasEvent(step, s.isAbout(view.Acknowledged)) }, forGood},
+	"the new put is acknowledged": {isPutOnlyOnce, answersResent, forGood},
+	"the new read is answered":    {func(s *statement) bool { return s.traced().Kind == view.ReadRequest }, answersResent, forGood},
 	"%v leaves the joint configuration": {
 		func(s *statement) bool { return isAboutSubject(s) || s.asked == "why leader" && leads(s.node(0)) },
 		func(s *statement, step *view.Step) bool {

@@ -78,8 +78,9 @@ func TestEachStatementIsTrue(t *testing.T) {
 		scripts = labtest.Sample(scripts, 192)
 	}
 	workers, own := startWorkers(t, first, last)
-	for _, path := range scripts {
+	for i, path := range scripts {
 		j.script(t, path)
+		j.showProgress("scripts", i+1, len(scripts))
 	}
 	j.seeds(first, own)
 	for _, w := range workers {
@@ -152,7 +153,21 @@ func (j judge) seeds(first, last int) {
 		default:
 			j.seed(seed)
 		}
+		j.showProgress(fmt.Sprintf("seeds %d-%d", first, last), seed-first+1, last-first+1)
 	}
+}
+
+// showProgress prints a line after every few runs, if the seeds were chosen. Each process counts its own share.
+func (j judge) showProgress(share string, done, all int) {
+	const runsPerLine = 25
+	if *seedsFlag == "" || done%runsPerLine != 0 && done != all {
+		return
+	}
+	var total verdict
+	for _, v := range j {
+		total.add(*v)
+	}
+	fmt.Fprintf(os.Stderr, "%s: %d of %d are judged; %d false statements so far\n", share, done, all, total.Wrong)
 }
 
 // script judges the last step of a script, and the steps in which it has a command that asks: why, trace or check.

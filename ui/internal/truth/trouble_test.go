@@ -17,7 +17,8 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "why, the cause", source: []string{"cluster/internal/trouble/"}, steps: 3, speak: askForTrouble,
 		checks: troubleFaultChecks().and(troubleMessageChecks(), troubleMemberChecks(), troubleChangeChecks(), troubleTermChecks(),
-			troublePastChecks(), troubleClusterChecks(), troubleLeadChecks(), troubleConditionChecks(), wording("%s; %s", ", ", "; ")),
+			troublePastChecks(), troubleClusterChecks(), troubleLeadChecks(), troubleConditionChecks(), troubleStartChecks(), troubleHarmChecks(),
+			wording("%s; %s", ", ", "; ")),
 	})
 }
 
@@ -31,6 +32,8 @@ var pastTense = strings.NewReplacer(" is down", " was down", " is cut", " was cu
 func askForTrouble(m *moment) {
 	m.listen(topic{asked: "why leader"}, func() { say.English(why.Leader(m.lab.Kept(), m.at, m.lab.Settings())) }) // without its forecast
 	m.askForMore(topic{asked: "why election"})
+	m.askForMore(topic{asked: "why"})
+	m.askAboutRequests()
 	m.ask(topic{asked: "trace change"})
 	if e, _ := m.lastEvent(func(e *view.Event) bool { return e.Kind == view.Proposed }); e != nil {
 		r := e.Subject.(*view.Request)
@@ -66,6 +69,8 @@ func troubleFaultChecks() checks {
 		}),
 		"the answers of %v do not reach %v: %s":          fact(func(s *statement) bool { return !arrives(s.v, s.nodeID(0), s.nodeID(1)) }),
 		"%v has no quorum without %s: %s":                fact(needsHinderedVoters),
+		"%v has no quorum without %s":                    fact(needsNamedVoters),
+		"%v still waits for a quorum, because of %s":     fact(needsNamedVoters),
 		"the joint configuration of %v needs %s":         fact(namesJointMajority),
 		"%v still waits for a quorum, because of %s: %s": fact(needsHinderedVoters),
 		"link %v->%v loses %d%% of its messages": fact(func(s *statement) bool {
@@ -246,6 +251,20 @@ func needsHinderedVoters(s *statement) bool {
 	}
 	isNeeded := func(id view.NodeID) bool { return isNeededIn(c.Voters, id) || isNeededIn(c.Outgoing, id) }
 	return every(s.nodeIDs(1), hasFault) && every(s.nodeIDs(1), isNeeded) && !hasQuorumOf(c, isOther)
+}
+
+// needsNamedVoters is needsHinderedVoters for a sentence whose faults have their own lines in the answer.
+func needsNamedVoters(s *statement) bool {
+	isOther := func(other *statement) bool { return !strings.Contains(other.String(), s.String()) }
+	var others []string
+	for _, other := range slices.Concat(s.earlier, s.later) {
+		if isOther(other) {
+			others = append(others, other.String())
+		}
+	}
+	whole := *s
+	whole.args = []any{s.args[0], s.args[1], strings.Join(others, "; ")}
+	return needsHinderedVoters(&whole)
 }
 
 func namesJointMajority(s *statement) bool {

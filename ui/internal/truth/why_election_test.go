@@ -232,11 +232,11 @@ func (s *statement) wasForced(id view.NodeID) bool {
 // whyStartChecks has the checks about an election without an earlier leader, and about one of a transfer.
 func whyStartChecks() checks {
 	return checks{
-		"its election timeout had ended after %d ticks, and no node had led before": fact(func(s *statement) bool {
-			return s.timedOut(s.int(0)) && s.lastLeaderBefore() == 0 && every(s.step(0).Nodes, func(n *view.Node) bool { return n.Term <= 1 })
+		"the election timeout of %v had ended after %d ticks, and no node had led before": fact(func(s *statement) bool {
+			return s.starter().ID == s.nodeID(0) && s.timedOut(s.int(1)) && s.lastLeaderBefore() == 0 && every(s.step(0).Nodes, func(n *view.Node) bool { return n.Term <= 1 })
 		}),
-		"its election timeout had ended after %d ticks in which it knew no leader": fact(func(s *statement) bool {
-			return s.timedOut(s.int(0)) && s.starter().Lead == 0
+		"the election timeout of %v had ended after %d ticks in which it knew no leader": fact(func(s *statement) bool {
+			return s.starter().ID == s.nodeID(0) && s.timedOut(s.int(1)) && s.starter().Lead == 0
 		}),
 		"the MsgVote of a transfer overrides a lease; %s would have ignored any other candidate": general("raft.Step: force and inLease",
 			func(s *statement) bool { return every(s.nodeIDs(0), s.wasForced) }),
@@ -266,14 +266,14 @@ func whyElectionChecks() checks {
 			m, sender := s.election().Message, s.nodeAtElection(1)
 			return m.Type == raftpb.MsgTimeoutNow && m.ID == s.int(0) && m.From == sender.ID && (!leads(sender) || sender.Transferee != m.To)
 		}),
-		"its election timeout had ended after %d ticks in which it knew no leader; the last leader was %v": fact(func(s *statement) bool {
-			return s.timedOut(s.int(0)) && s.starter().Lead == 0 && s.lastLeaderBefore() == s.nodeID(1)
+		"the election timeout of %v had ended after %d ticks in which it knew no leader; the last leader was %v": fact(func(s *statement) bool {
+			return s.starter().ID == s.nodeID(0) && s.timedOut(s.int(1)) && s.starter().Lead == 0 && s.lastLeaderBefore() == s.nodeID(2)
 		}),
-		"its election timeout had ended: it had heard nothing from leader %v for %d ticks": fact(func(s *statement) bool {
-			accepted := s.duringSilence(s.nodeID(0), func(e *view.Event, m *view.Message) bool {
+		"the election timeout of %v had ended: it had heard nothing from leader %v for %d ticks": fact(func(s *statement) bool {
+			accepted := s.duringSilence(s.nodeID(1), func(e *view.Event, m *view.Message) bool {
 				return e.Kind == view.Delivered && m.Term == s.starter().Term
 			})
-			return s.timedOut(s.int(1)) && s.starter().Lead == s.nodeID(0) && accepted == 0
+			return s.starter().ID == s.nodeID(0) && s.timedOut(s.int(2)) && s.starter().Lead == s.nodeID(1) && accepted == 0
 		}),
 		preWonFormat: fact(func(s *statement) bool {
 			id, step := s.request().from, s.stepAt(0)

@@ -41,9 +41,6 @@ func whyNodeChecks() checks {
 		"its disk has the log up to index %d, and term %d": fact(func(s *statement) bool {
 			return s.subject().Log.Last() == s.number(0) && s.subject().Term == s.number(1)
 		}),
-		"it serves no clients: its HTTP server starts only when newKVStore has received the nil that ends the replay": prediction(func(s *statement) bool {
-			return s.refusesPut(s.id)
-		}),
 	}
 }
 
@@ -62,11 +59,11 @@ func whyRoleChecks() checks {
 		}),
 		"%v is a %s at term %d, and knows no leader": fact(func(s *statement) bool { return follows(s, 0, s.number(2)) }),
 		"%v is a %s of %v at term %d":                fact(func(s *statement) bool { return follows(s, s.nodeID(2), s.number(3)) }),
-		"it hears from no leader; its election timeout ends in %d ticks": fact(func(s *statement) bool {
+		"%v hears from no leader; its election timeout ends in %d ticks": fact(func(s *statement) bool {
 			heard := func(l *view.Node) bool {
 				return leads(l) && progressOf(l, s.id) != nil && arrives(s.v, l.ID, s.id) && l.Term >= s.subject().Term
 			}
-			return !slices.ContainsFunc(s.v.Nodes, heard) && ticksToTimeout(s.subject()) == s.int(0)
+			return !slices.ContainsFunc(s.v.Nodes, heard) && isAboutSubject(s) && ticksToTimeout(s.subject()) == s.int(1)
 		}),
 		"it is processing Ready #%d; stages left: %s": fact(func(s *statement) bool {
 			n := s.subject()

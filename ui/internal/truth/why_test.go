@@ -21,7 +21,7 @@ func init() {
 			whyVoteChecks(), unlessQuoted(whyRefusalChecks()), whyElectionChecks(), whySilenceChecks(), whyUnsentChecks(), whyFailedChecks(), whyMissedVoteChecks(),
 			whyNodeChecks(), whyRoleChecks(), whyReplicationChecks(), whyReasonChecks(), whyNoMessageChecks(), whyStartChecks(),
 			whyEntryChecks(), whyVerdictChecks(), whyUncommittedChecks(), whyCommittedChecks(), whyApplicationChecks(),
-			whyTallyChecks(), whyCommonChecks(), whyThreadChecks(), whyQueueChecks(), threadStallChecks(), whyObservedChecks(), whyGroundChecks(),
+			whyTallyChecks(), whyCommonChecks(), whyThreadChecks(), whyQueueChecks(), threadStallChecks(), whyObservedChecks(), whyGroundChecks(), whyWaitChecks(),
 			onlyOfPrograms(whyProgramChecks()), advanceChecks(), onlyOfPrograms(haltChecks()),
 		),
 	})
@@ -34,6 +34,7 @@ func askWhy(m *moment) {
 	}
 	m.askForMore(topic{asked: "why leader"})
 	m.askForMore(topic{asked: "why election"})
+	m.askAboutRequests()
 	for id := range view.NodeID(min(len(m.v.Nodes)+1, view.MaxNodes)) {
 		m.askForMore(topic{asked: fmt.Sprintf("why %d", id+1), id: id + 1})
 	}

@@ -32,7 +32,7 @@ func startWorkers(t *testing.T, first, last int) (workers []*worker, own int) {
 		w.process = exec.CommandContext(t.Context(), os.Args[0], "-test.run", t.Name(), "-seeds", seeds, "-speaker", *speakerFlag, fmt.Sprint("-hunt=", *huntFlag),
 			"-cluster", *clusterFlag, "-save", *saveFlag)
 		w.process.Env = append(os.Environ(), resultVariable+"="+w.result)
-		w.process.Stdout, w.process.Stderr = &w.output, &w.output
+		w.process.Stdout, w.process.Stderr = &w.output, os.Stderr
 		if err := w.process.Start(); err != nil {
 			t.Fatal(err)
 		}
