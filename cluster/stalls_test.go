@@ -43,6 +43,10 @@ func TestStalledNodeRefusesCommands(t *testing.T) {
 		"deliver": l.Deliver(cluster.Which{Link: view.Link{From: 1, To: 2}}),
 	} {
 		want := command + `: n2 is stalled for 7 more ticks; it continues after "run 7"`
+		if command == "put" || command == "read" || command == "get" {
+			want = command + `: n2 is stalled for 7 more ticks, so it can neither answer nor forward a request; ` +
+				`send it after "run 7", or ask the leader now with "via 1"`
+		}
 		if err == nil || err.Error() != want {
 			t.Errorf("error is %v, want %s", err, want)
 		}

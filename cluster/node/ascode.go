@@ -17,6 +17,9 @@ func (n *Node) SetLoopAsCode(asCode bool) error {
 	return n.advanceLate()
 }
 
+// HasDropped reports whether raft has dropped entries or a snapshot in Advance that the storage lacked.
+func (n *Node) HasDropped() bool { return n.hasDropped }
+
 // runsAsCode is false while a broken rule changes the loop, because each rule has its documented effect.
 func (n *Node) runsAsCode() bool { return n.cfg.LoopAsCode && n.loop == n.cfg.Loop }
 

@@ -101,9 +101,6 @@ func (n *Node) checkPublish(j *job) error {
 // checkStored returns an error if MemoryStorage does not have the last entry of the Ready, or its snapshot if
 // there are no entries. After Advance, raft reads them only there.
 func (n *Node) checkStored() error {
-	if n.asCode {
-		return nil
-	}
 	last, by := raftpb.Entry{Term: n.ready.Snapshot.Metadata.Term, Index: n.ready.Snapshot.Metadata.Index}, view.ApplySnapshot
 	if k := len(n.ready.Entries); k > 0 {
 		last, by = n.ready.Entries[k-1], view.AppendStorage

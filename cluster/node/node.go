@@ -112,6 +112,8 @@ type Node struct {
 	owesAdvance bool
 	// hangs is set while raft.Node would withhold the next Ready, because the last one has ended without Advance.
 	hangs bool
+	// hasDropped is the result of HasDropped.
+	hasDropped bool
 	// start is the state of the node's start, nil once the node runs.
 	start *start
 	// late.snapshot is a snapshot that the store loads only after it has applied the entry at index

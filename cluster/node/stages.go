@@ -241,7 +241,10 @@ func (n *Node) sendAndQueue(j *job) {
 func (n *Node) advance() (err error) {
 	defer n.observe(&err)
 	if err := n.checkStored(); err != nil {
-		return err
+		if !n.asCode {
+			return err
+		}
+		n.hasDropped = true
 	}
 	if n.postponesReads {
 		defer n.observeReleased(n.raw.ReadCounts())

@@ -2,10 +2,10 @@ package trace
 
 import (
 	"bytes"
-	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/fate"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -19,14 +19,14 @@ const (
 	Impossible             // they conflict with each entry of the put, so its commit would violate safety
 	// Only Given returns these two.
 	Gone    // they have decided nothing, but nothing has the put any more
-	Unknown // another process, or a violation of safety, may commit it
+	Unknown // another process, or a violation of safety, may commit it, or raft has dropped entries
 )
 
 // Given returns the fate with the facts that committed entries do not show. isGone is the result of IsGone. unsafe is set
 // after an event that voids Raft's guarantees.
 func (f Fate) Given(v *view.View, isGone, unsafe bool) Fate {
 	switch {
-	case f == Impossible && unsafe && !isGone, f == Open && v.HasRemote():
+	case f == Impossible && unsafe && !isGone, f == Open && (v.HasRemote() || v.DroppedBy() != 0):
 		return Unknown
 	case f == Open && isGone:
 		return Gone
@@ -52,40 +52,21 @@ func (f Fate) After204() *say.Text {
 
 // FateOf returns the fate of a put, and the committed entry term/index that has decided it, 0/0 for none. entries are
 // those that leaders have appended for the put. isOnItsWay is set while a MsgProp can still add one.
-func FateOf(v *view.View, entries []raftpb.Entry, isOnItsWay bool) (fate Fate, term, index uint64) {
+func FateOf(v *view.View, entries []raftpb.Entry, isOnItsWay bool) (result Fate, term, index uint64) {
 	isOpen := isOnItsWay || len(entries) == 0
 	for i := range entries {
 		e := &entries[i]
-		if isCommitted(v, e) {
+		verdict := v.FateOf(e.Term, e.Index, e.Data)
+		if verdict.Fate == fate.Committed {
 			return Committed, e.Term, e.Index
 		}
-		isOpen = isOpen || !v.IsSuperseded(e.Term, e.Index)
+		isOpen = isOpen || verdict.Fate != fate.Lost
 	}
 	if isOpen {
 		return Open, 0, 0
 	}
-	term, index = v.SupersededBy(entries[0].Term, entries[0].Index)
-	return Impossible, term, index
-}
-
-// isCommitted reports whether the cluster has committed e, and not only a twin of it.
-func isCommitted(v *view.View, e *raftpb.Entry) bool {
-	if v.CommittedTerm(e.Index) != e.Term {
-		// Without a rule of Raft, a node can commit a second entry at the index.
-		hasCommitted := func(n *view.Node) bool { return n.Commit >= e.Index && n.Log.Holds(e) }
-		return !v.RunsRaft() && e.Index <= v.Committed.Index && slices.ContainsFunc(v.Nodes, hasCommitted)
-	}
-	hasTwin := false
-	for _, n := range v.Nodes {
-		if own := n.Log.Entry(e.Index); own != nil && own.Term == e.Term {
-			if isTwin(own, e.Data) {
-				hasTwin = true // also if n has not committed it, because a restart can forget a commit
-			} else if n.Commit >= e.Index {
-				return true
-			}
-		}
-	}
-	return !hasTwin
+	by := v.FateOf(entries[0].Term, entries[0].Index, entries[0].Data).By
+	return Impossible, by.Term, by.Index
 }
 
 // isTwin reports whether an entry with the term and the index of a put has other data. This is possible if the term

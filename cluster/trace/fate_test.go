@@ -45,7 +45,8 @@ func TestTheCommittedEntriesDecideAFate(t *testing.T) {
 	}{
 		"the entry":               {[2]raftpb.Entry{putEntry, twin}, true, false, fmt.Sprint(Committed, 2, 1)},
 		"only its twin":           {[2]raftpb.Entry{twin, twin}, false, false, fmt.Sprint(Open, 0, 0)},
-		"a newer entry":           {[2]raftpb.Entry{newer, putEntry}, false, false, fmt.Sprint(Impossible, 3, 1)},
+		"a newer entry":           {[2]raftpb.Entry{newer, newer}, false, false, fmt.Sprint(Impossible, 3, 1)},
+		"two after a violation":   {[2]raftpb.Entry{newer, putEntry}, false, false, fmt.Sprint(Committed, 2, 1)},
 		"a proposal is under way": {[2]raftpb.Entry{newer, newer}, true, false, fmt.Sprint(Open, 0, 0)},
 		"two without a rule":      {[2]raftpb.Entry{newer, putEntry}, false, true, fmt.Sprint(Committed, 2, 1)},
 	} {

@@ -5,6 +5,8 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/fate"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -14,6 +16,9 @@ import (
 func (p *put) outcome(v *view.View) *say.Text {
 	state, n := p.withQueues(v, p.state(v)), v.Node(p.story.Request.Node)
 	p.story.Fate = p.fate(v)
+	if p.unknownEntry(v) != nil {
+		return state
+	}
 	if p.story.Request.NoWait && p.answered {
 		return say.New("%s: %s", p.story.Fate.After204(), state)
 	}
@@ -38,9 +43,9 @@ func (p *put) fate(v *view.View) Fate {
 	case len(committed) > 0:
 		return Committed
 	}
-	fate, _, _ := FateOf(v, p.entries(), p.route.open())
+	result, _, _ := FateOf(v, p.entries(), p.route.open())
 	isUntaken := slices.ContainsFunc(p.story.Entries, func(e *Entry) bool { return e.untakenBy != 0 })
-	return fate.Given(v, !p.route.open() && !isUntaken && isGone(v, p.isIn, p.entries()), p.unsafe)
+	return result.Given(v, !p.route.open() && !isUntaken && isGone(v, p.isIn, p.entries()), p.unsafe)
 }
 
 func (p *put) entries() []raftpb.Entry { return say.Each(p.story.Entries, (*Entry).raw) }
@@ -97,16 +102,19 @@ func (p *put) state(v *view.View) *say.Text {
 	case len(committed) > 1:
 		return say.New("it is committed %d times, as %s; the application must skip repeated proposals itself", len(committed), say.Join(committed, ", "))
 	}
-	fate, term, index := FateOf(v, p.entries(), p.route.open())
+	if entry := p.unknownEntry(v); entry != nil {
+		return say.New("it is not known whether %v is committed: %s", entry, nodefacts.SayDropped(v))
+	}
+	result, term, index := FateOf(v, p.entries(), p.route.open())
 	for _, entry := range p.story.Entries {
 		switch where := p.pending(v, entry); {
-		case where != nil && fate == Impossible:
+		case where != nil && result == Impossible:
 			return say.New("%s; its commit would violate safety, because %d/%d is committed", where, term, index)
 		case where != nil:
 			return where
 		}
 	}
-	if fate == Impossible {
+	if result == Impossible {
 		return say.New("%v can never be committed, because %d/%d is committed", p.story.Entries[0], term, index)
 	}
 	if p.route.heldBy != 0 {
@@ -121,9 +129,18 @@ func (p *put) state(v *view.View) *say.Text {
 	return say.New("no leader has appended it to its log")
 }
 
+// unknownEntry returns an entry of an uncommitted put about which the logs prove nothing, nil for none.
+func (p *put) unknownEntry(v *view.View) *Entry {
+	i := slices.IndexFunc(p.story.Entries, func(e *Entry) bool { return e.verdict(v).Reason == fate.DroppedEntries })
+	if i < 0 || len(p.committed(v)) > 0 {
+		return nil
+	}
+	return p.story.Entries[i]
+}
+
 // pending says where an entry is that is not committed. It returns nil if the entry can never be committed.
 func (p *put) pending(v *view.View, entry *Entry) *say.Text {
-	if entry.fate(v) == Impossible && !p.unsafe {
+	if entry.verdict(v).Fate == fate.Lost && !p.unsafe {
 		return nil
 	}
 	return entry.whereabouts(v)

@@ -15,6 +15,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/fate"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"
@@ -189,11 +190,8 @@ func (e *Entry) is(other *raftpb.Entry) bool {
 
 func (e *Entry) raw() raftpb.Entry { return raftpb.Entry{Term: e.Term, Index: e.Index, Data: e.data} }
 
-// fate returns the fate of this entry alone.
-func (e *Entry) fate(v *view.View) Fate {
-	fate, _, _ := FateOf(v, []raftpb.Entry{e.raw()}, false)
-	return fate
-}
+// verdict returns the fate of this entry alone.
+func (e *Entry) verdict(v *view.View) fate.Verdict { return v.FateOf(e.Term, e.Index, e.data) }
 
 // committed reports whether the entry is committed in the cluster. After a violation of safety, nodes can have committed
 // different entries at its index.
@@ -202,7 +200,7 @@ func (e *Entry) committed(v *view.View) bool {
 		isUndone := c.Saved == 0 && isEndedProcess(v.Node(c.Node))
 		return c.Committed > 0 && !isUndone
 	}
-	return e.fate(v) == Committed || slices.ContainsFunc(e.Copies, hasCommitted)
+	return e.verdict(v).Fate == fate.Committed || slices.ContainsFunc(e.Copies, hasCommitted)
 }
 
 // on returns the copy on a node.

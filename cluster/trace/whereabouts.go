@@ -27,7 +27,8 @@ func isGone(v *view.View, isIn func(*raftpb.Entry) bool, entries []raftpb.Entry)
 	forwards := func(m *view.Message) bool {
 		return m.Type == raftpb.MsgProp && slices.ContainsFunc(m.Entries, func(e raftpb.Entry) bool { return isIn(&e) })
 	}
-	return !v.HasRemote() && !slices.ContainsFunc(entries, remains) && findMessage(v, forwards) == nil
+	showsAll := !v.HasRemote() && v.DroppedBy() == 0
+	return showsAll && !slices.ContainsFunc(entries, remains) && findMessage(v, forwards) == nil
 }
 
 // whereabouts says where an uncommitted entry is, nil for nowhere.

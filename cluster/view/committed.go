@@ -1,8 +1,9 @@
 package view
 
 import (
-	"slices"
+	"bytes"
 
+	"raftviz/cluster/internal/fate"
 	"raftviz/cluster/say"
 )
 
@@ -74,45 +75,50 @@ func (v *View) CommittedTerm(index uint64) uint64 {
 	return 0
 }
 
-// IsCommitted reports whether the entry at an index of n's log is committed in the cluster. n need not know this.
-func (v *View) IsCommitted(n *Node, index uint64) bool {
-	if index <= n.Commit {
-		return true
+// FateOf returns the verdict on the entry term/index, for the packages of raftviz. Other programs use IsCommitted and
+// SupersededBy. data tells the entry from another one at the same position, and is nil if any counts.
+func (v *View) FateOf(term, index uint64, data []byte) fate.Verdict {
+	e := fate.Evidence{
+		Entry:         fate.Position{Term: term, Index: index},
+		Last:          fate.Position{Term: v.Committed.Term(v.Committed.Index), Index: v.Committed.Index},
+		CommittedTerm: v.CommittedTerm(index), RunsRaft: v.RunsRaft(), HasDroppedEntries: v.DroppedBy() != 0,
 	}
-	term := n.Log.Term(index)
-	// After a violation of safety, a node can have committed a second entry at the index.
-	hasCommitted := func(other *Node) bool { return other.Commit >= index && other.Log.Term(index) == term }
-	return term != 0 && (term == v.CommittedTerm(index) || slices.ContainsFunc(v.Nodes, hasCommitted))
+	for _, n := range v.Nodes {
+		switch own := n.Log.Entry(index); {
+		case term == 0 || n.Log.Term(index) != term:
+		case data != nil && own == nil: // a snapshot has only the position
+		case data != nil && !bytes.Equal(own.Data, data):
+			e.HasTwin = true
+		case n.Commit >= index:
+			e.IsCommittedOnNode = true
+		}
+	}
+	return fate.Of(e)
 }
 
-// CommitIsUnclear reports whether an index is committed, but only a snapshot has shown that. It is then not known which
-// entry is committed there.
+// IsCommitted reports whether the entry at an index of n's log is committed in the cluster. n need not know this.
+func (v *View) IsCommitted(n *Node, index uint64) bool {
+	return index <= n.Commit || v.FateOf(n.Log.Term(index), index, nil).Fate == fate.Committed
+}
+
+// CommitIsUnclear reports whether an index is committed, but it is not known with which entry. For example, only a snapshot
+// has shown the commit.
 func (v *View) CommitIsUnclear(index uint64) bool {
-	return index <= v.Committed.Index && v.CommittedTerm(index) == 0
+	return index <= v.Committed.Index && v.FateOf(0, index, nil).Fate == fate.Unknown
 }
 
 // IsSuperseded reports whether the entry term/index can never be committed. This is so if another entry is committed at
 // its index, or if an entry of a later term is committed before it: the terms in a log never decrease.
 // Only Raft's rules make that certain.
 func (v *View) IsSuperseded(term, index uint64) bool {
-	if !v.RunsRaft() {
-		return false
-	}
-	if index > v.Committed.Index { // a leader's own commit index can be higher, but a crash can still undo that
-		return v.Committed.Term(v.Committed.Index) > term
-	}
-	committed := v.CommittedTerm(index)
-	return committed != 0 && committed != term
+	return v.FateOf(term, index, nil).Fate == fate.Lost
 }
 
 // SupersededBy returns the committed entry that makes IsSuperseded true for the entry term/index. It returns 0/0 if
 // there is none.
 func (v *View) SupersededBy(term, index uint64) (byTerm, byIndex uint64) {
-	if !v.IsSuperseded(term, index) {
-		return 0, 0
-	}
-	index = min(index, v.Committed.Index)
-	return v.CommittedTerm(index), index
+	by := v.FateOf(term, index, nil).By
+	return by.Term, by.Index
 }
 
 // SaySuperseded says how the committed entry byTerm/byIndex excludes an entry at an index: see SupersededBy.

@@ -20,7 +20,7 @@ const maxElectionSteps = 20_000
 // too. It also says why the elections since the previous win have failed.
 func Election(h *history.Kept, at int, s cluster.Settings) say.Sayer {
 	q := &election{question: newQuestion(h, at, s)}
-	if !q.v.RunsRaft() {
+	if !nodefacts.IsExplainable(q.v) {
 		return q.onlyObserved(q.observedElection)
 	}
 	if !q.find() {

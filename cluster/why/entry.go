@@ -18,7 +18,7 @@ import (
 // Entry is EntryAt for a caller that has only a view. It leaves out what only earlier steps say.
 func Entry(v *view.View, id view.NodeID, index uint64) say.Sayer {
 	q := &question{v: v, n: v.Node(id), index: index, leader: v.Node(v.Leader())}
-	if !q.v.RunsRaft() {
+	if !nodefacts.IsExplainable(q.v) {
 		return q.onlyObserved(q.observedEntry)
 	}
 	q.entry()
@@ -30,7 +30,7 @@ func Entry(v *view.View, id view.NodeID, index uint64) say.Sayer {
 func EntryAt(h *history.Kept, at int, s cluster.Settings, id view.NodeID, index uint64) say.Sayer {
 	q := newQuestion(h, at, s)
 	q.n, q.index = q.v.Node(id), index
-	if !q.v.RunsRaft() {
+	if !nodefacts.IsExplainable(q.v) {
 		return q.onlyObserved(q.observedEntry)
 	}
 	q.useRows()

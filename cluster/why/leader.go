@@ -18,7 +18,7 @@ import (
 // node leads.
 func Leader(h *history.Kept, at int, s cluster.Settings) say.Sayer {
 	q := newQuestion(h, at, s)
-	if !q.v.RunsRaft() {
+	if !nodefacts.IsExplainable(q.v) {
 		return q.onlyObserved(q.observedLeaders)
 	}
 	if recorded(q.v) {

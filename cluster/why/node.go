@@ -19,7 +19,7 @@ import (
 func Node(h *history.Kept, at int, s cluster.Settings, id view.NodeID) say.Sayer {
 	q := newQuestion(h, at, s)
 	q.n = q.v.Node(id)
-	if q.n != nil && !q.v.RunsRaft() {
+	if q.n != nil && !nodefacts.IsExplainable(q.v) {
 		return q.onlyObserved(q.observedNode)
 	}
 	q.useRows()

@@ -4,11 +4,12 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/internal/answer"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
-// This file has the answers about a lab in which view.View.RunsRaft is false. They repeat states and events, and conclude
+// This file has the answers about a lab in which nodefacts.IsExplainable is false. They repeat states and events, and conclude
 // nothing from them.
 
 // maxQuoted limits the events of an election that an answer repeats.
@@ -17,7 +18,11 @@ const maxQuoted = 20
 // onlyObserved returns the answer that tell writes, with the reason why it says no more.
 func (q *question) onlyObserved(tell func()) say.Sayer {
 	tell()
-	q.Linef("a rule of the algorithm was switched off, so this answer says only what was observed or tried")
+	if q.v.RunsRaft() {
+		q.Linef("%s; this answer says only what was observed or tried", nodefacts.SayDropped(q.v))
+	} else {
+		q.Linef("a rule of the algorithm was switched off, so this answer says only what was observed or tried")
+	}
 	return &answer.Answer{Plain: &q.Lines, IsWhole: true}
 }
 

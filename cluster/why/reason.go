@@ -121,10 +121,13 @@ func (q *question) lostEntries(n *view.Node) {
 	if !l.Config.Majority(func(id view.NodeID) bool { return q.v.Node(id) == nil || !nodefacts.LostAcknowledged(l, q.v.Node(id)) }) {
 		remedy = say.New("the quorum of %v is gone, so it cannot add a member", l.ID)
 	}
-	if q.rows != nil {
-		q.sayCause(q.finder().EarlierWipe(n))
+	lost := trouble.Of(trouble.LostEntries, n.ID, say.New("%s; %s", q.sayLostEntries(n), remedy))
+	if q.rows != nil && q.finder().EarlierWipe(n).Text != nil { // the wipe says it in fewer words
+		q.sayCause(q.finder().EarlierWipe(n), trouble.Of(trouble.LostEntries, n.ID, remedy))
+		q.sayReason(q.sayLostEntries(n))
+		return
 	}
-	q.sayCause(trouble.Of(trouble.LostEntries, n.ID, say.New("%s; %s", q.sayLostEntries(n), remedy)), q.rulesInEffect(n))
+	q.sayCause(lost, q.rulesInEffect(n))
 }
 
 // faultOf returns the fault that keeps a member from acknowledging the leader's entries.

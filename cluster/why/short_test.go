@@ -3,6 +3,7 @@ package why_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -32,10 +33,15 @@ func withFaults(t *testing.T, seed uint64) *session.Session {
 	return s
 }
 
+// causeStart matches the beginning of each cause after the first.
+var causeStart = regexp.MustCompile(`\n {10}(?:but )?(\S)`)
+
 // repeatedClause returns a clause that an answer has twice, "" for none.
 func repeatedClause(answer string) string {
 	answer, _, _ = strings.Cut(answer, "\ntry ")
-	answer = strings.NewReplacer("\nbecause ", "; ", "\nnext ", "; ", ": ", "; ").Replace(answer)
+	facts, next, _ := strings.Cut(answer, "\nnext ")
+	answer = causeStart.ReplaceAllString(facts, "; $1") + "; " + next
+	answer = strings.NewReplacer("\nbecause ", "; ", ": ", "; ").Replace(answer)
 	clauses := strings.Split(strings.Join(strings.Fields(answer), " "), "; ")
 	for i, clause := range clauses {
 		if slices.Contains(clauses[:i], clause) {

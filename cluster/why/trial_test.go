@@ -26,7 +26,7 @@ func TestWhyTriesBeforeItAdvises(t *testing.T) {
 		"a member that lost entries":  {"cluster" + elected + "crash 3;wipe 3;why 3 3", "n3 has lost entries", " try "},
 		"a removed node":              {"cluster" + elected + "crash 3;remove 3;settle;why 3 1", "leave it down", " try "},
 		"a stalled apply thread": {"cluster raft=3.7 async=true" + elected + "stall 1 30 lane=apply;add 4;settle;why 4",
-			"2/5 add n4 is committed, but leader n1 has not applied it; the apply thread of n1 is stalled", ""},
+			"because the apply thread of n1 is stalled for 30 more ticks 2/5 add n4 is committed, but leader n1 has not applied it", ""},
 		"votes by the logs": {"cluster;given logs=1,1,1 | 1,2 | 1;why leader more", "n3 would vote for n1, which makes a quorum; n2 would refuse", "can reach"},
 		"a read":            {"cluster" + elected + "read x via 1;ready 1;drop all;why 1 more", "wait for a quorum of heartbeat answers: 1", ""},
 		"a missed auto-leave": {"cluster raft=3.7" + elected + "crash 3;change ~3 implicit;transfer 3;run 60;why 1 more",
@@ -79,14 +79,14 @@ func TestAnAnswerTellsWhatHappens(t *testing.T) {
 			"n3 is down because n3 crashed in step 80 next n3 stays down try restart 3, run 1 then after 1 tick, n3 follows n1", ""},
 		"a new leader's member": {"cluster" + elected + "isolate 3;campaign 2;run 3;why 3", "its log ends with 2/4", "index 0"},
 		"a stalled election": {"cluster raft=3.7 async=true" + elected + "stall 3 60 lane=apply;add 4 learner;run 3;cut 1->2;put x 1;run 2;crash 1;run 30;why leader",
-			"because its own log is newer; n3 cannot ask for votes, because it has not finished a Ready", ""},
+			"n3 cannot ask for votes, because it has not finished a Ready with a committed configuration change n3 refused to vote", ""},
 		"CheckQuorum is off": {"cluster prevote=true" + elected + "cut 2->1;cut 3->1;put x 1;run 50;why leader", "CheckQuorum is off", ""},
 		"CheckQuorum is on":  {"cluster checkquorum=true" + elected + "isolate 1;why 1", "the next check of n1 is due in 10 ticks", ""},
 		"a successor":        {"cluster" + elected + "isolate 1;why leader more", "n3 would vote for n2", ""},
 		"each down voter":    {"cluster nodes=2 prevote=true" + elected + "add 3 learner;run 1;remove 1;run 2;crash 2;why leader", "n2 is down", ""},
 		"a joint member":     {"cluster" + elected + "change +4 -3 explicit;run 3;why 2", "because the change was explicit", ""},
 		"a stale leader":     {"cluster" + elected + "isolate 1;run 25;why 1", "n1 still leads term 2, without a quorum", ""},
-		"a lease":            {leased + "why 3", "because n2 ignored the request of n3 for its vote", ""},
+		"a lease":            {leased + "why 3", "is cut n2 ignored the request of n3 for its vote", ""},
 		"an ended lease":     {leased + "crash 2;why 3", "n2 is down", "lease"},
 		"a lost entry": {"cluster" + elected + "cut 1->2;cut 1->3;put x 1;settle;why 1 5",
 			"n2 is elected, and 2/5 is lost try mend 1->2, mend 1->3, run 1", "still"},
@@ -122,7 +122,7 @@ func TestAnAnswerTellsWhatHappens(t *testing.T) {
 		"a commit that is not saved":  {"cluster nodes=2;settle;campaign 2;settle;change ~2;settle;put y 1;campaign 1;why 2 5", "2/5 put y=1 is not committed", "never"},
 		"a half that has acknowledged": {"cluster raft=3.7;settle;campaign 2;settle;change +4 -3 implicit;cut 4->2;cut 2->1;settle;heal;cut 1->2;cut 2->3;cut 1->3;why leader more",
 			"new puts commit", "quorum lost"},
-		"a put without a quorum": {"cluster;settle;crash 2;crash 3;put x 1;why put", "n2 is down; n3 is down", ""},
+		"a put without a quorum": {"cluster;settle;crash 2;crash 3;put x 1;why put", "n2 is down n3 is down try restart 2, run 16, put x 1", ""},
 		"a dropped proposal":     {"cluster" + elected + "put x 1 via 2;ready 2;drop all;crash 2;why put", "lost: #13 n2->n1 MsgProp was dropped", ""},
 		"a proposal in flight":   {"cluster" + elected + "put x 1 via 2;ready 2;why put", "on its way to a leader", "in step"},
 		"an overwritten put":     {"cluster" + elected + "isolate 1;put x 1 via 1;campaign 2;settle;heal;run 3;why put", "can never be committed", "appended it to its log as"},
@@ -135,7 +135,10 @@ func TestAnAnswerTellsWhatHappens(t *testing.T) {
 func checkAnswer(t *testing.T, script, want, unwanted string) {
 	s := session.New("")
 	defer s.Close()
-	got := do(t, s, strings.Split(script, ";")...)
+	compareAnswer(t, do(t, s, strings.Split(script, ";")...), want, unwanted)
+}
+
+func compareAnswer(t *testing.T, got, want, unwanted string) {
 	if !strings.Contains(got, want) {
 		t.Errorf("the answer lacks %q:\n%s", want, got)
 	}

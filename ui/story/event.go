@@ -25,7 +25,7 @@ func Event(before, after *view.View, e *view.Event) *say.Text {
 		return overwrite(was, e.Index)
 	case e.Kind == view.TermChanged && was.Role == view.Candidate && after.Node(e.Node).Role == view.Candidate:
 		return say.New("%v campaigns again, at term %d", e.Node, e.Term)
-	case e.CountsOwnVote() && isOwnCandidate(was) && after.Node(e.Node).Role != view.PreCandidate:
+	case e.CountsOwnVote() && was.Role == view.Candidate && after.Node(e.Node).Role != view.PreCandidate:
 		return say.New("%v counted its own MsgVoteResp", e.Node)
 	}
 	return nil

@@ -31,7 +31,7 @@ func TestCausesAreComparedByKindAndNode(t *testing.T) {
 		"causes without a fault":        {[]trouble.Cause{{Text: say.New("%s", "a")}, {}, {Text: say.New("%s", "b")}}, "a; b"},
 	} {
 		a := Answer{First: []*say.Text{say.New("%s", "first")}}
-		if a.Because(c.causes...); a.String() != "first\nbecause   "+c.want+"\n" {
+		if a.Because(c.causes...); a.String() != "first\nbecause   "+strings.ReplaceAll(c.want, "; ", "\n          ")+"\n" {
 			t.Errorf("%s: the answer is %q, want the causes %q", name, a.String(), c.want)
 		}
 	}
@@ -45,7 +45,7 @@ func TestRows(t *testing.T) {
 		want   string
 	}{
 		"a ground":             {Answer{First: text("f"), Ground: text("g")[0]}, 0, "f\nbecause   g\n"},
-		"a ground and a cause": {Answer{First: text("f"), Ground: text("g")[0]}, 1, "f\nbecause   g; but cause 0\n"},
+		"a ground and a cause": {Answer{First: text("f"), Ground: text("g")[0]}, 1, "f\nbecause   g\n          but cause 0\n"},
 		"the future": {Answer{First: text("f"), Next: text("n"), Try: []string{"heal", "run 1"}, Then: text("t")}, 0,
 			"f\nnext      n\ntry       heal, run 1\nthen      t\n"},
 	} {
@@ -65,9 +65,9 @@ func TestOnlyTheWholeAnswerExceedsTwelveLines(t *testing.T) {
 		manyLines.Linef("%s", fmt.Sprint("line ", i))
 		manyCauses.Because(trouble.Cause{Text: say.New("%s", fmt.Sprint("line ", i))})
 	}
-	for _, a := range []Answer{manyCauses, {Plain: &manyLines, Try: []string{"heal"}}} {
+	for want, a := range map[int]Answer{maxCauses + 2: manyCauses, maxLines: {Plain: &manyLines, Try: []string{"heal"}}} {
 		short, whole := a.String(), say.English(a.Whole())
-		if lines(short) != maxLines || !strings.HasSuffix(short, "…\ntry       heal\n") || !strings.Contains(whole, "99") {
+		if lines(short) != want || !strings.HasSuffix(short, "\ntry       heal\n") || !strings.Contains(whole, "99") {
 			t.Errorf("the short answer is\n%s\nand the whole one is\n%s", short, whole)
 		}
 	}
@@ -86,7 +86,7 @@ func TestTheWholeAnswerExistsOnlyIfItSaysMore(t *testing.T) {
 		"facts":                {Answer{First: first, Ground: ground, Facts: facts}, false, "f\nbecause   g\n\nfact\n"},
 		"it is whole":          {Answer{First: first, Facts: facts, IsWhole: true}, false, ""},
 		"facts with a ground":  {Answer{First: first, Ground: ground, Facts: facts, FactsHaveGround: true}, false, "f\n\nfact\n"},
-		"the same and a cause": {Answer{First: first, Ground: ground, Facts: facts, FactsHaveGround: true}, true, "f\nbecause   g; but c\n\nfact\n"},
+		"the same and a cause": {Answer{First: first, Ground: ground, Facts: facts, FactsHaveGround: true}, true, "f\nbecause   g\n          but c\n\nfact\n"},
 	} {
 		if c.hasCause {
 			c.answer.Because(trouble.Cause{Text: say.New("%s", "c")})
@@ -104,9 +104,9 @@ func TestAShortAnswerCutsItsCausesAndThenItsFirstRow(t *testing.T) {
 		want                          string
 	}{
 		{9, 3, 0, "9 first lines, 3 causes, 0 cuts"},
-		{10, 3, 0, "10 first lines, 2 causes, 1 cuts"},
+		{10, 3, 0, "10 first lines, 2 causes, 0 cuts"},
 		{12, 0, 0, "12 first lines, 0 causes, 0 cuts"},
-		{13, 3, 0, "10 first lines, 1 causes, 2 cuts"},
+		{13, 3, 0, "10 first lines, 1 causes, 1 cuts"},
 		{5, 1, 12, "1 first lines, 1 causes, 1 cuts"},
 	} {
 		var first say.Lines
@@ -133,6 +133,32 @@ func TestARowWrapsAfterColumn72(t *testing.T) {
 		a := Answer{First: []*say.Text{say.New("%s", "f"), say.New("%s", "g")}, Try: []string{word + " " + last}}
 		if got := a.String(); got != "f; g\ntry       "+word+want {
 			t.Errorf("the answer is %q", got)
+		}
+	}
+}
+
+func TestTheCauseThatDecidesComesFirst(t *testing.T) {
+	of := func(kind trouble.Kind, text string) trouble.Cause { return trouble.Of(kind, 1, say.New("%s", text)) }
+	down, cut, effect := of(trouble.Down, "down"), of(trouble.Link, "cut"), of(trouble.Quorum, "effect")
+	root, aside := trouble.Ranked(trouble.Root, of(trouble.Alone, "root"))[0], trouble.Ranked(trouble.Aside, cut)[0]
+	type causes = []trouble.Cause
+	for name, c := range map[string]struct {
+		causes, repaired causes
+		ground           *say.Text
+		want             string
+	}{
+		"a fault and its effect":  {causes{effect, down}, nil, nil, "because down effect"},
+		"four causes":             {causes{effect, down, cut, root}, nil, nil, "because root down cut also effect"},
+		"a ground":                {causes{effect, down, cut}, nil, say.New("%s", "g"), "because g but down cut also effect"},
+		"an aside":                {causes{aside, down}, nil, nil, "because down also cut"},
+		"a repaired aside":        {causes{down, aside, root}, causes{cut}, nil, "because root cut down"},
+		"a repair of a new fault": {causes{effect}, causes{cut, down}, nil, "because cut effect"},
+	} {
+		a := Answer{Ground: c.ground, IsWhole: true}
+		a.Because(c.causes...)
+		a.Repairs(c.repaired)
+		if got := strings.Join(strings.Fields(a.String()), " "); got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
 	}
 }

@@ -39,3 +39,11 @@ func Halt(n *view.Node) *say.Text {
 	}
 	return say.New("%v has not called Advance for its last Ready, so raft gives it no new one", n.ID)
 }
+
+// SayDropped says why the logs of a view prove nothing: see view.View.DroppedBy.
+func SayDropped(v *view.View) *say.Text {
+	return say.New("%v has called Advance before its storage had all of a Ready, so raft may lack entries that the log shows", v.DroppedBy())
+}
+
+// IsExplainable reports whether conclusions from Raft's rules and from the logs hold in a view.
+func IsExplainable(v *view.View) bool { return v.RunsRaft() && v.DroppedBy() == 0 }

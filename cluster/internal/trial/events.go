@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/fate"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -41,6 +42,8 @@ type event struct {
 
 // position is the term and the index of an entry. The zero value stands for none.
 type position struct{ term, index uint64 }
+
+func (p position) fateIn(v *view.View) fate.Fate { return v.FateOf(p.term, p.index, nil).Fate }
 
 // eventOf returns what a row would tell of an event of the lab. Its text is nil for nothing. before is the view before the
 // step, and watched the entry whose fate matters.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/fate"
 	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
@@ -136,16 +137,16 @@ func commit(now *view.Step, n *view.Node, index uint64) *Goal {
 	}
 	entry := position{term, index}
 	return Goal{
-		holds:   func(s *view.Step) bool { return isCommitted(&s.View, entry) },
+		holds:   func(s *view.Step) bool { return entry.fateIn(&s.View) == fate.Committed },
 		reached: always(say.New("%d/%d is committed", term, index)),
-		remains: func(_, _ *view.View) *say.Text { return say.New("%d/%d is still not committed", term, index) },
-		index:   index, entry: entry, requests: campaignOf(now, n),
+		remains: func(_, last *view.View) *say.Text {
+			if entry.fateIn(last) == fate.Unknown {
+				return nil
+			}
+			return say.New("%d/%d is still not committed", term, index)
+		},
+		index: index, entry: entry, requests: campaignOf(now, n),
 	}.unless(now)
-}
-
-func isCommitted(v *view.View, e position) bool {
-	hasCommitted := func(n *view.Node) bool { return n.Commit >= e.index && n.Log.Term(e.index) == e.term }
-	return v.CommittedTerm(e.index) == e.term || slices.ContainsFunc(v.Nodes, hasCommitted)
 }
 
 // campaignOf returns the command with which a node can lead, and so commit its own log. It is nil if a node leads.

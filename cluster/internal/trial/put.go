@@ -3,6 +3,7 @@ package trial
 import (
 	"slices"
 
+	"raftviz/cluster/internal/fate"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -12,11 +13,11 @@ import (
 // anyPut is a command that adds an entry.
 const anyPut = "put x 1"
 
-// fate is what has become of a put.
-type fate uint8
+// putResult is what has become of a put.
+type putResult uint8
 
 const (
-	notMade fate = iota
+	notMade putResult = iota
 	refused
 	committed
 	lost
@@ -35,7 +36,7 @@ func putTicks(v *view.View) int {
 }
 
 // put gives a leader a put, and waits for its fate for at most `patience` ticks. It also returns the ticks that have passed.
-func (r *replay) put(leader view.NodeID, patience int) (fate, int) {
+func (r *replay) put(leader view.NodeID, patience int) (putResult, int) {
 	v := r.lab.View()
 	l := v.Node(leader)
 	if l == nil {
@@ -48,26 +49,18 @@ func (r *replay) put(leader view.NodeID, patience int) (fate, int) {
 	}
 	goesOn := !r.violates && r.do("settle")
 	for ticks := 0; ; ticks++ {
-		switch now := r.lab.View(); {
+		switch now := entry.fateIn(r.lab.View()); {
 		case r.violates:
 			return violating, ticks
-		case isCommitted(now, entry):
+		case now == fate.Committed:
 			return committed, ticks
-		case now.IsSuperseded(entry.term, entry.index) && !knowsConflict(now, entry):
-			return waiting, ticks
-		case now.IsSuperseded(entry.term, entry.index):
+		case now == fate.Lost:
 			return lost, ticks
 		case ticks == patience || !goesOn:
 			return waiting, ticks
 		}
 		goesOn = r.do("run 1")
 	}
-}
-
-// knowsConflict reports whether the commit index of a node shows that a superseded entry is lost. A crash can forget that.
-func knowsConflict(v *view.View, entry position) bool {
-	_, index := v.SupersededBy(entry.term, entry.index)
-	return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool { return n.Commit >= index })
 }
 
 // commitsPut reports whether the leader commits a put without a long wait.
@@ -85,12 +78,12 @@ func (s *search) commitsPutAfter(commands []string) (commits bool) {
 
 // putNow gives the leader a put in the step of the question, and says what becomes of it. The text is nil if no node leads.
 // It adds a node that goes down because of the put: untouched has the events without one.
-func (s *search) putNow(untouched []event) (result fate, text *say.Text) {
+func (s *search) putNow(untouched []event) (result putResult, text *say.Text) {
 	leader := s.now().Leader()
 	if slices.Contains(s.now().Leaders(), s.Subject) {
 		leader = s.Subject
 	}
-	if leader == 0 {
+	if leader == 0 || s.now().DroppedBy() != 0 { // the position of the put would be unknown
 		return notMade, nil
 	}
 	s.onReplay(func(r *replay) {
@@ -107,7 +100,7 @@ func (s *search) putNow(untouched []event) (result fate, text *say.Text) {
 	return result, text
 }
 
-func sayFate(f fate, ticks int) *say.Text {
+func sayFate(f putResult, ticks int) *say.Text {
 	switch {
 	case f == refused:
 		return say.New("a put made now is refused")

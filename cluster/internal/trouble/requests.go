@@ -19,16 +19,28 @@ func (f Finder) OfRequest(s *trace.Story) []Cause {
 	best, _ := nodefacts.BestQuorum(f.v)
 	present := First(f.OfStory(s), f.OfNoLeader(best))
 	switch {
-	case f.IsAnsweredRead(s.Request), s.Fate == trace.Gone && len(s.Entries) > 0:
+	case f.IsAnsweredRead(s.Request):
 		return lastMoments(s, 2) // the last one only tells what the client has got
 	case s.Fate == trace.Committed:
 		return Lines(f.OfStory(s))
 	case s.Fate == trace.Impossible:
 		return append(Ranked(Root, present), lastMoments(s, 1)...)
+	case s.Fate == trace.Gone && f.endsWithAbandonment(s):
+		return append(Ranked(Root, lastMoments(s, 2)...), present)
 	case s.Fate == trace.Gone || !Waits(f.v, s.Request):
 		return append(Ranked(Root, lastMoments(s, 1)...), present)
 	}
+	if s.Request.Kind == view.PutRequest {
+		return Lines(present)
+	}
 	return Lines(First(present, f.ofFollowerRead(s.Request), First(lastMoments(s, 1)...)))
+}
+
+// endsWithAbandonment reports whether the client gives up in the last moment of a story. The loss then comes before it.
+func (f Finder) endsWithAbandonment(s *trace.Story) bool {
+	return len(s.Moments) > 0 && slices.ContainsFunc(f.h.Step(s.Moments[len(s.Moments)-1].Step).Events, func(e view.Event) bool {
+		return e.Kind == view.Abandoned && isSameRequest(e.Subject.(*view.Request), s.Request)
+	})
 }
 
 // lastMoments returns the last things that have happened to a request after the client has sent it.
@@ -40,7 +52,7 @@ func lastMoments(s *trace.Story, count int) []Cause {
 // ofFollowerRead returns what keeps the leader from confirming a follower's read, or the follower from applying the read index.
 func (f Finder) ofFollowerRead(r *view.Request) Cause {
 	l, n := f.leader, f.v.Node(r.Node)
-	if r.Kind != view.ReadRequest || l == nil || n == nil || !f.v.RunsRaft() {
+	if l == nil || n == nil || !nodefacts.IsExplainable(f.v) {
 		return Cause{}
 	}
 	var lag Cause

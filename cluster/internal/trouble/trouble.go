@@ -101,7 +101,7 @@ func (f Finder) isolation(l *view.Node) (c Cause) {
 
 // OfStory returns what a put, a read or a change of the members waits for, or the election by which it was lost.
 func (f Finder) OfStory(s *trace.Story) Cause {
-	if f.v.IsRecorded() || !f.v.RunsRaft() || s.Fate.IsLost() && len(s.Entries) == 0 {
+	if f.v.IsRecorded() || !nodefacts.IsExplainable(f.v) || s.Fate.IsLost() && len(s.Entries) == 0 {
 		return Cause{}
 	}
 	if s.Fate != trace.Committed && len(s.Entries) > 0 {

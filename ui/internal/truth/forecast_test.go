@@ -214,11 +214,24 @@ func (b *branch) put(leader view.NodeID, ticks int) put {
 			p.ticks = tick
 			break
 		}
-		if tick == ticks || b.view().IsSuperseded(p.term, p.index) || !b.do("run 1") {
+		if tick == ticks || b.view().RunsRaft() && p.isRuledOut() || !b.do("run 1") {
 			break
 		}
 	}
 	return p
+}
+
+// isRuledOut reports whether a node has committed an entry that rules the put out. A crash can have forgotten that since.
+func (p put) isRuledOut() bool {
+	isUnsaved := func(n *view.Node) bool { return leads(n) && n.Threads == nil && n.Saved() < min(n.Commit, p.index) }
+	for step := p.lab.Len() - 1; step >= 0; step-- {
+		v := p.lab.Step(step).View
+		v.Nodes = slices.DeleteFunc(slices.Clone(v.Nodes), isUnsaved)
+		if excludes(&v, p.term, p.index) {
+			return true
+		}
+	}
+	return false
 }
 
 // putNow returns the put of "a put made now". It waits as long as the manual says.
@@ -255,7 +268,7 @@ func putChecks() checks {
 		putTakesFormat:              ofPut(func(s *statement, p put) bool { return p.ticks == s.int(0) }),
 		putWaitsFormat:              ofPut(func(_ *statement, p put) bool { return !p.isRefused && p.ticks < 0 }),
 		"a put made now is refused": ofPut(func(_ *statement, p put) bool { return p.isRefused }),
-		"a put made now is lost":    ofPut(func(_ *statement, p put) bool { return p.ticks < 0 && excludes(p.view(), p.term, p.index) }),
+		"a put made now is lost":    ofPut(func(_ *statement, p put) bool { return p.ticks < 0 && p.isRuledOut() }),
 		"a put made now ends in a violation of safety": ofPut(func(_ *statement, p put) bool {
 			return p.happened(func(e *view.Event) bool { return e.Kind == view.Violated }) != nil
 		}),

@@ -90,6 +90,16 @@ var againstAlgorithm = []string{
 	"put $key $value;ready $leader;delay all $few;campaign $node;step $many;deliver all",
 }
 
+// runsAsCode reports whether the run of a seed has loops with the word as-code.
+func runsAsCode(seed int) bool { return seed%20 == 7 }
+
+// asCode is the family of these runs. Without append-storage or apply-snapshot, raft drops a part of the log.
+var asCode = []string{
+	"loop $node $loop as-code", "loop all $loop as-code", "loop all default",
+	"loop $node save-snapshot save-wal apply-snapshot send publish trigger-snapshot advance as-code;put $key $value;settle",
+	"loop $node save-snapshot save-wal append-storage send publish trigger-snapshot advance as-code",
+}
+
 var placeholders = regexp.MustCompile(`\$[a-z]+`)
 
 // rare has the families that break the assumptions of Raft. Fewer runs use them.
@@ -112,6 +122,9 @@ func generate(seed int) *run {
 	if breaksAlgorithm(seed) {
 		g.commands("violate $algorithm;violate $algorithm;violate $algorithm;violate $algorithm on $node")
 		choices = slices.Concat(choices, againstAlgorithm, againstAlgorithm)
+	}
+	if runsAsCode(seed) {
+		choices = slices.Concat(choices, asCode, families["snapshots"])
 	}
 	for range 8 + g.IntN(20) {
 		g.commands(pick(g, choices...))

@@ -125,12 +125,13 @@ func toldNodeChecks() checks {
 		"%v campaigns again, at term %d": ofToldNode(func(s *statement, was, n *view.Node) bool {
 			return was.Role == view.Candidate && n.Vote == n.ID && was.Term < n.Term && n.Term == s.number(1)
 		}),
-		"%v counted its own MsgVoteResp": ofToldNode(func(s *statement, was, n *view.Node) bool {
-			vote := was.Vote
-			if n.Term > was.Term { // raft 3.5 counts it in the step that begins the election
-				vote = n.Vote
-			}
-			return vote == n.ID && n.Role != view.PreCandidate
+		"%v counted its own MsgVoteResp": ofToldNode(func(s *statement, _, n *view.Node) bool {
+			// The response stays queued if a broken rule lets the node vote again. raft 3.5 counts it in the step of the vote.
+			hasVoted := s.anyStep(0, s.at, func(x *view.Step) bool {
+				then := x.View.Node(n.ID)
+				return then != nil && then.Term == n.Term && then.Vote == n.ID
+			})
+			return hasVoted && n.Role != view.PreCandidate
 		}),
 		"%v overwrote its log from index %d on, and lost %s": ofToldNode(func(s *statement, was, n *view.Node) bool {
 			from, index := s.number(1), s.toldIndex(2)

@@ -48,6 +48,8 @@ func (m *moment) ticksUntilTimeout(n *view.Node) (ticks int, ok bool) {
 			switch {
 			case leads(n) && !now.Up:
 				return -1
+			case n.Role == view.Candidate && leads(now) && now.Term == n.Term: // a win ends the timer before it has run out
+				return max(ticksToTimeout(n), ticks)
 			case ticks > 0 && elapsed == 0, !leads(n) && elapsed >= n.ElectionTimeout && (ticks > 0 || !isVoter(n)):
 				return ticks
 			case !b.do("first 1 tick %d", n.ID):

@@ -18,7 +18,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "trace", source: []string{"cluster/trace/", "cluster/command/show/trace.go"}, steps: 4, speak: speakTrace,
 		checks: traceClientChecks().and(traceRouteChecks(), traceLogChecks(), tracePutOutcomeChecks(), traceTableChecks(),
-			traceReadChecks(), traceLaterReadChecks(), traceReadOutcomeChecks(), traceQueueChecks(), obstacleChecks(), onlyOfPrograms(traceProgramChecks())),
+			traceReadChecks(), traceLaterReadChecks(), traceReadOutcomeChecks(), traceQueueChecks(), traceDroppedChecks(), obstacleChecks(), onlyOfPrograms(traceProgramChecks())),
 	})
 }
 
@@ -152,7 +152,7 @@ func (s *statement) tracedEntries() (all []raftpb.Entry) {
 			continue
 		}
 		e := n.Log.Entry(n.Log.Last())
-		if isNew := n.Log.Last() > s.step(step-1).View.Node(n.ID).Log.Last(); isNew && s.isTracedPut(e) {
+		if s.isTracedPut(e) && !s.step(step-1).View.Node(n.ID).Log.Holds(e) {
 			all = append(all, *e)
 		}
 	}
@@ -278,7 +278,9 @@ func traceLogChecks() checks {
 	appends := func(s *statement) bool {
 		all := s.tracedEntries()
 		last := all[len(all)-1]
-		return last.Term == s.number(1) && last.Index == s.number(2) && s.former(s.nodeID(0)).Log.Last() == last.Index-1
+		end := s.former(s.nodeID(0)).Log.Last()
+		reusesIndex := end >= last.Index && advancedEarly(s) // raft has dropped the end of that log
+		return last.Term == s.number(1) && last.Index == s.number(2) && (end == last.Index-1 || reusesIndex)
 	}
 	// loses checks that node 0 has lost the entry that is argument 1.
 	loses := func(how func(s *statement, n *view.Node, index uint64) bool) check {

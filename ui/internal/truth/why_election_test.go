@@ -42,7 +42,7 @@ func (s *statement) request() request {
 		return request{heading.nodeID(0), heading.number(1), raftpb.MsgPreVote}
 	}
 	r := request{heading.nodeID(0), heading.number(2), raftpb.MsgVote}
-	if heading.stepAt(1).View.Node(r.from).Role == view.PreCandidate && (heading.format == preFailedFormat || s.after(preWonFormat) == nil) {
+	if heading.stepAt(1).View.Node(r.from).Role == view.PreCandidate && (heading.format == preFailedFormat || s.beside(preWonFormat) == nil) {
 		r.kind = raftpb.MsgPreVote
 	}
 	return r

@@ -21,7 +21,7 @@ func init() {
 			whyVoteChecks(), unlessQuoted(whyRefusalChecks()), whyElectionChecks(), whySilenceChecks(), whyUnsentChecks(), whyFailedChecks(), whyMissedVoteChecks(),
 			whyNodeChecks(), whyRoleChecks(), whyReplicationChecks(), whyReasonChecks(), whyNoMessageChecks(), whyStartChecks(),
 			whyEntryChecks(), whyVerdictChecks(), whyUncommittedChecks(), whyCommittedChecks(), whyApplicationChecks(),
-			whyTallyChecks(), whyCommonChecks(), whyThreadChecks(), whyQueueChecks(), threadStallChecks(), whyObservedChecks(), whyGroundChecks(), whyWaitChecks(),
+			whyTallyChecks(), whyCommonChecks(), whyThreadChecks(), whyQueueChecks(), threadStallChecks(), whyObservedChecks(), whyGroundChecks(), whyWaitChecks(), whyDroppedChecks(),
 			onlyOfPrograms(whyProgramChecks()), advanceChecks(), onlyOfPrograms(haltChecks()),
 		),
 	})

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"strconv"
 
-	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
@@ -36,9 +35,7 @@ func (p *pane) timer(c grid.Canvas) {
 	if p.noVotes && (n.Role == view.Leader || p.flat) && p.quorum(c) {
 		return
 	}
-	if anyTickCanElect := n.Role == view.Candidate && n.Broken.Has(rule.MinorityElect); !anyTickCanElect {
-		p.countdown(c)
-	}
+	p.countdown(c)
 }
 
 // countdown draws the bar of a running timer, and the ticks that are left.
