@@ -96,11 +96,14 @@ func (q *question) replacedChange() {
 	}
 }
 
-// noOp explains the empty entry with which a term begins.
+// noOp explains the empty entry that a node has appended when it was elected.
 func (q *question) noOp() {
 	e := q.n.Log.Entry(q.index)
-	isEmpty := e != nil && e.Type == raftpb.EntryNormal && len(e.Data) == 0
-	if isEmpty && q.n.Log.Term(q.index-1) < e.Term {
+	if q.h == nil || e == nil || len(e.Data) > 0 {
+		return
+	}
+	step, won := q.h.Last(q.at, func(_ int, w *view.Event) bool { return became(w, w.Node, view.Leader) && w.Term == e.Term })
+	if won != nil && q.h.Step(step).View.Node(won.Node).Log.Last() == q.index {
 		q.sayFirst(say.New("a new leader appends this no-op entry, so that it can commit the entries of older terms and serve reads"))
 	}
 }

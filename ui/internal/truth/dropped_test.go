@@ -2,6 +2,7 @@ package truth
 
 import (
 	"slices"
+	"strings"
 
 	"raftviz/cluster/view"
 )
@@ -25,8 +26,7 @@ func advancedEarly(s *statement) bool {
 		if i := slices.Index(before, view.Advance); i >= 0 {
 			before = before[:i]
 		}
-		stored := slices.Index(before, view.AppendStorage) > slices.Index(before, view.ApplySnapshot)
-		return len(rd.Entries) > 0 && !stored || rd.Snapshot != nil && !slices.Contains(before, view.ApplySnapshot)
+		return len(rd.Entries) > 0 && !appendsLast(before) || rd.Snapshot != nil && !slices.Contains(before, view.ApplySnapshot)
 	})
 }
 
@@ -36,4 +36,29 @@ func whyDroppedChecks() checks {
 
 func traceDroppedChecks() checks {
 	return checks{"it is not known whether %v is committed: %s": fact(func(s *statement) bool { return advancedEarly(s.part(1)) })}
+}
+
+// mayDrop reports whether a node has had a loop with which raft can drop entries.
+func (m *moment) mayDrop() bool {
+	drops := func(n *view.Node) bool {
+		stages := n.Loop.Stages()
+		before := stages[:max(slices.Index(stages, view.Advance), 0)]
+		stores := slices.Contains(before, view.ApplySnapshot) && appendsLast(before)
+		return n.LoopAsCode && !stores
+	}
+	return remember(m, "may drop", func() bool {
+		return (&statement{moment: m}).anyStep(0, m.at, func(x *view.Step) bool { return slices.ContainsFunc(x.Nodes, drops) })
+	})
+}
+
+// appendsLast reports whether some stages append the entries, and apply no snapshot after that.
+func appendsLast(stages []view.Stage) bool {
+	return slices.Index(stages, view.AppendStorage) > slices.Index(stages, view.ApplySnapshot)
+}
+
+// canJudge reports whether the checks of a speaker have evidence in a generated run. Most compare a sentence with the logs,
+// which prove nothing about raft after it has dropped entries.
+func (m *moment) canJudge(sp *speaker) bool {
+	saysLess := strings.HasPrefix(sp.name, "why") || sp.name == "trace" || sp.name == "agreement"
+	return !m.isGenerated || saysLess || !m.mayDrop()
 }

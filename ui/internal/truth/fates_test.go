@@ -29,7 +29,7 @@ func after204Checks(of func(claim) func(*statement) bool) checks {
 	return checks{
 		answeredOpen:      fact(with204(func(s *statement, r *view.Request) bool { return !s.isPutCommitted(r) })),
 		answeredCommitted: fact(with204((*statement).isPutCommitted)),
-		answeredUnknown:   fact(with204((*statement).conflictsWithCommit)),
+		answeredUnknown:   fact(with204(func(s *statement, r *view.Request) bool { return s.conflictsWithCommit(r) || s.mayDrop() })),
 		answeredLost:      prediction(with204((*statement).isLost)),
 	}
 }

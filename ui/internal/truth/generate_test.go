@@ -112,6 +112,7 @@ func newGenerator(seed int) *generator {
 // generate returns the run of a seed.
 func generate(seed int) *run {
 	g := newGenerator(seed)
+	g.isGenerated = true
 	if err := g.do(g.cluster(seed)); err != nil {
 		panic(err)
 	}

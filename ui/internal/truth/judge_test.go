@@ -212,7 +212,7 @@ func (j judge) run(r *run, steps []int, count func(*speaker) int) {
 		m := r.moment(step)
 		for _, sp := range chosenSpeakers() {
 			isAsked := !r.isOfProgram() || slices.Contains(programSpeakers, sp.name)
-			if isAsked && i < count(sp) {
+			if isAsked && i < count(sp) && m.canJudge(sp) {
 				m.heard = func(all []*statement) { j.answer(sp, all) }
 				sp.speak(m)
 			}

@@ -18,6 +18,8 @@ import (
 
 // run is a lab and the commands that have made it.
 type run struct {
+	// isGenerated is false for a script.
+	isGenerated bool
 	// name is "seed 7", or the name of a script.
 	name    string
 	session *session.Session
