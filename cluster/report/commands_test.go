@@ -29,7 +29,9 @@ safety  no property is violated
 		"no leader": {"settle\ncampaign 1\nsettle\ncrash 1\ncrash 2", `
 steps   81 in 0 ticks
 leader  no node has led since step 80 (tick 0); the last leader was n1
-        because   n3 has no quorum without n1, n2: n1 is down; n2 is down
+        because   n1 is down
+                  n2 is down
+                  n3 has no quorum without n1, n2
 safety  no property is violated
 `},
 		"an expectation fails": {"settle\ncampaign 1\nsettle\nexpect term == 2\nexpect leader == 2", `

@@ -6,7 +6,7 @@ func TestAnAnswerOfWhyHasMoreFactsAndGivesItsAdviceToThePrompt(t *testing.T) {
 	s := ledByN1(t, "")
 	s.Do("crash 2", "crash 3", "put x 1", "settle")
 	s.Press(":", "why leader", "enter")
-	s.Shows("because   n2 is down; n3 is down", "try       restart 2, run 1", "enter try it", "↓ more")
+	s.Shows("because   n2 is down", "          n3 is down", "try       restart 2, run 1", "enter try it", "↓ more")
 	s.Lacks("told to campaign")
 	s.Press("down")
 	s.Shows("told to campaign", "enter try it")
