@@ -78,7 +78,7 @@ func holderOf(v *view.View, s *trace.Story) (view.NodeID, uint64) {
 	return 0, 0
 }
 
-// resendCommand returns the command that sends a request again, to the leader. It is "" if a user could not copy it from an answer.
+// resendCommand returns the command that sends a request again, without its node. It is "" if a user could not copy it from an answer.
 func resendCommand(r *view.Request) string {
 	isUnprintable := func(c rune) bool { return !unicode.IsPrint(c) }
 	switch {

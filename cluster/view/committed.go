@@ -111,7 +111,7 @@ func (v *View) CommitIsUnclear(index uint64) bool {
 // its index, or if an entry of a later term is committed before it: the terms in a log never decrease.
 // Only Raft's rules make that certain.
 func (v *View) IsSuperseded(term, index uint64) bool {
-	return v.FateOf(term, index, nil).Fate == fate.Lost
+	return v.FateOf(term, index, nil).By != fate.Position{}
 }
 
 // SupersededBy returns the committed entry that makes IsSuperseded true for the entry term/index. It returns 0/0 if

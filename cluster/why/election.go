@@ -8,12 +8,16 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/history"
 	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
 // maxElectionSteps limits how many steps of an election are read.
 const maxElectionSteps = 20_000
+
+// leadingRefusals is the number of refused votes that come before the other causes. They leave a line for the start.
+const leadingRefusals = 2
 
 // Election describes the last election that began up to step `at`: which node started it and why,
 // who voted for the node and who refused, and who won. A request for pre-votes starts an election
@@ -68,6 +72,7 @@ func (q *election) tellInRows(failed []*election) {
 			q.tellTurnout()
 			q.tellTimeout()
 		}
+		q.tellForced()
 	})
 	q.tellPreVote()
 	q.tellVotes()
@@ -324,18 +329,31 @@ func (q *election) tellTurnout() {
 	_, candidate, rd := q.lastRound()
 	counted := rd.counted(candidate)
 	if len(counted) > 0 && rd.request.Type == raftpb.MsgVote {
-		q.Linef("%s", sayVotes(counted, candidate.ID, rd.request.Term))
+		rank := trouble.Effect
+		if q.role != view.Leader && !q.runs() {
+			rank = trouble.Aside
+		}
+		q.sayRanked(rank, trouble.Cause{Text: sayVotes(counted, candidate.ID, rd.request.Term)})
 	}
+	refusals := 0
 	for _, id := range nodefacts.AllVoters(candidate.Config) {
 		isTold := id == candidate.ID || rd.request.Type == raftpb.MsgVote && slices.Contains(counted, id)
 		switch outcome := rd.outcome(id); {
 		case q.role == view.Leader:
 		case q.runs() && rd.isUncounted(candidate, id):
 			q.Linef("%v %s", id, q.vote(q.v.Node(candidate.ID), id, rd))
+		case outcome != nil && rd.ballot(id).miss() == missRefused && refusals < leadingRefusals:
+			refusals++
+			q.sayRanked(trouble.Root, trouble.Cause{Text: say.New("%v %s", id, outcome)})
 		case outcome != nil && !isTold:
 			q.Linef("%v %s", id, outcome)
 		}
 	}
+}
+
+// tellForced names the voters whose lease a transfer has overridden.
+func (q *election) tellForced() {
+	_, candidate, rd := q.lastRound()
 	forced := slices.DeleteFunc(nodefacts.AllVoters(candidate.Config), func(id view.NodeID) bool { return !rd.ballot(id).forced })
 	if len(forced) > 0 {
 		q.Linef("the MsgVote of a transfer overrides a lease; %s would have ignored any other candidate", names(forced, say.Word(" and ")))

@@ -87,6 +87,11 @@ func (q *question) nextElection() {
 		q.inCauses(q.nextTimeout)
 		return
 	}
+	if lost := q.finder().LostVote(); lost.Text != nil { // only a new election asks again
+		q.inCauses(q.nextTimeout)
+		q.sayCause(lost)
+		return
+	}
 	q.sayReason(say.New("an election is running, started by %s", names(candidates, say.Word(" and "))))
 	q.nextTimeout()
 }

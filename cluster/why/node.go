@@ -85,7 +85,11 @@ func (q *question) conditionsOfNode() {
 	if change := trouble.Lines(causes.ChangeOf(n.ID)); len(change) > 0 && n.Up && n.Log.Last() == 0 { // it waits to be added
 		q.sayRanked(trouble.Root, change[0])
 	}
-	q.sayRanked(trouble.Background, causes.Conditions(n)...)
+	if n.Role == view.Follower && causes.OfNode(n.ID).Text != nil { // it needs no quorum of its own
+		q.sayConditions(n.ID, causes.Conditions(n))
+	} else {
+		q.sayRanked(trouble.Background, causes.Conditions(n)...)
+	}
 }
 
 func (q *question) isStarting() {

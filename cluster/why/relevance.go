@@ -24,16 +24,18 @@ func (q *question) sayConditions(id view.NodeID, conditions []trouble.Cause) {
 	}
 }
 
-// conditionsOfElection adds the faults of a cluster without a leader. The main cause has the absent voters that a quorum needs.
+// conditionsOfElection adds the faults of a cluster without a leader. The main cause has those that prevent a quorum.
 func (q *question) conditionsOfElection() {
 	for _, c := range q.finder().ConditionsOfVoters() {
 		switch f := c.Fault; {
 		case f.Kind == trouble.Removal && q.v.Node(f.Node).Up, f.Kind == trouble.Alone:
 			q.sayCause(c)
-		case f.Kind == trouble.Removal, f.Kind == trouble.Down:
-			q.sayRanked(trouble.Aside, c)
-		default:
+		case f.Kind == trouble.ApplyStall && q.isRefusedCampaign(q.v.Node(f.Node)):
+			q.sayCause(c)
+		case f.Kind == trouble.Planned, f.Kind == trouble.Loop:
 			q.sayRanked(trouble.Background, c)
+		default:
+			q.sayRanked(trouble.Aside, c)
 		}
 	}
 }

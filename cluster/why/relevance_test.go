@@ -47,6 +47,9 @@ func TestOnlyCausesThatMatterAreNamed(t *testing.T) {
 		"a split vote":          {"settle;campaign 1;campaign 2;campaign 3;settle;until leader != 0;why election", "because no node won term 2", ""},
 		"slow links":            {"cluster delay=7 seed=2;run 120;why election", "because messages take up to 7 ticks", ""},
 		"harmless slow links":   {"cluster delay=5;settle;timeout 1 19;campaign 1;until leader != 0;why election", "campaign 1", "messages take"},
+		"a lost election":       {"cluster nodes=5;settle;partition 1,2 | 3,4,5;run 40;heal;run 5;why election", "because n3 refused its vote", "voted for"},
+		"a harmless cut":        {"cluster prevote=true;settle;cut 2->1;crash 3;run 40;restart 3;why leader", "is nearest to its election timeout", "is cut|quorum"},
+		"faults of other nodes": {led + "crash 3;add 4;isolate 4;run 5;why 4", "are partitioned", "n3"},
 		"a no-op entry":         {led + "why 1 4", "a new leader appends this no-op entry", ""},
 		"a refused change":      {led + "add 4;add 5;why 1 6", "2/6 empty", "no-op"},
 	})
@@ -62,6 +65,8 @@ func TestStartsAndJoinsAreExplained(t *testing.T) {
 		"a second history":        {led + "stop 1;restart 1 alone;run 40;run 5;why leader", "n1 was restarted alone", "was removed"},
 		"a dropped member":        {led + "stop 1;stop 2;stop 3;restart 1 alone;run 30;why 2", "because n1 was restarted alone", ""},
 		"nobody to drop":          {"cluster nodes=1;" + led + "stop 1;restart 1 alone;why", "went down", "second history"},
+		"a missed leave-joint":    {led + "change -3 explicit;settle;isolate 3;leave-joint;settle;why 3", "removed by 2/6 leave-joint", ""},
+		"a join while joint":      {led + "change -3 explicit;settle;add 4;settle;why 4", "try leave-joint", ""},
 		"a restart":               {led + "stop 2;restart 2;why 2", "because n2 started in step", ""},
 		"a wipe":                  {led + "stop 2;wipe 2;restart 2;run 3;why 2", "because n2 lost its files", ""},
 		"a join without a quorum": {led + "crash 2;crash 3;add 4;settle;why 4", `because the change "add n4"`, ""},
@@ -81,14 +86,16 @@ func TestABareWhyBeginsWithWhatIsWrong(t *testing.T) {
 func TestALostRequestIsSentAgain(t *testing.T) {
 	const lost = ";crash 1;why put"
 	checkAnswers(t, map[string]answerCase{
-		"after an election":           {led + "put x 1" + lost, "try run 12, put x 1, settle then", ""},
-		"with quotes":                 {led + "put 'a b' c," + lost, "put 'a b' 'c,', settle", ""},
+		"after an election":           {led + "put x 1" + lost, "try run 12, put x 1 via 2, settle then", ""},
+		"with quotes":                 {led + "put 'a b' c," + lost, "put 'a b' 'c,' via 2, settle", ""},
 		"a long value":                {led + "put x " + strings.Repeat("v", 100) + lost, "no log has it", "try"},
-		"an overwritten put":          {led + "isolate 1;put x 1;campaign 2;settle;why put", "try put x 1, settle", ""},
+		"an overwritten put":          {led + "isolate 1;put x 1;campaign 2;settle;why put", "try put x 1 via 2, settle then in this tick, the new put is acknowledged; the client asks leader n2 instead of n1", ""},
 		"a put that can still commit": {led + "isolate 1;put x 1;settle;why put", "try heal, run 1", "put x 1"},
 		"a put in a late message":     {led + "put x 1 via 2;ready 2;delay all 900;why put", "is delayed", "put x 1"},
 		"a put at a stalled node":     {led + "put x 1 via 2;stall 2 40;why put", "because n2 is stalled", "put x 1"},
-		"a lost read":                 {led + "isolate 2;read x via 2;settle;why read", "try read x, settle", ""},
+		"the same node":               {led + "put x 1 via 2;ready 2;drop all;why put", "try put x 1 via 2", "instead"},
+		"a later election":            {"put x 1;" + led + "crash 1;why put", "knows no leader at term 1 try", "went down"},
+		"a lost read":                 {led + "isolate 2;read x via 2;settle;why read", "try read x via 1, settle", ""},
 		"an answered read":            {led + "read x;settle;why read", "it was answered", "try"},
 	})
 }

@@ -79,7 +79,7 @@ func TestAnAnswerTellsWhatHappens(t *testing.T) {
 			"n3 is down because n3 crashed in step 80 next n3 stays down try restart 3, run 1 then after 1 tick, n3 follows n1", ""},
 		"a new leader's member": {"cluster" + elected + "isolate 3;campaign 2;run 3;why 3", "its log ends with 2/4", "index 0"},
 		"a stalled election": {"cluster raft=3.7 async=true" + elected + "stall 3 60 lane=apply;add 4 learner;run 3;cut 1->2;put x 1;run 2;crash 1;run 30;why leader",
-			"n3 cannot ask for votes, because it has not finished a Ready with a committed configuration change n3 refused to vote", ""},
+			"the apply thread of n3 is stalled for 25 more ticks n3 cannot ask for votes, because it has not finished a Ready", ""},
 		"CheckQuorum is off": {"cluster prevote=true" + elected + "cut 2->1;cut 3->1;put x 1;run 50;why leader", "CheckQuorum is off", ""},
 		"CheckQuorum is on":  {"cluster checkquorum=true" + elected + "isolate 1;why 1", "the next check of n1 is due in 10 ticks", ""},
 		"a successor":        {"cluster" + elected + "isolate 1;why leader more", "n3 would vote for n2", ""},

@@ -48,7 +48,8 @@ type Evidence struct {
 	HasDroppedEntries bool
 }
 
-// Verdict is a fate with its reason. By is the committed entry that rules out a Lost one.
+// Verdict is a fate with its reason. By is the committed entry that rules out a Lost one. A Committed entry has it
+// only if its commit has violated safety.
 type Verdict struct {
 	Fate   Fate
 	Reason Reason
@@ -60,23 +61,34 @@ func Of(e Evidence) Verdict {
 	isIndexDurable := e.Entry.Index <= e.Last.Index
 	isPositionCommitted := e.CommittedTerm != 0 && e.CommittedTerm == e.Entry.Term
 	isCommitted := e.IsCommittedOnNode || isPositionCommitted && !e.HasTwin
+	conflict, by := e.conflict()
 	switch {
 	case e.HasDroppedEntries && !e.IsCommittedOnNode: // a leader can have used the position twice
 		return Verdict{Fate: Unknown, Reason: DroppedEntries}
 	case isCommitted && isIndexDurable:
-		return Verdict{Fate: Committed, Reason: Durable}
+		return Verdict{Committed, Durable, by}
 	case isCommitted:
-		return Verdict{Fate: Committed, Reason: Unsaved}
+		return Verdict{Committed, Unsaved, by}
 	case isPositionCommitted:
 		return Verdict{Fate: Unknown, Reason: Twin}
 	case isIndexDurable && e.CommittedTerm == 0:
 		return Verdict{Fate: Unknown, Reason: OnlyInSnapshot}
-	case !e.RunsRaft:
-		return Verdict{}
-	case isIndexDurable:
-		return Verdict{Lost, Replaced, Position{e.CommittedTerm, e.Entry.Index}}
-	case e.Last.Term > e.Entry.Term:
-		return Verdict{Lost, Overtaken, e.Last}
+	case conflict != Undecided:
+		return Verdict{Lost, conflict, by}
 	}
 	return Verdict{}
+}
+
+// conflict returns the committed entry that rules the entry out, and how. The reason is Undecided for none.
+func (e Evidence) conflict() (Reason, Position) {
+	isIndexDurable := e.Entry.Index <= e.Last.Index
+	isOtherCommitted := e.CommittedTerm != 0 && e.CommittedTerm != e.Entry.Term
+	switch {
+	case !e.RunsRaft:
+	case isIndexDurable && isOtherCommitted:
+		return Replaced, Position{e.CommittedTerm, e.Entry.Index}
+	case !isIndexDurable && e.Last.Term > e.Entry.Term:
+		return Overtaken, e.Last
+	}
+	return Undecided, Position{}
 }

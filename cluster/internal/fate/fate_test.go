@@ -10,7 +10,7 @@ func TestTheEvidenceDecidesAFate(t *testing.T) {
 		"after the commits":      {Evidence{Last: Position{2, 4}, RunsRaft: true}, Verdict{}},
 		"a forgotten commit":     {Evidence{Last: Position{2, 5}, CommittedTerm: 2}, Verdict{Fate: Committed, Reason: Durable}},
 		"an unsaved commit":      {Evidence{Last: Position{2, 4}, CommittedTerm: 2}, Verdict{Fate: Committed, Reason: Unsaved}},
-		"a second commit":        {Evidence{Last: Position{3, 5}, CommittedTerm: 3, IsCommittedOnNode: true, RunsRaft: true}, Verdict{Fate: Committed, Reason: Durable}},
+		"a second commit":        {Evidence{Last: Position{3, 5}, CommittedTerm: 3, IsCommittedOnNode: true, RunsRaft: true}, Verdict{Committed, Durable, Position{3, 5}}},
 		"another entry":          {Evidence{Last: Position{4, 9}, CommittedTerm: 3, RunsRaft: true}, Verdict{Lost, Replaced, Position{3, 5}}},
 		"another unsaved entry":  {Evidence{Last: Position{2, 4}, CommittedTerm: 3, RunsRaft: true}, Verdict{}},
 		"a later term before it": {Evidence{Last: Position{3, 4}, RunsRaft: true}, Verdict{Lost, Overtaken, Position{3, 4}}},

@@ -171,8 +171,16 @@ func joining(now *view.Step, faults trouble.Finder, id view.NodeID) []string {
 	case isMember(&now.View, id):
 		return nil
 	case failed == nil && now.View.Node(id) == nil:
-		return []string{fmt.Sprintf("add %d", id)}
+		return append(leavingJoint(&now.View), fmt.Sprintf("add %d", id))
 	default:
 		return failed
 	}
+}
+
+// leavingJoint returns the commands that end the leader's joint configuration, in which raft takes no other change.
+func leavingJoint(v *view.View) []string {
+	if l := v.Node(v.Leader()); l == nil || !l.Config.Joint() {
+		return nil
+	}
+	return append([]string{"leave-joint"}, shortWait(putTicks(v))...)
 }

@@ -90,14 +90,31 @@ func (s *search) resend(untouched outcome) advice {
 	}))
 }
 
-// resendAfter is resend with given commands before the request.
+// resendAfter is resend with given commands before the request. It asks the same node again if that answers without a long
+// wait, and else the leader.
 func (s *search) resendAfter(first advice) advice {
-	if !s.mayResendAfter(first.commands) {
+	leader, isSafe := s.beforeResending(first.commands)
+	if !isSafe || leader == 0 {
 		return advice{}
 	}
-	commands := append(slices.Clone(first.commands), s.Resend)
+	asked := s.Request.Node
+	if asked != leader {
+		if found := s.resendVia(asked, first, 2*putTicks(s.now())); found.commands != nil { // it forwards the request
+			return found
+		}
+	}
+	found := s.resendVia(leader, first, s.Ticks)
+	if found.commands != nil && asked != leader {
+		found.effects = append(found.effects, say.New("the client asks leader %v instead of %v", leader, asked))
+	}
+	return found
+}
+
+// resendVia sends the request to a node after some commands, and waits for the answer for at most `patience` ticks.
+func (s *search) resendVia(id view.NodeID, first advice, patience int) advice {
+	commands := append(slices.Clone(first.commands), s.Resend+" via "+s.now().Word(id))
 	return s.forGoal(answerToResent(s.Request, s.At), func(other *search) advice {
-		o := other.tryAndWait(requestsOf(commands...))
+		o := other.try(slices.Concat(commands, wait(0)), demand{patience: patience, needsLeader: true})
 		if !o.succeeds {
 			return advice{}
 		}
@@ -105,11 +122,14 @@ func (s *search) resendAfter(first advice) advice {
 	})
 }
 
-// mayResendAfter reports whether the request cannot take effect twice, if it is sent again after some commands.
-func (s *search) mayResendAfter(commands []string) (isSafe bool) {
-	if s.Request.Kind == view.ReadRequest {
-		return true
-	}
-	s.onReplay(func(r *replay) { isSafe = r.run(commands) && isLostPut(r.lab, r.lab.View().Step, s.Request) })
-	return isSafe
+// beforeResending returns the leader after some commands. isSafe is set if the request cannot take effect twice, if it is sent
+// again then.
+func (s *search) beforeResending(commands []string) (leader view.NodeID, isSafe bool) {
+	s.onReplay(func(r *replay) {
+		if r.run(commands) {
+			v := r.lab.View()
+			leader, isSafe = v.Leader(), s.Request.Kind == view.ReadRequest || isLostPut(r.lab, v.Step, s.Request)
+		}
+	})
+	return leader, isSafe
 }

@@ -29,11 +29,31 @@ func (f Finder) OfNoLeader(best view.NodeID) Cause {
 		return Cause{}
 	}
 	var faults Cause
-	hasQuorum := func(n *view.Node) bool { return isRunningVoter(n) && f.ownQuorum(n, 0).Text == nil }
-	if best != 0 && !slices.ContainsFunc(f.v.Nodes, hasQuorum) {
+	if best != 0 && !slices.ContainsFunc(f.v.Nodes, f.canAskQuorum) {
 		faults = f.ownQuorum(f.v.Node(best), 0)
 	}
 	return First(faults, f.SlowVotes(), f.splitVote(), f.firstHalt(), f.EndOfLead(0))
+}
+
+// canAskQuorum reports whether no fault keeps a node from a quorum of votes. A lost message does not hinder its next election.
+func (f Finder) canAskQuorum(n *view.Node) bool {
+	mayVote := func(id view.NodeID) bool {
+		c := f.voter(n, id, 0)
+		return c.Text == nil || c.Fault.Kind == Message
+	}
+	return isRunningVoter(n) && f.absence(n.ID).Text == nil && n.Config.Majority(mayVote)
+}
+
+// LostVote returns a lost message of a candidate that could otherwise get a quorum, and that needs the vote.
+func (f Finder) LostVote() Cause {
+	for _, id := range f.v.Where(f.canAskQuorum) {
+		for _, c := range Lines(f.quorum(f.v.Node(id), 0)) {
+			if c.Fault.Kind == Message {
+				return c
+			}
+		}
+	}
+	return Cause{}
 }
 
 // OfMembers returns what keeps nodes from following the leader, and a configuration from ending.

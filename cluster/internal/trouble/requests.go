@@ -26,14 +26,27 @@ func (f Finder) OfRequest(s *trace.Story) []Cause {
 	case s.Fate == trace.Impossible:
 		return append(Ranked(Root, present), lastMoments(s, 1)...)
 	case s.Fate == trace.Gone && f.endsWithAbandonment(s):
-		return append(Ranked(Root, lastMoments(s, 2)...), present)
+		return append(Ranked(Root, lastMoments(s, 2)...), f.afterLoss(s.Request, present)...)
 	case s.Fate == trace.Gone || !Waits(f.v, s.Request):
-		return append(Ranked(Root, lastMoments(s, 1)...), present)
+		return append(Ranked(Root, lastMoments(s, 1)...), f.afterLoss(s.Request, present)...)
 	}
 	if s.Request.Kind == view.PutRequest {
 		return Lines(present)
 	}
 	return Lines(First(present, f.ofFollowerRead(s.Request), First(lastMoments(s, 1)...)))
+}
+
+// afterLoss ranks the present faults of the cluster for a lost request, and adds those of the client's node. The faults of
+// the cluster explain the loss only if no node has led since the request.
+func (f Finder) afterLoss(r *view.Request, present Cause) []Cause {
+	if !nodefacts.IsExplainable(f.v) {
+		return nil
+	}
+	_, led := f.h.Since(r.Step).Last(f.at, func(step int, _ *view.Event) bool { return f.h.Step(step).Leader() != 0 })
+	if led != nil {
+		return Ranked(Aside, present, f.OfNode(r.Node))
+	}
+	return append(Lines(present), Ranked(Aside, f.OfNode(r.Node))...)
 }
 
 // endsWithAbandonment reports whether the client gives up in the last moment of a story. The loss then comes before it.

@@ -166,6 +166,11 @@ func leaderIsFollowed(v *view.View) bool {
 func trialChecks() checks {
 	all := checks{
 		tryFormat: prediction(adviceLasts),
+		"the client asks leader %v instead of %v": prediction(func(s *statement) bool {
+			b := s.told()
+			asks := b.happened(func(e *view.Event) bool { return isRequest(e, s.traced().Kind) && e.Node == s.nodeID(0) })
+			return asks != nil && s.traced().Node == s.nodeID(1) && heldOn(b, func(v *view.View) bool { return leads(v.Node(s.nodeID(0))) })
+		}),
 		"%v has dropped all other members, so these must never return": general("etcd's --force-new-cluster", func(s *statement) bool {
 			return s.advises(fmt.Sprintf("restart %d alone", s.nodeID(0)))
 		}),

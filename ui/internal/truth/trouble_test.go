@@ -128,6 +128,9 @@ func troubleMemberChecks() checks {
 		"%v was removed by %s, but has not applied its removal": fact(func(s *statement) bool {
 			id := s.nodeID(0)
 			removes := strings.Contains(s.text(1), "remove "+id.String()) || strings.Contains(s.text(1), "-"+id.String())
+			if _, index := s.position(1); strings.Contains(s.text(1), "leave-joint") {
+				removes = s.anyStep(1, s.at, func(x *view.Step) bool { return s.dropsOutgoing(x, index, id) })
+			}
 			return removes && s.wasCommitted(s.position(1)) && !s.node(0).Removed
 		}),
 		"%s; leave it down, because a removed node can disrupt the members": general("Raft §6: removed servers", func(s *statement) bool {
@@ -178,7 +181,8 @@ func troubleChangeChecks() checks {
 		}),
 		"in step %d: %s": fact(func(s *statement) bool {
 			step, named := s.step(s.int(0)), s.nodeIDs(1)
-			return s.int(0) <= s.at && hasEvent(step, func(e *view.Event) bool { return slices.Contains(named, e.Node) })
+			isQuoted := func(e *view.Event) bool { return e.Reason != nil && s.text(1) == "lost: "+e.Reason.String() }
+			return s.int(0) <= s.at && hasEvent(step, func(e *view.Event) bool { return slices.Contains(named, e.Node) || isQuoted(e) })
 		}),
 	}
 }
