@@ -76,12 +76,16 @@ func waitingSubject(v *view.View) (s answer.Subject, waits bool) {
 	return answer.Subject{Node: l.ID, Index: l.Commit + 1}, l.Commit < l.Log.Last() && (!isNew || len(v.Requests) > 0)
 }
 
-// newestWaiting returns the newest request of a kind that has no answer, and whose step is kept. It is nil for none.
+// newestWaiting returns the newest request of a kind that has no answer. It is nil for none, and if the steps lack its start.
 func newestWaiting(l *cluster.Lab, v *view.View, kind view.RequestKind) *view.Request {
 	for _, r := range slices.Backward(v.Requests) {
-		if r.Kind == kind && v.Node(r.Node) != nil && r.Step > l.Kept().Oldest() {
-			return r
+		if r.Kind != kind || v.Node(r.Node) == nil {
+			continue
 		}
+		if _, err := l.Trace(r.Key, r.ID, v.Step); err != nil {
+			return nil
+		}
+		return r
 	}
 	return nil
 }

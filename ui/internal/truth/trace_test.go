@@ -275,13 +275,6 @@ func (s *statement) getsTraced(e *view.Event) bool {
 
 // traceLogChecks has the checks of what happens to the entry of a put in one step.
 func traceLogChecks() checks {
-	appends := func(s *statement) bool {
-		all := s.tracedEntries()
-		last := all[len(all)-1]
-		end := s.former(s.nodeID(0)).Log.Last()
-		reusesIndex := end >= last.Index && advancedEarly(s) // raft has dropped the end of that log
-		return last.Term == s.number(1) && last.Index == s.number(2) && (end == last.Index-1 || reusesIndex)
-	}
 	// loses checks that node 0 has lost the entry that is argument 1.
 	loses := func(how func(s *statement, n *view.Node, index uint64) bool) check {
 		return fact(func(s *statement) bool {
@@ -290,9 +283,9 @@ func traceLogChecks() checks {
 		})
 	}
 	return checks{
-		"%v appended it to its log as %d/%d": fact(appends),
+		"%v appended it to its log as %d/%d": fact(appendsTraced),
 		"%v appended it again, as %d/%d: raft does not recognize a repeated proposal": general("raft.stepLeader: MsgProp", func(s *statement) bool {
-			return appends(s) && len(s.tracedEntries()) > 1
+			return appendsTraced(s) && len(s.tracedEntries()) > 1
 		}),
 		"%v's %v was overwritten by %s": loses(func(s *statement, n *view.Node, _ uint64) bool {
 			term, index := s.position(2)
@@ -364,4 +357,13 @@ func wasRefusedWithoutEntry(s *statement) bool {
 		last++ // the empty entry of a leader that minority-elect has made after the refusal
 	}
 	return got && s.inStep(view.Refused, id) != nil && s.v.Node(id).Log.Last() == last
+}
+
+// appendsTraced checks that node 0 has appended the traced put at the position in the arguments 1 and 2.
+func appendsTraced(s *statement) bool {
+	all := s.tracedEntries()
+	last := all[len(all)-1]
+	end := s.former(s.nodeID(0)).Log.Last()
+	reusesIndex := end >= last.Index && advancedEarly(s) // raft has dropped the end of that log
+	return last.Term == s.number(1) && last.Index == s.number(2) && (end == last.Index-1 || reusesIndex)
 }
