@@ -14,15 +14,18 @@ import (
 // entries on the real clock, long after its loop has got them. So a difference counts only if it lasts.
 var lingerParts = []int{100, 30, 10}
 
-// These are the numbers of further attempts that look for an answer that changes by itself. The order of a small map changes in
-// one of eight. A GET that needs the cluster takes many steps.
-const localRepeats, clusterRepeats = 16, 2
+// localRepeats is the number of further attempts that look for an answer that changes by itself. The order of a small map
+// changes in one of eight. A GET that needs the cluster gets none, because they would add steps to stored scripts.
+const localRepeats = 16
 
 // compare implements Lab.Compare. The first attempt sends all GETs at once, which takes the fewest steps.
 func (l *processes) compare() (*comparison, error) {
 	first, err := l.compareOnce(allAtOnce)
 	if err != nil || first.FirstWrong() == nil {
 		return first, err
+	}
+	if !first.hasProposed {
+		return l.confirm(first, func() (*comparison, error) { return l.compareOnce(allAtOnce) })
 	}
 	oneAtATime := func() (*comparison, error) { return l.compareOnce(oneByOne) }
 	c, err := l.confirm(first, oneAtATime)
@@ -56,9 +59,9 @@ func (l *processes) compareOverlapping(oneAtATime func() (*comparison, error)) (
 
 // confirm repeats a comparison while it has a wrong answer, and lets the processes run on the real clock meanwhile.
 func (l *processes) confirm(c *comparison, again func() (*comparison, error)) (*comparison, error) {
-	attempts := len(lingerParts) + localRepeats
-	if c.neededCluster {
-		attempts = len(lingerParts) + clusterRepeats
+	attempts := len(lingerParts)
+	if !c.neededCluster {
+		attempts += localRepeats
 	}
 	changes := map[wire.Request]int{}
 	for attempt := 0; attempt < attempts && c.FirstWrong() != nil; attempt++ {
@@ -88,7 +91,7 @@ func (l *processes) confirm(c *comparison, again func() (*comparison, error)) (*
 // changedSince returns the requests that a node has answered with another value before. It leaves out those that the log
 // decides, because their value follows the puts.
 func (c *comparison) changedSince(before *comparison) (changed []wire.Request) {
-	if before.hasOverlapped || !slices.Equal(c.Nodes, before.Nodes) {
+	if before.hasOverlapped && before.hasProposed || !slices.Equal(c.Nodes, before.Nodes) {
 		return nil
 	}
 	stays := func(a, b view.Answer) bool { return a.Means(b) || !a.HasValue() || !b.HasValue() }
