@@ -19,7 +19,7 @@ var canSpec = &Spec{
 		{Key: "without", Name: "heal,restart", Type: forbiddenMoves, Optional: true, Doc: "commands that the script may not use"},
 	},
 	Summary: "search with the real nodes for a way to make a condition true",
-	Help: `"can" tries elections, requests, faults, snapshots and changes of members from the shown step. A try ends when the ` +
+	Help: `"can" tries elections, requests, faults, snapshots and membership changes from the shown step. A try ends when the ` +
 		`condition after "before" holds and the first one does not. A condition on a missing entry is false. The answer is ` +
 		`"yes" with a script, "no" with a proof, or "not found", which proves nothing. It can prove that a node is not the next ` +
 		`leader, and that an entry is not overwritten. The cluster does not change.`,

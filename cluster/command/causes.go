@@ -47,7 +47,7 @@ func readSubject(words []string) (value any, n int, err error) {
 	}
 	id, err := readNode(words[0])
 	if err != nil {
-		err = say.Errorf("%w; other subjects are leader, commit, put, election, ready and message", err)
+		err = say.Errorf("%w; other subjects are leader, commit, put, read, election, ready and message", err)
 	}
 	return writeNode(id), 1, err
 }

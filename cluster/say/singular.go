@@ -9,7 +9,7 @@ import (
 
 var (
 	// counted matches the words after a count: a noun, and the verb that belongs to it, if there is one.
-	counted = regexp.MustCompile(`^ (?:(?:more|older|applied|committed|connected|incoming|pasted) )?` +
+	counted = regexp.MustCompile(`^ (?:(?:more|older|applied|committed|connected|incoming|pasted|membership) )?` +
 		`(bytes|clusters|commands|entries|files|keys|lessons|lines|members|messages|minutes|MsgApps|nodes|operations|` +
 		`changes|comparisons|crashes|elections|faults|snapshots|` +
 		`questions|records|requests|runs|seeds|stages|steps|students|ticks|voters|votes)\b` +

@@ -100,7 +100,7 @@ func Of(all *history.History, key string, request uint64, last int) (*Story, err
 	} else if s := ofEntry(h, key, last); len(requests) == 0 && s != nil {
 		return s, nil
 	} else if len(requests) == 0 && key == changeKey {
-		return nil, say.Errorf("trace: no change of the members was proposed, and key %q was never put", key)
+		return nil, say.Errorf("trace: no membership change was proposed, and key %q was never put", key)
 	} else if len(requests) == 0 {
 		return nil, neverPut(h, key, last)
 	}

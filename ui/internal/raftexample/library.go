@@ -72,7 +72,7 @@ var configFields = NameSection{Title: "raft.Config", Names: []Identifier{
 	},
 	{
 		Name: "Config.DisableConfChangeValidation", Versions: "≥ 3.6", Try: ":cluster raft=3.7 novalidation=true",
-		Does: "lets a leader append a change of the members without checks, even while another one is pending. It is off in raftexample.",
+		Does: "lets a leader append a membership change without checks, even while another one is pending. It is off in raftexample.",
 	},
 	{
 		Name: "Config.StepDownOnRemoval", Versions: "≥ 3.6", Try: ":cluster raft=3.7 stepdown=true",

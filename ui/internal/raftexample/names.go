@@ -9,7 +9,7 @@ var Sections = []NameSection{
 		},
 		{
 			Name: "confChangeC", Writers: "ServeHTTP", Readers: "serveChannels", Try: ":add 4",
-			Does: "carries a change of the members from the REST API to raft. It does not go through the kvstore, although many drawings show this.",
+			Does: "carries a membership change from the REST API to raft. It does not go through the kvstore, although many drawings show this.",
 		},
 		{
 			Name: "commitC", Writers: "publishEntries, publishSnapshot", Readers: "readCommits", Try: ":put x 1",
@@ -261,7 +261,7 @@ var Sections = []NameSection{
 		},
 		{
 			Name: "raftNode.publishEntries", Try: ":put x 1",
-			Does: "sends committed puts to `commitC`, and applies changes of the members. It returns false if this node was removed.",
+			Does: "sends committed puts to `commitC`, and applies membership changes. It returns false if this node was removed.",
 		},
 		{
 			Name: "raftNode.maybeTriggerSnapshot", Try: ":snapshot 1",
@@ -317,7 +317,7 @@ var Sections = []NameSection{
 		},
 		{
 			Name: "node.ProposeConfChange", Try: ":add 4",
-			Does: "gives a change of the members to raft",
+			Does: "gives a membership change to raft",
 		},
 		{
 			Name: "node.Tick", Try: ":tick 1",

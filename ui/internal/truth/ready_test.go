@@ -281,7 +281,7 @@ func readyTitleChecks() checks {
 	}.and(
 		wording(" of %s", "%s and %s", ", ", "; ", "stage ", "stages", "start", "open the call", "change it", "explain, change", "back to the loop", "stack", "the Ready loop", "file", "network", "no such node"),
 		elsewhere("%v runs in another process, so its Readies are not known here", "%v, of another process, is down",
-			"This stage calls WAL.Save with %s. A live node adds WAL.Sync, because a change of the members is committed.",
+			"This stage calls WAL.Save with %s. A live node adds WAL.Sync, because a membership change is committed.",
 			"  but a live node fsyncs the commit of a change",
 			"a Ready waits, in another process", "no Ready: raft has nothing to do", "no recorded Ready",
 			"? not known until it is taken", "? not known", "unknown",

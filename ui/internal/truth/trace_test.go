@@ -206,7 +206,7 @@ func traceClientChecks() checks {
 		}),
 	}.and(elsewhere("the client asked %v"), wording("  %v", "%s", "%s; %s", ", ", "; ",
 		`trace: no put of key %q is in the kept steps, %d-%d`, `trace: key %q was never put; put it first`,
-		`trace: no change of the members was proposed, and key %q was never put`, `trace: key %q was never put; did you mean %q?`,
+		`trace: no membership change was proposed, and key %q was never put`, `trace: key %q was never put; did you mean %q?`,
 		`trace: the put of key %q is in no step here; it came from files or from another process`,
 		`trace: request %d is not for key %q; the requests for this key are %s`))
 }

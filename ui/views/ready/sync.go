@@ -27,7 +27,7 @@ func (v *readyView) doesSaveWAL() string {
 	case wal.SegmentFull:
 		return v.F("This stage calls WAL.Save with %s. The WAL's segment is full, so the WAL fsyncs it and begins a new one.", data)
 	case v.syncsChange() && !rd.MustSync:
-		return v.F("This stage calls WAL.Save with %s. A live node adds WAL.Sync, because a change of the members is committed.", data)
+		return v.F("This stage calls WAL.Save with %s. A live node adds WAL.Sync, because a membership change is committed.", data)
 	case rd.Snapshot == nil && !v.responsesWait() && !flushes(wal, hs, rd.Entries):
 		if rd.MustSync {
 			return v.F("This stage calls WAL.Save with %s. The data stays in the WAL's buffer, although MustSync is true: the WAL has this term and vote already.", data)

@@ -123,6 +123,6 @@ func (t *tally) notes() *Notes {
 }
 
 func (t *tally) say() *say.Text {
-	return say.New("%d crashes, %d faults of the network, %d elections, %d snapshots for followers, %d changes of the members, and %d comparisons of the stores",
+	return say.New("%d crashes, %d faults of the network, %d elections, %d snapshots for followers, %d membership changes, and %d comparisons of the stores",
 		t.crashes, t.linkFaults, t.elections, t.snapshots, t.changes, t.comparisons)
 }
