@@ -37,11 +37,19 @@ var aSubject = &Type{
 	},
 }
 
+// looksLikeKey reports whether a word after the subject is none of the other arguments of "why".
+func looksLikeKey(word string) bool {
+	_, err := strconv.Atoi(word)
+	return err != nil && !strings.HasPrefix(strings.ToLower(word), "more")
+}
+
 func readSubject(words []string) (value any, n int, err error) {
 	switch word := words[0]; {
 	case word == "ready" && len(words) > 1:
 		id, err := readNode(words[1])
 		return "ready " + writeNode(id), 2, err
+	case (word == "put" || word == "read") && len(words) > 1 && looksLikeKey(words[1]):
+		return word, 1, say.Errorf(`means the last one; for a key, use "trace KEY"`)
 	case slices.Contains(subjectWords, word):
 		return word, 1, nil
 	}

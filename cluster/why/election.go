@@ -390,6 +390,8 @@ func (q *election) tellEnd() {
 		q.Linef("%v won in %s", id, q.moment(q.end))
 	case q.role == view.Follower:
 		q.Linef("%v did not win: it became a follower again in %s", id, q.moment(q.end))
+	case q.role == view.PreCandidate && q.isRefused():
+		q.Linef("%v has lost its pre-vote, so it has not raised its term", id)
 	case q.isRefused():
 		q.Linef("%v has lost, because too many voters have refused", id)
 	case q.leader != nil && q.role == view.Candidate && q.leader.Term == q.v.Node(id).Term:

@@ -125,6 +125,9 @@ func (q *question) notInLog() {
 			committed = say.New("committed")
 		}
 		q.sayFirst(say.New("leader %v has %s, which is %s", l.ID, nodefacts.SayEntryAt(l, q.index), committed))
+		if last < l.Log.Compacted {
+			q.sayFirst(say.New("%v has compacted entry %d, so it can send %v only a snapshot in its place", l.ID, last+1, q.n.ID))
+		}
 		q.sayCause(q.unacknowledged(q.n.ID, q.index))
 	}
 }

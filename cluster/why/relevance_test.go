@@ -50,6 +50,10 @@ func TestOnlyCausesThatMatterAreNamed(t *testing.T) {
 		"a lost election":       {"cluster nodes=5;settle;partition 1,2 | 3,4,5;run 40;heal;run 5;why election", "because n3 refused its vote", "voted for"},
 		"a harmless cut":        {"cluster prevote=true;settle;cut 2->1;crash 3;run 40;restart 3;why leader", "is nearest to its election timeout", "is cut|quorum"},
 		"faults of other nodes": {led + "crash 3;add 4;isolate 4;run 5;why 4", "are partitioned", "n3"},
+		"a delayed read":        {led + "link 1->3 delay=5;put x 1;run 2;read x via 3;settle;why read", "MsgReadIndexResp is delayed for 5", "MsgApp"},
+		"a lost pre-vote":       {"cluster prevote=true checkquorum=true;" + led + "cut 1->3;run 25;why election", "has lost its pre-vote", ""},
+		"a compacted entry":     {"cluster catchup=0;" + led + "crash 3;put a 1;settle;snapshot 1;restart 3;why 3 5", "only a snapshot", ""},
+		"a stalled follower":    {led + "stall 3 8;put x 1;settle;why 3", "n3 applies entry 5", "n3 follows"},
 		"a no-op entry":         {led + "why 1 4", "a new leader appends this no-op entry", ""},
 		"a refused change":      {led + "add 4;add 5;why 1 6", "2/6 empty", "no-op"},
 	})
@@ -104,8 +108,16 @@ func TestNoFateIsClaimedAfterRaftHasDroppedEntries(t *testing.T) {
 	const dropped = led + "isolate 1;loop 1 save-wal send publish advance as-code;put x 1;settle;"
 	checkAnswers(t, map[string]answerCase{
 		"why":            {dropped + "why 1 5", "n1 has called Advance before its storage", "not committed"},
-		"trace":          {dropped + "trace x", "it is not known whether 2/5 is committed", "the client waits"},
+		"trace":          {dropped + "trace KEY", "it is not known whether 2/5 is committed", "the client waits"},
 		"a reused index": {dropped + "put y 1;settle;trace x", "it is not known whether", "lost|never"},
 		"a whole loop":   {led + "isolate 1;loop 1 save-wal append-storage send publish advance as-code;put x 1;settle;why put", "is not committed", "Advance"},
 	})
+}
+
+func TestAKeyAfterTheSubjectLeadsToTrace(t *testing.T) {
+	s := session.New("")
+	defer s.Close()
+	if _, err := s.Do("why put x"); err == nil || !strings.Contains(err.Error(), `"trace x"`) {
+		t.Errorf("the error is %v", err)
+	}
 }

@@ -96,6 +96,7 @@ func OfNode(h *history.Kept, at int, id view.NodeID) *Goal {
 		lead := following(id, nil)
 		lead.triesPut = true
 		first = cmp.Or(commit(now, n, n.Commit+1), lead.unless(now))
+	case onlyLagsByStall(&now.View, n, l): // it follows already
 	default:
 		first = following(id, joining(now, faults, id)).unless(now)
 	}
@@ -103,6 +104,14 @@ func OfNode(h *history.Kept, at int, id view.NodeID) *Goal {
 		return first
 	}
 	return cmp.Or(application(id, l.Log.Last()).unless(now), firstRead(now, id), endOfJoint(now, id), rest(id).unless(now))
+}
+
+// onlyLagsByStall reports whether a stalled follower knows a working leader l, and has not applied its log.
+func onlyLagsByStall(v *view.View, n, l *view.Node) bool {
+	if !n.Up || n.StalledTicks == 0 || !leaderWorks(v) {
+		return false
+	}
+	return n.Lead == l.ID && n.Term == l.Term && l.Config.Has(n.ID) && n.Applied < l.Log.Last()
 }
 
 // OfEntry returns what the entry at an index of a node's log waits for after step `at`: its commit, and then its application.

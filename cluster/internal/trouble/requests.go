@@ -2,6 +2,7 @@ package trouble
 
 import (
 	"slices"
+	"strconv"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -99,7 +100,10 @@ func HasPut(e *raftpb.Entry, r *view.Request) bool {
 	return err == nil && put.ID == r.ID
 }
 
-// forwards reports whether a message takes a put to the leader.
-func forwards(m *view.Message, r *view.Request) bool {
+// carries reports whether a message takes a request to the leader, or brings its read index back.
+func carries(m *view.Message, r *view.Request) bool {
+	if m.Type == raftpb.MsgReadIndex || m.Type == raftpb.MsgReadIndexResp {
+		return len(m.Entries) == 1 && string(m.Entries[0].Data) == strconv.FormatUint(r.ID, 10)
+	}
 	return m.Type == raftpb.MsgProp && slices.ContainsFunc(m.Entries, func(e raftpb.Entry) bool { return HasPut(&e, r) })
 }

@@ -126,7 +126,7 @@ func (f Finder) OfStory(s *trace.Story) Cause {
 	if len(s.Entries) > 0 {
 		return f.OfEntry(n, s.Entries[0].Index)
 	}
-	return First(f.held(func(m *view.Message) bool { return forwards(m, s.Request) }), stall(n), f.inRole(n))
+	return First(f.held(func(m *view.Message) bool { return carries(m, s.Request) }), stall(n), f.inRole(n))
 }
 
 func sayMoment(m trace.Moment) *say.Text { return say.New("in step %d: %s", m.Step, view.Past(m.Text)) }

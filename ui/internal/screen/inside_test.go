@@ -48,7 +48,7 @@ func TestASelectedChannelShowsItsValueAtEachStep(t *testing.T) {
 	s.Do("remove 3")
 	s.Shows("confChangeC: carries remove n3 in this step")
 	s.Press("enter")
-	s.Shows("written by", "ServeHTTP", "It does not go through the kvstore")
+	s.Shows("written by", "ServeHTTP", "does not go through the kvstore")
 	s.Press("esc", "esc")
 	s.Shows("DELETE /3 → confChangeC → 204")
 }
