@@ -98,8 +98,19 @@ func (l *lessonMode) supplyKeys(m *screen.Model) {
 	m.Supply(act.Back, l.lookBack, screen.WhyBusy, screen.WhyNoOlder)
 	m.Supply(act.Forward, l.lookForward, screen.WhyBusy)
 	if l.walk.Presents != nil {
-		m.Supply(act.LessonPresentNext, l.next, whyNotInLesson, screen.WhyBusy)
-		m.Supply(act.LessonPresentBack, l.back, whyNotInLesson, screen.WhyBusy)
+		m.Supply(act.LessonPresentNext, l.orReturn(l.next), screen.WhyBusy)
+		m.Supply(act.LessonPresentBack, l.orReturn(l.back), screen.WhyBusy)
+	}
+}
+
+// orReturn makes an action return from free play instead, because a remote control has no other key for that.
+func (l *lessonMode) orReturn(action screen.Action) screen.Action {
+	return func(m *screen.Model) {
+		if m.Away() {
+			l.returnToStep(m)
+			return
+		}
+		action(m)
 	}
 }
 

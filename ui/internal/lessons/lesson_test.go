@@ -620,6 +620,16 @@ func TestAPresentationHidesKeysAndSavesItsPosition(t *testing.T) {
 	}
 }
 
+func TestARemoteControlReturnsFromFreePlay(t *testing.T) {
+	l, p := smallLesson(t)
+	s := openWalk(t, 80, 24, Walk{Lesson: l, Progress: p, Presents: walkthrough.Present(filepath.Join(t.TempDir(), "presented.toml"))})
+	s.Do("crash 3")
+	s.Press("pgdown")
+	s.at(1, false)
+	s.Press("pgdown")
+	s.at(1, true)
+}
+
 func TestEscapePromisesNoProgressThatCannotBeSaved(t *testing.T) {
 	s := openLesson(t, 80, 24, small)
 	s.Press("esc")

@@ -21,6 +21,9 @@ var ordinaryStates = []string{
 // namedKey matches a key in a hint: "Press p to", ", or P to", "; R restarts".
 var namedKey = regexp.MustCompile(`(?:[Pp]ress|[;:,]|, or|, and|with|then) (space|enter|tab|esc|[A-Zb-z.(){}])(?:\.| (?:to|for|and then|first|[a-z]+s)\b)`)
 
+// namedSelection matches the node that a hint asks to select first, and the key for that.
+var namedSelection = regexp.MustCompile(`select (n\d) with (\w+),`)
+
 // promises has what each offered key must have done after one press. The keys of a dialog follow it.
 var promises = map[act.ID]struct {
 	then []string
@@ -100,6 +103,11 @@ func (s *screen) keepPressing(id act.ID) {
 		if kept {
 			continue
 		}
+		if selection := namedSelection.FindStringSubmatch(hint); selection != nil {
+			for i := 0; i < view.MaxNodes && s.M.selected.String() != selection[1]; i++ {
+				s.Press(selection[2])
+			}
+		}
 		others := slices.DeleteFunc(s.keysIn(hint), func(other act.ID) bool { return other == id })
 		if len(others) == 0 {
 			s.T.Errorf("press %d of %v does nothing, and %q names no other key", i+1, id, hint)
@@ -152,6 +160,21 @@ func TestARunForALeaderEndsIfNoneComes(t *testing.T) {
 	s := openToTick(t, "cluster delay=1", "violate fixed-timeout")
 	s.Press("p", "enter", "enter")
 	s.Shows("no leader is ready by tick 200")
+}
+
+func TestABreakpointBeforeARequestSaysThatItWasNotSent(t *testing.T) {
+	s := openToTick(t, "cluster")
+	s.Do("break leader != 0")
+	s.Press("p", "enter", "enter")
+	s.Shows("your request was not sent")
+}
+
+func TestNoKeyIsOfferedForASpentID(t *testing.T) {
+	s := openToTick(t, "cluster", "settle", "campaign 1", "settle", "remove 1", "run 3")
+	s.Press(":", "a", "d", "d", "space", "1", "enter")
+	if screen := s.M.View(); !strings.Contains(screen, "never used twice") || strings.Contains(screen, "9;") {
+		t.Errorf("the refusal must end with the unused IDs:\n%s", screen)
+	}
 }
 
 func TestAKeyThatARefusalNamesWorksInItsDialog(t *testing.T) {

@@ -57,12 +57,26 @@ func (m *Model) remedyAfter(out Outcome) string {
 		return m.remedy(offer.Transfer(v, e.Peer))
 	case out.Spec.Does(command.TakesSnapshot):
 		return m.remedy(offer.Snapshot(v, s.Node))
-	case e.Kind == view.ConfigProposed:
+	case e.Kind == view.ConfigProposed && !namesRemovedNode(v, e):
 		return m.remedy(offer.Change(v))
 	case s.Kind == view.KindRequest:
 		return m.remedy(offer.Put(v))
 	}
 	return ""
+}
+
+// namesRemovedNode reports whether a proposed change is about a removed node. No key helps then.
+func namesRemovedNode(v *view.View, proposed *view.Event) bool {
+	cc := proposed.ProposedChange()
+	if cc == nil {
+		return false
+	}
+	for _, change := range cc.AsV2().Changes {
+		if n := v.Node(view.NodeID(change.NodeID)); n != nil && n.Removed {
+			return true
+		}
+	}
+	return false
 }
 
 // remedy names the key that helps with an obstacle, "" for none.

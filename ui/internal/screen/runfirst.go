@@ -42,11 +42,11 @@ func (m *Model) runFirst(request Action) {
 		case errors.As(out.Err, new(*command.Unmet)):
 			m.ShowError(m.F("no leader is ready by tick %d; %s and then why leader explains it", m.view().Tick, m.KeyOf(act.Command)))
 		case out.Err != nil:
-			m.report(out, 0)
+			m.failBeforeRequest(out)
 		default:
 			m.Begin(finishTick, func(out Outcome) {
 				if out.Err != nil {
-					m.report(out, 0)
+					m.failBeforeRequest(out)
 					return
 				}
 				m.selected, m.byTicks = selected, byTicks
@@ -54,6 +54,12 @@ func (m *Model) runFirst(request Action) {
 			}, session.UntilFlood, session.Continued)
 		}
 	}, session.UntilFlood)
+}
+
+// failBeforeRequest shows what has ended the run for a leader, such as a breakpoint.
+func (m *Model) failBeforeRequest(out Outcome) {
+	m.Fail(out, 0)
+	m.status.Note = m.joined(m.T("your request was not sent"), m.status.Note)
 }
 
 // chooseAfterRun runs the cluster, and then chooses the selected item of the menu. If that is still disabled, the menu says why.

@@ -119,6 +119,9 @@ func (s *statement) inspectedReady() *view.Ready {
 
 func inspectedItemChecks() checks {
 	const appliedUpTo = "%s   (applied up to %d)"
+	withStore := func(s *statement, place int) *view.Node {
+		return s.v.Node(s.v.Where(func(n *view.Node) bool { return n.Up || n.Applied > 0 })[place])
+	}
 	isQuorumOf := func(s *statement, arg int, voters []view.NodeID) bool {
 		return s.int(arg+1) == len(voters) && s.int(arg) == len(voters)/2+1 && s.int(arg) <= len(voters)
 	}
@@ -139,12 +142,12 @@ func inspectedItemChecks() checks {
 			return isQuorumOf(s, 0, s.subject().Config.Voters) && isQuorumOf(s, 2, s.subject().Config.Outgoing)
 		}),
 		appliedUpTo: fact(func(s *statement) bool {
-			n := s.v.Nodes[s.countEarlier(appliedUpTo)]
+			n := withStore(s, s.countEarlier(appliedUpTo))
 			value, found := n.KV.Get(s.inspected().Name)
 			return n.Applied == s.number(1) && (!found || value == s.text(0))
 		}),
 		"no value": fact(func(s *statement) bool {
-			_, found := s.v.Nodes[s.countEarlier(appliedUpTo)-1].KV.Get(s.inspected().Name)
+			_, found := withStore(s, s.countEarlier(appliedUpTo)-1).KV.Get(s.inspected().Name)
 			return !found
 		}),
 		"Ready #%d":             fact(func(s *statement) bool { return s.inspectedReady().Number == s.int(0) }),
