@@ -171,7 +171,7 @@ func TestABreakpointBeforeARequestSaysThatItWasNotSent(t *testing.T) {
 
 func TestNoKeyIsOfferedForASpentID(t *testing.T) {
 	s := openToTick(t, "cluster", "settle", "campaign 1", "settle", "remove 1", "run 3")
-	s.Press(":", "a", "d", "d", "space", "1", "enter")
+	s.Press(":", "add 1", "enter")
 	if screen := s.M.View(); !strings.Contains(screen, "never used twice") || strings.Contains(screen, "9;") {
 		t.Errorf("the refusal must end with the unused IDs:\n%s", screen)
 	}

@@ -242,6 +242,12 @@ func narratorPendingPutChecks() checks {
 	}
 }
 
+func snapshotIsInFlight(v *view.View, from, to view.NodeID, index uint64) bool {
+	return slices.ContainsFunc(v.Messages, func(m view.InFlight) bool {
+		return m.Type == raftpb.MsgSnap && m.From == from && m.To == to && m.Snapshot.Index == index
+	})
+}
+
 func narratorSnapshotChecks() checks {
 	took := func(s *statement) bool {
 		return s.node(0).Disk.Snapshot >= s.number(1) && hasEvent(s.step(s.at), func(e *view.Event) bool {
@@ -256,15 +262,11 @@ func narratorSnapshotChecks() checks {
 			func(s *statement) bool { return took(s) && keepsUpTo(s.node(0), s.number(1), s.text(2)) }),
 		"%v has compacted up to entry %d, so it sends %v a new snapshot at index %d. raftexample would send the saved one at %d.": fact(func(s *statement) bool {
 			lead := s.node(0)
-			isSent := slices.ContainsFunc(s.v.Messages, func(m view.InFlight) bool {
-				return m.Type == raftpb.MsgSnap && m.From == lead.ID && m.To == s.nodeID(2) && m.Snapshot.Index == s.number(3)
-			})
+			isSent := snapshotIsInFlight(s.v, lead.ID, s.nodeID(2), s.number(3))
 			return isSent && lead.Log.First() == s.number(1)+1 && lead.Disk.Snapshot == s.number(4) && s.number(4) < s.number(3)
 		}),
 		"%v sends %v its snapshot at index %d in a MsgSnap, in place of the entries up to there.": fact(func(s *statement) bool {
-			return slices.ContainsFunc(s.v.Messages, func(m view.InFlight) bool {
-				return m.Type == raftpb.MsgSnap && m.From == s.nodeID(0) && m.To == s.nodeID(1) && m.Snapshot.Index == s.number(2)
-			})
+			return snapshotIsInFlight(s.v, s.nodeID(0), s.nodeID(1), s.number(2))
 		}),
 		"%v gets entries, not the snapshot: %v has kept %s up to its snapshot, and no older one is missing.": fact(func(s *statement) bool {
 			return needsOnlyKept(s.node(0), s.node(1), s.text(2)) && slices.ContainsFunc(s.v.Messages, func(m view.InFlight) bool {
