@@ -118,19 +118,17 @@ func (m *Model) pauseLab() {
 
 // playSteps makes or shows the steps for one frame, unless a command runs. It schedules the next ones.
 func (m *Model) playSteps() {
-	if m.running == nil {
+	switch {
+	case m.running != nil:
+	case m.showsFinding() && m.explored.ofProgram && m.at < m.explored.end:
+		m.playOn(m.explored.stride(m.at, m.play.Steps()))
+	default:
 		m.mode.PlayNext(m)
 	}
 	m.scheduleSteps()
 }
 
-func (labMode) PlayNext(m *Model) {
-	if m.showsFinding() && m.explored.ofProgram {
-		m.playOn(m.explored.stride(m.at, m.play.Steps()))
-		return
-	}
-	m.playOn(m.play.Steps())
-}
+func (labMode) PlayNext(m *Model) { m.playOn(m.play.Steps()) }
 
 // playOn makes or shows some steps for the player.
 func (m *Model) playOn(steps int) {
