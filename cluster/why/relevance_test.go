@@ -108,7 +108,7 @@ func TestNoFateIsClaimedAfterRaftHasDroppedEntries(t *testing.T) {
 	const dropped = led + "isolate 1;loop 1 save-wal send publish advance as-code;put x 1;settle;"
 	checkAnswers(t, map[string]answerCase{
 		"why":            {dropped + "why 1 5", "n1 has called Advance before its storage", "not committed"},
-		"trace":          {dropped + "trace KEY", "it is not known whether 2/5 is committed", "the client waits"},
+		"trace":          {dropped + "trace x", "it is not known whether 2/5 is committed", "the client waits"},
 		"a reused index": {dropped + "put y 1;settle;trace x", "it is not known whether", "lost|never"},
 		"a whole loop":   {led + "isolate 1;loop 1 save-wal append-storage send publish advance as-code;put x 1;settle;why put", "is not committed", "Advance"},
 	})
@@ -117,7 +117,7 @@ func TestNoFateIsClaimedAfterRaftHasDroppedEntries(t *testing.T) {
 func TestAKeyAfterTheSubjectLeadsToTrace(t *testing.T) {
 	s := session.New("")
 	defer s.Close()
-	if _, err := s.Do("why put x"); err == nil || !strings.Contains(err.Error(), `"trace x"`) {
+	if _, err := s.Do("why put x"); err == nil || !strings.Contains(err.Error(), `"trace KEY"`) {
 		t.Errorf("the error is %v", err)
 	}
 }
