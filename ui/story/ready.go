@@ -196,7 +196,7 @@ func removes(e *raftpb.Entry, id view.NodeID) bool {
 func (c caption) replication() *say.Text {
 	id, snap, app, answer := c.node.ID, c.message(raftpb.MsgSnap), c.message(raftpb.MsgApp), c.message(raftpb.MsgAppResp)
 	switch {
-	case snap != nil:
+	case snap != nil && c.node.ProgressOf(snap.To).Match <= c.node.Log.Last(): // after a violation, a follower can be ahead
 		return say.New("%v has a snapshot for %v, in place of entries that it has compacted.", id, snap.To)
 	case app != nil && c.backtrack != nil:
 		return c.backtrack
