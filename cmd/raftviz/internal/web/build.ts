@@ -30,7 +30,11 @@ for (const { dir, add, remove } of [
   for (const file of fs.readdirSync(`${cache}/vendor/${dir}`)) if (remove?.test(file)) fs.rmSync(`${cache}/vendor/${dir}/${file}`);
   if (add) fs.copyFileSync(`_shims/${add}`, `${cache}/vendor/${dir}/shim.go`);
 }
-go("build", "-trimpath", "-ldflags=-s -w", "-o", `${cache}/raftviz.wasm`, ".");
+// Only translators need the comments that say where a text is used.
+const catalogue = `${root}/ui/lang/zh_CN.po`;
+fs.writeFileSync(`${cache}/zh_CN.po`, read(catalogue).replace(/^#: .*\n/gm, ""));
+fs.writeFileSync(`${cache}/overlay.json`, JSON.stringify({ Replace: { [catalogue]: `${cache}/zh_CN.po` } }));
+go("build", "-overlay", `${cache}/overlay.json`, "-trimpath", "-ldflags=-s -w", "-o", `${cache}/raftviz.wasm`, ".");
 // A lower quality would save minutes, but the download would exceed 10 MB.
 const params = { [zlib.constants.BROTLI_PARAM_QUALITY]: 11, [zlib.constants.BROTLI_PARAM_LGWIN]: 24 };
 const program = zlib.brotliCompressSync(fs.readFileSync(`${cache}/raftviz.wasm`), { params });
