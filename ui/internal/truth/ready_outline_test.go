@@ -90,8 +90,11 @@ func waitingFits(n *view.Node, last *view.Ready) bool {
 	if n.ReadyWaiting || n.Waiting == nil {
 		return n.ReadyWaiting == (n.Waiting != nil)
 	}
-	owesAdvance := n.Raft == view.Raft37 && last != nil && !last.Async && !slices.Contains(last.Plan, view.Advance)
-	return n.Loop == view.EmptyLoop || owesAdvance
+	owesAdvance := last != nil && !last.Async && !slices.Contains(last.Plan, view.Advance)
+	if n.Waiting.Withheld { // raft.Node gives no Ready before Advance, in any version
+		return owesAdvance
+	}
+	return n.Loop == view.EmptyLoop || n.Raft == view.Raft37 && owesAdvance
 }
 
 // noteRareParts notes which of the parts that few Readies have are in w.
