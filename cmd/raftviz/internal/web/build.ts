@@ -63,13 +63,13 @@ const scriptNotices = [...packages].sort().map((dir) => {
 }).join("\n\n");
 const notices = withoutRepeats(`${goNotices}\n\n${scriptNotices}`);
 
-/** withoutRepeats prints a text that several libraries share once, below all their titles. */
+/** withoutRepeats prints a text that several libraries share once, below all their titles, and without indentation. */
 function withoutRepeats(all: string): string {
   const [introduction, ...sections] = all.split(/^(?=[=]{8} )/m);
   const titles = new Map<string, string>();
   for (const section of sections) {
     const title = section.split("\n", 1)[0];
-    const text = section.slice(title.length).trimEnd();
+    const text = section.slice(title.length).replace(/^[ \t]+/gm, "").trimEnd();
     titles.set(text, `${titles.get(text) ?? ""}\n${title}`);
   }
   return introduction + [...titles].map(([text, title]) => `${title}${text}\n`).join("");
