@@ -25,8 +25,10 @@ const (
 // Given returns the fate with the facts that committed entries do not show. isGone is the result of IsGone. unsafe is set
 // after an event that voids Raft's guarantees.
 func (f Fate) Given(v *view.View, isGone, unsafe bool) Fate {
+	mayReturn := f == Impossible && unsafe && !isGone
+	mayCommitUnseen := f == Open && (v.HasRemote() || v.DroppedBy() != 0)
 	switch {
-	case f == Impossible && unsafe && !isGone, f == Open && (v.HasRemote() || v.DroppedBy() != 0):
+	case mayReturn, mayCommitUnseen:
 		return Unknown
 	case f == Open && isGone:
 		return Gone

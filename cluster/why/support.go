@@ -128,7 +128,8 @@ func (q *question) inability(n *view.Node) trouble.Cause {
 // rankOfInability says how much it matters that a node cannot campaign. It decides if no node can.
 func (q *question) rankOfInability() trouble.Rank {
 	mayCampaign := func(n *view.Node) bool {
-		return n.Unobserved() || n.Starting() || n.Up && (n.Applied < n.Commit || q.cannotCampaign(n) == nil)
+		isUndecided := n.Unobserved() || n.Starting() || n.Up && n.Applied < n.Commit
+		return isUndecided || n.Up && q.cannotCampaign(n) == nil
 	}
 	switch {
 	case q.leader != nil:

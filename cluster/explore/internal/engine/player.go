@@ -128,7 +128,7 @@ func (p *Player) Run(c Line) (err error) {
 	return err
 }
 
-// EndsSearch reports whether the error of a line is no property of the run.
+// EndsSearch reports whether an error comes from the machine or from unsupported code, and so is not a finding.
 func EndsSearch(err error) bool {
 	return disk.IsMachineError(err) || errors.Is(err, program.ErrUnsupported)
 }

@@ -68,7 +68,9 @@ func (l classList) evidenceOf(f File, common []string) *evidence {
 	}
 	for i, part := range parts {
 		path, isFile := filepath.Join(parts[:i+1]...), i == len(parts)-1
-		if u, ok := uploadIn(part, isFile, l.isLogin); ok && e.upload == (upload{}) && (u.isCertain() || i >= first && l.namesStudent(u)) {
+		u, ok := uploadIn(part, isFile, l.isLogin)
+		isFirstUpload := ok && e.upload == (upload{})
+		if isFirstUpload && (u.isCertain() || i >= first && l.namesStudent(u)) {
 			e.upload, part = u, u.rest
 			e.fields = append(e.fields, l.uploaderFields(u, path)...)
 		}

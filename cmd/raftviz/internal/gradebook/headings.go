@@ -69,8 +69,9 @@ func (c columns) peopleBelow(headings record, rows []record) (people []Person) {
 			p.Name = p.IDs[0]
 		}
 		isRepeatedHeading := slices.Equal(r.cells, headings.cells)
+		lacksPartOfName := min(c.first, c.last) >= 0 && (r.cell(c.first) == "" || r.cell(c.last) == "")
 		// Google Classroom has the rows "Date" and "Points" above the students.
-		isSubheading := people == nil && hasIDs && p.IDs == nil && min(c.first, c.last) >= 0 && (r.cell(c.first) == "" || r.cell(c.last) == "")
+		isSubheading := people == nil && hasIDs && p.IDs == nil && lacksPartOfName
 		if p.Name != "" && !isSubheading && !isRepeatedHeading && !noStudent.MatchString(p.Name) {
 			people = append(people, p)
 		}

@@ -53,7 +53,8 @@ func uploadIn(name string, isFile bool, isLogin func(string) bool) (u upload, ok
 		}
 		part := func(group string) string { return record{cells: m}.cell(form.SubexpIndex(group)) }
 		u = upload{form.platform, part("name"), part("number"), part("login"), part("title"), part("rest")}
-		isOwnName := !isFile && !IsZip(name) || len(u.number) <= 2 && (isContent(u.name) || year.MatchString(part("file")))
+		numbersHomework := len(u.number) <= 2 && (isContent(u.name) || year.MatchString(part("file")))
+		isOwnName := !isFile && !IsZip(name) || numbersHomework
 		if u.platform != canvas || !isOwnName { // "hw_1_2027_anna-li" is not from Canvas
 			return u.withLongestLogin(isLogin), true
 		}

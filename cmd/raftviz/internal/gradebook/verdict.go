@@ -118,7 +118,9 @@ func (s spelling) has(w word) bool {
 func (f field) canExtendID(i int) bool {
 	w := f.words[i].plain
 	return len(w) <= 2 && !isContentWord(w) && slices.ContainsFunc(f.claims, func(c claim) bool {
-		return c.isID && !isNumber(c.text()) && (i == c.end || i == c.start-1 && !isNumber(w))
+		isLogin := c.isID && !isNumber(c.text())
+		isSuffix, isPrefix := i == c.end, i == c.start-1 && !isNumber(w)
+		return isLogin && (isSuffix || isPrefix)
 	})
 }
 
