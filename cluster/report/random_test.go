@@ -77,8 +77,9 @@ func TestRandomCommandsAreReproducible(t *testing.T) {
 	for seed := range uint64(labtest.Size(1, labtest.Rounds(5))) {
 		t.Run(fmt.Sprintf("seed=%d", seed), func(t *testing.T) {
 			t.Parallel()
-			first := runRandomLines(t, seed, 80)
-			if again := runRandomLines(t, seed, 80); !bytes.Equal(first, again) {
+			lines := labtest.Size(40, 80)
+			first := runRandomLines(t, seed, lines)
+			if again := runRandomLines(t, seed, lines); !bytes.Equal(first, again) {
 				t.Errorf("the second run differs from the first: %s", difference(again, first))
 			}
 		})

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/internal/screen"
@@ -32,7 +33,7 @@ func TestAPresenterGetsAdviceOnce(t *testing.T) {
 
 func TestALargePresentationAlwaysShowsTheNodes(t *testing.T) {
 	course := walkthrough.Own("en")
-	for _, l := range append([]*walkthrough.Lesson{course.Find("five-minutes"), course.Find("ready")}, frametest.Some(t, course.All())...) {
+	for _, l := range append([]*walkthrough.Lesson{course.Find("five-minutes"), course.Find("ready")}, frametest.Some(t, labtest.Sample(course.All(), 6))...) {
 		s := present(t, 200, 55, l)
 		for ; walkOf(s.M).Current() != nil; s.Press(s.keyToGoOn()) {
 			if s.M.Layout().Panes[frame.NodesPane].Empty() {

@@ -76,7 +76,7 @@ func pressOffered(s *screentest.Driver[*screen.Model], key string) {
 func TestTheKeysOnTheScreenSolveEachTaskOfTheCourse(t *testing.T) {
 	t.Parallel()
 	for _, language := range labtest.Sample([]string{"en", "zh"}, 2) {
-		for _, l := range walkthrough.Own(language).All() {
+		for _, l := range labtest.Sample(walkthrough.Own(language).All(), 2) {
 			for _, step := range l.Tasks() {
 				name := fmt.Sprint(l.Name, " ", step+1)
 				t.Run(language+"/"+name, func(t *testing.T) {

@@ -86,7 +86,7 @@ func TestRandomKeysActOnlyOnTheNodeWithTheHeavyFrame(t *testing.T) {
 			for seed := range uint64(labtest.Size(1, 12)) {
 				t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 					u := keyUser{screen: openMode(t), Rand: rand.New(rand.NewPCG(seed, 80)), seen: &seen}
-					for range labtest.Size(100, 300) {
+					for range labtest.Size(50, 300) {
 						u.act()
 					}
 				})

@@ -75,7 +75,7 @@ func TestEachStatementIsTrue(t *testing.T) {
 	case *seedsFlag != "":
 		scripts = nil
 	default:
-		scripts = labtest.Sample(scripts, 192)
+		scripts = labtest.Sample(scripts, 384)
 	}
 	workers, own := startWorkers(t, first, last)
 	for i, path := range scripts {

@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/internal/debuggee"
 	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/labtest"
 )
 
 // appliesByNode stores the name of the node for each of the user's writes.
@@ -44,7 +45,7 @@ var wrongPrograms = map[string]searched{
 	},
 	"the IDs of requests collide": {
 		fake:  fake{sharesIDs: true, serves: func(p *fakeProcess, r *wire.Request) bool { return r.Method == "GET" && p.propose(r) }},
-		adapt: declaring("", "none"), want: []string{"Requests that overlap", "one request at a time"},
+		adapt: declaring("", "none"), want: []string{"Requests that overlap", "one request at a time"}, isSlow: true,
 	},
 	"it panics at its removal": {
 		fake: exiting(&debuggee.Exit{Panic: "panic: close of closed channel"}, isRemoved), Options: Options{Faults: engine.Members},
@@ -52,6 +53,7 @@ var wrongPrograms = map[string]searched{
 	},
 	"it sends an old snapshot": {
 		fake: fake{sendsOldSnapshot: true}, Options: Options{Faults: engine.Members}, want: []string{"ignores the snapshot that fake.go:2 sends"},
+		isSlow: true,
 	},
 	"it does not report a snapshot": {fake: fake{omitsReport: true}, want: []string{"waits for a report about its snapshot"}},
 	"apply reads the clock": {
@@ -62,6 +64,9 @@ var wrongPrograms = map[string]searched{
 
 func TestAMistakeGetsAScriptThatFailsOnlyWithIt(t *testing.T) {
 	each(t, wrongPrograms, func(t *testing.T, s searched) {
+		if s.isSlow {
+			labtest.OnlyLong(t)
+		}
 		s.OnlyFirst, s.Seeds = true, 100
 		for _, b := range must(s.search(t, 1)) {
 			if _, err := runScript(s.program(), b.Lines); err == nil || b.Repeated != replays {

@@ -23,6 +23,8 @@ type searched struct {
 	adapt func(*debuggee.Program)
 	// want has parts of what the search says.
 	want []string
+	// isSlow leaves the search for a mistake to the long tests.
+	isSlow bool
 }
 
 func (s searched) program() *debuggee.Program {
