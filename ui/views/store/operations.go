@@ -53,19 +53,18 @@ func DrawOperations(f *frame.Frame, c grid.Canvas) {
 		chosen = -1
 	}
 	rows := body.Sub(grid.Rect{Y: 1, W: body.W(), H: body.H() - 1})
+	_, room := table.Rest(outcomeColumn)
 	list := frame.List{
 		Pane: frame.OperationsPane, Len: len(ops), Chosen: chosen, Tail: true,
 		Item: func(i int) frame.Item {
 			return frame.Item{Kind: frame.Operation, Node: ops[i].Node, Step: ops[i].Asked, Number: ops[i].ID}
 		},
 		Draw: func(row grid.Canvas, i int) {
-			_, room := table.Rest(outcomeColumn)
 			table.Row(row, cells(f, &ops[i], shortened(fate(f, &ops[i]), room))...)
 		},
 	}
-	if narrow && len(ops) < rows.H() {
-		const margins = 8 // the mark, the gaps between the columns, and the right edge
-		list = withReasonsBelow(f, list, ops, table, rows, body.W()-requestWidth-f.NodeWidth()-margins)
+	if len(ops) < rows.H() {
+		list = withReasonsBelow(f, list, ops, table, rows, room)
 	}
 	top := f.List(rows, list)
 	title = append(title, more(f, top > 0, top+rows.H() < list.Len)...)
@@ -120,7 +119,8 @@ func withReasonsBelow(f *frame.Frame, plain frame.List, ops []summary.Operation,
 			list.Chosen = len(items)
 		}
 		items = append(items, plain.Item(i))
-		draws = append(draws, func(row grid.Canvas) { table.Row(row, cells(f, &ops[i], outcome)...) })
+		rowCells := cells(f, &ops[i], outcome)
+		draws = append(draws, func(row grid.Canvas) { table.Row(row, rowCells...) })
 		if reason == "" {
 			continue
 		}

@@ -268,3 +268,15 @@ func TestAnOverwrittenPutHasNotEndedForItsClient(t *testing.T) {
 		}
 	}
 }
+
+func TestAReasonIsWholeAtEachWidthIfThereAreFreeRows(t *testing.T) {
+	f := frameOf(t, "isolate 2", "put x 1 via 2", "settle")
+	want := say.English(f.Summary.Operations[0].Why)
+	for width := 40; width <= 160; width++ {
+		g := grid.New(width, 12)
+		store.DrawOperations(f, g.Canvas())
+		if got := strings.Join(strings.Fields(g.Render(grid.Plain())), " "); !strings.Contains(got, want) {
+			t.Fatalf("%d columns lack %q:\n%s", width, want, got)
+		}
+	}
+}
