@@ -7,4 +7,4 @@ import (
 	"raftviz/cluster/labtest"
 )
 
-func TestMain(m *testing.M) { os.Exit(labtest.MainInMemory(m)) }
+func TestMain(m *testing.M) { os.Exit(labtest.Main(m)) }
