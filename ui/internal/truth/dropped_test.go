@@ -2,7 +2,6 @@ package truth
 
 import (
 	"slices"
-	"strings"
 
 	"raftviz/cluster/view"
 )
@@ -56,9 +55,9 @@ func appendsLast(stages []view.Stage) bool {
 	return slices.Index(stages, view.AppendStorage) > slices.Index(stages, view.ApplySnapshot)
 }
 
-// canJudge reports whether the checks of a speaker have evidence in a generated run. Most compare a sentence with the logs,
+// canJudge reports whether the checks of a speaker have evidence in a generated run. Some compare a sentence with the logs,
 // which prove nothing about raft after it has dropped entries.
 func (m *moment) canJudge(sp *speaker) bool {
-	saysLess := strings.HasPrefix(sp.name, "why") || sp.name == "trace" || sp.name == "agreement"
-	return !m.isGenerated || saysLess || !m.mayDrop()
+	needsLogs := slices.Contains([]string{"causes", "reasons", "narrator", "trace-events", "pane of the stores"}, sp.name)
+	return !m.isGenerated || !needsLogs || !m.mayDrop()
 }
