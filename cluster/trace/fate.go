@@ -6,6 +6,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/internal/fate"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -26,7 +27,7 @@ const (
 // after an event that voids Raft's guarantees.
 func (f Fate) Given(v *view.View, isGone, unsafe bool) Fate {
 	mayReturn := f == Impossible && unsafe && !isGone
-	mayCommitUnseen := f == Open && (v.HasRemote() || v.DroppedBy() != 0)
+	mayCommitUnseen := f == Open && (v.HasRemote() || nodefacts.HasDropped(v))
 	switch {
 	case mayReturn, mayCommitUnseen:
 		return Unknown

@@ -5,6 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -27,7 +28,7 @@ func isGone(v *view.View, isIn func(*raftpb.Entry) bool, entries []raftpb.Entry)
 	forwards := func(m *view.Message) bool {
 		return m.Type == raftpb.MsgProp && slices.ContainsFunc(m.Entries, func(e raftpb.Entry) bool { return isIn(&e) })
 	}
-	showsAll := !v.HasRemote() && v.DroppedBy() == 0
+	showsAll := !v.HasRemote() && !nodefacts.HasDropped(v)
 	return showsAll && !slices.ContainsFunc(entries, remains) && findMessage(v, forwards) == nil
 }
 

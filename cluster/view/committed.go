@@ -81,7 +81,7 @@ func (v *View) FateOf(term, index uint64, data []byte) fate.Verdict {
 	e := fate.Evidence{
 		Entry:         fate.Position{Term: term, Index: index},
 		Last:          fate.Position{Term: v.Committed.Term(v.Committed.Index), Index: v.Committed.Index},
-		CommittedTerm: v.CommittedTerm(index), RunsRaft: v.RunsRaft(), HasDroppedEntries: v.DroppedBy() != 0,
+		CommittedTerm: v.CommittedTerm(index), RunsRaft: v.RunsRaft(), HasDroppedEntries: !v.IsRecorded() && v.Timing.Dropper != 0,
 	}
 	for _, n := range v.Nodes {
 		switch own := n.Log.Entry(index); {

@@ -40,10 +40,13 @@ func Halt(n *view.Node) *say.Text {
 	return say.New("%v has not called Advance for its last Ready, so raft gives it no new one", n.ID)
 }
 
-// SayDropped says why the logs of a view prove nothing: see view.View.DroppedBy.
+// HasDropped reports whether a node's raft has dropped entries that its log still shows: see view.Timing.Dropper.
+func HasDropped(v *view.View) bool { return !v.IsRecorded() && v.Timing.Dropper != 0 }
+
+// SayDropped says why the logs prove nothing in a view for which HasDropped is true.
 func SayDropped(v *view.View) *say.Text {
-	return say.New("%v has called Advance before its storage had all of a Ready, so raft may lack entries that the log shows", v.DroppedBy())
+	return say.New("%v has called Advance before its storage had all of a Ready, so raft may lack entries that the log shows", v.Timing.Dropper)
 }
 
 // IsExplainable reports whether conclusions from Raft's rules and from the logs hold in a view.
-func IsExplainable(v *view.View) bool { return v.RunsRaft() && v.DroppedBy() == 0 }
+func IsExplainable(v *view.View) bool { return v.RunsRaft() && !HasDropped(v) }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/internal/fate"
+	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -83,7 +84,7 @@ func (s *search) putNow(untouched []event) (result putResult, text *say.Text) {
 	if slices.Contains(s.now().Leaders(), s.Subject) {
 		leader = s.Subject
 	}
-	if leader == 0 || s.now().DroppedBy() != 0 { // the position of the put would be unknown
+	if leader == 0 || nodefacts.HasDropped(s.now()) { // the position of the put would be unknown
 		return notMade, nil
 	}
 	s.onReplay(func(r *replay) {
