@@ -43,7 +43,7 @@ func Halt(n *view.Node) *say.Text {
 // HasDropped reports whether a node's raft has dropped entries that its log still shows: see view.Timing.Dropper.
 func HasDropped(v *view.View) bool { return !v.IsRecorded() && v.Timing.Dropper != 0 }
 
-// SayDropped says why the logs prove nothing in a view for which HasDropped is true.
+// SayDropped explains that a log may show entries that raft has dropped. Call it only if HasDropped is true.
 func SayDropped(v *view.View) *say.Text {
 	return say.New("%v has called Advance before its storage had all of a Ready, so raft may lack entries that the log shows", v.Timing.Dropper)
 }

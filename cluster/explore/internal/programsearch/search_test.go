@@ -23,7 +23,7 @@ type searched struct {
 	adapt func(*debuggee.Program)
 	// want has parts of what the search says.
 	want []string
-	// isSlow leaves the search for a mistake to the long tests.
+	// isSlow marks a case of wrongPrograms that runs only in the long tests.
 	isSlow bool
 }
 

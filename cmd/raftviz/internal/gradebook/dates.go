@@ -30,7 +30,7 @@ var dateInName = sync.OnceValue(func() *regexp.Regexp {
 	}, "|") + `)(?:\d{4}|\d{6})?(?:\D|$)`)
 })
 
-// UnusedDates returns the dates in a path, unless UploadTime finds a time there. It ignores the student's number and name.
+// UnusedDates returns the dates in a path that has no upload time. The student's number and name are not read as dates.
 func UnusedDates(path string, student Person) (dates []string) {
 	if used, err := UploadTime(path, time.UTC); err == nil && !used.IsZero() {
 		return nil // the platform knows better than the names that a student or a download has
