@@ -1,7 +1,7 @@
 # `make ci` runs all that CI runs. CONTRIBUTING.md says how long each check takes.
 
 # RELEASE is the newest release.
-RELEASE = 037236a7
+RELEASE = d031c00f
 
 # SCREENS are the packages that run a screen.
 SCREENS = ./ui $(addprefix ./ui/internal/,screen lessons class pictures)
