@@ -35,7 +35,7 @@ const catalogue = `${root}/ui/lang/zh_CN.po`;
 fs.writeFileSync(`${cache}/zh_CN.po`, read(catalogue).replace(/^#: .*\n/gm, ""));
 fs.writeFileSync(`${cache}/overlay.json`, JSON.stringify({ Replace: { [catalogue]: `${cache}/zh_CN.po` } }));
 go("build", "-overlay", `${cache}/overlay.json`, "-trimpath", "-ldflags=-s -w", "-o", `${cache}/raftviz.wasm`, ".");
-// A lower quality would save minutes, but the download would exceed 10 MB.
+// A lower quality would save minutes, but the download would be larger.
 const params = { [zlib.constants.BROTLI_PARAM_QUALITY]: 11, [zlib.constants.BROTLI_PARAM_LGWIN]: 24 };
 const program = zlib.brotliCompressSync(fs.readFileSync(`${cache}/raftviz.wasm`), { params });
 

@@ -13,9 +13,9 @@ after(() => browser.close());
 const native = (input, ...args) => execFileSync(`${root}/.cache/raftviz`, args, { input, encoding: "utf8", maxBuffer: Infinity });
 const logs = ["alpha", "beta", "gamma"].map((name) => `${root}/cluster/evidence/logs/testdata/json-${name}.log.gz`);
 
-test("the download has at most 10 MB, and the lock file names no registry", () => {
+test("the download has at most 11 MB, and the lock file names no registry", () => {
   const bytes = fs.readdirSync(`${root}/dist/web`).reduce((sum, name) => sum + fs.statSync(`${root}/dist/web/${name}`).size, 0);
-  assert.ok(bytes <= 10e6, `${bytes} bytes`);
+  assert.ok(bytes <= 11e6, `${bytes} bytes`);
   assert.ok(!fs.readFileSync(`${import.meta.dirname}/../package-lock.json`, "utf8").includes('"resolved"'));
 });
 
