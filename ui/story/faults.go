@@ -29,6 +29,27 @@ func (t *teller) crash() Line {
 	return ended(began, say.New("%v is down. The others are a majority, and %v still leads.", e.Node, t.lead.ID))
 }
 
+// withForgottenCommit adds to the line about a crash why the node's commit index has fallen. A new commit index alone needs no
+// fsync, so it is often lost. The line stays as it is if the node has lost the entries too.
+func (t *teller) withForgottenCommit(l Line) Line {
+	e, crashed := t.last(moment.Crashed, view.Crashed, view.Stopped)
+	if e == nil || l.Text == nil || l.began != crashed {
+		return l
+	}
+	was, n := t.step(crashed-1).View.Node(e.Node), t.Node(e.Node)
+	if was == nil || n.Up || n.Unknown.Has(view.FactDisk) || n.Commit >= was.Commit {
+		return l
+	}
+	switch keepsEntries := was.Commit <= n.Log.Last() && n.Log.Term(was.Commit) == was.Log.Term(was.Commit); {
+	case !keepsEntries || was.Commit > t.Committed.Index:
+	case n.Commit+1 == was.Commit:
+		l.Text = say.New("%s %v has only forgotten that entry %d is committed.", l.Text, n.ID, was.Commit)
+	default:
+		l.Text = say.New("%s %v has only forgotten that the entries %d to %d are committed.", l.Text, n.ID, n.Commit+1, was.Commit)
+	}
+	return l
+}
+
 // unanswered returns the last entry that a follower has on its disk, and was about to acknowledge when it crashed. n is
 // the follower before the crash. The result is nil if there is no such entry.
 func (t *teller) unanswered(n *view.Node) *raftpb.Entry {

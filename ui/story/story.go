@@ -89,7 +89,7 @@ func (t *teller) line() Line {
 	if !t.RunsRaft() {
 		return ongoing(t.at, t.deviation())
 	}
-	l := t.course()
+	l := t.withForgottenCommit(t.course())
 	if text := Taken(t.step(t.at)); text != nil {
 		l.Text = text
 	} else if text := t.snapshot(); text != nil {
@@ -133,7 +133,7 @@ func (t *teller) course() Line {
 	if told.Text != nil && told.began == t.at {
 		return told
 	}
-	for _, part := range []func() Line{t.newLeader, t.put, t.read, t.change, t.restart, t.heal, t.cut} {
+	for _, part := range []func() Line{t.newLeader, t.put, t.read, t.change, t.skippedChange, t.restart, t.heal, t.cut} {
 		if l := part(); l.Text != nil && (told.Text == nil || l.before(told)) {
 			told = l
 		}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -112,5 +113,53 @@ func TestEveryStepOfAScriptCanBeTold(t *testing.T) {
 				t.Error(text)
 			}
 		})
+	}
+}
+
+// lastTold returns the last line of the story after commands with semicolons between them.
+func lastTold(t *testing.T, script string) string {
+	t.Helper()
+	lines := slices.DeleteFunc(strings.Split(told(t, strings.Split(script, ";")...), "\n"), func(line string) bool {
+		return line == "" || strings.HasPrefix(line, ">")
+	})
+	return lines[len(lines)-1]
+}
+
+func TestStoryTellsOfASkippedChange(t *testing.T) {
+	t.Parallel()
+	const alone, three = "cluster nodes=1;settle;campaign 1;settle;", "cluster nodes=3;settle;campaign 1;settle;"
+	for script, want := range map[string]string{
+		alone + "remove 1;settle":                                                 "the last voter cannot be removed",
+		alone + "change ~1;settle":                                                "the last voter must stay a voter",
+		alone + "add 2 learner;settle;remove 1;settle":                            "the last voter cannot be removed",
+		three + "remove 2;settle;remove 3;settle;remove 1;settle":                 "the last voter cannot be removed",
+		three + "change -1 -2 -3;settle":                                          "the last voter cannot be removed",
+		alone + "remove 1;settle;put x 1;settle":                                  "x=1",
+		alone + "remove 1;settle;add 2 learner;until node(2).applied == 4;settle": "n2",
+	} {
+		if got := lastTold(t, script); !strings.Contains(got, want) {
+			t.Errorf("%s: the story ends with %q, want %q", script, got, want)
+		}
+	}
+}
+
+func TestStoryTellsOfAForgottenCommitIndex(t *testing.T) {
+	t.Parallel()
+	const elected = "cluster nodes=3;settle;campaign 1;settle;"
+	for script, want := range map[string]string{
+		"crash 2":                "n2 has only forgotten that entry 4 is committed.",
+		"crash 2 power":          "n2 has only forgotten that entry 4 is committed.",
+		"crash 1":                "n1 has only forgotten that entry 4 is committed.",
+		"crash 2;crash 3":        "n3 has only forgotten that entry 4 is committed.",
+		"fill 3;settle;crash 2":  "n2 has only forgotten that the entries 5 to 7 are committed.",
+		"stop 2":                 "",
+		"crash 2;put x 1;settle": "",
+		"crash 2;restart 2":      "",
+		"isolate 2;put x 1;settle;heal;until node(2).commit == 5;crash 2": "", // it loses the entry too
+	} {
+		got := lastTold(t, elected+script)
+		if !strings.HasSuffix(got, want) || strings.Contains(got, "forgotten") != (want != "") {
+			t.Errorf("%s: the story ends with %q, want %q", script, got, want)
+		}
 	}
 }

@@ -40,6 +40,9 @@ func (t teller) wholeTick() Caption {
 	if len(texts) == 0 {
 		texts = tick.Routine()
 	}
+	if story := t.skippedChange(); story != nil {
+		texts = append([]*say.Text{story}, texts...) // the tick's own news only say that the entry is committed
+	}
 	c := Caption{Topic: Tick, first: t.Say(texts[0])}
 	for _, text := range texts[1:] {
 		if !fits(c.first, c.optional, t.Say(text)) {
@@ -48,6 +51,16 @@ func (t teller) wholeTick() Caption {
 		c.optional = Sentences(c.optional, t.Say(text))
 	}
 	return c
+}
+
+// skippedChange returns the story if a node has skipped a committed membership change in the tick, and else nil.
+func (t teller) skippedChange() *say.Text {
+	in := t.about.in
+	refusals := in.Summary.RefusalsUpTo(in.At)
+	if n := len(refusals); !t.Narrates || n == 0 || refusals[n-1].Index == 0 || refusals[n-1].Step <= in.Tick.Before.Step {
+		return nil
+	}
+	return in.StoryAt(in.At).Text
 }
 
 // onlyTimers returns the caption of the command "tick": what its ticks have decided, and what waits now.

@@ -2,6 +2,7 @@ package truth
 
 import (
 	"slices"
+	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -180,7 +181,29 @@ func narratorMemberChecks() checks {
 		"%v has applied the change, and sends %v no new entries. Other members still have to apply it.": fact(func(s *statement) bool {
 			return leads(s.node(0)) && progressOf(s.node(0), s.nodeID(1)) == nil && stillHave(s, s.nodeID(1))
 		}),
-	}.and(narratorNewMemberChecks(), wording("%s"))
+	}.and(narratorNewMemberChecks(), narratorSkippedChangeChecks(), wording("%s"))
+}
+
+func narratorSkippedChangeChecks() checks {
+	const skipped = "%v has skipped %q: %s."
+	rejection := func(s *statement, holds func(*view.Event) bool) bool {
+		e, _ := s.lastEvent(func(e *view.Event) bool {
+			if e.Kind != view.ConfigRejected || e.Node != s.nodeID(0) {
+				return false
+			}
+			cc, err := view.DecodeConfChange(e.Subject.(*raftpb.Entry))
+			return err == nil && view.SayConfChange(cc).String() == s.text(1) && holds(e)
+		})
+		return e != nil
+	}
+	leavesNoVoter := general("confchange.Changer.apply", func(s *statement) bool {
+		return rejection(s.after(skipped), func(e *view.Event) bool { return strings.Contains(e.Reason.String(), "removed all voters") })
+	})
+	return checks{
+		skipped:                            fact(func(s *statement) bool { return rejection(s, func(*view.Event) bool { return true }) }),
+		"the last voter cannot be removed": leavesNoVoter,
+		"the last voter must stay a voter": leavesNoVoter,
+	}
 }
 
 func narratorNewMemberChecks() checks {
@@ -230,7 +253,9 @@ func narratorFaultChecks() checks {
 		return s.node(0).Up && s.node(0).Lead == 0 && s.lastRestart(s.nodeID(0)) != nil
 	}
 	return checks{
-		"%v is down. The others are a majority, and %v still leads.": fact(func(s *statement) bool { return !s.node(0).Up && s.leadsMajority(s.node(1)) }),
+		"%v is down. The others are a majority, and %v still leads.":        fact(func(s *statement) bool { return !s.node(0).Up && s.leadsMajority(s.node(1)) }),
+		"%s %v has only forgotten that entry %d is committed.":              fact(func(s *statement) bool { return s.forgotCommit(s.node(1), s.number(2), s.number(2)) }),
+		"%s %v has only forgotten that the entries %d to %d are committed.": fact(func(s *statement) bool { return s.forgotCommit(s.node(1), s.number(2), s.number(3)) }),
 		"%v has crashed before its stage %v. The others are a majority, and %v still leads.": fact(func(s *statement) bool {
 			_, at := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.Crashed && e.Node == s.nodeID(0) })
 			return !s.node(0).Up && s.before(s.step(at), s.nodeID(0)).Stage == s.args[1] && s.leadsMajority(s.node(2))
@@ -249,6 +274,13 @@ func narratorFaultChecks() checks {
 		}),
 		"%v has caught up: it has applied all committed entries.": fact(func(s *statement) bool { return s.node(0).Up && s.node(0).Applied >= s.highestCommit() }),
 	}
+}
+
+// forgotCommit checks that a node is down and still has some committed entries, but knew only before that they are committed.
+func (s *statement) forgotCommit(n *view.Node, first, last uint64) bool {
+	was := s.newestStep(func(step *view.Step) bool { return step.View.Node(n.ID).Up }).View.Node(n.ID)
+	e := &raftpb.Entry{Term: was.Log.Term(last), Index: last}
+	return !n.Up && n.Commit == first-1 && was.Commit == last && savedEntry(n, e) && s.isCommittedEntry(e)
 }
 
 // crashedBeforeAnswer checks that a node is down with an entry on its disk, and has not acknowledged it since it got it.
