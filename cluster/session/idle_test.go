@@ -3,6 +3,8 @@ package session
 import (
 	"strings"
 	"testing"
+
+	"raftviz/cluster/view"
 )
 
 const afterPut = "cluster seed=1;settle;campaign 1;settle;put x 1;settle"
@@ -91,5 +93,53 @@ func BenchmarkLongestTrialOfNext(b *testing.B) {
 		if _, isIdle := nextUnlessIdle(b, s); !isIdle {
 			b.Fatal("there was no trial at step", s.At())
 		}
+	}
+}
+
+func TestAnIdleClusterGoesThroughItsHeartbeatsWithOneReplay(t *testing.T) {
+	t.Parallel()
+	for _, lines := range []string{afterPut, afterPut + ";crash 2", afterPut + ";next", afterPut + ";run 700;next"} {
+		s := ranLines(t, lines)
+		for press := range 8 {
+			before := s.At()
+			output, err := s.Do("next", UnlessIdle, ThenHeartbeats)
+			_, isIdle := output.(Idle)
+			isTake := func(at int) bool { return s.Lab().Step(at).Kind == view.KindTake }
+			if err != nil || !isIdle || s.At() == before || !isTake(s.At()) {
+				t.Fatalf("%s: press %d goes from step %d to %d: %v, %v", lines, press, before, s.At(), output, err)
+			}
+			for at := before + 1; at < s.At(); at++ {
+				if isTake(at) {
+					t.Errorf("%s: press %d passes the Ready of step %d", lines, press, at)
+				}
+			}
+			s.Progress(func(int, int) error { t.Fatal("another replay has begun"); return nil })
+		}
+		saved, _ := s.Saved()
+		if replay := ranLines(t, strings.ReplaceAll(strings.TrimSpace(saved), "\n", ";")); replay.At() != s.At() {
+			t.Errorf("%s: the saved session has %d steps, want %d", lines, replay.At(), s.At())
+		}
+	}
+}
+
+func TestNewsAfterHeartbeatsAreNotPassed(t *testing.T) {
+	t.Parallel()
+	for _, line := range []string{"put y 2", "isolate 2", "crash 1"} {
+		s := ranLines(t, afterPut)
+		_, _ = s.Do("next", UnlessIdle, ThenHeartbeats)
+		mustDo(t, s, line)
+		output, err := s.Do("next", UnlessIdle, ThenHeartbeats)
+		if _, isIdle := output.(Idle); err != nil || isIdle || s.Lab().Step(s.At()).NewReady() == nil {
+			t.Errorf("%s: next ends in step %d with %v, %v; want a new Ready", line, s.At(), output, err)
+		}
+	}
+}
+
+func TestTheWayBackToTheNewestStepMakesNoHeartbeats(t *testing.T) {
+	t.Parallel()
+	s := ranLines(t, afterPut+";back 2")
+	newest := s.Lab().Len() - 1
+	if _, err := s.Do("next", UnlessIdle, ThenHeartbeats); err != nil || s.At() != newest {
+		t.Errorf("next ends in step %d with %v, want step %d", s.At(), err, newest)
 	}
 }

@@ -1,6 +1,8 @@
 package session
 
 import (
+	"slices"
+
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 )
@@ -22,6 +24,7 @@ func (s *Session) nextRecorded(c command.Command, options []Option) (say.Sayer, 
 	if text, idle := b.lab.Idle(to); idle {
 		return say.Line("%s", text), nil
 	}
+	options = slices.DeleteFunc(slices.Clone(options), func(o Option) bool { return o == ThenHeartbeats }) // the command has moved already
 	return s.next(command.Command{Spec: c.Spec, Args: command.Args{"COUNT": missing}}, options)
 }
 

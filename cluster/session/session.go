@@ -65,6 +65,9 @@ const (
 	// UntilFlood ends "settle", "run" and "until" with an error if two nodes keep answering each other with the same
 	// messages. It is for a command that a user gives by hand. It has no effect in an attempt or in a live cluster.
 	UntilFlood
+	// ThenHeartbeats goes with UnlessIdle. If the idle cluster has no work left, "next" runs it to its next Ready, although
+	// that has only heartbeats.
+	ThenHeartbeats
 )
 
 // redone marks a command that "redo" runs. Like any replay, it does not stop at breakpoints.

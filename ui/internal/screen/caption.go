@@ -1,6 +1,8 @@
 package screen
 
 import (
+	"cmp"
+
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -64,10 +66,10 @@ func (labMode) tell(m *Model, _ int) {
 
 // whatIdleCanDo names the keys that change an idle cluster.
 func whatIdleCanDo(m *Model) string {
-	if m.offersKey(act.Put) && m.Allows(act.Put.Name()) {
-		return m.F("Press %s to write a key, or %s to watch the heartbeats.", m.KeyOf(act.Put), m.KeyOf(act.Play))
+	if m.offersKey(act.Put) && m.Allows(act.Put.Name()) && tickAdvice(m) != "" {
+		return m.F("Press %s to write a key, or %s for a whole tick.", m.KeyOf(act.Put), m.KeyOf(act.NextTick))
 	}
-	return m.F("Press %s to watch the heartbeats.", m.KeyOf(act.Play))
+	return cmp.Or(tickAdvice(m), m.F("Press %s to watch the heartbeats.", m.KeyOf(act.Play)))
 }
 
 // showNews names the events of the mode's news in the status row, unless that row has another text. So a reader sees

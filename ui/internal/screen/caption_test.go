@@ -8,6 +8,7 @@ import (
 
 	"raftviz/cluster/script"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/screen/screentest"
 )
 
 const electedScript = "cluster seed=1\nuntil leader != 0\nsettle\n"
@@ -20,17 +21,16 @@ func (s *screen) caption(text string) {
 	}
 }
 
-func TestTheKeyForTheNextReadyLeavesAnIdleClusterAlone(t *testing.T) {
+func TestTheKeyForTheNextReadyShowsTheHeartbeatsOfAnIdleCluster(t *testing.T) {
 	s := openNarrated(t, electedScript)
-	at, saved := s.M.at, s.M.state.Commands
-	for _, key := range []string{")", ")", "2", ")"} {
-		s.Press(key)
-		s.caption("The cluster is idle.")
-		s.caption("Press p to write a key")
+	for _, node := range []string{"n3", "n1", "n2", "n3"} {
+		s.Press(")")
+		s.caption("The cluster is idle. " + node + " has taken a Ready that has only heartbeats")
+		s.caption("Press p to write a key, or . for a whole tick.")
+		s.Shows("MsgHeartbeat")
 	}
-	if s.M.trace.newest() != at || s.M.unsaved || len(s.M.state.Commands) != len(saved) {
-		t.Errorf("the cluster is at step %d, want %d; its commands are %q", s.M.trace.newest(), at, s.M.state.Commands)
-	}
+	s.Press("S")
+	at := s.M.at
 	if s.Do("next"); s.M.at != at+320 {
 		t.Errorf("the command has made %d steps, want 320", s.M.at-at)
 	}
@@ -144,4 +144,38 @@ func TestTheFirstStepHasNoListOfStarts(t *testing.T) {
 	s := openNarrated(t, electedScript)
 	s.Press("{")
 	s.hides("empty disk")
+}
+
+func TestTheKeyForTheNextReadyMovesTheClockOfASingleNode(t *testing.T) {
+	s := openNarrated(t, "cluster nodes=1\nuntil leader != 0\nsettle\n")
+	before := s.M.view().Tick
+	if s.Press(")"); s.M.view().Tick == before {
+		t.Errorf("the clock stays at tick %d", before)
+	}
+	s.caption("The cluster is idle.")
+}
+
+func TestAPutWaitsForTheKeysBeforeIt(t *testing.T) {
+	s := openNarrated(t, electedScript)
+	s.M.running = &running{line: "next"}
+	for _, k := range screentest.KeyPresses("p", "enter", "enter") {
+		s.M.Update(k)
+	}
+	s.Send(func() { s.M.running = nil })
+	s.Status("put x 1", "")
+}
+
+func TestTheCaptionSaysWhyAChangeIsSkipped(t *testing.T) {
+	for _, keys := range []string{"S", "))", "."} {
+		s := openNarrated(t, electedScript+"remove 1\nsettle\nremove 2\nsettle\n")
+		s.Do("remove 3")
+		s.Press(keys)
+		s.caption("the last voter cannot be removed")
+	}
+}
+
+func TestTheCaptionSaysWhatACrashHasForgotten(t *testing.T) {
+	s := openNarrated(t, electedScript)
+	s.Do("crash 2")
+	s.Status("crash 2", "n2 has only forgotten that entry 4 is committed.")
 }

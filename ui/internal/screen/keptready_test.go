@@ -26,8 +26,7 @@ func TestAnIdleClusterKeepsTheLastReadyThatDidSomething(t *testing.T) {
 			}
 		}
 		keeps()
-		s.Press(")")
-		keeps()
+		s.Press(")") // it shows a heartbeat, which the player skims again
 		s.Press("P")
 		for range 20 {
 			s.PlayNext()

@@ -35,7 +35,7 @@ type Model struct {
 	lastPut dialog.Put
 	// overlay is the open prompt, dialog or menu, nil for none.
 	overlay overlay
-	// stoodStill is set if the last command has stopped the clock of an idle cluster.
+	// stoodStill is set if the last command has found the cluster idle.
 	stoodStill bool
 	// dragging is set while the mouse drags on the timeline.
 	dragging bool

@@ -38,7 +38,7 @@ func whyBusyWithOther(m *Model) string {
 	return WhyBusy(m)
 }
 
-// nextReady goes to the next Ready, unless the cluster is idle. A live cluster that runs only pauses.
+// nextReady goes to the next Ready. Heartbeats count only in an idle cluster. A live cluster that runs only pauses.
 func nextReady(m *Model) {
 	switch {
 	case m.clusterRuns() && !m.Past():
@@ -46,7 +46,7 @@ func nextReady(m *Model) {
 	default:
 		from, newest := m.at, m.trace.newest()
 		m.Pause()
-		m.runLine("next", false, session.UnlessIdle)
+		m.runLine("next", false, session.UnlessIdle, session.ThenHeartbeats)
 		if mayMove(m) && m.page != frame.DiskPage && m.page != frame.ReportPage { // these do not follow the steps at once
 			t := &m.transit
 			t.to, t.newest = m.at, newest

@@ -199,7 +199,7 @@ func TestANarrowBoxMarksWhatACrashHasLost(t *testing.T) {
 	s.Shows("✗ WAL", "✗ kv")
 }
 
-func TestTheKeyForTheNextReadyLeavesAnIdleLiveClusterAlone(t *testing.T) {
+func TestTheKeyForTheNextReadyShowsTheHeartbeatsOfAnIdleLiveCluster(t *testing.T) {
 	t.Parallel()
 	c, err := startLiveWith(100) // the first key runs the cluster for two election timeouts
 	if err != nil {
@@ -219,14 +219,15 @@ func TestTheKeyForTheNextReadyLeavesAnIdleLiveClusterAlone(t *testing.T) {
 	s.Resize(120, 36)
 	s.Wait(m.Init())
 	s.Press(")")
-	steps := c.Lab().Len()
-	for range 3 {
-		s.caption("The cluster is idle.")
-		if s.Press(")"); c.Lab().Len() != steps {
-			t.Fatalf("the cluster has %d steps, want %d", c.Lab().Len(), steps)
-		}
-	}
 	s.caption("The cluster is idle.")
+	for range 3 {
+		before := s.M.at
+		if s.Press(")"); s.M.at == before {
+			t.Fatalf("the screen stays at step %d", before)
+		}
+		s.caption("The cluster is idle.")
+		s.caption("only heartbeats")
+	}
 }
 
 // The messages of the last stage arrive while the cluster is paused.

@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"cmp"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/act"
@@ -26,14 +27,20 @@ func WhyBusy(m *Model) string {
 
 // whyNoChange returns why no command can change the cluster now, "" if one can. A live cluster can
 // be changed only at its newest step.
-func whyNoChange(m *Model) string {
+func whyNoChange(m *Model) string { return cmp.Or(whyUnchangeable(m), WhyBusy(m)) }
+
+// whyNoPut is whyNoChange for the form of a put, whose command can wait for the keys before it.
+func whyNoPut(m *Model) string { return cmp.Or(whyUnchangeable(m), whyBusyWithOther(m)) }
+
+// whyUnchangeable returns why no command can change the cluster at the shown step, "" if one can.
+func whyUnchangeable(m *Model) string {
 	if why := whyFixed(m); why != "" {
 		return why
 	}
 	if m.mode.Traits().realTime && m.Past() {
 		return m.F("this is step %d; a live cluster changes only at its newest step, %s shows it", m.at, m.KeyOf(act.Leave))
 	}
-	return WhyBusy(m)
+	return ""
 }
 
 // whyNoStep returns why the key "step" can do nothing now, "" if it can. While the screen plays, this key

@@ -204,7 +204,9 @@ func (n *narrator) tell(m *Model, before int) {
 			return
 		}
 	case subject.Idle:
-		advice = n.whatNext(m, true)
+		if !m.situation().ShowsIdleHeartbeats(m.arrival()) || m.hasFault() {
+			advice = n.whatNext(m, true)
+		}
 	case subject.Example, subject.Story:
 		n.noteSaid(cmp.Or(own, sentence), m.at)
 		advice = n.advice(m, now.Ended, routine)
@@ -289,13 +291,23 @@ func hasStepped(m *Model) bool {
 	return line == m.nextStep(1) || subject.GoesByReady(line) || ranOneStep
 }
 
+// hasFault reports whether a node waits for its restart, or a link for its repair.
+func (m *Model) hasFault() bool {
+	down, _ := m.nodeToRestart()
+	return down != 0 || hasCutLinks(m.view())
+}
+
+func hasCutLinks(v *view.View) bool {
+	return v.Links != nil && len(v.Links.Cut)+len(v.Links.Groups) > 0
+}
+
 // whatNext proposes what the user can do when nothing new happens by itself. routine is set if the user has read the
 // news, and watches heartbeats.
 func (n *narrator) whatNext(m *Model, routine bool) string {
 	v := m.view()
 	down, isClear := m.nodeToRestart()
-	switch l := v.Links; {
-	case l != nil && len(l.Cut)+len(l.Groups) > 0:
+	switch {
+	case hasCutLinks(v):
 		return m.F("Press %s and then h to heal every link, and %s to play on.", m.KeyOf(act.Faults), m.KeyOf(act.Play))
 	case !isClear && m.mustSelect(down):
 		return m.F("Select %v with %s. Then press %s to restart it, and %s to play on.", down, m.KeyOf(act.NextNode), m.KeyOf(act.Restart), m.KeyOf(act.Play))

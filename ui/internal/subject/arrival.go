@@ -2,6 +2,7 @@ package subject
 
 import (
 	"raftviz/cluster/command"
+	"raftviz/cluster/view"
 )
 
 // Arrival is how the user has come to the shown step.
@@ -9,7 +10,7 @@ type Arrival struct {
 	// Line is the last command, "" for none. ByKey is set if the user has not typed it.
 	Line  string
 	ByKey bool
-	// StoodStill is set if it has stopped the clock of an idle cluster.
+	// StoodStill is set if it has found the cluster idle, without waiting for two election timeouts.
 	StoodStill bool
 }
 
@@ -38,4 +39,9 @@ func (s Steps) EndedIdle(a Arrival) bool {
 	}
 	_, idle := s.Lab.Idle(s.At)
 	return idle || a.StoodStill
+}
+
+// ShowsIdleHeartbeats reports whether "next" has gone to a Ready with heartbeats, because the cluster is idle.
+func (s Steps) ShowsIdleHeartbeats(a Arrival) bool {
+	return s.EndedIdle(a) && s.ownStep().Kind == view.KindTake && s.ownStep().NewReady() == nil
 }

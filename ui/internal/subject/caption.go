@@ -60,7 +60,7 @@ func (s Subject) Caption(v Voice) Caption {
 		return t.wholeTick()
 	}
 	if s.in.EndedIdle(v.Arrival) {
-		return Caption{Idle, t.idle(), cmp.Or(t.endOfRead(), v.News), ""}
+		return t.noWork()
 	}
 	if ready := t.ready(); ready != "" {
 		return Caption{Topic: Ready, first: Sentences(t.withStage(ready), t.endOfRead())}
@@ -81,6 +81,14 @@ func (s Subject) Caption(v Voice) Caption {
 		return Caption{}
 	}
 	return Caption{Topic: Step, first: step}
+}
+
+// noWork returns the caption of an idle cluster.
+func (t teller) noWork() Caption {
+	if in := t.about.in; in.ShowsIdleHeartbeats(t.Arrival) {
+		return Caption{Topic: Idle, first: Sentences(t.idle(), t.sayStep(in.ownStep()))}
+	}
+	return Caption{Idle, t.idle(), cmp.Or(t.endOfRead(), t.News), ""}
 }
 
 // Text returns the caption, and then an advice, which can be "".
