@@ -347,3 +347,14 @@ func TestNobodyInAClassPresentsFromTheList(t *testing.T) {
 		user.Lacks("p present")
 	}
 }
+
+func TestEnterAloneEndsNoClassAndNoAttempt(t *testing.T) {
+	c := openTaskClass(t)
+	c.student.Press("a")
+	c.tells("leave the task?", "tick 1", "walk tour")
+	if c.student.Press("enter"); !c.student.M.HasUnsavedMoves() {
+		t.Error("the student's moves are lost")
+	}
+	c.teacher.Press("q")
+	c.teacher.Shows("end the class?", "▸ n  stay here")
+}

@@ -84,14 +84,14 @@ func (p *presenter) Quit(m *screen.Model) {
 		p.Role.Quit(m)
 		return
 	}
-	m.OpenMenu(screen.Menu{Title: m.F("end the class? students connected: %d", students), Items: func(m *screen.Model) []screen.Item {
+	m.AskBeforeLoss(m.F("end the class? students connected: %d", students), func(m *screen.Model) []screen.Item {
 		end := screen.Item{Key: "y", Does: m.T("end the class for everybody"), Act: (*screen.Model).End}
 		if waiting == 0 {
 			return []screen.Item{end}
 		}
 		end.Does = m.F("end it, and lose the solutions that are not handed in: %d", waiting)
 		return []screen.Item{p.hall.rosterItem(m), end}
-	}})
+	})
 }
 
 // classItems returns the menu of the class: what the students do.

@@ -202,7 +202,7 @@ func askBeforeLoss(m *screen.Model, leave screen.Action) {
 		items = append(items, screen.Item{Key: "s", Does: m.T("save it as a script first"), Line: "save ", Complete: true})
 	}
 	m.Pause()
-	m.OpenMenu(screen.Menu{Title: m.T("leave the task?"), Items: func(*screen.Model) []screen.Item { return items }})
+	m.AskBeforeLoss(m.T("leave the task?"), func(*screen.Model) []screen.Item { return items })
 }
 
 func (l *lessonMode) PlayMoves(m *screen.Model, moves string, student int) {

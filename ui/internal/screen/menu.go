@@ -3,6 +3,7 @@ package screen
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -73,6 +74,15 @@ func openMenu(title say.Word, items func(m *Model) []Item) Action {
 
 // OpenMenu shows a menu above the screen. It must have at least one item.
 func (m *Model) OpenMenu(menu Menu) { m.overlay = &menu }
+
+// AskBeforeLoss opens a menu with an item that loses something. It adds an item that does nothing, and selects that one. So
+// enter alone loses nothing.
+func (m *Model) AskBeforeLoss(title string, items func(m *Model) []Item) {
+	withStay := func(m *Model) []Item {
+		return append(slices.Clip(items(m)), Item{Key: "n", Does: m.T("stay here"), Act: func(*Model) {}})
+	}
+	m.OpenMenu(Menu{Title: title, Items: withStay, At: math.MaxInt})
+}
 
 // shownItems returns the items without those that a task forbids. If it forbids all, they stay and say so.
 func (me *Menu) shownItems(m *Model) []Item {
@@ -195,7 +205,7 @@ func (me *Menu) wheel(m *Model, by int) {
 		by /= wheelRows
 	}
 	items := me.shownItems(m)
-	me.At, me.refused = min(max(me.At+by, 0), len(items)-1), ""
+	me.At, me.refused = min(max(me.selected(items)+by, 0), len(items)-1), ""
 	switch {
 	case !items[me.At].IsHeading:
 	case by < 0 && me.At > 0:
@@ -392,7 +402,7 @@ func leaveOrAsk(m *Model) {
 	if m.quits() {
 		title, does, leave = m.T("quit without saving?"), m.T("quit: the session is lost"), (*Model).End
 	}
-	m.OpenMenu(Menu{Title: title, Items: func(m *Model) []Item {
+	m.AskBeforeLoss(title, func(m *Model) []Item {
 		if names := m.otherUnsavedBranches(); names != nil {
 			loss := m.F("leave: the branch %s is lost", names[0])
 			if len(names) > 1 {
@@ -408,7 +418,7 @@ func leaveOrAsk(m *Model) {
 			{Key: "y", Does: does, Act: leave},
 			{Key: "s", Does: m.T("save it as a script first"), Line: "save ", Complete: true, disabled: cmp.Or(WhyBusy(m), whyNoFiles(m), Unless(showsWork, m.T("first go back to your cluster")))},
 		}
-	}})
+	})
 }
 
 // anyWork reports whether the user loses something on this screen, or on those below it, when the program ends.

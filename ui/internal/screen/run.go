@@ -93,6 +93,9 @@ func (m *Model) loop(ctx context.Context, options ...tea.ProgramOption) error {
 		err = closing
 	}
 	failed := s.Err()
+	if wasNotAsked := s.Top().interrupted || err != nil; wasNotAsked && failed == nil {
+		s.rescue(os.Stderr)
+	}
 	for _, other := range s.open {
 		if other != m { // a lesson can have replaced the first screen
 			err = cmp.Or(err, other.Close())

@@ -37,6 +37,8 @@ type stacked struct {
 	// the user leaves this one.
 	wants *Options
 	left  bool
+	// interrupted is set if the user has ended the program with ctrl-c, which asks no question.
+	interrupted bool
 	// failure is the error with which the screen closes if no cluster could be started.
 	failure error
 }

@@ -1,0 +1,87 @@
+//go:build unix
+
+package screen
+
+import (
+	"cmp"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"syscall"
+	"testing"
+
+	"raftviz/ui/config"
+	"raftviz/ui/internal/screen/screentest"
+)
+
+func TestEnterAloneLosesNothing(t *testing.T) {
+	p := openAtHome(t, 80, 24)
+	p.Press("esc")
+	p.Do("tick 1")
+	first := p.M
+	p.Press("q")
+	p.Shows("quit without saving?")
+	if _, cmd := p.Update(screentest.KeyPresses("enter")[0]); cmd != nil {
+		t.Fatalf("enter sends %T", cmd())
+	}
+	p.Lacks("quit without saving?")
+
+	p.Do("examples election")
+	p.Do("crash 1")
+	p.Press("q")
+	p.Shows("leave without saving?")
+	if p.Press("enter"); p.M == first {
+		t.Error("enter has closed the screen")
+	}
+}
+
+func TestASessionThatEndsWithoutAQuestionCanBeOpenedAgain(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		screentest.Ending
+		wantFiles int
+	}{
+		"ctrl-c":              {screentest.Ending{Before: ":tick 1 7\r", Shown: "ticked", Keys: "\x03"}, 1},
+		"in the question":     {screentest.Ending{Before: ":tick 1 7\rq", Shown: "quit without saving?", Keys: "\x03"}, 1},
+		"on a covered screen": {screentest.Ending{Before: ":tick 1 7\r:examples election\r", Shown: "playing", Keys: "\x03"}, 1},
+		"SIGHUP":              {screentest.Ending{Before: ":tick 1 7\r", Shown: "ticked", Signal: syscall.SIGHUP, Code: 128 + int(syscall.SIGHUP)}, 1},
+		"without work":        {screentest.Ending{Keys: "\x03"}, 0},
+		"after the question":  {screentest.Ending{Before: ":tick 1 7\rq", Shown: "quit without saving?", Keys: "y"}, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			program, state := screentest.Program("raftviz"), t.TempDir()
+			program.Env = append(program.Env, "XDG_STATE_HOME="+state)
+			tm := screentest.InTerminal(t, program)
+			tm.Wait("n1 ● follower")
+			c.End(t, tm)
+			named := regexp.MustCompile(`raftviz --script (\S+)`).FindAllStringSubmatch(tm.NewOutput(), -1)
+			if files, _ := filepath.Glob(state + "/raftviz/unsaved/*"); len(named) != c.wantFiles || len(files) != c.wantFiles {
+				t.Fatalf("the output names %q, and the files are %q; want %d", named, files, c.wantFiles)
+			}
+			for _, line := range named {
+				if text, err := os.ReadFile(line[1]); !strings.Contains(string(text), "\ntick 1 7\n# end: ") {
+					t.Errorf("%s has %q, %v", line[1], text, err)
+				}
+			}
+		})
+	}
+}
+
+func TestOnlyTheNewestRescuedSessionsStay(t *testing.T) {
+	s := withFlags(t)
+	dir := config.StateFile("unsaved")
+	oldest := filepath.Join(dir, "20000101-000000-1.raft")
+	if err := cmp.Or(os.MkdirAll(dir, 0o700), os.WriteFile(oldest, nil, 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	for range keptRescues {
+		if _, err := s.M.rescue(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if files, _ := filepath.Glob(dir + "/*"); len(files) != keptRescues || files[0] == oldest {
+		t.Errorf("the files are %q", files)
+	}
+}
