@@ -82,7 +82,7 @@ func newEvaluator(text string, options ...expr.Option) (e *evaluator, err error)
 	e = &evaluator{reader: reader{used: make(map[string]bool), nodes: make(map[view.NodeID]cached), readies: make(map[view.NodeID][]*ready)}}
 	e.machine.MemoryBudget = math.MaxUint // e.budget has the limits
 	if e.program, err = e.budget.compile(text, &e.reader, options...); err != nil {
-		return nil, explainCompile(err)
+		return nil, explainCompile(text, err)
 	}
 	if e.reader.uncalled > 0 {
 		return nil, say.Errorf("ready and readies need a node, as in ready(2)")

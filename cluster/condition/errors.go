@@ -12,26 +12,37 @@ import (
 )
 
 // explainCompile returns a compile error of expr in one line, in the words of the reference page.
-func explainCompile(err error) error {
+func explainCompile(text string, err error) error {
 	if errors.Is(err, errComplex) {
 		return err
 	}
 	var at *file.Error
 	if !errors.As(err, &at) {
-		return notBoolean(strings.TrimPrefix(err.Error(), "expected bool, but got "))
+		return notBoolean(text, strings.TrimPrefix(err.Error(), "expected bool, but got "))
 	}
 	return atColumn(at.Column, rephrase(at.Message))
 }
 
 // notBoolean returns the error for a condition whose value has another Go type.
-func notBoolean(goType string) error {
+func notBoolean(text, goType string) error {
 	switch {
 	case strings.HasPrefix(goType, "*"):
 		return say.Errorf(`a condition must be true or false; compare a field of this value, or add "!= nil"`)
 	case plainTypes(goType) == "list":
 		return say.Errorf("a condition must be true or false; compare the length of this list, as in len(…) > 0")
 	}
-	return say.Errorf("a condition must be true or false, not %s", plainTypes(goType))
+	name, value := plainTypes(goType), cutToken(text)
+	if strings.ContainsAny(value, "?|;") { // these bind less than a comparison
+		value = "(" + value + ")"
+	}
+	example := value + " != 0"
+	switch name {
+	case "string":
+		example = value + ` == "…"`
+	case "map":
+		example = "len(" + value + ") > 0"
+	}
+	return say.Errorf("a condition must be true or false, not %s; compare it, as in %s", name, example)
 }
 
 var (
@@ -59,6 +70,7 @@ var (
 	unknownField = regexp.MustCompile(`^type (\S+) has no field (.+)$`)
 	unexpected   = regexp.MustCompile(`^unexpected token \w+\("(.*)"\)`)
 	aboutTypes   = regexp.MustCompile(`^(invalid operation|invalid argument|builtin)\b`)
+	numberAsBool = regexp.MustCompile(`^invalid operation: (!|not|&&|and|\|\||or) \(mismatched types? .*\bint\b`)
 	badArgument  = regexp.MustCompile(`^cannot use (\S+) as argument \(type (\S+)\) to call (\w+) ?$`)
 )
 
@@ -99,8 +111,16 @@ func rephrase(message string) *say.Text {
 		}
 		return say.New("%s has no field %q", plainTypes(m[1]), cutToken(m[2]))
 	}
+	return rephraseTypes(message)
+}
+
+// rephraseTypes is rephrase for a message that can be about wrong types.
+func rephraseTypes(message string) *say.Text {
 	if aboutTypes.MatchString(message) {
 		message = plainTypes(message)
+	}
+	if numberAsBool.MatchString(message) {
+		return say.New("%s; compare the number first, as in leader != 0", oneLine(message))
 	}
 	return say.New("%s", oneLine(message))
 }
