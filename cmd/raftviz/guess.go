@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"os"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -79,6 +80,9 @@ func unknownCommand(root *cobra.Command, args []string) error {
 	return say.Errorf("unknown command %q; raftviz run FILE runs a script, raftviz --help lists the commands", args[0])
 }
 
+// evidenceName matches the usual names of logs and recordings.
+var evidenceName = regexp.MustCompile(`\.(log|raftrec|gz|zst|xz)$`)
+
 // commandHint says what such arguments can mean, nil for nothing.
 func commandHint(root *cobra.Command, args []string) say.Sayer {
 	word := strings.ToLower(args[0])
@@ -91,10 +95,12 @@ func commandHint(root *cobra.Command, args []string) say.Sayer {
 	switch {
 	case isLesson, strings.HasSuffix(word, ".md"):
 		return didYouMean("raftviz walk " + command.Quote(args[0]))
-	case statErr == nil && info.IsDir(), strings.HasSuffix(word, ".log"):
+	case statErr == nil && info.IsDir(), evidenceName.MatchString(word):
 		return didYouMean("raftviz open " + command.Quote(args[0]))
+	case strings.Contains(word, ":") && statErr != nil:
+		return nil // probably an address
 	case statErr == nil, strings.ContainsAny(word, "./"):
-		return nil // probably a script
+		return say.New("raftviz --script %[1]s opens it on the screen, and raftviz run %[1]s runs it without one", command.Quote(args[0]))
 	case numberErr == nil:
 		return didYouMean("raftviz --nodes " + word)
 	}
