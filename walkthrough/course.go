@@ -78,10 +78,17 @@ func (c *Course) Find(name string) *Lesson {
 
 // Find returns the lesson that a name means, and its course. The name is that of a lesson of the program's own
 // course, a file, or a folder. In a folder, Find chooses the first unfinished lesson, or the first one if all are
-// finished. If a lesson and a folder have the same name, it returns the lesson. For a file, the course is nil.
+// finished. If a lesson and a folder have the same name, it returns the lesson. For a file, the course is nil. Any other
+// name can be a word in the title of one lesson.
 func Find(language, name string, p *Progress) (*Course, *Lesson, error) {
 	own := Own(language)
-	if info, err := os.Stat(name); err != nil || !info.IsDir() || own.Find(name) != nil {
+	info, err := os.Stat(name)
+	if err != nil && own.Find(name) == nil {
+		if found := own.search(name); len(found) == 1 {
+			return own, found[0], nil
+		}
+	}
+	if err != nil || !info.IsDir() || own.Find(name) != nil {
 		return own.Open(name, nil)
 	}
 	c, err := OpenDir(name)
@@ -102,7 +109,11 @@ func FindOwn(language, name string, _ *Progress) (*Course, *Lesson, error) {
 	if l := own.Find(name); l != nil {
 		return own, l, nil
 	}
-	return nil, nil, say.Errorf("walk: there is no lesson %q; lessons are %s", name, own.Names())
+	found := own.search(name)
+	if len(found) == 1 {
+		return own, found[0], nil
+	}
+	return nil, nil, say.Errorf("walk: there is no lesson %q; %s", name, own.suggest(found))
 }
 
 // In returns the lesson in another language. It returns the lesson itself if there is none with the same steps and the
@@ -133,7 +144,7 @@ func (c *Course) Open(name string, stdin io.Reader) (*Course, *Lesson, error) {
 		return c, l, nil
 	}
 	if _, err := os.Stat(name); err != nil && name != "-" && filepath.Ext(name) != ".md" {
-		return nil, nil, say.Errorf("walk: there is no lesson %q, and no such file; lessons are %s", name, c.Names())
+		return nil, nil, say.Errorf("walk: there is no lesson %q, and no such file; %s", name, c.suggest(c.search(name)))
 	}
 	l, err := Open(name, stdin)
 	return nil, l, err

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"testing"
 	"unicode"
 
@@ -219,5 +220,29 @@ func TestEachLessonIsInOneGroupAfterThoseThatItNeeds(t *testing.T) {
 	want := say.Each(c.All(), func(l *Lesson) string { return l.Name })
 	if !slices.Equal(slices.Sorted(slices.Values(names)), slices.Sorted(slices.Values(want))) {
 		t.Errorf("the groups have %v, want each of %v once", names, want)
+	}
+}
+
+func TestAWordOfItsTitleFindsALesson(t *testing.T) {
+	for _, find := range []func(string, string, *Progress) (*Course, *Lesson, error){Find, FindOwn} {
+		for _, c := range []struct{ language, word, want string }{
+			{"en", "partition", "minority"}, {"en", "Partitions", "minority"}, {"en", "linearizable", "reads"}, {"en", "figure 8", "figure8"},
+			{"en", "Election", "election"}, {"en", "read", "reads"}, {"en", "snapshots", "snapshot"},
+			{"zh", "partition", "minority"}, {"zh", "分区", "minority"},
+		} {
+			if course, l, err := find(c.language, c.word, nil); err != nil || l != Own(c.language).Find(c.want) || course == nil {
+				t.Errorf("%s: %q does not find %s: %v", c.language, c.word, c.want, err)
+			}
+		}
+		for word, want := range map[string]string{
+			"put": "did you mean shape (One PUT, three stores) or clients (A put without an answer)?",
+			"art": "lessons are five-minutes, ",
+			"99":  "lessons are five-minutes, ",
+			"":    "lessons are five-minutes, ",
+		} {
+			if _, _, err := find("en", word, nil); err == nil || !strings.Contains(err.Error(), want) {
+				t.Errorf("%q has the error %v, want %q", word, err, want)
+			}
+		}
 	}
 }
