@@ -84,7 +84,7 @@ func homeItems(m *Model) []Item {
 	}
 	return append([]Item{
 		{Does: m.T("Explore a cluster"), Line: m.T("see an election, then put keys and crash nodes"), Act: showExample("election")},
-		{Does: m.T("Classroom walkthrough"), Line: m.home.lessons, Act: (*Model).OpenCourse},
+		{Does: m.T("Classroom walkthrough"), Line: cmp.Or(m.home.lessons, m.T("lessons, to take alone or to present")), Act: (*Model).OpenCourse},
 		byHand,
 		more,
 	}, others[hidden:]...)

@@ -477,3 +477,14 @@ func TestSteppingByHandKeepsTheMovesOfATask(t *testing.T) {
 		t.Error("a new cluster replaces a task with a move")
 	}
 }
+
+// The course is read in the background, which takes seconds on a busy machine.
+func TestEachItemOfTheHomeScreenHasItsDescriptionAtOnce(t *testing.T) {
+	s := withFlags(t)
+	s.M.Update(screentest.Runes("H"))
+	for _, item := range s.M.Frame().Home.Menu {
+		if item.Line == "" {
+			t.Errorf("%q has no description", item.Does)
+		}
+	}
+}
