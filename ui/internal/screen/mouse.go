@@ -113,8 +113,8 @@ func (m *Model) click(x, y int) {
 	case s.Pane == frame.TimelinePane:
 		m.dragging = true
 		m.drag(x)
-	case s.Pane == frame.FieldsPane && s.Item.Kind == frame.Moment: // a column in the chart of the timers
-		m.lookAt(s.Item.Step)
+	case s.Pane == frame.FieldsPane && s.Item.Kind == frame.Moment:
+		clickTickBox(m, s.Item)
 	default:
 		again := m.pane() == s.Pane && m.cursor(s.Pane) == s.Item
 		m.holdRows(f, s.Item)

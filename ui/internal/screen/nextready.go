@@ -43,6 +43,8 @@ func nextReady(m *Model) {
 	switch {
 	case m.clusterRuns() && !m.Past():
 		TogglePlay(m)
+	case m.readyAfterHeartbeats() > 0:
+		openReady(m, m.readyAfterHeartbeats())
 	default:
 		from, newest := m.at, m.trace.newest()
 		m.Pause()

@@ -2,6 +2,7 @@ package screen
 
 import (
 	"fmt"
+	"slices"
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
@@ -52,26 +53,58 @@ func previousTick(m *Model) {
 	m.lookAt(ticks.PreviousEnd(m.trace.kept, m.at))
 }
 
-// previousReady goes to the previous Ready. The command skips heartbeats, but they are all that most ticks have to show.
+// previousReady opens the first Ready of a whole tick, and otherwise goes to the previous Ready. The command skips
+// heartbeats, but they are all that most ticks have to show.
 func previousReady(m *Model) {
-	isHeartbeat := func(s *view.Step) bool { return s.Kind == view.KindTake && s.NewReady() == nil }
-	heartbeat := 0
-	if m.byTicks || isHeartbeat(m.trace.step(m.at)) && !m.recorded() {
-		for i := ticks.PreviousEnd(m.trace.kept, m.at) + 1; i < m.at; i++ {
-			if s := m.trace.step(i); isHeartbeat(s) {
-				heartbeat = i
-			} else if s.NewReady() != nil {
-				heartbeat = 0
-				break
-			}
-		}
+	isBetweenHeartbeats := m.byTicks || takesHeartbeats(m.trace.step(m.at))
+	var earlier []ticks.Ready
+	tick := ticks.At(m.trace.kept, m.at)
+	if tick != nil {
+		earlier = slices.DeleteFunc(tick.Readies, func(rd ticks.Ready) bool { return rd.Step == m.at })
 	}
-	if heartbeat == 0 {
+	switch {
+	case len(earlier) > 0 && tick.Phase == ticks.Ended && (m.byTicks || m.offersFirstReady()):
+		openReady(m, earlier[0].Step)
+	case len(earlier) > 0 && isBetweenHeartbeats:
+		openReady(m, earlier[len(earlier)-1].Step)
+	default:
 		look("prev")(m)
-		return
 	}
+}
+
+// offersFirstReady reports whether the box of the tick is on the screen, and names the key for its first Ready.
+func (m *Model) offersFirstReady() bool {
+	key := frame.Item{Kind: frame.Press, Name: act.PreviousReady.Name()}
+	return slices.ContainsFunc(m.drawn().HitAreas, func(a frame.HitArea) bool { return a.Pane == frame.FieldsPane && a.Item == key })
+}
+
+// readyAfterHeartbeats returns the step of the next Ready of the tick, if the shown step takes one with only heartbeats.
+// It returns 0 otherwise.
+func (m *Model) readyAfterHeartbeats() int {
+	if !takesHeartbeats(m.trace.step(m.at)) || m.recorded() {
+		return 0
+	}
+	if later := ticks.Of(m.trace.kept, m.at, m.TickEndAfter(m.at)).Readies; later != nil {
+		return later[0].Step
+	}
+	return 0
+}
+
+func takesHeartbeats(s *view.Step) bool { return s.Kind == view.KindTake && s.NewReady() == nil }
+
+// openReady shows the step that takes a Ready.
+func openReady(m *Model, step int) {
 	m.ShowTicks(false)
-	m.lookAt(heartbeat)
+	m.lookAt(step)
+}
+
+// clickTickBox goes to a Ready in the list of the box, or to a column of its chart.
+func clickTickBox(m *Model, item frame.Item) {
+	if item.Node != 0 {
+		openReady(m, item.Step)
+	} else {
+		m.lookAt(item.Step)
+	}
 }
 
 // whyNoTicks returns why the steps have no ticks, "" if they have some.

@@ -102,10 +102,43 @@ func TestTheThreeSizesMix(t *testing.T) {
 		s.isAtTick(15, 123)
 		s.Shows("tick 15 · election timers", "n3 has won the election")
 	}
-	s.Press(".", "(", "(", "(")
+	s.Press(".", "(")
 	s.Shows("tick 16", "n3 has taken a Ready that has only heartbeats")
 	s.Press(",")
 	s.isAtTick(15, 123)
+}
+
+func TestTheKeysGoThroughTheReadiesOfATickFromTheFirstOne(t *testing.T) {
+	for _, script := range []string{"run 14 settled", "run 20 settled"} { // an election, and only heartbeats
+		s := openToTick(t, script)
+		before := s.M.at
+		s.Press(".")
+		var takes []int
+		for at := before + 1; at <= s.M.at; at++ {
+			if s.M.Step(at).Kind == view.KindTake {
+				takes = append(takes, at)
+			}
+		}
+		s.Shows("( first")
+		tick := s.M.view().Tick
+		for i, key := range []string{"(", ")", ")"} {
+			s.Press(key)
+			s.isAtTick(tick, takes[i])
+		}
+		s.Press("(")
+		s.isAtTick(tick, takes[1])
+	}
+}
+
+func TestAClickOpensAReadyOfTheTick(t *testing.T) {
+	s := openToTick(t, "run 14 settled")
+	s.Press(".")
+	s.ClickAt(s.Find("n1 #2"))
+	s.Lacks("election timers")
+	s.Shows("n1", "Ready #2")
+	if step := s.M.Step(s.M.at); step.Kind != view.KindTake || step.Node != 1 {
+		t.Errorf("the screen is at step %d:\n%s", s.M.at, s.M.View())
+	}
 }
 
 func TestABreakpointStopsInsideATick(t *testing.T) {

@@ -33,19 +33,26 @@ type box struct {
 	chartX, changesX int
 }
 
-// Draw draws f.Tick. If the pane has the room, each node gets two rows.
+// Draw draws f.Tick, which can be the summary of any step. The box needs a heading and a row for each node. Further rows go
+// to the axis, then to the list of Readies, and then to a second row for each node.
 func Draw(f *frame.Frame, c grid.Canvas) {
 	b := box{Frame: f, chartX: nameColumn + f.NodeWidth() + 1}
 	width := min(max(c.W()-b.chartX-gap-changesWidth, minChart), ticks.MaxColumns)
-	b.columns, b.changesX = f.Tick.Chart[max(len(f.Tick.Chart)-width, 0):], b.chartX+width+gap
+	b.columns = f.Tick.Chart[max(len(f.Tick.Chart)-width, 0):]
+	b.changesX = b.chartX + len(b.columns) + gap
 
-	c = b.drawHeading(c)
 	rows, y, height := f.Tick.Rows, 0, 1
+	hasRowForReadies := c.H() >= len(rows)+3
+	if hasRowForReadies || !f.Tick.HasReadies {
+		c = b.drawHeading(c)
+	} else {
+		c = b.drawHeadingWithReadies(c)
+	}
 	if c.H() > len(rows) {
 		b.drawAxis(c.Row(0))
 		y++
 	}
-	if c.H()-y >= 2*len(rows) {
+	if c.H()-y > 2*len(rows) {
 		height = 2
 	}
 	selected := slices.IndexFunc(rows, func(r ticks.Row) bool { return r.Now.ID == f.Selected })
@@ -56,10 +63,13 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	for i, column := range b.columns {
 		f.HitClickOnly(pane, c, grid.Rect{X: b.chartX + i, W: 1, H: y}, frame.Item{Kind: frame.Moment, Step: column.Step})
 	}
+	if hasRowForReadies && f.Tick.HasReadies {
+		b.drawList(c.Row(y), nameColumn, b.listReadies(c.W()-nameColumn))
+	}
 }
 
-// drawHeading draws the title and the keys, and returns the canvas below them.
-func (b box) drawHeading(c grid.Canvas) grid.Canvas {
+// title returns the name of the tick, and a remark.
+func (b box) title() []paint.Piece {
 	s := b.Tick
 	name := b.F("tick %d", s.After.Tick)
 	switch s.Phase {
@@ -72,16 +82,24 @@ func (b box) drawHeading(c grid.Canvas) grid.Canvas {
 	if s.Skipped > 0 {
 		title[1] = paint.Label(" · " + b.F("only its last %d steps", s.After.Step-s.Before.Step))
 	}
-	keys := b.keys()
+	return title
+}
+
+// drawHeading draws the title and the keys, and returns the canvas below them.
+func (b box) drawHeading(c grid.Canvas) grid.Canvas {
+	title, keys := b.title(), b.keys()
 	for len(keys) > 0 && paint.Beside(c.W(), title, keys...) == nil {
 		keys = keys[:len(keys)-2]
 	}
 	return paint.Heading(c, b.Focus == pane, title, keys...)
 }
 
-// keys returns two pieces for each key that the heading offers. A lesson has its own keys.
+// offersKeys reports whether the box names keys. A lesson has its own ones.
+func (b box) offersKeys() bool { return !b.NoKeys && !b.Touch && b.Lesson == nil }
+
+// keys returns two pieces for each key that the heading offers.
 func (b box) keys() (all []paint.Piece) {
-	if b.NoKeys || b.Touch || b.Lesson != nil {
+	if !b.offersKeys() {
 		return nil
 	}
 	add := func(action act.ID, usual, does string) {
@@ -90,9 +108,6 @@ func (b box) keys() (all []paint.Piece) {
 			key = "  " + key
 		}
 		all = append(all, paint.In(paint.Key, key), paint.Label(" "+does))
-	}
-	if b.Tick.HasReadies {
-		add(act.PreviousReady, "(", b.T("its Readies"))
 	}
 	if b.At > b.Oldest {
 		add(act.PreviousTick, ",", b.T("tick back"))

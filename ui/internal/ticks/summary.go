@@ -25,10 +25,20 @@ type Summary struct {
 	Rows []Row
 	// Waves are the messages that have ended in the steps, or are in flight after them.
 	Waves []Wave
-	// HasReadies is set if a node has taken a Ready.
+	// Readies are the Readies that the nodes have taken, in their order. HasReadies is set if there is one.
+	Readies    []Ready
 	HasReadies bool
 	// Chart has the recent ticks, oldest first. The last column is for After.Tick.
 	Chart []Column
+}
+
+// Ready is a Ready that a node has taken.
+type Ready struct {
+	Node view.NodeID
+	// Number is the Ready's number on its node, and Step the step that has taken it.
+	Number         uint64
+	Step           int
+	OnlyHeartbeats bool
 }
 
 // Phase says which part of a tick a summary has.
@@ -133,7 +143,6 @@ func (s *Summary) Row(id view.NodeID) *Row {
 }
 
 func (s *Summary) addStep(before *view.View, step *view.Step) {
-	s.HasReadies = s.HasReadies || step.Kind == view.KindTake
 	for i := range s.Rows {
 		if r := &s.Rows[i]; r.Was == nil {
 			r.Was = step.View.Node(r.Now.ID)
@@ -163,6 +172,8 @@ func (s *Summary) addEvent(step *view.Step, e *view.Event) {
 		s.addMessage(m, fates[e.Kind])
 	}
 	switch r := s.Row(e.Node); {
+	case e.Kind == view.Took:
+		s.Readies, s.HasReadies = append(s.Readies, Ready{e.Node, e.Index, step.Step, step.NewReady() == nil}), true
 	case r == nil:
 	case e.Kind == view.Refused && step.Kind == view.KindTick:
 		r.Refusal = e
