@@ -44,6 +44,8 @@ func (l *Look) spec(s Style) Spec {
 	case s&Highlight == 0: // not highlighted
 	case l.Selection == (Color{}):
 		spec.Invert = !spec.Invert
+	case spec.Invert: // a background would only change the colour of the letters
+		spec.Underline = true
 	case spec.Bg == (Color{}):
 		spec.Bg = l.Selection
 	}

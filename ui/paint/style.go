@@ -45,8 +45,36 @@ const (
 	Command
 	// Cursor is for the cell under the text cursor.
 	Cursor
+	// These are the results of Filled.
+	filledInk
+	filledAccent
+	filledCandidate
+	filledSnapshot
+	filledGood
+	filledWarn
+	filledBad
 	firstTerm
 )
+
+// Filled returns the style that has the colour of s as its background, for a sign that is seen from far. Leader gets the
+// colour of normal text: that is the strongest one, and it is not the colour of a term.
+func Filled(s grid.Style) grid.Style {
+	switch s {
+	case Accent, AccentStrong, Append:
+		return filledAccent
+	case Candidate, Vote:
+		return filledCandidate
+	case Snapshot:
+		return filledSnapshot
+	case Good:
+		return filledGood
+	case Warn:
+		return filledWarn
+	case Bad:
+		return filledBad
+	}
+	return filledInk
+}
 
 // Changed is the style for a value that the shown step has changed.
 const Changed = AccentStrong | grid.Highlight

@@ -193,12 +193,22 @@ func (b *background) look(c colors) *grid.Look {
 		Snapshot:     {Fg: c.snapshot},
 		Command:      {Fg: c.command},
 		Cursor:       {Invert: true},
+
+		filledInk:       filled(grid.Color{}),
+		filledAccent:    filled(c.accent),
+		filledCandidate: filled(c.candidate),
+		filledSnapshot:  filled(c.snapshot),
+		filledGood:      filled(c.good),
+		filledWarn:      filled(c.warn),
+		filledBad:       filled(c.bad),
 	}
 	for _, term := range c.terms {
 		specs = append(specs, grid.Spec{Fg: term}, grid.Spec{Fg: b.onTerm, Bg: term, Bold: true})
 	}
 	return &grid.Look{Paper: b.paper, Ink: b.ink, Selection: b.selection, Specs: specs}
 }
+
+func filled(c grid.Color) grid.Spec { return grid.Spec{Fg: c, Bold: true, Invert: true} }
 
 // plain returns a look without colours. The most important text is bold, the least
 // important is faint. Selected rows and committed entries are inverse.
@@ -209,6 +219,10 @@ func (b *background) plain() *grid.Look {
 		Strong: bold, Title: bold, AccentStrong: bold, Key: bold, Leader: bold, Candidate: bold,
 		Warn: {Underline: true}, Bad: {Bold: true, Underline: true},
 		Cursor: {Invert: true},
+	}
+	specs = append(specs, filled(grid.Color{}))
+	for range firstTerm - filledAccent { // the leader stays the strongest sign
+		specs = append(specs, grid.Spec{Faint: true, Invert: true})
 	}
 	// The styles of terms are: underlined, faint, bold, faint, bold, and so on. So a term never looks
 	// like the term before it.

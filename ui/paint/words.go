@@ -92,7 +92,7 @@ var (
 	roles          = [...]State{
 		view.Follower:     {Glyph: "●", Style: Strong, words: []say.Word{"follower"}},
 		view.PreCandidate: {Glyph: "◇", Style: Candidate, words: []say.Word{"pre-candidate", "pre-cand."}},
-		view.Candidate:    {Glyph: "◆", Style: Candidate, words: []say.Word{"candidate"}},
+		view.Candidate:    {Glyph: "◆", Style: Candidate, words: []say.Word{"candidate", "cand."}},
 		view.Leader:       {Glyph: "★", Style: Leader, words: []say.Word{"leader"}},
 	}
 )
