@@ -98,6 +98,24 @@ func (f Finder) line(id view.NodeID, rd *view.Ready, steps int, formsOf func(las
 	})
 }
 
+// LastMessage returns the last message from another node that has added to a Ready, and the step of its delivery. It
+// searches a number of steps, and returns nil if they have no such message. If rd is nil, it is the Ready that waits.
+func (f Finder) LastMessage(id view.NodeID, rd *view.Ready, steps int) (m *view.Message, step int) {
+	if f.h == nil {
+		return nil, 0
+	}
+	filling := At(f.h.Since(f.at-steps), f.at).filling(id, rd)
+	if filling == nil {
+		return nil, 0
+	}
+	for _, p := range slices.Backward(filling.Parts) {
+		if m := inputOf(f.h, &p).message; m != nil && m.From != m.To {
+			return m, p.Step
+		}
+	}
+	return nil, 0
+}
+
 // Ready returns the calls that have filled a field of a Ready, or all its fields for "".
 func (f Finder) Ready(id view.NodeID, rd *view.Ready, field string) []Note {
 	if why := f.unobserved(id); why != nil {
