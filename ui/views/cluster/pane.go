@@ -2,7 +2,6 @@
 package cluster
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -12,6 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/nodestate"
 	"raftviz/ui/paint"
 )
 
@@ -34,8 +34,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 		drawRoles(f, c, nodes)
 		return
 	}
-	p := pane{f: f, members: membersOf(f)}
-	c = p.drawMembers(c, len(nodes))
+	p := pane{f: f, members: nodestate.MembersOf(f), leaders: f.View().Leaders()}
 	boxes, columns := frame.Boxes(grid.Rect{W: c.W(), H: c.H()}, len(nodes))
 	p.narrowest = c.W() / columns
 	if !p.slim() {
@@ -49,30 +48,11 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	}
 	p.placeStrip(logsOf(nodes))
 	for i, n := range nodes {
-		p.n, p.was = n, n
-		if before := f.Before(); before != nil && !(f.Live && f.Playing) && !awaitsAnswer(f) {
-			p.was = cmp.Or(before.Node(n.ID), n)
-		}
+		p.state = nodestate.Of(f, n)
+		p.n, p.was = n, p.state.Was
 		p.draw(c.Sub(boxes[i]))
 		f.Hit(frame.NodesPane, c, boxes[i], frame.Item{Kind: frame.Node, Node: n.ID})
 	}
-}
-
-// minBoxRows is the height of a box with one row between its borders.
-const minBoxRows = 3
-
-// drawMembers draws the row of the members if it is needed, and if the boxes can spare it. It returns the rest of the pane.
-func (p *pane) drawMembers(c grid.Canvas, nodes int) grid.Canvas {
-	if !p.members.matter() {
-		return c
-	}
-	boxes, _ := frame.Boxes(grid.Rect{W: c.W(), H: c.H() - 1}, nodes)
-	if boxes[0].H < minBoxRows {
-		return c
-	}
-	p.belowMembers = true
-	p.members.draw(c.Row(0))
-	return c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
 }
 
 // drawRoles draws the name and the role of each node in one row. If there is no room for the words, it
@@ -116,11 +96,11 @@ func logsOf(nodes []*view.Node) []*view.Node {
 
 // pane draws the boxes of the nodes, one after the other.
 type pane struct {
-	f *frame.Frame
-	// belowMembers is set if the row of the members is drawn.
-	members      members
-	belowMembers bool
-	// n is the node that is drawn now, and was the same node before the shown step.
+	f       *frame.Frame
+	members nodestate.Members
+	leaders []view.NodeID
+	// state is the node that is drawn now. n and was are its parts.
+	state  nodestate.Node
 	n, was *view.Node
 	strip  paint.Strip
 	// narrowest is the width of the narrowest box.
@@ -134,8 +114,8 @@ type pane struct {
 	// room for the row of the store or of the votes.
 	rows             []row
 	noStore, noVotes bool
-	// flat is set if the box has only one row, high if it has minHighRows, and timed once its timer is drawn.
-	flat, high, timed bool
+	// flat is set if the box has only one row, and high if it has minHighRows.
+	flat, high bool
 }
 
 // slim reports whether the boxes have only the shortest form of each row.
@@ -168,43 +148,48 @@ func (p *pane) placeStrip(nodes []*view.Node) {
 func (p *pane) draw(c grid.Canvas) {
 	style, border := paint.Faint, grid.Light
 	if p.n.ID == p.f.Selected {
-		style, border = paint.Text, grid.Heavy
-		if p.f.Focus == frame.NodesPane {
-			style = paint.Accent
-		}
+		style, border = nodestate.FrameStyle(p.f), grid.Heavy
 	}
 	inner := c.Box(style, border)
 	p.title(c, style)
 	inner = inner.Sub(grid.Rect{X: p.pad, W: inner.W() - 2*p.pad, H: inner.H()})
 	if !p.f.LessonDetail.HasReady() {
+		p.chooseRows(inner)
 		p.drawRows(inner)
 		return
 	}
-	p.foot(c, style)
 	if p.n.Unobserved() {
+		p.foot(c, style, paint.Piece{})
 		p.unobserved(inner)
 		return
 	}
-	p.timed = false
-	rows := p.drawRows(inner)
-	if isBorderFree := !hasWork(p.n) && p.tag().Text == "" && !p.f.Recorded(); !p.timed && p.n.Up && isBorderFree {
+	p.chooseRows(inner)
+	p.addFailure(inner)
+	notice := p.addNotices(inner)
+	p.addSpareRows(inner)
+	p.drawRows(inner)
+	isBorderFree := !p.foot(c, style, notice)
+	if p.n.Up && isBorderFree && p.lacksTimerRow(inner) {
 		edge := c.Sub(grid.Rect{X: 1, Y: c.H() - 1, W: c.W() - 2, H: 1})
 		edge.Clear()
 		p.timer(edge.Sub(grid.Rect{X: p.pad, W: inner.W(), H: 1}))
 	}
 	if !p.hasLeft() {
-		p.details(inner.Sub(grid.Rect{Y: rows, W: inner.W(), H: inner.H() - rows}))
+		p.details(inner.Sub(grid.Rect{Y: len(p.rows), W: inner.W(), H: inner.H() - len(p.rows)}))
 	}
 	if !p.n.Up {
 		inner.Restyle(paint.Fade)
 	}
 }
 
+// lacksTimerRow reports whether the boxes are so low that their timers stand in the lower borders.
+func (p *pane) lacksTimerRow(inner grid.Canvas) bool { return inner.H() < timerRank && !p.f.Recorded() }
+
 // title writes the node, its role and its term on the upper border.
 func (p *pane) title(c grid.Canvas, border grid.Style) {
-	s := p.members.stateOf(p.n)
+	s := p.members.StateOf(p.n)
 	term := p.f.F("term %d", p.n.Term)
-	name := p.f.Node(p.n.ID) + " "
+	name := p.f.Node(p.n.ID)
 	if p.narrowest < minTermWidth {
 		term = "t" + strconv.FormatUint(p.n.Term, 10)
 	}
@@ -222,10 +207,13 @@ func (p *pane) title(c grid.Canvas, border grid.Style) {
 	if p.slim() {
 		width = p.narrowest
 	}
-	role := p.role(s, width-3-3*p.pad-grid.Width(term)-grid.Width(name))
+	role := p.role(s, width-4-3*p.pad-grid.Width(term)-grid.Width(name))
 	x := c.Text(1, 0, paint.Text, blank)
-	x = paint.Write(c, x, 0, c.W()-2, paint.In(paint.Strong, name), paint.In(s.Style, role))
-	c.Text(x, 0, border, " ")
+	x = paint.Write(c, x, 0, c.W()-2, paint.In(paint.Strong, name), paint.In(paint.Strong, " "), paint.In(s.Style, role))
+	x = c.Text(x, 0, border, " ")
+	if filled, ok := nodestate.FilledRole(s); ok {
+		c.Sub(grid.Rect{X: 1, W: x - 1, H: 1}).Restyle(func(grid.Style) grid.Style { return filled })
+	}
 	paint.WriteRight(c, c.W()-1, 0, paint.In(border, blank), paint.In(termStyle, term), paint.In(border, blank))
 }
 
@@ -244,11 +232,6 @@ func (p *pane) role(s paint.State, room int) string {
 	return s.Glyph
 }
 
-// awaitsAnswer reports whether a lesson asks a question now. A highlighted change could point at its answer.
-func awaitsAnswer(f *frame.Frame) bool {
-	return f.HasOpenQuestion && f.Lesson != nil && f.Lesson.Right < 0
-}
-
 // watched marks the box of a node that runs in another process, if this process receives the node's
 // steps.
 const watched say.Word = "watched"
@@ -256,7 +239,7 @@ const watched say.Word = "watched"
 // tag returns the word at the right end of the lower border. Its text is "" for none.
 func (p *pane) tag() paint.Piece {
 	switch {
-	case p.f.Pinned && p.n.ID == p.f.Selected && !p.f.NoKeys && p.f.Lesson == nil: // a lesson pins nodes by itself
+	case nodestate.IsPinned(p.f, p.n.ID):
 		return paint.In(paint.Accent, p.f.T("pinned"))
 	case p.n.Watched:
 		return paint.In(paint.Dim, p.f.Say(watched))
@@ -267,35 +250,42 @@ func (p *pane) tag() paint.Piece {
 // hasReadyBelow reports whether another pane shows the node's Ready with its next stage.
 func (p *pane) hasReadyBelow() bool { return p.n.ID == p.f.ReadyNode() && p.f.ShowsStages }
 
-// foot writes the state of the node's Ready on the lower border.
-func (p *pane) foot(c grid.Canvas, border grid.Style) {
+// foot writes the state of the node's Ready on the lower border, and at its right a notice or else the tag. It reports
+// whether the node has one of these.
+func (p *pane) foot(c grid.Canvas, border grid.Style, notice paint.Piece) bool {
 	room, y, blank := p.room(), c.H()-1, paint.In(border, " "[:p.pad])
-	if tag := p.tag(); tag.Text != "" && !(hasWork(p.n) && p.slim()) {
-		room -= grid.Width(tag.Text) + 2
-		paint.WriteRight(c, c.W()-1, y, blank, tag, blank)
+	if notice.Text == "" && !(hasWork(p.n) && p.slim()) {
+		notice = p.tag()
 	}
-	switch rd, next := nextStage(p.n); {
-	case rd != nil && p.hasReadyBelow():
-	case rd != nil:
-		paint.Write(c, 1, y, c.W(), blank, paint.In(paint.AccentStrong, stage(rd, next, room)), blank)
-	case hasResponses(p.n):
-		paint.Write(c, 1, y, c.W(), blank, paint.In(paint.Accent, grid.Fit(room, p.f.T("▷ responses wait"), "▷ Resp")), blank)
-	case p.n.ReadyWaiting:
-		paint.Write(c, 1, y, c.W(), blank, paint.In(paint.Accent, grid.Fit(room, p.f.T("▷ a Ready waits"), "▷ Ready")), blank)
+	if notice.Text != "" {
+		room -= grid.Width(notice.Text) + 2
+		paint.WriteRight(c, c.W()-1, y, blank, notice, blank)
 	}
+	if work := p.work(room); work.Text != "" {
+		paint.Write(c, 1, y, c.W(), blank, work, blank)
+	}
+	return notice.Text != "" || hasWork(p.n)
 }
 
-// nextStage returns the Ready and the stage with which a node goes on, nil for none. A stalled storage thread has a notice
-// instead.
-func nextStage(n *view.Node) (*view.Ready, view.Stage) {
-	return n.Work(cmp.Or(n.BusyLane(), view.RaftLane))
+// work returns the state of the node's Ready in at most room columns. Its text is "" if there is nothing to say.
+func (p *pane) work(room int) paint.Piece {
+	switch rd, next := nodestate.NextStage(p.n); {
+	case rd != nil && p.hasReadyBelow():
+	case rd != nil:
+		return paint.In(paint.AccentStrong, stage(rd, next, room))
+	case hasResponses(p.n):
+		return paint.In(paint.Accent, grid.Fit(room, p.f.T("▷ responses wait"), "▷ Resp", "▷"))
+	case p.n.ReadyWaiting:
+		return paint.In(paint.Accent, grid.Fit(room, p.f.T("▷ a Ready waits"), "▷ Ready", "▷"))
+	}
+	return paint.Piece{}
 }
 
 func hasResponses(n *view.Node) bool { return n.Threads != nil && len(n.Threads.Responses) > 0 }
 
 // hasWork reports whether foot writes something about the node's Readies.
 func hasWork(n *view.Node) bool {
-	rd, _ := nextStage(n)
+	rd, _ := nodestate.NextStage(n)
 	return rd != nil || hasResponses(n) || n.ReadyWaiting
 }
 

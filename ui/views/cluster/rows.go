@@ -3,15 +3,14 @@ package cluster
 import (
 	"slices"
 	"strconv"
-	"strings"
 
-	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
 )
 
-// This file chooses the rows of a node's box.
+// This file chooses the rows of a node's box. They depend only on the size of the boxes and on the source of the steps, so
+// a fact has the same row in each box and at each step.
 
 // row is a row of a box. If there is not enough room, the rows with the highest ranks are left
 // out.
@@ -22,68 +21,93 @@ type row struct {
 
 // The ranks of some rows, except in a recording.
 const (
-	votesRank = 4 + iota
+	timerRank = 3 + iota
+	votesRank
 	rulerRank
 	storeRank
 	spareRank // of a row that a box can do without
 	diskRank
-	progressRank
 )
 
 // minHighRows is the least number of rows in a box that can spare two for a notice.
 const minHighRows = 6
 
-// drawRows draws the rows for which the box has room, and returns their number.
-func (p *pane) drawRows(c grid.Canvas) int {
+// chooseRows chooses the rows for which a box has room.
+func (p *pane) chooseRows(c grid.Canvas) {
 	p.flat, p.high = c.H() == 1, c.H() >= minHighRows
 	p.listRows(c)
-	room := c.H()-len(p.rows) >= len(p.n.Progress)-1 && p.f.LessonDetail.HasReady() // for all followers
-	for i := range p.n.Progress {
-		if pr := &p.n.Progress[i]; room && pr.ID != p.n.ID {
-			p.rows = append(p.rows, row{progressRank, func(p *pane, c grid.Canvas) { p.progress(c, pr) }})
-		}
-	}
 	p.noStore, p.noVotes = false, p.joinsVote()
 	for len(p.rows) > c.H() {
-		last := 0
-		for i, r := range p.rows {
-			if r.rank >= p.rows[last].rank {
-				last = i
-			}
-		}
+		last := p.leastImportantRow()
 		p.noStore = p.noStore || p.rows[last].rank == storeRank
 		p.noVotes = p.noVotes || p.rows[last].rank == votesRank
 		p.rows = slices.Delete(p.rows, last, last+1)
 	}
+}
+
+// leastImportantRow returns the index of the last row with the highest rank.
+func (p *pane) leastImportantRow() (last int) {
+	for i, r := range p.rows {
+		if r.rank >= p.rows[last].rank {
+			last = i
+		}
+	}
+	return last
+}
+
+// addSpareRows gives the rows that are left to the node's configuration, and to the progress of all its followers.
+func (p *pane) addSpareRows(c grid.Canvas) {
+	if len(p.rows) < c.H() && p.hasOwnConfig() {
+		p.rows = append(p.rows, row{spareRank, (*pane).config})
+	}
+	if c.H()-len(p.rows) < len(p.n.Progress)-1 {
+		return
+	}
+	for i := range p.n.Progress {
+		if pr := &p.n.Progress[i]; pr.ID != p.n.ID {
+			p.rows = append(p.rows, row{spareRank, func(p *pane, c grid.Canvas) { p.progress(c, pr) }})
+		}
+	}
+}
+
+// hasOwnConfig reports whether the voters of the node are not just all nodes, and have no row yet.
+func (p *pane) hasOwnConfig() bool {
+	cfg := p.n.Config
+	if cfg == nil || cfg.Joint() || p.slim() || p.f.Recorded() || p.hasLeft() {
+		return false
+	}
+	return len(cfg.Voters) > 0 && len(cfg.Voters) != len(p.f.View().Nodes)
+}
+
+func (p *pane) drawRows(c grid.Canvas) {
 	for y, r := range p.rows {
 		r.draw(p, c.Row(y))
 	}
-	return len(p.rows)
 }
 
 // listRows lists the rows in the order in which they are drawn on the canvas.
 func (p *pane) listRows(c grid.Canvas) {
-	if p.f.Kind() == view.SteppedProgram {
-		p.listProgram(c)
-		return
-	}
-	if p.f.Unknown().Has(view.FactReady | view.FactStages) {
+	switch {
+	case p.f.Kind() == view.SteppedProgram:
+		p.listProgram()
+	case p.isFromFiles():
 		p.listRecorded()
-		return
-	}
-	if !p.f.LessonDetail.HasReady() {
+	case !p.f.LessonDetail.HasReady():
 		p.listSimple()
-		return
-	}
-	if p.hasLeft() {
+	case p.hasLeft():
 		p.rows = append(p.rows[:0], row{0, (*pane).timer})
-		return
+	default:
+		p.listUsual(c)
 	}
-	commit, log, timer := 1, 2, 3
-	isCrowded := p.belowMembers && p.n.StalledTicks == 0
-	if p.n.Up && (isCrowded || len(p.n.Broken.Rules()) > 0) {
-		timer = spareRank // a notice must not hide the vote; the timer can move to the border
-	}
+}
+
+// isFromFiles reports whether the steps come from logs, data directories or the recording of another program.
+func (p *pane) isFromFiles() bool {
+	return p.f.Kind() != view.SteppedProgram && p.f.Unknown().Has(view.FactReady|view.FactStages)
+}
+
+func (p *pane) listUsual(c grid.Canvas) {
+	commit, log := 1, 2
 	if p.flat {
 		commit, log = log, commit // the tiles of the log also show the commit index
 	}
@@ -98,16 +122,8 @@ func (p *pane) listRows(c grid.Canvas) {
 	if !p.joinsVote() {
 		p.rows = append(p.rows, row{votesRank, (*pane).votes})
 	}
-	p.rows = append(p.rows, row{storeRank, (*pane).kv})
-	if p.n.Failure != nil {
-		p.rows = append(p.rows, p.failure(c)...) // instead of the timer
-	} else {
-		p.rows = append(p.rows, row{timer, (*pane).timer})
-	}
-	p.listSnapshot()
+	p.rows = append(p.rows, row{storeRank, (*pane).kv}, row{timerRank, (*pane).timer})
 	p.listDisk(c.H())
-	p.listConfig()
-	p.listNotices()
 }
 
 // hasLeft reports whether the box says only that its node was removed. The view of the logs still has its entries.
@@ -116,19 +132,15 @@ func (p *pane) hasLeft() bool {
 }
 
 // listProgram lists the rows for a process of the user's program. They have only the state of its raft.
-func (p *pane) listProgram(c grid.Canvas) {
+func (p *pane) listProgram() {
 	p.rows = p.rows[:0]
 	switch {
-	case p.n.Failure != nil:
-		p.rows = append(p.rows, p.failure(c)...)
+	case p.n.Failure != nil: // see addFailure
 	case !p.n.Up:
-		p.rows = append(p.rows, row{0, (*pane).timer})
-		p.notice(1, paint.Dim, p.f.T("its files are unknown"), "")
+		p.rows = append(p.rows, row{0, (*pane).timer}, textRow(paint.Dim, p.f.T("its files are unknown"), ""))
 	default:
 		p.rows = append(p.rows, row{1, (*pane).log}, row{rulerRank, (*pane).ruler}, row{2, (*pane).commit},
-			row{votesRank, (*pane).votes}, row{3, (*pane).timer})
-		p.listConfig()
-		p.listNotices()
+			row{votesRank, (*pane).votes}, row{timerRank, (*pane).timer})
 	}
 }
 
@@ -144,61 +156,6 @@ func (p *pane) listSimple() {
 	}
 }
 
-// listConfig adds the row of the node's configuration, unless all nodes are its voters.
-func (p *pane) listConfig() {
-	switch cfg := p.n.Config; {
-	case cfg == nil:
-	case cfg.Joint() && !p.high && p.belowMembers && p.members.on.Config.Joint():
-		p.rows = append(p.rows, row{spareRank, (*pane).config})
-	case cfg.Joint():
-		p.rows = append(p.rows, row{-2, (*pane).config}) // it changes which majorities are needed, so it is important
-	case len(cfg.Voters) > 0 && len(cfg.Voters) != len(p.f.View().Nodes) && !p.slim():
-		p.rows = append(p.rows, row{20, (*pane).config})
-	}
-}
-
-// listNotices adds the rows for the faults of the node, and for a transfer of its leadership.
-func (p *pane) listNotices() {
-	if at := p.n.CrashAt; at != view.NoStage {
-		p.notice(0, paint.Bad, p.f.F("✗ will crash before %s", at), p.f.F("✗ crash at %s", at), "✗ at "+at.String())
-	}
-	if at := p.n.FailDiskAt; at != view.NoStage {
-		p.notice(0, paint.Bad, p.f.F("✗ its disk will fail in %s", at), p.f.F("✗ disk fails in %s", at), p.f.F("✗ disk: %s", at))
-	}
-	p.listStalledThreads()
-	if p.n.WaitsForNil {
-		p.notice(0, paint.Bad, p.f.T("✗ does not serve clients"), p.f.T("✗ does not serve"))
-	}
-	if p.n.Broken == rule.Raftexample2020 {
-		p.notice(0, paint.Warn, "raftexample 2020", "2020")
-	} else if n := len(p.n.Broken.Rules()); n > 1 {
-		p.notice(0, paint.Bad, p.f.F("✗ fault: %s", p.n.Broken), p.f.F("✗ %d faults", n))
-	} else if n == 1 {
-		p.notice(0, paint.Bad, p.f.F("✗ fault: %s", p.n.Broken), "✗ "+p.n.Broken.String())
-	} else if p.hasOtherLoop() {
-		p.notice(0, paint.Warn, p.f.F("Ready loop: %s", p.n.Loop), p.f.T("own Ready loop"))
-	}
-	if to := p.n.Transferee; to != 0 {
-		p.notice(-1, paint.Warn, p.f.F("→ transferring leadership to %s", to), p.f.F("→ transfer to %s", to), "★ → "+p.f.Node(to))
-	}
-}
-
-// hasOtherLoop reports whether the node has a changed loop that sets it apart from another node.
-func (p *pane) hasOtherLoop() bool {
-	differs := func(other *view.Node) bool { return other.Loop != p.n.Loop }
-	return p.n.Loop != (view.Loop{}) && slices.ContainsFunc(p.f.View().Nodes, differs)
-}
-
-// listStalledThreads adds a row for each storage thread that is stalled apart from the rest of the node.
-func (p *pane) listStalledThreads() {
-	for _, lane := range []view.Lane{view.AppendLane, view.ApplyLane} {
-		if left := p.n.StalledIn(lane); left > 0 && left != p.n.StalledTicks {
-			queued := len(p.n.Threads.Thread(lane).Queue)
-			p.notice(0, paint.Warn, p.f.F("%v stalled: %d, queue %d", lane, left, queued), p.f.F("%v stalled: %d", lane, left))
-		}
-	}
-}
-
 // listRecorded lists the rows for a node of a recording. Facts that the files do not have need no row.
 func (p *pane) listRecorded() {
 	p.rows = append(p.rows[:0], row{1, (*pane).votes})
@@ -208,9 +165,6 @@ func (p *pane) listRecorded() {
 		}
 	}
 	add(2, view.FactCommit, (*pane).commit)
-	if !p.n.Up && !p.n.Unknown.Foreign() {
-		p.notice(0, paint.StateOf(p.n).Style, p.whyDown())
-	}
 	p.rows = append(p.rows, row{3, (*pane).log})
 	add(5, view.FactLog, func(p *pane, c grid.Canvas) { p.strip.Ruler(c, p.stripColumn, 0) })
 	add(6, view.FactStore, (*pane).kv)
@@ -223,26 +177,4 @@ func (p *pane) known(facts view.Facts, n uint64) string {
 		return "—"
 	}
 	return strconv.FormatUint(n, 10)
-}
-
-// notice adds a row with a text. The texts have the same meaning, and the first one that fits is
-// drawn. If none fits, a high box breaks the last one after a hyphen or a blank, and a slim one leaves out its symbol.
-func (p *pane) notice(rank int, style grid.Style, texts ...string) {
-	add := func(texts ...string) {
-		p.rows = append(p.rows, row{rank, func(_ *pane, c grid.Canvas) { c.Text(0, 0, style, grid.Fit(c.W(), texts...)) }})
-	}
-	last := texts[len(texts)-1]
-	bare := strings.TrimPrefix(last, "✗ ")
-	cut := strings.LastIndexAny(grid.Clip(last, p.room()+1), "- ") + 1
-	switch {
-	case grid.Width(last) <= p.room():
-		add(texts...)
-	case p.slim() && grid.Width(bare) <= p.room():
-		add(bare)
-	case p.high && cut > len("✗ "):
-		add(strings.TrimSpace(last[:cut]))
-		add(last[cut:])
-	default:
-		add(texts...)
-	}
 }

@@ -3,7 +3,6 @@ package cluster
 import (
 	"strings"
 
-	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/act"
@@ -70,8 +69,7 @@ func (p *pane) vote() paint.Piece { return value(p.f.Node(p.n.Vote), p.n.Vote !=
 
 // followsAnother reports whether the roles do not say whom the node follows, because that node leads no more, or not alone.
 func (p *pane) followsAnother() bool {
-	leaders := p.f.View().Leaders()
-	isObvious := len(leaders) == 1 && leaders[0] == p.n.Lead
+	isObvious := len(p.leaders) == 1 && p.leaders[0] == p.n.Lead
 	return p.n.Lead != 0 && p.n.Lead != p.n.ID && !isObvious
 }
 
@@ -87,8 +85,8 @@ func (p *pane) commit(c grid.Canvas) {
 		x := p.valueColumn(p.f.T("commit")) + grid.Width(commit.Text) + 2
 		if p.narrowest >= minTermWidth {
 			x = c.Text(x, 0, paint.Dim, "kv ")
-			paint.Write(c, x, 0, c.W(), p.keys(c.W()-x)...)
-		} else if keys := p.keys(c.W()); p.n.KV.Len() > 0 && (!p.slim() || x+paint.Width(keys) <= c.W()) {
+			paint.Write(c, x, 0, c.W(), p.state.Keys(c.W()-x)...)
+		} else if keys := p.state.Keys(c.W()); p.n.KV.Len() > 0 && (!p.slim() || x+paint.Width(keys) <= c.W()) {
 			paint.Write(c, x, 0, c.W(), keys...)
 		}
 		return
@@ -141,18 +139,6 @@ func (p *pane) isRestartedByKey() bool {
 	return isClear && id == p.n.ID
 }
 
-// failure returns rows with the error that has stopped the node. They need at most half of the box.
-func (p *pane) failure(c grid.Canvas) (rows []row) {
-	lines, most := grid.Wrap(p.f.Say(p.n.FailureText()), c.W()), max(c.H()/2, 1)
-	if len(lines) > most {
-		lines = append(lines[:most-1], strings.Join(lines[most-1:], " "))
-	}
-	for _, line := range lines {
-		rows = append(rows, row{0, func(_ *pane, c grid.Canvas) { c.Text(0, 0, paint.Bad, grid.Clip(line, c.W())) }})
-	}
-	return rows
-}
-
 // log draws the log as a row of tiles.
 func (p *pane) log(c grid.Canvas) {
 	if last := p.n.Log.Last(); p.n.Unknown.Has(view.FactLog) {
@@ -183,32 +169,7 @@ func (p *pane) log(c grid.Canvas) {
 }
 
 // kv draws the keys and values of the store for which there is room.
-func (p *pane) kv(c grid.Canvas) { p.labelled(c, "kv", p.keys(c.W()-p.valueColumn("kv"))...) }
-
-// keys returns enough keys and values of the store to fill width columns.
-func (p *pane) keys(width int) []paint.Piece {
-	switch {
-	case p.n.Unknown.Has(view.FactStore), p.n.Removed && p.n.Down() && p.n.KV.Len() == 0:
-		return []paint.Piece{paint.Plain("—")}
-	case p.n.Down() && p.n.KV.Len() == 0:
-		return []paint.Piece{paint.In(paint.Faint, grid.Fit(width, p.f.T("was in memory"), p.f.T("lost"), "—"))}
-	case p.n.KV.Len() == 0:
-		return []paint.Piece{paint.In(paint.Faint, p.f.T("empty"))}
-	}
-	ps := make([]paint.Piece, 0, 16)
-	for k, v := range p.n.KV.All {
-		if paint.Width(ps) > width+1 {
-			break
-		}
-		key, text := paint.Dim, paint.Text
-		if old, had := p.was.KV.Get(k); !had || old != v {
-			key, text = paint.Changed, paint.Changed
-		}
-		k, v = say.Shorten(k, view.BriefBytes), say.Shorten(v, view.BriefBytes)
-		ps = append(ps, paint.In(key, k), paint.In(key, "="), paint.In(text, v), paint.Plain(" "))
-	}
-	return ps[:max(len(ps)-1, 0)]
-}
+func (p *pane) kv(c grid.Canvas) { p.labelled(c, "kv", p.state.Keys(c.W()-p.valueColumn("kv"))...) }
 
 // config draws the voters and learners. "&" separates the two halves of a joint configuration.
 func (p *pane) config(c grid.Canvas) {

@@ -2,40 +2,12 @@ package messages
 
 import (
 	"cmp"
-	"strconv"
 	"strings"
 
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
-	"raftviz/cluster/say"
-	"raftviz/cluster/view"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/traffic"
 	"raftviz/ui/paint"
 )
-
-// arrow is a message in the picture of the network.
-type arrow struct {
-	view.InFlight
-	fate fate
-}
-
-func (a arrow) exists() bool { return a.Message != nil }
-
-// fate is the state of a message after the shown step.
-type fate uint8
-
-const (
-	gone fate = iota // it ended in an earlier step
-	flying
-	delivered
-	dropped
-	lost
-)
-
-// fates has the events that end a message.
-var fates = map[view.EventKind]fate{view.Delivered: delivered, view.Dropped: dropped, view.Lost: lost}
-
-var fateWords = [...]say.Word{dropped: "dropped", lost: "lost"}
 
 // track is the part of a lane between the sender and the receiver. Its cells count from 1, beside the sender, to length.
 type track struct {
@@ -94,7 +66,7 @@ func (t track) aside(cell int, style grid.Style, text string) (x int) {
 const minLabelledTrack = len("- MsgHeartbeatResp >")
 
 // labels returns the text on a track, or the text beside it if the track is too short for that.
-func (w wires) labels(t track, a arrow) (on, beside string) {
+func (w wires) labels(t track, a traffic.Trip) (on, beside string) {
 	if t.length < minLabelledTrack {
 		beyond, behind := t.spare(t.length + 1)
 		if text := w.text(a, min(max(beyond, behind)-2, minLabelledTrack)); grid.Width(text)+4 > t.length {
@@ -106,30 +78,31 @@ func (w wires) labels(t track, a arrow) (on, beside string) {
 
 // drawArrow draws a message, and returns the place of its track. The way behind the message is a line, and the way
 // before it is dotted: ├── MsgApp x=1 ●····▷│.
-func (w wires) drawArrow(c grid.Canvas, a arrow) grid.Rect {
+func (w wires) drawArrow(c grid.Canvas, a lane) grid.Rect {
 	from, to := w.posts[w.post(a.From)].x, w.posts[w.post(a.To)].x
 	t := track{c, from, cmp.Compare(to, from), max(to-from, from-to) - 1}
-	area := grid.Rect{X: t.left(1, t.length), W: t.length, H: 1}
-	label, beside := w.labels(t, a)
-	start := 0
-	if before := w.Before(); before != nil {
-		for _, m := range before.Messages {
-			if m.ID == a.ID {
-				start = t.rest(m, before.Tick, grid.Width(label))
-			}
-		}
+	label, beside := w.labels(t, a.Trip)
+	cell := func(done, all int) int { return t.cell(done, all, grid.Width(label)) }
+	start, end, note := 0, t.length, ""
+	if done, all := a.Start(w.Frame); done > 0 {
+		start = cell(done, all)
 	}
-	end, note := t.length, ""
-	switch a.fate {
-	case flying:
-		end = t.rest(a.InFlight, w.View().Tick, grid.Width(label))
-	case dropped, lost:
-		end, note = w.lostAt(t, a, cmp.Or(start, t.rest(a.InFlight, 0, grid.Width(label)))), w.Say(fateWords[a.fate])
-		if label = w.label(a, end-1); !strings.Contains(label, a.Type.String()) {
+	switch a.Fate {
+	case traffic.Flying:
+		end = cell(traffic.Progress(a.InFlight, w.View().Tick))
+	case traffic.Dropped, traffic.Lost:
+		end, note = w.lostAt(t, a.Trip, cmp.Or(start, cell(traffic.Progress(a.InFlight, 0)))), w.Say(a.Fate.Word())
+		if label = w.label(a.Trip, end-1); !strings.Contains(label, a.Type.String()) {
 			label, note = "", a.Type.String()+" "+note
 		}
 	}
-	head, style := w.Moved(min(start, end), end), paint.MessageStyle(a.Message)
+	head, style, lossStyle := end, paint.MessageStyle(a.Message), paint.LossStyle(w.View(), a.Message)
+	switch {
+	case !a.IsPast(w.Frame):
+		head = w.Moved(min(start, end), end)
+	case !a.isCause:
+		style, lossStyle = paint.Faint, paint.Faint
+	}
 	t.fill(0, 0, style, '├', '┤')
 	t.travelled(head, style, label)
 	if note == "" && beside != "" {
@@ -137,44 +110,32 @@ func (w wires) drawArrow(c grid.Canvas, a arrow) grid.Rect {
 		w.removeHalfGaps(c, x, x+grid.Width(beside)-1)
 	}
 	switch {
-	case head < end || a.fate == flying:
+	case head < end || a.Fate == traffic.Flying:
 		if note == "" {
 			t.ahead(head, style)
 		}
 		t.fill(head, head, style, '●', '●')
-	case a.fate == delivered:
+	case a.Fate == traffic.Delivered:
 		t.fill(head, head, style, '▶', '◀')
 	default:
-		style = paint.LossStyle(w.View(), a.Message)
-		t.fill(head, head, style, '✗', '✗')
-		t.aside(head, style, " "+note+" ")
+		t.fill(head, head, lossStyle, '✗', '✗')
+		t.aside(head, lossStyle, " "+note+" ")
 	}
-	return area
+	return grid.Rect{X: t.left(1, t.length), W: t.length, H: 1}
 }
 
-// rest returns the cell in which a message waits, with a label of that width behind it. This is half of the way, unless
-// the message takes some ticks.
-func (t track) rest(m view.InFlight, tick, label int) int {
-	passed, all := 0, 0
-	if m.Due != view.OnWire && m.Due > m.Sent {
-		all = int(m.Due - m.Sent)
-		passed = min(max(tick-int(m.Sent), 0), all)
-	}
-	return label + 1 + (t.length-label-2)*(passed+1)/(all+2)
-}
+// cell returns the cell at done of all parts of the way, for a message with a label of that width behind it.
+func (t track) cell(done, all, label int) int { return label + 1 + (t.length-label-2)*done/all }
 
-// lostAt returns the cell in which a message ends that does not arrive: at the gap of a partition, at a receiver that
-// is down, or else in the cell rest.
-func (w wires) lostAt(t track, a arrow, rest int) int {
-	v := w.View()
-	if v.Links.Between(a.From, a.To) != nil {
-		for i := w.post(a.From); w.posts[i].node != a.To; i += t.by {
-			if x, parted := w.gap(i, i+t.by); parted && v.Links.Between(a.From, w.posts[i+t.by].node) != nil {
-				return (x - t.from) * t.by
-			}
+// lostAt returns the cell in which a message ends that does not arrive: at the wall of a partition, at a receiver that
+// was down, or else in the cell rest.
+func (w wires) lostAt(t track, a traffic.Trip, rest int) int {
+	for i := w.post(a.From); w.posts[i].node != a.To; i += t.by {
+		if x, parted := w.gap(i, i+t.by); parted {
+			return (x - t.from) * t.by
 		}
 	}
-	if a.fate == lost && v.Node(a.To).Down() {
+	if a.FoundReceiverDown(w.Frame) {
 		return t.length
 	}
 	return rest
@@ -182,7 +143,7 @@ func (w wires) lostAt(t track, a arrow, rest int) int {
 
 // label returns the type of a message between blanks. It adds the gist if that fits in width columns. An arrow that
 // passes another node's line also names its sender, because the label can stand on that line.
-func (w wires) label(a arrow, width int) string {
+func (w wires) label(a traffic.Trip, width int) string {
 	kind, room := a.Type.String(), width-2
 	text := w.text(a, room)
 	const way = 6 // the name must leave so many cells for the line
@@ -197,34 +158,11 @@ func (w wires) label(a arrow, width int) string {
 }
 
 // text returns the type of a message, with its gist if that fits in room columns.
-func (w wires) text(a arrow, room int) string {
+func (w wires) text(a traffic.Trip, room int) string {
 	kind := a.Type.String()
 	// Only the content of an entry still says something if it is cut.
-	if gist, left := w.gist(a.Message), room-len(kind)-1; gist != "" && (grid.Width(gist) <= left || len(a.Entries) == 1 && left >= 4) {
+	if gist, left := traffic.Gist(w.Frame, a.Message), room-len(kind)-1; gist != "" && (grid.Width(gist) <= left || len(a.Entries) == 1 && left >= 4) {
 		return grid.Clip(kind+" "+gist, room)
 	}
 	return kind
-}
-
-// gist returns the most important content of a message, "" for none.
-func (w wires) gist(m *view.Message) string {
-	switch {
-	case m.Reject:
-		return w.T("no")
-	case m.Type == raftpb.MsgVoteResp || m.Type == raftpb.MsgPreVoteResp:
-		return w.T("yes")
-	case m.Partial:
-		return ""
-	case m.Snapshot != nil:
-		return position(m.Snapshot.Term, m.Snapshot.Index)
-	case m.Type == raftpb.MsgAppResp && m.Index > 0: // without an index, it only tells the term
-		return "✓ " + w.F("up to %d", m.Index)
-	case m.Type != raftpb.MsgApp && m.Type != raftpb.MsgProp:
-		return ""
-	case len(m.Entries) == 0:
-		return w.T("commit") + " " + strconv.FormatUint(m.Commit, 10)
-	case len(m.Entries) == 1:
-		return grid.Clip(strings.TrimPrefix(w.EntryText(&m.Entries[0]), "put "), 24)
-	}
-	return w.Say(view.Entries(len(m.Entries)))
 }

@@ -30,8 +30,8 @@ func (w wires) cuts() (all []cut, ok bool) {
 	return all, true
 }
 
-// drawCuts draws each cut link as a broken wire between its nodes, in the lowest free lanes. It draws none unless all have a
-// lane. It returns the faults of the network that are left.
+// drawCuts draws each cut link as a broken wire between its nodes, in the lowest spare lanes, which it empties. It draws
+// none unless all have a lane. It returns the faults of the network that are left.
 func (w wires) drawCuts(c grid.Canvas, lanes laneSet) *view.Links {
 	links := w.View().Links
 	if links == nil || len(links.Cut) == 0 {
@@ -39,7 +39,7 @@ func (w wires) drawCuts(c grid.Canvas, lanes laneSet) *view.Links {
 	}
 	var free []int
 	for y, a := range slices.Backward(lanes) {
-		if !a.exists() {
+		if a.isSpare(w.Frame) {
 			free = append(free, y)
 		}
 	}
@@ -49,6 +49,7 @@ func (w wires) drawCuts(c grid.Canvas, lanes laneSet) *view.Links {
 	}
 	for i, cut := range cuts {
 		w.drawCut(c.Row(free[i]), cut)
+		lanes[free[i]] = lane{}
 	}
 	left := *links
 	left.Cut = nil

@@ -10,6 +10,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/traffic"
 	"raftviz/ui/paint"
 	"raftviz/ui/summary"
 )
@@ -94,7 +95,7 @@ func (d details) lines(width int) (lines [][]paint.Piece) {
 		}
 		clients = append(clients, slices.Concat(client, since, outcome))
 	}
-	for _, text := range linkFaults(d.Language, v.Links) {
+	for _, text := range traffic.Faults(d.Language, v.Links) {
 		faults = append(faults, []paint.Piece{paint.In(paint.Bad, "✗ "), paint.In(paint.Warn, text)})
 	}
 	parts = append(parts, clients, faults)

@@ -9,10 +9,10 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/traffic"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 )
@@ -90,9 +90,7 @@ func tableFor(f *frame.Frame, width int) *paint.Table {
 		paint.Column{}, paint.Column{Width: 1, Right: true, Optional: true}, paint.Column{Width: 1, Right: true})
 }
 
-func item(f *frame.Frame, m view.InFlight) frame.Item {
-	return frame.Item{Kind: frame.Message, Number: uint64(m.ID), Step: f.At}
-}
+func item(f *frame.Frame, m view.InFlight) frame.Item { return traffic.Trip{InFlight: m}.Item(f) }
 
 // drawHeading draws the heading of the list: the number of messages, which of them are visible, which clients wait, and the
 // faults of the network. top is the first visible message, and rows the number of rows for messages. With little room it
@@ -181,40 +179,9 @@ func position(term, index uint64) string {
 
 // links returns the faults of the network in one line, nil if there are none.
 func links(in lang.Language, l *view.Links) []paint.Piece {
-	parts := linkFaults(in, l)
+	parts := traffic.Faults(in, l)
 	if len(parts) == 0 {
 		return nil
 	}
 	return []paint.Piece{paint.In(paint.Bad, "✗ "), paint.In(paint.Warn, grid.Clip(strings.Join(parts, in.T(", ")), 48))}
-}
-
-// linkFaults returns a text for each partition, cut link, and rule for delay and loss.
-func linkFaults(in lang.Language, l *view.Links) (faults []string) {
-	if l == nil {
-		return nil
-	}
-	if len(l.Groups) > 0 {
-		groups := say.Each(l.Groups, func(g []view.NodeID) string { return in.NodeList(g, " ") })
-		if len(groups) == 1 {
-			groups = append(groups, in.T("all others"))
-		}
-		faults = append(faults, in.F("partition %s", strings.Join(groups, " | ")))
-	}
-	for _, cut := range l.Cut {
-		faults = append(faults, in.F("cut %v→%v", cut.From, cut.To))
-	}
-	for _, r := range l.Rules {
-		fault := in.Node(r.From) + "→" + in.Node(r.To)
-		if r.Link == (view.Link{}) {
-			fault = in.T("all links")
-		}
-		if r.MaxDelay > 0 || r.LossPercent == 0 {
-			fault += in.F(" delay %d..%d", r.MinDelay, r.MaxDelay)
-		}
-		if r.LossPercent > 0 {
-			fault += in.F(" loss %d%%", r.LossPercent)
-		}
-		faults = append(faults, fault)
-	}
-	return faults
 }

@@ -11,6 +11,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/ticks"
+	"raftviz/ui/internal/traffic"
 	"raftviz/ui/paint"
 )
 
@@ -27,7 +28,7 @@ func showsWaves(f *frame.Frame) bool {
 // drawWaves draws the waves as arrows, or lists them if the lines of the nodes are too close.
 func drawWaves(f *frame.Frame, c grid.Canvas) {
 	posts, hang := postsFor(f, c)
-	w, waves := wires{f, posts}, f.Tick.Waves
+	w, waves := newWires(f, posts), f.Tick.Waves
 	hasArrows := hang && len(posts) > 1 && posts[1].x-posts[0].x >= minWaveGap
 	if hasArrows {
 		w.drawPosts(c, c.H())
@@ -50,13 +51,13 @@ func drawWaves(f *frame.Frame, c grid.Canvas) {
 }
 
 func (w wires) drawAboveWaves(c grid.Canvas, hasArrows bool, hidden int) {
-	drawn := client{}
+	drawn := traffic.Client{}
 	if hasArrows {
-		drawn = clientAt(w.Frame)
+		drawn = traffic.ClientAt(w.Frame)
 		c = c.Sub(w.drawClient(c, drawn))
 	}
 	if hidden > 0 {
-		c.Right(c.W()-1, 0, paint.Dim, w.Plural(hidden, " 1 more message", " %d more messages"))
+		c.Right(c.W()-1, 0, paint.Dim, grid.Fit(c.W()-1, w.Plural(hidden, " 1 more message", " %d more messages"), fmt.Sprint(" +", hidden)))
 	} else {
 		w.drawRest(c, drawn, 0, w.View().Links)
 	}
@@ -133,7 +134,7 @@ func (w wires) drawWave(c grid.Canvas, wave ticks.Wave) {
 func (w wires) waveLabel(wave ticks.Wave, width int) string {
 	kind := wave.First.Type.String()
 	if m := wave.First; m.Reject || m.Type == raftpb.MsgVoteResp || m.Type == raftpb.MsgPreVoteResp {
-		kind += " " + w.gist(m)
+		kind += " " + traffic.Gist(w.Frame, m)
 	}
 	whole, short := kind, strings.TrimPrefix(kind, "Msg")
 	if wave.Count > len(wave.Peers) {
@@ -141,7 +142,7 @@ func (w wires) waveLabel(wave ticks.Wave, width int) string {
 	}
 	switch wave.Fate {
 	case ticks.Lost:
-		whole += " " + w.Say(fateWords[lost])
+		whole += " " + w.Say(traffic.Lost.Word())
 	case ticks.InFlight:
 		whole += " " + w.T("in flight")
 	}

@@ -3,9 +3,11 @@ package messages
 import (
 	"slices"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/traffic"
 	"raftviz/ui/paint"
 )
 
@@ -18,6 +20,13 @@ type wires struct {
 	*frame.Frame
 	// posts are the lines of the nodes, from left to right.
 	posts []post
+	// sides has the side of each post's node.
+	sides traffic.Sides
+}
+
+func newWires(f *frame.Frame, posts []post) wires {
+	nodes := say.Each(posts, func(p post) *view.Node { return f.View().Node(p.node) })
+	return wires{f, posts, traffic.SidesOf(f.View().Links, nodes)}
 }
 
 // post is the column of a node's line.
@@ -30,7 +39,7 @@ type post struct {
 // the boxes of the nodes, with far more messages than lanes, or if the user or a lesson may point at a message that has no lane.
 func drawWires(f *frame.Frame, c grid.Canvas) bool {
 	posts, hang := postsFor(f, c)
-	w, top := wires{f, posts}, 1 // the first row is for the client
+	w, top := newWires(f, posts), 1 // the first row is for the client
 	if len(posts) == 0 || slices.ContainsFunc(f.View().Messages, func(m view.InFlight) bool { return !w.joins(m.Message) }) {
 		return false
 	}
@@ -50,12 +59,13 @@ func drawWires(f *frame.Frame, c grid.Canvas) bool {
 		w.drawNames(c.Row(0))
 	}
 	below := c.Sub(grid.Rect{Y: top, W: c.W(), H: len(lanes)})
-	w.drawLanes(below, lanes)
 	faults := w.drawCuts(below, lanes)
-	if hasNoCut := faults == f.View().Links; hasNoCut && !lanes[len(lanes)-1].exists() {
-		w.nameGaps(c.Row(c.H() - 1))
+	last := &lanes[len(lanes)-1]
+	if hasNoCut := faults == f.View().Links; hasNoCut && last.isSpare(f) && w.nameGaps(c.Row(c.H()-1)) {
+		*last = lane{}
 	}
-	row, client := c.Row(top-1), clientAt(f)
+	w.drawLanes(below, lanes)
+	row, client := c.Row(top-1), traffic.ClientAt(f)
 	w.drawRest(row.Sub(w.drawClient(row, client)), client, hidden, faults)
 	if f.Focus == frame.MessagesPane {
 		row.Text(0, 0, paint.AccentStrong, "━▸")
@@ -71,21 +81,21 @@ func (w wires) drawBare(c grid.Canvas) bool {
 		return false
 	}
 	w.drawPosts(c, c.H())
-	w.drawLanes(c, lanes)
 	w.drawCuts(c, lanes)
+	w.drawLanes(c, lanes)
 	return true
 }
 
 // drawLanes draws an arrow in each row, and adds the areas of the messages in flight.
-func (w wires) drawLanes(c grid.Canvas, lanes []arrow) {
+func (w wires) drawLanes(c grid.Canvas, lanes laneSet) {
 	var ends [2]frame.Item
 	for y, a := range lanes {
-		if !a.exists() || !w.joins(a.Message) {
+		if !a.Exists() || !w.joins(a.Message) {
 			continue
 		}
-		row, item := c.Row(y), item(w.Frame, a.InFlight)
+		row, item := c.Row(y), a.Item(w.Frame)
 		area := w.drawArrow(row, a)
-		if a.fate != flying {
+		if a.Fate != traffic.Flying {
 			continue
 		}
 		w.Hit(frame.MessagesPane, row, grid.Rect{W: row.W(), H: 1}, item)
@@ -142,26 +152,41 @@ func (w wires) joins(m *view.Message) bool {
 	return m.From != m.To && w.post(m.From) >= 0 && w.post(m.To) >= 0
 }
 
-// gap returns the column in the middle between two posts. parted is set if their nodes cannot reach each other, and no
-// third node has a link to both: a single cut link is no partition.
+// gap returns the column in the middle between two neighbouring posts. parted is set if a wall stands there, because no
+// node at its left has a link to one at its right.
 func (w wires) gap(i, k int) (x int, parted bool) {
-	a, b, links := w.posts[i], w.posts[k], w.View().Links
-	linked := func(p, q post) bool {
-		return p == q || links.Between(p.node, q.node) == nil || links.Between(q.node, p.node) == nil
-	}
-	return (a.x + b.x) / 2, !slices.ContainsFunc(w.posts, func(p post) bool { return linked(a, p) && linked(p, b) })
+	return (w.posts[i].x + w.posts[k].x) / 2, i != k && w.sides.IsSplitBefore(max(i, k))
 }
 
-// drawPosts draws the lines of the nodes, and the gaps between neighbours that cannot reach each other.
+// hasWalls reports whether a wall stands between all neighbours that are on different sides.
+func (w wires) hasWalls() bool {
+	last := traffic.NoSide
+	for i, side := range w.sides {
+		if side == traffic.NoSide {
+			continue
+		}
+		if last != traffic.NoSide && side != last && !w.sides.IsSplitBefore(i) {
+			return false
+		}
+		last = side
+	}
+	return true
+}
+
+// drawPosts draws the lines of the nodes, and the walls between them. If walls cannot show a partition, the nodes that it
+// has cut off get broken lines.
 func (w wires) drawPosts(c grid.Canvas, rows int) {
 	for i, p := range w.posts {
-		line := "│"
+		line := paint.In(paint.Faint, "│")
 		if w.View().Node(p.node).Down() {
-			line = "┊"
+			line.Text = "┊"
+		}
+		if w.sides.IsCutOff(i) && !w.hasWalls() {
+			line = paint.In(paint.Warn, "╳")
 		}
 		x, parted := w.gap(max(i-1, 0), i)
 		for y := range rows {
-			c.Text(p.x, y, paint.Faint, line)
+			c.Text(p.x, y, line.Style, line.Text)
 			if parted {
 				c.Text(x-1, y, paint.Warn, "╱ ╱")
 			}
@@ -169,31 +194,22 @@ func (w wires) drawPosts(c grid.Canvas, rows int) {
 	}
 }
 
-// nameGaps writes in a row what the gaps between the lines are, where the word has room.
-func (w wires) nameGaps(c grid.Canvas) {
+// nameGaps writes in a row what the gaps between the lines are, where the word has room. It reports whether it has
+// written anything.
+func (w wires) nameGaps(c grid.Canvas) (wrote bool) {
 	word := w.T("partition")
 	for i := 1; i < len(w.posts); i++ {
 		if x, parted := w.gap(i-1, i); parted && w.posts[i].x-w.posts[i-1].x > grid.Width(word)+2 {
 			c.Text(x-grid.Width(word)/2, 0, paint.Warn, word)
+			wrote = true
 		}
 	}
+	return wrote
 }
 
-// drawsFaults reports whether the gaps show all faults of the network: there is only a partition, and the nodes of each
-// side are neighbours.
+// drawsFaults reports whether the walls show all faults of the network.
 func (w wires) drawsFaults(links *view.Links) bool {
-	if len(links.Cut)+len(links.Rules) > 0 {
-		return false
-	}
-	for i := range w.posts {
-		for k := i + 2; k < len(w.posts); k++ {
-			_, endsParted := w.gap(i, k)
-			if _, parted := w.gap(i, i+1); parted && !endsParted {
-				return false
-			}
-		}
-	}
-	return true
+	return len(links.Cut)+len(links.Rules) == 0 && w.hasWalls()
 }
 
 // removeHalfGaps removes the rest of each sign of a partition that a text in the columns left..right has half covered.
@@ -211,8 +227,7 @@ func (w wires) removeHalfGaps(c grid.Canvas, left, right int) {
 
 // drawRest says at the right end of a row what the picture does not show: messages without a lane, the faults that are left,
 // and clients that wait at other nodes than the drawn one.
-func (w wires) drawRest(c grid.Canvas, drawn client, hidden int, left *view.Links) {
-	v := w.View()
+func (w wires) drawRest(c grid.Canvas, drawn traffic.Client, hidden int, left *view.Links) {
 	var parts [][]paint.Piece
 	add := func(part []paint.Piece) {
 		if parts != nil {
@@ -226,10 +241,8 @@ func (w wires) drawRest(c grid.Canvas, drawn client, hidden int, left *view.Link
 	if faults := links(w.Language, left); faults != nil && !w.drawsFaults(left) {
 		add(faults)
 	}
-	if drawn.Request != nil {
-		if others := countWaiting(v.Requests, 0) - countWaiting(v.Requests, drawn.Node); others > 0 {
-			add([]paint.Piece{paint.In(paint.Warn, w.Plural(others, "1 client waits at another node", "%d clients wait at other nodes"))})
-		}
+	if others := drawn.OtherClients(w.Frame); others != "" {
+		add([]paint.Piece{paint.In(paint.Warn, others)})
 	}
 	if parts == nil {
 		return
@@ -237,95 +250,4 @@ func (w wires) drawRest(c grid.Canvas, drawn client, hidden int, left *view.Link
 	text := append(paint.Fitting(c.W()-2, parts...), paint.Plain(" "))
 	x := max(c.W()-paint.Width(text), 1)
 	paint.Write(c, c.Text(x-1, 0, paint.Text, " "), 0, c.W(), text...)
-}
-
-// laneMemory is the least number of steps for which lanesAt looks back.
-const laneMemory = 128
-
-// maxPerLane is the most messages in flight for each lane. With more, the arrows would show too small a part of them.
-const maxPerLane = 3
-
-// laneSet has the arrow in each lane, and the zero arrow in a free one.
-type laneSet []arrow
-
-func (l laneSet) find(id int) int {
-	return slices.IndexFunc(l, func(a arrow) bool { return a.exists() && a.ID == id })
-}
-
-func (l laneSet) free() int { return slices.IndexFunc(l, func(a arrow) bool { return !a.exists() }) }
-
-// advance changes the lanes to those of the next step, and returns the number of its messages that get no lane. A message
-// that ends keeps its lane for this step, with the fate gone.
-func (l laneSet) advance(flights []view.InFlight) (hidden int) {
-	for k := range l {
-		if l[k].fate == gone {
-			l[k] = arrow{}
-		}
-		l[k].fate = gone
-	}
-	for _, m := range flights {
-		k := l.find(m.ID)
-		if k < 0 {
-			k = l.free()
-		}
-		if k < 0 {
-			hidden++
-		} else {
-			l[k] = arrow{m, flying}
-		}
-	}
-	return hidden
-}
-
-// showNewest gives the last lane to the newest message if it has none, because the reader's move has caused it.
-func (l laneSet) showNewest(flights []view.InFlight) {
-	if newest := flights[len(flights)-1]; l.find(newest.ID) < 0 {
-		l[len(l)-1] = arrow{newest, flying}
-	}
-}
-
-// hasRunToRest reports whether many steps have led to a cluster without work. Its last delivery is of no interest.
-func hasRunToRest(f *frame.Frame) bool {
-	works := func(n *view.Node) bool { return n.ReadyWaiting || n.Ready != nil }
-	return f.Skims && !f.Playing && !f.InTransit && len(f.View().Messages) == 0 && !slices.ContainsFunc(f.View().Nodes, works)
-}
-
-// lanesAt returns the arrow in each of so many lanes: the messages in flight, and those that ended in the shown step. A
-// message keeps the first lane that became free for it. hidden is the number of messages that still wait for a lane. ok is
-// false if too many are in flight.
-func lanesAt(f *frame.Frame, count int) (lanes laneSet, hidden int, ok bool) {
-	if len(f.View().Messages) > maxPerLane*count {
-		return nil, 0, false
-	}
-	// The limit is rounded, so that it does not move with every step on a network that is never empty.
-	first, limit := max(f.At-1, f.Oldest), max((f.At/laneMemory-1)*laneMemory, f.Oldest)
-	for first > limit && len(f.Step(first).Messages) > 0 {
-		first--
-	}
-	lanes = make(laneSet, count)
-	for i := first; i <= f.At; i++ {
-		hidden = lanes.advance(f.Step(i).Messages)
-	}
-	if isInTask := f.Lesson != nil && f.Lesson.Task.Allows != nil; isInTask && hidden > 0 {
-		lanes.showNewest(f.View().Messages)
-	}
-	for _, e := range f.Step(f.At).Events {
-		m, isMessage := e.Subject.(*view.Message)
-		if !isMessage || fates[e.Kind] == gone || e.Kind == view.Delivered && hasRunToRest(f) {
-			continue
-		}
-		k := lanes.find(m.ID)
-		if k < 0 {
-			k = lanes.free()
-		}
-		if k >= 0 {
-			lanes[k] = arrow{view.InFlight{Message: m}, fates[e.Kind]}
-		}
-	}
-	for k := range lanes {
-		if lanes[k].fate == gone {
-			lanes[k] = arrow{}
-		}
-	}
-	return lanes, hidden, true
 }

@@ -1,4 +1,4 @@
-package cluster
+package nodestate
 
 import (
 	"slices"
@@ -10,42 +10,25 @@ import (
 	"raftviz/ui/paint"
 )
 
-// snapshotRank puts the row of a snapshot before those of the timer and the votes.
-const snapshotRank = 1
-
-// listSnapshot adds the row of a snapshot. In a low box it takes the row of the timer, which moves to the border.
-func (p *pane) listSnapshot() {
-	texts, style := p.snapshotNotice()
-	if texts == nil {
-		return
-	}
-	r := row{snapshotRank, func(_ *pane, c grid.Canvas) { c.Text(0, 0, style, grid.Fit(c.W(), texts...)) }}
-	if p.high || p.n.StalledTicks > 0 {
-		p.rows = append(p.rows, r)
-	} else {
-		p.rows[len(p.rows)-1] = r
-	}
-}
-
 // snapshotNotice returns the texts of a notice, nil for none. There is one while a snapshot is sent or restored, and until
 // the node applies an entry after its snapshot.
-func (p *pane) snapshotNotice() ([]string, grid.Style) {
-	n, f := p.n, p.f
+func (n Node) snapshotNotice() ([]string, grid.Style) {
+	f := n.f
 	if !n.Up || n.Disk == nil || n.Unknown.Has(view.FactDisk|view.FactLog|view.FactApplied) {
 		return nil, paint.Text
 	}
 	index, style := n.Disk.Snapshot, paint.Accent
-	if n.Applied != p.was.Applied || p.was.Disk != nil && index != p.was.Disk.Snapshot {
+	if n.Applied != n.Was.Applied || n.Was.Disk != nil && index != n.Was.Disk.Snapshot {
 		style = paint.Changed
 	}
-	switch to := f.NodeList(p.snapshotReceivers(), " "); {
+	switch to := f.NodeList(n.snapshotReceivers(), " "); {
 	case to != "":
 		return []string{f.F("snapshot → %s", to), "snap → " + to}, paint.Accent
 	case n.Log.Compacted > n.Applied && n.AwaitsSnapshot():
 		return []string{f.F("snapshot %d received", n.Log.Compacted), f.F("got snap %d", n.Log.Compacted)}, paint.Accent
 	case index == 0 || index < n.Applied:
 		return nil, style
-	case p.hasJustRestored():
+	case n.hasJustRestored():
 		return []string{f.F("snapshot %d restored", index), f.F("snapshot at %d", index), f.F("snap %d", index)}, style
 	default:
 		return []string{f.F("snapshot at %d", index), f.F("snap %d", index)}, style
@@ -53,10 +36,10 @@ func (p *pane) snapshotNotice() ([]string, grid.Style) {
 }
 
 // snapshotReceivers returns the nodes to which the node sends a snapshot.
-func (p *pane) snapshotReceivers() (to []view.NodeID) {
-	for _, pr := range p.n.Progress {
-		inFlight := func(m view.InFlight) bool { return m.Type == raftpb.MsgSnap && m.From == p.n.ID && m.To == pr.ID }
-		if pr.State == view.StateSnapshot || slices.ContainsFunc(p.f.View().Messages, inFlight) {
+func (n Node) snapshotReceivers() (to []view.NodeID) {
+	for _, pr := range n.Progress {
+		inFlight := func(m view.InFlight) bool { return m.Type == raftpb.MsgSnap && m.From == n.ID && m.To == pr.ID }
+		if pr.State == view.StateSnapshot || slices.ContainsFunc(n.f.View().Messages, inFlight) {
 			to = append(to, pr.ID)
 		}
 	}
@@ -64,7 +47,7 @@ func (p *pane) snapshotReceivers() (to []view.NodeID) {
 }
 
 // hasJustRestored reports whether the node's store comes from the Ready in progress, or from a start in the shown step.
-func (p *pane) hasJustRestored() bool {
-	rd, _ := nextStage(p.n)
-	return !p.was.Up || rd != nil && rd.Snapshot != nil && rd.Snapshot.Index == p.n.Applied
+func (n Node) hasJustRestored() bool {
+	rd, _ := NextStage(n.Node)
+	return !n.Was.Up || rd != nil && rd.Snapshot != nil && rd.Snapshot.Index == n.Applied
 }

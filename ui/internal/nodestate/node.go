@@ -1,0 +1,85 @@
+// Package nodestate says what the box of a node shows: its timer, its quorum, its store, its notices and its place among the
+// members. The row and the ring both draw these facts.
+package nodestate
+
+import (
+	"cmp"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/paint"
+)
+
+// Node is a node at the shown step.
+type Node struct {
+	*view.Node
+	// Was is the same node before the step. It equals Node if changes are not highlighted.
+	Was *view.Node
+	f   *frame.Frame
+}
+
+// Of returns a node of the frame.
+func Of(f *frame.Frame, n *view.Node) Node {
+	was := n
+	if before := f.Before(); before != nil && !(f.Live && f.Playing) && !AwaitsAnswer(f) {
+		was = cmp.Or(before.Node(n.ID), n)
+	}
+	return Node{n, was, f}
+}
+
+// AwaitsAnswer reports whether a lesson asks a question now. A highlighted change could point at its answer.
+func AwaitsAnswer(f *frame.Frame) bool {
+	return f.HasOpenQuestion && f.Lesson != nil && f.Lesson.Right < 0
+}
+
+// NextStage returns the Ready and the stage with which a node goes on, nil for none. A stalled storage thread has a notice
+// instead.
+func NextStage(n *view.Node) (*view.Ready, view.Stage) {
+	return n.Work(cmp.Or(n.BusyLane(), view.RaftLane))
+}
+
+// Keys returns enough keys and values of the store to fill width columns.
+func (n Node) Keys(width int) []paint.Piece {
+	switch {
+	case n.Unknown.Has(view.FactStore), n.Removed && n.Down() && n.KV.Len() == 0:
+		return []paint.Piece{paint.Plain("—")}
+	case n.Down() && n.KV.Len() == 0:
+		return []paint.Piece{paint.In(paint.Faint, grid.Fit(width, n.f.T("was in memory"), n.f.T("lost"), "—"))}
+	case n.KV.Len() == 0:
+		return []paint.Piece{paint.In(paint.Faint, n.f.T("empty"))}
+	}
+	ps := make([]paint.Piece, 0, 32)
+	for k, v := range n.KV.All {
+		if paint.Width(ps) > width+1 {
+			break
+		}
+		key, text := paint.Dim, paint.Text
+		if old, had := n.Was.KV.Get(k); !had || old != v {
+			key, text = paint.Changed, paint.Changed
+		}
+		k, v = say.Shorten(k, view.BriefBytes), say.Shorten(v, view.BriefBytes)
+		ps = append(ps, paint.In(key, k), paint.In(key, "="), paint.In(text, v), paint.Plain(" "))
+	}
+	return ps[:max(len(ps)-1, 0)]
+}
+
+// FilledRole returns the style of the name and the role of a leader or a candidate. ok is false for other states.
+func FilledRole(s paint.State) (style grid.Style, ok bool) {
+	role := s.Style &^ grid.Highlight
+	return paint.Filled(role), role == paint.Leader || role == paint.Candidate
+}
+
+// FrameStyle returns the style of the heavy frame. It is never that of a role.
+func FrameStyle(f *frame.Frame) grid.Style {
+	if f.Focus == frame.NodesPane {
+		return paint.Accent
+	}
+	return paint.Dim
+}
+
+// IsPinned reports whether the user has pinned a node. A lesson pins nodes by itself, and a picture on paper has no keys.
+func IsPinned(f *frame.Frame, id view.NodeID) bool {
+	return f.Pinned && id == f.Selected && !f.NoKeys && f.Lesson == nil
+}

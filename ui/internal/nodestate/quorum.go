@@ -1,0 +1,143 @@
+package nodestate
+
+import (
+	"strconv"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/rule"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/majority"
+	"raftviz/ui/paint"
+)
+
+// Gauge says how many voters agree with a node.
+type Gauge struct {
+	// Label names the answers. Subject names what they agree to, "" for an election.
+	Label, Subject string
+	// Squares has a square for each voter that a quorum needs, and is filled for each one that agrees. Numbers counts
+	// those that agree. A joint configuration has two groups in both.
+	Squares, Numbers string
+	// Words say what is missing, the longest form first.
+	Words []string
+	Style grid.Style
+}
+
+// Quorum returns how many votes a candidate has, or how many voters have acknowledged a leader's next entry. ok is false if
+// the node collects neither, if their number is not known, or if it could answer the question of a lesson.
+func (n Node) Quorum() (g Gauge, ok bool) {
+	isUnknown := n.Config == nil || n.Unknown.Has(view.FactConfig|view.FactRole|view.FactProgress|view.FactLog|view.FactCommit)
+	if n.f.HasOpenQuestion || !n.Up || isUnknown {
+		return Gauge{}, false
+	}
+	if votes := votesFor(n.f, n.Node, n.Was); votes != nil {
+		if n.Broken.Has(rule.MinorityElect) { // it needs no quorum
+			return Gauge{}, false
+		}
+		label := n.f.T("votes")
+		if n.Role == view.PreCandidate {
+			label = n.f.T("pre-votes")
+		}
+		return n.gauge(label, "", func(id view.NodeID) bool { return votes[id] }), true
+	}
+	if n.Role != view.Leader || n.f.Live && n.f.Playing {
+		return Gauge{}, false
+	}
+	index := n.Commit // the full gauge stays until the entry is applied, or new voters have joined
+	has := func(id view.NodeID) bool { return n.ProgressOf(id).Match >= index }
+	if n.Applied >= index || n.Log.Term(index) != n.Term || !n.Config.Majority(has) {
+		index = majority.Of(n.Node).Next
+	}
+	if index == 0 {
+		return Gauge{}, false
+	}
+	return n.gauge(n.f.T("acks"), n.f.F("entry %d", index), has), true
+}
+
+func (n Node) gauge(label, subject string, agrees func(view.NodeID) bool) Gauge {
+	var squares, missing, numbers []string
+	for _, voters := range [][]view.NodeID{n.Config.Voters, n.Config.Outgoing} {
+		has, need := 0, len(voters)/2+1
+		for _, id := range voters {
+			if agrees(id) {
+				has++
+			}
+		}
+		if len(voters) > 0 {
+			numbers = append(numbers, strconv.Itoa(has))
+			has = min(has, need)
+			squares = append(squares, strings.Repeat("■", has)+strings.Repeat("□", need-has))
+			missing = append(missing, strconv.Itoa(need-has))
+		}
+	}
+	g := Gauge{Label: label, Subject: subject, Squares: strings.Join(squares, " & "), Numbers: strings.Join(numbers, "&")}
+	g.Style, g.Words = paint.Good, []string{n.f.T("quorum")}
+	if !n.Config.Majority(agrees) {
+		g.Style, g.Words = paint.Warn, n.needs(strings.Join(missing, " & "), subject != "")
+	}
+	return g
+}
+
+// needs says how many voters a quorum still lacks, in the longest form first.
+func (n Node) needs(missing string, isForEntry bool) []string {
+	short := []string{n.f.F("needs %s more", missing), n.f.F("needs %s", missing)}
+	switch {
+	case !isForEntry:
+		return short
+	case missing == "1":
+		return append([]string{n.f.T("needs 1 more answer")}, short...)
+	}
+	return append([]string{n.f.F("needs %s more answers", missing)}, short...)
+}
+
+// votesFor returns the answers that node n has received in its present election, or in the one that it has won in the
+// shown step. was is the node before that step. The result is nil if the beginning of such an election is not known.
+func votesFor(f *frame.Frame, n, was *view.Node) map[view.NodeID]bool {
+	role, answer := n.Role, raftpb.MsgVoteResp
+	switch {
+	case n.Remote || n.IsRecorded(): // steps can be missing
+		return nil
+	case role == view.PreCandidate:
+		answer = raftpb.MsgPreVoteResp
+	case role == view.Candidate, role == view.Leader && was.Role == view.Candidate && f.Tick == nil: // a tick goes on after the win
+		role = view.Candidate
+	default:
+		return nil
+	}
+	votes := map[view.NodeID]bool{n.ID: n.Raft == view.Raft35}
+	for i := f.At; i > max(f.Oldest, f.At-frame.LookBack); i-- {
+		s, before := f.Step(i), f.Step(i-1).View.Node(n.ID)
+		if before == nil || before.Role != role || before.Term != n.Term {
+			return votes
+		}
+		if s.Node != n.ID {
+			continue
+		}
+		if s.View.Node(n.ID).ElectionElapsed < before.ElectionElapsed && s.Kind == view.KindTick {
+			return votes // a pre-candidate begins again in the same term
+		}
+		if campaigned := addVotes(votes, s, n, answer); campaigned {
+			return votes
+		}
+	}
+	return nil
+}
+
+// addVotes adds the votes that a candidate has counted in a step. It reports whether the step began the election.
+func addVotes(votes map[view.NodeID]bool, s *view.Step, n *view.Node, answer raftpb.MessageType) (campaigned bool) {
+	for _, e := range s.Events {
+		if e.Kind == view.Campaigned && s.Refusal() == nil {
+			return true
+		}
+		if !votes[n.ID] && e.CountsOwnVote() {
+			votes[n.ID] = true
+		}
+		if m, ok := e.Subject.(*view.Message); ok && e.Kind == view.Delivered && m.Type == answer && m.Term >= n.Term {
+			votes[m.From] = !m.Reject // raft keeps the first answer, which votesFor sees last
+		}
+	}
+	return false
+}

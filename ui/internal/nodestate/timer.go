@@ -1,0 +1,57 @@
+package nodestate
+
+import (
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/paint"
+)
+
+// Timer is a running timer of a node.
+type Timer struct {
+	// A narrow box has the Short label.
+	Label, Short say.Word
+	// Now of Limit ticks have passed. Left is the number of ticks until the timer runs out.
+	Now, Limit, Left int
+	// Style is that of the bar.
+	Style grid.Style
+}
+
+// soon is the number of ticks before an election from which the bar of its timer warns.
+const soon = 2
+
+// TimerOf returns the timer of a node that matters most. A leader's electionElapsed ends a transfer, and starts the check of
+// CheckQuorum.
+func TimerOf(f *frame.Frame, n *view.Node) Timer {
+	t := Timer{Short: "timer", Now: int(n.ElectionElapsed), Style: paint.Accent}
+	switch timing := f.View().Timing; {
+	case n.Role != view.Leader:
+		t.Label, t.Limit = say.Word("election"), int(n.ElectionTimeout)
+	case timing != nil && n.Transferee != 0:
+		t.Label, t.Limit = say.Word("transfer"), timing.Election
+	case timing != nil && timing.CheckQuorum:
+		t.Label, t.Short, t.Limit = say.Word("quorum check"), say.Word("check"), timing.Election
+	default:
+		t.Label, t.Now, t.Limit = say.Word("heartbeat"), int(n.HeartbeatElapsed), f.Settings.Heartbeat
+	}
+	switch {
+	case n.Learner: // it never campaigns
+		t.Label, t.Style = say.Word("timer"), paint.Dim
+	case n.Role != view.Leader && t.Limit-t.Now <= soon:
+		t.Style = paint.Warn
+	}
+	t.Left = max(t.Limit-t.Now, 0)
+	if n.Config != nil && n.Config.IsVoter(n.ID) { // beyond its timeout, it campaigns in its next tick
+		t.Left = max(t.Left, 1)
+	}
+	return t
+}
+
+// Stall returns the texts for a stalled node, the longest first. It returns nil for any other node.
+func (n Node) Stall() []string {
+	if n.StalledTicks == 0 {
+		return nil
+	}
+	return []string{n.f.F("stalled for %d more ticks", n.StalledTicks), n.f.F("stalled: %d", n.StalledTicks)}
+}
