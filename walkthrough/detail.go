@@ -41,11 +41,11 @@ func (s *Step) checkDetail() error {
 	case s.Task != nil && !s.Looks.Detail.HasReady():
 		return say.Errorf("show= is not allowed in a step with a task, because its reader needs the whole cluster")
 	case !s.Looks.viewHasDetail() || s.Question != nil && !s.Question.Looks.viewHasDetail():
-		return say.Errorf("show= needs view=cluster; show=logs also works with view=logs")
+		return say.Errorf("show= needs view=cluster or view=ring; show=logs also works with view=logs")
 	}
 	return nil
 }
 
 func (l Look) viewHasDetail() bool {
-	return l.Detail == 0 || l.View == "cluster" || l.View == "logs" && l.Detail == upToLogs
+	return l.Detail == 0 || l.View == "cluster" || l.View == "ring" || l.View == "logs" && l.Detail == upToLogs
 }

@@ -324,7 +324,7 @@ func (p *parser) refuse(c command.Command) error {
 }
 
 // Views has the names of the views that a lesson can choose.
-var Views = []string{"cluster", "ready", "logs", "space-time", "progress", "kv", "disk", "events", "inside"}
+var Views = []string{"cluster", "ready", "logs", "space-time", "progress", "kv", "disk", "events", "inside", "ring"}
 
 // set reads one option of the step's commands.
 func (s *Step) set(option string) (err error) {

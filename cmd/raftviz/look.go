@@ -31,7 +31,7 @@ func (l *look) flags(in lang.Language, c *cobra.Command) {
 	flags.StringVar(&l.View, "view", frame.Page(0).String(), in.T("start with the view `NAME`"))
 	flags.BoolVar(&l.ASCII, "ascii", false, in.T("use only ASCII characters"))
 	complete(c, "theme", paint.ThemeNames())
-	complete(c, "view", frame.PageNames())
+	complete(c, "view", frame.ViewNames())
 }
 
 // screenFlags adds the flags that the screen has.

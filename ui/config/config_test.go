@@ -161,7 +161,7 @@ func TestErrorsAreInChinese(t *testing.T) {
 		"TOML", "alt", "auto", "colour", "config", "ctrl", "ctrl-c", "dark", "docs", "enter", "false", "info", "keys", "light", "log",
 		"nothing", "okabe-ito", "pink", "plain", "raftviz", "space", "spce", "steps", "toml", "true", "yes",
 	}
-	allowed = append(append(allowed, say.Each(Settings, func(s Setting) string { return s.Name })...), frame.PageNames()...)
+	allowed = append(append(allowed, say.Each(Settings, func(s Setting) string { return s.Name })...), frame.ViewNames()...)
 	for _, a := range testActions {
 		allowed = append(allowed, a.Name)
 	}

@@ -21,8 +21,7 @@ const (
 
 // The sections of the cluster view, from top to bottom.
 const (
-	members = iota // a row above several rows of flat boxes. Other boxes can spare it.
-	nodes
+	nodes = iota
 	messages
 	caption
 	ready
@@ -88,7 +87,10 @@ func (v *clusterView) targets() []target {
 	}
 	all := []target{
 		{nodes, 1, false}, {caption, 1, false}, {ready, usualParts, false}, {caption, v.captionRows(), false}, {ready, partRows, false},
-		{nodes, flatBoxHeight, true}, {messages, 5 * names, false}, {members, names, false},
+		{nodes, flatBoxHeight, true}, {messages, 6 * names, false},
+	}
+	if v.hasTimers {
+		all = append(all, target{nodes, voteBoxHeight, false}, target{ready, v.readyAndTimers(), false})
 	}
 	if v.hasLesson { // its text can point at any of four arrows
 		all = append(all, target{nodes, voteBoxHeight, false}, target{messages, 5, false})
@@ -129,7 +131,7 @@ func taskTargets() []target {
 
 // tickTargets returns the order if the box of a tick has the place of the Ready. Each node needs a row in it.
 func (v *clusterView) tickTargets() []target {
-	const title, axis, electionWaves = 1, 1, 4
+	const title, axis, electionWaves = tickTitle, tickAxis, 4
 	all := []target{
 		{nodes, 1, false}, {caption, 1, false}, {ready, title + v.nodes, false}, {caption, v.captionRows(), false},
 		{ready, title + axis + v.nodes, false}, {nodes, flatBoxHeight, true}, {messages, bareArrows, true}, {messages, electionWaves, false},
@@ -184,9 +186,6 @@ func (v *clusterView) heights(left int) (heights [sections]int) {
 			heights[t.section], left = height, left-more
 		}
 	}
-	if heights[nodes] != flatBoxHeight*v.boxRows {
-		heights[members], left = 0, left+heights[members]
-	}
 	if v.lessonDetail.HasReady() {
 		heights[messages] += left
 	}
@@ -219,7 +218,7 @@ func arrangeCluster(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 		body, panes[EventsPane] = beside(body, v.width)
 	}
 	heights := v.heights(body.H)
-	panes[NodesPane], body = above(body, heights[members]+heights[nodes])
+	panes[NodesPane], body = above(body, heights[nodes])
 	panes[MessagesPane], body = above(body, heights[messages]+heights[caption])
 	if !n.lessonDetail.HasReady() {
 		return
@@ -237,7 +236,7 @@ func arrangeCluster(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 	}
 	stages := stagesRow
 	if body.H > partRows+stagesRow && n.namesStages {
-		stages = 2 // for the lanes of AsyncStorageWrites
+		stages = laneRows
 	}
 	fields := max(partRows, n.detail, body.H-stages)
 	if n.needsReady && body.H > usualParts {

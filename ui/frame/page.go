@@ -56,7 +56,7 @@ type needs struct {
 	namesStages            bool
 	marksMessages          bool
 	needsReady             bool
-	hasTick                bool
+	hasTick, hasTimers     bool
 	runsProgram            bool
 	compared               int
 	lessonDetail           walkthrough.Detail
@@ -66,7 +66,8 @@ func (s *Screen) needs() needs {
 	n := needs{nodes: max(s.Nodes, 1), leaders: s.Leaders, detail: s.Detail, namesStages: s.NamesStages, marksMessages: s.MarksMessages}
 	n.hasLesson, n.needsReady, n.lessonDetail = s.Lesson > 0, s.NeedsReady, s.LessonDetail
 	n.runsProgram, n.compared = s.Kind == view.SteppedProgram, s.Compared
-	n.hasTick = s.HasTick
+	n.hasTimers = s.hasTimers()
+	n.hasTick = s.HasTick && !n.hasTimers
 	n.belowLesson = n.hasLesson && s.W < minBeside
 	if s.Page == ProgressPage && s.W < FullWidth {
 		n.detail += wrappedFacts
@@ -131,8 +132,17 @@ func (p Page) Main() Pane { return pages[p].main }
 // PageNames returns the names of the views that every session has, in the order of their keys.
 func PageNames() []string { return say.Each(PagesOf(false, false), Page.String) }
 
-// ParsePage returns the view with that name. It also finds the view that only recordings have.
+// RingView is the name of the cluster view with the nodes in a ring.
+const RingView = "ring"
+
+// ViewNames returns the names by which a user can ask for a view: PageNames, and RingView.
+func ViewNames() []string { return append(PageNames(), RingView) }
+
+// ParsePage returns the view with that name. It also finds RingView, and the view that only recordings have.
 func ParsePage(name string) (p Page, ok bool) {
+	if name == RingView {
+		return ClusterPage, true
+	}
 	i := slices.IndexFunc(pages[:], func(p page) bool { return string(p.name) == name })
 	return Page(max(i, 0)), i >= 0
 }

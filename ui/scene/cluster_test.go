@@ -38,7 +38,7 @@ func marking(f *frame.Frame, m walkthrough.Mark) *frame.Frame {
 
 func TestTheClusterViewHasEachFactOnce(t *testing.T) {
 	screen := usual(answering(t))
-	for _, fact := range []string{"leader", "step 137", "Ready #5", "MsgAppResp ✓", "saveWAL"} {
+	for _, fact := range []string{"leader", "step 137", "Ready #5", "MsgAppResp ✓ up to 5", "saveWAL"} {
 		if n := strings.Count(screen, fact); n != 1 {
 			t.Errorf("the screen has %q %d times:\n%s", fact, n, screen)
 		}

@@ -317,8 +317,8 @@ func playing(f *frame.Frame) []paint.Piece {
 // their row also has a text at the right end.
 const wideTabs = 92
 
-// tabs draws the names of the views with their keys.
-func tabs(f *frame.Frame, c grid.Canvas) {
+// tabs draws the names of the views with their keys. hasRing is set if the first one is the ring.
+func tabs(f *frame.Frame, c grid.Canvas, hasRing bool) {
 	zoomed := f.Zoom != frame.NoPane
 	x, gap, others := 1, 2, f.T("all panes")
 	if c.W() < wideTabs {
@@ -326,6 +326,9 @@ func tabs(f *frame.Frame, c grid.Canvas) {
 	}
 	for i, p := range frame.PagesOf(f.Recorded(), f.HasReport()) {
 		name := paint.Label(f.T(p.String()))
+		if p == frame.ClusterPage && hasRing {
+			name.Text = f.T("ring")
+		}
 		if p == f.Page {
 			name.Style = paint.AccentStrong
 		}

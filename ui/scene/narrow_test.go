@@ -81,7 +81,7 @@ func TestNarrowColumnsKeepNamesAndShortValues(t *testing.T) {
 
 func TestABoxShowsNoPartOfAJointConfiguration(t *testing.T) {
 	f := frametest.Of(t, frame.ClusterPage, "cluster", "settle", "campaign 1", "settle", "change +4 +5 -3 explicit", "run 2")
-	if screen := Draw(f, 120, 50).Render(grid.Plain()); !strings.Contains(screen, "┃ joint") {
+	if screen := Draw(f, 120, 50).Render(grid.Plain()); !strings.Contains(screen, "━ joint ┛") {
 		t.Errorf("the box of n1 does not say that its configuration is joint:\n%s", screen)
 	}
 }

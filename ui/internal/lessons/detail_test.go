@@ -88,3 +88,14 @@ func TestTheNextLessonStaysInItsGroup(t *testing.T) {
 	s.Wheel(tea.MouseButtonWheelUp, 1)
 	s.Shows("▸    ✓ Replication and commit")
 }
+
+func TestAStepCanAskForTheRingOrTheRow(t *testing.T) {
+	head, _, _ := strings.Cut(screentest.OwnLesson("settle"), "## ")
+	steps := "## Ring\nSee.\n```raft view=ring show=messages\nsettle\ncampaign 1\nready 1\n```\n## Row\nSee.\n```raft view=cluster\nsettle\n```\n"
+	s := openLesson(t, 80, 24, head+steps)
+	s.Send(func() { s.lesson().walkTo(s.M, walk.Position{Step: 0, Ran: true}) })
+	s.Shows("1 ring", "MsgVote ↘")
+	s.Lacks("Ready", "1/3")
+	s.Send(func() { s.lesson().walkTo(s.M, walk.Position{Step: 1, Ran: true}) })
+	s.Shows("1 cluster")
+}

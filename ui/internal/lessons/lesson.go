@@ -285,11 +285,7 @@ func (l *lessonMode) inheritView(m *screen.Model, to walk.Position) {
 	}
 }
 
-func showLook(m *screen.Model, looks walkthrough.Look) {
-	if p, ok := frame.ParsePage(looks.View); ok {
-		m.ShowPage(p, looks.Zoom)
-	}
-}
+func showLook(m *screen.Model, looks walkthrough.Look) { m.ShowNamed(looks.View, looks.Zoom) }
 
 // showStepView shows the view and selects the node that the text of the step or its open question asks
 // for.

@@ -539,8 +539,8 @@ func TestAnswersToRemovedQuestionsAreDropped(t *testing.T) {
 }
 
 func TestLessonsAndTheScreenHaveTheSameViews(t *testing.T) {
-	if !slices.Equal(walkthrough.Views, frame.PageNames()) {
-		t.Errorf("lessons can show the views %q, but the screen has %q", walkthrough.Views, frame.PageNames())
+	if !slices.Equal(walkthrough.Views, frame.ViewNames()) {
+		t.Errorf("lessons can show the views %q, but the screen has %q", walkthrough.Views, frame.ViewNames())
 	}
 }
 

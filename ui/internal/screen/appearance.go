@@ -48,7 +48,7 @@ func (a Appearance) Check() error {
 		return say.Errorf("theme %q is unknown; allowed are %s", a.Theme, paint.Allowed())
 	}
 	if _, ok := frame.ParsePage(a.View); !ok && a.View != "" {
-		return say.Errorf("view %q is unknown; allowed are %s", a.View, strings.Join(frame.PageNames(), ", "))
+		return say.Errorf("view %q is unknown; allowed are %s", a.View, strings.Join(frame.ViewNames(), ", "))
 	}
 	if _, ok := player.ParseSpeed(a.Speed); !ok {
 		names := say.Each(config.Speeds, func(s float64) string { return fmt.Sprint(s) })
@@ -65,9 +65,7 @@ func (m *Model) applyAppearance(a Appearance) error {
 	if a.touch {
 		useTouch(m)
 	}
-	if a.View != "" {
-		m.page, _ = frame.ParsePage(a.View)
-	}
+	m.setView(a.View)
 	if why := whyNoReport(m); m.page == frame.ReportPage && why != "" {
 		return usageError(say.Errorf("view %q: %s", a.View, why))
 	}

@@ -31,9 +31,9 @@ func BenchmarkView(b *testing.B) {
 		if at.line != "" {
 			s.Do(at.line)
 		}
-		for p := range frame.Pages {
+		for _, p := range frame.ViewNames() {
 			b.Run(fmt.Sprintf("%v/%s", p, at.name), func(b *testing.B) {
-				s.Press(fmt.Sprint(int(p) + 1))
+				s.pressView(p)
 				_ = s.M.View()
 				b.ReportAllocs()
 				for b.Loop() {
@@ -55,8 +55,8 @@ func TestAViewAllocatesLittle(t *testing.T) {
 	s := busyScreen(t, 5000)
 	for _, line := range []string{"goto 4000", fmt.Sprintf("goto %d", s.M.trace.newest())} {
 		s.Do(line)
-		for p := range frame.Pages {
-			s.Press(fmt.Sprint(int(p) + 1))
+		for _, p := range frame.ViewNames() {
+			s.pressView(p)
 			if n := testing.AllocsPerRun(5, func() { _ = s.M.View() }); n > maxAllocations {
 				t.Errorf("the view %v after %s makes %g allocations, want at most %d", p, line, n, maxAllocations)
 			}

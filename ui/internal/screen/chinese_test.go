@@ -52,7 +52,7 @@ func ownWords(f *frame.Frame) string {
 // englishNames returns the words that stay English: the names of views, panes and keys, the terms
 // of filters, and the names of branches and options.
 func englishNames() []string {
-	all := slices.Concat(frame.PageNames(), filter.KindNames(), []string{
+	all := slices.Concat(frame.ViewNames(), filter.KindNames(), []string{
 		"CheckQuorum", "PreVote", "Raft", "alt-d", "alt-r", "alt-s", "alt-t", "key", "kind", "main", "node",
 	})
 	for p := range frame.Panes {

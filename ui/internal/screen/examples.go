@@ -19,7 +19,8 @@ type example struct {
 	// name is the name of the script, without folder and extension.
 	name  string
 	title say.Word
-	page  frame.Page
+	// view is one of frame.ViewNames.
+	view  string
 	speed player.Speed
 	// captions has a text for each paragraph, and one for the last step. Package story tells the steps that have none.
 	captions []say.Word
@@ -27,22 +28,22 @@ type example struct {
 
 // examples are the examples in the order of their menu.
 var examples = []example{
-	{"election", "An election", frame.ClusterPage, narratedSpeed, nil},
-	{"put", "A write, stage by stage", frame.ClusterPage, narratedSpeed, nil},
-	{"snapshot", "A snapshot is taken and sent", frame.ClusterPage, narratedSpeed, []say.Word{
+	{"election", "An election", frame.RingView, narratedSpeed, nil},
+	{"put", "A write, stage by stage", "cluster", narratedSpeed, nil},
+	{"snapshot", "A snapshot is taken and sent", "cluster", narratedSpeed, []say.Word{
 		"n1 is down, and has missed six puts. n3 will take a snapshot, and n1 will get it after a restart.",
 	}},
-	{"join", "A member joins", frame.ClusterPage, player.Normal, nil},
-	{"leave", "A member leaves", frame.ClusterPage, player.Normal, nil},
-	{"crash", "A crash between two stages", frame.ClusterPage, narratedSpeed, nil},
-	{"minority", "A leader without a majority", frame.ClusterPage, narratedSpeed, nil},
-	{"split-vote", "A split vote, tick by tick", frame.ClusterPage, byTicks, []say.Word{
+	{"join", "A member joins", frame.RingView, player.Normal, nil},
+	{"leave", "A member leaves", frame.RingView, player.Normal, nil},
+	{"crash", "A crash between two stages", "cluster", narratedSpeed, nil},
+	{"minority", "A leader without a majority", frame.RingView, narratedSpeed, nil},
+	{"split-vote", "A split vote, tick by tick", frame.RingView, byTicks, []say.Word{
 		1: "The leader n3 is down. By chance, n1 and n2 have the same election timeout.",
 	}},
-	{"checkquorum", "CheckQuorum, tick by tick", frame.ClusterPage, byTicks, []say.Word{
+	{"checkquorum", "CheckQuorum, tick by tick", frame.RingView, byTicks, []say.Word{
 		1: "The leader n3 is cut off. With CheckQuorum, it checks every 10 ticks whether a majority has answered.",
 	}},
-	{"figure8", "A majority's entry is lost", frame.LogsPage, 2 * player.Normal, []say.Word{
+	{"figure8", "A majority's entry is lost", "logs", 2 * player.Normal, []say.Word{
 		"Five nodes have the same log. A majority will save an entry at index 7, and still lose it.",
 		"n1 campaigns for term 2, and wins. Then it reaches only n2.",
 		"n1 appends x=blue at index 7. Only n2 gets it, so it is not committed.",
@@ -54,7 +55,7 @@ var examples = []example{
 		"n5 looks for the last entry that the others share with it, and replaces all entries after that one.",
 		"Four of five nodes had x=blue at index 7. Now n5 leads, and overwrites it on n2 with x=red. The lesson :walk figure8 explains why.",
 	}},
-	{"send-before-save", "A node that breaks a rule", frame.ClusterPage, narratedSpeed, []say.Word{
+	{"send-before-save", "A node that breaks a rule", "cluster", narratedSpeed, []say.Word{
 		"n3 has a bug: it sends its messages before it saves. n1 and n2 cannot reach each other.",
 		"n1 campaigns for term 2. Only n3 gets its request.",
 		"n3 sends its vote to n1, and crashes before it has saved the vote.",
@@ -63,12 +64,12 @@ var examples = []example{
 		"n2 campaigns for term 2 too, and n3 votes again.",
 		"n3 sent its vote before it saved it, and forgot it in a crash. It voted twice, so term 2 has two leaders. Press ! to see the other one's election.",
 	}},
-	{"raftexample", "Inside raftexample", frame.InsidePage, narratedSpeed, say.Each(tourCaptions, tourCaption.of36)},
-	{"raftexample-2020", "raftexample of 2020", frame.InsidePage, narratedSpeed, say.Each(tourCaptions, tourCaption.of2020)},
-	{"figure7", "Figure 7: who can be elected?", frame.LogsPage, 2 * player.Normal, []say.Word{
+	{"raftexample", "Inside raftexample", "inside", narratedSpeed, say.Each(tourCaptions, tourCaption.of36)},
+	{"raftexample-2020", "raftexample of 2020", "inside", narratedSpeed, say.Each(tourCaptions, tourCaption.of2020)},
+	{"figure7", "Figure 7: who can be elected?", "logs", 2 * player.Normal, []say.Word{
 		1: "This is figure 7 of the Raft paper. L has crashed. Who can lead next?",
 	}},
-	{"figure8c", "Figure 8: can the entry be lost?", frame.LogsPage, 2 * player.Normal, []say.Word{
+	{"figure8c", "Figure 8: can the entry be lost?", "logs", 2 * player.Normal, []say.Word{
 		1: "This is figure 8(c) of the Raft paper. A majority has entry 2/2. Can S5 overwrite it?",
 	}},
 }

@@ -2,9 +2,11 @@ package screen
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
+	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen/screentest"
 )
 
@@ -22,10 +24,10 @@ func TestNoViewListsTheEntriesOfAFill(t *testing.T) {
 	s.Shows("The leader n1 has appended the empty entries 6 to 10015.")
 	for _, line := range []string{"stage 1", "ready 1", "deliver all", "stage 2", "until node(1).commit == 10015", "stage 1 4"} {
 		s.Do(line)
-		for _, page := range "12345678" {
-			s.Press(string(page))
+		for _, page := range slices.DeleteFunc(frame.ViewNames(), func(name string) bool { return name == "inside" }) {
+			s.pressView(page)
 			if listed := listedEmptyEntry.FindString(s.M.View()); listed != "" {
-				t.Fatalf("after %q, view %c lists the entry %s:\n%s", line, page, listed, s.M.View())
+				t.Fatalf("after %q, view %s lists the entry %s:\n%s", line, page, listed, s.M.View())
 			}
 		}
 	}

@@ -28,7 +28,7 @@ var guessedForKeys = map[act.ID]string{
 	act.Help:     "keys shortcuts legend",
 	act.Quit:     "bye close logout q! qa wq",
 
-	act.View(frame.ClusterPage):   "overview nodes",
+	act.View(frame.ClusterPage):   "overview nodes ring row",
 	act.View(frame.ReadyPage):     "readies hardstate",
 	act.View(frame.LogsPage):      "log entries",
 	act.View(frame.SpaceTimePage): "messages sequence diagram timeline",

@@ -16,7 +16,6 @@ import (
 	"raftviz/ui/internal/dialog"
 	"raftviz/ui/paint"
 	"raftviz/ui/scene"
-	"raftviz/ui/views/timeline"
 )
 
 // openHelp opens the first page of the help. The whole help follows it.
@@ -168,65 +167,5 @@ func (h *helpPage) addCommands(m *Model) {
 		if !hasKey && m.offers(s) && (!m.recorded() || s.InRecordings()) {
 			h.row(frame.Line{{At: 0, Style: paint.Command, Text: ":" + s.Name}}, helpName, m.Say(s.Summary))
 		}
-	}
-}
-
-// sign explains a symbol. panes are the panes that have it, none for the header.
-type sign struct {
-	panes        []frame.Pane
-	glyph, means say.Word
-}
-
-// logPanes are the panes that draw logs.
-var logPanes = []frame.Pane{frame.NodesPane, frame.LogsPane, frame.ProgressPane}
-
-// signs has the most important ones first, because the first page of the help has room for only a few.
-var signs = []sign{
-	{[]frame.Pane{frame.NodesPane}, "★ ◆ ◇ ● ○", "leader, candidate, pre-candidate, follower, learner"},
-	{[]frame.Pane{frame.NodesPane}, "┏━┓", "keys act on the node with the heavy frame"},
-	{logPanes, "▐2▌ ▕2▏", "entries of term 2: known to be committed, and not yet"},
-	{nil, "2/7", "a position in the log: term 2, index 7"},
-	{[]frame.Pane{frame.SpaceTimePane}, "●── App ──▶", "a message from one node to another; time runs downwards"},
-	{[]frame.Pane{frame.SpaceTimePane}, "App ×6", "six messages with the same way, drawn as the first one"},
-	{[]frame.Pane{frame.FieldsPane}, "Ready", "raft's list of what a node must write, send and apply"},
-	{[]frame.Pane{frame.MessagesPane, frame.FieldsPane}, "→ ●··▷ ──▶", "a message or part of a Ready: to whom, on its way, arrived"},
-	{[]frame.Pane{frame.StagesPane, frame.SourcePane}, "▶ ✓ · –", "stages of a Ready: next, done, later, and nothing to do"},
-	{[]frame.Pane{frame.NodesPane}, "■□", "a quorum needs two nodes, and one has agreed"},
-	{[]frame.Pane{frame.MessagesPane}, "├╌╌╌┤", "a client waits for the answer of the node above"},
-	{[]frame.Pane{frame.NodesPane}, "━━── ━━●", "time that has passed: in a node's timer, and in the whole run"},
-	{logPanes, "·", "no entry here yet, but other nodes have one"},
-	{logPanes, "░", "compacted: the entry is only in the snapshot"},
-	{[]frame.Pane{frame.LogsPane}, "match, next", "in the logs: the last entry that the node has acknowledged, and the one that the leader sends next"},
-	{[]frame.Pane{frame.NodesPane}, "match n1 4", "the leader knows that n1 has its entries up to 4"},
-	{[]frame.Pane{frame.NodesPane}, "n2 0 probe", "the leader does not know yet which of its entries n2 has, and sends one message to learn it"},
-	{[]frame.Pane{frame.NodesPane, frame.ProgressPane}, "→ n3", "what the leader knows about n3; 5→6 is match 5, next 6"},
-	{[]frame.Pane{frame.NodesPane, frame.EventsPane}, "▷", "a Ready waits; among the events: a node took a Ready"},
-	{[]frame.Pane{frame.LogsPane}, "║", "a partition between the two nodes beside it"},
-	{[]frame.Pane{frame.MessagesPane}, "╱ ╱", "a partition between the two nodes beside it"},
-	{[]frame.Pane{frame.EventsPane}, "→ ← □ ■", "events: sent, received, written without and with an fsync"},
-	{nil, "✗", "down, lost, refused or violated"},
-	{nil, "✓ safe", "Raft's safety properties held after every step so far"},
-}
-
-// signs returns the signs of the panes that are on the screen or, if here is false, the other signs.
-func (m *Model) signs(here bool) []sign {
-	panes := m.Layout().Panes
-	visible := func(p frame.Pane) bool { return !panes[p].Empty() }
-	all := slices.Clone(signs)
-	for _, s := range timeline.Signs() {
-		all = append(all, sign{[]frame.Pane{frame.TimelinePane}, s[0], s[1]})
-	}
-	return slices.DeleteFunc(all, func(s sign) bool { return here != (s.panes == nil || slices.ContainsFunc(s.panes, visible)) })
-}
-
-// sign adds a row for a sign.
-func (h *helpPage) sign(m *Model, s sign) {
-	h.row(frame.Line{{At: 0, Style: paint.Strong, Text: m.Say(s.glyph)}}, helpCommand, m.Say(s.means))
-}
-
-// addSigns adds the signs that Model.signs returns.
-func (h *helpPage) addSigns(m *Model, here bool) {
-	for _, s := range m.signs(here) {
-		h.sign(m, s)
 	}
 }

@@ -98,7 +98,7 @@ func TestYourFirstReadyHasTheKeysOfTheMainJob(t *testing.T) {
 	_, section, _ := strings.Cut(string(page), "\n## Your first Ready\n")
 	section, _, _ = strings.Cut(section, "\n## ")
 	keys := typed(section)
-	if want := strings.Fields("↓ enter ) p enter x=1 ) CommittedEntries m → r ) Z m a ) Snapshot ( space P 2 1 H q ?"); !slices.Equal(keys, want) {
+	if want := strings.Fields("↓ enter ) p enter x=1 ) CommittedEntries m → r ) Z m a ) Snapshot ( space P 1 2 H q ?"); !slices.Equal(keys, want) {
 		t.Fatalf("the README has the keys %q; TestANewcomerSeesEachReadyOfTheMainJobWithin55Keys begins with those of %q", keys, want)
 	}
 }
@@ -239,7 +239,7 @@ func TestHealingShowsWhichEntrySurvives(t *testing.T) {
 	p.Press(":examples minority", "enter")
 	p.Shows("y=2 waits")
 	p.PlayToTheEnd()
-	p.Shows("Press f and then h", "to heal every link")
+	p.Shows("Press f and then", "h to heal every link")
 	p.Press("f", "h", "P")
 	p.PlayToTheEnd()
 	p.Shows("y=2 is gone")

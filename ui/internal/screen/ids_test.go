@@ -85,14 +85,14 @@ func TestEveryViewShowsAnyMembers(t *testing.T) {
 			s := openMembers(t, 80, 24, members, "campaign 1", "settle", "put x 1", "settle", "isolate 3", "put y 2", "run 12", "crash 2", "run 1", "step 3")
 			for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
 				s.Send(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
-				for p := range frame.Pages {
-					s.Press(fmt.Sprint(int(p) + 1))
+				for _, p := range frame.ViewNames() {
+					s.pressView(p)
 					if err := checkScreen(s.M); err != nil {
 						t.Errorf("%v at %dx%d: %v", p, size[0], size[1], err)
 					}
 				}
 			}
-			s.Press("1")
+			s.pressView("cluster")
 			if members[0x8e9e05c52164694d] == "" && name == "unnamed" && !strings.Contains(s.M.View(), "8e9e05c52164694d") {
 				t.Errorf("the screen does not show the ID of a member without a name:\n%s", s.M.View())
 			}

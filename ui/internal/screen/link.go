@@ -80,21 +80,20 @@ func replayLink(l link.Link, progress func(done, total int) error) (Options, err
 		return Options{}, cmp.Or(err, s.Close())
 	}
 	s.Keep(keptSteps)
-	return Options{Session: s, Mode: &linkedMode{link: l, page: page, node: node, compared: compared}}, nil
+	return Options{Session: s, Mode: &linkedMode{link: l, node: node, compared: compared}}, nil
 }
 
 // linkedMode is a lab that began as the session of a link.
 type linkedMode struct {
 	narrator
 	link     link.Link
-	page     frame.Page
 	node     view.NodeID
 	compared *say.Text
 }
 
 func (l *linkedMode) Start(m *Model, lines []string) {
 	m.Begin(lines[0], func(Outcome) {
-		m.page = l.page
+		m.setView(cmp.Or(l.link.View, frame.ClusterPage.String()))
 		m.selectNode(cmp.Or(l.node, m.situation().Acting()))
 		m.ShowNote(m.joined(m.T("opened from a link"), m.Say(l.compared)))
 		m.warnOfGivenTerms()

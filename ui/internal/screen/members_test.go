@@ -42,7 +42,7 @@ func TestASnapshotIsSeenWhenItIsTakenSentAndRestored(t *testing.T) {
 	for _, settings := range raftVariants {
 		s := ledByN1(t, settings)
 		s.Do("put x 1", "settle", "snapshot 2")
-		s.Shows(" snapshot at 5  ", "n2 wrote its own snapshot at 5", "applied, in a snapshot")
+		s.Shows(" snapshot at 5 ┛", "n2 wrote its own snapshot at 5", "applied, in a snapshot")
 		s.Do("crash 2", "restart 2")
 		s.Shows("snapshot 5 restored", "started from the snapshot at 5")
 

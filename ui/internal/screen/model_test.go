@@ -45,13 +45,13 @@ func TestMembersAreShownWithTheirNames(t *testing.T) {
 	s.Do("cut alpha->beta")
 	s.Do("put x 1 via beta")
 	s.Do("settle")
-	for _, page := range []string{"1", "4", "5", "8"} {
-		s.Press(page)
+	for _, page := range []string{"cluster", "ring", "space-time", "progress", "events"} {
+		s.pressView(page)
 		if screen := s.M.View(); regexp.MustCompile(`\bn[123]\b`).MatchString(screen) {
 			t.Errorf("view %s shows a member by its number instead of its name:\n%s", page, screen)
 		}
 	}
-	s.Press("1")
+	s.pressView("cluster")
 	golden.RequireEqual(t, s.M.View()+"\n")
 }
 

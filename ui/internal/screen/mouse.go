@@ -103,7 +103,7 @@ func (m *Model) click(x, y int) {
 			m.focus[m.page] = p
 		}
 	case s.Item.Kind == frame.Tab:
-		m.showView(frame.Page(s.Item.Number))
+		m.chooseView(frame.Page(s.Item.Number))
 	case s.Item.Kind == frame.Press:
 		if b := m.named(s.Item.Name); b != nil {
 			b.perform(m)
@@ -116,15 +116,23 @@ func (m *Model) click(x, y int) {
 	case s.Pane == frame.FieldsPane && s.Item.Kind == frame.Moment:
 		clickTickBox(m, s.Item)
 	default:
-		again := m.pane() == s.Pane && m.cursor(s.Pane) == s.Item
-		m.holdRows(f, s.Item)
-		m.focus[m.page] = s.Pane
-		m.choose(s.Pane, s.Item)
-		if m.hasLoopKeys() && callOf(s.Item) != view.NoStage { // the user may drag it, or has missed a row with a finger
-			m.draggedRow, m.editor.Held = y, true
-		} else if again && (!m.mode.AwaitsMove(m) || !offerActions(m, s, x, y)) {
-			openSelected(m)
-		}
+		m.clickItem(f, s, x, y)
+	}
+}
+
+// clickItem selects an item of a pane, or opens it if it is selected already.
+func (m *Model) clickItem(f *frame.Frame, s *frame.HitArea, x, y int) {
+	again := m.pane() == s.Pane && m.cursor(s.Pane) == s.Item
+	m.holdRows(f, s.Item)
+	if isOfReady := s.Pane == frame.FieldsPane && s.Item.Kind != frame.Node; isOfReady {
+		m.ShowTicks(false)
+	}
+	m.focus[m.page] = s.Pane
+	m.choose(s.Pane, s.Item)
+	if m.hasLoopKeys() && callOf(s.Item) != view.NoStage { // the user may drag it, or has missed a row with a finger
+		m.draggedRow, m.editor.Held = y, true
+	} else if again && (!m.mode.AwaitsMove(m) || !offerActions(m, s, x, y)) {
+		openSelected(m)
 	}
 }
 

@@ -197,7 +197,6 @@ func TestTheClusterViewDropsWhatIsOver(t *testing.T) {
 	s := openToTick(t, "run 20", "put x 1")
 	s.Press("S")
 	s.Shows("✓ put x=1")
-	s.Lacks("MsgAppResp ✓")
 	s.Press("alt+1", "m", "r", "S")
 	s.Lacks("✓ put x=1")
 	if got := strings.Count(s.M.View(), " log  "); got != 2 {

@@ -2,6 +2,7 @@ package screen
 
 import (
 	"cmp"
+
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/act"

@@ -72,7 +72,11 @@ func checkLayout(l frame.Layout, f *frame.Frame) error {
 		}
 		return nil
 	}
-	rects := append([]grid.Rect{l.Header, l.Tabs, l.Status, l.Keys}, l.Panes[:]...)
+	parts := l.Panes
+	if l.Ring.Nodes > 0 { // both panes are the ring
+		parts[frame.MessagesPane] = grid.Rect{}
+	}
+	rects := append([]grid.Rect{l.Header, l.Tabs, l.Status, l.Keys, l.Aside, l.Remarks}, parts[:]...)
 	for i, r := range rects {
 		if r.Intersect(l.Screen) != r && !r.Empty() {
 			return fmt.Errorf("the part %v is not within the screen, %v", r, l.Screen)
@@ -87,6 +91,9 @@ func checkLayout(l frame.Layout, f *frame.Frame) error {
 		pane := l.Screen
 		if a.Pane != frame.NoPane {
 			pane = l.Panes[a.Pane]
+		}
+		if a.ClickOnly && l.Aside.Contains(a.Rect.X, a.Rect.Y) {
+			pane = l.Aside
 		}
 		if !a.Rect.Empty() && a.Rect.Intersect(pane) != a.Rect {
 			return fmt.Errorf("the hit area of %+v is at %v, not within its pane %v at %v", a.Item, a.Rect, a.Pane, pane)

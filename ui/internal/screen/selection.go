@@ -13,6 +13,8 @@ import (
 // selection is the shown view, and the selected items of its panes.
 type selection struct {
 	page frame.Page
+	// ring is set if the cluster view has the ring, and not the row.
+	ring bool
 	// zoom is set while the pane in focus fills the view.
 	zoom bool
 	// focus has the pane of each view that gets the arrow keys, frame.NoPane for the main one.
@@ -42,6 +44,36 @@ func (s *selection) showsOneNode() bool { return subject.ShowsOneNode(s.page) }
 
 // ShowPage shows a view, with the focus in its main pane. If zoom is set, that pane fills the view.
 func (s *selection) ShowPage(p frame.Page, zoom bool) { s.page, s.zoom, s.focus[p] = p, zoom, p.Main() }
+
+// ShowNamed shows the view with one of frame.ViewNames, like ShowPage. It does nothing for another name.
+func (s *selection) ShowNamed(name string, zoom bool) {
+	if s.setView(name) {
+		s.ShowPage(s.page, zoom)
+	}
+}
+
+// setView chooses the view with a name, and reports whether there is one. The name of the cluster view chooses the row.
+func (s *selection) setView(name string) bool {
+	p, ok := frame.ParsePage(name)
+	if ok {
+		s.page = p
+	}
+	if ok && p == frame.ClusterPage {
+		s.ring = name == frame.RingView
+	}
+	return ok
+}
+
+// viewName returns the name by which setView chooses the shown view.
+func (s *selection) viewName() string {
+	if s.showsRing() {
+		return frame.RingView
+	}
+	return s.page.String()
+}
+
+// showsRing reports whether the user has asked for the ring. A small screen can still have the row.
+func (s *selection) showsRing() bool { return s.ring && s.page == frame.ClusterPage }
 
 // Subject returns what the view is about: the pinned node, and whether it shows stages.
 func (s *selection) Subject() player.Subject {

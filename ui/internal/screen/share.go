@@ -70,7 +70,7 @@ func (labMode) Share(m *Model) (SharedLink, error) {
 	if len(text) > link.MaxText {
 		err = say.Errorf("the session has %d bytes; at most %d are allowed", len(text), link.MaxText)
 	}
-	l := link.Link{Session: text, Step: m.at, View: m.page.String()}
+	l := link.Link{Session: text, Step: m.at, View: m.viewName()}
 	if m.node() != nil {
 		l.Node = int(m.selected)
 	}

@@ -98,7 +98,10 @@ func viewMenu(m *Model) Item {
 	var items []Item
 	for _, p := range frame.PagesOf(m.recorded(), whyNoReport(m) == "") {
 		about := strings.ReplaceAll(m.Say(p.About()), "%v", m.Node(m.selected))
-		items = append(items, Item{Does: m.T(p.String()), About: about, Act: func(m *Model) { m.showView(p) }})
+		items = append(items, Item{Does: m.T(p.String()), About: about, Act: func(m *Model) { m.showNamedView(p.String()) }})
+		if p == frame.ClusterPage {
+			items = append(items, Item{Does: m.T("ring"), About: m.Say(aboutRing), Act: func(m *Model) { m.showNamedView(frame.RingView) }})
+		}
 	}
 	return submenu(m, m.Within("button", "view"), append(items, keyItems(m, m.rowsOf(ofView))...)...)
 }

@@ -85,7 +85,8 @@ func (n *narrator) run(m *Model, lines []script.Line) {
 	if len(lines) == 0 {
 		m.Begin(fmt.Sprintf("goto %d", n.ends[0]), func(Outcome) {
 			e := n.example
-			n.lab, m.page, m.play.Speed = m.trace.lab, e.page, e.playSpeed()
+			n.lab, m.play.Speed = m.trace.lab, e.playSpeed()
+			m.setView(e.view)
 			n.paused = n.paused || e.speed == byTicks
 			m.ShowTicks(e.speed == byTicks)
 			m.markAllSaved()

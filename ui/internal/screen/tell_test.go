@@ -24,7 +24,7 @@ func (p *openProgram) checkWords(compared map[*regexp.Regexp]bool) {
 	if votes := votesSentence.FindStringSubmatch(note); votes != nil && p.M.page == frame.ClusterPage {
 		compared[votesSentence] = true
 		has, needs := int(votes[1][0]-'0'), int(votes[2][0]-'0')
-		p.Shows(fmt.Sprintf(" %s%s needs %d more", strings.Repeat("■", has), strings.Repeat("□", needs-has), needs-has))
+		p.Shows(fmt.Sprintf(" %s%s needs %d", strings.Repeat("■", has), strings.Repeat("□", needs-has), needs-has))
 	}
 	if node := caughtUpSentence.FindStringSubmatch(note); node != nil {
 		compared[caughtUpSentence] = true

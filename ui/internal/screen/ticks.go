@@ -163,6 +163,11 @@ func (v *viewer) shownTick() *ticks.Summary {
 	if !v.byTicks || v.trace.len == 0 {
 		return nil
 	}
+	return v.tickOfStep()
+}
+
+// tickOfStep returns the summary of the tick of the shown step, up to that step.
+func (v *viewer) tickOfStep() *ticks.Summary {
 	if c := v.tick; c.lab != v.trace.lab || c.oldest != v.trace.oldest || c.at != v.at {
 		v.tick = tickCache{v.trace.lab, v.trace.oldest, v.at, ticks.At(v.trace.kept, v.at)}
 	}

@@ -136,7 +136,7 @@ func buttonNames(m *Model) []string {
 	for _, name := range m.buttons {
 		names = append(names, name)
 	}
-	for _, name := range frame.PageNames() {
+	for _, name := range frame.ViewNames() {
 		names = append(names, "["+view+" › "+m.T(name)+"]")
 	}
 	return names

@@ -68,7 +68,7 @@ var tourCaptions = []tourCaption{
 // tours reports whether the screen shows a step of a tour. esc then stays at this step and in the view inside.
 func (n *narrator) tours(m *Model) bool {
 	hasRun := n.lab != nil && m.trace.lab == n.lab
-	return hasRun && n.example.page == frame.InsidePage && m.at <= n.ends[len(n.ends)-1]
+	return hasRun && n.example.view == frame.InsidePage.String() && m.at <= n.ends[len(n.ends)-1]
 }
 
 func (n *narrator) WayBack(m *Model) Action {

@@ -13,6 +13,7 @@ import (
 	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/act"
 	"raftviz/ui/paint"
 )
 
@@ -48,15 +49,24 @@ func TestViews(t *testing.T) {
 	}
 	for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
 		s.M.width, s.M.height = size[0], size[1]
-		for p := range frame.Pages {
-			s.Press(fmt.Sprint(int(p) + 1))
+		for _, name := range frame.ViewNames() {
+			s.pressView(name)
 			for _, look := range looks {
-				t.Run(fmt.Sprintf("%v/%dx%d %s", p, size[0], size[1], look.name), func(t *testing.T) {
+				t.Run(fmt.Sprintf("%v/%dx%d %s", name, size[0], size[1], look.name), func(t *testing.T) {
 					s.M.palette = look.palette
 					golden.RequireEqual(t, visible(s.M.View()))
 				})
 			}
 		}
+	}
+}
+
+// pressView presses the key of a view, and again if view 1 then has the other arrangement.
+func (s *screen) pressView(name string) {
+	p, _ := frame.ParsePage(name)
+	s.Press(s.M.KeyOf(act.View(p)))
+	if s.M.viewName() != name {
+		s.Press(s.M.KeyOf(act.View(p)))
 	}
 }
 

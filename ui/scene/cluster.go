@@ -1,0 +1,61 @@
+package scene
+
+import (
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/nodestate"
+	"raftviz/ui/internal/ringview"
+	"raftviz/ui/internal/tickbox"
+	"raftviz/ui/paint"
+	"raftviz/ui/views/ready"
+)
+
+// This file draws the parts of the cluster view that are no panes.
+
+// wantsRing reports whether the screen must have the ring, if that fits.
+func wantsRing(f *frame.Frame) bool { return f.Ring && f.Page == frame.ClusterPage }
+
+// drawAside draws the Ready beside the box of a tick, or that box beside the Ready. The arrow keys stay in the other one.
+func drawAside(f *frame.Frame, c grid.Canvas) {
+	aside := *f
+	aside.Focus, aside.HitAreas = frame.NoPane, nil
+	if f.Tick == nil {
+		tick := *f.Timers()
+		tick.HasReadies = false // the user goes by them, and needs no list
+		aside.Tick, aside.NoKeys = &tick, true
+		tickbox.Draw(&aside, c)
+	} else {
+		aside.Tick = nil
+		ready.Draw(&aside, c)
+	}
+	for _, a := range aside.HitAreas {
+		if a.Item.Kind == frame.Node {
+			a.Pane = frame.NodesPane
+		}
+		a.ClickOnly = true
+		f.HitAreas = append(f.HitAreas, a)
+	}
+}
+
+// remarkRows returns the number of rows that drawRemarks needs.
+func remarkRows(f *frame.Frame) (rows int) {
+	if wantsRing(f) {
+		rows++
+	}
+	if members := nodestate.MembersOf(f); members.Matter() {
+		rows++
+	}
+	return rows
+}
+
+// drawRemarks says below the row of boxes why it stands for the ring, and who the members are.
+func drawRemarks(f *frame.Frame, c grid.Canvas) {
+	y := 0
+	if wantsRing(f) {
+		c.Within(1, y, c.W()-1, paint.Dim, ringview.WhyNoRoom(f))
+		y++
+	}
+	if members := nodestate.MembersOf(f); members.Matter() {
+		members.Draw(c.Row(y))
+	}
+}
