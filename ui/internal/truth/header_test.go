@@ -106,7 +106,7 @@ func headerFactChecks() checks {
 			return s.text(0) == strings.Join(terms, ", ") && len(slices.Compact(slices.Sorted(slices.Values(terms)))) == len(terms)
 		}),
 	}.and(
-		wording("%s: %s", ", ", "all panes", "panes", "▮▮ paused ", "▮▮ paused", "▶ playing ", "▶ running",
+		wording("%s: %s", ", ", "all panes", "panes", "ring", "▮▮ paused ", "▮▮ paused", "▶ playing ", "▶ running",
 			"raftviz needs a window of at least %d×%d characters."),
 		elsewhere("time unknown", "leader unknown", "? leader unknown", "no violation", " since tick %d", " since %s"),
 	)

@@ -16,7 +16,7 @@ import (
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "ready: messages", source: []string{"ui/views/messages/"}, steps: 2, speak: speakMessages,
+		name: "ready: messages", source: []string{"ui/views/messages/", "ui/internal/traffic/"}, steps: 2, speak: speakMessages,
 		checks: messageListChecks().and(messageMeaningChecks(), messageRequestChecks(), messageVoteChecks(), messageOutlookChecks(), linkFaultChecks(),
 			clientChecks(), clientFateChecks(), wireChecks()),
 	})
@@ -53,11 +53,13 @@ func speakMessages(m *moment) {
 	}
 }
 
-// anyMessage returns the check of a word that needs a matching message in flight, or one that has ended in the step.
+// anyMessage returns the check of a word that needs a matching message in flight, or one that has ended: its arrow stays
+// until its row is needed.
 func anyMessage(matches func(m *view.Message) bool) check {
 	return fact(func(s *statement) bool {
-		return slices.ContainsFunc(s.v.Messages, func(m view.InFlight) bool { return matches(m.Message) }) ||
-			slices.ContainsFunc(s.step(s.at).Events, func(e view.Event) bool { m, ok := e.Subject.(*view.Message); return ok && matches(m) })
+		ended, _ := s.lastEvent(func(e *view.Event) bool { m, ok := e.Subject.(*view.Message); return ok && matches(m) })
+		flies := slices.ContainsFunc(s.v.Messages, func(m view.InFlight) bool { return matches(m.Message) })
+		return flies || ended != nil && s.arrowsHaveEnded()
 	})
 }
 
@@ -101,7 +103,8 @@ func messageListChecks() checks {
 	rejected := anyMessage(func(m *view.Message) bool { return m.Reject })
 	ended := func(kind view.EventKind) check {
 		return fact(func(s *statement) bool {
-			return slices.ContainsFunc(s.step(s.at).Events, func(e view.Event) bool { return e.Kind == kind })
+			e, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == kind })
+			return e != nil && s.arrowsHaveEnded()
 		})
 	}
 	return checks{

@@ -39,6 +39,31 @@ func wireChecks() checks {
 	}.and(wording(" 1 more message", " %d more messages")) // TestWavesWithoutARowAreCounted checks the number
 }
 
+var arrowType = regexp.MustCompile(`Msg\w+`)
+
+// arrowsHaveEnded reports whether each arrow without a dot is that of a message which has ended. The message has its type and
+// its sender. It has arrived at the node behind the tip, or else has not arrived.
+func (s *statement) arrowsHaveEnded() bool {
+	return every(s.rowsWith("Msg"), func(row string) bool {
+		cells := []rune(row)
+		tip := slices.IndexFunc(cells, func(r rune) bool { return strings.ContainsRune("◀▶✗", r) })
+		if tip < 0 || strings.Contains(row, "●") || !strings.ContainsAny(row, "├┤") {
+			return true
+		}
+		e, _ := s.lastEvent(func(e *view.Event) bool {
+			m, isMessage := e.Subject.(*view.Message)
+			if !isMessage || !strings.HasPrefix(m.Type.String(), arrowType.FindString(row)) || !s.joinsLine(row, m.From) {
+				return false
+			}
+			if cells[tip] == '✗' {
+				return e.Kind == view.Lost || e.Kind == view.Dropped
+			}
+			return e.Kind == view.Delivered && max(s.lineOf(m.To)-tip, tip-s.lineOf(m.To)) == 1
+		})
+		return e != nil
+	})
+}
+
 // hadIndex reports whether the log of a node has reached an index in a step up to the moment.
 func (m *moment) hadIndex(id view.NodeID, index uint64) bool {
 	for step := m.at; step >= 0; step-- {
@@ -49,16 +74,18 @@ func (m *moment) hadIndex(id view.NodeID, index uint64) bool {
 	return false
 }
 
-// namesOnlyPartitions checks the word in the last row. No message can pass between the nodes at its sides, directly or
-// through a third node.
+// namesOnlyPartitions checks the word in the last row. No message can pass between a node at its left and one at its right.
+// A removed node that has stopped passes none.
 func namesOnlyPartitions(s *statement) bool {
 	rows := s.rowsWith("")
 	row := []rune(fmt.Sprintf("%-160s", rows[len(rows)-1]))
-	apart := func(a, b view.NodeID) bool { return a != b && isCut(s.v, a, b) && isCut(s.v, b, a) }
-	for i, right := range s.v.Nodes[1:] {
-		a, b := s.v.Nodes[i].ID, right.ID
-		isNamed := strings.Contains(string(row[s.lineOf(a):s.lineOf(b)]), s.format)
-		if isNamed && !every(s.v.Nodes, func(n *view.Node) bool { return apart(a, n.ID) || apart(n.ID, b) }) {
+	apart := func(a, b *view.Node) bool {
+		return a.Removed && !a.Up || b.Removed && !b.Up || isCut(s.v, a.ID, b.ID) && isCut(s.v, b.ID, a.ID)
+	}
+	for i := 1; i < len(s.v.Nodes); i++ {
+		left, right := s.v.Nodes[:i], s.v.Nodes[i:]
+		isNamed := strings.Contains(string(row[s.lineOf(left[i-1].ID):s.lineOf(right[0].ID)]), s.format)
+		if isNamed && !every(left, func(a *view.Node) bool { return every(right, func(b *view.Node) bool { return apart(a, b) }) }) {
 			return false
 		}
 	}

@@ -7,19 +7,25 @@ import (
 	"strings"
 
 	"raftviz/cluster/rule"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/nodestate"
 	nodespane "raftviz/ui/views/cluster"
 )
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "pane of the nodes", source: []string{"ui/views/cluster/"}, steps: paneSteps,
+		name: "pane of the nodes", source: []string{"ui/views/cluster/", "ui/internal/nodestate/"}, steps: paneSteps,
 		speak: func(m *moment) {
 			m.drawPane(topic{asked: "nodes"}, m.paneFrame(1), 240, 72, nodespane.Draw)
 			f := m.paneFrame(m.v.Nodes[m.at%len(m.v.Nodes)].ID)
 			f.Pinned = m.at%2 == 0
 			m.drawPane(topic{asked: "nodes"}, f, 80+m.at%3*20, 8+m.at%20, nodespane.Draw)
+			if members := nodestate.MembersOf(f); members.Matter() {
+				m.drawPane(topic{asked: "members"}, f, 80+m.at%3*80, 1, func(_ *frame.Frame, c grid.Canvas) { members.Draw(c) })
+			}
 		},
 		checks: boxValueChecks().and(boxStateChecks(), boxNoticeChecks(), boxGaugeChecks(), memberRowChecks(), boxSnapshotChecks(),
 			boxDiskChecks(), boxTimerChecks(), onlyOfPrograms(boxProgramChecks()), wording("log", "store ", "voters"),
@@ -217,16 +223,9 @@ var gaugeRow = regexp.MustCompile(`(?:votes|acks|entry \d+) ([■□]+(?: & [■
 
 // gaugeOf returns the squares that a gauge must have, and the number of voters that each half of the configuration lacks.
 func (s *statement) gaugeOf(n *view.Node) (squares, missing string) {
-	var groups, numbers []string
-	agreeing := s.agreeingInGauge(n)
-	for _, voters := range [][]view.NodeID{n.Config.Voters, n.Config.Outgoing} {
-		if need := len(voters)/2 + 1; len(voters) > 0 {
-			has := min(need, count(voters, func(id view.NodeID) bool { return slices.Contains(agreeing, id) }))
-			groups = append(groups, strings.Repeat("■", has)+strings.Repeat("□", need-has))
-			numbers = append(numbers, fmt.Sprint(need-has))
-		}
-	}
-	return strings.Join(groups, " & "), strings.Join(numbers, " & ")
+	squares = squaresOf(n.Config, s.agreeingInGauge(n))
+	lacking := say.Each(strings.Split(squares, " & "), func(group string) string { return fmt.Sprint(strings.Count(group, "□")) })
+	return squares, strings.Join(lacking, " & ")
 }
 
 // agreeingInGauge returns the nodes that have acknowledged the entry of a gauge, or whose votes raft has counted.

@@ -1,0 +1,173 @@
+package truth
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/labtest"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/ring"
+	"raftviz/ui/internal/ringview"
+	"raftviz/ui/internal/ticks"
+	"raftviz/ui/scene"
+)
+
+// This file judges the ring. It has few sentences, so the judge reads the whole picture: see ringPicture.faults.
+
+func init() {
+	speakers = append(speakers, &speaker{name: "ring", source: []string{"ui/internal/ringview/"}, steps: paneSteps, speak: speakRing, checks: ringChecks()})
+}
+
+// ringScreens are the three sizes of the law, with the most nodes that each must hold.
+var ringScreens = []struct{ w, h, nodes int }{{80, 24, 5}, {120, 35, 9}, {200, 60, 9}}
+
+// ringFrame returns a frame of the ring, about the node that has acted.
+func (m *moment) ringFrame(byTicks bool) *frame.Frame {
+	f := m.frameWithoutFiles(frame.ClusterPage, m.nodesOfPanes()[0])
+	f.Ring, f.HitAreas = true, nil
+	f.Timers = func() *ticks.Summary { return ticks.At(m.still().Lab().Kept(), m.at) }
+	if byTicks {
+		f.Tick = f.Timers()
+	}
+	return f
+}
+
+// speakRing draws the ring of each screen. The word "ring" stands for all that the picture says without a text.
+func speakRing(m *moment) {
+	for i, screen := range ringScreens {
+		f := m.ringFrame((m.at+i)%4 == 0)
+		f.Pinned = m.at%5 == 0
+		spec := scene.Layout(f, screen.w, screen.h).Ring
+		if spec.Nodes == 0 {
+			m.listen(topic{asked: "no ring", more: screen.nodes}, func() { ringview.WhyNoRoom(f) })
+			continue
+		}
+		m.drawPane(topic{asked: "ring"}, f, spec.W, spec.H, func(f *frame.Frame, c grid.Canvas) {
+			f.T("ring")
+			ringview.Draw(f, c, spec)
+		})
+	}
+}
+
+func ringChecks() checks {
+	wholePicture := fact(func(s *statement) bool {
+		faults := ringPicture{s.moment, s.pane()}.faults()
+		s.detail = "\n" + strings.Join(faults, "\n") + "\n" + s.pane().String()
+		return faults == nil
+	})
+	pending := func(committed bool) check {
+		return fact(func(s *statement) bool {
+			return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n.Up && s.hasPendingChange(n, s.text(0), committed) })
+		})
+	}
+	readInPicture := wording("term %d", "log", "empty", "removed from the cluster", "cut off", "leaving", "no member", "pinned", ", ",
+		"%d more in flight", "voters\x04old", "voters\x04new")
+	return checks{
+		"ring": wholePicture,
+		"the ring needs a larger window, so this is the row": fact(func(s *statement) bool { return len(s.v.Nodes) > s.more.(int) }),
+		"%s is committed, not applied":                       pending(true),
+		"%s is not committed":                                pending(false),
+	}.and(readInPicture, linkFaultChecks(), elsewhere("at least %d/%d", "the ring has at most %d nodes, so this is the row"))
+}
+
+// hasPendingChange reports whether a node has a change with a text that it has not applied.
+func (s *statement) hasPendingChange(n *view.Node, text string, committed bool) bool {
+	for i := n.Applied + 1; i <= n.Log.Last(); i++ {
+		e := n.Log.Entry(i)
+		if e != nil && isConfChange(*e) && s.pane().f.EntryText(e) == text && (i <= n.Commit || s.wasCommitted(e.Term, i)) == committed {
+			return true
+		}
+	}
+	return false
+}
+
+func (p *panePicture) String() string {
+	var rows []string
+	for _, row := range p.rows {
+		rows = append(rows, string(row))
+	}
+	return strings.Join(rows, "\n")
+}
+
+// ringFaults are the commands of the law. $a and $b stand for two nodes.
+var ringFaults = []string{
+	"put x $a", "put y $b via $a", "step 3", "step 11", "step 29", "run 2", "run 13", "settle", "campaign $a", "campaign $a; step 9",
+	"crash $a", "restart $a", "stall $a 6", "isolate $a", "partition $a,$b", "cut $a->$b", "heal", "link $a->$b delay=4", "link all delay=15",
+	"link all loss=30%", "remove $a", "change -$a ~$b explicit", "leave-joint", "snapshot $a", "duplicate all", "drop all",
+}
+
+// TestTheRingIsTrueWithEachNumberOfNodes has what the seeded runs of the other speakers lack: each size of cluster.
+func TestTheRingIsTrueWithEachNumberOfNodes(t *testing.T) {
+	j, sp := judge{}, speakers[slices.IndexFunc(speakers, func(sp *speaker) bool { return sp.name == "ring" })]
+	rounds, steps := labtest.Size(1, 6), labtest.Size(3, 12)
+	for seed := range rounds * view.MaxNodes {
+		random := rand.New(rand.NewPCG(uint64(seed), 1))
+		r := runWithFaults(random, seed, 1+seed%view.MaxNodes)
+		r.past.Grow(r.lab, r.lab.Len())
+		for _, step := range r.someSteps(random, steps) {
+			m := r.moment(step)
+			m.heard = func(all []*statement) { j.answer(sp, all) }
+			sp.speak(m)
+			m.close()
+		}
+		_ = r.session.Close()
+	}
+	for s, v := range j {
+		if v.Wrong > 0 {
+			t.Errorf("%q is false in %d of %d statements:\n%s", s.Format, v.Wrong, v.Judged, v.Example)
+		}
+	}
+	if pictures := j.verdict(sentence{sp.name, "ring"}).Judged; pictures < 2*rounds*steps*view.MaxNodes {
+		t.Errorf("only %d pictures were judged", pictures)
+	}
+}
+
+func runWithFaults(random *rand.Rand, seed, nodes int) *run {
+	const commands = 25
+	r := newRun(fmt.Sprint("seed ", seed))
+	lines := []string{fmt.Sprintf("cluster nodes=%d seed=%d", nodes, seed), "settle", "campaign 1", "settle"}
+	for i := range commands {
+		two := strings.NewReplacer("$a", fmt.Sprint(1+random.IntN(nodes)), "$b", fmt.Sprint(1+random.IntN(nodes)))
+		lines = append(lines, strings.Split(two.Replace(ringFaults[random.IntN(len(ringFaults))]), "; ")...)
+		if i == commands/2 {
+			lines = append(lines, fmt.Sprint("add ", nodes+1))
+		}
+	}
+	for _, line := range lines {
+		_ = r.do(line) // a command that is not possible now is no part of the run
+	}
+	return r
+}
+
+func TestNoSizeOfTheRingLosesAMessage(t *testing.T) {
+	r := newRun("a slow network")
+	defer r.session.Close()
+	for _, line := range []string{"cluster nodes=5", "settle", "campaign 1", "settle", "link all delay=15", "put x 1", "run 9"} {
+		if err := r.do(line); err != nil {
+			t.Fatal(err)
+		}
+	}
+	m := r.moment(r.lab.Len() - 1)
+	defer m.close()
+	for w := 56; w < 130; w += 9 {
+		for h := 9; h < 30; h += 4 {
+			f := m.ringFrame(false)
+			spec := ringview.Spec(f)
+			spec.W, spec.H, spec.AllowsFlat = w, h, true
+			if _, fits := ring.Fit(spec); !fits {
+				continue
+			}
+			g := grid.New(w, h)
+			ringview.Draw(f, g.Canvas(), spec)
+			p := &panePicture{f: f, rows: rowsOf(g), read: map[grid.Rect]string{}}
+			if faults := (ringPicture{m, p}).messageFaults(); faults != nil {
+				t.Errorf("%dx%d: %q\n%s", w, h, faults, p)
+			}
+		}
+	}
+}
