@@ -120,7 +120,7 @@ func TestAFullRingStaysClear(t *testing.T) {
 }
 
 func TestTheLabelOfACutStaysOffTheTrailOfAnotherLink(t *testing.T) {
-	got := text(ledByN1(t, "nodes=5", "campaign 5; run 1; cut 1->2; run 1 settled"))
+	got := text(ledByN1(t, "nodes=5", "campaign 5; run 1; cut 1->2; put x 1; run 1 settled"))
 	row := got[strings.LastIndex(got[:strings.Index(got, "cut n1→n2")], "\n")+1:]
 	if row, _, _ = strings.Cut(row, "\n"); strings.ContainsAny(row, "▀▄█") {
 		t.Errorf("the label is on a trail:\n%s", got)
