@@ -43,7 +43,7 @@ var signs = []sign{
 	{boxPanes, "■□", "a quorum needs two nodes, and one has agreed"},
 	{[]frame.Pane{frame.MessagesPane}, "├╌╌╌┤", "a client waits for the answer of the node above"},
 	{boxPanes, "━━── ━━●", "time that has passed: in a node's timer, and in the whole run"},
-	{inRing, "· ·  × ×  ~ ~", "a link that works, one that is cut, and a slow or lossy one"},
+	{inRing, "· ·  × ×  ~ ~", "a link without a known fault, a cut one, and a slow or lossy one"},
 	{inRing, "▕2/8✓▏", "the entry is committed, but this node does not know it"},
 	{inRing, "• •", "the way of a message that has arrived"},
 	{inRing, "╭╌╮", "a node that does not vote now: down, a learner, or no member"},
