@@ -3,6 +3,7 @@ package cluster
 import (
 	"cmp"
 	"runtime"
+	"slices"
 	"sync"
 
 	"raftviz/cluster/internal/pending"
@@ -16,9 +17,14 @@ import (
 // The client of a put waits until raft has it. So the puts of a batch are concurrent with each other and with all
 // that overtakes them, and no client can see the difference to puts that raft gets one by one.
 type batch struct {
-	// mu guards puts. It is not the Lab's lock, so that a put can join the batch while the Lab is locked.
+	// mu guards the fields. It is not the Lab's lock, so that a put can join the batch while the Lab is locked.
 	mu   sync.Mutex
 	puts []*clientPut
+	// crowded is set if the last batch had at least gatheredPuts puts. So many clients will probably soon put again.
+	// See endCrowd.
+	crowded bool
+	// gathered is closed when the batch needs no more puts. It is nil unless the batch waits for some.
+	gathered chan struct{}
 }
 
 // clientPut is a put on its way to raft.
@@ -43,6 +49,9 @@ const (
 	// maxWaitingBytes limits the keys and values of the puts that a node has taken and not applied. Clients that do
 	// not wait for commits could otherwise fill the memory of a node that is slow, paused or cut off.
 	maxWaitingBytes = 64 << 20
+	// gatheredPuts is the number of puts that a crowded batch waits for. Each MsgProp causes about ten messages, and each
+	// message a step. A larger number would save little more, and would leave more clients idle.
+	gatheredPuts = 4
 )
 
 // Offer gives a put to the raft of local node via, for a client that does not wait for the commit. It returns when
@@ -72,6 +81,9 @@ func (l *Live) submit(via view.NodeID, p *clientPut) {
 	b := &l.batches[via-1]
 	p.proposed.Add(1)
 	if first := b.add(p); first {
+		if gathered := b.gathering(); gathered != nil && l.outside.WaitForPuts != nil {
+			l.outside.WaitForPuts(gathered)
+		}
 		runtime.Gosched() // the goroutines that can run already may have puts too
 		l.mu.Lock()
 		defer l.mu.Unlock()
@@ -85,7 +97,27 @@ func (b *batch) add(p *clientPut) (first bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.puts = append(b.puts, p)
+	if b.gathered != nil && !b.needsPuts() {
+		close(b.gathered)
+		b.gathered = nil
+	}
 	return len(b.puts) == 1
+}
+
+// gathering returns a channel that is closed when the batch needs no more puts. It returns nil if it needs none now.
+func (b *batch) gathering() <-chan struct{} {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.needsPuts() {
+		b.gathered = make(chan struct{})
+	}
+	return b.gathered
+}
+
+// needsPuts reports whether the batch should wait for more puts. It never delays a client that waits for a commit.
+func (b *batch) needsPuts() bool {
+	waitsForCommit := slices.ContainsFunc(b.puts, func(p *clientPut) bool { return !p.noWait })
+	return b.crowded && len(b.puts) < gatheredPuts && !waitsForCommit
 }
 
 // take returns all puts, and removes them.
@@ -93,8 +125,20 @@ func (b *batch) take() []*clientPut {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	puts := b.puts
-	b.puts = nil
+	b.puts, b.gathered = nil, nil
+	b.crowded = len(puts) >= gatheredPuts
 	return puts
+}
+
+// endCrowd lets the next put of a node go on at once, if none of its earlier puts is left to apply. The Lab must be locked.
+func (l *Live) endCrowd(id view.NodeID) {
+	if id > view.MaxNodes || l.requests.BytesAt(id) > 0 {
+		return
+	}
+	b := &l.batches[id-1]
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.crowded = false
 }
 
 // proposeBatch proposes puts in their order, in as few steps as possible.

@@ -166,6 +166,7 @@ func (c *Cluster) outside() *cluster.Outside {
 		WasRemoved:   c.members.wasRemoved,
 		Address:      c.address,
 		WaitForWire:  c.waitForWire,
+		WaitForPuts:  waitForPuts,
 		Later:        func(millis int, f func()) { time.AfterFunc(time.Duration(millis)*time.Millisecond, f) },
 	}
 }
@@ -235,3 +236,11 @@ func (c *Cluster) Local() []view.NodeID {
 
 // Address returns the peer URL of a member, "" if it is unknown.
 func (c *Cluster) Address(id view.NodeID) string { return c.members.url(id) }
+
+// waitForPuts waits until gathered is closed, or for a millisecond.
+func waitForPuts(gathered <-chan struct{}) {
+	select {
+	case <-gathered:
+	case <-time.After(time.Millisecond):
+	}
+}
