@@ -72,9 +72,9 @@ func overlap(a, b command.Command) bool {
 	})
 }
 
-func TestAGoalWithoutPutForbidsOnlyProposals(t *testing.T) {
+func TestAGoalWithoutPutForbidsOnlyWritesOfKeys(t *testing.T) {
 	t.Parallel()
-	for line, want := range map[string]bool{"http PUT /x 1": true, "fill 3": true, "http GET /x": false} {
+	for line, want := range map[string]bool{"http PUT /x 1": true, "fill 3": false, "http GET /x": false} {
 		c, _ := command.Parse(line)
 		if err := command.Admit(command.Args{"without": []string{"put"}}, c, 0); (err != nil) != want {
 			t.Errorf("%s: the error is %v", line, err)
