@@ -80,9 +80,31 @@ func (g *Goal) Run(path, dir string, steps int) Result {
 
 // Grade runs the student's script at path, and then the checks. The nodes keep their files in the directory dir. The
 // student's commands can make at most this number of steps. An error is a fault of the machine or of the goal, and
-// there is no result then.
-func (g *Goal) Grade(path, dir string, steps int) (r Result, err error) {
-	start, sub, err := g.read(path)
+// there is no result then. If a line can be both a sentence and a command, the better of the two readings counts.
+func (g *Goal) Grade(path, dir string, steps int) (Result, error) {
+	text, err := readStudent(path)
+	if err != nil {
+		return g.Failed(path, describe(err)), ofMachine(err)
+	}
+	whole, err := g.gradeText(path, text, dir, steps)
+	before, line := cutAtSentence(text)
+	if err != nil || whole.Reached || line == 0 {
+		return whole, err
+	}
+	if dir != "" {
+		dir = filepath.Join(dir, "shorter")
+	}
+	shorter, err := g.gradeText(path, before, dir, steps)
+	if err != nil || shorter.Points <= whole.Points {
+		return whole, err
+	}
+	shorter.Error = cmp.Or(shorter.Error, say.New("line %d: this reads as a sentence, so the script ends here", line).String())
+	return shorter, nil
+}
+
+// gradeText is Grade for one reading of the file.
+func (g *Goal) gradeText(path, text, dir string, steps int) (r Result, err error) {
+	start, sub, err := g.read(path, text)
 	if err != nil {
 		return g.Failed(path, describe(err)), ofMachine(err)
 	}
@@ -161,11 +183,8 @@ func describe(err error) error {
 
 // read returns the command that starts the cluster, and the student's commands. It returns an error if the goal does
 // not allow one of them.
-func (g *Goal) read(path string) (start command.Command, sub submission, err error) {
-	text, err := readStudent(path)
-	if err == nil {
-		sub, err = parseSubmission(path, text, g.cluster)
-	}
+func (g *Goal) read(path, text string) (start command.Command, sub submission, err error) {
+	sub, err = parseSubmission(path, text, g.cluster)
 	if err != nil {
 		return start, sub, err
 	}

@@ -28,6 +28,26 @@ func TestABadLineEndsAScriptAndTheChecksFollow(t *testing.T) {
 	}
 }
 
+// 0.9.0 ended a script at such a line, and 0.10.0 ran it.
+func TestASentenceThatReadsAsACommandCostsNoPoint(t *testing.T) {
+	t.Parallel()
+	goal := open(t, "cluster nodes=1\nstudent faults=1 without=get\nexpect leader == 1")
+	for text, want := range map[string]bool{
+		"until leader != 0\nNote that this would end it\ncrash 1":       true,
+		"until leader != 0\r\n  Read carefully\r\ncrash 1\r\nrestart 1": true,
+		"until leader != 0\nGet it":                                     true,
+		"settle\nNote that this elects n1\nuntil leader != 0":           true,
+		"until leader != 0\nnote this is a command\ncrash 1":            false,
+		"until leader != 0\nNOTE this too\ncrash 1":                     false,
+		"until leader != 0\nCrash 1":                                    false,
+		"until leader != 0\nget x\nNote that this is forbidden":         false,
+	} {
+		if r := goal.Run(write(t, text), t.TempDir(), 1000); r.Reached != want {
+			t.Errorf("%q: the result is %+v", text, r)
+		}
+	}
+}
+
 // Only the pins can replay this session: its loop is in another folder, and its condition never holds.
 func TestPinsOfASessionCountWithAnyHeader(t *testing.T) {
 	t.Parallel()
