@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/internal/agreement"
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/internal/steplog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -11,13 +12,16 @@ import (
 
 // Compare settles the cluster, and asks the members that have applied the most entries for the keys that were used. It returns
 // a *Violated if their answers differ, or contradict the log. Timing.Compared has the result, also if nobody has answered.
-func (l *Lab) Compare() error {
+func (l *Lab) Compare() error { return l.CompareWith(pin.Pin{}) }
+
+// CompareWith is Compare with the requests that it sent when a session was saved.
+func (l *Lab) CompareWith(p pin.Pin) error {
 	if err := l.anyUp("compare"); err != nil {
 		return err
 	}
 	compare := l.compareOwnStores
 	if l.processes != nil {
-		compare = l.processes.compare
+		compare = func() (*comparison, error) { return l.processes.compare(p.Release) }
 	}
 	c, err := compare()
 	if err != nil {

@@ -3,6 +3,7 @@ package cluster
 import (
 	"slices"
 
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/internal/wire"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -18,13 +19,14 @@ var lingerParts = []int{100, 30, 10}
 // changes in one of eight. A GET that needs the cluster gets none, because they would add steps to stored scripts.
 const localRepeats = 16
 
-// compare implements Lab.Compare. The first attempt sends all GETs at once, which takes the fewest steps.
-func (l *processes) compare() (*comparison, error) {
+// compare implements Lab.Compare. The first attempt sends all GETs at once, which takes the fewest steps. 0.9.0 did so
+// in each attempt.
+func (l *processes) compare(as pin.Release) (*comparison, error) {
 	first, err := l.compareOnce(allAtOnce)
 	if err != nil || first.FirstWrong() == nil {
 		return first, err
 	}
-	if !first.hasProposed {
+	if !first.hasProposed || as == pin.Release09 {
 		return l.confirm(first, func() (*comparison, error) { return l.compareOnce(allAtOnce) })
 	}
 	oneAtATime := func() (*comparison, error) { return l.compareOnce(oneByOne) }

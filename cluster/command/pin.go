@@ -26,3 +26,10 @@ func (c Command) WithPin(p pin.Pin) Command {
 	c.Args[pinKey] = p
 	return c
 }
+
+// DiffersIn reports whether the command could make other steps in an earlier release. ofProgram is set if the nodes are a user's
+// program.
+func (c Command) DiffersIn(r pin.Release, ofProgram bool) bool {
+	c = c.Whole()
+	return c.Spec.differsIn != nil && c.Spec.differsIn(c.Args, r, ofProgram)
+}

@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"raftviz/cluster"
+	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -49,6 +50,8 @@ type Spec struct {
 	// actsAs names another command whose effect this one has with some arguments, "" for none. A goal that forbids that
 	// command forbids this use too. It can be nil.
 	actsAs func(Args) string
+	// differsIn is as Command.DiffersIn. It is nil if the command has never changed. Run must obey the Release of its pin.
+	differsIn func(a Args, r pin.Release, ofProgram bool) bool
 	// Fault is set if the command causes a fault, such as a crash or a lost message. Rows do not set it: it follows from
 	// harm. For one line with its arguments, see Command.IsFault.
 	Fault bool

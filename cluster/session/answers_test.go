@@ -111,10 +111,10 @@ func TestCompareReportsStoresThatDiffer(t *testing.T) {
 	}
 }
 
-func TestHTTPDecodesOnlyAKeyThatPutWouldTake(t *testing.T) {
+func TestHTTPDecodesEachKeyThatIsUTF8(t *testing.T) {
 	t.Parallel()
 	s := newSession(t, "cluster", "settle", "campaign 1", "settle")
-	for path, key := range map[string]string{"caf%E9": "caf%E9", "a%0A": "a%0A", "%1B": "%1B", "caf%C3%A9": "café", "a%09": "a\t"} {
+	for path, key := range map[string]string{"caf%E9": "caf%E9", "a%0A": "a\n", "a%250A": "a%0A", "%1B": "\x1b", "caf%C3%A9": "café", "a%09": "a\t"} {
 		mustDo(t, s, "http PUT /"+path+" 1")
 		mustDo(t, s, "settle")
 		if _, found := s.View().Node(2).KV.Get(key); !found {

@@ -16,15 +16,19 @@ import (
 
 // A saved session has its pins in comments after the commands, so earlier releases can read it too.
 const (
-	pinMark      = "# line "
-	stepsFormat  = pinMark + "%d: %d steps\n"
-	sourceFormat = pinMark + "%d: source %q\n"
+	pinMark       = "# line "
+	stepsFormat   = pinMark + "%d: %d steps\n"
+	sourceFormat  = pinMark + "%d: source %q\n"
+	releaseFormat = pinMark + "%d: as in %s\n"
 )
 
 // pinComment returns the comment for a command in this line of a saved session, "" if it needs none.
 func pinComment(c command.Command, line, steps int) string {
 	if source := c.Pin().Source; source != nil {
 		return fmt.Sprintf(sourceFormat, line, source.Text)
+	}
+	if release := c.Pin().Release; release != "" {
+		return fmt.Sprintf(releaseFormat, line, release)
 	}
 	if isUntil(c) {
 		return fmt.Sprintf(stepsFormat, line, steps)
@@ -41,10 +45,13 @@ func readPins(text string) map[int]pin.Pin {
 		}
 		var line, steps int
 		var source pin.Source
+		var release pin.Release
 		if _, err := fmt.Sscanf(comment, stepsFormat, &line, &steps); err == nil {
 			pins[line] = pin.Pin{Steps: steps}
 		} else if _, err := fmt.Sscanf(comment, sourceFormat, &line, &source.Text); err == nil {
 			pins[line] = pin.Pin{Source: &source}
+		} else if _, err := fmt.Sscanf(comment, releaseFormat, &line, &release); err == nil {
+			pins[line] = pin.Pin{Release: release}
 		}
 	}
 	return pins
@@ -68,8 +75,8 @@ func keepingSource(c command.Command) command.Command {
 func withPins(lines []script.Line, pinOf func(line int) pin.Pin) []script.Line {
 	lines = slices.Clone(lines)
 	for i, l := range lines {
-		if isUntil(l.Command) || loadsLoop(l.Command) {
-			lines[i].Command = l.Command.WithPin(pinOf(l.Number))
+		if p := pinOf(l.Number); isUntil(l.Command) || loadsLoop(l.Command) || p.Release != "" {
+			lines[i].Command = l.Command.WithPin(p)
 		}
 	}
 	return lines
@@ -79,8 +86,7 @@ func withPins(lines []script.Line, pinOf func(line int) pin.Pin) []script.Line {
 // each meaning of "available" is tried until one ends in the saved state. If none does, the lines stay as they are.
 func (s *Session) withReleasedMeaning(stored Stored) ([]script.Line, error) {
 	lines := stored.script.Lines
-	lastSaved := strings.Count(stored.commands, "\n")
-	added := sort.Search(len(lines), func(i int) bool { return lines[i].Number > lastSaved })
+	added := stored.savedLines()
 	waitsForAvailable := func(l script.Line) bool {
 		return isUntil(l.Command) && strings.Contains(l.Command.String(), "available")
 	}
@@ -96,13 +102,47 @@ func (s *Session) withReleasedMeaning(stored Stored) ([]script.Line, error) {
 	return lines, nil
 }
 
+// withReleasedCommands pins the commands of a saved session that have changed since a release. As in withReleasedMeaning, this
+// build and each release are tried. A file with such a pin needs no trial.
+func (s *Session) withReleasedCommands(stored Stored) ([]script.Line, error) {
+	lines, added := stored.script.Lines, stored.savedLines()
+	isPinned := func(l script.Line) bool { return l.Command.Pin().Release != "" }
+	readings := [][]script.Line{lines[:added]}
+	for _, release := range pin.Releases {
+		pinned := slices.Clone(lines[:added])
+		for i, l := range pinned {
+			if l.Command.DiffersIn(release, s.program != nil) {
+				pinned[i].Command = l.Command.WithPin(pin.Pin{Release: release})
+			}
+		}
+		if slices.ContainsFunc(pinned, isPinned) {
+			readings = append(readings, pinned)
+		}
+	}
+	if len(readings) == 1 || slices.ContainsFunc(lines, isPinned) || findLayout(stored.end.fields) == nil {
+		return lines, nil
+	}
+	for _, reading := range readings {
+		if same, err := s.endsAsSaved(stored, reading); same || err != nil {
+			return slices.Concat(reading, lines[added:]), err
+		}
+	}
+	return lines, nil
+}
+
+// savedLines returns the number of the script's lines that "save" has written. The user has added the others.
+func (st *Stored) savedLines() int {
+	last := strings.Count(st.commands, "\n")
+	return sort.Search(len(st.script.Lines), func(i int) bool { return st.script.Lines[i].Number > last })
+}
+
 // errTooLong ends a trial that has more steps than the saved session.
 var errTooLong = errors.New("too many steps")
 
 // endsAsSaved reports whether the lines lead to the state of a saved session. A line that fails is no error.
 func (s *Session) endsAsSaved(stored Stored, lines []script.Line) (bool, error) {
 	var stopped error
-	trial := Session{files: s.files, limits: s.limits, keep: keptOfRevisit}
+	trial := Session{files: s.files, limits: s.limits, program: s.program, keep: keptOfRevisit}
 	trial.progress = func(done, total int) error {
 		if done > stored.end.steps {
 			return errTooLong

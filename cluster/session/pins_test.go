@@ -45,6 +45,25 @@ func TestReleasedSessionsKeepTheirMeaningOfAvailable(t *testing.T) {
 	}
 }
 
+// 0.9.0 decoded each path, and 0.10.0 none with a control character. Each release has saved its files itself.
+func TestReleasedSessionsKeepTheKeysOfTheirPaths(t *testing.T) {
+	for file, key := range map[string]string{
+		"control-037236a7": "a\nb", "control-d031c00f": "a%0Ab", "latin1-037236a7": "caf\xe9", "latin1-d031c00f": "caf%E9",
+	} {
+		s := newSession(t)
+		loadsWhole(t, s, readFile(t, "testdata/http-"+file+".raft"))
+		for _, line := range []string{"undo", "redo", "http GET /a%0Ab", "http PUT /new%0A 1", "settle"} {
+			mustDo(t, s, line)
+		}
+		loadsWhole(t, s, mustSave(t, s))
+		for _, want := range []string{key, "new\n"} {
+			if _, found := s.View().Node(1).KV.Get(want); !found {
+				t.Errorf("%s: the key %q is missing", file, want)
+			}
+		}
+	}
+}
+
 func TestACorrectedConditionDoesNotChangeASavedSession(t *testing.T) {
 	s := newSession(t, "cluster", "until tick == 3", "expect tick == 3", "put x 1", "first 9 until tick == 5")
 	for _, meaning := range []string{"tick >= 0 * ", "tick == 9 + "} {

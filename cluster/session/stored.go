@@ -67,14 +67,15 @@ func (st *Stored) Pin(on *Session) (err error) {
 		st.edited = replacedLoop(st.script.Lines, pins, on.files)
 		return nil
 	}
-	if len(pins) == 0 {
-		intact := Stored{script: st.script, state: intactSession, commands: commands, end: end}
-		st.script.Lines, err = on.withReleasedMeaning(intact)
+	intact := Stored{script: st.script, state: intactSession, commands: commands, end: end}
+	if len(pins) > 0 {
+		st.script.Lines = withPins(st.script.Lines, func(line int) pin.Pin { return pins[line] })
+		st.edited = editedLoop(st.script.Lines, on.files)
+	} else if st.script.Lines, err = on.withReleasedMeaning(intact); err != nil {
 		return err
 	}
-	st.script.Lines = withPins(st.script.Lines, func(line int) pin.Pin { return pins[line] })
-	st.edited = editedLoop(st.script.Lines, on.files)
-	return nil
+	st.script.Lines, err = on.withReleasedCommands(intact)
+	return err
 }
 
 // editedLoop names a file whose text is not the one that the lines have loaded last. It returns nil if there is none.

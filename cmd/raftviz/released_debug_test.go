@@ -58,3 +58,21 @@ func TestReleasedFindingsStillShowTheirBug(t *testing.T) {
 		}
 	}
 }
+
+// The program is the small node of 0.9.0, but GET /log/KEY goes through the log, and with --forget it ignores snapshots. Each
+// release has saved its session itself. They have repeated the GETs of "compare" in different ways.
+func TestReleasedComparisonsThroughTheLogKeepTheirSteps(t *testing.T) {
+	labtest.OnlyLong(t)
+	t.Parallel()
+	const folder = "testdata/released/compare/"
+	dir := t.TempDir()
+	if output, err := exec.Command("tar", "-C", dir, "-xzf", folder+"program.tar.gz").CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, output)
+	}
+	for _, release := range []string{"037236a7", "d031c00f"} {
+		run := exec.Command("raftviz", "debug", "--quiet", "--run", folder+release+".raft", dir+"/var", "--", "--snapshot", "10", "--forget")
+		if output, err := run.CombinedOutput(); err != nil || len(output) > 0 {
+			t.Errorf("%s: %v\n%s", release, err, output)
+		}
+	}
+}

@@ -5,6 +5,10 @@ package keyuri
 import (
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"raftviz/cluster/internal/pin"
 )
 
 // These query parameters are not in raftexample's API. They are not part of the key.
@@ -33,4 +37,15 @@ func Reserved(uri string) bool {
 	path, _, _ := strings.Cut(uri, "?")
 	first, _, _ := strings.Cut(strings.TrimPrefix(path, "/"), "/")
 	return first == "_raftviz" || first == "metrics"
+}
+
+// StaysEncoded reports whether a lab takes the path of a key as it is written. A snapshot would damage a key that is not UTF-8.
+func StaysEncoded(key string, in pin.Release) bool {
+	switch in {
+	case pin.Release09:
+		return false
+	case pin.Release10:
+		return !utf8.ValidString(key) || strings.ContainsFunc(key, func(r rune) bool { return unicode.IsControl(r) && r != '\t' })
+	}
+	return !utf8.ValidString(key)
 }

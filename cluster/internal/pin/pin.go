@@ -12,7 +12,21 @@ type Pin struct {
 	Available func(*view.View) bool
 	// Source keeps the file that "loop" reads, nil for none.
 	Source *Source
+	// Release lets a command do what it did in an earlier release.
+	Release Release
 }
+
+// Release is the number of a release. The zero value stands for this build.
+type Release string
+
+// The releases in which a command made other steps.
+const (
+	Release09 Release = "0.9.0"
+	Release10 Release = "0.10.0"
+)
+
+// Releases has these releases, the newest first.
+var Releases = []Release{Release10, Release09}
 
 // Source is the text of a loop in Go. It is "" until the first Read.
 type Source struct{ Text string }
