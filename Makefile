@@ -67,10 +67,15 @@ truth:
 
 # Checks that what was released keeps working. The API of RELEASE includes those from f015e866 on.
 RELEASED = ./cmd/raftviz/testdata/released
-compat: api
+compat: api marks
 	RAFTVIZ_TEST_EFFORT=3 go test -count 1 ./cmd/raftviz ./cluster/session ./cluster/steps ./cluster/watch $(SCREENS) -run TestReleased
 
-# The part of compat that test and test-long lack.
+# Compares the marks of RELEASE with those of the work tree. MARKS="-seed 2 -keep DIR" generates other inputs, and keeps them.
+.PHONY: marks
+marks:
+	bash .ci/marks $(RELEASE) $(MARKS)
+
+# With marks, this is the part of compat that test and test-long lack.
 api:
 	bash .ci/apidiff $(RELEASE)
 	go run $(RELEASED)/d5b0543/program | diff $(RELEASED)/d5b0543/program/output.txt -
