@@ -48,6 +48,14 @@ func TestASentenceThatReadsAsACommandCostsNoPoint(t *testing.T) {
 	}
 }
 
+func TestTheCommandsAfterASentenceKeepTheirPoints(t *testing.T) {
+	t.Parallel()
+	goal := open(t, "cluster nodes=1\nexpect leader == 1\nexpect false")
+	if r := goal.Run(write(t, "settle\nNote that this elects n1\nuntil leader != 0"), t.TempDir(), 1000); r.Points != 1 || r.Error != "" {
+		t.Errorf("the result is %+v, want 1 point", r)
+	}
+}
+
 // Only the pins can replay this session: its loop is in another folder, and its condition never holds.
 func TestPinsOfASessionCountWithAnyHeader(t *testing.T) {
 	t.Parallel()
