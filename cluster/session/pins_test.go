@@ -55,7 +55,11 @@ func TestReleasedSessionsKeepTheKeysOfTheirPaths(t *testing.T) {
 		for _, line := range []string{"undo", "redo", "http GET /a%0Ab", "http PUT /new%0A 1", "settle"} {
 			mustDo(t, s, line)
 		}
-		loadsWhole(t, s, mustSave(t, s))
+		saved := mustSave(t, s)
+		if strings.Contains(saved, "# line 8: as in") {
+			t.Errorf("%s: the new GET has the pin of the same line before it:\n%s", file, saved)
+		}
+		loadsWhole(t, s, saved)
 		for _, want := range []string{key, "new\n"} {
 			if _, found := s.View().Node(1).KV.Get(want); !found {
 				t.Errorf("%s: the key %q is missing", file, want)
