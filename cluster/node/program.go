@@ -92,7 +92,7 @@ func (n *Node) part(j *job) *view.Ready {
 	for _, i := range c.Messages {
 		m := n.readyView.Messages[i]
 		if slices.Contains(part.Messages, m) || slices.ContainsFunc(n.calls[:n.stageIndex], func(c program.Call) bool { return slices.Contains(c.Messages, i) }) {
-			m = FromMessage(n.cfg.Number(), &n.ready.Messages[i]) // a duplicate has its own number
+			m = n.viewOfMessage(&n.ready.Messages[i]) // a duplicate has its own number
 		}
 		part.Messages = append(part.Messages, m)
 	}

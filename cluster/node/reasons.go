@@ -31,7 +31,7 @@ func (n *Node) observeRejection(m *raftpb.Message, answers int) {
 
 // numbered converts the next message of a Ready for views. It gives a rejection its reason.
 func (n *Node) numbered(m *raftpb.Message) *view.Message {
-	v := FromMessage(n.cfg.Number(), m)
+	v := n.viewOfMessage(m)
 	if v.Reject && len(n.rejections) > 0 {
 		v.Rejection, n.rejections = n.rejections[0], n.rejections[1:]
 	}

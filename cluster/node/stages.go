@@ -72,11 +72,20 @@ func (n *Node) viewOfReady() *view.Ready {
 	return rd
 }
 
-// fromLog returns the same entries as a part of seen.log, if that has them. A step that kept
-// raft's slice would keep an array of MemoryStorage alive after the storage has outgrown it.
+// viewOfMessage converts a message of the Ready for views, and gives it the next number.
+func (n *Node) viewOfMessage(m *raftpb.Message) *view.Message {
+	v := FromMessage(n.cfg.Number(), m)
+	if m.Type == raftpb.MsgApp {
+		v.Entries = n.fromLog(m.Entries)
+	}
+	return v
+}
+
+// fromLog returns the same entries as a part of seen.log, or else a copy. A step that kept raft's slice would keep a
+// whole array of MemoryStorage alive, and each compaction makes a new one.
 func (n *Node) fromLog(entries []raftpb.Entry) []raftpb.Entry {
 	if len(entries) == 0 || !n.seen.log.Has(entries) {
-		return entries
+		return slices.Clip(slices.Clone(entries))
 	}
 	return n.seen.log.Slice(entries[0].Index, len(entries))
 }
