@@ -45,7 +45,13 @@ type Options struct {
 	Idle time.Duration
 	// HandIn is the folder into which users hand in their sessions, "" for none. New creates it if it does not exist.
 	HandIn string
+	// MemoryMiB limits the live heap of the process, 0 for DefaultMemoryMiB. Above it, the users who have allocated most
+	// lose their clusters.
+	MemoryMiB int
 }
+
+// DefaultMemoryMiB is the default of Options.MemoryMiB.
+const DefaultMemoryMiB = 2048
 
 const (
 	defaultUsers = 250
@@ -92,6 +98,7 @@ type place struct {
 // New returns a server that listens, but does not answer before Serve.
 func New(o Options) (*Server, error) {
 	o.Users, o.Idle = cmp.Or(o.Users, defaultUsers), cmp.Or(o.Idle, defaultIdle)
+	o.MemoryMiB = cmp.Or(o.MemoryMiB, DefaultMemoryMiB)
 	s := &Server{Options: o, places: map[owner]*place{}, lobby: newLobby(o.Users), Hall: ui.NewHall(max(runtime.GOMAXPROCS(0)-1, 1))}
 	options := []ssh.Option{
 		ssh.WrapConn(s.lobby.accept),
@@ -145,9 +152,10 @@ func (s *Server) Addr() net.Addr { return s.listener.Addr() }
 func (s *Server) Serve(ctx context.Context) error {
 	stop := context.AfterFunc(ctx, func() { _ = s.listener.Close() })
 	defer stop()
+	serving, stopWatching := context.WithCancel(ctx)
+	defer stopWatching()
+	go s.Hall.GuardMemory(serving, int64(s.MemoryMiB)<<20)
 	if s.keys != nil {
-		serving, stopWatching := context.WithCancel(ctx)
-		defer stopWatching()
 		go s.keys.watch(serving)
 	}
 	err := s.ssh.Serve(s.listener)

@@ -227,3 +227,13 @@ func TestANewcomerIsToldWhyNoClusterStarts(t *testing.T) {
 	t.Setenv("TMPDIR", writable)
 	connect(t, s.Addr().String(), "anna").wait("Explore a cluster")
 }
+
+// This test is not parallel, because it fills the heap.
+func TestTheServerGuardsItsMemory(t *testing.T) {
+	c := connect(t, serve(t, Options{MemoryMiB: 64}).Addr().String(), "anna")
+	c.wait("Explore a cluster")
+	c.press("H:until leader != 0\r")
+	c.wait("★ leader")
+	c.press(strings.Repeat(":fill 110000\r", 12))
+	c.wait("the server is out of memory")
+}

@@ -27,6 +27,12 @@ func (h *Hall) AcceptHandIns(dir string) { h.inner().AcceptHandIns(dir) }
 // SetHomework offers lessons to the guests of a hall without a presenter. Call it before NewSeat.
 func (h *Hall) SetHomework(lessons []*walkthrough.Lesson) { h.inner().SetHomework(lessons) }
 
+// GuardMemory keeps the live heap of the process below a limit, until ctx ends. If the heap passes it, the guests who have
+// allocated most lose their clusters.
+func (h *Hall) GuardMemory(ctx context.Context, limitBytes int64) {
+	h.inner().GuardMemory(ctx, limitBytes)
+}
+
 // AwaitPresenter waits until the presenter shows something, or until ctx ends. Students who come before that would get
 // the home screen.
 func (h *Hall) AwaitPresenter(ctx context.Context) { h.inner().AwaitPresenter(ctx) }

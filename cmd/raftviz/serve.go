@@ -32,6 +32,9 @@ type serve struct {
 // for each of them.
 const guestSegmentBytes = 64 << 10
 
+// The range of --memory. The least leaves room for the server itself and for a few usual clusters.
+const minMemoryMiB, maxMemoryMiB = 128, 1 << 20
+
 func newServe(in lang.Language) *cobra.Command {
 	s := serve{Options: classroom.Options{HostKey: config.StateFile("ssh_host_ed25519")}}
 	c := &cobra.Command{
@@ -77,6 +80,8 @@ func newServe(in lang.Language) *cobra.Command {
 	flags.StringVar(&s.HandIn, "hand-in", "", in.T("collect solved tasks, and sessions from :hand-in, in the folder `DIR`"))
 	flags.BoolVar(&s.AsksCode, "code", false, in.T("ask for the code also on this machine, for example if a tunnel ends here"))
 	flags.BoolVar(&s.homework, "homework", false, in.T("do not present the lesson; students take it on their own"))
+	numberFlag(flags, &s.MemoryMiB, "memory", classroom.DefaultMemoryMiB, minMemoryMiB, maxMemoryMiB,
+		in.T("if the server keeps more than `N` MiB, close the clusters of the students who use most"))
 	s.screenFlags(in, c)
 	return c
 }

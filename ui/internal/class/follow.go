@@ -49,11 +49,12 @@ type followers map[*screen.Model]*follows
 // followInterval is the shortest time between two changes of a screen that follows.
 const followInterval = 50 * time.Millisecond
 
-// options returns the options for the screen that follows the stage, which must have been set.
+// options returns the options for the screen that follows the stage, which must have been set. If it is nil again, the
+// screen begins with seen.
 func (f *follows) options() screen.Options {
 	f.Mode = screen.Lab()
 	f.ctx, f.cancel = context.WithCancel(context.Background())
-	f.seen = f.stage.get()
+	f.seen = cmp.Or(f.stage.get(), f.seen)
 	f.reading = f.seen.reader
 	return screen.Options{Session: session.Reading(f.reading, screen.GuestLimits), Mode: f}
 }
@@ -116,6 +117,9 @@ func (f *follows) await(m *screen.Model, atLeast time.Duration) {
 		case <-f.ctx.Done():
 		}
 		next, ok := f.stage.next(f.ctx, seen)
+		if ok && next == nil { // the student has lost their clusters, and the screen keeps the last one
+			next, ok = f.stage.next(f.ctx, nil)
+		}
 		if !ok {
 			return nil
 		}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"io"
 	"sync/atomic"
+	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/muesli/termenv"
@@ -14,6 +15,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/heapguard"
 	"raftviz/ui/internal/lessons"
 	"raftviz/ui/internal/player"
 	"raftviz/ui/internal/screen"
@@ -51,10 +53,14 @@ type guest struct {
 	progress *walkthrough.Progress
 	// files limits the size of the files of all their clusters.
 	files *disk.Quota
+	// account counts the memory of their clusters. Only updates of their screens replace it.
+	account *heapguard.Account
+	// lostAt is when the guard has closed them. It is zero again after the next accepted key.
+	lostAt time.Time
 	// colours and light describe the terminal. Only updates of the screen use them.
 	colours termenv.Profile
 	light   bool
-	// stage shows the guest's own cluster to the presenter. It is nil until the guest has one.
+	// stage shows the guest's own cluster to the presenter. It is nil while the guest has none.
 	stage published[*stage]
 	// known is the position of the presenter's lesson that the guest has seen.
 	known walk.Position
@@ -129,12 +135,15 @@ func (g *guest) Program(_ context.Context, s *screen.Screens, options ...tea.Pro
 }
 
 func (g *guest) Equip(m *screen.Model) {
-	m.UseServer(g, g.hall.turns)
+	m.UseServer(g, g.hall.turns, g.account)
 	m.Supply(act.Class, nil, func(m *screen.Model) string { return m.T("only a presenter can look at the clusters of others") })
 }
 
 func (g *guest) Accept(m *screen.Model, k tea.KeyMsg) bool {
-	g.back.Older = false
+	if time.Since(g.lostAt) < readingTime {
+		return false
+	}
+	g.back.Older, g.lostAt = false, time.Time{}
 	if isCut(k) {
 		m.RefuseInput(m.F("the pasted text is too long; at most %d KiB are allowed", maxPasted>>10))
 		return false
@@ -151,6 +160,7 @@ func (g *guest) Updated(s *screen.Screens, msg tea.Msg) tea.Cmd {
 		now.publish(&g.stage)
 	}
 	g.Worked(s.Top())
+	defer g.showLoss(s.Top())
 	defer g.showReceipt(s.Top())
 	class := s.All()[0]
 	if g.following[class] == nil {

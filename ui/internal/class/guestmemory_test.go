@@ -17,10 +17,10 @@ import (
 	"raftviz/ui/internal/screen/screentest"
 )
 
-// studentMB is the memory that docs/limits.md states for one student. The garbage collector can double it.
+// studentMB is half of the default of --memory. The garbage collector can double it.
 const studentMB = 1000
 
-// BenchmarkStudentAtAllLimits uses all limits of a student at once. Its peak is that of the process, so run it alone.
+// BenchmarkStudentAtAllLimits uses all counted limits of a student at once. Its peak is that of the process, so run it alone.
 func BenchmarkStudentAtAllLimits(b *testing.B) {
 	defer func(size int64) { wal.SegmentSizeBytes = size }(wal.SegmentSizeBytes)
 	wal.SegmentSizeBytes = 64 << 10 // as in raftviz serve
@@ -29,9 +29,6 @@ func BenchmarkStudentAtAllLimits(b *testing.B) {
 	var all []*program
 	for range g.Rights().Screens {
 		all = append(all, fullScreen(b, g))
-	}
-	for _, s := range all[1:] {
-		s.exhaust("note %d", "the commands of")
 	}
 	all[0].exhaust("put %d ", "the files of your clusters", "settle")
 	for _, s := range all {

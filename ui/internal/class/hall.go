@@ -20,16 +20,18 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/handin"
+	"raftviz/ui/internal/heapguard"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/walk"
 	"raftviz/walkthrough"
 )
 
-// Hall has what the users of a server share: the processor, and the lesson of the presenter if there is one.
+// Hall has what the users of a server share: the processor, the memory, and the lesson of the presenter if there is one.
 type Hall struct {
 	// Join says how others connect. The presenter's screen shows it.
-	Join  string
-	turns *engine.Turns
+	Join   string
+	turns  *engine.Turns
+	memory *heapguard.Guard
 	// folder has the names and the work of the guests.
 	folder *handin.Folder
 	// homework has the lessons that guests take on their own, nil for none.
@@ -63,7 +65,7 @@ func askedIn(w *walk.Walk) asked { return asked{w.Lesson.Key(), w.Step} }
 
 // NewHall returns a hall. Commands of at most n guests run at the same time.
 func NewHall(n int) *Hall {
-	return &Hall{turns: engine.NewTurns(n), votes: map[asked]map[*guest]int{}, folder: handin.New("", nil)}
+	return &Hall{turns: engine.NewTurns(n), memory: heapguard.New(), votes: map[asked]map[*guest]int{}, folder: handin.New("", nil)}
 }
 
 // SetHomework offers lessons to the guests of a hall without a presenter. Call it before NewSeat.

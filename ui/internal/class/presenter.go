@@ -117,7 +117,7 @@ func (p *presenter) classItems(m *screen.Model) (items []screen.Item) {
 		}
 		items = append(items, screen.Item{
 			Does: m.F("look at the cluster of student %d", s.guest.number), About: m.F("step %d", now.At),
-			Act: func(m *screen.Model) { m.Open(p.followStudent(s.guest)) },
+			Act: func(m *screen.Model) { m.Open(p.followStudent(s.guest, now)) },
 		})
 	}
 	if len(items) == 0 {
@@ -130,8 +130,8 @@ func (p *presenter) classItems(m *screen.Model) (items []screen.Item) {
 }
 
 // followStudent returns the options for a student's screen. The presenter's answers there are no votes.
-func (p *presenter) followStudent(g *guest) screen.Options {
-	f := &follows{all: p.following, stage: &g.stage, student: g.number, answered: func(*screen.Model, asked, int) {}}
+func (p *presenter) followStudent(g *guest, seen *stage) screen.Options {
+	f := &follows{all: p.following, stage: &g.stage, seen: seen, student: g.number, answered: func(*screen.Model, asked, int) {}}
 	return f.options()
 }
 

@@ -59,18 +59,21 @@ type GuestKey struct {
 func (h *Hall) NewSeat(key GuestKey, a screen.Appearance, t Terminal, r Return) (_ *Seat, err error) {
 	defer recoverAs(&err)
 	g := newGuest(h, key, t, r)
-	m, err := g.firstScreen(a).Open()
+	keys, typed := io.Pipe()
+	s := &Seat{guest: g, keys: typed, ended: make(chan struct{})}
+	m, err := s.beginAccount(a).Open()
 	if err != nil {
+		g.account.Close()
 		return nil, err
 	}
-	keys, typed := io.Pipe()
-	s := &Seat{guest: g, screens: screen.NewScreens(m), keys: typed, ended: make(chan struct{})}
+	s.screens = screen.NewScreens(m)
 	h.enter(s)
 	s.program = s.screens.Program(context.Background(), tea.WithInput(keys), tea.WithoutSignalHandler())
 	go func() {
 		defer close(s.ended)
 		_, s.err = s.program.Run()
 		h.leave(s)
+		g.account.Close()
 		s.err = cmp.Or(s.screens.Err(), s.err)
 		for _, m := range s.screens.All() {
 			func() {

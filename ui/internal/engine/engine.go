@@ -17,6 +17,7 @@ import (
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
+	"raftviz/ui/internal/heapguard"
 )
 
 // Driver has the methods of *session.Session that the engine calls. Only tests have another driver.
@@ -62,9 +63,10 @@ type Engine struct {
 	line atomic.Pointer[string]
 	last atomic.Pointer[Outcome]
 
-	// turn is set for a guest, who shares the processor with others.
-	turn  *turn
-	yield func()
+	// turn and account are set for a guest, who shares the processor and the memory with others.
+	turn    *turn
+	account *heapguard.Account
+	yield   func()
 	// stopAt is the step at which each command ends.
 	stopAt int
 }
@@ -89,8 +91,9 @@ func (e *Engine) Use(d Driver) {
 	d.Progress(e.progress)
 }
 
-// TakeTurns makes the commands share the processor with those of other engines. Call it before the first command.
-func (e *Engine) TakeTurns(t *Turns) { e.turn = &turn{Turns: t} }
+// Share makes the commands share the processor and the memory with those of other engines. Once the account is stopped,
+// each command ends with ErrStopped. Call Share before the first command.
+func (e *Engine) Share(t *Turns, a *heapguard.Account) { e.turn, e.account = &turn{Turns: t}, a }
 
 // StopAt makes a command end with ErrStopped when it has made this step. Call it before the first command.
 func (e *Engine) StopAt(step int) { e.stopAt = step }
@@ -156,8 +159,17 @@ func (e *Engine) work(line string, use func() (say.Sayer, error)) Outcome {
 
 // drive uses the driver when it is the user's turn.
 func (e *Engine) drive(use func() (say.Sayer, error)) (say.Sayer, error) {
+	if e.turn == nil {
+		return use()
+	}
+	before := e.driver.Lab()
+	e.turn.meter = e.account.NewMeter()
+	defer func() { e.turn.meter.End(before, e.driver.Lab()) }()
 	e.turn.begin()
 	defer e.turn.end()
+	if e.account.Stopped() {
+		return nil, ErrStopped
+	}
 	return use()
 }
 
@@ -219,11 +231,14 @@ func (e *Engine) progress(done, total int) error {
 	return e.stopped()
 }
 
-// stopped returns ErrStopped if Cancel was called for the running command, else nil.
+// stopped returns ErrStopped if Cancel was called for the running command, or if the account is stopped.
 func (e *Engine) stopped() error {
-	e.turn.next()
+	if e.turn != nil {
+		e.turn.meter.SetReplays(e.first < 0)
+		e.turn.next()
+	}
 	e.yield()
-	if e.stop.Load() {
+	if e.stop.Load() || e.account.Stopped() {
 		return ErrStopped
 	}
 	return nil

@@ -5,6 +5,8 @@ import (
 	"os"
 	"sync/atomic"
 	"time"
+
+	"raftviz/ui/internal/heapguard"
 )
 
 // Turns lets the commands of many guests share the processor. Only a few of them run at the same time. A command that
@@ -51,34 +53,30 @@ func (t hushingTerminal) Read(keys []byte) (int, error) {
 	return t.File.Read(keys)
 }
 
-// turn is the turn of one engine. A nil turn never waits.
+// turn is the turn of one engine.
 type turn struct {
 	*Turns
 	// ends is when another command may run.
 	ends time.Time
 	// overdue ends the turn of a command that does not call next in time.
 	overdue *time.Timer
+	// meter counts what the command allocates in its turns. It can be nil.
+	meter *heapguard.Meter
 }
 
 // take waits until the command may run for this time.
 func (t *turn) take(length time.Duration) {
 	t.running <- struct{}{} // Go serves the goroutines that wait here in the order in which they came
+	t.meter.Resume()
 	t.ends = time.Now().Add(length)
 	t.overdue = time.AfterFunc(maxTurn, func() { <-t.running })
 }
 
 // begin waits for the first turn of a command.
-func (t *turn) begin() {
-	if t != nil {
-		t.take(firstTurn)
-	}
-}
+func (t *turn) begin() { t.take(firstTurn) }
 
 // next is called after each step of a command. If the turn has lasted long enough, it waits for another one.
 func (t *turn) next() {
-	if t == nil {
-		return
-	}
 	now := time.Now()
 	if quiet := t.quiet.Load() - now.UnixNano(); quiet > 0 {
 		time.Sleep(time.Duration(quiet))
@@ -93,7 +91,8 @@ func (t *turn) next() {
 
 // end ends the last turn of a command.
 func (t *turn) end() {
-	if t != nil && t.overdue.Stop() {
+	t.meter.Pause()
+	if t.overdue.Stop() {
 		<-t.running
 	}
 }

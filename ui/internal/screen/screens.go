@@ -82,6 +82,9 @@ func (s *Screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
 	if size, ok := msg.(tea.WindowSizeMsg); ok {
 		s.size = size
 	}
+	if r, ok := msg.(Restart); ok {
+		return s, s.restart(r)
+	}
 	m := s.Top()
 	_, cmd = m.Update(msg)
 	defer m.crash.Guard()
@@ -116,6 +119,29 @@ func (s *Screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
 	}
 	_, resized := s.Top().Update(s.size)
 	return s, tea.Batch(cmd, resized)
+}
+
+// Restart is the message that closes all screens. Then it is called with the user's appearance, and returns the new screen.
+type Restart func(Appearance) Options
+
+// restart keeps no reference to the closed screens, so that their clusters are freed.
+func (s *Screens) restart(first Restart) tea.Cmd {
+	top := s.Top()
+	defer top.crash.Guard()
+	for _, m := range s.open {
+		m.running = nil
+		_ = m.Close() // the user cannot repair temporary files
+	}
+	m, err := first(top.appearance).Open()
+	if err != nil {
+		s.first.failure = err
+		return tea.Quit
+	}
+	s.opened++
+	m.number, m.crash = s.opened, engine.NewCrash(m.engine, s.quit)
+	s.open, s.first = []*Model{m}, m
+	_, cmd := s.Update(s.size)
+	return cmd
 }
 
 // show opens a screen above the visible one, or in its place: see replacedBy.

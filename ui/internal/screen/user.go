@@ -9,6 +9,7 @@ import (
 	"raftviz/ui/config"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/heapguard"
 )
 
 // user is the person at a screen: their terminal, their settings, and their part in a class.
@@ -39,9 +40,10 @@ func (u *user) Touch() bool { return u.appearance.touch }
 func (u *user) NoMotion() bool { return u.appearance.NoMotion }
 
 // UseServer equips the screen of a guest. Copied texts go to their terminal, and their commands take turns with those of others.
-func (m *Model) UseServer(terminal io.Writer, turns *engine.Turns) {
+// The account counts their memory.
+func (m *Model) UseServer(terminal io.Writer, turns *engine.Turns, account *heapguard.Account) {
 	m.terminal = terminal
-	m.engine.TakeTurns(turns)
+	m.engine.Share(turns, account)
 }
 
 // GuestLimits limit what the clusters of a guest can use. A step needs about 1 KB of memory.

@@ -1,0 +1,263 @@
+package class
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"runtime"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+	"weak"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"raftviz/cluster"
+	"raftviz/cluster/labtest"
+	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/screentest"
+)
+
+// The tests of this file measure the heap, so they are not parallel.
+
+const (
+	lossLine = "the server is out of memory; your clusters used the most, and are closed"
+	// roomBytes is what the guests of a guarded hall can keep together.
+	roomBytes = 96 << 20
+)
+
+func liveBytes() int64 {
+	var stats runtime.MemStats
+	runtime.GC()
+	runtime.ReadMemStats(&stats)
+	return int64(stats.HeapAlloc)
+}
+
+// guard starts the guard of a hall, and returns its limit.
+func guard(t *testing.T, h *Hall) (limitBytes int64) {
+	limitBytes = liveBytes() + roomBytes
+	go h.GuardMemory(t.Context(), limitBytes)
+	return limitBytes
+}
+
+// student is a guest with a seat and a terminal of 80 columns. They have no quota, so only the guard limits their memory.
+type student struct {
+	*Seat
+	t *testing.T
+	// told is closed when the terminal has shown lossLine for the first time.
+	told chan error
+}
+
+// seatStudent returns a student who has a lab of their own.
+func seatStudent(t *testing.T, h *Hall) *student {
+	s := &student{newTestSeat(t, h), t, make(chan error)}
+	keys, keyboard := io.Pipe()
+	t.Cleanup(func() { keyboard.Close() })
+	told := s.told
+	tell := sync.OnceFunc(func() { close(told) })
+	terminal := writerFunc(func(text string) {
+		if strings.Contains(ansi.Strip(text), lossLine) {
+			tell()
+		}
+	})
+	go func() { _ = s.Show(t.Context(), Terminal{Keys: keys, Screen: terminal, Width: 80, Height: 24}) }()
+	s.waitUntil(func(m *screen.Model) bool { return m.View() != "" && !m.Busy() })
+	s.openLab()
+	return s
+}
+
+// beginAgain presses a key, which removes lossLine, and opens a new lab.
+func (s *student) beginAgain() {
+	s.waitUntil(func(*screen.Model) bool {
+		s.guest.lostAt = s.guest.lostAt.Add(-readingTime)
+		return true
+	})
+	s.program.Send(screentest.Runes("H"))
+	s.told = make(chan error)
+	s.openLab()
+}
+
+func (s *student) openLab() {
+	s.waitUntil(func(m *screen.Model) bool {
+		s.guest.files = nil
+		m.Open(screen.Options{Commands: []string{"cluster"}})
+		return true
+	})
+	s.waitUntil(func(m *screen.Model) bool { return m.View() != "" && !m.Busy() })
+}
+
+// waitUntil checks a condition in updates of the visible screen, until it holds.
+func (s *student) waitUntil(holds func(m *screen.Model) bool) {
+	s.t.Helper()
+	for deadline, result := time.Now().Add(6*screentest.WaitLimit), make(chan bool, 1); time.Now().Before(deadline); {
+		s.program.Send(func() { result <- holds(s.screens.Top()) })
+		select {
+		case <-s.Ended():
+			s.t.Fatal("the screens have ended:", s.err)
+		case held := <-result:
+			if held {
+				return
+			}
+		}
+	}
+	s.t.Fatal("timeout")
+}
+
+// run runs lines, and reports whether the guard has stopped one. Any other error fails the test.
+func (s *student) run(lines ...string) (isStopped bool) {
+	s.t.Helper()
+	for _, line := range lines {
+		ended := make(chan error, 1)
+		var wasStopped func() bool
+		s.waitUntil(func(m *screen.Model) bool {
+			wasStopped = s.guest.account.Stopped
+			if isStopped = !s.guest.lostAt.IsZero(); !isStopped {
+				m.Begin(line, func(out screen.Outcome) { ended <- out.Err })
+			}
+			return true
+		})
+		if isStopped {
+			return true
+		}
+		select {
+		case <-s.told:
+			return true
+		case err := <-ended:
+			if wasStopped() {
+				return true
+			} else if err != nil {
+				s.t.Fatalf("%.40s: %v", line, err)
+			}
+		}
+	}
+	return false
+}
+
+func (s *student) lab() (lab weak.Pointer[cluster.Lab]) {
+	s.waitUntil(func(m *screen.Model) bool {
+		scene, ok := m.Scene()
+		lab = weak.Make(scene.Lab)
+		return ok
+	})
+	return lab
+}
+
+// exhaust repeats some lines until the guard stops the student. Then it waits until their cluster is freed.
+func (s *student) exhaust(limitBytes int64, lines ...string) {
+	s.t.Helper()
+	lab := s.lab()
+	for !s.run(lines...) {
+		if live := liveBytes(); live > 3*limitBytes {
+			s.t.Fatalf("the heap has %d MiB, and nobody is stopped", live>>20)
+		}
+	}
+	_ = received(s.t, s.told)
+	s.waitUntil(func(*screen.Model) bool { runtime.GC(); return lab.Value() == nil })
+}
+
+var withLeader = []string{"settle", "campaign 1", "settle"}
+
+func TestTheGuardStopsOnlyAGreedyGuest(t *testing.T) {
+	cases := []struct{ name, once, repeated string }{
+		{"waiting in a follower", "crash 1", "fill 110000"},
+		{"in lost messages", "crash 1", "fill 110000; settle"},
+		{"read from the WAL", "isolate 1; fill 30000; settle", "crash 1; restart 1"},
+		{"in no message", "cluster nodes=1; given 1 log=1; until leader != 0", "fill 110000"},
+	}
+	for _, c := range cases[:labtest.Size(1, len(cases))] {
+		t.Run(c.name, func(t *testing.T) {
+			h := NewHall(1)
+			greedy, ordinary := seatStudent(t, h), seatStudent(t, h)
+			limit := guard(t, h)
+			ordinary.run(slices.Concat(withLeader, []string{"put x 1", "run 300"})...)
+			greedy.run(slices.Concat(withLeader, strings.Split(c.once, ";"))...)
+			ordinary.waitUntil(func(m *screen.Model) bool { m.Run("run 1000"); return true })
+			greedy.exhaust(limit, strings.Split(c.repeated, ";")...)
+			ordinary.waitUntil(func(m *screen.Model) bool { return !m.Busy() })
+			if ordinary.run(`expect tick == 1300 && node(1).kv["x"] == "1"`) {
+				t.Error("the ordinary guest is stopped")
+			}
+			greedy.beginAgain()
+			if greedy.run(withLeader...) {
+				t.Error("the greedy guest cannot begin again")
+			}
+		})
+	}
+}
+
+func TestTheGuardLimitsTheSumOfAllGuests(t *testing.T) {
+	h := NewHall(1)
+	limit := guard(t, h)
+	ordinary := seatStudent(t, h)
+	ordinary.run(withLeader...)
+	for range 8 { // each keeps about a quarter of the room
+		seatStudent(t, h).run(slices.Concat(withLeader, []string{"crash 1", "fill 110000", "fill 110000", "fill 110000"})...)
+	}
+	ordinary.waitUntil(func(*screen.Model) bool { return liveBytes() <= limit })
+	if ordinary.run("expect leader == 1") {
+		t.Error("the ordinary guest is stopped")
+	}
+}
+
+func TestAStoppedGuestKeepsTheirHandInsAndDisturbsNoPresenter(t *testing.T) {
+	t.Setenv("XDG_STATE_HOME", t.TempDir())
+	h, folder := NewHall(1), t.TempDir()
+	h.AcceptHandIns(folder)
+	teacher := present(t, h, screen.Options{Commands: []string{"cluster", "run 20"}})
+	greedy := seatStudent(t, h)
+	limit := guard(t, h)
+	handIn := func(words ...string) {
+		greedy.waitUntil(func(m *screen.Model) bool { greedy.guest.handIn(m, words); return true })
+	}
+	greedy.run(withLeader...)
+	handIn("Anna", "Li")
+	greedy.run("crash 1")
+	greedy.exhaust(limit, "fill 110000")
+	if greedy.guest.stage.get() != nil {
+		t.Error("the presenter is offered the closed cluster")
+	}
+	teacher.Do("expect tick == 20")
+	if files, _ := os.ReadDir(folder); !strings.Contains(fmt.Sprint(files), "anna-li") {
+		t.Errorf("the folder has %v", files)
+	}
+	greedy.beginAgain()
+	greedy.run("run 3")
+	handIn() // it asks before it replaces the file
+	handIn()
+	greedy.waitUntil(func(m *screen.Model) bool {
+		if status := m.Status(); status.Error || !strings.Contains(status.Note, "handed in as Anna") {
+			t.Errorf("the next hand-in gives %q", status.Note)
+		}
+		return true
+	})
+}
+
+func TestThePresenterKeepsTheClusterOfAStudentWhoHasLostIt(t *testing.T) {
+	teacher, student := openClassOfOne(t, "election")
+	student.Press("a", ":until leader != 0", "enter")
+	g := student.M.Role().(*guest)
+	seen := g.stage.get()
+	g.stage.set(nil) // after the presenter has opened the list
+	teacher.Send(func() { teacher.M.Open(teacher.M.Role().(*presenter).followStudent(g, seen)) })
+	f := followedBy(teacher.M)
+	f.await(teacher.M, 0)
+	wait := teacher.M.TakeCmds()
+	f.cancel()
+	if msg := wait(); msg != nil {
+		t.Error("the screen takes a stage without a cluster")
+	}
+	teacher.Shows("leader")
+}
+
+func TestKeysForTheClosedScreensDoNotHideTheReason(t *testing.T) {
+	student := join(t, NewHall(1))
+	g := student.M.Role().(*guest)
+	g.lostAt = time.Now().Add(time.Hour) // as if no time passed
+	student.Press("H", ":run 5", "enter")
+	student.Shows(lossLine, "Explore a cluster")
+	g.lostAt = time.Now().Add(-readingTime)
+	student.Press("H")
+	student.Lacks(lossLine, "Explore a cluster")
+}
