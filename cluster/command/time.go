@@ -5,13 +5,14 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/condition"
+	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
 // The limits of the ticks, stages and steps of one command.
 const (
-	maxTicks  = 100_000
+	maxTicks  = setting.MaxCommandTicks
 	maxStages = 10_000
 	maxSteps  = 1_000_000
 )

@@ -19,23 +19,3 @@ func TestAWatchStopsAtAChangeInThePartThatItDoesNotKeep(t *testing.T) {
 		t.Errorf("the watch keeps %d bytes", kept)
 	}
 }
-
-func TestTheCommandsOfAGuestAreLimited(t *testing.T) {
-	t.Parallel()
-	const size = 32 << 10
-	s := ForGuest(Limits{Steps: 50_000, Branches: 8, Line: 2 * size})
-	defer s.Close()
-	for range maxGuestCommandBytes / size {
-		_, _ = s.Do("note " + strings.Repeat("x", size))
-	}
-	for _, line := range []string{"note x", "expect true", "fork"} {
-		if _, err := s.Do(line); !strings.Contains(fmt.Sprint(err), "the commands of your clusters") {
-			t.Errorf("%s gives %v", line, err)
-		}
-	}
-	for _, line := range []string{"print step", "cluster", "delete-branch main", "note x"} {
-		if _, err := s.Do(line); err != nil {
-			t.Errorf("%s: %v", line, err)
-		}
-	}
-}

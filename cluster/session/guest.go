@@ -18,7 +18,7 @@ type Limits struct {
 	Branches int
 	// Line is the maximum length of a command line in bytes. It also limits keys and values.
 	Line int
-	// Files limits the size of the nodes' files and entries, nil for no limit. All sessions of a guest share it.
+	// Files limits the size of the nodes' files and of duplicated messages, nil for no limit. All sessions of a guest share it.
 	Files *disk.Quota
 	// NoSearch forbids "can", "explore" and the replays of "why" while it is true, except in the lines of a lesson. It can be nil.
 	NoSearch *atomic.Bool
@@ -55,30 +55,6 @@ func (l *Limits) check(step int) error {
 	return say.Errorf("the cluster has %d steps, and no more are allowed here; the command \"cluster\" starts a new one", step)
 }
 
-const (
-	// maxGuestCommandBytes limits the commands that all branches of a guest's session keep for their replays.
-	maxGuestCommandBytes = 4 << 20
-	// commandBytes is what a kept command counts in addition to its text.
-	commandBytes = 200
-)
-
-// checkCommands returns an error if a guest's session has no room for a further command.
-func (s *Session) checkCommands() error {
-	if s.limits == nil {
-		return nil
-	}
-	size := 0
-	for _, b := range s.branches {
-		for i := range b.done {
-			size += commandBytes + len(b.done[i].text)
-		}
-	}
-	if size < maxGuestCommandBytes {
-		return nil
-	}
-	return say.Errorf("the commands of your clusters have more than %d MiB; \"cluster\" starts a new one, and delete-branch deletes an old one", maxGuestCommandBytes>>20)
-}
-
 // quota returns the limit of the files, nil for none.
 func (l *Limits) quota() *disk.Quota {
 	if l == nil {
@@ -87,10 +63,10 @@ func (l *Limits) quota() *disk.Quota {
 	return l.Files
 }
 
-// checkFiles returns an error if the files and entries of the guest's clusters are too large.
+// checkFiles returns an error if the files and duplicated messages of the guest's clusters are too large.
 func (l *Limits) checkFiles() error {
 	if !l.quota().Exceeded() {
 		return nil
 	}
-	return say.Errorf("the entries and the files of your clusters have more than %d MiB; in the lab or lesson with the largest one, type \"cluster\" and then delete-branch", l.Files.Bytes()>>20)
+	return say.Errorf("the duplicated messages and the files of your clusters have more than %d MiB; in the lab or lesson with the largest one, type \"cluster\" and then delete-branch", l.Files.Bytes()>>20)
 }

@@ -106,7 +106,7 @@ func TestAGuestHasLimits(t *testing.T) {
 	for _, c := range []struct{ line, err string }{
 		{"put x " + strings.Repeat("1", 200), "200 are allowed here"},
 		{"run 1000", "the cluster has 100 steps, and no more are allowed here"},
-		{"tick 1", "the cluster has 101 steps, and no more are allowed here"},
+		{"tick 1", "the cluster has 100 steps, and no more are allowed here"},
 		{"cluster", ""},
 		{"cluster", "there are 2 branches, and no more are allowed here"},
 	} {
@@ -115,4 +115,36 @@ func TestAGuestHasLimits(t *testing.T) {
 			t.Errorf("%.20s: %v, want %q", c.line, err, c.err)
 		}
 	}
+}
+
+func TestACommandAtTheLimitOfStepsMakesNoStep(t *testing.T) {
+	t.Parallel()
+	for _, spec := range command.Specs() {
+		if spec.Run == nil && !spec.Does(command.RunsToReady) {
+			continue
+		}
+		s := ForGuest(Limits{Steps: 20, Kept: 50, Branches: 2, Line: 1000})
+		if _, err := s.Do("run 100"); !strings.Contains(fmt.Sprint(err), "no more are allowed") {
+			t.Fatalf("the run ends with %v", err)
+		}
+		full := s.Lab()
+		steps := full.Len()
+		for _, line := range append(spec.Examples, "goto tick 200") {
+			if _, err := s.Do(line); full.Len() != steps {
+				t.Fatalf("%s makes %d more steps, and gives %v", line, full.Len()-steps, err)
+			}
+		}
+		s.Close()
+	}
+}
+
+func TestAGuestCanBranchFromBeforeTheLimitOfSteps(t *testing.T) {
+	t.Parallel()
+	s := ForGuest(Limits{Steps: 20, Kept: 50, Branches: 2, Line: 1000})
+	defer s.Close()
+	if _, err := s.Do("run 100"); err == nil {
+		t.Fatal("the run has no limit")
+	}
+	mustDo(t, s, "back 5")
+	mustDo(t, s, "crash 1")
 }

@@ -74,3 +74,11 @@ func TestTheSessionsOfAGuestShareAQuota(t *testing.T) {
 		}
 	}
 }
+
+func TestTheLargestFillFitsTheQuotaOfServe(t *testing.T) {
+	labtest.OnlyLong(t)
+	s := guestWith(t, disk.NewQuota(64<<20))
+	for _, line := range []string{"cluster nodes=9 snapshot=100000", "until leader != 0", "fill 110000", "settle", "expect all(nodes, .snapshot > 0)"} {
+		mustDo(t, s, line)
+	}
+}

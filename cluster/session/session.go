@@ -356,9 +356,7 @@ func (s *Session) look(b *branch, c command.Command) (output say.Sayer, err erro
 		output, err = c.Spec.Look(b.lab, b.at(), c.Args)
 	}
 	if err == nil && output == nil && b.shown < 0 {
-		if err = s.checkCommands(); err == nil {
-			b.remember(c, completed, false)
-		}
+		b.remember(c, completed, false)
 	}
 	return output, err
 }
@@ -367,7 +365,7 @@ func (s *Session) look(b *branch, c command.Command) (output say.Sayer, err erro
 // shown or because it belongs to a lesson, the command runs on a new branch. That branch is removed again
 // if the command makes no step, or if another branch has the same steps already.
 func (s *Session) act(c command.Command, options []Option) (output say.Sayer, err error) {
-	if err := cmp.Or(s.limits.checkFiles(), s.checkCommands(), s.checkTickIsAhead(c, options)); err != nil {
+	if err := cmp.Or(s.limits.check(s.At()), s.checkTickIsAhead(c, options)); err != nil {
 		return nil, err
 	}
 	if s.inAttempt() {

@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
+	"raftviz/cluster/internal/setting"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -28,6 +29,9 @@ func (s *Session) goToTick(number int) (say.Sayer, error) {
 	if isRecorded := tick.Number >= number && !tick.IsOpen; isRecorded {
 		err := s.forwardTo(tick.Last)
 		return s.where(), err
+	}
+	if last := tick.Number + setting.MaxCommandTicks; number > last && b.lab.MovesByHand() {
+		return nil, say.Errorf("goto: tick %d is too far ahead; one command runs at most to tick %d", number, last)
 	}
 	if err := s.forwardTo(b.newest()); err != nil {
 		return s.where(), err

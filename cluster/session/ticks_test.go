@@ -68,3 +68,13 @@ func TestGotoTickLooksBackOrRunsOn(t *testing.T) {
 		t.Errorf("a forgotten tick: %v", err)
 	}
 }
+
+func TestGotoNamesItselfIfATickIsTooFarAhead(t *testing.T) {
+	t.Parallel()
+	s := New("")
+	defer s.Close()
+	mustDo(t, s, "run 5")
+	if _, err := s.Do("goto tick 100006"); fmt.Sprint(err) != "goto: tick 100006 is too far ahead; one command runs at most to tick 100005" {
+		t.Errorf("the error is %v", err)
+	}
+}

@@ -46,3 +46,6 @@ var Rows = []*Row{
 	{Key: "async", Field: "Async", Raft: "AsyncStorageWrites", Usage: "true|false", Since: view.Raft37,
 		Doc: "raft's AsyncStorageWrites: each node has an append thread and an apply thread"},
 }
+
+// MaxCommandTicks is the most ticks that one command runs.
+const MaxCommandTicks = 100_000

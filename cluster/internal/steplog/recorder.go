@@ -30,7 +30,7 @@ type Recorder struct {
 	Contract contract.Checker
 	// Watch is called with the number of each new step, nil for none.
 	Watch func(step int) error
-	// Charge is called before Watch, with the memory that the step has taken for entries and snapshots. It can be nil.
+	// Charge is called before Watch, with the size of the messages that the step has duplicated. It can be nil.
 	Charge func(bytes int)
 
 	// steps is equal to History.Len(), which needs a lock.
@@ -106,12 +106,10 @@ func (r *Recorder) Record(s *view.Step, ticked view.NodeID) (*view.Violation, er
 	s.Timing = r.timingOf(s, ticked)
 	found := r.check(s)
 	s.Events, s.Violations = slab.Keep(&r.slabs.events, r.Events), r.violations
-	queued := r.Calls.QueuedEntries
-	made := r.Calls.EndStep()
 	if r.Charge != nil {
-		r.Charge(bytesOf(s, made, queued))
+		r.Charge(duplicatedBytes(s))
 	}
-	r.History.AddCalls(&s.View, made)
+	r.History.AddCalls(&s.View, r.Calls.EndStep())
 	r.append(s)
 	r.Events, r.changed = r.Events[:0], r.changed[:0]
 	r.steps++
