@@ -99,7 +99,7 @@ func (s *markSheet) add(f homework, m grade.Mark) error {
 	switch {
 	case s.json:
 		s.clearBar()
-		return writeJSON(m.Result, timing{Time: at}, f.doubt.Reason)
+		return s.writeJSON(m.Result, timing{Time: at}, f.doubt.Reason)
 	case s.csv && again:
 		return s.printLine(f, fmt.Sprintf("%s; %s has another attempt, and the best one counts", describeMark(m), f.student))
 	case !s.csv, m.Error != "", m.TaskChanged && !m.Reached:
@@ -179,7 +179,7 @@ func (s *markSheet) addLate(f homework, m grade.Mark, at time.Time) error {
 	late := timing{Time: at, Late: true, LatePoints: m.Points}
 	m.Reached, m.Points = false, 0
 	s.clearBar()
-	return writeJSON(m.Result, late, f.doubt.Reason)
+	return s.writeJSON(m.Result, late, f.doubt.Reason)
 }
 
 // noteOtherLesson notes once that files are graded for a lesson with another name than that in their header.
@@ -224,7 +224,7 @@ func (s *markSheet) skip(f homework) error {
 	}
 	result := s.exam.failed(f.path, errors.New(f.skipped)).Result
 	result.File = f.name()
-	return writeJSON(result, timing{}, f.doubt.Reason)
+	return s.writeJSON(result, timing{}, f.doubt.Reason)
 }
 
 // addDoubt writes the doubt about a file into the rows that it concerns, and returns that text.
@@ -344,18 +344,25 @@ type timing struct {
 }
 
 // writeJSON prints a result. If the path of its file is not UTF-8, it adds the exact bytes.
-func writeJSON(r grade.Result, when timing, doubt string) error {
-	object := struct {
+func (s *markSheet) writeJSON(r grade.Result, when timing, doubt string) error {
+	type line struct {
 		grade.Result
 		FileBytes []byte `json:"fileBytes,omitempty"`
 		timing
 		Doubt string `json:"doubt,omitempty"`
-	}{Result: r, timing: when, Doubt: say.UTF8(doubt)}
+	}
+	object := line{Result: r, timing: when, Doubt: say.UTF8(doubt)}
 	if !utf8.ValidString(r.File) {
 		object.File, object.FileBytes = say.UTF8(r.File), []byte(r.File)
 	}
 	object.Error = say.UTF8(r.Error)
 	enc := json.NewEncoder(os.Stdout)
 	enc.SetEscapeHTML(false)
+	if s.ofLesson && r.Student == "" { // programs read this field of each object
+		return enc.Encode(struct {
+			line
+			Student string `json:"student"`
+		}{line: object})
+	}
 	return enc.Encode(object)
 }

@@ -13,7 +13,6 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cmd/raftviz/internal/gradebook"
-	"raftviz/cmd/raftviz/internal/office"
 	"raftviz/ui"
 )
 
@@ -100,13 +99,13 @@ func magicOf(path string) string {
 	return string(magic[:n])
 }
 
-func readSheet(path string) (office.Sheet, error) {
+func readWorkbook(path string, columns gradebook.Columns) (gradebook.List, error) {
 	files, err := zip.OpenReader(path)
 	if err != nil {
-		return office.Sheet{}, err
+		return gradebook.List{}, gradebook.NoWorkbook(path, err)
 	}
 	defer files.Close()
-	return office.ReadSheet(files)
+	return gradebook.ListInWorkbook(path, files, columns)
 }
 
 func readList(path string, columns gradebook.Columns) (gradebook.List, error) {
@@ -114,11 +113,7 @@ func readList(path string, columns gradebook.Columns) (gradebook.List, error) {
 	case oldExcelMagic:
 		return gradebook.List{}, say.Errorf(`%s: the file has the format of Excel 97, or a password; save the list as XLSX or "CSV UTF-8"`, path)
 	case zipMagic:
-		sheet, err := readSheet(path)
-		if err != nil {
-			return gradebook.List{}, say.Errorf(`%s: cannot be read as XLSX: %w; save the list as "CSV UTF-8"`, path, err)
-		}
-		return gradebook.ListInSheet(path, sheet, columns)
+		return readWorkbook(path, columns)
 	}
 	_, text, err := script.ReadAs(path, nil, say.Word("a class list"), maxListBytes)
 	if err != nil {
@@ -141,7 +136,10 @@ func (names teachersNames) nameStudents(files []homework) gradebook.Class {
 			unread = append(unread, &files[i])
 		}
 	}
+	var notes []string
+	names.people, notes = gradebook.ChooseStudents(known, names.people, names.keys)
 	class, lost := names.classOf(known), 0
+	class.Notes = append(notes, class.Notes...)
 	for i, student := range class.Authors {
 		f := graded[i]
 		f.student, f.doubt = student, class.Doubts[i]

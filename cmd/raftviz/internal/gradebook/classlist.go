@@ -1,7 +1,6 @@
 package gradebook
 
 import (
-	"cmp"
 	"fmt"
 	"path/filepath"
 	"regexp"
@@ -71,7 +70,9 @@ func (l classList) objectionsTo(all []*evidence) map[*evidence]objection {
 		}
 	}
 	for e, o := range twoPeople(counted) {
-		objections[e] = cmp.Or(objections[e], o)
+		if objections[e].reason == "" {
+			objections[e] = o
+		}
 	}
 	return objections
 }
@@ -81,7 +82,9 @@ func (l classList) doubt(format string, students []int) Doubt {
 	return Doubt{fmt.Sprintf(format, l.list(students)), say.Each(students, func(student int) string { return l.labels[student] })}
 }
 
-func (d Doubt) but(o objection) Doubt { return Doubt{d.Reason + ", but " + o.reason, d.Students} }
+func (d Doubt) but(o objection) Doubt {
+	return Doubt{d.Reason + ", but " + o.reason, slices.Concat(d.Students, o.others)}
+}
 
 func newClassList(people []Person, keys []Key) classList {
 	l := classList{people: people, keys: newRoster(keys), withName: map[string][]int{}, withID: map[string][]int{}, isAddress: map[string]bool{},
@@ -90,7 +93,7 @@ func newClassList(people []Person, keys []Key) classList {
 	for student, p := range people {
 		l.spellings = append(l.spellings, spellingOf(p.Name))
 		l.withName[folded(p.Name)] = append(l.withName[folded(p.Name)], student)
-		for _, id := range p.IDs {
+		for _, id := range slices.Concat(p.IDs, p.otherForms) {
 			l.addID(student, id)
 		}
 	}
@@ -108,6 +111,9 @@ func (l classList) addID(student int, id string) {
 	short, _, isAddress := strings.Cut(participant.ReplaceAllString(id, "$1"), "@")
 	for _, form := range distinct([]string{idOf(spellingOf(id)), idOf(spellingOf(short))}) {
 		l.withID[form] = append(l.withID[form], student)
+	}
+	if slices.Contains(l.people[student].preferred, id) {
+		return // it is no login of a platform
 	}
 	for _, form := range distinct([]string{strings.ToLower(id), strings.ToLower(short)}) {
 		l.withExactID[form] = append(l.withExactID[form], student)

@@ -36,6 +36,8 @@ type claim struct {
 	mention
 	students []int
 	isID     bool
+	// isPreferredName is set if the ID is a preferred name, and the field has no other part of the student's name.
+	isPreferredName bool
 }
 
 // evidence has what the path and the header of one file say.
@@ -83,6 +85,7 @@ func (l classList) evidenceOf(f File, common []string) *evidence {
 	if a, ok := l.keys.headerAuthor(f); ok {
 		e.fields = append(e.fields, l.field(a.name, inHeader, ""))
 	}
+	e.dropOthersPreferredNames()
 	return e
 }
 
@@ -124,7 +127,7 @@ func (l classList) uploaderFields(u upload, path string) []field {
 // claimFor makes the whole field an ID of some students, if there are any.
 func (f *field) claimFor(owners []int) {
 	if len(owners) > 0 {
-		f.claims = []claim{{mention{[]string{f.text}, 0, len(f.words)}, owners, true}}
+		f.claims = []claim{{mention: mention{[]string{f.text}, 0, len(f.words)}, students: owners, isID: true}}
 	}
 }
 
@@ -145,11 +148,38 @@ func (l classList) field(text string, r role, path string) field {
 		c := claim{mention: m, students: l.studentsNamed(words)}
 		if l.isID(words, text) {
 			c.isID = len(c.students) == 0
+			c.isPreferredName = c.isID && l.isOnlyPreferredName(words, f.words)
 			c.students = slices.Concat(c.students, l.studentsMeantBy(idOf(words), text))
 		}
 		f.claims = append(f.claims, c)
 	}
 	return f
+}
+
+// isOnlyPreferredName reports whether an ID in a field is a preferred name of each of its owners, without more of their name.
+func (l classList) isOnlyPreferredName(id, field spelling) bool {
+	isOneWord := len(id) == 1
+	return !slices.ContainsFunc(l.withID[idOf(id)], func(student int) bool {
+		isPreferred := slices.ContainsFunc(l.people[student].preferred, func(name string) bool { return idOf(spellingOf(name)) == idOf(id) })
+		hasMore := slices.ContainsFunc(field, func(w word) bool { return l.spellings[student].has(w) && !(isOneWord && id.has(w)) })
+		return !isPreferred || hasMore
+	})
+}
+
+// dropOthersPreferredNames removes the preferred names that disagree with a whole name or an ID. A file of Maximilian Roth can be
+// max.raft, also if another student is called Max.
+func (e *evidence) dropOthersPreferredNames() {
+	var named []int
+	for _, c := range e.claims() {
+		if !c.isPreferredName {
+			named = append(named, c.students...)
+		}
+	}
+	for i := range e.fields {
+		e.fields[i].claims = slices.DeleteFunc(e.fields[i].claims, func(c claim) bool {
+			return c.isPreferredName && named != nil && len(inBoth(c.students, named)) == 0
+		})
+	}
 }
 
 // studentsNamed returns all whose names fit in any order, because a platform can write "Wei Li" as "Li_Wei".

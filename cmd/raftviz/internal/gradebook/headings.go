@@ -1,9 +1,11 @@
 package gradebook
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 )
 
 // This file reads the rows of a class list whose columns are known.
@@ -13,7 +15,9 @@ var (
 	firstNameHeading = regexp.MustCompile(`^(student)?((first|given|fore)(names?)?|vornamen?|prenoms?|名|名字)$`)
 	lastNameHeading  = regexp.MustCompile(`^(student)?((last|family|sur)(names?)?|nachname|familienname|nomdefamille|apellidos?|姓|姓氏)$`)
 	nameHeading      = regexp.MustCompile(`^((full|student|display|sortable)?names?|students?|participants?|vollstandigername|nom|nombre|(学生)?姓名|学生)$`)
-	idHeading        = regexp.MustCompile(`id$|ident|alias|preferred|login|user|mail|account|number|nummer|matri[kc]|benutzer|courriel|correo|^studentno$|学号|邮箱|账号|用户名`)
+	idHeading        = regexp.MustCompile(`alias|login|user|mail|account|number|nummer|matri[kc]|benutzer|courriel|correo|^studentno$|学号|邮箱|账号|用户名`)
+	// partlyIDHeading matches "netid", but also "Paid" and "Resident".
+	partlyIDHeading = regexp.MustCompile(`id$|ident`)
 	// othersHeading matches a column about another person, such as "Tutor email".
 	othersHeading = regexp.MustCompile(`tutor|teacher|instructor|advis[eo]r|supervisor|mentor|grader|marker|partner|parent|guardian|betreuer|导师|教师|家长`)
 )
@@ -21,7 +25,39 @@ var (
 // headingOf returns the same text for "First name", "first_name" and "FirstName".
 func headingOf(cell string) string { return withoutAccents(strings.Join(wordsOf(cell), "")) }
 
-// onlyIDHeading is stricter than idHeading, which also matches the name David.
+var (
+	// humps matches the places in "NetID" and "UserId" at which a word begins.
+	humps = regexp.MustCompile(`(\p{Ll})(\p{Lu})`)
+	// idWord matches words that are separated by blanks.
+	idWord = regexp.MustCompile(`\bid$|\bident`)
+)
+
+// namesID reports whether a heading says that its column has logins, addresses or numbers.
+func namesID(cell string) bool {
+	return idHeading.MatchString(headingOf(cell)) || idWord.MatchString(strings.Join(wordsOf(humps.ReplaceAllString(cell, "$1 $2")), " "))
+}
+
+// isPreferredName reports whether a column has what the students like to be called.
+func isPreferredName(heading string) bool {
+	return strings.Contains(headingOf(heading), "preferred") && !namesID(heading)
+}
+
+// plainWord matches an answer, or a word with one capital, which no login is.
+var plainWord = regexp.MustCompile(`^((?i:yes|no|y|n|true|false|ja|nein)|\p{Lu}\p{Ll}+)$`)
+
+// hasIDs reports whether all values in a column differ, and look like logins or numbers of students.
+func hasIDs(rows []record, column int) bool {
+	seen := map[string]string{}
+	return !slices.ContainsFunc(rows, func(r record) bool {
+		cell, row := strings.TrimPrefix(r.cell(column), "#"), strings.Join(r.cells, "\n")
+		isLogin := strings.ContainsFunc(cell, unicode.IsLetter) && !strings.Contains(cell, " ") && !plainWord.MatchString(cell)
+		isShared := cmp.Or(seen[cell], row) != row
+		seen[cell] = row
+		return cell != "" && !isRounded(cell) && (isShared || !isLogin && !isPlainID(cell))
+	})
+}
+
+// onlyIDHeading is stricter than namesID, which also matches the name Ismail.
 var onlyIDHeading = regexp.MustCompile(`^(e?mail(address)?|login|user(name|id)|(student)?id|identifier|学号)$`)
 
 // columns has the indexes of the columns of a class list, -1 for one that it lacks.
@@ -34,7 +70,8 @@ type columns struct {
 	given int
 }
 
-func columnsOf(headings record) columns {
+// columnsOf finds the columns by their headings. The rows decide about a heading that need not mean an ID.
+func columnsOf(headings record, rows ...record) columns {
 	find := func(heading *regexp.Regexp) int {
 		return slices.IndexFunc(headings.cells, func(cell string) bool { return heading.MatchString(headingOf(cell)) })
 	}
@@ -45,7 +82,7 @@ func columnsOf(headings record) columns {
 	for i, cell := range headings.cells {
 		if othersHeading.MatchString(headingOf(cell)) {
 			c.ofOthers = append(c.ofOthers, i)
-		} else if idHeading.MatchString(headingOf(cell)) {
+		} else if namesID(cell) || isPreferredName(cell) || partlyIDHeading.MatchString(headingOf(cell)) && hasIDs(rows, i) {
 			c.ids = append(c.ids, i)
 		}
 	}
@@ -59,19 +96,20 @@ var noStudent = regexp.MustCompile(`(?i)^(points possible|student, test|test stu
 
 // peopleBelow returns the students in the rows below the headings.
 func (c columns) peopleBelow(headings record, rows []record) (people []Person) {
-	hasIDs := slices.ContainsFunc(rows, func(r record) bool { return len(c.idsIn(r)) > 0 })
+	hasAnyID := slices.ContainsFunc(rows, func(r record) bool { return len(c.idsIn(r)) > 0 })
 	for _, r := range rows {
 		if len(headings.cells) == 1 { // the comma of "Li, Anna" separates no cells
 			r.cells = []string{strings.Join(r.cells, ", ")}
 		}
-		p := Person{Name: c.nameIn(r), IDs: c.idsIn(r), Line: r.line, Late: lateIn(headings, r)}
+		p := r.withForms(Person{Name: c.nameIn(r), IDs: c.idsIn(r), Line: r.line, Late: lateIn(headings, r), block: r.block})
+		p.preferred = c.preferredIn(headings, r)
 		if p.Name == "" && len(p.IDs) > 0 {
 			p.Name = p.IDs[0]
 		}
 		isRepeatedHeading := slices.Equal(r.cells, headings.cells)
 		lacksPartOfName := min(c.first, c.last) >= 0 && (r.cell(c.first) == "" || r.cell(c.last) == "")
 		// Google Classroom has the rows "Date" and "Points" above the students.
-		isSubheading := people == nil && hasIDs && p.IDs == nil && lacksPartOfName
+		isSubheading := people == nil && hasAnyID && p.IDs == nil && lacksPartOfName
 		if p.Name != "" && !isSubheading && !isRepeatedHeading && !noStudent.MatchString(p.Name) {
 			people = append(people, p)
 		}
@@ -104,11 +142,25 @@ func (c columns) idsIn(r record) (ids []string) {
 		isGivenName := i == c.given && isWholeName(cell)
 		isOwnAddress := strings.Contains(cell, "@") && !slices.Contains(c.ofOthers, i)
 		isID := slices.Contains(c.ids, i) && !isGivenName || isOwnAddress
-		if id := strings.TrimPrefix(cell, "#"); isID && len(wordsOf(id)) > 0 { // Brightspace writes "#ali"
+		if id := strings.TrimPrefix(cell, "#"); isID && len(wordsOf(id)) > 0 && !isRounded(id) { // Brightspace writes "#ali"
 			ids = append(ids, id)
 		}
 	}
 	return ids
+}
+
+// preferredIn returns the preferred names in a row, unless the student has them as a login too.
+func (c columns) preferredIn(headings, r record) []string {
+	var names, logins []string
+	for _, i := range c.ids {
+		if isPreferredName(headings.cell(i)) && !strings.Contains(r.cell(i), "@") {
+			names = append(names, r.cell(i))
+		} else {
+			short, _, _ := strings.Cut(r.cell(i), "@")
+			logins = append(logins, folded(short))
+		}
+	}
+	return slices.DeleteFunc(names, func(name string) bool { return name == "" || slices.Contains(logins, folded(name)) })
 }
 
 // cell returns "" for a column that the row lacks.

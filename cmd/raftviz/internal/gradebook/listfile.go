@@ -1,6 +1,7 @@
 package gradebook
 
 import (
+	"cmp"
 	"encoding/csv"
 	"errors"
 	"fmt"
@@ -22,12 +23,48 @@ type Person struct {
 	Line int
 	// Late is what the list says about late work, "" for nothing.
 	Late string
+	// otherForms has further ways to write the IDs, such as 301 234 567.
+	otherForms []string
+	// preferred has those IDs that are only what the student likes to be called.
+	preferred []string
+	block     block
 }
 
 // record is a row of a class list, with the blanks around its cells removed.
 type record struct {
 	cells []string
 	line  int
+	// otherForms has a second way to write the number in a cell, by the cell's text.
+	otherForms map[string]string
+	block      block
+}
+
+// addForm notes another way to write a cell, unless that is "".
+func (r *record) addForm(cell, other string) {
+	if other == "" {
+		return
+	}
+	if r.otherForms == nil {
+		r.otherForms = map[string]string{}
+	}
+	r.otherForms[cell] = other
+}
+
+// addGroupedForm keeps a number whose groups cleanCell joins also as it is written.
+func (r *record) addGroupedForm(written string) {
+	if plain := plainCell(written); thousands.MatchString(plain) {
+		r.addForm(cleanCell(written), plain)
+	}
+}
+
+// withForms returns the student of a row with the other forms of their IDs.
+func (r record) withForms(p Person) Person {
+	for _, id := range p.IDs {
+		if other := r.otherForms[id]; other != "" {
+			p.otherForms = append(p.otherForms, other)
+		}
+	}
+	return p
 }
 
 // List is a class list.
@@ -60,25 +97,6 @@ func ParseList(file, text string, chosen Columns) (List, error) {
 	return list, err
 }
 
-// ListInSheet is ParseList for a sheet of a workbook.
-func ListInSheet(file string, sheet office.Sheet, chosen Columns) (List, error) {
-	width := 0
-	for _, cells := range sheet.Rows {
-		width = max(width, len(cells))
-	}
-	var records []record
-	for i, cells := range sheet.Rows {
-		if r := (record{append(say.Each(cells, cleanCell), make([]string, width-len(cells))...), i + 1}); !r.isEmpty() {
-			records = append(records, r)
-		}
-	}
-	list, err := listOf(file, records, chosen)
-	if sheet.Others != nil {
-		list.Notes = append(list.Notes, say.New("%s: only the sheet %q is read, and not %s", file, sheet.Name, strings.Join(sheet.Others, ", ")))
-	}
-	return list, err
-}
-
 // listOf finds the students in the rows of a list.
 func listOf(file string, records []record, chosen Columns) (List, error) {
 	rows := slices.DeleteFunc(slices.Clone(records), record.isComment)
@@ -90,18 +108,39 @@ func listOf(file string, records []record, chosen Columns) (List, error) {
 	if err != nil {
 		return List{}, say.Errorf("%s:%w", file, err)
 	}
-	if people = withoutRepeats(people); len(people) == 0 {
-		return List{}, say.Errorf("%s: the list has no student; write one name on each line", file)
+	people, rounded := withoutRepeats(people), noteRounded(file, t)
+	if len(people) == 0 {
+		return List{}, say.Errorf("%s", cmp.Or(rounded, say.New("%s: the list has no student; write one name on each line", file)))
 	}
 	list := List{people, []*say.Text{say.New("%s: students: %d; %s", file, len(people), t.describe())}}
-	isUsed := map[int]bool{t.headings.line: true}
+	if rounded != nil {
+		list.Notes = append(list.Notes, rounded)
+	}
+	isUsed := map[int]bool{t.headings.line: true, t.upperLine: true}
 	for _, p := range people {
 		isUsed[p.Line] = true
 	}
-	if dropped := slices.DeleteFunc(records, func(r record) bool { return isUsed[r.line] }); len(dropped) > 0 {
+	if dropped := slices.DeleteFunc(slices.Clone(records), func(r record) bool { return isUsed[r.line] }); len(dropped) > 0 {
 		list.Notes = append(list.Notes, say.New("%s: dropped rows: %s", file, strings.Join(say.Each(dropped, record.excerpt), ", ")))
 	}
 	return list, nil
+}
+
+// noteRounded names the first ID that a spreadsheet has rounded. It returns nil for none.
+func noteRounded(file string, t table) *say.Text {
+	for _, r := range t.rows {
+		for i, cell := range r.cells {
+			if isRounded(cell) && (t.columns == nil || slices.Contains(t.columns.ids, i)) {
+				return say.New("%s:%d: IDs such as %s have lost digits in a spreadsheet, and are not used; give the original export or the XLSX instead", file, r.line, cell)
+			}
+		}
+	}
+	return nil
+}
+
+// quote returns the cells for an error.
+func (r record) quote() string {
+	return fmt.Sprintf("%.80q", strings.Trim(strings.Join(r.cells, " | "), " |"))
 }
 
 func (r record) excerpt() string {
@@ -110,7 +149,8 @@ func (r record) excerpt() string {
 
 func (r record) isEmpty() bool { return len(wordsOf(strings.Join(r.cells, " "))) == 0 }
 
-// isComment is also true for the line with which Excel learns the separator. A "#" alone is the heading of a column.
+// isComment is also true for the line with which Excel learns the separator. A "#" alone can be the heading of a column:
+// see withoutHashRows.
 func (r record) isComment() bool {
 	return strings.HasPrefix(r.cells[0], "# ") || strings.HasPrefix(r.cells[0], "sep=")
 }
@@ -157,7 +197,11 @@ func recordsOf(text string, separator rune) (records []record, err error) {
 		if isOpen := strings.HasSuffix(cells[len(cells)-1], "\n\n"); isOpen {
 			return records, say.Errorf("%d: a quotation mark is not closed", line)
 		}
-		if r := (record{say.Each(cells, cleanCell), line}); !r.isEmpty() {
+		r := record{cells: say.Each(cells, cleanCell), line: line}
+		for _, cell := range cells {
+			r.addGroupedForm(cell)
+		}
+		if !r.isEmpty() {
 			records = append(records, r)
 		}
 	}
@@ -169,10 +213,16 @@ var (
 	excelText = regexp.MustCompile(`^="(.*)"$|^'(\d.*)$|^(\d+)[.,]00?$`)
 	thousands = regexp.MustCompile(`^[1-9]\d{0,2}([,. '’]\d{3})+$`)
 	exponent  = regexp.MustCompile(`^(\d)[.,](\d+)[eE]\+?(\d\d?)$`)
+	// isRounded reports whether a result of cleanCell is a number that has lost digits.
+	isRounded = regexp.MustCompile(`^\d([.,]\d+[eE]\+?|[eE]\+)\d\d?$`).MatchString
 )
 
+func plainCell(cell string) string {
+	return excelText.ReplaceAllString(strings.Join(strings.Fields(cell), " "), "$1$2$3")
+}
+
 func cleanCell(cell string) string {
-	cell = excelText.ReplaceAllString(strings.Join(strings.Fields(cell), " "), "$1$2$3")
+	cell = plainCell(cell)
 	if thousands.MatchString(cell) {
 		return strings.Join(wordsOf(cell), "")
 	}
@@ -209,20 +259,21 @@ func peopleWithoutHeadings(records []record) (people []Person, err error) {
 		switch {
 		case noStudent.MatchString(joinParts(names)):
 		case len(names) > 2:
-			return nil, say.Errorf(`%d: it is unclear which cells are the name; name the columns, as in --columns first=1,last=2,id=3`, r.line)
+			return nil, say.Errorf(`%d: it is unclear which cells are the name in %s; name the columns, as in --columns first=1,last=2,id=3`, r.line, r.quote())
 		case len(names) > 0:
-			people = append(people, Person{Name: joinParts(names), IDs: ids, Line: r.line})
+			people = append(people, r.withForms(Person{Name: joinParts(names), IDs: ids, Line: r.line}))
 		case len(ids) > 0:
-			people = append(people, Person{Name: ids[0], IDs: ids, Line: r.line})
+			people = append(people, r.withForms(Person{Name: ids[0], IDs: ids, Line: r.line}))
 		}
 	}
 	if len(people) > 1 && hasUnknownHeadings(people) {
-		return nil, say.Errorf(`%d: the headings are unknown; name the columns, as in --columns first=1,last=2,id=3`, people[0].Line)
+		return nil, say.Errorf(`%d: the headings are unknown: %q; name the columns, as in --columns first=1,last=2,id=3`, people[0].Line, people[0].Name)
 	}
 	return people, nil
 }
 
 func splitCells(cells []string) (names, ids []string) {
+	cells = slices.DeleteFunc(slices.Clone(cells), isRounded)
 	row := strings.Join(cells, " ")
 	hasCapitals := strings.ToLower(row) != row
 	for _, cell := range cells {

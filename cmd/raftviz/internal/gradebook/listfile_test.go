@@ -18,6 +18,10 @@ func TestAClassListIsReadAsTeachersHaveIt(t *testing.T) {
 		"Anna Li; José García": {
 			"Anna Li\nJosé García",
 			"#,Name,Group\n1,Anna Li,A\n2,José García,B\n",
+			"Nr,Name\n1,Anna Li\n#,Eva Kern\n2,José García\n",
+			"#,Name\n#,Eva Kern\n1,Anna Li\n2,José García\n",
+			"#,Eva Kern\n1,Anna Li\n#,Tom Kern\n2,José García\n",
+			"Nr,Name\n#,Anna Li\n#,José García\n",
 			"Anna Li,Student\nJosé García,Student\n",
 			"Students\nFirst name,Last name\nAnna,Li\nJosé,García\n",
 			"# week 5\nStudents:\n\n  Anna\u00a0Li \n\nJosé  García\n\n",
@@ -33,6 +37,10 @@ func TestAClassListIsReadAsTeachersHaveIt(t *testing.T) {
 		},
 		"Li, Anna; García, José": {"Li, Anna\nGarcía, José\n", "Student\nLi, Anna\n\"García, José\"\n"},
 		"Anna Li=ali; David Roy=dr": {
+			"Name,,Student ID\nFirst,Last,\nAnna,Li,ali\nDavid,Roy,dr\n",
+			"Name,,Login\nLast,First,(short)\nLi,Anna,ali\nRoy,David,dr\n",
+			"Person,,Matrikelnummer\nVorname,Nachname,\nAnna,Li,ali\nDavid,Roy,dr\n",
+			"Students by number,,\n,Name,Login\n1,Anna Li,ali\n2,David Roy,dr\n",
 			"Anna,Li,ali\nDavid,Roy,dr\n",
 			"Anna Li (ali)\nDavid Roy <dr>\n",
 			"Username,Last Name,First Name,End-of-Line Indicator\n#ali,Li,Anna,#\n#dr,Roy,David,#\n#ali,Li,Anna,#\n",

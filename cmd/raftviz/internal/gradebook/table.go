@@ -35,7 +35,9 @@ func ParseColumns(text string) (chosen Columns, _ error) {
 type table struct {
 	// headings is zero for none.
 	headings record
-	rows     []record
+	// upperLine is the first of two rows of headings, else 0.
+	upperLine int
+	rows      []record
 	// columns is nil if each cell is taken for what it looks like.
 	columns *columns
 }
@@ -97,11 +99,12 @@ func tableOf(rows []record, chosen Columns) (t table, err error) {
 	if at < 0 && hasOtherHeadings(rows) && (chosen != nil || columnsWhere(rows[1:], isWholeName) != nil) {
 		at = 0
 	}
-	if t.rows = rows[at+1:]; at >= 0 {
-		t.headings = rows[at]
-		t = t.withBlocksStacked(chosen)
+	if t.rows = rows; at >= 0 {
+		t = tableBelow(rows, at)
 	}
-	c, names := columnsOf(t.headings), columnsWhere(t.rows, isWholeName)
+	t.rows = withoutHashRows(t.rows)
+	t = t.withBlocksStacked(chosen)
+	c, names := columnsOf(t.headings, t.rows...), columnsWhere(t.rows, isWholeName)
 	switch {
 	case chosen != nil:
 		c, err = t.choose(chosen)
@@ -116,35 +119,41 @@ func tableOf(rows []record, chosen Columns) (t table, err error) {
 	return t, err
 }
 
-// withBlocksStacked returns a table with one student in each row. A list for printing can have several side by side, with the
-// same headings. The numbers in chosen would lose their meaning, so they keep the table as it is.
-func (t table) withBlocksStacked(chosen Columns) table {
-	places := map[string][]int{}
-	var headings []string
-	for i, heading := range t.headings.cells {
-		if places[heading] == nil {
-			headings = append(headings, heading)
-		}
-		places[heading] = append(places[heading], i)
+// tableBelow returns the table whose headings are in a row. They can fill two rows, such as "Name" above "First" and "Last".
+func tableBelow(rows []record, at int) table {
+	const minHeadings = 2 // one could be a student's role, or a title
+	hasLower := at+1 < len(rows) && rows[at+1].countHeadings(rows) >= minHeadings && !slices.Equal(rows[at].cells, rows[at+1].cells)
+	switch {
+	case hasLower:
+		at++
+	case at == 0 || rows[at-1].line != rows[at].line-1 || !rows[at-1].hasIDHeadingAbove(rows[at]):
+		return table{headings: rows[at], rows: rows[at+1:]}
 	}
-	c := columnsOf(t.headings)
-	blocks := len(places[t.headings.cell(max(c.name, c.last))])
-	if !c.hasName() || blocks < 2 || slices.ContainsFunc(chosen, func(c chosenColumn) bool { return isNumber(c.heading) }) {
-		return t
-	}
-	stacked := table{headings: record{headings, t.headings.line}}
-	for block := range blocks {
-		for _, r := range t.rows {
-			cells := make([]string, len(headings))
-			for i, heading := range headings {
-				if block < len(places[heading]) {
-					cells[i] = r.cell(places[heading][block])
-				}
-			}
-			stacked.rows = append(stacked.rows, record{cells, r.line})
+	upper, lower := rows[at-1], rows[at]
+	c, joined := columnsOf(lower), record{line: lower.line}
+	for i := range max(len(upper.cells), len(lower.cells)) {
+		isKnown := slices.Contains(append([]int{c.first, c.last, c.name}, c.ids...), i)
+		if isKnown || !namesID(upper.cell(i)) && lower.cell(i) != "" {
+			joined.cells = append(joined.cells, lower.cell(i))
+		} else {
+			joined.cells = append(joined.cells, upper.cell(i))
 		}
 	}
-	return stacked
+	return table{headings: joined, upperLine: upper.line, rows: rows[at+1:]}
+}
+
+// hasIDHeadingAbove reports whether a row has several cells, and the heading of an ID where the row below has none.
+func (r record) hasIDHeadingAbove(lower record) bool {
+	isTitle := len(columnsWhere([]record{r}, func(cell string) bool { return cell != "" })) < 2
+	return !isTitle && slices.ContainsFunc(columnsWhere([]record{r}, namesID), func(i int) bool { return lower.cell(i) == "" })
+}
+
+// withoutHashRows drops the comments whose first cell is "#". If all rows begin so, it is a bullet.
+func withoutHashRows(rows []record) []record {
+	if others := slices.DeleteFunc(slices.Clone(rows), func(r record) bool { return r.cells[0] == "#" }); len(others) > 0 {
+		return others
+	}
+	return rows
 }
 
 func looksLikeID(cell string) bool {
@@ -163,14 +172,15 @@ func (t table) hasOnlyFactsBeside(name int) bool {
 
 // choose returns the teacher's columns. If they name only the name or only the IDs, the headings give the rest.
 func (t table) choose(chosen Columns) (columns, error) {
-	c, known := columnsOf(record{}), columnsOf(t.headings)
+	c, known := columnsOf(record{}), columnsOf(t.headings, t.rows...)
 	for _, column := range chosen {
 		at := t.headings.find(column.heading)
 		if n, err := strconv.Atoi(column.heading); err == nil {
 			at = n - 1
 		}
 		if !slices.ContainsFunc(t.rows, func(r record) bool { return r.cell(at) != "" }) {
-			return c, say.Errorf("the column %q is missing or empty; give --columns a heading of the list, or a number from 1", column.heading)
+			first := t.firstRow()
+			return c, say.Errorf("the column %q is missing or empty, and row %d is %s; give --columns a heading of the list, or a number from 1", column.heading, first.line, first.quote())
 		}
 		if part := (map[string]*int{"name": &c.name, "first": &c.first, "last": &c.last})[column.use]; part != nil {
 			*part = at
@@ -190,6 +200,17 @@ func (t table) choose(chosen Columns) (columns, error) {
 		c.ids = known.ids
 	}
 	return c, nil
+}
+
+// firstRow returns the headings, or else the first row. It returns an empty row 1 if there is none.
+func (t table) firstRow() record {
+	switch {
+	case t.headings.line > 0:
+		return t.headings
+	case len(t.rows) > 0:
+		return t.rows[0]
+	}
+	return record{line: 1}
 }
 
 // people returns the students. Its errors begin with the line.

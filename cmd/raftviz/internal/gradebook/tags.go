@@ -83,7 +83,7 @@ func (s *survey) otherTag(e *evidence, student int) (found objection) {
 		switch {
 		case t.agrees, differing >= minOwnNumbering+chanceAgreement*agreeing:
 		case agreeing >= differing && (t.isAlike || t.kind != numberInName), isOnlyParticipant:
-			return objection{reason, true}
+			return objection{reason: reason, contradicts: true}
 		case t.isAlike, agreeing > 0:
 			found = objection{reason: reason}
 		}

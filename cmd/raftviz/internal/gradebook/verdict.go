@@ -15,11 +15,13 @@ import (
 type objection struct {
 	reason      string
 	contradicts bool
+	// others has the rows of further students whom the doubt concerns.
+	others []string
 }
 
 // objectionTo returns the first contradiction, or else the first doubt.
 func (s *survey) objectionTo(e *evidence, student int) (first objection) {
-	for _, rule := range []func(*evidence, int) objection{s.otherUploader, s.otherTag, s.otherWords, s.shorterName, s.longerLogin, s.shorterID, s.otherOrder} {
+	for _, rule := range []func(*evidence, int) objection{s.otherUploader, s.otherTag, s.onlyPreferredName, s.otherWords, s.shorterName, s.longerLogin, s.shorterID, s.otherOrder} {
 		if o := rule(e, student); o.contradicts {
 			return o
 		} else if first.reason == "" {
@@ -40,7 +42,27 @@ func (s *survey) otherUploader(e *evidence, student int) objection {
 	isOther := len(f.claims) == 0 && slices.ContainsFunc(s.spellings[student], isMissing)
 	isOnlyEvidence := len(f.claims) == len(e.claims()) && isFullName(f.text)
 	hasNumber := slices.Contains(s.withExactID[e.upload.number], student)
-	return objection{fmt.Sprintf("was uploaded by %s, who is not in the class list", f.text), (isOther || isOnlyEvidence) && !hasNumber}
+	return objection{reason: fmt.Sprintf("was uploaded by %s, who is not in the class list", f.text), contradicts: (isOther || isOnlyEvidence) && !hasNumber}
+}
+
+// onlyPreferredName objects if nothing but a preferred first name fits the student. It contradicts if that can also be short
+// for the name of another student.
+func (s *survey) onlyPreferredName(e *evidence, student int) objection {
+	claims := e.claims()
+	if slices.ContainsFunc(claims, func(c claim) bool { return !c.isPreferredName }) {
+		return objection{}
+	}
+	name := claims[0].text()
+	o := objection{reason: fmt.Sprintf("%q is only their preferred name", name)}
+	for other := range s.people {
+		if other != student && slices.ContainsFunc(s.wordsOf(other), func(word string) bool { return strings.HasPrefix(word, name) }) {
+			o.others = append(o.others, s.labels[other])
+		}
+	}
+	if o.contradicts = o.others != nil; o.contradicts {
+		o.reason += ", and can also mean " + strings.Join(o.others, "; ")
+	}
+	return o
 }
 
 // chineseName matches a text of the length of a Chinese name.
@@ -55,7 +77,7 @@ func (s *survey) otherWords(e *evidence, student int) (found objection) {
 		}
 		isOthersFolder := e.isFolderAboveAnchor(i) && isFullName(f.text) && len(left) == len(f.words)
 		if isOthersFolder && s.isStudentsPlace(f.path) && !e.isFolder(e.anchor()) {
-			return objection{fmt.Sprintf("is in the folder of %s, who is not in the class list", f.text), true}
+			return objection{reason: fmt.Sprintf("is in the folder of %s, who is not in the class list", f.text), contradicts: true}
 		}
 		if found.reason == "" {
 			found.reason = fmt.Sprintf("%q is left over in %q", strings.Join(left, " "), f.text)
@@ -144,7 +166,7 @@ func (s *survey) shorterName(e *evidence, student int) objection {
 }
 
 func (e *evidence) hasID() bool {
-	return slices.ContainsFunc(e.claims(), func(c claim) bool { return c.isID })
+	return slices.ContainsFunc(e.claims(), func(c claim) bool { return c.isID && !c.isPreferredName })
 }
 
 // longerLogin objects if the end of Blackboard's title can be the beginning of the login.

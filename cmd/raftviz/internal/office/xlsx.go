@@ -3,16 +3,17 @@ package office
 import (
 	"cmp"
 	"encoding/xml"
-	"io"
 	"io/fs"
-	"path"
+	"regexp"
+	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf16"
 
 	"raftviz/cluster/say"
 )
 
-// This file reads the values of an XLSX file (ECMA-376, SpreadsheetML). A class list needs no styles and no formulas, so a
+// This file reads the values of an XLSX file (ECMA-376, SpreadsheetML). A class list needs no formulas, so a
 // library is not worth the time that it adds to the first build.
 
 // These are the limits of docs/limits.md.
@@ -22,12 +23,21 @@ const (
 	maxColumns   = 256
 )
 
-// Sheet has the values of a worksheet. Rows[0] is row 1, and a row ends with its last value.
-type Sheet struct {
-	Name string
-	Rows [][]string
-	// Others has the names of the later sheets.
-	Others []string
+// Workbook is an XLSX file.
+type Workbook struct {
+	// Sheets has the names of the visible sheets, and sheetParts their paths.
+	Sheets     []string
+	sheetParts []string
+	parts      parts
+	// shared has the strings that cells share, and formats the number format of each style.
+	shared, formats []string
+}
+
+// Cell is the content of a cell.
+type Cell struct {
+	Value string
+	// Shown is a whole number with the zeros and letters that its format adds. It is "" if the format adds nothing.
+	Shown string
 }
 
 // richText is a string whose parts can have different fonts.
@@ -36,100 +46,86 @@ type richText struct {
 	Runs []string `xml:"r>t"`
 }
 
-func (t richText) String() string { return t.Text + strings.Join(t.Runs, "") }
+func (t richText) String() string {
+	return unescape(t.Text) + strings.Join(say.Each(t.Runs, unescape), "")
+}
+
+// escapes matches UTF-16 in a text of the type ST_Xstring, as in _x000D_.
+var escapes = regexp.MustCompile(`(_x[[:xdigit:]]{4}_)+`)
+
+func unescape(text string) string {
+	return escapes.ReplaceAllStringFunc(text, func(run string) string {
+		var units []uint16
+		for escape := range slices.Chunk([]byte(run), len("_x000D_")) {
+			unit, _ := strconv.ParseUint(string(escape[2:6]), 16, 16) // the pattern has checked it
+			units = append(units, uint16(unit))
+		}
+		return string(utf16.Decode(units))
+	})
+}
 
 type cell struct {
 	Place  string   `xml:"r,attr"`
 	Type   string   `xml:"t,attr"`
+	Style  string   `xml:"s,attr"`
 	Value  string   `xml:"v"`
 	Inline richText `xml:"is"`
 }
 
-// ReadSheet returns the first visible sheet with a value, from the files in an XLSX.
-func ReadSheet(files fs.FS) (found Sheet, _ error) {
+// OpenWorkbook reads all but the sheets from the files in an XLSX. The files must stay open for Rows.
+func OpenWorkbook(files fs.FS) (*Workbook, error) {
+	w := &Workbook{parts: partsOf(files)}
 	var book struct {
-		Sheets []struct {
+		XMLName xml.Name `xml:"workbook"`
+		Sheets  []struct {
 			Name  string `xml:"name,attr"`
 			State string `xml:"state,attr"`
 			ID    string `xml:"id,attr"`
 		} `xml:"sheets>sheet"`
 	}
-	parts, shared, err := readRelations(files)
-	if err := cmp.Or(readPart(files, "xl/workbook.xml", &book), err); err != nil {
-		return found, err
+	ofPackage, _ := w.parts.relationsOf("") // without them, the workbook has its usual path
+	main := cmp.Or(ofPackage.byType["officeDocument"], "xl/workbook.xml")
+	related, err := w.parts.relationsOf(main)
+	if err := cmp.Or(w.parts.read(main, &book), err); err != nil {
+		return nil, err
 	}
 	for _, s := range book.Sheets {
-		switch {
-		case s.State != "" && s.State != "visible":
-		case found.Rows != nil:
-			found.Others = append(found.Others, s.Name)
-		default:
-			found.Name = s.Name
-			if found.Rows, err = readRows(files, parts[s.ID], shared); err != nil {
-				return found, err
-			}
+		if s.State == "" || s.State == "visible" {
+			w.Sheets, w.sheetParts = append(w.Sheets, unescape(s.Name)), append(w.sheetParts, related.byID[s.ID])
 		}
-	}
-	return found, nil
-}
-
-// readRelations returns the path of each part by its ID, and the strings that cells share.
-func readRelations(files fs.FS) (parts map[string]string, shared []string, err error) {
-	var relations struct {
-		All []struct {
-			ID           string `xml:"Id,attr"`
-			Type, Target string `xml:",attr"`
-		} `xml:"Relationship"`
 	}
 	var table struct {
 		Strings []richText `xml:"si"`
 	}
-	parts, err = map[string]string{}, readPart(files, "xl/_rels/workbook.xml.rels", &relations)
-	for _, r := range relations.All {
-		if parts[r.ID] = path.Join("xl", r.Target); path.IsAbs(r.Target) {
-			parts[r.ID] = r.Target[1:]
-		}
-		if path.Base(r.Type) == "sharedStrings" && err == nil && table.Strings == nil {
-			err = readPart(files, parts[r.ID], &table)
-		}
+	if part := related.byType["sharedStrings"]; part != "" {
+		err = w.parts.read(part, &table)
 	}
-	return parts, say.Each(table.Strings, richText.String), err
+	w.shared, w.formats = say.Each(table.Strings, richText.String), readFormats(w.parts, related.byType["styles"])
+	return w, err
 }
 
 var errTooLarge = say.Errorf("it has more than %d rows or %d MiB", maxRows, maxPartBytes>>20)
 
-func readPart(files fs.FS, name string, into any) error {
-	file, err := files.Open(name)
-	if err != nil {
-		return say.Errorf("it has no part %q", name)
-	}
-	defer file.Close()
-	limited := &io.LimitedReader{R: file, N: maxPartBytes}
-	if err = xml.NewDecoder(limited).Decode(into); limited.N == 0 {
-		return errTooLarge
-	}
-	return err
-}
-
-func readRows(files fs.FS, part string, shared []string) (rows [][]string, _ error) {
+// Rows returns the cells of the sheet with this index in Sheets. rows[0] is row 1, and a row ends with its last value.
+func (w *Workbook) Rows(index int) (rows [][]Cell, _ error) {
 	var sheet struct {
 		Rows []struct {
 			Number int    `xml:"r,attr"`
 			Cells  []cell `xml:"c"`
 		} `xml:"sheetData>row"`
 	}
-	if err := readPart(files, part, &sheet); err != nil {
+	if err := w.parts.read(w.sheetParts[index], &sheet); err != nil {
 		return nil, err
 	}
 	number, size := 0, 0
 	for _, r := range sheet.Rows {
 		number = max(r.Number, number+1)
-		values := valuesOf(r.Cells, shared)
+		values := w.valuesOf(r.Cells)
 		if values == nil {
 			continue
 		}
 		for _, value := range values {
-			size += len(value)
+			size += len(value.Value) + len(value.Shown)
 		}
 		if number > maxRows || size > maxPartBytes {
 			return nil, errTooLarge
@@ -144,12 +140,12 @@ func putAt[T any](list []T, position int, value T) []T {
 	return append(append(list, make([]T, max(position-1-len(list), 0))...), value)
 }
 
-func valuesOf(cells []cell, shared []string) (values []string) {
+func (w *Workbook) valuesOf(cells []cell) (values []Cell) {
 	column := 0
 	for _, c := range cells {
 		column = max(c.column(), column+1)
-		if text := c.text(shared); text != "" && column <= maxColumns {
-			values = putAt(values, column, text)
+		if text := c.text(w.shared); text != "" && column <= maxColumns {
+			values = putAt(values, column, Cell{text, c.shown(text, w.formats)})
 		}
 	}
 	return values
@@ -167,6 +163,8 @@ func (c cell) text(shared []string) string {
 	switch c.Type {
 	case "inlineStr":
 		return c.Inline.String()
+	case "str":
+		return unescape(c.Value)
 	case "s":
 		if i, err := strconv.Atoi(c.Value); err == nil && i >= 0 && i < len(shared) {
 			return shared[i]
@@ -178,4 +176,13 @@ func (c cell) text(shared []string) string {
 		}
 	}
 	return c.Value
+}
+
+// shown returns Cell.Shown for a cell with this text.
+func (c cell) shown(text string, formats []string) string {
+	style, _ := strconv.Atoi(c.Style) // a cell without one has style 0
+	if c.Type != "" && c.Type != "n" || style < 0 || style >= len(formats) {
+		return ""
+	}
+	return formatNumber(text, formats[style])
 }

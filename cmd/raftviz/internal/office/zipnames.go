@@ -2,7 +2,10 @@ package office
 
 import (
 	"archive/zip"
+	"bytes"
+	"encoding/binary"
 	"fmt"
+	"hash/crc32"
 	"path"
 	"regexp"
 	"slices"
@@ -18,6 +21,11 @@ import (
 // FixNames gives each entry of a ZIP a name in UTF-8 that no other file has, on any file system. The notes say what it has
 // guessed or renamed.
 func FixNames(entries []*zip.File) (notes []*say.Text) {
+	for _, f := range entries {
+		if name := unicodePath(f); name != "" {
+			f.Name, f.NonUTF8 = name, false
+		}
+	}
 	if guess := decodeNames(entries); guess != "" {
 		notes = append(notes, say.New("its names are not UTF-8; they are read as %s, which is a guess", guess))
 	}
@@ -54,6 +62,21 @@ var (
 // keyOf returns the same text for the paths that Windows or macOS take for one file.
 func keyOf(name string) string { return strings.ToLower(norm.NFC.String(path.Clean("/" + name))) }
 
+// unicodePath returns the name in an entry's extra field (APPNOTE 4.6.9). It returns "" if there is none, or if a program
+// has renamed the entry and left the field as it was.
+func unicodePath(f *zip.File) string {
+	const fieldID, version = 0x7075, 1
+	prefix := binary.LittleEndian.AppendUint32([]byte{version}, crc32.ChecksumIEEE([]byte(f.Name)))
+	for rest := f.Extra; len(rest) >= 4; {
+		end := min(4+int(binary.LittleEndian.Uint16(rest[2:])), len(rest))
+		if name, fits := bytes.CutPrefix(rest[4:end], prefix); binary.LittleEndian.Uint16(rest) == fieldID && fits && utf8.Valid(name) {
+			return string(name)
+		}
+		rest = rest[end:]
+	}
+	return ""
+}
+
 // decodeNames returns the encoding that it has guessed, "" for none. macOS writes UTF-8 without saying so.
 func decodeNames(entries []*zip.File) (guess string) {
 	unknown := slices.DeleteFunc(slices.Clone(entries), func(f *zip.File) bool {
@@ -71,8 +94,8 @@ func decodeNames(entries []*zip.File) (guess string) {
 	}
 	for _, f := range unknown {
 		if !utf8.ValidString(f.Name) {
-			f.Name, _ = charmap.CodePage437.NewDecoder().String(f.Name) // each byte has a character
+			f.Name, _ = charmap.CodePage850.NewDecoder().String(f.Name) // each byte has a character
 		}
 	}
-	return "CP437"
+	return "CP850" // it has the Latin letters of CP437 in the same places, and more
 }

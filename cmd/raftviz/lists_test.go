@@ -1,0 +1,119 @@
+package main
+
+import (
+	"archive/zip"
+	"bytes"
+	"encoding/binary"
+	"fmt"
+	"hash/crc32"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/say"
+	"raftviz/cmd/raftviz/internal/gradebook"
+)
+
+// textRows returns the XML of rows whose cells are separated by commas.
+func textRows(rows ...string) (xml string) {
+	for _, row := range rows {
+		xml += `<row><c t="inlineStr"><is><t>` + strings.ReplaceAll(row, ",", `</t></is></c><c t="inlineStr"><is><t>`) + `</t></is></c></row>`
+	}
+	return xml
+}
+
+// workbookOf returns an XLSX with the sheets A, B and so on. Its style 1 has a number format.
+func workbookOf(t *testing.T, format string, sheets ...string) string {
+	parts := map[string][]byte{"xl/styles.xml": fmt.Appendf(nil,
+		`<styleSheet><numFmts><numFmt numFmtId="164" formatCode='%s'/></numFmts><cellXfs><xf numFmtId="0"/><xf numFmtId="164"/></cellXfs></styleSheet>`, format)}
+	book, relations := "", `<Relationship Id="s" Type="r/styles" Target="styles.xml"/>`
+	for i, rows := range sheets {
+		book += fmt.Sprintf(`<sheet name="%c" id="%d"/>`, 'A'+i, i)
+		relations += fmt.Sprintf(`<Relationship Id="%d" Target="%[1]d.xml"/>`, i)
+		parts[fmt.Sprintf("xl/%d.xml", i)] = []byte(`<worksheet><sheetData>` + rows + `</sheetData></worksheet>`)
+	}
+	parts["xl/workbook.xml"] = []byte(`<workbook><sheets>` + book + `</sheets></workbook>`)
+	parts["xl/_rels/workbook.xml.rels"] = []byte(`<Relationships>` + relations + `</Relationships>`)
+	return savedAs(t, "list", string(zipOf(t, parts)))
+}
+
+func TestTheFirstSheetWithAListIsRead(t *testing.T) {
+	t.Parallel()
+	cover, list := textRows("Sheet Name,Table Name,Worksheet Name"), textRows("Name", "Anna Li")
+	for _, c := range []struct {
+		sheets        []string
+		columns, want string
+	}{
+		{[]string{cover, "", list}, "", `only the sheet "C" is read, and not A, B`},
+		{[]string{textRows("Week Five"), textRows("Naam", "Anna Li")}, "name=Naam", `only the sheet "B" is read, and not A`},
+		{[]string{textRows("Anna Li"), textRows("Name", "Tom Tutor")}, "", `only the sheet "A" is read, and not B`},
+		{[]string{list, "<row>"}, "", `only the sheet "A" is read, and not B`},
+		{[]string{cover, textRows("Do not edit")}, "", `error: the name in "Sheet Name | Table Name | Worksheet Name"`},
+		{[]string{cover, "<row>"}, "", `error: id=3; this is the sheet "A", and no list with headings is found in B`},
+		{[]string{cover}, "name=Naam", `error: row 1 is "Sheet Name | Table Name | Worksheet Name"; give --columns`},
+	} {
+		columns, _ := gradebook.ParseColumns(c.columns)
+		got, err := readList(workbookOf(t, "", c.sheets...), columns)
+		if want, isError := strings.CutPrefix(c.want, "error: "); isError {
+			if !strings.Contains(fmt.Sprint(err), want) {
+				t.Errorf("the error is %v, want %s", err, want)
+			}
+		} else if err != nil || got.People[0].Name != "Anna Li" || !strings.Contains(say.English(say.Join(got.Notes, "\n")), want) {
+			t.Errorf("the list is %v (%v), want %s", got, err, want)
+		}
+	}
+}
+
+func TestAFormattedNumberFitsAsItIsShownAndAsItIsStored(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ format, value, files string }{
+		{"00000000", "789", "00000789"},
+		{`"s"0`, "1234567", "s1234567 1234567"},
+		{`[$-409]\s000000;[Red]0`, "12345", "s012345 12345"},
+		{`000\-00\-0000`, "12345678", "012-34-5678 12345678"},
+		{"yyyy-mm-dd", "45000", "45000"},
+	} {
+		rows := textRows("Name,ID") + `<row><c t="inlineStr"><is><t>Anna Li</t></is></c><c s="1"><v>` + c.value + `</v></c></row>`
+		list, err := readList(workbookOf(t, c.format, rows), nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for name := range strings.FieldsSeq(c.files) {
+			class := gradebook.MatchClass([]gradebook.File{{Path: filepath.Join("hw", name+".raft"), Root: "hw"}}, list.People, nil)
+			if class.Authors[0] != "Anna Li" || len(class.Doubts) > 0 {
+				t.Errorf("with the format %s, %s.raft gives %v", c.format, name, class)
+			}
+		}
+	}
+}
+
+func TestAZipEntryHasItsUnicodePath(t *testing.T) {
+	t.Parallel()
+	field := func(name, path string) []byte {
+		data := append(binary.LittleEndian.AppendUint32([]byte{1}, crc32.ChecksumIEEE([]byte(name))), path...)
+		return append([]byte{0xfe, 0xca, 1, 0, 0, 0x75, 0x70, byte(len(data)), 0}, data...)
+	}
+	for _, c := range []struct {
+		name  string
+		extra []byte
+		want  string
+	}{
+		{"\xa3ukasz.raft", field("\xa3ukasz.raft", "Łukasz.raft"), "Łukasz.raft"},
+		{"_ukasz.raft", field("_ukasz.raft", "Łukasz.raft"), "Łukasz.raft"},
+		{"renamed.raft", field("old.raft", "old.raft"), "renamed.raft"},
+		{"a.raft", field("a.raft", ""), "a.raft"},
+		{"Jo\xc6o S\x9bren.raft", nil, "João Søren.raft"},
+		{"a.raft", field("a.raft", "../b.raft"), "class.zip"},
+	} {
+		var data bytes.Buffer
+		archive := zip.NewWriter(&data)
+		_, _ = archive.CreateHeader(&zip.FileHeader{Name: c.name, NonUTF8: true, Extra: c.extra}) // a buffer has no errors
+		_ = archive.Close()
+		found := collector{ctx: t.Context()}
+		err := found.collect([]string{savedAs(t, "class.zip", data.String())})
+		found.close()
+		if err != nil || len(found.files) != 1 || filepath.Base(found.files[0].name()) != c.want {
+			t.Errorf("%q gives %v (%v), want %s", c.name, found.files, err, c.want)
+		}
+	}
+}
