@@ -5,6 +5,7 @@ import (
 
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/diagnose"
+	"raftviz/cluster/evidence/internal/facts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -28,10 +29,11 @@ func Logged(e *evidence.Evidence) (s State) {
 	var running []view.NodeID
 	ended := diagnose.Ended(e)
 	s.Leader = diagnose.Leader(e)
+	panics := lossPanics(e)
 	for _, m := range e.Members {
 		switch {
 		case m.Data == nil:
-		case lacksAcknowledged(e.Lines, m):
+		case lacksAcknowledged(panics, m):
 			s.Restored = append(s.Restored, m.ID)
 		case slices.Contains(ended, m.ID):
 			s.Ended = append(s.Ended, m.ID)
@@ -65,6 +67,17 @@ func lastingFault(e *evidence.Evidence) *say.Text {
 		}
 	}
 	return nil
+}
+
+// lossPanics returns the panics for missing entries, without those that the member's own log shows to be no loss.
+func lossPanics(e *evidence.Evidence) (lines []evidence.Line) {
+	f := facts.Only(e, 0)
+	for _, i := range f.All(evidence.CommitLost) {
+		if f.RefutesLoss(i) == facts.None {
+			lines = append(lines, e.Lines[i])
+		}
+	}
+	return lines
 }
 
 // lacksAcknowledged reports whether a member panicked because it lacks entries that it had acknowledged, and whether

@@ -9,6 +9,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/datadir"
+	"raftviz/cluster/evidence/internal/logforms"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -90,6 +91,20 @@ func TestOnlyAPanicThatItsFilesStillExplainMarksAMemberAsRestored(t *testing.T) 
 	} {
 		if lacksAcknowledged([]evidence.Line{line}, m) != want {
 			t.Errorf("%+v: want %t", line, want)
+		}
+	}
+}
+
+func TestAMemberThatHasVotedSinceItsStartIsNotRestored(t *testing.T) {
+	t.Parallel()
+	const panics = "b1 2 tocommit(8) is out of range [lastIndex(7)]. Was the raft log corrupted, truncated, or lost? | level=panic"
+	for story, want := range map[string]int{"b1 0 starts\n": 1, "b1 0 starts\n b1 1 grants a1 2\n": 0} {
+		dir := t.TempDir()
+		if err := logforms.Save(dir, logforms.Sketch(story+panics)); err != nil {
+			t.Fatal(err)
+		}
+		if got := len(lossPanics(read(t, dir))); got != want {
+			t.Errorf("after %q, %d panics show a loss", story, got)
 		}
 	}
 }

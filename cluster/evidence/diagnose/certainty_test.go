@@ -132,7 +132,7 @@ func TestAPanicOfTheRuntimeHasNoTimeOfItsOwn(t *testing.T) {
 	const damaged, unknown = "panic: freepages: failed to get all reachable pages\n", "panic: runtime error: index out of range\n"
 	const lost = "panic: tocommit(9) is out of range [lastIndex(3)]. Was the raft log corrupted, truncated, or lost?\n"
 	for _, c := range []struct{ story, panic, want string }{
-		{"a1 0 starts\n a1 1 leads 2", lost, "a1 panicked after 12:00:01: it has lost data"},
+		{"a1 0 starts\n a1 1 follows b1 2", lost, "a1 panicked after 12:00:01: it has lost data"},
 		{"a1 0 starts\n a1 1 leads 2", damaged, "a1 ended after 12:00:01: its files are damaged"},
 		{"a1 0 starts\n a1 1 leads 2", unknown, "a1 ended after 12:00:01 with an error"},
 		{"a1 1" + slowApply + "200ms", damaged, "a1 ended after 12:00:01: its files are damaged"},

@@ -112,6 +112,10 @@ type Incident struct {
 	noticedLate bool
 	// recorded is set for a finding in a recording.
 	recorded bool
+	// explainedErrors has the lines of kind UnknownError that the incident explains.
+	explainedErrors []int
+	// firstSign says what the line of the first reason shows, if that reason is the lost leadership. Otherwise it is nil.
+	firstSign *say.Text
 	// repeats says how often and when the same happened, if the report is folded.
 	repeats *say.Text
 }
@@ -173,6 +177,9 @@ func Of(e *evidence.Evidence) *Report {
 	slices.SortStableFunc(all, func(a, b Incident) int {
 		return cmp.Or(cmp.Compare(a.group(), b.group()), cmp.Compare(b.weight, a.weight), cmp.Compare(a.Begin, b.Begin))
 	})
+	for i := range all {
+		all[i].citeFirstSign()
+	}
 	unknownErrors := h.absorbFailedRequests(all)
 	r := &Report{Evidence: e, Copies: compareCopies(h.Evidence), state: h.stateAtEnd(), unexplained: h.unexplainedErrors(unknownErrors, all)}
 	h.adviseRepair(all, r.Copies, r.state)

@@ -70,8 +70,38 @@ func (h *history) lostLeadership(r *facts.Leadership) Incident {
 	if in.noticedLate = h.lostUnseen(r); in.noticedLate {
 		in.Because[0].Text = say.New("the leadership of %v in term %d ended with its process", id, r.Term)
 	}
-	in.Headline = say.New("%s: %s", in.Because[0].Text, in.hedged(clause))
+	in.Headline, in.firstSign = say.New("%s: %s", in.Because[0].Text, in.hedged(clause)), h.sayFirstSign(r.Lost)
 	return in
+}
+
+// sayFirstSign says what the line shows with which a leadership has ended.
+func (h *history) sayFirstSign(line int) *say.Text {
+	switch l := &h.Lines[line]; {
+	case l.Kind == evidence.HigherTerm && l.Message == raftpb.MsgVote:
+		return say.New("%v asked for a vote in term %d", l.Peer, l.LogTerm)
+	case l.Kind == evidence.HigherTerm:
+		return say.New("%v got a %v of %v with the higher term %d", l.Member, l.Message, l.Peer, l.LogTerm)
+	case l.Kind == evidence.StartedElection:
+		return say.New("%v started an election at %v", l.Member, h.at(line))
+	case h.Is(line, evidence.ElectedLeader, evidence.ChangedLeader):
+		return say.New("%v was the leader at %v", l.Peer, h.at(line))
+	case facts.StartStage(l) > 0 || line == h.LifeOf(line).Lines[0] && h.LifeOf(line).Previous != nil:
+		return say.New("a new process of %v started at %v", l.Member, h.at(line))
+	default:
+		return say.New("the log of %v shows the change first, at %v", l.Member, h.at(line))
+	}
+}
+
+// citeFirstSign replaces the first reason of a lost leadership, which repeats the headline. Only another incident that
+// absorbs this one needs that sentence.
+func (in *Incident) citeFirstSign() {
+	if in.firstSign == nil {
+		return
+	}
+	first, others := in.Because[0], in.Because[1:]
+	if in.Because = others; !slices.ContainsFunc(others, func(r Reason) bool { return slices.Equal(r.Lines, first.Lines) }) {
+		in.Because = append([]Reason{{in.firstSign, first.Lines}}, others...)
+	}
 }
 
 // lostUnseen reports whether a leadership ended with its process, and the first sign of this is much later: a line of a

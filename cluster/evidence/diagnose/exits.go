@@ -33,6 +33,8 @@ func (h *history) failedProcess(p *facts.Life, line int) Incident {
 	case h.Is(line, evidence.CommitLost) && h.hasTwin(line):
 		in.Cause, in.Because[0].Text = Panicked, h.lostCommit(line)
 		in.Headline = say.New("%v panicked at %v: probably, the other process with its ID had acknowledged entries that it lacks", p.Member, h.clockOf(&in))
+	case h.Is(line, evidence.CommitLost) && h.RefutesLoss(line) != facts.None:
+		h.describeFalseCommit(&in, line)
 	case h.Is(line, evidence.CommitLost) && hasOtherDir:
 		in.Because[0].Text = h.lostCommit(line)
 		h.describeOtherDir(&in, dir)
@@ -101,6 +103,28 @@ func (h *history) describeLostCommit(in *Incident, line int) {
 	if h.replace(in, id) {
 		in.Fix = append(in.Fix, say.New("do not restart the other members to end the panic. It would stop, but the data would still be lost"))
 	}
+}
+
+// describeFalseCommit describes a panic for missing entries that the member cannot have lost: see RefutesLoss.
+func (h *history) describeFalseCommit(in *Incident, line int) {
+	id, l, proof := in.Member, &h.Lines[line], h.RefutesLoss(line)
+	leader := say.New("the leader")
+	if known, _ := h.LeaderOf(h.LifeOf(line), facts.Forever); known != 0 && known != id {
+		leader = say.New("%v", known)
+	}
+	in.Cause, in.Because[0].Text = Panicked, h.lostCommit(line)
+	in.Headline = say.New("%v panicked at %v: %s says that index %d is committed, but the log of %v ends at index %d", id, h.clockOf(in), leader, l.Index, id, l.Count)
+	in.Explanation = say.New("%v has run since before this leader was elected, so no restart has cost it entries that it had acknowledged. A damaged message or a second process with its ID is more likely", id)
+	reason := say.New("%v answered a request for a vote in term %d at %v", id, h.Lines[proof].Term, h.at(proof))
+	if h.Is(proof, evidence.BecameLeader) {
+		reason = say.New("%v was the leader at %v", id, h.at(proof))
+	} else if h.Is(proof, evidence.ElectedLeader, evidence.ChangedLeader) {
+		in.Explanation = say.New("%v had a leader for some time, and did not restart before its first panic. If it had started without acknowledged entries, it would have panicked at once. A damaged message or a second process with its ID is more likely", id)
+		reason = say.New("%v had a leader from %v on", id, h.at(proof))
+	}
+	in.Because = append(in.Because, Reason{reason, h.source(proof)})
+	in.LookAt = texts(say.New("whether another process runs with the ID of %v, as from a copy of its data directory or its machine, and the log of the leader", id))
+	in.Fix = texts(say.New("first keep a copy of the data directory of %v", id))
 }
 
 // lostCommit returns what a line of kind CommitLost says.

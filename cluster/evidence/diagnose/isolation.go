@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/internal/facts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -38,9 +39,30 @@ func isolatedMembers(h *history) (all []Incident) {
 			in.End, in.status = end.To, over
 		}
 		h.name(&in, say.New("the network was cut between %s on one side and %s on the other", id, say.Join(peers, ", ")))
+		if back := h.reachedAgain(id, peers, end.To); !end.ended && back != facts.None { // the headline does not get this latest end
+			in.End, in.status = h.Time(back), over
+			in.Because = append(in.Because, Reason{say.New("the cut between %v and %v was over by %v", id, h.Lines[back].Member, h.at(back)), h.source(back)})
+		}
 		all = append(all, in)
 	}
 	return all
+}
+
+// reachedAgain returns the first line in which a peer connected to a member after a time. It returns None if there is
+// none, or if a peer has lost the member since.
+func (h *history) reachedAgain(id view.NodeID, peers []view.NodeID, after int64) int {
+	for _, i := range h.All(evidence.PeerActive, evidence.StreamEstablished) {
+		l, gap := &h.Lines[i], h.Time(i)-after
+		isLater := gap > longQuiet || gap > 0 && h.SameClock(l.Member, id)
+		if l.Peer != id || !slices.Contains(peers, l.Member) || !isLater {
+			continue
+		}
+		if slices.ContainsFunc(h.BreaksTo(id, h.Time(i), facts.Forever), func(b *facts.Break) bool { return b.Back == facts.None }) {
+			break
+		}
+		return i
+	}
+	return facts.None
 }
 
 // jointTimeouts returns the timeouts of all members. Each includes the search in which its peers did not answer.

@@ -113,7 +113,7 @@ func (h *history) blamesFiles(line int) bool {
 		return false
 	}
 	f := h.failureAt(line)
-	return h.Is(line, evidence.CommitLost) || f != nil && f.replace
+	return h.Is(line, evidence.CommitLost) && h.RefutesLoss(line) == facts.None || f != nil && f.replace
 }
 
 // emptyStarts finds the processes that run without their data, because they have another data directory. It is certain:

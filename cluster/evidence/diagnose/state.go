@@ -37,7 +37,7 @@ type state struct {
 	clusterOf view.NodeID
 	// probable is about the leader and the quorum.
 	probable bool
-	// leaderless has the members that say that they know no leader.
+	// leaderless has the members that say that they know no leader, in logs that reach the end.
 	leaderless []view.NodeID
 	alarms     []activeAlarm
 }
@@ -273,7 +273,7 @@ func (h *history) findQuorum(s *state, config *view.Config, outages map[view.Nod
 	o := h.pollOf(s.members)
 	s.leaderless = h.sorted(func(id view.NodeID) bool {
 		leader, known := o.follows[id]
-		return known && leader == 0
+		return known && leader == 0 && h.End-o.states[id].time <= longQuiet
 	})
 	switch {
 	case config != nil && !config.Majority(o.mayFollow):

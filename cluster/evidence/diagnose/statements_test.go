@@ -9,6 +9,7 @@ import (
 
 	"raftviz/cluster/evidence/internal/logforms"
 	"raftviz/cluster/evidence/logs"
+	"raftviz/cluster/say"
 )
 
 func TestACommitIndexOutsideTheLog(t *testing.T) {
@@ -159,4 +160,76 @@ func TestAnOutageLastsBeyondItsLines(t *testing.T) {
 		},
 		"the last line": {"a1 0 starts\n a1 9 an unknown line", "", "to 2026-01-01 12:00:09", ""},
 	})
+}
+
+func TestAMemberThatHasNotRestartedHasLostNoData(t *testing.T) {
+	t.Parallel()
+	const (
+		panics   = " tocommit(8) is out of range [lastIndex(7)]. Was the raft log corrupted, truncated, or lost? | level=panic\n"
+		votes    = "b1 0 starts\n b1 1 b1 became follower at term 2\n b1 1 grants a1 2\n"
+		noLoss   = "a1 says that index 8 is committed, but the log of b1 ends at index 7"
+		replaces = "member remove"
+	)
+	checkStories(t, map[string]storyCase{
+		"it has voted":         {votes + "b1 1.1 follows a1 2\n b1 1.3" + panics, "panicked b1", noLoss, replaces},
+		"it has rejected":      {"b1 0 starts\n b1 1 rejects c1 2\n b1 1.1 b1 became follower at term 2\n b1 1.3" + panics, "panicked b1", "the leader says", replaces},
+		"it has led":           {"b1 0 starts\n b1 1 leads 2\n b1 1.2 b1 became follower at term 3\n b1 1.2" + panics, "panicked b1", "b1 was the leader at", replaces},
+		"it has long followed": {"b1 0 starts\n b1 1 follows a1 2\n b1 60" + panics, "panicked b1", noLoss, replaces},
+		"it panics again":      {votes + "b1 1.3" + panics + "b1 5 starts\n b1 5.1" + panics, "panicked b1, panicked b1", "second process", replaces},
+		"it has just started":  {"b1 0 starts\n b1 1 follows a1 2\n b1 1.1" + panics, "data-lost b1", replaces, ""},
+		"it has restarted":     {votes + "b1 2 follows a1 2\n b1 30 stops\n b1 40 starts\n b1 41" + panics, "data-lost b1", replaces, ""},
+		"the term is newer":    {votes + "b1 2 b1 became follower at term 9\n b1 2" + panics, "data-lost b1", replaces, ""},
+		"its log is shorter now": {votes + "b1 1.3" + panics + "b1 5 starts\n b1 5.1" + strings.Replace(panics, "(7)", "(0)", 1),
+			"panicked b1, data-lost b1", replaces, ""},
+	})
+}
+
+func TestAMemberThatWasAddedAgainIsNotAddedOnceMore(t *testing.T) {
+	t.Parallel()
+	const (
+		asked   = "b1 0 starts\n b1 0.2 ignored streaming request; ID mismatch | level=warn | remote-peer-id-header=e5\n"
+		removed = "b1 0.4 data-dir used by this member must be removed | level=warn\n"
+	)
+	checkStories(t, map[string]storyCase{
+		"the advice":       {asked + removed, "removed-member b1", "do not add it again", "member add"},
+		"the line":         {asked + removed, "removed-member b1", "ask for the ID e5", "cannot explain"},
+		"the members":      {asked + removed, "removed-member b1", "", "no files of e5"},
+		"nobody asks":      {"b1 0 starts\n" + removed, "removed-member b1", "member add", "do not add"},
+		"the ID has a log": {asked + removed + "e5 0 compacts 7", "removed-member b1", "member add", "do not add"},
+	})
+}
+
+func TestTheLogOfAPeerShowsTheEndOfACut(t *testing.T) {
+	t.Parallel()
+	cut := "a1 0 follows c1 4\n" + repeat("a1 # campaigns 4\n", "5", "12") + repeat("a1 # probes b1 i/o timeout\n a1 # probes c1 i/o timeout\n", "15", "20")
+	const back, unsettled = "c1 360 connects a1\n c1 1200 compacts 7\n", "whether it is over"
+	for name, c := range map[string]struct{ story, has, lacks string }{
+		"it is back":            {cut + back, "the cut between a1 and c1 was over by 12:06:00", unsettled},
+		"its lines are old":     {cut + back, "the leader and the quorum are unknown", "no leader is known to"},
+		"its lines are new":     {cut + "c1 21 compacts 7", "no leader is known to a1", "was over"},
+		"the clock can differ":  {cut + "c1 22 connects a1", unsettled, "was over by"},
+		"it is lost again":      {cut + back + "c1 1201 loses-stream a1 i/o timeout", unsettled, "the cut between a1 and c1 was over"},
+		"another one lacks it":  {cut + back + "b1 400 probes a1 i/o timeout", unsettled, "the cut between a1 and c1 was over"},
+		"it meets another peer": {cut + "c1 360 connects b1", unsettled, "the cut between a1 and c1 was over"},
+	} {
+		if text := flat(Of(sketch(t, c.story))); !strings.Contains(text, c.has) || strings.Contains(text, c.lacks) {
+			t.Errorf("%s: want %q without %q:\n%s", name, c.has, c.lacks, text)
+		}
+	}
+}
+
+func TestNoReasonRepeatsItsHeadline(t *testing.T) {
+	t.Parallel()
+	asked := Of(sketch(t, "a1 1 a1 [term: 8] received a MsgVote message with higher term from b1 [term: 9]\n a1 1 loses c1 9\n a1 1.1 follows b1 9"))
+	if !strings.Contains(flat(asked), "because b1 asked for a vote in term 9") {
+		t.Errorf("the report is\n%s", asked)
+	}
+	recorded, _ := filepath.Glob(incidents + "/*")
+	for _, r := range append(say.Each(recorded, func(path string) *Report { return Of(read(t, path)) }), asked) {
+		for _, in := range r.Incidents {
+			if in.Leader != 0 && len(in.Because) > 0 && strings.HasPrefix(in.Headline.String(), in.Because[0].Text.String()+":") {
+				t.Errorf("the first reason repeats %q", in.Headline)
+			}
+		}
+	}
 }

@@ -38,6 +38,9 @@ func (h *history) unexplainedErrors(lines []int, incidents []Incident) []unexpla
 		if len(in.Because) > 0 && len(in.Because[0].Lines) > 0 {
 			quoted[in.Because[0].Lines[0]] = true
 		}
+		for _, i := range in.explainedErrors {
+			quoted[h.Source(&h.Lines[i])] = true
+		}
 	}
 	for _, i := range lines {
 		if l := &h.Lines[i]; !quoted[h.Source(l)] && !h.announcesFatal(i) {

@@ -9,6 +9,7 @@ import (
 
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/datadir"
+	"raftviz/cluster/evidence/internal/facts"
 	"raftviz/cluster/evidence/logs"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -102,18 +103,30 @@ func (m *merger) addLogs(all []*logs.Log) {
 	}
 	lines, ahead := logs.Order(all)
 	m.e.Lines = lines
+	m.addMembersIn(lines)
+	for id, d := range ahead {
+		m.member(id).ClockAhead = d
+	}
+}
+
+// addMembersIn adds the members that some lines name. The ID for which a removed member is asked is its own new one.
+func (m *merger) addMembersIn(lines []evidence.Line) {
+	isRemoved := map[view.NodeID]bool{}
+	for i := range lines {
+		if lines[i].Kind == evidence.SelfRemoved {
+			isRemoved[lines[i].Member] = true
+		}
+	}
 	for i := range lines {
 		l := &lines[i]
 		m.member(l.Member).HasLog = true
-		if l.Peer != 0 && l.Kind != evidence.WrongCluster && l.Kind != evidence.UnknownPeer {
+		isOwnID := facts.IsIDMismatch(l) && isRemoved[l.Member]
+		if l.Peer != 0 && l.Kind != evidence.WrongCluster && l.Kind != evidence.UnknownPeer && !isOwnID {
 			m.member(l.Peer)
 		}
 		if l.Text != nil && l.Text.Config != nil {
 			m.addMembersOf(l.Text.Config)
 		}
-	}
-	for id, d := range ahead {
-		m.member(id).ClockAhead = d
 	}
 }
 
@@ -291,12 +304,12 @@ func (m *merger) cameBack(old *evidence.Member) bool {
 	})
 }
 
-// nameAfterFiles names each member without a name after its log file, unless another member has this name. Old versions
+// nameAfterFiles names each member without a name after its log file or its host, unless another member has this name. Old versions
 // of etcd and raft itself do not log the name.
 func (m *merger) nameAfterFiles(all []*logs.Log) {
 	for _, l := range all {
-		f, name := l.File, l.Origin
-		if f.Lines > 0 && f.Member != 0 && m.names[f.Member] == "" && m.names.Find(name) == 0 && f.Path != "-" {
+		f, name := l.File, nameOf(l)
+		if f.Lines > 0 && f.Member != 0 && m.names[f.Member] == "" && m.names.Find(name) == 0 && name != fromStdin {
 			m.names[f.Member] = name
 		}
 	}

@@ -45,6 +45,24 @@ func stem(name string) string {
 	return cmp.Or(address.FindString(name), name[:fileEnd.FindStringIndex(name)[0]], name)
 }
 
+func hostOf(l *logs.Log) string {
+	return stem(strings.TrimSuffix(strings.TrimPrefix(l.Host, "pod/"), "/etcd"))
+}
+
+// fromStdin is the origin of standard input.
+const fromStdin = "stdin"
+
+// generalName matches the names that the files or the hosts of all members can have.
+var generalName = regexp.MustCompile(`(?i)^(etcd(\.service)?|journal(ctl)?|syslog|messages|daemon|logs?|out(put)?|std(in|out|err)|localhost)$`)
+
+// nameOf returns the name for the writer of a log: its origin, or its host if only that says who it is.
+func nameOf(l *logs.Log) string {
+	if l.Host != "" && generalName.MatchString(l.Origin) && !generalName.MatchString(hostOf(l)) {
+		return hostOf(l)
+	}
+	return l.Origin
+}
+
 // setOrigins names the writer of each log after its host, pod or file. If files in several folders have the same name,
 // the part in which the folders differ is the name.
 func setOrigins(all []*logs.Log) {
@@ -57,9 +75,9 @@ func setOrigins(all []*logs.Log) {
 	}
 	for _, l := range all {
 		if l.Origin, _ = podOf(l.File.Path); shared[l.File.Path] && l.Host != "" {
-			l.Origin = stem(strings.TrimSuffix(strings.TrimPrefix(l.Host, "pod/"), "/etcd"))
+			l.Origin = hostOf(l)
 		} else if l.File.Path == "-" {
-			l.Origin = "stdin"
+			l.Origin = fromStdin
 		} else if l.Origin == "" {
 			name := stem(filepath.Base(l.File.Path))
 			byName[name] = append(byName[name], l)

@@ -199,3 +199,28 @@ func TestMembersWithoutHostsDoNotGetEachOthersLines(t *testing.T) {
 		t.Errorf("the lines are %q, and the problems %q", story(e), problems(e))
 	}
 }
+
+func TestAFirstLineThatOnlyLooksLikeJSONIsALine(t *testing.T) {
+	t.Parallel()
+	for _, banner := range []string{
+		"[[ launcher ]] pid 4402", "[{word}] starts", `["etcd" --name a`, `["etcd", "--name"] starts`, `["etcd",`, `["open`, `[{"a":1} and more`,
+		"{\n  starting\n}", `{ "results": [{ none`, "[[1]]\n[[ launcher ]]", "[[",
+	} {
+		e := open(t, save(t, files{"x.log": []byte(banner + "\n" + leads + "\n" + leads + "\n")}))
+		if last := strings.Count(banner, "\n") + 3; !strings.HasSuffix(story(e), fmt.Sprint("x 10-11 14:46:23:", last)) || problems(e) != "" {
+			t.Errorf("after %q, the lines are %q, with the problems %q", banner, story(e), problems(e))
+		}
+	}
+}
+
+func TestAHostNamesAMemberIfItsFileDoesNot(t *testing.T) {
+	t.Parallel()
+	for want, c := range map[string]struct{ file, host string }{
+		"west-2": {"etcd.log", "west-2"}, "db1": {"journal.txt", "db1"}, "alpha": {"alpha.log", "west-2"}, "etcd": {"etcd.log", "localhost"},
+	} {
+		e := open(t, save(t, files{c.file: []byte("Oct 11 14:46:23 " + c.host + " bash[1]: " + leads)}))
+		if got := e.Members[0].Name; got != want {
+			t.Errorf("%v names the member %q", c, got)
+		}
+	}
+}

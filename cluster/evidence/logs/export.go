@@ -49,7 +49,8 @@ func (s *scanner) findExport(start []byte) func() error {
 	rows := bytes.SplitN(start, []byte("\n"), 11)
 	skip := len(preamble.Find(start[:min(len(start), 1000)]))
 	first, _, _ := bytes.Cut(start[skip:], []byte("\n"))
-	if documentStart.Match(head(start[skip:])) || hasPrefix(first, "{") && !hasPrefix(first, etcdJSON) && listStart.Match(first) {
+	looksLikeJSON := documentStart.Match(head(start[skip:])) || hasPrefix(first, "{") && !hasPrefix(first, etcdJSON) && listStart.Match(first)
+	if looksLikeJSON && beginsAsJSON(start[skip:]) {
 		x.number += bytes.Count(start[:skip], []byte("\n"))
 		_, _ = s.in.Discard(skip) // these bytes are in the buffer
 		return x.readJSON
@@ -66,6 +67,14 @@ func (s *scanner) findExport(start []byte) func() error {
 		}
 	}
 	return nil
+}
+
+// beginsAsJSON reports whether the first value of a text has no error in its first lines. A banner such as "[[ launcher ]]"
+// has one, at the latest in the lines of the log after it.
+func beginsAsJSON(text []byte) bool {
+	const checkedBytes = 4096
+	err := json.NewDecoder(bytes.NewReader(text[:min(len(text), checkedBytes)])).Decode(new(json.RawMessage))
+	return !errors.As(err, new(*json.SyntaxError))
 }
 
 func isTextColumn(name []byte) bool {
@@ -180,7 +189,7 @@ func hasLargeMapping(n *yaml.Node) bool {
 
 func (x *export) readJSON() error {
 	for d := json.NewDecoder(x); d.More(); {
-		if next := bytes.TrimSpace(x.pending.Bytes()); !hasPrefix(next, "{") && !documentStart.Match(head(next)) {
+		if next := bytes.TrimSpace(x.pending.Bytes()); !hasPrefix(next, "{") && !(documentStart.Match(head(next)) && beginsAsJSON(next)) {
 			break // log lines can follow the output of another command
 		}
 		if err := x.walk(d, "", nil, 0); err == io.EOF {
