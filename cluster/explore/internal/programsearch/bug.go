@@ -63,8 +63,8 @@ func (s *search) claim(keys ...string) (areNew bool) {
 	return areNew
 }
 
-// pursue reports a finding, unless its bug is known. breachedIn is the aim with its first breach, or nil.
-func (s *search) pursue(f *finding, breachedIn *aim) {
+// pursue reports a finding, unless its bug is known. If a breach can have caused it, graver returns the finding to report.
+func (s *search) pursue(f *finding, graver func(*finding) *finding) {
 	key := f.bugKey()
 	if s.Safety && f.Property == view.NoProperty || !s.claim(key, key+f.signature()) {
 		return
@@ -72,7 +72,7 @@ func (s *search) pursue(f *finding, breachedIn *aim) {
 	s.countShortening(+1)
 	defer s.countShortening(-1)
 	if f.breachBefore() != nil {
-		f = s.gravest(f, breachedIn)
+		f = graver(f)
 	}
 	short := s.shrink(f)
 	if short.bugKey() != key {
@@ -86,6 +86,32 @@ func (s *search) pursue(f *finding, breachedIn *aim) {
 	} else {
 		s.release(short.bugKey(), key+f.signature())
 	}
+}
+
+// pursueHiddenBreach reports the first breach of a run in which a node has stopped or hung for another reason. If that follows
+// each such breach, no other run shows it, and a search for its harm would only find that stop again.
+func (s *search) pursueHiddenBreach(f *finding) {
+	breaches := f.run().Breaches
+	endsNode := slices.Contains([]harmKind{stoppedNode, removalPanic, stuckLoop}, f.kind)
+	if !endsNode || len(breaches) == 0 || s.ctx.Err() != nil || s.knows(keyOf(cmp.Or(f.breachBefore(), breaches[0]))) {
+		return
+	}
+	c := s.criteria()
+	c.contract = true
+	breach, err := engine.Play(c.newJudge(), f.Lines)
+	if s.fail(err); breach != nil && breach.kind == onlyBreach {
+		breach.Seed = f.Seed
+		s.pursue(breach, func(f *finding) *finding { return f })
+	}
+}
+
+// knows reports whether a key is claimed.
+func (s *search) knows(key string) (isKnown bool) {
+	s.locked(func() error {
+		isKnown = s.known[key]
+		return nil
+	})
+	return isKnown
 }
 
 // release undoes claim.

@@ -36,7 +36,7 @@ type fake struct {
 	// retryTicks is the time after which a request proposes again, 0 for never.
 	retryTicks, electionTicks int
 	// These are mistakes.
-	sendsFirst, sendsOldSnapshot, omitsReport, sharesIDs, bootstrapsOnce bool
+	sendsFirst, sendsOldSnapshot, omitsReport, sharesIDs, bootstrapsOnce, savesSnapshotLate bool
 }
 
 const fakeThreshold, fakeTimeoutTicks = 8, 50
@@ -198,14 +198,18 @@ func (p *fakeProcess) runStatement() {
 func (p *fakeProcess) save() {
 	rd := p.taken
 	at := rd.Snapshot.Metadata
-	if at.Index > 0 {
-		p.report(wire.Note{Kind: wire.SaveSnapshot, Term: at.Term, Index: at.Index})
+	saved := wire.Note{Kind: wire.SaveSnapshot, Term: at.Term, Index: at.Index}
+	if at.Index > 0 && !p.savesSnapshotLate {
+		p.report(saved)
 	}
 	if !raft.IsEmptyHardState(rd.HardState) {
 		must(0, p.disk.SetHardState(rd.HardState))
 	}
 	if !raft.IsEmptyHardState(rd.HardState) || len(rd.Entries) > 0 {
 		p.report(wire.Note{Kind: wire.Save, Hard: rd.HardState, Entries: rd.Entries, Synced: true})
+	}
+	if at.Index > 0 && p.savesSnapshotLate {
+		p.report(saved)
 	}
 	if at.Index > 0 {
 		p.restore(must(rd.Snapshot, p.disk.ApplySnapshot(rd.Snapshot)))

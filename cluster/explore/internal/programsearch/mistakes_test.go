@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"go.etcd.io/etcd/raft/v3"
+
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/internal/debuggee"
 	"raftviz/cluster/internal/wire"
@@ -129,6 +131,21 @@ func TestOnlyARetryCountsAsARepeatedEntry(t *testing.T) {
 		lab := must(runScript(f.program(), script))
 		if got := lab.ProgramWarnings(lab.Len() - 1); len(got) != want {
 			t.Errorf("the warnings are %v, want %d", got, want)
+		}
+	}
+}
+
+func TestABreachIsReportedAlsoIfAPanicFollowsInItsReady(t *testing.T) {
+	t.Parallel()
+	f := exiting(&debuggee.Exit{Panic: "panic: nil map"}, func(p *fakeProcess) bool { return p.line == 3 && !raft.IsEmptySnap(p.taken.Snapshot) })
+	f.savesSnapshotLate = true
+	s := searched{fake: f, Options: Options{Seeds: 3}, want: []string{"nil map", "breached save-in-order"}}
+	for _, b := range must(s.search(t, 2)) {
+		if _, err := runScript(s.program(), b.Lines); err == nil || b.Repeated != replays {
+			t.Errorf("%q gives %v, and %d replays have failed", b.Lines, err, b.Repeated)
+		}
+		if _, err := runScript(fake{}.program(), b.Lines); err != nil {
+			t.Errorf("%q fails without the mistakes: %v", b.Lines, err)
 		}
 	}
 }

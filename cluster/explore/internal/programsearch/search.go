@@ -120,7 +120,8 @@ func (s *search) work() {
 			return s.Worked(s.result)
 		})
 		if r.found != nil {
-			s.pursue(r.found, r.breachedIn)
+			s.pursue(r.found, func(f *finding) *finding { return s.gravest(f, r.breachedIn) })
+			s.pursueHiddenBreach(r.found)
 		}
 	}
 }
