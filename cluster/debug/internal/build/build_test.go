@@ -3,11 +3,18 @@
 package build
 
 import (
+	"cmp"
+	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"io"
 	"os"
+	"path/filepath"
 	"strings"
+	"syscall"
 	"testing"
+	"time"
 
 	"raftviz/cluster/view"
 )
@@ -111,5 +118,35 @@ func TestTheOverlayKeepsFilesWithOneNameApart(t *testing.T) {
 		if got, err := os.ReadFile(index.Replace[name]); string(got) != want {
 			t.Errorf("%s has %q, %v; want %q", name, got, err, want)
 		}
+	}
+}
+
+func TestNoCompilerOutlivesACancelledBuild(t *testing.T) {
+	dir := t.TempDir()
+	pipe := filepath.Join(dir, "pipe")
+	script := "#!/bin/sh\n(echo; exec sleep 120) >pipe 2>&1 &\nwait\n" // its child stands for a compiler
+	if err := cmp.Or(syscall.Mkfifo(pipe, 0o600), os.WriteFile(filepath.Join(dir, "go"), []byte(script), 0o700)); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	ended := make(chan error, 1)
+	go func() {
+		_, err := (&builder{ctx: ctx, dir: dir, work: dir}).runGo("build")
+		ended <- err
+	}()
+	child, err := os.Open(pipe) // it waits for the child
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer child.Close()
+	cancel()
+	if err := <-ended; !errors.Is(err, context.Canceled) {
+		t.Errorf("the build ends with %v", err)
+	}
+	_ = child.SetDeadline(time.Now().Add(30 * time.Second))
+	if _, err := io.ReadAll(child); err != nil {
+		t.Errorf("the child still has its pipe: %v", err)
 	}
 }

@@ -4,12 +4,10 @@ package host
 
 import (
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"raftviz/cluster/internal/debuggee"
 	"raftviz/cluster/internal/wire"
@@ -97,25 +95,6 @@ func TestAFolderIsEmptyAtFirstAndLastsUntilClose(t *testing.T) {
 }
 
 // The process ends by itself, as after a write to a pipe that nobody reads. So it cannot end its child.
-func TestTheChildOfAProcessEndsWithRaftviz(t *testing.T) {
-	h := shellHost(t, `sleep 1200 & exit`)
-	pipe, err := h.Start(debuggee.Place{ID: 1, LastPeer: 1})
-	if err != nil {
-		t.Fatal(err)
-	}
-	p := pipe.(*process)
-	defer p.Kill()
-	closeAll(p.commands)
-	if _, err := p.cmd.Process.Wait(); err != nil {
-		t.Fatal(err)
-	}
-	closeAll(p.group.lifeline) // as the end of raftviz does
-	_ = p.notes.SetDeadline(time.Now().Add(5 * time.Minute))
-	if _, err := io.ReadAll(p.notes); err != nil {
-		t.Errorf("a process still has the pipe of the notes: %v", err)
-	}
-}
-
 func TestABlockOfPortsIsClaimedAndChecked(t *testing.T) {
 	h := shellHost(t, "")
 	if second, err := listen(h.first); err == nil {

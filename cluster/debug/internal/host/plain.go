@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"raftviz/cluster/debug/internal/procgroup"
 	"raftviz/cluster/internal/debuggee"
 	"raftviz/cluster/internal/wire"
 	"raftviz/cluster/say"
@@ -52,7 +53,7 @@ type Plain struct {
 type plainNode struct {
 	id     view.NodeID
 	cmd    *exec.Cmd
-	group  *group
+	group  *procgroup.Group
 	output *output
 	// printed is closed when the process has closed its output, usually by its end.
 	printed chan struct{}
@@ -144,7 +145,7 @@ func (h *Host) startPlain(place debuggee.Place) (*plainNode, error) {
 	}
 	defer writeOutput.Close()
 	n := &plainNode{id: place.ID, cmd: h.command(place, dir, writeOutput), printed: make(chan struct{})}
-	if n.group, err = startGroup(n.cmd); err != nil {
+	if n.group, err = procgroup.Start(n.cmd); err != nil {
 		closeAll(printed)
 		return nil, err
 	}
@@ -158,7 +159,7 @@ func (h *Host) startPlain(place debuggee.Place) (*plainNode, error) {
 }
 
 func (n *plainNode) end() {
-	n.group.end(n.cmd)
+	n.group.End(n.cmd)
 	closeAll(n.output.from) // a child that has left the group can still have the other end
 	<-n.printed
 }
