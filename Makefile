@@ -168,7 +168,6 @@ bench:
 	GOMAXPROCS=1 go test ./ui/internal/screen $(BENCH) '^BenchmarkTick$$' -benchtime 500x
 	go test ./ui/internal/screen $(BENCH) BackInTheDiskView -benchtime 20x
 	go test ./ui/internal/screen $(BENCH) LargeValues -benchtime 5x -timeout 30m
-	go test ./ui/internal/class $(BENCH) StudentAtAllLimits -benchtime 1x
 	go test ./ui/internal/screen $(BENCH) FirstFrame -benchtime 20x
 	go test ./ui/internal/screen $(BENCH) KeyToFrame/pty -benchtime 200x
 	go test ./cluster/debug $(BENCH) . -benchtime 1x -timeout 1h

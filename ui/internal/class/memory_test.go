@@ -261,3 +261,23 @@ func TestKeysForTheClosedScreensDoNotHideTheReason(t *testing.T) {
 	student.Press("H")
 	student.Lacks(lossLine, "Explore a cluster")
 }
+
+func TestAFrozenTerminalKeepsNoCluster(t *testing.T) {
+	labtest.OnlyLong(t) // it takes frozenTime
+	s := newTestSeat(t, NewHall(1))
+	frozen := showSeat(t, s, func() { <-t.Context().Done() })
+	go func() { // new frames fill the connection, until an update blocks
+		for width := 0; t.Context().Err() == nil && s.Connected(); width++ {
+			s.Resize(80+width%20, 24)
+		}
+	}()
+	blocked := make(chan error, 1)
+	go func() {
+		for s.Connected() {
+			s.freeClusters()
+		}
+		blocked <- nil
+	}()
+	_ = received(t, blocked)
+	_ = received(t, frozen)
+}

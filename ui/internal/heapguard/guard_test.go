@@ -98,9 +98,11 @@ func TestGarbageOfEarlierCommandsCountsAgainstNobody(t *testing.T) {
 	s := newServer(t)
 	busy, greedy := s.join(), s.join()
 	s.run(busy, 10, 50*limit)
+	running := s.begin(busy, 10, 50*limit)
 	s.stops()
 	s.run(greedy, limit, 0)
 	s.stops(greedy)
+	running.End(nil, nil)
 }
 
 func TestASearchCountsOnlyWhileItRunsAndLessThanAGreedyGuest(t *testing.T) {
