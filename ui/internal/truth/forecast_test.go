@@ -276,9 +276,17 @@ func putChecks() checks {
 			if s.within(thenFormat) != nil {
 				return s.told().view().Tick == s.tick() // adviceLasts tries the put
 			}
-			return s.untouched(s.tick()).commitsPut()
+			return s.untouched(s.tick()).commitsPut() && s.waitHelps()
 		}),
 	}
+}
+
+// waitHelps reports whether the time of "new puts commit" means something: the forecast names an event up to then, or a
+// put made now does not commit after it.
+func (s *statement) waitHelps() bool {
+	clause, takes := s.within(inTickFormat, afterTicksFormat), s.after(putTakesFormat)
+	namesEvent := clause.after(inTickFormat, afterTicksFormat) != nil || clause.size() > s.size()+1
+	return namesEvent || takes == nil || s.v.Tick+s.putNow().ticks <= s.tick()
 }
 
 func forecastChecks() checks {

@@ -14,7 +14,6 @@ import (
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/labtest"
-	"raftviz/ui/internal/texts"
 )
 
 var (
@@ -30,28 +29,6 @@ var (
 func TestMain(m *testing.M) {
 	disk.SetSegmentBytes(16 << 10) // a branch starts all nodes again
 	labtest.MainInMemory(m)
-}
-
-func TestEachTextHasACheck(t *testing.T) {
-	all, err := texts.Read("../../..")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, sp := range chosenSpeakers() {
-		isOwn := func(file string) bool {
-			return slices.ContainsFunc(sp.source, func(path string) bool { return strings.HasPrefix(file, path) })
-		}
-		for _, format := range sortedKeys(all) {
-			if _, ok := sp.checks[format]; !ok && slices.ContainsFunc(all[format].Files, isOwn) {
-				t.Errorf("%s: %q has no check", sp.name, format)
-			}
-		}
-		for _, format := range sortedKeys(sp.checks) {
-			if all[format] == nil {
-				t.Errorf("%s: the source does not have %q", sp.name, format)
-			}
-		}
-	}
 }
 
 func TestEachStatementIsTrue(t *testing.T) {

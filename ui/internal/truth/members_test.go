@@ -21,7 +21,7 @@ func speakOffers(m *moment) {
 		m.listen(topic{asked: fmt.Sprint("offers for ", id), id: id}, func() {
 			v := m.v
 			for _, o := range []offer.Obstacle{offer.Campaign(v, id), offer.Snapshot(v, id), offer.Put(v), offer.LeaveJoint(v),
-				offer.Promote(v, id), offer.Remove(v, id), offer.Transfer(v, id)} {
+				offer.Promote(v, id), offer.Remove(v, id), offer.Transfer(v, id), offer.Read(v, id)} {
 				lang.English.Say(o.Why)
 			}
 		})
@@ -42,6 +42,7 @@ func offerChecks() checks {
 	return checks{
 		"%v does not run here":         ofNode(func(n *view.Node) bool { return !n.Up }),
 		"%v is stalled":                fact(func(s *statement) bool { return s.stallOf(s.nodeID(0), view.RaftLane) > 0 }),
+		"%v knows no leader":           ofNode(func(n *view.Node) bool { return n.Lead == 0 }),
 		"%v is already the leader":     ofNode(leads),
 		"%v has not finished applying": ofNode(isUnfinished),
 		"%v does not serve clients":    ofNode(func(n *view.Node) bool { return n.WaitsForNil }),

@@ -2,6 +2,7 @@ package truth
 
 import (
 	"fmt"
+	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -25,6 +26,10 @@ func boxTimerChecks() checks {
 	checksQuorum := fact(inBox(func(s *statement, n *view.Node) bool { return leads(n) && s.lab.Settings().CheckQuorum }))
 	return checks{
 		"%d ticks left": left, "1 tick left": left, "%d ticks": left, "1 tick": left,
+		"no campaign": prediction(inBox(func(s *statement, n *view.Node) bool {
+			ticks, _ := s.ticksUntilTimeout(n)
+			return ticks == math.MaxInt
+		})),
 		"heartbeat":    fact(inBox(func(_ *statement, n *view.Node) bool { return leads(n) })),
 		"transfer":     fact(inBox(func(_ *statement, n *view.Node) bool { return leads(n) && n.Transferee != 0 })),
 		"quorum check": checksQuorum, "check": checksQuorum,
@@ -34,8 +39,8 @@ func boxTimerChecks() checks {
 	}.and(wording("timer"))
 }
 
-// ticksUntilTimeout ticks a node on a branch until its timer begins again or has reached the timeout. The nodes share the
-// branch, on which no message arrives. ok is false if a leader fails first.
+// ticksUntilTimeout ticks a node on a branch until its timer begins again. The result is math.MaxInt if it never does. The
+// nodes share the branch, on which no message arrives. ok is false if a leader fails first.
 func (m *moment) ticksUntilTimeout(n *view.Node) (ticks int, ok bool) {
 	ticks = remember(m, fmt.Sprint("ticks until the timeout ", n.ID), func() int {
 		b := remember(m, "timers", m.branch)
@@ -50,8 +55,10 @@ func (m *moment) ticksUntilTimeout(n *view.Node) (ticks int, ok bool) {
 				return -1
 			case n.Role == view.Candidate && leads(now) && now.Term == n.Term: // a win ends the timer before it has run out
 				return max(ticksToTimeout(n), ticks)
-			case ticks > 0 && elapsed == 0, !leads(n) && elapsed >= n.ElectionTimeout && (ticks > 0 || !isVoter(n)):
+			case ticks > 0 && elapsed == 0:
 				return ticks
+			case ticks > 2*m.lab.Settings().Election:
+				return math.MaxInt
 			case !b.do("first 1 tick %d", n.ID):
 				panic("a node with a timer cannot tick")
 			}

@@ -2,6 +2,7 @@ package truth
 
 import (
 	"slices"
+	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -11,7 +12,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "reasons", source: []string{"cluster/view/rejection.go", "cluster/node/reasons.go"}, steps: 1, speak: sayAllReasons,
-		checks: rejectedVoteChecks().and(rejectedAppendChecks(), stepDownChecks(), backtrackChecks(), wording(" and ")),
+		checks: rejectedVoteChecks().and(rejectedAppendChecks(), stepDownChecks(), backtrackChecks(), leaseChecks(), wording(" and ")),
 	})
 }
 
@@ -26,6 +27,8 @@ func sayAllReasons(m *moment) {
 			switch e.Kind {
 			case view.Rejected:
 				m.listen(about, func() { _ = e.Subject.(*view.Rejection).Sentence().String() })
+			case view.VoteIgnored:
+				m.listen(about, func() { _ = e.String() })
 			case view.SteppedDown:
 				m.listen(about, func() { _ = e.Reason.String() })
 			}
@@ -102,7 +105,7 @@ func stepDownChecks() checks {
 		}),
 		"it has no quorum without %s, which did not answer in time (CheckQuorum)": ofReason(func(s *statement, _ *view.Message, n *view.Node) bool {
 			silent := s.nodeIDs(0)
-			return every(silent, func(id view.NodeID) bool { return !progressOf(n, id).RecentActive }) &&
+			return every(silent, func(id view.NodeID) bool { return !s.hasAnswered(id, n.ID, s.more.(int)) }) &&
 				!holdsForMajority(n.Config, func(id view.NodeID) bool { return !slices.Contains(silent, id) })
 		}),
 	}.and(elsewhere("it got a message with the higher term %d"))
@@ -183,4 +186,39 @@ func messageFateChecks() checks {
 			return c.View.Step < s.int(0) && (keepsRead || c.was.Transferee != c.now.Transferee)
 		}),
 	}.and(elsewhere("it is not known whether it arrived"))
+}
+
+func leaseChecks() checks {
+	return checks{
+		"%v ignored %s of %v for term %d: the leader's lease ends in %d ticks": general("raft.Step: inLease", func(s *statement) bool {
+			c := s.calledIn(s.more.(int), s.id)
+			return s.ignoresVote() && !leads(c.was) && int(c.was.ElectionElapsed)+s.int(4) == s.electionTicks() // a leader's timer begins again
+		}),
+		"%v ignored %s of %v for term %d: it leads, and CheckQuorum is on": fact(func(s *statement) bool {
+			return s.ignoresVote() && leads(s.calledIn(s.more.(int), s.id).was) && s.lab.Settings().CheckQuorum
+		}),
+	}
+}
+
+// ignoresVote reports whether raft has ignored the request in the arguments because of a lease.
+func (s *statement) ignoresVote() bool {
+	step := s.step(s.more.(int))
+	m := step.Message
+	return m.To == s.nodeID(0) && m.Type.String() == s.text(1) && m.From == s.nodeID(2) && m.Term == s.number(3) && s.ignoresInLease(step)
+}
+
+// ignoresInLease reports whether raft has logged in a step that it ignores a request because of a lease. A broken rule can
+// suppress that line. Then the condition of raft.Step must hold, and the node must have kept its term.
+func (m *moment) ignoresInLease(step *view.Step) bool {
+	isLine := func(e *view.Event) bool {
+		return e.Kind == view.Raft && strings.Contains(e.Reason.String(), "lease is not expired")
+	}
+	request := step.Message
+	if step.RunsRaft() || step.Kind != view.KindDeliver {
+		return hasEvent(step, isLine)
+	}
+	was, settings := m.step(step.Step-1).View.Node(request.To), m.lab.Settings()
+	isRequest := (request.Type == raftpb.MsgVote || request.Type == raftpb.MsgPreVote) && request.Term > was.Term
+	inLease := settings.CheckQuorum && was.Lead != 0 && int(was.ElectionElapsed) < settings.Election
+	return isRequest && inLease && step.View.Node(request.To).Term == was.Term
 }

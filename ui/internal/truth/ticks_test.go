@@ -17,7 +17,8 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "ticks", source: []string{"ui/internal/ticks/"}, steps: 30, speak: speakTick,
-		checks: tickTimeoutChecks().and(tickElectionChecks(), tickLogChecks(), tickRoutineChecks(), tickWaitChecks(), tickRowChecks(), tickTimerChecks(), tickLeaderChecks(), tickLateChecks()),
+		checks: tickTimeoutChecks().and(tickElectionChecks(), tickLogChecks(), tickRoutineChecks(), tickWaitChecks(), tickRowChecks(), tickTimerChecks(), tickLeaderChecks(), tickLateChecks(),
+			tickLifeChecks(), tickRefusalChecks(), tickQuorumChecks(), noCampaignChecks()),
 	})
 }
 
@@ -108,6 +109,13 @@ func (s *statement) timerRanOut(id view.NodeID) bool {
 	return s.tickFinds(id, func(was *view.Node) bool { return !leads(was) && was.ElectionElapsed+1 >= was.ElectionTimeout })
 }
 
+// lastTimeout returns the last step in which a tick has let the electionElapsed of a node begin again.
+func (s *statement) lastTimeout(id view.NodeID) int {
+	return s.lastStepUpTo(s.at, func(step *view.Step) bool {
+		return isTickOf(step, id) && !isStalledTickOf(step, id) && isUp(step.View.Node(id)) && step.View.Node(id).ElectionElapsed == 0
+	})
+}
+
 // eachNode reports whether a condition holds for each node of the list in argument i.
 func (s *statement) eachNode(i int, holds func(n *view.Node) bool) bool {
 	return len(s.nodeIDs(i)) > 0 && every(s.nodeIDs(i), func(id view.NodeID) bool { return holds(s.v.Node(id)) })
@@ -118,8 +126,12 @@ func tickTimeoutChecks() checks {
 	return checks{
 		"The election timer of %v ran out. %s":  fact(ranOut),
 		"The election timers of %s ran out. %s": fact(func(s *statement) bool { return every(s.nodeIDs(0), s.timerRanOut) }),
-		"%v got no heartbeat from %v for %d ticks, so its timer ran out. %s": fact(func(s *statement) bool {
-			return ranOut(s) && s.tickFinds(s.nodeID(0), func(was *view.Node) bool { return was.Lead == s.nodeID(1) && int(was.ElectionElapsed)+1 == s.int(2) })
+		"The timer of %v ran out: it counted %d ticks without a heartbeat of %v. %s": fact(func(s *statement) bool {
+			id, ranOutAt := s.nodeID(0), s.lastTimeout(s.nodeID(0))
+			heard := s.lastAccepted(id, ranOutAt, func(m *view.Message) bool { return isHeartbeatOf(s.nodeID(2), m) })
+			all, stalled := s.ticksBetween(id, heard, ranOutAt)
+			was := s.step(ranOutAt - 1).View.Node(id)
+			return ranOut(s) && was.Lead == s.nodeID(2) && int(was.ElectionElapsed)+1 == s.int(1) && all-stalled >= s.int(1)
 		}),
 		"The election timer of %v ran out, but raft refused %s.":                                              fact(func(s *statement) bool { return ranOut(s) && s.tickHas(s.nodeID(0), view.Refused) }),
 		"The election timer of %v ran out, but it is no voter in its configuration, so it does not campaign.": general("raft.promotable", func(s *statement) bool { return ranOut(s) && !isVoter(s.node(0)) }),
@@ -129,7 +141,7 @@ func tickTimeoutChecks() checks {
 		"%v has stepped down: %s.":                fact(func(s *statement) bool { return s.tickHas(s.nodeID(0), view.SteppedDown) }),
 		"%v has given up the transfer to %v: %s.": fact(func(s *statement) bool { return s.tickHas(s.nodeID(0), view.TransferAborted) }),
 		"%v was removed, and has stopped.":        fact(func(s *statement) bool { return s.node(0).Removed && !s.node(0).Up }),
-		"%v has gone down.":                       fact(func(s *statement) bool { return s.beforeTick(s.nodeID(0)).Up && !s.node(0).Up }),
+		"%v has gone down.":                       fact(func(s *statement) bool { return s.wentDownInTick(s.nodeID(0)) && !s.node(0).Up }),
 	}.and(wording(" and ", ", ", "%s"))
 }
 
@@ -149,7 +161,11 @@ func tickElectionChecks() checks {
 			n, b := s.node(0), s.branch()
 			b.settle()
 			goesOn := b.happened(func(e *view.Event) bool { return e.Node == n.ID && e.Subject == view.Candidate })
-			return n.Term == s.number(1) && (n.Role == view.Follower || n.Role == view.PreCandidate && goesOn == nil)
+			if n.Role == view.Follower {
+				end := s.endOfCampaign(n.ID).Message
+				return n.Term == s.number(1) && end != nil && end.Type == raftpb.MsgPreVoteResp && end.Reject
+			}
+			return n.Term == s.number(1) && n.Role == view.PreCandidate && goesOn == nil
 		}),
 		"%s voted for %v.": fact(func(s *statement) bool {
 			return s.eachNode(0, func(n *view.Node) bool { return n.Vote == s.nodeID(1) && s.tickHas(n.ID, view.Voted) })
@@ -222,9 +238,10 @@ func tickRoutineChecks() checks {
 		"The heartbeat timer of %v is at %d of %d.": fact(func(s *statement) bool {
 			return int(s.node(0).HeartbeatElapsed) == s.int(1) && s.lab.Settings().Heartbeat == s.int(2)
 		}),
-		"The election timer of %s has %d ticks left.": fact(func(s *statement) bool {
+		"The election timer of %s has %d ticks left.": prediction(func(s *statement) bool {
 			return s.eachNode(0, func(n *view.Node) bool {
-				return !leads(n) && max(int(n.ElectionTimeout-n.ElectionElapsed), 1) == s.int(1)
+				ticks, _ := s.ticksUntilTimeout(n)
+				return !leads(n) && ticks == s.int(1)
 			})
 		}),
 		"%v still leads the older term %d.": fact(func(s *statement) bool { return leadsTerm(s, 0) && s.number(1) < s.leader().Term }),
@@ -234,11 +251,9 @@ func tickRoutineChecks() checks {
 // tickLateChecks has the sentences about messages and leaders that are out of date, and about lost elections.
 func tickLateChecks() checks {
 	return checks{
-		"The timer of %v ran out after %d ticks, while a heartbeat of %v is still in flight. %s": fact(func(s *statement) bool {
-			id := s.nodeID(0)
-			isLate := func(m view.InFlight) bool { return isHeartbeatOf(s.nodeID(2), m.Message) && m.To == id }
-			hasCount := func(was *view.Node) bool { return int(was.ElectionElapsed)+1 == s.int(1) }
-			return s.timerRanOut(id) && s.tickFinds(id, hasCount) && slices.ContainsFunc(s.v.Messages, isLate)
+		"The election timer of %v ran out, while a heartbeat of %v is still in flight. %s": fact(func(s *statement) bool {
+			isLate := func(m view.InFlight) bool { return isHeartbeatOf(s.nodeID(1), m.Message) && m.To == s.nodeID(0) }
+			return s.timerRanOut(s.nodeID(0)) && slices.ContainsFunc(s.v.Messages, isLate)
 		}),
 		"%v has ignored a heartbeat of the older term %d.": fact(func(s *statement) bool {
 			return s.tickDelivers(s.nodeID(0), func(m *view.Message, was *view.Node) bool {
@@ -247,12 +262,6 @@ func tickLateChecks() checks {
 		}),
 		"%v still leads the older term %d, and CheckQuorum is off.": fact(func(s *statement) bool {
 			return leadsTerm(s, 0) && s.number(1) < s.leader().Term && !s.lab.Settings().CheckQuorum
-		}),
-		"%v has passed its quorum check: %s had been active since its timer began.": fact(func(s *statement) bool {
-			return leads(s.node(0)) && s.tickFinds(s.nodeID(0), func(was *view.Node) bool {
-				isActive := func(n *view.Node) bool { return was.ProgressOf(n.ID).RecentActive }
-				return int(was.ElectionElapsed)+1 >= s.lab.Settings().Election && s.eachNode(1, isActive)
-			})
 		}),
 		"Each has started an election for term %d.": fact(func(s *statement) bool {
 			return s.within("The election timers of %s ran out. %s").eachNode(0, func(n *view.Node) bool { return n.Term == s.number(0) && n.Vote == n.ID })
@@ -316,7 +325,7 @@ func (s *statement) isRaftsComparison() bool {
 				"heartbeatElapsed": int(was.HeartbeatElapsed) + 1, "heartbeatTimeout": settings.Heartbeat,
 			}
 		}
-		return values[s.text(0)] == s.int(1) && values[s.text(2)] == s.int(3)
+		return (leads(was) || isPromotable(was)) && values[s.text(0)] == s.int(1) && values[s.text(2)] == s.int(3)
 	})
 }
 
@@ -327,14 +336,16 @@ func tickTimerChecks() checks {
 		})
 	}
 	isAt := func(s *statement, i int) bool {
-		return int(s.subject().ElectionElapsed) == s.int(i) && int(s.subject().ElectionTimeout) == s.int(i+1)
+		return isPromotable(s.subject()) && int(s.subject().ElectionElapsed) == s.int(i) && int(s.subject().ElectionTimeout) == s.int(i+1)
 	}
 	return checks{
 		"timer %d→0": fact(func(s *statement) bool { return resetBy(s, nil) }),
 		"timer %d→0 of %d: a heartbeat has reset it": fact(func(s *statement) bool { return resetBy(s, raftpb.MsgHeartbeat) }),
 		"timer %d→0 of %d: a %v has reset it":        fact(func(s *statement) bool { return resetBy(s, s.args[2]) }),
 		"timer %d of %d":                             fact(func(s *statement) bool { return isAt(s, 0) }),
-		"timer %d→%d of %d":                          ofTickRow(func(s *statement, was, _ *view.Node) bool { return int(was.ElectionElapsed) == s.int(0) && isAt(s, 1) }),
+		"timer %d→%d of %d": ofTickRow(func(s *statement, was, _ *view.Node) bool {
+			return int(was.ElectionElapsed) == s.int(0) && isAt(s, 1) && !s.tickHas(s.id, view.Started)
+		}),
 	}
 }
 
@@ -355,11 +366,14 @@ func tickLeaderChecks() checks {
 		"gave up its transfer":    fact(func(s *statement) bool { return s.tickHas(s.id, view.TransferAborted) }),
 		"transfer timer %d of %d": fact(func(s *statement) bool { return s.subject().Transferee != 0 && isAt(s) }),
 		"quorum timer %d of %d":   fact(func(s *statement) bool { return s.lab.Settings().CheckQuorum && isAt(s) }),
-		"passed its quorum check": fact(func(s *statement) bool {
-			checks := func(was *view.Node) bool {
-				return leads(was) && int(was.ElectionElapsed)+1 >= s.lab.Settings().Election
-			}
-			return s.lab.Settings().CheckQuorum && s.tickFinds(s.id, checks) && !s.tickHas(s.id, view.SteppedDown)
-		}),
+		"passed its quorum check": fact(func(s *statement) bool { return s.passedCheck(s.id) }),
 	}
+}
+
+// passedCheck reports whether a leader has had a quorum check in the tick, and has not stepped down.
+func (s *statement) passedCheck(id view.NodeID) bool {
+	checks := func(was *view.Node) bool {
+		return leads(was) && int(was.ElectionElapsed)+1 >= s.lab.Settings().Election
+	}
+	return s.lab.Settings().CheckQuorum && s.tickFinds(id, checks) && !s.tickHas(id, view.SteppedDown)
 }

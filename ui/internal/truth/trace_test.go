@@ -18,7 +18,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "trace", source: []string{"cluster/trace/", "cluster/command/show/trace.go"}, steps: 4, speak: speakTrace,
 		checks: traceClientChecks().and(traceRouteChecks(), traceLogChecks(), tracePutOutcomeChecks(), traceTableChecks(),
-			traceReadChecks(), traceLaterReadChecks(), traceReadOutcomeChecks(), traceQueueChecks(), traceDroppedChecks(), obstacleChecks(), onlyOfPrograms(traceProgramChecks())),
+			traceReadChecks(), traceLaterReadChecks(), traceReadOutcomeChecks(), traceQueueChecks(), traceDroppedChecks(), traceTimeChecks(), obstacleChecks(), onlyOfPrograms(traceProgramChecks())),
 	})
 }
 
@@ -52,7 +52,9 @@ func (m *moment) listenToStory(arguments string, asked view.NodeID, story *trace
 		m.rewound(line.Step).listen(about, func() { say.English(line.Text) })
 	}
 	rest := *story
-	rest.Moments = nil
+	rest.Moments = say.Each(story.Moments, func(line trace.Moment) trace.Moment {
+		return trace.Moment{Step: line.Step, Tick: line.Tick, Text: say.New("")}
+	})
 	m.listen(about, func() { say.English(show.Trace(&rest)) })
 }
 

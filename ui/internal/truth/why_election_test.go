@@ -153,7 +153,8 @@ func whyRefusalChecks() checks {
 			return leads(n) && s.lab.Settings().CheckQuorum
 		}),
 		"%v has heard from leader %v, whose lease ends in %d ticks": refuses(func(s *statement, n *view.Node) bool {
-			return n.Lead == s.nodeID(1) && int(n.ElectionElapsed)+s.int(2) == s.electionTicks() && s.lab.Settings().CheckQuorum
+			heard := s.lastAccepted(n.ID, s.at, func(m *view.Message) bool { return m.From == s.nodeID(1) && replicates(m) })
+			return heard > 0 && n.Lead == s.nodeID(1) && int(n.ElectionElapsed)+s.int(2) == s.electionTicks() && s.lab.Settings().CheckQuorum
 		}),
 		"it is at term %d, and the request is for term %d": refuses(func(s *statement, n *view.Node) bool {
 			return n.Term == s.number(0) && s.number(1) < n.Term
@@ -203,10 +204,21 @@ func (s *statement) election() *view.Step { return s.heading().stepAt(1) }
 // starter returns the node that began the election, as it was just before.
 func (s *statement) starter() *view.Node { return s.before(s.election(), s.request().from) }
 
-// timedOut reports whether the election began with the tick that has ended a timer of a number of ticks.
+// timedOut reports whether the election began with a timeout, and the timer had begun that many ticks before.
 func (s *statement) timedOut(ticks int) bool {
-	n := s.starter()
-	return s.election().Kind == view.KindTick && int(n.ElectionElapsed)+1 == ticks && ticks >= int(n.ElectionTimeout)
+	n, first := s.starter(), s.silenceBegan()
+	began := s.lastStepUpTo(first-1, func(step *view.Step) bool { // the timer was 0 in the stalled ticks after it
+		return isTickOf(step, n.ID) && !isStalledTickOf(step, n.ID) || step.Node == n.ID && hasEvent(step, resetsTimer)
+	})
+	all, _ := s.ticksBetween(n.ID, began, s.election().Step)
+	return s.election().Kind == view.KindTick && n.ElectionElapsed+1 >= n.ElectionTimeout && all == ticks
+}
+
+// resetsTimer reports whether raft resets the election timer with an event.
+func resetsTimer(e *view.Event) bool {
+	m, _ := e.Subject.(*view.Message)
+	return e.Kind == view.Started || e.Kind == view.TermChanged || e.Kind == view.RoleChanged && e.Subject != view.PreCandidate ||
+		e.Kind == view.Delivered && replicates(m)
 }
 
 // lastLeaderBefore returns the node that was elected last before the election, 0 for none.
@@ -235,8 +247,20 @@ func whyStartChecks() checks {
 		"the election timeout of %v had ended after %d ticks, and no node had led before": fact(func(s *statement) bool {
 			return s.starter().ID == s.nodeID(0) && s.timedOut(s.int(1)) && s.lastLeaderBefore() == 0 && every(s.step(0).Nodes, func(n *view.Node) bool { return n.Term <= 1 })
 		}),
-		"the election timeout of %v had ended after %d ticks in which it knew no leader": fact(func(s *statement) bool {
+		"the election timeout of %v had ended after %d ticks, and it knew no leader": fact(func(s *statement) bool {
 			return s.starter().ID == s.nodeID(0) && s.timedOut(s.int(1)) && s.starter().Lead == 0
+		}),
+		"%s; its timer had not counted %d ticks in which it was stalled": fact(func(s *statement) bool {
+			id, last, timeout := s.starter().ID, s.election().Step, s.part(0)
+			ticks := timeout.int(slices.IndexFunc(timeout.args, func(arg any) bool { _, isCount := arg.(int); return isCount }))
+			before := s.lastStepUpTo(last, func(step *view.Step) bool {
+				if isTickOf(step, id) {
+					ticks--
+				}
+				return ticks < 0
+			})
+			_, stalled := s.ticksBetween(id, before, last)
+			return stalled == s.int(1)
 		}),
 		"the MsgVote of a transfer overrides a lease; %s would have ignored any other candidate": general("raft.Step: force and inLease",
 			func(s *statement) bool { return every(s.nodeIDs(0), s.wasForced) }),
@@ -266,14 +290,14 @@ func whyElectionChecks() checks {
 			m, sender := s.election().Message, s.nodeAtElection(1)
 			return m.Type == raftpb.MsgTimeoutNow && m.ID == s.int(0) && m.From == sender.ID && (!leads(sender) || sender.Transferee != m.To)
 		}),
-		"the election timeout of %v had ended after %d ticks in which it knew no leader; the last leader was %v": fact(func(s *statement) bool {
+		"the election timeout of %v had ended after %d ticks, and it knew no leader; the last leader was %v": fact(func(s *statement) bool {
 			return s.starter().ID == s.nodeID(0) && s.timedOut(s.int(1)) && s.starter().Lead == 0 && s.lastLeaderBefore() == s.nodeID(2)
 		}),
 		"the election timeout of %v had ended: it had heard nothing from leader %v for %d ticks": fact(func(s *statement) bool {
-			accepted := s.duringSilence(s.nodeID(1), func(e *view.Event, m *view.Message) bool {
-				return e.Kind == view.Delivered && m.Term == s.starter().Term
-			})
-			return s.starter().ID == s.nodeID(0) && s.timedOut(s.int(2)) && s.starter().Lead == s.nodeID(1) && accepted == 0
+			n, last := s.starter(), s.election().Step
+			heard := s.lastAccepted(n.ID, last, func(m *view.Message) bool { return m.From == s.nodeID(1) && replicates(m) })
+			all, _ := s.ticksBetween(n.ID, heard, last)
+			return n.ID == s.nodeID(0) && s.election().Kind == view.KindTick && n.Lead == s.nodeID(1) && all == s.int(2)
 		}),
 		preWonFormat: fact(func(s *statement) bool {
 			id, step := s.request().from, s.stepAt(0)

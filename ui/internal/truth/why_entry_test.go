@@ -352,3 +352,21 @@ func whyTallyChecks() checks {
 		}),
 	}
 }
+
+func whyMatchChecks() checks {
+	return checks{
+		"a heartbeat of %v has no commit index above the match of %v, which is %d": general("raft.sendHeartbeat", func(s *statement) bool {
+			l, id := s.node(0), s.nodeID(1)
+			isAbove := func(m *view.Message) bool {
+				return isHeartbeatOf(l.ID, m) && m.To == id && m.Term == l.Term && m.Commit > s.number(2)
+			}
+			added := s.lastStepUpTo(s.at, func(step *view.Step) bool {
+				return !leads(step.View.Node(l.ID)) || progressOf(step.View.Node(l.ID), id) == nil
+			})
+			hasSentMore := s.anyStep(added+1, s.at, func(step *view.Step) bool {
+				return step.Node == l.ID && readyTakenIn(step) != nil && slices.ContainsFunc(readyTakenIn(step).Messages, isAbove)
+			})
+			return leads(l) && progressOf(l, id).Match == s.number(2) && s.number(2) < s.index && !hasSentMore
+		}),
+	}
+}

@@ -21,7 +21,7 @@ func init() {
 			whyVoteChecks(), unlessQuoted(whyRefusalChecks()), whyElectionChecks(), whySilenceChecks(), whyUnsentChecks(), whyFailedChecks(), whyMissedVoteChecks(),
 			whyNodeChecks(), whyRoleChecks(), whyReplicationChecks(), whyReasonChecks(), whyNoMessageChecks(), whyStartChecks(),
 			whyEntryChecks(), whyVerdictChecks(), whyUncommittedChecks(), whyCommittedChecks(), whyApplicationChecks(),
-			whyTallyChecks(), whyCommonChecks(), whyThreadChecks(), whyQueueChecks(), threadStallChecks(), whyObservedChecks(), whyGroundChecks(), whyWaitChecks(), whyDroppedChecks(),
+			whyTallyChecks(), whyCommonChecks(), whyThreadChecks(), whyQueueChecks(), threadStallChecks(), whyObservedChecks(), whyGroundChecks(), whyMatchChecks(), whyWaitChecks(), whyDroppedChecks(),
 			onlyOfPrograms(whyProgramChecks()), advanceChecks(), onlyOfPrograms(haltChecks()),
 		),
 	})
@@ -207,7 +207,7 @@ func whyCommonChecks() checks {
 		elsewhere("no node has led in the steps that are kept", "the reason is in a step that is no longer kept",
 			"%s or earlier", "quorum lost since step %d or earlier: no voter reaches a majority"),
 		elsewhere("%v does not answer: its process does not run, or it is cut off", "does not answer",
-			"%v is a %s of %v, which runs in another process; the leader's last message came %d ticks ago",
+			"%v is a %s of %v, which runs in another process; its election timer has counted %d ticks",
 			"%v is down; it belongs to another process", "runs in another process, so its vote is not known here",
 			"%v leads term %d in another process, and only that process knows which nodes have the entry",
 			"%v leads term %d in another process; it is not known here which nodes it reaches",

@@ -1,0 +1,109 @@
+package truth
+
+import (
+	"maps"
+	"path"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftviz/ui/internal/texts"
+)
+
+// This file makes sure that no text escapes the judge.
+
+// exempt has the packages whose texts no speaker lists, by the reason. A final "/..." includes the packages below.
+var exempt = map[string][]string{
+	"real etcd is the judge: see docs/open-reference.md": {"cluster/evidence/...", "cluster/internal/repair", "ui/views/report"},
+	"generated loops and programs are the judge": {
+		"cluster/debug/...", "cluster/program/...", "cluster/internal/debuggee", "cluster/internal/agreement", "cluster/explore/internal/programsearch",
+		"cluster/internal/harmstory", "ui/internal/differences",
+	},
+	"the texts report the verdict of a check or a search, which has its own tests": {
+		"cluster/safety", "cluster/internal/contract", "cluster/internal/proof", "cluster/internal/given", "cluster/explore",
+		"cluster/explore/internal/engine", "cluster/script", "cluster/grade/...",
+	},
+	"the texts are about live clusters":           {"cluster/live", "cluster/watch", "cluster/internal/flood"},
+	"the texts never reach the screen":            {"cluster/internal/estimate"},
+	"the texts explain raft, and not one cluster": {"cluster/record", "cluster/rule", "ui/glossary", "ui/internal/raftexample"},
+	"the texts are about commands, settings and files": {
+		"cmd/...", "cluster/condition", "cluster/disk", "cluster/internal/setting", "cluster/internal/spelling", "cluster/internal/userfile", "cluster/internal/steplog",
+		"ui", "ui/config", "ui/filter", "ui/internal/dialog", "ui/internal/link", "ui/internal/pictures",
+	},
+	"the texts are about lessons and classes": {
+		"walkthrough", "ui/views/lesson", "ui/internal/class", "ui/internal/handin", "ui/internal/lessons", "ui/internal/notes", "ui/internal/walk",
+	},
+	"the texts are names of panes, roles and states, which the speakers of the panes print": {"ui/frame", "ui/paint"},
+	"the laws of the screen try its keys and menus":                                         {"ui/internal/screen"},
+}
+
+func readTexts(t *testing.T) map[string]*texts.Text {
+	t.Helper()
+	all, err := texts.Read("../../..")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return all
+}
+
+// isListed reports whether a file is one of some sources, or lies below one.
+func isListed(file string, sources ...string) bool {
+	return slices.ContainsFunc(sources, func(source string) bool { return strings.HasPrefix(file, source) })
+}
+
+// isExemptBy reports whether an entry of exempt covers a file.
+func isExemptBy(file, entry string) bool {
+	tree, isTree := strings.CutSuffix(entry, "...")
+	return path.Dir(file) == entry || isTree && strings.HasPrefix(file, tree)
+}
+
+func TestEachTextHasACheck(t *testing.T) {
+	all, files := readTexts(t), map[string]bool{}
+	for _, text := range all {
+		for _, file := range text.Files {
+			files[file] = true
+		}
+	}
+	for _, sp := range chosenSpeakers() {
+		for _, format := range sortedKeys(all) {
+			isOwn := slices.ContainsFunc(all[format].Files, func(file string) bool { return isListed(file, sp.source...) })
+			if _, ok := sp.checks[format]; !ok && isOwn {
+				t.Errorf("%s: %q has no check", sp.name, format)
+			}
+		}
+		for _, format := range sortedKeys(sp.checks) {
+			if all[format] == nil {
+				t.Errorf("%s: the source does not have %q", sp.name, format)
+			}
+		}
+	}
+	checkSources(t, sortedKeys(files))
+}
+
+// checkSources compares the sources of the speakers and the exempt packages with the files that have texts.
+func checkSources(t *testing.T, files []string) {
+	covered := map[string]bool{} // by package
+	cover := func(name string, covers func(file string) bool) {
+		own := slices.DeleteFunc(slices.Clone(files), func(file string) bool { return !covers(file) })
+		if len(own) == 0 {
+			t.Errorf("%s is listed, but has no texts", name)
+		}
+		for _, file := range own {
+			covered[path.Dir(file)] = true
+		}
+	}
+	for _, sp := range speakers {
+		for _, source := range sp.source {
+			cover(source, func(file string) bool { return isListed(file, source) })
+		}
+	}
+	for _, entry := range slices.Concat(slices.Collect(maps.Values(exempt))...) {
+		cover(entry, func(file string) bool { return isExemptBy(file, entry) })
+	}
+	for _, file := range files {
+		if dir := path.Dir(file); !covered[dir] {
+			covered[dir] = true
+			t.Errorf("%s has texts, but no speaker lists it, and it is not exempt", dir)
+		}
+	}
+}

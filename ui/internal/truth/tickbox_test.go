@@ -1,0 +1,134 @@
+package truth
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/texts"
+	"raftviz/ui/internal/tickbox"
+	"raftviz/ui/internal/ticks"
+)
+
+// This file checks the title, the chart and the Readies in the box of a tick. ticks_test.go has the words in its rows.
+
+func init() {
+	speakers = append(speakers, &speaker{name: "ticks, the box", source: []string{"ui/internal/tickbox/"}, steps: 10, speak: drawTickBox, checks: tickBoxChecks()})
+}
+
+// drawnBox is the topic of a text in the box.
+type drawnBox struct {
+	rows  [][]rune
+	areas []frame.HitArea
+	// before is the step after which the summary begins.
+	before int
+}
+
+func drawTickBox(m *moment) {
+	f := m.frame(frame.ClusterPage, m.v.Nodes[0].ID)
+	f.Tick = ticks.At(m.lab.Kept(), m.at)
+	box := &drawnBox{before: f.Tick.Before.Step}
+	m.listen(topic{asked: "the box of the tick", more: box}, func() {
+		g := grid.New(200, len(m.v.Nodes)+3)
+		tickbox.Draw(f, g.Canvas())
+		box.rows, box.areas = rowsOf(g), f.HitAreas
+	})
+}
+
+func (s *statement) tickBox() *drawnBox { return s.more.(*drawnBox) }
+
+// firstOfTick returns the first step with the clock of a step.
+func (s *statement) firstOfTick(at int) int {
+	return s.lastStepUpTo(at, func(step *view.Step) bool { return s.step(step.Step-1).Tick != step.Tick })
+}
+
+// repeatsWork reports whether the summary has work of the previous tick that an earlier command has shown.
+func (s *statement) repeatsWork() bool {
+	first := s.firstOfTick(s.at)
+	return s.anyStep(s.tickBox().before+1, first-1, func(step *view.Step) bool {
+		return step.Command != s.step(first).Command && slices.Contains([]view.Kind{view.KindTake, view.KindDeliver, view.KindTick}, step.Kind)
+	})
+}
+
+func tickBoxChecks() checks {
+	isTick := fact(func(s *statement) bool { return s.v.Tick == s.int(0) && !s.repeatsWork() })
+	return checks{
+		"tick %d": isTick, "tick %d, unfinished": isTick, "after tick %d": isTick,
+		"election timers": fact(func(s *statement) bool { return s.step(min(s.tickBox().before+1, s.at)).Tick == s.v.Tick }),
+		"with the rest of tick %d": fact(func(s *statement) bool {
+			return s.step(s.tickBox().before+1).Tick == s.int(0) && s.int(0) == s.v.Tick-1
+		}),
+		"only its last %d steps": fact(func(s *statement) bool { return s.at-s.tickBox().before == s.int(0) }),
+		"timer":                  fact(chartIsTrue),
+		"Readies":                fact(listsReadies),
+	}.and(wording("pre-vote", "stalled", "campaigns", "leads", "down", "tick back", "counters", texts.Within("Ready", "first")))
+}
+
+// listsReadies compares the list with the steps that take a Ready.
+func listsReadies(s *statement) bool {
+	var want []string
+	for at := s.tickBox().before + 1; at <= s.at; at++ {
+		if rd := readyTakenIn(s.step(at)); rd != nil {
+			want = append(want, fmt.Sprintf("%v #%d", s.step(at).Node, rd.Number))
+		}
+	}
+	row := string(s.tickBox().rows[len(s.v.Nodes)+2])
+	shown := strings.Count(row, "#")
+	list := "Readies " + strings.Join(want[:shown], ", ")
+	if shown < len(want) {
+		list += fmt.Sprintf(" +%d", len(want)-shown)
+	}
+	return strings.Contains(row+" ", list+" ")
+}
+
+// chartIsTrue compares each sign of the chart with the steps that have the clock of its column.
+func chartIsTrue(s *statement) bool {
+	columns := slices.DeleteFunc(slices.Clone(s.tickBox().areas), func(a frame.HitArea) bool { return a.Item.Kind != frame.Moment || a.Item.Node != 0 })
+	last := s.at
+	for _, column := range slices.Backward(columns) {
+		first := s.firstOfTick(last)
+		for i, n := range s.v.Nodes {
+			sign := s.tickBox().rows[i+2][column.Rect.X]
+			if s.step(column.Item.Step).Tick != s.step(last).Tick || !strings.ContainsRune(s.signsFor(n.ID, first, last), sign) {
+				s.detail = fmt.Sprintf("\n%v has %c in tick %d", n.ID, sign, s.step(last).Tick)
+				return false
+			}
+		}
+		last = first - 1
+	}
+	return true
+}
+
+// signsFor returns the signs that are true of a node in the steps of a tick. A bar is true only if no other sign is.
+func (s *statement) signsFor(id view.NodeID, first, last int) (signs string) {
+	n := s.step(last).View.Node(id)
+	happens := func(matches func(step *view.Step, e *view.Event) bool) bool {
+		return s.anyStep(first, last, func(step *view.Step) bool {
+			return hasEvent(step, func(e *view.Event) bool { return e.Node == id && matches(step, e) })
+		})
+	}
+	campaignsAs := func(role view.Role) bool {
+		return happens(func(step *view.Step, e *view.Event) bool {
+			return (startsElection(e) || e.Kind == view.RoleChanged) && step.View.Node(id).Role == role
+		})
+	}
+	for sign, isTrue := range map[string]bool{
+		" ": n == nil || n.Removed && !n.Up,
+		"✗": n != nil && !n.Up || happens(func(_ *view.Step, e *view.Event) bool { return e.Kind == view.Crashed || e.Kind == view.Stopped }),
+		"·": happens(func(step *view.Step, _ *view.Event) bool { return isStalledTickOf(step, id) }),
+		"★": leads(n) || happens(func(step *view.Step, e *view.Event) bool { return isElected(e) }),
+		"◆": campaignsAs(view.Candidate),
+		"◇": campaignsAs(view.PreCandidate),
+	} {
+		if isTrue {
+			signs += sign
+		}
+	}
+	if signs == "" {
+		return "▁▂▃▄▅▆▇"
+	}
+	return signs
+}
