@@ -40,3 +40,16 @@ func TestAVoteThatTheLeaseForbidsIsAnEvent(t *testing.T) {
 		}
 	}
 }
+
+func TestTheLeaseOfALeaderHasNoEnd(t *testing.T) {
+	t.Parallel()
+	l := withLeader(t, func(s *cluster.Settings) { s.CheckQuorum, s.PreVote = true, true })
+	do(t, l.Campaign(3))
+	do(t, l.Settle())
+	for id, want := range map[view.NodeID]string{1: "it leads, and CheckQuorum is on", 2: "the leader's lease ends in 10 ticks"} {
+		_, e := l.Kept().Last(l.Len()-1, func(_ int, e *view.Event) bool { return e.Kind == view.VoteIgnored && e.Node == id })
+		if !strings.HasSuffix(e.String(), want) {
+			t.Errorf("the event is %q, want the end %q", e, want)
+		}
+	}
+}

@@ -199,6 +199,9 @@ func (n *Node) Step(m raftpb.Message) (dropped, err error) {
 	n.observeHigherTerm(&m)
 	n.observeRejection(&m, answers)
 	if lease > 0 {
+		if n.leads() { // tickHeartbeat resets electionElapsed before it reaches the end of the lease
+			lease = 0
+		}
 		n.emit(view.Event{Kind: view.VoteIgnored, Peer: view.NodeID(m.From), Term: m.Term, Count: int32(lease), Reason: say.New("%v", m.Type)})
 	}
 	if m.Type == raftpb.MsgSnap {

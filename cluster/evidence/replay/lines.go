@@ -149,10 +149,7 @@ func (p *player) applyLine(m *member, l *evidence.Line) {
 	case evidence.IgnoredVote:
 		p.setTerm(m, l.Term)
 		e := view.Event{Kind: view.VoteIgnored, Node: n.ID, Peer: l.Peer, Count: int32(l.Count), Reason: say.New("%v", l.Message)}
-		if len(p.events) > 0 && p.events[0].Kind == view.Delivered {
-			e.Term = p.events[0].Subject.(*view.Message).Term // the line has the member's own term
-		}
-		p.emit(e)
+		p.emitIgnoredVote(n, e)
 	case evidence.HigherTerm, evidence.LowerTerm, evidence.ReceivedVote, evidence.ReceivedNoVote:
 		p.setTerm(m, l.Term)
 	case evidence.ElectedLeader, evidence.ChangedLeader:
@@ -279,4 +276,15 @@ func (p *player) setConfig(m *member, c *view.Config) {
 			}
 		}
 	}
+}
+
+// emitIgnoredVote corrects what raft's line about a lease says, and emits its event.
+func (p *player) emitIgnoredVote(n *view.Node, e view.Event) {
+	if len(p.events) > 0 && p.events[0].Kind == view.Delivered {
+		e.Term = p.events[0].Subject.(*view.Message).Term // the line has the member's own term
+	}
+	if n.Role == view.Leader { // the line has the ticks until its next quorum check
+		e.Count = 0
+	}
+	p.emit(e)
 }
