@@ -40,12 +40,18 @@ type Story struct {
 	Fate Fate
 	// OfProgram is set if the nodes are processes of a user's program. It is not known when they apply an entry.
 	OfProgram bool
+	// HasTicks is false in a recording, which has no clock.
+	HasTicks bool
+	// Duration says how many ticks the request has taken. It is nil if that is unknown, or if the request has failed.
+	Duration *say.Text
 }
 
 // Moment is something that happened in a step.
 type Moment struct {
 	Step int
 	Text *say.Text
+	// Tick is the clock in that step: see Story.HasTicks.
+	Tick int
 }
 
 // Entry is a log entry that contains the put.
@@ -126,6 +132,7 @@ func Of(all *history.History, key string, request uint64, last int) (*Story, err
 	}
 	h.Walk(first, t.step)
 	s.Outcome = t.kind.outcome(&h.Step(last).View)
+	s.Duration = t.duration()
 	return s, nil
 }
 

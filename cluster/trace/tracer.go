@@ -20,6 +20,8 @@ type tracer struct {
 	route route
 	// answered is set when the client has its answer. ended is set when it will get none.
 	answered, ended bool
+	// acknowledged is the step of an answer for which the client has waited, 0 for none.
+	acknowledged int
 	// ignoredBy has the nodes of the calls of tellIgnored.
 	ignoredBy []view.NodeID
 }
@@ -47,7 +49,8 @@ func (t *tracer) tell(step int, format string, args ...any) {
 	}
 	brief := say.Printer{Brief: true}
 	if !slices.ContainsFunc(moments, func(m Moment) bool { return m.Step == step && m.Text.In(brief) == text.In(brief) }) {
-		t.story.Moments = slices.Insert(moments, at, Moment{step, text})
+		v := &t.h.Step(step).View
+		t.story.Moments, t.story.HasTicks = slices.Insert(moments, at, Moment{step, text, v.Tick}), !v.IsRecorded()
 	}
 }
 
@@ -94,13 +97,13 @@ func (t *tracer) client(step int, e *view.Event, r *view.Request, events []view.
 	case r.NoWait:
 		// The client learns nothing more.
 	case e.Kind == view.Acknowledged && r.Kind == view.ReadRequest:
-		t.answered = true
+		t.answered, t.acknowledged = true, step
 		t.tell(step, "answered by %v: %s", e.Node, r.Answer())
 	case e.Kind == view.Acknowledged && t.story.OfProgram:
-		t.answered = true
+		t.answered, t.acknowledged = true, step
 		t.tell(step, "acknowledged: %s", e.Reason)
 	case e.Kind == view.Acknowledged:
-		t.answered = true
+		t.answered, t.acknowledged = true, step
 		t.tell(step, "acknowledged: %v applied %d/%d", e.Node, e.Term, e.Index)
 	case e.Kind == view.Answered, e.Kind == view.Abandoned && e.Count != 0: // a program's early 204, or its error
 		t.ended = true

@@ -22,10 +22,13 @@ func Trace(s *trace.Story) say.Sayer {
 		l.Linef("%s", s.Request)
 	}
 	for _, m := range s.Moments {
-		l.Append(moment(m))
+		l.Append(moment(m, s.HasTicks))
 	}
 	for _, e := range s.Entries {
 		l.Append(copies(e, s.OfProgram))
+	}
+	if s.Duration != nil {
+		l.Linef("%s", s.Duration)
 	}
 	l.Linef("%s", s.Outcome)
 	hasWaited := s.Request != nil && !s.Request.NoWait
@@ -38,11 +41,16 @@ func Trace(s *trace.Story) say.Sayer {
 	return &l
 }
 
-// moment returns the number of a step and what happened in it. The further lines of a long text are
+// moment returns the number of a step, its tick, and what happened in it. The further lines of a long text are
 // indented.
-func moment(m trace.Moment) say.Sayer {
+func moment(m trace.Moment, hasTick bool) say.Sayer {
 	return say.Func(func(p say.Printer) string {
-		head := "  " + p.Sprintf("step %-7d ", m.Step)
+		var head string
+		if hasTick {
+			head = "  " + p.Say(say.New("step %-5d tick %-4d ", m.Step, m.Tick))
+		} else {
+			head = "  " + p.Sprintf("step %-7d ", m.Step)
+		}
 		return say.WrapHanging(head+p.Say(m.Text), columns, ansi.StringWidth(head)) + "\n"
 	})
 }
