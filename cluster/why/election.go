@@ -233,18 +233,27 @@ func (q *election) tellTimeout() {
 	if q.cause != view.Ticked || before == nil {
 		return
 	}
-	switch lead, ticks := q.formerLeader(), before.ElectionElapsed+1; {
-	case recorded(q.v):
+	lead := q.formerLeader()
+	if recorded(q.v) {
 		q.tellRecorded(lead)
-	case lead == 0 && (q.h.Oldest() > 0 || slices.ContainsFunc(q.h.Step(0).Nodes, hasPast)):
-		q.Linef("the election timeout of %v had ended after %d ticks in which it knew no leader", q.node.ID, ticks)
-	case lead == 0:
-		q.Linef("the election timeout of %v had ended after %d ticks, and no node had led before", q.node.ID, ticks)
-	case before.Lead != 0:
-		q.Linef("the election timeout of %v had ended: it had heard nothing from leader %v for %d ticks", q.node.ID, lead, ticks)
-	default:
-		q.Linef("the election timeout of %v had ended after %d ticks in which it knew no leader; the last leader was %v", q.node.ID, ticks, lead)
+		return
 	}
+	ticks, stalled := q.ticksOfSilence(before)
+	var text *say.Text
+	switch {
+	case lead == 0 && (q.h.Oldest() > 0 || slices.ContainsFunc(q.h.Step(0).Nodes, hasPast)):
+		text = say.New("the election timeout of %v had ended after %d ticks, and it knew no leader", q.node.ID, ticks)
+	case lead == 0:
+		text = say.New("the election timeout of %v had ended after %d ticks, and no node had led before", q.node.ID, ticks)
+	case before.Lead != 0:
+		text = say.New("the election timeout of %v had ended: it had heard nothing from leader %v for %d ticks", q.node.ID, lead, ticks)
+	default:
+		text = say.New("the election timeout of %v had ended after %d ticks, and it knew no leader; the last leader was %v", q.node.ID, ticks, lead)
+	}
+	if stalled > 0 {
+		text = say.New("%s; its timer had not counted %d ticks in which it was stalled", text, stalled)
+	}
+	q.Linef("%s", text)
 }
 
 // tellTransfer names the leader whose MsgTimeoutNow has started the election.

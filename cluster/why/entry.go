@@ -248,8 +248,10 @@ func (q *question) unknownCommit() {
 	q.Linef("leader %v has committed the entries up to %d/%d, but %v knows only of those up to index %d", l.ID, l.Log.Term(l.Commit), l.Commit, n.ID, n.Commit)
 	p := l.ProgressOf(n.ID)
 	if !n.Up || p.ID == 0 || p.Match < q.index || n.Term > l.Term || nodefacts.LostAcknowledged(l, n) {
-		// A heartbeat has no commit index above match (raft.sendHeartbeat).
 		q.sayCause(q.unacknowledged(n.ID, q.index))
+		if q.v.RunsRaft() && p.ID != 0 && p.Match < q.index && !q.v.Obstacle(l.ID, n.ID).Exists() { // raft.sendHeartbeat
+			q.sayReason(say.New("a heartbeat of %v has no commit index above the match of %v, which is %d", l.ID, n.ID, p.Match))
+		}
 		return
 	}
 	hasCommit := func(m *view.Message) bool {

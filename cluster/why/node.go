@@ -244,7 +244,7 @@ func (q *question) follows() {
 	case n.Lead == 0:
 		q.Linef("%v is a %s at term %d, and knows no leader", n.ID, word, n.Term)
 	case lead != nil && lead.Unobserved():
-		q.Linef("%v is a %s of %v, which runs in another process; the leader's last message came %d ticks ago", n.ID, word, n.Lead, n.ElectionElapsed)
+		q.Linef("%v is a %s of %v, which runs in another process; its election timer has counted %d ticks", n.ID, word, n.Lead, n.ElectionElapsed)
 	default:
 		q.Linef("%v is a %s of %v at term %d", n.ID, word, n.Lead, n.Term)
 	}

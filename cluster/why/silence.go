@@ -97,6 +97,30 @@ func (q *election) silenceOf(lead view.NodeID) (s silence) {
 	return s
 }
 
+// ticksOfSilence counts the node's ticks since the last message of its leader, or since its timer began if it knew no
+// leader. stalled is the part that raft has not counted. before is the node before its timeout.
+func (q *election) ticksOfSilence(before *view.Node) (ticks, stalled int) {
+	since := q.timerBegan()
+	if before.Lead != 0 { // a refused campaign also resets the timer
+		since, _ = q.h.Last(q.step, func(_ int, e *view.Event) bool {
+			m, _ := e.Subject.(*view.Message)
+			return e.Kind == view.Delivered && m.To == before.ID && m.From == before.Lead && m.Term == before.Term && nodefacts.IsFromLeader(m)
+		})
+	}
+	q.h.Walk(max(since, q.h.Oldest()), func(step int, events []view.Event) bool {
+		for i := range events {
+			if e := &events[i]; step > since && e.Kind == view.Ticked && e.Node == before.ID {
+				ticks++
+				if e.Subject == view.StallTimer {
+					stalled++
+				}
+			}
+		}
+		return step < q.step
+	})
+	return max(ticks, int(before.ElectionElapsed)+1+stalled), stalled // the first ticks can be forgotten
+}
+
 // timerBegan returns the last step before the election that has reset the node's election timer, or has started the node.
 func (q *election) timerBegan() int {
 	id := q.node.ID

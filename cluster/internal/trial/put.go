@@ -77,18 +77,17 @@ func (s *search) commitsPutAfter(commands []string) (commits bool) {
 	return commits
 }
 
-// putNow gives the leader a put in the step of the question, and says what becomes of it. The text is nil if no node leads.
-// It adds a node that goes down because of the put: untouched has the events without one.
-func (s *search) putNow(untouched []event) (result putResult, text *say.Text) {
+// putNow gives the leader a put in the step of the question, and says what becomes of it, and after how many ticks. The
+// text is nil if no node leads. It adds a node that goes down because of the put: untouched has the events without one.
+func (s *search) putNow(untouched []event) (result putResult, ticks int, text *say.Text) {
 	leader := s.now().Leader()
 	if slices.Contains(s.now().Leaders(), s.Subject) {
 		leader = s.Subject
 	}
 	if leader == 0 || nodefacts.HasDropped(s.now()) { // the position of the put would be unknown
-		return notMade, nil
+		return notMade, 0, nil
 	}
 	s.onReplay(func(r *replay) {
-		var ticks int
 		result, ticks = r.put(leader, s.Ticks)
 		text = sayFate(result, ticks)
 		isNewStop := func(e event) bool {
@@ -98,7 +97,7 @@ func (s *search) putNow(untouched []event) (result putResult, text *say.Text) {
 			text = say.New("%s, and with it %s", text, r.events[i].text)
 		}
 	})
-	return result, text
+	return result, ticks, text
 }
 
 func sayFate(f putResult, ticks int) *say.Text {

@@ -144,14 +144,14 @@ func (s *search) untouched() outcome {
 // forecast says what becomes of a put, what has happened in the untouched replay, and what is so at its end. waits reports
 // whether the goal is still to come.
 func (s *search) forecast(o outcome) (next []*say.Text, waits bool) {
-	result := notMade
+	result, ticks := notMade, 0
 	if s.Goal.triesPut {
 		var text *say.Text
-		if result, text = s.putNow(o.events); text != nil {
+		if result, ticks, text = s.putNow(o.events); text != nil {
 			next = append(next, text)
 		}
 	}
-	waits = !s.Goal.isLeadership() || o.waited > 0 || result != committed
+	waits = !s.Goal.isLeadership() || result != committed || o.changesForPuts(ticks)
 	if s.Goal.isLeadership() && o.succeeds && waits && s.commitsPutAfter(wait(o.waited)) {
 		o.events = append(o.events, s.putsCommit(o))
 	}
@@ -165,6 +165,12 @@ func (s *search) forecast(o outcome) (next []*say.Text, waits bool) {
 		next = append(next, s.sayRemains(o.last)...)
 	}
 	return next, waits
+}
+
+// changesForPuts reports whether the wait for a leader's goal means something to a put that would commit after some ticks
+// if it were made now. It does not if it ends earlier, and nothing happens in it.
+func (o outcome) changesForPuts(ticksOfPut int) bool {
+	return o.waited > 0 && (!o.succeeds || ticksOfPut <= o.waited || len(o.told()) > 0)
 }
 
 // putsCommit returns the event with which the goal of a leader is reached. A real put must have shown it.
