@@ -117,12 +117,12 @@ func (b *branch) runWatched(c command.Command, continued bool, watch func(step i
 }
 
 // actOn runs a line that changes the cluster. The branch remembers that line, so a replay needs no breakpoints.
-func (s *Session) actOn(line string) (say.Sayer, error) {
+func (s *Session) actOn(line string, options ...Option) (say.Sayer, error) {
 	c, err := command.Parse(line)
 	if err != nil {
 		return nil, err
 	}
-	return s.act(c, []Option{UntilFlood}) // no script has breakpoints or "continue"
+	return s.act(c, append(options, UntilFlood)) // no script has breakpoints or "continue"
 }
 
 // rewind runs the command "rewind".

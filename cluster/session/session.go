@@ -386,7 +386,7 @@ func (s *Session) act(c command.Command, options []Option) (output say.Sayer, er
 	before := b.lab.Len()
 	watch := s.watcher(b.lab, ofLesson || slices.Contains(options, redone))
 	output, err = b.runNotingFlood(c, options, watch)
-	if s.live() {
+	if s.live() && !slices.Contains(options, Continued) {
 		b.lab.Begin("") // the next steps belong to no command
 	}
 	switch {

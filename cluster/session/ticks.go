@@ -45,18 +45,20 @@ func (s *Session) goToTick(number int) (say.Sayer, error) {
 	return s.actOn(settledRun(max(number-tick.Number, 0)))
 }
 
-// runLiveTicks is "run TICKS settled" for a live cluster that stays paused.
+// runLiveTicks is "run TICKS settled" for a live cluster that stays paused. Its steps belong to one command, as in a lab.
 func (s *Session) runLiveTicks(ticks int) error {
+	s.current.lab.Begin(settledRun(ticks))
+	defer s.current.lab.Begin("")
 	v := s.View()
 	for range v.Where(func(n *view.Node) bool { return n.Up && !n.Remote && v.Timing.Ticked != 0 && n.ID > v.Timing.Ticked }) {
-		if _, err := s.actOn("step"); err != nil { // the rest of the round
+		if _, err := s.actOn("step", Continued); err != nil { // the rest of the round
 			return err
 		}
 	}
-	_, err := s.actOn("settle")
+	_, err := s.actOn("settle", Continued)
 	for ; ticks > 0 && err == nil; ticks-- {
-		if _, err = s.actOn("tick all"); err == nil {
-			_, err = s.actOn("settle")
+		if _, err = s.actOn("tick all", Continued); err == nil {
+			_, err = s.actOn("settle", Continued)
 		}
 	}
 	return err
