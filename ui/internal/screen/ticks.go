@@ -50,7 +50,7 @@ func tickAll(m *Model) {
 
 func previousTick(m *Model) {
 	m.ShowTicks(true)
-	m.lookAt(ticks.PreviousEnd(m.trace.kept, m.at))
+	m.lookAt(ticks.Begin(m.trace.kept, m.at))
 }
 
 // previousReady opens the first Ready of a whole tick, and otherwise goes to the previous Ready. The command skips

@@ -11,6 +11,7 @@ import (
 	"github.com/charmbracelet/x/exp/golden"
 
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen/screentest"
@@ -265,5 +266,42 @@ func TestARecordingSaysThatItHasNoTicks(t *testing.T) {
 	for _, keys := range [][]string{{"."}, {","}, {":goto tick 1", "enter"}} {
 		s.Press(keys...)
 		s.Shows("the files have no ticks")
+	}
+}
+
+func TestSettledWorkIsNoNewsOfTheNextTick(t *testing.T) {
+	s := openToTick(t)
+	s.Resize(120, 35)
+	s.Press("U", "enter", "S", ".", "m", "r", "S")
+	settled := s.M.at
+	s.Press(".")
+	s.Shows("tick 17 · election timers", "timer 0→1")
+	s.Lacks("commit 4→5")
+	s.Lacks("MsgApp")
+	s.Press(",")
+	s.isAtTick(16, settled)
+	s.Shows("after tick 16", "commit 4→5")
+}
+
+func TestTheBoxSaysThatPendingWorkHasTheNumberOfTheTickBefore(t *testing.T) {
+	s := openToTick(t, "run 20 settled", "put x 1")
+	s.Press(".")
+	s.Shows("tick 21 · with the rest of tick 20", "commit 4→5")
+}
+
+func TestTheHelpRelatesTheTimersToTheFlagsOfEtcd(t *testing.T) {
+	for word, want := range map[string][]string{
+		"election":           {"cluster election=10", "--election-timeout divided by --heartbeat-interval"},
+		"--election-timeout": {"cluster election=10"},
+		"heartbeat":          {"cluster heartbeat=1", "--heartbeat-interval"},
+		"heartbeat-interval": {"cluster heartbeat=1", "100 ms"},
+		"ms":                 {"100 ms in raftexample", "--heartbeat-interval"},
+	} {
+		_, paragraphs := findTerm(word)
+		for _, part := range want {
+			if got := say.English(say.Join(paragraphs, " ")); !strings.Contains(got, part) {
+				t.Errorf("help %s: %q lacks %q", word, got, part)
+			}
+		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -31,6 +32,8 @@ type box struct {
 	// columns are the ticks that fit. The first one is in the column chartX.
 	columns          []ticks.Column
 	chartX, changesX int
+	// signs has the chart, by row and column.
+	signs [][]paint.Piece
 }
 
 // Draw draws f.Tick, which can be the summary of any step. The box needs a heading and a row for each node. Further rows go
@@ -40,6 +43,9 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	width := min(max(c.W()-b.chartX-gap-changesWidth, minChart), ticks.MaxColumns)
 	b.columns = f.Tick.Chart[max(len(f.Tick.Chart)-width, 0):]
 	b.changesX = b.chartX + len(b.columns) + gap
+	b.signs = say.Each(f.Tick.Rows, func(r ticks.Row) []paint.Piece {
+		return say.Each(b.columns, func(column ticks.Column) paint.Piece { return signOf(&column, r.Now.ID) })
+	})
 
 	rows, y, height := f.Tick.Rows, 0, 1
 	hasRowForReadies := c.H() >= len(rows)+3
@@ -57,11 +63,11 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	}
 	selected := slices.IndexFunc(rows, func(r ticks.Row) bool { return r.Now.ID == f.Selected })
 	for i := max(selected+1-c.H(), 0); i < len(rows); i++ {
-		b.drawRow(c.Sub(grid.Rect{Y: y, W: c.W(), H: height}), &rows[i])
+		b.drawRow(c.Sub(grid.Rect{Y: y, W: c.W(), H: height}), &rows[i], b.signs[i])
 		y += height
 	}
 	for i, column := range b.columns {
-		f.HitClickOnly(pane, c, grid.Rect{X: b.chartX + i, W: 1, H: y}, frame.Item{Kind: frame.Moment, Step: column.Step})
+		f.HitClickOnly(pane, c, grid.Rect{X: b.chartX + i, W: 1, H: y}, frame.Item{Kind: frame.Moment, Step: column.End})
 	}
 	if hasRowForReadies && f.Tick.HasReadies {
 		b.drawList(c.Row(y), nameColumn, b.listReadies(c.W()-nameColumn))
@@ -71,18 +77,24 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 // title returns the name of the tick, and a remark.
 func (b box) title() []paint.Piece {
 	s := b.Tick
-	name := b.F("tick %d", s.After.Tick)
+	var name, remark string
 	switch s.Phase {
 	case ticks.Open:
 		name = b.F("tick %d, unfinished", s.After.Tick)
 	case ticks.Between:
 		name = b.F("after tick %d", s.After.Tick)
+	default:
+		name = b.F("tick %d", s.After.Tick)
 	}
-	title := []paint.Piece{paint.In(paint.Title, name), paint.Label(" · " + b.T("election timers"))}
-	if s.Skipped > 0 {
-		title[1] = paint.Label(" · " + b.F("only its last %d steps", s.After.Step-s.Before.Step))
+	switch {
+	case s.Skipped > 0:
+		remark = b.F("only its last %d steps", s.After.Step-s.Before.Step)
+	case s.HasRest:
+		remark = b.F("with the rest of tick %d", s.After.Tick-1)
+	default:
+		remark = b.T("election timers")
 	}
-	return title
+	return []paint.Piece{paint.In(paint.Title, name), paint.Label(" · " + remark)}
 }
 
 // drawHeading draws the title and the keys, and returns the canvas below them.
@@ -116,7 +128,7 @@ func (b box) keys() (all []paint.Piece) {
 	return all
 }
 
-// drawAxis numbers each tenth tick, and explains the signs.
+// drawAxis numbers each tenth tick, and explains the signs that the chart has.
 func (b box) drawAxis(c grid.Canvas) {
 	for i, column := range b.columns {
 		if number := strconv.Itoa(column.Tick); column.Tick%10 == 0 && b.chartX+i+len(number) < b.changesX {
@@ -126,19 +138,27 @@ func (b box) drawAxis(c grid.Canvas) {
 	sign := func(s paint.Piece, means string) []paint.Piece {
 		return []paint.Piece{s, paint.Label(" " + means + "  ")}
 	}
-	paint.Write(c, b.changesX, 0, c.W()+gap, paint.Fitting(c.W()-b.changesX+gap, sign(paint.In(paint.Accent, "▁▄▇"), b.T("timer")),
-		sign(campaigns, b.T("campaigns")), sign(leads, b.T("leads")), sign(down, b.T("down")))...)
+	legend := [][]paint.Piece{sign(paint.In(paint.Accent, "▁▄▇"), b.T("timer"))}
+	for _, mark := range marks {
+		if b.isInChart(mark.sign) {
+			legend = append(legend, sign(mark.sign, b.Say(mark.means)))
+		}
+	}
+	paint.Write(c, b.changesX, 0, c.W()+gap, paint.Fitting(c.W()-b.changesX+gap, legend...)...)
 }
 
-func (b box) drawRow(c grid.Canvas, r *ticks.Row) {
+func (b box) isInChart(sign paint.Piece) bool {
+	return slices.ContainsFunc(b.signs, func(row []paint.Piece) bool { return slices.Contains(row, sign) })
+}
+
+func (b box) drawRow(c grid.Canvas, r *ticks.Row, signs []paint.Piece) {
 	id := r.Now.ID
 	b.Hit(pane, c, grid.Rect{W: c.W(), H: c.H()}, frame.Item{Kind: frame.Node, Node: id})
 	c.Text(nameColumn, 0, paint.Strong, b.Node(id))
 	if id == b.Selected {
 		c.Text(1, 0, paint.AccentStrong, "▸")
 	}
-	for i, column := range b.columns {
-		sign := signOf(column, id)
+	for i, sign := range signs {
 		c.Text(b.chartX+i, 0, sign.Style, sign.Text)
 	}
 	b.drawChanges(c.Sub(grid.Rect{X: b.changesX, W: c.W() - b.changesX, H: c.H()}), r)
@@ -163,35 +183,5 @@ func (b box) drawChanges(c grid.Canvas, r *ticks.Row) {
 			x, y = 0, y+1
 		}
 		x = c.Text(x, y, style, grid.Clip(text, c.W())) + gap
-	}
-}
-
-// The signs of the chart.
-var (
-	campaigns = paint.In(paint.Candidate, "◆")
-	leads     = paint.In(paint.Leader, "★")
-	down      = paint.In(paint.Bad, "✗")
-	// levels has no full block, because that would touch the row above.
-	levels = []string{"▁", "▂", "▃", "▄", "▅", "▆", "▇"}
-)
-
-// signOf returns the sign of a node in a column. The height of a timer is electionElapsed, relative to the timeout.
-func signOf(column ticks.Column, id view.NodeID) paint.Piece {
-	switch n := column.Node(id); {
-	case n == nil || n.Unobserved() || n.Removed && !n.Up:
-		return paint.Plain(" ")
-	case !n.Up:
-		return down
-	case n.StalledTicks > 0:
-		return paint.In(paint.Warn, "·")
-	case n.Role == view.Leader:
-		return leads
-	case slices.Contains(column.Campaigners, id):
-		return campaigns
-	default:
-		// Only a timer at 0 has the lowest level, so that each reset can be seen.
-		top, lastTick := len(levels)-1, max(int(n.ElectionTimeout)-1, 1)
-		level := (int(n.ElectionElapsed)*top + lastTick - 1) / lastTick
-		return paint.In(paint.Term(n.Term), levels[min(max(level, 0), top)])
 	}
 }

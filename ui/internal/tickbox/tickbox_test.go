@@ -43,6 +43,9 @@ func TestBox(t *testing.T) {
 		{"heartbeats", "cluster heartbeat=5 delay=1; run 50 settled", 120, 8},
 		{"split", "cluster delay=1; violate fixed-timeout; run 34 settled", 100, 5},
 		{"prevote", "cluster prevote=true; run 15 settled", 80, 5},
+		{"brief lead", "run 14 settled; until leader != 0; crash 3; run 1 settled", 80, 6},
+		{"restart", "run 20 settled; stall 1 1; crash 3; restart 3; run 1 settled", 80, 6},
+		{"pre-votes", "cluster prevote=true; run 20 settled; isolate 2; campaign 2; run 2; campaign 2; run 22 settled", 100, 6},
 		{"joins", "run 20 settled; add 4; run 3 settled; tick all", 80, 6},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -7,42 +7,56 @@ import (
 	"raftviz/cluster/view"
 )
 
-// Column is one tick in the chart of the timers.
+// Column is one tick in the chart of the timers. It has the steps in which the clock has this value.
 type Column struct {
-	// View is the cluster at the end of the tick.
+	// View is the cluster after the last of these steps. End is the step in which the tick has ended.
 	*view.View
-	// Campaigners are the nodes that have begun an election or a pre-vote in the tick.
-	Campaigners []view.NodeID
+	End int
+	// Campaigners have begun an election in the tick, PreVoters a pre-vote, and Winners have been elected.
+	Campaigners, PreVoters, Winners []view.NodeID
+	// WentDown has the nodes whose process has ended, and Stalled those whose raft has missed the tick.
+	WentDown, Stalled []view.NodeID
 }
 
 // MaxColumns is the number of ticks in a chart. They hold three of the longest default election timeouts.
 const MaxColumns = 60
 
-// columnSteps limits the steps that are read for a column, on each side of the step that has moved the clock.
+// columnSteps limits the steps that are read for a column, at its beginning and at its end.
 const columnSteps = 500
 
 // chart returns the recent ticks up to a step, oldest first.
-func chart(kept *history.Kept, at int) (columns []Column) {
-	for len(columns) < MaxColumns {
-		tick := kept.Tick(kept.Step(at).Tick, at)
-		at = PreviousEnd(kept, tick.Last)
-		first, last := max(at+1, tick.First-columnSteps), min(tick.Last, tick.First+columnSteps)
-		columns = append(columns, Column{&kept.Step(tick.Last).View, campaigners(kept, first, last)})
-		if tick.First == kept.Oldest() {
-			break
+func chart(kept *history.Kept, last int) (columns []Column) {
+	for len(columns) < MaxColumns && last >= kept.Oldest() {
+		tick := kept.Tick(kept.Step(last).Tick, last)
+		c := Column{View: &kept.Step(last).View, End: tick.Last}
+		for i := max(tick.First, kept.Oldest()+1); i <= last; i++ {
+			c.addStep(&kept.Step(i-1).View, kept.Step(i))
+			if i == tick.First+columnSteps {
+				i = max(i, last-columnSteps)
+			}
 		}
+		columns, last = append(columns, c), tick.First-1
 	}
 	slices.Reverse(columns)
 	return columns
 }
 
-func campaigners(kept *history.Kept, first, last int) (ids []view.NodeID) {
-	for i := first; i <= last; i++ {
-		step := kept.Step(i)
-		was, now := kept.Step(i-1).View.Node(step.Node), step.View.Node(step.Node)
-		if hasTimers(was) && hasTimers(now) && campaigns(step, was, now) {
-			ids = append(ids, step.Node)
-		}
+func (c *Column) addStep(before *view.View, step *view.Step) {
+	id := step.Node
+	was, now := before.Node(id), step.View.Node(id)
+	switch {
+	case !hasTimers(was) || now == nil:
+	case now.Down():
+		c.WentDown = append(c.WentDown, id)
+	case !hasTimers(now):
+	case step.Kind == view.KindTick && was.StalledTicks > 0:
+		c.Stalled = append(c.Stalled, id)
+	case leads(now) && !leads(was):
+		c.Winners = append(c.Winners, id)
+	case !campaigns(step, was, now):
+	case now.Role == view.PreCandidate:
+		c.PreVoters = append(c.PreVoters, id)
+	default:
+		c.Campaigners = append(c.Campaigners, id)
 	}
-	return ids
 }

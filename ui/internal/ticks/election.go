@@ -22,6 +22,14 @@ func (s *Summary) won(r *Row) *say.Text {
 	return s.afterTimeout(r, say.New("%v has won the election, and leads term %d.", r.Now.ID, r.Now.Term))
 }
 
+// ledBriefly tells of a node that has won an election, and no longer leads.
+func (s *Summary) ledBriefly(r *Row) *say.Text {
+	if r.wonTerm == 0 || leads(r.Now) {
+		return nil
+	}
+	return s.afterTimeout(r, say.New("%v has won the election for term %d.", r.Now.ID, r.wonTerm))
+}
+
 // afterTimeout puts the cause of a campaign before a text, if that was the node's timer.
 func (s *Summary) afterTimeout(r *Row, text *say.Text) *say.Text {
 	switch n := r.Ticked; {
@@ -30,9 +38,9 @@ func (s *Summary) afterTimeout(r *Row, text *say.Text) *say.Text {
 	case slices.Contains(s.rivals(), n.ID):
 		return s.afterRivals(text)
 	case isHeartbeatUnderWay(s.After, n.Lead, n.ID):
-		return say.New("The timer of %v ran out after %d ticks, while a heartbeat of %v is still in flight. %s", n.ID, n.ElectionElapsed+1, n.Lead, text)
-	case n.Lead != 0:
-		return say.New("%v got no heartbeat from %v for %d ticks, so its timer ran out. %s", n.ID, n.Lead, n.ElectionElapsed+1, text)
+		return say.New("The election timer of %v ran out, while a heartbeat of %v is still in flight. %s", n.ID, n.Lead, text)
+	case n.Lead != 0 && s.ignoredInLease(r) == nil: // the caption needs the room for the lease
+		return say.New("The timer of %v ran out: it counted %d ticks without a heartbeat of %v. %s", n.ID, n.ElectionElapsed+1, n.Lead, text)
 	default:
 		return say.New("The election timer of %v ran out. %s", n.ID, text)
 	}
@@ -100,14 +108,29 @@ func refusedCampaign(r *Row) *say.Text {
 // failedPreVote tells of a pre-vote whose last message has ended, and that has not made the node a candidate.
 func (s *Summary) failedPreVote(r *Row) *say.Text {
 	n := r.Now
-	hasAsked := r.became(view.PreCandidate) || r.Was.Role == view.PreCandidate
-	isUnchanged := n.Up && n.Term == r.Was.Term
-	hasMoved := s.hasWave(n.ID, raftpb.MsgPreVote, raftpb.MsgPreVoteResp)
-	awaitsAnswers := n.Role == view.PreCandidate && isPolling(s.After, n.ID)
-	if !hasAsked || !isUnchanged || !hasMoved || awaitsAnswers {
+	isRefused := r.isEndedBy(view.PreCandidate, raftpb.MsgPreVoteResp)
+	isUnanswered := n.Role == view.PreCandidate && s.hasWave(n.ID, raftpb.MsgPreVote, raftpb.MsgPreVoteResp) && !isPolling(s.After, n.ID)
+	if !isRefused && !isUnanswered || !n.Up || n.Term != r.Was.Term {
 		return nil
 	}
 	return say.New("The pre-vote of %v has failed: it got no majority, and stays in term %d.", n.ID, n.Term)
+}
+
+// endedPreVote tells of a pre-candidate that has heard from a leader: see stepCandidate in raft.go.
+func endedPreVote(r *Row) *say.Text {
+	if !r.isEndedBy(view.PreCandidate, raftpb.MsgHeartbeat, raftpb.MsgApp, raftpb.MsgSnap) {
+		return nil
+	}
+	return say.New("A %v of the leader %v has ended the pre-vote of %v.", r.endedBy.Type, r.endedBy.From, r.Now.ID)
+}
+
+// ignoredInLease tells who has not answered a request for votes or pre-votes because of CheckQuorum.
+func (s *Summary) ignoredInLease(r *Row) *say.Text {
+	voters := s.where(func(o *Row) bool { return o.ignoredVote != nil && o.ignoredVote.Peer == r.Now.ID })
+	if voters == nil {
+		return nil
+	}
+	return say.New("%s ignored the request of %v within a leader's lease.", list(voters), r.Now.ID)
 }
 
 // isPolling reports whether a request of a node for votes or pre-votes, or an answer, can still be under way.
@@ -158,7 +181,7 @@ func (s *Summary) refusedVotes(r *Row) *say.Text {
 // isOutvoted reports whether refusals have made a candidate a follower of nobody.
 func (r *Row) isOutvoted() bool {
 	n := r.Now
-	return r.GaveUpCandidacy && n.Role == view.Follower && n.Vote == n.ID && n.Lead == 0
+	return r.isEndedBy(view.Candidate, raftpb.MsgVoteResp) && !r.wentDown && n.Role == view.Follower && n.Vote == n.ID && n.Lead == 0
 }
 
 func (s *Summary) newSplitVote() *say.Text {

@@ -31,10 +31,11 @@ func (s *Summary) News() (all []News) {
 			}
 		}
 	}
-	addFirst(lostQuorum, s.won)
+	addFirst(lostQuorum, s.won, s.ledBriefly)
 	add(s.newSplitVote(), 0)
-	addFirst(abortedTransfer, s.failedPreVote, refusedCampaign)
-	addFirst(s.campaigned, gaveWay, s.voted, s.refusedVotes, wentDown, committed, appliedSnapshot, s.received, s.learntCommit)
+	addFirst(wentDown, started, abortedTransfer, s.failedPreVote, endedPreVote, refusedCampaign)
+	addFirst(s.campaigned, s.ignoredInLease, gaveWay, s.voted, s.refusedVotes, endedStall)
+	addFirst(replacedChange, appliedChange, committed, appliedSnapshot, s.received, s.learntCommit)
 	return all
 }
 
@@ -75,13 +76,60 @@ func abortedTransfer(r *Row) *say.Text {
 }
 
 func wentDown(r *Row) *say.Text {
-	if !r.Was.Up || !r.Now.Down() {
+	if !r.wentDown || !r.Now.Down() {
 		return nil
 	}
 	if r.Now.Removed {
 		return say.New("%v was removed, and has stopped.", r.Now.ID)
 	}
 	return say.New("%v has gone down.", r.Now.ID)
+}
+
+func started(r *Row) *say.Text {
+	switch {
+	case !r.started || !r.Now.Up:
+		return nil
+	case r.wentDown:
+		return say.New("%v has gone down, and has restarted from its disk.", r.Now.ID)
+	}
+	return say.New("%v has started.", r.Now.ID)
+}
+
+// hasEndedStall reports whether the node has missed the last tick of a stall.
+func (r *Row) hasEndedStall() bool { return r.missedTick && !r.wentDown && r.Now.StalledTicks == 0 }
+
+func endedStall(r *Row) *say.Text {
+	if !r.hasEndedStall() {
+		return nil
+	}
+	return say.New("The stall of %v has ended.", r.Now.ID)
+}
+
+func replacedChange(r *Row) *say.Text { return r.replacedChange }
+
+// sayReplacedChange tells of an event of view.ReplacedChangeEvent. The reason of a pending change has raft's applied
+// index, which can be out of date at the end of the tick.
+func sayReplacedChange(step *view.Step, e *view.Event) *say.Text {
+	n, change := step.View.Node(e.Node), say.New("a membership change")
+	if n.PendingConfIndex <= n.RaftApplied() {
+		return say.New("%v has replaced a membership change with the empty entry %d: %s.", n.ID, e.Index, e.Reason)
+	}
+	if first := &step.Events[0]; first.Kind == view.ConfigProposed { // otherwise a follower has forwarded it
+		change = first.Reason
+	}
+	return say.New("%v has replaced %s with the empty entry %d: raft still counted entry %d as pending.", n.ID, change, e.Index, n.PendingConfIndex)
+}
+
+// appliedChange tells of a leader's configuration change, unless the news of its commit names that entry.
+func appliedChange(r *Row) *say.Text {
+	if r.appliedChange == nil {
+		return nil
+	}
+	e := r.appliedChange.Subject.(*raftpb.Entry)
+	if e.Index == r.Now.Commit && committed(r) != nil {
+		return nil
+	}
+	return say.New("%v has applied entry %d (%s).", r.Now.ID, e.Index, say.Cut(view.SayData(e), maxData))
 }
 
 // maxData is the number of columns for the content of an entry.
@@ -166,7 +214,7 @@ func (s *Summary) nearestTimeout() *say.Text {
 	ids := s.where(func(r *Row) bool {
 		n := r.Now
 		isKeptQuiet := r.ResetBy != nil && n.Lead != 0
-		return hasTimers(n) && !leads(n) && n.StalledTicks == 0 && n.Config.IsVoter(n.ID) && !isKeptQuiet
+		return hasTimers(n) && !leads(n) && n.StalledTicks == 0 && WhyNoCampaign(n) == nil && !isKeptQuiet
 	})
 	if ids == nil {
 		return nil
@@ -190,20 +238,6 @@ func (s *Summary) staleLeader() *say.Text {
 			return say.New("%v still leads the older term %d.", id, n.Term)
 		default:
 			return say.New("%v still leads the older term %d, and CheckQuorum is off.", id, n.Term)
-		}
-	}
-	return nil
-}
-
-// passedCheck tells whose answers have let a leader pass CheckQuorum. They can be older than a fault.
-func (s *Summary) passedCheck() *say.Text {
-	for _, r := range s.Rows {
-		if !s.After.Timing.CheckQuorum || !r.RanOut || !leads(r.Ticked) || !leads(r.Now) || r.Roles != nil {
-			continue
-		}
-		active := s.After.Where(func(n *view.Node) bool { return n.ID != r.Now.ID && r.Ticked.ProgressOf(n.ID).RecentActive })
-		if active != nil {
-			return say.New("%v has passed its quorum check: %s had been active since its timer began.", r.Now.ID, list(active))
 		}
 	}
 	return nil

@@ -19,6 +19,9 @@ type Change struct {
 // Changes returns what has happened to the node of a row, the most important first.
 func (s *Summary) Changes(r *Row) (all []Change) {
 	was, n := r.Was, r.Now
+	if n.Down() && r.Roles != nil {
+		return []Change{{r.roles(), false}}
+	}
 	if !hasTimers(n) {
 		return nil
 	}
@@ -28,6 +31,7 @@ func (s *Summary) Changes(r *Row) (all []Change) {
 		}
 	}
 	add(r.roles(), false)
+	add(r.refusal(), false)
 	if r.hasNewVote() && n.Vote != n.ID {
 		add(say.New("voted for %v", n.Vote), false)
 	}
@@ -42,16 +46,65 @@ func (s *Summary) Changes(r *Row) (all []Change) {
 	} else if r.hasNewVote() && n.Vote == n.ID && !leads(n) {
 		add(say.New("voted for itself"), false)
 	}
-	switch {
+	return s.withTimers(r, all)
+}
+
+// withTimers adds the state of a node's timers to its other changes.
+func (s *Summary) withTimers(r *Row, all []Change) []Change {
+	add := func(text *say.Text) {
+		if text != nil {
+			all = append(all, Change{text, true})
+		}
+	}
+	if r.hasEndedStall() {
+		all = append(all, Change{say.New("stall ended"), false})
+	}
+	switch n := r.Now; {
 	case n.StalledTicks > 0:
-		add(say.New("stalled"), false)
-	case !leads(n):
-		add(r.electionTimer(len(all) == 0), true)
-	case r.Roles == nil:
-		add(s.heartbeatTimer(r), true)
-		add(s.leaderTimer(r), true)
+		all = append(all, Change{say.New("stalled"), false})
+	case leads(n) && r.Roles == nil:
+		add(s.heartbeatTimer(r))
+		add(s.leaderTimer(r))
+	case leads(n):
+	case WhyNoCampaign(n) != nil:
+		add(WhyNoCampaign(n))
+	default:
+		if n.Role != view.Follower && r.Roles == nil { // the chart marks only the beginning of a campaign
+			add(say.New("still %v", n.Role))
+		}
+		add(r.electionTimer(len(all) == 0))
 	}
 	return all
+}
+
+// WhyNoCampaign says in a few words why raft ignores the election timer of a node that is up: see promotable in raft.go.
+// It returns nil if raft does not, or if that is unknown.
+func WhyNoCampaign(n *view.Node) *say.Text {
+	switch {
+	case n.Role == view.Leader || n.Unknown.Has(view.FactConfig):
+		return nil
+	case n.Learner:
+		return say.New("no campaign: learner")
+	case !n.Config.IsVoter(n.ID):
+		return say.New("no campaign: not in its own configuration")
+	case n.AwaitsSnapshot():
+		return say.New("no campaign: snapshot pending")
+	}
+	return nil
+}
+
+// refusal tells of a request that the node has ignored or replaced, nil for none.
+func (r *Row) refusal() *say.Text {
+	switch e := r.ignoredVote; {
+	case r.replacedChange != nil:
+		return say.New("refused a change")
+	case e == nil:
+		return nil
+	case e.Count == 0:
+		return say.New("ignored %v as the leader", e.Peer)
+	default:
+		return say.New("ignored %v: lease had %d ticks left", e.Peer, e.Count)
+	}
 }
 
 // maxRoles is the number of roles in an election with a pre-vote.
@@ -59,21 +112,14 @@ const maxRoles = 3
 
 // roles returns the way from the old role to the new one, nil if nothing has happened.
 func (r *Row) roles() *say.Text {
-	var way []any
+	way := r.way
 	switch {
-	case r.Refusal != nil && r.Roles == nil:
+	case r.Refusal != nil && way == nil:
 		return say.New("campaign refused")
-	case r.Roles == nil:
+	case way == nil:
 		return nil
-	case len(r.Roles) > maxRoles:
-		way = append(way, "…")
-	case r.timedOut():
-		way = append(way, say.Word("timeout"))
-	default:
-		way = append(way, r.Was.Role)
-	}
-	for _, role := range r.Roles[max(len(r.Roles)-maxRoles, 0):] {
-		way = append(way, role)
+	case len(way) > 1+maxRoles:
+		way = append([]any{"…"}, way[len(way)-maxRoles:]...)
 	}
 	return say.New("%s", say.Join(way, "→"))
 }
@@ -89,7 +135,7 @@ func (r *Row) electionTimer(isAlone bool) *say.Text {
 		return say.New("timer %d→0 of %d: a heartbeat has reset it", r.ResetAt, n.ElectionTimeout)
 	case isReset:
 		return say.New("timer %d→0 of %d: a %v has reset it", r.ResetAt, n.ElectionTimeout, r.ResetBy.Type)
-	case r.RanOut || r.Roles != nil || n.ElectionElapsed == was.ElectionElapsed:
+	case r.RanOut || r.way != nil || n.ElectionElapsed == was.ElectionElapsed:
 		return say.New("timer %d of %d", n.ElectionElapsed, n.ElectionTimeout)
 	}
 	return say.New("timer %d→%d of %d", was.ElectionElapsed, n.ElectionElapsed, n.ElectionTimeout)
@@ -133,6 +179,9 @@ func (s *Summary) Comparisons(r *Row) []*say.Text {
 			return say.New("%s %d < %s %d", counter, value, limit, end)
 		}
 		return say.New("%s %d ≥ %s %d", counter, value, limit, end)
+	}
+	if why := WhyNoCampaign(n); why != nil {
+		return []*say.Text{say.New("promotable() is false, so raft compares no timer (%s)", why)}
 	}
 	if n.Role != view.Leader {
 		return []*say.Text{compare("electionElapsed", n.ElectionElapsed+1, "randomizedElectionTimeout", n.ElectionTimeout)}

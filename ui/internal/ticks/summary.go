@@ -1,8 +1,8 @@
 // Package ticks summarizes one tick of a cluster: what it has done to the timer and the state of each node, and which
 // messages it has moved. A summary is computed from recorded steps alone, and knows nothing of the screen.
 //
-// A tick has all steps since the end of the tick before: the user's requests and other pending work, the tick of each
-// node, and all that follows from it. history.TickSpan says where it ends.
+// A summary has the tick of each node, and all that follows from it. history.TickSpan says where that ends. It also has the
+// rest of the tick before: the user's commands and the pending work, unless the user has stepped through that. See Begin.
 package ticks
 
 import (
@@ -11,6 +11,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/history"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -21,6 +22,8 @@ type Summary struct {
 	Phase         Phase
 	// Skipped is the number of earlier steps of a very long tick that the summary leaves out.
 	Skipped int
+	// HasRest is set if the first steps are the rest of an earlier tick, and so have its number.
+	HasRest bool
 	// Rows has a row for each node of After.
 	Rows []Row
 	// Waves are the messages that have ended in the steps, or are in flight after them.
@@ -64,8 +67,6 @@ type Row struct {
 	RanOut bool
 	// Roles are the roles that the node has taken, in their order. A repeated campaign counts too.
 	Roles []view.Role
-	// GaveUpCandidacy is set if a refused vote has made it a follower.
-	GaveUpCandidacy bool
 	// ResetBy is the last message that has reset the election timer, nil for none. ResetAt is electionElapsed before that.
 	ResetBy *view.Message
 	ResetAt int32
@@ -73,6 +74,26 @@ type Row struct {
 	SentHeartbeats bool
 	// Each of these is the last such event of the node, nil for none. Refusal is that of a campaign after a timeout.
 	Refusal, SteppedDown, AbortedTransfer, AppliedSnapshot, Ignored *view.Event
+
+	// way has the roles, and also "down". It begins with the state before them, or with "timeout".
+	way []any
+	// tickedAt is the step of the tick for which Ticked is the state.
+	tickedAt int
+	// wentDown and started are set if the node's process has done so. missedTick is set if a stall has kept a tick from raft.
+	wentDown, started, missedTick bool
+	// wonTerm is the last term that the node has won, 0 for none.
+	wonTerm uint64
+	// endedBy is the message that has made the node a follower after its last campaign, nil for none. endedRole is the role
+	// that it had then.
+	endedBy   *view.Message
+	endedRole view.Role
+	// ignoredVote is the last vote request that the node has ignored within a lease. appliedChange is the last
+	// configuration change that it has applied as a leader. Each is nil for none.
+	ignoredVote, appliedChange *view.Event
+	// replacedChange tells of the last configuration change that its raft has replaced with an empty entry, nil for none.
+	replacedChange *say.Text
+	// answered and added are the voters that have counted in a leader's quorum check: see explainCheck.
+	answered, added []view.NodeID
 }
 
 // maxSteps limits the steps that a summary reads, so that its cost does not depend on the history.
@@ -84,7 +105,7 @@ func At(kept *history.Kept, at int) *Summary {
 	if kept.Step(at).IsRecorded() {
 		return nil
 	}
-	s := Of(kept, PreviousEnd(kept, at), at)
+	s := Of(kept, Begin(kept, at), at)
 	switch tick := kept.Tick(s.After.Tick, at); {
 	case tick.IsOpen:
 		s.Phase = Open
@@ -93,6 +114,20 @@ func At(kept *history.Kept, at int) *Summary {
 	}
 	s.Chart = chart(kept, at)
 	return s
+}
+
+// Begin returns the step after which the summary of a step begins. That is the previous end of a tick, unless earlier
+// commands have done work between that end and the move of the clock. The user has seen that work.
+func Begin(kept *history.Kept, at int) int {
+	end, first := PreviousEnd(kept, at), kept.Step(kept.Tick(kept.Step(at).Tick, at).First)
+	for i := first.Step - 1; i > max(end, first.Step-maxSteps); i-- {
+		step := kept.Step(i)
+		isWork := step.Kind.IsWork() && !step.Stage.InStart() || step.Kind == view.KindTick
+		if isWork && step.Command != first.Command {
+			return i
+		}
+	}
+	return end
 }
 
 // PreviousEnd returns the last step before `at` in which a tick has ended, or else the oldest step.
@@ -126,6 +161,10 @@ func Of(kept *history.Kept, before, last int) *Summary {
 	for i := from + 1; i <= last; i++ {
 		s.addStep(&kept.Step(i-1).View, kept.Step(i))
 	}
+	s.HasRest = from < last && kept.Step(from+1).Tick < s.After.Tick
+	for i := range s.Rows {
+		s.Rows[i].explainCheck(kept)
+	}
 	for _, m := range s.After.Messages {
 		s.addMessage(m.Message, InFlight)
 	}
@@ -144,9 +183,11 @@ func (s *Summary) Row(id view.NodeID) *Row {
 
 func (s *Summary) addStep(before *view.View, step *view.Step) {
 	for i := range s.Rows {
-		if r := &s.Rows[i]; r.Was == nil {
+		r := &s.Rows[i]
+		if r.Was == nil {
 			r.Was = step.View.Node(r.Now.ID)
 		}
+		r.addLife(before.Node(r.Now.ID), step.View.Node(r.Now.ID))
 	}
 	for i := range step.Events {
 		s.addEvent(step, &step.Events[i])
@@ -156,8 +197,7 @@ func (s *Summary) addStep(before *view.View, step *view.Step) {
 		return
 	}
 	if now.Role != was.Role || campaigns(step, was, now) {
-		r.Roles = append(r.Roles, now.Role)
-		r.GaveUpCandidacy = now.Role == view.Follower && step.Message != nil && step.Message.Type == raftpb.MsgVoteResp
+		r.addRole(step, was, now)
 	}
 	switch {
 	case step.Kind == view.KindTick:
@@ -167,16 +207,71 @@ func (s *Summary) addStep(before *view.View, step *view.Step) {
 	}
 }
 
+// addLife notes if a step has ended or started the node's process. was and now can be nil.
+func (r *Row) addLife(was, now *view.Node) {
+	switch {
+	case was == nil || now == nil:
+	case was.Up && now.Down():
+		r.wentDown = true
+		r.addToWay(was.Role, down)
+	case was.Down() && now.Up:
+		r.started, r.ResetBy = true, nil
+		r.addToWay(down, now.Role)
+	}
+}
+
+func (r *Row) addRole(step *view.Step, was, now *view.Node) {
+	r.Roles, r.endedBy = append(r.Roles, now.Role), nil
+	switch {
+	case now.Role == view.Leader:
+		r.wonTerm = now.Term
+	case now.Role == view.Follower:
+		r.endedBy, r.endedRole = step.Message, was.Role
+	}
+	if was.Role != view.Leader && runsOut(step, was, now) {
+		r.addToWay(say.Word("timeout"), now.Role)
+	} else {
+		r.addToWay(was.Role, now.Role)
+	}
+}
+
+// down is the state of a node without a process.
+var down = say.Word("down")
+
+func (r *Row) addToWay(from, to any) {
+	if r.way == nil {
+		r.way = []any{from}
+	}
+	r.way = append(r.way, to)
+}
+
+// isEndedBy reports whether a message of one of the types has ended the node's last campaign, in which it had a role.
+func (r *Row) isEndedBy(role view.Role, types ...raftpb.MessageType) bool {
+	return r.endedBy != nil && r.endedRole == role && slices.Contains(types, r.endedBy.Type)
+}
+
 func (s *Summary) addEvent(step *view.Step, e *view.Event) {
 	if m, isMessage := e.Subject.(*view.Message); isMessage && fates[e.Kind] != 0 {
 		s.addMessage(m, fates[e.Kind])
 	}
-	switch r := s.Row(e.Node); {
-	case e.Kind == view.Took:
+	if e.Kind == view.Took {
 		s.Readies, s.HasReadies = append(s.Readies, Ready{e.Node, e.Index, step.Step, step.NewReady() == nil}), true
-	case r == nil:
+	}
+	if r := s.Row(e.Node); r != nil {
+		r.addEvent(step, e)
+	}
+}
+
+func (r *Row) addEvent(step *view.Step, e *view.Event) {
+	switch {
+	case e.ReplacedChange():
+		r.replacedChange = sayReplacedChange(step, e)
 	case e.Kind == view.Refused && step.Kind == view.KindTick:
 		r.Refusal = e
+	case e.Kind == view.ConfigChanged && leads(step.View.Node(e.Node)):
+		r.appliedChange = e
+	case e.Kind == view.VoteIgnored:
+		r.ignoredVote = e
 	case e.Kind == view.Ignored:
 		r.Ignored = e
 	case e.Kind == view.SteppedDown:
@@ -193,12 +288,15 @@ func (s *Summary) addEvent(step *view.Step, e *view.Event) {
 // addTick counts a tick if raft has got it. A stalled node gets none, and a user's program need not call Tick.
 func (r *Row) addTick(step *view.Step, was, now *view.Node) {
 	switch {
+	case was.StalledTicks > 0:
+		r.missedTick = true
+		return
 	case runsOut(step, was, now):
-		r.Ticked, r.RanOut = was, true
+		r.Ticked, r.tickedAt, r.RanOut = was, step.Step, true
 	case now.ElectionElapsed != was.ElectionElapsed+1:
 		return
 	case !r.RanOut:
-		r.Ticked = was
+		r.Ticked, r.tickedAt = was, step.Step
 	}
 	r.Ticks++
 }
@@ -226,8 +324,10 @@ func runsOut(step *view.Step, was, now *view.Node) bool {
 // campaigns reports whether a node has begun an election or a pre-vote in a step.
 func campaigns(step *view.Step, was, now *view.Node) bool {
 	if now.Role == view.PreCandidate { // a repeated pre-vote changes neither the role nor the term
-		isRefused := slices.ContainsFunc(step.Events, func(e view.Event) bool { return e.Kind == view.Refused })
-		return was.Role != now.Role || runsOut(step, was, now) && !isRefused
+		has := func(kind view.EventKind) bool {
+			return slices.ContainsFunc(step.Events, func(e view.Event) bool { return e.Kind == kind })
+		}
+		return was.Role != now.Role || (runsOut(step, was, now) || has(view.Campaigned)) && !has(view.Refused)
 	}
 	return now.Role == view.Candidate && now.Term != was.Term
 }

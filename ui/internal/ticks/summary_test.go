@@ -48,7 +48,7 @@ func TestTheMostImportantEventComesFirst(t *testing.T) {
 		{"cluster delay=1; run 15 settled", "The election timer of n3 ran out. n3 has started an election for term 2."},
 		{led, "A heartbeat of n3 has reset the election timer of n1 and n2."},
 		{led + "put x 1; run 1 settled", "n3 has committed its log up to entry 5 (put x=1)."},
-		{led + "crash 3; run 12", "n2 got no heartbeat from n3 for 12 ticks, so its timer ran out. n2 has won the election, and leads term 3."},
+		{led + "crash 3; run 12", "The timer of n2 ran out: it counted 12 ticks without a heartbeat of n3. n2 has won the election, and leads term 3."},
 		{led + "link all delay=15; run 2", "Heartbeats of n3 are still in flight."},
 		{sameTimers + "run 12", "The election timers of n1 and n2 ran out. Split vote: n1 and n2 voted for themselves in term 3, and none has a majority."},
 		{withCheck + "isolate 3; run 15", "n3 has stepped down: it has no quorum without n1 and n2, which did not answer in time (CheckQuorum)."},
@@ -56,8 +56,8 @@ func TestTheMostImportantEventComesFirst(t *testing.T) {
 		{"cluster prevote=true delay=1; run 15 settled", "The election timer of n3 ran out. n3 has started a pre-vote."},
 		{led + "crash 1; transfer 1; run 10 settled", "n3 has given up the transfer to n1: no vote request of n1 has ended the term within 10 ticks."},
 		{"settle; timeout 1 15; run 15", "The election timers of n1 and n3 ran out. n1 has won the election, and leads term 2."},
-		{withCheck + "isolate 3; run 5", "n3 has passed its quorum check: n1 and n2 had been active since its timer began."},
-		{led + "link all delay=15; run 12", "The timer of n2 ran out after 12 ticks, while a heartbeat of n3 is still in flight. n2 has started an election for term 3."},
+		{withCheck + "isolate 3; run 5", "n3 has passed its quorum check: n1 and n2 had answered in time."},
+		{led + "link all delay=15; run 12", "The election timer of n2 ran out, while a heartbeat of n3 is still in flight. n2 has started an election for term 3."},
 		{"tick 1 16", "The election timer of n1 ran out, but raft refused an election: n1 must apply configuration changes first."},
 		{led + "add 4 learner; run 3 settled; tick 4 20", "The election timer of n4 ran out, but it is no voter in its configuration, so it does not campaign."},
 	} {
@@ -66,6 +66,53 @@ func TestTheMostImportantEventComesFirst(t *testing.T) {
 		if got := texts[0].String(); got != c.want {
 			t.Errorf("%s:\n got %s\nwant %s", c.script, got, c.want)
 		}
+	}
+}
+
+// These scripts end with a tick in which something else than a timer has decided.
+const (
+	briefLead      = "run 14 settled; until leader != 0; crash 3; settle"
+	restart        = led + "crash 3; restart 3; run 1 settled"
+	inLease        = withCheck + "crash 3; timeout 1 10; timeout 2 15; tick 1; run 9 settled"
+	leaderInLease  = "cluster checkquorum=true prevote=true;" + led + "campaign 1; run 1 settled"
+	twoChanges     = led + "add 4; add 5; run 1 settled"
+	endOfStall     = led + "stall 3 2; run 2 settled"
+	outsider       = led + "add 4; isolate 4; run 16 settled"
+	pendingRestore = "cluster snapshot=2 catchup=0;" + led + `isolate 1; put x 1; put x 2; put x 3; settle; heal; until any(messages, .type == "MsgSnap"); settle 3; deliver all;`
+)
+
+func TestATickTellsWhatHasDecidedIt(t *testing.T) {
+	for _, c := range []struct{ script, want string }{
+		{briefLead, "The election timer of n3 ran out. n3 has won the election for term 2. n3 has gone down."},
+		{restart, "n3 has gone down, and has restarted from its disk."},
+		{led + "crash 3; run 1 settled; restart 3; run 1 settled", "n3 has started."},
+		{inLease, "The election timer of n1 ran out. n1 has started an election for term 3. n2 ignored the request of n1 within a leader's lease."},
+		{leaderInLease, "A MsgHeartbeat of the leader n3 has ended the pre-vote of n1. n2 and n3 ignored the request of n1 within a leader's lease."},
+		{"cluster prevote=true delay=2; until leader != 0; run 10 settled; campaign 1; run 1 settled", "A MsgHeartbeat of the leader"},
+		{"cluster prevote=true heartbeat=5; run 21 settled; isolate 1; put x 1; settle; heal; campaign 1; run 1 settled", "The pre-vote of n1 has failed"},
+		{twoChanges, "n3 has replaced add n5 with the empty entry 6: raft still counted entry 5 as pending. n3 has applied entry 5 (add n4)."},
+		{led + "add 4; run 1 settled", "n3 has committed its log up to entry 5 (add n4)."},
+		{led + "leave-joint; run 1 settled", "n3 has replaced a membership change with the empty entry 5: "},
+		{endOfStall, "The stall of n3 has ended."},
+		{led + "crash 3; stall 1 60; stall 2 30; run 42 settled", "The timer of n2 ran out: it counted 12 ticks without a heartbeat of n3."},
+		{"cluster nodes=1 checkquorum=true; run 24 settled; add 2; crash 2; run 2 settled", "n1 has passed its quorum check without an answer of n2"},
+		{withCheck + "run 3 settled; add 4; crash 4; run 2 settled", "n3 has passed its quorum check: n1 and n2 had answered in time."},
+		{withCheck + "add 4 learner; run 5 settled", "n3 has passed its quorum check: n1 and n2 had answered in time."},
+		{led + "put x 1; settle; run 1 settled", "A heartbeat of n3 has reset"},
+		{"settle; tick 1 16; run 1 settled", "n1 has won the election"},
+	} {
+		s := last(t, c.script)
+		texts := append(say.Each(s.News(), func(n News) *say.Text { return n.Text }), s.Routine()...)
+		if got := say.English(say.Join(texts, " ")); !strings.HasPrefix(got, c.want) {
+			t.Errorf("%s:\n got %s\nwant %s", c.script, got, c.want)
+		}
+	}
+}
+
+func TestANodeThatCannotCampaignHasNoTicksLeft(t *testing.T) {
+	s := last(t, pendingRestore+"crash 2; crash 3; tick 1 20")
+	if got := s.nearestTimeout(); got != nil {
+		t.Errorf("the caption says %q", got)
 	}
 }
 
@@ -86,6 +133,16 @@ func TestARowHasTheChangesAndRaftsComparison(t *testing.T) {
 		{"settle; timeout 1 15; timeout 2 15; run 15", 1, "timeout→candidate→follower, term 1→2, outvoted, timer 0 of 17", "electionElapsed 15 ≥ randomizedElectionTimeout 15"},
 		{led + "stall 1 5; run 2", 1, "stalled", ""},
 		{led + "crash 1; run 1", 1, "", ""},
+		{briefLead, 3, "timeout→candidate→leader→down", "electionElapsed 15 ≥ randomizedElectionTimeout 15"},
+		{restart, 3, "leader→down→follower, commit 4→3, timer 1 of 16", "electionElapsed 1 < randomizedElectionTimeout 16"},
+		{inLease, 2, "ignored n1: lease had 1 tick left, timer 8→9 of 15", "electionElapsed 9 < randomizedElectionTimeout 15"},
+		{leaderInLease, 3, "ignored n1 as the leader, sent heartbeats, quorum timer 6 of 10", "electionElapsed 6 < electionTimeout 10, heartbeatElapsed 1 ≥ heartbeatTimeout 1"},
+		{twoChanges, 3, "refused a change, commit 4→6, sent heartbeats", "electionElapsed 6 < electionTimeout 10, heartbeatElapsed 1 ≥ heartbeatTimeout 1"},
+		{endOfStall, 3, "stall ended, heartbeat timer 0 of 1", ""},
+		{"cluster prevote=true;" + led + "isolate 2; run 14 settled", 2, "still pre-candidate, timer 1→2 of 13", "electionElapsed 2 < randomizedElectionTimeout 13"},
+		{outsider, 4, "no campaign: not in its own configuration", "promotable() is false, so raft compares no timer (no campaign: not in its own configuration)"},
+		{led + "add 4 learner; run 3 settled", 4, "no campaign: learner", "promotable() is false, so raft compares no timer (no campaign: learner)"},
+		{pendingRestore + "tick 1 20", 1, "commit 4→7, no campaign: snapshot pending", "promotable() is false, so raft compares no timer (no campaign: snapshot pending)"},
 	} {
 		s := last(t, c.script)
 		changes := say.English(say.Join(say.Each(s.Changes(s.Row(c.node)), func(c Change) *say.Text { return c.Text }), ", "))
@@ -137,7 +194,7 @@ func TestWavesFoldTheMessagesOfAKind(t *testing.T) {
 
 func TestTheChartMarksEachRepeatedPreVote(t *testing.T) {
 	s := last(t, "cluster prevote=true;"+led+"isolate 2; run 50")
-	marked := slices.DeleteFunc(slices.Clone(s.Chart), func(c Column) bool { return !slices.Contains(c.Campaigners, 2) })
+	marked := slices.DeleteFunc(slices.Clone(s.Chart), func(c Column) bool { return !slices.Contains(c.PreVoters, 2) })
 	if len(s.Chart) != MaxColumns || s.Chart[MaxColumns-1].Tick != 70 || len(marked) < 3 || marked[0].Tick != 32 {
 		t.Errorf("%d columns, and %d with a pre-vote of n2", len(s.Chart), len(marked))
 	}
