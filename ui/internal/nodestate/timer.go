@@ -5,6 +5,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/ticks"
 	"raftviz/ui/paint"
 )
 
@@ -35,17 +36,20 @@ func TimerOf(f *frame.Frame, n *view.Node) Timer {
 	default:
 		t.Label, t.Now, t.Limit = say.Word("heartbeat"), int(n.HeartbeatElapsed), f.Settings.Heartbeat
 	}
-	switch {
-	case n.Learner: // it never campaigns
-		t.Label, t.Style = say.Word("timer"), paint.Dim
-	case n.Role != view.Leader && t.Limit-t.Now <= soon:
+	t.Left = max(t.Limit-t.Now, 1) // a voter that is beyond its timeout campaigns in its next tick
+	if n.Role != view.Leader && t.Left <= soon {
 		t.Style = paint.Warn
 	}
-	t.Left = max(t.Limit-t.Now, 0)
-	if n.Config != nil && n.Config.IsVoter(n.ID) { // beyond its timeout, it campaigns in its next tick
-		t.Left = max(t.Left, 1)
-	}
 	return t
+}
+
+// NoCampaign returns the texts for a node whose election timer raft ignores, the longest first. It returns nil for any other node.
+func (n Node) NoCampaign() []string {
+	why := ticks.WhyNoCampaign(n.Node)
+	if why == nil {
+		return nil
+	}
+	return []string{n.f.Say(why), n.f.T("no campaign")}
 }
 
 // Stall returns the texts for a stalled node, the longest first. It returns nil for any other node.

@@ -77,6 +77,12 @@ func (b box) notice() nodestate.Notice {
 
 // drawTimer draws the name of the timer, its bar, and the ticks that are left. The name is the first to go.
 func (b box) drawTimer(c grid.Canvas) {
+	if why := b.n.NoCampaign(); why != nil {
+		if text := grid.Fit(c.W()-len("  "), append(why, "")...); text != "" {
+			paint.Write(c, 0, 0, c.W(), blank, paint.Label(text), blank)
+		}
+		return
+	}
 	const minBar = 3
 	timer := nodestate.TimerOf(b.Frame, b.n.Node)
 	room := c.W() - minBar - len(strconv.Itoa(timer.Limit)) - len("  ")

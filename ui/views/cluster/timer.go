@@ -34,6 +34,10 @@ func (p *pane) timer(c grid.Canvas) {
 	if p.noVotes && (n.Role == view.Leader || p.flat) && p.quorum(c) {
 		return
 	}
+	if why := p.state.NoCampaign(); why != nil {
+		c.Text(0, 0, paint.Dim, grid.Fit(c.W(), why...))
+		return
+	}
 	p.countdown(c)
 }
 
