@@ -34,7 +34,7 @@ var terms = strings.Fields(`
 	TICKS Term ValidSnapshotEntries WAL WHICH autoleave enter esc etcd etcdserver follower issue
 	kvstore leader rafthttp server false fsync learners loadState newLogWithSize raft raftexample raftviz
 	rawnode snap space tab true via voters wal quorum tick probe replicate peer URL TCP UTC bug nil goroutine pre-cand cand
-	ElectionTick HeartbeatTick PreVote CheckQuorum MaxSizePerMsg ReadOnlyOption
+	election-timeout heartbeat-interval ElectionTick HeartbeatTick PreVote CheckQuorum MaxSizePerMsg ReadOnlyOption
 	DisableProposalForwarding MaxCommittedSizePerReady MaxInflightBytes StepDownOnRemoval DisableConfChangeValidation ForgetLeader
 	AsyncStorageWrites MsgStorageAppend MsgStorageApply MsgStorageAppendResp MsgStorageApplyResp Responses Resp async lane append apply Config README
 	HTTP RestartNode peers grade acknowledgement contrib open lab force-new-cluster serve debug LESSON ctrl-r Step theme dark LC_ALL LC_MESSAGES LANG ALL MESSAGES

@@ -23,11 +23,13 @@ type Term struct {
 // explainedBy has words of the screen and of raft's source, in lower case, that the text about another term explains.
 var explainedBy = map[string]string{
 	"probe": "State", "replicate": "State", "stateprobe": "State", "statereplicate": "State", "statesnapshot": "State",
-	"inflights": "Inflight",
-	"majority":  "quorum",
-	"election":  "candidate",
-	"204":       "request",
-	"confc":     "node.run", "readyc": "node.run",
+	"inflights":        "Inflight",
+	"majority":         "quorum",
+	"election-timeout": "election", "--election-timeout": "election",
+	"heartbeat-interval": "heartbeat interval", "--heartbeat-interval": "heartbeat interval",
+	"ms": "tick", "milliseconds": "tick",
+	"204":   "request",
+	"confc": "node.run", "readyc": "node.run",
 	"node.step": "raft.Step", "rawnode.step": "raft.Step",
 	"probesent": "Paused", "msgappflowpaused": "Paused", "ispaused": "Paused",
 	"progresstracker": "progress",

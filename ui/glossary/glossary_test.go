@@ -4,6 +4,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -51,6 +52,9 @@ func TestEveryStageAndPropertyIsExplained(t *testing.T) {
 }
 
 // TestTermsAreExplainedInChinese looks for English words in the explanations.
+// setting matches a command with a setting, which is the same in each language.
+var setting = regexp.MustCompile(`"cluster [a-z]+=\d+"`)
+
 func TestTermsAreExplainedInChinese(t *testing.T) {
 	allowed := []string{"AppendEntries", "InstallSnapshot", "RequestVote", "CheckQuorum", "MsgApps", "HardStates", "probe", "replicate", "snapshot"}
 	for _, term := range Terms {
@@ -63,7 +67,7 @@ func TestTermsAreExplainedInChinese(t *testing.T) {
 		if !strings.HasSuffix(says, "。") || strings.ContainsAny(says, ",;") {
 			t.Errorf("%s: %q is not a Chinese sentence", term.Name, says)
 		}
-		frametest.OnlyTerms(t, says, allowed...)
+		frametest.OnlyTerms(t, setting.ReplaceAllString(says, ""), allowed...)
 	}
 }
 

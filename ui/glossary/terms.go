@@ -24,6 +24,8 @@ var Terms = []Term{
 	{"Compacted", "The log was compacted up to this index: these entries were removed, because a snapshot replaces them.", "Raft §7"},
 	{"ElectionElapsed", "A follower counts the ticks since it last heard from the leader or voted. At ElectionTimeout, a voter starts an election. A leader counts up to ElectionTick, for CheckQuorum and transfers.", "Raft §5.2; etcd raft/raft.go"},
 	{"ElectionTimeout", "After this number of ticks without a leader, a follower starts an election. The number is random, so that two nodes rarely start at once.", "Raft §5.2"},
+	{"election", "The setting \"cluster election=10\" is the shortest election timeout, in ticks. A follower waits for a random time below twice that, and then becomes a candidate.", "etcd raft/raft.go; etcd server/embed/config.go"},
+	{"heartbeat interval", "The setting \"cluster heartbeat=1\" is the number of ticks between two heartbeats of a leader. It must be below ElectionTick.", "etcd raft/raft.go; etcd server/embed/config.go"},
 	{"HeartbeatElapsed", "The leader counts these ticks up to HeartbeatTick. Then it sends heartbeats, and begins again.", "Raft §5.2; etcd raft/raft.go"},
 	{"split vote", "In a split vote, several candidates share the votes of a term, and none gets a quorum. Random timeouts make it unlikely that the next election ends in the same way.", "Raft §5.2"},
 	{"split brain", "After a partition, two nodes can both believe that they lead. Their terms differ, and only a leader that a quorum follows can commit new entries.", "Raft §5.2, §8"},
