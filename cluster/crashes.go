@@ -42,8 +42,10 @@ func (l *Lab) CrashAt(id view.NodeID, at view.Stage, power bool) error {
 	return l.done(m, nil, view.Step{Kind: view.KindControl})
 }
 
-// writingStages are the stages that write to the disk.
-var writingStages = []view.Stage{view.SaveSnapshot, view.SaveWAL, view.TriggerSnapshot}
+// WritingStages returns the stages that write to the disk. The caller owns the slice.
+func WritingStages() []view.Stage {
+	return []view.Stage{view.SaveSnapshot, view.SaveWAL, view.TriggerSnapshot}
+}
 
 // FailDisk makes the next write of node id in stage `at` fail, as on a full disk. The node stops
 // then, and does not acknowledge anything that is not saved.
@@ -52,8 +54,8 @@ func (l *Lab) FailDisk(id view.NodeID, at view.Stage) error {
 	if err != nil {
 		return err
 	}
-	if !slices.Contains(writingStages, at) {
-		return say.Errorf("fail-disk: stage %v does not write to the disk; allowed are %s", at, say.Join(writingStages, ", "))
+	if !slices.Contains(WritingStages(), at) {
+		return say.Errorf("fail-disk: stage %v does not write to the disk; allowed are %s", at, say.Join(WritingStages(), ", "))
 	}
 	m.failDisk = at
 	l.recorder.Emit(view.Event{Kind: view.DiskArmed, Node: id, Subject: at})

@@ -196,7 +196,7 @@ func randomCommands(l *Lab) map[string]func(*rapid.T) {
 			return l.CrashAt(id(t), rapid.SampledFrom(view.Stages()).Draw(t, "stage"), rapid.Bool().Draw(t, "power"))
 		},
 		"fail-disk": func(t *rapid.T) error {
-			return l.FailDisk(id(t), rapid.SampledFrom(writingStages).Draw(t, "stage"))
+			return l.FailDisk(id(t), rapid.SampledFrom(WritingStages()).Draw(t, "stage"))
 		},
 		"stall":     func(t *rapid.T) error { return l.Stall(id(t), count.Draw(t, "ticks")) },
 		"restart":   func(t *rapid.T) error { return l.Restart(id(t)) },

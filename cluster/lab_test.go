@@ -524,19 +524,19 @@ func TestErrorsSayWhatIsAllowed(t *testing.T) {
 	l := start(t, nil)
 	do(t, l.Crash(3, false))
 	for want, err := range map[string]error{
-		"tick: unknown node 7; nodes are 1, 2, 3":                                                            l.Tick(7, 1),
-		"tick: n3 is down; these nodes are up: 1, 2":                                                         l.Tick(3, 1),
-		"restart: n1 is up; these nodes are down: 3":                                                         l.Restart(1),
-		"timeout: 25 ticks is out of range; with election=10, allowed is 10..19":                             l.SetTimeout(1, 25),
-		`deliver: no message in flight matches "#9"; in flight: none`:                                        l.Deliver(cluster.Which{ID: 9}),
-		"partition: n1 is in two groups; each node is in one":                                                l.Partition([][]view.NodeID{{1}, {1, 2}}),
-		"cut: a node has no link to itself; give two different nodes":                                        l.Cut(view.Link{From: 1, To: 1}),
-		"add: node 12 is out of range; allowed is 1..9":                                                      l.Add(12, false),
-		"link: loss=101% is out of range; allowed is 0%..100%":                                               l.SetLink(view.LinkRule{LossPercent: 101}),
-		"link: delay=3..2 is out of range; allowed is 0..1000, the smaller one first":                        l.SetLink(view.LinkRule{MinDelay: 3, MaxDelay: 2}),
-		`change: no node is given; give +N, ~N or -N, or use "leave-joint"`:                                  l.Change(nil, 0),
-		"cluster: nodes=10 is out of range; allowed is 1..9":                                                 cluster.Settings{Nodes: 10}.Validate(),
-		"cluster: voters= and learners= need index=: they are the configuration of a snapshot at that index": withVoters().Validate(),
+		"tick: unknown node 7; nodes are 1, 2, 3":    l.Tick(7, 1),
+		"tick: n3 is down; these nodes are up: 1, 2": l.Tick(3, 1),
+		"restart: n1 is up; these nodes are down: 3": l.Restart(1),
+		"timeout: 25 ticks is out of range; with election=10, allowed is 10..19; \"cluster election=N\" starts a cluster with another range": l.SetTimeout(1, 25),
+		`deliver: no message in flight matches "#9"; in flight: none`:                                                                        l.Deliver(cluster.Which{ID: 9}),
+		"partition: n1 is in two groups; each node is in one":                                                                                l.Partition([][]view.NodeID{{1}, {1, 2}}),
+		"cut: a node has no link to itself; give two different nodes":                                                                        l.Cut(view.Link{From: 1, To: 1}),
+		"add: node 12 is out of range; allowed is 1..9":                                                                                      l.Add(12, false),
+		"link: loss=101% is out of range; allowed is 0%..100%":                                                                               l.SetLink(view.LinkRule{LossPercent: 101}),
+		"link: delay=3..2 is out of range; allowed is 0..1000, the smaller one first":                                                        l.SetLink(view.LinkRule{MinDelay: 3, MaxDelay: 2}),
+		`change: no node is given; give +N, ~N or -N, or use "leave-joint"`:                                                                  l.Change(nil, 0),
+		"cluster: nodes=10 is out of range; allowed is 1..9":                                                                                 cluster.Settings{Nodes: 10}.Validate(),
+		"cluster: voters= and learners= need index=: they are the configuration of a snapshot at that index":                                 withVoters().Validate(),
 	} {
 		if err == nil || err.Error() != want {
 			t.Errorf("error is\n%v, want\n%s", err, want)

@@ -100,6 +100,14 @@ func Put(v *view.View) Obstacle {
 	return proposal(v)
 }
 
+// Read returns the obstacle for a read with ReadIndex on a node.
+func Read(v *view.View, id view.NodeID) Obstacle {
+	if o := Node(v, id); o.Exists() || v.Node(id).Lead != 0 {
+		return o
+	}
+	return Obstacle{say.New("%v knows no leader", id), Wait}
+}
+
 // Change returns the obstacle for any change of the members.
 func Change(v *view.View) Obstacle {
 	if o := anyChange(v); o.Exists() || !config(v).Joint() {

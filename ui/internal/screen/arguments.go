@@ -2,18 +2,42 @@ package screen
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
+	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/offer"
 )
 
 // This file lets the user choose the arguments of a command from menus.
 
 // tickCounts are the numbers of ticks on offer.
 var tickCounts = []string{"1", "2", "3", "5", "10", "20", "30", "50", "100"}
+
+// timeouts returns election timeouts from raft's whole range, Election..2*Election-1.
+func timeouts(s cluster.Settings) (all []string) {
+	count := min(s.Election, maxTimeouts)
+	for i := range count {
+		all = append(all, strconv.Itoa(s.Election+i*(s.Election-1)/max(count-1, 1)))
+	}
+	return all
+}
+
+// maxTimeouts is the number of timeouts with the default settings.
+const maxTimeouts = 10
+
+// crashStages returns the names of the stages that a node runs for a Ready.
+func crashStages(s cluster.Settings) []string {
+	stages := view.Stages()
+	if s.Async {
+		stages = append(slices.DeleteFunc(stages, func(s view.Stage) bool { return s == view.Advance }), view.SendResponses, view.ReportApplied)
+	}
+	return say.Each(stages, view.Stage.String)
+}
 
 // byTaps returns the items of a key's menu for a touch screen.
 func byTaps(m *Model, items []Item) []Item {
@@ -115,9 +139,10 @@ func putMenu(m *Model, via string) Item {
 	return submenu(m, m.tapLabel(act.Put), append(items, typedItem(m, "put "))...)
 }
 
-// readMenu offers both kinds of reads. via is the end of their commands.
-func readMenu(m *Model, via string) Item {
+// readMenu offers both kinds of reads from a node.
+func readMenu(m *Model, id view.NodeID) Item {
 	var items []Item
+	via := " via " + m.view().Word(id)
 	for _, key := range knownKeys(m) {
 		get := Item{Does: m.F("%s from its own store", key), Line: "get " + key + via}
 		read := Item{Does: m.F("%s with ReadIndex", key), Line: "read " + key + via}
@@ -126,6 +151,8 @@ func readMenu(m *Model, via string) Item {
 			forms := program.Requests()
 			get.Does, read.Does = forms.Get.Fill(key, "").String(), forms.Read.Fill(key, "").String()
 			offersRead = forms.Read.Exists() && forms.Read != forms.Get
+		} else {
+			read = m.unlessObstacle(offer.Read(m.view(), id), read)
 		}
 		items = append(items, get)
 		if offersRead {
@@ -137,7 +164,7 @@ func readMenu(m *Model, via string) Item {
 
 // openReads opens the menu of the reads from the selected node, unless a task forbids both kinds.
 func openReads(m *Model) {
-	if menu := readMenu(m, " via "+m.view().Word(m.selected)); menu.disabled == "" {
+	if menu := readMenu(m, m.selected); menu.disabled == "" {
 		menu.Act(m)
 	} else {
 		m.ShowError(m.mode.WhyForbidden(m, "get "))

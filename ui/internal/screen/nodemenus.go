@@ -3,6 +3,7 @@ package screen
 import (
 	"fmt"
 
+	"raftviz/cluster"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/offer"
@@ -55,7 +56,7 @@ func faultItems(m *Model) []Item {
 func faultsOf(m *Model, id view.NodeID) []Item {
 	n, l := m.view().Node(id), m.view().Links
 	peers, cut := linkEndings(m.view(), id)
-	stages := say.Each(view.Stages(), view.Stage.String)
+	stages, writing := crashStages(m.state.Settings), say.Each(cluster.WritingStages(), view.Stage.String)
 	word, stalled := m.view().Word(id), offer.Node(m.view(), id)
 	up, down := Unless(n == nil || !n.Up && !n.Starting(), m.T("it is up")), Unless(n != nil && n.Up, m.T("it is down"))
 	if n != nil && n.Remote {
@@ -77,8 +78,8 @@ func faultsOf(m *Model, id view.NodeID) []Item {
 		m.unlessObstacle(stalled, Item{Key: "z", Does: m.F("stall %v for some ticks", id), Line: "stall " + word + " ", Complete: true, endings: tickCounts, disabled: down, onNode: true}),
 		{Key: "e", Does: m.F("empty %v's disk", id), Line: "wipe " + word, disabled: up, onNode: true},
 		{Key: "R", Does: m.F("restart %v from its disk", id), Line: "restart " + word, disabled: up, onNode: true},
-		{Key: "d", Does: m.F("make %v's disk fail in a stage", id), Line: "fail-disk " + word + " at ", Complete: true, endings: stages, disabled: down, onNode: true},
-		m.unlessObstacle(stalled, Item{Key: "t", Does: m.F("set %v's election timeout", id), Line: "timeout " + word + " ", Complete: true, endings: tickCounts, disabled: down, onNode: true}),
+		{Key: "d", Does: m.F("make %v's disk fail in a stage", id), Line: "fail-disk " + word + " at ", Complete: true, endings: writing, disabled: down, onNode: true},
+		m.unlessObstacle(stalled, Item{Key: "t", Does: m.F("set %v's election timeout", id), Line: "timeout " + word + " ", Complete: true, endings: timeouts(m.state.Settings), disabled: down, onNode: true}),
 		m.unlessObstacle(offer.Snapshot(m.view(), id), Item{Key: "s", Does: m.F("snapshot and compact %v", id), Line: "snapshot " + word, disabled: down, onNode: true}),
 		{Key: "v", Does: m.F("make %v break a rule", id), Line: "violate ", Complete: true, Act: openRules(m.F("rules for %v", id), id), onNode: true},
 		{Key: "V", Does: m.T("make all nodes break a rule"), Line: "violate ", Complete: true, Act: openRules(m.T("rules for all nodes"), 0)},

@@ -164,7 +164,7 @@ func nodeItem(m *Model, b *binding, id view.NodeID) Item {
 	case act.Put:
 		it = putMenu(m, " via "+word)
 	case act.Get:
-		it = readMenu(m, " via "+word)
+		it = readMenu(m, id)
 	case act.Snapshot:
 		it = m.unlessObstacle(offer.Snapshot(v, id), it)
 	}
