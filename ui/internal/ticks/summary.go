@@ -122,7 +122,7 @@ func Begin(kept *history.Kept, at int) int {
 	end, first := PreviousEnd(kept, at), kept.Step(kept.Tick(kept.Step(at).Tick, at).First)
 	for i := first.Step - 1; i > max(end, first.Step-maxSteps); i-- {
 		step := kept.Step(i)
-		isWork := step.Kind.IsWork() && !step.Stage.InStart() || step.Kind == view.KindTick
+		isWork := step.Kind.IsWork() || step.Kind == view.KindTick
 		if isWork && step.Command != first.Command {
 			return i
 		}

@@ -109,8 +109,22 @@ func TestATickTellsWhatHasDecidedIt(t *testing.T) {
 	}
 }
 
+func TestACrashEndsNoStallAndLosesNoElection(t *testing.T) {
+	for script, wrong := range map[string]string{
+		led + "stall 1 5; tick all; crash 1; settle":                                       "stall",
+		"settle; campaign 1; campaign 2; campaign 3; settle; crash 1; restart 1; settle 2": "outvoted",
+	} {
+		s := last(t, script)
+		texts := say.Each(s.News(), func(n News) *say.Text { return n.Text })
+		texts = append(texts, say.Each(s.Changes(s.Row(1)), func(c Change) *say.Text { return c.Text })...)
+		if got := say.English(say.Join(texts, " ")); strings.Contains(got, wrong) || !strings.Contains(got, "n1 has gone down") {
+			t.Errorf("%s: %s", script, got)
+		}
+	}
+}
+
 func TestANodeThatCannotCampaignHasNoTicksLeft(t *testing.T) {
-	s := last(t, pendingRestore+"crash 2; crash 3; tick 1 20")
+	s := last(t, pendingRestore+"crash 2; crash 3; tick 1 20; tick all")
 	if got := s.nearestTimeout(); got != nil {
 		t.Errorf("the caption says %q", got)
 	}
