@@ -25,7 +25,7 @@ func TestTheTickKeyGoesThroughAStepAboutTicks(t *testing.T) {
 func TestTheTickKeyIsAMoveInATask(t *testing.T) {
 	s := openLesson(t, 80, 24, withTask)
 	s.Press("alt+2", "e", ".")
-	s.Shows("Solved in 2 moves", "election timers")
+	s.Shows("Solved in 2 moves", "tick 1 · with the rest of tick 0")
 
 	s = openLesson(t, 80, 24, strings.Replace(withTask, "student ", "student without=run\n# ", 1))
 	s.Press(".")

@@ -118,3 +118,13 @@ func TestOnlyTheEndOfATickOffersItsFirstReady(t *testing.T) {
 		t.Errorf("the box must list the Readies without a key:\n%s", box)
 	}
 }
+
+func TestTheTitleSaysIfASummaryHasOnlyTheLastSteps(t *testing.T) {
+	s := run(t, "run 16 settled")
+	f, g := frametest.Showing(s, frame.ClusterPage), grid.New(80, 6)
+	f.Tick = ticks.At(s.Lab().Kept(), f.At)
+	f.Tick.Skipped = 1
+	if Draw(f, g.Canvas()); !strings.Contains(g.Render(grid.Plain()), "tick 16 · only its last 16 steps") {
+		t.Errorf("the box is\n%s", g.Render(grid.Plain()))
+	}
+}

@@ -61,10 +61,9 @@ func tickBoxChecks() checks {
 		"with the rest of tick %d": fact(func(s *statement) bool {
 			return s.step(s.tickBox().before+1).Tick == s.int(0) && s.int(0) == s.v.Tick-1
 		}),
-		"only its last %d steps": fact(func(s *statement) bool { return s.at-s.tickBox().before == s.int(0) }),
-		"timer":                  fact(chartIsTrue),
-		"Readies":                fact(listsReadies),
-	}.and(wording("pre-vote", "stalled", "campaigns", "leads", "down", "tick back", "counters", texts.Within("Ready", "first")))
+		"timer":   fact(chartIsTrue),
+		"Readies": fact(listsReadies),
+	}.and(wording("only its last %d steps", "pre-vote", "stalled", "campaigns", "leads", "down", "tick back", "counters", texts.Within("Ready", "first")))
 }
 
 // listsReadies compares the list with the steps that take a Ready.
