@@ -276,6 +276,10 @@ func TestSettledWorkIsNoNewsOfTheNextTick(t *testing.T) {
 	settled := s.M.at
 	s.Press(".")
 	s.Shows("tick 17 · election timers", "timer 0→1")
+	s.Shows("Ready #7 of n2, the last one")
+	s.Lacks("MsgApp commit")
+	s.Lacks("lost")
+	s.Resize(119, 35) // without the last Ready
 	s.Lacks("commit 4→5")
 	s.Lacks("MsgApp")
 	s.Press(",")

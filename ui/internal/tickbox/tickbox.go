@@ -131,7 +131,10 @@ func (b box) keys() (all []paint.Piece) {
 // drawAxis numbers each tenth tick, and explains the signs that the chart has.
 func (b box) drawAxis(c grid.Canvas) {
 	for i, column := range b.columns {
-		if number := strconv.Itoa(column.Tick); column.Tick%10 == 0 && b.chartX+i+len(number) < b.changesX {
+		if column.Tick%10 != 0 {
+			continue
+		}
+		if number := strconv.Itoa(column.Tick); b.chartX+i+len(number) < b.changesX {
 			c.Text(b.chartX+i, 0, paint.Dim, number)
 		}
 	}

@@ -131,6 +131,9 @@ func lanesAt(f *frame.Frame, count int) (lanes laneSet, hidden int, ok bool) {
 		}
 		ended = traffic.EndedIn(ended[:0], s)
 		hidden = lanes.advance(s, ended)
+		if f.Tick != nil && i <= f.Tick.Before.Step { // what has ended before a tick is no news of it
+			lanes.forgetEnded()
+		}
 	}
 	if isInTask := f.Lesson != nil && f.Lesson.Task.Allows != nil; isInTask && hidden > 0 {
 		lanes.showNewest(f.View().Messages)
