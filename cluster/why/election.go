@@ -399,9 +399,9 @@ func (q *election) tellEnd() {
 		q.Linef("%v won in %s", id, q.moment(q.end))
 	case q.role == view.Follower:
 		q.Linef("%v did not win: it became a follower again in %s", id, q.moment(q.end))
-	case q.role == view.PreCandidate && q.isRefused():
+	case q.role == view.PreCandidate && q.isBlockedBy((*ballot).isDeclined):
 		q.Linef("%v has lost its pre-vote, so it has not raised its term", id)
-	case q.isRefused():
+	case q.isBlockedBy((*ballot).isRefused):
 		q.Linef("%v has lost, because too many voters have refused", id)
 	case q.leader != nil && q.role == view.Candidate && q.leader.Term == q.v.Node(id).Term:
 		q.Linef("%v has lost, because %v has won this term", id, q.leader.ID)
@@ -410,10 +410,10 @@ func (q *election) tellEnd() {
 	}
 }
 
-// isRefused reports whether the voters that have not refused the last request are no quorum.
-func (q *election) isRefused() bool {
+// isBlockedBy reports whether the voters of the last request are no quorum without those whose ballot matches.
+func (q *election) isBlockedBy(matches func(*ballot) bool) bool {
 	_, candidate, rd := q.lastRound()
-	return !recorded(q.v) && !candidate.Config.Majority(func(id view.NodeID) bool { return rd.ballot(id).miss() != missRefused })
+	return !recorded(q.v) && !candidate.Config.Majority(func(id view.NodeID) bool { return !matches(rd.ballot(id)) })
 }
 
 // tellSuccessor says in which configuration a running election counts, and who leads now if that is not its winner.

@@ -47,6 +47,8 @@ type ballot struct {
 	// nil for a voter in another process.
 	decided, granted bool
 	refusal          *say.Text
+	// ignored is set if the voter has dropped the request without an answer.
+	ignored bool
 	// received is the step that the refusal describes.
 	received int
 	// forced is set if the voter was inside a lease, which the request of a transfer has overridden.
@@ -128,9 +130,22 @@ func (b *ballot) request(q *question, step int, e *view.Event) {
 	case e.Kind == view.Delivered && voter != nil && voter.Up && decidesAnew:
 		b.decided, b.received, b.wentDown = true, step, false
 		b.granted, b.refusal = q.decision(step, voter, m)
+		b.ignored = ignores(q.h.Step(step), voter.ID)
 		b.forced = b.granted && m.Context == nodefacts.CampaignTransfer && nodefacts.InLease(voter, m, nodefacts.TimingOf(q.v))
 	}
 }
+
+// ignores reports whether a voter has dropped the request that it has received in a step.
+func ignores(step *view.Step, voter view.NodeID) bool {
+	return slices.ContainsFunc(step.Events, func(e view.Event) bool {
+		return e.Node == voter && (e.Kind == view.Ignored || e.Kind == view.VoteIgnored)
+	})
+}
+
+// isDeclined reports whether the voter has refused or ignored the request.
+func (b *ballot) isDeclined() bool { return b.miss() == missRefused }
+
+func (b *ballot) isRefused() bool { return b.isDeclined() && !b.ignored }
 
 // diedWithAnswer reports whether the voter went down before it sent its answer.
 func (b *ballot) diedWithAnswer() bool { return b.wentDown && !b.counted && b.lostAnswer == nil }
@@ -163,6 +178,8 @@ func (rd *round) outcome(id view.NodeID) *say.Text {
 		return say.New("did not get the request: %s", b.lostRequest)
 	case !b.decided:
 		return nil
+	case b.refusal != nil && b.ignored:
+		return say.New("gave no answer in step %d: %s", b.received, b.refusal)
 	case b.refusal != nil:
 		return say.New("refused its vote in step %d: %s", b.received, b.refusal)
 	case !b.granted:

@@ -77,6 +77,11 @@ func casts(step *view.Step) bool {
 
 func declines(step *view.Step) bool { return !casts(step) }
 
+// rejects reports whether raft has logged that it answers a request for a vote with a refusal.
+func rejects(step *view.Step) bool {
+	return hasEvent(step, func(e *view.Event) bool { return e.Kind == view.Raft && strings.Contains(e.Reason.String(), "] rejected Msg") })
+}
+
 // wasLost reports whether a matching message was lost or dropped for the reason in argument i.
 func (s *statement) wasLost(i int, matches func(*view.Message) bool) bool {
 	e, _ := s.lastEvent(func(e *view.Event) bool {
@@ -89,7 +94,7 @@ func (s *statement) wasLost(i int, matches func(*view.Message) bool) bool {
 // refuses returns the check of a reason for which the voter of a row has refused its vote.
 func refuses(holds func(s *statement, voter *view.Node) bool) check {
 	return general("raft.Step: inLease, canVote and isUpToDate", func(s *statement) bool {
-		step := s.step(s.within("refused its vote in step %d: %s").int(0))
+		step := s.step(s.within("refused its vote in step %d: %s", "gave no answer in step %d: %s").int(0))
 		return holds(s, s.before(step, s.rowNode()))
 	})
 }
@@ -112,16 +117,18 @@ func whyVoteChecks() checks {
 			return id == s.request().from && slices.Contains(s.votesInRaftsLog(id), id) == isCounted
 		})
 	}
-	declined := fact(func(s *statement) bool {
-		step := s.step(s.int(0))
-		return slices.Contains(s.receipts(s.rowNode(), s.at), step) && declines(step)
-	})
+	declined := func(isAnswered bool) check {
+		return fact(func(s *statement) bool {
+			step := s.step(s.int(0))
+			return slices.Contains(s.receipts(s.rowNode(), s.at), step) && declines(step) && rejects(step) == isAnswered
+		})
+	}
 	return checks{
 		asksFormat: needs(view.Candidate, 0), preAsksFormat: needs(view.PreCandidate, 1),
 		"votes for itself": ownVote(true), "votes for itself, but raft 3.7 counts this vote only in Advance, after the save": ownVote(false),
 		"votes for itself, but raft counts this vote only when the append thread has saved it": ownVote(false),
 		"voted for it": granted(raftpb.MsgVote), "granted its pre-vote": granted(raftpb.MsgPreVote),
-		"refused its vote in step %d: %s": declined,
+		"refused its vote in step %d: %s": declined(true), "gave no answer in step %d: %s": declined(false),
 		"did not vote for it": fact(func(s *statement) bool {
 			e, _ := s.lastEvent(func(e *view.Event) bool {
 				m, _ := e.Subject.(*view.Message)

@@ -22,9 +22,9 @@ func beganLead(how func(s *statement, step *view.Step) bool) check {
 }
 
 // tooManyRefused reports whether the voters that have not declined the node in argument 0 are no quorum.
-func tooManyRefused(s *statement) bool {
+func tooManyRefused(s *statement, refuses func(*view.Step) bool) bool {
 	config := s.election().View.Node(s.nodeID(0)).Config
-	mayVote := func(id view.NodeID) bool { return !slices.ContainsFunc(s.receiptsOfAny(id), declines) }
+	mayVote := func(id view.NodeID) bool { return !slices.ContainsFunc(s.receiptsOfAny(id), refuses) }
 	return !hasQuorumOf(config, mayVote)
 }
 
@@ -50,11 +50,11 @@ func whyGroundChecks() checks {
 			})
 		}),
 		"%v has lost, because too many voters have refused": fact(func(s *statement) bool {
-			return s.node(0).Role == view.Candidate && tooManyRefused(s)
+			return s.node(0).Role == view.Candidate && tooManyRefused(s, rejects)
 		}),
 		"%v has lost its pre-vote, so it has not raised its term": fact(func(s *statement) bool {
 			hasSameTerm := s.node(0).Term == s.election().View.Node(s.nodeID(0)).Term
-			return s.node(0).Role == view.PreCandidate && hasSameTerm && tooManyRefused(s)
+			return s.node(0).Role == view.PreCandidate && hasSameTerm && tooManyRefused(s, declines)
 		}),
 		"%v has compacted entry %d, so it can send %v only a snapshot in its place": fact(func(s *statement) bool {
 			return leads(s.node(0)) && s.number(1) <= s.node(0).Log.Compacted && s.node(2).Log.Last() < s.number(1)
