@@ -29,6 +29,7 @@ func describeNode(f *frame.Frame, item frame.Item) *Description {
 	state := fieldsOf("node", whole.Node)
 	state.rows = slices.DeleteFunc(state.rows, func(r row) bool { return !record.Knows(n, fmt.Sprint(r.name)) })
 	state.set("failure", n.FailureText())
+	state.set("electionTimeout", say.New("%d (randomized)", n.ElectionTimeout)) // raft's field of this name is the fixed one
 	ready := group{title: "Ready"}
 	if n.Ready != nil && !n.Ready.IsStart() {
 		ready.add(say.New("#%d", n.Ready.Number), n.Ready, "Ready")

@@ -63,19 +63,13 @@ func previousReady(m *Model) {
 		earlier = slices.DeleteFunc(tick.Readies, func(rd ticks.Ready) bool { return rd.Step == m.at })
 	}
 	switch {
-	case len(earlier) > 0 && tick.Phase == ticks.Ended && (m.byTicks || m.offersFirstReady()):
+	case len(earlier) > 0 && tick.Phase == ticks.Ended && m.byTicks:
 		openReady(m, earlier[0].Step)
 	case len(earlier) > 0 && isBetweenHeartbeats:
 		openReady(m, earlier[len(earlier)-1].Step)
 	default:
 		look("prev")(m)
 	}
-}
-
-// offersFirstReady reports whether the box of the tick is on the screen, and names the key for its first Ready.
-func (m *Model) offersFirstReady() bool {
-	key := frame.Item{Kind: frame.Press, Name: act.PreviousReady.Name()}
-	return slices.ContainsFunc(m.drawn().HitAreas, func(a frame.HitArea) bool { return a.Pane == frame.FieldsPane && a.Item == key })
 }
 
 // readyAfterHeartbeats returns the step of the next Ready of the tick, if the shown step takes one with only heartbeats.

@@ -309,3 +309,17 @@ func TestTheHelpRelatesTheTimersToTheFlagsOfEtcd(t *testing.T) {
 		}
 	}
 }
+
+func TestTheBoxAfterAScriptOpensItsFirstReady(t *testing.T) {
+	s := openToTick(t, "run 20 settled")
+	s.Resize(120, 35)
+	before := s.M.at
+	s.Do("run 1 settled")
+	s.Shows("( first")
+	s.Press("(")
+	first := before + 1
+	for s.M.Step(first).Kind != view.KindTake {
+		first++
+	}
+	s.isAtTick(21, first)
+}

@@ -30,9 +30,11 @@ func (s *Summary) ledBriefly(r *Row) *say.Text {
 	return s.afterTimeout(r, say.New("%v has won the election for term %d.", r.Now.ID, r.wonTerm))
 }
 
-// afterTimeout puts the cause of a campaign before a text, if that was the node's timer.
+// afterTimeout puts the cause of a campaign before a text, if that was the node's timer or a transfer.
 func (s *Summary) afterTimeout(r *Row, text *say.Text) *say.Text {
 	switch n := r.Ticked; {
+	case r.handedOverBy != 0:
+		return say.New("A MsgTimeoutNow of %v has made %v campaign. %s", r.handedOverBy, r.Now.ID, text)
 	case !r.timedOut():
 		return text
 	case slices.Contains(s.rivals(), n.ID):

@@ -35,7 +35,7 @@ func (s *Summary) News() (all []News) {
 	add(s.newSplitVote(), 0)
 	addFirst(wentDown, started, abortedTransfer, s.failedPreVote, endedPreVote, refusedCampaign)
 	addFirst(s.campaigned, s.ignoredInLease, gaveWay, s.voted, s.refusedVotes, endedStall)
-	addFirst(replacedChange, appliedChange, committed, appliedSnapshot, s.received, s.learntCommit)
+	addFirst(replacedChange, appliedChange, committed, appliedSnapshot, sentSnapshot, s.received, s.learntCommit)
 	return all
 }
 
@@ -160,6 +160,13 @@ func appliedSnapshot(r *Row) *say.Text {
 	return say.New("%v has applied a snapshot at index %d.", r.Now.ID, r.AppliedSnapshot.Index)
 }
 
+func sentSnapshot(r *Row) *say.Text {
+	if r.sentSnapshot == nil {
+		return nil
+	}
+	return say.New("%v has sent a snapshot to %v.", r.Now.ID, r.sentSnapshot.To)
+}
+
 // received tells which followers have the same new end of the log as this one.
 func (s *Summary) received(r *Row) *say.Text {
 	hasReceived := func(o *Row) bool {
@@ -246,12 +253,20 @@ func (s *Summary) staleLeader() *say.Text {
 // staleHeartbeat tells of a heartbeat that has come too late.
 func (s *Summary) staleHeartbeat() *say.Text {
 	for _, r := range s.Rows {
-		if r.Ignored == nil {
-			continue
-		}
-		if m := r.Ignored.Subject.(*view.Message); m.Type == raftpb.MsgHeartbeat && m.Term < r.Ignored.Term {
+		if m := r.ignoredHeartbeat(); m != nil {
 			return say.New("%v has ignored a heartbeat of the older term %d.", r.Now.ID, m.Term)
 		}
+	}
+	return nil
+}
+
+// ignoredHeartbeat returns the heartbeat of an older term that the node has ignored, nil for none.
+func (r *Row) ignoredHeartbeat() *view.Message {
+	if r.Ignored == nil {
+		return nil
+	}
+	if m := r.Ignored.Subject.(*view.Message); m.Type == raftpb.MsgHeartbeat && m.Term < r.Ignored.Term {
+		return m
 	}
 	return nil
 }

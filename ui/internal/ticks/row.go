@@ -73,6 +73,9 @@ func (s *Summary) withTimers(r *Row, all []Change) []Change {
 			add(say.New("still %v", n.Role))
 		}
 		add(r.electionTimer(len(all) == 0))
+		if m := r.ignoredHeartbeat(); m != nil {
+			add(say.New("ignored a heartbeat of term %d", m.Term))
+		}
 	}
 	return all
 }

@@ -87,6 +87,10 @@ type Row struct {
 	// that it had then.
 	endedBy   *view.Message
 	endedRole view.Role
+	// handedOverBy is the leader whose MsgTimeoutNow has begun the node's last campaign, 0 for none.
+	handedOverBy view.NodeID
+	// sentSnapshot is the last MsgSnap that the node has given to the network, nil for none.
+	sentSnapshot *view.Message
 	// ignoredVote is the last vote request that the node has ignored within a lease. appliedChange is the last
 	// configuration change that it has applied as a leader. Each is nil for none.
 	ignoredVote, appliedChange *view.Event
@@ -196,6 +200,9 @@ func (s *Summary) addStep(before *view.View, step *view.Step) {
 	if r == nil || !hasTimers(was) || !hasTimers(now) {
 		return
 	}
+	if campaigns(step, was, now) {
+		r.handedOverBy = senderOfTimeoutNow(step)
+	}
 	if now.Role != was.Role || campaigns(step, was, now) {
 		r.addRole(step, was, now)
 	}
@@ -205,6 +212,14 @@ func (s *Summary) addStep(before *view.View, step *view.Step) {
 	case step.Kind == view.KindDeliver && now.ElectionElapsed < was.ElectionElapsed && was.Role != view.Leader:
 		r.ResetBy, r.ResetAt = step.Message, was.ElectionElapsed
 	}
+}
+
+// senderOfTimeoutNow returns the sender of the MsgTimeoutNow that a step delivers, 0 for any other step.
+func senderOfTimeoutNow(step *view.Step) view.NodeID {
+	if step.Kind != view.KindDeliver || step.Message.Type != raftpb.MsgTimeoutNow {
+		return 0
+	}
+	return step.Message.From
 }
 
 // addLife notes if a step has ended or started the node's process. was and now can be nil.
@@ -263,6 +278,11 @@ func (s *Summary) addEvent(step *view.Step, e *view.Event) {
 }
 
 func (r *Row) addEvent(step *view.Step, e *view.Event) {
+	for _, m := range e.SentMessages() {
+		if m.Type == raftpb.MsgSnap {
+			r.sentSnapshot = m
+		}
+	}
 	switch {
 	case e.ReplacedChange():
 		r.replacedChange = sayReplacedChange(step, e)

@@ -100,12 +100,22 @@ func TestATickTellsWhatHasDecidedIt(t *testing.T) {
 		{withCheck + "add 4 learner; run 5 settled", "n3 has passed its quorum check: n1 and n2 had answered in time."},
 		{led + "put x 1; settle; run 1 settled", "A heartbeat of n3 has reset"},
 		{"settle; tick 1 16; run 1 settled", "n1 has won the election"},
+		{led + "transfer 2; run 1 settled", "A MsgTimeoutNow of n3 has made n2 campaign. n2 has won the election"},
+		{"cluster snapshot=2 catchup=0;" + led + "isolate 1; put x 1; put x 2; put x 3; settle; heal; link 3->1 delay=1; run 2 settled", "n3 has sent a snapshot to n1."},
 	} {
 		s := last(t, c.script)
 		texts := append(say.Each(s.News(), func(n News) *say.Text { return n.Text }), s.Routine()...)
 		if got := say.English(say.Join(texts, " ")); !strings.HasPrefix(got, c.want) {
 			t.Errorf("%s:\n got %s\nwant %s", c.script, got, c.want)
 		}
+	}
+}
+
+func TestARowTellsOfAnIgnoredHeartbeatBesideOtherNews(t *testing.T) {
+	s := last(t, led+"isolate 1; campaign 1; settle; crash 1; restart 1; settle; heal; run 1 settled")
+	texts := say.Each(s.Changes(s.Row(1)), func(c Change) *say.Text { return c.Text })
+	if got := say.English(say.Join(texts, "; ")); !strings.Contains(got, "ignored a heartbeat of term 2") {
+		t.Error(got)
 	}
 }
 

@@ -51,6 +51,22 @@ func tickLifeChecks() checks {
 				return isNamed && isUp(was) && was.Role == view.PreCandidate && now.Role == view.Follower && now.Lead == m.From
 			})
 		}),
+		"A MsgTimeoutNow of %v has made %v campaign. %s": fact(func(s *statement) bool {
+			return s.anyStepOfTick(s.nodeID(1), func(step *view.Step, was, now *view.Node) bool {
+				m := step.Message
+				isNamed := step.Kind == view.KindDeliver && m.Type == raftpb.MsgTimeoutNow && m.From == s.nodeID(0) && m.To == now.ID
+				return isNamed && now.Term > was.Term && now.Vote == now.ID
+			})
+		}),
+		"%v has sent a snapshot to %v.": fact(func(s *statement) bool {
+			isNamed := func(m *view.Message) bool { return m.Type == raftpb.MsgSnap && m.From == s.nodeID(0) && m.To == s.nodeID(1) }
+			return s.inTick(func(e *view.Event, _ *view.Node) bool { return slices.ContainsFunc(e.SentMessages(), isNamed) })
+		}),
+		"ignored a heartbeat of term %d": fact(func(s *statement) bool {
+			return s.tickDelivers(s.id, func(m *view.Message, was *view.Node) bool {
+				return isHeartbeatOf(m.From, m) && m.Term == s.number(0) && m.Term < was.Term
+			})
+		}),
 		"%v has applied entry %d (%s).": fact(func(s *statement) bool {
 			return s.inTick(func(e *view.Event, _ *view.Node) bool {
 				entry, _ := e.Subject.(*raftpb.Entry)
