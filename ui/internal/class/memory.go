@@ -41,6 +41,6 @@ const readingTime = 2 * time.Second
 // showLoss keeps the reason for the new screen in the status row, until the guest presses a key.
 func (g *guest) showLoss(m *screen.Model) {
 	if !g.lostAt.IsZero() {
-		m.ShowError(m.T("the server is out of memory; your clusters used the most, and are closed"))
+		m.ShowError(m.T("the server is out of memory, and has closed your clusters; use smaller ones"))
 	}
 }

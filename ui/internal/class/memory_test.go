@@ -23,7 +23,7 @@ import (
 // The tests of this file measure the heap, so they are not parallel.
 
 const (
-	lossLine = "the server is out of memory; your clusters used the most, and are closed"
+	lossLine = "the server is out of memory, and has closed your clusters; use smaller ones"
 	// roomBytes is what the guests of a guarded hall can keep together.
 	roomBytes = 96 << 20
 )

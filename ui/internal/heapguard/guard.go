@@ -90,12 +90,11 @@ func (g *Guard) check(limitBytes int64) (stopped []*Account) {
 	}
 	g.collect() // a collection beside running commands counts their garbage as live
 	g.update()
-	excess := g.excessBytes(g.last.liveBytes, limitBytes)
 	largestFirst := slices.SortedStableFunc(slices.Values(g.accounts), func(a, b *Account) int { return cmp.Compare(b.bytes(), a.bytes()) })
 	for _, a := range largestFirst {
-		if excess > 0 && !a.Stopped() && a.bytes() > 0 {
+		if !a.Stopped() && g.excessBytes(g.last.liveBytes, limitBytes) > 0 {
 			a.stopped.Store(true)
-			stopped, excess = append(stopped, a), excess-a.bytes()
+			stopped = append(stopped, a)
 		}
 	}
 	return stopped

@@ -192,6 +192,15 @@ func TestNoGuestIsStoppedForThePresentersMemory(t *testing.T) {
 	s.stops(a)
 }
 
+func TestSmallGuestsStayIfThePresenterAloneIsAboveTheLimit(t *testing.T) {
+	s := newServer(t)
+	small, large := s.join(), s.join()
+	s.allocate(2*limit, 0)
+	s.run(small, 1, 0)
+	s.run(large, limit/4, 0)
+	s.stops(large)
+}
+
 func TestOnlyASecondCollectionDecides(t *testing.T) {
 	s := newServer(t)
 	s.run(s.join(), 900, 200)
