@@ -47,6 +47,7 @@ func TestTheFirstSheetWithAListIsRead(t *testing.T) {
 		{[]string{cover, "", list}, "", `only the sheet "C" is read, and not A, B`},
 		{[]string{textRows("Week Five"), textRows("Naam", "Anna Li")}, "name=Naam", `only the sheet "B" is read, and not A`},
 		{[]string{textRows("Anna Li"), textRows("Name", "Tom Tutor")}, "", `only the sheet "A" is read, and not B`},
+		{[]string{textRows("Anna Li"), textRows("Name", "Tom Tutor")}, "", `to read another sheet, name its headings`},
 		{[]string{list, "<row>"}, "", `only the sheet "A" is read, and not B`},
 		{[]string{cover, textRows("Do not edit")}, "", `error: the name in "Sheet Name | Table Name | Worksheet Name"`},
 		{[]string{cover, "<row>"}, "", `error: id=3; this is the sheet "A", and no list with headings is found in B`},

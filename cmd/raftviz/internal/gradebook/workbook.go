@@ -47,6 +47,9 @@ func ListInWorkbook(file string, files fs.FS, chosen Columns) (List, error) {
 	}
 	others := slices.Concat(book.Sheets[first:read], book.Sheets[read+1:])
 	list.Notes = append(list.Notes, say.New("%s: only the sheet %q is read, and not %s", file, book.Sheets[read], strings.Join(others, ", ")))
+	if read == first && findHeadings(records, chosen) < 0 { // it can be a cover whose lines look like names
+		list.Notes = append(list.Notes, say.New("%s: to read another sheet, name its headings, as in --columns name=Name,id=ID", file))
+	}
 	return list, nil
 }
 
