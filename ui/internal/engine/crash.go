@@ -121,7 +121,10 @@ func (e *Engine) describeSession() (about, file string) {
 const saveTimeout = 5 * time.Second
 
 // Saved stops the running command, and returns the session in the format of the command "save".
-func (e *Engine) Saved() (text string, err error) {
+func (e *Engine) Saved() (text string, err error) { return e.SavedBranch("") }
+
+// SavedBranch is Saved for a branch, which becomes the current one. "" names the current branch.
+func (e *Engine) SavedBranch(name string) (text string, err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			err = fmt.Errorf("saving it panics: %v", r)
@@ -134,5 +137,10 @@ func (e *Engine) Saved() (text string, err error) {
 		return "", errors.New("the running command does not end")
 	}
 	defer e.using.Unlock()
+	if name != "" {
+		if err := e.do("branch " + name).Err; err != nil {
+			return "", err
+		}
+	}
 	return e.driver.Saved()
 }

@@ -16,30 +16,56 @@ import (
 
 // This file saves the user's work if the program ends without asking them: after ctrl-c or a signal.
 
-// keptRescues is the number of such files that stay. The older ones are removed.
+// keptRescues is the number of such files of earlier runs that stay. The older ones are removed.
 const keptRescues = 20
 
-// rescue saves the shown branch of each screen with unsaved work, and writes a line about each to out. The program must
-// have ended.
+// rescue saves the unsaved branches of each screen, and writes a line about each to out. The program must have ended.
 func (s *Screens) rescue(out io.Writer) {
+	if inPage {
+		return
+	}
+	removeOldRescues()
 	for _, m := range s.open {
-		if inPage || !m.hasWork() && !m.HasUnsavedMoves() {
-			continue
-		}
-		switch file, err := m.rescue(); {
-		case err != nil:
-			fmt.Fprintln(out, m.F("this cannot be saved: %v", err))
-		case m.runsProgram():
-			fmt.Fprintln(out, m.F("to get your unsaved session back, add --script %s to raftviz debug", command.Quote(file)))
-		default:
-			fmt.Fprintln(out, m.F("to get your unsaved session back, run raftviz --script %s", command.Quote(file)))
+		if m.hasWork() || m.HasUnsavedMoves() {
+			m.rescueBranches(out)
 		}
 	}
 }
 
-// rescue writes the session to a new file, and returns its path.
-func (m *Model) rescue() (path string, err error) {
-	text, err := m.Saved()
+func removeOldRescues() {
+	dir := config.StateFile("unsaved")
+	if dir == "" {
+		return
+	}
+	older, _ := filepath.Glob(filepath.Join(dir, "*.raft")) // in the order of their times
+	for _, file := range older[:max(len(older)-keptRescues, 0)] {
+		_ = os.Remove(file) // the next call tries again
+	}
+}
+
+// rescueBranches saves the shown branch, and then each other one that no file has.
+func (m *Model) rescueBranches(out io.Writer) {
+	fmt.Fprintln(out, m.sayRescue(m.rescue("")))
+	for _, b := range m.state.Branches {
+		if m.hasWork() && !b.Current && m.inFiles.lacks(b) {
+			fmt.Fprintf(out, "%s: %s\n", b.Name, m.sayRescue(m.rescue(b.Name)))
+		}
+	}
+}
+
+func (m *Model) sayRescue(file string, err error) string {
+	switch {
+	case err != nil:
+		return m.F("this cannot be saved: %v", err)
+	case m.runsProgram():
+		return m.F("to get your unsaved session back, add --script %s to raftviz debug", command.Quote(file))
+	}
+	return m.F("to get your unsaved session back, run raftviz --script %s", command.Quote(file))
+}
+
+// rescue writes a branch to a new file, and returns its path. "" names the current branch.
+func (m *Model) rescue(branch string) (path string, err error) {
+	text, err := m.engine.SavedBranch(branch)
 	if err != nil {
 		return "", err
 	}
@@ -52,10 +78,6 @@ func (m *Model) rescue() (path string, err error) {
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return "", err
-	}
-	older, _ := filepath.Glob(filepath.Join(dir, "*.raft")) // in the order of their times
-	for _, file := range older[:max(len(older)+1-keptRescues, 0)] {
-		_ = os.Remove(file) // the next call tries again
 	}
 	f, err := os.CreateTemp(dir, time.Now().UTC().Format("20060102-150405")+"-*.raft")
 	if err != nil {

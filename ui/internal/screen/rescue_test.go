@@ -77,11 +77,31 @@ func TestOnlyTheNewestRescuedSessionsStay(t *testing.T) {
 		t.Fatal(err)
 	}
 	for range keptRescues {
-		if _, err := s.M.rescue(); err != nil {
+		if _, err := s.M.rescue(""); err != nil {
 			t.Fatal(err)
 		}
 	}
+	removeOldRescues()
 	if files, _ := filepath.Glob(dir + "/*"); len(files) != keptRescues || files[0] == oldest {
 		t.Errorf("the files are %q", files)
+	}
+}
+
+func TestEachUnsavedBranchIsRescued(t *testing.T) {
+	p := openAtHome(t, 80, 24)
+	p.Press("esc")
+	p.Do("run 30", "put first 1", "run 2", "goto 200", "put second 2")
+	var out strings.Builder
+	p.M.rescueBranches(&out)
+	var all string
+	for _, line := range regexp.MustCompile(`--script (\S+)`).FindAllStringSubmatch(out.String(), -1) {
+		text, err := os.ReadFile(line[1])
+		if err != nil {
+			t.Fatal(err)
+		}
+		all += string(text)
+	}
+	if strings.Count(all, "put first 1") != 1 || strings.Count(all, "put second 2") != 1 {
+		t.Errorf("the output is\n%s\nand the files have\n%s", &out, all)
 	}
 }
