@@ -18,7 +18,7 @@ func TestNodeStatesInChinese(t *testing.T) {
 		want []string
 	}{
 		{view.Node{Up: true}, []string{"follower"}},
-		{view.Node{Up: true, Role: view.Candidate}, []string{"candidate"}},
+		{view.Node{Up: true, Role: view.Candidate}, []string{"candidate", "cand."}},
 		{view.Node{Up: true, Role: view.PreCandidate}, []string{"pre-candidate", "pre-cand."}},
 		{view.Node{Up: true, Role: view.Leader, Removed: true}, []string{"leader（已移除）", "leader"}},
 		{view.Node{Up: true, Learner: true}, []string{"learner"}},

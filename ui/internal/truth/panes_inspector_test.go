@@ -18,7 +18,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "pane of the inspector", source: []string{"ui/inspect/", "ui/summary/"}, steps: paneSteps, speak: speakOfItems,
-		checks: inspectedItemChecks().and(wording("tick %d", "raft's counters, before and after", "%d → %d"), inspectedEntryChecks(), inspectedStepChecks(), inspectedFileChecks(), inspectedFateChecks(), operationReasonChecks(),
+		checks: inspectedItemChecks().and(wording("tick %d", "raft's counters, before and after", "%d → %d", "%d (randomized)"), inspectedEntryChecks(), inspectedStepChecks(), inspectedFileChecks(), inspectedFateChecks(), operationReasonChecks(),
 			inspectorRunChecks(), elsewhere("asked in step %d, at index %d"),
 			wording(" ", ", ", " · ", "#%d", "%s (%s)", "%s of %v", "%s.", "%s: %s", "%v, %s", "%v %s", "HardState", "Snapshot %s", "WAL record %d", "a stage",
 				"after a crash", "after a power loss", "allocated", "arrives", "cause", "configuration", "delivery", "disk", "empty", "end", "ended in", "entry", "event", "result",

@@ -77,8 +77,8 @@ func casts(step *view.Step) bool {
 
 func declines(step *view.Step) bool { return !casts(step) }
 
-// rejects reports whether raft has logged that it answers a request for a vote with a refusal.
-func rejects(step *view.Step) bool {
+// sendsRefusal reports whether raft has logged that it answers a request for a vote with a refusal.
+func sendsRefusal(step *view.Step) bool {
 	return hasEvent(step, func(e *view.Event) bool { return e.Kind == view.Raft && strings.Contains(e.Reason.String(), "] rejected Msg") })
 }
 
@@ -120,7 +120,7 @@ func whyVoteChecks() checks {
 	declined := func(isAnswered bool) check {
 		return fact(func(s *statement) bool {
 			step := s.step(s.int(0))
-			return slices.Contains(s.receipts(s.rowNode(), s.at), step) && declines(step) && rejects(step) == isAnswered
+			return slices.Contains(s.receipts(s.rowNode(), s.at), step) && declines(step) && sendsRefusal(step) == isAnswered
 		})
 	}
 	return checks{

@@ -50,7 +50,7 @@ func whyGroundChecks() checks {
 			})
 		}),
 		"%v has lost, because too many voters have refused": fact(func(s *statement) bool {
-			return s.node(0).Role == view.Candidate && tooManyRefused(s, rejects)
+			return s.node(0).Role == view.Candidate && tooManyRefused(s, sendsRefusal)
 		}),
 		"%v has lost its pre-vote, so it has not raised its term": fact(func(s *statement) bool {
 			hasSameTerm := s.node(0).Term == s.election().View.Node(s.nodeID(0)).Term
