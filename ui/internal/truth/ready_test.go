@@ -231,7 +231,7 @@ func readyTitleChecks() checks {
 	return checks{
 		", the last one":         fact(func(s *statement) bool { return s.lastReady().complete() }),
 		", then only heartbeats": fact((*statement).keepsReady),
-		", then heartbeats":            fact((*statement).keepsReady),
+		", then heartbeats":      fact((*statement).keepsReady),
 		", not done: %s %s":      fact(func(s *statement) bool { return !s.node(0).Up && !s.lastReady().complete() }),
 		"✓ done":                 fact(func(s *statement) bool { return s.lastReady().complete() }),
 		"✗ %v is down":           fact(func(s *statement) bool { return !s.node(0).Up && !s.node(0).Removed }),

@@ -59,7 +59,9 @@ func tickLifeChecks() checks {
 			})
 		}),
 		"%v has sent a snapshot to %v.": fact(func(s *statement) bool {
-			isNamed := func(m *view.Message) bool { return m.Type == raftpb.MsgSnap && m.From == s.nodeID(0) && m.To == s.nodeID(1) }
+			isNamed := func(m *view.Message) bool {
+				return m.Type == raftpb.MsgSnap && m.From == s.nodeID(0) && m.To == s.nodeID(1)
+			}
 			return s.inTick(func(e *view.Event, _ *view.Node) bool { return slices.ContainsFunc(e.SentMessages(), isNamed) })
 		}),
 		"ignored a heartbeat of term %d": fact(func(s *statement) bool {

@@ -79,7 +79,9 @@ func declines(step *view.Step) bool { return !casts(step) }
 
 // sendsRefusal reports whether raft has logged that it answers a request for a vote with a refusal.
 func sendsRefusal(step *view.Step) bool {
-	return hasEvent(step, func(e *view.Event) bool { return e.Kind == view.Raft && strings.Contains(e.Reason.String(), "] rejected Msg") })
+	return hasEvent(step, func(e *view.Event) bool {
+		return e.Kind == view.Raft && strings.Contains(e.Reason.String(), "] rejected Msg")
+	})
 }
 
 // wasLost reports whether a matching message was lost or dropped for the reason in argument i.
