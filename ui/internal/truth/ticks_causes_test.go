@@ -51,6 +51,17 @@ func tickLifeChecks() checks {
 				return isNamed && isUp(was) && was.Role == view.PreCandidate && now.Role == view.Follower && now.Lead == m.From
 			})
 		}),
+		"%v has applied entry %d (%s).": fact(func(s *statement) bool {
+			return s.inTick(func(e *view.Event, _ *view.Node) bool {
+				entry, _ := e.Subject.(*raftpb.Entry)
+				return e.Kind == view.ConfigChanged && e.Node == s.nodeID(0) && entry.Index == s.number(1)
+			})
+		}),
+	}.and(tickMessageChecks())
+}
+
+func tickMessageChecks() checks {
+	return checks{
 		"A MsgTimeoutNow of %v has made %v campaign. %s": fact(func(s *statement) bool {
 			return s.anyStepOfTick(s.nodeID(1), func(step *view.Step, was, now *view.Node) bool {
 				m := step.Message
@@ -67,12 +78,6 @@ func tickLifeChecks() checks {
 		"ignored a heartbeat of term %d": fact(func(s *statement) bool {
 			return s.tickDelivers(s.id, func(m *view.Message, was *view.Node) bool {
 				return isHeartbeatOf(m.From, m) && m.Term == s.number(0) && m.Term < was.Term
-			})
-		}),
-		"%v has applied entry %d (%s).": fact(func(s *statement) bool {
-			return s.inTick(func(e *view.Event, _ *view.Node) bool {
-				entry, _ := e.Subject.(*raftpb.Entry)
-				return e.Kind == view.ConfigChanged && e.Node == s.nodeID(0) && entry.Index == s.number(1)
 			})
 		}),
 	}
