@@ -85,7 +85,7 @@ func (s Subject) Caption(v Voice) Caption {
 
 // noWork returns the caption of an idle cluster.
 func (t teller) noWork() Caption {
-	if in := t.about.in; in.ShowsIdleHeartbeats(t.Arrival) {
+	if in := t.about.in; in.ShowsIdleHeartbeats(t.Arrival) && in.ownStep().Node == t.about.Node { // a pin can keep another node
 		return Caption{Topic: Idle, first: Sentences(t.idle(), t.sayStep(in.ownStep()))}
 	}
 	return Caption{Idle, t.idle(), cmp.Or(t.endOfRead(), t.News), ""}

@@ -101,7 +101,7 @@ func (w wires) drawArrow(c grid.Canvas, a lane) grid.Rect {
 	case !a.IsPast(w.Frame):
 		head = w.Moved(min(start, end), end)
 	case !a.isCause:
-		style, lossStyle = paint.Faint, paint.Faint
+		style, lossStyle = paint.Dim, paint.Dim
 	}
 	t.fill(0, 0, style, '├', '┤')
 	t.travelled(head, style, label)
