@@ -84,8 +84,8 @@ func TestTheLastMessagesAreDimAndKeepTheirRows(t *testing.T) {
 	rowOf := func(text string) int {
 		return slices.IndexFunc(strings.Split(usual(f), "\n"), func(row string) bool { return strings.Contains(row, text) })
 	}
-	faint, _, _ := strings.Cut(styled(paint.Faint, palette), "x")
-	column(t, Draw(f, 120, 36).Render(palette), regexp.QuoteMeta(faint)+`[│ ]*◀ n3: MsgApp x=1`)
+	dim, _, _ := strings.Cut(styled(paint.Dim, palette), "x")
+	column(t, Draw(f, 120, 36).Render(palette), regexp.QuoteMeta(dim)+`[│ ]*◀ n3: MsgApp x=1`)
 	after := rowOf("n3: MsgApp x=1")
 	for len(f.View().Messages) != 2 || f.View().Messages[0].To != 1 {
 		f.At--
