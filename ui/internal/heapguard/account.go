@@ -7,7 +7,7 @@ import (
 	"raftviz/cluster"
 )
 
-// Account counts what the commands of one guest have allocated. The guard's lock guards it.
+// Account counts what the commands of one guest have allocated. Guard.mu protects its maps.
 type Account struct {
 	guard *Guard
 	free  func()

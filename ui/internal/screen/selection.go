@@ -45,7 +45,7 @@ func (s *selection) showsOneNode() bool { return subject.ShowsOneNode(s.page) }
 // ShowPage shows a view, with the focus in its main pane. If zoom is set, that pane fills the view.
 func (s *selection) ShowPage(p frame.Page, zoom bool) { s.page, s.zoom, s.focus[p] = p, zoom, p.Main() }
 
-// ShowNamed shows the view with one of frame.ViewNames, like ShowPage. It does nothing for another name.
+// ShowNamed shows the view that has this name. It does nothing if the name is not in frame.ViewNames.
 func (s *selection) ShowNamed(name string, zoom bool) {
 	if s.setView(name) {
 		s.ShowPage(s.page, zoom)

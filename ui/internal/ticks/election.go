@@ -183,7 +183,8 @@ func (s *Summary) refusedVotes(r *Row) *say.Text {
 // isOutvoted reports whether refusals have made a candidate a follower of nobody.
 func (r *Row) isOutvoted() bool {
 	n := r.Now
-	return r.isEndedBy(view.Candidate, raftpb.MsgVoteResp) && !r.wentDown && n.Role == view.Follower && n.Vote == n.ID && n.Lead == 0
+	followsNobody := n.Role == view.Follower && n.Lead == 0
+	return r.isEndedBy(view.Candidate, raftpb.MsgVoteResp) && !r.wentDown && followsNobody && n.Vote == n.ID
 }
 
 func (s *Summary) newSplitVote() *say.Text {

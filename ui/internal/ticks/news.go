@@ -221,7 +221,8 @@ func (s *Summary) nearestTimeout() *say.Text {
 	ids := s.where(func(r *Row) bool {
 		n := r.Now
 		isKeptQuiet := r.ResetBy != nil && n.Lead != 0
-		return hasTimers(n) && !leads(n) && n.StalledTicks == 0 && WhyNoCampaign(n) == nil && !isKeptQuiet
+		hasRunningTimer := hasTimers(n) && !leads(n) && n.StalledTicks == 0
+		return hasRunningTimer && WhyNoCampaign(n) == nil && !isKeptQuiet
 	})
 	if ids == nil {
 		return nil
