@@ -78,7 +78,7 @@ func TestTheSessionsOfAGuestShareAQuota(t *testing.T) {
 func TestTheLargestFillFitsTheQuotaOfServe(t *testing.T) {
 	labtest.OnlyLong(t)
 	s := guestWith(t, disk.NewQuota(64<<20))
-	for _, line := range []string{"cluster nodes=9 snapshot=100000", "until leader != 0", "fill 110000", "settle", "expect all(nodes, .snapshot > 0)"} {
+	for _, line := range []string{"cluster nodes=9 snapshot=100000", "until leader != 0", "fill 110000", "settle", "expect all(1..9, node(#).snapshot > 0)"} {
 		mustDo(t, s, line)
 	}
 }

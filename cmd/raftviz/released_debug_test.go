@@ -3,6 +3,7 @@
 package main
 
 import (
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -69,10 +70,20 @@ func TestReleasedComparisonsThroughTheLogKeepTheirSteps(t *testing.T) {
 	if output, err := exec.Command("tar", "-C", dir, "-xzf", folder+"program.tar.gz").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, output)
 	}
+	fixSizeOfRequestIDs(t, dir+"/var/wait.go")
 	for _, release := range []string{"037236a7", "d031c00f"} {
 		run := exec.Command("raftviz", "debug", "--quiet", "--run", folder+release+".raft", dir+"/var", "--", "--snapshot", "10", "--forget")
 		if output, err := run.CombinedOutput(); err != nil || len(output) > 0 {
 			t.Errorf("%s: %v\n%s", release, err, output)
 		}
+	}
+}
+
+// fixSizeOfRequestIDs sets the highest bit of a small node's random IDs. gob encodes one in 256 of them a byte shorter, and
+// the state of a session covers the size of each entry that is no put.
+func fixSizeOfRequestIDs(t *testing.T, file string) {
+	source := strings.Replace(releasedText(t, "/", file), "rand.Uint64()", "rand.Uint64() | 1<<63", 1)
+	if err := os.WriteFile(file, []byte(source), 0o600); err != nil {
+		t.Fatal(err)
 	}
 }

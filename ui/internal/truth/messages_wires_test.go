@@ -45,6 +45,9 @@ var arrowType = regexp.MustCompile(`Msg\w+`)
 // its sender. It has arrived at the node behind the tip, or else has not arrived.
 func (s *statement) arrowsHaveEnded() bool {
 	return every(s.rowsWith("Msg"), func(row string) bool {
+		if strings.Contains(row, " client ") { // its words can name a message, and have their own checks
+			return true
+		}
 		cells := []rune(row)
 		tip := slices.IndexFunc(cells, func(r rune) bool { return strings.ContainsRune("◀▶✗", r) })
 		if tip < 0 || strings.Contains(row, "●") || !strings.ContainsAny(row, "├┤") {
@@ -60,6 +63,9 @@ func (s *statement) arrowsHaveEnded() bool {
 			}
 			return e.Kind == view.Delivered && max(s.lineOf(m.To)-tip, tip-s.lineOf(m.To)) == 1
 		})
+		if e == nil {
+			s.detail = "\nno message has ended as in " + row
+		}
 		return e != nil
 	})
 }

@@ -120,7 +120,22 @@ func (p ringPicture) isTrueEntry(n *view.Node, e *raftpb.Entry, drawn []string) 
 	if isTicked && !p.wasCommitted(e.Term, e.Index) {
 		return false
 	}
-	return drawn[2] == fmt.Sprint(e.Term) && isFilled == (e.Index <= n.Commit) && strings.Contains(p.f.Say(view.SayData(e)), content)
+	hasContent := strings.Contains(p.f.Say(view.SayData(e)), content) || endsEmptyRun(n.Log, e, content)
+	return drawn[2] == fmt.Sprint(e.Term) && isFilled == (e.Index <= n.Commit) && hasContent
+}
+
+// endsEmptyRun reports whether a content such as "×3" counts empty entries of one term, up to and including e.
+func endsEmptyRun(log *view.Log, e *raftpb.Entry, content string) bool {
+	var length uint64
+	if _, err := fmt.Sscanf(content, "×%d", &length); err != nil || length > e.Index {
+		return false
+	}
+	for back := range length {
+		if other := log.Entry(e.Index - back); other == nil || other.Term != e.Term || len(other.Data) > 0 {
+			return false
+		}
+	}
+	return true
 }
 
 var ringStore, ringPair = regexp.MustCompile(` kv ([^│┃╎╏]*)`), regexp.MustCompile(`(\w+)=(\w+) `)
@@ -204,7 +219,8 @@ func (p ringPicture) isRemovedByAnEntry(id view.NodeID) bool {
 
 var ringGauge = regexp.MustCompile(`(votes|acks) ([■□]+(?: & [■□]+)?)`)
 
-// hasTrueQuorum compares the votes with raft's own log. The answers of a leader are for an entry that it has not applied.
+// hasTrueQuorum compares the votes with raft's own log. The answers of a leader are for an entry that it has not committed,
+// or not yet applied.
 func (p ringPicture) hasTrueQuorum(n *view.Node, box grid.Rect) bool {
 	gauge := ringGauge.FindStringSubmatch(p.words(box))
 	if gauge == nil {
@@ -214,7 +230,7 @@ func (p ringPicture) hasTrueQuorum(n *view.Node, box grid.Rect) bool {
 		return n.Role != view.Follower && gauge[2] == squaresOf(n.Config, p.votesInRaftsLog(n.ID))
 	}
 	for _, index := range []uint64{n.Commit, firstOwnUncommitted(n)} {
-		if leads(n) && index > n.Applied && gauge[2] == squaresOf(n.Config, matchingUpTo(n, votersOf(n.Config), index)) {
+		if leads(n) && index > min(n.Commit, n.Applied) && gauge[2] == squaresOf(n.Config, matchingUpTo(n, votersOf(n.Config), index)) {
 			return true
 		}
 	}
