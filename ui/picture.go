@@ -68,4 +68,13 @@ func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withTe
 
 // CheckMarks draws each step of a lesson at 80×24, without a terminal. It returns an error for the first mark whose item is
 // not visible together with its text. The lesson must have passed its own Check.
-func CheckMarks(l *walkthrough.Lesson) (err error) { return withStatus(pictures.CheckMarks(l)) }
+func CheckMarks(l *walkthrough.Lesson) (err error) {
+	_, err = CheckPictures(l)
+	return err
+}
+
+// CheckPictures is like CheckMarks. It also returns a warning for each step whose picture lacks its ring, a crash or a cut.
+func CheckPictures(l *walkthrough.Lesson) (warnings []error, err error) {
+	warnings, err = pictures.Check(l)
+	return warnings, withStatus(err)
+}

@@ -129,12 +129,12 @@ func (l *Lesson) In(language string) *Lesson {
 	return other
 }
 
-// conditions returns the conditions of the options of the step's question, nil without a question.
+// conditions returns the IDs of the options of the step's question, nil without a question.
 func (s *Step) conditions() []string {
 	if s.Question == nil {
 		return nil
 	}
-	return say.Each(s.Question.Options, func(o Option) string { return o.Right })
+	return say.Each(s.Question.Options, Option.ID)
 }
 
 // Open returns the lesson with this name and the course, or the lesson in the file with this name and no course.

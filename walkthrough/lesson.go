@@ -62,10 +62,15 @@ type Step struct {
 	Looks Look
 	// HidesOutput is set if the screen leaves out what the commands print.
 	HidesOutput bool
+	// ShowsControls is set if the step is about the header, the tabs or the timeline, so that its slide has them.
+	ShowsControls bool
 	// setup is the number of Lines above setupMark.
 	setup   int
 	folding folding
 }
+
+// HasResult reports whether the step has a second state: after its commands have run, or with the answer to its question.
+func (s *Step) HasResult() bool { return len(s.Lines) > 0 || s.Question != nil }
 
 // setupMark is the line that ends the commands which set up the situation of a step.
 const setupMark = "---"

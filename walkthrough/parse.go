@@ -187,7 +187,7 @@ func (p *parser) endStep() {
 		return
 	}
 	s.Notes, p.comments = strings.Join(p.comments, "\n"), nil
-	if s.Question != nil && len(s.Lines) == 0 {
+	if s.Question != nil && s.Question.hasConditions() && len(s.Lines) == 0 {
 		p.wrong(s.Question.Line, say.Errorf("the step has a question, but no commands that show the answer"))
 	}
 	p.wrong(s.Line, s.checkDetail())
@@ -332,6 +332,10 @@ func (s *Step) set(option string) (err error) {
 		s.HidesOutput = true
 		return nil
 	}
+	if option == "controls=show" {
+		s.ShowsControls = true
+		return nil
+	}
 	value, ok := strings.CutPrefix(option, "commands=")
 	if !ok {
 		return s.Looks.set(option)
@@ -360,7 +364,7 @@ func (l *Look) set(option string) (err error) {
 	case key == "show":
 		l.Detail, err = detailOf(value)
 	default:
-		return say.Errorf("unexpected %q; allowed after \"raft\" and \"question\" are view=NAME, node=N, show=PART and zoom, and after \"raft\" also commands=show|fold and output=hide", excerpt(option))
+		return say.Errorf("unexpected %q; allowed after \"raft\" and \"question\" are view=NAME, node=N, show=PART and zoom, and after \"raft\" also commands=show|fold, controls=show and output=hide", excerpt(option))
 	}
 	return err
 }

@@ -40,10 +40,36 @@ type Question struct {
 // Option is a possible answer to a question.
 type Option struct {
 	Text []Span
-	// Right is a condition. The option is right if the condition holds after the commands.
+	// Right is a condition. The option is right if the condition holds after the commands. It is "" for a plain option.
 	Right string
 	// WhyNot explains to a reader who chose this option why it is wrong. It may be empty.
 	WhyNot []Span
+	// isChecked is set for a plain option that the author has marked as right.
+	isChecked bool
+}
+
+// ID identifies the option in a Progress. It is its condition, or the text of a plain option.
+func (o Option) ID() string {
+	if o.Right == "" {
+		return plain(o.Text)
+	}
+	return o.Right
+}
+
+// holds reports whether the option is right in v.
+func (o Option) holds(v *view.View) (bool, error) {
+	if o.Right == "" {
+		return o.isChecked, nil
+	}
+	c, err := condition.Compile(o.Right)
+	if err != nil {
+		return false, err // cannot happen, because Parse has compiled it
+	}
+	return c.Holds(v)
+}
+
+func (q *Question) hasConditions() bool {
+	return slices.ContainsFunc(q.Options, func(o Option) bool { return o.Right != "" })
 }
 
 // MaxOptions is the maximum number of options, because the user chooses one with a digit key.
@@ -57,15 +83,11 @@ const conditionMark, wideConditionMark = " :: ", "：："
 func (q *Question) Answer(v *view.View) (int, error) {
 	right := -1
 	for i, o := range q.Options {
-		c, err := condition.Compile(o.Right)
-		if err != nil {
-			return 0, err // cannot happen, because Parse has compiled it
-		}
-		switch holds, err := c.Holds(v); {
+		switch holds, err := o.holds(v); {
 		case err != nil:
 			return 0, say.Errorf("option %q: %w: %s", plain(o.Text), err, o.Right)
 		case holds && right >= 0:
-			return 0, say.Errorf("two options are right: %s, %s; exactly one must be right", q.Options[right].Right, o.Right)
+			return 0, say.Errorf("two options are right: %s, %s; exactly one must be right", q.Options[right].ID(), o.ID())
 		case holds:
 			right = i
 		}
@@ -109,7 +131,7 @@ func (l *Lesson) shuffle(seed int) {
 			continue
 		}
 		random := func(o Option) []byte {
-			sum := sha256.Sum256(fmt.Append(nil, seed, cmp.Or(l.sharedAs, l.Name), l.StoredNumber(i), o.Right))
+			sum := sha256.Sum256(fmt.Append(nil, seed, cmp.Or(l.sharedAs, l.Name), l.StoredNumber(i), o.ID()))
 			return sum[:]
 		}
 		slices.SortFunc(s.Question.Options, func(a, b Option) int { return bytes.Compare(random(a), random(b)) })
@@ -166,7 +188,7 @@ func (s *Step) givesAway() error {
 	for _, o := range s.Question.Options {
 		for part := range strings.SplitSeq(o.Right, "&&") {
 			part = strings.TrimSpace(part)
-			if parts[part] < len(s.Question.Options) && contains(seen, part) {
+			if part != "" && parts[part] < len(s.Question.Options) && contains(seen, part) {
 				return command.NewUnmet("question", say.Errorf("readers see the condition of an option before they answer: %s", part), plain(s.Question.Text))
 			}
 		}
@@ -212,6 +234,7 @@ func (p *parser) question(source string, line int) *Question {
 	if n := len(q.Options); n < 2 || n > MaxOptions {
 		p.wrong(line, say.Errorf("the question has %d options; allowed are 2-%d, each a line: - TEXT :: CONDITION", n, MaxOptions))
 	}
+	p.wrong(line, q.checkPlainOptions())
 	var err error
 	if q.Text, err = paragraph(strings.Join(asked, "\n")); err != nil {
 		p.wrong(line, say.Errorf("the text above the options: %w", err))
@@ -227,23 +250,39 @@ func (p *parser) question(source string, line int) *Question {
 	return q
 }
 
-// option reads an option, "TEXT :: CONDITION", and adds it to q.
+// checkPlainOptions returns an error if a question without conditions has not exactly one checked option.
+func (q *Question) checkPlainOptions() error {
+	checked := slices.DeleteFunc(slices.Clone(q.Options), func(o Option) bool { return !o.isChecked })
+	if q.hasConditions() || len(checked) == 1 || len(q.Options) < 2 {
+		return nil
+	}
+	return say.Errorf("%d options are marked as right; write exactly one as - [x] TEXT, or each as - TEXT :: CONDITION", len(checked))
+}
+
+// checkbox matches the box before a plain option.
+var checkbox = regexp.MustCompile(`^\[([ xX])\] +`)
+
+// option reads an option, and adds it to q. It is "TEXT :: CONDITION", or a plain one: "TEXT" or "[x] TEXT".
 func (p *parser) option(q *Question, source string, line int) {
 	mark := conditionMark
 	if !strings.Contains(source, mark) {
 		mark = wideConditionMark
 	}
-	at := strings.LastIndex(source, mark)
-	if at < 0 {
+	var o Option
+	switch at, box := strings.LastIndex(source, mark), checkbox.FindStringSubmatch(source); {
+	case at >= 0:
+		source, o.Right = source[:at], strings.TrimSpace(source[at+len(mark):])
+		_, err := condition.Compile(o.Right)
+		p.wrong(line, err)
+	case box != nil:
+		source, o.isChecked = source[len(box[0]):], box[1] != " "
+	case strings.Contains(source, "::"): // readers would see the condition
 		p.wrong(line, say.Errorf("the option has no condition; write - TEXT :: CONDITION"))
 		return
 	}
-	right := strings.TrimSpace(source[at+len(mark):])
-	_, err := condition.Compile(right)
-	p.wrong(line, err)
-	text, err := paragraph(source[:at])
-	if err != nil {
+	var err error
+	if o.Text, err = paragraph(source); err != nil {
 		p.wrong(line, say.Errorf("the option: %w", err))
 	}
-	q.Options = append(q.Options, Option{Text: text, Right: right})
+	q.Options = append(q.Options, o)
 }

@@ -32,6 +32,8 @@ type Standing struct {
 	Broken string
 	// Script has a line for each command of the moves, once they have reached the goal.
 	Script string
+	// IsUndone is set if the goal was Reached, but does not hold after further moves.
+	IsUndone bool
 }
 
 // Begin starts an attempt at the shown step of a session. It ends the attempt before it.
@@ -58,6 +60,8 @@ func (a *Attempt) Standing() Standing {
 	s.Newest = a.on.Lab().Len() - 1
 	p.forgetAfter(s.Newest)
 	s.Reached, s.Broken, s.Faults = p.reached(), p.broken, faultsIn(moves)
+	hasMovedOn := s.Reached && len(moves) > 0 && moves[len(moves)-1].First > p.decidedAt
+	s.IsUndone = hasMovedOn && !p.stillHolds(a.on.Lab(), s.Newest)
 	var lines []string
 	if s.Reached {
 		moves = slices.DeleteFunc(moves, func(m session.Move) bool { return m.First > p.decidedAt })

@@ -58,6 +58,14 @@ func stepCheckFrom(start int, c command.Command) func(*cluster.Lab, int) (bool, 
 
 func (p *progress) reached() bool { return p.decidedAt != never && p.broken == "" }
 
+// stillHolds reports whether all checks hold at a step after the goal was reached.
+func (p *progress) stillHolds(lab *cluster.Lab, step int) bool {
+	return !slices.ContainsFunc(p.checks, func(c check) bool {
+		holds, err := c.see(lab, step)
+		return !holds || err != nil
+	})
+}
+
 // forgetAfter forgets the steps that the student has taken back.
 func (p *progress) forgetAfter(step int) {
 	if p.decidedAt > step {

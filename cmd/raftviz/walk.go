@@ -16,6 +16,7 @@ import (
 	"raftviz/cluster/report"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/cmd/raftviz/internal/draft"
 	"raftviz/ui"
 	"raftviz/ui/lang"
 	"raftviz/ui/views/lesson"
@@ -176,8 +177,9 @@ func checkLessons(ctx context.Context, paths []string) error {
 		}
 		for _, l := range ls {
 			right, err := l.Answers(ctx)
+			var ofPictures []error
 			if err == nil {
-				err = ui.CheckMarks(l)
+				ofPictures, err = ui.CheckPictures(l)
 			}
 			switch {
 			case ctx.Err() != nil && len(wrong) == 0:
@@ -189,7 +191,7 @@ func checkLessons(ctx context.Context, paths []string) error {
 			default:
 				fmt.Printf("%s: correct; %s\n", say.Printable(l.File), partsOf(l))
 				warnOfEncoding(l.File)
-				for _, fault := range append(lesson.Faults(l), explainedAsWrong(l, right)...) {
+				for _, fault := range slices.Concat(lesson.Faults(l), explainedAsWrong(l, right), ofPictures) {
 					fmt.Fprintln(os.Stderr, say.Printable(fmt.Sprint(fault))) // a warning
 				}
 			}
@@ -261,28 +263,52 @@ func newWalkNew(in lang.Language) *cobra.Command {
 		Long: in.T("raftviz walk new writes a small example lesson into a new file. Change it into your own lesson: see\n" +
 			"docs/lessons.md."),
 		Args: oneArgument(1, "files", "walk new FILE.md"),
-		RunE: func(_ *cobra.Command, args []string) error {
-			if err := writeLesson(args[0], in, from); err != nil {
+		RunE: func(c *cobra.Command, args []string) error {
+			if err := writeLesson(c.Context(), args[0], in, from); err != nil {
 				return err
 			}
 			fmt.Printf("%s is a lesson; raftviz walk %s opens it, raftviz walk check %s runs it\n", args[0], args[0], args[0])
 			return nil
 		},
 	}
-	c.Flags().StringVar(&from, "from", "", in.T("write the lesson `NAME` of the course instead of the example"))
+	c.Flags().StringVar(&from, "from", "", in.T("begin with `NAME|SESSION`: a lesson of the course, or a file that :save has written"))
 	return c
 }
 
-// writeLesson writes a lesson of the course into a new file, or the example if name is "".
-func writeLesson(file string, in lang.Language, name string) error {
+// writeLesson writes a lesson of the course or the draft for a session into a new file. It writes the example if name is "".
+func writeLesson(ctx context.Context, file string, in lang.Language, name string) error {
 	if name == "" {
 		return walkthrough.WriteTemplate(file)
+	}
+	if isSession(in, name) {
+		return writeDraft(ctx, file, in, name)
 	}
 	_, l, err := walkthrough.FindOwn(in.Code(), name, nil)
 	if err != nil {
 		return err
 	}
 	return disk.CreateOutput(file, []byte(l.Source()))
+}
+
+// isSession reports whether a name is meant as a file. The name or the number of a lesson is not.
+func isSession(in lang.Language, name string) bool {
+	info, err := os.Stat(name)
+	isFile := err == nil && !info.IsDir()
+	return walkthrough.OwnLesson(in.Code(), name) == nil && (isFile || strings.HasSuffix(name, ".raft"))
+}
+
+func writeDraft(ctx context.Context, file string, in lang.Language, session string) error {
+	s, err := script.Open(session, nil)
+	if err != nil {
+		return err
+	}
+	ctx, stop := untilInterrupted(ctx)
+	defer stop()
+	text, err := draft.Write(ctx, in, s)
+	if err != nil {
+		return err
+	}
+	return disk.CreateOutput(file, []byte(text))
 }
 
 func newWalkExport(in lang.Language) *cobra.Command {

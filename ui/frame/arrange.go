@@ -133,7 +133,7 @@ const (
 // arrangeReady shows the fields of a Ready, and below them the calls that process it. A large screen has
 // the nodes and their messages above them.
 func arrangeReady(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
-	if rows, _ := fewestRows(body.W, max(n.nodes, 1)); body.H >= largePage && n.nodes > 0 && rows == 1 {
+	if rows, _ := fewestRows(body.W, max(n.nodes, 1)); body.H >= largePage && n.nodes > 0 && rows == 1 && !n.hasRing {
 		panes[NodesPane], body = above(body, clusterRows)
 		panes[MessagesPane], body = above(body, clusterRows)
 	}
@@ -165,7 +165,7 @@ func (s *Screen) clusterAbove(body grid.Rect, panes *[Panes]grid.Rect) grid.Rect
 	rows, _ := fewestRows(body.W, max(s.Nodes, 1))
 	isDetail := s.Page == LogsPage || s.Page == ProgressPage || s.Page == KeyValuePage
 	if !isDetail || !s.LessonDetail.HasReady() || s.isRecording() || body.H-rows*voteBoxHeight < minDetail {
-		return s.boxesAbove(body, NoPane, panes)
+		return body
 	}
 	box, arrows := voteBoxHeight, 0
 	spare := body.H - s.needs().detail - narratorRows
@@ -189,34 +189,6 @@ func (s *Screen) clusterAbove(body grid.Rect, panes *[Panes]grid.Rect) grid.Rect
 	panes[MessagesPane], body = above(body, arrows)
 	return body
 }
-
-// boxesAbove keeps the nodes in sight while a lesson is presented, if the view can spare the rows and lacks them. It returns
-// the rest of the view.
-func (s *Screen) boxesAbove(body grid.Rect, zoom Pane, panes *[Panes]grid.Rect) grid.Rect {
-	if !s.Presented || zoom == NodesPane {
-		return body
-	}
-	var own [Panes]grid.Rect
-	if zoom == NoPane {
-		s.arrangement()(body, s.needs(), &own)
-	}
-	rows, _ := fewestRows(body.W, max(s.Nodes, 1))
-	box, arrows, least := usualBoxHeight, 0, minBelowBoxes
-	if !s.LessonDetail.HasReady() { // the boxes and the logs have less to show
-		box, arrows, least = voteBoxHeight, lowMessages, littlePage
-	}
-	if !own[NodesPane].Empty() || body.H-rows*box-arrows < least {
-		return body
-	}
-	panes[NodesPane], body = above(body, rows*box)
-	if arrows > 0 {
-		panes[MessagesPane], body = above(body, arrows)
-	}
-	return body
-}
-
-// minBelowBoxes is the height that any view keeps below the nodes of a presented lesson.
-const minBelowBoxes = 28
 
 // Heights of the panes of the progress view, if they are below one another.
 const (
@@ -306,14 +278,18 @@ func LessonWidth(width int) (columns int, beside bool) {
 	return min(max(width-FullWidth, narrowLesson), wideLesson), true
 }
 
-// lesson divides the space between a lesson's text and the view. On a wide screen, they are side by
-// side. Otherwise, the text is above the view. It gets the rows that it needs, but leaves at least
-// minView rows for the view, or half of a small screen.
-func lesson(body grid.Rect, rows int) (text, rest grid.Rect) {
-	if columns, left := LessonWidth(body.W); left {
+// hasTextAbove reports whether the screen has a lesson whose text is not beside the view.
+func (s *Screen) hasTextAbove() bool {
+	return s.Lesson > 0 && (s.W < minBeside || s.Presented || s.Slide.HidesText)
+}
+
+// placeText divides the space between a lesson's text and the view. A text above the view gets the rows that it needs, but
+// leaves at least minView rows, or half of a small screen.
+func (s *Screen) placeText(body grid.Rect) (text, rest grid.Rect) {
+	if columns, _ := LessonWidth(body.W); !s.hasTextAbove() {
 		return beside(body, columns)
 	}
-	return above(body, min(rows, max(body.H-minView, body.H/2)))
+	return above(body, min(s.Lesson, max(body.H-minView, body.H/2)))
 }
 
 // minPage is the height that most views need to show more than their main pane.

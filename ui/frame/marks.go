@@ -69,6 +69,9 @@ func (f *Frame) names(m walkthrough.Mark, item Item) bool {
 
 // messageType returns the type of the message that an item stands for, "" if it is not known.
 func (f *Frame) messageType(item Item) string {
+	if item.Name != "" { // the message has ended
+		return item.Name
+	}
 	var candidates []*view.Message
 	for _, at := range []int{item.Step, f.At} {
 		s := f.Step(min(max(at, f.Oldest), f.Newest))

@@ -57,7 +57,7 @@ type needs struct {
 	marksMessages          bool
 	needsReady             bool
 	hasTick, hasTimers     bool
-	runsProgram            bool
+	runsProgram, hasRing   bool
 	compared               int
 	lessonDetail           walkthrough.Detail
 }
@@ -68,7 +68,7 @@ func (s *Screen) needs() needs {
 	n.runsProgram, n.compared = s.Kind == view.SteppedProgram, s.Compared
 	n.hasTimers = s.hasTimers()
 	n.hasTick = s.HasTick && !n.hasTimers
-	n.belowLesson = n.hasLesson && s.W < minBeside
+	n.belowLesson = s.hasTextAbove()
 	if s.Page == ProgressPage && s.W < FullWidth {
 		n.detail += wrappedFacts
 	}

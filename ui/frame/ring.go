@@ -62,7 +62,7 @@ func (s *Screen) ringPlans(body grid.Rect) (plans []ringPlan) {
 	alone := s.ringAbove(body, 0)
 	flat := alone
 	flat.allowsFlat = true
-	if s.Zoom == NodesPane || !s.LessonDetail.HasReady() {
+	if s.Zoom == NodesPane || !s.LessonDetail.HasReady() || s.Slide.IsRingAlone {
 		return []ringPlan{alone, flat}
 	}
 	if body.W >= minLoopWidth && body.H >= minSideHeight {
@@ -156,4 +156,41 @@ func (l *Layout) placeDetail(s *Screen, p ringPlan) {
 		rows = laneRows
 	}
 	l.Panes[FieldsPane], l.Panes[calls] = above(room, min(max(room.H-rows, partRows+1), spacedParts))
+}
+
+// Sizes of a slide that has the ring together with another view.
+const (
+	usualRingHeight  = 12 // three rows of boxes that have the log and the store
+	minViewBelowRing = 14
+	minRingBeside    = 72
+)
+
+// placeRingWithView puts the ring beside or above the view of a slide, and reports whether there is room for both.
+func (l *Layout) placeRingWithView(s *Screen, body grid.Rect) bool {
+	zoomsCluster := s.Zoom == NodesPane || s.Zoom == MessagesPane
+	if s.Page == ClusterPage || s.Ring.Nodes == 0 || zoomsCluster {
+		return false
+	}
+	var p ringPlan
+	if width := min(body.W/2, body.W-gap-FullWidth); width >= minRingBeside {
+		p.ring, body = beside(body, width)
+	} else {
+		p.ring, body = above(body, max(body.H*2/5, usualRingHeight))
+	}
+	if body.H < minViewBelowRing || !p.fits(s) {
+		return false
+	}
+	l.Ring, l.Panes[NodesPane], l.Panes[MessagesPane] = p.spec(s), p.ring, p.ring
+	if s.Zoom == NoPane {
+		n := s.needs()
+		n.hasRing = true
+		s.arrangement()(body, n, &l.Panes)
+	} else {
+		l.Panes[s.Zoom] = body
+	}
+	if s.Places {
+		l.addPlaces(s.Zoom)
+	}
+	l.raiseStatus(s.Status)
+	return true
 }

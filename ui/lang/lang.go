@@ -13,6 +13,7 @@ import (
 	"cmp"
 	_ "embed"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -176,7 +177,9 @@ func (l Language) Within(context, text string) string {
 
 // F is fmt.Sprintf with a translated format. It also translates the arguments that can be
 // translated, such as texts and errors of package say.
-func (l Language) F(format string, args ...any) string { return l.printer().Sprintf(format, args...) }
+func (l Language) F(format string, args ...any) string {
+	return l.closeGaps(l.printer().Sprintf(format, args...))
+}
 
 // Plural returns the text one if n is 1, and otherwise the text with the format many: "2 steps".
 func (l Language) Plural(n int, one, many string) string {
@@ -193,7 +196,17 @@ func (l Language) Folding(v *view.View) Language {
 }
 
 // Say returns the translated text of a value, such as an event or an error. It returns "" for nil.
-func (l Language) Say(value any) string { return l.printer().Say(value) }
+func (l Language) Say(value any) string { return l.closeGaps(l.printer().Say(value)) }
+
+// gapAfterBracket matches the blank that a Chinese format has after an argument, if that ends in a full-width bracket.
+var gapAfterBracket = regexp.MustCompile(`） (\p{Han})`)
+
+func (l Language) closeGaps(text string) string {
+	if l.code != Chinese.code || !strings.Contains(text, "） ") {
+		return text
+	}
+	return gapAfterBracket.ReplaceAllString(text, "）$1")
+}
 
 // printer returns the printer of package say for the language and its names.
 func (l Language) printer() say.Printer {

@@ -8,7 +8,7 @@ import (
 )
 
 func TestChineseHasOneWordForQuorum(t *testing.T) {
-	others := regexp.MustCompile(`多数派|多数成员|法定|仲裁|\p{Han} quorum[^/]|\bquorum \p{Han}`)
+	others := regexp.MustCompile(`多数节点|多数成员|法定|仲裁|\p{Han} quorum[^/]|\bquorum \p{Han}`)
 	lessons, _ := filepath.Glob("../../walkthrough/course/zh/*.md")
 	if len(lessons) == 0 {
 		t.Fatal("the course was not found")
@@ -16,7 +16,7 @@ func TestChineseHasOneWordForQuorum(t *testing.T) {
 	for _, file := range append(lessons, "zh_CN.po") {
 		text, err := os.ReadFile(file)
 		if found := others.FindAll(text, -1); err != nil || found != nil {
-			t.Errorf("%s has %q, want 多数节点 (%v)", file, found, err)
+			t.Errorf("%s has %q, want 多数派 (%v)", file, found, err)
 		}
 	}
 }

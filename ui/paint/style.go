@@ -45,6 +45,8 @@ const (
 	Command
 	// Cursor is for the cell under the text cursor.
 	Cursor
+	// marker is the result of Mark.
+	marker
 	// These are the results of Filled.
 	filledInk
 	filledAccent
@@ -74,6 +76,15 @@ func Filled(s grid.Style) grid.Style {
 		return filledBad
 	}
 	return filledInk
+}
+
+// Mark returns the style that replaces s where a lesson points: that of a highlighter pen. The colour of a term and the fill
+// of a role or a verdict stay, because they have a meaning.
+func Mark(s grid.Style) grid.Style {
+	if own := s &^ grid.Highlight; own != filledInk && own < filledGood {
+		s = marker
+	}
+	return s | grid.Highlight
 }
 
 // Changed is the style for a value that the shown step has changed.

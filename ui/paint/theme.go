@@ -193,6 +193,7 @@ func (b *background) look(c colors) *grid.Look {
 		Snapshot:     {Fg: c.snapshot},
 		Command:      {Fg: c.command},
 		Cursor:       {Invert: true},
+		marker:       {Fg: dark.onTerm, Bg: markerYellow, Bold: true},
 
 		filledInk:       filled(grid.Color{}),
 		filledAccent:    filled(c.accent),
@@ -208,6 +209,8 @@ func (b *background) look(c colors) *grid.Look {
 	return &grid.Look{Paper: b.paper, Ink: b.ink, Selection: b.selection, Specs: specs}
 }
 
+var markerYellow = grid.Color{Hex: "#fff200", ANSI: 11}
+
 func filled(c grid.Color) grid.Spec { return grid.Spec{Fg: c, Bold: true, Invert: true} }
 
 // plain returns a look without colours. The most important text is bold, the least
@@ -218,7 +221,7 @@ func (b *background) plain() *grid.Look {
 		Dim: faint, Faint: faint, Heartbeat: faint,
 		Strong: bold, Title: bold, AccentStrong: bold, Key: bold, Leader: bold, Candidate: bold,
 		Warn: {Underline: true}, Bad: {Bold: true, Underline: true},
-		Cursor: {Invert: true},
+		Cursor: {Invert: true}, marker: bold,
 	}
 	specs = append(specs, filled(grid.Color{}))
 	for range firstTerm - filledAccent { // the leader stays the strongest sign

@@ -37,9 +37,12 @@ func drawAside(f *frame.Frame, c grid.Canvas) {
 	}
 }
 
+// missesRing reports whether the row of boxes must say why it stands for the ring. A lesson needs that row for its messages.
+func missesRing(f *frame.Frame) bool { return wantsRing(f) && f.Lesson == nil }
+
 // remarkRows returns the number of rows that drawRemarks needs.
 func remarkRows(f *frame.Frame) (rows int) {
-	if wantsRing(f) {
+	if missesRing(f) {
 		rows++
 	}
 	if members := nodestate.MembersOf(f); members.Matter() {
@@ -51,7 +54,7 @@ func remarkRows(f *frame.Frame) (rows int) {
 // drawRemarks says below the row of boxes why it stands for the ring, and who the members are.
 func drawRemarks(f *frame.Frame, c grid.Canvas) {
 	y := 0
-	if wantsRing(f) {
+	if missesRing(f) {
 		c.Within(1, y, c.W()-1, paint.Dim, ringview.WhyNoRoom(f))
 		y++
 	}

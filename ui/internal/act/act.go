@@ -128,6 +128,7 @@ const (
 	LessonChecks      name = "lesson-checks"
 	LessonReadOn      name = "lesson-read-on"
 	LessonReadBack    name = "lesson-read-back"
+	LessonText        name = "lesson-text"
 	LessonHint        name = "lesson-hint"
 	LessonAgain       name = "lesson-again"
 	LessonSolution    name = "lesson-solution"

@@ -103,7 +103,7 @@ func (f *follows) Start(m *screen.Model, _ []string) {
 	f.screen, f.all[m] = m, f
 	m.Restrict(act.Step, f.whyOwnerSteps)
 	m.Restrict(act.Play, f.whyOwnerSteps)
-	m.Supply(act.Try, f.tryIt)
+	m.Supply(act.Try, f.tryIt, whyNoTry)
 	f.take(m, f.seen)
 	f.await(m, 0)
 }
@@ -161,7 +161,7 @@ func (f *follows) takeLesson(m *screen.Model) {
 	case f.walk == nil || f.walk.Lesson.Key() != lesson.Key():
 		f.beginLesson(m, lesson.In(m.Code()))
 	}
-	f.walk.Follow(f.seen.Position, f.seen.pending, f.seen.done)
+	f.walk.Follow(f.seen.Position, f.seen.pending, f.seen.pageSince, f.seen.done)
 	f.walk.Attempt = f.seen.attempt
 }
 

@@ -119,7 +119,9 @@ func (g *guest) Palette(theme string) *grid.Palette {
 
 // Rights gives a guest few and still pictures, because one server draws the screens of all guests.
 func (g *guest) Rights() screen.Rights {
-	return screen.Rights{InClass: true, GetsNoSolutions: g.hall.withholds.Load(), ShortestPicture: 4 * player.Frame, Screens: 6}
+	return screen.Rights{
+		InClass: true, GetsNoSolutions: g.hall.withholds.Load(), OpenVote: g.hall.openVote(), ShortestPicture: 4 * player.Frame, Screens: 6,
+	}
 }
 
 func (g *guest) NewSession(screen.Options) *session.Session {
@@ -167,6 +169,7 @@ func (g *guest) Updated(s *screen.Screens, msg tea.Msg) tea.Cmd {
 		return nil
 	}
 	g.watch(class)
+	g.noteNewRound(class)
 	g.announceQuestion(class, s.Top())
 	return class.TakeCmds() // it also follows while another screen covers it
 }
@@ -206,8 +209,11 @@ func (g *guest) Show(m *screen.Model, f *frame.Frame) {
 	if !following {
 		return
 	}
-	if w := m.Mode().Lesson(); w != nil && w.ShowsResult() {
-		g.hall.addVotes(f.Lesson, w)
+	if w := m.Mode().Lesson(); w != nil {
+		f.Lesson.ShowsVotes = g.following[m].seen.ballot.shown == askedIn(w)
+		if w.ShowsResult() || f.Lesson.ShowsVotes {
+			g.hall.addVotes(f.Lesson, w)
+		}
 	}
 	if f.Status == (frame.Status{}) {
 		f.Status = frame.Status{Explains: true, Note: g.note(m)}

@@ -17,7 +17,6 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster/say"
-	"raftviz/ui/frame"
 	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/handin"
 	"raftviz/ui/internal/heapguard"
@@ -40,6 +39,8 @@ type Hall struct {
 	withholds atomic.Bool
 	// stage is what the presenter shows, nil without a presenter.
 	stage published[*stage]
+	// voting is the question of the presenter that is open.
+	voting published[screen.Vote]
 	// changes is the number of votes, arrivals and departures so far.
 	changes published[int]
 	// warning is a problem of the server that the teacher must solve, nil for none.
@@ -134,42 +135,6 @@ func (h *Hall) students() int {
 
 // Presented reports whether the hall has a presenter.
 func (h *Hall) Presented() bool { return h.stage.get() != nil }
-
-// vote sets the answer of a guest to a question.
-func (h *Hall) vote(q asked, g *guest, option int) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	if h.votes[q] == nil {
-		h.votes[q] = map[*guest]int{}
-	}
-	h.votes[q][g] = option
-	h.changes.set(h.changes.get() + 1)
-}
-
-// count returns how many guests have chosen each option of a question, and the number of guests. It leaves out those who
-// are not connected. So a person who connects again without their code has only one vote.
-func (h *Hall) count(q asked, options int) (votes []int, guests int) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	votes = make([]int, options)
-	for _, s := range h.seats {
-		if !s.Connected() {
-			continue
-		}
-		guests++
-		if option := h.votes[q][s.guest]; option > 0 {
-			votes[option-1]++
-		}
-	}
-	return votes, guests
-}
-
-// addVotes adds the votes for the question of a lesson's step, if it has one.
-func (h *Hall) addVotes(shown *frame.Lesson, w *walk.Walk) {
-	if q := w.Question(); q != nil {
-		shown.Votes, shown.Voters = h.count(askedIn(w), len(q.Options))
-	}
-}
 
 // changed makes the presenter's screen show who is connected.
 func (h *Hall) changed() {

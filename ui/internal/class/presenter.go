@@ -22,6 +22,7 @@ type presenter struct {
 	following followers
 	// pictureWaits is set while a timer runs after which the class gets the next picture.
 	pictureWaits bool
+	ballot       ballot
 }
 
 // Presenter returns the role of the user who presents to the guests of a hall.
@@ -60,6 +61,7 @@ func (p *presenter) Show(m *screen.Model, f *frame.Frame) {
 	m.Mode().Show(m, f)
 	if w := m.Mode().Lesson(); w != nil {
 		p.hall.addVotes(f.Lesson, w)
+		f.Lesson.ShowsVotes, f.Lesson.VotesKey = p.ballot.shown == askedIn(w), m.KeyOf(act.Class)
 		p.hall.addSolvers(f.Lesson, w)
 	}
 }
@@ -106,7 +108,7 @@ func (p *presenter) classItems(m *screen.Model) (items []screen.Item) {
 		}
 		items = append(items, screen.Item{Does: does, Act: func(*screen.Model) { f.toClass = !f.toClass }})
 	}
-	items = append(items, p.solutionItems(m)...)
+	items = slices.Concat(items, p.voteItems(m), p.solutionItems(m))
 	connected := p.hall.students()
 	p.hall.mu.Lock()
 	defer p.hall.mu.Unlock()
@@ -138,6 +140,7 @@ func (p *presenter) followStudent(g *guest, seen *stage) screen.Options {
 // Updated shows the visible screen to the class. It returns a command if the class must wait for it.
 func (p *presenter) Updated(s *screen.Screens, msg tea.Msg) tea.Cmd {
 	p.hall.withholds.Store(slices.ContainsFunc(s.All(), withholds))
+	p.hall.voting.set(p.voteIn(s.All()))
 	now, ok := stageOf(s.Top(), p.following[s.Top()])
 	if !ok {
 		return nil
@@ -150,6 +153,7 @@ func (p *presenter) Updated(s *screen.Screens, msg tea.Msg) tea.Cmd {
 			now.motion = s.Top().Motion()
 		}
 	}
+	now.ballot = p.ballot
 	now.publish(&p.hall.stage)
 	return nil
 }

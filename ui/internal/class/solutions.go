@@ -64,8 +64,9 @@ func (p *presenter) solutionItems(m *screen.Model) (items []screen.Item) {
 			continue
 		}
 		items = append(items, screen.Item{
-			Does: m.F("show everybody the solution of student %d", s.student), About: m.Plural(s.moves, "1 move", "%d moves"),
-			Act: func(m *screen.Model) { m.Mode().PlayMoves(m, s.script, s.student) },
+			Does:  m.F("show everybody the solution of student %d", s.student),
+			About: m.F("%s; whoever has not solved it is marked “saw the solution”", m.Plural(s.moves, "1 move", "%d moves")),
+			Act:   func(m *screen.Model) { m.Mode().PlayMoves(m, s.script, s.student) },
 		})
 	}
 	return items

@@ -37,6 +37,9 @@ type scenery struct {
 	// news is the result of Mode.News. motion is that of the frame, if the class is small enough to see things move.
 	news   int
 	motion float64
+	// pageSince is the result of Walk.Since.
+	pageSince int
+	ballot    ballot
 }
 
 // stageOf returns what a screen shows to others. f is its mode if it follows another screen, else nil. ok is false if the
@@ -48,7 +51,7 @@ func stageOf(m *screen.Model, f *follows) (now stage, ok bool) {
 	now.commands = m.State().Commands
 	if w := m.Mode().Lesson(); w != nil {
 		now.lesson, now.Position, now.pending, now.done = w.Lesson, w.Position, w.Pending, w.Done
-		now.attempt = w.Attempt
+		now.attempt, now.pageSince = w.Attempt, w.Since()
 	}
 	if f != nil {
 		now.reader, now.Disk, now.student = f.reading, f.seen.Disk, f.student

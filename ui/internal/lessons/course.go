@@ -137,11 +137,12 @@ func ProgressText(l *walkthrough.Lesson, p *walkthrough.Progress) string {
 }
 
 func readingText(l *walkthrough.Lesson, r walkthrough.Reached) string {
-	switch {
+	switch answered := min(max(len(r.Chosen), r.Right), l.Questions()); {
 	case r.Finished && l.Questions() > 0 && r.Right > l.Questions(): // the lesson has lost questions since
 		return lang.Of(l.Language).F("✓ %d questions right", r.Right)
-	case r.Finished && l.Questions() > 0:
-		return lang.Of(l.Language).F("✓ %d of %d questions right", r.Right, l.Questions())
+	case r.Finished && answered > 0:
+		in := lang.Of(l.Language)
+		return in.F("✓ %d of %d questions right", r.Right, answered) + walk.Skipped(in, l.Questions()-answered)
 	case r.Finished:
 		return "✓"
 	case r.Step > 0 || r.Done:
@@ -158,7 +159,6 @@ func openFrom(m *screen.Model, w Walk) {
 	if now, ok := m.Mode().(*lessonMode); ok && now.endsPresentation {
 		w = withOwnPresentation(w)
 	}
-	w.continues = true
 	askBeforeLoss(m, func(m *screen.Model) { m.Open(Show(w)) })
 }
 

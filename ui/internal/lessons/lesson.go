@@ -42,8 +42,6 @@ type Walk struct {
 	untrusted bool
 	// endsPresentation is set if Presents ends with the screen.
 	endsPresentation bool
-	// continues is set if a presentation has begun with another lesson.
-	continues bool
 }
 
 // lessonMode is a lab in which a lesson runs the commands.
@@ -52,8 +50,8 @@ type lessonMode struct {
 	stepPlayer
 	solver
 	again, atTask bool
-	// These are as in Walk.
-	endsPresentation, continues bool
+	// endsPresentation is as in Walk.
+	endsPresentation bool
 	// firstStep is the step at which the screen has opened. A presenter has passed the tasks before it.
 	firstStep int
 	// linked is the position that a link names, until it is shown. A link alone does not change the progress.
@@ -73,7 +71,7 @@ func Drive(w Walk) (o screen.Options, goTo func(m *screen.Model, p walk.Position
 }
 
 func newLessonMode(w Walk) *lessonMode {
-	l := &lessonMode{again: w.Again, atTask: w.AtTask, linked: w.linked, endsPresentation: w.endsPresentation, continues: w.continues}
+	l := &lessonMode{again: w.Again, atTask: w.AtTask, linked: w.linked, endsPresentation: w.endsPresentation}
 	if tasks := w.Lesson.Tasks(); w.AtTask && w.linked == nil && tasks != nil {
 		unsolved := slices.IndexFunc(tasks, func(step int) bool { return w.Progress.Of(w.Lesson).Moves(step) == 0 })
 		l.linked = &walk.Position{Step: tasks[max(unsolved, 0)]}
@@ -88,7 +86,7 @@ func newLessonMode(w Walk) *lessonMode {
 func (l *lessonMode) supplyKeys(m *screen.Model) {
 	l.reader.supplyKeys(m, func(m *screen.Model, _ int) { l.saveProgress(m) }, whyNotInLesson, screen.WhyBusy)
 	l.supplyTaskKeys(m)
-	m.Supply(act.LessonNext, l.next, whyNotInLesson, screen.WhyBusy, l.whyStillSolving)
+	m.Supply(act.LessonNext, l.next, whyNotInLesson, screen.WhyBusy, l.whyNoNextPage)
 	m.Caption(act.LessonNext, l.nextHint)
 	m.Supply(act.LessonBack, l.back, whyNotInLesson, screen.WhyBusy)
 	m.Supply(act.LessonReplay, l.replayStep, whyNotInLesson, screen.WhyBusy, l.whyNoReplay)
@@ -114,11 +112,18 @@ func (l *lessonMode) orReturn(action screen.Action) screen.Action {
 	}
 }
 
+// freePlayKeys are the keys with which a presenter goes on after a command of their own.
+var freePlayKeys = []act.ID{act.Play, act.NextTick, act.Settle, act.Put, act.Faults, act.Command}
+
 // FirstKeys puts the lesson's keys first. A presentation has no others.
 func (l *lessonMode) FirstKeys(m *screen.Model, ofLesson []frame.Hint) (keys []frame.Hint, more bool) {
 	keys = l.hints(m, ofLesson)
 	if l.AwaitsMove(m) && !l.walk.Attempt.Reached {
-		return l.moveHints(m), false
+		isOther := func(h frame.Hint) bool { return h.Action != act.LessonNext.Name() }
+		return append(slices.DeleteFunc(keys, isOther), l.moveHints(m)...), false
+	}
+	if m.Away() && l.walk.Presents != nil {
+		return slices.Concat(keys[:min(1, len(keys))], m.Hints(freePlayKeys...)), false
 	}
 	if l.walk.Detail().HasTicks() && (l.beforeStep(m) || l.midStep(m)) {
 		keys = slices.Insert(keys, min(1, len(keys)), m.Hints(act.NextTick)...)
@@ -151,16 +156,16 @@ func (l *lessonMode) Start(m *screen.Model, lines []string) {
 		l.walk.Begin(here(m))
 		saved := l.walk.Resume(l.again)
 		first := *cmp.Or(l.linked, &saved)
+		if l.whyVoteIsOpen(m, first) != "" {
+			first = l.walk.Beginning(m.Role().Rights().OpenVote.Step)
+		}
 		l.firstStep = first.Step
 		if l.atTask && saved.Step < first.Step {
 			l.walk.VisitedTask = first.Step
 		}
 		user := m.Role().Rights()
 		l.walk.Withholds = l.walk.Lesson.Withholds && user.InClass || user.GetsNoSolutions
-		l.reach(m, first, func() {
-			l.advisePresenter(m)
-			m.ExplainLessonsVersion()
-		})
+		l.reach(m, first, m.ExplainLessonsVersion)
 	}, session.OfLesson)
 }
 
@@ -184,7 +189,7 @@ func (l *lessonMode) reach(m *screen.Model, p walk.Position, then func()) {
 		return
 	}
 	l.NoteMoves(m)
-	if m.Refuse(l.whyBarred(m, p)) {
+	if m.Refuse(cmp.Or(l.whyBarred(m, p), l.whyVoteIsOpen(m, p))) {
 		return
 	}
 	m.Pause()
@@ -314,110 +319,6 @@ func (l *lessonMode) saveProgress(m *screen.Model) {
 		l.unsaved = true
 		m.ShowFailure(err)
 	}
-}
-
-// whyNotInLesson returns why the lesson cannot go on, "" if the reader has not left it.
-func whyNotInLesson(m *screen.Model) string {
-	if m.Away() {
-		return m.F("you have left the lesson; %s returns to it", m.KeyOf(act.LessonSteps))
-	}
-	return ""
-}
-
-// urgeAnswer asks for an answer if the reader has not answered the question, once for each question. It reports whether
-// it has asked.
-func (l *lessonMode) urgeAnswer(m *screen.Model) bool {
-	if !l.walk.Urge() {
-		return false
-	}
-	if m.Touch() {
-		m.ShowNote(m.F("tap an answer; %s again runs the step without one", m.KeyOf(act.LessonNext)))
-		return true
-	}
-	last := act.Answer(len(l.walk.Question().Options))
-	m.ShowNote(m.F("choose an answer with %s … %s; %s again runs the step without one",
-		m.KeyOf(act.Answer(1)), m.KeyOf(last), m.KeyOf(act.LessonNext)))
-	return true
-}
-
-// next goes to the next position, or at the end to the next lesson. While a step plays, it goes to the end of
-// that step.
-func (l *lessonMode) next(m *screen.Model) {
-	w := l.walk
-	switch {
-	case l.urgeAnswer(m):
-	case w.OpenTask() != nil && w.Attempt.Reached:
-		l.leaveTask(m)
-	case w.OpenTask() != nil && w.Withholds: // a slip of the remote control must not reveal it
-		m.ShowNote(m.F("%s shows the withheld solution, and %s goes on without it", m.KeyOf(act.LessonSolution), m.KeyOf(act.LessonSkip)))
-	case w.OpenTask() != nil:
-		l.playSolution(m)
-	case l.midStep(m):
-		l.showInStep(m, w.Passage().To)
-	case l.beforeStep(m):
-		m.ClearStatus()
-		l.runStep(m)
-	case w.Current() != nil:
-		m.ClearStatus()
-		l.walkTo(m, w.After(w.Position))
-	case w.EndedGroup() != "":
-		m.OpenCourse()
-	case w.Next() == nil:
-		m.ShowNote(m.F("this was the last lesson; %s quits", m.KeyOf(act.Quit)))
-	default:
-		openFrom(m, Walk{Lesson: w.Next(), Course: w.Course, Progress: w.Progress})
-	}
-}
-
-func (l *lessonMode) back(m *screen.Model) {
-	p, ok := l.walk.Before()
-	if !ok {
-		m.ShowNote(m.T("this is the first step"))
-		return
-	}
-	l.turnTo(m, p)
-}
-
-// openSteps opens the menu of the steps. If the reader has left the lesson, it returns to the
-// lesson instead.
-func (l *lessonMode) openSteps(m *screen.Model) {
-	w := l.walk
-	if m.Away() {
-		l.comeBack(m)
-		return
-	}
-	m.OpenMenu(screen.Menu{Title: w.Lesson.Title, Items: l.stepItems, At: min(w.Step, len(w.Lesson.Steps)-1), OpenedBy: act.LessonSteps})
-}
-
-func (l *lessonMode) stepItems(m *screen.Model) []screen.Item {
-	w := l.walk
-	items := make([]screen.Item, len(w.Lesson.Steps))
-	for i, s := range w.Lesson.Steps {
-		sign := "  "
-		if w.Passed(i) {
-			sign = "✓ "
-		}
-		items[i] = screen.Item{
-			Does: fmt.Sprintf("%s%2d  %s", sign, i+1, s.Title), Number: fmt.Sprint(i + 1),
-			Act: func(m *screen.Model) { l.turnTo(m, w.Beginning(i)) },
-		}
-	}
-	return items
-}
-
-// nextHint returns what next does now, "" if it goes to the next step.
-func (l *lessonMode) nextHint(m *screen.Model) string {
-	switch {
-	case l.walk.Current() == nil && l.walk.EndedGroup() != "":
-		return m.Within("key", "all lessons")
-	case l.walk.Current() == nil:
-		return m.Within("key", "next lesson")
-	case !l.walk.Ran && l.walk.Task() == nil:
-		return m.Within("key", "run")
-	case l.midStep(m):
-		return m.Within("key", "skip")
-	}
-	return ""
 }
 
 // here returns the shown place in the history of the cluster.

@@ -107,7 +107,7 @@ func showLinkedStep(m *screen.Model, w Walk, l link.Link) error {
 	case step < 0 || step >= len(w.Lesson.Steps):
 		return say.Errorf("the lesson has the steps 1 to %d", w.Lesson.StoredNumber(len(w.Lesson.Steps)-1)+1)
 	default:
-		w.linked = &walk.Position{Step: step, Ran: l.Ran && isSame || len(w.Lesson.Steps[step].Lines) == 0}
+		w.linked = &walk.Position{Step: step, Ran: l.Ran && isSame || !w.Lesson.Steps[step].HasResult()}
 	}
 	m.Open(Show(w))
 	return nil

@@ -35,11 +35,8 @@ func (l *lessonMode) Close() (err error) {
 // From this size on, a terminal could have letters that are twice as large.
 const largeWidth, largeHeight = 2 * frame.FullWidth, 2 * frame.FullHeight
 
-// advisePresenter says at the beginning of a presentation what else a teacher can use.
+// advisePresenter says what else a teacher can use.
 func (l *lessonMode) advisePresenter(m *screen.Model) {
-	if l.walk.Presents == nil || l.continues || m.Status().Error {
-		return
-	}
 	advice := []string{m.T("For your notes, run “raftviz walk --notes” in a second terminal.")}
 	if !m.Role().Rights().Presents { // else the header says how to join
 		advice = append(advice, m.F("To let students join, present with “raftviz serve %s”.", l.argument()))
@@ -47,7 +44,7 @@ func (l *lessonMode) advisePresenter(m *screen.Model) {
 	if size := m.Layout().Screen; size.W >= largeWidth && size.H >= largeHeight {
 		advice = append(advice, m.T("For a projector, enlarge the font: 80×24 characters are enough."))
 	}
-	m.ShowNote(strings.ReplaceAll(strings.Join(advice, " "), "。 ", "。"))
+	m.OpenText(m.T("for the teacher …"), strings.Join(advice, "\n"))
 }
 
 // argument returns what names the lesson on the command line.

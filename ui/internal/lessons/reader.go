@@ -33,6 +33,8 @@ func (r *reader) supplyKeys(m *screen.Model, answered func(m *screen.Model, opti
 	m.Supply(act.LessonReadOn, func(m *screen.Model) { r.Scroll(m, 1) })
 	m.Supply(act.LessonReadBack, func(m *screen.Model) { r.Scroll(m, -1) })
 	m.Caption(act.LessonSteps, stepsHint)
+	m.Supply(act.LessonText, r.toggleText)
+	m.Caption(act.LessonText, func(m *screen.Model) string { return screen.Unless(!r.walk.HidesText, m.Within("key", "show text")) })
 	why := append([]screen.Reason{r.whyNoQuestion}, whyNoAnswer...)
 	for option := 1; option <= walkthrough.MaxOptions; option++ {
 		m.Supply(act.Answer(option), r.answer(option, answered), why...)
@@ -46,7 +48,10 @@ func (r *reader) Show(m *screen.Model, f *frame.Frame) {
 	f.Title, f.Lesson = m.T("lesson"), w.Shown(m.Language, away)
 	if !away {
 		w.Conceal(f)
+	} else if f.Ring && f.Page == frame.ClusterPage && w.View() == frame.RingView {
+		f.LessonDetail = w.Detail() // a reader who wants all details chooses another view
 	}
+	noteControls(m, f, w)
 	f.Lesson.CommandsKey = m.KeyOf(act.LessonChecks)
 	if !f.NoKeys {
 		f.Lesson.Task.Buttons = r.taskButtons(m)
@@ -67,6 +72,19 @@ func (r *reader) Show(m *screen.Model, f *frame.Frame) {
 	}
 	r.Mode.Show(m, f)
 }
+
+// noteControls notes whether the user has left the view of the lesson, and whether they look at single steps.
+func noteControls(m *screen.Model, f *frame.Frame, w *walk.Walk) {
+	if w.Running {
+		return
+	}
+	page, _ := frame.ParsePage(w.View())
+	looksBack := m.Past() && !f.Playing && w.Away(here(m)) && !m.Mode().Traits().ReadOnly
+	f.Lesson.UsesTabs = f.Lesson.UsesTabs || f.Page != page
+	f.Lesson.UsesTimeline = f.Lesson.UsesTimeline || looksBack && f.Tick == nil
+}
+
+func (r *reader) toggleText(*screen.Model) { r.walk.HidesText, r.walk.Scroll = !r.walk.HidesText, 0 }
 
 func (r *reader) Words() []screen.PromptWord {
 	return []screen.PromptWord{{Name: "return", About: "return to the lesson", Run: func(m *screen.Model, _ []string) { r.comeBack(m) }}}
@@ -151,6 +169,10 @@ func (r *reader) hints(m *screen.Model, ofLesson []frame.Hint) (hints []frame.Hi
 	for _, h := range ofLesson {
 		switch {
 		case h.Action == act.LessonNext.Name() && endsCourse:
+			continue
+		case h.Action == act.LessonText.Name() && w.Presents == nil && !w.HidesText:
+			continue
+		case h.Action == act.LessonBack.Name() && w.Presents != nil && w.OpenQuestion() != nil: // the answers need its place
 			continue
 		case h.Action == act.Answer(1).Name():
 			h.Action = "" // a click cannot say which answer

@@ -111,6 +111,8 @@ func (l *lessonMode) moveHints(m *screen.Model) (hints []frame.Hint) {
 	for _, action := range movesInTasks {
 		switch {
 		case !slices.Contains(l.needed, action):
+		case action == act.Step && l.walk.Presents != nil: // its key turns the page
+			hints = append(hints, frame.Hint{Key: m.KeyOf(act.Forward), Does: m.Within("key", "step"), Action: act.Forward.Name()})
 		case action == act.NextPane:
 			hints = append(hints, m.MessageHints()...)
 		default:

@@ -31,7 +31,7 @@ func (r Rows) Of(loop view.Loop) Rows {
 	on := loop.Stages()
 	if r == nil {
 		off := slices.DeleteFunc(view.Stages(), loop.Has)
-		slices.SortFunc(off, func(a, b view.Stage) int { return cmp.Compare(a.String(), b.String()) })
+		slices.SortFunc(off, func(a, b view.Stage) int { return cmp.Compare(sortKey(a), sortKey(b)) })
 		return append(on, off...)
 	}
 	rows := slices.Clone(r)
@@ -41,6 +41,14 @@ func (r Rows) Of(loop view.Loop) Rows {
 		}
 	}
 	return rows
+}
+
+// sortKey returns the name of a stage. The two saves would be in the right order by their names, so save-wal goes first.
+func sortKey(s view.Stage) string {
+	if s == view.SaveWAL {
+		return "save"
+	}
+	return s.String()
 }
 
 // Move returns the rows after a stage has moved to the row of another one.

@@ -155,7 +155,7 @@ func (n *notes) lines() (lines []frame.Line) {
 	if n.now.Ran {
 		state = n.T("its commands have run")
 	}
-	row(paint.Dim, fmt.Sprintf("%s · %s · %s · %s / %s", n.lesson.Title, paint.OutOf(n.Language, n.now.Step+1, len(n.lesson.Steps)), state, since(n.stepBegan), since(n.began)))
+	row(paint.Dim, fmt.Sprintf("%s · %s · %s · %s / %s", n.lesson.Title, fmt.Sprintf(n.Within("page", "%d of %d"), n.now.Step+1, len(n.lesson.Steps)), state, since(n.stepBegan), since(n.began)))
 	row(paint.AccentStrong, s.Title)
 	row(paint.Text, "")
 	for paragraph := range strings.SplitSeq(s.Notes, "\n\n") {
@@ -169,7 +169,7 @@ func (n *notes) lines() (lines []frame.Line) {
 			if n.right != nil && n.right[n.now.Step] == i {
 				style, mark = paint.Good, "✓ "
 			}
-			row(style, fmt.Sprintf("%s%d %s  (%s)", mark, i+1, walkthrough.Block{Spans: o.Text}, o.Right))
+			row(style, strings.TrimSuffix(fmt.Sprintf("%s%d %s  (%s)", mark, i+1, walkthrough.Block{Spans: o.Text}, o.Right), "  ()"))
 			if len(o.WhyNot) > 0 {
 				row(paint.Dim, "    "+walkthrough.Block{Spans: o.WhyNot}.String())
 			}

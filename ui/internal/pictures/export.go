@@ -90,7 +90,7 @@ func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pict
 		if !withText {
 			h.SwitchTo(withoutText{screen.Lab(), h.walk})
 		}
-		pictures = append(pictures, panesOf(h.Draw(), h.Layout()).SVG(p.look()))
+		pictures = append(pictures, panesOf(h.Draw(), h.Layout(), withText).SVG(p.look()))
 		h.SwitchTo(lesson)
 		results = append(results, h.walk.Done[i])
 	}
@@ -103,19 +103,25 @@ type withoutText struct {
 	walk *walk.Walk
 }
 
+// Show makes the frame a slide with an empty text, which keeps the marks.
 func (w withoutText) Show(m *screen.Model, f *frame.Frame) {
 	w.walk.Conceal(f)
+	f.Lesson = w.walk.Shown(m.Language, false)
+	f.Lesson.Step, f.Lesson.Presented, f.Lesson.HidesText = &walkthrough.Step{Looks: f.Lesson.Step.Looks}, true, true
 	w.Mode.Show(m, f)
 }
 
 // panesOf returns the panes of a screen without the status and the rows around them, which can name keys.
-func panesOf(whole *grid.Grid, l frame.Layout) *grid.Grid {
-	bottom := l.Status.Y
-	if l.HasCaption && !l.Panes[frame.FieldsPane].Empty() { // the Ready is below it
-		whole.Canvas().Sub(l.Status).Clear()
-		bottom = l.Panes[frame.TimelinePane].Y
+func panesOf(whole *grid.Grid, l frame.Layout, withText bool) *grid.Grid {
+	top, bottom := l.Lesson.Bottom(), l.Faults.Bottom()
+	if withText {
+		top = l.Lesson.Y
 	}
-	return whole.Rows(l.Tabs.Bottom(), bottom)
+	if bottom == l.Status.Bottom() && l.Status.W == l.Screen.W {
+		bottom = l.Status.Y
+	}
+	whole.Canvas().Sub(l.Status).Clear()
+	return whole.Rows(top, bottom)
 }
 
 // withOutputs returns a copy of a lesson in which the text of each step ends with what its commands have printed, as on

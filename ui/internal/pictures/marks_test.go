@@ -1,6 +1,9 @@
 package pictures
 
 import (
+	"cmp"
+	"errors"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -50,6 +53,12 @@ func TestMarkedWordsAndTheirItemAreHighlightedTogether(t *testing.T) {
 	for _, tt := range []struct{ look, mark, item string }{
 		{"view=cluster", "node/2", "follower"},
 		{"view=cluster", "message/MsgApp", "App"},
+		{"view=ring", "node/2", "follower"},
+		{"view=ring", "message/MsgApp", "App x=1"},
+		{"view=ring", "message/MsgVote", "MsgVote"},
+		{"view=ring", "entry/4", "2/4"},
+		{"view=ring", "key/k", "k=0"},
+		{"view=ring", "request/1", "put k=0"},
 		{"view=space-time", "message/MsgApp", "App"},
 		{"view=ready node=1", "message/MsgApp", "MsgApp → n3"},
 		{"view=ready node=1", "field/Entries", "Entries"},
@@ -72,7 +81,7 @@ func TestMarkedWordsAndTheirItemAreHighlightedTogether(t *testing.T) {
 					t.Errorf("the mark does not highlight %q; highlighted is %q, and without it %q", text, with, without)
 				}
 			}
-			if err := CheckMarks(s.M.Mode().Lesson().Lesson); err != nil {
+			if err := checkMarks(s.M.Mode().Lesson().Lesson); err != nil {
 				t.Error(err)
 			}
 			if s.Press("T"); len(s.M.Frame().Lesson.Marks) > 0 {
@@ -93,13 +102,38 @@ func TestAListScrollsToAMarkedItem(t *testing.T) {
 	}
 }
 
+// checkMarks returns the error of Check, or else its warnings.
+func checkMarks(l *walkthrough.Lesson) error {
+	warnings, err := Check(l)
+	return cmp.Or(err, errors.Join(warnings...))
+}
+
+func TestAPictureThatLacksItsRingOrAFaultHasAWarning(t *testing.T) {
+	const grown = "add 4\nsettle\nadd 5\nsettle\nadd 6\nsettle\nadd 7\nsettle\n"
+	for _, c := range []struct{ look, setup, want string }{
+		{"view=logs", "isolate 2\ncrash 3\n", ""},
+		{"view=ring", "isolate 2\ncrash 3\n", ""},
+		{"view=ring", grown, "a.md:7: the ring does not fit"},
+		{"view=logs", grown + "cut 1->2\ncut 1->3\ncut 1->4\ncut 1->5\ncut 1->6\n", "a.md:7: a screen of 80x24 does not show all"},
+	} {
+		l, err := walkthrough.Parse("a.md", marked(c.look, c.setup, strings.Repeat("- a row\n", 10)))
+		if err != nil {
+			t.Fatal(err)
+		}
+		warnings, err := Check(l)
+		if err != nil || (warnings == nil) != (c.want == "") || !strings.Contains(fmt.Sprint(warnings), c.want) {
+			t.Errorf("%s after %q has the warnings %v, and the error %v", c.look, c.setup, warnings, err)
+		}
+	}
+}
+
 func TestAMarkWhoseItemIsNotVisibleFailsTheCheck(t *testing.T) {
 	for _, mark := range []string{"stage/send", "node/7", "message/MsgSnap"} {
 		l, err := walkthrough.Parse("a.md", marked("view=cluster", "", "[It](raft:"+mark+")."))
 		if err != nil {
 			t.Fatal(err)
 		}
-		err = CheckMarks(l)
+		err = checkMarks(l)
 		if err == nil || !strings.HasPrefix(err.Error(), "a.md:7: mark: the item is not on a screen of 80x24") || report.ExitStatus(err) != 1 {
 			t.Errorf("with %s, the error is %v", mark, err)
 		}
@@ -117,7 +151,7 @@ func TestMarksThatJustFitStayVisible(t *testing.T) {
 			"deliver 1->2\nready 2\nread x via 1\nstage 1\n```\n\n## B\n\n" +
 			"- [a](raft:message/MsgApp)\n- [b](raft:message/MsgHeartbeatResp)\n- c\n- d\n",
 	} {
-		if err := CheckMarks(parse(t, head+text)); err != nil {
+		if err := checkMarks(parse(t, head+text)); err != nil {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
@@ -128,7 +162,7 @@ func TestTheMarksOfTheCourseAreVisible(t *testing.T) {
 		for _, l := range labtest.Sample(walkthrough.Own(language).All(), 6) {
 			t.Run(language+"/"+l.Name, func(t *testing.T) {
 				t.Parallel()
-				if err := CheckMarks(l); err != nil {
+				if err := checkMarks(l); err != nil {
 					t.Error(err)
 				}
 			})

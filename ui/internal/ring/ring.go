@@ -81,7 +81,7 @@ func Fit(s Spec) (r Ring, ok bool) {
 				r.Boxes[i].Y = max(min(r.Boxes[i].Y, s.H-2*box.h-minRowGap), 0)
 			}
 		}
-		if r.keepsGap(box.gap) && r.hasInnerRoom() {
+		if r.keepsGap(box.gap) && r.hasInnerRoom(s.AllowsFlat) {
 			return r, true
 		}
 	}
@@ -104,8 +104,14 @@ func (r Ring) keepsGap(gap int) bool {
 	return true
 }
 
-// hasInnerRoom reports whether the middle of the picture, where the links cross, has at least as many rows as a box.
-func (r Ring) hasInnerRoom() bool {
+// hasInnerRoom reports whether the middle of the picture, where the links cross, has at least as many rows as a box. Before
+// the boxes become flat, it gives up one row.
+func (r Ring) hasInnerRoom(allowsFlat bool) bool {
 	const flatRing = 2 // so many nodes stand in one row
-	return len(r.Boxes) <= flatRing || r.Area.H >= 3*r.Boxes[0].H
+	box := r.Boxes[0].H
+	inner := box
+	if allowsFlat && box == flatHeight+1 {
+		inner = flatHeight
+	}
+	return len(r.Boxes) <= flatRing || r.Area.H >= 2*box+inner
 }

@@ -87,11 +87,15 @@ func (b box) roleFill() (style grid.Style, ok bool) {
 // drawTitle draws the name, the role and the term. The fill of a leader reaches up to the term.
 func (b box) drawTitle(c grid.Canvas) {
 	const longTermWidth = 24
+	if isUnexplained := !b.LessonDetail.HasMessages() && b.n.Up && b.n.Role == view.Follower; isUnexplained {
+		paint.Write(c, 0, 0, c.W(), blank, paint.In(paint.Strong, b.Node(b.n.ID)), blank)
+		return
+	}
 	term, termStyle := "t"+strconv.FormatUint(b.n.Term, 10), paint.Term(b.n.Term)
 	switch {
 	case b.n.HidesTerm():
 		term, termStyle = "?", paint.Dim
-	case c.W() >= longTermWidth:
+	case c.W() >= longTermWidth, isPlain(b.Frame):
 		term = b.F("term %d", b.n.Term)
 	}
 	if b.n.Term != b.n.Was.Term {
@@ -150,7 +154,9 @@ func (b box) drawRows(c grid.Canvas) {
 	}
 	if !b.n.Unknown.Has(view.FactStore) {
 		x := store.Text(0, 0, paint.Dim, " kv ")
-		paint.Write(store, x, 0, store.W(), b.n.Keys(store.W()-x)...)
+		keys := b.n.Keys(store.W() - x)
+		paint.Write(store, x, 0, store.W(), keys...)
+		b.locateKeys(store, x, keys)
 	}
 }
 
@@ -159,7 +165,14 @@ func (b box) gauge() (nodestate.Gauge, bool) {
 	if !b.LessonDetail.HasMessages() {
 		return nodestate.Gauge{}, false
 	}
-	return b.n.Quorum()
+	g, ok := b.n.Quorum()
+	if isOfEntry := g.Subject != ""; isOfEntry && isPlain(b.Frame) {
+		return nodestate.Gauge{}, false
+	}
+	if isPlain(b.Frame) {
+		g.Words = nil
+	}
+	return g, ok
 }
 
 // gaugeBadge returns the quorum in at most room columns. Its text is "" for none.

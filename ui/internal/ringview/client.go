@@ -3,6 +3,7 @@ package ringview
 import (
 	"strings"
 
+	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/ring"
 	"raftviz/ui/internal/traffic"
@@ -38,6 +39,15 @@ func (p *picture) standAt(box grid.Rect, toNode ring.Heading, width int) stand {
 		s.Y = box.Bottom()
 	}
 	return s
+}
+
+// drawClients draws the clients that a lesson marks, or else the usual one. It returns false if that one has found no room.
+func (p *picture) drawClients(usual traffic.Client) bool {
+	marked := traffic.MarkedClients(p.Frame)
+	for _, client := range marked {
+		p.drawClient(client)
+	}
+	return marked != nil || p.drawClient(usual)
 }
 
 // drawClient draws a client, and reports whether it has found room. It avoids the middle of the ring, where the links are.
@@ -111,6 +121,8 @@ func (p *picture) drawStand(s stand, client traffic.Client, name, subject string
 		nameX = s.W - grid.Width(name)
 	}
 	c.Text(nameX, nameRow, nameStyle, name)
+
+	p.Locate(c, grid.Rect{Y: 1 - nameRow, W: s.W, H: 1}, frame.Item{Kind: frame.Operation, Number: client.ID})
 
 	heading := s.toNode
 	if !client.IsUnanswered() {

@@ -28,7 +28,8 @@ func (b box) drawFoot(c grid.Canvas, isFlat bool) {
 		c = b.drawBadge(c, paint.In(notice.Style, " "+grid.Fit(c.W()-2, notice.Texts...)+" "))
 	}
 	hasTimer := b.n.Up && !b.n.Unknown.Has(view.FactTimers)
-	if hasTimer && b.LessonDetail.HasMessages() {
+	isExplained := b.LessonDetail.HasMessages() && !(isPlain(b.Frame) && b.n.Role == view.Leader)
+	if hasTimer && isExplained {
 		b.drawTimer(c)
 	}
 }

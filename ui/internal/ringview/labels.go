@@ -143,6 +143,9 @@ func (p *picture) labelStyle(t *trip) grid.Style {
 
 // labels returns the texts for a message, the longest first. What it carries matters more than the "Msg" of its type.
 func (p *picture) labels(t *trip) []string {
+	if words := p.plainWords(t); words != "" {
+		return []string{words}
+	}
 	kind, content := t.Type.String(), traffic.Gist(p.Frame, t.Message)
 	short := strings.TrimPrefix(kind, "Msg")
 	if t.isLost() {

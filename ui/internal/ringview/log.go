@@ -8,6 +8,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
+	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/traffic"
 	"raftviz/ui/paint"
@@ -22,33 +23,39 @@ func (b box) drawLog(c grid.Canvas) {
 	case b.n.Unknown.Has(view.FactLog) && last > 0:
 		c.Within(1, 0, c.W()-1, paint.Text, b.F("at least %d/%d", log.Term(last), last))
 	case b.n.Unknown.Has(view.FactLog) || b.n.HidesFiles():
+	case isPlain(b.Frame):
+		b.drawWrites(c)
 	case last == 0:
 		c.Text(0, 0, paint.Faint, " "+b.T("log")+" "+b.T("empty"))
 	case log.Entry(last) == nil:
 		c.Within(1, 0, c.W()-1, paint.Dim, "░ "+position(log.Term(last), last))
 	case c.H() > 1:
 		for y, index := range b.shownIndexes(c.H()) {
-			b.entry(index, c.W()).draw(c.Row(y), 0)
+			b.drawTile(c.Row(y), 0, index, b.entry(index, c.W()))
 		}
 	default:
 		b.drawInRow(c)
 	}
 }
 
-// drawInRow draws the newest entry, and before it another one if there is room. A conflict always gets its room.
+// drawInRow draws the newest entry, and before it another one if there is room. A conflict or a mark always gets its room.
 func (b box) drawInRow(c grid.Canvas) {
 	const pair = 2
 	indexes := b.shownIndexes(pair)
 	older, last := indexes[0], indexes[len(indexes)-1]
 	least, room := b.entry(older, 0).width(), c.W()
-	if older != last && older == b.firstConflict() {
+	switch {
+	case older == last:
+	case slices.Contains(b.markedIndexes(), older):
+		room -= b.entry(older, room-b.entry(last, 0).width()).width()
+	case older == b.firstConflict():
 		room -= least
 	}
 	x, newest := 0, b.entry(last, room)
 	if left := c.W() - newest.width(); older != last && left >= least {
-		x = b.entry(older, left).draw(c, x)
+		x = b.drawTile(c, x, older, b.entry(older, left))
 	}
-	newest.draw(c, x)
+	b.drawTile(c, x, last, newest)
 }
 
 // shownIndexes returns at most count indexes in their order: the last ones, and the first conflict instead of the oldest
@@ -69,7 +76,7 @@ func (b box) shownIndexes(count int) []uint64 {
 	if conflict := b.firstConflict(); conflict != 0 && conflict < indexes[0] {
 		indexes[0] = conflict
 	}
-	return indexes
+	return b.withMarked(indexes, count)
 }
 
 // firstConflict returns the first index at which another node has an entry of another term, 0 for none. Logs that agree at
@@ -101,7 +108,10 @@ type tile [4]paint.Piece
 
 func (t tile) width() int { return paint.Width(t[:]) }
 
-func (t tile) draw(c grid.Canvas, x int) (end int) { return paint.Write(c, x, 0, c.W(), t[:]...) }
+func (b box) drawTile(c grid.Canvas, x int, index uint64, t tile) (end int) {
+	b.Locate(c, grid.Rect{X: x, W: t.width(), H: 1}, frame.Item{Kind: frame.Entry, Number: index})
+	return paint.Write(c, x, 0, c.W(), t[:]...)
+}
 
 // entry returns the position of an entry, and its content if enough of that fits in room columns. The position is filled if
 // the node knows that the entry is committed. It has a ✓ if only the cluster knows that.

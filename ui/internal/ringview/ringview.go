@@ -73,7 +73,7 @@ func Draw(f *frame.Frame, c grid.Canvas, spec ring.Spec) {
 
 	counter, client := p.takeCounter(), traffic.ClientAt(f)
 	p.drawHeads(pathWithHeads)
-	hasClient := p.drawClient(client)
+	hasClient := p.drawClients(client)
 	p.drawNotes(p.notes(client, hasClient))
 	featured := countFeatured(p.trips)
 	p.drawMessages(p.trips[:featured])
@@ -81,6 +81,7 @@ func Draw(f *frame.Frame, c grid.Canvas, spec ring.Spec) {
 	p.drawMessages(p.trips[featured:])
 	p.drawHeads(1)
 	p.drawCount(counter)
+	p.locateEnded()
 	p.addAreas()
 }
 

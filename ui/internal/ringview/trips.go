@@ -12,7 +12,6 @@ import (
 	"raftviz/ui/internal/ring"
 	"raftviz/ui/internal/ticks"
 	"raftviz/ui/internal/traffic"
-	"raftviz/walkthrough"
 )
 
 // This file chooses the messages to draw, and their places on the links.
@@ -58,7 +57,7 @@ func (p *picture) shownTrips() []trip {
 	if !p.LessonDetail.HasMessages() {
 		return nil
 	}
-	all := p.appendFlights(p.endedTrips())
+	all := p.appendRecalled(p.appendFlights(p.endedTrips()))
 	for i := range all {
 		if p.isSelected(&all[i]) || p.isMarked(&all[i]) {
 			all[i].rank = chosen
@@ -109,6 +108,9 @@ const maxSearched = 200
 func (p *picture) endedTrips() (all []trip) {
 	if p.Tick != nil {
 		return crossingsOf(p.Tick)
+	}
+	if p.isStillPage() {
+		return nil
 	}
 	if isRunning := p.Live && p.Playing && !p.Past(); isRunning && p.Timers != nil { // a frame sees only few of its steps
 		return crossingsOf(p.Timers())
@@ -204,14 +206,6 @@ func isUsualAnswer(t trip) bool {
 
 func (p *picture) isSelected(t *trip) bool {
 	return t.Fate == traffic.Flying && p.Focus == frame.MessagesPane && p.Cursors[frame.MessagesPane] == t.Item(p.Frame)
-}
-
-// isMarked reports whether the text of a lesson points at the message.
-func (p *picture) isMarked(t *trip) bool {
-	if t.Fate != traffic.Flying || !p.MarksKind(frame.Message) {
-		return false
-	}
-	return slices.ContainsFunc(p.Lesson.Marks, func(m walkthrough.Mark) bool { return m.Name == t.Type.String() })
 }
 
 // placeTrip sets the path of a trip, and its place there.

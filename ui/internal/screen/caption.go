@@ -32,7 +32,7 @@ func (m *Model) caption(v subject.Voice) subject.Caption {
 
 // showCaption shows a caption, and then an advice, which can be "".
 func (m *Model) showCaption(c subject.Caption, advice string) {
-	if c.Topic == subject.Nothing {
+	if c.Topic == subject.Nothing || m.showsPlainRing() {
 		m.dropExplanation()
 		return
 	}
@@ -77,7 +77,7 @@ func whatIdleCanDo(m *Model) string {
 // still picture with a Ready has no news of another node.
 func showNews(m *Model, f *frame.Frame) {
 	step := m.mode.News(m)
-	if step == 0 || f.Status != (frame.Status{}) {
+	if step == 0 || f.Status != (frame.Status{}) || m.showsPlainRing() {
 		return
 	}
 	in := m.situation()
@@ -88,6 +88,12 @@ func showNews(m *Model, f *frame.Frame) {
 	const margins = 4
 	news := clause.First(in.News(m.Language, m.trace.step(step)), m.width-margins)
 	f.Status = frame.Status{Explains: true, Note: grid.Clip(news, m.width-margins)}
+}
+
+// showsPlainRing reports whether a lesson has the ring for beginners. Its messages speak for themselves, and a caption would
+// have words that the lesson has not explained.
+func (m *Model) showsPlainRing() bool {
+	return m.hasLesson() && m.showsRing() && !m.mode.Lesson().Detail().HasReady()
 }
 
 // shownHints has the step at which each hint was shown first.

@@ -58,6 +58,8 @@ type Rights struct {
 	Solutions bool
 	// GetsNoSolutions withholds the solutions of all lessons, because a withheld task can be a copy of another lesson's.
 	GetsNoSolutions bool
+	// OpenVote is the question whose answer the user may not see yet. It is zero for none.
+	OpenVote Vote
 	// suspend allows suspending the process.
 	suspend bool
 	// motion allows moving pictures. ShortestPicture is the least time for a picture of a lesson that plays.
@@ -65,6 +67,12 @@ type Rights struct {
 	ShortestPicture time.Duration
 	// Screens is how many screens can be open. The nodes of each keep files open.
 	Screens int
+}
+
+// Vote names the question on which a class votes. Step counts from 0.
+type Vote struct {
+	Lesson *walkthrough.Lesson
+	Step   int
 }
 
 // localUser has all rights.

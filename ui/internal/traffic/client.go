@@ -58,7 +58,10 @@ func (c Client) Style() grid.Style {
 
 // ClientAt returns the client that the picture shows. One that has not waited keeps its answer, however its request ends.
 func ClientAt(f *frame.Frame) Client {
-	c := recentClient(f)
+	return recentClient(f).withEarlyAnswer(f)
+}
+
+func (c Client) withEarlyAnswer(f *frame.Frame) Client {
 	if c.Request == nil || !c.NoWait || c.State == Refused {
 		return c
 	}
@@ -68,7 +71,7 @@ func ClientAt(f *frame.Frame) Client {
 // recentClient returns the client whose request the shown step has made or ended. If there is none, it returns one that
 // waits, or else the last one of the recent steps. So an answer can still be read when the cluster has settled.
 func recentClient(f *frame.Frame) Client {
-	if c := clientIn(f, f.Step(f.At)); c.Request != nil {
+	if c := clientIn(f, f.Step(f.At), anyRequest); c.Request != nil {
 		c.Moves = true
 		return c
 	}
@@ -78,7 +81,7 @@ func recentClient(f *frame.Frame) Client {
 	for i := f.At; i >= f.Oldest && i > f.At-frame.RecentSteps && !endsAnswer(f, f.Step(i)); i-- {
 		// A node that serves no clients refuses without recording a request. Show no client then: the answer to an older
 		// request would look like the answer to this one.
-		if c := clientIn(f, f.Step(i)); c.State != Waits {
+		if c := clientIn(f, f.Step(i), anyRequest); c.State != Waits {
 			return c
 		}
 	}
@@ -86,12 +89,15 @@ func recentClient(f *frame.Frame) Client {
 }
 
 // endsAnswer reports whether the answers up to a step are no longer worth showing: the user has turned to something else, or
-// the clock has moved on. The text of a lesson can still be about them.
+// the clock has moved on. The text of a lesson can still be about them, but its ring has only those of the page.
 func endsAnswer(f *frame.Frame, s *view.Step) bool {
 	const shownTicks = 2
 	isOld := f.View().Tick-s.Tick > shownTicks && !f.Live || f.Tick != nil && s.Step <= f.Tick.Before.Step
 	isOtherAction := slices.Contains([]view.Kind{view.KindMember, view.KindControl, view.KindNetwork, view.KindStart}, s.Kind)
-	return f.Lesson == nil && (isOtherAction || isOld)
+	if f.Lesson != nil {
+		return f.Ring && s.Step <= f.Lesson.Since
+	}
+	return isOtherAction || isOld
 }
 
 // newestWaiting returns the newest of the open requests whose client can still get an answer, or else the oldest one.
@@ -105,11 +111,16 @@ func newestWaiting(f *frame.Frame, open []*view.Request) *view.Request {
 	return open[0]
 }
 
-// clientIn returns the last client whose request a step has made or ended.
-func clientIn(f *frame.Frame, s *view.Step) (c Client) {
+const anyRequest = 0
+
+// clientIn returns the last client whose request with this ID a step has made or ended.
+func clientIn(f *frame.Frame, s *view.Step, id uint64) (c Client) {
 	for i := range s.Events {
 		e := &s.Events[i]
 		r, _ := e.Subject.(*view.Request)
+		if id != anyRequest && r != nil && r.ID != id {
+			continue
+		}
 		switch e.Kind {
 		case view.Proposed:
 			c = Client{Request: r}

@@ -11,7 +11,6 @@ import (
 	"raftviz/cluster/script"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/lang"
 	"raftviz/walkthrough"
 )
 
@@ -53,6 +52,10 @@ type Walk struct {
 	VisitedTask int
 	// Withholds is set if no history may contain a solution that later steps do not build on.
 	Withholds bool
+	// HidesText is that of frame.Lesson.
+	HidesText bool
+	// followedSince is the presenter's result of Since.
+	followedSince int
 }
 
 // Position is the place of the reader in the lesson: the text of a step is shown, and its
@@ -105,7 +108,8 @@ func (w *Walk) Begin(here Location) {
 }
 
 // Follow shows a position, for which a presenter has run the commands.
-func (w *Walk) Follow(p Position, pending bool, done []Result) {
+func (w *Walk) Follow(p Position, pending bool, since int, done []Result) {
+	w.followedSince = since
 	if w.Position != p || w.Pending != pending {
 		w.Scroll = 0
 	}
@@ -192,7 +196,7 @@ func (w *Walk) Current() *walkthrough.Step {
 // Beginning returns the position that shows the text of a step. If the step has no commands, they
 // count as run.
 func (w *Walk) Beginning(step int) Position {
-	return Position{step, step < len(w.Lesson.Steps) && len(w.Lesson.Steps[step].Lines) == 0}
+	return Position{step, step < len(w.Lesson.Steps) && !w.Lesson.Steps[step].HasResult()}
 }
 
 // After returns the position that follows p. It must not be called for the end of the lesson.
@@ -259,30 +263,12 @@ func (w *Walk) Score() (right, asked int) {
 	return right, asked
 }
 
-// Conceal hides the parts of the cluster that the lesson has not introduced, and what would answer its question.
-func (w *Walk) Conceal(f *frame.Frame) {
-	f.LessonDetail, f.HasOpenQuestion = w.Detail(), w.Question() != nil && !w.ShowsResult()
-}
-
-// Detail returns how much of the cluster the shown step shows. A step without a view or a task keeps the detail of the one before.
-func (w *Walk) Detail() walkthrough.Detail {
-	if q := w.OpenQuestion(); q != nil && q.Looks != (walkthrough.Look{}) {
-		return q.Looks.Detail
-	}
-	for _, s := range slices.Backward(w.Lesson.Steps[:min(w.Step+1, len(w.Lesson.Steps))]) {
-		if s.Looks.View != "" || s.Task != nil {
-			return s.Looks.Detail
-		}
-	}
-	return 0
-}
-
 // Save saves the reader's position, for the next time and for the speaker's notes.
 func (w *Walk) Save() error {
 	end := w.Current() == nil
 	r := walkthrough.Reached{Step: min(w.Step, len(w.Lesson.Steps)-1), Done: w.Ran || end, Finished: end, Chosen: map[string]string{}}
 	for step, option := range w.Answers {
-		r.Chosen[strconv.Itoa(step)] = w.Lesson.Steps[step].Question.Options[option-1].Right
+		r.Chosen[strconv.Itoa(step)] = w.Lesson.Steps[step].Question.Options[option-1].ID()
 	}
 	r.Right, _ = w.Score()
 	if w.Step < w.VisitedTask {
@@ -323,7 +309,7 @@ func (w *Walk) Resume(again bool) Position {
 			continue
 		}
 		chosen := r.Chosen[strconv.Itoa(i)]
-		if at := slices.IndexFunc(s.Question.Options, func(o walkthrough.Option) bool { return o.Right == chosen }); at >= 0 {
+		if at := slices.IndexFunc(s.Question.Options, func(o walkthrough.Option) bool { return o.ID() == chosen }); at >= 0 {
 			w.Answers[i] = at + 1
 		}
 	}
@@ -331,40 +317,4 @@ func (w *Walk) Resume(again bool) Position {
 		return Position{r.Step, true}
 	}
 	return w.Beginning(r.Step)
-}
-
-// Shown returns the lesson for the screen. away is set while the screen shows another state of
-// the cluster than the lesson explains.
-func (w *Walk) Shown(in lang.Language, away bool) *frame.Lesson {
-	l := &frame.Lesson{
-		Title: w.Lesson.Title, Number: w.Step + 1, Steps: len(w.Lesson.Steps), Step: w.Current(),
-		Ran: w.ShowsResult(), Chosen: w.Answers[w.Step] - 1, Right: -1, Away: away, Scroll: w.Scroll, Presented: w.Presents != nil,
-	}
-	if w.Current() == nil {
-		if right, asked := w.Score(); asked > 0 && len(w.Answers) > 0 {
-			l.Result = in.F("%d of %d questions answered right", right, asked)
-		}
-		if tasks := len(w.Lesson.Tasks()); tasks > 0 {
-			l.Solved = in.F("%d of %d tasks solved", w.Progress.Solved(w.Lesson), tasks)
-		}
-		if n := w.Next(); n != nil {
-			l.Next = n.Title
-		}
-		if group := w.EndedGroup(); group != "" {
-			l.EndedGroup = in.Say(group)
-		}
-		return l
-	}
-	l.Task.IsAboutReady = w.aboutReady[w.Step]
-	l.Terms, l.Solves = w.terms[w.Step], w.Task() != nil && w.Ran
-	if w.OpenTask() != nil {
-		l.Task.Attempt = w.Attempt
-	}
-	if !away && !l.Task.Reached {
-		l.Marks = l.Step.Marks(l.Ran)
-	}
-	if w.Ran {
-		l.Right, l.Outputs = w.Done[w.Step].Right, w.Done[w.Step].Outputs
-	}
-	return l
 }

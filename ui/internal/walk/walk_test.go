@@ -137,13 +137,13 @@ func TestTheResultIsHiddenUntilItHasPlayed(t *testing.T) {
 		return fmt.Sprint(l.Number, l.Steps, l.Ran, f.HasOpenQuestion, l.Chosen, l.Right, len(l.Marks), l.Outputs, l.Solves, w.Scroll)
 	}
 	w.Scroll = 4
-	w.Follow(w.Position, false, w.Done)
+	w.Follow(w.Position, false, 0, w.Done)
 	equal(t, "2 5 true false 0 1 1 [campaign settle] false 4", shown(false))
 	equal(t, "2 5 true false 0 1 0 [campaign settle] false 4", shown(true))
-	w.Follow(w.Position, true, w.Done)
+	w.Follow(w.Position, true, 0, w.Done)
 	equal(t, "2 5 false true 0 1 0 [campaign settle] false 0", shown(false))
 	w.Scroll = 4
-	w.Follow(Position{question, false}, true, w.Done)
+	w.Follow(Position{question, false}, true, 0, w.Done)
 	equal(t, "2 5 false true 0 -1 0 [] false 0", shown(false))
 }
 

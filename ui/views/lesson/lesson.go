@@ -17,16 +17,15 @@ const margin = 2 // the blank columns at each side of the text
 // Rows returns the number of rows that the step needs above a view on a screen of that width, with its heading.
 // It is the same before and after the commands run, so that nothing on the screen moves.
 func Rows(in lang.Language, l *frame.Lesson, width int) int {
-	columns, beside := frame.LessonWidth(width)
-	if beside {
+	if _, beside := frame.LessonWidth(width); beside && !l.Presented && !l.HidesText {
 		return 1 // the text has the whole height, however long it is
 	}
 	if l.Step != nil && l.Step.Task != nil && !l.Solves {
-		return 1 + len(text(in, l, columns, beside).rows) // the reader needs the other rows to solve the task
+		return 1 + len(text(in, l, width, false).rows) // the reader needs the other rows to solve the task
 	}
 	before, after := *l, *l
 	before.Ran, after.Ran = false, true
-	return 1 + max(len(text(in, &before, columns, beside).rows), len(text(in, &after, columns, beside).rows))
+	return 1 + max(len(text(in, &before, width, false).rows), len(text(in, &after, width, false).rows))
 }
 
 // Scrolled returns the new value of the lesson's Scroll when the reader scrolls. by is the number
@@ -121,7 +120,7 @@ func hidden(f *frame.Frame, above, more, room int) []paint.Piece {
 func titleRows(in lang.Language, l *frame.Lesson, width int, beside bool) [][]paint.Piece {
 	title := []paint.Piece{paint.In(paint.Title, in.T("the end"))}
 	if l.Step != nil {
-		title = []paint.Piece{paint.In(paint.AccentStrong, paint.OutOf(in, l.Number, l.Steps)), paint.Label(in.T(": ")), paint.In(paint.Title, l.Step.Title)}
+		title = []paint.Piece{paint.In(paint.AccentStrong, fmt.Sprintf(in.Within("page", "%d of %d"), l.Number, l.Steps)), paint.Label(in.T(": ")), paint.In(paint.Title, l.Step.Title)}
 	}
 	if !beside {
 		return [][]paint.Piece{title}
@@ -141,10 +140,27 @@ func heading(f *frame.Frame, c grid.Canvas, titles [][]paint.Piece, marks []pain
 	} else if len(marks) == 0 && paint.Width(titles[0])+grid.Width(l.Title)+12 <= c.W() {
 		right = []paint.Piece{paint.Label(l.Title)}
 	}
+	if len(l.Alerts) > 0 {
+		right = withAlert(l.Alerts, marks, paint.TitleRoom(c.W(), titles[0]))
+	}
 	below := paint.Heading(c, false, titles[0], right...)
 	for _, row := range titles[1:] {
 		paint.Write(below, 3, 0, c.W(), row...)
 		below = below.Sub(grid.Rect{Y: 1, W: below.W(), H: below.H() - 1})
 	}
 	return below
+}
+
+// withAlert puts the longest alert that fits in room columns before some pieces, or else the shortest one.
+func withAlert(alerts []frame.Part, others []paint.Piece, room int) (all []paint.Piece) {
+	if len(others) > 0 {
+		others = append([]paint.Piece{paint.Plain("  ")}, others...)
+	}
+	for _, alert := range alerts {
+		all = append([]paint.Piece{paint.In(alert.Style, alert.Text)}, others...)
+		if paint.Width(all) <= room {
+			break
+		}
+	}
+	return all
 }

@@ -2,14 +2,12 @@ package lesson
 
 import (
 	"cmp"
-	"fmt"
 	"strings"
 
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/glossary"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 	"raftviz/walkthrough"
@@ -49,6 +47,9 @@ func text(in lang.Language, l *frame.Lesson, columns int, beside bool) *page {
 		p.end()
 	case l.Step.Task != nil:
 		p.task()
+	case l.HidesText:
+		p.question()
+		p.voters()
 	case beside:
 		p.whole()
 	case l.Ran:
@@ -82,7 +83,7 @@ func (p *page) top(rows, by int) int {
 func (p *page) beforeRun() {
 	p.blocks(p.Step.Before, paint.Text)
 	p.question()
-	p.votes()
+	p.voters()
 	p.commands("▶ ")
 	p.terms(p.Terms.Before)
 }
@@ -108,6 +109,7 @@ func (p *page) whole() {
 	p.blocks(p.Step.Before, before)
 	p.gap()
 	p.question()
+	p.voters()
 	p.votes()
 	p.gap()
 	sign := "▶ "
@@ -115,7 +117,7 @@ func (p *page) whole() {
 		sign = "✓ "
 	}
 	p.commands(sign)
-	if p.Ran && len(p.Step.Lines) > 0 {
+	if p.Ran && p.Step.HasResult() {
 		p.afterRow = len(p.rows)
 		p.gap()
 		p.answer()
@@ -195,6 +197,9 @@ func (p *page) wrap(sign string, ps ...paint.Piece) {
 
 // blocks adds blocks of text. plain is the style of text without a style of its own.
 func (p *page) blocks(bs []walkthrough.Block, plain grid.Style) {
+	if p.HidesText {
+		return
+	}
 	for i, b := range bs {
 		if i > 0 && b.Kind != walkthrough.Item {
 			p.gap()
@@ -235,107 +240,13 @@ func (p *page) pieces(spans []walkthrough.Span, plain grid.Style) []paint.Piece 
 	return say.Each(spans, func(s walkthrough.Span) paint.Piece {
 		style := cmp.Or(styles[s.Style], plain)
 		if s.Mark != (walkthrough.Mark{}) && plain != paint.Dim { // a dim text is about an earlier picture
-			style |= grid.Highlight
+			style = paint.Mark(style)
 		}
 		if p.Words != nil {
 			s.Text = p.Words(s)
 		}
 		return paint.In(style, s.Text)
 	})
-}
-
-// question adds the step's question. Its options can be clicked until the commands have run.
-func (p *page) question() {
-	q := p.Step.Question
-	if q == nil {
-		return
-	}
-	first := len(p.rows)
-	p.wrap("? ", p.pieces(q.Text, paint.Strong)...)
-	for i, o := range q.Options {
-		from := len(p.rows)
-		mark, style := "  ", paint.Text
-		if i == p.Chosen {
-			mark, style = "▸ ", paint.AccentStrong
-		}
-		if p.Ran && i == p.Right {
-			mark, style = "✓ ", paint.Good
-		}
-		key := fmt.Sprint(i + 1)
-		p.wrap(mark+key+" ", p.pieces(o.Text, style)...)
-		for r := from; r < len(p.rows) && !p.Ran; r++ {
-			p.rows[r].item = frame.Item{Kind: frame.Press, Name: act.Answer(i + 1).Name()}
-		}
-		p.enlarge(from)
-	}
-	if !p.Ran {
-		p.asked = [2]int{first, len(p.rows)}
-	}
-}
-
-// votes adds how many students have answered. After the commands have run, it adds a row for each option, with its bar. If
-// the page is not loose, the row also has the option's text, because the question is not visible there.
-func (p *page) votes() {
-	if p.Votes == nil {
-		return
-	}
-	sum := 0
-	for _, n := range p.Votes {
-		sum += n
-	}
-	if !p.Ran {
-		p.line(paint.Label(p.F("%d of %d have answered", sum, p.Voters)))
-		return
-	}
-	if sum == 0 {
-		return
-	}
-	room := p.width - len("✓ 1  100")
-	if !p.loose {
-		room = p.width / 4
-	}
-	for i, n := range p.Votes {
-		mark, style := "  ", paint.Dim
-		if i == p.Right {
-			mark, style = "✓ ", paint.Good
-		}
-		bar := strings.Repeat("█", (n*room+sum-1)/sum)
-		row := []paint.Piece{paint.In(style, mark), paint.In(paint.Key, fmt.Sprint(i+1)+" "), paint.In(style, bar), paint.Plain(fmt.Sprintf(" %d", n))}
-		if !p.loose {
-			row[3].Text = fmt.Sprintf("%*d  ", room-grid.Width(bar)+4, n)
-			text := walkthrough.Block{Spans: p.Step.Question.Options[i].Text}.String()
-			row = append(row, paint.In(style, grid.Clip(text, p.width-paint.Width(row))))
-		}
-		p.line(row...)
-	}
-}
-
-// answer adds the right option of the question, and the explanation. If the reader chose another option, that
-// one is first, with the reason why it is wrong.
-func (p *page) answer() {
-	q := p.Step.Question
-	if q == nil || p.Right < 0 {
-		return
-	}
-	right := p.pieces(q.Options[p.Right].Text, paint.Strong)
-	if p.Chosen == p.Right {
-		p.wrap("✓ ", append([]paint.Piece{paint.In(paint.Good, spaced(p.T("right:")))}, right...)...)
-	} else {
-		if p.Chosen >= 0 {
-			p.wrongAnswer(&q.Options[p.Chosen])
-		}
-		p.wrap("→ ", right...)
-	}
-	p.blocks(q.Explanation, paint.Text)
-	p.gap()
-}
-
-func (p *page) wrongAnswer(o *walkthrough.Option) {
-	text := p.pieces(o.Text, paint.Warn)
-	if len(o.WhyNot) > 0 {
-		text = append(append(text, paint.Label(" · ")), p.pieces(o.WhyNot, paint.Text)...)
-	}
-	p.wrap("✗ ", text...)
 }
 
 // spaced adds a blank to a text, unless it ends in a full-width colon.
@@ -362,7 +273,7 @@ func (p *page) outputs() {
 // terms adds an explanation of each term.
 func (p *page) terms(names []string) {
 	for _, name := range names {
-		if t, ok := glossary.Of(name); ok {
+		if t, ok := glossary.Of(name); ok && !p.HidesText {
 			p.wrap("", paint.In(paint.Accent, t.Name), paint.Label(" · "+p.Say(t.Says)))
 		}
 	}

@@ -26,6 +26,8 @@ func (p *page) task() {
 	switch {
 	case p.Ran || p.Solves:
 		p.script(p.T("solution:"), p.Step.ActsAfterSetup())
+	case p.Task.IsUndone:
+		p.wrap("! ", paint.In(paint.Warn, p.F("The goal no longer holds. You had reached it in %s, and that still counts.", p.moves(p.Task.Moves))))
 	case p.Task.Reached:
 		if p.loose {
 			p.goal()
@@ -38,7 +40,7 @@ func (p *page) task() {
 		p.wrap("  ", paint.Label(p.F("%d of %d have solved it", p.Task.Solvers, p.Task.Students)))
 	}
 	p.gap()
-	if isOver {
+	if isOver && !p.Task.IsUndone {
 		p.blocks(p.Step.After, paint.Text)
 		p.outputs()
 		p.gap()

@@ -1,0 +1,151 @@
+// Package draft makes the draft of a lesson from a session. It runs the commands, and describes what each page has changed.
+package draft
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"raftviz/cluster"
+	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+	"raftviz/cluster/script"
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/ui/lang"
+	"raftviz/walkthrough"
+)
+
+// Write returns the text of a lesson that runs the commands of a script. The lesson has passed its Check.
+func Write(ctx context.Context, in lang.Language, s *script.Script) (string, error) {
+	w := &writer{Language: in, script: s, session: session.New("")}
+	defer w.session.Close()
+	w.session.Keep(session.ScriptSteps)
+	w.session.Watch(func(int) error { return ctx.Err() })
+	if err := w.writeLesson(); err != nil {
+		return "", err
+	}
+	l, err := walkthrough.Parse("draft", w.text.String())
+	if err == nil {
+		err = l.Check(ctx)
+	}
+	if err != nil {
+		return "", say.Errorf("%s: its commands make no lesson: %w", s.Name, err)
+	}
+	return w.text.String(), nil
+}
+
+type writer struct {
+	lang.Language
+	script  *script.Script
+	session *session.Session
+	text    strings.Builder
+}
+
+func (w *writer) writeLesson() error {
+	start, lines := script.Line{}, w.script.Lines
+	if len(lines) > 0 && lines[0].Command.StartsCluster() {
+		start, lines = lines[0], lines[1:]
+	} else {
+		start.Command, _ = command.Parse("cluster")
+	}
+	pages := splitPages(lines)
+	if len(pages) == 0 {
+		return say.Errorf("%s: the session has no commands; do something in the lab, and save it again", w.script.Name)
+	}
+	if err := w.run(start); err != nil {
+		return err
+	}
+	title := strings.TrimSuffix(filepath.Base(w.script.Name), ".raft")
+	settings := strings.TrimSpace(strings.TrimPrefix(start.Command.String(), "cluster"))
+	fmt.Fprintf(&w.text, "+++\ntitle = %q\nlang = %q\nminutes = %d\ncluster = %q\n+++\n", title, w.Code(), len(pages), settings)
+	if pages[0][0].Command.Spec.Does(command.GivesState) { // it must follow its cluster
+		pages[0] = slices.Insert(pages[0], 0, start)
+	}
+	for i, p := range pages {
+		endsCluster := i+1 == len(pages) || pages[i+1][0].Command.StartsCluster()
+		if err := w.writePage(p, endsCluster); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// run runs a line. A violation is no error, because a lesson can show it.
+func (w *writer) run(l script.Line) (err error) {
+	if l.Command.File() != "" || l.Command.Spec.OfSession() && !l.Command.Spec.StartsLab() {
+		err = say.Errorf("%s: a lesson cannot use files, branches or older steps; remove this line", l.Command.Spec.Name)
+	} else {
+		_, err = w.session.Run(l.Command, session.WithoutOutput)
+	}
+	if err != nil && !errors.As(err, new(*cluster.Violated)) {
+		return &script.Error{Name: w.script.Name, Line: l.Number, Err: err}
+	}
+	return nil
+}
+
+// maxRingNodes is the size of the largest cluster whose ring fits below a text at 80×24.
+const maxRingNodes = 5
+
+func (w *writer) writePage(p page, endsCluster bool) error {
+	before := w.session.Lab().View()
+	for _, l := range p {
+		if err := w.run(l); err != nil {
+			return err
+		}
+	}
+	if check, _ := command.Parse("check"); endsCluster && w.findsViolation(check) { // a lesson checks the reads at this point
+		p = append(p, script.Line{Command: check})
+	}
+	after, lines, name := w.session.Lab().View(), p.commands(), "ring"
+	if len(after.Nodes) > maxRingNodes {
+		name = "cluster"
+	}
+	var sentences []string
+	for _, c := range w.changes(before, after) {
+		lines, sentences = append(lines, c.check), append(sentences, c.sentence)
+	}
+	fmt.Fprintf(&w.text, "\n## %s\n\n<!-- %s -->\n\n", escape(p.title(w.Language)), w.T("Write here what the class should watch."))
+	fmt.Fprintf(&w.text, "```raft view=%s commands=%s output=hide\n%s\n```\n", name, p.folding(), strings.Join(lines, "\n"))
+	fmt.Fprintf(&w.text, "\n%s\n", strings.Join(sentences, "\n"))
+	return nil
+}
+
+// findsViolation runs a command, and reports whether it has added a violation.
+func (w *writer) findsViolation(c command.Command) bool {
+	known := len(w.session.Lab().View().Violations)
+	_, _ = w.session.Run(c, session.WithoutOutput)
+	return len(w.session.Lab().View().Violations) > known
+}
+
+// change is a sentence about the result of a page, and the command that checks it.
+type change struct{ sentence, check string }
+
+func (w *writer) changes(before, after *view.View) (all []change) {
+	for _, id := range after.Leaders() {
+		n := after.Node(id)
+		all = append(all, change{
+			w.F("%s leads in term %d, and has committed up to entry %d.", link(id), n.Term, n.Commit),
+			fmt.Sprintf(`expect node(%d).role == "leader" && node(%[1]d).term == %d && node(%[1]d).commit == %[3]d`, id, n.Term, n.Commit),
+		})
+	}
+	if all == nil {
+		all = append(all, change{w.T("No node leads."), "expect leader == 0"})
+	}
+	for _, n := range after.Nodes {
+		if was := before.Node(n.ID); was != nil && was.Up && !n.Up {
+			all = append(all, change{w.F("%s is down.", link(n.ID)), fmt.Sprintf("expect !node(%d).up", n.ID)})
+		}
+	}
+	for _, property := range after.Violated() {
+		if !slices.Contains(before.Violated(), property) {
+			all = append(all, change{w.F("The property %s is violated.", property.String()), "violated " + property.String()})
+		}
+	}
+	return all
+}
+
+func link(id view.NodeID) string { return fmt.Sprintf("[%v](raft:node/%d)", id, uint64(id)) }

@@ -1,0 +1,14 @@
+// Package slide describes what the page of a lesson needs from the layout of the screen.
+package slide
+
+// Spec has the needs of a page. The zero value is a screen without a lesson.
+type Spec struct {
+	// HasAddress is set if the header says how students join. HasTabs and HasTimeline are set while these are in use.
+	HasAddress, HasTabs, HasTimeline bool
+	// HasCrash is set if a node is down, and HasCut if the network has a partition or a cut link.
+	HasCrash, HasCut bool
+	// HidesText is set if the text has only the title and the question.
+	HidesText bool
+	// IsRingAlone is set if the page is not about a Ready, so that the ring gets the whole view.
+	IsRingAlone bool
+}

@@ -1,0 +1,54 @@
+package traffic
+
+import (
+	"iter"
+	"slices"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+)
+
+// This file finds what has happened on the page of a lesson.
+
+// maxPageSteps limits the time for a frame.
+const maxPageSteps = 2000
+
+// StepsOfPage returns the steps that the text of the frame's lesson tells of, up to the shown one.
+func StepsOfPage(f *frame.Frame) iter.Seq[*view.Step] {
+	return func(yield func(*view.Step) bool) {
+		for i := max(f.Lesson.Since+1, f.Oldest, f.At-maxPageSteps); i <= f.At; i++ {
+			if !yield(f.Step(i)) {
+				return
+			}
+		}
+	}
+}
+
+// MarkedClients returns the clients whose requests a lesson points at, if these are open or have ended on its page.
+func MarkedClients(f *frame.Frame) (all []Client) {
+	if f.Lesson == nil {
+		return nil
+	}
+	for _, m := range f.Lesson.Marks {
+		if m.Kind != "request" {
+			continue
+		}
+		if c := clientOfPage(f, m.Number); c.Request != nil {
+			all = append(all, c.withEarlyAnswer(f))
+		}
+	}
+	return all
+}
+
+func clientOfPage(f *frame.Frame, id uint64) (last Client) {
+	open := f.View().Requests
+	if i := slices.IndexFunc(open, func(r *view.Request) bool { return r.ID == id }); i >= 0 {
+		return Client{Request: open[i]}
+	}
+	for step := range StepsOfPage(f) {
+		if c := clientIn(f, step, id); c.Request != nil {
+			last = c
+		}
+	}
+	return last
+}

@@ -1,0 +1,49 @@
+package scene
+
+import (
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/faultrow"
+	"raftviz/ui/internal/ringview"
+	"raftviz/ui/internal/slide"
+	"raftviz/ui/paint"
+	"raftviz/ui/views/lesson"
+)
+
+// This file has what a lesson changes in the screen around its text.
+
+// addLesson adds the needs of the frame's lesson to a screen.
+func addLesson(s *frame.Screen, f *frame.Frame) {
+	l := f.Lesson
+	s.Lesson, s.Presented = lesson.Rows(f.Language, l, s.W), l.Presented
+	marksReady := f.MarksKind(frame.ReadyField) || f.MarksKind(frame.Stage)
+	s.NeedsReady = l.Task.IsAboutReady || wantsRing(f) && marksReady
+	if l.Presented && f.Page != frame.ClusterPage {
+		s.Ring = ringview.Spec(f)
+	}
+	pinsNode := l.Step != nil && l.Step.Looks.Node != 0
+	wantsDetail := s.NeedsReady || s.HasTick || pinsNode || l.Away && !l.Presented
+	s.Slide = slide.Spec{
+		HasAddress: f.InClass, HasTabs: l.UsesTabs, HasTimeline: l.UsesTimeline, HidesText: l.HidesText, IsRingAlone: !wantsDetail,
+		HasCrash: faultrow.HasCrash(f.View()), HasCut: faultrow.HasCut(f.View()),
+	}
+}
+
+// drawSlideHeader draws the address of a class, if the canvas has a row. What is wrong goes beside the title instead.
+func drawSlideHeader(f *frame.Frame, c grid.Canvas) {
+	c.Within(1, 0, c.W()-1, paint.Strong, f.About)
+	f.Lesson.Alerts = nil
+	forms := safety(f)
+	if style, texts := trouble(f); texts != nil {
+		forms = withTrouble(forms, style, texts)
+	}
+	for _, form := range forms {
+		alert := frame.Part{Style: form[0].Style}
+		for _, piece := range form {
+			alert.Text += piece.Text
+		}
+		if alert.Style == paint.Bad || alert.Style == paint.Warn {
+			f.Lesson.Alerts = append(f.Lesson.Alerts, alert)
+		}
+	}
+}
