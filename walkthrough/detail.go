@@ -47,5 +47,6 @@ func (s *Step) checkDetail() error {
 }
 
 func (l Look) viewHasDetail() bool {
-	return l.Detail == 0 || l.View == "cluster" || l.View == "ring" || l.View == "logs" && l.Detail == upToLogs
+	hasNodes := l.View == "cluster" || l.View == "ring"
+	return l.Detail == 0 || hasNodes || l.View == "logs" && l.Detail == upToLogs
 }

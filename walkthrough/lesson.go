@@ -70,7 +70,11 @@ type Step struct {
 }
 
 // HasResult reports whether the step has a second state: after its commands have run, or with the answer to its question.
-func (s *Step) HasResult() bool { return len(s.Lines) > 0 || s.Question != nil }
+func (s *Step) HasResult() bool {
+	setup, rest := s.Begins()
+	tellsOfSetup := len(setup) > 0 && len(s.After) > 0
+	return len(rest) > 0 || tellsOfSetup || s.Question != nil || s.Task != nil
+}
 
 // setupMark is the line that ends the commands which set up the situation of a step.
 const setupMark = "---"

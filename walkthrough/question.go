@@ -171,7 +171,7 @@ func (o Option) number() int {
 // givesAway returns an error if readers see the condition of an option, or a part of it, before they answer the
 // step's question. It ignores a part that all options have.
 func (s *Step) givesAway() error {
-	if s.Question == nil {
+	if s.Question == nil || !s.Question.hasConditions() {
 		return nil
 	}
 	seen := append(s.Acts(), plain(s.Question.Text))
@@ -188,7 +188,7 @@ func (s *Step) givesAway() error {
 	for _, o := range s.Question.Options {
 		for part := range strings.SplitSeq(o.Right, "&&") {
 			part = strings.TrimSpace(part)
-			if part != "" && parts[part] < len(s.Question.Options) && contains(seen, part) {
+			if parts[part] < len(s.Question.Options) && contains(seen, part) {
 				return command.NewUnmet("question", say.Errorf("readers see the condition of an option before they answer: %s", part), plain(s.Question.Text))
 			}
 		}
@@ -213,6 +213,7 @@ func plain(spans []Span) string { return Block{Spans: spans}.String() }
 func (p *parser) question(source string, line int) *Question {
 	q := &Question{Line: line}
 	var asked, explained []string
+	plainLine := 0               // of an option without a condition
 	whyNot := map[int][]string{} // by the number of the option
 	for i, s := range strings.Split(strings.TrimRight(source, "\n"), "\n") {
 		at, indented := line+i, strings.HasPrefix(s, "  ")
@@ -222,7 +223,11 @@ func (p *parser) question(source string, line int) *Question {
 		case len(explained) > 0 && s != "":
 			p.wrong(at, say.Errorf("unexpected text after the explanation; each line of the explanation begins with >"))
 		case strings.HasPrefix(s, "- "):
-			p.option(q, s[2:], at)
+			o := p.option(s[2:], at)
+			q.Options = append(q.Options, o)
+			if o.Right == "" {
+				plainLine = cmp.Or(plainLine, at)
+			}
 		case len(q.Options) > 0 && indented:
 			whyNot[len(q.Options)-1] = append(whyNot[len(q.Options)-1], s)
 		case len(q.Options) > 0 && s != "":
@@ -234,7 +239,7 @@ func (p *parser) question(source string, line int) *Question {
 	if n := len(q.Options); n < 2 || n > MaxOptions {
 		p.wrong(line, say.Errorf("the question has %d options; allowed are 2-%d, each a line: - TEXT :: CONDITION", n, MaxOptions))
 	}
-	p.wrong(line, q.checkPlainOptions())
+	p.checkPlainOptions(q, plainLine)
 	var err error
 	if q.Text, err = paragraph(strings.Join(asked, "\n")); err != nil {
 		p.wrong(line, say.Errorf("the text above the options: %w", err))
@@ -250,25 +255,28 @@ func (p *parser) question(source string, line int) *Question {
 	return q
 }
 
-// checkPlainOptions returns an error if a question without conditions has not exactly one checked option.
-func (q *Question) checkPlainOptions() error {
+// checkPlainOptions demands that all options are plain if one is, and that exactly one is checked then. line has the first plain
+// option, and is 0 for none.
+func (p *parser) checkPlainOptions(q *Question, line int) {
 	checked := slices.DeleteFunc(slices.Clone(q.Options), func(o Option) bool { return !o.isChecked })
-	if q.hasConditions() || len(checked) == 1 || len(q.Options) < 2 {
-		return nil
+	switch {
+	case line == 0:
+	case q.hasConditions():
+		p.wrong(line, say.Errorf("the option has no condition; write - TEXT :: CONDITION"))
+	case len(checked) != 1:
+		p.wrong(line, say.Errorf("%d options are marked as right; write exactly one as - [x] TEXT, or each as - TEXT :: CONDITION", len(checked)))
 	}
-	return say.Errorf("%d options are marked as right; write exactly one as - [x] TEXT, or each as - TEXT :: CONDITION", len(checked))
 }
 
 // checkbox matches the box before a plain option.
 var checkbox = regexp.MustCompile(`^\[([ xX])\] +`)
 
-// option reads an option, and adds it to q. It is "TEXT :: CONDITION", or a plain one: "TEXT" or "[x] TEXT".
-func (p *parser) option(q *Question, source string, line int) {
+// option reads an option. It is "TEXT :: CONDITION", or a plain one: "TEXT" or "[x] TEXT".
+func (p *parser) option(source string, line int) (o Option) {
 	mark := conditionMark
 	if !strings.Contains(source, mark) {
 		mark = wideConditionMark
 	}
-	var o Option
 	switch at, box := strings.LastIndex(source, mark), checkbox.FindStringSubmatch(source); {
 	case at >= 0:
 		source, o.Right = source[:at], strings.TrimSpace(source[at+len(mark):])
@@ -276,13 +284,10 @@ func (p *parser) option(q *Question, source string, line int) {
 		p.wrong(line, err)
 	case box != nil:
 		source, o.isChecked = source[len(box[0]):], box[1] != " "
-	case strings.Contains(source, "::"): // readers would see the condition
-		p.wrong(line, say.Errorf("the option has no condition; write - TEXT :: CONDITION"))
-		return
 	}
 	var err error
 	if o.Text, err = paragraph(source); err != nil {
 		p.wrong(line, say.Errorf("the option: %w", err))
 	}
-	q.Options = append(q.Options, o)
+	return o
 }

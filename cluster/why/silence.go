@@ -104,7 +104,8 @@ func (q *election) ticksOfSilence(before *view.Node) (ticks, stalled int) {
 	if before.Lead != 0 { // a refused campaign also resets the timer
 		since, _ = q.h.Last(q.step, func(_ int, e *view.Event) bool {
 			m, _ := e.Subject.(*view.Message)
-			return e.Kind == view.Delivered && m.To == before.ID && m.From == before.Lead && m.Term == before.Term && nodefacts.IsFromLeader(m)
+			isReceived := e.Kind == view.Delivered && m.To == before.ID
+			return isReceived && m.From == before.Lead && m.Term == before.Term && nodefacts.IsFromLeader(m)
 		})
 	}
 	q.h.Walk(max(since, q.h.Oldest()), func(step int, events []view.Event) bool {

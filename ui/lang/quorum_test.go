@@ -20,3 +20,10 @@ func TestChineseHasOneWordForQuorum(t *testing.T) {
 		}
 	}
 }
+
+func TestChineseHasNoBlankAfterAFullWidthBracket(t *testing.T) {
+	request := Chinese.F("%s (request %d)", "put x=1", 1)
+	if got := Chinese.F("%s is final", request); got != "put x=1（请求 1）已确定" {
+		t.Errorf("got %q", got)
+	}
+}

@@ -18,11 +18,12 @@ func addLesson(s *frame.Screen, f *frame.Frame) {
 	s.Lesson, s.Presented = lesson.Rows(f.Language, l, s.W), l.Presented
 	marksReady := f.MarksKind(frame.ReadyField) || f.MarksKind(frame.Stage)
 	s.NeedsReady = l.Task.IsAboutReady || wantsRing(f) && marksReady
-	if l.Presented && f.Page != frame.ClusterPage {
+	if l.Presented && f.Page != frame.ClusterPage && !f.NoKeys { // on paper, a table keeps all its rows
 		s.Ring = ringview.Spec(f)
 	}
 	pinsNode := l.Step != nil && l.Step.Looks.Node != 0
-	wantsDetail := s.NeedsReady || s.HasTick || pinsNode || l.Away && !l.Presented
+	readerExplores := l.Away && !l.Presented
+	wantsDetail := s.NeedsReady || s.HasTick || pinsNode || readerExplores
 	s.Slide = slide.Spec{
 		HasAddress: f.InClass, HasTabs: l.UsesTabs, HasTimeline: l.UsesTimeline, HidesText: l.HidesText, IsRingAlone: !wantsDetail,
 		HasCrash: faultrow.HasCrash(f.View()), HasCut: faultrow.HasCut(f.View()),
@@ -34,7 +35,7 @@ func drawSlideHeader(f *frame.Frame, c grid.Canvas) {
 	c.Within(1, 0, c.W()-1, paint.Strong, f.About)
 	f.Lesson.Alerts = nil
 	forms := safety(f)
-	if style, texts := trouble(f); texts != nil {
+	if style, texts := trouble(f); texts != nil && f.LessonDetail.HasReady() { // a beginner does not know its words
 		forms = withTrouble(forms, style, texts)
 	}
 	for _, form := range forms {

@@ -309,7 +309,9 @@ func (m *merger) cameBack(old *evidence.Member) bool {
 func (m *merger) nameAfterFiles(all []*logs.Log) {
 	for _, l := range all {
 		f, name := l.File, nameOf(l)
-		if f.Lines > 0 && f.Member != 0 && m.names[f.Member] == "" && m.names.Find(name) == 0 && name != fromStdin {
+		lacksName := f.Lines > 0 && f.Member != 0 && m.names[f.Member] == ""
+		isUsable := name != fromStdin && m.names.Find(name) == 0
+		if lacksName && isUsable {
 			m.names[f.Member] = name
 		}
 	}

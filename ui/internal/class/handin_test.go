@@ -137,8 +137,12 @@ func TestARemoteControlDoesNotRevealAWithheldSolution(t *testing.T) {
 	p := walkthrough.Present(filepath.Join(t.TempDir(), "presented.toml"))
 	c := openPresentedTaskClass(t, p, "minutes =", "withhold = true\nminutes =")
 	c.teacher.Press("pgdown")
-	if c.teacher.M.Mode().Lesson().Attempt.Reached || !strings.Contains(c.teacher.M.Status().Note, "shows the withheld solution") {
+	if c.teacher.M.Mode().Lesson().Attempt.Reached || !strings.Contains(c.teacher.M.Status().Note, "Y shows the solution") {
 		t.Errorf("the status is %+v", c.teacher.M.Status())
+	}
+	c.teacher.Press("pgdown")
+	if w := c.teacher.M.Mode().Lesson(); w.Step != w.Lesson.Tasks()[1] || w.Attempt.Reached {
+		t.Errorf("the second press has not skipped the task:\n%s", c.teacher.M.View())
 	}
 }
 

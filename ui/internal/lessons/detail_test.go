@@ -13,17 +13,17 @@ import (
 )
 
 func TestTheFirstLessonsAddOnePartAtATime(t *testing.T) {
-	const nodes, messages, logs, ready = "n1 ● follower", "MsgVoteResp", "▐1▌", "HardState"
+	const nodes, messages, logs, ready = "n1 ● follower", "vote for me?", "▐1▌", "HardState"
 	for _, size := range [][2]int{{80, 24}, {120, 36}, {200, 50}} {
 		for _, tt := range []struct {
 			lesson       string
 			step         int
 			shows, lacks []string
 		}{
-			{"five-minutes", 0, []string{nodes, "kv "}, []string{"vote", "election", logs, ready, "Ready", "events\n"}},
-			{"five-minutes", 1, []string{nodes, messages}, []string{logs, "match", ready, "Ready", "disk up"}},
-			{"five-minutes", 4, []string{logs}, []string{"▕2▏", "applied", "match", "is no leader", "has committed", ready}},
-			{"five-minutes", 5, []string{logs}, []string{"applied", ready}},
+			{"five-minutes", 0, []string{"n1", "kv "}, []string{"follower", "vote", "election", logs, ready, "Ready", "events\n"}},
+			{"five-minutes", 1, []string{nodes, messages}, []string{"log▐", "Msg", "match", ready, "Ready", "disk up"}},
+			{"five-minutes", 4, []string{"▐✓▌y=1"}, []string{"▕?▏", "applied", "match", "is no leader", "has committed", ready}},
+			{"five-minutes", 5, []string{"▐✓▌y=1"}, []string{"applied", ready}},
 			{"tour", 0, []string{nodes, logs}, []string{ready}},
 			{"tour", 2, []string{ready}, nil},
 		} {
@@ -36,10 +36,10 @@ func TestTheFirstLessonsAddOnePartAtATime(t *testing.T) {
 	}
 }
 
-func TestFreePlayShowsAllParts(t *testing.T) {
+func TestFreePlayInTheRowShowsAllParts(t *testing.T) {
 	s := openCourseAt(t, "five-minutes", 1)
 	s.Resize(120, 36)
-	s.Press(")")
+	s.Press(")", "1")
 	s.Shows("▐1▌", "HardState")
 }
 
@@ -94,7 +94,7 @@ func TestAStepCanAskForTheRingOrTheRow(t *testing.T) {
 	steps := "## Ring\nSee.\n```raft view=ring show=messages\nsettle\ncampaign 1\nready 1\n```\n## Row\nSee.\n```raft view=cluster\nsettle\n```\n"
 	s := openLesson(t, 80, 24, head+steps)
 	s.Send(func() { s.lesson().walkTo(s.M, walk.Position{Step: 0, Ran: true}) })
-	s.Shows("1 ring", "MsgVote ↘")
+	s.Shows("1 ring", "vote for me? ↘")
 	s.Lacks("Ready", "1/3")
 	s.Send(func() { s.lesson().walkTo(s.M, walk.Position{Step: 1, Ran: true}) })
 	s.Shows("1 cluster")

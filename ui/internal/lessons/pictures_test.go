@@ -62,6 +62,7 @@ func (s *lessonScreen) checkStep(i int) {
 	step := &w.Lesson.Steps[i]
 	s.goTo(w.Beginning(i))
 	s.checkNothingIsCutOff()
+	s.checkSubjectIsDrawn()
 	framed := s.M.Frame().Selected
 	wasLeader := shownView(s.M).Leader() == framed
 	if step.Question != nil {
@@ -70,6 +71,7 @@ func (s *lessonScreen) checkStep(i int) {
 	}
 	s.goTo(walk.Position{Step: i, Ran: true})
 	s.checkNothingIsCutOff()
+	s.checkSubjectIsDrawn()
 	if step.Question == nil {
 		return
 	}
@@ -79,6 +81,48 @@ func (s *lessonScreen) checkStep(i int) {
 	for option := range step.Question.Options {
 		w.Answers[i] = option + 1
 		s.checkNothingIsCutOff()
+	}
+}
+
+// checkSubjectIsDrawn reads the picture for each fault that is in effect, and looks for the item of each mark.
+func (s *lessonScreen) checkSubjectIsDrawn() {
+	s.T.Helper()
+	f, l := s.M.Frame(), s.M.Layout()
+	picture := scene.Draw(f, l.Screen.W, l.Screen.H).Rows(l.Lesson.Bottom(), l.Keys.Y).Render(grid.Plain())
+	for _, m := range f.Lesson.Marks {
+		if len(f.AreasOf(m)) == 0 {
+			s.failf("%v is not visible", m)
+		}
+	}
+	for _, n := range f.View().Nodes {
+		if !n.Up && !n.Removed && !regexp.MustCompile(n.ID.String()+` ?[✗▼◐]`).MatchString(picture) {
+			s.failf("%v is not drawn as down", n.ID)
+		}
+		for _, other := range f.View().Nodes {
+			isCut := f.View().Links.Between(n.ID, other.ID) != nil && !n.Removed && !other.Removed
+			if isCut && !cutSign.MatchString(picture) {
+				s.failf("no cut is drawn between %v and %v", n.ID, other.ID)
+			}
+		}
+	}
+}
+
+// cutSign matches a cut link in the ring, and a wall or a cut in the row of the faults.
+var cutSign = regexp.MustCompile(`× |  ┃ (partition ┃|\p{Han}+ ┃)? |n\d[→↔]n\d`)
+
+func TestEachSlideOfTheCourseShowsItsSubject(t *testing.T) {
+	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 12) {
+		t.Run(l.Name, func(t *testing.T) {
+			s := present(t, frame.FullWidth, frame.FullHeight, l)
+			w := walkOf(s.M)
+			for at := w.Beginning(0); at.Step < len(l.Steps); at = w.After(at) {
+				s.goTo(at)
+				for _, size := range [][2]int{{120, 35}, {200, 55}, {frame.FullWidth, frame.FullHeight}} {
+					s.Resize(size[0], size[1])
+					s.checkSubjectIsDrawn()
+				}
+			}
+		})
 	}
 }
 

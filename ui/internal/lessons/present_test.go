@@ -20,15 +20,21 @@ func present(t *testing.T, w, h int, l *walkthrough.Lesson) *lessonScreen {
 	return openWalk(t, w, h, Walk{Lesson: l, Progress: p, Presents: walkthrough.Present(filepath.Join(t.TempDir(), "presented"))})
 }
 
-func TestAPresenterGetsAdviceOnce(t *testing.T) {
+func TestAPresenterGetsAdviceOnlyOnRequest(t *testing.T) {
 	l := walkthrough.Own("en").Find("five-minutes")
 	s := present(t, 80, 24, l)
+	s.Lacks("--notes", "serve five")
+	s.Press("L")
+	s.Click("for the teacher")
 	s.Shows("raftviz walk --notes", "raftviz serve five-minutes")
 	s.Lacks("projector")
-	s.Press(" ", "backspace")
-	s.Lacks("--notes")
-	present(t, 200, 55, l).Shows("enlarge the font")
-	openLesson(t, 200, 55, small).Lacks("--notes", "font")
+	s.Resize(200, 55)
+	s.Press("esc", "L")
+	s.Click("for the teacher")
+	s.Shows("enlarge the font")
+	s = openLesson(t, 200, 55, small)
+	s.Press("L")
+	s.Lacks("teacher")
 }
 
 func TestALargePresentationAlwaysShowsTheNodes(t *testing.T) {
@@ -123,7 +129,7 @@ func TestTheListPresentsTheSelectedLesson(t *testing.T) {
 	s.Enter("walk")
 	s.Shows("p present")
 	s.Press("down", "p")
-	s.Shows("raftviz walk --notes")
+	s.Shows("Q hide text")
 	notesHave("tour")
 	s.Enter("walk shape")
 	s.Lacks("--notes")

@@ -30,7 +30,7 @@ var keysOfTasks = map[string]string{
 	"snapshot 14":         "n3 c p enter enter p enter enter S n1 Z n3 R S ) S",
 	"loop 1":              "x down x - down down down x down down down down x",
 	"loop 2":              "down down down down down x - - - -",
-	"loop 3":              "down down down down down down x down x",
+	"loop 3":              "down down down down down down x down x -",
 	"loop 4":              "down down down down -",
 	"minority 14":         "f p enter down enter down down down down enter n3 e S",
 	"minority 15":         "w x x x n3 e S",
@@ -248,7 +248,7 @@ func TestAskingWhatBreaksIsNoMoveOfATask(t *testing.T) {
 		t.Errorf("the branch of the harm is left: %+v", branches)
 	}
 	s.Press(strings.Fields(keysOfTasks["loop 3"])...)
-	s.Shows("Solved in 2 moves", "space next")
+	s.Shows("Solved in 3 moves", "space next")
 	s.Press("Y")
 	s.PlayToTheEnd()
 	s.Shows("solution: loop all", "saveWAL(", "node.Advance(")

@@ -57,7 +57,7 @@ func TestSwitchingMovesNoRow(t *testing.T) {
 }
 
 func TestTheRowsDoNotGiveTheUsualOrderAway(t *testing.T) {
-	const want = "send advance append-storage apply-snapshot publish save-snapshot save-wal trigger-snapshot"
+	const want = "send advance append-storage apply-snapshot publish save-wal save-snapshot trigger-snapshot"
 	if got := view.LoopOf(Rows(nil).Of(loopOf(t, "send"))).String(); got != want {
 		t.Errorf("the rows are %s", got)
 	}

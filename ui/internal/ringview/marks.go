@@ -44,7 +44,7 @@ func (p *picture) appendRecalled(all []trip) []trip {
 	return all
 }
 
-// recall returns the most telling of the marked messages that are like each other, and of these the last.
+// recall returns one of the marked messages that are like each other: the last with the most weight in the highest term.
 func (p *picture) recall() (all []trip) {
 	for step := range traffic.StepsOfPage(p.Frame) {
 		for _, ended := range traffic.EndedIn(nil, step) {
@@ -54,7 +54,7 @@ func (p *picture) recall() (all []trip) {
 			case !p.isMarked(&t) || seemsToCrossCut:
 			case i < 0:
 				all = append(all, t)
-			case t.weight() >= all[i].weight():
+			case t.Term > all[i].Term || t.weight() >= all[i].weight():
 				all[i] = t
 			}
 		}

@@ -54,7 +54,8 @@ func (p *picture) wordsOfAppend(m *view.Message) string {
 	if writes := p.writesIn(m); writes != "" {
 		return p.F("save %s", writes)
 	}
-	if e := p.View().Node(m.From).Log.Entry(m.Commit); len(m.Entries) == 0 && isWrite(e) {
+	sender := p.View().Node(m.From)
+	if e := sender.Log.Entry(m.Commit); len(m.Entries) == 0 && isWrite(e) && m.Commit <= sender.Commit {
 		return p.F("%s is final", traffic.EntryGist(p.Frame, e))
 	}
 	return p.T("I lead")

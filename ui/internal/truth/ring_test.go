@@ -39,6 +39,7 @@ func (m *moment) ringFrame(byTicks bool) *frame.Frame {
 
 // speakRing draws the ring of each screen. The word "ring" stands for all that the picture says without a text.
 func speakRing(m *moment) {
+	speakPlainRing(m)
 	for i, screen := range ringScreens {
 		f := m.ringFrame((m.at+i)%4 == 0)
 		f.Pinned = m.at%5 == 0
@@ -72,7 +73,7 @@ func ringChecks() checks {
 		"the ring needs a larger window, so this is the row": fact(func(s *statement) bool { return len(s.v.Nodes) > s.more.(int) }),
 		"%s is committed, not applied":                       pending(true),
 		"%s is not committed":                                pending(false),
-	}.and(readInPicture, linkFaultChecks(), elsewhere("at least %d/%d", "the ring has at most %d nodes, so this is the row"))
+	}.and(readInPicture, plainWordChecks(), linkFaultChecks(), elsewhere("at least %d/%d", "the ring has at most %d nodes, so this is the row"))
 }
 
 // hasPendingChange reports whether a node has a change with a text that it has not applied.

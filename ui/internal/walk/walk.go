@@ -193,8 +193,8 @@ func (w *Walk) Current() *walkthrough.Step {
 	return &w.Lesson.Steps[w.Step]
 }
 
-// Beginning returns the position that shows the text of a step. If the step has no commands, they
-// count as run.
+// Beginning returns the position that shows the text of a step. If the step has no result, its
+// commands count as run.
 func (w *Walk) Beginning(step int) Position {
 	return Position{step, step < len(w.Lesson.Steps) && !w.Lesson.Steps[step].HasResult()}
 }
@@ -224,7 +224,7 @@ func (w *Walk) lines(p Position) []script.Line {
 		return nil
 	}
 	setup, rest := w.Lesson.Steps[p.Step].Begins()
-	if !p.Ran {
+	if !p.Ran || !w.Lesson.Steps[p.Step].HasResult() {
 		return setup
 	}
 	if w.Withholds && w.Lesson.Steps[p.Step].Task != nil && !w.BuildsOn(p.Step) {

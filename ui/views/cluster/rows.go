@@ -73,7 +73,8 @@ func (p *pane) addSpareRows(c grid.Canvas) {
 // hasOwnConfig reports whether the voters of the node are not just all nodes, and have no row yet.
 func (p *pane) hasOwnConfig() bool {
 	cfg := p.n.Config
-	if cfg == nil || cfg.Joint() || p.slim() || p.f.Recorded() || p.hasLeft() {
+	listsVoters := !p.slim() && !p.f.Recorded() && !p.hasLeft()
+	if cfg == nil || cfg.Joint() || !listsVoters {
 		return false
 	}
 	return len(cfg.Voters) > 0 && len(cfg.Voters) != len(p.f.View().Nodes)

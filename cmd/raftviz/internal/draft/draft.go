@@ -66,8 +66,7 @@ func (w *writer) writeLesson() error {
 		pages[0] = slices.Insert(pages[0], 0, start)
 	}
 	for i, p := range pages {
-		endsCluster := i+1 == len(pages) || pages[i+1][0].Command.StartsCluster()
-		if err := w.writePage(p, endsCluster); err != nil {
+		if err := w.writePage(p, i+1 == len(pages)); err != nil {
 			return err
 		}
 	}
@@ -90,14 +89,14 @@ func (w *writer) run(l script.Line) (err error) {
 // maxRingNodes is the size of the largest cluster whose ring fits below a text at 80×24.
 const maxRingNodes = 5
 
-func (w *writer) writePage(p page, endsCluster bool) error {
+func (w *writer) writePage(p page, isLast bool) error {
 	before := w.session.Lab().View()
 	for _, l := range p {
 		if err := w.run(l); err != nil {
 			return err
 		}
 	}
-	if check, _ := command.Parse("check"); endsCluster && w.findsViolation(check) { // a lesson checks the reads at this point
+	if check, _ := command.Parse("check"); isLast && w.findsViolation(check) { // a lesson checks the reads at this point
 		p = append(p, script.Line{Command: check})
 	}
 	after, lines, name := w.session.Lab().View(), p.commands(), "ring"

@@ -26,12 +26,12 @@ func isAction(l script.Line) bool {
 
 func isNote(l script.Line) bool { return l.Command.Spec.Does(command.AddsNote) }
 
-// splitPages begins a page at each cluster and each note, and at each action after the cluster has run.
+// splitPages begins a page at each note, and at each action after the cluster has run.
 func splitPages(lines []script.Line) (pages []page) {
 	hasRun := false
 	for _, l := range lines {
 		changesSubject := isNote(l) || hasRun && isAction(l)
-		if pages == nil || l.Command.StartsCluster() || changesSubject && len(pages) < maxPages {
+		if pages == nil || changesSubject && len(pages) < maxPages {
 			pages, hasRun = append(pages, nil), false
 		}
 		pages[len(pages)-1] = append(pages[len(pages)-1], l)

@@ -53,7 +53,8 @@ func hasIDs(rows []record, column int) bool {
 		isLogin := strings.ContainsFunc(cell, unicode.IsLetter) && !strings.Contains(cell, " ") && !plainWord.MatchString(cell)
 		isShared := cmp.Or(seen[cell], row) != row
 		seen[cell] = row
-		return cell != "" && !isRounded(cell) && (isShared || !isLogin && !isPlainID(cell))
+		identifiesRow := (isLogin || isPlainID(cell)) && !isShared
+		return cell != "" && !isRounded(cell) && !identifiesRow
 	})
 }
 

@@ -1,0 +1,57 @@
+package class
+
+import "testing"
+
+// openVote returns a class of one at the first question of five-minutes. follow shows the student what the presenter shows.
+func openVote(t *testing.T) (presenter, student *program, follow func()) {
+	presenter, student = openClassOfOne(t, "five-minutes")
+	class := student.M
+	follow = func() { student.Send(func() { followedBy(class).take(class, presenter.role().hall.stage.get()) }) }
+	presenter.Press("L", "down", "down", "enter")
+	follow()
+	return presenter, student, follow
+}
+
+func TestAClassSeesItsVotesAndVotesAgainBeforeTheAnswer(t *testing.T) {
+	const bar = "2 ████"
+	presenter, student, follow := openVote(t)
+	student.Press("2")
+	presenter.Shows("1 of 1 have answered")
+	presenter.Lacks(bar)
+	presenter.Press("A", "b")
+	follow()
+	for _, p := range []*program{presenter, student} {
+		p.Shows(bar)
+		p.Lacks("✓ 1", "Both writes")
+	}
+	presenter.Press("A", "v")
+	follow()
+	presenter.Shows("0 of 1 have answered")
+	student.Shows("the class votes again")
+	student.Lacks("▸ 2")
+	student.Press("2")
+	presenter.Lacks(bar)
+}
+
+func TestAStudentCannotRunAheadOfAnOpenVote(t *testing.T) {
+	presenter, student, follow := openVote(t)
+	student.Press("a")
+	student.Shows("the class is voting; try it after the answer")
+	student.Enter("walk five-minutes")
+	student.Press("L", "down", "down", "enter", "1", " ")
+	student.Shows("the class is voting on step 3")
+	student.Lacks("Both writes")
+	student.Press("q")
+	presenter.Press("1", " ")
+	follow()
+	student.Press("a")
+	student.Shows("yours, student 12", "Both writes")
+}
+
+func TestTheMenuWarnsThatAShownSolutionCountsAsHelp(t *testing.T) {
+	c := openTaskClass(t)
+	c.student.Press("a")
+	c.student.Enter("campaign 2", "settle", "campaign 3", "settle")
+	c.teacher.Press("A")
+	c.teacher.Shows("show everybody the solution", "“saw the solution”")
+}
