@@ -101,6 +101,7 @@ func TestASkippedQuestionIsNoWrongAnswer(t *testing.T) {
 	const question = "## A\n```question ordered\nWhich?\n- one\n- [x] two\n> Because.\n```\n"
 	for answer, want := range map[string]string{" ": "✓", "1": "✓ 0 of 1 questions right, 1 skipped", "2": "✓ 1 of 1 questions right, 1 skipped"} {
 		s := openLesson(t, 80, 24, lessonWith(question+question))
+		walkOf(s.M).Urged = 0
 		s.Lacks("[x]", "Because")
 		s.Press(answer, " ")
 		s.Shows("Because")
