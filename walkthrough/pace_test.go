@@ -18,7 +18,7 @@ func TestNoLessonLetsTheReaderOnlyPressSpace(t *testing.T) {
 			if s.Question != nil || s.Task != nil {
 				endRow(s.Title)
 			}
-			if s.Task == nil && len(s.Lines) > 0 {
+			if s.Task == nil && s.HasResult() {
 				presses++ // it runs the commands
 			}
 			presses++ // it goes on

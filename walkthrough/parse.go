@@ -305,8 +305,8 @@ func (p *parser) commands(n ast.Node, options []string, line int) {
 		}
 	}
 	allRead := len(p.errors) == errorsBefore // a wrong command is not in Lines
-	if n := len(marks); n > 1 || n == 1 && allRead && (p.step.setup == 0 || p.step.setup == len(p.step.Lines)) {
-		p.wrong(marks[n-1], say.Errorf("unexpected ---; a step can have one such line, with commands above and below it"))
+	if n := len(marks); n > 1 || n == 1 && allRead && p.step.setup == 0 {
+		p.wrong(marks[n-1], say.Errorf("unexpected ---; a step can have one such line, with commands above it"))
 	}
 }
 

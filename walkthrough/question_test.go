@@ -35,7 +35,7 @@ func TestNodesAndNumbersHaveTheirNaturalOrder(t *testing.T) {
 }
 
 func TestTheSetupEndsOnceBetweenCommands(t *testing.T) {
-	for _, lines := range []string{"---\nsettle", "settle\n---", "settle\n---\nsettle\n---\nsettle"} {
+	for _, lines := range []string{"---\nsettle", "settle\n---\nsettle\n---\nsettle"} {
 		_, err := Parse("a.md", "+++\ntitle = \"A\"\nlang = \"en\"\nminutes = 5\n+++\n## A\n```raft\n"+lines+"\n```\n")
 		if err == nil || !strings.Contains(err.Error(), "unexpected ---") {
 			t.Errorf("%q has the error %v", lines, err)

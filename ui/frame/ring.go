@@ -175,7 +175,11 @@ func (l *Layout) placeRingWithView(s *Screen, body grid.Rect) bool {
 	if width := min(body.W/2, body.W-gap-FullWidth); width >= minRingBeside {
 		p.ring, body = beside(body, width)
 	} else {
-		p.ring, body = above(body, max(body.H*2/5, usualRingHeight))
+		spare := 0
+		if s.Detail > 0 { // the view knows how many rows it needs
+			spare = body.H - max(s.Detail, minViewBelowRing)
+		}
+		p.ring, body = above(body, max(body.H*2/5, spare, usualRingHeight))
 	}
 	if body.H < minViewBelowRing || !p.fits(s) {
 		return false

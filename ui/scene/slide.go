@@ -12,10 +12,16 @@ import (
 
 // This file has what a lesson changes in the screen around its text.
 
+// roomySlide is the height from which a slide has a blank row between its text and its picture.
+const roomySlide = 30
+
 // addLesson adds the needs of the frame's lesson to a screen.
 func addLesson(s *frame.Screen, f *frame.Frame) {
 	l := f.Lesson
 	s.Lesson, s.Presented = lesson.Rows(f.Language, l, s.W), l.Presented
+	if l.Presented && s.H >= roomySlide {
+		s.Lesson++
+	}
 	marksReady := f.MarksKind(frame.ReadyField) || f.MarksKind(frame.Stage)
 	s.NeedsReady = l.Task.IsAboutReady || wantsRing(f) && marksReady
 	if l.Presented && f.Page != frame.ClusterPage && !f.NoKeys { // on paper, a table keeps all its rows

@@ -95,7 +95,7 @@ func (s *lessonScreen) checkSubjectIsDrawn() {
 		}
 	}
 	for _, n := range f.View().Nodes {
-		if !n.Up && !n.Removed && !regexp.MustCompile(n.ID.String()+` ?[✗▼◐]`).MatchString(picture) {
+		if !n.Up && !n.Removed && !regexp.MustCompile(n.ID.String()+` ?([✗▼◐]|crashed)`).MatchString(picture) {
 			s.failf("%v is not drawn as down", n.ID)
 		}
 		for _, other := range f.View().Nodes {

@@ -99,7 +99,7 @@ func TestSpaceAloneGoesThroughAPresentationWithATask(t *testing.T) {
 
 func TestASkippedQuestionIsNoWrongAnswer(t *testing.T) {
 	const question = "## A\n```question ordered\nWhich?\n- one\n- [x] two\n> Because.\n```\n"
-	for answer, want := range map[string]string{" ": "✓", "1": "✓ 0 of 1 questions right, 1 skipped", "2": "✓ 1 of 1 questions right, 1 skipped"} {
+	for answer, want := range map[string]string{" ": "✓", "1": "✓ 0 of 1 question right, 1 skipped", "2": "✓ 1 of 1 question right, 1 skipped"} {
 		s := openLesson(t, 80, 24, lessonWith(question+question))
 		walkOf(s.M).Urged = 0
 		s.Lacks("[x]", "Because")
@@ -124,4 +124,11 @@ func TestATaskIsNotCalledSolvedAfterALaterMoveHasUndoneIt(t *testing.T) {
 	s.Lacks("Solved")
 	s.Press("L", "-")
 	s.Shows("Solved in 3 moves")
+}
+
+func TestAStepWithOnlyASetupNeedsNoKeyToRun(t *testing.T) {
+	s := openLesson(t, 80, 24, lessonWith("## A\nSee.\n```raft view=ring\nsettle\ncrash 2\n---\n```\n## Later\nText.\n"))
+	s.Shows("See.", "n2 ✗ crashed", "space next")
+	s.Press(" ")
+	s.Shows("Later")
 }

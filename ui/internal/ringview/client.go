@@ -47,7 +47,8 @@ func (p *picture) drawClients(usual traffic.Client) bool {
 	for _, client := range marked {
 		p.drawClient(client)
 	}
-	return marked != nil || p.drawClient(usual)
+	isOfSetup := p.isStillPage() && !p.Lesson.Ran && usual.State == traffic.Answered
+	return marked != nil || isOfSetup || p.drawClient(usual)
 }
 
 // drawClient draws a client, and reports whether it has found room. It avoids the middle of the ring, where the links are.

@@ -130,6 +130,8 @@ func (p *picture) labelStyle(t *trip) grid.Style {
 	switch {
 	case p.isSelected(t):
 		return paint.Filled(paint.Good)
+	case t.isLost() && t.rank == chosen:
+		return paint.Filled(paint.Bad)
 	case t.isLost():
 		return paint.LossStyle(p.View(), t.Message)
 	case t.rank == chosen && style == paint.Heartbeat:

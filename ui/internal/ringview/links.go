@@ -32,8 +32,8 @@ const maxMeshNodes = 4
 // middle is the share of a link at which a cut breaks it.
 const middle = 0.5
 
-// shownLinks returns the links to draw. A large ring has those with a fault of their own, those of the leaders, and those
-// between neighbours.
+// shownLinks returns the links to draw. A large ring has those with a fault of their own, those of a leader to its own
+// side, and those between neighbours.
 func (p *picture) shownLinks() (all []link) {
 	for b := range p.nodes {
 		for a := range b {
@@ -42,7 +42,8 @@ func (p *picture) shownLinks() (all []link) {
 			}
 			l := p.linkBetween(a, b)
 			hasLeader := p.nodes[a].Role == view.Leader || p.nodes[b].Role == view.Leader
-			if len(p.nodes) <= maxMeshNodes || l.hasOwnFault() || hasLeader || p.areNeighbours(a, b) {
+			isLeadersLink := hasLeader && p.sides[a] == p.sides[b]
+			if len(p.nodes) <= maxMeshNodes || l.hasOwnFault() || isLeadersLink || p.areNeighbours(a, b) {
 				all = append(all, l)
 			}
 		}

@@ -36,7 +36,9 @@ func (p *picture) drawTrail(t *trip) {
 		p.lines.drawDotted(t.path[:t.head+1], style, '•')
 	case t.Fate == traffic.Flying || t.Fate == traffic.Delivered && !t.hasEnded():
 		last := len(t.path) - 1
-		p.lines.drawDotted(t.path[t.head:], style, '·')
+		if traffic.IsOpen(p.View().Links, t.From, t.To) { // else the dots would hide the cut
+			p.lines.drawDotted(t.path[t.head:], style, '·')
+		}
 		p.lines.drawSolid(t.path[:t.head+1], style)
 		p.c.Text(t.path[last].X, t.path[last].Y/2, style, hollowHeads[t.path.MainHeadingAt(last)])
 	case t.Fate == traffic.Delivered && t.rank == silent: // its request has drawn the line

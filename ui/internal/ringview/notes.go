@@ -22,7 +22,7 @@ func (p *picture) notes(client traffic.Client, hasClient bool) (all []paint.Piec
 	if client.Request != nil && !hasClient {
 		add(client.Style(), p.Node(client.Node)+": "+client.Words(p.Frame)[0]+" · "+client.Subject(p.Frame))
 	}
-	if client.Request != nil && client.State == traffic.Waits {
+	if client.Request != nil && client.State == traffic.Waits && !p.isStillPage() {
 		if loss := traffic.Loss(p.Frame, client.Request); loss != nil {
 			add(paint.Bad, client.Subject(p.Frame)+" "+p.Say(loss))
 		}

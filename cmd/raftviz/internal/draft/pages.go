@@ -1,7 +1,6 @@
 package draft
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -21,7 +20,9 @@ const maxPages = 50
 func runsSchedule(l script.Line) bool { return l.Command.Whole().Spec.OnlyRunsSchedule() }
 
 func isAction(l script.Line) bool {
-	return l.Command.Spec.Run != nil && !l.Command.Spec.Checks && !runsSchedule(l)
+	spec := l.Command.Spec
+	isSetup := l.Command.StartsCluster() || spec.Does(command.GivesState)
+	return spec.Run != nil && !spec.Checks && !isSetup && !runsSchedule(l)
 }
 
 func isNote(l script.Line) bool { return l.Command.Spec.Does(command.AddsNote) }
@@ -68,7 +69,11 @@ func (p page) folding() string {
 	return "show"
 }
 
-var markup = regexp.MustCompile("[\\\\`*_<>#&\\[\\]]")
-
 // escape keeps Markdown from reading a text as markup.
-func escape(text string) string { return markup.ReplaceAllString(text, `\$0`) }
+func escape(text string) string {
+	if !strings.ContainsAny(text, "\\`*_<>#&[]") {
+		return text
+	}
+	fence := strings.Repeat("`", 1+strings.Count(text, "`"))
+	return fence + " " + text + " " + fence
+}
