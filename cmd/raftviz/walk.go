@@ -227,6 +227,10 @@ func partsOf(l *walkthrough.Lesson) string {
 	if tasks := len(l.Tasks()); tasks > 0 {
 		parts += ", " + count(tasks, "task")
 	}
+	isPlain := func(s walkthrough.Step) bool { return s.Question != nil && s.Question.Options[0].Right == "" }
+	if slices.ContainsFunc(l.Steps, isPlain) {
+		parts += "; answers with [x] are not checked"
+	}
 	return parts
 }
 

@@ -78,10 +78,13 @@ func Filled(s grid.Style) grid.Style {
 	return filledInk
 }
 
-// Mark returns the style that replaces s where a lesson points: that of a highlighter pen. The colour of a term and the fill
-// of a role or a verdict stay, because they have a meaning.
+// Mark returns the style that replaces s where a lesson points: that of a highlighter pen. The fills of a committed entry, a
+// leader and a verdict stay, because they have a meaning.
 func Mark(s grid.Style) grid.Style {
-	if own := s &^ grid.Highlight; own != filledInk && own < filledGood {
+	own := s &^ grid.Highlight
+	isCommitted := own >= firstTerm && (own-firstTerm)%2 == 1 // see TermFilled
+	isVerdict := filledGood <= own && own <= filledBad
+	if !isCommitted && !isVerdict && own != filledInk {
 		s = marker
 	}
 	return s | grid.Highlight

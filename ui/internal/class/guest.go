@@ -210,7 +210,7 @@ func (g *guest) Show(m *screen.Model, f *frame.Frame) {
 		return
 	}
 	if w := m.Mode().Lesson(); w != nil {
-		f.Lesson.ShowsVotes = g.following[m].seen.ballot.shown == askedIn(w)
+		g.following[m].seen.ballot.addTo(f.Lesson, w)
 		if w.ShowsResult() || f.Lesson.ShowsVotes {
 			g.hall.addVotes(f.Lesson, w)
 		}

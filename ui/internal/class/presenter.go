@@ -61,7 +61,8 @@ func (p *presenter) Show(m *screen.Model, f *frame.Frame) {
 	m.Mode().Show(m, f)
 	if w := m.Mode().Lesson(); w != nil {
 		p.hall.addVotes(f.Lesson, w)
-		f.Lesson.ShowsVotes, f.Lesson.VotesKey = p.ballot.shown == askedIn(w), m.KeyOf(act.Class)
+		p.ballot.addTo(f.Lesson, w)
+		f.Lesson.VotesKey = m.KeyOf(act.Class)
 		p.hall.addSolvers(f.Lesson, w)
 	}
 }
@@ -92,7 +93,9 @@ func (p *presenter) Quit(m *screen.Model) {
 			return []screen.Item{end}
 		}
 		end.Does = m.F("end it, and lose the solutions that are not handed in: %d", waiting)
-		return []screen.Item{p.hall.rosterItem(m), end}
+		roster := p.hall.rosterItem(m)
+		roster.Key = "l" // "n" answers the question
+		return []screen.Item{roster, end}
 	})
 }
 

@@ -1,9 +1,12 @@
 package class
 
 import (
+	"slices"
+
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/walk"
+	"raftviz/walkthrough"
 )
 
 // This file collects the answers of a class to a question.
@@ -14,6 +17,21 @@ type ballot struct {
 	shown asked
 	// rounds counts the votes that were repeated.
 	rounds int
+	// repeated is the question of the last one, and earlier has the votes of its round before.
+	repeated asked
+	earlier  [walkthrough.MaxOptions]int
+}
+
+// addTo adds what the ballot says about the question of a lesson's step.
+func (b ballot) addTo(shown *frame.Lesson, w *walk.Walk) {
+	if w.Question() == nil {
+		return
+	}
+	q := askedIn(w)
+	shown.ShowsVotes = b.shown == q
+	if b.repeated == q {
+		shown.EarlierVotes = b.earlier[:]
+	}
 }
 
 // vote sets the answer of a guest to a question.
@@ -94,8 +112,11 @@ func (p *presenter) voteItems(m *screen.Model) []screen.Item {
 		bars.Does, bars.Act = m.T("hide the votes"), func(*screen.Model) { p.ballot.shown = asked{} }
 	}
 	again := func(*screen.Model) {
-		p.hall.clearVotes(q)
-		p.ballot = ballot{rounds: p.ballot.rounds + 1}
+		votes, _ := p.hall.count(q, walkthrough.MaxOptions)
+		if slices.Max(votes) > 0 {
+			p.hall.clearVotes(q)
+			p.ballot = ballot{rounds: p.ballot.rounds + 1, repeated: q, earlier: [walkthrough.MaxOptions]int(votes)}
+		}
 	}
 	return []screen.Item{bars, {Key: "v", Does: m.T("let the class vote again"), Act: again}}
 }
@@ -105,6 +126,7 @@ func (g *guest) noteNewRound(class *screen.Model) {
 	w := class.Mode().Lesson()
 	if w != nil && w.Answers[w.Step] != 0 && g.hall.voteOf(askedIn(w), g) == 0 {
 		delete(w.Answers, w.Step)
+		g.known = walk.Position{Step: -1} // so that a screen above this one announces it too
 		class.ShowNote(class.T("the class votes again; choose your answer"))
 	}
 }

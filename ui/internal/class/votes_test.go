@@ -29,8 +29,10 @@ func TestAClassSeesItsVotesAndVotesAgainBeforeTheAnswer(t *testing.T) {
 	presenter.Shows("0 of 1 have answered")
 	student.Shows("the class votes again")
 	student.Lacks("▸ 2")
-	student.Press("2")
-	presenter.Lacks(bar)
+	student.Press("1")
+	presenter.Lacks("█████")
+	presenter.Press("1", " ")
+	presenter.Shows("0→1  all have", "1→0  n1 has")
 }
 
 func TestAStudentCannotRunAheadOfAnOpenVote(t *testing.T) {

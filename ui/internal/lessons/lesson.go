@@ -38,6 +38,8 @@ type Walk struct {
 	Presents *walkthrough.Presentation
 	// linked is the position that a link names, nil for none.
 	linked *walk.Position
+	// previous is the lesson from whose end a presenter has turned to this one, nil for none.
+	previous *walkthrough.Lesson
 	// untrusted is set if the text of the lesson comes from a link.
 	untrusted bool
 	// endsPresentation is set if Presents ends with the screen.
@@ -52,6 +54,10 @@ type lessonMode struct {
 	again, atTask bool
 	// endsPresentation is as in Walk.
 	endsPresentation bool
+	// previous is as in Walk.
+	previous *walkthrough.Lesson
+	// hasWarned is set once the presenter knows that the next press skips the shown task.
+	hasWarned bool
 	// firstStep is the step at which the screen has opened. A presenter has passed the tasks before it.
 	firstStep int
 	// linked is the position that a link names, until it is shown. A link alone does not change the progress.
@@ -71,7 +77,7 @@ func Drive(w Walk) (o screen.Options, goTo func(m *screen.Model, p walk.Position
 }
 
 func newLessonMode(w Walk) *lessonMode {
-	l := &lessonMode{again: w.Again, atTask: w.AtTask, linked: w.linked, endsPresentation: w.endsPresentation}
+	l := &lessonMode{again: w.Again, atTask: w.AtTask, linked: w.linked, previous: w.previous, endsPresentation: w.endsPresentation}
 	if tasks := w.Lesson.Tasks(); w.AtTask && w.linked == nil && tasks != nil {
 		unsolved := slices.IndexFunc(tasks, func(step int) bool { return w.Progress.Of(w.Lesson).Moves(step) == 0 })
 		l.linked = &walk.Position{Step: tasks[max(unsolved, 0)]}
@@ -227,6 +233,7 @@ func (l *lessonMode) reach(m *screen.Model, p walk.Position, then func()) {
 func (l *lessonMode) arrive(m *screen.Model, p walk.Position) {
 	w := l.walk
 	w.Position, w.Scroll, w.Running = p, 0, false
+	l.hasWarned = false
 	l.noteHeader(m)
 	if !m.Status().Error {
 		m.ClearStatus() // the last command can be a check

@@ -132,3 +132,12 @@ func TestAStepWithOnlyASetupNeedsNoKeyToRun(t *testing.T) {
 	s.Press(" ")
 	s.Shows("Later")
 }
+
+func TestAPresenterCanTakeBackOneClickTooMany(t *testing.T) {
+	s := presentFirstLesson(t, walk.Position{Step: 6})
+	walkOf(s.M).Course = walkthrough.Own("en")
+	s.Press("pgdown")
+	s.Shows("A lesson has a text")
+	s.Press("pgup", "pgup")
+	s.Shows("6 of 6: Summary")
+}

@@ -57,17 +57,19 @@ func (l *lessonMode) next(m *screen.Model) {
 	case w.Next() == nil:
 		m.ShowNote(m.F("this was the last lesson; %s quits", m.KeyOf(act.Quit)))
 	default:
-		openFrom(m, Walk{Lesson: w.Next(), Course: w.Course, Progress: w.Progress})
+		openFrom(m, Walk{Lesson: w.Next(), Course: w.Course, Progress: w.Progress, previous: w.Lesson})
 	}
 }
 
 func (l *lessonMode) back(m *screen.Model) {
-	p, ok := l.walk.Before()
-	if !ok {
+	switch p, ok := l.walk.Before(); {
+	case ok:
+		l.turnTo(m, p)
+	case l.previous != nil && l.walk.Presents != nil:
+		openFrom(m, Walk{Lesson: l.previous, Course: l.walk.Course, linked: &walk.Position{Step: len(l.previous.Steps)}})
+	default:
 		m.ShowNote(m.T("this is the first step"))
-		return
 	}
-	l.turnTo(m, p)
 }
 
 // openSteps opens the menu of the steps. If the reader has left the lesson, it returns to the
@@ -130,14 +132,13 @@ func (l *lessonMode) guardsSolution(m *screen.Model) bool {
 
 // passTask goes on from a task that a presenter has not solved. It plays the solution, or else skips it at the second call.
 func (l *lessonMode) passTask(m *screen.Model) {
-	switch w := l.walk; {
+	switch {
 	case !l.guardsSolution(m):
 		l.playSolution(m)
-	case w.Urged == w.Step+1:
-		w.Urged = 0
+	case l.hasWarned:
 		l.leaveTask(m)
 	default:
-		w.Urged = w.Step + 1
+		l.hasWarned = true
 		m.ShowNote(m.F("%s shows the solution to everybody; %s again goes on without it", m.KeyOf(act.LessonSolution), m.KeyOf(act.LessonNext)))
 	}
 }

@@ -71,7 +71,7 @@ func (c Client) withEarlyAnswer(f *frame.Frame) Client {
 // recentClient returns the client whose request the shown step has made or ended. If there is none, it returns one that
 // waits, or else the last one of the recent steps. So an answer can still be read when the cluster has settled.
 func recentClient(f *frame.Frame) Client {
-	if c := clientIn(f, f.Step(f.At), anyRequest); c.Request != nil {
+	if c := clientIn(f, f.Step(f.At), anyRequest); c.Request != nil && !isBeforePage(f, f.At) {
 		c.Moves = true
 		return c
 	}
@@ -95,7 +95,7 @@ func endsAnswer(f *frame.Frame, s *view.Step) bool {
 	isOld := f.View().Tick-s.Tick > shownTicks && !f.Live || f.Tick != nil && s.Step <= f.Tick.Before.Step
 	isOtherAction := slices.Contains([]view.Kind{view.KindMember, view.KindControl, view.KindNetwork, view.KindStart}, s.Kind)
 	if f.Lesson != nil {
-		return f.Ring && s.Step <= f.Lesson.Since
+		return isBeforePage(f, s.Step)
 	}
 	return isOtherAction || isOld
 }

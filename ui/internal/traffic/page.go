@@ -13,6 +13,11 @@ import (
 // maxPageSteps limits the time for a frame.
 const maxPageSteps = 2000
 
+// isBeforePage reports whether the ring of a lesson has shown a step on an earlier page.
+func isBeforePage(f *frame.Frame, step int) bool {
+	return f.Lesson != nil && !f.Lesson.Away && f.Ring && step <= f.Lesson.Since
+}
+
 // StepsOfPage returns the steps that the text of the frame's lesson tells of, up to the shown one.
 func StepsOfPage(f *frame.Frame) iter.Seq[*view.Step] {
 	return func(yield func(*view.Step) bool) {

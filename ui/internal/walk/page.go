@@ -92,12 +92,22 @@ func (w *Walk) Shown(in lang.Language, away bool) *frame.Lesson {
 		l.Task.Attempt = w.Attempt
 	}
 	if !away && !l.Task.Reached {
-		l.Marks = l.Step.Marks(l.Ran)
+		l.Marks = w.marks()
 	}
 	if w.Ran {
 		l.Right, l.Outputs = w.Done[w.Step].Right, w.Done[w.Step].Outputs
 	}
 	return l
+}
+
+// marks returns the marks of the shown text. While the ring plays, it already marks the messages that the result is about.
+func (w *Walk) marks() []walkthrough.Mark {
+	marks := w.Current().Marks(w.ShowsResult())
+	if !w.Pending || w.View() != frame.RingView {
+		return marks
+	}
+	isNoMessage := func(m walkthrough.Mark) bool { return m.Kind != "message" }
+	return append(marks, slices.DeleteFunc(w.Current().Marks(true), isNoMessage)...)
 }
 
 // Skipped returns the end of a score that leaves out so many questions, "" for none.

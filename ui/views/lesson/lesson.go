@@ -137,11 +137,11 @@ func heading(f *frame.Frame, c grid.Canvas, titles [][]paint.Piece, marks []pain
 	l, right := f.Lesson, marks
 	if l.Away {
 		right = []paint.Piece{paint.In(paint.Warn, f.T("free play")), paint.Plain(" "), paint.In(paint.Key, f.Key(act.LessonSteps.Name(), "L")), paint.Label(" " + f.T("returns"))}
-	} else if len(marks) == 0 && paint.Width(titles[0])+grid.Width(l.Title)+12 <= c.W() {
+	} else if len(marks)+len(l.Alerts) == 0 && paint.Width(titles[0])+grid.Width(l.Title)+12 <= c.W() {
 		right = []paint.Piece{paint.Label(l.Title)}
 	}
 	if len(l.Alerts) > 0 {
-		right = withAlert(l.Alerts, marks, paint.TitleRoom(c.W(), titles[0]))
+		right = withAlert(l.Alerts, right, paint.TitleRoom(c.W(), titles[0]))
 	}
 	below := paint.Heading(c, false, titles[0], right...)
 	for _, row := range titles[1:] {

@@ -48,7 +48,15 @@ func (p *page) barOfOption(option int) string {
 		return ""
 	}
 	room := p.width / 6
-	return fmt.Sprintf("%-*s%3d  ", room, p.bar(p.Votes[option], room), p.Votes[option])
+	return fmt.Sprintf("%-*s %2s  ", room, p.bar(p.Votes[option], room), p.formatVotes(option))
+}
+
+// formatVotes returns the number of votes for an option. After a second round it has both numbers: "3→8".
+func (p *page) formatVotes(option int) string {
+	if p.EarlierVotes != nil {
+		return fmt.Sprintf("%d→%d", p.EarlierVotes[option], p.Votes[option])
+	}
+	return fmt.Sprint(p.Votes[option])
 }
 
 // bar returns the bar for so many votes. All votes together fill room columns.
@@ -92,9 +100,9 @@ func (p *page) votes() {
 			mark, style = "✓ ", paint.Good
 		}
 		bar := p.bar(n, room)
-		row := []paint.Piece{paint.In(style, mark), paint.In(paint.Key, fmt.Sprint(i+1)+" "), paint.In(style, bar), paint.Plain(fmt.Sprintf(" %d", n))}
+		row := []paint.Piece{paint.In(style, mark), paint.In(paint.Key, fmt.Sprint(i+1)+" "), paint.In(style, bar), paint.Plain(" " + p.formatVotes(i))}
 		if !p.loose {
-			row[3].Text = fmt.Sprintf("%*d  ", room-grid.Width(bar)+4, n)
+			row[3].Text = fmt.Sprintf(" %*s  ", room-grid.Width(bar)+3, p.formatVotes(i))
 			text := walkthrough.Block{Spans: p.Step.Question.Options[i].Text}.String()
 			row = append(row, paint.In(style, grid.Clip(text, p.width-paint.Width(row))))
 		}
