@@ -213,7 +213,7 @@ func TestAStudentTriesSomethingAndReturnsToTheClass(t *testing.T) {
 	c.wait("yours, student 1")
 	p.press(toNextStep + toNextStep)
 	c.wait("the class has a new question")
-	p.press("A\rA\r")
+	p.press("Ajj\rA\r") // the first two items are about the vote
 	c.wait("the class sees your cluster")
 	p.press("q")
 	c.wait("yours, student 1")

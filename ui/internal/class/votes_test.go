@@ -32,6 +32,7 @@ func TestAClassSeesItsVotesAndVotesAgainBeforeTheAnswer(t *testing.T) {
 	student.Press("1")
 	presenter.Lacks("█████")
 	presenter.Press("1", " ")
+	presenter.PlayToTheEnd()
 	presenter.Shows("0→1  all have", "1→0  n1 has")
 }
 

@@ -141,3 +141,10 @@ func TestAPresenterCanTakeBackOneClickTooMany(t *testing.T) {
 	s.Press("pgup", "pgup")
 	s.Shows("6 of 6: Summary")
 }
+
+func TestTheVotersOfEitherOfTwoLeadersAreMembers(t *testing.T) {
+	s := present(t, 80, 24, walkthrough.OwnLesson("en", "members"))
+	s.goTo(walk.Position{Step: 8, Ran: true})
+	s.Shows("n2 ★ leader", "n3 ★ leader")
+	s.Lacks("no member")
+}

@@ -107,7 +107,9 @@ type withoutText struct {
 func (w withoutText) Show(m *screen.Model, f *frame.Frame) {
 	w.walk.Conceal(f)
 	f.Lesson = w.walk.Shown(m.Language, false)
-	f.Lesson.Step, f.Lesson.Presented, f.Lesson.HidesText = &walkthrough.Step{Looks: f.Lesson.Step.Looks}, true, true
+	bare := *f.Lesson.Step
+	bare.Question, bare.Task = nil, nil
+	f.Lesson.Step, f.Lesson.Presented, f.Lesson.HidesText = &bare, true, true
 	w.Mode.Show(m, f)
 }
 

@@ -47,9 +47,11 @@ func (p *picture) drawClients(usual traffic.Client) bool {
 	for _, client := range marked {
 		p.drawClient(client)
 	}
-	isOfSetup := p.isStillPage() && !p.Lesson.Ran && usual.State == traffic.Answered
+	isOfSetup := p.isStillPage() && !showsResult(p.Lesson) && usual.State == traffic.Answered
 	return marked != nil || isOfSetup || p.drawClient(usual)
 }
+
+func showsResult(l *frame.Lesson) bool { return l.Ran && l.Step != nil && l.Step.HasResult() }
 
 // drawClient draws a client, and reports whether it has found room. It avoids the middle of the ring, where the links are.
 func (p *picture) drawClient(client traffic.Client) bool {

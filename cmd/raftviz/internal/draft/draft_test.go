@@ -40,7 +40,7 @@ func draftOf(t *testing.T, in lang.Language, s *script.Script) *walkthrough.Less
 func TestADraftHasAPageForEachAction(t *testing.T) {
 	for commands, want := range map[string]string{
 		"until leader != 0; put x 1; put y 2; next; first 3 settle; crash 3; run 30": "Time passes | put x 1 | crash 3",
-		"cluster nodes=9; note <b>*Nine*</b> [nodes] #; run 30":                      "<b>*Nine*</b> [nodes] #",
+		"cluster nodes=9; note <b>*Nine*</b> [nodes]; run 30":                        "<b>*Nine*</b> [nodes]",
 		"cluster; given logs=1,2 | 1,2 | 1,3 term=4; campaign 3; settle":             "campaign 3",
 	} {
 		titles := say.Each(draftOf(t, lang.English, parse(t, commands)).Steps, func(s walkthrough.Step) string { return s.Title })

@@ -48,7 +48,7 @@ test("a lesson goes on after a reload, also in Chinese", async () => {
   await page.reload();
   await shows(page, /── 3 of \d+[^]*space run/);
   await Promise.all([page.waitForEvent("load"), press(page, "中文")]);
-  await shows(page, /── 3（共 *\d+）[： ]+\p{Script=Han}/u);
+  await shows(page, /── 第 *3\/\d+ *页[： ]+\p{Script=Han}/u);
 });
 
 test("a link opens the same step and view for somebody else, in a frame of another site", async () => {

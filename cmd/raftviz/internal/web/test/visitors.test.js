@@ -66,10 +66,13 @@ test("the picture stays until a linked lesson is open, and no menu comes between
   assert.deepEqual(shown.filter((screen) => home.test(screen)), []);
 });
 
+/** headingOf returns a pattern for the heading of the page whose text is spoken. */
+const headingOf = (spoken) => `── (第 *)?${spoken.match(/\d+/)[0]}\\D`;
+
 for (const [lang, step, skip, end] of [["en", "step", "[skip]", /questions answered right/], ["zh", "单步", "[跳过]", /答对/]]) {
   test(`a phone has large letters and its fixed buttons in one row, and taps are enough for a lesson (${lang})`, async () => {
     const page = await open(`${address}?lang=${lang}#v=1&lesson=election`, { ...phone, reducedMotion: "reduce" });
-    await shows(page, /── 1[^]*n1[^]*n2[^]*n3[^]*HardState/);
+    await shows(page, /── (第 *)?1[^]*n1[^]*n3[^]*n2[^]*kv/);
     assert.ok((await fontSize(page)) >= 13);
     const boxes = await page.locator("nav button:visible").evaluateAll((all) => all.map((button) => button.getBoundingClientRect().toJSON()));
     assert.deepEqual([boxes.length, new Set(boxes.map(({ top }) => top)).size], [7, 1]);
@@ -79,14 +82,14 @@ for (const [lang, step, skip, end] of [["en", "step", "[skip]", /questions answe
     for (const spoken = page.locator("#spoken-lesson"); !end.test(await spoken.textContent()); ) {
       const isTask = (await spoken.textContent()).includes(skip);
       if (!isTask && /^\? /m.test(await spoken.textContent())) {
-        await shows(page, new RegExp(`── ${parseInt(await spoken.textContent())}\\D[^]*^ +2 \\S`, "m"));
+        await shows(page, new RegExp(`${headingOf(await spoken.textContent())}[^]*^ +2 \\S`, "m"));
         await tapRow(page, /^\s+2 \S/); // a Chinese text can have a "2" between its letters
         await shows(page, /^ +▸ 2 /m);
         answers++;
       }
       const before = await spoken.textContent();
       if (isTask) {
-        await shows(page, new RegExp(`── ${parseInt(before)}\\D`));
+        await shows(page, new RegExp(headingOf(before)));
         await tap(page, skip.slice(1, -1), fingerHeight);
       } else {
         await page.getByRole("button", { name: step, exact: true }).tap();
@@ -111,7 +114,7 @@ test("taps solve a task on a phone, and change the view", async () => {
   await shows(page, /have two leaders[^]*0 moves/);
   await page.getByRole("button", { name: "lesson" }).waitFor();
   await isAccessible(page);
-  await choose(/^n1 ?$/, /═ n1 ═/);
+  await choose(/^ ?n1( ★.*| ?)$/, /═ n1 ═/);
   await choose(/faults …/, /═ faults ═/);
   await choose(/partition the network/, /○ n1/);
   await choose(/○ n1/, /✓ n1/);
