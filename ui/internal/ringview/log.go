@@ -22,7 +22,7 @@ func (b box) drawLog(c grid.Canvas) {
 	switch last := log.Last(); {
 	case b.n.Unknown.Has(view.FactLog) && last > 0:
 		c.Within(1, 0, c.W()-1, paint.Text, b.F("at least %d/%d", log.Term(last), last))
-	case b.n.Unknown.Has(view.FactLog) || b.n.HidesFiles():
+	case b.n.Unknown.Has(view.FactLog) || b.n.HidesFiles() && !b.n.Up:
 	case isPlain(b.Frame):
 		b.drawWrites(c)
 	case last == 0:

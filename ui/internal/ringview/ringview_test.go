@@ -177,3 +177,13 @@ func TestAnOpenQuestionHidesWhatTheClusterKnows(t *testing.T) {
 		t.Errorf("the picture has a commit or a quorum:\n%s", got)
 	}
 }
+
+func TestAProgramThatRunsHasItsLogAlthoughItsFilesAreUnknown(t *testing.T) {
+	f := ledByN1(t, "nodes=3", "put x 1; settle; crash 2")
+	for _, n := range f.View().Nodes {
+		n.Kind, n.Unknown = view.SteppedProgram, view.FactDisk|view.FactStore
+	}
+	if got := text(f); strings.Count(got, "2/5▌x=1") != 2 || strings.Contains(got, "log empty") {
+		t.Errorf("only n1 and n3 must have a log:\n%s", got)
+	}
+}

@@ -100,6 +100,7 @@ func TestATickTellsWhatHasDecidedIt(t *testing.T) {
 		{withCheck + "add 4 learner; run 5 settled", "n3 has passed its quorum check: n1 and n2 had answered in time."},
 		{led + "put x 1; settle; run 1 settled", "A heartbeat of n3 has reset"},
 		{"settle; tick 1 16; run 1 settled", "n1 has won the election"},
+		{"cluster prevote=true; run 15 settled", "The election timer of n3 ran out. n3 has won the election"},
 		{led + "transfer 2; run 1 settled", "A MsgTimeoutNow of n3 has made n2 campaign. n2 has won the election"},
 		{"cluster snapshot=2 catchup=0;" + led + "isolate 1; put x 1; put x 2; put x 3; settle; heal; link 3->1 delay=1; run 2 settled", "n3 has sent a snapshot to n1."},
 	} {
