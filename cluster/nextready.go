@@ -64,6 +64,8 @@ func unfinished(v *view.View) say.Sayer {
 		case !n.Up:
 		case n.StalledLane() != view.NoLane:
 			return n.SayStall(n.StalledLane())
+		case n.FsyncLeft > 0:
+			return n.SayDisk()
 		case nodefacts.Halt(n) != nil:
 			return nodefacts.Halt(n)
 		case n.ReadyWaiting:

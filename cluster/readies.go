@@ -64,6 +64,9 @@ func (l *Lab) Ready(id view.NodeID) error {
 // noReady returns the error for a node that has no Ready. ran is the number of stages that the
 // command has already run.
 func noReady(command string, m *member, ran int) error {
+	if err := checkNotInFsync(command, m); err != nil {
+		return err
+	}
 	if m.now.Loop == view.EmptyLoop {
 		return say.Errorf("%s: the Ready loop of %v is empty, so it never asks raft for a Ready; \"loop\" gives it stages", command, m.id)
 	}
@@ -132,6 +135,9 @@ func (l *Lab) runStageIn(m *member, lane view.Lane) error {
 	if m.failDisk == stage {
 		m.failDisk = view.NoStage
 		failNext(m.node.Files(), stage)
+	}
+	if m.fsync.hasBegun && lane == l.savingLane() {
+		m.fsync = fsyncWait{}
 	}
 	var failure error
 	if lane == view.RaftLane {

@@ -67,7 +67,7 @@ func TestEachFactMakesItsFieldsUnknown(t *testing.T) {
 		view.FactDisk:     "snapshot",
 		view.FactStore:    "kv",
 		view.FactStages: "waitsForNil stage readyWaiting crashAt failDiskAt stalledTicks " +
-			"appendQueue appendStage appendStalledTicks applyQueue applyStage applyStalledTicks responses " + backlogFields + " broken loop raft stalled",
+			"appendQueue appendStage appendStalledTicks applyQueue applyStage applyStalledTicks responses " + backlogFields + " clockSkew fsyncTicks fsyncLeft broken loop raft stalled",
 	} {
 		v := exampleView(t)
 		v.Nodes[0].Unknown, v.Nodes[0].Backlog = fact, &view.Backlog{}

@@ -176,6 +176,12 @@ func (f *Files) Save(hs raftpb.HardState, entries []raftpb.Entry) (Written, erro
 	return Written{Bytes: data, Synced: synced}, nil
 }
 
+// SaveSyncs reports whether etcd's wal.Save would call fsync for a HardState and a number of entries.
+func (f *Files) SaveSyncs(hs raftpb.HardState, entries int) bool {
+	isEmpty := raft.IsEmptyHardState(hs) && entries == 0
+	return !isEmpty && (raft.MustSync(hs, f.state, entries) || f.tail.full())
+}
+
 // afterFlush updates the state after the WAL has flushed its buffer for an fsync. It
 // reports whether the data was fsynced.
 func (f *Files) afterFlush() (synced bool) {

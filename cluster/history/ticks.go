@@ -44,7 +44,8 @@ func (k *Kept) Tick(number, at int) TickSpan {
 // needsTick reports whether the schedule has nothing left to do before it moves the clock.
 func needsTick(v *view.View) bool {
 	hasWork := func(n *view.Node) bool {
-		awaitsItsTick := n.Up && v.Timing != nil && v.Timing.Ticked != 0 && n.ID > v.Timing.Ticked
+		isLaterInRound := n.Up && v.Timing != nil && v.Timing.Ticked != 0 && n.ID > v.Timing.Ticked
+		awaitsItsTick := isLaterInRound || n.HasDueTick()
 		onlyRepeats := n.Waiting != nil && n.Waiting.Repeats
 		takesReady := n.ReadyWaiting && n.StalledTicks == 0 && !onlyRepeats
 		return !n.Remote && (awaitsItsTick || takesReady || n.BusyLane() != view.NoLane || n.HasResponses())

@@ -67,7 +67,7 @@ func (f *Finder) Kind(step int, e *view.Event) (k Kind, ok bool) {
 		return Committed, grows(&f.commit, e.Index) && step > 0
 	case view.TriggeredSnapshot, view.AppliedSnapshot:
 		return Snapshotted, true
-	case view.LinksChanged, view.LoopChanged:
+	case view.LinksChanged, view.LoopChanged, view.ClockSet, view.DiskSet:
 		if e.IsRepair() {
 			return Mended, true
 		}

@@ -161,7 +161,8 @@ func NodeOf(n *view.Node) Node {
 		CrashAt: n.CrashAt.String(), FailDiskAt: n.FailDiskAt.String(), StalledTicks: int(n.StalledTicks),
 		Broken:     n.Broken.String(),
 		Transferee: ID(n.Transferee), PendingConfIndex: n.PendingConfIndex,
-		Failure: n.Failure.String(),
+		Failure:   n.Failure.String(),
+		ClockSkew: int(n.ClockSkew), FsyncTicks: int(n.FsyncTicks), FsyncLeft: int(n.FsyncLeft),
 	}
 	if n.ID > view.MaxNodes {
 		out.Member = n.ID.String()

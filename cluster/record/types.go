@@ -129,6 +129,9 @@ type Node struct {
 	RaftApplied        uint64 `json:"raftApplied,omitempty" expr:"raftApplied" fact:"backlog" doc:"the last index that raft knows to be applied"`
 	QueuedReads        int    `json:"queuedReads,omitempty" expr:"queuedReads" fact:"backlog" doc:"the number of reads that wait in its raft for a quorum"`
 	PostponedReads     int    `json:"postponedReads,omitempty" expr:"postponedReads" fact:"backlog" doc:"the number of reads that wait in its raft until it commits an entry of its term as the leader"`
+	ClockSkew          int    `json:"clockSkew,omitempty" expr:"clockSkew" fact:"stages" doc:"the percentage by which its clock is too fast; -100 for a stopped clock"`
+	FsyncTicks         int    `json:"fsyncTicks,omitempty" expr:"fsyncTicks" fact:"stages" doc:"how many ticks each of its fsyncs takes"`
+	FsyncLeft          int    `json:"fsyncLeft,omitempty" expr:"fsyncLeft" fact:"stages" doc:"how many more ticks its Ready loop waits for the disk"`
 }
 
 // WholeNode is a node with its log, store and files.

@@ -64,8 +64,16 @@ func LoopChangedEvent(id NodeID, isUsual bool, loop *say.Text) Event {
 	return Event{Kind: LoopChanged, Node: id, Count: codeOf(isUsual), Reason: loop}
 }
 
-// IsRepair reports whether the event mends links, or gives a node the usual Ready loop again.
-func (e *Event) IsRepair() bool { return e.isFlagged(LinksChanged) || e.isFlagged(LoopChanged) }
+// IsRepair reports whether the event mends links, or gives a node the usual Ready loop, clock or disk again.
+func (e *Event) IsRepair() bool {
+	switch e.Kind {
+	case ClockSet:
+		return e.Count == 100
+	case DiskSet:
+		return e.Count == 0
+	}
+	return e.isFlagged(LinksChanged) || e.isFlagged(LoopChanged)
+}
 
 // ReplacedChangeEvent returns the refusal in which raft replaces a configuration change with the empty entry term/index.
 func ReplacedChangeEvent(id NodeID, term, index uint64, why *say.Text) Event {

@@ -167,7 +167,7 @@ func (n *Node) StalledIn(l Lane) int32 {
 // lane comes first, then the append thread.
 func (n *Node) BusyLane() Lane {
 	switch t := n.Threads; {
-	case n.Stage != NoStage && n.StalledTicks == 0:
+	case n.Stage != NoStage && n.StalledTicks == 0 && n.FsyncLeft == 0:
 		return RaftLane
 	case n.Ready != nil && n.StalledTicks == 0 && n.Kind == SteppedProgram && !n.waitsInPropose():
 		return RaftLane

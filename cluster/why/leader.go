@@ -233,8 +233,12 @@ func (q *question) transfers() {
 		q.failedTransfer()
 		return
 	}
-	q.sayFirst(say.New("it is transferring its leadership to %v, and refuses proposals meanwhile, for at most %d more ticks",
-		l.Transferee, nodefacts.QuorumCheckIn(q.v, l)))
+	if l.HasOwnSpeed() {
+		q.sayFirst(say.New("%v refuses proposals while it transfers its leadership to %v", l.ID, l.Transferee))
+	} else {
+		q.sayFirst(say.New("it is transferring its leadership to %v, and refuses proposals meanwhile, for at most %d more ticks",
+			l.Transferee, nodefacts.QuorumCheckIn(q.v, l)))
+	}
 	q.inCauses(q.failedTransfer)
 }
 
@@ -274,13 +278,15 @@ func (q *question) failedTransfer() {
 
 // keepsLead says whether a leader without a quorum steps down, and whose election timers it still resets.
 func (q *question) keepsLead(l *view.Node) {
-	if q.s.CheckQuorum {
+	switch {
+	case q.s.CheckQuorum && l.HasOwnSpeed(): // its timer does not say when the check comes
+	case q.s.CheckQuorum:
 		q.sayReason(say.New("CheckQuorum is on, and the next check of %v is due in %d ticks", l.ID, nodefacts.QuorumCheckIn(q.v, l)))
-	} else {
+	default:
 		q.sayReason(say.New("CheckQuorum is off, so %v does not step down for lack of a quorum", l.ID))
 	}
 	hears := func(n *view.Node) bool { return n.Up && n.StalledTicks == 0 && nodefacts.HearsHeartbeats(q.v, l, n) }
-	if ids := q.v.Where(hears); len(ids) > 0 && l == q.leader {
+	if ids := q.v.Where(hears); len(ids) > 0 && l == q.leader && !l.HasOwnSpeed() {
 		q.sayReason(say.New("its heartbeats still reach %s, and each one resets the election timer there", names(ids, say.Word(" and "))))
 	}
 }

@@ -169,7 +169,7 @@ func (q *question) absentees(ids []view.NodeID) {
 // nextTimeout names the voter that is nearest to its election timeout, unless a stalled thread hinders its election then.
 func (q *question) nextTimeout() {
 	left := func(id view.NodeID) int { return nodefacts.TimeoutIn(q.v.Node(id)) }
-	if voters := q.v.Where(nodefacts.NeedsQuorum); len(voters) > 0 {
+	if voters := q.v.Where(nodefacts.NeedsQuorum); len(voters) > 0 && !q.v.HasOwnSpeeds() {
 		first := slices.MinFunc(voters, func(a, b view.NodeID) int { return left(a) - left(b) })
 		n := q.v.Node(first)
 		stall := n.StalledIn(view.AppendLane)

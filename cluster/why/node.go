@@ -300,7 +300,9 @@ func (q *question) campaigns() {
 	if q.leader != nil { // the node waits for that leader
 		rank = trouble.Aside
 	}
-	q.sayRanked(rank, trouble.Cause{Text: say.New("%v hears from no leader; its election timeout ends in %d ticks", n.ID, nodefacts.TimeoutIn(n))})
+	if !n.HasOwnSpeed() {
+		q.sayRanked(rank, trouble.Cause{Text: say.New("%v hears from no leader; its election timeout ends in %d ticks", n.ID, nodefacts.TimeoutIn(n))})
+	}
 	q.oldConfigurations([]view.NodeID{n.ID})
 }
 

@@ -18,11 +18,17 @@ type silence struct {
 	ignoredTerm   uint64
 	// ticks and stalled count the ticks of the leader, and those that it missed.
 	ticks, stalled int
+	// missed counts the ticks that its clock or its disk has kept from raft. whyMissed is the reason for the last one.
+	missed    int
+	whyMissed *say.Text
 }
 
 // tellSilence says why the node got no message from a leader before it asked for votes.
 func (q *election) tellSilence(lead view.NodeID) {
 	v := &q.h.Step(q.step).View
+	if n := v.Node(q.node.ID); n.ClockSkew != 0 {
+		q.Linef("the clock of %v ran at %d%% of the usual speed", n.ID, n.ClockPercent())
+	}
 	switch l := v.Node(lead); {
 	case l != nil && l.Unobserved():
 		q.Linef("%v runs in another process, so it is not known here whether it was down or cut off", lead)
@@ -61,6 +67,8 @@ func (q *election) tellNoHeartbeat(v *view.View, l *view.Node) {
 		q.Linef("%d messages from %v were lost: %s", s.lost, l.ID, s.whyLost)
 	case s.stalled > 0:
 		q.Linef("%v had been stalled for %d ticks of the election timeout, and had sent nothing in them", l.ID, s.stalled)
+	case s.missed > 0:
+		q.Linef("%v had missed %d ticks of the election timeout: %s", l.ID, s.missed, s.whyMissed)
 	case inFlight >= 0:
 		q.Linef("#%d, a %v from %v, was still in flight", v.Messages[inFlight].ID, v.Messages[inFlight].Type, l.ID)
 	case !l.Loop.Has(view.Send):
@@ -82,10 +90,8 @@ func (q *election) silenceOf(lead view.NodeID) (s silence) {
 			e := &events[i]
 			m, _ := e.Subject.(*view.Message)
 			switch {
-			case e.Kind == view.Ticked && e.Node == lead && e.Subject == view.StallTimer:
-				s.stalled++
-			case e.Kind == view.Ticked && e.Node == lead && e.Subject == view.HeartbeatTimer:
-				s.ticks++
+			case m == nil && e.Node == lead:
+				s.countTick(e)
 			case m == nil || m.From != lead || m.To != q.node.ID || !nodefacts.IsFromLeader(m):
 			case e.Kind == view.Lost || e.Kind == view.Dropped:
 				s.lost, s.whyLost = s.lost+1, whyLost(e)
@@ -95,6 +101,18 @@ func (q *election) silenceOf(lead view.NodeID) (s silence) {
 		}
 	}
 	return s
+}
+
+// countTick counts an event of the leader, if it is about a tick.
+func (s *silence) countTick(e *view.Event) {
+	switch {
+	case e.Kind == view.TickMissed:
+		s.missed, s.whyMissed = s.missed+1, e.Reason
+	case e.Subject == view.StallTimer:
+		s.stalled++
+	case e.Subject == view.HeartbeatTimer:
+		s.ticks++
+	}
 }
 
 // ticksOfSilence counts the node's ticks since the last message of its leader, or since its timer began if it knew no

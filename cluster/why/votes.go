@@ -219,7 +219,9 @@ func (q *question) tallyVotes(n *view.Node) {
 	for _, id := range nodefacts.AllVoters(n.Config) {
 		q.Linef("  %v  %s", id, q.vote(n, id, rd))
 	}
-	q.Linef("this election times out in %d ticks", nodefacts.TimeoutIn(n))
+	if !n.HasOwnSpeed() {
+		q.Linef("this election times out in %d ticks", nodefacts.TimeoutIn(n))
+	}
 }
 
 // roundBegan returns the step in which a candidate or pre-candidate made its current request.

@@ -81,3 +81,9 @@ func number(v reflect.Value) int64 {
 	}
 	return v.Int()
 }
+
+// The limits of the commands "clock" and "slow-disk". The time of two fsyncs must fit into view.Node.FsyncLeft.
+const (
+	MaxClockPercent = 1000
+	MaxFsyncTicks   = 100
+)

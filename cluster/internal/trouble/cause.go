@@ -60,6 +60,8 @@ const (
 	NoCampaign                  // Node cannot ask for votes
 	Rules                       // Node breaks rules on purpose
 	Alone                       // Node was restarted as the only member of a new cluster
+	Clock                       // the clock of Node is slow, fast or stopped
+	SlowDisk                    // the fsyncs of Node take time
 )
 
 // Of returns a cause that names a fault of one node. It is zero if the text is nil.

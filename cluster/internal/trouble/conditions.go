@@ -59,7 +59,7 @@ func (f Finder) ConditionsOfVoters() (all []Cause) {
 
 func members(c *view.Config) []view.NodeID { return slices.Concat(nodefacts.AllVoters(c), c.Learners) }
 
-// ownFaults returns the stalls and the planned fault of a running node. Some causes can be zero.
+// ownFaults returns the stalls, the planned fault, the clock and the disk of a running node. Some causes can be zero.
 func ownFaults(n *view.Node) []Cause {
 	all := []Cause{OfStall(n, view.RaftLane)}
 	for _, lane := range []view.Lane{view.AppendLane, view.ApplyLane} {
@@ -67,7 +67,7 @@ func ownFaults(n *view.Node) []Cause {
 			all = append(all, OfStall(n, lane))
 		}
 	}
-	return append(all, halt(n), PlannedFault(n))
+	return append(all, halt(n), PlannedFault(n), OfClock(n), OfDisk(n))
 }
 
 // absence returns the cause for a node that is down, was never started, or is stalled.

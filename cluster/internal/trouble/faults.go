@@ -24,6 +24,12 @@ func stall(n *view.Node) Cause {
 
 func halt(n *view.Node) Cause { return Of(Loop, n.ID, nodefacts.Halt(n)) }
 
+// OfClock returns the cause for a node whose clock differs.
+func OfClock(n *view.Node) Cause { return Of(Clock, n.ID, n.SayClock()).delaying() }
+
+// OfDisk returns the cause for a node with a slow disk.
+func OfDisk(n *view.Node) Cause { return Of(SlowDisk, n.ID, n.SayDisk()).delaying() }
+
 // PlannedFault returns the crash or the failed write that a user has planned for a node.
 func PlannedFault(n *view.Node) Cause {
 	switch {
@@ -79,7 +85,7 @@ func (f Finder) contact(l, n *view.Node) Cause {
 
 // commit returns what keeps a leader from committing an index.
 func (f Finder) commit(l *view.Node, index uint64) Cause {
-	return First(halt(l), f.ownQuorum(l, index), PlannedFault(l))
+	return First(halt(l), f.ownQuorum(l, index), PlannedFault(l), OfDisk(l))
 }
 
 // ownQuorum is quorum for a node that can be stalled itself.
@@ -139,7 +145,7 @@ func (f Finder) voter(n *view.Node, id view.NodeID, index uint64) Cause {
 	case index == 0:
 		return f.vote(n, f.v.Node(id))
 	}
-	return First(f.replication(n, id, index), PlannedFault(f.v.Node(id)))
+	return First(f.replication(n, id, index), PlannedFault(f.v.Node(id)), OfDisk(f.v.Node(id)))
 }
 
 // canStillAnswer reports whether a member can acknowledge an entry without a further message of the leader.

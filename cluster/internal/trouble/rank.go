@@ -27,7 +27,7 @@ func (c Cause) Rank() Rank {
 
 func (f Fault) blocks() bool {
 	switch f.Kind {
-	case Down, Link, Partition, Stall, AppendStall, ApplyStall, Loop, Removal, LostFiles, LostEntries, Snapshot, Disruptor, Alone:
+	case Down, Link, Partition, Stall, AppendStall, ApplyStall, Loop, Removal, LostFiles, LostEntries, Snapshot, Disruptor, Alone, Clock, SlowDisk:
 		return true
 	}
 	return false

@@ -139,7 +139,7 @@ func actionOf(steps []*view.Step, power map[view.NodeID]bool) (a Action, ok bool
 		a = LineAction("tick %d", s.Node)
 		n := s.View.Node(s.Node)
 		a.Campaigns = n.Role != view.Follower && n.ElectionElapsed == 0 && e.Subject == view.ElectionTimer
-		return a, e.Subject != view.StallTimer
+		return a, e.Subject != view.StallTimer && !s.MissesTick()
 	case e.Kind == view.Crashed && power[s.Node]:
 		return LineAction("crash %d power", s.Node), true
 	}
