@@ -18,6 +18,7 @@ func TestIsFaultCountsWhatHarmsANodeOrTheNetwork(t *testing.T) {
 		"crash 3", "crash 3 power", "crash 3 at send", "stop 3", "stall 3 5", "wipe 3", "fail-disk 3 at save-wal", "restore 3 backup",
 		"restart 3 alone", "add 3 again", "drop all", "duplicate all", "delay all 3", "link all loss=5%", "link 1->2 delay=3",
 		"cut 1->2", "unreachable 1->2", "partition 1 | 2,3", "isolate 1", "first 1 stop 3", "first 1 restart 3 alone",
+		"clock 1 50%", "slow-disk all 2", "crash leader",
 	}
 	others := []string{
 		"", "restart 3", "restart 3 slowly", "add 4", "remove 3", "mend 1->2", "heal", "timeout 1 12", "campaign 1", "tick 1",

@@ -112,10 +112,11 @@ var historySpecs = []*Spec{
 		Name:     "diff",
 		Params:   []Param{{Name: "A", Type: aPlace}, {Name: "B", Type: aPlace, Optional: true}},
 		Summary:  "compare two steps or branches, node by node",
-		Help:     "The name of a branch means its newest step. Without B, A is compared with the shown step. For two branches, it begins with the first step at which they part.",
+		Help:     "The name of a branch means its newest step. Without B, A is compared with the shown step. For two branches, it begins with their totals, and the first step at which they part.",
 		Examples: []string{"diff 0", "diff 3 24", "diff main", "diff main@24 branch-1@24"},
 		traits:   traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 	},
+	rerunSpec,
 	{
 		Name:    "save",
 		Params:  []Param{{Name: "FILE", Type: aFile}},

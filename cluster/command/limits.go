@@ -12,19 +12,33 @@ import (
 func Admit(limits Args, c Command, faults int) error {
 	spec, form := c.Whole().Spec, c.Whole().faultyForm()
 	most, isLimited := limits["faults"].(int)
+	equivalent := findForbiddenEquivalent(limits, c.Whole())
 	switch {
 	case slices.Contains(limits.names("without"), spec.Name):
 		return say.Errorf("%s: the goal does not allow this command", spec.Name)
 	case slices.Contains(limits.names("without"), form):
 		return say.Errorf("%s: the goal does not allow this command", form)
-	case spec.actsAs != nil && slices.Contains(limits.names("without"), spec.actsAs(c.Whole().Args)):
-		return say.Errorf("%s: this counts as %s, which the goal does not allow", spec.Name, spec.actsAs(c.Whole().Args))
+	case equivalent != "":
+		return say.Errorf("%s: this counts as %s, which the goal does not allow", spec.Name, equivalent)
 	case leavesOut(limits, spec):
 		return say.Errorf("%s: the goal does not allow this command; it allows %s, and running the cluster", spec.Name, strings.Join(limits.names("only"), ", "))
 	case isLimited && c.IsFault() && faults >= most:
 		return say.Errorf("%s: this is fault %d; the goal allows %d", spec.Name, faults+1, most)
 	}
 	return nil
+}
+
+// findForbiddenEquivalent returns a command in "without" whose effect c has, "" for none.
+func findForbiddenEquivalent(limits Args, c Command) string {
+	if c.Spec.actsAs == nil {
+		return ""
+	}
+	for name := range strings.FieldsSeq(c.Spec.actsAs(c.Args)) {
+		if slices.Contains(limits.names("without"), name) {
+			return name
+		}
+	}
+	return ""
 }
 
 // leavesOut reports whether "only" forbids a command.

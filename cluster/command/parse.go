@@ -283,9 +283,9 @@ func (r *argReader) value(p Param) error {
 	if p.Type.names && r.view != nil {
 		words = replaceMembers(words, r.view)
 	}
-	value, n, err := p.Type.read(words)
+	value, n, err := r.readWithRoles(p.Type, words)
 	if err != nil && r.anyCase && !p.Type.asTyped {
-		value, n, err = p.Type.read(say.Each(words, strings.ToLower))
+		value, n, err = r.readWithRoles(p.Type, say.Each(words, strings.ToLower))
 	}
 	if err != nil {
 		return say.Errorf("%s %w", p.subject(r.words[:n]), err)
@@ -312,7 +312,8 @@ func (c Command) Do(l *cluster.Lab) (output say.Sayer, err error) {
 		err = c.Spec.Run(l, c.Args)
 	}
 	if whole := c.Whole(); err == nil && whole.Spec.remark != nil {
-		return whole.Spec.remark(l.View(), whole.Args), nil
+		args, _ := whole.Spec.resolveRoles(whole.Args, l.View) // no command with a remark changes a role
+		return whole.Spec.remark(l.View(), args), nil
 	}
 	if c.Spec.Look == nil {
 		return nil, err
@@ -345,6 +346,9 @@ func (c Command) text(defaults bool) string {
 			arg = p.fallback()
 		}
 		value := p.Type.write(arg)
+		if p.Type.names && c.Args[rolesKey] != nil {
+			value = restoreRoles(value)
+		}
 		isDefault := p.Optional && value == p.Type.write(p.fallback())
 		if !isDefault || defaults && p.Default != nil {
 			words = append(words, p.with(value))

@@ -62,6 +62,8 @@ var exampleErrors = map[string]string{
 	"given 1 log=1,1,2,2":                      "given: this works only before the first step",
 	"given 2 log=1,1,2 term=3 vote=3 commit=2": "given: this works only before the first step",
 
+	"seeds 10":                           "seeds: this needs a lab",
+	"seeds 5 election=3":                 "seeds: this needs a lab",
 	"can leader == 3 before leader != 0": "can: this needs a lab",
 	"can entry(1, 3).term == 3":          "can: this needs a lab",
 

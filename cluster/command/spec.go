@@ -47,8 +47,8 @@ type Spec struct {
 	Checks bool
 	// Each row must set its traits.
 	traits
-	// actsAs names another command whose effect this one has with some arguments, "" for none. A goal that forbids that
-	// command forbids this use too. It can be nil.
+	// actsAs names the commands whose effect this one has with some arguments, separated by blanks. A goal that forbids
+	// one of them forbids this use too. It can be nil.
 	actsAs func(Args) string
 	// differsIn is as Command.DiffersIn. It is nil if the command has never changed. Run must obey the Release of its pin.
 	differsIn func(a Args, r pin.Release, ofProgram bool) bool
@@ -208,7 +208,7 @@ func init() {
 		{say.Word("Messages"), messageSpecs},
 		{say.Word("Clients"), clientSpecs},
 		{say.Word("Members"), memberSpecs},
-		{say.Word("Nodes"), slices.Concat(electionSpecs, processSpecs, storageSpecs, behaviourSpecs)},
+		{say.Word("Nodes"), slices.Concat(electionSpecs, processSpecs, storageSpecs, speedSpecs, behaviourSpecs)},
 		{say.Word("Repairs"), repairSpecs},
 		{say.Word("Looking and checking"), lookingSpecs},
 		{say.Word("History"), historySpecs},
@@ -218,6 +218,7 @@ func init() {
 	}
 	for _, s := range specs {
 		s.Fault = s.harm != causesNoFault
+		s.resolveRolesFirst()
 		if s.SetsBehaviour() {
 			RuleBreakers = append(RuleBreakers, s.Name)
 		}

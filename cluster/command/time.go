@@ -24,7 +24,7 @@ var timeSpecs = []*Spec{
 		Summary:  "tick a node's RawNode, and do nothing else",
 		Help:     `If a tick causes a Ready, the Ready waits. "tick all" ticks every node that is up, and advances the virtual clock.`,
 		Examples: []string{"tick 2", "tick all 12"},
-		guessed:  "t clock time heartbeat beat",
+		guessed:  "t time heartbeat beat",
 		traits:   traits{onNodes, TicksNodes, movesClock, causesNoFault, withPrograms},
 		Run:      runTick,
 	},

@@ -82,6 +82,7 @@ const (
 	ComparesStores // It settles, and compares the stores.
 	GoesBack       // It shows the step that is STEPS earlier.
 	GoesTo         // It shows the Moment STEP.
+	TriesSeeds     // It runs the commands of the branch with many seeds, and prints their totals.
 )
 
 // Does reports whether the command has one of the effects. s can be nil, as for a blank line.

@@ -32,7 +32,7 @@ type docsField struct{ Name, Type, Doc string }
 func documented() []docsType {
 	var out []docsType
 	seen := make(map[reflect.Type]bool)
-	queue := []reflect.Type{reflect.TypeFor[Step](), reflect.TypeFor[Final]()}
+	queue := []reflect.Type{reflect.TypeFor[Step](), reflect.TypeFor[Final](), reflect.TypeFor[Seeds]()}
 	for len(queue) > 0 {
 		t := queue[0]
 		queue = queue[1:]

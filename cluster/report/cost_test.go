@@ -79,6 +79,9 @@ func TestNothingIsReplayedForOutputThatNobodySees(t *testing.T) {
 				return on.Close()
 			},
 		} {
+			questions := slices.DeleteFunc(slices.Clone(questions), func(line string) bool {
+				return name == "--json" && command.SpecOf(line).Does(command.TriesSeeds) // JSON has its output
+			})
 			without, _ := costOf(run, lines)
 			if with, err := costOf(run, slices.Concat(lines, questions)); err != nil || with > without*3/2 {
 				t.Errorf("%s allocates %d bytes instead of %d for %q after %q; %v", name, with, without, questions, lines, err)

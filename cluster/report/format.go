@@ -9,6 +9,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"raftviz/cluster"
+	"raftviz/cluster/command"
 	"raftviz/cluster/record"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
@@ -29,8 +30,8 @@ type writer interface {
 	// step is called with each step and the view before it, which is nil for the first step. command is
 	// the command that caused the step. It is "" for all steps of a command except its first.
 	step(command string, before *view.View, s *view.Step)
-	// options returns the options with which the commands run.
-	options() []session.Option
+	// options returns the options with which a command runs.
+	options(c command.Command) []session.Option
 	// done is called after each command with its result.
 	done(output say.Sayer, err error)
 	// end is called once with the result of the script. lab is nil if there is no cluster.
@@ -42,13 +43,15 @@ func Quiet(*bufio.Writer, *view.View) writer { return quietWriter{} }
 
 type quietWriter struct{}
 
-func (quietWriter) options() []session.Option           { return []session.Option{session.WithoutOutput} }
+func (quietWriter) options(command.Command) []session.Option {
+	return []session.Option{session.WithoutOutput}
+}
 func (quietWriter) begin(script.Line)                   {}
 func (quietWriter) step(string, *view.View, *view.Step) {}
 func (quietWriter) done(say.Sayer, error)               {}
 func (quietWriter) end(*cluster.Lab, error)             {}
 
-// JSON writes a record.Step for each step, and then a record.Final.
+// JSON writes a record.Step for each step, a record.Seeds for each table of "seeds", and then a record.Final.
 func JSON(to *bufio.Writer, _ *view.View) writer {
 	enc := json.NewEncoder(to)
 	enc.SetEscapeHTML(false)
@@ -62,6 +65,21 @@ type jsonWriter struct {
 
 func (w jsonWriter) step(command string, before *view.View, s *view.Step) {
 	_ = w.to.Encode(withNulls(record.StepOf(before, s, command), &s.View))
+}
+
+func (w jsonWriter) options(c command.Command) []session.Option {
+	if c.Spec.Does(command.TriesSeeds) {
+		return nil
+	}
+	return w.quietWriter.options(c)
+}
+
+func (w jsonWriter) done(output say.Sayer, _ error) {
+	if tables, ok := output.(*session.Seeds); ok {
+		for _, table := range tables.Records {
+			_ = w.to.Encode(table)
+		}
+	}
 }
 
 func (w jsonWriter) end(lab *cluster.Lab, _ error) {
@@ -100,7 +118,7 @@ func newTraceWriter(to *bufio.Writer, v *view.View) traceWriter {
 	return w
 }
 
-func (traceWriter) options() []session.Option { return nil }
+func (traceWriter) options(command.Command) []session.Option { return nil }
 
 func (w traceWriter) begin(l script.Line) {
 	text := l.Command.String()

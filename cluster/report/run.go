@@ -96,7 +96,7 @@ func runLines(ctx context.Context, s *script.Script, expected *script.Comparison
 		if err := out.Flush(); err != nil {
 			return err
 		}
-		output, err := on.Run(l.Command, w.options()...)
+		output, err := on.Run(l.Command, w.options(l.Command)...)
 		w.done(output, err)
 		return err
 	}

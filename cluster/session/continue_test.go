@@ -113,7 +113,7 @@ func TestPrintShowsAValueOfTheShownStep(t *testing.T) {
 	mustFail(t, s, "print entry(1, 99).term", "print: column 14: cannot get term from <nil>")
 }
 
-func TestDiffBeginsWithTheStepAtWhichBranchesPart(t *testing.T) {
+func TestDiffBeginsWithTheTotalsAndTheStepAtWhichBranchesPart(t *testing.T) {
 	long := strings.Repeat("v", 200)
 	for name, tt := range map[string]struct{ script, want string }{
 		"after the fork":    {"tick 1; tick 2; goto 0; fork; tick 1; tick 3", "the branches part at step 2\n  main: n2 ticked"},
@@ -125,7 +125,14 @@ func TestDiffBeginsWithTheStepAtWhichBranchesPart(t *testing.T) {
 		"within one branch": {"tick 1; back", "step 1 of main | step 0 of main\n"},
 	} {
 		s := newSession(t, strings.Split("cluster seed=1; "+tt.script, "; ")...)
-		if got := mustDo(t, s, "diff main"); !strings.HasPrefix(got, tt.want) {
+		got := mustDo(t, s, "diff main")
+		if len(s.Branches()) > 1 {
+			var table string
+			if table, got, _ = strings.Cut(got, "\n\n"); !strings.Contains(table, "split votes") {
+				t.Errorf("%s: diff begins with\n%s", name, table)
+			}
+		}
+		if !strings.HasPrefix(got, tt.want) {
 			t.Errorf("%s: diff says\n%s\nwant the beginning\n%s", name, got, tt.want)
 		}
 	}

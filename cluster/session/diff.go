@@ -6,6 +6,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/command/show"
+	"raftviz/cluster/internal/totals"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -20,14 +21,27 @@ func (s *Session) diff(a command.Args) (say.Sayer, error) {
 	if err != nil {
 		return nil, err
 	}
-	var parting say.Sayer
+	var figures, parting say.Sayer
 	if left != right && max(at, with) > shared(left, right) {
+		figures = say.Join([]say.Sayer{compareTotals(left.stepsUpTo(at), right.stepsUpTo(with)), say.Line("")}, "")
 		if parting, err = s.parting(left, right); err != nil {
 			return nil, err
 		}
 	}
 	head := say.Line("step %d of %s | step %d of %s", at, left.name, with, right.name)
-	return say.Join([]say.Sayer{parting, head, show.Diff(left.lab.CheckedView(at), right.lab.CheckedView(with))}, ""), nil
+	return say.Join([]say.Sayer{figures, parting, head, show.Diff(left.lab.CheckedView(at), right.lab.CheckedView(with))}, ""), nil
+}
+
+// compareTotals returns the table with the totals of two runs.
+func compareTotals(a, b Steps) say.Sayer {
+	var l say.Lines
+	l.Append(totals.Compare(a.Branch, totals.Of(a.Kept, a.Last), b.Branch, totals.Of(b.Kept, b.Last)))
+	for _, run := range []Steps{a, b} {
+		if oldest := run.Kept.Oldest(); oldest > 0 {
+			l.Linef("the totals of %s begin at step %d; older steps are no longer kept", run.Branch, oldest)
+		}
+	}
+	return &l
 }
 
 // place returns the branch and the number of the step that p, an argument of diff, means. If p is nil, this is the

@@ -20,7 +20,7 @@ type Limits struct {
 	Line int
 	// Files limits the size of the nodes' files and of duplicated messages, nil for no limit. All sessions of a guest share it.
 	Files *disk.Quota
-	// NoSearch forbids "can", "explore" and the replays of "why" while it is true, except in the lines of a lesson. It can be nil.
+	// NoSearch forbids "can", "explore", "seeds" and the replays of "why" while it is true, except in the lines of a lesson. It can be nil.
 	NoSearch *atomic.Bool
 }
 

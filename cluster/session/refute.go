@@ -8,7 +8,7 @@ import (
 
 // refute returns the answer "no" of the command "can" at the shown step, nil if there is no proof.
 func (b *branch) refute(wanted, before *condition.Condition) say.Sayer {
-	if !b.followsPaper() {
+	if !b.followsPaper() || b.lab.Step(b.at()).HasOwnSpeeds() {
 		return nil
 	}
 	end := ""

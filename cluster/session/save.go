@@ -244,7 +244,7 @@ func (s *Session) runLines(b *branch, stored *Stored, lines []script.Line) error
 func (s *Session) runUnseen(b *branch, c command.Command) (err error) {
 	switch err = s.checkProgram(c); {
 	case err != nil:
-	case c.Spec.Does(command.TracesStep, command.SearchesFuture): // they replay the lab only for their output
+	case c.Spec.Does(command.TracesStep, command.SearchesFuture, command.TriesSeeds): // they replay the lab only for their output
 	case c.Spec.Run == nil:
 		_, err = s.look(b, c)
 	default:

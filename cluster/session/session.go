@@ -57,7 +57,7 @@ const (
 	Continued
 	// WithoutForecast saves the replays of "check" and "why", for a caller that does not show their output.
 	WithoutForecast
-	// WithoutOutput is for a caller that shows no output at all. It also skips the replays of "stack" and "can".
+	// WithoutOutput is for a caller that shows no output at all. It also skips the replays of "stack", "can" and "seeds".
 	WithoutOutput
 	// UnlessIdle makes "next" stop at the end of the last work if the cluster is healthy, and would then only exchange
 	// heartbeats. Its output is then an Idle.
@@ -121,7 +121,7 @@ func (s *Session) Lab() *cluster.Lab {
 func (s *Session) Watch(f func(step int) error) { s.watch = f }
 
 // Progress sets a function that is called regularly during a replay. done is the number of steps so far,
-// and total is the number of all steps, 0 if it is unknown. During the command "explore" it counts runs. If f returns an error, the replay ends. The
+// and total is the number of all steps, 0 if it is unknown. During "explore" and "seeds" it counts runs. If f returns an error, the replay ends. The
 // command that started the replay returns this error, and the session does not change.
 func (s *Session) Progress(f func(done, total int) error) { s.progress = f }
 
@@ -174,7 +174,7 @@ func (s *Session) runCommand(c command.Command, options []Option) (output say.Sa
 	switch {
 	case !s.UsesFiles() && c.File() != "": // before the cluster lists the command, because a presenter can repeat that list
 		return nil, say.Errorf("%s: %w", c.Spec.Name, userfile.ErrDenied)
-	case s.limits.forbidsSearch(options) && c.Whole().Spec.Does(command.SearchesFuture, command.Explores):
+	case s.limits.forbidsSearch(options) && c.Whole().Spec.Does(command.SearchesFuture, command.Explores, command.TriesSeeds):
 		return nil, say.Errorf("%s: the lesson of the class withholds its solutions, and allows no search", c.Spec.Name)
 	case s.recorded():
 		return s.readRecording(c)
@@ -211,7 +211,7 @@ func (s *Session) runCommand(c command.Command, options []Option) (output say.Sa
 // runOnBranch runs a command at the shown step of a lab or of a live cluster, which is locked.
 func (s *Session) runOnBranch(c command.Command, options []Option) (output say.Sayer, err error) {
 	switch {
-	case slices.Contains(options, WithoutOutput) && s.current.needsNoRun(c):
+	case slices.Contains(options, WithoutOutput) && s.needsNoRun(c):
 		return nil, nil
 	case c.Spec.Does(command.RunsToReady) && s.past():
 		return s.nextRecorded(c, options)
@@ -293,6 +293,7 @@ var ownCommands = map[string]func(*Session, command.Args) (output say.Sayer, err
 	"save":          (*Session).save,
 	"save!":         (*Session).saveAnyway,
 	"load":          (*Session).load,
+	"rerun":         (*Session).rerun,
 	"rebuild":       (*Session).rebuild,
 	"explore":       (*Session).explore,
 	"breakpoint":    (*Session).setBreakpoint,
@@ -349,6 +350,9 @@ func (s *Session) look(b *branch, c command.Command) (output say.Sayer, err erro
 	}
 	if c.Spec.Does(command.SearchesFuture) {
 		return s.can(b, c.Args)
+	}
+	if c.Spec.Does(command.TriesSeeds) {
+		return s.trySeeds(b, c.Args)
 	}
 	if c.Spec.Does(command.SearchesSteps) {
 		err = s.happened(b, c)

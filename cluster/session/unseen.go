@@ -10,8 +10,10 @@ import (
 
 // needsNoRun reports whether a command whose output nobody sees can be skipped: it would replay the branch only for its
 // output. A command that fails without a replay still runs, so that it gives its usual error.
-func (b *branch) needsNoRun(c command.Command) bool {
-	switch {
+func (s *Session) needsNoRun(c command.Command) bool {
+	switch b := s.current; {
+	case c.Spec.Does(command.TriesSeeds):
+		return s.checkSeeds(b, command.VariationOf(c.Args)) == nil
 	case c.Spec.Does(command.TracesStep): // only the replay knows whether a frame exists
 		return b.checkReplayable("") == nil && c.Args.Int("STEP") <= b.newest() && c.Args.Int("frame") <= 0
 	case c.Spec.Does(command.SearchesFuture):

@@ -99,6 +99,8 @@ func timer(n *view.Node) *say.Text {
 	switch {
 	case !n.Up:
 		return say.New("-")
+	case n.FsyncLeft > 0:
+		return say.New("fsync: %d left", int(n.FsyncLeft))
 	case n.StalledTicks > 0:
 		return say.New("stalled, %d left", n.StalledTicks)
 	case n.Role == view.Leader:

@@ -1,0 +1,75 @@
+// Package totals counts the elections of a run, its time without a leader, and the waits of its puts.
+package totals
+
+import (
+	"strconv"
+
+	"raftviz/cluster/history"
+	"raftviz/cluster/say"
+)
+
+// Figure is one of the totals of a run.
+type Figure uint8
+
+// The figures. All times are in ticks.
+const (
+	Ticks           Figure = iota
+	Elections              // the terms in which a node has campaigned; a pre-vote has no term
+	SplitVotes             // the terms whose votes were split, and that nobody has won
+	Leaderless             // the ticks that began while no leader reached a quorum
+	LeaderlessLater        // those of them after the first election was won
+	MedianWait             // from a put until its node has applied it
+	LongestWait
+	UnansweredPuts // the puts that were refused or lost, or still wait
+	// Count is the number of figures.
+	Count
+)
+
+var names = [Count]string{"ticks", "elections", "splitVotes", "leaderless", "leaderlessLater", "medianWait", "longestWait", "unansweredPuts"}
+
+var titles = [Count]say.Word{
+	"ticks of the run", "elections", "split votes", "ticks without a leader", "… after the first leader",
+	"median wait of a put", "longest wait of a put", "puts without an answer",
+}
+
+// Name returns the name of the figure in JSON.
+func (f Figure) Name() string { return names[f] }
+
+// Title returns the name of the figure for a reader.
+func (f Figure) Title() say.Word { return titles[f] }
+
+// Totals has the figures of a run. It lacks those that the run does not have, such as the waits if no put was answered.
+type Totals map[Figure]int
+
+// Of returns the totals of the kept steps up to the number last.
+func Of(kept *history.Kept, last int) Totals {
+	var c Counter
+	for i := kept.Oldest(); i <= last; i++ {
+		c.Add(kept.Step(i))
+	}
+	return c.Totals()
+}
+
+// Compare returns a table with a column for each of two runs.
+func Compare(leftName string, left Totals, rightName string, right Totals) *say.Table {
+	var t say.Table
+	t.Row("", leftName, rightName)
+	for f := range Count {
+		if a, b := left.format(f), right.format(f); a != absent || b != absent {
+			t.Row(f.Title(), a, b)
+		}
+	}
+	return &t
+}
+
+const absent = "-"
+
+func (t Totals) format(f Figure) string {
+	if value, has := t[f]; has {
+		return strconv.Itoa(value)
+	}
+	return absent
+}
+
+// Median returns the middle one of some sorted values, or the higher one of two. There must be at least one.
+func Median(sorted []int) int { return sorted[len(sorted)/2] }

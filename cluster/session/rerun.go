@@ -1,0 +1,149 @@
+package session
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+	"strings"
+
+	"raftviz/cluster"
+	"raftviz/cluster/command"
+	"raftviz/cluster/history"
+	"raftviz/cluster/internal/pin"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// Rerun is the output of the command "rerun".
+type Rerun struct {
+	say.Lines
+	// Runs are the old run and the new one.
+	Runs [2]Steps
+}
+
+// Steps are the steps of a branch, up to the number Last.
+type Steps struct {
+	Branch string
+	Kept   *history.Kept
+	Last   int
+}
+
+func (b *branch) stepsUpTo(last int) Steps { return Steps{b.name, b.lab.Kept(), last} }
+
+// rerun runs the command "rerun". After an error the session is unchanged.
+func (s *Session) rerun(a command.Args) (say.Sayer, error) {
+	from, variation := s.current, command.VariationOf(a)
+	b := &branch{name: s.fresh(command.BranchName(cmp.Or(variation.Changes, "rerun"))), shown: -1}
+	settings, err := from.vary("rerun", variation)
+	if err := cmp.Or(err, s.checkNewBranch("rerun", b.name)); err != nil {
+		return nil, err
+	}
+	var stopped *say.Text
+	start, check := func() (*cluster.Lab, error) { return cluster.New(settings, "") }, s.replayCheck()
+	if err := s.build(b, start, 0, func() (err error) {
+		stopped, err = s.runAgain(b, from.commandsFor(settings), func(int) error { return check() })
+		return err
+	}); err != nil {
+		return nil, say.Errorf("%s: %w", "rerun", err)
+	}
+	s.add(b)
+	out := &Rerun{Runs: [2]Steps{from.stepsUpTo(from.endOfRun()), b.stepsUpTo(b.newest())}}
+	if stopped != nil {
+		out.Paragraph(stopped)
+	}
+	if violated := b.lab.CheckedView(b.newest()).Violated(); len(violated) > 0 {
+		out.Linef("violated: %s", say.Join(violated, ", "))
+	}
+	out.Append(compareTotals(out.Runs[0], out.Runs[1]))
+	from.noteNamedLeader(&out.Lines)
+	return out, nil
+}
+
+// vary returns the settings for another run of the branch. The error begins with name.
+func (b *branch) vary(name string, v command.Variation) (cluster.Settings, error) {
+	settings, err := v.Apply(b.lab.Settings())
+	if b.lab.Copied() {
+		err = say.Errorf("%s: a lab from data directories has only its own settings", name)
+	}
+	return settings, cmp.Or(b.checkReplayable(name), b.lab.CheckGiven(), err)
+}
+
+// endOfRun returns the last step that another run repeats. The branch of a lesson can have later pages than the shown one.
+func (b *branch) endOfRun() int {
+	i := slices.IndexFunc(b.done, func(d doneCommand) bool { return d.end > b.at() })
+	switch {
+	case !b.ofLesson || i < 0:
+		return b.newest()
+	case b.at() == 0:
+		return 0
+	}
+	return b.done[i].end - 1
+}
+
+// commandsFor returns the commands that have acted on the branch, for a cluster with some settings.
+func (b *branch) commandsFor(settings cluster.Settings) (all []doneCommand) {
+	for _, line := range b.lab.Given().Commands {
+		c, _ := command.Parse(line) // it has run before
+		all = append(all, doneCommand{command: c})
+	}
+	isSame, last := reflect.DeepEqual(settings, b.lab.Settings()), b.endOfRun()
+	for _, d := range b.givenCommands() {
+		if d.end-1 > last {
+			break
+		}
+		if isUntil(d.command) && !isSame { // the steps in its pin are those of the old run
+			d.command = d.command.WithPin(pin.Pin{})
+		}
+		all = append(all, d)
+	}
+	return all
+}
+
+// runAgain runs the commands of another run on b, up to the first one that fails. stopped tells of that one. see is called
+// with each new step, and only its error is an error of runAgain.
+func (s *Session) runAgain(b *branch, commands []doneCommand, see func(step int) error) (stopped *say.Text, err error) {
+	b.lab.Watch(func(step int) error {
+		err = see(step)
+		return cmp.Or(err, s.limits.check(step))
+	})
+	for _, d := range commands {
+		_, failure := b.run(d.command, d.continued)
+		if err != nil {
+			return nil, err
+		}
+		if !isRepeatable(failure) {
+			const columns = 60
+			return say.New(`the run stops in tick %d, at "%s": %s`, b.lab.View().Tick, say.Cut(d.command.String(), columns), firstLine{say.OfError(failure)}), nil
+		}
+	}
+	return nil, nil
+}
+
+// firstLine is a text without its further lines, such as the values in a condition that has failed.
+type firstLine struct{ text *say.Text }
+
+func (l firstLine) In(p say.Printer) string {
+	line, _, _ := strings.Cut(p.Say(l.text), "\n")
+	return line
+}
+
+func (l firstLine) String() string { return l.In(say.Printer{}) }
+
+// noteNamedLeader warns of the first fault that has named the leader by its number. Another node can lead in another run.
+func (b *branch) noteNamedLeader(l *say.Lines) {
+	before, last := 0, b.endOfRun()
+	for _, d := range b.done {
+		args := d.command.Whole().Args
+		id, _ := cmp.Or(args["N"], args["N|all"]).(view.NodeID)
+		isKnown := b.lab.Oldest() <= before && before < last
+		if isKnown && slices.ContainsFunc(b.lab.Step(before+1).Events, func(e view.Event) bool { return e.Kind == view.Campaigned }) {
+			return // the user has chosen the leader
+		}
+		namesLeader := id != 0 && isKnown && b.lab.Step(before).Leader() == id
+		if namesLeader && d.command.IsFault() {
+			l.Linef(`"%s" means %v in each run; write leader for the node that leads`, d.text, id)
+			return
+		}
+		before = d.end - 1
+	}
+}
