@@ -45,7 +45,7 @@ type teller struct {
 	*view.View
 	// lead is the leader that nothing hinders, nil for none.
 	lead *view.Node
-	// foreseeable is set if no node has departed from the usual Ready loop, and nothing challenges the
+	// foreseeable is set if no node has departed from the usual Ready loop or speed, and nothing challenges the
 	// leader. Only then does the story say what a node does next.
 	foreseeable bool
 	// live is set for a live cluster. There a client can have its answer before its put is committed.
@@ -128,7 +128,7 @@ func (t *teller) course() Line {
 		return t.election(s)
 	}
 	t.lead = t.Node(s.Leader)
-	t.foreseeable = t.hasUsualLoops() && !t.isChallenged()
+	t.foreseeable = t.hasUsualLoops() && !t.HasOwnSpeeds() && !t.isChallenged()
 	told := t.crash()
 	if told.Text != nil && told.began == t.at {
 		return told

@@ -82,7 +82,7 @@ func isIdle(step *view.Step, work *nodeWork) bool {
 // isRoutine reports whether an idle cluster has such an event again and again.
 func isRoutine(step *view.Step, e *view.Event) bool {
 	switch e.Kind {
-	case view.Ticked, view.Advanced, view.Raft, view.RanStatement:
+	case view.Ticked, view.TickMissed, view.Advanced, view.Raft, view.RanStatement:
 		return true
 	case view.Unreachable:
 		return step.Kind.IsWork()

@@ -31,6 +31,7 @@ func (n Node) Notices() (all []Notice) {
 		all = append(all, notice(paint.Bad, f.F("✗ its disk will fail in %s", at), f.F("✗ disk fails in %s", at), f.F("✗ disk: %s", at)))
 	}
 	all = append(all, n.stalledThreads()...)
+	all = append(all, n.speedNotices()...)
 	if n.WaitsForNil {
 		all = append(all, notice(paint.Bad, f.T("✗ does not serve clients"), f.T("✗ does not serve")))
 	}
@@ -71,6 +72,17 @@ func (n Node) stalledThreads() (all []Notice) {
 			queued := len(n.Threads.Thread(lane).Queue)
 			all = append(all, notice(paint.Warn, n.f.F("%v stalled: %d, queue %d", lane, left, queued), n.f.F("%v stalled: %d", lane, left)))
 		}
+	}
+	return all
+}
+
+// speedNotices returns the notices about a slow disk and a clock that differs.
+func (n Node) speedNotices() (all []Notice) {
+	if n.FsyncTicks > 0 {
+		all = append(all, notice(paint.Warn, n.f.F("slow disk: %d ticks", int(n.FsyncTicks)), n.f.T("slow disk")))
+	}
+	if n.ClockSkew != 0 {
+		all = append(all, notice(paint.Warn, n.f.F("clock %d%%", n.ClockPercent())))
 	}
 	return all
 }

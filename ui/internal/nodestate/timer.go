@@ -52,8 +52,12 @@ func (n Node) NoCampaign() []string {
 	return []string{n.f.Say(why), n.f.T("no campaign")}
 }
 
-// Stall returns the texts for a stalled node, the longest first. It returns nil for any other node.
+// Stall returns the texts for a node that is stalled or waits for its disk, the longest first. It
+// returns nil for any other node.
 func (n Node) Stall() []string {
+	if left := int(n.FsyncLeft); left > int(n.StalledTicks) {
+		return []string{n.f.F("fsync: %d left", left)}
+	}
 	if n.StalledTicks == 0 {
 		return nil
 	}

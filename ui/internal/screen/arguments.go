@@ -18,6 +18,9 @@ import (
 // tickCounts are the numbers of ticks on offer.
 var tickCounts = []string{"1", "2", "3", "5", "10", "20", "30", "50", "100"}
 
+// clockSpeeds are the speeds of a clock on offer.
+var clockSpeeds = []string{"50%", "25%", "10%", "0%", "100%", "200%", "500%"}
+
 // timeouts returns election timeouts from raft's whole range, Election..2*Election-1.
 func timeouts(s cluster.Settings) (all []string) {
 	count := min(s.Election, maxTimeouts)

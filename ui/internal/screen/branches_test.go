@@ -3,6 +3,7 @@ package screen
 import (
 	"fmt"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -51,6 +52,8 @@ func TestAFileIsLoadedAsABranch(t *testing.T) {
 			s.M.at, s.M.trace.newest(), n.ID, n.Up)
 	}
 	s.Do("diff main won")
+	s.Shows("ticks without a leader")
+	s.Press(slices.Repeat([]string{"down"}, 8)...)
 	s.Shows("n1: commit 4 | 5", "esc close")
 }
 

@@ -51,7 +51,7 @@ func (s *screen) leavesView(k tea.KeyMsg) bool {
 func needsAllData(line string) bool {
 	c, _ := command.Parse(line)
 	printsValues := strings.HasPrefix(line, "print") && !strings.Contains(line, ".")
-	return printsValues || strings.HasPrefix(line, "show disk") || c.HasForecast() || c.Spec.Does(command.TracesStep, command.SearchesFuture)
+	return printsValues || strings.HasPrefix(line, "show disk") || c.HasForecast() || c.Spec.Does(command.TracesStep, command.SearchesFuture, command.TriesSeeds)
 }
 
 // twins are two screens with the same commands. They differ in the ends of keys, values and notes, which no screen shows.

@@ -14,7 +14,7 @@ import (
 
 // example is a short script that the screen plays. Its first paragraph sets the scene, and the example begins after it.
 // If there are more paragraphs, the example plays their steps. Otherwise the cluster makes new ones.
-// If the last paragraph is a command "can", the example waits, and offers it as the newest line of the prompt.
+// If the last paragraph is a command "can" or "seeds", the example waits, and offers it as the newest line of the prompt.
 type example struct {
 	// name is the name of the script, without folder and extension.
 	name  string
@@ -42,6 +42,9 @@ var examples = []example{
 	}},
 	{"checkquorum", "CheckQuorum, tick by tick", frame.RingView, byTicks, []say.Word{
 		1: "The leader n3 is cut off. With CheckQuorum, it checks every 10 ticks whether a majority has answered.",
+	}},
+	{"no-leader", "How long is there no leader?", frame.RingView, player.Normal, []say.Word{
+		1: "The leader has crashed, and another one is elected. Is election=3 faster than 10?",
 	}},
 	{"figure8", "A majority's entry is lost", "logs", 2 * player.Normal, []say.Word{
 		"Five nodes have the same log. A majority will save an entry at index 7, and still lose it.",

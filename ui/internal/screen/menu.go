@@ -15,7 +15,6 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/act"
-	"raftviz/ui/internal/engine"
 )
 
 // Menu is a list of commands to choose from. Its items are computed each time, so that they say
@@ -48,6 +47,8 @@ type Item struct {
 	groupLine groupLine
 	// Act is what the item does instead of using line. It is nil for most items.
 	Act Action
+	// turn changes the value that the item shows, by 1 or -1. It is nil for most items.
+	turn func(by int) error
 	// About describes the item in one more line, "" for none.
 	About string
 	// disabled is the reason why the item cannot be chosen, "" if it can. remedy names the key that helps then.
@@ -118,11 +119,20 @@ func (me *Menu) key(m *Model, k tea.KeyMsg) {
 	case act.MenuClose:
 		m.overlay = nil
 	case act.MenuNextNode:
-		me.moveNode(m, 1)
+		me.moveSideways(m, items[me.At], 1)
 	case act.MenuPreviousNode:
-		me.moveNode(m, -1)
+		me.moveSideways(m, items[me.At], -1)
 	default:
 		me.otherKey(m, k)
+	}
+}
+
+// moveSideways changes the value of an item, or else selects another node.
+func (me *Menu) moveSideways(m *Model, it Item, by int) {
+	if it.turn == nil {
+		me.moveNode(m, by)
+	} else if err := it.turn(by); err != nil {
+		me.refused = m.Say(err)
 	}
 }
 
@@ -324,10 +334,9 @@ func breakpointItems(m *Model) []Item {
 	}
 }
 
-// freshItems returns the menu of new clusters. They have the settings of the current cluster, with
+// freshItems returns the menu of new clusters. They have the settings s, with
 // at most one change. Each starts on a new branch, so that the current cluster stays.
-func freshItems(m *Model) []Item {
-	s := engine.ChosenSettings(m.trace.lab, m.state.Settings)
+func freshItems(m *Model, s cluster.Settings) []Item {
 	with := func(change func(*cluster.Settings)) string {
 		other := s
 		change(&other)
@@ -339,7 +348,7 @@ func freshItems(m *Model) []Item {
 	}
 	items := []Item{
 		{Key: "s", Does: m.T("with the next seed"), Line: with(func(o *cluster.Settings) { o.Seed++ })},
-		{Key: "a", Does: m.T("with the same settings"), Line: command.Setup(s).String()},
+		{Key: "a", Does: m.T("with these settings"), Line: command.Setup(s).String()},
 		// A command leaves out the default seed, so the user can add another one at its end.
 		{Key: "o", Does: m.T("with another seed"), Line: with(func(o *cluster.Settings) { o.Seed = cluster.Defaults().Seed }) + " seed=", Complete: true},
 	}
@@ -348,7 +357,7 @@ func freshItems(m *Model) []Item {
 			o.PreVote = !(s.PreVote && s.CheckQuorum)
 			o.CheckQuorum = o.PreVote
 		})})
-		items = append(items, versionItems(m, with)...)
+		items = append(items, versionItems(m, s, with)...)
 	}
 	for _, n := range []int{1, 3, 5, 7, 9} {
 		if n == s.Nodes || s.Index != 0 { // a snapshot at Index has its own list of members
@@ -361,8 +370,7 @@ func freshItems(m *Model) []Item {
 }
 
 // versionItems returns the new clusters with another version or mode of raft. with is as in freshItems.
-func versionItems(m *Model, with func(change func(*cluster.Settings)) string) (items []Item) {
-	s := m.state.Settings
+func versionItems(m *Model, s cluster.Settings, with func(change func(*cluster.Settings)) string) (items []Item) {
 	add := func(key, does string, version view.RaftVersion, async bool) {
 		other := s
 		other.Raft, other.Async = view.Versions{version}, async

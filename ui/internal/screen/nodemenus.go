@@ -2,6 +2,7 @@ package screen
 
 import (
 	"fmt"
+	"slices"
 
 	"raftviz/cluster"
 	"raftviz/cluster/say"
@@ -63,6 +64,7 @@ func faultsOf(m *Model, id view.NodeID) []Item {
 		up = m.T("it runs in another process")
 		down = up
 	}
+	realTime := Unless(!m.mode.Traits().realTime, m.T("this works only in the lab"))
 	uncut := Unless(len(cut) > 0, m.T("no link is cut"))
 	whole := Unless(l != nil && len(l.Cut)+len(l.Groups)+len(l.Rules) > 0, m.T("no link has a fault"))
 	return []Item{
@@ -81,6 +83,8 @@ func faultsOf(m *Model, id view.NodeID) []Item {
 		{Key: "d", Does: m.F("make %v's disk fail in a stage", id), Line: "fail-disk " + word + " at ", Complete: true, endings: writing, disabled: down, onNode: true},
 		m.unlessObstacle(stalled, Item{Key: "t", Does: m.F("set %v's election timeout", id), Line: "timeout " + word + " ", Complete: true, endings: timeouts(m.state.Settings), disabled: down, onNode: true}),
 		m.unlessObstacle(offer.Snapshot(m.view(), id), Item{Key: "s", Does: m.F("snapshot and compact %v", id), Line: "snapshot " + word, disabled: down, onNode: true}),
+		{Key: "C", Does: m.F("make %v's clock slow or fast", id), Line: "clock " + word + " ", Complete: true, endings: clockSpeeds, disabled: realTime, onNode: true},
+		{Key: "D", Does: m.F("make %v's disk slow", id), Line: "slow-disk " + word + " ", Complete: true, endings: append(slices.Clip(tickCounts), "0"), disabled: realTime, onNode: true},
 		{Key: "v", Does: m.F("make %v break a rule", id), Line: "violate ", Complete: true, Act: openRules(m.F("rules for %v", id), id), onNode: true},
 		{Key: "V", Does: m.T("make all nodes break a rule"), Line: "violate ", Complete: true, Act: openRules(m.T("rules for all nodes"), 0)},
 	}

@@ -22,7 +22,6 @@ func (b *binding) offered(m *Model) bool {
 func canPut(m *Model) bool      { return !offer.Put(m.view()).Exists() }
 func canCampaign(m *Model) bool { return !offer.Campaign(m.view(), m.selected).Exists() }
 func canSnapshot(m *Model) bool { return !offer.Snapshot(m.view(), m.selected).Exists() }
-func canTick(m *Model) bool     { return !offer.Node(m.view(), m.selected).Exists() }
 func canTickAll(m *Model) bool  { return m.view().ClientNode() != 0 }
 func canUndo(m *Model) bool     { return m.state.CanUndo }
 
@@ -34,9 +33,13 @@ func canStep(m *Model) bool {
 	return m.replays() || slices.ContainsFunc(m.view().Nodes, func(n *view.Node) bool { return n.Up || n.Starting() })
 }
 
+func canTick(m *Model) bool {
+	return !offer.Node(m.view(), m.selected).Exists() && m.node().FsyncLeft == 0
+}
+
 func canRunStage(m *Model) bool {
 	n := m.node()
-	return n != nil && (n.StalledTicks == 0 || n.BusyLane() != view.NoLane)
+	return n != nil && (n.StalledTicks == 0 && n.FsyncLeft == 0 || n.BusyLane() != view.NoLane)
 }
 
 func canDeliver(m *Model) bool {

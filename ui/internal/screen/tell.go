@@ -36,7 +36,7 @@ type narrator struct {
 	hints, proposals shownHints
 	// paused is set if the example waits until the user plays it.
 	paused bool
-	// question is the command "can" that the example offers, "" for none.
+	// question is the command "can" or "seeds" that the example offers, "" for none.
 	question string
 	// ends has the last step of each paragraph of the script. lab has these steps.
 	ends []int
@@ -78,7 +78,7 @@ func (n *narrator) Start(m *Model, lines []string) {
 
 // run runs the lines of the example. Then it goes to the end of the first paragraph, and plays from there.
 func (n *narrator) run(m *Model, lines []script.Line) {
-	if len(lines) == 1 && lines[0].Command.Spec.Does(command.SearchesFuture) {
+	if len(lines) == 1 && lines[0].Command.Spec.Does(command.SearchesFuture, command.TriesSeeds) {
 		n.question, n.paused, lines = lines[0].Command.String(), true, nil
 		m.checkHistory(m.history.Add(n.question))
 	}

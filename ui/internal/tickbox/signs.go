@@ -16,6 +16,7 @@ var (
 	leads     = paint.In(paint.Leader, "★")
 	down      = paint.In(paint.Bad, "✗")
 	stalled   = paint.In(paint.Warn, "·")
+	inFsync   = paint.In(paint.Warn, "~")
 	// levels has no full block, because that would touch the row above.
 	levels = []string{"▁", "▂", "▃", "▄", "▅", "▆", "▇"}
 )
@@ -26,7 +27,7 @@ var marks = []struct {
 	means say.Word
 }{
 	{preVotes, say.Word("pre-vote")}, {campaigns, say.Word("campaigns")}, {leads, say.Word("leads")},
-	{down, say.Word("down")}, {stalled, say.Word("stalled")},
+	{down, say.Word("down")}, {stalled, say.Word("stalled")}, {inFsync, say.Word("slow disk")},
 }
 
 // signOf returns the sign of a node in a column. The height of a timer is electionElapsed, relative to the timeout.
@@ -40,6 +41,8 @@ func signOf(column *ticks.Column, id view.NodeID) paint.Piece {
 		return down
 	case slices.Contains(column.Stalled, id):
 		return stalled
+	case slices.Contains(column.InFsync, id) && !slices.Contains(column.Campaigners, id):
+		return inFsync
 	case n.Role == view.Leader:
 		return leads
 	case slices.Contains(column.Campaigners, id):

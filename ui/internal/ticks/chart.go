@@ -16,6 +16,8 @@ type Column struct {
 	Campaigners, PreVoters, Winners []view.NodeID
 	// WentDown has the nodes whose process has ended, and Stalled those whose raft has missed the tick.
 	WentDown, Stalled []view.NodeID
+	// InFsync has the nodes whose raft has missed the tick because of a slow disk.
+	InFsync []view.NodeID
 }
 
 // MaxColumns is the number of ticks in a chart. They hold three of the longest default election timeouts.
@@ -24,9 +26,9 @@ const MaxColumns = 60
 // columnSteps limits the steps that are read for a column, at its beginning and at its end.
 const columnSteps = 500
 
-// chart returns the recent ticks up to a step, oldest first.
-func chart(kept *history.Kept, last int) (columns []Column) {
-	for len(columns) < MaxColumns && last >= kept.Oldest() {
+// Chart returns at most count ticks up to a step, oldest first.
+func Chart(kept *history.Kept, last, count int) (columns []Column) {
+	for len(columns) < count && last >= kept.Oldest() {
 		tick := kept.Tick(kept.Step(last).Tick, last)
 		c := Column{View: &kept.Step(last).View, End: tick.Last}
 		for i := max(tick.First, kept.Oldest()+1); i <= last; i++ {
@@ -51,6 +53,8 @@ func (c *Column) addStep(before *view.View, step *view.Step) {
 	case !hasTimers(now):
 	case step.Kind == view.KindTick && was.StalledTicks > 0:
 		c.Stalled = append(c.Stalled, id)
+	case step.MissesTick() && was.FsyncLeft > 0:
+		c.InFsync = append(c.InFsync, id)
 	case leads(now) && !leads(was):
 		c.Winners = append(c.Winners, id)
 	case !campaigns(step, was, now):

@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
+	"raftviz/cluster/why"
 )
 
 // This file has the news about elections. Each function returns nil if it has none.
@@ -111,7 +112,7 @@ func refusedCampaign(r *Row) *say.Text {
 func (s *Summary) failedPreVote(r *Row) *say.Text {
 	n := r.Now
 	isRefused := r.isEndedBy(view.PreCandidate, raftpb.MsgPreVoteResp)
-	isUnanswered := n.Role == view.PreCandidate && s.hasWave(n.ID, raftpb.MsgPreVote, raftpb.MsgPreVoteResp) && !isPolling(s.After, n.ID)
+	isUnanswered := n.Role == view.PreCandidate && s.hasWave(n.ID, raftpb.MsgPreVote, raftpb.MsgPreVoteResp) && !why.IsPolling(s.After, n.ID)
 	if !isRefused && !isUnanswered || !n.Up || n.Term != r.Was.Term {
 		return nil
 	}
@@ -133,22 +134,6 @@ func (s *Summary) ignoredInLease(r *Row) *say.Text {
 		return nil
 	}
 	return say.New("%s ignored the request of %v within a leader's lease.", list(voters), r.Now.ID)
-}
-
-// isPolling reports whether a request of a node for votes or pre-votes, or an answer, can still be under way.
-func isPolling(v *view.View, id view.NodeID) bool {
-	polls := func(m view.InFlight) bool {
-		isRequest := m.Type == raftpb.MsgVote || m.Type == raftpb.MsgPreVote
-		isAnswer := m.Type == raftpb.MsgVoteResp || m.Type == raftpb.MsgPreVoteResp
-		return isRequest && m.From == id || isAnswer && m.To == id
-	}
-	return v.HasRemote() || slices.ContainsFunc(v.Nodes, hasWork) || slices.ContainsFunc(v.Messages, polls)
-}
-
-// hasWork reports whether a node has a Ready that it has not finished. It can be stalled.
-func hasWork(n *view.Node) bool {
-	hasQueue := n.Threads != nil && len(n.Threads.Append.Queue)+len(n.Threads.Responses) > 0
-	return n.Up && (n.ReadyWaiting || n.Ready != nil || hasQueue)
 }
 
 // voted tells who has voted for a candidate.
@@ -195,30 +180,11 @@ func (s *Summary) newSplitVote() *say.Text {
 	return s.afterRivals(SplitVote(s.After))
 }
 
-// SplitVote says that several nodes have campaigned in the highest term, that a majority has voted, and that the votes
-// which are given or under way elect none of them. It returns nil otherwise.
+// SplitVote says that the votes of the highest term are split, nil if they are not: see why.SplitRivals.
 func SplitVote(v *view.View) *say.Text {
-	term := v.Term()
-	voteOf := func(id view.NodeID) view.NodeID {
-		if n := v.Node(id); n != nil && n.Term == term {
-			return n.Vote
-		}
-		return 0
-	}
-	rivals := v.Where(func(n *view.Node) bool { return voteOf(n.ID) == n.ID })
-	knowsWinner := func(n *view.Node) bool { return n.Term == term && n.Lead != 0 || n.Log.Term(n.Log.Last()) == term }
-	if len(rivals) < 2 || v.IsRecorded() || v.HasRemote() || slices.ContainsFunc(v.Nodes, knowsWinner) {
+	rivals := why.SplitRivals(v)
+	if rivals == nil {
 		return nil
 	}
-	for _, rival := range rivals {
-		mayVoteForIt := func(id view.NodeID) bool {
-			isUndecided := voteOf(id) == 0 && v.Node(id) != nil && v.Node(id).Up
-			return voteOf(id) == rival || isUndecided && isPolling(v, rival)
-		}
-		config := v.Node(rival).Config
-		if config.Majority(mayVoteForIt) || !config.Majority(func(id view.NodeID) bool { return voteOf(id) != 0 }) {
-			return nil
-		}
-	}
-	return say.New("Split vote: %s voted for themselves in term %d, and none has a majority.", list(rivals), term)
+	return say.New("Split vote: %s voted for themselves in term %d, and none has a majority.", list(rivals), v.Term())
 }

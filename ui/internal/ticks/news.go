@@ -221,7 +221,7 @@ func (s *Summary) nearestTimeout() *say.Text {
 	ids := s.where(func(r *Row) bool {
 		n := r.Now
 		isKeptQuiet := r.ResetBy != nil && n.Lead != 0
-		hasRunningTimer := hasTimers(n) && !leads(n) && n.StalledTicks == 0
+		hasRunningTimer := hasTimers(n) && !leads(n) && n.StalledTicks == 0 && !n.HasOwnSpeed()
 		return hasRunningTimer && WhyNoCampaign(n) == nil && !isKeptQuiet
 	})
 	if ids == nil {

@@ -59,9 +59,14 @@ func (s *Summary) withTimers(r *Row, all []Change) []Change {
 	if r.hasEndedStall() {
 		all = append(all, Change{say.New("stall ended"), false})
 	}
+	if r.Now.ClockSkew != 0 {
+		add(say.New("clock %d%%", r.Now.ClockPercent()))
+	}
 	switch n := r.Now; {
 	case n.StalledTicks > 0:
 		all = append(all, Change{say.New("stalled"), false})
+	case n.FsyncLeft > 0:
+		all = append(all, Change{say.New("fsync: %d left", int(n.FsyncLeft)), false})
 	case leads(n) && r.Roles == nil:
 		add(s.heartbeatTimer(r))
 		add(s.leaderTimer(r))

@@ -116,7 +116,7 @@ func At(kept *history.Kept, at int) *Summary {
 	case tick.Last < at:
 		s.Phase = Between
 	}
-	s.Chart = chart(kept, at)
+	s.Chart = Chart(kept, at, MaxColumns)
 	return s
 }
 

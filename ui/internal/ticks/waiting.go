@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
+	"raftviz/cluster/why"
 )
 
 // Waiting names the most important work that ticks alone never do, nil if there is none. Among equals, it names that of
@@ -15,7 +16,7 @@ func Waiting(v *view.View, first view.NodeID) *say.Text {
 	nodes := slices.Concat([]*view.Node{v.Node(first)}, v.Nodes)
 	for _, rule := range []func(*view.Node) *say.Text{unsentVoteRequests, unsavedEntry, unsentHeartbeats, unfinishedReady} {
 		for _, n := range nodes {
-			if n != nil && hasWork(n) && rule(n) != nil {
+			if n != nil && why.HasUnfinishedReady(n) && rule(n) != nil {
 				return rule(n)
 			}
 		}

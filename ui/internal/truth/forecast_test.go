@@ -246,6 +246,9 @@ func (s *statement) putNow() put {
 			wait = max(wait, s.lab.Settings().Linger)
 		}
 	}
+	for _, n := range s.v.Nodes {
+		wait = max(wait, int(n.FsyncLeft)+4*s.fsyncOf(n.ID))
+	}
 	return remember(s.moment, "put via "+l.ID.String(), func() put { return s.branch().put(l.ID, min(wait+10*s.electionTicks(), 1000)) })
 }
 

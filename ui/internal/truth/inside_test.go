@@ -91,7 +91,7 @@ func (s *statement) hasWorked(id view.NodeID) bool {
 	outside := []view.EventKind{
 		view.Armed, view.DiskArmed, view.Stalled, view.Wiped, view.TimeoutSet, view.RuleBroken, view.RuleObeyed, view.LoopChanged,
 		view.Dropped, view.Duplicated, view.Delayed, view.Lost, view.Violated, view.Breached, view.Abandoned, view.Refused,
-		view.Compared,
+		view.Compared, view.ClockSet, view.DiskSet, view.FsyncBegan, view.TickMissed,
 	}
 	return slices.ContainsFunc(s.step(s.at).Events, func(e view.Event) bool {
 		return e.Node == id && !slices.Contains(outside, e.Kind) && e.Subject != view.StallTimer

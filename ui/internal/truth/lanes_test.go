@@ -80,9 +80,9 @@ func (m *moment) stallOf(id view.NodeID, lane view.Lane) (left int) {
 			case e.Node != id:
 			case e.Kind == view.Stalled:
 				left = max(left, int(e.Count))
-			case e.Kind == view.LaneStalled && e.Subject == lane:
+			case e.Kind == view.LaneStalled && e.Subject == lane, e.Kind == view.FsyncBegan && lane == view.AppendLane:
 				left = int(e.Count)
-			case e.Kind == view.Ticked:
+			case e.Kind == view.TickMissed, e.Kind == view.Ticked && !m.step(i-1).View.Node(id).HasDueTick():
 				left = max(left-1, 0)
 			case e.Kind == view.Crashed, e.Kind == view.Stopped:
 				left = 0

@@ -77,7 +77,8 @@ func eventListChecks() checks {
 
 		"no event up to this step matches; %s changes the filter, %s clears it": fact(noneSoFar),
 		"no event up to this step matches; %s goes to the first match":          fact(func(s *statement) bool { return noneSoFar(s) && later(s) > 0 }),
-		"ticked: ": fact(func(s *statement) bool { return s.pane().eachArea(frame.Event, s.listsTicks) }),
+		"%v did not tick": fact(func(s *statement) bool { return s.pane().eachArea(frame.Event, s.listsTicks) }),
+		"ticked: ":        fact(func(s *statement) bool { return s.pane().eachArea(frame.Event, s.listsTicks) }),
 
 		"%d rounds of heartbeats, up to step %d": fact(func(s *statement) bool { return s.pane().eachArea(frame.Event, s.foldsHeartbeats) }),
 		", with losses":                          fact(func(s *statement) bool { return s.pane().eachArea(frame.Event, s.foldsHeartbeats) }),
@@ -96,6 +97,9 @@ func (s *statement) listsTicks(first frame.Item, row string) bool {
 		timer := fmt.Sprintf("%v %d of %d", n.ID, n.ElectionElapsed, n.ElectionTimeout)
 		if n.Role == view.Leader {
 			timer = fmt.Sprintf("%v %d of %d", n.ID, n.HeartbeatElapsed, s.v.Timing.Heartbeat)
+		}
+		if step.MissesTick() {
+			timer = fmt.Sprintf("%v did not tick", n.ID)
 		}
 		if step.Kind != view.KindTick || step.Events[0].Subject != view.StallTimer && !strings.HasPrefix(part, timer) {
 			return false

@@ -27,7 +27,7 @@ func init() {
 				m.drawPane(topic{asked: "members"}, f, 80+m.at%3*80, 1, func(_ *frame.Frame, c grid.Canvas) { members.Draw(c) })
 			}
 		},
-		checks: boxValueChecks().and(boxStateChecks(), boxNoticeChecks(), boxGaugeChecks(), memberRowChecks(), boxSnapshotChecks(),
+		checks: boxValueChecks().and(boxStateChecks().and(speedNoticeChecks()), boxNoticeChecks(), boxGaugeChecks(), memberRowChecks(), boxSnapshotChecks(),
 			boxDiskChecks(), boxTimerChecks(), onlyOfPrograms(boxProgramChecks()), wording("log", "store ", "voters"),
 			elsewhere("at", "at least %d/%d", "down, in another process", "follows ", "it", "its process does not run",
 				"knows no leader", "not a member any more", "no answer", "watched")),

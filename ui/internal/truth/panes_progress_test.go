@@ -56,7 +56,7 @@ func progressHeadChecks() checks {
 		}),
 		"A follower starts an election after its election timeout, but %s.": general("raft.tickElection", func(s *statement) bool {
 			n := s.subject()
-			return !n.Up || n.StalledTicks > 0 || !isVoter(n)
+			return !n.Up || n.StalledTicks > 0 || n.FsyncLeft > 0 || !isVoter(n)
 		}),
 		"%v is not a voter in its configuration": fact(func(s *statement) bool { return !isVoter(s.node(0)) }),
 	}

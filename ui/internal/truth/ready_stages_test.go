@@ -28,6 +28,9 @@ func (s *statement) finishedReady() *finishedReady {
 		r.steps = slices.Clone(r.steps)
 		b.until(int(s.subject().StalledTicks), func(v *view.View) bool { return v.Node(s.id).StalledTicks == 0 })
 		for range len(r.Plan) - len(r.steps) {
+			if left := b.view().Node(s.id).FsyncLeft; left > 0 {
+				b.until(int(left), func(v *view.View) bool { return v.Node(s.id).FsyncLeft == 0 })
+			}
 			b.do("stage %d", s.id)
 		}
 		for i := s.at + 1; i < b.lab.Len() && len(r.steps) < len(r.Plan); i++ {

@@ -21,7 +21,7 @@ var exempt = map[string][]string{
 	},
 	"the texts report the verdict of a check or a search, which has its own tests": {
 		"cluster/safety", "cluster/internal/contract", "cluster/internal/proof", "cluster/internal/given", "cluster/explore",
-		"cluster/explore/internal/engine", "cluster/script", "cluster/grade/...",
+		"cluster/explore/internal/engine", "cluster/script", "cluster/grade/...", "cluster/internal/seeds", "cluster/internal/totals",
 	},
 	"the texts are about live clusters":           {"cluster/live", "cluster/watch", "cluster/internal/flood"},
 	"the texts never reach the screen":            {"cluster/internal/estimate"},

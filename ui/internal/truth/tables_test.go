@@ -88,6 +88,8 @@ func timerCell(n *view.Node) string {
 	switch {
 	case !n.Up:
 		return "-"
+	case n.FsyncLeft > 0:
+		return fmt.Sprintf("fsync: %d left", n.FsyncLeft)
 	case n.StalledTicks > 0:
 		return fmt.Sprintf("stalled, %d left", n.StalledTicks)
 	case leads(n):

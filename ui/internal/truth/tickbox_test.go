@@ -63,7 +63,7 @@ func tickBoxChecks() checks {
 		}),
 		"timer":   fact(chartIsTrue),
 		"Readies": fact(listsReadies),
-	}.and(wording("only its last %d steps", "pre-vote", "stalled", "campaigns", "leads", "down", "tick back", "counters", texts.Within("Ready", "first")))
+	}.and(wording("only its last %d steps", "the charts end at tick %d", "slow disk", "pre-vote", "stalled", "campaigns", "leads", "down", "tick back", "counters", texts.Within("Ready", "first")))
 }
 
 // listsReadies compares the list with the steps that take a Ready.
@@ -118,6 +118,9 @@ func (s *statement) signsFor(id view.NodeID, first, last int) (signs string) {
 		" ": n == nil || n.Removed && !n.Up,
 		"✗": n != nil && !n.Up || happens(func(_ *view.Step, e *view.Event) bool { return e.Kind == view.Crashed || e.Kind == view.Stopped }),
 		"·": happens(func(step *view.Step, _ *view.Event) bool { return isStalledTickOf(step, id) }),
+		"~": happens(func(step *view.Step, e *view.Event) bool {
+			return e.Kind == view.TickMissed && strings.Contains(e.Reason.String(), "disk")
+		}),
 		"★": leads(n) || happens(func(step *view.Step, e *view.Event) bool { return isElected(e) }),
 		"◆": campaignsAs(view.Candidate),
 		"◇": campaignsAs(view.PreCandidate),

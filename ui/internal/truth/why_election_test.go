@@ -342,7 +342,7 @@ func (s *statement) silenceBegan() int {
 	n := s.starter()
 	step, ticks := s.election().View.Step, 0
 	for ; ticks < int(n.ElectionElapsed) && step > 0; step-- {
-		if before := s.step(step - 1); before.Kind == view.KindTick && before.Node == n.ID && before.Events[0].Subject != view.StallTimer {
+		if before := s.step(step - 1); before.Kind == view.KindTick && !before.MissesTick() && before.Node == n.ID && before.Events[0].Subject != view.StallTimer {
 			ticks++
 		}
 	}
@@ -411,6 +411,20 @@ func whyUnsentChecks() checks {
 		})
 	}
 	return checks{
+		"the clock of %v ran at %d%% of the usual speed": fact(func(s *statement) bool {
+			return s.run.moment(s.election().Step).clockOf(s.nodeID(0)) == s.int(1)
+		}),
+		"%v had missed %d ticks of the election timeout: %s": fact(func(s *statement) bool {
+			missed, id := 0, s.nodeID(0)
+			heard := s.lastAccepted(s.starter().ID, s.election().Step, func(m *view.Message) bool { return m.From == id && replicates(m) })
+			for at := heard; at < s.election().Step; at++ {
+				isTurn := s.step(at).Kind == view.KindTick && s.step(at).Node == id
+				if isTurn && s.step(at).View.Node(id).ElectionElapsed == s.before(s.step(at), id).ElectionElapsed {
+					missed++
+				}
+			}
+			return missed == s.int(1)
+		}),
 		"%v had been stalled for %d ticks of the election timeout, and had sent nothing in them": fact(func(s *statement) bool {
 			stalled := func(from int) (ticks int) {
 				for step := from; step < s.election().View.Step; step++ {

@@ -126,6 +126,10 @@ func ticked(in lang.Language, steps []*view.Step) string {
 			b.WriteString(in.T(", "))
 		}
 		e := &s.Events[0]
+		if s.MissesTick() {
+			b.WriteString(in.F("%v did not tick", e.Node))
+			continue
+		}
 		if e.Subject == view.StallTimer {
 			b.WriteString(in.Say(e))
 			continue

@@ -166,6 +166,9 @@ func drawLeaderless(f *frame.Frame, c grid.Canvas) {
 // electionAdvice says how the selected node starts an election, or why it cannot.
 func electionAdvice(f *frame.Frame) string {
 	why := f.View().Obstacle(f.Selected, f.Selected).Text()
+	if n := f.View().Node(f.Selected); why == nil && n.FsyncLeft > 0 {
+		why = n.SayDisk()
+	}
 	if n := f.View().Node(f.Selected); why == nil && n.Config != nil && !n.Config.IsVoter(n.ID) {
 		why = say.New("%v is not a voter in its configuration", n.ID)
 	}
