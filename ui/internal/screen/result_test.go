@@ -52,8 +52,8 @@ func (s *screen) offersToRead(text string) {
 	s.T.Helper()
 	unwrapped := func(text string) string { return strings.Join(strings.Fields(text), "") }
 	visible := s.M.View()
-	if p, ok := s.M.overlay.(*pager); ok {
-		visible += p.Text + s.M.status.Note
+	if p, ok := s.M.overlay.(interface{ Plain() string }); ok { // any kind of pager
+		visible += p.Plain() + s.M.status.Note
 	}
 	for line := range strings.Lines(text) {
 		if !strings.Contains(unwrapped(visible), unwrapped(line)) {
