@@ -45,6 +45,11 @@ func TestADirectoryOpensAfterAForcedRestartInTermZero(t *testing.T) {
 	writeDirectory(t, []string{"cluster index=5", "crash 3", "restart 3 alone", "settle"}).check(t)
 }
 
+func TestADirectoryOpensAfterEntriesWereSavedAgainAndAgain(t *testing.T) {
+	const script = "cluster;settle;campaign 1;settle;fill 90;loop all save-wal append-storage;run 9"
+	writeDirectory(t, strings.Split(script, ";")).check(t)
+}
+
 func randomLines(d draw.Dice) []string {
 	script := d.One(d.Setup(), d.Setup(), d.Setup()+" index=5", "cluster snapshot=1000")
 	for range d(2) * (1 + d(3)) {

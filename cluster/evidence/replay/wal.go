@@ -243,7 +243,9 @@ func (a *recordMerger) add(w *memberWAL, time int64) {
 			w.forgetConfig()
 		}
 		a.append(w, records, first)
-		rd.Entries = w.log.Slice(first, count)
+		// Saves without a HardState between them are one record, so an index can come several times.
+		first = min(first, w.log.Last())
+		rd.Entries = w.log.Slice(first, int(w.log.Last()+1-first))
 	}
 	var hard *say.Text
 	if !raft.IsEmptyHardState(rd.Hard) {
