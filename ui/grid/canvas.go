@@ -38,6 +38,11 @@ func (c Canvas) OnScreen(r Rect) Rect { return c.Sub(r).clip }
 // Text draws s from column x on and returns the column after it. It cuts text that does not fit.
 func (c Canvas) Text(x, y int, style Style, s string) int {
 	for s != "" {
+		if beginsWithASCII(s) { // most text does, and needs no tables
+			c.put(x, y, rune(s[0]), 1, style)
+			s, x = s[1:], x+1
+			continue
+		}
 		sign, width := First(s)
 		s = s[len(sign):]
 		r, size := utf8.DecodeRuneInString(sign)
@@ -49,6 +54,11 @@ func (c Canvas) Text(x, y int, style Style, s string) int {
 		x += width
 	}
 	return x
+}
+
+// beginsWithASCII reports whether the first sign of s is a printable ASCII character to which no mark can belong.
+func beginsWithASCII(s string) bool {
+	return s[0] >= ' ' && s[0] <= '~' && (len(s) == 1 || s[1] < utf8.RuneSelf)
 }
 
 // sign draws a sign that is not a simple rune.

@@ -38,12 +38,14 @@ func (b box) listReadies(width int) (l list) {
 	}
 	l.add(frame.Item{}, paint.Label(b.T("Readies")))
 	hidden, separator := len(b.Tick.Readies), " "
+	room := width - paint.Width(l.pieces) - paint.Width(key)
 	for i, rd := range b.Tick.Readies {
 		name := paint.Plain(fmt.Sprintf("%s #%d", b.Node(rd.Node), rd.Number))
 		if rd.OnlyHeartbeats {
 			name.Style = paint.Dim
 		}
-		if i > 0 && paint.Width(slices.Concat(l.pieces, key))+len(separator)+grid.Width(name.Text+count(hidden-1).Text) > width {
+		room -= len(separator) + grid.Width(name.Text)
+		if i > 0 && grid.Width(count(hidden-1).Text) > room {
 			break
 		}
 		l.add(frame.Item{}, paint.Label(separator))

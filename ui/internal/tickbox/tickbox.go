@@ -44,7 +44,11 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	b.columns = f.Tick.Chart[max(len(f.Tick.Chart)-width, 0):]
 	b.changesX = b.chartX + len(b.columns) + gap
 	b.signs = say.Each(f.Tick.Rows, func(r ticks.Row) []paint.Piece {
-		return say.Each(b.columns, func(column ticks.Column) paint.Piece { return signOf(&column, r.Now.ID) })
+		signs := make([]paint.Piece, len(b.columns))
+		for i := range signs {
+			signs[i] = signOf(&b.columns[i], r.Now.ID)
+		}
+		return signs
 	})
 
 	rows, y, height := f.Tick.Rows, 0, 1
