@@ -17,6 +17,7 @@ var (
 	down      = paint.In(paint.Bad, "✗")
 	stalled   = paint.In(paint.Warn, "·")
 	inFsync   = paint.In(paint.Warn, "~")
+	unread    = paint.In(paint.Dim, "?")
 	// levels has no full block, because that would touch the row above.
 	levels = []string{"▁", "▂", "▃", "▄", "▅", "▆", "▇"}
 )
@@ -28,6 +29,7 @@ var marks = []struct {
 }{
 	{preVotes, say.Word("pre-vote")}, {campaigns, say.Word("campaigns")}, {leads, say.Word("leads")},
 	{down, say.Word("down")}, {stalled, say.Word("stalled")}, {inFsync, say.Word("slow disk")},
+	{unread, say.Word("too many steps")},
 }
 
 // signOf returns the sign of a node in a column. The height of a timer is electionElapsed, relative to the timeout.
@@ -49,6 +51,8 @@ func signOf(column *ticks.Column, id view.NodeID) paint.Piece {
 		return campaigns
 	case slices.Contains(column.PreVoters, id):
 		return preVotes
+	case column.IsPartial: // a bar would say that nothing else has happened
+		return unread
 	default:
 		// Only a timer at 0 has the lowest level, so that each reset can be seen.
 		top, lastTick := len(levels)-1, max(int(n.ElectionTimeout)-1, 1)

@@ -18,6 +18,8 @@ type Column struct {
 	WentDown, Stalled []view.NodeID
 	// InFsync has the nodes whose raft has missed the tick because of a slow disk.
 	InFsync []view.NodeID
+	// IsPartial is set if the tick has too many steps to read them all, so that these lists can lack nodes.
+	IsPartial bool
 }
 
 // MaxColumns is the number of ticks in a chart. They hold three of the longest default election timeouts.
@@ -33,8 +35,8 @@ func Chart(kept *history.Kept, last, count int) (columns []Column) {
 		c := Column{View: &kept.Step(last).View, End: tick.Last}
 		for i := max(tick.First, kept.Oldest()+1); i <= last; i++ {
 			c.addStep(&kept.Step(i-1).View, kept.Step(i))
-			if i == tick.First+columnSteps {
-				i = max(i, last-columnSteps)
+			if i == tick.First+columnSteps && i < last-columnSteps {
+				i, c.IsPartial = last-columnSteps, true
 			}
 		}
 		columns, last = append(columns, c), tick.First-1

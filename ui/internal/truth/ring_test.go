@@ -68,12 +68,15 @@ func ringChecks() checks {
 	}
 	readInPicture := wording("term %d", "log", "empty", "removed from the cluster", "cut off", "leaving", "no member", "pinned", ", ",
 		"%d more in flight", "voters\x04old", "voters\x04new")
+	linkFaults := linkFaultChecks()
+	delete(linkFaults, "network") // only the view of the messages has these two texts
+	delete(linkFaults, "✗  the link loses all messages")
 	return checks{
 		"ring": wholePicture,
 		"the ring needs a larger window, so this is the row": fact(func(s *statement) bool { return len(s.v.Nodes) > s.more.(int) }),
 		"%s is committed, not applied":                       pending(true),
 		"%s is not committed":                                pending(false),
-	}.and(readInPicture, plainWordChecks(), linkFaultChecks(), elsewhere("at least %d/%d", "the ring has at most %d nodes, so this is the row"))
+	}.and(readInPicture, plainWordChecks(), linkFaults, elsewhere("at least %d/%d", "the ring has at most %d nodes, so this is the row"))
 }
 
 // hasPendingChange reports whether a node has a change with a text that it has not applied.

@@ -63,7 +63,7 @@ func tickBoxChecks() checks {
 		}),
 		"timer":   fact(chartIsTrue),
 		"Readies": fact(listsReadies),
-	}.and(wording("only its last %d steps", "the charts end at tick %d", "slow disk", "pre-vote", "stalled", "campaigns", "leads", "down", "tick back", "counters", texts.Within("Ready", "first")))
+	}.and(wording("only its last %d steps", "the charts end at tick %d", "slow disk", "too many steps", "pre-vote", "stalled", "campaigns", "leads", "down", "tick back", "counters", texts.Within("Ready", "first")))
 }
 
 // listsReadies compares the list with the steps that take a Ready.
@@ -130,7 +130,10 @@ func (s *statement) signsFor(id view.NodeID, first, last int) (signs string) {
 		}
 	}
 	if signs == "" {
-		return "▁▂▃▄▅▆▇"
+		signs = "▁▂▃▄▅▆▇"
+	}
+	if last-first > 1000 {
+		signs += "?"
 	}
 	return signs
 }
