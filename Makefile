@@ -163,7 +163,7 @@ bench:
 	GOMAXPROCS=1 go test ./cluster $(BENCH) Start -benchtime 50x
 	GOMAXPROCS=1 go test ./cluster/session $(BENCH) 'Goto|Fork|Causes|Can'
 	go test ./cluster/session $(BENCH) WhatBreaks -benchtime 1x
-	go test ./cluster/session ./cluster/why $(BENCH) 'Proof|Why' -benchtime 3x
+	go test ./cluster/session ./cluster/why $(BENCH) 'Proof|Why|Seeds' -benchtime 3x
 	GOMAXPROCS=1 go test ./cluster/explore $(BENCH) Explore -benchtime 10x
 	GOMAXPROCS=1 go test ./ui/internal/screen $(BENCH) '^BenchmarkView$$' -benchtime 500x -count 3
 	GOMAXPROCS=1 go test ./ui/internal/screen $(BENCH) '^BenchmarkTick$$' -benchtime 500x
