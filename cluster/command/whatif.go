@@ -105,7 +105,11 @@ func variationType(read func(text string) (Variation, error)) *Type {
 
 func readSettings(text string) (Variation, error) {
 	for _, key := range listKeys(text) {
-		if setting.Find(key) == nil {
+		switch {
+		case setting.Find(key) != nil:
+		case key == "loss" || Find(key) != nil:
+			return Variation{}, say.Errorf(`%q belongs to a command; to change a command, "save" the run, edit the file and "load" it`, key)
+		default:
 			return Variation{}, say.Errorf(`%q is no setting; "help cluster" lists them, such as election=3`, excerpt(key))
 		}
 	}
@@ -123,6 +127,10 @@ func readSeeds(text string) (v Variation, err error) {
 	}
 	if slices.Contains(listKeys(text), "seed") {
 		return v, say.Errorf(`the seeds are 1 to COUNT; "rerun seed=7" runs a single one`)
+	}
+	isNumber := func(word string) bool { _, err := strconv.Atoi(word); return err == nil }
+	if slices.ContainsFunc(listKeys(text), isNumber) {
+		return v, say.Errorf(`COUNT comes first, as in "seeds 5 election=3"`)
 	}
 	v, err = readSettings(text)
 	v.seeds = count

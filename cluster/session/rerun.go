@@ -51,12 +51,25 @@ func (s *Session) rerun(a command.Args) (say.Sayer, error) {
 	if stopped != nil {
 		out.Paragraph(stopped)
 	}
-	if violated := b.lab.CheckedView(b.newest()).Violated(); len(violated) > 0 {
-		out.Linef("violated: %s", say.Join(violated, ", "))
-	}
+	out.compareSafety(from, b)
 	out.Append(compareTotals(out.Runs[0], out.Runs[1]))
-	from.noteNamedLeader(&out.Lines)
+	from.addCaveats(&out.Lines, settings)
 	return out, nil
+}
+
+// compareSafety adds a line for each run, if one of them has violated a property.
+func (out *Rerun) compareSafety(runs ...*branch) {
+	violated := say.Each(runs, func(b *branch) []view.Property { return b.lab.CheckedView(b.endOfRun()).Violated() })
+	if len(slices.Concat(violated...)) == 0 {
+		return
+	}
+	for i, b := range runs {
+		verdict := say.New("no property is violated")
+		if len(violated[i]) > 0 {
+			verdict = say.New("violated: %s", say.Join(violated[i], ", "))
+		}
+		out.Linef("%s: %s", b.name, verdict)
+	}
 }
 
 // vary returns the settings for another run of the branch. The error begins with name.
@@ -128,22 +141,3 @@ func (l firstLine) In(p say.Printer) string {
 }
 
 func (l firstLine) String() string { return l.In(say.Printer{}) }
-
-// noteNamedLeader warns of the first fault that has named the leader by its number. Another node can lead in another run.
-func (b *branch) noteNamedLeader(l *say.Lines) {
-	before, last := 0, b.endOfRun()
-	for _, d := range b.done {
-		args := d.command.Whole().Args
-		id, _ := cmp.Or(args["N"], args["N|all"]).(view.NodeID)
-		isKnown := b.lab.Oldest() <= before && before < last
-		if isKnown && slices.ContainsFunc(b.lab.Step(before+1).Events, func(e view.Event) bool { return e.Kind == view.Campaigned }) {
-			return // the user has chosen the leader
-		}
-		namesLeader := id != 0 && isKnown && b.lab.Step(before).Leader() == id
-		if namesLeader && d.command.IsFault() {
-			l.Linef(`"%s" means %v in each run; write leader for the node that leads`, d.text, id)
-			return
-		}
-		before = d.end - 1
-	}
-}

@@ -75,8 +75,40 @@ func TestARerunOfALessonEndsAtTheShownPage(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for _, line := range []string{"goto tick 3", "rerun nodes=5", "expect tick == 3"} {
-		mustDo(t, s, line)
+	mustDo(t, s, "goto tick 3")
+	if got := mustDo(t, s, "rerun nodes=5"); !strings.Contains(got, "those of the lesson") {
+		t.Errorf("the output does not name the lesson: %s", got)
+	}
+	mustDo(t, s, "expect tick == 3")
+}
+
+func TestOtherRunsSayWhatTheirTotalsHide(t *testing.T) {
+	t.Parallel()
+	const staleRead = "cluster readonly=lease checkquorum=true; run 30; clock leader 25%; isolate leader; run 20; put x 2; run 1; read x via 3"
+	for _, c := range []struct{ script, line, want string }{
+		{staleRead, "rerun readonly=safe", "main: violated: linearizability\nreadonly-safe: no property is violated"},
+		{staleRead, "seeds 1", `"read x via 3" means n3 in each run; choose the first leader`},
+		{"cluster; link all delay=1", "rerun delay=8", `"link all delay=1" overrides the setting delay`},
+		{"cluster; link all delay=1", "seeds 1 delay=8", `"link all delay=1" overrides the setting delay`},
+	} {
+		s := scripted(t, c.script)
+		if _, err := s.Do("run 2"); !isRepeatable(err) {
+			t.Fatal(err)
+		}
+		if got := mustDo(t, s, c.line); !strings.Contains(got, c.want) {
+			t.Errorf("%s prints\n%s\nwant %s", c.line, got, c.want)
+		}
+	}
+}
+
+func TestAWrongVariationSaysWhatToDo(t *testing.T) {
+	t.Parallel()
+	for line, want := range map[string]string{
+		"seeds election=3 5": "COUNT comes first", "rerun slow-disk=10": "edit the file", "seeds loss=5%": "edit the file",
+	} {
+		if _, err := command.Parse(line); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s gives %v, want %s", line, err, want)
+		}
 	}
 }
 
@@ -85,6 +117,7 @@ func TestTheTotalsOfKnownRuns(t *testing.T) {
 	for lines, want := range map[string]totals.Totals{
 		"cluster; run 3; campaign 1; settle; isolate 1; run 4":       {totals.Elections: 1, totals.Leaderless: 7, totals.LeaderlessLater: 4},
 		withLeader + "; crash 1; timeout 2 12; timeout 3 12; run 12": {totals.Elections: 2, totals.SplitVotes: 1, totals.Leaderless: 12},
+		"cluster; link all loss=100%; run 40":                        {totals.SplitVotes: 0, totals.Leaderless: 40},
 		"cluster; settle; campaign 1; campaign 2; settle":            {totals.Elections: 1, totals.SplitVotes: 0},
 		withLeader + "; put a 1; settle; slow-disk 1 2; put b 1; run 2 settled; slow-disk 1 7; put c 1; run 7 settled; put d 1; read a": {
 			totals.Ticks: 9, totals.MedianWait: 2, totals.LongestWait: 7, totals.UnansweredPuts: 1, totals.Leaderless: 0,

@@ -56,8 +56,9 @@ func (s *Session) trySeeds(b *branch, a command.Args) (say.Sayer, error) {
 		workers = 1 // guests share the processors
 	}
 	out, count, tables := &Seeds{}, asked.Seeds(), slices.Compact([]string{"", asked.Changes})
+	var settings cluster.Settings
 	for i, changes := range tables {
-		settings, _ := b.vary("seeds", command.Variation{Changes: changes}) // checkSeeds has its error
+		settings, _ = b.vary("seeds", command.Variation{Changes: changes}) // checkSeeds has its error
 		runs, err := seeds.Play(count, workers, s.seedPlayer(b, settings), func(done int) error {
 			return cmp.Or(s.limits.checkFiles(), s.reportProgress(i*count+done, len(tables)*count))
 		})
@@ -66,7 +67,8 @@ func (s *Session) trySeeds(b *branch, a command.Args) (say.Sayer, error) {
 		}
 		out.add(seeds.Report{Changes: changes, Runs: runs})
 	}
-	b.noteNamedLeader(&out.Lines)
+	b.addCaveats(&out.Lines, settings)
+	out.Append(seeds.SayRanking())
 	out.Linef(`"%s" opens the worst run on the screen`, out.OpenWorst)
 	return out, nil
 }

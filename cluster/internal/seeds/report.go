@@ -19,7 +19,12 @@ type Report struct {
 }
 
 // ranking has the figures that make one run worse than another, the most important first.
-var ranking = []totals.Figure{totals.UnansweredPuts, totals.LeaderlessLater, totals.LongestWait, totals.Leaderless, totals.Elections}
+var ranking = []totals.Figure{totals.UnansweredPuts, totals.LeaderlessLater, totals.LongestWait, totals.Elections, totals.Leaderless}
+
+// SayRanking tells how WorstSeed chooses.
+func SayRanking() say.Sayer {
+	return say.Line("runs rank by violations, unanswered puts, leaderless time, waits, elections")
+}
 
 // WorstSeed returns the seed of the worst run. A violation is worst. A run that has stopped early has no comparable
 // totals, so it comes after the others.

@@ -16,10 +16,13 @@ func TestAReportCountsOnlyWholeRuns(t *testing.T) {
 		if ticks == 99 {
 			run.Stopped = say.New("no message")
 		}
+		if ticks > 3 {
+			run.Totals[totals.SplitVotes] = 1
+		}
 		r.Runs = append(r.Runs, run)
 	}
 	got := strings.Join(strings.Fields(say.English(r.Text())), " ")
-	for _, want := range []string{"leader 3 3.2 6 5 2 ▇▄··▄ 6", "3 of the runs, which stopped early: seed 3-4, 7", "seed 3: no message"} {
+	for _, want := range []string{"leader 3 3.2 6 5 2 ▇▄··▄ 6", "3 of the runs, which stopped early: seed 3-4, 7", "seed 3: no message", "split in 1 of"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q lacks %q", got, want)
 		}

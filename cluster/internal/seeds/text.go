@@ -22,7 +22,7 @@ func (r Report) Text() say.Sayer {
 	if spreads := r.spreads(); spreads != nil {
 		l.Append(formatTable(spreads))
 	}
-	if split := r.filter(func(run Run) bool { return run.Totals[totals.SplitVotes] > 0 }); split != nil {
+	if split := r.filter(func(run Run) bool { return run.Stopped == nil && run.Totals[totals.SplitVotes] > 0 }); split != nil {
 		l.Linef("the votes have split in %d of the runs", len(split))
 	}
 	for _, p := range view.Properties() {

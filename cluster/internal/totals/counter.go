@@ -46,7 +46,7 @@ func (c *Counter) Add(s *view.Step) {
 			c.addRequest(e, s.Tick)
 		}
 	}
-	if c.elections[c.newestTerm] == undecided && s.Term() == c.newestTerm && why.SplitRivals(&s.View) != nil {
+	if c.elections[c.newestTerm] == undecided && s.Term() == c.newestTerm && hasSplitVote(&s.View) {
 		c.elections[c.newestTerm] = split
 	}
 }
@@ -64,10 +64,16 @@ func (c *Counter) addTicks(count int) {
 
 // hasLeader reports whether a leader reaches a quorum. One that is cut off, stalled or in an old term does not.
 func hasLeader(v *view.View) bool {
-	return slices.ContainsFunc(v.Nodes, func(l *view.Node) bool {
-		isReached := func(id view.NodeID) bool { return !v.Exchange(l.ID, id).Exists() }
-		return l.Up && l.Role == view.Leader && l.Config.Majority(isReached)
-	})
+	return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool { return n.Role == view.Leader && reachesQuorum(v, n) })
+}
+
+// hasSplitVote is false if no candidate reaches a quorum, because none could then have won without rivals either.
+func hasSplitVote(v *view.View) bool {
+	return slices.ContainsFunc(why.SplitRivals(v), func(id view.NodeID) bool { return reachesQuorum(v, v.Node(id)) })
+}
+
+func reachesQuorum(v *view.View, n *view.Node) bool {
+	return n.Up && n.Config.Majority(func(id view.NodeID) bool { return !v.Exchange(n.ID, id).Exists() })
 }
 
 func (c *Counter) addRole(n *view.Node) {
