@@ -137,7 +137,11 @@ func ProgressText(l *walkthrough.Lesson, p *walkthrough.Progress) string {
 }
 
 func readingText(l *walkthrough.Lesson, r walkthrough.Reached) string {
-	switch answered := min(max(len(r.Chosen), r.Right), l.Questions()); {
+	answered := min(len(r.Chosen), l.Questions())
+	if answered < r.Right { // the file lacks answers, so it does not say which questions were skipped
+		answered = l.Questions()
+	}
+	switch {
 	case r.Finished && l.Questions() > 0 && r.Right > l.Questions(): // the lesson has lost questions since
 		return lang.Of(l.Language).F("✓ %d questions right", r.Right)
 	case r.Finished && answered > 0:
