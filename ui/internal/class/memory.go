@@ -23,11 +23,16 @@ func (s *Seat) freeClusters() {
 	g := s.guest
 	frozen := time.AfterFunc(frozenTime, g.hangUp)
 	defer frozen.Stop()
+	paused := make(chan struct{})
 	s.program.Send(screen.Restart(func(a screen.Appearance) screen.Options {
+		<-paused
+		frozen.Reset(frozenTime) // the old screens are closed
 		g.stage.set(nil)
 		g.offered, g.lostAt = taskState{}, time.Now()
 		return s.beginAccount(a)
 	}))
+	frozen.Stop() // closing them waits for the running step, which can take long on a busy server
+	close(paused)
 	s.program.Send(func() {}) // it returns when the update before it has ended
 }
 

@@ -281,3 +281,25 @@ func TestAFrozenTerminalKeepsNoCluster(t *testing.T) {
 	_ = received(t, blocked)
 	_ = received(t, frozen)
 }
+
+// slowToClose is a mode that stands for a slow step, for which Close has to wait.
+type slowToClose struct{ screen.Mode }
+
+func (m slowToClose) Close() error {
+	time.Sleep(frozenTime + time.Second)
+	return m.Mode.Close()
+}
+
+func TestASlowStepIsNoFrozenTerminal(t *testing.T) {
+	labtest.OnlyLong(t) // it takes frozenTime
+	s := newTestSeat(t, NewHall(1))
+	ended := showSeat(t, s, func() {})
+	s.program.Send(func() {
+		m := s.screens.Top()
+		m.SwitchTo(slowToClose{m.Mode()})
+	})
+	s.freeClusters()
+	if len(ended) > 0 || !s.Connected() {
+		t.Error("the guest has lost the connection")
+	}
+}
