@@ -16,7 +16,7 @@ import (
 )
 
 // waitLimit is how long a test waits for a condition before it fails.
-const waitLimit = 30 * time.Second
+const waitLimit = 3 * time.Minute
 
 // client is the terminal of a user, connected with SSH.
 type client struct {

@@ -55,7 +55,9 @@ type guest struct {
 	files *disk.Quota
 	// account counts the memory of their clusters. Only updates of their screens replace it.
 	account *heapguard.Account
-	// lostAt is when the guard has closed them. It is zero again after the next accepted key.
+	// isLossNew reports that the guard has closed them, and that no screen has said so yet.
+	isLossNew bool
+	// lostAt is when a screen has first said so. It is zero again after the next accepted key.
 	lostAt time.Time
 	// colours and light describe the terminal. Only updates of the screen use them.
 	colours termenv.Profile
@@ -76,6 +78,8 @@ type line struct {
 	screen *io.PipeWriter
 	// cut ends the connection.
 	cut context.CancelFunc
+	// writingSince is when the unfinished write has begun, nil if there is none.
+	writingSince atomic.Pointer[time.Time]
 }
 
 func newGuest(h *Hall, key GuestKey, t Terminal, r Return) *guest {
@@ -98,7 +102,10 @@ func (g *guest) firstScreen(a screen.Appearance) screen.Options {
 
 func (g *guest) Write(text []byte) (int, error) {
 	if l := g.line.Load(); l != nil {
+		now := time.Now()
+		l.writingSince.Store(&now)
 		_, _ = l.screen.Write(text) // the end of the connection is noticed elsewhere
+		l.writingSince.Store(nil)
 	}
 	return len(text), nil
 }

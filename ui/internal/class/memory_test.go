@@ -262,6 +262,18 @@ func TestKeysForTheClosedScreensDoNotHideTheReason(t *testing.T) {
 	student.Lacks(lossLine, "Explore a cluster")
 }
 
+func TestTheReadingTimeBeginsWhenTheReasonIsShown(t *testing.T) {
+	student := join(t, NewHall(1))
+	g := student.M.Role().(*guest)
+	g.isLossNew = true
+	before := time.Now()
+	student.Send(func() {})
+	student.Shows(lossLine)
+	if g.isLossNew || g.lostAt.Before(before) {
+		t.Errorf("the time has begun at %v, before %v", g.lostAt, before)
+	}
+}
+
 func TestAFrozenTerminalKeepsNoCluster(t *testing.T) {
 	labtest.OnlyLong(t) // it takes frozenTime
 	s := newTestSeat(t, NewHall(1))
@@ -292,14 +304,19 @@ func (m slowToClose) Close() error {
 
 func TestASlowStepIsNoFrozenTerminal(t *testing.T) {
 	labtest.OnlyLong(t) // it takes frozenTime
-	s := newTestSeat(t, NewHall(1))
-	ended := showSeat(t, s, func() {})
-	s.program.Send(func() {
-		m := s.screens.Top()
-		m.SwitchTo(slowToClose{m.Mode()})
-	})
-	s.freeClusters()
-	if len(ended) > 0 || !s.Connected() {
-		t.Error("the guest has lost the connection")
+	for name, delay := range map[string]func(*screen.Model){
+		"an update waits for it": func(*screen.Model) { time.Sleep(frozenTime + time.Second) },
+		"closing waits for it":   func(m *screen.Model) { m.SwitchTo(slowToClose{m.Mode()}) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := newTestSeat(t, NewHall(1))
+			ended := showSeat(t, s, func() {})
+			s.program.Send(func() { delay(s.screens.Top()) })
+			s.freeClusters()
+			if len(ended) > 0 || !s.Connected() {
+				t.Error("the guest has lost the connection")
+			}
+		})
 	}
 }
