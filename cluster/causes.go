@@ -1,18 +1,18 @@
 package cluster
 
 import (
-	"raftviz/cluster/internal/cause"
-	"raftviz/cluster/internal/stack"
+	"raftviz/cluster/internal/explain/readycause"
+	"raftviz/cluster/internal/explain/stack"
 )
 
 type (
 	// Causes finds the calls into raft that have made a Ready, a message or an entry. The zero value finds none.
-	Causes = cause.Finder
+	Causes = readycause.Finder
 	// Cause is one of these calls in words.
-	Cause = cause.Note
+	Cause = readycause.Note
 	// Stack is the output of the command "stack".
 	Stack = stack.Tree
 )
 
 // Causes returns the causes of what the cluster has after a step. It is safe to call at any time.
-func (l *Lab) Causes(at int) Causes { return cause.At(l.Kept(), at) }
+func (l *Lab) Causes(at int) Causes { return readycause.At(l.Kept(), at) }

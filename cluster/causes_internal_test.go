@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/cluster/internal/cause"
+	"raftviz/cluster/internal/explain/readycause"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"
@@ -15,8 +15,8 @@ func TestALiveMessageLeadsBackToItsPuts(t *testing.T) {
 	w.offer(2, "a", "b")
 	asked := w.Len() - 1
 	w.exchange()
-	c := cause.OfMessage(w.Kept(), w.Len()-1, w.lastMessage)
-	if c.Origin != cause.Action || c.Step != asked || c.Node != 2 || len(c.Links) < 4 {
+	c := readycause.OfMessage(w.Kept(), w.Len()-1, w.lastMessage)
+	if c.Origin != readycause.Action || c.Step != asked || c.Node != 2 || len(c.Links) < 4 {
 		t.Errorf("the chain is %+v, want one from step %d of n2", c, asked)
 	}
 }
@@ -26,7 +26,7 @@ func TestOtherSourcesSayThatTheyLackTheCalls(t *testing.T) {
 	r.Add(view.Step{}, &view.Node{ID: 1, Log: view.NewLog(0, 0), KV: kv.NewState(nil), Config: &view.Config{}, Disk: &view.Disk{}})
 	w := startLive(t, 3, func(id view.NodeID) bool { return id == 2 })
 	for want, l := range map[string]*Lab{"a recording does not show": r.Lab, "n1 runs in another process": w.Lab} {
-		if got := say.English(cause.WhyReady(l.Kept(), l.Len()-1, 1)); !strings.Contains(got, want) {
+		if got := say.English(readycause.WhyReady(l.Kept(), l.Len()-1, 1)); !strings.Contains(got, want) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/answer"
-	"raftviz/cluster/internal/cause"
+	"raftviz/cluster/internal/explain/readycause"
+	"raftviz/cluster/internal/explain/whyanswer"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/cluster/why"
@@ -80,31 +80,31 @@ func whyReady(l *cluster.Lab, at int, node string, number int) (say.Sayer, error
 		return nil, err
 	}
 	if number > 0 {
-		return cause.WhyNumberedReady(l.Kept(), at, id, number), nil
+		return readycause.WhyNumberedReady(l.Kept(), at, id, number), nil
 	}
-	return cause.WhyReady(l.Kept(), at, id), nil
+	return readycause.WhyReady(l.Kept(), at, id), nil
 }
 
 // whyLeader returns the output of "why leader". Released scripts can have a number after it, which has no meaning.
 func whyLeader(l *cluster.Lab, at, number int) say.Sayer {
 	if number == 0 {
-		return whySubject(l, at, answer.Subject{})
+		return whySubject(l, at, whyanswer.Subject{})
 	}
 	var lines say.Lines
 	lines.Linef(`the number %d is ignored; for an earlier step, use "goto" first`, number)
 	lines.Append(why.Leader(l.Kept(), at, l.Settings()))
-	return about(answer.Subject{}, &lines)
+	return about(whyanswer.Subject{}, &lines)
 }
 
 func whyMessage(l *cluster.Lab, at, number int) (say.Sayer, error) {
 	if number == 0 {
 		return nil, say.Errorf("why: %w", missing("NUMBER", "why message NUMBER"))
 	}
-	e, err := cause.WhyMessage(l.Kept(), at, number)
+	e, err := readycause.WhyMessage(l.Kept(), at, number)
 	if err != nil {
 		return nil, err
 	}
-	return &answer.Answer{Plain: &e.Summary, Ground: e.Sender, Facts: e.Calls, FactsHaveGround: true}, nil
+	return &whyanswer.Answer{Plain: &e.Summary, Ground: e.Sender, Facts: e.Calls, FactsHaveGround: true}, nil
 }
 
 // aStepOrShown is the type of an optional step. It is -1 if it is left out.

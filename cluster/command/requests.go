@@ -6,8 +6,8 @@ import (
 	"unicode"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/answer"
-	"raftviz/cluster/internal/trouble"
+	"raftviz/cluster/internal/explain/whyanswer"
+	"raftviz/cluster/internal/explain/whycause"
 	"raftviz/cluster/say"
 	"raftviz/cluster/trace"
 	"raftviz/cluster/view"
@@ -38,16 +38,16 @@ func whyRequest(l *cluster.Lab, at int, r *view.Request) (say.Sayer, error) {
 	if err != nil {
 		return nil, err
 	}
-	subject := answer.Subject{Request: r, Resend: resendCommand(r)}
+	subject := whyanswer.Subject{Request: r, Resend: resendCommand(r)}
 	if id, index := holderOf(&l.Step(at).View, story); id != 0 {
-		a := whySubject(l, at, answer.Subject{Node: id, Index: index})
+		a := whySubject(l, at, whyanswer.Subject{Node: id, Index: index})
 		if !story.Fate.IsLost() {
 			subject.Node, subject.Index = id, index
 		}
 		return about(subject, a), nil
 	}
-	a := &answer.Answer{First: []*say.Text{say.New("%s: %s", r, story.Outcome)}}
-	finder := trouble.At(l.Kept(), at)
+	a := &whyanswer.Answer{First: []*say.Text{say.New("%s: %s", r, story.Outcome)}}
+	finder := whycause.At(l.Kept(), at)
 	a.Because(finder.OfRequest(story)...)
 	if finder.IsAnsweredRead(r) {
 		return a, nil
@@ -64,10 +64,10 @@ func holderOf(v *view.View, s *trace.Story) (view.NodeID, uint64) {
 	entry := s.Entries[len(s.Entries)-1]
 	holders := v.Where(func(n *view.Node) bool {
 		e := n.Log.Entry(entry.Index)
-		return n.Up && e != nil && e.Term == entry.Term && trouble.HasPut(e, s.Request)
+		return n.Up && e != nil && e.Term == entry.Term && whycause.HasPut(e, s.Request)
 	})
 	candidates := []view.NodeID{s.Request.Node}
-	if s.Fate != trace.Committed || !trouble.Waits(v, s.Request) {
+	if s.Fate != trace.Committed || !whycause.Waits(v, s.Request) {
 		candidates = slices.Concat(candidates, []view.NodeID{v.Leader()}, holders)
 	}
 	for _, id := range candidates {

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/answer"
+	"raftviz/cluster/internal/explain/whyanswer"
+	"raftviz/cluster/internal/explain/whycause"
 	"raftviz/cluster/internal/nodefacts"
-	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/cluster/why"
@@ -15,7 +15,7 @@ import (
 // This file finds the subject of a bare "why", and of "why commit".
 
 // whySubject returns the output of "why" about an entry, a node or the cluster.
-func whySubject(l *cluster.Lab, at int, s answer.Subject) *answer.Answer {
+func whySubject(l *cluster.Lab, at int, s whyanswer.Subject) *whyanswer.Answer {
 	h := l.Kept()
 	switch {
 	case s.Node == 0:
@@ -27,10 +27,10 @@ func whySubject(l *cluster.Lab, at int, s answer.Subject) *answer.Answer {
 }
 
 // about returns an output as an answer to which a session adds the future of a subject.
-func about(s answer.Subject, output say.Sayer) *answer.Answer {
-	a, hasRows := output.(*answer.Answer)
+func about(s whyanswer.Subject, output say.Sayer) *whyanswer.Answer {
+	a, hasRows := output.(*whyanswer.Answer)
 	if !hasRows {
-		a = &answer.Answer{Plain: output}
+		a = &whyanswer.Answer{Plain: output}
 	}
 	a.Subject = &s
 	return a
@@ -41,7 +41,7 @@ func about(s answer.Subject, output say.Sayer) *answer.Answer {
 func whyBare(l *cluster.Lab, at int) (say.Sayer, error) {
 	v := &l.Step(at).View
 	subject, waits := waitingSubject(v)
-	var a *answer.Answer
+	var a *whyanswer.Answer
 	read, put := newestWaiting(l, v, view.ReadRequest), newestWaiting(l, v, view.PutRequest)
 	switch {
 	case waits:
@@ -50,14 +50,14 @@ func whyBare(l *cluster.Lab, at int) (say.Sayer, error) {
 			a.First = slices.Insert(a.First, 0, say.New("%v is violated", v.Violations[0].Property))
 		}
 	case len(v.Violations) > 0:
-		a = &answer.Answer{First: []*say.Text{say.New("%s", v.Violations[0])}}
-		a.Because(trouble.At(l.Kept(), at).OfViolation(v.Violations[0])...)
+		a = &whyanswer.Answer{First: []*say.Text{say.New("%s", v.Violations[0])}}
+		a.Because(whycause.At(l.Kept(), at).OfViolation(v.Violations[0])...)
 	case read != nil && (brokenNode(v) == 0 || brokenNode(v) == read.Node):
 		return whyRequest(l, at, read)
 	case put != nil && brokenNode(v) == 0:
 		return whyRequest(l, at, put)
 	default:
-		a = whySubject(l, at, answer.Subject{Node: brokenNode(v)})
+		a = whySubject(l, at, whyanswer.Subject{Node: brokenNode(v)})
 	}
 	if read != nil {
 		a.First = append(a.First, say.New("the read of step %d waits at %v", read.Step, read.Node))
@@ -66,14 +66,14 @@ func whyBare(l *cluster.Lab, at int) (say.Sayer, error) {
 }
 
 // waitingSubject returns the cluster if no leader is known to work, or else the first entry that waits for its commit.
-func waitingSubject(v *view.View) (s answer.Subject, waits bool) {
+func waitingSubject(v *view.View) (s whyanswer.Subject, waits bool) {
 	l := v.Node(why.StandingOf(v).Leader)
 	if l == nil || l.Unobserved() || v.IsRecorded() {
-		return answer.Subject{}, true
+		return whyanswer.Subject{}, true
 	}
 	// If only the empty entry of a new leader waits, the election is the question.
 	isNew := l.Log.Term(l.Commit) != l.Term
-	return answer.Subject{Node: l.ID, Index: l.Commit + 1}, l.Commit < l.Log.Last() && (!isNew || len(v.Requests) > 0)
+	return whyanswer.Subject{Node: l.ID, Index: l.Commit + 1}, l.Commit < l.Log.Last() && (!isNew || len(v.Requests) > 0)
 }
 
 // newestWaiting returns the newest request of a kind that has no answer. It is nil for none, and if the steps lack its start.
@@ -108,7 +108,7 @@ func brokenNode(v *view.View) view.NodeID {
 // isBroken reports whether a node cannot do its work, whatever its links do.
 func isBroken(n *view.Node) bool {
 	hasStopped := n.StalledLane() != view.NoLane || nodefacts.Halt(n) != nil
-	return hasStopped || n.WaitsForNil || n.LoopGap() != nil || len(trouble.WithoutMembers(n)) > 0
+	return hasStopped || n.WaitsForNil || n.LoopGap() != nil || len(whycause.WithoutMembers(n)) > 0
 }
 
 // whyCommit returns the output of "why commit". It is about the first entry after the commit index of the leader, or else
@@ -124,7 +124,7 @@ func whyCommit(l *cluster.Lab, at int) say.Sayer {
 		}
 	}
 	if n == nil { // nothing waits but an election
-		return whySubject(l, at, answer.Subject{})
+		return whySubject(l, at, whyanswer.Subject{})
 	}
-	return whySubject(l, at, answer.Subject{Node: n.ID, Index: min(n.Commit+1, n.Log.Last())})
+	return whySubject(l, at, whyanswer.Subject{Node: n.ID, Index: min(n.Commit+1, n.Log.Last())})
 }

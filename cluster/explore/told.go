@@ -2,7 +2,7 @@ package explore
 
 import (
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/harmstory"
+	"raftviz/cluster/internal/explain/harmstory"
 	"raftviz/cluster/say"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/answer"
+	"raftviz/cluster/internal/explain/whyanswer"
 	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/moment"
 	"raftviz/cluster/say"
@@ -296,7 +296,7 @@ func (w *commandWriter) leader(lab *cluster.Lab) {
 	v := lab.View()
 	if why.StandingOf(v).Leader == 0 {
 		output := why.Leader(lab.Kept(), v.Step, lab.Settings())
-		if rows, hasRows := output.(*answer.Answer); hasRows {
+		if rows, hasRows := output.(*whyanswer.Answer); hasRows {
 			rows.IsWhole = false
 		}
 		w.block("leader", view.Warning, w.p.Say(output))

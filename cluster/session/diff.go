@@ -6,7 +6,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/command/show"
-	"raftviz/cluster/internal/totals"
+	"raftviz/cluster/internal/explain/totals"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

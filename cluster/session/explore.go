@@ -8,7 +8,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/explore"
-	"raftviz/cluster/internal/harmstory"
+	"raftviz/cluster/internal/explain/harmstory"
 	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"

@@ -8,7 +8,7 @@ import (
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/explore"
-	"raftviz/cluster/internal/harmstory"
+	"raftviz/cluster/internal/explain/harmstory"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -11,8 +11,8 @@ import (
 	"pgregory.net/rapid"
 
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/seeds"
-	"raftviz/cluster/internal/totals"
+	"raftviz/cluster/internal/explain/seeds"
+	"raftviz/cluster/internal/explain/totals"
 	"raftviz/cluster/labtest"
 )
 

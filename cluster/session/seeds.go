@@ -9,8 +9,8 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/seeds"
-	"raftviz/cluster/internal/totals"
+	"raftviz/cluster/internal/explain/seeds"
+	"raftviz/cluster/internal/explain/totals"
 	"raftviz/cluster/record"
 	"raftviz/cluster/say"
 )

@@ -4,8 +4,8 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/internal/calls"
-	"raftviz/cluster/internal/cause"
-	"raftviz/cluster/internal/stack"
+	"raftviz/cluster/internal/explain/readycause"
+	"raftviz/cluster/internal/explain/stack"
 	"raftviz/cluster/say"
 )
 
@@ -26,7 +26,7 @@ func (s *Session) stack(b *branch, a command.Args) (say.Sayer, error) {
 		return nil, say.Errorf("stack: %w", err)
 	}
 	tree := stack.New(trace, s.files)
-	if hint := cause.StackHint(b.lab.Kept(), step); hint != nil {
+	if hint := readycause.StackHint(b.lab.Kept(), step); hint != nil {
 		tree.Rows = append(tree.Rows, stack.Row{Text: hint})
 	}
 	if frame := a.Int("frame"); frame > 0 && !tree.Select(frame) {

@@ -5,8 +5,8 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/answer"
-	"raftviz/cluster/internal/trial"
+	"raftviz/cluster/internal/explain/forecast"
+	"raftviz/cluster/internal/explain/whyanswer"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -14,7 +14,7 @@ import (
 // withReplays adds to the output of "why" or "check" what the real nodes do after the shown step. A replay that fails is no
 // error of the command. If mayReplay is false, the output only says that.
 func (s *Session) withReplays(c command.Command, output say.Sayer, mayReplay bool) say.Sayer {
-	if a, hasRows := output.(*answer.Answer); hasRows && a.Subject != nil {
+	if a, hasRows := output.(*whyanswer.Answer); hasRows && a.Subject != nil {
 		if err := s.complete(a, mayReplay); err != nil {
 			a.Next, a.IsWhole = []*say.Text{say.New("unknown: %s", err)}, true
 		}
@@ -39,19 +39,19 @@ func (s *Session) forecast() ([]*say.Text, error) {
 	if err := s.whyNoReplay(); err != nil {
 		return nil, err
 	}
-	return s.trialOf(trial.Leadership(), 0).Forecast()
+	return s.trialOf(forecast.Leadership(), 0).Forecast()
 }
 
 // complete adds the rows from replays to the answer about a subject, if that waits for something.
-func (s *Session) complete(a *answer.Answer, mayReplay bool) error {
+func (s *Session) complete(a *whyanswer.Answer, mayReplay bool) error {
 	b, about := s.current, *a.Subject
 	if b.checkReplayable("") != nil || b.lab.Recorded() {
 		return say.Errorf("only a new lab can be replayed")
 	}
 	goal := b.goalOf(about)
-	isAboutLeader := about == answer.Subject{} || about == answer.Subject{Node: s.View().Leader()}
+	isAboutLeader := about == whyanswer.Subject{} || about == whyanswer.Subject{Node: s.View().Leader()}
 	if goal == nil && isAboutLeader && isInTrouble(s.View()) {
-		goal = trial.Leadership()
+		goal = forecast.Leadership()
 	}
 	switch err := s.whyNoReplay(); {
 	case goal == nil:
@@ -77,9 +77,9 @@ func (s *Session) whyNoReplay() error {
 	return nil
 }
 
-func (s *Session) trialOf(goal *trial.Goal, subject view.NodeID) trial.Trial {
+func (s *Session) trialOf(goal *forecast.Goal, subject view.NodeID) forecast.Trial {
 	b, r := s.current, s.newReplayer()
-	return trial.Trial{
+	return forecast.Trial{
 		Goal: goal, Subject: subject, History: b.lab.Kept(), At: b.at(),
 		Ticks: forecastTicks(s.View(), b.lab.Settings()), Lasting: min(lastingTimeouts*b.lab.Settings().Election, maxForecastTicks),
 		Replay: r.start, Do: doOn, Check: r.check,
@@ -87,16 +87,16 @@ func (s *Session) trialOf(goal *trial.Goal, subject view.NodeID) trial.Trial {
 }
 
 // goalOf returns what a subject waits for at the shown step, nil for nothing.
-func (b *branch) goalOf(s answer.Subject) *trial.Goal {
+func (b *branch) goalOf(s whyanswer.Subject) *forecast.Goal {
 	switch {
 	case s.Index != 0:
-		return trial.OfEntry(b.lab.Kept(), b.at(), s.Node, s.Index)
+		return forecast.OfEntry(b.lab.Kept(), b.at(), s.Node, s.Index)
 	case s.Request != nil:
-		return trial.OfRequest(b.lab, b.at(), s.Request)
+		return forecast.OfRequest(b.lab, b.at(), s.Request)
 	case s.Node != 0:
-		return trial.OfNode(b.lab.Kept(), b.at(), s.Node)
+		return forecast.OfNode(b.lab.Kept(), b.at(), s.Node)
 	}
-	return trial.OfCluster(b.lab.Kept(), b.at())
+	return forecast.OfCluster(b.lab.Kept(), b.at())
 }
 
 // doOn runs a command that acts on a replay.

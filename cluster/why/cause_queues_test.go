@@ -12,7 +12,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/internal/calls"
-	"raftviz/cluster/internal/cause"
+	"raftviz/cluster/internal/explain/readycause"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -132,7 +132,7 @@ func (q *queues) compare(l *cluster.Lab, step int) {
 	if s.Kind != view.KindTake || s.Events[0].Kind != view.Took {
 		return
 	}
-	f := cause.OfReady(l.Kept(), step, s.Node, 0)
+	f := readycause.OfReady(l.Kept(), step, s.Node, 0)
 	messages, entries, committed := len(f.Ready.Messages)+len(f.Ready.PeerResponses())+len(f.Ready.OwnResponses()), len(f.Ready.Entries), len(f.Ready.CommittedEntries)
 	counts := map[calls.Envelope]int{}
 	for _, p := range f.Parts {
@@ -141,7 +141,7 @@ func (q *queues) compare(l *cluster.Lab, step int) {
 			e := calls.Envelope{Type: m.Type, To: m.To}
 			counts[e]++
 			q.expect(item{node: s.Node, Envelope: e, number: counts[e]}, p.Step)
-			if c := cause.OfMessage(l.Kept(), step, m.ID); c.Origin == cause.Unknown || c.Links[0].Step != p.Step {
+			if c := readycause.OfMessage(l.Kept(), step, m.ID); c.Origin == readycause.Unknown || c.Links[0].Step != p.Step {
 				q.t.Errorf("seed %d: message #%d of step %d has the chain %+v", q.seed, m.ID, p.Step, c)
 			}
 		}

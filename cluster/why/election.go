@@ -7,8 +7,8 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/explain/whycause"
 	"raftviz/cluster/internal/nodefacts"
-	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -338,11 +338,11 @@ func (q *election) tellTurnout() {
 	_, candidate, rd := q.lastRound()
 	counted := rd.counted(candidate)
 	if len(counted) > 0 && rd.request.Type == raftpb.MsgVote {
-		rank := trouble.Effect
+		rank := whycause.Effect
 		if q.role != view.Leader && !q.runs() {
-			rank = trouble.Aside
+			rank = whycause.Aside
 		}
-		q.sayRanked(rank, trouble.Cause{Text: sayVotes(counted, candidate.ID, rd.request.Term)})
+		q.sayRanked(rank, whycause.Cause{Text: sayVotes(counted, candidate.ID, rd.request.Term)})
 	}
 	refusals := 0
 	for _, id := range nodefacts.AllVoters(candidate.Config) {
@@ -353,7 +353,7 @@ func (q *election) tellTurnout() {
 			q.Linef("%v %s", id, q.vote(q.v.Node(candidate.ID), id, rd))
 		case outcome != nil && rd.ballot(id).miss() == missRefused && refusals < leadingRefusals:
 			refusals++
-			q.sayRanked(trouble.Root, trouble.Cause{Text: say.New("%v %s", id, outcome)})
+			q.sayRanked(whycause.Root, whycause.Cause{Text: say.New("%v %s", id, outcome)})
 		case outcome != nil && !isTold:
 			q.Linef("%v %s", id, outcome)
 		}

@@ -8,8 +8,8 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/explain/whycause"
 	"raftviz/cluster/internal/nodefacts"
-	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -47,13 +47,13 @@ func (q *question) entryConditions() {
 	switch {
 	case n.Applied >= q.index:
 	case !isOpen:
-		q.sayRanked(trouble.Background, trouble.PlannedFault(n))
+		q.sayRanked(whycause.Background, whycause.PlannedFault(n))
 	case q.leader == nil:
 		q.conditionsOfElection()
 	case q.sameAsLeaders():
 		q.sayConditions(q.leader.ID, finder.Conditions(q.leader))
 	default:
-		q.sayRanked(trouble.Background, finder.Conditions(n)...)
+		q.sayRanked(whycause.Background, finder.Conditions(n)...)
 	}
 }
 
@@ -259,10 +259,10 @@ func (q *question) unknownCommit() {
 	}
 	inFlight := q.inFlight(hasCommit, say.New(" with the commit index"))
 	if o := q.v.Obstacle(l.ID, n.ID); inFlight == nil && o.Lasting() {
-		q.sayCause(trouble.OfObstacle(q.v, o))
+		q.sayCause(whycause.OfObstacle(q.v, o))
 		return
 	}
-	q.sayCause(trouble.Between(trouble.Message, l.ID, n.ID, cmp.Or(
+	q.sayCause(whycause.Between(whycause.Message, l.ID, n.ID, cmp.Or(
 		inFlight,
 		q.unsent(l, say.New("the message with the commit index"), hasCommit),
 		say.New("no message with the commit index is in flight"),

@@ -5,8 +5,8 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/explain/whycause"
 	"raftviz/cluster/internal/nodefacts"
-	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -58,14 +58,14 @@ func (q *election) tellSlowLinks(failed []*election) {
 	} else if !q.runs() && !q.timedOutBesideLeader() {
 		return
 	}
-	if slowLinks(trouble.At(q.h, since)).Text != nil {
-		q.sayRanked(trouble.Root, slowLinks(q.finder()))
+	if slowLinks(whycause.At(q.h, since)).Text != nil {
+		q.sayRanked(whycause.Root, slowLinks(q.finder()))
 	}
 }
 
-func slowLinks(f trouble.Finder) trouble.Cause {
+func slowLinks(f whycause.Finder) whycause.Cause {
 	_, slow := f.UnreliableLinks()
-	return trouble.First(f.SlowVotes(), slow)
+	return whycause.First(f.SlowVotes(), slow)
 }
 
 // timedOutBesideLeader reports whether a timeout began the election, although the last leader could reach the node.

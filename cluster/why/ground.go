@@ -3,8 +3,8 @@ package why
 import (
 	"slices"
 
+	"raftviz/cluster/internal/explain/whycause"
 	"raftviz/cluster/internal/nodefacts"
-	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -50,7 +50,7 @@ func (q *question) sayGround(l *view.Node) {
 	ground, alone := q.ground(l), q.finder().RestartAlone()
 	isAlone := alone.Fault.Node == l.ID && len(l.Config.Voters) == 1
 	if isAlone {
-		q.sayRanked(trouble.Root, alone)
+		q.sayRanked(whycause.Root, alone)
 	}
 	switch {
 	case ground == nil || q.rows == nil:

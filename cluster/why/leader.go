@@ -8,8 +8,8 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/explain/whycause"
 	"raftviz/cluster/internal/nodefacts"
-	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -35,20 +35,20 @@ func Leader(h *history.Kept, at int, s cluster.Settings) say.Sayer {
 	default:
 		q.nobodyLeads(&a)
 	}
-	q.sayRanked(trouble.Root, finder.SecondHistory())
-	q.sayRanked(trouble.Background, say.Each(q.v.Nodes, finder.EarlierWipe)...)
-	q.sayRanked(trouble.Background, say.Each(q.v.Nodes, trouble.NotServing)...)
-	q.sayRanked(trouble.Background, finder.Risks()...)
+	q.sayRanked(whycause.Root, finder.SecondHistory())
+	q.sayRanked(whycause.Background, say.Each(q.v.Nodes, finder.EarlierWipe)...)
+	q.sayRanked(whycause.Background, say.Each(q.v.Nodes, whycause.NotServing)...)
+	q.sayRanked(whycause.Background, finder.Risks()...)
 	return q.result()
 }
 
 // mainCause returns what keeps the cluster from committing entries.
-func (q *question) mainCause(a *Standing) trouble.Cause {
+func (q *question) mainCause(a *Standing) whycause.Cause {
 	switch {
 	case a.Unknown, a.Leader != 0 && (q.leader == nil || q.leader.ID == a.Leader && q.leader.Commit == q.leader.Log.Last()):
-		return trouble.Cause{}
+		return whycause.Cause{}
 	case !slices.ContainsFunc(q.v.Nodes, runs):
-		return trouble.Group(say.New("no node is up"), say.Each(q.v.Nodes, func(n *view.Node) trouble.Cause { return q.obstacle(n.ID, n.ID) })...)
+		return whycause.Group(say.New("no node is up"), say.Each(q.v.Nodes, func(n *view.Node) whycause.Cause { return q.obstacle(n.ID, n.ID) })...)
 	case q.leader != nil:
 		return q.finder().OfLeader()
 	}
@@ -60,8 +60,8 @@ func (q *question) mainCause(a *Standing) trouble.Cause {
 }
 
 // obstacle returns why one node gets no answer from another.
-func (q *question) obstacle(from, to view.NodeID) trouble.Cause {
-	return trouble.OfObstacle(q.v, q.v.Exchange(from, to))
+func (q *question) obstacle(from, to view.NodeID) whycause.Cause {
+	return whycause.OfObstacle(q.v, q.v.Exchange(from, to))
 }
 
 // Progress says in one sentence whether a leader reaches a quorum after step `at`, and what hinders it. If the quorum is
@@ -74,9 +74,9 @@ func Progress(h *history.Kept, at int) say.Sayer {
 	a := StandingOf(q.v)
 	cause := q.mainCause(&a).Text
 	state := say.New("no node leads at this step")
-	switch risks := trouble.At(h, at).Risks(); {
+	switch risks := whycause.At(h, at).Risks(); {
 	case a.Leader != 0 && len(risks) > 0:
-		texts := say.Each(risks, func(c trouble.Cause) *say.Text { return c.Text })
+		texts := say.Each(risks, func(c whycause.Cause) *say.Text { return c.Text })
 		return say.New("%v leads and reaches a quorum, but %s", a.Leader, say.Join(texts, "; "))
 	case a.Leader != 0 && q.v.Node(a.Leader).Unobserved():
 		return say.New("%v leads in another process", a.Leader)
@@ -137,7 +137,7 @@ func (q *question) leads(a *Standing) {
 	}
 	q.Linef("%v has led term %d since %s", l.ID, l.Term, q.momentOf(q.electedIn(l.ID)))
 	if isCutOff {
-		q.firstNames(trouble.Cause{Fault: trouble.Fault{Kind: trouble.Quorum, Node: l.ID}})
+		q.firstNames(whycause.Cause{Fault: whycause.Fault{Kind: whycause.Quorum, Node: l.ID}})
 		q.sayCause(q.finder().OfLeader())
 		q.absentees(quorum.Missing())
 	} else if l.StalledTicks == 0 {
@@ -148,8 +148,8 @@ func (q *question) leads(a *Standing) {
 		q.sayCause(q.mainCause(a))
 	}
 	q.leadership(l)
-	q.sayRanked(trouble.Background, q.finder().OfMembers()...)
-	q.sayRanked(trouble.Background, q.finder().Conditions(l)...)
+	q.sayRanked(whycause.Background, q.finder().OfMembers()...)
+	q.sayRanked(whycause.Background, q.finder().Conditions(l)...)
 	q.sayReason(cmp.Or(say.Each(l.Progress, q.unsentLeave)...))
 	switch {
 	case a.QuorumLost:
@@ -175,9 +175,9 @@ func (q *question) leadership(l *view.Node) {
 	q.transfers()
 	q.sayReason(nodefacts.NoRoom(q.v, l))
 	if l.Config.Has(l.ID) {
-		q.sayCause(trouble.Of(trouble.Change, 0, nodefacts.OwnRemoval(l)))
+		q.sayCause(whycause.Of(whycause.Change, 0, nodefacts.OwnRemoval(l)))
 	}
-	q.sayRanked(trouble.Background, q.finder().ChangeOf(0))
+	q.sayRanked(whycause.Background, q.finder().ChangeOf(0))
 	q.missedLeave()
 	for _, n := range q.v.Nodes {
 		if l.Config.Has(n.ID) && nodefacts.LostAcknowledged(l, n) {

@@ -5,8 +5,8 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/explain/whycause"
 	"raftviz/cluster/internal/nodefacts"
-	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -26,14 +26,14 @@ func (q *question) nobodyLeads(a *Standing) {
 	default:
 		q.Linef("no node has led yet")
 	}
-	q.sayRanked(trouble.Blocking, q.finder().SlowVotes())
+	q.sayRanked(whycause.Blocking, q.finder().SlowVotes())
 	q.refusedCampaigns()
 	q.sayCause(q.mainCause(a))
 	q.sayCause(q.finder().Refusals(0)...)
 	q.inabilities()
 	if slices.ContainsFunc(q.v.Nodes, hasPast) && !a.QuorumLost { // before the first election, no link matters
 		lossy, slow := q.finder().UnreliableLinks()
-		q.sayRanked(trouble.Blocking, lossy, slow)
+		q.sayRanked(whycause.Blocking, lossy, slow)
 	}
 	switch {
 	case a.Unknown:
@@ -155,9 +155,9 @@ func (q *question) absentees(ids []view.NodeID) {
 		case n == nil || n.Silent:
 			unstarted = true
 		case n.Down() && n.Failure != nil:
-			q.sayRanked(trouble.Root, q.failureOf(n))
+			q.sayRanked(whycause.Root, q.failureOf(n))
 		case n.Down():
-			q.sayRanked(trouble.Root, q.finder().Wipe(n))
+			q.sayRanked(whycause.Root, q.finder().Wipe(n))
 			q.sayCause(q.obstacle(id, id))
 		}
 	}

@@ -7,8 +7,8 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/explain/whycause"
 	"raftviz/cluster/internal/nodefacts"
-	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -77,18 +77,18 @@ func (q *question) node(id view.NodeID) {
 // conditionsOfNode adds the faults around the node, and a restart that has split its cluster.
 func (q *question) conditionsOfNode() {
 	n, causes := q.n, q.finder()
-	q.sayRanked(trouble.Root, causes.SecondHistory())
+	q.sayRanked(whycause.Root, causes.SecondHistory())
 	if causes.WasDropped(n) {
-		q.sayRanked(trouble.Root, causes.RestartAlone())
+		q.sayRanked(whycause.Root, causes.RestartAlone())
 	}
 	q.sayCause(causes.EarlierWipe(n))
-	if change := trouble.Lines(causes.ChangeOf(n.ID)); len(change) > 0 && n.Up && n.Log.Last() == 0 { // it waits to be added
-		q.sayRanked(trouble.Root, change[0])
+	if change := whycause.Lines(causes.ChangeOf(n.ID)); len(change) > 0 && n.Up && n.Log.Last() == 0 { // it waits to be added
+		q.sayRanked(whycause.Root, change[0])
 	}
 	if n.Role == view.Follower && causes.OfNode(n.ID).Text != nil { // it needs no quorum of its own
 		q.sayConditions(n.ID, causes.Conditions(n))
 	} else {
-		q.sayRanked(trouble.Background, causes.Conditions(n)...)
+		q.sayRanked(whycause.Background, causes.Conditions(n)...)
 	}
 }
 
@@ -114,7 +114,7 @@ func (q *question) notServing() {
 	if !n.WaitsForNil {
 		return
 	}
-	q.sayCause(trouble.NotServing(n))
+	q.sayCause(whycause.NotServing(n))
 	q.recall(0, func(e *view.Event) bool {
 		return e.Node == n.ID && e.Kind == view.Omitted && e.Subject == rule.WaitForNil
 	})
@@ -161,7 +161,7 @@ func (q *question) isDown() {
 		return
 	default:
 		q.Linef("%v is down", n.ID)
-		q.sayRanked(trouble.Root, trouble.Cause{Text: q.wentDownIn(n.ID)})
+		q.sayRanked(whycause.Root, whycause.Cause{Text: q.wentDownIn(n.ID)})
 	}
 	q.firstNames(q.obstacle(n.ID, n.ID))
 	if nodefacts.IsEndedProcess(n) {
@@ -296,12 +296,12 @@ func (q *question) campaigns() {
 		}
 		return
 	}
-	rank := trouble.Background
+	rank := whycause.Background
 	if q.leader != nil { // the node waits for that leader
-		rank = trouble.Aside
+		rank = whycause.Aside
 	}
 	if !n.HasOwnSpeed() {
-		q.sayRanked(rank, trouble.Cause{Text: say.New("%v hears from no leader; its election timeout ends in %d ticks", n.ID, nodefacts.TimeoutIn(n))})
+		q.sayRanked(rank, whycause.Cause{Text: say.New("%v hears from no leader; its election timeout ends in %d ticks", n.ID, nodefacts.TimeoutIn(n))})
 	}
 	q.oldConfigurations([]view.NodeID{n.ID})
 }

@@ -3,7 +3,7 @@ package why
 import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/answer"
+	"raftviz/cluster/internal/explain/whyanswer"
 	"raftviz/cluster/internal/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -23,7 +23,7 @@ func (q *question) onlyObserved(tell func()) say.Sayer {
 	} else {
 		q.Linef("a rule of the algorithm was switched off, so this answer says only what was observed or tried")
 	}
-	return &answer.Answer{Plain: &q.Lines, IsWhole: true}
+	return &whyanswer.Answer{Plain: &q.Lines, IsWhole: true}
 }
 
 func (q *question) observedLeaders() {

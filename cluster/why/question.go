@@ -14,8 +14,8 @@ package why
 import (
 	"raftviz/cluster"
 	"raftviz/cluster/history"
-	"raftviz/cluster/internal/answer"
-	"raftviz/cluster/internal/trouble"
+	"raftviz/cluster/internal/explain/whyanswer"
+	"raftviz/cluster/internal/explain/whycause"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -25,9 +25,9 @@ import (
 type question struct {
 	// Lines has the facts so far. rows has the short answer, and is nil for a question that only lists facts.
 	say.Lines
-	rows *answer.Answer
+	rows *whyanswer.Answer
 	// reasons has the causes for rows.
-	reasons []trouble.Cause
+	reasons []whycause.Cause
 	// extendsFirst is set while the facts belong to the first line of rows, and areCauses while they are causes.
 	extendsFirst, areCauses bool
 
@@ -53,7 +53,7 @@ func newQuestion(h *history.Kept, at int, s cluster.Settings) *question {
 // useRows gives the question a short answer, unless its steps only have observations.
 func (q *question) useRows() {
 	if !recorded(q.v) {
-		q.rows = &answer.Answer{IsWhole: true}
+		q.rows = &whyanswer.Answer{IsWhole: true}
 	}
 }
 
@@ -63,7 +63,7 @@ func (q *question) result() say.Sayer {
 		return &q.Lines
 	}
 	q.rows.Facts = q.Lines
-	for _, c := range trouble.Lines(q.reasons...) {
+	for _, c := range whycause.Lines(q.reasons...) {
 		q.rows.Because(q.withReasonOfStop(c))
 	}
 	return q.rows
@@ -100,14 +100,14 @@ func (q *question) inCauses(tell func()) {
 func (q *question) sayFirst(fact *say.Text) { q.inFirstLine(func() { q.Linef("%s", fact) }) }
 
 // firstNames notes that the first line has a fault, so that no cause repeats it.
-func (q *question) firstNames(c trouble.Cause) {
+func (q *question) firstNames(c whycause.Cause) {
 	if q.rows != nil {
 		q.rows.Names(c)
 	}
 }
 
 // sayCause adds causes. A cause can be zero.
-func (q *question) sayCause(causes ...trouble.Cause) {
+func (q *question) sayCause(causes ...whycause.Cause) {
 	for _, c := range causes {
 		switch {
 		case q.rows != nil:
@@ -119,12 +119,12 @@ func (q *question) sayCause(causes ...trouble.Cause) {
 }
 
 // sayRanked is sayCause for causes whose place does not follow from their faults.
-func (q *question) sayRanked(rank trouble.Rank, causes ...trouble.Cause) {
-	q.sayCause(trouble.Ranked(rank, causes...)...)
+func (q *question) sayRanked(rank whycause.Rank, causes ...whycause.Cause) {
+	q.sayCause(whycause.Ranked(rank, causes...)...)
 }
 
 // sayReason adds a cause that no other sentence can repeat. The text can be nil.
-func (q *question) sayReason(r *say.Text) { q.sayCause(trouble.Cause{Text: r}) }
+func (q *question) sayReason(r *say.Text) { q.sayCause(whycause.Cause{Text: r}) }
 
 // finder returns the finder of causes. The question must have a history.
-func (q *question) finder() trouble.Finder { return trouble.At(q.h, q.at) }
+func (q *question) finder() whycause.Finder { return whycause.At(q.h, q.at) }

@@ -6,8 +6,8 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/explain/whycause"
 	"raftviz/cluster/internal/nodefacts"
-	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -85,7 +85,7 @@ func (q *question) queuedApplication() {
 	}
 	if longest != view.NoLane {
 		where = say.New("%s; %s", where, n.SayStall(longest))
-		q.firstNames(trouble.OfStall(n, longest))
+		q.firstNames(whycause.OfStall(n, longest))
 	}
 	q.Linef("it is not applied: %s", where)
 }

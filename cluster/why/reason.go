@@ -6,8 +6,8 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/explain/whycause"
 	"raftviz/cluster/internal/nodefacts"
-	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -121,9 +121,9 @@ func (q *question) lostEntries(n *view.Node) {
 	if !l.Config.Majority(func(id view.NodeID) bool { return q.v.Node(id) == nil || !nodefacts.LostAcknowledged(l, q.v.Node(id)) }) {
 		remedy = say.New("the quorum of %v is gone, so it cannot add a member", l.ID)
 	}
-	lost := trouble.Of(trouble.LostEntries, n.ID, say.New("%s; %s", q.sayLostEntries(n), remedy))
+	lost := whycause.Of(whycause.LostEntries, n.ID, say.New("%s; %s", q.sayLostEntries(n), remedy))
 	if q.rows != nil && q.finder().EarlierWipe(n).Text != nil { // the wipe says it in fewer words
-		q.sayCause(q.finder().EarlierWipe(n), trouble.Of(trouble.LostEntries, n.ID, remedy))
+		q.sayCause(q.finder().EarlierWipe(n), whycause.Of(whycause.LostEntries, n.ID, remedy))
 		q.sayReason(q.sayLostEntries(n))
 		return
 	}
@@ -131,23 +131,23 @@ func (q *question) lostEntries(n *view.Node) {
 }
 
 // faultOf returns the fault that keeps a member from acknowledging the leader's entries.
-func (q *question) faultOf(id view.NodeID) trouble.Cause {
+func (q *question) faultOf(id view.NodeID) whycause.Cause {
 	switch n := q.v.Node(id); {
 	case n != nil && nodefacts.LostAcknowledged(q.leader, n):
-		return trouble.Of(trouble.LostEntries, id, q.sayLostEntries(n))
+		return whycause.Of(whycause.LostEntries, id, q.sayLostEntries(n))
 	case n != nil && nodefacts.Halt(n) != nil:
-		return trouble.Of(trouble.Loop, id, nodefacts.Halt(n))
+		return whycause.Of(whycause.Loop, id, nodefacts.Halt(n))
 	}
-	return trouble.OfObstacle(q.v, q.v.Promise(q.leader.ID, id))
+	return whycause.OfObstacle(q.v, q.v.Promise(q.leader.ID, id))
 }
 
 // unacknowledged is whyNoAcknowledgement as a cause. A fault comes before the place of a message.
-func (q *question) unacknowledged(id view.NodeID, index uint64) trouble.Cause {
+func (q *question) unacknowledged(id view.NodeID, index uint64) whycause.Cause {
 	isLocalMember := q.leader.Config.Has(id) && (q.v.Node(id) == nil || !q.v.Node(id).Remote)
 	if fault := q.faultOf(id); fault.Text != nil && isLocalMember {
 		return fault
 	}
-	return trouble.Between(trouble.Message, q.leader.ID, id, q.whyNoAcknowledgement(id, index))
+	return whycause.Between(whycause.Message, q.leader.ID, id, q.whyNoAcknowledgement(id, index))
 }
 
 // whyNoResponse returns the reason for a member that has the entry, so that only its MsgAppResp is

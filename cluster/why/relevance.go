@@ -3,8 +3,8 @@ package why
 import (
 	"slices"
 
+	"raftviz/cluster/internal/explain/whycause"
 	"raftviz/cluster/internal/nodefacts"
-	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -13,12 +13,12 @@ import (
 // This file decides which of the present faults matter to a question.
 
 // sayConditions adds faults that are not known to hold the subject back. Only those of one node are in the short answer.
-func (q *question) sayConditions(id view.NodeID, conditions []trouble.Cause) {
-	isOwn := func(f trouble.Fault) bool { return f.Node == id && f.Peer == 0 }
-	for _, c := range trouble.Lines(conditions...) {
-		rank := trouble.Aside
+func (q *question) sayConditions(id view.NodeID, conditions []whycause.Cause) {
+	isOwn := func(f whycause.Fault) bool { return f.Node == id && f.Peer == 0 }
+	for _, c := range whycause.Lines(conditions...) {
+		rank := whycause.Aside
 		if slices.ContainsFunc(c.Faults(), isOwn) {
-			rank = trouble.Background
+			rank = whycause.Background
 		}
 		q.sayRanked(rank, c)
 	}
@@ -28,48 +28,48 @@ func (q *question) sayConditions(id view.NodeID, conditions []trouble.Cause) {
 func (q *question) conditionsOfElection() {
 	for _, c := range q.finder().ConditionsOfVoters() {
 		switch f := c.Fault; {
-		case f.Kind == trouble.Removal && q.v.Node(f.Node).Up, f.Kind == trouble.Alone:
+		case f.Kind == whycause.Removal && q.v.Node(f.Node).Up, f.Kind == whycause.Alone:
 			q.sayCause(c)
-		case f.Kind == trouble.ApplyStall && q.isRefusedCampaign(q.v.Node(f.Node)):
+		case f.Kind == whycause.ApplyStall && q.isRefusedCampaign(q.v.Node(f.Node)):
 			q.sayCause(c)
-		case f.Kind == trouble.Planned, f.Kind == trouble.Loop:
-			q.sayRanked(trouble.Background, c)
+		case f.Kind == whycause.Planned, f.Kind == whycause.Loop:
+			q.sayRanked(whycause.Background, c)
 		default:
-			q.sayRanked(trouble.Aside, c)
+			q.sayRanked(whycause.Aside, c)
 		}
 	}
 }
 
 // withReasonOfStop returns a cause that also says why its node is down, if a plain restart may not help.
-func (q *question) withReasonOfStop(c trouble.Cause) trouble.Cause {
+func (q *question) withReasonOfStop(c whycause.Cause) whycause.Cause {
 	n := q.v.Node(c.Fault.Node)
-	if c.Fault.Kind != trouble.Down || n == nil || !n.Down() {
+	if c.Fault.Kind != whycause.Down || n == nil || !n.Down() {
 		return c
 	}
-	c.Text = trouble.First(q.finder().ReusedID(n), q.failureOf(n), c).Text
+	c.Text = whycause.First(q.finder().ReusedID(n), q.failureOf(n), c).Text
 	return c
 }
 
 // failureOf returns the cause for a node that has stopped with an error.
-func (q *question) failureOf(n *view.Node) trouble.Cause {
+func (q *question) failureOf(n *view.Node) whycause.Cause {
 	if n.Failure == nil {
-		return trouble.Cause{}
+		return whycause.Cause{}
 	}
 	hasSameError := func(other *view.Node) bool {
 		return other.Down() && other.Failure != nil && other.FailureText().String() == n.FailureText().String()
 	}
 	if first := q.v.Where(hasSameError)[0]; first != n.ID {
-		return trouble.Of(trouble.Down, n.ID, say.New("%v stopped with the same error as %v", n.ID, first))
+		return whycause.Of(whycause.Down, n.ID, say.New("%v stopped with the same error as %v", n.ID, first))
 	}
-	return trouble.Of(trouble.Down, n.ID, say.New("%v stopped by itself: %s", n.ID, n.FailureText()))
+	return whycause.Of(whycause.Down, n.ID, say.New("%v stopped by itself: %s", n.ID, n.FailureText()))
 }
 
 // brokenRules names the rules that the node breaks, and its Ready loop if this is not the usual one. They are causes only if
 // they explain the node's state, and if that matters to the question.
 func (q *question) brokenRules(stateMatters bool) {
-	n, rank := q.n, trouble.Aside
+	n, rank := q.n, whycause.Aside
 	if stateMatters {
-		rank = trouble.Effect
+		rank = whycause.Effect
 	}
 	if stateMatters && q.rows != nil {
 		q.sayCause(q.rulesInEffect(n))
@@ -81,18 +81,18 @@ func (q *question) brokenRules(stateMatters bool) {
 	if loop := n.Loop; loop != (view.Loop{}) && loop != view.EmptyLoop {
 		q.Linef("its Ready loop has only these stages, in this order: %s", say.Join(loop.Stages(), ", "))
 	}
-	q.sayRanked(rank, trouble.Cause{Text: n.LoopGap()})
+	q.sayRanked(rank, whycause.Cause{Text: n.LoopGap()})
 }
 
 // rulesInEffect names the broken rules whose effect a node shows now.
-func (q *question) rulesInEffect(n *view.Node) trouble.Cause {
+func (q *question) rulesInEffect(n *view.Node) whycause.Cause {
 	var shown rule.Set
 	for _, r := range n.Broken.Rules() {
 		if q.showsEffect(n, r) {
 			shown = shown.With(r)
 		}
 	}
-	return trouble.OfRules(n.ID, shown)
+	return whycause.OfRules(n.ID, shown)
 }
 
 // showsEffect is false for the rules about sending snapshots, because the causes of a snapshot name them.
@@ -101,7 +101,7 @@ func (q *question) showsEffect(n *view.Node, r rule.Rule) bool {
 	case rule.WaitForNil:
 		return n.WaitsForNil && q.index == 0
 	case rule.ForgetHardState:
-		return len(trouble.WithoutMembers(n)) > 0 && n.Log.Last() > 0
+		return len(whycause.WithoutMembers(n)) > 0 && n.Log.Last() > 0
 	case rule.DropConfChangeApply:
 		return n.Up && (len(n.Config.Voters) == 0 || q.leader != nil && !sameVoters(n.Config, q.leader.Config))
 	case rule.ApplyBeforeCommit, rule.ApplyUncommittedEntries:

@@ -3,8 +3,8 @@ package why
 import (
 	"slices"
 
+	"raftviz/cluster/internal/explain/whycause"
 	"raftviz/cluster/internal/nodefacts"
-	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -38,7 +38,7 @@ func (q *election) tellSilence(lead view.NodeID) {
 			return wentDown(e, lead) && before != nil && before.Up
 		}))
 	case l.Role != view.Leader || lead == q.node.ID:
-		q.sayCause(trouble.At(q.h, q.step).EndOfLead(lead))
+		q.sayCause(whycause.At(q.h, q.step).EndOfLead(lead))
 	default:
 		q.tellNoHeartbeat(v, l)
 	}
@@ -57,7 +57,7 @@ func (q *election) tellNoHeartbeat(v *view.View, l *view.Node) {
 	case !l.Config.Has(id):
 		q.Linef("%v was not in the configuration of %v, which sends heartbeats only to its members", id, l.ID)
 	case s.ignored > 0:
-		q.sayReason(trouble.At(q.h, q.step).HigherTerm(id, l))
+		q.sayReason(whycause.At(q.h, q.step).HigherTerm(id, l))
 		q.Linef("%d messages from %v arrived, but %v ignored them, because their term %d was lower than its own", s.ignored, l.ID, id, s.ignoredTerm)
 	case cut != nil:
 		q.Linef("%s, since %s", view.Past(cut), q.timeOfLast(func(step int, e *view.Event) bool {

@@ -3,8 +3,8 @@ package why
 import (
 	"slices"
 
+	"raftviz/cluster/internal/explain/whycause"
 	"raftviz/cluster/internal/nodefacts"
-	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -120,38 +120,38 @@ func (q *question) cannotCampaign(n *view.Node) *say.Text {
 }
 
 // inability is cannotCampaign as a cause. It also says why a node knows no members.
-func (q *question) inability(n *view.Node) trouble.Cause {
-	unknown := trouble.First(trouble.WithoutMembers(n)...)
-	return trouble.First(trouble.OfStall(n, view.RaftLane), unknown, trouble.Of(trouble.NoCampaign, n.ID, q.cannotCampaign(n)))
+func (q *question) inability(n *view.Node) whycause.Cause {
+	unknown := whycause.First(whycause.WithoutMembers(n)...)
+	return whycause.First(whycause.OfStall(n, view.RaftLane), unknown, whycause.Of(whycause.NoCampaign, n.ID, q.cannotCampaign(n)))
 }
 
 // rankOfInability says how much it matters that a node cannot campaign. It decides if no node can.
-func (q *question) rankOfInability() trouble.Rank {
+func (q *question) rankOfInability() whycause.Rank {
 	mayCampaign := func(n *view.Node) bool {
 		isUndecided := n.Unobserved() || n.Starting() || n.Up && n.Applied < n.Commit
 		return isUndecided || n.Up && q.cannotCampaign(n) == nil
 	}
 	switch {
 	case q.leader != nil:
-		return trouble.Aside
+		return whycause.Aside
 	case slices.ContainsFunc(q.v.Nodes, mayCampaign):
-		return trouble.Background
+		return whycause.Background
 	case slices.ContainsFunc(q.v.Nodes, (*view.Node).Down):
-		return trouble.Blocking
+		return whycause.Blocking
 	}
-	return trouble.Root
+	return whycause.Root
 }
 
 // inabilities says why the running nodes cannot campaign, if none can.
 func (q *question) inabilities() {
 	rank := q.rankOfInability()
-	q.sayRanked(rank, trouble.WithoutMembers(q.v.Nodes...)...)
+	q.sayRanked(rank, whycause.WithoutMembers(q.v.Nodes...)...)
 	running := q.v.Where(func(n *view.Node) bool { return n.Up })
-	if rank == trouble.Background || len(running) == 0 {
+	if rank == whycause.Background || len(running) == 0 {
 		return
 	}
 	for _, id := range running {
 		q.sayRanked(rank, q.inability(q.v.Node(id)))
 	}
-	q.sayRanked(rank, trouble.First(say.Each(q.v.Nodes, q.rulesInEffect)...))
+	q.sayRanked(rank, whycause.First(say.Each(q.v.Nodes, q.rulesInEffect)...))
 }

@@ -5,8 +5,8 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/explain/whycause"
 	"raftviz/cluster/internal/nodefacts"
-	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -72,7 +72,7 @@ func (q *question) awaitedVoters(target uint64, missing int) {
 		return
 	}
 	q.sayReason(waits)
-	q.sayCause(trouble.Between(trouble.Message, l.ID, nearest, say.New("for %v, %s", nearest, q.whyNoAcknowledgement(nearest, target))))
+	q.sayCause(whycause.Between(whycause.Message, l.ID, nearest, say.New("for %v, %s", nearest, q.whyNoAcknowledgement(nearest, target))))
 }
 
 // sayAwaited names the voters whose acknowledgements can come, and says if the leader needs only some of them.

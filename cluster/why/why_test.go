@@ -5,7 +5,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	"raftviz/cluster/internal/casetest"
+	"raftviz/cluster/internal/explain/casetest"
 	"raftviz/cluster/labtest"
 )
 

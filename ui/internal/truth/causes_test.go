@@ -14,7 +14,7 @@ import (
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "causes", source: []string{"cluster/internal/cause/"}, steps: 3, speak: askForCauses,
+		name: "causes", source: []string{"cluster/internal/explain/readycause/"}, steps: 3, speak: askForCauses,
 		checks: causeReadyChecks().and(causeCallChecks(), causeAddedChecks(), causeChangeChecks(), causeOriginChecks(), messageFateChecks(),
 			onlyOfPrograms(causeProgramChecks()),
 			wording("%s", "  %s", ", ", "; ", "none", "changes %s", "progress of %v: %s", "message #%d: %s", "… %d more calls",
@@ -23,7 +23,7 @@ func init() {
 				"its beginning is not in the steps that are kept", "%v for %d requests",
 				"%v runs in another process, so its calls into raft are not known here")),
 	}, &speaker{
-		name: "causes in stacks", source: []string{"cluster/internal/stack/"}, steps: 2, checks: stackChecks(),
+		name: "causes in stacks", source: []string{"cluster/internal/explain/stack/"}, steps: 2, checks: stackChecks(),
 		speak: func(m *moment) { m.ask(topic{asked: "stack"}) },
 	})
 }

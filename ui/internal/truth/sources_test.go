@@ -17,13 +17,13 @@ var exempt = map[string][]string{
 	"real etcd is the judge: see docs/open-reference.md": {"cluster/evidence/...", "cluster/internal/repair", "ui/views/report"},
 	"generated loops and programs are the judge": {
 		"cluster/debug/...", "cluster/program/...", "cluster/internal/debuggee", "cluster/internal/agreement", "cluster/explore/internal/programsearch",
-		"cluster/internal/harmstory", "ui/internal/differences",
+		"cluster/internal/explain/harmstory", "ui/internal/differences",
 	},
 	"the texts report the verdict of a check or a search, which has its own tests": {
 		"cluster/safety", "cluster/internal/contract", "cluster/internal/proof", "cluster/internal/given", "cluster/explore",
-		"cluster/explore/internal/engine", "cluster/script", "cluster/grade/...", "cluster/internal/seeds", "cluster/internal/totals",
+		"cluster/explore/internal/engine", "cluster/script", "cluster/grade/...", "cluster/internal/explain/seeds", "cluster/internal/explain/totals",
 	},
-	"the texts are about live clusters":           {"cluster/live", "cluster/watch", "cluster/internal/flood"},
+	"the texts are about live clusters":           {"cluster/live", "cluster/watch", "cluster/internal/explain/flood"},
 	"the texts never reach the screen":            {"cluster/internal/estimate"},
 	"the texts explain raft, and not one cluster": {"cluster/record", "cluster/rule", "ui/glossary", "ui/internal/raftexample"},
 	"the texts are about commands, settings and files": {

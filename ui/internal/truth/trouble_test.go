@@ -15,7 +15,7 @@ import (
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "why, the cause", source: []string{"cluster/internal/trouble/"}, steps: 3, speak: askForTrouble,
+		name: "why, the cause", source: []string{"cluster/internal/explain/whycause/"}, steps: 3, speak: askForTrouble,
 		checks: troubleFaultChecks().and(troubleMessageChecks(), troubleMemberChecks(), troubleChangeChecks(), troubleTermChecks(),
 			troublePastChecks(), troubleClusterChecks(), troubleLeadChecks(), troubleConditionChecks(), troubleStartChecks(), troubleHarmChecks(),
 			wording("%s; %s", ", ", "; ")),

@@ -13,8 +13,8 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "why", steps: 3, speak: askWhy,
 		source: []string{
-			"cluster/why/", "cluster/view/obstacle.go", "cluster/session/trial.go", "cluster/internal/trial/",
-			"cluster/internal/nodefacts/", "cluster/internal/answer/",
+			"cluster/why/", "cluster/view/obstacle.go", "cluster/session/trial.go", "cluster/internal/explain/forecast/",
+			"cluster/internal/nodefacts/", "cluster/internal/explain/whyanswer/",
 		},
 		checks: unlessQuoted(obstacleChecks()).and(
 			whyLeaderChecks(), whyThreatChecks(), whyProspectChecks(), whySupportChecks(), whyTroubleChecks(), forecastChecks(), trialChecks(),

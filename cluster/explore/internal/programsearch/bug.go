@@ -9,7 +9,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/harmstory"
+	"raftviz/cluster/internal/explain/harmstory"
 	"raftviz/cluster/random"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"

@@ -6,8 +6,8 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/internal/agreement"
+	"raftviz/cluster/internal/explain/whycause"
 	"raftviz/cluster/internal/nodefacts"
-	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -72,7 +72,7 @@ func lagOf(leader, n *view.Node) string {
 // stateOf returns what holds a member back, or an election if id is 0. A breach of the Ready contract can have led to it.
 func stateOf(l *cluster.Lab, id view.NodeID) cause {
 	v := l.View()
-	why := trouble.At(l.Kept(), v.Step)
+	why := whycause.At(l.Kept(), v.Step)
 	if id != 0 {
 		c := why.OfNode(id)
 		return cause{fmt.Sprint(c.Fault.Kind), c.Text}

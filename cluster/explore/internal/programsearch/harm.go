@@ -8,7 +8,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/harmstory"
+	"raftviz/cluster/internal/explain/harmstory"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -5,7 +5,7 @@ import (
 
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/harmstory"
+	"raftviz/cluster/internal/explain/harmstory"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -7,8 +7,8 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/explore/internal/engine"
+	"raftviz/cluster/internal/explain/whycause"
 	"raftviz/cluster/internal/nodefacts"
-	"raftviz/cluster/internal/trouble"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -99,7 +99,7 @@ func newestMembers(v *view.View) *view.Config {
 // downMembers returns the members that do not run in a view of a lab, also those that have never started. The running nodes
 // need not know the members, so a node counts until the steps show its removal.
 func downMembers(l *cluster.Lab, v *view.View) []view.NodeID {
-	past := trouble.At(l.Kept(), v.Step)
+	past := whycause.At(l.Kept(), v.Step)
 	down := v.Where(func(n *view.Node) bool { return !n.Up && !n.Removed && !past.IsUnwanted(n) })
 	for _, id := range newestMembers(v).Voters {
 		if n := v.Node(id); (n == nil || !n.Up) && !slices.Contains(down, id) {

@@ -7,7 +7,7 @@ import (
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/internal/agreement"
 	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/harmstory"
+	"raftviz/cluster/internal/explain/harmstory"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
