@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/disk"
-	"raftviz/cluster/internal/given"
+	"raftviz/cluster/internal/model/givenlogs"
 	"raftviz/cluster/node"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -18,7 +18,7 @@ var ErrGivenLate = say.Errorf(`given: this works only before the first step of a
 // WithGiven returns a Lab that starts as l did, but in which nodes have a given state. command is the line that asks for
 // this. The new Lab takes over the directory, so the caller must neither use nor close l any more. If the state is
 // refused, l is unchanged. The files stay for a later run only if CheckGiven accepts them.
-func (l *Lab) WithGiven(command string, n given.Node) (*Lab, error) {
+func (l *Lab) WithGiven(command string, n givenlogs.Node) (*Lab, error) {
 	_, isPlain := l.mode.(virtualTime)
 	switch {
 	case !isPlain || l.Len() > 1:
@@ -56,7 +56,7 @@ func (l *Lab) WithGiven(command string, n given.Node) (*Lab, error) {
 }
 
 // Given returns what WithGiven has given to the nodes.
-func (l *Lab) Given() given.State { return l.given }
+func (l *Lab) Given() givenlogs.State { return l.given }
 
 // CheckGiven returns an error if the cluster must not make its first step, because an entry that was given as committed
 // can be lost. WithGiven cannot know this while more logs can follow.

@@ -5,7 +5,7 @@ import (
 
 	"raftviz/cluster/internal/agreement"
 	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/model/nodefacts"
 	"raftviz/cluster/internal/wire"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/given"
+	"raftviz/cluster/internal/model/givenlogs"
 	"raftviz/cluster/say"
 )
 
@@ -107,9 +107,9 @@ func readTerms(word string) (terms []uint64, err error) {
 }
 
 // Given returns the state in the arguments of the command "given".
-func Given(a Args) given.Node {
+func Given(a Args) givenlogs.Node {
 	logs, _ := a["logs"].([][]uint64) // Args of an older program lack it
-	return given.Node{
+	return givenlogs.Node{
 		ID: a.Node("N"), Log: a["log"].([]uint64), Logs: logs,
 		Term: uint64(a.Int("term")), Vote: a.Node("vote"), Commit: uint64(a.Int("commit")),
 	}

@@ -3,14 +3,14 @@ package command
 import (
 	"slices"
 
-	"raftviz/cluster/internal/given"
-	"raftviz/cluster/internal/proof"
+	"raftviz/cluster/internal/model/givenlogs"
+	"raftviz/cluster/internal/model/proof"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
 // addOrigin adds to the table of "check" whether a run of Raft can produce given logs, and the terms of such a run.
-func addOrigin(t *say.Table, s given.State) {
+func addOrigin(t *say.Table, s givenlogs.State) {
 	name, origin := say.New("  %s", say.Word("given logs")), s.Arises()
 	switch origin.Verdict {
 	case proof.Possible:
@@ -26,7 +26,7 @@ func addOrigin(t *say.Table, s given.State) {
 }
 
 // sayTerm says who leads a term, with whose votes, and where its entries go.
-func sayTerm(s given.State, t proof.Term) say.Sayer {
+func sayTerm(s givenlogs.State, t proof.Term) say.Sayer {
 	parts := []*say.Text{say.New("%v wins with the votes of %s", s.Member(t.Leader), say.Join(say.Each(t.Voters, s.Member), ", "))}
 	switch first, last := t.Appended(); {
 	case first == last:
@@ -43,7 +43,7 @@ func sayTerm(s given.State, t proof.Term) say.Sayer {
 }
 
 // receivers returns the nodes that get the leader's log up to an index.
-func receivers(s given.State, t proof.Term, end int) (ids []view.NodeID) {
+func receivers(s givenlogs.State, t proof.Term, end int) (ids []view.NodeID) {
 	for position, copied := range t.Copies {
 		if copied == end {
 			ids = append(ids, s.Member(position))

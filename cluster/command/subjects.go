@@ -6,7 +6,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/internal/explain/whyanswer"
 	"raftviz/cluster/internal/explain/whycause"
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/model/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/cluster/why"

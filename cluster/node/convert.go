@@ -6,7 +6,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/membership"
+	"raftviz/cluster/internal/model/membership"
 	"raftviz/cluster/view"
 )
 

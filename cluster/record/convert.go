@@ -5,7 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/estimate"
+	"raftviz/cluster/internal/model/availability"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -52,7 +52,7 @@ func Of(v *view.View) *View {
 func withoutLists(v *view.View) *View {
 	return &View{
 		Step: v.Step, Tick: v.Tick, Leader: ID(v.KnownLeader()), Term: v.Term(),
-		Available:  estimate.AvailabilityOf(v).State == estimate.Available,
+		Available:  availability.AvailabilityOf(v).State == availability.Available,
 		Nodes:      []WholeNode{},
 		Names:      v.Names,
 		Messages:   []Message{},

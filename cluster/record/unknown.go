@@ -6,7 +6,7 @@ import (
 	"strings"
 	"sync"
 
-	"raftviz/cluster/internal/estimate"
+	"raftviz/cluster/internal/model/availability"
 	"raftviz/cluster/view"
 )
 
@@ -90,7 +90,7 @@ func KnowsOfCluster(v *view.View, name string) bool {
 	case "term":
 		return v.Term() != 0 || !slices.ContainsFunc(v.Nodes, mayRun)
 	case "available":
-		return knowsLeader(v) && estimate.AvailabilityOf(v).State != estimate.Unknown
+		return knowsLeader(v) && availability.AvailabilityOf(v).State != availability.Unknown
 	case "messages":
 		return len(v.Messages) > 0 || anyKnows(v, "ready") // logs have only a few messages
 	case "broken":

@@ -13,7 +13,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/internal/explain/whyanswer"
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/model/nodefacts"
 	"raftviz/cluster/moment"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"

@@ -3,7 +3,7 @@ package script
 import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/given"
+	"raftviz/cluster/internal/model/givenlogs"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -45,7 +45,7 @@ func (c givenCluster) warning() (err error) {
 	for i := range c.settings.Nodes {
 		members = append(members, view.NodeID(i+1))
 	}
-	var state given.State
+	var state givenlogs.State
 	for _, l := range c.lines {
 		if state, err = state.With("", command.Given(l.Command.Args), members); err != nil {
 			return nil

@@ -2,7 +2,7 @@ package session
 
 import (
 	"raftviz/cluster/condition"
-	"raftviz/cluster/internal/proof"
+	"raftviz/cluster/internal/model/proof"
 	"raftviz/cluster/say"
 )
 

@@ -5,8 +5,8 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/fate"
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/model/entryfate"
+	"raftviz/cluster/internal/model/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -60,10 +60,10 @@ func FateOf(v *view.View, entries []raftpb.Entry, isOnItsWay bool) (result Fate,
 	for i := range entries {
 		e := &entries[i]
 		verdict := v.FateOf(e.Term, e.Index, e.Data)
-		if verdict.Fate == fate.Committed {
+		if verdict.Fate == entryfate.Committed {
 			return Committed, e.Term, e.Index
 		}
-		isOpen = isOpen || verdict.Fate != fate.Lost
+		isOpen = isOpen || verdict.Fate != entryfate.Lost
 	}
 	if isOpen {
 		return Open, 0, 0

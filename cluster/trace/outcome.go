@@ -5,8 +5,8 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/fate"
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/model/entryfate"
+	"raftviz/cluster/internal/model/nodefacts"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -131,7 +131,7 @@ func (p *put) state(v *view.View) *say.Text {
 
 // unknownEntry returns an entry of an uncommitted put about which the logs prove nothing, nil for none.
 func (p *put) unknownEntry(v *view.View) *Entry {
-	i := slices.IndexFunc(p.story.Entries, func(e *Entry) bool { return e.verdict(v).Reason == fate.DroppedEntries })
+	i := slices.IndexFunc(p.story.Entries, func(e *Entry) bool { return e.verdict(v).Reason == entryfate.DroppedEntries })
 	if i < 0 || len(p.committed(v)) > 0 {
 		return nil
 	}
@@ -140,7 +140,7 @@ func (p *put) unknownEntry(v *view.View) *Entry {
 
 // pending says where an entry is that is not committed. It returns nil if the entry can never be committed.
 func (p *put) pending(v *view.View, entry *Entry) *say.Text {
-	if entry.verdict(v).Fate == fate.Lost && !p.unsafe {
+	if entry.verdict(v).Fate == entryfate.Lost && !p.unsafe {
 		return nil
 	}
 	return entry.whereabouts(v)

@@ -15,7 +15,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/history"
-	"raftviz/cluster/internal/fate"
+	"raftviz/cluster/internal/model/entryfate"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"
@@ -198,7 +198,7 @@ func (e *Entry) is(other *raftpb.Entry) bool {
 func (e *Entry) raw() raftpb.Entry { return raftpb.Entry{Term: e.Term, Index: e.Index, Data: e.data} }
 
 // verdict returns the fate of this entry alone.
-func (e *Entry) verdict(v *view.View) fate.Verdict { return v.FateOf(e.Term, e.Index, e.data) }
+func (e *Entry) verdict(v *view.View) entryfate.Verdict { return v.FateOf(e.Term, e.Index, e.data) }
 
 // committed reports whether the entry is committed in the cluster. After a violation of safety, nodes can have committed
 // different entries at its index.
@@ -207,7 +207,7 @@ func (e *Entry) committed(v *view.View) bool {
 		isUndone := c.Saved == 0 && isEndedProcess(v.Node(c.Node))
 		return c.Committed > 0 && !isUndone
 	}
-	return e.verdict(v).Fate == fate.Committed || slices.ContainsFunc(e.Copies, hasCommitted)
+	return e.verdict(v).Fate == entryfate.Committed || slices.ContainsFunc(e.Copies, hasCommitted)
 }
 
 // on returns the copy on a node.

@@ -3,7 +3,7 @@ package view
 import (
 	"bytes"
 
-	"raftviz/cluster/internal/fate"
+	"raftviz/cluster/internal/model/entryfate"
 	"raftviz/cluster/say"
 )
 
@@ -77,10 +77,10 @@ func (v *View) CommittedTerm(index uint64) uint64 {
 
 // FateOf returns the verdict on the entry term/index, for the packages of raftviz. Other programs use IsCommitted and
 // SupersededBy. data tells the entry from another one at the same position, and is nil if any counts.
-func (v *View) FateOf(term, index uint64, data []byte) fate.Verdict {
-	e := fate.Evidence{
-		Entry:         fate.Position{Term: term, Index: index},
-		Last:          fate.Position{Term: v.Committed.Term(v.Committed.Index), Index: v.Committed.Index},
+func (v *View) FateOf(term, index uint64, data []byte) entryfate.Verdict {
+	e := entryfate.Evidence{
+		Entry:         entryfate.Position{Term: term, Index: index},
+		Last:          entryfate.Position{Term: v.Committed.Term(v.Committed.Index), Index: v.Committed.Index},
 		CommittedTerm: v.CommittedTerm(index), RunsRaft: v.RunsRaft(), HasDroppedEntries: !v.IsRecorded() && v.Timing.Dropper != 0,
 	}
 	for _, n := range v.Nodes {
@@ -93,25 +93,25 @@ func (v *View) FateOf(term, index uint64, data []byte) fate.Verdict {
 			e.IsCommittedOnNode = true
 		}
 	}
-	return fate.Of(e)
+	return entryfate.Of(e)
 }
 
 // IsCommitted reports whether the entry at an index of n's log is committed in the cluster. n need not know this.
 func (v *View) IsCommitted(n *Node, index uint64) bool {
-	return index <= n.Commit || v.FateOf(n.Log.Term(index), index, nil).Fate == fate.Committed
+	return index <= n.Commit || v.FateOf(n.Log.Term(index), index, nil).Fate == entryfate.Committed
 }
 
 // CommitIsUnclear reports whether an index is committed, but it is not known with which entry. For example, only a snapshot
 // has shown the commit.
 func (v *View) CommitIsUnclear(index uint64) bool {
-	return index <= v.Committed.Index && v.FateOf(0, index, nil).Fate == fate.Unknown
+	return index <= v.Committed.Index && v.FateOf(0, index, nil).Fate == entryfate.Unknown
 }
 
 // IsSuperseded reports whether the entry term/index can never be committed. This is so if another entry is committed at
 // its index, or if an entry of a later term is committed before it: the terms in a log never decrease.
 // Only Raft's rules make that certain.
 func (v *View) IsSuperseded(term, index uint64) bool {
-	return v.FateOf(term, index, nil).By != fate.Position{}
+	return v.FateOf(term, index, nil).By != entryfate.Position{}
 }
 
 // SupersededBy returns the committed entry that makes IsSuperseded true for the entry term/index. It returns 0/0 if

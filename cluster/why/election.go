@@ -8,7 +8,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/history"
 	"raftviz/cluster/internal/explain/whycause"
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/model/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -3,8 +3,8 @@ package why
 import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/estimate"
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/model/availability"
+	"raftviz/cluster/internal/model/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -24,42 +24,42 @@ type Availability struct {
 	// Candidates has the nodes that ask for votes now. It can be nil if State is Available.
 	Candidates []view.NodeID
 	// computed has the rest of the estimate.
-	computed estimate.Availability
+	computed availability.Availability
 }
 
 // State says whether a cluster can commit entries.
-type State estimate.State
+type State availability.State
 
 const (
 	// Available: a leader reaches a quorum, so entries can be committed.
-	Available = State(estimate.Available)
+	Available = State(availability.Available)
 	// Leaderless: no leader can commit, but a new one can be elected.
-	Leaderless = State(estimate.Leaderless)
+	Leaderless = State(availability.Leaderless)
 	// Deadlocked: some node reaches a quorum, but no node will win an election. The voters that it reaches have
 	// newer logs or answer too late, or the heartbeats of a leader without a quorum keep it from asking for votes.
-	Deadlocked = State(estimate.Deadlocked)
+	Deadlocked = State(availability.Deadlocked)
 	// QuorumLost: no node reaches a quorum, or no node is up.
-	QuorumLost = State(estimate.QuorumLost)
+	QuorumLost = State(availability.QuorumLost)
 	// Unknown: the answer depends on nodes in other processes, or the files of a recording do not say
 	// whether the nodes run.
-	Unknown = State(estimate.Unknown)
+	Unknown = State(availability.Unknown)
 	// Waiting: no entry can be committed until something ends by itself, such as a stall or a transfer of the leadership.
-	Waiting = State(estimate.Waiting)
+	Waiting = State(availability.Waiting)
 )
 
 // Lost reports whether the cluster cannot commit entries until somebody repairs it.
-func (s State) Lost() bool { return estimate.State(s).Lost() }
+func (s State) Lost() bool { return availability.State(s).Lost() }
 
 // AvailabilityOf estimates the availability of the cluster in v.
 func AvailabilityOf(v *view.View) Availability {
-	a := estimate.AvailabilityOf(v)
+	a := availability.AvailabilityOf(v)
 	return Availability{State: State(a.State), Node: a.Node, Cause: a.Cause, Candidates: a.Candidates, computed: a}
 }
 
 // current returns the estimate with the exported fields of a, which a caller can have changed.
-func (a *Availability) current() *estimate.Availability {
+func (a *Availability) current() *availability.Availability {
 	e := a.computed
-	e.State, e.Node, e.Cause, e.Candidates = estimate.State(a.State), a.Node, a.Cause, a.Candidates
+	e.State, e.Node, e.Cause, e.Candidates = availability.State(a.State), a.Node, a.Cause, a.Candidates
 	return &e
 }
 
@@ -98,10 +98,10 @@ func (a *Availability) Rivals() (candidate, voter view.NodeID) { return a.curren
 
 // ReleasedAvailable returns the earlier meanings of the condition "available" in a lab, newest first. The sessions of
 // these releases need them, because they do not say how many steps each "until" has made.
-func ReleasedAvailable() []func(*view.View) bool { return estimate.ReleasedAvailable() }
+func ReleasedAvailable() []func(*view.View) bool { return availability.ReleasedAvailable() }
 
 // WillCampaign reports whether a node can ask for votes, and no leader keeps its election timeout from ending.
-func WillCampaign(v *view.View, id view.NodeID) bool { return estimate.WillCampaign(v, id) }
+func WillCampaign(v *view.View, id view.NodeID) bool { return availability.WillCampaign(v, id) }
 
 // AnyReachesQuorum reports whether a voter or a leader reaches a quorum of the configuration that it has applied.
 func AnyReachesQuorum(v *view.View) bool { return nodefacts.AnyReachesQuorum(v) }

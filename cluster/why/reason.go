@@ -7,7 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/internal/explain/whycause"
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/model/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/internal/explain/whycause"
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/model/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -14,7 +14,7 @@ func init() {
 		name: "why", steps: 3, speak: askWhy,
 		source: []string{
 			"cluster/why/", "cluster/view/obstacle.go", "cluster/session/trial.go", "cluster/internal/explain/forecast/",
-			"cluster/internal/nodefacts/", "cluster/internal/explain/whyanswer/",
+			"cluster/internal/model/nodefacts/", "cluster/internal/explain/whyanswer/",
 		},
 		checks: unlessQuoted(obstacleChecks()).and(
 			whyLeaderChecks(), whyThreatChecks(), whyProspectChecks(), whySupportChecks(), whyTroubleChecks(), forecastChecks(), trialChecks(),

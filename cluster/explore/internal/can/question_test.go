@@ -10,7 +10,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/given"
+	"raftviz/cluster/internal/model/givenlogs"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/random"
 	"raftviz/cluster/view"
@@ -51,7 +51,7 @@ func labWithLogs(t *testing.T, settings string, logs [][]uint64) *cluster.Lab {
 	t.Helper()
 	lab, err := cluster.New(command.Settings(engine.Parsef("cluster nodes=%d %s", len(logs), settings).Args), "")
 	for i := 0; i < len(logs) && err == nil; i++ {
-		lab, err = lab.WithGiven("", given.Node{ID: view.NodeID(i + 1), Log: logs[i]})
+		lab, err = lab.WithGiven("", givenlogs.Node{ID: view.NodeID(i + 1), Log: logs[i]})
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -8,7 +8,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/internal/explain/whycause"
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/model/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -11,7 +11,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/model/nodefacts"
 	"raftviz/cluster/view"
 )
 

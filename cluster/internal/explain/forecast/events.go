@@ -6,7 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/fate"
+	"raftviz/cluster/internal/model/entryfate"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -43,7 +43,7 @@ type event struct {
 // position is the term and the index of an entry. The zero value stands for none.
 type position struct{ term, index uint64 }
 
-func (p position) fateIn(v *view.View) fate.Fate { return v.FateOf(p.term, p.index, nil).Fate }
+func (p position) fateIn(v *view.View) entryfate.Fate { return v.FateOf(p.term, p.index, nil).Fate }
 
 // eventOf returns what a row would tell of an event of the lab. Its text is nil for nothing. before is the view before the
 // step, and watched the entry whose fate matters.

@@ -7,8 +7,8 @@ import (
 
 	"raftviz/cluster/history"
 	"raftviz/cluster/internal/explain/whycause"
-	"raftviz/cluster/internal/fate"
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/model/entryfate"
+	"raftviz/cluster/internal/model/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -146,10 +146,10 @@ func commit(now *view.Step, n *view.Node, index uint64) *Goal {
 	}
 	entry := position{term, index}
 	return Goal{
-		holds:   func(s *view.Step) bool { return entry.fateIn(&s.View) == fate.Committed },
+		holds:   func(s *view.Step) bool { return entry.fateIn(&s.View) == entryfate.Committed },
 		reached: always(say.New("%d/%d is committed", term, index)),
 		remains: func(_, last *view.View) *say.Text {
-			if entry.fateIn(last) == fate.Unknown {
+			if entry.fateIn(last) == entryfate.Unknown {
 				return nil
 			}
 			return say.New("%d/%d is still not committed", term, index)

@@ -3,8 +3,8 @@ package forecast
 import (
 	"slices"
 
-	"raftviz/cluster/internal/fate"
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/model/entryfate"
+	"raftviz/cluster/internal/model/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -53,9 +53,9 @@ func (r *replay) put(leader view.NodeID, patience int) (putResult, int) {
 		switch now := entry.fateIn(r.lab.View()); {
 		case r.violates:
 			return violating, ticks
-		case now == fate.Committed:
+		case now == entryfate.Committed:
 			return committed, ticks
-		case now == fate.Lost:
+		case now == entryfate.Lost:
 			return lost, ticks
 		case ticks == patience || !goesOn:
 			return waiting, ticks

@@ -7,7 +7,7 @@ import (
 	"cmp"
 
 	"raftviz/cluster/history"
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/model/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/trace"
 	"raftviz/cluster/view"

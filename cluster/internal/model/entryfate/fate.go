@@ -1,7 +1,7 @@
-// Package fate decides whether a log entry is committed, lost, open or unknown. All that raftviz says about that comes from Of.
+// Package entryfate decides whether a log entry is committed, lost, open or unknown. All that raftviz says about that comes from Of.
 //
 // view.View.FateOf collects the evidence. This package does not follow a request: package trace does that.
-package fate
+package entryfate
 
 // Fate is what has become of an entry.
 type Fate uint8

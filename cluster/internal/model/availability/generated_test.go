@@ -1,4 +1,4 @@
-package estimate_test
+package availability_test
 
 import (
 	"fmt"

@@ -1,6 +1,6 @@
-// Package given has the logs that a user gives to the nodes of a new cluster, and finds states that Raft cannot reach. A
+// Package givenlogs has the logs that a user gives to the nodes of a new cluster, and finds states that Raft cannot reach. A
 // state that it accepts can still be one that never occurs.
-package given
+package givenlogs
 
 import (
 	"cmp"

@@ -1,9 +1,9 @@
-package estimate
+package availability
 
 import (
 	"slices"
 
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/model/nodefacts"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -1,4 +1,4 @@
-package estimate_test
+package availability_test
 
 import (
 	"fmt"
@@ -7,7 +7,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	"raftviz/cluster/internal/estimate"
+	"raftviz/cluster/internal/model/availability"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -38,7 +38,7 @@ func TestTheEstimateIsFrozen(t *testing.T) {
 
 // describe returns the state and its node, and each other result that is not zero.
 func describe(v *view.View, withSentence bool) string {
-	a, released := estimate.AvailabilityOf(v), estimate.ReleasedAvailable()
+	a, released := availability.AvailabilityOf(v), availability.ReleasedAvailable()
 	states := [...]string{"available", "leaderless", "deadlocked", "quorum lost", "unknown", "waiting"}
 	parts := []string{fmt.Sprint(states[a.State], " ", a.Node)}
 	add := func(holds bool, text string) {
@@ -46,7 +46,7 @@ func describe(v *view.View, withSentence bool) string {
 			parts = append(parts, text)
 		}
 	}
-	campaigning := v.Where(func(n *view.Node) bool { return estimate.WillCampaign(v, n.ID) })
+	campaigning := v.Where(func(n *view.Node) bool { return availability.WillCampaign(v, n.ID) })
 	candidate, voter := a.Rivals()
 	add(a.Cause != nil && withSentence, a.Cause.String())
 	add(a.Cause != nil && !withSentence, "hindered")
@@ -58,7 +58,7 @@ func describe(v *view.View, withSentence bool) string {
 	add(a.QuorumIsLost(), "no quorum now")
 	add(a.NeedsRemovedFollower(), "needs the removed follower")
 	add(a.NeedsLastCommit(), "needs the last commit")
-	add(released[0](v) != (a.State == estimate.Available), "0.4.0 differs")
-	add(released[1](v) != (a.State == estimate.Available), "0.3.0 differs")
+	add(released[0](v) != (a.State == availability.Available), "0.4.0 differs")
+	add(released[1](v) != (a.State == availability.Available), "0.3.0 differs")
 	return strings.Join(parts, "; ")
 }

@@ -1,9 +1,9 @@
-package given
+package givenlogs
 
 import (
 	"slices"
 
-	"raftviz/cluster/internal/proof"
+	"raftviz/cluster/internal/model/proof"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

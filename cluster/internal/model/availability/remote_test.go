@@ -1,9 +1,9 @@
-package estimate_test
+package availability_test
 
 import (
 	"testing"
 
-	. "raftviz/cluster/internal/estimate"
+	. "raftviz/cluster/internal/model/availability"
 	"raftviz/cluster/view"
 )
 

@@ -1,11 +1,11 @@
-package estimate
+package availability
 
 import (
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/model/nodefacts"
 	"raftviz/cluster/view"
 )
 

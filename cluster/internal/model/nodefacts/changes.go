@@ -5,7 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/membership"
+	"raftviz/cluster/internal/model/membership"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -1,7 +1,7 @@
-package estimate
+package availability
 
 import (
-	"raftviz/cluster/internal/nodefacts"
+	"raftviz/cluster/internal/model/nodefacts"
 	"raftviz/cluster/view"
 )
 
