@@ -3,7 +3,7 @@ package cluster
 import (
 	"cmp"
 
-	"raftviz/cluster/internal/setting"
+	"raftviz/cluster/internal/lab/setting"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"raftviz/cluster/internal/agreement"
+	"raftviz/cluster/internal/lab/steplog"
 	"raftviz/cluster/internal/pin"
-	"raftviz/cluster/internal/steplog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

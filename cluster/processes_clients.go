@@ -2,7 +2,7 @@ package cluster
 
 import (
 	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/steplog"
+	"raftviz/cluster/internal/lab/steplog"
 	"raftviz/cluster/internal/wire"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"raftviz/cluster/disk"
-	"raftviz/cluster/internal/calls"
-	"raftviz/cluster/internal/steplog"
+	"raftviz/cluster/internal/lab/raftcalls"
+	"raftviz/cluster/internal/lab/steplog"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"
@@ -31,7 +31,7 @@ func EtcdSettings() Settings {
 func Restore(s Settings, copies []Copy) (*Lab, error) { return restoreTraced(s, copies, nil) }
 
 // restoreTraced is Restore for a lab that fills a trace, nil for none.
-func restoreTraced(s Settings, copies []Copy, t *calls.Trace) (*Lab, error) {
+func restoreTraced(s Settings, copies []Copy, t *raftcalls.Trace) (*Lab, error) {
 	d, err := disk.Open("", disk.Contents{Nodes: len(copies)})
 	if err != nil {
 		return nil, err
@@ -226,7 +226,7 @@ func (l *Lab) StartInMemory() (*Lab, error) {
 }
 
 // StartTraced is StartAgain for a lab that collects the stacks of one step in t.
-func (l *Lab) StartTraced(t *calls.Trace) (*Lab, error) {
+func (l *Lab) StartTraced(t *raftcalls.Trace) (*Lab, error) {
 	if l.processes != nil {
 		return NewOfProgram(l.processes.asked, l.Program())
 	}

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/setting"
+	"raftviz/cluster/internal/lab/setting"
 	"raftviz/cluster/say"
 )
 

@@ -8,8 +8,8 @@ import (
 	"sync"
 	"unsafe"
 
-	"raftviz/cluster/internal/calls"
-	"raftviz/cluster/internal/slab"
+	"raftviz/cluster/internal/lab/raftcalls"
+	"raftviz/cluster/internal/lab/slab"
 	"raftviz/cluster/view"
 )
 
@@ -116,7 +116,7 @@ type Kept struct {
 	chunks []*chunk
 	first  int
 	// calls are the calls into raft, in their order. In a Step they would cost each step memory.
-	calls []calls.Packed
+	calls []raftcalls.Packed
 }
 
 // chunkLen is the number of steps that fit into one array of a Slab.

@@ -7,8 +7,8 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/disk"
-	"raftviz/cluster/internal/calls"
 	"raftviz/cluster/internal/debuggee"
+	"raftviz/cluster/internal/lab/raftcalls"
 	"raftviz/cluster/node/internal/raw"
 	"raftviz/cluster/program"
 	"raftviz/cluster/rule"
@@ -66,7 +66,7 @@ type Config struct {
 	// write directly. A node with Unlocked also fsyncs the commit of each configuration change.
 	Unlocked func(write func() error) error
 	// Calls gets the calls into raft. It can be nil.
-	Calls *calls.Log
+	Calls *raftcalls.Log
 	// Process is set if a user's program does the node's work. The lab calls Process.Follow after each step of it.
 	Process *debuggee.Process
 }

@@ -3,9 +3,9 @@ package session
 import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/calls"
 	"raftviz/cluster/internal/explain/readycause"
 	"raftviz/cluster/internal/explain/stack"
+	"raftviz/cluster/internal/lab/raftcalls"
 	"raftviz/cluster/say"
 )
 
@@ -36,8 +36,8 @@ func (s *Session) stack(b *branch, a command.Args) (say.Sayer, error) {
 }
 
 // traceStep makes the steps of a branch again up to one, and returns the calls into raft of that one.
-func (s *Session) traceStep(from *branch, step int) (*calls.Trace, error) {
-	b, trace := &branch{shown: -1}, &calls.Trace{Step: step}
+func (s *Session) traceStep(from *branch, step int) (*raftcalls.Trace, error) {
+	b, trace := &branch{shown: -1}, &raftcalls.Trace{Step: step}
 	start := func() (*cluster.Lab, error) { return from.lab.StartTraced(trace) }
 	if err := s.build(b, start, step+1, func() error {
 		b.lab.Keep(keptOfRevisit)

@@ -11,8 +11,8 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/calls"
 	"raftviz/cluster/internal/explain/readycause"
+	"raftviz/cluster/internal/lab/raftcalls"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -70,7 +70,7 @@ func playSeed(t *testing.T, s *session.Session, version string, seed int) {
 // item is a message or an unstable entry in the queues of a node. Equal envelopes are numbered from 1.
 type item struct {
 	node view.NodeID
-	calls.Envelope
+	raftcalls.Envelope
 	number      int
 	term, index uint64
 }
@@ -112,9 +112,9 @@ func (q *queues) read(l *cluster.Lab, step int) {
 	for _, member := range elements(dig(reflect.ValueOf(l), "members")) {
 		for _, process := range []string{"node", "starting"} {
 			id, r := view.NodeID(dig(member, "id").Uint()), dig(member, process, "raw", "rn", "raft")
-			counts := map[calls.Envelope]int{}
+			counts := map[raftcalls.Envelope]int{}
 			for _, m := range slices.Concat(elements(dig(r, "msgs")), elements(dig(r, "msgsAfterAppend"))) {
-				e := calls.Envelope{Type: raftpb.MessageType(dig(m, "Type").Int()), To: view.NodeID(dig(m, "To").Uint())}
+				e := raftcalls.Envelope{Type: raftpb.MessageType(dig(m, "Type").Int()), To: view.NodeID(dig(m, "To").Uint())}
 				counts[e]++
 				note(item{node: id, Envelope: e, number: counts[e]})
 			}
@@ -134,11 +134,11 @@ func (q *queues) compare(l *cluster.Lab, step int) {
 	}
 	f := readycause.OfReady(l.Kept(), step, s.Node, 0)
 	messages, entries, committed := len(f.Ready.Messages)+len(f.Ready.PeerResponses())+len(f.Ready.OwnResponses()), len(f.Ready.Entries), len(f.Ready.CommittedEntries)
-	counts := map[calls.Envelope]int{}
+	counts := map[raftcalls.Envelope]int{}
 	for _, p := range f.Parts {
 		messages, entries, committed = messages-len(p.Messages), entries-len(p.Entries), committed-len(p.Committed)
 		for _, m := range p.Messages {
-			e := calls.Envelope{Type: m.Type, To: m.To}
+			e := raftcalls.Envelope{Type: m.Type, To: m.To}
 			counts[e]++
 			q.expect(item{node: s.Node, Envelope: e, number: counts[e]}, p.Step)
 			if c := readycause.OfMessage(l.Kept(), step, m.ID); c.Origin == readycause.Unknown || c.Links[0].Step != p.Step {

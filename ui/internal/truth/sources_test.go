@@ -20,14 +20,14 @@ var exempt = map[string][]string{
 		"cluster/internal/explain/harmstory", "ui/internal/differences",
 	},
 	"the texts report the verdict of a check or a search, which has its own tests": {
-		"cluster/safety", "cluster/internal/contract", "cluster/internal/model/proof", "cluster/internal/model/givenlogs", "cluster/explore",
+		"cluster/safety", "cluster/internal/lab/contract", "cluster/internal/model/proof", "cluster/internal/model/givenlogs", "cluster/explore",
 		"cluster/explore/internal/engine", "cluster/script", "cluster/grade/...", "cluster/internal/explain/seeds", "cluster/internal/explain/totals",
 	},
 	"the texts are about live clusters":           {"cluster/live", "cluster/watch", "cluster/internal/explain/flood"},
 	"the texts never reach the screen":            {"cluster/internal/model/availability"},
 	"the texts explain raft, and not one cluster": {"cluster/record", "cluster/rule", "ui/glossary", "ui/internal/raftexample"},
 	"the texts are about commands, settings and files": {
-		"cmd/...", "cluster/condition", "cluster/disk", "cluster/internal/setting", "cluster/internal/spelling", "cluster/internal/userfile", "cluster/internal/steplog",
+		"cmd/...", "cluster/condition", "cluster/disk", "cluster/internal/lab/setting", "cluster/internal/spelling", "cluster/internal/userfile", "cluster/internal/lab/steplog",
 		"ui", "ui/config", "ui/filter", "ui/internal/dialog", "ui/internal/link", "ui/internal/pictures",
 	},
 	"the texts are about lessons and classes": {

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/history"
-	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/internal/lab/raftcalls"
 	"raftviz/cluster/view"
 )
 
@@ -144,7 +144,7 @@ func (w *walk) before(l *Link) *Link {
 		return lastOf(OfReady(w.h, l.Step, id, in.ready.Number), &l.Call, in)
 	case l.Step == w.h.Oldest() && l.Step > 0: // the input is in the view before
 		return nil
-	case l.Call.Method != calls.Tick:
+	case l.Call.Method != raftcalls.Tick:
 		return w.end(Action, l.Step, id)
 	case w.h.Step(l.Step-1).View.Node(id).Role == view.Leader && !l.Call.Soft:
 		return w.end(LeaderTick, l.Step, id)
@@ -153,7 +153,7 @@ func (w *walk) before(l *Link) *Link {
 }
 
 // lastOf returns the last call of a filling whose part a later call reports to raft.
-func lastOf(f *Filling, c *calls.Call, in input) *Link {
+func lastOf(f *Filling, c *raftcalls.Call, in input) *Link {
 	if f == nil {
 		return nil
 	}
@@ -170,14 +170,14 @@ func lastOf(f *Filling, c *calls.Call, in input) *Link {
 }
 
 // reports reports whether a call tells raft that a part of a Ready was saved or applied.
-func reports(c *calls.Call, in input, p *Part) bool {
+func reports(c *raftcalls.Call, in input, p *Part) bool {
 	saved, applied := len(p.Entries) > 0 || p.Snapshot, len(p.Committed) > 0
 	switch c.Method {
-	case calls.ApplyConfChange:
+	case raftcalls.ApplyConfChange:
 		return in.entry != nil && hasIndex(p.Committed, in.entry.Index)
-	case calls.StorageAppendResp:
+	case raftcalls.StorageAppendResp:
 		return saved
-	case calls.StorageApplyResp:
+	case raftcalls.StorageApplyResp:
 		return applied
 	}
 	return saved || applied || len(p.Unnumbered) > 0

@@ -6,7 +6,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/history"
-	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/internal/lab/raftcalls"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -58,7 +58,7 @@ func moves(e *view.Event, number int) bool {
 // delivery says what the receiver has done with the message of a step.
 func (f Finder) delivery(step int, to view.NodeID) Note {
 	n := Note{Step: step, Heading: say.New("%v received it in step %d", to, step)}
-	p := Part{Step: step, Call: calls.Call{Node: to}}
+	p := Part{Step: step, Call: raftcalls.Call{Node: to}}
 	if step > f.h.Oldest() {
 		n.Details = append(n.Details, sayChanges(f.h, &p))
 	}

@@ -11,7 +11,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/history"
-	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/internal/lab/raftcalls"
 	"raftviz/cluster/view"
 )
 
@@ -30,13 +30,13 @@ type Filling struct {
 // Part is one call, and what a Ready has from it.
 type Part struct {
 	Step int
-	Call calls.Call
+	Call raftcalls.Call
 	// later is the number of later calls of the same method on the node in this step.
 	later int
 
 	Messages []*view.Message
 	// Unnumbered are the messages of a Ready that waits, and those that raft 3.7 steps itself in Advance.
-	Unnumbered           []calls.Envelope
+	Unnumbered           []raftcalls.Envelope
 	Entries, Committed   []raftpb.Entry
 	Reads                int
 	Soft, Hard, Snapshot bool
@@ -114,7 +114,7 @@ func fill(h *history.Kept, end int, f Filling, left content) *Filling {
 		if !p.isEmpty() {
 			f.Parts = append(f.Parts, p)
 		}
-		if c.Method == calls.NewRawNode {
+		if c.Method == raftcalls.NewRawNode {
 			f.Incomplete = false
 			break
 		}
@@ -147,18 +147,18 @@ func (t *takeSearch) since(step int) bool {
 // content is the part of a Ready whose calls are not found yet.
 type content struct {
 	// messages with the same envelope are in the order in which raft has queued them.
-	messages           map[calls.Envelope][]*view.Message
+	messages           map[raftcalls.Envelope][]*view.Message
 	entries, committed []raftpb.Entry
 	hard, snapshot     bool
 }
 
 func contentOf(rd *view.Ready) content {
 	c := content{
-		messages: map[calls.Envelope][]*view.Message{}, entries: rd.Entries, committed: rd.CommittedEntries,
+		messages: map[raftcalls.Envelope][]*view.Message{}, entries: rd.Entries, committed: rd.CommittedEntries,
 		hard: !raft.IsEmptyHardState(rd.Hard), snapshot: rd.Snapshot != nil,
 	}
 	for _, m := range messagesOf(rd) {
-		e := calls.Envelope{Type: m.Type, To: m.To}
+		e := raftcalls.Envelope{Type: m.Type, To: m.To}
 		c.messages[e] = append(c.messages[e], m)
 	}
 	return c
@@ -201,7 +201,7 @@ func (c *content) takeNews(p *Part, rd *view.Ready) {
 }
 
 // cutSuffix cuts the last entries off, as far as they are in a range.
-func cutSuffix(entries []raftpb.Entry, r calls.Range) (rest, suffix []raftpb.Entry) {
+func cutSuffix(entries []raftpb.Entry, r raftcalls.Range) (rest, suffix []raftpb.Entry) {
 	if len(entries) == 0 || !r.Has(entries[len(entries)-1].Index) {
 		return entries, nil
 	}
@@ -219,7 +219,7 @@ func ofEntry(h *history.Kept, at int, id view.NodeID, e *raftpb.Entry) (p Part, 
 	for step, c := range h.CallsBefore(at + 1) {
 		switch {
 		case c.Node != id:
-		case c.Method == calls.NewRawNode:
+		case c.Method == raftcalls.NewRawNode:
 			return p, false
 		case c.Entries.Has(e.Index):
 			return Part{Step: step, Call: c, Entries: []raftpb.Entry{*e}}, true

@@ -6,7 +6,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/history"
-	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/internal/lab/raftcalls"
 	"raftviz/cluster/view"
 )
 
@@ -20,7 +20,7 @@ type input struct {
 
 func inputOf(h *history.Kept, p *Part) input {
 	s := h.Step(p.Step)
-	if p.Call.Method == calls.Step && s.Kind == view.KindDeliver && !isOwnCall(s, p) {
+	if p.Call.Method == raftcalls.Step && s.Kind == view.KindDeliver && !isOwnCall(s, p) {
 		return input{message: s.Message}
 	}
 	rd := workedOn(h, s)
@@ -28,11 +28,11 @@ func inputOf(h *history.Kept, p *Part) input {
 		return input{}
 	}
 	switch p.Call.Method {
-	case calls.Step:
+	case raftcalls.Step:
 		return input{message: fromEnd(rd.OwnResponses(), p.later)}
-	case calls.ApplyConfChange:
+	case raftcalls.ApplyConfChange:
 		return input{ready: rd, entry: fromEnd(subjectsOf[*raftpb.Entry](s, view.ConfigChanged), p.later)}
-	case calls.Advance, calls.StorageAppendResp, calls.StorageApplyResp:
+	case raftcalls.Advance, raftcalls.StorageAppendResp, raftcalls.StorageApplyResp:
 		return input{ready: rd}
 	}
 	return input{}

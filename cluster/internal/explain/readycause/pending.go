@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/history"
-	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/internal/lab/raftcalls"
 	"raftviz/cluster/view"
 )
 
@@ -46,7 +46,7 @@ func PendingAt(h *history.Kept, from, step int, index uint64) Pending {
 // lastLink returns the call that a step has made, or the one whose result it has processed. It is nil for other steps.
 func lastLink(h *history.Kept, s *view.Step, index uint64) *Link {
 	if s.Kind == view.KindDeliver {
-		return &Link{Part: Part{Step: s.Step, Call: calls.Call{Node: s.Message.To, Method: calls.Step}}}
+		return &Link{Part: Part{Step: s.Step, Call: raftcalls.Call{Node: s.Message.To, Method: raftcalls.Step}}}
 	}
 	rd := takenIn(s)
 	if rd == nil {

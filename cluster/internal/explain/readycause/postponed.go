@@ -5,7 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/internal/lab/raftcalls"
 	"raftviz/cluster/view"
 )
 
@@ -50,9 +50,9 @@ func (w *walk) transferRequest(l *Link, to view.NodeID) *Link {
 		if w.h.Step(step-1).View.Node(l.Call.Node).Transferee == to {
 			continue
 		}
-		call := calls.Call{Node: l.Call.Node, Method: calls.TransferLeader}
+		call := raftcalls.Call{Node: l.Call.Node, Method: raftcalls.TransferLeader}
 		if w.h.Step(step).Kind == view.KindDeliver {
-			call.Method, call.Type = calls.Step, raftpb.MsgTransferLeader
+			call.Method, call.Type = raftcalls.Step, raftpb.MsgTransferLeader
 		}
 		return &Link{Part: Part{Step: step, Call: call}, KeptUntil: l.Step}
 	}
@@ -83,7 +83,7 @@ func (w *walk) readRequest(l *Link, context string) *Link {
 	if e == nil {
 		return nil
 	}
-	call := calls.Call{Node: e.Node, Method: calls.Step, Type: raftpb.MsgReadIndex}
+	call := raftcalls.Call{Node: e.Node, Method: raftcalls.Step, Type: raftpb.MsgReadIndex}
 	return &Link{Part: Part{Step: step, Call: call}, KeptUntil: l.Step}
 }
 

@@ -6,7 +6,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/history"
-	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/internal/lab/raftcalls"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -24,7 +24,7 @@ func sayCall(h *history.Kept, p *Part) say.Sayer {
 		return say.New("ApplyConfChange of entry %d/%d", in.entry.Term, in.entry.Index)
 	case in.ready != nil:
 		return say.New("%s for Ready #%d", method, in.ready.Number)
-	case p.Call.Method != calls.Step:
+	case p.Call.Method != raftcalls.Step:
 		return say.New("call of %s", method)
 	}
 	switch requests := subjectsOf[*view.Request](h.Step(p.Step), view.Proposed); len(requests) {
@@ -38,12 +38,12 @@ func sayCall(h *history.Kept, p *Part) say.Sayer {
 }
 
 // occasions has words for the methods of a RawNode that program.SmallNode does not call.
-var occasions = map[calls.Method]say.Word{
-	calls.NewRawNode:     say.Word("the node's start"),
-	calls.Bootstrap:      say.Word("the node's start"),
-	calls.Campaign:       say.Word("a request to campaign"),
-	calls.TransferLeader: say.Word("a leadership transfer"),
-	calls.ForgetLeader:   say.Word("a request to forget the leader"),
+var occasions = map[raftcalls.Method]say.Word{
+	raftcalls.NewRawNode:     say.Word("the node's start"),
+	raftcalls.Bootstrap:      say.Word("the node's start"),
+	raftcalls.Campaign:       say.Word("a request to campaign"),
+	raftcalls.TransferLeader: say.Word("a leadership transfer"),
+	raftcalls.ForgetLeader:   say.Word("a request to forget the leader"),
 }
 
 // sayInTitle is sayCall for the title of a Ready. That stands beside the code of program.SmallNode, so it names only calls of
@@ -56,7 +56,7 @@ func sayInTitle(h *history.Kept, p *Part) (whole, brief say.Sayer) {
 	switch m := inputOf(h, p).message; {
 	case m != nil:
 		return whole, say.New("%v from %v", m.Type, m.From)
-	case p.Call.Method != calls.Step:
+	case p.Call.Method != raftcalls.Step:
 		return whole, whole
 	case p.Call.Type == raftpb.MsgReadIndex:
 		return whole, say.New("call of %s", "ReadIndex")
@@ -115,7 +115,7 @@ func (p *Part) fills(field view.ReadyPart) bool {
 	case view.PartCommittedEntries:
 		return len(p.Committed) > 0
 	case view.PartMessages:
-		return len(p.Messages) > 0 || slices.ContainsFunc(p.Unnumbered, func(e calls.Envelope) bool { return e.To != p.Call.Node })
+		return len(p.Messages) > 0 || slices.ContainsFunc(p.Unnumbered, func(e raftcalls.Envelope) bool { return e.To != p.Call.Node })
 	}
 	return true
 }

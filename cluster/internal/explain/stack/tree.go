@@ -11,7 +11,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/internal/lab/raftcalls"
 	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/say"
 )
@@ -38,7 +38,7 @@ type Row struct {
 }
 
 // New returns the tree of a trace. It reads raft's source if files allows that.
-func New(t *calls.Trace, files userfile.Access) *Tree {
+func New(t *raftcalls.Trace, files userfile.Access) *Tree {
 	b := builder{Tree: Tree{Step: t.Step}, sender: -1, logger: -1, lastHandler: -1, sources: sources{files, map[string][]string{}}}
 	for i := range t.Calls {
 		b.call(&t.Calls[i])
@@ -67,7 +67,7 @@ type builder struct {
 	// open has the indexes of the rows of the last stack.
 	open []int
 	// queued are the messages of the current call so far. hasQueued is set after the step's first message to a peer.
-	queued    []calls.Envelope
+	queued    []raftcalls.Envelope
 	hasQueued bool
 	// sender is the row that has led to the first message with an observed sender. logger has logged the last line, and
 	// lastHandler belongs to the last stack. They are -1 for none.
@@ -88,7 +88,7 @@ func (b *builder) selection() int {
 
 func (b *builder) note(text say.Sayer) { b.Rows = append(b.Rows, Row{Text: text}) }
 
-func (b *builder) call(c *calls.Traced) {
+func (b *builder) call(c *raftcalls.Traced) {
 	b.open, b.queued = nil, nil
 	b.note(say.New("step %d: %v calls %s of raft %s", b.Step, c.Node, nameOf(&c.Call), modules[c.Version].version))
 	for _, callback := range c.Callbacks {
@@ -99,23 +99,23 @@ func (b *builder) call(c *calls.Traced) {
 	switch {
 	case len(c.Callbacks) == 0:
 		b.note(say.New("raft called neither Storage nor Logger, so no more was observed"))
-	case c.Callbacks[len(c.Callbacks)-1].Messages == c.Messages && c.Method != calls.Ready:
+	case c.Callbacks[len(c.Callbacks)-1].Messages == c.Messages && c.Method != raftcalls.Ready:
 		b.note(say.New("raft queued no message after the last stack"))
 	}
 }
 
-func nameOf(c *calls.Call) string {
+func nameOf(c *raftcalls.Call) string {
 	switch c.Method {
-	case calls.Step:
+	case raftcalls.Step:
 		return fmt.Sprintf("Step(%v)", c.Type)
-	case calls.StorageAppendResp, calls.StorageApplyResp:
+	case raftcalls.StorageAppendResp, raftcalls.StorageApplyResp:
 		return fmt.Sprintf("Step(%v)", c.Method)
 	}
 	return c.Method.String()
 }
 
 // queue adds a row for each message that raft has queued since the last stack.
-func (b *builder) queue(c *calls.Traced, all calls.Envelopes) {
+func (b *builder) queue(c *raftcalls.Traced, all raftcalls.Envelopes) {
 	added := all.All()
 	for _, e := range b.queued { // raft 3.7 has two queues, so the new ones need not be the last
 		i := slices.Index(added, e)
@@ -140,7 +140,7 @@ func (b *builder) queue(c *calls.Traced, all calls.Envelopes) {
 }
 
 // stack adds the frames that the last stack does not have.
-func (b *builder) stack(c *calls.Traced, callback calls.Callback) {
+func (b *builder) stack(c *raftcalls.Traced, callback raftcalls.Callback) {
 	frames := withoutLookups(callback)
 	for depth, f := range frames {
 		row := Row{Depth: depth, Function: shortName(f.Function), Place: b.sources.place(c.Version, f)}
@@ -158,7 +158,7 @@ func (b *builder) stack(c *calls.Traced, callback calls.Callback) {
 		last.Callbacks = append(last.Callbacks, callback.Name)
 	}
 	b.lastHandler = b.handler(b.open)
-	if callback.Name == calls.Logger {
+	if callback.Name == raftcalls.Logger {
 		b.logger = len(b.Rows) - 1
 		b.note(say.New("raft logs: %s", callback.Logged))
 	}
@@ -203,9 +203,9 @@ var lookups = []string{
 }
 
 // withoutLookups returns the stack of a callback up to the caller of a lookup. The stack of a logged line stays whole.
-func withoutLookups(c calls.Callback) []runtime.Frame {
+func withoutLookups(c raftcalls.Callback) []runtime.Frame {
 	i := slices.IndexFunc(c.Stack, func(f runtime.Frame) bool { return slices.Contains(lookups, shortName(f.Function)) })
-	if i < 0 || c.Name == calls.Logger {
+	if i < 0 || c.Name == raftcalls.Logger {
 		return c.Stack
 	}
 	return c.Stack[:i]

@@ -13,7 +13,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/internal/lab/raftcalls"
 	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -28,35 +28,35 @@ func stackOf(frames string) []runtime.Frame {
 	})
 }
 
-func queued(kind raftpb.MessageType, to ...view.NodeID) calls.Envelopes {
+func queued(kind raftpb.MessageType, to ...view.NodeID) raftcalls.Envelopes {
 	var list []byte
 	for _, id := range to {
-		list = calls.Envelope{Type: kind, To: id}.Append(list)
+		list = raftcalls.Envelope{Type: kind, To: id}.Append(list)
 	}
-	return calls.Envelopes(list)
+	return raftcalls.Envelopes(list)
 }
 
 // treeOf returns the tree of a call of n1 in step 7, which finds one message in raft's queue. It reads no source.
-func treeOf(method calls.Method, messages calls.Envelopes, callbacks ...calls.Callback) *Tree {
-	call := calls.Call{Node: 1, Method: method, Type: raftpb.MsgProp, Added: calls.Added{Messages: messages}}
-	return New(&calls.Trace{Step: 7, Calls: []calls.Traced{{Call: call, Version: view.Raft37, Callbacks: callbacks, Queued: 1}}}, userfile.Access{})
+func treeOf(method raftcalls.Method, messages raftcalls.Envelopes, callbacks ...raftcalls.Callback) *Tree {
+	call := raftcalls.Call{Node: 1, Method: method, Type: raftpb.MsgProp, Added: raftcalls.Added{Messages: messages}}
+	return New(&raftcalls.Trace{Step: 7, Calls: []raftcalls.Traced{{Call: call, Version: view.Raft37, Callbacks: callbacks, Queued: 1}}}, userfile.Access{})
 }
 
 func TestATreeMergesStacksAndSelectsTheSender(t *testing.T) {
 	t.Parallel()
 	sends := stackOf("(*raft).Step:1 stepLeader:2 (*raft).bcastAppend.func1:3 (*raft).maybeSendAppend:4 (*raftLog).term:5")
-	reads := calls.Callback{Name: "Term", Stack: stackOf("(*raft).Step:1 (*raft).hup:6")}
-	logs := calls.Callback{Name: calls.Logger, Logged: "hello", Stack: stackOf("(*raft).Step:8 (*raftLog).term:9")}
+	reads := raftcalls.Callback{Name: "Term", Stack: stackOf("(*raft).Step:1 (*raft).hup:6")}
+	logs := raftcalls.Callback{Name: raftcalls.Logger, Logged: "hello", Stack: stackOf("(*raft).Step:8 (*raftLog).term:9")}
 	trees := map[string]*Tree{
-		"no call":     New(&calls.Trace{Step: 7}, userfile.Access{}),
-		"no callback": treeOf(calls.StorageApplyResp, ""),
-		"a broadcast": treeOf(calls.Step, queued(raftpb.MsgApp, 2, 3, 4),
-			calls.Callback{Name: "Term", Stack: sends}, calls.Callback{Name: "Entries", Stack: sends}, calls.Callback{Name: "Term", Stack: sends},
-			calls.Callback{Name: "Term", Stack: sends, Messages: queued(raftpb.MsgApp, 2)}),
-		"a logged line":        treeOf(calls.Tick, "", logs, reads),
-		"only a read":          treeOf(calls.Ready, "", reads),
-		"an unobserved sender": treeOf(calls.Tick, queued(raftpb.MsgHeartbeat, 2), reads),
-		"a message to itself":  treeOf(calls.Tick, queued(raftpb.MsgVoteResp, 1), reads),
+		"no call":     New(&raftcalls.Trace{Step: 7}, userfile.Access{}),
+		"no callback": treeOf(raftcalls.StorageApplyResp, ""),
+		"a broadcast": treeOf(raftcalls.Step, queued(raftpb.MsgApp, 2, 3, 4),
+			raftcalls.Callback{Name: "Term", Stack: sends}, raftcalls.Callback{Name: "Entries", Stack: sends}, raftcalls.Callback{Name: "Term", Stack: sends},
+			raftcalls.Callback{Name: "Term", Stack: sends, Messages: queued(raftpb.MsgApp, 2)}),
+		"a logged line":        treeOf(raftcalls.Tick, "", logs, reads),
+		"only a read":          treeOf(raftcalls.Ready, "", reads),
+		"an unobserved sender": treeOf(raftcalls.Tick, queued(raftpb.MsgHeartbeat, 2), reads),
+		"a message to itself":  treeOf(raftcalls.Tick, queued(raftpb.MsgVoteResp, 1), reads),
 	}
 	datadriven.RunTest(t, "testdata/trees.txt", func(_ *testing.T, d *datadriven.TestData) string {
 		return strings.NewReplacer("\n\n", "\n", modules[view.Raft37].version, "VERSION").Replace(trees[d.Input].String())
@@ -65,7 +65,7 @@ func TestATreeMergesStacksAndSelectsTheSender(t *testing.T) {
 
 func TestOnlyAFrameCanBeSelected(t *testing.T) {
 	t.Parallel()
-	tree := treeOf(calls.Tick, "", calls.Callback{Name: "Term", Stack: stackOf("a:1 b:2")})
+	tree := treeOf(raftcalls.Tick, "", raftcalls.Callback{Name: "Term", Stack: stackOf("a:1 b:2")})
 	if !tree.Select(1) || tree.Rows[tree.Selected].Function != "a" || tree.Select(3) {
 		t.Errorf("the tree has the frames 1 and 2:\n%s", tree)
 	}

@@ -3,7 +3,7 @@ package proof
 import (
 	"reflect"
 
-	"raftviz/cluster/internal/setting"
+	"raftviz/cluster/internal/lab/setting"
 )
 
 // scope is a set of kinds of proof.

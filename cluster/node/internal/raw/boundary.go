@@ -4,20 +4,20 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/internal/lab/raftcalls"
 	"raftviz/cluster/view"
 )
 
 // boundary observes each call that can change a RawNode. Such a call has this form:
 //
 //	defer r.leave()
-//	r.enter(calls.Tick)
+//	r.enter(raftcalls.Tick)
 //	r.rn.Tick()
 //
 // Nothing else stands between enter and the call, so that a debugger can step from there into raft.
 type boundary struct {
 	// calls is nil if nobody wants them.
-	calls   *calls.Log
+	calls   *raftcalls.Log
 	version view.RaftVersion
 	breaker *Breaker
 	// queues is nil until NewRawNode has returned.
@@ -25,9 +25,9 @@ type boundary struct {
 	// before is the mark after the last call. raft changes only when it is called.
 	before mark
 	// call is the current call. Between calls it has only the node.
-	call calls.Call
+	call raftcalls.Call
 	// traced is set during a call whose stacks are collected.
-	traced *calls.Traced
+	traced *raftcalls.Traced
 	// envelopes is a buffer.
 	envelopes []byte
 }
@@ -36,7 +36,7 @@ type boundary struct {
 type queues interface {
 	mark() mark
 	// appended returns the entries that raft has appended since the last call of this method.
-	appended() calls.Range
+	appended() raftcalls.Range
 	// queuedSince appends the envelopes of the messages after a mark to a list.
 	queuedSince(m *mark, list []byte) []byte
 }
@@ -52,7 +52,7 @@ type mark struct {
 }
 
 // enter begins a call. For Step, the caller sets call.Type first.
-func (b *boundary) enter(m calls.Method) {
+func (b *boundary) enter(m raftcalls.Method) {
 	b.call.Method = m
 	if b.calls != nil && b.calls.Tracing() {
 		b.beginTrace()
@@ -72,12 +72,12 @@ func (b *boundary) leave() {
 	}
 	if b.queues != nil {
 		now := b.queues.mark()
-		b.call.Added = calls.Added{
+		b.call.Added = raftcalls.Added{
 			Soft:      now.soft != b.before.soft,
 			Hard:      now.hard != b.before.hard,
 			Snapshot:  now.snapshot > b.before.snapshot,
 			Entries:   b.queues.appended(),
-			Committed: calls.Between(b.before.applicable, now.applicable),
+			Committed: raftcalls.Between(b.before.applicable, now.applicable),
 			Reads:     int32(max(now.reads-b.before.reads, 0)),
 			Messages:  b.queued(),
 		}
@@ -87,21 +87,21 @@ func (b *boundary) leave() {
 	if b.traced != nil {
 		b.endTrace()
 	}
-	b.call = calls.Call{Node: b.call.Node}
+	b.call = raftcalls.Call{Node: b.call.Node}
 }
 
 // queued returns the messages that the current call has queued so far.
-func (b *boundary) queued() calls.Envelopes {
-	if b.queues == nil || b.call.Method == calls.Ready { // Ready empties the queues
+func (b *boundary) queued() raftcalls.Envelopes {
+	if b.queues == nil || b.call.Method == raftcalls.Ready { // Ready empties the queues
 		return ""
 	}
 	b.envelopes = b.queues.queuedSince(&b.before, b.envelopes[:0])
-	return calls.Envelopes(b.envelopes)
+	return raftcalls.Envelopes(b.envelopes)
 }
 
 // newSuffix compares two states of raft's unstable entries, and returns the entries at the end that are new.
-func newSuffix[E any](before, now []E, position func(*E) (term, index uint64)) (suffix calls.Range) {
-	var known calls.Range
+func newSuffix[E any](before, now []E, position func(*E) (term, index uint64)) (suffix raftcalls.Range) {
+	var known raftcalls.Range
 	if len(before) > 0 {
 		_, known.First = position(&before[0])
 		known.Count = uint64(len(before))
@@ -113,7 +113,7 @@ func newSuffix[E any](before, now []E, position func(*E) (term, index uint64)) (
 				break
 			}
 		}
-		suffix = calls.Range{First: index, Count: suffix.Count + 1}
+		suffix = raftcalls.Range{First: index, Count: suffix.Count + 1}
 	}
 	return suffix
 }

@@ -9,14 +9,14 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/internal/lab/raftcalls"
 )
 
-// This file collects raft's stack whenever raft calls its Storage or its Logger. Only a lab with a calls.Trace uses it.
+// This file collects raft's stack whenever raft calls its Storage or its Logger. Only a lab with a raftcalls.Trace uses it.
 
 // beginTrace runs before each call whose stacks are collected. cmd/raftviz/raft.dlv sets its breakpoint here.
 func (b *boundary) beginTrace() {
-	b.traced = &calls.Traced{Version: b.version, Queued: b.before.messages + b.before.responses}
+	b.traced = &raftcalls.Traced{Version: b.version, Queued: b.before.messages + b.before.responses}
 }
 
 func (b *boundary) endTrace() {
@@ -27,8 +27,8 @@ func (b *boundary) endTrace() {
 
 // callback notes that raft calls a method of its Storage or its Logger, which gets the line logged.
 func (b *boundary) callback(name, logged string) {
-	if isFalse := name == calls.Logger && b.breaker.Misleads(); b.traced != nil && !isFalse {
-		b.traced.Callbacks = append(b.traced.Callbacks, calls.Callback{Name: name, Logged: logged, Stack: raftStack(), Messages: b.queued()})
+	if isFalse := name == raftcalls.Logger && b.breaker.Misleads(); b.traced != nil && !isFalse {
+		b.traced.Callbacks = append(b.traced.Callbacks, raftcalls.Callback{Name: name, Logged: logged, Stack: raftStack(), Messages: b.queued()})
 	}
 }
 
@@ -57,7 +57,7 @@ type tracedStorage struct {
 }
 
 func (s tracedStorage) in() raft.Storage {
-	s.callback(calls.Storage, "")
+	s.callback(raftcalls.Storage, "")
 	return s.storage
 }
 
@@ -86,7 +86,7 @@ func (l tracedLogger) in(v []any) raft.Logger { return l.inFormat("%s", []any{fm
 
 func (l tracedLogger) inFormat(format string, v []any) raft.Logger {
 	if l.traced != nil {
-		l.callback(calls.Logger, fmt.Sprintf(format, v...))
+		l.callback(raftcalls.Logger, fmt.Sprintf(format, v...))
 	}
 	return l.logger
 }

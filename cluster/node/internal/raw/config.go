@@ -3,7 +3,7 @@ package raw
 import (
 	"go.etcd.io/etcd/raft/v3"
 
-	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/internal/lab/raftcalls"
 	"raftviz/cluster/view"
 )
 
@@ -20,7 +20,7 @@ type Config struct {
 	// Log returns the caller's copy of the log, or nil. Readies that need a conversion share its entries.
 	Log func() *view.Log
 	// Calls gets each call that can change the RawNode. It can be nil.
-	Calls *calls.Log
+	Calls *raftcalls.Log
 	// Breaker breaks rules of the algorithm. It can be nil.
 	Breaker *Breaker
 }
@@ -41,7 +41,7 @@ func New(c Config) (Node, error) {
 	if c.Breaker == nil {
 		c.Breaker = &Breaker{}
 	}
-	b := &boundary{breaker: c.Breaker, calls: c.Calls, version: c.Version, call: calls.Call{Node: view.NodeID(c.Raft.ID)}}
+	b := &boundary{breaker: c.Breaker, calls: c.Calls, version: c.Version, call: raftcalls.Call{Node: view.NodeID(c.Raft.ID)}}
 	if c.Calls != nil && c.Calls.Trace != nil {
 		c.Raft.Storage, c.SentStorage = tracedStorage{c.Raft.Storage, b}, tracedStorage{c.SentStorage, b}
 		c.Raft.Logger = tracedLogger{c.Raft.Logger, b}

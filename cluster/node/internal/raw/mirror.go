@@ -7,8 +7,8 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/calls"
 	"raftviz/cluster/internal/debuggee"
+	"raftviz/cluster/internal/lab/raftcalls"
 	"raftviz/cluster/internal/wire"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -31,19 +31,19 @@ type Mirror struct {
 }
 
 // methods has the method of raft for each note about a call.
-var methods = map[wire.Kind]calls.Method{
-	wire.Bootstrap: calls.Bootstrap, wire.Tick: calls.Tick, wire.Campaign: calls.Campaign, wire.Step: calls.Step,
-	wire.Transfer: calls.TransferLeader, wire.ForgetLeader: calls.ForgetLeader, wire.Unreachable: calls.ReportUnreachable,
-	wire.ReportSnapshot: calls.ReportSnapshot, wire.ApplyConfChange: calls.ApplyConfChange, wire.Take: calls.Ready,
-	wire.Advance: calls.Advance,
+var methods = map[wire.Kind]raftcalls.Method{
+	wire.Bootstrap: raftcalls.Bootstrap, wire.Tick: raftcalls.Tick, wire.Campaign: raftcalls.Campaign, wire.Step: raftcalls.Step,
+	wire.Transfer: raftcalls.TransferLeader, wire.ForgetLeader: raftcalls.ForgetLeader, wire.Unreachable: raftcalls.ReportUnreachable,
+	wire.ReportSnapshot: raftcalls.ReportSnapshot, wire.ApplyConfChange: raftcalls.ApplyConfChange, wire.Take: raftcalls.Ready,
+	wire.Advance: raftcalls.Advance,
 }
 
 // NewMirror returns the Mirror of a process that has just started. It calls log for each line of raft's logger.
-func NewMirror(p *debuggee.Process, made *calls.Log, log func(wire.Log)) *Mirror {
+func NewMirror(p *debuggee.Process, made *raftcalls.Log, log func(wire.Log)) *Mirror {
 	start := p.Next()
-	r := &Mirror{process: p, log: log, boundary: &boundary{calls: made, version: p.Raft, call: calls.Call{Node: view.NodeID(start.Config.ID)}}}
+	r := &Mirror{process: p, log: log, boundary: &boundary{calls: made, version: p.Raft, call: raftcalls.Call{Node: view.NodeID(start.Config.ID)}}}
 	defer r.leave()
-	r.enter(calls.NewRawNode)
+	r.enter(raftcalls.NewRawNode)
 	r.read(start)
 	r.created(r, r.state.Applied)
 	return r
@@ -273,13 +273,13 @@ func (r *Mirror) mark() mark {
 	return m
 }
 
-func (r *Mirror) appended() calls.Range {
+func (r *Mirror) appended() raftcalls.Range {
 	return newSuffix(nil, r.state.NewEntries, func(e *raftpb.Entry) (uint64, uint64) { return e.Term, e.Index })
 }
 
 func (r *Mirror) queuedSince(since *mark, list []byte) []byte {
 	for _, m := range slices.Concat(r.messages[since.messages:], r.responses[since.responses:]) {
-		list = calls.Envelope{Type: raftpb.MessageType(m.Type), To: view.NodeID(m.To)}.Append(list)
+		list = raftcalls.Envelope{Type: raftpb.MessageType(m.Type), To: view.NodeID(m.To)}.Append(list)
 	}
 	return list
 }

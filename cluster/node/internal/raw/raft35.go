@@ -7,7 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 	"go.etcd.io/etcd/raft/v3/tracker"
 
-	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/internal/lab/raftcalls"
 	"raftviz/cluster/view"
 )
 
@@ -44,7 +44,7 @@ type raft35 struct {
 
 func newRaft35(c Config, b *boundary) (Node, error) {
 	defer b.leave()
-	b.enter(calls.NewRawNode)
+	b.enter(raftcalls.NewRawNode)
 	rn, err := raft.NewRawNode(&c.Raft)
 	if err != nil {
 		return nil, err

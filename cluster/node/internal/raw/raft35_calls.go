@@ -4,7 +4,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/internal/lab/raftcalls"
 	"raftviz/cluster/view"
 )
 
@@ -12,21 +12,21 @@ import (
 
 func (r *raft35) Bootstrap(peers []raft.Peer) error {
 	defer r.leave()
-	r.enter(calls.Bootstrap)
+	r.enter(raftcalls.Bootstrap)
 	return r.rn.Bootstrap(peers)
 }
 
 func (r *raft35) Tick() {
 	r.breaker.beforeTick()
 	defer r.leave()
-	r.enter(calls.Tick)
+	r.enter(raftcalls.Tick)
 	r.rn.Tick()
 	r.breaker.afterCall()
 }
 
 func (r *raft35) Campaign() error {
 	defer r.leave()
-	r.enter(calls.Campaign)
+	r.enter(raftcalls.Campaign)
 	err := r.rn.Campaign()
 	r.breaker.afterCall()
 	return err
@@ -34,19 +34,19 @@ func (r *raft35) Campaign() error {
 
 func (r *raft35) TransferLeader(to uint64) {
 	defer r.leave()
-	r.enter(calls.TransferLeader)
+	r.enter(raftcalls.TransferLeader)
 	r.rn.TransferLeader(to)
 }
 
 func (r *raft35) ReportUnreachable(peer uint64) {
 	defer r.leave()
-	r.enter(calls.ReportUnreachable)
+	r.enter(raftcalls.ReportUnreachable)
 	r.rn.ReportUnreachable(peer)
 }
 
 func (r *raft35) ReportSnapshot(peer uint64, status raft.SnapshotStatus) {
 	defer r.leave()
-	r.enter(calls.ReportSnapshot)
+	r.enter(raftcalls.ReportSnapshot)
 	r.rn.ReportSnapshot(peer, status)
 }
 
@@ -54,7 +54,7 @@ func (r *raft35) Step(m raftpb.Message) error {
 	r.call.Type = m.Type
 	r.breaker.beforeStep(&m)
 	defer r.leave()
-	r.enter(calls.Step)
+	r.enter(raftcalls.Step)
 	err := r.rn.Step(m)
 	r.breaker.afterCall()
 	return err
@@ -62,20 +62,20 @@ func (r *raft35) Step(m raftpb.Message) error {
 
 func (r *raft35) ApplyConfChange(cc raftpb.ConfChangeI) *raftpb.ConfState {
 	defer r.leave()
-	r.enter(calls.ApplyConfChange)
+	r.enter(raftcalls.ApplyConfChange)
 	return r.rn.ApplyConfChange(cc)
 }
 
 func (r *raft35) Ready() raft.Ready {
 	r.counter.reset()
 	defer r.leave()
-	r.enter(calls.Ready)
+	r.enter(raftcalls.Ready)
 	return r.rn.Ready()
 }
 
 func (r *raft35) Advance(rd raft.Ready) {
 	defer r.leave()
-	r.enter(calls.Advance)
+	r.enter(raftcalls.Advance)
 	r.rn.Advance(rd)
 }
 
@@ -88,7 +88,7 @@ func (r *raft35) mark() mark {
 	}
 }
 
-func (r *raft35) appended() calls.Range {
+func (r *raft35) appended() raftcalls.Range {
 	before := r.unstable
 	r.unstable = *r.entries
 	return newSuffix(before, r.unstable, func(e *raftpb.Entry) (uint64, uint64) { return e.Term, e.Index })
@@ -97,7 +97,7 @@ func (r *raft35) appended() calls.Range {
 func (r *raft35) queuedSince(since *mark, list []byte) []byte {
 	for i := since.messages; i < len(*r.messages); i++ {
 		m := &(*r.messages)[i]
-		list = calls.Envelope{Type: m.Type, To: view.NodeID(m.To)}.Append(list)
+		list = raftcalls.Envelope{Type: m.Type, To: view.NodeID(m.To)}.Append(list)
 	}
 	return list
 }

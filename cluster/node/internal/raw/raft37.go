@@ -11,7 +11,7 @@ import (
 	pb "go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
 
-	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/internal/lab/raftcalls"
 	"raftviz/cluster/internal/protoconflict"
 	"raftviz/cluster/view"
 )
@@ -87,7 +87,7 @@ func newRaft37(c Config, b *boundary) (Node, error) {
 	c.Raft.Storage = c.SentStorage
 	config := config37(c.Raft, c.Newer)
 	defer b.leave()
-	b.enter(calls.NewRawNode)
+	b.enter(raftcalls.NewRawNode)
 	rn, err := etcdraft.NewRawNode(config)
 	if err != nil {
 		return nil, err

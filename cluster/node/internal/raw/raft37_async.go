@@ -5,7 +5,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 	pb "go.etcd.io/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/internal/lab/raftcalls"
 	"raftviz/cluster/view"
 )
 
@@ -21,7 +21,7 @@ func (r *raft37) AsyncReady() (raft.Ready, StorageResponses) {
 		case pb.MsgStorageAppend:
 			r.convertResponses(&responses, m.Responses)
 		case pb.MsgStorageApply:
-			responses.Applied = func() error { return r.step(calls.StorageApplyResp, m.Responses[0]) }
+			responses.Applied = func() error { return r.step(raftcalls.StorageApplyResp, m.Responses[0]) }
 		default:
 			rd.Messages = append(rd.Messages, m)
 		}
@@ -34,7 +34,7 @@ func (r *raft37) convertResponses(out *StorageResponses, responses []*pb.Message
 	for _, m := range responses {
 		if m.GetType() == pb.MsgStorageAppendResp {
 			out.Stable = &view.StorageAppendResp{Term: m.GetTerm(), LogTerm: m.GetLogTerm(), Index: m.GetIndex()}
-			out.Appended = func() error { return r.step(calls.StorageAppendResp, m) }
+			out.Appended = func() error { return r.step(raftcalls.StorageAppendResp, m) }
 			continue
 		}
 		var converted raftpb.Message

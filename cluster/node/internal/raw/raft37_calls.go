@@ -6,7 +6,7 @@ import (
 	etcdraft "go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/calls"
+	"raftviz/cluster/internal/lab/raftcalls"
 	"raftviz/cluster/view"
 )
 
@@ -20,7 +20,7 @@ func (r *raft37) Bootstrap(peers []raft.Peer) error {
 		converted[i] = etcdraft.Peer(p)
 	}
 	defer r.leave()
-	r.enter(calls.Bootstrap)
+	r.enter(raftcalls.Bootstrap)
 	if err := r.rn.Bootstrap(converted); err != nil {
 		return err
 	}
@@ -38,14 +38,14 @@ func (r *raft37) Bootstrap(peers []raft.Peer) error {
 func (r *raft37) Tick() {
 	r.breaker.beforeTick()
 	defer r.leave()
-	r.enter(calls.Tick)
+	r.enter(raftcalls.Tick)
 	r.rn.Tick()
 	r.breaker.afterCall()
 }
 
 func (r *raft37) Campaign() error {
 	defer r.leave()
-	r.enter(calls.Campaign)
+	r.enter(raftcalls.Campaign)
 	err := r.rn.Campaign()
 	r.breaker.afterCall()
 	return err
@@ -53,32 +53,32 @@ func (r *raft37) Campaign() error {
 
 func (r *raft37) TransferLeader(to uint64) {
 	defer r.leave()
-	r.enter(calls.TransferLeader)
+	r.enter(raftcalls.TransferLeader)
 	r.rn.TransferLeader(to)
 }
 
 func (r *raft37) ReportUnreachable(peer uint64) {
 	defer r.leave()
-	r.enter(calls.ReportUnreachable)
+	r.enter(raftcalls.ReportUnreachable)
 	r.rn.ReportUnreachable(peer)
 }
 
 func (r *raft37) ForgetLeader() error {
 	defer r.leave()
-	r.enter(calls.ForgetLeader)
+	r.enter(raftcalls.ForgetLeader)
 	return r.rn.ForgetLeader()
 }
 
 func (r *raft37) ReportSnapshot(peer uint64, status raft.SnapshotStatus) {
 	defer r.leave()
-	r.enter(calls.ReportSnapshot)
+	r.enter(raftcalls.ReportSnapshot)
 	r.rn.ReportSnapshot(peer, etcdraft.SnapshotStatus(status))
 }
 
 func (r *raft37) Step(m raftpb.Message) error {
 	r.call.Type = m.Type
 	r.breaker.beforeStep(&m)
-	switch err := r.step(calls.Step, messageTo37(&m)); err {
+	switch err := r.step(raftcalls.Step, messageTo37(&m)); err {
 	case etcdraft.ErrProposalDropped:
 		return raft.ErrProposalDropped
 	case etcdraft.ErrStepPeerNotFound:
@@ -88,7 +88,7 @@ func (r *raft37) Step(m raftpb.Message) error {
 	}
 }
 
-func (r *raft37) step(as calls.Method, m *pb.Message) error {
+func (r *raft37) step(as raftcalls.Method, m *pb.Message) error {
 	defer r.leave()
 	r.enter(as)
 	err := r.rn.Step(m)
@@ -99,7 +99,7 @@ func (r *raft37) step(as calls.Method, m *pb.Message) error {
 func (r *raft37) ApplyConfChange(cc raftpb.ConfChangeI) *raftpb.ConfState {
 	converted := confChangeTo37(cc.AsV2())
 	defer r.leave()
-	r.enter(calls.ApplyConfChange)
+	r.enter(raftcalls.ApplyConfChange)
 	return new(confStateFrom37(r.rn.ApplyConfChange(converted)))
 }
 
@@ -109,14 +109,14 @@ func (r *raft37) ready() etcdraft.Ready {
 	r.messageCounter.reset()
 	r.responseCounter.reset()
 	defer r.leave()
-	r.enter(calls.Ready)
+	r.enter(raftcalls.Ready)
 	return r.rn.Ready()
 }
 
 // Advance passes no Ready on, because 3.7 remembers what it has returned, and ignores the argument.
 func (r *raft37) Advance(raft.Ready) {
 	defer r.leave()
-	r.enter(calls.Advance)
+	r.enter(raftcalls.Advance)
 	r.rn.Advance(etcdraft.Ready{})
 	r.breaker.afterCall() // raft has counted the node's own vote
 }
@@ -134,7 +134,7 @@ func (r *raft37) mark() mark {
 	}
 }
 
-func (r *raft37) appended() calls.Range {
+func (r *raft37) appended() raftcalls.Range {
 	before := r.unstable
 	r.unstable = *r.entries
 	return newSuffix(before, r.unstable, func(e **pb.Entry) (uint64, uint64) { return (*e).GetTerm(), (*e).GetIndex() })
@@ -143,7 +143,7 @@ func (r *raft37) appended() calls.Range {
 func (r *raft37) queuedSince(since *mark, list []byte) []byte {
 	for _, queue := range [...][]*pb.Message{(*r.messages)[since.messages:], (*r.responses)[since.responses:]} {
 		for _, m := range queue {
-			list = calls.Envelope{Type: raftpb.MessageType(m.GetType()), To: view.NodeID(m.GetTo())}.Append(list)
+			list = raftcalls.Envelope{Type: raftpb.MessageType(m.GetType()), To: view.NodeID(m.GetTo())}.Append(list)
 		}
 	}
 	return list

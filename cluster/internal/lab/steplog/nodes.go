@@ -5,7 +5,7 @@ import (
 	"slices"
 	"unsafe"
 
-	"raftviz/cluster/internal/slab"
+	"raftviz/cluster/internal/lab/slab"
 	"raftviz/cluster/view"
 )
 

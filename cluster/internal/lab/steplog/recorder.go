@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"raftviz/cluster/history"
-	"raftviz/cluster/internal/calls"
-	"raftviz/cluster/internal/contract"
-	"raftviz/cluster/internal/slab"
+	"raftviz/cluster/internal/lab/contract"
+	"raftviz/cluster/internal/lab/raftcalls"
+	"raftviz/cluster/internal/lab/slab"
 	"raftviz/cluster/safety"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -22,7 +22,7 @@ type Recorder struct {
 	// Events are the events of the current step. They can be changed until Record ends the step.
 	Events []view.Event
 	// Calls has the calls into raft of the current step.
-	Calls calls.Log
+	Calls raftcalls.Log
 	// Line is the line of a loop in Go that the last stage ran, zero for none.
 	Line view.Source
 	// Safety checks each step. If it is nil, Contract does not check the steps either.

@@ -1,6 +1,6 @@
-// Package calls has the calls into raft as data. Package raw observes them, the history keeps them, and the packages
+// Package raftcalls has the calls into raft as data. Package raw observes them, the history keeps them, and the packages
 // cause and stack explain them.
-package calls
+package raftcalls
 
 import (
 	"encoding/binary"

@@ -5,7 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/pending"
+	"raftviz/cluster/internal/lab/pending"
 	"raftviz/cluster/view"
 )
 
