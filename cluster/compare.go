@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"raftviz/cluster/internal/agreement"
+	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/internal/lab/steplog"
-	"raftviz/cluster/internal/pin"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -3,7 +3,7 @@ package cluster
 import (
 	"slices"
 
-	"raftviz/cluster/internal/pin"
+	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/internal/wire"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"

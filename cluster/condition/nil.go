@@ -6,7 +6,7 @@ import (
 
 	"github.com/expr-lang/expr/ast"
 
-	"raftviz/cluster/internal/syntax"
+	"raftviz/cluster/internal/input/condsyntax"
 	"raftviz/cluster/say"
 )
 
@@ -53,6 +53,6 @@ func nameOf(value ast.Node) string {
 			return callee.Value + "(N)"
 		}
 	}
-	_, field := syntax.Field(value)
+	_, field := condsyntax.Field(value)
 	return cutToken(field)
 }

@@ -11,7 +11,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/disk"
-	"raftviz/cluster/internal/userfile"
+	"raftviz/cluster/internal/input/userfile"
 	"raftviz/cluster/program"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"

@@ -6,7 +6,7 @@ import (
 	"net/url"
 	"strings"
 
-	"raftviz/cluster/internal/keyuri"
+	"raftviz/cluster/internal/input/keyuri"
 )
 
 // Reserved reports whether a path, with or without a query, belongs to raftviz itself. Clients

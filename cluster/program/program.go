@@ -11,7 +11,7 @@ import (
 	"runtime"
 	"sync"
 
-	"raftviz/cluster/internal/userfile"
+	"raftviz/cluster/internal/input/userfile"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -1,7 +1,7 @@
 package program
 
 import (
-	"raftviz/cluster/internal/pin"
+	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/program/internal/vclock"
 	"raftviz/cluster/view"
 )

@@ -3,7 +3,7 @@ package script
 import (
 	"io"
 
-	"raftviz/cluster/internal/userfile"
+	"raftviz/cluster/internal/input/userfile"
 )
 
 // This file keeps the names of release d5b0543 working.

@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/userfile"
+	"raftviz/cluster/internal/input/userfile"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -9,7 +9,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/explore"
 	"raftviz/cluster/internal/explain/harmstory"
-	"raftviz/cluster/internal/pin"
+	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -6,7 +6,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/disk"
-	"raftviz/cluster/internal/userfile"
+	"raftviz/cluster/internal/input/userfile"
 	"raftviz/cluster/say"
 )
 

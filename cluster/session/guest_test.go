@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/userfile"
+	"raftviz/cluster/internal/input/userfile"
 	"raftviz/cluster/say"
 )
 

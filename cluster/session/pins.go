@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/pin"
+	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/script"
 	"raftviz/cluster/why"
 )

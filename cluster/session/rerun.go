@@ -9,7 +9,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/history"
-	"raftviz/cluster/internal/pin"
+	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

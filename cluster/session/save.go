@@ -10,7 +10,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/userfile"
+	"raftviz/cluster/internal/input/userfile"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 )

@@ -11,7 +11,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/userfile"
+	"raftviz/cluster/internal/input/userfile"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

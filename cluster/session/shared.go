@@ -1,7 +1,7 @@
 package session
 
 import (
-	"raftviz/cluster/internal/userfile"
+	"raftviz/cluster/internal/input/userfile"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 )

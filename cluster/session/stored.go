@@ -7,8 +7,8 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/internal/pin"
-	"raftviz/cluster/internal/userfile"
+	"raftviz/cluster/internal/input/pin"
+	"raftviz/cluster/internal/input/userfile"
 	"raftviz/cluster/program"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"

@@ -5,7 +5,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
-	"raftviz/cluster/internal/spelling"
+	"raftviz/cluster/internal/input/condspelling"
 	"raftviz/cluster/say"
 )
 
@@ -47,5 +47,5 @@ func warningOfCondition(c *condition.Condition) *say.Text {
 	if c == nil {
 		return nil
 	}
-	return cmp.Or(c.Warning(), spelling.Doubt(c.String()))
+	return cmp.Or(c.Warning(), condspelling.Doubt(c.String()))
 }

@@ -13,8 +13,8 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 
 	"raftviz/cluster/disk"
+	"raftviz/cluster/internal/input/userfile"
 	"raftviz/cluster/internal/repair"
-	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"

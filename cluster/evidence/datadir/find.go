@@ -13,7 +13,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftviz/cluster/internal/userfile"
+	"raftviz/cluster/internal/input/userfile"
 	"raftviz/cluster/say"
 )
 

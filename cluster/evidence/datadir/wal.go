@@ -20,7 +20,7 @@ import (
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/evidence"
-	"raftviz/cluster/internal/userfile"
+	"raftviz/cluster/internal/input/userfile"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

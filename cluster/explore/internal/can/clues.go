@@ -10,7 +10,7 @@ import (
 	"github.com/expr-lang/expr/parser"
 
 	"raftviz/cluster/condition"
-	"raftviz/cluster/internal/syntax"
+	"raftviz/cluster/internal/input/condsyntax"
 	"raftviz/cluster/view"
 )
 
@@ -92,8 +92,8 @@ func (c *clues) relate(subject, literal ast.Node) {
 	case *ast.IntegerNode:
 		c.addNode(subject, l.Value)
 	case *ast.StringNode:
-		owner, field := syntax.Field(subject)
-		_, outerField := syntax.Field(owner)
+		owner, field := condsyntax.Field(subject)
+		_, outerField := condsyntax.Field(owner)
 		switch {
 		case outerField == "kv":
 			c.addWrite(write{field, l.Value})

@@ -5,7 +5,7 @@ import (
 
 	"github.com/expr-lang/expr/ast"
 
-	"raftviz/cluster/internal/syntax"
+	"raftviz/cluster/internal/input/condsyntax"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -46,8 +46,8 @@ func value(n ast.Node) say.Sayer {
 			return fill(say.New("%s times %s", value(n.Left), value(n.Right)))
 		}
 	}
-	store, key := syntax.ChainedField(n)
-	if owner, field := syntax.ChainedField(store); field == "kv" && key != "" {
+	store, key := condsyntax.ChainedField(n)
+	if owner, field := condsyntax.ChainedField(store); field == "kv" && key != "" {
 		return fill(say.New("the value of %s on %s", key, nodeOf(owner)))
 	}
 	return fieldIn(fields, n)
@@ -62,7 +62,7 @@ func count(n *ast.BuiltinNode) say.Sayer {
 	if n.Name != "len" || len(n.Arguments) != 1 {
 		return nil
 	}
-	switch owner, field := syntax.ChainedField(n.Arguments[0]); {
+	switch owner, field := condsyntax.ChainedField(n.Arguments[0]); {
 	case field == "kv":
 		return fill(say.New("the number of keys on %s", nodeOf(owner)))
 	case name(n.Arguments[0]) == "messages":
@@ -107,7 +107,7 @@ func nodes(n ast.Node) say.Sayer {
 
 // fieldIn returns the words for a field that is in a table, with its owner.
 func fieldIn(table map[string]say.Sayer, n ast.Node) say.Sayer {
-	owner, field := syntax.ChainedField(n)
+	owner, field := condsyntax.ChainedField(n)
 	if isElement(owner) {
 		return table[field]
 	}
@@ -120,7 +120,7 @@ func ownerOf(n ast.Node) say.Sayer {
 		return fill(say.New("entry %s on %s", value(args[1]), node(args[0])))
 	}
 	if peer, ok := n.(*ast.MemberNode); ok {
-		if leader, field := syntax.ChainedField(peer.Node); field == "progress" {
+		if leader, field := condsyntax.ChainedField(peer.Node); field == "progress" {
 			return fill(say.New("%s in the progress of %s", node(peer.Property), nodeOf(leader)))
 		}
 	}

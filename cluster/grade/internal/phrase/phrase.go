@@ -8,7 +8,7 @@ import (
 	"github.com/expr-lang/expr/ast"
 	"github.com/expr-lang/expr/parser"
 
-	"raftviz/cluster/internal/syntax"
+	"raftviz/cluster/internal/input/condsyntax"
 	"raftviz/cluster/say"
 )
 
@@ -98,7 +98,7 @@ func flag(n ast.Node, isTrue bool) say.Sayer {
 	if name(n) == "available" {
 		return either(isTrue, say.New("a leader can commit new entries"), say.New("no leader can commit new entries"))
 	}
-	switch owner, field := syntax.ChainedField(n); {
+	switch owner, field := condsyntax.ChainedField(n); {
 	case field == "up":
 		return either(isTrue, say.New("%s is up", nodeOf(owner)), say.New("%s is not up", nodeOf(owner)))
 	case field == "learner":

@@ -9,7 +9,7 @@ import (
 	"runtime"
 	"strings"
 
-	"raftviz/cluster/internal/userfile"
+	"raftviz/cluster/internal/input/userfile"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/cluster/internal/userfile"
+	"raftviz/cluster/internal/input/userfile"
 )
 
 func TestModulesHaveTheLinkedVersions(t *testing.T) {

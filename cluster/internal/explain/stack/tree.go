@@ -11,8 +11,8 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/input/userfile"
 	"raftviz/cluster/internal/lab/raftcalls"
-	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/say"
 )
 

@@ -13,8 +13,8 @@ import (
 	"github.com/cockroachdb/datadriven"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/input/userfile"
 	"raftviz/cluster/internal/lab/raftcalls"
-	"raftviz/cluster/internal/userfile"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

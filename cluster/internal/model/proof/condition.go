@@ -5,7 +5,7 @@ import (
 
 	"github.com/expr-lang/expr/ast"
 
-	"raftviz/cluster/internal/syntax"
+	"raftviz/cluster/internal/input/condsyntax"
 	"raftviz/cluster/view"
 )
 
@@ -72,7 +72,7 @@ func (s *states) valuesOf(n ast.Node) values {
 	case *ast.IdentifierNode:
 		return s.name(n.Value)
 	case *ast.MemberNode:
-		return s.field(syntax.Field(n))
+		return s.field(condsyntax.Field(n))
 	case *ast.BinaryNode:
 		return s.binary(n)
 	case *ast.BuiltinNode:

@@ -1,5 +1,5 @@
-// Package syntax reads parts of a condition's syntax tree, for the packages that look at a condition without running it.
-package syntax
+// Package condsyntax reads parts of a condition's syntax tree, for the packages that look at a condition without running it.
+package condsyntax
 
 import "github.com/expr-lang/expr/ast"
 

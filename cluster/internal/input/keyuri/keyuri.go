@@ -8,7 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"raftviz/cluster/internal/pin"
+	"raftviz/cluster/internal/input/pin"
 )
 
 // These query parameters are not in raftexample's API. They are not part of the key.

@@ -1,6 +1,6 @@
-// Package spelling finds comparisons in a condition that never hold, because a role, a type or a property is misspelt. Released scripts
+// Package condspelling finds comparisons in a condition that never hold, because a role, a type or a property is misspelt. Released scripts
 // can have such conditions, so they are no errors.
-package spelling
+package condspelling
 
 import (
 	"maps"
@@ -11,7 +11,7 @@ import (
 	"github.com/expr-lang/expr/parser"
 	"go.etcd.io/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/syntax"
+	"raftviz/cluster/internal/input/condsyntax"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -59,8 +59,8 @@ func (f *finder) Visit(n *ast.Node) {
 
 // compare sets the doubt if a is a field, and b is a text that it never has. Each field can be empty.
 func (f *finder) compare(a, b ast.Node) {
-	owner, field := syntax.ChainedField(a)
-	if _, name := syntax.ChainedField(owner); name == "kv" { // the field is a user's key
+	owner, field := condsyntax.ChainedField(a)
+	if _, name := condsyntax.ChainedField(owner); name == "kv" { // the field is a user's key
 		return
 	}
 	f.check(field, values[field], b)
