@@ -3,7 +3,7 @@ package cluster
 import (
 	"slices"
 
-	"raftviz/cluster/internal/agreement"
+	"raftviz/cluster/internal/debuggee/agreement"
 	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/internal/lab/steplog"
 	"raftviz/cluster/say"

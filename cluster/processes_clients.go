@@ -2,8 +2,8 @@ package cluster
 
 import (
 	"raftviz/cluster/internal/debuggee"
+	"raftviz/cluster/internal/debuggee/wire"
 	"raftviz/cluster/internal/lab/steplog"
-	"raftviz/cluster/internal/wire"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

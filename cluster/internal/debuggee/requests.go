@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/internal/debuggee/wire"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

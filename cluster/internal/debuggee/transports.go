@@ -3,7 +3,7 @@ package debuggee
 import (
 	"slices"
 
-	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/internal/debuggee/wire"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/internal/debuggee/wire"
 	"raftviz/cluster/view"
 )
 
@@ -117,7 +117,7 @@ func (l *libraries) adapted(source string) string {
 	paths := strings.NewReplacer(
 		raftPath, l.raft.ImportPath, walPath, l.wal.ImportPath,
 		"package agent", "package "+agentHome, `"raftviz/cluster/debug/internal/build/agent"`, l.importOf("agent", agentHome),
-		"package wire", "package "+wireHome, `"raftviz/cluster/internal/wire"`, l.importOf("wire", wireHome))
+		"package wire", "package "+wireHome, `"raftviz/cluster/internal/debuggee/wire"`, l.importOf("wire", wireHome))
 	form := "$1"
 	if l.version == view.Raft37 {
 		form = "*$1"

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/internal/debuggee/wire"
 )
 
 // endCommand ends a command in a shell script, as the agent does.

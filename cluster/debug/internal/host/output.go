@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/internal/debuggee/wire"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

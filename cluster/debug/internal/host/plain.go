@@ -14,7 +14,7 @@ import (
 
 	"raftviz/cluster/debug/internal/procgroup"
 	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/internal/debuggee/wire"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/agreement"
+	"raftviz/cluster/internal/debuggee/agreement"
 	"raftviz/cluster/internal/explain/whycause"
 	"raftviz/cluster/internal/model/nodefacts"
 	"raftviz/cluster/say"

@@ -7,7 +7,7 @@ import (
 
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/internal/debuggee/wire"
 )
 
 // refusing returns a fake that answers some requests at once.

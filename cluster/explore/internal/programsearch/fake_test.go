@@ -13,8 +13,8 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/internal/debuggee"
+	"raftviz/cluster/internal/debuggee/wire"
 	"raftviz/cluster/internal/model/nodefacts"
-	"raftviz/cluster/internal/wire"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

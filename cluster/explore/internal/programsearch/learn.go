@@ -8,7 +8,7 @@ import (
 
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/internal/debuggee/wire"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/agreement"
 	"raftviz/cluster/internal/debuggee"
-	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/internal/debuggee/agreement"
+	"raftviz/cluster/internal/debuggee/wire"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/agreement"
+	"raftviz/cluster/internal/debuggee/agreement"
 	"raftviz/cluster/internal/explain/harmstory"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"

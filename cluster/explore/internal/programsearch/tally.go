@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"raftviz/cluster/explore/internal/engine"
-	"raftviz/cluster/internal/agreement"
 	"raftviz/cluster/internal/debuggee"
+	"raftviz/cluster/internal/debuggee/agreement"
 	"raftviz/cluster/internal/explain/harmstory"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"

@@ -8,7 +8,7 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 
 	"raftviz/cluster/debug/internal/build/agent"
-	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/internal/debuggee/wire"
 )
 
 func (n *raftvizNode) tracker() *tracker.ProgressTracker { return &n.rn.raft.trk }

@@ -5,7 +5,7 @@ package raft
 import (
 	"go.etcd.io/raft/v3/tracker"
 
-	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/internal/debuggee/wire"
 )
 
 func (n *raftvizNode) tracker() *tracker.ProgressTracker { return &n.rn.raft.prs }

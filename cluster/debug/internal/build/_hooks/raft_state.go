@@ -7,7 +7,7 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 
 	"raftviz/cluster/debug/internal/build/agent"
-	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/internal/debuggee/wire"
 )
 
 // raftvizReported is the part of raft's queues that raftviz has already.

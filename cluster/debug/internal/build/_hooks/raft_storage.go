@@ -6,7 +6,7 @@ import (
 	pb "go.etcd.io/raft/v3/raftpb"
 
 	"raftviz/cluster/debug/internal/build/agent"
-	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/internal/debuggee/wire"
 )
 
 // raftvizDescribe adds the content of the storage to the note of a start.

@@ -5,7 +5,7 @@ package raft
 import (
 	pb "go.etcd.io/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/internal/debuggee/wire"
 )
 
 func raftvizField(value uint64) uint64 { return value }

@@ -15,7 +15,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"raftviz/cluster/debug/internal/build/agent"
-	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/internal/debuggee/wire"
 )
 
 // raftvizPeer opens no connection, because raftviz carries the messages.

@@ -10,7 +10,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"raftviz/cluster/debug/internal/build/agent"
-	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/internal/debuggee/wire"
 )
 
 // A WAL reserves two segments on the disk, and each node of each branch has one.

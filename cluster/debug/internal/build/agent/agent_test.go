@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/internal/debuggee/wire"
 )
 
 // The agent keeps its state in variables, because a program has one node. So these tests do not run in parallel.

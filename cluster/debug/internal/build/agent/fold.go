@@ -5,7 +5,7 @@ package agent
 import (
 	"reflect"
 
-	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/internal/debuggee/wire"
 )
 
 // This file folds and unfolds runs of empty entries: see wire.MinFolded. It uses reflection, because the types of raftpb differ

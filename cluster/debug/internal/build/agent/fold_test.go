@@ -11,8 +11,8 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 	raftpb37 "go.etcd.io/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/debuggee/wire"
 	_ "raftviz/cluster/internal/protoconflict" // both versions of raft register the same names
-	"raftviz/cluster/internal/wire"
 )
 
 // anyEntries returns runs of empty entries between other entries, with changes of the term.

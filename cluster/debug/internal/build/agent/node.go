@@ -10,7 +10,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/internal/debuggee/wire"
 )
 
 // Node is the raft.Node that the hook in package raft gives the program.

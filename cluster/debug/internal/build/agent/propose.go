@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"raftviz/cluster/internal/wire"
+	"raftviz/cluster/internal/debuggee/wire"
 )
 
 // proposal is a call that waits until the node knows a leader.
