@@ -6,7 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/repair"
+	"raftviz/cluster/internal/etcd/repair"
 	"raftviz/cluster/node"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"raftviz/cluster/internal/repair"
+	"raftviz/cluster/internal/etcd/repair"
 )
 
 func TestEveryCommandDeclaresItsTraits(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/internal/repair"
+	"raftviz/cluster/internal/etcd/repair"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"

@@ -13,7 +13,7 @@ import (
 	pb "go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"
 
-	"raftviz/cluster/internal/protoconflict"
+	"raftviz/cluster/internal/etcd/protoconflict"
 	"raftviz/cluster/program/internal/interp"
 	"raftviz/cluster/view"
 )

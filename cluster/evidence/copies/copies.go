@@ -11,7 +11,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/datadir"
-	"raftviz/cluster/internal/repair"
+	"raftviz/cluster/internal/etcd/repair"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"

@@ -13,8 +13,8 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 
 	"raftviz/cluster/disk"
+	"raftviz/cluster/internal/etcd/repair"
 	"raftviz/cluster/internal/input/userfile"
-	"raftviz/cluster/internal/repair"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/kv"

@@ -11,7 +11,7 @@ import (
 
 	"go.etcd.io/bbolt"
 
-	"raftviz/cluster/internal/repair"
+	"raftviz/cluster/internal/etcd/repair"
 )
 
 // update changes a bucket in the database of a data directory.

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"raftviz/cluster/internal/repair"
+	"raftviz/cluster/internal/etcd/repair"
 )
 
 // This file tells the files of etcd that are broken from those that were not given.

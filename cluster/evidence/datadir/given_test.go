@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/evidence"
-	"raftviz/cluster/internal/repair"
+	"raftviz/cluster/internal/etcd/repair"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

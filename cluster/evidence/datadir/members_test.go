@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/evidence"
-	"raftviz/cluster/internal/repair"
+	"raftviz/cluster/internal/etcd/repair"
 	"raftviz/cluster/view"
 )
 

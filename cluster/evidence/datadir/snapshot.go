@@ -18,8 +18,8 @@ import (
 	"go.etcd.io/etcd/server/v3/etcdserver/api/snap/snappb"
 
 	"raftviz/cluster/disk"
+	"raftviz/cluster/internal/etcd/repair"
 	"raftviz/cluster/internal/input/userfile"
-	"raftviz/cluster/internal/repair"
 	"raftviz/cluster/node"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"

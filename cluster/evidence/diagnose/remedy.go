@@ -7,7 +7,7 @@ import (
 
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/internal/facts"
-	"raftviz/cluster/internal/repair"
+	"raftviz/cluster/internal/etcd/repair"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

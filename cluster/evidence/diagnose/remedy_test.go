@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/evidence/internal/logforms"
-	"raftviz/cluster/internal/repair"
+	"raftviz/cluster/internal/etcd/repair"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

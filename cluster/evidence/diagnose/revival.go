@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/evidence"
-	"raftviz/cluster/internal/repair"
+	"raftviz/cluster/internal/etcd/repair"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )

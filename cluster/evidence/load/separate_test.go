@@ -9,7 +9,7 @@ import (
 
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/datadir"
-	"raftviz/cluster/internal/repair"
+	"raftviz/cluster/internal/etcd/repair"
 	"raftviz/cluster/view"
 	"raftviz/kv"
 )

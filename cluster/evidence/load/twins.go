@@ -10,7 +10,7 @@ import (
 	"raftviz/cluster/evidence/datadir"
 	"raftviz/cluster/evidence/internal/facts"
 	"raftviz/cluster/evidence/logs"
-	"raftviz/cluster/internal/repair"
+	"raftviz/cluster/internal/etcd/repair"
 	"raftviz/cluster/view"
 )
 

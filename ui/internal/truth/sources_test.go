@@ -14,7 +14,7 @@ import (
 
 // exempt has the packages whose texts no speaker lists, by the reason. A final "/..." includes the packages below.
 var exempt = map[string][]string{
-	"real etcd is the judge: see docs/open-reference.md": {"cluster/evidence/...", "cluster/internal/repair", "ui/views/report"},
+	"real etcd is the judge: see docs/open-reference.md": {"cluster/evidence/...", "cluster/internal/etcd/repair", "ui/views/report"},
 	"generated loops and programs are the judge": {
 		"cluster/debug/...", "cluster/program/...", "cluster/internal/debuggee", "cluster/internal/debuggee/agreement", "cluster/explore/internal/programsearch",
 		"cluster/internal/explain/harmstory", "ui/internal/differences",

@@ -18,7 +18,7 @@ import (
 	"raftviz/cluster/evidence/copies"
 	"raftviz/cluster/evidence/datadir"
 	"raftviz/cluster/evidence/load"
-	"raftviz/cluster/internal/repair"
+	"raftviz/cluster/internal/etcd/repair"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/kv"

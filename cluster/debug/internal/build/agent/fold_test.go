@@ -12,7 +12,7 @@ import (
 	raftpb37 "go.etcd.io/raft/v3/raftpb"
 
 	"raftviz/cluster/internal/debuggee/wire"
-	_ "raftviz/cluster/internal/protoconflict" // both versions of raft register the same names
+	_ "raftviz/cluster/internal/etcd/protoconflict" // both versions of raft register the same names
 )
 
 // anyEntries returns runs of empty entries between other entries, with changes of the term.
