@@ -14,9 +14,9 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/ui/config"
-	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/lessons"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/cmdrunner"
 	"raftviz/ui/lang"
 	"raftviz/walkthrough"
 )
@@ -98,7 +98,7 @@ func Actions() []config.Action { return ActionsWith(nil) }
 func ActionsWith(keys map[string][]string) []config.Action { return screen.ActionsWith(keys) }
 
 // CrashDir returns the directory for the files that a crash leaves.
-func CrashDir() string { return engine.CrashDir }
+func CrashDir() string { return cmdrunner.CrashDir }
 
 // HistoryFile returns the file for the lines that are typed at the prompt, "" if the user has no directory for it.
 func HistoryFile() string { return screen.HistoryFile() }

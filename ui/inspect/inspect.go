@@ -13,7 +13,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/glossary"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/lang"
 	"raftviz/ui/views/ready"
 )
@@ -89,7 +89,7 @@ func Describe(f *frame.Frame, item frame.Item) *Description {
 		d = describe(f, item)
 	}
 	if d == nil {
-		d = &Description{Title: nameOf(item), sentences: []any{say.New("It does not exist at step %d. Press %s or %s to go back to an earlier step.", f.At, f.Key(act.Back.Name(), "←"), f.Key(act.Undo.Name(), "u"))}}
+		d = &Description{Title: nameOf(item), sentences: []any{say.New("It does not exist at step %d. Press %s or %s to go back to an earlier step.", f.At, f.Key(keyaction.Back.Name(), "←"), f.Key(keyaction.Undo.Name(), "u"))}}
 	} else {
 		d.causes = causesOf(f, item)
 	}

@@ -7,7 +7,7 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
 )
 
@@ -44,13 +44,13 @@ func lastKeys(f *frame.Frame, width int) []frame.Hint {
 	if isInTask := f.Lesson != nil && f.Lesson.Task.Allows != nil; !isInTask || fits(f.Keys, f.Last) {
 		return f.Last
 	}
-	if fewer := withoutKey(f.Last, act.Quit); fits(withoutKey(f.Keys, act.Restart), fewer) {
+	if fewer := withoutKey(f.Last, keyaction.Quit); fits(withoutKey(f.Keys, keyaction.Restart), fewer) {
 		return fewer
 	}
 	return f.Last
 }
 
-func withoutKey(hints []frame.Hint, action act.ID) []frame.Hint {
+func withoutKey(hints []frame.Hint, action keyaction.ID) []frame.Hint {
 	return slices.DeleteFunc(slices.Clone(hints), func(k frame.Hint) bool { return k.Action == action.Name() })
 }
 

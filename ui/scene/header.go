@@ -11,7 +11,7 @@ import (
 	"raftviz/cluster/why"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 )
@@ -332,7 +332,7 @@ func tabs(f *frame.Frame, c grid.Canvas, hasRing bool) {
 		if p == f.Page {
 			name.Style = paint.AccentStrong
 		}
-		end := paint.Write(c, x, 0, c.W(), paint.In(paint.Key, f.Key(act.View(p).Name(), strconv.Itoa(i+1))), paint.Plain(" "), name)
+		end := paint.Write(c, x, 0, c.W(), paint.In(paint.Key, f.Key(keyaction.View(p).Name(), strconv.Itoa(i+1))), paint.Plain(" "), name)
 		r := grid.Rect{X: x, W: end - x, H: 1}
 		if p == f.Page {
 			c.Sub(grid.Rect{X: x - 1, W: r.W + 2, H: 1}).Select()
@@ -341,7 +341,7 @@ func tabs(f *frame.Frame, c grid.Canvas, hasRing bool) {
 		x = end + gap
 	}
 	if zoomed && x+grid.Width(others) < c.W() {
-		x = paint.WriteRight(c, c.W()-1, 0, paint.In(paint.Key, f.Key(act.Zoom.Name(), "z")), paint.Label(" "+others))
+		x = paint.WriteRight(c, c.W()-1, 0, paint.In(paint.Key, f.Key(keyaction.Zoom.Name(), "z")), paint.Label(" "+others))
 		press(f, c, grid.Rect{X: x, W: c.W() - 1 - x, H: 1}, "zoom")
 	}
 }

@@ -11,9 +11,9 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/lessons"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/walk"
 	"raftviz/walkthrough"
 )
@@ -90,7 +90,7 @@ func (f *follows) WayBack(*screen.Model) screen.Action {
 }
 
 func (*follows) WhyFixed(m *screen.Model) string {
-	return m.F("this is not your cluster; %s starts one of your own from here", m.KeyOf(act.Try))
+	return m.F("this is not your cluster; %s starts one of your own from here", m.KeyOf(keyaction.Try))
 }
 
 func (f *follows) Close() error {
@@ -101,9 +101,9 @@ func (f *follows) Close() error {
 
 func (f *follows) Start(m *screen.Model, _ []string) {
 	f.screen, f.all[m] = m, f
-	m.Restrict(act.Step, f.whyOwnerSteps)
-	m.Restrict(act.Play, f.whyOwnerSteps)
-	m.Supply(act.Try, f.tryIt, whyNoTry)
+	m.Restrict(keyaction.Step, f.whyOwnerSteps)
+	m.Restrict(keyaction.Play, f.whyOwnerSteps)
+	m.Supply(keyaction.Try, f.tryIt, whyNoTry)
 	f.take(m, f.seen)
 	f.await(m, 0)
 }
@@ -169,7 +169,7 @@ func (f *follows) beginLesson(m *screen.Model, lesson *walkthrough.Lesson) {
 	progress, _ := walkthrough.OpenProgress("")
 	f.walk = walk.New(lesson, progress, walkthrough.Own(lesson.Language), nil)
 	lessons.Follow(m, f, f.walk, f.comeBack, func(m *screen.Model, option int) { f.answered(m, askedIn(f.walk), option) })
-	m.Supply(act.LessonSteps, f.comeBack, f.whyNotAway, screen.WhyBusy)
+	m.Supply(keyaction.LessonSteps, f.comeBack, f.whyNotAway, screen.WhyBusy)
 }
 
 func (f *follows) whyNotAway(m *screen.Model) string {

@@ -14,11 +14,11 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/heapguard"
 	"raftviz/ui/internal/lessons"
-	"raftviz/ui/internal/player"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/ui/internal/screen/player"
 	"raftviz/ui/internal/walk"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
@@ -145,7 +145,7 @@ func (g *guest) Program(_ context.Context, s *screen.Screens, options ...tea.Pro
 
 func (g *guest) Equip(m *screen.Model) {
 	m.UseServer(g, g.hall.turns, g.account)
-	m.Supply(act.Class, nil, func(m *screen.Model) string { return m.T("only a presenter can look at the clusters of others") })
+	m.Supply(keyaction.Class, nil, func(m *screen.Model) string { return m.T("only a presenter can look at the clusters of others") })
 }
 
 func (g *guest) Accept(m *screen.Model, k tea.KeyMsg) bool {
@@ -190,10 +190,10 @@ func (g *guest) announceQuestion(class, m *screen.Model) {
 		g.known = w.Position
 	case isFree && w.OpenQuestion() != nil:
 		g.known = w.Position
-		m.ShowNote(m.F("the class has a new question; %s returns to it", m.KeyOf(act.Quit)))
+		m.ShowNote(m.F("the class has a new question; %s returns to it", m.KeyOf(keyaction.Quit)))
 	case isFree && w.OpenTask() != nil:
 		g.known = w.Position
-		m.ShowNote(m.F("the class has a new task; %s returns to it", m.KeyOf(act.Quit)))
+		m.ShowNote(m.F("the class has a new task; %s returns to it", m.KeyOf(keyaction.Quit)))
 	}
 }
 
@@ -243,7 +243,7 @@ func (g *guest) whose(in lang.Language, following bool) string {
 // note says how the guest comes back.
 func (g *guest) note(m *screen.Model) string {
 	if g.back.Older {
-		return m.F("There is an older place from your address. If it is yours: %s, then use its ssh command", m.KeyOf(act.QuitAnywhere))
+		return m.F("There is an older place from your address. If it is yours: %s, then use its ssh command", m.KeyOf(keyaction.QuitAnywhere))
 	}
 	return m.F("if the connection breaks: %s", g.back.Command)
 }

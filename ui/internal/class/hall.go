@@ -17,10 +17,10 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster/say"
-	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/handin"
 	"raftviz/ui/internal/heapguard"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/cmdrunner"
 	"raftviz/ui/internal/walk"
 	"raftviz/walkthrough"
 )
@@ -29,7 +29,7 @@ import (
 type Hall struct {
 	// Join says how others connect. The presenter's screen shows it.
 	Join   string
-	turns  *engine.Turns
+	turns  *cmdrunner.Turns
 	memory *heapguard.Guard
 	// folder has the names and the work of the guests.
 	folder *handin.Folder
@@ -66,7 +66,7 @@ func askedIn(w *walk.Walk) asked { return asked{w.Lesson.Key(), w.Step} }
 
 // NewHall returns a hall. Commands of at most n guests run at the same time.
 func NewHall(n int) *Hall {
-	return &Hall{turns: engine.NewTurns(n), memory: heapguard.New(), votes: map[asked]map[*guest]int{}, folder: handin.New("", nil)}
+	return &Hall{turns: cmdrunner.NewTurns(n), memory: heapguard.New(), votes: map[asked]map[*guest]int{}, folder: handin.New("", nil)}
 }
 
 // SetHomework offers lessons to the guests of a hall without a presenter. Call it before NewSeat.

@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"raftviz/cluster/grade"
-	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/lessons"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/cmdrunner"
 	"raftviz/walkthrough"
 )
 
@@ -237,9 +237,9 @@ func TestAnotherBranchIsNeverHandedInAsTheSolution(t *testing.T) {
 // beginEndlessCommand starts a command that runs until the test ends.
 func (p *program) beginEndlessCommand() {
 	ended := p.T.Context().Done()
-	wait := func(*engine.Engine) engine.Outcome {
+	wait := func(*cmdrunner.Engine) cmdrunner.Outcome {
 		<-ended
-		return engine.Outcome{}
+		return cmdrunner.Outcome{}
 	}
 	p.SetMaxWait(0)
 	p.Update(func() { p.M.BeginWork("wait", wait, func(screen.Outcome) {}) })

@@ -10,8 +10,8 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/keyaction"
 )
 
 // presenter is the role of a local user whose visible screen a class follows.
@@ -45,8 +45,8 @@ func (p *presenter) Program(ctx context.Context, s *screen.Screens, options ...t
 
 func (p *presenter) Equip(m *screen.Model) {
 	p.Role.Equip(m)
-	m.Supply(act.Class, func(m *screen.Model) { m.OpenMenu(screen.Menu{Title: p.hall.Join, Items: p.classItems}) })
-	m.Caption(act.Class, func(m *screen.Model) string { return m.Plural(p.hall.students(), "1 student", "%d students") })
+	m.Supply(keyaction.Class, func(m *screen.Model) { m.OpenMenu(screen.Menu{Title: p.hall.Join, Items: p.classItems}) })
+	m.Caption(keyaction.Class, func(m *screen.Model) string { return m.Plural(p.hall.students(), "1 student", "%d students") })
 }
 
 func (p *presenter) Accept(*screen.Model, tea.KeyMsg) bool {
@@ -62,7 +62,7 @@ func (p *presenter) Show(m *screen.Model, f *frame.Frame) {
 	if w := m.Mode().Lesson(); w != nil {
 		p.hall.addVotes(f.Lesson, w)
 		p.ballot.addTo(f.Lesson, w)
-		f.Lesson.VotesKey = m.KeyOf(act.Class)
+		f.Lesson.VotesKey = m.KeyOf(keyaction.Class)
 		p.hall.addSolvers(f.Lesson, w)
 	}
 }

@@ -8,7 +8,7 @@ import (
 
 	"raftviz/cluster/labtest"
 	"raftviz/ui/glossary"
-	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/screen/player"
 	"raftviz/ui/internal/screen/screentest"
 	"raftviz/walkthrough"
 )

@@ -8,8 +8,8 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/cmdrunner"
 	"raftviz/ui/internal/screen/screentest"
 )
 
@@ -42,8 +42,8 @@ func TestKeysWaitForTheStartOfALesson(t *testing.T) {
 }
 
 // engine returns the engine that runs the commands of the screen.
-func (s *lessonScreen) engine() (e *engine.Engine) {
-	work := func(given *engine.Engine) engine.Outcome {
+func (s *lessonScreen) engine() (e *cmdrunner.Engine) {
+	work := func(given *cmdrunner.Engine) cmdrunner.Outcome {
 		e = given
 		return e.Run("") // an empty line does nothing
 	}

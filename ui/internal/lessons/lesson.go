@@ -16,9 +16,9 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
-	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/cmdrunner"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/walk"
 	"raftviz/walkthrough"
 )
@@ -92,18 +92,18 @@ func newLessonMode(w Walk) *lessonMode {
 func (l *lessonMode) supplyKeys(m *screen.Model) {
 	l.reader.supplyKeys(m, func(m *screen.Model, _ int) { l.saveProgress(m) }, whyNotInLesson, screen.WhyBusy)
 	l.supplyTaskKeys(m)
-	m.Supply(act.LessonNext, l.next, whyNotInLesson, screen.WhyBusy, l.whyNoNextPage)
-	m.Caption(act.LessonNext, l.nextHint)
-	m.Supply(act.LessonBack, l.back, whyNotInLesson, screen.WhyBusy)
-	m.Supply(act.LessonReplay, l.replayStep, whyNotInLesson, screen.WhyBusy, l.whyNoReplay)
-	m.Supply(act.LessonSteps, l.openSteps, screen.WhyBusy)
-	m.Supply(act.Play, l.playOrPause, screen.WhyBusy)
-	m.Supply(act.NextTick, l.nextTick, screen.WhyNoNextTick)
-	m.Supply(act.Back, l.lookBack, screen.WhyBusy, screen.WhyNoOlder)
-	m.Supply(act.Forward, l.lookForward, screen.WhyBusy)
+	m.Supply(keyaction.LessonNext, l.next, whyNotInLesson, screen.WhyBusy, l.whyNoNextPage)
+	m.Caption(keyaction.LessonNext, l.nextHint)
+	m.Supply(keyaction.LessonBack, l.back, whyNotInLesson, screen.WhyBusy)
+	m.Supply(keyaction.LessonReplay, l.replayStep, whyNotInLesson, screen.WhyBusy, l.whyNoReplay)
+	m.Supply(keyaction.LessonSteps, l.openSteps, screen.WhyBusy)
+	m.Supply(keyaction.Play, l.playOrPause, screen.WhyBusy)
+	m.Supply(keyaction.NextTick, l.nextTick, screen.WhyNoNextTick)
+	m.Supply(keyaction.Back, l.lookBack, screen.WhyBusy, screen.WhyNoOlder)
+	m.Supply(keyaction.Forward, l.lookForward, screen.WhyBusy)
 	if l.walk.Presents != nil {
-		m.Supply(act.LessonPresentNext, l.orReturn(l.next), screen.WhyBusy)
-		m.Supply(act.LessonPresentBack, l.orReturn(l.back), screen.WhyBusy)
+		m.Supply(keyaction.LessonPresentNext, l.orReturn(l.next), screen.WhyBusy)
+		m.Supply(keyaction.LessonPresentBack, l.orReturn(l.back), screen.WhyBusy)
 	}
 }
 
@@ -119,23 +119,23 @@ func (l *lessonMode) orReturn(action screen.Action) screen.Action {
 }
 
 // freePlayKeys are the keys with which a presenter goes on after a command of their own.
-var freePlayKeys = []act.ID{act.Play, act.NextTick, act.Settle, act.Put, act.Faults, act.Command}
+var freePlayKeys = []keyaction.ID{keyaction.Play, keyaction.NextTick, keyaction.Settle, keyaction.Put, keyaction.Faults, keyaction.Command}
 
 // FirstKeys puts the lesson's keys first. A presentation has no others.
 func (l *lessonMode) FirstKeys(m *screen.Model, ofLesson []frame.Hint) (keys []frame.Hint, more bool) {
 	keys = l.hints(m, ofLesson)
 	if l.AwaitsMove(m) && !l.walk.Attempt.Reached {
-		isOther := func(h frame.Hint) bool { return h.Action != act.LessonNext.Name() }
+		isOther := func(h frame.Hint) bool { return h.Action != keyaction.LessonNext.Name() }
 		return append(slices.DeleteFunc(keys, isOther), l.moveHints(m)...), false
 	}
 	if m.Away() && l.walk.Presents != nil {
 		return slices.Concat(keys[:min(1, len(keys))], m.Hints(freePlayKeys...)), false
 	}
 	if l.walk.Detail().HasTicks() && (l.beforeStep(m) || l.midStep(m)) {
-		keys = slices.Insert(keys, min(1, len(keys)), m.Hints(act.NextTick)...)
+		keys = slices.Insert(keys, min(1, len(keys)), m.Hints(keyaction.NextTick)...)
 	}
 	if l.PlaysStep(m) {
-		keys = slices.Insert(keys, min(1, len(keys)), frame.Hint{Key: m.KeyOf(act.Play), Does: m.Within("key", "pause"), Action: act.Play.Name()})
+		keys = slices.Insert(keys, min(1, len(keys)), frame.Hint{Key: m.KeyOf(keyaction.Play), Does: m.Within("key", "pause"), Action: keyaction.Play.Name()})
 	}
 	if !m.Away() {
 		keys = append(keys, l.viewsHint(m)...)
@@ -280,10 +280,10 @@ func (l *lessonMode) stopLesson(m *screen.Model, out screen.Outcome, left int) {
 		l.solver, l.walk.Attempt = solver{}, frame.Attempt{}
 	}
 	switch {
-	case !errors.Is(out.Err, engine.ErrStopped):
+	case !errors.Is(out.Err, cmdrunner.ErrStopped):
 		m.Fail(out, left)
 	case m.Away():
-		m.ShowNote(m.F("stopped; %s returns to the lesson", m.KeyOf(act.LessonSteps)))
+		m.ShowNote(m.F("stopped; %s returns to the lesson", m.KeyOf(keyaction.LessonSteps)))
 	default:
 		m.ShowNote(m.T("stopped; nothing has changed"))
 	}
@@ -313,7 +313,7 @@ func (l *lessonMode) showStepView(m *screen.Model) {
 	showLook(m, looks)
 	m.ShowTicks(l.walk.Detail().HasTicks())
 	m.PinNode(view.NodeID(looks.Node))
-	if s.Task != nil && s.Task == l.attempted && slices.Contains(l.needed, act.ID(act.ChangeLoop)) {
+	if s.Task != nil && s.Task == l.attempted && slices.Contains(l.needed, keyaction.ID(keyaction.ChangeLoop)) {
 		m.BeginLoop()
 	}
 	l.selectNodeOfText(m)

@@ -5,8 +5,8 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
-	"raftviz/ui/internal/link"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/link"
 	"raftviz/ui/internal/walk"
 	"raftviz/walkthrough"
 )

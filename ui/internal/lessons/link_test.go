@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/ui/internal/link"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/link"
 	"raftviz/ui/internal/screen/screentest"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
-	"raftviz/ui/internal/player"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/ui/internal/screen/player"
 	"raftviz/ui/internal/walk"
 )
 
@@ -209,7 +209,7 @@ func (l *lessonMode) playOrPause(m *screen.Model) {
 func (l *lessonMode) lookBack(m *screen.Model) {
 	if p, ok := l.passage(m); ok && m.At() == p.From {
 		m.Pause()
-		m.ShowNote(m.F("the step begins here; %s looks further back", m.KeyOf(act.Back10)))
+		m.ShowNote(m.F("the step begins here; %s looks further back", m.KeyOf(keyaction.Back10)))
 		return
 	}
 	lookWith(m, "back")
@@ -238,7 +238,7 @@ func (l *lessonMode) nextTick(m *screen.Model) {
 		m.Pause()
 		l.showInStep(m, min(m.TickEndAfter(m.At()), l.walk.Passage().To))
 	case l.walk.Ran || l.walk.Current() == nil:
-		m.ShowNote(m.F("the step ends here; %s goes on", m.KeyOf(act.LessonNext)))
+		m.ShowNote(m.F("the step ends here; %s goes on", m.KeyOf(keyaction.LessonNext)))
 	case !l.urgeAnswer(m):
 		l.runFirstTick(m)
 	}

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/walk"
 	"raftviz/ui/views/lesson"
 	"raftviz/walkthrough"
@@ -29,15 +29,15 @@ func (r *reader) Lesson() *walk.Walk { return r.walk }
 // supplyKeys supplies the keys for reading and answering. answered is called after an answer, and whyNoAnswer has further
 // reasons against one.
 func (r *reader) supplyKeys(m *screen.Model, answered func(m *screen.Model, option int), whyNoAnswer ...screen.Reason) {
-	m.Supply(act.LessonChecks, r.openCommands, r.whyNoCommands)
-	m.Supply(act.LessonReadOn, func(m *screen.Model) { r.Scroll(m, 1) })
-	m.Supply(act.LessonReadBack, func(m *screen.Model) { r.Scroll(m, -1) })
-	m.Caption(act.LessonSteps, stepsHint)
-	m.Supply(act.LessonText, r.toggleText)
-	m.Caption(act.LessonText, func(m *screen.Model) string { return screen.Unless(!r.walk.HidesText, m.Within("key", "show text")) })
+	m.Supply(keyaction.LessonChecks, r.openCommands, r.whyNoCommands)
+	m.Supply(keyaction.LessonReadOn, func(m *screen.Model) { r.Scroll(m, 1) })
+	m.Supply(keyaction.LessonReadBack, func(m *screen.Model) { r.Scroll(m, -1) })
+	m.Caption(keyaction.LessonSteps, stepsHint)
+	m.Supply(keyaction.LessonText, r.toggleText)
+	m.Caption(keyaction.LessonText, func(m *screen.Model) string { return screen.Unless(!r.walk.HidesText, m.Within("key", "show text")) })
 	why := append([]screen.Reason{r.whyNoQuestion}, whyNoAnswer...)
 	for option := 1; option <= walkthrough.MaxOptions; option++ {
-		m.Supply(act.Answer(option), r.answer(option, answered), why...)
+		m.Supply(keyaction.Answer(option), r.answer(option, answered), why...)
 	}
 }
 
@@ -52,7 +52,7 @@ func (r *reader) Show(m *screen.Model, f *frame.Frame) {
 		f.LessonDetail = w.Detail() // a reader who wants all details chooses another view
 	}
 	noteControls(m, f, w)
-	f.Lesson.CommandsKey = m.KeyOf(act.LessonChecks)
+	f.Lesson.CommandsKey = m.KeyOf(keyaction.LessonChecks)
 	if !f.NoKeys {
 		f.Lesson.Task.Buttons = r.taskButtons(m)
 	}
@@ -98,7 +98,7 @@ func (r *reader) Escape(m *screen.Model) {
 
 // quitNote says what the key that quits does on the first screen.
 func (r *reader) quitNote(m *screen.Model) string {
-	key := m.KeyOf(act.Quit)
+	key := m.KeyOf(keyaction.Quit)
 	switch user := m.Role().Rights(); {
 	case user.Presents:
 		return m.F("%s ends the class", key)
@@ -111,7 +111,7 @@ func (r *reader) quitNote(m *screen.Model) string {
 }
 
 func (r *reader) Press(m *screen.Model, button string) {
-	own := map[string]act.ID{act.Step.Name(): act.LessonNext, act.Back.Name(): act.LessonBack, screen.ReplayButton: act.LessonReplay}[button]
+	own := map[string]keyaction.ID{keyaction.Step.Name(): keyaction.LessonNext, keyaction.Back.Name(): keyaction.LessonBack, screen.ReplayButton: keyaction.LessonReplay}[button]
 	if own == nil || m.Away() {
 		r.Mode.Press(m, button)
 	} else {
@@ -124,11 +124,11 @@ func (r *reader) answer(option int, then func(m *screen.Model, option int)) scre
 	return func(m *screen.Model) {
 		if n := len(r.walk.OpenQuestion().Options); option > n {
 			m.ShowError(m.F("%s; %s", m.F("there is no answer %d; answers are 1 to %d", option, n),
-				m.F("%s and %s show other views", m.KeyOf(act.PreviousView), m.KeyOf(act.NextView))))
+				m.F("%s and %s show other views", m.KeyOf(keyaction.PreviousView), m.KeyOf(keyaction.NextView))))
 			return
 		}
 		r.walk.Answers[r.walk.Step] = option
-		m.ShowNote(m.F("you chose answer %d; %s shows what happens", option, m.KeyOf(act.LessonNext)))
+		m.ShowNote(m.F("you chose answer %d; %s shows what happens", option, m.KeyOf(keyaction.LessonNext)))
 		then(m, option)
 	}
 }
@@ -168,15 +168,15 @@ func (r *reader) hints(m *screen.Model, ofLesson []frame.Hint) (hints []frame.Hi
 	endsCourse := w.Current() == nil && w.Next() == nil && w.EndedGroup() == ""
 	for _, h := range ofLesson {
 		switch {
-		case h.Action == act.LessonNext.Name() && endsCourse:
+		case h.Action == keyaction.LessonNext.Name() && endsCourse:
 			continue
-		case h.Action == act.LessonText.Name() && w.Presents == nil && !w.HidesText:
+		case h.Action == keyaction.LessonText.Name() && w.Presents == nil && !w.HidesText:
 			continue
-		case h.Action == act.LessonBack.Name() && w.Presents != nil && w.OpenQuestion() != nil: // the answers need its place
+		case h.Action == keyaction.LessonBack.Name() && w.Presents != nil && w.OpenQuestion() != nil: // the answers need its place
 			continue
-		case h.Action == act.Answer(1).Name():
+		case h.Action == keyaction.Answer(1).Name():
 			h.Action = "" // a click cannot say which answer
-			h.Key = fmt.Sprintf("%s … %s", m.KeyOf(act.Answer(1)), m.KeyOf(act.Answer(len(w.OpenQuestion().Options))))
+			h.Key = fmt.Sprintf("%s … %s", m.KeyOf(keyaction.Answer(1)), m.KeyOf(keyaction.Answer(len(w.OpenQuestion().Options))))
 		}
 		hints = append(hints, h)
 	}
@@ -191,5 +191,5 @@ func (r *reader) viewsHint(m *screen.Model) []frame.Hint {
 	if r.walk.OpenQuestion() == nil {
 		return nil
 	}
-	return []frame.Hint{{Key: m.KeyOf(act.PreviousView) + " " + m.KeyOf(act.NextView), Does: m.Within("key", "views"), Action: act.NextView.Name()}}
+	return []frame.Hint{{Key: m.KeyOf(keyaction.PreviousView) + " " + m.KeyOf(keyaction.NextView), Does: m.Within("key", "views"), Action: keyaction.NextView.Name()}}
 }

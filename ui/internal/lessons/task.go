@@ -10,9 +10,9 @@ import (
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
-	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/cmdrunner"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/walk"
 	"raftviz/walkthrough"
 )
@@ -25,7 +25,7 @@ type solver struct {
 	// attempted is the task of the attempt, nil for none.
 	attempted *walkthrough.Task
 	// needed has the actions that its solution needs.
-	needed []act.ID
+	needed []keyaction.ID
 	// discards is set if the reader has asked for a new attempt.
 	discards bool
 	// searchedAt is the step for which the next move was searched.
@@ -56,7 +56,7 @@ func (l *lessonMode) enterTask(m *screen.Model, p walk.Position, then func()) {
 	}
 	if w.Attempt.Branch == "" || l.discards {
 		w.Attempt, l.discards = frame.Attempt{Hints: w.Attempt.Hints}, false
-		m.BeginWork("fork", func(e *engine.Engine) engine.Outcome { return e.BeginTask(&task.Task) }, entered)
+		m.BeginWork("fork", func(e *cmdrunner.Engine) cmdrunner.Outcome { return e.BeginTask(&task.Task) }, entered)
 		return
 	}
 	m.Begin("branch "+w.Attempt.Branch, func(screen.Outcome) { m.Begin("goto newest", entered, session.OfLesson) }, session.OfLesson)
@@ -129,7 +129,7 @@ func (r *reader) nextHintOfAuthor(m *screen.Model) int {
 
 func (l *lessonMode) searchMove(m *screen.Model) {
 	var move string
-	search := func(e *engine.Engine) (out engine.Outcome) {
+	search := func(e *cmdrunner.Engine) (out cmdrunner.Outcome) {
 		move, out = e.NextMove()
 		return out
 	}

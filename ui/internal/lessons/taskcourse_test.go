@@ -6,8 +6,8 @@ import (
 
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
-	"raftviz/ui/internal/link"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/link"
 	"raftviz/ui/internal/screen/screentest"
 	"raftviz/walkthrough"
 )

@@ -7,8 +7,8 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/walk"
 	"raftviz/walkthrough"
 )
@@ -16,13 +16,13 @@ import (
 // This file has the keys, buttons and words of a task.
 
 func (l *lessonMode) supplyTaskKeys(m *screen.Model) {
-	m.Supply(act.LessonHint, l.hint, screen.WhyBusy, l.whyNoOpenTask, whyNotInLesson, l.whySolved, l.whyNoHint)
-	m.Supply(act.LessonAgain, func(m *screen.Model) { l.startAgain(m, func() {}) }, screen.WhyBusy, l.whyNoTask)
-	m.Supply(act.LessonSolution, l.playSolution, screen.WhyBusy, l.whyNoOpenTask, l.whyWithheld)
-	m.Supply(act.LessonSkip, l.leaveTask, screen.WhyBusy, l.whyNoTask)
-	m.Caption(act.NextNode, func(m *screen.Model) string { return screen.Unless(!l.AwaitsMove(m), m.Within("key", "node")) }) // saves room
-	m.Caption(act.NextReady, func(m *screen.Model) string {
-		isCrowded := l.AwaitsMove(m) && slices.Contains(l.needed, act.ID(act.Step))
+	m.Supply(keyaction.LessonHint, l.hint, screen.WhyBusy, l.whyNoOpenTask, whyNotInLesson, l.whySolved, l.whyNoHint)
+	m.Supply(keyaction.LessonAgain, func(m *screen.Model) { l.startAgain(m, func() {}) }, screen.WhyBusy, l.whyNoTask)
+	m.Supply(keyaction.LessonSolution, l.playSolution, screen.WhyBusy, l.whyNoOpenTask, l.whyWithheld)
+	m.Supply(keyaction.LessonSkip, l.leaveTask, screen.WhyBusy, l.whyNoTask)
+	m.Caption(keyaction.NextNode, func(m *screen.Model) string { return screen.Unless(!l.AwaitsMove(m), m.Within("key", "node")) }) // saves room
+	m.Caption(keyaction.NextReady, func(m *screen.Model) string {
+		isCrowded := l.AwaitsMove(m) && slices.Contains(l.needed, keyaction.ID(keyaction.Step))
 		return screen.Unless(!isCrowded, "Ready")
 	})
 }
@@ -44,7 +44,7 @@ func (l *lessonMode) whyStillSolving(m *screen.Model) string {
 	if l.walk.OpenTask() == nil || l.walk.Attempt.Reached && !l.stepped {
 		return ""
 	}
-	return m.F("%s leaves the task", m.KeyOf(act.LessonSkip))
+	return m.F("%s leaves the task", m.KeyOf(keyaction.LessonSkip))
 }
 
 // taskButtons returns the actions of the shown task, nil for none. They stay while a command runs, so that nothing moves.
@@ -53,45 +53,45 @@ func (r *reader) taskButtons(m *screen.Model) []frame.Hint {
 	if w.Task() == nil {
 		return nil
 	}
-	button := func(action act.ID, does string) frame.Hint {
+	button := func(action keyaction.ID, does string) frame.Hint {
 		if m.Touch() {
 			return frame.Hint{Key: "[" + does + "]", Action: action.Name()}
 		}
 		return frame.Hint{Key: m.KeyOf(action), Does: does, Action: action.Name()}
 	}
-	hint, undo := button(act.LessonHint, m.Within("key", "hint")), button(act.Undo, m.Within("key", "undo"))
-	again, solution := button(act.LessonAgain, m.Within("key", "again")), button(act.LessonSolution, m.Within("key", "solution"))
+	hint, undo := button(keyaction.LessonHint, m.Within("key", "hint")), button(keyaction.Undo, m.Within("key", "undo"))
+	again, solution := button(keyaction.LessonAgain, m.Within("key", "again")), button(keyaction.LessonSolution, m.Within("key", "solution"))
 	restarts := []frame.Hint{undo, again}
 	if r.whyWithheld(m) == "" {
 		restarts = append(restarts, solution)
 	}
 	switch {
 	case m.Mode().Traits().ReadOnly:
-		return []frame.Hint{button(act.Try, m.Within("key", "solve it on your own cluster"))}
+		return []frame.Hint{button(keyaction.Try, m.Within("key", "solve it on your own cluster"))}
 	case w.Ran:
-		return []frame.Hint{button(act.LessonAgain, m.Within("key", "try it"))}
+		return []frame.Hint{button(keyaction.LessonAgain, m.Within("key", "try it"))}
 	case w.Attempt.Reached:
-		return append(restarts, button(act.LessonSkip, m.Within("key", "next")))
+		return append(restarts, button(keyaction.LessonSkip, m.Within("key", "next")))
 	case w.Attempt.Move != "":
 		hint.Does = m.Within("key", "do it")
 	}
-	skip := button(act.LessonSkip, m.ButtonFor(act.LessonSkip).Label)
+	skip := button(keyaction.LessonSkip, m.ButtonFor(keyaction.LessonSkip).Label)
 	return slices.Concat([]frame.Hint{hint}, restarts, []frame.Hint{skip})
 }
 
 // movesInTasks are the actions that the bottom line can offer in a task, the most useful first. The last ones are also in the
 // menu of the faults.
-var movesInTasks = []act.ID{
-	act.Leave, act.ChangeLoop, act.NextReady, act.Settle, act.Deliver, act.Drop, act.Duplicate, act.NextPane, act.Stage, act.Ready, act.Step, act.NextTick, act.Tick,
-	act.TickAll, act.Campaign, act.Put, act.Get, act.Members, act.Faults, act.NextNode, act.Command, act.Restart, act.Crash, act.Snapshot,
+var movesInTasks = []keyaction.ID{
+	keyaction.Leave, keyaction.ChangeLoop, keyaction.NextReady, keyaction.Settle, keyaction.Deliver, keyaction.Drop, keyaction.Duplicate, keyaction.NextPane, keyaction.Stage, keyaction.Ready, keyaction.Step, keyaction.NextTick, keyaction.Tick,
+	keyaction.TickAll, keyaction.Campaign, keyaction.Put, keyaction.Get, keyaction.Members, keyaction.Faults, keyaction.NextNode, keyaction.Command, keyaction.Restart, keyaction.Crash, keyaction.Snapshot,
 }
 
 // usualMoves stand for the keys of a solution that is withheld.
-var usualMoves = []act.ID{act.Settle, act.Deliver, act.Drop, act.Campaign, act.Put, act.Faults, act.NextNode, act.Command}
+var usualMoves = []keyaction.ID{keyaction.Settle, keyaction.Deliver, keyaction.Drop, keyaction.Campaign, keyaction.Put, keyaction.Faults, keyaction.NextNode, keyaction.Command}
 
 // neededActions returns the actions that a task's solution needs, and the one that lets time pass.
-func (r *reader) neededActions(m *screen.Model, task *walkthrough.Task) []act.ID {
-	needed := []act.ID{act.Leave, act.NextReady}
+func (r *reader) neededActions(m *screen.Model, task *walkthrough.Task) []keyaction.ID {
+	needed := []keyaction.ID{keyaction.Leave, keyaction.NextReady}
 	if r.whyWithheld(m) != "" {
 		return append(needed, usualMoves...)
 	}
@@ -101,7 +101,7 @@ func (r *reader) neededActions(m *screen.Model, task *walkthrough.Task) []act.ID
 		}
 	}
 	if walk.ActsAtStage(task) { // single steps lead to that stage too
-		needed = append(needed, act.Step)
+		needed = append(needed, keyaction.Step)
 	}
 	return needed
 }
@@ -111,9 +111,9 @@ func (l *lessonMode) moveHints(m *screen.Model) (hints []frame.Hint) {
 	for _, action := range movesInTasks {
 		switch {
 		case !slices.Contains(l.needed, action):
-		case action == act.Step && l.walk.Presents != nil: // its key turns the page
-			hints = append(hints, frame.Hint{Key: m.KeyOf(act.Forward), Does: m.Within("key", "step"), Action: act.Forward.Name()})
-		case action == act.NextPane:
+		case action == keyaction.Step && l.walk.Presents != nil: // its key turns the page
+			hints = append(hints, frame.Hint{Key: m.KeyOf(keyaction.Forward), Does: m.Within("key", "step"), Action: keyaction.Forward.Name()})
+		case action == keyaction.NextPane:
 			hints = append(hints, m.MessageHints()...)
 		default:
 			hints = append(hints, m.Hints(action)...)
@@ -126,12 +126,12 @@ func (r *reader) AwaitsMove(m *screen.Model) bool { return r.walk.OpenTask() != 
 
 func (r *reader) Buttons(m *screen.Model) (all []screen.Button) {
 	if r.AwaitsMove(m) {
-		all = append(all, m.ButtonFor(act.Settle))
+		all = append(all, m.ButtonFor(keyaction.Settle))
 	}
 	if m.Busy() {
 		return append(all, r.Mode.Buttons(m)...) // in the same place, so that the others do not move
 	}
-	return append(all, m.ButtonFor(act.LessonSteps))
+	return append(all, m.ButtonFor(keyaction.LessonSteps))
 }
 
 // Suggestions returns the values in the solution of the open task, because its goal can name them.
@@ -178,7 +178,7 @@ func (l *lessonMode) Escape(m *screen.Model) {
 
 // Press lets the page's buttons act on the cluster while the reader solves a task.
 func (l *lessonMode) Press(m *screen.Model, button string) {
-	if button == act.Step.Name() && l.whyStillSolving(m) != "" || button == screen.ReplayButton && l.walk.OpenTask() != nil {
+	if button == keyaction.Step.Name() && l.whyStillSolving(m) != "" || button == screen.ReplayButton && l.walk.OpenTask() != nil {
 		screen.Lab().Press(m, button)
 	} else {
 		l.reader.Press(m, button)
@@ -189,11 +189,11 @@ func (l *lessonMode) Words() []screen.PromptWord {
 	if l.walk.Task() == nil {
 		return l.reader.Words()
 	}
-	ofKey := func(id act.ID, name string, about say.Word) screen.PromptWord {
+	ofKey := func(id keyaction.ID, name string, about say.Word) screen.PromptWord {
 		return screen.PromptWord{Name: name, About: about, Run: func(m *screen.Model, _ []string) { m.Perform(id) }}
 	}
 	return slices.Concat(l.reader.Words(), []screen.PromptWord{
-		ofKey(act.LessonHint, "hint", say.Word("show the next hint")), ofKey(act.LessonAgain, "again", say.Word("start the task again")),
-		ofKey(act.LessonSolution, "solution", say.Word("play the solution")), ofKey(act.LessonSkip, "skip", say.Word("go to the step after the task")),
+		ofKey(keyaction.LessonHint, "hint", say.Word("show the next hint")), ofKey(keyaction.LessonAgain, "again", say.Word("start the task again")),
+		ofKey(keyaction.LessonSolution, "solution", say.Word("play the solution")), ofKey(keyaction.LessonSkip, "skip", say.Word("go to the step after the task")),
 	})
 }

@@ -3,8 +3,8 @@ package lessons
 import (
 	"fmt"
 
-	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/walk"
 )
 
@@ -13,7 +13,7 @@ import (
 // whyNotInLesson returns why the lesson cannot go on, "" if the reader has not left it.
 func whyNotInLesson(m *screen.Model) string {
 	if m.Away() {
-		return m.F("you have left the lesson; %s returns to it", m.KeyOf(act.LessonSteps))
+		return m.F("you have left the lesson; %s returns to it", m.KeyOf(keyaction.LessonSteps))
 	}
 	return ""
 }
@@ -25,12 +25,12 @@ func (l *lessonMode) urgeAnswer(m *screen.Model) bool {
 		return false
 	}
 	if m.Touch() {
-		m.ShowNote(m.F("tap an answer; %s again runs the step without one", m.KeyOf(act.LessonNext)))
+		m.ShowNote(m.F("tap an answer; %s again runs the step without one", m.KeyOf(keyaction.LessonNext)))
 		return true
 	}
-	last := act.Answer(len(l.walk.Question().Options))
+	last := keyaction.Answer(len(l.walk.Question().Options))
 	m.ShowNote(m.F("choose an answer with %s … %s; %s again runs the step without one",
-		m.KeyOf(act.Answer(1)), m.KeyOf(last), m.KeyOf(act.LessonNext)))
+		m.KeyOf(keyaction.Answer(1)), m.KeyOf(last), m.KeyOf(keyaction.LessonNext)))
 	return true
 }
 
@@ -55,7 +55,7 @@ func (l *lessonMode) next(m *screen.Model) {
 	case w.EndedGroup() != "":
 		m.OpenCourse()
 	case w.Next() == nil:
-		m.ShowNote(m.F("this was the last lesson; %s quits", m.KeyOf(act.Quit)))
+		m.ShowNote(m.F("this was the last lesson; %s quits", m.KeyOf(keyaction.Quit)))
 	default:
 		openFrom(m, Walk{Lesson: w.Next(), Course: w.Course, Progress: w.Progress, previous: w.Lesson})
 	}
@@ -80,7 +80,7 @@ func (l *lessonMode) openSteps(m *screen.Model) {
 		l.comeBack(m)
 		return
 	}
-	m.OpenMenu(screen.Menu{Title: w.Lesson.Title, Items: l.stepItems, At: min(w.Step, len(w.Lesson.Steps)-1), OpenedBy: act.LessonSteps})
+	m.OpenMenu(screen.Menu{Title: w.Lesson.Title, Items: l.stepItems, At: min(w.Step, len(w.Lesson.Steps)-1), OpenedBy: keyaction.LessonSteps})
 }
 
 func (l *lessonMode) stepItems(m *screen.Model) []screen.Item {
@@ -139,7 +139,7 @@ func (l *lessonMode) passTask(m *screen.Model) {
 		l.leaveTask(m)
 	default:
 		l.hasWarned = true
-		m.ShowNote(m.F("%s shows the solution to everybody; %s again goes on without it", m.KeyOf(act.LessonSolution), m.KeyOf(act.LessonNext)))
+		m.ShowNote(m.F("%s shows the solution to everybody; %s again goes on without it", m.KeyOf(keyaction.LessonSolution), m.KeyOf(keyaction.LessonNext)))
 	}
 }
 

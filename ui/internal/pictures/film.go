@@ -12,7 +12,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/screen/player"
 )
 
 // This file records the screen while a script runs.

@@ -12,7 +12,7 @@ import (
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/screen/player"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 )

@@ -9,8 +9,8 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/offer"
+	"raftviz/ui/internal/screen/keyaction"
 )
 
 // This file lets the user choose the arguments of a command from menus.
@@ -139,7 +139,7 @@ func putMenu(m *Model, via string) Item {
 			items = append(items, Item{Does: key + "=" + value, Line: "put " + key + " " + value + via})
 		}
 	}
-	return submenu(m, m.tapLabel(act.Put), append(items, typedItem(m, "put "))...)
+	return submenu(m, m.tapLabel(keyaction.Put), append(items, typedItem(m, "put "))...)
 }
 
 // readMenu offers both kinds of reads from a node.
@@ -162,7 +162,7 @@ func readMenu(m *Model, id view.NodeID) Item {
 			items = append(items, read)
 		}
 	}
-	return submenu(m, m.tapLabel(act.Get), append(items, typedItem(m, "get "))...)
+	return submenu(m, m.tapLabel(keyaction.Get), append(items, typedItem(m, "get "))...)
 }
 
 // openReads opens the menu of the reads from the selected node, unless a task forbids both kinds.

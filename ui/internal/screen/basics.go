@@ -6,7 +6,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
 )
 
@@ -16,8 +16,8 @@ import (
 type basicKey struct {
 	// action names the action. If the row stands for several keys, others names them, and between is the text between
 	// two keys.
-	action  act.ID
-	others  []act.ID
+	action  keyaction.ID
+	others  []keyaction.ID
 	between string
 	does    say.Word
 }
@@ -25,25 +25,25 @@ type basicKey struct {
 // basicKeys has the most important keys first. A screen shows the first basicKeyCount of those that work in its session.
 // A read-only session lacks keys such as put, so it shows the last ones instead.
 var basicKeys = []basicKey{
-	{action: act.LessonNext, does: "go on with the lesson"},
-	{action: act.LessonBack, does: "go back in the lesson"},
-	{action: act.NextTick, between: " ", others: []act.ID{act.PreviousTick}, does: "next tick, previous tick"},
-	{action: act.NextReady, between: " ", others: []act.ID{act.PreviousReady}, does: "next Ready, previous Ready"},
-	{action: act.Step, does: "the next step"},
-	{action: act.Play, does: "play or pause"},
-	{action: act.Back, between: " ", others: []act.ID{act.Forward}, does: "look back, look forward"},
-	{action: act.View(frame.ClusterPage), between: " … ", others: []act.ID{act.View(frame.InsidePage)}, does: "choose a view"},
-	{action: act.NextNode, does: "select the next node"},
-	{action: act.Put, does: "write a key"},
-	{action: act.Members, does: "add or remove a member"},
-	{action: act.Crash, between: " ", others: []act.ID{act.Restart, act.Faults}, does: "crash, restart, more faults"},
-	{action: act.Command, does: "type a command"},
-	{action: act.HomeScreen, does: "examples and the course"},
-	{action: act.Quit, does: "leave this screen"},
-	{action: act.Down, between: " ", others: []act.ID{act.Up}, does: "select an item"},
-	{action: act.Inspect, does: "details of the selected item"},
-	{action: act.Filter, does: "filter the events"},
-	{action: act.Leave, does: "stop, or go back"},
+	{action: keyaction.LessonNext, does: "go on with the lesson"},
+	{action: keyaction.LessonBack, does: "go back in the lesson"},
+	{action: keyaction.NextTick, between: " ", others: []keyaction.ID{keyaction.PreviousTick}, does: "next tick, previous tick"},
+	{action: keyaction.NextReady, between: " ", others: []keyaction.ID{keyaction.PreviousReady}, does: "next Ready, previous Ready"},
+	{action: keyaction.Step, does: "the next step"},
+	{action: keyaction.Play, does: "play or pause"},
+	{action: keyaction.Back, between: " ", others: []keyaction.ID{keyaction.Forward}, does: "look back, look forward"},
+	{action: keyaction.View(frame.ClusterPage), between: " … ", others: []keyaction.ID{keyaction.View(frame.InsidePage)}, does: "choose a view"},
+	{action: keyaction.NextNode, does: "select the next node"},
+	{action: keyaction.Put, does: "write a key"},
+	{action: keyaction.Members, does: "add or remove a member"},
+	{action: keyaction.Crash, between: " ", others: []keyaction.ID{keyaction.Restart, keyaction.Faults}, does: "crash, restart, more faults"},
+	{action: keyaction.Command, does: "type a command"},
+	{action: keyaction.HomeScreen, does: "examples and the course"},
+	{action: keyaction.Quit, does: "leave this screen"},
+	{action: keyaction.Down, between: " ", others: []keyaction.ID{keyaction.Up}, does: "select an item"},
+	{action: keyaction.Inspect, does: "details of the selected item"},
+	{action: keyaction.Filter, does: "filter the events"},
+	{action: keyaction.Leave, does: "stop, or go back"},
 }
 
 const (
@@ -69,7 +69,7 @@ func (m *Model) basics(width, rows int) []frame.Line {
 	h.addBasicKeys(m)
 	h.title(m.T("how to read the picture"))
 	end := &helpPage{width: width, lines: []frame.Line{nil}}
-	end.text(m.F("%s shows all keys, signs and terms, and %s searches them.", m.KeyOf(act.DialogPageDown), m.KeyOf(act.DialogSearch)))
+	end.text(m.F("%s shows all keys, signs and terms, and %s searches them.", m.KeyOf(keyaction.DialogPageDown), m.KeyOf(keyaction.DialogSearch)))
 	for i, s := range m.signs(true) {
 		before := len(h.lines)
 		h.sign(m, s)
@@ -85,7 +85,7 @@ func (m *Model) basics(width, rows int) []frame.Line {
 // addBasicKeys adds the basic keys, in two columns if there is room.
 func (h *helpPage) addBasicKeys(m *Model) {
 	keys := slices.DeleteFunc(slices.Clone(basicKeys), func(k basicKey) bool { return !m.isOffered(m.row(k.action)) })
-	if m.mode.AwaitsMove(m) && !m.state.Task.Reached && keys[0].action == act.LessonNext {
+	if m.mode.AwaitsMove(m) && !m.state.Task.Reached && keys[0].action == keyaction.LessonNext {
 		keys[0].does = "the next step"
 	}
 	keys = keys[:min(len(keys), basicKeyCount)]
@@ -116,5 +116,5 @@ func (m *Model) reaches(b *binding) bool {
 	if !m.hasLesson() {
 		return b.place == onMain
 	}
-	return b.place == onLesson || !slices.Contains(m.row(act.LessonNext).keys, b.keys[0])
+	return b.place == onLesson || !slices.Contains(m.row(keyaction.LessonNext).keys, b.keys[0])
 }

@@ -6,7 +6,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 )
 
 // buttonPress is the message for a button. It has the name of the button.
@@ -16,7 +16,7 @@ type buttonPress string
 func pressButton(m *Model, name string) {
 	m.transit.skip()
 	switch {
-	case name == act.HomeScreen.Name():
+	case name == keyaction.HomeScreen.Name():
 		m.overlay = nil
 		m.named(name).perform(m)
 	case name == shareButton:

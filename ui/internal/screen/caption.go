@@ -6,9 +6,9 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/clause"
-	"raftviz/ui/internal/subject"
+	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/ui/internal/screen/subject"
 )
 
 // This file shows the caption of the subject in the status row. The modes add their story, and advice about keys.
@@ -26,7 +26,7 @@ func (m *Model) arrival() subject.Arrival {
 
 // caption returns the caption of the subject. v has what the mode adds.
 func (m *Model) caption(v subject.Voice) subject.Caption {
-	v.Language, v.Arrival, v.UnpinKey = m.Language, m.arrival(), m.KeyOf(act.FollowNode)
+	v.Language, v.Arrival, v.UnpinKey = m.Language, m.arrival(), m.KeyOf(keyaction.FollowNode)
 	return m.situation().Subject().Caption(v)
 }
 
@@ -66,10 +66,10 @@ func (labMode) tell(m *Model, _ int) {
 
 // whatIdleCanDo names the keys that change an idle cluster.
 func whatIdleCanDo(m *Model) string {
-	if m.offersKey(act.Put) && m.Allows(act.Put.Name()) && tickAdvice(m) != "" {
-		return m.F("Press %s to write a key, or %s for a whole tick.", m.KeyOf(act.Put), m.KeyOf(act.NextTick))
+	if m.offersKey(keyaction.Put) && m.Allows(keyaction.Put.Name()) && tickAdvice(m) != "" {
+		return m.F("Press %s to write a key, or %s for a whole tick.", m.KeyOf(keyaction.Put), m.KeyOf(keyaction.NextTick))
 	}
-	return cmp.Or(tickAdvice(m), m.F("Press %s to watch the heartbeats.", m.KeyOf(act.Play)))
+	return cmp.Or(tickAdvice(m), m.F("Press %s to watch the heartbeats.", m.KeyOf(keyaction.Play)))
 }
 
 // showNews names the events of the mode's news in the status row, unless that row has another text. So a reader sees

@@ -21,7 +21,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/screen/cmdrunner"
 )
 
 // This file serves the nodes of the lab over HTTP. The requests of clients are command lines, as
@@ -64,7 +64,7 @@ func (m *Model) serve(send func(tea.Msg)) (stop func() error) {
 	if m.ports == nil {
 		return func() error { return nil }
 	}
-	ran := func(out engine.Outcome) { send(func() { m.clientRan(out) }) }
+	ran := func(out cmdrunner.Outcome) { send(func() { m.clientRan(out) }) }
 	m.ports.Serve(m.labMembers(ran), log.New(serverLog(func(line string) { send(func() { m.ShowError(line) }) }), "", 0))
 	return m.ports.Close
 }
@@ -84,7 +84,7 @@ func firstLine(text string) string {
 
 // clientRan shows the outcome of a client's command. While another command runs it does nothing,
 // because the outcome of that command includes the new steps.
-func (m *Model) clientRan(out engine.Outcome) {
+func (m *Model) clientRan(out cmdrunner.Outcome) {
 	if m.running != nil {
 		return
 	}
@@ -113,15 +113,15 @@ const (
 // its commit.
 type labMember struct {
 	id     view.NodeID
-	engine *engine.Engine
-	crash  *engine.Crash
+	engine *cmdrunner.Engine
+	crash  *cmdrunner.Crash
 	// ran shows the outcome of a command on the screen.
-	ran func(engine.Outcome)
+	ran func(cmdrunner.Outcome)
 }
 
 // labMembers returns the function that lists the nodes, for api.Ports.Serve. It leaves out those whose HTTP
 // server has not started.
-func (r *runner) labMembers(ran func(engine.Outcome)) func() []api.Member {
+func (r *runner) labMembers(ran func(cmdrunner.Outcome)) func() []api.Member {
 	e, c := r.engine, r.crash
 	return func() []api.Member {
 		last := e.Last()
@@ -202,24 +202,24 @@ func (m *labMember) request(ctx context.Context, name string, args command.Args,
 // run runs a command, and shows its outcome on the screen. It returns an error if the command
 // fails without a step, or if its first step has a refusal. After a refusal, the outcome is also
 // returned.
-func (m *labMember) run(ctx context.Context, name string, args command.Args) (engine.Outcome, error) {
+func (m *labMember) run(ctx context.Context, name string, args command.Args) (cmdrunner.Outcome, error) {
 	line := command.Command{Spec: command.Find(name), Args: args}.String()
 	if _, err := command.Parse(line); err != nil {
-		return engine.Outcome{}, &api.Invalid{Reason: "the lab runs a request as a command: " + err.Error()}
+		return cmdrunner.Outcome{}, &api.Invalid{Reason: "the lab runs a request as a command: " + err.Error()}
 	}
 	ctx, cancel := context.WithTimeout(ctx, clientTimeout)
 	defer cancel()
 	defer m.crash.Guard()
 	out, err := m.engine.RunAtNewest(ctx, line)
-	if errors.Is(err, engine.ErrBusy) {
+	if errors.Is(err, cmdrunner.ErrBusy) {
 		err = noAnswer(ctx, err.Error())
 	}
 	if err != nil {
-		return engine.Outcome{}, err
+		return cmdrunner.Outcome{}, err
 	}
 	m.ran(out)
 	if out.Err != nil && out.Made() == 0 {
-		return engine.Outcome{}, errors.New(firstLine(out.Err.Error()))
+		return cmdrunner.Outcome{}, errors.New(firstLine(out.Err.Error()))
 	}
 	refused := out.Lab.Step(out.First).Refusal()
 	switch {
@@ -232,7 +232,7 @@ func (m *labMember) run(ctx context.Context, name string, args command.Args) (en
 }
 
 // await waits for the end of a request, and returns it with its answer.
-func (m *labMember) await(ctx context.Context, out engine.Outcome, id uint64, unanswered string) (*view.Request, error) {
+func (m *labMember) await(ctx context.Context, out cmdrunner.Outcome, id uint64, unanswered string) (*view.Request, error) {
 	ctx, cancel := context.WithTimeout(ctx, clientTimeout)
 	defer cancel()
 	seen := out.First

@@ -9,7 +9,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/link"
+	"raftviz/ui/internal/screen/link"
 	"raftviz/ui/lang"
 )
 

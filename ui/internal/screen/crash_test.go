@@ -14,7 +14,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/screen/cmdrunner"
 	"raftviz/ui/internal/screen/screentest"
 )
 
@@ -54,7 +54,7 @@ func (f faulty) show(*Model, *frame.Frame) {
 
 func TestAPanicLeavesAStackTraceAndStatus70(t *testing.T) {
 	for name, prepare := range map[string]func(*Model){
-		"a bug in a command": func(m *Model) { m.engine = engine.New(broken{Session: session.New("")}, yield) },
+		"a bug in a command": func(m *Model) { m.engine = cmdrunner.New(broken{Session: session.New("")}, yield) },
 		"a bug in Update":    func(m *Model) { m.overlay = faulty{inKey: true} },
 		"a bug in View":      func(m *Model) { m.overlay = faulty{inShow: true} },
 	} {

@@ -16,7 +16,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/screen/screentest"
 )
 
@@ -42,7 +42,7 @@ func bugKeys(p *panicking) []binding {
 	bug := func(*Model) { panic("a bug in Update") }
 	cmd := func() tea.Msg { panic("a bug in a Cmd") }
 	key := func(k string, do Action) binding {
-		return binding{id: act.Redraw, keys: []string{k}, does: "break", do: do}
+		return binding{id: keyaction.Redraw, keys: []string{k}, does: "break", do: do}
 	}
 	return []binding{
 		key("f5", bug),

@@ -5,8 +5,8 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
-	"raftviz/ui/internal/subject"
+	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/ui/internal/screen/subject"
 	"raftviz/ui/views/events"
 	"raftviz/ui/views/logs"
 )
@@ -54,7 +54,7 @@ func (m *Model) moveCursor(p frame.Pane, by int) {
 func jump(end int) Action {
 	return func(m *Model) {
 		if m.pane() == frame.NodesPane {
-			id := [...]act.ID{act.FirstStep, act.Newest}[end]
+			id := [...]keyaction.ID{keyaction.FirstStep, keyaction.Newest}[end]
 			m.row(id).perform(m)
 			return
 		}
@@ -116,7 +116,7 @@ func (m *Model) chooseNode(id view.NodeID) {
 		m.told.node = id
 		return
 	}
-	m.ShowNote(m.F("%v selected; %s inspects it, %s pins it", id, m.KeyOf(act.Inspect), m.KeyOf(act.FollowNode)))
+	m.ShowNote(m.F("%v selected; %s inspects it, %s pins it", id, m.KeyOf(keyaction.Inspect), m.KeyOf(keyaction.FollowNode)))
 }
 
 // moveNode returns an action that selects the next node, or the previous one if by is -1. After the last node
@@ -141,7 +141,7 @@ func (v *viewer) neighbour(by int) view.NodeID {
 func togglePin(m *Model) {
 	m.pinned = !m.pinned
 	if m.pinned {
-		m.ShowNote(m.F("%v is pinned; %s follows the node that acts again", m.selected, m.KeyOf(act.FollowNode)))
+		m.ShowNote(m.F("%v is pinned; %s follows the node that acts again", m.selected, m.KeyOf(keyaction.FollowNode)))
 		return
 	}
 	if !m.playing() {

@@ -4,9 +4,9 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
-	"raftviz/ui/internal/dialog"
 	"raftviz/ui/internal/offer"
+	"raftviz/ui/internal/screen/dialog"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/scene"
 )
 
@@ -35,12 +35,12 @@ func (p *pager) place() place {
 }
 
 func (p *pager) key(m *Model, k tea.KeyMsg) {
-	if p.Advice != "" && !p.Searching() && m.actionIn(onMain, k) == act.Inspect {
+	if p.Advice != "" && !p.Searching() && m.actionIn(onMain, k) == keyaction.Inspect {
 		m.openPrompt(p.Advice)
 		return
 	}
-	if p.YieldsToKeys && !p.Searching() && m.actionIn(onMain, k) == act.Faults { // else it would turn the page
-		m.Perform(act.Faults)
+	if p.YieldsToKeys && !p.Searching() && m.actionIn(onMain, k) == keyaction.Faults { // else it would turn the page
+		m.Perform(keyaction.Faults)
 		return
 	}
 	switch p.Key(m.dialogSize(), m.actionIn(p.place(), k), k) {
@@ -50,9 +50,9 @@ func (p *pager) key(m *Model, k tea.KeyMsg) {
 		m.copy(p.Plain())
 	case dialog.Ignored:
 		switch action := m.actionIn(onMain, k); {
-		case action == act.Command: // the user may have typed on before the dialog opened
+		case action == keyaction.Command: // the user may have typed on before the dialog opened
 			m.openPrompt("")
-		case action == act.GoThere && p.Cause != nil:
+		case action == keyaction.GoThere && p.Cause != nil:
 			m.overlay = nil
 			m.lookAt(*p.Cause)
 		case action != nil && p.YieldsToKeys:
@@ -69,7 +69,7 @@ func (p *pager) wheel(m *Model, by int) { p.Move(m.dialogSize(), by) }
 func (p *pager) show(m *Model, f *frame.Frame) {
 	d, keys := p.Shown(m.dialogSize()), m.placeHints(p.place())
 	for i := range keys {
-		if keys[i].Action == act.DialogCopy.Name() && p.Copied != "" {
+		if keys[i].Action == keyaction.DialogCopy.Name() && p.Copied != "" {
 			keys[i].Does = p.Copied
 		}
 	}
@@ -77,10 +77,10 @@ func (p *pager) show(m *Model, f *frame.Frame) {
 	case d.Match != nil && d.Found < 0:
 		d.Keys = []frame.Hint{{Key: "✗", Does: m.Within("key", "no match")}}
 	case d.Match != nil && !p.Searching():
-		d.Keys = []frame.Hint{{Key: m.KeyOf(act.DialogNextPlace), Does: m.Within("key", "next match")}}
+		d.Keys = []frame.Hint{{Key: m.KeyOf(keyaction.DialogNextPlace), Does: m.Within("key", "next match")}}
 	}
 	if p.Cause != nil && !p.Searching() && p.Copied == "" { // that note needs the room
-		d.Keys = append(d.Keys, frame.Hint{Key: m.KeyOf(act.GoThere), Does: m.F("go to step %d", *p.Cause), Action: act.GoThere.Name()})
+		d.Keys = append(d.Keys, frame.Hint{Key: m.KeyOf(keyaction.GoThere), Does: m.F("go to step %d", *p.Cause), Action: keyaction.GoThere.Name()})
 	}
 	if !p.Searching() {
 		keys = p.withAnswerKeys(m, keys)
@@ -100,9 +100,9 @@ func openPut(m *Model) {
 	fo := dialog.NewForm(m.Language, m.lastPut)
 	o := offer.Put(m.view())
 	if m.canRunFirst(o) {
-		fo.Note = m.joined(m.Say(o.Why), m.F("%s first runs until a leader is ready", m.KeyOf(act.FormEnter)))
+		fo.Note = m.joined(m.Say(o.Why), m.F("%s first runs until a leader is ready", m.KeyOf(keyaction.FormEnter)))
 	} else if o.Exists() {
-		fo.Note = m.joined(m.Say(o.Why), m.remedyFromDialog(o, act.FormClose))
+		fo.Note = m.joined(m.Say(o.Why), m.remedyFromDialog(o, keyaction.FormClose))
 	}
 	fo.Keys, m.overlay = m.placeHints(inForm), &form{fo, m.canRunFirst(o)}
 }

@@ -4,15 +4,15 @@ import (
 	"testing"
 
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/screen/screentest"
 )
 
 type gentle struct{ screen.Mode }
 
 func (g gentle) Start(m *screen.Model, lines []string) {
-	m.Supply(act.Try, func(m *screen.Model) { m.Run("campaign 1") }, screen.WhyBusy)
+	m.Supply(keyaction.Try, func(m *screen.Model) { m.Run("campaign 1") }, screen.WhyBusy)
 	g.Mode.Start(m, lines)
 }
 

@@ -8,8 +8,8 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/link"
-	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/screen/link"
+	"raftviz/ui/internal/screen/player"
 )
 
 // example is a short script that the screen plays. Its first paragraph sets the scene, and the example begins after it.

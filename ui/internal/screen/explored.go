@@ -12,7 +12,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/screen/player"
 )
 
 // exploredRun is a run that the command "explore" or "can" has found. A narrator tells its steps, in every mode.

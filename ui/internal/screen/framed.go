@@ -5,7 +5,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/subject"
+	"raftviz/ui/internal/screen/subject"
 	"raftviz/walkthrough"
 )
 

@@ -8,34 +8,34 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 )
 
 // This file answers a typed line that is no command, but means something on the screen.
 
 // guessedForKeys has the words that people type for a key, besides those in its row.
-var guessedForKeys = map[act.ID]string{
-	act.Play:     "start go auto autoplay animate",
-	act.NextTick: "ticks nexttick steptick",
-	act.Faster:   "fast",
-	act.Slower:   "slow",
-	act.Members:  "member membership",
-	act.Faults:   "fault failure",
-	act.NextView: "view views",
-	act.NextNode: "select focus node",
-	act.Filter:   "grep",
-	act.Newest:   "end latest now",
-	act.Help:     "keys shortcuts legend",
-	act.Quit:     "bye close logout q! qa wq",
+var guessedForKeys = map[keyaction.ID]string{
+	keyaction.Play:     "start go auto autoplay animate",
+	keyaction.NextTick: "ticks nexttick steptick",
+	keyaction.Faster:   "fast",
+	keyaction.Slower:   "slow",
+	keyaction.Members:  "member membership",
+	keyaction.Faults:   "fault failure",
+	keyaction.NextView: "view views",
+	keyaction.NextNode: "select focus node",
+	keyaction.Filter:   "grep",
+	keyaction.Newest:   "end latest now",
+	keyaction.Help:     "keys shortcuts legend",
+	keyaction.Quit:     "bye close logout q! qa wq",
 
-	act.View(frame.ClusterPage):   "overview nodes ring row",
-	act.View(frame.ReadyPage):     "readies hardstate",
-	act.View(frame.LogsPage):      "log entries",
-	act.View(frame.SpaceTimePage): "messages sequence diagram timeline",
-	act.View(frame.KeyValuePage):  "store kvstore data values",
-	act.View(frame.DiskPage):      "wal files storage",
-	act.View(frame.EventsPage):    "history",
-	act.View(frame.InsidePage):    "goroutines channels",
+	keyaction.View(frame.ClusterPage):   "overview nodes ring row",
+	keyaction.View(frame.ReadyPage):     "readies hardstate",
+	keyaction.View(frame.LogsPage):      "log entries",
+	keyaction.View(frame.SpaceTimePage): "messages sequence diagram timeline",
+	keyaction.View(frame.KeyValuePage):  "store kvstore data values",
+	keyaction.View(frame.DiskPage):      "wal files storage",
+	keyaction.View(frame.EventsPage):    "history",
+	keyaction.View(frame.InsidePage):    "goroutines channels",
 }
 
 // answerGuess names the key, the word or the setting that a line means. It reports false if the line is the session's to answer.
@@ -64,7 +64,7 @@ func (s shell) answerGuess(line string) bool {
 func (s shell) otherHint(name string) string {
 	for _, setting := range config.Settings {
 		if setting.Name == name && !inPage {
-			return s.m.F("it is a setting, which raftviz reads at its start; the help (%s) lists the settings", s.m.KeyOf(act.Help))
+			return s.m.F("it is a setting, which raftviz reads at its start; the help (%s) lists the settings", s.m.KeyOf(keyaction.Help))
 		}
 	}
 	if word := say.Intended(name, say.Each(s.words, func(w PromptWord) string { return w.Name })); word != "" {
@@ -108,7 +108,7 @@ func (b *binding) isCalled(word string) bool {
 
 func (b *binding) showsView() bool {
 	p, ok := frame.ParsePage(b.does)
-	return ok && b.id == act.View(p)
+	return ok && b.id == keyaction.View(p)
 }
 
 // guessHint names a key and some lines to type. Each can be nil.
@@ -129,7 +129,7 @@ func (m *Model) pressHint(b *binding) string {
 		return m.F("press %s (%s)", m.KeyOf(b.id), strings.TrimRight(m.keyText(b.texts(m).does), " …"))
 	}
 	if w := m.mode.Lesson(); w != nil && w.OpenQuestion() != nil { // a digit would answer it
-		return m.F("%s and %s show other views", m.KeyOf(act.PreviousView), m.KeyOf(act.NextView))
+		return m.F("%s and %s show other views", m.KeyOf(keyaction.PreviousView), m.KeyOf(keyaction.NextView))
 	}
 	return m.F("press %s for the view %s", m.KeyOf(b.id), m.T(b.does))
 }

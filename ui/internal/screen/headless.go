@@ -11,8 +11,8 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/engine"
-	"raftviz/ui/internal/subject"
+	"raftviz/ui/internal/screen/cmdrunner"
+	"raftviz/ui/internal/screen/subject"
 )
 
 // Headless is a screen without a terminal. Its commands have ended when they return.
@@ -59,7 +59,7 @@ func (h Headless) Do(line string) error {
 
 // RunScript runs a script. If a line fails, the result is a *script.Error. A violated property does not end the script.
 func (h Headless) RunScript(s *script.Script) error {
-	return h.runLines(s, optionsInScript, func(out engine.Outcome, isLast bool) {
+	return h.runLines(s, optionsInScript, func(out cmdrunner.Outcome, isLast bool) {
 		if shown := h.showOutcome(out); isLast {
 			h.tellAfterScript(shown)
 		}
@@ -69,7 +69,7 @@ func (h Headless) RunScript(s *script.Script) error {
 // RunScriptUpTo is RunScript for the part of a script that ends with step last.
 func (h Headless) RunScriptUpTo(s *script.Script, last int) error {
 	h.engine.StopAt(last)
-	if err := h.RunScript(s); !errors.Is(err, engine.ErrStopped) {
+	if err := h.RunScript(s); !errors.Is(err, cmdrunner.ErrStopped) {
 		return err
 	}
 	h.tellAfterScript(h.showOutcome(h.engine.Run("")))
@@ -80,7 +80,7 @@ func (h Headless) RunScriptUpTo(s *script.Script, last int) error {
 // command, and with ended set when it shows the command's outcome.
 func (h Headless) PlayScript(s *script.Script, from int, show func(ended bool)) error {
 	showsAll := func([]string) []session.Option { return nil }
-	return h.runLines(s, showsAll, func(out engine.Outcome, isLast bool) {
+	return h.runLines(s, showsAll, func(out cmdrunner.Outcome, isLast bool) {
 		isTick := subject.GoesByTick(out.Line) // it is one picture, as after the key
 		if !isTick {
 			h.drawSteps(out, from, func() { show(false) })
@@ -135,7 +135,7 @@ func (h Headless) Drawn() *frame.Frame {
 }
 
 // runLines runs the lines of a script, and calls done with the outcome of each.
-func (h Headless) runLines(s *script.Script, options func(remaining []string) []session.Option, done func(out engine.Outcome, isLast bool)) error {
+func (h Headless) runLines(s *script.Script, options func(remaining []string) []session.Option, done func(out cmdrunner.Outcome, isLast bool)) error {
 	stored := session.StoredIn(s)
 	if err := h.engine.Pin(stored); err != nil {
 		return err
@@ -159,7 +159,7 @@ func (h Headless) runLines(s *script.Script, options func(remaining []string) []
 }
 
 // showOutcome shows a line of a script as if the user had typed it.
-func (h Headless) showOutcome(result engine.Outcome) Outcome {
+func (h Headless) showOutcome(result cmdrunner.Outcome) Outcome {
 	out := h.applyOutcome(result)
 	h.follow(out)
 	h.echo = out.Line
@@ -172,7 +172,7 @@ const maxFrames = 24
 
 // drawSteps calls show for the steps of a command from step `from` on, except the last one. If there
 // are more than maxFrames, it skips steps at equal distances.
-func (h Headless) drawSteps(out engine.Outcome, from int, show func()) {
+func (h Headless) drawSteps(out cmdrunner.Outcome, from int, show func()) {
 	first, last := max(out.First, from, 1), out.Steps-1
 	if first >= last {
 		return

@@ -12,8 +12,8 @@ import (
 	"raftviz/ui/glossary"
 	"raftviz/ui/grid"
 	"raftviz/ui/inspect"
-	"raftviz/ui/internal/act"
-	"raftviz/ui/internal/dialog"
+	"raftviz/ui/internal/screen/dialog"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
 	"raftviz/ui/scene"
 )
@@ -113,7 +113,7 @@ func (h *helpPage) addNow(m *Model) {
 	if d := inspect.Describe(f, m.cursor(f.Focus)); d != nil {
 		h.title(m.Say(d.Title))
 		h.text(d.About())
-		for _, id := range []act.ID{act.Copy, act.Inspect} { // they work for all items, but often have no hint
+		for _, id := range []keyaction.ID{keyaction.Copy, keyaction.Inspect} { // they work for all items, but often have no hint
 			if !slices.ContainsFunc(hints, func(h frame.Hint) bool { return h.Action == id.Name() }) {
 				hints = slices.Insert(hints, 0, frame.Hint{Key: m.KeyOf(id), Action: id.Name()})
 			}
@@ -148,7 +148,7 @@ func (h *helpPage) addKeys(m *Model) {
 		if b.impossible(m) || b.group == group && b.label == m.keys[i-1].label && b.does == m.keys[i-1].does {
 			continue // several keys with the same text, such as 1 … 9, have one row
 		}
-		if inPage && (b.id == act.Suspend || b.id == act.QuitAnywhere) {
+		if inPage && (b.id == keyaction.Suspend || b.id == keyaction.QuitAnywhere) {
 			continue
 		}
 		if b.group != group {

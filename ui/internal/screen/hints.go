@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 )
 
 // This file chooses the keys of the bottom line.
@@ -22,7 +22,7 @@ func (m *Model) hints() (keys, end []frame.Hint) {
 	useful, end := m.usefulKeys()
 	target := ""
 	for _, h := range useful {
-		isFree := h.Target == "" || h.Action == act.Restart.Name()
+		isFree := h.Target == "" || h.Action == keyaction.Restart.Name()
 		if !isFree {
 			target = cmp.Or(target, h.Target)
 		}
@@ -55,8 +55,8 @@ func (m *Model) withLoopKeys(ofMode []frame.Hint, taken []string) (keys []frame.
 	for _, h := range ofLoop {
 		taken = append(taken, m.named(h.Action).keys...)
 	}
-	ofMode = slices.DeleteFunc(ofMode, func(h frame.Hint) bool { return h.Action == act.ChangeLoop.Name() })
-	goesOn := slices.IndexFunc(ofMode, func(h frame.Hint) bool { return h.Action == act.LessonNext.Name() })
+	ofMode = slices.DeleteFunc(ofMode, func(h frame.Hint) bool { return h.Action == keyaction.ChangeLoop.Name() })
+	goesOn := slices.IndexFunc(ofMode, func(h frame.Hint) bool { return h.Action == keyaction.LessonNext.Name() })
 	return slices.Insert(ofMode, goesOn+1, ofLoop...), taken
 }
 
@@ -83,7 +83,7 @@ func (m *Model) lessonHints() (hints []frame.Hint, taken []string) {
 
 // Hints returns the hints for those of the actions that the mode allows, and whose keys do something now. raft can still refuse
 // a request.
-func (m *Model) Hints(actions ...act.ID) (hints []frame.Hint) {
+func (m *Model) Hints(actions ...keyaction.ID) (hints []frame.Hint) {
 	for _, action := range actions {
 		b := m.row(action)
 		if len(b.keys) > 0 && isUseful(m, b) && b.whyNot(m) == "" && m.Allows(action.Name()) {
@@ -96,7 +96,7 @@ func (m *Model) Hints(actions ...act.ID) (hints []frame.Hint) {
 // isUseful reports whether a key that a mode asks for is worth its hint now.
 func isUseful(m *Model, b *binding) bool {
 	switch b.id {
-	case act.NextTick, act.NextReady, act.Stage, act.Ready:
+	case keyaction.NextTick, keyaction.NextReady, keyaction.Stage, keyaction.Ready:
 		return paused(m) && !(b.replay != nil && m.replays())
 	}
 	return b.hint.when == nil || b.hint.when(m)
@@ -106,11 +106,11 @@ func isUseful(m *Model, b *binding) bool {
 func (m *Model) Allows(action string) bool {
 	isAllowed := func(it Item) bool { return m.mode.WhyForbidden(m, it.Line) == "" }
 	switch b := m.named(action); b.id {
-	case act.Faults:
+	case keyaction.Faults:
 		return slices.ContainsFunc(faultItems(m), isAllowed)
-	case act.WhatBreaks: // a task allows the search together with the command "loop"
-		return m.Allows(act.ChangeLoop.Name())
-	case act.Members:
+	case keyaction.WhatBreaks: // a task allows the search together with the command "loop"
+		return m.Allows(keyaction.ChangeLoop.Name())
+	case keyaction.Members:
 		return slices.ContainsFunc(memberItems(m), isAllowed)
 	default:
 		return isAllowed(Item{Line: b.line})
@@ -121,7 +121,7 @@ func (m *Model) Allows(action string) bool {
 func (m *Model) withMainKeys(keys []frame.Hint, taken []string) (all, end []frame.Hint) {
 	keys = slices.Grow(keys, 24)
 	if m.pane() == frame.ReportPane && m.hasSelected() {
-		b := m.row(act.Inspect)
+		b := m.row(keyaction.Inspect)
 		keys, taken = append(keys, frame.Hint{Key: b.label, Does: m.reportHint(), Action: b.id.Name()}), append(taken, b.firstKey()...)
 	}
 	for r := urgent; r < atEnd; r++ {
@@ -150,7 +150,7 @@ func (m *Model) appendHints(hints []frame.Hint, r rank, taken []string) []frame.
 
 // isInBottomLine is offered, but keeps the keys for a put and for the members. Their dialogs name the next step if raft would refuse.
 func (b *binding) isInBottomLine(m *Model) bool {
-	if b.id == act.Put || b.id == act.Members {
+	if b.id == keyaction.Put || b.id == keyaction.Members {
 		return b.whyNot(m) == "" && m.worksHere(b.line)
 	}
 	return b.offered(m)
@@ -159,12 +159,12 @@ func (b *binding) isInBottomLine(m *Model) bool {
 // rank returns the rank of a key's hint. The key for a tick leaves the front to the keys of another view,
 // unless the user goes by ticks. On a narrow screen, the key that restarts leaves it too, because the node's box names that key.
 func (b *binding) rank(m *Model) rank {
-	isUrgentRestart := b.id == act.Restart && b.hint.rank == urgent
+	isUrgentRestart := b.id == keyaction.Restart && b.hint.rank == urgent
 	isNarrowClusterView := m.width < roomyLine && m.page == frame.ClusterPage
 	if isUrgentRestart && isNarrowClusterView && canStep(m) {
 		return usual
 	}
-	if b.id == act.NextTick && b.hint.rank == urgent && !m.byTicks && m.page != frame.ClusterPage {
+	if b.id == keyaction.NextTick && b.hint.rank == urgent && !m.byTicks && m.page != frame.ClusterPage {
 		return usual
 	}
 	return b.hint.rank
@@ -174,11 +174,11 @@ func (b *binding) rank(m *Model) rank {
 func (b *binding) hintNow(m *Model) frame.Hint {
 	does := m.keyText(b.texts(m).does)
 	switch {
-	case b.id == act.Leave:
+	case b.id == keyaction.Leave:
 		does = m.Within("key", "stop")
-	case b.id == act.Step && m.playing():
+	case b.id == keyaction.Step && m.playing():
 		does = m.Within("key", "pause")
-	case b.id == act.Quit:
+	case b.id == keyaction.Quit:
 		does = m.quitHint()
 	case b.caption != nil:
 		does = cmp.Or(b.caption(m), does)

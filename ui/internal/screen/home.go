@@ -9,7 +9,7 @@ import (
 
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 )
 
 // home is the home screen. It says what the program is, and has a menu of what to do next. It covers a
@@ -158,13 +158,13 @@ func leaveForBelow(m *Model) {
 
 func (h *home) key(m *Model, k tea.KeyMsg) {
 	switch m.actionIn(onMain, k) {
-	case act.Quit:
+	case keyaction.Quit:
 		quit(m)
-	case act.Help:
+	case keyaction.Help:
 		openHelp(m)
-	case act.Command:
+	case keyaction.Command:
 		m.openPrompt("")
-	case act.Leave, act.HomeScreen:
+	case keyaction.Leave, keyaction.HomeScreen:
 		if m.running != nil {
 			m.stop()
 		} else {
@@ -186,14 +186,14 @@ func (h *home) show(m *Model, f *frame.Frame) {
 	if h.hidden {
 		never = m.Within("key", "show this at the start")
 	}
-	f.Keys = []frame.Hint{{Key: m.KeyOf(act.MenuChoose), Does: m.Within("key", "start")}, {Key: m.KeyOf(act.MenuDown), Does: m.keyText("down")}}
+	f.Keys = []frame.Hint{{Key: m.KeyOf(keyaction.MenuChoose), Does: m.Within("key", "start")}, {Key: m.KeyOf(keyaction.MenuDown), Does: m.keyText("down")}}
 	if !h.atStart {
-		f.Keys = append(f.Keys, frame.Hint{Key: m.KeyOf(act.Leave), Does: m.Within("screen", "back")})
+		f.Keys = append(f.Keys, frame.Hint{Key: m.KeyOf(keyaction.Leave), Does: m.Within("screen", "back")})
 	}
 	if m.role.Rights().Files {
 		f.Keys = append(f.Keys, frame.Hint{Key: "x", Does: never})
 	}
-	f.Last = []frame.Hint{{Key: m.KeyOf(act.Help), Does: m.keyText("help")}, {Key: m.KeyOf(act.Quit), Does: m.quitHint()}}
+	f.Last = []frame.Hint{{Key: m.KeyOf(keyaction.Help), Does: m.keyText("help")}, {Key: m.KeyOf(keyaction.Quit), Does: m.quitHint()}}
 }
 
 // shown returns the content of the home screen.
@@ -205,7 +205,7 @@ func (h *home) shown(m *Model) *frame.Home {
 	}
 	shown := &frame.Home{
 		About: about,
-		Last:  m.F("%s or :%s opens this screen again at any time.", m.KeyOf(act.HomeScreen), homeWord), Chosen: h.selected(items),
+		Last:  m.F("%s or :%s opens this screen again at any time.", m.KeyOf(keyaction.HomeScreen), homeWord), Chosen: h.selected(items),
 	}
 	if s.Error || s.Busy || s.Explains {
 		shown.Note, shown.Error = s.Note, s.Error
@@ -247,6 +247,6 @@ func (h *home) toggle(m *Model) {
 	case h.hidden:
 		m.status = frame.Status{Note: m.T("raftviz will begin with this screen"), Explains: true}
 	default:
-		m.status = frame.Status{Note: m.F("raftviz will begin with a cluster; %s opens this screen", m.KeyOf(act.HomeScreen)), Explains: true}
+		m.status = frame.Status{Note: m.F("raftviz will begin with a cluster; %s opens this screen", m.KeyOf(keyaction.HomeScreen)), Explains: true}
 	}
 }

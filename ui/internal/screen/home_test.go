@@ -13,7 +13,7 @@ import (
 	"github.com/charmbracelet/x/exp/golden"
 
 	"raftviz/ui/frametest"
-	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/screen/player"
 	"raftviz/ui/internal/screen/screentest"
 )
 

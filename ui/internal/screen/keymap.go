@@ -9,7 +9,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/lang"
 )
 
@@ -23,15 +23,15 @@ type keymap struct {
 	// buttons has the names of the buttons of a touch screen, by the name of the action. It is nil on other screens.
 	buttons map[string]string
 	// hidden is the action for the view that the screen does not have. The report and the inside of a node have the same key.
-	hidden act.ID
+	hidden keyaction.ID
 }
 
 func newKeymap(in *lang.Language) keymap {
-	return keymap{language: in, keys: keyTable(), hidden: act.View(frame.ReportPage)}
+	return keymap{language: in, keys: keyTable(), hidden: keyaction.View(frame.ReportPage)}
 }
 
 // row returns the binding of an action.
-func (km *keymap) row(id act.ID) *binding {
+func (km *keymap) row(id keyaction.ID) *binding {
 	return km.binding(func(b *binding) bool { return b.id == id })
 }
 
@@ -41,19 +41,19 @@ func (km *keymap) named(name string) *binding {
 }
 
 // Supply gives a row of the table the action of a mode or a role, and replaces the reasons for which it may do nothing.
-func (km *keymap) Supply(id act.ID, do Action, why ...Reason) {
+func (km *keymap) Supply(id keyaction.ID, do Action, why ...Reason) {
 	b := km.row(id)
 	b.do, b.why = do, why
 }
 
 // Restrict adds a reason for which an action may do nothing.
-func (km *keymap) Restrict(id act.ID, why Reason) {
+func (km *keymap) Restrict(id keyaction.ID, why Reason) {
 	b := km.row(id)
 	b.why = append(slices.Clip(b.why), why)
 }
 
 // Caption lets the words of an action in the bottom line change. If words returns "", the action has its usual ones.
-func (km *keymap) Caption(id act.ID, words func(m *Model) string) { km.row(id).caption = words }
+func (km *keymap) Caption(id keyaction.ID, words func(m *Model) string) { km.row(id).caption = words }
 
 // binding returns the first binding that matches, nil for none.
 func (km *keymap) binding(matches func(b *binding) bool) *binding {
@@ -66,7 +66,7 @@ func (km *keymap) binding(matches func(b *binding) bool) *binding {
 }
 
 // KeyOf returns the first key of an action as the screen writes it, or its button.
-func (km *keymap) KeyOf(id act.ID) string {
+func (km *keymap) KeyOf(id keyaction.ID) string {
 	b := km.row(id)
 	if len(b.keys) == 0 {
 		return km.language.T("(no key)")
@@ -89,7 +89,7 @@ func (km *keymap) boundAmong(matches func(*binding) bool, k tea.KeyMsg) *binding
 }
 
 // actionIn returns the id of a key's action in a place, nil if it has none.
-func (km *keymap) actionIn(p place, k tea.KeyMsg) act.ID {
+func (km *keymap) actionIn(p place, k tea.KeyMsg) keyaction.ID {
 	if b := km.boundIn(p, k); b != nil {
 		return b.id
 	}
@@ -145,5 +145,5 @@ func (km *keymap) remap(keys map[string][]string) {
 func (b *binding) firstKey() []string { return b.keys[:min(len(b.keys), 1)] }
 
 func (km *keymap) pausedNote() string {
-	return km.language.F("the cluster is paused; %s resumes it", km.KeyOf(act.Play))
+	return km.language.F("the cluster is paused; %s resumes it", km.KeyOf(keyaction.Play))
 }

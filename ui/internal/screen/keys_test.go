@@ -7,7 +7,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/screen/screentest"
 )
 
@@ -19,7 +19,7 @@ func TestNoKeyHasTwoActionsInOnePlace(t *testing.T) {
 	}
 	seen := map[press]string{}
 	for _, b := range keyTable() {
-		if b.id == act.View(frame.ReportPage) {
+		if b.id == keyaction.View(frame.ReportPage) {
 			continue // no session has both the report and the view with the same key: see otherView
 		}
 		for _, k := range b.keys {

@@ -11,7 +11,7 @@ import (
 
 // actionNames returns the value of each constant of the package act, by its identifier.
 func actionNames(t *testing.T) map[string]string {
-	source, err := os.ReadFile("../act/act.go")
+	source, err := os.ReadFile("keyaction/act.go")
 	names := map[string]string{}
 	for _, c := range regexp.MustCompile(`(\w+) +name = "(.+)"`).FindAllStringSubmatch(string(source), -1) {
 		names[c[1]] = c[2]

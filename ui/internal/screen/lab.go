@@ -6,7 +6,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/grade"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/walk"
 	"raftviz/ui/story"
 )
@@ -30,7 +30,7 @@ func (labMode) Start(m *Model, lines []string) {
 		return
 	}
 	m.Begin(lines[0], func(Outcome) {
-		m.ShowNote(m.F("this lab has copies of your files; %s runs it, %s takes commands", m.KeyOf(act.Play), m.KeyOf(act.Command)))
+		m.ShowNote(m.F("this lab has copies of your files; %s runs it, %s takes commands", m.KeyOf(keyaction.Play), m.KeyOf(keyaction.Command)))
 	})
 }
 
@@ -41,7 +41,7 @@ func (labMode) Show(*Model, *frame.Frame) {}
 func (labMode) Describe(m *Model, out Outcome, s *frame.Status) {
 	switch {
 	case out.Moved && m.Past() && !m.mode.Traits().ReadOnly:
-		s.Note = m.F("%s plays the recorded steps; a new command here starts a branch", m.KeyOf(act.Play))
+		s.Note = m.F("%s plays the recorded steps; a new command here starts a branch", m.KeyOf(keyaction.Play))
 	case s.Note != "":
 	case out.Made() == 1 && out.Spec.Does(command.TakesSnapshot):
 		s.Note = m.Say(story.Taken(m.trace.step(out.First)))
@@ -62,7 +62,7 @@ func describeNoSteps(m *Model, spec *command.Spec, s *frame.Status) {
 	case spec != nil && spec.OfSession(): // such as "clear", which needs no steps
 	case spec.Does(command.Settles) && m.situation().WaitsForTick():
 		s.Explains, s.Note = true, m.F("Nothing happens without a tick. Press %s for a tick, or %s to go on to the next Ready.",
-			m.KeyOf(act.NextTick), m.KeyOf(act.NextReady))
+			m.KeyOf(keyaction.NextTick), m.KeyOf(keyaction.NextReady))
 	default:
 		s.Note = m.T("nothing to do")
 	}

@@ -6,7 +6,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/link"
+	"raftviz/ui/internal/screen/link"
 	"raftviz/ui/lang"
 	"raftviz/walkthrough"
 )

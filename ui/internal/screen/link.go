@@ -10,8 +10,8 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/engine"
-	"raftviz/ui/internal/link"
+	"raftviz/ui/internal/screen/cmdrunner"
+	"raftviz/ui/internal/screen/link"
 )
 
 // This file opens links.
@@ -26,7 +26,7 @@ func openLink(m *Model, fragment string) {
 	case l.Session != "":
 		m.prepare("", func(ctx context.Context) (Options, error) {
 			o, err := replayLink(l, func(done, total int) error {
-				m.engine.SetReplay(&engine.Replay{Done: done, Total: total})
+				m.engine.SetReplay(&cmdrunner.Replay{Done: done, Total: total})
 				yield()
 				return ctx.Err()
 			})

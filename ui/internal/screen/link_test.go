@@ -12,7 +12,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/link"
+	"raftviz/ui/internal/screen/link"
 	"raftviz/ui/internal/screen/screentest"
 )
 

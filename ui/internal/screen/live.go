@@ -12,10 +12,10 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
-	"raftviz/ui/internal/engine"
-	"raftviz/ui/internal/player"
-	"raftviz/ui/internal/subject"
+	"raftviz/ui/internal/screen/cmdrunner"
+	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/ui/internal/screen/player"
+	"raftviz/ui/internal/screen/subject"
 	"raftviz/ui/story"
 )
 
@@ -62,9 +62,9 @@ func (l *liveMode) Describe(m *Model, out Outcome, s *frame.Status) {
 	case out.Line == toNewest:
 		*s = frame.Status{Note: m.T("the screen follows the newest step")}
 	case back && out.State.Paused:
-		s.Note = m.F("%s plays the recorded steps; the cluster is paused", m.KeyOf(act.Play))
+		s.Note = m.F("%s plays the recorded steps; the cluster is paused", m.KeyOf(keyaction.Play))
 	case back:
-		s.Note = m.F("%s plays the recorded steps; the cluster keeps running", m.KeyOf(act.Play))
+		s.Note = m.F("%s plays the recorded steps; the cluster keeps running", m.KeyOf(keyaction.Play))
 	case s.Note != "":
 	case out.State.Paused:
 		s.Note = m.pausedNote()
@@ -86,7 +86,7 @@ func (l *liveMode) tell(m *Model, _ int) {
 	}
 	c, keys := m.caption(subject.Voice{Narrates: true, Story: m.Say(story.Live(m.trace.step, &m.summary, m.at))}), ""
 	if c.Topic != subject.Nothing && c.Topic != subject.Idle && c.Topic != subject.Tick && !m.Past() {
-		keys = l.hints.once(m.at, m.F("Press %s for the next Ready, %s for one step, or %s to resume.", m.KeyOf(act.NextReady), m.KeyOf(act.Step), m.KeyOf(act.Play)))
+		keys = l.hints.once(m.at, m.F("Press %s for the next Ready, %s for one step, or %s to resume.", m.KeyOf(keyaction.NextReady), m.KeyOf(keyaction.Step), m.KeyOf(keyaction.Play)))
 	}
 	m.showCaption(c, keys)
 }
@@ -107,7 +107,7 @@ func (l *liveMode) poll(m *Model) {
 
 // polled shows the newest step of a live cluster. If the user looks at an older step, the screen
 // stays at that step.
-func (l *liveMode) polled(m *Model, now engine.Outcome) {
+func (l *liveMode) polled(m *Model, now cmdrunner.Outcome) {
 	if now.Lab == nil || m.running != nil {
 		return
 	}

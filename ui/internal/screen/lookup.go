@@ -12,7 +12,7 @@ import (
 	"raftviz/cluster/disk"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/screen/cmdrunner"
 	"raftviz/ui/summary"
 )
 
@@ -163,7 +163,7 @@ func (v *viewer) wantsVerdict() bool {
 // findFiles lists the files that a node had after a step. The result is empty if the engine is busy or has another lab.
 // It locks the lab only while it reads the parts that can change. Listing a long WAL can take as
 // long as an election timeout, and must not stop the lab for that time.
-func findFiles(e *engine.Engine, lab *cluster.Lab, id view.NodeID, at int) (f finding) {
+func findFiles(e *cmdrunner.Engine, lab *cluster.Lab, id view.NodeID, at int) (f finding) {
 	var taken *disk.Taken
 	e.WithLab(lab, func() {
 		f = finding{lab: lab, disk: &frame.Disk{Node: id, Step: min(at, lab.Len()-1)}}
@@ -177,7 +177,7 @@ func findFiles(e *engine.Engine, lab *cluster.Lab, id view.NodeID, at int) (f fi
 
 // findVerdict checks the operations of the clients up to a step. The result is empty if the engine is
 // busy or has another lab.
-func findVerdict(e *engine.Engine, lab *cluster.Lab, at int) (f finding) {
+func findVerdict(e *cmdrunner.Engine, lab *cluster.Lab, at int) (f finding) {
 	e.WithLab(lab, func() {
 		f = finding{lab: lab, verdict: &frame.Verdict{Step: at, Operations: lab.Operations(at), Violations: lab.Linearizable(at), Unjudged: lab.Unjudged(at)}}
 	})

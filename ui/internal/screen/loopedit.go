@@ -7,9 +7,9 @@ import (
 	"raftviz/cluster/node"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/loopedit"
 	"raftviz/ui/internal/nodecode"
+	"raftviz/ui/internal/screen/keyaction"
 )
 
 // This file lets the user change the Ready loop in the code pane. Each change is a command "loop all".
@@ -18,13 +18,13 @@ import (
 func loopKeys() []binding {
 	changes := []Reason{whyNoChange, whyLoopIsFixed}
 	rows := []binding{
-		{id: act.WhatBreaks, key: "!", does: "what breaks?", more: "search for a run in which this loop does harm", line: whatBreaksLine,
+		{id: keyaction.WhatBreaks, key: "!", does: "what breaks?", more: "search for a run in which this loop does harm", line: whatBreaksLine,
 			do: askWhatBreaks, why: []Reason{whyNoChange, whyNothingToSearch}, button: "what breaks?"},
-		{id: act.SwitchCall, key: "x", does: "on / off", more: "switch the call off, or on again", line: "loop all …",
+		{id: keyaction.SwitchCall, key: "x", does: "on / off", more: "switch the call off, or on again", line: "loop all …",
 			do: changeCall(switchCall), why: changes, button: "on / off"},
-		{id: act.EarlierCall, key: "- shift+up", does: "earlier", more: "move the call up", line: "loop all …",
+		{id: keyaction.EarlierCall, key: "- shift+up", does: "earlier", more: "move the call up", line: "loop all …",
 			do: changeCall(moveCall(-1)), why: changes, button: "earlier"},
-		{id: act.LaterCall, key: "+ = shift+down", does: "later", more: "move the call down", line: "loop all …",
+		{id: keyaction.LaterCall, key: "+ = shift+down", does: "later", more: "move the call down", line: "loop all …",
 			do: changeCall(moveCall(1)), why: changes, button: "later"},
 	}
 	for i := range rows {
@@ -34,7 +34,7 @@ func loopKeys() []binding {
 }
 
 // loopActions are the actions of loopKeys.
-var loopActions = []act.ID{act.WhatBreaks, act.SwitchCall, act.EarlierCall, act.LaterCall}
+var loopActions = []keyaction.ID{keyaction.WhatBreaks, keyaction.SwitchCall, keyaction.EarlierCall, keyaction.LaterCall}
 
 // hasOwnLoop reports whether the nodes are those of a lab, with a loop that the command "loop" can replace.
 func (v *viewer) hasOwnLoop() bool {
@@ -109,7 +109,7 @@ func (v *viewer) selectCall(s view.Stage) {
 	v.cursors[frame.SourcePane] = frame.Item{Kind: frame.Code, Step: v.at, Name: nodecode.File, Number: uint64(nodecode.Find().Stages[s])}
 }
 
-func canChangeLoop(m *Model) bool { return m.Allows(act.ChangeLoop.Name()) }
+func canChangeLoop(m *Model) bool { return m.Allows(keyaction.ChangeLoop.Name()) }
 
 func whyNoOwnLoop(m *Model) string {
 	if m.state.Settings.Async {
@@ -189,7 +189,7 @@ func switchCall(m *Model, loop view.Loop, s view.Stage) (view.Loop, string) {
 func moveCall(by int) loopChange {
 	return func(m *Model, loop view.Loop, s view.Stage) (view.Loop, string) {
 		if !loop.Has(s) {
-			return loop, m.F("this call is off; %s switches it on", m.KeyOf(act.SwitchCall))
+			return loop, m.F("this call is off; %s switches it on", m.KeyOf(keyaction.SwitchCall))
 		}
 		stages := loop.Stages()
 		place := slices.Index(stages, s) + by
@@ -234,7 +234,7 @@ func changeCall(change loopChange) Action {
 	return func(m *Model) {
 		loop, s := m.editedLoop(), callOf(m.cursors[frame.SourcePane])
 		if loop == nil || s == view.NoStage {
-			m.ShowError(m.F("select a call of the loop; %s selects the first one", m.KeyOf(act.ChangeLoop)))
+			m.ShowError(m.F("select a call of the loop; %s selects the first one", m.KeyOf(keyaction.ChangeLoop)))
 			return
 		}
 		if m.makeRoomForLoop() {
@@ -269,40 +269,40 @@ func (m *Model) dropTarget(x, y int) view.Stage {
 
 // dropCall moves the selected call to the row of another one, at the end of a drag.
 func dropCall(m *Model, target view.Stage) {
-	if !m.Refuse(m.row(act.LaterCall).whyNot(m)) {
+	if !m.Refuse(m.row(keyaction.LaterCall).whyNot(m)) {
 		changeCall(moveCallTo(target))(m)
 	}
 }
 
 // loopHints returns the keys with which the bottom line begins while the user changes the loop, or watches its harm.
 func (m *Model) loopHints() (hints []frame.Hint) {
-	hint := func(id act.ID, does string) frame.Hint {
+	hint := func(id keyaction.ID, does string) frame.Hint {
 		return frame.Hint{Key: m.KeyOf(id), Does: does, Action: id.Name()}
 	}
 	if m.ShowsHarm() {
-		return []frame.Hint{hint(act.Leave, m.Within("key", "back to the loop"))}
+		return []frame.Hint{hint(keyaction.Leave, m.Within("key", "back to the loop"))}
 	}
 	if !m.hasLoopKeys() {
 		return nil
 	}
-	if len(m.Hints(act.SwitchCall)) == 0 {
-		return m.Hints(act.WhatBreaks)
+	if len(m.Hints(keyaction.SwitchCall)) == 0 {
+		return m.Hints(keyaction.WhatBreaks)
 	}
-	return append(m.Hints(m.possibleChanges()...), hint(act.Down, m.Within("key", "select")))
+	return append(m.Hints(m.possibleChanges()...), hint(keyaction.Down, m.Within("key", "select")))
 }
 
 // possibleChanges returns the actions of loopKeys that do something with the selected line.
-func (m *Model) possibleChanges() []act.ID {
+func (m *Model) possibleChanges() []keyaction.ID {
 	loop, s := m.editedLoop(), callOf(m.cursors[frame.SourcePane])
 	if loop == nil || s == view.NoStage {
-		return []act.ID{act.WhatBreaks}
+		return []keyaction.ID{keyaction.WhatBreaks}
 	}
-	actions, stages := []act.ID{act.WhatBreaks, act.SwitchCall}, loop.Stages()
+	actions, stages := []keyaction.ID{keyaction.WhatBreaks, keyaction.SwitchCall}, loop.Stages()
 	if loop.Has(s) && s != stages[0] {
-		actions = append(actions, act.EarlierCall)
+		actions = append(actions, keyaction.EarlierCall)
 	}
 	if loop.Has(s) && s != stages[len(stages)-1] {
-		actions = append(actions, act.LaterCall)
+		actions = append(actions, keyaction.LaterCall)
 	}
 	return actions
 }
@@ -310,7 +310,7 @@ func (m *Model) possibleChanges() []act.ID {
 // loopButtons returns the buttons that replace these keys on a touch screen, nil for none. They stay while a command runs.
 func (m *Model) loopButtons() (all []Button) {
 	if m.ShowsHarm() {
-		return []Button{{act.ChangeLoop.Name(), m.Within("key", "back to the loop")}}
+		return []Button{{keyaction.ChangeLoop.Name(), m.Within("key", "back to the loop")}}
 	}
 	if !m.hasLoopKeys() || !canChangeLoop(m) {
 		return nil

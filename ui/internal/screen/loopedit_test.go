@@ -11,8 +11,8 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/nodecode"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/usercode"
 )
 
@@ -206,10 +206,10 @@ func TestOnlyALabOffersToChangeTheLoop(t *testing.T) {
 		m := open(t, 120, 36, "cluster", "settle").M
 		m.ShowLoop()
 		change(m)
-		if m.hasLoopKeys() || m.editedLoop() != nil || m.offersKey(act.ChangeLoop) {
+		if m.hasLoopKeys() || m.editedLoop() != nil || m.offersKey(keyaction.ChangeLoop) {
 			t.Errorf("%s offers it", name)
 		}
-		if canSearch := !m.row(act.WhatBreaks).impossible(m); canSearch != (name == "program") {
+		if canSearch := !m.row(keyaction.WhatBreaks).impossible(m); canSearch != (name == "program") {
 			t.Errorf("%s offers the search: %v", name, canSearch)
 		}
 	}

@@ -14,7 +14,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 )
 
 // Menu is a list of commands to choose from. Its items are computed each time, so that they say
@@ -25,7 +25,7 @@ type Menu struct {
 	// At is the selected item.
 	At int
 	// OpenedBy is the action of the lesson whose key opens and closes the menu, nil for none.
-	OpenedBy act.ID
+	OpenedBy keyaction.ID
 	// aboutNode is set if items act on the selected node.
 	aboutNode bool
 	// digits are those that the user has typed since another key.
@@ -110,17 +110,17 @@ func (me *Menu) key(m *Model, k tea.KeyMsg) {
 		return
 	}
 	switch m.actionIn(inMenu, k) {
-	case act.MenuDown:
+	case keyaction.MenuDown:
 		me.move(items, 1)
-	case act.MenuUp:
+	case keyaction.MenuUp:
 		me.move(items, -1)
-	case act.MenuChoose:
+	case keyaction.MenuChoose:
 		me.click(m, me.At)
-	case act.MenuClose:
+	case keyaction.MenuClose:
 		m.overlay = nil
-	case act.MenuNextNode:
+	case keyaction.MenuNextNode:
 		me.moveSideways(m, items[me.At], 1)
-	case act.MenuPreviousNode:
+	case keyaction.MenuPreviousNode:
 		me.moveSideways(m, items[me.At], -1)
 	default:
 		me.otherKey(m, k)
@@ -230,7 +230,7 @@ func (me *Menu) show(m *Model, f *frame.Frame) {
 	at := me.selected(items)
 	d := &frame.Dialog{Title: me.Title, Chosen: at, Note: items[at].About, Keys: m.placeHints(inMenu)}
 	if me.aboutNode {
-		d.Keys = append(d.Keys, frame.Hint{Key: m.KeyOf(act.MenuPreviousNode) + " " + m.KeyOf(act.MenuNextNode), Does: m.Within("key", "other node"), Action: act.MenuNextNode.Name()})
+		d.Keys = append(d.Keys, frame.Hint{Key: m.KeyOf(keyaction.MenuPreviousNode) + " " + m.KeyOf(keyaction.MenuNextNode), Does: m.Within("key", "other node"), Action: keyaction.MenuNextNode.Name()})
 	}
 	for _, it := range items {
 		line := it.Line

@@ -9,8 +9,8 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/offer"
+	"raftviz/ui/internal/screen/keyaction"
 )
 
 // The follower forwards the transfer to the leader, which runs in another process.
@@ -55,7 +55,7 @@ func TestEachOfferedRowOfAMenuIsAccepted(t *testing.T) {
 	t.Parallel()
 	keys := slices.DeleteFunc(keyTable(), func(b binding) bool {
 		s := openToTick(t, "run 16 settled", "put x 1", "ready 3")
-		if b.place != onMain || b.id == act.Quit || b.id == act.HomeScreen {
+		if b.place != onMain || b.id == keyaction.Quit || b.id == keyaction.HomeScreen {
 			return true
 		}
 		s.Press(s.M.row(b.id).firstKey()...)

@@ -8,7 +8,7 @@ import (
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/link"
+	"raftviz/ui/internal/screen/link"
 	"raftviz/ui/internal/walk"
 )
 

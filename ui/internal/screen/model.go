@@ -8,10 +8,10 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/dialog"
-	"raftviz/ui/internal/engine"
-	"raftviz/ui/internal/player"
-	"raftviz/ui/internal/prompt"
+	"raftviz/ui/internal/screen/cmdrunner"
+	"raftviz/ui/internal/screen/dialog"
+	"raftviz/ui/internal/screen/player"
+	"raftviz/ui/internal/screen/prompt"
 	"raftviz/ui/lang"
 	"raftviz/ui/scene"
 )
@@ -55,8 +55,8 @@ type overlay interface {
 
 // newModel returns a screen for a session. It runs the lines once the size of the terminal is
 // known.
-func newModel(d engine.Driver, palette *grid.Palette, lines ...string) *Model {
-	m := &Model{user: user{role: localUser{}, palette: palette, terminal: io.Discard}, runner: runner{engine: engine.New(d, yield), script: lines, maxWait: maxWait}}
+func newModel(d cmdrunner.Driver, palette *grid.Palette, lines ...string) *Model {
+	m := &Model{user: user{role: localUser{}, palette: palette, terminal: io.Discard}, runner: runner{engine: cmdrunner.New(d, yield), script: lines, maxWait: maxWait}}
 	in := &m.Language
 	m.keymap, m.statusRow, m.viewer = newKeymap(in), statusRow{language: in}, viewer{language: in, texts: frame.Texts{}}
 	m.selected, m.play.Speed = 1, player.Normal

@@ -20,7 +20,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/screen/cmdrunner"
 	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/paint"
 )
@@ -201,7 +201,7 @@ func (b *budgeted) Watch(f func(step int) error) {
 		b.made++
 		b.left--
 		if b.made > maxStepsPerCommand || b.left < 0 && step > 0 {
-			return engine.ErrStopped
+			return cmdrunner.ErrStopped
 		}
 		return err
 	})

@@ -6,7 +6,7 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/screen/player"
 	"raftviz/ui/views/inside"
 )
 

@@ -8,7 +8,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 )
 
 // This file has the actions that go to another step, without changing the cluster.
@@ -48,7 +48,7 @@ func undo(m *Model) {
 		if out.Err != nil {
 			return
 		}
-		m.status = frame.Status{Line: out.Line, Note: m.joined(strings.TrimSpace(m.Say(out.Output)), m.F("%s runs it again", m.KeyOf(act.Redo)))}
+		m.status = frame.Status{Line: out.Line, Note: m.joined(strings.TrimSpace(m.Say(out.Output)), m.F("%s runs it again", m.KeyOf(keyaction.Redo)))}
 	})
 }
 
@@ -179,7 +179,7 @@ func lookAtSelected(m *Model) {
 func whyNoSelectedStep(m *Model) string {
 	switch step, ok := m.selectedStep(); {
 	case !ok:
-		return m.F("the selected item has no step; %s and %s select another one", m.KeyOf(act.Down), m.KeyOf(act.Up))
+		return m.F("the selected item has no step; %s and %s select another one", m.KeyOf(keyaction.Down), m.KeyOf(keyaction.Up))
 	case step == m.at:
 		return m.F("this is step %d already", step)
 	}

@@ -4,8 +4,8 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/player"
-	"raftviz/ui/internal/subject"
+	"raftviz/ui/internal/screen/player"
+	"raftviz/ui/internal/screen/subject"
 )
 
 // This file has the key that goes to the next Ready. Its command runs first, and the screen then draws the steps on the

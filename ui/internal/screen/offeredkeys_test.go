@@ -9,7 +9,7 @@ import (
 
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 )
 
 // ordinaryStates are scripts for the states that a newcomer meets. n1 leads after LED.
@@ -25,29 +25,29 @@ var namedKey = regexp.MustCompile(`(?:[Pp]ress|[;:,]|, or|, and|with|then) (spac
 var namedSelection = regexp.MustCompile(`select (n\d) with (\w+),`)
 
 // promises has what each offered key must have done after one press. The keys of a dialog follow it.
-var promises = map[act.ID]struct {
+var promises = map[keyaction.ID]struct {
 	then []string
 	kept func(m *Model, before *view.View) bool
 }{
-	act.NextTick: {nil, func(m *Model, before *view.View) bool {
+	keyaction.NextTick: {nil, func(m *Model, before *view.View) bool {
 		isAtRest := !slices.ContainsFunc(m.view().Nodes, func(n *view.Node) bool { return n.ReadyWaiting || n.Ready != nil })
 		return m.at > before.Step && m.view().Tick <= before.Tick+1 && isAtRest
 	}},
-	act.NextReady: {nil, func(m *Model, before *view.View) bool { return m.at > before.Step && m.Step(m.at).NewReady() != nil }},
-	act.Step:      {nil, func(m *Model, before *view.View) bool { return m.at == before.Step+1 }},
-	act.Play:      {[]string{"P"}, func(m *Model, before *view.View) bool { return m.at > before.Step }},
-	act.Put:       {[]string{"enter", "enter"}, func(m *Model, before *view.View) bool { return hasAccepted(m, before, view.Proposed) }},
-	act.Members:   {[]string{"enter"}, func(m *Model, before *view.View) bool { return hasAccepted(m, before, view.ConfigProposed) }},
-	act.Crash:     {nil, func(m *Model, before *view.View) bool { return hasAccepted(m, before, view.Crashed) }},
-	act.Restart:   {nil, func(m *Model, before *view.View) bool { return hasAccepted(m, before, view.Started) }},
-	act.Back:      {nil, func(m *Model, before *view.View) bool { return m.at == before.Step-1 }},
-	act.FirstStep: {nil, func(m *Model, _ *view.View) bool { return m.at == 0 }},
-	act.Newest:    {nil, func(m *Model, _ *view.View) bool { return !m.Past() }},
-	act.NextNode:  {nil, func(m *Model, _ *view.View) bool { return !m.status.Error }},
-	act.Undo:      {nil, func(m *Model, before *view.View) bool { return m.at < before.Step }},
+	keyaction.NextReady: {nil, func(m *Model, before *view.View) bool { return m.at > before.Step && m.Step(m.at).NewReady() != nil }},
+	keyaction.Step:      {nil, func(m *Model, before *view.View) bool { return m.at == before.Step+1 }},
+	keyaction.Play:      {[]string{"P"}, func(m *Model, before *view.View) bool { return m.at > before.Step }},
+	keyaction.Put:       {[]string{"enter", "enter"}, func(m *Model, before *view.View) bool { return hasAccepted(m, before, view.Proposed) }},
+	keyaction.Members:   {[]string{"enter"}, func(m *Model, before *view.View) bool { return hasAccepted(m, before, view.ConfigProposed) }},
+	keyaction.Crash:     {nil, func(m *Model, before *view.View) bool { return hasAccepted(m, before, view.Crashed) }},
+	keyaction.Restart:   {nil, func(m *Model, before *view.View) bool { return hasAccepted(m, before, view.Started) }},
+	keyaction.Back:      {nil, func(m *Model, before *view.View) bool { return m.at == before.Step-1 }},
+	keyaction.FirstStep: {nil, func(m *Model, _ *view.View) bool { return m.at == 0 }},
+	keyaction.Newest:    {nil, func(m *Model, _ *view.View) bool { return !m.Past() }},
+	keyaction.NextNode:  {nil, func(m *Model, _ *view.View) bool { return !m.status.Error }},
+	keyaction.Undo:      {nil, func(m *Model, before *view.View) bool { return m.at < before.Step }},
 
-	act.Faults:     {nil, func(m *Model, _ *view.View) bool { return m.overlay != nil }},
-	act.HomeScreen: {nil, func(m *Model, _ *view.View) bool { return m.AtHome() }},
+	keyaction.Faults:     {nil, func(m *Model, _ *view.View) bool { return m.overlay != nil }},
+	keyaction.HomeScreen: {nil, func(m *Model, _ *view.View) bool { return m.AtHome() }},
 }
 
 func hasAccepted(m *Model, before *view.View, kind view.EventKind) bool {
@@ -56,16 +56,16 @@ func hasAccepted(m *Model, before *view.View, kind view.EventKind) bool {
 }
 
 // keysIn returns the actions whose keys a text names. The h of "f and then h" belongs to a menu.
-func (s *screen) keysIn(text string) (ids []act.ID) {
+func (s *screen) keysIn(text string) (ids []keyaction.ID) {
 	for _, match := range namedKey.FindAllStringSubmatch(text, -1) {
-		if b := s.M.binding(func(b *binding) bool { return b.place == onMain && s.M.KeyOf(b.id) == match[1] }); b != nil && b.id != act.Leave {
+		if b := s.M.binding(func(b *binding) bool { return b.place == onMain && s.M.KeyOf(b.id) == match[1] }); b != nil && b.id != keyaction.Leave {
 			ids = append(ids, b.id)
 		}
 	}
 	return ids
 }
 
-func (s *screen) offeredKeys() (ids []act.ID) {
+func (s *screen) offeredKeys() (ids []keyaction.ID) {
 	for _, h := range s.M.Frame().Keys {
 		ids = append(ids, s.M.named(h.Action).id)
 	}
@@ -78,7 +78,7 @@ func (s *screen) offeredKeys() (ids []act.ID) {
 }
 
 // keeps presses a key, and reports whether it has done what it says. hint is the text that the user then reads.
-func (s *screen) keeps(id act.ID) (kept bool, hint string) {
+func (s *screen) keeps(id keyaction.ID) (kept bool, hint string) {
 	promise, isKnown := promises[id]
 	if !isKnown {
 		s.T.Fatalf("the offered key %v has no promise:\n%s", id, s.M.View())
@@ -97,7 +97,7 @@ func (s *screen) keeps(id act.ID) (kept bool, hint string) {
 }
 
 // keepPressing presses a key while the screen offers it. If it ever does not do what it says, it must name a key that does.
-func (s *screen) keepPressing(id act.ID) {
+func (s *screen) keepPressing(id keyaction.ID) {
 	for i := 0; i < 25 && slices.Contains(s.offeredKeys(), id) && len(s.M.view().Nodes) < view.MaxNodes; i++ {
 		kept, hint := s.keeps(id)
 		if kept {
@@ -108,7 +108,7 @@ func (s *screen) keepPressing(id act.ID) {
 				s.Press(selection[2])
 			}
 		}
-		others := slices.DeleteFunc(s.keysIn(hint), func(other act.ID) bool { return other == id })
+		others := slices.DeleteFunc(s.keysIn(hint), func(other keyaction.ID) bool { return other == id })
 		if len(others) == 0 {
 			s.T.Errorf("press %d of %v does nothing, and %q names no other key", i+1, id, hint)
 		} else if kept, _ := s.keeps(others[0]); !kept {

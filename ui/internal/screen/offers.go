@@ -6,14 +6,14 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/view"
 	"raftviz/cluster/why"
-	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/offer"
+	"raftviz/ui/internal/screen/keyaction"
 )
 
 // This file keeps the screen from offering what would be refused, and names the key that helps after a refusal.
 
 // offersKey reports whether the screen may propose the key of an action now.
-func (m *Model) offersKey(id act.ID) bool { return m.row(id).offered(m) }
+func (m *Model) offersKey(id keyaction.ID) bool { return m.row(id).offered(m) }
 
 func (b *binding) offered(m *Model) bool {
 	return b.whyNot(m) == "" && m.worksHere(b.line) && (b.offeredIf == nil || b.offeredIf(m))
@@ -91,14 +91,14 @@ func (m *Model) remedy(o offer.Obstacle) string {
 		if put := offer.Put(m.view()); put.Exists() {
 			return m.remedy(put)
 		}
-		return m.F("%s puts a key", m.KeyOf(act.Put))
+		return m.F("%s puts a key", m.KeyOf(keyaction.Put))
 	case offer.ChangeConfig:
-		return m.F("%s and then J leaves it", m.KeyOf(act.Members))
+		return m.F("%s and then J leaves it", m.KeyOf(keyaction.Members))
 	case offer.OtherNode:
 		if _, isMenu := m.overlay.(*Menu); isMenu {
-			return m.F("%s selects another node", m.KeyOf(act.MenuNextNode))
+			return m.F("%s selects another node", m.KeyOf(keyaction.MenuNextNode))
 		}
-		return m.F("%s selects another node", m.KeyOf(act.NextNode))
+		return m.F("%s selects another node", m.KeyOf(keyaction.NextNode))
 	}
 	return ""
 }
@@ -107,19 +107,19 @@ func (m *Model) remedy(o offer.Obstacle) string {
 func (m *Model) howToGoOn(r offer.Remedy) string {
 	switch {
 	case r == offer.Work && !m.playing():
-		return m.F("%s runs the pending Readies", m.KeyOf(act.Settle))
+		return m.F("%s runs the pending Readies", m.KeyOf(keyaction.Settle))
 	case m.needsRestart():
 		return m.howToRestart()
 	case m.needsHealing():
-		return m.F("%s and then h heals the network", m.KeyOf(act.Faults))
+		return m.F("%s and then h heals the network", m.KeyOf(keyaction.Faults))
 	case m.playing() && r == offer.Elect:
 		return m.T("try again when a node leads")
 	case m.playing() || !canStep(m):
 		return ""
-	case r == offer.Elect && m.offersKey(act.Campaign) && len(why.Candidates(m.view())) == 0 && m.node().Role == view.Follower:
-		return m.F("%s starts an election", m.KeyOf(act.Campaign))
+	case r == offer.Elect && m.offersKey(keyaction.Campaign) && len(why.Candidates(m.view())) == 0 && m.node().Role == view.Follower:
+		return m.F("%s starts an election", m.KeyOf(keyaction.Campaign))
 	}
-	return m.F("%s runs the cluster", m.KeyOf(act.Play))
+	return m.F("%s runs the cluster", m.KeyOf(keyaction.Play))
 }
 
 // needsRestart reports whether too many voters are down for a majority.
@@ -136,14 +136,14 @@ func (m *Model) needsHealing() bool {
 }
 
 func (m *Model) howToRestart() string {
-	if !m.Allows(act.Restart.Name()) {
+	if !m.Allows(keyaction.Restart.Name()) {
 		return ""
 	}
 	id, isClear := m.nodeToRestart()
 	if !isClear && m.mustSelect(id) {
-		return m.F("select %v with %s, and %s restarts it", id, m.KeyOf(act.NextNode), m.KeyOf(act.Restart))
+		return m.F("select %v with %s, and %s restarts it", id, m.KeyOf(keyaction.NextNode), m.KeyOf(keyaction.Restart))
 	}
-	return m.F("%s restarts %v", m.KeyOf(act.Restart), id)
+	return m.F("%s restarts %v", m.KeyOf(keyaction.Restart), id)
 }
 
 // mustSelect reports whether the user must select a node before a key acts on it. It is false for 0, and on a touch screen,
@@ -162,16 +162,16 @@ func hasMajority(v *view.View, reaches func(from, to view.NodeID) bool) bool {
 // unlessObstacle disables an item if there is an obstacle for it, unless it is disabled already.
 func (m *Model) unlessObstacle(o offer.Obstacle, it Item) Item {
 	if o.Exists() && it.disabled == "" {
-		it.disabled, it.remedy = m.Say(o.Why), m.remedyFromDialog(o, act.MenuClose)
+		it.disabled, it.remedy = m.Say(o.Why), m.remedyFromDialog(o, keyaction.MenuClose)
 		if it.runsFirst = it.Key != "" && m.canRunFirst(o); it.runsFirst {
-			it.remedy = m.F("%s first runs until a leader is ready", m.KeyOf(act.MenuChoose))
+			it.remedy = m.F("%s first runs until a leader is ready", m.KeyOf(keyaction.MenuChoose))
 		}
 	}
 	return it
 }
 
 // remedyFromDialog is remedy while a dialog takes the keys. closes is the action that closes the dialog.
-func (m *Model) remedyFromDialog(o offer.Obstacle, closes act.ID) string {
+func (m *Model) remedyFromDialog(o offer.Obstacle, closes keyaction.ID) string {
 	text := m.remedy(o)
 	if text == "" || o.Remedy == offer.OtherNode {
 		return text

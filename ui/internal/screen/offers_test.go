@@ -8,7 +8,7 @@ import (
 
 	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 )
 
 // TestNothingIsOfferedThatWouldBeRefused leads clusters into random states. In each state it accepts one offer: a key that
@@ -52,10 +52,10 @@ func (s *screen) acceptOffer(r *rand.Rand) string {
 			offers = append(offers, s.M.named(name).firstKey())
 		}
 	}
-	if s.M.offersKey(act.Undo) && s.M.at < 100 { // it repeats all steps
+	if s.M.offersKey(keyaction.Undo) && s.M.at < 100 { // it repeats all steps
 		offers = append(offers, []string{"u"})
 	}
-	if s.M.offersKey(act.Put) {
+	if s.M.offersKey(keyaction.Put) {
 		offers = append(offers, []string{"p", "enter", "enter"})
 	}
 	addItems := func(key string, items []Item) {

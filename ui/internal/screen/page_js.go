@@ -14,7 +14,7 @@ import (
 	"github.com/muesli/termenv"
 
 	"raftviz/cluster/say"
-	"raftviz/ui/internal/link"
+	"raftviz/ui/internal/screen/link"
 )
 
 // This file shows the screens in a browser. cmd/raftviz/internal/web has the other side.

@@ -1,7 +1,7 @@
 package screen
 
 import (
-	"raftviz/ui/internal/link"
+	"raftviz/ui/internal/screen/link"
 )
 
 // This file has the places between which a browser's Back and Forward move.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/ui/internal/link"
+	"raftviz/ui/internal/screen/link"
 )
 
 // visit goes to a place as the browser's Back does, and reports whether the screen has followed.

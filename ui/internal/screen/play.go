@@ -9,9 +9,9 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
-	"raftviz/ui/internal/engine"
-	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/screen/cmdrunner"
+	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/ui/internal/screen/player"
 )
 
 // This file has the actions that play and pause a cluster.
@@ -100,13 +100,13 @@ func pausesPlayer(m *Model, line string) bool {
 	if !m.play.On() || m.mode.Traits().realTime || command.SpecOf(line) != command.Find("pause") {
 		return false
 	}
-	m.Perform(act.Play)
+	m.Perform(keyaction.Play)
 	return true
 }
 
 func (m *Model) startPlaying() {
 	m.play.Start(m.replays())
-	m.status = frame.Status{Line: m.nextStep(1), Note: m.F("playing; %s or %s pauses", m.KeyOf(act.Play), m.KeyOf(act.Step))}
+	m.status = frame.Status{Line: m.nextStep(1), Note: m.F("playing; %s or %s pauses", m.KeyOf(keyaction.Play), m.KeyOf(keyaction.Step))}
 }
 
 // pauseLab pauses the player if it works, and says so. A live cluster goes on.
@@ -135,7 +135,7 @@ func (m *Model) playOn(steps int) {
 	before := m.at
 	m.Begin(m.nextStep(steps), func(out Outcome) {
 		switch {
-		case errors.Is(out.Err, engine.ErrStopped):
+		case errors.Is(out.Err, cmdrunner.ErrStopped):
 			m.report(out, 0)
 		case out.Err != nil:
 			m.report(out, 0)
@@ -145,7 +145,7 @@ func (m *Model) playOn(steps int) {
 			m.holdResult()
 		case m.play.Replays() && !m.Past():
 			m.Pause()
-			m.ShowNote(cmp.Or(m.Say(m.mode.Traits().Newest), m.F("this is the newest step; %s runs new steps", m.KeyOf(act.Play))))
+			m.ShowNote(cmp.Or(m.Say(m.mode.Traits().Newest), m.F("this is the newest step; %s runs new steps", m.KeyOf(keyaction.Play))))
 			m.tell(before)
 		default:
 			m.tell(before)

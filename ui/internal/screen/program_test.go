@@ -22,7 +22,7 @@ import (
 	smallnode "raftviz/cluster/program"
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/screen/cmdrunner"
 	"raftviz/ui/internal/screen/screentest"
 )
 
@@ -276,7 +276,7 @@ func foldsHeartbeats(s *screen) {
 
 func namesDebugAfterABug(s *screen) {
 	screentest.UseCrashDir(s.T.(*testing.T))
-	s.M.crash = engine.NewCrash(s.M.engine, func() {})
+	s.M.crash = cmdrunner.NewCrash(s.M.engine, func() {})
 	s.Send(func() { panic("a test") })
 	if err := s.M.crash.Err(); !strings.Contains(err.Error(), "raftviz debug --run") {
 		s.T.Error(err)

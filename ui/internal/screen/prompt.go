@@ -17,9 +17,9 @@ import (
 	"raftviz/ui/filter"
 	"raftviz/ui/frame"
 	"raftviz/ui/glossary"
-	"raftviz/ui/internal/act"
-	"raftviz/ui/internal/prompt"
 	"raftviz/ui/internal/raftexample"
+	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/ui/internal/screen/prompt"
 )
 
 // promptLine is the overlay for a command, or for a filter of the events.
@@ -36,9 +36,9 @@ type promptLine struct {
 
 func (p *promptLine) key(m *Model, k tea.KeyMsg) {
 	switch action := m.actionIn(p.place, k); action {
-	case act.PromptRun, act.FilterKeep, act.PromptClose, act.FilterCancel:
+	case keyaction.PromptRun, keyaction.FilterKeep, keyaction.PromptClose, keyaction.FilterCancel:
 		m.overlay = p.covers
-		p.done(p.Input.Value(), action == act.PromptRun || action == act.FilterKeep)
+		p.done(p.Input.Value(), action == keyaction.PromptRun || action == keyaction.FilterKeep)
 	default:
 		p.Key(action, k)
 		p.Hint = p.changed(p.Input.Value())

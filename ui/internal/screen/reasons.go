@@ -5,7 +5,7 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 )
 
 // This file has the reasons why a key can do nothing.
@@ -23,7 +23,7 @@ func WhyBusy(m *Model) string {
 	if m.running == nil {
 		return ""
 	}
-	return m.F("a command is running; %s stops it", m.KeyOf(act.Leave))
+	return m.F("a command is running; %s stops it", m.KeyOf(keyaction.Leave))
 }
 
 // whyNoChange returns why no command can change the cluster now, "" if one can. A live cluster can
@@ -39,7 +39,7 @@ func whyUnchangeable(m *Model) string {
 		return why
 	}
 	if m.mode.Traits().realTime && m.Past() {
-		return m.F("this is step %d; a live cluster changes only at its newest step, %s shows it", m.at, m.KeyOf(act.Leave))
+		return m.F("this is step %d; a live cluster changes only at its newest step, %s shows it", m.at, m.KeyOf(keyaction.Leave))
 	}
 	return ""
 }
@@ -74,7 +74,7 @@ func whyNotUp(m *Model) string {
 	if why := whyNotRunning(m); why != "" || m.node().Up {
 		return why
 	}
-	return m.F("%v is still starting; %s runs the next stage", m.selected, m.KeyOf(act.Stage))
+	return m.F("%v is still starting; %s runs the next stage", m.selected, m.KeyOf(keyaction.Stage))
 }
 
 // whyNotRunning returns why the process of the selected node does not run, "" if it does. The node can be
@@ -89,10 +89,10 @@ func whyStopped(m *Model, id view.NodeID) string {
 	if n.Removed {
 		return m.F("%v was removed", id)
 	}
-	if !m.Allows(act.Restart.Name()) {
+	if !m.Allows(keyaction.Restart.Name()) {
 		return m.F("%v is down", id)
 	}
-	return m.F("%v is down; %s restarts it", id, m.KeyOf(act.Restart))
+	return m.F("%v is down; %s restarts it", id, m.KeyOf(keyaction.Restart))
 }
 
 // whyNoRestart returns why the key restarts no node, "" if it restarts one.
@@ -101,7 +101,7 @@ func whyNoRestart(m *Model) string {
 	if down == 0 {
 		return m.T("no node is down")
 	}
-	return Unless(isClear, m.F("%v is selected; select %v with %s first", m.selected, down, m.KeyOf(act.NextNode)))
+	return Unless(isClear, m.F("%v is selected; select %v with %s first", m.selected, down, m.KeyOf(keyaction.NextNode)))
 }
 
 // whyNoReady returns why the selected node has no Ready to process, "" if it has one.
@@ -115,7 +115,7 @@ func whyNoReadyOn(m *Model, id view.NodeID) string {
 		return why
 	}
 	if n := m.view().Node(id); n.Ready == nil && !n.ReadyWaiting {
-		return m.F("%v has no Ready; %s runs the next step", n.ID, m.KeyOf(act.Step))
+		return m.F("%v has no Ready; %s runs the next step", n.ID, m.KeyOf(keyaction.Step))
 	}
 	return ""
 }
@@ -124,7 +124,7 @@ func whyNoMessage(m *Model) string { return Unless(m.message() != 0, m.T("no mes
 
 func whyNotInLogs(m *Model) string {
 	if m.pane() != frame.LogsPane {
-		return m.F("this key works only in the logs; %s shows them", m.KeyOf(act.View(frame.LogsPage)))
+		return m.F("this key works only in the logs; %s shows them", m.KeyOf(keyaction.View(frame.LogsPage)))
 	}
 	return ""
 }

@@ -22,8 +22,8 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
-	"raftviz/ui/internal/link"
+	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/ui/internal/screen/link"
 )
 
 // Recording is the recording of a real cluster, as the screen needs it. Nobody can change its steps.
@@ -132,7 +132,7 @@ func (recordedMode) WayBack(*Model) Action { return nil }
 
 func (recordedMode) WhyFixed(m *Model) string {
 	if whyNoRepair(m) == "" {
-		return m.F("this is a recording, which cannot be changed; %s starts a lab from copies of its data directories", m.KeyOf(act.Repair))
+		return m.F("this is a recording, which cannot be changed; %s starts a lab from copies of its data directories", m.KeyOf(keyaction.Repair))
 	}
 	return m.T("this is a recording, which cannot be changed")
 }
@@ -187,7 +187,7 @@ func (r *Recording) model(palette *grid.Palette) *Model {
 	}
 	m := newModel(r.session, palette, first)
 	m.mode, m.recording = recordedMode{Recording: r}, r
-	m.page, m.hidden = frame.ReportPage, act.View(frame.InsidePage)
+	m.page, m.hidden = frame.ReportPage, keyaction.View(frame.InsidePage)
 	if r.report.None {
 		m.page = frame.SpaceTimePage
 	}
@@ -242,7 +242,7 @@ func (r recordedMode) Start(m *Model, lines []string) {
 	m.Begin(lines[0], func(Outcome) {
 		m.status = frame.Status{}
 		if len(r.report.Incidents) > 0 {
-			m.status.Note = m.F("%s shows the incident step by step, %s shows the report again", m.KeyOf(act.Inspect), m.KeyOf(act.View(frame.ReportPage)))
+			m.status.Note = m.F("%s shows the incident step by step, %s shows the report again", m.KeyOf(keyaction.Inspect), m.KeyOf(keyaction.View(frame.ReportPage)))
 		}
 	})
 }

@@ -13,7 +13,7 @@ import (
 
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/lang"
 )
@@ -145,11 +145,11 @@ func TestTheUsersKeyWinsOverEveryDefault(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			for _, hidden := range []act.ID{act.View(frame.ReportPage), act.View(frame.InsidePage)} {
+			for _, hidden := range []keyaction.ID{keyaction.View(frame.ReportPage), keyaction.View(frame.InsidePage)} {
 				m := newKeymap(&lang.English)
 				m.hidden = hidden
 				m.remap(c.Keys)
-				if got := m.actionIn(onMain, config.Press(key)); got != act.Redraw {
+				if got := m.actionIn(onMain, config.Press(key)); got != keyaction.Redraw {
 					t.Errorf("%q does %q, want redraw", key, got)
 				}
 			}

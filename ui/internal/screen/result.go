@@ -11,7 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/subject"
+	"raftviz/ui/internal/screen/subject"
 )
 
 // This file decides what the result of a command is. The status row shows a result instead of the story or a hint.

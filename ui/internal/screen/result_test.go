@@ -18,7 +18,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/screen/cmdrunner"
 )
 
 // openNarrated returns the screen of "raftviz --script" for a text.
@@ -63,7 +63,7 @@ func (s *screen) offersToRead(text string) {
 }
 
 // resultsOf returns the error, or else the output and the failures of nodes.
-func resultsOf(m *Model, out *engine.Outcome) (texts []string) {
+func resultsOf(m *Model, out *cmdrunner.Outcome) (texts []string) {
 	if out.Err != nil {
 		return []string{m.Say(out.Err)}
 	}

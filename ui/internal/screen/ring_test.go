@@ -7,7 +7,7 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
-	"raftviz/ui/internal/link"
+	"raftviz/ui/internal/screen/link"
 )
 
 func (s *screen) hasRing() bool { return s.M.Layout().Ring.Nodes > 0 }

@@ -10,7 +10,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/screen/player"
 	"raftviz/walkthrough"
 )
 

@@ -6,8 +6,8 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/session"
-	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/offer"
+	"raftviz/ui/internal/screen/keyaction"
 )
 
 // This file offers to run the cluster for a request that needs a leader, and then makes the request.
@@ -40,7 +40,7 @@ func (m *Model) runFirst(request Action) {
 	m.Begin(untilLeaderIsReady(m), func(out Outcome) {
 		switch {
 		case errors.As(out.Err, new(*command.Unmet)):
-			m.ShowError(m.F("no leader is ready by tick %d; %s and then why leader explains it", m.view().Tick, m.KeyOf(act.Command)))
+			m.ShowError(m.F("no leader is ready by tick %d; %s and then why leader explains it", m.view().Tick, m.KeyOf(keyaction.Command)))
 		case out.Err != nil:
 			m.failBeforeRequest(out)
 		default:

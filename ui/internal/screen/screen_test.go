@@ -10,7 +10,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/screen/cmdrunner"
 	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/scene"
 )
@@ -30,7 +30,7 @@ func drive(t testing.TB, m *Model) *screen {
 }
 
 // newScreen is drive for a lab that runs these lines first.
-func newScreen(t testing.TB, d engine.Driver, lines ...string) *screen {
+func newScreen(t testing.TB, d cmdrunner.Driver, lines ...string) *screen {
 	m := newModel(d, grid.Plain(), lines...)
 	m.Language = frametest.Language
 	return drive(t, m)

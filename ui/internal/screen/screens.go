@@ -7,8 +7,8 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster/say"
-	"raftviz/ui/internal/act"
-	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/screen/cmdrunner"
+	"raftviz/ui/internal/screen/keyaction"
 )
 
 // Screens is the program that Run starts. It has all screens that are open. The last one is visible.
@@ -55,7 +55,7 @@ func (s *Screens) Program(ctx context.Context, options ...tea.ProgramOption) *te
 
 // runIn lets a panic of a screen end a program.
 func (s *Screens) runIn(p *tea.Program) {
-	s.quit, s.first.crash = p.Quit, engine.NewCrash(s.first.engine, p.Quit)
+	s.quit, s.first.crash = p.Quit, cmdrunner.NewCrash(s.first.engine, p.Quit)
 }
 
 // All returns the open screens, the visible one last.
@@ -138,7 +138,7 @@ func (s *Screens) restart(first Restart) tea.Cmd {
 		return tea.Quit
 	}
 	s.opened++
-	m.number, m.crash = s.opened, engine.NewCrash(m.engine, s.quit)
+	m.number, m.crash = s.opened, cmdrunner.NewCrash(m.engine, s.quit)
 	s.open, s.first = []*Model{m}, m
 	_, cmd := s.Update(s.size)
 	return cmd
@@ -154,14 +154,14 @@ func (s *Screens) show(o Options) error {
 		return err
 	}
 	s.opened++
-	m.number, m.crash = s.opened, engine.NewCrash(m.engine, s.quit)
+	m.number, m.crash = s.opened, cmdrunner.NewCrash(m.engine, s.quit)
 	if below.replacedBy(m) {
 		m.below = below.below
 		s.open[len(s.open)-1] = m
 		return below.Close()
 	}
 	if limit := below.role.Rights().Screens; len(s.open) >= limit {
-		return cmp.Or(m.Close(), say.Errorf("%d screens are open, and no more are allowed; %s closes this one", limit, below.KeyOf(act.Quit)))
+		return cmp.Or(m.Close(), say.Errorf("%d screens are open, and no more are allowed; %s closes this one", limit, below.KeyOf(keyaction.Quit)))
 	}
 	below.Pause()
 	m.below = below
@@ -237,11 +237,11 @@ func (m *Model) prepare(line string, read func(context.Context) (Options, error)
 		return func() {
 			m.running = nil
 			if run.stopping {
-				err = engine.ErrStopped
+				err = cmdrunner.ErrStopped
 			}
 			if err != nil {
 				m.echo = line
-				m.Fail(Outcome{Outcome: engine.Outcome{Line: line, Err: err}}, 0)
+				m.Fail(Outcome{Outcome: cmdrunner.Outcome{Line: line, Err: err}}, 0)
 				return
 			}
 			m.status.Line, m.status.Note = "", ""

@@ -10,7 +10,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/filter"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 )
 
 // search decides which events the screen lists.
@@ -90,7 +90,7 @@ func toMatch(by int) Action {
 func whyNoMatch(by int) Reason {
 	return func(m *Model) string {
 		if m.found == nil {
-			return m.F("no filter is set; %s sets one", m.KeyOf(act.Filter))
+			return m.F("no filter is set; %s sets one", m.KeyOf(keyaction.Filter))
 		}
 		step, known := m.found.Next(m.at, by, m.trace.len)
 		switch {
@@ -137,7 +137,7 @@ func followItems(f *frame.Frame, t frame.Item) []Item {
 			m.showEvents()
 			f, _ := filter.ParseIn(m.view(), whole()) // the text is a valid filter
 			m.setFilter(f)
-			m.ShowNote(m.F("following %s; %s shows all events again", text, m.KeyOf(act.Follow)))
+			m.ShowNote(m.F("following %s; %s shows all events again", text, m.KeyOf(keyaction.Follow)))
 		}
 		items = append(items, Item{Key: key, Does: does, About: "/" + text, Act: filterBy})
 	}

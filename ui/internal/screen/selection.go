@@ -6,8 +6,8 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/player"
-	"raftviz/ui/internal/subject"
+	"raftviz/ui/internal/screen/player"
+	"raftviz/ui/internal/screen/subject"
 )
 
 // selection is the shown view, and the selected items of its panes.

@@ -10,8 +10,8 @@ import (
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
-	"raftviz/ui/internal/dialog"
-	"raftviz/ui/internal/link"
+	"raftviz/ui/internal/screen/dialog"
+	"raftviz/ui/internal/screen/link"
 )
 
 // This file gives a screen to other people, as a link or as a picture.

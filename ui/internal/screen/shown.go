@@ -6,8 +6,8 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/history"
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/engine"
-	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/screen/cmdrunner"
+	"raftviz/ui/internal/screen/player"
 	"raftviz/ui/internal/usercode"
 	"raftviz/ui/story"
 	"raftviz/ui/summary"
@@ -22,7 +22,7 @@ type shown struct {
 	play      player.Player
 	trace     trace
 	summary   summary.Summary
-	state     engine.State
+	state     cmdrunner.State
 	// at is the number of the shown step. It is the step that the session looks at, or the newest
 	// one while a command runs.
 	at int
@@ -38,7 +38,7 @@ func (s *shown) Oldest() int { return s.trace.oldest }
 func (s *shown) Step(i int) *view.Step { return s.trace.step(i) }
 
 // State returns the state of the session after the last command.
-func (s *shown) State() engine.State { return s.state }
+func (s *shown) State() cmdrunner.State { return s.state }
 
 // Past reports whether the screen shows an older step than the newest.
 func (s *shown) Past() bool { return s.at < s.trace.newest() }

@@ -3,7 +3,7 @@ package screen
 import (
 	"raftviz/cluster"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/views/ready"
 )
 
@@ -39,6 +39,6 @@ func (m *Model) takeStack(out Outcome) bool {
 		return false
 	}
 	m.focus[m.page] = frame.SourcePane
-	m.status = frame.Status{Line: out.Line, Note: m.F("%s and %s select a frame", m.KeyOf(act.Down), m.KeyOf(act.Up))}
+	m.status = frame.Status{Line: out.Line, Note: m.F("%s and %s select a frame", m.KeyOf(keyaction.Down), m.KeyOf(keyaction.Up))}
 	return true
 }

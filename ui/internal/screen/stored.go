@@ -3,7 +3,7 @@ package screen
 import (
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
-	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/screen/cmdrunner"
 )
 
 // savedSession is a session that a screen opens at its start. Unlike a script, it goes on after a violation or a
@@ -31,7 +31,7 @@ func (s *savedSession) runFrom(m *Model, i int) {
 	if left > 0 {
 		options = append(options, session.WithoutOutput)
 	}
-	run := func(e *engine.Engine) engine.Outcome {
+	run := func(e *cmdrunner.Engine) cmdrunner.Outcome {
 		out := e.RunLine(line, options...)
 		if i == 0 && out.Err == nil { // now the screen has a cluster, and can show the progress
 			out.Err = e.Pin(s.stored)

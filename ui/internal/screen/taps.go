@@ -9,8 +9,8 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/inspect"
-	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/offer"
+	"raftviz/ui/internal/screen/keyaction"
 )
 
 // This file has the menus that a tap opens. They need no keyboard.
@@ -40,7 +40,7 @@ func (km *keymap) rowsOf(menu tapMenu) (rows []*binding) {
 }
 
 // tapLabel returns the words for the action of a key in these menus.
-func (km *keymap) tapLabel(id act.ID) string {
+func (km *keymap) tapLabel(id keyaction.ID) string {
 	return strings.TrimRight(km.keyText(km.row(id).does), " …")
 }
 
@@ -112,7 +112,7 @@ func actionsMenu(m *Model) Item {
 	if whyNoChange(m) != "" {
 		return submenu(m, title, keyItems(m, rows)...)
 	}
-	put := slices.Index(rows, m.row(act.Put)) // all submenus stand at its position
+	put := slices.Index(rows, m.row(keyaction.Put)) // all submenus stand at its position
 	items := append(keyItems(m, rows[:put]),
 		withEndings(m, Item{Does: m.T("let time pass"), Line: "run ", endings: tickCounts}),
 		groupMenu(m, m.T("settle only some nodes"), settleLine, nil),
@@ -122,8 +122,8 @@ func actionsMenu(m *Model) Item {
 	}
 	isOnNode := func(it Item) bool { return it.onNode }
 	return submenu(m, title, slices.Concat(items, []Item{
-		submenu(m, m.tapLabel(act.Faults), byTaps(m, slices.DeleteFunc(faultsOf(m, m.selected), isOnNode))...),
-		submenu(m, m.tapLabel(act.Members), byTaps(m, slices.DeleteFunc(changesOf(m, m.selected), isOnNode))...),
+		submenu(m, m.tapLabel(keyaction.Faults), byTaps(m, slices.DeleteFunc(faultsOf(m, m.selected), isOnNode))...),
+		submenu(m, m.tapLabel(keyaction.Members), byTaps(m, slices.DeleteFunc(changesOf(m, m.selected), isOnNode))...),
 	}, keyItems(m, rows[put+1:]))...)
 }
 
@@ -143,29 +143,29 @@ func nodeItem(m *Model, b *binding, id view.NodeID) Item {
 	word, stopped := v.Word(id), whyStopped(m, id)
 	it := Item{Does: m.tapLabel(b.id), Line: strings.Replace(b.line, nodeTarget, " "+word, 1), Act: b.do}
 	switch b.id {
-	case act.Crash:
+	case keyaction.Crash:
 		return it.disabledBy(stopped)
-	case act.Restart:
+	case keyaction.Restart:
 		return it.disabledBy(Unless(stopped != "", m.T("it is up")))
-	case act.Campaign:
+	case keyaction.Campaign:
 		return m.unlessObstacle(offer.Campaign(v, id), it.disabledBy(stopped))
-	case act.Stage, act.Ready:
+	case keyaction.Stage, keyaction.Ready:
 		return it.disabledBy(whyNoReadyOn(m, id))
-	case act.Faults:
+	case keyaction.Faults:
 		return submenu(m, it.Does, byTaps(m, faultsOf(m, id))...)
-	case act.Members:
+	case keyaction.Members:
 		return submenu(m, it.Does, byTaps(m, changesOf(m, id))...)
-	case act.Inspect:
+	case keyaction.Inspect:
 		return inspectItem(m, frame.Item{Kind: frame.Node, Node: id})
-	case act.Settle:
+	case keyaction.Settle:
 		it.Line += " " + word
-	case act.Tick:
+	case keyaction.Tick:
 		it = withEndings(m, Item{Does: it.Does, Line: it.Line + " ", endings: tickCounts})
-	case act.Put:
+	case keyaction.Put:
 		it = putMenu(m, " via "+word)
-	case act.Get:
+	case keyaction.Get:
 		it = readMenu(m, id)
-	case act.Snapshot:
+	case keyaction.Snapshot:
 		it = m.unlessObstacle(offer.Snapshot(v, id), it)
 	}
 	return it.disabledBy(Unless(v.Node(id).Up, m.T("nothing can be done here now")))
@@ -198,5 +198,5 @@ func messageItems(m *Model, which string) (items []Item) {
 }
 
 func inspectItem(m *Model, what frame.Item) Item {
-	return Item{Does: m.tapLabel(act.Inspect), Act: func(m *Model) { m.showDescription(inspect.Describe(m.drawn(), what)) }}
+	return Item{Does: m.tapLabel(keyaction.Inspect), Act: func(m *Model) { m.showDescription(inspect.Describe(m.drawn(), what)) }}
 }

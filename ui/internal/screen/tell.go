@@ -16,10 +16,10 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/offer"
-	"raftviz/ui/internal/player"
-	"raftviz/ui/internal/subject"
+	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/ui/internal/screen/player"
+	"raftviz/ui/internal/screen/subject"
 	"raftviz/ui/story"
 )
 
@@ -237,7 +237,7 @@ func (n *narrator) welcome(m *Model) {
 		what = m.Say(m.storyAt(m.at).Text)
 	}
 	n.hints.once(m.at, m.Say(wordOnReady))
-	m.explain(subject.Sentences(what, m.F("Press %s for the first Ready: raft's list of things to do.", m.KeyOf(act.NextReady))))
+	m.explain(subject.Sentences(what, m.F("Press %s for the first Ready: raft's list of things to do.", m.KeyOf(keyaction.NextReady))))
 }
 
 // keyToGoOn names the key that goes on in the user's size of step.
@@ -245,11 +245,11 @@ func keyToGoOn(m *Model) string {
 	if m.byTicks {
 		return tickAdvice(m)
 	}
-	return m.F("Press %s for the next Ready.", m.KeyOf(act.NextReady))
+	return m.F("Press %s for the next Ready.", m.KeyOf(keyaction.NextReady))
 }
 
 func howToStep(m *Model) string {
-	return m.F("Press %s for the next Ready, %s for one step, or %s to play on.", m.KeyOf(act.NextReady), m.KeyOf(act.Step), m.KeyOf(act.Play))
+	return m.F("Press %s for the next Ready, %s for one step, or %s to play on.", m.KeyOf(keyaction.NextReady), m.KeyOf(keyaction.Step), m.KeyOf(keyaction.Play))
 }
 
 // needsWordOnReady reports whether the narrator may say what a Ready is. It does so before the first election has ended,
@@ -266,9 +266,9 @@ func (n *narrator) advice(m *Model, ended, routine bool) string {
 	scriptEnds := len(n.ends) > 1 && m.trace.lab == n.lab && m.at == n.ends[len(n.ends)-1]
 	switch {
 	case n.question != "" && m.trace.lab == n.lab && m.at == n.ends[0]:
-		return m.F("Ask the nodes (%s and then %s): %s", m.KeyOf(act.Command), m.KeyOf(act.PromptOlderLine), n.question)
+		return m.F("Ask the nodes (%s and then %s): %s", m.KeyOf(keyaction.Command), m.KeyOf(keyaction.PromptOlderLine), n.question)
 	case scriptEnds && !m.Past():
-		return m.F("This is the end: %s and then %s play it from the start.", m.KeyOf(act.FirstStep), m.KeyOf(act.Play))
+		return m.F("This is the end: %s and then %s play it from the start.", m.KeyOf(keyaction.FirstStep), m.KeyOf(keyaction.Play))
 	case m.play.On():
 		return ""
 	case m.byTicks && !m.Past() && !ended:
@@ -309,40 +309,40 @@ func (n *narrator) whatNext(m *Model, routine bool) string {
 	down, isClear := m.nodeToRestart()
 	switch {
 	case hasCutLinks(v):
-		return m.F("Press %s and then h to heal every link, and %s to play on.", m.KeyOf(act.Faults), m.KeyOf(act.Play))
+		return m.F("Press %s and then h to heal every link, and %s to play on.", m.KeyOf(keyaction.Faults), m.KeyOf(keyaction.Play))
 	case !isClear && m.mustSelect(down):
-		return m.F("Select %v with %s. Then press %s to restart it, and %s to play on.", down, m.KeyOf(act.NextNode), m.KeyOf(act.Restart), m.KeyOf(act.Play))
+		return m.F("Select %v with %s. Then press %s to restart it, and %s to play on.", down, m.KeyOf(keyaction.NextNode), m.KeyOf(keyaction.Restart), m.KeyOf(keyaction.Play))
 	case down != 0:
-		return m.F("Press %s to restart %v, and %s to play on.", m.KeyOf(act.Restart), down, m.KeyOf(act.Play))
+		return m.F("Press %s to restart %v, and %s to play on.", m.KeyOf(keyaction.Restart), down, m.KeyOf(keyaction.Play))
 	case n.example == nil && len(m.summary.OperationsUpTo(m.at)) > 0:
 		return afterFirstPut(m)
-	case len(m.summary.OperationsUpTo(m.at)) > 0 && m.offersKey(act.Crash):
+	case len(m.summary.OperationsUpTo(m.at)) > 0 && m.offersKey(keyaction.Crash):
 		return m.F("Press %s and then %s to play it all again, %s to crash %v, or %s for what to do next.",
-			m.KeyOf(act.FirstStep), m.KeyOf(act.Play), m.KeyOf(act.Crash), m.selected, m.KeyOf(act.HomeScreen))
-	case m.summary.Count(moment.Configured, 0, m.at+1) > 0 && m.offersKey(act.Members):
-		return m.F("Press %s to change the members, or %s for what to do next.", m.KeyOf(act.Members), m.KeyOf(act.HomeScreen))
-	case !m.offersKey(act.Put) && m.situation().EndedIdle(m.arrival()):
+			m.KeyOf(keyaction.FirstStep), m.KeyOf(keyaction.Play), m.KeyOf(keyaction.Crash), m.selected, m.KeyOf(keyaction.HomeScreen))
+	case m.summary.Count(moment.Configured, 0, m.at+1) > 0 && m.offersKey(keyaction.Members):
+		return m.F("Press %s to change the members, or %s for what to do next.", m.KeyOf(keyaction.Members), m.KeyOf(keyaction.HomeScreen))
+	case !m.offersKey(keyaction.Put) && m.situation().EndedIdle(m.arrival()):
 		return ""
-	case !m.offersKey(act.Put):
+	case !m.offersKey(keyaction.Put):
 		return howToStep(m)
 	case m.selected == v.Leader() && !routine:
-		return m.F("Press %s to write a key, %s to crash the leader, or %s for what to do next.", m.KeyOf(act.Put), m.KeyOf(act.Crash), m.KeyOf(act.HomeScreen))
+		return m.F("Press %s to write a key, %s to crash the leader, or %s for what to do next.", m.KeyOf(keyaction.Put), m.KeyOf(keyaction.Crash), m.KeyOf(keyaction.HomeScreen))
 	}
-	return m.F("Press %s to write a key, or %s for what to do next.", m.KeyOf(act.Put), m.KeyOf(act.HomeScreen))
+	return m.F("Press %s to write a key, or %s for what to do next.", m.KeyOf(keyaction.Put), m.KeyOf(keyaction.HomeScreen))
 }
 
 // afterFirstPut proposes a change of the members, and then a snapshot. It returns "" if the user has seen both.
 func afterFirstPut(m *Model) string {
 	happened := func(k moment.Kind) bool { return m.summary.Count(k, 0, m.at+1) > 0 }
 	switch {
-	case !m.offersKey(act.Members):
+	case !m.offersKey(keyaction.Members):
 	case !happened(moment.Configured):
-		return m.F("Press %s to add or remove a member.", m.KeyOf(act.Members))
-	case !m.worksHere(m.row(act.Snapshot).line):
+		return m.F("Press %s to add or remove a member.", m.KeyOf(keyaction.Members))
+	case !m.worksHere(m.row(keyaction.Snapshot).line):
 	case !happened(moment.Snapshotted) && m.mustSelect(m.view().Leader()):
-		return m.F("For a snapshot on the leader, select %v with %s and press %s.", m.view().Leader(), m.KeyOf(act.NextNode), m.KeyOf(act.Snapshot))
-	case !happened(moment.Snapshotted) && m.offersKey(act.Snapshot):
-		return m.F("Press %s for the members, or %s for a snapshot.", m.KeyOf(act.Members), m.KeyOf(act.Snapshot))
+		return m.F("For a snapshot on the leader, select %v with %s and press %s.", m.view().Leader(), m.KeyOf(keyaction.NextNode), m.KeyOf(keyaction.Snapshot))
+	case !happened(moment.Snapshotted) && m.offersKey(keyaction.Snapshot):
+		return m.F("Press %s for the members, or %s for a snapshot.", m.KeyOf(keyaction.Members), m.KeyOf(keyaction.Snapshot))
 	}
 	return ""
 }

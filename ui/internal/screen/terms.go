@@ -8,9 +8,9 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/glossary"
 	"raftviz/ui/inspect"
-	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/raftexample"
-	"raftviz/ui/internal/termsearch"
+	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/ui/internal/screen/termsearch"
 )
 
 // This file answers "help TERM", on the screen and in scripts.
@@ -83,7 +83,7 @@ func (s shell) refuseUnknownTerm(line, name string) bool {
 	m := s.m
 	hint := m.guessHint(append(s.meantWords(name), command.Meant(name)...), m.meantKey(name))
 	if hint == "" {
-		hint = m.F("the help (%s) ends with all terms", m.KeyOf(act.Help))
+		hint = m.F("the help (%s) ends with all terms", m.KeyOf(keyaction.Help))
 		if topic := intendedTopic(name); topic != "" {
 			hint = m.F("did you mean %s?", topic)
 		}

@@ -8,8 +8,8 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
-	"raftviz/ui/internal/subject"
+	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/ui/internal/screen/subject"
 	"raftviz/ui/internal/ticks"
 )
 
@@ -106,7 +106,7 @@ func whyNoTicks(m *Model) string {
 	if !m.view().IsRecorded() {
 		return ""
 	}
-	return m.F("the files have no ticks; %s and %s show their steps", m.KeyOf(act.Back), m.KeyOf(act.Forward))
+	return m.F("the files have no ticks; %s and %s show their steps", m.KeyOf(keyaction.Back), m.KeyOf(keyaction.Forward))
 }
 
 // WhyNoNextTick returns why NextTick can do nothing, "" if it can.
@@ -170,11 +170,11 @@ func (v *viewer) tickOfStep() *ticks.Summary {
 
 // tickAdvice offers the key for a whole tick after a command that has only moved timers.
 func tickAdvice(m *Model) string {
-	if !m.offersKey(act.NextTick) || !m.Allows(act.NextTick.Name()) {
+	if !m.offersKey(keyaction.NextTick) || !m.Allows(keyaction.NextTick.Name()) {
 		return ""
 	}
 	if ticks.Next(m.trace.kept, m.at, m.trace.newest()) == m.view().Tick {
-		return m.F("Press %s to finish the tick.", m.KeyOf(act.NextTick))
+		return m.F("Press %s to finish the tick.", m.KeyOf(keyaction.NextTick))
 	}
-	return m.F("Press %s for a whole tick.", m.KeyOf(act.NextTick))
+	return m.F("Press %s for a whole tick.", m.KeyOf(keyaction.NextTick))
 }

@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/walkthrough"
 )
 
@@ -40,10 +40,12 @@ func touchButtons(m *Model, f *frame.Frame) []Button {
 	return append(all, ofMode...)
 }
 
-func (labMode) Buttons(m *Model) []Button { return []Button{{act.Leave.Name(), m.KeyOf(act.Leave)}} }
+func (labMode) Buttons(m *Model) []Button {
+	return []Button{{keyaction.Leave.Name(), m.KeyOf(keyaction.Leave)}}
+}
 
 // ButtonFor returns the button of an action. If the table of keys names none, it has the words of the key.
-func (km *keymap) ButtonFor(id act.ID) Button {
+func (km *keymap) ButtonFor(id keyaction.ID) Button {
 	if label := km.row(id).button; label != "" {
 		return Button{id.Name(), km.language.Within("button", label)}
 	}
@@ -94,7 +96,7 @@ func (b *binding) touchName(m *Model) string {
 }
 
 // keysInLessons are the keys that are never a word of another kind in the text of a lesson, with their actions.
-var keysInLessons = map[string]string{"space": act.LessonNext.Name(), "backspace": act.LessonBack.Name()}
+var keysInLessons = map[string]string{"space": keyaction.LessonNext.Name(), "backspace": keyaction.LessonBack.Name()}
 
 // lessonWords returns the words of a span of a lesson for this screen.
 func (m *Model) lessonWords(s walkthrough.Span) string {

@@ -11,7 +11,7 @@ import (
 
 	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/lang"
 	"raftviz/walkthrough"
@@ -120,7 +120,7 @@ func TestTextsNameTheButtonsOfThePage(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, b := range keyTable() {
-		if b.button == "" || b.id == act.LessonSteps || b.id == act.LessonSkip || b.place == inLoop { // touchButtons supplies these
+		if b.button == "" || b.id == keyaction.LessonSteps || b.id == keyaction.LessonSkip || b.place == inLoop { // touchButtons supplies these
 			continue
 		}
 		if want := fmt.Sprintf(`data-zh="%s">%s</button>`, lang.Chinese.Within("button", b.button), b.button); !strings.Contains(string(page), want) {
@@ -132,7 +132,7 @@ func TestTextsNameTheButtonsOfThePage(t *testing.T) {
 // buttonNames returns all names of buttons that a lesson can use.
 func buttonNames(m *Model) []string {
 	view := m.Within("button", "view")
-	names := []string{"[" + view + "]", "[" + m.Within("button", "actions") + "]", "[" + view + " › " + m.tapLabel(act.Back) + "]"}
+	names := []string{"[" + view + "]", "[" + m.Within("button", "actions") + "]", "[" + view + " › " + m.tapLabel(keyaction.Back) + "]"}
 	for _, name := range m.buttons {
 		names = append(names, name)
 	}

@@ -8,8 +8,8 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/config"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/engine"
 	"raftviz/ui/internal/heapguard"
+	"raftviz/ui/internal/screen/cmdrunner"
 )
 
 // user is the person at a screen: their terminal, their settings, and their part in a class.
@@ -41,7 +41,7 @@ func (u *user) NoMotion() bool { return u.appearance.NoMotion }
 
 // UseServer equips the screen of a guest. Copied texts go to their terminal, and their commands take turns with those of others.
 // The account counts their memory.
-func (m *Model) UseServer(terminal io.Writer, turns *engine.Turns, account *heapguard.Account) {
+func (m *Model) UseServer(terminal io.Writer, turns *cmdrunner.Turns, account *heapguard.Account) {
 	m.terminal = terminal
 	m.engine.Share(turns, account)
 }

@@ -13,7 +13,7 @@ import (
 	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
 )
 
@@ -64,9 +64,9 @@ func TestViews(t *testing.T) {
 // pressView presses the key of a view, and again if view 1 then has the other arrangement.
 func (s *screen) pressView(name string) {
 	p, _ := frame.ParsePage(name)
-	s.Press(s.M.KeyOf(act.View(p)))
+	s.Press(s.M.KeyOf(keyaction.View(p)))
 	if s.M.viewName() != name {
-		s.Press(s.M.KeyOf(act.View(p)))
+		s.Press(s.M.KeyOf(keyaction.View(p)))
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 )
 
 // wayPager shows the script that the command "can" has found. The key that plays a cluster plays the script.
@@ -29,7 +29,7 @@ func (m *Model) offerWay(out Outcome) {
 }
 
 func (p *wayPager) key(m *Model, k tea.KeyMsg) {
-	if p.Searching() || m.actionIn(onMain, k) != act.Play {
+	if p.Searching() || m.actionIn(onMain, k) != keyaction.Play {
 		p.pager.key(m, k)
 		return
 	}
@@ -43,7 +43,7 @@ func (p *wayPager) show(m *Model, f *frame.Frame) {
 	if p.pager.show(m, f); p.Searching() {
 		return
 	}
-	play := frame.Hint{Key: m.KeyOf(act.Play), Does: m.Within("key", "play it on a branch"), Action: act.Play.Name()}
+	play := frame.Hint{Key: m.KeyOf(keyaction.Play), Does: m.Within("key", "play it on a branch"), Action: keyaction.Play.Name()}
 	f.Dialog.Keys = slices.Insert(f.Dialog.Keys, 0, play)
 }
 

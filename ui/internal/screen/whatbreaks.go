@@ -7,8 +7,8 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/nodecode"
+	"raftviz/ui/internal/screen/keyaction"
 )
 
 // This file answers the question "what breaks?" about a Ready loop: with a harm, with a breach, or with nothing found.
@@ -27,7 +27,9 @@ type loopPlace struct {
 }
 
 // searchesProgram reports whether a key asks the question about the user's program. It then works in each view.
-func (m *Model) searchesProgram(b *binding) bool { return b.id == act.WhatBreaks && m.runsProgram() }
+func (m *Model) searchesProgram(b *binding) bool {
+	return b.id == keyaction.WhatBreaks && m.runsProgram()
+}
 
 func whyNothingToSearch(m *Model) string { return Unless(m.runsProgram(), whyNoOwnLoop(m)) }
 
@@ -159,5 +161,5 @@ func (m *Model) afterRun() string {
 	if m.ShowsHarm() {
 		return "" // the bottom line has the key, and the harm needs the rows
 	}
-	return " " + m.F("This is the end: %s and then %s play it from the start.", m.KeyOf(act.FirstStep), m.KeyOf(act.Play))
+	return " " + m.F("This is the end: %s and then %s play it from the start.", m.KeyOf(keyaction.FirstStep), m.KeyOf(keyaction.Play))
 }

@@ -8,8 +8,8 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/say"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
-	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/screen/cmdrunner"
+	"raftviz/ui/internal/screen/keyaction"
 )
 
 // This file has the menu that changes the settings of a run.
@@ -80,7 +80,7 @@ var dials = []dial{
 
 // openWhatIf opens the menu. A cluster that cannot run again with other settings gets only the new clusters.
 func openWhatIf(m *Model) {
-	w, lab := &whatIf{engine.ChosenSettings(m.trace.lab, m.state.Settings)}, m.trace.lab
+	w, lab := &whatIf{cmdrunner.ChosenSettings(m.trace.lab, m.state.Settings)}, m.trace.lab
 	if m.runsProgram() || lab.Copied() || lab.Resumed() {
 		m.OpenMenu(Menu{Title: m.T("new cluster"), Items: func(m *Model) []Item { return freshItems(m, w.chosen) }})
 		return
@@ -113,7 +113,7 @@ func (w *whatIf) dialItem(m *Model, d dial) Item {
 	}
 	line := "rerun" + formatChanges(m, w.chosen)
 	return Item{
-		Does: text, About: m.F("%s runs them on a new branch: %s", m.KeyOf(act.MenuChoose), line),
+		Does: text, About: m.F("%s runs them on a new branch: %s", m.KeyOf(keyaction.MenuChoose), line),
 		Act:  func(m *Model) { m.Run(line) },
 		turn: func(by int) error { return w.turn(d, by) },
 	}

@@ -7,7 +7,7 @@ import (
 
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/tickbox"
 )
 
@@ -48,7 +48,7 @@ type seedsPager struct {
 }
 
 func (p *seedsPager) key(m *Model, k tea.KeyMsg) {
-	if p.Searching() || m.actionIn(onMain, k) != act.Inspect {
+	if p.Searching() || m.actionIn(onMain, k) != keyaction.Inspect {
 		p.pager.key(m, k)
 		return
 	}
@@ -60,6 +60,6 @@ func (p *seedsPager) show(m *Model, f *frame.Frame) {
 	if p.pager.show(m, f); p.Searching() {
 		return
 	}
-	open := frame.Hint{Key: m.KeyOf(act.Inspect), Does: m.Within("key", "open the worst run"), Action: act.Inspect.Name()}
+	open := frame.Hint{Key: m.KeyOf(keyaction.Inspect), Does: m.Within("key", "open the worst run"), Action: keyaction.Inspect.Name()}
 	f.Dialog.Keys = slices.Insert(f.Dialog.Keys, 0, open)
 }

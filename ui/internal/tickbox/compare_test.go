@@ -6,7 +6,7 @@ import (
 
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/dialog"
+	"raftviz/ui/internal/screen/dialog"
 	"raftviz/ui/lang"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/ticks"
 	"raftviz/ui/paint"
 )
@@ -28,7 +28,7 @@ func (l *list) add(item frame.Item, pieces ...paint.Piece) {
 func (b box) listReadies(width int) (l list) {
 	var key []paint.Piece
 	if b.offersKeys() && b.Tick.Phase == ticks.Ended { // inside a tick, the key goes to the previous Ready
-		key = []paint.Piece{paint.In(paint.Key, "  "+b.Key(act.PreviousReady.Name(), "(")), paint.Label(" " + b.Within("Ready", "first"))}
+		key = []paint.Piece{paint.In(paint.Key, "  "+b.Key(keyaction.PreviousReady.Name(), "(")), paint.Label(" " + b.Within("Ready", "first"))}
 	}
 	count := func(hidden int) paint.Piece {
 		if hidden == 0 {
@@ -53,7 +53,7 @@ func (b box) listReadies(width int) (l list) {
 		hidden, separator = hidden-1, ", "
 	}
 	l.add(frame.Item{}, count(hidden))
-	l.add(frame.Item{Kind: frame.Press, Name: act.PreviousReady.Name()}, key...)
+	l.add(frame.Item{Kind: frame.Press, Name: keyaction.PreviousReady.Name()}, key...)
 	return l
 }
 

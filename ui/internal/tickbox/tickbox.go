@@ -10,7 +10,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/ticks"
 	"raftviz/ui/paint"
 )
@@ -118,7 +118,7 @@ func (b box) keys() (all []paint.Piece) {
 	if !b.offersKeys() {
 		return nil
 	}
-	add := func(action act.ID, usual, does string) {
+	add := func(action keyaction.ID, usual, does string) {
 		key := b.Key(action.Name(), usual)
 		if all != nil {
 			key = "  " + key
@@ -126,9 +126,9 @@ func (b box) keys() (all []paint.Piece) {
 		all = append(all, paint.In(paint.Key, key), paint.Label(" "+does))
 	}
 	if b.At > b.Oldest {
-		add(act.PreviousTick, ",", b.T("tick back"))
+		add(keyaction.PreviousTick, ",", b.T("tick back"))
 	}
-	add(act.Inspect, "enter", b.T("counters"))
+	add(keyaction.Inspect, "enter", b.T("counters"))
 	return all
 }
 

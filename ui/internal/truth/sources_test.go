@@ -28,7 +28,7 @@ var exempt = map[string][]string{
 	"the texts explain raft, and not one cluster": {"cluster/record", "cluster/rule", "ui/glossary", "ui/internal/raftexample"},
 	"the texts are about commands, settings and files": {
 		"cmd/...", "cluster/condition", "cluster/disk", "cluster/internal/lab/setting", "cluster/internal/input/condspelling", "cluster/internal/input/userfile", "cluster/internal/lab/steplog",
-		"ui", "ui/config", "ui/filter", "ui/internal/dialog", "ui/internal/link", "ui/internal/pictures",
+		"ui", "ui/config", "ui/filter", "ui/internal/screen/dialog", "ui/internal/screen/link", "ui/internal/pictures",
 	},
 	"the texts are about lessons and classes": {
 		"walkthrough", "ui/views/lesson", "ui/internal/class", "ui/internal/handin", "ui/internal/lessons", "ui/internal/notes", "ui/internal/walk",

@@ -4,13 +4,13 @@ import (
 	"fmt"
 
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/subject"
+	"raftviz/ui/internal/screen/subject"
 )
 
 // This file checks the sentences that a caption adds to those of the narrator and of the ticks.
 
 func init() {
-	speakers = append(speakers, &speaker{name: "captions", source: []string{"ui/internal/subject/"}, steps: 10, speak: speakCaptions, checks: subjectChecks()})
+	speakers = append(speakers, &speaker{name: "captions", source: []string{"ui/internal/screen/subject/"}, steps: 10, speak: speakCaptions, checks: subjectChecks()})
 }
 
 // speakCaptions tells the step as the result of its own command, of "step" and of "next". The first node is pinned.

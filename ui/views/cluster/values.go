@@ -5,8 +5,8 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
-	"raftviz/ui/internal/subject"
+	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/ui/internal/screen/subject"
 	"raftviz/ui/paint"
 )
 
@@ -120,7 +120,7 @@ func (p *pane) whyDown() string {
 	case p.n.Removed:
 		return p.f.T("removed from the cluster")
 	case p.n.Starting():
-		return p.f.F("starting; %s runs the next stage", p.f.KeyIf(p.n.ID == p.f.Selected, act.Stage.Name(), "s"))
+		return p.f.F("starting; %s runs the next stage", p.f.KeyIf(p.n.ID == p.f.Selected, keyaction.Stage.Name(), "s"))
 	case p.n.Failure != nil:
 		return p.f.Say(p.n.FailureText())
 	case p.n.Remote:
@@ -128,9 +128,9 @@ func (p *pane) whyDown() string {
 	case p.n.IsRecorded():
 		return p.f.T("its process does not run")
 	case !p.isRestartedByKey() && !p.f.Touch:
-		return p.f.F("down; select it, then %s", p.f.Key(act.Restart.Name(), "R"))
+		return p.f.F("down; select it, then %s", p.f.Key(keyaction.Restart.Name(), "R"))
 	}
-	return p.f.F("down; %s restarts it", p.f.Key(act.Restart.Name(), "R"))
+	return p.f.F("down; %s restarts it", p.f.Key(keyaction.Restart.Name(), "R"))
 }
 
 // isRestartedByKey reports whether the key for a restart acts on this node.

@@ -14,7 +14,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
 )
 
@@ -92,7 +92,7 @@ func summary(f *frame.Frame, c grid.Canvas) (below int) {
 	}
 	if n == nil || n.Disk == nil {
 		c.Within(3, 0, c.W()-4, paint.Faint, f.F("%v has no files at this step; %s and %s select another node",
-			f.Selected, f.Key(act.PreviousNode.Name(), "h"), f.Key(act.NextNode.Name(), "l")))
+			f.Selected, f.Key(keyaction.PreviousNode.Name(), "h"), f.Key(keyaction.NextNode.Name(), "l")))
 		return 2
 	}
 	d := n.Disk

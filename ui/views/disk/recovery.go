@@ -11,7 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
 )
 
@@ -60,13 +60,13 @@ func (r *recovery) occasion(n *view.Node) string {
 	switch {
 	case n == nil:
 	case n.Up:
-		return r.F("if the process crashes now (%s), a restart recovers", r.Key(act.Crash.Name(), "c"))
+		return r.F("if the process crashes now (%s), a restart recovers", r.Key(keyaction.Crash.Name(), "c"))
 	case n.Starting():
 		return r.F("%v is starting, and recovers", n.ID)
 	case n.Removed:
 		return r.F("%v was removed; a restart (%s) recovers", n.ID, ":restart "+r.View().Word(n.ID))
 	}
-	return r.F("%v is down; a restart (%s) recovers", r.Selected, r.Key(act.Restart.Name(), "R"))
+	return r.F("%v is down; a restart (%s) recovers", r.Selected, r.Key(keyaction.Restart.Name(), "R"))
 }
 
 // say writes a text from column x on, in as many rows as it needs.

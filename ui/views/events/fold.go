@@ -3,7 +3,7 @@ package events
 import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/summary"
 )
 
@@ -40,5 +40,5 @@ func foldText(f *frame.Frame, idle *summary.Idle) string {
 	if f.NoKeys || f.Page != frame.EventsPage {
 		return text
 	}
-	return text + " " + f.F("(key %s unfolds) ", f.Key(act.Unfold.Name(), "O"))
+	return text + " " + f.F("(key %s unfolds) ", f.Key(keyaction.Unfold.Name(), "O"))
 }

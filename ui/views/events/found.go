@@ -6,7 +6,7 @@ import (
 	"raftviz/ui/filter"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
 )
 
@@ -60,9 +60,9 @@ func searchState(f *frame.Frame, n int) paint.Piece {
 		return paint.In(paint.Warn, f.F("searching… %d %%", f.Found.Done(f.Newest+1)))
 	}
 	if later := len(f.Found.Events) - n; later > 0 {
-		return paint.Label(f.F("%d after this step (%s)", later, f.Key(act.NextMatch.Name(), "n")))
+		return paint.Label(f.F("%d after this step (%s)", later, f.Key(keyaction.NextMatch.Name(), "n")))
 	}
-	return paint.Label(f.F("%s and %s go to a match", f.Key(act.NextMatch.Name(), "n"), f.Key(act.MatchBefore.Name(), "N")))
+	return paint.Label(f.F("%s and %s go to a match", f.Key(keyaction.NextMatch.Name(), "n"), f.Key(keyaction.MatchBefore.Name(), "N")))
 }
 
 // searching reports whether the filter still has steps to read.
@@ -73,9 +73,9 @@ func drawNothingFound(f *frame.Frame, c grid.Canvas) {
 	if searching(f) {
 		return
 	}
-	text := f.F("no event up to this step matches; %s changes the filter, %s clears it", f.Key(act.Filter.Name(), "/"), f.Key(act.Leave.Name(), "esc"))
+	text := f.F("no event up to this step matches; %s changes the filter, %s clears it", f.Key(keyaction.Filter.Name(), "/"), f.Key(keyaction.Leave.Name(), "esc"))
 	if len(f.Found.Events) > 0 {
-		text = f.F("no event up to this step matches; %s goes to the first match", f.Key(act.NextMatch.Name(), "n"))
+		text = f.F("no event up to this step matches; %s goes to the first match", f.Key(keyaction.NextMatch.Name(), "n"))
 	}
 	c.Within(3, 0, c.W()-4, paint.Faint, text)
 	if c.H() > 2 {

@@ -6,7 +6,7 @@ import (
 	"raftviz/cluster/grade"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 	"raftviz/walkthrough"
@@ -99,6 +99,6 @@ func (p *page) countOfParts(parts []part) {
 	from := len(p.rows)
 	p.wrap("  ", paint.Label(count+" · "), paint.In(paint.Key, p.CommandsKey), paint.Label(" "+p.Within("key", "show")))
 	for r := from; r < len(p.rows); r++ {
-		p.rows[r].item = frame.Item{Kind: frame.Press, Name: act.LessonChecks.Name()}
+		p.rows[r].item = frame.Item{Kind: frame.Press, Name: keyaction.LessonChecks.Name()}
 	}
 }

@@ -7,7 +7,7 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 )
@@ -107,8 +107,8 @@ func hidden(f *frame.Frame, above, more, room int) []paint.Piece {
 		long = append(long, paint.In(paint.Key, key), paint.Label(" "+strings.TrimSpace(text)))
 		short = append(short, paint.In(paint.Key, key), paint.Label(fmt.Sprintf(" %s%d", arrow, rows)))
 	}
-	add(above, f.Key(act.LessonReadBack.Name(), "K"), f.Plural(above, " 1 row above ", " %d rows above "), "↑")
-	add(more, f.Key(act.LessonReadOn.Name(), "J"), f.Plural(more, " 1 more row ", " %d more rows "), "↓")
+	add(above, f.Key(keyaction.LessonReadBack.Name(), "K"), f.Plural(above, " 1 row above ", " %d rows above "), "↑")
+	add(more, f.Key(keyaction.LessonReadOn.Name(), "J"), f.Plural(more, " 1 more row ", " %d more rows "), "↓")
 	if paint.Width(long) > room {
 		return short
 	}
@@ -136,7 +136,7 @@ const headingEnds = 5
 func heading(f *frame.Frame, c grid.Canvas, titles [][]paint.Piece, marks []paint.Piece) grid.Canvas {
 	l, right := f.Lesson, marks
 	if l.Away {
-		right = []paint.Piece{paint.In(paint.Warn, f.T("free play")), paint.Plain(" "), paint.In(paint.Key, f.Key(act.LessonSteps.Name(), "L")), paint.Label(" " + f.T("returns"))}
+		right = []paint.Piece{paint.In(paint.Warn, f.T("free play")), paint.Plain(" "), paint.In(paint.Key, f.Key(keyaction.LessonSteps.Name(), "L")), paint.Label(" " + f.T("returns"))}
 	} else if len(marks)+len(l.Alerts) == 0 && paint.Width(titles[0])+grid.Width(l.Title)+12 <= c.W() {
 		right = []paint.Piece{paint.Label(l.Title)}
 	}

@@ -6,7 +6,7 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
 	"raftviz/walkthrough"
 )
@@ -32,7 +32,7 @@ func (p *page) question() {
 		}
 		p.wrap(fmt.Sprint(mark, i+1, " ", p.barOfOption(i)), p.pieces(o.Text, style)...)
 		for r := from; r < len(p.rows) && !p.Ran; r++ {
-			p.rows[r].item = frame.Item{Kind: frame.Press, Name: act.Answer(i + 1).Name()}
+			p.rows[r].item = frame.Item{Kind: frame.Press, Name: keyaction.Answer(i + 1).Name()}
 		}
 		p.enlarge(from)
 	}

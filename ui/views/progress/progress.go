@@ -11,8 +11,8 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/offer"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 )
@@ -176,7 +176,7 @@ func electionAdvice(f *frame.Frame) string {
 		return f.F("A follower starts an election after its election timeout, but %s.", why)
 	}
 	return f.F("A follower starts an election after its election timeout. %s runs a tick, and %s tells the selected node to campaign.",
-		f.Key(act.NextTick.Name(), "."), f.KeyIf(!offer.Campaign(f.View(), f.Selected).Exists(), act.Campaign.Name(), "e"))
+		f.Key(keyaction.NextTick.Name(), "."), f.KeyIf(!offer.Campaign(f.View(), f.Selected).Exists(), keyaction.Campaign.Name(), "e"))
 }
 
 // nodeCells returns the cells of a node for drawLeaderless.

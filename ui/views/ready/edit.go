@@ -6,8 +6,8 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/nodecode"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
 )
 
@@ -125,7 +125,7 @@ func (v *readyView) changeKey() []paint.Piece {
 	if !v.OffersLoop || v.NoKeys || v.Touch || v.RealSource || v.Focus == frame.SourcePane {
 		return nil
 	}
-	return []paint.Piece{paint.In(paint.Key, v.Key(act.ChangeLoop.Name(), "M")), paint.Label(" " + v.T("change it"))}
+	return []paint.Piece{paint.In(paint.Key, v.Key(keyaction.ChangeLoop.Name(), "M")), paint.Label(" " + v.T("change it"))}
 }
 
 // editsOtherLoop reports whether the user changes a loop with which the shown Ready has not run.

@@ -6,7 +6,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
 )
 
@@ -28,7 +28,7 @@ func drawStack(f *frame.Frame, c grid.Canvas) {
 		chosen = i
 	}
 	body := paint.Heading(c, f.Focus == frame.SourcePane, []paint.Piece{paint.In(paint.Title, f.T("stack"))},
-		paint.In(paint.Key, f.Key(act.Source.Name(), "V")), paint.Label(" "+f.T("the Ready loop")))
+		paint.In(paint.Key, f.Key(keyaction.Source.Name(), "V")), paint.Label(" "+f.T("the Ready loop")))
 	rows := min(len(s.Rows), (body.H()+1)/2)
 	top := f.List(body.Sub(grid.Rect{W: body.W(), H: rows}), frame.List{
 		Pane: frame.SourcePane, Len: len(s.Rows), Chosen: chosen,

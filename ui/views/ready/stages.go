@@ -8,7 +8,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
 )
 
@@ -56,7 +56,7 @@ func (v *readyView) placesKey(width int, title []paint.Piece) []paint.Piece {
 	if !v.HidesPlaces || v.NoKeys || v.Focus != v.pane {
 		return nil
 	}
-	key := paint.In(paint.Key, v.Key(act.Zoom.Name(), "z"))
+	key := paint.In(paint.Key, v.Key(keyaction.Zoom.Name(), "z"))
 	if whole := paint.Beside(width, title, key, paint.Label(" "+v.T("where entries are"))); whole != nil {
 		return whole
 	}

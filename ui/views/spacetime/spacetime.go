@@ -14,7 +14,7 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
 )
 
@@ -47,7 +47,7 @@ func drawBody(f *frame.Frame, body grid.Canvas) (notes string, colours []paint.P
 	}
 	left := newGutter(f, body.W())
 	if body.W() < left.width+4*lanes {
-		body.Within(3, 0, body.W()-3, paint.Dim, f.F("the pane is too narrow for all nodes; %s zooms", f.Key(act.Zoom.Name(), "z")))
+		body.Within(3, 0, body.W()-3, paint.Dim, f.F("the pane is too narrow for all nodes; %s zooms", f.Key(keyaction.Zoom.Name(), "z")))
 		return "", nil
 	}
 	p := newPicture(f, body.W()-left.width, rows)
@@ -70,12 +70,12 @@ func (p *picture) omissions() (notes string) {
 	switch {
 	case f.NoKeys:
 	case f.Unfolded:
-		notes += f.F("(key %s folds) ", f.Key(act.Unfold.Name(), "O"))
+		notes += f.F("(key %s folds) ", f.Key(keyaction.Unfold.Name(), "O"))
 	case p.hasFolds():
-		notes += f.F("(key %s unfolds) ", f.Key(act.Unfold.Name(), "O"))
+		notes += f.F("(key %s unfolds) ", f.Key(keyaction.Unfold.Name(), "O"))
 	}
 	if !f.NoKeys && !f.Touch && p.hidesLabels() {
-		notes += f.F("(%s shows all labels) ", f.Key(act.Up.Name(), "↑"))
+		notes += f.F("(%s shows all labels) ", f.Key(keyaction.Up.Name(), "↑"))
 	}
 	return strings.TrimSpace(notes)
 }

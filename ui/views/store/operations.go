@@ -10,9 +10,9 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
 	"raftviz/ui/internal/clause"
 	"raftviz/ui/internal/offer"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
 	"raftviz/ui/summary"
 )
@@ -96,8 +96,8 @@ func noRequests(f *frame.Frame) string {
 	if f.Past() {
 		return f.T("there were no client requests up to this step")
 	}
-	put := f.KeyIf(!offer.Put(f.View()).Exists(), act.Put.Name(), "p")
-	return f.F("there are no client requests yet: %s puts a key, :read KEY reads it linearizably, %s reads it from the store of one node", put, f.Key(act.Get.Name(), "g"))
+	put := f.KeyIf(!offer.Put(f.View()).Exists(), keyaction.Put.Name(), "p")
+	return f.F("there are no client requests yet: %s puts a key, :read KEY reads it linearizably, %s reads it from the store of one node", put, f.Key(keyaction.Get.Name(), "g"))
 }
 
 // withReasonsBelow returns a list in which the reason of an outcome has rows of its own, if the outcome is wider than its

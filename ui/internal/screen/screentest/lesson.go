@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/ui/internal/link"
+	"raftviz/ui/internal/screen/link"
 )
 
 // SmallLesson is the text of a lesson. Its steps have all parts that a step can have.

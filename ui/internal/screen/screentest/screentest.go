@@ -12,7 +12,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/engine"
+	"raftviz/ui/internal/screen/cmdrunner"
 )
 
 // WaitLimit is how long a test waits for a condition before it fails.
@@ -183,7 +183,7 @@ func Perform(cmd tea.Cmd, msgs chan<- tea.Msg) {
 
 // UseCrashDir makes crashes leave their files in a directory of the test, which must not be parallel.
 func UseCrashDir(t *testing.T) {
-	before := engine.CrashDir
-	engine.CrashDir = t.TempDir()
-	t.Cleanup(func() { engine.CrashDir = before })
+	before := cmdrunner.CrashDir
+	cmdrunner.CrashDir = t.TempDir()
+	t.Cleanup(func() { cmdrunner.CrashDir = before })
 }

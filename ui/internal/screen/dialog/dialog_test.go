@@ -5,7 +5,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/lang"
 )
 
@@ -14,7 +14,7 @@ var twoRows = Size{Width: 20, Rows: 2}
 func typed(text string) tea.KeyMsg { return tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(text)} }
 
 func TestAPagerSaysWhatTheScreenMustDo(t *testing.T) {
-	for action, want := range map[act.ID]Result{act.DialogClose: Closed, act.DialogCopy: Copy, act.DialogDown: Handled, nil: Ignored} {
+	for action, want := range map[keyaction.ID]Result{keyaction.DialogClose: Closed, keyaction.DialogCopy: Copy, keyaction.DialogDown: Handled, nil: Ignored} {
 		p := Pager{Lines: TextLines("a")}
 		if got := p.Key(twoRows, action, tea.KeyMsg{}); got != want {
 			t.Errorf("the action %q has the result %d, want %d", action, got, want)
@@ -33,12 +33,12 @@ func TestTheRestOfAPagerFollowsItsEnd(t *testing.T) {
 
 func TestACancelledSearchScrollsBack(t *testing.T) {
 	p := Pager{Lines: TextLines("a\nb\nc\nd\ne")}
-	p.Key(twoRows, act.DialogSearch, typed("/"))
+	p.Key(twoRows, keyaction.DialogSearch, typed("/"))
 	p.Key(twoRows, nil, typed("D"))
 	if d := p.Shown(twoRows); d.Found != 3 || d.Scroll != 3 {
 		t.Errorf("line %d is found and line %d is at the top, want 3 and 3", d.Found, d.Scroll)
 	}
-	p.Key(twoRows, act.SearchCancel, tea.KeyMsg{})
+	p.Key(twoRows, keyaction.SearchCancel, tea.KeyMsg{})
 	if d := p.Shown(twoRows); d.Scroll != 0 || p.Searching() {
 		t.Errorf("line %d is at the top, and searching is %t", d.Scroll, p.Searching())
 	}
@@ -46,8 +46,8 @@ func TestACancelledSearchScrollsBack(t *testing.T) {
 
 func TestAFormProposesTheNextValue(t *testing.T) {
 	fo := NewForm(lang.English, Put{Key: "y", Value: "7", Via: "2"})
-	fo.Key(act.FormEnter, tea.KeyMsg{})
-	if got := fo.Key(act.FormEnter, tea.KeyMsg{}); got != Submitted || fo.Put().Line() != "put y 8" {
+	fo.Key(keyaction.FormEnter, tea.KeyMsg{})
+	if got := fo.Key(keyaction.FormEnter, tea.KeyMsg{}); got != Submitted || fo.Put().Line() != "put y 8" {
 		t.Errorf("the result is %d with %q, want Submitted with put y 8", got, fo.Put().Line())
 	}
 }
@@ -55,8 +55,8 @@ func TestAFormProposesTheNextValue(t *testing.T) {
 func TestAFormWithoutAKeyStaysOpen(t *testing.T) {
 	fo := NewForm(lang.English, Put{})
 	fo.Key(nil, tea.KeyMsg{Type: tea.KeyBackspace})
-	fo.Key(act.FormEnter, tea.KeyMsg{})
-	if got := fo.Key(act.FormEnter, tea.KeyMsg{}); got != Handled || fo.Note != "the key is empty" {
+	fo.Key(keyaction.FormEnter, tea.KeyMsg{})
+	if got := fo.Key(keyaction.FormEnter, tea.KeyMsg{}); got != Handled || fo.Note != "the key is empty" {
 		t.Errorf("the result is %d with the note %q", got, fo.Note)
 	}
 }

@@ -1,5 +1,5 @@
-// Package act has the IDs of the screen's actions. Their rows are in ui/internal/screen/keytable.go.
-package act
+// Package keyaction has the IDs of the screen's actions. Their rows are in ui/internal/screen/keytable.go.
+package keyaction
 
 import (
 	"strconv"

@@ -1,6 +1,6 @@
-// Package engine runs the command lines of one session for a screen. It lets guests share the processor, and saves the
+// Package cmdrunner runs the command lines of one session for a screen. It lets guests share the processor, and saves the
 // session after a panic. It knows nothing about what the screen shows.
-package engine
+package cmdrunner
 
 import (
 	"context"

@@ -8,8 +8,8 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/act"
-	"raftviz/ui/internal/prompt"
+	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/ui/internal/screen/prompt"
 	"raftviz/ui/paint"
 )
 
@@ -76,41 +76,41 @@ func (p *Pager) Shown(size Size) *frame.Dialog {
 }
 
 // Key handles a key press.
-func (p *Pager) Key(size Size, action act.ID, k tea.KeyMsg) Result {
+func (p *Pager) Key(size Size, action keyaction.ID, k tea.KeyMsg) Result {
 	if p.shown.Search != nil {
 		p.typed(size, action, k)
 		return Handled
 	}
-	if p.Rest != nil && (action == act.DialogSearch || action == act.DialogToTheEnd) {
+	if p.Rest != nil && (action == keyaction.DialogSearch || action == keyaction.DialogToTheEnd) {
 		*p = *p.Rest
 	}
 	switch action {
-	case act.DialogClose:
+	case keyaction.DialogClose:
 		return Closed
-	case act.DialogCopy:
+	case keyaction.DialogCopy:
 		return Copy
-	case act.DialogSearch:
+	case keyaction.DialogSearch:
 		input := prompt.NewInput("")
 		p.shown.Search, p.shown.Match, p.from = &input, nil, p.clamp(size)
-	case act.DialogNextPlace:
+	case keyaction.DialogNextPlace:
 		p.next(size, 1)
-	case act.DialogPlaceBefore:
+	case keyaction.DialogPlaceBefore:
 		p.next(size, -1)
-	case act.DialogDown:
+	case keyaction.DialogDown:
 		p.Move(size, 1)
-	case act.DialogUp:
+	case keyaction.DialogUp:
 		p.Move(size, -1)
-	case act.DialogPageDown:
+	case keyaction.DialogPageDown:
 		p.Move(size, size.Rows-1)
-	case act.DialogPageUp:
+	case keyaction.DialogPageUp:
 		p.Move(size, 1-size.Rows)
-	case act.DialogRight:
+	case keyaction.DialogRight:
 		p.shown.Left = max(min(p.shown.Left+sideways, frame.Widest(p.Lines(size.Width))-size.Width), 0)
-	case act.DialogLeft:
+	case keyaction.DialogLeft:
 		p.shown.Left = max(p.shown.Left-sideways, 0)
-	case act.DialogToTheTop:
+	case keyaction.DialogToTheTop:
 		p.shown.Scroll = 0
-	case act.DialogToTheEnd:
+	case keyaction.DialogToTheEnd:
 		p.shown.Scroll = len(p.Lines(size.Width))
 	default:
 		return Ignored
@@ -135,11 +135,11 @@ func (p *Pager) clamp(size Size) int {
 
 // typed handles a key while the user types the text to search for. After each key it shows the
 // first match.
-func (p *Pager) typed(size Size, action act.ID, k tea.KeyMsg) {
+func (p *Pager) typed(size Size, action keyaction.ID, k tea.KeyMsg) {
 	switch action {
-	case act.SearchKeep:
+	case keyaction.SearchKeep:
 		p.shown.Search = nil
-	case act.SearchCancel:
+	case keyaction.SearchCancel:
 		p.shown.Scroll, p.shown.Search, p.shown.Match = p.from, nil, nil
 	default:
 		*p.shown.Search = prompt.Edited(*p.shown.Search, k)

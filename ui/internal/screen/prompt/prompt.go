@@ -8,7 +8,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
+	"raftviz/ui/internal/screen/keyaction"
 )
 
 // Line is a line of text with its possible completions.
@@ -36,17 +36,17 @@ func New(sign, text string, c Completer, h *History) *Line {
 }
 
 // Key handles a key. action is its ID in the table of keys, nil if it edits the text.
-func (l *Line) Key(action act.ID, k tea.KeyMsg) {
+func (l *Line) Key(action keyaction.ID, k tea.KeyMsg) {
 	switch action {
-	case act.PromptOlderLine:
+	case keyaction.PromptOlderLine:
 		l.recall(1)
 		return
-	case act.PromptNewerLine:
+	case keyaction.PromptNewerLine:
 		l.recall(-1)
 		return
-	case act.PromptComplete, act.FilterComplete:
+	case keyaction.PromptComplete, keyaction.FilterComplete:
 		l.choose(1)
-	case act.PromptCompleteBack, act.FilterCompleteBack:
+	case keyaction.PromptCompleteBack, keyaction.FilterCompleteBack:
 		l.choose(-1)
 	default:
 		l.Input, l.Chosen = Edited(l.Input, k), -1

@@ -9,8 +9,8 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/act"
-	"raftviz/ui/internal/prompt"
+	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/ui/internal/screen/prompt"
 	"raftviz/ui/lang"
 )
 
@@ -56,9 +56,9 @@ func NewForm(in lang.Language, last Put) *Form {
 }
 
 // Key handles a key press.
-func (fo *Form) Key(action act.ID, k tea.KeyMsg) Result {
+func (fo *Form) Key(action keyaction.ID, k tea.KeyMsg) Result {
 	switch action {
-	case act.FormEnter:
+	case keyaction.FormEnter:
 		switch {
 		case fo.Field == putKey:
 			fo.splitKey()
@@ -68,11 +68,11 @@ func (fo *Form) Key(action act.ID, k tea.KeyMsg) Result {
 		default:
 			return Submitted
 		}
-	case act.FormNextField:
+	case keyaction.FormNextField:
 		fo.Field = (fo.Field + 1) % len(fo.Fields)
-	case act.FormPreviousField:
+	case keyaction.FormPreviousField:
 		fo.Field = (fo.Field + len(fo.Fields) - 1) % len(fo.Fields)
-	case act.FormClose:
+	case keyaction.FormClose:
 		return Closed
 	default:
 		fd := &fo.Fields[fo.Field]

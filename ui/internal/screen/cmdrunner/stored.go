@@ -1,4 +1,4 @@
-package engine
+package cmdrunner
 
 import (
 	"raftviz/cluster/say"

@@ -10,7 +10,7 @@ import (
 	"raftviz/cluster/why"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/player"
+	"raftviz/ui/internal/screen/player"
 	"raftviz/ui/lang"
 	"raftviz/ui/story"
 )
