@@ -4,7 +4,7 @@
 RELEASE = d031c00f
 
 # SCREENS are the packages that run a screen.
-SCREENS = ./ui $(addprefix ./ui/internal/,screen lessons class pictures)
+SCREENS = ./ui $(addprefix ./ui/internal/,screen teach/lessons teach/class pictures)
 
 .PHONY: ci quick api fmt vet lint complexity test test-long race truth compat interop recorder copy-recorder bench bench-upstream bench-recorder soak kill fuzz update untranslated pictures etcd accuracy repairs tidy release windows
 
@@ -58,7 +58,7 @@ race:
 	RAFTVIZ_TEST_EFFORT=3 go test -count 1 -race -short ./cluster/live ./ui/internal/screen -run 'TestSoak|MistakeOfAnUnfinishedLoop'
 	go test -race -short -parallel 3 -timeout 20m ./classroom ./cluster ./cluster/api ./cluster/disk ./cluster/evidence/datadir \
 		./cluster/evidence/load ./cluster/explore/... ./cluster/history ./cluster/live ./cluster/watch ./kv \
-		./ui/internal/heapguard $(SCREENS)
+		./ui/internal/teach/heapguard $(SCREENS)
 
 # Judges the statements about 5,000 runs, whose seeds follow from the commit. CONTRIBUTING.md has the method.
 # Fix faults with seeds below 1,000,000, which no commit selects.

@@ -8,7 +8,7 @@ import (
 	"github.com/muesli/termenv"
 
 	"raftviz/cluster/say"
-	"raftviz/ui/internal/class"
+	"raftviz/ui/internal/teach/class"
 	"raftviz/walkthrough"
 )
 

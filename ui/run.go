@@ -8,9 +8,9 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/class"
-	"raftviz/ui/internal/lessons"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/teach/class"
+	"raftviz/ui/internal/teach/lessons"
 	"raftviz/walkthrough"
 )
 

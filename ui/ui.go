@@ -14,9 +14,9 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/ui/config"
-	"raftviz/ui/internal/lessons"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/cmdrunner"
+	"raftviz/ui/internal/teach/lessons"
 	"raftviz/ui/lang"
 	"raftviz/walkthrough"
 )

@@ -15,7 +15,7 @@ import (
 	"raftviz/ui/lang"
 )
 
-// This file reads the times and the replaced files that ui/internal/handin writes. docs/grading.md describes both.
+// This file reads the times and the replaced files that ui/internal/teach/handin writes. docs/grading.md describes both.
 
 const replacedDir = "replaced"
 

@@ -5,7 +5,7 @@ import (
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/faultrow"
 	"raftviz/ui/internal/ringview"
-	"raftviz/ui/internal/slide"
+	"raftviz/ui/internal/teach/slide"
 	"raftviz/ui/paint"
 	"raftviz/ui/views/lesson"
 )

@@ -14,9 +14,9 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/lessons"
 	"raftviz/ui/internal/screen"
-	"raftviz/ui/internal/walk"
+	"raftviz/ui/internal/teach/lessons"
+	"raftviz/ui/internal/teach/lessonstate"
 	"raftviz/ui/lang"
 	"raftviz/walkthrough"
 )
@@ -49,7 +49,7 @@ func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withTe
 	if err := cmp.Or(err, ctx.Err()); err != nil {
 		return err
 	}
-	l, right := withOutputs(l, results), say.Each(results, func(r walk.Result) int { return r.Right })
+	l, right := withOutputs(l, results), say.Each(results, func(r lessonstate.Result) int { return r.Right })
 	if one {
 		page, err := handout(p.Language, l, pictures, right, answers)
 		if err != nil {
@@ -71,7 +71,7 @@ func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withTe
 
 // drawLesson returns a picture of the panes after each step, and the result of each step.
 // Without answers, the picture of a question or a task shows its beginning.
-func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pictures []string, results []walk.Result, err error) {
+func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pictures []string, results []lessonstate.Result, err error) {
 	h, err := p.startLesson(l)
 	if err != nil {
 		return nil, nil, err
@@ -80,12 +80,12 @@ func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pict
 	h.HideKeys()
 	lesson := h.Mode()
 	for i := range l.Steps {
-		h.goTo(h.Model, walk.Position{Step: i, Ran: true})
+		h.goTo(h.Model, lessonstate.Position{Step: i, Ran: true})
 		if len(h.walk.Done) <= i {
 			return nil, nil, errors.New(h.Status().Note)
 		}
 		if asks := l.Steps[i].Task != nil || l.Steps[i].Question != nil; asks && !answers {
-			h.goTo(h.Model, walk.Position{Step: i})
+			h.goTo(h.Model, lessonstate.Position{Step: i})
 		}
 		if !withText {
 			h.SwitchTo(withoutText{screen.Lab(), h.walk})
@@ -100,7 +100,7 @@ func (p Picture) drawLesson(l *walkthrough.Lesson, withText, answers bool) (pict
 // withoutText is the mode of a picture that has only the cluster of a lesson.
 type withoutText struct {
 	screen.Mode
-	walk *walk.Walk
+	walk *lessonstate.Walk
 }
 
 // Show makes the frame a slide with an empty text, which keeps the marks.
@@ -128,7 +128,7 @@ func panesOf(whole *grid.Grid, l frame.Layout, withText bool) *grid.Grid {
 
 // withOutputs returns a copy of a lesson in which the text of each step ends with what its commands have printed, as on
 // the screen.
-func withOutputs(l *walkthrough.Lesson, results []walk.Result) *walkthrough.Lesson {
+func withOutputs(l *walkthrough.Lesson, results []lessonstate.Result) *walkthrough.Lesson {
 	printed := *l
 	printed.Steps = slices.Clone(l.Steps)
 	for i := range printed.Steps {
@@ -149,9 +149,9 @@ func codeBlock(text string) walkthrough.Block {
 // headlessLesson is a screen without a terminal that shows a lesson.
 type headlessLesson struct {
 	screen.Headless
-	walk *walk.Walk
+	walk *lessonstate.Walk
 	// goTo shows a position of the lesson.
-	goTo func(m *screen.Model, p walk.Position)
+	goTo func(m *screen.Model, p lessonstate.Position)
 }
 
 // startLesson returns a screen at the first step of a lesson. The caller closes it.

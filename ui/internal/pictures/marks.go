@@ -10,7 +10,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/faultrow"
 	"raftviz/ui/internal/screen"
-	"raftviz/ui/internal/walk"
+	"raftviz/ui/internal/teach/lessonstate"
 	"raftviz/ui/lang"
 	"raftviz/walkthrough"
 )
@@ -59,7 +59,7 @@ func (h *headlessLesson) checkPicture() error {
 
 // checkMarksAt checks the marks at a position of the lesson. It tries each answer, because the explanation of a wrong one
 // takes rows from the view.
-func (h *headlessLesson) checkMarksAt(at walk.Position) error {
+func (h *headlessLesson) checkMarksAt(at lessonstate.Position) error {
 	h.goTo(h.Model, at)
 	w := h.walk
 	if w.Position != at {

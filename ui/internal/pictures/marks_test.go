@@ -11,9 +11,9 @@ import (
 	"raftviz/cluster/report"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/lessons"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/screentest"
+	"raftviz/ui/internal/teach/lessons"
 	"raftviz/ui/scene"
 	"raftviz/walkthrough"
 )

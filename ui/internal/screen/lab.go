@@ -7,7 +7,7 @@ import (
 	"raftviz/cluster/grade"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen/keyaction"
-	"raftviz/ui/internal/walk"
+	"raftviz/ui/internal/teach/lessonstate"
 	"raftviz/ui/story"
 )
 
@@ -82,7 +82,7 @@ func (labMode) WhyForbidden(*Model, string) string { return "" }
 
 func (labMode) Header(*Model) *grade.Header { return nil }
 
-func (labMode) Lesson() *walk.Walk { return nil }
+func (labMode) Lesson() *lessonstate.Walk { return nil }
 
 func (labMode) PlaysStep(*Model) bool { return false }
 

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/session"
-	"raftviz/ui/internal/walk"
+	"raftviz/ui/internal/teach/lessonstate"
 	"raftviz/walkthrough"
 )
 
@@ -14,14 +14,14 @@ import (
 // them from outside.
 var (
 	TestLessons Lessons
-	TestLesson  func(*walkthrough.Lesson, *walkthrough.Progress) (Options, func(*Model, walk.Position))
+	TestLesson  func(*walkthrough.Lesson, *walkthrough.Progress) (Options, func(*Model, lessonstate.Position))
 )
 
 // lessonScreen is a screen with a lesson.
 type lessonScreen struct {
 	*screen
-	walk *walk.Walk
-	goTo func(*Model, walk.Position)
+	walk *lessonstate.Walk
+	goTo func(*Model, lessonstate.Position)
 }
 
 // showLesson returns a screen of w by h cells with a lesson, whose steps do not play.
@@ -44,4 +44,4 @@ func openLesson(t *testing.T, w, h int, source string) *lessonScreen {
 	return showLesson(t, w, h, l)
 }
 
-func (s *lessonScreen) walkTo(p walk.Position) { s.Send(func() { s.goTo(s.M, p) }) }
+func (s *lessonScreen) walkTo(p lessonstate.Position) { s.Send(func() { s.goTo(s.M, p) }) }

@@ -9,7 +9,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen/link"
-	"raftviz/ui/internal/walk"
+	"raftviz/ui/internal/teach/lessonstate"
 )
 
 // Mode is what a screen shows: a lab, a lab with a narrator, a lesson, a live cluster, a recording, or the screen of
@@ -88,7 +88,7 @@ type modeSharing interface {
 // modeTeaching is what the screen and a class need to know about a lesson. Without one, the methods do nothing.
 type modeTeaching interface {
 	// Lesson returns the lesson that the screen shows, nil for none. While there is one, its keys work.
-	Lesson() *walk.Walk
+	Lesson() *lessonstate.Walk
 	// PlaysStep reports whether a step of the lesson plays now.
 	PlaysStep(m *Model) bool
 	// AwaitsMove reports whether a task has asked the user to change the cluster.

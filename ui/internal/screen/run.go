@@ -15,7 +15,7 @@ import (
 	"github.com/charmbracelet/x/term"
 
 	"raftviz/cluster/say"
-	"raftviz/ui/internal/notes"
+	"raftviz/ui/internal/teach/speakernotes"
 )
 
 // Exit codes.
@@ -72,7 +72,7 @@ func Run(ctx context.Context, o Options) error {
 // RunNotes shows the speaker's notes until the user quits. path is the file to which the
 // presentation writes its position.
 func RunNotes(ctx context.Context, path string, a Appearance) error {
-	n := notes.New(path, a.Language, onTerminal(a.Theme), clampSize)
+	n := speakernotes.New(path, a.Language, onTerminal(a.Theme), clampSize)
 	return runProgram(tea.NewProgram(n, tea.WithAltScreen(), tea.WithoutSignalHandler(), tea.WithContext(ctx)))
 }
 

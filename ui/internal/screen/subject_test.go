@@ -15,7 +15,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen/screentest"
-	"raftviz/ui/internal/walk"
+	"raftviz/ui/internal/teach/lessonstate"
 	"raftviz/ui/story"
 	"raftviz/ui/views/lesson"
 	"raftviz/walkthrough"
@@ -245,7 +245,7 @@ func TestTheFrameGoesToTheNodeThatALessonIsAbout(t *testing.T) {
 			t.Run(fmt.Sprint(tt.name, ", plays: ", plays), func(t *testing.T) {
 				s := openLesson(t, 120, 36, text+"\n"+tt.text+"\n")
 				s.M.appearance.NoMotion = !plays
-				s.walkTo(walk.Position{Step: 1})
+				s.walkTo(lessonstate.Position{Step: 1})
 				s.Press(" ")
 				s.PlayToTheEnd()
 				s.frames(tt.want, tt.want)

@@ -8,8 +8,8 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/config"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/heapguard"
 	"raftviz/ui/internal/screen/cmdrunner"
+	"raftviz/ui/internal/teach/heapguard"
 )
 
 // user is the person at a screen: their terminal, their settings, and their part in a class.

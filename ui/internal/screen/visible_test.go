@@ -10,7 +10,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/screen/screentest"
-	"raftviz/ui/internal/walk"
+	"raftviz/ui/internal/teach/lessonstate"
 	"raftviz/walkthrough"
 )
 
@@ -109,7 +109,7 @@ func TestTheLessonLoopShowsAllCallsAndWholeTexts(t *testing.T) {
 		l := walkthrough.OwnLesson(language, "loop")
 		s := showLesson(t, 80, 24, l)
 		for _, step := range l.Tasks() {
-			s.walkTo(walk.Position{Step: step})
+			s.walkTo(lessonstate.Position{Step: step})
 			s.Shows("saveSnapshot(", "saveWAL(", "applySnapshot(", "storage.Append(", "send(", "publish(", "triggerSnapshot(", "node.Advance(")
 			s.hides(`\w…`)
 		}

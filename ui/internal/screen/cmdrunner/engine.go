@@ -17,7 +17,7 @@ import (
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
-	"raftviz/ui/internal/heapguard"
+	"raftviz/ui/internal/teach/heapguard"
 )
 
 // Driver has the methods of *session.Session that the engine calls. Only tests have another driver.

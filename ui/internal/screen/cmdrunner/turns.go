@@ -6,7 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"raftviz/ui/internal/heapguard"
+	"raftviz/ui/internal/teach/heapguard"
 )
 
 // Turns lets the commands of many guests share the processor. Only a few of them run at the same time. A command that

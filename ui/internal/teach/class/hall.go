@@ -1,0 +1,158 @@
+// Package class connects the screens of a class. It has no network code: package classroom gives it the terminals.
+//
+// A Hall has what all users share. The roles presenter and guest each publish a stage, which is what their visible screen
+// shows. A screen with the mode follows shows the stage of another one. A Seat runs the screens of one guest, and
+// handin.go passes their work to the teacher.
+package class
+
+import (
+	"cmp"
+	"context"
+	"iter"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/say"
+	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/cmdrunner"
+	"raftviz/ui/internal/teach/handin"
+	"raftviz/ui/internal/teach/heapguard"
+	"raftviz/ui/internal/teach/lessonstate"
+	"raftviz/walkthrough"
+)
+
+// Hall has what the users of a server share: the processor, the memory, and the lesson of the presenter if there is one.
+type Hall struct {
+	// Join says how others connect. The presenter's screen shows it.
+	Join   string
+	turns  *cmdrunner.Turns
+	memory *heapguard.Guard
+	// folder has the names and the work of the guests.
+	folder *handin.Folder
+	// homework has the lessons that guests take on their own, nil for none.
+	homework []*walkthrough.Lesson
+	// withholds is set while the presenter's lesson or the homework withholds its solutions.
+	withholds atomic.Bool
+	// stage is what the presenter shows, nil without a presenter.
+	stage published[*stage]
+	// voting is the question of the presenter that is open.
+	voting published[screen.Vote]
+	// changes is the number of votes, arrivals and departures so far.
+	changes published[int]
+	// warning is a problem of the server that the teacher must solve, nil for none.
+	warning published[*say.Text]
+
+	mu    sync.Mutex
+	seats []*Seat
+	// begun is the number of seats that there were so far.
+	begun int
+	// hasKeys is set once a guest has come with a key.
+	hasKeys bool
+	// votes has the chosen options of each question, from 1.
+	votes map[asked]map[*guest]int
+}
+
+// asked is the place of a question: the key of its lesson, and the number of its step.
+type asked struct {
+	lesson string
+	step   int
+}
+
+func askedIn(w *lessonstate.Walk) asked { return asked{w.Lesson.Key(), w.Step} }
+
+// NewHall returns a hall. Commands of at most n guests run at the same time.
+func NewHall(n int) *Hall {
+	return &Hall{turns: cmdrunner.NewTurns(n), memory: heapguard.New(), votes: map[asked]map[*guest]int{}, folder: handin.New("", nil)}
+}
+
+// SetHomework offers lessons to the guests of a hall without a presenter. Call it before NewSeat.
+func (h *Hall) SetHomework(lessons []*walkthrough.Lesson) {
+	h.homework = lessons
+	h.withholds.Store(slices.ContainsFunc(lessons, func(l *walkthrough.Lesson) bool { return l.Withholds }))
+}
+
+// AwaitPresenter waits until the presenter shows something, or until ctx ends. Students who come before that would get
+// the home screen.
+func (h *Hall) AwaitPresenter(ctx context.Context) { h.stage.next(ctx, nil) }
+
+// Warn tells the teacher about a problem of the server. nil says that it is solved.
+func (h *Hall) Warn(problem *say.Text) { h.warning.set(problem) }
+
+// Warnings returns the current problem and each later one, until ctx ends. It also says when a problem is solved.
+func (h *Hall) Warnings(ctx context.Context) iter.Seq[*say.Text] {
+	return func(yield func(*say.Text) bool) {
+		for seen, ok := h.warning.next(ctx, nil); ok; seen, ok = h.warning.next(ctx, seen) {
+			if !yield(cmp.Or(seen, say.New("the problem of the server is solved"))) {
+				return
+			}
+		}
+	}
+}
+
+// showWarnings shows each warning on the presenter's visible screen, until ctx ends.
+func (h *Hall) showWarnings(ctx context.Context, s *screen.Screens, send func(tea.Msg)) {
+	for warning := range h.Warnings(ctx) {
+		send(func() {
+			m := s.Top()
+			if isSolved := h.warning.get() == nil; isSolved {
+				m.ShowNote(m.Say(warning))
+			} else {
+				m.ShowFailure(say.Errorf("%s", warning))
+			}
+		})
+	}
+}
+
+func (h *Hall) enter(s *Seat) {
+	h.mu.Lock()
+	h.begun++
+	s.guest.number = h.begun
+	h.seats = append(h.seats, s)
+	h.hasKeys = h.hasKeys || s.guest.key.Fingerprint != ""
+	h.mu.Unlock() // the folder can wait for the disk
+	s.guest.student = h.folder.Join(s.guest.number, s.guest.key.Fingerprint, s.guest.key.Name)
+}
+
+func (h *Hall) leave(s *Seat) {
+	s.guest.student.Leave()
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.seats = slices.DeleteFunc(h.seats, func(other *Seat) bool { return other == s })
+	for _, votes := range h.votes {
+		delete(votes, s.guest)
+	}
+}
+
+// students returns the number of guests who are connected.
+func (h *Hall) students() int {
+	_, n := h.count(asked{}, 0) // no question, so no votes
+	return n
+}
+
+// Presented reports whether the hall has a presenter.
+func (h *Hall) Presented() bool { return h.stage.get() != nil }
+
+// changed makes the presenter's screen show who is connected.
+func (h *Hall) changed() {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.changes.set(h.changes.get() + 1)
+}
+
+// voteInterval is the shortest time between two frames that show new votes.
+const voteInterval = 100 * time.Millisecond
+
+// showVotes makes the presenter's program draw new votes and the number of students, until ctx ends.
+func (h *Hall) showVotes(ctx context.Context, send func(tea.Msg)) {
+	for seen, ok := h.changes.next(ctx, 0); ok; seen, ok = h.changes.next(ctx, seen) {
+		send(func() {})
+		select {
+		case <-time.After(voteInterval):
+		case <-ctx.Done():
+		}
+	}
+}

@@ -1,0 +1,68 @@
+package class
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"raftviz/cluster/say"
+	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/teach/handin"
+)
+
+// This file has the teacher's list of names. No other screen of the presenter has a name, because of the projector.
+
+// rosterItem returns the item that opens the list. Followers do not get a pager.
+func (h *Hall) rosterItem(m *screen.Model) screen.Item {
+	return screen.Item{Key: "n", Does: m.T("names, and who has solved what"), About: m.T("only on your screen: mind the projector"), Act: func(m *screen.Model) {
+		m.OpenText(m.T("names, and who has solved what"), cmp.Or(h.roster(m), m.T("nobody has come yet")))
+	}}
+}
+
+func (h *Hall) roster(m *screen.Model) string {
+	var lines []string
+	rows, namesakes := h.folder.List(), map[string]int{}
+	for _, row := range rows {
+		namesakes[row.Name]++
+	}
+	for _, row := range rows {
+		about := []string{cmp.Or(row.Name, m.T("no name yet")), m.T("not connected")}
+		if h.isConnected(row.Number) {
+			about[1] = m.F("student %d", row.Number)
+		}
+		if row.Key != "" && namesakes[row.Name] > 1 {
+			about = append(about, row.Key)
+		}
+		if row.Sessions > 0 {
+			about = append(about, m.F("other files: %d", row.Sessions))
+		}
+		lines = append(lines, strings.Join(about, " · "))
+		for _, result := range row.Tasks {
+			lines = append(lines, resultLine(m, result))
+		}
+	}
+	return strings.Join(say.Each(lines, say.Printable), "\n")
+}
+
+func (h *Hall) isConnected(student int) bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return slices.ContainsFunc(h.seats, func(s *Seat) bool { return s.guest.number == student && s.Connected() })
+}
+
+func resultLine(m *screen.Model, r handin.Result) string {
+	sign, parts := "  ✗ ", []string{m.F("%s, task %d", r.Task.Lesson, r.Task.Number)}
+	if r.Moves > 0 {
+		sign, parts = "  ✓ ", append(parts, m.Plural(r.Moves, "1 move", "%d moves"))
+	}
+	if r.Hints > 0 {
+		parts = append(parts, m.F("hints: %d", r.Hints))
+	}
+	if r.SawSolution {
+		parts = append(parts, m.T("saw the solution"))
+	}
+	if r.Waits {
+		parts = append(parts, m.T("not handed in"))
+	}
+	return sign + strings.Join(parts, " · ")
+}

@@ -1,0 +1,22 @@
+package lessons
+
+import (
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/teach/lessonstate"
+)
+
+// followedLesson is the mode of a screen that shows the lesson of another screen.
+type followedLesson struct{ reader }
+
+// Follow adds the text and the keys of a lesson to the mode of a screen that follows another one. The caller keeps w up to
+// date. comeBack shows the followed screen again, and answered gets each answer of the user, counted from 1.
+func Follow(m *screen.Model, follows screen.Mode, w *lessonstate.Walk, comeBack screen.Action, answered func(m *screen.Model, option int)) {
+	l := &followedLesson{reader{Mode: follows, walk: w, comeBack: comeBack}}
+	l.supplyKeys(m, answered, screen.WhyBusy)
+	m.SwitchTo(l)
+}
+
+func (l *followedLesson) FirstKeys(m *screen.Model, ofLesson []frame.Hint) (keys []frame.Hint, more bool) {
+	return append(l.hints(m, ofLesson), l.viewsHint(m)...), true
+}

@@ -1,0 +1,337 @@
+// Package lessons shows a lesson and its tasks on a screen.
+//
+// A reader (reader.go) adds the text and the keys of a lesson to another mode. The mode lessonMode also runs the lesson's
+// commands (lesson.go), plays their steps (play.go), and lets the reader solve tasks (task.go). The position, the answers
+// and the attempt are data in package walk.
+package lessons
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"raftviz/cluster"
+	"raftviz/cluster/script"
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/cmdrunner"
+	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/ui/internal/teach/lessonstate"
+	"raftviz/walkthrough"
+)
+
+// Walk says which lesson to show.
+type Walk struct {
+	Lesson *walkthrough.Lesson
+	// Course has the next lesson, nil for none.
+	Course *walkthrough.Course
+	// Progress keeps the reader's position.
+	Progress *walkthrough.Progress
+	// Again starts at the first step, and ignores the progress.
+	Again bool
+	// AtTask starts at the first task that the reader has not solved, or else at the first task. The steps before it stay unread.
+	AtTask bool
+	// Presents sends the position to the speaker's notes on another terminal, nil for none.
+	Presents *walkthrough.Presentation
+	// linked is the position that a link names, nil for none.
+	linked *lessonstate.Position
+	// previous is the lesson from whose end a presenter has turned to this one, nil for none.
+	previous *walkthrough.Lesson
+	// untrusted is set if the text of the lesson comes from a link.
+	untrusted bool
+	// endsPresentation is set if Presents ends with the screen.
+	endsPresentation bool
+}
+
+// lessonMode is a lab in which a lesson runs the commands.
+type lessonMode struct {
+	reader
+	stepPlayer
+	solver
+	again, atTask bool
+	// endsPresentation is as in Walk.
+	endsPresentation bool
+	// previous is as in Walk.
+	previous *walkthrough.Lesson
+	// hasWarned is set once the presenter knows that the next press skips the shown task.
+	hasWarned bool
+	// firstStep is the step at which the screen has opened. A presenter has passed the tasks before it.
+	firstStep int
+	// linked is the position that a link names, until it is shown. A link alone does not change the progress.
+	linked *lessonstate.Position
+}
+
+// Show returns the options for a screen with a lesson.
+func Show(w Walk) screen.Options {
+	o, _ := Drive(w)
+	return o
+}
+
+// Drive is Show for a screen without a reader. goTo shows a position of the lesson on that screen.
+func Drive(w Walk) (o screen.Options, goTo func(m *screen.Model, p lessonstate.Position)) {
+	l := newLessonMode(w)
+	return screen.Options{Mode: l, Commands: []string{w.Lesson.Cluster.Command.String()}, Untrusted: w.untrusted}, l.walkTo
+}
+
+func newLessonMode(w Walk) *lessonMode {
+	l := &lessonMode{again: w.Again, atTask: w.AtTask, linked: w.linked, previous: w.previous, endsPresentation: w.endsPresentation}
+	if tasks := w.Lesson.Tasks(); w.AtTask && w.linked == nil && tasks != nil {
+		unsolved := slices.IndexFunc(tasks, func(step int) bool { return w.Progress.Of(w.Lesson).Moves(step) == 0 })
+		l.linked = &lessonstate.Position{Step: tasks[max(unsolved, 0)]}
+	}
+	l.reader = reader{
+		Mode: screen.Lab(), walk: lessonstate.New(w.Lesson, w.Progress, w.Course, w.Presents),
+		comeBack: l.returnToStep,
+	}
+	return l
+}
+
+func (l *lessonMode) supplyKeys(m *screen.Model) {
+	l.reader.supplyKeys(m, func(m *screen.Model, _ int) { l.saveProgress(m) }, whyNotInLesson, screen.WhyBusy)
+	l.supplyTaskKeys(m)
+	m.Supply(keyaction.LessonNext, l.next, whyNotInLesson, screen.WhyBusy, l.whyNoNextPage)
+	m.Caption(keyaction.LessonNext, l.nextHint)
+	m.Supply(keyaction.LessonBack, l.back, whyNotInLesson, screen.WhyBusy)
+	m.Supply(keyaction.LessonReplay, l.replayStep, whyNotInLesson, screen.WhyBusy, l.whyNoReplay)
+	m.Supply(keyaction.LessonSteps, l.openSteps, screen.WhyBusy)
+	m.Supply(keyaction.Play, l.playOrPause, screen.WhyBusy)
+	m.Supply(keyaction.NextTick, l.nextTick, screen.WhyNoNextTick)
+	m.Supply(keyaction.Back, l.lookBack, screen.WhyBusy, screen.WhyNoOlder)
+	m.Supply(keyaction.Forward, l.lookForward, screen.WhyBusy)
+	if l.walk.Presents != nil {
+		m.Supply(keyaction.LessonPresentNext, l.orReturn(l.next), screen.WhyBusy)
+		m.Supply(keyaction.LessonPresentBack, l.orReturn(l.back), screen.WhyBusy)
+	}
+}
+
+// orReturn makes an action return from free play instead, because a remote control has no other key for that.
+func (l *lessonMode) orReturn(action screen.Action) screen.Action {
+	return func(m *screen.Model) {
+		if m.Away() {
+			l.returnToStep(m)
+			return
+		}
+		action(m)
+	}
+}
+
+// freePlayKeys are the keys with which a presenter goes on after a command of their own.
+var freePlayKeys = []keyaction.ID{keyaction.Play, keyaction.NextTick, keyaction.Settle, keyaction.Put, keyaction.Faults, keyaction.Command}
+
+// FirstKeys puts the lesson's keys first. A presentation has no others.
+func (l *lessonMode) FirstKeys(m *screen.Model, ofLesson []frame.Hint) (keys []frame.Hint, more bool) {
+	keys = l.hints(m, ofLesson)
+	if l.AwaitsMove(m) && !l.walk.Attempt.Reached {
+		isOther := func(h frame.Hint) bool { return h.Action != keyaction.LessonNext.Name() }
+		return append(slices.DeleteFunc(keys, isOther), l.moveHints(m)...), false
+	}
+	if m.Away() && l.walk.Presents != nil {
+		return slices.Concat(keys[:min(1, len(keys))], m.Hints(freePlayKeys...)), false
+	}
+	if l.walk.Detail().HasTicks() && (l.beforeStep(m) || l.midStep(m)) {
+		keys = slices.Insert(keys, min(1, len(keys)), m.Hints(keyaction.NextTick)...)
+	}
+	if l.PlaysStep(m) {
+		keys = slices.Insert(keys, min(1, len(keys)), frame.Hint{Key: m.KeyOf(keyaction.Play), Does: m.Within("key", "pause"), Action: keyaction.Play.Name()})
+	}
+	if !m.Away() {
+		keys = append(keys, l.viewsHint(m)...)
+	}
+	return keys, l.walk.Presents == nil
+}
+
+func (l *lessonMode) Traits() screen.Traits {
+	return screen.Traits{Reopens: true, Resumes: true, Lingers: true, HidesBranches: true, Back: "Back to the lesson", Past: screen.Lab().Traits().Past}
+}
+
+func (l *lessonMode) WayBack(m *screen.Model) screen.Action {
+	if l.walk.Away(here(m)) && !l.midStep(m) {
+		return l.comeBack
+	}
+	return nil
+}
+
+// Start starts the cluster of a lesson, and goes to the position at which the reader has
+// left it.
+func (l *lessonMode) Start(m *screen.Model, lines []string) {
+	l.supplyKeys(m)
+	m.Begin(lines[0], func(screen.Outcome) {
+		l.walk.Begin(here(m))
+		saved := l.walk.Resume(l.again)
+		first := *cmp.Or(l.linked, &saved)
+		if l.whyVoteIsOpen(m, first) != "" {
+			first = l.walk.Beginning(m.Role().Rights().OpenVote.Step)
+		}
+		l.firstStep = first.Step
+		if l.atTask && saved.Step < first.Step {
+			l.walk.VisitedTask = first.Step
+		}
+		user := m.Role().Rights()
+		l.walk.Withholds = l.walk.Lesson.Withholds && user.InClass || user.GetsNoSolutions
+		l.reach(m, first, m.ExplainLessonsVersion)
+	}, session.OfLesson)
+}
+
+// returnToStep shows the cluster of the reader's position again. From the harm of a loop, it returns to that loop.
+func (l *lessonMode) returnToStep(m *screen.Model) {
+	if m.ShowsHarm() {
+		m.ShowLoop()
+		return
+	}
+	l.walkTo(m, l.walk.Position)
+}
+
+// walkTo goes to a position of the lesson at once.
+func (l *lessonMode) walkTo(m *screen.Model, p lessonstate.Position) { l.reach(m, p, func() {}) }
+
+// reach goes to a position of the lesson, and calls then if it arrives. First it runs the steps up to there that have not run
+// yet, one after another. Then it shows the step of the cluster that belongs to the position. It
+// calls itself after each command, until nothing is left to do.
+func (l *lessonMode) reach(m *screen.Model, p lessonstate.Position, then func()) {
+	if m.Refuse(screen.WhyBusy(m)) {
+		return
+	}
+	l.NoteMoves(m)
+	if m.Refuse(cmp.Or(l.whyBarred(m, p), l.whyVoteIsOpen(m, p))) {
+		return
+	}
+	m.Pause()
+	m.WaitLonger()
+	w := l.walk
+	w.Running, w.Pending = true, false
+	where, reached := w.Place(p)
+	line := fmt.Sprintf("goto %d", where.At)
+	if where.Branch != m.State().Branch.Name {
+		line = "branch " + where.Branch
+	}
+	switch {
+	case where != here(m):
+		m.Begin(line, func(out screen.Outcome) {
+			if out.Err != nil {
+				l.stopLesson(m, out, 0)
+				return
+			}
+			m.ClearStatus()
+			l.reach(m, p, then)
+		}, session.OfLesson)
+	case !reached:
+		lines := w.Advance()
+		l.inheritView(m, p)
+		l.runLines(m, lines, nil, func() { l.reach(m, p, then) })
+	default:
+		l.enterTask(m, p, func() {
+			l.arrive(m, p)
+			then()
+		})
+	}
+}
+
+// arrive shows the text of a position whose cluster the screen shows.
+func (l *lessonMode) arrive(m *screen.Model, p lessonstate.Position) {
+	w := l.walk
+	w.Position, w.Scroll, w.Running = p, 0, false
+	l.hasWarned = false
+	l.noteHeader(m)
+	if !m.Status().Error {
+		m.ClearStatus() // the last command can be a check
+	}
+	l.showStepView(m)
+	if l.linked == nil {
+		l.saveProgress(m)
+	}
+	l.linked = nil
+}
+
+// runLines runs the lines that lead from the latest position to the next one, and calls then.
+// printed has the outputs of the lines before. The violation of a property is no error if
+// the lesson expects it.
+func (l *lessonMode) runLines(m *screen.Model, lines []script.Line, printed []string, then func()) {
+	w := l.walk
+	if len(lines) == 0 {
+		if err := w.Reached(here(m), shownView(m), printed); err != nil {
+			m.ShowError(m.Say(err))
+		}
+		then()
+		return
+	}
+	m.Begin(lines[0].Command.String(), func(out screen.Outcome) {
+		var violated *cluster.Violated
+		if out.Err != nil && !(errors.As(out.Err, &violated) && w.Lesson.Violates(violated.Property)) {
+			out.Err = &script.Error{Name: w.Lesson.File, Line: lines[0].Number, Err: out.Err}
+			l.stopLesson(m, out, len(lines)-1)
+			return
+		}
+		// The remark of a fault is out of date when the step has run.
+		if out.Output != nil && !lines[0].Command.StartsCluster() && !lines[0].Command.IsFault() {
+			printed = append(printed, m.Say(out.Output))
+		}
+		l.runLines(m, lines[1:], printed, then)
+	}, session.OfLesson)
+}
+
+// stopLesson shows why the lesson has not reached a position. left is the number of lines that
+// did not run.
+func (l *lessonMode) stopLesson(m *screen.Model, out screen.Outcome, left int) {
+	l.walk.Running = false
+	if l.walk.Task() != l.attempted { // the attempt must not count for the task at which the lesson has stopped
+		l.solver, l.walk.Attempt = solver{}, frame.Attempt{}
+	}
+	switch {
+	case !errors.Is(out.Err, cmdrunner.ErrStopped):
+		m.Fail(out, left)
+	case m.Away():
+		m.ShowNote(m.F("stopped; %s returns to the lesson", m.KeyOf(keyaction.LessonSteps)))
+	default:
+		m.ShowNote(m.T("stopped; nothing has changed"))
+	}
+}
+
+// inheritView shows the view of a step that runs on the way to a position. So a step without a view of its own looks the
+// same after a jump as after reading up to it.
+func (l *lessonMode) inheritView(m *screen.Model, to lessonstate.Position) {
+	if l.walk.Step < to.Step {
+		showLook(m, l.walk.Current().Looks)
+	}
+}
+
+func showLook(m *screen.Model, looks walkthrough.Look) { m.ShowNamed(looks.View, looks.Zoom) }
+
+// showStepView shows the view and selects the node that the text of the step or its open question asks
+// for.
+func (l *lessonMode) showStepView(m *screen.Model) {
+	s := l.walk.Current()
+	if s == nil {
+		return
+	}
+	looks := s.Looks
+	if q := l.walk.OpenQuestion(); q != nil && q.Looks != (walkthrough.Look{}) {
+		looks = q.Looks
+	}
+	showLook(m, looks)
+	m.ShowTicks(l.walk.Detail().HasTicks())
+	m.PinNode(view.NodeID(looks.Node))
+	if s.Task != nil && s.Task == l.attempted && slices.Contains(l.needed, keyaction.ID(keyaction.ChangeLoop)) {
+		m.BeginLoop()
+	}
+	l.selectNodeOfText(m)
+}
+
+// saveProgress saves the reader's position. If this fails several times, it shows only the first
+// error.
+func (l *lessonMode) saveProgress(m *screen.Model) {
+	if err := l.walk.Save(); err != nil && !l.unsaved {
+		l.unsaved = true
+		m.ShowFailure(err)
+	}
+}
+
+// here returns the shown place in the history of the cluster.
+func here(m *screen.Model) lessonstate.Location {
+	return lessonstate.Location{Branch: m.State().Branch.Name, At: m.At()}
+}
+
+// shownView returns the cluster after the shown step.
+func shownView(m *screen.Model) *view.View { return &m.Step(m.At()).View }

@@ -1,0 +1,119 @@
+package lessonstate
+
+import (
+	"slices"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/lang"
+	"raftviz/walkthrough"
+)
+
+// This file says what the screen shows at a position.
+
+// Conceal hides the parts of the cluster that the lesson has not introduced, and what would answer its question.
+func (w *Walk) Conceal(f *frame.Frame) {
+	f.LessonDetail, f.HasOpenQuestion = w.Detail(), w.Question() != nil && !w.ShowsResult()
+}
+
+// Detail returns how much of the cluster the shown step shows. A step without a view or a task keeps the detail of the one before.
+func (w *Walk) Detail() walkthrough.Detail {
+	if q := w.OpenQuestion(); q != nil && q.Looks != (walkthrough.Look{}) {
+		return q.Looks.Detail
+	}
+	for _, s := range slices.Backward(w.stepsSoFar()) {
+		if s.Looks.View != "" || s.Task != nil {
+			return s.Looks.Detail
+		}
+	}
+	return 0
+}
+
+// View returns the name of the view that the lesson has chosen last, "" for none.
+func (w *Walk) View() string {
+	if q := w.OpenQuestion(); q != nil && q.Looks.View != "" {
+		return q.Looks.View
+	}
+	for _, s := range slices.Backward(w.stepsSoFar()) {
+		if s.Looks.View != "" {
+			return s.Looks.View
+		}
+	}
+	return ""
+}
+
+func (w *Walk) stepsSoFar() []walkthrough.Step {
+	return w.Lesson.Steps[:min(w.Step+1, len(w.Lesson.Steps))]
+}
+
+// Since returns the step of the cluster after which the events of the shown text begin. The text before the commands tells
+// of the setup, and the text after them of the commands.
+func (w *Walk) Since() int {
+	if w.places == nil {
+		return w.followedSince
+	}
+	from, hasRun := w.places[Position{w.Step, false}]
+	now := w.places[w.Position]
+	if !hasRun || from == now {
+		from = w.places[Position{w.Step - 1, true}]
+	}
+	if from.Branch != now.Branch { // the step has started a cluster
+		return 0
+	}
+	return from.At
+}
+
+// Shown returns the lesson for the screen. away is set while the screen shows another state of
+// the cluster than the lesson explains.
+func (w *Walk) Shown(in lang.Language, away bool) *frame.Lesson {
+	l := &frame.Lesson{
+		Title: w.Lesson.Title, Number: w.Step + 1, Steps: len(w.Lesson.Steps), Step: w.Current(),
+		Ran: w.ShowsResult(), Chosen: w.Answers[w.Step] - 1, Right: -1, Away: away, Scroll: w.Scroll, Presented: w.Presents != nil,
+		HidesText: w.HidesText, Since: w.Since(),
+	}
+	if w.Current() == nil {
+		if right, asked := w.Score(); asked > 0 && len(w.Answers) > 0 {
+			l.Result = in.F("%d of %d questions answered right", right, len(w.Answers)) + Skipped(in, asked-len(w.Answers))
+		}
+		if tasks := len(w.Lesson.Tasks()); tasks > 0 {
+			l.Solved = in.F("%d of %d tasks solved", w.Progress.Solved(w.Lesson), tasks)
+		}
+		if n := w.Next(); n != nil {
+			l.Next = n.Title
+		}
+		if group := w.EndedGroup(); group != "" {
+			l.EndedGroup = in.Say(group)
+		}
+		return l
+	}
+	l.UsesTabs, l.UsesTimeline = l.Step.ShowsControls, l.Step.ShowsControls
+	l.Task.IsAboutReady = w.aboutReady[w.Step]
+	l.Terms, l.Solves = w.terms[w.Step], w.Task() != nil && w.Ran
+	if w.OpenTask() != nil {
+		l.Task.Attempt = w.Attempt
+	}
+	if !away && !l.Task.Reached {
+		l.Marks = w.marks()
+	}
+	if w.Ran {
+		l.Right, l.Outputs = w.Done[w.Step].Right, w.Done[w.Step].Outputs
+	}
+	return l
+}
+
+// marks returns the marks of the shown text. While the ring plays, it already marks the messages that the result is about.
+func (w *Walk) marks() []walkthrough.Mark {
+	marks := w.Current().Marks(w.ShowsResult())
+	if !w.Pending || w.View() != frame.RingView {
+		return marks
+	}
+	isNoMessage := func(m walkthrough.Mark) bool { return m.Kind != "message" }
+	return append(marks, slices.DeleteFunc(w.Current().Marks(true), isNoMessage)...)
+}
+
+// Skipped returns the end of a score that leaves out so many questions, "" for none.
+func Skipped(in lang.Language, questions int) string {
+	if questions <= 0 {
+		return ""
+	}
+	return in.F(", %d skipped", questions)
+}

@@ -1,0 +1,320 @@
+// Package lessonstate keeps the state of a lesson on the screen: the reader's position and answers, and the step of the
+// cluster for each position. It runs no commands itself.
+package lessonstate
+
+import (
+	"errors"
+	"slices"
+	"strconv"
+
+	"raftviz/cluster/grade"
+	"raftviz/cluster/script"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/walkthrough"
+)
+
+// Walk is the state of a lesson. The commands of a step run only once. When the reader goes back
+// and forth later, the screen shows the steps of the cluster that these commands have made.
+type Walk struct {
+	Lesson   *walkthrough.Lesson
+	Progress *walkthrough.Progress
+	// Course and Presents can be nil.
+	Course   *walkthrough.Course
+	Presents *walkthrough.Presentation
+	Position
+	// places has the place in the cluster's history for each position that the lesson has reached.
+	// latest is the last of these positions. Done has the results of the steps that have run.
+	places map[Position]Location
+	latest Position
+	Done   []Result
+	// Running is set while the lesson itself runs commands, to start or to go to another position.
+	Running bool
+	// Pending is set while the step's commands have run, but the reader has not yet seen them play to their end.
+	Pending bool
+	// Answers are the options that the reader has chosen, counted from 1, by step.
+	Answers map[int]int
+	// Attempt is the reader's work on the last task that they have opened.
+	Attempt frame.Attempt
+	// headers has the results of Header by step.
+	headers map[int]*grade.Header
+	// terms are the terms that each step uses for the first time.
+	terms []walkthrough.Terms
+	// aboutReady has the result of isAboutReady for the step of each task.
+	aboutReady map[int]bool
+	// Urged is the number of the last step that has told the reader to choose an answer before it runs. Steps
+	// count from 1, and 0 is none.
+	Urged int
+	// Scroll is the first visible row of the text: see frame.Lesson.
+	Scroll int
+	// VisitedTask is the step of a task to which the reader has jumped without reading the steps before it, 0 for none.
+	// After such a jump, the progress records solved tasks, but no steps as read.
+	VisitedTask int
+	// Withholds is set if no history may contain a solution that later steps do not build on.
+	Withholds bool
+	// HidesText is that of frame.Lesson.
+	HidesText bool
+	// followedSince is the presenter's result of Since.
+	followedSince int
+}
+
+// Position is the place of the reader in the lesson: the text of a step is shown, and its
+// commands may have run. The position after the last step is the end.
+type Position struct {
+	Step int // from 0
+	Ran  bool
+}
+
+// Location is a step of a branch of the cluster.
+type Location struct {
+	Branch string
+	At     int
+}
+
+// Passage is a part of a branch: the steps after From, up to and including To.
+type Passage struct {
+	Branch   string
+	From, To int
+}
+
+// Has reports whether a location is in the passage, or is the step before it.
+func (p Passage) Has(l Location) bool { return l.Branch == p.Branch && p.From <= l.At && l.At <= p.To }
+
+// Result has the data that the lesson keeps about a step after the step's commands have run.
+type Result struct {
+	// Right is the right option of the step's question, counted from 0. It is -1 without a
+	// Question.
+	Right int
+	// Outputs are the outputs of its commands.
+	Outputs []string
+}
+
+// New returns a lesson that has not begun. Begin or Follow must be called next.
+func New(l *walkthrough.Lesson, p *walkthrough.Progress, c *walkthrough.Course, presents *walkthrough.Presentation) *Walk {
+	aboutReady := map[int]bool{}
+	for _, step := range l.Tasks() {
+		aboutReady[step] = isAboutReady(l.Steps[step].Task)
+	}
+	return &Walk{
+		Lesson: l, Progress: p, Course: c, Presents: presents, Running: true,
+		Answers: map[int]int{}, headers: map[int]*grade.Header{}, terms: l.FirstTerms(), aboutReady: aboutReady,
+	}
+}
+
+// Begin notes where the cluster is before the first step.
+func (w *Walk) Begin(here Location) {
+	w.latest = Position{-1, true}
+	w.places = map[Position]Location{w.latest: here}
+}
+
+// Follow shows a position, for which a presenter has run the commands.
+func (w *Walk) Follow(p Position, pending bool, since int, done []Result) {
+	w.followedSince = since
+	if w.Position != p || w.Pending != pending {
+		w.Scroll = 0
+	}
+	w.Position, w.Pending, w.Done, w.Running = p, pending, done, false
+}
+
+// Place returns where the cluster is at a position. If the lesson has not reached it, Place returns where the
+// next commands must run.
+func (w *Walk) Place(p Position) (where Location, reached bool) {
+	if where, reached = w.places[p]; !reached {
+		where = w.places[w.latest]
+	}
+	return where, reached
+}
+
+// Passage returns the steps of the cluster that the commands of the shown step have made after its setup. It is empty
+// before they have run.
+func (w *Walk) Passage() Passage {
+	from, begun := w.places[Position{w.Step, false}]
+	to, ended := w.places[Position{w.Step, true}]
+	if !w.Ran || !begun || !ended {
+		return Passage{}
+	}
+	if from.Branch != to.Branch { // explore has started a cluster
+		from.At = 0
+	}
+	return Passage{to.Branch, from.At, to.At}
+}
+
+// ShowsResult reports whether the reader sees the answer, and the text after the commands.
+func (w *Walk) ShowsResult() bool { return w.Ran && !w.Pending }
+
+// Away reports whether the cluster is in another state than the lesson explains.
+func (w *Walk) Away(here Location) bool {
+	if w.OpenTask() != nil {
+		return here.Branch != w.Attempt.Branch || here.At < w.Attempt.Start
+	}
+	return !w.Running && w.places[w.Position] != here
+}
+
+// Advance returns the commands that lead to the first position which the lesson has not reached. The caller runs
+// them, and then calls Reached.
+func (w *Walk) Advance() []script.Line {
+	next := w.After(w.latest)
+	w.Position = Position{Step: next.Step}
+	return w.lines(next)
+}
+
+// Reached notes the result of the commands of Advance. It returns an error if the step has a question, and not
+// exactly one option is right.
+func (w *Walk) Reached(here Location, v *view.View, outputs []string) (err error) {
+	w.latest = w.After(w.latest)
+	w.places[w.latest] = here
+	if !w.latest.Ran {
+		return nil
+	}
+	right := -1
+	if q := w.Question(); q != nil {
+		if right, err = q.Answer(v); err != nil {
+			right, err = -1, &script.Error{Name: w.Lesson.File, Line: q.Line, Err: err}
+		}
+	}
+	w.Done = append(w.Done, Result{right, outputs})
+	return err
+}
+
+// Urge reports whether the reader is to be asked for an answer before the step runs. It does so once for a question.
+func (w *Walk) Urge() bool {
+	if w.OpenQuestion() == nil || w.Answers[w.Step] != 0 || w.Presents != nil || w.Urged == w.Step+1 {
+		return false
+	}
+	w.Urged = w.Step + 1
+	return true
+}
+
+// Current returns the shown step of the lesson, nil at the end.
+func (w *Walk) Current() *walkthrough.Step {
+	if w.Step >= len(w.Lesson.Steps) {
+		return nil
+	}
+	return &w.Lesson.Steps[w.Step]
+}
+
+// Beginning returns the position that shows the text of a step. If the step has no result, its
+// commands count as run.
+func (w *Walk) Beginning(step int) Position {
+	return Position{step, step < len(w.Lesson.Steps) && !w.Lesson.Steps[step].HasResult()}
+}
+
+// After returns the position that follows p. It must not be called for the end of the lesson.
+func (w *Walk) After(p Position) Position {
+	if !p.Ran {
+		return Position{p.Step, true}
+	}
+	return w.Beginning(p.Step + 1)
+}
+
+// Before returns the previous position. ok is false at the first one. It leaves out the solution of a task.
+func (w *Walk) Before() (before Position, ok bool) {
+	if b := w.Beginning(w.Step); w.Ran && b != w.Position {
+		return b, true
+	}
+	if w.Step == 0 {
+		return before, false
+	}
+	return Position{w.Step - 1, w.Lesson.Steps[w.Step-1].Task == nil}, true
+}
+
+// lines returns the commands that lead to a position from the one before it.
+func (w *Walk) lines(p Position) []script.Line {
+	if p.Step == len(w.Lesson.Steps) {
+		return nil
+	}
+	setup, rest := w.Lesson.Steps[p.Step].Begins()
+	if !p.Ran || !w.Lesson.Steps[p.Step].HasResult() {
+		return setup
+	}
+	if w.Withholds && w.Lesson.Steps[p.Step].Task != nil && !w.BuildsOn(p.Step) {
+		return nil
+	}
+	return rest
+}
+
+// Question returns the question of the shown step, nil for none.
+func (w *Walk) Question() *walkthrough.Question {
+	if s := w.Current(); s != nil {
+		return s.Question
+	}
+	return nil
+}
+
+// OpenQuestion returns the question that the reader can answer now, nil for none.
+func (w *Walk) OpenQuestion() *walkthrough.Question {
+	if s := w.Current(); s != nil && !w.Ran && !w.Running {
+		return s.Question
+	}
+	return nil
+}
+
+// Score returns the number of right answers, and of questions that were asked so far.
+func (w *Walk) Score() (right, asked int) {
+	for i, s := range w.Done {
+		if s.Right < 0 {
+			continue
+		}
+		asked++
+		if w.Answers[i] == s.Right+1 {
+			right++
+		}
+	}
+	return right, asked
+}
+
+// Save saves the reader's position, for the next time and for the speaker's notes.
+func (w *Walk) Save() error {
+	end := w.Current() == nil
+	r := walkthrough.Reached{Step: min(w.Step, len(w.Lesson.Steps)-1), Done: w.Ran || end, Finished: end, Chosen: map[string]string{}}
+	for step, option := range w.Answers {
+		r.Chosen[strconv.Itoa(step)] = w.Lesson.Steps[step].Question.Options[option-1].ID()
+	}
+	r.Right, _ = w.Score()
+	if w.Step < w.VisitedTask {
+		w.VisitedTask = 0
+	} else if w.VisitedTask > 0 {
+		r = w.Progress.Of(w.Lesson)
+	}
+	r.Seen = w.seenSteps()
+	if w.OpenTask() != nil && w.Attempt.Reached {
+		r.Solved = map[string]int{strconv.Itoa(w.Step): w.Attempt.Moves}
+	}
+	w.Progress.Set(w.Lesson, r)
+
+	now := w.Lesson.Presented()
+	now.Step, now.Ran = w.Step, w.Ran
+	w.Presents.Set(now)
+	return errors.Join(w.Progress.Save(), w.Presents.Save())
+}
+
+// seenSteps returns the steps whose result the reader has ever seen, with the shown one.
+func (w *Walk) seenSteps() []int {
+	seen := w.Progress.Of(w.Lesson).Seen
+	if w.Ran && !slices.Contains(seen, w.Step) {
+		seen = append(seen, w.Step)
+	}
+	return seen
+}
+
+// Resume returns the saved position, or the first one if again is set or the reader has finished the lesson. It
+// also restores the answers. It ignores answers that no longer fit the text of the lesson.
+func (w *Walk) Resume(again bool) Position {
+	r := w.Progress.Of(w.Lesson)
+	if again || r.Finished {
+		return w.Beginning(0)
+	}
+	for i, s := range w.Lesson.Steps {
+		if s.Question == nil {
+			continue
+		}
+		chosen := r.Chosen[strconv.Itoa(i)]
+		if at := slices.IndexFunc(s.Question.Options, func(o walkthrough.Option) bool { return o.ID() == chosen }); at >= 0 {
+			w.Answers[i] = at + 1
+		}
+	}
+	if r.Done {
+		return Position{r.Step, true}
+	}
+	return w.Beginning(r.Step)
+}
