@@ -2,7 +2,7 @@ package frame
 
 import (
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/ring"
+	"raftviz/ui/internal/pane/ringlayout"
 )
 
 // This file arranges the cluster view with the ring: the ring, the caption below it, and the Ready beside or below them.
@@ -19,19 +19,19 @@ type ringPlan struct {
 	ring, caption grid.Rect
 	// detail has the Ready and its code. timers is empty if the box of the tick has no place of its own.
 	detail, timers grid.Rect
-	// allowsFlat is that of ring.Spec.
+	// allowsFlat is that of ringlayout.Spec.
 	allowsFlat bool
 }
 
 // spec returns the ring that a plan has.
-func (p ringPlan) spec(s *Screen) ring.Spec {
+func (p ringPlan) spec(s *Screen) ringlayout.Spec {
 	spec := s.Ring
 	spec.W, spec.H, spec.AllowsFlat = p.ring.W, p.ring.H, p.allowsFlat
 	return spec
 }
 
 func (p ringPlan) fits(s *Screen) bool {
-	_, ok := ring.Fit(p.spec(s))
+	_, ok := ringlayout.Fit(p.spec(s))
 	return ok
 }
 

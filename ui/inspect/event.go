@@ -12,7 +12,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/cluster/walltime"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/eventlook"
+	"raftviz/ui/internal/pane/eventlook"
 	"raftviz/ui/summary"
 )
 

@@ -3,11 +3,11 @@ package inspect
 import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/ticks"
+	"raftviz/ui/internal/pane/ticksummary"
 )
 
 // addTick adds what a tick has done to a node: the comparisons that raft has made, and its counters.
-func (d *Description) addTick(s *ticks.Summary, r *ticks.Row) {
+func (d *Description) addTick(s *ticksummary.Summary, r *ticksummary.Row) {
 	for _, news := range s.News() {
 		if news.Node == r.Now.ID {
 			d.sentences = append(d.sentences, news.Text)

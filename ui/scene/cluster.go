@@ -3,9 +3,9 @@ package scene
 import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/nodestate"
-	"raftviz/ui/internal/ringview"
-	"raftviz/ui/internal/tickbox"
+	"raftviz/ui/internal/pane/nodestate"
+	"raftviz/ui/internal/pane/ringview"
+	"raftviz/ui/internal/pane/tickbox"
 	"raftviz/ui/paint"
 	"raftviz/ui/views/ready"
 )

@@ -3,8 +3,8 @@ package scene
 import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/faultrow"
-	"raftviz/ui/internal/ringview"
+	"raftviz/ui/internal/pane/faultrow"
+	"raftviz/ui/internal/pane/ringview"
 	"raftviz/ui/internal/teach/slide"
 	"raftviz/ui/paint"
 	"raftviz/ui/views/lesson"

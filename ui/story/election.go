@@ -9,7 +9,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/cluster/why"
-	"raftviz/ui/internal/ticks"
+	"raftviz/ui/internal/pane/ticksummary"
 	"raftviz/ui/summary"
 )
 
@@ -30,8 +30,8 @@ func (t *teller) election(s why.Standing) Line {
 	switch {
 	case leader != nil && t.handsOver(leader) && candidate == nil:
 		text = say.New("%v wants to hand its leadership over to %v, and refuses puts meanwhile.", leader.ID, leader.Transferee)
-	case ticks.SplitVote(t.View) != nil:
-		text = ticks.SplitVote(t.View)
+	case ticksummary.SplitVote(t.View) != nil:
+		text = ticksummary.SplitVote(t.View)
 	case candidate != nil:
 		text = t.votes(candidate)
 	case leader == nil:

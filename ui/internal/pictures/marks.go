@@ -8,7 +8,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/faultrow"
+	"raftviz/ui/internal/pane/faultrow"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/teach/lessonstate"
 	"raftviz/ui/lang"

@@ -9,7 +9,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/offer"
+	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/internal/screen/keyaction"
 )
 

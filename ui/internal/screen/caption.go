@@ -6,7 +6,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/clause"
+	"raftviz/ui/internal/pane/clause"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/screen/subject"
 )

@@ -7,7 +7,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/offer"
+	"raftviz/ui/internal/pane/offer"
 )
 
 // This file has the menus whose items act on the selected node.

@@ -6,7 +6,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/view"
 	"raftviz/cluster/why"
-	"raftviz/ui/internal/offer"
+	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/internal/screen/keyaction"
 )
 

@@ -9,7 +9,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/inspect"
-	"raftviz/ui/internal/offer"
+	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/internal/screen/keyaction"
 )
 

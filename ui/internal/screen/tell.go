@@ -16,7 +16,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/offer"
+	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/screen/player"
 	"raftviz/ui/internal/screen/subject"

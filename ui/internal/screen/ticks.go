@@ -8,9 +8,9 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/pane/ticksummary"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/screen/subject"
-	"raftviz/ui/internal/ticks"
 )
 
 // This file has the keys that go by whole ticks, and decides when the box of the tick replaces the Ready.
@@ -22,7 +22,7 @@ func NextTick(m *Model) {
 			TogglePlay(m)
 			return
 		}
-		from, next := m.at, ticks.Next(m.trace.kept, m.at, m.trace.newest())
+		from, next := m.at, ticksummary.Next(m.trace.kept, m.at, m.trace.newest())
 		goToTick(m, next)
 		// A live cluster can wait for a message that TCP has lost. Then the tick never comes to rest.
 		if isStuck := m.mode.Traits().realTime && m.at == from && !m.Busy() && !m.status.Error; isStuck {
@@ -33,7 +33,7 @@ func NextTick(m *Model) {
 
 // TickEndAfter returns the first later step in which a tick has ended, or else the newest one.
 func (m *Model) TickEndAfter(step int) int {
-	next := ticks.Next(m.trace.kept, step, m.trace.newest())
+	next := ticksummary.Next(m.trace.kept, step, m.trace.newest())
 	if tick := m.trace.kept.Tick(next, m.trace.newest()); tick.Number >= next {
 		return tick.Last
 	}
@@ -50,20 +50,20 @@ func tickAll(m *Model) {
 
 func previousTick(m *Model) {
 	m.ShowTicks(true)
-	m.lookAt(ticks.Begin(m.trace.kept, m.at))
+	m.lookAt(ticksummary.Begin(m.trace.kept, m.at))
 }
 
 // previousReady opens the first Ready of a whole tick, and otherwise goes to the previous Ready. The command skips
 // heartbeats, but they are all that most ticks have to show.
 func previousReady(m *Model) {
 	isBetweenHeartbeats := m.byTicks || takesHeartbeats(m.trace.step(m.at))
-	var earlier []ticks.Ready
-	tick := ticks.At(m.trace.kept, m.at)
+	var earlier []ticksummary.Ready
+	tick := ticksummary.At(m.trace.kept, m.at)
 	if tick != nil {
-		earlier = slices.DeleteFunc(tick.Readies, func(rd ticks.Ready) bool { return rd.Step == m.at })
+		earlier = slices.DeleteFunc(tick.Readies, func(rd ticksummary.Ready) bool { return rd.Step == m.at })
 	}
 	switch {
-	case len(earlier) > 0 && tick.Phase == ticks.Ended && m.byTicks:
+	case len(earlier) > 0 && tick.Phase == ticksummary.Ended && m.byTicks:
 		openReady(m, earlier[0].Step)
 	case len(earlier) > 0 && isBetweenHeartbeats:
 		openReady(m, earlier[len(earlier)-1].Step)
@@ -78,7 +78,7 @@ func (m *Model) readyAfterHeartbeats() int {
 	if !takesHeartbeats(m.trace.step(m.at)) || m.recorded() {
 		return 0
 	}
-	if later := ticks.Of(m.trace.kept, m.at, m.TickEndAfter(m.at)).Readies; later != nil {
+	if later := ticksummary.Of(m.trace.kept, m.at, m.TickEndAfter(m.at)).Readies; later != nil {
 		return later[0].Step
 	}
 	return 0
@@ -149,11 +149,11 @@ func (v *viewer) noteStepSize(out Outcome) {
 type tickCache struct {
 	lab        *cluster.Lab
 	oldest, at int
-	summary    *ticks.Summary
+	summary    *ticksummary.Summary
 }
 
 // shownTick returns the summary of the shown tick, nil unless the user goes by ticks.
-func (v *viewer) shownTick() *ticks.Summary {
+func (v *viewer) shownTick() *ticksummary.Summary {
 	if !v.byTicks || v.trace.len == 0 {
 		return nil
 	}
@@ -161,9 +161,9 @@ func (v *viewer) shownTick() *ticks.Summary {
 }
 
 // tickOfStep returns the summary of the tick of the shown step, up to that step.
-func (v *viewer) tickOfStep() *ticks.Summary {
+func (v *viewer) tickOfStep() *ticksummary.Summary {
 	if c := v.tick; c.lab != v.trace.lab || c.oldest != v.trace.oldest || c.at != v.at {
-		v.tick = tickCache{v.trace.lab, v.trace.oldest, v.at, ticks.At(v.trace.kept, v.at)}
+		v.tick = tickCache{v.trace.lab, v.trace.oldest, v.at, ticksummary.At(v.trace.kept, v.at)}
 	}
 	return v.tick.summary
 }
@@ -173,7 +173,7 @@ func tickAdvice(m *Model) string {
 	if !m.offersKey(keyaction.NextTick) || !m.Allows(keyaction.NextTick.Name()) {
 		return ""
 	}
-	if ticks.Next(m.trace.kept, m.at, m.trace.newest()) == m.view().Tick {
+	if ticksummary.Next(m.trace.kept, m.at, m.trace.newest()) == m.view().Tick {
 		return m.F("Press %s to finish the tick.", m.KeyOf(keyaction.NextTick))
 	}
 	return m.F("Press %s for a whole tick.", m.KeyOf(keyaction.NextTick))

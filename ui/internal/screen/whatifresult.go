@@ -7,8 +7,8 @@ import (
 
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/pane/tickbox"
 	"raftviz/ui/internal/screen/keyaction"
-	"raftviz/ui/internal/tickbox"
 )
 
 // This file shows the output of the commands "rerun" and "seeds".

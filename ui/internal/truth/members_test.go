@@ -6,14 +6,14 @@ import (
 	"strings"
 
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/offer"
+	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/lang"
 )
 
 // This file judges the row of the members, the notes about snapshots, and the reasons not to offer a request.
 
 func init() {
-	speakers = append(speakers, &speaker{name: "offers", source: []string{"ui/internal/offer/"}, steps: paneSteps, speak: speakOffers, checks: offerChecks()})
+	speakers = append(speakers, &speaker{name: "offers", source: []string{"ui/internal/pane/offer/"}, steps: paneSteps, speak: speakOffers, checks: offerChecks()})
 }
 
 func speakOffers(m *moment) {

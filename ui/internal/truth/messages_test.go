@@ -16,7 +16,7 @@ import (
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "ready: messages", source: []string{"ui/views/messages/", "ui/internal/traffic/"}, steps: 2, speak: speakMessages,
+		name: "ready: messages", source: []string{"ui/views/messages/", "ui/internal/pane/traffic/"}, steps: 2, speak: speakMessages,
 		checks: messageListChecks().and(messageMeaningChecks(), messageRequestChecks(), messageVoteChecks(), messageOutlookChecks(), linkFaultChecks(),
 			clientChecks(), clientFateChecks(), wireChecks()),
 	})

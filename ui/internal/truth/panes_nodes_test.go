@@ -11,13 +11,13 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/nodestate"
+	"raftviz/ui/internal/pane/nodestate"
 	nodespane "raftviz/ui/views/cluster"
 )
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "pane of the nodes", source: []string{"ui/views/cluster/", "ui/internal/nodestate/"}, steps: paneSteps,
+		name: "pane of the nodes", source: []string{"ui/views/cluster/", "ui/internal/pane/nodestate/"}, steps: paneSteps,
 		speak: func(m *moment) {
 			m.drawPane(topic{asked: "nodes"}, m.paneFrame(1), 240, 72, nodespane.Draw)
 			f := m.paneFrame(m.v.Nodes[m.at%len(m.v.Nodes)].ID)

@@ -8,14 +8,14 @@ import (
 
 	"raftviz/cluster/record"
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/places"
+	"raftviz/ui/internal/pane/entrytable"
 )
 
 // A test of package cause compares a step's places and waiting reads with raft. These checks rely on it.
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "places of the entries", source: []string{"ui/internal/places/"}, steps: paneSteps, speak: speakOfPlaces,
+		name: "places of the entries", source: []string{"ui/internal/pane/entrytable/"}, steps: paneSteps, speak: speakOfPlaces,
 		checks: placesInMemoryChecks().and(placesOnDiskChecks(), wording("index", "committed", "applied", "░ snapshot", "✗ replaced"),
 			elsewhere("The places of this node's entries are unknown.")),
 	})
@@ -24,7 +24,7 @@ func init() {
 func speakOfPlaces(m *moment) {
 	for _, n := range m.v.Nodes {
 		if !n.Starting() {
-			m.drawPane(topic{asked: fmt.Sprint("places of ", n.ID), id: n.ID}, m.paneFrame(n.ID), 120, 7, places.Draw)
+			m.drawPane(topic{asked: fmt.Sprint("places of ", n.ID), id: n.ID}, m.paneFrame(n.ID), 120, 7, entrytable.Draw)
 		}
 	}
 }

@@ -11,16 +11,16 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/ring"
-	"raftviz/ui/internal/ringview"
-	"raftviz/ui/internal/ticks"
+	"raftviz/ui/internal/pane/ringlayout"
+	"raftviz/ui/internal/pane/ringview"
+	"raftviz/ui/internal/pane/ticksummary"
 	"raftviz/ui/scene"
 )
 
 // This file judges the ring. It has few sentences, so the judge reads the whole picture: see ringPicture.faults.
 
 func init() {
-	speakers = append(speakers, &speaker{name: "ring", source: []string{"ui/internal/ringview/"}, steps: paneSteps, speak: speakRing, checks: ringChecks()})
+	speakers = append(speakers, &speaker{name: "ring", source: []string{"ui/internal/pane/ringview/"}, steps: paneSteps, speak: speakRing, checks: ringChecks()})
 }
 
 // ringScreens are the three sizes of the law, with the most nodes that each must hold.
@@ -30,7 +30,7 @@ var ringScreens = []struct{ w, h, nodes int }{{80, 24, 5}, {120, 35, 9}, {200, 6
 func (m *moment) ringFrame(byTicks bool) *frame.Frame {
 	f := m.frameWithoutFiles(frame.ClusterPage, m.nodesOfPanes()[0])
 	f.Ring, f.HitAreas = true, nil
-	f.Timers = func() *ticks.Summary { return ticks.At(m.still().Lab().Kept(), m.at) }
+	f.Timers = func() *ticksummary.Summary { return ticksummary.At(m.still().Lab().Kept(), m.at) }
 	if byTicks {
 		f.Tick = f.Timers()
 	}
@@ -163,7 +163,7 @@ func TestNoSizeOfTheRingLosesAMessage(t *testing.T) {
 			f := m.ringFrame(false)
 			spec := ringview.Spec(f)
 			spec.W, spec.H, spec.AllowsFlat = w, h, true
-			if _, fits := ring.Fit(spec); !fits {
+			if _, fits := ringlayout.Fit(spec); !fits {
 				continue
 			}
 			g := grid.New(w, h)

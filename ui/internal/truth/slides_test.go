@@ -10,8 +10,8 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/faultrow"
-	"raftviz/ui/internal/ringview"
+	"raftviz/ui/internal/pane/faultrow"
+	"raftviz/ui/internal/pane/ringview"
 	"raftviz/walkthrough"
 )
 
@@ -20,7 +20,7 @@ import (
 func init() {
 	ofLinks := linkFaultChecks()
 	speakers = append(speakers, &speaker{
-		name: "row of faults", source: []string{"ui/internal/faultrow/"}, steps: paneSteps,
+		name: "row of faults", source: []string{"ui/internal/pane/faultrow/"}, steps: paneSteps,
 		speak:  func(m *moment) { m.drawPane(topic{asked: "faults"}, m.ringFrame(false), 600, 1, faultrow.Draw) },
 		checks: checks{"partition": fact(hasTrueWalls), "cut %v→%v": ofLinks["cut %v→%v"], "cut %v↔%v": ofLinks["cut %v↔%v"]},
 	})

@@ -8,15 +8,15 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/tickbox"
+	"raftviz/ui/internal/pane/ticksummary"
 	"raftviz/ui/internal/texts"
-	"raftviz/ui/internal/tickbox"
-	"raftviz/ui/internal/ticks"
 )
 
 // This file checks the title, the chart and the Readies in the box of a tick. ticks_test.go has the words in its rows.
 
 func init() {
-	speakers = append(speakers, &speaker{name: "ticks, the box", source: []string{"ui/internal/tickbox/"}, steps: 10, speak: drawTickBox, checks: tickBoxChecks()})
+	speakers = append(speakers, &speaker{name: "ticks, the box", source: []string{"ui/internal/pane/tickbox/"}, steps: 10, speak: drawTickBox, checks: tickBoxChecks()})
 }
 
 // drawnBox is the topic of a text in the box.
@@ -29,7 +29,7 @@ type drawnBox struct {
 
 func drawTickBox(m *moment) {
 	f := m.frame(frame.ClusterPage, m.v.Nodes[0].ID)
-	f.Tick = ticks.At(m.lab.Kept(), m.at)
+	f.Tick = ticksummary.At(m.lab.Kept(), m.at)
 	box := &drawnBox{before: f.Tick.Before.Step}
 	m.listen(topic{asked: "the box of the tick", more: box}, func() {
 		g := grid.New(200, len(m.v.Nodes)+3)

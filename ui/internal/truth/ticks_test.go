@@ -9,14 +9,14 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/ticks"
+	"raftviz/ui/internal/pane/ticksummary"
 )
 
 // This file has the checks of the captions of a tick. They read the steps of the tick, and never its summary.
 
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "ticks", source: []string{"ui/internal/ticks/"}, steps: 30, speak: speakTick,
+		name: "ticks", source: []string{"ui/internal/pane/ticksummary/"}, steps: 30, speak: speakTick,
 		checks: tickTimeoutChecks().and(tickElectionChecks(), tickLogChecks(), tickRoutineChecks(), tickWaitChecks(), tickRowChecks(), tickTimerChecks(), tickLeaderChecks(), tickLateChecks(),
 			tickLifeChecks(), tickRefusalChecks(), tickQuorumChecks(), noCampaignChecks(), speedRowChecks()),
 	})
@@ -47,13 +47,13 @@ func TestNoCaptionSaysThatWaitingWorkHappens(t *testing.T) {
 type tickBegin struct{ *view.View }
 
 func speakTick(m *moment) {
-	tick := ticks.At(m.lab.Kept(), m.at)
+	tick := ticksummary.At(m.lab.Kept(), m.at)
 	about := topic{asked: "the tick", more: tickBegin{tick.Before}}
 	m.listen(about, func() {
 		for _, news := range tick.News() {
 			say.English(news.Text)
 		}
-		say.English(say.Join(append(tick.Routine(), ticks.Waiting(tick.After, 1)), " "))
+		say.English(say.Join(append(tick.Routine(), ticksummary.Waiting(tick.After, 1)), " "))
 	})
 	for _, row := range tick.Rows {
 		about.id = row.Now.ID

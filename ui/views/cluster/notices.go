@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/nodestate"
+	"raftviz/ui/internal/pane/nodestate"
 	"raftviz/ui/paint"
 )
 

@@ -11,7 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/nodestate"
+	"raftviz/ui/internal/pane/nodestate"
 	"raftviz/ui/paint"
 )
 

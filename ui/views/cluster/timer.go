@@ -6,7 +6,7 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/nodestate"
+	"raftviz/ui/internal/pane/nodestate"
 	"raftviz/ui/paint"
 )
 

@@ -8,7 +8,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/eventlook"
+	"raftviz/ui/internal/pane/eventlook"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 	"raftviz/ui/summary"

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/traffic"
+	"raftviz/ui/internal/pane/traffic"
 	"raftviz/ui/paint"
 )
 

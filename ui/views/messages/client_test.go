@@ -7,7 +7,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/traffic"
+	"raftviz/ui/internal/pane/traffic"
 )
 
 // TestAClientStaysAtItsNode has two clients at n1 and one at n3, and a partition between n1 and n2.

@@ -5,7 +5,7 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/traffic"
+	"raftviz/ui/internal/pane/traffic"
 )
 
 // This file gives each arrow its row.

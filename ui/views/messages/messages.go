@@ -12,7 +12,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/traffic"
+	"raftviz/ui/internal/pane/traffic"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 )

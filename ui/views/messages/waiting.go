@@ -3,7 +3,7 @@ package messages
 import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/traffic"
+	"raftviz/ui/internal/pane/traffic"
 	"raftviz/ui/paint"
 )
 

@@ -10,8 +10,8 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/ticks"
-	"raftviz/ui/internal/traffic"
+	"raftviz/ui/internal/pane/ticksummary"
+	"raftviz/ui/internal/pane/traffic"
 	"raftviz/ui/paint"
 )
 
@@ -65,13 +65,13 @@ func (w wires) drawAboveWaves(c grid.Canvas, hasArrows bool, hidden int) {
 
 // mainWaves returns the waves that fit into some rows, and the number of messages in the others. Heartbeats give way
 // first, then lost messages, and then the last ones.
-func mainWaves(all []ticks.Wave, rows int) (shown []ticks.Wave, hidden int) {
+func mainWaves(all []ticksummary.Wave, rows int) (shown []ticksummary.Wave, hidden int) {
 	shown = slices.Clone(all)
-	for _, givesWay := range []func(ticks.Wave) bool{
-		func(w ticks.Wave) bool { return w.First.Type == raftpb.MsgHeartbeatResp },
-		func(w ticks.Wave) bool { return w.First.Type == raftpb.MsgHeartbeat },
-		func(w ticks.Wave) bool { return w.Fate == ticks.Lost },
-		func(ticks.Wave) bool { return true },
+	for _, givesWay := range []func(ticksummary.Wave) bool{
+		func(w ticksummary.Wave) bool { return w.First.Type == raftpb.MsgHeartbeatResp },
+		func(w ticksummary.Wave) bool { return w.First.Type == raftpb.MsgHeartbeat },
+		func(w ticksummary.Wave) bool { return w.Fate == ticksummary.Lost },
+		func(ticksummary.Wave) bool { return true },
 	} {
 		for i := len(shown) - 1; i >= 0 && len(shown) > rows; i-- {
 			if givesWay(shown[i]) {
@@ -83,7 +83,7 @@ func mainWaves(all []ticks.Wave, rows int) (shown []ticks.Wave, hidden int) {
 	return shown, hidden
 }
 
-func (w wires) hasPosts(wave ticks.Wave) bool {
+func (w wires) hasPosts(wave ticksummary.Wave) bool {
 	for _, peer := range wave.Peers {
 		if peer == wave.Hub || w.post(peer) < 0 {
 			return false
@@ -93,7 +93,7 @@ func (w wires) hasPosts(wave ticks.Wave) bool {
 }
 
 // drawWave draws an arrow between the hub and each peer. The arrows on one side share their line, and all share a label.
-func (w wires) drawWave(c grid.Canvas, wave ticks.Wave) {
+func (w wires) drawWave(c grid.Canvas, wave ticksummary.Wave) {
 	hub, style := w.post(wave.Hub), paint.MessageStyle(wave.First)
 	between := func(from, to int) track {
 		from, to = w.posts[from].x, w.posts[to].x
@@ -105,7 +105,7 @@ func (w wires) drawWave(c grid.Canvas, wave ticks.Wave) {
 		if wave.IsAnswer {
 			t = between(w.post(peer), hub)
 		}
-		if tracks = append(tracks, t); wave.Fate == ticks.InFlight {
+		if tracks = append(tracks, t); wave.Fate == ticksummary.InFlight {
 			t.fill(1, t.length, style, '·', '·')
 		} else {
 			t.fill(1, t.length, style, '─', '─')
@@ -117,11 +117,11 @@ func (w wires) drawWave(c grid.Canvas, wave ticks.Wave) {
 			t.fill(0, 0, style, '┼', '┼')
 		}
 		switch wave.Fate {
-		case ticks.Delivered:
+		case ticksummary.Delivered:
 			t.fill(t.length, t.length, style, '▶', '◀')
-		case ticks.InFlight:
+		case ticksummary.InFlight:
 			t.fill(t.length, t.length, style, '▷', '◁')
-		case ticks.Lost:
+		case ticksummary.Lost:
 			t.fill(t.length, t.length, paint.LossStyle(w.View(), wave.First), '✗', '✗')
 		}
 	}
@@ -131,7 +131,7 @@ func (w wires) drawWave(c grid.Canvas, wave ticks.Wave) {
 }
 
 // waveLabel returns the longest label of a wave that fits in width columns. The head of an arrow also shows its fate.
-func (w wires) waveLabel(wave ticks.Wave, width int) string {
+func (w wires) waveLabel(wave ticksummary.Wave, width int) string {
 	kind := wave.First.Type.String()
 	if m := wave.First; m.Reject || m.Type == raftpb.MsgVoteResp || m.Type == raftpb.MsgPreVoteResp {
 		kind += " " + traffic.Gist(w.Frame, m)
@@ -141,16 +141,16 @@ func (w wires) waveLabel(wave ticks.Wave, width int) string {
 		whole += fmt.Sprint(" ×", wave.Count)
 	}
 	switch wave.Fate {
-	case ticks.Lost:
+	case ticksummary.Lost:
 		whole += " " + w.Say(traffic.Lost.Word())
-	case ticks.InFlight:
+	case ticksummary.InFlight:
 		whole += " " + w.T("in flight")
 	}
 	return grid.Fit(width, " "+whole+" ", " "+kind+" ", " "+short+" ", short, strings.Replace(short, "Resp", "", 1))
 }
 
 // listWave writes a wave as "n3 → n1 n2 MsgVote".
-func (w wires) listWave(c grid.Canvas, wave ticks.Wave) {
+func (w wires) listWave(c grid.Canvas, wave ticksummary.Wave) {
 	from, to := w.Node(wave.Hub), w.NodeList(wave.Peers, " ")
 	if wave.IsAnswer {
 		from, to = to, from

@@ -11,7 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/offer"
+	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"

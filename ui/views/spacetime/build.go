@@ -7,7 +7,7 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/eventlook"
+	"raftviz/ui/internal/pane/eventlook"
 )
 
 // builder adds steps to a diagram. It adds a step to the last row if there is room for it, so that

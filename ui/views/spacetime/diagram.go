@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/eventlook"
+	"raftviz/ui/internal/pane/eventlook"
 )
 
 // diagram has the steps of a range as rows, oldest first, and the messages as arrows between them.

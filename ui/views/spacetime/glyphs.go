@@ -2,7 +2,7 @@ package spacetime
 
 import (
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/eventlook"
+	"raftviz/ui/internal/pane/eventlook"
 )
 
 // glyphAt returns the glyph for what a step changed on a node, with rank 0 if it changed nothing.

@@ -6,7 +6,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/eventlook"
+	"raftviz/ui/internal/pane/eventlook"
 	"raftviz/ui/paint"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/eventlook"
+	"raftviz/ui/internal/pane/eventlook"
 	"raftviz/ui/paint"
 )
 

@@ -7,7 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/eventlook"
+	"raftviz/ui/internal/pane/eventlook"
 )
 
 // Pace says how long each step of a recorded passage is shown. Events pass slowly, and idle ticks and heartbeats

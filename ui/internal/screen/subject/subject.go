@@ -18,7 +18,7 @@ import (
 	"raftviz/cluster/history"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/ticks"
+	"raftviz/ui/internal/pane/ticksummary"
 	"raftviz/ui/summary"
 )
 
@@ -41,7 +41,7 @@ type Steps struct {
 	// Live is set for a cluster in real time, and Recorded for a recording. InLesson is set beside the text of a lesson.
 	Live, Recorded, InLesson bool
 	// Tick is the tick of the shown step, nil unless the user goes by ticks.
-	Tick *ticks.Summary
+	Tick *ticksummary.Summary
 }
 
 // Choice is what the user has chosen.

@@ -4,7 +4,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/ticks"
+	"raftviz/ui/internal/pane/ticksummary"
 )
 
 // This file has the captions of whole ticks, and of the commands that only move timers.
@@ -23,7 +23,9 @@ func GoesByTick(line string) bool {
 }
 
 // isAboutTick reports whether the user goes by ticks, and looks at the end of one.
-func (s Steps) isAboutTick() bool { return s.Tick != nil && s.Tick.Phase == ticks.Ended && s.At > 0 }
+func (s Steps) isAboutTick() bool {
+	return s.Tick != nil && s.Tick.Phase == ticksummary.Ended && s.At > 0
+}
 
 // nodeOfTick returns the node of the tick's most important event, or else the framed one. Keys could not act on a node that is down.
 func (s Situation) nodeOfTick() view.NodeID {
@@ -36,7 +38,7 @@ func (s Situation) nodeOfTick() view.NodeID {
 // wholeTick returns the caption of the tick: its most important event, and the next ones while they fit.
 func (t teller) wholeTick() Caption {
 	tick := t.about.in.Tick
-	texts := say.Each(tick.News(), func(n ticks.News) *say.Text { return n.Text })
+	texts := say.Each(tick.News(), func(n ticksummary.News) *say.Text { return n.Text })
 	if len(texts) == 0 {
 		texts = tick.Routine()
 	}
@@ -72,8 +74,8 @@ func (t teller) onlyTimers() Caption {
 		before--
 	}
 	first := t.step()
-	if news := ticks.Of(in.Kept, before, in.At).News(); len(news) > 0 {
+	if news := ticksummary.Of(in.Kept, before, in.At).News(); len(news) > 0 {
 		first = t.Say(news[0].Text)
 	}
-	return Caption{Topic: Timers, first: Sentences(first, t.Say(ticks.Waiting(in.view(), t.about.Node)))}
+	return Caption{Topic: Timers, first: Sentences(first, t.Say(ticksummary.Waiting(in.view(), t.about.Node)))}
 }

@@ -1,0 +1,174 @@
+package entrytable
+
+import (
+	"slices"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// row is one place of the picture.
+type row struct {
+	name any
+	at   func(index uint64) cell
+	// note is nil for none.
+	note *say.Text
+}
+
+// cell is what a place has at an index.
+type cell struct {
+	kind cellKind
+	term uint64
+}
+
+type cellKind uint8
+
+const (
+	nothing cellKind = iota
+	inSnapshot
+	uncommitted
+	committed
+	replaced // an entry that raft has discarded, and that its snapshot does not contain
+	reached  // an index up to the commit index or the applied index
+)
+
+// node has the sources of the rows. raft is zero while the node is down.
+type node struct {
+	*view.Node
+	raft view.Places
+	wal  *view.Remains
+}
+
+// nodeOf returns nil if the places of n are unknown. n can be nil.
+func nodeOf(n *view.Node) *node {
+	if n == nil || n.Unobserved() || n.Starting() || n.Disk.Killed == nil {
+		return nil
+	}
+	raft, ok := n.Places()
+	if n.Up && !ok {
+		return nil
+	}
+	return &node{n, raft, n.Remains(false)}
+}
+
+// rows returns the places in the order in which an entry reaches them.
+func (n *node) rows() []row {
+	rows := []row{
+		{"unstable", n.inUnstable, n.unstableNote()},
+		{"WAL", n.inWAL, n.walNote()},
+		{"MemoryStorage", n.inStorage, nil},
+		{say.Word("committed"), upTo(n.Commit), n.commitNote()},
+		{say.Word("applied"), upTo(n.Applied), n.appliedNote()},
+	}
+	if !n.Up {
+		for _, inMemory := range []*row{&rows[0], &rows[2], &rows[4]} {
+			inMemory.at, inMemory.note = upTo(0), say.New("lost with the process")
+		}
+	}
+	return rows
+}
+
+// borders returns the indexes at which a row begins or ends, the most important first. 0 stands for none.
+func (n *node) borders() []uint64 {
+	last := n.Log.Last()
+	return []uint64{
+		last, min(n.raft.Offset, last), n.Commit, n.Applied, n.raft.StorageLast, n.wal.Last,
+		n.Log.Compacted, n.wal.Snapshot, min(n.Log.First(), last),
+	}
+}
+
+func upTo(last uint64) func(uint64) cell {
+	return func(index uint64) cell {
+		if index <= last {
+			return cell{kind: reached}
+		}
+		return cell{}
+	}
+}
+
+func (n *node) inUnstable(index uint64) cell {
+	switch {
+	case index <= n.raft.Snapshot:
+		return cell{kind: inSnapshot}
+	case index < n.raft.Offset:
+		return cell{}
+	}
+	return n.cellOf(index, n.Log.Term(index), n.Log.Compacted) // with raft 3.7, a compacted entry can still be unstable
+}
+
+func (n *node) inWAL(index uint64) cell { return n.cellOf(index, n.wal.TermAt(index), n.wal.Snapshot) }
+
+func (n *node) inStorage(index uint64) cell {
+	return n.cellOf(index, n.raft.StorageTerm(index), n.raft.StorageFirst-1)
+}
+
+// cellOf compares the entry of a place with raft's log. term is 0 for no entry. The place's entries follow the index
+// compacted.
+func (n *node) cellOf(index, term, compacted uint64) cell {
+	isComparable := index >= n.Log.Compacted // raft knows no term before the last one of its snapshot
+	switch {
+	case index <= compacted:
+		return cell{kind: inSnapshot}
+	case term == 0:
+		return cell{}
+	case isComparable && term != n.Log.Term(index):
+		return cell{replaced, term}
+	case isComparable && index <= n.Commit, !isComparable && index <= n.wal.Commit:
+		return cell{committed, term}
+	}
+	return cell{uncommitted, term}
+}
+
+func (n *node) unstableNote() *say.Text {
+	last := n.Log.Last()
+	switch {
+	case n.raft.Snapshot != 0:
+		return say.New("snapshot %d/%d", n.Log.CompactedTerm, n.raft.Snapshot)
+	case n.raft.Offset > last:
+		return nil
+	case !n.wal.Has(n.Log.Term(last), last):
+		return say.New("%d/%d is not saved yet", n.Log.Term(last), last)
+	case n.advanceEmptiesUnstable():
+		return say.New("saved; waits for Advance")
+	}
+	return say.New("saved, but still unstable")
+}
+
+// advanceEmptiesUnstable reports whether the current Ready has the last entry, and ends with a call of Advance that counts.
+func (n *node) advanceEmptiesUnstable() bool {
+	rd := n.Ready
+	if rd == nil || len(rd.Entries) == 0 || !slices.Contains(n.StagesLeft(), view.Advance) {
+		return false
+	}
+	isStale := n.Raft != view.Raft35 && n.Term != n.Disk.Term // raft 3.7 ignores the response of an older term
+	return !isStale && rd.Entries[len(rd.Entries)-1].Index == n.Log.Last()
+}
+
+func (n *node) walNote() *say.Text {
+	synced := n.Remains(true)
+	switch {
+	case n.wal.Unusable():
+		return say.New("not enough for a restart")
+	case !n.Up:
+		return say.New("a restart reads this")
+	case n.Disk.Snapshot > n.wal.Commit: // a restart ignores a snapshot after the commit index
+		return say.New("snapshot awaits HardState")
+	case !synced.Has(n.wal.TermAt(n.wal.Last), n.wal.Last):
+		return say.New("not all is fsynced")
+	}
+	return say.New("these survive a crash")
+}
+
+func (n *node) commitNote() *say.Text {
+	if n.Up && n.wal.Commit != n.Commit {
+		return say.New("a crash resets it to %d", n.wal.Commit)
+	}
+	return nil
+}
+
+func (n *node) appliedNote() *say.Text {
+	if n.raft.Applied != n.Applied {
+		return say.New("raft has counted up to %d", n.raft.Applied)
+	}
+	return nil
+}

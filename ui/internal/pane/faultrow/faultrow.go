@@ -1,0 +1,88 @@
+// Package faultrow draws a cluster in one row: who leads, who is down, and who is cut off from whom. A lesson has this row
+// below a view that does not show its faults.
+package faultrow
+
+import (
+	"slices"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/nodestate"
+	"raftviz/ui/internal/pane/traffic"
+	"raftviz/ui/paint"
+)
+
+// HasCrash reports whether a node is down that was not removed.
+func HasCrash(v *view.View) bool { return slices.ContainsFunc(v.Nodes, hasCrashed) }
+
+func hasCrashed(n *view.Node) bool { return n.Down() && !n.Removed }
+
+// HasCut reports whether the network has a partition or a cut link.
+func HasCut(v *view.View) bool { return v.Links != nil && len(v.Links.Groups)+len(v.Links.Cut) > 0 }
+
+// Draw draws the row in the middle of a canvas.
+func Draw(f *frame.Frame, c grid.Canvas) {
+	pieces := format(f, true)
+	if paint.Width(pieces) > c.W() {
+		pieces = format(f, false)
+	}
+	paint.Write(c, max(c.W()-paint.Width(pieces), 0)/2, 0, c.W(), pieces...)
+}
+
+// Fits reports whether a row of that width has all faults.
+func Fits(f *frame.Frame, width int) bool { return paint.Width(format(f, false)) <= width }
+
+// format returns the sides of the network with walls between them, and then the links that are cut within a side.
+func format(f *frame.Frame, hasWords bool) (pieces []paint.Piece) {
+	nodes, links, members := f.Nodes(), f.View().Links, nodestate.MembersOf(f)
+	add := func(p paint.Piece) { pieces = append(pieces, paint.In(p.Style, " "+p.Text+" "), paint.Plain(" ")) }
+	wall := paint.In(paint.Filled(paint.Bad), "┃")
+	if hasWords {
+		wall.Text = "┃ " + f.T("partition") + " ┃"
+	}
+	sides, sideOf := traffic.SidesOf(links, nodes), map[view.NodeID]int{}
+	for first, side := range sides {
+		if side == traffic.NoSide || slices.Index(sides, side) < first {
+			continue
+		}
+		if pieces != nil {
+			add(wall)
+		}
+		for i, n := range nodes {
+			if sides[i] == side && (n.Up || !n.Removed) {
+				sideOf[n.ID] = side
+				add(formatNode(f, n, members.StateOf(n), hasWords))
+			}
+		}
+	}
+	if links == nil {
+		return pieces
+	}
+	for _, cut := range links.Cut {
+		switch isBothWays := links.Severed(cut.To, cut.From); {
+		case sideOf[cut.From] != sideOf[cut.To]:
+		case !isBothWays:
+			add(paint.In(wall.Style, f.F("cut %v→%v", cut.From, cut.To)))
+		case cut.From < cut.To:
+			add(paint.In(wall.Style, f.F("cut %v↔%v", cut.From, cut.To)))
+		}
+	}
+	return pieces
+}
+
+// formatNode returns the name of a node, and its state unless it only follows.
+func formatNode(f *frame.Frame, n *view.Node, state paint.State, hasWords bool) paint.Piece {
+	style, isNotable := nodestate.FilledRole(state)
+	if hasCrashed(n) {
+		style, isNotable = paint.Filled(paint.Bad), true
+	}
+	if !isNotable {
+		return paint.In(paint.Strong, f.Node(n.ID))
+	}
+	text := f.Node(n.ID) + " " + state.Glyph
+	if hasWords {
+		text += " " + state.Words(f.Language)[0]
+	}
+	return paint.In(style, text)
+}

@@ -1,0 +1,117 @@
+package ringview
+
+import (
+	"slices"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/traffic"
+	"raftviz/ui/paint"
+)
+
+// This file has the ring for beginners: plain words on the messages, and logs that have only the writes of clients.
+
+// isPlain reports whether a lesson has not introduced the library's names yet.
+func isPlain(f *frame.Frame) bool { return !f.LessonDetail.HasReady() }
+
+func isWrite(e *raftpb.Entry) bool {
+	return e != nil && e.Type == raftpb.EntryNormal && len(e.Data) > 0
+}
+
+// plainWords returns what a message says to a beginner, "" if it keeps its name.
+func (p *picture) plainWords(t *trip) string {
+	if !isPlain(p.Frame) {
+		return ""
+	}
+	switch t.Type {
+	case raftpb.MsgVote:
+		return p.T("vote for me?")
+	case raftpb.MsgVoteResp, raftpb.MsgPreVoteResp:
+		return traffic.Gist(p.Frame, t.Message)
+	case raftpb.MsgPreVote:
+		return p.T("would you vote for me?")
+	case raftpb.MsgHeartbeat:
+		return p.T("I lead")
+	case raftpb.MsgHeartbeatResp, raftpb.MsgAppResp:
+		if t.Reject {
+			return p.T("something is missing")
+		}
+		return p.Within("message", "ok")
+	case raftpb.MsgProp:
+		return strings.TrimSpace(p.F("please write %s", p.writesIn(t.Message)))
+	case raftpb.MsgApp:
+		return p.wordsOfAppend(t.Message)
+	}
+	return ""
+}
+
+// wordsOfAppend returns the writes of a MsgApp, or else the write that it reports as committed.
+func (p *picture) wordsOfAppend(m *view.Message) string {
+	if writes := p.writesIn(m); writes != "" {
+		return p.F("save %s", writes)
+	}
+	sender := p.View().Node(m.From)
+	if e := sender.Log.Entry(m.Commit); len(m.Entries) == 0 && isWrite(e) && m.Commit <= sender.Commit {
+		return p.F("%s is final", traffic.EntryGist(p.Frame, e))
+	}
+	return p.T("I lead")
+}
+
+// writesIn lists the first writes of a message.
+func (p *picture) writesIn(m *view.Message) string {
+	const most = 12 // columns
+	text := ""
+	for i := 0; i < len(m.Entries) && len(text) <= 2*most; i++ {
+		if isWrite(&m.Entries[i]) {
+			text += " " + traffic.EntryGist(p.Frame, &m.Entries[i])
+		}
+	}
+	return grid.Clip(strings.TrimSpace(text), most)
+}
+
+// drawWrites draws the last writes of the log, in one row or below each other.
+func (b box) drawWrites(c grid.Canvas) {
+	x := c.Text(0, 0, paint.Dim, " "+b.T("log"))
+	indexes := b.lastWrites(c.W()-x, c.H())
+	if indexes == nil && b.n.Log.First() <= 1 {
+		c.Text(x+1, 0, paint.Faint, b.T("empty"))
+	}
+	for i, index := range indexes {
+		if c.H() > 1 {
+			b.drawTile(c.Row(i), x, index, b.write(index))
+		} else {
+			x = b.drawTile(c, x, index, b.write(index))
+		}
+	}
+}
+
+// lastWrites returns the indexes of the last writes that fit, in their order.
+func (b box) lastWrites(width, height int) (indexes []uint64) {
+	log := b.n.Log
+	for index := log.Last(); log.Entry(index) != nil; index = b.folds.Around(index).First - 1 {
+		if !isWrite(log.Entry(index)) {
+			continue
+		}
+		width -= b.write(index).width()
+		if isFull := len(indexes) >= height && (height > 1 || width < 0); isFull {
+			break
+		}
+		indexes = append(indexes, index)
+	}
+	slices.Reverse(indexes)
+	return indexes
+}
+
+// write returns the tile of a write. It is filled once it is committed, also if the node has not learnt or has forgotten that.
+func (b box) write(index uint64) tile {
+	e := b.n.Log.Entry(index)
+	edge, content := paint.Term(e.Term), paint.Plain(traffic.EntryGist(b.Frame, e))
+	if b.View().IsCommitted(b.n.Node, index) {
+		return tile{paint.In(edge, "▐"), paint.In(paint.TermFilled(e.Term), "✓"), paint.In(edge, "▌"), content}
+	}
+	return tile{paint.In(edge, "▕"), paint.In(edge, "?"), paint.In(edge, "▏"), content}
+}

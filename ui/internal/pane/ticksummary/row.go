@@ -1,0 +1,202 @@
+package ticksummary
+
+import (
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// This file has the words for one node.
+
+// Change is something that has happened to a node, in a few words.
+type Change struct {
+	Text *say.Text
+	// IsRoutine is set for what happens in most ticks, such as a timer that rises.
+	IsRoutine bool
+}
+
+// Changes returns what has happened to the node of a row, the most important first.
+func (s *Summary) Changes(r *Row) (all []Change) {
+	was, n := r.Was, r.Now
+	if n.Down() && r.Roles != nil {
+		return []Change{{r.roles(), false}}
+	}
+	if !hasTimers(n) {
+		return nil
+	}
+	add := func(text *say.Text, isRoutine bool) {
+		if text != nil {
+			all = append(all, Change{text, isRoutine})
+		}
+	}
+	add(r.roles(), false)
+	add(r.refusal(), false)
+	if r.hasNewVote() && n.Vote != n.ID {
+		add(say.New("voted for %v", n.Vote), false)
+	}
+	if n.Term != was.Term && !was.HidesTerm() {
+		add(say.New("term %d→%d", was.Term, n.Term), false)
+	}
+	if n.Commit != was.Commit && !was.Unknown.Has(view.FactCommit) {
+		add(say.New("commit %d→%d", was.Commit, n.Commit), false)
+	}
+	if r.isOutvoted() {
+		add(say.New("outvoted"), false)
+	} else if r.hasNewVote() && n.Vote == n.ID && !leads(n) {
+		add(say.New("voted for itself"), false)
+	}
+	return s.withTimers(r, all)
+}
+
+// withTimers adds the state of a node's timers to its other changes.
+func (s *Summary) withTimers(r *Row, all []Change) []Change {
+	add := func(text *say.Text) {
+		if text != nil {
+			all = append(all, Change{text, true})
+		}
+	}
+	if r.hasEndedStall() {
+		all = append(all, Change{say.New("stall ended"), false})
+	}
+	if r.Now.ClockSkew != 0 {
+		add(say.New("clock %d%%", r.Now.ClockPercent()))
+	}
+	switch n := r.Now; {
+	case n.StalledTicks > 0:
+		all = append(all, Change{say.New("stalled"), false})
+	case n.FsyncLeft > 0:
+		all = append(all, Change{say.New("fsync: %d left", int(n.FsyncLeft)), false})
+	case leads(n) && r.Roles == nil:
+		add(s.heartbeatTimer(r))
+		add(s.leaderTimer(r))
+	case leads(n):
+	case WhyNoCampaign(n) != nil:
+		add(WhyNoCampaign(n))
+	default:
+		if n.Role != view.Follower && r.Roles == nil { // the chart marks only the beginning of a campaign
+			add(say.New("still %v", n.Role))
+		}
+		add(r.electionTimer(len(all) == 0))
+		if m := r.ignoredHeartbeat(); m != nil {
+			add(say.New("ignored a heartbeat of term %d", m.Term))
+		}
+	}
+	return all
+}
+
+// WhyNoCampaign says in a few words why raft ignores the election timer of a node that is up: see promotable in raft.go.
+// It returns nil if raft does not, or if that is unknown.
+func WhyNoCampaign(n *view.Node) *say.Text {
+	switch {
+	case n.Role == view.Leader || n.Unknown.Has(view.FactConfig):
+		return nil
+	case n.Learner:
+		return say.New("no campaign: learner")
+	case !n.Config.IsVoter(n.ID):
+		return say.New("no campaign: not in its own configuration")
+	case n.AwaitsSnapshot():
+		return say.New("no campaign: snapshot pending")
+	}
+	return nil
+}
+
+// refusal tells of a request that the node has ignored or replaced, nil for none.
+func (r *Row) refusal() *say.Text {
+	switch e := r.ignoredVote; {
+	case r.replacedChange != nil:
+		return say.New("refused a change")
+	case e == nil:
+		return nil
+	case e.Count == 0:
+		return say.New("ignored %v as the leader", e.Peer)
+	default:
+		return say.New("ignored %v: lease had %d ticks left", e.Peer, e.Count)
+	}
+}
+
+// maxRoles is the number of roles in an election with a pre-vote.
+const maxRoles = 3
+
+// roles returns the way from the old role to the new one, nil if nothing has happened.
+func (r *Row) roles() *say.Text {
+	way := r.way
+	switch {
+	case r.Refusal != nil && way == nil:
+		return say.New("campaign refused")
+	case way == nil:
+		return nil
+	case len(way) > 1+maxRoles:
+		way = append([]any{"…"}, way[len(way)-maxRoles:]...)
+	}
+	return say.New("%s", say.Join(way, "→"))
+}
+
+// electionTimer tells of the timer of a node that does not lead. isAlone is set if the row has room for the cause of a reset.
+func (r *Row) electionTimer(isAlone bool) *say.Text {
+	was, n := r.Was, r.Now
+	isReset := r.ResetBy != nil && n.ElectionElapsed == 0 && !r.RanOut
+	switch {
+	case isReset && !isAlone:
+		return say.New("timer %d→0", r.ResetAt)
+	case isReset && r.ResetBy.Type == raftpb.MsgHeartbeat:
+		return say.New("timer %d→0 of %d: a heartbeat has reset it", r.ResetAt, n.ElectionTimeout)
+	case isReset:
+		return say.New("timer %d→0 of %d: a %v has reset it", r.ResetAt, n.ElectionTimeout, r.ResetBy.Type)
+	case r.RanOut || r.way != nil || n.ElectionElapsed == was.ElectionElapsed:
+		return say.New("timer %d of %d", n.ElectionElapsed, n.ElectionTimeout)
+	}
+	return say.New("timer %d→%d of %d", was.ElectionElapsed, n.ElectionElapsed, n.ElectionTimeout)
+}
+
+func (s *Summary) heartbeatTimer(r *Row) *say.Text {
+	switch n := r.Now; {
+	case hasUnsent(n, raftpb.MsgHeartbeat):
+		return say.New("heartbeats wait")
+	case r.SentHeartbeats:
+		return say.New("sent heartbeats")
+	default:
+		return say.New("heartbeat timer %d of %d", n.HeartbeatElapsed, s.After.Timing.Heartbeat)
+	}
+}
+
+// leaderTimer tells of a leader's electionElapsed, nil if nothing depends on it.
+func (s *Summary) leaderTimer(r *Row) *say.Text {
+	switch n, timing := r.Now, s.After.Timing; {
+	case r.AbortedTransfer != nil && n.Transferee == 0:
+		return say.New("gave up its transfer")
+	case n.Transferee != 0:
+		return say.New("transfer timer %d of %d", n.ElectionElapsed, timing.Election)
+	case timing.CheckQuorum && r.RanOut:
+		return say.New("passed its quorum check")
+	case timing.CheckQuorum:
+		return say.New("quorum timer %d of %d", n.ElectionElapsed, timing.Election)
+	}
+	return nil
+}
+
+// Comparisons returns what raft has compared in the tick of a row, with the names of its source. It returns nil if
+// the node has not ticked.
+func (s *Summary) Comparisons(r *Row) []*say.Text {
+	n := r.Ticked
+	if n == nil {
+		return nil
+	}
+	compare := func(counter string, value int32, limit string, end int32) *say.Text {
+		if value < end {
+			return say.New("%s %d < %s %d", counter, value, limit, end)
+		}
+		return say.New("%s %d ≥ %s %d", counter, value, limit, end)
+	}
+	if why := WhyNoCampaign(n); why != nil {
+		return []*say.Text{say.New("promotable() is false, so raft compares no timer (%s)", why)}
+	}
+	if n.Role != view.Leader {
+		return []*say.Text{compare("electionElapsed", n.ElectionElapsed+1, "randomizedElectionTimeout", n.ElectionTimeout)}
+	}
+	all := []*say.Text{compare("electionElapsed", n.ElectionElapsed+1, "electionTimeout", limitOf(s.After, n))}
+	if r.RanOut && lostQuorum(r) != nil { // tickHeartbeat returns early
+		return all
+	}
+	return append(all, compare("heartbeatElapsed", n.HeartbeatElapsed+1, "heartbeatTimeout", int32(s.After.Timing.Heartbeat)))
+}
