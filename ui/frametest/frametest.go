@@ -13,7 +13,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/filter"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/usercode"
+	"raftviz/ui/internal/code/usercode"
 	"raftviz/ui/summary"
 )
 

@@ -5,8 +5,8 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/process"
-	"raftviz/ui/internal/raftexample"
+	"raftviz/ui/internal/code/examplestate"
+	"raftviz/ui/internal/code/raftexample"
 )
 
 // describeIdentifier describes a name of raftexample. It has a value only if the inside of the item's node is known.
@@ -18,7 +18,7 @@ func describeIdentifier(f *frame.Frame, item frame.Item) *Description {
 	d := &Description{Title: id.Name, sentences: []any{id.Sentence(f.Language)}}
 	outline := raftexample.UsualOutline(id.Name)
 	g := group{title: "raftexample"}
-	if p := process.At(f, f.At, item.Node); p != nil {
+	if p := examplestate.At(f, f.At, item.Node); p != nil {
 		outline = p.Outline(id.Name)
 		if value := p.Value(id.Name); value != "" {
 			g.title = say.New("on %v at step %d", item.Node, f.At)

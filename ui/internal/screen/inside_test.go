@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/raftexample"
+	"raftviz/ui/internal/code/raftexample"
 	"raftviz/ui/internal/screen/screentest"
 )
 

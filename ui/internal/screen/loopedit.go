@@ -7,8 +7,8 @@ import (
 	"raftviz/cluster/node"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/loopedit"
-	"raftviz/ui/internal/nodecode"
+	"raftviz/ui/internal/code/loopedit"
+	"raftviz/ui/internal/code/nodecode"
 	"raftviz/ui/internal/screen/keyaction"
 )
 

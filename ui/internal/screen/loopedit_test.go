@@ -11,9 +11,9 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/nodecode"
+	"raftviz/ui/internal/code/nodecode"
+	"raftviz/ui/internal/code/usercode"
 	"raftviz/ui/internal/screen/keyaction"
-	"raftviz/ui/internal/usercode"
 )
 
 // sendsBeforeSave is the usual loop after save-wal has moved behind send.

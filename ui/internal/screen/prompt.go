@@ -17,7 +17,7 @@ import (
 	"raftviz/ui/filter"
 	"raftviz/ui/frame"
 	"raftviz/ui/glossary"
-	"raftviz/ui/internal/raftexample"
+	"raftviz/ui/internal/code/raftexample"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/screen/prompt"
 )

@@ -6,9 +6,9 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/history"
 	"raftviz/cluster/view"
+	"raftviz/ui/internal/code/usercode"
 	"raftviz/ui/internal/screen/cmdrunner"
 	"raftviz/ui/internal/screen/player"
-	"raftviz/ui/internal/usercode"
 	"raftviz/ui/story"
 	"raftviz/ui/summary"
 )

@@ -8,7 +8,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/glossary"
 	"raftviz/ui/inspect"
-	"raftviz/ui/internal/raftexample"
+	"raftviz/ui/internal/code/raftexample"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/screen/termsearch"
 )

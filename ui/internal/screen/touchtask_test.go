@@ -10,7 +10,7 @@ import (
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/nodecode"
+	"raftviz/ui/internal/code/nodecode"
 	"raftviz/ui/internal/screen/screentest"
 	"raftviz/walkthrough"
 )

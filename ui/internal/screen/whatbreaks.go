@@ -7,7 +7,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/nodecode"
+	"raftviz/ui/internal/code/nodecode"
 	"raftviz/ui/internal/screen/keyaction"
 )
 

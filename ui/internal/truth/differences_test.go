@@ -7,7 +7,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/differences"
+	"raftviz/ui/internal/code/differences"
 )
 
 // These checks say whether a remark fits the steps. The tests of its own package run the code that it speaks of. The speaker has

@@ -17,7 +17,7 @@ var exempt = map[string][]string{
 	"real etcd is the judge: see docs/open-reference.md": {"cluster/evidence/...", "cluster/internal/etcd/repair", "ui/views/report"},
 	"generated loops and programs are the judge": {
 		"cluster/debug/...", "cluster/program/...", "cluster/internal/debuggee", "cluster/internal/debuggee/agreement", "cluster/explore/internal/programsearch",
-		"cluster/internal/explain/harmstory", "ui/internal/differences",
+		"cluster/internal/explain/harmstory", "ui/internal/code/differences",
 	},
 	"the texts report the verdict of a check or a search, which has its own tests": {
 		"cluster/safety", "cluster/internal/lab/contract", "cluster/internal/model/proof", "cluster/internal/model/givenlogs", "cluster/explore",
@@ -25,7 +25,7 @@ var exempt = map[string][]string{
 	},
 	"the texts are about live clusters":           {"cluster/live", "cluster/watch", "cluster/internal/explain/flood"},
 	"the texts never reach the screen":            {"cluster/internal/model/availability"},
-	"the texts explain raft, and not one cluster": {"cluster/record", "cluster/rule", "ui/glossary", "ui/internal/raftexample"},
+	"the texts explain raft, and not one cluster": {"cluster/record", "cluster/rule", "ui/glossary", "ui/internal/code/raftexample"},
 	"the texts are about commands, settings and files": {
 		"cmd/...", "cluster/condition", "cluster/disk", "cluster/internal/lab/setting", "cluster/internal/input/condspelling", "cluster/internal/input/userfile", "cluster/internal/lab/steplog",
 		"ui", "ui/config", "ui/filter", "ui/internal/screen/dialog", "ui/internal/screen/link", "ui/internal/pictures",

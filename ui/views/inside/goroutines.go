@@ -4,13 +4,13 @@ import (
 	"strings"
 
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/process"
-	"raftviz/ui/internal/raftexample"
+	"raftviz/ui/internal/code/examplestate"
+	"raftviz/ui/internal/code/raftexample"
 	"raftviz/ui/paint"
 )
 
 // pairedRows is the number of rows for the goroutines in two columns.
-const pairedRows = int(process.Goroutines) / 2
+const pairedRows = int(examplestate.Goroutines) / 2
 
 // The marks of goroutines and of the lines of an outline.
 const (
@@ -23,7 +23,7 @@ const (
 // drawGoroutines lists the goroutines with their places. A low canvas has two columns if it is wide. It leaves out the
 // first rows if it is still too low.
 func (p *pane) drawGoroutines(c grid.Canvas) {
-	rows := int(process.Goroutines)
+	rows := int(examplestate.Goroutines)
 	paired := c.H() < rows && c.W() >= besideWidth
 	if paired {
 		rows = pairedRows
@@ -31,29 +31,29 @@ func (p *pane) drawGoroutines(c grid.Canvas) {
 	if c.H() > rows {
 		c = subtitle(c, "goroutines")
 	}
-	hidden := process.Goroutine(max(rows-c.H(), 0))
-	first := min(hidden, p.mainGoroutine()%process.Goroutine(rows))
-	end := first + process.Goroutine(rows) - hidden
+	hidden := examplestate.Goroutine(max(rows-c.H(), 0))
+	first := min(hidden, p.mainGoroutine()%examplestate.Goroutine(rows))
+	end := first + examplestate.Goroutine(rows) - hidden
 	if paired {
 		half := c.W()/2 - 3 // the event loop needs more
-		p.drawPlaces(right(c, half), first+process.Goroutine(rows), end+process.Goroutine(rows))
+		p.drawPlaces(right(c, half), first+examplestate.Goroutine(rows), end+examplestate.Goroutine(rows))
 		c = left(c, half)
 	}
 	p.drawPlaces(c, first, end)
 }
 
 // mainGoroutine returns the goroutine that must be visible: the selected one, or the last one that has run.
-func (p *pane) mainGoroutine() process.Goroutine {
-	main := process.Loop
+func (p *pane) mainGoroutine() examplestate.Goroutine {
+	main := examplestate.Loop
 	if p.WaitsForNil {
-		main = process.Main
+		main = examplestate.Main
 	}
 	for i := range p.begun {
 		if g, ok := p.Runner(&p.begun[i]); ok {
 			main = g
 		}
 	}
-	for g := range process.Goroutines {
+	for g := range examplestate.Goroutines {
 		if g.Name() == p.chosen {
 			return g
 		}
@@ -62,7 +62,7 @@ func (p *pane) mainGoroutine() process.Goroutine {
 }
 
 // drawPlaces draws the goroutines from first to the one before end. Their states begin in the same column, if all fit then.
-func (p *pane) drawPlaces(c grid.Canvas, first, end process.Goroutine) {
+func (p *pane) drawPlaces(c grid.Canvas, first, end examplestate.Goroutine) {
 	state := p.stateAfter("httpKVAPI")
 	column, longest := 0, 0
 	for g := first; g < end; g++ {
@@ -75,7 +75,7 @@ func (p *pane) drawPlaces(c grid.Canvas, first, end process.Goroutine) {
 	}
 }
 
-func (p *pane) drawPlace(row grid.Canvas, g process.Goroutine, place process.Place, column int) {
+func (p *pane) drawPlace(row grid.Canvas, g examplestate.Goroutine, place examplestate.Place, column int) {
 	prefix, status := p.Status(place)
 	stackStyle, statusStyle := paint.Text, paint.Dim
 	switch running, hasRun := p.runs(g); {
@@ -97,7 +97,7 @@ func (p *pane) drawPlace(row grid.Canvas, g process.Goroutine, place process.Pla
 	case !place.Runs():
 		stackStyle, statusStyle = paint.Faint, paint.Faint
 	}
-	if g == process.Main && p.WaitsForNil {
+	if g == examplestate.Main && p.WaitsForNil {
 		stackStyle, statusStyle = paint.Bad, paint.Bad
 	}
 	x := row.Text(2, 0, stackStyle, shortStack(place.Stack, row.W()-grid.Width(prefix)-grid.Width(status)-3))
@@ -107,7 +107,7 @@ func (p *pane) drawPlace(row grid.Canvas, g process.Goroutine, place process.Pla
 }
 
 // runs reports whether a goroutine makes the last call that has begun, and whether it makes any of them.
-func (p *pane) runs(g process.Goroutine) (last, some bool) {
+func (p *pane) runs(g examplestate.Goroutine) (last, some bool) {
 	for i := range p.begun {
 		if runner, ok := p.Runner(&p.begun[i]); ok {
 			last = runner == g

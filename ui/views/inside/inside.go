@@ -8,9 +8,9 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/differences"
-	"raftviz/ui/internal/process"
-	"raftviz/ui/internal/raftexample"
+	"raftviz/ui/internal/code/differences"
+	"raftviz/ui/internal/code/examplestate"
+	"raftviz/ui/internal/code/raftexample"
 	"raftviz/ui/paint"
 )
 
@@ -25,7 +25,7 @@ const (
 	// twoColumns is the least width at which the goroutines are only below the picture.
 	twoColumns = 100
 	// goroutineRows has room for all goroutines and their title.
-	goroutineRows = int(process.Goroutines) + 1
+	goroutineRows = int(examplestate.Goroutines) + 1
 	// stackedRows is the least height at which nodes side by side have their outlines below their pictures.
 	stackedRows = 30
 	// fewNodes is the least number of nodes that are shown side by side if not all fit.

@@ -6,8 +6,8 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/process"
-	"raftviz/ui/internal/raftexample"
+	"raftviz/ui/internal/code/examplestate"
+	"raftviz/ui/internal/code/raftexample"
 	"raftviz/ui/paint"
 )
 
@@ -42,13 +42,13 @@ func (p *pane) route(width int) (text string) {
 		} else if takesNextEntry(c) {
 			joint = "; " + p.Cargo(c) + joint
 		}
-		if c.Way == process.Answer {
+		if c.Way == examplestate.Answer {
 			next = p.Cargo(c)
 		}
 		switch {
 		case text == "", grid.Width(text)+grid.Width(joint)+grid.Width(next) > width:
 			return text
-		case c.Way != process.Request && next != text:
+		case c.Way != examplestate.Request && next != text:
 			text += joint + next
 		}
 	}
@@ -56,7 +56,7 @@ func (p *pane) route(width int) (text string) {
 }
 
 // takesNextEntry reports whether publishEntries begins with other data in a call.
-func takesNextEntry(c *process.Call) bool {
+func takesNextEntry(c *examplestate.Call) bool {
 	return c.Line.Function == raftexample.PublishEntries && (c.Way == "commitC" || c.Way == "confState")
 }
 
@@ -70,7 +70,7 @@ func (p *pane) label(name string) string {
 }
 
 // wayName returns the name of the channel or field that a call uses, or else the name of its function.
-func wayName(c *process.Call) string {
+func wayName(c *examplestate.Call) string {
 	if raftexample.Short(c.Way) == c.Way {
 		return c.Way
 	}
@@ -191,10 +191,10 @@ const maxEarlier = 200
 
 // drawEarlier lists the earlier steps of the node with their calls, the newest one first.
 func (p *pane) drawEarlier(c grid.Canvas) {
-	var calls []process.Call
+	var calls []examplestate.Call
 	numberEnd := 2 + len(strconv.Itoa(p.f.At))
 	for at, y := p.f.At-1, 0; at >= max(p.f.Oldest, p.f.At-maxEarlier) && y < c.H(); at-- {
-		if calls = process.AppendCallsAt(calls[:0], p.f, at, p.ID); len(calls) > 0 {
+		if calls = examplestate.AppendCallsAt(calls[:0], p.f, at, p.ID); len(calls) > 0 {
 			c.Right(numberEnd, y, paint.Faint, strconv.Itoa(at))
 			p.drawChain(cells(c, numberEnd+2, y, c.W()), calls)
 			y++
@@ -203,7 +203,7 @@ func (p *pane) drawEarlier(c grid.Canvas) {
 }
 
 // drawChain draws the functions of some calls, and the first data that they move, as far as they fit.
-func (p *pane) drawChain(row grid.Canvas, calls []process.Call) {
+func (p *pane) drawChain(row grid.Canvas, calls []examplestate.Call) {
 	x, cargo := 0, ""
 	for i := range calls {
 		if cargo == "" {
@@ -212,7 +212,7 @@ func (p *pane) drawChain(row grid.Canvas, calls []process.Call) {
 		name := p.label(calls[i].Function)
 		switch {
 		case i == 0:
-		case calls[i].Function == calls[i-1].Function, calls[i].Way == process.Answer:
+		case calls[i].Function == calls[i-1].Function, calls[i].Way == examplestate.Answer:
 			continue
 		case x+grid.Width(name)+len(" > ")+len(" ~") > row.W():
 			row.Text(x, 0, paint.Dim, " …")

@@ -8,8 +8,8 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/process"
-	"raftviz/ui/internal/raftexample"
+	"raftviz/ui/internal/code/examplestate"
+	"raftviz/ui/internal/code/raftexample"
 	"raftviz/ui/paint"
 )
 
@@ -34,7 +34,7 @@ func (p *pane) outlines(withIdle bool) (list []raftexample.Outline, focus int) {
 	case p.Up || p.lastOn("stopc") != nil:
 		show(raftexample.EventLoop)
 	}
-	show(p.Place(process.Loop).Line.Function)
+	show(p.Place(examplestate.Loop).Line.Function)
 	if p.WaitsForNil {
 		show(raftexample.NewKVStore)
 		show(raftexample.ReadCommits)
@@ -49,7 +49,7 @@ func (p *pane) outlines(withIdle bool) (list []raftexample.Outline, focus int) {
 		show(p.chosen)
 	}
 	chosen := focus
-	for g := process.Main; g < process.Goroutines && withIdle; g++ {
+	for g := examplestate.Main; g < examplestate.Goroutines && withIdle; g++ {
 		show(p.Place(g).Line.Function)
 	}
 	return list, chosen
@@ -167,7 +167,7 @@ func (p *pane) drawOutlineTitle(row grid.Canvas, o raftexample.Outline) {
 
 // markLines sets the mark of each line. It returns the index of the most important one.
 func (p *pane) markLines(o raftexample.Outline, marks []string) (current int) {
-	mark := func(at process.Line, sign string) {
+	mark := func(at examplestate.Line, sign string) {
 		for i, line := range o.Lines {
 			isCase := at.Key == "" && !strings.HasPrefix(cmp.Or(line.Code, string(line.Says)), " ")
 			if at.Function == o.Function && (line.Key == at.Key || isCase) {
@@ -176,7 +176,7 @@ func (p *pane) markLines(o raftexample.Outline, marks []string) (current int) {
 		}
 	}
 	last := p.lastLineIn(o.Function)
-	for g := range process.Goroutines {
+	for g := range examplestate.Goroutines {
 		switch place := p.Place(g); {
 		case p.moving != nil:
 		case place.Next != "":
@@ -189,7 +189,7 @@ func (p *pane) markLines(o raftexample.Outline, marks []string) (current int) {
 	}
 	if o.Function == raftexample.EventLoop && p.Up && p.Ready != nil {
 		for _, s := range p.Ready.Plan[:len(p.Ready.Plan)-len(p.StagesLeft())] {
-			mark(process.StageLine(s), markDone)
+			mark(examplestate.StageLine(s), markDone)
 		}
 	}
 	for _, c := range p.begun {
@@ -200,16 +200,16 @@ func (p *pane) markLines(o raftexample.Outline, marks []string) (current int) {
 }
 
 // lastLineIn returns the last line of a function that has begun in the step, the zero Line for none.
-func (p *pane) lastLineIn(function string) process.Line {
+func (p *pane) lastLineIn(function string) examplestate.Line {
 	if s := p.RanStage(); function == raftexample.EventLoop && s != view.NoStage && !s.InStart() {
-		return process.StageLine(s)
+		return examplestate.StageLine(s)
 	}
 	for _, c := range slices.Backward(p.begun) {
 		if c.Line.Function == function {
 			return c.Line
 		}
 	}
-	return process.Line{}
+	return examplestate.Line{}
 }
 
 // lineStyle returns the style of a line. A stage that has nothing to do for the current Ready is faint.

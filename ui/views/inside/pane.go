@@ -7,29 +7,29 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/process"
-	"raftviz/ui/internal/raftexample"
+	"raftviz/ui/internal/code/examplestate"
+	"raftviz/ui/internal/code/raftexample"
 	"raftviz/ui/paint"
 )
 
 // pane draws one node. During a motion, the calls of the step run one after another.
 type pane struct {
-	*process.Process
+	*examplestate.Process
 	f *frame.Frame
 	// begun are the calls that have begun. In a still picture these are all calls.
-	begun []process.Call
+	begun []examplestate.Call
 	// moving is the call that runs now, and part the part of its way that its data has behind it, from 0 to 1. before is the
 	// node before the step. moving and before are nil in a still picture.
-	moving *process.Call
+	moving *examplestate.Call
 	part   float64
-	before *process.Process
+	before *examplestate.Process
 	// chosen is the name of the selected item, "" for none.
 	chosen string
 }
 
 // newPane returns nil if the inside of the node is not known.
 func newPane(f *frame.Frame, id view.NodeID) *pane {
-	now := process.At(f, f.At, id)
+	now := examplestate.At(f, f.At, id)
 	if now == nil {
 		return nil
 	}
@@ -45,22 +45,22 @@ func newPane(f *frame.Frame, id view.NodeID) *pane {
 }
 
 // Acts reports whether the view has something to show for the node on which a step happened.
-func Acts(s *view.Step) bool { return len(process.AppendCalls(nil, s, s.Node)) > 0 }
+func Acts(s *view.Step) bool { return len(examplestate.AppendCalls(nil, s, s.Node)) > 0 }
 
 // Motions returns the number of calls that the view shows one after another in a step. It is 0 if no data moves.
 func Motions(s *view.Step) int {
-	if calls := process.AppendCalls(nil, s, s.Node); movesData(calls) {
+	if calls := examplestate.AppendCalls(nil, s, s.Node); movesData(calls) {
 		return len(calls)
 	}
 	return 0
 }
 
-func movesData(calls []process.Call) bool {
-	return slices.ContainsFunc(calls, func(c process.Call) bool { return c.Way != "" })
+func movesData(calls []examplestate.Call) bool {
+	return slices.ContainsFunc(calls, func(c examplestate.Call) bool { return c.Way != "" })
 }
 
 // lastOn returns the last call that has begun on one of the ways, nil for none.
-func (p *pane) lastOn(ways ...string) *process.Call {
+func (p *pane) lastOn(ways ...string) *examplestate.Call {
 	for i := range slices.Backward(p.begun) {
 		if slices.Contains(ways, p.begun[i].Way) {
 			return &p.begun[i]
@@ -71,7 +71,7 @@ func (p *pane) lastOn(ways ...string) *process.Call {
 
 // stateAfter returns the node for a box that the data on some ways changes. Until that data has arrived, this is the node
 // before the step. A stop changes all boxes with its last call. In a start, nothing serves before startRaft has ended.
-func (p *pane) stateAfter(ways ...string) *process.Process {
+func (p *pane) stateAfter(ways ...string) *examplestate.Process {
 	if p.before == nil {
 		return p.Process
 	}
@@ -142,10 +142,10 @@ func (p *pane) offerItems() {
 			offer(name)
 		}
 	}
-	for g := range process.Goroutines {
+	for g := range examplestate.Goroutines {
 		offer(g.Name())
 	}
-	p.f.Ends[frame.InsidePane] = [2]frame.Item{p.item(selectable[0]), p.item(process.Peers.Name())}
+	p.f.Ends[frame.InsidePane] = [2]frame.Item{p.item(selectable[0]), p.item(examplestate.Peers.Name())}
 }
 
 // hit lets the mouse select a name in a canvas, and highlights the canvas if that name is selected.

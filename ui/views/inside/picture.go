@@ -7,8 +7,8 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/process"
-	"raftviz/ui/internal/raftexample"
+	"raftviz/ui/internal/code/examplestate"
+	"raftviz/ui/internal/code/raftexample"
 	"raftviz/ui/paint"
 )
 
@@ -32,7 +32,7 @@ type box struct {
 }
 
 var (
-	restAPI = box{"httpKVAPI", "REST API", []string{process.Request, process.Answer, "httpKVAPI"}}
+	restAPI = box{"httpKVAPI", "REST API", []string{examplestate.Request, examplestate.Answer, "httpKVAPI"}}
 	kvstore = box{"kvstore", "kvstore", []string{"kvstore.Propose", "kvStore", "commitC"}}
 	// resources are the boxes that raftNode calls. Each has one lane, whose name is its way.
 	resources = [...]struct {
@@ -149,7 +149,7 @@ func (d *picture) drawBare(b box, y, end int, value string) int {
 
 func valueStyle(value string) grid.Style {
 	switch {
-	case value == process.Unset:
+	case value == examplestate.Unset:
 		return paint.Faint
 	case strings.HasPrefix(value, "✗"):
 		return paint.Bad
@@ -165,11 +165,11 @@ func (d *picture) area(b band) grid.Canvas {
 func (d *picture) drawAPI() {
 	value := d.stateAfter("httpKVAPI").Value(restAPI.name)
 	if d.client < 0 {
-		if answer := d.lastOn(process.Answer); answer != nil && !d.WaitsForNil {
+		if answer := d.lastOn(examplestate.Answer); answer != nil && !d.WaitsForNil {
 			value = "▲ " + d.Cargo(answer)
 		}
 		d.drawBare(restAPI, d.api.y, d.lanesX-1, value)
-		d.drawCargo(d.area(d.api), process.Request, true)
+		d.drawCargo(d.area(d.api), examplestate.Request, true)
 		return
 	}
 	inner := d.drawBox(d.area(d.api), restAPI)
@@ -188,7 +188,7 @@ func (d *picture) drawAPI() {
 
 // drawClient draws the request of a client and its answer.
 func (d *picture) drawClient(row grid.Canvas) {
-	request, answer := d.lastOn(process.Request), d.lastOn(process.Answer)
+	request, answer := d.lastOn(examplestate.Request), d.lastOn(examplestate.Answer)
 	if request == nil && answer == nil {
 		row.Text(0, 0, d.style(), "▼ PUT GET POST DELETE")
 		return
@@ -204,8 +204,8 @@ func (d *picture) drawClient(row grid.Canvas) {
 	if request != nil && request != d.moving {
 		row.Within(row.Text(0, 0, paint.AccentStrong, "▼ "), 0, end-2, paint.AccentStrong, d.Cargo(request))
 	}
-	d.drawCargo(row, process.Request, false)
-	d.drawCargo(row, process.Answer, true)
+	d.drawCargo(row, examplestate.Request, false)
+	d.drawCargo(row, examplestate.Answer, true)
 }
 
 // drawStore draws the kvstore with its map and its lock.
@@ -238,7 +238,7 @@ func (d *picture) drawStore() {
 }
 
 // drawPairs draws the keys and values into several rows, or their number if they do not fit.
-func drawPairs(c grid.Canvas, state *process.Process) {
+func drawPairs(c grid.Canvas, state *examplestate.Process) {
 	lines := grid.Wrap(state.Store(c.W()*c.H()), c.W())
 	if len(lines) > c.H() {
 		lines = []string{state.Store(0)}

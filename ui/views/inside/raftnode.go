@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/process"
+	"raftviz/ui/internal/code/examplestate"
 	"raftviz/ui/paint"
 )
 
@@ -98,8 +98,8 @@ func (p *pane) drawField(c grid.Canvas, f field) {
 }
 
 // appendFields appends the rows of the box. withReady adds the fields of the Ready.
-func appendFields(rows []field, p *process.Process, withReady bool) []field {
-	term, commit := process.Unset, process.Unset
+func appendFields(rows []field, p *examplestate.Process, withReady bool) []field {
+	term, commit := examplestate.Unset, examplestate.Unset
 	if p.Up {
 		term, commit = strconv.FormatUint(p.Term, 10), strconv.FormatUint(p.Commit, 10)
 	}
@@ -130,8 +130,8 @@ func appendFields(rows []field, p *process.Process, withReady bool) []field {
 }
 
 // readyLabels has the indented names of the fields of a Ready.
-var readyLabels = func() (labels [len(process.ReadyFields)]string) {
-	for i, name := range process.ReadyFields {
+var readyLabels = func() (labels [len(examplestate.ReadyFields)]string) {
+	for i, name := range examplestate.ReadyFields {
 		labels[i] = " " + name
 	}
 	return labels

@@ -7,7 +7,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/nodecode"
+	"raftviz/ui/internal/code/nodecode"
 )
 
 // This file joins the lines of the code pane with their stages, so that the code is the only list of calls.

@@ -7,8 +7,8 @@ import (
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/differences"
-	"raftviz/ui/internal/nodecode"
+	"raftviz/ui/internal/code/differences"
+	"raftviz/ui/internal/code/nodecode"
 )
 
 // This file chooses the lines of the small node that the code pane shows. It adds no code of its own.

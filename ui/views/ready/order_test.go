@@ -12,7 +12,7 @@ import (
 	"raftviz/cluster/program"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/nodecode"
+	"raftviz/ui/internal/code/nodecode"
 )
 
 func fileOfProgram(t *testing.T, name string) string {

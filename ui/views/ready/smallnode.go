@@ -7,7 +7,7 @@ import (
 
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/nodecode"
+	"raftviz/ui/internal/code/nodecode"
 )
 
 // This file says which line of the small node a step has run, and gives each line its state.

@@ -11,7 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/nodecode"
+	"raftviz/ui/internal/code/nodecode"
 )
 
 // receiving ends when n2 has taken a Ready with a snapshot.

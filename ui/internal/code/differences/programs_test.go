@@ -12,7 +12,7 @@ import (
 	"raftviz/cluster/program"
 )
 
-const root = "../../../"
+const root = "../../../../"
 
 func read(file string) string { return string(must(os.ReadFile(file))) }
 

@@ -1,9 +1,9 @@
-// Package process describes a node at a step as a debugger would describe the program raftexample: the functions that run,
+// Package examplestate describes a node at a step as a debugger would describe the program raftexample: the functions that run,
 // the data that they move, the places of the goroutines, and the values of channels and fields.
 //
 // raftviz's nodes do not have these goroutines and channels. The package derives them from the recorded steps. Each text
 // has a check in ui/internal/truth.
-package process
+package examplestate
 
 import (
 	"slices"
@@ -11,7 +11,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/raftexample"
+	"raftviz/ui/internal/code/raftexample"
 )
 
 // Process is a node after a step.

@@ -1,4 +1,4 @@
-package process
+package examplestate
 
 import (
 	"slices"
@@ -11,7 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
-	"raftviz/ui/internal/raftexample"
+	"raftviz/ui/internal/code/raftexample"
 	"raftviz/walkthrough"
 )
 

@@ -20,7 +20,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/nodecode"
+	"raftviz/ui/internal/code/nodecode"
 )
 
 var searchRuns = flag.Int("runs", 0, "the number of runs in which explore searches each edit of the small node that has no harm in the lab")

@@ -1,10 +1,10 @@
-package process
+package examplestate
 
 import (
 	"raftviz/cluster/node"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/raftexample"
+	"raftviz/ui/internal/code/raftexample"
 )
 
 // This file finds the version of raftexample that a node runs, from the rules that it breaks.

@@ -1,11 +1,11 @@
-package process
+package examplestate
 
 import (
 	"slices"
 	"strings"
 	"testing"
 
-	"raftviz/ui/internal/raftexample"
+	"raftviz/ui/internal/code/raftexample"
 )
 
 func TestAJoinerHasTheVersionOfAllNodesAndItsPeers(t *testing.T) {

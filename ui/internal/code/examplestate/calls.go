@@ -1,11 +1,11 @@
-package process
+package examplestate
 
 import (
 	"slices"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	example "raftviz/ui/internal/raftexample"
+	example "raftviz/ui/internal/code/raftexample"
 )
 
 // calls has the calls that can belong to each kind of event, in their order.

@@ -1,11 +1,11 @@
-package process
+package examplestate
 
 import (
 	"strings"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	example "raftviz/ui/internal/raftexample"
+	example "raftviz/ui/internal/code/raftexample"
 )
 
 // Goroutine identifies a goroutine that raftexample starts itself. The goroutines of raft and rafthttp are not shown.

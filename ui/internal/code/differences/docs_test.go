@@ -14,7 +14,7 @@ import (
 var update = flag.Bool("update", false, "write the tables in the manual again")
 
 const (
-	renew     = "go test ./ui/internal/differences -run TestDocs -update"
+	renew     = "go test ./ui/internal/code/differences -run TestDocs -update"
 	tableMark = "<!-- This table is generated: " + renew + " -->\n\n"
 )
 
@@ -50,7 +50,7 @@ func TestDocsHaveTheTable(t *testing.T) {
 				want += fmt.Sprintf("\n| %s | %s | %s |", cmp.Or(page.names[r.name], r.name), page.in.Say(r.code), page.in.Say(r.lab))
 			}
 		}
-		file := "../../../docs/" + page.file
+		file := "../../../../docs/" + page.file
 		before, rest, found := strings.Cut(string(must(os.ReadFile(file))), tableMark)
 		switch got, after, _ := strings.Cut(rest, "\n\n"); {
 		case found && *update:

@@ -12,10 +12,10 @@ import (
 
 var update = flag.Bool("update", false, "write the reference in docs/raftexample.md and docs/raftexample.zh.md again")
 
-const renew = "go test ./ui/internal/raftexample -run TestDocs -update"
+const renew = "go test ./ui/internal/code/raftexample -run TestDocs -update"
 
 // referenceMark ends the part of a page that is written by hand.
-const referenceMark = "<!-- The rest of this page is generated from ui/internal/raftexample: " + renew + " -->\n"
+const referenceMark = "<!-- The rest of this page is generated from ui/internal/code/raftexample: " + renew + " -->\n"
 
 // page is a page with its words for the tables.
 type page struct {
@@ -26,8 +26,8 @@ type page struct {
 }
 
 var pages = []page{
-	{"../../../docs/raftexample.md", lang.English, nil},
-	{"../../../docs/raftexample.zh.md", lang.Chinese, map[string]string{
+	{"../../../../docs/raftexample.md", lang.English, nil},
+	{"../../../../docs/raftexample.zh.md", lang.Chinese, map[string]string{
 		"Channels": "channel", "Types and fields": "类型和字段", "Calls into etcd's packages": "对 etcd 各个包的调用",
 		"Types of entries and changes": "条目和成员变更的类型",
 
