@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	source "raftviz/ui/internal/texts"
+	source "raftviz/ui/internal/truth/texts"
 )
 
 var update = flag.Bool("update", false, "rewrite zh_CN.po: sort it, add missing texts, remove unused ones")

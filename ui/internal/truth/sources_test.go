@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftviz/ui/internal/texts"
+	"raftviz/ui/internal/truth/texts"
 )
 
 // This file makes sure that no text escapes the judge.

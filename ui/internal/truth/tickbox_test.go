@@ -10,7 +10,7 @@ import (
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/tickbox"
 	"raftviz/ui/internal/pane/ticksummary"
-	"raftviz/ui/internal/texts"
+	"raftviz/ui/internal/truth/texts"
 )
 
 // This file checks the title, the chart and the Readies in the box of a tick. ticks_test.go has the words in its rows.

@@ -9,7 +9,7 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/glossary"
-	"raftviz/ui/internal/texts"
+	"raftviz/ui/internal/truth/texts"
 	"raftviz/ui/lang"
 )
 
