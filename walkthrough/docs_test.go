@@ -43,8 +43,8 @@ func TestExampleInTheDocumentationIsCorrect(t *testing.T) {
 // TestDocumentationListsEveryLesson checks the names, titles and minutes in docs/teaching.md.
 func TestDocumentationListsEveryLesson(t *testing.T) {
 	text := page(t, "teaching.md")
-	for i, l := range Own("en").All() {
-		if row := fmt.Sprintf("\n| %d | `%s` | %s | %d | ", i, l.Name, l.Title, l.Minutes); !strings.Contains(text, row) {
+	for _, l := range Own("en").All() {
+		if row := fmt.Sprintf("\n| `%s` | %s | %d | ", l.Name, l.Title, l.Minutes); !strings.Contains(text, row) {
 			t.Errorf("docs/teaching.md has no row that begins with %q", row[1:])
 		}
 	}

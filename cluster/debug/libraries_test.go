@@ -99,10 +99,10 @@ func TestEachReplacedMethodHasARow(t *testing.T) {
 			t.Errorf("libraryCalls has no row for %s", name)
 		}
 	}
-	manual := read("../../docs/debug.md")
+	manual := read("../../docs/debug-reference.md")
 	for _, c := range libraryCalls {
 		if c.inDebug != "" && (c.manual == "" || !strings.Contains(manual, c.manual)) {
-			t.Errorf("docs/debug.md does not say that %s differs", c.name)
+			t.Errorf("docs/debug-reference.md does not say that %s differs", c.name)
 		}
 	}
 }

@@ -85,13 +85,14 @@ func TestLinksInTheDocumentationHaveATarget(t *testing.T) {
 
 func TestFilesNamedInContributingExist(t *testing.T) {
 	path := regexp.MustCompile("`((?:cluster|cmd|docs|kv|ui|walkthrough)/[\\w./-]+)`")
-	found := path.FindAllStringSubmatch(pages(t)["../../CONTRIBUTING.md"], -1)
+	all := pages(t)
+	found := path.FindAllStringSubmatch(all["../../CONTRIBUTING.md"]+all["../../docs/releasing.md"], -1)
 	if len(found) == 0 {
 		t.Error("the test finds no path in CONTRIBUTING.md")
 	}
 	for _, name := range found {
 		if _, err := os.Stat("../../" + name[1]); err != nil {
-			t.Errorf("CONTRIBUTING.md names a file that does not exist: %v", err)
+			t.Errorf("CONTRIBUTING.md or docs/releasing.md names a file that does not exist: %v", err)
 		}
 	}
 }

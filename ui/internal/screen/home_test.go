@@ -91,15 +91,18 @@ func TestAnElectionIsExplainedWhileItPlays(t *testing.T) {
 }
 
 func TestYourFirstReadyHasTheKeysOfTheMainJob(t *testing.T) {
-	page, err := os.ReadFile("../../../README.md")
-	if err != nil {
-		t.Fatal(err)
+	keysIn := func(file, heading string) []string {
+		page, err := os.ReadFile("../../../" + file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, section, _ := strings.Cut(string(page), "\n## "+heading+"\n")
+		section, _, _ = strings.Cut(section, "\n## ")
+		return typed(section)
 	}
-	_, section, _ := strings.Cut(string(page), "\n## Your first Ready\n")
-	section, _, _ = strings.Cut(section, "\n## ")
-	keys := typed(section)
-	if want := strings.Fields("↓ enter ) p enter x=1 ) CommittedEntries m → r ) Z m a ) Snapshot ( space P 1 2 H q ?"); !slices.Equal(keys, want) {
-		t.Fatalf("the README has the keys %q; TestANewcomerSeesEachReadyOfTheMainJobWithin55Keys begins with those of %q", keys, want)
+	keys := append(keysIn("README.md", "Your first Ready"), keysIn("docs/guide.md", "Members and snapshots")...)
+	if want := strings.Fields("↓ enter ) p enter x=1 ) CommittedEntries ? q m → r ) Z m a ) Snapshot ( space P H"); !slices.Equal(keys, want) {
+		t.Fatalf("the README and the guide have the keys %q; TestANewcomerSeesEachReadyOfTheMainJobWithin55Keys begins with those of %q", keys, want)
 	}
 }
 

@@ -36,7 +36,7 @@ func atHome(in lang.Language, speed float64) Options {
 	return Options{Lessons: TestLessons, Home: true, Appearance: Appearance{Language: in, Speed: speed}}
 }
 
-// The first steps of the README are this run. Its long form is slow enough for the motions between the Readies.
+// The first steps of the README and the guide are this run. Its long form is slow enough for the motions between the Readies.
 func TestANewcomerSeesEachReadyOfTheMainJobWithin55Keys(t *testing.T) {
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
 	for _, in := range labtest.Sample(lang.Languages(), 2) {
