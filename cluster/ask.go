@@ -135,7 +135,7 @@ func (l *Live) expireRequests() {
 
 // ErrPending is the error of a configuration change that is proposed while another one is pending.
 // raft then appends an empty entry instead of the change, and returns no error. raftexample does
-// not notice that (its bug 18).
+// not notice that: it answers 204, although the change never takes effect.
 var ErrPending = errors.New("another configuration change is pending; one at a time is allowed")
 
 // Spent is the error of a change that adds a removed member again. An ID must not be used twice.

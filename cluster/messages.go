@@ -301,8 +301,8 @@ func sayStatus(status raft.SnapshotStatus) *say.Text {
 }
 
 // reportSnapshot reports to the sender whether its snapshot has arrived. It does nothing if m is
-// not a MsgSnap. Without the report, the follower's progress would stay in StateSnapshot
-// (raftexample's bug 9).
+// not a MsgSnap. Without the report, the follower's progress would stay in StateSnapshot.
+// raftexample had this bug while its ReportSnapshot was empty.
 func (l *Lab) reportSnapshot(m *view.Message, status raft.SnapshotStatus) {
 	if from := l.memberUp(m.From); m.Type == raftpb.MsgSnap && from != nil {
 		l.passReport(from, Report{From: m.From, Peer: m.To, Snapshot: true, Status: status})

@@ -198,7 +198,7 @@ func TestMembersCanBeAddedAndRemoved(t *testing.T) {
 	s.check(follower, "GET", "/x", "", 503, follower.String()+" is down\n")
 }
 
-// raftexample answers 204 to both POSTs, and one member never joins (its bug 18).
+// raftexample answers 204 to both POSTs, and one member never joins.
 func TestASecondChangeIsAConflict(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -215,7 +215,7 @@ func TestASecondChangeIsAConflict(t *testing.T) {
 	}
 }
 
-// Status 204 does not mean a commit, as in raftexample (its bug 17). With wait=commit it does.
+// Status 204 does not mean a commit, as in raftexample. With wait=commit it does.
 func TestWaitForCommitFailsWithoutAQuorum(t *testing.T) {
 	t.Parallel()
 	s := serveWith(t, 10*time.Millisecond, cluster.MaxTicks)

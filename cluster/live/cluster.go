@@ -51,7 +51,7 @@ const (
 
 // lingerTicks is the number of ticks for which a removed node keeps running and stays connected,
 // so that it learns of its removal. A node of raftexample stops immediately. This can leave a
-// cluster of two without a leader (its bug 21).
+// cluster of two without a leader.
 const lingerTicks = 10
 
 // SegmentBytes is the size of a WAL segment in live clusters: see disk.SetSegmentBytes.

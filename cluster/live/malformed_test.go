@@ -163,7 +163,7 @@ func TestHugeTermDoesNotStopElections(t *testing.T) {
 }
 
 // raftexample's store loads the newest snapshot file, but raft starts from the newest one with a valid
-// record in the WAL (its bug 16). A node that violates the rule load-newest-snapshot has the same bug, and
+// record in the WAL. A node that violates the rule load-newest-snapshot has the same bug, and
 // the safety checks find it.
 func TestStoreAndRaftStartFromTheSameSnapshot(t *testing.T) {
 	t.Parallel()

@@ -191,7 +191,7 @@ func TestThreeProcessesFormACluster(t *testing.T) {
 }
 
 // A raftexample that restarts from a snapshot cannot connect to some voters, because only the
-// ConfChange has their URLs (its bug 19).
+// ConfChange has their URLs.
 func TestPeerURLsSurviveCompaction(t *testing.T) {
 	t.Parallel()
 	p := startProcesses(t, 3)

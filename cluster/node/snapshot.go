@@ -14,8 +14,8 @@ import (
 // currentSnapshot returns a snapshot of the applied state, for a MsgSnap.
 //
 // raft puts the last saved snapshot into the message. A node that joined later is
-// not in the configuration of that snapshot, and would ignore it (raftexample's
-// bug 11). raftexample replaces only the configuration in the message. The receiver
+// not in the configuration of that snapshot, and would ignore it. To avoid that,
+// raftexample replaces only the configuration in the message. The receiver
 // then applies the configuration changes after the snapshot a second time. So this
 // node sends its current state, like etcd's server.
 func (n *Node) currentSnapshot() (raftpb.Snapshot, error) {
@@ -176,7 +176,7 @@ func (n *Node) Compact(index uint64) (err error) {
 }
 
 // compact removes the log up to index. If the log begins after index, it does
-// nothing. raftexample panicked in this case (its bug 13).
+// nothing. raftexample panicked in this case.
 func (n *Node) compact(index uint64) error {
 	if index <= n.seen.log.Compacted {
 		return nil
