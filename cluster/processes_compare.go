@@ -181,9 +181,7 @@ func (l *processes) isOnlyGuessed(key string, past *agreement.Past) bool {
 // leaderOfAll returns the leader if the members have caught up with it, and the network has no fault. Otherwise it returns 0.
 func (l *processes) leaderOfAll(nodes []view.NodeID) view.NodeID {
 	v := l.View()
-	links := v.Links
-	isWhole := links == nil || len(links.Cut)+len(links.Groups)+len(links.Rules) == 0
-	if !isWhole || l.settings.Delay > 0 || v.Leader() == 0 {
+	if v.Links.IsDisturbed() || l.settings.Delay > 0 || v.Leader() == 0 {
 		return 0
 	}
 	hasCaughtUp := func(id view.NodeID) bool { return !slices.Contains(v.Lagging(), id) }

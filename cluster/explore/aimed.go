@@ -17,12 +17,11 @@ import (
 type aimedRun struct {
 	// schedule has the random numbers, and makes the lines that plain runs have too.
 	*schedule
+	engine.Run[Finding]
 	judge *violationJudge
 	aim   *aim
 	// possible has the aims that the faults of the Options allow.
 	possible []*aim
-	found    *Finding
-	err      error
 }
 
 // The number of episodes in a run. Shorter runs would spend most of their time in the start of the cluster.
@@ -31,6 +30,7 @@ const minEpisodes, maxEpisodes = 2, 7
 // newAimedRun returns a run with an aim. If that is nil, the seed chooses one.
 func newAimedRun(o Options, g goal, seed uint64, at *aim) *aimedRun {
 	r := &aimedRun{schedule: &schedule{Options: o, chance: random.NewStream(seed)}, judge: g.inMemory(), aim: at}
+	r.Run = engine.NewRun[Finding](r.judge.Embedded(), o.Steps)
 	for _, a := range aims {
 		if a.isPossible(o.Faults) {
 			r.possible = append(r.possible, a)
@@ -74,7 +74,7 @@ func (r *aimedRun) setUp(seed uint64) {
 // play makes the run, and returns its finding.
 func (r *aimedRun) play() (*Finding, error) {
 	r.settle()
-	for left := r.chance.Between(minEpisodes, maxEpisodes); left > 0 && r.goesOn(); left-- {
+	for left := r.chance.Between(minEpisodes, maxEpisodes); left > 0 && r.GoesOn(); left-- {
 		r.elect()
 		if r.chance.OneIn(3) {
 			r.anyAim().episode(r)
@@ -82,25 +82,20 @@ func (r *aimedRun) play() (*Finding, error) {
 			r.aim.episode(r)
 		}
 	}
-	if r.goesOn() {
+	if r.GoesOn() {
 		r.readEverywhere()
 	}
-	if r.found == nil && r.err == nil {
-		r.found, r.err = r.judge.finish()
+	if r.Finding == nil && r.Err == nil {
+		r.Finding, r.Err = r.judge.finish()
 	}
-	return r.found, errors.Join(r.err, r.judge.Close())
-}
-
-// goesOn reports whether the run has no result yet, and can make more steps.
-func (r *aimedRun) goesOn() bool {
-	return r.found == nil && r.err == nil && r.judge.Steps() < r.Steps
+	return r.Finding, errors.Join(r.Err, r.judge.Close())
 }
 
 // flush runs the lines that the schedule has. After the end of the run it only removes them.
 func (r *aimedRun) flush() {
 	for _, line := range r.lines {
-		if r.goesOn() {
-			r.found, r.err = r.judge.do(line)
+		if r.GoesOn() {
+			r.Finding, r.Err = r.judge.do(line)
 		}
 	}
 	r.lines, r.lab = r.lines[:0], r.judge.Lab
@@ -158,7 +153,7 @@ const maxWalk = 150
 // message. If that returns true, walk returns the message. It returns nil if nothing is left.
 func (r *aimedRun) walk(stop func(*view.Message) bool) *view.Message {
 	r.flush()
-	for i := 0; i < maxWalk && r.goesOn(); i++ {
+	for i := 0; i < maxWalk && r.GoesOn(); i++ {
 		v := r.lab.View()
 		if ready := slices.IndexFunc(v.Nodes, engine.HasReady); ready >= 0 {
 			r.do("ready %d", v.Nodes[ready].ID)

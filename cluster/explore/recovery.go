@@ -71,7 +71,7 @@ func (r *recovery) do(line string) bool {
 
 // mendLinks repairs the network. It also ends the delay of the cluster's settings, which can be too long for an election.
 func (r *recovery) mendLinks() {
-	if engine.IsDisturbed(r.Lab.View().Links) {
+	if r.Lab.View().Links.IsDisturbed() {
 		r.do("heal")
 	}
 	if r.Lab.Settings().Delay > 0 {

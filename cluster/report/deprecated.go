@@ -30,9 +30,6 @@ type (
 // Deprecated: Use [ExitStatus].
 const ExitHeld = exitHeld
 
-// Deprecated: Use [ExitStatus].
-const ExitWrong = exitWrong
-
 // Deprecated: Use [view.EventKind.String].
 func EventName(k view.EventKind) string { return k.String() }
 

@@ -143,9 +143,10 @@ func violatedAtStart(s *script.Script, lab *cluster.Lab) error {
 
 // The exit statuses of a run: see ExitStatus.
 const (
-	exitHeld        = 0
-	ExitUnmet       = 1
-	exitWrong       = 2
+	exitHeld  = 0
+	ExitUnmet = 1
+	// ExitWrong is the status for a wrong input, an input beyond a limit, and an error of the machine.
+	ExitWrong       = 2
 	ExitInterrupted = 130
 )
 
@@ -160,5 +161,5 @@ func ExitStatus(err error) int {
 	case errors.Is(err, context.Canceled):
 		return ExitInterrupted
 	}
-	return exitWrong
+	return ExitWrong
 }

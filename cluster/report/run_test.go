@@ -38,8 +38,8 @@ func TestRunEndsAtTheFirstFailure(t *testing.T) {
 		{"empty", "# nothing\n", "", exitHeld},
 		{"expect", "settle\n\nexpect leader == 1\nnote unseen", "a.raft:3: expect: does not hold: leader == 1\n  leader = 0", ExitUnmet},
 		{"until", "until leader == 1 && leader == 2 within 3", "a.raft:1: until: did not hold within 3 ticks: leader == 1 && leader == 2\n  leader = 0", ExitUnmet},
-		{"node", "tick 5", "a.raft:1: tick: unknown node 5; nodes are 1, 2, 3", exitWrong},
-		{"message", "deliver #41", `a.raft:1: deliver: no message in flight matches "#41"; in flight: none`, exitWrong},
+		{"node", "tick 5", "a.raft:1: tick: unknown node 5; nodes are 1, 2, 3", ExitWrong},
+		{"message", "deliver #41", `a.raft:1: deliver: no message in flight matches "#41"; in flight: none`, ExitWrong},
 	} {
 		for name, f := range formats {
 			t.Run(tt.name+"/"+name, func(t *testing.T) {

@@ -55,6 +55,9 @@ func (l *Links) Rule(link Link) *LinkRule {
 	return nil
 }
 
+// IsDisturbed reports whether a link is cut, slow or lossy. l can be nil.
+func (l *Links) IsDisturbed() bool { return l != nil && len(l.Cut)+len(l.Groups)+len(l.Rules) > 0 }
+
 // Severed reports whether this link was cut. It ignores partitions.
 func (l *Links) Severed(from, to NodeID) bool { return slices.Contains(l.Cut, Link{from, to}) }
 

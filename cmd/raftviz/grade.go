@@ -19,6 +19,7 @@ import (
 
 	"raftviz/cluster/explore"
 	"raftviz/cluster/grade"
+	"raftviz/cluster/report"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cmd/raftviz/internal/gradebook"
@@ -264,7 +265,7 @@ func (g *grading) asChild(e exam, file string) error {
 	}
 	marks, err := e.run(file, g.in, g.steps)
 	if err != nil {
-		return &ui.ExitError{Code: exitWrong, Err: err}
+		return &ui.ExitError{Code: report.ExitWrong, Err: err}
 	}
 	for i := range marks {
 		marks[i].Error = say.UTF8(marks[i].Error)

@@ -15,16 +15,14 @@ import (
 	"runtime/metrics"
 	"strings"
 	"time"
+
+	"raftviz/cluster/report"
 )
 
 // This file limits the memory of commands without a screen, and runs the work of students in child processes.
 
-const (
-	// maxMemory is the memory of a command that runs scripts, unless the user has set GOMEMLIMIT.
-	maxMemory = 800 << 20
-	// exitWrong is the status for a wrong input, an input beyond a limit, and an error of the machine.
-	exitWrong = 2
-)
+// maxMemory is the memory of a command that runs scripts, unless the user has set GOMEMLIMIT.
+const maxMemory = 800 << 20
 
 // outOfMemory is in the last words of a process that limitMemory or Go's runtime ends.
 const outOfMemory = "out of memory"
@@ -45,7 +43,7 @@ func limitMemory() {
 		heap := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 		for range time.Tick(10 * time.Millisecond) {
 			if metrics.Read(heap); heap[0].Value.Uint64() > uint64(limit-limit/8) {
-				exitWith(exitWrong, fmt.Sprintf("%s: this run needs more than %d MiB; GOMEMLIMIT sets another limit", outOfMemory, limit>>20))
+				exitWith(report.ExitWrong, fmt.Sprintf("%s: this run needs more than %d MiB; GOMEMLIMIT sets another limit", outOfMemory, limit>>20))
 			}
 		}
 	}()
@@ -109,7 +107,7 @@ func beChild() {
 	debug.SetMaxStack(maxMemory / 8)
 	go func() {
 		_, _ = io.Copy(io.Discard, os.Stdin)
-		exit(exitWrong)
+		exit(report.ExitWrong)
 	}()
 }
 

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"raftviz/cluster/api"
+	"raftviz/cluster/report"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
@@ -171,7 +172,7 @@ func TestWrongHTTPAddressesAreRefused(t *testing.T) {
 		taken.Addr().String(): "http: n1 cannot listen at " + taken.Addr().String() + ": address already in use; stop the program that uses this port, or give another one",
 	} {
 		_, err := Options{Role: localUser{}, HTTP: address, UsualHTTP: "127.0.0.1:12380"}.model()
-		if err == nil || err.Error() != want || exitStatus(err) != exitUsage {
+		if err == nil || err.Error() != want || exitStatus(err) != report.ExitWrong {
 			t.Errorf("for the address %s the error is %v, want %s", address, err, want)
 		}
 	}

@@ -118,7 +118,8 @@ func (n *narrator) Share(m *Model) (SharedLink, error) {
 	return SharedLink{Link: whole, After: m.T("This link shows the present step instead:") + "\n" + m.addressOf(s.Link)}, nil
 }
 
-func commandsOf(lines []script.Line) []string {
+// FormatLines returns the command of each line as text.
+func FormatLines(lines []script.Line) []string {
 	return say.Each(lines, func(l script.Line) string { return l.Command.String() })
 }
 

@@ -140,7 +140,7 @@ func (h Headless) runLines(s *script.Script, options func(remaining []string) []
 	if err := h.engine.Pin(stored); err != nil {
 		return err
 	}
-	lines := commandsOf(s.Lines)
+	lines := FormatLines(s.Lines)
 	for i, l := range s.Lines {
 		h.overlay = nil
 		out := h.engine.RunLine(l, options(lines[i:])...)

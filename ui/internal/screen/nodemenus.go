@@ -66,7 +66,7 @@ func faultsOf(m *Model, id view.NodeID) []Item {
 	}
 	realTime := Unless(!m.mode.Traits().realTime, m.T("this works only in the lab"))
 	uncut := Unless(len(cut) > 0, m.T("no link is cut"))
-	whole := Unless(l != nil && len(l.Cut)+len(l.Groups)+len(l.Rules) > 0, m.T("no link has a fault"))
+	whole := Unless(l.IsDisturbed(), m.T("no link has a fault"))
 	return []Item{
 		{Key: "i", Does: m.F("isolate %v from all others", id), Line: "isolate " + word, onNode: true},
 		{Key: "p", Does: m.T("partition the network"), Line: "partition ", Complete: true, groupLine: partitionLine},

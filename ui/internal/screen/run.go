@@ -14,13 +14,13 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/term"
 
+	"raftviz/cluster/report"
 	"raftviz/cluster/say"
 	"raftviz/ui/internal/teach/speakernotes"
 )
 
 // Exit codes.
 const (
-	exitUsage  = 2
 	exitCrash  = 70
 	exitSignal = 128 // plus the number of the signal
 )
@@ -32,7 +32,7 @@ type ExitError struct {
 	Err error
 }
 
-func usageError(err error) error { return &ExitError{Code: exitUsage, Err: err} }
+func usageError(err error) error { return &ExitError{Code: report.ExitWrong, Err: err} }
 
 func (e *ExitError) Error() string { return e.In(say.Printer{}) }
 

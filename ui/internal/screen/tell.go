@@ -16,6 +16,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/faultrow"
 	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/screen/player"
@@ -295,11 +296,7 @@ func hasStepped(m *Model) bool {
 // hasFault reports whether a node waits for its restart, or a link for its repair.
 func (m *Model) hasFault() bool {
 	down, _ := m.nodeToRestart()
-	return down != 0 || hasCutLinks(m.view())
-}
-
-func hasCutLinks(v *view.View) bool {
-	return v.Links != nil && len(v.Links.Cut)+len(v.Links.Groups) > 0
+	return down != 0 || faultrow.HasCut(m.view())
 }
 
 // whatNext proposes what the user can do when nothing new happens by itself. routine is set if the user has read the
@@ -308,7 +305,7 @@ func (n *narrator) whatNext(m *Model, routine bool) string {
 	v := m.view()
 	down, isClear := m.nodeToRestart()
 	switch {
-	case hasCutLinks(v):
+	case faultrow.HasCut(v):
 		return m.F("Press %s and then h to heal every link, and %s to play on.", m.KeyOf(keyaction.Faults), m.KeyOf(keyaction.Play))
 	case !isClear && m.mustSelect(down):
 		return m.F("Select %v with %s. Then press %s to restart it, and %s to play on.", down, m.KeyOf(keyaction.NextNode), m.KeyOf(keyaction.Restart), m.KeyOf(keyaction.Play))

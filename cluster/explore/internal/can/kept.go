@@ -17,7 +17,7 @@ type userFaults struct {
 
 func faultsOf(v *view.View) userFaults {
 	f := userFaults{nodes: v.Where(func(n *view.Node) bool { return isOut(n) && !n.Removed && !n.Starting() })}
-	if engine.IsDisturbed(v.Links) {
+	if v.Links.IsDisturbed() {
 		f.links = v.Links
 	}
 	return f

@@ -26,7 +26,7 @@ func (t *try) heal() {
 		}
 		return
 	}
-	if engine.IsDisturbed(links) {
+	if links.IsDisturbed() {
 		t.command("heal")
 	}
 	if t.Lab.Settings().Delay > 0 {

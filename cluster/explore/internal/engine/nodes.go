@@ -68,6 +68,3 @@ func QuorumLost(v *view.View) bool {
 // RecoveryTimeouts is the number of election timeouts in which a cluster must recover. Correct clusters have needed up
 // to 14, because votes were split, or because removed nodes went on to campaign.
 const RecoveryTimeouts = 30
-
-// IsDisturbed reports whether a link is cut, slow or lossy. l can be nil.
-func IsDisturbed(l *view.Links) bool { return l != nil && len(l.Cut)+len(l.Groups)+len(l.Rules) > 0 }

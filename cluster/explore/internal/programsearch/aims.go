@@ -95,7 +95,7 @@ func (r *programRun) crashInReady() {
 
 // healAndElect repairs the links, and lets a node campaign.
 func (r *programRun) healAndElect(id view.NodeID) {
-	if engine.IsDisturbed(r.lab.View().Links) {
+	if r.lab.View().Links.IsDisturbed() {
 		r.do("heal")
 	}
 	if r.Faults.Any(engine.Elections) && id != 0 {
@@ -223,7 +223,7 @@ func (r *programRun) awayFrom(id view.NodeID, do func()) {
 // last snapshots.
 func (r *programRun) compactBeyond(index uint64) {
 	const maxFills = 3
-	for fills := 0; fills < maxFills && r.goesOn() && r.leader() != 0 && r.lab.Node(r.leader()).Log.Compacted <= index; fills++ {
+	for fills := 0; fills < maxFills && r.GoesOn() && r.leader() != 0 && r.lab.Node(r.leader()).Log.Compacted <= index; fills++ {
 		r.fill()
 		r.do("settle")
 	}
@@ -319,7 +319,7 @@ func (r *programRun) loseOnOneLink() {
 	if c.OneIn(4) { // its requests time out, and their entries are applied later
 		r.do("tick %d %d", follower, requestTimeoutTicks)
 	}
-	if engine.IsDisturbed(r.lab.View().Links) {
+	if r.lab.View().Links.IsDisturbed() {
 		r.do("heal")
 	}
 	r.read(follower)

@@ -150,7 +150,7 @@ func (r *programRun) ask(request, condition string) outcome {
 	r.recover()
 	began := r.lab.View().Tick
 	r.do("%s", request)
-	if !r.goesOn() {
+	if !r.GoesOn() {
 		return untried
 	}
 	r.do("until %s within %d", condition, answerTicks)

@@ -162,7 +162,7 @@ func (s *search) gravest(f *finding, focus *aim) *finding {
 			break
 		}
 		work += r.judge.Steps() + int(r.lab.View().Committed.Index)/entriesPerStep
-		if other := r.found; other != nil && other.bugKey() == f.bugKey() && other.gravity() > f.gravity() {
+		if other := r.Finding; other != nil && other.bugKey() == f.bugKey() && other.gravity() > f.gravity() {
 			f, other.Seed = other, seed
 		}
 	}

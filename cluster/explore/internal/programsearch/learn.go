@@ -21,11 +21,11 @@ func (r *programRun) learnKeys() {
 	r.ask("get x", mayBeAnswered)
 	before := r.answer()
 	reason := r.whyNoKeys()
-	if p.hasKeys = reason == nil; !r.goesOn() {
+	if p.hasKeys = reason == nil; !r.GoesOn() {
 		return
 	}
 	if !p.hasKeys {
-		r.err = p.doWithoutKeys(reason)
+		r.Err = p.doWithoutKeys(reason)
 		return
 	}
 	r.ask(r.putLine("x", ""), isAnswered)
@@ -44,9 +44,9 @@ func (r *programRun) learnKeys() {
 // whyNoKeys sends the first put. It returns why the program is no store of keys, nil if it is one or if the run has ended.
 func (r *programRun) whyNoKeys() *say.Text {
 	p, begin := r.profile, r.lab.View().Committed.Index
-	if r.askTwice(r.putLine("x", ""), isAnswered) == refused && r.goesOn() {
+	if r.askTwice(r.putLine("x", ""), isAnswered) == refused && r.GoesOn() {
 		if p.declaresPut() {
-			r.err = say.Errorf("the program answers a put with %d; if its request is not %s, give it with --put", r.answer().Status, p.putForm().String())
+			r.Err = say.Errorf("the program answers a put with %d; if its request is not %s, give it with --put", r.answer().Status, p.putForm().String())
 		}
 		return say.New("%s gets %d", p.putForm().String(), r.answer().Status)
 	}
@@ -59,8 +59,8 @@ func (r *programRun) whyNoKeys() *say.Text {
 	if status == 0 || hasLostPut {
 		return nil
 	}
-	if r.found != nil && r.found.kind == wrongStore {
-		r.found = nil
+	if r.Finding != nil && r.Finding.kind == wrongStore {
+		r.Finding = nil
 	}
 	return say.New("%s gets %d after a put", p.forms.Get.String(), status)
 }
@@ -76,11 +76,11 @@ func statusWithoutValue(c *view.Comparison) int {
 // learnRead tries the linearizable read. If the leader refuses it, the guess or the declaration is wrong.
 func (r *programRun) learnRead() {
 	forms := &r.profile.forms
-	if !forms.Read.Exists() || r.askTwice("read x", isAnswered) != refused || !r.goesOn() {
+	if !forms.Read.Exists() || r.askTwice("read x", isAnswered) != refused || !r.GoesOn() {
 		return
 	}
 	if forms.ReadGuess == nil {
-		r.err = say.Errorf("the program answers a read with %d; if its request is not %s, give it with --read", r.answer().Status, forms.Read.String())
+		r.Err = say.Errorf("the program answers a read with %d; if its request is not %s, give it with --read", r.answer().Status, forms.Read.String())
 	}
 	r.profile.remark(say.New("%s gets %d; does the program have this request?", forms.Read.String(), r.answer().Status))
 	forms.Read = debuggee.Form{}
@@ -115,7 +115,7 @@ func (r *programRun) learnThreshold() {
 		if r.has(begin, view.TriggeredSnapshot) || r.has(begin, view.SavedSnapshot) {
 			r.profile.fill = size + 1
 		}
-		r.profile.failsAtFill = r.found != nil
+		r.profile.failsAtFill = r.Finding != nil
 	}
 }
 
@@ -127,12 +127,12 @@ func (r *programRun) learnMembers() {
 	r.do("settle")
 	added := r.lab.Node(leader).Log.Entry(begin + 1)
 	r.profile.changesMembers = added != nil && added.Type != raftpb.EntryNormal
-	if exit := r.found.exit(); exit.IsUsage {
+	if exit := r.Finding.exit(); exit.IsUsage {
 		r.profile.changesMembers = false
 		r.profile.remark(say.New("a new member does not start: %s", exit.Say()))
 	}
-	if !r.profile.changesMembers && r.found != nil && r.found.Node > view.NodeID(r.Nodes) {
-		r.found = nil
+	if !r.profile.changesMembers && r.Finding != nil && r.Finding.Node > view.NodeID(r.Nodes) {
+		r.Finding = nil
 	}
 }
 

@@ -30,8 +30,8 @@ func (r *programRun) learnOwnRequests() {
 		}
 	}
 	r.recover()
-	if commits := r.lab.View().Committed.Index > begin; !commits && !p.hasKeys && r.goesOn() {
-		r.err = say.Errorf("no request commits an entry; give a write that succeeds in a new cluster with --request (%s)", say.Join(p.remarks, "; "))
+	if commits := r.lab.View().Committed.Index > begin; !commits && !p.hasKeys && r.GoesOn() {
+		r.Err = say.Errorf("no request commits an entry; give a write that succeeds in a new cluster with --request (%s)", say.Join(p.remarks, "; "))
 	}
 }
 
@@ -69,7 +69,7 @@ var unknownRequest = []int{400, 404, 405, 501}
 
 func (r *programRun) remarkOn(request ownRequest, result outcome) {
 	switch status := r.answer().Status; {
-	case !r.goesOn():
+	case !r.GoesOn():
 	case result == unanswered:
 		r.profile.remark(say.New("%s gets no answer from the leader; that is right only if it waits for something", request.String()))
 	case result == refused && slices.Contains(unknownRequest, status):

@@ -115,8 +115,8 @@ func (s *search) learn(part func(*programRun)) *finding {
 		if r.recover(); r.isReady() {
 			part(r)
 			s.tally.addRepeats(r)
-		} else if r.goesOn() {
-			r.err = say.Errorf("the nodes do not come to rest, even without faults; raftviz debug shows what they do")
+		} else if r.GoesOn() {
+			r.Err = say.Errorf("the nodes do not come to rest, even without faults; raftviz debug shows what they do")
 		}
 	}
 	f, err := r.end()

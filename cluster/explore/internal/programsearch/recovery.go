@@ -117,7 +117,7 @@ func formerMembers(v *view.View) []view.NodeID {
 
 // hasNoFault reports whether Raft promises that the cluster recovers from a view of a lab.
 func hasNoFault(l *cluster.Lab, v *view.View) bool {
-	return !engine.IsDisturbed(v.Links) && len(downMembers(l, v)) == 0 && len(formerMembers(v)) == 0 && !engine.QuorumLost(v)
+	return !v.Links.IsDisturbed() && len(downMembers(l, v)) == 0 && len(formerMembers(v)) == 0 && !engine.QuorumLost(v)
 }
 
 // isHealthy reports whether a request must succeed now.

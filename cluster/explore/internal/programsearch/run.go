@@ -19,12 +19,11 @@ import (
 // Its lines name what they wait for, and count no steps. So they keep their meaning if others are removed, and after a fix.
 type programRun struct {
 	Options
+	engine.Run[finding]
 	chance *random.Stream
 	judge  *harmJudge
 	// lab is that of the judge, nil if the cluster has not started.
-	lab   *cluster.Lab
-	found *finding
-	err   error
+	lab *cluster.Lab
 	// puts is the number of puts so far. Each put has its number as its value.
 	puts int
 
@@ -46,6 +45,7 @@ type programRun struct {
 // newRun starts the cluster of a run.
 func newRun(o Options, c criteria, p *profile, seed uint64) *programRun {
 	r := &programRun{Options: o, chance: random.NewStream(seed), judge: c.newJudge(), profile: p}
+	r.Run = engine.NewRun[finding](r.judge.Embedded(), o.Steps)
 	r.keys, r.seed = usualKeys, seed
 	r.calls = map[ownRequest][]*debuggee.Call{}
 	r.chooseRequests()
@@ -59,15 +59,10 @@ var usualKeys = []string{"x", "y"}
 // maxRunSteps limits the checks of a run, because all its steps are kept in memory.
 const maxRunSteps = 1_000_000
 
-// goesOn reports whether the run has no result yet, and can make more steps.
-func (r *programRun) goesOn() bool {
-	return r.found == nil && r.err == nil && r.judge.Steps() < r.Steps
-}
-
 // do runs a line, unless the run has ended.
 func (r *programRun) do(format string, args ...any) {
-	if r.goesOn() {
-		r.found, r.err = r.judge.DoLine(engine.Parsef(format, args...))
+	if r.GoesOn() {
+		r.Finding, r.Err = r.judge.DoLine(engine.Parsef(format, args...))
 		r.lab = r.judge.Lab
 	}
 }
@@ -107,7 +102,7 @@ func (r *programRun) play(focus *aim) {
 }
 
 // isReady reports whether an episode can begin.
-func (r *programRun) isReady() bool { return r.goesOn() && isHealthy(r.lab) }
+func (r *programRun) isReady() bool { return r.GoesOn() && isHealthy(r.lab) }
 
 func (r *programRun) playEpisode(a *aim) {
 	hadBreach := r.judge.FirstBreach() != nil
@@ -120,17 +115,17 @@ func (r *programRun) playEpisode(a *aim) {
 
 // withoutLimit calls do also if the run has made all its steps.
 func (r *programRun) withoutLimit(do func()) {
-	defer func(steps int) { r.Steps = steps }(r.Steps)
-	r.Steps = maxRunSteps
+	defer func(steps int) { r.MaxSteps = steps }(r.MaxSteps)
+	r.MaxSteps = maxRunSteps
 	do()
 }
 
 // end closes the cluster. It returns the finding of the run, which can be a breach without harm.
 func (r *programRun) end() (*finding, error) {
-	if r.found == nil && r.err == nil {
-		r.found = r.judge.breached()
+	if r.Finding == nil && r.Err == nil {
+		r.Finding = r.judge.breached()
 	}
-	return r.found, errors.Join(r.err, r.judge.Close())
+	return r.Finding, errors.Join(r.Err, r.judge.Close())
 }
 
 func (r *programRun) answer() view.Answer { return r.lab.View().Timing.Answer }
@@ -139,9 +134,9 @@ func (r *programRun) answer() view.Answer { return r.lab.View().Timing.Answer }
 // then another node must start or stop.
 func (r *programRun) recover() {
 	const maxRounds = 3
-	for round := 0; round < maxRounds && r.goesOn() && !isHealthy(r.lab); round++ {
+	for round := 0; round < maxRounds && r.GoesOn() && !isHealthy(r.lab); round++ {
 		v := r.lab.View()
-		if engine.IsDisturbed(v.Links) {
+		if v.Links.IsDisturbed() {
 			r.do("heal")
 		}
 		for _, id := range downMembers(r.lab, v) {
@@ -229,7 +224,7 @@ func (r *programRun) reach(id view.NodeID, condition string) bool {
 		return false
 	}
 	r.do("until %s within 1", fmt.Sprintf(condition, id))
-	return r.goesOn() && r.lab.Node(id).Ready != nil
+	return r.GoesOn() && r.lab.Node(id).Ready != nil
 }
 
 // maxStatements is above the number of statements in the usual loops.
@@ -242,7 +237,7 @@ func (r *programRun) interruptAt(id view.NodeID, condition string) {
 		return
 	}
 	followsPromise, count := r.chance.OneIn(2), r.chance.Between(0, maxStatements)
-	for ran := 0; r.goesOn() && r.lab.Node(id).Ready != nil && (followsPromise || ran < count); ran++ {
+	for ran := 0; r.GoesOn() && r.lab.Node(id).Ready != nil && (followsPromise || ran < count); ran++ {
 		before := r.judge.Steps()
 		r.do("stage %d", id)
 		hasPromised := r.has(before, view.Sent) || r.has(before, view.Acknowledged) || r.has(before, view.SavedSnapshot) && r.chance.OneIn(3)

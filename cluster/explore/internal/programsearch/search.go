@@ -119,9 +119,9 @@ func (s *search) work() {
 			s.tally.add(r)
 			return s.Worked(s.result)
 		})
-		if r.found != nil {
-			s.pursue(r.found, func(f *finding) *finding { return s.gravest(f, r.breachedIn) })
-			s.pursueHiddenBreach(r.found)
+		if r.Finding != nil {
+			s.pursue(r.Finding, func(f *finding) *finding { return s.gravest(f, r.breachedIn) })
+			s.pursueHiddenBreach(r.Finding)
 		}
 	}
 }

@@ -144,7 +144,7 @@ func (r *reader) openCommands(m *screen.Model) {
 	s := r.walk.Current()
 	lines := s.Acts()
 	if r.walk.ShowsResult() {
-		lines = linesOf(s.Lines)
+		lines = screen.FormatLines(s.Lines)
 	}
 	if s.Task != nil && !r.walk.Ran {
 		lines = slices.Concat(lesson.Goal(m.Language, s.Task, r.walk.Attempt.Held), []string{""}, taskLines(r.walk))

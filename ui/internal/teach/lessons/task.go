@@ -6,8 +6,6 @@ import (
 	"strings"
 
 	"raftviz/cluster/command"
-	"raftviz/cluster/say"
-	"raftviz/cluster/script"
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen"
@@ -235,15 +233,11 @@ func (l *lessonMode) Beginning(m *screen.Model) int {
 // taskLines returns the setup of the open task, its limits and checks, and the hints so far.
 func taskLines(w *lessonstate.Walk) []string {
 	setup, _ := w.Current().Begins()
-	lines := append(linesOf(setup), w.Task().Goal()...)
+	lines := append(screen.FormatLines(setup), w.Task().Goal()...)
 	for i, hint := range w.Task().Hints {
 		if i < w.Attempt.Hints {
 			lines = append(lines, fmt.Sprint("# ", walkthrough.Block{Spans: hint}))
 		}
 	}
 	return lines
-}
-
-func linesOf(lines []script.Line) []string {
-	return say.Each(lines, func(l script.Line) string { return l.Command.String() })
 }
