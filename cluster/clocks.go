@@ -49,7 +49,7 @@ func (l *Lab) checkSpeed(command string, value, highest int) error {
 	case l.Live() != nil || l.processes != nil:
 		return say.Errorf(`%s: this needs raftviz's own nodes in virtual time; "stall" also works here`, command)
 	case value < 0 || value > highest:
-		return say.Errorf("%s: %d is out of range; allowed is 0..%d", command, value, highest)
+		return say.Errorf("%s: %d is out of range; 0-%d is allowed", command, value, highest)
 	}
 	return nil
 }

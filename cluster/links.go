@@ -16,10 +16,10 @@ func (l *Lab) SetLink(rule view.LinkRule) error {
 		}
 	}
 	if rule.MinDelay < 0 || rule.MaxDelay < rule.MinDelay || rule.MaxDelay > MaxTicks {
-		return say.Errorf("link: delay=%d..%d is out of range; allowed is 0..%d, the smaller one first", rule.MinDelay, rule.MaxDelay, MaxTicks)
+		return say.Errorf("link: delay=%d..%d is out of range; 0-%d is allowed, the smaller one first", rule.MinDelay, rule.MaxDelay, MaxTicks)
 	}
 	if rule.LossPercent < 0 || rule.LossPercent > 100 {
-		return say.Errorf("link: loss=%d%% is out of range; allowed is 0%%..100%%", rule.LossPercent)
+		return say.Errorf("link: loss=%d%% is out of range; 0%%-100%% is allowed", rule.LossPercent)
 	}
 	l.net.SetRule(rule)
 	name := say.New("every link")

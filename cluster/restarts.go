@@ -42,7 +42,7 @@ func (l *Lab) StartBehind(id view.NodeID, index uint64) error {
 		return say.Errorf("restart: index= is allowed only for a node in voters= or learners= that has never run")
 	}
 	if index < 1 || index > s.Index {
-		return say.Errorf("restart: index=%d is out of range; allowed is 1..%d", index, s.Index)
+		return say.Errorf("restart: index=%d is out of range; 1-%d is allowed", index, s.Index)
 	}
 	if err := l.startFromSnapshot(id, index); err != nil {
 		return err

@@ -146,7 +146,7 @@ func (s Settings) validateMembers() error {
 	seen := map[view.NodeID]bool{}
 	for _, id := range slices.Concat(s.Voters, s.Learners) {
 		if id < 1 || id > view.MaxNodes {
-			return say.Errorf("cluster: node %d is out of range; allowed is 1..%d", id, view.MaxNodes)
+			return say.Errorf("cluster: node %d is out of range; 1-%d is allowed", id, view.MaxNodes)
 		}
 		if seen[id] {
 			return say.Errorf("cluster: %v is listed twice in voters= and learners=", id)

@@ -395,7 +395,7 @@ func TestStartRefusesInvalidConfigs(t *testing.T) {
 		"address already in use":                        {Peers: []string{"http://" + taken.Addr().String()}},
 		"\"https://127.0.0.1:12379\" is not a peer URL": {Peers: []string{"https://127.0.0.1:12379"}},
 		"\"http://[::1\" is not a peer URL":             {Peers: []string{"http://[::1"}},
-		"allowed is 1..3":                               {Peers: ok, Node: 4},
+		"1-3 is allowed":                                {Peers: ok, Node: 4},
 		"both at":                                       {Peers: []string{ok[0], ok[0]}},
 		"give its ID with --id":                         {Peers: ok, Join: true},
 		"holds n1, not n2":                              {Peers: ok, Node: 2, DataDir: dir},

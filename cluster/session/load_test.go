@@ -49,7 +49,7 @@ func TestLoadSaysWhatIsWrongWithAFile(t *testing.T) {
 		{"no command", "# nothing\n", "FILE: has no command"},
 		{"binary", "settle\n\x00", "FILE: is a binary file; a script is UTF-8 text"},
 		{"second cluster", "settle\ncluster\n", "FILE:2: cluster: there is a cluster already; in a script, only the first command can start one"},
-		{"invalid settings", "cluster nodes=3 heartbeat=10 election=5\n", "cluster: heartbeat=10 is out of range; allowed is 1..4"},
+		{"invalid settings", "cluster nodes=3 heartbeat=10 election=5\n", "cluster: heartbeat=10 is out of range; 1-4 is allowed"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			t.Setenv("TMPDIR", t.TempDir())

@@ -109,7 +109,7 @@ func (o *liveOptions) config() (live.Config, error) {
 	}
 	switch {
 	case o.port > highestPort:
-		return c, say.Errorf("live: --port %d is out of range; allowed is 1..%d", o.port, highestPort)
+		return c, say.Errorf("live: --port %d is out of range; 1-%d is allowed", o.port, highestPort)
 	case o.peers != "":
 		c.Peers = strings.Split(say.Narrow(o.peers), ",")
 	default:

@@ -85,7 +85,7 @@ func TestEachOfferedRowOfAMenuIsAccepted(t *testing.T) {
 func TestTheRefusalOfATimeoutNamesTheSetting(t *testing.T) {
 	s := openToTick(t)
 	s.Enter("timeout 1 3")
-	if !strings.Contains(s.M.status.Note, `allowed is 10..19; "cluster election=N"`) {
+	if !strings.Contains(s.M.status.Note, `10-19 is allowed; "cluster election=N"`) {
 		t.Errorf("the refusal is %q", s.M.status.Note)
 	}
 }

@@ -26,7 +26,7 @@ func init() {
 			"its Ready loop was waiting for the disk": fact(func(s *statement) bool {
 				return slices.Contains(cluster.WritingStages(), s.v.Node(s.step(s.at).Node).Stage)
 			}),
-		}.and(wording(`%s: this needs raftviz's own nodes in virtual time; "stall" also works here`, "%s: %d is out of range; allowed is 0..%d")),
+		}.and(wording(`%s: this needs raftviz's own nodes in virtual time; "stall" also works here`, "%s: %d is out of range; 0-%d is allowed")),
 	})
 }
 

@@ -70,7 +70,7 @@ func (r *Row) Check(settings any) error {
 		high = min(high, number(Find(r.Below).In(settings))-1)
 	}
 	if n := number(value); n < int64(r.Min) || n > high {
-		return say.Errorf("cluster: %s=%d is out of range; allowed is %d..%d", r.Key, n, r.Min, high)
+		return say.Errorf("cluster: %s=%d is out of range; %d-%d is allowed", r.Key, n, r.Min, high)
 	}
 	return nil
 }
