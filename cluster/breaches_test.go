@@ -9,6 +9,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/program"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -17,7 +18,7 @@ import (
 // playLines runs commands that are separated by "; ". The first one starts the cluster. A violation does not end them.
 func playLines(t *testing.T, commands string) *cluster.Lab {
 	t.Helper()
-	lines := strings.Split(commands, "; ")
+	lines := labtest.Lines(commands)
 	first, err := (&command.Parser{}).Parse(lines[0])
 	do(t, err)
 	l := start(t, func(s *cluster.Settings) { *s = command.Settings(first.Args) })

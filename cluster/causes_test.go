@@ -120,7 +120,7 @@ func TestRandomRunsGetTheCauseThatTheyHave(t *testing.T) {
 func checkCauses(t *testing.T, seed uint64, commands, cause string) int {
 	others := strings.Split("put x VALUE via NODE|put x VALUE|put y 1|read x via NODE|read x via NODE|read y via 1|step 3|ready NODE|"+
 		"snapshot NODE|duplicate MsgHeartbeatResp|duplicate MsgHeartbeat|duplicate MsgApp|tick NODE|add 4 learner", "|")
-	c, lines := random.NewStream(seed), strings.Split(commands+"; read x; settle", "; ")
+	c, lines := random.NewStream(seed), labtest.Lines(commands+"; read x; settle")
 	l := playLines(t, fmt.Sprintf("%s seed=%d snapshot=%d catchup=1", lines[0], 1+seed%4, c.Between(2, 20)))
 	for _, line := range lines[1:] {
 		for c.OneIn(4) {

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"testing"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -48,7 +47,7 @@ func TestRaftRefusesExactlyWhatTheViewDenies(t *testing.T) {
 	for i, version := range []string{"raft=3.5", "raft=3.7", "raft=3.7 async=true"} {
 		var runs [][]string
 		for _, run := range deniedRuns {
-			runs = append(runs, strings.Split(run, "; "))
+			runs = append(runs, labtest.Lines(run))
 		}
 		for seed := range seeds {
 			d := draw.Dice(rand.New(rand.NewPCG(uint64(seed), uint64(i))).IntN)

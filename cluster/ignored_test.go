@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 )
@@ -92,7 +93,7 @@ func warningsOf(t *testing.T, commands string) (texts []string) {
 	t.Helper()
 	s := session.New("")
 	t.Cleanup(func() { s.Close() })
-	for line := range strings.SplitSeq(commands, "; ") {
+	for _, line := range labtest.Lines(commands) {
 		if _, err := s.Do(line); err != nil {
 			t.Fatalf("%s: %v", line, err)
 		}

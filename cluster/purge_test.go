@@ -32,7 +32,7 @@ func (c purgeCase) run(t *testing.T, steps int, purges bool) (r restarted, segme
 	s := session.New("")
 	defer s.Close()
 	lines := func(text string) {
-		for line := range strings.SplitSeq(text, ";") {
+		for _, line := range labtest.Lines(text) {
 			if _, err := s.Do(line); err != nil && (c.loop == "" || !errors.As(err, new(*cluster.Violated))) {
 				t.Fatalf("%.40s: %v", line, err)
 			}

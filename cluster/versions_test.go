@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 )
 
@@ -12,7 +13,7 @@ import (
 func runCommands(t *testing.T, commands string) (events []string, err error) {
 	s := session.New("")
 	t.Cleanup(func() { _ = s.Close() })
-	for line := range strings.SplitSeq(commands, "; ") {
+	for _, line := range labtest.Lines(commands) {
 		if _, err := s.Do(line); err != nil {
 			return nil, err
 		}

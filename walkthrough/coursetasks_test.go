@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"testing"
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 )
 
@@ -28,7 +28,7 @@ func reaches(t *testing.T, step *Step, moves string) bool {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for move := range strings.SplitSeq(moves, "; ") {
+	for _, move := range labtest.Lines(moves) {
 		if _, err := on.Do(move); err != nil && !errors.As(err, new(*cluster.Violated)) {
 			t.Fatalf("%s: %v", moves, err)
 		}

@@ -145,7 +145,7 @@ settle
 `
 	tasks := parseTasks(t, "week.md", strings.Split(twoTasks, "## Replace")[0]+second)
 	for moves, want := range map[string]string{"settle": "1:1", "settle;put x 1;settle": "2:1", "tick 1": "2:0"} {
-		if got := marksOf(t, tasks, savedTask(t, tasks[1], true, strings.Split(moves, ";")...)); got != want {
+		if got := marksOf(t, tasks, savedTask(t, tasks[1], true, labtest.Lines(moves)...)); got != want {
 			t.Errorf("%s: the marks are %s, want %s", moves, got, want)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 )
@@ -61,7 +62,7 @@ func TestNotesOnRaft37AreTrue(t *testing.T) {
 		t.Run(n.english, func(t *testing.T) {
 			s := session.New("")
 			defer s.Close()
-			for line := range strings.SplitSeq(n.commands, "; ") {
+			for _, line := range labtest.Lines(n.commands) {
 				if _, err := s.Do(line); err != nil {
 					t.Fatalf("%s: %v", line, err)
 				}

@@ -14,6 +14,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/debug"
 	"raftviz/cluster/internal/debuggee"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/program"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
@@ -115,7 +116,7 @@ const elected = "settle; campaign 1; settle; "
 func (r run) do(lines string) string {
 	r.t.Helper()
 	var all []string
-	for line := range strings.SplitSeq(lines, ";") {
+	for _, line := range labtest.Lines(lines) {
 		output, err := r.Do(line)
 		if err != nil && !errors.As(err, new(*cluster.Violated)) {
 			r.t.Fatalf("%s: %v", line, err)

@@ -1,10 +1,10 @@
 package explore
 
 import (
-	"strings"
 	"testing"
 
 	"raftviz/cluster/explore/internal/engine"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/rule"
 )
 
@@ -31,7 +31,7 @@ func TestTheCheckOfRecovery(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := goal{patience: engine.RecoveryTimeouts}.inMemory()
-			lines := strings.Split(test.commands, "; ")
+			lines := labtest.Lines(test.commands)
 			found, err := p.play(lines)
 			if err != nil || len(p.Lines) <= len(lines) {
 				t.Fatalf("these lines have run, with the error %v: %q", err, p.Lines)

@@ -16,7 +16,7 @@ import (
 
 func play(t *testing.T, commands string) *explore.Finding {
 	t.Helper()
-	f, err := explore.Play(strings.Split(commands, "; "))
+	f, err := explore.Play(labtest.Lines(commands))
 	if err != nil || f == nil {
 		t.Fatalf("the commands find %v with the error %v", f, err)
 	}

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 )
 
@@ -17,7 +18,7 @@ func attemptAt(t *testing.T, task *Task, moves string) *Attempt {
 	if err != nil {
 		t.Fatal(err)
 	}
-	play(t, on, strings.Split(moves, "; ")...)
+	play(t, on, labtest.Lines(moves)...)
 	return a
 }
 

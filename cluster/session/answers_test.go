@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftviz/cluster"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 )
 
@@ -32,7 +33,7 @@ func TestConditionsHaveTheAnswerToTheLastRequest(t *testing.T) {
 		"put x 1; settle; http GET /x?consistency=linearizable": `answer.status == 0`,
 	} {
 		s := newSession(t, "cluster", "settle", "campaign 1", "settle")
-		for line := range strings.SplitSeq(script, ";") {
+		for _, line := range labtest.Lines(script) {
 			mustDo(t, s, line)
 		}
 		if _, err := s.Do("expect " + want); err != nil {

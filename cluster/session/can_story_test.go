@@ -11,7 +11,7 @@ import (
 // tell returns the answer to a question after some lines, with single blanks in place of its line breaks.
 func tell(t *testing.T, setup, question string) string {
 	t.Helper()
-	output, err := newSession(t, strings.Split(setup, "; ")...).Do(question)
+	output, err := newSession(t, labtest.Lines(setup)...).Do(question)
 	if _, isWay := output.(*Way); err != nil || !isWay {
 		t.Fatalf("%s: the answer is %v, and the error %v", question, output, err)
 	}

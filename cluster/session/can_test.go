@@ -102,7 +102,7 @@ func TestCanFindsShortScriptsInOtherLabs(t *testing.T) {
 		{"cluster prevote=true checkquorum=true; " + led, "can leader == 2"},
 		{"violate forget-hardstate; " + led, "can len(violations) > 0"},
 	}, 7) {
-		script := ask(t, strings.Split(tt.setup, "; "), tt.question)
+		script := ask(t, labtest.Lines(tt.setup), tt.question)
 		if script == nil || len(script) > 12 {
 			t.Errorf("%s; %s finds %q", tt.setup, tt.question, script)
 		}
@@ -134,7 +134,7 @@ func TestCanKeepsTheUsersFaultsOrSaysThatItDoesNot(t *testing.T) {
 func TestCanFindsAStaleReadThatHasHappened(t *testing.T) {
 	const setup = "cluster checkquorum=true readonly=lease; settle; campaign 1; settle; isolate 1; stall 1 30; run 29; " +
 		"put x 1; settle; run 1; read x via 1; settle"
-	got := ask(t, strings.Split(setup, "; "), "can len(violations) > 0")
+	got := ask(t, labtest.Lines(setup), "can len(violations) > 0")
 	if !slices.Equal(got, []string{"check", "violated linearizability"}) {
 		t.Errorf("the script is %q", got)
 	}

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftviz/cluster/labtest"
 )
 
 // overwriting has the commands after which n2 has overwritten the entries 2/5 and 2/6 of n1.
@@ -124,7 +126,7 @@ func TestDiffBeginsWithTheTotalsAndTheStepAtWhichBranchesPart(t *testing.T) {
 		"long values":       {"settle; campaign 1; settle; put x " + long + "a; back; put x " + long + "b", "the branches part at step "},
 		"within one branch": {"tick 1; back", "step 1 of main | step 0 of main\n"},
 	} {
-		s := newSession(t, strings.Split("cluster seed=1; "+tt.script, "; ")...)
+		s := newSession(t, labtest.Lines("cluster seed=1; "+tt.script)...)
 		got := mustDo(t, s, "diff main")
 		if len(s.Branches()) > 1 {
 			var table string

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftviz/cluster"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 )
 
@@ -13,7 +14,7 @@ import (
 func lastOutput(t *testing.T, lines string) string {
 	t.Helper()
 	s, last := newSession(t), ""
-	for line := range strings.SplitSeq(lines, "; ") {
+	for _, line := range labtest.Lines(lines) {
 		output, err := s.Do(line)
 		if err != nil && !errors.As(err, new(*cluster.Violated)) {
 			t.Fatalf("%s: %v", line, err)

@@ -11,6 +11,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 )
 
@@ -29,7 +30,7 @@ const (
 // despiteViolations runs lines that are separated by semicolons.
 func despiteViolations(t *testing.T, lines string) *Session {
 	s := newSession(t)
-	for line := range strings.SplitSeq(lines, ";") {
+	for _, line := range labtest.Lines(lines) {
 		if _, err := s.Do(line); err != nil && !errors.As(err, new(*cluster.Violated)) {
 			t.Fatalf("%s: %v", line, err)
 		}

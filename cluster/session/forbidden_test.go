@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 )
 
@@ -16,7 +17,7 @@ var overlapping = []string{"link cut mend partition isolate heal", "add promote 
 func effectOf(t *testing.T, line string) string {
 	s := ForGuest(Limits{Steps: 200, Branches: 1, Line: 1000})
 	defer s.Close()
-	for setup := range strings.SplitSeq(withLeader+"; put x 1; ready 1", ";") {
+	for _, setup := range labtest.Lines(withLeader + "; put x 1; ready 1") {
 		mustDo(t, s, setup)
 	}
 	first := s.Lab().Len()

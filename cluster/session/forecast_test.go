@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 )
@@ -24,7 +25,7 @@ func TestForecastLeavesTheLabAndTheResultOfCheck(t *testing.T) {
 		t.Run(tt.name, func(t *testing.T) {
 			s := session.New("")
 			defer s.Close()
-			for line := range strings.SplitSeq("settle; campaign 1; settle; "+tt.script, "; ") {
+			for _, line := range labtest.Lines("settle; campaign 1; settle; " + tt.script) {
 				if _, err := s.Do(line); err != nil {
 					t.Fatal(err)
 				}

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftviz/cluster/labtest"
 )
 
 // threeLogs follows a command "cluster" with three nodes.
@@ -78,7 +80,7 @@ func TestGivenLogsStayInTheDirectoryOnlyIfTheyAreAccepted(t *testing.T) {
 	} {
 		closed, killed := t.TempDir(), t.TempDir()
 		s := New(closed)
-		for line := range strings.SplitSeq(script, "; ") {
+		for _, line := range labtest.Lines(script) {
 			mustDo(t, s, line)
 		}
 		saved := os.DirFS(closed)
@@ -136,7 +138,7 @@ func TestWrongGivenStatesAreRefusedOrExplained(t *testing.T) {
 		"given 1 log=1 commit=1; given 2 log=1; given 3 term=1; crash 2; wipe 2; restart 2; campaign 3; settle": "n3 leads term 2 without",
 		"given 1 log=1,1; isolate 1; campaign 2; settle; put x 1":                                               "still let n2 win term 1. Give each node at least term=1",
 	} {
-		lines := strings.Split(script, "; ")
+		lines := labtest.Lines(script)
 		last := len(lines) - 1
 		if _, err := newSession(t, lines[:last]...).Do(lines[last]); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: the error is %v, want %q", script, err, want)

@@ -27,7 +27,7 @@ func TestOneLineGivesAllLogsAndTheHighestTerm(t *testing.T) {
 		logs + "; given 1 log=1,4":                "node(1).term == 4 && node(2).term == 3",
 		logs + "; given 1 term=1":                 "node(1).term == 1 && node(1).last == 2",
 	} {
-		saved, err := newSession(t, append(strings.Split(script, "; "), "expect "+want)...).Saved()
+		saved, err := newSession(t, append(labtest.Lines(script), "expect "+want)...).Saved()
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/disk"
+	"raftviz/cluster/labtest"
 )
 
 const withLeader = "cluster; settle; campaign 1; settle"
@@ -37,7 +38,7 @@ func TestAKeptMessageKeepsNoArrayOfTheStorage(t *testing.T) {
 func TestADuplicateCountsItsEntriesUntilItsClusterIsDeleted(t *testing.T) {
 	t.Parallel()
 	s := guestWith(t, disk.NewQuota(3<<20))
-	for line := range strings.SplitSeq(withLeader+"; fill 4000; ready 1; duplicate all; duplicate all", ";") {
+	for _, line := range labtest.Lines(withLeader + "; fill 4000; ready 1; duplicate all; duplicate all") {
 		mustDo(t, s, line)
 	}
 	if _, err := s.Do("duplicate all"); !strings.Contains(fmt.Sprint(err), quotaReached) {

@@ -346,7 +346,7 @@ func TestDiffShowsAStaleReadWithoutACheck(t *testing.T) {
 	defer s.Close()
 	const script = "cluster readonly=lease checkquorum=true; settle; campaign 1; settle; isolate 1; tick 2 25; tick 3 25; settle; " +
 		"campaign 2; settle; put x 2 via 2; settle; fork stale; read x via 1; settle"
-	for line := range strings.SplitSeq(script, "; ") {
+	for _, line := range labtest.Lines(script) {
 		if _, err := s.Do(line); err != nil {
 			t.Fatal(err)
 		}

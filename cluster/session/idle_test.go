@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 )
 
@@ -13,7 +14,7 @@ func ranLines(t testing.TB, lines string) *Session {
 	t.Helper()
 	s := New("")
 	t.Cleanup(func() { _ = s.Close() })
-	for line := range strings.SplitSeq(lines, ";") {
+	for _, line := range labtest.Lines(lines) {
 		if _, err := s.Do(line); err != nil {
 			t.Fatal(line, err)
 		}

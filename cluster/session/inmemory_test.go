@@ -21,7 +21,7 @@ func linesAboutFiles(d draw.Dice) []string {
 	fault := d.One("crash N", "crash N power", "crash N at "+stage, "crash N at "+stage+" power", "crash N; wipe N",
 		"snapshot N; crash N power", "fail-disk N at save-wal", "crash N; restart N slowly; stage N 2; crash N power")
 	script := "run 12; put x 1; step 9; " + fault + "; put y 2; put z 3; run 3; restart N"
-	return append(strings.Split(strings.ReplaceAll(script, "N", d.One("1", "2", "3")), "; "), d.Action())
+	return append(labtest.Lines(strings.ReplaceAll(script, "N", d.One("1", "2", "3"))), d.Action())
 }
 
 func TestALabInMemoryMakesTheStepsOfRealFiles(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 )
 
@@ -44,7 +45,7 @@ func TestNextSaysWhyNoReadyHasCome(t *testing.T) {
 		"stall 1 50":                    "but n1 is stalled for 30 more ticks",
 		"put x 1;ready 3;delay 3->1 99": "but a MsgApp is on its way to n1",
 	} {
-		s := newSession(t, strings.Split("cluster seed=1;next 99;"+lines, ";")...)
+		s := newSession(t, labtest.Lines("cluster seed=1;next 99;"+lines)...)
 		if got := mustDo(t, s, "next 99"); !strings.Contains(got, want) {
 			t.Errorf("after %s, next says %q, want %q", lines, got, want)
 		}

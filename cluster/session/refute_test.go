@@ -43,7 +43,7 @@ func TestCanSaysNoWithTheReason(t *testing.T) {
 		{"cluster;settle;campaign 1;settle;isolate 3;put x 1;settle;put y 1;ready 1;deliver 1->2;crash 1", "leader == 3 before leader != 0",
 			"n3 lacks the votes of n1 and n2. Crashes and the messages in flight leave them at least 2/6 and 2/5"},
 	} {
-		s := newSession(t, strings.Split(tt.setup, ";")...)
+		s := newSession(t, labtest.Lines(tt.setup)...)
 		output, err := s.Do("can " + tt.question)
 		if got := strings.Join(strings.Fields(say.English(output)), " "); err != nil || !strings.Contains(got, tt.want) {
 			t.Errorf("%s: the answer is %q, %v; want %q", tt.question, got, err, tt.want)
@@ -108,7 +108,7 @@ func TestAProofAvoidsTheTraps(t *testing.T) {
 		"a node without files starts anew":        {"cluster nodes=1;crash 1", "leader == 1 before leader != 0"},
 		"a leader appends":                        {elected + "isolate 1", "entry(2, 5).term == 2"},
 	} {
-		if no := proofOf(t, newSession(t, strings.Split(tt.setup, ";")...), tt.question); no != "" {
+		if no := proofOf(t, newSession(t, labtest.Lines(tt.setup)...), tt.question); no != "" {
 			t.Errorf("%s: %s", name, no)
 		}
 	}
@@ -124,7 +124,7 @@ func TestThereIsNoProofWhereTheAssumptionsDoNotHold(t *testing.T) {
 		"cluster;given 1 log=1,1,2;given 2 log=1,1;given 3 log=1,1",
 		"cluster;" + given + ";campaign 1;settle;isolate 1;add 4 learner",
 	} {
-		if no := proofOf(t, newSession(t, strings.Split(setup, ";")...), question); no != "" {
+		if no := proofOf(t, newSession(t, labtest.Lines(setup)...), question); no != "" {
 			t.Errorf("%s: %s", setup, no)
 		}
 	}
@@ -207,7 +207,7 @@ func TestGivenWarnsOfAStateThatRaftCannotReach(t *testing.T) {
 		"cluster nodes=5;given logs=1,2,5|1,2,5|1,2,2,4|1,3|-;given 1 commit=2": "n1 has commit=2, but a later leader may still overwrite that entry",
 		"cluster nodes=5;given logs=1,2,4|1,2,4|1,2,4|1|1,3;given 1 commit=3":   "",
 	} {
-		got := newSession(t, strings.Split(given, ";")...).Lab().Given().Warning().String()
+		got := newSession(t, labtest.Lines(given)...).Lab().Given().Warning().String()
 		if !strings.Contains(got, want) || want == "" && got != "" {
 			t.Errorf("%s: the warning is %q, want %q", given, got, want)
 		}

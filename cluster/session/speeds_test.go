@@ -2,15 +2,15 @@ package session
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/labtest"
 )
 
 // scripted returns a session that has run some lines, which are separated by semicolons.
 func scripted(t testing.TB, lines string) *Session {
-	return newSession(t, strings.Split(lines, ";")...)
+	return newSession(t, labtest.Lines(lines)...)
 }
 
 func TestAClockOrADiskChangesWhenANodeActs(t *testing.T) {

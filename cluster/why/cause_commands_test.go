@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 )
@@ -43,7 +44,7 @@ func TestAnswers(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := session.New("")
 			defer s.Close()
-			if got := do(t, s, strings.Split(c.script, ";")...); !strings.Contains(got, c.want) {
+			if got := do(t, s, labtest.Lines(c.script)...); !strings.Contains(got, c.want) {
 				t.Errorf("the answer lacks %q:\n%s", c.want, got)
 			}
 		})

@@ -61,7 +61,7 @@ func playSeed(t *testing.T, s *session.Session, version string, seed int) {
 	settings := []string{"", "prevote=true checkquorum=true", "msgsize=1", "nodes=1", "nodes=5 catchup=0"}
 	do(t, s, fmt.Sprintf("cluster seed=%d %s %s", seed, version, settings[seed%len(settings)]), "until leader != 0")
 	for range 40 {
-		for line := range strings.SplitSeq(moves[random.IntN(len(moves))], ";") {
+		for _, line := range labtest.Lines(moves[random.IntN(len(moves))]) {
 			_, _ = s.Do(strings.ReplaceAll(line, "N", fmt.Sprint(1+random.IntN(3)))) // not each move is possible
 		}
 	}

@@ -40,7 +40,7 @@ func TestEachRefusalHasTheReasonThatRaftLogs(t *testing.T) {
 				for range labtest.Size(2, 8) {
 					script += ";" + strings.ReplaceAll(all[random.IntN(len(all))], "N", fmt.Sprint(1+random.IntN(3)))
 				}
-				for line := range strings.SplitSeq(script, ";") {
+				for _, line := range labtest.Lines(script) {
 					_, _ = s.Do(line) // not each move is possible
 				}
 				compareReasons(t, s, seen)
@@ -156,7 +156,7 @@ func TestWhyMessageHasTheReasonTheFateAndThePostponedRequest(t *testing.T) {
 			t.Run(name+" "+version, func(t *testing.T) {
 				s := session.New("")
 				defer s.Close()
-				do(t, s, strings.Split("cluster "+version+";"+c.script, ";")...)
+				do(t, s, labtest.Lines("cluster "+version+";"+c.script)...)
 				if got := do(t, s, fmt.Sprint("why message ", lastMessage(s, c.last), " more")); !strings.Contains(got, c.want) {
 					t.Errorf("the answer lacks %q:\n%s", c.want, got)
 				}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftviz/cluster"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 )
 
@@ -17,7 +18,7 @@ func checkAnswers(t *testing.T, cases map[string]answerCase) {
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s, lines := session.New(""), strings.Split(c.script, ";")
+			s, lines := session.New(""), labtest.Lines(c.script)
 			defer s.Close()
 			for _, line := range lines[:len(lines)-1] {
 				if _, err := s.Do(line); err != nil && !errors.As(err, new(*cluster.Violated)) {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/why"
@@ -135,7 +136,7 @@ func TestAnAnswerTellsWhatHappens(t *testing.T) {
 func checkAnswer(t *testing.T, script, want, unwanted string) {
 	s := session.New("")
 	defer s.Close()
-	compareAnswer(t, do(t, s, strings.Split(script, ";")...), want, unwanted)
+	compareAnswer(t, do(t, s, labtest.Lines(script)...), want, unwanted)
 }
 
 func compareAnswer(t *testing.T, got, want, unwanted string) {
@@ -200,7 +201,7 @@ func BenchmarkWhy(b *testing.B) {
 				for s.At() < steps-room {
 					do(b, s, "put x 1", "run 1")
 				}
-				do(b, s, strings.Split(c.faults, ";")...)
+				do(b, s, labtest.Lines(c.faults)...)
 				for b.Loop() {
 					if got := do(b, s, c.question); !strings.Contains(got, " try ") {
 						b.Fatalf("the answer has no advice: %s", got)

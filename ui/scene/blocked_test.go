@@ -2,9 +2,9 @@ package scene
 
 import (
 	"slices"
-	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 )
@@ -19,7 +19,7 @@ func TestCommitsAreInDoubtOnlyIfAChangeCanTakeEffect(t *testing.T) {
 		"remove 4; ready 1; deliver 1->4; cut 1->4":          doubt,
 		"remove 4; ready 1; deliver 1->4; ready 4; cut 1->4": doubt,
 	} {
-		f := frametest.Of(t, frame.LogsPage, strings.Split("cluster nodes=4; settle; campaign 1; settle; crash 3; "+lines, "; ")...)
+		f := frametest.Of(t, frame.LogsPage, labtest.Lines("cluster nodes=4; settle; campaign 1; settle; crash 3; "+lines)...)
 		if _, texts := trouble(f); !slices.Contains(texts, want) {
 			t.Errorf("after %s, the header has %q, want %q", lines, texts, want)
 		}

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
@@ -74,10 +75,10 @@ func TestABoxSaysWhichEntriesAreNotSaved(t *testing.T) {
 		// The WAL of n3 has another entry 5.
 		"isolate 3;put x 1;ready 3;until leader == 2;settle;heal;until entry(3, 5).term == 3": "4  5 not saved",
 	} {
-		column(t, usual(ledByN3(t, strings.Split(commands, ";")...)), want)
+		column(t, usual(ledByN3(t, labtest.Lines(commands)...)), want)
 	}
 	for _, commands := range []string{"put x 1;stage 3", "put x 1;crash 3", "put x 1;settle;snapshot 3"} {
-		lacks(t, usual(ledByN3(t, strings.Split(commands, ";")...)), "not saved")
+		lacks(t, usual(ledByN3(t, labtest.Lines(commands)...)), "not saved")
 	}
 }
 

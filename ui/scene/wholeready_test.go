@@ -137,7 +137,7 @@ func TestTheBoxSaysWhatMattersInAReady(t *testing.T) {
 			"put a 1;until node(1).commit == 5":         "MsgApp → n2 n3 no entries",
 			"put a 1;until node(1).commit == 5;stage 1": "MsgApp → n2 n3 only commit 5",
 		} {
-			f := frametest.Of(t, frame.ClusterPage, strings.Split(setup+";settle;campaign 1;settle;"+commands, ";")...)
+			f := frametest.Of(t, frame.ClusterPage, labtest.Lines(setup+";settle;campaign 1;settle;"+commands)...)
 			column(t, Draw(f, 120, 14).Render(grid.Plain()), want)
 		}
 	}

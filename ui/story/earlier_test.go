@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 	"raftviz/ui/story"
 )
@@ -18,7 +19,7 @@ func TestACaptionSaysWhatANodeLosesAndWhy(t *testing.T) {
 		for _, version := range []string{"3.5", "3.7", "3.7 async=true"} {
 			s, captions := session.New(""), ""
 			defer s.Close()
-			for line := range strings.SplitSeq("cluster raft="+version+";settle;campaign 1;settle;"+script, ";") {
+			for _, line := range labtest.Lines("cluster raft=" + version + ";settle;campaign 1;settle;" + script) {
 				if _, err := s.Do(line); err != nil {
 					t.Fatal(err)
 				}
@@ -36,7 +37,7 @@ func TestACaptionSaysWhatANodeLosesAndWhy(t *testing.T) {
 func TestAFormerLeaderChecksForNoRead(t *testing.T) {
 	s := session.New("")
 	defer s.Close()
-	for line := range strings.SplitSeq("cluster checkquorum=true;settle;campaign 1;settle;isolate 1;read a via 1;settle;tick 1 25;stage 1", ";") {
+	for _, line := range labtest.Lines("cluster checkquorum=true;settle;campaign 1;settle;isolate 1;read a via 1;settle;tick 1 25;stage 1") {
 		if _, err := s.Do(line); err != nil {
 			t.Fatal(err)
 		}

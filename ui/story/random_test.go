@@ -22,7 +22,7 @@ func randomRun(t *testing.T, seed int) *session.Session {
 	for i := range 40 {
 		lines += ";" + strings.NewReplacer("#", fmt.Sprint(i+1), "@", fmt.Sprint(1+r.IntN(4))).Replace(choices[r.IntN(len(choices))])
 	}
-	for line := range strings.SplitSeq(lines, ";") {
+	for _, line := range labtest.Lines(lines) {
 		_, _ = s.Do(line) // some are impossible, such as the restart of a node that is up
 	}
 	return s

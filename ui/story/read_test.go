@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 )
 
@@ -17,7 +18,7 @@ func TestTheStoryOfAReadIsNotAboutAnEarlierPut(t *testing.T) {
 		"read x via 2":                  "The read of x waits until n2",
 		"isolate 2;read x via 2":        "■ The read of x waits until n2",
 	} {
-		_, text, _ := strings.Cut(told(t, strings.Split("cluster;settle;campaign 1;settle;put x 1;settle;"+lines, ";")...), "> read")
+		_, text, _ := strings.Cut(told(t, labtest.Lines("cluster;settle;campaign 1;settle;put x 1;settle;"+lines)...), "> read")
 		if !strings.Contains(text, want) || strings.Contains(text, "committed") {
 			t.Errorf("after %s, want %q and no put in:%s", lines, want, text)
 		}

@@ -86,7 +86,7 @@ func TestStoryOfUnusualRuns(t *testing.T) {
 	} {
 		t.Run(strings.ReplaceAll(name, " ", "-"), func(t *testing.T) {
 			t.Parallel()
-			golden.RequireEqual(t, told(t, strings.Split(script, ";")...))
+			golden.RequireEqual(t, told(t, labtest.Lines(script)...))
 		})
 	}
 }
@@ -119,7 +119,7 @@ func TestEveryStepOfAScriptCanBeTold(t *testing.T) {
 // lastTold returns the last line of the story after commands with semicolons between them.
 func lastTold(t *testing.T, script string) string {
 	t.Helper()
-	lines := slices.DeleteFunc(strings.Split(told(t, strings.Split(script, ";")...), "\n"), func(line string) bool {
+	lines := slices.DeleteFunc(strings.Split(told(t, labtest.Lines(script)...), "\n"), func(line string) bool {
 		return line == "" || strings.HasPrefix(line, ">")
 	})
 	return lines[len(lines)-1]

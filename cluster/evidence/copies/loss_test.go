@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"raftviz/cluster"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 )
 
@@ -17,7 +18,7 @@ const newerDatabase = "../testdata/directories/newer-database.tar.xz"
 // lossyPlan is like plan, but it goes on after a violation.
 func lossyPlan(t *testing.T, s *session.Session, commands string) string {
 	t.Helper()
-	for line := range strings.SplitSeq(commands, ";") {
+	for _, line := range labtest.Lines(commands) {
 		_, err := s.Do(line)
 		for errors.As(err, new(*cluster.Violated)) {
 			_, err = s.Do(line)

@@ -8,13 +8,14 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 )
 
 // plan runs the commands, which semicolons separate, and returns the output of "plan".
 func plan(t *testing.T, s *session.Session, commands string) string {
 	t.Helper()
-	do(t, s, "", strings.Split(commands, ";")...)
+	do(t, s, "", labtest.Lines(commands)...)
 	output, err := s.Do("plan")
 	if err != nil {
 		t.Fatal(err)

@@ -29,7 +29,7 @@ func TestASavedDataDirectoryOpensWhole(t *testing.T) {
 		t.Run(fmt.Sprint("scene ", i), func(t *testing.T) {
 			t.Parallel()
 			for _, setup := range []string{"cluster", "given 1 log=1,1,1"} {
-				writeDirectory(t, strings.Split(setup+";settle;campaign 1;settle;"+scene, ";")).check(t)
+				writeDirectory(t, labtest.Lines(setup+";settle;campaign 1;settle;"+scene)).check(t)
 			}
 		})
 	}
@@ -47,7 +47,7 @@ func TestADirectoryOpensAfterAForcedRestartInTermZero(t *testing.T) {
 
 func TestADirectoryOpensAfterEntriesWereSavedAgainAndAgain(t *testing.T) {
 	const script = "cluster;settle;campaign 1;settle;fill 90;loop all save-wal append-storage;run 9"
-	writeDirectory(t, strings.Split(script, ";")).check(t)
+	writeDirectory(t, labtest.Lines(script)).check(t)
 }
 
 func randomLines(d draw.Dice) []string {
@@ -59,7 +59,7 @@ func randomLines(d draw.Dice) []string {
 	for range d(1 + d(80)) {
 		script += ";" + d.Action()
 	}
-	return strings.Split(script, ";")
+	return labtest.Lines(script)
 }
 
 // longTail leaves n1 with uncommitted entries that reach beyond the snapshot of the next leader.

@@ -3,6 +3,8 @@ package screen
 import (
 	"strings"
 	"testing"
+
+	"raftviz/cluster/labtest"
 )
 
 func TestTheScreenWarnsOfGivenTermsThatAllowASecondLeader(t *testing.T) {
@@ -14,7 +16,7 @@ func TestTheScreenWarnsOfGivenTermsThatAllowASecondLeader(t *testing.T) {
 	} {
 		p := openAtHome(t, 80, 24)
 		p.Press(":cluster", "enter")
-		p.Send(func() { p.M.runScript(strings.Split(script, "; "), false) })
+		p.Send(func() { p.M.runScript(labtest.Lines(script), false) })
 		if got := strings.Count(p.M.status.Note, "second leader"); got != want {
 			t.Errorf("%s: the note is %q", script, p.M.status.Note)
 		}

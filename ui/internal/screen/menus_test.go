@@ -70,7 +70,7 @@ func TestEachOfferedRowOfAMenuIsAccepted(t *testing.T) {
 		for _, b := range keys {
 			t.Run(fmt.Sprint(state, " ", b.key), func(t *testing.T) {
 				reach := func() *screen {
-					s := openToTick(t, strings.Split(strings.Replace(state, "LED", "settle; campaign 1; settle; run 1", 1), "; ")...)
+					s := openToTick(t, labtest.Lines(strings.Replace(state, "LED", "settle; campaign 1; settle; run 1", 1))...)
 					s.Press(s.M.row(b.id).firstKey()...)
 					return s
 				}

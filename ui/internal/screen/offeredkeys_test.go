@@ -125,7 +125,7 @@ func TestEachOfferedKeyDoesWhatItSaysOrNamesAKeyThatDoes(t *testing.T) {
 			t.Run(fmt.Sprint(seed, " ", state), func(t *testing.T) {
 				reach := func() *screen {
 					s := openToTick(t, fmt.Sprintf("cluster seed=%d raft=%s", seed+1, []string{"3.5", "3.7"}[seed%2]))
-					s.Do(strings.Split(strings.Replace(state, "LED", "settle; campaign 1; settle; run 1", 1), "; ")...)
+					s.Do(labtest.Lines(strings.Replace(state, "LED", "settle; campaign 1; settle; run 1", 1))...)
 					return s
 				}
 				s := reach()

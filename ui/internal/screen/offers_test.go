@@ -99,7 +99,7 @@ func TestARefusalNamesTheKeyThatHelps(t *testing.T) {
 	} {
 		s := open(t, 80, 24)
 		s.M.remap(map[string][]string{"settle": {"f1"}, "play": {"f2"}, "restart": {"f3"}})
-		s.Enter(strings.Split(tt.before, "; ")...)
+		s.Enter(labtest.Lines(tt.before)...)
 		s.Press(strings.Fields(tt.keys)...)
 		if s.M.overlay != nil {
 			s.Shows(tt.want)

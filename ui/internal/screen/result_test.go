@@ -146,7 +146,7 @@ func TestASavedSessionOpensWholeAtTheStart(t *testing.T) {
 	openNarrated(t, strings.Replace(string(old), "put x 1", "put x 2", 1)).offersToRead("the replay ended in another state")
 
 	s := openNarrated(t, "cluster seed=1")
-	for line := range strings.SplitSeq("settle; campaign 1; settle; isolate 3; put x 1; settle; crash 3; restart 3 alone; campaign 3; settle; note the end", "; ") {
+	for _, line := range labtest.Lines("settle; campaign 1; settle; isolate 3; put x 1; settle; crash 3; restart 3 alone; campaign 3; settle; note the end") {
 		s.enter(line)
 	}
 	saved, err := s.M.engine.Saved()

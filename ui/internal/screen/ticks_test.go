@@ -201,7 +201,7 @@ func TestSingleTimersSayWhatWaits(t *testing.T) {
 		{"cluster checkquorum=true; run 20; isolate 3; run 14", "T", "n3 has stepped down"},
 		{"run 20; crash 3; timeout 1 12; tick all 12", "S", "Split vote"},
 	} {
-		s := openToTick(t, strings.Split(c.script, "; ")...)
+		s := openToTick(t, labtest.Lines(c.script)...)
 		if s.Press(c.keys); !strings.Contains(s.M.status.Note, c.want) {
 			t.Errorf("%s, %s: %q lacks %q", c.script, c.keys, s.M.status.Note, c.want)
 		}
@@ -229,7 +229,7 @@ func TestPicturesOfATick(t *testing.T) {
 		"checkquorum": "cluster checkquorum=true; run 20; isolate 3; run 12",
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := openToTick(t, strings.Split(script, "; ")...)
+			s := openToTick(t, labtest.Lines(script)...)
 			s.Press(".")
 			golden.RequireEqual(t, s.M.View()+"\n")
 		})

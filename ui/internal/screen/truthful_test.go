@@ -12,6 +12,7 @@ import (
 	raft37 "go.etcd.io/raft/v3"
 	raftpb37 "go.etcd.io/raft/v3/raftpb"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 )
 
@@ -42,7 +43,7 @@ func TestTheScreenSaysOnlyWhatHasHappened(t *testing.T) {
 		{"put x 1; settle; stop 2; show node 2", "disk.commit", "only buffered"},
 	} {
 		t.Run(tt.commands, func(t *testing.T) {
-			s := open(t, 120, 60, strings.Split("cluster seed=1; settle; campaign 1; settle; "+tt.commands, "; ")...)
+			s := open(t, 120, 60, labtest.Lines("cluster seed=1; settle; campaign 1; settle; "+tt.commands)...)
 			if got := s.M.View(); !strings.Contains(got, tt.want) || strings.Contains(got, tt.wrong) {
 				t.Errorf("want %q, and not %q:\n%s", tt.want, tt.wrong, got)
 			}

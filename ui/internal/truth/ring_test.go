@@ -137,7 +137,7 @@ func runWithFaults(random *rand.Rand, seed, nodes int) *run {
 	lines := []string{fmt.Sprintf("cluster nodes=%d seed=%d", nodes, seed), "settle", "campaign 1", "settle"}
 	for i := range commands {
 		two := strings.NewReplacer("$a", fmt.Sprint(1+random.IntN(nodes)), "$b", fmt.Sprint(1+random.IntN(nodes)))
-		lines = append(lines, strings.Split(two.Replace(ringFaults[random.IntN(len(ringFaults))]), "; ")...)
+		lines = append(lines, labtest.Lines(two.Replace(ringFaults[random.IntN(len(ringFaults))]))...)
 		if i == commands/2 {
 			lines = append(lines, fmt.Sprint("add ", nodes+1))
 		}

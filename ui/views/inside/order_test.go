@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 )
@@ -79,7 +80,7 @@ func TestAStartNamesItsCallOfRaft(t *testing.T) {
 		"add 4":                                         "raft.RestartNode",
 		"raftexample 2020; add 4":                       "raft.StartNode",
 	} {
-		f := led(t, strings.Split(script, "; ")...)
+		f := led(t, labtest.Lines(script)...)
 		frametest.Select(f, max(f.Step(f.At).Node, 1))
 		if got := textOf(f, 80, 19); !strings.Contains(got, want) {
 			t.Errorf("after %q the pane lacks %s:\n%s", script, want, got)

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
@@ -17,7 +18,7 @@ func TestWaitingReadsHaveTheirAcknowledgements(t *testing.T) {
 	}
 	for _, version := range []string{"3.5", "3.7"} {
 		for commands, want := range tests {
-			lines := strings.Split("cluster nodes=5 raft="+version+";settle;campaign 1;until leader == 1;"+commands, ";")
+			lines := labtest.Lines("cluster nodes=5 raft=" + version + ";settle;campaign 1;until leader == 1;" + commands)
 			g := grid.New(120, 30)
 			Draw(frametest.Of(t, frame.ProgressPage, lines...), g.Canvas())
 			if got := g.Render(grid.Plain()); !strings.Contains(got, want) {

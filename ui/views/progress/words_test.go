@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
@@ -38,7 +39,7 @@ func TestPanesSayWhatIsTrueOfTheCluster(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := frametest.Of(t, frame.ProgressPage, strings.Split(tt.script, "; ")...)
+			f := frametest.Of(t, frame.ProgressPage, labtest.Lines(tt.script)...)
 			screen := frametest.Panes(f, 120, 40, frametest.Draw{tt.pane: draw[tt.pane]}).Render(grid.Plain())
 			if !strings.Contains(strings.Join(strings.Fields(screen), " "), tt.want) {
 				t.Errorf("the pane does not have %q:\n%s", tt.want, screen)

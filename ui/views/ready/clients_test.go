@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/program"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -72,7 +73,7 @@ func TestTheCodeAgreesWithThePicture(t *testing.T) {
 	} {
 		for _, version := range []string{"3.5", "3.7"} {
 			t.Run(name+" "+version, func(t *testing.T) {
-				f := frameOf(t, tt.node, strings.Split("cluster seed=5 raft="+version+";settle;campaign 1;settle;"+tt.lines, ";")...)
+				f := frameOf(t, tt.node, labtest.Lines("cluster seed=5 raft="+version+";settle;campaign 1;settle;"+tt.lines)...)
 				rowsOfNote := map[string]int{"3.7": 2}[version]
 				text := box(f, 72) + "\n" + pane(f, 46, 17+rowsOfNote) // as on a screen of 120×36
 				matches(t, text, tt.want)
@@ -103,7 +104,7 @@ func TestTheTitleNamesOnlyCallsOfTheProgram(t *testing.T) {
 		"cluster raft=3.7;settle;campaign 1;settle;forget-leader 2"} {
 		titles := ""
 		for _, id := range []view.NodeID{1, 2} {
-			f := frameOf(t, id, script(led, strings.Split(lines, ";")...)...)
+			f := frameOf(t, id, script(led, labtest.Lines(lines)...)...)
 			for width := 80; width < 140; width += 5 {
 				title, _, _ := strings.Cut(box(f, width), "\n")
 				titles += title + "\n"

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -337,7 +338,7 @@ func TestThePaneSaysWhenItLacksANewLoop(t *testing.T) {
 		"loop all " + file + ";put x 1;settle;loop all default":         true,
 		"loop all " + file + ";put x 1;settle;loop all default;put y 1": true,
 	} {
-		if text := pane(frameOf(t, 1, script(led, strings.Split(lines, ";")...)...), 100, 30); strings.Contains(text, note) != want {
+		if text := pane(frameOf(t, 1, script(led, labtest.Lines(lines)...)...), 100, 30); strings.Contains(text, note) != want {
 			t.Errorf("after %s, want the note: %v\n%s", lines, want, text)
 		}
 	}

@@ -65,7 +65,7 @@ func randomFrame(t *rapid.T) *frame.Frame {
 	lines := []string{fmt.Sprintf("cluster nodes=%d seed=%d delay=%d heartbeat=2 snapshot=3 catchup=1", nodes,
 		rapid.IntRange(1, 1000).Draw(t, "seed"), rapid.IntRange(0, 2).Draw(t, "delay")), "run 15"}
 	for range rapid.IntRange(0, 14).Draw(t, "lines") {
-		lines = append(lines, strings.Split(randomLine(t, nodes), ";")...)
+		lines = append(lines, labtest.Lines(randomLine(t, nodes))...)
 	}
 	for _, line := range lines {
 		_, _ = s.Do(line) // some fail, because there is no such message or the node is already down

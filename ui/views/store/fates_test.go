@@ -53,7 +53,7 @@ func TestAllReadersAgreeOnTheFateOfAPut(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := session.New("")
 			defer s.Close()
-			for line := range strings.SplitSeq(tt.commands, "; ") {
+			for _, line := range labtest.Lines(tt.commands) {
 				if _, err := s.Do(line); err != nil {
 					t.Fatal(err)
 				}
@@ -81,7 +81,7 @@ func TestAllReadersAgreeOnEachPutAtEachStepOfRandomRuns(t *testing.T) {
 			t.Log(script)
 			s := session.New("")
 			defer s.Close()
-			for i, line := range strings.Split(script, "; ") {
+			for i, line := range labtest.Lines(script) {
 				_, _ = s.Do(strings.ReplaceAll(line, "K", fmt.Sprint("k", i))) // some fail, because there is no such message
 			}
 			for _, fate := range agreedFates(t, s, 0) {

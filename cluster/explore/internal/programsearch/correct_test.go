@@ -2,12 +2,12 @@ package programsearch
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/internal/debuggee"
 	"raftviz/cluster/internal/debuggee/wire"
+	"raftviz/cluster/labtest"
 )
 
 // refusing returns a fake that answers some requests at once.
@@ -152,7 +152,7 @@ func TestTheJudgeRequiresOnlyWhatEachCorrectProgramDoes(t *testing.T) {
 		"the leader deletes old keys":          {fake{applies: clears, exits: sweeps}, "put x 1; settle; run 1; compare; read x; settle; check"},
 		"a time changes seldom":                {showingTime(40), "http POST /o/list 1; http GET /o/list; compare"},
 	} {
-		f, err := engine.Play(criteria{program: tt.program()}.newJudge(), strings.Split(elected+tt.script, "; "))
+		f, err := engine.Play(criteria{program: tt.program()}.newJudge(), labtest.Lines(elected+tt.script))
 		if must(f, err) != nil {
 			t.Errorf("%s: %s", name, f.detail)
 		}

@@ -93,7 +93,7 @@ func TestFindingsAreTheSameOnlyIfTheirCausesAre(t *testing.T) {
 		"GET /o/a":             elected + "http POST /o/a; http GET /o/a; compare",
 		"GET /o/b":             elected + "http POST /o/b; http GET /o/b; compare",
 	} {
-		f := must(engine.Play(criteria{program: p}.newJudge(), strings.Split("cluster; "+script, "; ")))
+		f := must(engine.Play(criteria{program: p}.newJudge(), labtest.Lines("cluster; "+script)))
 		if f == nil || !strings.Contains(f.detail.String(), want) || keys[f.bugKey()] {
 			t.Fatalf("%s: the finding is %v, after %v", want, f, keys)
 		}
@@ -126,7 +126,7 @@ func TestOnlyARetryCountsAsARepeatedEntry(t *testing.T) {
 		p.counter = 0
 		return p.propose(r)
 	}}
-	script := strings.Split("settle; campaign 1; settle; isolate 1; http POST /o/list a; http POST /o/list a; tick 1 3; heal; until caughtUp", "; ")
+	script := labtest.Lines("settle; campaign 1; settle; isolate 1; http POST /o/list a; http POST /o/list a; tick 1 3; heal; until caughtUp")
 	for f, want := range map[*fake]int{&twoParts: 0, &withoutIDs: 0, {retryTicks: 2}: 2} {
 		lab := must(runScript(f.program(), script))
 		if got := lab.ProgramWarnings(lab.Len() - 1); len(got) != want {

@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/explore/internal/engine"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 )
 
@@ -41,7 +42,7 @@ func TestARequestBecomesACommand(t *testing.T) {
 func findingAfter(t *testing.T, kind harmKind, commands string) *finding {
 	p := harmJudge{Player: engine.Player{NewLab: cluster.NewInMemory}}
 	t.Cleanup(func() { _ = p.Close() })
-	for line := range strings.SplitSeq("cluster catchup=0; settle; campaign 1; settle; "+commands, "; ") {
+	for _, line := range labtest.Lines("cluster catchup=0; settle; campaign 1; settle; " + commands) {
 		if err := p.Run(engine.Parse(line)); err != nil {
 			t.Fatal(err)
 		}

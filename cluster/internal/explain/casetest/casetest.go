@@ -1,11 +1,14 @@
 // Package casetest runs the cases of table tests whose results are text. A line of a case can have several commands, with
-// "; " between them. Like the whole core, it does not import package testing.
+// "; " between them. Only tests may import it.
 package casetest
 
 import (
 	"fmt"
 	"strconv"
 	"strings"
+	"testing"
+
+	"github.com/cockroachdb/datadriven"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
@@ -14,6 +17,7 @@ import (
 
 // Case is the cluster of one case, and what its questions have printed.
 type Case struct {
+	T       *testing.T
 	Session *session.Session
 	out     strings.Builder
 }
@@ -46,6 +50,21 @@ func (q Question) Node(i int) view.NodeID { return view.NodeID(q.Number(i)) }
 
 // Index returns word i as the index of an entry.
 func (q Question) Index(i int) uint64 { return uint64(q.Number(i)) }
+
+// Walk runs each case of the files in testdata. newAsker returns the function that answers the questions of a case.
+func Walk(t *testing.T, newAsker func(*Case) func(Question)) {
+	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
+		t.Parallel()
+		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
+			c := &Case{T: t}
+			out, err := c.Run(d.Input, newAsker(c))
+			if err != nil {
+				d.Fatalf(t, "%v", err)
+			}
+			return out
+		})
+	})
+}
 
 // Run runs the lines of the case on a new cluster. A line has commands, or else "?" and a question, which ask answers. The
 // result has the questions and their answers.

@@ -5,8 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cockroachdb/datadriven"
-
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/internal/explain/casetest"
@@ -20,23 +18,12 @@ func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 // The flag -rewrite writes the present answers into the files.
 func TestATrialAdvisesWhatAReplayHasReached(t *testing.T) {
-	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
-		t.Parallel()
-		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
-			a := &asker{t: t}
-			out, err := a.Run(d.Input, a.ask)
-			if err != nil {
-				d.Fatalf(t, "%v", err)
-			}
-			return out
-		})
-	})
+	casetest.Walk(t, func(c *casetest.Case) func(casetest.Question) { return (&asker{Case: c}).ask })
 }
 
 // asker answers the questions of one case.
 type asker struct {
-	casetest.Case
-	t *testing.T
+	*casetest.Case
 }
 
 // ask completes an empty answer about the shown step. The words are "cluster", "node ID" or "entry ID INDEX".
@@ -57,7 +44,7 @@ func (a *asker) ask(q casetest.Question) {
 	}
 	var rows whyanswer.Answer
 	if err := trialOf(a.Session.Lab(), goal, id).Complete(&rows); err != nil {
-		a.t.Fatal(err)
+		a.T.Fatal(err)
 	}
 	a.Println(strings.TrimSpace(rows.String()))
 }

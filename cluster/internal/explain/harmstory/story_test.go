@@ -6,6 +6,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -27,7 +28,7 @@ func runOf(t *testing.T, nodes int, commands string) (r Run) {
 		t.Fatal(err)
 	}
 	defer lab.Close()
-	for line := range strings.SplitSeq("settle; "+commands, "; ") {
+	for _, line := range labtest.Lines("settle; " + commands) {
 		c, err := command.Parse(line)
 		if err != nil {
 			t.Fatal(err)

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/cockroachdb/datadriven"
-
 	"raftviz/cluster/history"
 	"raftviz/cluster/internal/explain/casetest"
 	"raftviz/cluster/internal/explain/readycause"
@@ -20,23 +18,12 @@ func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 // The flag -rewrite writes the present answers into the files.
 func TestEachAnswerNamesItsCalls(t *testing.T) {
-	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
-		t.Parallel()
-		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
-			a := &asker{t: t}
-			out, err := a.Run(d.Input, a.ask)
-			if err != nil {
-				d.Fatalf(t, "%v", err)
-			}
-			return out
-		})
-	})
+	casetest.Walk(t, func(c *casetest.Case) func(casetest.Question) { return (&asker{Case: c}).ask })
 }
 
 // asker answers the questions of one case.
 type asker struct {
-	casetest.Case
-	t *testing.T
+	*casetest.Case
 	// oldest is the first step that the questions can see.
 	oldest int
 }
@@ -84,7 +71,7 @@ func (a *asker) ask(q casetest.Question) {
 	case "pending":
 		a.pending(h, at-q.Number(1), q.Index(2))
 	default:
-		a.t.Fatalf("unknown question %q", q.Word(0))
+		a.T.Fatalf("unknown question %q", q.Word(0))
 	}
 }
 

@@ -5,8 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cockroachdb/datadriven"
-
 	"raftviz/cluster/internal/explain/casetest"
 	"raftviz/cluster/internal/explain/whycause"
 	"raftviz/cluster/labtest"
@@ -16,23 +14,12 @@ func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 // The flag -rewrite writes the present answers into the files.
 func TestEachFaultHasItsCause(t *testing.T) {
-	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
-		t.Parallel()
-		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
-			a := &asker{t: t}
-			out, err := a.Run(d.Input, a.ask)
-			if err != nil {
-				d.Fatalf(t, "%v", err)
-			}
-			return out
-		})
-	})
+	casetest.Walk(t, func(c *casetest.Case) func(casetest.Question) { return (&asker{Case: c}).ask })
 }
 
 // asker answers the questions of one case.
 type asker struct {
-	casetest.Case
-	t *testing.T
+	*casetest.Case
 }
 
 // ask answers a question about the shown step. Its first word is a method of the Finder, and the others are its arguments.
@@ -57,7 +44,7 @@ func (a *asker) ask(q casetest.Question) {
 		"OfStory": func() {
 			story, err := lab.Trace(q.Word(1), 0, v.Step)
 			if err != nil {
-				a.t.Fatal(err)
+				a.T.Fatal(err)
 			}
 			a.causes(f.OfStory(story))
 		},

@@ -24,7 +24,7 @@ func TestTheEstimateIsFrozen(t *testing.T) {
 			s := session.New("")
 			defer s.Close()
 			for line := range strings.SplitSeq(d.Input, "\n") {
-				for command := range strings.SplitSeq(line, "; ") {
+				for _, command := range labtest.Lines(line) {
 					if _, err := s.Do(command); err != nil {
 						d.Fatalf(t, "%s: %v", command, err)
 					}

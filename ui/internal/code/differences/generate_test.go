@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 )
@@ -89,7 +90,7 @@ func (g *generator) play(move string) {
 		"$down", g.node(func(n *view.Node) bool { return !n.Up && !n.Removed }),
 		"$ticks", fmt.Sprint(1+g.IntN(15)), "$entries", fmt.Sprint(8+g.IntN(18)),
 	).Replace(move)
-	for line := range strings.SplitSeq(move+"; settle", "; ") {
+	for _, line := range labtest.Lines(move + "; settle") {
 		line = g.withRequest(line)
 		if _, err := g.lab.Do(line); err != nil {
 			return

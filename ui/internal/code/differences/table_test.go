@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 )
 
@@ -40,7 +41,7 @@ var examples = map[string]string{
 }
 
 func linesOf(script string) []string {
-	return strings.Split(strings.ReplaceAll(script, " |", ";"), "; ")
+	return labtest.Lines(strings.ReplaceAll(script, " |"), "; ")
 }
 
 func TestEachRemarkAppearsOnlyWhereItMatters(t *testing.T) {

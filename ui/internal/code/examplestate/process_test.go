@@ -177,7 +177,7 @@ func TestTheCallsThatTheLabAddsHaveTheirOwnNames(t *testing.T) {
 		{"violate no-fsync; " + receives + "stage 2 2", "wal.Save"},
 	} {
 		var names []string
-		for _, c := range after(t, 2, strings.Split(test.commands, "; ")...).Calls {
+		for _, c := range after(t, 2, labtest.Lines(test.commands)...).Calls {
 			names = append(names, c.Function)
 		}
 		if got := strings.Join(names, " "); got != test.want {

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/ui/internal/code/raftexample"
 )
 
@@ -17,7 +18,7 @@ func TestAJoinerHasTheVersionOfAllNodesAndItsPeers(t *testing.T) {
 		"violate wait-for-nil":              "mixed versions",
 		"violate no-fsync":                  "etcd 3.6, changed",
 	} {
-		p := after(t, 4, strings.Split(commands+";add 4", ";")...)
+		p := after(t, 4, labtest.Lines(commands+";add 4")...)
 		if p.Version() != want || p.Value("transport") != "3 peers" {
 			t.Errorf("after %s, n4 runs %q with %s; want %q with 3 peers", commands, p.Version(), p.Value("transport"), want)
 		}
@@ -31,7 +32,7 @@ func TestStartRaftRunsItsLinesInOrder(t *testing.T) {
 		"raftexample 2020;snapshot 2": "create ready snapshot open read fill nil node transport go",
 	} {
 		for _, start := range []string{"restart 2", "restart 2 slowly;stage 2 5"} {
-			p := after(t, 2, strings.Split(setup+";crash 2;"+start, ";")...)
+			p := after(t, 2, labtest.Lines(setup+";crash 2;"+start)...)
 			var keys []string
 			for i := 1; i <= p.at; i++ {
 				for _, c := range AppendCalls(nil, p.f.Step(i), 2) {

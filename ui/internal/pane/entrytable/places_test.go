@@ -16,7 +16,7 @@ func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 // frameAfter returns the frame of n1, which has won an election before the commands.
 func frameAfter(t *testing.T, settings, commands string) *frame.Frame {
-	f := frametest.Of(t, frame.ReadyPage, strings.Split("cluster "+settings+";settle;campaign 1;settle;"+commands, ";")...)
+	f := frametest.Of(t, frame.ReadyPage, labtest.Lines("cluster "+settings+";settle;campaign 1;settle;"+commands)...)
 	frametest.Select(f, 1)
 	return f
 }

@@ -24,7 +24,7 @@ func TestTheRowShowsEachFault(t *testing.T) {
 		{"cut 2->1", 80, "n1 ★ leader n2 n3 n4 n5 cut n2→n1"},
 		{"cut 2->1; cut 1->2", 80, "n1 ★ leader n2 n3 n4 n5 cut n1↔n2"},
 	} {
-		f := frametest.Of(t, frame.LogsPage, strings.Split("cluster nodes=5; settle; campaign 1; settle; "+c.faults, "; ")...)
+		f := frametest.Of(t, frame.LogsPage, labtest.Lines("cluster nodes=5; settle; campaign 1; settle; "+c.faults)...)
 		g := grid.New(c.width, 1)
 		Draw(f, g.Canvas())
 		if got := strings.Join(strings.Fields(g.Render(grid.Plain())), " "); got != c.want {

@@ -15,7 +15,7 @@ import (
 func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 func ledByN1(t *testing.T, script string) *frame.Frame {
-	return frametest.Of(t, frame.ClusterPage, strings.Split("cluster nodes=3; settle; campaign 1; settle; "+script, ";")...)
+	return frametest.Of(t, frame.ClusterPage, labtest.Lines("cluster nodes=3; settle; campaign 1; settle; "+script)...)
 }
 
 func TestQuorum(t *testing.T) {

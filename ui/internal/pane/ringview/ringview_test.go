@@ -23,7 +23,7 @@ func ledByN1(t *testing.T, settings, script string) *frame.Frame {
 	t.Helper()
 	s := session.New("")
 	t.Cleanup(func() { _ = s.Close() })
-	for line := range strings.SplitSeq("cluster "+settings+"; settle; campaign 1; settle; "+script, ";") {
+	for _, line := range labtest.Lines("cluster " + settings + "; settle; campaign 1; settle; " + script) {
 		if _, err := s.Do(line); err != nil {
 			t.Fatal(err)
 		}

@@ -23,7 +23,7 @@ func run(t *testing.T, script string) *session.Session {
 	t.Helper()
 	s := session.New("")
 	t.Cleanup(func() { s.Close() })
-	for line := range strings.SplitSeq(script, ";") {
+	for _, line := range labtest.Lines(script) {
 		if _, err := s.Do(line); err != nil {
 			t.Fatal(err)
 		}

@@ -20,7 +20,7 @@ func run(t *testing.T, script string) *history.Kept {
 	t.Helper()
 	s := session.New("")
 	t.Cleanup(func() { s.Close() })
-	for line := range strings.SplitSeq(script, ";") {
+	for _, line := range labtest.Lines(script) {
 		if _, err := s.Do(line); err != nil {
 			t.Fatalf("%s: %v", line, err)
 		}

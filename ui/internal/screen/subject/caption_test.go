@@ -7,6 +7,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"raftviz/cluster/labtest"
 	"raftviz/ui/lang"
 )
 
@@ -18,7 +19,7 @@ func TestTheCaptionAnswersTheLastCommand(t *testing.T) {
 	datadriven.RunTest(t, "testdata/captions.txt", func(t *testing.T, d *datadriven.TestData) (out string) {
 		lines := strings.Split(d.Input, "\n")
 		s, _ := after(t, lines[0])
-		commands := strings.Split(lines[0], "; ")
+		commands := labtest.Lines(lines[0])
 		for _, line := range lines[1:] {
 			words, voice, _ := strings.Cut(line, "|")
 			c := s.with(words).Subject().Caption(voiceOf(commands[len(commands)-1], voice))

@@ -6,6 +6,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/summary"
@@ -22,7 +23,7 @@ func after(t *testing.T, commands string) (s Situation, before int) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { lab.Close() })
-	for line := range strings.SplitSeq(commands, "; ") {
+	for _, line := range labtest.Lines(commands) {
 		before = lab.View().Step
 		c, err := command.Parse(line)
 		if err == nil {

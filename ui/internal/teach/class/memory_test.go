@@ -172,9 +172,9 @@ func TestTheGuardStopsOnlyAGreedyGuest(t *testing.T) {
 			greedy, ordinary := seatStudent(t, h), seatStudent(t, h)
 			limit := guard(t, h)
 			ordinary.run(slices.Concat(withLeader, []string{"put x 1", "run 300"})...)
-			greedy.run(slices.Concat(withLeader, strings.Split(c.once, ";"))...)
+			greedy.run(slices.Concat(withLeader, labtest.Lines(c.once))...)
 			ordinary.waitUntil(func(m *screen.Model) bool { m.Run("run 1000"); return true })
-			greedy.exhaust(limit, strings.Split(c.repeated, ";")...)
+			greedy.exhaust(limit, labtest.Lines(c.repeated)...)
 			ordinary.waitUntil(func(m *screen.Model) bool { return !m.Busy() })
 			if ordinary.run(`expect tick == 1300 && node(1).kv["x"] == "1"`) {
 				t.Error("the ordinary guest is stopped")

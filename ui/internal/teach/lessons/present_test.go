@@ -105,7 +105,7 @@ func TestLeavingATaskSaysWhatBecomesOfItsMoves(t *testing.T) {
 		"print 1": false, "tick 1": true, "campaign 2; settle": true, "tick 1; save " + filepath.Join(t.TempDir(), "a.raft"): false,
 	} {
 		s := openLesson(t, 80, 24, twoTasks)
-		s.Enter(strings.Split(lines, "; ")...)
+		s.Enter(labtest.Lines(lines)...)
 		if s.Press("X"); asks {
 			s.Shows("leave the task?", "save it")
 			s.Press("y")

@@ -87,7 +87,7 @@ func TestNoWayAroundTheLimitsSolvesATask(t *testing.T) {
 		t.Run(strings.ReplaceAll(lines, file, "FILE"), func(t *testing.T) {
 			s := openLesson(t, 100, 24, withTask)
 			s.Press("Y", "C") // the lesson's own branch has reached the goal
-			for line := range strings.SplitSeq(lines, "; ") {
+			for _, line := range labtest.Lines(lines) {
 				s.Press(":", line, "enter")
 			}
 			s.Shows(wants[lines])

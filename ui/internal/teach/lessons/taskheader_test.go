@@ -128,7 +128,7 @@ func TestAFileWithTheLessonsSolutionSaysSo(t *testing.T) {
 			s := openLesson(t, 200, 24, tt.lesson)
 			w := walkOf(s.M)
 			s.Send(func() { s.lesson().walkTo(s.M, w.Beginning(w.Lesson.Tasks()[0])) })
-			for line := range strings.SplitSeq(tt.lines, ";") {
+			for _, line := range labtest.Lines(tt.lines) {
 				if s.enter(strings.Replace(line, "attempt", w.Attempt.Branch, 1)); s.M.Status().Error {
 					t.Fatalf("%s: %s", line, s.M.Status().Note)
 				}
