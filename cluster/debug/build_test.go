@@ -105,7 +105,7 @@ func TestOnlyTheCommandLineCanBuildAProgram(t *testing.T) {
 			t.Errorf("%s imports package debug", importer)
 		}
 	}
-	for _, path := range must(filepath.Glob("../../cmd/raftviz/*.go")) {
+	for _, path := range labtest.Glob(t, "../../cmd/raftviz/*.go") {
 		if strings.Contains(read(path), `"raftviz/cluster/debug"`) && !strings.HasSuffix(path, "_test.go") && filepath.Base(path) != "debug.go" {
 			t.Errorf("%s imports package debug", path)
 		}

@@ -31,7 +31,7 @@ func releasedScripts(t *testing.T) []txtar.File {
 // script and of the release. cmd/raftviz/testdata/released/states describes the files.
 func releasedStates(t *testing.T) map[string]map[string][]endLine {
 	states := map[string]map[string][]endLine{}
-	files, _ := filepath.Glob("testdata/released/*.txt")
+	files := labtest.Glob(t, "testdata/released/*.txt")
 	for _, file := range files {
 		text, err := os.ReadFile(file)
 		if err != nil {

@@ -65,7 +65,7 @@ func filledFieldsOf(t *testing.T, program string) filledFields {
 		"explore": {"explore", "--violate", "apply-before-commit", "--workers", "1", "--out", filepath.Join(t.TempDir(), "found.raft")},
 		"grade":   {"grade", "testdata/released/goal.raft", "testdata/released/student.raft"},
 	}
-	incidents, _ := filepath.Glob("../../cluster/evidence/testdata/incidents/*")
+	incidents := labtest.Glob(t, "../../cluster/evidence/testdata/incidents/*")
 	for _, dir := range incidents {
 		if !strings.Contains(filepath.Base(dir), "-3.") {
 			inputs[filepath.Base(dir)] = []string{"open", dir}

@@ -1,10 +1,10 @@
 package scene
 
 import (
-	"path/filepath"
 	"testing"
 
 	"raftviz/cluster/evidence/recorder"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
@@ -12,7 +12,7 @@ import (
 )
 
 func TestTheBoxOfARecordingHasChangesAndAnswers(t *testing.T) {
-	paths, _ := filepath.Glob("../../cluster/evidence/recorder/testdata/3.6/async/*.raftrec")
+	paths := labtest.Glob(t, "../../cluster/evidence/recorder/testdata/3.6/async/*.raftrec")
 	members, _, err := recorder.Read(t.Context(), paths, recorder.Options{})
 	if err != nil {
 		t.Fatal(err)

@@ -1,7 +1,6 @@
 package diagnose
 
 import (
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -9,13 +8,14 @@ import (
 	"raftviz/cluster/evidence/internal/logforms"
 
 	"raftviz/cluster/evidence/internal/facts"
+	"raftviz/cluster/labtest"
 )
 
 // TestConclusionsSayProbably checks the causes that no line of etcd states, in all stored logs.
 func TestConclusionsSayProbably(t *testing.T) {
 	t.Parallel()
-	recorded, _ := filepath.Glob(incidents + "/*")
-	hard, _ := filepath.Glob("testdata/*.tar.gz")
+	recorded := labtest.Glob(t, incidents+"/*")
+	hard := labtest.Glob(t, "testdata/*.tar.gz")
 	concluded := []Cause{StalledProcess, NetworkCut, NetworkOneWay, Lease, NeverStarted}
 	seen := 0
 	for _, path := range append(recorded, hard...) {

@@ -9,6 +9,7 @@ import (
 
 	"raftviz/cluster/evidence/internal/logforms"
 	"raftviz/cluster/evidence/logs"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 )
 
@@ -224,7 +225,7 @@ func TestNoReasonRepeatsItsHeadline(t *testing.T) {
 	if !strings.Contains(flat(asked), "because b1 asked for a vote in term 9") {
 		t.Errorf("the report is\n%s", asked)
 	}
-	recorded, _ := filepath.Glob(incidents + "/*")
+	recorded := labtest.Glob(t, incidents+"/*")
 	for _, r := range append(say.Each(recorded, func(path string) *Report { return Of(read(t, path)) }), asked) {
 		for _, in := range r.Incidents {
 			if in.Leader != 0 && len(in.Because) > 0 && strings.HasPrefix(in.Headline.String(), in.Because[0].Text.String()+":") {

@@ -32,7 +32,7 @@ func save(t testing.TB, all files) string {
 // logsOf returns the logs of an incident by their members.
 func logsOf(t testing.TB, incident string) files {
 	all := files{}
-	paths, _ := filepath.Glob(incidents + incident + "/*.log")
+	paths := labtest.Glob(t, incidents+incident+"/*.log")
 	for _, path := range paths {
 		content, err := os.ReadFile(path)
 		if err != nil {
@@ -88,7 +88,7 @@ func TestEachFormGivesTheSameEventsAndCauses(t *testing.T) {
 	t.Parallel()
 	names := []string{"data-lost", "slow-disk-3.4"} // JSON with a panic, and text of two loggers
 	if *allIncidents {
-		names, _ = filepath.Glob(incidents + "*")
+		names = labtest.Glob(t, incidents+"*")
 	}
 	for _, name := range names {
 		name = filepath.Base(name)

@@ -9,6 +9,7 @@ import (
 
 	"raftviz/cluster/evidence"
 	"raftviz/cluster/evidence/internal/logforms"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/walltime"
 )
 
@@ -105,7 +106,7 @@ func TestPathsNameMembersWithoutIDs(t *testing.T) {
 
 func TestArchiveWithDataLeavesNoTemporaryFiles(t *testing.T) {
 	all := files{"case/beta.log": logsOf(t, "stalled-leader-with-data")["beta"], "case/other.log": []byte("panic: x")}
-	paths, _ := filepath.Glob(incidents + "stalled-leader-with-data/alpha/member/*/*")
+	paths := labtest.Glob(t, incidents+"stalled-leader-with-data/alpha/member/*/*")
 	for _, path := range paths {
 		content, err := os.ReadFile(path)
 		if err != nil {

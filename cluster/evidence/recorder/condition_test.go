@@ -2,15 +2,15 @@ package recorder
 
 import (
 	"fmt"
-	"path/filepath"
 	"testing"
 
 	"raftviz/cluster/condition"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 )
 
 func TestAConditionSeesEachRecordedReady(t *testing.T) {
-	async, _ := filepath.Glob("testdata/3.6/async/*.raftrec")
+	async := labtest.Glob(t, "testdata/3.6/async/*.raftrec")
 	for _, paths := range [][]string{files(), async} {
 		r, taken := replay(t, paths...), 0
 		for step := range r.Len() {

@@ -3,7 +3,6 @@ package screen
 import (
 	"fmt"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -11,6 +10,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"raftviz/cluster/labtest"
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen/keyaction"
@@ -97,12 +97,8 @@ func TestSentencesNameTheDefaultKeys(t *testing.T) {
 			}
 		}
 	}
-	for _, pattern := range []string{"scene/*.go", "views/*/*.go", "inspect/*.go", "paint/*.go"} {
-		paths, err := filepath.Glob("../../" + pattern)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, path := range paths {
+	for _, pattern := range []string{"scene/*.go", "views/*/*.go", "inspect/*.go", "paint/*.go", "internal/pane/*/*.go"} {
+		for _, path := range labtest.Glob(t, "../../"+pattern) {
 			check(path)
 		}
 	}

@@ -151,7 +151,7 @@ func agreesOnTheSubject(s *screen) {
 }
 
 func TestEachStepOfEachLessonIsAboutOneNode(t *testing.T) {
-	files, _ := filepath.Glob("../../../walkthrough/course/en/*.md")
+	files := labtest.Glob(t, "../../../walkthrough/course/en/*.md")
 	var a agreement
 	for i, file := range files {
 		if i%labtest.Size(8, 1) != labtest.Size(3, 0) {

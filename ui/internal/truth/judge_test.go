@@ -41,8 +41,8 @@ func TestEachStatementIsTrue(t *testing.T) {
 		j.work(t, first, last)
 		return
 	}
-	scripts, _ := filepath.Glob("testdata/*.raft")
-	ofRules, _ := filepath.Glob("../../../cluster/testdata/algorithm/*.raft")
+	scripts := labtest.Glob(t, "testdata/*.raft")
+	ofRules := labtest.Glob(t, "../../../cluster/testdata/algorithm/*.raft")
 	scripts = append(scripts, ofRules...)
 	switch {
 	case *scriptsFlag != "":

@@ -57,7 +57,7 @@ func Walk(t *testing.T, newAsker func(*Case) func(Question)) {
 		t.Parallel()
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			c := &Case{T: t}
-			out, err := c.Run(d.Input, newAsker(c))
+			out, err := c.run(d.Input, newAsker(c))
 			if err != nil {
 				d.Fatalf(t, "%v", err)
 			}
@@ -66,9 +66,9 @@ func Walk(t *testing.T, newAsker func(*Case) func(Question)) {
 	})
 }
 
-// Run runs the lines of the case on a new cluster. A line has commands, or else "?" and a question, which ask answers. The
+// run runs the lines of the case on a new cluster. A line has commands, or else "?" and a question, which ask answers. The
 // result has the questions and their answers.
-func (c *Case) Run(lines string, ask func(Question)) (string, error) {
+func (c *Case) run(lines string, ask func(Question)) (string, error) {
 	c.Session = session.New("")
 	defer c.Session.Close()
 	for line := range strings.SplitSeq(lines, "\n") {
