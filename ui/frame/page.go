@@ -6,6 +6,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/walkthrough"
 )
 
@@ -132,15 +133,12 @@ func (p Page) Main() Pane { return pages[p].main }
 // PageNames returns the names of the views that every session has, in the order of their keys.
 func PageNames() []string { return say.Each(PagesOf(false, false), Page.String) }
 
-// RingView is the name of the cluster view with the nodes in a ring.
-const RingView = "ring"
+// ViewNames returns the names by which a user can ask for a view: PageNames, and that of the ring.
+func ViewNames() []string { return append(PageNames(), ringlayout.ViewName) }
 
-// ViewNames returns the names by which a user can ask for a view: PageNames, and RingView.
-func ViewNames() []string { return append(PageNames(), RingView) }
-
-// ParsePage returns the view with that name. It also finds RingView, and the view that only recordings have.
+// ParsePage returns the view with that name. It also finds the ring, and the view that only recordings have.
 func ParsePage(name string) (p Page, ok bool) {
-	if name == RingView {
+	if name == ringlayout.ViewName {
 		return ClusterPage, true
 	}
 	i := slices.IndexFunc(pages[:], func(p page) bool { return string(p.name) == name })

@@ -7,7 +7,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
-	"raftviz/ui/frame"
+	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/internal/screen/link"
 	"raftviz/ui/internal/screen/player"
 )
@@ -28,22 +28,22 @@ type example struct {
 
 // examples are the examples in the order of their menu.
 var examples = []example{
-	{"election", "An election", frame.RingView, narratedSpeed, nil},
+	{"election", "An election", ringlayout.ViewName, narratedSpeed, nil},
 	{"put", "A write, stage by stage", "cluster", narratedSpeed, nil},
 	{"snapshot", "A snapshot is taken and sent", "cluster", narratedSpeed, []say.Word{
 		"n1 is down, and has missed six puts. n3 will take a snapshot, and n1 will get it after a restart.",
 	}},
-	{"join", "A member joins", frame.RingView, player.Normal, nil},
-	{"leave", "A member leaves", frame.RingView, player.Normal, nil},
+	{"join", "A member joins", ringlayout.ViewName, player.Normal, nil},
+	{"leave", "A member leaves", ringlayout.ViewName, player.Normal, nil},
 	{"crash", "A crash between two stages", "cluster", narratedSpeed, nil},
-	{"minority", "A leader without a majority", frame.RingView, narratedSpeed, nil},
-	{"split-vote", "A split vote, tick by tick", frame.RingView, byTicks, []say.Word{
+	{"minority", "A leader without a majority", ringlayout.ViewName, narratedSpeed, nil},
+	{"split-vote", "A split vote, tick by tick", ringlayout.ViewName, byTicks, []say.Word{
 		1: "The leader n3 is down. By chance, n1 and n2 have the same election timeout.",
 	}},
-	{"checkquorum", "CheckQuorum, tick by tick", frame.RingView, byTicks, []say.Word{
+	{"checkquorum", "CheckQuorum, tick by tick", ringlayout.ViewName, byTicks, []say.Word{
 		1: "The leader n3 is cut off. With CheckQuorum, it checks every 10 ticks whether a majority has answered.",
 	}},
-	{"no-leader", "How long is there no leader?", frame.RingView, player.Normal, []say.Word{
+	{"no-leader", "How long is there no leader?", ringlayout.ViewName, player.Normal, []say.Word{
 		1: "The leader has crashed, and another one is elected. Is election=3 faster than 10?",
 	}},
 	{"figure8", "A majority's entry is lost", "logs", 2 * player.Normal, []say.Word{

@@ -7,6 +7,7 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
+	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/internal/screen/link"
 )
 
@@ -102,7 +103,7 @@ func TestALinkKeepsTheRing(t *testing.T) {
 
 func TestTheRingOfARecordingHasOnlyWhatTheFilesSay(t *testing.T) {
 	s := openIncident(t, 80, 24, "member-that-never-started")
-	s.pressView(frame.RingView)
+	s.pressView(ringlayout.ViewName)
 	s.Shows("alpha", "beta", "events")
 	s.Lacks("election", "heartbeat", "Ready #")
 	if !s.hasRing() {
@@ -111,7 +112,7 @@ func TestTheRingOfARecordingHasOnlyWhatTheFilesSay(t *testing.T) {
 }
 
 func TestALargeScreenHasTheTimersAndTheReady(t *testing.T) {
-	for _, name := range []string{"cluster", frame.RingView} {
+	for _, name := range []string{"cluster", ringlayout.ViewName} {
 		for _, nodes := range []int{3, 9} {
 			s := open(t, 120, 35, fmt.Sprint("cluster nodes=", nodes), "until leader != 0", "put x 1")
 			s.pressView(name)

@@ -6,6 +6,7 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/internal/screen/player"
 	"raftviz/ui/internal/screen/subject"
 )
@@ -59,7 +60,7 @@ func (s *selection) setView(name string) bool {
 		s.page = p
 	}
 	if ok && p == frame.ClusterPage {
-		s.ring = name == frame.RingView
+		s.ring = name == ringlayout.ViewName
 	}
 	return ok
 }
@@ -67,7 +68,7 @@ func (s *selection) setView(name string) bool {
 // viewName returns the name by which setView chooses the shown view.
 func (s *selection) viewName() string {
 	if s.showsRing() {
-		return frame.RingView
+		return ringlayout.ViewName
 	}
 	return s.page.String()
 }

@@ -10,6 +10,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/inspect"
 	"raftviz/ui/internal/pane/offer"
+	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/internal/screen/keyaction"
 )
 
@@ -100,7 +101,7 @@ func viewMenu(m *Model) Item {
 		about := strings.ReplaceAll(m.Say(p.About()), "%v", m.Node(m.selected))
 		items = append(items, Item{Does: m.T(p.String()), About: about, Act: func(m *Model) { m.showNamedView(p.String()) }})
 		if p == frame.ClusterPage {
-			items = append(items, Item{Does: m.T("ring"), About: m.Say(aboutRing), Act: func(m *Model) { m.showNamedView(frame.RingView) }})
+			items = append(items, Item{Does: m.T("ring"), About: m.Say(aboutRing), Act: func(m *Model) { m.showNamedView(ringlayout.ViewName) }})
 		}
 	}
 	return submenu(m, m.Within("button", "view"), append(items, keyItems(m, m.rowsOf(ofView))...)...)

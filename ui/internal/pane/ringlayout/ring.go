@@ -7,6 +7,9 @@ package ringlayout
 
 import "raftviz/ui/grid"
 
+// ViewName is the name by which a user asks for the cluster view with the nodes in a ring.
+const ViewName = "ring"
+
 // Spec has everything on which the places of the boxes depend.
 type Spec struct {
 	// W and H are the size of the picture in cells.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/teach/lessonstate"
@@ -48,7 +49,7 @@ func (r *reader) Show(m *screen.Model, f *frame.Frame) {
 	f.Title, f.Lesson = m.T("lesson"), w.Shown(m.Language, away)
 	if !away {
 		w.Conceal(f)
-	} else if f.Ring && f.Page == frame.ClusterPage && w.View() == frame.RingView {
+	} else if f.Ring && f.Page == frame.ClusterPage && w.View() == ringlayout.ViewName {
 		f.LessonDetail = w.Detail() // a reader who wants all details chooses another view
 	}
 	noteControls(m, f, w)

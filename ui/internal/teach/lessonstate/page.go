@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/lang"
 	"raftviz/walkthrough"
 )
@@ -103,7 +104,7 @@ func (w *Walk) Shown(in lang.Language, away bool) *frame.Lesson {
 // marks returns the marks of the shown text. While the ring plays, it already marks the messages that the result is about.
 func (w *Walk) marks() []walkthrough.Mark {
 	marks := w.Current().Marks(w.ShowsResult())
-	if !w.Pending || w.View() != frame.RingView {
+	if !w.Pending || w.View() != ringlayout.ViewName {
 		return marks
 	}
 	isNoMessage := func(m walkthrough.Mark) bool { return m.Kind != "message" }
