@@ -201,6 +201,7 @@ untranslated:
 
 # Writes the golden files and the generated pages again. Read the diff afterwards.
 update:
+	go test ./cluster -run TestMaps -update
 	go test ./cluster/command ./cluster/record ./cluster/report ./ui/config ./ui/internal/code/raftexample ./ui/internal/code/differences -run 'TestDocs|TestOutputMatchesItsGoldenFile' -update
 	go test ./cluster/why ./cluster/trace ./cluster/command/show $(addprefix ./cluster/internal/explain/,readycause whycause forecast stack) ./ui/internal/screen/subject -rewrite
 	go test $$(grep -rlE --include='*_test.go' 'exp/golden|frametest' ui | xargs -n 1 dirname | sort -u | sed 's|^|./|') -update

@@ -10,4 +10,6 @@
 // there is no leader, a step has an event for that, and the method returns no error. If the call
 // itself is wrong, the method returns an error and does not change the cluster. A method that has
 // to end early also returns an error, such as a *Violated. The steps before that are recorded.
+//
+// README.md in this folder has a line for each package below it, and says which are meant for other programs.
 package cluster

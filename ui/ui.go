@@ -2,11 +2,13 @@
 // the mouse into command lines that the session runs. So everything that a key does can also be typed, written in a
 // script, and saved.
 //
-// This package has the names that other programs use, and connects the four parts below internal:
+// This package has the names that other programs use, and connects four parts below internal:
 //
-//	screen  ←  lessons  ←  class, pictures
+//	screen  ←  teach/lessons  ←  teach/class, pictures
 //
 // Its types are no aliases of theirs. So a part can export a name to another part without releasing it.
+//
+// README.md in this folder has a line for each package below it.
 package ui
 
 import (

@@ -1,4 +1,4 @@
-// Package lang keeps an import path of release d5b0543 working.
+// Package lang is the old import path of cluster/say and ui/lang. It keeps programs for release 0.1.0 working.
 //
 // Deprecated: Use packages cluster/say and ui/lang. The texts of this package are in English.
 package lang

@@ -1,5 +1,5 @@
-// Package program runs a Ready loop that a user has written in Go. An interpreter runs the file, so the user
-// needs no compiler and no network.
+// Package program interprets one Go file with a user's Ready loop, for "raftviz loop". So the user needs no compiler and no
+// network. Package debug runs whole programs.
 //
 // The loop does not work on the node itself. For each Ready, the program records which calls the loop makes,
 // and the node then does the same in stages. So a node can crash between any two calls.

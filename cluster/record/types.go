@@ -1,4 +1,5 @@
-// Package record converts steps and views into plain values: strings, numbers and lists of them.
+// Package record has the types of raftviz's JSON, and converts steps and views into them. They hold plain values: strings,
+// numbers and lists of them. The modules in cluster/recorder record the nodes of other programs.
 //
 // Each field is declared once, with its name and its documentation. JSON, conditions, the commands show
 // and diff, and the reference pages use these declarations. The number of a node, a message or a request

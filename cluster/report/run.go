@@ -1,5 +1,7 @@
-// Package report runs a script without a screen. It writes what each command has done, or all steps as a
+// Package report runs a script without a screen, for "raftviz run". It writes what each command has done, or all steps as a
 // trace or as JSON, or nothing. It returns the first failure.
+//
+// The report of "raftviz open" is in package evidence/diagnose.
 package report
 
 import (

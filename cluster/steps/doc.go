@@ -1,4 +1,4 @@
-// Package steps writes steps of a cluster to a stream or a file, and reads them again.
+// Package steps is the binary format in which steps are written to a stream or a file. The type Step is in package view.
 //
 // A step shares most of its nodes, logs, messages and Readies with the step before. So an Encoder
 // writes each value that steps point to only once, and gives it a number. Later steps contain only

@@ -9,7 +9,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-// This file has the released names of the packages estimate and nodefacts. An alias would change their types.
+// This file has the released names of the packages availability and nodefacts. An alias would change their types.
 
 // Availability estimates whether a cluster can commit entries, and if not, why. It assumes that the user does nothing more.
 // It does not consider a crash or a failed write that is only planned, the random loss of messages, or a race that a

@@ -46,7 +46,7 @@ func IsPolling(v *view.View, id view.NodeID) bool {
 	return v.HasRemote() || slices.ContainsFunc(v.Nodes, HasUnfinishedReady) || slices.ContainsFunc(v.Messages, polls)
 }
 
-// HasUnfinishedReady reports whether a node has a Ready that it has not finished. It can be stalled.
+// HasUnfinishedReady reports whether a node that is up has a Ready to begin or to finish. This includes a stalled node.
 func HasUnfinishedReady(n *view.Node) bool {
 	hasQueue := n.Threads != nil && len(n.Threads.Append.Queue)+len(n.Threads.Responses) > 0
 	return n.Up && (n.ReadyWaiting || n.Ready != nil || hasQueue)

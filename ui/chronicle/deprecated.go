@@ -1,4 +1,4 @@
-// Package chronicle keeps an import path of release d5b0543 working.
+// Package chronicle is the old import path of ui/summary and cluster/moment. It keeps programs for release 0.1.0 working.
 //
 // Deprecated: Use packages ui/summary and cluster/moment.
 package chronicle

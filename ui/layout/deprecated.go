@@ -1,4 +1,4 @@
-// Package layout keeps an import path of release d5b0543 working.
+// Package layout is the old import path of ui/frame. It keeps programs for release 0.1.0 working.
 //
 // Deprecated: Use package ui/frame.
 package layout

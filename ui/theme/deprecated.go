@@ -1,4 +1,4 @@
-// Package theme keeps an import path of release d5b0543 working.
+// Package theme is the old import path of ui/paint. It keeps programs for release 0.1.0 working.
 //
 // Deprecated: Use package ui/paint.
 package theme

@@ -1,4 +1,7 @@
 // Package pictures draws screens without a terminal: screenshots, films, and the handouts of lessons.
+//
+// This folder is also a group. A package belongs here if it writes screens into files. It may import the groups screen,
+// teach and pane.
 package pictures
 
 import (

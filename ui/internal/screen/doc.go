@@ -24,11 +24,14 @@
 // Only an update of the screen may call these methods. Work in the background begins with Async, and returns a func()
 // that continues in an update.
 //
+// This folder is also a group. A package belongs here if it handles input, or keeps state of a screen. It may import the
+// groups pane and code, and teach/heapguard, teach/lessonstate and teach/speakernotes.
+//
 // # A new key
 //
-// Add its ID to package act, and a row to the table in keytable.go:
+// Add its ID to package keyaction, and a row to the table in keytable.go:
 //
-//	{id: act.FiveTicks, key: "ctrl+t", does: "five ticks", more: "tick the selected node five times",
+//	{id: keyaction.FiveTicks, key: "ctrl+t", does: "five ticks", more: "tick the selected node five times",
 //		line: "tick N 5", why: []Reason{whyNoChange, whyNotUp}},
 //
 // The help, the configuration and the menus of a touch screen come from that row. If only one mode has the action, leave
@@ -42,7 +45,7 @@
 //	type gentle struct{ screen.Mode }
 //
 //	func (g gentle) Start(m *screen.Model, lines []string) {
-//		m.Supply(act.Try, func(m *screen.Model) { m.Run("campaign 1") }, screen.WhyBusy)
+//		m.Supply(keyaction.Try, func(m *screen.Model) { m.Run("campaign 1") }, screen.WhyBusy)
 //		g.Mode.Start(m, lines)
 //	}
 //

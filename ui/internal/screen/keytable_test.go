@@ -9,7 +9,7 @@ import (
 	"raftviz/ui/config"
 )
 
-// actionNames returns the value of each constant of the package act, by its identifier.
+// actionNames returns the value of each constant of the package keyaction, by its identifier.
 func actionNames(t *testing.T) map[string]string {
 	source, err := os.ReadFile("keyaction/act.go")
 	names := map[string]string{}

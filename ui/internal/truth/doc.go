@@ -19,4 +19,7 @@
 // A false statement is printed with a script that ends in its step. These flags help to mend it:
 //
 //	go test ./ui/internal/truth -run TestEachStatementIsTrue -speaker why -seeds 1000-1999 -v
+//
+// This folder is also a group. A package belongs here if it helps tests to check what raftviz says. It may import no other
+// group, except in its tests.
 package truth

@@ -11,7 +11,7 @@ import (
 	"raftviz/ui/internal/pane/entrytable"
 )
 
-// A test of package cause compares a step's places and waiting reads with raft. These checks rely on it.
+// A test of package readycause compares a step's places and waiting reads with raft. These checks rely on it.
 
 func init() {
 	speakers = append(speakers, &speaker{

@@ -1,4 +1,4 @@
-// Package whyanswer has the shape of the answers of "why":
+// Package whyanswer orders and shortens the rows of an answer of "why". An answer has this shape:
 //
 //	n1 leads term 2, but cannot commit: it reaches 1 of 3 voters and needs 2
 //	because   n3 is down
@@ -7,7 +7,7 @@
 //	try       mend 2->1, settle
 //	then      in this tick, new puts commit
 //
-// Package why writes the first two rows from the recorded steps, and package trial the others from replays.
+// Package why writes the first two rows from the recorded steps, and package forecast the others from replays.
 package whyanswer
 
 import (

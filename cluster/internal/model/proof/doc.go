@@ -1,5 +1,5 @@
-// Package proof is a model of Raft. It proves what no run of the real nodes can show: that something never
-// happens.
+// Package proof proves that something never happens, for a "no" of the command "can". No run of the real nodes can show
+// that, so it is a model of Raft.
 //
 //   - Arises decides whether any run can produce some logs (arise.go).
 //   - A Future has each log that a node can ever hold (future.go, on the tree of all logs in tree.go).

@@ -1,7 +1,7 @@
 // Package raftexample describes the source of etcd's raftexample: its names, and outlines of its functions. The view
 // inside, the inspector, the help and the reference in docs/raftexample.md show these texts.
 //
-// The package knows nothing about a running node. Package process has the values at a step.
+// The package knows nothing about a running node. Package examplestate has the values at a step.
 package raftexample
 
 import (

@@ -1,5 +1,5 @@
 // Package ringview draws the cluster as a picture: the nodes stand in a ring, and the messages travel on the links between
-// them. It has the same facts as the row of boxes, from the packages nodestate and traffic. Package ring has the geometry.
+// them. It has the same facts as the row of boxes, from the packages nodestate and traffic. Package ringlayout has the geometry.
 //
 // All lines are drawn first. Then each label takes a free place, the most important one first, so nothing covers a label.
 package ringview

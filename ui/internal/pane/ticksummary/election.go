@@ -180,7 +180,7 @@ func (s *Summary) newSplitVote() *say.Text {
 	return s.afterRivals(SplitVote(s.After))
 }
 
-// SplitVote says that the votes of the highest term are split, nil if they are not: see why.SplitRivals.
+// SplitVote returns the sentence about a split vote, or nil if why.SplitRivals finds none.
 func SplitVote(v *view.View) *say.Text {
 	rivals := why.SplitRivals(v)
 	if rivals == nil {

@@ -2,7 +2,7 @@
 //
 // A reader (reader.go) adds the text and the keys of a lesson to another mode. The mode lessonMode also runs the lesson's
 // commands (lesson.go), plays their steps (play.go), and lets the reader solve tasks (task.go). The position, the answers
-// and the attempt are data in package walk.
+// and the attempt are data in package lessonstate.
 package lessons
 
 import (
