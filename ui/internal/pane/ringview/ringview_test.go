@@ -102,6 +102,16 @@ func TestWhatThePictureSays(t *testing.T) {
 	}
 }
 
+func TestAnOldReadySuggestsNoTraffic(t *testing.T) {
+	for later, isDrawn := range map[string]bool{"settle": true, "crash 1": false, "stall 1 9; run 2": false} {
+		f := ledByN1(t, "nodes=3", "run 1; settle; "+later)
+		frametest.Select(f, 2)
+		if got := text(f); strings.Contains(got, "Heartbeat") != isDrawn {
+			t.Errorf("after %s, want the heartbeat: %v\n%s", later, isDrawn, got)
+		}
+	}
+}
+
 func TestAFullRingStaysClear(t *testing.T) {
 	for _, c := range []struct {
 		name, script, text string

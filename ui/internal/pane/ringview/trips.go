@@ -126,7 +126,8 @@ func (p *picture) endedTrips() (all []trip) {
 	if p.InProgress() || owner.ReadyWaiting || len(p.Ready) > 0 && p.Ready[len(p.Ready)-1].Step == p.At {
 		ofReady = news
 	}
-	if cause := traffic.Cause(p.Frame); cause.Exists() && cause.IsPast(p.Frame) {
+	isShown := func(t traffic.Trip) bool { return ofReady == news || !p.isStale(t) }
+	if cause := traffic.Cause(p.Frame); cause.Exists() && cause.IsPast(p.Frame) && isShown(cause) {
 		all = append(all, trip{Trip: cause, rank: ofReady})
 	}
 	for _, step := range p.Ready {
@@ -134,12 +135,18 @@ func (p *picture) endedTrips() (all []trip) {
 			continue
 		}
 		for _, t := range traffic.EndedIn(nil, step) {
-			if t.Fate == traffic.Lost {
+			if t.Fate == traffic.Lost && isShown(t) {
 				all = append(all, trip{Trip: t, rank: ofReady})
 			}
 		}
 	}
 	return all
+}
+
+// isStale reports whether an ended trip would suggest traffic that has stopped: its tick is over, or its sender is down.
+func (p *picture) isStale(t traffic.Trip) bool {
+	sender := p.View().Node(t.From)
+	return p.Step(t.Ended).Tick < p.View().Tick || sender != nil && sender.Down()
 }
 
 // crossingsOf returns a trip for each direction of a link in which messages have arrived in a tick, and one for each in
