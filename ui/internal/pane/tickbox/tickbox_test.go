@@ -128,3 +128,10 @@ func TestTheTitleSaysIfASummaryHasOnlyTheLastSteps(t *testing.T) {
 		t.Errorf("the box is\n%s", g.Render(grid.Plain()))
 	}
 }
+
+func TestTheChartKeepsALeadThatARemovalHasEnded(t *testing.T) {
+	s := run(t, "run 3; campaign 1; settle; remove 1; settle; run 2 settled")
+	if rows, _ := draw(s, s.View().Step, 80, 7); !strings.Contains(rows[2], "★") {
+		t.Errorf("n1 has not led:\n%s", strings.Join(rows, "\n"))
+	}
+}
