@@ -118,7 +118,7 @@ func Change(v *view.View) Obstacle {
 
 // LeaveJoint returns the obstacle for leaving a joint configuration.
 func LeaveJoint(v *view.View) Obstacle {
-	if o := anyChange(v); o.Exists() || config(v).Joint() {
+	if o := anyChange(v); o.hidesConfig(v, entersJoint) || config(v).Joint() {
 		return o
 	}
 	return Obstacle{Why: say.New("the configuration is not joint")}
@@ -126,7 +126,7 @@ func LeaveJoint(v *view.View) Obstacle {
 
 // Promote returns the obstacle for making a learner a voter.
 func Promote(v *view.View, id view.NodeID) Obstacle {
-	if o := Change(v); o.Exists() || slices.Contains(config(v).Learners, id) {
+	if o := Change(v); o.hidesConfig(v, namesNode(id)) || slices.Contains(config(v).Learners, id) {
 		return o
 	}
 	return Obstacle{say.New("%v is not a learner", id), OtherNode}
@@ -135,10 +135,12 @@ func Promote(v *view.View, id view.NodeID) Obstacle {
 // Remove returns the obstacle for the removal of a node.
 func Remove(v *view.View, id view.NodeID) Obstacle {
 	switch o := Change(v); {
-	case o.Exists():
+	case o.hidesConfig(v, namesNode(id)):
 		return o
 	case !config(v).Has(id):
 		return Obstacle{say.New("%v is not a member", id), OtherNode}
+	case o.Exists():
+		return o
 	case slices.Equal(config(v).Voters, []view.NodeID{id}):
 		return Obstacle{Why: say.New("%v is the only voter", id)}
 	}

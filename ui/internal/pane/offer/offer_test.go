@@ -45,3 +45,27 @@ func TestASnapshotNeedsItsEntryInMemoryStorage(t *testing.T) {
 		t.Errorf("after the Ready: %v", o.Why)
 	}
 }
+
+func TestWaitingIsOfferedOnlyIfThePendingChangeCanHelp(t *testing.T) {
+	promote := func(v *view.View) Obstacle { return Promote(v, 2) }
+	remove := func(v *view.View) Obstacle { return Remove(v, 4) }
+	for _, c := range []struct {
+		pending string
+		ask     func(*view.View) Obstacle
+		want    Remedy
+	}{
+		{"add 4", promote, OtherNode},
+		{"add 4 learner", func(v *view.View) Obstacle { return Promote(v, 4) }, Finish},
+		{"add 5", remove, OtherNode},
+		{"add 4", remove, Finish},
+		{"add 4; run 3; add 5", remove, Finish},
+		{"add 4", LeaveJoint, NoRemedy},
+		{"change +4 explicit", LeaveJoint, Finish},
+	} {
+		s := session.New("")
+		if o := c.ask(after(t, s, labtest.Lines("settle; campaign 1; settle;"+c.pending)...)); !o.Exists() || o.Remedy != c.want {
+			t.Errorf("after %s: the obstacle is %v, want the remedy %v", c.pending, o, c.want)
+		}
+		s.Close()
+	}
+}
