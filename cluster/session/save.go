@@ -40,6 +40,9 @@ func (s *Session) saveTo(command, path string) (say.Sayer, error) {
 	if err := s.files.Write(path, WithHeader(text, s.savedHeader(path))); err != nil {
 		return nil, say.Errorf("%s: %s cannot be written: %w", command, path, script.Cause(err))
 	}
+	if len(s.breakpoints.set) > 0 {
+		return say.Line("%d steps of %s are in %s; breakpoints are not saved", s.current.newest(), s.current.name, path), nil
+	}
 	return say.Line("%d steps of %s are in %s", s.current.newest(), s.current.name, path), nil
 }
 
