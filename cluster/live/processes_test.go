@@ -400,7 +400,7 @@ func TestStartRefusesInvalidConfigs(t *testing.T) {
 		"give its ID with --id":                         {Peers: ok, Join: true},
 		"holds n1, not n2":                              {Peers: ok, Node: 2, DataDir: dir},
 		"holds n1 alone, not a whole":                   {Peers: ok, DataDir: dir},
-		"10 members are named; allowed":                 {Peers: slices.Repeat(ok[:1], 10)},
+		"10 members are named; 1-9 is allowed":          {Peers: slices.Repeat(ok[:1], 10)},
 	} {
 		c.Settings = Defaults(len(c.Peers))
 		l, err := Start(c)

@@ -82,7 +82,7 @@ func TestALessonShowsRemappedKeys(t *testing.T) {
 // Sentences of the views name keys with calls of Key(action, key). The test finds the calls in the
 // source, and checks that the key is a default key of the action.
 func TestSentencesNameTheDefaultKeys(t *testing.T) {
-	call := regexp.MustCompile(`act\.(\w+)\.Name\(\), "([^"]+)"\)`)
+	call := regexp.MustCompile(`keyaction\.(\w+)\.Name\(\), "([^"]+)"\)`)
 	actions, names, found := ActionsWith(nil), actionNames(t), 0
 	check := func(path string) {
 		text, err := os.ReadFile(path)

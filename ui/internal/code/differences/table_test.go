@@ -41,7 +41,7 @@ var examples = map[string]string{
 }
 
 func linesOf(script string) []string {
-	return labtest.Lines(strings.ReplaceAll(script, " |"), "; ")
+	return labtest.Lines(strings.ReplaceAll(script, " |", ";"))
 }
 
 func TestEachRemarkAppearsOnlyWhereItMatters(t *testing.T) {
