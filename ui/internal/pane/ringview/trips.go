@@ -118,16 +118,14 @@ func (p *picture) endedTrips() (all []trip) {
 	for _, t := range traffic.EndedIn(nil, p.Step(p.At)) {
 		all = append(all, trip{Trip: t, rank: news})
 	}
-	owner := p.ReadyOwner()
-	if owner == nil {
+	if p.ReadyOwner() == nil {
 		return all
 	}
 	ofReady := earlier
-	if p.InProgress() || owner.ReadyWaiting || len(p.Ready) > 0 && p.Ready[len(p.Ready)-1].Step == p.At {
+	if traffic.IsReadyCurrent(p.Frame) {
 		ofReady = news
 	}
-	isShown := func(t traffic.Trip) bool { return ofReady == news || !p.isStale(t) }
-	if cause := traffic.Cause(p.Frame); cause.Exists() && cause.IsPast(p.Frame) && isShown(cause) {
+	if cause := traffic.Cause(p.Frame); cause.Exists() && cause.IsPast(p.Frame) {
 		all = append(all, trip{Trip: cause, rank: ofReady})
 	}
 	for _, step := range p.Ready {
@@ -135,18 +133,12 @@ func (p *picture) endedTrips() (all []trip) {
 			continue
 		}
 		for _, t := range traffic.EndedIn(nil, step) {
-			if t.Fate == traffic.Lost && isShown(t) {
+			if t.Fate == traffic.Lost && !t.IsStale(p.Frame) {
 				all = append(all, trip{Trip: t, rank: ofReady})
 			}
 		}
 	}
 	return all
-}
-
-// isStale reports whether an ended trip would suggest traffic that has stopped: its tick is over, or its sender is down.
-func (p *picture) isStale(t traffic.Trip) bool {
-	sender := p.View().Node(t.From)
-	return p.Step(t.Ended).Tick < p.View().Tick || sender != nil && sender.Down()
 }
 
 // crossingsOf returns a trip for each direction of a link in which messages have arrived in a tick, and one for each in

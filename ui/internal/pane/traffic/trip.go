@@ -71,7 +71,7 @@ func EndedIn(trips []Trip, s *view.Step) []Trip {
 }
 
 // Cause returns the last message that has added to the shown Ready. It is the zero Trip if there is none, if the source
-// does not know it, or if the screen shows a whole tick.
+// does not know it, if it is stale, or if the screen shows a whole tick.
 func Cause(f *frame.Frame) Trip {
 	n := f.ReadyOwner()
 	if n == nil || !n.Up || f.Tick != nil || !f.LessonDetail.HasReady() {
@@ -91,7 +91,24 @@ func Cause(f *frame.Frame) Trip {
 	if isCutSince := IsOpen(f.Step(step).Links, m.From, m.To) && !IsOpen(f.View().Links, m.From, m.To); isCutSince {
 		return Trip{} // it would seem to cross the cut
 	}
-	return Trip{view.InFlight{Message: m}, Delivered, step}
+	if t := (Trip{view.InFlight{Message: m}, Delivered, step}); !t.IsStale(f) {
+		return t
+	}
+	return Trip{}
+}
+
+// IsReadyCurrent reports whether the shown Ready waits, is in progress, or has ended in the shown step. It must have an owner.
+func IsReadyCurrent(f *frame.Frame) bool {
+	hasJustEnded := len(f.Ready) > 0 && f.Ready[len(f.Ready)-1].Step == f.At
+	return f.InProgress() || f.ReadyOwner().ReadyWaiting || hasJustEnded
+}
+
+// IsStale reports whether an ended message of the shown Ready would suggest traffic that has stopped. That Ready is then
+// old, and the message's tick is over or its sender is down.
+func (t Trip) IsStale(f *frame.Frame) bool {
+	sender := f.View().Node(t.From)
+	hasStopped := f.Step(t.Ended).Tick < f.View().Tick || sender != nil && sender.Down()
+	return hasStopped && !IsReadyCurrent(f)
 }
 
 // Progress returns the part of its way that a message has behind it at a tick: done of all. This is half of the way, unless
