@@ -1,5 +1,5 @@
 // The buttons below the terminal, and the keys that they change.
-import { all, element, isTouch, language, settings } from "./surroundings";
+import { all, element, isTouch } from "./surroundings";
 import { terminal } from "./terminal";
 import type { Button, Input } from "./protocol";
 
@@ -46,8 +46,4 @@ export function connectButtons(send: (input: Input) => void) {
     terminal.focus();
   });
   element("screen").addEventListener("pointerdown", () => (more.ariaExpanded = "false"));
-  element("language").addEventListener("click", () => {
-    settings.set("lang", language === "zh" ? "en" : "zh");
-    location.search = settings.toString();
-  });
 }

@@ -156,8 +156,17 @@ async function openFiles(event: Event) {
 ondragover = (event) => event.preventDefault();
 ondrop = dialog.onchange = openFiles;
 
+/** switchLanguage starts the program again in the other language. That would lose unsaved work, so it then uses a new tab. */
+function switchLanguage() {
+  const url = new URL(location.href);
+  url.searchParams.set("lang", language === "zh" ? "en" : "zh");
+  const tab = unsaved ? window.open(url) : null;
+  if (!tab) location.search = url.search;
+}
+
 connectButtons(send);
 element("open").addEventListener("click", () => show("choose"));
+element("language").addEventListener("click", switchLanguage);
 element("close").onclick = () => dialog.close(); // a sandbox can forbid forms
 
 // The terminal handles a text that is pasted into it. This is for a link that is pasted while it lacks the focus.

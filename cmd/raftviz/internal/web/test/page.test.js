@@ -51,6 +51,15 @@ test("a lesson goes on after a reload, also in Chinese", async () => {
   await shows(page, /── 第 *3\/\d+ *页[： ]+\p{Script=Han}/u);
 });
 
+test("the other language opens in a new tab if the cluster is not saved", async () => {
+  const page = await atHome();
+  await electAndPut(page);
+  const [tab] = await Promise.all([page.waitForEvent("popup"), press(page, "中文")]);
+  assert.match(tab.url(), /lang=zh/);
+  await tab.close();
+  await run(page, "goto 90", /step 90 of/);
+});
+
 test("a link opens the same step and view for somebody else, in a frame of another site", async () => {
   const page = await atHome();
   await electAndPut(page);
