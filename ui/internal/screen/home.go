@@ -48,10 +48,10 @@ func (m *Model) ShowAnswer(note string) { m.status = frame.Status{Note: note, Ex
 // covers the home screen. Reading the course takes longer than a frame, so it runs in the background.
 func (h *home) refresh(m *Model) {
 	h.hidden = hidesHome(m.role)
-	in, role, course := m.Language, m.role, m.lessons
+	in, role, course, canPresent := m.Language, m.role, m.lessons, m.canPresent()
 	m.Async(func() tea.Msg {
 		progress, _ := role.OpenProgress() // the menu of the lessons shows an error
-		lessons := course.Summary(in, progress)
+		lessons := course.Summary(in, progress, canPresent)
 		return func() { h.lessons = lessons }
 	})
 }
@@ -84,7 +84,7 @@ func homeItems(m *Model) []Item {
 	}
 	return append([]Item{
 		{Does: m.T("Explore a cluster"), Line: m.T("see an election, then put keys and crash nodes"), Act: showExample("election")},
-		{Does: m.T("Classroom walkthrough"), Line: cmp.Or(m.home.lessons, m.T("lessons, to take alone or to present")), Act: (*Model).OpenCourse},
+		{Does: m.T("Classroom walkthrough"), Line: cmp.Or(m.home.lessons, m.T("lessons, with questions and tasks")), Act: (*Model).OpenCourse},
 		byHand,
 		more,
 	}, others[hidden:]...)

@@ -22,7 +22,7 @@ type Lessons interface {
 	// Names returns the names of the lessons of the course.
 	Names(in lang.Language) []string
 	// Summary describes the course and a reader's position in it. Any goroutine may call it.
-	Summary(in lang.Language, p *walkthrough.Progress) string
+	Summary(in lang.Language, p *walkthrough.Progress, canPresent bool) string
 }
 
 // lessonList is a menu with a key that presents the selected lesson. Like the keys of items, that key cannot be changed.
@@ -36,10 +36,16 @@ const presentKey = "p"
 // OpenLessonList is OpenMenu for lessons. present has the action that presents each one, by the index of its item. Only a
 // user who is alone at a terminal gets it: the notes need a file, and a class has its presenter.
 func (m *Model) OpenLessonList(menu Menu, present map[int]Action) {
-	if user := m.role.Rights(); !user.Files || user.InClass || inPage {
+	if !m.canPresent() {
 		present = nil
 	}
 	m.overlay = &lessonList{menu, present}
+}
+
+// canPresent reports whether the user can present a lesson from the list.
+func (m *Model) canPresent() bool {
+	user := m.role.Rights()
+	return user.Files && !user.InClass && !inPage
 }
 
 func (l *lessonList) key(m *Model, k tea.KeyMsg) {

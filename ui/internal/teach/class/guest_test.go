@@ -107,3 +107,9 @@ func FuzzGuest(f *testing.F) {
 		}
 	})
 }
+
+func TestTheHomeScreenOffersAGuestNoPresentation(t *testing.T) {
+	student := join(t, NewHall(1))
+	student.Shows("lessons, with questions and tasks")
+	student.Lacks("to present")
+}

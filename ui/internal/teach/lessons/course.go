@@ -42,13 +42,16 @@ func (b library) Names(in lang.Language) (names []string) {
 	return names
 }
 
-func (b library) Summary(in lang.Language, p *walkthrough.Progress) string {
+func (b library) Summary(in lang.Language, p *walkthrough.Progress, canPresent bool) string {
 	if n := len(b.homework.Lessons); n > 0 {
 		return in.Plural(n, "with 1 lesson from your teacher", "with %d lessons from your teacher")
 	}
 	course := walkthrough.Own(in.Code())
 	if l, begun := currentLesson(course, p); begun {
 		return in.F("%d lessons; go on with “%s”", len(course.All()), l.Name)
+	}
+	if !canPresent {
+		return in.F("%d lessons, with questions and tasks", len(course.All()))
 	}
 	return in.F("%d lessons, to take alone or to present", len(course.All()))
 }
