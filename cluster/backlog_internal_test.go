@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 )
 
@@ -22,6 +23,7 @@ func TestLargePutsWaitForBusyNodes(t *testing.T) {
 }
 
 func TestLargePutsDoNotWaitForANodeThatIsCutOff(t *testing.T) {
+	labtest.OnlyLong(t)
 	w := startBatching(t)
 	w.do(func() error { return w.Cut(view.Link{From: 2, To: 1}) })
 	w.outside.WaitForWire = func() { t.Error("a put waits") }

@@ -13,6 +13,7 @@ import (
 	"sync"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 	"raftviz/kv"
 )
@@ -241,7 +242,7 @@ func disturb(l *Lab, id view.NodeID, r *rand.Rand) error {
 
 func TestBatchesGiveTheSameResultsAsSinglePuts(t *testing.T) {
 	t.Parallel()
-	for seed := range uint64(6) {
+	for seed := range uint64(labtest.Size(1, 6)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			want, plainSteps := playHistory(t, seed, (*testLive).oneByOne)
 			got, steps := playHistory(t, seed, (*testLive).whileBusy)
@@ -301,6 +302,7 @@ func TestABatchHasALimitedSize(t *testing.T) {
 }
 
 func TestANodeRefusesPutsWhileTooManyWait(t *testing.T) {
+	labtest.OnlyLong(t)
 	w := startBatching(t)
 	w.do(func() error { return w.Cut(view.Link{From: 2, To: 1}) })
 	w.offer(2, slices.Repeat([]string{strings.Repeat("x", maxWaitingBytes/16)}, 16)...)

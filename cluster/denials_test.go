@@ -44,7 +44,7 @@ var deniedRuns = []string{
 func TestRaftRefusesExactlyWhatTheViewDenies(t *testing.T) {
 	t.Parallel()
 	seeds, everyStep := labtest.Size(1, 4), labtest.Long()
-	for i, version := range []string{"raft=3.5", "raft=3.7", "raft=3.7 async=true"} {
+	for i, version := range labtest.Sample([]string{"raft=3.5", "raft=3.7", "raft=3.7 async=true"}, 3) {
 		var runs [][]string
 		for _, run := range deniedRuns {
 			runs = append(runs, labtest.Lines(run))

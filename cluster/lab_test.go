@@ -76,7 +76,7 @@ func value(l *cluster.Lab, id view.NodeID, key string) string {
 // puts exist, and the cluster accepts new ones.
 func TestACrashBeforeAnyStageLosesNothingAcknowledged(t *testing.T) {
 	labtest.RealFiles(t)
-	for _, id := range []view.NodeID{1, 2} {
+	for _, id := range labtest.Sample([]view.NodeID{1, 2}, 2) {
 		for _, stage := range view.Stages() {
 			for _, power := range []bool{false, true} {
 				t.Run(fmt.Sprintf("%v at %v power=%v", id, stage, power), func(t *testing.T) {

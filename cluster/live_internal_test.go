@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/disk"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 	"raftviz/kv"
 )
@@ -327,6 +328,7 @@ func TestANodeThatCannotBeConnectedDoesNotStart(t *testing.T) {
 
 // A member of another process still sends messages while this process is paused.
 func TestAPausedClusterLimitsItsWaitingMessages(t *testing.T) {
+	labtest.OnlyLong(t)
 	w := startLive(t, 3, onlyN1)
 	w.exchange()
 	w.do(w.Pause)

@@ -76,6 +76,7 @@ func TestLocalNodesShareTheEntriesThatCameOverTheWire(t *testing.T) {
 }
 
 func TestStepsWithManyEntriesAreDroppedEarlier(t *testing.T) {
+	labtest.OnlyLong(t)
 	w := startBatching(t)
 	const keep, puts = 10_000, 256
 	w.Keep(keep)

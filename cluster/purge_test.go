@@ -3,6 +3,8 @@ package cluster_test
 import (
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -105,10 +107,12 @@ func TestAPurgeKeepsWhatARestartNeedsBeforeEachStage(t *testing.T) {
 		}
 	}
 	for _, c := range cases {
-		for kind, commands := range map[string]string{
+		snapshots := map[string]string{
 			"own":      "put k 2",
 			"received": "isolate 3;put k 2;put k 3;settle;compact 1 11;heal;tick 1",
-		} {
+		}
+		for _, kind := range labtest.Sample(slices.Sorted(maps.Keys(snapshots)), 2) {
+			commands := snapshots[kind]
 			for _, power := range labtest.Sample([]bool{true, false}, 2) {
 				c.snapshot, c.power = commands, power
 				t.Run(fmt.Sprint(kind, " ", c.settings, c.loop, " power=", power), c.test)

@@ -54,7 +54,7 @@ var expensive = []string{
 
 func TestAnExpensiveConditionEnds(t *testing.T) {
 	v := exampleView(t)
-	for _, text := range labtest.Sample(expensive, 6) {
+	for _, text := range labtest.Sample(expensive, 18) {
 		c, err := Compile(text)
 		if err != nil {
 			t.Errorf("%.70s: %v", text, err)
@@ -99,7 +99,7 @@ func TestCompilingIsNotExponential(t *testing.T) {
 			t.Errorf("%s: %v", format, err)
 		}
 	}
-	for _, name := range append(builtin.Names, "$env.x", "node(1).String") {
+	for _, name := range labtest.Sample(append(builtin.Names, "$env.x", "node(1).String"), 8) {
 		for _, arguments := range []string{"(_)", "([1], _)", "(_)?.x()"} {
 			if allocations := testing.AllocsPerRun(1, func() { _, _ = Compile(nested(name + arguments)) }); allocations > 100_000 {
 				t.Errorf("%s%s: %v allocations", name, arguments, allocations)

@@ -37,7 +37,7 @@ func results(text string, v *view.View) (all string, compiles bool) {
 func TestEveryBuiltinAlwaysGivesTheSameResult(t *testing.T) {
 	v, hexadecimal := exampleView(t), regexp.MustCompile(`0x[0-9a-f]{4}`)
 	forms := []string{"%s(%s)", "%s([%s], #)", "%s(%s, %[2]s)", "map(filter([%[2]s], true), ::%[1]s(#))"}
-	for _, name := range builtin.Names {
+	for _, name := range labtest.Sample(builtin.Names, 5) {
 		calls := []string{name + "()", "::" + name + "()"}
 		for _, value := range unstable {
 			for _, form := range forms[:labtest.Size(2, len(forms))] {
@@ -77,7 +77,7 @@ func TestAnExcerptIsTheBeginningOfTheValue(t *testing.T) {
 	for _, text := range append([]string{`repeat("é\x00鍵", 30)`, `["a", repeat("😀", 30)]`}, unstable...) {
 		x := &Expression{text: text}
 		whole, _ := x.Value(v)
-		for limit := range 100 {
+		for limit := 0; limit < 100; limit += labtest.Size(7, 1) {
 			got, rest, _ := x.Excerpt(v, limit)
 			if got != whole[:min(limit, len(whole))] || (rest == "") != (got == whole) {
 				t.Fatalf("%d bytes of %s are %s, with the rest %q", limit, whole, got, rest)
@@ -104,7 +104,7 @@ func heap() (kept, allocated int) {
 func TestALargeValueIsNeitherKeptNorWrittenOut(t *testing.T) {
 	const size = 4 << 20
 	v := exampleView(t)
-	for _, form := range []string{`s`, `[s, s]`, `{(s): 1}`, `map([s], #)`, `split(s, "x")`} {
+	for _, form := range labtest.Sample([]string{`s`, `[s, s]`, `{(s): 1}`, `map([s], #)`, `split(s, "x")`}, 5) {
 		text := fmt.Sprintf(`let s = repeat("%s", %d); %s`, strings.Repeat(`\x00`, 8), size/8, form)
 		x, c := &Expression{text: text}, &Condition{text: text + " != nil"}
 		keptBefore, before := heap()

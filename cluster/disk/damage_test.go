@@ -64,7 +64,7 @@ func TestEachFlippedByteIsDetected(t *testing.T) {
 	used := ends[len(ends)-1]
 	segment := read(t, path)[:used+4096]
 	sound := afterDamage(t, d, segment)
-	for at := 0; at < used; at += labtest.Size(5, 1) {
+	for at := 0; at < used; at += labtest.Size(23, 1) {
 		if at%7 != 0 && at < used-2600 {
 			continue // all of the last record, and some of the others
 		}
@@ -85,7 +85,7 @@ func TestATornWriteLosesOnlyItsRecord(t *testing.T) {
 	path, ends := withEntries(t, d)
 	segment := read(t, path)
 	used, begin := ends[len(ends)-1], ends[len(ends)-2]
-	for at := begin + 1; at < used; at++ {
+	for at := begin + 1; at < used; at += labtest.Size(13, 1) {
 		zeroed := slices.Clone(segment[:used+4096])
 		clear(zeroed[at:])
 		for ended, damaged := range map[string][]byte{"write": zeroed, "segment": segment[:at:at]} {

@@ -132,6 +132,7 @@ func TestOnlyAKillKeepsFlushedDataWithoutFsync(t *testing.T) {
 }
 
 func TestEntriesOfAllSegmentsAreRecovered(t *testing.T) {
+	labtest.OnlyLong(t)
 	const entries = 30_000
 	d := newDirectory(t)
 	f := create(t, d)
@@ -151,6 +152,7 @@ func TestEntriesOfAllSegmentsAreRecovered(t *testing.T) {
 // When the WAL begins a new segment, it fsyncs all buffered data, even with MustSync=false. It does
 // not report this fsync, but Written must.
 func TestCutIsReportedAsFsync(t *testing.T) {
+	labtest.OnlyLong(t)
 	d := newDirectory(t)
 	f := create(t, d)
 	before := ""

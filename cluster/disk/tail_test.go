@@ -6,6 +6,8 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 	"go.etcd.io/etcd/server/v3/wal"
+
+	"raftviz/cluster/labtest"
 )
 
 // The segments are so small that the error of an upper bound would often matter. The test is not parallel, because all
@@ -15,7 +17,7 @@ func TestSegmentFullSaysWhetherTheNextSaveBeginsASegment(t *testing.T) {
 	SetSegmentBytes(512)
 	d, random := newDirectory(t), rand.New(rand.NewPCG(1, 0))
 	f, hs, last := create(t, d), raftpb.HardState{Term: 2}, uint64(0)
-	for range 1000 {
+	for range labtest.Size(200, 1000) {
 		if random.IntN(50) == 0 {
 			crash(t, f, false)
 			f, _ = reopen(t, d)

@@ -198,7 +198,7 @@ func eachSeed(t *testing.T, count int, f func(t *testing.T, seed uint64)) {
 }
 
 func TestEachViolationFollowsABreach(t *testing.T) {
-	eachSeed(t, labtest.Size(42, labtest.Rounds(300)), func(t *testing.T, seed uint64) {
+	eachSeed(t, labtest.Size(14, labtest.Rounds(300)), func(t *testing.T, seed uint64) {
 		r := newLoopRun(seed, anyLoop)
 		harm := r.play(t)
 		if l := r.violationJudge.Lab; harm != "" && len(l.Breaches(l.Len())) == 0 {
@@ -208,7 +208,7 @@ func TestEachViolationFollowsABreach(t *testing.T) {
 }
 
 func TestCorrectLoopsGetNoBreachAndDoNoHarm(t *testing.T) {
-	eachSeed(t, labtest.Size(14, labtest.Rounds(100)), func(t *testing.T, seed uint64) {
+	eachSeed(t, labtest.Size(7, labtest.Rounds(100)), func(t *testing.T, seed uint64) {
 		r := newLoopRun(seed, correctLoop)
 		if harm := r.play(t); harm != "" {
 			t.Errorf("%s\n%s", harm, strings.Join(r.violationJudge.Lines, "\n"))

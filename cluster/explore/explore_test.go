@@ -46,7 +46,7 @@ var onlyHarm = map[rule.Rule]string{
 // TestSearchFindsEachBrokenRule shortens the scripts only in its long form, because that takes most of the time.
 func TestSearchFindsEachBrokenRule(t *testing.T) {
 	long := labtest.Size(0, 1) == 1
-	rules := labtest.Sample(rule.All(), 3)
+	rules := labtest.Sample(rule.All(), 9)
 	if testing.Short() {
 		rules = []rule.Rule{rule.SnapshotBeforeApply}
 	}

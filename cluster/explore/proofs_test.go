@@ -109,7 +109,7 @@ func TestCanFindsTheWaysThatNeedLostMessagesOrANewTerm(t *testing.T) {
 		if name != "once-missed" {
 			return
 		}
-		for _, q := range questions {
+		for _, q := range labtest.Sample(questions, 6) {
 			if answer := q.ask(t, 0); !answer.Found {
 				t.Errorf("%s is not found in %d tries", q.name, answer.Tries)
 			}
@@ -130,7 +130,7 @@ func safetyRuleQuestions(t testing.TB) (questions []question) {
 }
 
 func TestCanFindsTheHarmOfEachSafetyRule(t *testing.T) {
-	for _, q := range labtest.Sample(safetyRuleQuestions(t), 3) {
+	for _, q := range labtest.Sample(safetyRuleQuestions(t), 6) {
 		t.Run(q.name, func(t *testing.T) {
 			t.Parallel()
 			if answer := q.ask(t, 0); !answer.Found || len(answer.Script) > 25 {

@@ -27,7 +27,7 @@ func play(t *testing.T, commands string) *explore.Finding {
 // that does not recover.
 func TestScriptsTellTheirStory(t *testing.T) {
 	rules := []rule.Rule{rule.ForgetVoteOnRestart, rule.SaveHardStateBeforeSnapshot, rule.ReorderApply, rule.SkipSnapshotConfState}
-	for _, r := range labtest.Sample(rules, 2) {
+	for _, r := range labtest.Sample(rules, 4) {
 		t.Run(r.String(), func(t *testing.T) {
 			t.Parallel()
 			f := minimise(t, find(t, breaking(r)))
@@ -97,7 +97,7 @@ func TestEachRuleThatAppliesIsFoundWithAsyncStorageWrites(t *testing.T) {
 func TestMinimiseHasAScriptWheneverItIsStopped(t *testing.T) {
 	t.Parallel()
 	found := find(t, breaking(rule.LoadSnapshotLate))
-	for _, attempts := range []int{1, 2, 5, 12} {
+	for _, attempts := range labtest.Sample([]int{1, 2, 5, 12}, 2) {
 		ctx, stop := context.WithCancel(t.Context())
 		f, err := explore.Minimise(ctx, found, func(int) {
 			if attempts--; attempts == 0 {

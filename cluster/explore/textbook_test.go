@@ -26,7 +26,7 @@ func textbookStory(t *testing.T, o Options) (*Finding, string) {
 }
 
 func TestTheTextbookPrefersTheHarmThatTeaches(t *testing.T) {
-	for _, tt := range []struct {
+	for _, tt := range labtest.Sample([]struct {
 		nodes             int
 		loop, start, harm string
 	}{
@@ -37,7 +37,7 @@ func TestTheTextbookPrefersTheHarmThatTeaches(t *testing.T) {
 		// Three nodes only panic, at a snapshot.
 		{3, "append-storage publish save-wal send advance", "cluster nodes=1", "the confirmed put is gone."},
 		{3, "save-wal append-storage send publish advance", "cluster nodes=3 catchup=0", "cannot find it in the storage."},
-	} {
+	}, 3) {
 		f, story := textbookStory(t, Options{Nodes: tt.nodes, Setup: WithLoop(tt.loop), FewerNodes: true})
 		if f == nil || f.Lines[0] != tt.start || !strings.HasSuffix(story, tt.harm) {
 			t.Errorf("%s has the story %q of %+v", tt.loop, story, f)
@@ -60,7 +60,7 @@ func loopsWithOneChange() (loops []string) {
 }
 
 func TestEachLoopWithOneChangeGetsPlainWords(t *testing.T) {
-	for _, loop := range labtest.Sample(loopsWithOneChange(), 15) {
+	for _, loop := range labtest.Sample(loopsWithOneChange(), 60) {
 		for i, version := range (view.Versions{view.Raft35, view.Raft37, view.Raft35, view.Raft37}) {
 			loop := loop + []string{"", " as-code"}[i/2]
 			_, story := textbookStory(t, Options{Nodes: 3, Raft: view.Versions{version}, Setup: WithLoop(loop), FewerNodes: true})

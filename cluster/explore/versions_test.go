@@ -13,7 +13,7 @@ import (
 var newerClusters = []view.Versions{{view.Raft37}, {view.Raft35, view.Raft37, view.Raft37, view.Raft35}}
 
 func TestCorrectNodesOfRaft37BreachNothing(t *testing.T) {
-	seeds := labtest.Size(3, 100)
+	seeds := labtest.Size(1, 100)
 	for _, versions := range newerClusters {
 		o := Options{Nodes: 3, Steps: 3000, Faults: AllFaults, Seed: 1, Seeds: seeds, Workers: 2, Contract: true, Recovery: true, Raft: versions}
 		result, err := Search(t.Context(), o, func(int) {})

@@ -232,7 +232,7 @@ func TestOldStepsCanBeShownButNotReplayed(t *testing.T) {
 
 func TestALeaderRestartsAfterACrashAtEachStage(t *testing.T) {
 	t.Parallel()
-	for _, stage := range labtest.Sample([]string{"save-wal", "append-storage", "send", "publish", "advance"}, 3) {
+	for _, stage := range labtest.Sample([]string{"save-wal", "append-storage", "send", "publish", "advance"}, 5) {
 		for _, power := range []string{"", " power"} {
 			t.Run(stage+power, func(t *testing.T) {
 				t.Parallel()

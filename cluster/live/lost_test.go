@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 	"raftviz/cluster/why"
 )
@@ -38,6 +39,7 @@ func TestALostQuorumIsDetectedAcrossProcesses(t *testing.T) {
 }
 
 func TestVotersThatWereNeverStartedCountForTheQuorum(t *testing.T) {
+	labtest.OnlyLong(t)
 	t.Parallel()
 	p := startProcesses(t, 1)
 	p.putKeys(1, 1)

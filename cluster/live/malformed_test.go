@@ -3,6 +3,7 @@ package live
 import (
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -13,6 +14,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 )
 
@@ -121,12 +123,14 @@ func setVersion(r *http.Request) {
 // After a message with a huge term, the members continue from this term and elect a leader.
 func TestHugeTermDoesNotStopElections(t *testing.T) {
 	t.Parallel()
-	for name, terms := range map[string][]uint64{
+	cases := map[string][]uint64{
 		"the highest term that every node accepts": {1 << 62},
 		"the highest possible term":                {1<<64 - 1},
 		// After these messages, n2 is so far ahead that the others need several steps to reach its term.
-		"several to one member": {1<<64 - 1, 1<<64 - 1, 1<<64 - 1, 1<<64 - 1},
-	} {
+		"the same several times, to one member": {1<<64 - 1, 1<<64 - 1, 1<<64 - 1, 1<<64 - 1},
+	}
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(cases)), 3) {
+		terms := cases[name]
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			p := startProcesses(t, 3)

@@ -3,13 +3,16 @@ package live
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 )
 
@@ -34,13 +37,15 @@ func (f *fixture) mustNotAdd(removed, via view.NodeID) {
 
 func TestARestartedMemberKnowsWhoWasRemoved(t *testing.T) {
 	t.Parallel()
-	for name, test := range map[string]struct {
+	cases := map[string]struct {
 		puts    int
 		oldFile bool
 	}{
 		"the log has the change": {puts: 1}, "the log is compacted": {puts: 100},
 		"an old file": {puts: 1, oldFile: true}, "an old file and a compacted log": {puts: 100, oldFile: true},
-	} {
+	}
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(cases)), 3) {
+		test := cases[name]
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			p := withoutThird(t, test.puts)

@@ -2,6 +2,7 @@ package program
 
 import (
 	"fmt"
+	"maps"
 	"os"
 	"regexp"
 	"slices"
@@ -63,7 +64,7 @@ func TestPlanHasTheCallsInOrder(t *testing.T) {
 // Errors have the line of the user's file.
 func TestWrongProgramsHaveAnErrorWithTheLine(t *testing.T) {
 	line := 1 + strings.Count(template[:strings.Index(template, "_ = rd")], "\n")
-	for code, want := range map[string]string{
+	cases := map[string]string{
 		"n.Save(rd.HardState)":                 "has no method Save; it has Advance, AppendStorage",
 		"n.Tick()":                             "the lab calls Tick itself",
 		"n.ApplyConfChange(nil)":               "Publish calls ApplyConfChange itself",
@@ -98,7 +99,9 @@ func TestWrongProgramsHaveAnErrorWithTheLine(t *testing.T) {
 		"rd.Messages[0].Term++; n.Send(rd.Messages)": "not in rd.Messages",
 		"rd.Vote = 0; n.SaveWAL(rd.HardState, nil)":  "not in rd.HardState",
 		"n.AppendStorage(rd.CommittedEntries)":       "not in rd.Entries",
-	} {
+	}
+	for _, code := range labtest.Sample(slices.Sorted(maps.Keys(cases)), 4) {
+		want := cases[code]
 		t.Run(code, func(t *testing.T) {
 			t.Parallel()
 			p, err := compile("loop.go", with(code))

@@ -2,7 +2,6 @@ package report
 
 import (
 	"context"
-	"fmt"
 	"strings"
 	"testing"
 
@@ -59,7 +58,8 @@ status  1, because the script does not expect that election-safety is violated
 
 // A command with many elections has a few lines.
 func TestACommandHasAFewLines(t *testing.T) {
-	out, err := run(t, context.Background(), fmt.Sprintln("link all loss=60%\nrun", labtest.Size(15_000, 40_000)), plain)
+	labtest.OnlyLong(t)
+	out, err := run(t, context.Background(), "link all loss=60%\nrun 40000\n", plain)
 	if lines := strings.Count(out, "\n"); err != nil || lines > 20 || !strings.Contains(out, "more events like these") {
 		t.Errorf("the output has %d lines, want at most 20 with a note of what is left out (%v):\n%s", lines, err, out)
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 )
@@ -104,7 +105,7 @@ func violatedProperties(t *testing.T, path string) []string {
 }
 
 func TestABrokenRuleIsFoundAsABreachOfItsObligation(t *testing.T) {
-	for _, r := range rule.All() {
+	for _, r := range labtest.Sample(rule.All(), 4) {
 		if o := r.Breaches(); o != 0 && !bytes.Contains(output(t, ruleScript(r), JSON), []byte("breached "+o.String())) {
 			t.Errorf("%v: no node breaches %v", r, o)
 		}

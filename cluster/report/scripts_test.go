@@ -54,7 +54,7 @@ func output(t *testing.T, path string, f Format) []byte {
 
 // TestRunsOfAScriptWriteTheSameBytes runs each script several times, while other scripts run.
 func TestRunsOfAScriptWriteTheSameBytes(t *testing.T) {
-	for _, path := range labtest.Sample(scripts(t), 4) {
+	for _, path := range labtest.Sample(scripts(t), 16) {
 		t.Run(filepath.Base(path), func(t *testing.T) {
 			t.Parallel()
 			want := output(t, path, JSON)
@@ -79,7 +79,7 @@ func difference(got, want []byte) string {
 }
 
 func TestLinesOfATraceFitTheWidth(t *testing.T) {
-	for _, path := range labtest.Sample(scripts(t), 4) {
+	for _, path := range labtest.Sample(scripts(t), 16) {
 		t.Run(filepath.Base(path), func(t *testing.T) {
 			t.Parallel()
 			for line := range strings.SplitSeq(string(output(t, path, Trace)), "\n") {

@@ -28,7 +28,7 @@ func TestWhyIsRightAfterRandomCommands(t *testing.T) {
 				t.Fatal(err)
 			}
 			r := rand.New(rand.NewPCG(seed, 1))
-			for range labtest.Size(6, 60) {
+			for range labtest.Size(2, 60) {
 				_, _ = on.Do(randomLine(r, on.Lab().View()))
 				_, _ = on.Do(fmt.Sprintf("step %d", 1+r.IntN(40)))
 				commands := askAll(t, on)

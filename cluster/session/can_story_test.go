@@ -67,7 +67,7 @@ func TestAYesNamesItsDetours(t *testing.T) {
 		{"a question about compaction", led, "can entry(1, 1) == nil && node(1).first > 1", "yes", "not lost"},
 		{"a late vote for a leader", led + "; campaign 2; ready 2; deliver 2->3; ready 3; deliver 3->2; put x 1 via 1", `can node(3).kv.x == "1"`, "n1 wins", "n2 asks"},
 		{"violation", "violate vote-for-any-log", "can len(violations) > 0", "Raft would reject it", forbid},
-	}, 5) {
+	}, 10) {
 		t.Run(tt.name, func(t *testing.T) {
 			t.Parallel()
 			if got := tell(t, tt.setup, tt.question); !strings.Contains(got, tt.want) || strings.Contains(got, tt.unwanted) {
@@ -79,13 +79,13 @@ func TestAYesNamesItsDetours(t *testing.T) {
 
 func TestAStoryHasAWholeQuorumAndEndsWithTheCondition(t *testing.T) {
 	const led = "settle; campaign 3; settle; "
-	for _, c := range []struct{ setup, question, want string }{
+	for _, c := range labtest.Sample([]struct{ setup, question, want string }{
 		{"cluster nodes=5; settle; campaign 1; ready 1; deliver 1->2; ready 2; drop 1->4; drop 1->5", "can leader == 1 before leader != 0",
 			"It has had the vote of n2 since before the script. It gets the vote of n3"},
 		{"cluster; " + led + "put x 1; settle", "can gotStale faults=0", "answers with the old value x=1, although the put x="},
 		{"cluster; " + led + "violate drop-confchange-apply on 1; violate drop-confchange-apply on 2", `can "election-safety" in violations`,
 			"election-safety is violated"},
-	} {
+	}, 3) {
 		if got := tell(t, c.setup, c.question); !strings.Contains(got, c.want) {
 			t.Errorf("%s: the answer lacks %q: %s", c.question, c.want, got)
 		}

@@ -120,7 +120,7 @@ func TestCanKeepsTheUsersFaultsOrSaysThatItDoesNot(t *testing.T) {
 		{"isolate 3", "can leader == 3 without=heal", "no proof", "yes"},
 		{"settle", "can leader == 2 only=put", "tick 2", "campaign"},
 		{"settle", "can !node(1).up only=crash faults=0", "crash,", "yes"},
-	}, 3) {
+	}, 4) {
 		t.Run(tt.setup+"/"+tt.question, func(t *testing.T) {
 			t.Parallel()
 			got := mustDo(t, newSession(t, "settle", "campaign 1", "settle", tt.setup), tt.question)
@@ -206,7 +206,7 @@ func TestCanNamesLikelyMistakes(t *testing.T) {
 		{`can node(2).role == "StateLeader" before step > 2`, `no role is called "StateLeader"; try "leader"`},
 		{`can leader == 2 before step > 2 without=crash, isolate`, "commit-old-term needs: cluster msgsize=0"},
 		{`can leader == n2`, "write 2 for its number"},
-	}, 2) {
+	}, 5) {
 		output, err := newSession(t, "cluster", "violate commit-old-term").Do(tt.line)
 		if got := fmt.Sprint(say.English(output), err); !strings.Contains(got, tt.want) {
 			t.Errorf("%s: got %s, want %q", tt.line, got, tt.want)

@@ -4,8 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -40,7 +42,7 @@ func despiteViolations(t *testing.T, lines string) *Session {
 
 func TestAUsersCommandEndsAtAFloodAndReplays(t *testing.T) {
 	const otherEntry = "n1 rejects the message: it has 2/5 in place of the previous entry 3/5"
-	for name, c := range map[string]struct{ setup, line, want string }{
+	cases := map[string]struct{ setup, line, want string }{
 		"run":        {lostCommit, "run 20", "n3 and n1 flood the network"},
 		"until":      {lostCommit, "until leader == 2 within 20", otherEntry},
 		"continue":   {lostCommit + "; breakpoint leader == 2", "continue within 20", otherEntry},
@@ -49,7 +51,9 @@ func TestAUsersCommandEndsAtAFloodAndReplays(t *testing.T) {
 		"slow links": {lostCommit + "; link all delay=1", "run 90", otherEntry},
 		"threads":    {strings.Replace(lostLog, "3.7", "3.7 async=true", 1), "settle", "n1 and n3 flood"},
 		"lost log":   {lostLog, "settle", "n3 rejects the message: it lacks"},
-	} {
+	}
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(cases)), 4) {
+		c := cases[name]
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := despiteViolations(t, c.setup)
@@ -84,6 +88,7 @@ func TestACommandThatFailsInAFloodNamesIt(t *testing.T) {
 }
 
 func TestManyMessagesAreNoFlood(t *testing.T) {
+	labtest.OnlyLong(t)
 	const behind = leads37 + "isolate 3; put x 1; settle; heal; "
 	for name, setup := range map[string]string{
 		"puts":          leads37 + strings.Repeat("put x 1 via 2; ready 2; ", 70),

@@ -12,7 +12,7 @@ import (
 
 func TestForecastLeavesTheLabAndTheResultOfCheck(t *testing.T) {
 	t.Parallel()
-	for _, tt := range []struct {
+	for _, tt := range labtest.Sample([]struct {
 		name, script, ending string
 		stop                 error
 	}{
@@ -21,7 +21,7 @@ func TestForecastLeavesTheLabAndTheResultOfCheck(t *testing.T) {
 		{"in the past", "crash 2; crash 3; crash 1; back 1", "after 100 ticks, n1 still leads term 2, without a quorum", nil},
 		{"stopped", "run 100; link all loss=1%", "there is no forecast: stopped", errors.New("stopped")},
 		{"too long", "run 1300; crash 1", "there is no forecast: there is no replay after step 20000", nil},
-	} {
+	}, 3) {
 		t.Run(tt.name, func(t *testing.T) {
 			s := session.New("")
 			defer s.Close()

@@ -92,8 +92,11 @@ func TestCommandsReachFilesOnlyThroughAnAccess(t *testing.T) {
 			t.Fatalf("%s has no source", dir)
 		}
 		for _, file := range files {
+			if strings.HasSuffix(file, "_test.go") {
+				continue
+			}
 			source, err := os.ReadFile(file)
-			if found := direct.Find(source); err != nil || found != nil && !strings.HasSuffix(file, "_test.go") {
+			if found := direct.Find(source); err != nil || found != nil {
 				t.Errorf("%s uses %s; use the userfile.Access of the session or the lab (%v)", file, found, err)
 			}
 		}

@@ -21,6 +21,7 @@ func heapBytes() int {
 
 // This test is not parallel, because it measures the heap.
 func TestAKeptMessageKeepsNoArrayOfTheStorage(t *testing.T) {
+	labtest.OnlyLong(t)
 	const maxBytes = 20 << 20 // each array has 1 MB, and the run makes about 50
 	for _, raft := range []string{"3.5", "3.7", "3.7 async=true"} {
 		before := heapBytes()

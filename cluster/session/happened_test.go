@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"raftviz/cluster/labtest"
 )
 
 // keeping returns a session that keeps 200 steps, after these lines.
@@ -55,6 +57,7 @@ func TestOperationsOfDroppedStepsAreStillChecked(t *testing.T) {
 }
 
 func TestFewerStepsAreKeptIfTheyAreLarge(t *testing.T) {
+	labtest.OnlyLong(t)
 	s := keeping(t, "settle", "campaign 1", "settle", "stall 2 5000")
 	s.Keep(30_000)
 	if _, err := s.Do("run 2000"); err != nil { // the messages to n2 wait, and steps copy their list

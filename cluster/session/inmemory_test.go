@@ -29,7 +29,7 @@ func TestALabInMemoryMakesTheStepsOfRealFiles(t *testing.T) {
 	defer disk.SetSegmentBytes(wal.SegmentSizeBytes)
 	disk.SetSegmentBytes(1024) // so that most runs fill some
 	rules := rule.Every.Rules()
-	for seed := range labtest.Size(len(rules)/2, 20*len(rules)) {
+	for seed := range labtest.Size(3, 20*len(rules)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			d := draw.Dice(rand.New(rand.NewPCG(uint64(seed), 0)).IntN)
 			s := newSession(t, d.Setup(), d.One("", "", "given 1 log=1,1,2 term=3"))

@@ -9,6 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
@@ -81,7 +82,7 @@ func TestSaveAndLoadNeedNoDroppedSteps(t *testing.T) {
 
 // A violation is a conflict between two steps. The checks find it as long as both steps are kept.
 func TestViolationsAreFoundAlthoughOldStepsAreDropped(t *testing.T) {
-	for _, r := range rule.All() {
+	for _, r := range labtest.Sample(rule.All(), 5) {
 		t.Run(r.String(), func(t *testing.T) {
 			lines, err := script.Open(filepath.Join("../testdata/rules", r.String()+".raft"), nil)
 			if err != nil {
@@ -145,7 +146,7 @@ func TestTheSameViolationsAreFoundWithFewStepsKept(t *testing.T) {
 		for range rapid.IntRange(1, 3).Draw(t, "rules") {
 			both("violate " + rapid.SampledFrom(rule.All()).Draw(t, "rule").String())
 		}
-		for range rapid.IntRange(20, 120).Draw(t, "lines") {
+		for range rapid.IntRange(20, labtest.Size(25, 120)).Draw(t, "lines") {
 			both(rapid.OneOf(rapid.Custom(randomLine), commonLine, commonLine).Draw(t, "line"))
 			a, f := all.View().Violations, few.View().Violations
 			if len(a)+len(f) == 0 {

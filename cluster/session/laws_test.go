@@ -12,6 +12,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/command/testdata/draw"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 )
 
@@ -80,7 +81,7 @@ func TestLookingChangesNothing(t *testing.T) {
 		d := dice(t)
 		setup := d.Setup()
 		plain, watched := started(t, setup), started(t, setup)
-		for range 15 {
+		for range labtest.Size(3, 15) {
 			for range 3 {
 				if line := d.Line(onlyLooks); !runsToTick(watched, line) {
 					question(t, watched, line)

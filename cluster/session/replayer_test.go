@@ -37,6 +37,7 @@ func TestWhyEndsAReplayThatDoesNotSettle(t *testing.T) {
 }
 
 func TestAForecastCanHaveManyStepsInManyTicks(t *testing.T) {
+	labtest.OnlyLong(t)
 	t.Parallel()
 	answer := lastAnswer(t, "cluster nodes=5 election=100", "settle", "campaign 1", "settle", "isolate 5", "why 5")
 	if !strings.Contains(answer, "after 1000 ticks") {

@@ -101,7 +101,7 @@ func TestALineAtAnOlderStepHasItsOwnEffect(t *testing.T) {
 			}
 		}
 	}
-	pairs := labtest.Sample(similar, 25)
+	pairs := labtest.Sample(similar, 75)
 	for i := 0; i < len(different); i += labtest.Size(300, 13) { // all of them need minutes
 		pairs = append(pairs, different[i])
 	}

@@ -32,7 +32,7 @@ func TestPlacesAndReadsEqualTheFieldsOfRaft(t *testing.T) {
 	for _, version := range versions {
 		t.Run(version, func(t *testing.T) {
 			t.Parallel()
-			for seed := range labtest.Size(3, 150) {
+			for seed := range labtest.Size(1, 150) {
 				comparePlaces(t, fmt.Sprint("seed ", seed), func(s *session.Session) { playSeed(t, s, version, seed) })
 			}
 			for i, lines := range rarePlaces {

@@ -33,7 +33,7 @@ func TestEachMessageAndEntryHasTheCallThatQueuedIt(t *testing.T) {
 	for _, version := range versions {
 		t.Run(version, func(t *testing.T) {
 			t.Parallel()
-			for seed := range labtest.Size(6, 150) {
+			for seed := range labtest.Size(1, 150) {
 				runSeed(t, version, seed)
 			}
 		})

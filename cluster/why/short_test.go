@@ -53,7 +53,7 @@ func repeatedClause(answer string) string {
 
 func TestAnAnswerIsShortAndHasNoClauseTwice(t *testing.T) {
 	var lengths []int
-	for seed := range uint64(labtest.Size(12, 300)) {
+	for seed := range uint64(labtest.Size(3, 300)) {
 		s := withFaults(t, seed)
 		for _, question := range []string{"why leader", "why", "why 1", "why 3", "why election", "why message 9", fmt.Sprint("why 2 ", s.View().Node(2).Log.Last())} {
 			output, err := s.Do(question)

@@ -3,6 +3,8 @@ package why_test
 import (
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -15,7 +17,7 @@ import (
 const elected = ";settle;campaign 1;settle;"
 
 func TestWhyTriesBeforeItAdvises(t *testing.T) {
-	for name, c := range map[string]struct{ script, want, unwanted string }{
+	cases := map[string]struct{ script, want, unwanted string }{
 		"an unrelated message": {"cluster" + elected + "tick 1;ready 1;deliver 1->3;ready 3;put x 1;why 1 5",
 			"in this tick, 2/5 is committed try ready 1, settle", "MsgHeartbeat"},
 		"a Ready behind another": {"cluster" + elected + "put x 1;stage 1 2;put y 1;why 1 6", "n1 has not finished Ready", ""},
@@ -65,14 +67,16 @@ func TestWhyTriesBeforeItAdvises(t *testing.T) {
 		"messages that raft repeats":     {"cluster" + elected + "put x 1;ready 1;drop all;why 1 5", "n1 still waits for a quorum", "no quorum"},
 		"an entry that gets no answer":   {"cluster" + elected + "put x 1;ready 1;isolate 1;why 1 5", "n1 has no quorum", ""},
 		"a long run":                     {"cluster" + elected + "run 1300;put x 1;why 1 5", "next unknown: there is no replay after step 20000", " try "},
-	} {
+	}
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(cases)), 5) {
+		c := cases[name]
 		t.Run(name, func(t *testing.T) { checkAnswer(t, c.script, c.want, c.unwanted) })
 	}
 }
 
 func TestAnAnswerTellsWhatHappens(t *testing.T) {
 	const leased = "cluster prevote=true checkquorum=true" + elected + "cut 1->3;cut 3->1;run 30;"
-	for name, c := range map[string]struct{ script, want, unwanted string }{
+	cases := map[string]struct{ script, want, unwanted string }{
 		"a healthy leader": {"cluster;until leader != 0;settle;why leader", "because the election timeout of n3 ended in step", "but|next|try"},
 		"its votes":        {"cluster nodes=5" + elected + "why 1", "n2 and n3 voted for n1 in term 2", ""},
 		"a healthy member": {"cluster" + elected + "crash 3;why 2", "n2 is a follower", "because"},
@@ -127,7 +131,9 @@ func TestAnAnswerTellsWhatHappens(t *testing.T) {
 		"a dropped proposal":     {"cluster" + elected + "put x 1 via 2;ready 2;drop all;crash 2;why put", "lost: #13 n2->n1 MsgProp was dropped", ""},
 		"a proposal in flight":   {"cluster" + elected + "put x 1 via 2;ready 2;why put", "on its way to a leader", "in step"},
 		"an overwritten put":     {"cluster" + elected + "isolate 1;put x 1 via 1;campaign 2;settle;heal;run 3;why put", "can never be committed", "appended it to its log as"},
-	} {
+	}
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(cases)), 5) {
+		c := cases[name]
 		t.Run(name, func(t *testing.T) { checkAnswer(t, c.script, c.want, c.unwanted) })
 	}
 }

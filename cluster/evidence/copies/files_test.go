@@ -107,7 +107,7 @@ func TestEachStateOfTheFilesGetsItsAdvice(t *testing.T) {
 		{"damaged", "absent", always, "cedar80", ask, ask, ask},
 		{"absent", "whole", always, "cedar80", ask, ask, ask},
 		{"absent", "damaged", always, "cedar80", ask, ask, ask},
-	}, 3) {
+	}, 6) {
 		for stage := range strings.FieldsSeq(c.stages) {
 			t.Run(fmt.Sprint(c.wal, " WAL, ", c.database, " database, ", stage), func(t *testing.T) {
 				t.Parallel()
@@ -176,7 +176,7 @@ func TestAWALIsNamedBeforeTheRestoreOfAnOlderDatabase(t *testing.T) {
 
 func TestAPlanAsksForFilesAndNamesThoseThatItGivesUp(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct{ stage, wal, database, file, advice string }{
+	for _, c := range labtest.Sample([]struct{ stage, wal, database, file, advice string }{
 		{"before", "whole", "damaged", "member/wal", rebuild},
 		{"after", "whole", "damaged", "member/wal", rebuildAll},
 		{"after-3.7", "whole", "damaged", "member/wal", noWay},
@@ -184,7 +184,7 @@ func TestAPlanAsksForFilesAndNamesThoseThatItGivesUp(t *testing.T) {
 		{"after", "whole", "whole", "member/wal", "can start from its files"},
 		{"after", "absent", "whole", "WAL", ask},
 		{"after", "damaged", "absent", "database", ask},
-	} {
+	}, 3) {
 		dir := hundredPuts(t, c.stage, "cedar40")
 		spoil(t, dir, c.wal, c.database, "ash", "birch")
 		s, _ := lab(t, dir)

@@ -60,7 +60,7 @@ func TestARepairThatDiscardsNewerDataSaysSoFirst(t *testing.T) {
 		snapshots              = "../testdata/directories/different-snapshots.tar.xz"
 	)
 	intact, one, two := withoutLogs(t), withoutLogs(t, "beta"), withoutLogs(t, "beta", "gamma")
-	for _, c := range []struct{ dir, commands, first, later string }{
+	for _, c := range labtest.Sample([]struct{ dir, commands, first, later string }{
 		{newerDatabase, ash + "; run 40", discards, "lost writes: at least 15 ("},
 		{newerDatabase, ash, discards, "birch has revision 136"},
 		{newerDatabase, ash + "; run 40" + strings.Repeat("; put a 1; run 1", 20) + "; add 4; run 20; transfer 4; run 20", discards, "at least 15 ("},
@@ -77,7 +77,7 @@ func TestARepairThatDiscardsNewerDataSaysSoFirst(t *testing.T) {
 		{intact, stop + "wipe beta; wipe gamma", discards, "no majority"},
 		{snapshots, stop + "restart alpha alone; run 40", may, "differ"},
 		{snapshots, stop + "restart beta alone; run 40", may, filepath.FromSlash("beta/member/wal; lost writes: none known")},
-	} {
+	}, 5) {
 		s, _ := lab(t, c.dir)
 		text := lossyPlan(t, s, c.commands)
 		first, _, _ := strings.Cut(text, "\n")

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"raftviz/cluster/labtest"
 )
 
 // move moves a folder below dir. Both names are relative to dir.
@@ -19,7 +21,7 @@ func move(t *testing.T, dir, from, to string) {
 
 func TestADirectoryWithoutAWALBelongsToTheMemberInItsPathOrItsLog(t *testing.T) {
 	const unknown = ""
-	for _, c := range []struct{ path, logged, owner string }{
+	for _, c := range labtest.Sample([]struct{ path, logged, owner string }{
 		{"ash", "", "ash"},
 		{"ash.etcd", "", "ash"},
 		{"ash/data", "", "ash"},
@@ -34,7 +36,7 @@ func TestADirectoryWithoutAWALBelongsToTheMemberInItsPathOrItsLog(t *testing.T) 
 		{"host/var/lib/etcd", "ash=/var/lib/etcd birch=/var/lib/etcd", unknown},
 		{"host/var/lib/etcd", "ash=/var/lib/etcd", unknown}, // the others can have the same path
 		{"n1/data", "ash=/srv/n1/data ash=/srv/n4/data birch=/srv/n2/data", "ash"},
-	} {
+	}, 4) {
 		t.Run(c.path, func(t *testing.T) {
 			t.Parallel()
 			dir := hundredPuts(t, "after", "cedar")

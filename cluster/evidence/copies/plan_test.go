@@ -3,8 +3,10 @@ package copies
 import (
 	"bytes"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
+	"slices"
 	"strings"
 	"testing"
 
@@ -27,7 +29,7 @@ func TestThePlanSaysWhetherTheRepairWorks(t *testing.T) {
 	dir := backup(t, "stalled-leader-with-data")
 	before := state(t, dir)
 	const down = "stop gamma; run 40;"
-	for commands, want := range map[string]string{
+	cases := map[string]string{
 		down + "remove gamma; run 5; add 4; run 20":         "it works",
 		down + "remove gamma; run 5; add 4; run 20; goto 1": "there is no leader yet",
 		down + "remove gamma; run 5; add 4":                 "does not know",
@@ -41,7 +43,9 @@ func TestThePlanSaysWhetherTheRepairWorks(t *testing.T) {
 		"stop alpha; stop beta; stop gamma; wipe beta; restart beta": "only if it reaches a member",
 		// In production, another member can have been the leader.
 		"run 40; stop beta; wipe beta; run 40; restart beta; run 20": "does not know whether it works: beta has lost entries",
-	} {
+	}
+	for _, commands := range labtest.Sample(slices.Sorted(maps.Keys(cases)), 4) {
+		want := cases[commands]
 		s, _ := lab(t, dir)
 		if text := strings.ReplaceAll(plan(t, s, commands), "\n#", ""); !strings.Contains(text, want) {
 			t.Errorf("after %s, the plan lacks %q:\n%.300s", commands, want, text)
@@ -81,7 +85,7 @@ func TestNamesAndURLsAreOnlyDataForTheShell(t *testing.T) {
 	if err != nil {
 		t.Skip(err)
 	}
-	for _, name := range []string{"a'; : >made; '", "$(: >made)`: >made`", "a\n: >made\n\x1b[2J", `-a "b\`, "#*", strings.Repeat("x", 70) + " ; : >made"} {
+	for _, name := range labtest.Sample([]string{"a'; : >made; '", "$(: >made)`: >made`", "a\n: >made\n\x1b[2J", `-a "b\`, "#*", strings.Repeat("x", 70) + " ; : >made"}, 3) {
 		e := read(t, backup(t, "stalled-leader-with-data"))
 		gamma := e.Members[2]
 		gamma.Name = name

@@ -25,7 +25,7 @@ import (
 // that has written it.
 func TestASavedDataDirectoryOpensWhole(t *testing.T) {
 	t.Parallel()
-	for i, scene := range scenes {
+	for i, scene := range labtest.Sample(scenes, 4) {
 		t.Run(fmt.Sprint("scene ", i), func(t *testing.T) {
 			t.Parallel()
 			for _, setup := range []string{"cluster", "given 1 log=1,1,1"} {
@@ -33,7 +33,7 @@ func TestASavedDataDirectoryOpensWhole(t *testing.T) {
 			}
 		})
 	}
-	for seed := range uint64(labtest.Rounds(labtest.Size(5, 100))) {
+	for seed := range uint64(labtest.Rounds(labtest.Size(1, 100))) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			writeDirectory(t, randomLines(rand.New(rand.NewPCG(seed, 0)).IntN)).check(t)

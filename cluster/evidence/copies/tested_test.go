@@ -1,11 +1,13 @@
 package copies
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"testing"
 
 	"raftviz/cluster/evidence"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 )
@@ -21,7 +23,7 @@ func TestOnlyATestedKindOfSituationWorks(t *testing.T) {
 			}
 		}
 	}
-	for want, c := range map[string]struct {
+	cases := map[string]struct {
 		path   string
 		change func(*evidence.Evidence)
 	}{
@@ -31,7 +33,9 @@ func TestOnlyATestedKindOfSituationWorks(t *testing.T) {
 		"a fault that the lab does not model": {healthy, expireCertificate},
 		"it fails: the databases of":          {restored, func(*evidence.Evidence) {}},
 		"gamma was restored from a snapshot":  {restored, each(func(d *evidence.Data) { d.Etcd.Log = view.NewLog(d.Log.Last(), d.Hard.Term) })},
-	} {
+	}
+	for _, want := range labtest.Sample(slices.Sorted(maps.Keys(cases)), 3) {
+		c := cases[want]
 		e := read(t, c.path)
 		c.change(e)
 		l, err := Start(e, 1, State{})

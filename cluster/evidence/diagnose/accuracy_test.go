@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"io"
 	"io/fs"
+	"maps"
 	"os"
 	"slices"
 	"testing"
@@ -65,11 +66,13 @@ func checkRecordings(t *testing.T, archive string) *accuracy.Table {
 // Each of these cases lacks the lines that would rule out a wrong cause.
 func TestMissingLinesGiveNoCertainty(t *testing.T) {
 	files := unpack(t, "testdata/accuracy/misleading.tar.xz")
-	for seed, name := range map[string]string{
+	variants := map[string]string{
 		"17": "cut", "24": "swarm", "124": "cut", "2021": "all", "2088": "warnings", "2095": "pd", "2110": "warnings", "2119": "fabric",
 		"5008": "swarm", "5012": "all", "5019": "all", "5025": "second-half", "7070": "ahead-gamma",
 		"90": "warnings", "143": "all", "146": "ahead-gamma", "234": "warnings", "8091": "cut",
-	} {
+	}
+	for _, seed := range labtest.Sample(slices.Sorted(maps.Keys(variants)), 9) {
+		name := variants[seed]
 		r, err := accuracy.Read(files, seed)
 		check(t, err)
 		cases := r.Cases(1000)

@@ -2,6 +2,7 @@ package diagnose
 
 import (
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -37,7 +38,7 @@ func flat(r *Report) string { return strings.Join(strings.Fields(r.String()), " 
 func TestHardCases(t *testing.T) {
 	t.Parallel()
 	const stall = "gamma lost its leadership to beta at 16:37:19 (term 2 → 3)"
-	for name, want := range map[string]struct{ findings, text string }{
+	cases := map[string]struct{ findings, text string }{
 		"already-over":                {"", "the logs show no fault"},
 		"blocked-port":                {"network-cut? cp1", "firewall"},
 		"bundle":                      {"stalled-process? gamma", stall},
@@ -85,7 +86,9 @@ func TestHardCases(t *testing.T) {
 		"restored-alone-follows": {"restored perch", "running: carp, perch, pike a snapshot was restored on perch"},
 		"second-process":         {"wrong-settings pike", "running: pike (probably)"},
 		"tls-reason-dropped":     {"certificates", "the certificate of 203.0.113.14 does not have the address"},
-	} {
+	}
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(cases)), 5) {
+		want := cases[name]
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			r := Of(read(t, "testdata/"+name+".tar.gz"))

@@ -18,7 +18,7 @@ func TestConclusionsSayProbably(t *testing.T) {
 	hard := labtest.Glob(t, "testdata/*.tar.gz")
 	concluded := []Cause{StalledProcess, NetworkCut, NetworkOneWay, Lease, NeverStarted}
 	seen := 0
-	for _, path := range append(recorded, hard...) {
+	for _, path := range labtest.Sample(append(recorded, hard...), 8) {
 		r := Of(read(t, path))
 		for _, in := range r.Incidents {
 			bySystemd := len(in.Because) > 0 && strings.Contains(in.Because[0].Text.String(), "KILL")

@@ -1,14 +1,18 @@
 package diagnose
 
 import (
+	"maps"
+	"slices"
 	"strings"
 	"testing"
+
+	"raftviz/cluster/labtest"
 )
 
 // The directories are from real etcd, without the zeros at the ends of their files.
 func TestTheReportKnowsEtcdsRules(t *testing.T) {
 	const fine = "the data directories show no problem; open the logs of the members to find out what happened"
-	for name, want := range map[string][]string{
+	cases := map[string][]string{
 		"different-snapshots": {"the database of alpha differs from those of beta, gamma", "alpha has 25 keys", "beta has 55 keys"},
 		"restored-alone":      {"the database of gamma differs from those of alpha, beta: it was restored from a snapshot, and they were not", "stop gamma", "remove gamma"},
 		"corrupt":             {"the database of alpha differs from those of beta, gamma", "the alarm CORRUPT is active"},
@@ -16,7 +20,9 @@ func TestTheReportKnowsEtcdsRules(t *testing.T) {
 		"late-commit":         {fine, "the databases agree", "keep that of alpha", "2523     2     0\n", "2405     2     11\n"},
 		"learner":             {fine, "gamma: a learner cannot start a new cluster"},
 		"zeroed":              {"alpha cannot start from its data directory: the files are damaged or incomplete", "keep that of beta"},
-	} {
+	}
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(cases)), 4) {
+		want := cases[name]
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			check(t, Of(read(t, "../testdata/directories/"+name+".tar.xz")), want[0], want[1:]...)

@@ -1,12 +1,15 @@
 package diagnose
 
 import (
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/evidence"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 )
 
@@ -14,7 +17,7 @@ import (
 func TestTwoHistoriesAndStaleAdviceOnRealEtcd(t *testing.T) {
 	t.Parallel()
 	const repair = "stop the clients|copy the data directories|choose one history|lost writes: 0|start gamma once with --force-new-cluster --snapshot-count=1|can lack writes that the database has|add alpha, beta again"
-	for names, c := range map[string]struct{ has, lacks string }{
+	cases := map[string]struct{ has, lacks string }{
 		"two-histories": {"two histories from index 109 on, and the newest log, that of alpha, lacks committed writes of gamma: 200|b0, b1|history of alpha, beta has no|" + repair,
 			"will replace|was behind|member remove|keep only one|can elect"},
 		"two-histories wiped-voter": {"the running cluster lacks committed writes of gamma: 200|" + repair + "|beta started without its data", "Open the copies|cannot show it"},
@@ -25,7 +28,9 @@ func TestTwoHistoriesAndStaleAdviceOnRealEtcd(t *testing.T) {
 		"quota-live-keys":     {"freed almost nothing|to do restart each member with a higher --quota-backend-bytes|or delete keys", "etcdctl compact"},
 		"term-gap":            {"only 2 of 4 voters ran", "network|did not reach"},
 		"client-reset":        {"the logs show no fault", "cannot explain"},
-	} {
+	}
+	for _, names := range labtest.Sample(slices.Sorted(maps.Keys(cases)), 3) {
+		c := cases[names]
 		paths := say.Each(strings.Fields(names), func(name string) string { return "testdata/" + name + ".tar.xz" })
 		checkInOrder(t, names, flat(Of(read(t, paths...))), c.has, c.lacks)
 	}

@@ -1,10 +1,14 @@
 package diagnose
 
 import (
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+
+	"raftviz/cluster/labtest"
 )
 
 // The directories are from etcd 3.5.16. ash missed 15 puts, and the WAL of birch is damaged before them.
@@ -59,12 +63,14 @@ func damaged(t *testing.T, member, folder string, all ...damage) string {
 }
 
 func TestTheKindOfDamageToTheWALsDoesNotHideTheNewestDatabase(t *testing.T) {
-	for name, d := range map[string]damage{
+	cases := map[string]damage{
 		"in the metadata": flipped(30), "in the first entries": flipped(300), "early": flipped(2000), "late": flipped(3000),
 		"cut":     {firstWAL, func(b []byte) []byte { return b[:2952] }},
 		"zeros":   {firstWAL, func(b []byte) []byte { clear(b); return b }},
 		"deleted": {firstWAL, func([]byte) []byte { return nil }},
-	} {
+	}
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(cases)), 4) {
+		d := cases[name]
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			alpha, beta := damaged(t, "alpha", "alpha"), damaged(t, "beta", "beta", d)

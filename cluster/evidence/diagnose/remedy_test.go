@@ -1,11 +1,14 @@
 package diagnose
 
 import (
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
 	"raftviz/cluster/evidence/internal/logforms"
 	"raftviz/cluster/internal/etcd/repair"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -14,7 +17,7 @@ import (
 // The WAL segments in these archives lack most of the zeros with which etcd fills them, because xz unpacks them slowly.
 func TestCopiesDoubleFaultsAndPastes(t *testing.T) {
 	t.Parallel()
-	for names, c := range map[string]struct{ has, lacks string }{
+	cases := map[string]struct{ has, lacks string }{
 		"cloned-logs": {"running: m2, m3; down: m1|two processes have one ID: m3 was started|m3.log:136|restart m1, unless|remove m3 (ID 48497a26b7d6cbda)|m1 panicked",
 			"m3 panicked|has lost data|could not reach"},
 		"cloned-directories":             {"that of m3 is a copy of that of m1|remove m3 (ID 48497a26b7d6cbda)|m3 the data directory has the ID of another", "left out"},
@@ -28,7 +31,9 @@ func TestCopiesDoubleFaultsAndPastes(t *testing.T) {
 		"join-as-stop": {"it cannot join the other members|node-b.log:2", "stopped"},
 		"lock-over":    {"the start of kv1 was delayed|state over", "10 s"},
 		"removed-tail": {"down: m3|m3 was removed", "running"},
-	} {
+	}
+	for _, names := range labtest.Sample(slices.Sorted(maps.Keys(cases)), 4) {
+		c := cases[names]
 		var paths []string
 		for name := range strings.FieldsSeq(names) {
 			paths = append(paths, "testdata/"+name+".tar.xz")

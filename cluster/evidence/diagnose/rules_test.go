@@ -283,7 +283,7 @@ func TestRulesReadOnlyWhatTheyNeed(t *testing.T) {
 	if len(dirs) == 0 {
 		t.Fatal("there are no stored incidents")
 	}
-	for _, dir := range labtest.Sample(dirs, 4) {
+	for _, dir := range labtest.Sample(dirs, 12) {
 		e := read(t, dir)
 		all := historyOf(e, facts.Everything)
 		for _, r := range rules {

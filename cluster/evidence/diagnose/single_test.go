@@ -19,7 +19,7 @@ func TestSomeLogsLeadToNoWrongAnswer(t *testing.T) {
 	if err != nil || len(dirs) < 2 {
 		t.Fatal("there are no recordings", err)
 	}
-	for _, dir := range labtest.Sample(dirs, 4) {
+	for _, dir := range labtest.Sample(dirs, 12) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			t.Parallel()
 			logs, err := filepath.Glob(dir + "/*.log*")

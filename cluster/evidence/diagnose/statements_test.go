@@ -225,7 +225,7 @@ func TestNoReasonRepeatsItsHeadline(t *testing.T) {
 	if !strings.Contains(flat(asked), "because b1 asked for a vote in term 9") {
 		t.Errorf("the report is\n%s", asked)
 	}
-	recorded := labtest.Glob(t, incidents+"/*")
+	recorded := labtest.Sample(labtest.Glob(t, incidents+"/*"), 8)
 	for _, r := range append(say.Each(recorded, func(path string) *Report { return Of(read(t, path)) }), asked) {
 		for _, in := range r.Incidents {
 			if in.Leader != 0 && len(in.Because) > 0 && strings.HasPrefix(in.Headline.String(), in.Because[0].Text.String()+":") {

@@ -86,7 +86,7 @@ func compare(t *testing.T, got, want []string) {
 
 func TestEachFormGivesTheSameEventsAndCauses(t *testing.T) {
 	t.Parallel()
-	names := []string{"data-lost", "slow-disk-3.4"} // JSON with a panic, and text of two loggers
+	names := labtest.Sample([]string{"data-lost", "slow-disk-3.4"}, 2) // JSON with a panic, and text of two loggers
 	if *allIncidents {
 		names = labtest.Glob(t, incidents+"*")
 	}

@@ -45,6 +45,7 @@ func tarHeader(t *testing.T, h tar.Header) []byte {
 }
 
 func TestInputPastALimitIsRefused(t *testing.T) {
+	labtest.OnlyLong(t)
 	expectNoTemporaryFiles(t)
 	pack := func(b []byte) []byte { return zstd.EncodeTo(nil, b) }
 	bomb := bytes.Repeat(pack(bytes.Repeat([]byte("x"), 8<<20)), 190)

@@ -56,11 +56,13 @@ func isRemoved(p *fakeProcess) bool { return p.isRemoved }
 // correctPrograms each break an assumption that a search could make.
 var correctPrograms = map[string]searched{
 	"a plain store": {
+		isBasic: true,
 		Options: Options{Seeds: 10, Requests: listRequests},
 		want:    []string{"it replaces the value", "after at most 10 entries", "a follower serves a put", "a follower serves a read"},
 	},
 	"followers refuse": {
-		fake: refusing(503, func(p *fakeProcess, _ *wire.Request) bool { return !p.leads() }), Options: withList,
+		isBasic: true,
+		fake:    refusing(503, func(p *fakeProcess, _ *wire.Request) bool { return !p.leads() }), Options: withList,
 		want: []string{"refuses or redirects a put", "refuses or redirects a read", "refuses or redirects POST /o/list"},
 	},
 	"elections are slow":               {fake: fake{electionTicks: 250}},
@@ -88,7 +90,7 @@ var correctPrograms = map[string]searched{
 		fake:    fake{serves: func(p *fakeProcess, r *wire.Request) bool { return isOwn(r) && p.answer(r, 200, fmt.Sprint(r.Number)) }},
 		Options: Options{Requests: []string{"GET /o/now"}}, want: []string{"GET /o/now cannot be compared", "GET /o/now: 0 sent"},
 	},
-	"it has no keys":                 {fake: withoutKeys, Options: Options{Seeds: 4, Requests: listRequests}, want: []string{"no keys: PUT /{key}?wait=commit gets 400", "the effect of a write"}},
+	"it has no keys":                 {isBasic: true, fake: withoutKeys, Options: Options{Seeds: 4, Requests: listRequests}, want: []string{"no keys: PUT /{key}?wait=commit gets 400", "the effect of a write"}},
 	"it takes puts, but has no keys": {fake: ignoresPuts, Options: withList, want: []string{"no keys: GET /{key} gets 404"}},
 	"its put is a push":              {adapt: declaring("POST /o/list {key}={value}", "none"), want: []string{"no keys", "POST /o/list {key}={value}: ", "no GET has shown a write"}},
 	"each other path names the node": {
@@ -106,7 +108,7 @@ var correctPrograms = map[string]searched{
 	},
 	"the guessed read does not exist": {fake: withoutRead, want: []string{"gets 400; does the program have", "stale reads"}},
 	"it has no flag to join":          {fake: exiting(&debuggee.Exit{IsUsage: true}, func(p *fakeProcess) bool { return p.Joins }), want: []string{"a new member does not start"}},
-	"values expire":                   {fake: expiresKeys, adapt: readingClock, Options: Options{Seed: 1}},
+	"values expire":                   {isBasic: true, fake: expiresKeys, adapt: readingClock, Options: Options{Seed: 1}},
 	"a watchdog notices the clock": {
 		fake: exiting(&debuggee.Exit{}, func(p *fakeProcess) bool { return p.command.LaterSeconds > 0 }), adapt: readingClock, Options: Options{Seed: 1},
 	},
@@ -114,6 +116,9 @@ var correctPrograms = map[string]searched{
 
 func TestACorrectProgramHasNoFinding(t *testing.T) {
 	each(t, correctPrograms, func(t *testing.T, s searched) {
+		if !s.isBasic {
+			labtest.OnlyLong(t)
+		}
 		if _, err := s.search(t, 0); err != nil {
 			t.Error(err)
 		}

@@ -21,10 +21,11 @@ func appliesByNode(p *fakeProcess, c fakeCommand) bool {
 }
 
 var wrongPrograms = map[string]searched{
-	"it keeps nothing":         {fake: ignoresPuts, want: []string{"A store does not have the last put"}},
+	"it keeps nothing":         {isBasic: true, fake: ignoresPuts, want: []string{"A store does not have the last put"}},
 	"restore loses the store":  {fake: fake{restored: func(p *fakeProcess) { clear(p.store) }}, want: []string{"a snapshot and its restore"}},
-	"it sends before it saves": {fake: fake{sendsFirst: true}, want: []string{"although it had not", "breached save-before-send"}},
+	"it sends before it saves": {isBasic: true, fake: fake{sendsFirst: true}, want: []string{"although it had not", "breached save-before-send"}},
 	"a put times out at followers": {
+		isBasic: true,
 		fake: fake{applies: func(p *fakeProcess, c fakeCommand) bool {
 			p.store[c.Key] = c.Value
 			return !p.leads()
@@ -47,7 +48,7 @@ var wrongPrograms = map[string]searched{
 	},
 	"the IDs of requests collide": {
 		fake:  fake{sharesIDs: true, serves: func(p *fakeProcess, r *wire.Request) bool { return r.Method == "GET" && p.propose(r) }},
-		adapt: declaring("", "none"), want: []string{"Requests that overlap", "one request at a time"}, isSlow: true,
+		adapt: declaring("", "none"), want: []string{"Requests that overlap", "one request at a time"},
 	},
 	"it panics at its removal": {
 		fake: exiting(&debuggee.Exit{Panic: "panic: close of closed channel"}, isRemoved), Options: Options{Faults: engine.Members},
@@ -55,7 +56,6 @@ var wrongPrograms = map[string]searched{
 	},
 	"it sends an old snapshot": {
 		fake: fake{sendsOldSnapshot: true}, Options: Options{Faults: engine.Members}, want: []string{"ignores the snapshot that fake.go:2 sends"},
-		isSlow: true,
 	},
 	"it does not report a snapshot": {fake: fake{omitsReport: true}, want: []string{"waits for a report about its snapshot"}},
 	"apply reads the clock": {
@@ -66,7 +66,7 @@ var wrongPrograms = map[string]searched{
 
 func TestAMistakeGetsAScriptThatFailsOnlyWithIt(t *testing.T) {
 	each(t, wrongPrograms, func(t *testing.T, s searched) {
-		if s.isSlow {
+		if !s.isBasic {
 			labtest.OnlyLong(t)
 		}
 		s.OnlyFirst, s.Seeds = true, 100
@@ -103,7 +103,7 @@ func TestFindingsAreTheSameOnlyIfTheirCausesAre(t *testing.T) {
 
 func TestABugIsReportedOnce(t *testing.T) {
 	t.Parallel()
-	s := searched{fake: fake{applies: appliesByNode}, Options: Options{Seeds: 6, Faults: engine.Elections, Requests: listRequests}}
+	s := searched{fake: fake{applies: appliesByNode}, Options: Options{Seeds: labtest.Size(3, 6), Faults: engine.Elections, Requests: listRequests}}
 	must(s.search(t, 1))
 }
 

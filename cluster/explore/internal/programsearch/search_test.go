@@ -23,8 +23,8 @@ type searched struct {
 	adapt func(*debuggee.Program)
 	// want has parts of what the search says.
 	want []string
-	// isSlow marks a case of wrongPrograms that runs only in the long tests.
-	isSlow bool
+	// isBasic marks a case of correctPrograms or wrongPrograms that also runs in the short tests.
+	isBasic bool
 }
 
 func (s searched) program() *debuggee.Program {

@@ -71,7 +71,7 @@ func compiled(t *testing.T, head string, bodies []string) []string {
 func TestStatementsMeanTheSameAsInCompiledGo(t *testing.T) {
 	t.Parallel()
 	head, bodies := testdata(t, "head.txt"), strings.Split(strings.TrimSpace(testdata(t, "forms.txt")), "\n")
-	written, generated := len(bodies), labtest.Size(20, 300)
+	written, generated := len(bodies), labtest.Size(4, 300)
 	for seed := range generated {
 		bodies = append(bodies, generate(rand.New(rand.NewPCG(uint64(seed), 1))))
 	}
