@@ -18,7 +18,7 @@ func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 func TestLessonsAreCorrectInBothLanguages(t *testing.T) {
 	// Another test checks that both languages have the same commands.
 	for _, language := range labtest.Sample([]string{"en", "zh"}, 2) {
-		for _, l := range Own(language).All() {
+		for _, l := range labtest.Sample(Own(language).All(), 4) {
 			t.Run(language+"/"+l.Name, func(t *testing.T) {
 				t.Parallel()
 				right, err := l.Answers(context.Background())

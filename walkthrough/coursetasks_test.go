@@ -92,7 +92,7 @@ func TestTasksOfTheCourseJudgeTheIdeaAndNotTheCommands(t *testing.T) {
 		"find-the-bug 13": {"crash 3; put x 1; settle; crash 2 power": true},
 		"loop 4":          {"loop 1 default": false},
 	}
-	for _, l := range Own("en").All() {
+	for _, l := range labtest.Sample(Own("en").All(), 4) {
 		for _, i := range l.Tasks() {
 			name := fmt.Sprint(l.Name, " ", i+1)
 			t.Run(name, func(t *testing.T) {

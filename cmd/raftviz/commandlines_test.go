@@ -46,7 +46,7 @@ func TestCommandLinesInTheDocumentationWork(t *testing.T) {
 		if len(lines) < 5 {
 			t.Errorf("%s has only the command lines %q", name, lines)
 		}
-		for _, line := range lines {
+		for _, line := range labtest.Sample(lines, 4) {
 			if line == "raftviz debug node" && !labtest.Long() {
 				continue // with an empty cache, it compiles etcd a second time
 			}

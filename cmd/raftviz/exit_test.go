@@ -50,10 +50,10 @@ func TestEachSubcommandEndsAndCleansUpAtEachSignal(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for _, line := range []string{
+	for _, line := range labtest.Sample([]string{
 		"run long.raft", "explore --time 1h", "loop check --time 1h slow.go", "grade --time 1h goal.raft long.raft", "open --report -",
 		"screenshot long.raft -o a.txt", "record long.raft -o a.cast", "walk check long.md", "walk export long.md -o a.html",
-	} {
+	}, 5) {
 		for _, signal := range labtest.Sample([]syscall.Signal{syscall.SIGINT, syscall.SIGTERM, syscall.SIGHUP}, 3) {
 			t.Run(line+"/"+signal.String(), func(t *testing.T) {
 				ctx, cancel := context.WithTimeout(t.Context(), time.Minute)

@@ -7,9 +7,12 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"raftviz/cluster/labtest"
 )
 
 func TestResultsIdentifyFilesWhoseNamesAreNotUTF8(t *testing.T) {
+	labtest.OnlyLong(t)
 	t.Parallel()
 	const zhang, wang = "\xd5\xc5\xc8\xfd", "\xcd\xf5\xce\xe5" // in GBK
 	dir := t.TempDir()

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cmd/raftviz/internal/gradebook"
 )
 
@@ -169,7 +170,7 @@ func TestNoLayoutThatAReleaseHadRightIsWrong(t *testing.T) {
 	if len(layouts) < 25 {
 		t.Fatalf("there are only %d layouts", len(layouts))
 	}
-	for _, l := range layouts {
+	for _, l := range labtest.Sample(layouts, 5) {
 		truth, given := l.write(t, t.TempDir())
 		rows, notes := rowsOf(t, given, teachersNames{})
 		got := verdict(truth, rows)

@@ -62,7 +62,7 @@ func releasedText(t *testing.T, dir, name string) string {
 // Each script runs once for each release, whose folder is $RELEASE.
 func TestReleasedFilesOpen(t *testing.T) {
 	for _, dir := range releases(t) {
-		if !labtest.Long() && !hasClassList(dir) { // the newer releases have each kind of file
+		if !labtest.Long() && filepath.Base(dir) != "d031c00f" { // this release has each kind of file
 			continue
 		}
 		params := scripts(t, "testdata/released")
@@ -149,7 +149,7 @@ func hasColumns(ts *testscript.TestScript, _ bool, args []string) {
 
 // The sessions have the script of the rule snapshot-record-before-file, whose result changed after d5b0543.
 func TestReleasedSessionsLoad(t *testing.T) {
-	for _, dir := range releases(t) {
+	for _, dir := range labtest.Sample(releases(t), 5) {
 		s := session.New("")
 		defer s.Close()
 		release := filepath.Base(dir)
@@ -217,7 +217,7 @@ func TestReleasedProgressKeepsItsSolvedTasks(t *testing.T) {
 }
 
 func TestReleasedSessionsWithGivenNextAndContinueLoad(t *testing.T) {
-	for _, dir := range releases(t) {
+	for _, dir := range labtest.Sample(releases(t), 5) {
 		if !hasGivenAndTasks(dir) {
 			continue
 		}
@@ -232,7 +232,7 @@ func TestReleasedSessionsWithGivenNextAndContinueLoad(t *testing.T) {
 
 // The file of the session's loop does not exist, so only the pin has its text.
 func TestReleasedSessionsWithPinsLoad(t *testing.T) {
-	for _, dir := range releases(t) {
+	for _, dir := range labtest.Sample(releases(t), 5) {
 		if !hasPinsAndHandIns(dir) {
 			continue
 		}

@@ -81,7 +81,7 @@ func TestGradeReadsTheTimesAndTheReplacedFilesOfServe(t *testing.T) {
 
 func TestServeWarnsOfTwoKeysWithOneName(t *testing.T) {
 	t.Parallel()
-	for _, mode := range []string{"--homework=true", "--homework=false"} {
+	for _, mode := range labtest.Sample([]string{"--homework=true", "--homework=false"}, 2) {
 		dir := t.TempDir()
 		writeClassKeys(t, dir, "student@ubuntu", "Ben", "Student@Ubuntu")
 		teacher, _ := startServer(t, dir, mode, "--keys", filepath.Join(dir, "class.pub"), "tour")
@@ -99,7 +99,7 @@ func writeWrongLesson(t *testing.T, dir string) string {
 
 func TestServeWarnsOfAWrongTask(t *testing.T) {
 	t.Parallel()
-	for _, givesFolder := range []bool{false, true} {
+	for _, givesFolder := range labtest.Sample([]bool{false, true}, 2) {
 		dir := t.TempDir()
 		name := writeWrongLesson(t, dir)
 		if givesFolder { // the class begins with another lesson

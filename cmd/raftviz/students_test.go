@@ -14,6 +14,7 @@ import (
 	"golang.org/x/text/encoding/simplifiedchinese"
 	"golang.org/x/text/encoding/unicode"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 )
 
@@ -65,15 +66,18 @@ func TestAClassListIsTheSameInEachForm(t *testing.T) {
 
 func TestASpreadsheetThatCannotBeReadIsRefused(t *testing.T) {
 	t.Parallel()
-	for content, want := range map[string]string{
+	refusals := map[string]string{
 		oldExcelMagic: "Excel 97",
 		zipMagic:      "not a valid zip",
 		string(zipOf(t, map[string][]byte{"content.xml": nil})): `no part "xl/workbook.xml"`,
 		workbook(t, ""):      "has no student",
 		workbook(t, "<row>"): "syntax error",
 		workbook(t, `<row r="20001"><c><v>1</v></c></row>`): "more than 20000 rows",
-		workbook(t, strings.Repeat(" ", 16<<20)):            "16 MiB",
-	} {
+	}
+	if labtest.Long() {
+		refusals[workbook(t, strings.Repeat(" ", 16<<20))] = "16 MiB"
+	}
+	for content, want := range refusals {
 		if _, err := readList(savedAs(t, "list", content), nil); !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("the error is %v, want %q", err, want)
 		}

@@ -2,6 +2,7 @@ package scene
 
 import (
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -44,13 +45,15 @@ func rowsOf(g *grid.Grid, r grid.Rect) []string {
 }
 
 func TestNoPaneCutsATextWhileItHasSpareRows(t *testing.T) {
-	for name, lines := range map[string][]string{
+	moments := map[string][]string{
 		"3 nodes": busyMoment(3), "5 nodes": busyMoment(5), "7 nodes": busyMoment(7),
 		"two leaders": frametest.Divided("heal", "tick 2", "ready 2"),
 		"a snapshot":  append(frametest.SendingSnapshot(), "deliver MsgSnap", "stage 3 2"),
 		"joint":       {"cluster", "settle", "campaign 1", "settle", "change +4 +5 ~2 -3 explicit", "run 2", "crash 2", "put x 1", "stage 1 3"},
 		"an election": {"cluster nodes=5", "settle", "campaign 1", "ready 1", "deliver 1->2", "stage 2 2"},
-	} {
+	}
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(moments)), 7) {
+		lines := moments[name]
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			f := frametest.Files(t, 1, lines...)

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
@@ -31,7 +32,7 @@ var rowLabel = regexp.MustCompile(`[│┃╰┗] ?(log|commit|kv|election|heart
 
 func TestAFactKeepsItsRow(t *testing.T) {
 	f := eventful(t)
-	for _, size := range [][2]int{{80, 24}, {120, 35}, {200, 60}} {
+	for _, size := range labtest.Sample([][2]int{{80, 24}, {120, 35}, {200, 60}}, 3) {
 		rows := map[string]int{}
 		for step := 1; step <= f.Newest; step += 3 {
 			showStep(f, step)

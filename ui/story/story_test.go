@@ -98,7 +98,7 @@ func TestEveryStepOfAScriptCanBeTold(t *testing.T) {
 	if err != nil || len(files) == 0 || len(more) == 0 {
 		t.Fatal("there are no scripts", err)
 	}
-	for _, file := range append(files, more...) {
+	for _, file := range labtest.Sample(append(files, more...), 12) {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
 			s, err := script.Open(file, nil)

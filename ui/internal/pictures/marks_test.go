@@ -158,8 +158,8 @@ func TestMarksThatJustFitStayVisible(t *testing.T) {
 }
 
 func TestTheMarksOfTheCourseAreVisible(t *testing.T) {
-	for _, language := range []string{"en", "zh"} {
-		for _, l := range labtest.Sample(walkthrough.Own(language).All(), 6) {
+	for _, language := range labtest.Sample([]string{"en", "zh"}, 2) {
+		for _, l := range labtest.Sample(walkthrough.Own(language).All(), 12) {
 			t.Run(language+"/"+l.Name, func(t *testing.T) {
 				t.Parallel()
 				if err := checkMarks(l); err != nil {

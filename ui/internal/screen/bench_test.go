@@ -6,6 +6,7 @@ import (
 
 	"github.com/muesli/termenv"
 
+	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
@@ -49,6 +50,7 @@ const maxAllocations = 500
 
 // TestAViewAllocatesLittle draws each view of a cluster with more steps than frame.LookBack.
 func TestAViewAllocatesLittle(t *testing.T) {
+	labtest.OnlyLong(t)
 	if raceEnabled {
 		t.Skip("the race detector allocates too")
 	}

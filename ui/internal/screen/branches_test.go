@@ -9,6 +9,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/screen/screentest"
@@ -210,13 +211,14 @@ func TestALongReplayShowsProgressAndCanBeCancelled(t *testing.T) {
 	d := &observed{Session: session.New("")}
 	s := newScreen(t, d, "cluster seed=1", "until leader != 0", "settle")
 	s.Send(tea.WindowSizeMsg{Width: 80, Height: 24})
-	s.Do("step 200000", "goto 150000")
+	at, middle := labtest.Size(6000, 150_000), labtest.Size(2048, 65536)
+	s.Do(fmt.Sprint("step ", at*4/3), fmt.Sprint("goto ", at))
 	newest, lab := s.M.trace.newest(), s.M.trace.lab
 	msgs := make(chan tea.Msg, 100)
 	inTheMiddle, resume := make(chan struct{}), make(chan struct{})
 	d.Session.Progress(func(done, total int) error {
 		err := d.progress(done, total)
-		if done == 65536 {
+		if done == middle {
 			close(inTheMiddle)
 			<-resume
 		}
@@ -227,15 +229,15 @@ func TestALongReplayShowsProgressAndCanBeCancelled(t *testing.T) {
 	screentest.Perform(cmd, msgs)
 	<-inTheMiddle
 	s.M.Update(func() { s.M.stillRunning(s.M.running) })
-	s.Shows("replaying 65,536 of 150,001 steps, esc cancels", "esc stop")
+	s.Shows(fmt.Sprintf("replaying %d,%03d of %d,001 steps, esc cancels", middle/1000, middle%1000, at/1000), "esc stop")
 	s.M.Update(tea.KeyMsg{Type: tea.KeyEsc})
 	s.Shows("stopping…")
 	close(resume)
 	s.WaitUntilIdle(msgs)
 	s.Status("tick all", "stopped; nothing has changed")
-	if s.M.trace.lab != lab || s.M.at != 150000 || s.M.trace.newest() != newest || len(d.Branches()) != 1 {
-		t.Errorf("step %d of %d is shown, want step 150000 of %d; branches are %+v, want only main",
-			s.M.at, s.M.trace.newest(), newest, d.Branches())
+	if s.M.trace.lab != lab || s.M.at != at || s.M.trace.newest() != newest || len(d.Branches()) != 1 {
+		t.Errorf("step %d of %d is shown, want step %d of %d; branches are %+v, want only main",
+			s.M.at, s.M.trace.newest(), at, newest, d.Branches())
 	}
 }
 

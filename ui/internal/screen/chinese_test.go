@@ -2,6 +2,7 @@ package screen
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -9,6 +10,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"github.com/charmbracelet/x/exp/golden"
 
+	"raftviz/cluster/labtest"
 	"raftviz/ui/filter"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
@@ -63,7 +65,7 @@ func englishNames() []string {
 
 // TestKeysShowChineseTexts presses every key of the main screen.
 func TestKeysShowChineseTexts(t *testing.T) {
-	for name, openScreen := range map[string]func(t *testing.T) *screen{
+	screens := map[string]func(t *testing.T) *screen{
 		"new cluster":  func(t *testing.T) *screen { return openInChinese(t, 120, 40) },
 		"busy cluster": func(t *testing.T) *screen { return openInChinese(t, 120, 40, richSession...) },
 		"older step": func(t *testing.T) *screen {
@@ -76,7 +78,9 @@ func TestKeysShowChineseTexts(t *testing.T) {
 			s.M.mode = &liveMode{Live: &Live{}}
 			return s
 		},
-	} {
+	}
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(screens)), 4) {
+		openScreen := screens[name]
 		t.Run(name, func(t *testing.T) {
 			s := openScreen(t)
 			at := s.M.at

@@ -107,11 +107,12 @@ func (tw *twins) ask(line string) {
 }
 
 func TestTheCostOfLookingDoesNotDependOnTheSizeOfValues(t *testing.T) {
+	labtest.OnlyLong(t)
 	if raceEnabled {
 		t.Skip("the race detector allocates too")
 	}
 	defer debug.SetGCPercent(debug.SetGCPercent(-1)) // a collection empties pools, which then allocate for only one twin
-	for seed := range labtest.Size(1, 6) {
+	for seed := range 6 {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			d := draw.Dice(rand.New(rand.NewPCG(uint64(seed), 5)).IntN)
 			start := []string{d.Setup(), "until leader != 0", "settle"}
@@ -137,10 +138,10 @@ func TestTheCostOfLookingDoesNotDependOnTheSizeOfValues(t *testing.T) {
 				tw.act(d.One("put x LONG", "put y LONG via 2", "put LONG 2", "note LONG", "read x", "get binary"))
 				tw.act(fmt.Sprint("step ", 1+d(25)))
 				tw.press("esc")
-				tw.press(slices.Repeat(lookingKeys, labtest.Size(1, 3))...)
+				tw.press(slices.Repeat(lookingKeys, 3)...)
 				tw.press("/", d.One("put", "key:x"), "enter", "esc")
 				tw.look("no filter", func(m *Model) tea.Msg { return m.clearFilter })
-				for range labtest.Size(3, 10) {
+				for range 10 {
 					if line := d.Line(draw.Looks); !needsAllData(line) {
 						tw.ask(line)
 					}

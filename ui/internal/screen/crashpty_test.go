@@ -4,14 +4,17 @@ package screen
 
 import (
 	"context"
+	"maps"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/report"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
@@ -58,13 +61,15 @@ func bugKeys(p *panicking) []binding {
 // TestAPanicRestoresTheTerminalAndSavesTheSession makes the program panic in a terminal after a
 // put, and replays the saved session.
 func TestAPanicRestoresTheTerminalAndSavesTheSession(t *testing.T) {
-	for name, tt := range map[string]struct{ key, bug string }{
+	panics := map[string]struct{ key, bug string }{
 		"in Update":                  {"\x1b[15~", "a bug in Update"},
 		"in View":                    {"\x1b[17~", "a bug in View"},
 		"in a Cmd":                   {"\x1b[18~", "a bug in a Cmd"},
 		"in a Cmd of a batch":        {"\x1b[19~", "a bug in a Cmd"},
 		"in the middle of a command": {"\x1b[20~", "a bug in a command"},
-	} {
+	}
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(panics)), 2) {
+		tt := panics[name]
 		t.Run(name, func(t *testing.T) {
 			t.Setenv("TMPDIR", t.TempDir())
 			tm := screentest.InTerminal(t, screentest.Program("buggy"))

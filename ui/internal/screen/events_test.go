@@ -11,6 +11,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -368,13 +369,13 @@ func TestAHistoryThatCannotBeSavedIsReportedOnce(t *testing.T) {
 
 // TestKeysWaitForTheFirstMatch presses a key while the search has read only the newest steps.
 func TestKeysWaitForTheFirstMatch(t *testing.T) {
-	for _, tt := range []struct {
+	for _, tt := range labtest.Sample([]struct {
 		line, key string
 		step      func(s *screen) int
 	}{
 		{"goto 0", "n", func(s *screen) int { return s.M.at }},
 		{"settle", "home", func(s *screen) int { return s.selectedEvent().Step }},
-	} {
+	}, 2) {
 		t.Run(tt.key, func(t *testing.T) {
 			s := open(t, 80, 24, "cluster seed=1", "run 3000")
 			s.Press("8")

@@ -120,11 +120,12 @@ func labWithEveryEvent(t *testing.T) *cluster.Live {
 // TestEveryKindOfEventIsShownEverywhere passes an event of every kind to everything that reads
 // events: views, inspector, filter, JSON and traces, in both languages.
 func TestEveryKindOfEventIsShownEverywhere(t *testing.T) {
+	labtest.OnlyLong(t)
 	if testing.Short() {
 		t.Skip("the race detector is too slow for this test, which has one goroutine")
 	}
 	lab := labWithEveryEvent(t)
-	for _, l := range labtest.Sample([]lang.Language{lang.Chinese, lang.English}, 2) {
+	for _, l := range []lang.Language{lang.Chinese, lang.English} {
 		t.Run(fmt.Sprint(l), func(t *testing.T) {
 			frametest.Speak(t, l)
 			m := newModel(session.Live(lab), grid.Plain())

@@ -4,10 +4,12 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"raftviz/cluster/labtest"
 )
 
 func TestAnExampleShowsEachCaptionLongEnough(t *testing.T) {
-	for _, name := range []string{"figure8", "send-before-save", "raftexample", "raftexample-2020"} {
+	for _, name := range labtest.Sample([]string{"figure8", "send-before-save", "raftexample", "raftexample-2020"}, 4) {
 		p := openAtHome(t, 80, 24)
 		p.Press(":examples "+name, "enter")
 		for _, caption := range exampleNamed(name).captions {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen/screentest"
 )
@@ -69,6 +70,7 @@ func TestTheEmptyEntriesOfAGivenLogAreNotFolded(t *testing.T) {
 }
 
 func TestAFrameAfterAFillDoesNotAllocateForEachEntry(t *testing.T) {
+	labtest.OnlyLong(t)
 	allocated := func(fill string) (bytes int) {
 		s := open(t, 160, 50, withoutSnapshots...)
 		s.Do(fill, "ready 1", "deliver all", "ready 2", "stage 3")

@@ -2,6 +2,7 @@ package screen
 
 import (
 	"fmt"
+	"maps"
 	"os"
 	"regexp"
 	"slices"
@@ -12,6 +13,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/exp/golden"
 
+	"raftviz/cluster/labtest"
 	"raftviz/ui/frametest"
 	"raftviz/ui/internal/screen/player"
 	"raftviz/ui/internal/screen/screentest"
@@ -209,7 +211,7 @@ func TestOpeningAnotherScreenLosesNothing(t *testing.T) {
 
 // The scripts of the examples say with "expect" what their end has.
 func TestExamplesPlayToTheirEnds(t *testing.T) {
-	for name, want := range map[string][]string{ // the ends of what the example plays: P plays on
+	ends := map[string][]string{ // the ends of what the example plays: P plays on
 		"election":         {"n3 leads, and its first entry is committed"},
 		"put":              {"x=1 is committed, and all nodes have applied it"},
 		"snapshot":         {"n1 has caught up with the snapshot at index 10"},
@@ -221,7 +223,9 @@ func TestExamplesPlayToTheirEnds(t *testing.T) {
 		"raftexample":      {"n1 serves x=1 again"},
 		"raftexample-2020": {"The restart hangs"},
 		"send-before-save": {"n3 sent its vote before it saved it"},
-	} {
+	}
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(ends)), 6) {
+		want := ends[name]
 		p := openAtHome(t, 200, 60)
 		p.Press(":examples "+name, "enter")
 		if !p.M.play.On() || !p.M.status.Explains {
@@ -270,7 +274,7 @@ func TestThingsToTryWorkAsWritten(t *testing.T) {
 	if len(paragraphs) != 2+len(examples)-3 {
 		t.Fatalf("the section has %d paragraphs, want 2, and one for each example but the election and the two of raftexample", len(paragraphs))
 	}
-	for _, paragraph := range paragraphs[2:] {
+	for _, paragraph := range labtest.Sample(paragraphs[2:], 4) {
 		t.Run(strings.Trim(strings.SplitN(paragraph, "**", 3)[1], "."), func(t *testing.T) {
 			s := open(t, 80, 24)
 			for _, text := range append(typed(paragraphs[1]), typed(paragraph)...) {

@@ -2,6 +2,8 @@ package screen
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -9,6 +11,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/disk"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -79,11 +82,13 @@ func TestEveryViewShowsAnyMembers(t *testing.T) {
 	for id := range real {
 		unnamed[id] = ""
 	}
-	for name, members := range map[string]view.Names{"three": real, "fourteen": many, "unnamed": unnamed} {
+	clusters := map[string]view.Names{"three": real, "fourteen": many, "unnamed": unnamed}
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(clusters)), 2) {
+		members := clusters[name]
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := openMembers(t, 80, 24, members, "campaign 1", "settle", "put x 1", "settle", "isolate 3", "put y 2", "run 12", "crash 2", "run 1", "step 3")
-			for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
+			for _, size := range labtest.Sample([][2]int{{80, 24}, {120, 40}, {200, 60}}, 3) {
 				s.Send(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
 				for _, p := range frame.ViewNames() {
 					s.pressView(p)

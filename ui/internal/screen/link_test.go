@@ -11,6 +11,7 @@ import (
 	"github.com/charmbracelet/x/exp/golden"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen/link"
 	"raftviz/ui/internal/screen/screentest"
@@ -211,6 +212,7 @@ func TestALinkWithOnlyChecksCanBeStopped(t *testing.T) {
 }
 
 func TestShareMakesNoLinkThatCannotBeOpened(t *testing.T) {
+	labtest.OnlyLong(t)
 	p := openAtHome(t, 120, 40)
 	p.Enter("step 50000", "share")
 	p.Shows(`page = "https://…"`)

@@ -5,9 +5,12 @@ package screen
 import (
 	"context"
 	"errors"
+	"maps"
+	"slices"
 	"syscall"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 	"raftviz/ui/internal/screen/screentest"
 )
@@ -26,7 +29,7 @@ func runLive() (err error) {
 // terminal must be restored each time.
 func TestALiveClusterExitsWithTheRightStatus(t *testing.T) {
 	t.Parallel()
-	for name, e := range map[string]screentest.Ending{
+	endings := map[string]screentest.Ending{
 		"q":                              {Keys: "q"},
 		"quit":                           {Keys: ":quit\r"},
 		"ctrl-c":                         {Keys: "\x03"},
@@ -36,7 +39,9 @@ func TestALiveClusterExitsWithTheRightStatus(t *testing.T) {
 		"q while an older step is shown": {Before: ":goto 3\r", Shown: "step 3 of", Keys: "q"},
 		"ctrl-c while a command runs":    {Before: ":until leader == 9\r", Shown: "waiting…", Keys: "\x03"},
 		"SIGTERM while a command runs":   {Before: ":until leader == 9\r", Shown: "waiting…", Keys: ":", Signal: syscall.SIGTERM, Code: screentest.Terminated},
-	} {
+	}
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(endings)), 3) {
+		e := endings[name]
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			tm := screentest.InTerminal(t, screentest.Program("live"))

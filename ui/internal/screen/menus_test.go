@@ -65,9 +65,9 @@ func TestEachOfferedRowOfAMenuIsAccepted(t *testing.T) {
 	if len(keys) < 4 {
 		t.Fatalf("only %d keys open a menu", len(keys))
 	}
-	states := append(labtest.Sample(ordinaryStates, 15), "cluster election=3 raft=3.7 async=true; LED; put x 1; ready 1")
-	for _, state := range states {
-		for _, b := range keys {
+	states := append([]string{"cluster election=3 raft=3.7 async=true; LED; put x 1; ready 1"}, ordinaryStates...)
+	for _, state := range labtest.Sample(states, len(states)) {
+		for _, b := range labtest.Sample(keys, 2) {
 			t.Run(fmt.Sprint(state, " ", b.key), func(t *testing.T) {
 				reach := func() *screen {
 					s := openToTick(t, labtest.Lines(strings.Replace(state, "LED", "settle; campaign 1; settle; run 1", 1))...)

@@ -34,7 +34,7 @@ const (
 // TestMonkeys lets monkeys type, click, paste and resize at random, and
 // checks their screens with checkScreen.
 func TestMonkeys(t *testing.T) {
-	events := labtest.Size(150, labtest.Rounds(500))
+	events := labtest.Size(50, labtest.Rounds(500))
 	t.Chdir(t.TempDir()) // some monkeys save files
 	seen := &coverage{count: map[string]int{}}
 	if labtest.Long() {

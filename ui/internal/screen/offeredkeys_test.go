@@ -121,7 +121,7 @@ func (s *screen) keepPressing(id keyaction.ID) {
 func TestEachOfferedKeyDoesWhatItSaysOrNamesAKeyThatDoes(t *testing.T) {
 	t.Parallel()
 	for seed := range labtest.Size(1, 4) {
-		for _, state := range labtest.Sample(ordinaryStates, 3) {
+		for _, state := range labtest.Sample(ordinaryStates, 14) {
 			t.Run(fmt.Sprint(seed, " ", state), func(t *testing.T) {
 				reach := func() *screen {
 					s := openToTick(t, fmt.Sprintf("cluster seed=%d raft=%s", seed+1, []string{"3.5", "3.7"}[seed%2]))

@@ -17,7 +17,7 @@ func TestNothingIsOfferedThatWouldBeRefused(t *testing.T) {
 	t.Parallel()
 	settings := []string{"", "raft=3.7", "raft=3.7 async=true", "snapshot=3 catchup=1", "prevote=true checkquorum=true linger=5", "uncommitted=150",
 		"raft=3.7 async=true snapshot=2 catchup=0", "noforwarding=true delay=1"}
-	for seed := range labtest.Size(3, labtest.Rounds(16)) {
+	for seed := range labtest.Size(1, labtest.Rounds(16)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(uint64(seed), 0))
 			s := open(t, 80, 24, fmt.Sprintf("cluster seed=%d nodes=%d %s", seed, 1+(seed+2)%5, settings[seed%len(settings)]))

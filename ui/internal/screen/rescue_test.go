@@ -4,13 +4,16 @@ package screen
 
 import (
 	"cmp"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/ui/config"
 	"raftviz/ui/internal/screen/screentest"
 )
@@ -38,7 +41,7 @@ func TestEnterAloneLosesNothing(t *testing.T) {
 
 func TestASessionThatEndsWithoutAQuestionCanBeOpenedAgain(t *testing.T) {
 	t.Parallel()
-	for name, c := range map[string]struct {
+	endings := map[string]struct {
 		screentest.Ending
 		wantFiles int
 	}{
@@ -48,7 +51,9 @@ func TestASessionThatEndsWithoutAQuestionCanBeOpenedAgain(t *testing.T) {
 		"SIGHUP":              {screentest.Ending{Before: ":tick 1 7\r", Shown: "ticked", Signal: syscall.SIGHUP, Code: 128 + int(syscall.SIGHUP)}, 1},
 		"without work":        {screentest.Ending{Keys: "\x03"}, 0},
 		"after the question":  {screentest.Ending{Before: ":tick 1 7\rq", Shown: "quit without saving?", Keys: "y"}, 0},
-	} {
+	}
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(endings)), 5) {
+		c := endings[name]
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			program, state := screentest.Program("raftviz"), t.TempDir()

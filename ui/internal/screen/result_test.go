@@ -91,7 +91,7 @@ func resultsOf(m *Model, out *cmdrunner.Outcome) (texts []string) {
 func TestAResultReachesTheUser(t *testing.T) {
 	t.Chdir(t.TempDir())
 	isQuick := func(s *command.Spec) bool { return !s.Does(command.Explores, command.SearchesFuture) }
-	for seed := range labtest.Size(4, 40) {
+	for seed := range labtest.Size(1, 40) {
 		d := draw.Dice(rand.New(rand.NewPCG(uint64(seed), 0)).IntN)
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			s, unseen := openNarrated(t, "cluster"), session.New("")

@@ -137,7 +137,7 @@ func TestTheCaptionTheFrameAndTheReadyAgree(t *testing.T) {
 		t.Run(mode, func(t *testing.T) {
 			var a agreement
 			for seed := range uint64(labtest.Size(1, 4)) {
-				t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { a.agreesAfterRandomKeys(openMode(t), seed, labtest.Size(60, 200)) })
+				t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { a.agreesAfterRandomKeys(openMode(t), seed, labtest.Size(20, 200)) })
 			}
 			a.checkCoverage(t)
 		})
@@ -226,7 +226,7 @@ func problemOfText(m *Model) string {
 }
 
 func TestTheFrameGoesToTheNodeThatALessonIsAbout(t *testing.T) {
-	for _, tt := range []struct {
+	for _, tt := range labtest.Sample([]struct {
 		name, looks, text string
 		want              view.NodeID
 	}{
@@ -239,7 +239,7 @@ func TestTheFrameGoesToTheNodeThatALessonIsAbout(t *testing.T) {
 		{"another mark can be in the Ready", "", "n3 waits for [it](raft:message/MsgVote).", 2},
 		{"a view of one node follows the steps", " view=ready", "n3 waits.", 2},
 		{"a pin comes first", " node=1", "[n3](raft:node/3) waits.", 1},
-	} {
+	}, 4) {
 		text := strings.Replace(screentest.OwnLesson("settle\ncampaign 2\nready 2"), "```raft", "```raft"+tt.looks, 1)
 		for _, plays := range []bool{false, true} {
 			t.Run(fmt.Sprint(tt.name, ", plays: ", plays), func(t *testing.T) {

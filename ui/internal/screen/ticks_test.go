@@ -55,7 +55,7 @@ func TestTheTickKeyAloneLeadsToEachGoal(t *testing.T) {
 	allHavePut := func(v *view.View) bool {
 		return !slices.ContainsFunc(v.Nodes, func(n *view.Node) bool { return n.KV.Len() == 0 })
 	}
-	for _, cluster := range labtest.Sample(clusters, 20) {
+	for _, cluster := range labtest.Sample(clusters, 56) {
 		t.Run(cluster, func(t *testing.T) {
 			s := openToTick(t, cluster)
 			s.tickUntil("a leader", isLed)

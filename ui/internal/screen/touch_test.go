@@ -221,7 +221,7 @@ func TestRandomTapsKeepTheScreenWhole(t *testing.T) {
 	for i, settings := range []string{"nodes=1", "nodes=9", "names=a,b,c", "raft=3.7 async=true"} {
 		s, random := open(t, phoneWidth, phoneHeight, "cluster "+settings, "campaign 1", "step 40"), rand.New(rand.NewPCG(1, uint64(i)))
 		useTouch(s.M)
-		for range labtest.Size(40, 1500) {
+		for range labtest.Size(10, 1500) {
 			f := s.M.drawn()
 			if buttons := touchButtons(s.M, f); len(f.HitAreas) == 0 || random.IntN(4) == 0 {
 				s.Send(buttonPress(buttons[random.IntN(len(buttons))].Name))

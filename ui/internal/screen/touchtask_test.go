@@ -100,7 +100,7 @@ func taskOnPhone(t *testing.T, l *walkthrough.Lesson, step int) *lessonScreen {
 }
 
 func TestEachTaskCanBeSolvedByTaps(t *testing.T) {
-	for _, l := range append(labtest.Sample(walkthrough.Own("en").Lessons, 3), taskOfATeacher(t)) {
+	for _, l := range append(labtest.Sample(walkthrough.Own("en").Lessons, 12), taskOfATeacher(t)) {
 		for _, step := range l.Tasks() {
 			t.Run(fmt.Sprint(l.Name, step+1), func(t *testing.T) {
 				t.Parallel()

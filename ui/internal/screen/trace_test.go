@@ -5,6 +5,7 @@ import (
 	"runtime"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/scene"
@@ -13,6 +14,7 @@ import (
 // Steps share the parts of the view that they do not change. A complete view for each step would
 // need some kilobytes.
 func TestAStepNeedsLittleMemory(t *testing.T) {
+	labtest.OnlyLong(t)
 	const steps, limitBytes = 100_000, 600
 	s := elected(t, 120, 40)
 	before := heap()

@@ -85,7 +85,7 @@ func TestEveryViewShowsWatchedNodes(t *testing.T) {
 		m.chooseNode(id)
 		for p := range frame.Pages {
 			m.showView(p)
-			for at := m.trace.newest(); at >= 0; at -= m.trace.newest()/labtest.Size(8, 40) + 1 {
+			for at := m.trace.newest(); at >= 0; at -= m.trace.newest()/labtest.Size(2, 40) + 1 {
 				m.at = at
 				if m.View() == "" {
 					t.Fatalf("the view %v of step %d is empty", p, at)

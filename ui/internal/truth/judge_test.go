@@ -35,7 +35,7 @@ func TestEachStatementIsTrue(t *testing.T) {
 	if *seedsFlag != "" || *scriptsFlag != "" {
 		labtest.RealFiles(t)
 	}
-	first, last := chosenSeeds(t, labtest.Size(2, 120))
+	first, last := chosenSeeds(t, labtest.Size(1, 120))
 	j := judge{}
 	if isWorker() {
 		j.work(t, first, last)

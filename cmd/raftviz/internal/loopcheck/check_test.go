@@ -53,7 +53,7 @@ func newCheck(t testing.TB, code string, seeds int) *Check {
 
 func TestWrittenLoopsGetTheirVerdicts(t *testing.T) {
 	t.Parallel()
-	compareVerdicts(t, labtest.Sample(loopsIn(t, "testdata/loops.txtar"), 22), func(t *testing.T, c *Check) (*Failure, error) {
+	compareVerdicts(t, labtest.Sample(loopsIn(t, "testdata/loops.txtar"), 66), func(t *testing.T, c *Check) (*Failure, error) {
 		f, err := c.Run(t.Context())
 		passes := f == nil && err == nil && c.NoSnapshot == nil
 		if _, missed := c.Shapes(); passes && len(missed) > 0 {
@@ -64,8 +64,9 @@ func TestWrittenLoopsGetTheirVerdicts(t *testing.T) {
 }
 
 func TestLargeTasksGiveTheirVerdicts(t *testing.T) {
+	labtest.OnlyLong(t)
 	t.Parallel()
-	compareVerdicts(t, labtest.Sample(loopsIn(t, "testdata/large.txtar"), 16), func(t *testing.T, c *Check) (*Failure, error) {
+	compareVerdicts(t, loopsIn(t, "testdata/large.txtar"), func(t *testing.T, c *Check) (*Failure, error) {
 		if _, err := c.load(); err != nil {
 			return nil, err
 		}

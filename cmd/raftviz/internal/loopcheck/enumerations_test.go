@@ -133,7 +133,7 @@ func valuesOfTasks(t *testing.T, version view.RaftVersion) map[string]bool {
 
 func TestTheTasksHaveEachTypeOfEntryChangeAndMessage(t *testing.T) {
 	t.Parallel()
-	for _, version := range []view.RaftVersion{view.Raft35, view.Raft37} {
+	for _, version := range labtest.Sample([]view.RaftVersion{view.Raft35, view.Raft37}, 2) {
 		seen := valuesOfTasks(t, version)
 		for name := range enumerated() {
 			switch reason, isException := unreachable[name]; {

@@ -85,7 +85,7 @@ func TestTheNewsOfTheCourseCanBeRead(t *testing.T) {
 }
 
 func TestAStepShowsWhatItsTextTellsInThatOrder(t *testing.T) {
-	for _, tt := range []struct {
+	for _, tt := range labtest.Sample([]struct {
 		lesson string
 		step   int
 		want   []string
@@ -97,7 +97,7 @@ func TestAStepShowsWhatItsTextTellsInThatOrder(t *testing.T) {
 		{"versions", 2, []string{"n1 became candidate", "n1 counted its own MsgVoteResp"}},
 		{"versions", 8, []string{"received a MsgReadIndex", "received a MsgHeartbeatResp", "client waits"}},
 		{"async", 3, []string{"Messages MsgStorageAppend CommittedEntries"}},
-	} {
+	}, 7) {
 		s := openCourseAt(t, tt.lesson, tt.step)
 		seen, _ := s.playNews()
 		seen = append(seen, strings.Join(strings.Fields(s.M.View()), " "))

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/link"
 	"raftviz/ui/internal/screen/screentest"
@@ -62,6 +63,7 @@ func TestATeacherCanLinkTheirOwnLesson(t *testing.T) {
 }
 
 func TestALessonInALinkHasTheLimitsOfASession(t *testing.T) {
+	labtest.OnlyLong(t)
 	p := openAtHome(t, 120, 40)
 	p.Enter("open " + testPage + "#" + screentest.LessonLink(screentest.OwnLesson("run 100000")) + "&step=2&ran=1")
 	if note := p.M.Status().Note; !strings.Contains(note, "has 50000 steps, and no more are allowed") {

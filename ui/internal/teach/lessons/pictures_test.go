@@ -45,7 +45,7 @@ func TestEachPictureOfTheCourseKeepsTheLaws(t *testing.T) {
 			continue
 		}
 		frametest.Speak(t, language)
-		for _, l := range labtest.Sample(walkthrough.Own(language.Code()).All(), 3) {
+		for _, l := range labtest.Sample(walkthrough.Own(language.Code()).All(), 12) {
 			t.Run(language.Code()+"/"+l.Name, func(t *testing.T) {
 				s := openOwn(t, l, screen.Appearance{Language: language, NoMotion: true})
 				for i := range l.Steps {

@@ -83,7 +83,7 @@ func TestNoWayAroundTheLimitsSolvesATask(t *testing.T) {
 		"fork x; rename-branch task y":                    "the lesson needs the branch",
 		"transfer 2; step; fork; put x 1; back 2; settle": elsewhere,
 	}
-	for _, lines := range labtest.Sample(slices.Sorted(maps.Keys(wants)), 3) {
+	for _, lines := range labtest.Sample(slices.Sorted(maps.Keys(wants)), 6) {
 		t.Run(strings.ReplaceAll(lines, file, "FILE"), func(t *testing.T) {
 			s := openLesson(t, 100, 24, withTask)
 			s.Press("Y", "C") // the lesson's own branch has reached the goal

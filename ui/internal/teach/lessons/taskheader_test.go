@@ -1,8 +1,10 @@
 package lessons
 
 import (
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -109,7 +111,7 @@ func TestAFileWithTheLessonsSolutionSaysSo(t *testing.T) {
 	week5, _ := os.ReadFile("../../../testdata/week5.md")
 	secondTask := "## Again\n```task\nMake n3 the leader.\nstudent faults=0\nexpect leader == 3\nsolution:\ncampaign 3\nsettle\n```\n"
 	chained := withTask[:strings.Index(withTask, "## Afterwards")] + secondTask
-	for name, tt := range map[string]struct {
+	cases := map[string]struct {
 		lesson, lines string
 		want          bool
 	}{
@@ -123,7 +125,9 @@ func TestAFileWithTheLessonsSolutionSaysSo(t *testing.T) {
 		"the own one, after the played": {withTask, "campaign 2;settle;solution;branch attempt", false},
 		"the setup of the next task":    {chained, "skip;campaign 3;settle", false},
 		"that of another task":          {string(week5), "skip;branch main", true},
-	} {
+	}
+	for _, name := range labtest.Sample(slices.Sorted(maps.Keys(cases)), 7) {
+		tt := cases[name]
 		t.Run(name, func(t *testing.T) {
 			s := openLesson(t, 200, 24, tt.lesson)
 			w := walkOf(s.M)

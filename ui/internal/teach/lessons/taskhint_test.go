@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/labtest"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/screentest"
 	"raftviz/walkthrough"
@@ -24,7 +25,7 @@ func TestAHintAsksForNoMoveThatIsDone(t *testing.T) {
 
 func TestEachHintOfTheCourseIsNeededAtFirst(t *testing.T) {
 	t.Parallel()
-	for _, l := range walkthrough.Own("en").All() {
+	for _, l := range labtest.Sample(walkthrough.Own("en").All(), 6) {
 		for _, step := range l.Tasks() {
 			needed := l.Steps[step].Task.NeededHints(shownView(openTask(t, l, step).M))
 			if i := slices.Index(needed, false); i >= 0 {

@@ -76,7 +76,7 @@ func pressOffered(s *screentest.Driver[*screen.Model], key string) {
 func TestTheKeysOnTheScreenSolveEachTaskOfTheCourse(t *testing.T) {
 	t.Parallel()
 	for _, language := range labtest.Sample([]string{"en", "zh"}, 2) {
-		for _, l := range labtest.Sample(walkthrough.Own(language).All(), 2) {
+		for _, l := range labtest.Sample(walkthrough.Own(language).All(), 12) {
 			for _, step := range l.Tasks() {
 				name := fmt.Sprint(l.Name, " ", step+1)
 				t.Run(language+"/"+name, func(t *testing.T) {
@@ -101,7 +101,7 @@ func TestTheKeysOnTheScreenSolveEachTaskOfTheCourse(t *testing.T) {
 
 func TestATaskAboutAReadyShowsIt(t *testing.T) {
 	t.Parallel()
-	for _, name := range []string{"save-before-send", "crash", "snapshot", "figure8"} {
+	for _, name := range labtest.Sample([]string{"save-before-send", "crash", "snapshot", "figure8"}, 4) {
 		l := walkthrough.OwnLesson("en", name)
 		s := openTask(t, l, l.Tasks()[0])
 		for range len(l.Steps[l.Tasks()[0]].Task.Hints) + 1 {

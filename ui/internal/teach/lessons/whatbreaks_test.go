@@ -24,7 +24,7 @@ func TestInATaskTheAnswerBlamesNoCallThatComesLater(t *testing.T) {
 		{2, "apply-snapshot append-storage send publish advance save-wal save-snapshot", "calls saveWAL before saveSnapshot"},
 		{2, "apply-snapshot append-storage send publish advance save-snapshot save-wal", putOff},
 		{3, "save-snapshot apply-snapshot append-storage publish save-wal send advance", "calls publish before saveWAL"},
-	}, 4) {
+	}, 9) {
 		s := openTask(t, walkthrough.OwnLesson("en", "loop"), tt.step)
 		s.Do("loop all " + tt.loop)
 		s.Press("!")
