@@ -188,7 +188,6 @@ func TestTheGuardStopsOnlyAGreedyGuest(t *testing.T) {
 }
 
 func TestTheGuardLimitsTheSumOfAllGuests(t *testing.T) {
-	labtest.OnlyLong(t)
 	h := NewHall(1)
 	limit := guard(t, h)
 	ordinary := seatStudent(t, h)
