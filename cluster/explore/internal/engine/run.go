@@ -8,7 +8,7 @@ type Run[F any] struct {
 	player   *Player
 }
 
-// NewRun returns a run whose steps p makes.
+// NewRun returns a run that ends at the latest when the player has made maxSteps steps.
 func NewRun[F any](p *Player, maxSteps int) Run[F] { return Run[F]{MaxSteps: maxSteps, player: p} }
 
 // GoesOn reports whether the run has no result yet, and can make more steps.

@@ -1,23 +1,26 @@
 // Package casetest runs the cases of table tests whose results are text. A line of a case can have several commands, with
-// "; " between them. Only tests may import it.
+// "; " between them. Like the whole core, it does not import package testing.
 package casetest
 
 import (
 	"fmt"
 	"strconv"
 	"strings"
-	"testing"
-
-	"github.com/cockroachdb/datadriven"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 )
 
+// Test is the part of a *testing.T that a case needs.
+type Test interface {
+	Fatal(args ...any)
+	Fatalf(format string, args ...any)
+}
+
 // Case is the cluster of one case, and what its questions have printed.
 type Case struct {
-	T       *testing.T
+	T       Test
 	Session *session.Session
 	out     strings.Builder
 }
@@ -51,25 +54,10 @@ func (q Question) Node(i int) view.NodeID { return view.NodeID(q.Number(i)) }
 // Index returns word i as the index of an entry.
 func (q Question) Index(i int) uint64 { return uint64(q.Number(i)) }
 
-// Walk runs each case of the files in testdata. newAsker returns the function that answers the questions of a case.
-func Walk(t *testing.T, newAsker func(*Case) func(Question)) {
-	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
-		t.Parallel()
-		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
-			c := &Case{T: t}
-			out, err := c.run(d.Input, newAsker(c))
-			if err != nil {
-				d.Fatalf(t, "%v", err)
-			}
-			return out
-		})
-	})
-}
-
-// run runs the lines of the case on a new cluster. A line has commands, or else "?" and a question, which ask answers. The
+// Run runs the lines of the case on a new cluster. A line has commands, or else "?" and a question, which ask answers. The
 // result has the questions and their answers.
-func (c *Case) run(lines string, ask func(Question)) (string, error) {
-	c.Session = session.New("")
+func (c *Case) Run(t Test, lines string, ask func(Question)) string {
+	c.T, c.Session = t, session.New("")
 	defer c.Session.Close()
 	for line := range strings.SplitSeq(lines, "\n") {
 		if question, ok := strings.CutPrefix(line, "? "); ok {
@@ -79,11 +67,11 @@ func (c *Case) run(lines string, ask func(Question)) (string, error) {
 		}
 		for command := range strings.SplitSeq(line, "; ") {
 			if _, err := c.Session.Do(command); err != nil {
-				return "", fmt.Errorf("%s: %w", command, err)
+				t.Fatalf("%s: %v", command, err)
 			}
 		}
 	}
-	return c.out.String(), nil
+	return c.out.String()
 }
 
 // Script runs the cases of a file on one cluster, until the command "cluster" begins another. The zero value has none.

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/cockroachdb/datadriven"
+
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/internal/explain/casetest"
@@ -18,12 +20,18 @@ func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 // The flag -rewrite writes the present answers into the files.
 func TestATrialAdvisesWhatAReplayHasReached(t *testing.T) {
-	casetest.Walk(t, func(c *casetest.Case) func(casetest.Question) { return (&asker{Case: c}).ask })
+	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
+		t.Parallel()
+		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
+			var a asker
+			return a.Run(t, d.Input, a.ask)
+		})
+	})
 }
 
 // asker answers the questions of one case.
 type asker struct {
-	*casetest.Case
+	casetest.Case
 }
 
 // ask completes an empty answer about the shown step. The words are "cluster", "node ID" or "entry ID INDEX".

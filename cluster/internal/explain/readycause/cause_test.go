@@ -6,6 +6,8 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/cockroachdb/datadriven"
+
 	"raftviz/cluster/history"
 	"raftviz/cluster/internal/explain/casetest"
 	"raftviz/cluster/internal/explain/readycause"
@@ -18,12 +20,18 @@ func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 // The flag -rewrite writes the present answers into the files.
 func TestEachAnswerNamesItsCalls(t *testing.T) {
-	casetest.Walk(t, func(c *casetest.Case) func(casetest.Question) { return (&asker{Case: c}).ask })
+	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
+		t.Parallel()
+		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
+			var a asker
+			return a.Run(t, d.Input, a.ask)
+		})
+	})
 }
 
 // asker answers the questions of one case.
 type asker struct {
-	*casetest.Case
+	casetest.Case
 	// oldest is the first step that the questions can see.
 	oldest int
 }

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/cockroachdb/datadriven"
+
 	"raftviz/cluster/internal/explain/casetest"
 	"raftviz/cluster/internal/explain/whycause"
 	"raftviz/cluster/labtest"
@@ -14,12 +16,18 @@ func TestMain(m *testing.M) { labtest.MainInMemory(m) }
 
 // The flag -rewrite writes the present answers into the files.
 func TestEachFaultHasItsCause(t *testing.T) {
-	casetest.Walk(t, func(c *casetest.Case) func(casetest.Question) { return (&asker{Case: c}).ask })
+	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
+		t.Parallel()
+		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
+			var a asker
+			return a.Run(t, d.Input, a.ask)
+		})
+	})
 }
 
 // asker answers the questions of one case.
 type asker struct {
-	*casetest.Case
+	casetest.Case
 }
 
 // ask answers a question about the shown step. Its first word is a method of the Finder, and the others are its arguments.
