@@ -281,7 +281,7 @@ var descriptions = [count]description{
 		effect:   "violates leader-completeness",
 		text: "A leader may count the copies only for an entry of its own term (maybeCommit in raft/log.go). An older entry " +
 			"is not safe on a quorum: a node whose last entry has a higher term can still win, and replace it (Raft, " +
-			"figure 8). With msgsize=0 each MsgApp has one entry. Otherwise the leader's empty entry travels with the old " +
+			"figure 8). With msgsize=0 each MsgApp has one entry. Otherwise the leader's no-op entry travels with the old " +
 			"one, and protects it.",
 	},
 	FixedTimeout: {

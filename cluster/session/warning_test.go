@@ -50,3 +50,9 @@ func TestABreakpointThatHoldsAlreadyGetsAWarning(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestTheScreensWordForANoOpGetsAWarning(t *testing.T) {
+	if got := mustDo(t, newWithLeader(t), `breakpoint entry(1, 4).data == "no-op"`); !strings.Contains(got, `the data of a no-op is "empty"`) {
+		t.Errorf("got %q", got)
+	}
+}

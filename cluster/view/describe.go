@@ -12,14 +12,14 @@ import (
 // DescribeData returns an entry's content in English: "put x=1", "add n4", "empty".
 func DescribeData(e *raftpb.Entry) string { return say.English(SayData(e)) }
 
-// SayEntry returns an entry's position and content: "2/5 put x=1". The empty entry of a new
-// leader is "2/4 empty".
+// SayEntry returns an entry's position and content: "2/5 put x=1". The entry of a new
+// leader is "2/4 empty", and "2/4 no-op" on the screen.
 func SayEntry(e *raftpb.Entry) *say.Text { return say.New("%d/%d %s", e.Term, e.Index, SayData(e)) }
 
 // SayData returns the same text as DescribeData, but it can be translated.
 func SayData(e *raftpb.Entry) say.Sayer {
 	if e.Type == raftpb.EntryNormal && len(e.Data) == 0 {
-		return say.Word("empty")
+		return noOp
 	}
 	if e.Type == raftpb.EntryNormal && len(e.Data) > BriefBytes {
 		return say.New("%s", largeData(e.Data))

@@ -59,12 +59,12 @@ func SayRowData(row []raftpb.Entry) say.Sayer {
 	return EmptyEntries(len(row))
 }
 
-// EmptyEntries returns the count with its noun: "100 empty entries".
+// EmptyEntries returns the count with its noun: "100 empty entries", or "100 no-op entries" on the screen.
 func EmptyEntries(count int) *say.Text {
 	if count == 1 {
-		return say.New("1 empty entry")
+		return say.New("%s", screenText{say.Word("1 empty entry"), say.Word("1 no-op entry")})
 	}
-	return say.New("%d empty entries", count)
+	return say.New("%s", screenText{say.New("%d empty entries", count), say.New("%d no-op entries", count)})
 }
 
 // Span is the positions First..Last in a log, or in another list.

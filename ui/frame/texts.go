@@ -48,7 +48,7 @@ func (f *Frame) RowText(e *raftpb.Entry, row view.Span, room int) string {
 
 // RunText returns the longest text for a run of empty entries that fits in room columns.
 func (f *Frame) RunText(run view.Span, room int) string {
-	return grid.Fit(room, f.Say(view.EmptyEntries(run.Len())), f.F("%d empty", run.Len()), "×"+strconv.Itoa(run.Len()))
+	return grid.Fit(room, f.Say(view.EmptyEntries(run.Len())), f.F("%d no-ops", run.Len()), "×"+strconv.Itoa(run.Len()))
 }
 
 // get returns the text for a key. It calls text only if the cache does not have the key.

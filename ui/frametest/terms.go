@@ -20,7 +20,7 @@ import (
 // terms has names that are the same in every language: identifiers of raft and etcd, keys, and
 // words of the command language. allowed adds the names that the program has in tables.
 var terms = strings.Fields(`
-	candidate pre-candidate learner match next
+	candidate pre-candidate learner match next no-op
 	API Advance Append ApplyConfChange ApplySnapshot BRANCH COMMAND COND COUNT CRC Commit
 	CommittedEntries Compact ConfChange ConfChangeV ConfState CreateSnapshot Entries FILE HardState
 	Hint InitialState KiB LoadNewestAvailable Log MemoryStorage Messages MiB MsgSnap MustSync NAME

@@ -167,7 +167,7 @@ func TestEveryEventIsDescribed(t *testing.T) {
 				continue
 			}
 			d := Describe(f, frame.Item{Kind: frame.Event, Step: i, Number: uint64(n)})
-			if d == nil || !strings.Contains(d.paragraph(), e.String()) {
+			if d == nil || !strings.Contains(d.paragraph(), f.Say(e)) {
 				t.Fatalf("event %d of step %d, %v, is described as %+v", n, i, e, d)
 			}
 			if w := frame.Widest(d.Lines(narrow)); w > narrow {

@@ -269,7 +269,7 @@ func (t *teller) firstEntry() *say.Text {
 	if !t.hasFollower() {
 		return say.New("%v has a majority of the votes, and leads. Its first entry is not committed yet.", t.lead.ID)
 	}
-	return say.New("%v has a majority of the votes, and leads. It has an empty entry for the others.", t.lead.ID)
+	return say.New("%v has a majority of the votes, and leads. It has a no-op entry for the others.", t.lead.ID)
 }
 
 // staleLeader returns a leader of a lower term, nil for none.

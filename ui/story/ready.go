@@ -84,7 +84,7 @@ func (c caption) win() *say.Text {
 	if c.node.Role != view.Leader || c.Soft == nil {
 		return nil
 	}
-	return say.New("%v has won the election, and begins term %d with an empty entry.", c.node.ID, c.node.Term)
+	return say.New("%v has won the election, and begins term %d with a no-op entry.", c.node.ID, c.node.Term)
 }
 
 // rejection gives the reason for the last rejection. A recording has none for a vote, so the method vote also tells about those.
@@ -146,14 +146,14 @@ func (c caption) newEntries() *say.Text {
 	return nil
 }
 
-// appended names the last entry of a leader, or its last run of empty entries.
+// appended names the last entry of a leader, or its last run of no-op entries.
 func (c caption) appended() *say.Text {
 	var last []raftpb.Entry
 	for row := range view.Folded(c.Entries, c.hasFill) {
 		last = row
 	}
 	if len(last) > 1 {
-		return say.New("The leader %v has appended the empty entries %d to %d.", c.node.ID, last[0].Index, last[len(last)-1].Index)
+		return say.New("The leader %v has appended the no-op entries %d to %d.", c.node.ID, last[0].Index, last[len(last)-1].Index)
 	}
 	return say.New("The leader %v has appended %s to its log.", c.node.ID, c.last(last))
 }

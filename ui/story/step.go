@@ -89,7 +89,7 @@ func Duty(s *view.Step) *say.Text {
 // entry names an entry by its index and its content. A newcomer reads "2/5" as "2 of 5".
 func entry(e *raftpb.Entry) *say.Text {
 	if e.Type == raftpb.EntryNormal && len(e.Data) == 0 {
-		return say.New("the empty entry %d", e.Index)
+		return say.New("the no-op entry %d", e.Index)
 	}
 	return say.New("entry %d (%s)", e.Index, say.Cut(view.SayData(e), maxWritten))
 }

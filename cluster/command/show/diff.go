@@ -155,7 +155,7 @@ func (d *diff) logs(a, b *view.Node) {
 			return
 		}
 		span := folds.Around(i)
-		if d.row(a.ID, say.New("log %s:", span.String()), entryText(a.Log, span), entryText(b.Log, span)) {
+		if d.row(a.ID, say.New("log %s:", span.String()), entryText(a.Log, span, d.p), entryText(b.Log, span, d.p)) {
 			rows++
 		}
 	}

@@ -88,12 +88,13 @@ func contentOf(e *raftpb.Entry, span view.Span) say.Sayer {
 }
 
 // entryText returns the term and the content of a row, "·" if the log does not have it.
-func entryText(l *view.Log, span view.Span) string {
+func entryText(l *view.Log, span view.Span, p say.Printer) string {
 	e := l.Entry(span.Last)
 	if e == nil {
 		return "·"
 	}
-	return fmt.Sprintf("%d %s", e.Term, say.English(contentOf(e, span)))
+	uncut := say.Printer{Brief: p.Brief && len(e.Data) == 0} // a diff compares these texts
+	return fmt.Sprintf("%d %s", e.Term, contentOf(e, span).In(uncut))
 }
 
 // KV returns the nodes' stores side by side, one key per line.

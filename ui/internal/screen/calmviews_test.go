@@ -84,7 +84,7 @@ func TestTheConflictMarkStandsOnTheEntryThatWillBeOverwritten(t *testing.T) {
 	for range 2 { // each stops at a violation: when n2 leads, and when it commits
 		s.Press(":", "settle", "enter")
 		s.Shows("▕2▏ put x=1 ✗", "n1 2/5 put x=1 was committed, but leader n2 does not have it")
-		s.Lacks("empty ✗")
+		s.Lacks("no-op ✗")
 	}
 }
 

@@ -20,9 +20,9 @@ func TestNoViewListsTheEntriesOfAFill(t *testing.T) {
 	t.Parallel()
 	s := open(t, 160, 50, withoutSnapshots...)
 	s.Do("put a 1", "settle", "fill 10010")
-	s.Shows("n1 is asked to propose 10010 empty entries")
+	s.Shows("n1 is asked to propose 10010 no-op entries")
 	s.Do("next")
-	s.Shows("The leader n1 has appended the empty entries 6 to 10015.")
+	s.Shows("The leader n1 has appended the no-op entries 6 to 10015.")
 	for _, line := range []string{"stage 1", "ready 1", "deliver all", "stage 2", "until node(1).commit == 10015", "stage 1 4"} {
 		s.Do(line)
 		for _, page := range slices.DeleteFunc(frame.ViewNames(), func(name string) bool { return name == "inside" }) {
@@ -44,9 +44,9 @@ func TestThePutsAroundAFillAreVisibleTogether(t *testing.T) {
 	s.Press("1")
 	s.Shows("▐2▐2▐2×10010▐2")
 	s.Press("3")
-	s.Shows("put a=1", "6…10015", "10010 empty", "put b=2")
+	s.Shows("put a=1", "6…10015", "10010 no-op", "put b=2")
 	s.Press("7", "end", "up", "up", "up", "up", "up", "up", "up", "up", "up") // the WAL has begun a new segment
-	s.Shows("2/5 put a=1", "2/6…10015 10010 empty entries", "2/10016 put b=2")
+	s.Shows("2/5 put a=1", "2/6…10015 10010 no-op entries", "2/10016 put b=2")
 }
 
 func TestCommandsPrintAFillInOneRow(t *testing.T) {
@@ -55,18 +55,18 @@ func TestCommandsPrintAFillInOneRow(t *testing.T) {
 	s.Do("put a 1", "fill 10010", "put b 2", "stage 1 2")
 	for _, line := range []string{"show ready 1", "show log", "show disk 1"} {
 		s.Do(line)
-		s.Shows("put a=1", "10010 empty entries", "put b=2")
+		s.Shows("put a=1", "10010 no-op entries", "put b=2")
 		s.Press("esc")
 	}
 	s.Do("diff 0")
-	s.Shows("log 6…10015: · | 2 10010 empty entries")
+	s.Shows("log 6…10015: · | 2 10010 no-op entries")
 }
 
 func TestTheEmptyEntriesOfAGivenLogAreNotFolded(t *testing.T) {
 	t.Parallel()
 	s := open(t, 160, 50, "cluster nodes=3", "given 1 log=1,1,1,1,1,1")
 	s.Press("3")
-	s.Lacks("empty entries", "…6")
+	s.Lacks("no-op entries", "…6")
 }
 
 func TestAFrameAfterAFillDoesNotAllocateForEachEntry(t *testing.T) {

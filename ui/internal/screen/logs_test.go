@@ -38,7 +38,7 @@ func TestKeysSelectEntriesOfTheLogs(t *testing.T) {
 	checkSelected(2, 1)
 	s.Press("end")
 	checkSelected(2, 6)
-	s.Shows("n2 3/6 empty")
+	s.Shows("n2 3/6 no-op")
 	s.M.remap(map[string][]string{"next-place": {"f1"}})
 	s.Press("1", "f1")
 	s.Status("", "f1 next place: this key works only in the logs; 3 shows them")

@@ -172,7 +172,7 @@ func TestALinkWithNextOpensAndOffersTheKeysOfTheMainJob(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Send(func() { openLink(p.M, sessionLink("cluster seed=1\nnext 7\n")) })
 	p.Press(")")
-	p.Shows("n1 has received the empty entry 4", ". tick", "p put  m members", "q leave")
+	p.Shows("n1 has received the no-op entry 4", ". tick", "p put  m members", "q leave")
 }
 
 func TestNextSaysWhatBecomesOfARead(t *testing.T) {

@@ -55,7 +55,7 @@ func logRunChecks() checks {
 
 func captionRunChecks() checks {
 	return checks{
-		"The leader %v has appended the empty entries %d to %d.": aboutTaker(func(s *statement, n *view.Node) bool {
+		"The leader %v has appended the no-op entries %d to %d.": aboutTaker(func(s *statement, n *view.Node) bool {
 			es := s.captioned().Entries
 			isOfReady := es[0].Index <= s.number(1) && es[len(es)-1].Index == s.number(2)
 			return leads(n) && isOfReady && hasEmptyEntries(n.Log, s.number(1), s.number(2))

@@ -413,7 +413,7 @@ func insideCallChecks() checks {
 		"is added by the lab; raftexample's loop lacks it": callsOn("only replayWAL calls SetHardState", func(s *statement, e *view.Event) bool {
 			return e.Kind == view.AppendedStorage && !raft.IsEmptyHardState(s.lastReady().Hard)
 		}),
-		"proposes empty entries; raftexample does not do this":                        callsAt("it proposes only puts and changes", view.Filled),
+		"proposes no-op entries; raftexample does not do this":                        callsAt("it proposes only puts and changes", view.Filled),
 		"starts an election at once; raftexample does not do this":                    callsAt("it has no call of node.Campaign", view.Campaigned),
 		"makes a follower forget its leader; raftexample does not do this":            callsAt("it has no call of node.ForgetLeader", view.ToldToForget),
 		"sends a snapshot for which raft has not asked; raftexample does not do this": callsAt("it sends only the messages of a Ready", view.SentByHand),

@@ -72,7 +72,7 @@ func toldMessageChecks() checks {
 
 // toldIndex returns the index of the entry that argument i names.
 func (s *statement) toldIndex(i int) (index uint64) {
-	_, _ = fmt.Sscanf(strings.TrimPrefix(s.text(i), "the empty "), "entry %d", &index)
+	_, _ = fmt.Sscanf(strings.TrimPrefix(s.text(i), "the no-op "), "entry %d", &index)
 	return index
 }
 

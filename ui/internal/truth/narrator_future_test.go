@@ -99,7 +99,7 @@ func narratorCoursePredictions() checks {
 		return s.leaderGetsTo(func(v *view.View) bool { return v.Node(s.nodeID(1)).Applied >= s.narratedPut(0).Index })
 	}
 	return checks{
-		"%v has a majority of the votes, and leads. It has an empty entry for the others.": prediction(func(s *statement) bool {
+		"%v has a majority of the votes, and leads. It has a no-op entry for the others.": prediction(func(s *statement) bool {
 			l := s.node(0)
 			first := l.Log.Last()
 			for l.Log.Term(first-1) == l.Term {

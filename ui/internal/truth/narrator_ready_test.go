@@ -111,7 +111,7 @@ func (s *statement) lastNamed(entries []raftpb.Entry) *raftpb.Entry {
 // nameOf returns what the narrator must call an entry.
 func nameOf(e *raftpb.Entry) string {
 	if e.Type == raftpb.EntryNormal && len(e.Data) == 0 {
-		return fmt.Sprint("the empty entry ", e.Index)
+		return fmt.Sprint("the no-op entry ", e.Index)
 	}
 	return fmt.Sprintf("entry %d (%s)", e.Index, say.English(say.Cut(view.SayData(e), 40)))
 }
@@ -119,7 +119,7 @@ func nameOf(e *raftpb.Entry) string {
 func captionChecks() checks {
 	return captionRoleChecks().and(captionVoteChecks(), captionEntryChecks(), captionReplicationChecks(), captionRequestChecks(), captionLossChecks(), captionRunChecks(),
 		wording("the log up to %s", " and "), elsewhere("entry %d"),
-		wording("the empty entry %d", "entry %d (%s)")) // the sentence around them compares them with nameOf
+		wording("the no-op entry %d", "entry %d (%s)")) // the sentence around them compares them with nameOf
 }
 
 func captionRoleChecks() checks {
@@ -130,7 +130,7 @@ func captionRoleChecks() checks {
 				return e.Type == raftpb.EntryConfChange && e.Term == 1 && e.Index <= n.Commit
 			})
 		}),
-		"%v has won the election, and begins term %d with an empty entry.": aboutTaker(func(s *statement, n *view.Node) bool {
+		"%v has won the election, and begins term %d with a no-op entry.": aboutTaker(func(s *statement, n *view.Node) bool {
 			isFirst := func(e raftpb.Entry) bool { return e.Term == n.Term && len(e.Data) == 0 }
 			return leads(n) && n.Term == s.number(1) && slices.ContainsFunc(s.captioned().Entries, isFirst)
 		}),

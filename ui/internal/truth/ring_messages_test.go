@@ -110,6 +110,8 @@ func (p ringPicture) carries(m *view.Message, text string) bool {
 		texts = []string{"", "no"}
 	case m.Snapshot != nil:
 		texts = append(texts, fmt.Sprint(m.Snapshot.Term, "/", m.Snapshot.Index))
+	case len(m.Entries) == 1 && m.Type.String() == "MsgApp" && len(m.Entries[0].Data) == 0:
+		texts = []string{"", fmt.Sprint(m.Entries[0].Term, "/", m.Index+1)}
 	case len(m.Entries) == 1:
 		return strings.Contains(p.f.Say(view.SayData(&m.Entries[0])), strings.TrimSuffix(text, "…"))
 	case strings.HasSuffix(m.Type.String(), "VoteResp"):

@@ -115,12 +115,12 @@ func tickRefusalChecks() checks {
 			})
 		}),
 		"refused a change": fact(func(s *statement) bool { return s.replacesInTick(s.id, func(*view.Step, string) bool { return true }) }),
-		"%v has replaced a membership change with the empty entry %d: %s.": fact(func(s *statement) bool {
+		"%v has replaced a membership change with the no-op entry %d: %s.": fact(func(s *statement) bool {
 			return s.replacesInTick(s.nodeID(0), func(step *view.Step, line string) bool {
 				return appendsEmpty(step, s.number(1)) && strings.Contains(line, "joint")
 			})
 		}),
-		"%v has replaced %s with the empty entry %d: raft still counted entry %d as pending.": fact(func(s *statement) bool {
+		"%v has replaced %s with the no-op entry %d: raft still counted entry %d as pending.": fact(func(s *statement) bool {
 			return s.replacesInTick(s.nodeID(0), func(step *view.Step, line string) bool {
 				isNamed := step.Message != nil || step.Events[0].Reason.String() == s.text(1)
 				return isNamed && appendsEmpty(step, s.number(2)) && strings.Contains(line, fmt.Sprintf("unapplied conf change at index %d ", s.int(3)))

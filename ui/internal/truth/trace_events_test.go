@@ -302,8 +302,8 @@ func configEventChecks() checks {
 		return s.raftLogs(fmt.Sprintf("possible unapplied conf change at index %d (applied to %d)", s.number(1), s.number(2)))
 	}
 	return checks{
-		"%v refused: a configuration change: %s; raft appended the empty entry %s in its place, and ProposeConfChange returns nil": fact(func(s *statement) bool {
-			term, index := s.position(2)
+		"%v refused: a configuration change: %s; raft appended the %s entry %s in its place, and ProposeConfChange returns nil": fact(func(s *statement) bool {
+			term, index := s.position(3)
 			e := s.node(0).Log.Entry(index)
 			isEmpty := e.Term == term && e.Type == raftpb.EntryNormal && len(e.Data) == 0
 			hasError := count(s.step(s.at).Events, func(e view.Event) bool { return e.Kind == view.Refused }) > 1

@@ -76,7 +76,7 @@ func TestNoteSaysWhatBecomesOfAnEntry(t *testing.T) {
 		"the leader of an older term has lost its entry": {append(slices.Clone(twoLeaders), "crash 2"), 1,
 			"✗ n1 2/5 put a=1 is lost: 3/5 is committed instead. n1 leads an older term, so the nodes at term 3 ignore its MsgApps"},
 		"the leader of an older term overwrites nothing": {append(slices.Clone(twoLeaders), "crash 2"), 3,
-			"   n3 3/5 empty is committed and applied"},
+			"   n3 3/5 no-op is committed and applied"},
 		"the leader does not reach the node": {twoLeaders, 1,
 			"conflicts with n2's 3/5: it is overwritten when n2 replicates its log, but n2 and n1 are partitioned"},
 		"a follower has not learned of the commit": {append(slices.Clone(elected), "put a 1", "until node(1).commit == 5"), 2,

@@ -63,6 +63,9 @@ func (f *finder) compare(a, b ast.Node) {
 	if _, name := condsyntax.ChainedField(owner); name == "kv" { // the field is a user's key
 		return
 	}
+	if text, isText := b.(*ast.StringNode); isText && field == "data" && text.Value == "no-op" {
+		f.doubt = say.New(`warning: in a condition, the data of a no-op is "empty"`)
+	}
 	f.check(field, values[field], b)
 }
 

@@ -22,7 +22,7 @@ var table = []row{
 	{
 		name: "second change", of: SmallNode, matters: proposesSecondChange,
 		code: say.Word("This code would answer 409: a change is pending."),
-		lab:  say.Word("It gives the change to raft, which can replace it by an empty entry."),
+		lab:  say.Word("It gives the change to raft, which can replace it by a no-op entry."),
 	},
 	{
 		name: "removed ID", of: SmallNode, matters: addsRemovedID,

@@ -26,7 +26,7 @@ var calls = map[view.EventKind][]Call{
 	view.TriggeredSnapshot: slices.Concat(takeSnapshot, saveSnap, only(not(compacts), setSnapshotIndex)),
 	view.Stopped:           stopCalls,
 
-	view.Filled:          {{Function: "node.Propose", Does: "proposes empty entries; raftexample does not do this"}},
+	view.Filled:          {{Function: "node.Propose", Does: "proposes no-op entries; raftexample does not do this"}},
 	view.Campaigned:      {{Function: "node.Campaign", Does: "starts an election at once; raftexample does not do this"}},
 	view.ToldToForget:    {{Function: "node.ForgetLeader", Does: "makes a follower forget its leader; raftexample does not do this"}},
 	view.SentByHand:      {{Function: "transport.Send", Way: "transport.Send", cargo: messageCargo, Does: "sends a snapshot for which raft has not asked; raftexample does not do this"}},

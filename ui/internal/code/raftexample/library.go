@@ -92,7 +92,7 @@ var entryTypes = NameSection{Title: "Types of entries and changes", Names: []Ide
 	},
 	{
 		Name: "EntryNormal", Try: ":put x 1",
-		Does: "is the type of an entry with data of the program, such as a put. A new leader appends an empty one, which `publishEntries` skips.",
+		Does: "is the type of an entry with data of the program, such as a put. A new leader appends a no-op, which `publishEntries` skips.",
 	},
 	{
 		Name: "EntryConfChange", Try: ":add 4",

@@ -84,7 +84,7 @@ func TestWhatThePictureSays(t *testing.T) {
 		has, lacks   []string
 	}{
 		{"the first conflict stands beside the newest entry", divided, []string{"▕2/5▏a=1▕2/7▏c=1"}, []string{"2/6"}},
-		{"the entries of the founders are left out", "settle", []string{"▐2/4▌empty"}, []string{"add n"}},
+		{"the entries of the founders are left out", "settle", []string{"▐2/4▌no-op"}, []string{"add n"}},
 		{"a forgotten commit differs from a missing one", "crash 2; put x 1", []string{"▕2/4✓▏", "▕2/5▏x=1"}, nil},
 		{"a candidate counts its votes", "campaign 2; ready 2", []string{"votes ■□"}, nil},
 		{"a lost message stays with its Ready", "isolate 3; put x 1; ready 1", []string{"MsgApp lost"}, nil},

@@ -112,12 +112,12 @@ func replacedChange(r *Row) *say.Text { return r.replacedChange }
 func sayReplacedChange(step *view.Step, e *view.Event) *say.Text {
 	n, change := step.View.Node(e.Node), say.New("a membership change")
 	if n.PendingConfIndex <= n.RaftApplied() {
-		return say.New("%v has replaced a membership change with the empty entry %d: %s.", n.ID, e.Index, e.Reason)
+		return say.New("%v has replaced a membership change with the no-op entry %d: %s.", n.ID, e.Index, e.Reason)
 	}
 	if first := &step.Events[0]; first.Kind == view.ConfigProposed { // otherwise a follower has forwarded it
 		change = first.Reason
 	}
-	return say.New("%v has replaced %s with the empty entry %d: raft still counted entry %d as pending.", n.ID, change, e.Index, n.PendingConfIndex)
+	return say.New("%v has replaced %s with the no-op entry %d: raft still counted entry %d as pending.", n.ID, change, e.Index, n.PendingConfIndex)
 }
 
 // appliedChange tells of a leader's configuration change, unless the news of its commit names that entry.
@@ -135,7 +135,7 @@ func appliedChange(r *Row) *say.Text {
 // maxData is the number of columns for the content of an entry.
 const maxData = 30
 
-// committed tells what a leader has committed. The empty entry of a new leader belongs to its election.
+// committed tells what a leader has committed. The no-op entry of a new leader belongs to its election.
 func committed(r *Row) *say.Text {
 	n := r.Now
 	e := n.Log.Entry(n.Commit)

@@ -151,6 +151,8 @@ func Gist(f *frame.Frame, m *view.Message) string {
 		return ""
 	case len(m.Entries) == 0:
 		return f.T("commit") + " " + strconv.FormatUint(m.Commit, 10)
+	case len(m.Entries) == 1 && m.Type == raftpb.MsgApp && len(m.Entries[0].Data) == 0: // "no-op" would seem to describe the message
+		return fmt.Sprintf("%d/%d", m.Entries[0].Term, m.Entries[0].Index)
 	case len(m.Entries) == 1:
 		return EntryGist(f, &m.Entries[0])
 	}
