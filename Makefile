@@ -1,7 +1,7 @@
 # `make ci` runs all that CI runs. CONTRIBUTING.md says how long each check takes.
 
 # RELEASE is the newest release.
-RELEASE = d031c00f
+RELEASE = d6e72e50
 
 # SCREENS are the packages that run a screen.
 SCREENS = ./ui $(addprefix ./ui/internal/,screen teach/lessons teach/class pictures)
