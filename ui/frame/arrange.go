@@ -14,7 +14,7 @@ func arrangeSmall(body grid.Rect, p Page, panes *[Panes]grid.Rect) {
 	case ClusterPage:
 		panes[NodesPane], panes[EventsPane] = above(body, 1)
 	case ReadyPage:
-		arrangeReady(body, needs{}, panes)
+		arrangeLoop(body, needs{}, panes)
 	default:
 		panes[p.Main()] = body
 	}
@@ -104,7 +104,7 @@ func arrangeRecorded(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 		panes[MessagesPane], panes[EventsPane] = halves(body)
 		return
 	}
-	panes[MessagesPane], panes[EventsPane] = above(body, max(body.H/4, minMessages))
+	panes[MessagesPane], panes[EventsPane] = above(body, max(body.H/6, minMessages))
 }
 
 // minReported is the least height of the report view that has a space-time diagram below the report.
@@ -117,35 +117,6 @@ func arrangeReport(body grid.Rect, _ needs, panes *[Panes]grid.Rect) {
 		return
 	}
 	panes[ReportPane], panes[SpaceTimePane] = above(body, body.H*45/100)
-}
-
-// Sizes of the panes of the Ready view.
-const (
-	codeRows    = 12 // a title and the shortest form of the whole loop
-	fullCode    = 19 // the same with the lines around the calls, and with the rows of a long caption
-	lowCode     = 8  // a title, some calls and the rows of a long caption
-	leastFields = partRows + 1
-	clusterRows = 8  // the nodes, and also the messages
-	codeWidth   = 44 // the width for the lines of the loop
-	stagesRow   = 1  // the stages in one row
-)
-
-// arrangeReady shows the fields of a Ready, and below them the calls that process it. A large screen has
-// the nodes and their messages above them.
-func arrangeReady(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
-	if rows, _ := fewestRows(body.W, max(n.nodes, 1)); body.H >= largePage && n.nodes > 0 && rows == 1 && !n.hasRing {
-		panes[NodesPane], body = above(body, clusterRows)
-		panes[MessagesPane], body = above(body, clusterRows)
-	}
-	if body.H < leastFields+lowCode {
-		panes[SourcePane], panes[FieldsPane] = above(body, stagesRow) // a tall status would cover the calls at the bottom
-		return
-	}
-	spare := body.H - fullCode
-	if body.W < minPair {
-		spare = body.H - codeRows - placesRows - narratorRows + 1
-	}
-	panes[FieldsPane], panes[SourcePane] = above(body, max(min(spare, body.H*2/5), leastFields))
 }
 
 // Heights of a view that has the cluster above a detail.

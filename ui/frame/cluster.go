@@ -1,264 +1,223 @@
 package frame
 
-import "raftviz/ui/grid"
-
-// This file arranges the cluster view: the nodes, the network, the caption, and the Ready beside its loop.
-
-// Sizes of the cluster view.
-const (
-	minLoopWidth   = 110 // the least width of a view with the loop beside the Ready
-	loopWidth      = codeWidth + 2
-	wholeLoop      = 17  // a title, the lines of the loop, and a line from outside it
-	spacedParts    = 12  // a title, and the five parts with blank rows between them
-	pictureWidth   = 120 // the least width of the picture beside the events
-	roomyBoxWidth  = 28  // and of each box in it
-	wideBoxWidth   = 40  // a wider box shows no more
-	minEventsWidth = 58
-	eventsWidth    = 78 // most events fit into one row
-	minEventsRows  = 5
-	allRows        = 1000
+import (
+	"raftviz/cluster/view"
+	"raftviz/ui/grid"
 )
 
-// The sections of the cluster view, from top to bottom.
+// This file has the layouts of view 1. testdata/TestLayouts has a drawing of each.
+
+// plan has the places of view 1. The picture is the ring, or the row of boxes with its arrows. A layout leaves the places
+// empty that it does not have.
+type plan struct {
+	picture, caption, table, ready, stages, timers, loop grid.Rect
+}
+
+// Sizes of the view from which on it has another layout. The bars take four rows of the screen.
 const (
-	nodes = iota
-	messages
-	caption
-	ready
-	events
-	sections
+	wideWidth        = 120
+	largeWidth       = 160
+	wideProgramWidth = 110
+
+	fullHeight  = FullHeight - 4
+	loopHeight  = 30 - 4
+	largeHeight = 45 - 4
 )
 
-// target is a height that a section grows to if there are enough rows.
-type target struct {
-	section, height int
-	// whole is set if the section does not grow at all when it cannot reach the height.
-	whole bool
-}
+// Sizes of the places.
+const (
+	usualCaption = 2
+	laneRows     = 2  // the stages with the lanes of AsyncStorageWrites
+	spacedParts  = 12 // a title, and the five parts with blank rows between them
+	wholeLoop    = 17 // a title, the lines of the loop, and a line from outside it
+	loopWidth    = codeWidth + 2
+	aroundTimers = 2 // the title and the axis
+	usualTimers  = aroundTimers + manyNodes
+)
 
-// clusterView has what the arrangement of the cluster view depends on.
-type clusterView struct {
-	needs
-	// width is that of the picture. A wide screen has the events beside it.
-	width           int
-	hasEventsBeside bool
-	// boxRows is the number of rows of boxes. hasNarrowBoxes is set if they are narrower than minBoxWidth.
-	boxRows        int
-	hasNarrowBoxes bool
-}
-
-func newClusterView(width int, n needs) clusterView {
-	v := clusterView{needs: n, width: width}
-	if least := max(pictureWidth, n.nodes*roomyBoxWidth); width-least-gap >= minEventsWidth && n.lessonDetail.HasReady() {
-		v.width, v.hasEventsBeside = max(least, min(n.nodes*wideBoxWidth, width-gap-eventsWidth)), true
-	}
-	v.boxRows, v.hasNarrowBoxes = fewestRows(v.width, n.nodes)
-	return v
-}
-
-func (v *clusterView) wantsLoop() bool { return v.width >= minLoopWidth && !v.namesStages }
-
-func (v *clusterView) loopColumns() int {
-	if v.runsProgram {
-		return programColumns(v.width)
-	}
-	return loopWidth
-}
-
-// captionRows returns the rows that a usual caption needs. They stay free, so that nothing moves from step to step.
-func (v *clusterView) captionRows() int {
+// planCluster chooses the layout of view 1. Outside a lesson, only the size, the number of nodes and the kind of source decide.
+func (s *Screen) planCluster(body grid.Rect) plan {
 	switch {
-	case v.hasLesson:
-		return 1
-	case v.width < FullWidth:
-		return 3
+	case s.Zoom != NoPane:
+		return s.planPictureAlone(body)
+	case !s.hasReadyBox():
+		return s.planRecorded(body)
+	case s.Lesson > 0:
+		return s.planLesson(body)
+	case body.W < FullWidth:
+		return s.planPhone(body)
+	case s.hasRoomForLoop(body):
+		return s.planWithLoop(body)
+	case body.W >= wideWidth && body.H >= fullHeight:
+		return s.planWide(body)
+	case body.H >= s.usualPicture()+usualCaption+partRows+s.stageRows()+s.timerRows(usualTimers):
+		return s.planTall(body)
 	}
-	return 2
+	return s.planSmall(body, usualCaption)
 }
 
-// targets returns the order in which the sections get their rows.
-func (v *clusterView) targets() []target {
-	names := min(v.boxRows-1, 1) // the lines of two rows of boxes need a row for their names
-	arrows := max(6, 2*v.nodes-1) + names
-	broadcast := min(max(v.nodes, 4), 5) // the client, and an arrow to each follower of a usual cluster
-	lowReady, wholeReady := target{ready, partRows + 2*stagesRow, false}, target{ready, spacedParts + stagesRow, true}
-	if v.wantsLoop() {
-		lowReady, wholeReady = target{ready, codeRows, false}, target{ready, wholeLoop, false}
+// hasRoomForLoop reports whether the view has the loop. The ring has the table first, except for a user's program.
+func (s *Screen) hasRoomForLoop(body grid.Rect) bool {
+	switch {
+	case s.NamesStages:
+		return false
+	case s.Kind == view.SteppedProgram:
+		return body.W >= wideProgramWidth && body.H >= minRingHeight+usualCaption+codeRows
+	case s.hasRing():
+		return body.W >= largeWidth && body.H >= largeHeight
 	}
-	all := []target{
-		{nodes, 1, false}, {caption, 1, false}, {ready, usualParts, false}, {caption, v.captionRows(), false}, {ready, partRows, false},
-		{nodes, flatBoxHeight, true}, {messages, 6 * names, false},
-	}
-	if v.hasTimers {
-		all = append(all, target{nodes, voteBoxHeight, false}, target{ready, v.readyAndTimers(), false})
-	}
-	if v.hasLesson { // its text can point at any of four arrows
-		all = append(all, target{nodes, voteBoxHeight, false}, target{messages, 5, false})
-	}
-	all = append(all, []target{
-		{ready, partRows + stagesRow, false}, {nodes, voteBoxHeight, false}, {messages, bareArrows, true}, {messages, broadcast, false},
-		{nodes, usualBoxHeight, false}, {messages, 5, false}, lowReady, {messages, arrows, false}, wholeReady,
-		{caption, v.captionRows() + 1, false}, {nodes, diskBoxHeight, true},
-	}...)
-	if v.hasEventsBeside {
-		return append(all, target{messages, arrows + 2, false}, target{nodes, 15, false}, target{ready, 21, false}, target{nodes, 22, false},
-			target{ready, allRows, false})
-	}
-	return append(all, target{events, minEventsRows, true}, target{events, 13, false}, target{nodes, 11, false}, target{events, allRows, false})
+	return body.W >= wideWidth && body.H >= loopHeight
 }
 
-// lessonTargets returns the order for the few rows below a lesson. The Ready comes late there, because the text points at
-// nodes and messages.
-func (v *clusterView) lessonTargets() []target {
-	arrows := 5
-	if v.marksMessages {
-		arrows++
-	}
-	return []target{
-		{caption, 1, false}, {nodes, flatBoxHeight, false}, {messages, bareArrows, false}, {messages, minMessages, false},
-		{nodes, usualBoxHeight, false}, {messages, 4, false}, {ready, usualParts, true}, {messages, arrows, false},
-		{ready, partRows, true}, {ready, partRows + stagesRow, true},
-	}
+// planSmall has the picture, the caption and the Ready. On a low screen, the Ready is the last to lose rows.
+func (s *Screen) planSmall(body grid.Rect, caption int) (p plan) {
+	spare := body.H - caption - partRows
+	body, p.stages = below(body, clamp(spare-s.pictureBeforeStages(), 0, s.stageRows()))
+	body, p.ready = below(body, clamp(body.H-caption-s.leastPicture(), usualParts, partRows))
+	p.picture, p.caption = below(body, caption)
+	return p
 }
 
-// taskTargets returns the order for a task that is about a Ready.
-func taskTargets() []target {
-	return []target{
-		{nodes, flatBoxHeight, false}, {caption, 1, false}, {ready, usualParts + stagesRow, false}, {messages, bareArrows, false},
-		{nodes, voteBoxHeight, false}, {messages, 5, false}, {ready, partRows + stagesRow, false},
-	}
+// planPhone gives the caption and the Ready more rows, because their texts wrap. The table gets the rest, at the bottom.
+func (s *Screen) planPhone(body grid.Rect) (p plan) {
+caption := phoneCaptionRows(body.H)
+spare := body.H - s.roomyPicture() - caption - s.stageRows()
+if spare < partRows {
+return s.planSmall(body, caption)
+}
+if rest := spare - spacedParts - s.rowsOfBoxes()*(diskBoxHeight-usualBoxHeight); rest >= minTable {
+body, p.table = below(body, rest)
+}
+body, p.stages = below(body, s.stageRows())
+body, p.ready = below(body, min(spare, spacedParts))
+p.picture, p.caption = below(body, caption)
+return p
 }
 
-// tickTargets returns the order if the box of a tick has the place of the Ready. Each node needs a row in it.
-func (v *clusterView) tickTargets() []target {
-	const title, axis, electionWaves = tickTitle, tickAxis, 4
-	all := []target{
-		{nodes, 1, false}, {caption, 1, false}, {ready, title + v.nodes, false}, {caption, v.captionRows(), false},
-		{ready, title + axis + v.nodes, false}, {nodes, flatBoxHeight, true}, {messages, bareArrows, true}, {messages, electionWaves, false},
-		{nodes, voteBoxHeight, false}, {messages, electionWaves + 1, false}, {nodes, usualBoxHeight, false}, {messages, electionWaves + 3, false},
-		{ready, title + axis + 2*v.nodes, true}, {caption, v.captionRows() + 1, false}, {nodes, diskBoxHeight, true}, {messages, 2*electionWaves + 1, false},
-	}
-	if v.hasEventsBeside {
-		return append(all, target{nodes, 22, false}, target{ready, allRows, false})
-	}
-	return append(all, target{events, minEventsRows, true}, target{events, allRows, false})
+// phoneCaptionRows returns the height of the caption in a narrow view of that height.
+func phoneCaptionRows(height int) int { return clamp(height/7, usualCaption+1, 4*usualCaption) }
+
+// planTall has the timers below the Ready.
+func (s *Screen) planTall(body grid.Rect) (p plan) {
+	body, p.timers = below(body, s.timerRows(usualTimers))
+	body, p.stages = below(body, s.stageRows())
+	body, p.ready = below(body, partRows)
+	p.picture, p.caption, p.table = s.divideTop(body, usualCaption)
+	return p
 }
 
-// simpleTargets returns the order for a lesson that has not introduced the Ready yet.
-func (v *clusterView) simpleTargets() []target {
-	const arrows = 6
-	all := []target{{nodes, 1, false}, {caption, 1, false}, {nodes, flatBoxHeight, false}}
-	if !v.lessonDetail.HasMessages() {
-		return all
+// planWide has the timers beside the Ready.
+func (s *Screen) planWide(body grid.Rect) (p plan) {
+	fields := partRows
+	if body.H >= largeHeight {
+		fields = fieldRows
 	}
-	box := voteBoxHeight
-	if !v.lessonDetail.HasLogs() {
-		box--
+	top, bottom := below(body, fields+s.stageRows())
+	if s.HasClock {
+		bottom, p.timers = besideReady(bottom, body.W/3)
 	}
-	return append(all, target{messages, minMessages, false}, target{nodes, box, false}, target{messages, arrows, false})
+	p.ready, p.stages = above(bottom, fields)
+	p.picture, p.caption, p.table = s.divideTop(top, usualCaption)
+	return p
 }
 
-// heights divides the rows of the view between its sections. The network gets those that no section wants, unless a lesson
-// shows only some sections.
-func (v *clusterView) heights(left int) (heights [sections]int) {
-	targets := v.targets()
-	switch least := ClusterPage.minHeight(v.width, v.nodes) + 1; {
-	case !v.lessonDetail.HasReady():
-		targets = v.simpleTargets()
-	case v.hasTick:
-		targets = v.tickTargets()
-	case !v.belowLesson || left > littlePage || left < least:
-	case v.needsReady:
-		targets = taskTargets()
-	case left == least && v.boxRows == 1:
-		return [sections]int{nodes: voteBoxHeight, messages: bareArrows, caption: 1}
-	default:
-		targets = v.lessonTargets()
+// planWithLoop has the timers below the Ready, and the loop beside both.
+func (s *Screen) planWithLoop(body grid.Rect) (p plan) {
+	least := codeRows
+	if body.H > loopHeight { // each node has its timer, as far as the picture can spare rows
+		least = clamp(partRows+1+s.Nodes, codeRows, body.H-loopHeight+codeRows)
 	}
-	for _, t := range targets {
-		wanted, step := t.height, 1
-		if t.section == nodes && t.height > 1 { // else all nodes share one row
-			wanted, step = v.boxHeight(t.height)*v.boxRows, v.boxRows
-		}
-		height := min(wanted, (heights[t.section]+left)/step*step)
-		isTooLow := t.whole && height < wanted || height < v.leastHeight(t.section)
-		if more := height - heights[t.section]; more > 0 && (!isTooLow || t.height == 1) {
-			heights[t.section], left = height, left-more
-		}
+	top, bottom := below(body, clamp(body.H-usualCaption-s.roomyPicture(), least, wholeLoop))
+	bottom, p.loop = s.cutLoop(bottom)
+	p.ready, p.timers = below(bottom, s.timerRows(bottom.H-partRows))
+	if s.HasClock && p.ready.H > fieldRows { // for the list of the tick's Readies
+		p.ready, p.timers = below(bottom, p.timers.H+1)
 	}
-	if v.lessonDetail.HasReady() {
-		heights[messages] += left
-	}
-	return heights
+	p.picture, p.caption, p.table = s.divideTop(top, usualCaption)
+	return p
 }
 
-// boxHeight limits the height of narrow boxes, because higher ones would need more rows of boxes: see Boxes.
-func (v *clusterView) boxHeight(wanted int) int {
-	if v.hasNarrowBoxes {
-		return min(wanted, narrowBoxHeight)
-	}
-	return wanted
+// planRecorded has the events in the table's place, for the ring of a source without Readies.
+func (s *Screen) planRecorded(body grid.Rect) (p plan) {
+	body, p.table = below(body, max(body.H/3, body.H-usualCaption-maxRingHeight))
+	p.picture, p.caption = below(body, usualCaption)
+	return p
 }
 
-// leastHeight returns the height below which a section shows nothing useful.
-func (v *clusterView) leastHeight(section int) int {
-	switch section {
-	case nodes:
-		return flatBoxHeight * v.boxRows
-	case events:
-		return minEventsRows
-	}
-	return 1
+// planPictureAlone has only the picture and the caption.
+func (s *Screen) planPictureAlone(body grid.Rect) (p plan) {
+caption := usualCaption
+if !s.LessonDetail.HasReady() || body.H < usualRingHeight+usualCaption { // a beginner's ring has only short notes
+caption = 1
+}
+p.picture, p.caption = below(body, caption)
+	return p
 }
 
-// arrangeCluster arranges the cluster view. The pane of the messages still has the rows of the caption: see placeCaption.
-func arrangeCluster(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
-	v := newClusterView(body.W, n)
-	if v.hasEventsBeside {
-		body, panes[EventsPane] = beside(body, v.width)
+// divideTop divides the rows above the Ready. The table gets a third, if the picture can spare that, and all rows for which the
+// picture has no use.
+func (s *Screen) divideTop(top grid.Rect, captionRows int) (picture, caption, table grid.Rect) {
+	rows := top.H - captionRows
+	least, most := s.pictureBesideTable()
+	if rows-rows/3 >= least {
+		top, table = below(top, max(rows/3, rows-most))
 	}
-	heights := v.heights(body.H)
-	panes[NodesPane], body = above(body, heights[nodes])
-	panes[MessagesPane], body = above(body, heights[messages]+heights[caption])
-	if !n.lessonDetail.HasReady() {
+	picture, caption = below(top, captionRows)
+	return picture, caption, table
+}
+
+// cutLoop cuts the loop from the right of a rectangle. The lines of a user's program are longer.
+func (s *Screen) cutLoop(r grid.Rect) (rest, loop grid.Rect) {
+	switch {
+	case s.Kind != view.SteppedProgram:
+		return besideReady(r, max(loopWidth, r.W/3))
+	case r.W >= largeWidth:
+		return besideReady(r, programColumns(r.W))
+	}
+	return beside(r, r.W-programColumns(r.W)-gap)
+}
+
+// besideReady cuts up to so many columns from the right of a rectangle. The Ready keeps the width that it has at 80×24.
+func besideReady(r grid.Rect, columns int) (ready, side grid.Rect) {
+	const narrowGap = 1
+	ready, side = r, r
+	ready.W = max(r.W-columns-narrowGap, FullWidth)
+	side.X, side.W = ready.Right()+narrowGap, r.W-ready.W-narrowGap
+	return ready, side
+}
+
+func (s *Screen) stageRows() int {
+	if s.NamesStages {
+		return laneRows
+	}
+	return stagesRow
+}
+
+// timerRows returns the height of the timers below the Ready, up to a limit. It is 0 for a source without ticks.
+func (s *Screen) timerRows(limit int) int {
+	if !s.HasClock {
+		return 0
+	}
+	return min(aroundTimers+s.Nodes, limit)
+}
+
+// placeCluster gives the places of a plan to the panes.
+func (l *Layout) placeCluster(s *Screen, p plan) {
+	l.Status, l.HasCaption, l.Aside = p.caption, true, p.timers
+	l.Panes[EventsPane], l.Panes[FieldsPane], l.Panes[StagesPane], l.Panes[SourcePane] = p.table, p.ready, p.stages, p.loop
+	switch {
+	case s.HasTick && p.timers.Empty():
+		l.Panes[FieldsPane].H, l.Panes[StagesPane] = p.ready.H+p.stages.H, grid.Rect{}
+	case s.HasTick: // both stay where they are, but the keys of FieldsPane go to the timers
+		l.Panes[FieldsPane], l.Aside = p.timers, p.ready
+	}
+	if s.hasRing() {
+		l.Ring, l.Panes[NodesPane], l.Panes[MessagesPane] = s.Ring, p.picture, p.picture
 		return
 	}
-	if !v.hasEventsBeside {
-		body, panes[EventsPane] = above(body, heights[ready])
+	l.Panes[NodesPane], l.Panes[MessagesPane] = above(p.picture, s.boxesHeight(p))
+	if s.Lesson > 0 {
+		l.growLessonCaption(s)
 	}
-	if n.hasTick {
-		panes[FieldsPane] = body
-		return
-	}
-	if v.wantsLoop() && body.H >= fieldRows {
-		panes[FieldsPane], panes[SourcePane] = beside(body, body.W-v.loopColumns()-gap)
-		return
-	}
-	stages := stagesRow
-	if body.H > partRows+stagesRow && n.namesStages {
-		stages = laneRows
-	}
-	fields := max(partRows, n.detail, body.H-stages)
-	if n.needsReady && body.H > usualParts {
-		fields = body.H - stages
-	}
-	panes[FieldsPane], panes[StagesPane] = above(body, fields)
-}
-
-// placeCaption puts the status between the network and the Ready. A long text takes the lower rows of the network. If those
-// are too few, it moves the Ready down.
-func (l *Layout) placeCaption(s *Screen, body grid.Rect) {
-	v := newClusterView(body.W, s.needs())
-	network := &l.Panes[MessagesPane]
-	rows := min(max(s.Status, v.heights(body.H)[caption]), body.Bottom()-network.Y)
-	moved := max(rows-network.H, 0)
-	network.H -= rows - moved
-	l.HasCaption = true
-	l.Status = grid.Rect{X: network.X, Y: network.Bottom(), W: network.W, H: rows}
-	for _, p := range []Pane{FieldsPane, StagesPane, SourcePane} {
-		if r := &l.Panes[p]; !r.Empty() {
-			r.Y += moved
-			r.H = min(r.H, max(body.Bottom()-r.Y, 0))
-		}
-	}
+	l.addRemarks(s.Remarks)
 }

@@ -1,7 +1,6 @@
 package frame
 
 import (
-	"fmt"
 	"maps"
 	"testing"
 
@@ -11,48 +10,12 @@ import (
 
 // parts returns all rectangles of a layout that are not empty.
 func parts(l Layout) map[string]grid.Rect {
-	rects := map[string]grid.Rect{"header": l.Header, "tabs": l.Tabs, "status": l.Status, "keys": l.Keys}
+	rects := map[string]grid.Rect{"header": l.Header, "tabs": l.Tabs, "status": l.Status, "keys": l.Keys, "timers": l.Aside, "places": l.Places}
 	for p, r := range l.Panes {
 		rects[Pane(p).String()] = r
 	}
 	maps.DeleteFunc(rects, func(_ string, r grid.Rect) bool { return r.Empty() })
 	return rects
-}
-
-func TestClusterPageDividesTheScreen(t *testing.T) {
-	for _, tt := range []struct {
-		w, h, nodes                         int
-		columns                             int
-		box, messages, stages, loop, events int
-	}{
-		{80, 24, 1, 1, 7, 4, 1, 0, 0},
-		{80, 24, 3, 3, 7, 4, 1, 0, 0},
-		{80, 24, 4, 4, 7, 4, 1, 0, 0},
-		{80, 24, 5, 5, 6, 5, 1, 0, 0},
-		{80, 24, 7, 7, 6, 5, 1, 0, 0},
-		{80, 24, 9, 5, 3, 6, 0, 0, 0},
-		{44, 40, 3, 3, 9, 6, 1, 0, 6},
-		{50, 60, 7, 4, 9, 14, 1, 0, 9},
-		{109, 36, 3, 3, 10, 6, 1, 0, 0},
-		{110, 36, 3, 3, 7, 6, 0, 17, 0},
-		{120, 36, 3, 3, 7, 6, 0, 17, 0},
-		{120, 40, 5, 5, 7, 9, 0, 17, 0},
-		{120, 40, 9, 9, 7, 15, 0, 12, 0},
-		{140, 50, 3, 3, 9, 6, 0, 17, 11},
-		{200, 50, 3, 3, 15, 8, 0, 20, 46},
-		{200, 60, 9, 9, 9, 17, 0, 17, 10},
-		{1000, 500, 9, 9, 22, 19, 0, 452, 496},
-	} {
-		t.Run(fmt.Sprintf("%dx%d with %d nodes", tt.w, tt.h, tt.nodes), func(t *testing.T) {
-			l := Compute(Screen{W: tt.w, H: tt.h, Nodes: tt.nodes})
-			boxes, columns := Boxes(l.Panes[NodesPane], tt.nodes)
-			got := fmt.Sprint(columns, boxes[0].H, l.Panes[MessagesPane].H, l.Panes[StagesPane].H, l.Panes[SourcePane].H, l.Panes[EventsPane].H)
-			want := fmt.Sprint(tt.columns, tt.box, tt.messages, tt.stages, tt.loop, tt.events)
-			if got != want {
-				t.Errorf("columns and heights are %s, want %s", got, want)
-			}
-		})
-	}
 }
 
 // TestClusterPageAtEverySize checks that all boxes of nodes are large enough and have the same
@@ -93,7 +56,7 @@ func TestPanesFillTheScreenAndDoNotOverlap(t *testing.T) {
 		for h := MinHeight; h < 110; h += 3 {
 			for page := range Pages {
 				for nodes := 1; nodes <= 9; nodes++ {
-					checkLayout(t, Screen{W: w, H: h, Nodes: nodes, Page: page, Status: 1 + (w+h)%4})
+					checkLayout(t, Screen{W: w, H: h, Nodes: nodes, Page: page, Status: 1 + (w+h)%4, HasClock: true})
 				}
 			}
 			for pane := NodesPane; pane < TimelinePane; pane++ {
@@ -142,32 +105,16 @@ func TestScreensBelow40x10AreTooSmall(t *testing.T) {
 	}
 }
 
-// TestEventsGetTheRoomOfMessages checks that no other pane moves.
-func TestEventsGetTheRoomOfMessages(t *testing.T) {
-	for _, size := range [][2]int{{80, 24}, {120, 40}} {
-		s := Screen{W: size[0], H: size[1], Nodes: 3, Copied: true}
-		busy := Compute(s)
-		s.Quiet = true
-		quiet := Compute(s)
-		if more := busy.Panes[MessagesPane].H - 1; quiet.Panes[MessagesPane].H != 1 || quiet.Panes[EventsPane].H != busy.Panes[EventsPane].H+more {
-			t.Errorf("%v: messages and events have %d and %d rows", size, quiet.Panes[MessagesPane].H, quiet.Panes[EventsPane].H)
-		}
-		for p, r := range quiet.Panes {
-			if p := Pane(p); p != MessagesPane && p != EventsPane && r != busy.Panes[p] {
-				t.Errorf("%v: %v moves from %v to %v", size, p, busy.Panes[p], r)
-			}
-		}
-	}
-}
-
-// TestATallStatusMovesNoPane also checks that the status has the rows that it needs.
+// TestATallStatusMovesNoPane also checks that the status has the rows that it needs, outside views 1 and 2.
 func TestATallStatusMovesNoPane(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 40}, {200, 60}} {
 		for page := range Pages {
 			one := Compute(Screen{W: size[0], H: size[1], Nodes: 3, Page: page, Status: 1})
 			for rows := 2; rows <= 4; rows++ {
 				l := Compute(Screen{W: size[0], H: size[1], Nodes: 3, Page: page, Status: rows})
-				if l.Status.H != max(rows, one.Status.H) {
+				if hasFixedRows := page <= ReadyPage; hasFixedRows && l != one {
+					t.Errorf("%v, %v: a status of %d rows changes the layout", size, page, rows)
+				} else if !hasFixedRows && l.Status.H != rows {
 					t.Errorf("%v, %v: the status has %d rows, want %d", size, page, l.Status.H, rows)
 				}
 				for p, r := range l.Panes {

@@ -7,7 +7,6 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/ringlayout"
-	"raftviz/walkthrough"
 )
 
 // Page is one of the views between the header and the timeline. A view has panes.
@@ -40,10 +39,10 @@ type page struct {
 	name, about say.Word
 	// main is the pane that the view always shows.
 	main Pane
-	// arrange divides the view's space between its panes.
+	// arrange divides the view's space between its panes. Views 1 and 2 have more layouts: see planCluster and placeTable.
 	arrange arrangement
 	// recorded replaces arrange for recordings of clusters whose Readys are unknown. nil means the same
-	// arrangement. The cluster view also has it in labs that started from copies of data directories.
+	// arrangement.
 	recorded arrangement
 }
 
@@ -53,23 +52,12 @@ type arrangement func(body grid.Rect, n needs, panes *[Panes]grid.Rect)
 // needs says how much a view has to show. detail is Screen.Detail at the width of the screen.
 type needs struct {
 	nodes, leaders, detail int
-	hasLesson, belowLesson bool
-	namesStages            bool
-	marksMessages          bool
-	needsReady             bool
-	hasTick, hasTimers     bool
-	runsProgram, hasRing   bool
 	compared               int
-	lessonDetail           walkthrough.Detail
+	hasRing                bool
 }
 
 func (s *Screen) needs() needs {
-	n := needs{nodes: max(s.Nodes, 1), leaders: s.Leaders, detail: s.Detail, namesStages: s.NamesStages, marksMessages: s.MarksMessages}
-	n.hasLesson, n.needsReady, n.lessonDetail = s.Lesson > 0, s.NeedsReady, s.LessonDetail
-	n.runsProgram, n.compared = s.Kind == view.SteppedProgram, s.Compared
-	n.hasTimers = s.hasTimers()
-	n.hasTick = s.HasTick && !n.hasTimers
-	n.belowLesson = s.hasTextAbove()
+	n := needs{nodes: max(s.Nodes, 1), leaders: s.Leaders, detail: s.Detail, compared: s.Compared}
 	if s.Page == ProgressPage && s.W < FullWidth {
 		n.detail += wrappedFacts
 	}
@@ -79,7 +67,7 @@ func (s *Screen) needs() needs {
 // arrangement returns how the view of the screen divides its space.
 func (s *Screen) arrangement() arrangement {
 	p := &pages[s.Page]
-	if p.recorded != nil && (s.Unknown.Has(view.FactReady) || s.Copied && s.Page == ClusterPage) {
+	if p.recorded != nil && s.Unknown.Has(view.FactReady) {
 		return p.recorded
 	}
 	if s.Kind == view.SteppedProgram && ofProgram[s.Page] != nil {
@@ -94,8 +82,8 @@ func (s *Screen) arrangement() arrangement {
 }
 
 var pages = [AllPages]page{
-	{"cluster", "the nodes, and the messages in flight", NodesPane, arrangeCluster, arrangeRecorded},
-	{"ready", "the stages of %v's Ready, and the code of each", SourcePane, arrangeReady, only(SourcePane)},
+	{"cluster", "the nodes, and the messages in flight", NodesPane, arrangeRecorded, nil},
+	{"ready", "the stages of %v's Ready, and the code of each", SourcePane, arrangeLoop, only(SourcePane)},
 	{"logs", "a column for each node, a row for each index", LogsPane, only(LogsPane), nil},
 	{"space-time", "time goes from top to bottom; an arrow is a message", SpaceTimePane, only(SpaceTimePane), nil},
 	{"progress", "what the leader knows about each member", ProgressPane, arrangeProgress, nil},

@@ -23,7 +23,7 @@ func drawAside(f *frame.Frame, c grid.Canvas) {
 		tick := *f.Timers()
 		tick.HasReadies = false // the user goes by them, and needs no list
 		aside.Tick, aside.NoKeys = &tick, true
-		tickbox.Draw(&aside, c)
+		drawTick(&aside, c, false)
 	} else {
 		aside.Tick = nil
 		ready.Draw(&aside, c)
@@ -35,6 +35,23 @@ func drawAside(f *frame.Frame, c grid.Canvas) {
 		a.ClickOnly = true
 		f.HitAreas = append(f.HitAreas, a)
 	}
+}
+
+// timersArea returns the place of the timers. It is empty if they have none of their own.
+func timersArea(f *frame.Frame, l *frame.Layout) grid.Rect {
+if f.Tick != nil && !l.Aside.Empty() {
+return l.Panes[frame.FieldsPane]
+}
+return l.Aside
+}
+
+// drawTick draws the box of a tick, or its narrow form if it stands beside the Ready.
+func drawTick(f *frame.Frame, c grid.Canvas, goesByTicks bool) {
+	if isBesideReady := c.OnScreen(grid.Rect{W: 1, H: 1}).X >= frame.FullWidth; isBesideReady {
+		tickbox.DrawTimers(f, c, goesByTicks)
+		return
+	}
+	tickbox.Draw(f, c)
 }
 
 // missesRing reports whether the row of boxes must say why it stands for the ring. A lesson needs that row for its messages.

@@ -68,7 +68,7 @@ func TestANarrowWindowNamesTheNextStepOnlyIfItIsKnown(t *testing.T) {
 
 func TestATallNarrowWindowListsTheStages(t *testing.T) {
 	f := sending(t, 3)
-	f.Page = frame.ReadyPage
+	f.Page, f.ShowsCode = frame.ReadyPage, true
 	column(t, Draw(f, 50, 60).Render(grid.Plain()), `(?s)MsgApp x=1.*\n +✓ +saveWAL.*\n +▶ +node\.Advance`)
 }
 

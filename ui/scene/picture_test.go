@@ -156,7 +156,7 @@ func TestEveryNodeShowsItsTimer(t *testing.T) {
 
 func TestTheCodeHasTheOrderOfTheNode(t *testing.T) {
 	f := ledByN3(t, "violate send-before-save on 3", "put x 1", "stage 3")
-	f.Page = frame.ReadyPage
+	f.Page, f.ShowsCode = frame.ReadyPage, true
 	column(t, smallest(f), `(?s)✓ +send\(.*▶ +saveWAL\(rd\) // rd.HardState, rd.Entries.*· +node.Advance\(\)`)
 	column(t, smallest(f), "network ✗ too early")
 }
@@ -180,7 +180,7 @@ func TestAnOwnLoopShowsItsFile(t *testing.T) {
 		"stage 3 4": {`✓ n.Send\(rd.Messages\[1:`, `▶ n.Advance`, "▶ network"},
 	} {
 		f := ledByN3(t, "put x 1", "ready 3", "settle 1", "deliver 1->3", "put y 2", "loop 3 mine.go", stages)
-		f.Page = frame.ReadyPage
+		f.Page, f.ShowsCode = frame.ReadyPage, true
 		for _, pattern := range patterns {
 			column(t, smallest(f), pattern)
 		}
@@ -197,7 +197,11 @@ func TestATallStatusHidesNoPartThatIsSet(t *testing.T) {
 				if got := Layout(f, 80, 24).Panes[frame.FieldsPane]; got != want {
 					t.Errorf("%d nodes, a note of %d rows: the parts are in %v, want %v", nodes, rows, got, want)
 				}
-				column(t, smallest(f), "(?s)word end.*   Snapshot ")
+				end := "word end"
+if rows > 2 {
+end = `… " more`
+}
+column(t, smallest(f), "(?s)"+end+".*   Snapshot ")
 			}
 			f.Status.Explains = false
 			column(t, smallest(f), `(?s)HardState +term.*Entries +1/1.*CommittedEntries 1/1`)

@@ -100,5 +100,5 @@ func TestBoxesOfDifferentWidthsShowTheSameFacts(t *testing.T) {
 }
 
 func TestAPausedMemberKeepsItsIndexes(t *testing.T) {
-	column(t, Draw(frametest.Of(t, frame.ClusterPage, busyMoment(5)...), 280, 60).Render(grid.Plain()), "→ n5 +probe match 7 next 8 ▮▮")
+	column(t, Draw(frametest.Of(t, frame.ClusterPage, busyMoment(5)...), 200, 60).Render(grid.Plain()), "→ n5 +probe match 7 next 8 ▮▮")
 }

@@ -123,9 +123,9 @@ func TestALongErrorIsNotCut(t *testing.T) {
 			t.Errorf("an error of %d words is cut:\n%s", words, got)
 		}
 	}
-	f.Status.Note = strings.Repeat("word ", 60)
+	f.Status.Note = strings.Repeat("word ", 70)
 	if !Clipped(f, 80, 24) {
-		t.Error("an error of 60 words does not fit, but Clipped returns false")
+		t.Error("an error of 70 words does not fit, but Clipped returns false")
 	}
 }
 

@@ -21,8 +21,8 @@ import (
 	"raftviz/ui/paint"
 )
 
-// longCaption has 150 characters.
-var longCaption = strings.Repeat("caption ", 18) + "ended."
+// longCaption has 142 characters, and fills both rows at 80 columns.
+var longCaption = strings.Repeat("caption ", 17) + "ended."
 
 // setFields says for each field whether a Ready has it.
 func setFields(rd *view.Ready) map[string]bool {

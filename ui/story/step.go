@@ -36,7 +36,7 @@ func tick(was, n *view.Node, e *view.Event) *say.Text {
 	case was.Role == view.Leader && e.Subject == view.HeartbeatTimer && e.EndsTimeout():
 		return say.New("%v has ticked, and its next heartbeats are due.", n.ID)
 	case e.Subject == view.ElectionTimer && e.Count < e.Bytes:
-		return say.New("%v has ticked, and its election timer is down to %d.", n.ID, e.Bytes-e.Count)
+		return say.New("%v has ticked, and its election timer is at %d of %d.", n.ID, e.Count, e.Bytes)
 	}
 	return nil
 }

@@ -25,6 +25,9 @@ func TestASelectedCallIsExplainedAndOpened(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 36}} {
 		s := open(t, size[0], size[1], commitArrives...)
 		s.Press("2")
+if size[1] == 24 {
+s.Press("2", "z")
+}
 		s.Click("publish(rd.CommittedEntries)")
 		s.Shows("publish · This stage applies 2/5")
 		s.Press("enter")
@@ -103,7 +106,7 @@ func TestArrowsHaveFewerLabelsUntilOneIsSelected(t *testing.T) {
 func TestTheInspectorHasTheValuesFirst(t *testing.T) {
 	s := open(t, 80, 24, commitArrives...)
 	s.Press("2")
-	s.Click("HardState  ")
+	s.Click("HardState        commit")
 	s.Press("enter")
 	if got := s.M.View(); !regexp.MustCompile(`(?s)╔═ HardState of.*term +2.*commit +5.*cause.*what the words mean`).MatchString(got) {
 		t.Errorf("the values do not come first:\n%s", got)

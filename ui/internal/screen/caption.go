@@ -9,6 +9,7 @@ import (
 	"raftviz/ui/internal/pane/clause"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/screen/subject"
+	"raftviz/ui/scene"
 )
 
 // This file shows the caption of the subject in the status row. The modes add their story, and advice about keys.
@@ -44,6 +45,11 @@ func (m *Model) showCaption(c subject.Caption, advice string) {
 	}
 	m.explain(c.Text(advice))
 	m.told = shownCaption{m.status.Note, m.situation().Node(), c.Topic}
+}
+
+// openCaption shows the whole text of the status in a dialog.
+func openCaption(m *Model) {
+	m.OpenText(m.T("caption"), cmp.Or(scene.Caption(m.Frame()), m.T("this step has no caption")))
 }
 
 // replaceStaleCaption names the selected node instead of a caption whose node the frame has left.

@@ -82,7 +82,7 @@ func TestACaptionSaysWhatTheStepHasDone(t *testing.T) {
 	s.Press("s")
 	s.caption("n1 has appended up to entry 5 to MemoryStorage")
 	s.Press("t")
-	s.caption("n1 has ticked, and its election timer is down to 1")
+	s.caption("n1 has ticked, and its election timer is at 1 of 1")
 }
 
 func TestOnlyATypedCommandIsShown(t *testing.T) {

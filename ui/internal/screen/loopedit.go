@@ -167,15 +167,15 @@ func (m *Model) solvesLoop() bool { return m.mode.AwaitsMove(m) && m.hasLoopKeys
 
 // makeRoomForLoop gives the focus to a code pane that has a row for each call. It reports whether the panes have changed.
 func (m *Model) makeRoomForLoop() bool {
-	page, zoom := m.page, m.zoom
+	page, zoom, showedCode := m.page, m.zoom, m.showsCode
 	rows := frame.LoopRows * m.Frame().OptionRows()
 	hasRoom := func() bool { return m.Layout().Panes[frame.SourcePane].H > rows }
 	if !hasRoom() {
-		m.page, m.zoom = frame.ReadyPage, false
+		m.page, m.zoom, m.showsCode = frame.ReadyPage, false, true
 	}
 	m.focus[m.page] = frame.SourcePane
 	m.zoom = m.zoom || !hasRoom()
-	return m.page != page || m.zoom != zoom
+	return m.page != page || m.zoom != zoom || m.showsCode != showedCode && !m.hasLesson()
 }
 
 // loopChange returns a loop after a change to one of its stages, or why that is not possible.

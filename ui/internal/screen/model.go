@@ -182,6 +182,8 @@ func (m *Model) Frame() *frame.Frame {
 		f.Upcoming = m.Say(m.state.Upcoming)
 	}
 	f.OffersLoop = !m.hasLoopKeys() && !m.ShowsHarm() && m.hasOwnLoop() && whyFixed(m) == "" && !m.hasLesson()
+	f.ShowsCode = f.ShowsCode || m.hasLesson() // also in a picture without the text
+	f.TellsStory = m.showsFinding()
 	showNews(m, f)
 	m.role.Show(m, f)
 	if f.Lesson != nil {

@@ -31,7 +31,7 @@ func TestTheKeyOfViewOneSwitchesBetweenTheRowAndTheRing(t *testing.T) {
 }
 
 func TestTheRingFitsOrTheScreenSaysWhy(t *testing.T) {
-	for _, c := range []struct{ w, h, most int }{{80, 24, 6}, {120, 35, 9}, {60, 20, 2}} {
+	for _, c := range []struct{ w, h, most int }{{80, 24, 9}, {120, 35, 9}, {60, 20, 9}, {80, 16, 0}} {
 		for nodes := 1; nodes <= 9; nodes += labtest.Size(6, 1) {
 			s := open(t, c.w, c.h, fmt.Sprint("cluster nodes=", nodes), "settle")
 			for _, key := range []string{"1", ".", ")"} {

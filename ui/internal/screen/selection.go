@@ -36,6 +36,8 @@ type selection struct {
 	skimmed bool
 	// byTicks is set while the user goes by whole ticks: see noteStepSize.
 	byTicks bool
+	// showsCode is set if view 2 gives the room of the table of Readies to the code.
+	showsCode bool
 }
 
 // pane returns the pane in focus.

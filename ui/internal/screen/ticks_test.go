@@ -279,7 +279,7 @@ func TestSettledWorkIsNoNewsOfTheNextTick(t *testing.T) {
 	s.Shows("Ready #7 of n2, the last one")
 	s.Lacks("MsgApp commit")
 	s.Lacks("lost")
-	s.Resize(119, 35) // without the last Ready
+	s.Resize(119, 24) // without the last Ready
 	s.Lacks("commit 4→5")
 	s.Lacks("MsgApp")
 	s.Press(",")

@@ -48,7 +48,7 @@ func TestAViewReadsFewSteps(t *testing.T) {
 		s.Press(fmt.Sprint(int(p) + 1))
 		f, read := s.M.Frame(), map[int]bool{}
 		limit := frame.LookBack + 1
-		if p == frame.ClusterPage { // beside the search of the loop, the events list steps from before the idle time
+		if p <= frame.ReadyPage { // beside the search of the loop, the events list steps from before the idle time
 			limit += s.M.Layout().Panes[frame.EventsPane].H
 		}
 		f.Step = func(i int) *view.Step {

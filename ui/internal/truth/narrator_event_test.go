@@ -97,8 +97,8 @@ func toldStepChecks() checks {
 		"%v has ticked, and its election timeout has ended.": ofToldNode(func(s *statement, was, _ *view.Node) bool {
 			return ticked(s) && was.ElectionElapsed+1 >= was.ElectionTimeout
 		}),
-		"%v has ticked, and its election timer is down to %d.": ofToldNode(func(s *statement, _, n *view.Node) bool {
-			return ticked(s) && int(n.ElectionTimeout-n.ElectionElapsed) == s.int(1)
+		"%v has ticked, and its election timer is at %d of %d.": ofToldNode(func(s *statement, _, n *view.Node) bool {
+			return ticked(s) && int(n.ElectionElapsed) == s.int(1) && int(n.ElectionTimeout) == s.int(2)
 		}),
 		"%v has taken a Ready that has only heartbeats or their answers.": fact(func(s *statement) bool {
 			rd := s.more.(toldEvent).Subject.(*view.Ready)

@@ -12,20 +12,19 @@ import (
 
 // This file has the checks of the timer in a box.
 
-// timerRow matches the ticks that are left, in a row of a box or on its border.
+// timerRow matches the ticks that a timer has counted, in a row of a box or on its border.
 var timerRow = regexp.MustCompile(`[│┃╰┗][ ─━]*(?:election|heartbeat|timer|transfer|quorum check|check) [^│┃\d]*(\d+)`)
 
 func boxTimerChecks() checks {
-	// A box also prints these texts to measure them, so the check reads the number in the picture.
-	left := prediction(inBox(func(s *statement, n *view.Node) bool {
+	// A narrow box has only the first number, so the check also reads the picture.
+	count := prediction(inBox(func(s *statement, n *view.Node) bool {
 		ticks, ok := s.ticksUntilTimeout(n)
 		s.void, s.detail = !ok, fmt.Sprintf("\nthe timer runs out after %d ticks: %s", ticks, s.boxText(n))
-		isShown := timerRow.MatchString(s.boxText(n)) || s.format == "%d ticks" || s.format == "%d ticks left"
-		return ok && isShown && labelShows(s.boxText(n), timerRow, ticks)
+		return ok && ticks == max(s.int(1)-s.int(0), 1) && labelShows(s.boxText(n), timerRow, s.int(0))
 	}))
 	checksQuorum := fact(inBox(func(s *statement, n *view.Node) bool { return leads(n) && s.lab.Settings().CheckQuorum }))
 	return checks{
-		"%d ticks left": left, "1 tick left": left, "%d ticks": left, "1 tick": left,
+		"%v of %d": count,
 		"no campaign": prediction(inBox(func(s *statement, n *view.Node) bool {
 			ticks, _ := s.ticksUntilTimeout(n)
 			return ticks == math.MaxInt

@@ -2,6 +2,7 @@ package truth
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -36,6 +37,12 @@ func drawTickBox(m *moment) {
 		tickbox.Draw(f, g.Canvas())
 		box.rows, box.areas = rowsOf(g), f.HitAreas
 	})
+	narrow := &drawnBox{before: box.before}
+	m.listen(topic{asked: "the timers beside the Ready", more: narrow}, func() {
+		g := grid.New(39, 5)
+		tickbox.DrawTimers(f, g.Canvas(), false)
+		narrow.rows = rowsOf(g)
+	})
 }
 
 func (s *statement) tickBox() *drawnBox { return s.more.(*drawnBox) }
@@ -61,9 +68,42 @@ func tickBoxChecks() checks {
 		"with the rest of tick %d": fact(func(s *statement) bool {
 			return s.step(s.tickBox().before+1).Tick == s.int(0) && s.int(0) == s.v.Tick-1
 		}),
-		"timer":   fact(chartIsTrue),
-		"Readies": fact(listsReadies),
+		"timer":         fact(chartIsTrue),
+		"Readies":       fact(listsReadies),
+		"timers":        prediction(timersRunOutAsShown),
+		"%d more nodes": fact(func(s *statement) bool { return len(s.timerRows())+s.int(0) == len(s.v.Nodes) }),
 	}.and(wording("only its last %d steps", "the charts end at tick %d", "slow disk", "too many steps", "pre-vote", "stalled", "campaigns", "leads", "down", "tick back", "counters", texts.Within("Ready", "first")))
+}
+
+// timerRows returns the row of each node that the box shows.
+func (s *statement) timerRows() map[*view.Node]string {
+	rows := map[*view.Node]string{}
+	for _, n := range s.v.Nodes {
+		for _, row := range s.tickBox().rows {
+			if strings.HasPrefix(strings.TrimLeft(string(row), " ▸"), n.ID.String()+" ") {
+				rows[n] = string(row)
+			}
+		}
+	}
+	return rows
+}
+
+var timerCount = regexp.MustCompile(`\d+ of \d+`)
+
+// timersRunOutAsShown ticks each node whose row has a count.
+func timersRunOutAsShown(s *statement) bool {
+	rows := s.timerRows()
+	for _, n := range s.v.Nodes {
+		var now, limit int
+		if _, err := fmt.Sscanf(timerCount.FindString(rows[n]), "%d of %d", &now, &limit); err != nil {
+			continue
+		}
+		if ticks, ok := s.ticksUntilTimeout(n); ok && ticks != max(limit-now, 1) {
+			s.detail = fmt.Sprintf("\nthe timer runs out after %d ticks: %s", ticks, rows[n])
+			return false
+		}
+	}
+	return true
 }
 
 // listsReadies compares the list with the steps that take a Ready.

@@ -109,9 +109,9 @@ func tickRefusalChecks() checks {
 			return s.eachNode(0, func(n *view.Node) bool { return s.ignoresInTick(n.ID, s.nodeID(1), isUp) })
 		}),
 		"ignored %v as the leader": fact(func(s *statement) bool { return s.ignoresInTick(s.id, s.nodeID(0), leads) }),
-		"ignored %v: lease had %d ticks left": fact(func(s *statement) bool {
+		"ignored %v: lease at %d of %d": fact(func(s *statement) bool {
 			return s.ignoresInTick(s.id, s.nodeID(0), func(was *view.Node) bool {
-				return !leads(was) && int(was.ElectionElapsed)+s.int(1) == s.electionTicks()
+				return !leads(was) && int(was.ElectionElapsed) == s.int(1) && s.int(2) == s.electionTicks()
 			})
 		}),
 		"refused a change": fact(func(s *statement) bool { return s.replacesInTick(s.id, func(*view.Step, string) bool { return true }) }),

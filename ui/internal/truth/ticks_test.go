@@ -238,10 +238,10 @@ func tickRoutineChecks() checks {
 		"The heartbeat timer of %v is at %d of %d.": fact(func(s *statement) bool {
 			return int(s.node(0).HeartbeatElapsed) == s.int(1) && s.lab.Settings().Heartbeat == s.int(2)
 		}),
-		"The election timer of %s has %d ticks left.": prediction(func(s *statement) bool {
+		"The election timer of %s is at %d of %d.": prediction(func(s *statement) bool {
 			return s.eachNode(0, func(n *view.Node) bool {
 				ticks, _ := s.ticksUntilTimeout(n)
-				return !leads(n) && ticks == s.int(1)
+				return !leads(n) && ticks == max(s.int(2)-s.int(1), 1) && int(n.ElectionElapsed) == s.int(1)
 			})
 		}),
 		"%v still leads the older term %d.": fact(func(s *statement) bool { return leadsTerm(s, 0) && s.number(1) < s.leader().Term }),

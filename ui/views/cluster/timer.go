@@ -38,33 +38,32 @@ func (p *pane) timer(c grid.Canvas) {
 		c.Text(0, 0, paint.Dim, grid.Fit(c.W(), why...))
 		return
 	}
-	p.countdown(c)
+	p.drawRunningTimer(c)
 }
 
-// countdown draws the bar of a running timer, and the ticks that are left.
-func (p *pane) countdown(c grid.Canvas) {
+// drawRunningTimer draws the bar of a running timer, and the ticks that it has counted.
+func (p *pane) drawRunningTimer(c grid.Canvas) {
 	timer := nodestate.TimerOf(p.f, p.n)
 	label, limit := p.f.T(string(timer.Label)), timer.Limit
 	count := paint.Text
 	if p.hasTimerMoved() && !p.f.Playing && !nodestate.AwaitsAnswer(p.f) {
 		count = paint.Changed
 	}
-	// A narrow box gets a shorter label, and then loses the unit. Assume the widest count, so that nothing flickers.
-	left, end := timer.Left, c.W()
-	fits := func(format string) bool {
-		widest := grid.Width(format) - len("%d") + len(strconv.Itoa(limit))
+	// A narrow box gets a shorter label, and then loses the limit. Assume the widest count, so that nothing flickers.
+	now, whole, end := strconv.Itoa(timer.Now), timer.Count(p.f), c.W()
+	fits := func(text string) bool {
+		widest := grid.Width(text) + max(len(strconv.Itoa(limit))-len(now), 0)
 		return p.valueColumn(label)+minBarWidth+1+widest <= p.room()
 	}
-	if !fits(p.f.T("%d ticks")) {
+	if !fits(whole) {
 		label = p.f.T(string(timer.Short))
 	}
 	switch {
-	case fits(p.f.T("%d ticks left")):
-		end = c.Right(end, 0, count, p.f.Plural(left, "1 tick left", "%d ticks left")) - 1
-	case fits(p.f.T("%d ticks")):
-		end = c.Right(end, 0, count, p.f.Plural(left, "1 tick", "%d ticks")) - 1
-	case fits("%d"):
-		end = c.Right(end, 0, count, strconv.Itoa(left)) - 1
+case p.f.ShowsTimers: // that pane has the count
+	case fits(whole):
+		end = c.Right(end, 0, count, whole) - 1
+	case fits(now):
+		end = c.Right(end, 0, count, now) - 1
 	}
 	c.Text(0, 0, paint.Dim, label)
 	paint.Bar(c, p.valueColumn(label), end, timer.Now, limit, timer.Style)

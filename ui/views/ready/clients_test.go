@@ -75,7 +75,7 @@ func TestTheCodeAgreesWithThePicture(t *testing.T) {
 			t.Run(name+" "+version, func(t *testing.T) {
 				f := frameOf(t, tt.node, labtest.Lines("cluster seed=5 raft="+version+";settle;campaign 1;settle;"+tt.lines)...)
 				rowsOfNote := map[string]int{"3.7": 2}[version]
-				text := box(f, 72) + "\n" + pane(f, 46, 17+rowsOfNote) // as on a screen of 120×36
+				text := box(f, 80) + "\n" + pane(f, 46, 17+rowsOfNote) // as on a screen of 127×36
 				matches(t, text, tt.want)
 				lacks(t, text, tt.lack)
 			})
@@ -95,7 +95,7 @@ func TestTheStepThatAnswersAReadHasItsLine(t *testing.T) {
 
 func TestAUsersSnapshotLeavesAPlannedOneToCome(t *testing.T) {
 	f := frameOf(t, 1, "cluster nodes=1 snapshot=2", "settle", "campaign 1", "settle", "put x 1", takeReady, "snapshot 1", "stage 1")
-	matches(t, box(f, 72)+pane(f, 60, 30), `own snapshot`, `· +triggerSnapshot`)
+	matches(t, box(f, 80)+pane(f, 60, 30), `own snapshot`, `· +triggerSnapshot`)
 }
 
 func TestTheTitleNamesOnlyCallsOfTheProgram(t *testing.T) {

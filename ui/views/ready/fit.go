@@ -13,7 +13,7 @@ import (
 
 // This file keeps the fields that are set visible in a low pane. They take the rows of the empty parts.
 
-// Rows returns the least height of a pane that shows each field that is set. It makes no text, because each layout calls it.
+// Rows returns the least height of a pane that shows each field that is set.
 func Rows(f *frame.Frame) int {
 	v := newReadyView(f)
 	rd := v.rd

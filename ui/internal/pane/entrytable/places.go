@@ -20,20 +20,24 @@ const (
 )
 
 // AreWanted reports whether a frame shows the picture if it has the room.
-func AreWanted(f *frame.Frame) bool {
-	rd := f.ShownReady()
-	if f.Page != frame.ReadyPage || f.Kind() == view.SteppedProgram || rd != nil && rd.IsStart() {
-		return false
-	}
+func AreWanted(f *frame.Frame) bool { return KeepsRoom(f) && !showsStart(f) }
+
+// KeepsRoom is AreWanted for a layout that must not change while a node starts.
+func KeepsRoom(f *frame.Frame) bool {
 	hasLongCode := f.RealSource || f.Stack != nil
-	return !hasLongCode && !f.Recorded()
+	return f.Page == frame.ReadyPage && f.Kind() != view.SteppedProgram && !hasLongCode && !f.Recorded()
+}
+
+func showsStart(f *frame.Frame) bool {
+	rd := f.ShownReady()
+	return rd != nil && rd.IsStart()
 }
 
 // Draw draws the places of the node whose Ready is shown.
 func Draw(f *frame.Frame, c grid.Canvas) {
 	title := []paint.Piece{paint.In(paint.Title, f.F("where %v's entries are", f.ReadyNode()))}
 	n := nodeOf(f.View().Node(f.ReadyNode()))
-	if n == nil {
+	if n == nil || showsStart(f) {
 		paint.WriteWrapped(paint.Heading(c, false, title), 3, 0, paint.Dim, f.T("The places of this node's entries are unknown."))
 		return
 	}

@@ -43,6 +43,9 @@ func TimerOf(f *frame.Frame, n *view.Node) Timer {
 	return t
 }
 
+// Count returns how far the timer is. It counts upwards, as raft does: "3 of 17".
+func (t Timer) Count(f *frame.Frame) string { return f.F("%v of %d", t.Now, t.Limit) }
+
 // NoCampaign returns the texts for a node whose election timer raft ignores, the longest first. It returns nil for any other node.
 func (n Node) NoCampaign() []string {
 	why := ticksummary.WhyNoCampaign(n.Node)

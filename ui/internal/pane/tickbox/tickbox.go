@@ -2,6 +2,7 @@
 package tickbox
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,7 +16,7 @@ import (
 	"raftviz/ui/paint"
 )
 
-// The box has the place of the Ready.
+// While the user goes by ticks, the box gets the keys of the Ready.
 const pane = frame.FieldsPane
 
 // Widths in the box.
@@ -36,11 +37,10 @@ type box struct {
 	signs [][]paint.Piece
 }
 
-// Draw draws f.Tick, which can be the summary of any step. The box needs a heading and a row for each node. Further rows go
-// to the axis, then to the list of Readies, and then to a second row for each node.
-func Draw(f *frame.Frame, c grid.Canvas) {
+// newBox returns a box that has about so many columns for the names and the chart.
+func newBox(f *frame.Frame, columns int) box {
 	b := box{Frame: f, chartX: nameColumn + f.NodeWidth() + 1}
-	width := min(max(c.W()-b.chartX-gap-changesWidth, minChart), ticksummary.MaxColumns)
+	width := min(max(columns-b.chartX-gap, minChart), ticksummary.MaxColumns)
 	b.columns = f.Tick.Chart[max(len(f.Tick.Chart)-width, 0):]
 	b.changesX = b.chartX + len(b.columns) + gap
 	b.signs = say.Each(f.Tick.Rows, func(r ticksummary.Row) []paint.Piece {
@@ -50,7 +50,13 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 		}
 		return signs
 	})
+	return b
+}
 
+// Draw draws f.Tick, which can be the summary of any step. The box needs a heading and a row for each node. Further rows go
+// to the axis, then to the list of Readies, and then to a second row for each node.
+func Draw(f *frame.Frame, c grid.Canvas) {
+	b := newBox(f, c.W()-changesWidth)
 	rows, y, height := f.Tick.Rows, 0, 1
 	hasRowForReadies := c.H() >= len(rows)+3
 	if hasRowForReadies || !f.Tick.HasReadies {
@@ -65,14 +71,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	if c.H()-y > 2*len(rows) {
 		height = 2
 	}
-	selected := slices.IndexFunc(rows, func(r ticksummary.Row) bool { return r.Now.ID == f.Selected })
-	for i := max(selected+1-c.H(), 0); i < len(rows); i++ {
-		b.drawRow(c.Sub(grid.Rect{Y: y, W: c.W(), H: height}), &rows[i], b.signs[i])
-		y += height
-	}
-	for i, column := range b.columns {
-		f.HitClickOnly(pane, c, grid.Rect{X: b.chartX + i, W: 1, H: y}, frame.Item{Kind: frame.Moment, Step: column.End})
-	}
+	y = b.drawRows(c, y, height, b.drawRow)
 	if hasRowForReadies && f.Tick.HasReadies {
 		b.drawList(c.Row(y), nameColumn, b.listReadies(c.W()-nameColumn))
 	}
@@ -158,22 +157,62 @@ func (b box) isInChart(sign paint.Piece) bool {
 	return slices.ContainsFunc(b.signs, func(row []paint.Piece) bool { return slices.Contains(row, sign) })
 }
 
-func (b box) drawRow(c grid.Canvas, r *ticksummary.Row, signs []paint.Piece) {
-	id := r.Now.ID
-	b.Hit(pane, c, grid.Rect{W: c.W(), H: c.H()}, frame.Item{Kind: frame.Node, Node: id})
-	c.Text(nameColumn, 0, paint.Strong, b.Node(id))
-	if id == b.Selected {
-		c.Text(1, 0, paint.AccentStrong, "▸")
+// drawRows draws the nodes from row y on, each with that height, and returns the row below them. If they do not all fit, the
+// last row counts the others. drawRest draws what stands behind a name.
+func (b box) drawRows(c grid.Canvas, y, height int, drawRest func(c grid.Canvas, row int)) int {
+	room := len(b.Tick.Rows)
+	if room > c.H() {
+		room = max(c.H()-1, 1)
+		c.Text(nameColumn, room, paint.Dim, b.F("%d more nodes", len(b.Tick.Rows)-room))
 	}
-	for i, sign := range signs {
+	for _, i := range b.chooseRows(room) {
+		row, id := c.Sub(grid.Rect{Y: y, W: c.W(), H: height}), b.Tick.Rows[i].Now.ID
+		b.Hit(pane, row, grid.Rect{W: row.W(), H: row.H()}, frame.Item{Kind: frame.Node, Node: id})
+		row.Text(nameColumn, 0, paint.Strong, b.Node(id))
+		if id == b.Selected {
+			row.Text(1, 0, paint.AccentStrong, "▸")
+		}
+		drawRest(row, i)
+		y += height
+	}
+	for i, column := range b.columns {
+		b.HitClickOnly(pane, c, grid.Rect{X: b.chartX + i, W: 1, H: y}, frame.Item{Kind: frame.Moment, Step: column.End})
+	}
+	return y
+}
+
+// chooseRows returns the indexes of so many rows, in their order. It prefers the selected node, then its neighbours, to which
+// the arrow keys go, and then the nodes whose role has changed.
+func (b box) chooseRows(count int) []int {
+	rows := b.Tick.Rows
+	selected := slices.IndexFunc(rows, func(r ticksummary.Row) bool { return r.Now.ID == b.Selected })
+	rank := func(i int) int {
+		isNeighbour := b.Focus == pane && (i == selected-1 || i == selected+1)
+		return slices.Index([]bool{i == selected, isNeighbour, rows[i].Roles != nil, true}, true)
+	}
+	indexes := make([]int, len(rows))
+	for i := range indexes {
+		indexes[i] = i
+	}
+	slices.SortStableFunc(indexes, func(i, j int) int { return cmp.Compare(rank(i), rank(j)) })
+	slices.Sort(indexes[:count])
+	return indexes[:count]
+}
+
+func (b box) drawRow(c grid.Canvas, row int) {
+	b.drawChart(c, row)
+	r := &b.Tick.Rows[row]
+	b.drawChanges(c.Sub(grid.Rect{X: b.changesX, W: c.W() - b.changesX, H: c.H()}), r, b.Tick.Changes(r))
+}
+
+func (b box) drawChart(c grid.Canvas, row int) {
+	for i, sign := range b.signs[row] {
 		c.Text(b.chartX+i, 0, sign.Style, sign.Text)
 	}
-	b.drawChanges(c.Sub(grid.Rect{X: b.changesX, W: c.W() - b.changesX, H: c.H()}), r)
 }
 
 // drawChanges draws the changes of a node that fit. It breaks a line only between two of them.
-func (b box) drawChanges(c grid.Canvas, r *ticksummary.Row) {
-	changes := b.Tick.Changes(r)
+func (b box) drawChanges(c grid.Canvas, r *ticksummary.Row, changes []ticksummary.Change) {
 	if changes == nil {
 		c.Text(0, 0, paint.Dim, paint.StateOf(r.Now).Words(b.Language)[0])
 	}

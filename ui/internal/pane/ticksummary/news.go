@@ -214,7 +214,8 @@ func (s *Summary) heartbeats() *say.Text {
 	return nil
 }
 
-// nearestTimeout names the voters whose election timers have the fewest ticks left. It says nothing if all timers were just reset.
+// nearestTimeout names the voter that is nearest to its election timeout, and those with the same timer.
+// It says nothing if all timers were just reset.
 func (s *Summary) nearestTimeout() *say.Text {
 	v := s.After
 	left := func(id view.NodeID) int32 { return max(v.Node(id).ElectionTimeout-v.Node(id).ElectionElapsed, 1) }
@@ -227,9 +228,11 @@ func (s *Summary) nearestTimeout() *say.Text {
 	if ids == nil {
 		return nil
 	}
-	least := left(slices.MinFunc(ids, func(a, b view.NodeID) int { return cmp.Compare(left(a), left(b)) }))
-	ids = slices.DeleteFunc(ids, func(id view.NodeID) bool { return left(id) > least })
-	text := say.New("The election timer of %s has %d ticks left.", list(ids), least)
+	first := v.Node(slices.MinFunc(ids, func(a, b view.NodeID) int { return cmp.Compare(left(a), left(b)) }))
+	ids = slices.DeleteFunc(ids, func(id view.NodeID) bool {
+		return v.Node(id).ElectionElapsed != first.ElectionElapsed || v.Node(id).ElectionTimeout != first.ElectionTimeout
+	})
+	text := say.New("The election timer of %s is at %d of %d.", list(ids), first.ElectionElapsed, first.ElectionTimeout)
 	if v.KnownLeader() == 0 && !v.HasRemote() && SplitVote(v) == nil {
 		return say.New("Nobody leads. %s", text)
 	}

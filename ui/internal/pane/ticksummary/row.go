@@ -31,7 +31,7 @@ func (s *Summary) Changes(r *Row) (all []Change) {
 		}
 	}
 	add(r.roles(), false)
-	add(r.refusal(), false)
+	add(r.refusal(s.After.Timing.Election), false)
 	if r.hasNewVote() && n.Vote != n.ID {
 		add(say.New("voted for %v", n.Vote), false)
 	}
@@ -48,6 +48,9 @@ func (s *Summary) Changes(r *Row) (all []Change) {
 	}
 	return s.withTimers(r, all)
 }
+
+// HasTimers reports whether the node is up, and its timers are known.
+func (r *Row) HasTimers() bool { return hasTimers(r.Now) }
 
 // withTimers adds the state of a node's timers to its other changes.
 func (s *Summary) withTimers(r *Row, all []Change) []Change {
@@ -102,7 +105,7 @@ func WhyNoCampaign(n *view.Node) *say.Text {
 }
 
 // refusal tells of a request that the node has ignored or replaced, nil for none.
-func (r *Row) refusal() *say.Text {
+func (r *Row) refusal(leaseTicks int) *say.Text {
 	switch e := r.ignoredVote; {
 	case r.replacedChange != nil:
 		return say.New("refused a change")
@@ -111,7 +114,7 @@ func (r *Row) refusal() *say.Text {
 	case e.Count == 0:
 		return say.New("ignored %v as the leader", e.Peer)
 	default:
-		return say.New("ignored %v: lease had %d ticks left", e.Peer, e.Count)
+		return say.New("ignored %v: lease at %d of %d", e.Peer, leaseTicks-int(e.Count), leaseTicks)
 	}
 }
 

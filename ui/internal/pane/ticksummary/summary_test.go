@@ -43,7 +43,7 @@ const (
 
 func TestTheMostImportantEventComesFirst(t *testing.T) {
 	for _, c := range []struct{ script, want string }{
-		{"run 14 settled", "Nobody leads. The election timer of n3 has 1 tick left."},
+		{"run 14 settled", "Nobody leads. The election timer of n3 is at 14 of 15."},
 		{"run 15 settled", "The election timer of n3 ran out. n3 has won the election, and leads term 2."},
 		{"cluster delay=1; run 15 settled", "The election timer of n3 ran out. n3 has started an election for term 2."},
 		{led, "A heartbeat of n3 has reset the election timer of n1 and n2."},
@@ -160,7 +160,7 @@ func TestARowHasTheChangesAndRaftsComparison(t *testing.T) {
 		{led + "crash 1; run 1", 1, "", ""},
 		{briefLead, 3, "timeout→candidate→leader→down", "electionElapsed 15 ≥ randomizedElectionTimeout 15"},
 		{restart, 3, "leader→down→follower, commit 4→3, timer 1 of 16", "electionElapsed 1 < randomizedElectionTimeout 16"},
-		{inLease, 2, "ignored n1: lease had 1 tick left, timer 8→9 of 15", "electionElapsed 9 < randomizedElectionTimeout 15"},
+		{inLease, 2, "ignored n1: lease at 9 of 10, timer 8→9 of 15", "electionElapsed 9 < randomizedElectionTimeout 15"},
 		{leaderInLease, 3, "ignored n1 as the leader, sent heartbeats, quorum timer 6 of 10", "electionElapsed 6 < electionTimeout 10, heartbeatElapsed 1 ≥ heartbeatTimeout 1"},
 		{twoChanges, 3, "refused a change, commit 4→6, sent heartbeats", "electionElapsed 6 < electionTimeout 10, heartbeatElapsed 1 ≥ heartbeatTimeout 1"},
 		{endOfStall, 3, "stall ended, heartbeat timer 0 of 1", ""},

@@ -72,6 +72,7 @@ const (
 	PreviousNode     name = "previous-node"
 	Inspect          name = "inspect"
 	Copy             name = "copy"
+	WholeCaption     name = "whole-caption"
 	FollowNode       name = "follow-node"
 	Filter           name = "filter"
 	NextMatch        name = "next-match"

@@ -44,8 +44,9 @@ func TestTheRingTakesAllRoomOfASlide(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 35}, {200, 55}} {
 		s.Resize(size[0], size[1])
 		const statusAndKeys = 2
-		if l := s.M.Layout(); l.Ring.W != size[0] || l.Lesson.H+l.Ring.H+statusAndKeys != size[1] {
-			s.failf("the ring has %dx%d cells", l.Ring.W, l.Ring.H)
+ring := s.M.Layout().Panes[frame.NodesPane]
+		if l := s.M.Layout(); ring.W != size[0] || l.Lesson.H+ring.H+statusAndKeys != size[1] {
+			s.failf("the ring has %dx%d cells", ring.W, ring.H)
 		}
 	}
 }

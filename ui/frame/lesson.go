@@ -1,0 +1,131 @@
+package frame
+
+import "raftviz/ui/grid"
+
+// This file has the layouts of a lesson. A page shows what its text is about, so it has neither the table nor the timers.
+
+// planLesson chooses the layout of view 1 for a page.
+func (s *Screen) planLesson(body grid.Rect) (p plan) {
+	switch {
+	case s.hasRing() && (s.Slide.IsRingAlone || !s.LessonDetail.HasReady()):
+		return s.planPictureAlone(body)
+	case !s.LessonDetail.HasReady():
+		return s.planBeginner(body)
+	case s.HasTick:
+		body, p.ready = below(body, clamp(body.H-1-s.leastPicture(), usualParts, aroundTimers+s.Nodes))
+	case body.W >= wideWidth && body.H >= loopHeight && !s.NamesStages:
+		body, p.ready = below(body, clamp(body.H-usualCaption-s.roomyPicture(), codeRows, wholeLoop))
+		p.ready, p.loop = s.cutLoop(p.ready)
+	default:
+		fields, stages := s.lessonReadyRows(body.H)
+		body, p.stages = below(body, stages)
+		body, p.ready = below(body, fields)
+	}
+	p.picture, p.caption = below(body, clamp(body.H-usualRingHeight, 1, usualCaption))
+	return p
+}
+
+// lessonReadyRows returns the heights of the Ready and of its stages in a view of that height. A low view has no Ready unless
+// the page needs it, because most texts point at nodes and messages.
+func (s *Screen) lessonReadyRows(height int) (fields, stages int) {
+	const pictureAndCaption = usualBoxHeight + usualArrows + 1
+	switch spare := height - pictureAndCaption; {
+	case spare >= partRows:
+		return clamp(height-s.roomyPicture()-usualCaption-s.stageRows(), partRows, spacedParts), min(spare-partRows, s.stageRows())
+	case s.NeedsReady && s.hasRing():
+		return clamp(height-1-minRingHeight, usualParts, partRows), 0
+	case s.NeedsReady:
+		return usualParts, stagesRow
+	case spare >= usualParts:
+		return usualParts, 0
+	}
+	return 0, 0
+}
+
+// planBeginner has only the row, for a lesson that has not introduced the Ready yet. The rows below the caption stay empty.
+func (s *Screen) planBeginner(body grid.Rect) (p plan) {
+	rows, _ := fewestRows(body.W, max(s.Nodes, 1))
+	height := rows * s.simpleBoxHeight()
+	if s.LessonDetail.HasMessages() {
+		height += roomyArrows
+	}
+	p.picture, body = above(body, min(height, body.H-1))
+	p.caption, _ = above(body, 1+narratorRows)
+	return p
+}
+
+// simpleBoxHeight returns the height of a box in planBeginner.
+func (s *Screen) simpleBoxHeight() int {
+	switch {
+	case !s.LessonDetail.HasMessages():
+		return flatBoxHeight
+	case !s.LessonDetail.HasLogs():
+		return voteBoxHeight - 1
+	}
+	return voteBoxHeight
+}
+
+// lessonBoxHeight returns the height of a box in a picture with so many rows of boxes. Some arrows always have room.
+func (s *Screen) lessonBoxHeight(p plan, rows int) int {
+	least, wanted := bareArrows, minMessages
+	switch {
+	case s.HasTick:
+		least, wanted = usualArrows, lowMessages
+	case s.NeedsReady || p.ready.H >= partRows:
+		wanted = lowMessages
+	}
+	if rows > 1 {
+		least = wanted
+	}
+	if p.picture.H >= rows*usualBoxHeight+wanted {
+		return usualBoxHeight
+	}
+	return clamp((p.picture.H-least)/rows, flatBoxHeight, voteBoxHeight)
+}
+
+// growLessonCaption gives a long caption the lowest rows of the arrows, because a page has none to keep free. No pane moves.
+func (l *Layout) growLessonCaption(s *Screen) {
+	arrows := &l.Panes[MessagesPane]
+	more := clamp(s.Status-l.Status.H, 0, arrows.H)
+	arrows.H, l.Status.Y, l.Status.H = arrows.H-more, l.Status.Y-more, l.Status.H+more
+}
+
+// Sizes of a slide that has the ring together with another view.
+const (
+	minViewBelowRing = 14
+	minRingBeside    = 72
+)
+
+// placeRingWithView puts the ring beside or above the view of a slide, and reports whether there is room for both.
+func (l *Layout) placeRingWithView(s *Screen, body grid.Rect) bool {
+	zoomsCluster := s.Zoom == NodesPane || s.Zoom == MessagesPane
+	if s.Page == ClusterPage || !s.hasRing() || zoomsCluster {
+		return false
+	}
+	var ring grid.Rect
+	if width := min(body.W/2, body.W-gap-FullWidth); width >= minRingBeside {
+		ring, body = beside(body, width)
+	} else {
+		spare := 0
+		if s.Detail > 0 { // the view knows how many rows it needs
+			spare = body.H - max(s.Detail, minViewBelowRing)
+		}
+		ring, body = above(body, max(body.H*2/5, spare, usualRingHeight))
+	}
+	if body.H < minViewBelowRing {
+		return false
+	}
+	l.Ring, l.Panes[NodesPane], l.Panes[MessagesPane] = s.Ring, ring, ring
+	if s.Zoom == NoPane {
+		n := s.needs()
+		n.hasRing = true
+		s.arrangement()(body, n, &l.Panes)
+	} else {
+		l.Panes[s.Zoom] = body
+	}
+	if s.Places {
+		l.addPlaces(s.Zoom)
+	}
+	l.raiseStatus(s.Status)
+	return true
+}

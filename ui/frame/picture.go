@@ -1,0 +1,101 @@
+package frame
+
+import "raftviz/cluster/view"
+
+// This file has the sizes of the picture in view 1: the ring, or the row of boxes with its arrows.
+
+// Heights of the ring.
+const (
+	minRingHeight   = 9
+	usualRingHeight = 12
+	roomyRingHeight = 18
+	maxRingHeight   = 22
+)
+
+// Heights in the row.
+const (
+	usualArrows  = 4 // the client, and three arrows
+	roomyArrows  = 6
+	maxBoxHeight = 22
+)
+
+func (s *Screen) hasRing() bool { return s.Ring.Nodes > 0 && s.Ring.Nodes <= view.MaxNodes }
+
+func (s *Screen) rowsOfBoxes() int {
+	rows, _ := fewestRows(s.W, max(s.Nodes, 1))
+	return rows
+}
+
+// leastPicture returns the least height of the picture. The row can name all nodes in one line.
+func (s *Screen) leastPicture() int {
+	if s.hasRing() {
+		return minRingHeight
+	}
+	return 1
+}
+
+// pictureBeforeStages returns the height that the picture gets before the Ready gets a row for its stages.
+func (s *Screen) pictureBeforeStages() int {
+	if s.hasRing() || s.rowsOfBoxes() > 1 {
+		return s.usualPicture()
+	}
+	return flatBoxHeight
+}
+
+// usualPicture returns the height of the picture at 80×24.
+func (s *Screen) usualPicture() int {
+	switch rows := s.rowsOfBoxes(); {
+	case s.hasRing():
+		return usualRingHeight
+	case rows > 1:
+		return rows*flatBoxHeight + roomyArrows
+	}
+	return usualBoxHeight + usualArrows
+}
+
+// roomyPicture returns the height at which the picture leaves out nothing of a usual step.
+func (s *Screen) roomyPicture() int {
+	if s.hasRing() {
+		return roomyRingHeight
+	}
+	return s.rowsOfBoxes()*usualBoxHeight + s.allArrows()
+}
+
+// pictureBesideTable returns the least and the greatest height of a picture that shares the view with the table.
+func (s *Screen) pictureBesideTable() (least, most int) {
+if s.hasRing() {
+return usualRingHeight, maxRingHeight
+}
+rows, areNarrow := fewestRows(s.W, max(s.Nodes, 1))
+highest := maxBoxHeight
+if areNarrow {
+highest = narrowBoxHeight
+}
+return rows*usualBoxHeight + roomyArrows, rows*highest + s.allArrows()
+}
+
+// allArrows returns the rows for the client, and for a request and an answer of each follower.
+func (s *Screen) allArrows() int { return max(roomyArrows, 2*s.Nodes-1) }
+
+// boxesHeight returns the part of the picture's height that the boxes get. The arrows get the rest.
+func (s *Screen) boxesHeight(p plan) int {
+	height := p.picture.H
+	rows, areNarrow := fewestRows(p.picture.W, max(s.Nodes, 1))
+	roomy := (height - s.allArrows()) / rows
+	switch {
+	case height < rows*flatBoxHeight:
+		return 1
+	case !s.LessonDetail.HasReady():
+		return rows * clamp((height-minMessages)/rows, flatBoxHeight, s.simpleBoxHeight())
+	case roomy >= diskBoxHeight && areNarrow: // higher ones would need more rows of boxes: see Boxes
+		return rows * narrowBoxHeight
+	case roomy >= diskBoxHeight:
+		return rows * min(roomy, maxBoxHeight)
+	case s.Lesson > 0:
+		return rows * s.lessonBoxHeight(p, rows)
+	case rows > 1:
+		return rows * clamp((height-roomyArrows)/rows, flatBoxHeight, usualBoxHeight)
+	}
+	broadcast := clamp(s.Nodes, usualArrows, lowMessages)
+	return min(clamp(height-broadcast, voteBoxHeight, usualBoxHeight), height)
+}
