@@ -80,18 +80,18 @@ func (s *Screen) planSmall(body grid.Rect, caption int) (p plan) {
 
 // planPhone gives the caption and the Ready more rows, because their texts wrap. The table gets the rest, at the bottom.
 func (s *Screen) planPhone(body grid.Rect) (p plan) {
-caption := phoneCaptionRows(body.H)
-spare := body.H - s.roomyPicture() - caption - s.stageRows()
-if spare < partRows {
-return s.planSmall(body, caption)
-}
-if rest := spare - spacedParts - s.rowsOfBoxes()*(diskBoxHeight-usualBoxHeight); rest >= minTable {
-body, p.table = below(body, rest)
-}
-body, p.stages = below(body, s.stageRows())
-body, p.ready = below(body, min(spare, spacedParts))
-p.picture, p.caption = below(body, caption)
-return p
+	caption := phoneCaptionRows(body.H)
+	spare := body.H - s.roomyPicture() - caption - s.stageRows()
+	if spare < partRows {
+		return s.planSmall(body, caption)
+	}
+	if rest := spare - spacedParts - s.rowsOfBoxes()*(diskBoxHeight-usualBoxHeight); rest >= minTable {
+		body, p.table = below(body, rest)
+	}
+	body, p.stages = below(body, s.stageRows())
+	body, p.ready = below(body, min(spare, spacedParts))
+	p.picture, p.caption = below(body, caption)
+	return p
 }
 
 // phoneCaptionRows returns the height of the caption in a narrow view of that height.
@@ -146,11 +146,11 @@ func (s *Screen) planRecorded(body grid.Rect) (p plan) {
 
 // planPictureAlone has only the picture and the caption.
 func (s *Screen) planPictureAlone(body grid.Rect) (p plan) {
-caption := usualCaption
-if !s.LessonDetail.HasReady() || body.H < usualRingHeight+usualCaption { // a beginner's ring has only short notes
-caption = 1
-}
-p.picture, p.caption = below(body, caption)
+	caption := usualCaption
+	if !s.LessonDetail.HasReady() || body.H < usualRingHeight+usualCaption { // a beginner's ring has only short notes
+		caption = 1
+	}
+	p.picture, p.caption = below(body, caption)
 	return p
 }
 

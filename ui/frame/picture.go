@@ -63,15 +63,15 @@ func (s *Screen) roomyPicture() int {
 
 // pictureBesideTable returns the least and the greatest height of a picture that shares the view with the table.
 func (s *Screen) pictureBesideTable() (least, most int) {
-if s.hasRing() {
-return usualRingHeight, maxRingHeight
-}
-rows, areNarrow := fewestRows(s.W, max(s.Nodes, 1))
-highest := maxBoxHeight
-if areNarrow {
-highest = narrowBoxHeight
-}
-return rows*usualBoxHeight + roomyArrows, rows*highest + s.allArrows()
+	if s.hasRing() {
+		return usualRingHeight, maxRingHeight
+	}
+	rows, areNarrow := fewestRows(s.W, max(s.Nodes, 1))
+	highest := maxBoxHeight
+	if areNarrow {
+		highest = narrowBoxHeight
+	}
+	return rows*usualBoxHeight + roomyArrows, rows*highest + s.allArrows()
 }
 
 // allArrows returns the rows for the client, and for a request and an answer of each follower.

@@ -22,7 +22,7 @@ const (
 const (
 	minTable   = 3
 	lowTable   = 5
-	usualTable = 9
+	usualTable = 7
 )
 
 // hasTable reports whether the screen has view 2 with the table of Readies.
@@ -65,9 +65,10 @@ func (l *Layout) placeTableAlone(s *Screen, body grid.Rect) {
 
 // placeTableWithLoop also has the loop and the places of the entries, below the Ready.
 func (l *Layout) placeTableWithLoop(s *Screen, body grid.Rect, places int) {
+	const usualCode = codeRows + 2 // all calls stay while the lines of a client stand below them
 	spare := body.H - usualTable - places
-	fields := clamp(spare-codeRows, leastFields, fieldRows+1) // the last row says what a crash would lose
-fields = clamp(spare-fullCode, fields, 2*fieldRows) // for wrapped values, and the items of a selected field
+	fields := clamp(spare-usualCode, leastFields, fieldRows+1) // the last row says what a crash would lose
+	fields = clamp(spare-fullCode, fields, 2*fieldRows)        // for wrapped values, and the items of a selected field
 	body, l.Panes[SourcePane] = below(body, places+clamp(spare-fields, codeRows, fullCode))
 	l.Panes[EventsPane], l.Panes[FieldsPane] = below(body, fields)
 	if s.Places {

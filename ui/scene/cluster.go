@@ -39,10 +39,10 @@ func drawAside(f *frame.Frame, c grid.Canvas) {
 
 // timersArea returns the place of the timers. It is empty if they have none of their own.
 func timersArea(f *frame.Frame, l *frame.Layout) grid.Rect {
-if f.Tick != nil && !l.Aside.Empty() {
-return l.Panes[frame.FieldsPane]
-}
-return l.Aside
+	if f.Tick != nil && !l.Aside.Empty() {
+		return l.Panes[frame.FieldsPane]
+	}
+	return l.Aside
 }
 
 // drawTick draws the box of a tick, or its narrow form if it stands beside the Ready.

@@ -29,9 +29,9 @@ func TestNineNodesOnASmallScreen(t *testing.T) {
 			if page == frame.ClusterPage { // its picture has both
 				wanted = []string{lead.String() + " ★", "▶ "}
 			}
-if page == frame.ReadyPage && status.Note != "" { // the result can need both rows, and the stages say what is next
-wanted[1] = status.Note[len(status.Note)-7:]
-}
+			if page == frame.ReadyPage && status.Note != "" { // the result can need both rows, and the stages say what is next
+				wanted[1] = status.Note[len(status.Note)-7:]
+			}
 			for _, want := range wanted {
 				if !strings.Contains(got, want) {
 					t.Errorf("with the status %q, the view %v does not show %q:\n%s", name, page, want, got)

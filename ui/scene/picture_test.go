@@ -198,10 +198,10 @@ func TestATallStatusHidesNoPartThatIsSet(t *testing.T) {
 					t.Errorf("%d nodes, a note of %d rows: the parts are in %v, want %v", nodes, rows, got, want)
 				}
 				end := "word end"
-if rows > 2 {
-end = `… " more`
-}
-column(t, smallest(f), "(?s)"+end+".*   Snapshot ")
+				if rows > 2 {
+					end = `… " more`
+				}
+				column(t, smallest(f), "(?s)"+end+".*   Snapshot ")
 			}
 			f.Status.Explains = false
 			column(t, smallest(f), `(?s)HardState +term.*Entries +1/1.*CommittedEntries 1/1`)

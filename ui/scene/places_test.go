@@ -22,9 +22,9 @@ func TestThePlacesOfEntriesAreAtMostOneKeyAway(t *testing.T) {
 		expect(120, 40, picture)
 		expect(200, 50, picture)
 		for _, h := range []int{23, 24} {
-f.Zoom, f.ShowsCode = frame.NoPane, false
-expect(80, h, " 2 the loop")
-f.ShowsCode = true
+			f.Zoom, f.ShowsCode = frame.NoPane, false
+			expect(80, h, " 2 the loop")
+			f.ShowsCode = true
 			expect(80, h, " z where entries are")
 			f.Zoom = f.Focus
 			expect(80, h, picture)

@@ -25,9 +25,9 @@ func TestASelectedCallIsExplainedAndOpened(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 36}} {
 		s := open(t, size[0], size[1], commitArrives...)
 		s.Press("2")
-if size[1] == 24 {
-s.Press("2", "z")
-}
+		if size[1] == 24 {
+			s.Press("2", "z")
+		}
 		s.Click("publish(rd.CommittedEntries)")
 		s.Shows("publish · This stage applies 2/5")
 		s.Press("enter")

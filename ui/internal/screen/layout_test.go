@@ -105,10 +105,10 @@ func TestATimerCountsUpwardsEverywhere(t *testing.T) {
 	s := open(t, 120, 35)
 	s.Press("t")
 	s.Shows("its election timer is at 1 of 16", "timer 0→1 of 16")
-s.Lacks("1 of 16 ┃") // the timers have the count
-s.Resize(80, 24)
-s.Shows("─ 1 of 16 ┃")
-s.Resize(120, 35)
+	s.Lacks("1 of 16 ┃") // the timers have the count
+	s.Resize(80, 24)
+	s.Shows("─ 1 of 16 ┃")
+	s.Resize(120, 35)
 	s.Press("1")
 	s.Shows("── timers · ", "election 1 of 16")
 }

@@ -59,7 +59,7 @@ func (p *pane) drawRunningTimer(c grid.Canvas) {
 		label = p.f.T(string(timer.Short))
 	}
 	switch {
-case p.f.ShowsTimers: // that pane has the count
+	case p.f.ShowsTimers: // that pane has the count
 	case fits(whole):
 		end = c.Right(end, 0, count, whole) - 1
 	case fits(now):

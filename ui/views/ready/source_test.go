@@ -85,7 +85,6 @@ func TestEachStepMarksItsLineOnEveryScreen(t *testing.T) {
 		t.Run(tt.lines[len(tt.lines)-1], func(t *testing.T) {
 			f := frameOf(t, tt.node, tt.lines...)
 			for _, size := range [][2]int{{80, 24}, {80, 40}, {120, 40}, {200, 60}} {
-f.ShowsCode = size[1] == 24
 				matches(t, draw(f, size[0], size[1]).Render(grid.Plain()), tt.mark+" .*"+regexp.QuoteMeta(tt.call))
 			}
 			matches(t, pane(f, 60, minCodeRows), tt.mark+" .*"+regexp.QuoteMeta(tt.call))

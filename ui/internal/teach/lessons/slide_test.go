@@ -44,7 +44,7 @@ func TestTheRingTakesAllRoomOfASlide(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {120, 35}, {200, 55}} {
 		s.Resize(size[0], size[1])
 		const statusAndKeys = 2
-ring := s.M.Layout().Panes[frame.NodesPane]
+		ring := s.M.Layout().Panes[frame.NodesPane]
 		if l := s.M.Layout(); ring.W != size[0] || l.Lesson.H+ring.H+statusAndKeys != size[1] {
 			s.failf("the ring has %dx%d cells", ring.W, ring.H)
 		}
