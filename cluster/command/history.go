@@ -2,11 +2,9 @@ package command
 
 import (
 	"cmp"
-	"slices"
 	"strconv"
 	"strings"
 
-	"raftviz/cluster/condition"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/cluster/walltime"
@@ -174,11 +172,14 @@ var historySpecs = []*Spec{
 		Name:    "breakpoint",
 		alias:   "break",
 		Params:  []Param{{Name: "COND", Type: aStop}},
-		Summary: "stop every command at a step that makes a condition true",
-		Help: "The condition must be false at the step before. COND can also be one of three words: \"election\" stops " +
+		Summary: "stop every command at a message, stage, field, line or condition",
+		Help: `A message, such as "MsgSnap" or "refused MsgApp", stops when it is sent. A field, such as "Snapshot", stops when a node ` +
+			`takes a Ready that has it, and "entry 5" when the Ready has that entry. A stage, such as "send", or its line, such as "43", ` +
+			`stops before it runs. "on N" limits these to one node; a message then also stops when N receives it. ` +
+			"A condition must be false at the step before. COND can also be one of three words: \"election\" stops " +
 			"when a node becomes the leader, \"commit\" when the cluster commits entries, and \"acknowledgement\" when a client " +
 			"gets its answer. A command that does not run the schedule, such as \"add\", ends first. Breakpoints are numbered from 1. A replay does not stop at them. \"break\" is short for \"breakpoint\".",
-		Examples:       []string{"breakpoint leader == 2", "breakpoint len(leaders) > 1", "breakpoint election"},
+		Examples:       []string{"breakpoint leader == 2", "breakpoint len(leaders) > 1", "breakpoint election", "breakpoint refused MsgApp", "breakpoint send on 2"},
 		guessed:        "b bp tbreak",
 		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
 		NeedsNoCluster: true,
@@ -328,56 +329,6 @@ func readMoment(words []string) (any, int, error) {
 	}
 	step, err := readNumber(words[0], 0, maxPlace)
 	return Moment{Step: step}, 1, err
-}
-
-// Stop says at which steps a breakpoint stops: at the steps that make a condition true, or at those with a kind of
-// event.
-type Stop struct {
-	// Condition is nil if Event is set.
-	Condition *condition.Condition
-	// Event is one of StopEvents, "" for none.
-	Event string
-}
-
-// The kinds of events at which a breakpoint can stop.
-const (
-	Election        = "election"
-	Commit          = "commit"
-	Acknowledgement = "acknowledgement"
-)
-
-// StopEvents are all of these kinds.
-var StopEvents = []string{Election, Commit, Acknowledgement}
-
-// String returns the condition's text, or the kind of event.
-func (s Stop) String() string {
-	if s.Condition == nil {
-		return s.Event
-	}
-	return s.Condition.String()
-}
-
-// aStop is the type of an argument that is a Stop.
-var aStop = &Type{
-	allowed: say.New("a condition, such as leader == 2, or one of %s", strings.Join(StopEvents, ", ")),
-	readLine: func(rest string, v *view.View) (any, string, error) {
-		if word := strings.Trim(cutComment(rest, conditionParts), blanks); slices.Contains(StopEvents, word) {
-			return Stop{Event: word}, "", nil
-		}
-		c, after, err := aCondition.readLine(rest, v)
-		if err != nil {
-			return nil, "", err
-		}
-		return Stop{Condition: c.(*condition.Condition)}, after, nil
-	},
-	write: func(value any) string { return value.(Stop).String() },
-	candidates: func(v *view.View, before []string) []string {
-		words := aCondition.candidates(v, before)
-		if strings.Trim(before[0], blanks) == "" {
-			words = append(slices.Clone(StopEvents), words...)
-		}
-		return words
-	},
 }
 
 // maxPlace is larger than the number of any step.

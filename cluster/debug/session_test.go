@@ -245,3 +245,21 @@ func BenchmarkSecondStart(b *testing.B) {
 		start(b, build(b, dir)).do("cluster")
 	}
 }
+
+func TestBreakpointsStopInAProgram(t *testing.T) {
+	labtest.OnlyLong(t)
+	t.Parallel()
+	p := smallNode(t)
+	r := start(t, p)
+	r.do("cluster; " + elected)
+	_, line, _ := strings.Cut(placeOf(p, send), ".go:")
+	for stop, want := range map[string]string{
+		line + " on 2": "n2 runs main.go:" + line + " next", "send": "n1 has run send", "MsgApp": "n1 has sent MsgApp to n2, n3",
+		"CommittedEntries on 3": "of n3 has CommittedEntries",
+	} {
+		r.do("clear; settle; put x 1 nowait; breakpoint " + stop)
+		r.fails("continue", want)
+	}
+	r.fails("breakpoint publish", `try "breakpoint CommittedEntries"`)
+	r.fails("breakpoint 1", fmt.Sprintf(`try "breakpoint main.go:%d"`, p.Waits))
+}

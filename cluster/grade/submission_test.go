@@ -3,6 +3,7 @@ package grade
 import (
 	"os"
 	"path/filepath"
+	"reflect"
 	"strings"
 	"testing"
 
@@ -88,5 +89,24 @@ func TestPinsOfASessionCountWithAnyHeader(t *testing.T) {
 		if r := goal.Run(write(t, text), t.TempDir(), 100); !r.Reached || r.Error != "" {
 			t.Errorf("the result is %+v for\n%s", r, text)
 		}
+	}
+}
+
+func TestSavedBreakpointsChangeNoMark(t *testing.T) {
+	t.Parallel()
+	goal, s := open(t, "cluster nodes=1\nexpect leader == 1"), session.New("")
+	defer s.Close()
+	file := filepath.Join(t.TempDir(), "me.raft")
+	gradeAfter := func(lines ...string) Result {
+		for _, line := range append(lines, "save! "+command.Quote(file)) {
+			if _, err := s.Do(line); err != nil {
+				t.Fatal(err)
+			}
+		}
+		return goal.Run(file, t.TempDir(), 1000)
+	}
+	without, with := gradeAfter("cluster nodes=1", "until leader != 0"), gradeAfter("breakpoint save-wal", "watch tick")
+	if !with.Reached || !reflect.DeepEqual(with, without) {
+		t.Errorf("the result is %+v with breakpoints, and %+v without", with, without)
 	}
 }

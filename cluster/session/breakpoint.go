@@ -27,6 +27,7 @@ type breakpoints struct {
 type breakpoint struct {
 	number int
 	trigger
+	description Breakpoint
 	// last is what the trigger has read at the last step.
 	last reading
 }
@@ -116,6 +117,9 @@ const maxGuestBreakpoints = 10
 // setBreakpoint runs the command "breakpoint".
 func (s *Session) setBreakpoint(a command.Args) (say.Sayer, error) {
 	stop := a["COND"].(command.Stop)
+	if stop.Point != nil {
+		return s.setPoint(stop.Point)
+	}
 	if stop.Condition == nil {
 		return s.addBreakpoint(onEvent(stop.Event))
 	}
@@ -137,13 +141,7 @@ func (s *Session) holdsAlready(t onCondition) *say.Text {
 
 // setWatch runs the command "watch". Its output has the value at the shown step.
 func (s *Session) setWatch(a command.Args) (say.Sayer, error) {
-	t := onChange{a["EXPR"].(*condition.Expression)}
-	output, err := s.addBreakpoint(t)
-	if err != nil || s.current == nil {
-		return output, err
-	}
-	now := t.read(s.current.lab.Step(s.At()))
-	return say.Line("%s %d: %s", t.noun(), s.breakpoints.last, say.New("%s = %s", t.String(), now.shown(0))), nil
+	return s.addBreakpoint(onChange{a["EXPR"].(*condition.Expression)})
 }
 
 func (s *Session) addBreakpoint(t trigger) (say.Sayer, error) {
@@ -162,9 +160,9 @@ func (s *Session) addBreakpoint(t trigger) (say.Sayer, error) {
 		}
 	}
 	ps.last++
-	p := &breakpoint{number: ps.last, trigger: t}
+	p := &breakpoint{number: ps.last, trigger: t, description: describeBreakpoint(ps.last, t)}
 	ps.set = append(ps.set, p)
-	return p.line(), nil
+	return s.formatBreakpoint(p), nil
 }
 
 // checkKnown returns the error for an unknown value if a trigger needs one at the end of a recording, and stops at no
@@ -182,7 +180,13 @@ func checkKnown(b *branch, t trigger) error {
 	return atEnd.err
 }
 
-func (p *breakpoint) line() say.Sayer { return say.Line("%s %d: %s", p.noun(), p.number, p.String()) }
+// formatBreakpoint returns the line of a breakpoint, with the value of a watch at the shown step.
+func (s *Session) formatBreakpoint(p *breakpoint) say.Sayer {
+	if s.current == nil {
+		return say.Line("%s %d: %s", p.noun(), p.number, p.String())
+	}
+	return say.Line("%s %d: %s", p.noun(), p.number, p.description.At(s.current.lab.Step(s.At())))
+}
 
 // listBreakpoints runs the command "breakpoints".
 func (s *Session) listBreakpoints(command.Args) (say.Sayer, error) {
@@ -191,7 +195,7 @@ func (s *Session) listBreakpoints(command.Args) (say.Sayer, error) {
 	}
 	var text say.Lines
 	for _, p := range s.breakpoints.set {
-		text.Append(p.line())
+		text.Append(s.formatBreakpoint(p))
 	}
 	return &text, nil
 }

@@ -2,10 +2,7 @@ package session
 
 import (
 	"errors"
-	"strings"
 	"testing"
-
-	"raftviz/cluster/say"
 )
 
 func TestABreakpointStopsACommandWhenItBecomesTrue(t *testing.T) {
@@ -32,13 +29,6 @@ func TestABreakpointThatCannotBeEvaluatedIsNotHit(t *testing.T) {
 	}
 	if e := s.View().Node(1).Log.Entry(4); e == nil || e.Term != 2 {
 		t.Errorf("the condition does not hold at step %d", s.At())
-	}
-}
-
-func TestSaveSaysThatItLeavesOutBreakpoints(t *testing.T) {
-	s := newSession(t, "cluster", "breakpoint tick == 2")
-	if out, err := s.Do("save " + t.TempDir() + "/a.raft"); !strings.HasSuffix(say.English(out), "; breakpoints are not saved\n") {
-		t.Errorf("the output is %v, and the error %v", out, err)
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-// endLine is the last line of a saved session. With it, load checks whether the replay ends in the
+// endLine is the last line of a saved session before its breakpoints. With it, load checks whether the replay ends in the
 // same state.
 type endLine struct {
 	// steps is the number of the newest step.
@@ -54,7 +54,7 @@ func cutEnd(text string) (commands string, e endLine, missing *say.Text) {
 		return text, endLine{}, say.New("the file has no checksums to compare with")
 	}
 	_, _ = fmt.Sscanf(text[at:], endFormat, &e.steps, &e.commands, &e.fields, &e.state)
-	if e.String() != strings.TrimSpace(text[at:])+"\n" {
+	if rest := savedBreakpoint.ReplaceAllString(text[at:], ""); e.String() != strings.TrimSpace(rest)+"\n" {
 		return text, endLine{}, say.New("the line with the checksums is damaged or not the last, so nothing is compared")
 	}
 	return text[:at], e, nil

@@ -37,16 +37,20 @@ func (s *Session) saveTo(command, path string) (say.Sayer, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := s.files.Write(path, WithHeader(text, s.savedHeader(path))); err != nil {
+	text = WithHeader(text, s.savedHeader(path)) + s.breakpoints.comments()
+	if err := checkSize(command, text); err != nil {
+		return nil, err
+	}
+	if err := s.files.Write(path, text); err != nil {
 		return nil, say.Errorf("%s: %s cannot be written: %w", command, path, script.Cause(err))
 	}
 	if len(s.breakpoints.set) > 0 {
-		return say.Line("%d steps of %s are in %s; breakpoints are not saved", s.current.newest(), s.current.name, path), nil
+		return say.Line("%d steps of %s are in %s, with the breakpoints", s.current.newest(), s.current.name, path), nil
 	}
 	return say.Line("%d steps of %s are in %s", s.current.newest(), s.current.name, path), nil
 }
 
-// Saved returns the text that the command save would write. After a panic in Do it includes the
+// Saved returns the text that the command save would write, without breakpoints. After a panic in Do it includes the
 // steps that the command made before the panic.
 func (s *Session) Saved() (string, error) {
 	if s.current == nil {
@@ -66,13 +70,20 @@ func (b *branch) file(command string) (string, error) {
 	}
 	commands := b.commands()
 	text := commands + b.endLine(commands).String()
-	if len(text) > script.MaxSize {
-		return "", say.Errorf("%s: the session would have %d bytes; a script has at most %d", command, len(text), script.MaxSize)
+	if err := checkSize(command, text); err != nil {
+		return "", err
 	}
 	if err := checkLines(text); err != nil {
 		return "", say.Errorf("%s: %w", command, err)
 	}
 	return text, nil
+}
+
+func checkSize(command, text string) error {
+	if len(text) > script.MaxSize {
+		return say.Errorf("%s: the session would have %d bytes; a script has at most %d", command, len(text), script.MaxSize)
+	}
+	return nil
 }
 
 // checkLines returns an error if quotes or "first" have made a command too long for a script.
@@ -162,13 +173,20 @@ func (s *Session) load(a command.Args) (say.Sayer, error) {
 	b := &branch{name: s.fresh(command.BranchName(name)), shown: -1}
 	err := s.checkNewBranch("load", b.name)
 	var compared *say.Text
+	var text string
 	if err == nil {
-		compared, err = s.read(b, path)
+		text, err = s.files.Read(path, userfile.Script)
+	}
+	if err == nil {
+		compared, err = s.runText(b, path, text)
 	}
 	if err != nil {
 		return nil, say.Errorf("load: %w", err)
 	}
 	s.add(b)
+	if note := s.RestoreBreakpoints(text); note != nil {
+		compared = say.New("%s; %s", compared, note)
+	}
 	return say.Line("%s; %s", s.position(), compared), nil
 }
 
@@ -181,17 +199,8 @@ func (s *Session) fresh(name string) string {
 	return s.unused(name[:min(len(name), command.MaxBranch-4)] + "-%d")
 }
 
-// read gives b a new cluster, and runs the commands in the file at path on it. compared says
+// runText gives b a new cluster, and runs the commands of a file on it. compared says
 // whether the cluster ended in the same state as the saved session.
-func (s *Session) read(b *branch, path string) (compared *say.Text, err error) {
-	text, err := s.files.Read(path, userfile.Script)
-	if err != nil {
-		return nil, err
-	}
-	return s.runText(b, path, text)
-}
-
-// runText is read for the text of the file.
 func (s *Session) runText(b *branch, path, text string) (compared *say.Text, err error) {
 	parsed, err := script.Parse(path, text)
 	if err != nil {

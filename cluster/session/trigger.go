@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
+	"raftviz/cluster/internal/input/stoppoint"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -25,6 +26,7 @@ type trigger interface {
 // reading is what a trigger has found at a step.
 type reading struct {
 	holds bool
+	hits  []stoppoint.Hit
 	// value has at most maxWatched bytes, and digest stands for the others.
 	value, digest string
 	// err is the error of the evaluation, for example because an entry does not exist. Then the other fields are zero.

@@ -111,3 +111,8 @@ func (d *delivery) read(s *view.Step, id int) {
 		}
 	}
 }
+
+// MessageOf returns the message of an item, nil if no kept step has it.
+func MessageOf(f *frame.Frame, item frame.Item) *view.Message {
+	return deliveryOf(f, int(item.Number), item.Step).message
+}

@@ -319,21 +319,6 @@ func branchItems(m *Model) []Item {
 		Item{Key: "d", Does: m.T("delete a branch"), Line: "delete-branch ", Complete: true, disabled: alone})
 }
 
-// breakpointItems returns the menu of the moments at which the cluster pauses, also while old steps are played again.
-func breakpointItems(m *Model) []Item {
-	return []Item{
-		{Key: "e", Does: m.T("pause when a node becomes the leader"), Line: "breakpoint " + command.Election},
-		{Key: "c", Does: m.T("pause when entries are committed"), Line: "breakpoint " + command.Commit},
-		{Key: "a", Does: m.T("pause when a client gets its answer"), Line: "breakpoint " + command.Acknowledgement},
-		{Key: "o", Does: m.T("pause when a condition becomes true"), Line: "breakpoint ", Complete: true},
-		{Key: "w", Does: m.T("pause when a value changes"), Line: "watch ", Complete: true},
-		{Key: "f", Does: m.T("go forward to the next breakpoint"), Line: "continue"},
-		{Key: "r", Does: m.T("go back to the previous breakpoint"), Line: "rewind"},
-		{Key: "l", Does: m.T("list the breakpoints"), Line: "breakpoints"},
-		{Key: "x", Does: m.T("remove all breakpoints"), Line: "clear"},
-	}
-}
-
 // freshItems returns the menu of new clusters. They have the settings s, with
 // at most one change. Each starts on a new branch, so that the current cluster stays.
 func freshItems(m *Model, s cluster.Settings) []Item {

@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
 	"raftviz/ui/internal/screen/cmdrunner"
@@ -31,10 +32,14 @@ func (s *savedSession) runFrom(m *Model, i int) {
 	if left > 0 {
 		options = append(options, session.WithoutOutput)
 	}
+	var restored *say.Text
 	run := func(e *cmdrunner.Engine) cmdrunner.Outcome {
 		out := e.RunLine(line, options...)
 		if i == 0 && out.Err == nil { // now the screen has a cluster, and can show the progress
 			out.Err = e.Pin(s.stored)
+		}
+		if left == 0 {
+			restored = e.RestoreBreakpoints(s.script, &out)
 		}
 		return out
 	}
@@ -50,6 +55,7 @@ func (s *savedSession) runFrom(m *Model, i int) {
 			m.report(out, 0)
 			m.tellAfterScript(out)
 			m.warnAfterScript(out)
+			m.status.Note = m.joined(m.Say(restored), m.status.Note)
 			m.warnOfDifference(s.stored)
 		}
 	})

@@ -128,6 +128,10 @@ func speakOfTimeline(m *moment) {
 
 func timelineChecks() checks {
 	return checks{
+		"the run pauses at this; a watch also shows its value": fact(func(s *statement) bool {
+			p := s.pane()
+			return strings.Contains(p.words(grid.Rect{W: 100, H: 1}), "◉") == (len(p.f.Breakpoints) > 0)
+		}),
 		"%d steps kept":    fact(func(s *statement) bool { return s.int(0) == s.at+1-s.pane().f.Oldest }),
 		"steps %d-%d kept": fact(func(s *statement) bool { return s.int(0) == s.pane().f.Oldest && s.int(1) == s.at }),
 		"the timeline, with a crash and the shown step; click it to go there": fact(func(s *statement) bool {

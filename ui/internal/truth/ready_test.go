@@ -91,6 +91,10 @@ func readyClientChecks() checks {
 		return err == nil && s.answerTo(id) != nil
 	}
 	return checks{
+		"lab: SetHardState": fact(func(s *statement) bool {
+			rd := s.lastReady()
+			return len(rd.Entries) == 0 && rd.Hard.Term > 0
+		}),
 		"client waits": fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.v.Requests, func(r *view.Request) bool { return r.Node == s.id && !r.NoWait })
 		}),

@@ -21,7 +21,7 @@ var exempt = map[string][]string{
 	},
 	"the texts report the verdict of a check or a search, which has its own tests": {
 		"cluster/safety", "cluster/internal/lab/contract", "cluster/internal/model/proof", "cluster/internal/model/givenlogs", "cluster/explore",
-		"cluster/explore/internal/engine", "cluster/script", "cluster/grade/...", "cluster/internal/explain/seeds", "cluster/internal/explain/totals",
+		"cluster/internal/input/stoppoint", "cluster/explore/internal/engine", "cluster/script", "cluster/grade/...", "cluster/internal/explain/seeds", "cluster/internal/explain/totals",
 	},
 	"the texts are about live clusters":           {"cluster/live", "cluster/watch", "cluster/internal/explain/flood"},
 	"the texts never reach the screen":            {"cluster/internal/model/availability"},

@@ -33,10 +33,17 @@ func (p *smallNode) remark(l nodecode.Line, s state) string {
 	switch {
 	case s == blocked:
 		return p.T("client waits")
+	case l == p.Stages[view.AppendStorage] && l == p.present() && p.setsOnlyHardState():
+		return p.T("lab: SetHardState")
 	case l == p.call.line:
 		return "· " + p.Node(p.ReadyNode())
 	}
 	return ""
+}
+
+// setsOnlyHardState reports whether storage.Append has no work, although the lab runs its stage.
+func (p *smallNode) setsOnlyHardState() bool {
+	return p.rd != nil && len(p.rd.Entries) == 0 && slices.Contains(p.rd.Plan, view.AppendStorage)
 }
 
 // add adds a line, and below it each rule with which the node does something else there.

@@ -18,7 +18,7 @@ const margin = 1
 
 // Draw draws the timeline in the last row of c. The line is thick up to the shown step.
 func Draw(f *frame.Frame, c grid.Canvas) {
-	c = c.Row(c.H() - 1)
+	c = drawBreakpoints(f, c.Row(c.H()-1))
 	end := c.W() - margin
 	if note := rightEnd(f, c.W()); note != "" {
 		end = c.Right(end, 0, paint.Dim, note) - 2
@@ -32,7 +32,10 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 
 // Signs returns the signs of the timeline with their meanings, for the help.
 func Signs() [][2]say.Word {
-	return [][2]say.Word{{"━━✗━━●──", "the timeline, with a crash and the shown step; click it to go there"}}
+	return [][2]say.Word{
+		{"━━✗━━●──", "the timeline, with a crash and the shown step; click it to go there"},
+		{"◉", "the run pauses at this; a watch also shows its value"},
+	}
 }
 
 // rightEnd returns what the header does not say about the steps, "" for nothing. Its width is the same for all steps.

@@ -25,6 +25,7 @@ type Driver interface {
 	Do(line string, options ...session.Option) (output say.Sayer, err error)
 	Lab() *cluster.Lab
 	Branches() []session.Branch
+	Breakpoints() []session.Breakpoint
 	CanUndo() bool
 	Watch(f func(step int) error)
 	Progress(f func(done, total int) error)
@@ -197,7 +198,7 @@ func (e *Engine) outcome() Outcome {
 		return Outcome{}
 	}
 	s := State{Settings: lab.Settings(), Upcoming: lab.Upcoming(), Commands: lab.Commands(), Branches: e.driver.Branches(), Paused: true}
-	s.CanUndo = e.driver.CanUndo()
+	s.CanUndo, s.Breakpoints = e.driver.CanUndo(), e.driver.Breakpoints()
 	if e.attempt != nil {
 		s.Task = e.attempt.Standing()
 		s.Held = e.attempt.Held()

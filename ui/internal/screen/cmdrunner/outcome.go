@@ -32,7 +32,8 @@ type State struct {
 	Commands []string
 	Branches []session.Branch
 	// Branch is the current one of the branches.
-	Branch session.Branch
+	Branch      session.Branch
+	Breakpoints []session.Breakpoint
 	// CanUndo is set if "undo" has a command to take back.
 	CanUndo bool
 	// Task is the standing of the last attempt, zero for none: see Engine.BeginTask.

@@ -1,0 +1,20 @@
+package frame
+
+import (
+	"raftviz/cluster/say"
+	"raftviz/cluster/session"
+	"raftviz/ui/grid"
+)
+
+// BreakpointSign marks a breakpoint or a watch.
+const BreakpointSign = "◉"
+
+// BreakpointText returns a breakpoint, or a watch with its value at the shown step, in at most width columns. A long
+// expression leaves the value half of them.
+func (f *Frame) BreakpointText(b session.Breakpoint, width int) string {
+	text, value := say.OneLine(b.Text), ""
+	if v := b.Value(f.Step(f.At)); v != nil {
+		value = " = " + f.Say(v)
+	}
+	return grid.Clip(grid.Clip(text, max(width-grid.Width(value), width/2))+value, width)
+}

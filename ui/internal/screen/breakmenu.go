@@ -1,0 +1,168 @@
+package screen
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/say"
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/inspect"
+	"raftviz/ui/internal/screen/keyaction"
+)
+
+// This file has the menu of the breakpoints. A "stop" is an argument of the command "breakpoint", such as "send".
+
+// openBreakpoints opens the menu. Its offers stay the same while a cluster runs behind it.
+func openBreakpoints(m *Model) {
+	offers := offerStops(m)
+	items := func(m *Model) []Item { return slices.Concat(setBreakpointItems(m), offers, generalStopItems(m)) }
+	menu := Menu{Title: m.T("breakpoints"), Items: items, At: len(setBreakpointItems(m))}
+	menu.move(items(m), 1) // past the heading
+	m.OpenMenu(menu)
+}
+
+// setBreakpointItems lists the breakpoints that are set, with the values of the watches.
+func setBreakpointItems(m *Model) (items []Item) {
+	const maxColumns = 52
+	for _, b := range m.state.Breakpoints {
+		text := say.OneLine(m.Say(b.At(m.trace.step(m.at))))
+		it := Item{Does: frame.BreakpointSign + " " + m.content().BreakpointText(b, maxColumns), Line: fmt.Sprint("clear ", b.Number)}
+		if grid.Width(text) > maxColumns {
+			it.About = text
+		}
+		items = append(items, it)
+	}
+	if items == nil {
+		return nil
+	}
+	return append(items, runToStopItems(m)...)
+}
+
+func runToStopItems(m *Model) []Item {
+	return []Item{
+		{Key: "f", Does: m.T("go forward to the next breakpoint"), Line: "continue"},
+		{Key: "r", Does: m.T("go back to the previous breakpoint"), Line: "rewind"},
+	}
+}
+
+// offerStops returns a heading and the items for the selected item, or else for the shown Ready. It can return none.
+func offerStops(m *Model) []Item {
+	f := m.Frame()
+	stop, id := selectedStop(m, f)
+	if stop == "" {
+		return offerStopsOfReady(m, f, 1)
+	}
+	items := append([]Item{{Does: m.F("pause at %s", stop), IsHeading: true}}, nodeChoices(m, stop, id)...)
+	if stop == string(view.PartMessages) { // its row also has the first message
+		items = append(items, offerStopsOfReady(m, f, len(items))...)
+	}
+	return items
+}
+
+// offerStopsOfReady is offerStops for the shown Ready. The keys are digits from firstKey on.
+func offerStopsOfReady(m *Model, f *frame.Frame, firstKey int) []Item {
+	rd, id := f.ShownReady(), f.ReadyNode()
+	if rd == nil || rd.IsStart() {
+		return nil
+	}
+	var items []Item
+	for i, stop := range session.StopsOfReady(rd) {
+		it := chooseNodeItem(m, stop, id)
+		if key := firstKey + i; key <= 9 {
+			it.Key = fmt.Sprint(key)
+		}
+		items = append(items, it)
+	}
+	if items == nil {
+		return nil
+	}
+	return append([]Item{{Does: m.F("in Ready #%d of %v", rd.Number, id), IsHeading: true}}, items...)
+}
+
+// selectedStop returns the stop for the selected item, "" for none, and its node.
+func selectedStop(m *Model, f *frame.Frame) (stop string, id view.NodeID) {
+	item := m.cursor(m.pane())
+	id = cmp.Or(item.Node, f.ReadyNode())
+	switch item.Kind {
+	case frame.ReadyField:
+		stop = item.Name
+	case frame.Stage:
+		stop = view.Stage(item.Number).String()
+	case frame.Entry:
+		stop = fmt.Sprint("entry ", item.Number)
+	case frame.Code:
+		stop = fmt.Sprintf("%s:%d", item.Name, item.Number)
+	case frame.Message:
+		message := inspect.MessageOf(f, item)
+		if message == nil {
+			return "", 0
+		}
+		stop, id = message.Type.String(), message.From
+		if message.Reject {
+			stop = "refused " + stop
+		}
+	}
+	return session.NearestStop(m.trace.lab, m.at, stop), id
+}
+
+func nodeChoices(m *Model, stop string, id view.NodeID) []Item {
+	return []Item{
+		{Key: "1", Does: m.T("on any node"), Line: "breakpoint " + stop},
+		{Key: "2", Does: m.F("only on %v", id), Line: "breakpoint " + stop + " on " + m.view().Word(id)},
+	}
+}
+
+// chooseNodeItem returns the item that asks for the node of a stop.
+func chooseNodeItem(m *Model, stop string, id view.NodeID) Item {
+	return submenu(m, m.F("pause at %s", stop), nodeChoices(m, stop, id)...)
+}
+
+// generalStopItems returns the items that do not depend on the shown step.
+func generalStopItems(m *Model) []Item {
+	items := []Item{
+		{Does: m.T("in the whole cluster"), IsHeading: true},
+		{Key: "e", Does: m.T("pause when a leader is elected"), Line: "breakpoint " + command.Election},
+		{Key: "c", Does: m.T("pause when entries are committed"), Line: "breakpoint " + command.Commit},
+		{Key: "a", Does: m.T("pause when a client is answered"), Line: "breakpoint " + command.Acknowledgement},
+		{Key: "n", Does: m.T("pause when a node refuses a MsgApp"), Line: "breakpoint refused MsgApp"},
+		{Key: "m", Does: m.T("pause at a message, field or stage") + " …", Act: openNamedStops},
+		{Key: "o", Does: m.T("pause when a condition holds"), Line: "breakpoint ", Complete: true},
+		{Key: "w", Does: m.T("pause when a value changes"), Line: "watch ", Complete: true},
+	}
+	if len(m.state.Breakpoints) == 0 {
+		items = append(items, runToStopItems(m)...)
+	}
+	return append(items,
+		Item{Key: "l", Does: m.T("list the breakpoints"), Line: "breakpoints"},
+		Item{Key: "x", Does: m.T("remove all breakpoints"), Line: "clear"})
+}
+
+// openNamedStops opens the menu of all messages, fields and stages at which the cluster can stop.
+func openNamedStops(m *Model) {
+	refusals := say.Each(command.Complete("breakpoint refused ", nil), func(request string) string { return "refused " + request })
+	var items []Item
+	for _, stop := range append(refusals, command.Complete("breakpoint ", nil)...) {
+		if session.NearestStop(m.trace.lab, m.at, stop) == stop {
+			items = append(items, chooseNodeItem(m, stop, m.selected))
+		}
+	}
+	m.OpenMenu(Menu{Title: m.T("pause at a message, field or stage"), Items: func(*Model) []Item { return items }})
+}
+
+// wayToBreakpoint names the keys that run to the breakpoint that a command has set, "" if it has set none.
+func (m *Model) wayToBreakpoint(out Outcome) string {
+	if !out.addedBreakpoint || out.addedBranch || m.playing() || m.appearance.touch {
+		return ""
+	}
+	return m.F("%s f runs to it", m.KeyOf(keyaction.Breakpoint))
+}
+
+// offersBreak reports whether the bottom line names the key of the menu.
+func offersBreak(m *Model) bool {
+	return m.page == frame.ReadyPage && paused(m) && !m.hasLesson() && whyNoReadies(m) == ""
+}
