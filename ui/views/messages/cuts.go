@@ -30,26 +30,20 @@ func (w wires) cuts() (all []cut, ok bool) {
 	return all, true
 }
 
-// drawCuts draws each cut link as a broken wire between its nodes, in the lowest spare lanes, which it empties. It draws
+// drawCuts draws each cut link as a broken wire between its nodes, in the lowest lanes, which it empties. It draws
 // none unless all have a lane. It returns the faults of the network that are left.
 func (w wires) drawCuts(c grid.Canvas, lanes laneSet) *view.Links {
 	links := w.View().Links
 	if links == nil || len(links.Cut) == 0 {
 		return links
 	}
-	var free []int
-	for y, a := range slices.Backward(lanes) {
-		if a.isSpare(w.Frame) {
-			free = append(free, y)
-		}
-	}
 	cuts, ok := w.cuts()
-	if !ok || len(cuts) > len(free) {
+	if !ok || len(cuts) > lanes.countSpare(w.Frame) {
 		return links
 	}
+	lanes.freeBottom(w.Frame, len(cuts))
 	for i, cut := range cuts {
-		w.drawCut(c.Row(free[i]), cut)
-		lanes[free[i]] = lane{}
+		w.drawCut(c.Row(len(lanes)-1-i), cut)
 	}
 	left := *links
 	left.Cut = nil

@@ -1,14 +1,16 @@
 package messages
 
 import (
+	"cmp"
 	"slices"
+	"sort"
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/pane/traffic"
 )
 
-// This file gives each arrow its row.
+// This file gives each arrow its row. As in a sequence diagram, a message stands below those that were sent before it.
 
 // laneMemory is the least number of steps for which lanesAt looks back.
 const laneMemory = 128
@@ -16,9 +18,11 @@ const laneMemory = 128
 // maxPerLane is the most messages in flight for each lane. With more, the arrows would show too small a part of them.
 const maxPerLane = 3
 
-// lane has the last message that a row has got, and the zero Trip if it has got none.
+// lane has the message of a row, or the zero Trip.
 type lane struct {
 	traffic.Trip
+	// sentAt is the step that has sent the message.
+	sentAt int
 	// isCause is set if the message has caused the shown Ready.
 	isCause bool
 }
@@ -26,72 +30,27 @@ type lane struct {
 // isSpare reports whether the lane has nothing that the shown step is about.
 func (l lane) isSpare(f *frame.Frame) bool { return !l.Exists() || l.IsPast(f) && !l.isCause }
 
+// compareSending orders messages by the time of their sending.
+func compareSending(a, b lane) int { return cmp.Or(a.sentAt-b.sentAt, a.ID-b.ID) }
+
 type laneSet []lane
 
-func (l laneSet) find(id int) int {
-	return slices.IndexFunc(l, func(a lane) bool { return a.Exists() && a.ID == id })
-}
-
-// put gives a message its own lane, or else the one that has been free for the longest time before a step. It returns -1 if
-// none is free.
-func (l laneSet) put(t traffic.Trip, step int) int {
-	k := l.find(t.ID)
-	if k < 0 {
-		k = l.oldestBefore(step)
-	}
-	if k >= 0 {
-		l[k] = lane{Trip: t}
-	}
-	return k
-}
-
-func (l laneSet) oldestBefore(step int) int {
-	oldest := -1
-	for k, a := range l {
-		isFree := a.Fate != traffic.Flying && a.Ended < step
-		if isFree && (oldest < 0 || a.Ended < l[oldest].Ended) {
-			oldest = k
+// countSpare returns the number of lanes that freeBottom can empty.
+func (l laneSet) countSpare(f *frame.Frame) (count int) {
+	for _, a := range l {
+		if a.isSpare(f) {
+			count++
 		}
 	}
-	return oldest
+	return count
 }
 
-// advance changes the lanes to those of the next step, and returns the number of its messages in flight that get no lane.
-// ended are the messages that the step has ended.
-func (l laneSet) advance(s *view.Step, ended []traffic.Trip) (hidden int) {
-	for k, a := range l {
-		flies := func(m view.InFlight) bool { return m.ID == a.ID }
-		if a.Fate == traffic.Flying && !slices.ContainsFunc(s.Messages, flies) {
-			l[k] = lane{} // a recording does not always say how it has ended
-			if i := slices.IndexFunc(ended, func(t traffic.Trip) bool { return t.ID == a.ID }); i >= 0 {
-				l[k].Trip = ended[i]
-			}
-		}
-	}
-	for _, m := range s.Messages {
-		if l.put(traffic.Trip{InFlight: m, Fate: traffic.Flying}, s.Step) < 0 {
-			hidden++
-		}
-	}
-	for _, t := range ended {
-		l.put(t, s.Step)
-	}
-	return hidden
-}
-
-// forgetEnded frees the lanes of the messages that have ended.
-func (l laneSet) forgetEnded() {
-	for k := range l {
-		if l[k].Fate != traffic.Flying {
-			l[k] = lane{}
-		}
-	}
-}
-
-// showNewest gives the last lane to the newest message if it has none, because the reader's move has caused it.
-func (l laneSet) showNewest(flights []view.InFlight) {
-	if newest := flights[len(flights)-1]; l.find(newest.ID) < 0 {
-		l[len(l)-1] = lane{Trip: traffic.Trip{InFlight: newest, Fate: traffic.Flying}}
+// freeBottom empties some lanes at the bottom. The other arrows move up over the oldest spare ones.
+func (l laneSet) freeBottom(f *frame.Frame, count int) {
+	for l[len(l)-count].Exists() {
+		oldest := slices.IndexFunc(l, func(a lane) bool { return a.isSpare(f) })
+		copy(l[oldest:], l[oldest+1:])
+		l[len(l)-1] = lane{}
 	}
 }
 
@@ -115,32 +74,92 @@ func startOfExchange(f *frame.Frame) int {
 	return first
 }
 
-// lanesAt returns the arrow in each of so many lanes. A message keeps its lane, also after its end, until a new message needs
-// it. hidden is the number of messages that still wait for a lane. ok is false if too many are in flight.
+// readExchange returns the messages in flight, the last ones that the exchange has ended, and the cause of the shown Ready.
+func readExchange(f *frame.Frame, maxEnded int) (all laneSet) {
+	ended := endedSince(f, startOfExchange(f))
+	ended = ended[max(len(ended)-maxEnded, 0):]
+	for _, m := range f.View().Messages {
+		all = append(all, lane{Trip: traffic.Trip{InFlight: m, Fate: traffic.Flying}})
+	}
+	if cause := traffic.Cause(f); cause.Exists() {
+		all = append(all, lane{Trip: cause, isCause: true})
+		ended = slices.DeleteFunc(ended, func(t traffic.Trip) bool { return t.ID == cause.ID })
+	}
+	for _, t := range ended {
+		all = append(all, lane{Trip: t})
+	}
+	for i := range all {
+		all[i].sentAt = findSending(f, all[i].Trip)
+	}
+	return all
+}
+
+// endedSince returns the messages that have ended from a step on, and can still be drawn.
+func endedSince(f *frame.Frame, first int) (ended []traffic.Trip) {
+	if f.Tick != nil { // what has ended before a tick is no news of it
+		first = max(first, f.Tick.Before.Step+1)
+	}
+	for i := first; i <= f.At; i++ {
+		if i > first && f.Step(i).Links != f.Step(i-1).Links { // an old arrow must not pass a new wall
+			ended = ended[:0]
+		}
+		ended = traffic.EndedIn(ended, f.Step(i))
+	}
+	return ended
+}
+
+// findSending returns the step from which a message was in flight, or the step of its end if it never was.
+func findSending(f *frame.Frame, t traffic.Trip) int {
+	last := cmp.Or(t.Ended, f.At)
+	return f.Oldest + sort.Search(last-f.Oldest, func(i int) bool {
+		_, flies := slices.BinarySearchFunc(f.Step(f.Oldest+i).Messages, t.ID, func(m view.InFlight, id int) int { return m.ID - id })
+		return flies
+	})
+}
+
+// These are the claims of messages to a lane, the strongest first.
+const (
+	causedByReader = iota // the newest message in flight, in a task
+	travelling            // in flight, or until the shown step
+	lostAtOnce            // in the shown step
+	causeOfReady
+	past
+)
+
+func (l lane) claim(f *frame.Frame) int {
+	flights, isInTask := f.View().Messages, f.Lesson != nil && f.Lesson.Task.Allows != nil
+	switch {
+	case l.isSpare(f):
+		return past
+	case l.IsPast(f):
+		return causeOfReady
+	case l.Fate != traffic.Flying && l.sentAt == f.At:
+		return lostAtOnce
+	case isInTask && l.Fate == traffic.Flying && l.ID == flights[len(flights)-1].ID:
+		return causedByReader
+	}
+	return travelling
+}
+
+// lanesAt returns the arrow in each of so many lanes. An arrow stays after its end until a new message needs a lane, and
+// those below it then move up. hidden is the number of messages in flight without a lane. ok is false if too many are in flight.
 func lanesAt(f *frame.Frame, count int) (lanes laneSet, hidden int, ok bool) {
 	if len(f.View().Messages) > maxPerLane*count {
 		return nil, 0, false
 	}
+	all := readExchange(f, count+view.MaxNodes) // one step can lose a message to each node
+	slices.SortFunc(all, func(a, b lane) int {
+		if a.isSpare(f) && b.isSpare(f) {
+			return cmp.Or(b.Ended-a.Ended, compareSending(b, a))
+		}
+		return cmp.Or(a.claim(f)-b.claim(f), compareSending(a, b))
+	})
 	lanes = make(laneSet, count)
-	var ended []traffic.Trip
-	first := startOfExchange(f)
-	for i := first; i <= f.At; i++ {
-		s := f.Step(i)
-		if i > first && s.Links != f.Step(i-1).Links { // an old arrow must not pass a new wall
-			lanes.forgetEnded()
-		}
-		ended = traffic.EndedIn(ended[:0], s)
-		hidden = lanes.advance(s, ended)
-		if f.Tick != nil && i <= f.Tick.Before.Step { // what has ended before a tick is no news of it
-			lanes.forgetEnded()
-		}
-	}
-	if isInTask := f.Lesson != nil && f.Lesson.Task.Allows != nil; isInTask && hidden > 0 {
-		lanes.showNewest(f.View().Messages)
-	}
-	if cause := traffic.Cause(f); cause.Exists() {
-		if k := lanes.put(cause, f.At); k >= 0 {
-			lanes[k].isCause = true
+	shown := copy(lanes, all)
+	slices.SortFunc(lanes[:shown], compareSending)
+	for _, a := range all[shown:] {
+		if a.Fate == traffic.Flying {
+			hidden++
 		}
 	}
 	return lanes, hidden, true

@@ -60,9 +60,8 @@ func drawWires(f *frame.Frame, c grid.Canvas) bool {
 	}
 	below := c.Sub(grid.Rect{Y: top, W: c.W(), H: len(lanes)})
 	faults := w.drawCuts(below, lanes)
-	last := &lanes[len(lanes)-1]
-	if hasNoCut := faults == f.View().Links; hasNoCut && last.isSpare(f) && w.nameGaps(c.Row(c.H()-1)) {
-		*last = lane{}
+	if hasNoCut := faults == f.View().Links; hasNoCut && lanes.countSpare(f) > 0 && w.nameGaps(c.Row(c.H()-1)) {
+		lanes.freeBottom(f, 1)
 	}
 	w.drawLanes(below, lanes)
 	row, client := c.Row(top-1), traffic.ClientAt(f)
