@@ -28,7 +28,7 @@ type example struct {
 
 // examples are the examples in the order of their menu.
 var examples = []example{
-	{"election", "An election", ringlayout.ViewName, narratedSpeed, nil},
+	{"election", "An election", ringlayout.ViewName, player.Normal, nil},
 	{"put", "A write, stage by stage", "cluster", narratedSpeed, nil},
 	{"snapshot", "A snapshot is taken and sent", "cluster", narratedSpeed, []say.Word{
 		"n1 is down, and has missed six puts. n3 will take a snapshot, and n1 will get it after a restart.",

@@ -203,3 +203,11 @@ func TestTheClusterViewDropsWhatIsOver(t *testing.T) {
 		t.Errorf("%d boxes have a log, want those of the two members:\n%s", got, s.M.View())
 	}
 }
+
+func TestAKeyOfAnotherKindOfSessionNamesAWayOn(t *testing.T) {
+	s := open(t, 120, 35)
+	for key, want := range map[string]string{"a": "m adds a node", "A": "raftviz serve LESSON", "L": "raftviz open DIR"} {
+		s.Press(key)
+		s.Shows(want)
+	}
+}

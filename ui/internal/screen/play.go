@@ -3,6 +3,7 @@ package screen
 import (
 	"cmp"
 	"errors"
+	"slices"
 	"time"
 
 	"raftviz/cluster/command"
@@ -52,12 +53,34 @@ func (m *Model) untilNextStep() time.Duration {
 	return m.mode.Stay(m)
 }
 
-// Stay shows a tick that has no effect for one frame only, so that nobody has to watch how the nodes wait.
+// Stay shows a tick that has no effect for one frame only, so that nobody has to watch how the nodes wait. The first view
+// gives the eyes time to follow a message. The ring takes that time from the stages in which nothing travels.
 func (labMode) Stay(m *Model) time.Duration {
-	if s := m.trace.step(m.at); s.Kind == view.KindTick && len(s.Events) == 1 {
+	switch s := m.trace.step(m.at); {
+	case s.Kind == view.KindTick && len(s.Events) == 1:
 		return player.Frame
+	case m.page != frame.ClusterPage || m.play.Speed > player.Normal:
+	case slices.ContainsFunc(s.Events, travels):
+		return max(m.play.Interval(), travelTime)
+	case m.showsRing() && (s.Kind == view.KindTake || s.Kind == view.KindStage && !s.Stage.Sends()):
+		return m.play.Interval() / 2
 	}
 	return m.play.Interval()
+}
+
+// travelTime is enough for a motion with all its pictures.
+const travelTime = 500 * time.Millisecond
+
+// travels reports whether an event moves a client's request, its answer, or a message that is no heartbeat.
+func travels(e view.Event) bool {
+	isNews := func(m *view.Message) bool { return !m.IsPlainHeartbeat() }
+	switch e.Kind {
+	case view.Sent:
+		return slices.ContainsFunc(e.Subject.(*view.Ready).Messages, isNews)
+	case view.Delivered:
+		return isNews(e.Subject.(*view.Message))
+	}
+	return e.Kind == view.Proposed || e.Kind == view.Acknowledged
 }
 
 // motionTime returns how long things move in the present step.
@@ -65,7 +88,7 @@ func (m *Model) motionTime() time.Duration {
 	if m.mode.PlaysStep(m) {
 		return m.mode.Stay(m)
 	}
-	return min(m.untilNextStep(), m.play.Interval())
+	return min(m.untilNextStep(), max(m.play.Interval(), labMode{}.Stay(m)))
 }
 
 // step runs the next step, or shows the next recorded one. If steps come without a key press, it only pauses them.

@@ -156,7 +156,7 @@ func tryRepair(m *Model) {
 func whyNoRepair(m *Model) string {
 	switch {
 	case !m.recorded():
-		return m.T("only a recording of a real cluster has files from which a lab can start")
+		return m.T("this key starts a lab from the files of a real cluster, after raftviz open DIR")
 	case !slices.ContainsFunc(m.recording.report.Evidence.Members, func(e *evidence.Member) bool { return e.Data != nil }):
 		return m.T("a lab needs data directories, and none was opened")
 	}

@@ -139,11 +139,21 @@ func (n *narrator) Stay(m *Model) time.Duration {
 	case m.at < n.Beginning(m):
 		return player.Frame
 	case n.example != nil && m.at == n.saidAt:
-		return max(columnTime*time.Duration(grid.Width(m.status.Note)*int(n.example.playSpeed())/int(m.play.Speed)), m.play.Interval())
+		return max(n.readingTime(m), m.play.Interval())
 	case n.guides && m.trace.step(m.at).Term() <= 1:
 		return player.Frame
 	}
 	return n.labMode.Stay(m)
+}
+
+// readingTime returns how long the player waits at a new sentence. Until the first example has its leader, it goes on
+// while the user reads the second half: those sentences stay for several steps.
+func (n *narrator) readingTime(m *Model) time.Duration {
+	whole := columnTime * time.Duration(grid.Width(m.status.Note)*int(n.example.playSpeed())/int(m.play.Speed))
+	if n.example == &examples[0] && m.view().Leader() == 0 {
+		return whole / 2
+	}
+	return whole
 }
 
 // Beginning leaves out the steps that set the scene of an example.
