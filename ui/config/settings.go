@@ -48,7 +48,7 @@ var Settings = []Setting{
 	{"view", "the view that is shown first", strings.Join(frame.ViewNames(), ", "), `"cluster"`, func(c *Config, v any) error {
 		return oneOf(&c.View, v, frame.ViewNames())
 	}},
-	{"speed", "the speed of playing at the start; 1 is four steps per second", "0.25, 0.5, 1, 2 and so on up to 64", "1", setSpeed},
+	{"speed", "the speed of playing at the start; 1 is about four steps per second", "0.25, 0.5, 1, 2 and so on up to 64", "1", setSpeed},
 	{"nodes", "the number of nodes of the cluster at the start", fmt.Sprintf("1 to %d", view.MaxNodes), "3", func(c *Config, v any) error {
 		n, ok := v.(int64)
 		if !ok || n < 1 || n > view.MaxNodes {
@@ -79,7 +79,7 @@ func settingNames() []string { return say.Each(Settings, func(s Setting) string 
 
 var pageAddress = regexp.MustCompile(`^((https?|file)://[^#\pC\pZ]+)?$`)
 
-// Speeds are the allowed speeds of playing. Speed 1 is four steps per second.
+// Speeds are the allowed speeds of playing. Speed 1 is about four steps per second.
 var Speeds = []float64{0.25, 0.5, 1, 2, 4, 8, 16, 32, 64}
 
 func setSpeed(c *Config, v any) error {

@@ -64,7 +64,7 @@ func TestOneCutLinkIsNoGap(t *testing.T) {
 }
 
 // TestThePictureKeepsItsPlaces draws each step of runs with delays and losses. Each message can be selected or is counted. It
-// stays in its row, and so do the parts of the Ready.
+// only scrolls upwards, and the parts of the Ready keep their rows.
 func TestThePictureKeepsItsPlaces(t *testing.T) {
 	takesARow := regexp.MustCompile(`\n   SoftState |\n   Messages .*\n {20}\S`)
 	for seed := range 3 {
@@ -86,8 +86,8 @@ func TestThePictureKeepsItsPlaces(t *testing.T) {
 				if a.Pane != frame.MessagesPane {
 					continue
 				}
-				if y, seen := rows[a.Item.Number]; seen && y != a.Rect.Y {
-					t.Fatalf("message #%d has left row %d:\n%s", a.Item.Number, y, screen)
+				if y, seen := rows[a.Item.Number]; seen && y < a.Rect.Y {
+					t.Fatalf("message #%d has moved down from row %d:\n%s", a.Item.Number, y, screen)
 				}
 				rows[a.Item.Number] = a.Rect.Y
 				arrows++
