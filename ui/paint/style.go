@@ -45,6 +45,8 @@ const (
 	Command
 	// Cursor is for the cell under the text cursor.
 	Cursor
+	// Shaded is normal text on a quiet background.
+	Shaded
 	// marker is the result of Mark.
 	marker
 	// These are the results of Filled.
@@ -82,7 +84,7 @@ func Filled(s grid.Style) grid.Style {
 // leader and a verdict stay, because they have a meaning.
 func Mark(s grid.Style) grid.Style {
 	own := s &^ grid.Highlight
-	isCommitted := own >= firstTerm && (own-firstTerm)%2 == 1 // see TermFilled
+	isCommitted := own >= firstTerm && (own-firstTerm)%stylesOfTerm == 1 // see TermFilled
 	isVerdict := filledGood <= own && own <= filledBad
 	if !isCommitted && !isVerdict && own != filledInk {
 		s = marker
@@ -97,12 +99,15 @@ const Changed = AccentStrong | grid.Highlight
 // has the same colour as the term before it.
 const termColors = 7
 
+// stylesOfTerm counts the results of Term, TermFilled and TermShaded.
+const stylesOfTerm = 3
+
 // Term returns the style for text and lines in the colour of a term.
 func Term(term uint64) grid.Style {
 	if term == 0 {
 		return Dim
 	}
-	return firstTerm + grid.Style(2*(term%termColors))
+	return firstTerm + grid.Style(stylesOfTerm*(term%termColors))
 }
 
 // TermFilled returns the style that has the colour of a term as its background.
@@ -111,6 +116,14 @@ func TermFilled(term uint64) grid.Style {
 		return Dim
 	}
 	return Term(term) + 1
+}
+
+// TermShaded returns the style for text in the colour of a term, on the background of Shaded.
+func TermShaded(term uint64) grid.Style {
+	if term == 0 {
+		return Shaded
+	}
+	return Term(term) + 2
 }
 
 // Fade returns the style that replaces s in the row or column of a node that is down. Normal and

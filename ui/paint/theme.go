@@ -193,6 +193,7 @@ func (b *background) look(c colors) *grid.Look {
 		Snapshot:     {Fg: c.snapshot},
 		Command:      {Fg: c.command},
 		Cursor:       {Invert: true},
+		Shaded:       {Bg: b.selection},
 		marker:       {Fg: dark.onTerm, Bg: markerYellow, Bold: true},
 
 		filledInk:       filled(grid.Color{}),
@@ -204,7 +205,7 @@ func (b *background) look(c colors) *grid.Look {
 		filledBad:       filled(c.bad),
 	}
 	for _, term := range c.terms {
-		specs = append(specs, grid.Spec{Fg: term}, grid.Spec{Fg: b.onTerm, Bg: term, Bold: true})
+		specs = append(specs, grid.Spec{Fg: term}, grid.Spec{Fg: b.onTerm, Bg: term, Bold: true}, grid.Spec{Fg: term, Bg: b.selection, Bold: true})
 	}
 	return &grid.Look{Paper: b.paper, Ink: b.ink, Selection: b.selection, Specs: specs}
 }
@@ -221,7 +222,7 @@ func (b *background) plain() *grid.Look {
 		Dim: faint, Faint: faint, Heartbeat: faint,
 		Strong: bold, Title: bold, AccentStrong: bold, Key: bold, Leader: bold, Candidate: bold,
 		Warn: {Underline: true}, Bad: {Bold: true, Underline: true},
-		Cursor: {Invert: true}, marker: bold,
+		Cursor: {Invert: true}, Shaded: {Faint: true, Invert: true}, marker: bold,
 	}
 	specs = append(specs, filled(grid.Color{}))
 	for range firstTerm - filledAccent { // the leader stays the strongest sign
@@ -233,7 +234,7 @@ func (b *background) plain() *grid.Look {
 		term := grid.Spec{Underline: i == 0, Faint: i%2 == 1, Bold: i > 0 && i%2 == 0}
 		filled := term
 		filled.Invert = true
-		specs = append(specs, term, filled)
+		specs = append(specs, term, filled, term)
 	}
 	return &grid.Look{Paper: b.paper, Ink: b.ink, Specs: specs}
 }

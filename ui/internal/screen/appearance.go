@@ -3,6 +3,7 @@ package screen
 import (
 	"cmp"
 	"fmt"
+	"os"
 	"strings"
 
 	"github.com/charmbracelet/lipgloss"
@@ -79,7 +80,7 @@ func onTerminal(theme string) *grid.Palette {
 	if Colourless() {
 		theme = paint.NoColor
 	}
-	return grid.NewPalette(LookOf(theme, lipgloss.HasDarkBackground()), lipgloss.ColorProfile())
+	return grid.NewPalette(LookOf(theme, lipgloss.HasDarkBackground()), lipgloss.ColorProfile()).ForTerminal(os.Getenv("TERM"))
 }
 
 // Colourless reports whether the terminal has no colours, or NO_COLOR is set.

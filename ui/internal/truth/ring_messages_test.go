@@ -4,164 +4,177 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 )
 
-// This file reads the messages and the client of the ring.
+// This file reads the messages and the clients of the ring.
 
-var ringCount = regexp.MustCompile(`(\d+) more in flight| \+(\d+) `)
+var (
+	ringCount = regexp.MustCompile(`^.. (\d+) in flight.*?(?: (\d+) more ──)?$`)
+	ringWave  = regexp.MustCompile(`^.(` + ringNodes + `) → (` + ringNodes + `) +(?:Msg)?(\w+…?) ?(.*?) ?(?:· (arrived|lost|dropped|in (\d+) ticks?))? *$`)
+)
 
-// messageFaults checks that each message in flight is drawn whole or is counted, and that each other label is that of a
-// message which has ended.
-func (p ringPicture) messageFaults() (all []string) {
-	var taken []grid.Rect
-	for _, n := range p.v.Nodes {
-		taken = append(taken, p.boxOf(n.ID))
+// listFaults checks that each message in flight is listed once or is counted, and that each other row has messages that
+// have ended.
+func (p ringPicture) listFaults() (all []string) {
+	unlisted := slices.Clone(p.v.Messages)
+	for y := 1; y < p.plan.List.H; y++ {
+		row := ringWave.FindStringSubmatch(p.row(p.plan.List, y))
+		if row == nil {
+			continue
+		}
+		for _, from := range parseRingNodes(row[1]) {
+			for _, to := range parseRingNodes(row[2]) {
+				if !p.takeListed(&unlisted, view.Link{From: from, To: to}, row) {
+					all = append(all, fmt.Sprintf("%v→%v has no such message: %q", from, to, row[0]))
+				}
+			}
+		}
 	}
-	hidden := 0
+	title := ringCount.FindStringSubmatch(p.row(p.plan.List, 0))
+	if title == nil || title[1] != fmt.Sprint(len(p.v.Messages)) || p.plan.List.H > 1 && int(parseIndex(title[2])) != len(unlisted) {
+		all = append(all, fmt.Sprintf("%d messages are in flight, and %d have no row", len(p.v.Messages), len(unlisted)))
+	}
+	return all
+}
+
+// takeListed reports whether a link has the message of a row. It removes one that is in flight from a list.
+func (p ringPicture) takeListed(unlisted *[]view.InFlight, link view.Link, row []string) bool {
+	matches := func(m *view.Message) bool {
+		kind, isCut := strings.CutSuffix("Msg"+row[3], "…")
+		hasType := m.Type.String() == kind || isCut && strings.HasPrefix(m.Type.String(), kind)
+		return m.From == link.From && m.To == link.To && hasType && p.carries(m, row[4])
+	}
+	if fate := row[5]; fate != "" && row[6] == "" {
+		e, _ := p.lastEvent(func(e *view.Event) bool {
+			m, isMessage := e.Subject.(*view.Message)
+			hasFate := e.Kind == view.Delivered && fate == "arrived" || (e.Kind == view.Lost || e.Kind == view.Dropped) && fate != "arrived"
+			return isMessage && hasFate && matches(m)
+		})
+		return e != nil
+	}
+	i := slices.IndexFunc(*unlisted, func(m view.InFlight) bool {
+		return max(int(m.Due)-p.v.Tick, 0) == int(parseIndex(row[6])) && matches(m.Message)
+	})
+	if i >= 0 {
+		*unlisted = slices.Delete(*unlisted, i, i+1)
+	}
+	return i >= 0
+}
+
+// carries reports whether a text has only phrases that are true of a message.
+func (p ringPicture) carries(m *view.Message, text string) bool {
+	text = " " + strings.ReplaceAll(text, ", ", " ") + " "
+	for _, phrase := range phrasesOf(m) {
+		text = strings.Replace(text, " "+phrase+" ", " ", 1)
+	}
+	text = strings.TrimSpace(text)
+	return text == "" || len(m.Entries) == 1 && p.hasContent(&m.Entries[0], text)
+}
+
+func phrasesOf(m *view.Message) []string {
+	before := fmt.Sprint(m.LogTerm, "/", m.Index)
+	all := []string{fmt.Sprint("commit ", m.Commit), fmt.Sprint("term ", m.Term), strings.TrimPrefix(m.Type.String(), "Msg")}
+	all = append(all, map[raftpb.MessageType][]string{
+		raftpb.MsgVote: {"vote?", "last entry " + before}, raftpb.MsgPreVote: {"pre-vote?", "last entry " + before}, raftpb.MsgHeartbeat: {"heartbeat", "beat"},
+	}[m.Type]...)
+	switch {
+	case m.Reject:
+		return append(all, fmt.Sprint("✗ no match at ", m.Index), "✗ no", "✗")
+	case strings.HasSuffix(m.Type.String(), "Resp"):
+		return append(all, "✓", "●", "yes", "ok", "up to", fmt.Sprint(m.Index))
+	case m.Snapshot != nil:
+		return append(all, "●", "snapshot", fmt.Sprint(m.Snapshot.Term, "/", m.Snapshot.Index))
+	case len(m.Entries) == 0:
+		return append(all, "●", "no entries")
+	}
+	first, last := m.Entries[0], m.Entries[len(m.Entries)-1]
+	place := fmt.Sprint(first.Term, "/", first.Index)
+	if len(m.Entries) > 1 {
+		place += fmt.Sprint("-", last.Term, "/", last.Index)
+	}
+	return append(all, "●", "after "+before, place, fmt.Sprint(len(m.Entries), " entries"))
+}
+
+// directions has the columns and rows to which each sign points.
+var directions = map[rune][2]int{
+	'→': {1, 0}, '↘': {1, 1}, '↓': {0, 1}, '↙': {-1, 1}, '←': {-1, 0}, '↖': {-1, -1}, '↑': {0, -1}, '↗': {1, -1},
+	'▶': {1, 0}, '▼': {0, 1}, '◀': {-1, 0}, '▲': {0, -1},
+}
+
+// laneFaults checks that each message can be selected, and that the words on the lanes are whole and true. Each direction
+// must be drawn, as long as there are no more than one broadcast has. Beyond that, listFaults finds a missing one.
+func (p ringPicture) laneFaults() (all []string) {
+	taken, isDrawn := slices.Clone(p.plan.Boxes), map[view.Link]bool{}
 	for _, m := range p.v.Messages {
-		i := slices.IndexFunc(p.f.HitAreas, func(a frame.HitArea) bool { return a.Item.Kind == frame.Message && a.Item.Number == uint64(m.ID) })
+		i := slices.IndexFunc(p.f.HitAreas, func(a frame.HitArea) bool {
+			return a.Item.Kind == frame.Message && a.Item.Number == uint64(m.ID) && !a.ClickOnly
+		})
 		if i < 0 {
 			return []string{fmt.Sprintf("#%d cannot be selected", m.ID)}
 		}
-		place := p.f.HitAreas[i].Rect
+		place, link := p.f.HitAreas[i].Rect, view.Link{From: m.From, To: m.To}
+		isDrawn[link] = isDrawn[link] || !place.Empty() || isCut(p.v, m.From, m.To) || p.v.Node(m.To) == nil
 		switch {
 		case place.Empty():
-			hidden++
+			continue
 		case slices.ContainsFunc(taken, func(r grid.Rect) bool { return !r.Intersect(place).Empty() }):
 			all = append(all, fmt.Sprintf("#%d covers something", m.ID))
-		case !p.isTrueLabel(m.Message, place):
+		case !p.isTrueWord(m.Message, place):
 			all = append(all, fmt.Sprintf("#%d %v is drawn as %q", m.ID, m.Message, p.row(place, 0)))
 		}
 		taken = append(taken, place)
 	}
-	outside := p.without(taken)
-	if counted := countedIn(outside[len(outside)-1]); counted != hidden {
-		all = append(all, fmt.Sprintf("%d messages have no place, and %d are counted", hidden, counted))
-	}
-	return append(all, p.endedFaults(strings.Join(outside, "\n"))...)
-}
-
-func countedIn(row string) int {
-	match := ringCount.FindStringSubmatch(" " + row + " ")
-	if match == nil {
-		return 0
-	}
-	n, _ := strconv.Atoi(match[1] + match[2])
-	return n
-}
-
-// without returns the rows of the picture, in which some rectangles are blank.
-func (p ringPicture) without(blank []grid.Rect) (rows []string) {
-	for y, row := range p.rows {
-		row = slices.Clone(row)
-		for x := range row {
-			if slices.ContainsFunc(blank, func(r grid.Rect) bool { return r.Contains(x, y) }) {
-				row[x] = ' '
-			}
-		}
-		rows = append(rows, string(row))
-	}
-	return rows
-}
-
-var (
-	ringLabel = regexp.MustCompile(`^ (?:(n\d)?([←↖↙]) )?▸?(?:Msg)?(\w+) ?(.*?) ?(?:([→↘↗↑↓])(n\d)?)? $`)
-	// directions has the columns and rows to which each sign points.
-	directions = map[string][2]int{
-		"→": {1, 0}, "↘": {1, 1}, "↓": {0, 1}, "↙": {-1, 1}, "←": {-1, 0}, "↖": {-1, -1}, "↑": {0, -1}, "↗": {1, -1},
-		"▶": {1, 0}, "▼": {0, 1}, "◀": {-1, 0}, "▲": {0, -1},
-	}
-)
-
-func (p ringPicture) isTrueLabel(m *view.Message, place grid.Rect) bool {
-	text := p.row(place, 0)
-	if place.W == 1 {
-		return p.pointsAlong(text, m)
-	}
-	label := ringLabel.FindStringSubmatch(text)
-	if label == nil {
-		return false
-	}
-	receiver, sign := label[1]+label[6], label[2]+label[5]
-	isAddressed := receiver == m.To.String() || receiver == "" && len(p.v.Nodes) <= 3
-	return isAddressed && "Msg"+label[3] == m.Type.String() && p.carries(m, label[4]) && p.pointsAlong(sign, m)
-}
-
-// pointsAlong reports whether a sign does not point against the way from the sender to the receiver. A bent link can begin
-// across that way.
-func (p ringPicture) pointsAlong(sign string, m *view.Message) bool {
-	d, isSign := directions[sign]
-	from, to := p.boxOf(m.From), p.boxOf(m.To)
-	x, y := d[0]*(to.X-from.X), 2*d[1]*(to.Y-from.Y)
-	return isSign && (x > 0 || y > 0 || x+y == 0)
-}
-
-// carries reports whether a text is true of a message.
-func (p ringPicture) carries(m *view.Message, text string) bool {
-	texts := []string{"", fmt.Sprint("commit ", m.Commit), fmt.Sprint(len(m.Entries), " entries")}
-	switch {
-	case m.Reject:
-		texts = []string{"", "no"}
-	case m.Snapshot != nil:
-		texts = append(texts, fmt.Sprint(m.Snapshot.Term, "/", m.Snapshot.Index))
-	case len(m.Entries) == 1 && m.Type.String() == "MsgApp" && len(m.Entries[0].Data) == 0:
-		texts = []string{"", fmt.Sprint(m.Entries[0].Term, "/", m.Index+1)}
-	case len(m.Entries) == 1:
-		return strings.Contains(p.f.Say(view.SayData(&m.Entries[0])), strings.TrimSuffix(text, "…"))
-	case strings.HasSuffix(m.Type.String(), "VoteResp"):
-		texts = append(texts, "yes")
-	}
-	return slices.Contains(texts, text) || text == fmt.Sprint("✓ up to ", m.Index)
-}
-
-// ringEnded matches a label: its receiver and its sign, its type, its content, and its sign and its receiver.
-var ringEnded = regexp.MustCompile(`(?:(n\d)?([←↖↙✗]) )?\b(?:Msg)?((?:App|Vote|PreVote|Heartbeat|Snap|Prop|ReadIndex|Time|Transfer)\w*)` +
-	`([,…]?(?: [^ ←↖↙→↘↗↑↓✗\n]+)*)(?: ([→↘↗↑↓✗])(n\d)?)?`)
-
-// endedFaults checks the labels of the messages that are not in flight.
-func (p ringPicture) endedFaults(text string) (all []string) {
-	for _, label := range ringEnded.FindAllStringSubmatch(text, -1) {
-		receiver, sign := label[1], label[2]
-		if sign == "" {
-			receiver, sign = label[6], label[5]
-		}
-		e, step := p.lastEvent(func(e *view.Event) bool {
-			m, isMessage := e.Subject.(*view.Message)
-			if !isMessage || m.Type.String() != "Msg"+label[3] || receiver != "" && receiver != m.To.String() {
-				return false
-			}
-			if sign == "✗" {
-				return e.Kind == view.Lost || e.Kind == view.Dropped
-			}
-			return e.Kind == view.Delivered && p.pointsAlong(sign, m) && p.concerns(m)
-		})
-		if e == nil || p.f.Tick != nil && step <= p.f.Tick.Before.Step {
-			all = append(all, fmt.Sprintf("no such message has ended: %q", label[0]))
+	for link, ok := range isDrawn {
+		if !ok && len(isDrawn) < len(p.v.Nodes) {
+			all = append(all, fmt.Sprintf("%v has no lane", link))
 		}
 	}
 	return all
 }
 
-// concerns reports whether the picture may still show a message that has arrived.
-func (p ringPicture) concerns(m *view.Message) bool {
-	return p.f.Tick != nil || m.To == p.f.ReadyNode() || m == p.step(p.at).Message
+// isTrueWord checks the text of a message, and that its arrow does not point away from its receiver.
+func (p ringPicture) isTrueWord(m *view.Message, place grid.Rect) bool {
+	text, from, to := p.row(place, 0), p.boxOf(m.From), p.boxOf(m.To)
+	if place.W == 1 {
+		from = place
+	}
+	for sign, d := range directions {
+		if strings.ContainsRune(text, sign) && d[0]*(to.X-from.X)+2*d[1]*(to.Y-from.Y) > 0 {
+			text = strings.Replace(text, string(sign), "", 1)
+		}
+	}
+	hasShape := place.W == 1 || strings.HasPrefix(text, "(") == strings.HasSuffix(m.Type.String(), "Resp")
+	return hasShape && p.carries(m, strings.Trim(text, "() "))
 }
 
-// clientFaults checks that a client is shown exactly if one waits, apart from one that has an answer.
-func (p ringPicture) clientFaults() []string {
+var ringClient = regexp.MustCompile(`client at (n\d+) +(waits for|has its answer: ✓ put) (\w+=\w+)[ ,]`)
+
+// clientFaults checks that a client is shown if one waits, and the puts that the list names.
+func (p ringPicture) clientFaults() (all []string) {
 	waits := slices.ContainsFunc(p.v.Requests, func(r *view.Request) bool { return !r.NoWait })
-	saysWaits := p.has("client waits") || p.has("clients wait")
-	if saysWaits && !waits {
-		return []string{"no client waits"}
+	if p.has("client waits") && !waits || waits && !strings.Contains(p.words(p.plan.List), "client") {
+		all = append(all, fmt.Sprint("a client waits: ", waits))
 	}
-	if waits && !p.has("client") && !p.has("204") {
-		return []string{"the client is missing"}
+	for _, row := range ringClient.FindAllStringSubmatch(p.words(p.plan.List), -1) {
+		isIt := func(r *view.Request) bool { return r.Node.String() == row[1] && r.Key+"="+r.Value == row[3] }
+		isTrue := slices.ContainsFunc(p.v.Requests, isIt)
+		if row[2] != "waits for" {
+			answer, _ := p.lastEvent(func(e *view.Event) bool {
+				r, ok := e.Subject.(*view.Request)
+				return ok && e.Kind == view.Acknowledged && isIt(r)
+			})
+			isTrue = answer != nil
+		}
+		if !isTrue {
+			all = append(all, "no such client: "+row[0])
+		}
 	}
-	return nil
+	return all
 }

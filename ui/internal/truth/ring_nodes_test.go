@@ -2,46 +2,49 @@ package truth
 
 import (
 	"fmt"
+	"math"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
-
-	"go.etcd.io/etcd/raft/v3/raftpb"
+	"unicode"
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/ringlayout"
 )
 
-// This file reads the boxes of the ring.
+// This file reads the boxes of the ring, and the notes about its nodes.
 
-// ringPicture is a ring that was drawn at a moment.
+// ringPicture is a ring that was drawn at a moment. The plan only says where to read.
 type ringPicture struct {
 	*moment
 	*panePicture
+	plan ringlayout.Plan
 }
 
-// faults returns all that is false or covered in the picture.
+func readRing(m *moment, p *panePicture) ringPicture {
+	plan, _ := ringlayout.Fit(ringlayout.Spec{W: len(p.rows[0]), H: len(p.rows), Nodes: len(m.v.Nodes)})
+	return ringPicture{m, p, plan}
+}
+
+// faults returns all that is false, missing or covered in the picture.
 func (p ringPicture) faults() (all []string) {
 	for _, n := range p.v.Nodes {
 		box := p.boxOf(n.ID)
 		if box.Empty() {
 			return []string{fmt.Sprint(n.ID, " has no box")}
 		}
-		for _, c := range []struct {
-			subject string
-			holds   func(*view.Node, grid.Rect) bool
-		}{
-			{"frame", p.hasWholeFrame}, {"title", p.hasTrueTitle}, {"entries", p.hasTrueEntries}, {"store", p.hasTrueStore},
-			{"timer", p.hasTrueTimer}, {"badges", p.hasTrueBadges}, {"members", p.hasTrueMembership}, {"quorum", p.hasTrueQuorum},
+		for subject, holds := range map[string]bool{
+			"frame": p.hasWholeFrame(n, box), "role": p.hasTrueRole(n, box), "timer": p.hasTrueTimer(n, box), "tags": p.hasTrueTags(n),
+			"entries": p.hasTrueEntries(n), "columns": p.hasTrueColumns(n), "voters": p.hasTrueVoters(n), "quorum": p.hasTrueQuorum(n),
 		} {
-			if !c.holds(n, box) {
-				all = append(all, fmt.Sprintf("wrong %s of %v", c.subject, n.ID))
+			if !holds {
+				all = append(all, fmt.Sprintf("wrong %s of %v", subject, n.ID))
 			}
 		}
 	}
-	return slices.Concat(all, p.messageFaults(), p.clientFaults())
+	return slices.Concat(all, p.listFaults(), p.laneFaults(), p.clientFaults())
 }
 
 func (p ringPicture) boxOf(id view.NodeID) grid.Rect {
@@ -57,37 +60,40 @@ func (p ringPicture) boxOf(id view.NodeID) grid.Rect {
 func (p ringPicture) row(r grid.Rect, y int) string { return string(p.rows[r.Y+y][r.X:r.Right()]) }
 
 func (p ringPicture) hasWholeFrame(n *view.Node, box grid.Rect) bool {
+	const letters = "ABCDEFGHI" // of the sides
 	sides := "╭╮╰╯│╎"
+	if box.H == 1 {
+		sides = " "
+	}
 	if n.ID == p.f.Selected {
 		sides = "┏┓┗┛┃╏"
 	}
 	for _, row := range p.rows[box.Y:box.Bottom()] {
-		if !strings.ContainsRune(sides, row[box.X]) || !strings.ContainsRune(sides, row[box.Right()-1]) {
+		if !strings.ContainsRune(sides+letters, row[box.X]) || !strings.ContainsRune(sides, row[box.Right()-1]) {
 			return false
 		}
 	}
 	return true
 }
 
-var ringTitle = regexp.MustCompile(`^. (n\d) (?:[^a-z] )?([a-z][a-z -]*?)[^a-z-]*(?:\(\w+\))?[^a-z]* (?:t|term )(\d+) .$`)
+var ringTerm = regexp.MustCompile(` (?:t|term )(\d+)`)
 
-func (p ringPicture) hasTrueTitle(n *view.Node, box grid.Rect) bool {
-	title := ringTitle.FindStringSubmatch(p.row(box, 0))
-	if title == nil || title[1] != n.ID.String() || title[3] != fmt.Sprint(n.Term) {
-		return false
+func (p ringPicture) hasTrueRole(n *view.Node, box grid.Rect) bool {
+	text := p.words(box)
+	hasTerm := box.H == 1 || ringTerm.MatchString(text) && labelShows(text, ringTerm, n.Term)
+	isLearner := p.anyConfig(func(c *view.Config) bool { return slices.Contains(c.Learners, n.ID) })
+	for signs, holds := range map[string]bool{
+		"★ leader": leads(n), "◆": n.Role == view.Candidate, "◇ pre-cand": n.Role == view.PreCandidate, "follower": n.Up && n.Role == view.Follower,
+		"cand": n.Role == view.Candidate || n.Role == view.PreCandidate, "✗ ▼ ◐ crashed stopped starting": !n.Up, "– removed": n.Removed,
+		"◌ joining": n.Up && n.Log.Last() == 0, "○ learner": n.Up && isLearner,
+	} {
+		if !holds && slices.ContainsFunc(strings.Fields(signs), func(sign string) bool { return strings.Contains(text, sign) }) {
+			return false
+		}
 	}
-	switch word := strings.TrimSpace(title[2]); word {
-	case "crashed", "stopped", "stopped by an error", "starting":
-		return !n.Up
-	case "removed":
-		return !n.Up && n.Removed
-	case "joining", "not a member yet":
-		return n.Up && n.Log.Last() == 0
-	case "learner":
-		return n.Up && p.anyConfig(func(c *view.Config) bool { return slices.Contains(c.Learners, n.ID) })
-	default:
-		return n.Up && strings.HasPrefix(n.Role.String(), word)
-	}
+	showsLeader := !leads(n) || strings.Contains(text, "★")
+	showsDown := n.Up || strings.ContainsAny(text, "✗▼◐–")
+	return hasTerm && showsLeader && showsDown && strings.Contains(text, n.ID.String())
 }
 
 // anyConfig reports whether a condition holds for the configuration of a node that is up.
@@ -95,113 +101,96 @@ func (p ringPicture) anyConfig(holds func(*view.Config) bool) bool {
 	return slices.ContainsFunc(p.v.Nodes, func(n *view.Node) bool { return n.Up && holds(n.Config) })
 }
 
-var ringEntry = regexp.MustCompile(`([▐▕])(\d+)/(\d+)(✓?)[▌▏]([^▐▕│┃╎╏░]*)`)
+var ringTimer = regexp.MustCompile(`(\d+) of (\d+)`)
 
-func (p ringPicture) hasTrueEntries(n *view.Node, box grid.Rect) bool {
-	var indexes []uint64
-	for y := 1; y < box.H-1; y++ {
-		for _, drawn := range ringEntry.FindAllStringSubmatch(p.row(box, y), -1) {
-			index, _ := strconv.ParseUint(drawn[3], 10, 64)
-			if e := n.Log.Entry(index); e == nil || !p.isTrueEntry(n, e, drawn) {
-				return false
-			}
-			indexes = append(indexes, index)
-		}
-	}
-	if n.Log.Entry(n.Log.Last()) == nil || n.Removed && !n.Up {
-		return indexes == nil
-	}
-	return slices.IsSorted(indexes) && slices.Contains(indexes, n.Log.Last())
-}
-
-func (p ringPicture) isTrueEntry(n *view.Node, e *raftpb.Entry, drawn []string) bool {
-	content := strings.TrimSuffix(strings.TrimSpace(drawn[5]), "…")
-	isFilled, isTicked := drawn[1] == "▐", drawn[4] != ""
-	if isTicked && !p.wasCommitted(e.Term, e.Index) {
-		return false
-	}
-	hasContent := strings.Contains(p.f.Say(view.SayData(e)), content) || endsEmptyRun(n.Log, e, content)
-	return drawn[2] == fmt.Sprint(e.Term) && isFilled == (e.Index <= n.Commit) && hasContent
-}
-
-// endsEmptyRun reports whether a content such as "×3" counts empty entries of one term, up to and including e.
-func endsEmptyRun(log *view.Log, e *raftpb.Entry, content string) bool {
-	var length uint64
-	if _, err := fmt.Sscanf(content, "×%d", &length); err != nil || length > e.Index {
-		return false
-	}
-	for back := range length {
-		if other := log.Entry(e.Index - back); other == nil || other.Term != e.Term || len(other.Data) > 0 {
-			return false
-		}
-	}
-	return true
-}
-
-var ringStore, ringPair = regexp.MustCompile(` kv ([^│┃╎╏]*)`), regexp.MustCompile(`(\w+)=(\w+) `)
-
-func (p ringPicture) hasTrueStore(n *view.Node, box grid.Rect) bool {
-	store := ringStore.FindStringSubmatch(p.words(box))
-	if store == nil {
-		return n.Removed && !n.Up
-	}
-	isTrue := func(pair []string) bool { value, _ := n.KV.Get(pair[1]); return value == pair[2] }
-	return every(ringPair.FindAllStringSubmatch(store[1], -1), isTrue) && (n.KV.Len() == 0 || !strings.HasPrefix(store[1], "empty"))
-}
-
-var ringTimer = regexp.MustCompile(`^.[a-z ]*[─━]{3,} (\d+) `)
-
+// hasTrueTimer checks that each follower that can campaign has a bar, which is filled as far as its time has passed.
 func (p ringPicture) hasTrueTimer(n *view.Node, box grid.Rect) bool {
-	timer := ringTimer.FindStringSubmatch(p.row(box, box.H-1))
-	if timer == nil {
+	foot := p.row(box, box.H-1)
+	full, cells := strings.Count(foot, "▰"), strings.Count(foot, "▰")+strings.Count(foot, "▱")
+	if cells == 0 {
+		canCampaign := n.Up && n.Role == view.Follower && n.Config.IsVoter(n.ID) && !n.AwaitsSnapshot()
+		return !canCampaign
+	}
+	share := min(float64(n.ElectionElapsed)/float64(n.ElectionTimeout), 1)
+	isTrueBar := leads(n) || math.Abs(float64(full)-share*float64(cells)) < 1
+	return n.Up && isTrueBar && p.isTrueCount(n, foot)
+}
+
+// isTrueCount tries on a branch when a timer such as "3 of 17" runs out.
+func (p ringPicture) isTrueCount(n *view.Node, text string) bool {
+	timer := ringTimer.FindStringSubmatch(text)
+	if timer == nil || n.StalledTicks > 0 || n.FsyncLeft > 0 {
 		return true
 	}
-	if !n.Up || n.StalledTicks > 0 {
-		return false
-	}
 	left, ok := p.ticksUntilTimeout(n)
-	return !ok || timer[1] == fmt.Sprint(left)
+	return !ok || max(int(parseIndex(timer[2]))-int(parseIndex(timer[1])), 1) == left
 }
 
-var ringStall = regexp.MustCompile(`^. stalled(?: for|:) (\d+)`)
+// ringNodes matches "n1 n2" and "n1,2,3,4".
+const ringNodes = `n\d+(?:(?: n|,)\d+)*`
 
-func (p ringPicture) hasTrueBadges(n *view.Node, box grid.Rect) bool {
-	foot := p.row(box, box.H-1)
-	if stall := ringStall.FindStringSubmatch(foot); stall != nil && stall[1] != fmt.Sprint(p.stallOf(n.ID, view.RaftLane)) {
-		return false
+func parseRingNodes(text string) (ids []view.NodeID) {
+	for number := range strings.FieldsFuncSeq(text, func(r rune) bool { return r < '0' || r > '9' }) {
+		ids = append(ids, view.NodeID(parseIndex(number)))
 	}
-	return strings.Contains(foot, " cut off ") == p.isInMinority(n)
+	return ids
 }
 
-// isInMinority reports whether at most half of the nodes are joined to a node by links, in any direction.
-func (p ringPicture) isInMinority(n *view.Node) bool {
-	present := p.v.Where(func(n *view.Node) bool { return n.Up || !n.Removed })
-	if !slices.Contains(present, n.ID) {
-		return false
+// namesTrueSides reports whether no message can pass between the groups of a partition.
+func namesTrueSides(s *statement) bool {
+	var before []view.NodeID
+	for side := range strings.SplitSeq(s.text(0), "|") {
+		for _, id := range parseRingNodes(side) {
+			if !every(before, func(other view.NodeID) bool { return isCut(s.v, id, other) && isCut(s.v, other, id) }) {
+				return false
+			}
+		}
+		before = append(before, parseRingNodes(side)...)
 	}
-	reached := []view.NodeID{n.ID}
-	for i := 0; i < len(reached); i++ {
-		for _, id := range present {
-			if !slices.Contains(reached, id) && !(isCut(p.v, reached[i], id) && isCut(p.v, id, reached[i])) {
-				reached = append(reached, id)
+	return true
+}
+
+var ringTag = regexp.MustCompile(`(?:(` + ringNodes + `): )?(cut off|leaving|no member|stalled(?: for|:) \d+\b…?)`)
+
+// tagsOf returns the tags that stand next to the box of a node, or after its name.
+func (p ringPicture) tagsOf(id view.NodeID) (tags []string) {
+	box := p.boxOf(id)
+	beside, aboveAndBelow := grid.Rect{X: box.X - 2, Y: box.Y, W: box.W + 4, H: box.H}, grid.Rect{X: box.X, Y: box.Y - 1, W: box.W, H: box.H + 2}
+	for y, row := range p.rows {
+		for _, found := range findInRow(ringTag, row) {
+			place := grid.Rect{X: found.x, Y: y, W: found.width, H: 1}.Intersect(p.plan.Area)
+			isNear := !place.Intersect(beside).Empty() || !place.Intersect(aboveAndBelow).Empty()
+			isOfThread := found.x > 1 && unicode.IsLower(row[found.x-2]) // "append stalled: 3"
+			if isNear && !isOfThread || slices.Contains(parseRingNodes(found.groups[1]), id) {
+				tags = append(tags, found.groups[2])
 			}
 		}
 	}
-	return 2*len(reached) <= len(present)
+	return tags
 }
 
-func (p ringPicture) hasTrueMembership(n *view.Node, box grid.Rect) bool {
-	for badge, holds := range map[string]func(c *view.Config) bool{
-		" old ":       func(c *view.Config) bool { return slices.Contains(c.Outgoing, n.ID) },
-		" new ":       func(c *view.Config) bool { return len(c.Outgoing) > 0 && slices.Contains(c.Voters, n.ID) },
-		" no member ": func(c *view.Config) bool { return !c.Has(n.ID) },
-		" leaving ":   func(*view.Config) bool { return p.isRemovedByAnEntry(n.ID) },
-	} {
-		if strings.Contains(p.row(box, box.H-1), badge) && !p.anyConfig(holds) {
-			return false
+// hasTrueTags checks the tags of a node. See also TestANodeIsCutOffIfItCanServeNoPut.
+func (p ringPicture) hasTrueTags(n *view.Node) bool {
+	return every(p.tagsOf(n.ID), func(tag string) bool {
+		switch tag {
+		case "cut off":
+			return slices.ContainsFunc(p.v.Nodes, func(other *view.Node) bool { return isCut(p.v, n.ID, other.ID) || isCut(p.v, other.ID, n.ID) })
+		case "leaving":
+			return p.isRemovedByAnEntry(n.ID)
+		case "no member":
+			return p.anyConfig(func(c *view.Config) bool { return !c.Has(n.ID) })
 		}
-	}
-	return true
+		return strings.HasSuffix(tag, "…") || strings.HasSuffix(tag, fmt.Sprint(" ", p.stallOf(n.ID, view.RaftLane)))
+	})
+}
+
+var ringVoters = regexp.MustCompile(`on (n\d+): (?:old voters (` + ringNodes + `), new|voters) (` + ringNodes + `)(?:, learners (` + ringNodes + `))?(?:  |, q)`)
+
+func (p ringPicture) hasTrueVoters(n *view.Node) bool {
+	return every(ringVoters.FindAllStringSubmatch(p.panePicture.String(), -1), func(found []string) bool {
+		is := func(i int, ids []view.NodeID) bool { return slices.Equal(parseRingNodes(found[i]), ids) }
+		return found[1] != n.ID.String() || is(2, n.Config.Outgoing) && is(3, n.Config.Voters) && (found[4] == "" || is(4, n.Config.Learners))
+	})
 }
 
 // isRemovedByAnEntry reports whether a node has an entry that removes the node id, and has not applied it.
@@ -217,24 +206,22 @@ func (p ringPicture) isRemovedByAnEntry(id view.NodeID) bool {
 	})
 }
 
-var ringGauge = regexp.MustCompile(`(votes|acks) ([■□]+(?: & [■□]+)?)`)
+var ringGauge = regexp.MustCompile(`(n\d+): (?:(?:pre-)?votes|entry (\d+)) ([■□]+(?: & [■□]+)?)([ &]*…)?`)
 
 // hasTrueQuorum compares the votes with raft's own log. The answers of a leader are for an entry that it has not committed,
 // or not yet applied.
-func (p ringPicture) hasTrueQuorum(n *view.Node, box grid.Rect) bool {
-	gauge := ringGauge.FindStringSubmatch(p.words(box))
-	if gauge == nil {
-		return true
-	}
-	if gauge[1] == "votes" {
-		return n.Role != view.Follower && gauge[2] == squaresOf(n.Config, p.votesInRaftsLog(n.ID))
-	}
-	for _, index := range []uint64{n.Commit, firstOwnUncommitted(n)} {
-		if leads(n) && index > min(n.Commit, n.Applied) && gauge[2] == squaresOf(n.Config, matchingUpTo(n, votersOf(n.Config), index)) {
+func (p ringPicture) hasTrueQuorum(n *view.Node) bool {
+	return every(ringGauge.FindAllStringSubmatch(p.all(), -1), func(gauge []string) bool {
+		switch index := parseIndex(gauge[2]); {
+		case gauge[1] != n.ID.String(), gauge[4] != "":
 			return true
+		case index == 0:
+			return n.Role != view.Follower && gauge[3] == squaresOf(n.Config, p.votesInRaftsLog(n.ID))
+		default:
+			isOpen := index > min(n.Commit, n.Applied) && (index == n.Commit || index == firstOwnUncommitted(n))
+			return leads(n) && isOpen && gauge[3] == squaresOf(n.Config, matchingUpTo(n, votersOf(n.Config), index))
 		}
-	}
-	return false
+	})
 }
 
 // squaresOf returns the squares of a gauge if some nodes agree.

@@ -11,7 +11,6 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/internal/pane/ringview"
 	"raftviz/ui/internal/pane/ticksummary"
 	"raftviz/ui/scene"
@@ -23,8 +22,8 @@ func init() {
 	speakers = append(speakers, &speaker{name: "ring", source: []string{"ui/internal/pane/ringview/"}, steps: paneSteps, speak: speakRing, checks: ringChecks()})
 }
 
-// ringScreens are the three sizes of the law, with the most nodes that each must hold.
-var ringScreens = []struct{ w, h, nodes int }{{80, 24, 5}, {120, 35, 9}, {200, 60, 9}}
+// ringScreens are the five sizes of the law.
+var ringScreens = []struct{ w, h int }{{80, 24}, {100, 40}, {120, 35}, {160, 45}, {200, 60}}
 
 // ringFrame returns a frame of the ring, about the node that has acted.
 func (m *moment) ringFrame(byTicks bool) *frame.Frame {
@@ -43,21 +42,17 @@ func speakRing(m *moment) {
 	for i, screen := range ringScreens {
 		f := m.ringFrame((m.at+i)%4 == 0)
 		f.Pinned = m.at%5 == 0
-		spec := scene.Layout(f, screen.w, screen.h).Ring
-		if spec.Nodes == 0 {
-			m.listen(topic{asked: "no ring", more: screen.nodes}, func() { ringview.WhyNoRoom(f) })
-			continue
-		}
-		m.drawPane(topic{asked: "ring"}, f, spec.W, spec.H, func(f *frame.Frame, c grid.Canvas) {
+		room := scene.Layout(f, screen.w, screen.h).Panes[frame.NodesPane]
+		m.drawPane(topic{asked: "ring"}, f, room.W, room.H, func(f *frame.Frame, c grid.Canvas) {
 			f.T("ring")
-			ringview.Draw(f, c, spec)
+			ringview.Draw(f, c, ringview.Spec(f))
 		})
 	}
 }
 
 func ringChecks() checks {
 	wholePicture := fact(func(s *statement) bool {
-		faults := ringPicture{s.moment, s.pane()}.faults()
+		faults := readRing(s.moment, s.pane()).faults()
 		s.detail = "\n" + strings.Join(faults, "\n") + "\n" + s.pane().String()
 		return faults == nil
 	})
@@ -66,17 +61,25 @@ func ringChecks() checks {
 			return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n.Up && s.hasPendingChange(n, s.text(0), committed) })
 		})
 	}
-	readInPicture := wording("term %d", "log", "empty", "removed from the cluster", "cut off", "leaving", "no member", "pinned", ", ",
-		"%d more in flight", "voters\x04old", "voters\x04new")
+	readInPicture := wording("term %d", "removed from the cluster", "cut off", "leaving", "no member", "pinned", ", ",
+		"logs", "index", "conflict", "snapshot", "timer", "term", "vote", "commit", "applied",
+		"not committed", "committed", "known", "node knows it", "known to be committed", "not final", "final",
+		"%d in flight", "%d more", "arrived", "in 1 tick", "in %d ticks", "vote?", "pre-vote?", "heartbeat", "beat", "yes", "no",
+		"term %d, last entry %s", "no match at %d", "up to %d", "no entries", "%s after %s",
+		"client", "client waits", "client at %v", "waits for %s", "has its answer: %s",
+		"on %v: ", "voters %s", "learners %s", "old voters %s, new %s")
 	linkFaults := linkFaultChecks()
 	delete(linkFaults, "network") // only the view of the messages has these two texts
 	delete(linkFaults, "✗  the link loses all messages")
+	delete(linkFaults, "partition %s")
 	return checks{
-		"ring": wholePicture,
-		"the ring needs a larger window, so this is the row": fact(func(s *statement) bool { return len(s.v.Nodes) > s.more.(int) }),
-		"%s is committed, not applied":                       pending(true),
-		"%s is not committed":                                pending(false),
-	}.and(readInPicture, plainWordChecks(), linkFaults, elsewhere("at least %d/%d", "the ring has at most %d nodes, so this is the row"))
+		"ring":                         wholePicture,
+		"partition %s":                 fact(namesTrueSides),
+		"quorum %d of %d":              fact(func(s *statement) bool { return 2*s.int(0) > s.int(1) && 2*(s.int(0)-1) <= s.int(1) }),
+		"%s is committed, not applied": pending(true),
+		"%s is not committed":          pending(false),
+	}.and(readInPicture, plainWordChecks(), linkFaults, elsewhere("at least %d/%d", "the ring needs a larger window, so this is the row",
+		"the ring has at most %d nodes, so this is the row"))
 }
 
 // hasPendingChange reports whether a node has a change with a text that it has not applied.
@@ -126,7 +129,7 @@ func TestTheRingIsTrueWithEachNumberOfNodes(t *testing.T) {
 			t.Errorf("%q is false in %d of %d statements:\n%s", s.Format, v.Wrong, v.Judged, v.Example)
 		}
 	}
-	if pictures := j.verdict(sentence{sp.name, "ring"}).Judged; pictures < 2*rounds*steps*view.MaxNodes {
+	if pictures := j.verdict(sentence{sp.name, "ring"}).Judged; pictures < len(ringScreens)*rounds*steps*view.MaxNodes {
 		t.Errorf("only %d pictures were judged", pictures)
 	}
 }
@@ -158,18 +161,13 @@ func TestNoSizeOfTheRingLosesAMessage(t *testing.T) {
 	}
 	m := r.moment(r.lab.Len() - 1)
 	defer m.close()
-	for w := 56; w < 130; w += 9 {
+	for w := 44; w < 130; w += 9 {
 		for h := 9; h < 30; h += 4 {
 			f := m.ringFrame(false)
-			spec := ringview.Spec(f)
-			spec.W, spec.H, spec.AllowsFlat = w, h, true
-			if _, fits := ringlayout.Fit(spec); !fits {
-				continue
-			}
 			g := grid.New(w, h)
-			ringview.Draw(f, g.Canvas(), spec)
+			ringview.Draw(f, g.Canvas(), ringview.Spec(f))
 			p := &panePicture{f: f, rows: rowsOf(g), read: map[grid.Rect]string{}}
-			if faults := (ringPicture{m, p}).messageFaults(); faults != nil {
+			if faults := readRing(m, p).listFaults(); faults != nil {
 				t.Errorf("%dx%d: %q\n%s", w, h, faults, p)
 			}
 		}

@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/logconflict"
 	"raftviz/ui/paint"
 )
 
@@ -109,7 +110,7 @@ func (s *sheet) content(col *column, i uint64, arriving *view.Message) string {
 func (s *sheet) drawMarks(c grid.Canvas, col *column, i uint64, arriving bool, whole, least int) int {
 	var room [marks + 4]*mark
 	list := room[:0]
-	if conflicts(s.f.View(), col.Node, s.lead, i) {
+	if logconflict.At(s.f.View(), col.Node, s.lead, i) {
 		list = append(list, &conflict)
 	}
 	if i == s.differ && i > 0 && col.Log.Entry(i) != nil {

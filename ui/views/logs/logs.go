@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/logconflict"
 	"raftviz/ui/majority"
 	"raftviz/ui/paint"
 )
@@ -146,7 +147,8 @@ func newSheet(f *frame.Frame, width int) *sheet {
 		s.columns[i] = column{Node: n, x: s.gutter + i*s.width, marks: marksOf(n, s.lead)}
 	}
 	if f.Recorded() {
-		s.differ, s.differing[0], s.differing[1] = firstDifference(s.columns)
+		index, a, b := logconflict.FirstDifference(nodes)
+		s.differ, s.differing[0], s.differing[1] = index, &s.columns[a], &s.columns[b]
 	}
 	return s
 }
@@ -191,7 +193,7 @@ func (s *sheet) legend(from, to uint64, columns int) []paint.Piece {
 		}
 	}
 	add(paint.Text, s.f.T("■ committed"), func(col *column, i uint64) bool { return col.Log.Entry(i) != nil && i <= col.Commit })
-	add(conflict.style, s.f.Say(conflict.word), func(col *column, i uint64) bool { return conflicts(s.f.View(), col.Node, s.lead, i) })
+	add(conflict.style, s.f.Say(conflict.word), func(col *column, i uint64) bool { return logconflict.At(s.f.View(), col.Node, s.lead, i) })
 	add(heldBack.style, s.f.Say(heldBack.word), s.isHeldBack)
 	add(paint.Text, s.f.T("□ not yet"), func(col *column, i uint64) bool { return col.Log.Entry(i) != nil && i > col.Commit })
 	add(coming.style, s.f.Say(coming.word), func(col *column, i uint64) bool { return s.arriving[place{col.ID, i}] != nil })

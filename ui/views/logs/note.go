@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/pane/logconflict"
 	"raftviz/ui/majority"
 	"raftviz/ui/paint"
 )
@@ -27,7 +28,7 @@ func (s *sheet) note() []paint.Piece {
 			s.differ, a.ID, view.SayEntry(a.Log.Entry(s.differ)), b.ID, view.SayEntry(b.Log.Entry(s.differ))))}
 	}
 	for _, col := range s.columns {
-		if at := firstConflict(s.f.View(), col.Node, s.lead); at > 0 {
+		if at := logconflict.First(s.f.View(), col.Node, s.lead); at > 0 {
 			return s.explain(col.ID, at)
 		}
 	}
@@ -42,7 +43,7 @@ func (s *sheet) note() []paint.Piece {
 	}
 	l := s.lead
 	switch waiting := l.Log.Last() - l.Commit; {
-	case !showsLog(l):
+	case !logconflict.ShowsLog(l):
 		return []paint.Piece{paint.In(paint.Strong, s.f.Node(l.ID)+" "), paint.Label(s.f.T("its entries are unknown"))}
 	case s.held > 0:
 		return s.explain(l.ID, s.held)
@@ -84,10 +85,10 @@ func (s *sheet) explain(id view.NodeID, i uint64) []paint.Piece {
 	if span := s.folds.Around(i); span.Len() > 1 {
 		content = paint.Plain(s.f.F("(one of %s)", view.EmptyEntries(span.Len())))
 	}
-	if v := s.f.View(); v.RunsRaft() && conflicts(v, col.Node, s.lead, i) {
+	if v := s.f.View(); v.RunsRaft() && logconflict.At(v, col.Node, s.lead, i) {
 		return []paint.Piece{paint.In(paint.Bad, "✗ "), name, position, content, paint.Label(" " + s.resolution(col, i))}
 	}
-	if isSuperseded(s.f.View(), col.Node, i) {
+	if logconflict.IsSuperseded(s.f.View(), col.Node, i) {
 		return []paint.Piece{name, position, content, paint.Label(" " + s.loss(col, i))}
 	}
 	return []paint.Piece{name, position, content, paint.Label(" " + s.status(col, i))}
@@ -96,12 +97,12 @@ func (s *sheet) explain(id view.NodeID, i uint64) []paint.Piece {
 // resolution returns what happens to an entry that conflicts.
 func (s *sheet) resolution(col *column, i uint64) string {
 	l := s.lead
-	if !conflictsWithLeader(s.f.View(), col.Node, l, i) {
+	if !logconflict.WithLeader(s.f.View(), col.Node, l, i) {
 		return s.loss(col, i)
 	}
 	term := l.Log.Term(i) // 0 after the end of the log
 	switch committed := i <= col.Commit; {
-	case differs(col.Node, l, i):
+	case logconflict.Differs(col.Node, l, i):
 		return s.f.F("differs from %v's %d/%d, although the terms are equal. This violates log-matching, and no MsgApp repairs it", l.ID, term, i)
 	case committed && term == 0:
 		return s.f.F("is missing in leader %v's log, although %v has committed it. raft never overwrites a committed entry", l.ID, col.ID)

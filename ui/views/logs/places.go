@@ -6,6 +6,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/pane/logconflict"
 )
 
 // NextPlace returns the next notable entry in the selected node's log: after the selected entry if
@@ -26,7 +27,7 @@ func NextPlace(f *frame.Frame, by int) (item frame.Item, text string) {
 	}{
 		{n.Log.First(), say.Word("first index")}, {at[snapshot], say.Word("snapshot")}, {at[commit], say.Word("commit index")}, {at[applied], say.Word("applied")},
 		{at[disk], say.Word("last on disk")}, {at[match], "match"}, {at[next], "next"},
-		{firstConflict(v, n, lead), say.Word("first conflict")}, {n.Log.Last(), say.Word("last index")},
+		{logconflict.First(v, n, lead), say.Word("first conflict")}, {n.Log.Last(), say.Word("last index")},
 	}
 	from := last + 1
 	if t := f.Cursors[frame.LogsPane]; t.Kind == frame.Entry {

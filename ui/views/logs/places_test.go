@@ -12,6 +12,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/logconflict"
 )
 
 // nodeWith returns a node whose log has entries of these terms. The log is compacted up to the index
@@ -43,11 +44,11 @@ func TestFirstConflict(t *testing.T) {
 		{"an empty log", nodeWith(1, 0, 0), nodeWith(2, 0, 0, 1), 0},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
-			if got := firstConflict(&view.View{}, tt.n, tt.lead); got != tt.want {
+			if got := logconflict.First(&view.View{}, tt.n, tt.lead); got != tt.want {
 				t.Errorf("the first conflict is at %d, want %d", got, tt.want)
 			}
 			for i := uint64(1); i <= tt.n.Log.Last(); i++ {
-				if got, want := conflicts(&view.View{}, tt.n, tt.lead, i), tt.want > 0 && i >= tt.want; got != want {
+				if got, want := logconflict.At(&view.View{}, tt.n, tt.lead, i), tt.want > 0 && i >= tt.want; got != want {
 					t.Errorf("entry %d conflicts: %v, want %v", i, got, want)
 				}
 			}

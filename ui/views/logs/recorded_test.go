@@ -13,6 +13,7 @@ import (
 	"raftviz/kv"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/logconflict"
 	"raftviz/ui/summary"
 )
 
@@ -73,7 +74,7 @@ func TestNoEntryConflictsWithALeaderWhoseLogIsUnknown(t *testing.T) {
 	} {
 		tt.lead.ID, tt.lead.Role, tt.lead.Term, tt.lead.Log = 2, view.Leader, 2, &view.Log{}
 		v := &view.View{Nodes: []*view.Node{follower, tt.lead}}
-		if got := firstConflict(v, follower, tt.lead); got != tt.want {
+		if got := logconflict.First(v, follower, tt.lead); got != tt.want {
 			t.Errorf("%s: the first conflict is at index %d, want %d", name, got, tt.want)
 		}
 	}

@@ -175,12 +175,13 @@ func (w wires) hasWalls() bool {
 // drawPosts draws the lines of the nodes, and the walls between them. If walls cannot show a partition, the nodes that it
 // has cut off get broken lines.
 func (w wires) drawPosts(c grid.Canvas, rows int) {
+	cutOff := traffic.CutOff(w.View())
 	for i, p := range w.posts {
 		line := paint.In(paint.Faint, "│")
 		if w.View().Node(p.node).Down() {
 			line.Text = "┊"
 		}
-		if w.sides.IsCutOff(i) && !w.hasWalls() {
+		if !w.hasWalls() && slices.Contains(cutOff, p.node) {
 			line = paint.In(paint.Warn, "╳")
 		}
 		x, parted := w.gap(max(i-1, 0), i)

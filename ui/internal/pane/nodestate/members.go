@@ -89,6 +89,9 @@ func (m *Members) Matter() bool {
 	return changes || len(c.Learners)+len(m.joining)+len(m.outside) > 0
 }
 
+// Source returns the node whose configuration counts, nil if none is known.
+func (m *Members) Source() *view.Node { return m.on }
+
 // StateOf returns the state of a node. A new node does not know yet what it is, so its state comes from the others.
 func (m *Members) StateOf(n *view.Node) paint.State {
 	switch {

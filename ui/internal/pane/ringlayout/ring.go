@@ -1,8 +1,5 @@
-// Package ringlayout computes the geometry of the ring: where the boxes of the nodes stand, which way each link takes between
-// them, and where a label has room. It knows only numbers, and draws nothing.
-//
-// Boxes and labels are measured in cells. Links are measured in pixels, of which a cell has two, one above the other. So a
-// pixel is about as wide as it is high.
+// Package ringlayout computes the geometry of the ring: where the nodes, the logs and the list stand, and which cells a lane
+// or the wall of a partition has. It knows only numbers, and draws nothing.
 package ringlayout
 
 import "raftviz/ui/grid"
@@ -10,111 +7,146 @@ import "raftviz/ui/grid"
 // ViewName is the name by which a user asks for the cluster view with the nodes in a ring.
 const ViewName = "ring"
 
-// Spec has everything on which the places of the boxes depend.
+// Spec has everything on which the places depend.
 type Spec struct {
 	// W and H are the size of the picture in cells.
 	W, H int
-	// Nodes is the number of nodes. Founders is the number of those with which the cluster began.
-	Nodes, Founders int
-	// AllowsFlat is set if a box may have only one row between its borders.
-	AllowsFlat bool
+	// Nodes is the number of nodes.
+	Nodes int
 }
 
-// Ring has the boxes of the nodes. The first one is at the top, and the other founders follow clockwise.
+// Plan has the parts of the picture.
+type Plan struct {
+	Ring
+	// Legend is the title of the logs, and Quorum the row below them. A low picture lacks them.
+	Legend, Quorum grid.Rect
+	// Logs has the row of the indexes, and then the nodes. Their rows are RowStep apart.
+	Logs    grid.Rect
+	RowStep int
+	// List has a title, and the messages in flight.
+	List grid.Rect
+}
+
+// Ring has the boxes of the nodes, clockwise from the top. A box has three rows, or one in a crowded ring.
 type Ring struct {
-	// Area is the whole picture.
+	// Area is the left or upper part of the picture.
 	Area  grid.Rect
 	Boxes []grid.Rect
 }
 
-// size is a size of the boxes. gap is the least distance between two such boxes, in columns.
-type size struct{ w, h, gap int }
+// Limits of the sizes. A larger ring would show nothing more.
+const (
+	minWidth, minHeight        = 40, 9
+	minRingWidth, maxRingWidth = 30, 70
+	maxRingHeight              = 24
+)
 
-// sizes has the sizes of the boxes, the largest first. A larger box needs a larger gap, so that links keep their room.
-var sizes = []size{
-	{36, 7, 24}, {30, 7, 20}, {26, 7, 18}, {28, 5, 14}, {24, 5, 10}, {22, 5, 6}, {20, 5, 5},
-	{24, 4, 10}, {22, 4, 6}, {20, 4, 5}, {18, 4, 4},
-	{22, flatHeight, 6}, {18, flatHeight, 3},
+// Fit returns the plan of a picture. ok is false if there is no room for one.
+func Fit(s Spec) (p Plan, ok bool) {
+	if s.Nodes < 1 || s.Nodes >= len(seats) || s.W < minWidth || s.H < minHeight {
+		return Plan{}, false
+	}
+	if s.isStacked() {
+		const usualHeight, besideNodes = 12, 6
+		p.Area = grid.Rect{W: s.W, H: min(max(s.H-s.Nodes-besideNodes, minHeight), usualHeight, s.H-1)}
+		p.placeBoxes(s.Nodes)
+		p.divideSide(grid.Rect{Y: p.Area.H, W: s.W, H: s.H - p.Area.H}, s.Nodes)
+		return p, true
+	}
+	const ringPercent = 43
+	width := min(max(percent(s.W, ringPercent), minRingWidth), maxRingWidth)
+	p.Area = grid.Rect{W: width, H: min(s.H, width/2, maxRingHeight)}
+	p.placeBoxes(s.Nodes)
+	p.divideSide(grid.Rect{X: width + 1, W: s.W - width - 1, H: s.H}, s.Nodes)
+	return p, true
 }
 
-const flatHeight = 3
+// isStacked reports whether the logs stand below the ring, as on a phone.
+func (s Spec) isStacked() bool {
+	const narrow, roomy, besideNodes = 60, 72, 5
+	return s.W < narrow || s.W < roomy && s.H >= minHeight+s.Nodes+besideNodes
+}
 
-// columnsPerRow is the number of columns that give a label as much room as one row does.
-const columnsPerRow = 3
+// divideSide places the parts beside or below the ring.
+func (p *Plan) divideSide(side grid.Rect, nodes int) {
+	const indexAndTitle, forQuorum, forLegend, forGaps, fewestLogs = 2, 2, 4, 6, 2
+	spare := side.H - nodes - indexAndTitle
+	take := func(rows int) grid.Rect {
+		part := grid.Rect{X: side.X, Y: side.Y, W: side.W, H: rows}
+		side.Y, side.H = side.Y+rows, side.H-rows
+		return part
+	}
+	p.RowStep = 1
+	if spare-nodes >= max(forGaps, nodes) {
+		p.RowStep = 2
+	}
+	if spare >= forLegend {
+		p.Legend = take(1)
+	}
+	if side.H >= indexAndTitle+min(nodes, fewestLogs) {
+		p.Logs = take(min(1+nodes*p.RowStep, side.H-1))
+	}
+	if spare >= forQuorum {
+		p.Quorum = take(1)
+	}
+	p.List = side
+}
 
-// minRowGap is the least number of rows between two boxes above one another.
-const minRowGap = 2
-
-// seat is the place of a box, in percent of the room that the picture has beside and above one box.
+// seat is the place of a box, in percent of the room that the ring has beside and above one box.
 type seat struct{ x, y int }
 
 // seats has the seats for each number of nodes.
 var seats = [][]seat{
-	1: {{50, 50}},
-	2: {{0, 50}, {100, 50}},
+	1: {{50, 40}},
+	2: {{0, 40}, {100, 40}},
 	3: {{50, 0}, {100, 100}, {0, 100}},
 	4: {{0, 0}, {100, 0}, {100, 100}, {0, 100}},
-	5: {{50, 0}, {100, 42}, {90, 100}, {10, 100}, {0, 42}},
-	6: {{50, 0}, {100, 18}, {100, 82}, {50, 100}, {0, 82}, {0, 18}},
-	7: {{50, 0}, {100, 15}, {100, 58}, {80, 100}, {20, 100}, {0, 58}, {0, 15}},
-	8: {{50, 0}, {96, 11}, {100, 50}, {96, 89}, {50, 100}, {4, 89}, {0, 50}, {4, 11}},
-	9: {{50, 0}, {100, 7}, {100, 38}, {100, 69}, {78, 100}, {22, 100}, {0, 69}, {0, 38}, {0, 7}},
+	5: {{50, 0}, {100, 38}, {87, 100}, {13, 100}, {0, 38}},
+	6: {{50, 0}, {100, 24}, {100, 76}, {50, 100}, {0, 76}, {0, 24}},
+	7: {{50, 0}, {94, 22}, {100, 62}, {77, 100}, {23, 100}, {0, 62}, {6, 22}},
+	8: {{50, 0}, {90, 19}, {100, 50}, {90, 81}, {50, 100}, {10, 81}, {0, 50}, {10, 19}},
+	9: {{50, 0}, {90, 19}, {100, 46}, {96, 74}, {74, 100}, {26, 100}, {4, 74}, {0, 46}, {10, 19}},
 }
 
-// grownTriangle has the seats of a cluster that began with three nodes. Two more can join, and no node moves.
-var grownTriangle = []seat{{50, 0}, {100, 100}, {0, 100}, {0, 42}, {100, 42}}
+// boxSize is a size of the boxes, for at most so many nodes in a ring of at least that size.
+type boxSize struct{ w, h, nodes, ringW, ringH int }
 
-// Fit returns the ring with the largest boxes that fit. ok is false if none do.
-func Fit(s Spec) (r Ring, ok bool) {
-	if s.Nodes < 1 || s.Nodes >= len(seats) {
-		return Ring{}, false
-	}
-	taken := seats[s.Nodes]
-	if s.Founders == 3 && s.Nodes > s.Founders && s.Nodes <= len(grownTriangle) {
-		taken = grownTriangle[:s.Nodes]
-	}
-	r = Ring{Area: grid.Rect{W: s.W, H: s.H}, Boxes: make([]grid.Rect, s.Nodes)}
-	for _, box := range sizes {
-		if box.w > s.W || box.h > s.H || box.h == flatHeight && !s.AllowsFlat {
+// boxSizes has the largest size first. The last one fits in each ring.
+var boxSizes = []boxSize{
+	{w: 17, h: 3, nodes: 4, ringW: 50},
+	{w: 17, h: 3, nodes: 5, ringW: 66, ringH: 14},
+	{w: 13, h: 3, nodes: 5, ringW: 46, ringH: 11},
+	{w: 13, h: 3, nodes: 7, ringW: 60, ringH: 17},
+	{w: 12, h: 3, nodes: 4, ringW: 34},
+	{w: 9, h: 3, nodes: 4},
+	{w: 9, h: 3, nodes: 5, ringW: 33, ringH: 10},
+	{w: 9, h: 3, nodes: 7, ringW: 44, ringH: 14},
+	{w: 9, h: 3, nodes: 9, ringW: 50, ringH: 21},
+	{w: 8, h: 1, nodes: 9},
+}
+
+func (r *Ring) placeBoxes(nodes int) {
+	const margin = 1
+	for _, size := range boxSizes {
+		if nodes > size.nodes || r.Area.W < size.ringW || r.Area.H < size.ringH {
 			continue
 		}
-		for i, at := range taken {
-			r.Boxes[i] = grid.Rect{X: percent(s.W-box.w, at.x), Y: percent(s.H-box.h, at.y), W: box.w, H: box.h}
-			if isUpperSeat := at.y < 50; isUpperSeat { // in a low picture, it moves up beside the top box
-				r.Boxes[i].Y = max(min(r.Boxes[i].Y, s.H-2*box.h-minRowGap), 0)
-			}
+		for _, at := range seats[nodes] {
+			x, y := margin+percent(r.Area.W-2*margin-size.w, at.x), percent(r.Area.H-size.h, at.y)
+			r.Boxes = append(r.Boxes, grid.Rect{X: x, Y: y, W: size.w, H: size.h})
 		}
-		if r.keepsGap(box.gap) && r.hasInnerRoom(s.AllowsFlat) {
-			return r, true
-		}
+		return
 	}
-	return Ring{}, false
 }
 
 func percent(whole, share int) int { return (whole*share + 50) / 100 }
 
-// keepsGap reports whether all boxes are at least gap columns apart.
-func (r Ring) keepsGap(gap int) bool {
-	for i, a := range r.Boxes {
-		for _, b := range r.Boxes[:i] {
-			columns := max(a.X-b.Right(), b.X-a.Right(), 0)
-			rows := max(a.Y-b.Bottom(), b.Y-a.Bottom(), 0)
-			if columns+columnsPerRow*rows < gap {
-				return false
-			}
+// boxAt returns the index of the box that has a cell, -1 for none.
+func (r Ring) boxAt(x, y int) int {
+	for i, box := range r.Boxes {
+		if box.Contains(x, y) {
+			return i
 		}
 	}
-	return true
-}
-
-// hasInnerRoom reports whether the middle of the picture, where the links cross, has at least as many rows as a box. Before
-// the boxes become flat, it gives up one row.
-func (r Ring) hasInnerRoom(allowsFlat bool) bool {
-	const flatRing = 2 // so many nodes stand in one row
-	box := r.Boxes[0].H
-	inner := box
-	if allowsFlat && box == flatHeight+1 {
-		inner = flatHeight
-	}
-	return len(r.Boxes) <= flatRing || r.Area.H >= 2*box+inner
+	return -1
 }

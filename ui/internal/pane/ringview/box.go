@@ -1,7 +1,6 @@
 package ringview
 
 import (
-	"slices"
 	"strconv"
 
 	"raftviz/cluster/view"
@@ -11,196 +10,205 @@ import (
 	"raftviz/ui/paint"
 )
 
-// This file draws the box of a node: its frame, its title and its rows.
-
-// highBox is the height of the boxes in a large picture.
-const highBox = 7
+// This file draws the box of a node: its name, its term, its role and its timer.
 
 // box is a node that is drawn.
 type box struct {
-	*frame.Frame
-	n          nodestate.Node
-	state      paint.State
-	membership nodestate.Membership
-	isCutOff   bool
-	// all are the nodes of the ring.
-	all []*view.Node
-	// folds are the runs of empty entries in the log.
-	folds view.Folds
+	*picture
+	n     nodestate.Node
+	state paint.State
 }
 
-// The frames of a node that does not vote now.
+// The least widths of a box that has the word for its role, and of one that also spells out its term and its timer.
+const wordedBox, wideBox = 12, 17
+
+// The frames of a node that does not vote.
 var (
 	lightDashes = grid.Border{TopLeft: '╭', TopRight: '╮', BottomRight: '╯', BottomLeft: '╰', Horizontal: '╌', Vertical: '╎'}
 	heavyDashes = grid.Border{TopLeft: '┏', TopRight: '┓', BottomRight: '┛', BottomLeft: '┗', Horizontal: '╍', Vertical: '╏'}
 )
 
-func (p *picture) drawNode(i int) {
-	n := p.nodes[i]
-	b := box{Frame: p.Frame, n: nodestate.Of(p.Frame, n), state: p.members.StateOf(n), membership: p.members.Of(n.ID), all: p.nodes}
-	b.isCutOff, b.folds = p.sides.IsCutOff(i), p.View().FoldLogs(p.nodes[i:i+1])
-	c := p.c.Sub(p.ring.Boxes[i])
-	p.Hit(frame.NodesPane, p.c, p.ring.Boxes[i], frame.Item{Kind: frame.Node, Node: n.ID})
+var blank = paint.Plain(" ")
 
-	c.Clear() // a thick line can reach into it
-	inner := c.Box(b.frame())
-	b.drawTitle(c.Sub(grid.Rect{X: 1, W: c.W() - 2, H: 1}))
-	if b.hasCrashed() {
-		for y := range inner.H() {
-			inner.Repeat(0, y, inner.W(), paint.Faint, '░')
-		}
-	}
-	x := b.drawNumber(inner)
-	b.drawRows(inner.Sub(grid.Rect{X: x, W: inner.W() - x, H: inner.H()}))
-	b.drawFoot(c.Sub(grid.Rect{X: 1, Y: c.H() - 1, W: c.W() - 2, H: 1}), inner.H() == 1)
+func (p *picture) boxOf(n *view.Node) box {
+	return box{p, nodestate.Of(p.Frame, n), p.members.StateOf(n)}
 }
 
-// hasCrashed reports whether the node is down, although it is a member.
-func (b box) hasCrashed() bool { return b.n.Down() && !b.n.Removed }
+func (p *picture) drawNode(i int) {
+	b, place := p.boxOf(p.nodes[i]), p.plan.Boxes[i]
+	p.occupy(place)
+	p.Hit(frame.NodesPane, p.c, place, frame.Item{Kind: frame.Node, Node: b.n.ID})
+	c := p.c.Sub(place)
+	if c.H() == 1 {
+		b.drawChip(c)
+		return
+	}
+	b.drawRole(c.Box(b.frameStyle(), b.border()))
+	b.drawTitle(c.Row(0))
+	b.drawFoot(c.Row(c.H() - 1))
+}
 
-// frame returns the style and the border of the box.
-func (b box) frame() (grid.Style, grid.Border) {
-	isDashed := !b.membership.Votes || b.n.Down() || b.n.Removed
-	style, border := paint.Dim, grid.Light
+// hasCrashed reports whether the node is a member that a fault has stopped.
+func (b box) hasCrashed() bool { return b.n.Down() && b.state.Style == paint.Bad }
+
+// isFollower reports whether the node needs no symbol.
+func (b box) isFollower() bool {
+	return b.state.Glyph == paint.StateOf(&view.Node{Up: true}).Glyph
+}
+
+// isUnexplained reports whether a lesson has not introduced roles and terms yet.
+func (b box) isUnexplained() bool { return !b.LessonDetail.HasMessages() && b.isFollower() }
+
+func (b box) frameStyle() grid.Style {
+	switch {
+	case b.hasCrashed():
+		return paint.Bad
+	case !b.n.Up:
+		return paint.Dim
+	}
+	return paint.Term(b.n.Term)
+}
+
+func (b box) border() grid.Border {
+	isDashed := !b.members.Of(b.n.ID).Votes || b.n.Removed
 	switch isSelected := b.n.ID == b.Selected; {
 	case isSelected && isDashed:
-		style, border = nodestate.FrameStyle(b.Frame), heavyDashes
+		return heavyDashes
 	case isSelected:
-		style, border = nodestate.FrameStyle(b.Frame), grid.Heavy
+		return grid.Heavy
 	case isDashed:
-		style, border = paint.Faint, lightDashes
+		return lightDashes
 	}
-	if b.isCutOff {
-		style = paint.Bad
-	}
-	return style, border
+	return grid.Light
 }
 
-// roleFill returns the filled style of the title. ok is false for a node that needs no attention.
-func (b box) roleFill() (style grid.Style, ok bool) {
-	if b.hasCrashed() && b.state.Style != paint.Dim {
-		return paint.Filled(b.state.Style), true
+// fill returns the filled style of a node that needs attention, and else the usual one.
+func (b box) fill(usual grid.Style) grid.Style {
+	if style, ok := nodestate.FilledRole(b.state); ok || b.hasCrashed() {
+		return style
 	}
-	return nodestate.FilledRole(b.state)
+	return usual
 }
 
-// drawTitle draws the name, the role and the term. The fill of a leader reaches up to the term.
+// shortName returns the name in at most width columns, with the symbol of the state unless the node follows.
+func (b box) shortName(width int) string {
+	if b.isFollower() {
+		return grid.Clip(b.Node(b.n.ID), width)
+	}
+	return grid.Clip(b.Node(b.n.ID), width-len(" *")) + " " + b.state.Glyph
+}
+
+func hidesTerm(n *view.Node) bool {
+	return n.HidesTerm() || n.Term == 0 && (n.Unobserved() || n.Unknown.Has(view.FactTerm))
+}
+
+func formatTerm(term uint64) string { return "t" + strconv.FormatUint(term, 10) }
+
+// drawTitle draws the name and the term into the upper border. A long name takes the blanks around them.
 func (b box) drawTitle(c grid.Canvas) {
-	const longTermWidth = 24
-	if isUnexplained := !b.LessonDetail.HasMessages() && b.n.Up && b.n.Role == view.Follower; isUnexplained {
-		paint.Write(c, 0, 0, c.W(), blank, paint.In(paint.Strong, b.Node(b.n.ID)), blank)
-		return
+	const corners, blanks = 2, 4
+	name, term, style := "", formatTerm(b.n.Term), b.frameStyle()
+	if c.W() >= wordedBox && !b.isUnexplained() {
+		name = b.Node(b.n.ID)
 	}
-	term, termStyle := "t"+strconv.FormatUint(b.n.Term, 10), paint.Term(b.n.Term)
-	switch {
-	case b.n.HidesTerm():
-		term, termStyle = "?", paint.Dim
-	case c.W() >= longTermWidth, isPlain(b.Frame):
-		term = b.F("term %d", b.n.Term)
+	room := c.W() - corners - grid.Width(name)
+	switch long := b.F("term %d", b.n.Term); {
+	case b.isUnexplained():
+		return
+	case hidesTerm(b.n.Node):
+		term = "?"
+	case grid.Width(long) <= room-blanks, isPlain(b.Frame) && grid.Width(long) < room:
+		term = long
 	}
 	if b.n.Term != b.n.Was.Term {
-		termStyle |= grid.Highlight
+		style |= grid.Highlight
 	}
-	end := paint.WriteRight(c, c.W(), 0, blank, paint.In(termStyle, term), blank)
-
-	words := b.state.Words(b.Language)
-	name := grid.Clip(b.Node(b.n.ID), max(end-grid.Width(words[len(words)-1])-len("  "), end/3))
-	x := paint.Write(c, 0, 0, end, blank, paint.In(paint.Strong, name), blank)
-	x = b.drawRole(c.Sub(grid.Rect{W: end, H: 1}), x, words)
-	fill, isFilled := b.roleFill()
-	if !isFilled {
-		return
+	gap := blank
+	if name != "" && grid.Width(term) > room-blanks+1 {
+		gap.Text = ""
 	}
-	if b.n.Role == view.Leader {
-		x = c.Repeat(x, 0, end-x, fill, ' ')
-	}
-	c.Sub(grid.Rect{W: min(x, end), H: 1}).Restyle(func(grid.Style) grid.Style { return fill })
-}
-
-// drawRole draws the symbol of the state and its longest word that fits, and returns the column after them. The word is
-// the last to go.
-func (b box) drawRole(c grid.Canvas, x int, words []string) int {
-	const symbolWidth = 2
-	word := grid.Fit(c.W()-x-symbolWidth, words...)
-	if slices.Contains(words, word) {
-		x = c.Text(c.Text(x, 0, b.state.Style, b.state.Glyph), 0, paint.Text, " ")
-	} else {
-		word = grid.Fit(c.W()-x, words...)
-	}
-	return c.Text(c.Text(x, 0, b.state.Style, word), 0, paint.Text, " ")
-}
-
-// drawRows draws the log, the store, and in a higher box the quorum in a row of its own.
-func (b box) drawRows(c grid.Canvas) {
-	const storeAndStatus = 2
-	hasStatusRow := c.H() > storeAndStatus
-	logRows := max(c.H()-storeAndStatus, 1)
-	switch {
-	case b.n.Unobserved():
-		return
-	case b.n.Removed && !b.n.Up:
-		c.Text(1, 0, paint.Dim, grid.Fit(c.W()-1, b.T("removed from the cluster"), ""))
-		return
-	case b.LessonDetail.HasLogs():
-		b.drawLog(c.Sub(grid.Rect{W: c.W(), H: logRows}))
-	case c.H() == 1:
-		logRows = 0
-	}
-	store := c.Row(logRows)
-	if hasStatusRow {
-		b.drawStatus(c.Row(logRows + 1))
-	} else if c.H() > 1 {
-		store = b.drawBadge(store, b.gaugeBadge(store.W()-len(" kv ")))
-	}
-	if !b.n.Unknown.Has(view.FactStore) {
-		x := store.Text(0, 0, paint.Dim, " kv ")
-		keys := b.n.Keys(store.W() - x)
-		paint.Write(store, x, 0, store.W(), keys...)
-		b.locateKeys(store, x, keys)
+	end := paint.WriteRight(c, c.W()-1, 0, blank, paint.In(style, term), gap)
+	if name != "" {
+		paint.Write(c, 1, 0, end+1, gap, paint.In(paint.Strong, grid.Clip(name, end-1)), blank)
 	}
 }
 
-// gauge returns the quorum of the node, unless a lesson has not introduced the messages yet.
-func (b box) gauge() (nodestate.Gauge, bool) {
-	if !b.LessonDetail.HasMessages() {
-		return nodestate.Gauge{}, false
+// drawRole fills the inside of a box. A narrow one has the name there.
+func (b box) drawRole(c grid.Canvas) {
+	text, style := b.shortName(c.W()), b.fill(paint.Strong)
+	if c.W()+2 >= wordedBox && !b.isUnexplained() {
+		var forms []string
+		for _, word := range b.state.Words(b.Language) {
+			if !b.isFollower() {
+				forms = append(forms, b.state.Glyph+" "+word)
+			}
+			forms = append(forms, word)
+		}
+		text, style = grid.Fit(c.W(), forms...), b.fill(paint.Text)
 	}
-	g, ok := b.n.Quorum()
-	if isOfEntry := g.Subject != ""; isOfEntry && isPlain(b.Frame) {
-		return nodestate.Gauge{}, false
-	}
-	if isPlain(b.Frame) {
-		g.Words = nil
-	}
-	return g, ok
+	c.Repeat(0, 0, c.W(), style, ' ')
+	c.Text((c.W()-grid.Width(text)+1)/2, 0, style, text)
 }
 
-// gaugeBadge returns the quorum in at most room columns. Its text is "" for none.
-func (b box) gaugeBadge(room int) paint.Piece {
-	g, ok := b.gauge()
-	if !ok {
-		return paint.Piece{}
+// timer returns the timer that the node shows. That of a leader's heartbeats is left to the columns beside the logs.
+func (b box) timer() (t nodestate.Timer, ok bool) {
+	if !b.hasTimer() {
+		return t, false
 	}
-	return paint.In(g.Style, grid.Fit(room, " "+g.Label+" "+g.Squares+" ", " "+g.Squares+" ", " "+g.Numbers+" "))
+	timing := b.View().Timing
+	hasDeadline := timing != nil && (timing.CheckQuorum || b.n.Transferee != 0)
+	return nodestate.TimerOf(b.Frame, b.n.Node), b.n.Role != view.Leader || hasDeadline
 }
 
-// drawStatus draws the quorum in a row of its own.
-func (b box) drawStatus(c grid.Canvas) {
-	g, ok := b.gauge()
+func (b box) hasTimer() bool {
+	isKnown := b.n.Up && !b.n.Unobserved() && !b.n.Unknown.Has(view.FactTimers)
+	return isKnown && b.LessonDetail.HasMessages() && b.n.NoCampaign() == nil
+}
+
+// drawFoot draws the timer into the lower border.
+func (b box) drawFoot(c grid.Canvas) {
+	const barWidth = 5
+	timer, ok := b.timer()
 	if !ok {
 		return
 	}
-	var forms []string
-	for _, words := range g.Words {
-		forms = append(forms, g.Label+" "+g.Squares+" "+words)
+	style, count, width := paint.Dim, "", barWidth
+	if timer.Style == paint.Warn {
+		style = paint.Warn
 	}
-	c.Text(1, 0, g.Style, grid.Fit(c.W()-1, append(forms, g.Label+" "+g.Squares, g.Squares)...))
+	if text := " " + paint.OutOf(b.Language, timer.Now, timer.Limit); c.W() >= wideBox && grid.Width(text) <= len(" 10 of 17") {
+		count = text + " "
+	} else if c.W() >= wordedBox {
+		width = c.W() - len("+-  -+")
+	}
+	text := formatBar(timer, width) + count
+	c.Text((c.W()-grid.Width(text))/2, 0, style, text)
 }
 
-// drawBadge draws a text at the right end of a row, if it fits. It returns the rest of the row.
-func (b box) drawBadge(c grid.Canvas, badge paint.Piece) grid.Canvas {
-	if grid.Width(badge.Text) > c.W() {
-		return c
+// formatBar returns the bar of a timer. Its first cell is filled from the first tick on.
+func formatBar(t nodestate.Timer, width int) string {
+	bar := make([]rune, width)
+	for i := range bar {
+		bar[i] = '▱'
+		if i*t.Limit < t.Now*width {
+			bar[i] = '▰'
+		}
 	}
-	return c.Sub(grid.Rect{W: c.Right(c.W(), 0, badge.Style, badge.Text), H: 1})
+	return string(bar)
+}
+
+// drawChip draws a node in one row. Its term stands beside its log.
+func (b box) drawChip(c grid.Canvas) {
+	const barWidth = 3
+	style, room := b.fill(paint.TermShaded(b.n.Term)), c.W()-2
+	text := b.shortName(room)
+	if timer, ok := b.timer(); ok && b.isFollower() {
+		text = b.shortName(room-barWidth-1) + " " + formatBar(timer, barWidth)
+	}
+	c.Repeat(0, 0, c.W(), style, ' ')
+	c.Text((c.W()-grid.Width(text))/2, 0, style, text)
+	if b.n.ID == b.Selected {
+		c.Text(0, 0, paint.Strong, "┃")
+		c.Text(c.W()-1, 0, paint.Strong, "┃")
+	}
 }

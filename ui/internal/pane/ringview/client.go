@@ -1,162 +1,116 @@
 package ringview
 
 import (
+	"slices"
+	"strconv"
 	"strings"
 
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/internal/pane/traffic"
 	"raftviz/ui/paint"
 )
 
-// This file draws the client. It has two rows beside its node: its words, and its request or its answer.
+// This file draws the clients: in the list, and beside their nodes if there is room.
 
-// clientWidths are the widths that are tried for a client. The second group cuts its request, so it is the last resort.
-var clientWidths = [...][]int{{34, 26, 20}, {14}}
-
-// stand is a place of a client.
-type stand struct {
-	grid.Rect
-	// toNode is the heading from there to the node.
-	toNode ringlayout.Heading
-}
-
-// standAt returns the place at one side of a box.
-func (p *picture) standAt(box grid.Rect, toNode ringlayout.Heading, width int) stand {
-	s := stand{grid.Rect{X: box.X, Y: box.Y, W: width, H: 2}, toNode}
-	if isAtRight := box.X > p.c.W()-box.Right()+1; isAtRight {
-		s.X = box.Right() - width
+// shownClients returns the clients that a lesson marks. Without such marks, it returns the most recent one, and one for each
+// further node at which clients wait.
+func (p *picture) shownClients() (all []traffic.Client) {
+	if marked := traffic.MarkedClients(p.Frame); marked != nil {
+		return marked
 	}
-	switch toNode {
-	case ringlayout.Right:
-		s.X = box.X - width
-	case ringlayout.Left:
-		s.X = box.Right()
-	case ringlayout.Down:
-		s.Y -= s.H
-	case ringlayout.Up:
-		s.Y = box.Bottom()
+	recent := traffic.ClientAt(p.Frame)
+	isOfSetup := p.isStillPage() && !showsResult(p.Lesson) && recent.State == traffic.Answered
+	if recent.Request != nil && !isOfSetup {
+		all = append(all, recent)
 	}
-	return s
-}
-
-// drawClients draws the clients that a lesson marks, or else the usual one. It returns false if that one has found no room.
-func (p *picture) drawClients(usual traffic.Client) bool {
-	marked := traffic.MarkedClients(p.Frame)
-	for _, client := range marked {
-		p.drawClient(client)
+	for _, r := range p.View().Requests {
+		waitsThere := func(c traffic.Client) bool { return c.Node == r.Node && c.State == traffic.Waits }
+		if !r.NoWait && !slices.ContainsFunc(all, waitsThere) {
+			all = append(all, traffic.Client{Request: r})
+		}
 	}
-	isOfSetup := p.isStillPage() && !showsResult(p.Lesson) && usual.State == traffic.Answered
-	return marked != nil || isOfSetup || p.drawClient(usual)
+	return all
 }
 
 func showsResult(l *frame.Lesson) bool { return l.Ran && l.Step != nil && l.Step.HasResult() }
 
-// drawClient draws a client, and reports whether it has found room. It avoids the middle of the ring, where the links are.
-func (p *picture) drawClient(client traffic.Client) bool {
-	if client.Request == nil || p.indexOf(client.Node) < 0 {
-		return false
+// tagClients draws the first client of each node beside it.
+func (p *picture) tagClients(clients []traffic.Client) {
+	for i, client := range clients {
+		isFirst := slices.IndexFunc(clients, func(c traffic.Client) bool { return c.Node == client.Node }) == i
+		if node := p.indexOf(client.Node); isFirst && node >= 0 {
+			style, _ := p.formatClient(client)
+			p.drawTag(node, style, p.clientTags(client))
+		}
 	}
-	node, words, subject := p.indexOf(client.Node), client.Words(p.Frame), client.Subject(p.Frame)
-	box := p.ring.Boxes[node]
-	sides := [...]ringlayout.Heading{ringlayout.Down, ringlayout.Up, ringlayout.Right, ringlayout.Left}
-	if box.Y == 0 {
-		sides = [...]ringlayout.Heading{ringlayout.Right, ringlayout.Left, ringlayout.Up, ringlayout.Down}
+}
+
+// clientTags returns the state of a client in few columns, the longest text first.
+func (p *picture) clientTags(c traffic.Client) []string {
+	name := p.T("client")
+	switch {
+	case c.State == traffic.Abandoned, c.State == traffic.Waits && traffic.Loss(p.Frame, c.Request) != nil:
+		return []string{name + " ✗"}
+	case c.State == traffic.Waits:
+		return []string{p.T("client waits"), name + "…"}
 	}
-	const margins, shortestTrack = 2, 5
-	for _, widths := range clientWidths {
-		for _, toNode := range sides {
-			for _, most := range widths {
-				name, text := grid.Fit(most-margins, words...), grid.Clip(subject, most-margins-shortestTrack)
-				s := p.standAt(box, toNode, max(grid.Width(name), grid.Width(text)+shortestTrack)+margins)
-				if p.room.IsFree(s.Rect) && p.isClear(s, box) && !p.hidesLink(s, node) {
-					p.room.Take(s.Rect)
-					p.drawStand(s, client, " "+name+" ", " "+text+" ")
-					return true
-				}
+	sign, _, _ := strings.Cut(c.Reply(p.Frame), " ")
+	return []string{name + " " + sign}
+}
+
+// drawClient draws a row of the list, whose second column begins at x. others is the number of clients without a row.
+func (p *picture) drawClient(c grid.Canvas, x int, client traffic.Client, others int) {
+	end := c.W()
+	if others > 0 {
+		end = c.Right(end, 0, paint.Dim, " +"+strconv.Itoa(others)+" "+p.T("client"))
+	}
+	x = max(x, c.Text(1, 0, paint.Text, p.F("client at %v", client.Node))+1)
+	style, forms := p.formatClient(client)
+	end = c.Text(x, 0, style, grid.Fit(end-x, forms...))
+	p.Locate(c, grid.Rect{X: x, W: end - x, H: 1}, frame.Item{Kind: frame.Operation, Number: client.ID})
+}
+
+// formatClient returns the texts for the request of a client and its state, the longest first.
+func (p *picture) formatClient(c traffic.Client) (style grid.Style, forms []string) {
+	subject := c.Subject(p.Frame)
+	switch c.State {
+	case traffic.Waits:
+		if loss := traffic.Loss(p.Frame, c.Request); loss != nil && !p.isStillPage() {
+			return paint.Bad, []string{subject + " " + p.Say(loss), formatRequest(c.Request) + " " + p.Say(loss)}
+		}
+		return c.Style(), p.formatWaiting(c)
+	case traffic.Answered:
+		return c.Style(), []string{p.F("has its answer: %s", subject), subject}
+	}
+	words := c.Words(p.Frame)
+	for _, state := range words[:len(words)-1] { // the last one is only the word "client"
+		forms = append(forms, subject+" · "+strings.TrimSpace(strings.TrimPrefix(state, p.T("client"))))
+	}
+	if c.State == traffic.Abandoned {
+		subject = "✗ " + subject
+	}
+	return c.Style(), append(forms, subject)
+}
+
+// formatWaiting names the requests that wait at the node of a client. A marked client has only its own.
+func (p *picture) formatWaiting(c traffic.Client) (forms []string) {
+	const mostNamed = 4
+	own, count := p.F("waits for %s", formatRequest(c.Request)), traffic.CountWaiting(p.View().Requests, c.Node)
+	if count <= 1 || p.MarksKind(frame.Operation) {
+		return []string{own}
+	}
+	if count <= mostNamed {
+		var names []string
+		for _, r := range p.View().Requests {
+			if r.Node == c.Node && !r.NoWait {
+				names = append(names, formatRequest(r))
 			}
 		}
+		forms = append(forms, p.F("waits for %s", strings.Join(names, p.T(", "))))
 	}
-	return false
+	return append(forms, own+" +"+strconv.Itoa(count-1))
 }
 
-// isClear reports whether a stand can only belong to its own box.
-func (p *picture) isClear(s stand, own grid.Rect) bool {
-	for _, box := range p.ring.Boxes {
-		near := grid.Rect{X: box.X - 1, Y: box.Y, W: box.W + 2, H: box.H}
-		if box != own && !near.Intersect(s.Rect).Empty() {
-			return false
-		}
-	}
-	return true
-}
-
-// hidesLink reports whether a stand covers more than half of a link of its node.
-func (p *picture) hidesLink(s stand, node int) bool {
-	for other := range p.nodes {
-		if other == node {
-			continue
-		}
-		path, covered := p.path(node, other), 0
-		for _, pixel := range path {
-			if cell := pixel.Cell(); s.Contains(cell.X, cell.Y) {
-				covered++
-			}
-		}
-		if 2*covered > len(path) {
-			return true
-		}
-	}
-	return false
-}
-
-func (p *picture) drawStand(s stand, client traffic.Client, name, subject string) {
-	c, style := p.c.Sub(s.Rect), client.Style()
-	nameStyle, nameRow, nameX := style, 0, 0
-	if style != paint.Dim {
-		nameStyle = paint.Filled(style)
-	}
-	if s.toNode == ringlayout.Up {
-		nameRow = 1
-	}
-	if s.toNode == ringlayout.Left || s.Right() == p.c.W() {
-		nameX = s.W - grid.Width(name)
-	}
-	c.Text(nameX, nameRow, nameStyle, name)
-
-	p.Locate(c, grid.Rect{Y: 1 - nameRow, W: s.W, H: 1}, frame.Item{Kind: frame.Operation, Number: client.ID})
-
-	heading := s.toNode
-	if !client.IsUnanswered() {
-		heading = heading.Opposite()
-	}
-	tip, row := heads[heading], c.Row(1-nameRow)
-	if client.State == traffic.Abandoned {
-		tip = "✗"
-	}
-	if heading == ringlayout.Up || heading == ringlayout.Down {
-		text := " " + tip + subject
-		row.Text(min(nameX, s.W-grid.Width(text)), 0, style, text)
-		return
-	}
-	p.drawTrack(row, client, subject, heading, tip)
-}
-
-// drawTrack draws a request or an answer that goes to the left or to the right, with a dot while it moves.
-func (p *picture) drawTrack(c grid.Canvas, client traffic.Client, subject string, heading ringlayout.Heading, tip string) {
-	length, line := c.W()-grid.Width(subject), "━"
-	if client.IsUnanswered() && !client.Moves {
-		line = "╌"
-	}
-	if client.Moves {
-		if moved := p.Moved(1, length); moved < length {
-			length, tip = moved, "●"
-		}
-	}
-	if heading == ringlayout.Right {
-		c.Text(0, 0, client.Style(), subject+strings.Repeat(line, length-1)+tip)
-	} else {
-		c.Right(c.W(), 0, client.Style(), tip+strings.Repeat(line, length-1)+subject)
-	}
-}
+func formatRequest(r *view.Request) string { return strings.TrimPrefix(r.Brief().Asks(), "put ") }

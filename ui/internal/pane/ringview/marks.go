@@ -78,48 +78,26 @@ func (t *trip) weight() (weight int) {
 	return weight
 }
 
-// locateEnded lets a lesson point at the messages that can no longer be selected.
-func (p *picture) locateEnded() {
-	for i := range p.trips {
-		if t := &p.trips[i]; t.Fate != traffic.Flying && p.isMarked(t) {
-			p.Locate(p.c, t.place, frame.Item{Kind: frame.Message, Name: t.Type.String()})
-		}
-	}
+// locateEnded lets a lesson point at a message that can no longer be selected.
+func (p *picture) locateEnded(c grid.Canvas, place grid.Rect, t *trip) {
+	p.Locate(c, place, frame.Item{Kind: frame.Message, Name: t.Type.String()})
 }
 
-// markedIndexes returns the indexes in the node's log that the text points at.
-func (b box) markedIndexes() (indexes []uint64) {
-	if b.Lesson == nil {
+// marksOf returns the marks of a kind that the text has.
+func (p *picture) marksOf(kind string) []walkthrough.Mark {
+	if p.Lesson == nil {
 		return nil
 	}
-	for _, m := range b.Lesson.Marks {
-		if m.Kind == "entry" && b.n.Log.Entry(m.Number) != nil {
-			indexes = append(indexes, m.Number)
-		}
-	}
-	return indexes
+	return slices.DeleteFunc(slices.Clone(p.Lesson.Marks), func(m walkthrough.Mark) bool { return m.Kind != kind })
 }
 
-// withMarked returns at most count indexes in their order: the marked ones, and the newest of the others.
-func (b box) withMarked(indexes []uint64, count int) []uint64 {
-	marked := b.markedIndexes()
-	if marked == nil {
-		return indexes
-	}
-	for _, index := range slices.Backward(indexes) {
-		if !slices.Contains(marked, index) {
-			marked = append(marked, index)
-		}
-	}
-	return slices.Sorted(slices.Values(marked[:min(count, len(marked))]))
-}
-
-// locateKeys lets a lesson point at the pairs of nodestate.Node.Keys, which are drawn from column x on.
-func (b box) locateKeys(c grid.Canvas, x int, keys []paint.Piece) {
+// locateKeys lets a lesson point at the pairs of nodestate.Node.Keys, which a canvas has.
+func (p *picture) locateKeys(c grid.Canvas, keys []paint.Piece) {
 	const piecesOfPair = 3 // the key, "=" and the value; a blank follows
+	x := 0
 	for pair := range slices.Chunk(keys, piecesOfPair+1) {
 		if len(pair) >= piecesOfPair {
-			b.Locate(c, grid.Rect{X: x, W: paint.Width(pair[:piecesOfPair]), H: 1}, frame.Item{Kind: frame.Key, Name: pair[0].Text})
+			p.Locate(c, grid.Rect{X: x, W: paint.Width(pair[:piecesOfPair]), H: 1}, frame.Item{Kind: frame.Key, Name: pair[0].Text})
 		}
 		x += paint.Width(pair)
 	}

@@ -1,81 +1,99 @@
 package ringview
 
 import (
+	"cmp"
 	"slices"
-	"strings"
 
 	"raftviz/cluster/view"
-	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/nodestate"
 	"raftviz/ui/internal/pane/traffic"
 	"raftviz/ui/paint"
 )
 
-// This file writes into the corners what belongs to no single node or link.
+// This file has the texts about the whole cluster: its quorums, its network and its members.
 
-// notes returns the notes, the most important first. hasClient is set if the client is drawn.
-func (p *picture) notes(client traffic.Client, hasClient bool) (all []paint.Piece) {
-	add := func(style grid.Style, text string) {
-		if text != "" {
-			all = append(all, paint.In(style, text))
-		}
+// formatQuorums returns a meter for each leader and candidate that collects answers. They lose their words if they do not
+// fit in width columns.
+func (p *picture) formatQuorums(width int) []paint.Piece {
+	if !p.LessonDetail.HasMessages() {
+		return nil
 	}
-	if client.Request != nil && !hasClient {
-		add(client.Style(), p.Node(client.Node)+": "+client.Words(p.Frame)[0]+" · "+client.Subject(p.Frame))
-	}
-	if client.Request != nil && client.State == traffic.Waits && !p.isStillPage() {
-		if loss := traffic.Loss(p.Frame, client.Request); loss != nil {
-			add(paint.Bad, client.Subject(p.Frame)+" "+p.Say(loss))
-		}
-	}
-	if links := p.View().Links; links != nil {
-		for _, fault := range traffic.Faults(p.Language, &view.Links{Groups: links.Groups}) {
-			add(paint.Bad, fault)
-		}
-		isOfOneLink := func(r view.LinkRule) bool { return r.Link != view.Link{} }
-		for _, fault := range traffic.Faults(p.Language, &view.Links{Rules: slices.DeleteFunc(slices.Clone(links.Rules), isOfOneLink)}) {
-			add(paint.Warn, fault)
-		}
-	}
-	add(paint.Warn, p.members.SayPending())
-	add(paint.Warn, client.OtherClients(p.Frame))
-	return all
-}
-
-// drawNotes draws each note in the first row that has room for it. If none has, it goes on in the rows below.
-func (p *picture) drawNotes(notes []paint.Piece) {
-	for _, note := range notes {
-		run := p.roomForNote(note.Text)
-		if run.W < minNoteWidth {
+	var long, short, bare []paint.Piece
+	for _, n := range p.nodes {
+		g, ok := nodestate.Of(p.Frame, n).Quorum()
+		if isOfEntry := g.Subject != ""; !ok || isOfEntry && isPlain(p.Frame) {
 			continue
 		}
-		lines := grid.Wrap(note.Text, run.W-noteMargins)
-		for i, line := range lines {
-			isLast := !p.room.IsFree(grid.Rect{X: run.X, Y: run.Y + i + 1, W: run.W, H: 1})
-			if isLast {
-				line = grid.Clip(strings.Join(lines[i:], " "), run.W-noteMargins)
-			}
-			text, x := " "+line+" ", run.X
-			if run.X > 0 {
-				x = run.Right() - grid.Width(text)
-			}
-			p.put(x, run.Y+i, note.Style, text)
-			if isLast {
-				break
-			}
+		meter := p.Node(n.ID) + ": " + cmp.Or(g.Subject, g.Label) + " " + g.Squares
+		long = append(long, paint.In(g.Style, meter+" "+g.Words[0]))
+		short = append(short, paint.In(g.Style, meter+" "+g.Words[len(g.Words)-1]))
+		bare = append(bare, paint.In(g.Style, meter))
+	}
+	for _, meters := range [...][]paint.Piece{long, short} {
+		if _, rest := fillLine(nil, meters, width); rest == nil && !isPlain(p.Frame) {
+			return meters
 		}
 	}
+	return bare
 }
 
-const noteMargins, minNoteWidth = 2, 10
-
-// roomForNote returns the first run of free cells at the edge of the picture that has room for a text, or else the widest.
-func (p *picture) roomForNote(text string) (best grid.Rect) {
-	for _, y := range [...]int{0, 1, 2, p.c.H() - 1} {
-		run := p.room.WidestIn(y)
-		isAtEdge := run.X == 0 || run.Right() == p.c.W() || y == 0 || y == p.c.H()-1
-		if isAtEdge && run.W > best.W && best.W < grid.Width(text)+noteMargins {
-			best = run
+// networkNotes names a partition, the cuts within its sides, and the rules for delay and loss.
+func (p *picture) networkNotes(partition string) (notes []paint.Piece) {
+	links := p.View().Links
+	if links == nil {
+		return nil
+	}
+	if partition != "" {
+		notes = append(notes, paint.In(paint.Warn, partition))
+	}
+	for _, cut := range links.Cut {
+		switch w := (way{p.indexOf(cut.From), p.indexOf(cut.To)}); {
+		case w.from < 0 || w.to < 0 || !p.isCut(w):
+		case !links.Severed(cut.To, cut.From):
+			notes = append(notes, paint.In(paint.Warn, p.F("cut %v→%v", cut.From, cut.To)))
+		case cut.From < cut.To:
+			notes = append(notes, paint.In(paint.Warn, p.F("cut %v↔%v", cut.From, cut.To)))
 		}
 	}
-	return best
+	for _, rule := range traffic.Faults(p.Language, &view.Links{Rules: links.Rules}) {
+		notes = append(notes, paint.In(paint.Warn, rule))
+	}
+	return notes
+}
+
+// memberNotes names the voters while they change. If leaders disagree about them, it names those of each leader.
+func (p *picture) memberNotes() (notes []paint.Piece) {
+	leaders := slices.DeleteFunc(slices.Clone(p.nodes), func(n *view.Node) bool {
+		return !n.Up || n.Role != view.Leader || n.Config == nil || n.Unknown.Has(view.FactConfig)
+	})
+	disagrees := func(n *view.Node) bool { return !slices.Equal(n.Config.Voters, leaders[0].Config.Voters) }
+	switch {
+	case slices.ContainsFunc(leaders, disagrees):
+		for _, n := range leaders {
+			note, voters := p.formatVoters(n), len(n.Config.Voters)
+			if !n.Config.Joint() && !p.HasOpenQuestion {
+				note.Text += p.T(", ") + p.F("quorum %d of %d", voters/2+1, voters)
+			}
+			notes = append(notes, note)
+		}
+	case p.members.Matter() && !isPlain(p.Frame):
+		notes = append(notes, p.formatVoters(p.members.Source()))
+	}
+	if pending := p.members.SayPending(); pending != "" {
+		notes = append(notes, paint.In(paint.Warn, pending))
+	}
+	return notes
+}
+
+// formatVoters returns the configuration that a node has applied.
+func (p *picture) formatVoters(n *view.Node) paint.Piece {
+	c, owner := n.Config, p.F("on %v: ", n.ID)
+	if c.Joint() {
+		return paint.In(paint.Warn, owner+p.F("old voters %s, new %s", p.formatNodes(c.Outgoing), p.formatNodes(c.Voters)))
+	}
+	text := owner + p.F("voters %s", p.formatNodes(c.Voters))
+	if len(c.Learners) > 0 {
+		text += p.T(", ") + p.F("learners %s", p.formatNodes(c.Learners))
+	}
+	return paint.Plain(text)
 }

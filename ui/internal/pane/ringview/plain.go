@@ -1,7 +1,6 @@
 package ringview
 
 import (
-	"slices"
 	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -10,10 +9,9 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/traffic"
-	"raftviz/ui/paint"
 )
 
-// This file has the ring for beginners: plain words on the messages, and logs that have only the writes of clients.
+// This file has the ring for beginners: plain words on the messages.
 
 // isPlain reports whether a lesson has not introduced the library's names yet.
 func isPlain(f *frame.Frame) bool { return !f.LessonDetail.HasReady() }
@@ -71,47 +69,4 @@ func (p *picture) writesIn(m *view.Message) string {
 		}
 	}
 	return grid.Clip(strings.TrimSpace(text), most)
-}
-
-// drawWrites draws the last writes of the log, in one row or below each other.
-func (b box) drawWrites(c grid.Canvas) {
-	x := c.Text(0, 0, paint.Dim, " "+b.T("log"))
-	indexes := b.lastWrites(c.W()-x, c.H())
-	if indexes == nil && b.n.Log.First() <= 1 {
-		c.Text(x+1, 0, paint.Faint, b.T("empty"))
-	}
-	for i, index := range indexes {
-		if c.H() > 1 {
-			b.drawTile(c.Row(i), x, index, b.write(index))
-		} else {
-			x = b.drawTile(c, x, index, b.write(index))
-		}
-	}
-}
-
-// lastWrites returns the indexes of the last writes that fit, in their order.
-func (b box) lastWrites(width, height int) (indexes []uint64) {
-	log := b.n.Log
-	for index := log.Last(); log.Entry(index) != nil; index = b.folds.Around(index).First - 1 {
-		if !isWrite(log.Entry(index)) {
-			continue
-		}
-		width -= b.write(index).width()
-		if isFull := len(indexes) >= height && (height > 1 || width < 0); isFull {
-			break
-		}
-		indexes = append(indexes, index)
-	}
-	slices.Reverse(indexes)
-	return indexes
-}
-
-// write returns the tile of a write. It is filled once it is committed, also if the node has not learnt or has forgotten that.
-func (b box) write(index uint64) tile {
-	e := b.n.Log.Entry(index)
-	edge, content := paint.Term(e.Term), paint.Plain(traffic.EntryGist(b.Frame, e))
-	if b.View().IsCommitted(b.n.Node, index) {
-		return tile{paint.In(edge, "▐"), paint.In(paint.TermFilled(e.Term), "✓"), paint.In(edge, "▌"), content}
-	}
-	return tile{paint.In(edge, "▕"), paint.In(edge, "?"), paint.In(edge, "▏"), content}
 }

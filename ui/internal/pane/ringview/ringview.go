@@ -1,7 +1,7 @@
-// Package ringview draws the cluster as a picture: the nodes stand in a ring, and the messages travel on the links between
-// them. It has the same facts as the row of boxes, from the packages nodestate and traffic. Package ringlayout has the geometry.
+// Package ringview draws the cluster as a picture, in which each question has one place. A small ring shows who leads and who
+// talks to whom. Beside it stand the logs with a row for each node, the quorum, and the list of what is in flight.
 //
-// All lines are drawn first. Then each label takes a free place, the most important one first, so nothing covers a label.
+// It has the same facts as the row of boxes, from the packages nodestate and traffic. Package ringlayout has the geometry.
 package ringview
 
 import (
@@ -12,16 +12,13 @@ import (
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/nodestate"
 	"raftviz/ui/internal/pane/ringlayout"
+	"raftviz/ui/internal/pane/ticksummary"
 	"raftviz/ui/internal/pane/traffic"
 )
 
 // Spec describes the ring of a frame, without its size.
 func Spec(f *frame.Frame) ringlayout.Spec {
-	s := ringlayout.Spec{Nodes: len(f.View().Nodes)}
-	if timing := f.View().Timing; timing != nil {
-		s.Founders = len(timing.First)
-	}
-	return s
+	return ringlayout.Spec{Nodes: len(f.View().Nodes)}
 }
 
 // WhyNoRoom says why a screen has the row in place of the ring.
@@ -35,83 +32,58 @@ func WhyNoRoom(f *frame.Frame) string {
 // picture has what the parts of one drawing share. A node's index in nodes is also that of its box and of its side.
 type picture struct {
 	*frame.Frame
-	ring    ringlayout.Ring
+	plan    ringlayout.Plan
 	nodes   []*view.Node
 	sides   traffic.Sides
 	members nodestate.Members
 	c       grid.Canvas
-	lines   lines
-	room    *ringlayout.Room
+	// cells says what each cell of the ring has, row by row.
+	cells []occupant
 	// trips are the messages, in the order of their ranks.
 	trips []trip
-	// paths keeps the result of path for each pair of nodes.
-	paths []ringlayout.Path
+	// words are the places of the words on the lanes.
+	words []grid.Rect
+	// isCrowded is set if the lanes are too many for a word on each.
+	isCrowded bool
 }
 
-// pathWithHeads is the length of a path that has room for a label between two heads. On a shorter one, the label goes first.
-const pathWithHeads = 6
-
-// Draw draws a ring. The canvas must have the size of the spec.
+// Draw draws a ring in the size of the canvas.
 func Draw(f *frame.Frame, c grid.Canvas, spec ringlayout.Spec) {
-	r, ok := ringlayout.Fit(spec)
+	spec.W, spec.H = c.W(), c.H()
+	plan, ok := ringlayout.Fit(spec)
 	if !ok {
 		return
 	}
-	p := &picture{Frame: f, ring: r, nodes: f.Nodes(), members: nodestate.MembersOf(f), c: c, room: ringlayout.NewRoom(r)}
+	own := *f
+	if f.Tick != nil && f.Tick.Phase != ticksummary.Ended { // within a tick, the caption is about one step
+		own.Tick = nil
+	}
+	drawPlan(&own, c, plan)
+	own.Tick = f.Tick
+	*f = own // it has the areas of the items
+}
+
+func drawPlan(f *frame.Frame, c grid.Canvas, plan ringlayout.Plan) {
+	p := &picture{Frame: f, plan: plan, nodes: f.Nodes(), members: nodestate.MembersOf(f), c: c}
 	p.sides = traffic.SidesOf(f.View().Links, p.nodes)
-	p.lines = newLines(c, r)
-	p.paths = make([]ringlayout.Path, len(p.nodes)*len(p.nodes))
-
+	p.cells = make([]occupant, plan.Area.W*plan.Area.H)
 	p.trips = p.shownTrips()
-	links := p.shownLinks()
+	clients := p.shownClients()
 
-	p.drawLinks(links)
-	p.drawTrails()
 	for i := range p.nodes {
 		p.drawNode(i)
 	}
+	partition := p.drawSides()
+	p.drawLanes()
+	untagged := p.drawTags()
+	p.tagClients(clients)
 
-	counter, client := p.takeCounter(), traffic.ClientAt(f)
-	p.drawHeads(pathWithHeads)
-	hasClient := p.drawClients(client)
-	p.drawNotes(p.notes(client, hasClient))
-	featured := countFeatured(p.trips)
-	p.drawMessages(p.trips[:featured])
-	p.drawNotes(p.labelFaults(links))
-	p.drawMessages(p.trips[featured:])
-	p.drawHeads(1)
-	p.drawCount(counter)
-	p.locateEnded()
+	p.drawLogs()
+	p.drawList(clients, p.networkNotes(partition), append(untagged, p.memberNotes()...))
 	p.addAreas()
 }
 
 // indexOf returns the index of a node, -1 if the ring does not have it.
 func (p *picture) indexOf(id view.NodeID) int {
 	return slices.IndexFunc(p.nodes, func(n *view.Node) bool { return n.ID == id })
-}
-
-// path returns the way between two nodes, by their indexes. The caller must not change it.
-func (p *picture) path(from, to int) ringlayout.Path {
-	kept := &p.paths[from*len(p.nodes)+to]
-	if *kept == nil {
-		*kept = p.ring.Path(from, to)
-	}
-	return *kept
-}
-
-// put takes the place of a text and draws it there, if that place is free.
-func (p *picture) put(x, y int, style grid.Style, text string) {
-	if p.room.Take(grid.Rect{X: x, Y: y, W: grid.Width(text), H: 1}) {
-		p.c.Text(x, y, style, text)
-	}
-}
-
-// putOnPath draws a text as a label, whose width it sets. Its place is empty if there is no room.
-func (p *picture) putOnPath(l ringlayout.Label, style grid.Style, text string) grid.Rect {
-	l.Width = grid.Width(text)
-	place, ok := p.room.TakeOnPath(l)
-	if ok {
-		p.c.Text(place.X, place.Y, style, text)
-	}
-	return place
 }

@@ -37,10 +37,9 @@ func ledByN1(t *testing.T, settings, script string) *frame.Frame {
 }
 
 func draw(f *frame.Frame, w, h int) *grid.Grid {
-	g, spec := grid.New(w, h), Spec(f)
-	spec.W, spec.H, spec.AllowsFlat = w, h, true
+	g := grid.New(w, h)
 	f.HitAreas = nil
-	Draw(f, g.Canvas(), spec)
+	Draw(f, g.Canvas(), Spec(f))
 	return g
 }
 
@@ -52,16 +51,18 @@ func TestPictures(t *testing.T) {
 		w, h                   int
 	}{
 		{"put", "nodes=3", "put x 1; next; next", 80, 12},
-		{"large", "nodes=3", "put x 1; next; next", 70, 23},
-		{"flat", "nodes=5", "put x 1; ready 1", 80, 10},
-		{"election", "nodes=9", "campaign 4; ready 4", 70, 28},
+		{"large", "nodes=3", "put x 1; next; next", 120, 15},
+		{"flat", "nodes=9", "put x 1; ready 1", 80, 9},
+		{"phone", "nodes=3", "put x 1; ready 1", 44, 20},
+		{"wall", "nodes=5", "partition 1,2 | 3,4,5; put x 1; ready 1", 80, 12},
+		{"election", "nodes=9", "campaign 4; ready 4", 120, 15},
 		{"partition", "nodes=5", "partition 1,3 | 2,4,5; put x 1; ready 1", 80, 12},
-		{"faults", "nodes=5", "crash 2; stall 3 5; cut 4->5; link 1->5 delay=3", 70, 21},
+		{"faults", "nodes=5", "crash 2; stall 3 5; cut 4->5; link 1->5 delay=3", 120, 15},
 		{"joint", "nodes=3", "change +4 -2 explicit; run 2", 80, 12},
 		{"members", "nodes=3", "add 4 learner; run 2; remove 2; ready 1", 80, 12},
-		{"tick", "nodes=3", "put x 1; isolate 3; run 1 settled", 70, 23},
-		{"crowded", "nodes=5", "link all delay=15; put x 1; run 7", 70, 21},
-		{"ascii", "nodes=3", "put x 1; next; next", 80, 12},
+		{"tick", "nodes=3", "put x 1; isolate 3; run 1 settled", 120, 15},
+		{"crowded", "nodes=5", "link all delay=15; put x 1; run 7", 120, 15},
+		{"ascii", "nodes=5", "isolate 2; put x 1; ready 1; deliver 1->3; ready 3", 80, 12},
 		{"chinese", "nodes=3", "isolate 3; put x 1; ready 1", 80, 12},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -83,16 +84,24 @@ func TestWhatThePictureSays(t *testing.T) {
 		name, script string
 		has, lacks   []string
 	}{
-		{"the first conflict stands beside the newest entry", divided, []string{"▕2/5▏a=1▕2/7▏c=1"}, []string{"2/6"}},
-		{"the entries of the founders are left out", "settle", []string{"▐2/4▌no-op"}, []string{"add n"}},
-		{"a forgotten commit differs from a missing one", "crash 2; put x 1", []string{"▕2/4✓▏", "▕2/5▏x=1"}, nil},
-		{"a candidate counts its votes", "campaign 2; ready 2", []string{"votes ■□"}, nil},
-		{"a lost message stays with its Ready", "isolate 3; put x 1; ready 1", []string{"MsgApp lost"}, nil},
-		{"it goes when the link is healed", "isolate 3; put x 1; ready 1; heal", nil, []string{"lost", "×"}},
-		{"a cut has a direction", "cut 3->2", []string{"✗ cut n3→n2"}, []string{"cut off"}},
-		{"the answer reaches the client", "put x 1; settle", []string{"client has its answer", "✓ put x=1"}, nil},
-		{"a run of empty entries is one entry", "fill 50", []string{"×50"}, []string{"2/53"}},
-		{"a tick names no content that it does not know", "put x 1; put y 2; run 1 settled", []string{"App, Heartbeat"}, []string{"App x"}},
+		{"the first conflict and the newest entry are not folded", divided, []string{"5 conflict", "[t2 a=1  ✗", "[t2 c=1✗"}, nil},
+		{"the entries of the founders are folded", "settle", []string{"1-3", "…   t2 no-op"}, []string{"add n"}},
+		{"a forgotten commit differs from a missing one", "crash 2; put x 1", []string{" t2 no-op✓", "[t2 x=1]"}, nil},
+		{"a candidate counts its votes", "campaign 2; ready 2", []string{"n2: votes ■□"}, nil},
+		{"a leader counts answers", "put x 1; ready 1", []string{"n1: entry 5 ■□ needs 1 more answer", "waits for x=1"}, nil},
+		{"a lost message stays with its Ready", "isolate 3; put x 1; ready 1", []string{"x=1 · lost"}, nil},
+		{"it goes when the link is healed", "isolate 3; put x 1; ready 1; heal", nil, []string{"lost", "╳"}},
+		{"a cut has a direction", "cut 3->2", []string{"cut n3→n2", "╳"}, []string{"cut off"}},
+		{"a node that cannot send is cut off", "cut 1->2; cut 1->3", []string{"cut off"}, nil},
+		{"the answer reaches the client", "put x 1; settle", []string{"client ✓", "has its answer: ✓ put x=1"}, nil},
+		{"a put is lost", divided, []string{"a=1 can never be committed"}, nil},
+		{"a run of no-op entries has one column", "fill 50", []string{"5-54", "×50"}, nil},
+		{"a tick names no content that it does not know", "put x 1; put y 2; run 1 settled", []string{"MsgApp · arrived"}, []string{"App 2/"}},
+		{"a MsgApp with a no-op is not empty", "campaign 2; until leader == 2; ready 2", []string{"MsgApp 3/5 no-op"}, []string{"empty"}},
+		{"a delayed message says when it is due", "link all delay=3; put x 1; ready 1", []string{"in 3 ticks"}, nil},
+		{"a log that ends in a fold says where", "crash 3; put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; settle", []string{"…4"}, nil},
+		{"the entry of the caption is not folded", "put a 1; ready 1; put b 1; put c 1; put d 1; put e 1; put f 1; deliver 1->2", []string{"[t2 a=1]"}, nil},
+		{"a slow disk and a slow clock are named", "slow-disk 2 3; clock 3 50%", []string{"slow disk", "clock 50%"}, nil},
 	} {
 		got := text(ledByN1(t, "nodes=3", c.script))
 		has := func(part string) bool { return strings.Contains(got, part) }
@@ -102,13 +111,30 @@ func TestWhatThePictureSays(t *testing.T) {
 	}
 }
 
-func TestAnOldReadySuggestsNoTraffic(t *testing.T) {
-	for later, isDrawn := range map[string]bool{"settle": true, "crash 1": false, "stall 1 9; run 2": false} {
-		f := ledByN1(t, "nodes=3", "run 1; settle; "+later)
+func TestAMessageThatHasArrivedStaysOnlyWithItsReady(t *testing.T) {
+	for later, isDrawn := range map[string]bool{"deliver 1->2": true, "settle; crash 1": false, "settle; stall 1 9; run 2": false} {
+		f := ledByN1(t, "nodes=3", "put x 1; ready 1; "+later)
 		frametest.Select(f, 2)
-		if got := text(f); strings.Contains(got, "Heartbeat") != isDrawn {
-			t.Errorf("after %s, want the heartbeat: %v\n%s", later, isDrawn, got)
+		if got := text(f); strings.Contains(got, "arrived") != isDrawn {
+			t.Errorf("after %s, want the message: %v\n%s", later, isDrawn, got)
 		}
+	}
+}
+
+func TestWithinATickTheRingShowsTheStep(t *testing.T) {
+	f := ledByN1(t, "nodes=3", "put x 1; ready 1; deliver 1->2")
+	want := text(f)
+	f.Tick = &ticksummary.Summary{Phase: ticksummary.Open, Before: &f.Step(0).View, After: f.View()}
+	if got := text(f); got != want || f.Tick == nil {
+		t.Errorf("the picture is\n%s\nwant\n%s", got, want)
+	}
+}
+
+func TestNeitherASnapshotNorTheHeavyFrameHidesATimer(t *testing.T) {
+	f := ledByN1(t, "nodes=3", "snapshot 2; crash 1; run 3")
+	frametest.Select(f, 2)
+	if got := draw(f, 120, 15).Render(grid.Plain()); strings.Count(got, "▱ 3 of ") != 2 || !strings.Contains(got, "snap") {
+		t.Errorf("want two timers and a snapshot:\n%s", got)
 	}
 }
 
@@ -117,32 +143,26 @@ func TestAFullRingStaysClear(t *testing.T) {
 		name, script, text string
 		count              int
 	}{
-		{"a label names its receiver", "put x 1; ready 1", "App x=1 ↘n3", 1},
-		{"equal losses share a label", "isolate 1; run 1 settled", "lost", 1},
-		{"each loss has its sign", "isolate 1; run 1 settled", "✗", 4},
-		{"heartbeats leave the labels to an entry", "link all delay=9; run 3; put x 1; run 1", "x=1 ", 5},
+		{"equal messages share a row", "put x 1; ready 1", "n1 → n2,3,4,5", 1},
+		{"equal losses share a word", "isolate 1; run 1 settled", " lost", 2}, // the list has the other one
+		{"heartbeats leave the words to an entry", "link all delay=9; run 3; put x 1; run 1", "beat ↘", 0},
 		{"the fate of a put is named", "isolate 1; put a 1 via 1; campaign 2; settle; heal; run 1", "put a=1 is overwritten", 1},
+		{"leaders that disagree have their own voters", "isolate 1; campaign 2; settle; remove 5; settle", ", quorum 3 of ", 2},
 	} {
-		if got := draw(ledByN1(t, "nodes=5", c.script), 70, 21).Render(grid.Plain()); strings.Count(got, c.text) < c.count || c.count == 1 && strings.Count(got, c.text) > 1 {
+		if got := draw(ledByN1(t, "nodes=5", c.script), 120, 15).Render(grid.Plain()); strings.Count(got, c.text) != c.count {
 			t.Errorf("%s: want %q %d times:\n%s", c.name, c.text, c.count, got)
 		}
-	}
-}
-
-func TestTheLabelOfACutStaysOffTheTrailOfAnotherLink(t *testing.T) {
-	got := text(ledByN1(t, "nodes=5", "campaign 5; run 1; cut 1->2; put x 1; run 1 settled"))
-	row := got[strings.LastIndex(got[:strings.Index(got, "cut n1→n2")], "\n")+1:]
-	if row, _, _ = strings.Cut(row, "\n"); strings.ContainsAny(row, "▀▄█") {
-		t.Errorf("the label is on a trail:\n%s", got)
 	}
 }
 
 // placeOf returns the place of the first message in flight to a node.
 func placeOf(t *testing.T, f *frame.Frame, to view.NodeID) grid.Rect {
 	t.Helper()
-	text(f)
+	draw(f, 160, 20)
 	m := f.View().Messages[slices.IndexFunc(f.View().Messages, func(m view.InFlight) bool { return m.To == to })]
-	i := slices.IndexFunc(f.HitAreas, func(a frame.HitArea) bool { return a.Item.Kind == frame.Message && a.Item.Number == uint64(m.ID) })
+	i := slices.IndexFunc(f.HitAreas, func(a frame.HitArea) bool {
+		return !a.ClickOnly && a.Item.Kind == frame.Message && a.Item.Number == uint64(m.ID)
+	})
 	return f.HitAreas[i].Rect
 }
 
@@ -152,17 +172,17 @@ func TestAMessageLeavesFromItsSenderAndMovesAlongItsLink(t *testing.T) {
 	for _, f.Motion = range []float64{0.9, 0.3, 0} {
 		columns = append(columns, placeOf(t, f, 2).X)
 	}
-	const sendersEdge = 24
+	const sendersEdge = 18
 	if columns[0] > sendersEdge+2 || columns[0] >= columns[1] || columns[1] >= columns[2] {
 		t.Errorf("the message from n3 is in the columns %v, want it to leave column %d to the right", columns, sendersEdge)
 	}
 }
 
-func TestTheSelectedMessageOfACrowdHasALabel(t *testing.T) {
+func TestTheSelectedMessageOfACrowdHasAWordAndARow(t *testing.T) {
 	f := ledByN1(t, "nodes=5", "link all delay=15; run 7")
 	last := f.View().Messages[len(f.View().Messages)-1]
 	f.Focus, f.Cursors[frame.MessagesPane] = frame.MessagesPane, frame.Item{Kind: frame.Message, Number: uint64(last.ID), Step: f.At}
-	if got := text(f); strings.Count(got, "▸Heartbeat") != 1 {
+	if got := text(f); !strings.Contains(got, "▸↙ heartbeat") || !strings.Contains(got, "▸n1 → n5") {
 		t.Errorf("no message is selected:\n%s", got)
 	}
 	if got := len(frametest.Items(f, frame.Message)); got != len(f.View().Messages) {
@@ -175,15 +195,25 @@ func TestALessonCanPointAtANodeAndAtAMessage(t *testing.T) {
 	marks := []walkthrough.Mark{{Kind: "node", Number: 3}, {Kind: "message", Name: "MsgApp"}}
 	f.Lesson = &frame.Lesson{Step: &walkthrough.Step{}, Right: -1, Marks: marks}
 	got := text(f)
-	if len(f.AreasOf(marks[0])) != 1 || len(f.AreasOf(marks[1])) != 4 || !strings.Contains(got, "App x=1") {
+	if len(f.AreasOf(marks[0])) != 1 || len(f.AreasOf(marks[1])) != 4+1 || !strings.Contains(got, "MsgApp 2/7") {
 		t.Errorf("the marks have the areas %v and %v:\n%s", f.AreasOf(marks[0]), f.AreasOf(marks[1]), got)
+	}
+}
+
+func TestAMarkGetsItsColumn(t *testing.T) {
+	f := ledByN1(t, "nodes=3", "put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; settle")
+	for _, mark := range []walkthrough.Mark{{Kind: "entry", Number: 2}, {Kind: "key", Name: "c"}, {Kind: "progress", Number: 2}} {
+		f.Lesson = &frame.Lesson{Step: &walkthrough.Step{}, Right: -1, Marks: []walkthrough.Mark{mark}}
+		if got := text(f); f.AreasOf(mark) == nil {
+			t.Errorf("%v is not visible:\n%s", mark, got)
+		}
 	}
 }
 
 func TestAnOpenQuestionHidesWhatTheClusterKnows(t *testing.T) {
 	f := ledByN1(t, "nodes=3", "crash 2; put x 1")
 	f.HasOpenQuestion = true
-	if got := text(f); strings.ContainsAny(got, "✓■") {
+	if got := text(f); strings.ContainsAny(got, "✓■") || strings.Contains(got, "not committed") {
 		t.Errorf("the picture has a commit or a quorum:\n%s", got)
 	}
 }
@@ -193,7 +223,7 @@ func TestAProgramThatRunsHasItsLogAlthoughItsFilesAreUnknown(t *testing.T) {
 	for _, n := range f.View().Nodes {
 		n.Kind, n.Unknown = view.SteppedProgram, view.FactDisk|view.FactStore
 	}
-	if got := text(f); strings.Count(got, "2/5▌x=1") != 2 || strings.Contains(got, "log empty") {
+	if got := text(f); strings.Count(got, "t2 x=1") != 2 || !strings.Contains(got, "n2 ✗  ?") {
 		t.Errorf("only n1 and n3 must have a log:\n%s", got)
 	}
 }

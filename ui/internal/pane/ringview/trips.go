@@ -9,48 +9,32 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/internal/pane/ticksummary"
 	"raftviz/ui/internal/pane/traffic"
 )
 
-// This file chooses the messages to draw, and their places on the links.
+// This file chooses the messages to draw.
 
-// trip is a message in the picture. In the picture of a tick, it stands for all that have crossed a link in one direction.
+// trip is a message in the picture. In the picture of a tick, it stands for all of its kind on one lane.
 type trip struct {
 	traffic.Trip
 	rank rank
-	// others has one message for each further kind that has crossed the link in the tick.
-	others []*view.Message
-	// path leads from the sender to the receiver. It is nil if one of them is not in the ring.
-	path ringlayout.Path
-	// head is the pixel that the message has reached, and end the one at which its motion ends.
-	head, end int
-	// hasArrowhead is set once its trail is drawn with a solid arrowhead.
-	hasArrowhead bool
-	// place is that of its label or its sign, empty if it has got none.
+	// place is that of its word or its sign on the lane, empty if it has none.
 	place grid.Rect
 }
 
-// rank orders the trips by their right to a label.
+// rank orders the trips by their right to a word, and to a row of the list.
 type rank uint8
 
 const (
 	chosen  rank = iota // selected by the user, or marked by a lesson
 	news                // the caption is about it
-	crossed             // it has ended in the shown tick
 	waiting             // it is in flight
+	crossed             // it has ended in the shown tick
 	routine             // it is a plain heartbeat, or the answer to one
-	earlier             // it belongs to a Ready that has ended
-	crowded             // it is in flight with many others, and gets only a sign
+	earlier             // it was lost, and its Ready has ended
 	silent              // it is a usual answer in a tick, and gets only the head of its arrow
 )
-
-// maxLabelled is the most messages in flight with which each gets a label. Heartbeats are the first to lose theirs.
-const maxLabelled = 8
-
-// flightShare is the part of its link that a message in flight can cover. So two that meet do not rest in the same place.
-const flightShare = 0.9
 
 // shownTrips returns the messages to draw, in the order of their ranks.
 func (p *picture) shownTrips() []trip {
@@ -62,37 +46,34 @@ func (p *picture) shownTrips() []trip {
 		if p.isSelected(&all[i]) || p.isMarked(&all[i]) {
 			all[i].rank = chosen
 		}
-		p.placeTrip(&all[i])
 	}
-	slices.SortStableFunc(all, func(a, b trip) int { // a short link has fewer places for a label
-		return cmp.Or(cmp.Compare(a.rank, b.rank), cmp.Compare(len(a.path), len(b.path)))
-	})
+	slices.SortStableFunc(all, func(a, b trip) int { return cmp.Compare(a.rank, b.rank) })
 	return all
 }
 
 // appendFlights appends the messages in flight.
 func (p *picture) appendFlights(all []trip) []trip {
-	flights, withNews := p.View().Messages, 0
-	for _, m := range flights {
-		if !m.IsPlainHeartbeat() {
-			withNews++
-		}
-	}
+	flights := p.View().Messages
 	all = slices.Grow(all, len(flights))
 	for _, m := range flights {
-		t, rivals := trip{Trip: traffic.Trip{InFlight: m, Fate: traffic.Flying}, rank: waiting}, withNews
+		t := trip{Trip: traffic.Trip{InFlight: m, Fate: traffic.Flying}, rank: waiting}
 		if m.IsPlainHeartbeat() {
-			t.rank, rivals = routine, len(flights)
+			t.rank = routine
 		}
-		if rivals > maxLabelled {
-			t.rank = crowded
-		}
-		if p.Tick == nil && len(flights) <= maxSearched && p.isSentNow(t) {
+		if p.Tick == nil && len(flights) <= maxSearched && (p.isSentNow(t) || p.isOfCurrentReady(t)) {
 			t.rank = news
 		}
 		all = append(all, t)
 	}
 	return all
+}
+
+func (p *picture) isOfCurrentReady(t trip) bool {
+	if t.From != p.ReadyNode() || p.ReadyOwner() == nil || !traffic.IsReadyCurrent(p.Frame) {
+		return false
+	}
+	rd := p.ShownReady()
+	return rd != nil && slices.ContainsFunc(rd.Messages, func(m *view.Message) bool { return m.ID == t.ID })
 }
 
 func (p *picture) isSentNow(t trip) bool {
@@ -125,7 +106,7 @@ func (p *picture) endedTrips() (all []trip) {
 	if traffic.IsReadyCurrent(p.Frame) {
 		ofReady = news
 	}
-	if cause := traffic.Cause(p.Frame); cause.Exists() && cause.IsPast(p.Frame) {
+	if cause := traffic.Cause(p.Frame); cause.Exists() && cause.IsPast(p.Frame) && ofReady == news {
 		all = append(all, trip{Trip: cause, rank: ofReady})
 	}
 	for _, step := range p.Ready {
@@ -141,8 +122,7 @@ func (p *picture) endedTrips() (all []trip) {
 	return all
 }
 
-// crossingsOf returns a trip for each direction of a link in which messages have arrived in a tick, and one for each in
-// which messages were lost.
+// crossingsOf returns a trip for each kind of message that has arrived or was lost on a lane in a tick.
 func crossingsOf(tick *ticksummary.Summary) (all []trip) {
 	for _, wave := range tick.Waves {
 		if wave.Fate == ticksummary.InFlight {
@@ -151,7 +131,7 @@ func crossingsOf(tick *ticksummary.Summary) (all []trip) {
 		for _, peer := range wave.Peers {
 			t := crossingOf(wave, peer, tick.After.Step)
 			if seemsToCrossCut := t.Fate == traffic.Delivered && !traffic.IsOpen(tick.After.Links, t.From, t.To); !seemsToCrossCut {
-				all = addCrossing(all, t)
+				all = append(all, t)
 			}
 		}
 	}
@@ -179,26 +159,11 @@ func crossingOf(wave ticksummary.Wave, peer view.NodeID, step int) trip {
 	return t
 }
 
-// addCrossing adds a trip, or adds its kind to the one with the same way and fate. A heartbeat or a usual answer is never
-// the main message of several.
-func addCrossing(all []trip, t trip) []trip {
-	i := slices.IndexFunc(all, func(other trip) bool { return other.From == t.From && other.To == t.To && other.Fate == t.Fate })
-	if i < 0 {
-		return append(all, t)
-	}
-	first := &all[i]
-	if isRoutine(first.Message) && !isRoutine(t.Message) {
-		first.Message, t.Message = t.Message, first.Message
-	}
-	first.others = append(first.others, t.Message)
-	return all
-}
-
 func isRoutine(m *view.Message) bool {
 	return m.IsPlainHeartbeat() || m.Type == raftpb.MsgAppResp && !m.Reject
 }
 
-// isUsualAnswer reports whether a trip has only answers that arrive and agree, and no vote.
+// isUsualAnswer reports whether a trip is an answer that arrives and agrees, and no vote.
 func isUsualAnswer(t trip) bool {
 	return t.Fate == traffic.Delivered && isRoutine(t.Message) && t.Type != raftpb.MsgHeartbeat
 }
@@ -207,47 +172,20 @@ func (p *picture) isSelected(t *trip) bool {
 	return t.Fate == traffic.Flying && p.Focus == frame.MessagesPane && p.Cursors[frame.MessagesPane] == t.Item(p.Frame)
 }
 
-// placeTrip sets the path of a trip, and its place there.
-func (p *picture) placeTrip(t *trip) {
-	from, to := p.indexOf(t.From), p.indexOf(t.To)
-	if from < 0 || to < 0 || from == to {
-		return
-	}
-	t.path = p.path(from, to)
-	start := 0
-	if t.rank != crowded && p.Tick == nil {
-		start = t.pixelAt(t.Start(p.Frame))
-	}
-	switch {
-	case t.Fate == traffic.Flying:
-		t.end = t.pixelAt(traffic.Progress(t.InFlight, p.View().Tick))
-	case t.Fate == traffic.Delivered, t.FoundReceiverDown(p.Frame):
-		t.end = len(t.path) - 1
-	case start > 0:
-		t.end = start
-	default:
-		t.end = t.path.At(middle)
-	}
-	t.head = t.end
-	if t.rank != crowded && !t.IsPast(p.Frame) {
-		t.head = p.Moved(min(start, t.end), t.end)
-	}
-}
-
-func (t *trip) pixelAt(done, all int) int {
-	return t.path.At(flightShare * float64(done) / float64(all))
-}
-
-// hasEnded reports whether the message has its fate, and its motion is over.
-func (t *trip) hasEnded() bool { return t.Fate != traffic.Flying && t.head == t.end }
+func (t *trip) isFlying() bool { return t.Fate == traffic.Flying }
 
 // isLost reports whether the message has ended without arriving.
-func (t *trip) isLost() bool { return t.hasEnded() && t.Fate != traffic.Delivered }
+func (t *trip) isLost() bool { return !t.isFlying() && t.Fate != traffic.Delivered }
 
-// countFeatured returns the number of the first trips, whose labels matter more than those of the faults.
-func countFeatured(trips []trip) int {
-	if i := slices.IndexFunc(trips, func(t trip) bool { return t.rank > news }); i >= 0 {
-		return i
+// addAreas lets the user select the messages in flight, oldest first. The keys also reach one that has no place. It
+// reorders the trips.
+func (p *picture) addAreas() {
+	trips := slices.DeleteFunc(p.trips, func(t trip) bool { return !t.isFlying() })
+	slices.SortFunc(trips, func(a, b trip) int { return cmp.Compare(a.ID, b.ID) })
+	for i := range trips {
+		p.Hit(frame.MessagesPane, p.c, trips[i].place, trips[i].Item(p.Frame))
 	}
-	return len(trips)
+	if len(trips) > 0 {
+		p.Ends[frame.MessagesPane] = [2]frame.Item{trips[0].Item(p.Frame), trips[len(trips)-1].Item(p.Frame)}
+	}
 }

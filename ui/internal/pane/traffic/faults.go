@@ -83,19 +83,6 @@ func (s Sides) join(side, into int) {
 	}
 }
 
-// IsCutOff reports whether the side of node i has at most half of the nodes.
-func (s Sides) IsCutOff(i int) bool {
-	with, against := 0, 0
-	for _, side := range s {
-		if side == s[i] {
-			with++
-		} else if side != NoSide {
-			against++
-		}
-	}
-	return s[i] != NoSide && with <= against
-}
-
 // IsSplitBefore reports whether no node before node i is on one side with node i or a later one.
 func (s Sides) IsSplitBefore(i int) bool {
 	hasSide := func(side int) bool { return side != NoSide }

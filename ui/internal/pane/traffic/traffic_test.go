@@ -22,14 +22,14 @@ func TestSides(t *testing.T) {
 		name    string
 		links   *view.Links
 		removed view.NodeID
-		// want has a | for each split, and a * for each node that is cut off.
+		// want has a | for each split.
 		want string
 	}{
 		{"no fault", nil, 0, "1234"},
-		{"the first node", groups([]view.NodeID{1}), 0, "1*|234"},
-		{"a node in the middle", groups([]view.NodeID{2}), 0, "12*34"},
-		{"two halves", groups([]view.NodeID{1, 2}), 0, "1*2*|3*4*"},
-		{"a removed node does not count", groups([]view.NodeID{1, 2}), 3, "123|4*"},
+		{"the first node", groups([]view.NodeID{1}), 0, "1|234"},
+		{"a node in the middle", groups([]view.NodeID{2}), 0, "1234"},
+		{"two halves", groups([]view.NodeID{1, 2}), 0, "12|34"},
+		{"a removed node does not count", groups([]view.NodeID{1, 2}), 3, "123|4"},
 		{"one direction is enough", &view.Links{Cut: []view.Link{{From: 1, To: 2}, {From: 1, To: 3}, {From: 1, To: 4}}}, 0, "1234"},
 		{"a third node joins two", &view.Links{Cut: []view.Link{{From: 1, To: 2}, {From: 2, To: 1}}}, 0, "1234"},
 	} {
@@ -42,9 +42,7 @@ func TestSides(t *testing.T) {
 			if sides.IsSplitBefore(i) {
 				got += "|"
 			}
-			if got += fmt.Sprint(i + 1); sides.IsCutOff(i) {
-				got += "*"
-			}
+			got += fmt.Sprint(i + 1)
 		}
 		if got != c.want {
 			t.Errorf("%s: the sides are %s, want %s", c.name, got, c.want)

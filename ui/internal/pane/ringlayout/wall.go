@@ -1,0 +1,89 @@
+package ringlayout
+
+import (
+	"math"
+	"slices"
+
+	"raftviz/ui/grid"
+)
+
+// site is a place that belongs to a side of a partition. Its rows are halves of cells, so they are as high as a column is wide.
+type site struct {
+	grid.Rect
+	side int
+}
+
+// Wall returns the cells at which the nearest side changes. sides has a number for each box, or a negative one for a box
+// without a side. ok is false if the boxes of a side are no neighbours, so that no wall can show the sides.
+func (r Ring) Wall(sides []int) (wall []Cell, ok bool) {
+	sites, ok := r.findSites(sides)
+	if len(sites) == 0 {
+		return nil, ok
+	}
+	w, h := r.Area.W, 2*r.Area.H
+	nearest := make([]int, w*h)
+	for i := range nearest {
+		nearest[i] = nearestSide(sites, i%w, i/w)
+	}
+	at := func(x, y int) int { return nearest[min(max(y, 0), h-1)*w+min(max(x, 0), w-1)] }
+	isEdge := func(x, y int) bool { return at(x, y) < max(at(x-1, y), at(x+1, y), at(x, y-1), at(x, y+1)) }
+	for y := range r.Area.H {
+		for x := range w - 1 {
+			cell := Cell{X: x, Y: y}
+			for half, dots := range [...]rune{'⠛', '⣤'} {
+				if isEdge(x, 2*y+half) {
+					cell.Dots |= dots
+				}
+			}
+			if cell.Dots != 0 && r.boxAt(x, y) < 0 {
+				wall = append(wall, cell)
+			}
+		}
+	}
+	return wall, true
+}
+
+// findSites returns the boxes, and points between the outer boxes of each side. These keep the wall off the lanes within a
+// side. It returns no sites for a single side.
+func (r Ring) findSites(sides []int) (sites []site, ok bool) {
+	for i, box := range r.Boxes {
+		if sides[i] >= 0 {
+			sites = append(sites, site{grid.Rect{X: box.X, Y: 2 * box.Y, W: box.W, H: 2 * box.H}, sides[i]})
+		}
+	}
+	var firsts, lasts []site // lasts[i] stands just before firsts[i]
+	for i, s := range sites {
+		before := sites[(i+len(sites)-1)%len(sites)]
+		if before.side == s.side {
+			continue
+		}
+		if slices.ContainsFunc(firsts, func(first site) bool { return first.side == s.side }) {
+			return nil, false
+		}
+		firsts, lasts = append(firsts, s), append(lasts, before)
+	}
+	if firsts == nil {
+		return nil, true
+	}
+	const parts = 6
+	for i, a := range firsts {
+		b := lasts[(i+1)%len(lasts)]
+		for k := 1; k < parts && a != b; k++ {
+			x, y := a.X+a.W/2+(b.X-a.X)*k/parts, a.Y+a.H/2+(b.Y-a.Y)*k/parts
+			sites = append(sites, site{grid.Rect{X: x, Y: y, W: 1, H: 1}, a.side})
+		}
+	}
+	return sites, true
+}
+
+func nearestSide(sites []site, x, y int) (side int) {
+	least := math.MaxInt
+	for i := range sites {
+		s := &sites[i]
+		dx, dy := max(s.X-x, x+1-s.X-s.W, 0), max(s.Y-y, y+1-s.Y-s.H, 0)
+		if distance := dx*dx + dy*dy; distance < least {
+			least, side = distance, s.side
+		}
+	}
+	return side
+}

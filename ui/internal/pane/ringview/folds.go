@@ -1,0 +1,239 @@
+package ringview
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/logconflict"
+	"raftviz/ui/internal/pane/traffic"
+	"raftviz/ui/majority"
+)
+
+// This file chooses the indexes that get a column in the logs. All others are folded.
+
+// slot is a column of the logs: one index, a run of no-op entries, or a fold.
+type slot struct {
+	view.Span
+	width  int
+	isFold bool
+}
+
+// ruler has the columns that all logs share.
+type ruler struct {
+	*picture
+	// logs are the nodes whose logs are known, and last is their highest index.
+	logs []*view.Node
+	last uint64
+	runs view.Folds
+	// conflict is the result of firstConflict.
+	conflict uint64
+	// contentWidth is the most columns for the content of an entry.
+	contentWidth int
+	// open has the slots that are no folds, in their order.
+	open []slot
+}
+
+func showsLog(n *view.Node) bool {
+	return logconflict.ShowsLog(n) && (n.Up || !n.HidesFiles() && !n.Removed)
+}
+
+// newRuler returns a ruler of at most width columns, with the entries that must not be folded. Their contents are cut as far
+// as these entries need it.
+func (p *picture) newRuler(width int) *ruler {
+	r := &ruler{picture: p, logs: slices.DeleteFunc(slices.Clone(p.nodes), func(n *view.Node) bool { return !showsLog(n) })}
+	if len(r.logs) == 0 || !p.LessonDetail.HasLogs() {
+		return r
+	}
+	for _, n := range r.logs {
+		r.last = max(r.last, n.Log.Last())
+	}
+	r.conflict = r.firstConflict()
+	subjects := r.findSubjects()
+	r.runs = p.View().FoldLogs(r.logs, subjects...)
+	for _, r.contentWidth = range [...]int{max(width/4, 14), 10, 6, 0} {
+		r.open = nil
+		hasAll := true
+		for _, index := range subjects {
+			hasAll = r.unfold(index, width) && hasAll
+		}
+		if hasAll {
+			break
+		}
+	}
+	return r
+}
+
+// findSubjects returns the indexes that must not be folded, the most important first.
+func (r *ruler) findSubjects() (indexes []uint64) {
+	for _, m := range r.marksOf("entry") {
+		indexes = append(indexes, m.Number)
+	}
+	if !isPlain(r.Frame) {
+		indexes = append(append(indexes, r.indexesOfCaption()...), r.conflict)
+	}
+	if r.isWorthAColumn(r.last) {
+		indexes = append(indexes, r.last)
+	}
+	return slices.DeleteFunc(indexes, func(index uint64) bool { return r.anyEntry(index) == nil })
+}
+
+// indexesOfCaption returns the entries that the shown step is about. The result can have 0 for none.
+func (r *ruler) indexesOfCaption() (indexes []uint64) {
+	n := r.ReadyOwner()
+	if n == nil || r.Tick != nil || r.isStillPage() {
+		return nil
+	}
+	addLast := func(entries []raftpb.Entry) {
+		if len(entries) > 0 {
+			indexes = append(indexes, entries[len(entries)-1].Index)
+		}
+	}
+	if m := r.Step(r.At).Message; m != nil && m.Type == raftpb.MsgAppResp && !m.Reject {
+		indexes = append(indexes, m.Index)
+	} else if m != nil {
+		addLast(m.LogEntries())
+	}
+	if n.ReadyWaiting && !r.InProgress() {
+		if n.Commit > n.Applied {
+			indexes = append(indexes, n.Commit)
+		}
+	} else if rd := r.ShownReady(); rd != nil && traffic.IsReadyCurrent(r.Frame) {
+		addLast(rd.Entries)
+		addLast(rd.CommittedEntries)
+	}
+	return indexes
+}
+
+// firstConflict returns the first index at which a log has a conflict, or at which two logs differ. It is 0 for none.
+func (r *ruler) firstConflict() uint64 {
+	first, _, _ := logconflict.FirstDifference(r.logs)
+	for _, n := range r.logs {
+		if index := logconflict.First(r.View(), n, r.leader()); index != 0 {
+			first = min(cmp.Or(first, index), index)
+		}
+	}
+	return first
+}
+
+func (p *picture) leader() *view.Node { return p.View().Node(p.View().Leader()) }
+
+// anyEntry returns an entry with an index, by preference a client's write. It returns nil if no log has one.
+func (r *ruler) anyEntry(index uint64) (found *raftpb.Entry) {
+	for _, n := range r.logs {
+		if e := n.Log.Entry(index); found == nil || isWrite(e) {
+			found = e
+		}
+	}
+	return found
+}
+
+// isWorthAColumn is false for the entries that add the first members. A beginner sees only the writes of clients.
+func (r *ruler) isWorthAColumn(index uint64) bool {
+	e := r.anyEntry(index)
+	if isPlain(r.Frame) {
+		return isWrite(e)
+	}
+	return e != nil && (e.Term > 1 || e.Type == raftpb.EntryNormal)
+}
+
+// unfoldNewest gives columns to the entry of the quorum and to the newest ones, until count have one or width is used up.
+func (r *ruler) unfoldNewest(count, width int) {
+	if lead := r.leader(); lead != nil && r.last > 0 {
+		if next := majority.Of(lead).Next; r.isWorthAColumn(next) {
+			r.unfold(next, width)
+		}
+	}
+	for index := r.last; len(r.open) < count && r.anyEntry(index) != nil; index = r.runs.Around(index).First - 1 {
+		if r.isWorthAColumn(index) && !r.unfold(index, width) {
+			return
+		}
+	}
+}
+
+// unfold gives an index a column if the ruler then fits in width, and reports whether it has one.
+func (r *ruler) unfold(index uint64, width int) bool {
+	s := slot{Span: r.runs.Around(index)}
+	at, isOpen := slices.BinarySearchFunc(r.open, s, func(a, b slot) int { return cmp.Compare(a.First, b.First) })
+	if isOpen {
+		return true
+	}
+	s.width = grid.Width(s.label())
+	var measured *raftpb.Entry
+	for _, n := range r.logs {
+		if e := n.Log.Entry(s.Last); e != nil && !isSameEntry(e, measured) {
+			s.width, measured = max(s.width, grid.Width(r.formatEntry(e, s))+len("[]")), e
+		}
+	}
+	r.open = slices.Insert(r.open, at, s)
+	if r.width() > width {
+		r.open = slices.Delete(r.open, at, at+1)
+		return false
+	}
+	return true
+}
+
+func isSameEntry(a, b *raftpb.Entry) bool {
+	return a == b || b != nil && a.Term == b.Term && a.Type == b.Type && string(a.Data) == string(b.Data)
+}
+
+// slots returns all columns: the open ones, and the folds around them.
+func (r *ruler) slots() []slot {
+	all, next := make([]slot, 0, len(r.open)+2), uint64(1)
+	foldUpTo := func(last uint64) {
+		fold := slot{Span: view.Span{First: next, Last: last}, isFold: true}
+		if next <= last && (!isPlain(r.Frame) || r.mayHaveWrite(fold.Span)) {
+			fold.width = max(grid.Width(fold.label()), len("..."))
+			all = append(all, fold)
+		}
+	}
+	for _, s := range r.open {
+		foldUpTo(s.First - 1)
+		all, next = append(all, s), s.Last+1
+	}
+	foldUpTo(r.last)
+	return all
+}
+
+// mayHaveWrite reports whether a span has a client's write, or an entry that is compacted.
+func (r *ruler) mayHaveWrite(s view.Span) bool {
+	for index := s.Last; index >= s.First; index = r.runs.Around(index).First - 1 {
+		if e := r.anyEntry(index); e == nil || isWrite(e) {
+			return true
+		}
+	}
+	return false
+}
+
+// width returns the number of columns, with a gap after each slot.
+func (r *ruler) width() (width int) {
+	for _, s := range r.slots() {
+		width += s.width + 1
+	}
+	return width
+}
+
+func (s slot) label() string {
+	if s.First == s.Last {
+		return strconv.FormatUint(s.First, 10)
+	}
+	return strconv.FormatUint(s.First, 10) + "-" + strconv.FormatUint(s.Last, 10)
+}
+
+// formatEntry returns the text of a cell: the term and the content. A beginner's cell keeps a column for its sign.
+func (r *ruler) formatEntry(e *raftpb.Entry, s slot) string {
+	switch {
+	case isPlain(r.Frame):
+		return grid.Clip(traffic.EntryGist(r.Frame, e), max(r.contentWidth, 1)) + "  "
+	case r.contentWidth == 0:
+		return formatTerm(e.Term)
+	case s.Len() > 1:
+		return formatTerm(e.Term) + " ×" + strconv.Itoa(s.Len())
+	}
+	return formatTerm(e.Term) + " " + grid.Clip(strings.TrimPrefix(traffic.EntryGist(r.Frame, e), "change "), r.contentWidth)
+}

@@ -1,0 +1,185 @@
+package ringview
+
+import (
+	"slices"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/internal/pane/ringlayout"
+	"raftviz/ui/internal/pane/traffic"
+	"raftviz/ui/paint"
+)
+
+// This file draws a lane for each direction in which messages travel.
+
+// way leads from one node to another, by their indexes.
+type way struct{ from, to int }
+
+func (w way) back() way { return way{w.to, w.from} }
+
+// ways is a set of ways.
+type ways [view.MaxNodes][view.MaxNodes]bool
+
+func (s *ways) has(w way) bool { return s[w.from][w.to] }
+func (s *ways) add(w way)      { s[w.from][w.to] = true }
+
+func (s *ways) count() (n int) {
+	for _, row := range s {
+		for _, has := range row {
+			if has {
+				n++
+			}
+		}
+	}
+	return n
+}
+
+// A ring has room for a word in so many cells, but at least for minWords.
+const cellsPerWord, minWords = 95, 6
+
+// lane is a message on its way. A way has at most one message in flight, and one that has ended.
+type lane struct {
+	*trip
+	way
+	path ringlayout.Lane
+	// at is the cell that the message has reached, and end the one at which its motion ends.
+	at, end int
+}
+
+func (w way) occupant() occupant { return firstLane + occupant(w.from*view.MaxNodes+w.to) }
+
+// isMoving reports whether the message is in flight, or is still seen on the way to its fate.
+func (l *lane) isMoving() bool { return l.isFlying() || l.at != l.end }
+
+// middle is the share of its lane at which a lost message ends.
+const middle = 0.5
+
+// The signs for the headings.
+var (
+	arrows      = [...]string{"→", "↘", "↓", "↙", "←", "↖", "↑", "↗"}
+	heads       = [...]string{ringlayout.Right: "▶", ringlayout.Down: "▼", ringlayout.Left: "◀", ringlayout.Up: "▲"}
+	hollowHeads = [...]string{ringlayout.Right: "▷", ringlayout.Down: "▽", ringlayout.Left: "◁", ringlayout.Up: "△"}
+)
+
+// drawLanes draws the lines, then the heads, and then the words. Messages in flight cover those that have ended.
+func (p *picture) drawLanes() {
+	lanes, flying, used := p.chooseLanes()
+	p.isCrowded = used.count() > max(len(p.cells)/cellsPerWord, minWords)
+	p.drawLinks(used)
+	for i := range lanes {
+		lanes[i].path = p.pathOf(lanes[i].way, used)
+		p.moveAlong(&lanes[i])
+	}
+	for _, l := range slices.Backward(lanes) {
+		if !flying.has(l.way) {
+			p.drawTrack(&l)
+		}
+	}
+	byLength := slices.Clone(lanes) // a short lane has fewer cells for its head
+	slices.SortStableFunc(byLength, func(a, b lane) int { return len(a.path) - len(b.path) })
+	for _, l := range byLength {
+		if l.isFlying() {
+			p.drawTrack(&l)
+			p.drawHead(&l)
+		}
+	}
+	for _, l := range byLength {
+		if !flying.has(l.way) && !l.isLost() {
+			p.drawHead(&l)
+		}
+	}
+	p.drawWords(lanes)
+}
+
+// chooseLanes returns the messages that the ring shows, in the order of their ranks. It also returns the ways with a
+// message in flight, and all ways with a line.
+func (p *picture) chooseLanes() (lanes []lane, flying, used *ways) {
+	flying, used = new(ways), new(ways)
+	var ended ways
+	for i := range p.trips {
+		t, taken := &p.trips[i], &ended
+		if t.isFlying() {
+			taken = flying
+		}
+		w := way{p.indexOf(t.From), p.indexOf(t.To)}
+		if w.from >= 0 && w.to >= 0 && w.from != w.to && !taken.has(w) {
+			taken.add(w)
+			lanes = append(lanes, lane{trip: t, way: w})
+		}
+	}
+	lanes = slices.DeleteFunc(lanes, func(l lane) bool {
+		isOutdated := flying.has(l.way) || flying.has(l.back()) && !l.isLost()
+		isOld := l.IsPast(p.Frame) || p.Tick != nil && !l.isFlying()
+		return isOld && l.rank != chosen && isOutdated
+	})
+	for _, l := range lanes {
+		if l.rank != silent {
+			used.add(l.way)
+		}
+	}
+	return lanes, flying, used
+}
+
+// pathOf returns the cells of a way. It keeps to the right if both directions have a line, unless both are only cut. In a
+// crowded ring, messages in both directions share a line with two heads.
+func (p *picture) pathOf(w way, used *ways) ringlayout.Lane {
+	forth, back := used.has(w), used.has(w.back())
+	isShared := forth && back || forth && !p.isCut(w) && p.isCut(w.back()) || back && p.isCut(w) && !p.isCut(w.back())
+	return p.plan.Lane(w.from, w.to, isShared && !(p.isCrowded && forth && back))
+}
+
+// moveAlong sets the place of a message on its lane.
+func (p *picture) moveAlong(l *lane) {
+	cellAt := func(done, all int) int { return l.path.At(float64(done) / float64(all)) }
+	start := 0
+	if p.Tick == nil {
+		start = cellAt(l.Start(p.Frame))
+	}
+	switch {
+	case l.isFlying():
+		l.end = cellAt(traffic.Progress(l.InFlight, p.View().Tick))
+	case l.Fate == traffic.Delivered, l.FoundReceiverDown(p.Frame):
+		l.end = len(l.path) - 1
+	case start > 0:
+		l.end = start
+	default:
+		l.end = p.endOfLost(l)
+	}
+	l.at = l.end
+	if !l.IsPast(p.Frame) {
+		l.at = p.Moved(min(start, l.end), l.end)
+	}
+}
+
+// endOfLost returns the cell at which a message meets the wall, or else the middle of its lane.
+func (p *picture) endOfLost(l *lane) int {
+	isWall := func(c ringlayout.Cell) bool { return *p.cellAt(c.X, c.Y) == fault }
+	if i := slices.IndexFunc(l.path, isWall); i >= 0 && p.sides[l.from] != p.sides[l.to] {
+		return i
+	}
+	return l.path.At(middle)
+}
+
+// drawTrack draws the line of a lane. A cut has drawn its own line, and a silent answer uses that of its request.
+func (p *picture) drawTrack(l *lane) {
+	switch {
+	case p.isCut(l.way), l.rank == silent:
+	case l.isLost():
+		p.drawLine(l.path[:l.end], paint.Faint, l.occupant())
+	case l.isMoving(), l.rank == chosen, l.rank == crossed:
+		p.drawLine(l.path, colorOf(l.Message), l.occupant())
+	default:
+		p.drawLine(l.path, paint.Faint, l.occupant())
+	}
+}
+
+func (p *picture) drawHead(l *lane) {
+	cell, ok := p.lastFree(l.path)
+	switch heading := p.plan.HeadingAt(cell, l.to); {
+	case !ok:
+	case l.isMoving():
+		l.place = rectOf(cell)
+		p.put(l.place, colorOf(l.Message), heads[heading])
+	default:
+		p.put(rectOf(cell), paint.Dim, hollowHeads[heading])
+	}
+}

@@ -1,0 +1,154 @@
+package ringview
+
+import (
+	"slices"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/traffic"
+	"raftviz/ui/paint"
+)
+
+// This file divides the rows below the logs between the quorum, the messages, the clients and the notes.
+
+// drawList draws the quorum and the list. The faults of the network stand in the title, as far as it has room. The other
+// notes use the row of the quorum while that is free, and then the end of the list.
+func (p *picture) drawList(clients []traffic.Client, faults, notes []paint.Piece) {
+	c := p.c.Sub(p.plan.List)
+	rows, width := c.H()-1, c.W()-1
+	var inTitle []paint.Piece
+	if hasNoRow := rows == 0 || rows == 1 && len(p.View().Messages) > 0 && !p.MarksKind(frame.Operation); hasNoRow && clients != nil {
+		inTitle, clients = append(inTitle, paint.In(clients[0].Style(), p.clientTags(clients[0])[0])), nil
+	}
+	if p.plan.Quorum.Empty() {
+		inTitle = append(inTitle, p.formatQuorums(width/2)...)
+	} else {
+		notes = p.drawQuorumRow(notes)
+	}
+	waves := p.findWaves(rows)
+	urgent := len(slices.DeleteFunc(slices.Clone(waves), func(w wave) bool { return !w.isUrgent() }))
+	inTitle = append(inTitle, faults...)
+	worst := shareRows(rows, rowCounts{waves: urgent, clients: len(clients), notes: len(flowNotes(slices.Concat(inTitle, notes), width))})
+	title, rest := p.formatTitle(inTitle, waves[:worst.waves])
+	lines := flowNotes(append(rest, notes...), width)
+
+	share := shareRows(rows, rowCounts{waves: urgent, clients: len(clients), notes: len(lines)})
+	waves = waves[:min(len(waves), rows-share.clients-share.notes)]
+	if p.LessonDetail.HasMessages() {
+		paint.Heading(c, p.Focus == frame.MessagesPane, title, p.formatUnlisted(waves)...)
+	}
+	y := 1 + p.drawRows(c.Sub(grid.Rect{Y: 1, W: c.W(), H: rows}), waves, clients, share.clients)
+	for i, line := range lines[:share.notes] {
+		if i == share.notes-1 && share.notes < len(lines) {
+			line = slices.Concat(line, []paint.Piece{separator}, lines[i+1])
+		}
+		paint.Write(c, 1, y+i, c.W(), line...)
+	}
+}
+
+// drawQuorumRow draws the quorums, or else the first notes. It returns the other notes.
+func (p *picture) drawQuorumRow(notes []paint.Piece) []paint.Piece {
+	c := p.c.Sub(p.plan.Quorum)
+	quorums := p.formatQuorums(c.W() - 1)
+	line, rest := fillLine(nil, append(quorums, notes...), c.W()-1)
+	paint.Write(c, 1, 0, c.W(), line...)
+	return rest
+}
+
+// formatTitle returns the title of the list with the first notes, and the notes for which it has no room. It keeps room for
+// the count of the messages that are not listed.
+func (p *picture) formatTitle(notes []paint.Piece, listed []wave) (title, rest []paint.Piece) {
+	if !p.LessonDetail.HasMessages() {
+		return nil, notes
+	}
+	title = []paint.Piece{paint.In(paint.Title, p.F("%d in flight", len(p.View().Messages)))}
+	return fillLine(title, notes, paint.TitleRoom(p.plan.List.W, p.formatUnlisted(listed)))
+}
+
+// formatUnlisted counts the messages in flight that some waves lack. It returns nil if there is none, or if the list is
+// only a title.
+func (p *picture) formatUnlisted(waves []wave) []paint.Piece {
+	count := len(p.View().Messages)
+	for _, w := range waves {
+		if w.isFlying() {
+			count -= len(w.peers)
+		}
+	}
+	if count == 0 || p.plan.List.H == 1 {
+		return nil
+	}
+	return []paint.Piece{paint.Label(p.F("%d more", count))}
+}
+
+type rowCounts struct{ waves, clients, notes int }
+
+// shareRows gives rows to the clients, the messages and the notes in turn, as long as they want more.
+func shareRows(rows int, wanted rowCounts) (got rowCounts) {
+	give := func(has *int, wants int) {
+		if rows > 0 && *has < wants {
+			*has++
+			rows--
+		}
+	}
+	for range rows {
+		give(&got.clients, wanted.clients)
+		give(&got.waves, wanted.waves)
+		give(&got.notes, wanted.notes)
+	}
+	return got
+}
+
+// drawRows draws the waves and the first clients in two columns, and returns the number of their rows.
+func (p *picture) drawRows(c grid.Canvas, waves []wave, clients []traffic.Client, clientRows int) int {
+	const margins, usualRoute = 3, 10
+	sortByAge(waves)
+	x := usualRoute
+	for _, w := range waves {
+		x = max(x, grid.Width(p.formatRoute(w)))
+	}
+	for _, client := range clients[:clientRows] {
+		x = max(x, grid.Width(p.F("client at %v", client.Node)))
+	}
+	x = min(x+margins, c.W()*2/5)
+	for y, w := range waves {
+		p.drawWave(c.Row(y), x, w)
+	}
+	for i, client := range clients[:clientRows] {
+		others := 0
+		if i == clientRows-1 {
+			others = len(clients) - clientRows
+		}
+		p.drawClient(c.Row(len(waves)+i), x, client, others)
+	}
+	return len(waves) + clientRows
+}
+
+var separator = paint.Plain("  ")
+
+// fillLine appends notes to a line as long as they fit in width columns, and returns the others.
+func fillLine(line, notes []paint.Piece, width int) (filled, rest []paint.Piece) {
+	for i, note := range notes {
+		next := []paint.Piece{separator, note}
+		if line == nil {
+			next = next[1:]
+		}
+		if paint.Width(line)+paint.Width(next) > width {
+			return line, notes[i:]
+		}
+		line = append(line, next...)
+	}
+	return line, nil
+}
+
+// flowNotes breaks notes into lines. Only a note that is longer than a line is split.
+func flowNotes(notes []paint.Piece, width int) (lines [][]paint.Piece) {
+	for len(notes) > 0 {
+		line, rest := fillLine(nil, notes, width)
+		if line == nil {
+			lines, notes = append(lines, paint.Lines(width, notes[0])...), notes[1:]
+			continue
+		}
+		lines, notes = append(lines, line), rest
+	}
+	return lines
+}

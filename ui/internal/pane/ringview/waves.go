@@ -1,0 +1,157 @@
+package ringview
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/paint"
+)
+
+// This file has the rows of the list for the messages.
+
+// wave is a row of the list: equal requests of one node, or equal answers to one node.
+type wave struct {
+	*trip
+	// peers has the other end of each message.
+	peers []view.NodeID
+}
+
+// ends returns the node that the messages of a wave share, and the other end of this one.
+func (t *trip) ends() (hub, peer view.NodeID) {
+	if isAnswer(t.Message) {
+		return t.To, t.From
+	}
+	return t.From, t.To
+}
+
+// accepts reports whether the row of a wave is also true of another message.
+func (w *wave) accepts(t *trip, tick int) bool {
+	if w.Type != t.Type || w.Fate != t.Fate || w.ticksLeft(tick) != t.ticksLeft(tick) {
+		return false
+	}
+	ownHub, _ := w.ends()
+	hub, peer := t.ends()
+	return hub == ownHub && hasSameContent(w.Message, t.Message) && !slices.Contains(w.peers, peer)
+}
+
+func hasSameContent(a, b *view.Message) bool {
+	numbers := func(m *view.Message) [5]uint64 {
+		return [...]uint64{m.Term, m.LogTerm, m.Index, m.Commit, uint64(len(m.Entries))}
+	}
+	if numbers(a) != numbers(b) || a.Reject != b.Reject || a.Partial != b.Partial || a.Snapshot != b.Snapshot {
+		return false
+	}
+	return len(a.Entries) == 0 || slices.Equal(a.Entries[0].Data, b.Entries[0].Data)
+}
+
+// ticksLeft returns the ticks until a message is due, 0 if it is due or if that is unknown.
+func (t *trip) ticksLeft(tick int) int {
+	if !t.isFlying() || t.Due == view.OnWire {
+		return 0
+	}
+	return max(int(t.Due)-tick, 0)
+}
+
+// isUrgent reports whether a message gets a row before the notes get theirs.
+func (t *trip) isUrgent() bool { return t.isFlying() || t.rank == chosen }
+
+// findWaves returns at most count waves, the most important first. The selected message has its own.
+func (p *picture) findWaves(count int) (waves []wave) {
+	tick := p.View().Tick
+	for _, isUrgent := range [...]bool{true, false} {
+		for i := range p.trips {
+			t := &p.trips[i]
+			if t.isUrgent() != isUrgent {
+				continue
+			}
+			_, peer := t.ends()
+			k := slices.IndexFunc(waves, func(w wave) bool { return w.accepts(t, tick) && !p.isSelected(w.trip) })
+			if k >= 0 && !p.isSelected(t) {
+				waves[k].peers = append(waves[k].peers, peer)
+			} else if len(waves) < count {
+				waves = append(waves, wave{t, []view.NodeID{peer}})
+			}
+		}
+	}
+	return waves
+}
+
+// sortByAge puts the messages that have ended first, and then the oldest.
+func sortByAge(waves []wave) {
+	slices.SortStableFunc(waves, func(a, b wave) int {
+		if a.isFlying() != b.isFlying() {
+			return cmp.Compare(b.Ended, a.Ended)
+		}
+		return cmp.Compare(a.ID, b.ID)
+	})
+}
+
+// formatNodes returns "n1 n2", or "n1,2,4,5" for many nodes without names of their own.
+func (p *picture) formatNodes(ids []view.NodeID) string {
+	const few = 3
+	list := p.NodeList(ids, " ")
+	hasName := func(id view.NodeID) bool { return p.Node(id) != id.String() }
+	if len(ids) <= few || slices.ContainsFunc(ids, hasName) {
+		return list
+	}
+	return strings.ReplaceAll(list, " n", ",")
+}
+
+func (p *picture) formatRoute(w wave) string {
+	peers := p.formatNodes(slices.Sorted(slices.Values(w.peers)))
+	if isAnswer(w.Message) {
+		return peers + " → " + p.Node(w.To)
+	}
+	return p.Node(w.From) + " → " + peers
+}
+
+// fateOf returns what has become of a message, or when it is due.
+func (p *picture) fateOf(t *trip) paint.Piece {
+	switch left := t.ticksLeft(p.View().Tick); {
+	case t.isLost():
+		return paint.In(paint.LossStyle(p.View(), t.Message), " · "+p.Say(t.Fate.Word()))
+	case !t.isFlying():
+		return paint.Label(" · " + p.T("arrived"))
+	case left > 0:
+		return paint.Label(" · " + p.Plural(left, "in 1 tick", "in %d ticks"))
+	}
+	return paint.Piece{}
+}
+
+// drawWave draws a row of the list. The type of the messages begins in column x, if the route leaves room for that.
+func (p *picture) drawWave(c grid.Canvas, x int, w wave) {
+	style, kind, fate := paint.Text, paint.In(colorOf(w.Message), w.Type.String()), p.fateOf(w.trip)
+	if !w.isFlying() {
+		style, kind.Style = paint.Dim, paint.Dim
+	} else if kind.Style == paint.Heartbeat {
+		kind.Style = paint.Text
+	}
+	var details []string
+	if plain := p.plainWords(w.trip); plain != "" {
+		kind.Text = plain
+	} else {
+		details = p.detailsOf(w.Message)
+	}
+	x = max(x, c.Text(1, 0, style, p.formatRoute(w))+1)
+	room := c.W() - x - grid.Width(kind.Text+fate.Text)
+	if room < 0 {
+		kind.Text = strings.TrimPrefix(kind.Text, "Msg")
+	}
+	detail := strings.TrimRight(" "+grid.Fit(max(room-1, 0), append(details, "")...), " ")
+	end := paint.Write(c, x, 0, c.W()-grid.Width(fate.Text), kind, paint.In(style, detail))
+	c.Text(end, 0, fate.Style, fate.Text)
+	place := grid.Rect{X: x, W: end - x, H: 1}
+	if !w.isFlying() {
+		p.locateEnded(c, place, w.trip)
+		return
+	}
+	p.HitClickOnly(frame.MessagesPane, c, place, w.Item(p.Frame))
+	if p.isSelected(w.trip) {
+		c.Text(0, 0, paint.AccentStrong, "▸")
+		c.Select()
+	}
+}
