@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/muesli/termenv"
+
 	"raftviz/cluster/say"
 	"raftviz/ui/grid"
 )
@@ -205,9 +207,17 @@ func (b *background) look(c colors) *grid.Look {
 		filledBad:       filled(c.bad),
 	}
 	for _, term := range c.terms {
-		specs = append(specs, grid.Spec{Fg: term}, grid.Spec{Fg: b.onTerm, Bg: term, Bold: true}, grid.Spec{Fg: term, Bg: b.selection, Bold: true})
+		specs = append(specs, grid.Spec{Fg: term}, grid.Spec{Fg: b.onTerm, Bg: term, Bold: true}, b.shade(term))
 	}
 	return &grid.Look{Paper: b.paper, Ink: b.ink, Selection: b.selection, Specs: specs}
+}
+
+// shade returns the style for a colour on the background of a selection. Some ink keeps its contrast.
+func (b *background) shade(c grid.Color) grid.Spec {
+	const inkShare = 0.3
+	own, ink := termenv.ConvertToRGB(termenv.RGBColor(c.Hex)), termenv.ConvertToRGB(termenv.RGBColor(b.ink))
+	c.Hex = own.BlendRgb(ink, inkShare).Hex()
+	return grid.Spec{Fg: c, Bg: b.selection, Bold: true}
 }
 
 var markerYellow = grid.Color{Hex: "#fff200", ANSI: 11}

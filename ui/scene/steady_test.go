@@ -120,9 +120,10 @@ func TestTheLeaderIsFilledAndTheSelectedNodeIsNot(t *testing.T) {
 	filled, _, _ := strings.Cut(styled(paint.Filled(paint.Leader), palette), "x")
 	f := ledByN3(t)
 	frametest.Select(f, view.NodeID(1))
-	for _, f.Ring = range []bool{false, true} {
+	for isRing, title := range map[bool]string{false: " n3 ★ leader", true: " ★ leader"} {
+		f.Ring = isRing
 		screen := Draw(f, 80, 24).Render(palette)
-		if strings.Count(screen, filled) != 1 || !strings.Contains(screen, filled+" n3 ★ leader") {
+		if strings.Count(screen, filled) != 1 || !strings.Contains(screen, filled+title) {
 			t.Errorf("the leader is not the only filled sign:\n%s", screen)
 		}
 	}

@@ -53,10 +53,10 @@ func TestMarkedWordsAndTheirItemAreHighlightedTogether(t *testing.T) {
 	for _, tt := range []struct{ look, mark, item string }{
 		{"view=cluster", "node/2", "follower"},
 		{"view=cluster", "message/MsgApp", "App"},
-		{"view=ring", "node/2", "follower"},
-		{"view=ring", "message/MsgApp", "App x=1"},
+		{"view=ring", "node/2", "n2"},
+		{"view=ring", "message/MsgApp", "MsgApp 2/6 x=1"},
 		{"view=ring", "message/MsgVote", "MsgVote"},
-		{"view=ring", "entry/4", "2/4"},
+		{"view=ring", "entry/4", "4 t2 no-op"},
 		{"view=ring", "key/k", "k=0"},
 		{"view=ring", "request/1", "put k=0"},
 		{"view=space-time", "message/MsgApp", "App"},

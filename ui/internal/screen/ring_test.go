@@ -63,12 +63,12 @@ func TestNodesAndMessagesOfTheRingCanBeChosen(t *testing.T) {
 	s := ledByN1(t, "nodes=3")
 	s.Do("put x 1", "ready 1")
 	s.Press("1")
-	s.Click("n3 ● follower")
+	s.Click("n3 ──")
 	s.Shows("┏ n3")
-	s.Click("↙ MsgApp x=1")
-	s.Shows("▸MsgApp x=1")
+	s.Click("↙ x=1")
+	s.Shows("▸↙ x=1", "▸n1 → n3")
 	s.Press("x")
-	s.Shows("MsgApp dropped")
+	s.Shows("╳ x=1 dropped")
 	if left := s.M.view().Messages; len(left) != 1 || left[0].To != 2 {
 		t.Errorf("the messages in flight are %v, want the one to n2", left)
 	}

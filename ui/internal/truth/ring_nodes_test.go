@@ -76,7 +76,7 @@ func (p ringPicture) hasWholeFrame(n *view.Node, box grid.Rect) bool {
 	return true
 }
 
-var ringTerm = regexp.MustCompile(` (?:t|term )(\d+)`)
+var ringTerm = regexp.MustCompile(`\b(?:t|term )(\d+)`)
 
 func (p ringPicture) hasTrueRole(n *view.Node, box grid.Rect) bool {
 	text := p.words(box)

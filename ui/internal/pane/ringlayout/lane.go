@@ -105,7 +105,8 @@ const (
 // Heading returns the direction from one box to another.
 func (r Ring) Heading(from, to int) Heading {
 	a, b := centerOf(r.Boxes[from]), centerOf(r.Boxes[to])
-	turns := math.Atan2(b.y-a.y, b.x-a.x) / (2 * math.Pi)
+	const flattening = 0.7 // a lane that visibly slants gets a diagonal arrow
+	turns := math.Atan2(flattening*(b.y-a.y), b.x-a.x) / (2 * math.Pi)
 	return (Heading(math.Round(turns*float64(headings))) + headings) % headings
 }
 

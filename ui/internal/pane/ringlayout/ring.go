@@ -113,7 +113,7 @@ type boxSize struct{ w, h, nodes, ringW, ringH int }
 
 // boxSizes has the largest size first. The last one fits in each ring.
 var boxSizes = []boxSize{
-	{w: 17, h: 3, nodes: 4, ringW: 50},
+	{w: 17, h: 3, nodes: 4, ringW: 60},
 	{w: 17, h: 3, nodes: 5, ringW: 66, ringH: 14},
 	{w: 13, h: 3, nodes: 5, ringW: 46, ringH: 11},
 	{w: 13, h: 3, nodes: 7, ringW: 60, ringH: 17},

@@ -127,9 +127,9 @@ func (b box) drawTitle(c grid.Canvas) {
 	if name != "" && grid.Width(term) > room-blanks+1 {
 		gap.Text = ""
 	}
-	end := paint.WriteRight(c, c.W()-1, 0, blank, paint.In(style, term), gap)
+	end := paint.WriteRight(c, c.W()-1, 0, gap, paint.In(style, term), gap)
 	if name != "" {
-		paint.Write(c, 1, 0, end+1, gap, paint.In(paint.Strong, grid.Clip(name, end-1)), blank)
+		paint.Write(c, 1, 0, end+1, gap, paint.In(paint.Strong, grid.Clip(name, end-2+len(gap.Text))), gap)
 	}
 }
 
@@ -140,7 +140,7 @@ func (b box) drawRole(c grid.Canvas) {
 		var forms []string
 		for _, word := range b.state.Words(b.Language) {
 			if !b.isFollower() {
-				forms = append(forms, b.state.Glyph+" "+word)
+				forms = append(forms, b.state.Glyph+" "+word, b.state.Glyph+word)
 			}
 			forms = append(forms, word)
 		}
@@ -176,7 +176,7 @@ func (b box) drawFoot(c grid.Canvas) {
 	if timer.Style == paint.Warn {
 		style = paint.Warn
 	}
-	if text := " " + paint.OutOf(b.Language, timer.Now, timer.Limit); c.W() >= wideBox && grid.Width(text) <= len(" 10 of 17") {
+	if text := " " + timer.Count(b.Frame); c.W() >= wideBox && grid.Width(text) <= len(" 10 of 17") {
 		count = text + " "
 	} else if c.W() >= wordedBox {
 		width = c.W() - len("+-  -+")

@@ -54,7 +54,7 @@ func (p *picture) clientTags(c traffic.Client) []string {
 	case c.State == traffic.Abandoned, c.State == traffic.Waits && traffic.Loss(p.Frame, c.Request) != nil:
 		return []string{name + " ✗"}
 	case c.State == traffic.Waits:
-		return []string{p.T("client waits"), name + "…"}
+		return []string{p.T("client waits"), name}
 	}
 	sign, _, _ := strings.Cut(c.Reply(p.Frame), " ")
 	return []string{name + " " + sign}

@@ -48,7 +48,7 @@ func widthOf(columns []column) (width int) {
 // divideLogs gives width first to the needed columns and the newest entries, then to the usual columns, then to older
 // entries, and the rest to further columns.
 func (p *picture) divideLogs(width int) (r *ruler, columns []column) {
-	const newest = 4
+	const newest, clearance = 3, 3
 	needed, usual, further := p.rankFields()
 	add := func(fields []field, room int) {
 		for _, f := range fields {
@@ -72,7 +72,7 @@ func (p *picture) divideLogs(width int) (r *ruler, columns []column) {
 	r.unfoldNewest(newest, rest())
 	add(usual, beside())
 	r.unfoldNewest(math.MaxInt, rest())
-	add(further, beside())
+	add(further, beside()-clearance)
 	slices.SortFunc(columns, func(a, b column) int { return cmp.Compare(a.field, b.field) })
 	return r, columns
 }
@@ -205,7 +205,7 @@ func (p *picture) formatTimer(n nodestate.Node) paint.Cell {
 		return nil
 	}
 	t := nodestate.TimerOf(p.Frame, n.Node)
-	return paint.CellOf(paint.Dim, fmt.Sprintf("%-8s", paint.OutOf(p.Language, t.Now, t.Limit)))
+	return paint.CellOf(paint.Dim, fmt.Sprintf("%-8s", t.Count(p.Frame)))
 }
 
 // formatProgress returns what the leader knows of a member, below the two words of the title.

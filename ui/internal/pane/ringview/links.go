@@ -92,10 +92,14 @@ func (p *picture) drawLink(w way, used *ways) {
 	}
 }
 
-// thinOut returns one dot of every second cell of a line.
+// thinOut returns one dot for each row of a line, or for every second column.
 func thinOut(line []ringlayout.Cell) (dotted []ringlayout.Cell) {
-	for i := 0; i < len(line); i += 2 {
-		cell := line[i]
+	for _, cell := range line {
+		if len(dotted) > 0 {
+			if last := dotted[len(dotted)-1]; last.Y == cell.Y && max(last.X-cell.X, cell.X-last.X) == 1 {
+				continue
+			}
+		}
 		lowestBit := cell.Dots & -cell.Dots
 		cell.Dots = cell.Dots&^0xff | lowestBit
 		dotted = append(dotted, cell)

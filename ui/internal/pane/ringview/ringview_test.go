@@ -133,7 +133,7 @@ func TestWithinATickTheRingShowsTheStep(t *testing.T) {
 func TestNeitherASnapshotNorTheHeavyFrameHidesATimer(t *testing.T) {
 	f := ledByN1(t, "nodes=3", "snapshot 2; crash 1; run 3")
 	frametest.Select(f, 2)
-	if got := draw(f, 120, 15).Render(grid.Plain()); strings.Count(got, "▱ 3 of ") != 2 || !strings.Contains(got, "snap") {
+	if got := draw(f, 160, 15).Render(grid.Plain()); strings.Count(got, "▱ 3 of ") != 2 || !strings.Contains(got, "snap") {
 		t.Errorf("want two timers and a snapshot:\n%s", got)
 	}
 }
@@ -182,7 +182,7 @@ func TestTheSelectedMessageOfACrowdHasAWordAndARow(t *testing.T) {
 	f := ledByN1(t, "nodes=5", "link all delay=15; run 7")
 	last := f.View().Messages[len(f.View().Messages)-1]
 	f.Focus, f.Cursors[frame.MessagesPane] = frame.MessagesPane, frame.Item{Kind: frame.Message, Number: uint64(last.ID), Step: f.At}
-	if got := text(f); !strings.Contains(got, "▸↙ heartbeat") || !strings.Contains(got, "▸n1 → n5") {
+	if got := text(f); !strings.Contains(got, "▸← heartbeat") || !strings.Contains(got, "▸n1 → n5") {
 		t.Errorf("no message is selected:\n%s", got)
 	}
 	if got := len(frametest.Items(f, frame.Message)); got != len(f.View().Messages) {

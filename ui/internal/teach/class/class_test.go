@@ -102,7 +102,7 @@ func TestThePresentersHeaderHasTheAddressAndTheLeader(t *testing.T) {
 		h.Join = "ssh -p 2222 192.168.100.100 · code 123456"
 		p := present(t, h, screen.Options{Commands: []string{"cluster seed=1", "until leader != 0", "settle"}})
 		p.Resize(width, 24)
-		p.Shows(h.Join, "n3 ★ leader")
+		p.Shows(h.Join, "n3 ★")
 		p.Press("3") // a view without the boxes
 		p.Shows(h.Join, "leader ★ n3")
 		p.Press("{")

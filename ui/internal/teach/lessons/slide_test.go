@@ -54,7 +54,7 @@ func TestTheRingTakesAllRoomOfASlide(t *testing.T) {
 func TestOneKeyLeavesThePictureAndTheQuestion(t *testing.T) {
 	s := presentFirstLesson(t, lessonstate.Position{Step: 3})
 	s.Press("Q")
-	s.Shows("Does the write succeed?", "1 yes", "n3 ★ leader", "Q show text")
+	s.Shows("Does the write succeed?", "1 yes", "n3 ★", "★ leader", "Q show text")
 	s.Lacks("Ann")
 	s.Press(" ")
 	s.Shows("✓ 1 yes")
@@ -66,9 +66,9 @@ func TestOneKeyLeavesThePictureAndTheQuestion(t *testing.T) {
 func TestACrashOfTheTeacherKeepsThePictureSimple(t *testing.T) {
 	s := presentFirstLesson(t, lessonstate.Position{Step: 3, Ran: true})
 	s.Enter("crash 2")
-	s.Shows("n2 ✗ crashed", "L return", "P play")
-	s.Lacks("▕?▏", "Ready", "HardState", "2/7", "WAL", "quorum")
-	if copies := strings.Count(s.M.View(), "▐✓▌y=1"); copies != 2 {
+	s.Shows("n2 ✗", "✗ crashed", "L return", "P play")
+	s.Lacks("[y=1", "Ready", "HardState", "2/7", "WAL", "quorum")
+	if copies := strings.Count(s.M.View(), " y=1 ✓"); copies != 2 {
 		s.failf("%d logs have y=1 as final", copies)
 	}
 }
@@ -76,12 +76,12 @@ func TestACrashOfTheTeacherKeepsThePictureSimple(t *testing.T) {
 func TestTheRingRecallsOnlyTheMarkedMessagesOfItsPage(t *testing.T) {
 	const setup = "settle\ncampaign 1\nsettle\n---\n"
 	for _, c := range []struct{ commands, mark, shows, lacks string }{
-		{"put x 1\nready 1\ndrop 1->2\nrun 3", "MsgApp", "MsgApp dropped", "Heartbeat"},
-		{"put x 1\nready 1\ndrop 1->2\nrun 3", "MsgAppResp", "MsgAppResp no", "dropped"},
-		{"put x 1\nsettle", "MsgApp", "MsgApp x=1", "commit"},
+		{"put x 1\nready 1\ndrop 1->2\nrun 3", "MsgApp", "╳ x=1 dropped", "Heartbeat"},
+		{"put x 1\nready 1\ndrop 1->2\nrun 3", "MsgAppResp", "MsgAppResp ✗ no", "dropped"},
+		{"put x 1\nsettle", "MsgApp", "MsgApp 2/5 x=1", "commit 5"},
 		{"put x 1\nsettle", "MsgVote", "leader", "Msg"},
 		{"put x 1\nsettle\nisolate 1", "MsgApp", "cut off", "Msg"},
-		{"put x 1\nready 1\ndeliver 1->2", "MsgApp", "↙ MsgApp", "↘"},
+		{"put x 1\nready 1\ndeliver 1->2", "MsgApp", "↙ x=1", "n1 → n2"},
 	} {
 		text := lessonWith("## A\nSee.\n```raft view=ring\n" + setup + c.commands + "\nnote end\n```\n[It](raft:message/" + c.mark + ").\n")
 		s := present(t, 80, 24, newWalk(t, text).Lesson)
@@ -129,7 +129,7 @@ func TestATaskIsNotCalledSolvedAfterALaterMoveHasUndoneIt(t *testing.T) {
 
 func TestAStepWithOnlyASetupNeedsNoKeyToRun(t *testing.T) {
 	s := openLesson(t, 80, 24, lessonWith("## A\nSee.\n```raft view=ring\nsettle\ncrash 2\n---\n```\n## Later\nText.\n"))
-	s.Shows("See.", "n2 ✗ crashed", "space next")
+	s.Shows("See.", "n2 ✗", "✗ crashed", "space next")
 	s.Press(" ")
 	s.Shows("Later")
 }
@@ -146,6 +146,6 @@ func TestAPresenterCanTakeBackOneClickTooMany(t *testing.T) {
 func TestTheVotersOfEitherOfTwoLeadersAreMembers(t *testing.T) {
 	s := present(t, 80, 24, walkthrough.OwnLesson("en", "members"))
 	s.goTo(lessonstate.Position{Step: 8, Ran: true})
-	s.Shows("n2 ★ leader", "n3 ★ leader")
+	s.Shows("n2 ★", "n3 ★", "partition n1 n2 | n3 n4 n5", "on n2: voters n1 n2 n3, quorum 2 of 3", "quorum 3 of 5")
 	s.Lacks("no member")
 }
