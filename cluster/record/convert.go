@@ -17,7 +17,7 @@ func MessageOf(m *view.Message) Message {
 	out := Message{
 		ID: m.ID, Type: m.Type.String(), From: ID(m.From), To: ID(m.To), Term: m.Term,
 		LogTerm: m.LogTerm, Index: m.Index, Commit: m.Commit, Reject: m.Reject,
-		Entries: say.Each(m.Entries, func(e raftpb.Entry) Entry { return EntryOf(&e) }),
+		Entries: toEntries(m.Entries),
 	}
 	if context := m.ReadContext(); context != "" {
 		out.Entries[0].Data = "context " + context
@@ -102,6 +102,7 @@ func StepOf(before *view.View, s *view.Step, command string) Step {
 		Kind: s.Kind.String(), Node: ID(s.Node), Stage: s.Stage.String(),
 		Events: say.Each(s.Events, EventOf),
 		Nodes:  changed(before, &s.View),
+		Ready:  toTakenReady(s),
 	}
 	if s.Message != nil {
 		out.Message = new(MessageOf(s.Message))

@@ -31,6 +31,7 @@ type Step struct {
 	Message *Message `json:"message,omitempty" doc:"the message that was delivered, dropped, duplicated or delayed"`
 	Events  []Event  `json:"events" doc:"what happened, in order; the first says what the step did"`
 	Nodes   []Node   `json:"nodes" doc:"the nodes that the step changed, with their new values"`
+	Ready   *Ready   `json:"ready,omitempty" doc:"the Ready that the node has taken, in a step of kind take"`
 }
 
 // Final is the last line that "raftviz run --json" prints.

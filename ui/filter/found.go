@@ -26,6 +26,8 @@ type Found struct {
 	From, To int
 	// Events are the events that were found, ordered by step.
 	Events []Ref
+	// Readies is set if only the rows of the table of Readies can match, with their texts there. Set it before the first Search.
+	Readies *cluster.ReadyList
 
 	oldest int // the oldest step that the cluster still has
 }
@@ -132,6 +134,9 @@ func (f *Found) scan(lab *cluster.Lab, from, to int) []Ref {
 func (f *Found) appendMatches(found []Ref, kept *history.Kept, number int, read *int) []Ref {
 	if number < kept.Oldest() {
 		return found
+	}
+	if f.Readies != nil {
+		return f.appendRows(found, kept, number, read)
 	}
 	// The lines that raft's logger printed match if the screen shows them, or for kind:raft.
 	raft := f.Raft || f.Filter.kinds.events[view.Raft]

@@ -29,6 +29,9 @@ func causesOf(f *frame.Frame, item frame.Item) []cluster.Cause {
 			return f.Causes.Ready(item.Node, rd, item.Name)
 		}
 	case frame.Event:
+		if rd := readyOfRow(f, item); rd != nil {
+			return f.Causes.At(item.Step).Ready(item.Node, rd, "")
+		}
 		if m, ok := f.Step(item.Step).Events[item.Number].Subject.(*view.Message); ok {
 			return f.Causes.At(item.Step).Message(m.ID)
 		}

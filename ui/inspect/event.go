@@ -24,6 +24,9 @@ func describeEvent(f *frame.Frame, item frame.Item) *Description {
 	if item.Number >= uint64(len(s.Events)) {
 		return nil
 	}
+	if rd := readyOfRow(f, item); rd != nil {
+		return describeRow(f, item, rd)
+	}
 	e := &s.Events[item.Number]
 	d := &Description{Title: say.New("%s, step %d", e.Kind, item.Step), Term: eventlook.TermOf(e.Kind)}
 	d.sentences = []any{say.New("%s.", e)}

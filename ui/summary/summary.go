@@ -19,6 +19,8 @@ type Summary struct {
 	Operations []Operation
 	// Refusals are the configuration changes that failed, ordered by step.
 	Refusals []Refusal
+	// Readies has the rows of the table of Readies.
+	Readies cluster.ReadyList
 
 	// failed are the comparisons of the stores that have found a wrong answer, ordered by step.
 	failed []*view.Comparison
@@ -135,6 +137,7 @@ func (s *Summary) Grow(lab *cluster.Lab, steps int) {
 		}
 		now, before := kept.Step(step), kept.Step(step-1)
 		s.addComparison(now)
+		s.Readies.Add(now, before)
 		work := s.workOf(now.Node)
 		work.add(now, before)
 		s.addIdle(now, before, work)
@@ -213,6 +216,7 @@ func (s *Summary) forget(oldest int) {
 	}
 	s.oldest = oldest
 	s.forgetIdle(oldest)
+	s.Readies.Forget(oldest)
 	for _, work := range s.work {
 		work.forget(oldest)
 	}

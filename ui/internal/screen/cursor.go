@@ -5,6 +5,7 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/pane/readytable"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/screen/subject"
 	"raftviz/ui/views/events"
@@ -24,7 +25,7 @@ func move(by int) Action {
 
 // checkSelected shows an error if the pane in focus has nothing to select.
 func (m *Model) checkSelected() {
-	if p := m.pane(); m.cursor(p) == (frame.Item{}) {
+	if p := m.pane(); m.cursor(p) == (frame.Item{}) && !m.isTable(p) {
 		m.ShowError(m.F("%s: there is nothing to select", m.T(p.String())))
 	}
 }
@@ -33,6 +34,10 @@ func (m *Model) checkSelected() {
 // screen again for each item, because a drawn frame has only the visible items, the one above and
 // the one below them.
 func (m *Model) moveCursor(p frame.Pane, by int) {
+	if m.isTable(p) {
+		moveInTable(m, by)
+		return
+	}
 	step := 1
 	if by < 0 {
 		step, by = -1, -by
@@ -62,7 +67,11 @@ func jump(end int) Action {
 			m.await(jump(end)) // the first match is not known yet
 			return
 		}
-		m.choose(m.pane(), m.drawn().Ends[m.pane()][end])
+		ends := m.drawn().Ends[m.pane()]
+		if m.isTable(m.pane()) {
+			ends = readytable.Ends(m.content())
+		}
+		m.choose(m.pane(), ends[end])
 		m.checkSelected()
 	}
 }
@@ -91,6 +100,10 @@ func (m *Model) choose(p frame.Pane, t frame.Item) {
 		return
 	case frame.Entry, frame.Configuration, frame.Key, frame.Identifier:
 		m.selectNode(t.Node)
+	}
+	if m.isTable(p) {
+		goToRow(m, t)
+		return
 	}
 	if p == frame.EventsPane && t == events.Newest(m.Frame()) {
 		t = frame.Item{} // the list shows new events as they come

@@ -55,6 +55,10 @@ func (m *Model) wheel(e tea.MouseMsg, by int) {
 // scrollEvents scrolls the list of events. The list scrolls only with its cursor, so scrollEvents
 // puts the cursor at the edge of the pane and moves it from there.
 func (m *Model) scrollEvents(by int) {
+	if m.isTable(frame.EventsPane) {
+		moveInTable(m, by)
+		return
+	}
 	f := m.drawn()
 	var edge frame.Item
 	for _, s := range f.HitAreas {

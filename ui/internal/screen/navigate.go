@@ -17,6 +17,7 @@ import (
 func look(line string) Action {
 	return func(m *Model) {
 		m.Pause()
+		m.seenUpTo = max(m.seenUpTo, m.at)
 		m.Run(line)
 	}
 }

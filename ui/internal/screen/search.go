@@ -21,6 +21,8 @@ type search struct {
 	awaited Action
 	// raftLog is set when raft's own log is shown among the events.
 	raftLog bool
+	// searchesTable is set while the filter applies to the table of Readies, because the screen has it.
+	searchesTable bool
 }
 
 // setFilter shows only the events that match. A filter without terms shows all events.
@@ -30,12 +32,24 @@ func (v *viewer) setFilter(f filter.Filter) {
 	case f.Empty():
 		v.found = nil
 	case v.found == nil || v.found.Filter.Text != f.Text || v.found.Raft != v.raftLog:
-		v.found = filter.New(f, *v.language, v.raftLog, v.trace.len)
+		v.startSearch(f, v.trace.len)
+	}
+}
+
+// startSearch begins to search a number of steps, for rows of the table or for events.
+func (v *viewer) startSearch(f filter.Filter, steps int) {
+	v.found = filter.New(f, *v.language, v.raftLog, steps)
+	if v.searchesTable {
+		v.found.Readies = &v.summary.Readies
 	}
 }
 
 func (m *Model) clearFilter() {
 	m.setFilter(filter.Filter{})
+	if showsTable(m) {
+		m.ShowNote(m.T("all Readies are shown"))
+		return
+	}
 	m.ShowNote(m.T("all events are shown"))
 }
 
@@ -47,6 +61,10 @@ const searchedAtOnce = 4096
 func (m *Model) searchMore() {
 	if m.found == nil {
 		return
+	}
+	if shown := showsTable(m); shown != m.searchesTable {
+		m.searchesTable = shown
+		m.startSearch(m.found.Filter, m.trace.len)
 	}
 	none := len(m.found.Events) == 0
 	before, more := m.found.Search(m.trace.lab, m.trace.len, searchedAtOnce)
@@ -79,6 +97,8 @@ func toMatch(by int) Action {
 			m.await(toMatch(by))
 		case step < 0:
 			m.ShowError(whyNoMatch(by)(m))
+		case m.searchesTable:
+			goToRow(m, frame.Item{Node: m.trace.step(step).Node, Step: step})
 		default:
 			m.cursors[frame.EventsPane] = frame.Item{}
 			m.lookAt(step)
@@ -120,7 +140,11 @@ func toggleFollow(m *Model) {
 		return
 	}
 	f := m.drawn()
-	choices := followItems(f, m.cursor(m.pane()))
+	item := m.cursor(m.pane())
+	if item.Kind == frame.Nothing && m.page == frame.ReadyPage {
+		item = frame.Item{Kind: frame.Node, Node: m.selected}
+	}
+	choices := followItems(f, item)
 	if len(choices) == 0 {
 		m.ShowError(m.T("no filter fits the selected item"))
 		return
@@ -137,7 +161,7 @@ func followItems(f *frame.Frame, t frame.Item) []Item {
 			m.showEvents()
 			f, _ := filter.ParseIn(m.view(), whole()) // the text is a valid filter
 			m.setFilter(f)
-			m.ShowNote(m.F("following %s; %s shows all events again", text, m.KeyOf(keyaction.Follow)))
+			m.ShowNote(m.F("following %s; %s shows all again", text, m.KeyOf(keyaction.Follow)))
 		}
 		items = append(items, Item{Key: key, Does: does, About: "/" + text, Act: filterBy})
 	}
@@ -169,6 +193,9 @@ func subjects(f *frame.Frame, t frame.Item) (node view.NodeID, keys []string, ki
 		node, keys, kind = e.Node, filter.Keys(e), filter.KindName(e)
 		if m, ok := e.Subject.(*view.Message); ok {
 			message = m.ID
+		}
+		if isInTable := t.Node != 0; isInTable { // all Readies are events of one kind
+			kind = ""
 		}
 	case frame.Message:
 		message = int(t.Number)

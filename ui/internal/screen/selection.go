@@ -34,6 +34,8 @@ type selection struct {
 	unfolded bool
 	// skimmed is set if the user has come to the shown step by running many steps: see notePace.
 	skimmed bool
+	// seenUpTo is Frame.SeenUpTo.
+	seenUpTo int
 	// byTicks is set while the user goes by whole ticks: see noteStepSize.
 	byTicks bool
 	// showsCode is set if view 2 gives the room of the table of Readies to the code.

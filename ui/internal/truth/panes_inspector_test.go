@@ -82,6 +82,9 @@ func itemsOfNode(n *view.Node, files *disk.Listing) []frame.Item {
 
 func (m *moment) itemsOfCluster() []frame.Item {
 	items := []frame.Item{{Kind: frame.Key, Name: "x"}, {Kind: frame.Moment, Step: m.at}, {Kind: frame.Event, Step: m.at}}
+	if s := m.step(m.at); s.Kind == view.KindTake { // its row in the table of Readies
+		items = append(items, frame.Item{Kind: frame.Event, Node: s.Node, Step: m.at})
+	}
 	for _, n := range m.v.Nodes {
 		items = append(items, frame.Item{Kind: frame.Configuration, Node: n.ID})
 		for _, index := range tellingIndexes(m.v, n) {
@@ -152,7 +155,10 @@ func inspectedItemChecks() checks {
 		}),
 		"Ready #%d":             fact(func(s *statement) bool { return s.inspectedReady().Number == s.int(0) }),
 		"%s of Ready #%d of %v": fact(func(s *statement) bool { return s.inspectedReady().Number == s.int(1) }),
-		"start of %v":           fact(func(s *statement) bool { return s.inspectedReady().Number == 0 }),
+		"Ready #%d of %v": fact(func(s *statement) bool {
+			return readyTakenIn(s.step(s.at)).Number == s.int(0) && s.args[1] == s.step(s.at).Node
+		}),
+		"start of %v": fact(func(s *statement) bool { return s.inspectedReady().Number == 0 }),
 		"This field is empty. This Ready has %v.": fact(func(s *statement) bool {
 			rd := s.inspectedReady()
 			return map[string]bool{

@@ -34,6 +34,7 @@ var exempt = map[string][]string{
 		"walkthrough", "ui/views/lesson", "ui/internal/teach/class", "ui/internal/teach/handin", "ui/internal/teach/lessons", "ui/internal/teach/speakernotes", "ui/internal/teach/lessonstate",
 	},
 	"the texts are names of panes, roles and states, which the speakers of the panes print": {"ui/frame", "ui/paint"},
+	"readytable_test.go reads the whole table of each run":                                  {"cluster/internal/explain/readylist", "ui/internal/pane/readytable"},
 	"the laws of the screen try its keys and menus":                                         {"ui/internal/screen"},
 }
 

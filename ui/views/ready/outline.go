@@ -8,6 +8,9 @@ import (
 
 // This file has the Ready that waits: raft has collected its content, and the node has not taken it yet.
 
+// ShowsWaiting reports whether the box has a Ready that its node has not taken yet.
+func ShowsWaiting(f *frame.Frame) bool { return newReadyView(f).showsWaiting() }
+
 // showsWaiting reports whether the panes show the Ready that waits instead of the last one, which would look like it.
 // The view "ready" still shows the last Ready in two cases: the shown step has ended it, or the content of the next Ready
 // is unknown.

@@ -98,6 +98,23 @@ func (f Finder) line(id view.NodeID, rd *view.Ready, steps int, formsOf func(las
 	})
 }
 
+// SayLastCall returns the shortest form of BriefLine, without the word "cause". It begins with "…" if earlier calls have added
+// to the Ready too. It is nil if no call is known.
+func SayLastCall(f Finder, id view.NodeID, rd *view.Ready, steps int) say.Sayer {
+	if f.h == nil {
+		return nil
+	}
+	filling := At(f.h.Since(f.at-steps), f.at).filling(id, rd)
+	if filling == nil || len(filling.Parts) == 0 {
+		return nil
+	}
+	_, brief := sayInTitle(f.h, &filling.Parts[len(filling.Parts)-1])
+	if len(filling.Parts) > 1 {
+		return say.Func(func(p say.Printer) string { return "… " + brief.In(p) })
+	}
+	return brief
+}
+
 // LastMessage returns the last message from another node that has added to a Ready, and the step of its delivery. It
 // searches a number of steps, and returns nil if they have no such message. If rd is nil, it is the Ready that waits.
 func (f Finder) LastMessage(id view.NodeID, rd *view.Ready, steps int) (m *view.Message, step int) {

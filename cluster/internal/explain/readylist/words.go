@@ -1,0 +1,160 @@
+package readylist
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/internal/explain/readycause"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// This file has the texts of a row. A cell has several forms, the longest first, and an empty cell has none.
+
+// parts are the fields of a Ready that have a column, in the order of the columns.
+var parts = [...]view.ReadyPart{view.PartHardState, view.PartEntries, view.PartMessages, view.PartCommittedEntries, view.PartSnapshot}
+
+// Steps returns the step with a number, or the oldest one that is kept.
+type Steps = func(int) *view.Step
+
+// causeSteps limits the search for the cause of a Ready.
+const causeSteps = 1024
+
+// maxNamedCuts limits the text of a crash. The queue of a stalled thread can have thousands of Readies.
+const maxNamedCuts = 8
+
+// Ready returns the Ready of the row, nil for a fault.
+func (r Row) Ready(steps Steps) *view.Ready {
+	rd, _ := steps(r.Step).Events[r.Event].Subject.(*view.Ready)
+	return rd
+}
+
+// SayCause returns the last call into raft that has filled the Ready, nil if it is unknown.
+func (r Row) SayCause(steps Steps, causes readycause.Finder) say.Sayer {
+	return readycause.SayLastCall(causes.At(r.Step), r.Node, r.Ready(steps), causeSteps)
+}
+
+// SayPart returns the forms of a field of the Ready. A HardState has only its new values.
+func (r Row) SayPart(steps Steps, part view.ReadyPart) []say.Sayer {
+	switch rd := r.Ready(steps); part {
+	case view.PartHardState:
+		return sayHardState(rd.Hard, r.changed)
+	case view.PartEntries:
+		return sayEntries(rd.Entries)
+	case view.PartMessages:
+		return sayMessages(rd)
+	case view.PartCommittedEntries:
+		return sayEntries(rd.CommittedEntries)
+	default:
+		return saySnapshot(rd.Snapshot)
+	}
+}
+
+// SayFault returns the text of a row that is no Ready. It names the Readies that a crash has cut short.
+func (r Row) SayFault(steps Steps) say.Sayer {
+	s := steps(r.Step)
+	e := &s.Events[r.Event]
+	var how say.Sayer = e
+	switch e.Kind {
+	case view.Crashed:
+		how = say.Join([]any{e.Node, e.Reason}, " ")
+	case view.Stopped, view.Ended:
+	default:
+		return e
+	}
+	cuts := findCuts(s, steps(r.Step-1), e.Node)
+	if len(cuts) == 0 {
+		return e
+	}
+	named := say.Each(cuts[:min(len(cuts), maxNamedCuts)], func(c cut) any { return c.say() })
+	if len(cuts) > maxNamedCuts {
+		named = append(named, "…")
+	}
+	if e.Kind == view.Stopped { // its reason can be longer than a row
+		return say.Join(append(named, how), " · ")
+	}
+	return say.Join(append([]any{how}, named...), " · ")
+}
+
+// SayCut says where the node left the Ready unfinished. It returns nil if CutAt is 0.
+func (r Row) SayCut(steps Steps) say.Sayer {
+	if r.CutAt == 0 {
+		return nil
+	}
+	cuts := findCuts(steps(r.CutAt), steps(r.CutAt-1), r.Node)
+	return cuts[slices.IndexFunc(cuts, func(c cut) bool { return c.number == int(r.number) })].say()
+}
+
+// SayFold returns the text for count Readies with only heartbeats, from this row to the last one.
+func (r Row) SayFold(steps Steps, last Row, count int) say.Sayer {
+	if end := steps(last.Step).Tick; end > steps(r.Step).Tick {
+		return say.New("%d Readies with only heartbeats, up to tick %d", count, end)
+	}
+	return say.New("%d Readies with only heartbeats", count)
+}
+
+// verbatim is a text that needs no translation.
+type verbatim string
+
+func (v verbatim) In(say.Printer) string { return string(v) }
+
+func sayHardState(hs raftpb.HardState, changed hardChange) []say.Sayer {
+	var vote any = view.NodeID(hs.Vote)
+	if hs.Vote == 0 {
+		vote = "–"
+	}
+	var whole, short []any
+	if changed.term {
+		whole, short = append(whole, say.New("term %d", hs.Term)), append(short, fmt.Sprint("t", hs.Term))
+	}
+	if changed.vote {
+		text := say.New("vote %v", vote)
+		whole, short = append(whole, text), append(short, text)
+	}
+	if changed.commit {
+		whole, short = append(whole, say.New("commit %d", hs.Commit)), append(short, fmt.Sprint("c", hs.Commit))
+	}
+	if whole == nil {
+		return nil
+	}
+	return []say.Sayer{say.Join(whole, " "), say.Join(short, " ")}
+}
+
+func sayEntries(entries []raftpb.Entry) []say.Sayer {
+	if len(entries) == 0 {
+		return nil
+	}
+	first, last := &entries[0], &entries[len(entries)-1]
+	positions := fmt.Sprintf("%d/%d", first.Term, first.Index)
+	if len(entries) > 1 {
+		positions += fmt.Sprintf("…%d/%d", last.Term, last.Index)
+	}
+	withData := say.Func(func(p say.Printer) string {
+		texts := []string{}
+		for row := range view.Folded(entries, p.Folds) {
+			if p.Brief && len(texts) == maxBriefEntries {
+				texts = append(texts, "…")
+				break
+			}
+			texts = append(texts, strings.TrimPrefix(p.Say(view.SayRowData(row)), "put "))
+		}
+		return positions + " " + strings.Join(texts, ", ")
+	})
+	if len(entries) == 1 {
+		return []say.Sayer{withData}
+	}
+	return []say.Sayer{withData, verbatim(positions), verbatim(fmt.Sprintf("%d…%d", first.Index, last.Index)), verbatim(fmt.Sprint("×", len(entries)))}
+}
+
+// maxBriefEntries is more than a cell of the screen has room for.
+const maxBriefEntries = 64
+
+func saySnapshot(s *view.Snapshot) []say.Sayer {
+	if s == nil {
+		return nil
+	}
+	return []say.Sayer{verbatim(fmt.Sprintf("%d/%d", s.Term, s.Index)), verbatim(fmt.Sprint(s.Index))}
+}

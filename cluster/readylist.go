@@ -1,0 +1,10 @@
+package cluster
+
+import "raftviz/cluster/internal/explain/readylist"
+
+type (
+	// ReadyList has the rows of the table of Readies. The zero value is empty.
+	ReadyList = readylist.List
+	// ReadyRow is a Ready, or a fault between two Readies.
+	ReadyRow = readylist.Row
+)

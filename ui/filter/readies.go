@@ -1,0 +1,70 @@
+package filter
+
+import (
+	"slices"
+	"strings"
+
+	"raftviz/cluster"
+	"raftviz/cluster/history"
+	"raftviz/cluster/view"
+)
+
+// This file applies a filter to the rows of the table of Readies.
+
+// appendRows is appendMatches for a search with Readies.
+func (f *Found) appendRows(found []Ref, kept *history.Kept, number int, read *int) []Ref {
+	rows, s := f.Readies.Rows(), kept.Step(number)
+	for i, _ := f.Readies.Find(number, 0); i < len(rows) && rows[i].Step == number; i++ {
+		r := rows[i]
+		if !f.Filter.matchRowFacts(s, &s.Events[r.Event]) {
+			continue
+		}
+		text := f.formatRow(kept, r)
+		*read += len(text)
+		if f.Filter.matchWords(text) {
+			found = append(found, Ref{number, r.Event})
+		}
+	}
+	return found
+}
+
+// matchRowFacts is matchFacts, but a Ready also has the kinds of its messages.
+func (f *Filter) matchRowFacts(s *view.Step, e *view.Event) bool {
+	isOfKind := func(m *view.Message) bool { return slices.Contains(f.kinds.types, m.Type) }
+	if rd, ok := e.Subject.(*view.Ready); ok && slices.ContainsFunc(messagesOf(rd), isOfKind) {
+		anyKind := *f
+		anyKind.kinds = kinds{}
+		return anyKind.matchFacts(s, e)
+	}
+	return f.matchFacts(s, e)
+}
+
+func messagesOf(rd *view.Ready) []*view.Message {
+	return append(rd.PeerResponses(), rd.Messages...)
+}
+
+// formatRow returns the text that words can match, in lower case. A Ready has its cells, the names of its fields that are
+// not empty, and the whole names of its messages.
+func (f *Found) formatRow(kept *history.Kept, r cluster.ReadyRow) string {
+	in := f.Language
+	switch {
+	case len(f.Filter.words) == 0:
+		return ""
+	case !r.IsReady:
+		return strings.ToLower(in.Say(r.SayFault(kept.Step)))
+	}
+	rd := r.Ready(kept.Step)
+	texts := []string{in.Node(r.Node), in.Say(rd), in.Say(view.SayEntries(rd.Entries)), in.Say(view.SayEntries(rd.CommittedEntries))}
+	for _, part := range []view.ReadyPart{view.PartHardState, view.PartMessages, view.PartSnapshot} {
+		if forms := r.SayPart(kept.Step, part); forms != nil {
+			texts = append(texts, in.Say(forms[0]))
+		}
+	}
+	for _, m := range messagesOf(rd) {
+		texts = append(texts, m.Type.String())
+		if m.Reject {
+			texts = append(texts, "rejected refused")
+		}
+	}
+	return strings.ToLower(strings.Join(texts, " "))
+}

@@ -1,0 +1,179 @@
+package readytable
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/ui/paint"
+)
+
+// drawing is a table in a pane.
+type drawing struct {
+	table
+	columns [columnCount]column
+}
+
+// Draw draws the table into frame.EventsPane. Rows after the shown step are dim.
+func Draw(f *frame.Frame, c grid.Canvas) {
+	d := drawing{table: newTable(f)}
+	height := c.H() - 1
+	if d.isFiltered {
+		d.drawFilter(c.Row(height))
+		height--
+	}
+	lines := d.visibleLines(height)
+	d.columns = d.placeColumns(c.W(), lines)
+	d.drawTitles(c)
+	if len(lines) == 0 && !d.isFiltered {
+		c.Within(margin, 1, c.W()-margin, paint.Dim, f.F("no Ready up to this step; %s goes to the next one", f.Key(keyaction.NextReady.Name(), ")")))
+	}
+	highlighted, clock := d.highlighted(), -1
+	for i, l := range lines {
+		row, first := c.Row(i+1), d.row(l.first)
+		if now := d.clockOf(first.Step); now != clock {
+			clock = now
+			d.write(row, tickColumn, paint.Dim, d.CellText(d.Step(first.Step), tickColumn, 0, func() string { return strconv.Itoa(now) }))
+		}
+		d.drawLine(row, l)
+		item := itemOf(d.row(l.last))
+		switch {
+		case l.has(highlighted):
+			item = itemOf(d.row(highlighted))
+			row.Text(0, 0, paint.AccentStrong, "▸")
+			row.Select()
+		case first.Step > f.At:
+			row.Restyle(dim)
+		}
+		f.Hit(frame.EventsPane, row, grid.Rect{W: row.W(), H: 1}, item)
+	}
+}
+
+func dim(s grid.Style) grid.Style {
+	if s == paint.Faint {
+		return s
+	}
+	return paint.Dim
+}
+
+func (d *drawing) drawTitles(c grid.Canvas) {
+	c.Repeat(0, 0, c.W(), paint.Faint, '─')
+	if d.Focus == frame.EventsPane {
+		c.Text(0, 0, paint.AccentStrong, "━")
+	}
+	for i, column := range d.columns {
+		if column.width > 0 {
+			c.Text(column.x-1, 0, paint.Text, " ")
+			end := c.Within(column.x, 0, column.width, paint.Title, d.titleOf(i, column.width))
+			c.Text(end, 0, paint.Text, " ")
+		}
+	}
+}
+
+// drawFilter draws the filter, and how many rows it has found.
+func (d *drawing) drawFilter(c grid.Canvas) {
+	state := d.Plural(d.listed, "1 match", "%d matches")
+	switch done := d.Found.Done(d.Newest + 1); {
+	case done < 100:
+		state = d.F("searching… %d %%", done)
+	case d.len > d.listed:
+		state += " · " + d.F("%d after this step (%s)", d.len-d.countUpTo(d.At), d.Key(keyaction.NextMatch.Name(), "n"))
+	case d.len == 0:
+		state = d.F("no Ready matches; %s searches the events", d.Key(keyaction.View(frame.EventsPage).Name(), "8"))
+	}
+	paint.Write(c, margin, 0, c.W(), paint.In(paint.AccentStrong, "/ "), paint.In(paint.Accent, d.Found.Filter.Text),
+		paint.Label(" · "+d.F("%s; %s shows all", state, d.Key(keyaction.Follow.Name(), "F"))))
+}
+
+func (d *drawing) drawLine(c grid.Canvas, l line) {
+	r, x := d.row(l.first), d.columns[nameColumn].x
+	switch s := d.Step(r.Step); {
+	case l.isFold():
+		text := d.Say(r.SayFold(d.Step, d.row(l.last), l.last-l.first+1))
+		c.Within(x, 0, c.W()-x, paint.Dim, d.F("%s (%s)", text, d.Key(keyaction.Unfold.Name(), "O")))
+	case r.IsReady:
+		d.drawReady(c, r)
+	default:
+		text := d.CellText(s, columnCount+r.Event, 0, func() string { return d.Say(r.SayFault(d.Step)) })
+		end := paint.Write(c, x, 0, c.W(), paint.In(paint.Faint, "── "), paint.In(faultStyle(&s.Events[r.Event]), text))
+		c.Repeat(end+1, 0, c.W()-end-2, paint.Faint, '─')
+	}
+}
+
+func faultStyle(e *view.Event) grid.Style {
+	switch weight := e.Kind.Weight(); {
+	case e.IsRepair() || weight < view.Warning:
+		return paint.Dim
+	case weight == view.Bad:
+		return paint.Bad
+	}
+	return paint.Warn
+}
+
+func (d *drawing) drawReady(c grid.Canvas, r cluster.ReadyRow) {
+	s, rd := d.Step(r.Step), r.Ready(d.Step)
+	nameStyle := paint.Text
+	if r.CutAt > 0 && r.CutAt <= max(d.At, d.SeenUpTo) {
+		nameStyle = paint.Bad
+		c.Text(d.columns[nameColumn].x-1, 0, paint.Bad, "✗")
+	}
+	d.write(c, nameColumn, nameStyle, d.CellText(s, nameColumn, 0, func() string { return fmt.Sprintf("%s #%d", d.Node(r.Node), rd.Number) }))
+	if d.columns[causeColumn].width > 0 {
+		d.write(c, causeColumn, paint.Dim, d.CellText(s, causeColumn, 0, func() string { return d.Say(r.SayCause(d.Step, d.Causes)) }))
+	}
+	var cells [columnCount]string
+	for i := hardColumn; i < columnCount; i++ {
+		cells[i] = d.CellText(s, i, d.columns[i].width, func() string { return d.formatPart(r, i) })
+	}
+	if x := d.columns[hardColumn].x; cells == [columnCount]string{} {
+		c.Within(x, 0, c.W()-x, paint.Dim, "("+d.Say(rd)+")") // its fields have no column
+		return
+	}
+	for i := hardColumn; i < columnCount; i++ {
+		if cells[i] == "" {
+			d.write(c, i, paint.Faint, "·")
+		} else {
+			d.write(c, i, partStyle(rd, i), cells[i])
+		}
+	}
+}
+
+// formatPart returns the longest form of a cell that fits into its column, or else the shortest one.
+func (d *drawing) formatPart(r cluster.ReadyRow, i int) (text string) {
+	width := d.columns[i].width
+	for _, form := range r.SayPart(d.Step, parts[i]) {
+		if text = d.Say(form); grid.WidthUpTo(text, width) <= width {
+			break
+		}
+	}
+	return grid.Clip(text, width)
+}
+
+// partStyle returns the style of a field that is not empty.
+func partStyle(rd *view.Ready, i int) grid.Style {
+	ofLast := func(entries []raftpb.Entry) grid.Style { return paint.Term(entries[len(entries)-1].Term) }
+	switch {
+	case i == entriesColumn:
+		return ofLast(rd.Entries)
+	case i == committedColumn:
+		return ofLast(rd.CommittedEntries)
+	case i == snapshotColumn:
+		return paint.Term(rd.Snapshot.Term)
+	case i == messagesColumn && slices.ContainsFunc(rd.Messages, func(m *view.Message) bool { return m.Reject }):
+		return paint.Warn
+	}
+	return paint.Text
+}
+
+func (d *drawing) write(c grid.Canvas, i int, style grid.Style, text string) {
+	if column := d.columns[i]; column.width > 0 {
+		c.Within(column.x, 0, column.width, style, text)
+	}
+}

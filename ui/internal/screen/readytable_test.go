@@ -1,0 +1,137 @@
+package screen
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/muesli/termenv"
+
+	"raftviz/ui/grid"
+	"raftviz/ui/paint"
+)
+
+// openTable returns view 2 after a put. n3 leads, and has committed it in its Ready #7.
+func openTable(t *testing.T, more ...string) *screen {
+	t.Helper()
+	s := open(t, 80, 24, append([]string{"cluster nodes=3 seed=1", "until leader != 0", "settle", "put x 1", "settle"}, more...)...)
+	s.Press("2")
+	return s
+}
+
+// requireRow fails unless a Ready is the highlighted row, and is in the box.
+func requireRow(t *testing.T, s *screen, node string, number int) {
+	t.Helper()
+	if !regexp.MustCompile(fmt.Sprintf(`(?m)^▸[ \d✗]*%s #%d `, node, number)).MatchString(s.M.View()) {
+		t.Fatalf("%s #%d is not highlighted:\n%s", node, number, s.M.View())
+	}
+	s.Shows(fmt.Sprintf("Ready #%d of %s", number, node))
+}
+
+func TestKeysAndClicksMoveInTheTable(t *testing.T) {
+	t.Parallel()
+	s := openTable(t)
+	newest := s.M.trace.newest()
+	s.Click("n2 #6")
+	_, y := s.Find("n2 #6")
+	for _, move := range []struct {
+		key, node string
+		number    int
+	}{{"up", "n1", 6}, {"(", "n3", 7}, {"0", "n3", 7}, {"up", "n2", 5}, {"down", "n3", 7}, {")", "n1", 6}} {
+		s.Press(move.key)
+		requireRow(t, s, move.node, move.number)
+		if _, now := s.Find("n2 #6"); now != y {
+			t.Errorf("%s has scrolled the table", move.key)
+		}
+	}
+	s.Press("home", "up")
+	requireRow(t, s, "n1", 1)
+	s.Shows("no earlier Ready")
+	s.Press("end")
+	requireRow(t, s, "n2", 6)
+	s.Press("down")
+	if s.M.at != newest || s.M.trace.newest() != newest {
+		t.Errorf("the keys have led to step %d of %d, want %d", s.M.at, s.M.trace.newest(), newest)
+	}
+}
+
+func TestEnterOpensTheWholeReady(t *testing.T) {
+	t.Parallel()
+	s := openTable(t)
+	s.Click("n3 #7")
+	for _, keys := range [][]string{{"enter"}, {"esc", "2", "enter"}} { // the second view has the code
+		s.Press(keys...)
+		whole := s.M.overlay.(*pager).Whole()
+		for _, want := range []string{"Ready #7 of n3", "HardState", "CommittedEntries[0]", "EntryNormal", "MsgApp n3 → n2", "logTerm", "cause"} {
+			if !strings.Contains(whole, want) {
+				t.Errorf("the details lack %q:\n%s", want, whole)
+			}
+		}
+	}
+}
+
+func TestHeartbeatsFoldAndOpen(t *testing.T) {
+	t.Parallel()
+	s := openTable(t)
+	s.Press(".", ".")
+	s.Shows("6 Readies with only heartbeats, up to tick 17", "n3 #6")
+	s.Press("end", "enter")
+	s.Shows("Heartbeat → n1 n2", "O folds")
+	s.Press("up")
+	requireRow(t, s, "n1", 8)
+	s.Press("O", "up")
+	requireRow(t, s, "n2", 6)
+}
+
+func TestATickShowsItsReadies(t *testing.T) {
+	t.Parallel()
+	s := open(t, 80, 24, "cluster nodes=3 seed=1", "run 14 settled")
+	s.Press("2", ".")
+	s.Shows("n3 #2", "term 2 vote n3", "n2 #4")
+}
+
+func TestAReadyThatIsCutShortSaysWhere(t *testing.T) {
+	t.Parallel()
+	s := openTable(t, "crash 1 at send", "put y 2", "settle", "restart 1")
+	s.Shows("✗n1 #7", "n1 crashed · Ready #7 is cut short before send", "n1 started from its files")
+	s.Click("n1 #7")
+	s.Press("enter")
+	s.Shows("Ready #7 is cut short before send.")
+}
+
+func TestAFilterChoosesRowsOfTheTable(t *testing.T) {
+	t.Parallel()
+	s := openTable(t, "run 2 settled")
+	for filter, matches := range map[string]int{"key:x": 6, "x=1 committed": 3, "n1": 8, "kind:MsgVoteResp": 2, "hardstate vote": 3} {
+		s.Press("/", filter, "enter")
+		s.Shows(fmt.Sprintf("%s · %d matches", filter, matches), "HardState")
+		s.Press("F")
+	}
+	s.Click("n3 #7")
+	s.Press("F", "1", "N")
+	requireRow(t, s, "n2", 5)
+	s.Lacks("n3 #5")
+	s.Press("8")
+	s.Shows("client asks n3")
+}
+
+// BenchmarkTable draws view 2 with nine nodes. Beside it, view 8 is the baseline.
+func BenchmarkTable(b *testing.B) {
+	for _, ticks := range []int{1_000, 10_000, 20_000} { // the last has a million steps
+		s := open(b, 200, 60, "cluster seed=1 nodes=9", "until leader != 0", "put x 1", "settle", "put y 2", fmt.Sprintf("run %d settled", ticks))
+		s.M.palette = grid.NewPalette(paint.Dark, termenv.TrueColor)
+		for _, c := range []struct {
+			name string
+			keys []string
+		}{{"events", []string{"8"}}, {"folded", []string{"2"}}, {"filtered", []string{"/", "n1", "enter"}}, {"unfolded", []string{"F", "O"}}} {
+			s.Press(c.keys...)
+			b.Run(fmt.Sprintf("idle=%d/%s", ticks, c.name), func(b *testing.B) {
+				for b.Loop() {
+					_ = s.M.View()
+				}
+				b.ReportMetric(float64(s.M.trace.len), "steps")
+			})
+		}
+	}
+}
