@@ -13,10 +13,10 @@ import (
 
 // appendRows is appendMatches for a search with Readies.
 func (f *Found) appendRows(found []Ref, kept *history.Kept, number int, read *int) []Ref {
-	rows, s := f.Readies.Rows(), kept.Step(number)
+	rows := f.Readies.Rows()
 	for i, _ := f.Readies.Find(number, 0); i < len(rows) && rows[i].Step == number; i++ {
 		r := rows[i]
-		if !f.Filter.matchRowFacts(s, &s.Events[r.Event]) {
+		if !f.Filter.matchRowFacts(kept, r) {
 			continue
 		}
 		text := f.formatRow(kept, r)
@@ -28,15 +28,24 @@ func (f *Found) appendRows(found []Ref, kept *history.Kept, number int, read *in
 	return found
 }
 
-// matchRowFacts is matchFacts, but a Ready also has the kinds of its messages.
-func (f *Filter) matchRowFacts(s *view.Step, e *view.Event) bool {
-	isOfKind := func(m *view.Message) bool { return slices.Contains(f.kinds.types, m.Type) }
-	if rd, ok := e.Subject.(*view.Ready); ok && slices.ContainsFunc(messagesOf(rd), isOfKind) {
+// matchRowFacts is matchFacts, but a Ready also has the kinds of its content.
+func (f *Filter) matchRowFacts(kept *history.Kept, r cluster.ReadyRow) bool {
+	s := kept.Step(r.Step)
+	if f.kinds.notEmpty && r.IsReady && f.kinds.matchContent(kept, r) {
 		anyKind := *f
 		anyKind.kinds = kinds{}
-		return anyKind.matchFacts(s, e)
+		return anyKind.matchFacts(s, &s.Events[r.Event])
 	}
-	return f.matchFacts(s, e)
+	return f.matchFacts(s, &s.Events[r.Event])
+}
+
+func (k *kinds) matchContent(kept *history.Kept, r cluster.ReadyRow) bool {
+	for kind, isWanted := range k.events[:view.NumEventKinds()] {
+		if isWanted && r.Reports(kept.Step, view.EventKind(kind)) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(messagesOf(r.Ready(kept.Step)), func(m *view.Message) bool { return slices.Contains(k.types, m.Type) })
 }
 
 func messagesOf(rd *view.Ready) []*view.Message {

@@ -22,7 +22,7 @@ import (
 var terms = strings.Fields(`
 	candidate pre-candidate learner match next no-op
 	API Advance Append ApplyConfChange ApplySnapshot BRANCH COMMAND COND COUNT CRC Commit
-	CommittedEntries Compact ConfChange ConfChangeV ConfState CreateSnapshot Entries FILE HardState
+	Committed CommittedEntries Compact ConfChange ConfChangeV ConfState CreateSnapshot Entries FILE HardState
 	Hint InitialState KiB LoadNewestAvailable Log MemoryStorage Messages MiB MsgSnap MustSync NAME
 	Node Normal RULE Raft MaxInflightMsgs MaxUncommittedEntriesSize RawNode ReadIndex ReadStates
 	raftLog unstable offset stableSnapTo findConflict commitTo msgsAfterAppend Step stepLeader stepCandidate stepFollower
@@ -49,6 +49,9 @@ var terms = strings.Fields(`
 var allowed = sync.OnceValue(func() []string {
 	all := slices.Concat(terms, rule.Every.Names(), say.Each(rule.Obligations(), rule.Obligation.String), view.PropertyNames(),
 		slices.Collect(maps.Values(raftpb.MessageType_name)), slices.Collect(maps.Values(raftpb.ConfChangeType_name)))
+	for _, name := range raftpb.MessageType_name { // as in the table of Readies
+		all = append(all, strings.TrimPrefix(name, "Msg"))
+	}
 	for _, s := range commands.Specs() {
 		all = append(all, s.Name)
 	}

@@ -57,10 +57,10 @@ func TestTheHeaderExplainsTwoLeaders(t *testing.T) {
 	column(t, usual(ledByN3(t, "isolate 3", "until leader != 3 && leader != 0")), "^.*leaders n., n3 in terms 3, 2: allowed")
 }
 
-func TestALargeScreenAddsTheEventsAndTheDisks(t *testing.T) {
+func TestALargeScreenAddsTheTableAndTheDisks(t *testing.T) {
 	for _, size := range [][2]int{{200, 50}, {120, 50}} {
 		screen := Draw(answering(t), size[0], size[1]).Render(grid.Plain())
-		for _, pattern := range []string{"── events", "on disk +up to entry 4", "took Ready #5", `▶ +saveWAL`} {
+		for _, pattern := range []string{"tick Ready", "on disk +up to entry 4", `▸ +n\d #5 `, `▶ +saveWAL`} {
 			column(t, screen, pattern)
 		}
 		lacks(t, screen, "‹ next")

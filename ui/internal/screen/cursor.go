@@ -68,7 +68,7 @@ func jump(end int) Action {
 			return
 		}
 		ends := m.drawn().Ends[m.pane()]
-		if m.isTable(m.pane()) {
+		if isInTable(m) {
 			ends = readytable.Ends(m.content())
 		}
 		m.choose(m.pane(), ends[end])

@@ -152,10 +152,10 @@ func TestNextMatchIsShown(t *testing.T) {
 	s := busyEvents(t, 120, 50)
 	s.Press("1", "/", "kind:election", "enter")
 	if s.M.page != frame.ClusterPage {
-		t.Fatalf("the filter has opened the view %v, but the cluster view has events too", s.M.page)
+		t.Fatalf("the filter has opened the view %v, but the cluster view has the table of Readies", s.M.page)
 	}
 	var steps []int
-	for s.M.at > 0 {
+	for s.M.at > 1 { // the first Ready has a new term
 		before := s.M.at
 		if s.Press("N"); s.M.at >= before {
 			t.Fatalf("N goes from step %d to %d", before, s.M.at)

@@ -159,6 +159,9 @@ func (b *binding) isInBottomLine(m *Model) bool {
 // rank returns the rank of a key's hint. The key for a tick leaves the front to the keys of another view,
 // unless the user goes by ticks. On a narrow screen, the key that restarts leaves it too, because the node's box names that key.
 func (b *binding) rank(m *Model) rank {
+	if r, ok := ranksInTable[b.id]; ok && b.hint.rank != unranked && isInTable(m) {
+		return r
+	}
 	isUrgentRestart := b.id == keyaction.Restart && b.hint.rank == urgent
 	isNarrowClusterView := m.width < roomyLine && m.page == frame.ClusterPage
 	if isUrgentRestart && isNarrowClusterView && canStep(m) {
@@ -178,6 +181,8 @@ func (b *binding) hintNow(m *Model) frame.Hint {
 		does = m.Within("key", "stop")
 	case b.id == keyaction.Step && m.playing():
 		does = m.Within("key", "pause")
+	case b.id == keyaction.Down:
+		return frame.Hint{Key: m.KeyOf(keyaction.Up) + b.label, Does: m.Within("key", "choose"), Action: keyaction.Up.Name()}
 	case b.id == keyaction.Quit:
 		does = m.quitHint()
 	case b.caption != nil:

@@ -15,7 +15,7 @@ func (v *viewer) isTable(p frame.Pane) bool {
 	if v.recorded() {
 		unknown = v.recording.report.Unknown
 	}
-	return p == frame.EventsPane && v.trace.len > 0 && readytable.ReplacesEvents(v.page, unknown)
+	return p == frame.EventsPane && v.trace.len > 0 && readytable.ReplacesEvents(v.page, unknown, v.trace.lab.Copied())
 }
 
 // showsTable reports whether the table is on the screen.
@@ -51,4 +51,12 @@ func goToRow(m *Model, row frame.Item) {
 	}
 	m.skimmed = false
 	openReady(m, row.Step)
+}
+
+func isInTable(m *Model) bool { return m.isTable(m.pane()) }
+
+// ranksInTable has the keys whose place in the bottom line changes while the table has the focus.
+var ranksInTable = map[keyaction.ID]rank{
+	keyaction.NextTick: urgent, keyaction.Filter: front, keyaction.Newest: front, keyaction.Play: usual,
+	keyaction.Stage: spare, keyaction.Ready: spare, keyaction.Follow: spare, keyaction.Back: spare, keyaction.FirstStep: spare,
 }

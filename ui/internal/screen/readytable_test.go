@@ -33,7 +33,7 @@ func TestKeysAndClicksMoveInTheTable(t *testing.T) {
 	t.Parallel()
 	s := openTable(t)
 	newest := s.M.trace.newest()
-	s.Click("n2 #6")
+	s.Press("home", "end")
 	_, y := s.Find("n2 #6")
 	for _, move := range []struct {
 		key, node string
@@ -59,7 +59,7 @@ func TestKeysAndClicksMoveInTheTable(t *testing.T) {
 func TestEnterOpensTheWholeReady(t *testing.T) {
 	t.Parallel()
 	s := openTable(t)
-	s.Click("n3 #7")
+	s.Press("end", "up", "up")                                          // n3 #7
 	for _, keys := range [][]string{{"enter"}, {"esc", "2", "enter"}} { // the second view has the code
 		s.Press(keys...)
 		whole := s.M.overlay.(*pager).Whole()
@@ -103,12 +103,12 @@ func TestAReadyThatIsCutShortSaysWhere(t *testing.T) {
 func TestAFilterChoosesRowsOfTheTable(t *testing.T) {
 	t.Parallel()
 	s := openTable(t, "run 2 settled")
-	for filter, matches := range map[string]int{"key:x": 6, "x=1 committed": 3, "n1": 8, "kind:MsgVoteResp": 2, "hardstate vote": 3} {
+	for filter, matches := range map[string]int{"key:x": 6, "x=1 committed": 3, "n1": 8, "kind:MsgVoteResp": 2, "kind:voted": 3} {
 		s.Press("/", filter, "enter")
 		s.Shows(fmt.Sprintf("%s · %d matches", filter, matches), "HardState")
 		s.Press("F")
 	}
-	s.Click("n3 #7")
+	s.Press("end", "up", "up", "up") // n3 #7
 	s.Press("F", "1", "N")
 	requireRow(t, s, "n2", 5)
 	s.Lacks("n3 #5")

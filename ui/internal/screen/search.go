@@ -123,9 +123,12 @@ func whyNoMatch(by int) Reason {
 	}
 }
 
-// showEvents moves the focus to the events. If the view has none, it shows the view of events.
+// showEvents moves the focus to the events or the table of Readies. If the view has neither, it shows the view of events.
 func (m *Model) showEvents() {
 	m.zoom = m.zoom && m.pane() == frame.EventsPane
+	if m.page == frame.ReadyPage && !m.hasLesson() && !showsTable(m) {
+		m.showTable()
+	}
 	if m.Layout().Panes[frame.EventsPane].Empty() {
 		m.showView(frame.EventsPage)
 	}
@@ -194,7 +197,7 @@ func subjects(f *frame.Frame, t frame.Item) (node view.NodeID, keys []string, ki
 		if m, ok := e.Subject.(*view.Message); ok {
 			message = m.ID
 		}
-		if isInTable := t.Node != 0; isInTable { // all Readies are events of one kind
+		if isRow := t.Node != 0; isRow { // all Readies are events of one kind
 			kind = ""
 		}
 	case frame.Message:

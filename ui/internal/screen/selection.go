@@ -42,13 +42,15 @@ type selection struct {
 	showsCode bool
 }
 
-// pane returns the pane in focus.
-func (s *selection) pane() frame.Pane { return cmp.Or(s.focus[s.page], s.page.Main()) }
-
 func (s *selection) showsOneNode() bool { return subject.ShowsOneNode(s.page) }
 
 // ShowPage shows a view, with the focus in its main pane. If zoom is set, that pane fills the view.
-func (s *selection) ShowPage(p frame.Page, zoom bool) { s.page, s.zoom, s.focus[p] = p, zoom, p.Main() }
+func (s *selection) ShowPage(p frame.Page, zoom bool) {
+	s.page, s.zoom, s.focus[p] = p, zoom, p.Main()
+	if p == frame.ReadyPage && !zoom { // see viewer.pane
+		s.focus[p] = frame.NoPane
+	}
+}
 
 // ShowNamed shows the view that has this name. It does nothing if the name is not in frame.ViewNames.
 func (s *selection) ShowNamed(name string, zoom bool) {

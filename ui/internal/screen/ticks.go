@@ -126,7 +126,7 @@ func (s *selection) ShowTicks(on bool) {
 }
 
 func (s *selection) hasFocusOnCode() bool {
-	return s.pane() == frame.SourcePane || s.pane() == frame.StagesPane
+	return s.focus[s.page] == frame.SourcePane || s.focus[s.page] == frame.StagesPane
 }
 
 // showsTickBox reports whether the box of the tick stands in the place of the Ready.

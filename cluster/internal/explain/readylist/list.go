@@ -40,6 +40,30 @@ type Row struct {
 // hardChange says which fields of a HardState are new.
 type hardChange struct{ term, vote, commit bool }
 
+// Reports says whether the content of the row's Ready reports an event of a kind, or asks for one. A new vote in its
+// HardState reports Voted, and CommittedEntries ask for Applied.
+func (r Row) Reports(steps Steps, kind view.EventKind) bool {
+	switch rd := r.Ready(steps); kind {
+	case view.TermChanged:
+		return r.changed.term
+	case view.Voted:
+		return r.changed.vote && rd.Hard.Vote != 0
+	case view.CommitAdvanced:
+		return r.changed.commit
+	case view.RoleChanged, view.LeaderChanged:
+		return rd.Soft != nil
+	case view.SavedWAL:
+		return len(rd.Entries) > 0 || !raft.IsEmptyHardState(rd.Hard)
+	case view.Sent:
+		return len(rd.Messages) > 0
+	case view.Applied, view.Published:
+		return len(rd.CommittedEntries) > 0
+	case view.SavedSnapshot, view.AppliedSnapshot:
+		return rd.Snapshot != nil
+	}
+	return false
+}
+
 // Rows returns all rows. The caller must not change them, and the next call of Add or Forget invalidates them.
 func (l *List) Rows() []Row { return l.rows }
 

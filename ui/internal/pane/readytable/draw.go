@@ -109,7 +109,7 @@ func (d *drawing) drawLine(c grid.Canvas, l line) {
 
 func faultStyle(e *view.Event) grid.Style {
 	switch weight := e.Kind.Weight(); {
-	case e.IsRepair() || weight < view.Warning:
+	case e.IsRepair() || e.StopCause() == view.StoppedByRemoval || weight < view.Warning:
 		return paint.Dim
 	case weight == view.Bad:
 		return paint.Bad
@@ -121,8 +121,10 @@ func (d *drawing) drawReady(c grid.Canvas, r cluster.ReadyRow) {
 	s, rd := d.Step(r.Step), r.Ready(d.Step)
 	nameStyle := paint.Text
 	if r.CutAt > 0 && r.CutAt <= max(d.At, d.SeenUpTo) {
-		nameStyle = paint.Bad
-		c.Text(d.columns[nameColumn].x-1, 0, paint.Bad, "✗")
+		if n := d.Step(r.CutAt).View.Node(r.Node); !n.Removed || n.Failure != nil { // a removal is no fault
+			nameStyle = paint.Bad
+		}
+		c.Text(d.columns[nameColumn].x-1, 0, nameStyle, "✗")
 	}
 	d.write(c, nameColumn, nameStyle, d.CellText(s, nameColumn, 0, func() string { return fmt.Sprintf("%s #%d", d.Node(r.Node), rd.Number) }))
 	if d.columns[causeColumn].width > 0 {

@@ -13,9 +13,10 @@ import (
 	"raftviz/ui/frame"
 )
 
-// ReplacesEvents reports whether frame.EventsPane has the table, and not the list of events.
-func ReplacesEvents(page frame.Page, unknown view.Facts) bool {
-	return (page == frame.ClusterPage || page == frame.ReadyPage) && !unknown.Has(view.FactReady)
+// ReplacesEvents reports whether frame.EventsPane has the table, and not the list of events. The arguments are those of
+// the frame.
+func ReplacesEvents(page frame.Page, unknown view.Facts, isCopied bool) bool {
+	return (page == frame.ClusterPage && !isCopied || page == frame.ReadyPage) && !unknown.Has(view.FactReady)
 }
 
 // table has the rows that the filter matches. A position is an index among these.
