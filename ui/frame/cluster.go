@@ -212,7 +212,7 @@ func (l *Layout) placeCluster(s *Screen, p plan) {
 		l.Panes[FieldsPane], l.Aside = p.timers, p.ready
 	}
 	if s.hasRing() {
-		l.Ring, l.Panes[NodesPane], l.Panes[MessagesPane] = s.Ring, p.picture, p.picture
+		l.placeRing(s, p.picture)
 		return
 	}
 	l.Panes[NodesPane], l.Panes[MessagesPane] = above(p.picture, s.boxesHeight(p))
@@ -220,4 +220,10 @@ func (l *Layout) placeCluster(s *Screen, p plan) {
 		l.growLessonCaption(s)
 	}
 	l.addRemarks(s.Remarks)
+}
+
+// placeRing makes a rectangle the pane of both the nodes and the messages.
+func (l *Layout) placeRing(s *Screen, r grid.Rect) {
+	l.Ring, l.Panes[NodesPane], l.Panes[MessagesPane] = s.Ring, r, r
+	l.Ring.W, l.Ring.H = r.W, r.H
 }

@@ -104,7 +104,7 @@ func TestALargerScreenKeepsThePanesOfItsClass(t *testing.T) {
 func requireParts(t *testing.T, s Screen, names ...string) {
 	t.Helper()
 	l := Compute(s)
-	if ready := l.Panes[FieldsPane]; ready.W < 80 || ready.H < 6 || l.Ring != s.Ring {
+	if ready := l.Panes[FieldsPane]; ready.W < 80 || ready.H < 6 || l.Ring.Nodes != s.Ring.Nodes {
 		t.Fatalf("%d nodes have a small Ready, or no ring:\n%s", s.Nodes, drawLayout(s))
 	}
 	for _, name := range names {

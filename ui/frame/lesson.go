@@ -115,7 +115,7 @@ func (l *Layout) placeRingWithView(s *Screen, body grid.Rect) bool {
 	if body.H < minViewBelowRing {
 		return false
 	}
-	l.Ring, l.Panes[NodesPane], l.Panes[MessagesPane] = s.Ring, ring, ring
+	l.placeRing(s, ring)
 	if s.Zoom == NoPane {
 		n := s.needs()
 		n.hasRing = true

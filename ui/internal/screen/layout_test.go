@@ -123,3 +123,20 @@ func TestTheTimersBesideTheReadySayWhatATickHasDone(t *testing.T) {
 		s.Shows("── timers · ", "timeout→candidate→leader", "voted for n")
 	}
 }
+
+func TestTheCaptionsOfTheExamplesAreWholeAt80x24(t *testing.T) {
+	const maxFrames = 150 // some examples never end
+	for _, e := range labtest.Sample(examples, 5) {
+		p := openAtHome(t, 80, 24)
+		p.Press(":examples "+e.name, "enter")
+		for range maxFrames {
+			if p.M.cutsStatus() {
+				t.Errorf("%s cuts %q", e.name, p.M.status.Note)
+			}
+			if !p.M.play.On() {
+				break
+			}
+			p.PlayNext()
+		}
+	}
+}
