@@ -19,6 +19,8 @@ type shownCaption struct {
 	text  string
 	node  view.NodeID
 	topic subject.Topic
+	// hasAdvice is set if the text ends with the keys that go on.
+	hasAdvice bool
 }
 
 func (m *Model) arrival() subject.Arrival {
@@ -44,7 +46,7 @@ func (m *Model) showCaption(c subject.Caption, advice string) {
 		advice = tickAdvice(m)
 	}
 	m.explain(c.Text(advice))
-	m.told = shownCaption{m.status.Note, m.situation().Node(), c.Topic}
+	m.told = shownCaption{m.status.Note, m.situation().Node(), c.Topic, advice != ""}
 }
 
 // openCaption shows the whole text of the status in a dialog.

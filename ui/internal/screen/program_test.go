@@ -170,7 +170,7 @@ func marksTheNextLine(s *screen) {
 	s.Do("put x 1")
 	s.showsCode("./node · seed 1", "no violation", "▶ case rd :=")
 	s.Press(")", "s", "s")
-	s.showsCode("✓ "+saveCall+" WAL + fsync", "▶ applySnapshot(rd.Snapshot)", "entry 5 (put x=1)", "n1 saved 1 entry", "▶ WAL", "▷ network")
+	s.showsCode("✓ saveWAL(rd) WAL + fsync", "▶ applySnapshot(rd.Snapshot)", "entry 5 (put x=1)", "n1 saved 1 entry", "▶ WAL", "▷ network")
 	s.Do("stage 1 6")
 	s.Resize(80, 24)
 	s.showsCode("▶ node.Advance()", "▶ network")
@@ -188,7 +188,7 @@ func opensTheCall(s *screen) {
 
 func showsAKill(s *screen) {
 	s.Do("put x 1", "stage 1", "crash 1")
-	s.showsCode("✗ "+saveCall+" not finished", "n1 ✗ crashed", "━ ? ┓", "not done", "R restarts it")
+	s.showsCode("✗ saveWAL(rd) not finished", "n1 ✗ crashed", "━ ? ┓", "not done", "R restarts it")
 	s.Do("crash 2", "crash 3")
 	s.Press("8")
 	if header, _, _ := strings.Cut(s.M.View(), "\n"); strings.Contains(header, "term") || !strings.Contains(header, "no node is up") {

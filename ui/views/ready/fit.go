@@ -93,6 +93,9 @@ func (v *readyView) fitted(rows []row, c grid.Canvas) []row {
 func (v *readyView) needsLines(d *field, width int) bool {
 	breaks := isSent(d.name) || d.name == view.PartHardState && width >= minAlignedWidth
 	room := v.valueRoom(d, width)
+	if isSent(d.name) && width > frame.FullWidth && paint.Width(d.short) > room && paint.Width(d.value) > room {
+		return true // the shortest form lacks the receivers, which a narrower pane has in its further rows
+	}
 	return breaks && paint.Width(d.within(room)) > room
 }
 
