@@ -22,10 +22,9 @@ func arrangeSmall(body grid.Rect, p Page, panes *[Panes]grid.Rect) {
 
 // Sizes of a view at which it changes its arrangement.
 const (
-	minPair    = 100 // the width for two panes side by side
-	minBands   = 160 // the width for two wide panes side by side
-	largePage  = 46  // the height for an additional pane
-	littlePage = 17  // a view with fewer rows, such as one below a lesson, shows its main panes only
+	minPair   = 100 // the width for two panes side by side
+	minBands  = 160 // the width for two wide panes side by side
+	largePage = 46  // the height for an additional pane
 )
 
 // LoopRows is the number of rows for a title and the eight stages of a Ready.
