@@ -103,6 +103,24 @@ func TestAMessageStopsAtItsSenderOrItsReceiver(t *testing.T) {
 	}
 }
 
+func TestAStageThatNoStepAnnouncesStopsAfterIt(t *testing.T) {
+	s := newSession(t, "cluster", "settle", "snapshot 1", "crash 2", "restart 2")
+	for stop, want := range map[string]int{"trigger-snapshot": s.At() - 2, "read-wal": s.At()} {
+		if got := stepsOfStop(t, s, stop); !slices.Equal(got, []int{want}) {
+			t.Errorf("%s stops at %v, want %d", stop, got, want)
+		}
+	}
+}
+
+func TestANodeThatWaitsBeforeAStageStopsOnce(t *testing.T) {
+	s := newSession(t, "cluster", "stage 1", "stage 1", "settle 2,3", "settle")
+	for _, stop := range []string{"append-storage on 1", "publish on 1"} {
+		if got := stepsOfStop(t, s, stop); len(got) != 1 {
+			t.Errorf("%s stops at %v", stop, got)
+		}
+	}
+}
+
 func TestALineOfAUsersLoopStopsBeforeItsCall(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "raft.go")
 	if err := program.WriteTemplate(file); err != nil {
@@ -129,7 +147,7 @@ func TestARefusedBreakpointShowsOneThatWorks(t *testing.T) {
 	for settings, stops := range map[string]map[string]string{
 		"": {
 			"MsgSanp": "MsgSnap", "MsgHup": "MsgApp", "refused": "refused MsgApp", "MsgApp && reject": "refused MsgApp", "send 2": "send",
-			"send on 12": "send", "98 on 2": "raft.go:47 on 2", "x.go:1": "raft.go:37", "entry": "entry 5", "bananas": "MsgSnap",
+			"2 on 12": "send on 1", "98 on 2": "raft.go:47 on 2", "x.go:1": "raft.go:37", "entry": "entry 5", "bananas": "MsgSnap",
 			"election on 2": "election", "send-responses": "send", "Responses": "Messages", "leader ==": "leader == 2",
 		},
 		"raft=3.7 async=true": {"43": "send", "47": "report-applied", "advance": "report-applied", "MsgStorageAppend": "save-wal"},

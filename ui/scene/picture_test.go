@@ -13,6 +13,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/traffic"
 )
 
 // ledByN3 returns the cluster view after n3 was elected and more commands have run.
@@ -63,8 +64,16 @@ func TestOneCutLinkIsNoGap(t *testing.T) {
 	}
 }
 
+// rowsOfOldCause returns 1 if the shown Ready comes from a message of an earlier step, and else 0.
+func rowsOfOldCause(f *frame.Frame) int {
+	if cause := traffic.Cause(f); cause.Exists() && cause.IsPast(f) {
+		return 1
+	}
+	return 0
+}
+
 // TestThePictureKeepsItsPlaces draws each step of runs with delays and losses. Each message can be selected or is counted. It
-// only scrolls upwards, and the parts of the Ready keep their rows.
+// scrolls upwards, unless the cause of the Ready returns above it. The parts of the Ready keep their rows.
 func TestThePictureKeepsItsPlaces(t *testing.T) {
 	takesARow := regexp.MustCompile(`\n   SoftState |\n   Messages .*\n {20}\S`)
 	for seed := range 3 {
@@ -86,7 +95,7 @@ func TestThePictureKeepsItsPlaces(t *testing.T) {
 				if a.Pane != frame.MessagesPane {
 					continue
 				}
-				if y, seen := rows[a.Item.Number]; seen && y < a.Rect.Y {
+				if y, seen := rows[a.Item.Number]; seen && y+rowsOfOldCause(f) < a.Rect.Y {
 					t.Fatalf("message #%d has moved down from row %d:\n%s", a.Item.Number, y, screen)
 				}
 				rows[a.Item.Number] = a.Rect.Y

@@ -56,7 +56,7 @@ func Parse(text string, readNode func(word string) (view.NodeID, error)) (p *Poi
 	}
 	if nodeWord != "" {
 		if p.node, err = readNode(nodeWord); err != nil {
-			return nil, refuse(say.New("there is no node %s", say.Cut(nodeWord, maxEchoColumns)), p)
+			return nil, refuse(say.New("there is no node %s", say.Cut(nodeWord, maxEchoColumns)), "send on 1")
 		}
 	}
 	return p, nil
