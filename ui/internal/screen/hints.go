@@ -182,7 +182,7 @@ func (b *binding) hintNow(m *Model) frame.Hint {
 	case b.id == keyaction.Step && m.playing():
 		does = m.Within("key", "pause")
 	case b.id == keyaction.Down:
-		return frame.Hint{Key: m.KeyOf(keyaction.Up) + b.label, Does: m.Within("key", "choose"), Action: keyaction.Up.Name()}
+		return frame.Hint{Key: m.KeyOf(keyaction.Up) + m.KeyOf(keyaction.Down), Does: m.Within("key", "choose"), Action: keyaction.Up.Name()}
 	case b.id == keyaction.Quit:
 		does = m.quitHint()
 	case b.caption != nil:
