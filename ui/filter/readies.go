@@ -3,6 +3,7 @@ package filter
 import (
 	"slices"
 	"strings"
+	"unicode"
 
 	"raftviz/cluster"
 	"raftviz/cluster/history"
@@ -21,22 +22,35 @@ func (f *Found) appendRows(found []Ref, kept *history.Kept, number int, read *in
 		}
 		text := f.formatRow(kept, r)
 		*read += len(text)
-		if f.Filter.matchWords(text) {
+		if f.Filter.matchRowWords(text) {
 			found = append(found, Ref{number, r.Event})
 		}
 	}
 	return found
 }
 
-// matchRowFacts is matchFacts, but a Ready also has the kinds of its content.
+// matchRowFacts is matchFacts, but a Ready also has the kinds of its content, and #6 is its own number.
 func (f *Filter) matchRowFacts(kept *history.Kept, r cluster.ReadyRow) bool {
-	s := kept.Step(r.Step)
-	if f.kinds.notEmpty && r.IsReady && f.kinds.matchContent(kept, r) {
-		anyKind := *f
-		anyKind.kinds = kinds{}
-		return anyKind.matchFacts(s, &s.Events[r.Event])
+	s, rest := kept.Step(r.Step), *f
+	if r.IsReady && len(f.messages) > 0 {
+		if !slices.Contains(f.messages, r.Ready(kept.Step).Number) {
+			return false
+		}
+		rest.messages = nil
 	}
-	return f.matchFacts(s, &s.Events[r.Event])
+	if r.IsReady && f.kinds.notEmpty && f.kinds.matchContent(kept, r) {
+		rest.kinds = kinds{}
+	}
+	return rest.matchFacts(s, &s.Events[r.Event])
+}
+
+// matchRowWords is matchWords, but a single letter or digit must stand alone. Almost each row has an "a" within a name.
+func (f *Filter) matchRowWords(text string) bool {
+	isSeparator := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+	isOnlyPart := func(word string) bool {
+		return len(word) == 1 && !isSeparator(rune(word[0])) && !slices.Contains(strings.FieldsFunc(text, isSeparator), word)
+	}
+	return f.matchWords(text) && !slices.ContainsFunc(f.words, isOnlyPart)
 }
 
 func (k *kinds) matchContent(kept *history.Kept, r cluster.ReadyRow) bool {
@@ -64,6 +78,12 @@ func (f *Found) formatRow(kept *history.Kept, r cluster.ReadyRow) string {
 	}
 	rd := r.Ready(kept.Step)
 	texts := []string{in.Node(r.Node), in.Say(rd), in.Say(view.SayEntries(rd.Entries)), in.Say(view.SayEntries(rd.CommittedEntries))}
+	if len(rd.Entries)+len(rd.CommittedEntries) > 0 {
+		texts = append(texts, "entry")
+	}
+	if rd.MustSync {
+		texts = append(texts, string(view.PartMustSync))
+	}
 	for _, part := range []view.ReadyPart{view.PartHardState, view.PartMessages, view.PartSnapshot} {
 		if forms := r.SayPart(kept.Step, part); forms != nil {
 			texts = append(texts, in.Say(forms[0]))

@@ -52,6 +52,9 @@ func (p Picture) Screenshot(at int, file string) (picture string, err error) {
 		}
 	}
 	if at != Newest {
+		if isWithinTick := at < h.At() && h.TickEndAfter(max(at-1, 0)) != at; isWithinTick {
+			h.ShowTicks(false)
+		}
 		if err := h.Do(fmt.Sprintf("goto %d", at)); err != nil {
 			return "", err
 		}

@@ -302,3 +302,11 @@ func TestScreenshotWaitsForLookups(t *testing.T) {
 		}
 	}
 }
+
+func TestAStepWithinATickHasItsReady(t *testing.T) {
+	p := pictureOf(t, "cluster seed=1", "run 20 settled")
+	p.Width, p.Height = 80, 24
+	if got := screenshot(t, p, 67, "a.txt"); !strings.Contains(got, "Ready #2 of n1") {
+		t.Errorf("the picture lacks the Ready:\n%s", got)
+	}
+}

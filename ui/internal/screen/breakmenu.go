@@ -13,6 +13,7 @@ import (
 	"raftviz/ui/grid"
 	"raftviz/ui/inspect"
 	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/ui/views/ready"
 )
 
 // This file has the menu of the breakpoints. A "stop" is an argument of the command "breakpoint", such as "send".
@@ -67,8 +68,16 @@ func offerStops(m *Model) []Item {
 // offerStopsOfReady is offerStops for the shown Ready. The keys are digits from firstKey on.
 func offerStopsOfReady(m *Model, f *frame.Frame, firstKey int) []Item {
 	rd, id := f.ShownReady(), f.ReadyNode()
+	waits := ready.ShowsWaiting(f)
+	if waits {
+		rd = outlineWithMessages(f.ReadyOwner())
+	}
 	if rd == nil || rd.IsStart() {
 		return nil
+	}
+	heading := m.F("in Ready #%d of %v", rd.Number, id)
+	if waits {
+		heading = m.F("in the Ready that waits on %v", id)
 	}
 	var items []Item
 	for i, stop := range session.StopsOfReady(rd) {
@@ -81,7 +90,16 @@ func offerStopsOfReady(m *Model, f *frame.Frame, firstKey int) []Item {
 	if items == nil {
 		return nil
 	}
-	return append([]Item{{Does: m.F("in Ready #%d of %v", rd.Number, id), IsHeading: true}}, items...)
+	return append([]Item{{Does: heading, IsHeading: true}}, items...)
+}
+
+// outlineWithMessages is Node.Outline, with the types of the messages.
+func outlineWithMessages(n *view.Node) *view.Ready {
+	rd := n.Outline()
+	if rd != nil {
+		rd.Messages = say.Each(n.Waiting.Messages, func(c view.MessageCount) *view.Message { return &view.Message{Type: c.Type} })
+	}
+	return rd
 }
 
 // selectedStop returns the stop for the selected item, "" for none, and its node.
@@ -158,6 +176,9 @@ func openNamedStops(m *Model) {
 func (m *Model) wayToBreakpoint(out Outcome) string {
 	if !out.addedBreakpoint || out.addedBranch || m.playing() || m.appearance.touch {
 		return ""
+	}
+	if p := m.state.Breakpoints[len(m.state.Breakpoints)-1].Point; p != nil && p.Node() != 0 && m.view().Node(p.Node()) == nil {
+		return m.F("there is no %v", p.Node())
 	}
 	return m.F("%s f runs to it", m.KeyOf(keyaction.Breakpoint))
 }

@@ -97,3 +97,11 @@ func TestAnAppendWithoutEntriesNamesTheCallThatWorks(t *testing.T) {
 	s.Do("continue")
 	s.Shows("must(storage.Append(rd.Entries)) lab: SetHardState")
 }
+
+func TestTheMenuOffersTheReadyThatWaits(t *testing.T) {
+	s := elected(t, 80, 24)
+	s.Do("put x 1 nowait", "breakpoint send on 7")
+	s.Shows("there is no n7")
+	s.Press("2", "b")
+	s.Shows("in the Ready that waits on n3", "pause at Entries", "pause at MsgApp")
+}

@@ -5,7 +5,6 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/internal/pane/readytable"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/screen/subject"
 	"raftviz/ui/views/events"
@@ -67,11 +66,11 @@ func jump(end int) Action {
 			m.await(jump(end)) // the first match is not known yet
 			return
 		}
-		ends := m.drawn().Ends[m.pane()]
 		if isInTable(m) {
-			ends = readytable.Ends(m.content())
+			jumpInTable(m, end)
+			return
 		}
-		m.choose(m.pane(), ends[end])
+		m.choose(m.pane(), m.drawn().Ends[m.pane()][end])
 		m.checkSelected()
 	}
 }

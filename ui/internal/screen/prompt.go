@@ -215,7 +215,7 @@ func openFilter(m *Model) {
 		} else {
 			m.setFilter(f)
 		}
-		return cmp.Or(problem, m.Say(filter.Help))
+		return cmp.Or(problem, filterHelp(m))
 	}
 	done := func(_ string, ok bool) {
 		if ok && problem != "" {

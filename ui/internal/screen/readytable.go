@@ -2,6 +2,7 @@ package screen
 
 import (
 	"raftviz/cluster/view"
+	"raftviz/ui/filter"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/pane/readytable"
 	"raftviz/ui/internal/screen/keyaction"
@@ -59,4 +60,24 @@ func isInTable(m *Model) bool { return m.isTable(m.pane()) }
 var ranksInTable = map[keyaction.ID]rank{
 	keyaction.NextTick: urgent, keyaction.Filter: front, keyaction.Newest: front, keyaction.Play: usual,
 	keyaction.Stage: spare, keyaction.Ready: spare, keyaction.Follow: spare, keyaction.Back: spare, keyaction.FirstStep: spare,
+}
+
+// jumpInTable goes to the first row (end is 0) or the last one (end is 1). Without a filter, the end is the newest step, so
+// that the next command starts no branch.
+func jumpInTable(m *Model, end int) {
+	row := readytable.Ends(m.content())[end]
+	switch {
+	case end == 1 && m.found == nil:
+		m.row(keyaction.Newest).perform(m)
+	case row.Kind != frame.Nothing:
+		goToRow(m, row)
+	}
+}
+
+// filterHelp returns examples of filters for the pane in focus.
+func filterHelp(m *Model) string {
+	if isInTable(m) {
+		return "n2  key:x  vote  snapshot  refused  kind:MsgApp  term:3"
+	}
+	return m.Say(filter.Help)
 }

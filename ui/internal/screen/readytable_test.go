@@ -33,7 +33,7 @@ func TestKeysAndClicksMoveInTheTable(t *testing.T) {
 	t.Parallel()
 	s := openTable(t)
 	newest := s.M.trace.newest()
-	s.Press("home", "end")
+	s.Click("n2 #6")
 	_, y := s.Find("n2 #6")
 	for _, move := range []struct {
 		key, node string
@@ -49,8 +49,6 @@ func TestKeysAndClicksMoveInTheTable(t *testing.T) {
 	requireRow(t, s, "n1", 1)
 	s.Shows("no earlier Ready")
 	s.Press("end")
-	requireRow(t, s, "n2", 6)
-	s.Press("down")
 	if s.M.at != newest || s.M.trace.newest() != newest {
 		t.Errorf("the keys have led to step %d of %d, want %d", s.M.at, s.M.trace.newest(), newest)
 	}
@@ -59,7 +57,6 @@ func TestKeysAndClicksMoveInTheTable(t *testing.T) {
 func TestEnterOpensTheWholeReady(t *testing.T) {
 	t.Parallel()
 	s := openTable(t)
-	s.Press("end", "up", "up")                                          // n3 #7
 	for _, keys := range [][]string{{"enter"}, {"esc", "2", "enter"}} { // the second view has the code
 		s.Press(keys...)
 		whole := s.M.overlay.(*pager).Whole()
@@ -76,7 +73,8 @@ func TestHeartbeatsFoldAndOpen(t *testing.T) {
 	s := openTable(t)
 	s.Press(".", ".")
 	s.Shows("6 Readies with only heartbeats, up to tick 17", "n3 #6")
-	s.Press("end", "enter")
+	s.Click("6 Readies")
+	s.Press("enter")
 	s.Shows("Heartbeat → n1 n2", "O folds")
 	s.Press("up")
 	requireRow(t, s, "n1", 8)
@@ -103,13 +101,15 @@ func TestAReadyThatIsCutShortSaysWhere(t *testing.T) {
 func TestAFilterChoosesRowsOfTheTable(t *testing.T) {
 	t.Parallel()
 	s := openTable(t, "run 2 settled")
-	for filter, matches := range map[string]int{"key:x": 6, "x=1 committed": 3, "n1": 8, "kind:MsgVoteResp": 2, "kind:voted": 3} {
+	for filter, matches := range map[string]int{"key:x": 6, "x=1 committed": 3, "n1": 8, "kind:MsgVoteResp": 2, "kind:voted": 3, "#6": 3, "entry 5": 6, "put a": 0} {
 		s.Press("/", filter, "enter")
-		s.Shows(fmt.Sprintf("%s · %d matches", filter, matches), "HardState")
+		if s.Shows("/ "+filter, "HardState"); len(s.M.found.Events) != matches {
+			t.Errorf("%s matches %d rows, want %d", filter, len(s.M.found.Events), matches)
+		}
 		s.Press("F")
 	}
-	s.Press("end", "up", "up", "up") // n3 #7
-	s.Press("F", "1", "N")
+	s.Click("n1 #6")
+	s.Press("F", "1", "N", "N")
 	requireRow(t, s, "n2", 5)
 	s.Lacks("n3 #5")
 	s.Press("8")

@@ -161,6 +161,9 @@ func followItems(f *frame.Frame, t frame.Item) []Item {
 	// text is shown, and whole makes the filter.
 	addLong := func(key, does, text string, whole func() string) {
 		filterBy := func(m *Model) {
+			if isOfMessage := key == "m"; isOfMessage && m.isTable(frame.EventsPane) { // there, #6 is a Ready
+				m.showView(frame.EventsPage)
+			}
 			m.showEvents()
 			f, _ := filter.ParseIn(m.view(), whole()) // the text is a valid filter
 			m.setFilter(f)
