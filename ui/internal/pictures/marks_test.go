@@ -113,7 +113,8 @@ func TestAPictureThatLacksItsRingOrAFaultHasAWarning(t *testing.T) {
 	for _, c := range []struct{ look, setup, want string }{
 		{"view=logs", "isolate 2\ncrash 3\n", ""},
 		{"view=ring", "isolate 2\ncrash 3\n", ""},
-		{"view=ring", grown, "a.md:7: the ring does not fit"},
+		{"view=ring", grown, ""},
+		{"view=ring show=ticks", grown, "a.md:7: the ring does not fit"},
 		{"view=logs", grown + "cut 1->2\ncut 1->3\ncut 1->4\ncut 1->5\ncut 1->6\n", "a.md:7: a screen of 80x24 does not show all"},
 	} {
 		l, err := walkthrough.Parse("a.md", marked(c.look, c.setup, strings.Repeat("- a row\n", 10)))

@@ -7,12 +7,14 @@ import "raftviz/ui/grid"
 // ViewName is the name by which a user asks for the cluster view with the nodes in a ring.
 const ViewName = "ring"
 
-// Spec has everything on which the places depend.
+// Spec describes a picture.
 type Spec struct {
 	// W and H are the size of the picture in cells.
 	W, H int
 	// Nodes is the number of nodes.
 	Nodes int
+	// HasTimersElsewhere is set if another part of the screen has the numbers of the timers.
+	HasTimersElsewhere bool
 }
 
 // Plan has the parts of the picture.

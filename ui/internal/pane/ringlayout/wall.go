@@ -21,12 +21,11 @@ func (r Ring) Wall(sides []int) (wall []Cell, ok bool) {
 		return nil, ok
 	}
 	w, h := r.Area.W, 2*r.Area.H
-	nearest := make([]int, w*h)
-	for i := range nearest {
-		nearest[i] = nearestSide(sites, i%w, i/w)
+	nearest := mapSides(sites, w, h)
+	isEdge := func(x, y int) bool {
+		row, above, below := y*w, max(y-1, 0)*w, min(y+1, h-1)*w
+		return nearest[row+x] < max(nearest[row+max(x-1, 0)], nearest[row+x+1], nearest[above+x], nearest[below+x])
 	}
-	at := func(x, y int) int { return nearest[min(max(y, 0), h-1)*w+min(max(x, 0), w-1)] }
-	isEdge := func(x, y int) bool { return at(x, y) < max(at(x-1, y), at(x+1, y), at(x, y-1), at(x, y+1)) }
 	for y := range r.Area.H {
 		for x := range w - 1 {
 			cell := Cell{X: x, Y: y}
@@ -76,14 +75,37 @@ func (r Ring) findSites(sides []int) (sites []site, ok bool) {
 	return sites, true
 }
 
-func nearestSide(sites []site, x, y int) (side int) {
-	least := math.MaxInt
+// mapSides returns the nearest side for each of w by h places, row by row.
+func mapSides(sites []site, w, h int) []int8 {
+	nearest := make([]int8, 0, w*h)
+	for y := range h {
+		for x := 0; x < w; {
+			side, columns := nearestSide(sites, x, y)
+			for range min(columns, w-x) {
+				nearest = append(nearest, int8(side))
+			}
+			x += columns
+		}
+	}
+	return nearest
+}
+
+// nearestSide also returns the number of columns from x on in which that side must stay the nearest: each column costs it
+// at most 2 of its lead.
+func nearestSide(sites []site, x, y int) (side, columns int) {
+	least, rival := math.MaxInt32, math.MaxInt32 // squares of distances
 	for i := range sites {
 		s := &sites[i]
 		dx, dy := max(s.X-x, x+1-s.X-s.W, 0), max(s.Y-y, y+1-s.Y-s.H, 0)
-		if distance := dx*dx + dy*dy; distance < least {
-			least, side = distance, s.side
+		switch distance := dx*dx + dy*dy; {
+		case s.side == side:
+			least = min(least, distance)
+		case distance < least:
+			least, rival, side = distance, least, s.side
+		default:
+			rival = min(rival, distance)
 		}
 	}
-	return side
+	lead := math.Sqrt(float64(rival)) - math.Sqrt(float64(least))
+	return side, max(int(lead/2), 1)
 }

@@ -112,13 +112,15 @@ func (b box) drawTitle(c grid.Canvas) {
 		name = b.Node(b.n.ID)
 	}
 	room := c.W() - corners - grid.Width(name)
-	switch long := b.F("term %d", b.n.Term); {
+	switch {
 	case b.isUnexplained():
 		return
 	case hidesTerm(b.n.Node):
 		term = "?"
-	case grid.Width(long) <= room-blanks, isPlain(b.Frame) && grid.Width(long) < room:
-		term = long
+	case isPlain(b.Frame):
+		term = grid.Fit(max(room-1, len(term)), b.F("term %d", b.n.Term), term)
+	case c.W() >= wideBox:
+		term = grid.Fit(max(room-blanks, len(term)), b.F("term %d", b.n.Term), term)
 	}
 	if b.n.Term != b.n.Was.Term {
 		style |= grid.Highlight
@@ -137,14 +139,10 @@ func (b box) drawTitle(c grid.Canvas) {
 func (b box) drawRole(c grid.Canvas) {
 	text, style := b.shortName(c.W()), b.fill(paint.Strong)
 	if c.W()+2 >= wordedBox && !b.isUnexplained() {
-		var forms []string
-		for _, word := range b.state.Words(b.Language) {
-			if !b.isFollower() {
-				forms = append(forms, b.state.Glyph+" "+word, b.state.Glyph+word)
-			}
-			forms = append(forms, word)
+		text, style = b.state.Word(b.Language, c.W()-1), b.fill(paint.Text)
+		if !b.isFollower() {
+			text = grid.Fit(c.W(), b.state.Glyph+" "+text, b.state.Glyph+text)
 		}
-		text, style = grid.Fit(c.W(), forms...), b.fill(paint.Text)
 	}
 	c.Repeat(0, 0, c.W(), style, ' ')
 	c.Text((c.W()-grid.Width(text)+1)/2, 0, style, text)
@@ -167,7 +165,7 @@ func (b box) hasTimer() bool {
 
 // drawFoot draws the timer into the lower border.
 func (b box) drawFoot(c grid.Canvas) {
-	const barWidth = 5
+	const barWidth, longestBar = 5, 7
 	timer, ok := b.timer()
 	if !ok {
 		return
@@ -176,25 +174,21 @@ func (b box) drawFoot(c grid.Canvas) {
 	if timer.Style == paint.Warn {
 		style = paint.Warn
 	}
-	if text := " " + timer.Count(b.Frame); c.W() >= wideBox && grid.Width(text) <= len(" 10 of 17") {
-		count = text + " "
+	if c.W() >= wideBox && b.countsTicks {
+		count = grid.Fit(c.W()-barWidth-2, " "+timer.Count(b.Frame)+" ", "")
 	} else if c.W() >= wordedBox {
-		width = c.W() - len("+-  -+")
+		width = min(c.W()-len("+----+"), longestBar)
 	}
 	text := formatBar(timer, width) + count
 	c.Text((c.W()-grid.Width(text))/2, 0, style, text)
 }
 
-// formatBar returns the bar of a timer. Its first cell is filled from the first tick on.
+// formatBar returns the bar of a timer, of at most seven cells. Its first cell is filled from the first tick on.
 func formatBar(t nodestate.Timer, width int) string {
-	bar := make([]rune, width)
-	for i := range bar {
-		bar[i] = '▱'
-		if i*t.Limit < t.Now*width {
-			bar[i] = '▰'
-		}
-	}
-	return string(bar)
+	const cells, size = "▰▰▰▰▰▰▰▱▱▱▱▱▱▱", len("▰")
+	limit := max(t.Limit, 1)
+	full := min((t.Now*width+limit-1)/limit, width)
+	return cells[len(cells)/2-full*size:][:width*size]
 }
 
 // drawChip draws a node in one row. Its term stands beside its log.

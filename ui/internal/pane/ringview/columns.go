@@ -55,8 +55,12 @@ func (p *picture) divideLogs(width int) (r *ruler, columns []column) {
 			if slices.ContainsFunc(columns, func(c column) bool { return c.field == f }) {
 				continue
 			}
-			if c := p.newColumn(f, width); c.width > 0 && widthOf(columns)+c.width < room {
+			switch c := p.newColumn(f, width); {
+			case c.width == 0:
+			case widthOf(columns)+c.width < room:
 				columns = append(columns, c)
+			case f == commitField: // the later ones say little without it
+				return
 			}
 		}
 	}
@@ -95,7 +99,7 @@ func (p *picture) rankFields() (needed, usual, further []field) {
 		usual = append(usual, voteField)
 	}
 	var timer []field
-	if p.plan.Boxes[0].W < wideBox {
+	if p.countsTicks && p.plan.Boxes[0].W < wideBox {
 		timer = []field{timerField}
 	}
 	if p.leader() == nil {
@@ -114,12 +118,18 @@ func (p *picture) newColumn(f field, width int) column {
 		}
 	}
 	c := column{field: f, title: p.titleOf(f), cells: make([]paint.Cell, len(p.nodes))}
+	values := make([]paint.Piece, len(p.nodes))
 	for i, n := range p.nodes {
-		if !n.Unobserved() && (n.Up || !n.Removed) {
-			c.cells[i] = p.formatField(f, nodestate.Of(p.Frame, n), most)
+		switch node := nodestate.Of(p.Frame, n); {
+		case !isKnown(f, n):
+		case f == storeField && (n.KV.Len() > 0 || isPlain(p.Frame)):
+			c.cells[i] = node.Keys(most)
+		default:
+			values[i] = p.formatField(f, node)
+			c.cells[i] = values[i : i+1]
 		}
-		if c.cells[i] != nil {
-			c.width = min(max(c.width, paint.Width(c.cells[i]), grid.Width(c.title)), most)
+		if width := paint.Width(c.cells[i]); width > 0 {
+			c.width = min(max(c.width, width, grid.Width(c.title)), most)
 		}
 	}
 	return c
@@ -128,7 +138,7 @@ func (p *picture) newColumn(f field, width int) column {
 func (p *picture) titleOf(f field) string {
 	switch f {
 	case timerField:
-		return p.T("timer")
+		return p.T("timer") + "   " // the column keeps its width while the timers count
 	case progressField:
 		return p.Node(p.View().Leader()) + ":match,next"
 	case termField:
@@ -149,13 +159,15 @@ var fieldFacts = [...]view.Facts{
 	appliedField: view.FactApplied, storeField: view.FactStore,
 }
 
-var noValue = paint.CellOf(paint.Faint, "–")
+var noValue = paint.In(paint.Faint, "–")
 
-// formatField returns the cell of a node, nil if its value is unknown.
-func (p *picture) formatField(f field, n nodestate.Node, width int) paint.Cell {
-	if n.Unknown&fieldFacts[f] != 0 || n.HidesFiles() && !n.Up {
-		return nil
-	}
+func isKnown(f field, n *view.Node) bool {
+	hasState := n.Up || !n.Removed && !n.HidesFiles()
+	return hasState && !n.Unobserved() && n.Unknown&fieldFacts[f] == 0
+}
+
+// formatField returns the value of a node. Its text is "" if the field does not apply.
+func (p *picture) formatField(f field, n nodestate.Node) paint.Piece {
 	switch f {
 	case timerField:
 		return p.formatTimer(n)
@@ -173,49 +185,46 @@ func (p *picture) formatField(f field, n nodestate.Node, width int) paint.Cell {
 		}
 		return formatNumber(n.Applied, n.Was.Applied)
 	}
-	if n.KV.Len() == 0 && !isPlain(p.Frame) {
-		return noValue
-	}
-	return n.Keys(width)
+	return noValue
 }
 
-func formatNumber(now, was uint64) paint.Cell {
+func formatNumber(now, was uint64) paint.Piece {
 	return formatValue(strconv.FormatUint(now, 10), now != was)
 }
 
-func formatValue(text string, hasChanged bool) paint.Cell {
+func formatValue(text string, hasChanged bool) paint.Piece {
 	if hasChanged {
-		return paint.CellOf(paint.Changed, text)
+		return paint.In(paint.Changed, text)
 	}
-	return paint.CellOf(paint.Dim, text)
+	return paint.In(paint.Dim, text)
 }
 
-func (p *picture) formatVote(n nodestate.Node) paint.Cell {
+func (p *picture) formatVote(n nodestate.Node) paint.Piece {
 	switch {
 	case n.Vote != 0:
 		return formatValue(p.Node(n.Vote), n.Vote != n.Was.Vote)
 	case n.IsRecorded(): // its files can lack the vote
-		return nil
+		return paint.Piece{}
 	}
 	return noValue
 }
 
-func (p *picture) formatTimer(n nodestate.Node) paint.Cell {
+func (p *picture) formatTimer(n nodestate.Node) paint.Piece {
 	if !p.boxOf(n.Node).hasTimer() {
-		return nil
+		return paint.Piece{}
 	}
 	t := nodestate.TimerOf(p.Frame, n.Node)
-	return paint.CellOf(paint.Dim, fmt.Sprintf("%-8s", t.Count(p.Frame)))
+	return paint.In(paint.Dim, t.Count(p.Frame))
 }
 
 // formatProgress returns what the leader knows of a member, below the two words of the title.
-func (p *picture) formatProgress(id view.NodeID) paint.Cell {
+func (p *picture) formatProgress(id view.NodeID) paint.Piece {
 	lead := p.leader()
 	if lead == nil || lead.Unknown.Has(view.FactProgress) || lead.ProgressOf(id).ID == 0 {
-		return nil
+		return paint.Piece{}
 	}
 	progress := lead.ProgressOf(id)
-	return paint.CellOf(paint.Dim, fmt.Sprintf("%*s %-5d %d", grid.Width(p.Node(lead.ID)), "", progress.Match, progress.Next))
+	return paint.In(paint.Dim, fmt.Sprintf("%*s %-5d %d", grid.Width(p.Node(lead.ID)), "", progress.Match, progress.Next))
 }
 
 // drawColumns draws the titles, and the cells of the nodes with the indexes in rows.

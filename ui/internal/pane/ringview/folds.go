@@ -22,6 +22,9 @@ type slot struct {
 	view.Span
 	width  int
 	isFold bool
+	// text is that of the entry sample. Most logs have the same entry.
+	sample *raftpb.Entry
+	text   string
 }
 
 // ruler has the columns that all logs share.
@@ -163,11 +166,11 @@ func (r *ruler) unfold(index uint64, width int) bool {
 	if isOpen {
 		return true
 	}
-	s.width = grid.Width(s.label())
-	var measured *raftpb.Entry
+	s.width = s.labelWidth()
 	for _, n := range r.logs {
-		if e := n.Log.Entry(s.Last); e != nil && !isSameEntry(e, measured) {
-			s.width, measured = max(s.width, grid.Width(r.formatEntry(e, s))+len("[]")), e
+		if e := n.Log.Entry(s.Last); e != nil && !isSameEntry(e, s.sample) {
+			s.sample, s.text = e, r.formatEntry(e, s)
+			s.width = max(s.width, grid.Width(s.text)+len("[]"))
 		}
 	}
 	r.open = slices.Insert(r.open, at, s)
@@ -182,13 +185,13 @@ func isSameEntry(a, b *raftpb.Entry) bool {
 	return a == b || b != nil && a.Term == b.Term && a.Type == b.Type && string(a.Data) == string(b.Data)
 }
 
-// slots returns all columns: the open ones, and the folds around them.
-func (r *ruler) slots() []slot {
-	all, next := make([]slot, 0, len(r.open)+2), uint64(1)
+// appendSlots appends all columns: the open ones, and the folds around them.
+func (r *ruler) appendSlots(all []slot) []slot {
+	next := uint64(1)
 	foldUpTo := func(last uint64) {
 		fold := slot{Span: view.Span{First: next, Last: last}, isFold: true}
 		if next <= last && (!isPlain(r.Frame) || r.mayHaveWrite(fold.Span)) {
-			fold.width = max(grid.Width(fold.label()), len("..."))
+			fold.width = max(fold.labelWidth(), len("..."))
 			all = append(all, fold)
 		}
 	}
@@ -212,22 +215,28 @@ func (r *ruler) mayHaveWrite(s view.Span) bool {
 
 // width returns the number of columns, with a gap after each slot.
 func (r *ruler) width() (width int) {
-	for _, s := range r.slots() {
+	var room [24]slot
+	for _, s := range r.appendSlots(room[:0]) {
 		width += s.width + 1
 	}
 	return width
 }
 
-func (s slot) label() string {
-	if s.First == s.Last {
-		return strconv.FormatUint(s.First, 10)
+// appendLabel appends the index of a slot, or its first and its last one.
+func (s slot) appendLabel(b []byte) []byte {
+	if s.First != s.Last {
+		b = append(strconv.AppendUint(b, s.First, 10), '-')
 	}
-	return strconv.FormatUint(s.First, 10) + "-" + strconv.FormatUint(s.Last, 10)
+	return strconv.AppendUint(b, s.Last, 10)
 }
+
+func (s slot) labelWidth() int { return len(s.appendLabel(make([]byte, 0, 32))) }
 
 // formatEntry returns the text of a cell: the term and the content. A beginner's cell keeps a column for its sign.
 func (r *ruler) formatEntry(e *raftpb.Entry, s slot) string {
 	switch {
+	case isSameEntry(e, s.sample):
+		return s.text
 	case isPlain(r.Frame):
 		return grid.Clip(traffic.EntryGist(r.Frame, e), max(r.contentWidth, 1)) + "  "
 	case r.contentWidth == 0:

@@ -12,8 +12,9 @@ import (
 // This file divides the rows below the logs between the quorum, the messages, the clients and the notes.
 
 // drawList draws the quorum and the list. The faults of the network stand in the title, as far as it has room. The other
-// notes use the row of the quorum while that is free, and then the end of the list.
-func (p *picture) drawList(clients []traffic.Client, faults, notes []paint.Piece) {
+// notes use the row of the quorum while that is free, and then the end of the list. The ring shows a partition, so its text
+// takes no row from a message.
+func (p *picture) drawList(clients []traffic.Client, partition paint.Piece, notes []paint.Piece) {
 	c := p.c.Sub(p.plan.List)
 	rows, width := c.H()-1, c.W()-1
 	var inTitle []paint.Piece
@@ -27,9 +28,15 @@ func (p *picture) drawList(clients []traffic.Client, faults, notes []paint.Piece
 	}
 	waves := p.findWaves(rows)
 	urgent := len(slices.DeleteFunc(slices.Clone(waves), func(w wave) bool { return !w.isUrgent() }))
-	inTitle = append(inTitle, faults...)
+	inTitle = append(inTitle, p.networkNotes()...)
 	worst := shareRows(rows, rowCounts{waves: urgent, clients: len(clients), notes: len(flowNotes(slices.Concat(inTitle, notes), width))})
+	if partition.Text != "" {
+		inTitle = append(inTitle, partition)
+	}
 	title, rest := p.formatTitle(inTitle, waves[:worst.waves])
+	if urgent+len(clients)+len(flowNotes(slices.Concat(rest, notes), width)) > rows {
+		rest = slices.DeleteFunc(rest, func(note paint.Piece) bool { return note == partition })
+	}
 	lines := flowNotes(append(rest, notes...), width)
 
 	share := shareRows(rows, rowCounts{waves: urgent, clients: len(clients), notes: len(lines)})

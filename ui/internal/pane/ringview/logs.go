@@ -31,7 +31,7 @@ func (p *picture) drawLogs() {
 	c := p.c.Sub(p.plan.Logs)
 	gutter := min(p.NodeWidth(), maxNameWidth) + len("  * ")
 	r, columns := p.divideLogs(c.W() - gutter)
-	slots, rows := r.slots(), p.chooseRows(c.H()-1)
+	slots, rows := r.appendSlots(make([]slot, 0, len(r.open)+2)), p.chooseRows(c.H()-1)
 	table := c.Sub(grid.Rect{X: gutter, W: c.W() - gutter, H: c.H()})
 
 	r.drawLegend(p.c.Sub(p.plan.Legend))
@@ -122,7 +122,7 @@ func (r *ruler) drawIndexes(c grid.Canvas, slots []slot) {
 	}
 	x := 0
 	for _, s := range slots {
-		label, style := s.label(), paint.Dim
+		label, style := string(s.appendLabel(make([]byte, 0, 32))), paint.Dim
 		if !s.isFold && s.Has(r.conflict) && !r.HasOpenQuestion {
 			label, style = grid.Fit(s.width, label+" "+r.T("conflict"), label), paint.Bad
 		}

@@ -37,14 +37,11 @@ func (p *picture) formatQuorums(width int) []paint.Piece {
 	return bare
 }
 
-// networkNotes names a partition, the cuts within its sides, and the rules for delay and loss.
-func (p *picture) networkNotes(partition string) (notes []paint.Piece) {
+// networkNotes names the cuts within the sides of a partition, and the rules for delay and loss.
+func (p *picture) networkNotes() (notes []paint.Piece) {
 	links := p.View().Links
 	if links == nil {
 		return nil
-	}
-	if partition != "" {
-		notes = append(notes, paint.In(paint.Warn, partition))
 	}
 	for _, cut := range links.Cut {
 		switch w := (way{p.indexOf(cut.From), p.indexOf(cut.To)}); {

@@ -14,6 +14,7 @@ import (
 	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/internal/pane/ticksummary"
 	"raftviz/ui/internal/pane/traffic"
+	"raftviz/ui/paint"
 )
 
 // Spec describes the ring of a frame, without its size.
@@ -43,6 +44,8 @@ type picture struct {
 	trips []trip
 	// words are the places of the words on the lanes.
 	words []grid.Rect
+	// countsTicks is set if the timers have numbers, where these fit.
+	countsTicks bool
 	// isCrowded is set if the lanes are too many for a word on each.
 	isCrowded bool
 }
@@ -58,15 +61,16 @@ func Draw(f *frame.Frame, c grid.Canvas, spec ringlayout.Spec) {
 	if f.Tick != nil && f.Tick.Phase != ticksummary.Ended { // within a tick, the caption is about one step
 		own.Tick = nil
 	}
-	drawPlan(&own, c, plan)
+	p := &picture{Frame: &own, plan: plan, c: c, countsTicks: !spec.HasTimersElsewhere}
+	p.draw()
 	own.Tick = f.Tick
 	*f = own // it has the areas of the items
 }
 
-func drawPlan(f *frame.Frame, c grid.Canvas, plan ringlayout.Plan) {
-	p := &picture{Frame: f, plan: plan, nodes: f.Nodes(), members: nodestate.MembersOf(f), c: c}
-	p.sides = traffic.SidesOf(f.View().Links, p.nodes)
-	p.cells = make([]occupant, plan.Area.W*plan.Area.H)
+func (p *picture) draw() {
+	p.nodes, p.members = p.Nodes(), nodestate.MembersOf(p.Frame)
+	p.sides = traffic.SidesOf(p.View().Links, p.nodes)
+	p.cells = make([]occupant, p.plan.Area.W*p.plan.Area.H)
 	p.trips = p.shownTrips()
 	clients := p.shownClients()
 
@@ -79,7 +83,7 @@ func drawPlan(f *frame.Frame, c grid.Canvas, plan ringlayout.Plan) {
 	p.tagClients(clients)
 
 	p.drawLogs()
-	p.drawList(clients, p.networkNotes(partition), append(untagged, p.memberNotes()...))
+	p.drawList(clients, paint.In(paint.Warn, partition), append(untagged, p.memberNotes()...))
 	p.addAreas()
 }
 

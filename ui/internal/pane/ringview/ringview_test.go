@@ -98,6 +98,7 @@ func TestWhatThePictureSays(t *testing.T) {
 		{"a run of no-op entries has one column", "fill 50", []string{"5-54", "×50"}, nil},
 		{"a tick names no content that it does not know", "put x 1; put y 2; run 1 settled", []string{"MsgApp · arrived"}, []string{"App 2/"}},
 		{"a MsgApp with a no-op is not empty", "campaign 2; until leader == 2; ready 2", []string{"MsgApp 3/5 no-op"}, []string{"empty"}},
+		{"sides that are no neighbours have letters", "add 4; run 2; partition 1,3", []string{"A ★ leader", "B follower"}, []string{"⣿"}},
 		{"a delayed message says when it is due", "link all delay=3; put x 1; ready 1", []string{"in 3 ticks"}, nil},
 		{"a log that ends in a fold says where", "crash 3; put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; settle", []string{"…4"}, nil},
 		{"the entry of the caption is not folded", "put a 1; ready 1; put b 1; put c 1; put d 1; put e 1; put f 1; deliver 1->2", []string{"[t2 a=1]"}, nil},
@@ -146,6 +147,7 @@ func TestAFullRingStaysClear(t *testing.T) {
 		{"equal messages share a row", "put x 1; ready 1", "n1 → n2,3,4,5", 1},
 		{"equal losses share a word", "isolate 1; run 1 settled", " lost", 2}, // the list has the other one
 		{"heartbeats leave the words to an entry", "link all delay=9; run 3; put x 1; run 1", "beat ↘", 0},
+		{"a large ring has no idle link", "settle; snapshot 1; settle", "⠄", 0},
 		{"the fate of a put is named", "isolate 1; put a 1 via 1; campaign 2; settle; heal; run 1", "put a=1 is overwritten", 1},
 		{"leaders that disagree have their own voters", "isolate 1; campaign 2; settle; remove 5; settle", ", quorum 3 of ", 2},
 	} {

@@ -48,7 +48,7 @@ func (p *picture) drawTags() (notes []paint.Piece) {
 func (b box) tags(isCutOff bool) (all []nodestate.Notice) {
 	add := func(holds bool, style grid.Style, texts ...string) {
 		if holds {
-			all = append(all, nodestate.Notice{Style: style, Texts: texts})
+			all = append(all, nodestate.Notice{Style: style, Texts: slices.Clone(texts)})
 		}
 	}
 	stall, membership := b.n.Stall(), b.members.Of(b.n.ID)
@@ -83,7 +83,7 @@ func (p *picture) drawTag(node int, style grid.Style, texts []string) bool {
 		}
 		for _, place := range p.placesAround(box, width) {
 			padded := grid.Rect{X: place.X - 1, Y: place.Y, W: width + 2, H: 1}.Intersect(p.plan.Area)
-			if p.isFree(place, coversNothing) && p.isFree(padded, isLine) && p.touchesOnly(place, box) {
+			if p.isFree(place, coversNothing) && p.isFree(padded, coversNothing) && p.touchesOnly(place, box) {
 				p.put(place, style, text)
 				return true
 			}

@@ -171,6 +171,8 @@ func (s *lessonScreen) checkNamedEntriesAreShown(step *walkthrough.Step) {
 		switch s.M.Frame().Page {
 		case frame.LogsPage:
 			shown = `(?m)^ +` + found[1] + ` `
+		case frame.ClusterPage: // the ring has a column for the index
+			shown += `|(index|索引) [^\n]* ` + found[1] + ` `
 		case frame.ProgressPage: // it has a cell for each entry from the first one on
 			shown += `| 1…\d`
 		}
