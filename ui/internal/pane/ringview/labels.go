@@ -33,7 +33,7 @@ func (p *picture) drawWords(lanes []lane) {
 // isRepetition reports whether enough lanes have the word of a message already. One is enough where room is short, and for
 // a heartbeat or a loss.
 func (p *picture) isRepetition(l *lane, worded []*lane) bool {
-	const cellsPerNode, mostEqual = 70, 4
+	const cellsPerNode, cellsPerEqualWord, pair = 70, 190, 2
 	equal := 0
 	for _, other := range worded {
 		if other.Type == l.Type && other.Fate == l.Fate && hasSameContent(other.Message, l.Message) {
@@ -44,7 +44,7 @@ func (p *picture) isRepetition(l *lane, worded []*lane) bool {
 	if len(p.nodes) > maxMeshNodes && (isTight || l.isLost() || l.IsPlainHeartbeat()) {
 		return equal > 0
 	}
-	return equal >= mostEqual
+	return equal >= max(len(p.cells)/cellsPerEqualWord, pair)
 }
 
 // drawWord draws the longest word of a message that has room, and reports whether one has. Only an important word may cover

@@ -92,17 +92,19 @@ func (p *picture) drawLink(w way, used *ways) {
 	}
 }
 
-// thinOut returns one dot for each row of a line, or for every second column.
+// thinOut returns evenly spaced dots of a line: those at the middle height of their cells, in no neighbouring cells.
 func thinOut(line []ringlayout.Cell) (dotted []ringlayout.Cell) {
-	for _, cell := range line {
-		if len(dotted) > 0 {
-			if last := dotted[len(dotted)-1]; last.Y == cell.Y && max(last.X-cell.X, cell.X-last.X) == 1 {
-				continue
+	const middleRow = 2
+	for i := 0; i < len(line); i++ {
+		for _, dot := range [...]rune{grid.Dot(0, middleRow), grid.Dot(1, middleRow)} {
+			if cell := line[i]; cell.Dots&dot == dot {
+				dotted = append(dotted, ringlayout.Cell{X: cell.X, Y: cell.Y, Dots: dot})
+				if i+1 < len(line) && line[i+1].Y == cell.Y {
+					i++
+				}
+				break
 			}
 		}
-		lowestBit := cell.Dots & -cell.Dots
-		cell.Dots = cell.Dots&^0xff | lowestBit
-		dotted = append(dotted, cell)
 	}
 	return dotted
 }

@@ -136,6 +136,9 @@ func (p *picture) drawWave(c grid.Canvas, x int, w wave) {
 	} else {
 		details = p.detailsOf(w.Message)
 	}
+	if details != nil && isAnswer(w.Message) && !tellsOnlyTerm(w.Message) {
+		details = append(details, signOf(w.Message))
+	}
 	x = max(x, c.Text(1, 0, style, p.formatRoute(w))+1)
 	room := c.W() - x - grid.Width(kind.Text+fate.Text)
 	if room < 0 {
