@@ -127,3 +127,9 @@ func TestUnknownValuesAreNotComparedOrShown(t *testing.T) {
 		}
 	}
 }
+
+func TestARecordingRefusesAPointThatItDoesNotShow(t *testing.T) {
+	if _, err := election(t).Do("breakpoint MsgVote on beta"); err == nil || !strings.Contains(err.Error(), "no step of the recording shows MsgVote on 2") {
+		t.Errorf("the error is %v", err)
+	}
+}
