@@ -19,6 +19,7 @@ type standing uint8
 const (
 	uncommitted standing = iota
 	conflicting
+	unclear   // its index is committed, but it is not known with which entry
 	committed // but the node does not know it
 	knownCommitted
 )
@@ -208,6 +209,8 @@ func (r *ruler) standingOf(n *view.Node, index uint64) standing {
 		return knownCommitted
 	case r.tellsCommits() && v.IsCommitted(n, index):
 		return committed
+	case r.tellsCommits() && v.CommitIsUnclear(index):
+		return unclear
 	}
 	return uncommitted
 }
@@ -219,6 +222,8 @@ func (s standing) look(term uint64) (style grid.Style, left, right string) {
 		return paint.TermFilled(term), " ", " "
 	case committed:
 		return paint.TermShaded(term), " ", "✓"
+	case unclear:
+		return paint.Term(term), "[", "?"
 	case conflicting:
 		return paint.Term(term), "[", "✗"
 	}

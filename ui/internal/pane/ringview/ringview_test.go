@@ -212,6 +212,14 @@ func TestAMarkGetsItsColumn(t *testing.T) {
 	}
 }
 
+func TestAnEntryWhoseCommitIsUnclearIsNotCalledUncommitted(t *testing.T) {
+	f := ledByN1(t, "nodes=3", "put x 1")
+	f.View().Committed = view.Committed{Index: 5} // as if only a snapshot had shown it
+	if got := text(f); !strings.Contains(got, "[t2 x=1?") {
+		t.Errorf("entry 5 has no question mark:\n%s", got)
+	}
+}
+
 func TestAnOpenQuestionHidesWhatTheClusterKnows(t *testing.T) {
 	f := ledByN1(t, "nodes=3", "crash 2; put x 1")
 	f.HasOpenQuestion = true
