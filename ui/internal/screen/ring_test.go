@@ -107,6 +107,8 @@ func TestTheRingOfARecordingHasOnlyWhatTheFilesSay(t *testing.T) {
 	s.pressView(ringlayout.ViewName)
 	s.Shows("alpha", "beta", "events")
 	s.Lacks("election", "heartbeat", "Ready #")
+	s.Press("end")
+	s.Shows(" 5497… ?", "known to be committed")
 	if !s.hasRing() {
 		t.Errorf("the screen has no ring:\n%s", s.M.View())
 	}

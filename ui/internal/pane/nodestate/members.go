@@ -165,8 +165,6 @@ func (m *Members) SayPending() string {
 type Membership struct {
 	// Votes is set for a voter. It is also set if no configuration is known.
 	Votes bool
-	// IsOld and IsNew are set for the outgoing and the incoming voters of a joint configuration.
-	IsOld, IsNew bool
 	// Leaves is set if the pending change removes the node. IsOutside is set if it has a log, and is not a member.
 	Leaves, IsOutside bool
 }
@@ -181,8 +179,7 @@ func (m *Members) Of(id view.NodeID) Membership {
 		return Membership{Votes: true}
 	}
 	return Membership{
-		Votes: c.IsVoter(id), IsOld: slices.Contains(c.Outgoing, id), IsNew: c.Joint() && slices.Contains(c.Voters, id),
-		Leaves: c.Has(id) && m.pendingRemoves(id), IsOutside: slices.Contains(m.outside, id),
+		Votes: c.IsVoter(id), Leaves: c.Has(id) && m.pendingRemoves(id), IsOutside: slices.Contains(m.outside, id),
 	}
 }
 

@@ -54,9 +54,9 @@ func TestMembership(t *testing.T) {
 		{"remove 2", 3, Membership{Votes: true}},
 		{"add 4 learner; run 2", 4, Membership{}},
 		{"isolate 2; remove 2; settle", 2, Membership{IsOutside: true}},
-		{"change +4 -2 explicit; run 2", 1, Membership{Votes: true, IsOld: true, IsNew: true}},
-		{"change +4 -2 explicit; run 2", 2, Membership{Votes: true, IsOld: true}},
-		{"change +4 -2 explicit; run 2", 4, Membership{Votes: true, IsNew: true}},
+		{"change +4 -2 explicit; run 2", 1, Membership{Votes: true}},
+		{"change +4 -2 explicit; run 2", 2, Membership{Votes: true}},
+		{"change +4 -2 explicit; run 2", 4, Membership{Votes: true}},
 	} {
 		members := MembersOf(ledByN1(t, c.script))
 		if got := members.Of(c.node); got != c.want {

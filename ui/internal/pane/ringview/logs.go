@@ -30,7 +30,8 @@ func (p *picture) drawLogs() {
 		return
 	}
 	c := p.c.Sub(p.plan.Logs)
-	gutter := min(p.NodeWidth(), maxNameWidth) + len("  * ")
+	nameWidth := min(p.NodeWidth(), maxNameWidth)
+	gutter := nameWidth + len("  * ")
 	r, columns := p.divideLogs(c.W() - gutter)
 	slots, rows := r.appendSlots(make([]slot, 0, len(r.open)+2)), p.chooseRows(c.H()-1)
 	table := c.Sub(grid.Rect{X: gutter, W: c.W() - gutter, H: c.H()})
@@ -51,7 +52,7 @@ func (p *picture) drawLogs() {
 	}
 	for k, i := range rows {
 		y, b := 1+k*p.plan.RowStep, p.boxOf(p.nodes[i])
-		c.Within(1, y, maxNameWidth, paint.Strong, p.Node(b.n.ID))
+		c.Within(1, y, nameWidth, paint.Strong, p.Node(b.n.ID))
 		if !b.isFollower() {
 			c.Text(gutter-2, y, b.state.Style, b.state.Glyph)
 		}
@@ -78,7 +79,8 @@ func (p *picture) chooseRows(count int) (rows []int) {
 
 // tellsCommits reports whether the picture may say what the cluster has committed, beyond what each node knows.
 func (r *ruler) tellsCommits() bool {
-	return !r.HasOpenQuestion && !slices.ContainsFunc(r.logs, func(n *view.Node) bool { return n.Unknown.Has(view.FactCommit) })
+	hidesCommit := func(n *view.Node) bool { return n.Unknown.Has(view.FactCommit) }
+	return !r.HasOpenQuestion && !slices.ContainsFunc(r.logs, hidesCommit) && !slices.ContainsFunc(r.nodes, (*view.Node).Unobserved)
 }
 
 // drawLegend draws the title, with a sample cell for each standing.

@@ -84,7 +84,8 @@ func TestWhatThePictureSays(t *testing.T) {
 		name, script string
 		has, lacks   []string
 	}{
-		{"the first conflict and the newest entry are not folded", divided, []string{"5 conflict", "[t2 a=1  ✗", "[t2 c=1✗"}, nil},
+		{"the first conflict and the newest entry are not folded", divided + "; put d 1; put e 1; put f 1; put g 1; settle",
+			[]string{"5 conflict", "[t2 a=1  ✗", " t3 g=1 "}, nil},
 		{"the entries of the founders are folded", "settle", []string{"1-3", "…   t2 no-op"}, []string{"add n"}},
 		{"a forgotten commit differs from a missing one", "crash 2; put x 1", []string{" t2 no-op✓", "[t2 x=1]"}, nil},
 		{"a candidate counts its votes", "campaign 2; ready 2", []string{"n2: votes ■□"}, nil},
@@ -101,7 +102,8 @@ func TestWhatThePictureSays(t *testing.T) {
 		{"sides that are no neighbours have letters", "add 4; run 2; partition 1,3", []string{"A ★ leader", "B follower"}, []string{"⣿"}},
 		{"a delayed message says when it is due", "link all delay=3; put x 1; ready 1", []string{"in 3 ticks"}, nil},
 		{"a log that ends in a fold says where", "crash 3; put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; settle", []string{"…4"}, nil},
-		{"the entry of the caption is not folded", "put a 1; ready 1; put b 1; put c 1; put d 1; put e 1; put f 1; deliver 1->2", []string{"[t2 a=1]"}, nil},
+		{"the entry of the caption is not folded", "put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; settle 1,3; first 1 deliver 1->2",
+			[]string{" t2 a=1✓"}, nil},
 		{"a slow disk and a slow clock are named", "slow-disk 2 3; clock 3 50%", []string{"slow disk", "clock 50%"}, nil},
 	} {
 		got := text(ledByN1(t, "nodes=3", c.script))
