@@ -198,7 +198,7 @@ func (f *Frame) ItemOfRow(p Pane, item Item, numbers view.Span) Item {
 
 // MoreRows says that a list goes on below the visible rows: "↓ 2 more rows".
 func (f *Frame) MoreRows(n int) []paint.Piece {
-	return []paint.Piece{paint.In(paint.Key, "↓"), paint.Label(strings.TrimRight(f.Plural(n, " 1 more row ", " %d more rows "), " "))}
+	return []paint.Piece{paint.In(paint.Key, f.Signs.Keys("↓")), paint.Label(strings.TrimRight(f.Plural(n, " 1 more row ", " %d more rows "), " "))}
 }
 
 // Mark marks the selected row of a pane. It highlights the row if the pane has the focus.

@@ -225,10 +225,10 @@ func TestABlankHasItsOwnStyleOnlyWhereThatCanBeSeen(t *testing.T) {
 	g.Canvas().Text(4, 0, 0, "c")
 	red := Color{Hex: "#ff0000", ANSI: 1}
 	for spec, want := range map[Spec]string{
-		{Fg: red, Bold: true}: "[0;1;31ma  b[0mc",
-		{Bg: red}:             "[0;41ma[0m [0;41m b[0mc",
-		{Underline: true}:     "[0;4ma[0m [0;4m b[0mc",
-		{Invert: true}:        "[0;7ma[0m [0;7m b[0mc",
+		{Fg: red, Faint: true}: "[0;2;31ma  b[0mc",
+		{Bg: red}:              "[0;41ma[0m [0;41m b[0mc",
+		{Underline: true}:      "[0;4ma[0m [0;4m b[0mc",
+		{Invert: true}:         "[0;7ma[0m [0;7m b[0mc",
 	} {
 		got := g.Render(NewPalette(&Look{Specs: []Spec{1: spec}}, termenv.ANSI))
 		if got != strings.ReplaceAll(want, "[", "\x1b[") {

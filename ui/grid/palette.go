@@ -1,6 +1,7 @@
 package grid
 
 import (
+	"cmp"
 	"strings"
 	"unicode/utf8"
 
@@ -20,6 +21,9 @@ type Color struct {
 type Spec struct {
 	Fg, Bg                         Color
 	Bold, Faint, Underline, Invert bool
+	// Line replaces Fg for lines, dots and blocks, which need less contrast than words. Selected replaces it for words on
+	// the background of a selection. Both can be zero.
+	Line, Selected Color
 }
 
 // Look says what all styles look like. It must not change after its first use.
@@ -34,11 +38,15 @@ type Look struct {
 	Specs []Spec
 }
 
-// spec returns the spec of a style, which may be highlighted.
-func (l *Look) spec(s Style) Spec {
+// spec returns the spec of a style, which may be highlighted. ofLine is set for a sign that is no part of a word.
+func (l *Look) spec(s Style, ofLine bool) Spec {
 	var spec Spec
 	if i := int(s &^ Highlight); i < len(l.Specs) {
 		spec = l.Specs[i]
+	}
+	if ofLine {
+		spec.Fg = cmp.Or(spec.Line, spec.Fg)
+		spec.Selected = cmp.Or(spec.Fg, spec.Selected) // the edge of a tile keeps the colour of its fill
 	}
 	switch {
 	case s&Highlight == 0: // not highlighted
@@ -47,14 +55,19 @@ func (l *Look) spec(s Style) Spec {
 	case spec.Invert: // a background would only change the colour of the letters
 		spec.Underline = true
 	case spec.Bg == (Color{}):
-		spec.Bg = l.Selection
+		spec.Fg, spec.Bg = cmp.Or(spec.Selected, spec.Fg), l.Selection
 	}
 	return spec
 }
 
+// isLine reports whether a sign is a line, a block or a dot.
+func isLine(r rune) bool { return r >= '─' && (r <= '▟' || isBraille(r)) || r == '·' }
+
 // Palette has the escape codes of all styles for one terminal.
 type Palette struct {
 	codes [256]string
+	// lineCodes has the codes for lines, "" if a style has the same one for them.
+	lineCodes [256]string
 	// marksBlank is set for the styles that can be seen on a blank.
 	marksBlank [256]bool
 	// lacksBraille is set by ForTerminal.
@@ -68,8 +81,11 @@ func Plain() *Palette { return &Palette{} }
 func NewPalette(look *Look, profile termenv.Profile) *Palette {
 	p := &Palette{}
 	for s := range p.codes {
-		spec := look.spec(Style(s))
+		spec := look.spec(Style(s), false)
 		p.codes[s] = escape(spec, profile)
+		if line := look.spec(Style(s), true); line.Fg != spec.Fg {
+			p.lineCodes[s] = escape(line, profile)
+		}
 		p.marksBlank[s] = spec.Bg != Color{} || spec.Underline || spec.Invert
 	}
 	return p
@@ -85,6 +101,9 @@ func (p *Palette) ForTerminal(name string) *Palette {
 
 // escape returns the code that resets the terminal's style and then sets the spec.
 func escape(s Spec, profile termenv.Profile) string {
+	if profile == termenv.ANSI && s.fadesIfBold() {
+		s.Bold = false
+	}
 	codes := []string{"0"}
 	for _, a := range []struct {
 		on   bool
@@ -100,6 +119,21 @@ func escape(s Spec, profile termenv.Profile) string {
 		}
 	}
 	return "\x1b[" + strings.Join(codes, ";") + "m"
+}
+
+// fadesIfBold reports whether bold text can lose its contrast with 16 colours. xterm and PuTTY draw it in the bright form
+// of its colour, so that black becomes grey.
+func (s Spec) fadesIfBold() bool {
+	const firstBright = 8
+	return s.Invert || s.Fg.Hex != "" && s.Fg.ANSI < firstBright
+}
+
+// code returns the escape code for a cell.
+func (p *Palette) code(c cell) string {
+	if code := p.lineCodes[c.style]; code != "" && isLine(c.r) {
+		return code
+	}
+	return p.codes[c.style]
 }
 
 // sequence returns the part of an escape code that sets the colour, "" for the default colour.
@@ -141,9 +175,10 @@ func (g *Grid) appendRow(b []byte, y int, p *Palette) []byte {
 	reset := p.codes[0]
 	style, now := Style(0), reset
 	for x, c := range g.cells[y*g.w : (y+1)*g.w] {
-		if c.style != style && (c.r != ' ' || p.marksBlank[style] || p.marksBlank[c.style]) {
+		mayDiffer := c.style != style || p.lineCodes[style] != ""
+		if mayDiffer && (c.r != ' ' || p.marksBlank[style] || p.marksBlank[c.style]) {
 			style = c.style
-			if code := p.codes[style]; code != now {
+			if code := p.code(c); code != now {
 				b = append(b, code...)
 				now = code
 			}

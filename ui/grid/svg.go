@@ -66,7 +66,7 @@ func (g *Grid) runs(y int) []run {
 }
 
 func (r run) draw(b *strings.Builder, y int, look *Look) {
-	spec := look.spec(r.style)
+	spec := look.spec(r.style, r.shapes)
 	fg, bg := cmp.Or(spec.Fg.Hex, look.Ink), spec.Bg.Hex
 	opacity, bgOpacity := 1.0, 1.0
 	if spec.Faint {

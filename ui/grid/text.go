@@ -85,8 +85,8 @@ var escapedBytes = func() (all [256]string) {
 	return all
 }()
 
-// simpleWidth returns the width of a rune that has the same width in all terminals, and that never joins
-// another such rune. It returns 0 for all other runes.
+// simpleWidth returns the width of a rune that has the same width in usual terminals, and that never joins
+// another such rune. It returns 0 for all other runes. A terminal that draws ambiguous signs wide needs Grid.ASCII.
 func simpleWidth(r rune) int {
 	switch {
 	case r >= 0x20 && r < 0x7f, r >= 0xa1 && r < 0x300 && r != 0xad, r >= 0x400 && r < 0x483,

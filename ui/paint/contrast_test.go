@@ -1,66 +1,131 @@
 package paint
 
 import (
+	"fmt"
 	"math"
-	"slices"
+	"strconv"
+	"strings"
 	"testing"
+
+	"github.com/muesli/termenv"
 
 	"raftviz/ui/grid"
 )
 
 // The least contrast between text and its background (WCAG 2.2, 1.4.3), and between lines
-// and their background (1.4.11). Text on a selected row needs only the contrast of lines.
+// and their background (1.4.11).
 const (
 	textContrast = 4.5
 	lineContrast = 3
 )
 
-func TestTextHasEnoughContrast(t *testing.T) {
-	for name, look := range colourful() {
-		for s, spec := range look.Specs {
-			paper, ink := look.Paper, look.Ink
-			if spec.Bg.Hex != "" {
-				paper = spec.Bg.Hex
-			}
-			if spec.Fg.Hex != "" {
-				ink = spec.Fg.Hex
-			}
-			want := textContrast
-			if grid.Style(s) == Faint {
-				want = lineContrast
-			}
-			if got := contrast(parse(t, ink), parse(t, paper)); got < want {
-				t.Errorf("%s: style %d: %s on %s has a contrast of %.2f, want %.1f", name, s, ink, paper, got, want)
-			}
-			if grid.Style(s) == Faint || spec.Bg.Hex != "" {
-				continue
-			}
-			if got := contrast(parse(t, ink), parse(t, look.Selection.Hex)); got < lineContrast {
-				t.Errorf("%s: style %d: %s on a selected row has a contrast of %.2f, want %d", name, s, ink, got, lineContrast)
+// terminal says how a terminal draws colours.
+type terminal struct {
+	profile    termenv.Profile
+	paper, ink string
+	// sixteen has its first 16 colours.
+	sixteen []string
+}
+
+// The default colours of two terminals that set TERM=xterm.
+var sixteenOf = map[string][]string{
+	"xterm": strings.Fields("#000000 #cd0000 #00cd00 #cdcd00 #0000ee #cd00cd #00cdcd #e5e5e5 #7f7f7f #ff0000 #00ff00 #ffff00 #5c5cff #ff00ff #00ffff #ffffff"),
+	"PuTTY": strings.Fields("#000000 #bb0000 #00bb00 #bbbb00 #0000bb #bb00bb #00bbbb #bbbbbb #555555 #ff5555 #55ff55 #ffff55 #5555ff #ff55ff #55ffff #ffffff"),
+}
+
+// contrastOf draws a sign, and reads its colours from the escape codes.
+func (tm terminal) contrastOf(t *testing.T, p *grid.Palette, s grid.Style, sign string) float64 {
+	g := grid.New(1, 1)
+	g.Canvas().Text(0, 0, s, sign)
+	before, _, _ := strings.Cut(g.Render(p), sign)
+	var codes []int
+	for field := range strings.SplitSeq(strings.Trim(before, "\x1b[m"), ";") {
+		n, _ := strconv.Atoi(field)
+		codes = append(codes, n)
+	}
+	const fg, bg = 3, 4 // the first digit of their codes
+	colours, brighter := map[int]string{fg: tm.ink, bg: tm.paper}, 0
+	for ; len(codes) > 0; codes = codes[1:] {
+		switch kind, n := codes[0]/10, codes[0]%10; {
+		case codes[0] == 1:
+			brighter = 8
+		case n == 8 && codes[1] == 5:
+			colours[kind], codes = termenv.ANSI256Color(codes[2]).String(), codes[2:]
+		case n == 8:
+			colours[kind], codes = fmt.Sprintf("#%02x%02x%02x", codes[2], codes[3], codes[4]), codes[4:]
+		case kind == fg:
+			colours[fg] = tm.sixteen[n+brighter]
+		case kind == bg:
+			colours[bg] = tm.sixteen[n]
+		case kind > bg:
+			colours[kind-6] = tm.sixteen[n+8]
+		}
+	}
+	return contrast(parse(t, colours[fg]), parse(t, colours[bg]))
+}
+
+// checkWords checks the contrast of a letter in each style, also on a selection.
+func (tm terminal) checkWords(t *testing.T, name string, look *grid.Look, want float64) {
+	t.Helper()
+	p := grid.NewPalette(look, tm.profile)
+	for s := range grid.Style(len(look.Specs)) {
+		for _, selected := range []grid.Style{0, grid.Highlight} {
+			if got := tm.contrastOf(t, p, s|selected, "x"); got < want {
+				t.Errorf("%s, %s on %s: style %d (selected: %v) has a contrast of %.2f, want %.1f", name, tm.profile.Name(), tm.paper, s, selected != 0, got, want)
 			}
 		}
 	}
 }
 
-// TestSixteenColoursCanBeRead allows only the ANSI colours that can be read with the usual
-// settings of terminals: no bright colours on a light background, and neither black nor dark
-// blue on a dark background.
+// papersFor returns usual backgrounds for a look: black or white, that of the pictures, and Ubuntu's purple.
+func papersFor(look *grid.Look) []string {
+	if look.Paper == dark.paper {
+		return []string{"#000000", look.Paper, "#300a24"}
+	}
+	return []string{"#ffffff", look.Paper}
+}
+
+var richProfiles = []termenv.Profile{termenv.TrueColor, termenv.ANSI256}
+
+func TestTextHasEnoughContrast(t *testing.T) {
+	for name, look := range colourful() {
+		for _, paper := range papersFor(look) {
+			for _, profile := range richProfiles {
+				terminal{profile: profile, paper: paper, ink: look.Ink}.checkWords(t, name, look, textContrast)
+			}
+		}
+	}
+}
+
+func TestFaintLinesAreWeakerThanWords(t *testing.T) {
+	for name, look := range colourful() {
+		for _, profile := range richProfiles {
+			got := terminal{paper: look.Paper, ink: look.Ink}.contrastOf(t, grid.NewPalette(look, profile), Faint, "─")
+			if got < lineContrast || got >= textContrast {
+				t.Errorf("%s, %s: a line has a contrast of %.2f", name, profile.Name(), got)
+			}
+		}
+	}
+}
+
+func TestASelectedRowCanBeReadOnTheWrongBackground(t *testing.T) {
+	for name, look := range colourful() {
+		wrong := terminal{paper: look.Ink, ink: look.Paper, sixteen: sixteenOf["xterm"]}
+		for _, profile := range append(richProfiles, termenv.ANSI) {
+			for _, s := range []grid.Style{Text, Strong, Dim, Faint, Key, Command, Shaded} {
+				if got := wrong.contrastOf(t, grid.NewPalette(look, profile), s|grid.Highlight, "x"); got < textContrast {
+					t.Errorf("%s, %s: style %d has a contrast of %.2f", name, profile.Name(), s, got)
+				}
+			}
+		}
+	}
+}
+
+// Too few of the 16 colours have the contrast of text, so this test asks for that of lines.
 func TestSixteenColoursCanBeRead(t *testing.T) {
 	for name, look := range colourful() {
-		allowed := []int{0, 1, 2, 4, 5, 8}
-		if luminance(parse(t, look.Paper).linear()) < 0.5 {
-			allowed = []int{1, 2, 3, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15}
-		}
-		for s, spec := range look.Specs {
-			if spec.Fg.Hex == "" || spec.Bg.Hex != "" {
-				continue
-			}
-			if !slices.Contains(allowed, spec.Fg.ANSI) {
-				t.Errorf("%s: style %d has the ANSI colour %d, want one of %v", name, s, spec.Fg.ANSI, allowed)
-			}
-			if spec.Fg.ANSI == look.Selection.ANSI {
-				t.Errorf("%s: style %d cannot be seen on a selected row", name, s)
-			}
+		for program, sixteen := range sixteenOf {
+			terminal{termenv.ANSI, papersFor(look)[0], look.Ink, sixteen}.checkWords(t, name+" in "+program, look, lineContrast)
 		}
 	}
 }

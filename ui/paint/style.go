@@ -17,7 +17,7 @@ const (
 	Text grid.Style = iota
 	// Dim is for labels and secondary information.
 	Dim
-	// Faint is for lines, and for values that are missing.
+	// Faint is for lines, and for values that are missing. Its words are stronger than its lines.
 	Faint
 	// Strong is for important values.
 	Strong

@@ -65,22 +65,34 @@ func (t Theme) Look(onDark bool) *grid.Look {
 type background struct {
 	paper, ink                    string
 	dim, faint, selection, onTerm grid.Color
+	// line is for faint lines. text is for normal text on a selection, where the terminal's own colour could be invisible.
+	line, text grid.Color
+	// weakOnSelection has those of the 16 colours that cannot be read on a selection.
+	weakOnSelection []int
 }
 
 var dark = background{
 	paper: "#16181d", ink: "#d8dbe2",
-	dim:       grid.Color{Hex: "#98a0ae", ANSI: 7, Xterm: 247},
-	faint:     grid.Color{Hex: "#626a79", ANSI: 8, Xterm: 242},
+	dim:       grid.Color{Hex: "#98a0ae", ANSI: 7, Xterm: 248},
+	text:      grid.Color{Hex: "#d8dbe2", ANSI: 15, Xterm: 253},
+	faint:     grid.Color{Hex: "#7c8494", ANSI: 7, Xterm: 245},
+	line:      grid.Color{Hex: "#626a79", ANSI: 8, Xterm: 242},
 	selection: grid.Color{Hex: "#262e3a", ANSI: 4, Xterm: 236},
-	onTerm:    grid.Color{Hex: "#14161a", ANSI: 0},
+	onTerm:    grid.Color{Hex: "#14161a", ANSI: 0, Xterm: 16},
+
+	weakOnSelection: []int{5, 9, 13},
 }
 
 var light = background{
 	paper: "#fdfdfb", ink: "#24272e",
-	dim:       grid.Color{Hex: "#616876", ANSI: 8, Xterm: 242},
-	faint:     grid.Color{Hex: "#8a909d", ANSI: 8, Xterm: 245},
+	dim:       grid.Color{Hex: "#565d6a", ANSI: 8, Xterm: 240},
+	text:      grid.Color{Hex: "#24272e", ANSI: 0, Xterm: 235},
+	faint:     grid.Color{Hex: "#6e7481", ANSI: 8, Xterm: 242},
+	line:      grid.Color{Hex: "#8a909d", ANSI: 8, Xterm: 245},
 	selection: grid.Color{Hex: "#e4edf8", ANSI: 7, Xterm: 254},
 	onTerm:    grid.Color{Hex: "#ffffff", ANSI: 15},
+
+	weakOnSelection: []int{5, 8},
 }
 
 // colors are the colours that have a meaning.
@@ -114,22 +126,22 @@ var Dark = dark.look(colors{
 
 // Light is the default look on a light background.
 var Light = light.look(colors{
-	accent:    grid.Color{Hex: "#0b6bb8", ANSI: 4},
-	good:      grid.Color{Hex: "#1a7641", ANSI: 2},
-	warn:      grid.Color{Hex: "#8a5800", ANSI: 5},
-	bad:       grid.Color{Hex: "#c0282d", ANSI: 1},
-	leader:    grid.Color{Hex: "#8a5800", ANSI: 5},
-	candidate: grid.Color{Hex: "#8a3ea3", ANSI: 5},
-	snapshot:  grid.Color{Hex: "#a84d18", ANSI: 1},
-	command:   grid.Color{Hex: "#38721b", ANSI: 4},
+	accent:    grid.Color{Hex: "#0b6bb8", ANSI: 4, Xterm: 25},
+	good:      grid.Color{Hex: "#1a7641", ANSI: 4, Xterm: 22},
+	warn:      grid.Color{Hex: "#8a5800", ANSI: 5, Xterm: 94},
+	bad:       grid.Color{Hex: "#c0282d", ANSI: 1, Xterm: 124},
+	leader:    grid.Color{Hex: "#8a5800", ANSI: 5, Xterm: 94},
+	candidate: grid.Color{Hex: "#8a3ea3", ANSI: 5, Xterm: 91},
+	snapshot:  grid.Color{Hex: "#a84d18", ANSI: 1, Xterm: 88},
+	command:   grid.Color{Hex: "#38721b", ANSI: 4, Xterm: 22},
 	terms: [termColors]grid.Color{
-		{Hex: "#6a57c9", ANSI: 5},
-		{Hex: "#616876", ANSI: 8, Xterm: 242},
-		{Hex: "#1a6ea8", ANSI: 4},
-		{Hex: "#955a00", ANSI: 1},
-		{Hex: "#187a4b", ANSI: 0},
-		{Hex: "#a84489", ANSI: 5},
-		{Hex: "#b84512", ANSI: 4},
+		{Hex: "#6a57c9", ANSI: 5, Xterm: 56},
+		{Hex: "#616876", ANSI: 8, Xterm: 241},
+		{Hex: "#1a6ea8", ANSI: 4, Xterm: 25},
+		{Hex: "#955a00", ANSI: 1, Xterm: 94},
+		{Hex: "#187a4b", ANSI: 0, Xterm: 22},
+		{Hex: "#a84489", ANSI: 5, Xterm: 126},
+		{Hex: "#b84512", ANSI: 4, Xterm: 124},
 	},
 })
 
@@ -154,22 +166,22 @@ var okabeItoOnDark = dark.look(colors{
 
 // okabeItoOnLight has the same hues, darkened so that they can be read on a light background.
 var okabeItoOnLight = light.look(colors{
-	accent:    grid.Color{Hex: "#0072b2", ANSI: 4},
-	good:      grid.Color{Hex: "#007a59", ANSI: 4},
-	warn:      grid.Color{Hex: "#8a5f00", ANSI: 5},
-	bad:       grid.Color{Hex: "#b84f00", ANSI: 1},
-	leader:    grid.Color{Hex: "#8a5f00", ANSI: 5},
-	candidate: grid.Color{Hex: "#a0497c", ANSI: 5},
-	snapshot:  grid.Color{Hex: "#b84f00", ANSI: 1},
-	command:   grid.Color{Hex: "#007a59", ANSI: 4},
+	accent:    grid.Color{Hex: "#0072b2", ANSI: 4, Xterm: 25},
+	good:      grid.Color{Hex: "#007a59", ANSI: 4, Xterm: 23},
+	warn:      grid.Color{Hex: "#8a5f00", ANSI: 5, Xterm: 94},
+	bad:       grid.Color{Hex: "#b84f00", ANSI: 1, Xterm: 124},
+	leader:    grid.Color{Hex: "#8a5f00", ANSI: 5, Xterm: 94},
+	candidate: grid.Color{Hex: "#a0497c", ANSI: 5, Xterm: 90},
+	snapshot:  grid.Color{Hex: "#b84f00", ANSI: 1, Xterm: 124},
+	command:   grid.Color{Hex: "#007a59", ANSI: 4, Xterm: 23},
 	terms: [termColors]grid.Color{
-		{Hex: "#007a59", ANSI: 4},
-		{Hex: "#1a79b0", ANSI: 5},
+		{Hex: "#007a59", ANSI: 4, Xterm: 23},
+		{Hex: "#1a79b0", ANSI: 5, Xterm: 25},
 		{Hex: "#24272e", ANSI: 0},
-		{Hex: "#b84f00", ANSI: 1},
-		{Hex: "#a0497c", ANSI: 5},
-		{Hex: "#8a5f00", ANSI: 0},
-		{Hex: "#005f95", ANSI: 1},
+		{Hex: "#b84f00", ANSI: 1, Xterm: 124},
+		{Hex: "#a0497c", ANSI: 5, Xterm: 90},
+		{Hex: "#8a5f00", ANSI: 0, Xterm: 94},
+		{Hex: "#005f95", ANSI: 1, Xterm: 19},
 	},
 })
 
@@ -178,7 +190,7 @@ func (b *background) look(c colors) *grid.Look {
 	specs := []grid.Spec{
 		Text:         {},
 		Dim:          {Fg: b.dim},
-		Faint:        {Fg: b.faint},
+		Faint:        {Fg: b.faint, Line: b.line},
 		Strong:       {Bold: true},
 		Title:        {Bold: true},
 		Accent:       {Fg: c.accent},
@@ -195,7 +207,7 @@ func (b *background) look(c colors) *grid.Look {
 		Snapshot:     {Fg: c.snapshot},
 		Command:      {Fg: c.command},
 		Cursor:       {Invert: true},
-		Shaded:       {Bg: b.selection},
+		Shaded:       {Fg: b.text, Bg: b.selection},
 		marker:       {Fg: dark.onTerm, Bg: markerYellow, Bold: true},
 
 		filledInk:       filled(grid.Color{}),
@@ -209,15 +221,32 @@ func (b *background) look(c colors) *grid.Look {
 	for _, term := range c.terms {
 		specs = append(specs, grid.Spec{Fg: term}, grid.Spec{Fg: b.onTerm, Bg: term, Bold: true}, b.shade(term))
 	}
+	for i := range specs {
+		specs[i].Selected = b.onSelection(specs[i].Fg)
+	}
 	return &grid.Look{Paper: b.paper, Ink: b.ink, Selection: b.selection, Specs: specs}
 }
 
-// shade returns the style for a colour on the background of a selection. Some ink keeps its contrast.
+// shade returns the style for a colour on the background of a selection.
 func (b *background) shade(c grid.Color) grid.Spec {
+	return grid.Spec{Fg: b.onSelection(c), Bg: b.selection, Bold: true}
+}
+
+// onSelection returns the form of a colour for words on a selection. Some ink keeps its contrast.
+func (b *background) onSelection(c grid.Color) grid.Color {
+	switch c {
+	case grid.Color{}:
+		return b.text
+	case b.faint:
+		c.Xterm = b.dim.Xterm
+	}
+	if slices.Contains(b.weakOnSelection, c.ANSI) {
+		c.ANSI = b.text.ANSI
+	}
 	const inkShare = 0.3
 	own, ink := termenv.ConvertToRGB(termenv.RGBColor(c.Hex)), termenv.ConvertToRGB(termenv.RGBColor(b.ink))
 	c.Hex = own.BlendRgb(ink, inkShare).Hex()
-	return grid.Spec{Fg: c, Bg: b.selection, Bold: true}
+	return c
 }
 
 var markerYellow = grid.Color{Hex: "#fff200", ANSI: 11}

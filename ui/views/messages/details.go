@@ -46,13 +46,13 @@ func (d details) draw(c grid.Canvas) (list grid.Rect) {
 			lines = append(append(lines, nil), matrix...)
 		}
 	}
-	drawDetails(c.Sub(about), lines)
+	d.drawLines(c.Sub(about), lines)
 	return list
 }
 
-// drawDetails draws the lines with a bar at their left. If there is no room for all lines, it leaves out the
+// drawLines draws the lines with a bar at their left. If there is no room for all lines, it leaves out the
 // blank ones. If this is not enough, the last line ends in "…".
-func drawDetails(c grid.Canvas, lines [][]paint.Piece) {
+func (d details) drawLines(c grid.Canvas, lines [][]paint.Piece) {
 	if len(lines) > c.H() {
 		lines = slices.DeleteFunc(lines, func(l []paint.Piece) bool { return len(l) == 0 })
 	}
@@ -61,7 +61,7 @@ func drawDetails(c grid.Canvas, lines [][]paint.Piece) {
 	}
 	for y, line := range lines {
 		if len(line) > 0 {
-			c.Text(3, y, paint.Accent, "▏")
+			c.Text(3, y, paint.Accent, d.Signs.Bar())
 			paint.Write(c, 5, y, c.W()-1, line...)
 		}
 	}

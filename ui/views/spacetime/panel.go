@@ -59,19 +59,19 @@ func (p *picture) describeMessage(c grid.Canvas, a *arrow) (y int) {
 		style, status = paint.Bad, status+f.F("✗ lost at step %d", a.endStep)
 	}
 	body.Within(1, 0, body.W()-2, style, status)
-	y = drawParagraph(body, 1, f.Say(messages.ExplainIn(f.View(), m)))
+	y = p.drawParagraph(body, 1, f.Say(messages.ExplainIn(f.View(), m)))
 	if a.outcome == delivered {
 		for _, e := range f.Step(a.endStep).Events {
 			if e.Kind == view.Ignored || e.Kind == view.VoteIgnored {
-				y = drawParagraph(body, y, f.Say(e))
+				y = p.drawParagraph(body, y, f.Say(e))
 			}
 		}
 	}
 	if len(m.LogEntries()) > 0 {
-		y = drawParagraph(body, y, "+ "+f.Say(view.SayEntries(m.Entries)))
+		y = p.drawParagraph(body, y, "+ "+f.Say(view.SayEntries(m.Entries)))
 	}
 	if a.followers > 0 {
-		y = drawParagraph(body, y, f.F("The arrow also stands for %d later messages of this type on the same way.", a.followers))
+		y = p.drawParagraph(body, y, f.F("The arrow also stands for %d later messages of this type on the same way.", a.followers))
 	}
 	return 1 + y
 }
@@ -88,20 +88,20 @@ func (p *picture) describeStep(c grid.Canvas, s *view.Step, node view.NodeID) (y
 	body := paint.Heading(c, false, title)
 	for i := range s.Events {
 		if e := &s.Events[i]; (e.Kind != view.Raft || p.f.Raft) && (node == 0 || e.Node == node) {
-			y = drawParagraph(body, y, p.f.Say(e))
+			y = p.drawParagraph(body, y, p.f.Say(e))
 		}
 	}
 	if s.Source() != nil {
-		y = drawParagraph(body, y, s.Source().String())
+		y = p.drawParagraph(body, y, s.Source().String())
 	}
 	return 1 + y
 }
 
 // drawParagraph writes a text from row y on, and returns the row below.
-func drawParagraph(c grid.Canvas, y int, text string) int {
+func (p *picture) drawParagraph(c grid.Canvas, y int, text string) int {
 	below := paint.WriteWrapped(c, 3, y, paint.Text, text)
 	for ; y < below; y++ {
-		c.Text(1, y, paint.Accent, "▏")
+		c.Text(1, y, paint.Accent, p.f.Signs.Bar())
 	}
 	return min(below, c.H())
 }
