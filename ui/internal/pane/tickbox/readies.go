@@ -30,6 +30,11 @@ func (b box) listReadies(width int) (l list) {
 	if b.offersKeys() && b.Tick.Phase == ticksummary.Ended { // inside a tick, the key goes to the previous Ready
 		key = []paint.Piece{paint.In(paint.Key, "  "+b.Key(keyaction.PreviousReady.Name(), "(")), paint.Label(" " + b.Within("Ready", "first"))}
 	}
+	table := keyaction.View(frame.ReadyPage).Name()
+	var tableKey []paint.Piece
+	if b.offersKeys() && b.Lesson == nil {
+		tableKey = []paint.Piece{paint.In(paint.Key, "  "+b.Key(table, "2")), paint.Label(" " + b.Within("Ready", "table"))}
+	}
 	count := func(hidden int) paint.Piece {
 		if hidden == 0 {
 			return paint.Piece{}
@@ -38,7 +43,7 @@ func (b box) listReadies(width int) (l list) {
 	}
 	l.add(frame.Item{}, paint.Label(b.T("Readies")))
 	hidden, separator := len(b.Tick.Readies), " "
-	room := width - paint.Width(l.pieces) - paint.Width(key)
+	room := width - paint.Width(l.pieces) - paint.Width(key) - paint.Width(tableKey)
 	for i, rd := range b.Tick.Readies {
 		name := paint.Plain(fmt.Sprintf("%s #%d", b.Node(rd.Node), rd.Number))
 		if rd.OnlyHeartbeats {
@@ -54,6 +59,7 @@ func (b box) listReadies(width int) (l list) {
 	}
 	l.add(frame.Item{}, count(hidden))
 	l.add(frame.Item{Kind: frame.Press, Name: keyaction.PreviousReady.Name()}, key...)
+	l.add(frame.Item{Kind: frame.Press, Name: table}, tableKey...)
 	return l
 }
 
