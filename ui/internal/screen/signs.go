@@ -47,7 +47,7 @@ var signs = []sign{
 	{inRing, "⠤⠤▶ ⠤⠤▷", "the lane of a message in flight, and of one that has arrived"},
 	{inRing, "⠤⠤╳  ~", "a cut link or a lost message, and a slow or lossy link"},
 	{inRing, "⠛⠛⣤⣤  A B", "the wall of a partition, or the side of each node"},
-	{inRing, "t2 x=1✓", "the entry is committed, but this node does not know it"},
+	{inRing, "t2 x=1*", "the entry is committed, but this node does not know it"},
 	{inRing, "[t2 x=1✗", "the entry conflicts with the leader's log or a committed entry"},
 	{inRing, "…  …7  ░", "folded entries, a log that ends among them, and a snapshot"},
 	{inRing, "╭╌╮", "a node that does not vote: a learner, or no member"},

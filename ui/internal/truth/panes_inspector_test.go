@@ -242,7 +242,11 @@ func inspectedStepChecks() checks {
 	}
 	return checks{
 		"#%d %v %v → %v": fact(func(s *statement) bool {
-			return slices.ContainsFunc(s.v.Messages, func(m view.InFlight) bool {
+			messages := say.Each(s.v.Messages, func(m view.InFlight) *view.Message { return m.Message })
+			if rd := readyTakenIn(s.step(s.at)); rd != nil && s.inspected().Kind == frame.Event {
+				messages = append(rd.PeerResponses(), rd.Messages...)
+			}
+			return slices.ContainsFunc(messages, func(m *view.Message) bool {
 				return m.ID == s.int(0) && m.Type == s.args[1] && m.From == s.nodeID(2) && m.To == s.nodeID(3)
 			})
 		}),

@@ -50,7 +50,7 @@ func (p ringPicture) logRows(id view.NodeID) (titles, own []rune) {
 var (
 	ringIndex      = regexp.MustCompile(`\b(\d+)(?:-(\d+))?( conflict)?`)
 	ringEntryStart = regexp.MustCompile(`[ \[]t\d`)
-	ringEntry      = regexp.MustCompile(`^([ \[])t(\d+) ?(.*?) *([\]✓✗?]?) ?$`)
+	ringEntry      = regexp.MustCompile(`^([ \[])t(\d+) ?(.*?) *([\]*✗?]?) ?$`)
 	ringFold       = regexp.MustCompile(`…(\d*)`)
 )
 
@@ -111,7 +111,7 @@ func (p ringPicture) hasStanding(n *view.Node, e *raftpb.Entry, edges string) bo
 	switch edges {
 	case " ":
 		return e.Index <= n.Commit
-	case " ✓":
+	case " *":
 		return e.Index > n.Commit && p.wasCommitted(e.Term, e.Index)
 	case "[?":
 		return e.Index > n.Commit

@@ -63,7 +63,7 @@ func ringChecks() checks {
 	}
 	readInPicture := wording("term %d", "removed from the cluster", "cut off", "leaving", "no member", "pinned", ", ",
 		"logs", "index", "conflict", "snapshot", "timer", "term", "vote", "commit", "applied",
-		"not committed", "committed", "known", "node knows it", "known to be committed", "not final", "final",
+		"not committed", "committed", "uncommitted", "unaware", "node unaware", "known to be committed", "not final", "final",
 		"%d in flight", "%d more", "arrived", "in 1 tick", "in %d ticks", "vote?", "pre-vote?", "heartbeat", "beat", "yes", "no",
 		"term %d, last entry %s", "no match at %d", "up to %d", "no entries", "%s after %s",
 		"client", "client waits", "client at %v", "waits for %s", "has its answer: %s",
@@ -73,7 +73,11 @@ func ringChecks() checks {
 	delete(linkFaults, "✗  the link loses all messages")
 	delete(linkFaults, "partition %s")
 	return checks{
-		"ring":                         wholePicture,
+		"ring": wholePicture,
+		"client got 204": fact(func(s *statement) bool {
+			e, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.Proposed && e.Subject.(*view.Request).NoWait })
+			return e != nil
+		}),
 		"partition %s":                 fact(namesTrueSides),
 		"quorum %d of %d":              fact(func(s *statement) bool { return 2*s.int(0) > s.int(1) && 2*(s.int(0)-1) <= s.int(1) }),
 		"%s is committed, not applied": pending(true),

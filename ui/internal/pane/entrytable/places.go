@@ -37,7 +37,7 @@ func showsStart(f *frame.Frame) bool {
 func Draw(f *frame.Frame, c grid.Canvas) {
 	title := []paint.Piece{paint.In(paint.Title, f.F("where %v's entries are", f.ReadyNode()))}
 	n := nodeOf(f.View().Node(f.ReadyNode()))
-	if n == nil || showsStart(f) {
+	if n == nil {
 		paint.WriteWrapped(paint.Heading(c, false, title), 3, 0, paint.Dim, f.T("The places of this node's entries are unknown."))
 		return
 	}

@@ -15,6 +15,10 @@ type Spec struct {
 	Nodes int
 	// HasTimersElsewhere is set if another part of the screen has the numbers of the timers.
 	HasTimersElsewhere bool
+	// Deprecated: Founders has no effect. Other programs reach it through frame.Screen.
+	Founders int
+	// Deprecated: AllowsFlat has no effect.
+	AllowsFlat bool
 }
 
 // Plan has the parts of the picture.

@@ -165,21 +165,20 @@ func (b box) hasTimer() bool {
 
 // drawFoot draws the timer into the lower border.
 func (b box) drawFoot(c grid.Canvas) {
-	const barWidth, longestBar = 5, 7
+	const barWidth = 5
 	timer, ok := b.timer()
 	if !ok {
 		return
 	}
-	style, count, width := paint.Dim, "", barWidth
+	style, count := paint.Dim, " "
 	if timer.Style == paint.Warn {
 		style = paint.Warn
 	}
 	if c.W() >= wideBox && b.countsTicks {
-		count = grid.Fit(c.W()-barWidth-2, " "+timer.Count(b.Frame)+" ", "")
-	} else if c.W() >= wordedBox {
-		width = min(c.W()-len("+----+"), longestBar)
+		count = grid.Fit(c.W()-barWidth-2, " "+timer.Count(b.Frame)+" ", " ")
 	}
-	text := formatBar(timer, width) + count
+	text := formatBar(timer, barWidth) + count
+	text = grid.Fit(c.W()-2, " "+text, text) // without blanks, the bar looks like a broken border
 	c.Text((c.W()-grid.Width(text))/2, 0, style, text)
 }
 

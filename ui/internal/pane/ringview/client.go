@@ -53,6 +53,8 @@ func (p *picture) clientTags(c traffic.Client) []string {
 	switch {
 	case c.State == traffic.Abandoned, c.State == traffic.Waits && traffic.Loss(p.Frame, c.Request) != nil:
 		return []string{name + " ✗"}
+	case c.State == traffic.AnsweredAtOnce:
+		return []string{p.T("client got 204"), name}
 	case c.State == traffic.Waits:
 		return []string{p.T("client waits"), name}
 	}

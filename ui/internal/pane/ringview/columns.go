@@ -48,7 +48,11 @@ func widthOf(columns []column) (width int) {
 // divideLogs gives width first to the needed columns and the newest entries, then to the usual columns, then to older
 // entries, and the rest to further columns.
 func (p *picture) divideLogs(width int) (r *ruler, columns []column) {
-	const newest, clearance = 3, 3
+	const clearance, narrow = 3, 50
+	newest := 3
+	if width < narrow && p.Lesson == nil { // there, a third entry would take the room of the commit index
+		newest = 2
+	}
 	needed, usual, further := p.rankFields()
 	add := func(fields []field, room int) {
 		for _, f := range fields {

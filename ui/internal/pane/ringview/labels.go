@@ -48,17 +48,17 @@ func (p *picture) isRepetition(l *lane, worded []*lane) bool {
 }
 
 // drawWord draws the longest word of a message that has room, and reports whether one has. Only an important word may cover
-// the line of another lane.
+// the line of another lane, or touch a node that has no part in the message.
 func (p *picture) drawWord(l *lane, isImportant bool) bool {
 	style, forms := p.formatWord(l)
 	isOwn := func(o occupant) bool { return o == l.occupant() || p.isCrowded && o == l.back().occupant() }
-	rules := []func(occupant) bool{isOwn}
+	rules := []func(grid.Rect) bool{func(r grid.Rect) bool { return p.isFree(r, isOwn) && !p.touchesThirdNode(l, r) }}
 	if isImportant {
-		rules = append(rules, isLine)
+		rules = append(rules, func(r grid.Rect) bool { return p.isFree(r, isOwn) }, p.coversOnlyLines)
 	}
-	for _, mayCover := range rules {
+	for _, isAllowed := range rules {
 		for _, text := range forms {
-			if place, ok := p.placeOnLane(l, grid.Width(text), mayCover); ok {
+			if place, ok := p.placeOnLane(l, grid.Width(text), isAllowed); ok {
 				l.place = place
 				p.put(place, style, text)
 				p.words = append(p.words, place)
@@ -69,8 +69,21 @@ func (p *picture) drawWord(l *lane, isImportant bool) bool {
 	return false
 }
 
+func (p *picture) coversOnlyLines(r grid.Rect) bool { return p.isFree(r, isLine) }
+
+// touchesThirdNode reports whether a word would seem to belong to a node that is neither its sender nor its receiver.
+func (p *picture) touchesThirdNode(l *lane, word grid.Rect) bool {
+	around := grid.Rect{X: word.X - 1, Y: word.Y - 1, W: word.W + 2, H: 3}
+	for i, box := range p.plan.Boxes {
+		if i != l.from && i != l.to && !around.Intersect(box).Empty() {
+			return true
+		}
+	}
+	return false
+}
+
 // placeOnLane returns a place for a word on a cell of its lane, at or near that of the message.
-func (p *picture) placeOnLane(l *lane, width int, mayCover func(occupant) bool) (grid.Rect, bool) {
+func (p *picture) placeOnLane(l *lane, width int, isAllowed func(grid.Rect) bool) (grid.Rect, bool) {
 	const minReach = 2
 	for step := range 2*max(len(l.path)/4, minReach) + 1 {
 		i := l.at + alternate(step)
@@ -79,7 +92,7 @@ func (p *picture) placeOnLane(l *lane, width int, mayCover func(occupant) bool) 
 		}
 		for shift := range width {
 			place := grid.Rect{X: l.path[i].X - (width-1)/2 + alternate(shift), Y: l.path[i].Y, W: width, H: 1}
-			if p.isFree(place, mayCover) && !p.touchesWord(place) {
+			if isAllowed(place) && !p.touchesWord(place) {
 				return place, true
 			}
 		}
@@ -108,7 +121,7 @@ func (p *picture) drawSign(l *lane) {
 	if p.isSelected(l.trip) {
 		style = paint.Cursor
 	}
-	if place, ok := p.placeOnLane(l, 1, isLine); ok {
+	if place, ok := p.placeOnLane(l, 1, p.coversOnlyLines); ok {
 		l.place = place
 		p.put(place, style, sign)
 	}

@@ -94,7 +94,7 @@ func (p *picture) drawLanes() {
 // message in flight, and all ways with a line.
 func (p *picture) chooseLanes() (lanes []lane, flying, used *ways) {
 	flying, used = new(ways), new(ways)
-	var ended ways
+	var ended, busy ways // a busy way has more than heartbeats in flight
 	for i := range p.trips {
 		t, taken := &p.trips[i], &ended
 		if t.isFlying() {
@@ -103,20 +103,31 @@ func (p *picture) chooseLanes() (lanes []lane, flying, used *ways) {
 		w := way{p.indexOf(t.From), p.indexOf(t.To)}
 		if w.from >= 0 && w.to >= 0 && w.from != w.to && !taken.has(w) {
 			taken.add(w)
+			if t.isFlying() && t.rank != routine {
+				busy.add(w)
+			}
 			lanes = append(lanes, lane{trip: t, way: w})
 		}
 	}
-	lanes = slices.DeleteFunc(lanes, func(l lane) bool {
-		isOutdated := flying.has(l.way) || flying.has(l.back()) && !l.isLost()
-		isOld := l.IsPast(p.Frame) || p.Tick != nil && !l.isFlying()
-		return isOld && l.rank != chosen && isOutdated
-	})
+	lanes = slices.DeleteFunc(lanes, func(l lane) bool { return p.givesWay(l, flying, &busy) })
 	for _, l := range lanes {
 		if l.rank != silent {
 			used.add(l.way)
 		}
 	}
 	return lanes, flying, used
+}
+
+// givesWay reports whether a message that has ended leaves its link to one in flight. That of the caption does not leave it
+// to a heartbeat.
+func (p *picture) givesWay(l lane, flying, busy *ways) bool {
+	newer := flying
+	if l.rank == news && !l.IsPlainHeartbeat() {
+		newer = busy
+	}
+	isOutdated := newer.has(l.way) || newer.has(l.back()) && !l.isLost()
+	isOld := l.IsPast(p.Frame) || p.Tick != nil && !l.isFlying()
+	return isOld && l.rank != chosen && isOutdated
 }
 
 // pathOf returns the cells of a way. It keeps to the right if both directions have a line, unless both are only cut. In a
@@ -168,7 +179,7 @@ func (p *picture) drawTrack(l *lane) {
 	case l.isMoving(), l.rank == chosen, l.rank == crossed:
 		p.drawLine(l.path, colorOf(l.Message), l.occupant())
 	default:
-		p.drawLine(l.path, paint.Faint, l.occupant())
+		p.drawLine(l.path, paint.Dim, l.occupant())
 	}
 }
 

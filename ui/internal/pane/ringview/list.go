@@ -2,6 +2,7 @@ package ringview
 
 import (
 	"slices"
+	"strconv"
 
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -42,7 +43,7 @@ func (p *picture) drawList(clients []traffic.Client, partition paint.Piece, note
 	share := shareRows(rows, rowCounts{waves: urgent, clients: len(clients), notes: len(lines)})
 	waves = waves[:min(len(waves), rows-share.clients-share.notes)]
 	if p.LessonDetail.HasMessages() {
-		paint.Heading(c, p.Focus == frame.MessagesPane, title, p.formatUnlisted(waves)...)
+		paint.Heading(c, p.Focus == frame.MessagesPane, p.addArrivals(title, waves), p.formatUnlisted(waves)...)
 	}
 	y := 1 + p.drawRows(c.Sub(grid.Rect{Y: 1, W: c.W(), H: rows}), waves, clients, share.clients)
 	for i, line := range lines[:share.notes] {
@@ -70,6 +71,24 @@ func (p *picture) formatTitle(notes []paint.Piece, listed []wave) (title, rest [
 	}
 	title = []paint.Piece{paint.In(paint.Title, p.F("%d in flight", len(p.View().Messages)))}
 	return fillLine(title, notes, paint.TitleRoom(p.plan.List.W, p.formatUnlisted(listed)))
+}
+
+// addArrivals counts in the title the listed messages that have arrived, if it has room for that.
+func (p *picture) addArrivals(title []paint.Piece, waves []wave) []paint.Piece {
+	count := 0
+	for _, w := range waves {
+		if w.Fate == traffic.Delivered {
+			count += len(w.peers)
+		}
+	}
+	if count == 0 || p.Tick != nil { // a row of a tick stands for several messages
+		return title
+	}
+	text := paint.Label(p.T(", ") + strconv.Itoa(count) + " " + p.T("arrived"))
+	if paint.Width(title)+grid.Width(text.Text) > paint.TitleRoom(p.plan.List.W, p.formatUnlisted(waves)) {
+		return title
+	}
+	return slices.Insert(title, 1, text)
 }
 
 // formatUnlisted counts the messages in flight that some waves lack. It returns nil if there is none, or if the list is

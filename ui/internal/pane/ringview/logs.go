@@ -109,8 +109,8 @@ func (r *ruler) drawLegend(c grid.Canvas) {
 	} else if r.tellsCommits() {
 		first, second := r.T("not committed"), r.T("committed")
 		forms = slices.Insert(forms, 0,
-			slices.Concat(explain(uncommitted, first), explain(committed, second), explain(knownCommitted, r.T("node knows it"))),
-			slices.Concat(sample(uncommitted, first), sample(committed, second), sample(knownCommitted, r.T("known"))))
+			slices.Concat(explain(uncommitted, first), explain(knownCommitted, second), explain(committed, r.T("node unaware"))),
+			slices.Concat(sample(uncommitted, r.T("uncommitted")), sample(knownCommitted, second), sample(committed, r.T("unaware"))))
 	}
 	room := paint.TitleRoom(c.W(), nil) - paint.Width(title)
 	if i := slices.IndexFunc(forms, func(form []paint.Piece) bool { return paint.Width(form) <= room }); i >= 0 {
@@ -223,7 +223,7 @@ func (s standing) look(term uint64) (style grid.Style, left, right string) {
 	case knownCommitted:
 		return paint.TermFilled(term), " ", " "
 	case committed:
-		return paint.TermShaded(term), " ", "✓"
+		return paint.TermShaded(term), " ", "*"
 	case unclear:
 		return paint.Term(term), "[", "?"
 	case conflicting:

@@ -87,7 +87,7 @@ func TestWhatThePictureSays(t *testing.T) {
 		{"the first conflict and the newest entry are not folded", divided + "; put d 1; put e 1; put f 1; put g 1; settle",
 			[]string{"5 conflict", "[t2 a=1  ✗", " t3 g=1 "}, nil},
 		{"the entries of the founders are folded", "settle", []string{"1-3", "…   t2 no-op"}, []string{"add n"}},
-		{"a forgotten commit differs from a missing one", "crash 2; put x 1", []string{" t2 no-op✓", "[t2 x=1]"}, nil},
+		{"a forgotten commit differs from a missing one", "crash 2; put x 1", []string{" t2 no-op*", "[t2 x=1]"}, nil},
 		{"a candidate counts its votes", "campaign 2; ready 2", []string{"n2: votes ■□"}, nil},
 		{"a leader counts answers", "put x 1; ready 1", []string{"n1: entry 5 ■□ needs 1 more answer", "waits for x=1"}, nil},
 		{"a lost message stays with its Ready", "isolate 3; put x 1; ready 1", []string{"x=1 · lost"}, nil},
@@ -100,10 +100,12 @@ func TestWhatThePictureSays(t *testing.T) {
 		{"a tick names no content that it does not know", "put x 1; put y 2; run 1 settled", []string{"MsgApp · arrived"}, []string{"App 2/"}},
 		{"a MsgApp with a no-op is not empty", "campaign 2; until leader == 2; ready 2", []string{"MsgApp 3/5 no-op"}, []string{"empty"}},
 		{"sides that are no neighbours have letters", "add 4; run 2; partition 1,3", []string{"A ★ leader", "B follower"}, []string{"⣿"}},
+		{"the title counts a message that has arrived", "put x 1; ready 1; deliver 1->2", []string{"1 in flight, 1 arrived"}, nil},
+		{"an early answer is no name of a client", "put x 1 nowait", []string{"client"}, []string{"client 204"}},
 		{"a delayed message says when it is due", "link all delay=3; put x 1; ready 1", []string{"in 3 ticks"}, nil},
 		{"a log that ends in a fold says where", "crash 3; put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; settle", []string{"…4"}, nil},
 		{"the entry of the caption is not folded", "put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; settle 1,3; first 1 deliver 1->2",
-			[]string{" t2 a=1✓"}, nil},
+			[]string{" t2 a=1*"}, nil},
 		{"a slow disk and a slow clock are named", "slow-disk 2 3; clock 3 50%", []string{"slow disk", "clock 50%"}, nil},
 	} {
 		got := text(ledByN1(t, "nodes=3", c.script))
@@ -225,7 +227,7 @@ func TestAnEntryWhoseCommitIsUnclearIsNotCalledUncommitted(t *testing.T) {
 func TestAnOpenQuestionHidesWhatTheClusterKnows(t *testing.T) {
 	f := ledByN1(t, "nodes=3", "crash 2; put x 1")
 	f.HasOpenQuestion = true
-	if got := text(f); strings.ContainsAny(got, "✓■") || strings.Contains(got, "not committed") {
+	if got := text(f); strings.ContainsAny(got, "✓*■") || strings.Contains(got, "uncommitted") {
 		t.Errorf("the picture has a commit or a quorum:\n%s", got)
 	}
 }

@@ -59,8 +59,7 @@ func (p *picture) appendFlights(all []trip) []trip {
 		t := trip{Trip: traffic.Trip{InFlight: m, Fate: traffic.Flying}, rank: waiting}
 		if m.IsPlainHeartbeat() {
 			t.rank = routine
-		}
-		if p.Tick == nil && len(flights) <= maxSearched && (p.isSentNow(t) || p.isOfCurrentReady(t)) {
+		} else if p.Tick == nil && len(flights) <= maxSearched && (p.isSentNow(t) || p.isOfCurrentReady(t)) {
 			t.rank = news
 		}
 		all = append(all, t)

@@ -32,7 +32,7 @@ func (b box) listReadies(width int) (l list) {
 	}
 	table := keyaction.View(frame.ReadyPage).Name()
 	var tableKey []paint.Piece
-	if b.offersKeys() && b.Lesson == nil {
+	if b.offersKeys() && b.Lesson == nil && width >= len("Readies n1 #100 +10  ( first  2 table") {
 		tableKey = []paint.Piece{paint.In(paint.Key, "  "+b.Key(table, "2")), paint.Label(" " + b.Within("Ready", "table"))}
 	}
 	count := func(hidden int) paint.Piece {
