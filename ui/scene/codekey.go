@@ -18,7 +18,7 @@ func drawCodeKey(f *frame.Frame, c grid.Canvas) int {
 		return c.W()
 	}
 	action := keyaction.View(frame.ReadyPage).Name()
-	return drawKeyAtEnd(f, c.Row(0), frame.Hint{Key: f.Key(action, "2"), Does: f.T("the loop"), Action: action})
+	return drawKeyAtEnd(f, c.Row(0), frame.Hint{Key: f.Key(action, "2"), Does: f.T("the loop"), Action: action}) - 1
 }
 
 // drawKeyAtEnd draws a key at the right end of a row, and returns its first column. A touch screen has only the words, to tap on.

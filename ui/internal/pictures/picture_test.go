@@ -306,6 +306,10 @@ func TestScreenshotWaitsForLookups(t *testing.T) {
 func TestAStepWithinATickHasItsReady(t *testing.T) {
 	p := pictureOf(t, "cluster seed=1", "run 20 settled")
 	p.Width, p.Height = 80, 24
+	p.View = "ring"
+	if got := screenshot(t, p, 66, "a.txt"); !strings.Contains(got, "── Ready of n1") {
+		t.Errorf("the caption covers the Ready:\n%s", got)
+	}
 	if got := screenshot(t, p, 67, "a.txt"); !strings.Contains(got, "Ready #2 of n1") {
 		t.Errorf("the picture lacks the Ready:\n%s", got)
 	}

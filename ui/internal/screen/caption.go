@@ -45,7 +45,12 @@ func (m *Model) showCaption(c subject.Caption, advice string) {
 	if c.Topic == subject.Timers {
 		advice = tickAdvice(m)
 	}
+	m.told = shownCaption{}
 	m.explain(c.Text(advice))
+	if advice == howToStep(m) && m.cutsStatus() { // the bottom line has these keys too, so they need not cover the Ready
+		advice = ""
+		m.explain(c.Text(advice))
+	}
 	m.told = shownCaption{m.status.Note, m.situation().Node(), c.Topic, advice != ""}
 }
 

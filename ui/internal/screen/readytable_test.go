@@ -116,6 +116,13 @@ func TestAFilterChoosesRowsOfTheTable(t *testing.T) {
 	s.Shows("client asks n3")
 }
 
+func TestASourceWithoutReadiesSaysSo(t *testing.T) {
+	s := openIncident(t, 80, 24, "member-that-never-started")
+	s.Press("2")
+	s.Do("show readies")
+	s.Shows("The files do not say which", "the files have no Readies")
+}
+
 // BenchmarkTable draws view 2 with nine nodes. Beside it, view 8 is the baseline.
 func BenchmarkTable(b *testing.B) {
 	for _, ticks := range []int{1_000, 10_000, 20_000} { // the last has a million steps

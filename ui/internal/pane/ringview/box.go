@@ -182,11 +182,15 @@ func (b box) drawFoot(c grid.Canvas) {
 	c.Text((c.W()-grid.Width(text))/2, 0, style, text)
 }
 
-// formatBar returns the bar of a timer, of at most seven cells. Its first cell is filled from the first tick on.
+// formatBar returns the bar of a timer, of at most seven cells. Its first cell is filled from the first tick on,
+// and its last one only when the next tick ends the timer.
 func formatBar(t nodestate.Timer, width int) string {
 	const cells, size = "▰▰▰▰▰▰▰▱▱▱▱▱▱▱", len("▰")
 	limit := max(t.Limit, 1)
 	full := min((t.Now*width+limit-1)/limit, width)
+	if t.Now < limit-1 {
+		full = min(full, width-1)
+	}
 	return cells[len(cells)/2-full*size:][:width*size]
 }
 

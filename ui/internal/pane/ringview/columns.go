@@ -102,6 +102,9 @@ func (p *picture) rankFields() (needed, usual, further []field) {
 	if slices.ContainsFunc(p.nodes, func(n *view.Node) bool { return n.Role == view.Candidate }) {
 		usual = append(usual, voteField)
 	}
+	if p.Lesson == nil { // a lesson is more often about the store
+		usual = append(usual, commitField)
+	}
 	var timer []field
 	if p.countsTicks && p.plan.Boxes[0].W < wideBox {
 		timer = []field{timerField}

@@ -81,10 +81,13 @@ func (p *picture) addArrivals(title []paint.Piece, waves []wave) []paint.Piece {
 			count += len(w.peers)
 		}
 	}
-	if count == 0 || p.Tick != nil { // a row of a tick stands for several messages
+	if count == 0 {
 		return title
 	}
 	text := paint.Label(p.T(", ") + strconv.Itoa(count) + " " + p.T("arrived"))
+	if p.Tick != nil { // its rows stand for several messages
+		text.Text = p.T(", ") + p.T("others have arrived")
+	}
 	if paint.Width(title)+grid.Width(text.Text) > paint.TitleRoom(p.plan.List.W, p.formatUnlisted(waves)) {
 		return title
 	}

@@ -94,9 +94,8 @@ func (r *ruler) drawLegend(c grid.Canvas) {
 		return
 	}
 	term := r.anyEntry(r.open[len(r.open)-1].Last).Term
-	const greyTerm = 1
 	sample := func(s standing, text string) []paint.Piece {
-		style, left, right := s.look(greyTerm)
+		style, left, right := s.look(term)
 		return []paint.Piece{blank, paint.In(style, left+text+right)}
 	}
 	explain := func(s standing, text string) []paint.Piece {

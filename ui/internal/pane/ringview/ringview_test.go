@@ -11,6 +11,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/nodestate"
 	"raftviz/ui/internal/pane/ticksummary"
 	"raftviz/ui/lang"
 	"raftviz/walkthrough"
@@ -239,5 +240,13 @@ func TestAProgramThatRunsHasItsLogAlthoughItsFilesAreUnknown(t *testing.T) {
 	}
 	if got := text(f); strings.Count(got, "t2 x=1") != 2 || !strings.Contains(got, "n2 ✗  ?") {
 		t.Errorf("only n1 and n3 must have a log:\n%s", got)
+	}
+}
+
+func TestABarIsFullOnlyBeforeItsTimeout(t *testing.T) {
+	for now, want := range map[int]string{0: "▱▱▱▱▱", 1: "▰▱▱▱▱", 15: "▰▰▰▰▱", 16: "▰▰▰▰▰"} {
+		if got := formatBar(nodestate.Timer{Now: now, Limit: 17}, 5); got != want {
+			t.Errorf("%d of 17 is %s, want %s", now, got, want)
+		}
 	}
 }

@@ -14,7 +14,7 @@ import (
 const timerWidth = len("election 10 of 17 ")
 
 // DrawTimers draws f.Tick in the narrow pane beside the Ready: the chart and the timer of each node. With hasNews, it also says
-// what else the tick has done to a node. That takes a second row, or else the place of the chart and the timer.
+// what else the tick has done to a node. That takes a second row, or else the place of the chart, and of the timer if it is long.
 func DrawTimers(f *frame.Frame, c grid.Canvas, hasNews bool) {
 	b := newBox(f, c.W()-timerWidth)
 	c = paint.Heading(c, f.Focus == pane, []paint.Piece{paint.In(paint.Title, f.T("timers")), paint.Label(" · " + b.title()[0].Text)})
@@ -28,11 +28,15 @@ func DrawTimers(f *frame.Frame, c grid.Canvas, hasNews bool) {
 		if hasNews {
 			news = slices.DeleteFunc(f.Tick.Changes(r), func(c ticksummary.Change) bool { return c.IsRoutine })
 		}
+		place := grid.Rect{X: b.chartX, Y: height - 1, W: c.W() - b.chartX, H: 1}
 		if len(news) > 0 {
-			b.drawChanges(c.Sub(grid.Rect{X: b.chartX, Y: height - 1, W: c.W() - b.chartX, H: 1}), r, news)
+			b.drawChanges(c.Sub(place), r, news)
 		}
 		if len(news) == 0 || height > 1 {
 			b.drawChart(c, row)
+		}
+		isShort := len(news) == 1 && grid.Width(f.Say(news[0].Text)) < place.W-timerWidth
+		if len(news) == 0 || height > 1 || isShort {
 			c.Text(c.W()-timerWidth, 0, paint.Dim, grid.Fit(timerWidth, b.describeTimer(r)...))
 		}
 	})
