@@ -58,7 +58,7 @@ race:
 	RAFTVIZ_TEST_EFFORT=3 go test -count 1 -race -short ./cluster/live ./ui/internal/screen -run 'TestSoak|MistakeOfAnUnfinishedLoop'
 	go test -race -short -parallel 3 -timeout 20m ./classroom ./cluster ./cluster/api ./cluster/disk ./cluster/evidence/datadir \
 		./cluster/evidence/load ./cluster/explore/... ./cluster/history ./cluster/live ./cluster/watch ./kv \
-		./ui/internal/teach/heapguard $(SCREENS)
+		./ui/internal/screen/terminput ./ui/internal/teach/heapguard $(SCREENS)
 
 # Judges the statements about 5,000 runs, whose seeds follow from the commit. CONTRIBUTING.md has the method.
 # Fix faults with seeds below 1,000,000, which no commit selects.

@@ -249,3 +249,22 @@ func TestOnlyConnectedStudentsCount(t *testing.T) {
 		t.Error("a student who has left is counted")
 	}
 }
+
+func TestAFollowerGetsTheLookForTheirTerminal(t *testing.T) {
+	t.Parallel()
+	const dimOnDark, dimOnLight = "\x1b[0;38;5;248m", "\x1b[0;38;5;240m"
+	p := newPresenter(t)
+	student := connect(t, p.address, "student")
+	student.wait(ansi.RequestBackgroundColor)
+	student.wait("\x1b[6n")
+	student.wait(dimOnDark)
+	student.press("\x1b]11;rgb:ffff/ffff/ffff\a\x1b[2;9R") // as xterm -cjk_width
+	student.wait(dimOnLight)
+	student.wait(":ascii is on")
+	student.press(":theme dark\r:ascii off\r")
+	student.wait(dimOnDark)
+	student.wait("──")
+	p.press(toNextStep)
+	student.wait("2 of ")
+	p.quit()
+}

@@ -127,7 +127,7 @@ func (c *client) press(keys string) {
 	}
 }
 
-// wait waits until the output since the last key has a text.
+// wait waits until the output since the last key has a text, or an escape sequence.
 func (c *client) wait(text string) {
 	c.t.Helper()
 	if err := c.waitFor(text); err != nil {
@@ -145,7 +145,7 @@ func (c *client) waitFor(text string) error {
 	}).Stop()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	for !strings.Contains(ansi.Strip(c.screen.String()), text) {
+	for !strings.Contains(ansi.Strip(c.screen.String()), text) && !(text[0] == ansi.ESC && strings.Contains(c.screen.String(), text)) {
 		if late || c.closed {
 			return fmt.Errorf("the screen does not show %q; closed: %v; the output is\n%s", text, c.closed, ansi.Strip(c.screen.String()))
 		}

@@ -321,6 +321,6 @@ func (v variables) Getenv(name string) string {
 // terminal describes the terminal of a session.
 func terminal(on ssh.Session, pty ssh.Pty) ui.Terminal {
 	env := variables(on.Environ())
-	colours := termenv.NewOutput(on, termenv.WithEnvironment(env), termenv.WithUnsafe()).EnvColorProfile()
-	return ui.Terminal{Keys: on, Screen: on, Width: pty.Window.Width, Height: pty.Window.Height, Colours: colours}
+	colours := ui.Colours(termenv.NewOutput(on, termenv.WithEnvironment(env), termenv.WithUnsafe()).EnvColorProfile(), env.Getenv)
+	return ui.Terminal{Keys: on, Screen: on, Width: pty.Window.Width, Height: pty.Window.Height, Colours: colours, Name: pty.Term}
 }

@@ -72,9 +72,11 @@ type Terminal struct {
 	Screen io.Writer
 	// Width and Height are its size in cells.
 	Width, Height int
-	// Colours are the colours that it has. Light is set if its background is light.
+	// Colours are the colours that it has. Light is set if its background is light. The terminal's own reply replaces that.
 	Colours termenv.Profile
 	Light   bool
+	// Name is its value of TERM, "" if that is unknown.
+	Name string
 }
 
 // Return says how a guest comes back.

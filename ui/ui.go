@@ -14,10 +14,13 @@ package ui
 import (
 	"errors"
 
+	"github.com/muesli/termenv"
+
 	"raftviz/cluster/say"
 	"raftviz/ui/config"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/cmdrunner"
+	"raftviz/ui/internal/screen/display"
 	"raftviz/ui/internal/teach/lessons"
 	"raftviz/ui/lang"
 	"raftviz/walkthrough"
@@ -31,6 +34,8 @@ type Appearance struct {
 	Theme string
 	// ASCII is set if the screen may have only ASCII characters.
 	ASCII bool
+	// Unicode keeps the other signs even in a terminal that draws them wrongly.
+	Unicode bool
 	// NoMouse is set if the terminal keeps the mouse for itself.
 	NoMouse bool
 	// NoMotion is set if the screen shows only still pictures.
@@ -51,7 +56,7 @@ func (a Appearance) Check() error { return a.inner().Check() }
 
 func (a Appearance) inner() screen.Appearance {
 	return screen.Appearance{
-		Language: a.Language, Theme: a.Theme, ASCII: a.ASCII, NoMouse: a.NoMouse, NoMotion: a.NoMotion,
+		Language: a.Language, Theme: a.Theme, ASCII: a.ASCII, Unicode: a.Unicode, NoMouse: a.NoMouse, NoMotion: a.NoMotion,
 		View: a.View, Speed: a.Speed, Keys: a.Keys, PageURL: a.PageURL,
 	}
 }
@@ -91,7 +96,12 @@ const (
 func CheckTerminal(instead say.Word) error { return withStatus(screen.CheckTerminal(instead)) }
 
 // Colourless reports whether the terminal has no colours, or NO_COLOR is set.
-func Colourless() bool { return screen.Colourless() }
+func Colourless() bool { return screen.LocalDisplay().Colours == termenv.Ascii }
+
+// Colours corrects the profile that termenv has detected for a terminal with these variables, such as TERM=screen.
+func Colours(detected termenv.Profile, getenv func(string) string) termenv.Profile {
+	return display.Colours(detected, getenv)
+}
 
 // Actions returns the actions of all keys, for the configuration file.
 func Actions() []config.Action { return ActionsWith(nil) }

@@ -21,7 +21,7 @@ func unsetFields(value any) (names []string) {
 }
 
 func TestEachFieldOfAPictureReachesItsPart(t *testing.T) {
-	a := Appearance{lang.Chinese, "dark", true, true, true, "logs", 2, map[string][]string{}, "https://example.org"}
+	a := Appearance{lang.Chinese, "dark", true, true, true, true, "logs", 2, map[string][]string{}, "https://example.org"}
 	p := Picture{"a.raft", &Recording{}, 80, 24, 1, 2, a}.inner()
 	if unset := append(unsetFields(p), unsetFields(p.Appearance)...); unset != nil {
 		t.Errorf("the fields %v are lost", unset)

@@ -86,10 +86,8 @@ func (l *look) themeInWords() string {
 	switch {
 	case ui.Colourless():
 		return fmt.Sprintf("%s, drawn as %s, because there are no colours", name, paint.NoColor)
-	case name == paint.Auto && lipgloss.HasDarkBackground():
-		return "auto: dark, like the terminal's background"
 	case name == paint.Auto:
-		return "auto: light, like the terminal's background"
+		return "auto: dark or light, as the terminal tells the screen"
 	}
 	return name
 }
@@ -97,6 +95,9 @@ func (l *look) themeInWords() string {
 // colours returns the terminal's colour profile.
 func colours() string {
 	name := lipgloss.ColorProfile().Name()
+	if !ui.Colourless() {
+		name = ui.Colours(lipgloss.ColorProfile(), os.Getenv).Name()
+	}
 	if os.Getenv("NO_COLOR") != "" {
 		name += ", because NO_COLOR is set"
 	}

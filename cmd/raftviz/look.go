@@ -9,12 +9,15 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftviz/cluster/say"
+	"raftviz/cmd/raftviz/internal/noquery"
 	"raftviz/ui"
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 )
+
+func init() { noquery.RestoreTERM() }
 
 // look is the appearance of the screen, from flags and from the configuration file.
 type look struct {
@@ -66,8 +69,9 @@ func (l *look) read(c *cobra.Command) (config.Config, error) {
 	if !changed("view") {
 		l.View = file.View
 	}
+	l.Unicode = !l.ASCII
 	if !changed("ascii") {
-		l.ASCII = file.ASCII
+		l.ASCII, l.Unicode = file.ASCII, file.Unicode
 	}
 	l.NoMotion, l.PageURL = file.NoMotion, file.Page
 	if !changed("no-mouse") {

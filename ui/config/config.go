@@ -25,6 +25,8 @@ type Config struct {
 	Speed float64
 	// ASCII replaces all symbols with ASCII characters. NoMouse leaves the mouse to the terminal.
 	ASCII, NoMouse bool
+	// Unicode is set by "ascii = false", which keeps the symbols in each terminal.
+	Unicode bool
 	// NoMotion is set if the screen shows only still pictures.
 	NoMotion bool
 	// NoHome begins with a cluster instead of the home screen.

@@ -73,7 +73,7 @@ var faultyFiles = []struct{ name, text, want string }{
 	{"unknown theme", "# x\ntheme = \"pink\"\n", `:2: theme: "pink" is not allowed; allowed are auto, dark, light, okabe-ito, plain`},
 	{"theme is a number", "theme = 3\n", ":1: theme: 3 is not allowed; allowed are auto"},
 	{"unknown view", "view = \"log\"\n", `:1: view: "log" is not allowed; allowed are cluster, ready`},
-	{"ascii is a string", "ascii = \"yes\"\n", `:1: ascii: "yes" is not allowed; allowed are true and false`},
+	{"ascii is a string", "ascii = \"yes\"\n", `:1: ascii: "yes" is not allowed; allowed are true, false and "auto"`},
 	{"unknown speed", "speed = 3\n", ":1: speed: 3 is not allowed; allowed are 0.25, 0.5, 1, 2, 4"},
 	{"too many nodes", "nodes = 10\n", ":1: nodes: 10 is not allowed; allowed are 1 to 9"},
 	{"negative seed", "seed = -1\n", ":1: seed: -1 is not allowed; allowed are whole numbers, 0 and more"},
@@ -182,5 +182,13 @@ func TestErrorsAreInChinese(t *testing.T) {
 	}
 	if _, err = Load("nothing", testActions); !strings.HasPrefix(lang.Chinese.Say(err), "nothing：无法读取：") {
 		t.Errorf("for a missing file the error is %q", lang.Chinese.Say(err))
+	}
+}
+
+func TestOnlyAutoLeavesTheSignsToTheTerminal(t *testing.T) {
+	for value, want := range map[string][2]bool{"true": {true, false}, "false": {false, true}, `"auto"`: {}} {
+		if c, err := Parse("config.toml", []byte("ascii = "+value), testActions); err != nil || [2]bool{c.ASCII, c.Unicode} != want {
+			t.Errorf("ascii = %s: %+v, %v", value, c, err)
+		}
 	}
 }

@@ -33,8 +33,13 @@ var Settings = []Setting{
 	{"lang", "the language of the screen; without it, LC_ALL, LC_MESSAGES or LANG decides", "en, zh", `"en"`, func(c *Config, v any) error {
 		return oneOf(&c.Lang, v, []string{lang.English.Code(), lang.Chinese.Code()})
 	}},
-	{"ascii", "use only ASCII characters", "true or false", "false", func(c *Config, v any) error {
-		return setIf(&c.ASCII, v, true)
+	{"ascii", "use only ASCII characters", `true, false or "auto"`, `"auto"`, func(c *Config, v any) error {
+		on, isBool := v.(bool)
+		if !isBool && v != "auto" {
+			return say.Errorf(`%s is not allowed; allowed are true, false and "auto"`, written(v))
+		}
+		c.ASCII, c.Unicode = on, isBool && !on
+		return nil
 	}},
 	{"mouse", "use the mouse: clicks, the wheel and dragging", "true or false", "true", func(c *Config, v any) error {
 		return setIf(&c.NoMouse, v, false)

@@ -37,7 +37,7 @@ var terms = strings.Fields(`
 	election-timeout heartbeat-interval ElectionTick HeartbeatTick PreVote CheckQuorum MaxSizePerMsg ReadOnlyOption
 	DisableProposalForwarding MaxCommittedSizePerReady MaxInflightBytes StepDownOnRemoval DisableConfChangeValidation ForgetLeader
 	AsyncStorageWrites MsgStorageAppend MsgStorageApply MsgStorageAppendResp MsgStorageApplyResp Responses Resp async lane append apply Config README
-	HTTP RestartNode peers grade acknowledgement contrib open lab force-new-cluster serve debug LESSON ctrl-r Step theme dark LC_ALL LC_MESSAGES LANG ALL MESSAGES
+	HTTP RestartNode peers grade acknowledgement contrib open lab force-new-cluster serve debug LESSON ctrl-r Step theme dark light ascii ASCII shift option Mac LC_ALL LC_MESSAGES LANG ALL MESSAGES
 	REST PUT GET POST DELETE Propose Lookup Process Send Handler ServeHTTP Tick Fatal AddPeer RemovePeer
 	raftNode raftStorage transport httpKVAPI appliedIndex snapshotIndex proposeC confChangeC commitC errorC stopc
 	httpstopc httpdonec snapshotterReady newKVStore serveHTTPKVAPI startRaft replayWAL readCommits getSnapshot

@@ -21,6 +21,10 @@ func DialogText(w, h int) (columns, rows int) {
 }
 
 func (d dialogBox) draw(screen grid.Canvas) {
+	if d.Bare {
+		d.drawBare(screen)
+		return
+	}
 	columns, rows := DialogText(screen.W(), screen.H())
 	w, h := d.size(columns)
 	h = min(h, rows)
@@ -47,6 +51,19 @@ func (d dialogBox) draw(screen grid.Canvas) {
 		}
 	}
 	d.foot(c.Row(c.H()-1), d.more(body.W(), h))
+}
+
+// drawBare draws the text in whole rows, between two lines.
+func (d dialogBox) drawBare(screen grid.Canvas) {
+	_, rows := DialogText(screen.W(), screen.H())
+	w, h := screen.W(), min(len(d.Lines), rows)
+	c := screen.Sub(grid.Rect{Y: (screen.H() - h - 4) / 2, W: w, H: h + 4})
+	cover(d.f, c)
+	c.Repeat(0, 0, w, paint.Accent, '═')
+	c.Repeat(0, c.H()-1, w, paint.Accent, '═')
+	paint.Write(c, 2, 0, w-2, paint.In(paint.Title, " "+d.Title+" "))
+	d.text(c.Sub(grid.Rect{Y: 2, W: w, H: h}))
+	d.foot(c.Row(c.H()-1), d.more(w, h))
 }
 
 // cover clears the canvas for a dialog or a prompt. Clicks there do not reach the items below.

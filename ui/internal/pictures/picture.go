@@ -15,6 +15,7 @@ import (
 	"raftviz/cluster/script"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/display"
 )
 
 // Picture draws the screen without a terminal, after a script has run. ui.Picture describes its fields.
@@ -118,4 +119,4 @@ func (p Picture) newScreen(o screen.Options) (screen.Headless, error) {
 }
 
 // look returns the look of the theme. The theme "auto" is dark here, because there is no terminal with a background.
-func (p Picture) look() *grid.Look { return screen.LookOf(p.Theme, true) }
+func (p Picture) look() *grid.Look { return display.Display{}.Look(p.Theme) }

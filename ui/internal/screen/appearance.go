@@ -7,12 +7,12 @@ import (
 	"strings"
 
 	"github.com/charmbracelet/lipgloss"
-	"github.com/muesli/termenv"
+	"github.com/charmbracelet/x/term"
 
 	"raftviz/cluster/say"
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
-	"raftviz/ui/grid"
+	"raftviz/ui/internal/screen/display"
 	"raftviz/ui/internal/screen/player"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
@@ -26,6 +26,8 @@ type Appearance struct {
 	Theme string
 	// ASCII is set if the screen may have only ASCII characters.
 	ASCII bool
+	// Unicode keeps the other signs even in a terminal that draws them wrongly.
+	Unicode bool
 	// NoMouse is set if the terminal keeps the mouse for itself.
 	NoMouse bool
 	// NoMotion is set if the screen shows only still pictures.
@@ -41,6 +43,8 @@ type Appearance struct {
 	PageURL string
 	// touch is set for the page on a touch screen.
 	touch bool
+	// display is the terminal, which all screens of a user share. It is nil for a picture, and until the first screen opens.
+	display *display.Display
 }
 
 // Check returns an error if the theme, the view or the speed does not exist.
@@ -72,25 +76,20 @@ func (m *Model) applyAppearance(a Appearance) error {
 	}
 	m.play.Speed, _ = player.ParseSpeed(a.Speed)
 	m.remap(a.Keys)
+	m.charset.ASCII = a.usesASCII()
 	return nil
 }
 
-// onTerminal returns the colours of a theme for this terminal, none if Colourless reports true.
-func onTerminal(theme string) *grid.Palette {
-	if Colourless() {
-		theme = paint.NoColor
-	}
-	return grid.NewPalette(LookOf(theme, lipgloss.HasDarkBackground()), lipgloss.ColorProfile()).ForTerminal(os.Getenv("TERM"))
+// usesASCII reports whether the user has chosen ASCII, or the terminal needs it.
+func (a Appearance) usesASCII() bool {
+	return a.ASCII || !a.Unicode && a.display != nil && a.display.NeedsASCII()
 }
 
-// Colourless reports whether the terminal has no colours, or NO_COLOR is set.
-func Colourless() bool { return lipgloss.ColorProfile() == termenv.Ascii }
-
-// LookOf returns the look of a theme. An unknown name stands for auto.
-func LookOf(theme string, onDark bool) *grid.Look {
-	t, ok := paint.Named(theme)
-	if !ok {
-		t, _ = paint.Named(paint.Auto)
+// LocalDisplay returns the guess about the terminal of this process.
+func LocalDisplay() display.Display {
+	d := display.Display{Name: os.Getenv("TERM"), Colours: lipgloss.ColorProfile(), Light: !lipgloss.HasDarkBackground()}
+	if term.IsTerminal(os.Stdout.Fd()) {
+		d.Colours = display.Colours(d.Colours, os.Getenv)
 	}
-	return t.Look(onDark)
+	return d
 }

@@ -26,7 +26,12 @@ func (m *Model) copy(text string) {
 		}
 	}
 	if write == nil {
-		report(m.copyToTerminal(m.Language, text))
+		if problem := m.copyToTerminal(m.Language, text); problem != "" {
+			report(problem, true)
+			return
+		}
+		report(m.T("asked the terminal; or shift-drag"), false)
+		m.ShowNote(m.joined(m.F("asked the terminal to copy %s bytes", thousands(len(text))), copyAdvice(m)))
 		return
 	}
 	written := make(chan error, 1)
@@ -60,14 +65,22 @@ const maxCopied = 74_000
 // works over SSH. The terminal does not report whether it has accepted the text. tmux accepts it
 // if its option set-clipboard is on. The text is written in one call, so that the output of Bubble
 // Tea's renderer cannot get into it.
-func (u *user) copyToTerminal(in lang.Language, text string) (note string, failed bool) {
+func (u *user) copyToTerminal(in lang.Language, text string) (problem string) {
 	if len(text) > maxCopied {
-		return in.F("%s bytes are too much for the clipboard of a terminal", thousands(len(text))), true
+		return in.F("%s bytes are too much for the clipboard of a terminal", thousands(len(text)))
 	}
 	if _, err := io.WriteString(u.terminal, ansi.SetSystemClipboard(text)); err != nil {
-		return in.F("not copied: %v", err), true
+		return in.F("not copied: %v", err)
 	}
-	return in.F("copied %s bytes (terminal, OSC 52)", thousands(len(text))), false
+	return ""
+}
+
+// copyAdvice says what to do if the terminal ignores OSC 52.
+func copyAdvice(m *Model) string {
+	if m.role.Rights().Files && lacksClipboardProgram() {
+		return m.T("if that fails, drag with shift, or install xclip or wl-clipboard")
+	}
+	return m.T("if that fails, drag with shift")
 }
 
 // paste handles a text that was pasted on the main screen or at the prompt. One line is put into the prompt.

@@ -19,8 +19,8 @@ func TestCopyUsesTheSystemsClipboardFirst(t *testing.T) {
 		toSystem  bool
 	}{
 		"works": {func(string) error { return nil }, "(system clipboard)", true},
-		"fails": {func(string) error { return errors.New("no display") }, "(terminal, OSC 52)", false},
-		"hangs": {func(string) error { <-hangs; return nil }, "(terminal, OSC 52)", false},
+		"fails": {func(string) error { return errors.New("no display") }, "asked the terminal to copy", false},
+		"hangs": {func(string) error { <-hangs; return nil }, "asked the terminal to copy", false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

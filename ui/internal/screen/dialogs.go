@@ -27,6 +27,14 @@ func (u *user) dialogSize() dialog.Size {
 	return dialog.Size{Width: width, Rows: rows}
 }
 
+func (p *pager) size(m *Model) dialog.Size {
+	size := m.dialogSize()
+	if p.Bare {
+		size.Width = max(m.width, 1)
+	}
+	return size
+}
+
 func (p *pager) place() place {
 	if p.Searching() {
 		return inSearch
@@ -43,7 +51,7 @@ func (p *pager) key(m *Model, k tea.KeyMsg) {
 		m.Perform(keyaction.Faults)
 		return
 	}
-	switch p.Key(m.dialogSize(), m.actionIn(p.place(), k), k) {
+	switch p.Key(p.size(m), m.actionIn(p.place(), k), k) {
 	case dialog.Closed:
 		m.overlay = nil
 	case dialog.Copy:
@@ -64,10 +72,10 @@ func (p *pager) key(m *Model, k tea.KeyMsg) {
 
 func (p *pager) click(*Model, int) {}
 
-func (p *pager) wheel(m *Model, by int) { p.Move(m.dialogSize(), by) }
+func (p *pager) wheel(m *Model, by int) { p.Move(p.size(m), by) }
 
 func (p *pager) show(m *Model, f *frame.Frame) {
-	d, keys := p.Shown(m.dialogSize()), m.placeHints(p.place())
+	d, keys := p.Shown(p.size(m)), m.placeHints(p.place())
 	for i := range keys {
 		if keys[i].Action == keyaction.DialogCopy.Name() && p.Copied != "" {
 			keys[i].Does = p.Copied

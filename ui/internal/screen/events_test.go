@@ -217,10 +217,10 @@ func TestEventIsInspectedAndCopied(t *testing.T) {
 	if want := ansi.SetSystemClipboard(text); !strings.HasSuffix(out.String(), want) || !strings.HasPrefix(want, "\x1b]52;c;") {
 		t.Errorf("the terminal gets %q, want %q at the end", out.String(), want)
 	}
-	s.Shows(fmt.Sprintf("y copied %s bytes", thousands(len(text))))
+	s.Shows("y asked the terminal; or shift-drag")
 	s.Press("esc")
 	s.Press("y")
-	s.Status("", fmt.Sprintf("copied %s bytes", thousands(len(text))))
+	s.Status("", fmt.Sprintf("asked the terminal to copy %s bytes; if that fails, drag with shift", thousands(len(text))))
 	if strings.Count(out.String(), "\x1b]52;c;") < 2 {
 		t.Error("y on the main screen copies nothing")
 	}

@@ -10,7 +10,7 @@ func TestAGuessNamesItsKeyOrWord(t *testing.T) {
 	for line, want := range map[string]string{
 		"play": "press P (play), or type run", "EXIT": "press q (quit)", "logs": "press 3 for the view logs", "view 4": "press 4 for",
 		"spacetime": "press 4 for", "reset": "or type cluster", "speed 2": "press +", "tutorial": "did you mean walk?", "wlak": "did you mean walk?",
-		"theme dark": "it is a setting", "kill 1": "did you mean crash?", "del x": "no delete",
+		"mouse off": "it is a setting", "colors": "did you mean theme?", "kill 1": "did you mean crash?", "del x": "no delete",
 		"help zoom": "press z", "help qourum": "did you mean quorum?", "HELP dummy entry": "A new leader appends", "help StartNode": "panics",
 		"walk election --present": "its list offers to present", "resume": "P plays or pauses", "timeout node 2 11": "11 ticks", "put node x 1": "✗ put:",
 		"help no-fsync": "never calls fsync",

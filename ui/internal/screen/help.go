@@ -86,6 +86,11 @@ func (m *Model) helpPage(width int) *helpPage {
 	h.addSigns(m, true)
 	h.addKeys(m)
 	h.addCommands(m)
+	h.title(m.T("your terminal"))
+	for _, w := range lookWords() {
+		h.row(frame.Line{{At: 0, Style: paint.Command, Text: ":" + w.Name}}, helpName, m.Say(w.About))
+	}
+	h.text(m.T("To select text, drag with shift (option or fn on a Mac)."))
 	if !inPage {
 		h.title(m.T("settings"))
 		h.text(m.T("Start raftviz with a flag, like --theme dark, or write a line into the configuration file."))
@@ -155,7 +160,7 @@ func (h *helpPage) addKeys(m *Model) {
 			group = b.group
 			h.title(m.Say(group))
 		}
-		h.key(m, &b, b.label, b.texts(m).line)
+		h.key(m, &b, m.charset.Keys(b.label), b.texts(m).line)
 	}
 }
 

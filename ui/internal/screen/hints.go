@@ -122,7 +122,7 @@ func (m *Model) withMainKeys(keys []frame.Hint, taken []string) (all, end []fram
 	keys = slices.Grow(keys, 24)
 	if m.pane() == frame.ReportPane && m.hasSelected() {
 		b := m.row(keyaction.Inspect)
-		keys, taken = append(keys, frame.Hint{Key: b.label, Does: m.reportHint(), Action: b.id.Name()}), append(taken, b.firstKey()...)
+		keys, taken = append(keys, frame.Hint{Key: m.charset.Keys(b.label), Does: m.reportHint(), Action: b.id.Name()}), append(taken, b.firstKey()...)
 	}
 	for r := urgent; r < atEnd; r++ {
 		keys = m.appendHints(keys, r, taken)
@@ -182,11 +182,11 @@ func (b *binding) hintNow(m *Model) frame.Hint {
 	case b.id == keyaction.Step && m.playing():
 		does = m.Within("key", "pause")
 	case b.id == keyaction.Down:
-		return frame.Hint{Key: m.KeyOf(keyaction.Up) + m.KeyOf(keyaction.Down), Does: m.Within("key", "choose"), Action: keyaction.Up.Name()}
+		return frame.Hint{Key: m.KeyOf(keyaction.Up) + Unless(!m.charset.ASCII, "/") + m.KeyOf(keyaction.Down), Does: m.Within("key", "choose"), Action: keyaction.Up.Name()}
 	case b.id == keyaction.Quit:
 		does = m.quitHint()
 	case b.caption != nil:
 		does = cmp.Or(b.caption(m), does)
 	}
-	return frame.Hint{Key: b.label, Does: does, Target: b.target(m), Action: b.id.Name()}
+	return frame.Hint{Key: m.charset.Keys(b.label), Does: does, Target: b.target(m), Action: b.id.Name()}
 }

@@ -203,6 +203,9 @@ func (h *home) shown(m *Model) *frame.Home {
 	if inPage {
 		about = m.T("Three real nodes of etcd's raft run in this page. Watch them elect a leader, save, replicate and commit. Then break them, and see what happens.")
 	}
+	if d := m.appearance.display; d != nil && d.GuessesDark(m.appearance.Theme) {
+		about += "\n" + m.T("If your background is white, type :theme light.")
+	}
 	shown := &frame.Home{
 		About: about,
 		Last:  m.F("%s or :%s opens this screen again at any time.", m.KeyOf(keyaction.HomeScreen), homeWord), Chosen: h.selected(items),

@@ -24,6 +24,8 @@ type keymap struct {
 	buttons map[string]string
 	// hidden is the action for the view that the screen does not have. The report and the inside of a node have the same key.
 	hidden keyaction.ID
+	// charset says whether the screen is drawn in ASCII now.
+	charset frame.Signs
 }
 
 func newKeymap(in *lang.Language) keymap {
@@ -71,7 +73,7 @@ func (km *keymap) KeyOf(id keyaction.ID) string {
 	if len(b.keys) == 0 {
 		return km.language.T("(no key)")
 	}
-	return cmp.Or(km.buttons[id.Name()], config.Shown(b.firstKey()))
+	return cmp.Or(km.buttons[id.Name()], km.charset.Keys(config.Shown(b.firstKey())))
 }
 
 // boundIn returns the binding of a key in a place, nil for none. Full-width punctuation without a binding of its own has
@@ -104,7 +106,7 @@ func (km *keymap) placeHints(p place) []frame.Hint {
 	var hints []frame.Hint
 	for _, b := range km.keys {
 		if b.place == p && b.hint.rank == usual {
-			hints = append(hints, frame.Hint{Key: b.label, Does: km.keyText(b.does), Action: b.id.Name()})
+			hints = append(hints, frame.Hint{Key: km.charset.Keys(b.label), Does: km.keyText(b.does), Action: b.id.Name()})
 		}
 	}
 	return hints

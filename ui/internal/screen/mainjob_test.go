@@ -95,7 +95,7 @@ func (u *newcomer) look() {
 			u.T.Fatalf("the terminal shows\n%s\nwant\n%s", u.picture, want)
 		}
 		if output := u.TakeOutput(); output != "" {
-			_, _ = u.emulator.WriteString(output)
+			_, _ = u.emulator.WriteString(strings.ReplaceAll(output, "\x1b[6n", "")) // nobody would read its reply
 			u.picture = u.emulator.String()
 		}
 	}

@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"cmp"
 	"io"
 	"time"
 
@@ -10,8 +11,10 @@ import (
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/screen/cmdrunner"
 	"raftviz/ui/internal/screen/dialog"
+	"raftviz/ui/internal/screen/display"
 	"raftviz/ui/internal/screen/player"
 	"raftviz/ui/internal/screen/prompt"
+	"raftviz/ui/internal/screen/terminput"
 	"raftviz/ui/lang"
 	"raftviz/ui/scene"
 )
@@ -66,6 +69,7 @@ func newModel(d cmdrunner.Driver, palette *grid.Palette, lines ...string) *Model
 
 // Init is the first update, without a message.
 func (m *Model) Init() tea.Cmd {
+	explainASCII(m)
 	_, cmd := m.Update(nil)
 	return cmd
 }
@@ -106,7 +110,7 @@ func (m *Model) route(msg tea.Msg) {
 	case tea.WindowSizeMsg:
 		m.width, m.height = clampSize(msg.Width, msg.Height)
 	case tea.KeyMsg:
-		m.awaited, m.held = nil, heldResult{}
+		m.awaited, m.held, m.notice = nil, heldResult{}, heldResult{}
 		if m.role.Accept(m, msg) {
 			m.typed(msg)
 		}
@@ -114,9 +118,17 @@ func (m *Model) route(msg tea.Msg) {
 		m.awaited = nil
 		if msg.Action == tea.MouseActionPress {
 			m.transit.skip()
-			m.held = heldResult{}
+			m.held, m.notice = heldResult{}, heldResult{}
 		}
 		m.mouse(msg)
+	case terminput.LongPaste:
+		m.refuseInput(m.F("the pasted text is too long; at most %d KiB are allowed", msg.MaxBytes>>10))
+	case terminput.Background, terminput.Widths:
+		d := *m.display()
+		d.Learn(msg)
+		useDisplay(m, d)
+	case display.Display:
+		useDisplay(m, msg)
 	case buttonPress:
 		pressButton(m, string(msg))
 	case tea.ResumeMsg:
@@ -137,7 +149,9 @@ const (
 	maxHeight = 500
 )
 
+// clampSize returns the size to draw. A terminal that reports none, such as a serial line, gets the usual one.
 func clampSize(w, h int) (int, int) {
+	w, h = cmp.Or(w, frame.FullWidth), cmp.Or(h, frame.FullHeight)
 	return min(max(w, 0), maxWidth), min(max(h, 0), maxHeight)
 }
 
@@ -154,7 +168,7 @@ func (m *Model) draw() *grid.Grid { return m.drawFrame(m.Frame()) }
 
 func (m *Model) drawFrame(f *frame.Frame) *grid.Grid {
 	g := scene.Draw(f, m.width, m.height)
-	if m.appearance.ASCII {
+	if m.charset.ASCII {
 		g.ASCII()
 	}
 	return g
@@ -174,7 +188,7 @@ func (m *Model) Layout() frame.Layout { return scene.Layout(m.Frame(), m.width, 
 func (m *Model) Frame() *frame.Frame {
 	f := m.transit.content(&m.viewer)
 	f.Remapped, f.NoKeys, f.Status = m.remapped, m.noKeys, m.shownStatus()
-	f.Status.Line = briefLine(f.Status.Line)
+	f.Signs, f.Status.Line = m.charset, briefLine(f.Status.Line)
 	if f.Touch = m.appearance.touch; f.Touch {
 		f.Remapped = m.buttons // the page has no configuration
 	}

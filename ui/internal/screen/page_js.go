@@ -55,6 +55,8 @@ func yield() {
 
 func chooseFiles(*Model) { jsPage.Call("show", "choose") }
 
+func lacksClipboardProgram() bool { return false }
+
 func systemClipboard() func(text string) error {
 	return func(text string) error {
 		if !await(jsPage.Call("copy", text)).Bool() {
@@ -180,9 +182,10 @@ func (p *webPage) message(e js.Value) tea.Msg {
 	case "doubtful-download":
 		return p.whenIdle(func(m *Model) { m.ShowNote(m.F("this frame may not allow the download of %s", text)) })
 	}
-	lipgloss.SetHasDarkBackground(e.Get("theme").String() == "dark")
+	p.Top().display().Light = e.Get("theme").String() != "dark"
+	restyle(p.Top())
 	for _, m := range p.open {
-		m.palette, m.appearance.NoMotion = onTerminal(m.appearance.Theme), !e.Get("motion").Bool()
+		m.appearance.NoMotion = !e.Get("motion").Bool()
 		if e.Get("touch").Bool() {
 			useTouch(m)
 		}

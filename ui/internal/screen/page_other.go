@@ -23,8 +23,13 @@ const clipboardLimit = 500 * time.Millisecond
 // systemClipboard returns the function that writes to the system's clipboard. It returns nil if there is
 // none. Over SSH, it also returns nil, because that clipboard is not the one of the user's machine.
 func systemClipboard() func(text string) error {
-	if clipboard.Unsupported || os.Getenv("SSH_CONNECTION") != "" || os.Getenv("SSH_TTY") != "" {
+	if clipboard.Unsupported || isRemote() {
 		return nil
 	}
 	return clipboard.WriteAll
 }
+
+// lacksClipboardProgram reports whether a program such as xclip would give the user a clipboard.
+func lacksClipboardProgram() bool { return clipboard.Unsupported && !isRemote() }
+
+func isRemote() bool { return os.Getenv("SSH_CONNECTION") != "" || os.Getenv("SSH_TTY") != "" }

@@ -48,7 +48,7 @@ func TestTheHelpFindsTheWordsOfItsUsers(t *testing.T) {
 	s := open(t, 80, 24)
 	s.Press("?")
 	for word, want := range map[string]string{
-		"undo": "u ", "zoom": "z ", "save": ":save ", "theme": "Start raftviz with a flag", "quit": "q ", "exit": "q ", "rewind": "← ", "pause": "P ",
+		"undo": "u ", "zoom": "z ", "save": ":save ", "theme": ":theme", "quit": "q ", "exit": "q ", "rewind": "← ", "pause": "P ",
 		"kill": "c ", "speed": "+ ", "copy": "y ", "restart": "R ", "load": ":load ", "find": "/ ", "play": "P ", "step": "space ",
 	} {
 		s.Press("home", "/", word, "enter")

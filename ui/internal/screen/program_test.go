@@ -374,7 +374,7 @@ func TestPictureOfAProgramIsFresh(t *testing.T) {
 	s.showsCode("n1 breached save-before-send", "! "+sendCall, "↑ breach of save-before-send", "▶ "+saveCall)
 
 	s.Press("------", "left", "right")
-	want := s.M.draw().SVG(LookOf(s.M.appearance.Theme, true))
+	want := s.M.draw().SVG(s.M.display().Look(s.M.appearance.Theme))
 	if flag.Lookup("update").Value.String() == "true" {
 		succeed(t, os.WriteFile(picture, []byte(want), 0o644))
 	}

@@ -264,8 +264,8 @@ func helpWords(line, last string) (words []string) {
 	return words
 }
 
-// RefuseInput shows why the screen has ignored some input. A prompt stays open, with the text that it has.
-func (m *Model) RefuseInput(problem string) {
+// refuseInput shows why the screen has ignored some input. A prompt stays open, with the text that it has.
+func (m *Model) refuseInput(problem string) {
 	if p, ok := m.overlay.(*promptLine); ok {
 		p.Hint = problem
 	}

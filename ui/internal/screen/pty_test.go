@@ -5,7 +5,6 @@ package screen
 import (
 	"context"
 	"encoding/base64"
-	"fmt"
 	"os"
 	"regexp"
 	"strings"
@@ -126,7 +125,7 @@ func TestCopyingWritesOSC52(t *testing.T) {
 	if !strings.HasPrefix(string(text), "n1 follower\n") || !strings.Contains(string(text), "\n  term: 1\n") {
 		t.Errorf("the copied text is %q, want the description of n1", text)
 	}
-	tm.Wait(fmt.Sprintf("copied %d bytes", len(text)))
+	tm.Wait("asked the terminal")
 }
 
 func TestSignalsRestoreTheTerminal(t *testing.T) {

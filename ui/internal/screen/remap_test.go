@@ -76,7 +76,7 @@ func TestALessonShowsRemappedKeys(t *testing.T) {
 	s.M.remap(map[string][]string{"lesson-answer-1": {"x"}, "lesson-answer-2": {"y", "f5"}, "dialog-copy": {"c", "f6"}})
 	s.Shows("x … y answer")
 	s.Press("?", "c")
-	s.Shows("c f6 copied ")
+	s.Shows("c f6 asked ")
 }
 
 // Sentences of the views name keys with calls of Key(action, key). The test finds the calls in the

@@ -9,7 +9,7 @@ import (
 
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
-	"raftviz/ui/grid"
+	"raftviz/ui/internal/screen/display"
 	"raftviz/ui/internal/screen/player"
 	"raftviz/walkthrough"
 )
@@ -18,8 +18,8 @@ import (
 // program starts, and all of the user's screens share it.
 type Role interface {
 	Rights() Rights
-	// Palette returns the colours of a theme for the user's terminal.
-	Palette(theme string) *grid.Palette
+	// Display returns the first guess about the user's terminal. A message of that type replaces it.
+	Display() display.Display
 	// NewSession returns the session for a new lab, with the user's limits.
 	NewSession(o Options) *session.Session
 	// OpenProgress returns the user's positions in the lessons. Any goroutine may call it.
@@ -85,7 +85,7 @@ func (localUser) Rights() Rights {
 	return Rights{Files: true, links: true, Solutions: true, suspend: true, motion: true, ShortestPicture: player.Frame, Screens: 50}
 }
 
-func (localUser) Palette(theme string) *grid.Palette { return onTerminal(theme) }
+func (localUser) Display() display.Display { return LocalDisplay() }
 
 func (localUser) NewSession(o Options) *session.Session {
 	if o.Untrusted {
@@ -101,7 +101,7 @@ func (localUser) OpenProgress() (*walkthrough.Progress, error) {
 }
 
 func (localUser) Program(_ context.Context, s *Screens, options ...tea.ProgramOption) *tea.Program {
-	return tea.NewProgram(s, options...)
+	return s.LocalProgram(os.Stdin, options...)
 }
 
 func (localUser) Equip(m *Model) {

@@ -16,6 +16,7 @@ import (
 
 	"raftviz/cluster/report"
 	"raftviz/cluster/say"
+	"raftviz/ui/internal/screen/terminput"
 	"raftviz/ui/internal/teach/speakernotes"
 )
 
@@ -72,8 +73,10 @@ func Run(ctx context.Context, o Options) error {
 // RunNotes shows the speaker's notes until the user quits. path is the file to which the
 // presentation writes its position.
 func RunNotes(ctx context.Context, path string, a Appearance) error {
-	n := speakernotes.New(path, a.Language, onTerminal(a.Theme), clampSize)
-	return runProgram(tea.NewProgram(n, tea.WithAltScreen(), tea.WithoutSignalHandler(), tea.WithContext(ctx)))
+	a.display = new(LocalDisplay())
+	n := speakernotes.New(path, a.Language, speakernotes.Look{Display: a.display, Theme: a.Theme, UsesASCII: a.usesASCII}, clampSize)
+	local := terminput.Local{Keys: os.Stdin, Screen: os.Stdout, AsksBackground: a.display.NeedsBackground(a.Theme)}
+	return runProgram(local.NewProgram(n, tea.WithAltScreen(), tea.WithoutSignalHandler(), tea.WithContext(ctx)))
 }
 
 // loop runs the program with this screen until it ends. Meanwhile it serves the HTTP clients. It

@@ -3,12 +3,14 @@ package screen
 import (
 	"cmp"
 	"context"
+	"os"
 
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster/say"
 	"raftviz/ui/internal/screen/cmdrunner"
 	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/ui/internal/screen/terminput"
 )
 
 // Screens is the program that Run starts. It has all screens that are open. The last one is visible.
@@ -53,6 +55,12 @@ func (s *Screens) Program(ctx context.Context, options ...tea.ProgramOption) *te
 	return p
 }
 
+// LocalProgram returns the program for the terminal of this process, whose input is keys.
+func (s *Screens) LocalProgram(keys terminput.File, options ...tea.ProgramOption) *tea.Program {
+	asks := s.first.display().NeedsBackground(s.first.appearance.Theme)
+	return terminput.Local{Keys: keys, Screen: os.Stdout, AsksBackground: asks}.NewProgram(s, options...)
+}
+
 // runIn lets a panic of a screen end a program.
 func (s *Screens) runIn(p *tea.Program) {
 	s.quit, s.first.crash = p.Quit, cmdrunner.NewCrash(s.first.engine, p.Quit)
@@ -60,13 +68,6 @@ func (s *Screens) runIn(p *tea.Program) {
 
 // All returns the open screens, the visible one last.
 func (s *Screens) All() []*Model { return s.open }
-
-// Recolour asks the role again for the colours of the terminal.
-func (s *Screens) Recolour() {
-	for _, m := range s.open {
-		m.palette = m.role.Palette(m.appearance.Theme)
-	}
-}
 
 // Top returns the visible screen.
 func (s *Screens) Top() *Model { return s.open[len(s.open)-1] }

@@ -5,8 +5,6 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/charmbracelet/lipgloss"
-
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
@@ -44,7 +42,7 @@ func share(m *Model) {
 	if strings.HasPrefix(address, "file:") {
 		text += "\n\n" + m.T("This link names a file on your computer. Others paste it into their raftviz.")
 	}
-	m.overlay = &pager{dialog.Pager{Title: m.T("a link to this screen"), Lines: dialog.TextLines(text), Text: address}}
+	m.overlay = &pager{dialog.Pager{Title: m.T("a link to this screen"), Lines: dialog.TextLines(text), Text: address, Bare: !inPage}}
 	m.copy(address)
 }
 
@@ -83,7 +81,7 @@ func saveScreenshot(m *Model, args []string) {
 		m.ShowError(m.T("screenshot: give the name of one file that ends in .svg"))
 		return
 	}
-	picture := m.draw().SVG(LookOf(m.appearance.Theme, lipgloss.HasDarkBackground()))
+	picture := m.draw().SVG(m.display().Look(m.appearance.Theme))
 	if err := disk.CreateOutput(script.WithHome(args[0]), []byte(picture)); err != nil {
 		m.ShowError(m.F("%s: %v", "screenshot", err))
 		return

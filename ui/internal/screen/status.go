@@ -16,6 +16,8 @@ type statusRow struct {
 	told     shownCaption
 	// echo is the last command if the screen shows it, else "". The command of a key is not shown.
 	echo string
+	// notice is a text about the terminal that covers the status.
+	notice heldResult
 }
 
 // visibleStatus returns the status without the command of a key.
@@ -62,6 +64,13 @@ func (s *statusRow) explain(text string) {
 func (s *statusRow) dropExplanation() {
 	if s.status.Explains {
 		s.status = frame.Status{Line: s.status.Line}
+	}
+}
+
+// dropError removes the error of an earlier line.
+func (s *statusRow) dropError() {
+	if s.status.Error {
+		s.ClearStatus()
 	}
 }
 

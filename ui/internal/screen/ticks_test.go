@@ -180,7 +180,7 @@ func TestTheBoxOfATickExplainsARowAndGoesToAColumn(t *testing.T) {
 	s := openToTick(t, "run 15 settled")
 	s.Press("enter")
 	s.Shows("electionElapsed 15 ≥ randomizedElectionTimeout 15", "electionElapsed   14 → 0")
-	s.M.appearance.ASCII = true
+	s.M.charset.ASCII = true
 	s.Press("esc", "enter")
 	s.Shows("15 >= randomizedElectionTimeout 15")
 	s.Press("esc", "up", "enter")

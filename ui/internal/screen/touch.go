@@ -2,6 +2,7 @@ package screen
 
 import (
 	"cmp"
+	"unicode/utf8"
 
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen/keyaction"
@@ -104,6 +105,8 @@ func (m *Model) lessonWords(s walkthrough.Span) string {
 	switch {
 	case s.Other.OnTouch && m.appearance.touch, s.Other.OnSmall && isSmall:
 		return s.Other.Text
+	case s.Style == walkthrough.Literal && m.charset.ASCII && utf8.RuneCountInString(s.Text) == 1 && !m.Touch():
+		return m.charset.Keys(s.Text)
 	case s.Style == walkthrough.Literal:
 		return cmp.Or(m.buttons[keysInLessons[s.Text]], s.Text)
 	}

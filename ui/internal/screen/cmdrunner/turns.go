@@ -1,11 +1,11 @@
 package cmdrunner
 
 import (
-	"io"
 	"os"
 	"sync/atomic"
 	"time"
 
+	"raftviz/ui/internal/screen/terminput"
 	"raftviz/ui/internal/teach/heapguard"
 )
 
@@ -39,7 +39,7 @@ func NewTurns(n int) *Turns {
 func (t *Turns) Hush() { t.quiet.Store(time.Now().Add(quietTime).UnixNano()) }
 
 // Hushing returns the input of a presenter. Each key that is read from it calls Hush.
-func (t *Turns) Hushing(terminal *os.File) io.Reader { return hushingTerminal{terminal, t} }
+func (t *Turns) Hushing(terminal *os.File) terminput.File { return hushingTerminal{terminal, t} }
 
 // hushingTerminal is the terminal of a presenter. It hushes the guests' commands as soon as it has read a key. The next
 // read blocks and keeps its processor for up to 20 ms. Meanwhile only an idle processor of Go's scheduler handles the key.

@@ -36,6 +36,8 @@ type Pager struct {
 	// Advice has the commands that the text advises, "" for none. IsShort is set if Rest has the text with further facts.
 	Advice  string
 	IsShort bool
+	// Bare is set for a text without a frame: see frame.Dialog.
+	Bare bool
 
 	// shown has the position in the text, and the search. Its Found is -1 if no line has the searched text.
 	shown frame.Dialog
@@ -71,6 +73,7 @@ func (p *Pager) Searching() bool { return p.shown.Search != nil }
 // Shown returns the dialog to draw, without its keys.
 func (p *Pager) Shown(size Size) *frame.Dialog {
 	d := p.shown
+	d.Bare = p.Bare
 	d.Title, d.Lines, d.Scroll = p.Title, p.Lines(size.Width), p.clamp(size)
 	return &d
 }

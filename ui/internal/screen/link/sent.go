@@ -14,9 +14,12 @@ import (
 // whole matches an address with a fragment, also in brackets or as a link of Markdown.
 var whole = regexp.MustCompile(`^(?:\[.*\]\(|[<(])?[a-zA-Z]+://[^\s#]*?(?:#|%23)(\S*)$`)
 
+// rowBreak matches the end of a row in a link that was selected in a terminal.
+var rowBreak = regexp.MustCompile(`(\S{40})[\r\n]+`)
+
 // Fragment returns the part after "#" of a text that is one link. ok is false for any other text.
 func Fragment(text string) (fragment string, ok bool) {
-	match := whole.FindStringSubmatch(strings.TrimSpace(text))
+	match := whole.FindStringSubmatch(rowBreak.ReplaceAllString(strings.TrimSpace(text), "$1"))
 	if match == nil {
 		return "", false
 	}

@@ -32,7 +32,8 @@ type Terminal struct {
 	// Ended is closed when the program has ended. read is closed when all of its output was read.
 	Ended, read chan struct{}
 	// waited is the number of bytes of the output that the test has already waited for.
-	waited int
+	waited  int
+	replies string
 
 	mu sync.Mutex
 	// output is all output of the program.
@@ -47,6 +48,20 @@ func InTerminal(t testing.TB, cmd *exec.Cmd) *Terminal {
 
 func InTerminalOf(t testing.TB, cmd *exec.Cmd, size pty.Winsize) *Terminal {
 	t.Helper()
+	return InReplyingTerminal(t, cmd, size, UsualWidths)
+}
+
+// These are replies of xterm: with its defaults, with -cjk_width, and with LANG=C.
+const (
+	White       = "\x1b]11;rgb:ffff/ffff/ffff\a"
+	UsualWidths = "\x1b[2;7R"
+	WideSigns   = "\x1b[2;9R"
+	NoUTF8      = "\x1b[2;11R"
+)
+
+// InReplyingTerminal starts a program in a terminal that sends the replies when it is asked for the cursor's position.
+func InReplyingTerminal(t testing.TB, cmd *exec.Cmd, size pty.Winsize, replies string) *Terminal {
+	t.Helper()
 	tty, own, err := pty.Open()
 	if errors.Is(err, fs.ErrNotExist) {
 		t.Skip("this machine has no pseudo terminals: ", err)
@@ -54,7 +69,7 @@ func InTerminalOf(t testing.TB, cmd *exec.Cmd, size pty.Winsize) *Terminal {
 	if err != nil {
 		t.Fatal(err)
 	}
-	tm := &Terminal{T: t, Cmd: cmd, tty: tty, own: own, Ended: make(chan struct{}), read: make(chan struct{})}
+	tm := &Terminal{T: t, Cmd: cmd, tty: tty, own: own, replies: replies, Ended: make(chan struct{}), read: make(chan struct{})}
 	if err := pty.Setsize(tty, &size); err != nil {
 		t.Fatal(err)
 	}
@@ -87,9 +102,8 @@ func (tm *Terminal) readOutput() {
 		tm.mu.Lock()
 		tm.output = append(tm.output, buf[:n]...)
 		tm.mu.Unlock()
-		// A program that asks for the colours also asks for the cursor's position, and waits for that answer.
 		if bytes.Contains(buf[:n], []byte("\x1b[6n")) {
-			_, _ = tm.tty.WriteString("\x1b[1;1R")
+			_, _ = tm.tty.WriteString(tm.replies)
 		}
 		if err != nil {
 			return

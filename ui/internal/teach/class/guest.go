@@ -7,21 +7,19 @@ import (
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
-	"github.com/muesli/termenv"
 	"go.etcd.io/etcd/server/v3/wal"
 
 	"raftviz/cluster/disk"
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
-	"raftviz/ui/grid"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/display"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/screen/player"
 	"raftviz/ui/internal/teach/heapguard"
 	"raftviz/ui/internal/teach/lessons"
 	"raftviz/ui/internal/teach/lessonstate"
 	"raftviz/ui/lang"
-	"raftviz/ui/paint"
 	"raftviz/walkthrough"
 )
 
@@ -59,9 +57,8 @@ type guest struct {
 	isLossNew bool
 	// lostAt is when a screen has first said so. It is zero again after the next accepted key.
 	lostAt time.Time
-	// colours and light describe the terminal. Only updates of the screen use them.
-	colours termenv.Profile
-	light   bool
+	// firstDisplay is the terminal of the first connection.
+	firstDisplay display.Display
 	// stage shows the guest's own cluster to the presenter. It is nil while the guest has none.
 	stage published[*stage]
 	// known is the position of the presenter's lesson that the guest has seen.
@@ -86,7 +83,7 @@ func newGuest(h *Hall, key GuestKey, t Terminal, r Return) *guest {
 	progress, _ := walkthrough.OpenProgress("")
 	return &guest{
 		hall: h, key: key, following: followers{}, back: r, progress: progress,
-		files: disk.NewQuota(guestFileBytes()), colours: t.Colours, light: t.Light,
+		files: disk.NewQuota(guestFileBytes()), firstDisplay: t.display(),
 	}
 }
 
@@ -117,12 +114,7 @@ func (g *guest) hangUp() {
 	}
 }
 
-func (g *guest) Palette(theme string) *grid.Palette {
-	if g.colours == termenv.Ascii {
-		theme = paint.NoColor
-	}
-	return grid.NewPalette(screen.LookOf(theme, !g.light), g.colours)
-}
+func (g *guest) Display() display.Display { return g.firstDisplay }
 
 // Rights gives a guest few and still pictures, because one server draws the screens of all guests.
 func (g *guest) Rights() screen.Rights {
@@ -148,23 +140,15 @@ func (g *guest) Equip(m *screen.Model) {
 	m.Supply(keyaction.Class, nil, func(m *screen.Model) string { return m.T("only a presenter can look at the clusters of others") })
 }
 
-func (g *guest) Accept(m *screen.Model, k tea.KeyMsg) bool {
+func (g *guest) Accept(*screen.Model, tea.KeyMsg) bool {
 	if time.Since(g.lostAt) < readingTime {
 		return false
 	}
 	g.back.Older, g.lostAt = false, time.Time{}
-	if isCut(k) {
-		m.RefuseInput(m.F("the pasted text is too long; at most %d KiB are allowed", maxPasted>>10))
-		return false
-	}
 	return true
 }
 
-func (g *guest) Updated(s *screen.Screens, msg tea.Msg) tea.Cmd {
-	if c, ok := msg.(connected); ok {
-		g.colours, g.light = c.colours, c.light
-		s.Recolour()
-	}
+func (g *guest) Updated(s *screen.Screens, _ tea.Msg) tea.Cmd {
 	if now, ok := stageOf(s.Top(), g.following[s.Top()]); ok {
 		now.publish(&g.stage)
 	}

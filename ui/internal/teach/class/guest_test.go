@@ -16,29 +16,6 @@ import (
 	"raftviz/ui/internal/screen"
 )
 
-func TestOnlyKeysOfAGuestAreRead(t *testing.T) {
-	t.Parallel()
-	long := strings.Repeat("x", maxPasted+5)
-	for sent, want := range map[string]string{
-		"jjj\x1b":                          "jjj\x1b",
-		"\x1b[A\x1bOP\x1b]":                "\x1b[A\x1bOP\x1b]",
-		"a\x1b]11;rgb:ffff/ffff/ffff\x07b": "ab",
-		"a\x1bP1$r0m\x1b\\b":               "ab",
-		"\x1b[200~put x 1\x1b[201~j":       "\x1b[200~put x 1\x1b[201~j",
-		"\x1b[200~" + long + "\x1b[201~j":  "\x1b[200~" + long[:maxPasted] + "\x18\x1b[201~j",
-	} {
-		got, err := io.ReadAll(newKeyFilter(strings.NewReader(sent)))
-		if string(got) != want || err != nil {
-			t.Errorf("of %.40q, the keys %.40q are read, want %.40q; %v", sent, got, want, err)
-		}
-	}
-	pasted := "\x1b[200~put x 1\x1b[201~j"
-	got, err := io.ReadAll(newKeyFilter(io.MultiReader(strings.NewReader(pasted[:3]), strings.NewReader(pasted[3:16]), strings.NewReader(pasted[16:]))))
-	if string(got) != pasted || err != nil {
-		t.Errorf("in pieces, %q becomes %q; %v", pasted, got, err)
-	}
-}
-
 func TestAGuestCanPasteWhatTheyCanHandIn(t *testing.T) {
 	t.Parallel()
 	script := strings.Repeat("note 67\n", grade.MaxBytes/8)

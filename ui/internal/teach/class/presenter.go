@@ -37,7 +37,7 @@ func (p *presenter) Rights() screen.Rights {
 }
 
 func (p *presenter) Program(ctx context.Context, s *screen.Screens, options ...tea.ProgramOption) *tea.Program {
-	program := tea.NewProgram(s, append(options, tea.WithInput(p.hall.turns.Hushing(os.Stdin)))...)
+	program := s.LocalProgram(p.hall.turns.Hushing(os.Stdin), options...)
 	go p.hall.showVotes(ctx, program.Send)
 	go p.hall.showWarnings(ctx, s, program.Send)
 	return program

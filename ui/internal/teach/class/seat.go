@@ -12,7 +12,10 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"github.com/muesli/termenv"
 
+	"raftviz/cluster/grade"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/display"
+	"raftviz/ui/internal/screen/terminput"
 )
 
 // This file runs the program of a guest, and connects it to their terminal.
@@ -24,6 +27,11 @@ type Terminal struct {
 	Width, Height int
 	Colours       termenv.Profile
 	Light         bool
+	Name          string
+}
+
+func (t Terminal) display() display.Display {
+	return display.Display{Name: t.Name, Colours: t.Colours, Light: t.Light}
 }
 
 // Seat has the screens of one guest. They stay when the connection breaks, and the guest can come back.
@@ -96,16 +104,10 @@ func recoverAs(err *error) {
 // The sequences that prepare a terminal for the screen, and restore it.
 const (
 	showScreen = ansi.SetModeAltScreenSaveCursor + ansi.EraseEntireScreen + ansi.HideCursor + ansi.SetModeBracketedPaste +
-		ansi.SetModeMouseButtonEvent + ansi.SetModeMouseExtSgr
+		ansi.SetModeMouseButtonEvent + ansi.SetModeMouseExtSgr + terminput.AskBackground + terminput.AskWidths
 	leaveScreen = ansi.ResetModeMouseExtSgr + ansi.ResetModeMouseButtonEvent + ansi.ResetModeBracketedPaste +
 		ansi.ShowCursor + ansi.ResetModeAltScreenSaveCursor
 )
-
-// connected is the message that a guest has a terminal, which may be another one than before.
-type connected struct {
-	colours termenv.Profile
-	light   bool
-}
 
 // disconnected is the message that a guest has no terminal.
 type disconnected struct{}
@@ -132,11 +134,12 @@ func (s *Seat) Show(ctx context.Context, t Terminal) error {
 		before.cut()
 	}
 	s.guest.hall.changed()
+	s.program.Send(t.display()) // before the replies, which correct it
 	go func() {
 		defer cut()
-		_, _ = io.Copy(s.keys, newKeyFilter(t.Keys))
+		// A student can paste each script that they can hand in.
+		terminput.Forward(s.keys, t.Keys, terminput.Options{Send: s.program.Send, MaxPastedBytes: grade.MaxBytes})
 	}()
-	s.program.Send(connected{t.Colours, t.Light})
 	s.Resize(t.Width, t.Height)
 	select {
 	case <-ctx.Done():

@@ -11,14 +11,23 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/screen/display"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 	"raftviz/walkthrough"
 )
 
+// Look says how the notes are drawn. They write the terminal's replies into Display.
+type Look struct {
+	Display   *display.Display
+	Theme     string
+	UsesASCII func() bool
+}
+
 // notes is the model of the program.
 type notes struct {
 	lang.Language
+	look          Look
 	palette       *grid.Palette
 	width, height int
 	limit         func(width, height int) (int, int)
@@ -42,14 +51,18 @@ const notesEvery = 250 * time.Millisecond
 
 // New returns the notes for the presentation that writes its position to file. limit returns the size to draw for the
 // size of a terminal.
-func New(file string, in lang.Language, palette *grid.Palette, limit func(width, height int) (int, int)) tea.Model {
-	return &notes{Language: in, file: file, palette: palette, limit: limit}
+func New(file string, in lang.Language, look Look, limit func(width, height int) (int, int)) tea.Model {
+	return &notes{Language: in, file: file, look: look, palette: look.Display.Palette(look.Theme), limit: limit}
 }
 
 func (n *notes) Init() tea.Cmd { return func() tea.Msg { return time.Now() } }
 
 // Update handles a message. A time.Time is the message of a timer to read the file again.
 func (n *notes) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
+	if n.look.Display.Learn(msg) {
+		n.palette = n.look.Display.Palette(n.look.Theme)
+		return n, tea.ClearScreen
+	}
 	switch msg := msg.(type) {
 	case tea.WindowSizeMsg:
 		n.width, n.height = n.limit(msg.Width, msg.Height)
@@ -116,16 +129,19 @@ func (n *notes) View() string {
 		return ""
 	}
 	g := grid.New(n.width, n.height)
-	c := g.Canvas()
+	c, signs := g.Canvas(), frame.Signs{ASCII: n.look.UsesASCII()}
 	lines := n.lines()
 	for y := range min(n.room(), len(lines)-n.top) {
 		c.Text(1, y, lines[n.top+y][0].Style, lines[n.top+y][0].Text)
 	}
 	if len(lines) > n.room() {
-		paint.WriteRight(c, c.W()-1, c.H()-1, paint.In(paint.Key, "↑ ↓"), paint.Label(" "+n.T("scroll")))
+		paint.WriteRight(c, c.W()-1, c.H()-1, paint.In(paint.Key, signs.Keys("↑ ↓")), paint.Label(" "+n.T("scroll")))
 	}
 	c.Text(1, c.H()-1, paint.Key, "q")
 	c.Text(3, c.H()-1, paint.Dim, n.T("quit"))
+	if signs.ASCII {
+		g.ASCII()
+	}
 	return g.Render(n.palette)
 }
 

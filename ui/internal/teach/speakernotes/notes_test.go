@@ -11,7 +11,6 @@ import (
 
 	"raftviz/ui/config"
 	"raftviz/ui/grid"
-	"raftviz/ui/lang"
 	"raftviz/walkthrough"
 )
 
@@ -50,7 +49,8 @@ func TestNotesFollowThePresentation(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	n := New(file, lang.English, grid.Plain(), func(w, h int) (int, int) { return w, h }).(*notes)
+	n := newNotes(file)
+	n.palette = grid.Plain()
 	n.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
 	shows := func(texts ...string) {
 		t.Helper()

@@ -1,0 +1,8 @@
+//go:build !unix
+
+package terminput
+
+// On Windows, Bubble Tea reads whole events from the console, and would take a reply for keys.
+const readsFiles = false
+
+func wrap(f File, _ Options) File { return f }

@@ -1,0 +1,34 @@
+package speakernotes
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	tea "github.com/charmbracelet/bubbletea"
+	"github.com/charmbracelet/x/ansi"
+
+	"raftviz/ui/internal/screen/display"
+	"raftviz/ui/internal/screen/terminput"
+	"raftviz/ui/lang"
+)
+
+func newNotes(file string) *notes {
+	d := &display.Display{}
+	look := Look{Display: d, UsesASCII: func() bool { return d.NeedsASCII() }}
+	return New(file, lang.English, look, func(w, h int) (int, int) { return w, h }).(*notes)
+}
+
+func TestTheNotesAdaptToTheTerminal(t *testing.T) {
+	n := newNotes("")
+	n.err = errors.New(strings.Repeat("a · b ", 20))
+	n.Update(tea.WindowSizeMsg{Width: 40, Height: 3})
+	onDark := n.View()
+	if n.Update(terminput.Background{IsLight: true}); n.View() == onDark {
+		t.Error("the colours are those for a dark background")
+	}
+	n.Update(terminput.Widths{AreWrong: true})
+	if got := ansi.Strip(n.View()); !strings.Contains(got, "a . b") || !strings.Contains(got, "up down scroll") {
+		t.Errorf("the notes are not ASCII:\n%s", got)
+	}
+}
