@@ -258,6 +258,8 @@ func TestAFollowerGetsTheLookForTheirTerminal(t *testing.T) {
 	student.wait(ansi.RequestBackgroundColor)
 	student.wait("\x1b[6n")
 	student.wait(dimOnDark)
+	student.press("\x1b[2;7R") // as PuTTY, which does not tell its background
+	student.wait("type :theme light")
 	student.press("\x1b]11;rgb:ffff/ffff/ffff\a\x1b[2;9R") // as xterm -cjk_width
 	student.wait(dimOnLight)
 	student.wait(":ascii is on")

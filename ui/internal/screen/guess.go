@@ -63,6 +63,9 @@ func (s shell) answerGuess(line string) bool {
 // otherHint returns the hint for the name of a setting, or for a misspelt word of the prompt. It returns "" for other names.
 func (s shell) otherHint(name string) string {
 	for _, setting := range config.Settings {
+		if setting.Name == name && !s.m.role.Rights().Files {
+			return s.m.T("it is a setting of the server; you can change only :theme and :ascii")
+		}
 		if setting.Name == name && !inPage {
 			return s.m.F("it is a setting, which raftviz reads at its start; the help (%s) lists the settings", s.m.KeyOf(keyaction.Help))
 		}

@@ -91,7 +91,7 @@ func (m *Model) helpPage(width int) *helpPage {
 		h.row(frame.Line{{At: 0, Style: paint.Command, Text: ":" + w.Name}}, helpName, m.Say(w.About))
 	}
 	h.text(m.T("To select text, drag with shift (option or fn on a Mac)."))
-	if !inPage {
+	if !inPage && m.role.Rights().Files {
 		h.title(m.T("settings"))
 		h.text(m.T("Start raftviz with a flag, like --theme dark, or write a line into the configuration file."))
 		for _, s := range config.Settings {

@@ -28,7 +28,7 @@ func lookWords() []PromptWord {
 
 func setTheme(m *Model, args []string) {
 	if len(args) > 0 {
-		name := strings.Join(args, " ")
+		name := strings.ToLower(strings.Join(args, " "))
 		if err := (Appearance{Theme: name}).Check(); err != nil {
 			m.ShowFailure(err)
 			return
@@ -39,7 +39,7 @@ func setTheme(m *Model, args []string) {
 			_, _ = io.WriteString(m.terminal, terminput.AskBackground) // without a reply, the guess stays
 		}
 	}
-	m.dropError()
+	m.dropResult()
 	showNotice(m, m.F("the theme is %s; :theme takes %s", cmp.Or(m.appearance.Theme, paint.Auto), paint.Allowed()))
 }
 
@@ -50,7 +50,7 @@ func setASCII(m *Model, args []string) {
 		return
 	}
 	m.appearance.ASCII, m.appearance.Unicode = on, !on
-	m.dropError()
+	m.dropResult()
 	restyle(m)
 }
 
@@ -66,6 +66,9 @@ func (u *user) display() *display.Display {
 func useDisplay(m *Model, d display.Display) {
 	before := *m.display()
 	*m.display() = d
+	if isGuest := !m.role.Rights().Files; isGuest && d.GuessesDark(m.appearance.Theme) { // a follower sees no home screen
+		showNotice(m, m.T("If your background is white, type :theme light."))
+	}
 	before.Replies, before.KnowsBackground = d.Replies, d.KnowsBackground // they do not change the look
 	if before != d {
 		restyle(m)

@@ -38,3 +38,15 @@ func TestTheScreenAdaptsToItsTerminal(t *testing.T) {
 		})
 	}
 }
+
+func TestWithoutAShellTheProgramIsNotSuspended(t *testing.T) {
+	t.Parallel()
+	tm := screentest.InTerminal(t, screentest.Program("raftviz"))
+	tm.Wait("n1 ● follower")
+	tm.TypeKeys("\x1a")
+	tm.Wait("no shell could resume it")
+	tm.TypeKeys("q")
+	if code, _ := tm.Exit(); code != 0 {
+		t.Errorf("the exit status is %d", code)
+	}
+}

@@ -67,9 +67,9 @@ func (s *statusRow) dropExplanation() {
 	}
 }
 
-// dropError removes the error of an earlier line.
-func (s *statusRow) dropError() {
-	if s.status.Error {
+// dropResult removes the result or the error of an earlier line, and keeps a caption.
+func (s *statusRow) dropResult() {
+	if !s.status.Explains && !s.status.Busy {
 		s.ClearStatus()
 	}
 }
