@@ -75,7 +75,7 @@ func (l *Lab) followDisk(m *member) {
 		m.fsync.ticksLeft = uint8(ticks)
 		return
 	}
-	m.node.Threads().Stall(lane, ticks)
+	m.node.Threads().WaitForDisk(ticks)
 	m.node.View(&m.now)
 }
 

@@ -308,11 +308,12 @@ func missing(argument, usage string) error {
 // Do runs the command on the newest step of the lab. output is nil if the command prints nothing. It
 // can be set together with an error.
 func (c Command) Do(l *cluster.Lab) (output say.Sayer, err error) {
+	whole := c.Whole()
+	args, _ := whole.Spec.resolveRoles(whole.Args, l.View) // Run has the same error, and can change the roles
 	if c.Spec.Run != nil {
 		err = c.Spec.Run(l, c.Args)
 	}
-	if whole := c.Whole(); err == nil && whole.Spec.remark != nil {
-		args, _ := whole.Spec.resolveRoles(whole.Args, l.View) // no command with a remark changes a role
+	if err == nil && whole.Spec.remark != nil {
 		return whole.Spec.remark(l.View(), args), nil
 	}
 	if c.Spec.Look == nil {

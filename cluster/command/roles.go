@@ -10,7 +10,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-// The words "leader" and "follower" stand for a node that is only known when the command runs. Until then, the arguments
+// The words "leader", "follower" and "crashed-node" stand for a node that is only known when the command runs. Until then, the arguments
 // have a placeholder for its ID. So each type that reads nodes also reads roles.
 
 // role is a word for a node.
@@ -26,7 +26,11 @@ type role struct {
 var roles = []role{
 	{"leader", "fffffffe1eade400", (*view.View).Leader, say.Word(`no node leads at this step; "until leader != 0" waits for one`)},
 	{"follower", "fffffffef0110e40", findFollower, say.Word("no follower is up at this step")},
+	// A plain word would turn a sentence at the end of a hand-in, such as "Restart crashed", into a command.
+	{crashedWord, "fffffffec4a54ed0", findCrashed, say.Word("no node is down at this step")},
 }
+
+const crashedWord = "crashed-node"
 
 // rolesKey is set in Args that have a placeholder. No Param has it.
 const rolesKey = "roles"
@@ -35,6 +39,16 @@ const rolesKey = "roles"
 func findFollower(v *view.View) view.NodeID {
 	for _, n := range v.Nodes {
 		if n.Up && n.Role == view.Follower && !n.Learner {
+			return n.ID
+		}
+	}
+	return 0
+}
+
+// findCrashed returns the first node that is down and was not removed, 0 for none.
+func findCrashed(v *view.View) view.NodeID {
+	for _, n := range v.Nodes {
+		if n.Down() && !n.Starting() && !n.Removed {
 			return n.ID
 		}
 	}
@@ -112,6 +126,9 @@ func (s *Spec) resolveRoles(a Args, now func() *view.View) (Args, error) {
 			continue
 		}
 		text := p.Type.write(a[p.key()])
+		if word := restoreRoles(text); p.Type == offNode && word != text && word != crashedWord && now().Names.Find(word) == 0 {
+			return a, say.Errorf("%s: %s means a node that is up; write crashed-node for one that is down", s.Name, word)
+		}
 		withNodes, err := insertNodes(text, now())
 		if err != nil {
 			return a, say.Errorf("%s: %w", s.Name, err)

@@ -17,8 +17,8 @@ var rerunSpec = &Spec{
 	Params:  []Param{{Name: changesUsage, Type: variationType(readSettings), Optional: true}},
 	Summary: "run the commands of the branch again with other settings, on a new branch",
 	Help: `It takes the settings of "cluster", and compares the totals of both runs. Checks such as "expect" are left out. If a ` +
-		`command fails in the new run, the run stops there. "crash leader" and "run 20" mean the same in each run, but ` +
-		`"crash 2" and "step 20" may not.`,
+		`command fails in the new run, the run stops there. "crash leader" and the commands of keys follow the roles ` +
+		`in each run, but a typed "crash 2" stays n2. "step" and "next" finish the same work.`,
 	Examples: []string{"rerun election=3", "rerun nodes=5 prevote=true", "rerun seed=17"},
 	guessed:  "what-if again",
 	traits:   traits{onNewLab, ownEffect, keepsClock, causesNoFault, needsReplays},

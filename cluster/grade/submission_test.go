@@ -36,6 +36,8 @@ func TestASentenceThatReadsAsACommandCostsNoPoint(t *testing.T) {
 	for text, want := range map[string]bool{
 		"until leader != 0\nNote that this would end it\ncrash 1":       true,
 		"until leader != 0\r\n  Read carefully\r\ncrash 1\r\nrestart 1": true,
+		"until leader != 0\nRestart crashed\ncrash 1":                   true,
+		"until leader != 0\nstop crashed\ncrash 1":                      true,
 		"until leader != 0\nGet it":                                     true,
 		"settle\nNote that this elects n1\nuntil leader != 0":           true,
 		"until leader != 0\nnote this is a command\ncrash 1":            false,

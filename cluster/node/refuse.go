@@ -94,6 +94,7 @@ func (n *Node) refuseChange() {
 	change := view.SayConfChange(cc)
 	n.proposal[at] = raftpb.Entry{}
 	state, timing := n.deciding()
+	last := n.lastIndex()
 	pending, applied := state.PendingConfIndex, state.RaftApplied()
 	var why *say.Text
 	switch denial := state.DeniesChange(&timing, 0, len(cc.AsV2().Changes) == 0); {
@@ -101,16 +102,28 @@ func (n *Node) refuseChange() {
 		why = say.New("%s is not allowed in a joint configuration", change)
 	case denial == view.DeniedOutsideJoint:
 		why = say.New("%s is allowed only in a joint configuration", change)
-	case denial == view.DeniedByLostChange:
+	case denial == view.DeniedByLostChange, n.HasDropped() && pending > last:
 		why = say.New("%s is not allowed until a new entry has index %d: raft has dropped an earlier change, but still counts it as pending", change, pending)
 	case pending == s.inherited:
 		why = say.New("%s is not allowed until the new leader has applied its old entries up to index %d; raft's applied index is %d", change, pending, applied)
+	case n.HasDropped(): // another entry can have taken the place of the change
+		why = say.New("%s is not allowed until index %d is applied; raft's applied index is %d", change, pending, applied)
 	case pending <= n.applied:
 		why = say.New("%s is not allowed yet: %v has applied the change at index %d, but raft learns this only from %s", change, n.cfg.ID, pending, n.applyReport())
 	default:
 		why = say.New("%s is not allowed until the change at index %d is applied; raft's applied index is %d", change, pending, applied)
 	}
-	n.emit(view.ReplacedChangeEvent(n.cfg.ID, s.term, s.log.Last()+1+uint64(at), why))
+	n.emit(view.ReplacedChangeEvent(n.cfg.ID, s.term, last+1+uint64(at), why))
+}
+
+// lastIndex is raftLog.lastIndex. It is below the end of the observed log if raft has dropped entries.
+func (n *Node) lastIndex() uint64 {
+	unstable, _, _ := n.raw.Unfinished()
+	snapshot, _ := n.raw.UnstableSnapshot()
+	if n.HasDropped() && unstable == 0 && snapshot == 0 {
+		return n.seen.storageLast
+	}
+	return n.seen.log.Last()
 }
 
 // applyReport names the call or message that tells raft which entries are applied.

@@ -33,6 +33,8 @@ type thread struct {
 	// readies has the readyView of each job. Views share it, so it only grows at its end.
 	readies      []*view.Ready
 	stalledTicks int32
+	// isFsync is set if its last stall was the wait for a slow disk.
+	isFsync bool
 }
 
 // ownResponses are the responses of a thread to its own node, for one job.
@@ -83,6 +85,13 @@ func (t *Threads) StepResponses() (err error) {
 // Stall stops a thread for a number of ticks. The driver must not run it meanwhile.
 func (t *Threads) Stall(lane view.Lane, ticks int) {
 	t.thread(lane).stalledTicks, t.shown = int32(ticks), nil
+	t.thread(lane).isFsync = false
+}
+
+// WaitForDisk stalls the append thread for the time of an fsync.
+func (t *Threads) WaitForDisk(ticks int) {
+	t.Stall(view.AppendLane, ticks)
+	t.appending.isFsync = true
 }
 
 // Tick counts a tick of each stalled thread, and returns those that continue.
@@ -236,7 +245,7 @@ func (th *thread) view() view.Thread {
 	if len(th.jobs) == 0 {
 		return view.Thread{StalledTicks: th.stalledTicks}
 	}
-	return view.Thread{Queue: slices.Clip(th.readies), Stage: th.jobs[0].stage(), StalledTicks: th.stalledTicks}
+	return view.Thread{Queue: slices.Clip(th.readies), Stage: th.jobs[0].stage(), StalledTicks: th.stalledTicks, InFsync: th.isFsync && th.stalledTicks > 0}
 }
 
 // appendView describes the responses of a Ready's MsgStorageAppend, and numbers them. It returns nil if there is none.

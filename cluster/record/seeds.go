@@ -4,7 +4,7 @@ package record
 type Seeds struct {
 	Changes   string    `json:"changes" doc:"the settings that differ from those of the script, as in the command"`
 	Seeds     []SeedRun `json:"seeds" doc:"the run of each seed"`
-	Totals    []Spread  `json:"totals" doc:"each total over the runs that have not stopped early"`
+	Totals    []Spread  `json:"totals" doc:"each total over the runs that have not stopped early, or only for lack of a leader"`
 	WorstSeed int       `json:"worstSeed" doc:"the seed of the worst run"`
 }
 
@@ -18,7 +18,7 @@ type SeedRun struct {
 
 // Total is a figure of one run.
 type Total struct {
-	Name  string `json:"name" doc:"ticks, elections, splitVotes, leaderless, leaderlessLater, medianWait, longestWait or unansweredPuts"`
+	Name  string `json:"name" doc:"ticks, elections, splitVotes, leaderless, leaderlessLater, medianWait, longestWait, unansweredPuts, diskBlocked, or endsLeaderless, which is 1 if the ticks without a leader are a lower bound"`
 	Value int    `json:"value" doc:"a count, or a time in ticks"`
 }
 

@@ -35,7 +35,11 @@ func (s *Session) diff(a command.Args) (say.Sayer, error) {
 // compareTotals returns the table with the totals of two runs.
 func compareTotals(a, b Steps) say.Sayer {
 	var l say.Lines
-	l.Append(totals.Compare(a.Branch, totals.Of(a.Kept, a.Last), b.Branch, totals.Of(b.Kept, b.Last)))
+	left, right := totals.Of(a.Kept, a.Last), totals.Of(b.Kept, b.Last)
+	if left[totals.EndsLeaderless]+right[totals.EndsLeaderless] > 0 {
+		l.Linef("≥ means at least: that run ends without a leader")
+	}
+	l.Append(totals.Compare(a.Branch, left, b.Branch, right))
 	for _, run := range []Steps{a, b} {
 		if oldest := run.Kept.Oldest(); oldest > 0 {
 			l.Linef("the totals of %s begin at step %d; older steps are no longer kept", run.Branch, oldest)

@@ -20,6 +20,7 @@ const (
 	stepsFormat   = pinMark + "%d: %d steps\n"
 	sourceFormat  = pinMark + "%d: source %q\n"
 	releaseFormat = pinMark + "%d: as in %s\n"
+	keyFormat     = pinMark + "%d: by key\n"
 )
 
 // pinComment returns the comment for a command in this line of a saved session, "" if it needs none.
@@ -29,6 +30,9 @@ func pinComment(c command.Command, line, steps int) string {
 	}
 	if release := c.Pin().Release; release != "" {
 		return fmt.Sprintf(releaseFormat, line, release)
+	}
+	if c.Pin().ByKey {
+		return fmt.Sprintf(keyFormat, line)
 	}
 	if isUntil(c) {
 		return fmt.Sprintf(stepsFormat, line, steps)
@@ -52,6 +56,8 @@ func readPins(text string) map[int]pin.Pin {
 			pins[line] = pin.Pin{Source: &source}
 		} else if _, err := fmt.Sscanf(comment, releaseFormat, &line, &release); err == nil {
 			pins[line] = pin.Pin{Release: release}
+		} else if _, err := fmt.Sscanf(comment, keyFormat, &line); err == nil {
+			pins[line] = pin.Pin{ByKey: true}
 		}
 	}
 	return pins
@@ -75,7 +81,7 @@ func keepingSource(c command.Command) command.Command {
 func withPins(lines []script.Line, pinOf func(line int) pin.Pin) []script.Line {
 	lines = slices.Clone(lines)
 	for i, l := range lines {
-		if p := pinOf(l.Number); isUntil(l.Command) || loadsLoop(l.Command) || p.Release != "" {
+		if p := pinOf(l.Number); isUntil(l.Command) || loadsLoop(l.Command) || p.Release != "" || p.ByKey {
 			lines[i].Command = l.Command.WithPin(p)
 		}
 	}

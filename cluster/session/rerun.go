@@ -2,14 +2,12 @@ package session
 
 import (
 	"cmp"
-	"reflect"
 	"slices"
 	"strings"
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/history"
-	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -38,22 +36,23 @@ func (s *Session) rerun(a command.Args) (say.Sayer, error) {
 	if err := cmp.Or(err, s.checkNewBranch("rerun", b.name)); err != nil {
 		return nil, err
 	}
-	var stopped *say.Text
+	var end earlyEnd
+	e := from.experiment()
 	start, check := func() (*cluster.Lab, error) { return cluster.New(settings, "") }, s.replayCheck()
 	if err := s.build(b, start, 0, func() (err error) {
-		stopped, err = s.runAgain(b, from.commandsFor(settings), func(int) error { return check() })
+		end, err = s.runAgain(b, e, func(int) error { return check() })
 		return err
 	}); err != nil {
 		return nil, say.Errorf("%s: %w", "rerun", err)
 	}
 	s.add(b)
 	out := &Rerun{Runs: [2]Steps{from.stepsUpTo(from.endOfRun()), b.stepsUpTo(b.newest())}}
-	if stopped != nil {
-		out.Paragraph(stopped)
+	if end.text != nil {
+		out.Paragraph(end.text)
 	}
+	e.addCaveats(&out.Lines, settings)
 	out.compareSafety(from, b)
 	out.Append(compareTotals(out.Runs[0], out.Runs[1]))
-	from.addCaveats(&out.Lines, settings)
 	return out, nil
 }
 
@@ -91,45 +90,6 @@ func (b *branch) endOfRun() int {
 		return 0
 	}
 	return b.done[i].end - 1
-}
-
-// commandsFor returns the commands that have acted on the branch, for a cluster with some settings.
-func (b *branch) commandsFor(settings cluster.Settings) (all []doneCommand) {
-	for _, line := range b.lab.Given().Commands {
-		c, _ := command.Parse(line) // it has run before
-		all = append(all, doneCommand{command: c})
-	}
-	isSame, last := reflect.DeepEqual(settings, b.lab.Settings()), b.endOfRun()
-	for _, d := range b.givenCommands() {
-		if d.end-1 > last {
-			break
-		}
-		if isUntil(d.command) && !isSame { // the steps in its pin are those of the old run
-			d.command = d.command.WithPin(pin.Pin{})
-		}
-		all = append(all, d)
-	}
-	return all
-}
-
-// runAgain runs the commands of another run on b, up to the first one that fails. stopped tells of that one. see is called
-// with each new step, and only its error is an error of runAgain.
-func (s *Session) runAgain(b *branch, commands []doneCommand, see func(step int) error) (stopped *say.Text, err error) {
-	b.lab.Watch(func(step int) error {
-		err = see(step)
-		return cmp.Or(err, s.limits.check(step))
-	})
-	for _, d := range commands {
-		_, failure := b.run(d.command, d.continued)
-		if err != nil {
-			return nil, err
-		}
-		if !isRepeatable(failure) {
-			const columns = 60
-			return say.New(`the run stops in tick %d, at "%s": %s`, b.lab.View().Tick, say.Cut(d.command.String(), columns), firstLine{say.OfError(failure)}), nil
-		}
-	}
-	return nil, nil
 }
 
 // firstLine is a text without its further lines, such as the values in a condition that has failed.

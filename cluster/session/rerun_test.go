@@ -117,8 +117,14 @@ func TestTheTotalsOfKnownRuns(t *testing.T) {
 	for lines, want := range map[string]totals.Totals{
 		"cluster; run 3; campaign 1; settle; isolate 1; run 4":       {totals.Elections: 1, totals.Leaderless: 7, totals.LeaderlessLater: 4},
 		withLeader + "; crash 1; timeout 2 12; timeout 3 12; run 12": {totals.Elections: 2, totals.SplitVotes: 1, totals.Leaderless: 12},
-		"cluster; link all loss=100%; run 40":                        {totals.SplitVotes: 0, totals.Leaderless: 40},
-		"cluster; settle; campaign 1; campaign 2; settle":            {totals.Elections: 1, totals.SplitVotes: 0},
+		"cluster nodes=4 delay=1; settle; link 1->4 delay=14; link 2->3 delay=3; link 2->4 delay=11; " +
+			"timeout 4 19; campaign 1; campaign 2; timeout 1 10; timeout 2 19; run 20 settled": {totals.SplitVotes: 1},
+		"cluster nodes=5 election=6 seed=16; settle; link all delay=1..6; run 150 settled":        {totals.SplitVotes: 12}, // n5 can still win the last term
+		"cluster; settle; campaign 1; run 5 settled; slow-disk leader 40; put x 1; run 9 settled": {totals.Leaderless: 0, totals.DiskBlocked: 9},
+		withLeader + "; slow-disk 2 40; put x 1; run 9 settled":                                   {totals.DiskBlocked: 0, totals.EndsLeaderless: 0},
+		withLeader + "; slow-disk 2 4; crash 3; put x 1; run 9 settled":                           {totals.DiskBlocked: 4},
+		"cluster; link all loss=100%; run 40":                                                     {totals.SplitVotes: 0, totals.Leaderless: 40},
+		"cluster; settle; campaign 1; campaign 2; settle":                                         {totals.Elections: 1, totals.SplitVotes: 0},
 		withLeader + "; put a 1; settle; slow-disk 1 2; put b 1; run 2 settled; slow-disk 1 7; put c 1; run 7 settled; put d 1; read a": {
 			totals.Ticks: 9, totals.MedianWait: 2, totals.LongestWait: 7, totals.UnansweredPuts: 1, totals.Leaderless: 0,
 		},

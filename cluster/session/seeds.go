@@ -56,10 +56,12 @@ func (s *Session) trySeeds(b *branch, a command.Args) (say.Sayer, error) {
 		workers = 1 // guests share the processors
 	}
 	out, count, tables := &Seeds{}, asked.Seeds(), slices.Compact([]string{"", asked.Changes})
-	var settings cluster.Settings
+	e := b.experiment()
+	settings, _ := b.vary("seeds", asked) // checkSeeds has its error
+	e.addCaveats(&out.Lines, settings)
 	for i, changes := range tables {
-		settings, _ = b.vary("seeds", command.Variation{Changes: changes}) // checkSeeds has its error
-		runs, err := seeds.Play(count, workers, s.seedPlayer(b, settings), func(done int) error {
+		settings, _ = b.vary("seeds", command.Variation{Changes: changes})
+		runs, err := seeds.Play(count, workers, s.seedPlayer(e, settings), func(done int) error {
 			return cmp.Or(s.limits.checkFiles(), s.reportProgress(i*count+done, len(tables)*count))
 		})
 		if err != nil {
@@ -67,7 +69,6 @@ func (s *Session) trySeeds(b *branch, a command.Args) (say.Sayer, error) {
 		}
 		out.add(seeds.Report{Changes: changes, Runs: runs})
 	}
-	b.addCaveats(&out.Lines, settings)
 	out.Append(seeds.SayRanking())
 	out.Linef(`"%s" opens the worst run on the screen`, out.OpenWorst)
 	return out, nil
@@ -82,8 +83,8 @@ func (out *Seeds) add(r seeds.Report) {
 	out.OpenWorst = strings.TrimSpace(fmt.Sprintf("rerun seed=%d %s", r.WorstSeed(), r.Changes))
 }
 
-// seedPlayer returns the player for the commands of a branch. It only reads the session.
-func (s *Session) seedPlayer(from *branch, base cluster.Settings) seeds.Player {
+// seedPlayer returns the player for an experiment. It only reads the session.
+func (s *Session) seedPlayer(e *experiment, base cluster.Settings) seeds.Player {
 	return func(seed int, check func() error) (run seeds.Run, err error) {
 		b, settings := &branch{shown: -1}, base
 		settings.Seed = uint64(seed)
@@ -94,7 +95,7 @@ func (s *Session) seedPlayer(from *branch, base cluster.Settings) seeds.Player {
 		b.lab.Keep(min(cmp.Or(s.keep, keptOfRevisit), keptOfRevisit))
 		var counter totals.Counter
 		counter.Add(b.lab.Step(0))
-		run.Stopped, err = s.runAgain(b, from.commandsFor(settings), func(step int) error {
+		end, err := s.runAgain(b, e, func(step int) error {
 			counter.Add(b.lab.Step(step))
 			if step%progressEvery != 0 && s.limits == nil { // a guest's steps can be slow on purpose
 				return nil
@@ -102,6 +103,7 @@ func (s *Session) seedPlayer(from *branch, base cluster.Settings) seeds.Player {
 			return check()
 		})
 		if err == nil {
+			run.Stopped, run.TimedOut = end.text, end.timedOut
 			run.Seed, run.Totals, run.Violated = seed, counter.Totals(), b.lab.CheckedView(b.newest()).Violated()
 		}
 		return run, cmp.Or(err, b.lab.Close())

@@ -68,6 +68,8 @@ const (
 	// ThenHeartbeats goes with UnlessIdle. If the idle cluster has no work left, "next" runs it to its next Ready, although
 	// that has only heartbeats.
 	ThenHeartbeats
+	// ByKey marks the command of a key or a menu. "rerun" and "seeds" give it to the nodes that have the same roles.
+	ByKey
 )
 
 // redone marks a command that "redo" runs. Like any replay, it does not stop at breakpoints.
@@ -164,6 +166,9 @@ func (s *Session) Run(c command.Command, options ...Option) (output say.Sayer, e
 	}
 	if err := s.checkProgram(c, options...); err != nil {
 		return nil, err
+	}
+	if slices.Contains(options, ByKey) && !s.inAttempt() && s.program == nil { // these have no other runs
+		c = pinAsKey(c)
 	}
 	output, err = s.runCommand(c, options)
 	return withWarning(c, output), err

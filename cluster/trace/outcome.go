@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"cmp"
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -121,7 +122,7 @@ func (p *put) state(v *view.View) *say.Text {
 		return say.New("%v has got the request, but no log or Ready has had it yet", p.route.heldBy)
 	}
 	if p.route.open() {
-		return say.New("it is on its way to a leader")
+		return cmp.Or(p.route.sayDiskWait(v), say.New("it is on its way to a leader"))
 	}
 	if len(p.story.Entries) > 0 {
 		return say.New("no log has it any more")

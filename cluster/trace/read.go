@@ -346,6 +346,8 @@ func (r *read) wait(v *view.View) *say.Text {
 	for _, n := range v.Nodes {
 		switch {
 		case n.Unobserved():
+		case r.rounds[n.ID] != nil && n.FsyncLeft > 0:
+			return sayHeldByDisk(n.ID)
 		case r.rounds[n.ID] != nil:
 			return r.rounds[n.ID].missing(v, n, r.context)
 		case r.postponed[n.ID]:
@@ -353,7 +355,7 @@ func (r *read) wait(v *view.View) *say.Text {
 		}
 	}
 	if r.route.open() && !v.HasRemote() { // no step shows an arrival at an unobserved node
-		return say.New("a message with the read or its read index is on its way")
+		return cmp.Or(r.route.sayDiskWait(v), say.New("a message with the read or its read index is on its way"))
 	}
 	return nil
 }
@@ -369,6 +371,8 @@ func (w *round) missing(v *view.View, leader *view.Node, context string) *say.Te
 		silent = append(silent, pr.ID)
 		if o := v.Exchange(leader.ID, pr.ID); o.Exists() {
 			obstacles = append(obstacles, o.Text())
+		} else if n := v.Node(pr.ID); n != nil && n.FsyncLeft > 0 {
+			obstacles = append(obstacles, n.SayDisk())
 		}
 	}
 	if len(silent) == 0 {

@@ -5,6 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -27,6 +28,19 @@ func newRoute() route {
 
 // open reports whether a message still carries the request.
 func (r *route) open() bool { return len(r.queued)+len(r.unsent)+len(r.flying) > 0 || r.heldBy != 0 }
+
+// sayDiskWait names the node that cannot send the request because of its disk. It is nil for none, and if a message is in flight.
+func (r *route) sayDiskWait(v *view.View) *say.Text {
+	holders := v.Where(func(n *view.Node) bool { return n.FsyncLeft > 0 && (r.queued[n.ID] || r.unsent[n.ID] != nil) })
+	if len(holders) == 0 || len(r.flying) > 0 {
+		return nil
+	}
+	return sayHeldByDisk(holders[0])
+}
+
+func sayHeldByDisk(id view.NodeID) *say.Text {
+	return say.New("it is in %v, whose Ready loop waits for the disk", id)
+}
 
 // follow updates the route after an event.
 func (t *tracer) follow(step int, e *view.Event, events []view.Event) {

@@ -59,6 +59,8 @@ type Thread struct {
 	Stage Stage
 	// StalledTicks is the number of ticks until a stalled thread continues, 0 if it is not stalled.
 	StalledTicks int32
+	// InFsync is set if the thread spends these ticks waiting for a slow disk.
+	InFsync bool
 }
 
 // Responses stands for the responses of a thread to its own node, for one Ready.

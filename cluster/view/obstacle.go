@@ -145,6 +145,8 @@ func (n *Node) SayStall(lane Lane) *say.Text {
 	switch ticks := n.StalledIn(lane); {
 	case ticks == 0:
 		return nil
+	case lane == AppendLane && n.Threads != nil && n.Threads.Append.InFsync:
+		return n.SayDisk()
 	case lane == AppendLane:
 		return say.New("the append thread of %v is stalled for %d more ticks", n.ID, ticks)
 	case lane == ApplyLane:

@@ -18,6 +18,14 @@ func (n *Node) HasOwnSpeed() bool { return n.ClockSkew != 0 || n.FsyncTicks > 0 
 // HasOwnSpeeds reports whether HasOwnSpeed is true of any node.
 func (v *View) HasOwnSpeeds() bool { return slices.ContainsFunc(v.Nodes, (*Node).HasOwnSpeed) }
 
+// DiskWaitTicks returns the ticks for which the node's Ready loop or its append thread still waits for a slow disk.
+func (n *Node) DiskWaitTicks() int {
+	if n.Threads != nil && n.Threads.Append.InFsync {
+		return int(n.Threads.Append.StalledTicks)
+	}
+	return int(n.FsyncLeft)
+}
+
 // HasDueTick reports whether the schedule ticks the node before it does anything else: see TicksDue.
 func (n *Node) HasDueTick() bool { return n.TicksDue > 0 && n.StalledTicks == 0 && n.FsyncLeft == 0 }
 
@@ -37,6 +45,8 @@ func (n *Node) SayDisk() *say.Text {
 	switch {
 	case n.FsyncLeft > 0:
 		return say.New("%v waits in %v for its slow disk, for %d more ticks", n.ID, n.Stage, int(n.FsyncLeft))
+	case n.DiskWaitTicks() > 0:
+		return say.New("the append thread of %v waits for its slow disk, for %d more ticks", n.ID, n.DiskWaitTicks())
 	case n.FsyncTicks > 0:
 		return sayDisk(n.ID, int(n.FsyncTicks))
 	}

@@ -62,6 +62,7 @@ func (q *election) tellInRows(failed []*election) {
 	q.sayStart()
 	q.inFirstLine(q.tellEnd)
 	q.inCauses(func() {
+		q.tellSpeeds(failed)
 		q.tellSlowLinks(failed)
 		q.tellSplit(failed)
 		q.tellCause()
@@ -250,6 +251,7 @@ func (q *election) tellTimeout() {
 	default:
 		text = say.New("the election timeout of %v had ended after %d ticks, and it knew no leader; the last leader was %v", q.node.ID, ticks, lead)
 	}
+	text = q.addClusterTime(text, before, ticks)
 	if stalled > 0 {
 		text = say.New("%s; its timer had not counted %d ticks in which it was stalled", text, stalled)
 	}

@@ -223,6 +223,9 @@ func (q *election) splitAmong(rd *round) []view.NodeID {
 	if rd.request.Type != raftpb.MsgVote || win != nil || !wasRefused || recorded(v) || v.HasRemote() {
 		return nil
 	}
+	if q.hasGivenMajority(term) {
+		return nil
+	}
 	rivals := v.Where(func(n *view.Node) bool { return n.Term == term && n.Vote == n.ID })
 	for _, rival := range rivals {
 		canSupport := func(id view.NodeID) bool {
@@ -237,4 +240,17 @@ func (q *election) splitAmong(rd *round) []view.NodeID {
 		}
 	}
 	return rivals
+}
+
+// hasGivenMajority reports whether a majority has voted for one candidate in a term, even if that node has never learned it.
+func (q *election) hasGivenMajority(term uint64) bool {
+	votes := map[view.NodeID]view.NodeID{}
+	_, deciding := q.h.Last(q.at, func(_ int, e *view.Event) bool {
+		if e.Kind != view.Voted || e.Term != term {
+			return false
+		}
+		votes[e.Node], votes[e.Peer] = e.Peer, e.Peer
+		return q.node.Config.Majority(func(id view.NodeID) bool { return votes[id] == e.Peer })
+	})
+	return deciding != nil
 }

@@ -32,6 +32,8 @@ func (q *question) conditionsOfElection() {
 			q.sayCause(c)
 		case f.Kind == whycause.ApplyStall && q.isRefusedCampaign(q.v.Node(f.Node)):
 			q.sayCause(c)
+		case (f.Kind == whycause.SlowDisk || f.Kind == whycause.AppendStall) && q.v.Node(f.Node).DiskWaitTicks() > 0:
+			q.sayCause(c)
 		case f.Kind == whycause.Planned, f.Kind == whycause.Loop:
 			q.sayRanked(whycause.Background, c)
 		default:

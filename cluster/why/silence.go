@@ -21,6 +21,8 @@ type silence struct {
 	// missed counts the ticks that its clock or its disk has kept from raft. whyMissed is the reason for the last one.
 	missed    int
 	whyMissed *say.Text
+	// inSnapshot counts those in which it saved a snapshot.
+	inSnapshot int
 }
 
 // tellSilence says why the node got no message from a leader before it asked for votes.
@@ -69,6 +71,9 @@ func (q *election) tellNoHeartbeat(v *view.View, l *view.Node) {
 		q.Linef("%v had been stalled for %d ticks of the election timeout, and had sent nothing in them", l.ID, s.stalled)
 	case s.missed > 0:
 		q.Linef("%v had missed %d ticks of the election timeout: %s", l.ID, s.missed, s.whyMissed)
+		if s.inSnapshot > 0 {
+			q.Linef("%v had spent %d ticks of it in the fsyncs of trigger-snapshot", l.ID, s.inSnapshot)
+		}
 	case inFlight >= 0:
 		q.Linef("#%d, a %v from %v, was still in flight", v.Messages[inFlight].ID, v.Messages[inFlight].Type, l.ID)
 	case !l.Loop.Has(view.Send):
@@ -91,7 +96,7 @@ func (q *election) silenceOf(lead view.NodeID) (s silence) {
 			m, _ := e.Subject.(*view.Message)
 			switch {
 			case m == nil && e.Node == lead:
-				s.countTick(e)
+				s.countTick(e, q.h.Step(step-1).View.Node(lead))
 			case m == nil || m.From != lead || m.To != q.node.ID || !nodefacts.IsFromLeader(m):
 			case e.Kind == view.Lost || e.Kind == view.Dropped:
 				s.lost, s.whyLost = s.lost+1, whyLost(e)
@@ -103,11 +108,14 @@ func (q *election) silenceOf(lead view.NodeID) (s silence) {
 	return s
 }
 
-// countTick counts an event of the leader, if it is about a tick.
-func (s *silence) countTick(e *view.Event) {
+// countTick counts an event of the leader, if it is about a tick. before is the leader before the event.
+func (s *silence) countTick(e *view.Event, before *view.Node) {
 	switch {
 	case e.Kind == view.TickMissed:
 		s.missed, s.whyMissed = s.missed+1, e.Reason
+		if before.FsyncLeft > 0 && before.Stage == view.TriggerSnapshot {
+			s.inSnapshot++
+		}
 	case e.Subject == view.StallTimer:
 		s.stalled++
 	case e.Subject == view.HeartbeatTimer:
@@ -118,14 +126,7 @@ func (s *silence) countTick(e *view.Event) {
 // ticksOfSilence counts the node's ticks since the last message of its leader, or since its timer began if it knew no
 // leader. stalled is the part that raft has not counted. before is the node before its timeout.
 func (q *election) ticksOfSilence(before *view.Node) (ticks, stalled int) {
-	since := q.timerBegan()
-	if before.Lead != 0 { // a refused campaign also resets the timer
-		since, _ = q.h.Last(q.step, func(_ int, e *view.Event) bool {
-			m, _ := e.Subject.(*view.Message)
-			isReceived := e.Kind == view.Delivered && m.To == before.ID
-			return isReceived && m.From == before.Lead && m.Term == before.Term && nodefacts.IsFromLeader(m)
-		})
-	}
+	since := q.silenceBegan(before)
 	q.h.Walk(max(since, q.h.Oldest()), func(step int, events []view.Event) bool {
 		for i := range events {
 			if e := &events[i]; step > since && e.Kind == view.Ticked && e.Node == before.ID {
@@ -138,6 +139,19 @@ func (q *election) ticksOfSilence(before *view.Node) (ticks, stalled int) {
 		return step < q.step
 	})
 	return max(ticks, int(before.ElectionElapsed)+1+stalled), stalled // the first ticks can be forgotten
+}
+
+// silenceBegan returns the step after which ticksOfSilence counts.
+func (q *election) silenceBegan(before *view.Node) int {
+	if before.Lead == 0 {
+		return q.timerBegan()
+	}
+	step, _ := q.h.Last(q.step, func(_ int, e *view.Event) bool { // a refused campaign also resets the timer
+		m, _ := e.Subject.(*view.Message)
+		isReceived := e.Kind == view.Delivered && m.To == before.ID
+		return isReceived && m.From == before.Lead && m.Term == before.Term && nodefacts.IsFromLeader(m)
+	})
+	return step
 }
 
 // timerBegan returns the last step before the election that has reset the node's election timer, or has started the node.

@@ -23,6 +23,8 @@ func (q *question) decision(step int, voter *view.Node, r *view.Message) (grante
 			return false, say.New("the request was ignored, because %s", e.Reason)
 		case e.Kind == view.VoteIgnored && voter.Lead == voter.ID:
 			return false, say.New("%v leads and ignores other candidates, because CheckQuorum is on", voter.ID)
+		case e.Kind == view.VoteIgnored && voter.ClockSkew != 0:
+			return false, say.New("%v has heard from leader %v, and measures its lease with a clock at %d%%", voter.ID, voter.Lead, voter.ClockPercent())
 		case e.Kind == view.VoteIgnored:
 			return false, say.New("%v has heard from leader %v, whose lease ends in %d ticks", voter.ID, voter.Lead, e.Count)
 		}

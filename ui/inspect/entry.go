@@ -86,11 +86,11 @@ func statusOf(v *view.View, n *view.Node, e *raftpb.Entry) any {
 	case have.Term != e.Term || !bytes.Equal(have.Data, e.Data):
 		return say.New("no: it has %s at this index", view.SayEntry(have))
 	}
-	return stateOfEntry(n, e)
+	return stateOfEntry(v, n, e)
 }
 
 // stateOfEntry is statusOf for a node that has the entry.
-func stateOfEntry(n *view.Node, e *raftpb.Entry) any {
+func stateOfEntry(v *view.View, n *view.Node, e *raftpb.Entry) any {
 	text := say.Word("not committed, as far as the node knows")
 	switch {
 	case n.Commit >= e.Index && n.Unknown.Has(view.FactApplied):
@@ -102,7 +102,7 @@ func stateOfEntry(n *view.Node, e *raftpb.Entry) any {
 	case n.Commit >= e.Index:
 		text = say.Word("committed, not applied yet")
 	}
-	if n.Disk != nil && !n.Unknown.Has(view.FactDisk) && n.Saved() < e.Index {
+	if n.Disk != nil && v.KnowsSaved(n) && n.Saved() < e.Index {
 		return say.New("%s; not on its disk yet", text)
 	}
 	return text

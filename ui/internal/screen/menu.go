@@ -102,7 +102,7 @@ func (me *Menu) key(m *Model, k tea.KeyMsg) {
 	items := me.shownItems(m)
 	me.At, me.refused = me.selected(items), ""
 	if last := items[len(items)-1]; last.takesTyping && k.Type == tea.KeyRunes && !k.Alt {
-		m.openPrompt(last.Line)
+		m.openPromptFor(last)
 		m.overlay.key(m, k)
 		return
 	}
@@ -203,7 +203,7 @@ func (me *Menu) chooseNow(m *Model, i int) {
 	case it.Act != nil:
 		it.Act(m)
 	case it.Complete:
-		m.openPrompt(it.Line)
+		m.openPromptFor(it)
 	default:
 		m.Run(it.Line)
 	}

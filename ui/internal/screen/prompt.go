@@ -64,10 +64,23 @@ func (p *promptLine) show(m *Model, f *frame.Frame) {
 type shell struct {
 	m     *Model
 	words []PromptWord
+	// fromMenu is the beginning of the line if a menu has written its node, and else "".
+	fromMenu string
 }
 
-func (m *Model) openPrompt(text string) {
+func (m *Model) openPrompt(text string) { newShell(m).open(text) }
+
+// openPromptFor lets the user complete the command of a menu's item.
+func (m *Model) openPromptFor(it Item) {
 	s := newShell(m)
+	if hasArgument := len(strings.Fields(it.Line)) > 1; hasArgument {
+		s.fromMenu = it.Line
+	}
+	s.open(it.Line)
+}
+
+func (s shell) open(text string) {
+	m := s.m
 	p := &promptLine{Line: prompt.New("", text, s.complete, &m.history), place: inPrompt, changed: s.usage, done: s.enter}
 	p.Hint, m.overlay = s.usage(text), p
 }
@@ -78,11 +91,15 @@ func (s shell) enter(text string, ok bool) {
 	if !ok || line == "" {
 		return
 	}
-	s.m.inTurn(func(m *Model) { newShell(m).run(line) })
+	var options []session.Option
+	if s.fromMenu != "" && strings.HasPrefix(line, s.fromMenu) {
+		options = append(options, session.ByKey)
+	}
+	s.m.inTurn(func(m *Model) { newShell(m).run(line, options...) })
 	s.m.checkHistory(s.m.history.Add(line))
 }
 
-func (s shell) run(line string) {
+func (s shell) run(line string, options ...session.Option) {
 	switch w := s.wordOf(line); {
 	case w != nil:
 		w.runLine(s.m, line)
@@ -99,7 +116,7 @@ func (s shell) run(line string) {
 			s.m.runScript(commands, false, session.UntilFlood)
 			return
 		}
-		s.m.runLine(s.m.withVersion(line), true)
+		s.m.runLine(s.m.withVersion(line), true, options...)
 	}
 }
 

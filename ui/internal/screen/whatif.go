@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/screen/cmdrunner"
 	"raftviz/ui/internal/screen/keyaction"
@@ -90,6 +91,9 @@ func openWhatIf(m *Model) {
 
 func (w *whatIf) items(m *Model) []Item {
 	items := say.Each(dials, func(d dial) Item { return w.dialItem(m, d) })
+	if slices.ContainsFunc(m.view().Nodes, func(n *view.Node) bool { return n.FsyncTicks > 0 && n.Threads == nil }) {
+		items = append(items, Item{Does: m.T("unlike here, etcd's leader sends before its fsync"), IsHeading: true})
+	}
 	sameSeed := w.chosen
 	sameSeed.Seed = m.state.Settings.Seed
 	return slices.Concat(items, []Item{

@@ -22,7 +22,9 @@ func TestEnterOpensTheWorstSeed(t *testing.T) {
 	s := open(t, 80, 24, "cluster", "until leader != 0", "crash 3", "run 5")
 	s.Enter("seeds 4")
 	s.Shows("median", `"crash 3" means n3 in each run`, "open the worst run")
-	want := s.M.overlay.(*seedsPager).openWorst
+	s = open(t, 80, 24, "cluster", "until leader != 0 within 20")
+	s.Enter("seeds 21")
+	const want = "rerun seed=20" // only this run elects nobody in time
 	s.Press("enter")
 	if got := fmt.Sprint("rerun seed=", s.M.state.Settings.Seed); got != want || len(s.M.state.Branches) != 2 {
 		t.Errorf("the screen shows %q, want %q on a new branch", got, want)

@@ -48,7 +48,7 @@ func newShell(m *Model) shell {
 		{Name: "quit", About: "end the program", Run: withoutArguments(quit)},
 	}
 	all = slices.Concat(all, lookWords(), m.role.Words(), m.mode.Words())
-	return shell{m, slices.DeleteFunc(all, func(w PromptWord) bool { return w.files && whyNoFiles(m) != "" })}
+	return shell{m: m, words: slices.DeleteFunc(all, func(w PromptWord) bool { return w.files && whyNoFiles(m) != "" })}
 }
 
 // wordOf returns the word with which a line begins, nil if the session runs the line. q stands for quit.

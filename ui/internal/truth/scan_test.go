@@ -176,6 +176,7 @@ func threadStallChecks() checks {
 		"the append thread of %v is stalled for %d more ticks": fact(func(s *statement) bool {
 			return s.int(1) > 0 && int(s.node(0).Threads.Append.StalledTicks) == s.int(1)
 		}),
+		"the append thread of %v waits for its slow disk, for %d more ticks": prediction(waitsForDisk),
 		"the apply thread of %v is stalled for %d more ticks": fact(func(s *statement) bool {
 			return s.int(1) > 0 && int(s.node(0).Threads.Apply.StalledTicks) == s.int(1)
 		}),

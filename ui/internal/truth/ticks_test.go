@@ -18,7 +18,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "ticks", source: []string{"ui/internal/pane/ticksummary/"}, steps: 30, speak: speakTick,
 		checks: tickTimeoutChecks().and(tickElectionChecks(), tickLogChecks(), tickRoutineChecks(), tickWaitChecks(), tickRowChecks(), tickTimerChecks(), tickLeaderChecks(), tickLateChecks(),
-			tickLifeChecks(), tickRefusalChecks(), tickQuorumChecks(), noCampaignChecks(), speedRowChecks()),
+			tickLifeChecks(), tickRefusalChecks(), tickQuorumChecks(), noCampaignChecks(), speedRowChecks(), speedCaptionChecks()),
 	})
 }
 

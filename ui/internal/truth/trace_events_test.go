@@ -307,7 +307,11 @@ func configEventChecks() checks {
 			e := s.node(0).Log.Entry(index)
 			isEmpty := e.Term == term && e.Type == raftpb.EntryNormal && len(e.Data) == 0
 			hasError := count(s.step(s.at).Events, func(e view.Event) bool { return e.Kind == view.Refused }) > 1
-			return isEmpty && index == s.former(s.id).Log.Last()+1 && !hasError
+			isNew := index == s.former(s.id).Log.Last()+1
+			if s.v.Timing.Dropper != 0 { // the former log can show entries that raft lacked
+				isNew = index == s.node(0).Log.Last()
+			}
+			return isEmpty && isNew && !hasError
 		}),
 		"%s is not allowed until the new leader has applied its old entries up to index %d; raft's applied index is %d": fact(func(s *statement) bool {
 			return isPending(s) && s.subject().Log.Term(s.number(1)) < s.subject().Term
@@ -315,6 +319,7 @@ func configEventChecks() checks {
 		"%s is not allowed until the change at index %d is applied; raft's applied index is %d": fact(func(s *statement) bool {
 			return isPending(s) && s.subject().Log.Entry(s.number(1)).Type != raftpb.EntryNormal
 		}),
+		"%s is not allowed until index %d is applied; raft's applied index is %d": fact(isPending),
 		"%s is not allowed until a new entry has index %d: raft has dropped an earlier change, but still counts it as pending": fact(func(s *statement) bool {
 			isPending := s.raftLogs(fmt.Sprintf("possible unapplied conf change at index %d ", s.number(1)))
 			return isPending && s.subject().Log.Entry(s.number(1)).Type == raftpb.EntryNormal

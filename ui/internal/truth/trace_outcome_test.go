@@ -314,6 +314,10 @@ func traceReadOutcomeChecks() checks {
 			e, _ := s.lastRead(s.nodeID(0), fmt.Sprint(s.traced().ID), view.ReadPostponed, view.ReadIndexed, view.ReadConfirmed)
 			return s.node(0).Up && e.Kind == view.ReadPostponed
 		}),
+		"it is in %v, whose Ready loop waits for the disk": fact(func(s *statement) bool {
+			isHeld := s.traced().Kind == view.ReadRequest && s.waitsForQuorum() || s.isOnItsWay()
+			return s.isInFsync(s.nodeID(0)) && isHeld
+		}),
 		"a message with the read or its read index is on its way": fact((*statement).isOnItsWay),
 		"%v waits for a quorum, and has no answer from %s": fact(func(s *statement) bool {
 			return s.waitsForQuorum() && slices.Equal(s.nodeIDs(1), s.silentVoters())

@@ -161,6 +161,10 @@ func whyRefusalChecks() checks {
 		"%v leads and ignores other candidates, because CheckQuorum is on": refuses(func(s *statement, n *view.Node) bool {
 			return leads(n) && s.lab.Settings().CheckQuorum
 		}),
+		"%v has heard from leader %v, and measures its lease with a clock at %d%%": refuses(func(s *statement, n *view.Node) bool {
+			hadClock := slices.Contains(s.script(s.at), fmt.Sprintf("clock %d %d%%", n.ID, s.int(2)))
+			return hadClock && n.Lead == s.nodeID(1) && int(n.ElectionElapsed) < s.electionTicks() && s.lab.Settings().CheckQuorum
+		}),
 		"%v has heard from leader %v, whose lease ends in %d ticks": refuses(func(s *statement, n *view.Node) bool {
 			heard := s.lastAccepted(n.ID, s.at, func(m *view.Message) bool { return m.From == s.nodeID(1) && replicates(m) })
 			return heard > 0 && n.Lead == s.nodeID(1) && int(n.ElectionElapsed)+s.int(2) == s.electionTicks() && s.lab.Settings().CheckQuorum
@@ -414,6 +418,9 @@ func whyUnsentChecks() checks {
 		"the clock of %v ran at %d%% of the usual speed": fact(func(s *statement) bool {
 			return s.run.moment(s.election().Step).clockOf(s.nodeID(0)) == s.int(1)
 		}),
+		"the election of %v ended in step %d, while it waited for the slow disk of %s": fact(endedInFsync),
+		"%s; with its clock and disk, that took %d ticks of the cluster":               fact(tookClusterTicks),
+		"%v had spent %d ticks of it in the fsyncs of trigger-snapshot":                fact(spentInSnapshot),
 		"%v had missed %d ticks of the election timeout: %s": fact(func(s *statement) bool {
 			missed, id := 0, s.nodeID(0)
 			heard := s.lastAccepted(s.starter().ID, s.election().Step, func(m *view.Message) bool { return m.From == id && replicates(m) })

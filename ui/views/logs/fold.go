@@ -15,7 +15,7 @@ func (s *sheet) fold(nodes []*view.Node) view.Folds {
 	}
 	ends := []uint64{s.held, v.Committed.Index}
 	for _, n := range nodes {
-		at := marksOf(n, s.lead)
+		at := marksOf(s.f.View(), n, s.lead)
 		ends = append(ends, at[:]...)
 	}
 	for _, m := range v.Messages {

@@ -144,7 +144,7 @@ func newSheet(f *frame.Frame, width int) *sheet {
 	s.width = min((width-s.gutter)/len(nodes), maxColumnWidth)
 	s.columns = make([]column, len(nodes))
 	for i, n := range nodes {
-		s.columns[i] = column{Node: n, x: s.gutter + i*s.width, marks: marksOf(n, s.lead)}
+		s.columns[i] = column{Node: n, x: s.gutter + i*s.width, marks: marksOf(s.f.View(), n, s.lead)}
 	}
 	if f.Recorded() {
 		index, a, b := logconflict.FirstDifference(nodes)

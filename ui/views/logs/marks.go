@@ -48,7 +48,7 @@ var (
 
 // marksOf returns the index of each mark of a node, 0 if the node does not have the mark. match and
 // next are from the progress that the leader keeps for the node.
-func marksOf(n, lead *view.Node) (at [marks]uint64) {
+func marksOf(v *view.View, n, lead *view.Node) (at [marks]uint64) {
 	at[commit], at[applied] = n.Commit, n.Applied
 	if n.Disk != nil {
 		at[disk], at[snapshot] = n.Saved(), n.Disk.Snapshot
@@ -59,7 +59,7 @@ func marksOf(n, lead *view.Node) (at [marks]uint64) {
 		}
 	}
 	for m := range at {
-		if !knowsMark(n, m) {
+		if !knowsMark(v, n, m) {
 			at[m] = 0
 		}
 	}
@@ -67,9 +67,14 @@ func marksOf(n, lead *view.Node) (at [marks]uint64) {
 }
 
 // factOfMark has the fact on which a mark depends, besides the log.
-var factOfMark = [marks]view.Facts{applied: view.FactApplied, disk: view.FactDisk, snapshot: view.FactDisk}
+var factOfMark = [marks]view.Facts{applied: view.FactApplied, snapshot: view.FactDisk}
 
-func knowsMark(n *view.Node, m int) bool { return !n.Unknown.Has(factOfMark[m]) }
+func knowsMark(v *view.View, n *view.Node, m int) bool {
+	if m == disk {
+		return v.KnowsSaved(n)
+	}
+	return !n.Unknown.Has(factOfMark[m])
+}
 
 // minTermWidth is the least width of a column whose heading has the word "term".
 const minTermWidth = 20
@@ -108,7 +113,7 @@ func (s *sheet) heading(col *column, c grid.Canvas) {
 		x := 0
 		for _, m := range row {
 			lacksProgress := (m == match || m == next) && col.marks[next] == 0
-			if lacksProgress || !knowsMark(col.Node, m) {
+			if lacksProgress || !knowsMark(s.f.View(), col.Node, m) {
 				continue
 			}
 			if !s.labelled {

@@ -156,7 +156,7 @@ func (s *sheet) status(col *column, i uint64) string {
 	holds := func(id view.NodeID) bool { return slices.Contains(holders, id) }
 	var text string
 	switch committed, held := s.f.View().IsCommitted(col.Node, i), s.f.View().RunsRaft() && s.isHeldBack(col, i); {
-	case i <= col.Commit && !knowsMark(col.Node, applied):
+	case i <= col.Commit && !knowsMark(s.f.View(), col.Node, applied):
 		text = s.f.T("is committed")
 	case i <= col.Applied && i > col.Commit:
 		text = s.f.T("is applied, but the node does not know that it is committed")
@@ -174,7 +174,7 @@ func (s *sheet) status(col *column, i uint64) string {
 	default:
 		text = s.withoutCommit(i, holders)
 	}
-	if i > col.marks[disk] && knowsMark(col.Node, disk) {
+	if i > col.marks[disk] && knowsMark(s.f.View(), col.Node, disk) {
 		text += s.f.T(", not on disk yet")
 	}
 	return text

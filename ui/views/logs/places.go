@@ -20,7 +20,7 @@ func NextPlace(f *frame.Frame, by int) (item frame.Item, text string) {
 	if n == nil || n.Unknown.Has(view.FactLog) {
 		return frame.Item{}, ""
 	}
-	first, last, at := int(n.Log.First()), int(n.Log.Last()), marksOf(n, lead)
+	first, last, at := int(n.Log.First()), int(n.Log.Last()), marksOf(v, n, lead)
 	places := []struct {
 		index uint64
 		name  any // a say.Word, or a string if it is the same in every language

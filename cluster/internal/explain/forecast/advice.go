@@ -105,10 +105,15 @@ func commandsIn(all []repair) []string {
 	return say.Each(all, func(r repair) string { return r.command })
 }
 
-// sufficient returns repairs that succeed. It first tries all together, then with the restarts that these make necessary,
+// sufficient returns repairs that succeed. It first tries the speedups, then all together, then with the restarts that these make necessary,
 // then with a wait before the requests of the goal. At last it tries each one alone, because a repair can also hinder, for
 // example if it brings back a rival.
 func (s *search) sufficient(untouched outcome) ([]repair, outcome) {
+	if len(s.speedups) > 0 {
+		if o := s.tryAndWait(s.speedups); o.succeeds {
+			return s.speedups, o
+		}
+	}
 	v, requests := s.now(), requestsOf(s.Goal.requests...)
 	ofFaults := slices.Concat(repairs(s.History, s.At, s.Subject), stallRepairs(v, s.Ticks-s.Lasting), restartsAfter(v, untouched.events))
 	all, o := s.tryAccepted(slices.Concat(ofFaults, requests))

@@ -60,19 +60,6 @@ func repairs(h *history.Kept, at int, subject view.NodeID) []repair {
 	return slices.Concat(all, speedRepairs(v), forcedRestart(v, faults))
 }
 
-// speedRepairs returns the commands that give each node the usual clock and disk.
-func speedRepairs(v *view.View) (all []repair) {
-	for _, n := range v.Nodes {
-		if n.ClockSkew != 0 {
-			all = append(all, repairOf("clock "+v.Word(n.ID)+" 100%", whycause.OfClock(n)))
-		}
-		if n.FsyncTicks > 0 {
-			all = append(all, repairOf("slow-disk "+v.Word(n.ID)+" 0", whycause.OfDisk(n)))
-		}
-	}
-	return all
-}
-
 // restartsAfter returns the commands that wait for the planned faults among the events of a replay, and then restart their nodes.
 func restartsAfter(v *view.View, events []event) (all []repair) {
 	waited := 0

@@ -53,6 +53,9 @@ func (t Trial) Complete(a *whyanswer.Answer) error {
 	for _, r := range found.needed {
 		a.Repairs(r.faults)
 	}
+	for _, r := range slices.Backward(s.speedups) {
+		a.PrependCauses(r.faults...)
+	}
 	return nil
 }
 
@@ -61,6 +64,8 @@ type search struct {
 	Trial
 	// watched is the entry whose loss the rows tell.
 	watched position
+	// speedups is the result of findSpeedups.
+	speedups []repair
 	// err is the first error. No replay starts after it.
 	err error
 }
@@ -80,6 +85,7 @@ func (s *search) solve() (next []*say.Text, found advice) {
 	}
 	untouched := s.untouched()
 	next, waits := s.forecast(untouched)
+	s.speedups = s.findSpeedups(untouched)
 	switch {
 	case !untouched.succeeds:
 		found = s.repairOrReplace(untouched)

@@ -19,22 +19,22 @@ type Report struct {
 }
 
 // ranking has the figures that make one run worse than another, the most important first.
-var ranking = []totals.Figure{totals.UnansweredPuts, totals.LeaderlessLater, totals.LongestWait, totals.Elections, totals.Leaderless}
+var ranking = []totals.Figure{totals.UnansweredPuts, totals.LeaderlessLater, totals.LongestWait, totals.DiskBlocked, totals.Elections, totals.Leaderless}
 
 // SayRanking tells how WorstSeed chooses.
 func SayRanking() say.Sayer {
-	return say.Line("runs rank by violations, unanswered puts, leaderless time, waits, elections")
+	return say.Line("runs rank by violations, timeouts, unanswered puts, outages, waits")
 }
 
-// WorstSeed returns the seed of the worst run. A violation is worst. A run that has stopped early has no comparable
-// totals, so it comes after the others.
+// WorstSeed returns the seed of the worst run. A violation is worst, and then a run that has timed out or has elected nobody.
+// A run that has stopped for another reason has no comparable totals, so it comes last.
 func (r Report) WorstSeed() int {
 	score := func(run Run) []int {
 		all := []int{len(run.Violated)}
-		if run.Stopped != nil {
+		switch _, hadLeader := run.Totals[totals.LeaderlessLater]; {
+		case run.Stopped != nil && !run.TimedOut:
 			return all
-		}
-		if _, hadLeader := run.Totals[totals.LeaderlessLater]; !hadLeader {
+		case run.TimedOut || !hadLeader:
 			return append(all, math.MaxInt)
 		}
 		return append(all, say.Each(ranking, func(f totals.Figure) int { return run.Totals[f] })...)
@@ -42,13 +42,15 @@ func (r Report) WorstSeed() int {
 	return slices.MaxFunc(r.Runs, func(a, b Run) int { return slices.Compare(score(a), score(b)) }).Seed
 }
 
-// spread has the values of a figure in the runs that have not stopped early.
+// spread has the values of a figure in the runs that count.
 type spread struct {
 	figure totals.Figure
 	// sorted has at least one value.
 	sorted           []int
 	worst, worstSeed int
 	sum              int
+	// bounds has the values that are only lower bounds.
+	bounds []int
 }
 
 func (r Report) spreads() (all []spread) {
@@ -56,10 +58,13 @@ func (r Report) spreads() (all []spread) {
 		s := spread{figure: f, worst: -1}
 		for _, run := range r.Runs {
 			value, has := run.Totals[f]
-			if !has || run.Stopped != nil {
+			if !has || !run.counts() {
 				continue
 			}
 			s.sorted, s.sum = append(s.sorted, value), s.sum+value
+			if run.Totals.IsLowerBound(f) {
+				s.bounds = append(s.bounds, value)
+			}
 			if value > s.worst {
 				s.worst, s.worstSeed = value, run.Seed
 			}

@@ -16,9 +16,16 @@ type Run struct {
 	Seed   int
 	Totals totals.Totals
 	// Stopped says why the run has stopped early, nil if it has not.
-	Stopped  *say.Text
+	Stopped *say.Text
+	// TimedOut is set if it has stopped because a condition or a leader did not come in time.
+	TimedOut bool
 	Violated []view.Property
 }
+
+func (r Run) endsLeaderless() bool { return r.Totals[totals.EndsLeaderless] > 0 }
+
+// counts reports whether the table includes the run. Without the runs that lack a leader, it would hide the longest outages.
+func (r Run) counts() bool { return r.Stopped == nil || r.TimedOut && r.endsLeaderless() }
 
 // Player makes the run of a seed on a cluster of its own. It must call check regularly, and end with its error.
 type Player func(seed int, check func() error) (Run, error)

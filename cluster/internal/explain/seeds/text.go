@@ -19,10 +19,11 @@ func (r Report) Text() say.Sayer {
 	} else {
 		l.Linef("seeds 1-%d, with %s", len(r.Runs), r.Changes)
 	}
+	r.addCaveats(&l)
 	if spreads := r.spreads(); spreads != nil {
 		l.Append(formatTable(spreads))
 	}
-	if split := r.filter(func(run Run) bool { return run.Stopped == nil && run.Totals[totals.SplitVotes] > 0 }); split != nil {
+	if split := r.filter(func(run Run) bool { return run.counts() && run.Totals[totals.SplitVotes] > 0 }); split != nil {
 		l.Linef("the votes have split in %d of the runs", len(split))
 	}
 	for _, p := range view.Properties() {
@@ -30,11 +31,22 @@ func (r Report) Text() say.Sayer {
 			l.Linef("%v is violated in %d of the runs: seed %s", p, len(bad), formatSeeds(bad))
 		}
 	}
-	if stopped := r.filter(func(run Run) bool { return run.Stopped != nil }); stopped != nil {
-		l.Linef("the totals leave out %d of the runs, which stopped early: seed %s", len(stopped), formatSeeds(stopped))
-		l.Linef("seed %d: %s", stopped[0].Seed, stopped[0].Stopped)
-	}
 	return &l
+}
+
+// addCaveats names the runs that the table lacks, or has only in part.
+func (r Report) addCaveats(l *say.Lines) {
+	if omitted := r.filter(func(run Run) bool { return !run.counts() }); omitted != nil {
+		l.Linef("the totals leave out %d of the runs, which stopped early: seed %s", len(omitted), formatSeeds(omitted))
+		l.Linef("seed %d: %s", omitted[0].Seed, omitted[0].Stopped)
+	}
+	if cut := r.filter(func(run Run) bool { return run.counts() && run.Stopped != nil }); cut != nil {
+		l.Linef("%d of the runs stopped early without a leader: seed %s", len(cut), formatSeeds(cut))
+		l.Linef("seed %d: %s", cut[0].Seed, cut[0].Stopped)
+	}
+	if open := r.filter(func(run Run) bool { return run.counts() && run.endsLeaderless() }); open != nil {
+		l.Linef("≥ means at least: the outage has not ended in %d of the runs", len(open))
+	}
 }
 
 func (r Report) filter(keep func(Run) bool) (kept []Run) {
@@ -74,7 +86,9 @@ func formatTable(spreads []spread) *say.Table {
 	t.Row("", say.Word("median"), say.Word("mean"), say.Word("worst"), say.Word("seed"), say.Word("histogram"))
 	for _, s := range spreads {
 		mean := fmt.Sprintf("%.1f", float64(s.sum)/float64(len(s.sorted)))
-		t.Row(s.figure.Title(), totals.Median(s.sorted), mean, s.worst, s.worstSeed, formatHistogram(s.sorted))
+		median, hasBounds := totals.Median(s.sorted), len(s.bounds) > 0
+		t.Row(s.figure.Title(), totals.MarkBound(strconv.Itoa(median), hasBounds && slices.Min(s.bounds) <= median),
+			totals.MarkBound(mean, hasBounds), totals.MarkBound(strconv.Itoa(s.worst), hasBounds), s.worstSeed, formatHistogram(s.sorted))
 	}
 	return &t
 }

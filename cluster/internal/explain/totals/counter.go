@@ -1,11 +1,9 @@
 package totals
 
 import (
-	"cmp"
 	"slices"
 
 	"raftviz/cluster/view"
-	"raftviz/cluster/why"
 )
 
 // Counter computes the totals from the steps of a run, which need not be kept. The zero value has seen no step.
@@ -14,26 +12,20 @@ type Counter struct {
 	previous                           *view.View
 	ticks, leaderless, leaderlessLater int
 	hasHadLeader                       bool
-	// elections has the state of each term with a campaign. newestTerm is the highest of them.
-	elections  map[uint64]election
-	newestTerm uint64
+	// diskBlocked is the figure DiskBlocked. The run has it only if hasSlowDisk is set.
+	diskBlocked int
+	hasSlowDisk bool
+	// elections has each term with a campaign.
+	elections map[uint64]*election
 	// putAt has the tick of each put without an answer, by its ID. waits has the time that each other one took.
 	putAt map[uint64]int
 	waits []int
 }
 
-type election uint8
-
-const (
-	undecided election = iota + 1
-	split
-	won
-)
-
 // Add counts the next step.
 func (c *Counter) Add(s *view.Step) {
 	if c.previous == nil {
-		c.elections, c.putAt, c.hasHadLeader = map[uint64]election{}, map[uint64]int{}, s.Leader() != 0
+		c.elections, c.putAt, c.hasHadLeader = map[uint64]*election{}, map[uint64]int{}, s.Leader() != 0
 	} else if s.Tick > c.previous.Tick {
 		c.addTicks(s.Tick - c.previous.Tick)
 	}
@@ -41,19 +33,23 @@ func (c *Counter) Add(s *view.Step) {
 	for i := range s.Events {
 		switch e := &s.Events[i]; e.Kind {
 		case view.RoleChanged, view.TermChanged:
-			c.addRole(s.View.Node(e.Node))
+			c.addRole(&s.View, s.View.Node(e.Node))
+		case view.Voted:
+			c.addVote(&s.View, e.Term, e.Node, e.Peer)
+		case view.DiskSet, view.FsyncBegan:
+			c.hasSlowDisk = true
 		case view.Proposed, view.Acknowledged:
 			c.addRequest(e, s.Tick)
 		}
-	}
-	if c.elections[c.newestTerm] == undecided && s.Term() == c.newestTerm && hasSplitVote(&s.View) {
-		c.elections[c.newestTerm] = split
 	}
 }
 
 func (c *Counter) addTicks(count int) {
 	c.ticks += count
-	if hasLeader(c.previous) {
+	if l := FindLeader(c.previous); l != nil {
+		if c.hasSlowDisk && isBlockedByDisk(c.previous, l) {
+			c.diskBlocked += count
+		}
 		return
 	}
 	c.leaderless += count
@@ -62,27 +58,25 @@ func (c *Counter) addTicks(count int) {
 	}
 }
 
-// hasLeader reports whether a leader reaches a quorum. One that is cut off, stalled or in an old term does not.
-func hasLeader(v *view.View) bool {
-	return slices.ContainsFunc(v.Nodes, func(n *view.Node) bool { return n.Role == view.Leader && reachesQuorum(v, n) })
+// FindLeader returns a leader that reaches a quorum, nil for none. One that is cut off, stalled or in an old term does not.
+func FindLeader(v *view.View) *view.Node {
+	for _, n := range v.Nodes {
+		if n.Role == view.Leader && ReachesQuorum(v, n) {
+			return n
+		}
+	}
+	return nil
 }
 
-// hasSplitVote is false if no candidate reaches a quorum, because none could then have won without rivals either.
-func hasSplitVote(v *view.View) bool {
-	return slices.ContainsFunc(why.SplitRivals(v), func(id view.NodeID) bool { return reachesQuorum(v, v.Node(id)) })
-}
-
-func reachesQuorum(v *view.View, n *view.Node) bool {
+// ReachesQuorum reports whether a node is up, and can exchange messages with a quorum.
+func ReachesQuorum(v *view.View, n *view.Node) bool {
 	return n.Up && n.Config.Majority(func(id view.NodeID) bool { return !v.Exchange(n.ID, id).Exists() })
 }
 
-func (c *Counter) addRole(n *view.Node) {
-	switch n.Role {
-	case view.Leader:
-		c.elections[n.Term], c.hasHadLeader = won, true
-	case view.Candidate:
-		c.elections[n.Term], c.newestTerm = cmp.Or(c.elections[n.Term], undecided), max(c.newestTerm, n.Term)
-	}
+// isBlockedByDisk reports whether the Ready loop of a leader waits for an fsync, or a voter in each of its quorums does.
+func isBlockedByDisk(v *view.View, l *view.Node) bool {
+	canAnswer := func(id view.NodeID) bool { return !v.Exchange(l.ID, id).Exists() && v.Node(id).DiskWaitTicks() == 0 }
+	return l.FsyncLeft > 0 || !l.Config.Majority(canAnswer)
 }
 
 func (c *Counter) addRequest(e *view.Event, tick int) {
@@ -99,11 +93,12 @@ func (c *Counter) addRequest(e *view.Event, tick int) {
 
 // Totals returns the totals of the steps so far.
 func (c *Counter) Totals() Totals {
-	t := Totals{Ticks: c.ticks, Elections: len(c.elections), SplitVotes: 0, Leaderless: c.leaderless}
-	for _, state := range c.elections {
-		if state == split {
-			t[SplitVotes]++
-		}
+	t := Totals{Ticks: c.ticks, Elections: len(c.elections), SplitVotes: c.countSplitVotes(), Leaderless: c.leaderless}
+	if c.hasSlowDisk {
+		t[DiskBlocked] = c.diskBlocked
+	}
+	if v := c.previous; v != nil && !v.IsRecorded() && FindLeader(v) == nil {
+		t[EndsLeaderless] = 1
 	}
 	if c.hasHadLeader {
 		t[LeaderlessLater] = c.leaderlessLater

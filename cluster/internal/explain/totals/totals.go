@@ -21,15 +21,21 @@ const (
 	MedianWait             // from a put until its node has applied it
 	LongestWait
 	UnansweredPuts // the puts that were refused or lost, or still wait
-	// Count is the number of figures.
+	DiskBlocked    // the ticks that began while a leader or its quorum waited for an fsync
+	// Count is the number of figures that have a row in a table.
 	Count
+	// EndsLeaderless is 1 if no leader reaches a quorum at the end of the run.
+	EndsLeaderless = Count
 )
 
-var names = [Count]string{"ticks", "elections", "splitVotes", "leaderless", "leaderlessLater", "medianWait", "longestWait", "unansweredPuts"}
+var names = [...]string{
+	"ticks", "elections", "splitVotes", "leaderless", "leaderlessLater", "medianWait", "longestWait", "unansweredPuts",
+	"diskBlocked", "endsLeaderless",
+}
 
 var titles = [Count]say.Word{
 	"ticks of the run", "elections", "split votes", "ticks without a leader", "… after the first leader",
-	"median wait of a put", "longest wait of a put", "puts without an answer",
+	"median wait of a put", "longest wait of a put", "puts without an answer", "ticks blocked by a disk",
 }
 
 // Name returns the name of the figure in JSON.
@@ -40,6 +46,19 @@ func (f Figure) Title() say.Word { return titles[f] }
 
 // Totals has the figures of a run. It lacks those that the run does not have, such as the waits if no put was answered.
 type Totals map[Figure]int
+
+// IsLowerBound reports whether a figure counts an outage that has not ended with the run.
+func (t Totals) IsLowerBound(f Figure) bool {
+	return t[EndsLeaderless] > 0 && (f == Leaderless || f == LeaderlessLater)
+}
+
+// MarkBound puts the sign for "at least" before a number, if it is a lower bound.
+func MarkBound(number string, isLowerBound bool) string {
+	if isLowerBound {
+		return "≥" + number
+	}
+	return number
+}
 
 // Of returns the totals of the kept steps up to the number last.
 func Of(kept *history.Kept, last int) Totals {
@@ -66,7 +85,7 @@ const absent = "-"
 
 func (t Totals) format(f Figure) string {
 	if value, has := t[f]; has {
-		return strconv.Itoa(value)
+		return MarkBound(strconv.Itoa(value), t.IsLowerBound(f))
 	}
 	return absent
 }

@@ -23,6 +23,11 @@ func (a *Answer) Because(causes ...whycause.Cause) {
 	a.causes = append(a.causes, whycause.Lines(causes...)...)
 }
 
+// PrependCauses adds causes before all others.
+func (a *Answer) PrependCauses(causes ...whycause.Cause) {
+	a.causes = append(whycause.Ranked(whycause.Root, causes...), a.causes...)
+}
+
 // Names notes that the first row has the faults of a cause, so that no cause repeats them.
 func (a *Answer) Names(c whycause.Cause) { a.named = append(a.named, c.Faults()...) }
 

@@ -28,7 +28,20 @@ func halt(n *view.Node) Cause { return Of(Loop, n.ID, nodefacts.Halt(n)) }
 func OfClock(n *view.Node) Cause { return Of(Clock, n.ID, n.SayClock()).delaying() }
 
 // OfDisk returns the cause for a node with a slow disk.
-func OfDisk(n *view.Node) Cause { return Of(SlowDisk, n.ID, n.SayDisk()).delaying() }
+func OfDisk(n *view.Node) Cause {
+	if n.Threads != nil && n.Threads.Append.InFsync { // both faults have the same sentence
+		return OfStall(n, view.AppendLane).delaying()
+	}
+	return Of(SlowDisk, n.ID, n.SayDisk()).delaying()
+}
+
+// OfFsync returns the cause for a node whose Ready loop waits for the disk now.
+func OfFsync(n *view.Node) Cause {
+	if n.FsyncLeft == 0 {
+		return Cause{}
+	}
+	return OfDisk(n)
+}
 
 // PlannedFault returns the crash or the failed write that a user has planned for a node.
 func PlannedFault(n *view.Node) Cause {
@@ -85,7 +98,7 @@ func (f Finder) contact(l, n *view.Node) Cause {
 
 // commit returns what keeps a leader from committing an index.
 func (f Finder) commit(l *view.Node, index uint64) Cause {
-	return First(halt(l), f.ownQuorum(l, index), PlannedFault(l), OfDisk(l))
+	return First(OfFsync(l).and(First(halt(l), f.ownQuorum(l, index), PlannedFault(l))), OfDisk(l))
 }
 
 // ownQuorum is quorum for a node that can be stalled itself.

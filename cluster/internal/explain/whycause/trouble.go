@@ -48,7 +48,7 @@ func (f Finder) OfNode(id view.NodeID) Cause {
 	case !n.Up:
 		return First(f.Removal(n), f.Wipe(n), f.MissingCopy(n), f.ChangeOf(id))
 	default:
-		return First(f.Removal(n), stall(n), f.unappliedChange(n), f.inRole(n), PlannedFault(n), f.ChangeOf(id), f.joint(n))
+		return OfFsync(n).and(First(f.Removal(n), stall(n), f.unappliedChange(n), f.inRole(n), PlannedFault(n), f.ChangeOf(id), f.joint(n)))
 	}
 }
 
@@ -58,7 +58,7 @@ func (f Finder) inRole(n *view.Node) Cause {
 	case n.Role == view.Leader:
 		return f.quorum(n, n.Commit+1)
 	case l != nil && l.Config.Has(n.ID):
-		return First(f.contact(l, n), f.lostVote(n, l.ID), f.replication(l, n.ID, l.ProgressOf(n.ID).Match+1), f.lostLast(l, n.ID))
+		return First(f.contact(l, n), f.lostVote(n, l.ID), f.replication(l, n.ID, l.ProgressOf(n.ID).Match+1), f.lostLast(l, n.ID), OfFsync(l))
 	}
 	var contact, votes Cause
 	if lead := f.v.Node(n.Lead); lead != nil {
@@ -84,9 +84,9 @@ func (f Finder) OfEntry(n *view.Node, index uint64) Cause {
 	isBehind := f.leader != nil && n.Commit < index && index <= f.leader.Log.Last()
 	switch {
 	case n.Up && (isBehind || waitsForLeader):
-		return First(f.Removal(n), stall(n), f.inRole(n), PlannedFault(n))
+		return OfFsync(n).and(First(f.Removal(n), stall(n), f.inRole(n), PlannedFault(n)))
 	case n.Up && index <= n.Commit:
-		return stall(n)
+		return OfFsync(n).and(stall(n))
 	}
 	return f.Removal(n)
 }
@@ -126,7 +126,7 @@ func (f Finder) OfStory(s *trace.Story) Cause {
 	if len(s.Entries) > 0 {
 		return f.OfEntry(n, s.Entries[0].Index)
 	}
-	return First(f.held(func(m *view.Message) bool { return carries(m, s.Request) }), stall(n), f.inRole(n))
+	return OfFsync(n).and(First(f.held(func(m *view.Message) bool { return carries(m, s.Request) }), stall(n), f.inRole(n)))
 }
 
 func sayMoment(m trace.Moment) *say.Text { return say.New("in step %d: %s", m.Step, view.Past(m.Text)) }

@@ -14,6 +14,8 @@ type Pin struct {
 	Source *Source
 	// Release lets a command do what it did in an earlier release.
 	Release Release
+	// ByKey is set if a key or a menu has chosen the nodes. It changes no replay, but only the runs with other settings.
+	ByKey bool
 }
 
 // Release is the number of a release. The zero value stands for this build.

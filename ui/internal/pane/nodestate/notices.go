@@ -68,7 +68,11 @@ func (n Node) hasOtherLoop() bool {
 // stalledThreads returns a notice for each storage thread that is stalled apart from the rest of the node.
 func (n Node) stalledThreads() (all []Notice) {
 	for _, lane := range []view.Lane{view.AppendLane, view.ApplyLane} {
-		if left := n.StalledIn(lane); left > 0 && left != n.StalledTicks {
+		switch left := n.StalledIn(lane); {
+		case left == 0 || left == n.StalledTicks:
+		case n.Threads.Thread(lane).InFsync:
+			all = append(all, notice(paint.Warn, n.f.F("fsync: %d left", int(left))))
+		default:
 			queued := len(n.Threads.Thread(lane).Queue)
 			all = append(all, notice(paint.Warn, n.f.F("%v stalled: %d, queue %d", lane, left, queued), n.f.F("%v stalled: %d", lane, left)))
 		}

@@ -41,7 +41,7 @@ func (s *Summary) News() (all []News) {
 
 // Routine returns the sentences for a summary without news, the most important first.
 func (s *Summary) Routine() []*say.Text {
-	all := []*say.Text{SplitVote(s.After), s.passedCheck(), s.heartbeats(), s.staleLeader(), s.staleHeartbeat(), s.nearestTimeout()}
+	all := append(DiskWaits(s.After), s.slowClock(), SplitVote(s.After), s.passedCheck(), s.heartbeats(), s.staleLeader(), s.staleHeartbeat(), s.nearestTimeout())
 	if all = slices.DeleteFunc(all, func(t *say.Text) bool { return t == nil }); len(all) > 0 {
 		return all
 	}
@@ -218,11 +218,11 @@ func (s *Summary) heartbeats() *say.Text {
 // It says nothing if all timers were just reset.
 func (s *Summary) nearestTimeout() *say.Text {
 	v := s.After
-	left := func(id view.NodeID) int32 { return max(v.Node(id).ElectionTimeout-v.Node(id).ElectionElapsed, 1) }
+	left := func(id view.NodeID) int { return ticksToTimeout(v.Node(id)) }
 	ids := s.where(func(r *Row) bool {
 		n := r.Now
 		isKeptQuiet := r.ResetBy != nil && n.Lead != 0
-		hasRunningTimer := hasTimers(n) && !leads(n) && n.StalledTicks == 0 && !n.HasOwnSpeed()
+		hasRunningTimer := hasTimers(n) && !leads(n) && n.StalledTicks == 0 && n.FsyncLeft == 0 && n.ClockPercent() > 0
 		return hasRunningTimer && WhyNoCampaign(n) == nil && !isKeptQuiet
 	})
 	if ids == nil {
@@ -230,9 +230,13 @@ func (s *Summary) nearestTimeout() *say.Text {
 	}
 	first := v.Node(slices.MinFunc(ids, func(a, b view.NodeID) int { return cmp.Compare(left(a), left(b)) }))
 	ids = slices.DeleteFunc(ids, func(id view.NodeID) bool {
-		return v.Node(id).ElectionElapsed != first.ElectionElapsed || v.Node(id).ElectionTimeout != first.ElectionTimeout
+		n := v.Node(id)
+		return n.ElectionElapsed != first.ElectionElapsed || n.ElectionTimeout != first.ElectionTimeout || n.ClockSkew != first.ClockSkew
 	})
 	text := say.New("The election timer of %s is at %d of %d.", list(ids), first.ElectionElapsed, first.ElectionTimeout)
+	if first.ClockSkew != 0 {
+		text = say.New("%s With a clock at %d%%, the rest takes at most %d ticks.", text, first.ClockPercent(), ticksToTimeout(first))
+	}
 	if v.KnownLeader() == 0 && !v.HasRemote() && SplitVote(v) == nil {
 		return say.New("Nobody leads. %s", text)
 	}

@@ -62,14 +62,16 @@ func (s *Summary) withTimers(r *Row, all []Change) []Change {
 	if r.hasEndedStall() {
 		all = append(all, Change{say.New("stall ended"), false})
 	}
+	if left := r.Now.DiskWaitTicks(); left > 0 && r.Now.StalledTicks == 0 {
+		all = append(all, Change{say.New("fsync: %d left", left), false})
+	}
 	if r.Now.ClockSkew != 0 {
 		add(say.New("clock %d%%", r.Now.ClockPercent()))
 	}
 	switch n := r.Now; {
 	case n.StalledTicks > 0:
 		all = append(all, Change{say.New("stalled"), false})
-	case n.FsyncLeft > 0:
-		all = append(all, Change{say.New("fsync: %d left", int(n.FsyncLeft)), false})
+	case n.FsyncLeft > 0: // its timers stand still
 	case leads(n) && r.Roles == nil:
 		add(s.heartbeatTimer(r))
 		add(s.leaderTimer(r))

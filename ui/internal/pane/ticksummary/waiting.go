@@ -14,7 +14,7 @@ import (
 // the node `first`.
 func Waiting(v *view.View, first view.NodeID) *say.Text {
 	nodes := slices.Concat([]*view.Node{v.Node(first)}, v.Nodes)
-	for _, rule := range []func(*view.Node) *say.Text{unsentVoteRequests, unsavedEntry, unsentHeartbeats, unfinishedReady} {
+	for _, rule := range []func(*view.Node) *say.Text{DiskWait, unsentVoteRequests, unsavedEntry, unsentHeartbeats, unfinishedReady} {
 		for _, n := range nodes {
 			if n != nil && why.HasUnfinishedReady(n) && rule(n) != nil {
 				return rule(n)

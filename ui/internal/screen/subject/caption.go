@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/ticksummary"
 	"raftviz/ui/lang"
 )
 
@@ -62,6 +63,16 @@ func (s Subject) Caption(v Voice) Caption {
 	if s.in.EndedIdle(v.Arrival) {
 		return t.noWork()
 	}
+	c := t.work()
+	if wait := ticksummary.DiskWait(s.in.view().Node(s.Node)); wait != nil && c.Topic != Example {
+		c.Topic, c.first = max(c.Topic, Step), around(t.Say(wait), c.first, "")
+	}
+	return c
+}
+
+// work returns the caption of a Ready, a step or the story.
+func (t teller) work() Caption {
+	s, v := t.about, t.Voice
 	if ready := t.ready(); ready != "" {
 		return Caption{Topic: Ready, first: Sentences(t.withStage(ready), t.endOfRead())}
 	}

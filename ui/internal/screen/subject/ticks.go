@@ -1,6 +1,8 @@
 package subject
 
 import (
+	"slices"
+
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -41,6 +43,8 @@ func (t teller) wholeTick() Caption {
 	texts := say.Each(tick.News(), func(n ticksummary.News) *say.Text { return n.Text })
 	if len(texts) == 0 {
 		texts = tick.Routine()
+	} else {
+		texts = slices.Insert(texts, 1, ticksummary.DiskWaits(tick.After)...)
 	}
 	if story := t.skippedChange(); story != nil {
 		texts = append([]*say.Text{story}, texts...) // the tick's own news only say that the entry is committed
