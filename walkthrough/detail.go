@@ -1,24 +1,32 @@
 package walkthrough
 
-import "raftviz/cluster/say"
+import (
+	"cmp"
+
+	"raftviz/cluster/say"
+)
 
 // Detail says how much of a cluster a step shows, so that a lesson can introduce one part at a time. The zero value is
 // everything.
 type Detail uint8
 
-// Each of these includes the ones before it.
+// The first three include the ones before them. The others add one part to the usual view.
 const (
 	upToNodes Detail = iota + 1
 	upToMessages
 	upToLogs
 	withTicks
+	withProgress
+	withTable
 )
 
 // detailOf reads the value of the option "show".
 func detailOf(value string) (Detail, error) {
-	d, ok := map[string]Detail{"nodes": upToNodes, "messages": upToMessages, "logs": upToLogs, "ticks": withTicks}[value]
+	d, ok := map[string]Detail{
+		"nodes": upToNodes, "messages": upToMessages, "logs": upToLogs, "ticks": withTicks, "progress": withProgress, "table": withTable,
+	}[value]
 	if !ok {
-		return 0, say.Errorf("show is %q; allowed are nodes, messages, logs and ticks", excerpt(value))
+		return 0, say.Errorf("show is %q; allowed are nodes, messages, logs, ticks, progress and table", excerpt(value))
 	}
 	return d, nil
 }
@@ -30,7 +38,13 @@ func (d Detail) HasMessages() bool { return d != upToNodes }
 func (d Detail) HasLogs() bool { return d == upToLogs || d.HasReady() }
 
 // HasReady reports whether the step shows Readies, disks and indexes such as match.
-func (d Detail) HasReady() bool { return d == 0 || d.HasTicks() }
+func (d Detail) HasReady() bool { return d == 0 || d > upToLogs }
+
+// HasProgress reports whether the ring shows what the leader knows of each follower.
+func (d Detail) HasProgress() bool { return d == withProgress }
+
+// HasTable reports whether the view "ready" has the table of Readies.
+func (d Detail) HasTable() bool { return d == withTable }
 
 // HasTicks reports whether the step begins with the box of the tick in the place of the Ready.
 func (d Detail) HasTicks() bool { return d == withTicks }
@@ -40,13 +54,18 @@ func (s *Step) checkDetail() error {
 	switch {
 	case s.Task != nil && !s.Looks.Detail.HasReady():
 		return say.Errorf("show= is not allowed in a step with a task, because its reader needs the whole cluster")
-	case !s.Looks.viewHasDetail() || s.Question != nil && !s.Question.Looks.viewHasDetail():
-		return say.Errorf("show= needs view=cluster or view=ring; show=logs also works with view=logs")
+	case s.Question != nil:
+		return cmp.Or(s.Looks.checkDetail(), s.Question.Looks.checkDetail())
 	}
-	return nil
+	return s.Looks.checkDetail()
 }
 
-func (l Look) viewHasDetail() bool {
-	hasNodes := l.View == "cluster" || l.View == "ring"
-	return l.Detail == 0 || hasNodes || l.View == "logs" && l.Detail == upToLogs
+func (l Look) checkDetail() error {
+	switch {
+	case l.Detail == withProgress && l.View != "ring", l.Detail == withTable && l.View != "ready":
+		return say.Errorf("show=progress needs view=ring, and show=table needs view=ready")
+	case l.Detail == 0, l.Detail == withTable, l.View == "cluster", l.View == "ring", l.View == "logs" && l.Detail == upToLogs:
+		return nil
+	}
+	return say.Errorf("show= needs view=cluster or view=ring; show=logs also works with view=logs")
 }

@@ -139,6 +139,8 @@ type Span struct {
 	Mark Mark
 	// Other replaces Text on some screens.
 	Other Wording
+	// IsAside is set for a text that a slide leaves out.
+	IsAside bool
 }
 
 // Style is the style of a span.

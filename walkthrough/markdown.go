@@ -102,8 +102,13 @@ func (d document) inside(n ast.Node, kind BlockKind, marker string) ([]Block, er
 // spans returns the text inside a node. Text that has no style of its own gets style.
 func (d document) spans(n ast.Node, style Style) (all []Span, err error) {
 	pieces, err := collect(n, func(c ast.Node) ([]Span, error) { return d.inline(c, style) })
+	isAside := false
 	for _, s := range pieces {
-		all = appendSpan(all, s)
+		isAside = isAside || s.IsAside
+		if s != asideStart {
+			s.IsAside = isAside
+			all = appendSpan(all, s)
+		}
 	}
 	return all, err
 }
@@ -137,6 +142,9 @@ func (d document) link(n *ast.Link, style Style) ([]Span, error) {
 	if err != nil {
 		return nil, err
 	}
+	if string(n.Destination) == markScheme+"aside" {
+		return append([]Span{asideStart}, spans...), nil
+	}
 	if w, ok := wordings[string(n.Destination)]; ok {
 		return reword(spans, w, string(n.Title))
 	}
@@ -146,6 +154,9 @@ func (d document) link(n *ast.Link, style Style) ([]Span, error) {
 	}
 	return spans, err
 }
+
+// asideStart stands for the link [](raft:aside). The rest of its paragraph is an aside.
+var asideStart = Span{IsAside: true}
 
 // lineBreak marks the end of a source line until appendSpan adds the next line.
 const lineBreak = "\n"
@@ -165,7 +176,7 @@ func appendSpan(all []Span, s Span) []Span {
 			last.Text += " "
 		}
 	}
-	if last.Style == s.Style && last.Mark == s.Mark && last.Other == s.Other {
+	if last.Style == s.Style && last.Mark == s.Mark && last.Other == s.Other && last.IsAside == s.IsAside {
 		last.Text += s.Text
 		return all
 	}

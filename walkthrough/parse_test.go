@@ -21,7 +21,7 @@ func TestParseErrorsSayWhatIsAllowed(t *testing.T) {
 		{"language", strings.Replace(frontMatter, "\"en\"", "\"xx\"", 1) + "## A\n", `a.md:3: lang is "xx"; allowed are en and zh`},
 		{"minutes", strings.Replace(frontMatter, "5", "500", 1) + "## A\n", "a.md:4: minutes is 500; allowed are 1-240"},
 		{"cluster", strings.Replace(frontMatter, "nodes=3", "nodes=33", 1) + "## A\n", "a.md:5: cluster: "},
-		{"unknown part", frontMatter + "## A\n```raft view=cluster show=all\n```\n", `a.md:9: show is "all"; allowed are nodes, messages, logs and ticks`},
+		{"unknown part", frontMatter + "## A\n```raft view=cluster show=all\n```\n", `a.md:9: show is "all"; allowed are nodes, messages, logs, ticks, progress and table`},
 		{"parts of another view", frontMatter + "## A\n```raft view=logs show=nodes\n```\n", "a.md:8: show= needs view=cluster"},
 		{"parts in a task", frontMatter + "## A\n```task view=cluster show=logs\nA.\nstudent\nexpect true\nsolution:\nstep\n```\n", "a.md:8: show= is not allowed in a step with a task"},
 		{"no step", frontMatter, "a.md:1: the lesson has no step; a step begins with ## and its title"},

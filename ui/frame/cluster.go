@@ -147,7 +147,7 @@ func (s *Screen) planRecorded(body grid.Rect) (p plan) {
 // planPictureAlone has only the picture and the caption.
 func (s *Screen) planPictureAlone(body grid.Rect) (p plan) {
 	caption := usualCaption
-	if !s.LessonDetail.HasReady() || body.H < usualRingHeight+usualCaption { // a beginner's ring has only short notes
+	if s.Presented || !s.LessonDetail.HasReady() || body.H < usualRingHeight+usualCaption { // slides and beginners get only short notes
 		caption = 1
 	}
 	p.picture, p.caption = below(body, caption)

@@ -2,7 +2,7 @@ package frame
 
 import "raftviz/ui/grid"
 
-// This file has the layouts of a lesson. A page shows what its text is about, so it has neither the table nor the timers.
+// This file has the layouts of a lesson. A page shows what its text is about, and no other panes.
 
 // planLesson chooses the layout of view 1 for a page.
 func (s *Screen) planLesson(body grid.Rect) (p plan) {
@@ -90,42 +90,48 @@ func (l *Layout) growLessonCaption(s *Screen) {
 	arrows.H, l.Status.Y, l.Status.H = arrows.H-more, l.Status.Y-more, l.Status.H+more
 }
 
-// Sizes of a slide that has the ring together with another view.
-const (
-	minViewBelowRing = 14
-	minRingBeside    = 72
-)
+// placeLessonTable has the table above a Ready with all its fields. The row of the faults moves neither of them.
+func (l *Layout) placeLessonTable(s *Screen, body grid.Rect) {
+	const fewRows, manyRows = 4, 11
+	stages := stagesRow
+	if s.NamesStages && body.H > fullHeight {
+		stages = laneRows
+	}
+	rows := body.H + l.Faults.H - 1 - stagesRow
+	body, l.Status = below(body, 1)
+	body, l.Panes[SourcePane] = below(body, stages)
+	if table := clamp(rows-fieldRows, min(rows-leastFields, fewRows), manyRows); table >= minTable {
+		l.Panes[EventsPane], body = above(body, table)
+	}
+	l.Panes[FieldsPane] = body
+}
 
-// placeRingWithView puts the ring beside or above the view of a slide, and reports whether there is room for both.
-func (l *Layout) placeRingWithView(s *Screen, body grid.Rect) bool {
-	zoomsCluster := s.Zoom == NodesPane || s.Zoom == MessagesPane
-	if s.Page == ClusterPage || !s.hasRing() || zoomsCluster {
-		return false
+// The size of the largest slide. A larger one would only have longer lines.
+const maxSlideWidth, maxSlideHeight = 120, 32
+
+// computeSlide returns the layout of a slide in the middle of the screen. The keys stay in the last row.
+func computeSlide(s Screen) Layout {
+	whole := grid.Rect{W: s.W, H: s.H}
+	s.W, s.H = min(s.W, maxSlideWidth), min(s.H, maxSlideHeight)
+	if s.Slide.HasCaptionAsText {
+		s.Status = 0
 	}
-	var ring grid.Rect
-	if width := min(body.W/2, body.W-gap-FullWidth); width >= minRingBeside {
-		ring, body = beside(body, width)
-	} else {
-		spare := 0
-		if s.Detail > 0 { // the view knows how many rows it needs
-			spare = body.H - max(s.Detail, minViewBelowRing)
-		}
-		ring, body = above(body, max(body.H*2/5, spare, usualRingHeight))
+	l := compute(s)
+	if l.TooSmall {
+		return l
 	}
-	if body.H < minViewBelowRing {
-		return false
+	if s.Slide.HasCaptionAsText {
+		l.Lesson, l.Status = above(l.Lesson, 1)
 	}
-	l.placeRing(s, ring)
-	if s.Zoom == NoPane {
-		n := s.needs()
-		n.hasRing = true
-		s.arrangement()(body, n, &l.Panes)
-	} else {
-		l.Panes[s.Zoom] = body
+	parts := []*grid.Rect{&l.Header, &l.Tabs, &l.Lesson, &l.Status, &l.Places, &l.Aside, &l.Remarks, &l.Faults}
+	for p := range l.Panes {
+		parts = append(parts, &l.Panes[p])
 	}
-	if s.Places {
-		l.addPlaces(s.Zoom)
+	for _, r := range parts {
+		r.X += (whole.W - s.W) / 2
+		r.Y += (whole.H - s.H) / 2
 	}
-	l.raiseStatus(s.Status)
-	return true
+	l.Screen = whole
+	_, l.Keys = below(whole, 1)
+	return l
 }

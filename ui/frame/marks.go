@@ -1,6 +1,7 @@
 package frame
 
 import (
+	"fmt"
 	"slices"
 
 	"raftviz/cluster/view"
@@ -25,12 +26,36 @@ func (f *Frame) Locate(c grid.Canvas, r grid.Rect, item Item) {
 
 // AreasOf returns the visible areas of the items that a mark names, after the frame was drawn.
 func (f *Frame) AreasOf(m walkthrough.Mark) (areas []grid.Rect) {
-	for _, a := range slices.Concat(f.HitAreas, f.located) {
-		if !a.Rect.Empty() && f.names(m, a.Item) {
-			areas = append(areas, a.Rect)
-		}
+	for _, a := range f.findAreas(m) {
+		areas = append(areas, a.Rect)
 	}
 	return areas
+}
+
+func (f *Frame) findAreas(m walkthrough.Mark) []HitArea {
+	choosesLogs := m.HasFilter("node") || m.HasFilter("term")
+	return slices.DeleteFunc(slices.Concat(f.HitAreas, f.located), func(a HitArea) bool {
+		hasAllLogs := a.Pane == LogsPane && !a.ClickOnly
+		return a.Rect.Empty() || choosesLogs && hasAllLogs || !f.names(m, a.Item)
+	})
+}
+
+// MissingFilters returns the filters that would tell the visible items of a mark apart, such as "term=2" and "term=3". It
+// returns nil if the items are alike, or if the mark has such a filter.
+func (f *Frame) MissingFilters(m walkthrough.Mark) (filters []string) {
+	for _, a := range f.findAreas(m) {
+		switch item := a.Item; {
+		case item.Kind == Entry && item.Number == m.Number && !m.HasFilter("term") && f.termOf(item) != 0:
+			filters = append(filters, fmt.Sprint("term=", f.termOf(item)))
+		case item.Kind == Message && item.Name == "" && !m.HasFilter("is"):
+			filters = append(filters, "is="+f.outcomeOf(item))
+		}
+	}
+	slices.Sort(filters)
+	if filters = slices.Compact(filters); len(filters) < 2 {
+		return nil
+	}
+	return filters
 }
 
 // MarksKind reports whether the text of the lesson points at an item of a kind.
@@ -51,6 +76,9 @@ var markKinds = map[Kind]string{
 
 // names reports whether a mark names an item.
 func (f *Frame) names(m walkthrough.Mark, item Item) bool {
+	if m.Kind == "get" && item.Kind == Operation {
+		return item.Number == 0 && item.Step == f.LastGet(m.Name)
+	}
 	if kind, ok := markKinds[item.Kind]; !ok || kind != m.Kind {
 		return false
 	}
@@ -58,37 +86,15 @@ func (f *Frame) names(m walkthrough.Mark, item Item) bool {
 	case Node, Configuration:
 		return m.Number == uint64(item.Node)
 	case Message:
-		return m.Name == f.messageType(item)
+		return f.namesMessage(m, item)
+	case Entry:
+		return f.namesEntry(m, item)
 	case Stage:
 		return m.Name == view.Stage(item.Number).String()
 	case ReadyField, Key, Identifier:
 		return m.Name == item.Name
 	}
 	return m.Number == item.Number
-}
-
-// messageType returns the type of the message that an item stands for, "" if it is not known.
-func (f *Frame) messageType(item Item) string {
-	if item.Name != "" { // the message has ended
-		return item.Name
-	}
-	var candidates []*view.Message
-	for _, at := range []int{item.Step, f.At} {
-		s := f.Step(min(max(at, f.Oldest), f.Newest))
-		candidates = append(candidates, s.Message)
-		for _, m := range s.Messages {
-			candidates = append(candidates, m.Message)
-		}
-	}
-	if rd := f.ShownReady(); rd != nil { // its messages may have arrived already
-		candidates = append(candidates, rd.Messages...)
-	}
-	for _, m := range candidates {
-		if m != nil && uint64(m.ID) == item.Number {
-			return m.Type.String()
-		}
-	}
-	return ""
 }
 
 // maxMarkedRows is the number of rows at the end of a list in which marked items are looked for. It limits the time for a
@@ -103,7 +109,11 @@ func (f *Frame) showMarked(l *List, top, rows int) int {
 		return top
 	}
 	for i := l.Len - 1; i >= max(l.Len-maxMarkedRows, 0) && rows > 0; i-- {
-		if f.marked(l.Item(i)) {
+		item := l.Item(i)
+		if l.Pane == LogsPane { // a row has the entries of all nodes
+			item.Node = 0
+		}
+		if f.marked(item) {
 			top = min(max(top, i-rows+1), i)
 		}
 	}

@@ -53,7 +53,6 @@ type arrangement func(body grid.Rect, n needs, panes *[Panes]grid.Rect)
 type needs struct {
 	nodes, leaders, detail int
 	compared               int
-	hasRing                bool
 }
 
 func (s *Screen) needs() needs {

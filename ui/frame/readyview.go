@@ -27,11 +27,16 @@ const (
 
 // hasTable reports whether the screen has view 2 with the table of Readies.
 func (s *Screen) hasTable() bool {
-	return s.Page == ReadyPage && !s.ShowsCode && s.Lesson == 0 && !s.Unknown.Has(view.FactReady)
+	isWanted := !s.ShowsCode && s.Lesson == 0 || s.LessonDetail.HasTable()
+	return s.Page == ReadyPage && isWanted && !s.Unknown.Has(view.FactReady)
 }
 
 // placeTable chooses the layout of view 2 with the table. Only the size and the kind of source decide.
 func (l *Layout) placeTable(s *Screen, body grid.Rect) {
+	if hasNoLoop := s.Presented || body.H < usualCaption+lowTable+leastFields+placesRows+codeRows; s.Lesson > 0 && hasNoLoop {
+		l.placeLessonTable(s, body)
+		return
+	}
 	caption := usualCaption
 	if body.W < FullWidth && body.H >= fullHeight {
 		caption = phoneCaptionRows(body.H)
@@ -79,7 +84,7 @@ func (l *Layout) placeTableWithLoop(s *Screen, body grid.Rect, places int) {
 // arrangeLoop shows the fields of a Ready, and below them the calls that process it. A large screen has
 // the nodes and their messages above them.
 func arrangeLoop(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
-	if rows, _ := fewestRows(body.W, max(n.nodes, 1)); body.H >= largePage && n.nodes > 0 && rows == 1 && !n.hasRing {
+	if rows, _ := fewestRows(body.W, max(n.nodes, 1)); body.H >= largePage && n.nodes > 0 && rows == 1 {
 		panes[NodesPane], body = above(body, clusterRows)
 		panes[MessagesPane], body = above(body, clusterRows)
 	}

@@ -116,6 +116,17 @@ func (c Canvas) Restyle(change func(Style) Style) {
 	}
 }
 
+// RestyleWords is Restyle without the blanks and the lines.
+func (c Canvas) RestyleWords(change func(Style) Style) {
+	for y := c.clip.Y; y < c.clip.Bottom(); y++ {
+		for x := c.clip.X; x < c.clip.Right(); x++ {
+			if p := &c.g.cells[y*c.g.w+x]; p.r != ' ' && !isLine(p.r) {
+				p.style = change(p.style)
+			}
+		}
+	}
+}
+
 // Select marks every cell as selected.
 func (c Canvas) Select() {
 	c.Restyle(func(s Style) Style { return s | Highlight })

@@ -47,8 +47,8 @@ const (
 	Cursor
 	// Shaded is normal text on a quiet background.
 	Shaded
-	// marker is the result of Mark.
-	marker
+	// mutedBad is a result of Mute.
+	mutedBad
 	// These are the results of Filled.
 	filledInk
 	filledAccent
@@ -78,18 +78,6 @@ func Filled(s grid.Style) grid.Style {
 		return filledBad
 	}
 	return filledInk
-}
-
-// Mark returns the style that replaces s where a lesson points: that of a highlighter pen. The fills of a committed entry, a
-// leader and a verdict stay, because they have a meaning.
-func Mark(s grid.Style) grid.Style {
-	own := s &^ grid.Highlight
-	isCommitted := own >= firstTerm && (own-firstTerm)%stylesOfTerm == 1 // see TermFilled
-	isVerdict := filledGood <= own && own <= filledBad
-	if !isCommitted && !isVerdict && own != filledInk {
-		s = marker
-	}
-	return s | grid.Highlight
 }
 
 // Changed is the style for a value that the shown step has changed.

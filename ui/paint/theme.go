@@ -208,7 +208,7 @@ func (b *background) look(c colors) *grid.Look {
 		Command:      {Fg: c.command},
 		Cursor:       {Invert: true},
 		Shaded:       {Fg: b.text, Bg: b.selection},
-		marker:       {Fg: dark.onTerm, Bg: markerYellow, Bold: true},
+		mutedBad:     {Fg: b.mute(c.bad)},
 
 		filledInk:       filled(grid.Color{}),
 		filledAccent:    filled(c.accent),
@@ -221,10 +221,13 @@ func (b *background) look(c colors) *grid.Look {
 	for _, term := range c.terms {
 		specs = append(specs, grid.Spec{Fg: term}, grid.Spec{Fg: b.onTerm, Bg: term, Bold: true}, b.shade(term))
 	}
+	for _, term := range c.terms {
+		specs = append(specs, grid.Spec{Fg: b.mute(term)}, grid.Spec{Fg: b.onSelection(b.mute(term)), Bg: b.selection})
+	}
 	for i := range specs {
 		specs[i].Selected = b.onSelection(specs[i].Fg)
 	}
-	return &grid.Look{Paper: b.paper, Ink: b.ink, Selection: b.selection, Specs: specs}
+	return &grid.Look{Paper: b.paper, Ink: b.ink, Selection: b.selection, Specs: appendMarked(specs)}
 }
 
 // shade returns the style for a colour on the background of a selection.
@@ -249,8 +252,6 @@ func (b *background) onSelection(c grid.Color) grid.Color {
 	return c
 }
 
-var markerYellow = grid.Color{Hex: "#fff200", ANSI: 11}
-
 func filled(c grid.Color) grid.Spec { return grid.Spec{Fg: c, Bold: true, Invert: true} }
 
 // plain returns a look without colours. The most important text is bold, the least
@@ -261,7 +262,7 @@ func (b *background) plain() *grid.Look {
 		Dim: faint, Faint: faint, Heartbeat: faint,
 		Strong: bold, Title: bold, AccentStrong: bold, Key: bold, Leader: bold, Candidate: bold,
 		Warn: {Underline: true}, Bad: {Bold: true, Underline: true},
-		Cursor: {Invert: true}, Shaded: {Faint: true, Invert: true}, marker: bold,
+		Cursor: {Invert: true}, Shaded: {Faint: true, Invert: true}, mutedBad: faint,
 	}
 	specs = append(specs, filled(grid.Color{}))
 	for range firstTerm - filledAccent { // the leader stays the strongest sign
@@ -275,5 +276,8 @@ func (b *background) plain() *grid.Look {
 		filled.Invert = true
 		specs = append(specs, term, filled, term)
 	}
-	return &grid.Look{Paper: b.paper, Ink: b.ink, Specs: specs}
+	for range termColors {
+		specs = append(specs, faint, specs[Shaded])
+	}
+	return &grid.Look{Paper: b.paper, Ink: b.ink, Specs: appendMarked(specs)}
 }

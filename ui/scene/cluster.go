@@ -47,7 +47,7 @@ func timersArea(f *frame.Frame, l *frame.Layout) grid.Rect {
 
 // drawTick draws the box of a tick, or its narrow form if it stands beside the Ready.
 func drawTick(f *frame.Frame, c grid.Canvas, goesByTicks bool) {
-	if isBesideReady := c.OnScreen(grid.Rect{W: 1, H: 1}).X >= frame.FullWidth; isBesideReady {
+	if isBesideReady := c.OnScreen(grid.Rect{W: 1, H: 1}).X >= frame.FullWidth; isBesideReady && f.Lesson == nil {
 		tickbox.DrawTimers(f, c, goesByTicks)
 		return
 	}

@@ -14,7 +14,7 @@ func hidesCode(f *frame.Frame, l *frame.Layout) bool {
 
 // drawCodeKey names the key that shows the code, at the right of the stages. It returns the width that is left for them.
 func drawCodeKey(f *frame.Frame, c grid.Canvas) int {
-	if f.NoKeys {
+	if f.NoKeys || f.Lesson != nil {
 		return c.W()
 	}
 	action := keyaction.View(frame.ReadyPage).Name()

@@ -280,6 +280,9 @@ func safety(f *frame.Frame) [][]paint.Piece {
 	if hasWrongRead && len(violated) == 0 { // only "check" adds it to the view
 		violated = []view.Property{view.Linearizability}
 	}
+	if f.Lesson != nil { // its text is about the newest one
+		slices.Reverse(violated)
+	}
 	switch n := len(violated); {
 	case n == 0 && len(f.Breaches) > 0:
 		return [][]paint.Piece{{paint.In(paint.Warn, in.F("! breach of %v", f.Breaches[0].Obligation))}, {paint.In(paint.Warn, in.T("! breach"))}}

@@ -1,10 +1,11 @@
 package scene
 
 import (
+	"slices"
+
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/faultrow"
-	"raftviz/ui/internal/pane/ringview"
 	"raftviz/ui/internal/teach/slide"
 	"raftviz/ui/paint"
 	"raftviz/ui/views/lesson"
@@ -24,15 +25,13 @@ func addLesson(s *frame.Screen, f *frame.Frame) {
 	}
 	marksReady := f.MarksKind(frame.ReadyField) || f.MarksKind(frame.Stage)
 	s.NeedsReady = l.Task.IsAboutReady || wantsRing(f) && marksReady
-	if l.Presented && f.Page != frame.ClusterPage && !f.NoKeys { // on paper, a table keeps all its rows
-		s.Ring = ringview.Spec(f)
-	}
 	pinsNode := l.Step != nil && l.Step.Looks.Node != 0
 	readerExplores := l.Away && !l.Presented
 	wantsDetail := s.NeedsReady || s.HasTick || pinsNode || readerExplores
 	s.Slide = slide.Spec{
 		HasAddress: f.InClass, HasTabs: l.UsesTabs, HasTimeline: l.UsesTimeline, HidesText: l.HidesText, IsRingAlone: !wantsDetail,
 		HasCrash: faultrow.HasCrash(f.View()), HasCut: faultrow.HasCut(f.View()),
+		IsCentered: l.Presented && !f.NoKeys, HasCaptionAsText: l.Presented && l.Away && !l.HidesText,
 	}
 }
 
@@ -51,6 +50,24 @@ func drawSlideHeader(f *frame.Frame, c grid.Canvas) {
 		}
 		if alert.Style == paint.Bad || alert.Style == paint.Warn {
 			f.Lesson.Alerts = append(f.Lesson.Alerts, alert)
+		}
+	}
+}
+
+// muteUnmarked dims the panes around the items that a lesson points at. Nothing is dim while the user watches all of the
+// picture: while it moves, and to answer a question or to solve a task.
+func muteUnmarked(f *frame.Frame, c grid.Canvas, l *frame.Layout) {
+	marked := lesson.MarkedAreas(f)
+	if marked == nil || f.Playing || f.HasOpenQuestion || f.Lesson.Task.Allows != nil {
+		return
+	}
+	for _, pane := range slices.Concat(l.Panes[:frame.TimelinePane], []grid.Rect{l.Places}) {
+		for y := pane.Y; y < pane.Bottom(); y++ {
+			for x := pane.X; x < pane.Right(); x++ {
+				if !slices.ContainsFunc(marked, func(r grid.Rect) bool { return r.Contains(x, y) }) {
+					c.Sub(grid.Rect{X: x, Y: y, W: 1, H: 1}).Restyle(paint.Mute)
+				}
+			}
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"html/template"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -41,12 +42,15 @@ func namesDocument(path string) bool {
 	return err != nil || !info.IsDir()
 }
 
+// titleLabel matches the beginning of a title by which other steps refer to it: "(c)", or "Case 2".
+var titleLabel = regexp.MustCompile(`^([(（]\w+[)）]|\pL+ \d+\b)`)
+
 // handoutStep is a step in a handout. Empty fields are left out.
 type handoutStep struct {
-	// Title is the title of the step. It is "" if it could tell the answer to an earlier question.
+	// Title is the title of the step. A question of a worksheet has only its label, because the rest could tell the answer.
 	Title         string
 	Before, After []walkthrough.Block
-	// Number counts the questions, or the tasks as grade does. FollowsOther is set if either has come before.
+	// Number counts the questions, or the tasks as grade does. FollowsOther is set if the step before has either.
 	Number       int
 	FollowsOther bool
 	Question     *walkthrough.Question
@@ -66,13 +70,12 @@ type handoutStep struct {
 // handout returns a lesson as an HTML page that loads nothing, for the screen and for paper. pictures and right are
 // those of Picture.drawLesson.
 //
-// Without answers, the page has the lesson up to the first question or task. After that, it has only these, their
-// commands, and the texts and the screens before them, because everything else could tell an answer.
+// Without answers, the page has the lesson up to the first question or task. After that, it has these with their
+// commands and screens, and the texts that lead to a later question. A new sheet begins after each question or task.
 func handout(in lang.Language, l *walkthrough.Lesson, pictures []string, right []int, answers bool) ([]byte, error) {
 	var steps []handoutStep
-	questions, tasks := 0, 0
+	questions, tasks, followsOther := 0, 0, false
 	for i, s := range l.Steps {
-		followsOther := questions+tasks > 0
 		step := handoutStep{Title: s.Title, Before: s.Before, Right: right[i]}
 		if s.Question != nil {
 			questions++
@@ -85,13 +88,15 @@ func handout(in lang.Language, l *walkthrough.Lesson, pictures []string, right [
 			step.Number, step.Picture = tasks, template.HTML(pictures[i])
 		case answers || questions+tasks == 0:
 			step.After, step.Commands, step.Picture = s.After, s.Acts(), template.HTML(pictures[i])
-		case s.Question == nil:
+		case s.Question == nil && questions == l.Questions():
 			continue
+		case s.Question == nil:
+			step.After = s.After
 		default:
-			step.Title, step.Right, step.Commands = "", -1, s.ActsAfterSetup()
+			step.Title, step.Right, step.Commands = titleLabel.FindString(s.Title), -1, s.ActsAfterSetup()
 			step.Beginning = template.HTML(pictures[i])
 		}
-		step.FollowsOther = followsOther
+		step.FollowsOther, followsOther = followsOther, s.Question != nil || s.Task != nil
 		steps = append(steps, step)
 	}
 	var page bytes.Buffer

@@ -85,6 +85,9 @@ func TestWorksheetHasNoAnswers(t *testing.T) {
 			t.Errorf("%s: the worksheet has %d pictures; only the %d before the first question, and the beginnings of questions and tasks, tell no answer", l.Name, got, first)
 		}
 		for _, s := range l.Steps[first:] {
+			if s.Question == nil && s.Task == nil { // it leads to the next question, on that question's sheet
+				continue
+			}
 			told := s.After
 			if s.Question != nil {
 				if commands := strings.Join(s.ActsAfterSetup(), "\n"); !strings.Contains(html.UnescapeString(without), "<pre>"+commands+"\n</pre>\n<ol") {

@@ -3,10 +3,12 @@ package pictures
 import (
 	"errors"
 	"slices"
+	"strings"
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/pane/faultrow"
 	"raftviz/ui/internal/screen"
@@ -16,8 +18,8 @@ import (
 )
 
 // Check draws each step of a lesson at 80×24, without a terminal. It returns an error for the first mark whose item is not
-// visible together with its text, and a warning for each step whose picture lacks its ring or a fault. The lesson must have
-// passed its own Check.
+// visible together with its text, and a warning for each step whose picture lacks its ring or a fault, and for each mark
+// of unlike items. The lesson must have passed its own Check.
 func Check(l *walkthrough.Lesson) (warnings []error, err error) {
 	p := Picture{Width: frame.FullWidth, Height: frame.FullHeight, Appearance: screen.Appearance{Language: lang.Of(l.Language)}}
 	h, err := p.startLesson(l)
@@ -29,11 +31,14 @@ func Check(l *walkthrough.Lesson) (warnings []error, err error) {
 	for at := h.walk.Beginning(0); at.Step < len(l.Steps); at = h.walk.After(at) {
 		inStep := func(err error) error { return &script.Error{Name: l.File, Line: l.Steps[at.Step].Line, Err: err} }
 		switch err := h.checkMarksAt(at); {
+		case errors.As(err, new(*script.Error)):
+			return warnings, err
 		case err != nil && slices.ContainsFunc(l.Steps, hasMarks):
 			return warnings, inStep(err)
 		case err != nil: // the screen has limits that a script has not
 			return append(warnings, inStep(err)), nil
 		}
+		warnings = append(warnings, h.findUnlikeItems()...)
 		if lack := h.checkPicture(); lack != nil && warned != at.Step {
 			warnings, warned = append(warnings, inStep(lack)), at.Step
 		}
@@ -77,9 +82,39 @@ func (h *headlessLesson) checkMarksAt(at lessonstate.Position) error {
 		for _, m := range f.Lesson.Marks {
 			if len(f.AreasOf(m)) == 0 {
 				hidden := say.Errorf("the item is not on a screen of %dx%d; choose another view or zoom, or shorten the text", frame.FullWidth, frame.FullHeight)
-				return command.NewUnmet("mark", hidden, m.String())
+				if isOfNode := m.Kind == "node" || m.Kind == "progress" || m.Kind == "configuration"; isOfNode && f.View().Node(view.NodeID(m.Number)) == nil {
+					hidden = say.Errorf("the cluster has no node %d at this step", m.Number)
+				}
+				return h.errorAt(m, command.NewUnmet("mark", hidden, m.String()))
 			}
 		}
 	}
 	return nil
+}
+
+// findUnlikeItems returns a warning for each shown mark that hits unlike items.
+func (h *headlessLesson) findUnlikeItems() (warnings []error) {
+	f := h.Drawn()
+	for _, m := range f.Lesson.Marks {
+		if filters := f.MissingFilters(m); filters != nil {
+			unlike := say.Errorf("%v marks unlike items; add one of these, or list all values: %s", m.String(), strings.Join(filters, " "))
+			warnings = append(warnings, h.errorAt(m, unlike))
+		}
+	}
+	return warnings
+}
+
+// errorAt adds the line of a mark's link to an error. If the step has the link twice, the text about the result has the last.
+func (h *headlessLesson) errorAt(m walkthrough.Mark, err error) error {
+	w := h.walk
+	lines, found := strings.Split(w.Lesson.Source(), "\n"), w.Current().Line
+	if next := w.Step + 1; next < len(w.Lesson.Steps) {
+		lines = lines[:w.Lesson.Steps[next].Line-1]
+	}
+	for i := found; i < len(lines); i++ {
+		if isFirst := found == w.Current().Line; (isFirst || w.Ran) && strings.Contains(lines[i], "("+m.String()+")") {
+			found = i + 1
+		}
+	}
+	return &script.Error{Name: w.Lesson.File, Line: found, Err: err}
 }

@@ -14,6 +14,7 @@ import (
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/internal/teach/lessons"
+	"raftviz/ui/paint"
 	"raftviz/ui/scene"
 	"raftviz/walkthrough"
 )
@@ -40,7 +41,7 @@ func highlighted(m *screen.Model) string {
 	for y := range all.H {
 		for x := range all.W {
 			cell, keep := g.Canvas().Sub(grid.Rect{X: x, Y: y, W: 1, H: 1}), false
-			cell.Restyle(func(style grid.Style) grid.Style { keep = style&grid.Highlight != 0; return 0 })
+			cell.Restyle(func(style grid.Style) grid.Style { keep = paint.Mark(style) == style; return 0 })
 			if !keep {
 				cell.Clear()
 			}
@@ -59,7 +60,7 @@ func TestMarkedWordsAndTheirItemAreHighlightedTogether(t *testing.T) {
 		{"view=ring", "entry/4", "4 t2 no-op"},
 		{"view=ring", "key/k", "k=0"},
 		{"view=ring", "request/1", "put k=0"},
-		{"view=space-time", "message/MsgApp", "App"},
+		{"view=space-time", "message/MsgApp?is=flying,arrived", "App"},
 		{"view=ready node=1", "message/MsgApp", "MsgApp → n3"},
 		{"view=ready node=1", "field/Entries", "Entries"},
 		{"view=ready node=1", "stage/append-storage", "append-storage"},
@@ -129,13 +130,14 @@ func TestAPictureThatLacksItsRingOrAFaultHasAWarning(t *testing.T) {
 }
 
 func TestAMarkWhoseItemIsNotVisibleFailsTheCheck(t *testing.T) {
-	for _, mark := range []string{"stage/send", "node/7", "message/MsgSnap"} {
+	const hidden = "the item is not on a screen of 80x24"
+	for mark, want := range map[string]string{"stage/send": hidden, "node/7": "the cluster has no node 7", "message/MsgSnap": hidden} {
 		l, err := walkthrough.Parse("a.md", marked("view=cluster", "", "[It](raft:"+mark+")."))
 		if err != nil {
 			t.Fatal(err)
 		}
 		err = checkMarks(l)
-		if err == nil || !strings.HasPrefix(err.Error(), "a.md:7: mark: the item is not on a screen of 80x24") || report.ExitStatus(err) != 1 {
+		if err == nil || !strings.HasPrefix(err.Error(), "a.md:21: mark: "+want) || report.ExitStatus(err) != 1 {
 			t.Errorf("with %s, the error is %v", mark, err)
 		}
 	}
@@ -167,6 +169,33 @@ func TestTheMarksOfTheCourseAreVisible(t *testing.T) {
 					t.Error(err)
 				}
 			})
+		}
+	}
+}
+
+func TestAFilterNarrowsAMark(t *testing.T) {
+	for mark, want := range map[string]int{"entry/5": 3, "entry/2/5": 3, "entry/1/5": 0, "entry/5?node=2": 1, "entry/4-5?node=1,3": 2} {
+		s := openLesson(t, marked("view=ring", "", "[It](raft:"+mark+")."))
+		s.Press(" ")
+		if got := highlighted(s.M); strings.Count(got, "k=0") != want {
+			t.Errorf("%s marks %q, want %d entries", mark, got, want)
+		}
+	}
+}
+
+func TestAMarkOfUnlikeItemsHasAWarning(t *testing.T) {
+	for filter, want := range map[string]int{"": 1, "?is=flying": 0, "?is=flying,arrived": 0} {
+		warnings, err := Check(parse(t, marked("view=space-time", "", "[It](raft:message/MsgApp"+filter+").")))
+		if err != nil || len(warnings) != want {
+			t.Errorf("%q has the warnings %v, and the error %v", filter, warnings, err)
+		}
+	}
+}
+
+func TestAWrongFilterIsRefused(t *testing.T) {
+	for _, mark := range []string{"entry/5?from=1", "entry/5?node=x", "entry/5-4", "message/MsgApp?is=late", "node/1?term=2"} {
+		if _, err := walkthrough.Parse("a.md", marked("view=ring", "", "[It](raft:"+mark+").")); err == nil {
+			t.Errorf("%s is accepted", mark)
 		}
 	}
 }

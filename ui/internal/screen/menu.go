@@ -114,6 +114,12 @@ func (me *Menu) key(m *Model, k tea.KeyMsg) {
 		me.move(items, 1)
 	case keyaction.MenuUp:
 		me.move(items, -1)
+	case keyaction.MenuFirst:
+		me.At = len(items) - 1
+		me.move(items, 1)
+	case keyaction.MenuLast:
+		me.At = 0
+		me.move(items, -1)
 	case keyaction.MenuChoose:
 		me.click(m, me.At)
 	case keyaction.MenuClose:

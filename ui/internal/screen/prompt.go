@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	tea "github.com/charmbracelet/bubbletea"
 
@@ -109,15 +110,49 @@ func (s shell) run(line string, options ...session.Option) {
 			s.m.overlay = nil
 		}
 		s.m.home = nil
-		if s.answerGuess(line) || pausesPlayer(s.m, line) {
-			return
+		commands := splitAtSemicolons(line)
+		if commands == nil {
+			if s.answerGuess(line) || pausesPlayer(s.m, line) {
+				return
+			}
+			commands = splitAdvice(line)
 		}
-		if commands := splitAdvice(line); commands != nil && WhyBusy(s.m) == "" {
+		if commands != nil && WhyBusy(s.m) == "" {
 			s.m.runScript(commands, false, session.UntilFlood)
 			return
 		}
 		s.m.runLine(s.m.withVersion(line), true, options...)
 	}
+}
+
+// splitAtSemicolons returns the commands of a line such as "put x 1; settle", as a lesson prints it. A semicolon separates
+// only after a whole command, so a value or a condition can have one. It returns nil for a line that is one command.
+func splitAtSemicolons(line string) (commands []string) {
+	isCommand := func(text string) bool {
+		_, err := command.Parse(text)
+		return err == nil
+	}
+	if isCommand(line) {
+		return nil
+	}
+	start := 0
+	for i, r := range line {
+		if r != ';' && r != '；' {
+			continue
+		}
+		if next := i + utf8.RuneLen(r); isCommand(line[start:i]) && beginsCommand(line[next:]) {
+			commands, start = append(commands, strings.TrimSpace(line[start:i])), next
+		}
+	}
+	if commands == nil {
+		return nil
+	}
+	return append(commands, strings.TrimSpace(line[start:]))
+}
+
+func beginsCommand(text string) bool {
+	first, _, _ := strings.Cut(say.Narrow(text), ";")
+	return command.SpecOf(first) != nil
 }
 
 // splitAdvice returns the commands of a line such as "heal, run 1", as the command "why" prints it. It returns nil for a line

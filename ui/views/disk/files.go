@@ -258,6 +258,8 @@ func (t *files) record(c grid.Canvas, i int) {
 	r := t.l.RecordIn(row)
 	mark, kind, text := "✓ ", paint.Text, paint.Text
 	switch {
+	case t.f.HasOpenQuestion:
+		mark = "  "
 	case !r.Used:
 		mark, kind, text = "  ", paint.Dim, paint.Dim
 	case r.Kind == disk.KindHardState:

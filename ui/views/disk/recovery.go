@@ -21,6 +21,9 @@ const minLongHeight = 16
 // DrawRecovery draws the state that the selected node would recover from its files if it
 // crashed now, and why.
 func DrawRecovery(f *frame.Frame, c grid.Canvas) {
+	if f.HasOpenQuestion { // a lesson asks what a restart recovers
+		return
+	}
 	body := paint.Heading(c, f.Focus == frame.RecoveryPane, []paint.Piece{paint.In(paint.Title, f.T("recovery"))}, asOf(f)...)
 	if unread(f, body) {
 		return

@@ -17,7 +17,10 @@ const margin = 2 // the blank columns at each side of the text
 // Rows returns the number of rows that the step needs above a view on a screen of that width, with its heading.
 // It is the same before and after the commands run, so that nothing on the screen moves.
 func Rows(in lang.Language, l *frame.Lesson, width int) int {
-	if _, beside := frame.LessonWidth(width); beside && !l.Presented && !l.HidesText {
+	if l.Presented && !l.HidesText {
+		return 1 + rowsOfSlide(in, l, width)
+	}
+	if _, beside := frame.LessonWidth(width); beside && !l.HidesText {
 		return 1 // the text has the whole height, however long it is
 	}
 	if l.Step != nil && l.Step.Task != nil && !l.Solves {
@@ -67,9 +70,10 @@ func Draw(f *frame.Frame, c grid.Canvas, beside bool) {
 	}
 }
 
+const unwrapped = 1 << 15 // more columns than a paragraph can have
+
 // Spoken returns the title and the text that the reader needs now, with a line for each paragraph.
 func Spoken(in lang.Language, l *frame.Lesson) string {
-	const unwrapped = 1 << 15 // more columns than a paragraph can have
 	rows := titleRows(in, l, unwrapped, false)
 	for _, r := range text(in, l, unwrapped, false).rows {
 		rows = append(rows, r.pieces)
@@ -121,6 +125,10 @@ func titleRows(in lang.Language, l *frame.Lesson, width int, beside bool) [][]pa
 	title := []paint.Piece{paint.In(paint.Title, in.T("the end"))}
 	if l.Step != nil {
 		title = []paint.Piece{paint.In(paint.AccentStrong, fmt.Sprintf(in.Within("page", "%d of %d"), l.Number, l.Steps)), paint.Label(in.T(": ")), paint.In(paint.Title, l.Step.Title)}
+	}
+	if clicks := Clicks(in, l); clicks > 1 && !l.Away {
+		shown := min(l.Click+1, clicks)
+		title = append(title, paint.Label(" "+strings.Repeat("●", shown)+strings.Repeat("○", clicks-shown)))
 	}
 	if !beside {
 		return [][]paint.Piece{title}

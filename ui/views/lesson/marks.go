@@ -6,21 +6,26 @@ import (
 	"raftviz/ui/paint"
 )
 
-// Highlight highlights the items that the text of the lesson points at. c is the whole screen, with the panes drawn. The box
-// of a node gets a highlighted frame. Of another item with several rows, only the first row is highlighted.
+// Highlight underlines the items that the text of the lesson points at. c is the whole screen, with the panes drawn.
 func Highlight(f *frame.Frame, c grid.Canvas) {
-	if f.Lesson == nil {
-		return
+	for _, area := range MarkedAreas(f) {
+		c.Sub(area).RestyleWords(paint.Mark)
 	}
-	for _, m := range f.Lesson.Marks {
-		for _, area := range f.AreasOf(m) {
-			item := c.Sub(area)
-			item.Row(0).Restyle(paint.Mark)
-			if isBox := m.Kind == "node" && f.Page == frame.ClusterPage && area.H > 1; isBox {
-				item.Row(area.H - 1).Restyle(paint.Mark)
-				item.Sub(grid.Rect{W: 1, H: area.H}).Restyle(paint.Mark)
-				item.Sub(grid.Rect{X: area.W - 1, W: 1, H: area.H}).Restyle(paint.Mark)
-			}
-		}
+}
+
+// MarkedAreas returns the places of the items that the visible text points at, after the panes were drawn. The picture of a
+// slide also has the items of its other clicks, so that it does not change between them.
+func MarkedAreas(f *frame.Frame) (areas []grid.Rect) {
+	l := f.Lesson
+	if l == nil || len(l.Marks) == 0 {
+		return nil
 	}
+	marks := l.Marks
+	if isSlide(l) && l.Step.Task == nil {
+		marks = shownClick(f.Language, l).marks()
+	}
+	for _, m := range marks {
+		areas = append(areas, f.AreasOf(m)...)
+	}
+	return areas
 }

@@ -41,10 +41,12 @@ type page struct {
 // step. Above one, it has only the text that the reader needs now: before or after the commands
 // run.
 func text(in lang.Language, l *frame.Lesson, columns int, beside bool) *page {
-	p := &page{Language: in, Lesson: l, width: columns - 2*margin, loose: beside || l.Step == nil}
+	p := &page{Language: in, Lesson: l, width: columns - 2*margin, loose: beside || l.Step == nil && !l.Presented}
 	switch {
 	case l.Step == nil:
 		p.end()
+	case isSlide(l):
+		p.slide()
 	case l.Step.Task != nil:
 		p.task()
 	case l.HidesText:
@@ -200,6 +202,9 @@ func (p *page) blocks(bs []walkthrough.Block, plain grid.Style) {
 	if p.HidesText {
 		return
 	}
+	if p.Presented {
+		bs = dropAsides(bs)
+	}
 	for i, b := range bs {
 		if i > 0 && b.Kind != walkthrough.Item {
 			p.gap()
@@ -273,7 +278,7 @@ func (p *page) outputs() {
 // terms adds an explanation of each term.
 func (p *page) terms(names []string) {
 	for _, name := range names {
-		if t, ok := glossary.Of(name); ok && !p.HidesText {
+		if t, ok := glossary.Of(name); ok && !p.HidesText && !p.Presented {
 			p.wrap("", paint.In(paint.Accent, t.Name), paint.Label(" · "+p.Say(t.Says)))
 		}
 	}

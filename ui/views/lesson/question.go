@@ -23,16 +23,10 @@ func (p *page) question() {
 	p.wrap("? ", p.pieces(q.Text, paint.Strong)...)
 	for i, o := range q.Options {
 		from := len(p.rows)
-		mark, style := "  ", paint.Text
-		if i == p.Chosen {
-			mark, style = "▸ ", paint.AccentStrong
-		}
-		if p.Ran && i == p.Right {
-			mark, style = "✓ ", paint.Good
-		}
-		p.wrap(fmt.Sprint(mark, i+1, " ", p.barOfOption(i)), p.pieces(o.Text, style)...)
+		label, style := p.labelOption(i)
+		p.wrap(label, p.pieces(o.Text, style)...)
 		for r := from; r < len(p.rows) && !p.Ran; r++ {
-			p.rows[r].item = frame.Item{Kind: frame.Press, Name: keyaction.Answer(i + 1).Name()}
+			p.rows[r].item = answerItem(i)
 		}
 		p.enlarge(from)
 	}
@@ -41,9 +35,29 @@ func (p *page) question() {
 	}
 }
 
+func answerItem(option int) frame.Item {
+	return frame.Item{Kind: frame.Press, Name: keyaction.Answer(option + 1).Name()}
+}
+
+// labelOption returns what stands before an option, and the style of its text.
+func (p *page) labelOption(option int) (label string, style grid.Style) {
+	sign := "  "
+	switch isJudged := p.Ran && p.Presented; {
+	case p.Ran && option == p.Right:
+		sign, style = "✓ ", paint.Good
+	case isJudged && option == p.Chosen:
+		sign, style = "✗ ", paint.Warn
+	case isJudged:
+		style = paint.Dim
+	case option == p.Chosen:
+		sign, style = "▸ ", paint.AccentStrong
+	}
+	return fmt.Sprint(sign, option+1, " ", p.barOfOption(option)), style
+}
+
 // barOfOption returns the bar and the count that stand before an option, "" if the votes are secret or have rows of their own.
 func (p *page) barOfOption(option int) string {
-	isWanted := p.ShowsVotes && !p.Ran || p.HidesText && p.Ran
+	isWanted := p.ShowsVotes && !p.Ran || p.Ran && (p.HidesText || p.Presented && p.countVotes() > 0)
 	if p.Votes == nil || !isWanted {
 		return ""
 	}

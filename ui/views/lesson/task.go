@@ -16,13 +16,13 @@ import (
 // task adds a step with a task. Above a view, the text before the task gives way to the first move, a hint or the result.
 func (p *page) task() {
 	t, isOver := p.Step.Task, p.Ran || p.Task.Reached
-	showsHelp := p.Task.Hints > 0 || p.Task.Searched || p.Solves
-	if hasBegun := isOver || showsHelp || p.Task.Moves > 0; p.loose || !hasBegun {
+	if p.loose || !hasBegunTask(p.Lesson) && !p.Presented {
 		p.blocks(p.Step.Before, paint.Text)
 		p.gap()
 	}
 	first := len(p.rows)
 	p.wrap("? ", p.pieces(t.Text, paint.Strong)...)
+	afterText := len(p.rows)
 	switch {
 	case p.Ran || p.Solves:
 		p.script(p.T("solution:"), p.Step.ActsAfterSetup())
@@ -45,7 +45,10 @@ func (p *page) task() {
 		p.outputs()
 		p.gap()
 	}
-	p.buttons()
+	p.dropSolvedTask(first, afterText)
+	if !p.Presented || len(p.rows) < slideRows { // on a slide, they are not worth a row of the picture
+		p.buttons()
+	}
 	p.asked = [2]int{first, len(p.rows)}
 	p.gap()
 	if isOver {
@@ -55,12 +58,27 @@ func (p *page) task() {
 	}
 }
 
+// dropSolvedTask removes the rows with the text of a task if a slide needs them for the solution.
+func (p *page) dropSolvedTask(first, end int) {
+	if p.Presented && p.Ran && len(p.rows) > slideRows {
+		p.rows = slices.Delete(p.rows, first, end)
+	}
+}
+
+// hasBegunTask reports whether the reader has moved, or has asked for help.
+func hasBegunTask(l *frame.Lesson) bool {
+	showsHelp := l.Task.Hints > 0 || l.Task.Searched || l.Solves
+	return l.Ran || l.Task.Reached || showsHelp || l.Task.Moves > 0
+}
+
 // unsolved adds the parts of the goal, the limits and the hints. It returns the row that must stay visible on a small
 // screen: textRow at the beginning, and later that of the parts or of the hint.
 func (p *page) unsolved(textRow int) int {
 	goalRow := len(p.rows)
 	p.goal()
-	p.standing()
+	if !p.Presented || len(p.rows)-textRow < slideRows || hasBegunTask(p.Lesson) {
+		p.standing()
+	}
 	hintRow := len(p.rows)
 	p.hints()
 	switch hasHint := p.Task.Hints > 0 || p.Task.Searched; {

@@ -154,7 +154,7 @@ func (s *sheet) worded() bool {
 }
 
 // words returns the words of marks, each after a blank, nil for none. A pointer ties them to their entry. Only the first
-// word can exceed room columns, and then it has no pointer. The heading has all marks.
+// word can exceed room columns. The heading has all marks.
 func (s *sheet) words(list []*mark, room int) (ps []paint.Piece) {
 	if len(list) == 0 {
 		return nil
@@ -165,6 +165,8 @@ func (s *sheet) words(list []*mark, room int) (ps []paint.Piece) {
 		switch {
 		case paint.Width(ps)+paint.Width(word) <= room:
 			ps = append(ps, word...)
+		case k == 0 && s.width >= minContentWidth: // the word must not seem to continue the content
+			return append(ps, word[1])
 		case k == 0:
 			return word
 		default:

@@ -143,7 +143,24 @@ func (d *drawing) drawReady(c grid.Canvas, r cluster.ReadyRow) {
 			d.write(c, i, paint.Faint, "·")
 		} else {
 			d.write(c, i, partStyle(rd, i), cells[i])
+			d.locateCell(c, r, i)
 		}
+	}
+}
+
+// locateCell lets a lesson point at a field of the shown Ready, and at an entry in any Ready.
+func (d *drawing) locateCell(c grid.Canvas, r cluster.ReadyRow, i int) {
+	if d.Lesson == nil {
+		return
+	}
+	place := grid.Rect{X: d.columns[i].x, W: d.columns[i].width, H: 1}
+	if itemOf(r) == Shown(d.Frame) {
+		d.Locate(c, place, frame.Item{Kind: frame.ReadyField, Name: string(parts[i])})
+	}
+	rd := r.Ready(d.Step)
+	entries := [columnCount][]raftpb.Entry{entriesColumn: rd.Entries, committedColumn: rd.CommittedEntries}
+	for _, e := range entries[i] {
+		d.Locate(c, place, frame.Item{Kind: frame.Entry, Node: r.Node, Step: r.Step, Number: e.Index})
 	}
 }
 

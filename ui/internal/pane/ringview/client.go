@@ -71,7 +71,7 @@ func (p *picture) drawClient(c grid.Canvas, x int, client traffic.Client, others
 	x = max(x, c.Text(1, 0, paint.Text, p.F("client at %v", client.Node))+1)
 	style, forms := p.formatClient(client)
 	end = c.Text(x, 0, style, grid.Fit(end-x, forms...))
-	p.Locate(c, grid.Rect{X: x, W: end - x, H: 1}, frame.Item{Kind: frame.Operation, Number: client.ID})
+	p.Locate(c, grid.Rect{W: end, H: 1}, frame.Item{Kind: frame.Operation, Number: client.ID, Step: client.Step})
 }
 
 // formatClient returns the texts for the request of a client and its state, the longest first.

@@ -93,7 +93,7 @@ func (p *picture) rankFields() (needed, usual, further []field) {
 	if p.MarksKind(frame.Key) {
 		needed = append(needed, storeField)
 	}
-	if p.MarksKind(frame.Member) {
+	if p.needsProgress() && !p.hasProgressRows() {
 		needed = append(needed, progressField)
 	}
 	if p.plan.Boxes[0].H == 1 {
@@ -227,7 +227,7 @@ func (p *picture) formatTimer(n nodestate.Node) paint.Piece {
 // formatProgress returns what the leader knows of a member, below the two words of the title.
 func (p *picture) formatProgress(id view.NodeID) paint.Piece {
 	lead := p.leader()
-	if lead == nil || lead.Unknown.Has(view.FactProgress) || lead.ProgressOf(id).ID == 0 {
+	if lead == nil || p.hasProgressRows() || lead.Unknown.Has(view.FactProgress) || lead.ProgressOf(id).ID == 0 {
 		return paint.Piece{}
 	}
 	progress := lead.ProgressOf(id)

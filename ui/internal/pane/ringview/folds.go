@@ -74,9 +74,7 @@ func (p *picture) newRuler(width int) *ruler {
 
 // findSubjects returns the indexes that must not be folded, the most important first.
 func (r *ruler) findSubjects() (indexes []uint64) {
-	for _, m := range r.marksOf("entry") {
-		indexes = append(indexes, m.Number)
-	}
+	indexes = r.markedIndexes()
 	if !isPlain(r.Frame) {
 		indexes = append(append(indexes, r.indexesOfCaption()...), r.conflict)
 	}

@@ -24,10 +24,8 @@ func (p *picture) drawWords(lanes []lane) {
 		default:
 			p.drawSign(l)
 		}
-		if !l.isFlying() {
-			p.locateEnded(p.c, l.place, l.trip)
-		}
 	}
+	p.locateLanes(lanes)
 }
 
 // isRepetition reports whether enough lanes have the word of a message already. One is enough where room is short, and for

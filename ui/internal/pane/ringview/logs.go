@@ -56,6 +56,10 @@ func (p *picture) drawLogs() {
 		if !b.isFollower() {
 			c.Text(gutter-2, y, b.state.Style, b.state.Glyph)
 		}
+		p.Locate(c, grid.Rect{Y: y, W: gutter, H: 1}, frame.Item{Kind: frame.Node, Node: b.n.ID})
+		if p.hasProgressRows() {
+			p.drawProgress(c.Row(y+1), b.n.ID)
+		}
 		if p.LessonDetail.HasLogs() {
 			r.drawLog(table.Sub(grid.Rect{Y: y, W: start, H: 1}), p.nodes[i], slots)
 		}
@@ -182,7 +186,7 @@ func (r *ruler) drawCell(c grid.Canvas, n *view.Node, s slot) {
 		right = "✓ "
 	}
 	c.Right(c.W(), 0, style, right)
-	r.Locate(c, grid.Rect{W: c.W(), H: 1}, frame.Item{Kind: frame.Entry, Number: s.Last})
+	r.Locate(c, grid.Rect{W: c.W(), H: 1}, frame.Item{Kind: frame.Entry, Node: n.ID, Number: s.Last})
 }
 
 // drawFold draws the folded entries of a log. It has the last index if the log ends among them, and a shade if the first
@@ -199,10 +203,13 @@ func drawFold(c grid.Canvas, log *view.Log, s slot) {
 	c.Text((c.W()-grid.Width(text)+1)/2, 0, paint.Shaded, text)
 }
 
-// standingOf returns the standing of an entry. For a beginner, it does not matter whether the node knows of a commit.
+// standingOf returns the standing of an entry. For a beginner, it is final once the node is told, and a crash does not undo that.
 func (r *ruler) standingOf(n *view.Node, index uint64) standing {
 	switch v := r.View(); {
 	case isPlain(r.Frame) && v.IsCommitted(n, index):
+		if n.Up && index > n.Commit {
+			return uncommitted
+		}
 		return knownCommitted
 	case !r.HasOpenQuestion && logconflict.At(v, n, r.leader(), index):
 		return conflicting

@@ -83,7 +83,7 @@ func (p *picture) draw() {
 	p.tagClients(clients)
 
 	p.drawLogs()
-	p.drawList(clients, paint.In(paint.Warn, partition), append(untagged, p.memberNotes()...))
+	p.drawList(clients, paint.In(paint.Warn, partition), slices.Concat(p.progressNotes(), untagged, p.memberNotes()))
 	p.addAreas()
 }
 

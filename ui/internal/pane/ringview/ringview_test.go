@@ -202,7 +202,14 @@ func TestALessonCanPointAtANodeAndAtAMessage(t *testing.T) {
 	marks := []walkthrough.Mark{{Kind: "node", Number: 3}, {Kind: "message", Name: "MsgApp"}}
 	f.Lesson = &frame.Lesson{Step: &walkthrough.Step{}, Right: -1, Marks: marks}
 	got := text(f)
-	if len(f.AreasOf(marks[0])) != 1 || len(f.AreasOf(marks[1])) != 4+1 || !strings.Contains(got, "MsgApp 2/7") {
+	const boxAndLog, wordsAndRow = 2, 2 + 2 // two lanes have room for a word; the list has the row and its text
+	texts := map[grid.Rect]bool{}
+	for _, area := range f.AreasOf(marks[1]) {
+		if area.W > 1 { // the others are cells of a lane
+			texts[area] = true
+		}
+	}
+	if len(f.AreasOf(marks[0])) != boxAndLog || len(texts) != wordsAndRow || !strings.Contains(got, "MsgApp 2/7") {
 		t.Errorf("the marks have the areas %v and %v:\n%s", f.AreasOf(marks[0]), f.AreasOf(marks[1]), got)
 	}
 }

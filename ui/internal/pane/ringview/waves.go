@@ -69,7 +69,7 @@ func (p *picture) findWaves(count int) (waves []wave) {
 				continue
 			}
 			_, peer := t.ends()
-			k := slices.IndexFunc(waves, func(w wave) bool { return w.accepts(t, tick) && !p.isSelected(w.trip) })
+			k := slices.IndexFunc(waves, func(w wave) bool { return w.accepts(t, tick) && !p.isSelected(w.trip) && p.haveSameMarks(w.trip, t) })
 			if k >= 0 && !p.isSelected(t) {
 				waves[k].peers = append(waves[k].peers, peer)
 			} else if len(waves) < count {
@@ -148,8 +148,8 @@ func (p *picture) drawWave(c grid.Canvas, x int, w wave) {
 	end := paint.Write(c, x, 0, c.W()-grid.Width(fate.Text), kind, paint.In(style, detail))
 	c.Text(end, 0, fate.Style, fate.Text)
 	place := grid.Rect{X: x, W: end - x, H: 1}
+	p.locateTrip(c, grid.Rect{W: c.W(), H: 1}, w.trip)
 	if !w.isFlying() {
-		p.locateEnded(c, place, w.trip)
 		return
 	}
 	p.HitClickOnly(frame.MessagesPane, c, place, w.Item(p.Frame))

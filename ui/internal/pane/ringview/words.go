@@ -76,6 +76,8 @@ func (p *picture) formatWord(l *lane) (style grid.Style, forms []string) {
 		style, left, right = colorOf(l.Message), "(", ")"
 	case l.isMoving():
 		style = fillOf(l.Message)
+	case !l.isLost() && isAnswer(l.Message) && p.isMarked(l.trip):
+		style = colorOf(l.Message)
 	case !l.isLost() && l.rank == news:
 		style = paint.Text
 	case l.isLost():

@@ -15,7 +15,7 @@ const maxPageSteps = 2000
 
 // isBeforePage reports whether the ring of a lesson has shown a step on an earlier page.
 func isBeforePage(f *frame.Frame, step int) bool {
-	return f.Lesson != nil && !f.Lesson.Away && f.Ring && step <= f.Lesson.Since
+	return f.Lesson != nil && (!f.Lesson.Away || f.At > f.Lesson.Since) && f.Ring && step <= f.Lesson.Since
 }
 
 // StepsOfPage returns the steps that the text of the frame's lesson tells of, up to the shown one.
@@ -35,10 +35,14 @@ func MarkedClients(f *frame.Frame) (all []Client) {
 		return nil
 	}
 	for _, m := range f.Lesson.Marks {
-		if m.Kind != "request" {
-			continue
+		var c Client
+		switch {
+		case m.Kind == "request":
+			c = clientOfPage(f, m.Number)
+		case m.Kind == "get" && f.LastGet(m.Name) >= f.Oldest:
+			c = clientIn(f, f.Step(f.LastGet(m.Name)), anyRequest)
 		}
-		if c := clientOfPage(f, m.Number); c.Request != nil {
+		if c.Request != nil {
 			all = append(all, c.withEarlyAnswer(f))
 		}
 	}

@@ -140,6 +140,8 @@ const (
 const (
 	MenuChoose       name = "menu-choose"
 	MenuDown         name = "menu-down"
+	MenuFirst        name = "menu-first"
+	MenuLast         name = "menu-last"
 	MenuUp           name = "menu-up"
 	MenuClose        name = "menu-close"
 	MenuNextNode     name = "menu-next-node"

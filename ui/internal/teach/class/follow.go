@@ -163,6 +163,8 @@ func (f *follows) takeLesson(m *screen.Model) {
 	}
 	f.walk.Follow(f.seen.Position, f.seen.pending, f.seen.pageSince, f.seen.done)
 	f.walk.Attempt = f.seen.attempt
+	f.walk.FollowsSlides = f.seen.hasSlides && f.walk.Lesson.Language == lesson.Language // a translation has other clicks
+	f.walk.Click, f.walk.HasClass = f.seen.click, true
 }
 
 func (f *follows) beginLesson(m *screen.Model, lesson *walkthrough.Lesson) {

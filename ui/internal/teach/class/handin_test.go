@@ -69,7 +69,9 @@ func TestALateNameHandsInAllTasksWithTheirHelp(t *testing.T) {
 	c := openTaskClass(t)
 	c.student.Press("a", "I", "q", "a")
 	c.tells("type :hand-in and your name", "campaign 3", "settle")
-	c.student.Enter("skip", "solution", "again", "timeout 4 10", "run 15")
+	c.student.Enter("skip", "solution")
+	c.student.Press("y")
+	c.student.Enter("again", "timeout 4 10", "run 15")
 	c.student.Press("q")
 	c.tells("solutions handed in as Anna Li: 2", "hand-in Anna Li")
 	c.lists("Anna Li · student 1\n  ✓ week5, task 1 · 2 moves · hints: 1\n  ✓ week5, task 2 · 2 moves · saw the solution")
@@ -153,6 +155,10 @@ func TestAStudentWhoPlaysTheSolutionHasSeenIt(t *testing.T) {
 	c := openTaskClass(t)
 	c.student.Press("a")
 	c.student.Enter("hand-in Anna", "solution")
+	if c.student.M.Mode().Lesson().Header().SawSolution {
+		t.Error("the solution plays before the student has confirmed it")
+	}
+	c.student.Press("y")
 	c.lists("Anna · student 1\n  ✗ week5, task 1 · saw the solution")
 }
 
@@ -210,6 +216,7 @@ func TestASolutionThatIsPlayedAfterTheOwnOneIsNoHelp(t *testing.T) {
 	c := openTaskClass(t)
 	c.student.Press("a")
 	c.student.Enter("hand-in Anna", "campaign 3", "settle", "again", "solution")
+	c.student.Press("y")
 	c.lists("Anna · student 1\n  ✓ week5, task 1 · 2 moves")
 	if h := c.student.M.Mode().Lesson().Header(); h.SawSolution {
 		t.Errorf("a saved file would have the header %+v", h)
@@ -220,6 +227,7 @@ func TestACopyOfThePlayedSolutionDoesNotReplaceTheOwnOne(t *testing.T) {
 	c := openTaskClass(t)
 	c.student.Press("a")
 	c.student.Enter("hand-in Anna", "tick 1", "campaign 3", "settle", "again", "solution")
+	c.student.Press("y")
 	c.tells("earlier solution stays", "again", "campaign 3", "settle")
 }
 

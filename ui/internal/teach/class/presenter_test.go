@@ -1,14 +1,18 @@
 package class
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
+	"path/filepath"
 	"testing"
 	"time"
 
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
+	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen"
+	"raftviz/walkthrough"
 )
 
 func TestAClassSeesAStepPlay(t *testing.T) {
@@ -48,8 +52,9 @@ func TestOnlyASmallClassSeesMessagesTravel(t *testing.T) {
 		follows := followedBy(student.M)
 		student.Send(func() { follows.take(student.M, h.stage.get()) })
 		got, want := student.M.Frame(), presenter.M.Frame()
+		want.Status = cmp.Or(want.Status, frame.Status{Explains: true, Note: student.M.Role().(*guest).note(student.M)})
 		if got.At != want.At || got.Status != want.Status || (got.Motion > 0) != wantMotion {
-			t.Errorf("one of %d students has the motion %v, and sees\n%s", students, got.Motion, student.M.View())
+			t.Errorf("one of %d students has the motion %v, lacks %+v, or sees\n%s", students, got.Motion, want.Status, student.M.View())
 		}
 	}
 }
@@ -110,4 +115,13 @@ func TestAClassSeesTheFrameAndTheReadyOfThePresenter(t *testing.T) {
 	if !differed {
 		t.Error("the Ready was always that of the selected node")
 	}
+}
+
+func TestAStudentSeesTheSameClick(t *testing.T) {
+	presenter, student := openClassOfOne(t, "members")
+	presenter.M.Mode().Lesson().Presents = walkthrough.Present(filepath.Join(t.TempDir(), "presented"))
+	presenter.Press(" ")
+	student.Send(func() { followedBy(student.M).take(student.M, presenter.role().hall.stage.get()) })
+	student.Shows("Three nodes have elected")
+	student.Lacks("The configuration says")
 }

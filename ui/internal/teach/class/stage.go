@@ -40,6 +40,9 @@ type scenery struct {
 	// pageSince is the result of Walk.Since.
 	pageSince int
 	ballot    ballot
+	// hasSlides is set if the lesson is presented, and click is the shown part of its text.
+	hasSlides bool
+	click     int
 }
 
 // stageOf returns what a screen shows to others. f is its mode if it follows another screen, else nil. ok is false if the
@@ -52,6 +55,7 @@ func stageOf(m *screen.Model, f *follows) (now stage, ok bool) {
 	if w := m.Mode().Lesson(); w != nil {
 		now.lesson, now.Position, now.pending, now.done = w.Lesson, w.Position, w.Pending, w.Done
 		now.attempt, now.pageSince = w.Attempt, w.Since()
+		now.hasSlides, now.click = w.Presents != nil && !w.HidesText, w.Click
 	}
 	if f != nil {
 		now.reader, now.Disk, now.student = f.reading, f.seen.Disk, f.student

@@ -13,7 +13,7 @@ import (
 )
 
 func TestTheFirstLessonsAddOnePartAtATime(t *testing.T) {
-	const nodes, messages, logs, ready = "n1 ● follower", "vote for me?", "▐1▌", "HardState"
+	const messages, logs, ready = "vote for me?", "▐1▌", "HardState"
 	for _, size := range [][2]int{{80, 24}, {120, 36}, {200, 50}} {
 		for _, tt := range []struct {
 			lesson       string
@@ -24,7 +24,7 @@ func TestTheFirstLessonsAddOnePartAtATime(t *testing.T) {
 			{"five-minutes", 1, []string{"follower", messages}, []string{"── logs", "Msg", "match", ready, "Ready", "disk up"}},
 			{"five-minutes", 4, []string{" y=1 ✓"}, []string{"[y=1", "applied", "match", "is no leader", "has committed", ready}},
 			{"five-minutes", 5, []string{" y=1 ✓"}, []string{"applied", ready}},
-			{"tour", 0, []string{nodes, logs}, []string{ready}},
+			{"tour", 0, []string{"follower", "── logs"}, []string{ready}},
 			{"tour", 2, []string{ready}, nil},
 		} {
 			s := openCourseAt(t, tt.lesson, 1)
@@ -47,6 +47,7 @@ func TestNoTextOfTheScreenAnswersAnOpenQuestion(t *testing.T) {
 	const elected = "settle\ncampaign 1\nsettle\n"
 	for _, tt := range []struct{ view, setup, answer string }{
 		{"logs", elected + "crash 1\n", "A node votes only for"},
+		{"disk", elected, "a restart recovers"},
 		{"cluster", elected + "put x 1\n", "needs 1"},
 		{"cluster", elected + "isolate 1\n", "cannot commit"},
 		{"cluster", elected + "isolate 1\nput x 1\ncampaign 2\nsettle\n", "can never be committed"},

@@ -10,6 +10,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"raftviz/cluster"
 	"raftviz/cluster/script"
@@ -58,6 +59,8 @@ type lessonMode struct {
 	previous *walkthrough.Lesson
 	// hasWarned is set once the presenter knows that the next press skips the shown task.
 	hasWarned bool
+	// modified is the time of the lesson's file when it was opened.
+	modified time.Time
 	// firstStep is the step at which the screen has opened. A presenter has passed the tasks before it.
 	firstStep int
 	// linked is the position that a link names, until it is shown. A link alone does not change the progress.
@@ -82,6 +85,9 @@ func newLessonMode(w Walk) *lessonMode {
 		unsolved := slices.IndexFunc(tasks, func(step int) bool { return w.Progress.Of(w.Lesson).Moves(step) == 0 })
 		l.linked = &lessonstate.Position{Step: tasks[max(unsolved, 0)]}
 	}
+	if !w.untrusted {
+		l.modified = modifiedAt(w.Lesson)
+	}
 	l.reader = reader{
 		Mode: screen.Lab(), walk: lessonstate.New(w.Lesson, w.Progress, w.Course, w.Presents),
 		comeBack: l.returnToStep,
@@ -90,7 +96,7 @@ func newLessonMode(w Walk) *lessonMode {
 }
 
 func (l *lessonMode) supplyKeys(m *screen.Model) {
-	l.reader.supplyKeys(m, func(m *screen.Model, _ int) { l.saveProgress(m) }, whyNotInLesson, screen.WhyBusy)
+	l.reader.supplyKeys(m, l.noteAnswer, whyNotInLesson, screen.WhyBusy)
 	l.supplyTaskKeys(m)
 	m.Supply(keyaction.LessonNext, l.next, whyNotInLesson, screen.WhyBusy, l.whyNoNextPage)
 	m.Caption(keyaction.LessonNext, l.nextHint)
@@ -105,6 +111,11 @@ func (l *lessonMode) supplyKeys(m *screen.Model) {
 		m.Supply(keyaction.LessonPresentNext, l.orReturn(l.next), screen.WhyBusy)
 		m.Supply(keyaction.LessonPresentBack, l.orReturn(l.back), screen.WhyBusy)
 	}
+}
+
+func (l *lessonMode) noteAnswer(m *screen.Model, _ int) {
+	l.walk.Click = lessonstate.LastClick // it has the question
+	l.saveProgress(m)
 }
 
 // orReturn makes an action return from free play instead, because a remote control has no other key for that.
@@ -134,8 +145,12 @@ func (l *lessonMode) FirstKeys(m *screen.Model, ofLesson []frame.Hint) (keys []f
 	if l.walk.Detail().HasTicks() && (l.beforeStep(m) || l.midStep(m)) {
 		keys = slices.Insert(keys, min(1, len(keys)), m.Hints(keyaction.NextTick)...)
 	}
-	if l.PlaysStep(m) {
-		keys = slices.Insert(keys, min(1, len(keys)), frame.Hint{Key: m.KeyOf(keyaction.Play), Does: m.Within("key", "pause"), Action: keyaction.Play.Name()})
+	if l.PlaysStep(m) || l.midStep(m) && l.walk.Presents != nil { // a reader has the keys of the lab
+		does := m.Within("key", "play")
+		if m.Plays() {
+			does = m.Within("key", "pause")
+		}
+		keys = slices.Insert(keys, min(1, len(keys)), frame.Hint{Key: m.KeyOf(keyaction.Play), Does: does, Action: keyaction.Play.Name()})
 	}
 	if !m.Away() {
 		keys = append(keys, l.viewsHint(m)...)
@@ -170,6 +185,7 @@ func (l *lessonMode) Start(m *screen.Model, lines []string) {
 			l.walk.VisitedTask = first.Step
 		}
 		user := m.Role().Rights()
+		l.walk.HasClass = user.Presents
 		l.walk.Withholds = l.walk.Lesson.Withholds && user.InClass || user.GetsNoSolutions
 		l.reach(m, first, m.ExplainLessonsVersion)
 	}, session.OfLesson)
@@ -181,7 +197,8 @@ func (l *lessonMode) returnToStep(m *screen.Model) {
 		m.ShowLoop()
 		return
 	}
-	l.walkTo(m, l.walk.Position)
+	click := l.walk.Click
+	l.reach(m, l.walk.Position, func() { l.walk.Click = click })
 }
 
 // walkTo goes to a position of the lesson at once.
@@ -232,13 +249,14 @@ func (l *lessonMode) reach(m *screen.Model, p lessonstate.Position, then func())
 // arrive shows the text of a position whose cluster the screen shows.
 func (l *lessonMode) arrive(m *screen.Model, p lessonstate.Position) {
 	w := l.walk
-	w.Position, w.Scroll, w.Running = p, 0, false
+	w.Position, w.Scroll, w.Click, w.Running = p, 0, 0, false
 	l.hasWarned = false
 	l.noteHeader(m)
 	if !m.Status().Error {
 		m.ClearStatus() // the last command can be a check
 	}
 	l.showStepView(m)
+	l.noteChangedFile(m)
 	if l.linked == nil {
 		l.saveProgress(m)
 	}

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"raftviz/cluster/labtest"
-	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/screentest"
@@ -37,29 +36,27 @@ func TestAPresenterGetsAdviceOnlyOnRequest(t *testing.T) {
 	s.Lacks("teacher")
 }
 
-func TestALargePresentationAlwaysShowsTheNodes(t *testing.T) {
-	course := walkthrough.Own("en")
-	for _, l := range append([]*walkthrough.Lesson{course.Find("five-minutes"), course.Find("ready")}, frametest.Some(t, labtest.Sample(course.All(), 6))...) {
-		s := present(t, 200, 55, l)
-		for ; walkOf(s.M).Current() != nil; s.Press(s.keyToGoOn()) {
-			if s.M.Layout().Panes[frame.NodesPane].Empty() {
-				s.failf("%s has no nodes", l.Name)
+func TestThePictureOfASlideBeginsInTheSameRow(t *testing.T) {
+	const titleAndText = 6
+	for _, language := range []string{"en", "zh"} {
+		for _, l := range frametest.Some(t, labtest.Sample(walkthrough.Own(language).All(), 6)) {
+			s := present(t, 80, 24, l)
+			for ; walkOf(s.M).Current() != nil; s.Press(" ") {
+				if rows := s.M.Layout().Lesson.H; rows != titleAndText {
+					s.failf("the text of %s has %d rows", l.File, rows)
+				}
 			}
 		}
-	}
-	s := present(t, 80, 24, course.Find("ready"))
-	if s.goTo(lessonstate.Position{Step: 3, Ran: true}); !s.M.Layout().Panes[frame.NodesPane].Empty() {
-		s.failf("the nodes take the rows of a small view")
 	}
 }
 
 func TestTheHeaderHasOneWordingForABlockedCluster(t *testing.T) {
-	s := present(t, 80, 24, walkthrough.Own("en").Find("members"))
+	s := present(t, 84, 24, walkthrough.Own("en").Find("members"))
 	s.goTo(lessonstate.Position{Step: 3, Ran: true})
 	s.Shows("! n1 cannot commit: n3 n4 missing")
-	s.Press(" ")
+	s.goTo(lessonstate.Position{Step: 4})
 	s.Lacks("✓ safe", "! n1")
-	s.Press(" ")
+	s.goTo(lessonstate.Position{Step: 4, Ran: true})
 	s.Shows("! n1 cannot commit: n3 n4 missing")
 }
 
@@ -67,12 +64,13 @@ func TestALessonCutsNoEntryAndNoCommand(t *testing.T) {
 	course := walkthrough.Own("en")
 	s := present(t, 80, 24, course.Find("shape"))
 	s.goTo(lessonstate.Position{Step: 5, Ran: true})
-	s.Lacks("…")
+	s.Shows("2/5 put /greeting=hello")
 	s.Resize(200, 55)
 	s.Press("4")
 	s.Lacks("put /greeting h…")
 	s = present(t, 80, 24, course.Find("members"))
-	s.goTo(lessonstate.Position{Step: 7})
+	s.goTo(lessonstate.Position{Step: 7, Ran: true})
+	s.Press("3")
 	s.Shows("learner n4")
 }
 

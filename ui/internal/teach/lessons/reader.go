@@ -49,10 +49,11 @@ func (r *reader) Show(m *screen.Model, f *frame.Frame) {
 	f.Title, f.Lesson = m.T("lesson"), w.Shown(m.Language, away)
 	if !away {
 		w.Conceal(f)
-	} else if f.Ring && f.Page == frame.ClusterPage && w.View() == ringlayout.ViewName {
+	} else if keepsView(f, w) {
 		f.LessonDetail = w.Detail() // a reader who wants all details chooses another view
 	}
 	noteControls(m, f, w)
+	setSlideStatus(f)
 	f.Lesson.CommandsKey = m.KeyOf(keyaction.LessonChecks)
 	if !f.NoKeys {
 		f.Lesson.Task.Buttons = r.taskButtons(m)
@@ -72,6 +73,12 @@ func (r *reader) Show(m *screen.Model, f *frame.Frame) {
 		f.Branch = "" // the lesson has made it, and not the reader
 	}
 	r.Mode.Show(m, f)
+}
+
+// keepsView reports whether free play still has the ring or the table of the lesson.
+func keepsView(f *frame.Frame, w *lessonstate.Walk) bool {
+	hasRing := f.Ring && f.Page == frame.ClusterPage && w.View() == ringlayout.ViewName
+	return hasRing || w.Detail().HasTable() && f.EditedLoop == nil
 }
 
 // noteControls notes whether the user has left the view of the lesson, and whether they look at single steps.
@@ -160,7 +167,7 @@ func (r *reader) whyNoQuestion(m *screen.Model) string {
 
 func (r *reader) Scroll(m *screen.Model, by int) {
 	f, l := m.Frame(), m.Layout()
-	r.walk.Scroll = lesson.Scrolled(m.Language, f.Lesson, l.Lesson, l.Lesson.W < l.Screen.W, by)
+	r.walk.Scroll = lesson.Scrolled(m.Language, f.Lesson, l.Lesson, l.Lesson.W < l.Screen.W && !f.Lesson.Presented, by)
 }
 
 // hints adapts the hints of the lesson's keys to the step.
@@ -174,6 +181,8 @@ func (r *reader) hints(m *screen.Model, ofLesson []frame.Hint) (hints []frame.Hi
 		case h.Action == keyaction.LessonText.Name() && w.Presents == nil && !w.HidesText:
 			continue
 		case h.Action == keyaction.LessonBack.Name() && w.Presents != nil && w.OpenQuestion() != nil: // the answers need its place
+			continue
+		case h.Action == keyaction.Answer(1).Name() && r.hasMoreText(m):
 			continue
 		case h.Action == keyaction.Answer(1).Name():
 			h.Action = "" // a click cannot say which answer

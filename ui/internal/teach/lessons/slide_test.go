@@ -1,8 +1,11 @@
 package lessons
 
 import (
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen/screentest"
@@ -39,13 +42,13 @@ func TestASlideHasOnlyTheControlsThatAreUsed(t *testing.T) {
 	present(t, 80, 24, about).Shows(tabs, header)
 }
 
-func TestTheRingTakesAllRoomOfASlide(t *testing.T) {
+func TestTheRingFillsACenteredSlide(t *testing.T) {
 	s := presentFirstLesson(t, lessonstate.Position{Step: 1})
 	for _, size := range [][2]int{{80, 24}, {120, 35}, {200, 55}} {
 		s.Resize(size[0], size[1])
 		const statusAndKeys = 2
 		ring := s.M.Layout().Panes[frame.NodesPane]
-		if l := s.M.Layout(); ring.W != size[0] || l.Lesson.H+ring.H+statusAndKeys != size[1] {
+		if l := s.M.Layout(); ring.W != min(size[0], 120) || ring.X != (size[0]-ring.W)/2 || l.Lesson.H+ring.H+statusAndKeys != min(size[1], 32) {
 			s.failf("the ring has %dx%d cells", ring.W, ring.H)
 		}
 	}
@@ -58,9 +61,9 @@ func TestOneKeyLeavesThePictureAndTheQuestion(t *testing.T) {
 	s.Lacks("Ann")
 	s.Press(" ")
 	s.Shows("✓ 1 yes")
-	s.Lacks("Ann")
+	s.Lacks("Ann", "waits only")
 	s.Press("Q")
-	s.Shows("Ann would")
+	s.Shows("waits only")
 }
 
 func TestACrashOfTheTeacherKeepsThePictureSimple(t *testing.T) {
@@ -148,4 +151,41 @@ func TestTheVotersOfEitherOfTwoLeadersAreMembers(t *testing.T) {
 	s.goTo(lessonstate.Position{Step: 8, Ran: true})
 	s.Shows("n2 ★", "n3 ★", "partition n1 n2 | n3 n4 n5", "on n2: voters n1 n2 n3, quorum 2 of 3", "quorum 3 of 5")
 	s.Lacks("no member")
+}
+
+func TestALongTextComesInClicksWithoutItsAsides(t *testing.T) {
+	filler := strings.Repeat("word ", 40)
+	text := lessonWith("## A\nFirst " + filler + "\n\nSecond " + filler + "[](raft:aside)Remark.\n```raft view=ring\nsettle\n```\n")
+	s := present(t, 80, 24, newWalk(t, text).Lesson)
+	s.Shows("First", "●○")
+	s.Lacks("Second")
+	s.Press(" ")
+	s.Shows("Second", "●●")
+	s.Lacks("First", "Remark")
+	s.Press("backspace")
+	s.Shows("First")
+	s.Enter("crash 2")
+	s.Lacks("First")
+	openLesson(t, 80, 24, text).Shows("First", "Second", "Remark")
+}
+
+func TestThePromptTakesCommandsAsALessonPrintsThem(t *testing.T) {
+	s := presentFirstLesson(t, lessonstate.Position{Step: 1, Ran: true})
+	s.Enter("crash 1; crash 2")
+	s.Shows("n1 ✗", "n2 ✗")
+}
+
+func TestAnAuthorLearnsThatTheFileHasChanged(t *testing.T) {
+	l := newWalk(t, lessonWith("## A\nOne.\n## B\nTwo.\n")).Lesson
+	l.File = filepath.Join(t.TempDir(), "a.md")
+	if err := os.WriteFile(l.File, nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	s := present(t, 80, 24, l)
+	s.Lacks("the file has changed")
+	if err := os.Chtimes(l.File, time.Time{}, time.Now().Add(time.Hour)); err != nil {
+		t.Fatal(err)
+	}
+	s.Press(" ")
+	s.Shows("the file has changed")
 }

@@ -150,6 +150,18 @@ func (l *lessonMode) startAgain(m *screen.Model, then func()) {
 	l.reach(m, w.Beginning(w.Step), then)
 }
 
+// askForSolution plays the solution. A student must confirm that first, because the teacher's list notes it.
+func (l *lessonMode) askForSolution(m *screen.Model) {
+	user := m.Role().Rights()
+	if !user.InClass || user.Presents || l.walk.Attempt.Reached || l.walk.Header().SawSolution {
+		l.playSolution(m)
+		return
+	}
+	items := []screen.Item{{Key: "y", Does: m.T("show it: your teacher can see that"), Act: l.playSolution}}
+	m.Pause()
+	m.AskBeforeLoss(m.T("show the solution?"), func(*screen.Model) []screen.Item { return items })
+}
+
 func (l *lessonMode) playSolution(m *screen.Model) {
 	m.ClearStatus()
 	if l.walk.Withholds { // it plays as an attempt, so that later steps do not have it in their history

@@ -18,8 +18,9 @@ func TestTheTickKeyGoesThroughAStepAboutTicks(t *testing.T) {
 	s.Shows("The chart shows", "tick 5 ·", "the step ends here")
 	s.Press(",")
 	s.Shows("tick 4 ·")
-	s.Press(".", " ", ".")
-	s.Shows("tick 5 ·", "choose an answer")
+	s = openCourseAt(t, "election", 7)
+	s.Press(".")
+	s.Shows("tick 15 ", "choose an answer")
 }
 
 func TestTheTickKeyIsAMoveInATask(t *testing.T) {

@@ -39,6 +39,8 @@ func (l *lessonMode) urgeAnswer(m *screen.Model) bool {
 func (l *lessonMode) next(m *screen.Model) {
 	w := l.walk
 	switch {
+	case l.hasMoreText(m) && !l.midStep(m):
+		l.showClick(m, w.Click+1)
 	case l.urgeAnswer(m):
 	case w.OpenTask() != nil && w.Attempt.Reached:
 		l.leaveTask(m)
@@ -62,7 +64,13 @@ func (l *lessonMode) next(m *screen.Model) {
 }
 
 func (l *lessonMode) back(m *screen.Model) {
+	click, _ := l.clicks(m)
 	switch p, ok := l.walk.Before(); {
+	case click > 0 && !l.walk.Pending:
+		l.showClick(m, click-1)
+	case ok && l.walk.Presents != nil:
+		m.ClearStatus()
+		l.reach(m, p, func() { l.walk.Click = lessonstate.LastClick })
 	case ok:
 		l.turnTo(m, p)
 	case l.previous != nil && l.walk.Presents != nil:
@@ -109,6 +117,8 @@ func (l *lessonMode) nextHint(m *screen.Model) string {
 		return m.Within("key", "all lessons")
 	case l.walk.Current() == nil:
 		return m.Within("key", "next lesson")
+	case l.hasMoreText(m) && !l.midStep(m):
+		return ""
 	case !l.walk.Ran && l.walk.Task() == nil:
 		return m.Within("key", "run")
 	case l.midStep(m):

@@ -1,6 +1,7 @@
 package lessonstate
 
 import (
+	"math"
 	"slices"
 
 	"raftviz/ui/frame"
@@ -63,13 +64,20 @@ func (w *Walk) Since() int {
 	return from.At
 }
 
+// LastClick stands for the last part of any text.
+const LastClick = math.MaxInt16
+
 // Shown returns the lesson for the screen. away is set while the screen shows another state of
 // the cluster than the lesson explains.
 func (w *Walk) Shown(in lang.Language, away bool) *frame.Lesson {
 	l := &frame.Lesson{
 		Title: w.Lesson.Title, Number: w.Step + 1, Steps: len(w.Lesson.Steps), Step: w.Current(),
-		Ran: w.ShowsResult(), Chosen: w.Answers[w.Step] - 1, Right: -1, Away: away, Scroll: w.Scroll, Presented: w.Presents != nil,
+		Ran: w.ShowsResult(), Chosen: w.Answers[w.Step] - 1, Right: -1, Away: away, Scroll: w.Scroll,
+		Presented: w.Presents != nil || w.FollowsSlides && !away, Click: w.Click, HasClass: w.HasClass,
 		HidesText: w.HidesText, Since: w.Since(),
+	}
+	if w.Pending {
+		l.Click = LastClick
 	}
 	if w.Current() == nil {
 		if right, asked := w.Score(); asked > 0 && len(w.Answers) > 0 {

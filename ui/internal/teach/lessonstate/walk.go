@@ -54,6 +54,11 @@ type Walk struct {
 	Withholds bool
 	// HidesText is that of frame.Lesson.
 	HidesText bool
+	// Click and HasClass are those of frame.Lesson.
+	Click    int
+	HasClass bool
+	// FollowsSlides is set if the screen has the slides of a presenter.
+	FollowsSlides bool
 	// followedSince is the presenter's result of Since.
 	followedSince int
 }

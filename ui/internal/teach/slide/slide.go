@@ -11,4 +11,8 @@ type Spec struct {
 	HidesText bool
 	// IsRingAlone is set if the page is not about a Ready, so that the ring gets the whole view.
 	IsRingAlone bool
+	// IsCentered is set if a large screen has the slide in its middle.
+	IsCentered bool
+	// HasCaptionAsText is set if the caption has the place of the text.
+	HasCaptionAsText bool
 }

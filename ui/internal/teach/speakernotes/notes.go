@@ -4,6 +4,7 @@ package speakernotes
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -178,6 +179,10 @@ func (n *notes) lines() (lines []frame.Line) {
 		row(paint.Text, strings.ReplaceAll(paragraph, "\n", " "))
 		row(paint.Text, "")
 	}
+	for _, aside := range findAsides(s) {
+		row(paint.Dim, n.F("not on the slide: %s", aside))
+		row(paint.Text, "")
+	}
 	if q := s.Question; q != nil {
 		row(paint.Strong, "? "+walkthrough.Block{Spans: q.Text}.String())
 		for i, o := range q.Options {
@@ -204,6 +209,20 @@ func (n *notes) lines() (lines []frame.Line) {
 		row(paint.Dim, n.F("next: %s", n.lesson.Steps[next].Title))
 	}
 	return lines
+}
+
+// findAsides returns the asides in the text of a step.
+func findAsides(s *walkthrough.Step) (asides []string) {
+	var explanation []walkthrough.Block
+	if s.Question != nil {
+		explanation = s.Question.Explanation
+	}
+	for _, b := range slices.Concat(s.Before, explanation, s.After) {
+		if i := slices.IndexFunc(b.Spans, func(s walkthrough.Span) bool { return s.IsAside }); i >= 0 {
+			asides = append(asides, walkthrough.Block{Spans: b.Spans[i:]}.String())
+		}
+	}
+	return asides
 }
 
 // since returns the time since then in minutes and seconds: "12:05".

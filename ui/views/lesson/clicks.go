@@ -1,0 +1,151 @@
+package lesson
+
+import (
+	"slices"
+	"strings"
+
+	"raftviz/ui/frame"
+	"raftviz/ui/glossary"
+	"raftviz/ui/lang"
+	"raftviz/walkthrough"
+)
+
+// This file divides the text of a slide into clicks. They depend neither on the screen nor on the votes, so that a whole
+// class has the same ones.
+
+// A click has at most textRows. A question can also use the row between the text and the picture.
+const (
+	textRows  = 4
+	slideRows = textRows + 1
+)
+
+// click is the part of a text that a slide shows at one time.
+type click struct {
+	blocks []walkthrough.Block
+	// asks is set if the question or the task follows the blocks. answers is set if it stands above them, with its answer.
+	asks, answers bool
+}
+
+func (c click) marks() []walkthrough.Mark { return (&walkthrough.Step{Before: c.blocks}).Marks(false) }
+
+func isSlide(l *frame.Lesson) bool { return l.Presented && !l.HidesText && l.Step != nil }
+
+// Clicks returns the number of parts in which the text comes. It is 1 unless the lesson is presented.
+func Clicks(in lang.Language, l *frame.Lesson) int {
+	if !isSlide(l) {
+		return 1
+	}
+	return len(divide(in, l))
+}
+
+func shownClick(in lang.Language, l *frame.Lesson) click {
+	all := divide(in, l)
+	return all[min(l.Click, len(all)-1)]
+}
+
+// divider measures the text of a slide for the usual screen.
+type divider struct{ blank page }
+
+// divide returns at least one click.
+func divide(in lang.Language, l *frame.Lesson) []click {
+	usual := &frame.Lesson{Step: l.Step, Chosen: -1, Right: -1, Presented: true, HasClass: l.HasClass}
+	d, s := divider{page{Language: in, Lesson: usual, width: frame.FullWidth - 2*margin}}, l.Step
+	before := slices.Concat(dropAsides(s.Before), explainTerms(in, l.Terms.Before))
+	after := slices.Concat(dropAsides(s.After), formatOutputs(l), explainTerms(in, l.Terms.After))
+	switch {
+	case s.Task != nil && hasBegunTask(l):
+		return []click{{asks: true}}
+	case !s.HasResult():
+		return d.pack(click{}, append(before, after...))
+	case !l.Ran:
+		return d.appendQuestion(d.pack(click{}, before))
+	case s.Question != nil:
+		return d.pack(click{answers: true}, append(dropAsides(s.Question.Explanation), after...))
+	case len(after) == 0:
+		told := d.pack(click{}, before)
+		return told[len(told)-1:]
+	}
+	return d.pack(click{}, after)
+}
+
+func (d divider) fits(c click) bool {
+	p := d.blank
+	p.click(c)
+	return len(p.rows) <= textRows || (c.asks || c.answers) && len(p.rows) <= slideRows
+}
+
+// pack adds blocks to a click, and to further ones. It splits only a block that is too long for a click of its own.
+func (d divider) pack(last click, blocks []walkthrough.Block) (all []click) {
+	for _, whole := range blocks {
+		for _, b := range d.split(whole) {
+			longer := click{blocks: append(slices.Clip(last.blocks), b), answers: last.answers}
+			if isEmpty := last.blocks == nil && !last.answers; isEmpty || d.fits(longer) {
+				last = longer
+			} else {
+				all, last = append(all, last), click{blocks: []walkthrough.Block{b}}
+			}
+		}
+	}
+	return append(all, last)
+}
+
+// split cuts a block into parts that fit, as far as it has places for a cut. It prefers two parts of about the same length.
+func (d divider) split(b walkthrough.Block) []walkthrough.Block {
+	if d.fits(click{blocks: []walkthrough.Block{b}}) {
+		return []walkthrough.Block{b}
+	}
+	first, second, ok := halve(b)
+	if !ok {
+		return []walkthrough.Block{b}
+	}
+	return append(d.split(first), d.split(second)...)
+}
+
+// appendQuestion adds the question to the last click. If that is too full, the question gets its own one, with the last
+// block if there is room.
+func (d divider) appendQuestion(all []click) []click {
+	last := &all[len(all)-1]
+	if last.blocks == nil || d.fits(click{blocks: last.blocks, asks: true}) {
+		last.asks = true
+		return all
+	}
+	kept := len(last.blocks) - 1
+	if own := (click{blocks: last.blocks[kept:], asks: true}); d.fits(own) {
+		last.blocks = last.blocks[:kept]
+		return append(all, own)
+	}
+	return append(all, click{asks: true})
+}
+
+func dropAsides(blocks []walkthrough.Block) (kept []walkthrough.Block) {
+	for _, b := range blocks {
+		if i := slices.IndexFunc(b.Spans, func(s walkthrough.Span) bool { return s.IsAside }); i >= 0 {
+			b.Spans = trimEnd(b.Spans[:i])
+		}
+		if len(b.Spans) > 0 {
+			kept = append(kept, b)
+		}
+	}
+	return kept
+}
+
+func explainTerms(in lang.Language, names []string) (blocks []walkthrough.Block) {
+	for _, name := range names {
+		if t, ok := glossary.Of(name); ok {
+			spans := []walkthrough.Span{{Text: t.Name, Style: walkthrough.Term}, {Text: " · " + in.Say(t.Says)}}
+			blocks = append(blocks, walkthrough.Block{Spans: spans})
+		}
+	}
+	return blocks
+}
+
+func formatOutputs(l *frame.Lesson) []walkthrough.Block {
+	var lines []string
+	for _, out := range l.Outputs {
+		lines = append(lines, strings.TrimRight(out, "\n"))
+	}
+	if lines == nil || l.Step.HidesOutput {
+		return nil
+	}
+	return []walkthrough.Block{codeOf(lines)}
+}
