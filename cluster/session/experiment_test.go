@@ -109,6 +109,8 @@ func TestARunThatElectsNobodyIsTheWorst(t *testing.T) {
 		got := output.(*Seeds)
 		if text := got.String(); got.OpenWorst != "rerun seed=20" || strings.Contains(text, "leave out") || !strings.Contains(text, "≥20") {
 			t.Errorf("%s gives\n%s", script, text)
+		} else if !strings.Contains(text, "1 of the runs never had a leader") {
+			t.Errorf("%s does not count the run without a leader:\n%s", script, text)
 		}
 	}
 }

@@ -31,10 +31,10 @@ func SayRanking() say.Sayer {
 func (r Report) WorstSeed() int {
 	score := func(run Run) []int {
 		all := []int{len(run.Violated)}
-		switch _, hadLeader := run.Totals[totals.LeaderlessLater]; {
+		switch {
 		case run.Stopped != nil && !run.TimedOut:
 			return all
-		case run.TimedOut || !hadLeader:
+		case run.TimedOut || !run.hadLeader():
 			return append(all, math.MaxInt)
 		}
 		return append(all, say.Each(ranking, func(f totals.Figure) int { return run.Totals[f] })...)

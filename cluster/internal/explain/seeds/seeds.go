@@ -24,6 +24,11 @@ type Run struct {
 
 func (r Run) endsLeaderless() bool { return r.Totals[totals.EndsLeaderless] > 0 }
 
+func (r Run) hadLeader() bool {
+	_, has := r.Totals[totals.LeaderlessLater]
+	return has
+}
+
 // counts reports whether the table includes the run. Without the runs that lack a leader, it would hide the longest outages.
 func (r Run) counts() bool { return r.Stopped == nil || r.TimedOut && r.endsLeaderless() }
 

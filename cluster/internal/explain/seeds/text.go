@@ -45,7 +45,10 @@ func (r Report) addCaveats(l *say.Lines) {
 		l.Linef("seed %d: %s", cut[0].Seed, cut[0].Stopped)
 	}
 	if open := r.filter(func(run Run) bool { return run.counts() && run.endsLeaderless() }); open != nil {
-		l.Linef("≥ means at least: the outage has not ended in %d of the runs", len(open))
+		l.Linef("≥ means at least: the outage has not ended in %d of the runs; run longer", len(open))
+	}
+	if never := r.filter(func(run Run) bool { return run.counts() && !run.hadLeader() }); never != nil {
+		l.Linef("%d of the runs never had a leader; only the ticks without a leader show that", len(never))
 	}
 }
 
