@@ -48,7 +48,10 @@ func Chart(kept *history.Kept, last, count int) (columns []Column) {
 func (c *Column) addStep(before *view.View, step *view.Step) {
 	id := step.Node
 	was, now := before.Node(id), step.View.Node(id)
+	isEnd := func(e view.Event) bool { return e.Node == id && (e.Kind == view.Crashed || e.Kind == view.Stopped) }
 	switch {
+	case was != nil && was.Starting() && slices.ContainsFunc(step.Events, isEnd):
+		c.WentDown = append(c.WentDown, id)
 	case !hasTimers(was) || now == nil:
 	case now.Down():
 		c.WentDown = append(c.WentDown, id)
