@@ -18,7 +18,15 @@ type name string
 func (n name) Name() string { return string(n) }
 
 // View returns the action that shows a view.
-func View(p frame.Page) ID { return name("view-" + p.String()) }
+func View(p frame.Page) ID { return views[p] }
+
+// views is built once, because each frame asks for all of them.
+var views = func() (ids [frame.AllPages]ID) {
+	for p := range ids {
+		ids[p] = name("view-" + frame.Page(p).String())
+	}
+	return ids
+}()
 
 // Node returns the action that selects the node with a number.
 func Node(number int) ID { return name("node-" + strconv.Itoa(number)) }
