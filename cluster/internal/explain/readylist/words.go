@@ -106,21 +106,24 @@ func sayHardState(hs raftpb.HardState, changed hardChange) []say.Sayer {
 	if hs.Vote == 0 {
 		vote = "–"
 	}
-	var whole, short []any
+	var whole, short, shortest []any
 	if changed.term {
 		whole, short = append(whole, say.New("term %d", hs.Term)), append(short, fmt.Sprint("t", hs.Term))
+		shortest = slices.Clone(short)
 	}
 	if changed.vote {
 		text := say.New("vote %v", vote)
 		whole, short = append(whole, text), append(short, text)
+		shortest = append(shortest, fmt.Sprint("v:", vote))
 	}
 	if changed.commit {
 		whole, short = append(whole, say.New("commit %d", hs.Commit)), append(short, fmt.Sprint("c", hs.Commit))
+		shortest = append(shortest, fmt.Sprint("c", hs.Commit))
 	}
 	if whole == nil {
 		return nil
 	}
-	return []say.Sayer{say.Join(whole, " "), say.Join(short, " ")}
+	return []say.Sayer{say.Join(whole, " "), say.Join(short, " "), say.Join(shortest, " ")}
 }
 
 func sayEntries(entries []raftpb.Entry) []say.Sayer {
