@@ -7,6 +7,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -49,7 +50,11 @@ func runCell(n *view.Node, first, last uint64) string {
 
 func logRunChecks() checks {
 	return checks{
-		"(one of %s)": fact(func(s *statement) bool { return s.id == 0 || s.isInRunOf(s.later[0].number(0)) }),
+		"(one of %s)": fact(func(s *statement) bool {
+			var count uint64
+			_, err := fmt.Sscanf(say.English(s.args[0].(say.Sayer)), "%d", &count)
+			return err == nil && (s.id == 0 || s.isInRunOf(count))
+		}),
 	}
 }
 
