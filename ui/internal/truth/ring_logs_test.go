@@ -118,7 +118,8 @@ func (p ringPicture) hasStanding(n *view.Node, e *raftpb.Entry, edges string) bo
 	case "[]":
 		return e.Index > n.Commit && (!p.wasCommitted(e.Term, e.Index) || len(p.v.Violations) > 0)
 	}
-	return edges == "[✗" && slices.ContainsFunc(p.v.Nodes, func(other *view.Node) bool {
+	isCrossed := edges == "[✗" && e.Index > n.Commit || edges == " ✗" && e.Index <= n.Commit
+	return isCrossed && slices.ContainsFunc(p.v.Nodes, func(other *view.Node) bool {
 		at := min(e.Index, other.Log.Last())
 		isReplaced := leads(other) && other.Term >= n.Term && !other.Log.Holds(e)
 		isCompacted := at <= other.Log.Compacted && !p.wasCommitted(e.Term, e.Index)

@@ -63,13 +63,14 @@ func ringChecks() checks {
 	}
 	readInPicture := wording("term %d", "removed from the cluster", "cut off", "leaving", "no member", "pinned", ", ",
 		"logs", "index", "conflict", "snapshot", "timer", "term", "vote", "commit", "applied",
-		"not committed", "committed", "uncommitted", "unaware", "node unaware", "known to be committed", "not final", "final",
+		"not committed", "committed", "uncommitted", "unaware", "node unaware", "filled", "the node knows of the commit", "not final", "final",
 		"%d in flight", "%d more", "arrived", "others have arrived", "in 1 tick", "in %d ticks", "vote?", "pre-vote?", "heartbeat", "beat", "yes", "no",
 		"term %d, last entry %s", "no match at %d", "up to %d", "no entries", "%s after %s",
 		"client", "client waits", "client at %v", "waits for %s", "has its answer: %s",
 		"on %v: ", "voters %s", "learners %s", "old voters %s, new %s")
 	linkFaults := linkFaultChecks()
-	delete(linkFaults, "network") // only the view of the messages has these two texts
+	delete(linkFaults, "network") // only the view of the messages has these texts
+	delete(linkFaults, "all others")
 	delete(linkFaults, "✗  the link loses all messages")
 	delete(linkFaults, "partition %s")
 	return checks{

@@ -22,6 +22,7 @@ const (
 	unclear   // its index is committed, but it is not known with which entry
 	committed // but the node does not know it
 	knownCommitted
+	contradicted // the node has committed it, and yet it conflicts
 )
 
 func (p *picture) drawLogs() {
@@ -106,7 +107,11 @@ func (r *ruler) drawLegend(c grid.Canvas) {
 		style, left, right := s.look(term)
 		return []paint.Piece{separator, paint.In(style, left+formatTerm(term)+right), paint.Label(" " + text)}
 	}
-	forms := [][]paint.Piece{explain(knownCommitted, r.T("known to be committed"))}
+	// A single sample with a term would read as a statement about that term.
+	forms := [][]paint.Piece{
+		append(sample(knownCommitted, r.T("filled")), paint.Label(" = "+r.T("the node knows of the commit"))),
+		append(sample(knownCommitted, r.T("filled")), paint.Label(" = "+r.T("committed"))),
+	}
 	if isPlain(r.Frame) {
 		forms = [][]paint.Piece{slices.Concat(sample(uncommitted, r.T("not final")), sample(knownCommitted, r.T("final")+" ✓"))}
 	} else if r.tellsCommits() {
@@ -180,7 +185,7 @@ func (r *ruler) drawCell(c grid.Canvas, n *view.Node, s slot) {
 	c.Repeat(0, 0, c.W(), style, ' ')
 	c.Text(c.Text(0, 0, style, left), 0, style, r.formatEntry(e, s))
 	switch {
-	case standing == conflicting:
+	case standing == conflicting, standing == contradicted:
 		style = paint.Bad
 	case standing == knownCommitted && isPlain(r.Frame):
 		right = "✓ "
@@ -212,6 +217,9 @@ func (r *ruler) standingOf(n *view.Node, index uint64) standing {
 		}
 		return knownCommitted
 	case !r.HasOpenQuestion && logconflict.At(v, n, r.leader(), index):
+		if index <= n.Commit {
+			return contradicted
+		}
 		return conflicting
 	case index <= n.Commit:
 		return knownCommitted
@@ -234,6 +242,8 @@ func (s standing) look(term uint64) (style grid.Style, left, right string) {
 		return paint.Term(term), "[", "?"
 	case conflicting:
 		return paint.Term(term), "[", "✗"
+	case contradicted:
+		return paint.TermFilled(term), " ", "✗"
 	}
 	return paint.Term(term), "[", "]"
 }

@@ -257,3 +257,11 @@ func TestABarIsFullOnlyBeforeItsTimeout(t *testing.T) {
 		}
 	}
 }
+
+func TestACommittedEntryInAConflictStaysFilled(t *testing.T) {
+	got := text(frametest.Of(t, frame.ClusterPage, "cluster", "settle", "campaign 1", "settle", "violate vote-for-any-log",
+		"isolate 3", "put x 1", "settle", "heal", "campaign 3", "until leader == 3"))
+	if strings.Count(got, " t2 x=1  ✗") != 2 {
+		t.Errorf("n1 and n2 have committed x=1, which the leader lacks:\n%s", got)
+	}
+}
