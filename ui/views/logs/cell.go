@@ -59,6 +59,9 @@ func (s *sheet) cell(c grid.Canvas, col *column, i uint64) {
 	if e != nil && span.Len() > 1 && text != "" {
 		text = s.f.RowText(e, span, end-x)
 	}
+	if missing && arriving == nil && text != "" { // a mark may have taken room from "up to 2/9"
+		text = grid.Fit(end-x, text, fmt.Sprintf("%d/%d", col.Log.CompactedTerm, i))
+	}
 	c.Within(x, 0, end-x, style, text)
 	if e != nil && s.needsFootnote(e.Term, text, end-x) {
 		s.cut.Add(paint.In(paint.Term(e.Term), fmt.Sprintf("%d/%v", e.Term, span)), s.f.RowText(e, span, maxColumnWidth))
