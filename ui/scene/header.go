@@ -284,6 +284,8 @@ func safety(f *frame.Frame) [][]paint.Piece {
 		slices.Reverse(violated)
 	}
 	switch n := len(violated); {
+	case n == 0 && len(f.Breaches) > 0 && f.Lesson != nil: // its name can be the answer to the next question
+		return [][]paint.Piece{{paint.In(paint.Warn, in.T("! breach"))}}
 	case n == 0 && len(f.Breaches) > 0:
 		return [][]paint.Piece{{paint.In(paint.Warn, in.F("! breach of %v", f.Breaches[0].Obligation))}, {paint.In(paint.Warn, in.T("! breach"))}}
 	case n == 0 && (f.Recorded() || f.Kind() == view.SteppedProgram || f.HasOpenQuestion): // a question hides the warnings

@@ -64,7 +64,9 @@ func (p *picture) memberNotes() (notes []paint.Piece) {
 		return !n.Up || n.Role != view.Leader || n.Config == nil || n.Unknown.Has(view.FactConfig)
 	})
 	disagrees := func(n *view.Node) bool { return !slices.Equal(n.Config.Voters, leaders[0].Config.Voters) }
+	pending := p.members.SayPending()
 	switch {
+	case pending != "" && p.HasOpenQuestion: // it may ask which voters count
 	case slices.ContainsFunc(leaders, disagrees):
 		for _, n := range leaders {
 			note, voters := p.formatVoters(n), len(n.Config.Voters)
@@ -76,7 +78,7 @@ func (p *picture) memberNotes() (notes []paint.Piece) {
 	case p.members.Matter() && !isPlain(p.Frame):
 		notes = append(notes, p.formatVoters(p.members.Source()))
 	}
-	if pending := p.members.SayPending(); pending != "" {
+	if pending != "" {
 		notes = append(notes, paint.In(paint.Warn, pending))
 	}
 	return notes

@@ -265,3 +265,12 @@ func TestACommittedEntryInAConflictStaysFilled(t *testing.T) {
 		t.Errorf("n1 and n2 have committed x=1, which the leader lacks:\n%s", got)
 	}
 }
+
+func TestAnOpenQuestionHidesTheVotersDuringAChange(t *testing.T) {
+	f := ledByN1(t, "nodes=3", "add 4; ready 1")
+	for _, f.HasOpenQuestion = range []bool{false, true} {
+		if got := text(f); strings.Contains(got, "voters n1 n2 n3") == f.HasOpenQuestion {
+			t.Errorf("open question: %v\n%s", f.HasOpenQuestion, got)
+		}
+	}
+}
