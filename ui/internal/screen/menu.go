@@ -69,10 +69,6 @@ func (it Item) disabledBy(why string) Item {
 	return it
 }
 
-func openMenu(title say.Word, items func(m *Model) []Item) Action {
-	return func(m *Model) { m.OpenMenu(Menu{Title: m.Say(title), Items: items}) }
-}
-
 // OpenMenu shows a menu above the screen. It must have at least one item.
 func (m *Model) OpenMenu(menu Menu) { m.overlay = &menu }
 
