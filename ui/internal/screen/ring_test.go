@@ -108,7 +108,7 @@ func TestTheRingOfARecordingHasOnlyWhatTheFilesSay(t *testing.T) {
 	s.Shows("alpha", "beta", "events")
 	s.Lacks("election", "heartbeat", "Ready #")
 	s.Press("end")
-	s.Shows(" 5497… ?", "the node knows of the commit")
+	s.Shows(" 5497… ?", "filled  = committed")
 	if !s.hasRing() {
 		t.Errorf("the screen has no ring:\n%s", s.M.View())
 	}
