@@ -27,7 +27,7 @@ func checkScreen(m *Model) error {
 		return nil
 	}
 	f := m.Frame()
-	drawn := scene.Draw(f, m.width, m.height).Render(grid.Plain())
+	drawn := m.drawFrame(f).Render(grid.Plain())
 	err := errors.Join(checkText(drawn, m.width, m.height), checkLayout(scene.Layout(f, m.width, m.height), f))
 	// While a command runs, its progress can change between the two drawings.
 	// The blanks beside an emoji can be in other places: see grid.Render.
