@@ -13,7 +13,7 @@ type plan struct {
 	picture, caption, table, ready, stages, timers, loop grid.Rect
 }
 
-// Sizes of the view from which on it has another layout. The bars take four rows of the screen.
+// A view changes its layout at these sizes. The bars take four rows of the screen.
 const (
 	wideWidth        = 120
 	largeWidth       = 160

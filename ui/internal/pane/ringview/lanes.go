@@ -134,7 +134,10 @@ func (p *picture) givesWay(l lane, flying, busy *ways) bool {
 // crowded ring, messages in both directions share a line with two heads.
 func (p *picture) pathOf(w way, used *ways) ringlayout.Lane {
 	forth, back := used.has(w), used.has(w.back())
-	isShared := forth && back || forth && !p.isCut(w) && p.isCut(w.back()) || back && p.isCut(w) && !p.isCut(w.back())
+	onlyForthIsCut := p.isCut(w) && !p.isCut(w.back())
+	onlyBackIsCut := !p.isCut(w) && p.isCut(w.back())
+	passesCut := forth && onlyBackIsCut || back && onlyForthIsCut
+	isShared := forth && back || passesCut
 	return p.plan.Lane(w.from, w.to, isShared && !(p.isCrowded && forth && back))
 }
 

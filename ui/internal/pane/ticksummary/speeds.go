@@ -20,7 +20,7 @@ func DiskWait(n *view.Node) *say.Text {
 	return say.New("%v waits for its disk for %d more ticks.", n.ID, n.DiskWaitTicks())
 }
 
-// DiskWaits returns the DiskWait of each node that has one. That of a leader comes first.
+// DiskWaits returns the DiskWait of each node that has one. A leader's comes first.
 func DiskWaits(v *view.View) (all []*say.Text) {
 	for _, n := range v.Nodes {
 		switch text := DiskWait(n); {
