@@ -37,7 +37,7 @@ func (s Steps) EndedIdle(a Arrival) bool {
 	if !GoesByReady(a.Line) {
 		return false
 	}
-	_, idle := s.Lab.Idle(s.At)
+	_, idle := s.Lab.Idle(s.ownStep().Step)
 	return idle || a.StoodStill
 }
 
