@@ -111,7 +111,8 @@ func hasWork(v *view.View) bool {
 			return false
 		}
 		hasNews := n.Role != view.Leader && n.Lead == 0 || n.Applied < n.Log.Last()
-		return runs(n) && (n.BusyLane() != view.NoLane || n.ReadyWaiting && n.StalledTicks == 0 && hasNews)
+		canTakeReady := n.ReadyWaiting && n.StalledTicks == 0
+		return runs(n) && (n.BusyLane() != view.NoLane || canTakeReady && hasNews)
 	}
 	isDue := func(m view.InFlight) bool { return !m.IsPlainHeartbeat() && int(m.Due) <= v.Tick }
 	return slices.ContainsFunc(v.Nodes, works) || slices.ContainsFunc(v.Messages, isDue)

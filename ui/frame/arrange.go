@@ -134,7 +134,8 @@ const (
 func (s *Screen) clusterAbove(body grid.Rect, panes *[Panes]grid.Rect) grid.Rect {
 	rows, _ := fewestRows(body.W, max(s.Nodes, 1))
 	isDetail := s.Page == LogsPage || s.Page == ProgressPage || s.Page == KeyValuePage
-	if !isDetail || s.Presented || !s.LessonDetail.HasReady() || s.isRecording() || body.H-rows*voteBoxHeight < minDetail {
+	wantsBoxes := isDetail && !s.Presented && s.LessonDetail.HasReady() && !s.isRecording()
+	if !wantsBoxes || body.H-rows*voteBoxHeight < minDetail {
 		return body
 	}
 	box, arrows := voteBoxHeight, 0

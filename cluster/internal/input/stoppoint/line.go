@@ -58,7 +58,8 @@ func (l line) hitsInUserCode(s *view.Step, n *view.Node) []Hit {
 // IsAtLine reports whether a point stops a node at a line of code.
 func (p *Point) IsAtLine(id view.NodeID, file string, number int) bool {
 	l, isLine := p.target.(line)
-	return isLine && l.file == file && l.number == number && (p.node == 0 || p.node == id)
+	isThisLine := isLine && l.file == file && l.number == number
+	return isThisLine && (p.node == 0 || p.node == id)
 }
 
 // IsAtStage reports whether a point stops a node at a stage.

@@ -180,7 +180,10 @@ func (r *ruler) unfold(index uint64, width int) bool {
 }
 
 func isSameEntry(a, b *raftpb.Entry) bool {
-	return a == b || b != nil && a.Term == b.Term && a.Type == b.Type && string(a.Data) == string(b.Data)
+	if a == b || b == nil {
+		return a == b
+	}
+	return a.Term == b.Term && a.Type == b.Type && string(a.Data) == string(b.Data)
 }
 
 // appendSlots appends all columns: the open ones, and the folds around them.
