@@ -80,6 +80,7 @@ marks:
 api:
 	bash .ci/apidiff $(RELEASE)
 	go run $(RELEASED)/d5b0543/program | diff $(RELEASED)/d5b0543/program/output.txt -
+	go run $(RELEASED)/d031c00f/program
 	for files in $(abspath $(wildcard $(RELEASED)/*/recording)); do \
 		go test ./cluster/evidence/recorder -recordings $$files || exit 1; \
 	done

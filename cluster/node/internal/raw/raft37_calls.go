@@ -140,11 +140,12 @@ func (r *raft37) appended() raftcalls.Range {
 	return newSuffix(before, r.unstable, func(e **pb.Entry) (uint64, uint64) { return (*e).GetTerm(), (*e).GetIndex() })
 }
 
-func (r *raft37) queuedSince(since *mark, list []byte) []byte {
+func (r *raft37) queuedSince(since *mark, list []byte) (_ []byte, entries int) {
 	for _, queue := range [...][]*pb.Message{(*r.messages)[since.messages:], (*r.responses)[since.responses:]} {
 		for _, m := range queue {
 			list = raftcalls.Envelope{Type: raftpb.MessageType(m.GetType()), To: view.NodeID(m.GetTo())}.Append(list)
+			entries += len(m.Entries)
 		}
 	}
-	return list
+	return list, entries
 }
