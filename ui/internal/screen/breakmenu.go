@@ -12,6 +12,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/inspect"
+	"raftviz/ui/internal/pane/breaklabel"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/views/ready"
 )
@@ -32,7 +33,7 @@ func setBreakpointItems(m *Model) (items []Item) {
 	const maxColumns = 52
 	for _, b := range m.state.Breakpoints {
 		text := say.OneLine(m.Say(b.At(m.trace.step(m.at))))
-		it := Item{Does: frame.BreakpointSign + " " + m.content().BreakpointText(b, maxColumns), Line: fmt.Sprint("clear ", b.Number)}
+		it := Item{Does: breaklabel.Sign + " " + breaklabel.Format(m.content(), b, maxColumns), Line: fmt.Sprint("clear ", b.Number)}
 		if grid.Width(text) > maxColumns {
 			it.About = text
 		}

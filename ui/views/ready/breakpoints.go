@@ -2,9 +2,9 @@ package ready
 
 import (
 	"raftviz/cluster/view"
-	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/code/nodecode"
+	"raftviz/ui/internal/pane/breaklabel"
 	"raftviz/ui/paint"
 )
 
@@ -16,7 +16,7 @@ func (v *readyView) markBreakpoint(row grid.Canvas, file string, r codeRow) {
 	}
 	for _, b := range v.Breakpoints {
 		if p := b.Point; p != nil && (p.IsAtLine(v.ReadyNode(), file, r.number) || p.IsAtStage(v.ReadyNode(), stage)) {
-			row.Text(0, 0, paint.Accent, frame.BreakpointSign)
+			row.Text(0, 0, paint.Accent, breaklabel.Sign)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/breaklabel"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
 )
@@ -31,9 +32,9 @@ func drawBreakpoints(f *frame.Frame, c grid.Canvas) grid.Canvas {
 			pieces = append(pieces, paint.Label(fmt.Sprintf("+%d ", len(all)-i)))
 			break
 		}
-		text := f.BreakpointText(b, width)
+		text := breaklabel.Format(f, b, width)
 		padded := fmt.Sprintf(" %s%*s ", text, width-grid.Width(text), "")
-		pieces = append(pieces, paint.In(paint.Accent, frame.BreakpointSign), paint.Label(padded))
+		pieces = append(pieces, paint.In(paint.Accent, breaklabel.Sign), paint.Label(padded))
 	}
 	x := paint.WriteRight(c, c.W(), 0, pieces...)
 	f.Hit(frame.NoPane, c, grid.Rect{X: x, W: c.W() - x, H: 1}, frame.Item{Kind: frame.Press, Name: keyaction.Breakpoint.Name()})

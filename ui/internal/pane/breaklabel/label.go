@@ -1,0 +1,22 @@
+// Package breaklabel has the sign and the text of a breakpoint.
+package breaklabel
+
+import (
+	"raftviz/cluster/say"
+	"raftviz/cluster/session"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+)
+
+// Sign marks a breakpoint or a watch.
+const Sign = "◉"
+
+// Format returns a breakpoint, or a watch with its value at the shown step, in at most width columns. A long
+// expression leaves the value half of them.
+func Format(f *frame.Frame, b session.Breakpoint, width int) string {
+	text, value := say.OneLine(b.Text), ""
+	if v := b.Value(f.Step(f.At)); v != nil {
+		value = " = " + f.Say(v)
+	}
+	return grid.Clip(grid.Clip(text, max(width-grid.Width(value), width/2))+value, width)
+}
