@@ -49,16 +49,9 @@ test:
 test-long:
 	bash .ci/long
 
-# The race detector, with a fifth of the repetitions. It is slow, so it only tests the packages that start goroutines or
-# share data between them.
-race: export GORACE = atexit_sleep_ms=0
+# The race detector is slow, so it only runs the tests of concurrent code.
 race:
-	go test -race -short -parallel 3 ./cmd/raftviz -run 'Live|Loop|Killed|Serve|TestScripts/(live|explore|serve)'
-	RAFTVIZ_TEST_EFFORT=3 go test -count 1 -race ./cmd/raftviz -run 'TestMarksOfThreeStudents|TestGradeReadsTheTimes'
-	RAFTVIZ_TEST_EFFORT=3 go test -count 1 -race -short ./cluster/live ./ui/internal/screen -run 'TestSoak|MistakeOfAnUnfinishedLoop'
-	go test -race -short -parallel 3 -timeout 20m ./classroom ./cluster ./cluster/api ./cluster/disk ./cluster/evidence/datadir \
-		./cluster/evidence/load ./cluster/explore/... ./cluster/history ./cluster/live ./cluster/watch ./kv \
-		./ui/internal/screen/terminput ./ui/internal/teach/heapguard $(SCREENS)
+	bash .ci/race
 
 # Judges the statements about 5,000 runs, whose seeds follow from the commit. CONTRIBUTING.md has the method.
 # Fix faults with seeds below 1,000,000, which no commit selects.
