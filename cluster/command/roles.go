@@ -26,7 +26,6 @@ type role struct {
 var roles = []role{
 	{"leader", "fffffffe1eade400", (*view.View).Leader, say.Word(`no node leads at this step; "until leader != 0" waits for one`)},
 	{"follower", "fffffffef0110e40", findFollower, say.Word("no follower is up at this step")},
-	// A plain word would turn a sentence at the end of a hand-in, such as "Restart crashed", into a command.
 	{crashedWord, "fffffffec4a54ed0", findCrashed, say.Word("no node is down at this step")},
 }
 

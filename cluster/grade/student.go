@@ -80,26 +80,30 @@ func (g *Goal) Run(path, dir string, steps int) Result {
 
 // Grade runs the student's script at path, and then the checks. The nodes keep their files in the directory dir. The
 // student's commands can make at most this number of steps. An error is a fault of the machine or of the goal, and
-// there is no result then. If a line can be both a sentence and a command, the better of the two readings counts.
+// there is no result then. If a line can be both a sentence and a command, the best reading counts.
 func (g *Goal) Grade(path, dir string, steps int) (Result, error) {
 	text, err := readStudent(path)
 	if err != nil {
 		return g.Failed(path, describe(err)), ofMachine(err)
 	}
-	whole, err := g.gradeText(path, text, dir, steps)
-	before, line := cutAtSentence(text)
-	if err != nil || whole.Reached || line == 0 {
-		return whole, err
+	best, err := g.gradeText(path, text, dir, steps)
+	if err != nil || best.Reached {
+		return best, err
 	}
-	if dir != "" {
-		dir = filepath.Join(dir, "shorter")
+	for _, line := range g.findEarlierEnds(path, text) {
+		if dir != "" {
+			dir = filepath.Join(dir, "shorter")
+		}
+		shorter, err := g.gradeText(path, cutAtLine(text, line), dir, steps)
+		if err != nil {
+			return best, err
+		}
+		if shorter.Points > best.Points {
+			best = shorter
+			best.Error = cmp.Or(best.Error, say.New("line %d: this reads as a sentence, so the script ends here", line).String())
+		}
 	}
-	shorter, err := g.gradeText(path, before, dir, steps)
-	if err != nil || shorter.Points <= whole.Points {
-		return whole, err
-	}
-	shorter.Error = cmp.Or(shorter.Error, say.New("line %d: this reads as a sentence, so the script ends here", line).String())
-	return shorter, nil
+	return best, nil
 }
 
 // gradeText is Grade for one reading of the file.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"os"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -103,26 +102,6 @@ func withoutSaves(text string) string {
 		}
 	}
 	return strings.Join(lines, "\n")
-}
-
-// capitalized matches a line that begins as a sentence does.
-var capitalized = regexp.MustCompile(`^\s*[A-Z][a-z]+\s`)
-
-// cutAtSentence returns the text before the first command that can be a sentence, such as "Note that …", and that command's
-// line. Such a command begins with a capital, and takes any word. line is 0 if there is none.
-func cutAtSentence(text string) (before string, line int) {
-	lines := strings.SplitAfter(text, "\n")
-	for i, l := range lines {
-		if !capitalized.MatchString(l) {
-			continue
-		}
-		if c, err := command.Parse(l); err == nil && acts(c) && len(c.Spec.Params) > 0 {
-			if _, takesWord := c.Args[c.Spec.Params[0].Name].(string); takesWord {
-				return strings.Join(lines[:i], ""), i + 1
-			}
-		}
-	}
-	return text, 0
 }
 
 // checkFile returns an error if a command of the script at path would read a file that is not the student's.

@@ -51,6 +51,34 @@ func TestASentenceThatReadsAsACommandCostsNoPoint(t *testing.T) {
 	}
 }
 
+// A release that did not know a word ended the script at its line.
+func TestANewWordCostsNoPoint(t *testing.T) {
+	t.Parallel()
+	goal := open(t, "cluster nodes=1 names=alpha\nstudent faults=0\nexpect leader == 1")
+	for text, want := range map[string]bool{
+		"ELECT; Crash leader":                                true,
+		"ELECT; first 1 isolate follower":                    true,
+		"ELECT; partition alpha | follower":                  true,
+		"ELECT; Slow-disk all 2; crash 1":                    true,
+		"ELECT; expect node(1).fsyncLeft == 0; crash 1":      true,
+		"ELECT; Help rerun; crash 1":                         true,
+		"settle; Note this; ELECT; Stop leader":              true,
+		"put clock .fsyncLeft; ELECT; Crash leader":          true,
+		"settle; tick follower; ELECT; Crash crashed-node":   true,
+		"settle; tick follower; ELECT; Show readies; stop 1": true,
+		"ELECT; why leader; crash 1":                         false,
+		"ELECT; crash 1; Restart crashed-node":               false,
+	} {
+		lines := strings.NewReplacer("ELECT", "until leader != 0", "; ", "\n").Replace(text)
+		if r := goal.Run(write(t, lines), t.TempDir(), 1000); r.Reached != want {
+			t.Errorf("%s: the result is %+v", text, r)
+		}
+	}
+	if r := open(t, "cluster nodes=1\nstudent faults=0\nexpect true").Run(write(t, "crash follower"), "", 1000); r.Points != 0 {
+		t.Errorf("a script without an allowed command has the result %+v", r)
+	}
+}
+
 func TestTheCommandsAfterASentenceKeepTheirPoints(t *testing.T) {
 	t.Parallel()
 	goal := open(t, "cluster nodes=1\nexpect leader == 1\nexpect false")
