@@ -331,12 +331,15 @@ func (c Command) Replay(l *cluster.Lab, steps int) error {
 
 // String returns the command's canonical text, without arguments that have their defaults.
 // Parse reads it back to an equal Command.
-func (c Command) String() string { return c.text(false) }
+func (c Command) String() string { return c.text(false, nil) }
 
 // Full returns the canonical text with the defaults.
-func (c Command) Full() string { return c.text(true) }
+func (c Command) Full() string { return c.text(true, nil) }
 
-func (c Command) text(defaults bool) string {
+// Naming is String with the names of the members in place of their numbers.
+func (c Command) Naming(names view.Names) string { return c.text(false, names) }
+
+func (c Command) text(defaults bool, names view.Names) string {
 	if c.Spec == nil {
 		return ""
 	}
@@ -351,6 +354,9 @@ func (c Command) text(defaults bool) string {
 			value = restoreRoles(value)
 		}
 		isDefault := p.Optional && value == p.Type.write(p.fallback())
+		if p.Type.names && names != nil {
+			value = insertNames(value, names)
+		}
 		if !isDefault || defaults && p.Default != nil {
 			words = append(words, p.with(value))
 		}

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -48,6 +49,14 @@ func replaceMembers(words []string, v *view.View) []string {
 		return word
 	}
 	return say.Each(words, func(word string) string { return aMember.ReplaceAllStringFunc(word, replace) })
+}
+
+// insertNames is the inverse of replaceMembers, for the text of an argument.
+func insertNames(text string, names view.Names) string {
+	return aMember.ReplaceAllStringFunc(text, func(word string) string {
+		id, _ := readNode(word)
+		return cmp.Or(names[id], word)
+	})
 }
 
 // nameList is a list of names, "alpha,beta".

@@ -302,15 +302,19 @@ func isSession(in lang.Language, name string) bool {
 }
 
 func writeDraft(ctx context.Context, file string, in lang.Language, session string) error {
+	limitMemory()
 	s, err := script.Open(session, nil)
 	if err != nil {
 		return err
 	}
 	ctx, stop := untilInterrupted(ctx)
 	defer stop()
-	text, err := draft.Write(ctx, in, s)
+	text, warning, err := draft.Write(ctx, in, s)
 	if err != nil {
 		return err
+	}
+	if warning != nil {
+		fmt.Fprintln(os.Stderr, say.Printable(s.Name+": "+warning.String()))
 	}
 	return disk.CreateOutput(file, []byte(text))
 }

@@ -2,6 +2,7 @@
 package draft
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,23 +20,39 @@ import (
 	"raftviz/walkthrough"
 )
 
-// Write returns the text of a lesson that runs the commands of a script. The lesson has passed its Check.
-func Write(ctx context.Context, in lang.Language, s *script.Script) (string, error) {
-	w := &writer{Language: in, script: s, session: session.New("")}
-	defer w.session.Close()
-	w.session.Keep(session.ScriptSteps)
-	w.session.Watch(func(int) error { return ctx.Err() })
-	if err := w.writeLesson(); err != nil {
-		return "", err
+// Write returns the text of a lesson that runs the commands of a script. The lesson has passed its Check. warning says how its
+// run differs from a saved session, and is nil if no difference is known.
+func Write(ctx context.Context, in lang.Language, s *script.Script) (text string, warning *say.Text, err error) {
+	text, warning, err = compose(ctx, in, s)
+	if err != nil {
+		return "", nil, err
 	}
-	l, err := walkthrough.Parse("draft", w.text.String())
+	l, err := walkthrough.Parse("draft", text)
 	if err == nil {
 		err = l.Check(ctx)
 	}
 	if err != nil {
-		return "", say.Errorf("%s: its commands make no lesson: %w", s.Name, err)
+		return "", nil, say.Errorf("%s: its commands make no lesson: %w", s.Name, err)
 	}
-	return w.text.String(), nil
+	return text, warning, nil
+}
+
+// compose is Write without the check. It frees its cluster, so that a draft needs no more memory than a run.
+func compose(ctx context.Context, in lang.Language, s *script.Script) (text string, warning *say.Text, err error) {
+	w := &writer{Language: in, script: s, session: newSession(ctx)}
+	defer w.session.Close()
+	stored := session.StoredIn(s)
+	if err := stored.Pin(w.session); err != nil {
+		return "", nil, err
+	}
+	lines, err := removePins(ctx, s)
+	if err != nil {
+		return "", nil, err
+	}
+	if err := w.writeLesson(lines); err != nil {
+		return "", nil, err
+	}
+	return w.text.String(), stored.Warning(w.session.Lab()), nil
 }
 
 type writer struct {
@@ -45,8 +62,8 @@ type writer struct {
 	text    strings.Builder
 }
 
-func (w *writer) writeLesson() error {
-	start, lines := script.Line{}, w.script.Lines
+func (w *writer) writeLesson(lines []script.Line) error {
+	var start script.Line
 	if len(lines) > 0 && lines[0].Command.StartsCluster() {
 		start, lines = lines[0], lines[1:]
 	} else {
@@ -59,7 +76,7 @@ func (w *writer) writeLesson() error {
 	if err := w.run(start); err != nil {
 		return err
 	}
-	title := strings.TrimSuffix(filepath.Base(w.script.Name), ".raft")
+	title := say.OneLine(strings.TrimSuffix(filepath.Base(w.script.Name), ".raft"))
 	settings := strings.TrimSpace(strings.TrimPrefix(start.Command.String(), "cluster"))
 	fmt.Fprintf(&w.text, "+++\ntitle = %q\nlang = %q\nminutes = %d\ncluster = %q\n+++\n", title, w.Code(), len(pages), settings)
 	if pages[0][0].Command.Spec.Does(command.GivesState) { // it must follow its cluster
@@ -73,15 +90,20 @@ func (w *writer) writeLesson() error {
 	return nil
 }
 
-// run runs a line. A violation is no error, because a lesson can show it.
-func (w *writer) run(l script.Line) (err error) {
-	if l.Command.File() != "" || l.Command.Spec.OfSession() && !l.Command.Spec.StartsLab() {
-		err = say.Errorf("%s: a lesson cannot use files, branches or older steps; remove this line", l.Command.Spec.Name)
-	} else {
-		_, err = w.session.Run(l.Command, session.WithoutOutput)
-	}
-	if err != nil && !errors.As(err, new(*cluster.Violated)) {
+func (w *writer) run(l script.Line) error {
+	if err := runCommand(w.session, l.Command); err != nil {
 		return &script.Error{Name: w.script.Name, Line: l.Number, Err: err}
+	}
+	return nil
+}
+
+// runCommand runs a command that a lesson can have. A violation is no error, because a lesson can show it.
+func runCommand(on *session.Session, c command.Command) error {
+	if c.File() != "" || c.Spec.OfSession() && !c.Spec.StartsLab() {
+		return say.Errorf("%s: a lesson cannot use files, branches or older steps; remove this line", c.Spec.Name)
+	}
+	if _, err := on.Run(c, session.WithoutOutput); !errors.As(err, new(*cluster.Violated)) {
+		return err
 	}
 	return nil
 }
@@ -107,7 +129,7 @@ func (w *writer) writePage(p page, isLast bool) error {
 	for _, c := range w.changes(before, after) {
 		lines, sentences = append(lines, c.check), append(sentences, c.sentence)
 	}
-	fmt.Fprintf(&w.text, "\n## %s\n\n<!-- %s -->\n\n", escape(p.title(w.Language)), w.T("Write here what the class should watch."))
+	fmt.Fprintf(&w.text, "\n## %s\n\n<!-- %s -->\n\n", escape(p.title(w.Language, after.Names)), w.T("Write here what the class should watch."))
 	fmt.Fprintf(&w.text, "```raft view=%s commands=%s output=hide\n%s\n```\n", name, p.folding(), strings.Join(lines, "\n"))
 	fmt.Fprintf(&w.text, "\n%s\n", strings.Join(sentences, "\n"))
 	return nil
@@ -127,7 +149,7 @@ func (w *writer) changes(before, after *view.View) (all []change) {
 	for _, id := range after.Leaders() {
 		n := after.Node(id)
 		all = append(all, change{
-			w.F("%s leads in term %d, and has committed up to entry %d.", link(id), n.Term, n.Commit),
+			w.F("%s leads in term %d, and has committed up to entry %d.", link(after, id), n.Term, n.Commit),
 			fmt.Sprintf(`expect node(%d).role == "leader" && node(%[1]d).term == %d && node(%[1]d).commit == %[3]d`, id, n.Term, n.Commit),
 		})
 	}
@@ -136,7 +158,7 @@ func (w *writer) changes(before, after *view.View) (all []change) {
 	}
 	for _, n := range after.Nodes {
 		if was := before.Node(n.ID); was != nil && was.Up && !n.Up {
-			all = append(all, change{w.F("%s is down.", link(n.ID)), fmt.Sprintf("expect !node(%d).up", n.ID)})
+			all = append(all, change{w.F("%s is down.", link(after, n.ID)), fmt.Sprintf("expect !node(%d).up", n.ID)})
 		}
 	}
 	for _, property := range after.Violated() {
@@ -147,4 +169,6 @@ func (w *writer) changes(before, after *view.View) (all []change) {
 	return all
 }
 
-func link(id view.NodeID) string { return fmt.Sprintf("[%v](raft:node/%d)", id, uint64(id)) }
+func link(v *view.View, id view.NodeID) string {
+	return fmt.Sprintf("[%s](raft:node/%d)", escape(cmp.Or(v.Names[id], id.String())), uint64(id))
+}

@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/lang"
 )
@@ -46,13 +47,13 @@ func (p page) commands() []string {
 }
 
 // title returns the text of the page's note, or else its first action.
-func (p page) title(in lang.Language) string {
+func (p page) title(in lang.Language, names view.Names) string {
 	const width = 50
 	title := ""
 	if isNote(p[0]) {
 		title = p[0].Command.Args.Text("TEXT")
 	} else if i := slices.IndexFunc(p, isAction); i >= 0 {
-		title = p[i].Command.String()
+		title = p[i].Command.Whole().Naming(names)
 	}
 	if words := strings.Fields(title); len(words) > 0 {
 		return grid.Clip(strings.Join(words, " "), width)
