@@ -18,10 +18,10 @@ func (l *Lesson) Handout(right []int, picture func(step int) string) string {
 // HandoutIn is Handout with a language for the sentences that the lesson itself does not have.
 func (l *Lesson) HandoutIn(in say.Printer, right []int, picture func(step int) string) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "# %s\n", escapes.Replace(l.Title))
+	fmt.Fprintf(&b, "# %s\n", escapeTitle(l.Title))
 	for i := range l.Steps {
 		s := &l.Steps[i]
-		fmt.Fprintf(&b, "\n## %s\n", escapes.Replace(s.Title))
+		fmt.Fprintf(&b, "\n## %s\n", escapeTitle(s.Title))
 		writeBlocks(&b, s.Before)
 		if q := s.Question; q != nil {
 			fmt.Fprintf(&b, "\n**?** %s\n\n", markdown(q.Text))
@@ -34,7 +34,7 @@ func (l *Lesson) HandoutIn(in say.Printer, right []int, picture func(step int) s
 		} else {
 			writeLines(&b, s.Lines)
 		}
-		fmt.Fprintf(&b, "\n![%s](%s)\n", escapes.Replace(s.Title), picture(i))
+		fmt.Fprintf(&b, "\n![%s](%s)\n", escapeTitle(s.Title), picture(i))
 		if q := s.Question; q != nil {
 			fmt.Fprintf(&b, "\n**→** %d. %s\n", right[i]+1, markdown(q.Options[right[i]].Text))
 			writeBlocks(&b, q.Explanation)
@@ -42,8 +42,11 @@ func (l *Lesson) HandoutIn(in say.Printer, right []int, picture func(step int) s
 		}
 		writeBlocks(&b, s.After)
 	}
-	return b.String()
+	return say.Printable(b.String())
 }
+
+// escapeTitle returns a title as one line of Markdown.
+func escapeTitle(title string) string { return say.OneLine(escapes.Replace(title)) }
 
 // writeWhyNots writes the explanations of the wrong options.
 func writeWhyNots(b *strings.Builder, q *Question) {
@@ -107,7 +110,7 @@ func writeBlocks(b *strings.Builder, bs []Block) {
 var marks = map[Style]string{Strong: "**", Term: "*", Literal: "`"}
 
 // escapes escapes characters that have a meaning in Markdown.
-var escapes = strings.NewReplacer(`\`, `\\`, `*`, `\*`, `_`, `\_`, "`", "\\`", `<`, `&lt;`, `[`, `\[`, `]`, `\]`)
+var escapes = strings.NewReplacer(`\`, `\\`, `*`, `\*`, `_`, `\_`, "`", "\\`", `<`, `&lt;`, `&#`, `&amp;#`, `[`, `\[`, `]`, `\]`)
 
 // markdown returns spans as Markdown.
 func markdown(spans []Span) string {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
@@ -66,7 +67,8 @@ func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withTe
 			return err
 		}
 	}
-	return disk.WriteOutput(text, []byte(l.HandoutIn(say.Printer{Translate: lang.Of(l.Language).T}, right, picture)), inputs...)
+	link := func(step int) string { return url.PathEscape(picture(step)) }
+	return disk.WriteOutput(text, []byte(l.HandoutIn(say.Printer{Translate: lang.Of(l.Language).T}, right, link)), inputs...)
 }
 
 // drawLesson returns a picture of the panes after each step, and the result of each step.

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftviz/cluster/say"
 	"raftviz/ui/lang"
 	"raftviz/ui/views/lesson"
 	"raftviz/walkthrough"
@@ -106,7 +107,7 @@ func handout(in lang.Language, l *walkthrough.Lesson, pictures []string, right [
 		"Task": in.T("Task"), "Moves": in.T("Your moves"), "Solution": in.T("solution:"),
 		"Advice": in.T("Answer each question before you turn the page. The next page can say what has happened."),
 	})
-	return page.Bytes(), err
+	return []byte(say.Printable(page.String())), err
 }
 
 // handoutTask returns a step with a task, without its number and its picture.
