@@ -21,6 +21,7 @@ import (
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/cmdrunner"
 	"raftviz/ui/internal/screen/display"
+	"raftviz/ui/internal/screen/rescued"
 	"raftviz/ui/internal/teach/lessons"
 	"raftviz/ui/lang"
 	"raftviz/walkthrough"
@@ -114,6 +115,9 @@ func CrashDir() string { return cmdrunner.CrashDir }
 
 // HistoryFile returns the file for the lines that are typed at the prompt, "" if the user has no directory for it.
 func HistoryFile() string { return screen.HistoryFile() }
+
+// UnsavedDir returns the folder of the sessions that ended without saving, "" if the user has no directory for it.
+func UnsavedDir() string { return rescued.Dir() }
 
 // ProgressFile returns the file with the reader's progress in the lessons, "" if the user has no directory for it.
 func ProgressFile() string { return screen.ProgressFile() }

@@ -69,7 +69,7 @@ func TestNoProcessOfAProgramOutlivesRaftviz(t *testing.T) {
 	}
 
 	tmp, screen := t.TempDir(), exec.Command("raftviz", "debug", dir)
-	screen.Env = append(os.Environ(), "TMPDIR="+tmp, "TERM=screen")
+	screen.Env = append(os.Environ(), "TMPDIR="+tmp, "TERM=screen", "XDG_STATE_HOME="+t.TempDir())
 	terminal, err := pty.StartWithSize(screen, &pty.Winsize{Cols: 120, Rows: 36})
 	if err != nil {
 		t.Fatal(err)

@@ -51,6 +51,7 @@ func (l *look) info(to io.Writer) error {
 		{"configuration", describe(l.path())},
 		{"state", describe(config.StateFile(""))},
 		{"history", describe(ui.HistoryFile())},
+		{"unsaved work", describe(ui.UnsavedDir())},
 		{"crash reports", ui.CrashDir()},
 		{"temporary data", filepath.Join(ui.CrashDir(), "raftviz-…") + ", removed at the end"},
 		{"theme", l.themeInWords()},

@@ -24,6 +24,8 @@ type home struct {
 	lessons string
 	// hidden is set if the program does not begin with the home screen.
 	hidden bool
+	// offer mentions rescued sessions, "" for none.
+	offer string
 }
 
 // openHome opens the home screen above this screen, and pauses a lab that plays.
@@ -175,6 +177,10 @@ func (h *home) key(m *Model, k tea.KeyMsg) {
 			h.toggle(m)
 			return
 		}
+		if k.String() == rescuedKey && h.offer != "" {
+			openRescued(m)
+			return
+		}
 		h.Menu.key(m, k)
 	}
 }
@@ -189,6 +195,9 @@ func (h *home) show(m *Model, f *frame.Frame) {
 	f.Keys = []frame.Hint{{Key: m.KeyOf(keyaction.MenuChoose), Does: m.Within("key", "start")}, {Key: m.KeyOf(keyaction.MenuDown), Does: m.keyText("down")}}
 	if !h.atStart {
 		f.Keys = append(f.Keys, frame.Hint{Key: m.KeyOf(keyaction.Leave), Does: m.Within("screen", "back")})
+	}
+	if h.offer != "" {
+		f.Keys = append(f.Keys, frame.Hint{Key: rescuedKey, Does: m.T("unsaved sessions")})
 	}
 	if m.role.Rights().Files {
 		f.Keys = append(f.Keys, frame.Hint{Key: "x", Does: never})
@@ -205,6 +214,9 @@ func (h *home) shown(m *Model) *frame.Home {
 	}
 	if d := m.appearance.display; d != nil && d.GuessesDark(m.appearance.Theme) {
 		about += "\n" + m.T("If your background is white, type :theme light.")
+	}
+	if h.offer != "" {
+		about += "\n\n" + h.offer
 	}
 	shown := &frame.Home{
 		About: about,

@@ -110,7 +110,7 @@ func (m *Model) route(msg tea.Msg) {
 	case tea.WindowSizeMsg:
 		m.width, m.height = clampSize(msg.Width, msg.Height)
 	case tea.KeyMsg:
-		m.awaited, m.held, m.notice = nil, heldResult{}, heldResult{}
+		m.awaited, m.held, m.notice, m.offer = nil, heldResult{}, heldResult{}, ""
 		if m.role.Accept(m, msg) {
 			m.typed(msg)
 		}
@@ -118,7 +118,7 @@ func (m *Model) route(msg tea.Msg) {
 		m.awaited = nil
 		if msg.Action == tea.MouseActionPress {
 			m.transit.skip()
-			m.held, m.notice = heldResult{}, heldResult{}
+			m.held, m.notice, m.offer = heldResult{}, heldResult{}, ""
 		}
 		m.mouse(msg)
 	case terminput.LongPaste:
@@ -187,7 +187,7 @@ func (m *Model) Layout() frame.Layout { return scene.Layout(m.Frame(), m.width, 
 // Frame returns everything that is visible.
 func (m *Model) Frame() *frame.Frame {
 	f := m.transit.content(&m.viewer)
-	f.Remapped, f.NoKeys, f.Status = m.remapped, m.noKeys, m.shownStatus()
+	f.Remapped, f.NoKeys, f.Status = m.remapped, m.noKeys, m.withOffer(m.shownStatus())
 	f.Signs, f.Status.Line = m.charset, briefLine(f.Status.Line)
 	if f.Touch = m.appearance.touch; f.Touch {
 		f.Remapped = m.buttons // the page has no configuration

@@ -1,45 +1,25 @@
 package screen
 
 import (
-	"errors"
 	"fmt"
 	"io"
-	"os"
-	"path/filepath"
-	"time"
 
 	"raftviz/cluster/command"
-	"raftviz/cluster/say"
 	"raftviz/cluster/session"
-	"raftviz/ui/config"
+	"raftviz/ui/internal/screen/rescued"
 )
 
 // This file saves the user's work if the program ends without asking them: after ctrl-c or a signal.
-
-// keptRescues is the number of such files of earlier runs that stay. The older ones are removed.
-const keptRescues = 20
 
 // rescue saves the unsaved branches of each screen, and writes a line about each to out. The program must have ended.
 func (s *Screens) rescue(out io.Writer) {
 	if inPage {
 		return
 	}
-	removeOldRescues()
 	for _, m := range s.open {
 		if m.hasWork() || m.HasUnsavedMoves() {
 			m.rescueBranches(out)
 		}
-	}
-}
-
-func removeOldRescues() {
-	dir := config.StateFile("unsaved")
-	if dir == "" {
-		return
-	}
-	older, _ := filepath.Glob(filepath.Join(dir, "*.raft")) // in the order of their times
-	for _, file := range older[:max(len(older)-keptRescues, 0)] {
-		_ = os.Remove(file) // the next call tries again
 	}
 }
 
@@ -72,17 +52,5 @@ func (m *Model) rescue(branch string) (path string, err error) {
 	if header := m.mode.Header(m); header != nil {
 		text = session.WithHeader(text, header.String())
 	}
-	dir := config.StateFile("unsaved")
-	if dir == "" {
-		return "", say.Errorf("there is no home directory")
-	}
-	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return "", err
-	}
-	f, err := os.CreateTemp(dir, time.Now().UTC().Format("20060102-150405")+"-*.raft")
-	if err != nil {
-		return "", err
-	}
-	_, err = f.WriteString(text)
-	return f.Name(), errors.Join(err, f.Close())
+	return rescued.Write(text, m.runsProgram())
 }

@@ -3,7 +3,7 @@
 package screen
 
 import (
-	"cmp"
+	"io"
 	"maps"
 	"os"
 	"path/filepath"
@@ -69,27 +69,26 @@ func TestASessionThatEndsWithoutAQuestionCanBeOpenedAgain(t *testing.T) {
 				if text, err := os.ReadFile(line[1]); !strings.Contains(string(text), "\ntick 1 7\n# end: ") {
 					t.Errorf("%s has %q, %v", line[1], text, err)
 				}
+				next := screentest.Program("raftviz")
+				next.Env = program.Env
+				screentest.InTerminal(t, next).Wait(offerText)
 			}
 		})
 	}
 }
 
-func TestOnlyTheNewestRescuedSessionsStay(t *testing.T) {
+func TestNoRescuedSessionIsRemoved(t *testing.T) {
 	s := withFlags(t)
-	dir := config.StateFile("unsaved")
-	oldest := filepath.Join(dir, "20000101-000000-1.raft")
-	if err := cmp.Or(os.MkdirAll(dir, 0o700), os.WriteFile(oldest, nil, 0o600)); err != nil {
-		t.Fatal(err)
+	s.Do("tick 1")
+	for range listedRescues + 2 {
+		NewScreens(s.M).rescue(io.Discard)
 	}
-	for range keptRescues {
-		if _, err := s.M.rescue(""); err != nil {
-			t.Fatal(err)
-		}
+	if files, _ := filepath.Glob(config.StateFile("unsaved") + "/*"); len(files) != listedRescues+2 {
+		t.Errorf("%d files are left", len(files))
 	}
-	removeOldRescues()
-	if files, _ := filepath.Glob(dir + "/*"); len(files) != keptRescues || files[0] == oldest {
-		t.Errorf("the files are %q", files)
-	}
+	s.Do("unsaved")
+	s.Press("up")
+	s.Shows("older sessions: 2")
 }
 
 func TestEachUnsavedBranchIsRescued(t *testing.T) {

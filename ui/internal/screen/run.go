@@ -67,6 +67,7 @@ func Run(ctx context.Context, o Options) error {
 	if err != nil {
 		return err
 	}
+	offerRescued(m, o.Script)
 	return cmp.Or(m.loop(ctx), m.Close())
 }
 

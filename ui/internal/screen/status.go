@@ -18,6 +18,8 @@ type statusRow struct {
 	echo string
 	// notice is a text about the terminal that covers the status.
 	notice heldResult
+	// offer mentions rescued sessions until the first key or click, "" for none.
+	offer string
 }
 
 // visibleStatus returns the status without the command of a key.

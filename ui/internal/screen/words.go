@@ -47,7 +47,7 @@ func newShell(m *Model) shell {
 		{Name: "screenshot", guessed: "picture svg capture", Usage: "FILE.svg", About: "save a picture of this screen", files: true, Run: saveScreenshot},
 		{Name: "quit", About: "end the program", Run: withoutArguments(quit)},
 	}
-	all = slices.Concat(all, lookWords(), m.role.Words(), m.mode.Words())
+	all = slices.Concat(all, rescuedWords(m), lookWords(), m.role.Words(), m.mode.Words())
 	return shell{m: m, words: slices.DeleteFunc(all, func(w PromptWord) bool { return w.files && whyNoFiles(m) != "" })}
 }
 
