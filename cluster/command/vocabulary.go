@@ -31,7 +31,7 @@ type addition struct {
 var additions = []addition{
 	{release: "0.12.0", roles: []string{crashedWord}, topics: []string{"readies"}},
 	{
-		release: "0.11.0", commands: []string{"clock", "slow-disk"}, roles: []string{"leader", "follower"},
+		release: "0.11.0", commands: []string{"clock", "slow-disk", "seeds"}, roles: []string{"leader", "follower"},
 		names: []string{"clockSkew", "fsyncTicks", "fsyncLeft"},
 	},
 }

@@ -61,6 +61,7 @@ func TestANewWordCostsNoPoint(t *testing.T) {
 		"ELECT; partition alpha | follower":                  true,
 		"ELECT; Slow-disk all 2; crash 1":                    true,
 		"ELECT; expect node(1).fsyncLeft == 0; crash 1":      true,
+		"ELECT; Seeds 10; crash 1":                           true,
 		"ELECT; Help rerun; crash 1":                         true,
 		"settle; Note this; ELECT; Stop leader":              true,
 		"put clock .fsyncLeft; ELECT; Crash leader":          true,
