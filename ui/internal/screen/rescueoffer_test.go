@@ -10,6 +10,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/config"
 	"raftviz/ui/internal/screen/screentest"
+	"raftviz/walkthrough"
 )
 
 const offerText = "An earlier session was not saved."
@@ -93,6 +94,16 @@ func TestTheListSaysWhatIsWrongWithAFile(t *testing.T) {
 		p.Shows(c.inList)
 		p.Press("enter")
 		p.Shows(c.afterEnter)
+	}
+}
+
+func TestASlideOffersNoRescuedSession(t *testing.T) {
+	p := openAtHome(t, 80, 24)
+	p.Do("walk election")
+	p.M.Mode().Lesson().Presents = walkthrough.Present("")
+	loseTerminal(t)
+	if offerRescued(p.M, ""); p.M.offer != "" {
+		t.Errorf("the slide says %q", p.M.offer)
 	}
 }
 
