@@ -29,7 +29,8 @@ var speedSpecs = []*Spec{
 		Summary: "make each fsync of a node take some ticks",
 		Help: "A Ready that needs an fsync waits at save-wal. A snapshot needs two. Meanwhile raft receives messages, but the loop " +
 			"sends nothing and calls no Tick, and its ticker keeps only one tick. With async=true, only the append thread waits. " +
-			"Heartbeats need no fsync, so send puts to see the effect. The fault outlasts a restart, and 0 ends it.",
+			"Heartbeats need no fsync, so send puts to see the effect. The fault outlasts a restart. " +
+			"0 ends it, but an fsync that has begun still takes its whole time. Nodes that join later have a fast disk.",
 		Examples: []string{"slow-disk 1 5", "slow-disk all 2"},
 		guessed:  "disk-latency slow-fsync",
 		traits:   traits{onNodes, ownEffect, keepsClock, causesFault, needsDisk},

@@ -69,7 +69,7 @@ func (m *Model) basics(width, rows int) []frame.Line {
 	h.addBasicKeys(m)
 	h.title(m.T("how to read the picture"))
 	end := &helpPage{width: width, lines: []frame.Line{nil}}
-	end.text(m.F("%s shows all keys, signs and terms, and %s searches them.", m.KeyOf(keyaction.DialogPageDown), m.KeyOf(keyaction.DialogSearch)))
+	end.text(m.F("%s lists the topics of the whole help, and %s searches them.", m.KeyOf(keyaction.DialogPageDown), m.KeyOf(keyaction.DialogSearch)))
 	for i, s := range m.signs(true) {
 		before := len(h.lines)
 		h.sign(m, s)

@@ -21,8 +21,8 @@ func (m *Model) copy(text string) {
 	write := m.clipboard
 	report := func(note string, failed bool) {
 		m.status = frame.Status{Note: note, Error: failed}
-		if p, ok := m.overlay.(*pager); ok { // it can cover the status
-			p.Copied = note
+		if p, ok := m.overlay.(interface{ noteCopy(string) }); ok { // a pager can cover the status
+			p.noteCopy(note)
 		}
 	}
 	if write == nil {

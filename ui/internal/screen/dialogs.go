@@ -70,6 +70,9 @@ func (p *pager) key(m *Model, k tea.KeyMsg) {
 	}
 }
 
+// noteCopy shows the result of a copy beside its key.
+func (p *pager) noteCopy(note string) { p.Copied = note }
+
 func (p *pager) click(*Model, int) {}
 
 func (p *pager) wheel(m *Model, by int) { p.Move(p.size(m), by) }

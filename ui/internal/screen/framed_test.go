@@ -192,9 +192,9 @@ func TestRestartNeedsNoChoiceIfOneNodeIsDown(t *testing.T) {
 	p.Press("down", "down", "enter", strings.Repeat(")", 14), "c", ")")
 	p.frames(2, 2)
 	p.Shows("R restart n3", "down; R restarts it")
-	p.Press("?", " ")
+	p.Press("?", " ", "enter")
 	p.Shows("restart 3")
-	p.Press("esc", "R")
+	p.Press("q", "R")
 	p.Status("restart 3", "")
 	p.frames(3, 3)
 }

@@ -12,26 +12,23 @@ import (
 	"raftviz/ui/glossary"
 	"raftviz/ui/grid"
 	"raftviz/ui/inspect"
-	"raftviz/ui/internal/screen/dialog"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
-	"raftviz/ui/scene"
 )
-
-// openHelp opens the first page of the help. The whole help follows it.
-func openHelp(m *Model) {
-	width, rows := scene.DialogText(m.width, m.height)
-	first, h := m.basics(width, rows), m.helpPage(width) // before the overlay is open: some reasons need the frame below it
-	rest := &dialog.Pager{Title: m.T("help"), Lines: func(int) []frame.Line { return h.lines }, Words: h.words}
-	m.overlay = &pager{dialog.Pager{Title: rest.Title, Lines: func(int) []frame.Line { return first }, Rest: rest}}
-}
 
 // helpPage is the text of the help.
 type helpPage struct {
 	width int
 	lines []frame.Line
 	// words has more words that a search finds in a line, by the number of the line.
-	words map[int]string
+	words  map[int]string
+	topics []helpTopic
+}
+
+// helpTopic is a section to which the user can jump. line is the number of the line with its title.
+type helpTopic struct {
+	name string
+	line int
 }
 
 // These are columns of the help: for the command line of a key, and for descriptions.
@@ -47,6 +44,17 @@ func (h *helpPage) title(text string) {
 		h.lines = append(h.lines, nil)
 	}
 	h.lines = append(h.lines, frame.Words(paint.Title, text))
+}
+
+// beginTopic begins a section, and lists it among the topics.
+func (h *helpPage) beginTopic(title string) {
+	h.title(title)
+	h.listTopic(title)
+}
+
+// listTopic lists the section that has just begun among the topics.
+func (h *helpPage) listTopic(name string) {
+	h.topics = append(h.topics, helpTopic{name, len(h.lines) - 1})
 }
 
 // text adds a paragraph.
@@ -77,34 +85,34 @@ func (h *helpPage) key(m *Model, b *binding, label, line string) {
 		helpText, m.keyText(cmp.Or(text.more, text.does)))
 }
 
-// helpPage returns the help after its first page: first the keys for what is selected now and the signs on the screen, then all
+// helpPage returns the whole text of the help: first the keys for what is selected now and the signs on the screen, then all
 // keys, and then what has no key.
 func (m *Model) helpPage(width int) *helpPage {
 	h := &helpPage{width: width, words: map[int]string{}}
 	h.addNow(m)
-	h.title(m.T("signs on this screen"))
+	h.beginTopic(m.T("signs on this screen"))
 	h.addSigns(m, true)
 	h.addKeys(m)
 	h.addCommands(m)
-	h.title(m.T("your terminal"))
+	h.beginTopic(m.T("your terminal"))
 	for _, w := range lookWords() {
 		h.row(frame.Line{{At: 0, Style: paint.Command, Text: ":" + w.Name}}, helpName, m.Say(w.About))
 	}
 	h.text(m.T("To select text, drag with shift (option or fn on a Mac)."))
 	if !inPage && m.role.Rights().Files {
-		h.title(m.T("settings"))
+		h.beginTopic(m.T("settings"))
 		h.text(m.T("Start raftviz with a flag, like --theme dark, or write a line into the configuration file."))
 		for _, s := range config.Settings {
 			h.row(frame.Line{{At: 0, Style: paint.Command, Text: s.Name}}, helpCommand, m.Say(s.About))
 		}
 	}
-	h.title(m.T("other signs"))
+	h.beginTopic(m.T("other signs"))
 	h.addSigns(m, false)
-	h.title(m.T("terms"))
+	h.beginTopic(m.T("terms"))
 	for _, t := range glossary.Terms {
 		h.row(frame.Line{{At: 0, Style: paint.Strong, Text: t.Name}}, helpName, m.Say(t.InFull()))
 	}
-	h.title(m.T("names in the Raft paper, and in etcd's raft"))
+	h.beginTopic(m.T("names in the Raft paper, and in etcd's raft"))
 	for _, w := range glossary.PaperWords {
 		h.row(frame.Line{{At: 0, Style: paint.Strong, Text: w.Name}}, helpName, w.InEtcd)
 	}
@@ -117,6 +125,7 @@ func (h *helpPage) addNow(m *Model) {
 	hints, _ := m.usefulKeys()
 	if d := inspect.Describe(f, m.cursor(f.Focus)); d != nil {
 		h.title(m.Say(d.Title))
+		h.listTopic(m.F("selected now: %s", m.Say(d.Title)))
 		h.text(d.About())
 		for _, id := range []keyaction.ID{keyaction.Copy, keyaction.Inspect} { // they work for all items, but often have no hint
 			if !slices.ContainsFunc(hints, func(h frame.Hint) bool { return h.Action == id.Name() }) {
@@ -125,6 +134,7 @@ func (h *helpPage) addNow(m *Model) {
 		}
 	} else {
 		h.title(m.T(f.Focus.String()))
+		h.listTopic(m.F("selected now: %s", m.T(f.Focus.String())))
 		h.text(m.aboutView())
 	}
 	h.lines = append(h.lines, nil)
@@ -144,7 +154,7 @@ func (h *helpPage) addNow(m *Model) {
 
 // addKeys adds all keys of the session.
 func (h *helpPage) addKeys(m *Model) {
-	h.title(m.T("all keys"))
+	h.beginTopic(m.T("all keys"))
 	h.text(m.T("Many keys run a command, which the middle column shows."))
 	h.text(m.T("You can also type a command after a colon; :help lists all commands."))
 	h.text(m.Say(m.mode.Traits().Past))
@@ -159,6 +169,9 @@ func (h *helpPage) addKeys(m *Model) {
 		if b.group != group {
 			group = b.group
 			h.title(m.Say(group))
+			if b.place == onMain || b.place == onLesson && m.hasLesson() { // the other places show their keys themselves
+				h.listTopic("  " + m.Say(group))
+			}
 		}
 		h.key(m, &b, m.charset.Keys(b.label), b.texts(m).line)
 	}
@@ -166,7 +179,7 @@ func (h *helpPage) addKeys(m *Model) {
 
 // addCommands adds the commands that no key runs.
 func (h *helpPage) addCommands(m *Model) {
-	h.title(m.T("commands without a key"))
+	h.beginTopic(m.T("commands without a key"))
 	for _, s := range command.Specs() {
 		hasKey := m.binding(func(b *binding) bool { return strings.HasPrefix(b.line+" ", s.Name+" ") }) != nil
 		if !hasKey && m.offers(s) && (!m.recorded() || s.InRecordings()) {

@@ -51,8 +51,8 @@ func TestHelpKnowsTheWordsOfThePrompt(t *testing.T) {
 
 func TestHelpExplainsTheMarksOfTheLogs(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=1", "settle", "campaign 1", "settle")
-	s.Press("?", " ")
-	text := s.M.overlay.(*pager).Plain()
+	s.Press("?", " ", " ")
+	text := s.M.overlay.(*topicPager).Plain()
 	for _, mark := range []string{"\n║ ", "\nmatch, next "} {
 		if !strings.Contains(text, mark) {
 			t.Errorf("the help does not explain %q", mark)
@@ -80,8 +80,8 @@ func TestASearchInTheHelpFindsTheFirstStep(t *testing.T) {
 
 func TestHelpExplainsTheSignsOnTheScreenBeforeAllKeys(t *testing.T) {
 	s := open(t, 80, 24)
-	s.Press("?", " ")
-	signs, more, _ := strings.Cut(s.M.overlay.(*pager).Plain(), "\nall keys\n")
+	s.Press("?", " ", " ")
+	signs, more, _ := strings.Cut(s.M.overlay.(*topicPager).Plain(), "\nall keys\n")
 	if !strings.Contains(signs, "▕2▏") || !strings.Contains(signs, "★") || !strings.Contains(more, "match, next") {
 		t.Errorf("before all keys, the help has\n%s", signs)
 	}
@@ -125,22 +125,32 @@ func keysIn(lines []frame.Line) (keys int) {
 	return keys
 }
 
-func TestTheWholeHelpIsOneKeyAway(t *testing.T) {
-	for _, key := range []string{" ", "down", "pgdown", "/"} {
+func TestTheTopicsAreOneKeyAway(t *testing.T) {
+	for _, key := range []string{" ", "down", "pgdown"} {
 		s := elected(t, 80, 24)
 		s.Press("?")
-		s.Shows("keys to begin with", "write a key", "how to read the picture", "▐2▌", "space shows all keys")
+		s.Shows("keys to begin with", "write a key", "how to read the picture", "▐2▌", "space lists the topics")
 		s.Press(key)
-		s.Shows("A node is one server", "more ↓")
+		s.Shows("help: topics", "all keys", "terms")
 	}
 }
 
-func TestANarrowFirstPageScrollsBeforeTheWholeHelp(t *testing.T) {
+func TestANarrowFirstPageScrollsBeforeTheTopics(t *testing.T) {
 	s := elected(t, 50, 20)
 	s.Press("?", " ")
 	s.Shows("searches them")
 	s.Press(" ")
-	s.Shows("A node is one server")
+	s.Shows("help: topics")
+}
+
+func TestTheHelpExplainsEitherTheTableOrTheEvents(t *testing.T) {
+	s := elected(t, 80, 24)
+	s.Press("2", "?")
+	s.Shows("the sixth Ready of n3")
+	s.Lacks("events: sent")
+	s.Press("esc", "8", "?")
+	s.Shows("events: sent")
+	s.Lacks("the sixth Ready of n3")
 }
 
 func TestAdviceCanBeTypedAsItIsPrinted(t *testing.T) {

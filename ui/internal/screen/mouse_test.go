@@ -92,7 +92,7 @@ func TestTheMouseChoosesACompletion(t *testing.T) {
 
 func TestTheWheelScrollsADialog(t *testing.T) {
 	s := open(t, 80, 24)
-	s.Press("?", " ")
+	s.Press("?", " ", "enter")
 	s.Wheel(tea.MouseButtonWheelDown, 2)
 	if p := s.M.Frame().Dialog; p.Scroll != 2*wheelRows {
 		t.Errorf("the first visible line is %d, want %d", p.Scroll, 2*wheelRows)
@@ -143,10 +143,12 @@ func TestTheKeysOfADialogCanBeClicked(t *testing.T) {
 	s := open(t, 80, 24)
 	s.Press("?")
 	s.Click("space page down")
+	s.Click("enter choose")
 	s.Click("space page down")
 	if s.M.Frame().Dialog.Scroll == 0 {
 		t.Error("a click on \"page down\" does not scroll the help")
 	}
+	s.Click("esc topics")
 	s.Click("esc close")
 	if s.M.overlay != nil {
 		t.Error("a click on \"esc close\" does not close the help")

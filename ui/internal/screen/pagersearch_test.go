@@ -61,15 +61,15 @@ func TestTheHelpFindsTheWordsOfItsUsers(t *testing.T) {
 func TestTheWholeHelpBeginsWithTheSelectedItem(t *testing.T) {
 	s := elected(t, 80, 24)
 	s.Do("put x 1", "ready 3")
-	s.Press("alt+2", "?", " ")
+	s.Press("alt+2", "?", " ", "enter")
 	s.Shows("n2 follower", "A node is one server", "crash 2 ", "kill the node's process")
-	s.Press("esc", "w", "down", "?", " ")
+	s.Press("q", "w", "down", "?", " ", "enter")
 	s.Shows("MsgApp n3 → n2", "drop #", "show all details")
-	s.Press("esc", "8", "?", " ")
+	s.Press("q", "8", "?", " ", "enter")
 	s.Shows("filter by words")
-	s.Press("esc", "3", "?", " ")
+	s.Press("q", "3", "?", " ", "enter")
 	s.Shows("a column for each node")
-	s.Press("esc", "down", "?", " ")
+	s.Press("q", "down", "?", " ", "enter")
 	s.Shows("on a log entry: the next commit")
 }
 

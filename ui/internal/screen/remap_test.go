@@ -173,6 +173,7 @@ func TestTheHelpListsActionsWithoutKeys(t *testing.T) {
 	s.Shows("(no key) cluster")
 	s.Press("q")
 	s.Wheel(tea.MouseButtonWheelDown, 1)
+	s.Press("enter")
 	s.Shows("(no key)                      show all details")
 }
 

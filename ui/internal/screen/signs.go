@@ -20,6 +20,9 @@ type sign struct {
 // ringPane stands for the ring in the table of signs. NodesPane and MessagesPane stand for the row there.
 const ringPane = frame.Panes
 
+// tablePane stands for the table of Readies, and EventsPane only for the list of events.
+const tablePane = ringPane + 1
+
 // logPanes are the panes that draw logs as tiles. boxPanes are those that have the boxes of the nodes.
 var (
 	logPanes = []frame.Pane{frame.NodesPane, frame.LogsPane, frame.ProgressPane}
@@ -49,6 +52,7 @@ var signs = []sign{
 	{inRing, "⠛⠛⣤⣤  A B", "the wall of a partition, or the side of each node"},
 	{inRing, "t2 x=1*", "the entry is committed, but this node does not know it"},
 	{inRing, "[t2 x=1✗", "the entry conflicts with the leader's log or a committed entry"},
+	{inRing, "[t2 x=1?", "its index is committed, but raftviz does not know with which entry"},
 	{inRing, "…  …7  ░", "folded entries, a log that ends among them, and a snapshot"},
 	{inRing, "╭╌╮", "a node that does not vote: a learner, or no member"},
 	{logPanes, "·", "no entry here yet, but other nodes have one"},
@@ -62,6 +66,7 @@ var signs = []sign{
 	{[]frame.Pane{frame.MessagesPane}, "╱ ╱", "a partition between the two nodes beside it"},
 	{[]frame.Pane{frame.MessagesPane}, "╳", "a partition has cut off the node above"},
 	{[]frame.Pane{frame.EventsPane}, "→ ← □ ■", "events: sent, received, written without and with an fsync"},
+	{[]frame.Pane{tablePane}, "n3 #6  ·", "in the table: the sixth Ready of n3, and an empty field"},
 	{nil, "✗", "down, lost, refused or violated"},
 	{nil, "✓ safe", "Raft's safety properties held after every step so far"},
 }
@@ -69,10 +74,15 @@ var signs = []sign{
 // signs returns the signs of the panes that are on the screen or, if here is false, the other signs.
 func (m *Model) signs(here bool) []sign {
 	l := m.Layout()
+	hasTable := !l.Panes[frame.EventsPane].Empty() && m.isTable(frame.EventsPane)
 	visible := func(p frame.Pane) bool {
 		switch hasRing := l.Ring.Nodes > 0; {
 		case p == ringPane:
 			return hasRing
+		case p == tablePane:
+			return hasTable
+		case p == frame.EventsPane && hasTable:
+			return false
 		case hasRing && (p == frame.NodesPane || p == frame.MessagesPane):
 			return false
 		}

@@ -131,6 +131,9 @@ func (p *Pager) Move(size Size, by int) {
 	}
 }
 
+// ShowsEnd reports whether the last line is visible.
+func (p *Pager) ShowsEnd(size Size) bool { return p.clamp(size)+size.Rows >= len(p.Lines(size.Width)) }
+
 // clamp returns Scroll, limited to the text and the size of the screen.
 func (p *Pager) clamp(size Size) int {
 	return max(min(p.shown.Scroll, len(p.Lines(size.Width))-size.Rows), 0)
