@@ -26,7 +26,7 @@ func commandLines(page string) (lines []string) {
 	return lines
 }
 
-// TestCommandLinesInTheDocumentationWork runs each command line of the README and of the guide. Those that open a screen
+// TestCommandLinesInTheDocumentationWork runs each command line of the pages for newcomers. Those that open a screen
 // must fail only because the test has no terminal.
 func TestCommandLinesInTheDocumentationWork(t *testing.T) {
 	t.Parallel()
@@ -37,13 +37,14 @@ func TestCommandLinesInTheDocumentationWork(t *testing.T) {
 		t.Fatal(err)
 	}
 	scenario := "add-nodes 3 voters=(1,2,3) index=2\n----\nok\n\ncampaign 1\n----\nok\n"
-	for _, name := range labtest.Sample([]string{"README.md", "docs/guide.md"}, 2) {
+	leastLines := map[string]int{"README.md": 5, "docs/guide.md": 5, "docs/what-if.md": 2}
+	for _, name := range labtest.Sample([]string{"README.md", "docs/guide.md", "docs/what-if.md"}, 3) {
 		page, err := os.ReadFile(filepath.Join(root, name))
 		if err != nil {
 			t.Fatal(err)
 		}
 		lines := commandLines(string(page))
-		if len(lines) < 5 {
+		if len(lines) < leastLines[name] {
 			t.Errorf("%s has only the command lines %q", name, lines)
 		}
 		for _, line := range labtest.Sample(lines, 4) {

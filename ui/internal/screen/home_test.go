@@ -103,8 +103,34 @@ func TestYourFirstReadyHasTheKeysOfTheMainJob(t *testing.T) {
 		return typed(section)
 	}
 	keys := append(keysIn("README.md", "Your first Ready"), keysIn("docs/guide.md", "Members and snapshots")...)
-	if want := strings.Fields("↓ enter ) p enter x=1 ) CommittedEntries ? q m → r ) Z m a ) Snapshot ( space P H"); !slices.Equal(keys, want) {
+	if want := strings.Fields("↓ enter ) p enter x=1 ) 2 Entries CommittedEntries 2/5 1 ? q m → r ) Z m a ) Snapshot"); !slices.Equal(keys, want) {
 		t.Fatalf("the README and the guide have the keys %q; TestANewcomerSeesEachReadyOfTheMainJobWithin55Keys begins with those of %q", keys, want)
+	}
+}
+
+func TestYourFirstReadyEndsWithTheTableInTheReadme(t *testing.T) {
+	page, err := os.ReadFile("../../../README.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	sample := regexp.MustCompile(`(?m)^    ━ tick Ready.*\n(    .*\n){6}`).FindString(string(page))
+	if sample == "" {
+		t.Fatal("the README has no table with six Readies")
+	}
+	p := openAtHome(t, 80, 24)
+	for _, keys := range []string{"down down enter", "p enter enter"} {
+		p.Press(strings.Fields(keys)...)
+		for i := 0; i < 20 && !strings.Contains(p.M.View(), "The cluster is idle"); i++ {
+			p.Press(")")
+		}
+	}
+	p.Press("2")
+	heading, rows, _ := strings.Cut(sample, "\n")
+	joinWords := func(text string) string { return strings.Join(strings.Fields(text), " ") }
+	for _, part := range []string{heading, rows} {
+		if !strings.Contains(joinWords(p.M.View()), joinWords(part)) {
+			t.Errorf("the README has\n%s\nbut the screen is\n%s", part, p.M.View())
+		}
 	}
 }
 
