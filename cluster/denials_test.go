@@ -42,7 +42,6 @@ var deniedRuns = []string{
 
 // The short form tries the requests after each command, and the long form after each step.
 func TestRaftRefusesExactlyWhatTheViewDenies(t *testing.T) {
-	t.Parallel()
 	seeds, everyStep := labtest.Size(1, 4), labtest.Long()
 	for i, version := range labtest.Sample([]string{"raft=3.5", "raft=3.7", "raft=3.7 async=true"}, 3) {
 		var runs [][]string
@@ -62,7 +61,7 @@ func TestRaftRefusesExactlyWhatTheViewDenies(t *testing.T) {
 			lines[0] += " " + version
 			for _, prefix := range prefixesOf(lines, everyStep) {
 				for name := range trials {
-					tryOnEachNode(t, prefix, name, seen)
+					labtest.ReplayInMemory(func() { tryOnEachNode(t, prefix, name, seen) })
 				}
 			}
 		}

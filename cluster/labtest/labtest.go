@@ -126,7 +126,7 @@ func MainWithSmallWAL(m interface{ Run() int }) int {
 }
 
 // MainInMemory is MainWithSmallWAL, but labs without a data directory have their files in memory, as in a search. They make
-// the same steps, and start much faster. A test about files calls RealFiles. The long tests always have real files.
+// the same steps, and start much faster. A test about files calls RealFiles. The long tests have real files.
 func MainInMemory(m interface{ Run() int }) int {
 	testhook.LabsInMemory.Store(!benchmarking() && !Long())
 	return MainWithSmallWAL(m)
@@ -141,6 +141,14 @@ func RealFiles(t interface {
 	t.Setenv(effortVariable, os.Getenv(effortVariable)) // this panics in a parallel test
 	before := testhook.LabsInMemory.Swap(false)
 	t.Cleanup(func() { testhook.LabsInMemory.Store(before) })
+}
+
+// ReplayInMemory gives files in memory to the labs that replay starts, also in the long tests. It is for a test that
+// repeats one run very often, after that has run on real files. The test cannot be parallel.
+func ReplayInMemory(replay func()) {
+	before := testhook.LabsInMemory.Swap(true)
+	defer testhook.LabsInMemory.Store(before)
+	replay()
 }
 
 // benchmarking reports whether go test has the flag -bench. The flags are not parsed yet.

@@ -29,7 +29,7 @@ func (m *moment) crashOf(id view.NodeID, power bool) *crashTrial {
 		how = "power"
 	}
 	return remember(m, fmt.Sprint("crash ", id, how), func() *crashTrial {
-		b := remember(m, "crashes "+how, m.branch)
+		b := remember(m, "crashes "+how, m.replay)
 		t := &crashTrial{before: m.v.Node(id)}
 		if power && !t.before.Up && !t.before.Starting() { // only a process can lose power
 			b.do("restart %d slowly", id)

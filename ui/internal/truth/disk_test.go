@@ -62,7 +62,7 @@ func recovers(holds func(s *statement, n *view.Node) bool) check {
 // stoppedFiles returns the subject's files after it has written its buffer, so with all that it has saved.
 func (s *statement) stoppedFiles() *disk.Listing {
 	return remember(s.moment, fmt.Sprint("stopped files ", s.id), func() *disk.Listing {
-		b := remember(s.moment, "stops", s.branch)
+		b := remember(s.moment, "stops", s.replay)
 		b.do("stop %d", s.id)
 		files, _ := b.lab.Disk(s.id)
 		return files

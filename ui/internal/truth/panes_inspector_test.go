@@ -281,7 +281,7 @@ func (s *statement) survivesAsRecord() bool {
 	b := s.afterCrashOfAll(how)
 	if n := s.subject(); how != "" && !n.Up && !n.Starting() { // only a node that runs can lose power
 		b = remember(s.moment, fmt.Sprint("power loss of ", s.id), func() *branch {
-			b := s.branch()
+			b := s.replay()
 			b.do("restart %d slowly", s.id) // its first stage writes nothing
 			b.do("crash %d power", s.id)
 			return b

@@ -79,7 +79,7 @@ func savesWAL(synced bool, because func(s *statement, r *lastReady, after *view.
 
 // beginsSegment reports whether the subject's WAL has one more segment when its Ready is done.
 func (s *statement) beginsSegment() bool {
-	b := s.branch()
+	b := s.replay()
 	before, _ := b.lab.Disk(s.id)
 	b.until(int(s.subject().StalledTicks), func(v *view.View) bool { return v.Node(s.id).StalledTicks == 0 })
 	b.do("ready %d", s.id)

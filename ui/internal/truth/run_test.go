@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"raftviz/cluster"
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -149,7 +150,7 @@ func (m *moment) ask(about topic) {
 
 // still returns a session that has ended in the moment. The caller must not run commands that make steps.
 func (m *moment) still() *session.Session {
-	return remember(m, "still", func() *session.Session { return m.branch().session })
+	return remember(m, "still", func() *session.Session { return m.replay().session })
 }
 
 // frame returns the frame of a view at the moment, with a selected node.
@@ -187,8 +188,14 @@ type branch struct {
 	from int
 }
 
-// branch replays the run up to the moment.
-func (m *moment) branch() *branch {
+// branch is replay for a check that reads no file.
+func (m *moment) branch() (b *branch) {
+	labtest.ReplayInMemory(func() { b = m.replay() })
+	return b
+}
+
+// replay repeats the run up to the moment.
+func (m *moment) replay() *branch {
 	b := &branch{session: m.open(), from: m.at}
 	for _, text := range m.script(m.at) {
 		_, _ = b.session.Do(text) // it can fail in the same way as in the run
