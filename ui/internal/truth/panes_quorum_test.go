@@ -196,7 +196,8 @@ func pendingChangeChecks() checks {
 			return isPending(s, e) && s.wasCommitted(e.Term, e.Index)
 		})),
 		" in the logs of ": fact(pendingRowsWith("", func(s *statement, e *raftpb.Entry, row string) bool {
-			return strings.Contains(row, "in the logs of "+spacedIDs(holdersOf(s.v, e.Term, e.Index))+",")
+			hasOther := func(id view.NodeID) bool { return s.v.Node(id).Log.Entry(e.Index).String() != e.String() }
+			return strings.Contains(row, "in the logs of "+spacedIDs(slices.DeleteFunc(holdersOf(s.v, e.Term, e.Index), hasOther))+",")
 		})),
 		", not committed": fact(pendingRowsWith("not committed", func(s *statement, e *raftpb.Entry, _ string) bool { return !s.wasCommitted(e.Term, e.Index) })),
 		", committed, applied by %s": fact(pendingRowsWith("applied by", func(s *statement, e *raftpb.Entry, row string) bool {

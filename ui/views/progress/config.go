@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/why"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/logconflict"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 	"raftviz/ui/summary"
@@ -186,7 +187,7 @@ func pendingChanges(nodes []*view.Node) (found []*raftpb.Entry) {
 	for _, n := range nodes {
 		for i := max(n.Applied+1, n.Log.First()); n.Up && i <= min(n.Log.Last(), n.Applied+lookAhead); i++ {
 			e := n.Log.Entry(i)
-			known := func(other *raftpb.Entry) bool { return other.Index == i && other.Term == e.Term }
+			known := func(other *raftpb.Entry) bool { return other.Index == i && logconflict.IsSame(other, e) }
 			if e.Type != raftpb.EntryNormal && !slices.ContainsFunc(found, known) {
 				found = append(found, e)
 			}
@@ -198,7 +199,7 @@ func pendingChanges(nodes []*view.Node) (found []*raftpb.Entry) {
 func pendingRows(f *frame.Frame, width int) (rows []row) {
 	v := f.View()
 	for _, e := range pendingChanges(f.Nodes()) {
-		have := nodesWhere(f, func(n *view.Node) bool { return n.Log.Entry(e.Index) != nil && n.Log.Term(e.Index) == e.Term })
+		have := nodesWhere(f, func(n *view.Node) bool { return logconflict.IsSame(n.Log.Entry(e.Index), e) })
 		committed := slices.ContainsFunc(have, func(id view.NodeID) bool { return v.IsCommitted(v.Node(id), e.Index) })
 		var label, state string
 		switch term, index := v.SupersededBy(e.Term, e.Index); {
@@ -226,7 +227,7 @@ func appliers(f *frame.Frame, e *raftpb.Entry) []view.NodeID {
 		return nil
 	}
 	return nodesWhere(f, func(n *view.Node) bool {
-		return n.Applied >= e.Index && (e.Index < n.Log.First() || n.Log.Term(e.Index) == e.Term)
+		return n.Applied >= e.Index && (e.Index < n.Log.First() || logconflict.IsSame(n.Log.Entry(e.Index), e))
 	})
 }
 

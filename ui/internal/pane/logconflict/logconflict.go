@@ -5,6 +5,8 @@ import (
 	"bytes"
 	"sort"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/view"
 )
 
@@ -49,7 +51,15 @@ func isNewest(v *view.View, lead *view.Node) bool { return lead != nil && lead.T
 // it, because raft compares only terms.
 func Differs(a, b *view.Node, i uint64) bool {
 	x, y := a.Log.Entry(i), b.Log.Entry(i)
-	return x != nil && y != nil && x != y && x.Term == y.Term && (x.Type != y.Type || !bytes.Equal(x.Data, y.Data))
+	return x != nil && y != nil && x.Term == y.Term && !IsSame(x, y)
+}
+
+// IsSame reports whether two entries of one index have the same term and content. Each can be nil.
+func IsSame(a, b *raftpb.Entry) bool {
+	if a == b || a == nil || b == nil {
+		return a == b
+	}
+	return a.Term == b.Term && a.Type == b.Type && bytes.Equal(a.Data, b.Data)
 }
 
 // FirstDifference returns the first index at which two nodes have different entries, and the positions of two such

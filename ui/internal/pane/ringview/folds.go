@@ -166,7 +166,7 @@ func (r *ruler) unfold(index uint64, width int) bool {
 	}
 	s.width = s.labelWidth()
 	for _, n := range r.logs {
-		if e := n.Log.Entry(s.Last); e != nil && !isSameEntry(e, s.sample) {
+		if e := n.Log.Entry(s.Last); e != nil && !logconflict.IsSame(e, s.sample) {
 			s.sample, s.text = e, r.formatEntry(e, s)
 			s.width = max(s.width, grid.Width(s.text)+len("[]"))
 		}
@@ -177,13 +177,6 @@ func (r *ruler) unfold(index uint64, width int) bool {
 		return false
 	}
 	return true
-}
-
-func isSameEntry(a, b *raftpb.Entry) bool {
-	if a == b || b == nil {
-		return a == b
-	}
-	return a.Term == b.Term && a.Type == b.Type && string(a.Data) == string(b.Data)
 }
 
 // appendSlots appends all columns: the open ones, and the folds around them.
@@ -236,7 +229,7 @@ func (s slot) labelWidth() int { return len(s.appendLabel(make([]byte, 0, 32))) 
 // formatEntry returns the text of a cell: the term and the content. A beginner's cell keeps a column for its sign.
 func (r *ruler) formatEntry(e *raftpb.Entry, s slot) string {
 	switch {
-	case isSameEntry(e, s.sample):
+	case logconflict.IsSame(e, s.sample):
 		return s.text
 	case isPlain(r.Frame):
 		return grid.Clip(traffic.EntryGist(r.Frame, e), max(r.contentWidth, 1)) + "  "
