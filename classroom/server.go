@@ -45,8 +45,8 @@ type Options struct {
 	Idle time.Duration
 	// HandIn is the folder into which users hand in their sessions, "" for none. New creates it if it does not exist.
 	HandIn string
-	// MemoryMiB limits the live heap of the process, 0 for DefaultMemoryMiB. Above it, the users who have allocated most
-	// lose their clusters.
+	// MemoryMiB limits the live heap of the process, 0 for DefaultMemoryMiB. Above it, the server cancels searches.
+	// Then it closes the clusters of the users who keep most, and offers to restore them.
 	MemoryMiB int
 }
 

@@ -30,7 +30,7 @@ func NewRecording(names view.Names) *Recording {
 // it while one uses l.
 func (l *Lab) Reader() *Recording {
 	r := NewRecording(l.named)
-	r.source, r.settings, r.recorder.History = l, l.settings, l.recorder.History
+	r.settings, r.recorder.History = l.settings, l.recorder.History
 	return r
 }
 

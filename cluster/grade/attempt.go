@@ -38,12 +38,14 @@ type Standing struct {
 
 // Begin starts an attempt at the shown step of a session. It ends the attempt before it.
 func (t *Task) Begin(on *session.Session) (*Attempt, error) {
-	p := newProgress(t, on.At())
-	if err := p.see(on.Lab(), on.At()); err != nil {
+	start := on.At()
+	p := newProgress(t, start)
+	if err := p.see(on.Lab(), start); err != nil {
 		return nil, err
 	}
 	admit := func(moves []session.Move, next command.Command) error { return t.Limits.Admit(next, faultsIn(moves)) }
-	branch, err := on.BeginAttempt(session.Rules{Admit: admit, See: p.see, Solution: t.acts()})
+	forget := func() { *p = *newProgress(t, start) }
+	branch, err := on.BeginAttempt(session.Rules{Admit: admit, See: p.see, Forget: forget, Solution: t.acts()})
 	if err != nil {
 		return nil, err
 	}

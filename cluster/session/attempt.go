@@ -16,6 +16,8 @@ type Rules struct {
 	Admit func(moves []Move, next command.Command) error
 	// See is called with each new step. Its error ends the command.
 	See func(lab *cluster.Lab, step int) error
+	// Forget drops all steps that See has got. It can be nil. After Session.Shelve, See gets them again, from the first one.
+	Forget func()
 	// Solution has the commands of one way to the goal. "explore" leaves out the mistakes that its Ready loop has.
 	Solution []command.Command
 }

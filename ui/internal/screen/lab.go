@@ -100,4 +100,6 @@ func (labMode) Scroll(*Model, int) {}
 
 func (labMode) Beginning(*Model) int { return 0 }
 
+func (labMode) Shelve() Action { return func(m *Model) { m.SwitchTo(&narrator{}) } }
+
 func (labMode) Close() error { return nil }

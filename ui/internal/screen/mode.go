@@ -34,6 +34,9 @@ type Mode interface {
 	// WhyFixed returns why no command can ever change the cluster, "" if one can.
 	WhyFixed(m *Model) string
 	Close() error
+	// Shelve is called before a Restart closes the screen. The result continues the mode on a screen with the restored
+	// branches. It must not refer to a step or a cluster.
+	Shelve() (resume Action)
 	// isWork reports whether the user has made these commands of the cluster, and so may want to save them.
 	isWork(commands []string) bool
 	// welcome is called when the user sees the cluster for the first time, after the home screen.

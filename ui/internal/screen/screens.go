@@ -119,21 +119,29 @@ func (s *Screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
 		s.Top().takeTyped(m)
 	}
 	_, resized := s.Top().Update(s.size)
+	if top := s.Top(); top.wants != nil || top.left { // its first commands have already asked for another screen
+		_, more := s.Update(s.size)
+		resized = tea.Batch(resized, more)
+	}
 	return s, tea.Batch(cmd, resized)
 }
 
-// Restart is the message that closes all screens. Then it is called with the user's appearance, and returns the new screen.
-type Restart func(Appearance) Options
+// Restart is the message that closes all screens. Then it is called with the user's appearance and with the screens that
+// had work, the visible one last. It returns the new screen.
+type Restart func(Appearance, []*Shelved) Options
 
 // restart keeps no reference to the closed screens, so that their clusters are freed.
 func (s *Screens) restart(first Restart) tea.Cmd {
 	top := s.Top()
 	defer top.crash.Guard()
+	var shelved []*Shelved
 	for _, m := range s.open {
-		m.running = nil
+		if work := shelve(m); work != nil {
+			shelved = append(shelved, work)
+		}
 		_ = m.Close() // the user cannot repair temporary files
 	}
-	m, err := first(top.appearance).Open()
+	m, err := first(top.appearance, shelved).Open()
 	if err != nil {
 		s.first.failure = err
 		return tea.Quit
@@ -161,7 +169,11 @@ func (s *Screens) show(o Options) error {
 		s.open[len(s.open)-1] = m
 		return below.Close()
 	}
-	if limit := below.role.Rights().Screens; len(s.open) >= limit {
+	limit, count := below.role.Rights().Screens, len(s.open)
+	if _, restores := m.mode.(*restoring); restores {
+		count-- // a Restart has added the first screen
+	}
+	if count >= limit {
 		return cmp.Or(m.Close(), say.Errorf("%d screens are open, and no more are allowed; %s closes this one", limit, below.KeyOf(keyaction.Quit)))
 	}
 	below.Pause()

@@ -17,7 +17,6 @@ import (
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
-	"raftviz/ui/internal/teach/heapguard"
 )
 
 // Driver has the methods of *session.Session that the engine calls. Only tests have another driver.
@@ -64,10 +63,9 @@ type Engine struct {
 	line atomic.Pointer[string]
 	last atomic.Pointer[Outcome]
 
-	// turn and account are set for a guest, who shares the processor and the memory with others.
-	turn    *turn
-	account *heapguard.Account
-	yield   func()
+	// share is set for a guest, who shares the processor and the memory with others.
+	share *share
+	yield func()
 	// stopAt is the step at which each command ends.
 	stopAt int
 }
@@ -87,14 +85,14 @@ func New(d Driver, yield func()) *Engine {
 func (e *Engine) Use(d Driver) {
 	e.using.Lock()
 	defer e.using.Unlock()
+	e.setDriver(d)
+}
+
+func (e *Engine) setDriver(d Driver) {
 	e.driver = d
 	d.Watch(e.watch)
 	d.Progress(e.progress)
 }
-
-// Share makes the commands share the processor and the memory with those of other engines. Once the account is stopped,
-// each command ends with ErrStopped. Call Share before the first command.
-func (e *Engine) Share(t *Turns, a *heapguard.Account) { e.turn, e.account = &turn{Turns: t}, a }
 
 // StopAt makes a command end with ErrStopped when it has made this step. Call it before the first command.
 func (e *Engine) StopAt(step int) { e.stopAt = step }
@@ -160,16 +158,12 @@ func (e *Engine) work(line string, use func() (say.Sayer, error)) Outcome {
 
 // drive uses the driver when it is the user's turn.
 func (e *Engine) drive(use func() (say.Sayer, error)) (say.Sayer, error) {
-	if e.turn == nil {
+	if e.share == nil {
 		return use()
 	}
-	before := e.driver.Lab()
-	e.turn.meter = e.account.NewMeter()
-	defer func() { e.turn.meter.End(before, e.driver.Lab()) }()
-	e.turn.begin()
-	defer e.turn.end()
-	if e.account.Stopped() {
-		return nil, ErrStopped
+	defer e.share.end()
+	if err := e.share.begin(); err != nil {
+		return nil, err
 	}
 	return use()
 }
@@ -232,14 +226,15 @@ func (e *Engine) progress(done, total int) error {
 	return e.stopped()
 }
 
-// stopped returns ErrStopped if Cancel was called for the running command, or if the account is stopped.
+// stopped returns ErrStopped if Cancel was called for the running command. A guest's command can also wait or end here.
 func (e *Engine) stopped() error {
-	if e.turn != nil {
-		e.turn.meter.SetReplays(e.first < 0)
-		e.turn.next()
+	if e.share != nil {
+		if err := e.share.next(); err != nil {
+			return err
+		}
 	}
 	e.yield()
-	if e.stop.Load() || e.account.Stopped() {
+	if e.stop.Load() {
 		return ErrStopped
 	}
 	return nil
@@ -253,6 +248,9 @@ func (e *Engine) Close() error {
 	e.Cancel()
 	e.using.Lock()
 	defer e.using.Unlock()
+	if e.share != nil {
+		e.share.account.Remove(e.share)
+	}
 	return e.driver.Close()
 }
 

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"raftviz/ui/internal/screen/terminput"
-	"raftviz/ui/internal/teach/heapguard"
 )
 
 // Turns lets the commands of many guests share the processor. Only a few of them run at the same time. A command that
@@ -60,14 +59,11 @@ type turn struct {
 	ends time.Time
 	// overdue ends the turn of a command that does not call next in time.
 	overdue *time.Timer
-	// meter counts what the command allocates in its turns. It can be nil.
-	meter *heapguard.Meter
 }
 
 // take waits until the command may run for this time.
 func (t *turn) take(length time.Duration) {
 	t.running <- struct{}{} // Go serves the goroutines that wait here in the order in which they came
-	t.meter.Resume()
 	t.ends = time.Now().Add(length)
 	t.overdue = time.AfterFunc(maxTurn, func() { <-t.running })
 }
@@ -91,7 +87,6 @@ func (t *turn) next() {
 
 // end ends the last turn of a command.
 func (t *turn) end() {
-	t.meter.Pause()
 	if t.overdue.Stop() {
 		<-t.running
 	}

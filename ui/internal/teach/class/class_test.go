@@ -38,8 +38,9 @@ func join(t *testing.T, h *Hall) *program {
 	t.Helper()
 	g := newGuest(h, GuestKey{}, Terminal{}, Return{})
 	g.line.Store(&line{})
-	h.enter(&Seat{guest: g})
-	return openOnStage(t, g.firstScreen(screen.Appearance{}))
+	seat := &Seat{guest: g}
+	h.enter(seat)
+	return openOnStage(t, seat.beginAccount(screen.Appearance{}))
 }
 
 // followedBy returns the mode with which a screen follows another one, nil if it does not.

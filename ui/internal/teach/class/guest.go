@@ -41,6 +41,7 @@ type guest struct {
 	hall *Hall
 	key  GuestKey
 	homework
+	loss
 	// following has the screen of the class.
 	following followers
 	// number counts the guests of a hall. The presenter and the guest see it instead of a name.
@@ -53,10 +54,6 @@ type guest struct {
 	files *disk.Quota
 	// account counts the memory of their clusters. Only updates of their screens replace it.
 	account *heapguard.Account
-	// isLossNew reports that the guard has closed them, and that no screen has said so yet.
-	isLossNew bool
-	// lostAt is when a screen has first said so. It is zero again after the next accepted key.
-	lostAt time.Time
 	// firstDisplay is the terminal of the first connection.
 	firstDisplay display.Display
 	// stage shows the guest's own cluster to the presenter. It is nil while the guest has none.
@@ -141,7 +138,7 @@ func (g *guest) Equip(m *screen.Model) {
 }
 
 func (g *guest) Accept(*screen.Model, tea.KeyMsg) bool {
-	if time.Since(g.lostAt) < readingTime {
+	if g.isLossNew || time.Since(g.lostAt) < readingTime {
 		return false
 	}
 	g.back.Older, g.lostAt = false, time.Time{}

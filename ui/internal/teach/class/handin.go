@@ -169,9 +169,9 @@ func workOn(m *screen.Model, w *lessonstate.Walk) (work handin.Work, err error) 
 
 func (g *guest) Words() []screen.PromptWord {
 	if !g.hall.folder.Accepts() {
-		return nil
+		return g.lossWords()
 	}
-	return []screen.PromptWord{{Name: "hand-in", Usage: "[NAME]", About: "give your session to the teacher, under your name", Split: splitName, Run: g.handIn}}
+	return append(g.lossWords(), screen.PromptWord{Name: "hand-in", Usage: "[NAME]", About: "give your session to the teacher, under your name", Split: splitName, Run: g.handIn})
 }
 
 // splitName cuts a line into words, and drops quotes and backslashes. An apostrophe within a word stays, as in O'Neil.

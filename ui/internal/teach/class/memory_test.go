@@ -23,9 +23,9 @@ import (
 // The tests of this file measure the heap, so they are not parallel.
 
 const (
-	lossLine = "the server is out of memory, and has closed your clusters; use smaller ones"
+	lossLine = "the server is out of memory, and has closed your clusters"
 	// roomBytes is what the guests of a guarded hall can keep together.
-	roomBytes = 96 << 20
+	roomBytes = 48 << 20
 )
 
 func liveBytes() int64 {
@@ -68,14 +68,19 @@ func seatStudent(t *testing.T, h *Hall) *student {
 	return s
 }
 
-// beginAgain presses a key, which removes lossLine, and opens a new lab.
-func (s *student) beginAgain() {
+// answer presses a key in the offer to restore.
+func (s *student) answer(key string) {
 	s.waitUntil(func(*screen.Model) bool {
 		s.guest.lostAt = s.guest.lostAt.Add(-readingTime)
 		return true
 	})
-	s.program.Send(screentest.Runes("H"))
+	s.program.Send(screentest.Runes(key))
 	s.told = make(chan error)
+}
+
+// beginAgain puts off the offer, and opens a new lab.
+func (s *student) beginAgain() {
+	s.answer("l")
 	s.openLab()
 }
 
@@ -113,7 +118,7 @@ func (s *student) run(lines ...string) (isStopped bool) {
 		var wasStopped func() bool
 		s.waitUntil(func(m *screen.Model) bool {
 			wasStopped = s.guest.account.Stopped
-			if isStopped = !s.guest.lostAt.IsZero(); !isStopped {
+			if isStopped = s.guest.isLossNew || !s.guest.lostAt.IsZero(); !isStopped {
 				m.Begin(line, func(out screen.Outcome) { ended <- out.Err })
 			}
 			return true
@@ -135,6 +140,11 @@ func (s *student) run(lines ...string) (isStopped bool) {
 	return false
 }
 
+// awaitGuard waits until the heap is within the limit.
+func (s *student) awaitGuard(limitBytes int64) {
+	s.waitUntil(func(*screen.Model) bool { return liveBytes() <= limitBytes })
+}
+
 func (s *student) lab() (lab weak.Pointer[cluster.Lab]) {
 	s.waitUntil(func(m *screen.Model) bool {
 		scene, ok := m.Scene()
@@ -149,9 +159,7 @@ func (s *student) exhaust(limitBytes int64, lines ...string) {
 	s.t.Helper()
 	lab := s.lab()
 	for !s.run(lines...) {
-		if live := liveBytes(); live > 3*limitBytes {
-			s.t.Fatalf("the heap has %d MiB, and nobody is stopped", live>>20)
-		}
+		s.awaitGuard(limitBytes)
 	}
 	_ = received(s.t, s.told)
 	s.waitUntil(func(*screen.Model) bool { runtime.GC(); return lab.Value() == nil })
@@ -171,12 +179,12 @@ func TestTheGuardStopsOnlyAGreedyGuest(t *testing.T) {
 			h := NewHall(1)
 			greedy, ordinary := seatStudent(t, h), seatStudent(t, h)
 			limit := guard(t, h)
-			ordinary.run(slices.Concat(withLeader, []string{"put x 1", "run 300"})...)
+			ordinary.run(slices.Concat(withLeader, []string{"put x 1", "run 30"})...)
 			greedy.run(slices.Concat(withLeader, labtest.Lines(c.once))...)
-			ordinary.waitUntil(func(m *screen.Model) bool { m.Run("run 1000"); return true })
+			ordinary.waitUntil(func(m *screen.Model) bool { m.Run("run 100"); return true })
 			greedy.exhaust(limit, labtest.Lines(c.repeated)...)
 			ordinary.waitUntil(func(m *screen.Model) bool { return !m.Busy() })
-			if ordinary.run(`expect tick == 1300 && node(1).kv["x"] == "1"`) {
+			if ordinary.run(`expect tick == 130 && node(1).kv["x"] == "1"`) {
 				t.Error("the ordinary guest is stopped")
 			}
 			greedy.beginAgain()
@@ -192,12 +200,32 @@ func TestTheGuardLimitsTheSumOfAllGuests(t *testing.T) {
 	limit := guard(t, h)
 	ordinary := seatStudent(t, h)
 	ordinary.run(withLeader...)
-	for range 8 { // each keeps about a quarter of the room
-		seatStudent(t, h).run(slices.Concat(withLeader, []string{"crash 1", "fill 110000", "fill 110000", "fill 110000"})...)
+	for range 6 { // each keeps about a quarter of the room
+		seatStudent(t, h).run(slices.Concat(withLeader, []string{"crash 1", "fill 110000", "fill 110000"})...)
 	}
-	ordinary.waitUntil(func(*screen.Model) bool { return liveBytes() <= limit })
+	ordinary.awaitGuard(limit)
 	if ordinary.run("expect leader == 1") {
 		t.Error("the ordinary guest is stopped")
+	}
+}
+
+func TestARestoredRunStaysBelowTheLimit(t *testing.T) {
+	h := NewHall(1)
+	s := seatStudent(t, h)
+	limit := guard(t, h)
+	s.run(slices.Concat(withLeader, []string{"fork large", "crash 1", "breakpoint leader == 2"})...)
+	s.exhaust(limit, "fill 60000", "expect leader == 0") // each condition refers to a step
+	s.answer("r")
+	var text string
+	s.waitUntil(func(m *screen.Model) bool {
+		text = ansi.Strip(m.View())
+		return strings.Contains(text, "work is restored")
+	})
+	if !strings.Contains(text, `"fill 60000"`) || strings.Contains(text, "The branch main") {
+		t.Errorf("the student sees\n%s", text)
+	}
+	if free := limit - liveBytes(); free < 0 || free > roomBytes*2/3 {
+		t.Errorf("%d of %d MiB are free", free>>20, roomBytes>>20)
 	}
 }
 

@@ -1,62 +1,72 @@
-// Package heapguard keeps the live heap of a server below a limit, by stopping the guests who have allocated most.
+// Package heapguard keeps the live heap of a server below a limit, by stopping the guests whose clusters keep most.
 //
-// It predicts nothing. Go counts the allocations only of the whole process, so the bytes of each moment are shared among the
-// commands that run in it. They count towards the command's cluster until the garbage collector has freed that cluster. So a
-// guest's count is about an upper bound of the memory that they keep.
+// It predicts nothing. Above the limit, it pauses the commands of all guests. It first cancels their searches. If that is
+// not enough, it measures each guest with Size, and stops one at a time. A garbage collection before each action decides
+// whether that action is needed.
 package heapguard
 
 import (
 	"cmp"
 	"context"
 	"runtime"
-	"runtime/debug"
-	"runtime/metrics"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
-// checkInterval is the time between two looks at the heap.
-const checkInterval = 20 * time.Millisecond
+const (
+	// checkInterval is the time between two looks at the heap.
+	checkInterval = 20 * time.Millisecond
+	// slowStepTime is the longest time for which the guard waits until all commands have paused.
+	slowStepTime = 5 * time.Second
+	// leavingTime is how long the clusters of a stopped guest count as freed while they still exist. A frozen terminal
+	// delays them for seconds. After that time, only the presenter's screen can keep them.
+	leavingTime = time.Minute
+	// retryTime is how long the guard accepts a heap that it could not reduce, unless that heap grows.
+	retryTime = time.Minute
+	// noLimitBytes is more than any server has.
+	noLimitBytes = 1 << 50
+)
 
-// Guard has the accounts of all guests. It is safe for concurrent use.
+// Guard has the accounts of all guests. It is safe for concurrent use, but only one goroutine may call Run.
 type Guard struct {
 	// read and collect stand for Go's runtime. Only tests replace them.
 	read    func() heap
 	collect func()
 
-	// mu is also held during the collection that decides, so that no command allocates meanwhile.
+	limitBytes atomic.Int64
+	paused     atomic.Bool
+
 	mu       sync.Mutex
 	accounts []*Account
-	// running has the meters of the commands that have the processor.
-	running map[*Meter]bool
-	// last is the newest reading.
-	last heap
+
+	// leaving has the stopped guests whose clusters may still exist. Only Run uses it and the fields below.
+	leaving []leavingGuest
+	// collections is that of the heap when leaving was last checked.
+	collections int64
+	// Until retryAt, the guard accepts a live heap of acceptedBytes, so that it does not pause the class again and again.
+	acceptedBytes int64
+	retryAt       time.Time
 }
 
-// heap is a reading of Go's heap.
-type heap struct {
-	// allocatedBytes and collections count from the start of the process.
-	allocatedBytes, collections int64
-	// liveBytes is what the last collection has kept. usedBytes also has the garbage, and all newer objects.
-	liveBytes, usedBytes int64
+type leavingGuest struct {
+	Usage
+	stoppedAt time.Time
 }
 
-// New returns a guard that only counts, until Run is called.
-func New() *Guard { return &Guard{read: readHeap, collect: runtime.GC, running: map[*Meter]bool{}} }
-
-func readHeap() heap {
-	samples := []metrics.Sample{
-		{Name: "/gc/heap/allocs:bytes"}, {Name: "/gc/cycles/total:gc-cycles"},
-		{Name: "/gc/heap/live:bytes"}, {Name: "/memory/classes/heap/objects:bytes"},
-	}
-	metrics.Read(samples)
-	value := func(i int) int64 { return int64(samples[i].Value.Uint64()) }
-	return heap{value(0), value(1), value(2), value(3)}
+// New returns a guard without a limit.
+func New() *Guard {
+	g := &Guard{read: readHeap, collect: func() { collectWith(runtime.GC) }}
+	g.SetLimit(noLimitBytes)
+	return g
 }
+
+// SetLimit sets the limit of the live heap.
+func (g *Guard) SetLimit(bytes int64) { g.limitBytes.Store(bytes) }
 
 // Run keeps the live heap below the limit, until ctx ends.
-func (g *Guard) Run(ctx context.Context, limitBytes int64) {
+func (g *Guard) Run(ctx context.Context) {
 	ticker := time.NewTicker(checkInterval)
 	defer ticker.Stop()
 	for {
@@ -64,73 +74,117 @@ func (g *Guard) Run(ctx context.Context, limitBytes int64) {
 		case <-ctx.Done():
 			return
 		case <-ticker.C:
-		}
-		for _, a := range g.check(limitBytes) {
-			go func() { // a slow step of one guest must not hold up the guard
-				a.free()
-				debug.FreeOSMemory()
-			}()
+			g.check()
 		}
 	}
 }
 
-// check stops guests if the live heap has passed the limit, and returns their accounts.
-func (g *Guard) check(limitBytes int64) (stopped []*Account) {
+// check reduces the live heap if it has passed the limit.
+func (g *Guard) check() {
+	defer g.paused.Store(false)
+	if !g.suspectsExcess() {
+		return
+	}
+	g.paused.Store(true) // a collection beside running commands counts their garbage as live
+	if !g.confirmExcess() {
+		return
+	}
+	if g.cancelSearches() && !g.confirmExcess() {
+		return
+	}
+	if !g.stopLargest() {
+		g.acceptedBytes, g.retryAt = g.read().liveBytes+g.limitBytes.Load()/8, time.Now().Add(retryTime)
+	}
+}
+
+// suspectsExcess reports whether the last collection has kept too much. It pauses the commands only if it must collect.
+func (g *Guard) suspectsExcess() bool {
+	limit := g.limitBytes.Load()
+	accepted := limit + g.countLeavingBytes()
+	if g.read().liveBytes <= limit {
+		g.retryAt = time.Time{}
+	} else if time.Now().Before(g.retryAt) {
+		accepted = max(accepted, g.acceptedBytes)
+	}
+	if g.read().usedBytes > accepted+limit/4 { // Go itself would wait until the heap has doubled
+		g.paused.Store(true) // else it would double during the collection
+		g.collect()
+	}
+	return g.read().liveBytes > accepted
+}
+
+// confirmExcess waits until the commands have paused, and reports whether a collection then keeps too much.
+func (g *Guard) confirmExcess() bool {
+	deadline := time.Now().Add(slowStepTime)
+	for _, h := range g.listHolders() {
+		h.AwaitPause(deadline)
+	}
+	return g.measureExcess() > 0
+}
+
+// measureExcess collects the garbage, and returns the live bytes above the limit, without those that are about to be freed.
+func (g *Guard) measureExcess() int64 {
+	g.collect()
+	accepted := g.limitBytes.Load() + g.countLeavingBytes()
+	return g.read().liveBytes - accepted
+}
+
+// countLeavingBytes forgets the stopped guests whose clusters are freed, and returns the bytes of the others. It looks only
+// once after each collection, because a look during the next one would keep the clusters alive.
+func (g *Guard) countLeavingBytes() (sum int64) {
+	if now := g.read().collections; now != g.collections {
+		g.collections = now
+		g.leaving = slices.DeleteFunc(g.leaving, func(l leavingGuest) bool { return l.isFreed() || time.Since(l.stoppedAt) > leavingTime })
+	}
+	for _, l := range g.leaving {
+		sum += l.Bytes
+	}
+	return sum
+}
+
+// cancelSearches reports whether there was one.
+func (g *Guard) cancelSearches() (found bool) {
+	for _, h := range g.listHolders() {
+		found = h.CancelSearch() || found
+	}
+	return found
+}
+
+// stopLargest stops guests until the heap is within the limit, and reports whether it is. It gives up when the remaining
+// guests keep less than a quarter of the limit: the presenter is then the cause, and stopping them is no help.
+func (g *Guard) stopLargest() (isEnough bool) {
+	accounts, usages := g.listAccounts(), map[*Account]Usage{}
+	var ofGuests int64
+	deadline := time.Now().Add(slowStepTime)
+	for _, a := range accounts {
+		usages[a] = a.measure(deadline)
+		ofGuests += usages[a].Bytes
+	}
+	slices.SortStableFunc(accounts, func(a, b *Account) int { return cmp.Compare(usages[b].Bytes, usages[a].Bytes) })
+	for _, a := range accounts {
+		if ofGuests < g.limitBytes.Load()/4 {
+			break
+		}
+		a.Close()
+		go a.free() // a slow step or a frozen terminal must not hold up the class
+		g.leaving = append(g.leaving, leavingGuest{usages[a], time.Now()})
+		ofGuests -= usages[a].Bytes
+		if g.measureExcess() <= 0 {
+			return true
+		}
+	}
+	return false
+}
+
+func (g *Guard) listAccounts() []*Account {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	g.update()
-	if g.excessBytes(g.last.usedBytes, limitBytes) > limitBytes/2 { // Go itself would wait until the heap has doubled
-		g.mu.Unlock()
-		g.collect()
-		g.mu.Lock()
-		g.update()
-	}
-	if g.excessBytes(g.last.liveBytes, limitBytes) <= 0 {
-		return nil
-	}
-	g.collect() // a collection beside running commands counts their garbage as live
-	g.update()
-	largestFirst := slices.SortedStableFunc(slices.Values(g.accounts), func(a, b *Account) int { return cmp.Compare(b.bytes(), a.bytes()) })
-	for _, a := range largestFirst {
-		if !a.Stopped() && g.excessBytes(g.last.liveBytes, limitBytes) > 0 {
-			a.stopped.Store(true)
-			stopped = append(stopped, a)
-		}
-	}
-	return stopped
+	return slices.Clone(g.accounts)
 }
 
-// excessBytes returns how far a heap of this size is above the limit, without the clusters that are about to be freed. It
-// returns 0 if the guests have less than a quarter of the limit: the presenter is then the cause, and stopping them is no help.
-func (g *Guard) excessBytes(heapBytes, limitBytes int64) int64 {
-	if heapBytes <= limitBytes {
-		return 0
+func (g *Guard) listHolders() (all []Holder) {
+	for _, a := range g.listAccounts() {
+		all = append(all, a.listHolders()...)
 	}
-	var ofGuests, leaving int64
-	for _, a := range g.accounts {
-		if a.Stopped() {
-			leaving += a.bytes()
-		} else {
-			ofGuests += a.bytes()
-		}
-	}
-	if ofGuests < limitBytes/4 {
-		return 0
-	}
-	return heapBytes - min(leaving, limitBytes) - limitBytes
-}
-
-// update reads the heap, and shares the bytes since the last reading among the running commands. The caller holds g.mu.
-func (g *Guard) update() {
-	now := g.read()
-	if now.collections != g.last.collections {
-		g.accounts = slices.DeleteFunc(g.accounts, func(a *Account) bool {
-			a.trim(now.liveBytes)
-			return a.Stopped() && len(a.clusters) == 0 && len(a.meters) == 0
-		})
-	}
-	for m := range g.running {
-		m.bytes += (now.allocatedBytes - g.last.allocatedBytes) / int64(len(g.running))
-	}
-	g.last = now
+	return all
 }

@@ -4,6 +4,8 @@ import (
 	"runtime"
 	"slices"
 	"testing"
+	"time"
+	"weak"
 
 	"raftviz/cluster"
 	"raftviz/cluster/labtest"
@@ -16,204 +18,170 @@ const limit = 1000
 // server is a guard of a heap that the test controls.
 type server struct {
 	*Guard
-	t   *testing.T
-	now heap
-	// keptBytes is what a collection keeps.
-	keptBytes int64
-	// labs keeps the clusters alive.
-	labs map[*Account]*cluster.Lab
+	t              *testing.T
+	now            heap
+	presenterBytes int64
+	guests         []*guest
 }
 
-func newServer(t *testing.T) *server {
+// guest is a Holder. Measure does not see its hiddenBytes and searchBytes.
+type guest struct {
+	*Account
+	bytes, hiddenBytes, searchBytes int64
+	// lingering keeps its memory after it was stopped.
+	lingering *cluster.Lab
+}
+
+func (*guest) AwaitPause(time.Time) {}
+
+func (g *guest) CancelSearch() (searched bool) {
+	searched, g.searchBytes = g.searchBytes > 0, 0
+	return searched
+}
+
+func (g *guest) Measure(time.Time) Usage {
+	return Usage{g.bytes, []weak.Pointer[cluster.Lab]{weak.Make(g.lingering)}}
+}
+
+// newServer returns a server whose guests keep so many bytes.
+func newServer(t *testing.T, bytes ...int64) *server {
 	t.Parallel()
-	s := &server{Guard: New(), t: t, labs: map[*Account]*cluster.Lab{}}
+	s := &server{Guard: New(), t: t}
+	s.SetLimit(limit)
 	s.read = func() heap { return s.now }
-	s.collect = func() { s.now = heap{s.now.allocatedBytes, s.now.collections + 1, s.keptBytes, s.keptBytes} }
+	s.collect = func() {
+		live := s.presenterBytes
+		for _, g := range s.guests {
+			if !g.Stopped() || g.lingering != nil {
+				live += g.bytes + g.hiddenBytes + g.searchBytes
+			}
+		}
+		s.now = heap{collections: s.now.collections + 1, liveBytes: live, usedBytes: live}
+	}
+	for _, kept := range bytes {
+		g := &guest{Account: s.NewAccount(func() {}), bytes: kept}
+		g.Add(g)
+		s.guests = append(s.guests, g)
+	}
 	return s
 }
 
-// join returns the account of a guest with a cluster.
-func (s *server) join() *Account {
-	lab, err := cluster.New(cluster.Defaults(), "")
-	if err != nil || lab.Close() != nil {
-		s.t.Fatal("no cluster:", err)
-	}
-	a := s.NewAccount(nil)
-	s.labs[a] = lab
-	return a
-}
-
-func (s *server) allocate(kept, garbage int64) {
-	s.keptBytes += kept
-	s.now.allocatedBytes += kept + garbage
-	s.now.usedBytes += kept + garbage
-}
-
-// begin starts a command that allocates, and then waits for its next turn.
-func (s *server) begin(a *Account, kept, garbage int64) *Meter {
-	m := a.NewMeter()
-	m.Resume()
-	s.allocate(kept, garbage)
-	m.Pause()
-	return m
-}
-
-func (s *server) run(a *Account, kept, garbage int64) {
-	s.begin(a, kept, garbage).End(s.labs[a], s.labs[a])
-}
-
-// stops collects the garbage, and fails unless the guard then stops exactly these guests.
-func (s *server) stops(want ...*Account) {
+// hasStopped collects the garbage, lets the guard check, and compares the indexes of all stopped guests.
+func (s *server) hasStopped(want ...int) {
 	s.t.Helper()
 	s.collect()
-	if got := s.check(limit); !slices.Equal(got, want) {
-		s.t.Fatalf("the guard stops %v, want %v", got, want)
+	s.check()
+	var got []int
+	for i, g := range s.guests {
+		if g.Stopped() {
+			got = append(got, i)
+		}
+	}
+	if !slices.Equal(got, want) {
+		s.t.Fatalf("the guard has stopped %v, want %v", got, want)
 	}
 }
 
 func TestTheGuestWithMostIsStoppedWhoeverPassesTheLimit(t *testing.T) {
-	s := newServer(t)
-	small, large := s.join(), s.join()
-	s.run(large, 900, 0)
-	s.run(small, 100, 0)
-	s.stops()
-	s.run(small, 1, 0)
-	s.stops(large)
-	if !large.Stopped() || small.Stopped() {
-		t.Error("the wrong account is stopped")
-	}
+	s := newServer(t, 100, 900)
+	s.hasStopped()
+	s.guests[0].bytes++
+	s.hasStopped(1)
 }
 
 func TestTheLimitHoldsForTheSumOfTheGuests(t *testing.T) {
-	s := newServer(t)
-	var all []*Account
-	for i := range int64(13) {
-		all = append(all, s.join())
-		s.run(all[i], 100-i, 0)
+	newServer(t, 300, 320, 290, 310, 280).hasStopped(1, 3)
+}
+
+func TestTheHeapDecidesWhenEnoughIsFreed(t *testing.T) {
+	s := newServer(t, 500, 400)
+	s.guests[0].hiddenBytes = 2 * limit
+	s.hasStopped(0)
+}
+
+func TestSearchesAreCancelledFirstAndOnlyAboveTheLimit(t *testing.T) {
+	s := newServer(t, 10, 900)
+	s.guests[0].searchBytes = 90
+	if s.hasStopped(); s.guests[0].searchBytes == 0 {
+		t.Error("the search is cancelled within the limit")
 	}
-	s.stops(all[:3]...) // they have 1222
-}
-
-func TestGarbageOfEarlierCommandsCountsAgainstNobody(t *testing.T) {
-	s := newServer(t)
-	busy, greedy := s.join(), s.join()
-	s.run(busy, 10, 50*limit)
-	running := s.begin(busy, 10, 50*limit)
-	s.stops()
-	s.run(greedy, limit, 0)
-	s.stops(greedy)
-	running.End(nil, nil)
-}
-
-func TestASearchCountsOnlyWhileItRunsAndLessThanAGreedyGuest(t *testing.T) {
-	s := newServer(t)
-	searching, greedy, second := s.join(), s.join(), s.join()
-	s.run(greedy, 700, 0)
-	s.run(second, 400, 0)
-	search := s.begin(searching, 0, 50*limit)
-	search.SetReplays(true)
-	s.stops(greedy)
-	search.End(s.labs[searching], s.labs[searching])
-	if bytes := searching.bytes(); bytes != 0 {
-		t.Errorf("after the search, %d bytes count", bytes)
-	}
-}
-
-func TestAGreedySearchIsStopped(t *testing.T) {
-	s := newServer(t)
-	other, greedy := s.join(), s.join()
-	s.run(other, 100, 100)
-	s.begin(greedy, limit, 0).SetReplays(true)
-	s.stops(greedy)
-}
-
-func TestAReplayCountsForItsNewCluster(t *testing.T) {
-	s := newServer(t)
-	a := s.join()
-	fork := s.begin(a, limit+1, 0)
-	fork.SetReplays(true)
-	fork.End(nil, s.labs[a])
-	s.stops(a)
-}
-
-func TestALookAtThePresentersClusterCountsNothing(t *testing.T) {
-	s := newServer(t)
-	a := s.join()
-	s.labs[a] = s.labs[a].Reader().Lab
-	s.run(a, 0, 500)
-	if bytes := a.bytes(); bytes != 0 {
-		t.Errorf("%d bytes count", bytes)
-	}
-}
-
-func TestCommandsAtTheSameTimeShareTheBytes(t *testing.T) {
-	s := newServer(t)
-	first, second := s.join(), s.join()
-	m := first.NewMeter()
-	m.Resume()
-	s.run(second, 100, 0)
-	s.allocate(30, 0)
-	m.Pause()
-	s.allocate(500, 0)
-	m.End(nil, s.labs[first])
-	if first.bytes() != 80 || second.bytes() != 50 {
-		t.Errorf("the guests have %d and %d bytes, want 80 and 50", first.bytes(), second.bytes())
+	s.guests[1].bytes++
+	if s.hasStopped(); s.guests[0].searchBytes != 0 {
+		t.Error("the search goes on")
 	}
 }
 
 func TestNobodyIsStoppedForClustersThatAreAboutToBeFreed(t *testing.T) {
-	s := newServer(t)
-	greedy, other := s.join(), s.join()
-	s.run(greedy, 800, 0)
-	s.run(other, 300, 0)
-	s.stops(greedy)
-	reader := s.labs[greedy].Reader() // the presenter looks at it
-	delete(s.labs, greedy)
+	s := newServer(t, 800, 300)
+	s.guests[0].lingering = new(cluster.Lab)
+	s.hasStopped(0)
+	s.hasStopped(0)
+	s.guests[0].lingering = nil
 	runtime.GC()
-	s.stops()
-	runtime.KeepAlive(reader)
+	s.guests[1].bytes = limit + 1
+	s.hasStopped(0, 1)
+}
 
-	runtime.GC()
-	s.keptBytes -= 800
-	s.run(other, 701, 0)
-	s.stops(other)
-	if slices.Contains(s.accounts, greedy) {
-		t.Error("the guard keeps the account without clusters")
+func TestAClusterThatIsNeverFreedCountsAgain(t *testing.T) {
+	s := newServer(t, 800, 300)
+	s.guests[0].lingering = new(cluster.Lab)
+	s.hasStopped(0)
+	s.leaving[0].stoppedAt = time.Time{}
+	s.hasStopped(0, 1)
+}
+
+func TestSmallGuestsWorkOnIfThePresenterAloneIsAboveTheLimit(t *testing.T) {
+	s := newServer(t, 1, limit/4-2)
+	s.presenterBytes = 2 * limit
+	s.hasStopped()
+	s.guests[0].searchBytes = 10
+	if s.hasStopped(); s.guests[0].searchBytes == 0 {
+		t.Error("the guard acts again, although the heap has hardly grown")
 	}
-}
-
-func TestNoGuestIsStoppedForThePresentersMemory(t *testing.T) {
-	s := newServer(t)
-	a := s.join()
-	s.allocate(2*limit, 0)
-	s.run(a, limit/4-1, 0)
-	s.stops()
-	s.run(a, 1, 0)
-	s.stops(a)
-}
-
-func TestSmallGuestsStayIfThePresenterAloneIsAboveTheLimit(t *testing.T) {
-	s := newServer(t)
-	small, large := s.join(), s.join()
-	s.allocate(2*limit, 0)
-	s.run(small, 1, 0)
-	s.run(large, limit/4, 0)
-	s.stops(large)
+	s.guests[1].bytes += limit / 4
+	s.hasStopped(1)
 }
 
 func TestOnlyASecondCollectionDecides(t *testing.T) {
-	s := newServer(t)
-	s.run(s.join(), 900, 200)
-	s.now.liveBytes = 1100 // as after a collection beside the command
-	if stopped := s.check(limit); stopped != nil {
+	s := newServer(t, 900)
+	s.now.liveBytes = 1100 // as after a collection beside a command
+	if s.check(); s.guests[0].Stopped() {
 		t.Error("a guest is stopped for garbage")
 	}
 }
 
 func TestTheGuardDoesNotWaitForGosNextCollection(t *testing.T) {
-	s := newServer(t)
-	s.run(s.join(), 1600, 0)
-	if stopped := s.check(limit); stopped == nil {
+	s := newServer(t, 1300)
+	s.now.usedBytes = 1300
+	collect := s.collect
+	s.collect = func() {
+		if collect(); !s.guests[0].Paused() {
+			t.Error("commands run during a collection")
+		}
+	}
+	if s.check(); !s.guests[0].Stopped() {
 		t.Error("nobody is stopped")
+	}
+}
+
+func TestTheRoomIsBelowTheFreeMemoryButNeverNothing(t *testing.T) {
+	s := newServer(t, 0)
+	for used, want := range map[int64]int64{600: 300, 2 * limit: 31} {
+		s.presenterBytes = used
+		if got := s.guests[0].MeasureRoom(); got != want {
+			t.Errorf("with %d bytes in use, the room is %d, want %d", used, got, want)
+		}
+	}
+}
+
+func TestASlowSweepDoesNotHoldUpTheGuard(t *testing.T) {
+	t.Parallel()
+	garbage := weak.Make(new(cluster.Lab))
+	collectWith(func() {
+		runtime.GC()
+		<-t.Context().Done()
+	})
+	if garbage.Value() != nil {
+		t.Error("no collection has run")
 	}
 }

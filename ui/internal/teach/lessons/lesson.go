@@ -293,10 +293,7 @@ func (l *lessonMode) runLines(m *screen.Model, lines []script.Line, printed []st
 // stopLesson shows why the lesson has not reached a position. left is the number of lines that
 // did not run.
 func (l *lessonMode) stopLesson(m *screen.Model, out screen.Outcome, left int) {
-	l.walk.Running = false
-	if l.walk.Task() != l.attempted { // the attempt must not count for the task at which the lesson has stopped
-		l.solver, l.walk.Attempt = solver{}, frame.Attempt{}
-	}
+	l.endRunning()
 	switch {
 	case !errors.Is(out.Err, cmdrunner.ErrStopped):
 		m.Fail(out, left)
@@ -304,6 +301,27 @@ func (l *lessonMode) stopLesson(m *screen.Model, out screen.Outcome, left int) {
 		m.ShowNote(m.F("stopped; %s returns to the lesson", m.KeyOf(keyaction.LessonSteps)))
 	default:
 		m.ShowNote(m.T("stopped; nothing has changed"))
+	}
+}
+
+// endRunning notes that the lesson will not reach the position to which it was going.
+func (l *lessonMode) endRunning() {
+	l.walk.Running = false
+	if l.walk.Task() != l.attempted { // the attempt must not count for the task at which the lesson has stopped
+		l.solver, l.walk.Attempt = solver{}, frame.Attempt{}
+	}
+}
+
+// Shelve keeps the mode itself. It knows the steps only by their branches and numbers, which a restored session has too.
+func (l *lessonMode) Shelve() screen.Action {
+	l.stepPlayer = stepPlayer{}
+	if l.walk.Running {
+		l.endRunning()
+	}
+	return func(m *screen.Model) {
+		m.SwitchTo(l)
+		l.supplyKeys(m)
+		l.showStepView(m)
 	}
 }
 

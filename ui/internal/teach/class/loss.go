@@ -1,0 +1,106 @@
+package class
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"raftviz/ui/internal/screen"
+)
+
+// This file tells a guest that the guard has closed their clusters, and offers to restore them.
+
+// loss has the closed screens of a guest. Only updates of their screens use it.
+type loss struct {
+	// isLossNew reports that the guard has closed screens, and that no screen has said so yet.
+	isLossNew bool
+	// lostAt is when a screen has first said so. It is zero again after the next accepted key.
+	lostAt time.Time
+	// shelved has the screens that are not yet restored, the oldest first. dropped counts those beyond maxShelved.
+	shelved []*screen.Shelved
+	dropped int
+}
+
+const (
+	// readingTime is how long a guest's keys are dropped after the loss. They were meant for the closed screens, and would hide
+	// the reason.
+	readingTime = 2 * time.Second
+	// maxShelved limits the memory of a guest who loses screens again and again, and restores none.
+	maxShelved = 8
+)
+
+func (l *loss) noteLoss(closed []*screen.Shelved) {
+	l.isLossNew, l.shelved = true, append(l.shelved, closed...)
+	for len(l.shelved) > maxShelved {
+		l.removeOldest()
+		l.dropped++
+	}
+}
+
+func (l *loss) removeOldest() { l.shelved = slices.Delete(l.shelved, 0, 1) }
+
+// showLoss opens the offer. It keeps the reason in the status row, until the guest presses a key.
+func (l *loss) showLoss(m *screen.Model) {
+	if l.isLossNew && !m.Busy() {
+		l.isLossNew, l.lostAt = false, time.Now()
+		if len(l.shelved) > 0 {
+			m.OpenMenu(screen.Menu{Title: m.T("the server is out of memory, and has closed your clusters"), Items: l.offerItems})
+		}
+	}
+	if !l.lostAt.IsZero() {
+		m.ShowError(m.T("the server is out of memory, and has closed your clusters"))
+	}
+}
+
+func (l *loss) offerItems(m *screen.Model) []screen.Item {
+	later := m.T("your commands are kept; :recover restores your work")
+	return []screen.Item{
+		{Key: "r", Does: m.T("restore your work"), About: m.T("your commands run again, as far as they fit into the memory"), Act: l.restore},
+		{Key: "l", Does: m.T("do that later, with :recover"), About: later, Act: func(m *screen.Model) { m.ShowAnswer(later) }},
+	}
+}
+
+// lossWords returns the word of the prompt that accepts the offer later, nil if there is nothing to restore.
+func (l *loss) lossWords() []screen.PromptWord {
+	if len(l.shelved) == 0 {
+		return nil
+	}
+	return []screen.PromptWord{{Name: "recover", About: "restore your work", Run: func(m *screen.Model, _ []string) { l.restore(m) }}}
+}
+
+func (l *loss) restore(m *screen.Model) {
+	if len(l.shelved) == 0 || m.Refuse(screen.WhyBusy(m)) {
+		return
+	}
+	m.ClearStatus()
+	l.restoreNext(m, 0)
+}
+
+// restoreNext opens the oldest shelved screen, and then the others above it. Each says what it lacks. partial counts the
+// screens before it that lack something.
+func (l *loss) restoreNext(m *screen.Model, partial int) {
+	m.Open(l.shelved[0].Options(func(m *screen.Model, leftOut []string) {
+		l.removeOldest()
+		l.report(m, leftOut, partial)
+		if len(l.shelved) > 0 {
+			l.restoreNext(m, partial+min(len(leftOut), 1))
+		}
+	}))
+}
+
+// report says on a restored screen what was left out.
+func (l *loss) report(m *screen.Model, lines []string, partial int) {
+	if partial > 0 {
+		lines = append(lines, m.T("A screen below this one lacks commands. It names them when you return to it."))
+	}
+	if l.dropped > 0 && len(l.shelved) == 0 {
+		lines = append(lines, m.F("Only your newest %d screens were kept.", maxShelved))
+		l.dropped = 0
+	}
+	if len(lines) == 0 {
+		m.ShowNote(m.T("your work is restored"))
+		return
+	}
+	m.ShowNote(m.T("a part of your work is restored"))
+	m.OpenText(m.T("a part of your work is restored"), strings.Join(lines, "\n"))
+}
