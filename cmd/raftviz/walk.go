@@ -63,7 +63,7 @@ func newWalk(in lang.Language) *cobra.Command {
 				endsItself.Store(true)
 				return ui.RunNotes(c.Context(), ui.PresentationFile(), w.Appearance)
 			case len(args) == 0 && w.present:
-				return say.Errorf("walk: --present needs a lesson: raftviz walk --present NAME|FILE|DIR")
+				return say.Errorf("walk: --present needs a lesson: raftviz walk --present NAME|FILE|DIR; \"raftviz walk\" lists the course")
 			case len(args) == 0 && ui.CheckTerminal(ui.InsteadOfLab) == nil:
 				return runScreen(c.Context(), ui.Options{Course: true, Appearance: w.Appearance})
 			case len(args) == 0:

@@ -323,3 +323,9 @@ func TestTheBoxAfterAScriptOpensItsFirstReady(t *testing.T) {
 	}
 	s.isAtTick(21, first)
 }
+
+func TestTheClientTakesTheRowOfTheAnswersToHeartbeats(t *testing.T) {
+	s := open(t, 80, 24)
+	s.Press("p", "enter", "enter", ".")
+	s.Shows("client has its answer", "MsgAppResp ×4", "2 more messages")
+}

@@ -33,8 +33,10 @@ func drawWaves(f *frame.Frame, c grid.Canvas) {
 	if hasArrows {
 		w.drawPosts(c, c.H())
 	}
+	// The answers to heartbeats matter less than a client.
+	prefersClient := hasArrows && slices.ContainsFunc(waves, answersHeartbeats) && traffic.ClientAt(f).Request != nil
 	top := 0
-	if len(waves) != c.H() && c.H() > 1 { // the first row has the client, the faults, and what is left out
+	if (len(waves) != c.H() || prefersClient) && c.H() > 1 { // the first row has the client, the faults, and what is left out
 		top = 1
 	}
 	waves, hidden := mainWaves(waves, c.H()-top)
@@ -68,7 +70,7 @@ func (w wires) drawAboveWaves(c grid.Canvas, hasArrows bool, hidden int) {
 func mainWaves(all []ticksummary.Wave, rows int) (shown []ticksummary.Wave, hidden int) {
 	shown = slices.Clone(all)
 	for _, givesWay := range []func(ticksummary.Wave) bool{
-		func(w ticksummary.Wave) bool { return w.First.Type == raftpb.MsgHeartbeatResp },
+		answersHeartbeats,
 		func(w ticksummary.Wave) bool { return w.First.Type == raftpb.MsgHeartbeat },
 		func(w ticksummary.Wave) bool { return w.Fate == ticksummary.Lost },
 		func(ticksummary.Wave) bool { return true },
@@ -82,6 +84,8 @@ func mainWaves(all []ticksummary.Wave, rows int) (shown []ticksummary.Wave, hidd
 	}
 	return shown, hidden
 }
+
+func answersHeartbeats(w ticksummary.Wave) bool { return w.First.Type == raftpb.MsgHeartbeatResp }
 
 func (w wires) hasPosts(wave ticksummary.Wave) bool {
 	for _, peer := range wave.Peers {

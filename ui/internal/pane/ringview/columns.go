@@ -45,6 +45,15 @@ func widthOf(columns []column) (width int) {
 	return width
 }
 
+// firstKeyWidth returns the width that a column of stores needs for the first key of each, with its value.
+func (c column) firstKeyWidth() (width int) {
+	const piecesOfKey = 3 // the key, "=" and the value
+	for _, cell := range c.cells {
+		width = max(width, paint.Width(cell[:min(len(cell), piecesOfKey)]))
+	}
+	return width
+}
+
 // divideLogs gives width first to the needed columns and the newest entries, then to the usual columns, then to older
 // entries, and the rest to further columns.
 func (p *picture) divideLogs(width int) (r *ruler, columns []column) {
@@ -59,9 +68,12 @@ func (p *picture) divideLogs(width int) (r *ruler, columns []column) {
 			if slices.ContainsFunc(columns, func(c column) bool { return c.field == f }) {
 				continue
 			}
-			switch c := p.newColumn(f, width); {
+			switch c, free := p.newColumn(f, width), room-widthOf(columns)-1; {
 			case c.width == 0:
-			case widthOf(columns)+c.width < room:
+			case c.width <= free:
+				columns = append(columns, c)
+			case f == storeField && c.firstKeyWidth() < free:
+				c.width = free
 				columns = append(columns, c)
 			case f == commitField: // the later ones say little without it
 				return

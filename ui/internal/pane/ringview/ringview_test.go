@@ -96,6 +96,7 @@ func TestWhatThePictureSays(t *testing.T) {
 		{"a cut has a direction", "cut 3->2", []string{"cut n3→n2", "╳"}, []string{"cut off"}},
 		{"a node that cannot send is cut off", "cut 1->2; cut 1->3", []string{"cut off"}, nil},
 		{"the answer reaches the client", "put x 1; settle", []string{"client ✓", "has its answer: ✓ put x=1"}, nil},
+		{"a long store is cut before it goes", "put x 1; put y 2; settle; add 4; run 3", []string{"commit kv", " x=1"}, []string{" vote "}},
 		{"a put is lost", divided, []string{"a=1 can never be committed"}, nil},
 		{"a run of no-op entries has one column", "fill 50", []string{"5-54", "×50"}, nil},
 		{"a tick names no content that it does not know", "put x 1; put y 2; run 1 settled", []string{"MsgApp · arrived"}, []string{"App 2/"}},
