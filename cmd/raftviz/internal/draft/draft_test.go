@@ -42,9 +42,9 @@ func draftOf(t *testing.T, in lang.Language, s *script.Script) *walkthrough.Less
 
 func TestADraftHasAPageForEachAction(t *testing.T) {
 	for commands, want := range map[string]string{
-		"until leader != 0; put x 1; put y 2; next; first 3 settle; crash 3; run 30":      "Time passes | put x 1 | crash 3",
-		"cluster nodes=9; note <b>*Nine*</b> [nodes]; run 30":                             "<b>*Nine*</b> [nodes]",
-		"cluster; given logs=1,2 | 1,2 | 1,3 term=4; campaign 3; settle":                  "campaign 3",
+		"until leader != 0; put x 1; put y 2; next; first 3 settle; crash 3; run 30":       "Time passes | put x 1 | crash 3",
+		"cluster nodes=9; note <b>*Nine*</b> [nodes]; run 30":                              "<b>*Nine*</b> [nodes]",
+		"cluster; given logs=1,2 | 1,2 | 1,3 term=4; campaign 3; settle":                   "campaign 3",
 		"cluster names=a_1,b,c; stall a_1 2; settle; partition a_1 | b c; run 1; cut 2->3": "stall a_1 2 | partition a_1 | b,c | cut b->c",
 	} {
 		titles := say.Each(draftOf(t, lang.English, parse(t, commands)).Steps, func(s walkthrough.Step) string { return s.Title })
