@@ -74,8 +74,9 @@ api:
 	bash .ci/apidiff $(RELEASE)
 	go run $(RELEASED)/d5b0543/program | diff $(RELEASED)/d5b0543/program/output.txt -
 	go run $(RELEASED)/d031c00f/program
-	for files in $(abspath $(wildcard $(RELEASED)/*/recording)); do \
-		go test ./cluster/evidence/recorder -recordings $$files || exit 1; \
+	go test -c -o .cache/recorder.test ./cluster/evidence/recorder
+	cd cluster/evidence/recorder && for files in $(abspath $(wildcard $(RELEASED)/*/recording)); do \
+		$(CURDIR)/.cache/recorder.test -recordings $$files || exit 1; \
 	done
 
 # Tests clusters that have nodes of raftviz and of etcd's raftexample. The tests are a separate module. They
