@@ -16,6 +16,7 @@ type Breakpoint struct {
 	// Point is nil for a condition, a kind of event or a watch.
 	Point *stoppoint.Point
 	watch *watchedValue
+	noun  say.Word
 }
 
 // watchedValue has its own copy of an expression, and keeps its value in one step.
@@ -27,7 +28,7 @@ type watchedValue struct {
 }
 
 func describeBreakpoint(number int, t trigger) Breakpoint {
-	b := Breakpoint{Number: number, Text: t.String()}
+	b := Breakpoint{Number: number, Text: t.String(), noun: t.noun()}
 	switch t := t.(type) {
 	case onPoint:
 		b.Point = t.Point

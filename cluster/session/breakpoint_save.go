@@ -24,10 +24,15 @@ const maxRestored = 100
 func (ps *breakpoints) comments() string {
 	var text strings.Builder
 	for _, p := range ps.set {
-		quoted := strings.ReplaceAll(strconv.Quote(p.String()), endMark, `\x23`+endMark[1:])
-		fmt.Fprintf(&text, "# %s: %s\n", string(p.noun()), quoted)
+		text.WriteString(p.description.Comment())
 	}
 	return text.String()
+}
+
+// Comment returns the line that keeps the breakpoint after the text of Session.Saved.
+func (b Breakpoint) Comment() string {
+	quoted := strings.ReplaceAll(strconv.Quote(b.Text), endMark, `\x23`+endMark[1:])
+	return fmt.Sprintf("# %s: %s\n", string(b.noun), quoted)
 }
 
 // RestoreBreakpoints adds the breakpoints in the text of a saved session, after its replay. It returns a note

@@ -52,5 +52,8 @@ func (m *Model) rescue(branch string) (path string, err error) {
 	if header := m.mode.Header(m); header != nil {
 		text = session.WithHeader(text, header.String())
 	}
+	for _, b := range m.state.Breakpoints {
+		text += b.Comment()
+	}
 	return rescued.Write(text, m.runsProgram())
 }

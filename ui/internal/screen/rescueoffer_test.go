@@ -18,7 +18,7 @@ const offerText = "An earlier session was not saved."
 // loseTerminal leaves one rescued session in a new state directory. It returns its file and its last step.
 func loseTerminal(t *testing.T) (path string, step int) {
 	s := withFlags(t)
-	s.Do("run 20", "put x 1")
+	s.Do("run 20", "put x 1", "breakpoint MsgSnap", "watch leader")
 	NewScreens(s.M).rescue(io.Discard)
 	files, _ := filepath.Glob(config.StateFile("unsaved") + "/*")
 	return files[0], s.M.at
@@ -51,6 +51,9 @@ func TestTheHomeScreenOffersARescuedSession(t *testing.T) {
 	p.Press("enter")
 	if _, err := os.Stat(path); p.M.at != step || err != nil {
 		t.Errorf("the screen is at step %d of %d, and the file has the error %v", p.M.at, step, err)
+	}
+	if set := p.M.state.Breakpoints; len(set) != 2 || set[0].IsWatch() || !set[1].IsWatch() {
+		t.Errorf("the breakpoints are %+v", set)
 	}
 	startAgain(t, Options{Home: true}).Lacks("not saved.")
 }
