@@ -66,8 +66,12 @@ func (s *Session) replayShelved(from shelvedBranch, fits func() bool) (count int
 	var stop error // the command need not return it, for example at a violation
 	b.lab.Watch(func(step int) error {
 		b.judge(step)
-		if stop = cmp.Or(stop, s.reportProgress(step, 0)); stop == nil && !b.lessonNeeds(step) && !fits() {
+		switch {
+		case stop != nil:
+		case !b.lessonNeeds(step) && !fits():
 			stop = errTooLarge
+		default:
+			stop = s.reportProgress(step, 0) // a server can measure the session here, so it must fit
 		}
 		return stop
 	})

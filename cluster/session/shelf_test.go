@@ -56,7 +56,14 @@ func TestARestoredSessionIsTheShelvedOne(t *testing.T) {
 func TestARestoredBranchEndsBeforeTheCommandThatDoesNotFit(t *testing.T) {
 	t.Parallel()
 	s := guestAfter(t, "settle; run 2; run 3; run 1; fork other; back 1")
-	leftOut, err := s.Shelve(1 << 20).Restore(func(float64) bool { return s.Lab().View().Tick < 4 })
+	shelf, fits := s.Shelve(1<<20), func(float64) bool { return s.Lab().View().Tick < 4 }
+	s.Progress(func(int, int) error {
+		if !fits(1) {
+			t.Error("a server can measure the session while it is too large")
+		}
+		return nil
+	})
+	leftOut, err := shelf.Restore(fits)
 	if got, want := describeWork(s), describeWork(guestAfter(t, "settle; run 2; fork other")); got != want || err != nil {
 		t.Errorf("%v, and\n%s\nwant\n%s", err, got, want)
 	}

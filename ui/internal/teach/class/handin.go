@@ -196,6 +196,9 @@ func (g *guest) handIn(m *screen.Model, words []string) {
 		m.ShowError(m.F("%s: %v", "hand-in", err))
 		return
 	}
+	if len(g.shelved) > 0 {
+		note = m.F("%s; to hand in your closed clusters, type :recover first", note)
+	}
 	m.ShowAnswer(note)
 }
 

@@ -14,6 +14,8 @@ import (
 type loss struct {
 	// isLossNew reports that the guard has closed screens, and that no screen has said so yet.
 	isLossNew bool
+	// hadLoss reports that the guard has ever closed screens.
+	hadLoss bool
 	// lostAt is when a screen has first said so. It is zero again after the next accepted key.
 	lostAt time.Time
 	// shelved has the screens that are not yet restored, the oldest first. dropped counts those beyond maxShelved.
@@ -30,7 +32,8 @@ const (
 )
 
 func (l *loss) noteLoss(closed []*screen.Shelved) {
-	l.isLossNew, l.shelved = true, append(l.shelved, closed...)
+	l.isLossNew, l.hadLoss = true, true
+	l.shelved = append(l.shelved, closed...)
 	for len(l.shelved) > maxShelved {
 		l.removeOldest()
 		l.dropped++
@@ -60,16 +63,20 @@ func (l *loss) offerItems(m *screen.Model) []screen.Item {
 	}
 }
 
-// lossWords returns the word of the prompt that accepts the offer later, nil if there is nothing to restore.
+// lossWords returns the word of the prompt that accepts the offer later, nil before the first loss.
 func (l *loss) lossWords() []screen.PromptWord {
-	if len(l.shelved) == 0 {
+	if !l.hadLoss {
 		return nil
 	}
 	return []screen.PromptWord{{Name: "recover", About: "restore your work", Run: func(m *screen.Model, _ []string) { l.restore(m) }}}
 }
 
 func (l *loss) restore(m *screen.Model) {
-	if len(l.shelved) == 0 || m.Refuse(screen.WhyBusy(m)) {
+	if len(l.shelved) == 0 {
+		m.ShowAnswer(m.T("nothing is left to restore"))
+		return
+	}
+	if m.Refuse(screen.WhyBusy(m)) {
 		return
 	}
 	m.ClearStatus()

@@ -51,9 +51,8 @@ func TestTheOfferCanBeAcceptedLater(t *testing.T) {
 		student.Press(key)
 		student.Enter("recover")
 		student.Do("expect tick == 3")
-		if words := student.M.Role().Words(); words != nil {
-			t.Error("the work is offered again")
-		}
+		student.Enter("recover")
+		student.Shows("nothing is left to restore")
 	}
 }
 
@@ -113,4 +112,13 @@ func TestAFailedRestoreKeepsTheWork(t *testing.T) {
 	student.loseClusters()
 	student.Press("enter")
 	student.Do("expect tick == 3")
+}
+
+func TestAHandInMentionsWorkThatIsNotRestored(t *testing.T) {
+	c := openTaskClass(t)
+	c.student.Press("a")
+	c.student.Enter("campaign 3")
+	c.student.loseClusters()
+	c.student.Press("l")
+	c.tells(":recover", "hand-in Anna")
 }

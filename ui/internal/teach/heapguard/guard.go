@@ -20,6 +20,8 @@ const (
 	checkInterval = 20 * time.Millisecond
 	// slowStepTime is the longest time for which the guard waits until all commands have paused.
 	slowStepTime = 5 * time.Second
+	// recheckTime is how long the guard measures an excess again that can be garbage.
+	recheckTime = time.Second
 	// leavingTime is how long the clusters of a stopped guest count as freed while they still exist. A frozen terminal
 	// delays them for seconds. After that time, only the presenter's screen can keep them.
 	leavingTime = time.Minute
@@ -123,10 +125,21 @@ func (g *Guard) confirmExcess() bool {
 }
 
 // measureExcess collects the garbage, and returns the live bytes above the limit, without those that are about to be freed.
+// Screens go on drawing, and a collection keeps all that they allocate meanwhile. If that can explain the excess, it
+// measures again.
 func (g *Guard) measureExcess() int64 {
-	g.collect()
-	accepted := g.limitBytes.Load() + g.countLeavingBytes()
-	return g.read().liveBytes - accepted
+	deadline := time.Now().Add(recheckTime)
+	for {
+		isLast, before := time.Now().After(deadline), g.read()
+		g.collect()
+		accepted := g.limitBytes.Load() + g.countLeavingBytes()
+		after := g.read()
+		excess := after.liveBytes - accepted
+		canBeGarbage := excess > 0 && excess <= after.allocatedBytes-before.allocatedBytes
+		if !canBeGarbage || isLast {
+			return excess
+		}
+	}
 }
 
 // countLeavingBytes forgets the stopped guests whose clusters are freed, and returns the bytes of the others. It looks only

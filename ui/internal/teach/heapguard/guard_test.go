@@ -185,3 +185,17 @@ func TestASlowSweepDoesNotHoldUpTheGuard(t *testing.T) {
 		t.Error("no collection has run")
 	}
 }
+
+func TestNobodyIsStoppedForGarbageThatArisesDuringACollection(t *testing.T) {
+	s := newServer(t, 900)
+	const frameBytes, frames = 200, 2
+	collect := s.collect
+	s.collect = func() {
+		collect()
+		s.now.allocatedBytes = frameBytes * min(s.now.collections, frames)
+		if s.now.collections <= frames {
+			s.now.liveBytes += frameBytes
+		}
+	}
+	s.hasStopped()
+}
