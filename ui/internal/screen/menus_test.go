@@ -54,10 +54,10 @@ func walkMenu(t *testing.T, path string, reach func() *screen) {
 func TestEachOfferedRowOfAMenuIsAccepted(t *testing.T) {
 	t.Parallel()
 	keys := slices.DeleteFunc(keyTable(), func(b binding) bool {
-		s := openToTick(t, "run 16 settled", "put x 1", "ready 3")
 		if b.place != onMain || b.id == keyaction.Quit || b.id == keyaction.HomeScreen {
 			return true
 		}
+		s := openToTick(t, "run 16 settled", "put x 1", "ready 3")
 		s.Press(s.M.row(b.id).firstKey()...)
 		_, isMenu := s.M.overlay.(*Menu)
 		return !isMenu
