@@ -1,4 +1,4 @@
-# `make ci` runs all that CI runs. CONTRIBUTING.md says how long each check takes.
+# `make ci` runs all that CI runs. docs/performance.md says how long each check takes.
 
 # RELEASE is the newest release.
 RELEASE = d6e72e50
@@ -160,8 +160,8 @@ bench:
 	go test ./cluster/session $(BENCH) WhatBreaks -benchtime 1x
 	go test ./cluster/session ./cluster/why $(BENCH) 'Proof|Why|Seeds' -benchtime 3x
 	GOMAXPROCS=1 go test ./cluster/explore $(BENCH) Explore -benchtime 10x
-	GOMAXPROCS=1 go test ./ui/internal/screen $(BENCH) '^BenchmarkView$$' -benchtime 500x -count 3
-	GOMAXPROCS=1 go test ./ui/internal/screen $(BENCH) '^Benchmark(Tick|Table)$$' -benchtime 500x
+	GOMAXPROCS=1 go test ./ui/internal/screen $(BENCH) '^BenchmarkView$$' -benchtime 500x -count 5
+	GOMAXPROCS=1 go test ./ui/internal/screen $(BENCH) '^Benchmark(Tick|Table)$$' -benchtime 500x -count 5
 	go test ./ui/internal/screen $(BENCH) BackInTheDiskView -benchtime 20x
 	go test ./ui/internal/screen $(BENCH) LargeValues -benchtime 5x -timeout 30m
 	go test ./ui/internal/screen $(BENCH) FirstFrame -benchtime 20x
