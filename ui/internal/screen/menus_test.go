@@ -69,6 +69,9 @@ func TestEachOfferedRowOfAMenuIsAccepted(t *testing.T) {
 	for _, state := range labtest.Sample(states, len(states)) {
 		for _, b := range labtest.Sample(keys, 2) {
 			t.Run(fmt.Sprint(state, " ", b.key), func(t *testing.T) {
+				if b.key == "b" {
+					labtest.OnlyLong(t) // each row of its many submenus needs a new lab
+				}
 				reach := func() *screen {
 					s := openToTick(t, labtest.Lines(strings.Replace(state, "LED", "settle; campaign 1; settle; run 1", 1))...)
 					s.Press(s.M.row(b.id).firstKey()...)
