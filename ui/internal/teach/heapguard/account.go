@@ -10,7 +10,7 @@ import (
 	"raftviz/cluster"
 )
 
-// Holder has the clusters of one screen. The guard calls it only while Account.Paused is true.
+// Holder owns the clusters of one screen. The guard calls its methods only while Account.Paused is true.
 type Holder interface {
 	// AwaitPause waits until its command has paused or ended, but not beyond the deadline.
 	AwaitPause(deadline time.Time)
@@ -50,7 +50,7 @@ func (g *Guard) NewAccount(free func()) *Account {
 	return a
 }
 
-// Add makes the clusters of a holder count, until Remove.
+// Add registers a holder. The guard counts its clusters as the guest's memory until Remove is called.
 func (a *Account) Add(h Holder) {
 	a.guard.mu.Lock()
 	defer a.guard.mu.Unlock()

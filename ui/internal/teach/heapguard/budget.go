@@ -17,7 +17,7 @@ func NewBudget(bytes int64, measure func() int64) *Budget {
 	return &Budget{bytes: bytes, measure: measure, allocatedBytes: readHeap().allocatedBytes}
 }
 
-// Fits reports whether the size is within a part of the budget, from 0 to 1.
+// Fits reports whether the measured size is at most a fraction of the budget. part is that fraction, from 0 to 1.
 func (b *Budget) Fits(part float64) bool {
 	allowed := int64(part * float64(b.bytes))
 	rest := allowed - b.usedBytes

@@ -11,7 +11,7 @@ import (
 //
 // It follows pointers as the garbage collector does, so it needs no knowledge of clusters. It does not see into functions,
 // channels, and the types that isOpaque names. It locks the sync.Mutex of a struct while it reads what that struct points to.
-// Nobody may change any other value meanwhile.
+// Values that no such mutex protects must not change during the call.
 func Size(roots ...any) int64 {
 	w := walker{seen: marks{pages: map[uintptr]*page{}}, layouts: layouts{}}
 	w.scanValue(reflect.ValueOf(roots))
