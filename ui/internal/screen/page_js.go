@@ -80,6 +80,8 @@ type webPage struct {
 	visited, stayed bool
 	// hasAddress is set once the page has sent its address. Until then it gets no frames, and shows its picture.
 	hasAddress bool
+	// restUntil is the earliest time for a frame that a timer asks for.
+	restUntil time.Time
 }
 
 // RunPage shows the screens in the page until the user quits.
@@ -113,8 +115,11 @@ func RunPage(o Options) error {
 func (*webPage) Init() tea.Cmd { return nil }
 
 func (p *webPage) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
-	if e, ok := msg.(js.Value); ok {
+	switch e := msg.(type) {
+	case js.Value:
 		msg = p.message(e)
+	case timer:
+		time.Sleep(time.Until(p.restUntil))
 	}
 	_, cmd := p.Screens.Update(msg)
 	p.open[0].maxWait = maxWait
@@ -152,6 +157,7 @@ func (p *webPage) View() string {
 	if m.width == 0 || m.trace.len == 0 {
 		return ""
 	}
+	defer p.planRest(time.Now())
 	f := m.Frame()
 	if p.hasAddress {
 		jsPage.Call("draw", m.drawFrame(f).Render(m.palette), m.anyWork())
@@ -165,6 +171,12 @@ func (p *webPage) View() string {
 		p.buttons = all
 	}
 	return ""
+}
+
+// planRest holds the timers back for as long as a frame has taken, up to maxWait. Keys, and a command that has yielded, only
+// get the thread when all goroutines wait. On a slow device, the next timer would always be due before that.
+func (p *webPage) planRest(frameBegan time.Time) {
+	p.restUntil = time.Now().Add(min(time.Since(frameBegan), maxWait))
 }
 
 // message returns the message for an Input of worker.ts.

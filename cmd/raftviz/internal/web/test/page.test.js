@@ -176,6 +176,35 @@ test("esc stops a long command and a search, and a link waits for that", async (
   await shows(page, /step 7 +tick/);
 });
 
+/** slowDownFrames makes each frame take longer than the program waits between two frames. */
+function slowDownFrames(page) {
+  return page.workers()[0].evaluate(() => {
+    const post = globalThis.postMessage.bind(globalThis);
+    globalThis.slowFrames = 0;
+    globalThis.postMessage = (message, ...rest) => {
+      post(message, ...rest);
+      if (message.path?.[0] !== "draw") return;
+      globalThis.slowFrames++;
+      const end = performance.now() + 150;
+      while (performance.now() < end) continue;
+    };
+  });
+}
+
+test("a long command goes on, and esc stops it, on a device that draws slowly", async () => {
+  const page = await open(sessionLink("step 7"));
+  await shows(page, /opened from a link/);
+  await slowDownFrames(page);
+  let screen = await run(page, "run 100000", /running… step/);
+  for (let frame = 0; frame < 5; frame++) {
+    const [progress] = screen.match(/step [\d,]+ esc/);
+    screen = await shows(page, new RegExp(`running… (?!${progress})`));
+  }
+  await page.keyboard.press("Escape");
+  await shows(page, /stopped after/);
+  assert.ok(await page.workers()[0].evaluate(() => globalThis.slowFrames > 5));
+});
+
 test("given logs have an experiment, and the search of can shows progress, stops and plays", async () => {
   const page = await open(sessionLink("cluster seed=1\ngiven 1 log=1,2 term=4\ngiven 2 log=1,2 term=4"));
   await shows(page, /opened from a link/);
