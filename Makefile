@@ -127,19 +127,25 @@ windows:
 
 # Builds the page: dist/web/ for a web host, and dist/raftviz.html for a disk. It needs Node.js and npm. Its tests and
 # benchmarks also need Chromium. See docs/web.md.
-.PHONY: web web-test bench-web
+.PHONY: web web-test web-build browser bench-web
 WEB = cmd/raftviz/internal/web
 web: $(WEB)/node_modules/.package-lock.json
 	cd $(WEB) && npx esbuild build.ts --log-level=error --outfile=node_modules/.build.mjs && node node_modules/.build.mjs
 $(WEB)/node_modules/.package-lock.json: $(WEB)/package-lock.json
 	cd $(WEB) && npm ci --no-audit --no-fund
-web-test: web
+web-test: web-build
+	$(MAKE) browser
+# Builds the page and the programs of its tests, and checks their source.
+web-build: web
 	lint=$$(go tool -n staticcheck) && export GOOS=js GOARCH=wasm GOWORK="$(CURDIR)/.cache/web/go.work" && \
 		$$lint -tests=false $(SCREENS) ./cluster/program ./$(WEB)/... && go vet ./$(WEB)/... && \
 		go build -o .cache/scripts.wasm ./$(WEB)/test/scripts && \
 		for dir in $(SCREENS); do (cd $$dir && go vet $$(go list -f '{{join .GoFiles " "}}')) || exit 1; done # their tests do not compile for a browser
 	go build -o .cache/ ./cmd/raftviz
-	cd $(WEB) && npx tsc && npx eslint && node --test --test-concurrency 1 --test-reporter spec test/*.test.js
+	cd $(WEB) && npx tsc && npx eslint
+# Tests in Chromium what web-build has built.
+browser:
+	cd $(WEB) && node --test --test-concurrency 1 --test-reporter spec test/*.test.js
 bench-web: web
 	node $(WEB)/test/bench.js
 
