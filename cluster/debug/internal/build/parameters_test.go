@@ -4,7 +4,23 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"raftviz/cluster/internal/debuggee"
 )
+
+// parseMain parses declarations as a file of package main.
+func parseMain(t *testing.T, source string) *goFile {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), "main.go")
+	if err := os.WriteFile(path, []byte("package main\n"+source), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	f, err := parseFile(path, "main.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return f
+}
 
 func TestOnlyClearEvidenceShowsAParameter(t *testing.T) {
 	t.Parallel()
@@ -24,20 +40,31 @@ func TestOnlyClearEvidenceShowsAParameter(t *testing.T) {
 		`func f() { r.URL.Query().Get("wait") }; func g() { log("commit") }`: 0,
 		`func f() { log("wait=commit is not supported") } // "wait=commit"`:  0,
 	} {
-		path := filepath.Join(t.TempDir(), "main.go")
-		if err := os.WriteFile(path, []byte("package main\n"+source), 0o600); err != nil {
-			t.Fatal(err)
-		}
-		f, err := parseFile(path, "main.go")
-		if err != nil {
-			t.Fatal(err)
-		}
 		got := 0
-		if at := findParameter(f, "wait=commit"); at != nil {
+		if at := findParameter(parseMain(t, source), "wait=commit"); at != nil {
 			got = at.Line
 		}
 		if got != want {
 			t.Errorf("%s: the evidence is in line %d, want %d", source, got, want)
+		}
+	}
+}
+
+func TestAProgramKnowsTheParametersOfAllItsFiles(t *testing.T) {
+	t.Parallel()
+	m := &marker{Source: &debuggee.Source{}}
+	for _, file := range []struct {
+		source     string
+		wait, read bool
+	}{
+		{`const a = "other"`, false, false},
+		{`const b = "wait=commit"`, true, false},
+		{`const c = "consistency=linearizable"`, true, true},
+		{`const d = "other"`, true, true},
+	} {
+		m.markFile(parseMain(t, file.source))
+		if m.KnowsWait != file.wait || m.KnowsRead != file.read {
+			t.Errorf("after %s: KnowsWait %v and KnowsRead %v, want %v and %v", file.source, m.KnowsWait, m.KnowsRead, file.wait, file.read)
 		}
 	}
 }
