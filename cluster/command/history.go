@@ -174,8 +174,8 @@ var historySpecs = []*Spec{
 		Params:  []Param{{Name: "COND", Type: aStop}},
 		Summary: "stop every command at a message, stage, field, line or condition",
 		Help: `A message, such as "MsgSnap" or "refused MsgApp", stops when it is sent. A field, such as "Snapshot", stops when a node ` +
-			`takes a Ready that has it, and "entry 5" when the Ready has that entry. A stage, such as "send", or its line, such as "43", ` +
-			`stops before it runs. "on N" limits these to one node; a message then also stops when N receives it. ` +
+			`takes a Ready that has it, "ConfChange" when the Ready has a membership change, and "entry 5" when it has that entry. A stage, such as "send", or its line, such as "43", ` +
+			`stops before it runs. "on N" limits these to one node, and "on leader" to the node that leads now; a message then also stops when N receives it. ` +
 			"A condition must be false at the step before. COND can also be one of three words: \"election\" stops " +
 			"when a node becomes the leader, \"commit\" when the cluster commits entries, and \"acknowledgement\" when a client " +
 			"gets its answer. A command that does not run the schedule, such as \"add\", ends first. Breakpoints are numbered from 1. A replay does not stop at them. \"break\" is short for \"breakpoint\".",

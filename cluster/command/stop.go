@@ -44,7 +44,7 @@ func (s Stop) String() string {
 
 // aStop is the type of an argument that is a Stop.
 var aStop = &Type{
-	allowed:    say.Word("a message, stage, field, line or condition, such as MsgSnap, refused MsgApp, send on 2 or leader == 2"),
+	allowed:    say.Word("a message, stage, field, line or condition, such as MsgSnap, refused MsgApp, ConfChange, send on 2 or leader == 2"),
 	readLine:   readStop,
 	write:      func(value any) string { return value.(Stop).String() },
 	candidates: stopWords,
@@ -63,12 +63,7 @@ func readStop(rest string, v *view.View) (any, string, error) {
 	if conditionErr == nil {
 		return Stop{Condition: c.(*condition.Condition)}, after, nil
 	}
-	p, err := stoppoint.Parse(text, func(word string) (view.NodeID, error) {
-		if v != nil && v.Find(word) != 0 {
-			return v.Find(word), nil
-		}
-		return readNode(word)
-	})
+	p, err := stoppoint.Parse(text, func(word string) (view.NodeID, error) { return readNodeOfStop(word, v) })
 	if p != nil {
 		return Stop{Point: p}, "", nil
 	}
@@ -86,6 +81,24 @@ func readStop(rest string, v *view.View) (any, string, error) {
 		err = say.Errorf(`%s; try "breakpoint %s"`, conditionErr, "leader == 2")
 	}
 	return nil, "", err
+}
+
+// readNodeOfStop reads the word after "on". A role stands for the node that has it now. v is nil without a cluster.
+func readNodeOfStop(word string, v *view.View) (view.NodeID, error) {
+	if v != nil && v.Find(word) != 0 {
+		return v.Find(word), nil
+	}
+	if i := slices.IndexFunc(roles, func(r role) bool { return r.word == word }); i >= 0 {
+		if v == nil || roles[i].find(v) == 0 {
+			return 0, say.Errorf("%s", roles[i].absence)
+		}
+		return roles[i].find(v), nil
+	}
+	id, err := readNode(word)
+	if err != nil {
+		return 0, stoppoint.NoSuchNode(word)
+	}
+	return id, nil
 }
 
 func cannotStopAt(text string) *say.Text {

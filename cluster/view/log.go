@@ -30,6 +30,39 @@ type Log struct {
 type chunk struct {
 	entries [chunkLen]raftpb.Entry
 	used    int
+	// dataBytes and hasChange sum up the used entries. A log reads them only if it goes on after the chunk, because until then
+	// another goroutine can append to it.
+	dataBytes uint64
+	hasChange bool
+}
+
+// add appends an entry.
+func (c *chunk) add(e raftpb.Entry) {
+	c.entries[c.used] = e
+	c.used++
+	c.dataBytes += uint64(len(e.Data))
+	c.hasChange = c.hasChange || e.Type != raftpb.EntryNormal
+}
+
+// fullChunkAt returns the chunk of an index of the log, and its last index. It returns nil for the last chunk.
+func (l *Log) fullChunkAt(index uint64) (c *chunk, last uint64) {
+	n := (index - l.base) / chunkLen
+	if last = l.base + (n+1)*chunkLen - 1; last >= l.last {
+		return nil, 0
+	}
+	return l.chunks[n], last
+}
+
+// MaxDataBytes returns an upper limit for the size of the data in the entries from an index on. It reads few of them.
+func (l *Log) MaxDataBytes(from uint64) (bytes uint64) {
+	for i := max(from, l.First()); i <= l.Last(); i++ {
+		if c, last := l.fullChunkAt(i); c != nil {
+			bytes, i = bytes+c.dataBytes, last
+		} else {
+			bytes += uint64(len(l.Entry(i).Data))
+		}
+	}
+	return bytes
 }
 
 // NewLog returns an empty log whose first entry will have index+1. term is the term of the entry at index.
@@ -116,6 +149,10 @@ func (l *Log) NextConfChange(index uint64) uint64 { return l.ConfChangeIn(index,
 // ConfChangeIn returns the index of the first configuration change at the indexes first..last, 0 if there is none.
 func (l *Log) ConfChangeIn(first, last uint64) uint64 {
 	for i := max(first, l.First()); i <= min(last, l.Last()); i++ {
+		if c, end := l.fullChunkAt(i); c != nil && !c.hasChange {
+			i = end
+			continue
+		}
 		e := l.Entry(i)
 		if e.Type != raftpb.EntryNormal {
 			return i
@@ -157,13 +194,13 @@ func (l *Log) put(e raftpb.Entry) {
 	case n == len(l.chunks): // the last chunk is full, or there is none
 		l.addChunk()
 	case l.chunks[n].used > at: // the place has an entry, which other logs can share
-		c := &chunk{used: at}
-		copy(c.entries[:at], l.chunks[n].entries[:at])
+		c := &chunk{}
+		for _, kept := range l.chunks[n].entries[:at] {
+			c.add(kept)
+		}
 		l.chunks = append(l.chunks[:n:n], c)
 	}
-	c := l.chunks[n]
-	c.entries[at] = e
-	c.used = at + 1
+	l.chunks[n].add(e)
 }
 
 // addChunk adds an empty chunk. Logs share the array of the list, as long as only one of them goes on in it.
@@ -244,8 +281,10 @@ func (l *Log) releaseCompacted() {
 	if bytes <= maxCompactedBytes {
 		return
 	}
-	c := &chunk{used: int(min(l.last+1-l.base, chunkLen))}
-	copy(c.entries[from:], l.chunks[0].entries[from:c.used])
+	c := &chunk{used: from}
+	for _, kept := range l.chunks[0].entries[from:min(l.last+1-l.base, chunkLen)] {
+		c.add(kept)
+	}
 	l.chunks = slices.Clone(l.chunks)
 	l.chunks[0] = c
 }

@@ -2,6 +2,7 @@ package view
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"testing"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -104,5 +105,34 @@ func TestSliceCrossesChunks(t *testing.T) {
 	}
 	if l.Entry(0) != nil || l.Entry(3*chunkLen+1) != nil {
 		t.Error("the log returns entries outside of its range")
+	}
+}
+
+func TestTheSummariesOfChunksAgreeWithTheEntries(t *testing.T) {
+	random, l := rand.New(rand.NewPCG(1, 1)), NewLog(0, 0)
+	for round := range uint64(200) {
+		var entries []raftpb.Entry
+		first := max(l.Last()+1-min(random.Uint64N(300), l.Last()), l.First())
+		for i := range random.Uint64N(500) {
+			e := raftpb.Entry{Term: round + 1, Index: first + i, Data: make([]byte, random.IntN(3)*5000)}
+			if random.IntN(400) == 0 {
+				e.Type = raftpb.EntryConfChange
+			}
+			entries = append(entries, e)
+		}
+		if l = l.AppendAll(entries); round%9 == 8 && l.Last() > l.Compacted {
+			index := l.First() + random.Uint64N(l.Last()-l.Compacted)
+			l = l.Compact(index, l.Term(index))
+		}
+		from := l.First() + random.Uint64N(l.Last()+2-l.First())
+		var change, bytes uint64
+		for i := l.Last(); i >= from; i-- {
+			if bytes += uint64(len(l.Entry(i).Data)); l.Entry(i).Type != raftpb.EntryNormal {
+				change = i
+			}
+		}
+		if l.NextConfChange(from) != change || l.MaxDataBytes(from) < bytes || l.MaxDataBytes(from) > bytes+chunkLen*10_000 {
+			t.Fatalf("round %d, from %d: the change is %d, want %d; at most %d bytes, want %d", round, from, l.NextConfChange(from), change, l.MaxDataBytes(from), bytes)
+		}
 	}
 }

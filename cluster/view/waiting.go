@@ -43,14 +43,24 @@ type Waiting struct {
 // Outline returns the Ready that waits, nil if none waits or if the source of the step does not know its content. The
 // result has Soft, Hard, Entries, CommittedEntries, and the position of the Snapshot. Waiting counts the rest.
 func (n *Node) Outline() *Ready {
+	rd, entries, committed := n.OutlineInLog()
+	if entries.Len() > 0 {
+		rd.Entries = n.Log.Slice(entries.First, entries.Len())
+	}
+	if committed.Len() > 0 {
+		rd.CommittedEntries = n.Log.Slice(committed.First, committed.Len())
+	}
+	return rd
+}
+
+// OutlineInLog is Outline without a copy of the entries. It returns the indexes of the Entries and the CommittedEntries in the
+// node's Log instead. A span has the length 0 if its field is empty.
+func (n *Node) OutlineInLog() (rd *Ready, entries, committed Span) {
 	w := n.Waiting
 	if w == nil {
-		return nil
+		return nil, noSpan, noSpan
 	}
-	rd := &Ready{
-		Entries:          n.Log.part(n.Log.Last()+1-w.Entries, w.Entries),
-		CommittedEntries: n.Log.part(n.Commit+1-w.Unapplied, w.Committed),
-	}
+	rd = &Ready{}
 	if w.Soft {
 		rd.Soft = &raft.SoftState{Lead: uint64(n.Lead), RaftState: raft.StateType(n.Role)}
 	}
@@ -60,16 +70,18 @@ func (n *Node) Outline() *Ready {
 	if w.Snapshot {
 		rd.Snapshot = &Snapshot{Term: n.Log.CompactedTerm, Index: n.Log.Compacted}
 	}
-	return rd
+	return rd, n.Log.part(n.Log.Last()+1-w.Entries, w.Entries), n.Log.part(n.Commit+1-w.Unapplied, w.Committed)
 }
 
-// part returns count entries from an index on. It returns nil if the log lacks one, because another process can send any
-// numbers.
-func (l *Log) part(from, count uint64) []raftpb.Entry {
+var noSpan = Span{First: 1}
+
+// part returns the span of count entries from an index on. It is empty if the log lacks one, because another process can send
+// any numbers.
+func (l *Log) part(from, count uint64) Span {
 	if count == 0 || l.Entry(from) == nil || count > l.Last()+1-from {
-		return nil
+		return noSpan
 	}
-	return l.Slice(from, int(count))
+	return Span{from, from + count - 1}
 }
 
 // MessageCount is the number of messages of one type for one receiver.

@@ -4,6 +4,7 @@
 package filter
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -28,6 +29,10 @@ type Filter struct {
 	keys     []string
 	messages []int
 	kinds    kinds
+	// phrase has the words and the bare nodes as they were typed, such as "add n4". In the table of Readies, a
+	// node can be a part of the text. termNodes are the other nodes, those of the term "node:".
+	phrase    []string
+	termNodes []view.NodeID
 }
 
 // Help has an example of each kind of term.
@@ -74,10 +79,11 @@ func (f *Filter) add(v *view.View, word string) error {
 	switch {
 	case strings.HasPrefix(word, "#"):
 		name, value = "#", word[1:]
-	case len(word) == 2 && strings.ContainsAny(word[:1], "nN") && word[1] >= '1' && word[1] <= '9':
-		name, value = "node", word
+	case isBareNode(word):
+		f.nodes, f.phrase = append(f.nodes, cmp.Or(v.Find(word), view.NodeID(word[1]-'0'))), append(f.phrase, strings.ToLower(word))
+		return nil
 	case !slices.Contains(TermNames, name+":") || name == word:
-		f.words = append(f.words, strings.ToLower(word))
+		f.words, f.phrase = append(f.words, strings.ToLower(word)), append(f.phrase, strings.ToLower(word))
 		return nil
 	}
 	if value == "" {
@@ -93,7 +99,7 @@ func (f *Filter) add(v *view.View, word string) error {
 			}
 			id = view.NodeID(number)
 		}
-		f.nodes = append(f.nodes, id)
+		f.nodes, f.termNodes = append(f.nodes, id), append(f.termNodes, id)
 	case "term":
 		term, err := strconv.ParseUint(value, 10, 64)
 		if err != nil {
@@ -114,6 +120,11 @@ func (f *Filter) add(v *view.View, word string) error {
 		}
 	}
 	return nil
+}
+
+// isBareNode reports whether a word is one of n1 to n9.
+func isBareNode(word string) bool {
+	return len(word) == 2 && strings.ContainsAny(word[:1], "nN") && word[1] >= '1' && word[1] <= '9'
 }
 
 // invalid returns the error for a term with an unknown value.

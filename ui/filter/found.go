@@ -29,6 +29,7 @@ type Found struct {
 	// Readies is set if only the rows of the table of Readies can match, with their texts there. Set it before the first Search.
 	Readies *cluster.ReadyList
 
+	causes cluster.Causes
 	oldest int // the oldest step that the cluster still has
 }
 
@@ -80,8 +81,10 @@ const maxReadBytes = 32 << 10
 // others. more is false if all steps had been read.
 func (f *Found) Search(lab *cluster.Lab, steps, chunk int) (earlier int, more bool) {
 	kept, read := lab.Kept(), 0
+	f.causes = lab.Causes(kept.Oldest())
 	if f.To < steps {
 		for end := min(f.To+chunk, steps); f.To < end && read < maxReadBytes; f.To++ {
+			f.addWorkedOn(kept, f.To, &read)
 			f.Events = f.appendMatches(f.Events, kept, f.To, &read)
 		}
 		return 0, true

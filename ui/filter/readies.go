@@ -3,7 +3,6 @@ package filter
 import (
 	"slices"
 	"strings"
-	"unicode"
 
 	"raftviz/cluster"
 	"raftviz/cluster/history"
@@ -16,20 +15,60 @@ import (
 func (f *Found) appendRows(found []Ref, kept *history.Kept, number int, read *int) []Ref {
 	rows := f.Readies.Rows()
 	for i, _ := f.Readies.Find(number, 0); i < len(rows) && rows[i].Step == number; i++ {
-		r := rows[i]
-		if !f.Filter.matchRowFacts(kept, r) {
-			continue
-		}
-		text := f.formatRow(kept, r)
-		*read += len(text)
-		if f.Filter.matchRowWords(text) {
-			found = append(found, Ref{number, r.Event})
+		if f.matchRow(kept, rows[i], read) {
+			found = append(found, Ref{number, rows[i].Event})
 		}
 	}
 	return found
 }
 
-// matchRowFacts is matchFacts, but a Ready also has the kinds of its content, and #6 is its own number.
+// addWorkedOn adds the Ready of which a new step has run a stage, if that makes it match. The search has read its row before.
+func (f *Found) addWorkedOn(kept *history.Kept, number int, read *int) {
+	if f.Readies == nil || !f.Filter.kinds.notEmpty || number <= kept.Oldest() {
+		return
+	}
+	position, ok := f.Readies.FindWorkedOn(kept.Step(number), kept.Step(number-1))
+	if !ok {
+		return
+	}
+	if r := f.Readies.Rows()[position]; r.Step >= f.From && f.Index(r.Step, r.Event) < 0 && f.matchRow(kept, r, read) {
+		f.Events = slices.Insert(f.Events, before(f.Events, r.Step), Ref{r.Step, r.Event})
+	}
+}
+
+// matchRow adds the size of the row's text to read. A bare node chooses the rows of that node. After a word, it can also be a
+// part of the text, as in "vote n3". After the verb of a membership change, it always is.
+func (f *Found) matchRow(kept *history.Kept, r cluster.ReadyRow, read *int) bool {
+	asText := f.Filter
+	asText.nodes = asText.termNodes
+	hasPhrase := len(f.Filter.words) > 0 && len(f.Filter.nodes) > len(f.Filter.termNodes)
+	isOfNodes := f.Filter.matchRowFacts(kept, r)
+	canHavePhrase := hasPhrase && asText.matchRowFacts(kept, r)
+	if len(f.Filter.words) == 0 || !isOfNodes && !canHavePhrase {
+		return isOfNodes
+	}
+	text := f.readRow(kept, r)
+	*read += len(text.words)
+	if canHavePhrase && strings.Contains(text.words, strings.Join(f.Filter.phrase, " ")) {
+		return true
+	}
+	if change := f.Filter.findChange(); change != "" && !strings.Contains(text.words, change) {
+		return false
+	}
+	return isOfNodes && !slices.ContainsFunc(f.Filter.words, func(word string) bool { return !text.has(word) })
+}
+
+// findChange returns the first membership change among the words, such as "add n4". It returns "" for none.
+func (f *Filter) findChange() string {
+	for i := 1; i < len(f.phrase); i++ {
+		if verb := f.phrase[i-1]; isBareNode(f.phrase[i]) && slices.Contains([]string{"add", "remove", "learner", "update"}, verb) {
+			return verb + " " + f.phrase[i]
+		}
+	}
+	return ""
+}
+
+// matchRowFacts is matchFacts, but a Ready also has the kinds of its messages and of its stages that have run, and #6 is its own number.
 func (f *Filter) matchRowFacts(kept *history.Kept, r cluster.ReadyRow) bool {
 	s, rest := kept.Step(r.Step), *f
 	if r.IsReady && len(f.messages) > 0 {
@@ -44,15 +83,6 @@ func (f *Filter) matchRowFacts(kept *history.Kept, r cluster.ReadyRow) bool {
 	return rest.matchFacts(s, &s.Events[r.Event])
 }
 
-// matchRowWords is matchWords, but a single letter or digit must stand alone. Almost each row has an "a" within a name.
-func (f *Filter) matchRowWords(text string) bool {
-	isSeparator := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
-	isOnlyPart := func(word string) bool {
-		return len(word) == 1 && !isSeparator(rune(word[0])) && !slices.Contains(strings.FieldsFunc(text, isSeparator), word)
-	}
-	return f.matchWords(text) && !slices.ContainsFunc(f.words, isOnlyPart)
-}
-
 func (k *kinds) matchContent(kept *history.Kept, r cluster.ReadyRow) bool {
 	for kind, isWanted := range k.events[:view.NumEventKinds()] {
 		if isWanted && r.Reports(kept.Step, view.EventKind(kind)) {
@@ -64,36 +94,4 @@ func (k *kinds) matchContent(kept *history.Kept, r cluster.ReadyRow) bool {
 
 func messagesOf(rd *view.Ready) []*view.Message {
 	return append(rd.PeerResponses(), rd.Messages...)
-}
-
-// formatRow returns the text that words can match, in lower case. A Ready has its cells, the names of its fields that are
-// not empty, and the whole names of its messages.
-func (f *Found) formatRow(kept *history.Kept, r cluster.ReadyRow) string {
-	in := f.Language
-	switch {
-	case len(f.Filter.words) == 0:
-		return ""
-	case !r.IsReady:
-		return strings.ToLower(in.Say(r.SayFault(kept.Step)))
-	}
-	rd := r.Ready(kept.Step)
-	texts := []string{in.Node(r.Node), in.Say(rd), in.Say(view.SayEntries(rd.Entries)), in.Say(view.SayEntries(rd.CommittedEntries))}
-	if len(rd.Entries)+len(rd.CommittedEntries) > 0 {
-		texts = append(texts, "entry")
-	}
-	if rd.MustSync {
-		texts = append(texts, string(view.PartMustSync))
-	}
-	for _, part := range []view.ReadyPart{view.PartHardState, view.PartMessages, view.PartSnapshot} {
-		if forms := r.SayPart(kept.Step, part); forms != nil {
-			texts = append(texts, in.Say(forms[0]))
-		}
-	}
-	for _, m := range messagesOf(rd) {
-		texts = append(texts, m.Type.String())
-		if m.Reject {
-			texts = append(texts, "rejected refused")
-		}
-	}
-	return strings.ToLower(strings.Join(texts, " "))
 }

@@ -13,15 +13,16 @@ type plan struct {
 	picture, caption, table, ready, stages, timers, loop grid.Rect
 }
 
-// A view changes its layout at these sizes. The bars take four rows of the screen.
+// A view changes its layout at these sizes.
 const (
 	wideWidth        = 120
 	largeWidth       = 160
 	wideProgramWidth = 110
 
-	fullHeight  = FullHeight - 4
-	loopHeight  = 30 - 4
-	largeHeight = 45 - 4
+	barRows     = 4
+	fullHeight  = FullHeight - barRows
+	loopHeight  = 30 - barRows
+	largeHeight = 45 - barRows
 )
 
 // Sizes of the places.
@@ -127,7 +128,11 @@ func (s *Screen) planWithLoop(body grid.Rect) (p plan) {
 	if body.H > loopHeight { // each node has its timer, as far as the picture can spare rows
 		least = clamp(partRows+1+s.Nodes, codeRows, body.H-loopHeight+codeRows)
 	}
-	top, bottom := below(body, clamp(body.H-usualCaption-s.roomyPicture(), least, wholeLoop))
+	wanted := s.roomyPicture()
+	if s.hasRing() {
+		wanted = wideRingHeight + s.rowsBelowPicture()
+	}
+	top, bottom := below(body, clamp(body.H-usualCaption-wanted, least, wholeLoop))
 	bottom, p.loop = s.cutLoop(bottom)
 	p.ready, p.timers = below(bottom, s.timerRows(bottom.H-partRows))
 	if s.HasClock && p.ready.H > fieldRows { // for the list of the tick's Readies
@@ -154,16 +159,28 @@ func (s *Screen) planPictureAlone(body grid.Rect) (p plan) {
 	return p
 }
 
-// divideTop divides the rows above the Ready. The table gets a third, if the picture can spare that, and all rows for which the
-// picture has no use.
+// divideTop divides the rows above the Ready. The table gets its rows as far as the picture can spare them.
 func (s *Screen) divideTop(top grid.Rect, captionRows int) (picture, caption, table grid.Rect) {
-	rows := top.H - captionRows
-	least, most := s.pictureBesideTable()
-	if rows-rows/3 >= least {
-		top, table = below(top, max(rows/3, rows-most))
+	if rows := min(s.rowsBelowPicture(), top.H-captionRows-s.pictureBesideTable()); rows >= lowTable {
+		top, table = below(top, rows)
 	}
 	picture, caption = below(top, captionRows)
 	return picture, caption, table
+}
+
+// rowsBelowPicture returns the height of the table in view 1. It depends only on the height of the screen, so that a larger
+// screen never has fewer rows.
+func (s *Screen) rowsBelowPicture() int {
+	const (
+		usualHeight, usualRows = 35, 7
+		rowsPerRow             = 5  // the table gets each fifth further row
+		fullPicture            = 45 // the rows of a large screen without the table
+	)
+	rows := max(usualRows+(s.H-usualHeight)/rowsPerRow, s.H-fullPicture)
+	if !s.hasRing() { // the row has the whole loop before it has the table
+		return min(rows, s.H-barRows-usualCaption-wholeLoop-s.pictureBesideTable())
+	}
+	return rows
 }
 
 // cutLoop cuts the loop from the right of a rectangle. The lines of a user's program are longer.

@@ -8,6 +8,7 @@ import "raftviz/cluster/view"
 const (
 	minRingHeight   = 9
 	usualRingHeight = 12
+	wideRingHeight  = 15
 	roomyRingHeight = 18
 	maxRingHeight   = 22
 )
@@ -61,17 +62,12 @@ func (s *Screen) roomyPicture() int {
 	return s.rowsOfBoxes()*usualBoxHeight + s.allArrows()
 }
 
-// pictureBesideTable returns the least and the greatest height of a picture that shares the view with the table.
-func (s *Screen) pictureBesideTable() (least, most int) {
+// pictureBesideTable returns the least height of a picture that shares the view with the table.
+func (s *Screen) pictureBesideTable() int {
 	if s.hasRing() {
-		return usualRingHeight, maxRingHeight
+		return usualRingHeight
 	}
-	rows, areNarrow := fewestRows(s.W, max(s.Nodes, 1))
-	highest := maxBoxHeight
-	if areNarrow {
-		highest = narrowBoxHeight
-	}
-	return rows*usualBoxHeight + roomyArrows, rows*highest + s.allArrows()
+	return s.rowsOfBoxes()*usualBoxHeight + roomyArrows
 }
 
 // allArrows returns the rows for the client, and for a request and an answer of each follower.

@@ -20,9 +20,10 @@ const (
 
 // Heights of the table of Readies, with its title.
 const (
-	minTable   = 3
-	lowTable   = 5
-	usualTable = 7
+	minTable = 3
+	lowTable = 5
+	// usualTable is the height at 80×24.
+	usualTable = 11
 )
 
 // hasTable reports whether the screen has view 2 with the table of Readies.
@@ -42,40 +43,44 @@ func (l *Layout) placeTable(s *Screen, body grid.Rect) {
 		caption = phoneCaptionRows(body.H)
 	}
 	body, l.Status = below(body, caption)
+	if body.H < minTable+partRows+s.stageRows() {
+		l.Panes[FieldsPane], l.Panes[SourcePane] = below(body, s.stageRows())
+		return
+	}
+	l.Panes[EventsPane], body = above(body, min(s.tableRows(), body.H-partRows-s.stageRows()))
 	places := 0 // the rows that they need above the loop
 	if body.W < minPair && !s.Unknown.Foreign() {
 		places = placesRows
 	}
 	switch {
-	case s.Kind == view.SteppedProgram && body.W >= minPair && body.H >= lowTable+fullCode:
-		l.Panes[EventsPane], body = above(body, body.H/4)
+	case s.Kind == view.SteppedProgram && body.W >= minPair && body.H >= codeRows:
 		arrangeCode(body, s.needs(), &l.Panes)
-	case body.H >= lowTable+leastFields+places+codeRows:
-		l.placeTableWithLoop(s, body, places)
-	default:
-		l.placeTableAlone(s, body)
+	case body.H >= partRows+places+codeRows:
+		l.placeLoop(s, body, places)
+	case body.H >= partRows+codeRows:
+		l.placeLoop(s, body, 0)
+	default: // the code pane has room only for the names of the stages
+		l.Panes[FieldsPane], l.Panes[SourcePane] = below(body, s.stageRows())
 	}
 }
 
-// placeTableAlone has the table above the Ready. The code pane has room only for the names of the stages.
-func (l *Layout) placeTableAlone(s *Screen, body grid.Rect) {
-	const drawnTable = 11 // at 80×24; the Ready gets further rows first
-	body, l.Panes[SourcePane] = below(body, s.stageRows())
-	if body.H < minTable+partRows {
-		l.Panes[FieldsPane] = body
-		return
-	}
-	l.Panes[EventsPane], l.Panes[FieldsPane] = below(body, clamp(body.H-drawnTable, partRows, fieldRows))
+// tableRows returns the height of the table. It depends only on the height of the screen, so that a larger screen never has
+// fewer rows. Above 80×24, the Ready and the loop get the first new rows.
+func (s *Screen) tableRows() int {
+	const (
+		slowGrowth = 37 // from this height on, the table gets each eighth row
+		fastGrowth = 48 // the loop is whole, and the table gets all further rows
+	)
+	return usualTable + max((s.H-slowGrowth)/8, s.H-fastGrowth, 0)
 }
 
-// placeTableWithLoop also has the loop and the places of the entries, below the Ready.
-func (l *Layout) placeTableWithLoop(s *Screen, body grid.Rect, places int) {
+// placeLoop has the loop and the places of the entries below the Ready.
+func (l *Layout) placeLoop(s *Screen, body grid.Rect, places int) {
 	const usualCode = codeRows + 2 // all calls stay while the lines of a client stand below them
-	spare := body.H - usualTable - places
-	fields := clamp(spare-usualCode, leastFields, fieldRows+1) // the last row says what a crash would lose
-	fields = clamp(spare-fullCode, fields, 2*fieldRows)        // for wrapped values, and the items of a selected field
-	body, l.Panes[SourcePane] = below(body, places+clamp(spare-fields, codeRows, fullCode))
-	l.Panes[EventsPane], l.Panes[FieldsPane] = below(body, fields)
+	spare := body.H - places
+	fields := clamp(spare-usualCode, partRows, leastFields+1) // the last row says what a crash would lose
+	fields = clamp(spare-fullCode, fields, 2*fieldRows)       // for the empty fields, and the items of a selected one
+	l.Panes[FieldsPane], l.Panes[SourcePane] = above(body, fields)
 	if s.Places {
 		l.addPlaces(NoPane)
 	}

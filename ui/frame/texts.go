@@ -14,12 +14,14 @@ import (
 type Texts map[textKey]string
 
 // textKey identifies a text. For an event, it has the step and the event's number in the step. For
-// an entry, it has the address of the entry's data. A cell has its step, its column from 1, and its width.
+// an entry, it has the address of the entry's data. A cell has its step, its column from 1, and its width. A label has its
+// message, its variant as the column, and its width.
 type textKey struct {
-	step   *view.Step
-	n      int
-	data   *byte
-	column int
+	step    *view.Step
+	n       int
+	data    *byte
+	column  int
+	message *view.Message
 }
 
 // maxTexts is more than the number of events and entries on one screen.
@@ -42,6 +44,11 @@ func (f *Frame) EntryText(e *raftpb.Entry) string {
 // CellText returns the text of a step's cell in the table of Readies. It calls format only if the cache lacks the text.
 func (f *Frame) CellText(s *view.Step, column, width int, format func() string) string {
 	return f.Texts.get(textKey{step: s, n: width, column: column + 1}, format)
+}
+
+// LabelText is CellText for the label of a message. variant tells the labels of one message apart.
+func (f *Frame) LabelText(m *view.Message, variant, width int, format func() string) string {
+	return f.Texts.get(textKey{message: m, n: width, column: variant}, format)
 }
 
 // RowText returns the content of a row of view.Folds whose last entry is e. For room, see RunText.

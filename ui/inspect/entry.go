@@ -10,6 +10,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/pane/notate"
 )
 
 func describeEntry(f *frame.Frame, item frame.Item) *Description {
@@ -26,7 +27,7 @@ func describeEntry(f *frame.Frame, item frame.Item) *Description {
 	case e == nil && item.Number < n.Log.First():
 		d.Term = "Compacted"
 		d.sentences = []any{say.New("%v has compacted its log up to %s. The snapshot replaces this entry.",
-			n.ID, position(n.Log.CompactedTerm, n.Log.Compacted))}
+			n.ID, notate.Position(n.Log.CompactedTerm, n.Log.Compacted))}
 		return d
 	case e == nil:
 		d.sentences = []any{say.New("%v has no entry at this index. Its log ends at index %d.", n.ID, n.Log.Last())}
@@ -107,6 +108,3 @@ func stateOfEntry(v *view.View, n *view.Node, e *raftpb.Entry) any {
 	}
 	return text
 }
-
-// position returns a position in the log: "2/5".
-func position(term, index uint64) string { return fmt.Sprintf("%d/%d", term, index) }

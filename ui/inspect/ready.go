@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/views/ready"
 )
 
@@ -158,9 +159,9 @@ func entriesGroup(title string, entries []raftpb.Entry, folds bool) group {
 	g := group{title: say.New("%s: %s", title, view.Entries(len(entries)))}
 	for row := range view.Folded(entries, folds) {
 		first, last := &row[0], &row[len(row)-1]
-		name := position(first.Term, first.Index)
+		name := notate.Position(first.Term, first.Index)
 		if last.Index > first.Index {
-			name += "…" + position(last.Term, last.Index)
+			name += "…" + notate.Position(last.Term, last.Index)
 		}
 		g.add(name, view.SayRowData(row))
 	}
@@ -176,7 +177,7 @@ func snapshotGroup(s *view.Snapshot) group {
 		return group{}
 	}
 	g := fieldsOf("configuration", record.ConfigurationOf(&s.Config))
-	g.title = say.New("Snapshot %s", position(s.Term, s.Index))
+	g.title = say.New("Snapshot %s", notate.Position(s.Term, s.Index))
 	g.add("data", say.New("%d bytes: %s", len(s.Data), fmt.Sprintf("%q", s.Data[:min(len(s.Data), maxSnapshotBytes)])), "Snapshot")
 	g.endsWithData = true
 	return g

@@ -209,5 +209,5 @@ func TestTheHeaderNamesALeaderInAnotherProcess(t *testing.T) {
 func TestAnAnswerThatOnlyTellsTheTermConfirmsNothing(t *testing.T) {
 	f := frametest.Of(t, frame.ClusterPage, "cluster checkquorum=true", "settle", "campaign 1", "settle", "tick 1", "ready 1",
 		"campaign 2", "ready 2", "deliver 1->2", "ready 2")
-	column(t, usual(f), "● MsgAppResp ─")
+	column(t, usual(f), "● MsgAppResp term 3 ─")
 }

@@ -213,13 +213,13 @@ func TestATallStatusHidesNoPartThatIsSet(t *testing.T) {
 				column(t, smallest(f), "(?s)"+end+".*   Snapshot ")
 			}
 			f.Status.Explains = false
-			column(t, smallest(f), `(?s)HardState +term.*Entries +1/1.*CommittedEntries 1/1`)
+			column(t, smallest(f), `(?s)HardState +term.*Entries +(1/\S+ )?add n1.*CommittedEntries (1/\S+ )?add n1`)
 		}
 	}
 }
 
 func TestAWaitingReadyShowsItsParts(t *testing.T) {
-	column(t, smallest(ledByN3(t, "put x 1")), ` Entries +2/5 put x=1 ·+▷ WAL`)
+	column(t, smallest(ledByN3(t, "put x 1")), ` Entries +2/5 x=1 ·+▷ WAL`)
 	column(t, smallest(ledByN3(t, "put x 1", "stage 3")), ` Snapshot +–`)
 }
 

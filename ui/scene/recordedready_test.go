@@ -24,7 +24,7 @@ func TestTheBoxOfARecordingHasChangesAndAnswers(t *testing.T) {
 			screens += Draw(f, 60, 12).Render(grid.Plain())
 		}
 	}
-	for _, want := range []string{"SoftState +candidate→leader", "MsgVoteResp → .* ✓ granted", `MsgApp → .* entry \d`} {
+	for _, want := range []string{"SoftState +candidate→leader", "MsgVoteResp → .* ✓ granted", `MsgApp → .* with \d`} {
 		column(t, screens, want)
 	}
 }

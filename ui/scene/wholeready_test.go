@@ -86,21 +86,27 @@ func TestTheFirstScreenHasTheWholeReadyAtAnySize(t *testing.T) {
 	}
 }
 
+// countMissingFields counts the fields that are set, and that a box neither shows, names nor counts. If it is too low for the
+// five parts, it must not hide one that is set while it has an empty one.
+func countMissingFields(box string, fields map[string]bool, height int) (missing int) {
+	for name, isSet := range fields {
+		if isSet && !regexp.MustCompile(`\n   `+name+` +[^ –]|(also|另有) (\w+ )*`+name).MatchString(box) {
+			missing++
+		}
+	}
+	if more := regexp.MustCompile(`↓\D*(\d)`).FindStringSubmatch(box); more != nil && !strings.Contains(box, "  –") && height < 6 {
+		missing -= int(more[1][0] - '0')
+	}
+	return missing
+}
+
 // checkFirstScreen checks that a screen has the roles and the caption, and that it shows or counts the fields that are set.
 func checkFirstScreen(t *testing.T, f *frame.Frame, fields map[string]bool, w, h int) {
 	t.Helper()
 	g, l := Draw(f, w, h), Layout(f, w, h)
 	text := func(r grid.Rect) string { return strings.Join(rowsOf(g, r), "\n") }
-	box, missing, counted := text(l.Panes[frame.FieldsPane]), 0, 0
-	for name, isSet := range fields {
-		if isSet && !regexp.MustCompile(`\n   `+name+` +[^ –]`).MatchString(box) {
-			missing++
-		}
-	}
-	if more := regexp.MustCompile(`↓\D*(\d)`).FindStringSubmatch(box); more != nil {
-		counted = int(more[1][0] - '0')
-	}
-	if missing > counted || counted > 0 && strings.Contains(box, "  –") {
+	box := text(l.Panes[frame.FieldsPane])
+	if missing := countMissingFields(box, fields, l.Panes[frame.FieldsPane].H); missing > 0 {
 		t.Fatalf("%dx%d hides %d of the fields %v:\n%s", w, h, missing, fields, text(l.Screen))
 	}
 	if !strings.Contains(text(l.Status), "ended.") {
@@ -128,14 +134,14 @@ func TestTheBoxSaysWhatMattersInAReady(t *testing.T) {
 	const lagging = "isolate 3;put a 1;settle;heal;campaign 3;ready 3;deliver 3->1"
 	for _, setup := range []string{"cluster", "cluster raft=3.7", "cluster raft=3.7 async=true"} {
 		for commands, want := range map[string]string{
-			lagging:              `(?s)a Ready waits.*vote n1→none.*MsgVoteResp → n3 ✗ refused.*SoftState +leader→follower  lead n1→none`,
-			lagging + ";stage 1": `(?s)Ready #.*MsgVoteResp → n3 ✗ refused.*SoftState +leader→follower  lead n1→none`,
+			lagging:              `(?s)a Ready waits.*vote n1→none.*MsgVoteResp → n3 ✗ rejected.*SoftState +leader→follower  lead n1→none`,
+			lagging + ";stage 1": `(?s)Ready #.*MsgVoteResp → n3 ✗ rejected.*SoftState +leader→follower  lead n1→none`,
 			"campaign 3;ready 3;deliver 3->1;stage 1": "MsgVoteResp → n3 ✓ granted",
 			"put a 1":                                   "MsgApp → n2 n3 with entries",
-			"put a 1;stage 1":                           "MsgApp → n2 n3 entry 2/5",
-			"put a 1;put b 2;stage 1":                   "2 MsgApp → n2 n3 entries 2/5…2/6",
-			"put a 1;until node(1).commit == 5":         "MsgApp → n2 n3 no entries",
-			"put a 1;until node(1).commit == 5;stage 1": "MsgApp → n2 n3 only commit 5",
+			"put a 1;stage 1":                           "MsgApp → n2 n3 with 2/5",
+			"put a 1;put b 2;stage 1":                   "MsgApp ×4 → n2 n3 with 2/5…2/6",
+			"put a 1;until node(1).commit == 5":         "MsgApp → n2 n3, no entries",
+			"put a 1;until node(1).commit == 5;stage 1": "MsgApp → n2 n3, commit 5",
 		} {
 			f := frametest.Of(t, frame.ClusterPage, labtest.Lines(setup+";settle;campaign 1;settle;"+commands)...)
 			column(t, Draw(f, 120, 14).Render(grid.Plain()), want)
@@ -145,7 +151,7 @@ func TestTheBoxSaysWhatMattersInAReady(t *testing.T) {
 
 func TestAHardStateWithThreeChangesIsNotCut(t *testing.T) {
 	f := ledByN3(t, "isolate 2", "put x 1", "until node(3).commit == 5", "heal", "campaign 2", "ready 2", "deliver 2->3", "stage 3")
-	column(t, smallest(f), `term \d→\d  vote n3→none .*\n +commit 4→5`)
+	column(t, smallest(f), `term \d→\d vote n3→none commit 4→5`)
 }
 
 func TestTheSelectedNodeHasTheOnlyMark(t *testing.T) {

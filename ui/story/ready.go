@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -63,10 +64,13 @@ func (c caption) last(entries []raftpb.Entry) say.Sayer {
 	return entry(e)
 }
 
-// all names some entries.
+// all names some entries by the last one, and by a membership change among them.
 func (c caption) all(entries []raftpb.Entry) say.Sayer {
 	if len(entries) == 1 {
 		return c.last(entries)
+	}
+	if change := findChange(entries); change != nil {
+		return say.New("the log with %s up to %s", entry(change), c.last(entries))
 	}
 	return say.New("the log up to %s", c.last(entries))
 }
@@ -146,8 +150,11 @@ func (c caption) newEntries() *say.Text {
 	return nil
 }
 
-// appended names the last entry of a leader, or its last run of no-op entries.
+// appended names the last entry of a leader, or its last run of no-op entries. It also names a membership change before that.
 func (c caption) appended() *say.Text {
+	if change := findChange(c.Entries); change != nil {
+		return say.New("The leader %v has appended %s, and more up to %s.", c.node.ID, entry(change), c.last(c.Entries))
+	}
 	var last []raftpb.Entry
 	for row := range view.Folded(c.Entries, c.hasFill) {
 		last = row
@@ -170,10 +177,21 @@ func (c caption) commit() *say.Text {
 	switch {
 	case removes(last, n.ID):
 		return say.New("%v now knows that its own removal is committed.", n.ID)
+	case n.Commit > last.Index: // raft limits the size of a Ready, or waits for the append thread
+		return say.New("%v knows that the log up to index %d is committed. This Ready applies %s.", n.ID, n.Commit, c.all(entries))
 	case n.Config.Majority(acknowledged):
 		return say.New("%v has committed %s: a majority has confirmed it.", n.ID, c.all(entries))
 	}
 	return say.New("%v now knows that %s is committed.", n.ID, c.all(entries))
+}
+
+// findChange returns the last membership change among some entries, unless it is their last one or adds a first member.
+func findChange(entries []raftpb.Entry) *raftpb.Entry {
+	_, index := cluster.Notation{}.Survey(entries)
+	if index == 0 || index == entries[len(entries)-1].Index || entries[index-entries[0].Index].Term == 1 {
+		return nil
+	}
+	return &entries[index-entries[0].Index]
 }
 
 // unsavedCommit tells about a commit index that is ahead of the node's append thread.

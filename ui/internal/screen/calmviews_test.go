@@ -86,7 +86,7 @@ func TestTheConflictMarkStandsOnTheEntryThatWillBeOverwritten(t *testing.T) {
 	s.Press("3")
 	for range 2 { // each stops at a violation: when n2 leads, and when it commits
 		s.Press(":", "settle", "enter")
-		s.Shows("▕2▏ put x=1 ✗", "n1 2/5 put x=1 was committed, but leader n2 does not have it")
+		s.Shows("▕2▏ x=1 ✗", "n1 2/5 x=1 was committed, but leader n2 does not have it")
 		s.Lacks("no-op ✗")
 	}
 }
@@ -95,10 +95,10 @@ func TestArrowsHaveFewerLabelsUntilOneIsSelected(t *testing.T) {
 	s := ledByN1(t, "")
 	s.Do("put x 1", "settle")
 	s.Press("4")
-	s.Shows(" 2/5 put x=1 ", "─ ack 5 ─", "─ only commit 5 ─", "↑ shows all labels")
-	s.Lacks("AppResp", "App 2/4+1")
+	s.Shows(" 2/5 x=1 ", "─ ✓ up to 5 ─", "─ commit 5 ─", "↑ shows all labels")
+	s.Lacks("AppResp", "after 2/4")
 	s.Press("up")
-	s.Shows("AppResp 5", "App 2/4+1")
+	s.Shows("AppResp ✓ up to 5", "App 2/5 after 2/4")
 	s.Press("esc")
 	s.Lacks("AppResp")
 }

@@ -15,10 +15,10 @@ func TestTheReadyBoxNamesItsCause(t *testing.T) {
 	s := afterLateAnswer(t, 120, 40)
 	s.Do("back") // the Ready waits
 	s.Press("2")
-	s.Shows("cause: MsgAppResp #8 from n3 in step 60")
+	s.Shows("cause: MsgAppResp from n3 (#8) in step 60")
 	s = ledByN1(t, "")
 	s.Do("run 30", "put x 1", "next")
-	s.Shows("cause: MsgProp for put x=1")
+	s.Shows("cause: put x=1")
 	s.Do("next 3")
 	s.Shows("cause: MsgAppResp from n2")
 }

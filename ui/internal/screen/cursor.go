@@ -17,6 +17,9 @@ import (
 // by is negative.
 func move(by int) Action {
 	return func(m *Model) {
+		if m.pane() == frame.NodesPane && showsTable(m) { // the nodes have their own keys
+			m.focus[m.page] = frame.EventsPane
+		}
 		m.moveCursor(m.pane(), by)
 		m.checkSelected()
 	}
@@ -124,6 +127,9 @@ func (m *Model) chooseNode(id view.NodeID) {
 		return
 	}
 	m.selectNode(id)
+	if m.page == frame.ClusterPage && isInTable(m) { // so that enter inspects the node
+		m.focus[m.page] = frame.NoPane
+	}
 	if m.showsTickBox() && m.status.Explains && m.told.topic == subject.Tick { // the caption of a tick is about all nodes
 		m.told.node = id
 		return

@@ -113,7 +113,7 @@ func TestYourFirstReadyEndsWithTheTableInTheReadme(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	sample := regexp.MustCompile(`(?m)^    ━ tick Ready.*\n(    .*\n){6}`).FindString(string(page))
+	sample := regexp.MustCompile(`(?m)^    ━─ tick Ready.*\n(    .*\n){6}`).FindString(string(page))
 	if sample == "" {
 		t.Fatal("the README has no table with six Readies")
 	}
@@ -137,13 +137,13 @@ func TestYourFirstReadyEndsWithTheTableInTheReadme(t *testing.T) {
 func TestAPutCanBeFollowedByACrashAndARestart(t *testing.T) {
 	p := openAtHome(t, 200, 60)
 	p.Press(":examples put", "enter", " ")
-	p.Shows("paused", "Ready of n3", "2/5 put x=1", "WAL", "network")
+	p.Shows("paused", "Ready of n3", "2/5 x=1", "WAL", "network")
 	for range 20 {
-		if p.Press(" "); strings.Contains(p.M.View(), "CommittedEntries 2/5 put x=1") {
+		if p.Press(" "); strings.Contains(p.M.View(), "CommittedEntries 2/5 x=1") {
 			break
 		}
 	}
-	p.Shows("CommittedEntries 2/5 put x=1")
+	p.Shows("CommittedEntries 2/5 x=1")
 	p.Press("left", "right", "2")
 	p.Shows("publish(rd.CommittedEntries)")
 	p.Press("1", "P")

@@ -77,7 +77,7 @@ func jumpInTable(m *Model, end int) {
 // filterHelp returns examples of filters for the pane in focus.
 func filterHelp(m *Model) string {
 	if isInTable(m) {
-		return "n2  key:x  vote  snapshot  refused  kind:MsgApp  term:3"
+		return "n2  key:x  vote  snapshot  refused  member  kind:MsgApp  term:3"
 	}
 	return m.Say(filter.Help)
 }

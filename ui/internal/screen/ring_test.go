@@ -65,10 +65,10 @@ func TestNodesAndMessagesOfTheRingCanBeChosen(t *testing.T) {
 	s.Press("1")
 	s.Click("n3 ──")
 	s.Shows("┏ n3")
-	s.Click("↙ x=1")
-	s.Shows("▸↙ x=1", "▸n1 → n3")
+	s.Click("↙ MsgApp x=1")
+	s.Shows("▸↙ MsgApp x=1", "▸n1 → n3")
 	s.Press("x")
-	s.Shows("╳ x=1 dropped")
+	s.Shows("x=1 dropped")
 	if left := s.M.view().Messages; len(left) != 1 || left[0].To != 2 {
 		t.Errorf("the messages in flight are %v, want the one to n2", left)
 	}

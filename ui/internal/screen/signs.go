@@ -5,6 +5,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/pane/readytable"
 	"raftviz/ui/paint"
 	"raftviz/ui/views/timeline"
 )
@@ -35,9 +36,9 @@ var signs = []sign{
 	{boxPanes, "★ ◆ ◇ ● ○", "leader, candidate, pre-candidate, follower, learner"},
 	{boxPanes, "┏━┓", "keys act on the node with the heavy frame"},
 	{logPanes, "▐2▌ ▕2▏", "entries of term 2: known to be committed, and not yet"},
-	{inRing, "[t2 x=1]", "an entry of term 2; filled once the node knows of its commit"},
+	{inRing, "[2/5 x=1]", "an entry; filled once the node knows of its commit"},
 	{nil, "2/7", "a position in the log: term 2, index 7"},
-	{inRing, "x=1 → (✓ 5)", "in flight: a request, which is filled, and an answer"},
+	{inRing, "App → (✓)", "in flight: a request, which is filled, and an answer"},
 	{[]frame.Pane{frame.SpaceTimePane}, "●── App ──▶", "a message from one node to another; time runs downwards"},
 	{[]frame.Pane{frame.SpaceTimePane}, "App ×6", "six messages with the same way, drawn as the first one"},
 	{[]frame.Pane{frame.FieldsPane}, "Ready", "raft's list of what a node must write, send and apply"},
@@ -50,9 +51,9 @@ var signs = []sign{
 	{inRing, "⠤⠤▶ ⠤⠤▷", "the lane of a message in flight, and of one that has arrived"},
 	{inRing, "⠤⠤╳  ~", "a cut link or a lost message, and a slow or lossy link"},
 	{inRing, "⠛⠛⣤⣤  A B", "the wall of a partition, or the side of each node"},
-	{inRing, "t2 x=1*", "the entry is committed, but this node does not know it"},
-	{inRing, "[t2 x=1✗", "the entry conflicts with the leader's log or a committed entry"},
-	{inRing, "[t2 x=1?", "its index is committed, but raftviz does not know with which entry"},
+	{inRing, "2/5 x=1*", "the entry is committed, but this node does not know it"},
+	{inRing, "[2/5 x=1✗", "the entry conflicts with the leader's log or a committed entry"},
+	{inRing, "[2/5 x=1?", "its index is committed, but raftviz does not know with which entry"},
 	{inRing, "…  …7  ░", "folded entries, a log that ends among them, and a snapshot"},
 	{inRing, "╭╌╮", "a node that does not vote: a learner, or no member"},
 	{logPanes, "·", "no entry here yet, but other nodes have one"},
@@ -67,6 +68,8 @@ var signs = []sign{
 	{[]frame.Pane{frame.MessagesPane}, "╳", "a partition has cut off the node above"},
 	{[]frame.Pane{frame.EventsPane}, "→ ← □ ■", "events: sent, received, written without and with an fsync"},
 	{[]frame.Pane{tablePane}, "n3 #6  ·", "in the table: the sixth Ready of n3, and an empty field"},
+	{[]frame.Pane{tablePane}, readytable.ChangeSign, "in the table: the Ready has a membership change"},
+	{[]frame.Pane{tablePane, frame.FieldsPane}, "×14  +6", "fourteen items in all, and six that are left out"},
 	{nil, "✗", "down, lost, refused or violated"},
 	{nil, "✓ safe", "Raft's safety properties held after every step so far"},
 }

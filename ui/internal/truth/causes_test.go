@@ -20,7 +20,7 @@ func init() {
 			wording("%s", "  %s", ", ", "; ", "none", "changes %s", "progress of %v: %s", "message #%d: %s", "… %d more calls",
 				`why: steps %d-%d have no message #%d; "show messages" and "show ready N" have the numbers`),
 			elsewhere("a recording does not show what each call into raft has added", "earlier calls are not in the steps that are kept",
-				"its beginning is not in the steps that are kept", "%v for %d requests",
+				"its beginning is not in the steps that are kept", "%v for %d requests", "%d requests",
 				"%v runs in another process, so its calls into raft are not known here")),
 	}, &speaker{
 		name: "causes in stacks", source: []string{"cluster/internal/explain/stack/"}, steps: 2, checks: stackChecks(),
@@ -90,6 +90,14 @@ func ofCall(holds func(s *statement, c calledIn) bool) check {
 	})
 }
 
+// given returns the messages that the step has given to raft.
+func (c calledIn) given() []*view.Message {
+	if c.Kind == view.KindResponses {
+		return c.was.Threads.Responses[0].Ready.Append.Responses
+	}
+	return []*view.Message{c.Message}
+}
+
 // allowsCall reports whether the step is of the kind in which a node calls a method of raft.
 func (c calledIn) allowsCall(method string) bool {
 	has := func(kind view.EventKind) bool {
@@ -130,7 +138,7 @@ func causeReadyChecks() checks {
 		return fact(func(s *statement) bool { return s.int(i) <= s.at && s.calledIn(s.int(i), s.id).addsToReady() })
 	}
 	return checks{
-		"cause: %s": hasReady, "last cause: %s": hasReady, "%s in step %d": addsIn(1), "step %d": addsIn(0),
+		"cause: %s": hasReady, "last cause: %s": hasReady, "%s in step %d": addsIn(1),
 		"for the last call that filled Ready #%d, try: stack %d": addsIn(1),
 		callHeading: fact(func(s *statement) bool {
 			return s.int(0) <= s.at && (s.keepsRequest() || s.calledIn(s.int(0), s.nodeID(1)).addsToReady())
@@ -171,15 +179,13 @@ func causeCallChecks() checks {
 			})
 		}),
 		"%v #%d from %v": ofCall(func(s *statement, c calledIn) bool {
-			given := []*view.Message{c.Message}
-			if c.Kind == view.KindResponses {
-				given = c.was.Threads.Responses[0].Ready.Append.Responses
-			}
-			return slices.ContainsFunc(given, func(m *view.Message) bool { return slices.Equal(s.args, []any{m.Type, m.ID, m.From}) })
+			return slices.ContainsFunc(c.given(), func(m *view.Message) bool { return slices.Equal(s.args, []any{m.Type, m.ID, m.From}) })
 		}),
-		"%v from %v": fact(func(s *statement) bool {
-			whole := s.after("%v #%d from %v")
-			return s.args[0] == whole.args[0] && s.nodeID(1) == whole.nodeID(2)
+		"%v from %v": ofCall(func(s *statement, c calledIn) bool {
+			return slices.ContainsFunc(c.given(), func(m *view.Message) bool { return s.args[0] == m.Type && s.nodeID(1) == m.From })
+		}),
+		"%s (#%d)": ofCall(func(s *statement, c calledIn) bool {
+			return slices.ContainsFunc(c.given(), func(m *view.Message) bool { return s.int(1) == m.ID })
 		}),
 		"%s for Ready #%d": ofCall(func(s *statement, c calledIn) bool {
 			return c.Events[0].Index == s.number(1) && (s.text(0) == "Advance" && c.Stage == view.Advance || strings.Contains(c.Events[0].String(), s.text(0)))

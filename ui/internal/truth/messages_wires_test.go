@@ -29,9 +29,9 @@ func wireChecks() checks {
 		"%d more in flight": fact(func(s *statement) bool {
 			return len(s.v.Messages)-s.int(0) == count(s.rowsWith("●"), func(row string) bool { return strings.Contains(row, "Msg") })
 		}),
-		"up to %d": fact(func(s *statement) bool {
+		"up to %s": fact(func(s *statement) bool {
 			return anyMessage(func(m *view.Message) bool {
-				return m.Type == raftpb.MsgAppResp && !m.Reject && m.Index == s.number(0) && s.hadIndex(m.From, m.Index)
+				return m.Type == raftpb.MsgAppResp && !m.Reject && fmt.Sprint(m.Index) == s.text(0) && s.hadIndex(m.From, m.Index)
 			}).holds(s)
 		}),
 		"partition": fact(namesOnlyPartitions),

@@ -118,7 +118,7 @@ func nameOf(e *raftpb.Entry) string {
 
 func captionChecks() checks {
 	return captionRoleChecks().and(captionVoteChecks(), captionEntryChecks(), captionReplicationChecks(), captionRequestChecks(), captionLossChecks(), captionRunChecks(),
-		wording("the log up to %s", " and "), elsewhere("entry %d"),
+		wording("the log up to %s", " and "), captionChangeChecks(), elsewhere("entry %d"),
 		wording("the no-op entry %d", "entry %d (%s)")) // the sentence around them compares them with nameOf
 }
 
@@ -178,7 +178,7 @@ func captionEntryChecks() checks {
 			return s.gotFrom(s.nodeID(2), raftpb.MsgApp, func(m *view.Message) bool { return slices.ContainsFunc(m.Entries, isLast) }) != nil
 		}),
 		"%v now knows that %s is committed.": aboutTaker(func(s *statement, n *view.Node) bool {
-			return s.lastNamed(s.captioned().CommittedEntries).Index <= n.Commit
+			return s.lastNamed(s.captioned().CommittedEntries).Index == n.Commit
 		}),
 		"%v knows that index %d is committed, but applies it only after its own append thread has saved it.": aboutTaker(func(s *statement, n *view.Node) bool {
 			return n.Threads != nil && n.Commit == s.number(1) && n.Applied < n.Commit
@@ -274,6 +274,27 @@ func captionLossChecks() checks {
 		overwritesMore: aboutTaker(func(s *statement, _ *view.Node) bool { return overwrites(s, s.number(2), s.number(3)) }),
 		"%v steps down: %s. %s": aboutTaker(func(s *statement, _ *view.Node) bool {
 			return s.beforeChange(func(was, now *view.Node) bool { return leads(was) && !leads(now) }) != nil
+		}),
+	}
+}
+
+// captionChangeChecks returns the checks of the sentences about Readies with several entries.
+func captionChangeChecks() checks {
+	hasChange := func(s *statement, entries []raftpb.Entry, arg int) bool {
+		return slices.ContainsFunc(entries, func(e raftpb.Entry) bool { return isConfChange(e) && nameOf(&e) == s.text(arg) })
+	}
+	endsWith := func(s *statement, entries []raftpb.Entry, arg int) bool {
+		return strings.HasSuffix(s.text(arg), nameOf(&entries[len(entries)-1]))
+	}
+	return checks{
+		"the log with %s up to %s": fact(func(s *statement) bool {
+			return hasChange(s, s.captioned().Entries, 0) || hasChange(s, s.captioned().CommittedEntries, 0)
+		}),
+		"The leader %v has appended %s, and more up to %s.": aboutTaker(func(s *statement, n *view.Node) bool {
+			return leads(n) && hasChange(s, s.captioned().Entries, 1) && endsWith(s, s.captioned().Entries, 2)
+		}),
+		"%v knows that the log up to index %d is committed. This Ready applies %s.": aboutTaker(func(s *statement, n *view.Node) bool {
+			return n.Commit == s.number(1) && endsWith(s, s.captioned().CommittedEntries, 2)
 		}),
 	}
 }

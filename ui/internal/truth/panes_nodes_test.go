@@ -1,13 +1,11 @@
 package truth
 
 import (
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 
 	"raftviz/cluster/rule"
-	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -29,7 +27,7 @@ func init() {
 		},
 		checks: boxValueChecks().and(boxStateChecks().and(speedNoticeChecks()), boxNoticeChecks(), boxGaugeChecks(), memberRowChecks(), boxSnapshotChecks(),
 			boxDiskChecks(), boxTimerChecks(), onlyOfPrograms(boxProgramChecks()), wording("log", "store ", "voters"),
-			elsewhere("at", "at least %d/%d", "down, in another process", "follows ", "it", "its process does not run",
+			elsewhere("at", "at least %s", "down, in another process", "follows ", "it", "its process does not run",
 				"knows no leader", "not a member any more", "no answer", "watched")),
 	})
 }
@@ -193,39 +191,40 @@ func (m *moment) loopSetFor(id view.NodeID) string {
 }
 
 func boxGaugeChecks() checks {
-	lacks := func(s *statement, n *view.Node, missing string) bool {
-		_, want := s.gaugeOf(n)
+	lacks := func(s *statement, n *view.Node, missing int) bool {
 		entry := s.after("votes", "entry %d")
 		isOpen := entry.format == "votes" || entry.number(0) > n.Commit
-		return missing == want && isOpen && !isMajorityOf(n.Config, s.agreeingInGauge(n))
+		halves := strings.Split(squaresOf(n.Config, s.agreeingInGauge(n)), "→")
+		isOfAHalf := slices.ContainsFunc(halves, func(squares string) bool { return strings.Count(squares, "□") == missing })
+		return isOfAHalf && isOpen && !isMajorityOf(n.Config, s.agreeingInGauge(n)) && s.hasTrueSquares(n)
 	}
-	needs := fact(inBox(func(s *statement, n *view.Node) bool { return lacks(s, n, s.text(0)) }))
+	needs := fact(inBox(func(s *statement, n *view.Node) bool { return lacks(s, n, s.int(0)) }))
 	return checks{
 		"votes":     fact(inBox(func(_ *statement, n *view.Node) bool { return n.Up && n.Role != view.Follower })),
 		"pre-votes": fact(inBox(func(_ *statement, n *view.Node) bool { return n.Up && n.Role == view.PreCandidate })),
 		"acks":      fact(inBox(func(_ *statement, n *view.Node) bool { return leads(n) })),
 		"entry %d":  fact(inBox(func(s *statement, n *view.Node) bool { return n.Log.Term(s.number(0)) == n.Term })),
-		"needs %s":  needs, "needs %s more": needs, "needs %s more answers": needs,
-		"needs 1 more answer": fact(inBox(func(s *statement, n *view.Node) bool { return lacks(s, n, "1") })),
-		// Each gauge prints this word, and shows it only with a quorum.
+		"needs %d":  needs, "needs %d more": needs, "needs %d more answers": needs,
+		"needs 1 more answer": fact(inBox(func(s *statement, n *view.Node) bool { return lacks(s, n, 1) })),
 		"quorum": fact(inBox(func(s *statement, n *view.Node) bool {
-			squares, _ := s.gaugeOf(n)
-			return every(gaugeRow.FindAllStringSubmatch(s.boxText(n), -1), func(row []string) bool {
-				isCut := strings.HasSuffix(row[2], "…") && strings.HasPrefix(squares, row[1])
-				return (row[1] == squares || isCut) && (row[2] != " quorum" || isMajorityOf(n.Config, s.agreeingInGauge(n)))
-			})
+			return isMajorityOf(n.Config, s.agreeingInGauge(n)) && s.hasTrueSquares(n)
 		})),
+		"old %s, new %s": fact(inBox(func(s *statement, n *view.Node) bool { return n.Config.Joint() && s.hasTrueSquares(n) })),
 	}
 }
 
-// gaugeRow matches the squares of a gauge, and what follows them.
-var gaugeRow = regexp.MustCompile(`(?:votes|acks|entry \d+) ([■□]+(?: & [■□]+)?)( quorum|[ &]*…)?`)
+// gaugeSquares matches the squares of a gauge. Those of a joint configuration are two groups.
+const gaugeSquares = `(?:old )?([■□]+)(?:(?:[^■□,\n]*, new |→)([■□]+))?`
 
-// gaugeOf returns the squares that a gauge must have, and the number of voters that each half of the configuration lacks.
-func (s *statement) gaugeOf(n *view.Node) (squares, missing string) {
-	squares = squaresOf(n.Config, s.agreeingInGauge(n))
-	lacking := say.Each(strings.Split(squares, " & "), func(group string) string { return fmt.Sprint(strings.Count(group, "□")) })
-	return squares, strings.Join(lacking, " & ")
+var gaugeRow = regexp.MustCompile(`(?:votes|acks|entry \d+) +` + gaugeSquares)
+
+// joinSquares returns the groups of gaugeSquares as squaresOf does.
+func joinSquares(groups []string) string { return strings.TrimSuffix(groups[0]+"→"+groups[1], "→") }
+
+func (s *statement) hasTrueSquares(n *view.Node) bool {
+	return every(gaugeRow.FindAllStringSubmatch(s.boxText(n), -1), func(row []string) bool {
+		return joinSquares(row[1:]) == squaresOf(n.Config, s.agreeingInGauge(n))
+	})
 }
 
 // agreeingInGauge returns the nodes that have acknowledged the entry of a gauge, or whose votes raft has counted.

@@ -7,7 +7,6 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -39,23 +38,14 @@ func readyMessageChecks() checks {
 		})
 	}
 	rejects := boxHasMessage(func(_ *statement, m *view.Message) bool { return m.Reject })
-	commits := boxHasMessage(func(s *statement, m *view.Message) bool {
-		return m.Type == raftpb.MsgApp && len(m.Entries) == 0 && m.Commit == s.number(0)
-	})
-	endsSpan := boxHasMessage(func(s *statement, m *view.Message) bool {
-		n := len(m.Entries)
-		return n > 0 && strings.HasSuffix(s.text(0), fmt.Sprintf("%d/%d", m.Entries[n-1].Term, m.Entries[n-1].Index))
-	})
-	oneEntry := fact(func(s *statement) bool {
-		_, isOfALoss := s.args[0].(*say.Text) // the speaker "ready: crash" checks this text with the same format
-		return isOfALoss || endsSpan.holds(s)
-	})
-	return checks{
-		"granted": vote(false), "refused": vote(true), "rejected": rejects,
-		"with entries": appends(true), "entries": appends(true), "no entries": appends(false),
-		"only commit %d": commits, "commit %d": commits, "entry %s": oneEntry, "entries %s": endsSpan,
-		"up to %d": boxHasMessage(func(s *statement, m *view.Message) bool {
-			return m.Type == raftpb.MsgAppResp && !m.Reject && m.Index == s.number(0)
-		}),
+	ofIndex := func(index func(m *view.Message) uint64) check { // busy_test.go checks the other end of a range, and the messages between
+		return boxHasMessage(func(s *statement, m *view.Message) bool {
+			ends := strings.Split(s.text(0), "…")
+			return ends[len(ends)-1] == fmt.Sprint(index(m))
+		})
 	}
+	return checks{
+		"granted": vote(false), "rejected": rejects, "with entries": appends(true), "no entries": appends(false),
+		"commit %s": ofIndex(func(m *view.Message) uint64 { return m.Commit }), "up to %s": ofIndex(func(m *view.Message) uint64 { return m.Index }),
+	}.and(wording("also"))
 }

@@ -32,17 +32,54 @@ type take struct {
 	hardBefore raftpb.HardState
 	// node is the node before the step.
 	node *view.Node
+	// replaced are the entries of earlier Readies, or of the files, that the Entries overwrite.
+	replaced []raftpb.Entry
 }
 
 func (k take) name() string { return fmt.Sprintf("%v #%d", k.step.Node, k.number) }
 
+// storages has the entries that each node has read at its start, or has got in its Readies since then.
+type storages map[view.NodeID][]raftpb.Entry
+
+func (all storages) start(n *view.Node) {
+	all[n.ID] = nil
+	for i := n.Log.First(); i <= n.Log.Last(); i++ {
+		all[n.ID] = append(all[n.ID], *n.Log.Entry(i))
+	}
+}
+
+// save follows the Ready of a step as MemoryStorage would, and returns the entries that it loses.
+func (all storages) save(s *view.Step) (replaced []raftpb.Entry) {
+	rd := s.Events[0].Subject.(*view.Ready)
+	if rd.Snapshot != nil {
+		all[s.Node] = nil
+	}
+	if len(rd.Entries) == 0 {
+		return nil
+	}
+	old := all[s.Node]
+	kept := count(old, func(e raftpb.Entry) bool { return e.Index < rd.Entries[0].Index })
+	all[s.Node] = slices.Concat(old[:kept], rd.Entries)
+	for i, e := range old[kept:] {
+		if i < len(rd.Entries) && e.Term != rd.Entries[i].Term {
+			return old[kept+i:]
+		}
+	}
+	return nil
+}
+
 // findTakes returns all takes of a run.
 func findTakes(r *run) (takes []take) {
 	counts, hard := map[view.NodeID]int{}, map[view.NodeID]raftpb.HardState{}
+	stored := storages{}
+	for _, n := range r.lab.Step(0).Nodes {
+		stored.start(n)
+	}
 	for i := 1; i < r.lab.Len(); i++ {
 		s := r.lab.Step(i)
-		if s.Kind == view.KindStart || s.Stage.InStart() {
+		if s.Kind == view.KindStart || s.Stage.InStart() || hasEvent(s, func(e *view.Event) bool { return e.Kind == view.Started }) {
 			counts[s.Node] = 0
+			stored.start(s.View.Node(s.Node))
 		}
 		if s.Kind != view.KindTake || s.Events[0].Kind == view.Stopped {
 			continue
@@ -51,7 +88,7 @@ func findTakes(r *run) (takes []take) {
 		if counts[n.ID]++; counts[n.ID] == 1 {
 			hard[n.ID] = raftpb.HardState{Term: n.Disk.Term, Vote: uint64(n.Disk.Vote), Commit: n.Disk.Commit}
 		}
-		takes = append(takes, take{s, counts[n.ID], hard[n.ID], n})
+		takes = append(takes, take{s, counts[n.ID], hard[n.ID], n, stored.save(s)})
 		if n.Waiting.Hard {
 			hard[n.ID] = n.Outline().Hard
 		}
@@ -149,7 +186,7 @@ func drawWholeTable(r *run, unfolded bool) []string {
 }
 
 var (
-	readyName = regexp.MustCompile(`^[▸✗ \d]*(n\d #\d+) `)
+	readyName = regexp.MustCompile(`^[▸✗± \d]*(n\d #\d+) `)
 	foldText  = regexp.MustCompile(`(\d+) Readies with only heartbeats(?:, up to tick (\d+))?`)
 	cutText   = regexp.MustCompile(`Ready #(\d+) is cut short (before|in) ([a-z-]+)`)
 )
@@ -168,10 +205,10 @@ func checkUnfoldedTable(t *testing.T, r *run, takes []take) {
 				cells[c] = strings.TrimSpace(string(row[starts[c]:starts[c+1]]))
 			}
 		}
-		o := k.node.Outline()
+		o, rd := k.node.Outline(), k.step.Events[0].Subject.(*view.Ready)
 		areTrue := []bool{
-			isHardStateCell(cells[0], k), isEntriesCell(cells[1], o.Entries), isMessagesCell(cells[2], k.node.Waiting),
-			isEntriesCell(cells[3], o.CommittedEntries), isSnapshotCell(cells[4], o.Snapshot),
+			isHardStateCell(cells[0], k), findEntriesFault(cells[1], o.Entries, k.replaced) == "", findMessagesFault(cells[2], rd.Messages, rd.PeerResponses()) == "",
+			findEntriesFault(cells[3], o.CommittedEntries, nil) == "", findSnapshotFault(cells[4], rd.Snapshot) == "",
 		}
 		if c := slices.Index(areTrue, false); c >= 0 {
 			t.Fatalf("step %d: %q is false in\n%s\nraft had %+v after %v", k.step.Step, cells[c], rows[i], k.node.Waiting, k.hardBefore)
@@ -198,67 +235,6 @@ var (
 	voteInCell   = regexp.MustCompile(`vote n?(\S)`)
 	commitInCell = regexp.MustCompile(`c(?:ommit )?(\d+)`)
 )
-
-func isEntriesCell(cell string, entries []raftpb.Entry) bool {
-	if len(entries) == 0 {
-		return cell == "·"
-	}
-	positions := say.Each(entries, func(e raftpb.Entry) string { return fmt.Sprintf("%d/%d", e.Term, e.Index) })
-	ends := slices.Compact([]string{positions[0], positions[len(positions)-1]})
-	return strings.Fields(cell)[0] == strings.Join(ends, "…")
-}
-
-func isSnapshotCell(cell string, s *view.Snapshot) bool {
-	return s == nil && cell == "·" || s != nil && cell == fmt.Sprintf("%d/%d", s.Term, s.Index)
-}
-
-// isMessagesCell reports whether each part of a cell is true, and whether all of them have all messages.
-func isMessagesCell(cell string, w *view.Waiting) bool {
-	left := 0
-	for _, c := range slices.Concat(w.Messages, w.Responses) {
-		left += c.Count
-	}
-	if cell == "·" {
-		return left == 0
-	}
-	for part := range strings.SplitSeq(cell, ", ") {
-		if strings.HasSuffix(part, "…") {
-			return left > 0
-		}
-		counts := w.Messages
-		if part[0] == '(' {
-			counts = w.Responses
-		}
-		count, isTrue := countMessagesOf(strings.Trim(part, "()"), counts)
-		if !isTrue {
-			return false
-		}
-		left -= count
-	}
-	return left == 0
-}
-
-// countMessagesOf returns the number of messages for a text such as "AppResp ✗ ×3 → n1 n2".
-func countMessagesOf(text string, counts view.MessageCounts) (count int, isTrue bool) {
-	head, names, hasNames := strings.Cut(text, " → ")
-	named, receivers := strings.Fields(strings.ReplaceAll(names, ",", " n")), []string{}
-	for _, c := range counts {
-		n := c.Count - int(c.Rejected)
-		if strings.Contains(head, "✗") {
-			n = int(c.Rejected)
-		}
-		if n > 0 && c.Type.String() == "Msg"+strings.Fields(head)[0] {
-			count, receivers = count+n, append(receivers, c.To.String())
-		}
-	}
-	said := max(len(named), 1)
-	if _, number, ok := strings.Cut(head, "×"); ok {
-		said, _ = strconv.Atoi(number)
-	}
-	slices.Sort(named)
-	slices.Sort(receivers)
-	return count, said == count && (!hasNames || slices.Equal(named, receivers))
-}
 
 // checkFolds checks that each Ready has its row, or is counted among the heartbeats.
 func checkFolds(t *testing.T, lines []string, takes []take) {

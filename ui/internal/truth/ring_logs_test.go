@@ -49,8 +49,8 @@ func (p ringPicture) logRows(id view.NodeID) (titles, own []rune) {
 
 var (
 	ringIndex      = regexp.MustCompile(`\b(\d+)(?:-(\d+))?( conflict)?`)
-	ringEntryStart = regexp.MustCompile(`[ \[]t\d`)
-	ringEntry      = regexp.MustCompile(`^([ \[])t(\d+) ?(.*?) *([\]*✗?]?) ?$`)
+	ringEntryStart = regexp.MustCompile(`[ \[]\d+/\d`)
+	ringEntry      = regexp.MustCompile(`^([ \[])(\d+/\d+(?:…\d+/\d+)?) ?(.*?) *([\]*✗?]?) ?$`)
 	ringFold       = regexp.MustCompile(`…(\d*)`)
 )
 
@@ -92,18 +92,23 @@ func (p ringPicture) isTrueEntry(n *view.Node, span view.Span, cell string) bool
 	drawn := ringEntry.FindStringSubmatch(cell)
 	for index := span.First; index <= span.Last; index++ {
 		e := n.Log.Entry(index)
-		if e == nil || drawn == nil || drawn[2] != fmt.Sprint(e.Term) {
+		if e == nil || drawn == nil || drawn[2] != formatSpan(e.Term, span) {
 			return false
 		}
-		if isRun := len(e.Data) == 0 && drawn[3] == fmt.Sprint("×", span.Len()); !isRun && !p.hasContent(e, drawn[3]) {
+		if isRun := span.Len() > 1; isRun && len(e.Data) > 0 || !p.hasContent(e, drawn[3]) {
 			return false
 		}
 	}
 	return p.hasStanding(n, n.Log.Entry(span.Last), drawn[1]+drawn[4])
 }
 
+// formatSpan returns "2/5" or "2/5…2/9".
+func formatSpan(term uint64, span view.Span) string {
+	return strings.Join(slices.Compact([]string{fmt.Sprint(term, "/", span.First), fmt.Sprint(term, "/", span.Last)}), "…")
+}
+
 func (p ringPicture) hasContent(e *raftpb.Entry, text string) bool {
-	return strings.Contains(p.f.Say(view.SayData(e)), strings.TrimSuffix(text, "…"))
+	return text == "" || describes(text, e)
 }
 
 // hasStanding checks the edges of a cell.

@@ -70,36 +70,40 @@ func (p ringPicture) takeListed(unlisted *[]view.InFlight, link view.Link, row [
 
 // carries reports whether a text has only phrases that are true of a message.
 func (p ringPicture) carries(m *view.Message, text string) bool {
-	text = " " + strings.ReplaceAll(text, ", ", " ") + " "
+	text = " " + strings.ReplaceAll(text, ", ", " , ") + " "
 	for _, phrase := range phrasesOf(m) {
 		text = strings.Replace(text, " "+phrase+" ", " ", 1)
 	}
-	text = strings.TrimSpace(text)
-	return text == "" || len(m.Entries) == 1 && p.hasContent(&m.Entries[0], text)
+	text = strings.ReplaceAll(strings.Trim(text, " ,"), " , ", ", ")
+	switch {
+	case text == "":
+		return true
+	case m.Snapshot != nil:
+		return findSnapshotFault(text, m.Snapshot) == ""
+	case len(m.LogEntries()) == 1 && p.hasContent(&m.Entries[0], text):
+		return true
+	}
+	return len(m.LogEntries()) > 0 && findEntriesFault(text, m.Entries, nil) == ""
 }
 
 func phrasesOf(m *view.Message) []string {
-	before := fmt.Sprint(m.LogTerm, "/", m.Index)
-	all := []string{fmt.Sprint("commit ", m.Commit), fmt.Sprint("term ", m.Term), strings.TrimPrefix(m.Type.String(), "Msg")}
+	before, name := fmt.Sprint(m.LogTerm, "/", m.Index), m.Type.String()
+	all := []string{fmt.Sprint("commit ", m.Commit), fmt.Sprint("term ", m.Term), name, strings.TrimPrefix(name, "Msg")}
 	all = append(all, map[raftpb.MessageType][]string{
-		raftpb.MsgVote: {"vote?", "last entry " + before}, raftpb.MsgPreVote: {"pre-vote?", "last entry " + before}, raftpb.MsgHeartbeat: {"heartbeat", "beat"},
+		raftpb.MsgVote: {"last entry " + before}, raftpb.MsgPreVote: {"Pre", "last entry " + before}, raftpb.MsgHeartbeat: {"Hb"},
+		raftpb.MsgTimeoutNow: {"Now"}, raftpb.MsgTransferLeader: {"Lead"}, raftpb.MsgReadIndex: {"Read"},
 	}[m.Type]...)
 	switch {
 	case m.Reject:
-		return append(all, fmt.Sprint("✗ no match at ", m.Index), "✗ no", "✗")
-	case strings.HasSuffix(m.Type.String(), "Resp"):
-		return append(all, "✓", "●", "yes", "ok", "up to", fmt.Sprint(m.Index))
-	case m.Snapshot != nil:
-		return append(all, "●", "snapshot", fmt.Sprint(m.Snapshot.Term, "/", m.Snapshot.Index))
+		return append(all, fmt.Sprint("no match at ", m.Index), "✗", "rejected")
+	case strings.HasSuffix(name, "VoteResp"):
+		return append(all, "✓", "granted")
+	case strings.HasSuffix(name, "Resp"):
+		return append(all, "✓", "●", fmt.Sprint("up to ", m.Index))
 	case len(m.Entries) == 0:
 		return append(all, "●", "no entries")
 	}
-	first, last := m.Entries[0], m.Entries[len(m.Entries)-1]
-	place := fmt.Sprint(first.Term, "/", first.Index)
-	if len(m.Entries) > 1 {
-		place += fmt.Sprint("-", last.Term, "/", last.Index)
-	}
-	return append(all, "●", "after "+before, place, fmt.Sprint(len(m.Entries), " entries"))
+	return append(all, "●", "after "+before)
 }
 
 // directions has the columns and rows to which each sign points.

@@ -206,32 +206,32 @@ func (p ringPicture) isRemovedByAnEntry(id view.NodeID) bool {
 	})
 }
 
-var ringGauge = regexp.MustCompile(`(n\d+): (?:(?:pre-)?votes|entry (\d+)) ([■□]+(?: & [■□]+)?)([ &]*…)?`)
+var ringGauge = regexp.MustCompile(`(n\d+): (?:(?:pre-)?votes|entry (\d+)) ` + gaugeSquares + `([^■□,]{0,18}…)?`)
 
 // hasTrueQuorum compares the votes with raft's own log. The answers of a leader are for an entry that it has not committed,
 // or not yet applied.
 func (p ringPicture) hasTrueQuorum(n *view.Node) bool {
 	return every(ringGauge.FindAllStringSubmatch(p.all(), -1), func(gauge []string) bool {
 		switch index := parseIndex(gauge[2]); {
-		case gauge[1] != n.ID.String(), gauge[4] != "":
+		case gauge[1] != n.ID.String(), gauge[5] != "":
 			return true
 		case index == 0:
-			return n.Role != view.Follower && gauge[3] == squaresOf(n.Config, p.votesInRaftsLog(n.ID))
+			return n.Role != view.Follower && joinSquares(gauge[3:]) == squaresOf(n.Config, p.votesInRaftsLog(n.ID))
 		default:
 			isOpen := index > min(n.Commit, n.Applied) && (index == n.Commit || index == firstOwnUncommitted(n))
-			return leads(n) && isOpen && gauge[3] == squaresOf(n.Config, matchingUpTo(n, votersOf(n.Config), index))
+			return leads(n) && isOpen && joinSquares(gauge[3:]) == squaresOf(n.Config, matchingUpTo(n, votersOf(n.Config), index))
 		}
 	})
 }
 
-// squaresOf returns the squares of a gauge if some nodes agree.
+// squaresOf returns the squares of a gauge if some nodes agree. Those of the old voters come first.
 func squaresOf(c *view.Config, agreeing []view.NodeID) string {
 	var groups []string
-	for _, voters := range [][]view.NodeID{c.Voters, c.Outgoing} {
+	for _, voters := range [][]view.NodeID{c.Outgoing, c.Voters} {
 		if need := len(voters)/2 + 1; len(voters) > 0 {
 			has := min(need, count(voters, func(id view.NodeID) bool { return slices.Contains(agreeing, id) }))
 			groups = append(groups, strings.Repeat("■", has)+strings.Repeat("□", need-has))
 		}
 	}
-	return strings.Join(groups, " & ")
+	return strings.Join(groups, "→")
 }

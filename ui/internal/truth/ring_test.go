@@ -63,9 +63,8 @@ func ringChecks() checks {
 	}
 	readInPicture := wording("term %d", "removed from the cluster", "cut off", "leaving", "no member", "pinned", ", ",
 		"logs", "index", "conflict", "snapshot", "timer", "term", "vote", "commit", "applied",
-		"not committed", "committed", "uncommitted", "unaware", "node unaware", "filled", "the node knows of the commit", "not final", "final",
-		"%d in flight", "%d more", "arrived", "others have arrived", "in 1 tick", "in %d ticks", "vote?", "pre-vote?", "heartbeat", "beat", "yes", "no",
-		"term %d, last entry %s", "no match at %d", "up to %d", "no entries", "%s after %s",
+		"committed", "uncommitted", "unaware", "filled", "the node knows of the commit", "not final", "final",
+		"%d in flight", "%d more", "arrived", "others have arrived", "in 1 tick", "in %d ticks", "vote?", "yes", "no",
 		"client", "client waits", "client at %v", "waits for %s", "has its answer: %s",
 		"on %v: ", "voters %s", "learners %s", "old voters %s, new %s")
 	linkFaults := linkFaultChecks()
@@ -83,7 +82,7 @@ func ringChecks() checks {
 		"quorum %d of %d":              fact(func(s *statement) bool { return 2*s.int(0) > s.int(1) && 2*(s.int(0)-1) <= s.int(1) }),
 		"%s is committed, not applied": pending(true),
 		"%s is not committed":          pending(false),
-	}.and(readInPicture, plainWordChecks(), linkFaults, elsewhere("at least %d/%d", "the ring needs a larger window, so this is the row",
+	}.and(readInPicture, plainWordChecks(), linkFaults, elsewhere("at least %s", "the ring needs a larger window, so this is the row",
 		"the ring has at most %d nodes, so this is the row"))
 }
 

@@ -35,6 +35,7 @@ var exempt = map[string][]string{
 	},
 	"the texts are names of panes, roles and states, which the speakers of the panes print": {"ui/frame", "ui/paint"},
 	"readytable_test.go reads the whole table of each run":                                  {"cluster/internal/explain/readylist", "ui/internal/pane/readytable"},
+	"busy_test.go and the ring's judge read its texts from the cells of the screen":         {"cluster/internal/explain/notation"},
 	"the laws of the screen try its keys and menus":                                         {"ui/internal/screen"},
 }
 

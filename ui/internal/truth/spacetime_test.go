@@ -56,9 +56,9 @@ func marksEvent(matches func(s *statement, e *view.Event) bool, kinds ...view.Ev
 
 // labelsArrow returns the check of a word on an arrow. A row with the word must deliver or lose a message with the index
 // after it. In the last row, that message can be in flight.
-func labelsArrow(matches func(m *view.Message, index uint64) bool) check {
+func labelsArrow(word string, matches func(m *view.Message, index uint64) bool) check {
 	return fact(func(s *statement) bool {
-		label := regexp.MustCompile(" " + s.String() + `(\d+)[ →,]`)
+		label := regexp.MustCompile(`[─▾,] ` + word + `(\d+)[ →,]`)
 		return every(s.diagramRows(), func(r diagramRow) bool {
 			return every(label.FindAllStringSubmatch(r.text, -1), func(found []string) bool {
 				index, _ := strconv.ParseUint(found[1], 10, 64)
@@ -100,10 +100,10 @@ func spaceTimeMarkChecks() checks {
 		"next: %s": fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n.Stage == s.args[0] })
 		}),
-		"ack ": labelsArrow(func(m *view.Message, index uint64) bool {
+		"up to %s": labelsArrow("✓ up to ", func(m *view.Message, index uint64) bool {
 			return m.Type == raftpb.MsgAppResp && !m.Reject && m.Index == index
 		}),
-		"only commit ": labelsArrow(func(m *view.Message, index uint64) bool {
+		"commit %s": labelsArrow("commit ", func(m *view.Message, index uint64) bool {
 			return m.Type == raftpb.MsgApp && len(m.Entries) == 0 && m.Commit == index
 		}),
 		"%d ticks":                fact(func(s *statement) bool { return s.hadQuietTicks(s.int(0)) }),

@@ -2,10 +2,10 @@ package cluster
 
 import (
 	"fmt"
-	"strconv"
 
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/paint"
 )
 
@@ -40,9 +40,9 @@ func (p *pane) entries(c grid.Canvas) int {
 		if e.Index > p.n.Commit {
 			mark = "□ "
 		}
-		position := strconv.FormatUint(e.Term, 10) + "/" + span.String()
+		position := notate.Run(e.Term, span)
 		x := max(c.Text(c.Text(0, y, term, mark), y, term, position)+1, contentColumn)
-		c.Within(x, y, c.W()-x, paint.Text, p.f.RowText(e, span, c.W()-x))
+		c.Within(x, y, c.W()-x, paint.Text, notate.RowContent(p.f, e, span, c.W()-x))
 	}
 	return max(rows, 0)
 }

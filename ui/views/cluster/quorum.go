@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"raftviz/cluster/say"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
 )
@@ -17,10 +16,6 @@ func (p *pane) quorum(c grid.Canvas) bool {
 	if g.Subject != "" && !p.slim() {
 		label = g.Subject
 	}
-	forms := append(say.Each(g.Words, func(text string) string { return g.Squares + " " + text }), g.Squares)
-	if p.slim() {
-		forms = append(forms, g.Numbers)
-	}
-	p.labelled(c, label, paint.In(g.Style, grid.Fit(c.W()-p.valueColumn(label), forms...)))
+	p.labelled(c, label, paint.In(g.Style, grid.Fit(c.W()-p.valueColumn(label), g.Forms...)))
 	return true
 }

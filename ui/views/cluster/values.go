@@ -5,6 +5,7 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/screen/subject"
 	"raftviz/ui/paint"
@@ -144,7 +145,7 @@ func (p *pane) log(c grid.Canvas) {
 	if last := p.n.Log.Last(); p.n.Unknown.Has(view.FactLog) {
 		text := "—"
 		if last > 0 {
-			text = p.f.F("at least %d/%d", p.n.Log.Term(last), last)
+			text = p.f.F("at least %s", notate.Position(p.n.Log.Term(last), last))
 		}
 		p.labelled(c, p.f.T("log"), paint.Plain(text))
 		return

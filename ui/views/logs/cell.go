@@ -1,14 +1,15 @@
 package logs
 
 import (
-	"fmt"
 	"strconv"
-	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/logconflict"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/paint"
 )
 
@@ -51,32 +52,21 @@ func (s *sheet) cell(c grid.Canvas, col *column, i uint64) {
 	}
 	x := s.tile.Width() + 1
 	text := s.content(col, i, arriving)
-	end := s.drawMarks(c, col, i, arriving != nil && !missing, x+grid.WidthUpTo(text, c.W()), x+grid.WidthUpTo(brief(text), c.W()))
-	if grid.WidthUpTo(text, end-x) > end-x {
-		text = brief(text)
-	}
 	e, span := col.Log.Entry(i), s.folds.Around(i)
-	if e != nil && span.Len() > 1 && text != "" {
-		text = s.f.RowText(e, span, end-x)
+	end := s.drawMarks(c, col, i, arriving != nil && !missing, x+grid.WidthUpTo(text, c.W()))
+	if e != nil && text != "" && (span.Len() > 1 || e.Type != raftpb.EntryNormal) {
+		text = notate.RowContent(s.f, e, span, end-x)
 	}
 	if missing && arriving == nil && text != "" { // a mark may have taken room from "up to 2/9"
-		text = grid.Fit(end-x, text, fmt.Sprintf("%d/%d", col.Log.CompactedTerm, i))
+		text = grid.Fit(end-x, text, notate.Position(col.Log.CompactedTerm, i))
 	}
 	c.Within(x, 0, end-x, style, text)
 	if e != nil && s.needsFootnote(e.Term, text, end-x) {
-		s.cut.Add(paint.In(paint.Term(e.Term), fmt.Sprintf("%d/%v", e.Term, span)), s.f.RowText(e, span, maxColumnWidth))
+		s.cut.Add(paint.In(paint.Term(e.Term), notate.Run(e.Term, span)), notate.RowContent(s.f, e, span, maxColumnWidth))
 	}
 	if !col.Up {
 		c.Restyle(paint.Fade)
 	}
-}
-
-// brief returns the content of an entry without a verb that does not distinguish it from others.
-func brief(text string) string {
-	if strings.HasPrefix(text, "add learner ") {
-		return strings.TrimPrefix(text, "add ")
-	}
-	return strings.TrimPrefix(text, "put ")
 }
 
 // needsFootnote reports whether the content of an entry belongs below the logs. text is that of its cell, which has room
@@ -96,21 +86,21 @@ func (s *sheet) content(col *column, i uint64, arriving *view.Message) string {
 	case s.width < minContentWidth:
 		return ""
 	case e != nil:
-		return s.f.RowText(e, s.folds.Around(i), maxColumnWidth)
+		return notate.RowContent(s.f, e, s.folds.Around(i), maxColumnWidth)
 	case arriving != nil && s.width < minWordsWidth:
 		return arriving.Type.String()
 	case arriving != nil:
 		return arriving.Type.String() + " #" + strconv.Itoa(arriving.ID)
 	case i > 0 && i == col.Log.Compacted:
 		room := s.width - s.tile.Width() - len("   ") // a blank before the text, and two after it
-		return grid.Fit(room, s.f.F("up to %d/%d", col.Log.CompactedTerm, i), fmt.Sprintf("%d/%d", col.Log.CompactedTerm, i))
+		return grid.Fit(room, s.f.F("up to %d/%d", col.Log.CompactedTerm, i), notate.Position(col.Log.CompactedTerm, i))
 	}
 	return ""
 }
 
 // drawMarks draws the marks of an entry behind its content, or over its end, and returns the column in
-// front of them. whole is the column after the content of the entry, and least that after its brief form.
-func (s *sheet) drawMarks(c grid.Canvas, col *column, i uint64, arriving bool, whole, least int) int {
+// front of them. whole is the column after the content of the entry.
+func (s *sheet) drawMarks(c grid.Canvas, col *column, i uint64, arriving bool, whole int) int {
 	var room [marks + 4]*mark
 	list := room[:0]
 	if logconflict.At(s.f.View(), col.Node, s.lead, i) {
@@ -132,7 +122,7 @@ func (s *sheet) drawMarks(c grid.Canvas, col *column, i uint64, arriving bool, w
 		}
 	}
 	words := s.words(list[signs:], c.W()-whole-2*signs)
-	if s.f.Lesson != nil && least+paint.Width(words) > c.W() { // its text talks about the entry
+	if s.f.Lesson != nil && whole+paint.Width(words) > c.W() { // its text talks about the entry
 		words = nil
 	}
 	list = list[:signs]

@@ -1,13 +1,13 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/pane/logconflict"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/majority"
 	"raftviz/ui/paint"
 )
@@ -80,8 +80,8 @@ func (s *sheet) explain(id view.NodeID, i uint64) []paint.Piece {
 	case e == nil:
 		return []paint.Piece{name, paint.Label(s.f.F("has no entry %d: its log ends at %d/%d", i, col.Log.Term(col.Log.Last()), col.Log.Last()))}
 	}
-	position := paint.In(paint.Term(e.Term), fmt.Sprintf("%d/%d ", e.Term, i))
-	content := paint.Plain(s.f.EntryText(e))
+	position := paint.In(paint.Term(e.Term), notate.Position(e.Term, i)+" ")
+	content := paint.Plain(notate.Of(s.f).Content(e, notate.Whole).String())
 	if span := s.folds.Around(i); span.Len() > 1 {
 		content = paint.Plain(s.f.F("(one of %s)", view.EmptyEntries(span.Len())))
 	}

@@ -74,13 +74,13 @@ func TestNoteSaysWhatBecomesOfAnEntry(t *testing.T) {
 		want  string
 	}{
 		"the leader of an older term has lost its entry": {append(slices.Clone(twoLeaders), "crash 2"), 1,
-			"✗ n1 2/5 put a=1 is lost: 3/5 is committed instead. n1 leads an older term, so the nodes at term 3 ignore its MsgApps"},
+			"✗ n1 2/5 a=1 is lost: 3/5 is committed instead. n1 leads an older term, so the nodes at term 3 ignore its MsgApps"},
 		"the leader of an older term overwrites nothing": {append(slices.Clone(twoLeaders), "crash 2"), 3,
 			"   n3 3/5 no-op is committed and applied"},
 		"the leader does not reach the node": {twoLeaders, 1,
 			"conflicts with n2's 3/5: it is overwritten when n2 replicates its log, but n2 and n1 are partitioned"},
 		"a follower has not learned of the commit": {append(slices.Clone(elected), "put a 1", "until node(1).commit == 5"), 2,
-			"n2 2/5 put a=1 is committed, but the node does not know it yet"},
+			"n2 2/5 a=1 is committed, but the node does not know it yet"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if got := screenWithSelected(frametest.Of(t, frame.LogsPage, tt.lines...), tt.id, 5); !strings.Contains(got, tt.want) {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/internal/pane/traffic"
 	"raftviz/ui/paint"
 )
@@ -92,7 +93,7 @@ func (w wires) drawArrow(c grid.Canvas, a lane) grid.Rect {
 		end = cell(traffic.Progress(a.InFlight, w.View().Tick))
 	case traffic.Dropped, traffic.Lost:
 		end, note = w.lostAt(t, a.Trip, cmp.Or(start, cell(traffic.Progress(a.InFlight, 0)))), w.Say(a.Fate.Word())
-		if label = w.label(a.Trip, end-1); !strings.Contains(label, a.Type.String()) {
+		if label = w.label(a.Trip, end-1); !strings.Contains(label, strings.TrimPrefix(a.Type.String(), "Msg")) {
 			label, note = "", a.Type.String()+" "+note
 		}
 	}
@@ -141,28 +142,20 @@ func (w wires) lostAt(t track, a traffic.Trip, rest int) int {
 	return rest
 }
 
-// label returns the type of a message between blanks. It adds the gist if that fits in width columns. An arrow that
+// label returns the type of a message between blanks. It adds the payload if that fits in width columns. An arrow that
 // passes another node's line also names its sender, because the label can stand on that line.
 func (w wires) label(a traffic.Trip, width int) string {
-	kind, room := a.Type.String(), width-2
+	room := width - 2
 	text := w.text(a, room)
 	const way = 6 // the name must leave so many cells for the line
 	passesAnother := max(w.post(a.From)-w.post(a.To), w.post(a.To)-w.post(a.From)) > 1
 	if named := w.Node(a.From) + ": " + text; passesAnother && grid.Width(named)+way <= room {
 		text = named
 	}
-	if text == kind && len(kind) > room && len(kind) <= width {
-		return kind
-	}
 	return " " + grid.Clip(text, room) + " "
 }
 
-// text returns the type of a message, with its gist if that fits in room columns.
+// text returns the type of a message, with its payload if that fits in room columns.
 func (w wires) text(a traffic.Trip, room int) string {
-	kind := a.Type.String()
-	// Only the content of an entry still says something if it is cut.
-	if gist, left := traffic.Gist(w.Frame, a.Message), room-len(kind)-1; gist != "" && (grid.Width(gist) <= left || len(a.Entries) == 1 && left >= 4) {
-		return grid.Clip(kind+" "+gist, room)
-	}
-	return kind
+	return grid.Fit(max(room, 1), notate.Of(w.Frame).Labels(a.Message, 1)...)
 }

@@ -10,6 +10,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/internal/pane/traffic"
 	"raftviz/ui/paint"
 	"raftviz/ui/summary"
@@ -124,7 +125,7 @@ func (d details) entries() (lines [][]paint.Piece) {
 			continue
 		}
 		lines = append(lines, []paint.Piece{
-			paint.In(paint.Term(e.Term), fmt.Sprintf("%-8s", fmt.Sprintf("%d/%d", e.Term, e.Index))), paint.Plain(d.EntryText(e)),
+			paint.In(paint.Term(e.Term), fmt.Sprintf("%-8s", notate.Position(e.Term, e.Index))), paint.Plain(notate.Of(d.Frame).Content(e, notate.Whole).String()),
 		})
 	}
 	return lines

@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
+	"raftviz/ui/internal/pane/notate"
 )
 
 // Explain explains in one or more sentences what the sender says with a message. They stay true when the message is
@@ -92,7 +93,7 @@ func explainApp(m *view.Message) say.Sayer {
 	if m.Partial {
 		return say.New("%v leads term %d. The logs do not say what is in the message.", m.From, m.Term)
 	}
-	at := position(m.LogTerm, m.Index)
+	at := notate.Position(m.LogTerm, m.Index)
 	if len(m.Entries) == 0 {
 		return say.New("%v sends %v no entries. It asks whether the receiver's log has %s, and announces that the entries up to index %d are committed.",
 			m.From, m.To, at, m.Commit)

@@ -12,6 +12,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/internal/pane/traffic"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
@@ -138,13 +139,16 @@ func drawMessage(in lang.Language, t *paint.Table, c grid.Canvas, m view.InFligh
 		paint.CellOf(kind, m.Type.String()), content, sent, due)
 }
 
+// listedWidth is the room for the entries of a message.
+const listedWidth = 48
+
 // Content returns the fields of a message that are not zero, without its type and term.
 func Content(in lang.Language, m *view.Message) []paint.Piece {
 	ps := make([]paint.Piece, 0, 8)
 	add := func(label, value string) { ps = append(ps, paint.Label(label), paint.Plain(value)) }
 	switch m.Type {
 	case raftpb.MsgApp, raftpb.MsgVote, raftpb.MsgPreVote:
-		add(in.T("  log "), position(m.LogTerm, m.Index))
+		add(in.T("  log "), notate.Position(m.LogTerm, m.Index))
 	case raftpb.MsgAppResp, raftpb.MsgReadIndexResp:
 		add(in.T("  index "), strconv.FormatUint(m.Index, 10))
 	}
@@ -154,27 +158,20 @@ func Content(in lang.Language, m *view.Message) []paint.Piece {
 	if m.Reject {
 		ps = append(ps, paint.In(paint.Bad, in.T("  rejected")))
 		if m.RejectHint > 0 {
-			add(in.T("  hint "), position(m.LogTerm, m.RejectHint))
+			add(in.T("  hint "), notate.Position(m.LogTerm, m.RejectHint))
 		}
 	} else if m.Type == raftpb.MsgVoteResp || m.Type == raftpb.MsgPreVoteResp {
 		ps = append(ps, paint.In(paint.Good, in.T("  granted")))
 	}
 	if context := m.ReadContext(); context != "" {
 		add(in.T("  context "), context)
-	} else if len(m.Entries) == 1 && m.Type == raftpb.MsgProp { // the leader gives the entry its position
-		ps = append(ps, paint.In(paint.Append, "  + "), paint.Plain(in.Say(view.SayData(&m.Entries[0]))))
 	} else if len(m.Entries) > 0 {
-		ps = append(ps, paint.In(paint.Append, "  + "), paint.Plain(in.Say(paint.EntryList(m.Entries))))
+		ps = append(append(ps, paint.In(paint.Append, "  + ")), notate.Paint(notate.In(in).Entries(m.Entries, nil, listedWidth))...)
 	}
 	if s := m.Snapshot; s != nil {
-		add(in.T("  snapshot "), position(s.Term, s.Index)+" "+s.Config.String())
+		add(in.T("  snapshot "), notate.In(in).Snapshot(s, notate.Whole).String())
 	}
 	return ps
-}
-
-// position returns a position of the log as term/index, like raft's own messages.
-func position(term, index uint64) string {
-	return strconv.FormatUint(term, 10) + "/" + strconv.FormatUint(index, 10)
 }
 
 // links returns the faults of the network in one line, nil if there are none.

@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster"
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/internal/pane/ticksummary"
 	"raftviz/ui/internal/pane/traffic"
 	"raftviz/ui/paint"
@@ -65,22 +67,23 @@ func (w wires) drawAboveWaves(c grid.Canvas, hasArrows bool, hidden int) {
 	}
 }
 
-// mainWaves returns the waves that fit into some rows, and the number of messages in the others. Heartbeats give way
-// first, then lost messages, and then the last ones.
+// mainWaves returns the waves that fit into some rows, and the number of messages in the others. The least important ones
+// give way first, and of these the last ones.
 func mainWaves(all []ticksummary.Wave, rows int) (shown []ticksummary.Wave, hidden int) {
+	rank := func(w ticksummary.Wave) int {
+		place, _ := cluster.Notation{}.Rank(w.First, w.Fate == ticksummary.Lost, false)
+		return place
+	}
 	shown = slices.Clone(all)
-	for _, givesWay := range []func(ticksummary.Wave) bool{
-		answersHeartbeats,
-		func(w ticksummary.Wave) bool { return w.First.Type == raftpb.MsgHeartbeat },
-		func(w ticksummary.Wave) bool { return w.Fate == ticksummary.Lost },
-		func(ticksummary.Wave) bool { return true },
-	} {
-		for i := len(shown) - 1; i >= 0 && len(shown) > rows; i-- {
-			if givesWay(shown[i]) {
-				hidden += shown[i].Count
-				shown = slices.Delete(shown, i, i+1)
+	for len(shown) > max(rows, 0) {
+		least := 0
+		for i := range shown {
+			if rank(shown[i]) >= rank(shown[least]) {
+				least = i
 			}
 		}
+		hidden += shown[least].Count
+		shown = slices.Delete(shown, least, least+1)
 	}
 	return shown, hidden
 }
@@ -136,13 +139,12 @@ func (w wires) drawWave(c grid.Canvas, wave ticksummary.Wave) {
 
 // waveLabel returns the longest label of a wave that fits in width columns. The head of an arrow also shows its fate.
 func (w wires) waveLabel(wave ticksummary.Wave, width int) string {
-	kind := wave.First.Type.String()
-	if m := wave.First; m.Reject || m.Type == raftpb.MsgVoteResp || m.Type == raftpb.MsgPreVoteResp {
-		kind += " " + traffic.Gist(w.Frame, m)
-	}
-	whole, short := kind, strings.TrimPrefix(kind, "Msg")
+	kind := &view.Message{Type: wave.First.Type, Reject: wave.First.Reject, Partial: true} // the other values can differ
+	notation := notate.Of(w.Frame)
+	labels := notation.Labels(kind, 1)
+	whole := labels[0]
 	if wave.Count > len(wave.Peers) {
-		whole += fmt.Sprint(" ×", wave.Count)
+		whole = notation.Labels(kind, wave.Count)[0]
 	}
 	switch wave.Fate {
 	case ticksummary.Lost:
@@ -150,7 +152,11 @@ func (w wires) waveLabel(wave ticksummary.Wave, width int) string {
 	case ticksummary.InFlight:
 		whole += " " + w.T("in flight")
 	}
-	return grid.Fit(width, " "+whole+" ", " "+kind+" ", " "+short+" ", short, strings.Replace(short, "Resp", "", 1))
+	forms := []string{" " + whole + " "}
+	for _, label := range labels {
+		forms = append(forms, " "+label+" ", label)
+	}
+	return grid.Fit(width, forms...)
 }
 
 // listWave writes a wave as "n3 → n1 n2 MsgVote".

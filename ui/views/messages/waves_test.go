@@ -19,7 +19,7 @@ func TestWavesWithoutARowAreCounted(t *testing.T) {
 		wave(raftpb.MsgHeartbeat, ticksummary.Delivered, 1), wave(raftpb.MsgVote, ticksummary.Lost, 2),
 		wave(raftpb.MsgVote, ticksummary.Delivered, 4), wave(raftpb.MsgApp, ticksummary.Delivered, 8),
 	}
-	for rows, want := range [][]int{{15}, {4, 11}, {4, 8, 3}, {2, 4, 8, 1}, {1, 2, 4, 8, 0}} {
+	for rows, want := range [][]int{{15}, {2, 13}, {2, 4, 9}, {2, 4, 8, 1}, {1, 2, 4, 8, 0}} {
 		shown, hidden := mainWaves(all, rows)
 		if got := append(say.Each(shown, func(w ticksummary.Wave) int { return w.Count }), hidden); !slices.Equal(got, want) {
 			t.Errorf("%d rows: the shown and the hidden counts are %v, want %v", rows, got, want)

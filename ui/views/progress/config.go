@@ -1,7 +1,6 @@
 package progress
 
 import (
-	"fmt"
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -12,6 +11,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/logconflict"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 	"raftviz/ui/summary"
@@ -214,7 +214,7 @@ func pendingRows(f *frame.Frame, width int) (rows []row) {
 		}
 		item := frame.Item{Kind: frame.Entry, Node: selectedOr(f, have), Number: e.Index}
 		rows = append(rows, paragraphRows(item, 3, width,
-			paint.In(paint.Warn, label), paint.In(paint.Term(e.Term), fmt.Sprintf("%d/%d ", e.Term, e.Index)),
+			paint.In(paint.Warn, label), paint.In(paint.Term(e.Term), notate.Position(e.Term, e.Index)+" "),
 			paint.Plain(f.EntryText(e)), paint.Label(f.T(" in the logs of ")), paint.Plain(f.NodeList(have, " ")), paint.Label(state))...)
 	}
 	return rows

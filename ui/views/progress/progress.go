@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/lang"
@@ -201,7 +202,7 @@ func nodeCells(in lang.Language, n *view.Node) []paint.Cell {
 		return paint.CellOf(value, text)
 	}
 	return append(cells, paint.CellOf(value, in.Node(n.Vote)), paint.CellOf(value, in.Node(n.Lead)),
-		known(view.FactLog, fmt.Sprintf("%d/%d", n.Log.Term(n.Log.Last()), n.Log.Last())), known(view.FactCommit, fmt.Sprint(n.Commit)))
+		known(view.FactLog, notate.Position(n.Log.Term(n.Log.Last()), n.Log.Last())), known(view.FactCommit, fmt.Sprint(n.Commit)))
 }
 
 // row is a row of a pane.

@@ -6,6 +6,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/lang"
 	"raftviz/ui/majority"
 	"raftviz/ui/paint"
@@ -100,14 +101,14 @@ func nextFacts(f *frame.Frame, t *majority.Tally, lead *view.Node) []fact {
 	}
 	var facts []fact
 	if first := lead.Commit + 1; first < t.Next {
-		which := fmt.Sprintf("%d/%d", lead.Log.Term(first), first)
+		which := notate.Position(lead.Log.Term(first), first)
 		if last := t.Next - 1; last > first {
-			which += fmt.Sprintf("…%d/%d", lead.Log.Term(last), last)
+			which += "…" + notate.Position(lead.Log.Term(last), last)
 		}
 		facts = append(facts, fact{paint.In(paint.Warn, in.T("held back")), []paint.Piece{paint.Plain(which), paint.Label(
 			in.F(" from an earlier term: the leader commits it only together with %d/%d (§5.4.2, figure 8)", lead.Term, t.Next))}})
 	}
-	next.text = []paint.Piece{paint.In(paint.Term(lead.Term), fmt.Sprintf("%d/%d %s", lead.Term, t.Next, f.EntryText(lead.Log.Entry(t.Next)))), paint.Label(in.T(": "))}
+	next.text = []paint.Piece{paint.In(paint.Term(lead.Term), notate.Of(f).Entry(lead.Log.Entry(t.Next), notate.Whole).String()), paint.Label(in.T(": "))}
 	for k := range t.Halves {
 		if k > 0 {
 			next.text = append(next.text, paint.Label(in.T("; ")))

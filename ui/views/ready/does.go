@@ -135,7 +135,7 @@ func (v *readyView) doesPublish() string {
 	es := v.publishes()
 	if len(es) != 1 || es[0].Type == raftpb.EntryNormal {
 		text := v.F("This stage applies %s in memory, and answers the clients that wait for them.", paint.EntryList(es))
-		if _, changes := countKinds(es); changes > 0 {
+		if _, lastChange := v.notation.Survey(es); lastChange > 0 {
 			text += v.T(" A ConfChange is for RawNode.ApplyConfChange, not for the store.")
 		}
 		return text

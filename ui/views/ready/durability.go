@@ -79,9 +79,6 @@ func (v *readyView) crashLine(pane grid.Canvas) string {
 	if !hasFiles || !isWanted || v.explainsCall() {
 		return ""
 	}
-	if isBelowTable := !v.ShowsCode && v.Lesson == nil; isBelowTable && pane.H() <= 1+parts {
-		return "" // the five parts are the columns of the table, and keep their rows
-	}
 	if line := v.crashLoss(); grid.Width(line) <= pane.W()-margins {
 		return line
 	}

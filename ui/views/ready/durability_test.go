@@ -144,7 +144,7 @@ func TestTheViewReadySaysWhatACrashWouldLose(t *testing.T) {
 	for stages, want := range map[string]string{"first 1 stage 1": "A crash now would lose entry 2/5 put x=1.", "stage 1": "A crash now would lose no data."} {
 		f := frametest.Of(t, frame.ReadyPage, "cluster", "settle", "campaign 1", "settle", "put x 1", stages)
 		frametest.Select(f, 1)
-		g := grid.New(80, 7)
+		g := grid.New(80, 8)
 		Draw(f, g.Canvas())
 		if got := g.Render(grid.Plain()); !strings.Contains(got, want) || !strings.Contains(got, "MustSync") {
 			t.Errorf("after %s, want %q and MustSync in\n%s", stages, want, got)

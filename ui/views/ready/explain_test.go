@@ -78,7 +78,7 @@ func TestAConfChangeGoesToApplyConfChange(t *testing.T) {
 
 func TestAHardStateWithThreeNewValuesIsNotCut(t *testing.T) {
 	f := frameOf(t, 1, "cluster nodes=1", "settle", "campaign 1")
-	if got := fieldsPane(f, 80); !strings.Contains(got, "term 2  vote n1  commit 2 ") {
+	if got := fieldsPane(f, 80); !strings.Contains(got, "term 1→2 vote none→n1 commit 1→2 ") {
 		t.Errorf("the new values are not shown:\n%s", got)
 	}
 }

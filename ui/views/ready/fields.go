@@ -8,22 +8,30 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"raftviz/cluster/say"
 	"raftviz/cluster/view"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/paint"
 )
 
 // field is one field of raft's Ready struct.
 type field struct {
 	name view.ReadyPart
-	// value is the content in one line. It is nil if the field is empty. short replaces a value that does not fit, and
-	// shortest a short one that does not fit, unless they are nil.
+	// value is the content in one line. short replaces a value that does not fit, and shortest a short one that does not
+	// fit, unless they are nil.
 	value, short, shortest []paint.Piece
-	// entries and messages are the content of a field that is a list, nil for other fields.
-	entries []raftpb.Entry
-	// rows has the entries, divided by view.Folded.
-	rows     [][]raftpb.Entry
+	// fit replaces these three for a field of the notation. It returns the longest form that has room.
+	fit func(width int) []paint.Piece
+	// size follows a whole value if there is room.
+	size []paint.Piece
+	// entries and messages are the items of a list, nil for other fields and while the Ready waits.
+	entries  []raftpb.Entry
 	messages []*view.Message
+	// writes counts the entries for the store. lastChange is the index of the last membership change, 0 for none.
+	writes     int
+	lastChange uint64
+	// rows has the entries, divided by view.Folded, once itemsOf has run. isOpen is set if the items have rows of their own.
+	rows   [][]raftpb.Entry
+	isOpen bool
 	// threads has the receivers of the storage messages, which follow the other messages.
 	threads []view.Lane
 	// staysInNode is set for a field with messages if none of them goes to the network.
@@ -32,23 +40,43 @@ type field struct {
 	minor bool
 }
 
+func (d *field) isEmpty() bool { return d.value == nil && d.fit == nil }
+
+// within returns the first form of the value that fits in room columns, or else the narrowest one.
+func (d *field) within(room int) []paint.Piece {
+	if d.fit != nil {
+		return d.addSize(d.fit(room), room)
+	}
+	best := d.value
+	for _, form := range [...][]paint.Piece{d.short, d.shortest} {
+		if width := paint.Width(best); form != nil && width > room && paint.Width(form) < width {
+			best = form
+		}
+	}
+	return best
+}
+
+func (d *field) addSize(value []paint.Piece, room int) []paint.Piece {
+	if d.size == nil || paint.Width(d.fit(notate.Whole)) > room {
+		return value
+	}
+	return paint.Fitting(room, value, d.size)
+}
+
 // parts is the number of the fields that a node must save, send or apply.
 const parts = 5
-
-// messagesPart is the index of Messages among them.
-const messagesPart = 2
 
 // fields returns the five parts of the Ready, and then its other fields.
 func (v *readyView) fields() []field {
 	rd := v.rd
-	all := v.parts(rd, batchesOf(rd.Messages), v.before())
-	snapshot := &all[parts-1]
-	snapshot.value = v.snapshot()
-	snapshot.short = snapshot.value[:min(len(snapshot.value), 2)]
-	snapshot.shortest = snapshot.value[:min(len(snapshot.value), 1)]
+	messages := v.messageField(view.PartMessages, rd.Messages)
+	if v.inLanes() {
+		v.addStorageMessages(&messages)
+	}
+	all := append(make([]field, 0, parts+4), v.hardStateField(rd.Hard, v.before()), v.entryField(view.PartEntries, rd.Entries, v.saver()),
+		messages, v.entryField(view.PartCommittedEntries, rd.CommittedEntries, nil), v.snapshotField(rd.Snapshot))
 	mustSync := []paint.Piece{paint.In(paint.Strong, fmt.Sprintf("%-5t", rd.MustSync)), paint.Label(v.whySynced())}
 	if v.inLanes() {
-		v.addStorageMessages(&all[messagesPart])
 		all = append(all, v.responses())
 	}
 	return append(all, []field{
@@ -58,18 +86,25 @@ func (v *readyView) fields() []field {
 	}...)
 }
 
-// parts returns the five parts of a Ready with these messages. The Snapshot has no value yet. before has the HardState
-// with which that of the Ready is compared.
-func (v *readyView) parts(rd *view.Ready, messages []batch, before *view.Disk) []field {
-	hs := rd.Hard
-	unchanged := &view.Disk{Term: hs.Term, Vote: view.NodeID(hs.Vote), Commit: hs.Commit}
-	return append(make([]field, 0, parts+3),
-		field{name: view.PartHardState, value: v.hardState(hs, before, true),
-			short: v.hardState(hs, before, false), shortest: v.hardState(hs, unchanged, true)},
-		v.entries(view.PartEntries, rd.Entries),
-		v.messageField(view.PartMessages, messages, rd.Messages),
-		v.entries(view.PartCommittedEntries, rd.CommittedEntries),
-		field{name: view.PartSnapshot})
+// hardStateField returns the field HardState. before has the values with which it is compared.
+func (v *readyView) hardStateField(hs raftpb.HardState, before *view.Disk) field {
+	d := field{name: view.PartHardState, value: v.hardState(hs, before, true), short: v.hardState(hs, before, false)}
+	if d.value != nil {
+		d.shortest = text(fmt.Sprintf("t%d %s c%d", hs.Term, strings.TrimSpace(v.T("  vote "))+" "+v.nodeOrNone(view.NodeID(hs.Vote)), hs.Commit))
+	}
+	if d.value != nil && len(d.short) == len(d.value) { // all three have changed
+		d.value = closeGaps(d.value)
+		d.short = d.value
+	}
+	return d
+}
+
+// closeGaps returns pieces with one blank between the values, in place of two.
+func closeGaps(pieces []paint.Piece) []paint.Piece {
+	for i := range pieces {
+		pieces[i].Text = strings.Replace(pieces[i].Text, "  ", " ", 1)
+	}
+	return pieces
 }
 
 // text returns the value of a field that has only a plain text, nil for "".
@@ -189,57 +224,4 @@ func (v *readyView) readCount(n int) []paint.Piece {
 		return nil
 	}
 	return text(v.Plural(n, "1 confirmed read", "%d confirmed reads"))
-}
-
-func (v *readyView) entries(name view.ReadyPart, es []raftpb.Entry) field {
-	d := field{name: name, entries: es, rows: slices.Collect(view.Folded(es, v.View().HasFill()))}
-	switch n := len(es); {
-	case n == 1:
-		d.value = v.entry(&es[0])
-	case n > 1:
-		d.value = text(v.Say(paint.EntryList(es)))
-		d.short = []paint.Piece{position(&es[0]), paint.Label("… "), position(&es[n-1]), paint.Plain(v.Say(view.Entries(n)))}
-		d.shortest = d.short[:3]
-	}
-	return d
-}
-
-// entryRow describes a row of view.Folded.
-func (v *readyView) entryRow(row []raftpb.Entry) []paint.Piece {
-	if len(row) == 1 {
-		return v.entry(&row[0])
-	}
-	return []paint.Piece{position(&row[0]), paint.Label("… "), position(&row[len(row)-1]), paint.Plain(v.Say(view.SayRowData(row)))}
-}
-
-func (v *readyView) entry(e *raftpb.Entry) []paint.Piece {
-	return []paint.Piece{position(e), paint.Plain(v.EntryText(e))}
-}
-
-func position(e *raftpb.Entry) paint.Piece {
-	return paint.In(paint.Term(e.Term), fmt.Sprintf("%d/%d ", e.Term, e.Index))
-}
-
-func (v *readyView) snapshot() []paint.Piece {
-	s := v.rd.Snapshot
-	if s == nil {
-		return nil
-	}
-	if v.node.Kind == view.RecordedProgram { // the size is not recorded
-		return text(fmt.Sprintf("%d/%d  %v", s.Term, s.Index, &s.Config))
-	}
-	return []paint.Piece{
-		snapshotPosition(s),
-		paint.Plain(" " + s.Config.String()), paint.Label(v.F("  %d bytes", len(s.Data))),
-	}
-}
-
-func snapshotPosition(s *view.Snapshot) paint.Piece {
-	return paint.In(paint.Term(s.Term), fmt.Sprintf("%d/%d", s.Term, s.Index))
-}
-
-// messageList returns the types and receivers of messages: "MsgApp → n1 n3".
-func (v *readyView) messageList(groups []view.MessageGroup) string {
-	parts := say.Each(groups, func(g view.MessageGroup) string { return g.Types() + " → " + v.NodeList(g.To, " ") })
-	return strings.Join(parts, ", ")
 }

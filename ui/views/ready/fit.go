@@ -3,36 +3,27 @@ package ready
 import (
 	"slices"
 
-	"go.etcd.io/etcd/raft/v3"
-
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
 )
 
-// This file keeps the fields that are set visible in a low pane. They take the rows of the empty parts.
+// This file gives each field its rows. The five parts always have the first ones, if the pane has five.
 
-// Rows returns the least height of a pane that shows each field that is set.
+// Rows returns the least height of a pane that shows the five parts, and each other field that is set.
 func Rows(f *frame.Frame) int {
 	v := newReadyView(f)
-	rd := v.rd
-	var messages, responses, reads bool
+	var soft, responses, reads bool
 	switch {
-	case rd != nil:
-		messages, responses, reads = len(rd.Messages) > 0 || v.inLanes(), rd.Append != nil, len(rd.ReadStates) > 0 || rd.RecordedReads > 0
+	case v.rd != nil:
+		soft, responses, reads = v.rd.Soft != nil, v.rd.Append != nil, len(v.rd.ReadStates) > 0 || v.rd.RecordedReads > 0
 	case v.node != nil && v.node.Waiting != nil:
 		w := v.node.Waiting
-		rd = v.node.Outline()
-		messages, responses, reads = len(w.Messages) > 0, len(w.Responses) > 0, w.Reads > 0
-	default:
-		return 1
+		soft, responses, reads = w.Soft, len(w.Responses) > 0, w.Reads > 0
 	}
-	rows := 1 // the title
-	for _, isSet := range [...]bool{
-		rd.Soft != nil, !raft.IsEmptyHardState(rd.Hard), len(rd.Entries) > 0, len(rd.CommittedEntries) > 0, rd.Snapshot != nil,
-		messages, responses, reads,
-	} {
+	rows := 1 + parts // with the title
+	for _, isSet := range [...]bool{soft, responses, reads} {
 		if isSet {
 			rows++
 		}
@@ -50,29 +41,23 @@ func rowsOf(fields []field) []row {
 }
 
 // isSet reports whether the row belongs to a field that the pane must show or count.
-func (r row) isSet() bool { return r.item < 0 && r.value != nil && !r.minor }
+func (r row) isSet() bool { return r.item < 0 && !r.continues && !r.isEmpty() && !r.minor }
 
-// countSet returns the number of the rows of fields that are set.
-func countSet(rows []row) (n int) {
-	for _, r := range rows {
-		if r.isSet() {
-			n++
-		}
+// arrange returns the rows of a pane for some rows of one line each.
+func (v *readyView) arrange(rows []row, c grid.Canvas) []row {
+	if c.H() < parts {
+		return v.moveEmptyPartsDown(rows, c)
 	}
-	return n
+	return v.spaced(v.wrap(rows, c), c)
 }
 
-// fitted breaks the fields that would be cut into lines, as far as the other fields that are set leave room. Then it moves
-// empty parts behind the last field that is set, until that field is visible. The last part goes first, so that the
-// others keep their places.
-func (v *readyView) fitted(rows []row, c grid.Canvas) []row {
+// moveEmptyPartsDown is arrange for a pane that is too low for the five parts. It moves the empty ones behind the last field
+// that is set, until that field is visible. The last part goes first, so that the others keep their places.
+func (v *readyView) moveEmptyPartsDown(rows []row, c grid.Canvas) []row {
 	end := 0 // the row after the last field that is set
-	for i := 0; i < len(rows); i++ {
-		if r := rows[i]; r.isSet() {
+	for i, r := range rows {
+		if r.isSet() {
 			end = i + 1
-			if r.line == nil && v.needsLines(r.field, c.W()) {
-				rows = broken(rows, i, v.lines(r, c.W()), c.H()-countSet(rows))
-			}
 		}
 	}
 	for _, keepsNote := range []bool{true, false} {
@@ -88,15 +73,73 @@ func (v *readyView) fitted(rows []row, c grid.Canvas) []row {
 	return rows
 }
 
-// needsLines reports whether one row would cut off a message or a value of the HardState. In a tight pane, the HardState
-// takes the room of its destination instead.
-func (v *readyView) needsLines(d *field, width int) bool {
-	breaks := isSent(d.name) || d.name == view.PartHardState && width >= minAlignedWidth
-	room := v.valueRoom(d, width)
-	if isSent(d.name) && width > frame.FullWidth && paint.Width(d.short) > room && paint.Width(d.value) > room {
-		return true // the shortest form lacks the receivers, which a narrower pane has in its further rows
+// wrap gives the spare rows of a pane to the fields, entries and messages that are too long for one row. The five parts keep
+// their places, unless the pane is narrow or zoomed. They can also take the rows of the last fields that are not set.
+func (v *readyView) wrap(rows []row, c grid.Canvas) []row {
+	canMoveParts := c.W() < minRoutedWidth || v.Zoom == frame.FieldsPane
+	needed := len(rows)
+	for needed > parts && rows[needed-1].item < 0 && !rows[needed-1].isSet() && !rows[needed-1].isPart() {
+		needed--
 	}
-	return breaks && paint.Width(d.within(room)) > room
+	unneeded := len(rows) - needed
+	for i := 0; i < min(len(rows), c.H()); i++ {
+		r, spare := rows[i], c.H()-len(rows)
+		switch {
+		case r.continues:
+			continue
+		case r.item >= 0 || !r.isPart():
+		case canMoveParts:
+			spare += unneeded
+		case v.isSpaced(c):
+			spare = min(spare, 1)
+		default:
+			continue
+		}
+		if spare > 0 {
+			rows = broken(rows, i, v.lines(r, c.W(), 1+spare), spare)
+		}
+	}
+	return rows
+}
+
+// isPart reports whether a field is one of the five parts.
+func (d *field) isPart() bool {
+	return slices.Contains([]view.ReadyPart{view.PartHardState, view.PartEntries, view.PartMessages, view.PartCommittedEntries, view.PartSnapshot}, d.name)
+}
+
+// lines breaks the content of a row into lines for a pane of that width. One of the five parts leaves room for its arrow,
+// and takes its short form before it takes a second line. A list takes at most maxLines.
+func (v *readyView) lines(r row, width, maxLines int) [][]paint.Piece {
+	if r.item >= 0 {
+		return paint.Lines(width-1-v.contentColumn(width, string(r.name))-itemIndent, v.content(r)...)
+	}
+	value, room := r.value, v.valueRoom(r.field, width)
+	if room < minWrapped {
+		return nil
+	}
+	if r.fit != nil {
+		return wrapList(r.fit, room, min(maxLines, maxListLines))
+	}
+	if v.knownRoute(r.field) != nil && r.short != nil && paint.Width(value) > room {
+		value = r.short
+	}
+	return paint.Lines(room, value...)
+}
+
+// maxListLines keeps one list from taking the spare rows of all others.
+const maxListLines = 3
+
+// wrapList returns the lines of the longest form of a list that has room in some lines.
+func wrapList(fit func(width int) []paint.Piece, room, maxLines int) [][]paint.Piece {
+	isTooWide := func(line []paint.Piece) bool { return paint.Width(line) > room }
+	for width := room * maxLines; width > room; {
+		form := fit(width)
+		if lines := paint.Lines(room, form...); len(lines) <= maxLines && !slices.ContainsFunc(lines, isTooWide) {
+			return lines
+		}
+		width = min(width, paint.Width(form)) - 1
+	}
+	return nil
 }
 
 // broken replaces row i by its lines. It adds at most spare rows.
@@ -117,10 +160,12 @@ func broken(rows []row, i int, lines [][]paint.Piece, spare int) []row {
 // spacedRows is the height of the five parts with a blank row above and below each.
 const spacedRows = 2*parts + 1
 
+func (v *readyView) isSpaced(c grid.Canvas) bool { return v.isOverview() && c.H() >= spacedRows }
+
 // spaced puts a blank row before each field of the overview, as far as there is room. The second line of a field
 // takes the place of such a row, so that the parts keep their places.
 func (v *readyView) spaced(rows []row, c grid.Canvas) []row {
-	if !v.isOverview() || c.H() < spacedRows {
+	if !v.isSpaced(c) {
 		return rows
 	}
 	for i := 0; i < len(rows) && len(rows) < c.H(); i++ {

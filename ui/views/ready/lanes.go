@@ -10,6 +10,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/paint"
 )
 
@@ -214,18 +215,21 @@ func (v *readyView) drawQueue(c grid.Canvas, l *lane) int {
 	return l.queueRows
 }
 
+// queuedEntriesWidth leaves room for the other parts of a storage message.
+const queuedEntriesWidth = 26
+
 // storageMessage returns the content of the MsgStorageAppend or the MsgStorageApply of a Ready.
 func (v *readyView) storageMessage(r view.Responses) []paint.Piece {
 	rd := r.Ready
 	if r.Lane == view.ApplyLane {
-		return v.entries("", rd.CommittedEntries).shortForm()
+		return notate.Paint(v.notation.Entries(rd.CommittedEntries, nil, queuedEntriesWidth))
 	}
 	var parts [][]paint.Piece
 	if rd.Snapshot != nil {
-		parts = append(parts, []paint.Piece{paint.Plain("Snapshot "), snapshotPosition(rd.Snapshot)})
+		parts = append(parts, []paint.Piece{paint.Plain("Snapshot "), paint.In(paint.Term(rd.Snapshot.Term), notate.Position(rd.Snapshot.Term, rd.Snapshot.Index))})
 	}
 	if len(rd.Entries) > 0 {
-		parts = append(parts, v.entries("", rd.Entries).shortForm())
+		parts = append(parts, notate.Paint(v.notation.Entries(rd.Entries, nil, queuedEntriesWidth)))
 	}
 	if !raft.IsEmptyHardState(rd.Hard) {
 		parts = append(parts, text("HardState"))
@@ -234,14 +238,6 @@ func (v *readyView) storageMessage(r view.Responses) []paint.Piece {
 		return paint.CellOf(paint.Dim, v.T("no data"))
 	}
 	return joined(parts)
-}
-
-// shortForm returns the short value of a field, or else its value.
-func (d field) shortForm() []paint.Piece {
-	if d.short != nil {
-		return d.short
-	}
-	return d.value
 }
 
 // responsesOf returns the responses that wait for a storage message, nil for none. It leaves out the thread's own report,

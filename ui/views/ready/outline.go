@@ -3,6 +3,7 @@ package ready
 import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/paint"
 )
 
@@ -31,16 +32,17 @@ func (v *readyView) showsWaiting() bool {
 // outline returns the five parts of the Ready that waits, and its other fields that have a value. The parts are empty if
 // no Ready waits.
 func (v *readyView) outline() []field {
-	rd, w := v.node.Outline(), v.node.Waiting
+	rd, entries, committed := v.node.OutlineInLog()
+	w := v.node.Waiting
 	if rd == nil {
-		return v.parts(&view.Ready{}, nil, v.node.Disk)
+		rd, w = &view.Ready{}, &view.Waiting{}
 	}
-	all := v.parts(rd, waitingBatches(w.Messages), hardBefore(v.node))
-	if s := rd.Snapshot; s != nil {
-		all[parts-1].value = []paint.Piece{snapshotPosition(s)}
+	all := []field{
+		v.hardStateField(rd.Hard, hardBefore(v.node)), v.waitingEntries(view.PartEntries, entries, v.node),
+		v.waitingMessages(view.PartMessages, w.Messages), v.waitingEntries(view.PartCommittedEntries, committed, nil), v.snapshotField(rd.Snapshot),
 	}
 	if len(w.Responses) > 0 {
-		all = append(all, v.messageField(view.PartResponses, waitingBatches(w.Responses), nil))
+		all = append(all, v.waitingMessages(view.PartResponses, w.Responses))
 	}
 	if rd.Soft != nil {
 		all = append(all, v.softState(rd.Soft, &w.SoftBefore))
@@ -49,4 +51,24 @@ func (v *readyView) outline() []field {
 		all = append(all, field{name: view.PartReadStates, value: v.readCount(w.Reads)})
 	}
 	return all
+}
+
+// waitingEntries is entryField for a part of the node's log.
+func (v *readyView) waitingEntries(name view.ReadyPart, s view.Span, saver *view.Node) field {
+	d := field{name: name}
+	if s.Len() > 0 {
+		d.writes, d.lastChange = v.notation.SurveyLog(v.node.Log, s)
+		d.fit = func(width int) []paint.Piece {
+			return notate.Paint(v.notation.EntriesInLog(v.node.Log, s, saver, width))
+		}
+	}
+	return d
+}
+
+func (v *readyView) waitingMessages(name view.ReadyPart, counts view.MessageCounts) field {
+	d := field{name: name}
+	if len(counts) > 0 {
+		d.fit = func(width int) []paint.Piece { return notate.Paint(v.notation.WaitingMessages(counts, width)) }
+	}
+	return d
 }

@@ -20,9 +20,9 @@ func fieldsPane(f *frame.Frame, width int) string {
 
 func TestAWaitingReadyFillsUp(t *testing.T) {
 	for _, test := range []struct{ lines, want []string }{
-		{script(led, "put x 1"), []string{"2/5 put x=1 ···", "MsgApp → n2 n3 with entries ···"}},
-		{script(led, "put x 1", "put y 2"), []string{"2/5 put x=1, 2/6 put y=2 ···", "2 MsgApp → n2 n3 with entries ···"}},
-		{committing, []string{"commit 4→5 ···", "CommittedEntries 2/5 put x=1 ···"}},
+		{script(led, "put x 1"), []string{"2/5 x=1 ···", "MsgApp → n2 n3 with entries ···"}},
+		{script(led, "put x 1", "put y 2"), []string{"2/5 x=1, 2/6 y=2 ···", "MsgApp ×4 → n2 n3 ···"}},
+		{committing, []string{"commit 4→5 ···", "CommittedEntries 2/5 x=1 ···"}},
 	} {
 		got := fieldsPane(frameOf(t, 1, test.lines...), 100)
 		for _, want := range test.want {

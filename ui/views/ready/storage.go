@@ -25,7 +25,9 @@ func (v *readyView) addStorageMessages(messages *field) {
 // responses returns the field Responses. If some are for other nodes, its row has only these, on their way to the network.
 func (v *readyView) responses() field {
 	if toPeers := v.rd.PeerResponses(); len(toPeers) > 0 {
-		return v.messageField(view.PartResponses, batchesOf(toPeers), v.rd.Append.Responses)
+		d := v.messageField(view.PartResponses, toPeers)
+		d.messages = v.rd.Append.Responses
+		return d
 	}
 	return field{name: view.PartResponses, value: text(v.allResponses()), staysInNode: true}
 }

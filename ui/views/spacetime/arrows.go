@@ -139,8 +139,8 @@ func (p *picture) drawOpenTracks() {
 	}
 	for lane := range p.lanes {
 		for _, side := range []int{1, -1} {
-			for level := range labelLevels - 1 {
-				words, style := p.messagesOnTracks(lane, side, level)
+			for _, width := range trackLabelWidths {
+				words, style := p.messagesOnTracks(lane, side, width)
 				if words == "" || p.writeBeside(lane, p.hi-1, style, words, side) {
 					break
 				}
@@ -149,9 +149,12 @@ func (p *picture) drawOpenTracks() {
 	}
 }
 
+// trackLabelWidths are the widths that the labels of the messages in flight get, the first one if it has room.
+var trackLabelWidths = [...]int{26, 13, 9}
+
 // messagesOnTracks lists the messages in flight on the tracks at one side of a lane, by their
 // labels. Consecutive messages with the same label have it once, with their number.
-func (p *picture) messagesOnTracks(lane, side, level int) (words string, style grid.Style) {
+func (p *picture) messagesOnTracks(lane, side, width int) (words string, style grid.Style) {
 	labels := make([]string, 0, 8)
 	last, count := "", 0
 	for i := range p.arrows {
@@ -162,11 +165,13 @@ func (p *picture) messagesOnTracks(lane, side, level int) (words string, style g
 		if len(labels) == 0 {
 			style = paint.MessageStyle(a.Message)
 		}
-		if own := p.label(a, level); own != last {
+		if own := p.fitLabel(a, width); own != last {
 			last, count, labels = own, 0, append(labels, own)
 		}
 		if count += a.followers + 1; count > 1 {
-			labels[len(labels)-1] = countedLabel(a.Message, count, level)
+			all := *a
+			all.followers = count - 1
+			labels[len(labels)-1] = p.fitLabel(&all, width)
 		}
 	}
 	return strings.Join(labels, p.f.T(", ")), style

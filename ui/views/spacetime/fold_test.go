@@ -77,7 +77,7 @@ func elsewhere(t *testing.T, watched bool) *frame.Frame {
 
 func TestTheHeartbeatsOfAWatchedLeaderAreFolded(t *testing.T) {
 	got := drawn(elsewhere(t, true), 100, 60)
-	if !strings.Contains(got, " 9 rounds of heartbeats ") || strings.Count(got, " Hb ") != 2 {
+	if !strings.Contains(got, " 9 rounds of heartbeats ") || strings.Count(got, " MsgHeartbeat ") != 2 {
 		t.Errorf("want one row for nine rounds, and the two arrows of the last one:\n%s", got)
 	}
 }
@@ -140,7 +140,7 @@ func TestTheFoldsOfSixPutsLoseNothingAtAnyStep(t *testing.T) {
 
 func TestHeartbeatsOfReadsThatShareAnArrowAreNoFoldedRound(t *testing.T) {
 	f := frametest.Of(t, frame.SpaceTimePage, "cluster seed=113704 prevote=true", "until leader != 0", "settle", "read y", "read x via 2", "read x via 1", "settle")
-	if got := drawn(f, 100, 60); !strings.Contains(got, "Hb ×") || strings.Contains(got, "of heartbeats") {
+	if got := drawn(f, 100, 60); !strings.Contains(got, "MsgHeartbeat ×") || strings.Contains(got, "of heartbeats") {
 		t.Errorf("want one arrow for the heartbeats of the reads, and no row for rounds:\n%s", got)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/clause"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
@@ -179,7 +180,7 @@ func fate(f *frame.Frame, o *summary.Operation) paint.Cell {
 	case c != nil:
 		return paint.Cell{paint.In(paint.Bad, in.T("≠ differs")), colon, answer, paint.Label(in.F("; found in step %d", c.Step))}
 	case o.Kind == view.PutRequest:
-		return paint.Cell{paint.In(paint.Good, in.T("✓ acknowledged")), paint.In(paint.Term(o.AcknowledgedTerm), fmt.Sprintf(" %d/%d", o.AcknowledgedTerm, o.AcknowledgedIndex))}
+		return paint.Cell{paint.In(paint.Good, in.T("✓ acknowledged")), paint.In(paint.Term(o.AcknowledgedTerm), " "+notate.Position(o.AcknowledgedTerm, o.AcknowledgedIndex))}
 	case o.Stale != nil:
 		return paint.Cell{paint.In(paint.Warn, in.T("≠ stale")), colon, answer, paint.Label(in.T("; ") + in.Say(o.Stale))}
 	case o.Kind == view.GetRequest && f.Unknown().Has(view.FactStore):
@@ -198,7 +199,7 @@ func fateAfter204(f *frame.Frame, o *summary.Operation) paint.Cell {
 	}
 	switch fate {
 	case trace.Committed:
-		return paint.Cell{paint.In(paint.Good, "✓ "+f.Say(fate.After204())), paint.In(paint.Term(o.Term), fmt.Sprintf(" %d/%d", o.Term, o.Index))}
+		return paint.Cell{paint.In(paint.Good, "✓ "+f.Say(fate.After204())), paint.In(paint.Term(o.Term), " "+notate.Position(o.Term, o.Index))}
 	case trace.Impossible:
 		return lost(o.OutcomeIn(f.View()))
 	case trace.Gone:

@@ -120,7 +120,7 @@ func (w *walk) queuing(s *view.Step, rd *view.Ready, m *view.Message) *Link {
 		return w.end(OtherProcess, 0, m.From)
 	}
 	onlyMessages := content{messages: contentOf(rd).messages}
-	for _, p := range fill(w.h, s.Step, Filling{Node: s.Node, Ready: rd}, onlyMessages).Parts {
+	for _, p := range fill(w.h, s.Step, Filling{Node: s.Node, Ready: rd}, onlyMessages, allParts).Parts {
 		if slices.Contains(p.Messages, m) {
 			return &Link{Part: Part{Step: p.Step, Call: p.Call, later: p.later, Messages: []*view.Message{m}}}
 		}
@@ -171,10 +171,10 @@ func lastOf(f *Filling, c *raftcalls.Call, in input) *Link {
 
 // reports reports whether a call tells raft that a part of a Ready was saved or applied.
 func reports(c *raftcalls.Call, in input, p *Part) bool {
-	saved, applied := len(p.Entries) > 0 || p.Snapshot, len(p.Committed) > 0
+	saved, applied := p.Entries.Len() > 0 || p.Snapshot, p.Committed.Len() > 0
 	switch c.Method {
 	case raftcalls.ApplyConfChange:
-		return in.entry != nil && hasIndex(p.Committed, in.entry.Index)
+		return in.entry != nil && p.Committed.has(in.entry.Index)
 	case raftcalls.StorageAppendResp:
 		return saved
 	case raftcalls.StorageApplyResp:

@@ -113,7 +113,7 @@ func sayMissedAppend(h *history.Kept, step int, r *view.Rejection) say.Sayer {
 	next := r.OwnIndex + 1
 	continuesLog := func(m *view.Message) bool {
 		isOfThisLeader := m.Type == raftpb.MsgApp && m.Term == r.Term
-		return isOfThisLeader && m.To == r.Node && hasIndex(m.Entries, next)
+		return isOfThisLeader && m.To == r.Node && entriesOf(m.Entries).has(next)
 	}
 	for _, m := range h.Step(step).Messages {
 		if continuesLog(m.Message) {

@@ -5,6 +5,7 @@
 package readycause
 
 import (
+	"math"
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3"
@@ -18,7 +19,7 @@ import (
 // Filling has the calls that have filled a Ready.
 type Filling struct {
 	Node view.NodeID
-	// Ready was taken in the step Taken. If it still waits, Ready is its outline, and Taken is 0.
+	// Ready was taken in the step Taken. If it still waits, Ready is its outline without entries, and Taken is 0.
 	Ready *view.Ready
 	Taken int
 	// Parts are in the order of their calls.
@@ -37,19 +38,26 @@ type Part struct {
 	Messages []*view.Message
 	// Unnumbered are the messages of a Ready that waits, and those that raft 3.7 steps itself in Advance.
 	Unnumbered           []raftcalls.Envelope
-	Entries, Committed   []raftpb.Entry
+	Entries, Committed   Entries
 	Reads                int
 	Soft, Hard, Snapshot bool
 }
 
 func (p *Part) isEmpty() bool {
-	items := len(p.Messages) + len(p.Unnumbered) + len(p.Entries) + len(p.Committed) + p.Reads
+	items := len(p.Messages) + len(p.Unnumbered) + p.Entries.Len() + p.Committed.Len() + p.Reads
 	return items == 0 && !p.Soft && !p.Hard && !p.Snapshot
 }
 
 // OfReady returns the filling of the Ready with a number, which a node has taken in step at or before. The number 0 stands
 // for its last Ready. The result is nil if no kept step since the node's last start has taken it.
 func OfReady(h *history.Kept, at int, id view.NodeID, number int) *Filling {
+	return ofReady(h, at, id, number, allParts)
+}
+
+// allParts is no limit for the number of parts.
+const allParts = math.MaxInt
+
+func ofReady(h *history.Kept, at int, id view.NodeID, number, maxParts int) *Filling {
 	for ; at >= h.Oldest(); at-- {
 		s := h.Step(at)
 		if s.Node != id {
@@ -59,7 +67,7 @@ func OfReady(h *history.Kept, at int, id view.NodeID, number int) *Filling {
 			break
 		}
 		if rd := takenIn(s); rd != nil && (number == 0 || rd.Number == number) {
-			return fill(h, at, Filling{Node: id, Ready: rd, Taken: at}, contentOf(rd))
+			return fill(h, at, Filling{Node: id, Ready: rd, Taken: at}, contentOf(rd), maxParts)
 		}
 	}
 	return nil
@@ -67,13 +75,19 @@ func OfReady(h *history.Kept, at int, id view.NodeID, number int) *Filling {
 
 // OfWaiting returns the filling of the Ready that waits on a node after a step, nil if none waits.
 func OfWaiting(h *history.Kept, at int, id view.NodeID) *Filling {
+	return ofWaiting(h, at, id, allParts)
+}
+
+func ofWaiting(h *history.Kept, at int, id view.NodeID, maxParts int) *Filling {
 	n := h.Step(at).View.Node(id)
 	neverTakes := n != nil && n.Loop == view.EmptyLoop
 	if n == nil || n.Waiting == nil || !n.ReadyWaiting && !neverTakes {
 		return nil
 	}
-	rd := n.Outline()
-	filling := fill(h, at+1, Filling{Node: id, Ready: rd}, contentOf(rd))
+	rd, entries, committed := n.OutlineInLog()
+	left := contentOf(rd)
+	left.entries, left.committed = entriesInLog(n.Log, entries), entriesInLog(n.Log, committed)
+	filling := fill(h, at+1, Filling{Node: id, Ready: rd}, left, maxParts)
 	if onlyOwesAdvance := neverTakes && len(filling.Parts) == 0 && !filling.Incomplete; onlyOwesAdvance {
 		return nil
 	}
@@ -90,14 +104,15 @@ func takenIn(s *view.Step) *view.Ready {
 }
 
 // fill reads the calls before a step, from the newest one on. It ends at the node's previous Ready, unless some of the
-// content is older: raft limits the CommittedEntries of a Ready, and 3.5 returns content again until Advance confirms it.
-func fill(h *history.Kept, end int, f Filling, left content) *Filling {
+// content is older: raft limits the CommittedEntries of a Ready, and 3.5 returns content again until Advance confirms it. It
+// also ends after maxParts.
+func fill(h *history.Kept, end int, f Filling, left content, maxParts int) *Filling {
 	previous := takeSearch{h: h, node: f.Node, next: end - 1}
 	var last Part
 	f.Incomplete = true
 	for step, c := range h.CallsBefore(end) {
 		isOlder := previous.since(step)
-		if isOlder && left.isEmpty() {
+		if isOlder && left.isEmpty() || len(f.Parts) == maxParts {
 			break
 		}
 		if c.Node != f.Node {
@@ -148,13 +163,13 @@ func (t *takeSearch) since(step int) bool {
 type content struct {
 	// messages with the same envelope are in the order in which raft has queued them.
 	messages           map[raftcalls.Envelope][]*view.Message
-	entries, committed []raftpb.Entry
+	entries, committed Entries
 	hard, snapshot     bool
 }
 
 func contentOf(rd *view.Ready) content {
 	c := content{
-		messages: map[raftcalls.Envelope][]*view.Message{}, entries: rd.Entries, committed: rd.CommittedEntries,
+		messages: map[raftcalls.Envelope][]*view.Message{}, entries: entriesOf(rd.Entries), committed: entriesOf(rd.CommittedEntries),
 		hard: !raft.IsEmptyHardState(rd.Hard), snapshot: rd.Snapshot != nil,
 	}
 	for _, m := range messagesOf(rd) {
@@ -174,13 +189,13 @@ func messagesOf(rd *view.Ready) []*view.Message {
 
 // isEmpty ignores the messages, because they cannot be older than the previous Ready.
 func (c *content) isEmpty() bool {
-	return len(c.entries)+len(c.committed) == 0 && !c.hard && !c.snapshot
+	return c.entries.Len()+c.committed.Len() == 0 && !c.hard && !c.snapshot
 }
 
 // takeState moves the entries, the HardState and the snapshot that the call of p has added to p.
 func (c *content) takeState(p *Part) {
-	c.entries, p.Entries = cutSuffix(c.entries, p.Call.Entries)
-	c.committed, p.Committed = cutSuffix(c.committed, p.Call.Committed)
+	c.entries, p.Entries = c.entries.cutSuffix(p.Call.Entries)
+	c.committed, p.Committed = c.committed.cutSuffix(p.Call.Committed)
 	p.Hard, p.Snapshot = c.hard && p.Call.Hard, c.snapshot && p.Call.Snapshot
 	c.hard, c.snapshot = c.hard && !p.Hard, c.snapshot && !p.Snapshot
 }
@@ -200,19 +215,6 @@ func (c *content) takeNews(p *Part, rd *view.Ready) {
 	slices.Reverse(p.Unnumbered)
 }
 
-// cutSuffix cuts the last entries off, as far as they are in a range.
-func cutSuffix(entries []raftpb.Entry, r raftcalls.Range) (rest, suffix []raftpb.Entry) {
-	if len(entries) == 0 || !r.Has(entries[len(entries)-1].Index) {
-		return entries, nil
-	}
-	at := r.First - min(r.First, entries[0].Index)
-	return entries[:at], entries[at:]
-}
-
-func hasIndex(entries []raftpb.Entry, index uint64) bool {
-	return len(entries) > 0 && entries[0].Index <= index && index <= entries[len(entries)-1].Index
-}
-
 // ofEntry returns the call that has appended an entry of a node's log. ok is false if the node has read the entry from its
 // files, or if the call is not kept.
 func ofEntry(h *history.Kept, at int, id view.NodeID, e *raftpb.Entry) (p Part, ok bool) {
@@ -222,7 +224,7 @@ func ofEntry(h *history.Kept, at int, id view.NodeID, e *raftpb.Entry) (p Part, 
 		case c.Method == raftcalls.NewRawNode:
 			return p, false
 		case c.Entries.Has(e.Index):
-			return Part{Step: step, Call: c, Entries: []raftpb.Entry{*e}}, true
+			return Part{Step: step, Call: c, Entries: entriesOf([]raftpb.Entry{*e})}, true
 		}
 	}
 	return p, false

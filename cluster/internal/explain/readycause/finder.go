@@ -53,67 +53,75 @@ func (f Finder) unobserved(id view.NodeID) say.Sayer {
 
 // filling returns the filling of a Ready. nil stands for the one that waits.
 func (f Finder) filling(id view.NodeID, rd *view.Ready) *Filling {
+	return f.lastParts(id, rd, allParts)
+}
+
+// lastParts is filling with at most count parts.
+func (f Finder) lastParts(id view.NodeID, rd *view.Ready, count int) *Filling {
 	switch {
 	case f.unobserved(id) != nil:
 		return nil
 	case rd == nil:
-		return OfWaiting(f.h, f.at, id)
+		return ofWaiting(f.h, f.at, id, count)
 	}
-	return OfReady(f.h, f.at, id, rd.Number)
+	return ofReady(f.h, f.at, id, rd.Number, count)
 }
 
 // Line names the last call that has filled a Ready, in several forms from the longest one on. It searches a number of
-// steps, and returns no form if they have no such call. If rd is nil, it is the Ready that waits.
+// steps, and returns no form if they have no such call. If rd is nil, it is the Ready that waits. Each form has the text of
+// SayLastCall.
 func (f Finder) Line(id view.NodeID, rd *view.Ready, steps int) []say.Sayer {
-	return f.line(id, rd, steps, func(last *Part) []say.Sayer {
-		call, brief := sayInTitle(f.h, last)
-		return []say.Sayer{say.New("%s in step %d", call, last.Step), call, brief, say.New("step %d", last.Step)}
+	last, isOnly := f.findLastCall(id, rd, steps)
+	if last == nil {
+		return nil
+	}
+	call := sayInTitle(f.h, last)
+	forms := []say.Sayer{say.New("%s in step %d", call, last.Step), call}
+	if m := inputOf(f.h, last).message; m != nil {
+		forms = slices.Insert(forms, 0, say.Sayer(say.New("%s in step %d", say.New("%s (#%d)", call, m.ID), last.Step)))
+	}
+	return say.Each(forms, func(form say.Sayer) say.Sayer {
+		if isOnly {
+			return say.New("cause: %s", form)
+		}
+		return say.New("last cause: %s", form)
 	})
 }
 
 // BriefLine is Line without the numbers of steps and messages.
 func (f Finder) BriefLine(id view.NodeID, rd *view.Ready, steps int) []say.Sayer {
-	return f.line(id, rd, steps, func(last *Part) []say.Sayer {
-		call, brief := sayInTitle(f.h, last)
-		if inputOf(f.h, last).message != nil {
-			return []say.Sayer{brief}
-		}
-		return []say.Sayer{call, brief}
-	})
+	forms := f.Line(id, rd, steps)
+	return forms[max(len(forms)-1, 0):]
 }
 
-func (f Finder) line(id view.NodeID, rd *view.Ready, steps int, formsOf func(last *Part) []say.Sayer) []say.Sayer {
+// findLastCall returns nil if no call is known. isOnly is set if no other call can have added to the Ready.
+func (f Finder) findLastCall(id view.NodeID, rd *view.Ready, steps int) (last *Part, isOnly bool) {
 	if f.h == nil {
-		return nil
+		return nil, false
 	}
-	filling := At(f.h.Since(f.at-steps), f.at).filling(id, rd)
+	filling := At(f.h.Since(f.at-steps), f.at).lastParts(id, rd, 2) // the second one only says that there are more
 	if filling == nil || len(filling.Parts) == 0 {
-		return nil
+		return nil, false
 	}
-	return say.Each(formsOf(&filling.Parts[len(filling.Parts)-1]), func(form say.Sayer) say.Sayer {
-		if len(filling.Parts) > 1 || filling.Incomplete {
-			return say.New("last cause: %s", form)
-		}
-		return say.New("cause: %s", form)
-	})
+	return &filling.Parts[len(filling.Parts)-1], len(filling.Parts) == 1 && !filling.Incomplete
 }
 
-// SayLastCall returns the shortest form of BriefLine, without the word "cause". It begins with "…" if earlier calls have added
-// to the Ready too. It is nil if no call is known.
+// SayLastCall returns the call of Line, without the word "cause". It begins with "…" if earlier calls can have added to the
+// Ready too. It is nil if no call is known.
 func SayLastCall(f Finder, id view.NodeID, rd *view.Ready, steps int) say.Sayer {
-	if f.h == nil {
+	last, isOnly := f.findLastCall(id, rd, steps)
+	if last == nil {
 		return nil
 	}
-	filling := At(f.h.Since(f.at-steps), f.at).filling(id, rd)
-	if filling == nil || len(filling.Parts) == 0 {
-		return nil
+	call := sayInTitle(f.h, last)
+	if isOnly {
+		return call
 	}
-	_, brief := sayInTitle(f.h, &filling.Parts[len(filling.Parts)-1])
-	if len(filling.Parts) > 1 {
-		return say.Func(func(p say.Printer) string { return "… " + brief.In(p) })
-	}
-	return brief
+	return say.Func(func(p say.Printer) string { return "… " + call.In(p) })
 }
+
+// searchedParts limits the search for a message among the puts of a batch.
+const searchedParts = 64
 
 // LastMessage returns the last message from another node that has added to a Ready, and the step of its delivery. It
 // searches a number of steps, and returns nil if they have no such message. If rd is nil, it is the Ready that waits.
@@ -121,7 +129,7 @@ func (f Finder) LastMessage(id view.NodeID, rd *view.Ready, steps int) (m *view.
 	if f.h == nil {
 		return nil, 0
 	}
-	filling := At(f.h.Since(f.at-steps), f.at).filling(id, rd)
+	filling := At(f.h.Since(f.at-steps), f.at).lastParts(id, rd, searchedParts)
 	if filling == nil {
 		return nil, 0
 	}
@@ -152,9 +160,9 @@ func (f Finder) EntryOfReady(id view.NodeID, rd *view.Ready, field string, index
 	}
 	filling.Parts = slices.DeleteFunc(filling.Parts, func(p Part) bool {
 		if view.ReadyPart(field) == view.PartEntries {
-			return !hasIndex(p.Entries, index)
+			return !p.Entries.has(index)
 		}
-		return !hasIndex(p.Committed, index)
+		return !p.Committed.has(index)
 	})
 	return f.notesOfFilling(filling, view.ReadyPart(field))
 }

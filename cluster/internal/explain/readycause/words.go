@@ -46,27 +46,34 @@ var occasions = map[raftcalls.Method]say.Word{
 	raftcalls.ForgetLeader:   say.Word("a request to forget the leader"),
 }
 
-// sayInTitle is sayCall for the title of a Ready. That stands beside the code of program.SmallNode, so it names only calls of
-// that program. The brief form lacks the number of a message and the text of a request.
-func sayInTitle(h *history.Kept, p *Part) (whole, brief say.Sayer) {
+// requestColumns lets a request fit into the column of the table of Readies.
+const requestColumns = 19
+
+// sayInTitle is sayCall for the title of a Ready, and for its row in the table. The title stands beside the code of
+// program.SmallNode, so it names only calls of that program, or the request of its client.
+func sayInTitle(h *history.Kept, p *Part) say.Sayer {
 	if occasion, ok := occasions[p.Call.Method]; ok {
-		return occasion, occasion
+		return occasion
 	}
-	whole = sayCall(h, p)
-	switch m := inputOf(h, p).message; {
+	switch m, s := inputOf(h, p).message, h.Step(p.Step); {
 	case m != nil:
-		return whole, say.New("%v from %v", m.Type, m.From)
+		return say.New("%v from %v", m.Type, m.From)
 	case p.Call.Method != raftcalls.Step:
-		return whole, whole
-	case p.Call.Type == raftpb.MsgReadIndex:
-		return whole, say.New("call of %s", "ReadIndex")
-	case p.Call.Type != raftpb.MsgProp:
-		return whole, say.New("call of %s", "Step("+p.Call.Type.String()+")")
-	case h.Step(p.Step).Kind == view.KindMember:
-		change := say.New("call of %s", "ProposeConfChange")
-		return change, change
+		return sayCall(h, p)
+	case p.Call.Type != raftpb.MsgProp && p.Call.Type != raftpb.MsgReadIndex:
+		return say.New("call of %s", "Step("+p.Call.Type.String()+")")
+	case s.Kind == view.KindMember:
+		return say.New("call of %s", "ProposeConfChange")
 	}
-	return whole, say.New("call of %s", "Propose")
+	switch requests := subjectsOf[*view.Request](h.Step(p.Step), view.Proposed); {
+	case len(requests) == 1:
+		return say.Cut(requests[0].Brief().Asks(), requestColumns)
+	case len(requests) > 1:
+		return say.New("%d requests", len(requests))
+	case p.Call.Type == raftpb.MsgReadIndex:
+		return say.New("call of %s", "ReadIndex")
+	}
+	return say.New("call of %s", "Propose")
 }
 
 // sayAdded says what a Ready has from a call, nil for nothing.
@@ -77,10 +84,10 @@ func sayAdded(p *Part) say.Sayer {
 			all = append(all, field)
 		}
 	}
-	if len(p.Entries) > 0 {
+	if p.Entries.Len() > 0 {
 		all = append(all, sayEntries(view.PartEntries, p.Entries))
 	}
-	if len(p.Committed) > 0 {
+	if p.Committed.Len() > 0 {
 		all = append(all, sayEntries(view.PartCommittedEntries, p.Committed))
 	}
 	for _, m := range p.Messages {
@@ -111,17 +118,17 @@ func (p *Part) fills(field view.ReadyPart) bool {
 	case view.PartReadStates:
 		return p.Reads > 0
 	case view.PartEntries:
-		return len(p.Entries) > 0
+		return p.Entries.Len() > 0
 	case view.PartCommittedEntries:
-		return len(p.Committed) > 0
+		return p.Committed.Len() > 0
 	case view.PartMessages:
 		return len(p.Messages) > 0 || slices.ContainsFunc(p.Unnumbered, func(e raftcalls.Envelope) bool { return e.To != p.Call.Node })
 	}
 	return true
 }
 
-func sayEntries(field view.ReadyPart, entries []raftpb.Entry) say.Sayer {
-	first, last := &entries[0], &entries[len(entries)-1]
+func sayEntries(field view.ReadyPart, entries Entries) say.Sayer {
+	first, last := entries.At(0), entries.At(entries.Len()-1)
 	if first == last {
 		return say.New("%s %d/%d (%s)", field, first.Term, first.Index, say.Cut(view.SayData(first), valueColumns))
 	}

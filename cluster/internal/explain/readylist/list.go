@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/explain/notation"
 	"raftviz/cluster/view"
 )
 
@@ -33,35 +34,35 @@ type Row struct {
 	CutAt                   int
 	IsReady, OnlyHeartbeats bool
 	changed                 hardChange
+	// replaces is set if the Entries overwrite others.
+	replaces bool
 	// number is that of the Ready.
 	number int32
+	// happened has the kinds of the events in the stages that have run, and those that a new SoftState reports.
+	happened kindSet
 }
+
+// kindSet has a bit for each view.EventKind.
+type kindSet [4]uint64
+
+func (s *kindSet) add(k view.EventKind)      { s[k/64] |= 1 << (k % 64) }
+func (s *kindSet) has(k view.EventKind) bool { return s[k/64]&(1<<(k%64)) != 0 }
 
 // hardChange says which fields of a HardState are new.
 type hardChange struct{ term, vote, commit bool }
 
-// Reports says whether the content of the row's Ready reports an event of a kind, or asks for one. A new vote in its
-// HardState reports Voted, and CommittedEntries ask for Applied.
+// Reports says whether the row's Ready reports an event of a kind, or whether one of its stages has had such an event. A new
+// vote in its HardState reports Voted. Its CommittedEntries count as Applied only when the stage publish has run.
 func (r Row) Reports(steps Steps, kind view.EventKind) bool {
-	switch rd := r.Ready(steps); kind {
+	switch kind {
 	case view.TermChanged:
 		return r.changed.term
 	case view.Voted:
-		return r.changed.vote && rd.Hard.Vote != 0
+		return r.changed.vote && r.Ready(steps).Hard.Vote != 0
 	case view.CommitAdvanced:
 		return r.changed.commit
-	case view.RoleChanged, view.LeaderChanged:
-		return rd.Soft != nil
-	case view.SavedWAL:
-		return len(rd.Entries) > 0 || !raft.IsEmptyHardState(rd.Hard)
-	case view.Sent:
-		return len(rd.Messages) > 0
-	case view.Applied, view.Published:
-		return len(rd.CommittedEntries) > 0
-	case view.SavedSnapshot, view.AppliedSnapshot:
-		return rd.Snapshot != nil
 	}
-	return false
+	return r.happened.has(kind)
 }
 
 // Rows returns all rows. The caller must not change them, and the next call of Add or Forget invalidates them.
@@ -80,6 +81,9 @@ func (l *List) Add(s, before *view.Step) {
 		l.hard = map[view.NodeID]raftpb.HardState{}
 	}
 	l.next = s.Step + 1
+	if position, ok := l.FindWorkedOn(s, before); ok {
+		l.rows[position].noteStage(s)
+	}
 	for i := range s.Events {
 		e := &s.Events[i]
 		row := Row{Step: s.Step, Event: i, Node: e.Node}
@@ -88,6 +92,8 @@ func (l *List) Add(s, before *view.Step) {
 			rd := e.Subject.(*view.Ready)
 			row.IsReady, row.OnlyHeartbeats, row.number = true, rd.OnlyHeartbeats(), int32(rd.Number)
 			row.changed = l.noteHardState(e.Node, rd.Hard, before)
+			row.replaces = notation.Replaces(before.View.Node(e.Node), rd.Entries)
+			row.noteSoftState(rd.Soft, before.View.Node(e.Node))
 		case view.Crashed, view.Stopped, view.Ended:
 			l.markCuts(s, before, e.Node)
 		case view.Started, view.Watched:
@@ -99,6 +105,52 @@ func (l *List) Add(s, before *view.Step) {
 		if startsCluster := s.Step == 0 && !row.IsReady; !startsCluster {
 			l.addRow(row)
 		}
+	}
+}
+
+// FindWorkedOn returns the position of the Ready of which a step has run a stage. before is as in Add.
+func (l *List) FindWorkedOn(s, before *view.Step) (position int, found bool) {
+	if s.Kind != view.KindStage || s.Stage.InStart() || s == before {
+		return 0, false
+	}
+	inLanes := s.AsyncReady(&before.View)
+	position, _ = l.Find(s.Step, 0)
+	for position--; position >= 0; position-- {
+		r := &l.rows[position]
+		if r.Node == s.Node && r.IsReady && (inLanes == nil || int(r.number) == inLanes.Number) {
+			return position, true
+		}
+	}
+	return 0, false
+}
+
+// noteStage notes the events of a stage. A crash in it has its own row.
+func (r *Row) noteStage(s *view.Step) {
+	for i := range s.Events {
+		switch e := &s.Events[i]; e.Kind {
+		case view.Crashed, view.Stopped, view.Ended, view.Raft:
+		default:
+			if e.Node == r.Node {
+				r.happened.add(e.Kind)
+			}
+		}
+	}
+}
+
+// noteSoftState notes which values of a SoftState are new. n is the node before it takes the Ready, and can be nil.
+func (r *Row) noteSoftState(now *raft.SoftState, n *view.Node) {
+	if now == nil || n == nil {
+		return
+	}
+	old := raft.SoftState{Lead: uint64(n.Lead), RaftState: raft.StateType(n.Role)} // a recording changes them only with a Ready
+	if n.Waiting != nil {
+		old = n.Waiting.SoftBefore
+	}
+	if old.RaftState != now.RaftState {
+		r.happened.add(view.RoleChanged)
+	}
+	if old.Lead != now.Lead {
+		r.happened.add(view.LeaderChanged)
 	}
 }
 

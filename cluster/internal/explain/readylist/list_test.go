@@ -36,14 +36,6 @@ func TestAHardStateHasOnlyItsNewValues(t *testing.T) {
 	}
 }
 
-func TestMessagesHaveThreeForms(t *testing.T) {
-	rd := view.Ready{Messages: []*view.Message{{Type: raftpb.MsgApp, To: 2}, {Type: raftpb.MsgVoteResp, To: 4, Reject: true}, {Type: raftpb.MsgApp, To: 3}}}
-	want := []string{"App → n2 n3, VoteResp ✗ → n4", "App → n2,3, VoteResp ✗ → n4", "App ×2, VoteResp ✗"}
-	if got := say.Each(sayMessages(&rd), say.English); !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
-	}
-}
-
 func TestOnlyConsecutiveHeartbeatsThatAreKeptFold(t *testing.T) {
 	beat := view.Ready{Messages: []*view.Message{{Type: raftpb.MsgHeartbeat, To: 2}}}
 	l, _ := listOf(beat, beat, beat, view.Ready{}, view.Ready{}, beat)

@@ -1,10 +1,12 @@
 package readylist
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/explain/notation"
 	"raftviz/cluster/internal/explain/readycause"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -13,8 +15,8 @@ import (
 // maxBriefRows is the number of rows that a screen gets, so that it need not wait for those of a million steps.
 const maxBriefRows = 500
 
-// maxCellColumns keeps one long value from widening its column in all rows.
-const maxCellColumns = 40
+// These limits keep one long value from widening its column in all rows.
+const maxCellColumns, maxMessagesColumns = 40, 60
 
 // Print returns the table of the kept Readies up to a step. It has those of one node, or of all nodes if id is 0.
 func Print(h *history.Kept, at int, id view.NodeID) say.Sayer {
@@ -82,17 +84,12 @@ func formatReady(p say.Printer, h *history.Kept, r Row) []any {
 	if cause := r.SayCause(h.Step, readycause.At(h, r.Step)); cause != nil {
 		cells[1] = cause
 	}
-	p.Brief = true
 	for _, part := range parts {
-		var cell any = "·"
-		switch forms := r.SayPart(h.Step, part); {
-		case forms == nil:
-		case part == view.PartMessages:
-			cell = forms[0]
-		default:
-			cell = say.Cut(say.OneLine(forms[0].In(p)), maxCellColumns)
+		width := maxCellColumns
+		if part == view.PartMessages {
+			width = maxMessagesColumns
 		}
-		cells = append(cells, cell)
+		cells = append(cells, cmp.Or(r.Cell(notation.ForPrinter(p), h.Step, part, width).String(), "·"))
 	}
 	return cells
 }

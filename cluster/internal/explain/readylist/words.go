@@ -3,16 +3,16 @@ package readylist
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/explain/notation"
 	"raftviz/cluster/internal/explain/readycause"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
-// This file has the texts of a row. A cell has several forms, the longest first, and an empty cell has none.
+// This file has the texts of a row.
 
 // parts are the fields of a Ready that have a column, in the order of the columns.
 var parts = [...]view.ReadyPart{view.PartHardState, view.PartEntries, view.PartMessages, view.PartCommittedEntries, view.PartSnapshot}
@@ -37,20 +37,40 @@ func (r Row) SayCause(steps Steps, causes readycause.Finder) say.Sayer {
 	return readycause.SayLastCall(causes.At(r.Step), r.Node, r.Ready(steps), causeSteps)
 }
 
-// SayPart returns the forms of a field of the Ready. A HardState has only its new values.
-func (r Row) SayPart(steps Steps, part view.ReadyPart) []say.Sayer {
+// Cell returns a field of the Ready in at most width columns, nil if it is empty. A HardState has only its new values.
+func (r Row) Cell(w notation.Writer, steps Steps, part view.ReadyPart, width int) notation.Text {
 	switch rd := r.Ready(steps); part {
 	case view.PartHardState:
-		return sayHardState(rd.Hard, r.changed)
+		return fitHardState(w, sayHardState(rd.Hard, r.changed), width)
 	case view.PartEntries:
-		return sayEntries(rd.Entries)
+		if !r.replaces { // so that a frame need not read the step before
+			return w.Entries(rd.Entries, nil, width)
+		}
+		return w.Entries(rd.Entries, steps(r.Step-1).View.Node(r.Node), width)
 	case view.PartMessages:
-		return sayMessages(rd)
+		return w.Messages(rd.Messages, rd.PeerResponses(), width)
 	case view.PartCommittedEntries:
-		return sayEntries(rd.CommittedEntries)
+		return w.Entries(rd.CommittedEntries, nil, width)
 	default:
-		return saySnapshot(rd.Snapshot)
+		return w.Snapshot(rd.Snapshot, width)
 	}
+}
+
+// SayPart returns the forms of Cell for a wide and for a narrow column, and none for an empty field.
+func (r Row) SayPart(steps Steps, part view.ReadyPart) []say.Sayer {
+	const narrowColumns = 12
+	if r.Cell(notation.ForPrinter(say.Printer{}), steps, part, narrowColumns) == nil {
+		return nil
+	}
+	return say.Each([]int{maxCellColumns, narrowColumns}, func(width int) say.Sayer {
+		return say.Func(func(p say.Printer) string { return r.Cell(notation.ForPrinter(p), steps, part, width).String() })
+	})
+}
+
+// HasChange reports whether the Ready saves or applies a membership change.
+func (r Row) HasChange(steps Steps) bool {
+	rd := r.Ready(steps)
+	return notation.HasChange(rd.Entries) || notation.HasChange(rd.CommittedEntries)
 }
 
 // SayFault returns the text of a row that is no Ready. It names the Readies that a crash has cut short.
@@ -96,10 +116,15 @@ func (r Row) SayFold(steps Steps, last Row, count int) say.Sayer {
 	return say.New("%d Readies with only heartbeats", count)
 }
 
-// verbatim is a text that needs no translation.
-type verbatim string
-
-func (v verbatim) In(say.Printer) string { return string(v) }
+// fitHardState returns the first form that fits, or else the last one.
+func fitHardState(w notation.Writer, forms []say.Sayer, width int) (text notation.Text) {
+	for _, form := range forms {
+		if text = (notation.Text{{Text: w.Say(form)}}); w.Width(text[0].Text) <= width {
+			break
+		}
+	}
+	return text
+}
 
 func sayHardState(hs raftpb.HardState, changed hardChange) []say.Sayer {
 	var vote any = view.NodeID(hs.Vote)
@@ -124,40 +149,4 @@ func sayHardState(hs raftpb.HardState, changed hardChange) []say.Sayer {
 		return nil
 	}
 	return []say.Sayer{say.Join(whole, " "), say.Join(short, " "), say.Join(shortest, " ")}
-}
-
-func sayEntries(entries []raftpb.Entry) []say.Sayer {
-	if len(entries) == 0 {
-		return nil
-	}
-	first, last := &entries[0], &entries[len(entries)-1]
-	positions := fmt.Sprintf("%d/%d", first.Term, first.Index)
-	if len(entries) > 1 {
-		positions += fmt.Sprintf("…%d/%d", last.Term, last.Index)
-	}
-	withData := say.Func(func(p say.Printer) string {
-		texts := []string{}
-		for row := range view.Folded(entries, p.Folds) {
-			if p.Brief && len(texts) == maxBriefEntries {
-				texts = append(texts, "…")
-				break
-			}
-			texts = append(texts, strings.TrimPrefix(p.Say(view.SayRowData(row)), "put "))
-		}
-		return positions + " " + strings.Join(texts, ", ")
-	})
-	if len(entries) == 1 {
-		return []say.Sayer{withData}
-	}
-	return []say.Sayer{withData, verbatim(positions), verbatim(fmt.Sprintf("%d…%d", first.Index, last.Index)), verbatim(fmt.Sprint("×", len(entries)))}
-}
-
-// maxBriefEntries is more than a cell of the screen has room for.
-const maxBriefEntries = 64
-
-func saySnapshot(s *view.Snapshot) []say.Sayer {
-	if s == nil {
-		return nil
-	}
-	return []say.Sayer{verbatim(fmt.Sprintf("%d/%d", s.Term, s.Index)), verbatim(fmt.Sprint(s.Index))}
 }

@@ -108,15 +108,40 @@ func (f field) isSetIn(rd *view.Ready) bool {
 	return f == anyReady
 }
 
-// FieldsOf returns the names of the fields of a Ready that have data.
+// FieldsOf returns the names of the fields of a Ready that have data, and "ConfChange" if it has one.
 func FieldsOf(rd *view.Ready) (names []string) {
 	for _, f := range fields {
 		if f != anyReady && f != view.PartMustSync && field(f).isSetIn(rd) {
 			names = append(names, string(f))
 		}
 	}
+	if slices.ContainsFunc(rd.Entries, isConfChange) || slices.ContainsFunc(rd.CommittedEntries, isConfChange) {
+		names = append(names, confChange{}.String())
+	}
 	return names
 }
+
+// confChange stops when a node takes a Ready that has a membership change in Entries or CommittedEntries.
+type confChange struct{}
+
+func (confChange) String() string { return "ConfChange" }
+
+func (confChange) hits(s *view.Step, n *view.Node) (hits []Hit) {
+	rd := takenReady(s, n)
+	if rd == nil {
+		return nil
+	}
+	search := func(part view.ReadyPart, entries []raftpb.Entry) {
+		if i := slices.IndexFunc(entries, isConfChange); i >= 0 {
+			hits = append(hits, Hit{Text: say.New("Ready #%d of %v has %s in %s", rd.Number, n.ID, view.SayEntry(&entries[i]), string(part))})
+		}
+	}
+	search(view.PartEntries, rd.Entries)
+	search(view.PartCommittedEntries, rd.CommittedEntries)
+	return hits
+}
+
+func isConfChange(e raftpb.Entry) bool { return e.Type != raftpb.EntryNormal }
 
 // entry stops when a node takes a Ready that has this index in Entries or CommittedEntries.
 type entry uint64

@@ -15,7 +15,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-// Point is a message, a stage, a field of a Ready, an entry or a line of code. It is immutable.
+// Point is a message, a stage, a field of a Ready, a membership change, an entry or a line of code. It is immutable.
 type Point struct {
 	target
 	// node is 0 for any node.
@@ -56,10 +56,15 @@ func Parse(text string, readNode func(word string) (view.NodeID, error)) (p *Poi
 	}
 	if nodeWord != "" {
 		if p.node, err = readNode(nodeWord); err != nil {
-			return nil, refuse(say.New("there is no node %s", say.Cut(nodeWord, maxEchoColumns)), "send on 1")
+			return nil, err
 		}
 	}
 	return p, nil
+}
+
+// NoSuchNode returns the error for a word after "on" that is no node.
+func NoSuchNode(word string) error {
+	return refuse(say.New("there is no node %s", say.Cut(word, maxEchoColumns)), "send on 1")
 }
 
 // maxEchoColumns limits a user's text in an error.
@@ -98,10 +103,15 @@ func meansRefused(word string) bool {
 	return slices.Contains([]string{"refused", "refuse", "refusal", "rejected", "reject", "rejection"}, word)
 }
 
+func meansConfChange(word string) bool {
+	return strings.Contains(word, "confchange") || strings.HasPrefix(word, "member") || slices.Contains([]string{"add", "remove", "change"}, word)
+}
+
 // namedTargets are those that have a single word.
 var namedTargets = slices.Concat(
 	say.Each(sentTypes, func(t raftpb.MessageType) target { return message(t) }),
 	say.Each(fields, func(f view.ReadyPart) target { return field(f) }),
+	[]target{confChange{}},
 	say.Each(view.AllStages(), func(s view.Stage) target { return stage(s) }),
 )
 
@@ -152,6 +162,8 @@ func guessTarget(words []string) target {
 		}
 	}
 	switch {
+	case slices.ContainsFunc(words, meansConfChange):
+		return confChange{}
 	case strings.HasPrefix(words[0], "msgstorageappend"):
 		return stage(view.SaveWAL)
 	case strings.HasPrefix(words[0], "msgstorageapply"):

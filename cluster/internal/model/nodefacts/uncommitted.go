@@ -7,13 +7,15 @@ import (
 
 // This file has the facts about MaxUncommittedEntriesSize.
 
+var smallestPut = len(kv.Put{Key: "k", Val: "v", ID: 1}.Encode())
+
 // UncommittedIsFull reports whether a leader's uncommitted entries leave no room for a put.
 func UncommittedIsFull(v *view.View, l *view.Node) bool { return HasNoRoomAfter(v, l, l.Commit) }
 
 // HasNoRoomAfter reports whether the entries that a leader has appended after an index leave no room for a put.
 func HasNoRoomAfter(v *view.View, l *view.Node, index uint64) bool {
 	limit := TimingOf(v).UncommittedBytes
-	if limit == 0 {
+	if limit == 0 || v.Timing.Fits(l.Log.MaxDataBytes(index+1), smallestPut) {
 		return false
 	}
 	var counted uint64
@@ -22,7 +24,6 @@ func HasNoRoomAfter(v *view.View, l *view.Node, index uint64) bool {
 			counted += uint64(len(e.Data))
 		}
 	}
-	smallestPut := len(kv.Put{Key: "k", Val: "v", ID: 1}.Encode())
 	return !v.Timing.Fits(counted, smallestPut)
 }
 

@@ -23,11 +23,11 @@ func TestQuorum(t *testing.T) {
 		"settle":                                "",
 		"put x 1":                               "acks entry 5 ■□ needs 1 more answer",
 		"campaign 2; settle; campaign 1":        "votes  ■□ needs 1 more",
-		"change +4 -2 explicit; run 2; put x 1": "acks entry 6 ■□ & ■□ needs 1 & 1 more answers",
+		"change +4 -2 explicit; run 2; put x 1": "acks entry 6 old ■□ needs 1, new ■□ needs 1",
 	} {
 		f, got := ledByN1(t, script), ""
 		if g, ok := Of(f, f.View().Node(1)).Quorum(); ok {
-			got = fmt.Sprint(g.Label, " ", g.Subject, " ", g.Squares, " ", g.Words[0])
+			got = fmt.Sprint(g.Label, " ", g.Subject, " ", g.Forms[0])
 		}
 		if got != want {
 			t.Errorf("after %q, the gauge is %q, want %q", script, got, want)

@@ -1,15 +1,13 @@
 package nodestate
 
 import (
-	"strconv"
-	"strings"
-
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/majority"
 	"raftviz/ui/paint"
 )
@@ -18,12 +16,10 @@ import (
 type Gauge struct {
 	// Label names the answers. Subject names what they agree to, "" for an election.
 	Label, Subject string
-	// Squares has a square for each voter that a quorum needs, and is filled for each one that agrees. Numbers counts
-	// those that agree. A joint configuration has two groups in both.
-	Squares, Numbers string
-	// Words say what is missing, the longest form first.
-	Words []string
-	Style grid.Style
+	// Forms are those of Notation.Quorum. Short is the shortest one that says what is missing, and Squares the next one.
+	Forms          []string
+	Short, Squares string
+	Style          grid.Style
 }
 
 // Quorum returns how many votes a candidate has, or how many voters have acknowledged a leader's next entry. ok is false if
@@ -58,39 +54,16 @@ func (n Node) Quorum() (g Gauge, ok bool) {
 }
 
 func (n Node) gauge(label, subject string, agrees func(view.NodeID) bool) Gauge {
-	var squares, missing, numbers []string
-	for _, voters := range [][]view.NodeID{n.Config.Voters, n.Config.Outgoing} {
-		has, need := 0, len(voters)/2+1
-		for _, id := range voters {
-			if agrees(id) {
-				has++
-			}
-		}
-		if len(voters) > 0 {
-			numbers = append(numbers, strconv.Itoa(has))
-			has = min(has, need)
-			squares = append(squares, strings.Repeat("■", has)+strings.Repeat("□", need-has))
-			missing = append(missing, strconv.Itoa(need-has))
-		}
+	g := Gauge{Label: label, Subject: subject, Forms: notate.Of(n.f).Quorum(n.Config, agrees, subject != ""), Style: paint.Warn}
+	squares := len(g.Forms) - 2
+	if n.Config.Joint() { // they keep their labels
+		squares--
 	}
-	g := Gauge{Label: label, Subject: subject, Squares: strings.Join(squares, " & "), Numbers: strings.Join(numbers, "&")}
-	g.Style, g.Words = paint.Good, []string{n.f.T("quorum")}
-	if !n.Config.Majority(agrees) {
-		g.Style, g.Words = paint.Warn, n.needs(strings.Join(missing, " & "), subject != "")
+	g.Short, g.Squares = g.Forms[squares-1], g.Forms[squares]
+	if n.Config.Majority(agrees) {
+		g.Style = paint.Good
 	}
 	return g
-}
-
-// needs says how many voters a quorum still lacks, in the longest form first.
-func (n Node) needs(missing string, isForEntry bool) []string {
-	short := []string{n.f.F("needs %s more", missing), n.f.F("needs %s", missing)}
-	switch {
-	case !isForEntry:
-		return short
-	case missing == "1":
-		return append([]string{n.f.T("needs 1 more answer")}, short...)
-	}
-	return append([]string{n.f.F("needs %s more answers", missing)}, short...)
 }
 
 // votesFor returns the answers that node n has received in its present election, or in the one that it has won in the

@@ -5,6 +5,7 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 )
 
 // The columns, from left to right.
@@ -34,12 +35,12 @@ var shortTitles = [columnCount][2]string{
 
 // The usual widths of the columns from the cause on, in a narrow and in a wide table. All grow or shrink in proportion.
 var (
-	narrowWidths = [columnCount]int{hardColumn: 15, entriesColumn: 11, messagesColumn: 19, committedColumn: 11, snapshotColumn: 4}
-	wideWidths   = [columnCount]int{causeColumn: 21, hardColumn: 15, entriesColumn: 15, messagesColumn: 22, committedColumn: 17, snapshotColumn: 8}
+	narrowWidths = [columnCount]int{hardColumn: 14, entriesColumn: 12, messagesColumn: 18, committedColumn: 12}
+	wideWidths   = [columnCount]int{causeColumn: 21, hardColumn: 15, entriesColumn: 17, messagesColumn: 22, committedColumn: 17, snapshotColumn: 8}
 )
 
 const (
-	margin       = 2   // for the sign of the highlighted row
+	margin       = 3   // for the signs of the highlighted row and of a membership change
 	minTickWidth = 60  // the least width of a table with the tick
 	minWideWidth = 108 // the least width of a table with the cause
 	maxWidth     = 170 // wider columns would only be harder to read
@@ -53,6 +54,9 @@ type column struct{ x, width int }
 func (t *table) placeColumns(width int, lines []line) (columns [columnCount]column) {
 	clock, number := 0, 10
 	for _, l := range lines {
+		if l == gap {
+			continue
+		}
 		r := t.row(l.first)
 		clock = max(clock, t.clockOf(r.Step))
 		if r.IsReady && !l.isFold() {
@@ -69,16 +73,28 @@ func (t *table) placeColumns(width int, lines []line) (columns [columnCount]colu
 	if width >= minWideWidth && !t.Recorded() { // a recording does not have the calls into raft
 		widths, first = wideWidths, causeColumn
 	}
-	wanted := 0
+	wanted, end := 0, min(width, maxWidth)
 	for _, w := range widths {
 		wanted += w
 	}
-	for i := first; i < columnCount; i++ {
-		room := min(width, maxWidth) - x - (columnCount - i)
+	snapshot := max(t.positionWidth(), widths[snapshotColumn]*(end-x)/wanted)
+	wanted -= widths[snapshotColumn]
+	for i := first; i < snapshotColumn; i++ {
+		room := end - x - snapshot - (snapshotColumn - i)
 		place(i, max(room*widths[i]/wanted, 1))
 		wanted -= widths[i]
 	}
+	place(snapshotColumn, snapshot)
 	return columns
+}
+
+// positionWidth returns the width that the position of a snapshot needs in the rows of the table.
+func (t *table) positionWidth() int {
+	var term, index uint64
+	for _, n := range t.Step(max(t.At, t.SeenUpTo)).Nodes {
+		term, index = max(term, n.Log.CompactedTerm), max(index, n.Log.Compacted)
+	}
+	return max(len(notate.Position(term, index)), len(shortTitles[snapshotColumn][0])+1)
 }
 
 func (t *table) titleOf(i, width int) string {

@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
 )
@@ -18,12 +19,16 @@ import (
 // drawing is a table in a pane.
 type drawing struct {
 	table
-	columns [columnCount]column
+	columns  [columnCount]column
+	notation cluster.Notation
 }
+
+// ChangeSign marks the row of a Ready that has a membership change.
+const ChangeSign = "±"
 
 // Draw draws the table into frame.EventsPane. Rows after the shown step are dim.
 func Draw(f *frame.Frame, c grid.Canvas) {
-	d := drawing{table: newTable(f)}
+	d := drawing{table: newTable(f), notation: notate.Of(f)}
 	height := c.H() - 1
 	if d.isFiltered {
 		d.drawFilter(c.Row(height))
@@ -37,7 +42,13 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	}
 	highlighted, clock := d.highlighted(), -1
 	for i, l := range lines {
-		row, first := c.Row(i+1), d.row(l.first)
+		row := c.Row(i + 1)
+		if l == gap {
+			row.Text(d.columns[nameColumn].x, 0, paint.Dim, "⋮")
+			clock = -1
+			continue
+		}
+		first := d.row(l.first)
 		if now := d.clockOf(first.Step); now != clock {
 			clock = now
 			d.write(row, tickColumn, paint.Dim, d.CellText(d.Step(first.Step), tickColumn, 0, func() string { return strconv.Itoa(now) }))
@@ -130,9 +141,13 @@ func (d *drawing) drawReady(c grid.Canvas, r cluster.ReadyRow) {
 	if d.columns[causeColumn].width > 0 {
 		d.write(c, causeColumn, paint.Dim, d.CellText(s, causeColumn, 0, func() string { return d.Say(r.SayCause(d.Step, d.Causes)) }))
 	}
+	if r.HasChange(d.Step) {
+		c.Text(1, 0, paint.AccentStrong, ChangeSign)
+	}
 	var cells [columnCount]string
 	for i := hardColumn; i < columnCount; i++ {
-		cells[i] = d.CellText(s, i, d.columns[i].width, func() string { return d.formatPart(r, i) })
+		width := d.columns[i].width
+		cells[i] = d.CellText(s, i, width, func() string { return r.Cell(d.notation, d.Step, parts[i], width).String() })
 	}
 	if x := d.columns[hardColumn].x; cells == [columnCount]string{} {
 		c.Within(x, 0, c.W()-x, paint.Dim, "("+d.Say(rd)+")") // its fields have no column
@@ -142,7 +157,7 @@ func (d *drawing) drawReady(c grid.Canvas, r cluster.ReadyRow) {
 		if cells[i] == "" {
 			d.write(c, i, paint.Faint, "·")
 		} else {
-			d.write(c, i, partStyle(rd, i), cells[i])
+			d.write(c, i, d.partStyle(rd, i), cells[i])
 			d.locateCell(c, r, i)
 		}
 	}
@@ -164,20 +179,14 @@ func (d *drawing) locateCell(c grid.Canvas, r cluster.ReadyRow, i int) {
 	}
 }
 
-// formatPart returns the longest form of a cell that fits into its column, or else the shortest one.
-func (d *drawing) formatPart(r cluster.ReadyRow, i int) (text string) {
-	width := d.columns[i].width
-	for _, form := range r.SayPart(d.Step, parts[i]) {
-		if text = d.Say(form); grid.WidthUpTo(text, width) <= width {
-			break
-		}
-	}
-	return grid.Clip(text, width)
-}
-
 // partStyle returns the style of a field that is not empty.
-func partStyle(rd *view.Ready, i int) grid.Style {
-	ofLast := func(entries []raftpb.Entry) grid.Style { return paint.Term(entries[len(entries)-1].Term) }
+func (d *drawing) partStyle(rd *view.Ready, i int) grid.Style {
+	ofLast := func(entries []raftpb.Entry) grid.Style {
+		if _, lastChange := d.notation.Survey(entries); lastChange > 0 {
+			return paint.AccentStrong
+		}
+		return paint.Term(entries[len(entries)-1].Term)
+	}
 	switch {
 	case i == entriesColumn:
 		return ofLast(rd.Entries)
@@ -185,6 +194,8 @@ func partStyle(rd *view.Ready, i int) grid.Style {
 		return ofLast(rd.CommittedEntries)
 	case i == snapshotColumn:
 		return paint.Term(rd.Snapshot.Term)
+	case i == messagesColumn && slices.ContainsFunc(rd.Messages, func(m *view.Message) bool { return m.Snapshot != nil }):
+		return paint.Snapshot
 	case i == messagesColumn && slices.ContainsFunc(rd.Messages, func(m *view.Message) bool { return m.Reject }):
 		return paint.Warn
 	}

@@ -30,6 +30,9 @@ type table struct {
 // line is a line of the table. It has the rows from first to last, which are several only for folded heartbeats.
 type line struct{ first, last int }
 
+// gap is a line that stands for the rows between the highlighted one and the present.
+var gap = line{-1, -1}
+
 func (l line) has(position int) bool { return l.first <= position && position <= l.last }
 
 func (l line) isFold() bool { return l.last > l.first }
@@ -79,20 +82,21 @@ func (t *table) highlighted() int {
 	return position
 }
 
-// visibleLines returns the lines around the shown step. If the user has chosen a node whose Ready is older than these, it
-// returns the lines around that Ready.
+// visibleLines returns the lines around the shown step. If the user has chosen a node whose Ready is older than these, that
+// Ready and a gap replace the first ones.
 func (t *table) visibleLines(height int) []line {
 	if t.listed == 0 || height <= 0 {
 		return nil
 	}
-	lines := t.linesAround(max(t.countUpTo(t.At)-1, 0), height)
+	present := max(t.countUpTo(t.At)-1, 0)
+	lines := t.linesAround(present, height)
 	highlighted := t.highlighted()
 	isHidden := highlighted >= 0 && highlighted < lines[0].first
 	followsTime := t.Playing || t.InTransit || t.Pinned
-	if isHidden && !followsTime && t.ReadyOwner().Up {
-		return t.linesAround(highlighted, height)
+	if hasRoom := height > 2; !isHidden || followsTime || !t.ReadyOwner().Up || !hasRoom {
+		return lines
 	}
-	return lines
+	return append([]line{t.lineAt(highlighted, t.listed), gap}, t.linesAround(present, height-2)...)
 }
 
 // linesAround returns the last lines of the table, or earlier ones that have the position after their first third.

@@ -25,10 +25,10 @@ func (p *picture) shownClients() (all []traffic.Client) {
 	if recent.Request != nil && !isOfSetup {
 		all = append(all, recent)
 	}
-	for _, r := range p.View().Requests {
-		waitsThere := func(c traffic.Client) bool { return c.Node == r.Node && c.State == traffic.Waits }
-		if !r.NoWait && !slices.ContainsFunc(all, waitsThere) {
-			all = append(all, traffic.Client{Request: r})
+	for _, q := range traffic.Queues(p.View().Requests) {
+		waitsThere := func(c traffic.Client) bool { return c.Node == q.Node && c.State == traffic.Waits }
+		if !slices.ContainsFunc(all, waitsThere) {
+			all = append(all, traffic.Client{Request: p.View().Requests[q.Oldest]})
 		}
 	}
 	return all

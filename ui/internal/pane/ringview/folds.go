@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/logconflict"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/internal/pane/traffic"
 	"raftviz/ui/majority"
 )
@@ -76,12 +77,31 @@ func (p *picture) newRuler(width int) *ruler {
 func (r *ruler) findSubjects() (indexes []uint64) {
 	indexes = r.markedIndexes()
 	if !isPlain(r.Frame) {
-		indexes = append(append(indexes, r.indexesOfCaption()...), r.conflict)
+		indexes = slices.Concat(indexes, []uint64{r.findChange(), r.conflict}, r.indexesOfCaption())
 	}
 	if r.isWorthAColumn(r.last) {
 		indexes = append(indexes, r.last)
 	}
 	return slices.DeleteFunc(indexes, func(index uint64) bool { return r.anyEntry(index) == nil })
+}
+
+// findChange returns the index of the newest membership change that a running node has yet to apply, or that the shown Ready
+// applies. It is 0 for none.
+func (r *ruler) findChange() (index uint64) {
+	for _, n := range r.logs {
+		if first := max(n.Applied+1, n.Log.First()); n.Up && first <= n.Log.Last() && !n.Unknown.Has(view.FactApplied) {
+			_, last := r.notation.SurveyLog(n.Log, view.Span{First: first, Last: n.Log.Last()})
+			index = max(index, last)
+		}
+	}
+	if r.ReadyOwner() != nil && r.ShownReady() != nil && traffic.IsReadyCurrent(r.Frame) {
+		_, last := r.notation.Survey(r.ShownReady().CommittedEntries)
+		index = max(index, last)
+	}
+	if !r.isWorthAColumn(index) {
+		return 0
+	}
+	return index
 }
 
 // indexesOfCaption returns the entries that the shown step is about. The result can have 0 for none.
@@ -226,17 +246,20 @@ func (s slot) appendLabel(b []byte) []byte {
 
 func (s slot) labelWidth() int { return len(s.appendLabel(make([]byte, 0, 32))) }
 
-// formatEntry returns the text of a cell: the term and the content. A beginner's cell keeps a column for its sign.
+// formatEntry returns the text of a cell. A beginner's cell keeps a column for its sign.
 func (r *ruler) formatEntry(e *raftpb.Entry, s slot) string {
+	at := notate.Position(e.Term, e.Index)
 	switch {
 	case logconflict.IsSame(e, s.sample):
 		return s.text
 	case isPlain(r.Frame):
-		return grid.Clip(traffic.EntryGist(r.Frame, e), max(r.contentWidth, 1)) + "  "
-	case r.contentWidth == 0:
-		return formatTerm(e.Term)
+		return r.formatWrite(e, r.contentWidth) + "  "
 	case s.Len() > 1:
-		return formatTerm(e.Term) + " ×" + strconv.Itoa(s.Len())
+		return notate.Run(e.Term, s.Span)
 	}
-	return formatTerm(e.Term) + " " + grid.Clip(strings.TrimPrefix(traffic.EntryGist(r.Frame, e), "change "), r.contentWidth)
+	width := r.contentWidth
+	if e.Type != raftpb.EntryNormal {
+		width = max(width, len("+n1"))
+	}
+	return strings.TrimSpace(at + " " + r.notation.Content(e, min(width, maxWriteWidth)).String())
 }

@@ -8,6 +8,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/logconflict"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/paint"
 )
 
@@ -103,11 +104,6 @@ func (r *ruler) drawLegend(c grid.Canvas) {
 		style, left, right := s.look(term)
 		return []paint.Piece{blank, paint.In(style, left+text+right)}
 	}
-	explain := func(s standing, text string) []paint.Piece {
-		style, left, right := s.look(term)
-		return []paint.Piece{separator, paint.In(style, left+formatTerm(term)+right), paint.Label(" " + text)}
-	}
-	// A single sample with a term would read as a statement about that term.
 	forms := [][]paint.Piece{
 		append(sample(knownCommitted, r.T("filled")), paint.Label(" = "+r.T("the node knows of the commit"))),
 		append(sample(knownCommitted, r.T("filled")), paint.Label(" = "+r.T("committed"))),
@@ -115,9 +111,8 @@ func (r *ruler) drawLegend(c grid.Canvas) {
 	if isPlain(r.Frame) {
 		forms = [][]paint.Piece{slices.Concat(sample(uncommitted, r.T("not final")), sample(knownCommitted, r.T("final")+" ✓"))}
 	} else if r.tellsCommits() {
-		first, second := r.T("not committed"), r.T("committed")
+		second := r.T("committed")
 		forms = slices.Insert(forms, 0,
-			slices.Concat(explain(uncommitted, first), explain(knownCommitted, second), explain(committed, r.T("node unaware"))),
 			slices.Concat(sample(uncommitted, r.T("uncommitted")), sample(knownCommitted, second), sample(committed, r.T("unaware"))))
 	}
 	room := paint.TitleRoom(c.W(), nil) - paint.Width(title)
@@ -150,7 +145,7 @@ func (r *ruler) drawLog(c grid.Canvas, n *view.Node, slots []slot) {
 	case n.Removed && !n.Up:
 		c.Text(0, 0, paint.Dim, grid.Fit(c.W(), r.T("removed from the cluster"), ""))
 	case n.Unknown.Has(view.FactLog) && !n.Unobserved() && last > 0:
-		c.Within(0, 0, c.W(), paint.Text, r.F("at least %d/%d", n.Log.Term(last), last))
+		c.Within(0, 0, c.W(), paint.Text, r.F("at least %s", notate.Position(n.Log.Term(last), last)))
 	case !showsLog(n):
 		c.Text(1, 0, paint.Dim, "?")
 	case len(slots) == 0:

@@ -24,10 +24,10 @@ func (p *picture) formatQuorums(width int) []paint.Piece {
 		if isOfEntry := g.Subject != ""; !ok || isOfEntry && isPlain(p.Frame) {
 			continue
 		}
-		meter := p.Node(n.ID) + ": " + cmp.Or(g.Subject, g.Label) + " " + g.Squares
-		long = append(long, paint.In(g.Style, meter+" "+g.Words[0]))
-		short = append(short, paint.In(g.Style, meter+" "+g.Words[len(g.Words)-1]))
-		bare = append(bare, paint.In(g.Style, meter))
+		meter := func(form string) paint.Piece {
+			return paint.In(g.Style, p.Node(n.ID)+": "+cmp.Or(g.Subject, g.Label)+" "+form)
+		}
+		long, short, bare = append(long, meter(g.Forms[0])), append(short, meter(g.Short)), append(bare, meter(g.Squares))
 	}
 	for _, meters := range [...][]paint.Piece{long, short} {
 		if _, rest := fillLine(nil, meters, width); rest == nil && !isPlain(p.Frame) {

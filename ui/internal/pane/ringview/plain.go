@@ -1,6 +1,7 @@
 package ringview
 
 import (
+	"cmp"
 	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -8,7 +9,6 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/pane/traffic"
 )
 
 // This file has the ring for beginners: plain words on the messages.
@@ -20,6 +20,13 @@ func isWrite(e *raftpb.Entry) bool {
 	return e != nil && e.Type == raftpb.EntryNormal && len(e.Data) > 0
 }
 
+const maxWriteWidth = 24
+
+// formatWrite returns an entry for a beginner, who does not know positions yet: "x=1".
+func (p *picture) formatWrite(e *raftpb.Entry, width int) string {
+	return cmp.Or(p.notation.Content(e, min(width, maxWriteWidth)).String(), "…")
+}
+
 // plainWords returns what a message says to a beginner, "" if it keeps its name.
 func (p *picture) plainWords(t *trip) string {
 	if !isPlain(p.Frame) {
@@ -29,7 +36,10 @@ func (p *picture) plainWords(t *trip) string {
 	case raftpb.MsgVote:
 		return p.T("vote for me?")
 	case raftpb.MsgVoteResp, raftpb.MsgPreVoteResp:
-		return traffic.Gist(p.Frame, t.Message)
+		if t.Reject {
+			return p.T("no")
+		}
+		return p.T("yes")
 	case raftpb.MsgPreVote:
 		return p.T("would you vote for me?")
 	case raftpb.MsgHeartbeat:
@@ -54,7 +64,7 @@ func (p *picture) wordsOfAppend(m *view.Message) string {
 	}
 	sender := p.View().Node(m.From)
 	if e := sender.Log.Entry(m.Commit); len(m.Entries) == 0 && isWrite(e) && m.Commit <= sender.Commit {
-		return p.F("%s is final", traffic.EntryGist(p.Frame, e))
+		return p.F("%s is final", p.formatWrite(e, maxWriteWidth))
 	}
 	return p.T("I lead")
 }
@@ -65,7 +75,7 @@ func (p *picture) writesIn(m *view.Message) string {
 	text := ""
 	for i := 0; i < len(m.Entries) && len(text) <= 2*most; i++ {
 		if isWrite(&m.Entries[i]) {
-			text += " " + traffic.EntryGist(p.Frame, &m.Entries[i])
+			text += " " + p.formatWrite(&m.Entries[i], maxWriteWidth)
 		}
 	}
 	return grid.Clip(strings.TrimSpace(text), most)

@@ -7,10 +7,12 @@ package ringview
 import (
 	"slices"
 
+	"raftviz/cluster"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/nodestate"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/internal/pane/ticksummary"
 	"raftviz/ui/internal/pane/traffic"
@@ -33,11 +35,12 @@ func WhyNoRoom(f *frame.Frame) string {
 // picture has what the parts of one drawing share. A node's index in nodes is also that of its box and of its side.
 type picture struct {
 	*frame.Frame
-	plan    ringlayout.Plan
-	nodes   []*view.Node
-	sides   traffic.Sides
-	members nodestate.Members
-	c       grid.Canvas
+	notation cluster.Notation
+	plan     ringlayout.Plan
+	nodes    []*view.Node
+	sides    traffic.Sides
+	members  nodestate.Members
+	c        grid.Canvas
 	// cells says what each cell of the ring has, row by row.
 	cells []occupant
 	// trips are the messages, in the order of their ranks.
@@ -61,7 +64,7 @@ func Draw(f *frame.Frame, c grid.Canvas, spec ringlayout.Spec) {
 	if f.Tick != nil && f.Tick.Phase != ticksummary.Ended { // within a tick, the caption is about one step
 		own.Tick = nil
 	}
-	p := &picture{Frame: &own, plan: plan, c: c, countsTicks: !spec.HasTimersElsewhere}
+	p := &picture{Frame: &own, notation: notate.Of(f), plan: plan, c: c, countsTicks: !spec.HasTimersElsewhere}
 	p.draw()
 	own.Tick = f.Tick
 	*f = own // it has the areas of the items

@@ -86,9 +86,9 @@ func TestWhatThePictureSays(t *testing.T) {
 		has, lacks   []string
 	}{
 		{"the first conflict and the newest entry are not folded", divided + "; put d 1; put e 1; put f 1; put g 1; settle",
-			[]string{"5 conflict", "[t2 a=1  ✗", " t3 g=1 "}, nil},
-		{"the entries of the founders are folded", "settle", []string{"1-3", "…   t2 no-op"}, []string{"add n"}},
-		{"a forgotten commit differs from a missing one", "crash 2; put x 1", []string{" t2 no-op*", "[t2 x=1]"}, nil},
+			[]string{"5 conflict", "[2/5 a=1  ✗", " 3/9 g=1 "}, nil},
+		{"the entries of the founders are folded", "settle", []string{"1-3", "…   2/4 no-op"}, []string{"add n"}},
+		{"a forgotten commit differs from a missing one", "crash 2; put x 1", []string{" 2/4 no-op*", "[2/5 x=1]"}, nil},
 		{"a candidate counts its votes", "campaign 2; ready 2", []string{"n2: votes ■□"}, nil},
 		{"a leader counts answers", "put x 1; ready 1", []string{"n1: entry 5 ■□ needs 1 more answer", "waits for x=1"}, nil},
 		{"a lost message stays with its Ready", "isolate 3; put x 1; ready 1", []string{"x=1 · lost"}, nil},
@@ -98,7 +98,7 @@ func TestWhatThePictureSays(t *testing.T) {
 		{"the answer reaches the client", "put x 1; settle", []string{"client ✓", "has its answer: ✓ put x=1"}, nil},
 		{"a long store is cut before it goes", "put x 1; put y 2; settle; add 4; run 3", []string{"commit kv", " x=1"}, []string{" vote "}},
 		{"a put is lost", divided, []string{"a=1 can never be committed"}, nil},
-		{"a run of no-op entries has one column", "fill 50", []string{"5-54", "×50"}, nil},
+		{"a run of no-op entries has one column", "fill 50", []string{"5-54", "[2/5…2/54]"}, nil},
 		{"a tick names no content that it does not know", "put x 1; put y 2; run 1 settled", []string{"MsgApp · arrived"}, []string{"App 2/"}},
 		{"a MsgApp with a no-op is not empty", "campaign 2; until leader == 2; ready 2", []string{"MsgApp 3/5 no-op"}, []string{"empty"}},
 		{"sides that are no neighbours have letters", "add 4; run 2; partition 1,3", []string{"A ★ leader", "B follower"}, []string{"⣿"}},
@@ -107,7 +107,7 @@ func TestWhatThePictureSays(t *testing.T) {
 		{"a delayed message says when it is due", "link all delay=3; put x 1; ready 1", []string{"in 3 ticks"}, nil},
 		{"a log that ends in a fold says where", "crash 3; put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; settle", []string{"…4"}, nil},
 		{"the entry of the caption is not folded", "put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; settle 1,3; first 1 deliver 1->2",
-			[]string{" t2 a=1*"}, nil},
+			[]string{" 2/5 a=1*"}, nil},
 		{"a slow disk and a slow clock are named", "slow-disk 2 3; clock 3 50%", []string{"slow disk", "clock 50%"}, nil},
 	} {
 		got := text(ledByN1(t, "nodes=3", c.script))
@@ -190,7 +190,7 @@ func TestTheSelectedMessageOfACrowdHasAWordAndARow(t *testing.T) {
 	f := ledByN1(t, "nodes=5", "link all delay=15; run 7")
 	last := f.View().Messages[len(f.View().Messages)-1]
 	f.Focus, f.Cursors[frame.MessagesPane] = frame.MessagesPane, frame.Item{Kind: frame.Message, Number: uint64(last.ID), Step: f.At}
-	if got := text(f); !strings.Contains(got, "▸← heartbeat") || !strings.Contains(got, "▸n1 → n5") {
+	if got := text(f); !strings.Contains(got, "▸← Heartbeat") || !strings.Contains(got, "▸n1 → n5") {
 		t.Errorf("no message is selected:\n%s", got)
 	}
 	if got := len(frametest.Items(f, frame.Message)); got != len(f.View().Messages) {
@@ -228,7 +228,7 @@ func TestAMarkGetsItsColumn(t *testing.T) {
 func TestAnEntryWhoseCommitIsUnclearIsNotCalledUncommitted(t *testing.T) {
 	f := ledByN1(t, "nodes=3", "put x 1")
 	f.View().Committed = view.Committed{Index: 5} // as if only a snapshot had shown it
-	if got := text(f); !strings.Contains(got, "[t2 x=1?") {
+	if got := text(f); !strings.Contains(got, "[2/5 x=1?") {
 		t.Errorf("entry 5 has no question mark:\n%s", got)
 	}
 }
@@ -246,7 +246,7 @@ func TestAProgramThatRunsHasItsLogAlthoughItsFilesAreUnknown(t *testing.T) {
 	for _, n := range f.View().Nodes {
 		n.Kind, n.Unknown = view.SteppedProgram, view.FactDisk|view.FactStore
 	}
-	if got := text(f); strings.Count(got, "t2 x=1") != 2 || !strings.Contains(got, "n2 ✗  ?") {
+	if got := text(f); strings.Count(got, "2/5 x=1") != 2 || !strings.Contains(got, "n2 ✗  ?") {
 		t.Errorf("only n1 and n3 must have a log:\n%s", got)
 	}
 }
@@ -262,7 +262,7 @@ func TestABarIsFullOnlyBeforeItsTimeout(t *testing.T) {
 func TestACommittedEntryInAConflictStaysFilled(t *testing.T) {
 	got := text(frametest.Of(t, frame.ClusterPage, "cluster", "settle", "campaign 1", "settle", "violate vote-for-any-log",
 		"isolate 3", "put x 1", "settle", "heal", "campaign 3", "until leader == 3"))
-	if strings.Count(got, " t2 x=1  ✗") != 2 {
+	if strings.Count(got, " 2/5 x=1  ✗") != 2 {
 		t.Errorf("n1 and n2 have committed x=1, which the leader lacks:\n%s", got)
 	}
 }

@@ -19,6 +19,9 @@ import (
 type trip struct {
 	traffic.Trip
 	rank rank
+	// importance and isRare are the results of Notation.Rank.
+	importance int
+	isRare     bool
 	// place is that of its word or its sign on the lane, empty if it has none.
 	place grid.Rect
 }
@@ -43,12 +46,24 @@ func (p *picture) shownTrips() []trip {
 	}
 	all := p.appendRecalled(p.appendFlights(p.endedTrips()))
 	for i := range all {
-		if p.isSelected(&all[i]) || p.isMarked(&all[i]) {
-			all[i].rank = chosen
+		t := &all[i]
+		if p.isSelected(t) || p.isMarked(t) {
+			t.rank = chosen
 		}
+		t.importance, t.isRare = p.notation.Rank(t.Message, t.isLost(), t.rank == news)
 	}
-	slices.SortStableFunc(all, func(a, b trip) int { return cmp.Compare(a.rank, b.rank) })
+	slices.SortStableFunc(all, func(a, b trip) int {
+		return cmp.Or(cmp.Compare(a.order(), b.order()), cmp.Compare(a.importance, b.importance))
+	})
 	return all
+}
+
+// order is the rank, but a rare message of the present comes with the news.
+func (t *trip) order() rank {
+	if t.isRare && t.rank != earlier {
+		return min(t.rank, news)
+	}
+	return t.rank
 }
 
 // appendFlights appends the messages in flight.

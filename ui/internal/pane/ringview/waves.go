@@ -57,7 +57,9 @@ func (t *trip) ticksLeft(tick int) int {
 }
 
 // isUrgent reports whether a message gets a row before the notes get theirs.
-func (t *trip) isUrgent() bool { return t.isFlying() || t.rank == chosen }
+func (t *trip) isUrgent() bool {
+	return t.isFlying() || t.rank == chosen || t.isRare && t.rank != earlier
+}
 
 // findWaves returns at most count waves, the most important first. The selected message has its own.
 func (p *picture) findWaves(count int) (waves []wave) {
@@ -93,12 +95,7 @@ func sortByAge(waves []wave) {
 // formatNodes returns "n1 n2", or "n1,2,4,5" for many nodes without names of their own.
 func (p *picture) formatNodes(ids []view.NodeID) string {
 	const few = 3
-	list := p.NodeList(ids, " ")
-	hasName := func(id view.NodeID) bool { return p.Node(id) != id.String() }
-	if len(ids) <= few || slices.ContainsFunc(ids, hasName) {
-		return list
-	}
-	return strings.ReplaceAll(list, " n", ",")
+	return p.notation.Nodes(ids, len(ids) > few)
 }
 
 func (p *picture) formatRoute(w wave) string {
@@ -134,15 +131,13 @@ func (p *picture) drawWave(c grid.Canvas, x int, w wave) {
 	if plain := p.plainWords(w.trip); plain != "" {
 		kind.Text = plain
 	} else {
-		details = p.detailsOf(w.Message)
-	}
-	if details != nil && isAnswer(w.Message) && !tellsOnlyTerm(w.Message) {
-		details = append(details, signOf(w.Message))
+		details = p.notation.Details(w.Message)
 	}
 	x = max(x, c.Text(1, 0, style, p.formatRoute(w))+1)
 	room := c.W() - x - grid.Width(kind.Text+fate.Text)
-	if room < 0 {
+	if needsSign := w.Reject && details != nil; room < 0 || needsSign && room < len(" x") {
 		kind.Text = strings.TrimPrefix(kind.Text, "Msg")
+		room = c.W() - x - grid.Width(kind.Text+fate.Text)
 	}
 	detail := strings.TrimRight(" "+grid.Fit(max(room-1, 0), append(details, "")...), " ")
 	end := paint.Write(c, x, 0, c.W()-grid.Width(fate.Text), kind, paint.In(style, detail))

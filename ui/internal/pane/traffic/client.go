@@ -199,16 +199,6 @@ func (c Client) Words(f *frame.Frame) []string {
 	return []string{f.T("client waits"), name}
 }
 
-// CountWaiting returns the number of requests whose clients wait for a node. The ID 0 stands for any node.
-func CountWaiting(rs []*view.Request, id view.NodeID) (count int) {
-	for _, r := range rs {
-		if !r.NoWait && (id == 0 || r.Node == id) {
-			count++
-		}
-	}
-	return count
-}
-
 // Loss says how a put is lost, as the end of a sentence. It returns nil for any other request.
 func Loss(f *frame.Frame, r *view.Request) *say.Text {
 	switch fate := f.Summary.FateOfPut(f.View(), r); {

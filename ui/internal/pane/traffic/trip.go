@@ -3,16 +3,9 @@
 package traffic
 
 import (
-	"fmt"
-	"strconv"
-	"strings"
-
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/grid"
 )
 
 // Trip is a message, and what has become of it. The zero Trip has no message.
@@ -132,35 +125,4 @@ func (t Trip) Start(f *frame.Frame) (done, all int) {
 		}
 	}
 	return 0, 1
-}
-
-// Gist returns the most important content of a message, "" for none.
-func Gist(f *frame.Frame, m *view.Message) string {
-	switch {
-	case m.Reject:
-		return f.T("no")
-	case m.Type == raftpb.MsgVoteResp || m.Type == raftpb.MsgPreVoteResp:
-		return f.T("yes")
-	case m.Partial:
-		return ""
-	case m.Snapshot != nil:
-		return fmt.Sprintf("%d/%d", m.Snapshot.Term, m.Snapshot.Index)
-	case m.Type == raftpb.MsgAppResp && m.Index > 0: // without an index, it only tells the term
-		return "✓ " + f.F("up to %d", m.Index)
-	case m.Type != raftpb.MsgApp && m.Type != raftpb.MsgProp:
-		return ""
-	case len(m.Entries) == 0:
-		return f.T("commit") + " " + strconv.FormatUint(m.Commit, 10)
-	case len(m.Entries) == 1 && m.Type == raftpb.MsgApp && len(m.Entries[0].Data) == 0: // "no-op" would seem to describe the message
-		return fmt.Sprintf("%d/%d", m.Entries[0].Term, m.Entries[0].Index)
-	case len(m.Entries) == 1:
-		return EntryGist(f, &m.Entries[0])
-	}
-	return f.Say(view.Entries(len(m.Entries)))
-}
-
-// EntryGist returns the content of an entry in a few columns, such as "x=1".
-func EntryGist(f *frame.Frame, e *raftpb.Entry) string {
-	const most = 24
-	return grid.Clip(strings.TrimPrefix(f.EntryText(e), "put "), most)
 }

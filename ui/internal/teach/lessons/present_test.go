@@ -64,7 +64,7 @@ func TestALessonCutsNoEntryAndNoCommand(t *testing.T) {
 	course := walkthrough.Own("en")
 	s := present(t, 80, 24, course.Find("shape"))
 	s.goTo(lessonstate.Position{Step: 5, Ran: true})
-	s.Shows("2/5 put /greeting=hello")
+	s.Shows("2/5 /greeting=hello")
 	s.Resize(200, 55)
 	s.Press("4")
 	s.Lacks("put /greeting h…")

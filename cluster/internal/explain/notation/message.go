@@ -1,0 +1,169 @@
+package notation
+
+import (
+	"slices"
+	"strings"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// This file writes one message without its sender and its receiver, which a picture shows. Each method returns its forms from
+// long to short, because a picture must try where each one has room.
+
+// The widths of the entries in a long and in a short label.
+const longPayload, shortPayload = 24, 12
+
+func shortName(t raftpb.MessageType) string { return strings.TrimPrefix(t.String(), "Msg") }
+
+// abbreviations has the names for an arrow of a few columns. No two types have the same label.
+var abbreviations = map[raftpb.MessageType]string{
+	raftpb.MsgPreVote: "Pre", raftpb.MsgPreVoteResp: "Pre", raftpb.MsgHeartbeat: "Hb", raftpb.MsgHeartbeatResp: "Hb",
+	raftpb.MsgTimeoutNow: "Now", raftpb.MsgTransferLeader: "Lead", raftpb.MsgReadIndex: "Read", raftpb.MsgReadIndexResp: "Rd",
+}
+
+func isVoteAnswer(t raftpb.MessageType) bool {
+	return t == raftpb.MsgVoteResp || t == raftpb.MsgPreVoteResp
+}
+
+// tellsOnlyTerm reports whether a message is the answer to a leader of an old term, which neither accepts nor rejects.
+func tellsOnlyTerm(m *view.Message) bool {
+	return m.Type == raftpb.MsgAppResp && m.Index == 0 && !m.Reject && !m.Partial
+}
+
+// Sign returns "✓" or "✗" for an answer that agrees or refuses, and "" for any other message.
+func (Writer) Sign(m *view.Message) string {
+	switch {
+	case m.Reject:
+		return "✗"
+	case strings.HasSuffix(m.Type.String(), "Resp") && !tellsOnlyTerm(m):
+		return "✓"
+	}
+	return ""
+}
+
+// Payload returns what matters most in a message: "x=1", "commit 5", "✓ up to 5", "✗ rejected". It returns no form if the
+// type says everything.
+func (w Writer) Payload(m *view.Message) []string {
+	switch {
+	case m.Reject:
+		return []string{"✗ " + w.phrase("rejected"), "✗"}
+	case isVoteAnswer(m.Type):
+		return []string{"✓ " + w.phrase("granted"), "✓"}
+	case m.Partial:
+		return nil
+	case tellsOnlyTerm(m):
+		return []string{w.phrase("term %d", m.Term)}
+	case m.Type == raftpb.MsgAppResp:
+		return []string{"✓ " + w.phrase("up to %s", number(m.Index)), "✓"}
+	case m.Snapshot != nil:
+		return []string{w.Position(m.Snapshot.Term, m.Snapshot.Index)}
+	case len(m.LogEntries()) > 0:
+		return w.writeCarried(m.Entries)
+	case m.Type == raftpb.MsgApp:
+		return []string{w.phrase("commit %s", number(m.Commit))}
+	}
+	return nil
+}
+
+// writeCarried is Payload for entries. A single one has no position. But "no-op" would seem to describe the message.
+func (w Writer) writeCarried(entries []raftpb.Entry) (forms []string) {
+	const tinyPayload = 5
+	for _, width := range [...]int{longPayload, shortPayload, tinyPayload} {
+		switch e := &entries[0]; {
+		case len(entries) > 1:
+			forms = append(forms, w.Carried(entries, min(width, shortPayload)).String())
+		case isNoOp(e) && e.Index > 0:
+			forms = append(forms, w.Position(e.Term, e.Index))
+		case w.Content(e, width) != nil:
+			forms = append(forms, w.Content(e, width).String())
+		}
+	}
+	return slices.Compact(forms)
+}
+
+// Carried is Entries for those of a message. It can be wider than width, because there "×7" would count messages.
+func (w Writer) Carried(entries []raftpb.Entry, width int) Text {
+	text := w.Entries(entries, nil, width)
+	if text.String() == times(len(entries)) {
+		return minor(w.Say(view.Entries(len(entries))))
+	}
+	return text
+}
+
+// Labels returns raft's name with the payload: "MsgApp x=1", "App x=1", "App". count is the number of the messages for which
+// the label stands. Several have only their type and their sign in common: "App ×6".
+func (w Writer) Labels(m *view.Message, count int) (forms []string) {
+	sign, payloads := w.Sign(m), w.Payload(m)
+	tiny := sign
+	if name, isLong := abbreviations[m.Type]; isLong {
+		tiny = name + sign
+	}
+	if count > 1 {
+		payloads = []string{times(count)}
+		if m.Reject {
+			payloads[0], tiny = payloads[0]+" ✗", "✗"+times(count)
+		} else {
+			tiny = times(count)
+		}
+	}
+	long, short := m.Type.String(), shortName(m.Type)
+	if len(payloads) == 0 {
+		forms = []string{long, short}
+	}
+	for i, payload := range payloads {
+		if i == 0 {
+			forms = append(forms, long+" "+payload)
+		}
+		forms = append(forms, short+" "+payload)
+		if isAck := i == 0 && m.Type == raftpb.MsgAppResp && sign == "✓" && count == 1; isAck { // its index says more than its name
+			return append(forms, payloads...)
+		}
+	}
+	if needsSign := m.Reject || isVoteAnswer(m.Type); len(payloads) > 0 && count == 1 && !needsSign {
+		forms = append(forms, short)
+	}
+	if tiny != "" {
+		forms = append(forms, tiny)
+	}
+	return forms
+}
+
+// Details returns what a list says after the name of a message: "2/5 x=1 after 2/4, commit 4".
+func (w Writer) Details(m *view.Message) []string {
+	commit := w.phrase("commit %s", number(m.Commit))
+	switch {
+	case m.Partial:
+	case m.Type == raftpb.MsgVote, m.Type == raftpb.MsgPreVote:
+		return []string{w.phrase("term %d, last entry %s", m.Term, w.Position(m.LogTerm, m.Index)), w.phrase("term %d", m.Term)}
+	case m.Type == raftpb.MsgHeartbeat:
+		return []string{commit}
+	case m.Type == raftpb.MsgAppResp && m.Reject && m.Index > 0:
+		return slices.Insert(w.Payload(m), 0, "✗ "+w.phrase("rejected, no match at %d", m.Index))
+	case m.Snapshot != nil:
+		return say.Each(w.snapshotForms(m.Snapshot), Text.String)
+	case m.Type == raftpb.MsgApp && len(m.Entries) == 0:
+		return []string{w.phrase("no entries") + w.phrase(", ") + commit, commit}
+	case m.Type == raftpb.MsgApp:
+		const positionWidth = 7
+		widths := []int{longPayload + positionWidth, shortPayload + positionWidth, shortPayload, positionWidth}
+		entries := say.Each(widths, func(width int) string { return w.Carried(m.Entries, width).String() })
+		after := w.phrase("%s after %s", entries[0], w.Position(m.LogTerm, m.Index))
+		return slices.Compact(append([]string{after + w.phrase(", ") + commit, after}, entries...))
+	}
+	return w.Payload(m)
+}
+
+// DetailedLabels returns the name with the Details. A MsgApp keeps the position before its entries as long as it can, because
+// that decides whether the receiver accepts it.
+func (w Writer) DetailedLabels(m *view.Message) []string {
+	details := w.Details(m)
+	if hasPuts := m.Type == raftpb.MsgApp && len(m.Entries) > 0 && !m.Partial; hasPuts && !HasChange(m.Entries) {
+		const formsWithPosition = 2
+		span := writeRange(positionOf(&m.Entries[0]), positionOf(&m.Entries[len(m.Entries)-1]))
+		details = slices.Insert(details, formsWithPosition, w.phrase("%s after %s", span.String(), w.Position(m.LogTerm, m.Index)))
+	}
+	return say.Each(details, func(text string) string { return shortName(m.Type) + " " + text })
+}

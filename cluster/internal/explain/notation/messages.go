@@ -1,0 +1,165 @@
+package notation
+
+import (
+	"cmp"
+	"slices"
+
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// Messages returns a list of messages, the most important first: "MsgSnap → n5 with 2/7; MsgApp ×14 → n1 n2, commit 5…11".
+// "×14" counts the messages to all receivers. It is left out if each receiver gets one.
+//
+// afterSave has the responses that wait for the append thread, with AsyncStorageWrites. They stand in brackets.
+func (w Writer) Messages(messages, afterSave []*view.Message, width int) Text {
+	return w.fitBatches(addMessages(addMessages(nil, messages, false), afterSave, true), width)
+}
+
+// WaitingMessages is Messages for a Ready that waits, whose messages are only counted.
+func (w Writer) WaitingMessages(counts view.MessageCounts, width int) Text {
+	return w.fitBatches(countedBatches(counts), width)
+}
+
+// detail says how a batch is written. Each one is shorter than the one before.
+type detail int
+
+const (
+	withPrefix  detail = iota // MsgAppResp → n3 ✓ up to 5
+	withValues                // AppResp → n3 ✓ up to 5
+	withNames                 // App ×4 → n1 n2
+	withNumbers               // App ×4 → n1,2
+	withCount                 // App ×4
+)
+
+// Narrower lists leave out "Msg", and the values. So the rows of a narrow column all look alike.
+const minPrefixWidth, minValuesWidth = 24, 23
+
+func (w Writer) fitBatches(batches []batch, width int) Text {
+	if len(batches) == 0 {
+		return nil
+	}
+	slices.SortStableFunc(batches, func(a, b batch) int { return cmp.Compare(a.rank, b.rank) })
+	first := withPrefix
+	if width < minValuesWidth {
+		first = withNames
+	} else if width < minPrefixWidth {
+		first = withValues
+	}
+	return w.fit(width, w.withReceivers(batches, first), w.withoutReceivers(batches))
+}
+
+// withReceivers returns the forms with all batches, and then those without the least important ones.
+func (w Writer) withReceivers(batches []batch, first detail) ladder {
+	return func(yield func(Text) bool) {
+		for kept := len(batches); kept > 0; kept = dropLast(batches[:kept]) {
+			for d := first; d < withCount; d++ {
+				if !yield(join(" ", w.writeBatches(batches[:kept], d), leftOut(countMessages(batches[kept:])))) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// dropLast returns the number of batches that remain without the last kind of the last rank.
+func dropLast(batches []batch) int {
+	last := batches[len(batches)-1]
+	isLast := func(b batch) bool { return b.rank == last.rank && b.kind == last.kind }
+	slices.SortStableFunc(batches, func(a, b batch) int { return compareBools(isLast(a), isLast(b)) })
+	return slices.IndexFunc(batches, isLast)
+}
+
+func compareBools(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case a:
+		return 1
+	}
+	return -1
+}
+
+// withoutReceivers returns the forms for a few columns. The last one only counts the messages.
+func (w Writer) withoutReceivers(batches []batch) ladder {
+	return func(yield func(Text) bool) {
+		for kept := len(batches); kept > 0; kept = dropLast(batches[:kept]) {
+			if !yield(join(" ", w.writeBatches(batches[:kept], withCount), leftOut(countMessages(batches[kept:])))) {
+				return
+			}
+		}
+		yield(minor(times(countMessages(batches))))
+	}
+}
+
+func countMessages(batches []batch) (count int) {
+	for i := range batches {
+		count += batches[i].count
+	}
+	return count
+}
+
+func (w Writer) writeBatches(batches []batch, d detail) Text {
+	match := haveSameKind
+	if d <= withValues {
+		match = differOnlyInReceiver
+	}
+	return join("; ", say.Each(mergeBatches(batches, match), func(b batch) Text { return w.writeBatch(&b, d) })...)
+}
+
+func (w Writer) writeBatch(b *batch, d detail) Text {
+	head := shortName(b.name)
+	if d == withPrefix {
+		head = b.name.String()
+	}
+	if b.count > len(b.to) || d == withCount && b.count > 1 {
+		head += " " + times(b.count)
+	}
+	if d != withCount {
+		head += " → " + w.Nodes(b.to, d == withNumbers)
+	}
+	text := Text{{Text: head, IsRare: b.rank == snapshotRank}}
+	if d <= withValues {
+		text = append(text, w.writeValues(b, d)...)
+	} else if b.rejects {
+		text = append(text, Piece{Text: " ✗", Refuses: true})
+	}
+	if b.isAfterSave {
+		return slices.Concat(plain("("), text, plain(")"))
+	}
+	return text
+}
+
+// writeValues returns what follows the receivers, nil for nothing.
+func (w Writer) writeValues(b *batch, d detail) Text {
+	indexes := view.Span{First: b.low.index, Last: b.high.index}.String()
+	switch {
+	case b.rejects:
+		return Text{{Text: " ✗ " + w.phrase("rejected"), Refuses: true}}
+	case isVoteAnswer(b.name):
+		return Text{{Text: " ✓ " + w.phrase("granted"), Agrees: true}}
+	case b.payload == indexPayload:
+		return Text{{Text: " ✓ " + w.phrase("up to %s", indexes), Agrees: true}}
+	case b.payload == commitPayload:
+		return minor(", " + w.phrase("commit %s", indexes))
+	case b.payload == someEntries:
+		return minor(" " + w.phrase("with entries"))
+	case b.payload == noEntries:
+		return minor(", " + w.phrase("no entries"))
+	case b.payload == noPayload:
+		return nil
+	}
+	carried := writeRange(b.low, b.high)
+	switch isProposal := b.name == raftpb.MsgProp; {
+	case isProposal && b.sample == nil:
+		return nil
+	case b.sample == nil, !isProposal && b.rank != changeRank:
+	case d == withPrefix:
+		carried = w.Carried(b.sample, longPayload)
+	default:
+		carried = w.Carried(b.sample, shortPayload)
+	}
+	return slices.Concat(minor(" "+w.phrase("with")+" "), carried)
+}

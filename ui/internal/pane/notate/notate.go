@@ -1,0 +1,65 @@
+// Package notate gives the panes the notation of entries, messages, snapshots and quorums, and colours its texts.
+package notate
+
+import (
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/lang"
+	"raftviz/ui/paint"
+)
+
+// Whole is a width at which the notation leaves out only what no screen has room for.
+const Whole = 400
+
+// Of returns the notation of a frame.
+func Of(f *frame.Frame) cluster.Notation {
+	return cluster.Notation{Say: f.Say, Data: f.EntryText, Width: grid.Width, Clip: grid.Clip}
+}
+
+// In returns the notation of a language. It has no cache for the texts of entries.
+func In(l lang.Language) cluster.Notation {
+	data := func(e *raftpb.Entry) string { return l.Say(view.SayData(e)) }
+	return cluster.Notation{Say: l.Say, Data: data, Width: grid.Width, Clip: grid.Clip}
+}
+
+// Position returns a place in a log: "2/5".
+func Position(term, index uint64) string { return cluster.Notation{}.Position(term, index) }
+
+// Run returns the places of some entries of one term: "2/5…2/11".
+func Run(term uint64, s view.Span) string { return cluster.Notation{}.Run(term, s) }
+
+// Paint returns a text with its colours. It returns nil for nil.
+func Paint(text cluster.NotationText) (pieces []paint.Piece) {
+	for _, p := range text {
+		style := paint.Text
+		switch {
+		case p.Term > 0:
+			style = paint.Term(p.Term)
+		case p.IsRare:
+			style = paint.AccentStrong
+		case p.Refuses:
+			style = paint.Bad
+		case p.Agrees:
+			style = paint.Good
+		case p.IsMinor:
+			style = paint.Dim
+		}
+		pieces = append(pieces, paint.In(style, p.Text))
+	}
+	return pieces
+}
+
+// RowContent returns the content of a row of view.Folds whose last entry is e, for a pane that has its position elsewhere.
+func RowContent(f *frame.Frame, e *raftpb.Entry, row view.Span, room int) string {
+	if row.Len() > 1 {
+		return f.RunText(row, room)
+	}
+	if text := Of(f).Content(e, room); text != nil {
+		return text.String()
+	}
+	return Of(f).Content(e, Whole).String()
+}
