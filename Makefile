@@ -167,7 +167,7 @@ bench:
 	go test ./cluster/session ./cluster/why $(BENCH) 'Proof|Why|Seeds' -benchtime 3x
 	GOMAXPROCS=1 go test ./cluster/explore $(BENCH) Explore -benchtime 10x
 	GOMAXPROCS=1 go test ./ui/internal/screen $(BENCH) '^BenchmarkView$$' -benchtime 500x -count 5
-	GOMAXPROCS=1 go test ./ui/internal/screen $(BENCH) '^Benchmark(Tick|Table)$$' -benchtime 500x -count 5
+	GOMAXPROCS=1 go test ./ui/internal/screen $(BENCH) '^Benchmark(Tick|Table|BusyReady)$$' -benchtime 500x -count 5
 	go test ./ui/internal/screen $(BENCH) BackInTheDiskView -benchtime 20x
 	go test ./ui/internal/screen $(BENCH) LargeValues -benchtime 5x -timeout 30m
 	go test ./ui/internal/screen $(BENCH) FirstFrame -benchtime 20x

@@ -163,7 +163,10 @@ func (v *viewer) shownTick() *ticksummary.Summary {
 // tickOfStep returns the summary of the tick of the shown step, up to that step.
 func (v *viewer) tickOfStep() *ticksummary.Summary {
 	if c := v.tick; c.lab != v.trace.lab || c.oldest != v.trace.oldest || c.at != v.at {
-		v.tick = tickCache{v.trace.lab, v.trace.oldest, v.at, ticksummary.At(v.trace.kept, v.at)}
+		if c.lab != v.trace.lab {
+			c.summary = nil
+		}
+		v.tick = tickCache{v.trace.lab, v.trace.oldest, v.at, ticksummary.Update(c.summary, v.trace.kept, v.at)}
 	}
 	return v.tick.summary
 }

@@ -20,6 +20,8 @@ type Column struct {
 	InFsync []view.NodeID
 	// IsPartial is set if the tick has too many steps to read them all, so that these lists can lack nodes.
 	IsPartial bool
+	// first is the first step of the tick.
+	first int
 }
 
 // MaxColumns is the number of ticks in a chart. They hold three of the longest default election timeouts.
@@ -29,20 +31,35 @@ const MaxColumns = 60
 const columnSteps = 500
 
 // Chart returns at most count ticks up to a step, oldest first.
-func Chart(kept *history.Kept, last, count int) (columns []Column) {
+func Chart(kept *history.Kept, last, count int) []Column { return extendChart(nil, kept, last, count) }
+
+// extendChart is Chart, but takes the columns that an earlier chart of the same cluster has. So a live screen under load
+// reads only the steps of the newest tick.
+func extendChart(known []Column, kept *history.Kept, last, count int) (columns []Column) {
 	for len(columns) < count && last >= kept.Oldest() {
-		tick := kept.Tick(kept.Step(last).Tick, last)
-		c := Column{View: &kept.Step(last).View, End: tick.Last}
-		for i := max(tick.First, kept.Oldest()+1); i <= last; i++ {
-			c.addStep(&kept.Step(i-1).View, kept.Step(i))
-			if i == tick.First+columnSteps && i < last-columnSteps {
-				i, c.IsPartial = last-columnSteps, true
-			}
+		i, isKnown := slices.BinarySearchFunc(known, last, func(c Column, step int) int { return c.Step - step })
+		if isKnown && known[i].first > kept.Oldest() {
+			columns = append(columns, known[i])
+		} else {
+			columns = append(columns, readColumn(kept, last))
 		}
-		columns, last = append(columns, c), tick.First-1
+		last = columns[len(columns)-1].first - 1
 	}
 	slices.Reverse(columns)
 	return columns
+}
+
+// readColumn returns the tick of a step, up to that step.
+func readColumn(kept *history.Kept, last int) Column {
+	tick := kept.Tick(kept.Step(last).Tick, last)
+	c := Column{View: &kept.Step(last).View, End: tick.Last, first: tick.First}
+	for i := max(tick.First, kept.Oldest()+1); i <= last; i++ {
+		c.addStep(&kept.Step(i-1).View, kept.Step(i))
+		if i == tick.First+columnSteps && i < last-columnSteps {
+			i, c.IsPartial = last-columnSteps, true
+		}
+	}
+	return c
 }
 
 func (c *Column) addStep(before *view.View, step *view.Step) {

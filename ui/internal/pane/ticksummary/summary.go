@@ -107,7 +107,10 @@ const maxSteps = 20_000
 
 // At returns the summary of the tick to which a step belongs, up to that step. It reads no later step. It returns nil for
 // a recording, which has no clock.
-func At(kept *history.Kept, at int) *Summary {
+func At(kept *history.Kept, at int) *Summary { return Update(nil, kept, at) }
+
+// Update is At, and is faster if it has the summary of a nearby step of the same cluster. That can be nil.
+func Update(nearby *Summary, kept *history.Kept, at int) *Summary {
 	if kept.Step(at).IsRecorded() {
 		return nil
 	}
@@ -118,7 +121,11 @@ func At(kept *history.Kept, at int) *Summary {
 	case tick.Last < at:
 		s.Phase = Between
 	}
-	s.Chart = Chart(kept, at, MaxColumns)
+	var known []Column
+	if nearby != nil {
+		known = nearby.Chart
+	}
+	s.Chart = extendChart(known, kept, at, MaxColumns)
 	return s
 }
 

@@ -2,6 +2,7 @@ package ticksummary
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -237,6 +238,22 @@ func TestOnlyAnOutvotedCandidateHasGivenUp(t *testing.T) {
 	for _, r := range last(t, led+"isolate 1; put x 1; run 1 settled; heal; campaign 1; settle").Rows {
 		if want := r.Now.ID == 1; r.GaveUpCandidacy != want {
 			t.Errorf("GaveUpCandidacy of %v is %v", r.Now.ID, r.GaveUpCandidacy)
+		}
+	}
+}
+
+func TestAnUpdatedChartIsThatOfItsStep(t *testing.T) {
+	s := session.New("")
+	defer s.Close()
+	s.Keep(300)
+	var updated *Summary
+	for _, line := range labtest.Lines("cluster seed=3; run 20; crash leader; step 70; put x 1; run 30; restart crashed-node; step 200; run 9; step 3") {
+		_, _ = s.Do(line) // the put finds no leader
+		kept := s.Lab().Kept()
+		for _, at := range []int{kept.Len() - 1, max(kept.Len()-50, kept.Oldest()), kept.Len() - 1} {
+			if updated = Update(updated, kept, at); !reflect.DeepEqual(updated.Chart, At(kept, at).Chart) {
+				t.Fatalf("after %q, the chart of step %d differs", line, at)
+			}
 		}
 	}
 }
