@@ -54,7 +54,7 @@ func (h *Hall) NewSeat(a Appearance, t Terminal, r Return) (*Seat, error) {
 
 // NewSeatFor is NewSeat for a guest whose hand-ins belong to a key.
 func (h *Hall) NewSeatFor(key GuestKey, a Appearance, t Terminal, r Return) (_ *Seat, err error) {
-	s, err := h.inner().NewSeat(class.GuestKey(key), a.inner(), class.Terminal(t), class.Return(r))
+	s, err := h.inner().NewSeat(class.GuestKey(key), a.forScreen(), class.Terminal(t), class.Return(r))
 	return (*Seat)(s), withStatus(err)
 }
 

@@ -136,6 +136,6 @@ func (o Options) firstScreen() screen.Options {
 	}
 	first.DataDir, first.HTTP, first.UsualHTTP = o.DataDir, o.HTTP, usualHTTP()
 	first.Home, first.Course, first.Lessons = o.Home, o.Course, lessons.Course()
-	first.Raft, first.Appearance = o.Raft, o.Appearance.inner()
+	first.Raft, first.Appearance = o.Raft, o.Appearance.forScreen()
 	return first
 }

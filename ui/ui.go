@@ -41,7 +41,7 @@ type Appearance struct {
 	NoMouse bool
 	// NoMotion is set if the screen shows only still pictures.
 	NoMotion bool
-	// View is the name of the view at the start, "" for the first one.
+	// View is the name of the view at the start, "" for the first one: the ring, and in a picture the row.
 	View string
 	// Speed is the speed of playing, as a multiple of four steps a second. 0 stands for 1.
 	Speed float64
@@ -60,6 +60,13 @@ func (a Appearance) inner() screen.Appearance {
 		Language: a.Language, Theme: a.Theme, ASCII: a.ASCII, Unicode: a.Unicode, NoMouse: a.NoMouse, NoMotion: a.NoMotion,
 		View: a.View, Speed: a.Speed, Keys: a.Keys, PageURL: a.PageURL,
 	}
+}
+
+// forScreen returns the appearance of a screen with keys, which starts with the ring.
+func (a Appearance) forScreen() screen.Appearance {
+	inner := a.inner()
+	inner.StartsWithRing = true
+	return inner
 }
 
 // ExitError is an error with the exit status of the program.

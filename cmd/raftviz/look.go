@@ -40,6 +40,7 @@ func (l *look) flags(in lang.Language, c *cobra.Command) {
 // screenFlags adds the flags that the screen has.
 func (l *look) screenFlags(in lang.Language, c *cobra.Command) {
 	l.flags(in, c)
+	c.Flag("view").DefValue = "ring"
 	c.Flags().BoolVar(&l.NoMouse, "no-mouse", false, in.T("do not use the mouse, so that the terminal can select text"))
 }
 

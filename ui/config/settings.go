@@ -50,7 +50,7 @@ var Settings = []Setting{
 	{"home", "begin with the home screen, which says what to do first", "true or false", "true", func(c *Config, v any) error {
 		return setIf(&c.NoHome, v, false)
 	}},
-	{"view", "the view that is shown first", strings.Join(frame.ViewNames(), ", "), `"cluster"`, func(c *Config, v any) error {
+	{"view", "the view that is shown first", strings.Join(frame.ViewNames(), ", "), `"ring"`, func(c *Config, v any) error {
 		return oneOf(&c.View, v, frame.ViewNames())
 	}},
 	{"speed", "the speed of playing at the start; 1 is about four steps per second", "0.25, 0.5, 1, 2 and so on up to 64", "1", setSpeed},

@@ -74,6 +74,9 @@ func (f *Found) readRow(kept *history.Kept, r cluster.ReadyRow) rowText {
 	for _, entries := range [][]raftpb.Entry{rd.Entries, rd.CommittedEntries} {
 		texts = append(texts, in.Say(view.SayEntries(entries)), notation.Entries(entries, nil, wholeListWidth).String())
 	}
+	if slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, in.T("replaces")) }) {
+		texts = append(texts, "overwrites") // as the caption says
+	}
 	for _, word := range findKeywords(kept, r) {
 		texts = append(texts, string(word), in.Say(word))
 	}
@@ -97,7 +100,7 @@ func findKeywords(kept *history.Kept, r cluster.ReadyRow) (words []say.Word) {
 		words = append(words, say.Word("entry"))
 	}
 	if r.HasChange(kept.Step) {
-		words = append(words, say.Word("ConfChange"), say.Word("membership change"), say.Word("members"))
+		words = append(words, say.Word("ConfChange"), say.Word("membership change"), say.Word("members"), "±")
 	}
 	if slices.ContainsFunc(messagesOf(rd), func(m *view.Message) bool { return m.Reject }) {
 		words = append(words, say.Word("rejected"), say.Word("refused"))

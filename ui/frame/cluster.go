@@ -107,14 +107,20 @@ func (s *Screen) planTall(body grid.Rect) (p plan) {
 	return p
 }
 
-// planWide has the timers beside the Ready.
+// planWide has the loop beside the Ready. While the user goes by ticks, the timers have its place.
 func (s *Screen) planWide(body grid.Rect) (p plan) {
-	fields := partRows
-	if body.H >= largeHeight {
+	fields, hasLoop := partRows, s.hasRing() && !s.NamesStages && body.H >= loopHeight
+	switch {
+	case body.H >= largeHeight:
 		fields = fieldRows
+	case hasLoop: // it then has the calls from saveWAL to Advance
+		fields = leastFields
 	}
 	top, bottom := below(body, fields+s.stageRows())
-	if s.HasClock {
+	switch {
+	case hasLoop && !s.HasTick:
+		bottom, p.loop = besideReady(bottom, body.W/3)
+	case s.HasClock:
 		bottom, p.timers = besideReady(bottom, body.W/3)
 	}
 	p.ready, p.stages = above(bottom, fields)
@@ -126,7 +132,7 @@ func (s *Screen) planWide(body grid.Rect) (p plan) {
 func (s *Screen) planWithLoop(body grid.Rect) (p plan) {
 	least := codeRows
 	if body.H > loopHeight { // each node has its timer, as far as the picture can spare rows
-		least = clamp(partRows+1+s.Nodes, codeRows, body.H-loopHeight+codeRows)
+		least = clamp(partRows+1+s.seatedNodes(), codeRows, body.H-loopHeight+codeRows)
 	}
 	wanted := s.roomyPicture()
 	if s.hasRing() {
@@ -215,7 +221,7 @@ func (s *Screen) timerRows(limit int) int {
 	if !s.HasClock {
 		return 0
 	}
-	return min(aroundTimers+s.Nodes, limit)
+	return min(aroundTimers+s.seatedNodes(), limit)
 }
 
 // placeCluster gives the places of a plan to the panes.

@@ -89,11 +89,14 @@ func TestALargerScreenKeepsThePanesOfItsClass(t *testing.T) {
 				requireParts(t, ready, "events")
 				if w >= 120 && h >= 35 {
 					requireParts(t, row, "source", "timers")
-					requireParts(t, ring, "events", "timers")
+					byTicks := ring
+					byTicks.HasTick = true
+					requireParts(t, ring, "events", "source")
+					requireParts(t, byTicks, "events", "timers")
 				}
 				if w >= 160 && h >= 45 {
 					requireParts(t, row, "events")
-					requireParts(t, ring, "source")
+					requireParts(t, ring, "source", "timers")
 				}
 			}
 		}
@@ -104,6 +107,9 @@ func TestALargerScreenKeepsThePanesOfItsClass(t *testing.T) {
 func requireParts(t *testing.T, s Screen, names ...string) {
 	t.Helper()
 	l := Compute(s)
+	if s.HasTick { // the keys of FieldsPane then go to the timers
+		l.Panes[FieldsPane], l.Aside = l.Aside, l.Panes[FieldsPane]
+	}
 	if ready := l.Panes[FieldsPane]; ready.W < 80 || ready.H < 6 || l.Ring.Nodes != s.Ring.Nodes {
 		t.Fatalf("%d nodes have a small Ready, or no ring:\n%s", s.Nodes, drawLayout(s))
 	}

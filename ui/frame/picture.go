@@ -1,6 +1,9 @@
 package frame
 
-import "raftviz/cluster/view"
+import (
+	"raftviz/cluster/view"
+	"raftviz/ui/internal/pane/ringlayout"
+)
 
 // This file has the sizes of the picture in view 1: the ring, or the row of boxes with its arrows.
 
@@ -21,6 +24,14 @@ const (
 )
 
 func (s *Screen) hasRing() bool { return s.Ring.Nodes > 0 && s.Ring.Nodes <= view.MaxNodes }
+
+// seatedNodes returns the number of nodes for which the view keeps rows. A join must not resize the ring.
+func (s *Screen) seatedNodes() int {
+	if s.hasRing() {
+		return ringlayout.Seated(s.Nodes)
+	}
+	return s.Nodes
+}
 
 func (s *Screen) rowsOfBoxes() int {
 	rows, _ := fewestRows(s.W, max(s.Nodes, 1))

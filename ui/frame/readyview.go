@@ -82,7 +82,7 @@ func (l *Layout) placeLoop(s *Screen, body grid.Rect, places int) {
 	fields = clamp(spare-fullCode, fields, 2*fieldRows)       // for the empty fields, and the items of a selected one
 	l.Panes[FieldsPane], l.Panes[SourcePane] = above(body, fields)
 	if s.Places {
-		l.addPlaces(NoPane)
+		l.addPlaces(s, NoPane)
 	}
 }
 

@@ -150,8 +150,8 @@ func TestVotesFillUpWhenRaftElects(t *testing.T) {
 
 func TestAcknowledgementsCountWhenTheLeaderHasThem(t *testing.T) {
 	answered := []string{"put x 1", "ready 3", "deliver 3->1", "ready 1"}
-	column(t, smallest(ledByN3(t, answered...)), "entry 5 ■□ needs 1 more")
-	column(t, smallest(ledByN3(t, append(answered, "deliver 1->3")...)), "entry 5 ■■ quorum")
+	column(t, smallest(ledByN3(t, answered...)), "entry 2/5 ■□ needs 1")
+	column(t, smallest(ledByN3(t, append(answered, "deliver 1->3")...)), "entry 2/5 ■■ quorum")
 }
 
 func TestEveryNodeShowsItsTimer(t *testing.T) {
@@ -166,7 +166,7 @@ func TestEveryNodeShowsItsTimer(t *testing.T) {
 func TestTheCodeHasTheOrderOfTheNode(t *testing.T) {
 	f := ledByN3(t, "violate send-before-save on 3", "put x 1", "stage 3")
 	f.Page, f.ShowsCode = frame.ReadyPage, true
-	column(t, smallest(f), `(?s)✓ +send\(.*▶ +saveWAL\(rd\) // rd.HardState, rd.Entries.*· +node.Advance\(\)`)
+	column(t, smallest(f), `(?s)✓ +send\(.*▶ +saveWAL\(rd\).*· +node.Advance\(\)`)
 	column(t, smallest(f), "network ✗ too early")
 }
 

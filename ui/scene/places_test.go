@@ -25,7 +25,13 @@ func TestThePlacesOfEntriesAreAtMostOneKeyAway(t *testing.T) {
 			f.Zoom, f.ShowsCode = frame.NoPane, false
 			expect(80, h, " 2 the loop")
 			f.ShowsCode = true
-			expect(80, h, " z where entries are")
+			parts := []string{"CommittedEntries", "node.Advance()", picture}
+			if f.Settings.Async { // its lanes need the whole width
+				parts = []string{" z where entries are"}
+			}
+			for _, part := range parts {
+				expect(80, h, part)
+			}
 			f.Zoom = f.Focus
 			expect(80, h, picture)
 		}

@@ -13,8 +13,8 @@ func TestACaptionSaysWhatANodeLosesAndWhy(t *testing.T) {
 	for script, want := range map[string]string{
 		"isolate 3;put x 1;settle;heal;campaign 3;settle": "n1 steps down: a MsgVote of n3 has the higher term 3. " +
 			"n1 refuses to vote for n3: its log ends at 2/5, and that of n3 only at 2/4.",
-		"isolate 1;put a 1;campaign 2;settle;heal;run 2":         "n1 overwrites entry 5 (put a=1), because the leader has an entry of term 3 there.",
-		"isolate 1;put a 1;put b 2;campaign 2;settle;heal;run 2": "n1 overwrites entry 5 (put a=1) and 1 more",
+		"isolate 1;put a 1;campaign 2;settle;heal;run 2":         "n1 overwrites the entry 2/5 (a=1), because the leader has an entry of term 3 there.",
+		"isolate 1;put a 1;put b 2;campaign 2;settle;heal;run 2": "n1 overwrites the entry 2/5 (a=1) and 1 more",
 	} {
 		for _, version := range []string{"3.5", "3.7", "3.7 async=true"} {
 			s, captions := session.New(""), ""

@@ -53,7 +53,7 @@ func content(m *view.Message) *say.Text {
 	case n == 1:
 		return say.New("a MsgApp with %s", entry(&m.Entries[0]))
 	default:
-		return say.New("a MsgApp with the entries %d to %d", m.Entries[0].Index, m.Entries[n-1].Index)
+		return say.New("a MsgApp with the entries %s", formatRange(m.Entries))
 	}
 }
 

@@ -41,11 +41,11 @@ func (t *teller) withForgottenCommit(l Line) Line {
 		return l
 	}
 	switch keepsEntries := was.Commit <= n.Log.Last() && n.Log.Term(was.Commit) == was.Log.Term(was.Commit); {
-	case !keepsEntries || was.Commit > t.Committed.Index:
+	case !keepsEntries || was.Commit > t.Committed.Index, n.Log.Last() < was.Log.Last(): // it has lost more
 	case n.Commit+1 == was.Commit:
-		l.Text = say.New("%s %v has only forgotten that entry %d is committed.", l.Text, n.ID, was.Commit)
+		l.Text = say.New("%s %v has only forgotten that index %d is committed.", l.Text, n.ID, was.Commit)
 	default:
-		l.Text = say.New("%s %v has only forgotten that the entries %d to %d are committed.", l.Text, n.ID, n.Commit+1, was.Commit)
+		l.Text = say.New("%s %v has only forgotten that the indexes %d to %d are committed.", l.Text, n.ID, n.Commit+1, was.Commit)
 	}
 	return l
 }

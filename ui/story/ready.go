@@ -9,6 +9,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
+	"raftviz/ui/internal/pane/notate"
 )
 
 // ReadyAt returns the caption of the Ready that the step `at` has taken: its most important news, with the reason. It
@@ -59,7 +60,7 @@ func (c caption) message(t raftpb.MessageType) *view.Message {
 func (c caption) last(entries []raftpb.Entry) say.Sayer {
 	e := &entries[len(entries)-1]
 	if c.Foreign && c.node.Kind != view.SteppedProgram {
-		return say.New("entry %d", e.Index)
+		return say.New("the entry %s", notate.Position(e.Term, e.Index))
 	}
 	return entry(e)
 }
@@ -153,14 +154,14 @@ func (c caption) newEntries() *say.Text {
 // appended names the last entry of a leader, or its last run of no-op entries. It also names a membership change before that.
 func (c caption) appended() *say.Text {
 	if change := findChange(c.Entries); change != nil {
-		return say.New("The leader %v has appended %s, and more up to %s.", c.node.ID, entry(change), c.last(c.Entries))
+		return say.New("The leader %v has appended %d entries, among them %s.", c.node.ID, len(c.Entries), entry(change))
 	}
 	var last []raftpb.Entry
 	for row := range view.Folded(c.Entries, c.hasFill) {
 		last = row
 	}
 	if len(last) > 1 {
-		return say.New("The leader %v has appended the no-op entries %d to %d.", c.node.ID, last[0].Index, last[len(last)-1].Index)
+		return say.New("The leader %v has appended the no-op entries %s.", c.node.ID, formatRange(last))
 	}
 	return say.New("The leader %v has appended %s to its log.", c.node.ID, c.last(last))
 }

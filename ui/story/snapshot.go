@@ -44,7 +44,7 @@ func (t *teller) snapshot() *say.Text {
 		switch to := t.Node(m.To); {
 		case m.From != t.lead.ID || to == nil || !t.reached(to):
 		case m.Snapshot != nil && replacesSaved(t.lead, to, m.Snapshot):
-			return say.New("%v has compacted up to entry %d, so it sends %v a new snapshot at index %d. raftexample would send the saved one at %d.",
+			return say.New("%v has compacted up to index %d, so it sends %v a new snapshot at index %d. raftexample would send the saved one at %d.",
 				m.From, t.lead.Log.Compacted, m.To, m.Snapshot.Index, t.lead.Disk.Snapshot)
 		case m.Snapshot != nil:
 			return say.New("%v sends %v its snapshot at index %d in a MsgSnap, in place of the entries up to there.", m.From, m.To, m.Snapshot.Index)
@@ -54,7 +54,7 @@ func (t *teller) snapshot() *say.Text {
 	}
 	for _, n := range t.Nodes {
 		if t.follows(n) && n.Log.Last() < t.lead.Log.Compacted && !t.getsNextEntry(n) {
-			return say.New("%v needs entry %d, but the log of %v now begins at %d. When the leader finds this out, it sends its snapshot.",
+			return say.New("%v needs index %d, but the log of %v now begins at %d. When the leader finds this out, it sends its snapshot.",
 				n.ID, n.Log.Last()+1, t.lead.ID, t.lead.Log.First())
 		}
 	}

@@ -5,8 +5,10 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
+	"raftviz/ui/internal/pane/notate"
 )
 
 // Step returns the sentence for a tick, a stage, or a step that takes a Ready with only heartbeats. It returns nil for other
@@ -44,13 +46,13 @@ func tick(was, n *view.Node, e *view.Event) *say.Text {
 func stage(was, n *view.Node, e *view.Event) *say.Text {
 	switch {
 	case e.Kind == view.SavedWAL && n.Saved() > was.Saved():
-		return say.New("%v has saved its log up to entry %d in the WAL.", n.ID, n.Saved())
+		return say.New("%v has saved its log up to index %d in the WAL.", n.ID, n.Saved())
 	case e.SavedHardState() && len(e.Subject.(*view.Ready).Entries) == 0:
 		return say.New("%v has written its HardState to the WAL.", n.ID)
 	case e.Kind == view.AppendedStorage && e.Count > 0:
-		return say.New("%v has appended up to entry %d to MemoryStorage, where raft reads the log.", n.ID, e.Index)
+		return say.New("%v has appended up to index %d to MemoryStorage, where raft reads the log.", n.ID, e.Index)
 	case e.Kind == view.Published && n.Applied == e.Index:
-		return say.New("%v has applied its log up to entry %d.", n.ID, e.Index)
+		return say.New("%v has applied its log up to index %d.", n.ID, e.Index)
 	case e.Kind == view.Advanced && n.Threads == nil:
 		return say.New("%v has called Advance, so raft can give it the next Ready.", n.ID)
 	}
@@ -86,10 +88,11 @@ func Duty(s *view.Step) *say.Text {
 	return nil
 }
 
-// entry names an entry by its index and its content. A newcomer reads "2/5" as "2 of 5".
-func entry(e *raftpb.Entry) *say.Text {
-	if e.Type == raftpb.EntryNormal && len(e.Data) == 0 {
-		return say.New("the no-op entry %d", e.Index)
-	}
-	return say.New("entry %d (%s)", e.Index, say.Cut(view.SayData(e), maxWritten))
+// entry names an entry as the panes do.
+func entry(e *raftpb.Entry) *say.Text { return cluster.Notation{}.SayEntry(e, maxWritten) }
+
+// formatRange returns the positions of the first and the last of some entries: "2/5…3/9".
+func formatRange(entries []raftpb.Entry) string {
+	first, last := &entries[0], &entries[len(entries)-1]
+	return notate.Position(first.Term, first.Index) + "…" + notate.Position(last.Term, last.Index)
 }

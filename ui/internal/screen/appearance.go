@@ -34,6 +34,8 @@ type Appearance struct {
 	NoMotion bool
 	// View is the name of the view at the start, "" for the first one.
 	View string
+	// StartsWithRing is set if view 1 has the ring, unless View names the row. A picture has the row.
+	StartsWithRing bool
 	// Speed is the speed of playing, as a multiple of four steps a second. 0 stands for 1.
 	Speed float64
 	// Keys has the keys of actions that do not have their default keys, by the name of the action.
@@ -70,6 +72,7 @@ func (m *Model) applyAppearance(a Appearance) error {
 	if a.touch {
 		useTouch(m)
 	}
+	m.ring = a.StartsWithRing && !a.touch && !m.runsProgram()
 	m.setView(a.View)
 	if why := whyNoReport(m); m.page == frame.ReportPage && why != "" {
 		return usageError(say.Errorf("view %q: %s", a.View, why))

@@ -140,7 +140,7 @@ func TestABreakpointStopsAtEachReadyWithAMembershipChange(t *testing.T) {
 func TestTheCaptionTellsTheCommitIndexFromWhatAReadyApplies(t *testing.T) {
 	t.Parallel()
 	s := open(t, 120, 35, "cluster nodes=3 msgsize=0", "given logs=1,1,1 | 1,1,1 | 1,1,1", "campaign 1", "until node(1).commit == 4", "next")
-	s.Shows("n1 knows that the log up to index 4 is committed. This Ready applies the no-op entry 1.")
+	s.Shows("n1 knows that the log up to index 4 is committed. This Ready applies the no-op entry 1/1.")
 }
 
 // BenchmarkBusyReady draws a Ready with many entries, while it waits and when it is taken. Ten entries are the baseline.

@@ -26,7 +26,7 @@ func TestASelectedCallIsExplainedAndOpened(t *testing.T) {
 		s := open(t, size[0], size[1], commitArrives...)
 		s.Press("2")
 		if size[1] == 24 {
-			s.Press("2", "z")
+			s.Press("2")
 		}
 		s.Click("publish(rd.CommittedEntries)")
 		s.Shows("publish · This stage applies 2/5")

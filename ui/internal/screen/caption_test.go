@@ -3,6 +3,7 @@ package screen
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -52,12 +53,13 @@ func TestSettleNamesTheKeyIfOnlyATickHelps(t *testing.T) {
 }
 
 func TestEachStepHasAShortCaptionOfItsOwn(t *testing.T) {
-	s, position := withFlags(t), regexp.MustCompile(`\d/\d`)
+	s, position := withFlags(t), regexp.MustCompile(`(entry |entries |…)?\d+/\d+`)
+	isFraction := func(found []string) bool { return found[1] == "" }
 	check := func(key string) {
 		before := s.M.status.Note
 		s.Press(key)
 		s.caption("")
-		if note := s.M.status.Note; note == before || grid.Width(note) > 150 || position.MatchString(note) {
+		if note := s.M.status.Note; note == before || grid.Width(note) > 150 || slices.ContainsFunc(position.FindAllStringSubmatch(note, -1), isFraction) {
 			t.Errorf("after %q, step %d has the caption %q; before, it was %q", key, s.M.at, note, before)
 		}
 	}
@@ -76,11 +78,11 @@ func TestEachStepHasAShortCaptionOfItsOwn(t *testing.T) {
 
 func TestACaptionSaysWhatTheStepHasDone(t *testing.T) {
 	s := openNarrated(t, electedScript+"put x 1\nnext 2\n")
-	s.caption("n1 has received entry 5 (put x=1) from n3. It must save its log before it answers.")
+	s.caption("n1 has received the entry 2/5 (x=1) from n3. It must save its log before it answers.")
 	s.Press("s")
 	s.caption("n1 has saved x=1")
 	s.Press("s")
-	s.caption("n1 has appended up to entry 5 to MemoryStorage")
+	s.caption("n1 has appended up to index 5 to MemoryStorage")
 	s.Press("t")
 	s.caption("n1 has ticked, and its election timer is at 1 of 1")
 }
@@ -121,7 +123,7 @@ func TestAPictureOfAScriptHasACaption(t *testing.T) {
 	if err := h.RunScript(lines); err != nil {
 		t.Fatal(err)
 	}
-	if st := h.Frame().Status; st.Line != "" || !st.Explains || !strings.HasPrefix(st.Note, "n2 has received entry 5 (put x=1) from n3.") {
+	if st := h.Frame().Status; st.Line != "" || !st.Explains || !strings.HasPrefix(st.Note, "n2 has received the entry 2/5 (x=1) from n3.") {
 		t.Errorf("the status is %+v", st)
 	}
 }
@@ -177,5 +179,5 @@ func TestTheCaptionSaysWhyAChangeIsSkipped(t *testing.T) {
 func TestTheCaptionSaysWhatACrashHasForgotten(t *testing.T) {
 	s := openNarrated(t, electedScript)
 	s.Do("crash 2")
-	s.Status("crash 2", "n2 has only forgotten that entry 4 is committed.")
+	s.Status("crash 2", "n2 has only forgotten that index 4 is committed.")
 }

@@ -29,13 +29,13 @@ type example struct {
 // examples are the examples in the order of their menu.
 var examples = []example{
 	{"election", "An election", ringlayout.ViewName, player.Normal, nil},
-	{"put", "A write, stage by stage", "cluster", narratedSpeed, nil},
-	{"snapshot", "A snapshot is taken and sent", "cluster", narratedSpeed, []say.Word{
+	{"put", "A write, stage by stage", ringlayout.ViewName, narratedSpeed, nil},
+	{"snapshot", "A snapshot is taken and sent", ringlayout.ViewName, narratedSpeed, []say.Word{
 		"n1 is down, and has missed six puts. n3 will take a snapshot, and n1 will get it after a restart.",
 	}},
 	{"join", "A member joins", ringlayout.ViewName, player.Normal, nil},
 	{"leave", "A member leaves", ringlayout.ViewName, player.Normal, nil},
-	{"crash", "A crash between two stages", "cluster", narratedSpeed, nil},
+	{"crash", "A crash between two stages", ringlayout.ViewName, narratedSpeed, nil},
 	{"minority", "A leader without a majority", ringlayout.ViewName, narratedSpeed, nil},
 	{"split-vote", "A split vote, tick by tick", ringlayout.ViewName, byTicks, []say.Word{
 		1: "The leader n3 is down. By chance, n1 and n2 have the same election timeout.",
@@ -58,7 +58,7 @@ var examples = []example{
 		"n5 looks for the last entry that the others share with it, and replaces all entries after that one.",
 		"Four of five nodes had x=blue at index 7. Now n5 leads, and overwrites it on n2 with x=red. The lesson :walk figure8 explains why.",
 	}},
-	{"send-before-save", "A node that breaks a rule", "cluster", narratedSpeed, []say.Word{
+	{"send-before-save", "A node that breaks a rule", ringlayout.ViewName, narratedSpeed, []say.Word{
 		"n3 has a bug: it sends its messages before it saves. n1 and n2 cannot reach each other.",
 		"n1 campaigns for term 2. Only n3 gets its request.",
 		"n3 sends its vote to n1, and crashes before it has saved the vote.",

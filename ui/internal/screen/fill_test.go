@@ -22,7 +22,7 @@ func TestNoViewListsTheEntriesOfAFill(t *testing.T) {
 	s.Do("put a 1", "settle", "fill 10010")
 	s.Shows("n1 is asked to propose 10010 no-op entries")
 	s.Do("next")
-	s.Shows("The leader n1 has appended the no-op entries 6 to 10015.")
+	s.Shows("The leader n1 has appended the no-op entries 2/6…2/10015.")
 	for _, line := range []string{"stage 1", "ready 1", "deliver all", "stage 2", "until node(1).commit == 10015", "stage 1 4"} {
 		s.Do(line)
 		for _, page := range slices.DeleteFunc(frame.ViewNames(), func(name string) bool { return name == "inside" }) {

@@ -96,7 +96,7 @@ func TestACrashThatPausesTheStoryMovesTheFrameToItsNode(t *testing.T) {
 
 func TestAChoiceWithoutANoteReplacesTheCaptionOfAnotherNode(t *testing.T) {
 	s := openNarrated(t, electedScript+"put x 1\nnext 2\n")
-	s.caption("n1 has received entry 5")
+	s.caption("n1 has received the entry 2/5")
 	s.Press("m", "right", "esc")
 	s.frames(2, 2)
 	s.Status("", "n2 selected")

@@ -243,7 +243,7 @@ func TestExamplesPlayToTheirEnds(t *testing.T) {
 		"snapshot":         {"n1 has caught up with the snapshot at index 10"},
 		"join":             {"n4 has joined"},
 		"leave":            {"n1 is no member any more"},
-		"crash":            {"n2 had saved entry 5 (put x=1), but has crashed before it could send its answer", "x=1 is committed, and all nodes that n3 reaches have applied it"},
+		"crash":            {"n2 had saved the entry 2/5 (x=1), but has crashed before it could send its answer", "x=1 is committed, and all nodes that n3 reaches have applied it"},
 		"minority":         {"n2 leads term 3, and its first entry is committed"},
 		"figure8":          {"Four of five nodes had x=blue"},
 		"raftexample":      {"n1 serves x=1 again"},

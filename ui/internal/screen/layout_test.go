@@ -20,6 +20,9 @@ func placesOnScreen(f *frame.Frame, w, h int) frame.Layout {
 	l := scene.Layout(f, w, h)
 	l.Panes[frame.MessagesPane].H += l.Remarks.H
 	l.Remarks = grid.Rect{}
+	if l.Ring.Nodes > 0 && l.Aside.Empty() { // the loop lends its rectangle to the timers
+		l.Aside, l.Panes[frame.SourcePane] = l.Panes[frame.SourcePane], grid.Rect{}
+	}
 	switch {
 	case l.Aside.Empty():
 		l.Panes[frame.FieldsPane].H += l.Panes[frame.StagesPane].H
@@ -109,8 +112,8 @@ func TestATimerCountsUpwardsEverywhere(t *testing.T) {
 	s.Resize(80, 24)
 	s.Shows("─ 1 of 16 ┃")
 	s.Resize(120, 35)
-	s.Press("1")
-	s.Shows("── timers · ", "election 1 of 16")
+	s.Press("1", ".")
+	s.Shows("── timers · ", "election 2 of 16")
 }
 
 func TestTheTimersBesideTheReadySayWhatATickHasDone(t *testing.T) {

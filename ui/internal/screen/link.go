@@ -93,7 +93,8 @@ type linkedMode struct {
 
 func (l *linkedMode) Start(m *Model, lines []string) {
 	m.Begin(lines[0], func(Outcome) {
-		m.setView(cmp.Or(l.link.View, frame.ClusterPage.String()))
+		m.page = frame.ClusterPage
+		m.setView(l.link.View)
 		m.selectNode(cmp.Or(l.node, m.situation().Acting()))
 		m.ShowNote(m.joined(m.T("opened from a link"), m.Say(l.compared)))
 		m.warnOfGivenTerms()

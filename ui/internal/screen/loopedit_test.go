@@ -99,7 +99,7 @@ func TestTheRowsStayWhileACallIsClickedSwitchedAndDragged(t *testing.T) {
 	for _, tt := range []struct {
 		w, h int
 		view string
-	}{{140, 40, ""}, {160, 45, "1"}, {200, 60, "1"}, {120, 37, "2"}, {80, 24, "2 2 z"}} {
+	}{{140, 40, ""}, {160, 45, "1"}, {200, 60, "1"}, {120, 37, "2"}, {80, 24, "2 2"}} {
 		s := open(t, tt.w, tt.h, "cluster", "settle", "campaign 1", "settle", "put x 1")
 		if tt.h == 24 { // the lines of the put would hide calls
 			s.Do("settle", "tick 1", "note waits")

@@ -79,7 +79,7 @@ func TestEachViewCanShowTheWayToTheNextReady(t *testing.T) {
 				t.Fatalf("view %c does not show step %d on the way", page, f.At)
 			}
 		}
-		s.Shows("n1 has received entry 5 (put x=1) from n3")
+		s.Shows("n1 has received the entry 2/5 (x=1) from n3")
 	}
 }
 
@@ -143,7 +143,7 @@ func TestTheKeysGoThroughTheReadiesOfARecording(t *testing.T) {
 	s.Press("1", "{", ")")
 	first := s.M.at
 	s.Press(")")
-	s.Status("next", "alpha now knows that the log up to entry 3 is committed")
+	s.Status("next", "alpha now knows that the log up to the entry 1/3 is committed")
 	if s.Press("("); s.M.at != first {
 		t.Errorf("the screen shows step %d, want %d", s.M.at, first)
 	}
@@ -160,7 +160,7 @@ func TestTheKeysGoThroughTheReadiesOfAPausedLiveCluster(t *testing.T) {
 	fl.Press(":until all(1..3, node(#).applied == 4)", "enter", ":pause", "enter", ":settle", "enter", ":put x 1", "enter", ")")
 	fl.WaitFor("The leader n2 has appended")
 	fl.Press(")")
-	fl.WaitFor("has received entry 5 (put x=1) from n2")
+	fl.WaitFor("has received the entry 2/5 (x=1) from n2")
 	fl.Press("(")
 	fl.WaitFor("The leader n2 has appended")
 	fl.Press("right")
@@ -172,7 +172,7 @@ func TestALinkWithNextOpensAndOffersTheKeysOfTheMainJob(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Send(func() { openLink(p.M, sessionLink("cluster seed=1\nnext 7\n")) })
 	p.Press(")")
-	p.Shows("n1 has received the no-op entry 4", ". tick", "p put  m members", "q leave")
+	p.Shows("n1 has received the no-op entry 2/4", ". tick", "p put  m members", "q leave")
 }
 
 func TestNextSaysWhatBecomesOfARead(t *testing.T) {

@@ -21,6 +21,7 @@ func openNodeMenu(title say.Word, items func(m *Model) []Item) Action {
 func (me *Menu) moveNode(m *Model, by int) {
 	if me.aboutNode {
 		m.selectNode(m.neighbour(by))
+		m.ShowNote(m.F("%v selected", m.selected)) // an older note can name another node
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"raftviz/ui/frametest"
 	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/internal/screen/link"
+	"raftviz/ui/internal/screen/screentest"
 )
 
 func (s *screen) hasRing() bool { return s.M.Layout().Ring.Nodes > 0 }
@@ -63,7 +64,7 @@ func TestNodesAndMessagesOfTheRingCanBeChosen(t *testing.T) {
 	s := ledByN1(t, "nodes=3")
 	s.Do("put x 1", "ready 1")
 	s.Press("1")
-	s.Click("n3 ──")
+	s.Click("n3 term")
 	s.Shows("┏ n3")
 	s.Click("↙ MsgApp x=1")
 	s.Shows("▸↙ MsgApp x=1", "▸n1 → n3")
@@ -78,9 +79,11 @@ func TestNodesAndMessagesOfTheRingCanBeChosen(t *testing.T) {
 
 func TestWhereTheRingBegins(t *testing.T) {
 	for keys, want := range map[string]bool{
-		"enter": true, "down down enter": false, ":examples_minority enter": true, ":examples_join enter": true, ":examples_put enter": false,
+		"enter": true, "down down enter": true, ":examples_minority enter": true, ":examples_join enter": true, ":examples_put enter": true, "down down enter 1": false,
 	} {
-		p := openAtHome(t, 80, 24)
+		t.Setenv("XDG_STATE_HOME", t.TempDir())
+		o := Options{Home: true, Lessons: TestLessons, Appearance: Appearance{StartsWithRing: true}}
+		p := &screen{screentest.Open(t, 80, 24, o.Probe)}
 		for key := range strings.FieldsSeq(keys) {
 			p.Press(strings.ReplaceAll(key, "_", " "))
 		}
@@ -108,7 +111,7 @@ func TestTheRingOfARecordingHasOnlyWhatTheFilesSay(t *testing.T) {
 	s.Shows("alpha", "beta", "events")
 	s.Lacks("election", "heartbeat", "Ready #")
 	s.Press("end")
-	s.Shows(" 5497… ?", "filled  = committed")
+	s.Shows(" 5497… ?", "▐filled▌")
 	if !s.hasRing() {
 		t.Errorf("the screen has no ring:\n%s", s.M.View())
 	}
@@ -122,7 +125,9 @@ func TestALargeScreenHasTheTimersAndTheReady(t *testing.T) {
 			for _, key := range []string{")", ".", "("} {
 				s.Press(key)
 				s.Shows("── Ready #", "CommittedEntries", " tick ")
-				if got := frametest.Items(s.M.drawn(), frame.Moment); s.M.Layout().Aside.Empty() || len(got) == 0 {
+				if name == ringlayout.ViewName && key != "." {
+					s.Shows("── the Ready loop")
+				} else if got := frametest.Items(s.M.drawn(), frame.Moment); s.M.Layout().Aside.Empty() || len(got) == 0 {
 					t.Errorf("%s with %d nodes lacks the chart after %q:\n%s", name, nodes, key, s.M.View())
 				}
 			}

@@ -8,6 +8,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster/say"
+	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen/cmdrunner"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/screen/terminput"
@@ -157,6 +158,7 @@ func (s *Screens) restart(first Restart) tea.Cmd {
 func (s *Screens) show(o Options) error {
 	below := s.Top()
 	o.Appearance, o.Role, o.Lessons, o.Raft = below.appearance, below.role, below.lessons, below.raft
+	o.StartsWithRing = o.StartsWithRing && o.View != frame.ClusterPage.String()
 	o.View = ""
 	m, err := o.Open()
 	if err != nil {

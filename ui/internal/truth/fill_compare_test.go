@@ -60,10 +60,10 @@ func logRunChecks() checks {
 
 func captionRunChecks() checks {
 	return checks{
-		"The leader %v has appended the no-op entries %d to %d.": aboutTaker(func(s *statement, n *view.Node) bool {
-			es := s.captioned().Entries
-			isOfReady := es[0].Index <= s.number(1) && es[len(es)-1].Index == s.number(2)
-			return leads(n) && isOfReady && hasEmptyEntries(n.Log, s.number(1), s.number(2))
+		"The leader %v has appended the no-op entries %s.": aboutTaker(func(s *statement, n *view.Node) bool {
+			es, named := s.captioned().Entries, indexesIn(s.text(1))
+			isOfReady := es[0].Index <= named.First && es[len(es)-1].Index == named.Last
+			return leads(n) && isOfReady && hasEmptyEntries(n.Log, named.First, named.Last)
 		}),
 	}
 }

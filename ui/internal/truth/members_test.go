@@ -53,12 +53,12 @@ func offerChecks() checks {
 			n := s.node(0)
 			return s.lab.Settings().Uncommitted > 0 && (min(n.Applied, n.Commit) < n.Log.Last() || isUnfinished(n))
 		}),
-		"%v must first finish entry %d": fact(func(s *statement) bool {
+		"%v must first finish index %d": fact(func(s *statement) bool {
 			n := s.node(0)
 			return n.PendingConfIndex == s.number(1) && s.number(1) <= n.Log.Last() && (min(n.Applied, n.Commit) < s.number(1) || isUnfinished(n))
 		}),
 		"%v first needs a new entry": ofNode(func(n *view.Node) bool { return leads(n) && n.PendingConfIndex > n.Log.Last() }),
-		"the MemoryStorage of %v lacks entry %d": prediction(func(s *statement) bool {
+		"the MemoryStorage of %v lacks index %d": prediction(func(s *statement) bool {
 			b := s.branch()
 			b.do("snapshot %d", s.nodeID(0))
 			return s.node(0).Applied == s.number(1) && b.happened(func(e *view.Event) bool { return e.Kind == view.TriggeredSnapshot }) == nil

@@ -254,8 +254,8 @@ func narratorFaultChecks() checks {
 	}
 	return checks{
 		"%v is down. The others are a majority, and %v still leads.":        fact(func(s *statement) bool { return !s.node(0).Up && s.leadsMajority(s.node(1)) }),
-		"%s %v has only forgotten that entry %d is committed.":              fact(func(s *statement) bool { return s.forgotCommit(s.node(1), s.number(2), s.number(2)) }),
-		"%s %v has only forgotten that the entries %d to %d are committed.": fact(func(s *statement) bool { return s.forgotCommit(s.node(1), s.number(2), s.number(3)) }),
+		"%s %v has only forgotten that index %d is committed.":              fact(func(s *statement) bool { return s.forgotCommit(s.node(1), s.number(2), s.number(2)) }),
+		"%s %v has only forgotten that the indexes %d to %d are committed.": fact(func(s *statement) bool { return s.forgotCommit(s.node(1), s.number(2), s.number(3)) }),
 		"%v has crashed before its stage %v. The others are a majority, and %v still leads.": fact(func(s *statement) bool {
 			_, at := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.Crashed && e.Node == s.nodeID(0) })
 			return !s.node(0).Up && s.before(s.step(at), s.nodeID(0)).Stage == s.args[1] && s.leadsMajority(s.node(2))

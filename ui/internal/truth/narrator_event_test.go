@@ -2,7 +2,7 @@ package truth
 
 import (
 	"fmt"
-	"strings"
+	"regexp"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -64,16 +64,25 @@ func toldMessageChecks() checks {
 		"a MsgApp with %s": ofToldMessage(func(s *statement, m *view.Message) bool {
 			return m.Type == raftpb.MsgApp && len(m.Entries) == 1 && nameOf(&m.Entries[0]) == s.text(0)
 		}),
-		"a MsgApp with the entries %d to %d": ofToldMessage(func(s *statement, m *view.Message) bool {
-			return m.Type == raftpb.MsgApp && s.number(0) == m.Index+1 && s.number(1) == m.Index+uint64(len(m.Entries))
+		"a MsgApp with the entries %s": ofToldMessage(func(s *statement, m *view.Message) bool {
+			return m.Type == raftpb.MsgApp && indexesIn(s.text(0)) == view.Span{First: m.Index + 1, Last: m.Index + uint64(len(m.Entries))}
 		}),
 	}
 }
 
 // toldIndex returns the index of the entry that argument i names.
-func (s *statement) toldIndex(i int) (index uint64) {
-	_, _ = fmt.Sscanf(strings.TrimPrefix(s.text(i), "the no-op "), "entry %d", &index)
-	return index
+func (s *statement) toldIndex(i int) uint64 {
+	return indexesIn(s.text(i)).First
+}
+
+var namedIndexes = regexp.MustCompile(`\d+/(\d+)(?:…\d+/(\d+))?`)
+
+// indexesIn returns the indexes of the first "2/5" or "2/5…2/9" in a text.
+func indexesIn(text string) view.Span {
+	if found := namedIndexes.FindStringSubmatch(text); found != nil {
+		return spanOf(found[1], found[2])
+	}
+	return view.Span{}
 }
 
 // ofToldNode checks a sentence whose first argument is a node. was and n are that node around the step.
@@ -104,16 +113,16 @@ func toldStepChecks() checks {
 			rd := s.more.(toldEvent).Subject.(*view.Ready)
 			return ran(s, view.KindTake, view.NoStage) && every(rd.Messages, isBeat) && len(rd.Entries)+len(rd.CommittedEntries) == 0
 		}),
-		"%v has saved its log up to entry %d in the WAL.": ofToldNode(func(s *statement, _, n *view.Node) bool {
+		"%v has saved its log up to index %d in the WAL.": ofToldNode(func(s *statement, _, n *view.Node) bool {
 			return ran(s, view.KindStage, view.SaveWAL) && n.Saved() == s.number(1)
 		}),
 		"%v has written its HardState to the WAL.": fact(func(s *statement) bool {
 			return ran(s, view.KindStage, view.SaveWAL) && s.more.(toldEvent).Subject.(*view.Ready).Hard != raftpb.HardState{}
 		}),
-		"%v has appended up to entry %d to MemoryStorage, where raft reads the log.": ofToldNode(func(s *statement, _, n *view.Node) bool {
+		"%v has appended up to index %d to MemoryStorage, where raft reads the log.": ofToldNode(func(s *statement, _, n *view.Node) bool {
 			return ran(s, view.KindStage, view.AppendStorage) && (n.Threads != nil || n.Ready == nil || n.Ready.Entries[len(n.Ready.Entries)-1].Index == s.number(1))
 		}),
-		"%v has applied its log up to entry %d.": ofToldNode(func(s *statement, _, n *view.Node) bool {
+		"%v has applied its log up to index %d.": ofToldNode(func(s *statement, _, n *view.Node) bool {
 			return ran(s, view.KindStage, view.Publish) && n.Applied == s.number(1)
 		}),
 		"%v has called Advance, so raft can give it the next Ready.": fact(func(s *statement) bool { return ran(s, view.KindStage, view.Advance) }),

@@ -146,7 +146,7 @@ func narratorCoursePredictions() checks {
 			func(s *statement) bool {
 				return s.is(trial{s.future().happened(startsElection) != nil, s.future()}, true)
 			}),
-		"%v needs entry %d, but the log of %v now begins at %d. When the leader finds this out, it sends its snapshot.": prediction(func(s *statement) bool {
+		"%v needs index %d, but the log of %v now begins at %d. When the leader finds this out, it sends its snapshot.": prediction(func(s *statement) bool {
 			id, l := s.nodeID(0), s.nodeID(2)
 			return s.leaderGetsTo(func(v *view.View) bool { return v.Node(id).Log.Compacted >= s.number(1) || !v.Node(l).Config.Has(id) })
 		}),

@@ -111,15 +111,14 @@ func (s *statement) lastNamed(entries []raftpb.Entry) *raftpb.Entry {
 // nameOf returns what the narrator must call an entry.
 func nameOf(e *raftpb.Entry) string {
 	if e.Type == raftpb.EntryNormal && len(e.Data) == 0 {
-		return fmt.Sprint("the no-op entry ", e.Index)
+		return fmt.Sprintf("the no-op entry %d/%d", e.Term, e.Index)
 	}
-	return fmt.Sprintf("entry %d (%s)", e.Index, say.English(say.Cut(view.SayData(e), 40)))
+	return fmt.Sprintf("the entry %d/%d (%s)", e.Term, e.Index, say.English(say.Cut(say.New("%s", strings.TrimPrefix(view.DescribeData(e), "put ")), 40)))
 }
 
 func captionChecks() checks {
 	return captionRoleChecks().and(captionVoteChecks(), captionEntryChecks(), captionReplicationChecks(), captionRequestChecks(), captionLossChecks(), captionRunChecks(),
-		wording("the log up to %s", " and "), captionChangeChecks(), elsewhere("entry %d"),
-		wording("the no-op entry %d", "entry %d (%s)")) // the sentence around them compares them with nameOf
+		wording("the log up to %s", " and "), captionChangeChecks(), elsewhere("the entry %s"))
 }
 
 func captionRoleChecks() checks {
@@ -290,8 +289,8 @@ func captionChangeChecks() checks {
 		"the log with %s up to %s": fact(func(s *statement) bool {
 			return hasChange(s, s.captioned().Entries, 0) || hasChange(s, s.captioned().CommittedEntries, 0)
 		}),
-		"The leader %v has appended %s, and more up to %s.": aboutTaker(func(s *statement, n *view.Node) bool {
-			return leads(n) && hasChange(s, s.captioned().Entries, 1) && endsWith(s, s.captioned().Entries, 2)
+		"The leader %v has appended %d entries, among them %s.": aboutTaker(func(s *statement, n *view.Node) bool {
+			return leads(n) && len(s.captioned().Entries) == s.int(1) && hasChange(s, s.captioned().Entries, 2)
 		}),
 		"%v knows that the log up to index %d is committed. This Ready applies %s.": aboutTaker(func(s *statement, n *view.Node) bool {
 			return n.Commit == s.number(1) && endsWith(s, s.captioned().CommittedEntries, 2)

@@ -260,7 +260,7 @@ func narratorSnapshotChecks() checks {
 		}),
 		"%v has taken a snapshot at index %d. Its log keeps %s up to there. A follower gets the snapshot only if it needs older ones.": general("raft.maybeSendAppend",
 			func(s *statement) bool { return took(s) && keepsUpTo(s.node(0), s.number(1), s.text(2)) }),
-		"%v has compacted up to entry %d, so it sends %v a new snapshot at index %d. raftexample would send the saved one at %d.": fact(func(s *statement) bool {
+		"%v has compacted up to index %d, so it sends %v a new snapshot at index %d. raftexample would send the saved one at %d.": fact(func(s *statement) bool {
 			lead := s.node(0)
 			isSent := snapshotIsInFlight(s.v, lead.ID, s.nodeID(2), s.number(3))
 			return isSent && lead.Log.First() == s.number(1)+1 && lead.Disk.Snapshot == s.number(4) && s.number(4) < s.number(3)
@@ -273,7 +273,7 @@ func narratorSnapshotChecks() checks {
 				return m.From == s.nodeID(1) && m.To == s.nodeID(0) && m.Type == raftpb.MsgApp && len(m.Entries) > 0
 			})
 		}),
-		"%v needs entry %d, but the log of %v now begins at %d. When the leader finds this out, it sends its snapshot.": fact(func(s *statement) bool {
+		"%v needs index %d, but the log of %v now begins at %d. When the leader finds this out, it sends its snapshot.": fact(func(s *statement) bool {
 			return s.node(0).Log.Last()+1 == s.number(1) && leads(s.node(2)) && s.node(2).Log.First() == s.number(3) && s.number(1) < s.number(3)
 		}),
 	}

@@ -1,6 +1,7 @@
 package truth
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -192,8 +193,8 @@ func (m *moment) loopSetFor(id view.NodeID) string {
 
 func boxGaugeChecks() checks {
 	lacks := func(s *statement, n *view.Node, missing int) bool {
-		entry := s.after("votes", "entry %d")
-		isOpen := entry.format == "votes" || entry.number(0) > n.Commit
+		entry := s.after("votes", "entry %s")
+		isOpen := entry.format == "votes" || indexesIn(entry.text(0)).First > n.Commit
 		halves := strings.Split(squaresOf(n.Config, s.agreeingInGauge(n)), "→")
 		isOfAHalf := slices.ContainsFunc(halves, func(squares string) bool { return strings.Count(squares, "□") == missing })
 		return isOfAHalf && isOpen && !isMajorityOf(n.Config, s.agreeingInGauge(n)) && s.hasTrueSquares(n)
@@ -203,8 +204,12 @@ func boxGaugeChecks() checks {
 		"votes":     fact(inBox(func(_ *statement, n *view.Node) bool { return n.Up && n.Role != view.Follower })),
 		"pre-votes": fact(inBox(func(_ *statement, n *view.Node) bool { return n.Up && n.Role == view.PreCandidate })),
 		"acks":      fact(inBox(func(_ *statement, n *view.Node) bool { return leads(n) })),
-		"entry %d":  fact(inBox(func(s *statement, n *view.Node) bool { return n.Log.Term(s.number(0)) == n.Term })),
-		"needs %d":  needs, "needs %d more": needs, "needs %d more answers": needs,
+		"entry %s": fact(inBox(func(s *statement, n *view.Node) bool {
+			index := indexesIn(s.text(0)).First
+			return n.Log.Term(index) == n.Term && s.text(0) == fmt.Sprint(n.Term, "/", index)
+		})),
+		"old voters": elsewhere("old voters")["old voters"], "new voters": elsewhere("new voters")["new voters"], // the ring has them
+		"needs %d": needs, "needs %d more": needs, "needs %d more answers": needs,
 		"needs 1 more answer": fact(inBox(func(s *statement, n *view.Node) bool { return lacks(s, n, 1) })),
 		"quorum": fact(inBox(func(s *statement, n *view.Node) bool {
 			return isMajorityOf(n.Config, s.agreeingInGauge(n)) && s.hasTrueSquares(n)
@@ -216,7 +221,7 @@ func boxGaugeChecks() checks {
 // gaugeSquares matches the squares of a gauge. Those of a joint configuration are two groups.
 const gaugeSquares = `(?:old )?([■□]+)(?:(?:[^■□,\n]*, new |→)([■□]+))?`
 
-var gaugeRow = regexp.MustCompile(`(?:votes|acks|entry \d+) +` + gaugeSquares)
+var gaugeRow = regexp.MustCompile(`(?:votes|acks|entry \d+/\d+) +` + gaugeSquares)
 
 // joinSquares returns the groups of gaugeSquares as squaresOf does.
 func joinSquares(groups []string) string { return strings.TrimSuffix(groups[0]+"→"+groups[1], "→") }
@@ -229,8 +234,8 @@ func (s *statement) hasTrueSquares(n *view.Node) bool {
 
 // agreeingInGauge returns the nodes that have acknowledged the entry of a gauge, or whose votes raft has counted.
 func (s *statement) agreeingInGauge(n *view.Node) []view.NodeID {
-	if subject := s.after("votes", "entry %d"); subject.format != "votes" {
-		return matchingUpTo(n, votersOf(n.Config), subject.number(0))
+	if subject := s.after("votes", "entry %s"); subject.format != "votes" {
+		return matchingUpTo(n, votersOf(n.Config), indexesIn(subject.text(0)).First)
 	}
 	return s.votesInRaftsLog(n.ID)
 }

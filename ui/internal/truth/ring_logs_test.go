@@ -48,58 +48,60 @@ func (p ringPicture) logRows(id view.NodeID) (titles, own []rune) {
 }
 
 var (
-	ringIndex      = regexp.MustCompile(`\b(\d+)(?:-(\d+))?( conflict)?`)
-	ringEntryStart = regexp.MustCompile(`[ \[]\d+/\d`)
-	ringEntry      = regexp.MustCompile(`^([ \[])(\d+/\d+(?:…\d+/\d+)?) ?(.*?) *([\]*✗?]?) ?$`)
-	ringFold       = regexp.MustCompile(`…(\d*)`)
+	ringIndex = regexp.MustCompile(`\b(\d+)(?:-(\d+))?`)
+	ringCell  = regexp.MustCompile(`([▐\[])(?:(\d+)-(\d+)|(\d+/(\d+)(?:…\d+/(\d+))?) ?([^▌\]]*?)) *[▌\]]`)
+	// ringConflict is what follows the last cell of a log with a conflict.
+	ringConflict = regexp.MustCompile(`[▌\]░](?:✗| ?conflict(?: from (\d+))?)`)
 )
 
-// hasTrueEntries checks that the titles have each index once, and what a node has below each title.
+// hasTrueEntries checks that the titles have each index once, that a node has each of its entries in one cell, and that
+// each cell stands below its title.
 func (p ringPicture) hasTrueEntries(n *view.Node) bool {
 	titles, row := p.logRows(n.ID)
-	starts := findInRow(ringEntryStart, row)
+	cells := findInRow(ringCell, row)
 	if row == nil || n.Removed && !n.Up {
-		return row != nil && starts == nil
+		return row != nil && cells == nil
 	}
-	last := uint64(0)
-	for _, title := range findInRow(ringIndex, titles) {
-		span := view.Span{First: parseIndex(title.groups[1]), Last: parseIndex(cmp.Or(title.groups[2], title.groups[1]))}
-		isTrue := isTrueGap(n.Log, span, string(row[title.x-1:title.x+title.width+1]))
-		if len(starts) > 0 && starts[0].x <= title.x { // the title is in the middle of the cell
-			isTrue = p.isTrueEntry(n, span, string(row[starts[0].x:2*title.x-starts[0].x+title.width+1]))
-			starts = starts[1:]
-		}
-		if !isTrue || span.First != last+1 {
+	indexes, last := findInRow(ringIndex, titles), uint64(0)
+	for _, title := range indexes {
+		if spanOf(title.groups[1], title.groups[2]).First != last+1 {
 			return false
 		}
-		last = span.Last
+		last = spanOf(title.groups[1], title.groups[2]).Last
 	}
-	return last >= n.Log.Last() && len(starts) == 0
+	next := n.Log.First()
+	for _, cell := range cells {
+		span := spanOf(cell.groups[2]+cell.groups[5], cell.groups[3]+cell.groups[6])
+		isAbove := func(title rowMatch) bool {
+			isFold := title.groups[2] != "" // it can have two cells, or a short one
+			return (isFold || title.x >= cell.x-1 && title.x < cell.x+cell.width) && spanOf(title.groups[1], title.groups[2]).Has(span.Last)
+		}
+		isFilled, startsInSnapshot := cell.groups[1] == "▐", span.First < next && next == n.Log.First()
+		if span.First != next && !startsInSnapshot || !slices.ContainsFunc(indexes, isAbove) || isFilled != (span.Last <= n.Commit) ||
+			isFilled != (span.First <= n.Commit) && cell.groups[2] != "" ||
+			cell.groups[4] != "" && !p.isTrueEntry(n, span, cell.groups[4], cell.groups[7]) {
+			return false
+		}
+		next = span.Last + 1
+	}
+	return next == max(n.Log.Last()+1, n.Log.First()) && p.hasTrueConflict(n, string(row))
 }
 
-// isTrueGap checks a cell without an entry: missing, folded or compacted.
-func isTrueGap(log *view.Log, span view.Span, cell string) bool {
-	switch fold := ringFold.FindStringSubmatch(cell); {
-	case strings.Contains(cell, "·"):
-		return log.Last() < span.First
-	case fold != nil:
-		return cmp.Or(parseIndex(fold[1]), span.Last) == min(log.Last(), span.Last)
-	}
-	return span.Last <= log.Compacted
+func spanOf(first, last string) view.Span {
+	return view.Span{First: parseIndex(first), Last: parseIndex(cmp.Or(last, first))}
 }
 
-func (p ringPicture) isTrueEntry(n *view.Node, span view.Span, cell string) bool {
-	drawn := ringEntry.FindStringSubmatch(cell)
+func (p ringPicture) isTrueEntry(n *view.Node, span view.Span, position, content string) bool {
 	for index := span.First; index <= span.Last; index++ {
 		e := n.Log.Entry(index)
-		if e == nil || drawn == nil || drawn[2] != formatSpan(e.Term, span) {
+		if e == nil || position != formatSpan(e.Term, span) {
 			return false
 		}
-		if isRun := span.Len() > 1; isRun && len(e.Data) > 0 || !p.hasContent(e, drawn[3]) {
+		if isRun := span.Len() > 1; isRun && len(e.Data) > 0 || !p.hasContent(e, content) {
 			return false
 		}
 	}
-	return p.hasStanding(n, n.Log.Entry(span.Last), drawn[1]+drawn[4])
+	return true
 }
 
 // formatSpan returns "2/5" or "2/5…2/9".
@@ -111,20 +113,40 @@ func (p ringPicture) hasContent(e *raftpb.Entry, text string) bool {
 	return text == "" || describes(text, e)
 }
 
-// hasStanding checks the edges of a cell.
-func (p ringPicture) hasStanding(n *view.Node, e *raftpb.Entry, edges string) bool {
-	switch edges {
-	case " ":
-		return e.Index <= n.Commit
-	case " *":
-		return e.Index > n.Commit && p.wasCommitted(e.Term, e.Index)
-	case "[?":
-		return e.Index > n.Commit
-	case "[]":
-		return e.Index > n.Commit && (!p.wasCommitted(e.Term, e.Index) || len(p.v.Violations) > 0)
+// hasTrueConflict checks that a log with the word "conflict" has such an entry, at the index that the word names.
+func (p ringPicture) hasTrueConflict(n *view.Node, row string) bool {
+	word := ringConflict.FindStringSubmatch(row)
+	if word == nil {
+		return true
 	}
-	isCrossed := edges == "[✗" && e.Index > n.Commit || edges == " ✗" && e.Index <= n.Commit
-	return isCrossed && slices.ContainsFunc(p.v.Nodes, func(other *view.Node) bool {
+	for index := n.Log.First(); index <= n.Log.Last(); index++ {
+		if (word[1] == "" || index == parseIndex(word[1])) && p.conflicts(n, n.Log.Entry(index)) {
+			return true
+		}
+	}
+	return false
+}
+
+var ringCommitted = regexp.MustCompile(`ommitted up to (?:index )?(\d+)(?:[.;] (?:not known to )?(` + ringNodes + `|all))?`)
+
+// hasTrueCommitLine checks the line below the logs against the commit indexes that the nodes have had.
+func (p ringPicture) hasTrueCommitLine(n *view.Node) bool {
+	line := ringCommitted.FindStringSubmatch(p.panePicture.String())
+	if line == nil {
+		hasUnsavedCommit := slices.ContainsFunc(p.v.Nodes, func(n *view.Node) bool { return n.Saved() < n.Commit })
+		return p.plan.Commit.Empty() || n.Commit == 0 || n.Removed || hasUnsavedCommit
+	}
+	index := parseIndex(line[1])
+	isReached := false
+	for step := p.at; step >= p.f.Oldest && !isReached; step-- {
+		isReached = slices.ContainsFunc(p.f.Step(step).View.Nodes, func(n *view.Node) bool { return n.Commit == index })
+	}
+	isNamed := slices.Contains(parseRingNodes(line[2]), n.ID)
+	return isReached && n.Commit <= index && (line[2] == "all" || n.Removed || isNamed == (n.Commit < index))
+}
+
+func (p ringPicture) conflicts(n *view.Node, e *raftpb.Entry) bool {
+	return slices.ContainsFunc(p.v.Nodes, func(other *view.Node) bool {
 		at := min(e.Index, other.Log.Last())
 		isReplaced := leads(other) && other.Term >= n.Term && !other.Log.Holds(e)
 		isCompacted := at <= other.Log.Compacted && !p.wasCommitted(e.Term, e.Index)
@@ -143,7 +165,7 @@ func (p ringPicture) excludesFrom(n *view.Node, e *raftpb.Entry) bool {
 }
 
 var (
-	ringColumn = regexp.MustCompile(`(timer|n(\d+):match,next|term|vote|commit|applied|kv) +`)
+	ringColumn = regexp.MustCompile(`(timer|(?:n(\d+):)?match,next|term|vote|commit|applied|kv) +`)
 	ringPair   = regexp.MustCompile(`(\w+)=(\w+) `)
 )
 
@@ -153,7 +175,7 @@ func (p ringPicture) hasTrueColumns(n *view.Node) bool {
 		cell, name := strings.Join(strings.Fields(string(row[title.x:title.x+title.width])), " "), title.groups[1]
 		switch {
 		case cell == "":
-			return n.Removed || name == "timer" || title.groups[2] != ""
+			return n.Removed || name == "timer" || strings.HasSuffix(name, "next")
 		case cell == "–":
 			return map[string]bool{"vote": n.Vote == 0, "applied": !n.Up, "kv": n.KV.Len() == 0}[name]
 		case name == "timer":

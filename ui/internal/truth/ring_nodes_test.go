@@ -24,8 +24,13 @@ type ringPicture struct {
 }
 
 func readRing(m *moment, p *panePicture) ringPicture {
-	plan, _ := ringlayout.Fit(ringlayout.Spec{W: len(p.rows[0]), H: len(p.rows), Nodes: len(m.v.Nodes)})
-	return ringPicture{m, p, plan}
+	plan, _ := ringlayout.Fit(ringlayout.Spec{W: len(p.rows[0]), H: len(p.rows), Nodes: len(m.v.Nodes), Founders: p.f.Settings.Nodes})
+	picture := ringPicture{m, p, plan}
+	if plan.List.H > 0 && strings.Contains(picture.row(plan.List, 0), "  new voters ") { // the second row of a joint quorum
+		picture.plan.List.Y++
+		picture.plan.List.H--
+	}
+	return picture
 }
 
 // faults returns all that is false, missing or covered in the picture.
@@ -38,6 +43,7 @@ func (p ringPicture) faults() (all []string) {
 		for subject, holds := range map[string]bool{
 			"frame": p.hasWholeFrame(n, box), "role": p.hasTrueRole(n, box), "timer": p.hasTrueTimer(n, box), "tags": p.hasTrueTags(n),
 			"entries": p.hasTrueEntries(n), "columns": p.hasTrueColumns(n), "voters": p.hasTrueVoters(n), "quorum": p.hasTrueQuorum(n),
+			"commit line": p.hasTrueCommitLine(n),
 		} {
 			if !holds {
 				all = append(all, fmt.Sprintf("wrong %s of %v", subject, n.ID))
@@ -60,10 +66,9 @@ func (p ringPicture) boxOf(id view.NodeID) grid.Rect {
 func (p ringPicture) row(r grid.Rect, y int) string { return string(p.rows[r.Y+y][r.X:r.Right()]) }
 
 func (p ringPicture) hasWholeFrame(n *view.Node, box grid.Rect) bool {
-	const letters = "ABCDEFGHI" // of the sides
-	sides := "╭╮╰╯│╎"
-	if box.H == 1 {
-		sides = " "
+	sides, letters := "╭╮╰╯│╎", ""
+	if box.H == 1 { // it has no inside for the letter of its side
+		sides, letters = " ", "ABCDEFGHI"
 	}
 	if n.ID == p.f.Selected {
 		sides = "┏┓┗┛┃╏"
@@ -206,12 +211,22 @@ func (p ringPicture) isRemovedByAnEntry(id view.NodeID) bool {
 	})
 }
 
-var ringGauge = regexp.MustCompile(`(n\d+): (?:(?:pre-)?votes|entry (\d+)) ` + gaugeSquares + `([^■□,]{0,18}…)?`)
+var ringGauge = regexp.MustCompile(`(n\d+): (?:(?:pre-)?votes|entry \d+/(\d+)) ` + gaugeSquares + `([^■□,]{0,18}…)?`)
+
+// The two rows of a joint quorum.
+var (
+	ringOldVoters = regexp.MustCompile(`(n\d+: (?:(?:pre-)?votes|entry \S+) )old voters ([■□]+)`)
+	ringNewVoters = regexp.MustCompile(`new voters ([■□]+)`)
+)
 
 // hasTrueQuorum compares the votes with raft's own log. The answers of a leader are for an entry that it has not committed,
 // or not yet applied.
 func (p ringPicture) hasTrueQuorum(n *view.Node) bool {
-	return every(ringGauge.FindAllStringSubmatch(p.all(), -1), func(gauge []string) bool {
+	text := p.all()
+	if old, now := ringOldVoters.FindStringSubmatch(text), ringNewVoters.FindStringSubmatch(text); old != nil && now != nil {
+		text = old[1] + old[2] + "→" + now[1]
+	}
+	return every(ringGauge.FindAllStringSubmatch(text, -1), func(gauge []string) bool {
 		switch index := parseIndex(gauge[2]); {
 		case gauge[1] != n.ID.String(), gauge[5] != "":
 			return true

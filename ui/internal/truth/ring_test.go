@@ -62,10 +62,12 @@ func ringChecks() checks {
 		})
 	}
 	readInPicture := wording("term %d", "removed from the cluster", "cut off", "leaving", "no member", "pinned", ", ",
-		"logs", "index", "conflict", "snapshot", "timer", "term", "vote", "commit", "applied",
-		"committed", "uncommitted", "unaware", "filled", "the node knows of the commit", "not final", "final",
-		"%d in flight", "%d more", "arrived", "others have arrived", "in 1 tick", "in %d ticks", "vote?", "yes", "no",
-		"client", "client waits", "client at %v", "waits for %s", "has its answer: %s",
+		"logs", "conflict", "conflict from %d", "snapshot", "timer", "term", "vote", "commit", "applied",
+		"filled", "its node knows that it is committed", "known as committed", ": term %d, index %d", ": term/index", "not final", "final",
+		"The log is committed up to index %d.", "committed up to %d", "Committed up to %d. %s", "%s do not know that yet.",
+		"%s does not know that yet.", "%s; not known to %s", "%s; not known to all",
+		"%d in flight", "%d more", "arrived", "%d arrived", "%d lost", "some arrived", "some lost", "in tick %d", "in 1 tick", "in %d ticks", "vote?", "yes", "no",
+		"client", "client waits", "client at %v", "waits for %s", "%d waiting", "no answer yet for %s", "has its answer: %s",
 		"on %v: ", "voters %s", "learners %s", "old voters %s, new %s")
 	linkFaults := linkFaultChecks()
 	delete(linkFaults, "network") // only the view of the messages has these texts

@@ -48,7 +48,7 @@ func describes(text string, e *raftpb.Entry) bool {
 var (
 	replacedText = regexp.MustCompile(`,? ?replaces(?: (\S+))?$`)
 	spanText     = regexp.MustCompile(`^(\d+/\d+(?:…\d+/\d+)?)(?:: |$)`)
-	restText     = regexp.MustCompile(`(?:^| and )((?:\d+ (?:puts?|no-ops?|entry|entries)(?:, )?)+)$| \+(\d+)$|^×(\d+)$`)
+	restText     = regexp.MustCompile(`(?:^| and )((?:\d+ (?:puts?|no-ops?|entry|entries)(?:, )?)+)$| \+(\d+)(?: more)?$|^×(\d+)$`)
 	countText    = regexp.MustCompile(`(\d+) (put|no-op|entr)`)
 	namedText    = regexp.MustCompile(`^(?:(\d+/\d+(?:…\d+/\d+)?) )?(.+)$`)
 	mergedText   = regexp.MustCompile(`^(\D*?) ?(n\d(?:[ ,]n?\d)+)$`)
@@ -180,7 +180,7 @@ func weigh(m *view.Message) int {
 }
 
 var (
-	leftOutText = regexp.MustCompile(` \+(\d+)$|^×(\d+)$`)
+	leftOutText = regexp.MustCompile(` \+(\d+)(?: more)?$|^×(\d+)$`)
 	batchText   = regexp.MustCompile(`^(?:Msg)?(\w+)(?: ×(\d+))?(?: → (` + ringNodes + `))?(?: (✗|✓))?(?: rejected| granted)?,? ?(.*)$`)
 )
 

@@ -51,10 +51,10 @@ func tickLifeChecks() checks {
 				return isNamed && isUp(was) && was.Role == view.PreCandidate && now.Role == view.Follower && now.Lead == m.From
 			})
 		}),
-		"%v has applied entry %d (%s).": fact(func(s *statement) bool {
+		"%v has applied %s.": fact(func(s *statement) bool {
 			return s.inTick(func(e *view.Event, _ *view.Node) bool {
 				entry, _ := e.Subject.(*raftpb.Entry)
-				return e.Kind == view.ConfigChanged && e.Node == s.nodeID(0) && entry.Index == s.number(1)
+				return e.Kind == view.ConfigChanged && e.Node == s.nodeID(0) && entry.Index == indexesIn(s.text(1)).First
 			})
 		}),
 	}.and(tickMessageChecks())
@@ -115,15 +115,15 @@ func tickRefusalChecks() checks {
 			})
 		}),
 		"refused a change": fact(func(s *statement) bool { return s.replacesInTick(s.id, func(*view.Step, string) bool { return true }) }),
-		"%v has replaced a membership change with the no-op entry %d: %s.": fact(func(s *statement) bool {
+		"%v has replaced a membership change with the no-op entry %s: %s.": fact(func(s *statement) bool {
 			return s.replacesInTick(s.nodeID(0), func(step *view.Step, line string) bool {
-				return appendsEmpty(step, s.number(1)) && strings.Contains(line, "joint")
+				return appendsEmpty(step, indexesIn(s.text(1)).First) && strings.Contains(line, "joint")
 			})
 		}),
-		"%v has replaced %s with the no-op entry %d: raft still counted entry %d as pending.": fact(func(s *statement) bool {
+		"%v has replaced %s with the no-op entry %s: raft still counted index %d as pending.": fact(func(s *statement) bool {
 			return s.replacesInTick(s.nodeID(0), func(step *view.Step, line string) bool {
 				isNamed := step.Message != nil || step.Events[0].Reason.String() == s.text(1)
-				return isNamed && appendsEmpty(step, s.number(2)) && strings.Contains(line, fmt.Sprintf("unapplied conf change at index %d ", s.int(3)))
+				return isNamed && appendsEmpty(step, indexesIn(s.text(2)).First) && strings.Contains(line, fmt.Sprintf("unapplied conf change at index %d ", s.int(3)))
 			})
 		}),
 	}.and(wording("a membership change"))

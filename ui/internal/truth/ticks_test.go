@@ -28,9 +28,9 @@ func init() {
 func TestNoCaptionSaysThatWaitingWorkHappens(t *testing.T) {
 	deed := regexp.MustCompile(`\b(sends|saves|asks|Watch)\b`)
 	allowed := []string{
-		"%v has compacted up to entry %d, so it sends %v a new snapshot at index %d. raftexample would send the saved one at %d.",
+		"%v has compacted up to index %d, so it sends %v a new snapshot at index %d. raftexample would send the saved one at %d.",
 		"%v sends %v its snapshot at index %d in a MsgSnap, in place of the entries up to there.",
-		"%v needs entry %d, but the log of %v now begins at %d. When the leader finds this out, it sends its snapshot.",
+		"%v needs index %d, but the log of %v now begins at %d. When the leader finds this out, it sends its snapshot.",
 		"%v has applied the change, and sends %v no new entries. Other members still have to apply it.",
 		"The voter whose election timeout ends first asks for votes.",
 	}
@@ -195,9 +195,9 @@ func isSplitVote(s *statement) bool {
 
 func tickLogChecks() checks {
 	return checks{
-		"%v has committed its log up to entry %d (%s).": fact(func(s *statement) bool {
+		"%v has committed its log up to %s.": fact(func(s *statement) bool {
 			n := s.node(0)
-			return leads(n) && n.Commit == s.number(1) && s.tickHas(n.ID, view.CommitAdvanced) && s.isCommittedEntry(n.Log.Entry(n.Commit))
+			return leads(n) && n.Commit == indexesIn(s.text(1)).First && s.tickHas(n.ID, view.CommitAdvanced) && s.isCommittedEntry(n.Log.Entry(n.Commit))
 		}),
 		"%v has applied a snapshot at index %d.": fact(func(s *statement) bool {
 			return s.snapshotEvent(view.AppliedSnapshot) && s.tickHas(s.nodeID(0), view.AppliedSnapshot)

@@ -10,7 +10,7 @@ import (
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/ui/paint"
+	"raftviz/ui/internal/pane/notate"
 )
 
 // does returns in sentences what a stage will do with the Ready: which functions it calls, and whether it fsyncs and why.
@@ -132,15 +132,16 @@ func (v *readyView) beforeSend() string {
 }
 
 func (v *readyView) doesPublish() string {
+	const listWidth = 40
 	es := v.publishes()
 	if len(es) != 1 || es[0].Type == raftpb.EntryNormal {
-		text := v.F("This stage applies %s in memory, and answers the clients that wait for them.", paint.EntryList(es))
+		text := v.F("This stage applies %s in memory, and answers the clients that wait for them.", v.notation.Entries(es, nil, listWidth).String())
 		if _, lastChange := v.notation.Survey(es); lastChange > 0 {
 			text += v.T(" A ConfChange is for RawNode.ApplyConfChange, not for the store.")
 		}
 		return text
 	}
-	change := view.SayEntry(&es[0])
+	change := v.notation.Entry(&es[0], notate.Whole).String()
 	if v.breaksIn(view.Publish, rule.DropConfChangeApply) {
 		return v.F("This stage skips %s: the node does not call RawNode.ApplyConfChange.", change)
 	}

@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -24,6 +25,19 @@ func (w Writer) Entry(e *raftpb.Entry, width int) Text {
 	}
 	at := writeRange(positionOf(e), positionOf(e))
 	return join(" ", at, w.Content(e, width-w.measure(at)-1))
+}
+
+// SayEntry names an entry in a sentence: "the entry 2/5 (x=1)". The word keeps "2/5" from being read as a fraction.
+func (w Writer) SayEntry(e *raftpb.Entry, width int) *say.Text {
+	at, content := w.Position(e.Term, e.Index), view.SayData(e)
+	switch {
+	case e.Type != raftpb.EntryNormal:
+	case len(e.Data) == 0:
+		return say.New("the no-op entry %s", at)
+	default:
+		content = say.New("%s", strings.TrimPrefix(view.DescribeData(e), "put "))
+	}
+	return say.New("the entry %s (%s)", at, say.Cut(content, width))
 }
 
 // Content returns an entry without its position: "x=1", "no-op", "remove n1". It returns nil if nothing of it fits.

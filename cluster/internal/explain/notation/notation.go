@@ -9,6 +9,7 @@ package notation
 
 import (
 	"iter"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -87,9 +88,24 @@ func (w Writer) fit(width int, ladders ...ladder) (form Text) {
 	for _, forms := range ladders {
 		for form = range forms {
 			if w.measure(form) <= width {
-				return form
+				return w.spellOutRest(form, width)
 			}
 		}
+	}
+	return form
+}
+
+// spellOutRest turns the "+2" at the end of a form into "+2 more" if there is room, because "+n2" adds a node.
+func (w Writer) spellOutRest(form Text, width int) Text {
+	if len(form) == 0 {
+		return form
+	}
+	last := form[len(form)-1]
+	if isRest := last.IsMinor && strings.HasPrefix(last.Text, "+"); !isRest {
+		return form
+	}
+	if long := slices.Concat(form[:len(form)-1], minor(w.phrase("%s more", last.Text))); w.measure(long) <= width {
+		return long
 	}
 	return form
 }

@@ -15,7 +15,7 @@ import (
 const (
 	firstColumn = 3 + len("MemoryStorage ")
 	noteWidth   = len(" saved, but still unstable")
-	// minColumns is the least number of entries beside the notes. A narrower picture has no notes.
+	// minColumns is the least number of entries beside the notes. A narrower picture has them below its rows.
 	minColumns = 4
 )
 
@@ -58,6 +58,20 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 		line.Text(3, 0, style, f.Say(r.name))
 		if p.hasNotes && r.note != nil {
 			paint.Write(line, firstColumn+p.width()+1, 0, c.W(), paint.Label(f.Say(r.note)))
+		}
+	}
+	if !p.hasNotes {
+		p.drawNotesBelow(f, body.Sub(grid.Rect{Y: 1 + len(p.rows), W: body.W(), H: body.H() - 1 - len(p.rows)}))
+	}
+}
+
+// drawNotesBelow draws the notes of a narrow picture, each with the name of its row.
+func (p *picture) drawNotesBelow(f *frame.Frame, c grid.Canvas) {
+	y := 0
+	for _, r := range p.rows {
+		if r.note != nil {
+			paint.Write(c, 3, y, c.W(), paint.Label(f.Say(r.name)+": "+f.Say(r.note)))
+			y++
 		}
 	}
 }

@@ -21,9 +21,9 @@ func ledByN1(t *testing.T, script string) *frame.Frame {
 func TestQuorum(t *testing.T) {
 	for script, want := range map[string]string{
 		"settle":                                "",
-		"put x 1":                               "acks entry 5 ■□ needs 1 more answer",
+		"put x 1":                               "acks entry 2/5 ■□ needs 1 more answer",
 		"campaign 2; settle; campaign 1":        "votes  ■□ needs 1 more",
-		"change +4 -2 explicit; run 2; put x 1": "acks entry 6 old ■□ needs 1, new ■□ needs 1",
+		"change +4 -2 explicit; run 2; put x 1": "acks entry 2/6 old ■□ needs 1, new ■□ needs 1",
 	} {
 		f, got := ledByN1(t, script), ""
 		if g, ok := Of(f, f.View().Node(1)).Quorum(); ok {

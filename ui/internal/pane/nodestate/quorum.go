@@ -20,6 +20,14 @@ type Gauge struct {
 	Forms          []string
 	Short, Squares string
 	Style          grid.Style
+	// Halves returns the old and the new voters of a joint configuration. It is nil for any other.
+	Halves func() []Half
+}
+
+// Half says how many of the old or of the new voters agree. Its forms begin with that label, and go from long to short.
+type Half struct {
+	Forms []string
+	Style grid.Style
 }
 
 // Quorum returns how many votes a candidate has, or how many voters have acknowledged a leader's next entry. ok is false if
@@ -47,10 +55,10 @@ func (n Node) Quorum() (g Gauge, ok bool) {
 	if n.Applied >= index || n.Log.Term(index) != n.Term || !n.Config.Majority(has) {
 		index = majority.Of(n.Node).Next
 	}
-	if index == 0 {
+	if index == 0 || n.f.View().IsSuperseded(n.Log.Term(index), index) { // no answer can commit such an entry
 		return Gauge{}, false
 	}
-	return n.gauge(n.f.T("acks"), n.f.F("entry %d", index), has), true
+	return n.gauge(n.f.T("acks"), n.f.F("entry %s", notate.Position(n.Log.Term(index), index)), has), true
 }
 
 func (n Node) gauge(label, subject string, agrees func(view.NodeID) bool) Gauge {
@@ -58,12 +66,29 @@ func (n Node) gauge(label, subject string, agrees func(view.NodeID) bool) Gauge 
 	squares := len(g.Forms) - 2
 	if n.Config.Joint() { // they keep their labels
 		squares--
+		g.Halves = func() []Half {
+			return []Half{
+				n.countHalf(n.f.T("old voters"), n.Config.Outgoing, agrees), n.countHalf(n.f.T("new voters"), n.Config.Voters, agrees),
+			}
+		}
 	}
 	g.Short, g.Squares = g.Forms[squares-1], g.Forms[squares]
 	if n.Config.Majority(agrees) {
 		g.Style = paint.Good
 	}
 	return g
+}
+
+func (n Node) countHalf(label string, voters []view.NodeID, agrees func(view.NodeID) bool) Half {
+	alone, h := &view.Config{Voters: voters}, Half{Style: paint.Warn}
+	if alone.Majority(agrees) {
+		h.Style = paint.Good
+	}
+	forms := notate.Of(n.f).Quorum(alone, agrees, false)
+	for _, form := range forms[:len(forms)-1] { // the last one is only a number
+		h.Forms = append(h.Forms, label+" "+form)
+	}
+	return h
 }
 
 // votesFor returns the answers that node n has received in its present election, or in the one that it has won in the

@@ -83,7 +83,7 @@ func Snapshot(v *view.View, id view.NodeID) Obstacle {
 	case !hasNews:
 		return Obstacle{say.New("%v has applied nothing new", id), Write}
 	case n.Applied > n.StorageLast():
-		return Obstacle{say.New("the MemoryStorage of %v lacks entry %d", id, n.Applied), Work}
+		return Obstacle{say.New("the MemoryStorage of %v lacks index %d", id, n.Applied), Work}
 	}
 	return Obstacle{}
 }
@@ -199,7 +199,7 @@ func anyChange(v *view.View) Obstacle {
 	}
 	switch n.DeniesChange(v.Timing, 0, false) {
 	case view.DeniedByChange:
-		return Obstacle{say.New("%v must first finish entry %d", n.ID, n.PendingConfIndex), Finish}
+		return Obstacle{say.New("%v must first finish index %d", n.ID, n.PendingConfIndex), Finish}
 	case view.DeniedByLostChange:
 		return Obstacle{say.New("%v first needs a new entry", n.ID), Write}
 	}

@@ -45,8 +45,8 @@ func (r Ring) Wall(sides []int) (wall []Cell, ok bool) {
 // findSites returns the boxes, and points between the outer boxes of each side. These keep the wall off the lanes within a
 // side. It returns no sites for a single side.
 func (r Ring) findSites(sides []int) (sites []site, ok bool) {
-	for i, box := range r.Boxes {
-		if sides[i] >= 0 {
+	for _, i := range r.sortClockwise() {
+		if box := r.Boxes[i]; sides[i] >= 0 {
 			sites = append(sites, site{grid.Rect{X: box.X, Y: 2 * box.Y, W: box.W, H: 2 * box.H}, sides[i]})
 		}
 	}

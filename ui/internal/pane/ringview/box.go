@@ -1,6 +1,7 @@
 package ringview
 
 import (
+	"slices"
 	"strconv"
 
 	"raftviz/cluster/view"
@@ -19,8 +20,8 @@ type box struct {
 	state paint.State
 }
 
-// The least widths of a box that has the word for its role, and of one that also spells out its term and its timer.
-const wordedBox, wideBox = 12, 17
+// wordedBox is the least width of a box that has the word for its role.
+const wordedBox = 13
 
 // The frames of a node that does not vote.
 var (
@@ -34,16 +35,20 @@ func (p *picture) boxOf(n *view.Node) box {
 	return box{p, nodestate.Of(p.Frame, n), p.members.StateOf(n)}
 }
 
-func (p *picture) drawNode(i int) {
+// drawNode draws a box. side is the letter of its side of a partition, or empty.
+func (p *picture) drawNode(i int, side paint.Piece) {
 	b, place := p.boxOf(p.nodes[i]), p.plan.Boxes[i]
 	p.occupy(place)
 	p.Hit(frame.NodesPane, p.c, place, frame.Item{Kind: frame.Node, Node: b.n.ID})
 	c := p.c.Sub(place)
 	if c.H() == 1 {
 		b.drawChip(c)
+		c.Text(0, 0, side.Style, side.Text)
 		return
 	}
-	b.drawRole(c.Box(b.frameStyle(), b.border()))
+	inside := c.Box(b.frameStyle(), b.border())
+	x := inside.Text(0, 0, side.Style, side.Text)
+	b.drawRole(inside.Sub(grid.Rect{X: x, W: inside.W() - x, H: 1}), c.W() >= wordedBox)
 	b.drawTitle(c.Row(0))
 	b.drawFoot(c.Row(c.H() - 1))
 }
@@ -104,9 +109,9 @@ func hidesTerm(n *view.Node) bool {
 
 func formatTerm(term uint64) string { return "t" + strconv.FormatUint(term, 10) }
 
-// drawTitle draws the name and the term into the upper border. A long name takes the blanks around them.
+// drawTitle draws the name and the term into the upper border.
 func (b box) drawTitle(c grid.Canvas) {
-	const corners, blanks = 2, 4
+	const corners = 2
 	name, term, style := "", formatTerm(b.n.Term), b.frameStyle()
 	if c.W() >= wordedBox && !b.isUnexplained() {
 		name = b.Node(b.n.ID)
@@ -117,28 +122,27 @@ func (b box) drawTitle(c grid.Canvas) {
 		return
 	case hidesTerm(b.n.Node):
 		term = "?"
-	case isPlain(b.Frame):
+	default:
 		term = grid.Fit(max(room-1, len(term)), b.F("term %d", b.n.Term), term)
-	case c.W() >= wideBox:
-		term = grid.Fit(max(room-blanks, len(term)), b.F("term %d", b.n.Term), term)
 	}
 	if b.n.Term != b.n.Was.Term {
 		style |= grid.Highlight
 	}
-	gap := blank
-	if name != "" && grid.Width(term) > room-blanks+1 {
-		gap.Text = ""
-	}
-	end := paint.WriteRight(c, c.W()-1, 0, gap, paint.In(style, term), gap)
+	pieces := []paint.Piece{paint.In(style, term)}
 	if name != "" {
-		paint.Write(c, 1, 0, end+1, gap, paint.In(paint.Strong, grid.Clip(name, end-2+len(gap.Text))), gap)
+		name = grid.Clip(name, c.W()-corners-grid.Width(term)-1)
+		pieces = []paint.Piece{paint.In(paint.Strong, name), blank, paint.In(style, term)}
 	}
+	if paint.Width(pieces)+2 <= c.W()-corners {
+		pieces = slices.Concat([]paint.Piece{blank}, pieces, []paint.Piece{blank})
+	}
+	paint.Write(c, (c.W()-paint.Width(pieces)+1)/2, 0, c.W()-1, pieces...)
 }
 
 // drawRole fills the inside of a box. A narrow one has the name there.
-func (b box) drawRole(c grid.Canvas) {
+func (b box) drawRole(c grid.Canvas, hasWord bool) {
 	text, style := b.shortName(c.W()), b.fill(paint.Strong)
-	if c.W()+2 >= wordedBox && !b.isUnexplained() {
+	if hasWord && !b.isUnexplained() {
 		text, style = b.state.Word(b.Language, c.W()-1), b.fill(paint.Text)
 		if !b.isFollower() {
 			text = grid.Fit(c.W(), b.state.Glyph+" "+text, b.state.Glyph+text)
@@ -165,20 +169,20 @@ func (b box) hasTimer() bool {
 
 // drawFoot draws the timer into the lower border.
 func (b box) drawFoot(c grid.Canvas) {
-	const barWidth = 5
+	const shortBarWidth = 3
+	barWidth := 6 - c.W()%2 // so that it stands in the middle
 	timer, ok := b.timer()
 	if !ok {
 		return
 	}
-	style, count := paint.Dim, " "
+	style := paint.Dim
 	if timer.Style == paint.Warn {
 		style = paint.Warn
 	}
-	if c.W() >= wideBox && b.countsTicks {
-		count = grid.Fit(c.W()-barWidth-2, " "+timer.Count(b.Frame)+" ", " ")
-	}
-	text := formatBar(timer, barWidth) + count
-	text = grid.Fit(c.W()-2, " "+text, text) // without blanks, the bar looks like a broken border
+	word, bar := b.Say(timer.Short), formatBar(timer, barWidth)
+	shortBar := formatBar(timer, shortBarWidth)
+	// Without blanks, a bar looks like a broken border.
+	text := grid.Fit(c.W()-2, " "+word+" "+bar+" ", " "+word+" "+shortBar+" ", " "+bar+" ")
 	c.Text((c.W()-grid.Width(text))/2, 0, style, text)
 }
 

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -79,10 +80,7 @@ func (p *picture) formatClient(c traffic.Client) (style grid.Style, forms []stri
 	subject := c.Subject(p.Frame)
 	switch c.State {
 	case traffic.Waits:
-		if loss := traffic.Loss(p.Frame, c.Request); loss != nil && !p.isStillPage() {
-			return paint.Bad, []string{subject + " " + p.Say(loss), formatRequest(c.Request) + " " + p.Say(loss)}
-		}
-		return c.Style(), p.formatWaiting(c)
+		return p.formatUnanswered(c)
 	case traffic.Answered:
 		return c.Style(), []string{p.F("has its answer: %s", subject), subject}
 	}
@@ -96,23 +94,76 @@ func (p *picture) formatClient(c traffic.Client) (style grid.Style, forms []stri
 	return c.Style(), append(forms, subject)
 }
 
-// formatWaiting names the requests that wait at the node of a client. A marked client has only its own.
-func (p *picture) formatWaiting(c traffic.Client) (forms []string) {
-	const mostNamed = 4
-	own, count := p.F("waits for %s", formatRequest(c.Request)), traffic.CountWaiting(p.View().Requests, c.Node)
-	if count <= 1 || p.MarksKind(frame.Operation) {
-		return []string{own}
+// maxSorted is the most requests that a frame sorts into waiting and lost ones. It limits the time for that frame.
+const maxSorted = 256
+
+// formatUnanswered tells the requests that wait at the node of a client from those that are lost, and counts both. A marked
+// client has only its own.
+func (p *picture) formatUnanswered(c traffic.Client) (style grid.Style, forms []string) {
+	open := p.View().Requests
+	switch {
+	case p.MarksKind(frame.Operation):
+		open = []*view.Request{c.Request}
+	case len(open) > maxSorted:
+		count := traffic.CountWaiting(open, c.Node)
+		return c.Style(), []string{p.F("no answer yet for %s", formatAmong(c.Request, count))}
 	}
-	if count <= mostNamed {
-		var names []string
-		for _, r := range p.View().Requests {
-			if r.Node == c.Node && !r.NoWait {
-				names = append(names, formatRequest(r))
-			}
+	waiting, lost := p.sortRequests(open, c)
+	switch {
+	case lost == nil:
+		return c.Style(), p.formatWaiting(waiting)
+	case waiting == nil:
+		return paint.Bad, p.formatLost(lost)
+	}
+	waits, losses := p.formatWaiting(waiting), p.formatLost(lost)
+	fewest, count := waits[len(waits)-1], p.F("%d lost", len(lost))
+	return c.Style(), []string{
+		waits[0] + "; " + losses[0], fewest + "; " + losses[0], fewest + "; " + count, p.F("%d waiting", len(waiting)) + "; " + count,
+	}
+}
+
+// sortRequests returns the requests at the node of a client that can still get an answer, and those that cannot.
+func (p *picture) sortRequests(open []*view.Request, c traffic.Client) (waiting, lost []*view.Request) {
+	for _, r := range open {
+		switch {
+		case r.Node != c.Node || r.NoWait:
+		case !p.isStillPage() && traffic.Loss(p.Frame, r) != nil:
+			lost = append(lost, r)
+		default:
+			waiting = append(waiting, r)
 		}
-		forms = append(forms, p.F("waits for %s", strings.Join(names, p.T(", "))))
 	}
-	return append(forms, own+" +"+strconv.Itoa(count-1))
+	if waiting == nil && lost == nil { // the shown step has made the request, and has also ended it
+		waiting = []*view.Request{c.Request}
+	}
+	return waiting, lost
+}
+
+// formatWaiting returns the texts for requests that wait, the longest first. The short one names the newest.
+func (p *picture) formatWaiting(rs []*view.Request) (forms []string) {
+	const mostNamed = 4
+	if len(rs) > 1 && len(rs) <= mostNamed {
+		forms = append(forms, p.F("waits for %s", strings.Join(say.Each(rs, formatRequest), p.T(", "))))
+	}
+	return append(forms, p.F("waits for %s", formatAmong(rs[len(rs)-1], len(rs))))
+}
+
+// formatLost returns the texts for lost puts, the longest first.
+func (p *picture) formatLost(rs []*view.Request) []string {
+	count := p.F("%d lost", len(rs))
+	if len(rs) > 1 {
+		return []string{count + ": " + formatAmong(rs[0], len(rs)), count}
+	}
+	name := formatRequest(rs[0])
+	return []string{name + " " + p.Say(traffic.Loss(p.Frame, rs[0])), count + ": " + name, count}
+}
+
+// formatAmong names one of count requests, and counts the others.
+func formatAmong(r *view.Request, count int) string {
+	if count <= 1 {
+		return formatRequest(r)
+	}
+	return formatRequest(r) + " +" + strconv.Itoa(count-1)
 }
 
 func formatRequest(r *view.Request) string { return strings.TrimPrefix(r.Brief().Asks(), "put ") }

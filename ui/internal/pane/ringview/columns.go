@@ -3,7 +3,6 @@ package ringview
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"slices"
 	"strconv"
 
@@ -14,7 +13,7 @@ import (
 	"raftviz/ui/paint"
 )
 
-// This file has the columns beside the logs, and divides the width between them and the entries.
+// This file has the columns beside the logs.
 
 // field is the subject of a column. The columns stand in this order.
 type field uint8
@@ -29,7 +28,7 @@ const (
 	storeField
 )
 
-// column has a cell for each node. Its width is 0 if no node has a value.
+// column has a cell for each node.
 type column struct {
 	field field
 	title string
@@ -37,7 +36,7 @@ type column struct {
 	width int
 }
 
-// widthOf returns the width of some columns, with a gap after each.
+// widthOf returns the width of some columns, with a gap before each.
 func widthOf(columns []column) (width int) {
 	for _, c := range columns {
 		width += c.width + 1
@@ -45,120 +44,116 @@ func widthOf(columns []column) (width int) {
 	return width
 }
 
-// firstKeyWidth returns the width that a column of stores needs for the first key of each, with its value.
-func (c column) firstKeyWidth() (width int) {
-	const piecesOfKey = 3 // the key, "=" and the value
-	for _, cell := range c.cells {
-		width = max(width, paint.Width(cell[:min(len(cell), piecesOfKey)]))
+// chooseColumns returns the columns for logs of that width. Only the layout, the kind of source and the text of a lesson
+// decide, so no column comes or goes with a step.
+func (p *picture) chooseColumns(width int) (columns []column) {
+	needed, optional := p.rankFields()
+	for _, f := range needed {
+		columns = append(columns, p.newColumn(f, width))
 	}
-	return width
-}
-
-// divideLogs gives width first to the needed columns and the newest entries, then to the usual columns, then to older
-// entries, and the rest to further columns.
-func (p *picture) divideLogs(width int) (r *ruler, columns []column) {
-	const clearance, narrow = 3, 50
-	newest := 3
-	if width < narrow && p.Lesson == nil { // there, a third entry would take the room of the commit index
-		newest = 2
-	}
-	needed, usual, further := p.rankFields()
-	add := func(fields []field, room int) {
-		for _, f := range fields {
-			if slices.ContainsFunc(columns, func(c column) bool { return c.field == f }) {
-				continue
-			}
-			switch c, free := p.newColumn(f, width), room-widthOf(columns)-1; {
-			case c.width == 0:
-			case c.width <= free:
-				columns = append(columns, c)
-			case f == storeField && c.firstKeyWidth() < free:
-				c.width = free
-				columns = append(columns, c)
-			case f == commitField: // the later ones say little without it
-				return
-			}
+	for _, f := range optional {
+		if slices.Contains(needed, f) || p.Unknown()&fieldFacts[f] != 0 {
+			continue
 		}
-	}
-	add(needed, width)
-	rest := func() int { return width + 1 - widthOf(columns) - min(len(columns), 1) } // the last gap can be outside
-	r = p.newRuler(rest())
-	beside := func() int {
-		if len(r.logs) < len(p.nodes) {
-			return width - max(r.width(), len("at least 12/12345"))
+		c := p.newColumn(f, width)
+		if width-widthOf(columns)-c.width-1 < p.leastEntryWidth(width) {
+			break
 		}
-		return width - r.width()
+		columns = append(columns, c)
 	}
-	r.unfoldNewest(newest, rest())
-	add(usual, beside())
-	r.unfoldNewest(math.MaxInt, rest())
-	add(further, beside()-clearance)
 	slices.SortFunc(columns, func(a, b column) int { return cmp.Compare(a.field, b.field) })
-	return r, columns
+	return columns
 }
 
-// rankFields returns the fields by their right to a column.
-func (p *picture) rankFields() (needed, usual, further []field) {
+// leastEntryWidth returns the part of a width that the entries keep. They keep more if a lesson is about them.
+func (p *picture) leastEntryWidth(width int) int {
+	const usual, marked = 29, 48
+	if p.MarksKind(frame.Entry) {
+		return marked
+	}
+	return max(usual, width*3/5)
+}
+
+// rankFields returns the fields that always have a column, and the others by their right to one.
+func (p *picture) rankFields() (needed, optional []field) {
 	if isPlain(p.Frame) {
-		return []field{storeField}, nil, nil
+		return []field{storeField}, nil
 	}
 	if p.MarksKind(frame.Key) {
 		needed = append(needed, storeField)
 	}
-	if p.needsProgress() && !p.hasProgressRows() {
+	if p.wantsProgress() && p.plan.RowStep == 1 {
 		needed = append(needed, progressField)
 	}
 	if p.plan.Boxes[0].H == 1 {
 		needed = append(needed, termField)
 	}
-	if slices.ContainsFunc(p.nodes, func(n *view.Node) bool { return n.Role == view.Candidate }) {
-		usual = append(usual, voteField)
+	optional = []field{storeField, commitField, voteField}
+	if p.countsTicks {
+		optional = append(optional, timerField)
 	}
-	if p.Lesson == nil { // a lesson is more often about the store
-		usual = append(usual, commitField)
+	optional = append(optional, appliedField)
+	if !p.wantsProgress() {
+		optional = append(optional, progressField)
 	}
-	var timer []field
-	if p.countsTicks && p.plan.Boxes[0].W < wideBox {
-		timer = []field{timerField}
-	}
-	if p.leader() == nil {
-		usual = append(usual, timer...)
-	}
-	return needed, append(usual, storeField, commitField, appliedField, voteField), append([]field{progressField}, timer...)
+	return needed, optional
 }
 
-// newColumn returns a column for logs of that width. The store gets a share of it.
+// newColumn returns a column for logs of that width.
 func (p *picture) newColumn(f field, width int) column {
-	most := width
-	if f == storeField {
-		most = max(width/5, len("x=1 y=2"))
-		if p.MarksKind(frame.Key) || isPlain(p.Frame) {
-			most = width / 2
-		}
-	}
-	c := column{field: f, title: p.titleOf(f), cells: make([]paint.Cell, len(p.nodes))}
+	c := column{field: f, title: p.titleOf(f), cells: make([]paint.Cell, len(p.nodes)), width: p.measureField(f, width)}
 	values := make([]paint.Piece, len(p.nodes))
 	for i, n := range p.nodes {
 		switch node := nodestate.Of(p.Frame, n); {
 		case !isKnown(f, n):
 		case f == storeField && (n.KV.Len() > 0 || isPlain(p.Frame)):
-			c.cells[i] = node.Keys(most)
+			c.cells[i] = node.Keys(c.width)
 		default:
 			values[i] = p.formatField(f, node)
 			c.cells[i] = values[i : i+1]
-		}
-		if width := paint.Width(c.cells[i]); width > 0 {
-			c.width = min(max(c.width, width, grid.Width(c.title)), most)
 		}
 	}
 	return c
 }
 
+// measureField returns the width of a column, whatever its values are. The store gets a share of the logs' width.
+func (p *picture) measureField(f field, width int) int {
+	const ofNumber = len("100000")
+	switch f {
+	case storeField:
+		if p.MarksKind(frame.Key) || isPlain(p.Frame) {
+			return p.measureStores(width / 2)
+		}
+		return max(width/5, len("color=red"))
+	case timerField:
+		return len("10 of 20")
+	case progressField:
+		return p.NodeWidth() + len(":match,next")
+	case termField:
+		return max(grid.Width(p.titleOf(f)), len("1000"))
+	case voteField:
+		return max(grid.Width(p.titleOf(f)), p.NodeWidth())
+	}
+	return max(grid.Width(p.titleOf(f)), ofNumber)
+}
+
+// measureStores returns the width of the widest store, for a lesson that is about the keys.
+func (p *picture) measureStores(most int) int {
+	width := grid.Width(p.titleOf(storeField))
+	for _, n := range p.nodes {
+		width = max(width, paint.Width(nodestate.Of(p.Frame, n).Keys(most)))
+	}
+	return min(width, most)
+}
+
 func (p *picture) titleOf(f field) string {
 	switch f {
 	case timerField:
-		return p.T("timer") + "   " // the column keeps its width while the timers count
+		return p.T("timer")
 	case progressField:
+		if p.leader() == nil {
+			return "match,next"
+		}
 		return p.Node(p.View().Leader()) + ":match,next"
 	case termField:
 		return p.T("term")
@@ -248,7 +243,7 @@ func (p *picture) formatProgress(id view.NodeID) paint.Piece {
 
 // drawColumns draws the titles, and the cells of the nodes with the indexes in rows.
 func (p *picture) drawColumns(c grid.Canvas, columns []column, rows []int) {
-	x := 0
+	x := 1
 	for _, col := range columns {
 		c.Text(x, 0, paint.Dim, col.title)
 		for k, i := range rows {

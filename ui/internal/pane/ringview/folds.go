@@ -35,8 +35,10 @@ type ruler struct {
 	logs []*view.Node
 	last uint64
 	runs view.Folds
-	// conflict is the result of firstConflict.
-	conflict uint64
+	// conflicts has the first index at which a log conflicts, by its node.
+	conflicts map[view.NodeID]uint64
+	// lacksRoomForWord is set once a conflict is drawn with only its sign.
+	lacksRoomForWord bool
 	// contentWidth is the most columns for the content of an entry.
 	contentWidth int
 	// open has the slots that are no folds, in their order.
@@ -47,8 +49,7 @@ func showsLog(n *view.Node) bool {
 	return logconflict.ShowsLog(n) && (n.Up || !n.HidesFiles() && !n.Removed)
 }
 
-// newRuler returns a ruler of at most width columns, with the entries that must not be folded. Their contents are cut as far
-// as these entries need it.
+// newRuler returns a ruler of at most width columns, with the entries that must not be folded, and then the newest ones.
 func (p *picture) newRuler(width int) *ruler {
 	r := &ruler{picture: p, logs: slices.DeleteFunc(slices.Clone(p.nodes), func(n *view.Node) bool { return !showsLog(n) })}
 	if len(r.logs) == 0 || !p.LessonDetail.HasLogs() {
@@ -57,27 +58,44 @@ func (p *picture) newRuler(width int) *ruler {
 	for _, n := range r.logs {
 		r.last = max(r.last, n.Log.Last())
 	}
-	r.conflict = r.firstConflict()
+	r.findConflicts()
 	subjects := r.findSubjects()
 	r.runs = p.View().FoldLogs(r.logs, subjects...)
-	for _, r.contentWidth = range [...]int{max(width/4, 14), 10, 6, 0} {
-		r.open = nil
-		hasAll := true
+	if len(r.conflicts) > 0 {
+		forWord := grid.Width(r.T("conflict"))
+		if !r.unfoldSubjects(subjects, width-forWord, shortContent) {
+			forWord = grid.Width(conflictSign)
+		}
+		width -= forWord
+	}
+	r.unfoldSubjects(subjects, width, 0)
+	r.unfoldNewest(width)
+	return r
+}
+
+// shortContent is the least width at which the content of an entry still says something.
+const shortContent = 6
+
+// unfoldSubjects gives columns to some indexes. It cuts their contents as far as they need it, but not below leastContent.
+// It reports whether all have a column.
+func (r *ruler) unfoldSubjects(subjects []uint64, width, leastContent int) (hasAll bool) {
+	for _, contentWidth := range [...]int{max(width/4, 14), 10, shortContent, 0} {
+		if hasAll || contentWidth < leastContent {
+			break
+		}
+		r.open, r.contentWidth, hasAll = nil, contentWidth, true
 		for _, index := range subjects {
 			hasAll = r.unfold(index, width) && hasAll
 		}
-		if hasAll {
-			break
-		}
 	}
-	return r
+	return hasAll
 }
 
 // findSubjects returns the indexes that must not be folded, the most important first.
 func (r *ruler) findSubjects() (indexes []uint64) {
 	indexes = r.markedIndexes()
 	if !isPlain(r.Frame) {
-		indexes = slices.Concat(indexes, []uint64{r.findChange(), r.conflict}, r.indexesOfCaption())
+		indexes = slices.Concat(indexes, []uint64{r.findChange(), r.firstConflict()}, r.indexesOfCaption())
 	}
 	if r.isWorthAColumn(r.last) {
 		indexes = append(indexes, r.last)
@@ -134,12 +152,20 @@ func (r *ruler) indexesOfCaption() (indexes []uint64) {
 // firstConflict returns the first index at which a log has a conflict, or at which two logs differ. It is 0 for none.
 func (r *ruler) firstConflict() uint64 {
 	first, _, _ := logconflict.FirstDifference(r.logs)
-	for _, n := range r.logs {
-		if index := logconflict.First(r.View(), n, r.leader()); index != 0 {
-			first = min(cmp.Or(first, index), index)
-		}
+	for _, index := range r.conflicts {
+		first = min(cmp.Or(first, index), index)
 	}
 	return first
+}
+
+// findConflicts notes the logs that have a conflict. An open question may ask for them.
+func (r *ruler) findConflicts() {
+	r.conflicts = map[view.NodeID]uint64{}
+	for _, n := range r.logs {
+		if index := logconflict.First(r.View(), n, r.leader()); index != 0 && !r.HasOpenQuestion && !isPlain(r.Frame) {
+			r.conflicts[n.ID] = index
+		}
+	}
 }
 
 func (p *picture) leader() *view.Node { return p.View().Node(p.View().Leader()) }
@@ -163,14 +189,14 @@ func (r *ruler) isWorthAColumn(index uint64) bool {
 	return e != nil && (e.Term > 1 || e.Type == raftpb.EntryNormal)
 }
 
-// unfoldNewest gives columns to the entry of the quorum and to the newest ones, until count have one or width is used up.
-func (r *ruler) unfoldNewest(count, width int) {
+// unfoldNewest gives columns to the entry of the quorum and to the newest ones, until width is used up.
+func (r *ruler) unfoldNewest(width int) {
 	if lead := r.leader(); lead != nil && r.last > 0 {
 		if next := majority.Of(lead).Next; r.isWorthAColumn(next) {
 			r.unfold(next, width)
 		}
 	}
-	for index := r.last; len(r.open) < count && r.anyEntry(index) != nil; index = r.runs.Around(index).First - 1 {
+	for index := r.last; r.anyEntry(index) != nil; index = r.runs.Around(index).First - 1 {
 		if r.isWorthAColumn(index) && !r.unfold(index, width) {
 			return
 		}
@@ -184,7 +210,7 @@ func (r *ruler) unfold(index uint64, width int) bool {
 	if isOpen {
 		return true
 	}
-	s.width = s.labelWidth()
+	s.width = len(formatIndexes(s.Span))
 	for _, n := range r.logs {
 		if e := n.Log.Entry(s.Last); e != nil && !logconflict.IsSame(e, s.sample) {
 			s.sample, s.text = e, r.formatEntry(e, s)
@@ -205,7 +231,7 @@ func (r *ruler) appendSlots(all []slot) []slot {
 	foldUpTo := func(last uint64) {
 		fold := slot{Span: view.Span{First: next, Last: last}, isFold: true}
 		if next <= last && (!isPlain(r.Frame) || r.mayHaveWrite(fold.Span)) {
-			fold.width = max(fold.labelWidth(), len("..."))
+			fold.width = r.measureFold(fold.Span)
 			all = append(all, fold)
 		}
 	}
@@ -227,24 +253,59 @@ func (r *ruler) mayHaveWrite(s view.Span) bool {
 	return false
 }
 
-// width returns the number of columns, with a gap after each slot.
+// width returns the number of columns.
 func (r *ruler) width() (width int) {
 	var room [24]slot
 	for _, s := range r.appendSlots(room[:0]) {
-		width += s.width + 1
+		width += s.width
 	}
 	return width
 }
 
-// appendLabel appends the index of a slot, or its first and its last one.
-func (s slot) appendLabel(b []byte) []byte {
-	if s.First != s.Last {
-		b = append(strconv.AppendUint(b, s.First, 10), '-')
+// measureFold returns the width of a fold. A log whose snapshot ends in it has a shade and a later first index.
+func (r *ruler) measureFold(s view.Span) int {
+	if isPlain(r.Frame) {
+		return grid.Width("░[…]")
 	}
-	return strconv.AppendUint(b, s.Last, 10)
+	width := len(formatIndexes(s)) + len("[]")
+	for _, n := range r.logs {
+		own := 0
+		if n.Log.First() > s.First {
+			own = grid.Width("░")
+		}
+		for _, part := range splitFold(n, s) {
+			if part.First <= part.Last {
+				own += len(formatFold(n.Log, part)) + len("[]")
+			}
+		}
+		width = max(width, own)
+	}
+	return width
 }
 
-func (s slot) labelWidth() int { return len(s.appendLabel(make([]byte, 0, 32))) }
+// splitFold returns the indexes that a node has of a fold: those that it knows as committed, and the others. An empty part has
+// a First above its Last.
+func splitFold(n *view.Node, s view.Span) [2]view.Span {
+	first, last := max(s.First, n.Log.First()), min(s.Last, n.Log.Last())
+	return [2]view.Span{{First: first, Last: min(last, n.Commit)}, {First: max(first, n.Commit+1), Last: last}}
+}
+
+// formatFold returns "1-5", or the position of a single entry.
+func formatFold(log *view.Log, s view.Span) string {
+	if s.First == s.Last {
+		return notate.Position(log.Term(s.Last), s.Last)
+	}
+	return formatIndexes(s)
+}
+
+// formatIndexes returns "5" or "1-5".
+func formatIndexes(s view.Span) string {
+	last := strconv.FormatUint(s.Last, 10)
+	if s.First == s.Last {
+		return last
+	}
+	return strconv.FormatUint(s.First, 10) + "-" + last
+}
 
 // formatEntry returns the text of a cell. A beginner's cell keeps a column for its sign.
 func (r *ruler) formatEntry(e *raftpb.Entry, s slot) string {

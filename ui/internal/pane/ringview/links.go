@@ -19,37 +19,38 @@ const maxMeshNodes = 3
 // sideStyles are the colours of the letters for the sides.
 var sideStyles = [...]grid.Style{paint.Bad, paint.Warn, paint.Good}
 
-// drawSides draws the wall of a partition. If no wall can show the sides, each node gets the letter of its side. It returns
-// the text that names the sides, "" if there is only one.
-func (p *picture) drawSides() string {
+// drawSides draws the wall of a partition. If no wall can show the sides, it returns the letter of each node's side. text names
+// the sides, and is "" if there is only one.
+func (p *picture) drawSides() (letters []paint.Piece, text string) {
 	wall, hasWall := p.plan.Wall(p.sides)
 	p.drawLine(wall, paint.Bad, fault)
+	letters = make([]paint.Piece, len(p.nodes))
 	var groups []string
 	for first, side := range p.sides {
 		if side == traffic.NoSide || slices.Index(p.sides, side) < first {
 			continue
 		}
-		letter, style := string(rune('A'+len(groups))), paint.Filled(sideStyles[len(groups)%len(sideStyles)])
+		letter := paint.In(paint.Filled(sideStyles[len(groups)%len(sideStyles)]), string(rune('A'+len(groups))))
 		var ids []view.NodeID
-		for i, box := range p.plan.Boxes {
+		for i, n := range p.nodes {
 			if p.sides[i] != side {
 				continue
 			}
-			ids = append(ids, p.nodes[i].ID)
+			ids = append(ids, n.ID)
 			if !hasWall {
-				p.c.Text(box.X, box.Y+box.H/2, style, letter)
+				letters[i] = letter
 			}
 		}
 		group := p.formatNodes(ids)
 		if !hasWall {
-			group = letter + ": " + group
+			group = letter.Text + ": " + group
 		}
 		groups = append(groups, group)
 	}
 	if len(groups) <= 1 {
-		return ""
+		return letters, ""
 	}
-	return p.F("partition %s", strings.Join(groups, " | "))
+	return letters, p.F("partition %s", strings.Join(groups, " | "))
 }
 
 // isCut reports whether the way between two nodes is cut, although they are on one side.

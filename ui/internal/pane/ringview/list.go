@@ -2,7 +2,6 @@ package ringview
 
 import (
 	"slices"
-	"strconv"
 
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -16,19 +15,28 @@ import (
 // notes use the row of the quorum while that is free, and then the end of the list. The ring shows a partition, so its text
 // takes no row from a message.
 func (p *picture) drawList(clients []traffic.Client, partition paint.Piece, notes []paint.Piece) {
+	hasQuorumRow := !p.plan.Quorum.Empty()
+	if hasQuorumRow && !p.drawJointQuorum() {
+		notes = p.drawQuorumRow(notes)
+	}
 	c := p.c.Sub(p.plan.List)
 	rows, width := c.H()-1, c.W()-1
 	var inTitle []paint.Piece
 	if hasNoRow := rows == 0 || rows == 1 && len(p.View().Messages) > 0 && !p.MarksKind(frame.Operation); hasNoRow && clients != nil {
 		inTitle, clients = append(inTitle, paint.In(clients[0].Style(), p.clientTags(clients[0])[0])), nil
 	}
-	if p.plan.Quorum.Empty() {
+	if !hasQuorumRow {
 		inTitle = append(inTitle, p.formatQuorums(width/2)...)
-	} else {
-		notes = p.drawQuorumRow(notes)
+	}
+	if len(p.trips) == 0 {
+		p.drawQuietList(c, clients, slices.Concat(inTitle, p.networkNotes(), []paint.Piece{partition}, notes))
+		return
 	}
 	waves := p.findWaves(rows)
 	urgent := len(slices.DeleteFunc(slices.Clone(waves), func(w wave) bool { return !w.isUrgent() }))
+	if p.MarksKind(frame.Operation) { // a marked message also has its lane
+		urgent = min(urgent, max(rows-len(clients), 0))
+	}
 	inTitle = append(inTitle, p.networkNotes()...)
 	worst := shareRows(rows, rowCounts{waves: urgent, clients: len(clients), notes: len(flowNotes(slices.Concat(inTitle, notes), width))})
 	if partition.Text != "" {
@@ -42,16 +50,46 @@ func (p *picture) drawList(clients []traffic.Client, partition paint.Piece, note
 
 	share := shareRows(rows, rowCounts{waves: urgent, clients: len(clients), notes: len(lines)})
 	waves = waves[:min(len(waves), rows-share.clients-share.notes)]
-	if p.LessonDetail.HasMessages() {
-		paint.Heading(c, p.Focus == frame.MessagesPane, p.addArrivals(title, waves), p.formatUnlisted(waves)...)
-	}
+	paint.Heading(c, p.Focus == frame.MessagesPane, p.addEnded(title, waves), p.formatUnlisted(waves)...)
 	y := 1 + p.drawRows(c.Sub(grid.Rect{Y: 1, W: c.W(), H: rows}), waves, clients, share.clients)
-	for i, line := range lines[:share.notes] {
-		if i == share.notes-1 && share.notes < len(lines) {
-			line = slices.Concat(line, []paint.Piece{separator}, lines[i+1])
+	drawNotes(c.Sub(grid.Rect{Y: y, W: c.W(), H: share.notes}), lines)
+}
+
+// drawQuietList draws the clients and the notes while there is no message. Then the list has no title.
+func (p *picture) drawQuietList(c grid.Canvas, clients []traffic.Client, notes []paint.Piece) {
+	lines := flowNotes(slices.DeleteFunc(notes, func(note paint.Piece) bool { return note.Text == "" }), c.W()-1)
+	share := shareRows(c.H(), rowCounts{clients: len(clients), notes: len(lines)})
+	y := p.drawRows(c, nil, clients, share.clients)
+	drawNotes(c.Sub(grid.Rect{Y: y, W: c.W(), H: share.notes}), lines)
+}
+
+// drawNotes draws as many lines as fit. The last one ends in a cut sign if there are more.
+func drawNotes(c grid.Canvas, lines [][]paint.Piece) {
+	for y, line := range lines[:c.H()] {
+		if y == c.H()-1 && c.H() < len(lines) {
+			line = slices.Concat(line, []paint.Piece{separator}, lines[y+1])
 		}
-		paint.Write(c, 1, y+i, c.W(), line...)
+		paint.Write(c, 1, y, c.W(), line...)
 	}
+}
+
+// drawJointQuorum draws the old and the new voters of a joint quorum in two rows, and reports whether it has. It takes the
+// second row from the list.
+func (p *picture) drawJointQuorum() bool {
+	const leastList = 2
+	gauges := p.findGauges()
+	if len(gauges) != 1 || gauges[0].Halves == nil || p.plan.List.H <= leastList {
+		return false
+	}
+	g, place := gauges[0], p.plan.Quorum
+	place.H++
+	p.plan.List.Y, p.plan.List.H = p.plan.List.Y+1, p.plan.List.H-1
+	c := p.c.Sub(place)
+	x := c.Text(1, 0, g.Style, g.title) + 1
+	for y, half := range g.Halves() {
+		c.Text(x, y, half.Style, grid.Fit(c.W()-x, half.Forms...))
+	}
+	return true
 }
 
 // drawQuorumRow draws the quorums, or else the first notes. It returns the other notes.
@@ -66,40 +104,49 @@ func (p *picture) drawQuorumRow(notes []paint.Piece) []paint.Piece {
 // formatTitle returns the title of the list with the first notes, and the notes for which it has no room. It keeps room for
 // the count of the messages that are not listed.
 func (p *picture) formatTitle(notes []paint.Piece, listed []wave) (title, rest []paint.Piece) {
-	if !p.LessonDetail.HasMessages() {
-		return nil, notes
-	}
 	title = []paint.Piece{paint.In(paint.Title, p.F("%d in flight", len(p.View().Messages)))}
 	return fillLine(title, notes, paint.TitleRoom(p.plan.List.W, p.formatUnlisted(listed)))
 }
 
-// addArrivals counts in the title the listed messages that have arrived, if it has room for that.
-func (p *picture) addArrivals(title []paint.Piece, waves []wave) []paint.Piece {
-	count := 0
+// addEnded counts in the title the listed messages that are lost or have arrived, as far as it has room for that.
+func (p *picture) addEnded(title []paint.Piece, waves []wave) []paint.Piece {
+	lost, arrived := 0, 0
 	for _, w := range waves {
-		if w.Fate == traffic.Delivered {
-			count += len(w.peers)
+		switch {
+		case w.isLost():
+			lost += len(w.peers)
+		case !w.isFlying():
+			arrived += len(w.peers)
 		}
 	}
-	if count == 0 {
-		return title
-	}
-	text := paint.Label(p.T(", ") + strconv.Itoa(count) + " " + p.T("arrived"))
+	counts := []string{p.F("%d arrived", arrived), p.F("%d lost", lost)}
 	if p.Tick != nil { // its rows stand for several messages
-		text.Text = p.T(", ") + p.T("others have arrived")
+		counts = []string{p.T("some arrived"), p.T("some lost")}
 	}
-	if paint.Width(title)+grid.Width(text.Text) > paint.TitleRoom(p.plan.List.W, p.formatUnlisted(waves)) {
+	room := paint.TitleRoom(p.plan.List.W, p.formatUnlisted(waves)) - paint.Width(title)
+	text := ""
+	for i, count := range [...]int{arrived, lost} {
+		if count > 0 {
+			text += p.T(", ") + counts[i]
+		}
+	}
+	if grid.Width(text) > room {
 		return title
 	}
-	return slices.Insert(title, 1, text)
+	return slices.Insert(title, 1, paint.Label(text))
 }
 
-// formatUnlisted counts the messages in flight that some waves lack. It returns nil if there is none, or if the list is
-// only a title.
+// formatUnlisted counts the messages that some waves lack: those in flight, the lost ones and the refusals. It returns nil if
+// there is none, or if the list is only a title.
 func (p *picture) formatUnlisted(waves []wave) []paint.Piece {
-	count := len(p.View().Messages)
+	count := 0
+	for i := range p.trips {
+		if p.trips[i].isCounted() {
+			count++
+		}
+	}
 	for _, w := range waves {
-		if w.isFlying() {
+		if w.isCounted() {
 			count -= len(w.peers)
 		}
 	}
@@ -108,6 +155,9 @@ func (p *picture) formatUnlisted(waves []wave) []paint.Piece {
 	}
 	return []paint.Piece{paint.Label(p.F("%d more", count))}
 }
+
+// isCounted reports whether the list must have a message, or count it.
+func (t *trip) isCounted() bool { return t.isFlying() || t.isLost() || t.Reject }
 
 type rowCounts struct{ waves, clients, notes int }
 

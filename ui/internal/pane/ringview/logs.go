@@ -3,52 +3,38 @@ package ringview
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/pane/logconflict"
 	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/paint"
 )
 
 // This file draws the logs: a row for each node, aligned by index.
 
-// standing says how far an entry of a log has come.
-type standing uint8
-
-const (
-	uncommitted standing = iota
-	conflicting
-	unclear   // its index is committed, but it is not known with which entry
-	committed // but the node does not know it
-	knownCommitted
-	contradicted // the node has committed it, and yet it conflicts
-)
-
-func (p *picture) drawLogs() {
+// drawLogs draws the logs with their key. It returns the line about the commit index if that has no row of its own.
+func (p *picture) drawLogs() (notes []paint.Piece) {
 	const maxNameWidth = 10
 	if p.plan.Logs.Empty() {
-		return
+		return nil
 	}
 	c := p.c.Sub(p.plan.Logs)
 	nameWidth := min(p.NodeWidth(), maxNameWidth)
 	gutter := nameWidth + len("  * ")
-	r, columns := p.divideLogs(c.W() - gutter)
+	columns := p.chooseColumns(c.W() - gutter)
+	start := c.W() - gutter - widthOf(columns)
+	r := p.newRuler(start)
 	slots, rows := r.appendSlots(make([]slot, 0, len(r.open)+2)), p.chooseRows(c.H()-1)
 	table := c.Sub(grid.Rect{X: gutter, W: c.W() - gutter, H: c.H()})
 
-	r.drawLegend(p.c.Sub(p.plan.Legend))
 	if hidden := len(p.nodes) - len(rows); hidden > 0 {
 		c.Text(1, 0, paint.Warn, "+"+strconv.Itoa(hidden)+" ↓")
-	} else if !isPlain(p.Frame) && len(slots) > 0 {
-		c.Text(0, 0, paint.Dim, p.T("index"))
+	} else if p.LessonDetail.HasLogs() {
+		c.Text(1, 0, paint.Title, p.T("logs"))
 	}
 	r.drawIndexes(table.Row(0), slots)
-	start := table.W() - widthOf(columns)
-	if start == r.width() { // a gap after the entries matters more than one at the edge
-		start++
-	}
 	if !p.LessonDetail.HasLogs() {
 		start = 0
 	}
@@ -67,6 +53,8 @@ func (p *picture) drawLogs() {
 		}
 	}
 	p.drawColumns(table.Sub(grid.Rect{X: start, W: table.W() - start, H: table.H()}), columns, rows)
+	r.drawLegend(p.c.Sub(p.plan.Legend))
+	return r.drawCommitted(p.c.Sub(p.plan.Commit))
 }
 
 // chooseRows returns the indexes of at most count nodes. It leaves out the last followers that are not selected.
@@ -83,60 +71,18 @@ func (p *picture) chooseRows(count int) (rows []int) {
 	return rows
 }
 
-// tellsCommits reports whether the picture may say what the cluster has committed, beyond what each node knows.
-func (r *ruler) tellsCommits() bool {
-	hidesCommit := func(n *view.Node) bool { return n.Unknown.Has(view.FactCommit) }
-	return !r.HasOpenQuestion && !slices.ContainsFunc(r.logs, hidesCommit) && !slices.ContainsFunc(r.nodes, (*view.Node).Unobserved)
-}
-
-// drawLegend draws the title, with a sample cell for each standing.
-func (r *ruler) drawLegend(c grid.Canvas) {
-	if !r.LessonDetail.HasLogs() {
-		return
-	}
-	title := []paint.Piece{paint.In(paint.Title, r.T("logs"))}
-	if len(r.open) == 0 {
-		paint.Heading(c, false, title)
-		return
-	}
-	term := r.anyEntry(r.open[len(r.open)-1].Last).Term
-	sample := func(s standing, text string) []paint.Piece {
-		style, left, right := s.look(term)
-		return []paint.Piece{blank, paint.In(style, left+text+right)}
-	}
-	forms := [][]paint.Piece{
-		append(sample(knownCommitted, r.T("filled")), paint.Label(" = "+r.T("the node knows of the commit"))),
-		append(sample(knownCommitted, r.T("filled")), paint.Label(" = "+r.T("committed"))),
-	}
-	if isPlain(r.Frame) {
-		forms = [][]paint.Piece{slices.Concat(sample(uncommitted, r.T("not final")), sample(knownCommitted, r.T("final")+" ✓"))}
-	} else if r.tellsCommits() {
-		second := r.T("committed")
-		forms = slices.Insert(forms, 0,
-			slices.Concat(sample(uncommitted, r.T("uncommitted")), sample(knownCommitted, second), sample(committed, r.T("unaware"))))
-	}
-	room := paint.TitleRoom(c.W(), nil) - paint.Width(title)
-	if i := slices.IndexFunc(forms, func(form []paint.Piece) bool { return paint.Width(form) <= room }); i >= 0 {
-		title = append(title, forms[i]...)
-	}
-	paint.Heading(c, false, title)
-}
-
 func (r *ruler) drawIndexes(c grid.Canvas, slots []slot) {
 	if isPlain(r.Frame) {
 		return
 	}
 	x := 0
 	for _, s := range slots {
-		label, style := string(s.appendLabel(make([]byte, 0, 32))), paint.Dim
-		if !s.isFold && s.Has(r.conflict) && !r.HasOpenQuestion {
-			label, style = grid.Fit(s.width, label+" "+r.T("conflict"), label), paint.Bad
-		}
-		c.Text(x+(s.width-grid.Width(label))/2, 0, style, label)
+		label := formatIndexes(s.Span)
+		c.Text(x+(s.width-len(label))/2, 0, paint.Dim, label)
 		if !s.isFold {
 			r.Locate(c, grid.Rect{X: x, W: s.width, H: 1}, frame.Item{Kind: frame.Entry, Number: s.Last})
 		}
-		x += s.width + 1
+		x += s.width
 	}
 }
 
@@ -151,94 +97,109 @@ func (r *ruler) drawLog(c grid.Canvas, n *view.Node, slots []slot) {
 	case len(slots) == 0:
 		c.Text(1, 0, paint.Faint, "·")
 	default:
-		x, compacted := 0, 0
-		for _, s := range slots {
-			if s.Last < n.Log.First() {
-				compacted = x + s.width
-			} else {
-				r.drawCell(c.Sub(grid.Rect{X: x, W: s.width, H: 1}), n, s)
-			}
-			x += s.width + 1
-		}
-		c.Repeat(0, 0, compacted, paint.Dim, '░')
-		c.Text(1, 0, paint.Shaded, grid.Fit(max(compacted-2, 0), " "+r.T("snapshot")+" ", ""))
+		r.drawConflict(c, r.drawCells(c, n, slots), n)
 	}
 }
+
+// drawCells draws the slots of a log, and returns the column after its last entry.
+func (r *ruler) drawCells(c grid.Canvas, n *view.Node, slots []slot) (end int) {
+	x, compacted := 0, 0
+	for _, s := range slots {
+		if s.Last < n.Log.First() {
+			compacted = x + s.width
+		} else if s.First <= n.Log.Last() || !r.hasConflict(n) { // the word for a conflict takes the empty slots
+			r.drawCell(c.Sub(grid.Rect{X: x, W: s.width, H: 1}), n, s)
+		}
+		x += s.width
+		if s.First <= n.Log.Last() {
+			end = x
+		}
+	}
+	c.Repeat(0, 0, compacted, paint.Dim, '░')
+	c.Text(1, 0, paint.Shaded, grid.Fit(max(compacted-2, 0), " "+r.T("snapshot")+" ", ""))
+	return end
+}
+
+// drawConflict says from column x on that a log has a conflict, if it has one.
+func (r *ruler) drawConflict(c grid.Canvas, x int, n *view.Node) {
+	if !r.hasConflict(n) {
+		return
+	}
+	word := r.T("conflict")
+	text := grid.Fit(c.W()-x, " "+r.F("conflict from %d", r.conflicts[n.ID]), " "+word, word, conflictSign)
+	r.lacksRoomForWord = r.lacksRoomForWord || text == conflictSign
+	c.Text(x, 0, paint.Bad, text)
+}
+
+// conflictSign stands for the word in a narrow row.
+const conflictSign = "✗"
+
+func (r *ruler) hasConflict(n *view.Node) bool { return r.conflicts[n.ID] != 0 }
 
 func (r *ruler) drawCell(c grid.Canvas, n *view.Node, s slot) {
 	e := n.Log.Entry(s.Last)
 	switch {
 	case s.isFold && n.Log.Last() >= s.First:
-		drawFold(c, n.Log, s)
+		r.drawFold(c, n, s)
 		return
 	case e == nil, isPlain(r.Frame) && !isWrite(e):
 		c.Text((c.W()-1)/2, 0, paint.Faint, "·")
 		return
 	}
-	standing := r.standingOf(n, s.Last)
-	style, left, right := standing.look(e.Term)
-	c.Repeat(0, 0, c.W(), style, ' ')
-	c.Text(c.Text(0, 0, style, left), 0, style, r.formatEntry(e, s))
-	switch {
-	case standing == conflicting, standing == contradicted:
-		style = paint.Bad
-	case standing == knownCommitted && isPlain(r.Frame):
-		right = "✓ "
+	isFilled, text := r.isFilled(n, s.Last), r.formatEntry(e, s)
+	if isFilled && isPlain(r.Frame) {
+		text = strings.TrimSuffix(text, " ") + "✓"
 	}
-	c.Right(c.W(), 0, style, right)
+	drawTile(c, paint.Term(e.Term), paint.TermFilled(e.Term), isFilled, text)
+	if !isFilled && r.hasConflict(n) && s.Last >= r.conflicts[n.ID] {
+		c.Text(0, 0, paint.Bad, "[")
+		c.Right(c.W(), 0, paint.Bad, "]")
+	}
 	r.Locate(c, grid.Rect{W: c.W(), H: 1}, frame.Item{Kind: frame.Entry, Node: n.ID, Number: s.Last})
 }
 
-// drawFold draws the folded entries of a log. It has the last index if the log ends among them, and a shade if the first
-// ones are compacted.
-func drawFold(c grid.Canvas, log *view.Log, s slot) {
-	text := "…"
-	if log.Last() < s.Last {
-		text += strconv.FormatUint(log.Last(), 10)
+// drawFold draws the indexes that a log has of a fold, in one tile for each of their two states.
+func (r *ruler) drawFold(c grid.Canvas, n *view.Node, s slot) {
+	x, last := 0, min(s.Last, n.Log.Last())
+	if n.Log.First() > last { // the snapshot ends within the fold, and no entry follows it
+		c.Repeat(0, 0, c.W(), paint.Dim, '░')
+		return
 	}
-	c.Repeat(0, 0, c.W(), paint.Shaded, ' ')
-	if log.First() > s.First {
-		c.Text(0, 0, paint.Dim, "░")
+	if n.Log.First() > s.First {
+		x = c.Text(0, 0, paint.Dim, "░")
 	}
-	c.Text((c.W()-grid.Width(text)+1)/2, 0, paint.Shaded, text)
+	draw := func(text string, index uint64) {
+		width, term := grid.Width(text)+len("[]"), n.Log.Term(index)
+		if index == s.Last { // the last tile reaches the next slot
+			width = c.W() - x
+		}
+		drawTile(c.Sub(grid.Rect{X: x, W: width, H: 1}), paint.Term(term), paint.TermFilled(term), r.isFilled(n, index), text)
+		x += width
+	}
+	if isPlain(r.Frame) {
+		draw("…", last)
+		return
+	}
+	for _, part := range splitFold(n, s.Span) {
+		if part.First <= part.Last {
+			draw(formatFold(n.Log, part), part.Last)
+		}
+	}
 }
 
-// standingOf returns the standing of an entry. For a beginner, it is final once the node is told, and a crash does not undo that.
-func (r *ruler) standingOf(n *view.Node, index uint64) standing {
-	switch v := r.View(); {
-	case isPlain(r.Frame) && v.IsCommitted(n, index):
-		if n.Up && index > n.Commit {
-			return uncommitted
-		}
-		return knownCommitted
-	case !r.HasOpenQuestion && logconflict.At(v, n, r.leader(), index):
-		if index <= n.Commit {
-			return contradicted
-		}
-		return conflicting
-	case index <= n.Commit:
-		return knownCommitted
-	case r.tellsCommits() && v.IsCommitted(n, index):
-		return committed
-	case r.tellsCommits() && v.CommitIsUnclear(index):
-		return unclear
+// drawTile fills a canvas with a text in one of the two states of a log: filled, or in brackets.
+func drawTile(c grid.Canvas, edge, fill grid.Style, isFilled bool, text string) {
+	left, right := "▐", "▌"
+	if !isFilled {
+		fill, left, right = edge, "[", "]"
 	}
-	return uncommitted
+	c.Repeat(1, 0, c.W()-2, fill, ' ')
+	c.Text(1, 0, fill, text)
+	c.Text(0, 0, edge, left)
+	c.Right(c.W(), 0, edge, right)
 }
 
-// look returns the style and the two edges of a cell.
-func (s standing) look(term uint64) (style grid.Style, left, right string) {
-	switch s {
-	case knownCommitted:
-		return paint.TermFilled(term), " ", " "
-	case committed:
-		return paint.TermShaded(term), " ", "*"
-	case unclear:
-		return paint.Term(term), "[", "?"
-	case conflicting:
-		return paint.Term(term), "[", "✗"
-	case contradicted:
-		return paint.TermFilled(term), " ", "✗"
-	}
-	return paint.Term(term), "[", "]"
+// isFilled reports whether a node knows that an entry is committed. For a beginner, a crash does not undo that.
+func (r *ruler) isFilled(n *view.Node, index uint64) bool {
+	return index <= n.Commit || isPlain(r.Frame) && !n.Up && r.View().IsCommitted(n, index)
 }

@@ -12,21 +12,32 @@ import (
 
 // This file has the texts about the whole cluster: its quorums, its network and its members.
 
-// formatQuorums returns a meter for each leader and candidate that collects answers. They lose their words if they do not
-// fit in width columns.
-func (p *picture) formatQuorums(width int) []paint.Piece {
+// gauge is the quorum of a node. Its title names the node, and what the answers are for.
+type gauge struct {
+	nodestate.Gauge
+	title string
+}
+
+// findGauges returns a gauge for each leader and candidate that collects answers.
+func (p *picture) findGauges() (all []gauge) {
 	if !p.LessonDetail.HasMessages() {
 		return nil
 	}
-	var long, short, bare []paint.Piece
 	for _, n := range p.nodes {
 		g, ok := nodestate.Of(p.Frame, n).Quorum()
-		if isOfEntry := g.Subject != ""; !ok || isOfEntry && isPlain(p.Frame) {
-			continue
+		if isOfEntry := g.Subject != ""; ok && !(isOfEntry && isPlain(p.Frame)) {
+			all = append(all, gauge{g, p.Node(n.ID) + ": " + cmp.Or(g.Subject, g.Label)})
 		}
-		meter := func(form string) paint.Piece {
-			return paint.In(g.Style, p.Node(n.ID)+": "+cmp.Or(g.Subject, g.Label)+" "+form)
-		}
+	}
+	return all
+}
+
+// formatQuorums returns a meter for each gauge. They lose their words if they do not
+// fit in width columns.
+func (p *picture) formatQuorums(width int) []paint.Piece {
+	var long, short, bare []paint.Piece
+	for _, g := range p.findGauges() {
+		meter := func(form string) paint.Piece { return paint.In(g.Style, g.title+" "+form) }
 		long, short, bare = append(long, meter(g.Forms[0])), append(short, meter(g.Short)), append(bare, meter(g.Squares))
 	}
 	for _, meters := range [...][]paint.Piece{long, short} {

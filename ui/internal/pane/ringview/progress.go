@@ -11,9 +11,11 @@ import (
 
 // This file shows the leader's progress for a lesson that is about it. The fields have raft's names in all languages.
 
-func (p *picture) needsProgress() bool {
-	return (p.LessonDetail.HasProgress() || p.MarksKind(frame.Member)) && !isPlain(p.Frame) && p.leader() != nil
+func (p *picture) wantsProgress() bool {
+	return (p.LessonDetail.HasProgress() || p.MarksKind(frame.Member)) && !isPlain(p.Frame)
 }
+
+func (p *picture) needsProgress() bool { return p.wantsProgress() && p.leader() != nil }
 
 // hasProgressRows reports whether the progress stands below each log, so that the entries keep their room. Otherwise a
 // column has the indexes, and the notes have the states.

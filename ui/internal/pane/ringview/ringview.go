@@ -21,7 +21,7 @@ import (
 
 // Spec describes the ring of a frame, without its size.
 func Spec(f *frame.Frame) ringlayout.Spec {
-	return ringlayout.Spec{Nodes: len(f.View().Nodes)}
+	return ringlayout.Spec{Nodes: len(f.View().Nodes), Founders: f.Settings.Nodes}
 }
 
 // WhyNoRoom says why a screen has the row in place of the ring.
@@ -47,7 +47,7 @@ type picture struct {
 	trips []trip
 	// words are the places of the words on the lanes.
 	words []grid.Rect
-	// countsTicks is set if the timers have numbers, where these fit.
+	// countsTicks is set if a column has the numbers of the timers, where it fits.
 	countsTicks bool
 	// isCrowded is set if the lanes are too many for a word on each.
 	isCrowded bool
@@ -72,21 +72,22 @@ func Draw(f *frame.Frame, c grid.Canvas, spec ringlayout.Spec) {
 
 func (p *picture) draw() {
 	p.nodes, p.members = p.Nodes(), nodestate.MembersOf(p.Frame)
+	p.seatByArrival()
 	p.sides = traffic.SidesOf(p.View().Links, p.nodes)
 	p.cells = make([]occupant, p.plan.Area.W*p.plan.Area.H)
 	p.trips = p.shownTrips()
 	clients := p.shownClients()
 
+	letters, partition := p.drawSides()
 	for i := range p.nodes {
-		p.drawNode(i)
+		p.drawNode(i, letters[i])
 	}
-	partition := p.drawSides()
 	p.drawLanes()
 	untagged := p.drawTags()
 	p.tagClients(clients)
 
-	p.drawLogs()
-	p.drawList(clients, paint.In(paint.Warn, partition), slices.Concat(p.progressNotes(), untagged, p.memberNotes()))
+	ofLogs := p.drawLogs()
+	p.drawList(clients, paint.In(paint.Warn, partition), slices.Concat(p.progressNotes(), untagged, p.memberNotes(), ofLogs))
 	p.addAreas()
 }
 

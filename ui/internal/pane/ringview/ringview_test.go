@@ -1,6 +1,7 @@
 package ringview
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -86,28 +87,31 @@ func TestWhatThePictureSays(t *testing.T) {
 		has, lacks   []string
 	}{
 		{"the first conflict and the newest entry are not folded", divided + "; put d 1; put e 1; put f 1; put g 1; settle",
-			[]string{"5 conflict", "[2/5 a=1  ✗", " 3/9 g=1 "}, nil},
-		{"the entries of the founders are folded", "settle", []string{"1-3", "…   2/4 no-op"}, []string{"add n"}},
-		{"a forgotten commit differs from a missing one", "crash 2; put x 1", []string{" 2/4 no-op*", "[2/5 x=1]"}, nil},
+			[]string{"conflict", "[2/5", "▐3/9"}, nil},
+		{"the entries of the founders are folded", "settle", []string{"▐1-3▌▐2/4 no-op▌"}, []string{"add n"}},
+		{"a forgotten commit differs from a missing one", "crash 2; put x 1", []string{"[2/4 no-op]", "[2/5 x=1]", "committed up to 4; not known to n2"}, nil},
 		{"a candidate counts its votes", "campaign 2; ready 2", []string{"n2: votes ■□"}, nil},
-		{"a leader counts answers", "put x 1; ready 1", []string{"n1: entry 5 ■□ needs 1 more answer", "waits for x=1"}, nil},
+		{"a leader counts answers", "put x 1; ready 1", []string{"n1: entry 2/5 ■□ needs 1 more answer", "waits for x=1"}, nil},
 		{"a lost message stays with its Ready", "isolate 3; put x 1; ready 1", []string{"x=1 · lost"}, nil},
 		{"it goes when the link is healed", "isolate 3; put x 1; ready 1; heal", nil, []string{"lost", "╳"}},
 		{"a cut has a direction", "cut 3->2", []string{"cut n3→n2", "╳"}, []string{"cut off"}},
 		{"a node that cannot send is cut off", "cut 1->2; cut 1->3", []string{"cut off"}, nil},
 		{"the answer reaches the client", "put x 1; settle", []string{"client ✓", "has its answer: ✓ put x=1"}, nil},
-		{"a long store is cut before it goes", "put x 1; put y 2; settle; add 4; run 3", []string{"commit kv", " x=1"}, []string{" vote "}},
-		{"a put is lost", divided, []string{"a=1 can never be committed"}, nil},
+		{"a long store is cut before it goes", "put x 1; put y 2; settle; add 4; run 3", []string{" kv", " x=1"}, []string{" vote "}},
+		{"lost puts are counted", divided, []string{"3 lost: a=1 +2"}, []string{"needs", "waits"}},
+		{"a lost put does not wait", divided + "; heal; run 2; isolate 1; put q 2 via 1", []string{"; 3 lost"}, []string{"waits for a"}},
+		{"an empty list has no heading", "put x 1", nil, []string{"in flight"}},
+		{"a joint quorum has two rows", "change +4 -2 explicit; run 2; put x 1", []string{"2/6 old voters ■□", "  new voters ■□"}, nil},
 		{"a run of no-op entries has one column", "fill 50", []string{"5-54", "[2/5…2/54]"}, nil},
 		{"a tick names no content that it does not know", "put x 1; put y 2; run 1 settled", []string{"MsgApp · arrived"}, []string{"App 2/"}},
 		{"a MsgApp with a no-op is not empty", "campaign 2; until leader == 2; ready 2", []string{"MsgApp 3/5 no-op"}, []string{"empty"}},
-		{"sides that are no neighbours have letters", "add 4; run 2; partition 1,3", []string{"A ★ leader", "B follower"}, []string{"⣿"}},
+		{"sides that are no neighbours have letters", "add 4; run 2; partition 1,3", []string{"┃A  n1 ★", "│B   n2"}, []string{"⣿"}},
 		{"the title counts a message that has arrived", "put x 1; ready 1; deliver 1->2", []string{"1 in flight, 1 arrived"}, nil},
 		{"an early answer is no name of a client", "put x 1 nowait", []string{"client"}, []string{"client 204"}},
 		{"a delayed message says when it is due", "link all delay=3; put x 1; ready 1", []string{"in 3 ticks"}, nil},
-		{"a log that ends in a fold says where", "crash 3; put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; settle", []string{"…4"}, nil},
+		{"a log that ends in a fold says where", "crash 3; put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; settle", []string{"▐1-3▌[2/4]"}, nil},
 		{"the entry of the caption is not folded", "put a 1; put b 1; put c 1; put d 1; put e 1; put f 1; settle 1,3; first 1 deliver 1->2",
-			[]string{" 2/5 a=1*"}, nil},
+			[]string{"[2/5 a=1]"}, nil},
 		{"a slow disk and a slow clock are named", "slow-disk 2 3; clock 3 50%", []string{"slow disk", "clock 50%"}, nil},
 	} {
 		got := text(ledByN1(t, "nodes=3", c.script))
@@ -140,7 +144,7 @@ func TestWithinATickTheRingShowsTheStep(t *testing.T) {
 func TestNeitherASnapshotNorTheHeavyFrameHidesATimer(t *testing.T) {
 	f := ledByN1(t, "nodes=3", "snapshot 2; crash 1; run 3")
 	frametest.Select(f, 2)
-	if got := draw(f, 160, 15).Render(grid.Plain()); strings.Count(got, "▱ 3 of ") != 2 || !strings.Contains(got, "snap") {
+	if got := draw(f, 160, 15).Render(grid.Plain()); strings.Count(got, " timer ▰") != 2 || !strings.Contains(got, "snap") {
 		t.Errorf("want two timers and a snapshot:\n%s", got)
 	}
 }
@@ -151,10 +155,10 @@ func TestAFullRingStaysClear(t *testing.T) {
 		count              int
 	}{
 		{"equal messages share a row", "put x 1; ready 1", "n1 → n2,3,4,5", 1},
-		{"equal losses share a word", "isolate 1; run 1 settled", " lost", 2}, // the list has the other one
+		{"equal losses share a word", "isolate 1; run 1 settled", "╳ lost", 1},
 		{"heartbeats leave the words to an entry", "link all delay=9; run 3; put x 1; run 1", "beat ↘", 0},
 		{"a large ring has no idle link", "settle; snapshot 1; settle", "⠄", 0},
-		{"the fate of a put is named", "isolate 1; put a 1 via 1; campaign 2; settle; heal; run 1", "put a=1 is overwritten", 1},
+		{"the fate of a put is named", "isolate 1; put a 1 via 1; campaign 2; settle; heal; run 1", "a=1 is overwritten", 1},
 		{"leaders that disagree have their own voters", "isolate 1; campaign 2; settle; remove 5; settle", ", quorum 3 of ", 2},
 	} {
 		if got := draw(ledByN1(t, "nodes=5", c.script), 120, 15).Render(grid.Plain()); strings.Count(got, c.text) != c.count {
@@ -190,7 +194,7 @@ func TestTheSelectedMessageOfACrowdHasAWordAndARow(t *testing.T) {
 	f := ledByN1(t, "nodes=5", "link all delay=15; run 7")
 	last := f.View().Messages[len(f.View().Messages)-1]
 	f.Focus, f.Cursors[frame.MessagesPane] = frame.MessagesPane, frame.Item{Kind: frame.Message, Number: uint64(last.ID), Step: f.At}
-	if got := text(f); !strings.Contains(got, "▸← Heartbeat") || !strings.Contains(got, "▸n1 → n5") {
+	if got := text(f); !strings.Contains(got, "▸Heartbeat") || !strings.Contains(got, "▸n1 → n5") {
 		t.Errorf("no message is selected:\n%s", got)
 	}
 	if got := len(frametest.Items(f, frame.Message)); got != len(f.View().Messages) {
@@ -225,18 +229,39 @@ func TestAMarkGetsItsColumn(t *testing.T) {
 	}
 }
 
-func TestAnEntryWhoseCommitIsUnclearIsNotCalledUncommitted(t *testing.T) {
-	f := ledByN1(t, "nodes=3", "put x 1")
-	f.View().Committed = view.Committed{Index: 5} // as if only a snapshot had shown it
-	if got := text(f); !strings.Contains(got, "[2/5 x=1?") {
-		t.Errorf("entry 5 has no question mark:\n%s", got)
+func TestAMessageOfAnEarlierTickNamesIt(t *testing.T) {
+	f := ledByN1(t, "nodes=3", "put x 1; ready 1; deliver 1->2; tick all")
+	frametest.Select(f, 2)
+	if got := draw(f, 120, 15).Render(grid.Plain()); !strings.Contains(got, "· arrived in tick 0") {
+		t.Errorf("the cause of n2's Ready looks current:\n%s", got)
+	}
+}
+
+func TestNoColumnComesOrGoesWithAStep(t *testing.T) {
+	titles := regexp.MustCompile(`(?m)(timer|commit|applied|vote|kv) [^\n]*$`)
+	f := ledByN1(t, "nodes=3", "put color red; settle; isolate 1; put a 1 via 1; campaign 2; settle; add 4; heal; run 3")
+	last := f.At
+	for _, w := range []int{80, 120, 200} {
+		seen := map[string]bool{}
+		for f.At = 0; f.At <= last; f.At += 7 {
+			f.Ready = nil
+			first, _, _ := strings.Cut(draw(f, w, 14).Render(grid.Plain()), "\n")
+			_, logs, _ := strings.Cut(first, "logs")
+			columns := strings.ReplaceAll(titles.FindString(logs), " ", "")
+			if seen[columns] = true; !strings.HasSuffix(columns, "kv") {
+				t.Fatalf("width %d, step %d: the titles lack kv: %q", w, f.At, logs)
+			}
+		}
+		if len(seen) != 1 {
+			t.Errorf("width %d has the columns %v", w, seen)
+		}
 	}
 }
 
 func TestAnOpenQuestionHidesWhatTheClusterKnows(t *testing.T) {
 	f := ledByN1(t, "nodes=3", "crash 2; put x 1")
 	f.HasOpenQuestion = true
-	if got := text(f); strings.ContainsAny(got, "✓*■") || strings.Contains(got, "uncommitted") {
+	if got := text(f); strings.ContainsAny(got, "✓■") || strings.Contains(got, "committed up to") {
 		t.Errorf("the picture has a commit or a quorum:\n%s", got)
 	}
 }
@@ -262,7 +287,7 @@ func TestABarIsFullOnlyBeforeItsTimeout(t *testing.T) {
 func TestACommittedEntryInAConflictStaysFilled(t *testing.T) {
 	got := text(frametest.Of(t, frame.ClusterPage, "cluster", "settle", "campaign 1", "settle", "violate vote-for-any-log",
 		"isolate 3", "put x 1", "settle", "heal", "campaign 3", "until leader == 3"))
-	if strings.Count(got, " 2/5 x=1  ✗") != 2 {
+	if strings.Count(got, "▐2/5 x=1  ▌ conflict") != 2 {
 		t.Errorf("n1 and n2 have committed x=1, which the leader lacks:\n%s", got)
 	}
 }

@@ -110,13 +110,28 @@ func (p *picture) formatRoute(w wave) string {
 func (p *picture) fateOf(t *trip) paint.Piece {
 	switch left := t.ticksLeft(p.View().Tick); {
 	case t.isLost():
-		return paint.In(paint.LossStyle(p.View(), t.Message), " · "+p.Say(t.Fate.Word()))
+		return paint.In(paint.LossStyle(p.View(), t.Message), " · "+p.Say(t.Fate.Word())+p.formatOldTick(t))
 	case !t.isFlying():
-		return paint.Label(" · " + p.T("arrived"))
+		return paint.Label(" · " + p.T("arrived") + p.formatOldTick(t))
 	case left > 0:
 		return paint.Label(" · " + p.Plural(left, "in 1 tick", "in %d ticks"))
 	}
 	return paint.Piece{}
+}
+
+// formatOldTick names the tick in which a message has ended. It returns "" for the shown tick.
+func (p *picture) formatOldTick(t *trip) string {
+	if !p.isOfEarlierTick(t) {
+		return ""
+	}
+	return " " + p.F("in tick %d", p.Step(t.Ended).Tick)
+}
+
+// isOfEarlierTick reports whether a message has ended before the shown tick. The text of a lesson can be about such a one, and
+// a live cluster ticks all the time.
+func (p *picture) isOfEarlierTick(t *trip) bool {
+	hasOwnTime := t.isFlying() || p.Tick != nil || p.Live || p.isMarked(t)
+	return !hasOwnTime && t.Ended >= p.Oldest && p.Step(t.Ended).Tick < p.View().Tick
 }
 
 // drawWave draws a row of the list. The type of the messages begins in column x, if the route leaves room for that.

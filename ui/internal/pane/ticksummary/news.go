@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -111,13 +112,14 @@ func replacedChange(r *Row) *say.Text { return r.replacedChange }
 // index, which can be out of date at the end of the tick.
 func sayReplacedChange(step *view.Step, e *view.Event) *say.Text {
 	n, change := step.View.Node(e.Node), say.New("a membership change")
+	at := cluster.Notation{}.Position(n.Log.Term(e.Index), e.Index)
 	if n.PendingConfIndex <= n.RaftApplied() {
-		return say.New("%v has replaced a membership change with the no-op entry %d: %s.", n.ID, e.Index, e.Reason)
+		return say.New("%v has replaced a membership change with the no-op entry %s: %s.", n.ID, at, e.Reason)
 	}
 	if first := &step.Events[0]; first.Kind == view.ConfigProposed { // otherwise a follower has forwarded it
 		change = first.Reason
 	}
-	return say.New("%v has replaced %s with the no-op entry %d: raft still counted entry %d as pending.", n.ID, change, e.Index, n.PendingConfIndex)
+	return say.New("%v has replaced %s with the no-op entry %s: raft still counted index %d as pending.", n.ID, change, at, n.PendingConfIndex)
 }
 
 // appliedChange tells of a leader's configuration change, unless the news of its commit names that entry.
@@ -129,7 +131,7 @@ func appliedChange(r *Row) *say.Text {
 	if e.Index == r.Now.Commit && committed(r) != nil {
 		return nil
 	}
-	return say.New("%v has applied entry %d (%s).", r.Now.ID, e.Index, say.Cut(view.SayData(e), maxData))
+	return say.New("%v has applied %s.", r.Now.ID, cluster.Notation{}.SayEntry(e, maxData))
 }
 
 // maxData is the number of columns for the content of an entry.
@@ -150,7 +152,7 @@ func committed(r *Row) *say.Text {
 	case len(e.Data) == 0 && r.became(view.Leader):
 		return nil
 	}
-	return say.New("%v has committed its log up to entry %d (%s).", n.ID, e.Index, say.Cut(view.SayData(e), maxData))
+	return say.New("%v has committed its log up to %s.", n.ID, cluster.Notation{}.SayEntry(e, maxData))
 }
 
 func appliedSnapshot(r *Row) *say.Text {

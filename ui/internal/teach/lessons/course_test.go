@@ -90,10 +90,10 @@ func TestAStepShowsWhatItsTextTellsInThatOrder(t *testing.T) {
 		step   int
 		want   []string
 	}{
-		{"crash", 7, []string{"n2 received a MsgApp with entry 7 (put z=3) from n1", "n2 acknowledges index 7"}},
+		{"crash", 7, []string{"n2 received a MsgApp with the entry 2/7 (z=3) from n1", "n2 acknowledges index 7"}},
 		{"confstate", 4, []string{"n4 ignored"}},
 		{"figure8", 2, []string{"n1 became leader", "partitioned"}},
-		{"figure8", 9, []string{"and lost entry 7 (put x=milk)", "commit index is now 8"}},
+		{"figure8", 9, []string{"and lost the entry 2/7 (x=milk)", "commit index is now 8"}},
 		{"versions", 2, []string{"n1 became candidate", "n1 counted its own MsgVoteResp"}},
 		{"versions", 8, []string{"received a MsgReadIndex", "received a MsgHeartbeatResp", "client waits"}},
 		{"async", 3, []string{"Messages MsgStorageAppend CommittedEntries"}},

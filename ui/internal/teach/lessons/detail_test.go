@@ -21,10 +21,10 @@ func TestTheFirstLessonsAddOnePartAtATime(t *testing.T) {
 			shows, lacks []string
 		}{
 			{"five-minutes", 0, []string{"n1", "kv "}, []string{"follower", "vote", "election", logs, ready, "Ready", "events\n"}},
-			{"five-minutes", 1, []string{"follower", messages}, []string{"── logs", "Msg", "match", ready, "Ready", "disk up"}},
-			{"five-minutes", 4, []string{" y=1 ✓"}, []string{"[y=1", "applied", "match", "is no leader", "has committed", ready}},
-			{"five-minutes", 5, []string{" y=1 ✓"}, []string{"applied", ready}},
-			{"tour", 0, []string{"follower", "── logs"}, []string{ready}},
+			{"five-minutes", 1, []string{"follower", messages}, []string{"  logs  ", "Msg", "match", ready, "Ready", "disk up"}},
+			{"five-minutes", 4, []string{"▐y=1 ✓"}, []string{"[y=1", "applied", "match", "is no leader", "has committed", ready}},
+			{"five-minutes", 5, []string{"▐y=1 ✓"}, []string{"applied", ready}},
+			{"tour", 0, []string{"follower", " logs "}, []string{ready}},
 			{"tour", 2, []string{ready}, nil},
 		} {
 			s := openCourseAt(t, tt.lesson, 1)

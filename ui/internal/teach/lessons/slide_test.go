@@ -71,7 +71,7 @@ func TestACrashOfTheTeacherKeepsThePictureSimple(t *testing.T) {
 	s.Enter("crash 2")
 	s.Shows("n2 ✗", "✗ crashed", "L return", "P play")
 	s.Lacks("[y=1", "Ready", "HardState", "2/7", "WAL", "quorum")
-	if copies := strings.Count(s.M.View(), " y=1 ✓"); copies != 2 {
+	if copies := strings.Count(s.M.View(), "▐y=1 ✓"); copies != 2 {
 		s.failf("%d logs have y=1 as final", copies)
 	}
 }
@@ -149,7 +149,7 @@ func TestAPresenterCanTakeBackOneClickTooMany(t *testing.T) {
 func TestTheVotersOfEitherOfTwoLeadersAreMembers(t *testing.T) {
 	s := present(t, 80, 24, walkthrough.OwnLesson("en", "members"))
 	s.goTo(lessonstate.Position{Step: 8, Ran: true})
-	s.Shows("n2 ★", "n3 ★", "partition n1 n2 | n3 n4 n5", "on n2: voters n1 n2 n3, quorum 2 of 3", "quorum 3 of 5")
+	s.Shows("n2 ★", "n3 ★", "partition A: n1 n2 | B: n3 n4 n5", "on n2: voters n1 n2 n3, quorum 2 of 3", "quorum 3 of 5")
 	s.Lacks("no member")
 }
 

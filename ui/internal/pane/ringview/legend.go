@@ -1,0 +1,90 @@
+package ringview
+
+import (
+	"slices"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
+	"raftviz/ui/paint"
+)
+
+// This file draws the two lines below the logs: their key, and how far the log is really committed.
+
+// drawLegend explains the fill of an entry, and its position.
+func (r *ruler) drawLegend(c grid.Canvas) {
+	e := r.anyEntry(r.last)
+	if len(r.open) > 0 {
+		e = r.anyEntry(r.open[len(r.open)-1].Last)
+	} else if e == nil || isPlain(r.Frame) {
+		return
+	}
+	x := 1
+	drawSample := func(isFilled bool, text string) {
+		width := grid.Width(text) + len("[]")
+		drawTile(c.Sub(grid.Rect{X: x, W: width, H: 1}), paint.Term(e.Term), paint.TermFilled(e.Term), isFilled, text)
+		x += width + 1
+	}
+	if isPlain(r.Frame) {
+		drawSample(false, r.T("not final"))
+		drawSample(true, r.T("final")+" ✓")
+		return
+	}
+	drawSample(true, r.T("filled"))
+	long, short := r.T("its node knows that it is committed"), r.T("known as committed")
+	at := "  " + notate.Position(e.Term, e.Index)
+	spelled, terse := at+r.F(": term %d, index %d", e.Term, e.Index), at+r.T(": term/index")
+	if r.lacksRoomForWord {
+		spelled = "  " + conflictSign + " " + r.T("conflict")
+		terse = spelled
+	}
+	c.Text(x, 0, paint.Dim, grid.Fit(c.W()-x, long+spelled, short+spelled, short+terse, short))
+}
+
+// drawCommitted says how far the log is committed, and who does not know that. Without a row, it returns that as a note, if
+// a node does not know it.
+func (r *ruler) drawCommitted(c grid.Canvas) (notes []paint.Piece) {
+	index := r.View().Committed.Index
+	if index == 0 || isPlain(r.Frame) || !r.tellsCommits() {
+		return nil
+	}
+	var behind []view.NodeID
+	for _, n := range r.logs {
+		if n.Commit > index { // a leader counts its own entry before it has saved it
+			return nil
+		}
+		if n.Commit < index && !n.Removed {
+			behind = append(behind, n.ID)
+		}
+	}
+	forms := r.formatCommitted(index, behind)
+	if c.H() == 0 && behind != nil {
+		return []paint.Piece{paint.Label(grid.Fit(r.plan.List.W-1, forms...))}
+	}
+	c.Text(1, 0, paint.Text, grid.Fit(c.W()-1, forms...))
+	return nil
+}
+
+// formatCommitted returns the texts for drawCommitted, the longest first.
+func (r *ruler) formatCommitted(index uint64, behind []view.NodeID) []string {
+	sentence, short := r.F("The log is committed up to index %d.", index), r.F("committed up to %d", index)
+	if behind == nil {
+		return []string{sentence, short}
+	}
+	who := r.formatNodes(behind)
+	second := r.F("%s do not know that yet.", who)
+	if len(behind) == 1 {
+		second = r.F("%s does not know that yet.", who)
+	}
+	return []string{
+		sentence + " " + second, r.F("Committed up to %d. %s", index, second), r.F("%s; not known to %s", short, who),
+		r.F("%s; not known to all", short), short,
+	}
+}
+
+// tellsCommits reports whether the picture may say what the cluster has committed, beyond what each node knows.
+func (r *ruler) tellsCommits() bool {
+	hidesCommit := func(n *view.Node) bool { return n.Unknown.Has(view.FactCommit) }
+	return !r.HasOpenQuestion && len(r.logs) > 0 && r.LessonDetail.HasLogs() && !slices.ContainsFunc(r.logs, hidesCommit) &&
+		!slices.ContainsFunc(r.nodes, (*view.Node).Unobserved)
+}

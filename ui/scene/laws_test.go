@@ -1,0 +1,73 @@
+package scene
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/frametest"
+	"raftviz/ui/grid"
+)
+
+// This file has laws of the picture in view 1.
+
+var sizesOfLaws = [][2]int{{80, 24}, {100, 30}, {100, 40}, {120, 35}, {160, 45}, {200, 60}, {50, 40}}
+
+func ringAfter(t *testing.T, lines ...string) *frame.Frame {
+	t.Helper()
+	f := frametest.Of(t, frame.ClusterPage, lines...)
+	f.Ring = true
+	return f
+}
+
+func findBoxes(f *frame.Frame, size [2]int) map[view.NodeID]grid.Rect {
+	Draw(f, size[0], size[1])
+	boxes := map[view.NodeID]grid.Rect{}
+	for _, a := range f.HitAreas {
+		if _, has := boxes[a.Item.Node]; !has && a.Item.Kind == frame.Node && a.Pane == frame.NodesPane {
+			boxes[a.Item.Node] = a.Rect
+		}
+	}
+	return boxes
+}
+
+// A box can get smaller, but it stays within its place.
+func TestAJoinMovesNoNodeUpToFive(t *testing.T) {
+	for founders := 1; founders < 5; founders++ {
+		lines := []string{fmt.Sprint("cluster nodes=", founders), "settle", "campaign 1", "settle"}
+		before := ringAfter(t, lines...)
+		for _, id := range []int{9, 6, 8, 7}[:5-founders] {
+			lines = append(lines, fmt.Sprint("add ", id), "run 3")
+			after := ringAfter(t, lines...)
+			for _, size := range sizesOfLaws {
+				was, now := findBoxes(before, size), findBoxes(after, size)
+				if len(now) != len(was)+1 {
+					t.Fatalf("%v: %d boxes follow %d", size, len(now), len(was))
+				}
+				for node, box := range was {
+					if now[node].Intersect(box) != now[node] {
+						t.Errorf("%v, %d founders: n%d has moved %v from %v to %v", size, founders, id, node, box, now[node])
+					}
+				}
+			}
+			before = after
+		}
+	}
+}
+
+func TestNoCaptionCoversATitle(t *testing.T) {
+	f := ringAfter(t, "cluster", "settle", "campaign 1", "settle", "put x 1", "ready 1")
+	f.NeedsWholeCaption = true
+	for _, size := range sizesOfLaws[:6] {
+		for rows := 1; rows <= 4; rows++ {
+			f.Status = frame.Status{Explains: true, Note: strings.Repeat("word ", (rows*(size[0]-8)-10)/5) + "end."}
+			got := Draw(f, size[0], size[1]).Render(grid.Plain())
+			hasTable := size[1] < 35 || strings.Contains(got, "── tick Ready")
+			if !strings.Contains(got, "── Ready ") || !strings.Contains(got, "end.") || !hasTable {
+				t.Errorf("%v: a caption of %d rows is cut, or covers a title:\n%s", size, rows, got)
+			}
+		}
+	}
+}
