@@ -72,19 +72,29 @@ func (p ringPicture) hasTrueEntries(n *view.Node) bool {
 	next := n.Log.First()
 	for _, cell := range cells {
 		span := spanOf(cell.groups[2]+cell.groups[5], cell.groups[3]+cell.groups[6])
-		isAbove := func(title rowMatch) bool {
-			isFold := title.groups[2] != "" // it can have two cells, or a short one
-			return (isFold || title.x >= cell.x-1 && title.x < cell.x+cell.width) && spanOf(title.groups[1], title.groups[2]).Has(span.Last)
-		}
-		isFilled, startsInSnapshot := cell.groups[1] == "▐", span.First < next && next == n.Log.First()
-		if span.First != next && !startsInSnapshot || !slices.ContainsFunc(indexes, isAbove) || isFilled != (span.Last <= n.Commit) ||
-			isFilled != (span.First <= n.Commit) && cell.groups[2] != "" ||
-			cell.groups[4] != "" && !p.isTrueEntry(n, span, cell.groups[4], cell.groups[7]) {
+		if span.First != next || !standsBelowTitle(cell, span, indexes) || !p.isTrueCell(n, span, cell.groups) {
 			return false
 		}
 		next = span.Last + 1
 	}
 	return next == max(n.Log.Last()+1, n.Log.First()) && p.hasTrueConflict(n, string(row))
+}
+
+func standsBelowTitle(cell rowMatch, span view.Span, titles []rowMatch) bool {
+	return slices.ContainsFunc(titles, func(title rowMatch) bool {
+		isFold := title.groups[2] != "" // it can have two cells, or a short one
+		isAbove := title.x >= cell.x-1 && title.x < cell.x+cell.width
+		return (isFold || isAbove) && spanOf(title.groups[1], title.groups[2]).Has(span.Last)
+	})
+}
+
+// isTrueCell checks the fill of a cell, and its text. groups are those of ringCell.
+func (p ringPicture) isTrueCell(n *view.Node, span view.Span, groups []string) bool {
+	isFilled, isFold := groups[1] == "▐", groups[2] != ""
+	if isFilled != (span.Last <= n.Commit) || isFilled != (span.First <= n.Commit) {
+		return false
+	}
+	return isFold || p.isTrueEntry(n, span, groups[4], groups[7])
 }
 
 func spanOf(first, last string) view.Span {

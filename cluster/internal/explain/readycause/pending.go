@@ -60,7 +60,7 @@ func lastLink(h *history.Kept, s *view.Step, index uint64) *Link {
 		return nil
 	}
 	for _, p := range slices.Backward(f.Parts) {
-		if p.Committed.has(index) || p.Entries.has(index) || p.Snapshot || index == 0 && p.Reads > 0 {
+		if p.applied.has(index) || p.saved.has(index) || p.Snapshot || index == 0 && p.Reads > 0 {
 			return &Link{Part: p}
 		}
 	}
