@@ -2,7 +2,7 @@ package frame
 
 import "strings"
 
-// Signs chooses the signs whose ASCII character would look like another key.
+// Signs chooses the signs whose ASCII character would look like another key or sign.
 type Signs struct{ ASCII bool }
 
 var arrowNames = strings.NewReplacer("←", "left", "→", "right", "↑", "up", "↓", "down")
@@ -13,6 +13,14 @@ func (s Signs) Keys(label string) string {
 		return arrowNames.Replace(label)
 	}
 	return label
+}
+
+// Brackets returns the edges of an entry that is not filled. In ASCII, the filled one has the square brackets.
+func (s Signs) Brackets() (left, right string) {
+	if s.ASCII {
+		return "(", ")"
+	}
+	return "[", "]"
 }
 
 // Bar returns the bar before a caption.

@@ -85,9 +85,9 @@ var dark = background{
 
 var light = background{
 	paper: "#fdfdfb", ink: "#24272e",
-	dim:       grid.Color{Hex: "#565d6a", ANSI: 8, Xterm: 240},
+	dim:       grid.Color{Hex: "#565d6a", ANSI: 0, Xterm: 240},
 	text:      grid.Color{Hex: "#24272e", ANSI: 0, Xterm: 235},
-	faint:     grid.Color{Hex: "#6e7481", ANSI: 8, Xterm: 242},
+	faint:     grid.Color{Hex: "#6e7481", ANSI: 0, Xterm: 242},
 	line:      grid.Color{Hex: "#8a909d", ANSI: 8, Xterm: 245},
 	selection: grid.Color{Hex: "#e4edf8", ANSI: 7, Xterm: 254},
 	onTerm:    grid.Color{Hex: "#ffffff", ANSI: 15},

@@ -22,7 +22,7 @@ func (r *ruler) drawLegend(c grid.Canvas) {
 	x := 1
 	drawSample := func(isFilled bool, text string) {
 		width := grid.Width(text) + len("[]")
-		drawTile(c.Sub(grid.Rect{X: x, W: width, H: 1}), paint.Term(e.Term), paint.TermFilled(e.Term), isFilled, text)
+		r.drawTile(c.Sub(grid.Rect{X: x, W: width, H: 1}), paint.Term(e.Term), paint.TermFilled(e.Term), isFilled, text)
 		x += width + 1
 	}
 	if isPlain(r.Frame) {
@@ -77,8 +77,8 @@ func (r *ruler) formatCommitted(index uint64, behind []view.NodeID) []string {
 		second = r.F("%s does not know that yet.", who)
 	}
 	return []string{
-		sentence + " " + second, r.F("Committed up to %d. %s", index, second), r.F("%s; not known to %s", short, who),
-		r.F("%s; not known to all", short), short,
+		r.F("The log is committed up to index %d. %s", index, second), r.F("Committed up to %d. %s", index, second),
+		r.F("%s; not known to %s", short, who), r.F("%s; not known to all", short), short,
 	}
 }
 

@@ -150,10 +150,11 @@ func (r *ruler) drawCell(c grid.Canvas, n *view.Node, s slot) {
 	if isFilled && isPlain(r.Frame) {
 		text = strings.TrimSuffix(text, " ") + "✓"
 	}
-	drawTile(c, paint.Term(e.Term), paint.TermFilled(e.Term), isFilled, text)
+	r.drawTile(c, paint.Term(e.Term), paint.TermFilled(e.Term), isFilled, text)
 	if !isFilled && r.hasConflict(n) && s.Last >= r.conflicts[n.ID] {
-		c.Text(0, 0, paint.Bad, "[")
-		c.Right(c.W(), 0, paint.Bad, "]")
+		left, right := r.Signs.Brackets()
+		c.Text(0, 0, paint.Bad, left)
+		c.Right(c.W(), 0, paint.Bad, right)
 	}
 	r.Locate(c, grid.Rect{W: c.W(), H: 1}, frame.Item{Kind: frame.Entry, Node: n.ID, Number: s.Last})
 }
@@ -173,7 +174,7 @@ func (r *ruler) drawFold(c grid.Canvas, n *view.Node, s slot) {
 		if index == s.Last { // the last tile reaches the next slot
 			width = c.W() - x
 		}
-		drawTile(c.Sub(grid.Rect{X: x, W: width, H: 1}), paint.Term(term), paint.TermFilled(term), r.isFilled(n, index), text)
+		r.drawTile(c.Sub(grid.Rect{X: x, W: width, H: 1}), paint.Term(term), paint.TermFilled(term), r.isFilled(n, index), text)
 		x += width
 	}
 	if isPlain(r.Frame) {
@@ -188,10 +189,11 @@ func (r *ruler) drawFold(c grid.Canvas, n *view.Node, s slot) {
 }
 
 // drawTile fills a canvas with a text in one of the two states of a log: filled, or in brackets.
-func drawTile(c grid.Canvas, edge, fill grid.Style, isFilled bool, text string) {
+func (r *ruler) drawTile(c grid.Canvas, edge, fill grid.Style, isFilled bool, text string) {
 	left, right := "▐", "▌"
 	if !isFilled {
-		fill, left, right = edge, "[", "]"
+		fill = edge
+		left, right = r.Signs.Brackets()
 	}
 	c.Repeat(1, 0, c.W()-2, fill, ' ')
 	c.Text(1, 0, fill, text)

@@ -71,7 +71,9 @@ func TestPictures(t *testing.T) {
 			if c.name == "chinese" {
 				frametest.Speak(t, lang.Chinese)
 			}
-			g := draw(ledByN1(t, c.settings, c.script), c.w, c.h)
+			f := ledByN1(t, c.settings, c.script)
+			f.Signs.ASCII = c.name == "ascii"
+			g := draw(f, c.w, c.h)
 			if c.name == "ascii" {
 				g.ASCII()
 			}
@@ -234,6 +236,16 @@ func TestAMessageOfAnEarlierTickNamesIt(t *testing.T) {
 	frametest.Select(f, 2)
 	if got := draw(f, 120, 15).Render(grid.Plain()); !strings.Contains(got, "· arrived in tick 0") {
 		t.Errorf("the cause of n2's Ready looks current:\n%s", got)
+	}
+}
+
+func TestTheTwoStatesDifferInASCII(t *testing.T) {
+	f := ledByN1(t, "nodes=3", "put x 1")
+	f.Signs.ASCII = true
+	g := draw(f, 80, 12)
+	g.ASCII()
+	if got := g.Render(grid.Plain()); !strings.Contains(got, "[2/4 no-op](2/5 x=1)") {
+		t.Errorf("the states look alike:\n%s", got)
 	}
 }
 
