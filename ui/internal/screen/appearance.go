@@ -72,7 +72,7 @@ func (m *Model) applyAppearance(a Appearance) error {
 	if a.touch {
 		useTouch(m)
 	}
-	m.ring = a.StartsWithRing && !a.touch && !m.runsProgram()
+	m.ring = a.StartsWithRing && !a.touch
 	m.setView(a.View)
 	if why := whyNoReport(m); m.page == frame.ReportPage && why != "" {
 		return usageError(say.Errorf("view %q: %s", a.View, why))
