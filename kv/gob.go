@@ -63,11 +63,23 @@ func decodeOwn(data []byte) (p Put, ok bool) { return peekOwn(data, len(data), l
 
 // peekOwn is decodeOwn for the first bytes of the key and of the value.
 func peekOwn(data []byte, keyBytes, valBytes int) (p Put, ok bool) {
+	key, val, id, ok := cutOwn(data)
+	p.Key, p.Val, p.ID = string(key[:min(len(key), keyBytes)]), string(val[:min(len(val), valBytes)]), id
+	return p, ok
+}
+
+// PutsKey reports whether data is the result of Put.Encode for a key. It copies nothing.
+func PutsKey(data []byte, key string) bool {
+	own, _, _, ok := cutOwn(data)
+	return ok && string(own) == key
+}
+
+// cutOwn returns the fields of a put as parts of its data.
+func cutOwn(data []byte) (key, val []byte, id uint64, ok bool) {
 	data, hasHeader := bytes.CutPrefix(data, header)
 	message, after, _ := cutBytes(data)
 	rest, hasType := bytes.CutPrefix(message, typeID)
 	ok = hasHeader && hasType && len(after) == 0
-	var key, val []byte
 	for field := 0; ok && len(rest) > 0 && rest[0] != 0; {
 		field += int(rest[0])
 		switch field {
@@ -76,13 +88,12 @@ func peekOwn(data []byte, keyBytes, valBytes int) (p Put, ok bool) {
 		case valField:
 			val, rest, ok = cutBytes(rest[1:])
 		case idField:
-			p.ID, rest, ok = cutUint(rest[1:])
+			id, rest, ok = cutUint(rest[1:])
 		default:
 			ok = false
 		}
 	}
-	p.Key, p.Val = string(key[:min(len(key), keyBytes)]), string(val[:min(len(val), valBytes)])
-	return p, ok && len(rest) == 1
+	return key, val, id, ok && len(rest) == 1
 }
 
 // appendUint appends a number. A number below 128 is one byte. Otherwise the first byte is the negated count of the bytes

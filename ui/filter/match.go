@@ -117,13 +117,20 @@ type keyReader func(data []byte) []kv.Range
 // readingEachOnce returns a keyReader that skips data which it has read. The messages of a Ready share the data of its
 // entries, and a key can be long.
 func readingEachOnce() keyReader {
-	read := map[*byte]bool{}
+	read, long := map[*byte]bool{}, []string(nil)
 	return func(data []byte) []kv.Range {
 		if len(data) == 0 || read[&data[0]] {
 			return nil
 		}
 		read[&data[0]] = true
-		return kv.WrittenKeys(data)
+		if slices.ContainsFunc(long, func(key string) bool { return kv.PutsKey(data, key) }) {
+			return nil
+		}
+		keys := kv.WrittenKeys(data)
+		if len(keys) == 1 && keys[0].To == "" && len(keys[0].From) > view.BriefBytes {
+			long = append(long, keys[0].From)
+		}
+		return keys
 	}
 }
 

@@ -51,6 +51,14 @@ func (f *Frame) LabelText(m *view.Message, variant, width int, format func() str
 	return f.Texts.get(textKey{message: m, n: width, column: variant}, format)
 }
 
+// ContentText is CellText for the content of an entry in a width.
+func (f *Frame) ContentText(e *raftpb.Entry, width int, format func() string) string {
+	if len(e.Data) == 0 {
+		return f.EntryText(e)
+	}
+	return f.Texts.get(textKey{data: &e.Data[0], n: width, column: 1}, format)
+}
+
 // RowText returns the content of a row of view.Folds whose last entry is e. For room, see RunText.
 func (f *Frame) RowText(e *raftpb.Entry, row view.Span, room int) string {
 	if row.Len() == 1 {

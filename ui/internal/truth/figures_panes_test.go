@@ -9,7 +9,6 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/disk"
-	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 )
@@ -110,7 +109,9 @@ func logFigures() []figure {
 	}
 	return []figure{
 		cell(`^[▐▕] ?(\d+)`, func(n *view.Node, index uint64) any { return n.Log.Term(index) }),
-		cell(`[▌▏] (put \w=\d+) `, func(n *view.Node, index uint64) any { return say.English(view.SayData(n.Log.Entry(index))) }),
+		cell(`[▌▏] (\w=\d+) `, func(n *view.Node, index uint64) any {
+			return strings.TrimPrefix(view.DescribeData(n.Log.Entry(index)), "put ")
+		}),
 		mark("commit", func(n *view.Node) uint64 { return n.Commit }),
 		mark("applied", func(n *view.Node) uint64 { return n.Applied }),
 		mark("disk", (*view.Node).Saved),
@@ -145,7 +146,7 @@ func readyFigures() []figure {
 			hasPut := slices.ContainsFunc(s.entries(), func(e raftpb.Entry) bool { return !isConfChange(e) && len(e.Data) > 0 })
 			return either(slices.ContainsFunc(s.entries(), isConfChange), either(hasPut, "kv,", "ApplyConfChange"), "kv")
 		}),
-		field(`^Messages (Msg\w+) → (n\d) `, func(s *sighting) any { return spaced(s.firstMessage().Type, s.firstMessage().To) }),
+		field(`^Messages (Msg\w+) → (n\d) [^;+]*$`, func(s *sighting) any { return spaced(s.firstMessage().Type, s.firstMessage().To) }),
 		field(`^(?:Messages|Responses) .*([▶▷]) network`, func(s *sighting) any { return either(s.ready().stepOf(stageOfPart[s.item.Name]) != nil, "▶", "▷") }),
 		{frame.FieldsPane, frame.Message, `^· #(\d+) (Msg\w+) → (n\d) `, func(s *sighting) any {
 			return spaced(s.item.Number, s.message().Type, s.message().To)
@@ -218,7 +219,7 @@ func messageFigures() []figure {
 		of(frame.MessagesPane, `([◁◀]·|·[▷▶])`, func(m *view.Message) any { return either(m.To < m.From, "◁·", "·▷") }),
 		of(frame.FieldsPane, `#(\d+) (Msg\w+) → (n\d) `, func(m *view.Message) any { return spaced(m.ID, m.Type, m.To) }),
 		of(frame.SpaceTimePane, `^(◀)|(▶) $`, func(m *view.Message) any { return either(m.To < m.From, "◀", "▶") }),
-		of(frame.SpaceTimePane, ` App (\d+)/(\d+)\+(\d+) `, func(m *view.Message) any { return spaced(m.LogTerm, m.Index, len(m.Entries)) }),
+		of(frame.SpaceTimePane, `App \S+ (?:\S+ )?after (\d+)/(\d+)[ ,]`, func(m *view.Message) any { return spaced(m.LogTerm, m.Index) }),
 		of(frame.SpaceTimePane, `─ (\d+)/(\d+)[ …]`, func(m *view.Message) any { return spaced(m.Entries[0].Term, m.Entries[0].Index) }),
 	}
 	for _, pane := range []frame.Pane{frame.MessagesPane, frame.FieldsPane} {

@@ -27,7 +27,7 @@ func (m *moment) joinsLine(row string, id view.NodeID) bool {
 func wireChecks() checks {
 	return checks{
 		"%d more in flight": fact(func(s *statement) bool {
-			return len(s.v.Messages)-s.int(0) == count(s.rowsWith("●"), func(row string) bool { return strings.Contains(row, "Msg") })
+			return len(s.v.Messages)-s.int(0) == count(s.rowsWith("●"), arrowLabel.MatchString)
 		}),
 		"up to %s": fact(func(s *statement) bool {
 			return anyMessage(func(m *view.Message) bool {
@@ -39,6 +39,9 @@ func wireChecks() checks {
 	}.and(wording(" 1 more message", " %d more messages")) // TestWavesWithoutARowAreCounted checks the number
 }
 
+// arrowLabel matches the label of an arrow, which can lack "Msg".
+var arrowLabel = regexp.MustCompile(`Msg|App|Vote|Heartbeat|Snap|Prop|Read|Timeout|Transfer|✓`)
+
 var arrowType = regexp.MustCompile(`Msg\w+`)
 
 // arrowsHaveEnded reports whether each arrow without a dot is that of a message which has ended. The message has its type and
@@ -48,7 +51,7 @@ func (s *statement) arrowsHaveEnded() bool {
 		if strings.Contains(row, " client ") { // its words can name a message, and have their own checks
 			return true
 		}
-		cells := []rune(row)
+		cells := []rune(strings.ReplaceAll(row, "Resp ✗", "Resp x")) // the sign of a refusal is no tip
 		tip := slices.IndexFunc(cells, func(r rune) bool { return strings.ContainsRune("◀▶✗", r) })
 		if tip < 0 || strings.Contains(row, "●") || !strings.ContainsAny(row, "├┤") {
 			return true

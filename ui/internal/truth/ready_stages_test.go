@@ -155,8 +155,9 @@ func stagePlanChecks() checks {
 
 		"This stage applies %s in memory, and answers the clients that wait for them.": stageDoes(view.Publish, view.Published,
 			func(s *statement, _ *view.Step, e *view.Event) bool {
-				first, _, _ := strings.Cut(s.text(0), " ")
-				return strings.HasSuffix(first, fmt.Sprint("/", e.Index+1-uint64(e.Count)))
+				named, first := indexesIn(s.text(0)), e.Index+1-uint64(e.Count)
+				isPart := strings.Contains(s.text(0), " and ") || strings.Contains(s.text(0), " +") // it counts the others
+				return named.First == first || isPart && (named.First == 0 || named.First > first && named.Last <= e.Index)
 			}),
 		" A ConfChange is for RawNode.ApplyConfChange, not for the store.": general("raftexample: publishEntries", func(s *statement) bool {
 			return slices.ContainsFunc(slices.Concat(s.lastReady().CommittedEntries, s.lastReady().Entries), isConfChange)

@@ -137,7 +137,7 @@ func (p ringPicture) hasTrueConflict(n *view.Node, row string) bool {
 	return false
 }
 
-var ringCommitted = regexp.MustCompile(`ommitted up to (?:index )?(\d+)(?:[.;] (?:not known to )?(` + ringNodes + `|all))?`)
+var ringCommitted = regexp.MustCompile(`ommitted up to (?:index )?(\d+)(?:[.;] (?:not known to )?(` + ringNodes + `|all))?(.*…)?`)
 
 // hasTrueCommitLine checks the line below the logs against the commit indexes that the nodes have had.
 func (p ringPicture) hasTrueCommitLine(n *view.Node) bool {
@@ -152,7 +152,7 @@ func (p ringPicture) hasTrueCommitLine(n *view.Node) bool {
 		isReached = slices.ContainsFunc(p.f.Step(step).View.Nodes, func(n *view.Node) bool { return n.Commit == index })
 	}
 	isNamed := slices.Contains(parseRingNodes(line[2]), n.ID)
-	return isReached && n.Commit <= index && (line[2] == "all" || n.Removed || isNamed == (n.Commit < index))
+	return isReached && n.Commit <= index && (line[2] == "all" || line[3] != "" || n.Removed || isNamed == (n.Commit < index))
 }
 
 func (p ringPicture) conflicts(n *view.Node, e *raftpb.Entry) bool {

@@ -178,7 +178,10 @@ func (p ringPicture) isTrueWord(m *view.Message, place grid.Rect) bool {
 		}
 	}
 	hasShape := place.W == 1 || strings.HasPrefix(text, "(") == strings.HasSuffix(m.Type.String(), "Resp")
-	return hasShape && p.carries(m, strings.Trim(text, "() "))
+	if strings.HasPrefix(text, "(") {
+		text = strings.Trim(text, "() ")
+	}
+	return hasShape && p.carries(m, strings.TrimSpace(text))
 }
 
 var ringClient = regexp.MustCompile(`client at (n\d+) +(waits for|has its answer: ✓ put) (\w+=\w+)[ ,]`)

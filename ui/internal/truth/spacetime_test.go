@@ -45,7 +45,7 @@ func marksEvent(matches func(s *statement, e *view.Event) bool, kinds ...view.Ev
 		fits := func(e *view.Event) bool { return slices.Contains(kinds, e.Kind) && (matches == nil || matches(s, e)) }
 		e, _ := s.lastEvent(fits)
 		return e != nil && every(s.diagramRows(), func(r diagramRow) bool {
-			return every(r.lanesBeside(s.String()), func(beside []view.NodeID) bool {
+			return every(r.withoutLabels().lanesBeside(s.String()), func(beside []view.NodeID) bool {
 				return s.anyStep(r.first, r.last, func(step *view.Step) bool {
 					return hasEvent(step, func(e *view.Event) bool { return fits(e) && slices.Contains(beside, e.Node) })
 				})
@@ -54,11 +54,19 @@ func marksEvent(matches func(s *statement, e *view.Event) bool, kinds ...view.Ev
 	})
 }
 
+// payloadLikeAMark matches the labels of arrows that end in the words of a mark.
+var payloadLikeAMark = regexp.MustCompile(`(App|Resp|Vote|Heartbeat|entries,|after \d+/\d+,) (commit|term) \d+`)
+
+func (r diagramRow) withoutLabels() diagramRow {
+	r.text = payloadLikeAMark.ReplaceAllStringFunc(r.text, func(label string) string { return strings.Repeat("x", len(label)) })
+	return r
+}
+
 // labelsArrow returns the check of a word on an arrow. A row with the word must deliver or lose a message with the index
 // after it. In the last row, that message can be in flight.
 func labelsArrow(word string, matches func(m *view.Message, index uint64) bool) check {
 	return fact(func(s *statement) bool {
-		label := regexp.MustCompile(`[─▾,] ` + word + `(\d+)[ →,]`)
+		label := regexp.MustCompile(word + `(\d+)[ →,]`)
 		return every(s.diagramRows(), func(r diagramRow) bool {
 			return every(label.FindAllStringSubmatch(r.text, -1), func(found []string) bool {
 				index, _ := strconv.ParseUint(found[1], 10, 64)
@@ -82,7 +90,13 @@ func spaceTimeMarkChecks() checks {
 	return checks{
 		"leads term %d": marksEvent(func(s *statement, e *view.Event) bool { return e.Subject == view.Leader && term(s, e) }, view.RoleChanged),
 		"term %d": fact(func(s *statement) bool { // the speaker "crash" judges it as a part of a Crashed event
-			return s.after("it lost %s") != nil || marksEvent(term, view.TermChanged).holds(s)
+			sent, _ := s.lastEvent(func(e *view.Event) bool { // a label can have the term of its message
+				m, isMessage := e.Subject.(*view.Message)
+				return isMessage && m.Term == s.number(0)
+			})
+			changed, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.TermChanged && term(s, e) })
+			isOnlyALabel := sent != nil && changed == nil
+			return s.after("it lost %s") != nil || isOnlyALabel || marksEvent(term, view.TermChanged).holds(s)
 		}),
 		"votes %v":    marksEvent(peer, view.Voted),
 		"ignores %v":  marksEvent(peer, view.VoteIgnored),
@@ -103,7 +117,7 @@ func spaceTimeMarkChecks() checks {
 		"up to %s": labelsArrow("✓ up to ", func(m *view.Message, index uint64) bool {
 			return m.Type == raftpb.MsgAppResp && !m.Reject && m.Index == index
 		}),
-		"commit %s": labelsArrow("commit ", func(m *view.Message, index uint64) bool {
+		"commit %s": labelsArrow("App commit ", func(m *view.Message, index uint64) bool {
 			return m.Type == raftpb.MsgApp && len(m.Entries) == 0 && m.Commit == index
 		}),
 		"%d ticks":                fact(func(s *statement) bool { return s.hadQuietTicks(s.int(0)) }),

@@ -152,7 +152,7 @@ func (s *sheet) words(list []*mark, room int) (ps []paint.Piece) {
 	if len(list) == 0 {
 		return nil
 	}
-	ps = []paint.Piece{paint.Plain(" "), paint.In(paint.Faint, "◂")}
+	ps = append(make([]paint.Piece, 0, 2+2*len(list)), paint.Plain(" "), paint.In(paint.Faint, "◂"))
 	for k, m := range list {
 		word := []paint.Piece{paint.Plain(" "), paint.In(m.style, s.f.Say(m.word))}
 		switch {
@@ -161,7 +161,7 @@ func (s *sheet) words(list []*mark, room int) (ps []paint.Piece) {
 		case k == 0 && s.width >= minContentWidth: // the word must not seem to continue the content
 			return append(ps, word[1])
 		case k == 0:
-			return word
+			return append(ps[:0], word...)
 		default:
 			return ps
 		}

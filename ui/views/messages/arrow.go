@@ -157,5 +157,5 @@ func (w wires) label(a traffic.Trip, width int) string {
 
 // text returns the type of a message, with its payload if that fits in room columns.
 func (w wires) text(a traffic.Trip, room int) string {
-	return grid.Fit(max(room, 1), notate.Of(w.Frame).Labels(a.Message, 1)...)
+	return grid.Fit(max(room, 1), notate.Labels(w.Frame, a.Message)...)
 }

@@ -1,6 +1,9 @@
 package ready
 
 import (
+	"slices"
+
+	"raftviz/cluster"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/pane/notate"
@@ -59,7 +62,7 @@ func (v *readyView) waitingEntries(name view.ReadyPart, s view.Span, saver *view
 	if s.Len() > 0 {
 		d.writes, d.lastChange = v.notation.SurveyLog(v.node.Log, s)
 		d.fit = func(width int) []paint.Piece {
-			return notate.Paint(v.notation.EntriesInLog(v.node.Log, s, saver, width))
+			return v.paintWaiting(name, width, func() cluster.NotationText { return v.notation.EntriesInLog(v.node.Log, s, saver, width) })
 		}
 	}
 	return d
@@ -68,7 +71,18 @@ func (v *readyView) waitingEntries(name view.ReadyPart, s view.Span, saver *view
 func (v *readyView) waitingMessages(name view.ReadyPart, counts view.MessageCounts) field {
 	d := field{name: name}
 	if len(counts) > 0 {
-		d.fit = func(width int) []paint.Piece { return notate.Paint(v.notation.WaitingMessages(counts, width)) }
+		d.fit = func(width int) []paint.Piece {
+			return v.paintWaiting(name, width, func() cluster.NotationText { return v.notation.WaitingMessages(counts, width) })
+		}
 	}
 	return d
+}
+
+// paintWaiting returns the text of a field. It has a cache for the three fields that most Readies have.
+func (v *readyView) paintWaiting(name view.ReadyPart, width int, write func() cluster.NotationText) []paint.Piece {
+	part := slices.Index([]view.ReadyPart{view.PartEntries, view.PartMessages, view.PartCommittedEntries}, name)
+	if part < 0 {
+		return notate.Paint(write())
+	}
+	return notate.PaintWaiting(v.Frame, v.node.ID, part, width, write)
 }

@@ -124,11 +124,14 @@ func mergeBatches(batches []batch, match func(a, b *batch) bool) (merged []batch
 		}
 		if at == len(merged) {
 			merged = append(merged, *b)
+			merged[at].to = append(make([]view.NodeID, 0, view.MaxNodes), b.to...)
 			continue
 		}
 		into := &merged[at]
 		into.count, into.rank = into.count+b.count, min(into.rank, b.rank)
-		into.to = slices.Compact(slices.Sorted(slices.Values(slices.Concat(into.to, b.to))))
+		into.to = append(into.to, b.to...)
+		slices.Sort(into.to)
+		into.to = slices.Compact(into.to)
 	}
 	return merged
 }

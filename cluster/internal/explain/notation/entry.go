@@ -29,13 +29,14 @@ func (w Writer) Entry(e *raftpb.Entry, width int) Text {
 
 // SayEntry names an entry in a sentence: "the entry 2/5 (x=1)". The word keeps "2/5" from being read as a fraction.
 func (w Writer) SayEntry(e *raftpb.Entry, width int) *say.Text {
-	at, content := w.Position(e.Term, e.Index), view.SayData(e)
+	at, whole := w.Position(e.Term, e.Index), view.SayData(e)
+	content := whole
 	switch {
 	case e.Type != raftpb.EntryNormal:
 	case len(e.Data) == 0:
 		return say.New("the no-op entry %s", at)
 	default:
-		content = say.New("%s", strings.TrimPrefix(view.DescribeData(e), "put "))
+		content = say.Func(func(p say.Printer) string { return strings.TrimPrefix(p.Say(whole), "put ") })
 	}
 	return say.New("the entry %s (%s)", at, say.Cut(content, width))
 }

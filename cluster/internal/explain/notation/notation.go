@@ -140,7 +140,10 @@ type position struct{ term, index uint64 }
 
 func positionOf(e *raftpb.Entry) position { return position{e.Term, e.Index} }
 
-func (p position) String() string { return number(p.term) + "/" + number(p.index) }
+func (p position) String() string {
+	var room [48]byte
+	return string(strconv.AppendUint(append(strconv.AppendUint(room[:0], p.term, 10), '/'), p.index, 10))
+}
 
 // writeRange returns "2/5…2/11", or "2/5" if both ends are the same.
 func writeRange(first, last position) Text {

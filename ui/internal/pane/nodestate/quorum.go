@@ -45,7 +45,7 @@ func (n Node) Quorum() (g Gauge, ok bool) {
 		if n.Role == view.PreCandidate {
 			label = n.f.T("pre-votes")
 		}
-		return n.gauge(label, "", func(id view.NodeID) bool { return votes[id] }), true
+		return n.gauge(label, "", 0, func(id view.NodeID) bool { return votes[id] }), true
 	}
 	if n.Role != view.Leader || n.f.Live && n.f.Playing {
 		return Gauge{}, false
@@ -58,11 +58,11 @@ func (n Node) Quorum() (g Gauge, ok bool) {
 	if index == 0 || n.f.View().IsSuperseded(n.Log.Term(index), index) { // no answer can commit such an entry
 		return Gauge{}, false
 	}
-	return n.gauge(n.f.T("acks"), n.f.F("entry %s", notate.Position(n.Log.Term(index), index)), has), true
+	return n.gauge(n.f.T("acks"), n.f.F("entry %s", notate.Position(n.Log.Term(index), index)), index, has), true
 }
 
-func (n Node) gauge(label, subject string, agrees func(view.NodeID) bool) Gauge {
-	g := Gauge{Label: label, Subject: subject, Forms: notate.Of(n.f).Quorum(n.Config, agrees, subject != ""), Style: paint.Warn}
+func (n Node) gauge(label, subject string, index uint64, agrees func(view.NodeID) bool) Gauge {
+	g := Gauge{Label: label, Subject: subject, Forms: notate.Quorum(n.f, n.Node, agrees, index), Style: paint.Warn}
 	squares := len(g.Forms) - 2
 	if n.Config.Joint() { // they keep their labels
 		squares--

@@ -58,8 +58,10 @@ func RowContent(f *frame.Frame, e *raftpb.Entry, row view.Span, room int) string
 	if row.Len() > 1 {
 		return f.RunText(row, room)
 	}
-	if text := Of(f).Content(e, room); text != nil {
-		return text.String()
-	}
-	return Of(f).Content(e, Whole).String()
+	return f.ContentText(e, room, func() string {
+		if text := Of(f).Content(e, room); text != nil {
+			return text.String()
+		}
+		return Of(f).Content(e, Whole).String()
+	})
 }

@@ -1,7 +1,6 @@
 package ringview
 
 import (
-	"slices"
 	"strconv"
 
 	"raftviz/cluster/view"
@@ -112,7 +111,8 @@ func formatTerm(term uint64) string { return "t" + strconv.FormatUint(term, 10) 
 // drawTitle draws the name and the term into the upper border.
 func (b box) drawTitle(c grid.Canvas) {
 	const corners = 2
-	name, term, style := "", formatTerm(b.n.Term), b.frameStyle()
+	name, style := "", b.frameStyle()
+	term := b.lastTerm.format(b.n.Term, func() string { return b.F("term %d", b.n.Term) })
 	if c.W() >= wordedBox && !b.isUnexplained() {
 		name = b.Node(b.n.ID)
 	}
@@ -122,21 +122,22 @@ func (b box) drawTitle(c grid.Canvas) {
 		return
 	case hidesTerm(b.n.Node):
 		term = "?"
-	default:
-		term = grid.Fit(max(room-1, len(term)), b.F("term %d", b.n.Term), term)
+	case grid.Width(term) >= room:
+		term = formatTerm(b.n.Term)
 	}
 	if b.n.Term != b.n.Was.Term {
 		style |= grid.Highlight
 	}
-	pieces := []paint.Piece{paint.In(style, term)}
+	width, between := grid.Width(term), paint.Piece{}
 	if name != "" {
-		name = grid.Clip(name, c.W()-corners-grid.Width(term)-1)
-		pieces = []paint.Piece{paint.In(paint.Strong, name), blank, paint.In(style, term)}
+		name, between = grid.Clip(name, c.W()-corners-width-1), blank
+		width += grid.Width(name) + 1
 	}
-	if paint.Width(pieces)+2 <= c.W()-corners {
-		pieces = slices.Concat([]paint.Piece{blank}, pieces, []paint.Piece{blank})
+	around := paint.Piece{}
+	if width+2 <= c.W()-corners {
+		around, width = blank, width+2
 	}
-	paint.Write(c, (c.W()-paint.Width(pieces)+1)/2, 0, c.W()-1, pieces...)
+	paint.Write(c, (c.W()-width+1)/2, 0, c.W()-1, around, paint.In(paint.Strong, name), between, paint.In(style, term), around)
 }
 
 // drawRole fills the inside of a box. A narrow one has the name there.
@@ -179,11 +180,17 @@ func (b box) drawFoot(c grid.Canvas) {
 	if timer.Style == paint.Warn {
 		style = paint.Warn
 	}
-	word, bar := b.Say(timer.Short), formatBar(timer, barWidth)
-	shortBar := formatBar(timer, shortBarWidth)
+	word, room := paint.In(style, b.Say(timer.Short)), c.W()-len("|  |")
+	between := blank
+	switch free := room - grid.Width(word.Text) - 1; {
+	case free < shortBarWidth:
+		word, between = paint.Piece{}, paint.Piece{}
+	case free < barWidth:
+		barWidth = shortBarWidth
+	}
 	// Without blanks, a bar looks like a broken border.
-	text := grid.Fit(c.W()-2, " "+word+" "+bar+" ", " "+word+" "+shortBar+" ", " "+bar+" ")
-	c.Text((c.W()-grid.Width(text))/2, 0, style, text)
+	pieces := [...]paint.Piece{blank, word, between, paint.In(style, formatBar(timer, barWidth)), blank}
+	paint.Write(c, (c.W()-paint.Width(pieces[:]))/2, 0, c.W()-1, pieces[:]...)
 }
 
 // formatBar returns the bar of a timer, of at most seven cells. Its first cell is filled from the first tick on,

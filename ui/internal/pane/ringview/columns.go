@@ -2,7 +2,6 @@ package ringview
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strconv"
 
@@ -188,22 +187,35 @@ func (p *picture) formatField(f field, n nodestate.Node) paint.Piece {
 	case progressField:
 		return p.formatProgress(n.ID)
 	case termField:
-		return formatNumber(n.Term, n.Was.Term)
+		return p.formatNumber(n.Term, n.Was.Term)
 	case voteField:
 		return p.formatVote(n)
 	case commitField:
-		return formatNumber(n.Commit, n.Was.Commit)
+		return p.formatNumber(n.Commit, n.Was.Commit)
 	case appliedField:
 		if n.Down() {
 			return noValue
 		}
-		return formatNumber(n.Applied, n.Was.Applied)
+		return p.formatNumber(n.Applied, n.Was.Applied)
 	}
 	return noValue
 }
 
-func formatNumber(now, was uint64) paint.Piece {
-	return formatValue(strconv.FormatUint(now, 10), now != was)
+func (p *picture) formatNumber(now, was uint64) paint.Piece {
+	return formatValue(p.lastNumber.format(now, func() string { return strconv.FormatUint(now, 10) }), now != was)
+}
+
+// lastText keeps the text of a number, because most nodes have the same one as the node before.
+type lastText struct {
+	number uint64
+	text   string
+}
+
+func (l *lastText) format(number uint64, write func() string) string {
+	if l.text == "" || l.number != number {
+		l.number, l.text = number, write()
+	}
+	return l.text
 }
 
 func formatValue(text string, hasChanged bool) paint.Piece {
@@ -238,7 +250,18 @@ func (p *picture) formatProgress(id view.NodeID) paint.Piece {
 		return paint.Piece{}
 	}
 	progress := lead.ProgressOf(id)
-	return paint.In(paint.Dim, fmt.Sprintf("%*s %-5d %d", grid.Width(p.Node(lead.ID)), "", progress.Match, progress.Next))
+	const matchWidth = 5
+	indent := grid.Width(p.Node(lead.ID)) + 1
+	text := strconv.AppendUint(appendBlanks(make([]byte, 0, 64), indent), progress.Match, 10)
+	text = appendBlanks(text, max(indent+matchWidth-len(text), 0)+1)
+	return paint.In(paint.Dim, string(strconv.AppendUint(text, progress.Next, 10)))
+}
+
+func appendBlanks(text []byte, count int) []byte {
+	for range count {
+		text = append(text, ' ')
+	}
+	return text
 }
 
 // drawColumns draws the titles, and the cells of the nodes with the indexes in rows.

@@ -39,6 +39,8 @@ type ruler struct {
 	conflicts map[view.NodeID]uint64
 	// lacksRoomForWord is set once a conflict is drawn with only its sign.
 	lacksRoomForWord bool
+	// hasShortFolds is set if the marked entries of a lesson need the room of the indexes in the folds.
+	hasShortFolds bool
 	// contentWidth is the most columns for the content of an entry.
 	contentWidth int
 	// open has the slots that are no folds, in their order.
@@ -68,7 +70,10 @@ func (p *picture) newRuler(width int) *ruler {
 		}
 		width -= forWord
 	}
-	r.unfoldSubjects(subjects, width, 0)
+	if !r.unfoldSubjects(subjects, width, 0) && r.Lesson != nil {
+		r.hasShortFolds = true
+		r.unfoldSubjects(subjects, width, 0)
+	}
 	r.unfoldNewest(width)
 	return r
 }
@@ -210,7 +215,7 @@ func (r *ruler) unfold(index uint64, width int) bool {
 	if isOpen {
 		return true
 	}
-	s.width = len(formatIndexes(s.Span))
+	s.width = measureIndexes(s.Span)
 	for _, n := range r.logs {
 		if e := n.Log.Entry(s.Last); e != nil && !logconflict.IsSame(e, s.sample) {
 			s.sample, s.text = e, r.formatEntry(e, s)
@@ -267,7 +272,7 @@ func (r *ruler) measureFold(s view.Span) int {
 	if isPlain(r.Frame) {
 		return grid.Width("░[…]")
 	}
-	width := len(formatIndexes(s)) + len("[]")
+	width := measureIndexes(s)
 	for _, n := range r.logs {
 		own := 0
 		if n.Log.First() > s.First {
@@ -275,7 +280,7 @@ func (r *ruler) measureFold(s view.Span) int {
 		}
 		for _, part := range splitFold(n, s) {
 			if part.First <= part.Last {
-				own += len(formatFold(n.Log, part)) + len("[]")
+				own += r.measurePart(n.Log, part) + len("[]")
 			}
 		}
 		width = max(width, own)
@@ -291,20 +296,47 @@ func splitFold(n *view.Node, s view.Span) [2]view.Span {
 }
 
 // formatFold returns "1-5", or the position of a single entry.
-func formatFold(log *view.Log, s view.Span) string {
+func (r *ruler) formatFold(log *view.Log, s view.Span) string {
+	if r.hasShortFolds {
+		return "…"
+	}
 	if s.First == s.Last {
 		return notate.Position(log.Term(s.Last), s.Last)
 	}
 	return formatIndexes(s)
 }
 
+// measurePart returns the width of formatFold. It makes no text, because a frame tries many folds.
+func (r *ruler) measurePart(log *view.Log, s view.Span) int {
+	switch {
+	case r.hasShortFolds:
+		return 1
+	case s.First == s.Last:
+		return countDigits(log.Term(s.Last)) + len("/") + countDigits(s.Last)
+	}
+	return measureIndexes(s)
+}
+
+func countDigits(n uint64) int {
+	var room [20]byte
+	return len(strconv.AppendUint(room[:0], n, 10))
+}
+
+// measureIndexes returns the width of formatIndexes.
+func measureIndexes(s view.Span) int {
+	if s.First == s.Last {
+		return countDigits(s.Last)
+	}
+	return countDigits(s.First) + len("-") + countDigits(s.Last)
+}
+
 // formatIndexes returns "5" or "1-5".
 func formatIndexes(s view.Span) string {
-	last := strconv.FormatUint(s.Last, 10)
-	if s.First == s.Last {
-		return last
+	text := make([]byte, 0, 48)
+	if s.First != s.Last {
+		text = append(strconv.AppendUint(text, s.First, 10), '-')
 	}
-	return strconv.FormatUint(s.First, 10) + "-" + last
+	return string(strconv.AppendUint(text, s.Last, 10))
 }
 
 // formatEntry returns the text of a cell. A beginner's cell keeps a column for its sign.
@@ -322,5 +354,13 @@ func (r *ruler) formatEntry(e *raftpb.Entry, s slot) string {
 	if e.Type != raftpb.EntryNormal {
 		width = max(width, len("+n1"))
 	}
-	return strings.TrimSpace(at + " " + r.notation.Content(e, min(width, maxWriteWidth)).String())
+	return strings.TrimSpace(at + " " + r.formatContent(e, min(width, maxWriteWidth)))
+}
+
+// formatContent returns "" if nothing of an entry's content fits.
+func (r *ruler) formatContent(e *raftpb.Entry, width int) string {
+	if text := notate.RowContent(r.Frame, e, view.Span{First: e.Index, Last: e.Index}, width); grid.Width(text) <= width {
+		return text
+	}
+	return ""
 }

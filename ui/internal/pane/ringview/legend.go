@@ -57,19 +57,25 @@ func (r *ruler) drawCommitted(c grid.Canvas) (notes []paint.Piece) {
 			behind = append(behind, n.ID)
 		}
 	}
-	forms := r.formatCommitted(index, behind)
-	if c.H() == 0 && behind != nil {
-		return []paint.Piece{paint.Label(grid.Fit(r.plan.List.W-1, forms...))}
+	if c.H() > 0 {
+		c.Text(1, 0, paint.Text, r.formatCommitted(index, behind, c.W()-1))
+	} else if behind != nil {
+		notes = append(notes, paint.Label(r.formatCommitted(index, behind, r.plan.List.W-1)))
 	}
-	c.Text(1, 0, paint.Text, grid.Fit(c.W()-1, forms...))
-	return nil
+	return notes
 }
 
-// formatCommitted returns the texts for drawCommitted, the longest first.
-func (r *ruler) formatCommitted(index uint64, behind []view.NodeID) []string {
-	sentence, short := r.F("The log is committed up to index %d.", index), r.F("committed up to %d", index)
+// formatCommitted returns the longest text for drawCommitted that fits. The text of a step is the same in each frame.
+func (r *ruler) formatCommitted(index uint64, behind []view.NodeID, width int) string {
+	const column = -2 // the table of Readies has none below 0
+	return r.CellText(r.Step(r.At), column, width, func() string { return grid.Fit(width, r.listCommitted(index, behind)...) })
+}
+
+// listCommitted returns the texts for drawCommitted, the longest first.
+func (r *ruler) listCommitted(index uint64, behind []view.NodeID) []string {
+	short := r.F("committed up to %d", index)
 	if behind == nil {
-		return []string{sentence, short}
+		return []string{r.F("The log is committed up to index %d.", index), short}
 	}
 	who := r.formatNodes(behind)
 	second := r.F("%s do not know that yet.", who)

@@ -29,7 +29,7 @@ func (p *picture) drawList(clients []traffic.Client, partition paint.Piece, note
 		inTitle = append(inTitle, p.formatQuorums(width/2)...)
 	}
 	if len(p.trips) == 0 {
-		p.drawQuietList(c, clients, slices.Concat(inTitle, p.networkNotes(), []paint.Piece{partition}, notes))
+		p.drawQuietList(c, clients, partition, slices.Concat(inTitle, p.networkNotes(), notes))
 		return
 	}
 	waves := p.findWaves(rows)
@@ -56,8 +56,11 @@ func (p *picture) drawList(clients []traffic.Client, partition paint.Piece, note
 }
 
 // drawQuietList draws the clients and the notes while there is no message. Then the list has no title.
-func (p *picture) drawQuietList(c grid.Canvas, clients []traffic.Client, notes []paint.Piece) {
-	lines := flowNotes(slices.DeleteFunc(notes, func(note paint.Piece) bool { return note.Text == "" }), c.W()-1)
+func (p *picture) drawQuietList(c grid.Canvas, clients []traffic.Client, partition paint.Piece, notes []paint.Piece) {
+	lines := flowNotes(notes, c.W()-1)
+	if all := flowNotes(append([]paint.Piece{partition}, notes...), c.W()-1); partition.Text != "" && len(clients)+len(all) <= c.H() {
+		lines = all
+	}
 	share := shareRows(c.H(), rowCounts{clients: len(clients), notes: len(lines)})
 	y := p.drawRows(c, nil, clients, share.clients)
 	drawNotes(c.Sub(grid.Rect{Y: y, W: c.W(), H: share.notes}), lines)
@@ -77,11 +80,10 @@ func drawNotes(c grid.Canvas, lines [][]paint.Piece) {
 // second row from the list.
 func (p *picture) drawJointQuorum() bool {
 	const leastList = 2
-	gauges := p.findGauges()
-	if len(gauges) != 1 || gauges[0].Halves == nil || p.plan.List.H <= leastList {
+	if len(p.gauges) != 1 || p.gauges[0].Halves == nil || p.plan.List.H <= leastList {
 		return false
 	}
-	g, place := gauges[0], p.plan.Quorum
+	g, place := p.gauges[0], p.plan.Quorum
 	place.H++
 	p.plan.List.Y, p.plan.List.H = p.plan.List.Y+1, p.plan.List.H-1
 	c := p.c.Sub(place)

@@ -183,7 +183,7 @@ func (r *ruler) drawFold(c grid.Canvas, n *view.Node, s slot) {
 	}
 	for _, part := range splitFold(n, s.Span) {
 		if part.First <= part.Last {
-			draw(formatFold(n.Log, part), part.Last)
+			draw(r.formatFold(n.Log, part), part.Last)
 		}
 	}
 }

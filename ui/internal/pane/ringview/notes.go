@@ -36,7 +36,7 @@ func (p *picture) findGauges() (all []gauge) {
 // fit in width columns.
 func (p *picture) formatQuorums(width int) []paint.Piece {
 	var long, short, bare []paint.Piece
-	for _, g := range p.findGauges() {
+	for _, g := range p.gauges {
 		meter := func(form string) paint.Piece { return paint.In(g.Style, g.title+" "+form) }
 		long, short, bare = append(long, meter(g.Forms[0])), append(short, meter(g.Short)), append(bare, meter(g.Squares))
 	}

@@ -45,6 +45,10 @@ type picture struct {
 	cells []occupant
 	// trips are the messages, in the order of their ranks.
 	trips []trip
+	// gauges are the quorums that the nodes collect.
+	gauges []gauge
+	// lastNumber is that of a column, and lastTerm that of a box.
+	lastNumber, lastTerm lastText
 	// words are the places of the words on the lanes.
 	words []grid.Rect
 	// countsTicks is set if a column has the numbers of the timers, where it fits.
@@ -76,6 +80,7 @@ func (p *picture) draw() {
 	p.sides = traffic.SidesOf(p.View().Links, p.nodes)
 	p.cells = make([]occupant, p.plan.Area.W*p.plan.Area.H)
 	p.trips = p.shownTrips()
+	p.gauges = p.findGauges()
 	clients := p.shownClients()
 
 	letters, partition := p.drawSides()

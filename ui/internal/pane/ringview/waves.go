@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/paint"
 )
 
@@ -146,7 +147,7 @@ func (p *picture) drawWave(c grid.Canvas, x int, w wave) {
 	if plain := p.plainWords(w.trip); plain != "" {
 		kind.Text = plain
 	} else {
-		details = p.notation.Details(w.Message)
+		details = notate.Details(p.Frame, w.Message)
 	}
 	x = max(x, c.Text(1, 0, style, p.formatRoute(w))+1)
 	room := c.W() - x - grid.Width(kind.Text+fate.Text)

@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/paint"
 )
@@ -93,7 +94,7 @@ func (p *picture) wordsOf(t *trip) []string {
 	case plain == "" && isAnswer(t.Message):
 		return p.answerWords(t.Message)
 	case plain == "":
-		return p.notation.Labels(t.Message, 1)
+		return notate.Labels(p.Frame, t.Message)
 	case isAnswer(t.Message):
 		return []string{signOf(t.Message) + " " + plain}
 	case t.Type == raftpb.MsgVote:
@@ -106,7 +107,7 @@ func (p *picture) wordsOf(t *trip) []string {
 }
 
 func (p *picture) answerWords(m *view.Message) []string {
-	if words := p.notation.Payload(m); words != nil {
+	if words := notate.Payload(p.Frame, m); words != nil {
 		return words
 	}
 	return []string{signOf(m)}
