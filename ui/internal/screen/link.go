@@ -93,8 +93,7 @@ type linkedMode struct {
 
 func (l *linkedMode) Start(m *Model, lines []string) {
 	m.Begin(lines[0], func(Outcome) {
-		m.page = frame.ClusterPage
-		m.setView(l.link.View)
+		m.setView(cmp.Or(l.link.View, frame.ClusterPage.String()))
 		m.selectNode(cmp.Or(l.node, m.situation().Acting()))
 		m.ShowNote(m.joined(m.T("opened from a link"), m.Say(l.compared)))
 		m.warnOfGivenTerms()

@@ -180,7 +180,7 @@ func (b box) drawFoot(c grid.Canvas) {
 	if timer.Style == paint.Warn {
 		style = paint.Warn
 	}
-	word, room := paint.In(style, b.Say(timer.Short)), c.W()-len("|  |")
+	word, room := paint.In(style, b.T(string(timer.Short))), c.W()-len("|  |")
 	between := blank
 	switch free := room - grid.Width(word.Text) - 1; {
 	case free < shortBarWidth:

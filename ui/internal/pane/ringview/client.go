@@ -42,10 +42,16 @@ func (p *picture) tagClients(clients []traffic.Client) {
 	for i, client := range clients {
 		isFirst := slices.IndexFunc(clients, func(c traffic.Client) bool { return c.Node == client.Node }) == i
 		if node := p.indexOf(client.Node); isFirst && node >= 0 {
-			style, _ := p.formatClient(client)
-			p.drawTag(node, style, p.clientTags(client))
+			p.drawTag(node, p.styleOfTag(client), p.clientTags(client))
 		}
 	}
+}
+
+func (p *picture) styleOfTag(c traffic.Client) grid.Style {
+	if c.State == traffic.Waits && !p.isStillPage() && traffic.Loss(p.Frame, c.Request) != nil {
+		return paint.Bad
+	}
+	return c.Style()
 }
 
 // clientTags returns the state of a client in few columns, the longest text first.

@@ -341,7 +341,6 @@ func formatIndexes(s view.Span) string {
 
 // formatEntry returns the text of a cell. A beginner's cell keeps a column for its sign.
 func (r *ruler) formatEntry(e *raftpb.Entry, s slot) string {
-	at := notate.Position(e.Term, e.Index)
 	switch {
 	case logconflict.IsSame(e, s.sample):
 		return s.text
@@ -354,7 +353,7 @@ func (r *ruler) formatEntry(e *raftpb.Entry, s slot) string {
 	if e.Type != raftpb.EntryNormal {
 		width = max(width, len("+n1"))
 	}
-	return strings.TrimSpace(at + " " + r.formatContent(e, min(width, maxWriteWidth)))
+	return strings.TrimSpace(notate.Position(e.Term, e.Index) + " " + r.formatContent(e, min(width, maxWriteWidth)))
 }
 
 // formatContent returns "" if nothing of an entry's content fits.
