@@ -95,7 +95,7 @@ func TestArrowsHaveFewerLabelsUntilOneIsSelected(t *testing.T) {
 	s := ledByN1(t, "")
 	s.Do("put x 1", "settle")
 	s.Press("4")
-	s.Shows(" 2/5 x=1 ", "─ ✓ up to 5 ─", "─ commit 5 ─", "↑ shows all labels")
+	s.Shows(" 2/5 x=1 ", "─ ✓ up to 5 ─", "MsgApp commit 5", "↑ shows all labels")
 	s.Lacks("AppResp", "after 2/4")
 	s.Press("up")
 	s.Shows("AppResp ✓ up to 5", "App 2/5 after 2/4")

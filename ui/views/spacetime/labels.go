@@ -47,6 +47,8 @@ func (p *picture) labelsOf(a *arrow) []string {
 		const long, short = 26, 8
 		news := []string{notation.Carried(a.Entries, long).String(), notation.Carried(a.Entries, short).String()}
 		return append(news, labels...)
+	case notation.Sign(a.Message) == "": // "commit 5" or "term 2" alone would look like the mark of a node
+		return labels
 	}
 	return append(notation.Payload(a.Message), labels...)
 }
