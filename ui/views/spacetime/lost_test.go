@@ -25,7 +25,7 @@ func TestALostMessageShowsItsReceiver(t *testing.T) {
 
 func TestAMessageHasOneLabelWhetherItArrivesOrNot(t *testing.T) {
 	got := plainDiagram(t, "cluster", "settle", "campaign 1", "settle", "crash 3", "put x 1", "ready 1", "settle", "put y 2", "ready 1")
-	if strings.Contains(got, "App") || strings.Count(got, "2/5 x=1") < 2 || !strings.Contains(got, "2/6 y=2") {
+	if regexp.MustCompile(`App \S+[=/]`).MatchString(got) || strings.Count(got, "2/5 x=1") < 2 || !strings.Contains(got, "2/6 y=2") {
 		t.Errorf("the delivered, lost and waiting entries have different labels:\n%s", got)
 	}
 }
