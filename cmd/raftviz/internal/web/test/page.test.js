@@ -231,9 +231,9 @@ test("the keys for ticks elect a leader, and go back", async () => {
   await page.keyboard.press("Escape");
   await shows(page, /step 0 +tick/);
   await page.keyboard.type(".".repeat(15));
-  await shows(page, /n3 has won the election[^]*tick 15 · election timers/);
+  await shows(page, /n3 has won the election[^]*timers · tick 15/);
   await page.keyboard.press(",");
-  await shows(page, /tick 14 · election timers/);
+  await shows(page, /timers · tick 14/);
 });
 
 test("taps, swipes, buttons, pasting, the size and the theme reach the program", async () => {

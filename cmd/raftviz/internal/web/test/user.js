@@ -19,8 +19,8 @@ export async function atHome(...args) {
 
 export async function electAndPut(page) {
   await run(page, "until leader != 0", /has a majority of the votes, and leads/);
-  await run(page, "put x 值", /client asks.*put x/);
-  await run(page, "settle", /(x=.?值.*){3}[^]*client has its answer[^]*› settle\b(?! *running)/);
+  await run(page, "put x 值", /client at n3 +waits for x/);
+  await run(page, "settle", /(▐2\/5 x=.?值[^]*?){3}client at n3 +has its answer[^]*› settle\b(?! *running)/);
 }
 
 export async function download(page, command, name) {

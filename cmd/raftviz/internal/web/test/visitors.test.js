@@ -275,7 +275,7 @@ test("a zoomed window keeps the size of the letters, and a link waits if motion 
 
 test("a button and a key go from Ready to Ready", async () => {
   const page = await open(`${address}#v=1&example=put`, { reducedMotion: "reduce" });
-  await shows(page, /client (asks|waits).*put x=1/);
+  await shows(page, /client at n3 +waits for x=1/);
   await press(page, "next Ready");
   await hears(page, /The leader n3 has appended/);
   await page.locator(".xterm-helper-textarea").focus();
