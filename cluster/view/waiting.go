@@ -53,8 +53,8 @@ func (n *Node) Outline() *Ready {
 	return rd
 }
 
-// OutlineInLog is Outline without a copy of the entries. It returns the indexes of the Entries and the CommittedEntries in the
-// node's Log instead. A span has the length 0 if its field is empty.
+// OutlineInLog returns the outline of the Ready that waits, but copies no entries. It returns the indexes of the Entries and
+// the CommittedEntries in the node's Log instead. A span has the length 0 if its field is empty.
 func (n *Node) OutlineInLog() (rd *Ready, entries, committed Span) {
 	w := n.Waiting
 	if w == nil {

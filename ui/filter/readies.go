@@ -68,7 +68,8 @@ func (f *Filter) findChange() string {
 	return ""
 }
 
-// matchRowFacts is matchFacts, but a Ready also has the kinds of its messages and of its stages that have run, and #6 is its own number.
+// matchRowFacts reports whether a row matches all terms but the words. A Ready has the kinds of its messages, and of its stages
+// that have run. #6 is its own number.
 func (f *Filter) matchRowFacts(kept *history.Kept, r cluster.ReadyRow) bool {
 	s, rest := kept.Step(r.Step), *f
 	if r.IsReady && len(f.messages) > 0 {

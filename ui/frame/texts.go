@@ -14,14 +14,12 @@ import (
 type Texts map[textKey]string
 
 // textKey identifies a text. For an event, it has the step and the event's number in the step. For
-// an entry, it has the address of the entry's data. A cell has its step, its column from 1, and its width. A label has its
-// message, its variant as the column, and its width.
+// an entry, it has the address of the entry's data. A cell has its step, its column from 1, and its width.
 type textKey struct {
-	step    *view.Step
-	n       int
-	data    *byte
-	column  int
-	message *view.Message
+	step   *view.Step
+	n      int
+	data   *byte
+	column int
 }
 
 // maxTexts is more than the number of events and entries on one screen.
@@ -44,19 +42,6 @@ func (f *Frame) EntryText(e *raftpb.Entry) string {
 // CellText returns the text of a step's cell in the table of Readies. It calls format only if the cache lacks the text.
 func (f *Frame) CellText(s *view.Step, column, width int, format func() string) string {
 	return f.Texts.get(textKey{step: s, n: width, column: column + 1}, format)
-}
-
-// LabelText is CellText for the label of a message. variant tells the labels of one message apart.
-func (f *Frame) LabelText(m *view.Message, variant, width int, format func() string) string {
-	return f.Texts.get(textKey{message: m, n: width, column: variant}, format)
-}
-
-// ContentText is CellText for the content of an entry in a width.
-func (f *Frame) ContentText(e *raftpb.Entry, width int, format func() string) string {
-	if len(e.Data) == 0 {
-		return f.EntryText(e)
-	}
-	return f.Texts.get(textKey{data: &e.Data[0], n: width, column: 1}, format)
 }
 
 // RowText returns the content of a row of view.Folds whose last entry is e. For room, see RunText.

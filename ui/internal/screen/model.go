@@ -9,6 +9,7 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/memo"
 	"raftviz/ui/internal/screen/cmdrunner"
 	"raftviz/ui/internal/screen/dialog"
 	"raftviz/ui/internal/screen/display"
@@ -61,7 +62,7 @@ type overlay interface {
 func newModel(d cmdrunner.Driver, palette *grid.Palette, lines ...string) *Model {
 	m := &Model{user: user{role: localUser{}, palette: palette, terminal: io.Discard}, runner: runner{engine: cmdrunner.New(d, yield), script: lines, maxWait: maxWait}}
 	in := &m.Language
-	m.keymap, m.statusRow, m.viewer = newKeymap(in), statusRow{language: in}, viewer{language: in, texts: frame.Texts{}}
+	m.keymap, m.statusRow, m.viewer = newKeymap(in), statusRow{language: in}, viewer{language: in, texts: frame.Texts{}, memo: memo.Cache{}}
 	m.selected, m.play.Speed = 1, player.Normal
 	m.SwitchTo(labMode{})
 	return m

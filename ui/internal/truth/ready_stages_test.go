@@ -154,10 +154,13 @@ func stagePlanChecks() checks {
 		"This Ready has no data that must be fsynced before.":  mustSync(func(r *lastReady) bool { return !r.MustSync && r.Snapshot == nil }),
 
 		"This stage applies %s in memory, and answers the clients that wait for them.": stageDoes(view.Publish, view.Published,
-			func(s *statement, _ *view.Step, e *view.Event) bool {
-				named, first := indexesIn(s.text(0)), e.Index+1-uint64(e.Count)
-				isPart := strings.Contains(s.text(0), " and ") || strings.Contains(s.text(0), " +") // it counts the others
-				return named.First == first || isPart && (named.First == 0 || named.First > first && named.Last <= e.Index)
+			func(s *statement, step *view.Step, e *view.Event) bool {
+				applied := step.View.Node(s.id).Log.Slice(e.Index+1-uint64(e.Count), int(e.Count))
+				if committed := s.lastReady().CommittedEntries; len(committed) == int(e.Count) && committed[e.Count-1].Index == e.Index {
+					applied = committed // the log can have lost them to a snapshot
+				}
+				s.detail = findEntriesFault(s.text(0), applied, nil)
+				return s.detail == ""
 			}),
 		" A ConfChange is for RawNode.ApplyConfChange, not for the store.": general("raftexample: publishEntries", func(s *statement) bool {
 			return slices.ContainsFunc(slices.Concat(s.lastReady().CommittedEntries, s.lastReady().Entries), isConfChange)

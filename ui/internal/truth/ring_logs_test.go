@@ -152,7 +152,14 @@ func (p ringPicture) hasTrueCommitLine(n *view.Node) bool {
 		isReached = slices.ContainsFunc(p.f.Step(step).View.Nodes, func(n *view.Node) bool { return n.Commit == index })
 	}
 	isNamed := slices.Contains(parseRingNodes(line[2]), n.ID)
-	return isReached && n.Commit <= index && (line[2] == "all" || line[3] != "" || n.Removed || isNamed == (n.Commit < index))
+	isBehind := func(n *view.Node) bool { return n.Commit < index }
+	hasTrueNames := n.Removed || isNamed == isBehind(n)
+	if line[2] == "all" {
+		hasTrueNames = slices.ContainsFunc(p.v.Nodes, isBehind)
+	} else if isCut := line[3] != ""; isCut && !isNamed { // its name can be among those that are cut
+		hasTrueNames = true
+	}
+	return isReached && n.Commit <= index && hasTrueNames
 }
 
 func (p ringPicture) conflicts(n *view.Node, e *raftpb.Entry) bool {

@@ -62,6 +62,15 @@ func (r diagramRow) withoutLabels() diagramRow {
 	return r
 }
 
+// isOnlyTermOfMessage reports whether a message has had the term of a statement, and no mark of the diagram has its words.
+func (s *statement) isOnlyTermOfMessage() bool {
+	sent, _ := s.lastEvent(func(e *view.Event) bool {
+		m, isMessage := e.Subject.(*view.Message)
+		return isMessage && m.Term == s.number(0)
+	})
+	return sent != nil && every(s.diagramRows(), func(r diagramRow) bool { return len(r.withoutLabels().lanesBeside(s.String())) == 0 })
+}
+
 // labelsArrow returns the check of a word on an arrow. A row with the word must deliver or lose a message with the index
 // after it. In the last row, that message can be in flight.
 func labelsArrow(word string, matches func(m *view.Message, index uint64) bool) check {
@@ -90,13 +99,9 @@ func spaceTimeMarkChecks() checks {
 	return checks{
 		"leads term %d": marksEvent(func(s *statement, e *view.Event) bool { return e.Subject == view.Leader && term(s, e) }, view.RoleChanged),
 		"term %d": fact(func(s *statement) bool { // the speaker "crash" judges it as a part of a Crashed event
-			sent, _ := s.lastEvent(func(e *view.Event) bool { // a label can have the term of its message
-				m, isMessage := e.Subject.(*view.Message)
-				return isMessage && m.Term == s.number(0)
-			})
-			changed, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.TermChanged && term(s, e) })
-			isOnlyALabel := sent != nil && changed == nil
-			return s.after("it lost %s") != nil || isOnlyALabel || marksEvent(term, view.TermChanged).holds(s)
+			hasTerm := func(m *view.Message, term uint64) bool { return m.Term == term }
+			isTrue := marksEvent(term, view.TermChanged).holds(s) || s.isOnlyTermOfMessage()
+			return s.after("it lost %s") != nil || isTrue && labelsArrow("(?:Resp|Vote) term ", hasTerm).holds(s)
 		}),
 		"votes %v":    marksEvent(peer, view.Voted),
 		"ignores %v":  marksEvent(peer, view.VoteIgnored),

@@ -14,7 +14,7 @@ func waiting(f *frame.Frame, room int) []paint.Piece {
 		return nil
 	}
 	text := grid.Clip(operation(f.Language, rs[0]), 32)
-	switch others, lost := traffic.CountWaiting(rs[1:], 0), traffic.Loss(f, rs[0]); {
+	switch others, lost := traffic.CountWaiting(f, 0)-1, traffic.Loss(f, rs[0]); {
 	case rs[0].NoWait:
 		text = f.F("%s: %s", text, f.Summary.FateOfPut(f.View(), rs[0]).After204())
 	case others > 0:

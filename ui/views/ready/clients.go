@@ -69,7 +69,7 @@ func (v *readyView) hasAnsweredRead(steps ...*view.Step) bool {
 // stateOfReads returns the state of the call of answerReads. There must be a Ready.
 func (p *smallNode) stateOfReads() state {
 	position := p.stateAfterPublish()
-	readWaits := slices.ContainsFunc(traffic.Queues(p.View().Requests), func(q traffic.Queue) bool { return q.Node == p.ReadyNode() && q.HasRead })
+	readWaits := slices.ContainsFunc(traffic.Queues(p.Frame), func(q traffic.Queue) bool { return q.Node == p.ReadyNode() && q.HasRead })
 	applies := len(p.rd.CommittedEntries) > 0 || p.rd.Snapshot != nil
 	switch {
 	case p.hasAnsweredRead(p.Ready...):

@@ -51,7 +51,7 @@ func (v *readyView) arrange(rows []row, c grid.Canvas) []row {
 	return v.spaced(v.wrap(rows, c), c)
 }
 
-// moveEmptyPartsDown is arrange for a pane that is too low for the five parts. It moves the empty ones behind the last field
+// moveEmptyPartsDown orders the rows of a pane that is too low for the five parts. It moves the empty ones behind the last field
 // that is set, until that field is visible. The last part goes first, so that the others keep their places.
 func (v *readyView) moveEmptyPartsDown(rows []row, c grid.Canvas) []row {
 	end := 0 // the row after the last field that is set

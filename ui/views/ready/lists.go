@@ -24,7 +24,7 @@ func (v *readyView) entryField(name view.ReadyPart, entries []raftpb.Entry, save
 	return d
 }
 
-// saver returns the node before it took the Ready, nil if that step is not known.
+// saver returns the state of the node before it took the Ready, nil if that step is not known.
 func (v *readyView) saver() *view.Node {
 	if v.taken == nil {
 		return nil

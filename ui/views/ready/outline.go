@@ -1,8 +1,6 @@
 package ready
 
 import (
-	"slices"
-
 	"raftviz/cluster"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -56,13 +54,15 @@ func (v *readyView) outline() []field {
 	return all
 }
 
-// waitingEntries is entryField for a part of the node's log.
+// waitingEntries returns a field whose entries are still in the node's log. saver is as in entryField.
 func (v *readyView) waitingEntries(name view.ReadyPart, s view.Span, saver *view.Node) field {
 	d := field{name: name}
 	if s.Len() > 0 {
 		d.writes, d.lastChange = v.notation.SurveyLog(v.node.Log, s)
 		d.fit = func(width int) []paint.Piece {
-			return v.paintWaiting(name, width, func() cluster.NotationText { return v.notation.EntriesInLog(v.node.Log, s, saver, width) })
+			return notate.PaintWaiting(v.Frame, v.node.ID, name, width, func() cluster.NotationText {
+				return v.notation.EntriesInLog(v.node.Log, s, saver, width)
+			})
 		}
 	}
 	return d
@@ -72,17 +72,8 @@ func (v *readyView) waitingMessages(name view.ReadyPart, counts view.MessageCoun
 	d := field{name: name}
 	if len(counts) > 0 {
 		d.fit = func(width int) []paint.Piece {
-			return v.paintWaiting(name, width, func() cluster.NotationText { return v.notation.WaitingMessages(counts, width) })
+			return notate.PaintWaiting(v.Frame, v.node.ID, name, width, func() cluster.NotationText { return v.notation.WaitingMessages(counts, width) })
 		}
 	}
 	return d
-}
-
-// paintWaiting returns the text of a field. It has a cache for the three fields that most Readies have.
-func (v *readyView) paintWaiting(name view.ReadyPart, width int, write func() cluster.NotationText) []paint.Piece {
-	part := slices.Index([]view.ReadyPart{view.PartEntries, view.PartMessages, view.PartCommittedEntries}, name)
-	if part < 0 {
-		return notate.Paint(write())
-	}
-	return notate.PaintWaiting(v.Frame, v.node.ID, part, width, write)
 }

@@ -6,8 +6,10 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/memo"
 	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/paint"
 )
@@ -94,13 +96,16 @@ func (p *picture) labelFor(a *arrow, columns int) string {
 	return p.fitLabel(a, columns)
 }
 
-// fitLabel is labelFor without the receivers.
+// fitLabel returns the longest label without receivers that fits, "" if none does.
 func (p *picture) fitLabel(a *arrow, columns int) string {
-	variant := 2 * a.followers
-	if p.hasAllLabels() {
-		variant++
+	type key struct {
+		message            *view.Message
+		followers, columns int
+		isDetailed         bool
 	}
-	return p.f.LabelText(a.Message, variant, columns, func() string { return grid.Fit(columns, append(p.labelsOf(a), "")...) })
+	return memo.Get(p.f.Memo, key{a.Message, a.followers, columns, p.hasAllLabels()}, func() string {
+		return grid.Fit(columns, append(p.labelsOf(a), "")...)
+	})
 }
 
 // receivers returns the receivers of the messages that share an arrow: "→n1 n3".

@@ -140,7 +140,9 @@ func mergeBatches(batches []batch, match func(a, b *batch) bool) (merged []batch
 func differOnlyInReceiver(a, b *batch) bool {
 	haveSameCount := a.count == b.count*len(a.to)
 	areProposals := a.payload == entriesPayload && a.low.index == 0
-	return a.kind == b.kind && a.rank == b.rank && a.values == b.values && haveSameCount && !areProposals && len(a.sample) == len(b.sample)
+	haveSameContent := a.values == b.values && len(a.sample) == len(b.sample) && !areProposals // proposals have no positions to compare
+	areAlike := a.kind == b.kind && a.rank == b.rank
+	return areAlike && haveSameCount && haveSameContent
 }
 
 func haveSameKind(a, b *batch) bool { return a.kind == b.kind }

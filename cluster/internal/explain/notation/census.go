@@ -83,7 +83,7 @@ var cache = struct {
 	byEnds map[ends]census
 }{byEnds: map[ends]census{}}
 
-// takeCensus is count with a cache.
+// takeCensus counts the kinds of entries. It reads a long list only once.
 func (l list) takeCensus() census {
 	if l.len() < minCachedEntries {
 		return l.count()
@@ -115,7 +115,7 @@ func (Writer) Survey(entries []raftpb.Entry) (data int, lastChange uint64) {
 	return list{entries: entries}.survey()
 }
 
-// SurveyLog is Survey for a part of a log.
+// SurveyLog counts the entries with data in a part of a log, and returns the index of its last membership change.
 func (Writer) SurveyLog(log *view.Log, s view.Span) (data int, lastChange uint64) {
 	return list{log: log, span: s}.survey()
 }

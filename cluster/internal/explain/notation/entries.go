@@ -11,13 +11,13 @@ import (
 
 // Entries returns a list of entries: "2/5 a=1, 2/6 b=2", "2/8 remove n1 and 6 puts", "2/5…2/11".
 //
-// For the field Entries of a Ready, saver is its node before it takes that Ready. Then the text also says which entries they
-// replace in its storage. For other lists, saver is nil.
+// If the list is the field Entries of a Ready, pass the node that will save them as saver, in its state before it takes that
+// Ready. The text then also says which stored entries they replace. Pass nil for any other list.
 func (w Writer) Entries(entries []raftpb.Entry, saver *view.Node, width int) Text {
 	return w.fitEntries(list{entries: entries}, saver, width)
 }
 
-// EntriesInLog is Entries for a part of a log.
+// EntriesInLog writes a part of a log in the same way as Entries, without copying it.
 func (w Writer) EntriesInLog(log *view.Log, s view.Span, saver *view.Node, width int) Text {
 	return w.fitEntries(list{log: log, span: s}, saver, width)
 }

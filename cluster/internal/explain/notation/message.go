@@ -68,7 +68,8 @@ func (w Writer) Payload(m *view.Message) []string {
 	return nil
 }
 
-// writeCarried is Payload for entries. A single one has no position. But "no-op" would seem to describe the message.
+// writeCarried returns the entries of a message as its payload. A single entry has only its content. A no-op entry has its
+// position instead, because "no-op" would seem to describe the message.
 func (w Writer) writeCarried(entries []raftpb.Entry) (forms []string) {
 	const tinyPayload = 5
 	for _, width := range [...]int{longPayload, shortPayload, tinyPayload} {
@@ -84,7 +85,8 @@ func (w Writer) writeCarried(entries []raftpb.Entry) (forms []string) {
 	return slices.Compact(forms)
 }
 
-// Carried is Entries for those of a message. It can be wider than width, because there "×7" would count messages.
+// Carried returns the entries of a message. It writes "7 entries" even if that is wider than width, because "×7" would be
+// read as seven messages.
 func (w Writer) Carried(entries []raftpb.Entry, width int) Text {
 	text := w.Entries(entries, nil, width)
 	if text.String() == times(len(entries)) {

@@ -18,7 +18,7 @@ func (w Writer) Messages(messages, afterSave []*view.Message, width int) Text {
 	return w.fitBatches(addMessages(addMessages(nil, messages, false), afterSave, true), width)
 }
 
-// WaitingMessages is Messages for a Ready that waits, whose messages are only counted.
+// WaitingMessages returns the messages of a Ready that waits. Only their types, receivers and counts are known.
 func (w Writer) WaitingMessages(counts view.MessageCounts, width int) Text {
 	return w.fitBatches(countedBatches(counts), width)
 }

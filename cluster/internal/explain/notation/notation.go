@@ -24,7 +24,7 @@ import (
 type Writer struct {
 	// Say prints a value, as a brief say.Printer does.
 	Say func(value any) string
-	// Data is Say for view.SayData. A screen has these texts in a cache.
+	// Data returns the content of an entry, as view.SayData describes it. A screen takes these texts from a cache.
 	Data func(e *raftpb.Entry) string
 	// Width returns the columns of a text. Clip cuts a text that has more, and ends it in "…".
 	Width func(text string) int

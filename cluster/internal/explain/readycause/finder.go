@@ -56,7 +56,7 @@ func (f Finder) filling(id view.NodeID, rd *view.Ready) *Filling {
 	return f.lastParts(id, rd, allParts)
 }
 
-// lastParts is filling with at most count parts.
+// lastParts returns the filling of a Ready, with only the newest count parts.
 func (f Finder) lastParts(id view.NodeID, rd *view.Ready, count int) *Filling {
 	switch {
 	case f.unobserved(id) != nil:

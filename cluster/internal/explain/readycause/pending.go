@@ -60,7 +60,9 @@ func lastLink(h *history.Kept, s *view.Step, index uint64) *Link {
 		return nil
 	}
 	for _, p := range slices.Backward(f.Parts) {
-		if p.applied.has(index) || p.saved.has(index) || p.Snapshot || index == 0 && p.Reads > 0 {
+		bringsEntry := p.applied.has(index) || p.saved.has(index) || p.Snapshot
+		confirmsRead := index == 0 && p.Reads > 0
+		if bringsEntry || confirmsRead {
 			return &Link{Part: p}
 		}
 	}

@@ -49,7 +49,7 @@ var occasions = map[raftcalls.Method]say.Word{
 // requestColumns lets a request fit into the column of the table of Readies.
 const requestColumns = 19
 
-// sayInTitle is sayCall for the title of a Ready, and for its row in the table. The title stands beside the code of
+// sayInTitle names a call in the title of a Ready, and in its row of the table. The title stands beside the code of
 // program.SmallNode, so it names only calls of that program, or the request of its client.
 func sayInTitle(h *history.Kept, p *Part) say.Sayer {
 	if occasion, ok := occasions[p.Call.Method]; ok {

@@ -24,7 +24,7 @@ type Gauge struct {
 	Halves func() []Half
 }
 
-// Half says how many of the old or of the new voters agree. Its forms begin with that label, and go from long to short.
+// Half is the quorum of the old or of the new voters. Its forms go from long to short: "old voters ■□ needs 1 more".
 type Half struct {
 	Forms []string
 	Style grid.Style

@@ -1,76 +1,65 @@
 package notate
 
 import (
-	"strconv"
-	"strings"
+	"slices"
 
 	"raftviz/cluster"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/memo"
 	"raftviz/ui/paint"
 )
 
-// This file keeps texts in the cache of a frame, because most frames show the same step as the frame before.
+// This file keeps the texts of the notation in the cache of a frame. A caller must not change the elements of a result.
 
-// The variants of a message's forms in the cache of a frame. Those of a pane are not negative.
-const labelForms, payloadForms, detailForms = -1, -2, -3
+// The keys of a message's forms in the cache.
+type (
+	labelsKey  *view.Message
+	payloadKey *view.Message
+	detailsKey *view.Message
+)
 
-// Labels is Notation.Labels for one message. Like Payload and Details, it uses the cache of the frame.
+// Labels returns the labels of one message, from long to short: "MsgApp x=1", "App x=1", "App".
 func Labels(f *frame.Frame, m *view.Message) []string {
-	return cacheForms(f, m, labelForms, func() []string { return Of(f).Labels(m, 1) })
+	return memo.Get(cacheFor(f, m), labelsKey(m), func() []string { return slices.Clip(Of(f).Labels(m, 1)) })
 }
 
-// Payload is Notation.Payload.
+// Payload returns what matters most in a message, from long to short: "✓ up to 5", "✓".
 func Payload(f *frame.Frame, m *view.Message) []string {
-	return cacheForms(f, m, payloadForms, func() []string { return Of(f).Payload(m) })
+	return memo.Get(cacheFor(f, m), payloadKey(m), func() []string { return slices.Clip(Of(f).Payload(m)) })
 }
 
-// Details is Notation.Details.
+// Details returns what a list says after the name of a message, from long to short.
 func Details(f *frame.Frame, m *view.Message) []string {
-	return cacheForms(f, m, detailForms, func() []string { return Of(f).Details(m) })
+	return memo.Get(cacheFor(f, m), detailsKey(m), func() []string { return slices.Clip(Of(f).Details(m)) })
 }
 
-// separator joins forms in the cache. No text on the screen has it.
-const separator = "\x00"
-
-// Quorum is Notation.Quorum for a node in the shown step. index is that of the entry, 0 for an election.
-func Quorum(f *frame.Frame, n *view.Node, agrees func(view.NodeID) bool, index uint64) []string {
-	const firstColumn = -10 // the table of Readies has none below 0
-	joined := f.CellText(f.Step(f.At), firstColumn-int(n.ID), int(index), func() string {
-		return strings.Join(Of(f).Quorum(n.Config, agrees, index != 0), separator)
-	})
-	return strings.Split(joined, separator)
-}
-
-func cacheForms(f *frame.Frame, m *view.Message, variant int, write func() []string) []string {
-	if m.Partial { // a frame can make such a message anew
-		return write()
-	}
-	joined := f.LabelText(m, variant, 0, func() string { return strings.Join(write(), separator) })
-	if joined == "" {
+// cacheFor returns no cache for a partial message, because each frame can make such a message anew.
+func cacheFor(f *frame.Frame, m *view.Message) memo.Cache {
+	if m.Partial {
 		return nil
 	}
-	return strings.Split(joined, separator)
+	return f.Memo
 }
 
-// PaintWaiting returns Paint of a field of the Ready that waits on a node. part tells the fields apart.
-func PaintWaiting(f *frame.Frame, id view.NodeID, part, width int, write func() cluster.NotationText) (pieces []paint.Piece) {
-	const firstColumn, columnsOfNode = -100, 10
-	joined := f.CellText(f.Step(f.At), firstColumn-columnsOfNode*int(id)-part, width, func() string {
-		var fields []string
-		for _, p := range Paint(write()) {
-			fields = append(fields, strconv.Itoa(int(p.Style)), p.Text)
-		}
-		return strings.Join(fields, separator)
-	})
-	pieces = make([]paint.Piece, 0, (strings.Count(joined, separator)+1)/2)
-	for joined != "" {
-		var number, text string
-		number, joined, _ = strings.Cut(joined, separator)
-		text, joined, _ = strings.Cut(joined, separator)
-		style, _ := strconv.Atoi(number) // it was written above
-		pieces = append(pieces, paint.In(grid.Style(style), text))
+// Quorum returns how many voters agree with a node in the shown step, from long to short. index is that of the entry that they
+// acknowledge, and 0 for an election.
+func Quorum(f *frame.Frame, n *view.Node, agrees func(view.NodeID) bool, index uint64) []string {
+	type key struct {
+		step  *view.Step
+		node  view.NodeID
+		index uint64
 	}
-	return pieces
+	return memo.Get(f.Memo, key{f.Step(f.At), n.ID, index}, func() []string { return slices.Clip(Of(f).Quorum(n.Config, agrees, index != 0)) })
+}
+
+// PaintWaiting colours a field of the Ready that waits on a node in the shown step. write returns its text for that width.
+func PaintWaiting(f *frame.Frame, id view.NodeID, part view.ReadyPart, width int, write func() cluster.NotationText) []paint.Piece {
+	type key struct {
+		step  *view.Step
+		node  view.NodeID
+		part  view.ReadyPart
+		width int
+	}
+	return memo.Get(f.Memo, key{f.Step(f.At), id, part, width}, func() []paint.Piece { return slices.Clip(Paint(write())) })
 }

@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/memo"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 )
@@ -58,7 +59,14 @@ func RowContent(f *frame.Frame, e *raftpb.Entry, row view.Span, room int) string
 	if row.Len() > 1 {
 		return f.RunText(row, room)
 	}
-	return f.ContentText(e, room, func() string {
+	if len(e.Data) == 0 {
+		return f.EntryText(e)
+	}
+	type key struct {
+		data *byte
+		room int
+	}
+	return memo.Get(f.Memo, key{&e.Data[0], room}, func() string {
 		if text := Of(f).Content(e, room); text != nil {
 			return text.String()
 		}

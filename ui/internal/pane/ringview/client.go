@@ -26,7 +26,7 @@ func (p *picture) shownClients() (all []traffic.Client) {
 	if recent.Request != nil && !isOfSetup {
 		all = append(all, recent)
 	}
-	for _, q := range traffic.Queues(p.View().Requests) {
+	for _, q := range traffic.Queues(p.Frame) {
 		waitsThere := func(c traffic.Client) bool { return c.Node == q.Node && c.State == traffic.Waits }
 		if !slices.ContainsFunc(all, waitsThere) {
 			all = append(all, traffic.Client{Request: p.View().Requests[q.Oldest]})
@@ -111,7 +111,7 @@ func (p *picture) formatUnanswered(c traffic.Client) (style grid.Style, forms []
 	case p.MarksKind(frame.Operation):
 		open = []*view.Request{c.Request}
 	case len(open) > maxSorted:
-		count := traffic.CountWaiting(open, c.Node)
+		count := traffic.CountWaiting(p.Frame, c.Node)
 		return c.Style(), []string{p.F("no answer yet for %s", formatAmong(c.Request, count))}
 	}
 	waiting, lost := p.sortRequests(open, c)

@@ -5,6 +5,7 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/memo"
 	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/paint"
 )
@@ -67,8 +68,11 @@ func (r *ruler) drawCommitted(c grid.Canvas) (notes []paint.Piece) {
 
 // formatCommitted returns the longest text for drawCommitted that fits. The text of a step is the same in each frame.
 func (r *ruler) formatCommitted(index uint64, behind []view.NodeID, width int) string {
-	const column = -2 // the table of Readies has none below 0
-	return r.CellText(r.Step(r.At), column, width, func() string { return grid.Fit(width, r.listCommitted(index, behind)...) })
+	type key struct {
+		step  *view.Step
+		width int
+	}
+	return memo.Get(r.Memo, key{r.Step(r.At), width}, func() string { return grid.Fit(width, r.listCommitted(index, behind)...) })
 }
 
 // listCommitted returns the texts for drawCommitted, the longest first.
@@ -91,6 +95,7 @@ func (r *ruler) listCommitted(index uint64, behind []view.NodeID) []string {
 // tellsCommits reports whether the picture may say what the cluster has committed, beyond what each node knows.
 func (r *ruler) tellsCommits() bool {
 	hidesCommit := func(n *view.Node) bool { return n.Unknown.Has(view.FactCommit) }
-	return !r.HasOpenQuestion && len(r.logs) > 0 && r.LessonDetail.HasLogs() && !slices.ContainsFunc(r.logs, hidesCommit) &&
-		!slices.ContainsFunc(r.nodes, (*view.Node).Unobserved)
+	knowsEachCommit := len(r.logs) > 0 && !slices.ContainsFunc(r.logs, hidesCommit) && !slices.ContainsFunc(r.nodes, (*view.Node).Unobserved)
+	lessonAllowsIt := !r.HasOpenQuestion && r.LessonDetail.HasLogs()
+	return knowsEachCommit && lessonAllowsIt
 }

@@ -33,8 +33,8 @@ const columnSteps = 500
 // Chart returns at most count ticks up to a step, oldest first.
 func Chart(kept *history.Kept, last, count int) []Column { return extendChart(nil, kept, last, count) }
 
-// extendChart is Chart, but takes the columns that an earlier chart of the same cluster has. So a live screen under load
-// reads only the steps of the newest tick.
+// extendChart returns a chart, and reuses the known columns of an earlier chart of the same cluster. So a live screen under
+// load reads only the steps of the newest tick.
 func extendChart(known []Column, kept *history.Kept, last, count int) (columns []Column) {
 	for len(columns) < count && last >= kept.Oldest() {
 		i, isKnown := slices.BinarySearchFunc(known, last, func(c Column, step int) int { return c.Step - step })

@@ -109,7 +109,7 @@ const maxSteps = 20_000
 // a recording, which has no clock.
 func At(kept *history.Kept, at int) *Summary { return Update(nil, kept, at) }
 
-// Update is At, and is faster if it has the summary of a nearby step of the same cluster. That can be nil.
+// Update returns the same summary as At. It is faster with the summary of a nearby step of the same cluster, which can be nil.
 func Update(nearby *Summary, kept *history.Kept, at int) *Summary {
 	if kept.Step(at).IsRecorded() {
 		return nil

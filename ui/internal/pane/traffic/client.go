@@ -174,7 +174,7 @@ var shortFates = [...]say.Word{
 // Words returns the texts for the state of a client, the longest first.
 func (c Client) Words(f *frame.Frame) []string {
 	name := f.T("client")
-	atNode := CountWaiting(f.View().Requests, c.Node)
+	atNode := CountWaiting(f, c.Node)
 	switch {
 	case c.State == AnsweredAtOnce:
 		return []string{f.Say(c.fate.After204()), f.Say(shortFates[c.fate]), name}
@@ -232,8 +232,7 @@ func (c Client) OtherClients(f *frame.Frame) string {
 	if c.Request == nil {
 		return ""
 	}
-	open := f.View().Requests
-	others := CountWaiting(open, 0) - CountWaiting(open, c.Node)
+	others := CountWaiting(f, 0) - CountWaiting(f, c.Node)
 	if others == 0 {
 		return ""
 	}

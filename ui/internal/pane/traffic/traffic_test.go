@@ -2,7 +2,6 @@ package traffic
 
 import (
 	"fmt"
-	"slices"
 	"testing"
 
 	"raftviz/cluster/labtest"
@@ -92,20 +91,6 @@ func TestAnAnswerGoesWhenSomethingElseHappens(t *testing.T) {
 	for _, line := range []string{"snapshot 1", "crash 2", "isolate 3", "add 4", "campaign 2", "run 3"} {
 		if c := ClientAt(ledByN1(t, "put x 1", "settle", line)); c.Request != nil {
 			t.Errorf("after %q, the picture still has the answer to %s", line, c.Asks())
-		}
-	}
-}
-
-func TestTheCacheGivesTheQueuesOfEachList(t *testing.T) {
-	var all []*view.Request
-	for i := range 3 * minCachedRequests {
-		all = append(all, &view.Request{Node: view.NodeID(1 + i/300), NoWait: i%7 == 0})
-	}
-	for range 2 {
-		for _, list := range [][]*view.Request{all, all[1:], all[:400], all[400:]} {
-			if got, want := Queues(list), countQueues(list); !slices.Equal(got, want) {
-				t.Errorf("%d requests have the queues %v, want %v", len(list), got, want)
-			}
 		}
 	}
 }

@@ -2,54 +2,26 @@ package traffic
 
 import (
 	"slices"
-	"sync"
-	"weak"
 
 	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/pane/memo"
 )
 
 // Queue describes the clients that wait at one node.
 type Queue struct {
 	Node view.NodeID
-	// Oldest is the place of its first request among all requests.
+	// Oldest is the index in View.Requests of the first request that waits there. Count is the number of these requests.
 	Oldest, Count int
-	HasRead       bool
+	// HasRead is set if one of them is a linearizable read.
+	HasRead bool
 }
 
-// minCachedRequests is the length from which on a lookup is faster than counting.
-const minCachedRequests = 256
-
-// requestsKey identifies the requests of a view, which never change. It keeps none of them in memory.
-type requestsKey struct {
-	first weak.Pointer[*view.Request]
-	count int
-}
-
-// queueCache has the queues of long lists, so that a frame does not read 100,000 requests again.
-var queueCache = struct {
-	sync.Mutex
-	byKey map[requestsKey][]Queue
-}{byKey: map[requestsKey][]Queue{}}
-
-// Queues returns the queues of the nodes at which clients wait, in the order of their oldest requests. The caller must not
-// change them.
-func Queues(rs []*view.Request) []Queue {
-	const maxCachedLists = 256
-	if len(rs) < minCachedRequests {
-		return countQueues(rs)
-	}
-	key := requestsKey{weak.Make(&rs[0]), len(rs)}
-	queueCache.Lock()
-	defer queueCache.Unlock()
-	queues, isKnown := queueCache.byKey[key]
-	if !isKnown {
-		if len(queueCache.byKey) >= maxCachedLists {
-			clear(queueCache.byKey)
-		}
-		queues = countQueues(rs)
-		queueCache.byKey[key] = queues
-	}
-	return queues
+// Queues returns the queues of the nodes at which clients wait in the shown step, in the order of their oldest requests. The
+// caller must not change them. They are cached, so that a frame does not read 100,000 requests again.
+func Queues(f *frame.Frame) []Queue {
+	type key *view.Step
+	return memo.Get(f.Memo, key(f.Step(f.At)), func() []Queue { return countQueues(f.View().Requests) })
 }
 
 func countQueues(rs []*view.Request) (queues []Queue) {
@@ -68,8 +40,8 @@ func countQueues(rs []*view.Request) (queues []Queue) {
 }
 
 // CountWaiting returns the number of requests whose clients wait for a node. The ID 0 stands for any node.
-func CountWaiting(rs []*view.Request, id view.NodeID) (count int) {
-	for _, q := range Queues(rs) {
+func CountWaiting(f *frame.Frame, id view.NodeID) (count int) {
+	for _, q := range Queues(f) {
 		if id == 0 || q.Node == id {
 			count += q.Count
 		}
