@@ -43,6 +43,7 @@ func TestTasksOfTheCourseJudgeTheIdeaAndNotTheCommands(t *testing.T) {
 		"shape 13":       {"run 40; put y 3; run 1", "put x 1; run 40"},
 		"election 14":    {"campaign 1; campaign 2; settle 1,2; deliver 1->3; deliver 2->4", "campaign 1; campaign 2; campaign 3; campaign 4; settle"},
 		"election 15":    {"run 60; campaign 3; settle", "campaign 3; settle; campaign 3; settle"},
+		"ready 14":       {"crash 2; put y 2; ready 1; deliver 1->3; stage 3; crash 3", "crash 2; put y 2; ready 1; deliver 1->3; crash 3"},
 		"replication 12": {"put x 1; ready 1; delay 1->3 5; settle", "put x 1; settle"},
 		"save-before-send 13": {
 			"cut 1->2; campaign 1; ready 1; deliver 1->3; stage 3; crash 3; settle; restart 3; settle; campaign 2; settle",

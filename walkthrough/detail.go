@@ -18,15 +18,19 @@ const (
 	withTicks
 	withProgress
 	withTable
+	withLoop
+	withStruct
+	withParts
 )
 
 // detailOf reads the value of the option "show".
 func detailOf(value string) (Detail, error) {
 	d, ok := map[string]Detail{
 		"nodes": upToNodes, "messages": upToMessages, "logs": upToLogs, "ticks": withTicks, "progress": withProgress, "table": withTable,
+		"loop": withLoop, "struct": withStruct, "parts": withParts,
 	}[value]
 	if !ok {
-		return 0, say.Errorf("show is %q; allowed are nodes, messages, logs, ticks, progress and table", excerpt(value))
+		return 0, say.Errorf("show is %q; allowed are nodes, messages, logs, ticks, progress, table, loop, struct and parts", excerpt(value))
 	}
 	return d, nil
 }
@@ -46,6 +50,15 @@ func (d Detail) HasProgress() bool { return d == withProgress }
 // HasTable reports whether the view "ready" has the table of Readies.
 func (d Detail) HasTable() bool { return d == withTable }
 
+// HasLoop reports whether the view "ready" has the Ready, the loop and the places of the entries together.
+func (d Detail) HasLoop() bool { return d == withLoop }
+
+// HasStruct reports whether the view "ready" has only raft's type Ready, as code.
+func (d Detail) HasStruct() bool { return d == withStruct }
+
+// HasParts reports whether the view "inside" has only the three parts of raftexample and their channels.
+func (d Detail) HasParts() bool { return d == withParts }
+
 // HasTicks reports whether the step begins with the box of the tick in the place of the Ready.
 func (d Detail) HasTicks() bool { return d == withTicks }
 
@@ -60,11 +73,15 @@ func (s *Step) checkDetail() error {
 	return s.Looks.checkDetail()
 }
 
+// onlyViews has the view of each detail that works only in one.
+var onlyViews = map[Detail]string{withProgress: "ring", withTable: "ready", withLoop: "ready", withStruct: "ready", withParts: "inside"}
+
 func (l Look) checkDetail() error {
+	only, hasOne := onlyViews[l.Detail]
 	switch {
-	case l.Detail == withProgress && l.View != "ring", l.Detail == withTable && l.View != "ready":
-		return say.Errorf("show=progress needs view=ring, and show=table needs view=ready")
-	case l.Detail == 0, l.Detail == withTable, l.View == "cluster", l.View == "ring", l.View == "logs" && l.Detail == upToLogs:
+	case hasOne && l.View != only:
+		return say.Errorf("show=progress needs view=ring, show=parts needs view=inside, and show=table, loop or struct need view=ready")
+	case hasOne, l.Detail == 0, l.View == "cluster", l.View == "ring", l.View == "logs" && l.Detail == upToLogs:
 		return nil
 	}
 	return say.Errorf("show= needs view=cluster or view=ring; show=logs also works with view=logs")

@@ -12,7 +12,7 @@ var (
 	counted = regexp.MustCompile(`^ (?:(?:more|older|applied|committed|connected|incoming|pasted|membership) )?` +
 		`(bytes|clusters|commands|entries|files|keys|lessons|lines|members|messages|minutes|MsgApps|nodes|operations|` +
 		`changes|comparisons|crashes|elections|faults|snapshots|` +
-		`questions|records|requests|runs|seeds|stages|steps|students|ticks|voters|votes)\b` +
+		`questions|records|requests|runs|seeds|stages|steps|students|tasks|ticks|voters|votes)\b` +
 		`(?:(?: (?:of|from) [^,;:]*?)? (are|have|wait|were)\b)?`)
 	// irregular has the singular forms that do not just lack the final s.
 	irregular = map[string]string{"crashes": "crash", "entries": "entry", "are": "is", "have": "has", "wait": "waits", "were": "was"}

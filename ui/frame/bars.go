@@ -23,14 +23,13 @@ func (s *Screen) isSmall() bool {
 }
 
 // bars returns the bars without the row of the faults. A slide has only those that are in use. The tabs and the timeline
-// give way to the ring of a lesson.
+// give way to the picture of a lesson.
 func (s *Screen) bars() bars {
 	b := bars{header: 1, tabs: 1, timeline: rowIf(s.H >= minTimelineHeight)}
 	if uses := s.Slide; s.Presented {
 		b = bars{header: rowIf(uses.HasAddress || uses.HasTimeline), tabs: rowIf(uses.HasTabs), timeline: rowIf(uses.HasTimeline)}
 	}
-	hasRingBelowText := s.Page == ClusterPage && s.Ring.Nodes > 0 && s.hasTextAbove()
-	if s.isSmall() || hasRingBelowText && s.H-b.height()-s.Lesson < usualRingHeight {
+	if wanted := s.rowsOfPicture(); s.isSmall() || wanted > 0 && s.H-b.height()-s.Lesson < wanted {
 		b.tabs, b.timeline = 0, 0
 	}
 	return b

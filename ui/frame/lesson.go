@@ -106,6 +106,53 @@ func (l *Layout) placeLessonTable(s *Screen, body grid.Rect) {
 	l.Panes[FieldsPane] = body
 }
 
+// The least sizes of the pictures that a lesson chooses with show=.
+const (
+	lessonLoopWidth = 76
+	lowLoop         = 6 // a title and five calls
+	lessonLoopRows  = leastFields + lowLoop
+	structRows      = 11
+	partsRows       = 12
+)
+
+// rowsOfPicture returns the height for which the picture of a page takes the rows of the bars, 0 for none.
+func (s *Screen) rowsOfPicture() int {
+	switch detail := s.LessonDetail; {
+	case !s.hasTextAbove():
+	case s.Page == ClusterPage && s.Ring.Nodes > 0 && detail.HasTicks():
+		return minRingHeight + 1 + aroundTimers + s.Nodes
+	case s.Page == ClusterPage && s.Ring.Nodes > 0:
+		return usualRingHeight
+	case s.Page == ReadyPage && detail.HasLoop():
+		return lessonLoopRows + narratorRows
+	case s.Page == ReadyPage && detail.HasStruct():
+		return structRows
+	case s.Page == InsidePage && detail.HasParts():
+		return partsRows
+	}
+	return 0
+}
+
+// hasLessonLoop reports whether a page has the loop beside the places of the entries. A high and narrow view has them one
+// above the other, as outside a lesson. body includes the row of the status.
+func (s *Screen) hasLessonLoop(body grid.Rect) bool {
+	hasRoom := body.W >= lessonLoopWidth && body.H > partRows+lowLoop
+	canStack := body.W < minPair && body.H > leastFields+placesRows+codeRows+narratorRows
+	return s.Page == ReadyPage && s.LessonDetail.HasLoop() && hasRoom && !canStack
+}
+
+// placeLessonLoop has the Ready above the loop and the places of the entries.
+func (l *Layout) placeLessonLoop(s *Screen, body grid.Rect) {
+	body, l.Status = below(body, 1)
+	fields := max(min(body.H-lowLoop, leastFields), min(body.H-codeRows, fieldRows))
+	l.Panes[FieldsPane], body = above(body, fields)
+	if width := body.W / 2; s.Places {
+		l.Places = grid.Rect{X: body.X + width + 1, Y: body.Y, W: body.W - width - 1, H: body.H}
+		body.W = width
+	}
+	l.Panes[SourcePane] = body
+}
+
 // The size of the largest slide. A larger one would only have longer lines.
 const maxSlideWidth, maxSlideHeight = 120, 32
 

@@ -17,7 +17,8 @@ func (f *Frame) marks() []walkthrough.Mark {
 	return f.Lesson.Marks
 }
 
-// Locate notes the position of an item that cannot be selected, so that a lesson can point at it.
+// Locate notes the position of an item, so that a lesson can point at it. In the box of a Ready, it replaces the row
+// in which a click selects the item.
 func (f *Frame) Locate(c grid.Canvas, r grid.Rect, item Item) {
 	if f.marked(item) {
 		f.located = append(f.located, HitArea{Item: item, Rect: c.OnScreen(r)})
@@ -34,10 +35,15 @@ func (f *Frame) AreasOf(m walkthrough.Mark) (areas []grid.Rect) {
 
 func (f *Frame) findAreas(m walkthrough.Mark) []HitArea {
 	choosesLogs := m.HasFilter("node") || m.HasFilter("term")
-	return slices.DeleteFunc(slices.Concat(f.HitAreas, f.located), func(a HitArea) bool {
+	clickable := slices.DeleteFunc(slices.Clone(f.HitAreas), func(a HitArea) bool { return a.Pane == FieldsPane && f.isLocated(a.Item) })
+	return slices.DeleteFunc(append(clickable, f.located...), func(a HitArea) bool {
 		hasAllLogs := a.Pane == LogsPane && !a.ClickOnly
 		return a.Rect.Empty() || choosesLogs && hasAllLogs || !f.names(m, a.Item)
 	})
+}
+
+func (f *Frame) isLocated(item Item) bool {
+	return slices.ContainsFunc(f.located, func(a HitArea) bool { return a.Item == item && !a.Rect.Empty() })
 }
 
 // MissingFilters returns the filters that would tell the visible items of a mark apart, such as "term=2" and "term=3". It
@@ -61,6 +67,16 @@ func (f *Frame) MissingFilters(m walkthrough.Mark) (filters []string) {
 // MarksKind reports whether the text of the lesson points at an item of a kind.
 func (f *Frame) MarksKind(k Kind) bool {
 	return slices.ContainsFunc(f.marks(), func(m walkthrough.Mark) bool { return m.Kind == markKinds[k] })
+}
+
+// MarkedKeys returns the keys of the stores that the text of the lesson points at.
+func (f *Frame) MarkedKeys() (keys []string) {
+	for _, m := range f.marks() {
+		if m.Kind == markKinds[Key] && !slices.Contains(keys, m.Name) {
+			keys = append(keys, m.Name)
+		}
+	}
+	return keys
 }
 
 // marked reports whether the text of the lesson points at an item.

@@ -60,8 +60,8 @@ func (l *Look) spec(s Style, ofLine bool) Spec {
 	return spec
 }
 
-// isLine reports whether a sign is a line, a block or a dot.
-func isLine(r rune) bool { return r >= '─' && (r <= '▟' || isBraille(r)) || r == '·' }
+// IsLine reports whether a sign is a line, a block or a dot.
+func IsLine(r rune) bool { return r >= '─' && (r <= '▟' || isBraille(r)) || r == '·' }
 
 // Palette has the escape codes of all styles for one terminal.
 type Palette struct {
@@ -130,7 +130,7 @@ func (s Spec) fadesIfBold() bool {
 
 // code returns the escape code for a cell.
 func (p *Palette) code(c cell) string {
-	if code := p.lineCodes[c.style]; code != "" && isLine(c.r) {
+	if code := p.lineCodes[c.style]; code != "" && IsLine(c.r) {
 		return code
 	}
 	return p.codes[c.style]

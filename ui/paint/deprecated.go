@@ -6,7 +6,7 @@ import (
 	"raftviz/ui/lang"
 )
 
-// This file keeps the names of release d5b0543 working.
+// This file keeps released names working.
 
 // Deprecated: Use [State].
 type Standing = State
@@ -32,4 +32,20 @@ func Node(id view.NodeID) string { return lang.English.Node(id) }
 // Deprecated: Use [WriteWrapped].
 func Say(c grid.Canvas, x, y int, style grid.Style, text string) int {
 	return WriteWrapped(c, x, y, style, text)
+}
+
+// Deprecated: Use [Term]. No pane has entries on a shade.
+func TermShaded(term uint64) grid.Style {
+	if term == 0 {
+		return Shaded
+	}
+	return Term(term) | grid.Highlight
+}
+
+// Deprecated: Use [Mark] for the items that matter. A lesson dims nothing.
+func Mute(s grid.Style) grid.Style {
+	if IsFilled(s) {
+		return Shaded | s&grid.Highlight
+	}
+	return Faint | s&grid.Highlight
 }

@@ -47,8 +47,9 @@ const (
 	Cursor
 	// Shaded is normal text on a quiet background.
 	Shaded
-	// mutedBad is a result of Mute.
-	mutedBad
+	// These are the results of Mark and MarkLine.
+	marked
+	markedLine
 	// These are the results of Filled.
 	filledInk
 	filledAccent
@@ -87,8 +88,8 @@ const Changed = AccentStrong | grid.Highlight
 // has the same colour as the term before it.
 const termColors = 7
 
-// stylesOfTerm counts the results of Term, TermFilled and TermShaded.
-const stylesOfTerm = 3
+// stylesOfTerm counts the results of Term and TermFilled.
+const stylesOfTerm = 2
 
 // Term returns the style for text and lines in the colour of a term.
 func Term(term uint64) grid.Style {
@@ -104,14 +105,6 @@ func TermFilled(term uint64) grid.Style {
 		return Dim
 	}
 	return Term(term) + 1
-}
-
-// TermShaded returns the style for text in the colour of a term, on the background of Shaded.
-func TermShaded(term uint64) grid.Style {
-	if term == 0 {
-		return Shaded
-	}
-	return Term(term) + 2
 }
 
 // Fade returns the style that replaces s in the row or column of a node that is down. Normal and

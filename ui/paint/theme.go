@@ -69,6 +69,7 @@ type background struct {
 	line, text grid.Color
 	// weakOnSelection has those of the 16 colours that cannot be read on a selection.
 	weakOnSelection []int
+	highlighter     highlighter
 }
 
 var dark = background{
@@ -81,6 +82,7 @@ var dark = background{
 	onTerm:    grid.Color{Hex: "#14161a", ANSI: 0, Xterm: 16},
 
 	weakOnSelection: []int{5, 9, 13},
+	highlighter:     highlighterOnDark,
 }
 
 var light = background{
@@ -93,6 +95,7 @@ var light = background{
 	onTerm:    grid.Color{Hex: "#ffffff", ANSI: 15},
 
 	weakOnSelection: []int{5, 8},
+	highlighter:     highlighterOnLight,
 }
 
 // colors are the colours that have a meaning.
@@ -208,7 +211,8 @@ func (b *background) look(c colors) *grid.Look {
 		Command:      {Fg: c.command},
 		Cursor:       {Invert: true},
 		Shaded:       {Fg: b.text, Bg: b.selection},
-		mutedBad:     {Fg: b.mute(c.bad)},
+		marked:       {Fg: b.highlighter.words, Bg: b.highlighter.background, Bold: true},
+		markedLine:   {Fg: b.highlighter.line, Bold: true},
 
 		filledInk:       filled(grid.Color{}),
 		filledAccent:    filled(c.accent),
@@ -219,20 +223,12 @@ func (b *background) look(c colors) *grid.Look {
 		filledBad:       filled(c.bad),
 	}
 	for _, term := range c.terms {
-		specs = append(specs, grid.Spec{Fg: term}, grid.Spec{Fg: b.onTerm, Bg: term, Bold: true}, b.shade(term))
-	}
-	for _, term := range c.terms {
-		specs = append(specs, grid.Spec{Fg: b.mute(term)}, grid.Spec{Fg: b.onSelection(b.mute(term)), Bg: b.selection})
+		specs = append(specs, grid.Spec{Fg: term}, grid.Spec{Fg: b.onTerm, Bg: term, Bold: true})
 	}
 	for i := range specs {
 		specs[i].Selected = b.onSelection(specs[i].Fg)
 	}
-	return &grid.Look{Paper: b.paper, Ink: b.ink, Selection: b.selection, Specs: appendMarked(specs)}
-}
-
-// shade returns the style for a colour on the background of a selection.
-func (b *background) shade(c grid.Color) grid.Spec {
-	return grid.Spec{Fg: b.onSelection(c), Bg: b.selection, Bold: true}
+	return &grid.Look{Paper: b.paper, Ink: b.ink, Selection: b.selection, Specs: specs}
 }
 
 // onSelection returns the form of a colour for words on a selection. Some ink keeps its contrast.
@@ -262,7 +258,8 @@ func (b *background) plain() *grid.Look {
 		Dim: faint, Faint: faint, Heartbeat: faint,
 		Strong: bold, Title: bold, AccentStrong: bold, Key: bold, Leader: bold, Candidate: bold,
 		Warn: {Underline: true}, Bad: {Bold: true, Underline: true},
-		Cursor: {Invert: true}, Shaded: {Faint: true, Invert: true}, mutedBad: faint,
+		Cursor: {Invert: true}, Shaded: {Faint: true, Invert: true},
+		marked: {Bold: true, Invert: true}, markedLine: {Bold: true, Invert: true},
 	}
 	specs = append(specs, filled(grid.Color{}))
 	for range firstTerm - filledAccent { // the leader stays the strongest sign
@@ -274,10 +271,7 @@ func (b *background) plain() *grid.Look {
 		term := grid.Spec{Underline: i == 0, Faint: i%2 == 1, Bold: i > 0 && i%2 == 0}
 		filled := term
 		filled.Invert = true
-		specs = append(specs, term, filled, term)
+		specs = append(specs, term, filled)
 	}
-	for range termColors {
-		specs = append(specs, faint, specs[Shaded])
-	}
-	return &grid.Look{Paper: b.paper, Ink: b.ink, Specs: appendMarked(specs)}
+	return &grid.Look{Paper: b.paper, Ink: b.ink, Specs: specs}
 }

@@ -47,7 +47,7 @@ func TestAutoFollowsTheBackground(t *testing.T) {
 }
 
 func TestThemesHaveTheSameStyles(t *testing.T) {
-	want := int(Mark(Mute(TermShaded(termColors-1)))) + 1
+	want := int(TermFilled(termColors-1)) + 1
 	for name, look := range looks() {
 		if len(look.Specs) != want || want > int(grid.Highlight) {
 			t.Errorf("%s has %d styles, want %d; at most %d are possible", name, len(look.Specs), want, grid.Highlight)

@@ -1,8 +1,6 @@
 package scene
 
 import (
-	"slices"
-
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/faultrow"
@@ -54,20 +52,12 @@ func drawSlideHeader(f *frame.Frame, c grid.Canvas) {
 	}
 }
 
-// muteUnmarked dims the panes around the items that a lesson points at. Nothing is dim while the user watches all of the
-// picture: while it moves, and to answer a question or to solve a task.
-func muteUnmarked(f *frame.Frame, c grid.Canvas, l *frame.Layout) {
-	marked := lesson.MarkedAreas(f)
-	if marked == nil || f.Playing || f.HasOpenQuestion || f.Lesson.Task.Allows != nil {
-		return
+// hideKeysOfSlide keeps the panes of a slide from naming keys, which only the presenter has. A task and free play keep them.
+// It reports whether the frame had keys before.
+func hideKeysOfSlide(f *frame.Frame) (hadKeys bool) {
+	hadKeys = !f.NoKeys
+	if l := f.Lesson; l != nil && l.Presented && !l.Away && l.Task.Allows == nil {
+		f.NoKeys = true
 	}
-	for _, pane := range slices.Concat(l.Panes[:frame.TimelinePane], []grid.Rect{l.Places}) {
-		for y := pane.Y; y < pane.Bottom(); y++ {
-			for x := pane.X; x < pane.Right(); x++ {
-				if !slices.ContainsFunc(marked, func(r grid.Rect) bool { return r.Contains(x, y) }) {
-					c.Sub(grid.Rect{X: x, Y: y, W: 1, H: 1}).Restyle(paint.Mute)
-				}
-			}
-		}
-	}
+	return hadKeys
 }

@@ -34,15 +34,22 @@ func openLesson(t *testing.T, text string) *screentest.Driver[*screen.Model] {
 	return screentest.Open(t, 80, 24, o.Probe)
 }
 
-// highlighted returns the text of the highlighted cells of a screen.
+// highlighted returns the highlighted words of a screen. A filled entry counts if its edges are highlighted.
 func highlighted(m *screen.Model) string {
 	all := m.Layout().Screen
 	g := scene.Draw(m.Frame(), all.W, all.H)
 	for y := range all.H {
+		isInMarkedEntry := false
 		for x := range all.W {
 			cell, keep := g.Canvas().Sub(grid.Rect{X: x, Y: y, W: 1, H: 1}), false
-			cell.Restyle(func(style grid.Style) grid.Style { keep = paint.Mark(style) == style; return 0 })
-			if !keep {
+			for sign, style := range cell.Cells {
+				isEdge := sign == '▐' || sign == '▌'
+				if isEdge {
+					isInMarkedEntry = sign == '▐' && paint.MarkLine(style) == style
+				}
+				keep = !isEdge && (isInMarkedEntry || paint.Mark(style) == style)
+			}
+			if cell.Restyle(func(grid.Style) grid.Style { return 0 }); !keep {
 				cell.Clear()
 			}
 		}
@@ -71,6 +78,12 @@ func TestMarkedWordsAndTheirItemAreHighlightedTogether(t *testing.T) {
 		{"view=kv", "request/1", "put k=0"},
 		{"view=disk node=1", "record/11", "put k=0"},
 		{"view=inside node=1", "name/commitC", "commitC"},
+		{"view=inside node=1 show=parts", "name/commitC", "commitC"},
+		{"view=inside node=1 show=parts", "entry/6", "2/6"},
+		{"view=ready node=1 show=struct", "field/Entries", "Entries []pb.Entry"},
+		{"view=ready node=1 show=loop", "stage/save-wal", "saveWAL(rd)"},
+		{"view=ready node=1 show=loop", "entry/6", "[2/6]"},
+		{"view=ready node=1 show=loop", "key/k", "k=0"},
 	} {
 		t.Run(tt.look+" "+tt.mark, func(t *testing.T) {
 			s := openLesson(t, marked(tt.look, "", "See [these words](raft:"+tt.mark+")."))
@@ -89,6 +102,35 @@ func TestMarkedWordsAndTheirItemAreHighlightedTogether(t *testing.T) {
 				t.Error("the marks point at another state of the cluster in free play")
 			}
 		})
+	}
+}
+
+func TestAMarkChangesNoCellOutsideItsItemAndItsWords(t *testing.T) {
+	const look = "view=ready node=1 show=loop"
+	styles := func(s *screentest.Driver[*screen.Model]) (all []grid.Style) {
+		s.Press(" ")
+		for _, style := range scene.Draw(s.M.Frame(), 80, 24).Canvas().Cells {
+			all = append(all, style)
+		}
+		return all
+	}
+	s := openLesson(t, marked(look, "", "See [it](raft:field/Entries)."))
+	with, without := styles(s), styles(openLesson(t, marked(look, "", "See it.")))
+	for i := range with {
+		if with[i] != without[i] && with[i] != paint.Mark(0) {
+			t.Fatalf("the mark changes the cell %d of row %d", i%80, i/80)
+		}
+	}
+	if got := highlighted(s.M); got != "it Entries 2/6 x=1" {
+		t.Errorf("highlighted is %q", got)
+	}
+}
+
+func TestAMarkedEntryMarksItsJointQuorum(t *testing.T) {
+	s := openLesson(t, marked("view=ring", "change +4 -3 explicit\nrun 3\n", "[It](raft:entry/7)."))
+	s.Press(" ")
+	if got := highlighted(s.M); !strings.Contains(got, "old voters") || !strings.Contains(got, "new voters") {
+		t.Errorf("highlighted is %q on\n%s", got, s.M.View())
 	}
 }
 

@@ -154,6 +154,9 @@ func (m *Model) BeginLoop() {
 	m.ShowLoop()
 }
 
+// UnselectCall ends the changing of the loop, so that the code pane shows the Ready's own calls again.
+func (m *Model) UnselectCall() { m.cursors[frame.SourcePane] = frame.Item{} }
+
 // resetEditor gives the calls that are off their usual rows, except in a lesson, which can ask for these.
 func (m *Model) resetEditor() {
 	m.editor = loopedit.Editor{}

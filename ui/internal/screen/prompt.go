@@ -118,7 +118,7 @@ func (s shell) run(line string, options ...session.Option) {
 			commands = splitAdvice(line)
 		}
 		if commands != nil && WhyBusy(s.m) == "" {
-			s.m.runScript(commands, false, session.UntilFlood)
+			s.m.runTyped(line, commands)
 			return
 		}
 		s.m.runLine(s.m.withVersion(line), true, options...)

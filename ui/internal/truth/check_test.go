@@ -84,6 +84,9 @@ func elsewhere(formats ...string) checks {
 	return allOf(formats, check{kind: kindElsewhere, holds: func(*statement) bool { return false }})
 }
 
+// inLessons returns the checks of texts that only a lesson's picture has. Package lessons tests them.
+func inLessons(formats ...string) checks { return elsewhere(formats...) }
+
 func allOf(formats []string, c check) checks {
 	all := checks{}
 	for _, format := range formats {

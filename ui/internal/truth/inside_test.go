@@ -21,7 +21,8 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "ready: inside", source: []string{"ui/views/inside/", "ui/internal/code/examplestate/"}, steps: 4, speak: speakOfInside,
 		checks: insideBoxChecks().and(insideValueChecks(), insidePlaceChecks(), insideClientChecks(), insideCallChecks(), insideStartChecks(), insideNilChecks(),
-			insideVersionChecks(), wording("serveChannels › proposals", "serveChannels › event loop", "in this step", "in earlier steps", "value", "written by", "read by")),
+			insideVersionChecks(), wording("serveChannels › proposals", "serveChannels › event loop", "in this step", "in earlier steps", "value", "written by", "read by"),
+			inLessons("client", "log", "membership changes", "the loop", "waits")),
 	})
 }
 

@@ -1,7 +1,9 @@
 package truth
 
 import (
+	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,7 +18,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "places of the entries", source: []string{"ui/internal/pane/entrytable/"}, steps: paneSteps, speak: speakOfPlaces,
-		checks: placesInMemoryChecks().and(placesOnDiskChecks(), wording("index", "committed", "applied", "░ snapshot", "✗ replaced"),
+		checks: placesInMemoryChecks().and(placesOnDiskChecks(), wording(", ", "░ snapshot", "✗ replaced"),
 			elsewhere("The places of this node's entries are unknown.")),
 	})
 }
@@ -47,7 +49,11 @@ func placesInMemoryChecks() checks {
 	}
 	return checks{
 		"where %v's entries are": fact(func(s *statement) bool { return s.nodeID(0) == s.id }),
-		"lost with the process":  fact(func(s *statement) bool { return !s.subject().Up }),
+		"commit":                 fact(func(s *statement) bool { return s.hasRowOfPlaces(fmt.Sprint("commit ", s.subject().Commit)) }),
+		"applied": fact(func(s *statement) bool {
+			return s.hasRowOfPlaces(fmt.Sprint("applied ", s.subject().Applied)) == s.subject().Up
+		}),
+		"lost with the process": fact(func(s *statement) bool { return !s.subject().Up }),
 		"snapshot %d/%d": ofRaft(func(s *statement, r record.Node) bool {
 			return r.UnstableSnapshot == s.number(1) && s.subject().Log.Term(s.number(1)) == s.number(0)
 		}),
@@ -86,20 +92,31 @@ func placesOnDiskChecks() checks {
 	}
 }
 
-// drawsWALAfterCrash compares the terms in the row of the WAL with the log that the files have after a crash.
+// hasRowOfPlaces reports whether a row of the pane begins with some words.
+func (s *statement) hasRowOfPlaces(words string) bool {
+	return slices.ContainsFunc(s.pane().rows, func(row []rune) bool { return strings.HasPrefix(strings.TrimLeft(string(row), "› ")+" ", words+" ") })
+}
+
+// placeCell matches a cell of a place: its left edge, and then "2/5", "1-4" or "5".
+var placeCell = regexp.MustCompile(`([▐\[✗░])(?:(\d+)/|(\d+)-)?(\d+)`)
+
+// drawsWALAfterCrash compares the row of the WAL with the log that the files have after a crash.
 func drawsWALAfterCrash(s *statement) bool {
-	const indexRow, walRow = 1, 3
-	numbers := func(row int) []string {
-		return strings.FieldsFunc(string(s.pane().rows[row]), func(r rune) bool { return r < '0' || r > '9' })
-	}
-	var terms []string
-	for _, word := range numbers(indexRow) {
-		index, _ := strconv.ParseUint(word, 10, 64)
-		if e := s.crashed("").Log.Entry(index); e != nil {
-			terms = append(terms, fmt.Sprint(e.Term))
+	const walRow = 2
+	log, last := s.crashed("").Log, uint64(0)
+	number := func(text string) uint64 { n, _ := strconv.ParseUint(text, 10, 64); return n }
+	for _, cell := range placeCell.FindAllStringSubmatch(string(s.pane().rows[walRow]), -1) {
+		edge, term, first := cell[1], cell[2], number(cmp.Or(cell[3], cell[4]))
+		if hasGap := last > 0 && first != last+1; hasGap {
+			return false
+		}
+		last = number(cell[4])
+		isInSnapshot := edge == "░"
+		if isInSnapshot != (first <= log.Compacted) || isInSnapshot != (last <= log.Compacted) || term != "" && number(term) != log.Term(last) {
+			return false
 		}
 	}
-	return slices.Equal(numbers(walRow), terms)
+	return last == log.Last() || s.hasDamagedFiles()
 }
 
 // waitingReadChecks has the texts of the progress pane about reads.

@@ -118,13 +118,14 @@ func phrasesOf(m *view.Message) []string {
 	}[m.Type]...)
 	switch {
 	case m.Reject:
-		return append(all, fmt.Sprint("no match at ", m.Index), "✗", "rejected")
+		hint := strings.TrimPrefix(fmt.Sprint(m.LogTerm, "/", m.RejectHint), "0/")
+		return append(all, fmt.Sprint("no match at ", m.Index), "hint "+hint, "✗", "rejected")
 	case strings.HasSuffix(name, "VoteResp"):
 		return append(all, "✓", "granted")
 	case strings.HasSuffix(name, "Resp"):
 		return append(all, "✓", "●", fmt.Sprint("up to ", m.Index))
 	case len(m.Entries) == 0:
-		return append(all, "●", "no entries")
+		return append(all, "●", "no entries", "after "+before)
 	}
 	return append(all, "●", "after "+before)
 }

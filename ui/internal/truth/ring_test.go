@@ -63,7 +63,7 @@ func ringChecks() checks {
 	}
 	readInPicture := wording("term %d", "removed from the cluster", "cut off", "leaving", "no member", "pinned", ", ",
 		"logs", "conflict", "conflict from %d", "snapshot", "timer", "term", "vote", "commit", "applied",
-		"filled", "its node knows that it is committed", "known as committed", ": term %d, index %d", ": term/index", "not final", "final",
+		"filled", "its node knows that it is committed", "known as committed", "its node knows of the commit", ": term %d, index %d", ": term/index", "not final", "final",
 		"The log is committed up to index %d.", "committed up to %d", "Committed up to %d. %s",
 		"The log is committed up to index %d. %s", "%s do not know that yet.",
 		"%s does not know that yet.", "%s; not known to %s", "%s; not known to all",

@@ -62,11 +62,16 @@ func asOf(f *frame.Frame) []paint.Piece {
 	switch {
 	case f.Disk == nil || f.Disk.Err != nil || f.Recorded() && !f.Past():
 		return nil
+	case isSlide(f) && f.Disk.Step == f.At:
+		return nil
 	case f.Recorded():
 		return []paint.Piece{paint.In(paint.Warn, f.T("as collected, not as of this step"))}
 	}
 	return []paint.Piece{paint.Label(f.F("as of step %d", f.Disk.Step))}
 }
+
+// isSlide reports whether the files are on a slide, where the number of a step means nothing to the class.
+func isSlide(f *frame.Frame) bool { return f.Lesson != nil && f.Lesson.Presented }
 
 // unread reports whether the listing of the files is missing. If it is, unread draws the reason.
 func unread(f *frame.Frame, c grid.Canvas) bool {
@@ -97,7 +102,7 @@ func summary(f *frame.Frame, c grid.Canvas) (below int) {
 	}
 	d := n.Disk
 	at := ""
-	if c.W() >= minFullWidth {
+	if c.W() >= minFullWidth && !isSlide(f) {
 		at = f.F("step %d  ", f.At)
 	}
 	if !n.Up && n.Remains(false).Damaged {

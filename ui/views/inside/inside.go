@@ -39,6 +39,9 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 		paint.WriteWrapped(body, 3, 0, paint.Dim, f.T("raftexample does not use AsyncStorageWrites. The view \"ready\" shows the lanes of these nodes, and their code."))
 		return
 	}
+	if f.LessonDetail.HasParts() && drawParts(f, c) {
+		return
+	}
 	ids := shownNodes(f, c.W(), c.H())
 	for i, id := range ids {
 		x, end := i*(c.W()+gap)/len(ids), (i+1)*(c.W()+gap)/len(ids)-gap

@@ -74,19 +74,42 @@ func (d divider) fits(c click) bool {
 	return len(p.rows) <= textRows || (c.asks || c.answers) && len(p.rows) <= slideRows
 }
 
-// pack adds blocks to a click, and to further ones. It splits only a block that is too long for a click of its own.
+// pack adds blocks to a click, and to further ones. It splits only a block or a list that is too long for a click of its own.
 func (d divider) pack(last click, blocks []walkthrough.Block) (all []click) {
-	for _, whole := range blocks {
-		for _, b := range d.split(whole) {
-			longer := click{blocks: append(slices.Clip(last.blocks), b), answers: last.answers}
-			if isEmpty := last.blocks == nil && !last.answers; isEmpty || d.fits(longer) {
-				last = longer
-			} else {
-				all, last = append(all, last), click{blocks: []walkthrough.Block{b}}
-			}
+	for _, unit := range d.findUnits(blocks) {
+		longer := click{blocks: slices.Concat(last.blocks, unit), answers: last.answers}
+		if isEmpty := last.blocks == nil && !last.answers; isEmpty || d.fits(longer) {
+			last = longer
+		} else {
+			all, last = append(all, last), click{blocks: unit}
 		}
 	}
 	return append(all, last)
+}
+
+// findUnits returns the runs of blocks that stay in one click.
+func (d divider) findUnits(blocks []walkthrough.Block) (units [][]walkthrough.Block) {
+	for len(blocks) > 0 {
+		items := slices.IndexFunc(blocks, func(b walkthrough.Block) bool { return b.Kind != walkthrough.Item })
+		if items < 0 {
+			items = len(blocks)
+		}
+		length := max(items, 1)
+		units, blocks = append(units, d.splitRun(blocks[:length])...), blocks[length:]
+	}
+	return units
+}
+
+// splitRun cuts a list into halves until they fit, so that its last item does not stand alone. It also takes a single block.
+func (d divider) splitRun(run []walkthrough.Block) (units [][]walkthrough.Block) {
+	switch {
+	case len(run) == 1:
+		return slices.Collect(slices.Chunk(d.split(run[0]), 1))
+	case d.fits(click{blocks: run}):
+		return [][]walkthrough.Block{run}
+	}
+	half := len(run) / 2
+	return append(d.splitRun(run[:half]), d.splitRun(run[half:])...)
 }
 
 // split cuts a block into parts that fit, as far as it has places for a cut. It prefers two parts of about the same length.

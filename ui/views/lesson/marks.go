@@ -3,15 +3,7 @@ package lesson
 import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/paint"
 )
-
-// Highlight underlines the items that the text of the lesson points at. c is the whole screen, with the panes drawn.
-func Highlight(f *frame.Frame, c grid.Canvas) {
-	for _, area := range MarkedAreas(f) {
-		c.Sub(area).RestyleWords(paint.Mark)
-	}
-}
 
 // MarkedAreas returns the places of the items that the visible text points at, after the panes were drawn. The picture of a
 // slide also has the items of its other clicks, so that it does not change between them.

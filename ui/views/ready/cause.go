@@ -14,7 +14,8 @@ func (v *readyView) withCause(title []paint.Piece, room int) []paint.Piece {
 	causes := v.Causes.At(max(v.ReadyAt(), v.Oldest))
 	forms := causes.Line
 	canBeSelected := v.rd != nil
-	if v.isOverview() || canBeSelected && v.Focus != frame.FieldsPane {
+	isLookedAt := v.Focus == frame.FieldsPane || !canBeSelected && v.Lesson == nil
+	if v.isOverview() || !isLookedAt {
 		forms = causes.BriefLine
 	}
 	for _, form := range forms(v.ReadyNode(), v.rd, frame.LookBack) {

@@ -183,6 +183,9 @@ func (p *smallNode) addLoop(l *listing) {
 		p.keepCallsVisible(l)
 		return
 	}
+	if p.LessonDetail.HasLoop() && !p.hasSelectedLine() {
+		p.fitBelowLesson(l)
+	}
 	if isWrong := p.faulty != nil || !slices.Equal(stages, view.Stages()); isWrong && p.stage != view.NoStage && !p.needsAllLines() {
 		p.keepFaultsVisible(l)
 	}
@@ -207,11 +210,12 @@ func (p *smallNode) keepFaultsVisible(l *listing) {
 	if len(l.rows)-rowsBefore+l.rowsBelow() <= l.height-len(l.notes) {
 		return
 	}
-	isIdle := func(r codeRow) bool {
-		hasFault := slices.ContainsFunc(p.faulty, func(broken rule.Rule) bool { return p.FaultsOf(broken)[0].Line == r.line })
-		return r.hasMark && r.state == skipped && !hasFault
-	}
-	l.rows = slices.DeleteFunc(l.rows, isIdle)
+	l.rows = slices.DeleteFunc(l.rows, func(r codeRow) bool { return r.hasMark && r.state == skipped && !p.hasFault(r) })
+}
+
+// hasFault reports whether the node does something else in the line of a row.
+func (p *smallNode) hasFault(r codeRow) bool {
+	return slices.ContainsFunc(p.faulty, func(broken rule.Rule) bool { return p.FaultsOf(broken)[0].Line == r.line })
 }
 
 func (p *smallNode) addStage(l *listing, s view.Stage) {

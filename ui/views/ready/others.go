@@ -28,7 +28,7 @@ func (v *readyView) drawOthers(c grid.Canvas, visible, below []row) (hidden []ro
 	}
 	const gap = 3 // after the sign for an empty field
 	x := v.contentColumn(c.W(), string(view.PartSnapshot)) + gap
-	if i := slices.IndexFunc(below, func(r row) bool { return r.minor }); len(hidden) == 0 && i >= 0 && c.W() >= minMinorWidth {
+	if i := slices.IndexFunc(below, func(r row) bool { return r.minor }); len(hidden) == 0 && i >= 0 && (c.W() >= minMinorWidth || v.LessonDetail.HasLoop()) {
 		v.drawOther(c.Row(y), x, &field{name: below[i].name, value: below[i].short})
 	}
 	for len(hidden) > 0 {

@@ -182,7 +182,7 @@ var (
 	put       = view.Message{Type: raftpb.MsgApp, LogTerm: 2, Index: 4, Commit: 4, Entries: entriesFrom(2, 5, "x=1")}
 	removal   = view.Message{Type: raftpb.MsgApp, LogTerm: 2, Index: 4, Commit: 4, Entries: entriesFrom(2, 5, "-1 x=1")}
 	ack       = view.Message{Type: raftpb.MsgAppResp, Index: 5}
-	refusal   = view.Message{Type: raftpb.MsgAppResp, Index: 5, Reject: true}
+	refusal   = view.Message{Type: raftpb.MsgAppResp, Index: 5, Reject: true, LogTerm: 2, RejectHint: 3}
 	vote      = view.Message{Type: raftpb.MsgVote, Term: 2, LogTerm: 1, Index: 3}
 	granted   = view.Message{Type: raftpb.MsgVoteResp}
 	heartbeat = view.Message{Type: raftpb.MsgHeartbeat, Commit: 4}
@@ -285,7 +285,11 @@ func TestLegendOfOneMessage(t *testing.T) {
 			"remove n1 +1",
 			"-n1 +1",
 		}},
-		"a commit": {commit(5), []string{"MsgApp commit 5", "App commit 5", "App"}, []string{"no entries, commit 5", "commit 5"}},
+		"a commit": {commit(5), []string{"MsgApp commit 5", "App commit 5", "App"}, []string{
+			"no entries, after 0/0, commit 5",
+			"after 0/0, commit 5",
+			"commit 5",
+		}},
 		"an answer": {ack, []string{
 			"MsgAppResp ✓ up to 5",
 			"AppResp ✓ up to 5",
@@ -297,7 +301,7 @@ func TestLegendOfOneMessage(t *testing.T) {
 			"AppResp ✗ rejected",
 			"AppResp ✗",
 			"✗",
-		}, []string{"✗ rejected, no match at 5", "✗ rejected", "✗"}},
+		}, []string{"✗ rejected, no match at 5, hint 2/3", "✗ rejected, no match at 5", "✗ hint 2/3", "✗ rejected", "✗"}},
 		"a vote": {vote, []string{"MsgVote", "Vote"}, []string{"term 2, last entry 1/3", "term 2"}},
 		"granted": {granted, []string{
 			"MsgVoteResp ✓ granted",

@@ -143,19 +143,39 @@ func (w Writer) Details(m *view.Message) []string {
 	case m.Type == raftpb.MsgHeartbeat:
 		return []string{commit}
 	case m.Type == raftpb.MsgAppResp && m.Reject && m.Index > 0:
-		return slices.Insert(w.Payload(m), 0, "✗ "+w.phrase("rejected, no match at %d", m.Index))
+		refusal, hint := "✗ "+w.phrase("rejected, no match at %d", m.Index), w.writeHint(m)
+		return append([]string{refusal + w.phrase(", ") + hint, refusal, "✗ " + hint}, w.Payload(m)...)
 	case m.Snapshot != nil:
 		return say.Each(w.snapshotForms(m.Snapshot), Text.String)
 	case m.Type == raftpb.MsgApp && len(m.Entries) == 0:
-		return []string{w.phrase("no entries") + w.phrase(", ") + commit, commit}
+		after := w.phrase("after %s", w.Position(m.LogTerm, m.Index)) + w.phrase(", ") + commit
+		return []string{w.phrase("no entries") + w.phrase(", ") + after, after, commit}
 	case m.Type == raftpb.MsgApp:
 		const positionWidth = 7
 		widths := []int{longPayload + positionWidth, shortPayload + positionWidth, shortPayload, positionWidth}
 		entries := say.Each(widths, func(width int) string { return w.Carried(m.Entries, width).String() })
 		after := w.phrase("%s after %s", entries[0], w.Position(m.LogTerm, m.Index))
-		return slices.Compact(append([]string{after + w.phrase(", ") + commit, after}, entries...))
+		return slices.Compact(append([]string{after + w.phrase(", ") + commit, after}, w.addPositionToRange(entries, m)...))
 	}
 	return w.Payload(m)
+}
+
+// addPositionToRange inserts "3/10…4/14 after 2/9" before the form of a MsgApp's entries that is only their range.
+func (w Writer) addPositionToRange(forms []string, m *view.Message) []string {
+	span := writeRange(positionOf(&m.Entries[0]), positionOf(&m.Entries[len(m.Entries)-1])).String()
+	if i := slices.Index(forms, span); i > 0 && len(m.Entries) > 1 {
+		return slices.Insert(forms, i, w.phrase("%s after %s", span, w.Position(m.LogTerm, m.Index)))
+	}
+	return forms
+}
+
+// writeHint returns the RejectHint of a refusal: the last entry of its sender that can still match. The term is 0 if the
+// sender's log has no such entry.
+func (w Writer) writeHint(m *view.Message) string {
+	if m.LogTerm == 0 {
+		return w.phrase("hint %s", number(m.RejectHint))
+	}
+	return w.phrase("hint %s", w.Position(m.LogTerm, m.RejectHint))
 }
 
 // DetailedLabels returns the name with the Details. A MsgApp keeps the position before its entries as long as it can, because

@@ -1,56 +1,100 @@
 package entrytable
 
-import "slices"
+import (
+	"slices"
+	"sort"
 
-// gapWidth is the width of the sign for indexes that are left out.
-const gapWidth = 2
+	"raftviz/cluster/view"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
+)
 
-// columns has the indexes that are drawn, in ascending order.
-type columns struct {
-	indexes []uint64
-	// each is the width of a column.
-	each int
+// This file divides the indexes into columns. Within a column, each place has the same kind of cell.
+
+// column has some consecutive indexes.
+type column struct {
+	view.Span
+	width int
 }
 
-// chooseColumns returns the columns that fit in a width: first the borders in their order, then the newest indexes.
-func chooseColumns(borders []uint64, each, width int) columns {
-	c := columns{each: each}
-	for _, index := range borders {
-		if index > 0 {
-			c.add(index, width)
+// chooseColumns returns the columns that fit in a width. Up to maxSingles of the newest indexes get a column each. It leaves
+// out the oldest columns only if all of them are folded.
+func (n *node) chooseColumns(places []row, maxSingles, width int) (columns []column) {
+	for singles := maxSingles; singles >= 0; singles-- {
+		if columns = n.divide(places, singles); measureColumns(columns) <= width {
+			return columns
 		}
 	}
-	for index := slices.Max(borders); index > 0; index-- {
-		if !c.add(index, width) {
-			break
-		}
+	for len(columns) > 1 && measureColumns(columns) > width-grid.Width(cutSign) {
+		columns = columns[1:]
 	}
-	return c
+	return columns
 }
 
-// add adds an index if it fits in a width. It reports whether the columns have the index now.
-func (c *columns) add(index uint64, width int) bool {
-	at, has := slices.BinarySearch(c.indexes, index)
-	if has {
-		return true
-	}
-	c.indexes = slices.Insert(c.indexes, at, index)
-	if c.width() > width {
-		c.indexes = slices.Delete(c.indexes, at, at+1)
-		return false
-	}
-	return true
-}
+// cutSign stands for the oldest columns.
+const cutSign = "…"
 
-// followsGap reports whether indexes are left out between column i and the one before it.
-func (c *columns) followsGap(i int) bool { return i > 0 && c.indexes[i] > c.indexes[i-1]+1 }
-
-func (c *columns) width() int {
-	width := len(c.indexes) * c.each
-	for i := range c.indexes {
-		if c.followsGap(i) {
-			width += gapWidth
-		}
+func measureColumns(columns []column) (width int) {
+	for _, c := range columns {
+		width += c.width
 	}
 	return width
+}
+
+// divide returns the fewest columns in which so many of the newest indexes stand alone.
+func (n *node) divide(places []row, singles int) (columns []column) {
+	ends := n.borders()
+	newest := slices.Max(ends)
+	for i := range min(uint64(singles), newest) {
+		ends = append(ends, newest-i-1)
+	}
+	slices.Sort(ends)
+	var spans []view.Span
+	first := uint64(1)
+	for _, end := range ends {
+		for first <= end {
+			last := findLastAlike(places, first, end)
+			folds := last+uint64(singles) <= newest || !hasEntry(places, last)
+			if before := len(spans) - 1; folds && before >= 0 && areAlike(places, spans[before].Last, first) {
+				spans[before].Last = last
+			} else {
+				spans = append(spans, view.Span{First: first, Last: last})
+			}
+			first = last + 1
+		}
+	}
+	for _, s := range spans {
+		columns = append(columns, column{s, measureSpan(places, s)})
+	}
+	return columns
+}
+
+// findLastAlike returns the last index up to end that is like first. Between two borders, no kind of cell comes back.
+func findLastAlike(places []row, first, end uint64) uint64 {
+	return first + uint64(sort.Search(int(end-first), func(i int) bool { return !areAlike(places, first, first+uint64(i)+1) }))
+}
+
+// hasEntry reports whether a place has an entry with an index, and not only a snapshot of it.
+func hasEntry(places []row, index uint64) bool {
+	return slices.ContainsFunc(places, func(r row) bool { return r.at(index).term != 0 })
+}
+
+func areAlike(places []row, a, b uint64) bool {
+	return !slices.ContainsFunc(places, func(r row) bool { return r.at(a).kind != r.at(b).kind })
+}
+
+// measureSpan returns the width of the widest cell of a column, with its edges.
+func measureSpan(places []row, s view.Span) (width int) {
+	for _, r := range places {
+		width = max(width, len(formatCell(r.at(s.Last), s))+len("[]"))
+	}
+	return width
+}
+
+// formatCell returns "2/5" for one entry, and "1-4" for several.
+func formatCell(c cell, s view.Span) string {
+	if s.Len() == 1 && c.term != 0 {
+		return notate.Position(c.term, s.Last)
+	}
+	return notate.Indexes(s)
 }

@@ -6,17 +6,23 @@ import (
 	"slices"
 	"strconv"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/nodestate"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/paint"
 )
 
 const (
-	firstColumn = 3 + len("MemoryStorage ")
+	nameColumn  = 2
+	firstColumn = nameColumn + len("MemoryStorage ")
 	noteWidth   = len(" saved, but still unstable")
-	// minColumns is the least number of entries beside the notes. A narrower picture has them below its rows.
-	minColumns = 4
+	// minEntriesWidth is the least room for the entries beside the notes. A narrower picture has the notes below its rows.
+	minEntriesWidth = 20
+	// usualSingles is the number of the newest indexes that get a column each, if there is room.
+	usualSingles = 6
 )
 
 // AreWanted reports whether a frame shows the picture if it has the room.
@@ -41,120 +47,165 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 		paint.WriteWrapped(paint.Heading(c, false, title), 3, 0, paint.Dim, f.T("The places of this node's entries are unknown."))
 		return
 	}
-	p := newPicture(n, c.W())
-	body := paint.Heading(c, false, title, paint.Beside(c.W(), title, p.legend(f)...)...)
-	body.Text(3, 0, paint.Faint, f.T("index"))
-	p.drawColumns(body)
-	var before []row
-	if was := nodeOf(f.Step(max(f.At-1, f.Oldest)).View.Node(n.ID)); was != nil {
-		before = was.rows()
+	p := newPicture(f, n, c.W())
+	body := paint.Heading(c, false, title, paint.Beside(c.W(), title, p.legend()...)...)
+	for y, r := range p.places {
+		p.drawPlace(body.Row(y), r, p.hasChanged(y))
 	}
-	for i, r := range p.rows {
-		line, style := body.Row(1+i), paint.Dim
-		if before != nil && p.differ(before[i], r) {
-			style = paint.AccentStrong
-			line.Text(1, 0, style, "›")
-		}
-		line.Text(3, 0, style, f.Say(r.name))
-		if p.hasNotes && r.note != nil {
-			paint.Write(line, firstColumn+p.width()+1, 0, c.W(), paint.Label(f.Say(r.note)))
-		}
-	}
-	if !p.hasNotes {
-		p.drawNotesBelow(f, body.Sub(grid.Rect{Y: 1 + len(p.rows), W: body.W(), H: body.H() - 1 - len(p.rows)}))
+	y := len(p.places)
+	y += p.drawIndexes(body.Sub(grid.Rect{Y: y, W: body.W(), H: body.H() - y}))
+	p.drawStore(body.Row(y))
+	if !p.hasNotesBeside {
+		p.drawNotesBelow(body.Sub(grid.Rect{Y: y + 1, W: body.W(), H: body.H() - y - 1}))
 	}
 }
 
-// drawNotesBelow draws the notes of a narrow picture, each with the name of its row.
-func (p *picture) drawNotesBelow(f *frame.Frame, c grid.Canvas) {
-	y := 0
-	for _, r := range p.rows {
-		if r.note != nil {
-			paint.Write(c, 3, y, c.W(), paint.Label(f.Say(r.name)+": "+f.Say(r.note)))
-			y++
-		}
-	}
-}
-
-// picture has the rows of a node, and the columns that fit.
+// picture has the places of a node, and the columns that fit.
 type picture struct {
-	columns
-	rows     []row
-	tile     paint.Tile
-	hasNotes bool
+	f *frame.Frame
+	n *node
+	// was is the node before the step, nil if its places are unknown.
+	was            *node
+	places         []row
+	columns        []column
+	hasNotesBeside bool
 }
 
-func newPicture(n *node, width int) *picture {
-	highestTerm := max(n.Log.Term(n.Log.Last()), n.wal.TermAt(n.wal.Last), n.raft.StorageTerm(n.raft.StorageLast))
-	p := &picture{rows: n.rows(), tile: paint.TileFor(highestTerm)}
-	borders := n.borders()
-	indexWidth := len(strconv.FormatUint(slices.Max(borders), 10)) + 1
-	each := max(p.tile.Width(), indexWidth)
+func newPicture(f *frame.Frame, n *node, width int) *picture {
+	p := &picture{f: f, n: n, places: n.rows(), was: nodeOf(f.Step(max(f.At-1, f.Oldest)).View.Node(n.ID))}
 	room := width - firstColumn
-	if room-noteWidth >= minColumns*each {
-		p.hasNotes, room = true, room-noteWidth
+	if room-noteWidth >= minEntriesWidth {
+		p.hasNotesBeside, room = true, room-noteWidth
 	}
-	p.columns = chooseColumns(borders, each, room)
+	singles := usualSingles
+	if f.View().HasFill() { // its entries say nothing one by one
+		singles = 0
+	}
+	p.columns = n.chooseColumns(p.places, singles, room)
 	return p
 }
 
-// differ reports whether two rows have different entries in a column. A commit does not move an entry.
-func (p *picture) differ(a, b row) bool {
-	return slices.ContainsFunc(p.indexes, func(index uint64) bool {
-		x, y := a.at(index), b.at(index)
-		return x.term != y.term || x.term == 0 && x.kind != y.kind
+// hasChanged reports whether the step has moved an entry to or from a place. A commit does not move an entry.
+func (p *picture) hasChanged(place int) bool {
+	if p.was == nil {
+		return false
+	}
+	before, now := p.was.rows()[place], p.places[place]
+	return slices.ContainsFunc(append(p.was.borders(), p.n.borders()...), func(index uint64) bool {
+		x, y := before.at(index), now.at(index)
+		return index > 0 && (x.term != y.term || x.term == 0 && x.kind != y.kind)
 	})
 }
 
 // legend explains the rare signs, if they are drawn.
-func (p *picture) legend(f *frame.Frame) (legend []paint.Piece) {
+func (p *picture) legend() (legend []paint.Piece) {
 	if p.has(inSnapshot) {
-		legend = append(legend, paint.Label(f.T("░ snapshot")))
+		legend = append(legend, paint.Label(p.f.T("░ snapshot")))
 	}
 	if p.has(replaced) {
 		if legend != nil {
 			legend = append(legend, paint.Plain("  "))
 		}
-		legend = append(legend, paint.In(paint.Bad, f.T("✗ replaced")))
+		legend = append(legend, paint.In(paint.Bad, p.f.T("✗ replaced")))
 	}
 	return legend
 }
 
 func (p *picture) has(kind cellKind) bool {
-	return slices.ContainsFunc(p.rows, func(r row) bool {
-		return slices.ContainsFunc(p.indexes, func(index uint64) bool { return r.at(index).kind == kind })
+	return slices.ContainsFunc(p.places, func(r row) bool {
+		return slices.ContainsFunc(p.columns, func(c column) bool { return r.at(c.Last).kind == kind })
 	})
 }
 
-// drawColumns draws the indexes, and the cells below them.
-func (p *picture) drawColumns(c grid.Canvas) {
+// drawName draws the name of a row, with a sign if the step has changed it. It returns the column after the name.
+func drawName(c grid.Canvas, x int, name string, hasChanged bool) int {
+	if hasChanged {
+		c.Text(nameColumn-2, 0, paint.AccentStrong, "›")
+		return c.Text(x, 0, paint.AccentStrong, name)
+	}
+	return c.Text(x, 0, paint.Dim, name)
+}
+
+func (p *picture) drawPlace(c grid.Canvas, r row, hasChanged bool) {
+	drawName(c, nameColumn, r.name, hasChanged)
 	x := firstColumn
-	for i, index := range p.indexes {
-		if p.followsGap(i) {
-			c.Text(x, 0, paint.Faint, "…")
-			x += gapWidth
+	if p.lacksOldest() {
+		x = c.Text(x, 0, paint.Faint, cutSign)
+	}
+	for _, col := range p.columns {
+		p.drawCell(c.Sub(grid.Rect{X: x, W: col.width, H: 1}), r.at(col.Last), col.Span)
+		x += col.width
+	}
+	p.drawNoteBeside(c, r.note)
+}
+
+func (p *picture) lacksOldest() bool { return len(p.columns) > 0 && p.columns[0].First > 1 }
+
+func (p *picture) drawCell(c grid.Canvas, cell cell, s view.Span) {
+	switch text := formatCell(cell, s); cell.kind {
+	case nothing:
+		c.Text(c.W()/2, 0, paint.Faint, "·")
+	case inSnapshot:
+		c.Repeat(0, 0, c.W(), paint.Faint, '░')
+		c.Text(1, 0, paint.Dim, text)
+	case replaced:
+		c.Text(c.Text(0, 0, paint.Bad, "✗"), 0, paint.Term(cell.term), text)
+	default:
+		notate.DrawTile(p.f, c, cell.term, cell.kind == committed, text)
+		if s.Len() == 1 && p.f.LessonDetail.HasLoop() {
+			p.f.Locate(c, grid.Rect{W: c.W(), H: 1}, frame.Item{Kind: frame.Entry, Node: p.n.ID, Number: s.Last})
 		}
-		c.Right(x+p.each-1, 0, paint.Faint, strconv.FormatUint(index, 10))
-		for y, r := range p.rows {
-			p.drawCell(c.Sub(grid.Rect{X: x, Y: 1 + y, W: p.each, H: 1}), r.at(index))
-		}
-		x += p.each
 	}
 }
 
-func (p *picture) drawCell(c grid.Canvas, cell cell) {
-	left, lastDigit := p.each-p.tile.Width(), p.each-2
-	switch cell.kind {
-	case nothing:
-		c.Text(lastDigit, 0, paint.Faint, "·")
-	case inSnapshot:
-		c.Repeat(0, 0, p.each, paint.Faint, '░')
-	case reached:
-		c.Text(lastDigit, 0, paint.Good, "✓")
-	case replaced:
-		c.Text(left, 0, paint.Bad, "✗")
-		c.Right(lastDigit+1, 0, paint.Term(cell.term), strconv.FormatUint(cell.term, 10))
-	default:
-		p.tile.DrawTerm(c, left, 0, cell.term, cell.kind == committed)
+// drawIndexes draws the commit index and the applied index, and returns the number of their rows. They share one if their
+// notes stand elsewhere.
+func (p *picture) drawIndexes(c grid.Canvas) (rows int) {
+	applied := "–"
+	if p.n.Up {
+		applied = strconv.FormatUint(p.n.Applied, 10)
+	}
+	commit := p.f.T("commit") + " " + strconv.FormatUint(p.n.Commit, 10)
+	x := drawName(c, nameColumn, commit, p.was != nil && p.was.Commit != p.n.Commit)
+	hasApplied := p.was != nil && p.was.Applied != p.n.Applied
+	if applied = p.f.T("applied") + " " + applied; !p.hasNotesBeside {
+		drawName(c, c.Text(x, 0, paint.Dim, p.f.T(", ")), applied, hasApplied)
+		return 1
+	}
+	p.drawNoteBeside(c, p.n.commitNote())
+	drawName(c.Row(1), nameColumn, applied, hasApplied)
+	p.drawNoteBeside(c.Row(1), p.n.appliedNote())
+	return 2
+}
+
+// drawStore draws the keys, as far as they fit.
+func (p *picture) drawStore(c grid.Canvas) {
+	x := c.Text(nameColumn, 0, paint.Dim, "kv ")
+	room := c.Sub(grid.Rect{X: x, W: c.W() - x - 1, H: 1})
+	keys := nodestate.Of(p.f, p.n.Node).Keys(room.W())
+	paint.Write(room, 0, 0, room.W(), keys...)
+	nodestate.LocateKeys(p.f, room, keys)
+}
+
+// drawNoteBeside draws the note of a row after the entries. An open question may ask for what the notes say.
+func (p *picture) drawNoteBeside(c grid.Canvas, note *say.Text) {
+	if p.hasNotesBeside && note != nil && !p.f.HasOpenQuestion {
+		x := max(firstColumn+measureColumns(p.columns)+1, firstColumn+minEntriesWidth)
+		if p.lacksOldest() {
+			x++
+		}
+		paint.Write(c, x, 0, c.W(), paint.Label(p.f.Say(note)))
+	}
+}
+
+// drawNotesBelow draws the notes of a narrow picture, each with the name of its row.
+func (p *picture) drawNotesBelow(c grid.Canvas) {
+	y := 0
+	indexes := []row{{name: p.f.T("commit"), note: p.n.commitNote()}, {name: p.f.T("applied"), note: p.n.appliedNote()}}
+	for _, r := range slices.Concat(p.places, indexes) {
+		if r.note != nil && !p.f.HasOpenQuestion {
+			paint.Write(c, nameColumn, y, c.W(), paint.Label(r.name+": "+p.f.Say(r.note)))
+			y++
+		}
 	}
 }

@@ -1,7 +1,6 @@
 package entrytable
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -79,9 +78,20 @@ func TestANodeOfAnotherReleaseHasUnknownPlaces(t *testing.T) {
 	}
 }
 
-func TestBordersGoBeforeTheNewestIndexes(t *testing.T) {
-	got := chooseColumns([]uint64{900, 0, 500, 7}, 4, 5*4+2*gapWidth).indexes
-	if want := []uint64{7, 500, 898, 899, 900}; !slices.Equal(got, want) {
-		t.Errorf("the columns are %v, want %v", got, want)
+// n3 has applied 5, but has only commit index 4 on its disk, when a snapshot replaces its log.
+func TestAnAppliedEntryStaysFilledWhileASnapshotWaits(t *testing.T) {
+	const commands = "put x 1;settle;isolate 3;put a 1;put b 2;settle;snapshot 1;heal;until node(3).unstableSnapshot != 0"
+	n := nodeOf(frameAfter(t, "catchup=0", commands).View().Node(3))
+	if kind := n.inWAL(5).kind; kind != committed || n.wal.Commit != 4 {
+		t.Errorf("the entry has the kind %d, and the disk has the commit index %d", kind, n.wal.Commit)
+	}
+}
+
+func TestANarrowPictureKeepsTheNewestColumns(t *testing.T) {
+	commands := strings.Repeat("put x 1;", 100) + "settle;snapshot 1" + strings.Repeat(";put y 2", 30)
+	f, g := frameAfter(t, "catchup=20", commands), grid.New(36, 7)
+	Draw(f, g.Canvas())
+	if got := g.Render(grid.Plain()); !strings.Contains(got, "unstable      …") || !strings.Contains(got, "[105-134]") {
+		t.Errorf("the picture lacks the sign for its oldest columns, or the newest entries:\n%s", got)
 	}
 }

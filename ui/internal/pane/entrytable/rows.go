@@ -9,7 +9,7 @@ import (
 
 // row is one place of the picture.
 type row struct {
-	name any
+	name string
 	at   func(index uint64) cell
 	// note is nil for none.
 	note *say.Text
@@ -29,7 +29,6 @@ const (
 	uncommitted
 	committed
 	replaced // an entry that raft has discarded, and that its snapshot does not contain
-	reached  // an index up to the commit index or the applied index
 )
 
 // node has the sources of the rows. raft is zero while the node is down.
@@ -57,32 +56,20 @@ func (n *node) rows() []row {
 		{"unstable", n.inUnstable, n.unstableNote()},
 		{"WAL", n.inWAL, n.walNote()},
 		{"MemoryStorage", n.inStorage, nil},
-		{say.Word("committed"), upTo(n.Commit), n.commitNote()},
-		{say.Word("applied"), upTo(n.Applied), n.appliedNote()},
 	}
 	if !n.Up {
-		for _, inMemory := range []*row{&rows[0], &rows[2], &rows[4]} {
-			inMemory.at, inMemory.note = upTo(0), say.New("lost with the process")
+		for _, inMemory := range []*row{&rows[0], &rows[2]} {
+			inMemory.at, inMemory.note = func(uint64) cell { return cell{} }, say.New("lost with the process")
 		}
 	}
 	return rows
 }
 
-// borders returns the indexes at which a row begins or ends, the most important first. 0 stands for none.
+// borders returns indexes after which a place begins or ends. 0 stands for none.
 func (n *node) borders() []uint64 {
-	last := n.Log.Last()
 	return []uint64{
-		last, min(n.raft.Offset, last), n.Commit, n.Applied, n.raft.StorageLast, n.wal.Last,
-		n.Log.Compacted, n.wal.Snapshot, min(n.Log.First(), last),
-	}
-}
-
-func upTo(last uint64) func(uint64) cell {
-	return func(index uint64) cell {
-		if index <= last {
-			return cell{kind: reached}
-		}
-		return cell{}
+		n.Log.Last(), max(n.raft.Offset, 1) - 1, n.raft.Snapshot, n.raft.StorageLast, max(n.raft.StorageFirst, 1) - 1, n.wal.Last, n.wal.Snapshot,
+		min(n.Commit, n.Log.Last()), n.Log.Compacted, max(n.Log.Compacted, 1) - 1,
 	}
 }
 
@@ -113,10 +100,19 @@ func (n *node) cellOf(index, term, compacted uint64) cell {
 		return cell{}
 	case isComparable && term != n.Log.Term(index):
 		return cell{replaced, term}
-	case isComparable && index <= n.Commit, !isComparable && index <= n.wal.Commit:
+	case isComparable && index <= n.Commit, !isComparable && index <= n.commitBeforeSnapshot():
 		return cell{committed, term}
 	}
 	return cell{uncommitted, term}
+}
+
+// commitBeforeSnapshot returns the commit index for the entries that raft has dropped. A snapshot from the leader does not
+// commit the node's own old entries.
+func (n *node) commitBeforeSnapshot() uint64 {
+	if n.Applied < n.raft.Snapshot {
+		return n.Applied
+	}
+	return n.wal.Commit
 }
 
 func (n *node) unstableNote() *say.Text {
@@ -149,6 +145,8 @@ func (n *node) walNote() *say.Text {
 	switch {
 	case n.wal.Unusable():
 		return say.New("not enough for a restart")
+	case n.wal.Last == 0 && n.Disk.Snapshot == 0:
+		return nil
 	case !n.Up:
 		return say.New("a restart reads this")
 	case n.Disk.Snapshot > n.wal.Commit: // a restart ignores a snapshot after the commit index
@@ -167,7 +165,7 @@ func (n *node) commitNote() *say.Text {
 }
 
 func (n *node) appliedNote() *say.Text {
-	if n.raft.Applied != n.Applied {
+	if n.Up && n.raft.Applied != n.Applied {
 		return say.New("raft has counted up to %d", n.raft.Applied)
 	}
 	return nil

@@ -4,6 +4,7 @@ package nodestate
 
 import (
 	"cmp"
+	"slices"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -50,8 +51,43 @@ func (n Node) Keys(width int) []paint.Piece {
 	case n.KV.Len() == 0:
 		return []paint.Piece{paint.In(paint.Faint, n.f.T("empty"))}
 	}
+	ps := n.formatPairs(width, "")
+	if marked := n.findCutMarkedKey(ps, width); marked != "" {
+		return append(slices.Clone(cutPair), n.formatPairs(width, marked)...)
+	}
+	return ps
+}
+
+// piecesOfPair counts the key, "=" and the value. A blank follows them.
+const piecesOfPair = 3
+
+// cutPair stands for the first pairs of a store.
+var cutPair = []paint.Piece{{}, paint.Label("…"), {}, paint.Plain(" ")}
+
+// findCutMarkedKey returns the key that a lesson points at, if it is the only one and some pairs have no room for it.
+func (n Node) findCutMarkedKey(pairs []paint.Piece, width int) string {
+	keys := n.f.MarkedKeys()
+	if len(keys) != 1 {
+		return ""
+	}
+	if _, has := n.KV.Get(keys[0]); !has {
+		return ""
+	}
+	for i := 0; i < len(pairs); i += piecesOfPair + 1 {
+		if isWhole := paint.Width(pairs[:i+piecesOfPair]) <= width; pairs[i].Text == say.Shorten(keys[0], view.BriefBytes) && (isWhole || i == 0) {
+			return ""
+		}
+	}
+	return keys[0]
+}
+
+// formatPairs returns enough pairs from a key on to fill width columns.
+func (n Node) formatPairs(width int, first string) []paint.Piece {
 	ps := make([]paint.Piece, 0, 32)
 	for k, v := range n.KV.All {
+		if k < first {
+			continue
+		}
 		if paint.Width(ps) > width+1 {
 			break
 		}
@@ -82,4 +118,15 @@ func FrameStyle(f *frame.Frame) grid.Style {
 // IsPinned reports whether the user has pinned a node. A lesson pins nodes by itself, and a picture on paper has no keys.
 func IsPinned(f *frame.Frame, id view.NodeID) bool {
 	return f.Pinned && id == f.Selected && !f.NoKeys && f.Lesson == nil
+}
+
+// LocateKeys lets a lesson point at the pairs of Node.Keys, which a canvas has.
+func LocateKeys(f *frame.Frame, c grid.Canvas, keys []paint.Piece) {
+	x := 0
+	for pair := range slices.Chunk(keys, piecesOfPair+1) {
+		if len(pair) >= piecesOfPair {
+			f.Locate(c, grid.Rect{X: x, W: paint.Width(pair[:piecesOfPair]), H: 1}, frame.Item{Kind: frame.Key, Name: pair[0].Text})
+		}
+		x += paint.Width(pair)
+	}
 }

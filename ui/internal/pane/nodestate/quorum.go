@@ -16,6 +16,8 @@ import (
 type Gauge struct {
 	// Label names the answers. Subject names what they agree to, "" for an election.
 	Label, Subject string
+	// Index is that of the entry in Subject.
+	Index uint64
 	// Forms are those of Notation.Quorum. Short is the shortest one that says what is missing, and Squares the next one.
 	Forms          []string
 	Short, Squares string
@@ -62,7 +64,7 @@ func (n Node) Quorum() (g Gauge, ok bool) {
 }
 
 func (n Node) gauge(label, subject string, index uint64, agrees func(view.NodeID) bool) Gauge {
-	g := Gauge{Label: label, Subject: subject, Forms: notate.Quorum(n.f, n.Node, agrees, index), Style: paint.Warn}
+	g := Gauge{Label: label, Subject: subject, Index: index, Forms: notate.Quorum(n.f, n.Node, agrees, index), Style: paint.Warn}
 	squares := len(g.Forms) - 2
 	if n.Config.Joint() { // they keep their labels
 		squares--

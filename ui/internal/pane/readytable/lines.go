@@ -23,6 +23,8 @@ func ReplacesEvents(page frame.Page, unknown view.Facts, isCopied bool) bool {
 type table struct {
 	*frame.Frame
 	isFiltered bool
+	// story has the places of a lesson's rows among all rows. It is nil if the table has all of them.
+	story []int
 	// len is the number of rows, and listed the number of those that can be visible.
 	len, listed int
 }
@@ -42,6 +44,9 @@ func newTable(f *frame.Frame) table {
 	if f.Found != nil && f.Found.Readies != nil {
 		t.isFiltered, t.len = true, min(len(f.Found.Events), t.len) // a live cluster can have dropped rows since the search
 	}
+	if t.story = findStory(f); t.story != nil {
+		t.len = len(t.story)
+	}
 	t.len = t.countUpTo(f.Newest)
 	t.listed = t.countUpTo(max(f.At, f.SeenUpTo))
 	return t
@@ -52,6 +57,9 @@ func (t *table) row(position int) cluster.ReadyRow {
 	if t.isFiltered {
 		ref := t.Found.Events[position]
 		position, _ = list.Find(ref.Step, ref.Number)
+	}
+	if t.story != nil {
+		position = t.story[position]
 	}
 	return list.Rows()[position]
 }

@@ -47,8 +47,16 @@ func (p *picture) tagClients(clients []traffic.Client) {
 	}
 }
 
+// isLost reports whether the picture says that a put is lost. While a log still has the put, a lesson leaves that to its text.
+func (p *picture) isLost(r *view.Request) bool {
+	if p.isStillPage() {
+		return traffic.IsGone(p.Frame, r)
+	}
+	return traffic.Loss(p.Frame, r) != nil
+}
+
 func (p *picture) styleOfTag(c traffic.Client) grid.Style {
-	if c.State == traffic.Waits && !p.isStillPage() && traffic.Loss(p.Frame, c.Request) != nil {
+	if c.State == traffic.Waits && p.isLost(c.Request) {
 		return paint.Bad
 	}
 	return c.Style()
@@ -58,7 +66,7 @@ func (p *picture) styleOfTag(c traffic.Client) grid.Style {
 func (p *picture) clientTags(c traffic.Client) []string {
 	name := p.T("client")
 	switch {
-	case c.State == traffic.Abandoned, c.State == traffic.Waits && traffic.Loss(p.Frame, c.Request) != nil:
+	case c.State == traffic.Abandoned, c.State == traffic.Waits && p.isLost(c.Request):
 		return []string{name + " ✗"}
 	case c.State == traffic.AnsweredAtOnce:
 		return []string{p.T("client got 204"), name}
@@ -133,7 +141,7 @@ func (p *picture) sortRequests(open []*view.Request, c traffic.Client) (waiting,
 	for _, r := range open {
 		switch {
 		case r.Node != c.Node || r.NoWait:
-		case !p.isStillPage() && traffic.Loss(p.Frame, r) != nil:
+		case p.isLost(r):
 			lost = append(lost, r)
 		default:
 			waiting = append(waiting, r)

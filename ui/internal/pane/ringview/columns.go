@@ -64,10 +64,10 @@ func (p *picture) chooseColumns(width int) (columns []column) {
 	return columns
 }
 
-// leastEntryWidth returns the part of a width that the entries keep. They keep more if a lesson is about them.
+// leastEntryWidth returns the part of a width that the entries keep. They keep more if a lesson is about old ones.
 func (p *picture) leastEntryWidth(width int) int {
 	const usual, marked = 29, 48
-	if p.MarksKind(frame.Entry) {
+	if p.marksOldEntry() {
 		return marked
 	}
 	return max(usual, width*3/5)
@@ -274,7 +274,7 @@ func (p *picture) drawColumns(c grid.Canvas, columns []column, rows []int) {
 			paint.Write(cell, 0, 0, cell.W(), col.cells[i]...)
 			switch col.field {
 			case storeField:
-				p.locateKeys(cell, col.cells[i])
+				nodestate.LocateKeys(p.Frame, cell, col.cells[i])
 			case progressField:
 				p.Locate(cell, grid.Rect{W: cell.W(), H: 1}, frame.Item{Kind: frame.Member, Number: uint64(p.nodes[i].ID)})
 			}

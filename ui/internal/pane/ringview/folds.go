@@ -303,7 +303,7 @@ func (r *ruler) formatFold(log *view.Log, s view.Span) string {
 	if s.First == s.Last {
 		return notate.Position(log.Term(s.Last), s.Last)
 	}
-	return formatIndexes(s)
+	return notate.Indexes(s)
 }
 
 // measurePart returns the width of formatFold. It makes no text, because a frame tries many folds.
@@ -322,21 +322,12 @@ func countDigits(n uint64) int {
 	return len(strconv.AppendUint(room[:0], n, 10))
 }
 
-// measureIndexes returns the width of formatIndexes.
+// measureIndexes returns the width of notate.Indexes.
 func measureIndexes(s view.Span) int {
 	if s.First == s.Last {
 		return countDigits(s.Last)
 	}
 	return countDigits(s.First) + len("-") + countDigits(s.Last)
-}
-
-// formatIndexes returns "5" or "1-5".
-func formatIndexes(s view.Span) string {
-	text := make([]byte, 0, 48)
-	if s.First != s.Last {
-		text = append(strconv.AppendUint(text, s.First, 10), '-')
-	}
-	return string(strconv.AppendUint(text, s.Last, 10))
 }
 
 // formatEntry returns the text of a cell. A beginner's cell keeps a column for its sign.

@@ -23,7 +23,7 @@ func (r *ruler) drawLegend(c grid.Canvas) {
 	x := 1
 	drawSample := func(isFilled bool, text string) {
 		width := grid.Width(text) + len("[]")
-		r.drawTile(c.Sub(grid.Rect{X: x, W: width, H: 1}), paint.Term(e.Term), paint.TermFilled(e.Term), isFilled, text)
+		notate.DrawTile(r.Frame, c.Sub(grid.Rect{X: x, W: width, H: 1}), e.Term, isFilled, text)
 		x += width + 1
 	}
 	if isPlain(r.Frame) {
@@ -38,6 +38,9 @@ func (r *ruler) drawLegend(c grid.Canvas) {
 	if r.lacksRoomForWord {
 		spelled = "  " + conflictSign + " " + r.T("conflict")
 		terse = spelled
+	}
+	if r.Lesson != nil && !r.lacksRoomForWord { // an open question hides the line that says what is really committed
+		short = r.T("its node knows of the commit")
 	}
 	c.Text(x, 0, paint.Dim, grid.Fit(c.W()-x, long+spelled, short+spelled, short+terse, short))
 }

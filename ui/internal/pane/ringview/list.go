@@ -89,7 +89,8 @@ func (p *picture) drawJointQuorum() bool {
 	c := p.c.Sub(place)
 	x := c.Text(1, 0, g.Style, g.title) + 1
 	for y, half := range g.Halves() {
-		c.Text(x, y, half.Style, grid.Fit(c.W()-x, half.Forms...))
+		end := c.Text(x, y, half.Style, grid.Fit(c.W()-x, half.Forms...))
+		p.Locate(c, grid.Rect{X: x, Y: y, W: end - x, H: 1}, frame.Item{Kind: frame.Entry, Number: g.Index})
 	}
 	return true
 }

@@ -77,7 +77,7 @@ func (r *ruler) drawIndexes(c grid.Canvas, slots []slot) {
 	}
 	x := 0
 	for _, s := range slots {
-		label := formatIndexes(s.Span)
+		label := notate.Indexes(s.Span)
 		c.Text(x+(s.width-len(label))/2, 0, paint.Dim, label)
 		if !s.isFold {
 			r.Locate(c, grid.Rect{X: x, W: s.width, H: 1}, frame.Item{Kind: frame.Entry, Number: s.Last})
@@ -150,7 +150,7 @@ func (r *ruler) drawCell(c grid.Canvas, n *view.Node, s slot) {
 	if isFilled && isPlain(r.Frame) {
 		text = strings.TrimSuffix(text, " ") + "✓"
 	}
-	r.drawTile(c, paint.Term(e.Term), paint.TermFilled(e.Term), isFilled, text)
+	notate.DrawTile(r.Frame, c, e.Term, isFilled, text)
 	if !isFilled && r.hasConflict(n) && s.Last >= r.conflicts[n.ID] {
 		left, right := r.Signs.Brackets()
 		c.Text(0, 0, paint.Bad, left)
@@ -174,7 +174,7 @@ func (r *ruler) drawFold(c grid.Canvas, n *view.Node, s slot) {
 		if index == s.Last { // the last tile reaches the next slot
 			width = c.W() - x
 		}
-		r.drawTile(c.Sub(grid.Rect{X: x, W: width, H: 1}), paint.Term(term), paint.TermFilled(term), r.isFilled(n, index), text)
+		notate.DrawTile(r.Frame, c.Sub(grid.Rect{X: x, W: width, H: 1}), term, r.isFilled(n, index), text)
 		x += width
 	}
 	if isPlain(r.Frame) {
@@ -186,19 +186,6 @@ func (r *ruler) drawFold(c grid.Canvas, n *view.Node, s slot) {
 			draw(r.formatFold(n.Log, part), part.Last)
 		}
 	}
-}
-
-// drawTile fills a canvas with a text in one of the two states of a log: filled, or in brackets.
-func (r *ruler) drawTile(c grid.Canvas, edge, fill grid.Style, isFilled bool, text string) {
-	left, right := "▐", "▌"
-	if !isFilled {
-		fill = edge
-		left, right = r.Signs.Brackets()
-	}
-	c.Repeat(1, 0, c.W()-2, fill, ' ')
-	c.Text(1, 0, fill, text)
-	c.Text(0, 0, edge, left)
-	c.Right(c.W(), 0, edge, right)
 }
 
 // isFilled reports whether a node knows that an entry is committed. For a beginner, a crash does not undo that.

@@ -5,14 +5,17 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/traffic"
-	"raftviz/ui/paint"
 	"raftviz/walkthrough"
 )
 
 // This file brings into the picture what the text of a lesson points at.
+
+// isBeforePage reports whether a lesson rests where an earlier page has ended, so that the last tick belongs to that page.
+func (p *picture) isBeforePage() bool { return p.isStillPage() && p.At <= p.Lesson.Since }
 
 // isStillPage reports whether a lesson rests at the beginning or the end of a page. The message that happened to end last
 // says nothing there.
@@ -160,14 +163,9 @@ func (p *picture) marksOf(kind string) []walkthrough.Mark {
 	return slices.DeleteFunc(slices.Clone(p.Lesson.Marks), func(m walkthrough.Mark) bool { return m.Kind != kind })
 }
 
-// locateKeys lets a lesson point at the pairs of nodestate.Node.Keys, which a canvas has.
-func (p *picture) locateKeys(c grid.Canvas, keys []paint.Piece) {
-	const piecesOfPair = 3 // the key, "=" and the value; a blank follows
-	x := 0
-	for pair := range slices.Chunk(keys, piecesOfPair+1) {
-		if len(pair) >= piecesOfPair {
-			p.Locate(c, grid.Rect{X: x, W: paint.Width(pair[:piecesOfPair]), H: 1}, frame.Item{Kind: frame.Key, Name: pair[0].Text})
-		}
-		x += paint.Width(pair)
-	}
+// marksOldEntry reports whether a lesson points at an entry before the two newest ones, which have room anyway.
+func (p *picture) marksOldEntry() bool {
+	return slices.ContainsFunc(p.marksOf("entry"), func(m walkthrough.Mark) bool {
+		return slices.ContainsFunc(p.nodes, func(n *view.Node) bool { return n.Log.Last() > m.Number+1 })
+	})
 }

@@ -87,12 +87,28 @@ func (p *picture) memberNotes() (notes []paint.Piece) {
 			notes = append(notes, note)
 		}
 	case p.members.Matter() && !isPlain(p.Frame):
-		notes = append(notes, p.formatVoters(p.members.Source()))
+		source := p.members.Source()
+		notes = append(notes, p.formatVoters(source))
+		for _, n := range p.findMarkedDissenters(source) {
+			notes = append(notes, p.formatVoters(n))
+		}
 	}
 	if pending != "" {
 		notes = append(notes, paint.In(paint.Warn, pending))
 	}
 	return notes
+}
+
+// findMarkedDissenters returns the nodes that a lesson points at, and that count other voters than a source.
+func (p *picture) findMarkedDissenters(source *view.Node) (all []*view.Node) {
+	for _, m := range p.marksOf("node") {
+		n := p.View().Node(view.NodeID(m.Number))
+		hasVoters := n != nil && n.Up && n.Config != nil && len(n.Config.Voters) > 0
+		if hasVoters && !p.HasOpenQuestion && !slices.Equal(n.Config.Voters, source.Config.Voters) && !slices.Contains(all, n) {
+			all = append(all, n)
+		}
+	}
+	return all
 }
 
 // formatVoters returns the configuration that a node has applied.

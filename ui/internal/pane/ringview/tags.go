@@ -23,6 +23,11 @@ type sharedTag struct {
 // drawTags draws the most important tag of each node, if there is room. It returns notes for the tags that some node lacks.
 func (p *picture) drawTags() (notes []paint.Piece) {
 	cutOff := traffic.CutOff(p.View())
+	isConnected := func(n *view.Node) bool { return !n.Down() && !slices.Contains(cutOff, n.ID) }
+	if cutOff != nil && !slices.ContainsFunc(p.nodes, isConnected) { // a tag on all nodes would tell none of them apart
+		up := p.View().Where(func(n *view.Node) bool { return !n.Down() })
+		notes, cutOff = append(notes, paint.In(paint.Bad, p.formatNodes(up)+": "+p.T("cut off"))), nil
+	}
 	var all []sharedTag
 	for i, n := range p.nodes {
 		for k, tag := range p.boxOf(n).tags(slices.Contains(cutOff, n.ID)) {
@@ -63,7 +68,8 @@ func (b box) tags(isCutOff bool) (all []nodestate.Notice) {
 		add(true, paint.Bad, b.Say(b.n.FailureText()))
 	}
 	all = append(all, b.n.Notices()...)
-	if b.isFollower() && membership.Votes && b.n.Log.Last() > 0 { // other nodes show why they have no timer
+	isAtText := b.Lesson != nil && !b.Lesson.Away                              // it does not explain the words
+	if !isAtText && b.isFollower() && membership.Votes && b.n.Log.Last() > 0 { // other nodes show why they have no timer
 		why := b.n.NoCampaign()
 		add(why != nil, paint.Dim, why...)
 	}

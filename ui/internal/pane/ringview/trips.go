@@ -101,7 +101,7 @@ const maxSearched = 200
 // endedTrips returns the messages that the shown step or tick has ended. It adds the cause of the shown Ready, and those of
 // its messages that the network has lost.
 func (p *picture) endedTrips() (all []trip) {
-	if p.Tick != nil {
+	if p.Tick != nil && !p.isBeforePage() {
 		return crossingsOf(p.Tick)
 	}
 	if p.isStillPage() {

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -40,8 +42,8 @@ func (w *wave) accepts(t *trip, tick int) bool {
 }
 
 func hasSameContent(a, b *view.Message) bool {
-	numbers := func(m *view.Message) [5]uint64 {
-		return [...]uint64{m.Term, m.LogTerm, m.Index, m.Commit, uint64(len(m.Entries))}
+	numbers := func(m *view.Message) [6]uint64 {
+		return [...]uint64{m.Term, m.LogTerm, m.Index, m.Commit, m.RejectHint, uint64(len(m.Entries))}
 	}
 	if numbers(a) != numbers(b) || a.Reject != b.Reject || a.Partial != b.Partial || a.Snapshot != b.Snapshot {
 		return false
@@ -151,7 +153,7 @@ func (p *picture) drawWave(c grid.Canvas, x int, w wave) {
 	}
 	x = max(x, c.Text(1, 0, style, p.formatRoute(w))+1)
 	room := c.W() - x - grid.Width(kind.Text+fate.Text)
-	if needsSign := w.Reject && details != nil; room < 0 || needsSign && room < len(" x") {
+	if room < 0 || details != nil && room < measureLeastDetail(w.Message) {
 		kind.Text = strings.TrimPrefix(kind.Text, "Msg")
 		room = c.W() - x - grid.Width(kind.Text+fate.Text)
 	}
@@ -168,4 +170,15 @@ func (p *picture) drawWave(c grid.Canvas, x int, w wave) {
 		c.Text(0, 0, paint.AccentStrong, "▸")
 		c.Select()
 	}
+}
+
+// measureLeastDetail returns the room for which a row shortens the name of its message: a refusal keeps its sign and its hint.
+func measureLeastDetail(m *view.Message) int {
+	switch {
+	case !m.Reject:
+		return 0
+	case m.Type == raftpb.MsgAppResp:
+		return len(" x hint 2/12")
+	}
+	return len(" x")
 }

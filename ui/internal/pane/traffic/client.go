@@ -212,6 +212,12 @@ func Loss(f *frame.Frame, r *view.Request) *say.Text {
 	return say.New("can never be committed")
 }
 
+// IsGone reports whether a put is lost, and no log has it any more.
+func IsGone(f *frame.Frame, r *view.Request) bool {
+	fate := f.Summary.FateOfPut(f.View(), r)
+	return fate == trace.Gone || fate == trace.Impossible && !f.HasOpenQuestion && isOverwritten(f, r)
+}
+
 // isOverwritten reports whether the node that has appended an impossible put for its own client has another entry there now,
 // and no log has the put.
 func isOverwritten(f *frame.Frame, r *view.Request) bool {

@@ -59,6 +59,8 @@ type lessonMode struct {
 	previous *walkthrough.Lesson
 	// hasWarned is set once the presenter knows that the next press skips the shown task.
 	hasWarned bool
+	// hasMentionedFont is set once the presenter knows that the font can be larger.
+	hasMentionedFont bool
 	// modified is the time of the lesson's file when it was opened.
 	modified time.Time
 	// firstStep is the step at which the screen has opened. A presenter has passed the tasks before it.
@@ -351,6 +353,8 @@ func (l *lessonMode) showStepView(m *screen.Model) {
 	m.PinNode(view.NodeID(looks.Node))
 	if s.Task != nil && s.Task == l.attempted && slices.Contains(l.needed, keyaction.ID(keyaction.ChangeLoop)) {
 		m.BeginLoop()
+	} else if s.Task == nil {
+		m.UnselectCall()
 	}
 	l.selectNodeOfText(m)
 }

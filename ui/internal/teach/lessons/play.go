@@ -179,6 +179,7 @@ func (l *lessonMode) Update(m *screen.Model, msg tea.Msg) {
 		m.EndReplay() // a command can have started a branch
 	}
 	l.reader.Update(m, msg)
+	l.mentionFont(m)
 }
 
 // Describe leaves the status row to the news in a passage. An advice would also take a row from the picture.

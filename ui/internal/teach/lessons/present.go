@@ -6,7 +6,6 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/ui/config"
-	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen"
 	"raftviz/walkthrough"
 )
@@ -32,8 +31,25 @@ func (l *lessonMode) Close() (err error) {
 	return cmp.Or(err, l.reader.Close())
 }
 
-// From this size on, a terminal could have letters that are twice as large.
-const largeWidth, largeHeight = 2 * frame.FullWidth, 2 * frame.FullHeight
+// From this size on, a slide fills less than two thirds of the screen.
+const largeWidth, largeHeight = 150, 40
+
+// adviseFont returns the advice for a terminal that is much larger than a slide, "" for any other.
+func adviseFont(m *screen.Model) string {
+	if size := m.Layout().Screen; size.W < largeWidth || size.H < largeHeight {
+		return ""
+	}
+	return m.T("A larger font fills the screen with the slide: 80×24 characters are enough.")
+}
+
+// mentionFont shows the advice about the font once, as soon as the status row is free.
+func (l *lessonMode) mentionFont(m *screen.Model) {
+	isAtRest := !m.Busy() && !m.Plays() && !l.walk.Running && m.Status().Note == ""
+	if l.walk.Presents != nil && !l.hasMentionedFont && isAtRest && adviseFont(m) != "" {
+		l.hasMentionedFont = true
+		m.ShowNote(adviseFont(m))
+	}
+}
 
 // advisePresenter says what else a teacher can use.
 func (l *lessonMode) advisePresenter(m *screen.Model) {
@@ -41,8 +57,8 @@ func (l *lessonMode) advisePresenter(m *screen.Model) {
 	if !m.Role().Rights().Presents { // else the header says how to join
 		advice = append(advice, m.F("To let students join, present with “raftviz serve %s”.", l.argument()))
 	}
-	if size := m.Layout().Screen; size.W >= largeWidth && size.H >= largeHeight {
-		advice = append(advice, m.T("For a projector, enlarge the font: 80×24 characters are enough."))
+	if font := adviseFont(m); font != "" {
+		advice = append(advice, font)
 	}
 	m.OpenText(m.T("for the teacher …"), strings.Join(advice, "\n"))
 }

@@ -26,14 +26,28 @@ func TestAPresenterGetsAdviceOnlyOnRequest(t *testing.T) {
 	s.Press("L")
 	s.Click("for the teacher")
 	s.Shows("raftviz walk --notes", "raftviz serve five-minutes")
-	s.Lacks("projector")
+	s.Lacks("larger font")
 	s.Resize(200, 55)
 	s.Press("esc", "L")
 	s.Click("for the teacher")
-	s.Shows("enlarge the font")
+	s.Shows("A larger font")
 	s = openLesson(t, 200, 55, small)
 	s.Press("L")
 	s.Lacks("teacher")
+}
+
+func TestAPresenterHearsOnceThatALargerFontFillsTheScreen(t *testing.T) {
+	const advice = "A larger font fills the screen"
+	l := walkthrough.OwnLesson("en", "five-minutes")
+	s := present(t, 120, 35, l)
+	s.Lacks(advice)
+	s.Resize(180, 50)
+	s.Shows(advice)
+	s.Press(" ", " ", " ")
+	s.Resize(200, 55)
+	s.Lacks(advice)
+	present(t, 180, 50, l).Shows(advice)
+	openLesson(t, 180, 50, small).Lacks(advice)
 }
 
 func TestThePictureOfASlideBeginsInTheSameRow(t *testing.T) {

@@ -75,10 +75,11 @@ func (r *reader) Show(m *screen.Model, f *frame.Frame) {
 	r.Mode.Show(m, f)
 }
 
-// keepsView reports whether free play still has the ring or the table of the lesson.
+// keepsView reports whether free play still has the ring, the table or the loop of the lesson.
 func keepsView(f *frame.Frame, w *lessonstate.Walk) bool {
 	hasRing := f.Ring && f.Page == frame.ClusterPage && w.View() == ringlayout.ViewName
-	return hasRing || w.Detail().HasTable() && f.EditedLoop == nil
+	hasReady := w.Detail().HasTable() || w.Detail().HasLoop()
+	return hasRing || hasReady && f.EditedLoop == nil
 }
 
 // noteControls notes whether the user has left the view of the lesson, and whether they look at single steps.

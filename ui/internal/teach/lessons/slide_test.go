@@ -80,7 +80,7 @@ func TestTheRingRecallsOnlyTheMarkedMessagesOfItsPage(t *testing.T) {
 	const setup = "settle\ncampaign 1\nsettle\n---\n"
 	for _, c := range []struct{ commands, mark, shows, lacks string }{
 		{"put x 1\nready 1\ndrop 1->2\nrun 3", "MsgApp", "╳ MsgApp x=1 dropped", "Heartbeat"},
-		{"put x 1\nready 1\ndrop 1->2\nrun 3", "MsgAppResp", "MsgAppResp ✗", "dropped"},
+		{"put x 1\nready 1\ndrop 1->2\nrun 3", "MsgAppResp", "AppResp ✗ hint 2/4", "dropped"},
 		{"put x 1\nsettle", "MsgApp", "MsgApp 2/5 x=1", "commit 5"},
 		{"put x 1\nsettle", "MsgVote", "leader", "Msg"},
 		{"put x 1\nsettle\nisolate 1", "MsgApp", "cut off", "Msg"},

@@ -47,7 +47,7 @@ func TestAnotherSolutionSolvesATaskAndTheLessonGoesOnFromItsOwn(t *testing.T) {
 	s.Press("backspace", "backspace")
 	s.Shows("Solved in 3 moves")
 	s.Press("X", " ", " ")
-	s.Shows("1 of 1 tasks solved")
+	s.Shows("1 of 1 task solved")
 }
 
 func TestNoWayAroundTheLimitsSolvesATask(t *testing.T) {

@@ -24,6 +24,7 @@ var keysOfTasks = map[string]string{
 	"shape 13":            "n2 e S p enter enter S",
 	"election 14":         "f p enter down enter down down down enter n1 e n3 e S",
 	"election 15":         "n2 e S n3 e S",
+	"ready 14":            "n2 c p enter enter S n3 c",
 	"replication 12":      "p enter enter r w down x S",
 	"save-before-send 13": "n3 f a down enter n1 f x enter e S n3 R n2 e S",
 	"crash 14":            "n2 f a down down down down enter S",

@@ -83,7 +83,7 @@ func (w *Walk) Shown(in lang.Language, away bool) *frame.Lesson {
 		if right, asked := w.Score(); asked > 0 && len(w.Answers) > 0 {
 			l.Result = in.F("%d of %d questions answered right", right, len(w.Answers)) + Skipped(in, asked-len(w.Answers))
 		}
-		if tasks := len(w.Lesson.Tasks()); tasks > 0 {
+		if tasks := len(w.Lesson.Tasks()); tasks > 0 && w.Presents == nil { // a presenter's progress is not kept
 			l.Solved = in.F("%d of %d tasks solved", w.Progress.Solved(w.Lesson), tasks)
 		}
 		if n := w.Next(); n != nil {
