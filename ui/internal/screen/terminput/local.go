@@ -26,7 +26,7 @@ type Local struct {
 const maxLocalPaste = 1 << 20
 
 // replyWait is how long after the questions a program does not end without the replies. The shell would get them as input.
-const replyWait = 500 * time.Millisecond
+const replyWait = 1500 * time.Millisecond
 
 // NewProgram returns a program whose model gets the replies of the terminal as messages.
 func (l Local) NewProgram(m tea.Model, options ...tea.ProgramOption) (p *tea.Program) {

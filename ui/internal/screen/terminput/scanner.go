@@ -3,6 +3,7 @@ package terminput
 import (
 	"bytes"
 	"errors"
+	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -14,8 +15,8 @@ import (
 const (
 	// escapeWait is the silence after which ESC is the key esc. A guest's next frame can take another 33 ms.
 	escapeWait = 15 * time.Millisecond
-	// introducerWait is the silence after which the first two bytes of a sequence are a key with alt.
-	introducerWait = 500 * time.Millisecond
+	// cutWait is the silence after which the first bytes of a sequence are keys. A slow link can pause for a second.
+	cutWait = 1200 * time.Millisecond
 	// restWait is the silence that ends an unfinished sequence or pasted text.
 	restWait = 2 * time.Second
 	// maxSequence limits a sequence in bytes. A longer one is read to its end, and dropped.
@@ -28,11 +29,10 @@ type scanner struct {
 	from source
 	// err has ended the input.
 	err error
-	// ahead is the next byte if hasAhead is set.
-	ahead    byte
-	hasAhead bool
-	// followsEsc is set if the last input was taken for the key esc.
-	followsEsc bool
+	// ahead has the bytes that were read and not taken.
+	ahead []byte
+	// escSentAt is when an ESC was sent as the key esc. It is zero if other input has followed.
+	escSentAt time.Time
 }
 
 // token is a typed character, or a sequence that Bubble Tea decodes. It is zero for input that was sent or dropped.
@@ -46,20 +46,25 @@ func isControl(b byte) bool { return b <= ' ' || b == ansi.DEL }
 
 // peek returns the next byte without taking it. ok is false if none arrives in time.
 func (s *scanner) peek(wait time.Duration) (b byte, ok bool) {
-	if !s.hasAhead && s.err == nil {
-		b, err := s.from.next(wait)
-		s.ahead, s.hasAhead = b, err == nil
-		if !errors.Is(err, errSilent) {
+	if len(s.ahead) == 0 && s.err == nil {
+		switch b, err := s.from.next(wait); {
+		case err == nil:
+			s.ahead = append(s.ahead, b)
+		case !errors.Is(err, errSilent):
 			s.err = err
 		}
 	}
-	return s.ahead, s.hasAhead
+	if len(s.ahead) == 0 {
+		return 0, false
+	}
+	return s.ahead[0], true
 }
 
 // take takes the byte that peek has returned.
 func (s *scanner) take() byte {
-	s.hasAhead = false
-	return s.ahead
+	b := s.ahead[0]
+	s.ahead = slices.Delete(s.ahead, 0, 1)
+	return b
 }
 
 // nextIs reports whether a byte from first to last arrives in time.
@@ -70,15 +75,17 @@ func (s *scanner) nextIs(first, last byte, wait time.Duration) bool {
 
 // scan reads the token whose first byte peek has returned.
 func (s *scanner) scan() token {
-	first, followsEsc := s.take(), s.followsEsc
-	s.followsEsc = false
+	isLateRest := s.followsEsc() && s.beginsLateRest()
+	s.escSentAt = time.Time{}
+	if isLateRest {
+		return token{sequence: s.scanEscape()}
+	}
+	first := s.take()
 	switch {
 	case first == ansi.ESC:
 		return token{sequence: s.scanEscape()}
 	case isControl(first):
 		return token{sequence: []byte{first}}
-	case first == '[' && followsEsc && s.nextIs('<', '<', escapeWait): // the late rest of a mouse report
-		return token{sequence: s.scanCSI()}
 	}
 	return token{character: s.scanCharacter(first)}
 }
@@ -107,17 +114,17 @@ func (s *scanner) scanEscape() []byte {
 		s.Send(tea.KeyMsg{Type: tea.KeyEsc})
 	}
 	if !ok {
-		s.followsEsc = true
 		s.Send(tea.KeyMsg{Type: tea.KeyEsc})
+		s.escSentAt = time.Now()
 		return nil
 	}
 	s.take()
 	switch {
 	case isControl(second):
 		return []byte{ansi.ESC, second}
-	case second == '[' && s.nextIs(' ', '~', introducerWait):
+	case second == '[' && s.nextIs(' ', '~', cutWait):
 		return s.dispatch(s.scanCSI())
-	case second == 'O' && s.nextIs('@', '~', introducerWait):
+	case second == 'O' && s.nextIs('@', '~', cutWait):
 		return decodeSS3(s.take())
 	case s.beginsString(second):
 		return s.scanString(second)
@@ -131,7 +138,7 @@ func (s *scanner) scanEscape() []byte {
 // scanAfterTwoEscapes reads a CSI sequence with another ESC before it. That is alt for an arrow of PuTTY or urxvt, and else
 // the key esc.
 func (s *scanner) scanAfterTwoEscapes() []byte {
-	if s.nextIs('A', 'D', introducerWait) {
+	if s.nextIs('A', 'D', cutWait) {
 		return []byte{ansi.ESC, ansi.ESC, '[', s.take()}
 	}
 	s.Send(tea.KeyMsg{Type: tea.KeyEsc})
@@ -200,7 +207,7 @@ func (s *scanner) dispatch(sequence []byte) []byte {
 // beginsString reports whether ESC and this byte begin an OSC, DCS, SOS, PM or APC string, and are no key with alt.
 func (s *scanner) beginsString(second byte) bool {
 	if second == ']' {
-		return s.nextIs('0', '9', introducerWait)
+		return s.nextIs('0', '9', cutWait)
 	}
 	return strings.IndexByte("PX^_", second) >= 0 && s.nextIs(' ', '~', escapeWait)
 }
