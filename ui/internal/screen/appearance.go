@@ -68,7 +68,7 @@ func (m *Model) applyAppearance(a Appearance) error {
 	if err := a.Check(); err != nil {
 		return usageError(err)
 	}
-	m.appearance, m.Language = a, a.Language
+	m.appearance, m.Language = a, a.shownLanguage()
 	if a.touch {
 		useTouch(m)
 	}
@@ -86,6 +86,17 @@ func (m *Model) applyAppearance(a Appearance) error {
 // usesASCII reports whether the user has chosen ASCII, or the terminal needs it.
 func (a Appearance) usesASCII() bool {
 	return a.ASCII || !a.Unicode && a.display != nil && a.display.NeedsASCII()
+}
+
+// lacksUTF8 reports whether the terminal can show only ASCII, unless the user has overruled its measurement.
+func (a Appearance) lacksUTF8() bool { return !a.Unicode && a.display != nil && a.display.LacksUTF8 }
+
+// shownLanguage returns the user's language, or English if the terminal cannot show that.
+func (a Appearance) shownLanguage() lang.Language {
+	if a.lacksUTF8() {
+		return lang.English
+	}
+	return a.Language
 }
 
 // LocalDisplay returns the guess about the terminal of this process.

@@ -70,6 +70,9 @@ func (m *Model) basics(width, rows int) []frame.Line {
 	h.title(m.T("how to read the picture"))
 	end := &helpPage{width: width, lines: []frame.Line{nil}}
 	end.text(m.F("%s lists the topics of the whole help, and %s searches them.", m.KeyOf(keyaction.DialogPageDown), m.KeyOf(keyaction.DialogSearch)))
+	if hint := themeHint(m); hint != "" {
+		end.text(hint)
+	}
 	for i, s := range m.signs(true) {
 		before := len(h.lines)
 		h.sign(m, s)

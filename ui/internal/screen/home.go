@@ -10,6 +10,7 @@ import (
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/ui/internal/screen/subject"
 )
 
 // home is the home screen. It says what the program is, and has a menu of what to do next. It covers a
@@ -24,8 +25,8 @@ type home struct {
 	lessons string
 	// hidden is set if the program does not begin with the home screen.
 	hidden bool
-	// offer mentions rescued sessions, "" for none.
-	offer string
+	// rescued is the number of rescued sessions that it mentions.
+	rescued int
 }
 
 // openHome opens the home screen above this screen, and pauses a lab that plays.
@@ -177,7 +178,7 @@ func (h *home) key(m *Model, k tea.KeyMsg) {
 			h.toggle(m)
 			return
 		}
-		if k.String() == rescuedKey && h.offer != "" {
+		if k.String() == rescuedKey && h.rescued > 0 {
 			openRescued(m)
 			return
 		}
@@ -192,11 +193,12 @@ func (h *home) show(m *Model, f *frame.Frame) {
 	if h.hidden {
 		never = m.Within("key", "show this at the start")
 	}
-	f.Keys = []frame.Hint{{Key: m.KeyOf(keyaction.MenuChoose), Does: m.Within("key", "start")}, {Key: m.KeyOf(keyaction.MenuDown), Does: m.keyText("down")}}
+	down := m.placeHint(m.row(keyaction.MenuDown))
+	f.Keys = []frame.Hint{{Key: m.KeyOf(keyaction.MenuChoose), Does: m.Within("key", "start")}, {Key: down.Key, Does: down.Does}}
 	if !h.atStart {
 		f.Keys = append(f.Keys, frame.Hint{Key: m.KeyOf(keyaction.Leave), Does: m.Within("screen", "back")})
 	}
-	if h.offer != "" {
+	if h.rescued > 0 {
 		f.Keys = append(f.Keys, frame.Hint{Key: rescuedKey, Does: m.T("unsaved sessions")})
 	}
 	if m.role.Rights().Files {
@@ -212,11 +214,11 @@ func (h *home) shown(m *Model) *frame.Home {
 	if inPage {
 		about = m.T("Three real nodes of etcd's raft run in this page. Watch them elect a leader, save, replicate and commit. Then break them, and see what happens.")
 	}
-	if d := m.appearance.display; d != nil && d.GuessesDark(m.appearance.Theme) {
-		about += "\n" + m.T("If your background is white, type :theme light.")
+	if hint := themeHint(m); hint != "" {
+		about += "\n" + hint
 	}
-	if h.offer != "" {
-		about += "\n\n" + h.offer
+	if h.rescued > 0 {
+		about += "\n\n" + subject.Sentences(sayRescued(m, h.rescued), m.F("Press %s for the list.", rescuedKey))
 	}
 	shown := &frame.Home{
 		About: about,

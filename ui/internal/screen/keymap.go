@@ -87,6 +87,9 @@ func (km *keymap) boundAmong(matches func(*binding) bool, k tea.KeyMsg) *binding
 	boundTo := func(key string) *binding {
 		return km.binding(func(b *binding) bool { return matches(b) && slices.Contains(b.keys, key) && b.id != km.hidden })
 	}
+	if k.Type == tea.KeyCtrlJ { // until the program has started, the terminal turns enter into this key
+		return cmp.Or(boundTo(k.String()), boundTo(tea.KeyEnter.String()))
+	}
 	return cmp.Or(boundTo(k.String()), boundTo(say.Narrow(k.String())))
 }
 
@@ -106,10 +109,25 @@ func (km *keymap) placeHints(p place) []frame.Hint {
 	var hints []frame.Hint
 	for _, b := range km.keys {
 		if b.place == p && b.hint.rank == usual {
-			hints = append(hints, frame.Hint{Key: km.charset.Keys(b.label), Does: km.keyText(b.does), Action: b.id.Name()})
+			hints = append(hints, km.placeHint(&b))
 		}
 	}
 	return hints
+}
+
+// placeHint returns the hint for a key of an overlay. In ASCII, an arrow key has its name, which its words must not repeat.
+func (km *keymap) placeHint(b *binding) frame.Hint {
+	h := frame.Hint{Key: km.charset.Keys(b.label), Does: km.keyText(b.does), Action: b.id.Name()}
+	switch {
+	case h.Key != h.Does:
+	case b.place == inPager:
+		h.Does = km.language.T("scroll")
+	case b.id == keyaction.MenuUp:
+		h.Does = km.language.Within("item", "previous")
+	default:
+		h.Does = km.language.Within("item", "next")
+	}
+	return h
 }
 
 // remap gives actions the user's keys. keys has them by the name of the action. They must be valid.

@@ -161,7 +161,11 @@ func (m *Model) View() string {
 	if m.width == 0 || m.trace.len == 0 {
 		return ""
 	}
-	return m.draw().Render(m.palette)
+	text := m.draw().Render(m.palette)
+	if m.appearance.lacksUTF8() {
+		return display.MaskNonASCII(text)
+	}
+	return text
 }
 
 func (m *Model) draw() *grid.Grid { return m.drawFrame(m.Frame()) }

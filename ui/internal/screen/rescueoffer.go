@@ -42,7 +42,7 @@ func offerRescued(m *Model, scriptPath string) {
 	switch count := rescued.Offer(); {
 	case count == 0:
 	case m.home != nil:
-		m.home.offer = subject.Sentences(sayRescued(m, count), m.F("Press %s for the list.", rescuedKey))
+		m.home.rescued = count
 	default:
 		m.offer = subject.Sentences(sayRescued(m, count), m.F("Type :%s for the list.", rescuedWord))
 	}

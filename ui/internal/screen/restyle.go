@@ -11,7 +11,9 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen/display"
 	"raftviz/ui/internal/screen/terminput"
+	"raftviz/ui/lang"
 	"raftviz/ui/paint"
+	"raftviz/walkthrough"
 )
 
 // This file changes the colours and the signs while the program runs.
@@ -66,14 +68,22 @@ func (u *user) display() *display.Display {
 func useDisplay(m *Model, d display.Display) {
 	before := *m.display()
 	*m.display() = d
-	if isGuest := !m.role.Rights().Files; isGuest && d.GuessesDark(m.appearance.Theme) { // a follower sees no home screen
-		showNotice(m, m.T("If your background is white, type :theme light."))
+	if isGuest := !m.role.Rights().Files; isGuest && themeHint(m) != "" { // a follower sees no home screen
+		showNotice(m, themeHint(m))
 	}
 	before.Replies, before.KnowsBackground = d.Replies, d.KnowsBackground // they do not change the look
 	if before != d {
 		restyle(m)
 		explainASCII(m)
 	}
+}
+
+// themeHint names the light theme if the terminal has not told its background. Otherwise it returns "".
+func themeHint(m *Model) string {
+	if d := m.appearance.display; d == nil || !d.GuessesDark(m.appearance.Theme) {
+		return ""
+	}
+	return m.T("If your background is white, type :theme light.")
 }
 
 // restyle gives the visible screen, and those below it, the look for its appearance.
@@ -87,11 +97,39 @@ func restyle(m *Model) {
 		s.appearance.Theme, s.appearance.ASCII, s.appearance.Unicode = a.Theme, a.ASCII, a.Unicode
 		s.palette, s.charset.ASCII = palette, a.usesASCII()
 	}
+	if m.Code() != a.shownLanguage().Code() {
+		for s := m; s != nil; s = s.below {
+			useLanguage(s, a.shownLanguage())
+		}
+		translateLesson(m)
+	}
 }
 
-// explainASCII says why the screen uses ASCII, unless the user has chosen that.
+// useLanguage changes the language of a screen, and replaces the texts that it has translated before.
+func useLanguage(m *Model, in lang.Language) {
+	m.Language, m.texts, m.held, m.offer = in, frame.Texts{}, heldResult{}, ""
+	m.ClearNote()
+	switch {
+	case m.home != nil:
+		m.home.status = frame.Status{}
+		m.home.refresh(m)
+	case m.isIdle():
+		m.tell(m.at)
+	}
+}
+
+// translateLesson opens a lesson of the program's own course again, in the language of the screen.
+func translateLesson(m *Model) {
+	if w := m.mode.Lesson(); w != nil && m.mode.Traits().Resumes && w.Lesson == walkthrough.OwnLesson(w.Lesson.Language, w.Lesson.Name) {
+		m.lessons.Open(m, w.Lesson.Name, false)
+	}
+}
+
+// explainASCII says why the screen uses ASCII or English, unless the user has chosen that.
 func explainASCII(m *Model) {
 	switch {
+	case m.appearance.shownLanguage().Code() != m.appearance.Code():
+		showNotice(m, m.T("This terminal lacks UTF-8, so the screen is in English and ASCII."))
 	case !m.charset.ASCII || m.appearance.ASCII:
 	case display.CutsRows():
 		showNotice(m, m.T("The signs are ASCII, because RUNEWIDTH_EASTASIAN is set."))

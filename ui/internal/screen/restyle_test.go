@@ -79,12 +79,72 @@ func TestALinkCanBeSelectedAndPasted(t *testing.T) {
 	}
 }
 
-func TestTheHomeScreenNamesTheThemeIfTheBackgroundIsUnknown(t *testing.T) {
+func TestTheHomeScreenAndTheHelpNameTheThemeIfTheBackgroundIsUnknown(t *testing.T) {
 	s := openAtHome(t, 80, 24)
 	s.Send(display.Display{Colours: termenv.ANSI})
 	s.Lacks(":theme light")
 	s.Send(terminput.Widths{})
 	s.Shows(":theme light")
+	s.Press("esc", "?")
+	s.Shows(":theme light")
+	s.Press("esc", "H")
 	s.Send(terminput.Background{})
 	s.Lacks(":theme light")
+}
+
+var noUTF8 = terminput.Widths{AreWrong: true, LacksUTF8: true}
+
+// showsOnlyASCII fails if the screen has another character, or one that was masked.
+func showsOnlyASCII(s *screentest.Driver[*Model]) {
+	s.T.Helper()
+	s.Lacks("??")
+	if got := s.M.View(); display.MaskNonASCII(got) != got {
+		s.T.Errorf("the screen is not ASCII:\n%s", got)
+	}
+}
+
+func TestATerminalWithoutUTF8GetsEnglishAndTheReason(t *testing.T) {
+	s := openWithLook(t, Appearance{Language: lang.Chinese, View: "ring"})
+	s.Send(noUTF8)
+	s.Shows("This terminal lacks UTF-8, so the screen is in English")
+	showsOnlyASCII(s)
+	s.Press("?", "esc") // the caption was written before the reply
+	showsOnlyASCII(s)
+	s.Do("examples put")
+	showsOnlyASCII(s)
+	s.Do("put 键 1")
+	s.Shows("put ?? 1")
+	s.Do("ascii off")
+	s.Shows("帮助")
+}
+
+func TestTheHomeScreenAndALessonChangeToEnglishWithoutUTF8(t *testing.T) {
+	t.Setenv("XDG_STATE_HOME", t.TempDir())
+	s := screentest.Open[*Model](t, 80, 24, Options{Home: true, Lessons: TestLessons, Appearance: Appearance{Language: lang.Chinese}}.Probe)
+	s.Do("walk election")
+	s.Send(noUTF8)
+	if got := s.M.mode.Lesson().Lesson; got.Language != "en" || got.Name != "election" {
+		t.Errorf("the screen has the lesson %s in %s", got.Name, got.Language)
+	}
+	showsOnlyASCII(s)
+	s.Press("q")
+	s.Shows("Explore a cluster")
+	showsOnlyASCII(s)
+}
+
+func TestInASCIINoHintRepeatsItsKey(t *testing.T) {
+	s := openWithLook(t, Appearance{ASCII: true})
+	for _, keys := range []string{"H", "esc ?", "esc f"} {
+		s.Press(strings.Fields(keys)...)
+		s.Shows(" down ")
+		s.Lacks("down down", "up up")
+	}
+}
+
+func TestASignForAltNamesTheTerminalsSetting(t *testing.T) {
+	s := openWithLook(t, Appearance{})
+	for key, want := range map[string]string{"²": "Esc+", "£": "Esc+", "é": "? shows the keys"} {
+		s.Press(key)
+		s.Status("", want)
+	}
 }

@@ -26,6 +26,7 @@ type Screens struct {
 	quit func()
 	// opened counts the screens that were opened after the first one.
 	opened int
+	early  earlyKeys
 }
 
 // stacked is the place of a screen among the screens, and what it asks of them.
@@ -77,15 +78,26 @@ func (s *Screens) Init() tea.Cmd { return s.Top().Init() }
 
 func (s *Screens) View() string { return s.Top().View() }
 
-// Update gives the message to the visible screen. Then it opens or closes a screen, if the user has
+// Update handles a message, and then the keys that have waited for it.
+func (s *Screens) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
+	if k, isKey := msg.(tea.KeyMsg); isKey && s.early.hold(s.Top(), k) {
+		return s, nil
+	}
+	cmd := s.update(msg)
+	for k, ok := s.early.next(s.Top()); ok; k, ok = s.early.next(s.Top()) {
+		cmd = tea.Batch(cmd, s.update(k))
+	}
+	return s, cmd
+}
+
+// update gives the message to the visible screen. Then it opens or closes a screen, if the user has
 // asked for that.
-func (s *Screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
-	program = s // also after a panic
+func (s *Screens) update(msg tea.Msg) (cmd tea.Cmd) {
 	if size, ok := msg.(tea.WindowSizeMsg); ok {
 		s.size = size
 	}
 	if r, ok := msg.(Restart); ok {
-		return s, s.restart(r)
+		return s.restart(r)
 	}
 	m := s.Top()
 	_, cmd = m.Update(msg)
@@ -104,8 +116,7 @@ func (s *Screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
 			below.ShowFailure(err)
 		}
 		if below.left {
-			_, more := s.Update(s.size)
-			return s, tea.Batch(cmd, more)
+			return tea.Batch(cmd, s.update(s.size))
 		}
 	case m.wants != nil:
 		o := *m.wants
@@ -114,17 +125,17 @@ func (s *Screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
 			m.ShowFailure(err)
 		}
 	default:
-		return s, cmd
+		return cmd
 	}
 	if s.Top() != m {
 		s.Top().takeTyped(m)
+		s.Top().notice = m.notice // a reply of the terminal can replace a lesson
 	}
 	_, resized := s.Top().Update(s.size)
 	if top := s.Top(); top.wants != nil || top.left { // its first commands have already asked for another screen
-		_, more := s.Update(s.size)
-		resized = tea.Batch(resized, more)
+		resized = tea.Batch(resized, s.update(s.size))
 	}
-	return s, tea.Batch(cmd, resized)
+	return tea.Batch(cmd, resized)
 }
 
 // Restart is the message that closes all screens. Then it is called with the user's appearance and with the screens that
@@ -150,8 +161,7 @@ func (s *Screens) restart(first Restart) tea.Cmd {
 	s.opened++
 	m.number, m.crash = s.opened, cmdrunner.NewCrash(m.engine, s.quit)
 	s.open, s.first = []*Model{m}, m
-	_, cmd := s.Update(s.size)
-	return cmd
+	return s.update(s.size)
 }
 
 // show opens a screen above the visible one, or in its place: see replacedBy.

@@ -2,6 +2,7 @@
 package display
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -21,8 +22,8 @@ type Display struct {
 	Light   bool
 	// Replies is set once the terminal has replied to a question, and KnowsBackground once it has told its background.
 	Replies, KnowsBackground bool
-	// Misdraws is set if its signs do not fill one cell each.
-	Misdraws bool
+	// Misdraws is set if its signs do not fill one cell each, and LacksUTF8 if it draws each byte as a character.
+	Misdraws, LacksUTF8 bool
 }
 
 // Learn notes a reply of the terminal. It reports false for other messages.
@@ -31,7 +32,7 @@ func (d *Display) Learn(msg any) bool {
 	case terminput.Background:
 		d.Light, d.KnowsBackground = msg.IsLight, true
 	case terminput.Widths:
-		d.Misdraws = msg.AreWrong
+		d.Misdraws, d.LacksUTF8 = msg.AreWrong, msg.LacksUTF8
 	default:
 		return false
 	}
@@ -44,6 +45,14 @@ func CutsRows() bool { return ansi.StringWidth("─") != 1 }
 
 // NeedsASCII reports whether other signs would break the screen.
 func (d Display) NeedsASCII() bool { return d.Misdraws || CutsRows() }
+
+// MaskNonASCII returns a text with a question mark in each cell of a character that is not ASCII. Without UTF-8, such a
+// character would fill more cells, and its row would wrap.
+func MaskNonASCII(text string) string {
+	return nonASCII.ReplaceAllStringFunc(text, func(run string) string { return strings.Repeat("?", grid.Width(run)) })
+}
+
+var nonASCII = regexp.MustCompile(`[^[:ascii:]]+`)
 
 // Palette returns the colours of a theme for the terminal.
 func (d Display) Palette(theme string) *grid.Palette {

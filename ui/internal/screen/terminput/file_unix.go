@@ -16,6 +16,9 @@ const readsFiles = true
 // wrap returns a file whose reads pass a reader.
 func wrap(f File, o Options) File { return wrapped{f, newReader(&fileSource{File: f}, o)} }
 
+// hasInput reports whether a read of the file would return at once.
+func hasInput(f File) bool { return (&fileSource{File: f}).awaitInput(0) == nil }
+
 type wrapped struct {
 	File
 	reader *reader

@@ -32,7 +32,7 @@ const replyWait = 1500 * time.Millisecond
 func (l Local) NewProgram(m tea.Model, options ...tea.ProgramOption) (p *tea.Program) {
 	a := &asker{Model: m, terminal: l, send: func(msg tea.Msg) { p.Send(msg) }}
 	keys := wrap(l.Keys, Options{Send: a.send, MaxPastedBytes: maxLocalPaste})
-	own := []tea.ProgramOption{tea.WithInput(keys), tea.WithOutput(l.Screen), tea.WithFilter(a.delayQuit)}
+	own := []tea.ProgramOption{tea.WithInput(keys), tea.WithOutput(l.Screen), tea.WithFilter(a.filter)}
 	return tea.NewProgram(a, append(own, options...)...)
 }
 
@@ -42,6 +42,9 @@ type asker struct {
 	terminal                Local
 	send                    func(tea.Msg)
 	awaitsReply, isQuitting bool
+	// hasEarlyKeys is set if the user has typed before the program started. heldSize is the size that waits for those keys.
+	hasEarlyKeys bool
+	heldSize     tea.Msg
 }
 
 // noReply is the message that replyWait has passed.
@@ -51,6 +54,7 @@ func (a *asker) Init() tea.Cmd {
 	if !readsFiles || !term.IsTerminal(a.terminal.Keys.Fd()) {
 		return a.Model.Init()
 	}
+	a.hasEarlyKeys = hasInput(a.terminal.Keys)
 	questions := AskWidths
 	if a.terminal.AsksBackground {
 		questions = AskBackground + AskWidths
@@ -61,8 +65,24 @@ func (a *asker) Init() tea.Cmd {
 	return a.Model.Init()
 }
 
+func (a *asker) filter(_ tea.Model, msg tea.Msg) tea.Msg { return a.delaySize(a.delayQuit(msg)) }
+
+// delaySize holds back the terminal's size until the last reply, which follows the early keys. A model starts its work when
+// it knows its size, so it gets all of these keys before.
+func (a *asker) delaySize(msg tea.Msg) tea.Msg {
+	if _, isSize := msg.(tea.WindowSizeMsg); isSize && a.hasEarlyKeys && a.awaitsReply {
+		a.heldSize = msg
+		return nil
+	}
+	if a.heldSize != nil && !a.awaitsReply {
+		go a.send(a.heldSize) // the program reads it after this message
+		a.heldSize = nil
+	}
+	return msg
+}
+
 // delayQuit holds back the end of the program until the last reply has come.
-func (a *asker) delayQuit(_ tea.Model, msg tea.Msg) tea.Msg {
+func (a *asker) delayQuit(msg tea.Msg) tea.Msg {
 	switch msg.(type) {
 	case tea.QuitMsg:
 		a.isQuitting = true

@@ -289,9 +289,29 @@ func FuzzReader(f *testing.F) {
 func TestAProgramEndsOnlyAfterTheReply(t *testing.T) {
 	for _, last := range []tea.Msg{Widths{}, noReply{}} {
 		a := &asker{awaitsReply: true}
-		got := []tea.Msg{a.delayQuit(nil, "key"), a.delayQuit(nil, tea.QuitMsg{}), a.delayQuit(nil, "key"), a.delayQuit(nil, last)}
+		got := []tea.Msg{a.filter(nil, "key"), a.filter(nil, tea.QuitMsg{}), a.filter(nil, "key"), a.filter(nil, last)}
 		if want := []tea.Msg{"key", nil, nil, tea.QuitMsg{}}; !slices.Equal(got, want) {
 			t.Errorf("with %T, the program gets %#v", last, got)
 		}
+	}
+}
+
+func TestTheSizeFollowsTheEarlyKeys(t *testing.T) {
+	size := tea.WindowSizeMsg{Width: 80, Height: 24}
+	if got := (&asker{awaitsReply: true}).filter(nil, size); got != size {
+		t.Errorf("without early keys, the program gets %#v", got)
+	}
+	for _, last := range []tea.Msg{Widths{}, noReply{}} {
+		synctest.Test(t, func(t *testing.T) {
+			sent := make(chan tea.Msg, 1)
+			a := &asker{awaitsReply: true, hasEarlyKeys: true, send: func(msg tea.Msg) { sent <- msg }}
+			if got := []tea.Msg{a.filter(nil, size), a.filter(nil, "key")}; !slices.Equal(got, []tea.Msg{nil, "key"}) {
+				t.Errorf("before the reply, the program gets %#v", got)
+			}
+			a.filter(nil, last)
+			if got := a.filter(nil, <-sent); got != size {
+				t.Errorf("after %T, the program gets %#v", last, got)
+			}
+		})
 	}
 }

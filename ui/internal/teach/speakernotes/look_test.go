@@ -2,6 +2,7 @@ package speakernotes
 
 import (
 	"errors"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -11,6 +12,7 @@ import (
 	"raftviz/ui/internal/screen/display"
 	"raftviz/ui/internal/screen/terminput"
 	"raftviz/ui/lang"
+	"raftviz/walkthrough"
 )
 
 func newNotes(file string) *notes {
@@ -30,5 +32,21 @@ func TestTheNotesAdaptToTheTerminal(t *testing.T) {
 	n.Update(terminput.Widths{AreWrong: true})
 	if got := ansi.Strip(n.View()); !strings.Contains(got, "a . b") || !strings.Contains(got, "up down scroll") {
 		t.Errorf("the notes are not ASCII:\n%s", got)
+	}
+}
+
+func TestWithoutUTF8TheNotesAreInEnglish(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "presented")
+	if err := walkthrough.Present(file).Show(walkthrough.OwnLesson("zh", "election").Presented()); err != nil {
+		t.Fatal(err)
+	}
+	n := newNotes(file)
+	n.Language = lang.Chinese
+	n.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
+	n.Update(terminput.Widths{AreWrong: true, LacksUTF8: true})
+	n.read()
+	got := ansi.Strip(n.View())
+	if !strings.Contains(got, walkthrough.OwnLesson("en", "election").Title) || !strings.Contains(got, "q quit  This terminal lacks UTF-8.") {
+		t.Errorf("the notes are\n%s", got)
 	}
 }

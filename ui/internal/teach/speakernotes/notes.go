@@ -62,6 +62,9 @@ func (n *notes) Init() tea.Cmd { return func() tea.Msg { return time.Now() } }
 func (n *notes) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if n.look.Display.Learn(msg) {
 		n.palette = n.look.Display.Palette(n.look.Theme)
+		if n.lacksUTF8() {
+			n.Language = lang.English
+		}
 		return n, tea.ClearScreen
 	}
 	switch msg := msg.(type) {
@@ -110,6 +113,9 @@ func findAnswers(l *walkthrough.Lesson) tea.Cmd {
 // read reads the position of the presentation, and the lesson if it is another one.
 func (n *notes) read() {
 	now, ok, err := walkthrough.ReadPresented(n.file)
+	if n.lacksUTF8() {
+		now.Language = lang.English.Code()
+	}
 	lesson := n.lesson
 	if err != nil || !ok {
 		lesson = nil
@@ -143,8 +149,15 @@ func (n *notes) View() string {
 	if signs.ASCII {
 		g.ASCII()
 	}
+	if n.lacksUTF8() {
+		c.Text(len(" q quit  "), c.H()-1, paint.Dim, n.T("This terminal lacks UTF-8."))
+		return display.MaskNonASCII(g.Render(n.palette))
+	}
 	return g.Render(n.palette)
 }
+
+// lacksUTF8 reports whether the terminal can show only ASCII, unless the user has overruled its measurement.
+func (n *notes) lacksUTF8() bool { return n.look.Display.LacksUTF8 && n.look.UsesASCII() }
 
 // room returns the number of rows for the notes, above the keys.
 func (n *notes) room() int { return max(n.height-2, 1) }
