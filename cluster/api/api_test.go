@@ -194,8 +194,8 @@ func TestMembersCanBeAddedAndRemoved(t *testing.T) {
 	s.check(other, "DELETE", fmt.Sprintf("/%d", follower), "", 204, "")
 	s.eventually("a follower has stopped", func(v *view.View) bool { return !v.Node(follower).Up })
 	s.check(leader, "POST", fmt.Sprintf("/%d", follower), "http://127.0.0.1:9", 400, "")
-	s.check(follower, "PUT", "/x", "1", 503, follower.String()+" is down\n")
-	s.check(follower, "GET", "/x", "", 503, follower.String()+" is down\n")
+	s.check(follower, "PUT", "/x", "1", 503, follower.String()+" is down. Ask another member.\n")
+	s.check(follower, "GET", "/x", "", 503, follower.String()+" is down. Ask another member.\n")
 }
 
 // raftexample answers 204 to both POSTs, and one member never joins.
@@ -222,8 +222,8 @@ func TestWaitForCommitFailsWithoutAQuorum(t *testing.T) {
 	leader, follower, other := s.awaitLeader()
 	s.do("partition %d | %d,%d", leader, follower, other)
 	s.check(leader, "PUT", "/x", "1", 204, "")
-	s.check(leader, "PUT", "/x?wait=commit", "1", 503, "the client gave up after 50 ticks; the client cannot know if it commits\n")
-	s.check(leader, "GET", "/x?consistency=linearizable", "", 503, "the client gave up after 50 ticks\n")
+	s.check(leader, "PUT", "/x?wait=commit", "1", 503, "the client gave up after 50 ticks; the client cannot know if it commits. "+retryAdvice)
+	s.check(leader, "GET", "/x?consistency=linearizable", "", 503, "the client gave up after 50 ticks. "+retryAdvice)
 	s.check(leader, "GET", "/x", "", 404, "Failed to GET\n")
 	lab := s.cluster.Lab()
 	for request, has204 := range map[uint64]bool{1: true, 2: false} {
@@ -241,7 +241,7 @@ func TestADroppedProposalIsRefusedWithItsReason(t *testing.T) {
 	leader, follower, _ := s.awaitLeader()
 	s.do("pause")
 	s.do("transfer %d", follower)
-	why := fmt.Sprintf("%v transfers its leadership to %v\n", leader, follower)
+	why := fmt.Sprintf("%v transfers its leadership to %v. Resume the paused cluster.\n", leader, follower)
 	s.check(leader, "PUT", "/x", "1", 503, why)
 	s.check(leader, "PUT", "/x?wait=commit", "1", 503, why)
 	s.check(leader, "POST", "/4", "http://127.0.0.1:9", 503, why)
@@ -305,7 +305,7 @@ func TestAPutWaitsForALeader(t *testing.T) {
 	}
 	if labtest.Long() { // the requests wait for five seconds
 		done := startPut()
-		s.check(follower, "POST", "/4", "http://127.0.0.1:9", 503, follower.String()+": no leader is known; the request was repeated for 5s\n")
+		s.check(follower, "POST", "/4", "http://127.0.0.1:9", 503, follower.String()+": no leader is known; the request was repeated for 5s. "+retryAdvice)
 		if a := <-done; a.status != 503 || !strings.HasPrefix(a.body, follower.String()+": no leader is known") {
 			t.Errorf("a put without a leader gets %+v; want status 503 and the reason", a)
 		}
@@ -401,7 +401,7 @@ func TestEachMemberHasAPortEvenWhileItIsDown(t *testing.T) {
 	s := serve(t)
 	leader, follower, _ := s.awaitLeader()
 	s.do("crash %d", follower)
-	s.check(follower, "GET", "/x", "", 503, follower.String()+" is down\n")
+	s.check(follower, "GET", "/x", "", 503, follower.String()+" is down. Restart it, or ask another member.\n")
 	s.check(follower, "GET", "/_raftviz/view", "", 200, "")
 	s.do("restart %d", follower)
 	s.check(follower, "PUT", "/x?wait=commit", "1", 204, "")
@@ -473,3 +473,5 @@ func TestTheCommandHTTPNamesTheKeysOfTheAPI(t *testing.T) {
 		t.Error("a reserved path is a key")
 	}
 }
+
+const retryAdvice = "Try again when a majority of the members is up and connected.\n"

@@ -71,6 +71,21 @@ func (m *liveMember) Get(ctx context.Context, key string, linearizable bool) (va
 	return answer.Request.Value, answer.Request.Found, nil
 }
 
+func (m *liveMember) Advise(_ context.Context, _ string, refusal error) string {
+	paused, _ := m.cluster.Lab().Paused()
+	switch n := m.Record().view().Node(m.id); {
+	case n == nil || n.Removed:
+		return "Ask another member."
+	case n.Down():
+		return "Restart it, or ask another member."
+	case paused:
+		return "Resume the paused cluster."
+	case errors.Is(refusal, cluster.ErrPending): // its text says it
+		return ""
+	}
+	return "Try again when a majority of the members is up and connected."
+}
+
 // request sends a request to the node, and waits for the answer.
 func (m *liveMember) request(ctx context.Context, kind view.RequestKind, key, value string) (answer cluster.Answer, err error) {
 	err = m.withLeader(ctx, func() error {

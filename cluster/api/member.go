@@ -12,6 +12,9 @@ import (
 // Errors are one line of text. An *Invalid means that the request can never succeed.
 // cluster.ErrPending means that another configuration change must end first. After any other error
 // the client can try again. Methods that wait return an error when ctx ends.
+//
+// If a Member also has the method Advise(ctx, method string, refusal error) string, the answer to a request that can
+// succeed later ends with its result.
 type Member interface {
 	// ID returns the node's number.
 	ID() view.NodeID
@@ -28,6 +31,12 @@ type Member interface {
 	Remove(ctx context.Context, id view.NodeID) error
 	// Record returns the steps that clients can see now.
 	Record() Record
+}
+
+// adviser is a Member that can say what lets a refused request succeed.
+type adviser interface {
+	// Advise returns a sentence about a request with an HTTP method, "" for none.
+	Advise(ctx context.Context, method string, refusal error) string
 }
 
 // Invalid is the error of a request that can never succeed.

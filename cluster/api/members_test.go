@@ -34,7 +34,7 @@ func TestAChangeThatWaitsIsAppliedWhenItIsAnswered(t *testing.T) {
 
 	s.check(3, "DELETE", "/3?wait=commit", "", 204, "")
 	s.eventually("n3 has stopped", func(v *view.View) bool { return !v.Node(3).Up })
-	s.check(3, "GET", "/_raftviz/members", "", 503, "n3 is down\n")
+	s.check(3, "GET", "/_raftviz/members", "", 503, "n3 is down. Ask another member.\n")
 	s.eventually("n2 has applied the removal", leaderIsIdle)
 	s.check(2, "DELETE", "/1?wait=commit", "", 204, "")
 	for _, uri := range []string{"/2", "/2?wait=commit"} {
@@ -49,7 +49,7 @@ func TestAChangeThatWaitsFailsWithoutAQuorum(t *testing.T) {
 	leader, follower, other := s.awaitLeader()
 	s.eventually("the leader has finished its Ready", func(v *view.View) bool { return v.Node(leader).Ready == nil })
 	s.do("partition %d | %d,%d", leader, follower, other)
-	s.check(leader, "POST", "/4?wait=commit", "http://127.0.0.1:9", 503, "n2 has not applied the change in time; it may still commit\n")
+	s.check(leader, "POST", "/4?wait=commit", "http://127.0.0.1:9", 503, "n2 has not applied the change in time; it may still commit. "+retryAdvice)
 	s.check(leader, "DELETE", "/1?wait=commit", "", 409, "")
 	s.check(leader, "GET", "/_raftviz/members", "", 200, s.listOf(1, 2, 3))
 	s.check(leader, "GET", "/_raftviz/members?consistency=linearizable", "", 503, "")

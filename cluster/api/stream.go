@@ -37,7 +37,7 @@ func (h *handler) events(w http.ResponseWriter, r *http.Request) {
 	s.encoder.SetEscapeHTML(false) // as in raftviz run --json
 	var err error
 	if s.next, err = firstStep(r, s.record.Len); err != nil {
-		refuse(w, err)
+		h.refuse(w, r, err)
 		return
 	}
 	w.Header().Set("Content-Type", "application/x-ndjson")
