@@ -76,6 +76,9 @@ type Live struct {
 	Hint, Warning string
 	// Warnings has later warnings for the status row. It can be nil.
 	Warnings <-chan *say.Text
+	// APIAddress returns the address of a member's REST API, "" for none. The screen makes its line of curl from it. It can
+	// be nil.
+	APIAddress func(view.NodeID) string
 }
 
 // Recording is the recording of a real cluster, as the screen needs it. Nobody can change its steps.

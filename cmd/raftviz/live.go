@@ -203,9 +203,8 @@ func (o *liveOptions) run(ctx context.Context) (err error) {
 		}()
 		return o.wait(ctx, c, warning)
 	}
-	hint := o.F("curl -XPUT -d 1 http://%s/x puts /x=1 from another terminal", o.apiAddress(c.Local()[0]))
 	return runScreen(ctx, ui.Options{Appearance: o.Appearance, Raft: o.settings.Raft, Live: &ui.Live{
-		Session: session.Live(c.Lab()), About: o.about(), Address: c.Address, Hint: hint, Warning: warning, Warnings: warnings,
+		Session: session.Live(c.Lab()), About: o.about(), Address: c.Address, APIAddress: ports.Address, Warning: warning, Warnings: warnings,
 	}})
 }
 

@@ -5,7 +5,7 @@ import "raftviz/ui/grid"
 // This file chooses the rows above and below a view.
 
 // bars has the heights of the rows that a screen can do without. Each is 0 or 1.
-type bars struct{ header, tabs, faults, timeline int }
+type bars struct{ header, tabs, faults, timeline, curl int }
 
 // A screen that gets lower loses the timeline, and then the tabs. These are the least heights that have them.
 const (
@@ -16,7 +16,7 @@ const (
 // statusAndKeys is the height of the rows that each screen has.
 const statusAndKeys = 2
 
-func (b bars) height() int { return b.header + b.tabs + b.faults + b.timeline + statusAndKeys }
+func (b bars) height() int { return b.header + b.tabs + b.faults + b.timeline + b.curl + statusAndKeys }
 
 func (s *Screen) isSmall() bool {
 	return s.W < FullWidth || s.H < minTabsHeight || s.Lesson > 0 && s.H < FullHeight
@@ -29,6 +29,7 @@ func (s *Screen) bars() bars {
 	if uses := s.Slide; s.Presented {
 		b = bars{header: rowIf(uses.HasAddress || uses.HasTimeline), tabs: rowIf(uses.HasTabs), timeline: rowIf(uses.HasTimeline)}
 	}
+	b.curl = rowIf(s.CurlWidth > 0 && s.CurlWidth < s.W && s.H >= minPanesHeight)
 	hasRingBelowText := s.Page == ClusterPage && s.Ring.Nodes > 0 && s.hasTextAbove()
 	if s.isSmall() || hasRingBelowText && s.H-b.height()-s.Lesson < usualRingHeight {
 		b.tabs, b.timeline = 0, 0
@@ -73,6 +74,7 @@ func (l *Layout) placeBars(b bars) (body grid.Rect) {
 	body, foot := above(body, l.Screen.H-b.height())
 	l.Status, foot = above(foot, 1)
 	l.Faults, foot = above(foot, b.faults)
-	l.Panes[TimelinePane], l.Keys = above(foot, b.timeline)
+	l.Panes[TimelinePane], foot = above(foot, b.timeline)
+	l.Curl, l.Keys = above(foot, b.curl)
 	return body
 }

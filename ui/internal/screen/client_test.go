@@ -31,11 +31,12 @@ func startHTTPFlow(t *testing.T) *httpFlow {
 		t.Fatal(err)
 	}
 	m := newModel(session.New(""), grid.Plain(), "cluster seed=1", "settle", "until leader != 0", "settle")
-	m.ports, m.maxWait = ports, screentest.WaitLimit
+	m.usePorts(ports)
+	m.maxWait = screentest.WaitLimit
 	fl := flowOf(t, m)
-	stop := m.serve(fl.Send)
+	m.serve(fl.Send)
 	t.Cleanup(func() {
-		if err := stop(); err != nil {
+		if err := m.closePorts(); err != nil {
 			t.Error(err)
 		}
 	})
@@ -58,6 +59,11 @@ func (s *httpFlow) startRequest(id view.NodeID, method, uri, body string) <-chan
 	if err != nil {
 		s.t.Fatal(err)
 	}
+	return sendRequest(r)
+}
+
+// sendRequest is startRequest for any request.
+func sendRequest(r *http.Request) <-chan string {
 	answer := make(chan string, 1)
 	client := http.Client{Timeout: screentest.WaitLimit}
 	go func() {
@@ -116,15 +122,15 @@ func TestFlowFailedHTTPRequestsSayWhy(t *testing.T) {
 	s.checkAnswer(s.request(1, "PUT", "/x", "a\x00b"), `400 the lab runs a request as a command: the line has the control character '\x00'; a command is one line of text`)
 	s.checkAnswer(s.request(1, "POST", "/4", "http://127.0.0.1:9"), "204")
 	s.WaitFor("› add 4")
-	s.checkAnswer(s.request(1, "DELETE", "/2", ""), "409 another configuration change is pending; one at a time is allowed")
+	s.checkAnswer(s.request(1, "DELETE", "/2", ""), "409 another configuration change is pending; one at a time is allowed. In raftviz, P runs the cluster.")
 	s.WaitFor("› remove 2")
 	s.Press("S")
 	s.WaitFor("n3 hears that n4 acknowledges")
 	pending := s.startRequest(2, "PUT", "/x?wait=commit", "1")
 	s.WaitFor("› put /x 1 via 2")
 	s.Press(":crash 2", "enter")
-	s.checkAnswer(<-pending, "503 n2 went down; the client cannot know if it commits")
-	s.checkAnswer(s.request(2, "PUT", "/x", "1"), "503 put: n2 is down; these nodes are up: 1, 3, 4")
+	s.checkAnswer(<-pending, "503 n2 went down; the client cannot know if it commits. In raftviz, :restart 2 starts it again.")
+	s.checkAnswer(s.request(2, "PUT", "/x", "1"), "503 put: n2 is down; these nodes are up: 1, 3, 4. In raftviz, :restart 2 starts it again.")
 	s.Press("[", "[")
 	s.WaitFor("◀ step")
 	if got := s.request(1, "PUT", "/x", "1"); !strings.HasPrefix(got, "503 the screen shows step ") {

@@ -20,7 +20,6 @@ import (
 	"raftviz/cluster/live"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen/cmdrunner"
 )
 
@@ -42,14 +41,20 @@ func (o Options) listen(line string) (*api.Ports, error) {
 	if err != nil || bad != nil || first < 0 || first > 65535 {
 		return nil, say.Errorf("http: %q is not an address; write HOST:PORT, like %s", o.HTTP, o.UsualHTTP)
 	}
+	if o.avoidsBusyPorts && !isFree(host, first) {
+		first = 0
+	}
 	c, _ := command.Parse(line) // lines has checked it
 	var ids []view.NodeID
 	for id := 1; id <= command.Settings(c.Args).Nodes; id++ {
 		ids = append(ids, view.NodeID(id))
 	}
 	ports, err := api.Listen(host, func(id view.NodeID) int {
-		if id == 1 || first == 0 {
+		switch {
+		case id == 1 || first == 0:
 			return first
+		case o.avoidsBusyPorts && !isFree(host, live.DefaultAPIPort(id)):
+			return 0
 		}
 		return live.DefaultAPIPort(id)
 	}, ids...)
@@ -59,14 +64,38 @@ func (o Options) listen(line string) (*api.Ports, error) {
 	return ports, nil
 }
 
-// serve serves the nodes of the lab until stop is called. send sends a message to Bubble Tea.
-func (m *Model) serve(send func(tea.Msg)) (stop func() error) {
-	if m.ports == nil {
-		return func() error { return nil }
+// isFree reports whether this process could listen at a port.
+func isFree(host string, port int) bool {
+	l, err := net.Listen("tcp", net.JoinHostPort(host, strconv.Itoa(port)))
+	return err == nil && l.Close() == nil
+}
+
+// usualPeerURL returns the URL at which a member of raftexample listens for its peers.
+func usualPeerURL(id view.NodeID) string { return live.DefaultPeer(id) }
+
+// usePorts gives the screen the ports of its lab, which can be nil.
+func (r *runner) usePorts(ports *api.Ports) {
+	if ports != nil {
+		r.ports, r.apiAddress = ports, ports.Address
 	}
-	ran := func(out cmdrunner.Outcome) { send(func() { m.clientRan(out) }) }
-	m.ports.Serve(m.labMembers(ran), log.New(serverLog(func(line string) { send(func() { m.ShowError(line) }) }), "", 0))
-	return m.ports.Close
+}
+
+// serve serves the nodes of the lab until the screen closes. send sends a message to Bubble Tea.
+func (m *Model) serve(send func(tea.Msg)) {
+	if m.ports == nil {
+		return
+	}
+	// The ports are locked while they log, and a frame reads their addresses. So the log must not wait for the screen.
+	errorLog := serverLog(func(line string) { go send(func() { m.ShowError(line) }) })
+	m.ports.Serve(m.labMembers(send), log.New(errorLog, "", 0))
+}
+
+// closePorts ends the requests of clients.
+func (r *runner) closePorts() error {
+	if r.ports == nil {
+		return nil
+	}
+	return r.ports.Close()
 }
 
 // serverLog is called with the first line of each text that is written to it.
@@ -80,25 +109,6 @@ func (l serverLog) Write(text []byte) (int, error) {
 func firstLine(text string) string {
 	first, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
 	return first
-}
-
-// clientRan shows the outcome of a client's command. While another command runs it does nothing,
-// because the outcome of that command includes the new steps.
-func (m *Model) clientRan(out cmdrunner.Outcome) {
-	if m.running != nil {
-		return
-	}
-	applied := m.applyOutcome(*m.engine.Last())
-	if !m.choosesNode() { // the user is about to act on the selected node
-		m.follow(applied)
-	}
-	m.unsaved = m.unsaved || out.Made() > 0
-	m.echo = out.Line                      // the client has typed it
-	if out.Err != nil && out.Made() == 0 { // the client gets the whole error
-		m.status = frame.Status{Line: out.Line, Note: oneLine(firstLine(m.Say(out.Err))), Error: true}
-	} else {
-		m.report(Outcome{Outcome: out}, 0)
-	}
 }
 
 const (
@@ -115,14 +125,15 @@ type labMember struct {
 	id     view.NodeID
 	engine *cmdrunner.Engine
 	crash  *cmdrunner.Crash
-	// ran shows the outcome of a command on the screen.
-	ran func(cmdrunner.Outcome)
+	// screen shows the lab. Only the messages that send gives to Bubble Tea may use it.
+	screen *Model
+	send   func(tea.Msg)
 }
 
 // labMembers returns the function that lists the nodes, for api.Ports.Serve. It leaves out those whose HTTP
 // server has not started.
-func (r *runner) labMembers(ran func(cmdrunner.Outcome)) func() []api.Member {
-	e, c := r.engine, r.crash
+func (m *Model) labMembers(send func(tea.Msg)) func() []api.Member {
+	e, c := m.engine, m.crash
 	return func() []api.Member {
 		last := e.Last()
 		if last == nil {
@@ -131,7 +142,7 @@ func (r *runner) labMembers(ran func(cmdrunner.Outcome)) func() []api.Member {
 		var members []api.Member
 		for _, n := range last.Lab.Step(last.Steps - 1).Nodes {
 			if !n.WaitsForNil {
-				members = append(members, &labMember{n.ID, e, c, ran})
+				members = append(members, &labMember{n.ID, e, c, m, send})
 			}
 		}
 		return members
@@ -180,6 +191,21 @@ func (m *labMember) Remove(ctx context.Context, id view.NodeID) error {
 	return err
 }
 
+// Advise asks the screen what its user can do, so that a refused request succeeds.
+func (m *labMember) Advise(ctx context.Context, method string, _ error) string {
+	advice := make(chan string, 1)
+	m.send(Action(func(visible *Model) { advice <- m.screen.adviseClient(visible, m.id, method) }))
+	select {
+	case text := <-advice:
+		return text
+	case <-ctx.Done():
+		return ""
+	}
+}
+
+// methodOf has the HTTP method of each command that a request runs.
+var methodOf = map[string]string{"put": "PUT", "get": "GET", "read": "GET", "add": "POST", "remove": "DELETE"}
+
 // request runs the command for a client's request, and returns the request. If wait is set, it
 // first waits for the answer, which the returned request includes. If no answer comes, unanswered
 // is appended to the text of the error.
@@ -217,7 +243,7 @@ func (m *labMember) run(ctx context.Context, name string, args command.Args) (cm
 	if err != nil {
 		return cmdrunner.Outcome{}, err
 	}
-	m.ran(out)
+	m.send(Action(func(visible *Model) { m.screen.clientRan(visible, methodOf[name], out) }))
 	if out.Err != nil && out.Made() == 0 {
 		return cmdrunner.Outcome{}, errors.New(firstLine(out.Err.Error()))
 	}

@@ -232,7 +232,7 @@ func TestAClientMovesTheFrameUnlessAMenuOfTheNodeIsOpen(t *testing.T) {
 	for keys, want := range map[string]view.NodeID{"alt+2": 1, "alt+2 f": 2} {
 		s := ledByN1(t, "")
 		s.Press(strings.Fields(keys)...)
-		s.Send(func() { s.M.clientRan(s.M.engine.Run("put x 1")) })
+		s.Send(func() { s.M.clientRan(s.M, "PUT", s.M.engine.Run("put x 1")) })
 		s.frames(want, want)
 	}
 }

@@ -94,6 +94,11 @@ func (m *Model) helpPage(width int) *helpPage {
 	h.addSigns(m, true)
 	h.addKeys(m)
 	h.addCommands(m)
+	h.title(m.T("curl and the REST API"))
+	if !m.hasLesson() { // the lesson's keys have that row of the topics
+		h.listTopic(m.T("curl and the REST API"))
+	}
+	h.addCurl(m)
 	h.beginTopic(m.T("your terminal"))
 	for _, w := range lookWords() {
 		h.row(frame.Line{{At: 0, Style: paint.Command, Text: ":" + w.Name}}, helpName, m.Say(w.About))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"os"
 	"path/filepath"
+	"slices"
 
 	tea "github.com/charmbracelet/bubbletea"
 
@@ -36,7 +37,7 @@ func openHome(m *Model) {
 	}
 	m.pauseLab()
 	m.home = &home{Menu: Menu{Items: homeItems}, status: m.status}
-	m.home.At = len(homeItems(m)) - 1
+	m.home.At = len(homeItems(m)) - len(curlItems(m)) - 1
 	m.home.refresh(m)
 	m.overlay, m.status = m.home, frame.Status{}
 }
@@ -68,8 +69,8 @@ func closeHome(m *Model) {
 	}
 }
 
-// homeItems returns the menu, which has at most five items. The first four keep their rows. The fifth is the last of
-// otherHomeItems, and the rest of those follows the examples in their menu.
+// homeItems returns the menu, which has at most six items. The first four keep their rows. The fifth is the last of
+// otherHomeItems, and the rest of those follows the examples in their menu. The sixth leads to curl.
 func homeItems(m *Model) []Item {
 	byHand := Item{Does: m.T("Step by hand"), Line: m.T("debug it tick by tick, or Ready by Ready"), Act: func(m *Model) { m.Open(Options{told: true}) }}
 	switch own := ownCluster(m); {
@@ -85,12 +86,12 @@ func homeItems(m *Model) []Item {
 	if hidden > 0 {
 		more.Does = m.T("Examples and more")
 	}
-	return append([]Item{
+	return slices.Concat([]Item{
 		{Does: m.T("Explore a cluster"), Line: m.T("see an election, then put keys and crash nodes"), Act: showExample("election")},
 		{Does: m.T("Classroom walkthrough"), Line: cmp.Or(m.home.lessons, m.T("lessons, with questions and tasks")), Act: (*Model).OpenCourse},
 		byHand,
 		more,
-	}, others[hidden:]...)
+	}, others[hidden:], curlItems(m))
 }
 
 // otherHomeItems returns the items that are not always possible.
@@ -119,11 +120,16 @@ func backItem(m *Model) Item {
 	return back
 }
 
-// ownCluster returns the screen on which the user steps by hand: m, or one below it. It returns nil if there is none, or
-// if the user would lose something with the screens above it.
+// ownCluster returns the screen on which the user steps by hand, nil for none.
 func ownCluster(m *Model) *Model {
+	return findScreen(m, func(m *Model) bool { return m.mode.Traits().byHand || m.home != nil && m.home.atStart })
+}
+
+// findScreen returns m, or the first screen below it that matches. It returns nil if there is none, or if the user would
+// lose something with the screens above it.
+func findScreen(m *Model, matches func(*Model) bool) *Model {
 	for ; m != nil; m = m.below {
-		if m.mode.Traits().byHand || m.home != nil && m.home.atStart {
+		if matches(m) {
 			return m
 		}
 		if !m.isDisposable() {

@@ -39,10 +39,10 @@ func TestHomeScreen(t *testing.T) {
 	}
 }
 
-func TestTheHomeScreenOffersAtMostFiveThings(t *testing.T) {
+func TestTheHomeScreenOffersAtMostSixThings(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	for _, keys := range [][]string{nil, {"esc", "T", "H"}, {":examples put", "enter", "H"}} {
-		if p.Press(keys...); len(p.M.Frame().Home.Menu) != 5 {
+		if p.Press(keys...); len(p.M.Frame().Home.Menu) != 6 {
 			t.Errorf("after %q, the home screen offers %+v", keys, p.M.Frame().Home.Menu)
 		}
 	}
@@ -201,7 +201,7 @@ func TestAnExampleGoesOnWithTheUsersCommands(t *testing.T) {
 
 func TestAFileThatCannotBeOpenedKeepsTheUserInTheProgram(t *testing.T) {
 	p := openAtHome(t, 80, 24)
-	p.Press("up", "enter", "nowhere.log", "enter")
+	p.Press("up", "up", "enter", "nowhere.log", "enter")
 	p.Shows("nowhere.log does not exist", "Explore a cluster")
 	p.Press(":walk nowhere", "enter")
 	p.Shows(`there is no lesson "nowhere"`)
@@ -446,7 +446,7 @@ func TestStepByHandStartsANewCluster(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Press("enter")
 	p.PlayToTheEnd()
-	p.Press("H", "down", "down", "down", "enter")
+	p.Press("H", "up", "up", "enter")
 	p.Shows("step 0", "Press ) for the")
 }
 

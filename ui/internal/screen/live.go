@@ -26,6 +26,7 @@ type Live struct {
 	Address       func(view.NodeID) string
 	Hint, Warning string
 	Warnings      <-chan *say.Text
+	APIAddress    func(view.NodeID) string
 }
 
 // liveMode shows a live cluster.
@@ -45,7 +46,7 @@ func (*liveMode) Traits() Traits {
 func (l *liveMode) Start(m *Model, lines []string) {
 	m.Begin(lines[0], func(Outcome) {
 		m.selected = m.situation().BeforePlaying()
-		m.status = frame.Status{Note: cmp.Or(l.Warning, l.Hint), Error: l.Warning != ""}
+		m.status = frame.Status{Note: cmp.Or(l.Warning, l.Hint, inviteCurl(m)), Error: l.Warning != ""}
 	})
 	l.poll(m)
 }

@@ -135,6 +135,8 @@ func (m *Model) route(msg tea.Msg) {
 		if !m.appearance.NoMouse {
 			m.Async(tea.EnableMouseCellMotion)
 		}
+	case Action:
+		msg(m)
 	case func():
 		msg()
 	case timer:
@@ -192,6 +194,7 @@ func (m *Model) Layout() frame.Layout { return scene.Layout(m.Frame(), m.width, 
 func (m *Model) Frame() *frame.Frame {
 	f := m.transit.content(&m.viewer)
 	f.Remapped, f.NoKeys, f.Status = m.remapped, m.noKeys, m.withOffer(m.shownStatus())
+	f.Curl = m.curlLine()
 	f.Signs, f.Status.Line = m.charset, briefLine(f.Status.Line)
 	if f.Touch = m.appearance.touch; f.Touch {
 		f.Remapped = m.buttons // the page has no configuration

@@ -101,6 +101,8 @@ func (m *Model) click(x, y int) {
 	s := f.HitAt(x, y)
 	switch {
 	case m.appearance.touch && offerActions(m, s, x, y):
+	case s == nil && m.Layout().Curl.Contains(x, y): // a drag would not select it, because the screen gets the mouse
+		m.copy(f.Curl)
 	case s == nil:
 		l := m.Layout()
 		if p := l.At(x, y); p != frame.NoPane && p != frame.TimelinePane {

@@ -2,6 +2,7 @@ package screen
 
 import (
 	"cmp"
+	"fmt"
 	"io"
 	"os"
 	"slices"
@@ -14,6 +15,7 @@ import (
 	"github.com/muesli/termenv"
 
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 	"raftviz/ui/internal/screen/link"
 )
 
@@ -28,7 +30,12 @@ const (
 type httpPorts struct{}
 
 func (Options) listen(string) (*httpPorts, error) { return nil, nil }
-func (*Model) serve(func(tea.Msg)) func() error   { return func() error { return nil } }
+func (*runner) usePorts(*httpPorts)               {}
+func (*Model) serve(func(tea.Msg))                {}
+func (*runner) closePorts() error                 { return nil }
+
+// usualPeerURL is right only for the members up to 6. The page's help adds member 4.
+func usualPeerURL(id view.NodeID) string { return fmt.Sprintf("http://127.0.0.1:%d2379", uint64(id)) }
 
 // jsPage has the actions of page.ts, and jsInputs the queue of the inputs in worker.ts.
 var jsPage, jsInputs = js.Global().Get("page"), js.Global().Get("inputs")

@@ -104,7 +104,7 @@ func (s shell) run(line string, options ...session.Option) {
 	switch w := s.wordOf(line); {
 	case w != nil:
 		w.runLine(s.m, line)
-	case s.explainTerm(line):
+	case s.explainCurl(line), s.explainTerm(line):
 	default:
 		if s.m.overlay == overlay(s.m.home) { // it was shown again while the line waited
 			s.m.overlay = nil

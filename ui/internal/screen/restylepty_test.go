@@ -50,3 +50,17 @@ func TestWithoutAShellTheProgramIsNotSuspended(t *testing.T) {
 		t.Errorf("the exit status is %d", code)
 	}
 }
+
+func TestKeysThatAreTypedBeforeTheProgramStartsAreRun(t *testing.T) {
+	t.Parallel()
+	program := screentest.Program("raftviz")
+	// The shell reads only the first line, while the terminal is still in its cooked mode.
+	program.Path, program.Args = "/bin/sh", append([]string{"sh", "-c", `read line && exec "$@"`, "sh", program.Path}, program.Args[1:]...)
+	tm := screentest.InTerminal(t, program)
+	tm.TypeKeys("\r:theme\r")
+	tm.Wait("the theme is auto")
+	tm.TypeKeys("q")
+	if code, _ := tm.Exit(); code != 0 {
+		t.Errorf("the exit status is %d", code)
+	}
+}

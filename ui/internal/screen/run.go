@@ -91,10 +91,10 @@ func (m *Model) loop(ctx context.Context, options ...tea.ProgramOption) error {
 	background, stop := context.WithCancel(ctx)
 	defer stop()
 	p := s.Program(background, options...)
-	closePorts := m.serve(p.Send)
+	m.serve(p.Send)
 	err := runProgram(p)
-	if closing := closePorts(); err == nil {
-		err = closing
+	for _, served := range s.open { // no request changes a session while it is rescued
+		err = cmp.Or(err, served.closePorts())
 	}
 	failed := s.Err()
 	if wasNotAsked := s.Top().interrupted || err != nil; wasNotAsked && failed == nil {

@@ -76,7 +76,7 @@ func checkLayout(l frame.Layout, f *frame.Frame) error {
 	if l.Ring.Nodes > 0 { // both panes are the ring
 		parts[frame.MessagesPane] = grid.Rect{}
 	}
-	rects := append([]grid.Rect{l.Header, l.Tabs, l.Status, l.Keys, l.Aside, l.Remarks}, parts[:]...)
+	rects := append([]grid.Rect{l.Header, l.Tabs, l.Status, l.Keys, l.Aside, l.Remarks, l.Curl}, parts[:]...)
 	for i, r := range rects {
 		if r.Intersect(l.Screen) != r && !r.Empty() {
 			return fmt.Errorf("the part %v is not within the screen, %v", r, l.Screen)

@@ -22,8 +22,9 @@ type Screens struct {
 	first *Model
 	// size is the last message about the size of the terminal.
 	size tea.Msg
-	// quit ends the program. Any goroutine may call it.
+	// quit ends the program, and send gives it a message. Any goroutine may call them.
 	quit func()
+	send func(tea.Msg)
 	// opened counts the screens that were opened after the first one.
 	opened int
 	early  earlyKeys
@@ -48,7 +49,9 @@ type stacked struct {
 }
 
 // NewScreens returns the screens of a user who begins with m.
-func NewScreens(m *Model) *Screens { return &Screens{open: []*Model{m}, first: m, quit: func() {}} }
+func NewScreens(m *Model) *Screens {
+	return &Screens{open: []*Model{m}, first: m, quit: func() {}, send: func(tea.Msg) {}}
+}
 
 // Program returns the program that runs the screens. The role's work in the background ends with ctx.
 func (s *Screens) Program(ctx context.Context, options ...tea.ProgramOption) *tea.Program {
@@ -63,9 +66,9 @@ func (s *Screens) LocalProgram(keys terminput.File, options ...tea.ProgramOption
 	return terminput.Local{Keys: keys, Screen: os.Stdout, AsksBackground: asks}.NewProgram(s, options...)
 }
 
-// runIn lets a panic of a screen end a program.
+// runIn lets a panic of a screen end a program, and lets HTTP clients reach it.
 func (s *Screens) runIn(p *tea.Program) {
-	s.quit, s.first.crash = p.Quit, cmdrunner.NewCrash(s.first.engine, p.Quit)
+	s.quit, s.send, s.first.crash = p.Quit, p.Send, cmdrunner.NewCrash(s.first.engine, p.Quit)
 }
 
 // All returns the open screens, the visible one last.
@@ -169,13 +172,14 @@ func (s *Screens) show(o Options) error {
 	below := s.Top()
 	o.Appearance, o.Role, o.Lessons, o.Raft = below.appearance, below.role, below.lessons, below.raft
 	o.StartsWithRing = o.StartsWithRing && o.View != frame.ClusterPage.String()
-	o.View = ""
+	o.View, o.UsualHTTP = "", below.usualHTTP
 	m, err := o.Open()
 	if err != nil {
 		return err
 	}
 	s.opened++
 	m.number, m.crash = s.opened, cmdrunner.NewCrash(m.engine, s.quit)
+	m.serve(s.send)
 	if below.replacedBy(m) {
 		m.below = below.below
 		s.open[len(s.open)-1] = m
@@ -241,8 +245,8 @@ func (m *Model) End() {
 	}
 }
 
-// Close ends the cluster of the screen, and removes its temporary files.
-func (m *Model) Close() error { return cmp.Or(m.engine.Close(), m.mode.Close()) }
+// Close ends the cluster of the screen, closes its ports, and removes its temporary files.
+func (m *Model) Close() error { return cmp.Or(m.closePorts(), m.engine.Close(), m.mode.Close()) }
 
 // prepare reads in the background what a screen needs, and then opens that screen. If the user stops
 // it, or if there is an error, the user stays where they are. line is shown meanwhile.

@@ -226,7 +226,7 @@ func (n *narrator) tell(m *Model, before int) {
 	if c.Topic == subject.Story && needsWordOnReady(m) && c.HasRoom(advice, m.Say(wordOnReady)) {
 		advice = subject.Sentences(n.hints.once(m.at, m.Say(wordOnReady)), advice)
 	}
-	m.showCaption(c, advice)
+	m.showCaption(c, cmp.Or(adviseFirstRequest(m), advice))
 }
 
 func (n *narrator) noteSaid(text string, at int) {
@@ -239,6 +239,10 @@ const wordOnReady say.Word = "A Ready is raft's list of things to do: save, send
 
 // welcome says how to begin with a new cluster.
 func (n *narrator) welcome(m *Model) {
+	if text := welcomeClient(m); text != "" {
+		m.explain(text)
+		return
+	}
 	n.hints.once(m.at, howToStep(m))
 	nodes := m.view().Nodes
 	hasPast := func(n *view.Node) bool { return n.Term != 1 || int(n.Log.Last()) != len(nodes) }

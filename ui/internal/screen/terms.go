@@ -39,6 +39,9 @@ func findTerm(name string) (title string, paragraphs []say.Sayer) {
 
 // termInScript returns the output of "help" for a term or a name, nil for none.
 func termInScript(name string) say.Sayer {
+	if name == curlWord {
+		return curlInScript()
+	}
 	var text say.Lines
 	if title, paragraphs := findTerm(name); paragraphs != nil {
 		text.Linef("%s", title)

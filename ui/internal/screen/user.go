@@ -28,6 +28,8 @@ type user struct {
 	lessons   Lessons
 	// raft has the versions of raft for new clusters: see Options.Raft.
 	raft view.Versions
+	// usualHTTP is Options.UsualHTTP.
+	usualHTTP string
 }
 
 // Role returns the role of the user.

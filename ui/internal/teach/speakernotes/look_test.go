@@ -37,7 +37,9 @@ func TestTheNotesAdaptToTheTerminal(t *testing.T) {
 
 func TestWithoutUTF8TheNotesAreInEnglish(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "presented")
-	if err := walkthrough.Present(file).Show(walkthrough.OwnLesson("zh", "election").Presented()); err != nil {
+	p := walkthrough.Present(file)
+	p.Set(walkthrough.OwnLesson("zh", "election").Presented())
+	if err := p.Save(); err != nil {
 		t.Fatal(err)
 	}
 	n := newNotes(file)
