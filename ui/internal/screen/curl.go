@@ -192,7 +192,7 @@ type curlPager struct{ *pager }
 // explainCurl opens the help about curl. It returns false if the line does not ask for it.
 func (s shell) explainCurl(line string) bool {
 	words := strings.Fields(strings.ToLower(line))
-	if words[0] != curlWord && !slices.Equal(words, []string{strings.TrimSpace(helpWord), curlWord}) {
+	if slices.Index(words, curlWord) != 0 && strings.Join(words, " ") != helpWord+curlWord {
 		return false
 	}
 	m := s.m

@@ -197,8 +197,9 @@ func TestTheHomeScreenTakesTheUsualPortOnlyIfItIsFree(t *testing.T) {
 	line := u.curlLine()
 	u.run(line, "204")
 	u.Press("q", "y")
-	if got := <-sendRequest(parseCurl(t, line)); strings.HasPrefix(got, "204") || u.M.apiAddress != nil {
-		t.Errorf("after the user has left the lab, a put gets %q", got)
+	if c, err := net.Dial("tcp", parseCurl(t, line).Host); err == nil {
+		_ = c.Close()
+		t.Error("the port is open after the user has left the lab")
 	}
 	if err := taken.Close(); err != nil {
 		t.Fatal(err)
