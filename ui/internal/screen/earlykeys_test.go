@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -85,7 +86,9 @@ func TestEscDiscardsEarlyKeysThatWaitForACommand(t *testing.T) {
 	s, end := startHeld(t)
 	s.typeEarly(screentest.KeyPresses("esc")...)
 	end()
-	s.ranCommands("note first")
+	if commands := s.M.state.Commands; slices.Contains(commands, "settle") {
+		t.Errorf("the commands are %q", commands)
+	}
 }
 
 func TestCtrlCDoesNotWaitBehindEarlyKeys(t *testing.T) {

@@ -30,7 +30,7 @@ const (
 type httpPorts struct{}
 
 func (Options) listen(string) (*httpPorts, error) { return nil, nil }
-func (*runner) usePorts(*httpPorts)               {}
+func (r *runner) usePorts(ports *httpPorts)       { r.ports = ports }
 func (*Model) serve(func(tea.Msg))                {}
 func (*runner) closePorts() error                 { return nil }
 
