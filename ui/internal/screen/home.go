@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"os"
 	"path/filepath"
+	"slices"
 
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/ui/config"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/ui/internal/screen/subject"
 )
 
 // home is the home screen. It says what the program is, and has a menu of what to do next. It covers a
@@ -24,8 +26,8 @@ type home struct {
 	lessons string
 	// hidden is set if the program does not begin with the home screen.
 	hidden bool
-	// offer mentions rescued sessions, "" for none.
-	offer string
+	// rescued is the number of rescued sessions that it mentions.
+	rescued int
 }
 
 // openHome opens the home screen above this screen, and pauses a lab that plays.
@@ -35,7 +37,7 @@ func openHome(m *Model) {
 	}
 	m.pauseLab()
 	m.home = &home{Menu: Menu{Items: homeItems}, status: m.status}
-	m.home.At = len(homeItems(m)) - 1
+	m.home.At = len(homeItems(m)) - len(curlItems(m)) - 1
 	m.home.refresh(m)
 	m.overlay, m.status = m.home, frame.Status{}
 }
@@ -67,8 +69,8 @@ func closeHome(m *Model) {
 	}
 }
 
-// homeItems returns the menu, which has at most five items. The first four keep their rows. The fifth is the last of
-// otherHomeItems, and the rest of those follows the examples in their menu.
+// homeItems returns the menu, which has at most six items. The first four keep their rows. The fifth is the last of
+// otherHomeItems, and the rest of those follows the examples in their menu. The sixth leads to curl.
 func homeItems(m *Model) []Item {
 	byHand := Item{Does: m.T("Step by hand"), Line: m.T("debug it tick by tick, or Ready by Ready"), Act: func(m *Model) { m.Open(Options{told: true}) }}
 	switch own := ownCluster(m); {
@@ -84,12 +86,12 @@ func homeItems(m *Model) []Item {
 	if hidden > 0 {
 		more.Does = m.T("Examples and more")
 	}
-	return append([]Item{
+	return slices.Concat([]Item{
 		{Does: m.T("Explore a cluster"), Line: m.T("see an election, then put keys and crash nodes"), Act: showExample("election")},
 		{Does: m.T("Classroom walkthrough"), Line: cmp.Or(m.home.lessons, m.T("lessons, with questions and tasks")), Act: (*Model).OpenCourse},
 		byHand,
 		more,
-	}, others[hidden:]...)
+	}, others[hidden:], curlItems(m))
 }
 
 // otherHomeItems returns the items that are not always possible.
@@ -118,11 +120,16 @@ func backItem(m *Model) Item {
 	return back
 }
 
-// ownCluster returns the screen on which the user steps by hand: m, or one below it. It returns nil if there is none, or
-// if the user would lose something with the screens above it.
+// ownCluster returns the screen on which the user steps by hand, nil for none.
 func ownCluster(m *Model) *Model {
+	return findScreen(m, func(m *Model) bool { return m.mode.Traits().byHand || m.home != nil && m.home.atStart })
+}
+
+// findScreen returns m, or the first screen below it that matches. It returns nil if there is none, or if the user would
+// lose something with the screens above it.
+func findScreen(m *Model, matches func(*Model) bool) *Model {
 	for ; m != nil; m = m.below {
-		if m.mode.Traits().byHand || m.home != nil && m.home.atStart {
+		if matches(m) {
 			return m
 		}
 		if !m.isDisposable() {
@@ -177,7 +184,7 @@ func (h *home) key(m *Model, k tea.KeyMsg) {
 			h.toggle(m)
 			return
 		}
-		if k.String() == rescuedKey && h.offer != "" {
+		if k.String() == rescuedKey && h.rescued > 0 {
 			openRescued(m)
 			return
 		}
@@ -192,11 +199,12 @@ func (h *home) show(m *Model, f *frame.Frame) {
 	if h.hidden {
 		never = m.Within("key", "show this at the start")
 	}
-	f.Keys = []frame.Hint{{Key: m.KeyOf(keyaction.MenuChoose), Does: m.Within("key", "start")}, {Key: m.KeyOf(keyaction.MenuDown), Does: m.keyText("down")}}
+	down := m.placeHint(m.row(keyaction.MenuDown))
+	f.Keys = []frame.Hint{{Key: m.KeyOf(keyaction.MenuChoose), Does: m.Within("key", "start")}, {Key: down.Key, Does: down.Does}}
 	if !h.atStart {
 		f.Keys = append(f.Keys, frame.Hint{Key: m.KeyOf(keyaction.Leave), Does: m.Within("screen", "back")})
 	}
-	if h.offer != "" {
+	if h.rescued > 0 {
 		f.Keys = append(f.Keys, frame.Hint{Key: rescuedKey, Does: m.T("unsaved sessions")})
 	}
 	if m.role.Rights().Files {
@@ -212,11 +220,11 @@ func (h *home) shown(m *Model) *frame.Home {
 	if inPage {
 		about = m.T("Three real nodes of etcd's raft run in this page. Watch them elect a leader, save, replicate and commit. Then break them, and see what happens.")
 	}
-	if d := m.appearance.display; d != nil && d.GuessesDark(m.appearance.Theme) {
-		about += "\n" + m.T("If your background is white, type :theme light.")
+	if hint := themeHint(m); hint != "" {
+		about += "\n" + hint
 	}
-	if h.offer != "" {
-		about += "\n\n" + h.offer
+	if h.rescued > 0 {
+		about += "\n\n" + subject.Sentences(sayRescued(m, h.rescued), m.F("Press %s for the list.", rescuedKey))
 	}
 	shown := &frame.Home{
 		About: about,

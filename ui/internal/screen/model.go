@@ -136,6 +136,8 @@ func (m *Model) route(msg tea.Msg) {
 		if !m.appearance.NoMouse {
 			m.Async(tea.EnableMouseCellMotion)
 		}
+	case Action:
+		msg(m)
 	case func():
 		msg()
 	case timer:
@@ -162,7 +164,11 @@ func (m *Model) View() string {
 	if m.width == 0 || m.trace.len == 0 {
 		return ""
 	}
-	return m.draw().Render(m.palette)
+	text := m.draw().Render(m.palette)
+	if m.appearance.lacksUTF8() {
+		return display.MaskNonASCII(text)
+	}
+	return text
 }
 
 func (m *Model) draw() *grid.Grid { return m.drawFrame(m.Frame()) }
@@ -189,6 +195,7 @@ func (m *Model) Layout() frame.Layout { return scene.Layout(m.Frame(), m.width, 
 func (m *Model) Frame() *frame.Frame {
 	f := m.transit.content(&m.viewer)
 	f.Remapped, f.NoKeys, f.Status = m.remapped, m.noKeys, m.withOffer(m.shownStatus())
+	f.Curl = m.curlLine()
 	f.Signs, f.Status.Line = m.charset, briefLine(f.Status.Line)
 	if f.Touch = m.appearance.touch; f.Touch {
 		f.Remapped = m.buttons // the page has no configuration

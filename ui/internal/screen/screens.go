@@ -22,10 +22,12 @@ type Screens struct {
 	first *Model
 	// size is the last message about the size of the terminal.
 	size tea.Msg
-	// quit ends the program. Any goroutine may call it.
+	// quit ends the program, and send gives it a message. Any goroutine may call them.
 	quit func()
+	send func(tea.Msg)
 	// opened counts the screens that were opened after the first one.
 	opened int
+	early  earlyKeys
 }
 
 // stacked is the place of a screen among the screens, and what it asks of them.
@@ -47,7 +49,9 @@ type stacked struct {
 }
 
 // NewScreens returns the screens of a user who begins with m.
-func NewScreens(m *Model) *Screens { return &Screens{open: []*Model{m}, first: m, quit: func() {}} }
+func NewScreens(m *Model) *Screens {
+	return &Screens{open: []*Model{m}, first: m, quit: func() {}, send: func(tea.Msg) {}}
+}
 
 // Program returns the program that runs the screens. The role's work in the background ends with ctx.
 func (s *Screens) Program(ctx context.Context, options ...tea.ProgramOption) *tea.Program {
@@ -62,9 +66,9 @@ func (s *Screens) LocalProgram(keys terminput.File, options ...tea.ProgramOption
 	return terminput.Local{Keys: keys, Screen: os.Stdout, AsksBackground: asks}.NewProgram(s, options...)
 }
 
-// runIn lets a panic of a screen end a program.
+// runIn lets a panic of a screen end a program, and lets HTTP clients reach it.
 func (s *Screens) runIn(p *tea.Program) {
-	s.quit, s.first.crash = p.Quit, cmdrunner.NewCrash(s.first.engine, p.Quit)
+	s.quit, s.send, s.first.crash = p.Quit, p.Send, cmdrunner.NewCrash(s.first.engine, p.Quit)
 }
 
 // All returns the open screens, the visible one last.
@@ -77,15 +81,26 @@ func (s *Screens) Init() tea.Cmd { return s.Top().Init() }
 
 func (s *Screens) View() string { return s.Top().View() }
 
-// Update gives the message to the visible screen. Then it opens or closes a screen, if the user has
+// Update handles a message, and then the keys that have waited for it.
+func (s *Screens) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
+	if k, isKey := msg.(tea.KeyMsg); isKey && s.early.hold(s.Top(), k) {
+		return s, nil
+	}
+	cmd := s.update(msg)
+	for k, ok := s.early.next(s.Top()); ok; k, ok = s.early.next(s.Top()) {
+		cmd = tea.Batch(cmd, s.update(k))
+	}
+	return s, cmd
+}
+
+// update gives the message to the visible screen. Then it opens or closes a screen, if the user has
 // asked for that.
-func (s *Screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
-	program = s // also after a panic
+func (s *Screens) update(msg tea.Msg) (cmd tea.Cmd) {
 	if size, ok := msg.(tea.WindowSizeMsg); ok {
 		s.size = size
 	}
 	if r, ok := msg.(Restart); ok {
-		return s, s.restart(r)
+		return s.restart(r)
 	}
 	m := s.Top()
 	_, cmd = m.Update(msg)
@@ -104,8 +119,7 @@ func (s *Screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
 			below.ShowFailure(err)
 		}
 		if below.left {
-			_, more := s.Update(s.size)
-			return s, tea.Batch(cmd, more)
+			return tea.Batch(cmd, s.update(s.size))
 		}
 	case m.wants != nil:
 		o := *m.wants
@@ -114,17 +128,17 @@ func (s *Screens) Update(msg tea.Msg) (program tea.Model, cmd tea.Cmd) {
 			m.ShowFailure(err)
 		}
 	default:
-		return s, cmd
+		return cmd
 	}
 	if s.Top() != m {
 		s.Top().takeTyped(m)
+		s.Top().notice = m.notice // a reply of the terminal can replace a lesson
 	}
 	_, resized := s.Top().Update(s.size)
 	if top := s.Top(); top.wants != nil || top.left { // its first commands have already asked for another screen
-		_, more := s.Update(s.size)
-		resized = tea.Batch(resized, more)
+		resized = tea.Batch(resized, s.update(s.size))
 	}
-	return s, tea.Batch(cmd, resized)
+	return tea.Batch(cmd, resized)
 }
 
 // Restart is the message that closes all screens. Then it is called with the user's appearance and with the screens that
@@ -150,8 +164,7 @@ func (s *Screens) restart(first Restart) tea.Cmd {
 	s.opened++
 	m.number, m.crash = s.opened, cmdrunner.NewCrash(m.engine, s.quit)
 	s.open, s.first = []*Model{m}, m
-	_, cmd := s.Update(s.size)
-	return cmd
+	return s.update(s.size)
 }
 
 // show opens a screen above the visible one, or in its place: see replacedBy.
@@ -159,13 +172,14 @@ func (s *Screens) show(o Options) error {
 	below := s.Top()
 	o.Appearance, o.Role, o.Lessons, o.Raft = below.appearance, below.role, below.lessons, below.raft
 	o.StartsWithRing = o.StartsWithRing && o.View != frame.ClusterPage.String()
-	o.View = ""
+	o.View, o.UsualHTTP = "", below.usualHTTP
 	m, err := o.Open()
 	if err != nil {
 		return err
 	}
 	s.opened++
 	m.number, m.crash = s.opened, cmdrunner.NewCrash(m.engine, s.quit)
+	m.serve(s.send)
 	if below.replacedBy(m) {
 		m.below = below.below
 		s.open[len(s.open)-1] = m
@@ -231,8 +245,8 @@ func (m *Model) End() {
 	}
 }
 
-// Close ends the cluster of the screen, and removes its temporary files.
-func (m *Model) Close() error { return cmp.Or(m.engine.Close(), m.mode.Close()) }
+// Close ends the cluster of the screen, closes its ports, and removes its temporary files.
+func (m *Model) Close() error { return cmp.Or(m.closePorts(), m.engine.Close(), m.mode.Close()) }
 
 // prepare reads in the background what a screen needs, and then opens that screen. If the user stops
 // it, or if there is an error, the user stays where they are. line is shown meanwhile.
