@@ -83,7 +83,8 @@ type joined struct {
 }
 
 func (j joined) In(p Printer) string {
-	return strings.Join(Each(j.items, p.Say), p.Word(j.separator))
+	items := Each(j.items, p.Say)
+	return strings.Join(items, chooseSeparator(items, p.Word(j.separator)))
 }
 
 func (j joined) String() string { return j.In(Printer{}) }
@@ -149,7 +150,11 @@ func (p Printer) Sprintf(format string, args ...any) string {
 			translated[i] = argument{a, p.Say(a)}
 		}
 	}
-	return fmt.Sprintf(strings.ReplaceAll(singular(p.translate(format), args), "%w", "%v"), translated...)
+	local := p.translate(format)
+	if local != format {
+		local = spaceArguments(local, translated)
+	}
+	return fmt.Sprintf(strings.ReplaceAll(singular(local, args), "%w", "%v"), translated...)
 }
 
 // briefEnglish is Sprintf for a brief Printer without translations and names.

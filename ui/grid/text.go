@@ -200,6 +200,7 @@ func wrapLine(s string, width int) (lines []string) {
 		for next := len(say.FirstWord(near)); next <= fits; next += len(say.FirstWord(near[next:])) {
 			end = next
 		}
+		end = avoidLoneCharacter(s, end)
 		if end == 0 { // the word is longer than a line, or a wide sign is in one column
 			first, _ := First(s)
 			end = max(fits, len(first))
@@ -207,4 +208,18 @@ func wrapLine(s string, width int) (lines []string) {
 		lines = append(lines, indent+s[:end])
 		s = strings.TrimLeft(s[end:], " ")
 	}
+}
+
+// avoidLoneCharacter moves the end of a line back by one Chinese character, if the last line of the text would have only one.
+// Most words have two.
+func avoidLoneCharacter(text string, end int) int {
+	isHan := func(r rune) bool { return unicode.Is(unicode.Han, r) }
+	first, size := utf8.DecodeRuneInString(text[end:])
+	isLone := isHan(first) && strings.TrimLeftFunc(text[end+size:], unicode.IsPunct) == ""
+	moved, movedSize := utf8.DecodeLastRuneInString(text[:end])
+	before, _ := utf8.DecodeLastRuneInString(text[:end-movedSize])
+	if isLone && isHan(moved) && isHan(before) && utf8.RuneCountInString(text[:end]) > 2 { // else the line above has only one
+		return end - movedSize
+	}
+	return end
 }

@@ -2,6 +2,7 @@ package grid
 
 import (
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -73,6 +74,14 @@ func TestWrapBreaksChineseLines(t *testing.T) {
 	} {
 		if got := Wrap(tt.s, tt.width); !slices.Equal(got, tt.want) {
 			t.Errorf("Wrap(%q, %d) = %q, want %q", tt.s, tt.width, got, tt.want)
+		}
+	}
+}
+
+func TestWrapLeavesNoChineseCharacterAlone(t *testing.T) {
+	for text, want := range map[string]string{"触发加载快照": "触发加载|快照", "触发加载快照。": "触发加载|快照。", "只会触发加载快照": "只会触发加|载快照"} {
+		if got := strings.Join(Wrap(text, 10), "|"); got != want {
+			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }

@@ -35,7 +35,9 @@ func TestTheCatalogueFitsTheSource(t *testing.T) {
 	for english, text := range texts {
 		translation, ok := known[english]
 		switch {
-		case !ok && !letters.MatchString(verb.ReplaceAllString(english, "")): // the same in every language
+		case !ok && isSameInEachLanguage(english):
+		case !ok && !hasWords(english):
+			t.Errorf("%s: %q needs Chinese punctuation", text.Files[0], english)
 		case !ok || strings.TrimSpace(translation) == "":
 			t.Logf("%s: %q is not translated", text.Files[0], english)
 		case text.Format && !sameVerbs(english, translation):
@@ -90,7 +92,7 @@ func write(texts map[string]*source.Text, known map[string]string) []byte {
 		return strings.Compare(x, y)
 	})
 	for _, english := range all {
-		if known[english] == "" && !letters.MatchString(verb.ReplaceAllString(english, "")) {
+		if known[english] == "" && isSameInEachLanguage(english) {
 			continue
 		}
 		b.WriteString("\n#: " + strings.Join(texts[english].Files, " ") + "\n")
@@ -108,6 +110,13 @@ var (
 	verb    = regexp.MustCompile(`%[-+# 0-9.]*(\[\d+\])?[a-zA-Z%]`)
 	letters = regexp.MustCompile(`[a-zA-Z]{2}`)
 )
+
+func hasWords(english string) bool { return letters.MatchString(verb.ReplaceAllString(english, "")) }
+
+// isSameInEachLanguage reports whether a text has neither words, nor a colon or a semicolon between two texts.
+func isSameInEachLanguage(english string) bool {
+	return !hasWords(english) && !strings.Contains(english, ": %") && !strings.Contains(english, "; %")
+}
 
 // verbsOf returns the verbs of a format by the positions of their arguments.
 func verbsOf(format string) map[int]string {

@@ -1,0 +1,126 @@
+package say
+
+import (
+	"regexp"
+	"strconv"
+	"strings"
+	"sync"
+	"unicode"
+	"unicode/utf8"
+)
+
+// This file has the rules of Chinese typography that a translator cannot follow, because they depend on the arguments.
+
+// slot is the place of a verb in a format, and the index of its argument.
+type slot struct{ begin, end, argument int }
+
+var verbPattern = regexp.MustCompile(`%[-+# 0-9.]*(?:\[(\d+)])?.`)
+
+// slotsByFormat caches findSlots. It has only the formats of the catalogue.
+var slotsByFormat sync.Map
+
+// findSlots returns the verbs of a format that print a text as it is.
+func findSlots(format string) (slots []slot) {
+	if known, ok := slotsByFormat.Load(format); ok {
+		return known.([]slot)
+	}
+	next := 0
+	for _, match := range verbPattern.FindAllStringSubmatchIndex(format, -1) {
+		verb := format[match[0]:match[1]]
+		if verb == "%%" {
+			continue
+		}
+		if match[2] >= 0 {
+			number, _ := strconv.Atoi(format[match[2]:match[3]])
+			next = number - 1
+		}
+		hasNoFlags := len(verb) == len("%s") || verb[1] == '['
+		if hasNoFlags && strings.ContainsAny(verb[len(verb)-1:], "sv") {
+			slots = append(slots, slot{match[0], match[1], next})
+		}
+		next++
+	}
+	slotsByFormat.Store(format, slots)
+	return slots
+}
+
+// spaceArguments corrects the blanks around the translated texts among the arguments of a translated format. No blank stands
+// between two Chinese characters, and one stands between such a character and a Latin letter or a digit.
+func spaceArguments(format string, args []any) string {
+	slots := findSlots(format)
+	for i := len(slots) - 1; i >= 0; i-- {
+		s := slots[i]
+		if text := phraseAt(args, s.argument); text != "" {
+			first, _ := utf8.DecodeRuneInString(text)
+			last, _ := utf8.DecodeLastRuneInString(text)
+			format = spaceAfter(format, s.end, last)
+			format = spaceBefore(format, s.begin, first)
+		}
+	}
+	return format
+}
+
+// phraseAt returns an argument if it is a translated text, and else "". The blanks around a user's key or name stay.
+func phraseAt(args []any, i int) string {
+	if i >= len(args) {
+		return ""
+	}
+	a, _ := args[i].(argument)
+	switch a.value.(type) {
+	case *Text, Word:
+		return a.text
+	}
+	return ""
+}
+
+// spaceBefore corrects the blank before a text that begins with `first`, and stands at a place in a format.
+func spaceBefore(format string, at int, first rune) string {
+	head, hasBlank := strings.CutSuffix(format[:at], " ")
+	neighbour, _ := utf8.DecodeLastRuneInString(head)
+	if needsBlank(neighbour, first, hasBlank) == hasBlank {
+		return format
+	}
+	if hasBlank {
+		return head + format[at:]
+	}
+	return head + " " + format[at:]
+}
+
+// spaceAfter corrects the blank after a text that ends with `last`, at a place in a format.
+func spaceAfter(format string, at int, last rune) string {
+	tail, hasBlank := strings.CutPrefix(format[at:], " ")
+	neighbour, _ := utf8.DecodeRuneInString(tail)
+	if needsBlank(neighbour, last, hasBlank) == hasBlank {
+		return format
+	}
+	if hasBlank {
+		return format[:at] + tail
+	}
+	return format[:at] + " " + tail
+}
+
+// needsBlank reports whether a blank belongs between a character of a format and one of its argument. If no rule applies,
+// the format stays as it is.
+func needsBlank(ofFormat, ofArgument rune, hasBlank bool) bool {
+	switch {
+	case !unicode.Is(unicode.Han, ofFormat):
+	case unicode.Is(unicode.Han, ofArgument):
+		return false
+	case ofArgument < utf8.RuneSelf && (unicode.IsLetter(ofArgument) || unicode.IsDigit(ofArgument)):
+		return true
+	}
+	return hasBlank
+}
+
+// chooseSeparator returns the separator for some items. Chinese has one comma between clauses, and another one between names.
+func chooseSeparator(items []string, separator string) string {
+	if separator != "，" {
+		return separator
+	}
+	for _, item := range items {
+		if strings.ContainsFunc(item, func(r rune) bool { return r == ' ' || Ideographic(r) }) {
+			return separator
+		}
+	}
+	return "、"
+}
