@@ -74,13 +74,23 @@ func (t *teller) unconfirmed(n *view.Node) *say.Text {
 	return say.New("%v has applied all committed entries, but %v does not know yet that it has them.", n.ID, t.lead.ID)
 }
 
-// restart tells about the last node that was restarted, until it has caught up.
+// restart tells about the last node that was restarted, until it has caught up. A store that hangs is more important than that.
 func (t *teller) restart() Line {
 	e, began := t.last(moment.Restarted, view.Started)
 	if e == nil || !t.Node(e.Node).Up {
 		return Line{}
 	}
-	n, started := t.Node(e.Node), t.step(began).View.Node(e.Node)
+	n := t.Node(e.Node)
+	l := t.catchUp(n, began)
+	if n.WaitsForNil && n.Disk.Snapshot > 0 {
+		l.Text, l.began = say.New("The restart of %v hangs: raft runs, but newKVStore takes each nil as \"load the snapshot\", and never returns.", n.ID), began
+	}
+	return l
+}
+
+// catchUp says how far a node has come since its restart in the step `began`.
+func (t *teller) catchUp(n *view.Node, began int) Line {
+	started := t.step(began).View.Node(n.ID)
 	knowsLeader := t.lead != nil && n != t.lead && n.Lead == t.lead.ID
 	switch {
 	case n.Lead == 0 && n.Term == started.Term:

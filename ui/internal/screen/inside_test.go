@@ -44,7 +44,7 @@ func TestHelpKnowsTheNamesOfRaftexample(t *testing.T) {
 func TestASelectedChannelShowsItsValueAtEachStep(t *testing.T) {
 	s := openInside(t, 80, 24)
 	s.Press("down", "down")
-	s.Shows("confChangeC: empty; proposals waits on it")
+	s.Shows("confChangeC: empty; the proposal loop waits on it")
 	s.Do("remove 3")
 	s.Shows("confChangeC: carries remove n3 in this step")
 	s.Press("enter")

@@ -326,6 +326,9 @@ func insideValueChecks() checks {
 			isBusy := s.asked == "stopc" && s.subject().Up && s.subject().Stage != view.NoStage
 			return isIdle(s) && !s.isGone() && !isBusy
 		}),
+		"empty; the proposal loop waits on it": fact(func(s *statement) bool {
+			return isIdle(s) && !s.isGone() && (s.asked == "proposeC" || s.asked == "confChangeC")
+		}),
 		"locked for reading in this step": general("raftexample: kvstore.Lookup, kvstore.getSnapshot", reads),
 		"locked for writing in this step": general("raftexample: kvstore.readCommits, kvstore.recoverFromSnapshot", writes),
 		"not locked":                      fact(func(s *statement) bool { return !reads(s) && !writes(s) }),

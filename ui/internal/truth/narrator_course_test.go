@@ -268,6 +268,12 @@ func narratorFaultChecks() checks {
 			log := s.lastRestart(s.nodeID(0)).View.Node(s.nodeID(0)).Log
 			return knowsNoLeader(s) && nameOf(log.Entry(log.Last())) == s.text(1)
 		}),
+		"The restart of %v hangs: raft runs, but newKVStore takes each nil as \"load the snapshot\", and never returns.": prediction(func(s *statement) bool {
+			b := s.branch()
+			b.do("run %d", 2*s.electionTicks())
+			later := b.view().Node(s.nodeID(0))
+			return s.node(0).Up && s.node(0).WaitsForNil && (later.WaitsForNil || !later.Up)
+		}),
 		"%v runs again. It does not know the leader until it gets a message.": fact(knowsNoLeader),
 		"%v has heard from the leader. Now it learns which entries are committed, and applies them.": fact(func(s *statement) bool {
 			return s.node(0).Lead == s.narratedLeader().ID && s.node(0).Applied < s.highestCommit()

@@ -83,7 +83,7 @@ func (p *pane) drawPlace(row grid.Canvas, g examplestate.Goroutine, place exampl
 		row.Text(0, 0, paint.AccentStrong, markRuns)
 		stackStyle, statusStyle = paint.AccentStrong, paint.Accent
 		if p.moving != nil {
-			prefix, status = "› ", p.label(p.moving.Function)
+			prefix, status = "› ", p.label(p.moving.Callee())
 			if in := p.moving.Line.Function; in == raftexample.StartRaft || in == raftexample.ReplayWAL {
 				place.Stack = p.label(raftexample.StartRaft) // the event loop does not run yet
 			}

@@ -13,6 +13,7 @@ import (
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/code/raftexample"
 	"raftviz/ui/lang"
+	"raftviz/ui/paint"
 )
 
 func TestMain(m *testing.M) { labtest.MainInMemory(m) }
@@ -269,6 +270,28 @@ func TestEachSizeCanBeDrawnInEachLanguage(t *testing.T) {
 					t.Fatalf("%dx%d:\n%s", w, h, text)
 				}
 			}
+		}
+	}
+}
+
+func TestTheTitleHasTheCallsThatRun(t *testing.T) {
+	for want, lines := range map[string][]string{
+		"kvStore → JSON → saveSnap → raftStorage.Compact ─": {"put x 1", "put x 2", "put x 3", "settle", "snapshot 1"},
+		"remove n3 → confState → transport.RemovePeer ─":    {"remove 3", "until node(1).applied == 5"},
+		"add n4 → confState → transport.AddPeer ─":          {"add 4", "until node(1).applied == 5"},
+	} {
+		if title, _, _ := strings.Cut(textOf(led(t, lines...), 120, 35), "\n"); !strings.Contains(title, want) {
+			t.Errorf("the title is %q, want %q", title, want)
+		}
+	}
+}
+
+func TestOnlyTheWaitOfTheStoreIsRed(t *testing.T) {
+	p := newPane(led(t, forEver...), 1)
+	for function, isRed := range map[string]bool{raftexample.NewKVStore: true, raftexample.ReadCommits: true, raftexample.EventLoop: false} {
+		o := raftexample.Outline{Function: function, Until: "3.4"}
+		if got := p.lineStyle(o, raftexample.OutlineLine{}, markWaits) == paint.Bad; got != isRed {
+			t.Errorf("the wait in %s is red: %t", function, got)
 		}
 	}
 }

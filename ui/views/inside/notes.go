@@ -37,10 +37,15 @@ func (p *pane) route(width int) (text string) {
 			continue
 		}
 		joint, next := " → ", p.label(wayName(c))
-		if text == "" {
+		switch {
+		case text == "" && c.Back && c.Way == "kvStore": // the data comes out of the map
+			text, next = next, p.Cargo(c)
+		case text == "":
 			text = p.Cargo(c)
-		} else if takesNextEntry(c) {
+		case takesNextEntry(c):
 			joint = "; " + p.Cargo(c) + joint
+		case strings.HasSuffix(text, joint+next): // one function makes several calls
+			continue
 		}
 		if c.Way == examplestate.Answer {
 			next = p.Cargo(c)
@@ -74,7 +79,7 @@ func wayName(c *examplestate.Call) string {
 	if raftexample.Short(c.Way) == c.Way {
 		return c.Way
 	}
-	return c.Function
+	return c.Callee()
 }
 
 // leastTitled is the least number of rows for notes that have a title.
@@ -150,7 +155,7 @@ func (p *pane) drawCalls(c grid.Canvas) grid.Canvas {
 	}
 	column := 0
 	for _, call := range p.Calls {
-		column = max(column, grid.Width(p.label(call.Function))+4)
+		column = max(column, grid.Width(p.label(call.Callee()))+4)
 	}
 	below := 0 // the rows between a name and its text
 	if c.W()-column < leastText && c.H() >= leastTitled {
@@ -164,10 +169,10 @@ func (p *pane) drawCalls(c grid.Canvas) grid.Canvas {
 		}
 	}
 	if first == len(p.begun)-1 && below == 0 {
-		column = grid.Width(p.label(p.begun[first].Function)) + 4
+		column = grid.Width(p.label(p.begun[first].Callee())) + 4
 	}
 	for _, call := range p.begun[first:] {
-		name := p.label(call.Function)
+		name := p.label(call.Callee())
 		p.f.HitClickOnly(frame.InsidePane, c, grid.Rect{X: 2, W: grid.Width(name), H: 1}, p.item(call.Function))
 		c.Text(2, 0, paint.Strong, name)
 		_, c = top(c, below)
@@ -209,7 +214,7 @@ func (p *pane) drawChain(row grid.Canvas, calls []examplestate.Call) {
 		if cargo == "" {
 			cargo = p.Cargo(&calls[i])
 		}
-		name := p.label(calls[i].Function)
+		name := p.label(calls[i].Callee())
 		switch {
 		case i == 0:
 		case calls[i].Function == calls[i-1].Function, calls[i].Way == examplestate.Answer:

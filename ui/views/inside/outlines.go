@@ -218,7 +218,7 @@ func (p *pane) lineStyle(o raftexample.Outline, line raftexample.OutlineLine, ma
 	switch {
 	case mark == markRuns:
 		return paint.AccentStrong
-	case mark == markWaits && p.WaitsForNil && o.Until != "":
+	case mark == markWaits && p.WaitsForNil && (o.Function == raftexample.NewKVStore || o.Function == raftexample.ReadCommits):
 		return paint.Bad
 	case mark != "":
 		return paint.Text

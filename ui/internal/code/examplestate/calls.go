@@ -3,6 +3,8 @@ package examplestate
 import (
 	"slices"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	example "raftviz/ui/internal/code/raftexample"
@@ -86,6 +88,42 @@ var omitReport = Call{
 	Does: "is empty, so raft does not learn whether the snapshot has arrived",
 }
 
+// changePeers is the identifier of the two calls that change the peers of the transport.
+const changePeers = "transport.AddPeer, RemovePeer"
+
+// Callee returns the function that runs. It differs from Function if that identifier stands for two.
+func (c *Call) Callee() string {
+	if c.Function != changePeers {
+		return c.Function
+	}
+	adds, removes := false, false
+	for i := range c.step.Events {
+		for _, change := range appliedChanges(&c.step.Events[i]) {
+			isRemoval := change.Type == raftpb.ConfChangeRemoveNode
+			adds, removes = adds || !isRemoval, removes || isRemoval
+		}
+	}
+	switch {
+	case adds == removes:
+		return changePeers
+	case adds:
+		return "transport.AddPeer"
+	}
+	return "transport.RemovePeer"
+}
+
+// appliedChanges returns the membership changes that an event applies.
+func appliedChanges(e *view.Event) []raftpb.ConfChangeSingle {
+	if !isAboutChange(e) {
+		return nil
+	}
+	cc, err := view.DecodeConfChange(e.Subject.(*raftpb.Entry))
+	if err != nil {
+		return nil
+	}
+	return cc.AsV2().Changes
+}
+
 // StageLine returns the line of the event loop that runs a stage of a Ready.
 func StageLine(s view.Stage) Line { return Line{example.EventLoop, s.String()} }
 
@@ -164,7 +202,7 @@ var (
 	applyChange = []Call{
 		{Function: "node.ApplyConfChange", Line: Line{example.PublishEntries, "change"}, Way: "confState", cargo: entryCargo, Does: "tells raft the new configuration"},
 		{
-			Function: "transport.AddPeer, RemovePeer", Line: Line{example.PublishEntries, "peer"}, Way: "transport.Send", cargo: entryCargo,
+			Function: changePeers, Line: Line{example.PublishEntries, "peer"}, Way: "transport.Send", cargo: entryCargo,
 			Does: "connects to a new member, or forgets a removed one",
 		},
 	}
@@ -175,7 +213,7 @@ var (
 	takeSnapshot = []Call{
 		{Function: example.TriggerSnapshot, Line: Line{example.TriggerSnapshot, "count"}, when: inStage(view.TriggerSnapshot), Does: "takes a snapshot after snapCount entries"},
 		{Function: example.TriggerSnapshot, Line: Line{example.TriggerSnapshot, "get"}, when: not(inStage(view.TriggerSnapshot)), Does: "takes a snapshot early, because a user has asked for it"},
-		{Function: "kvstore.getSnapshot", Line: Line{example.TriggerSnapshot, "get"}, Way: "kvStore", cargo: fixed("JSON"), Does: "returns the map as JSON"},
+		{Function: "kvstore.getSnapshot", Line: Line{example.TriggerSnapshot, "get"}, Way: "kvStore", Back: true, cargo: fixed("JSON"), Does: "returns the map as JSON"},
 	}
 )
 

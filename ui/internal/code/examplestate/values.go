@@ -101,7 +101,11 @@ func (p *Process) channel(name string) string {
 		return Unset
 	}
 	for g := range Goroutines {
-		if place := p.Place(g); slices.Contains(strings.Fields(place.WaitsOn), name) {
+		switch place := p.Place(g); {
+		case !slices.Contains(strings.Fields(place.WaitsOn), name):
+		case g == Proposals:
+			return p.f.T("empty; the proposal loop waits on it")
+		default:
 			return p.f.F("empty; %s waits on it", strings.TrimPrefix(place.Stack, "serveChannels › "))
 		}
 	}
