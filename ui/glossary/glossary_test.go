@@ -108,7 +108,8 @@ func TestEachSpecialCaseIsAPartOfItsTerm(t *testing.T) {
 }
 
 func TestNamesOfRaftsSourceAreExplained(t *testing.T) {
-	names := strings.Fields("raftLog unstable stableTo StateProbe Inflights readOnly")
+	names := strings.Fields("raftLog unstable stableTo StateProbe Inflights readOnly ErrProposalDropped ErrStepPeerNotFound ErrStepLocalMsg " +
+		"ErrStopped ErrCompacted ErrUnavailable ErrSnapOutOfDate ErrSnapshotTemporarilyUnavailable")
 	names = slices.AppendSeq(names, maps.Values(raftpb.MessageType_name))
 	for _, name := range slices.AppendSeq(names, maps.Keys(explainedBy)) {
 		if _, ok := Of(name); !ok {
