@@ -28,6 +28,7 @@ var terms = strings.Fields(`
 	raftLog unstable offset stableSnapTo findConflict commitTo msgsAfterAppend Step stepLeader stepCandidate stepFollower
 	isUpToDate canVote VoteResult maybeAppend maybeCommit resetRandomizedElectionTimeout tocommit
 	tickElection tickHeartbeat propc recvc confc tickc readyc advancec
+	currentTerm votedFor lastLogIndex commitIndex lastApplied
 	NewRawNode Bootstrap Campaign TransferLeader Logger
 	Ready Rejected ReportSnapshot ReportUnreachable STAGE STEP STEPS Save SaveSnap SaveSnapshot
 	SetHardState Snapshot Snapshotter SoftState StateProbe StateReplicate StateSnapshot Storage Sync

@@ -38,11 +38,11 @@ func describeNode(f *frame.Frame, item frame.Item) *Description {
 	for _, p := range whole.Progress {
 		progress.add(view.NodeID(p.ID), p, p.State)
 	}
-	d.add(state, ready)
+	d.add(takePaperState(&state), progress, ready)
 	if !n.Unknown.Has(view.FactConfig) {
 		d.add(fieldsOf("configuration", whole.Configuration))
 	}
-	d.add(progress, store(n))
+	d.add(store(n), state)
 	if n.Unknown.Has(view.FactDisk) {
 		return d
 	}
@@ -51,6 +51,29 @@ func describeNode(f *frame.Frame, item frame.Item) *Description {
 		d.see = []string{fmt.Sprintf("show node %d", n.ID), fmt.Sprintf("show disk %d", n.ID)}
 	}
 	return d
+}
+
+// paperState has the fields of a node that figure 2 of the Raft paper has, in its order and with its names. The leader's
+// nextIndex and matchIndex are in the progress.
+var paperState = []struct{ field, inPaper string }{
+	{"role", ""}, {"term", "currentTerm"}, {"vote", "votedFor"}, {"first", ""}, {"last", "lastLogIndex"}, {"commit", "commitIndex"}, {"applied", "lastApplied"},
+}
+
+// takePaperState moves these fields to a group of their own.
+func takePaperState(state *group) group {
+	paper := group{title: say.Word("state, as in the Raft paper")}
+	for _, p := range paperState {
+		i := slices.IndexFunc(state.rows, func(r row) bool { return r.name == p.field })
+		if i < 0 {
+			continue
+		}
+		r := state.rows[i]
+		if p.inPaper != "" {
+			r.value = say.New("%s (%s)", r.value, p.inPaper)
+		}
+		paper.rows, state.rows = append(paper.rows, r), slices.Delete(state.rows, i, i+1)
+	}
+	return paper
 }
 
 // recorded returns what a recording says of a member.

@@ -122,7 +122,7 @@ func TestCopyingWritesOSC52(t *testing.T) {
 			text, _ = base64.StdEncoding.DecodeString(found[1])
 		}
 	}
-	if !strings.HasPrefix(string(text), "n1 follower\n") || !strings.Contains(string(text), "\n  term: 1\n") {
+	if !strings.HasPrefix(string(text), "n1 follower\n") || !strings.Contains(string(text), "\n  term: 1 (currentTerm)\n") {
 		t.Errorf("the copied text is %q, want the description of n1", text)
 	}
 	tm.Wait("asked the terminal")

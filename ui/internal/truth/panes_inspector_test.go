@@ -24,7 +24,7 @@ func init() {
 				"after a crash", "after a power loss", "allocated", "arrives", "cause", "configuration", "delivery", "disk", "empty", "end", "ended in", "entry", "event", "result",
 				"events of step %d", "failure", "file %s", "first record", "index %d", "key %s", "message", "message #%d", "node", "on the nodes",
 				"operations, newest first", "outcome", "position", "progress", "progress of %v", "quorum", "request", "request %d", "see also",
-				"value", "written by", "read by", "outline", "outline up to etcd %s", "next step", "none", "on %v at step %d", "segment of the WAL", "sent", "snapshot file", "step", "store", "the configuration", "used", "violation", "what the words mean", "why"),
+				"value", "written by", "read by", "outline", "outline up to etcd %s", "next step", "none", "on %v at step %d", "segment of the WAL", "sent", "snapshot file", "state, as in the Raft paper", "step", "store", "the configuration", "used", "violation", "what the words mean", "why"),
 			elsewhere("%d to %d", "its entries are unknown", "is committed", "place", "state", "the line in the log", "time", "unknown")),
 	})
 }
