@@ -120,7 +120,7 @@ func TestTheKeysGoThroughTheReadiesOfATickFromTheFirstOne(t *testing.T) {
 				takes = append(takes, at)
 			}
 		}
-		s.Shows("( first")
+		s.Shows("( for the first")
 		tick := s.M.view().Tick
 		for i, key := range []string{"(", ")", ")"} {
 			s.Press(key)
@@ -315,7 +315,7 @@ func TestTheBoxAfterAScriptOpensItsFirstReady(t *testing.T) {
 	s.Resize(120, 35)
 	before := s.M.at
 	s.Do("run 1 settled")
-	s.Shows("( first")
+	s.Shows("( for the first")
 	s.Press("(")
 	first := before + 1
 	for s.M.Step(first).Kind != view.KindTake {

@@ -11,6 +11,8 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/ticksummary"
+	"raftviz/ui/internal/screen/subject"
 	"raftviz/ui/views/ready"
 )
 
@@ -24,15 +26,39 @@ func speakOfKeptReady(m *moment, id view.NodeID) {
 	if f.Ready == nil || !m.v.Node(id).Up {
 		return
 	}
-	title := m.rewound(m.at)
+	judgeTitle(m, f, ", then ")
+}
+
+// speakOfReadyOfTick is speakOfKeptReady for the Ready that the screen shows after a whole tick.
+func speakOfReadyOfTick(m *moment, id view.NodeID) {
+	f := m.frameWithoutFiles(frame.ClusterPage, id)
+	steps := subject.Steps{Lab: m.lab, Kept: m.lab.Kept(), Summary: m.past, At: m.at, Tick: ticksummary.At(m.lab.Kept(), m.at)}
+	if about := (subject.Situation{Steps: steps, Choice: subject.Choice{Framed: id}}).Subject(); about.IsOfTick {
+		about.Show(f)
+		judgeTitle(m, f, ", from this tick")
+	}
+}
+
+// judgeTitle draws the Ready of a frame, and judges the texts that begin with a prefix.
+func judgeTitle(m *moment, f *frame.Frame, prefix string) {
+	id, title := f.ReadyNode(), m.rewound(m.at)
 	title.heard = func(all []*statement) {
 		for _, s := range all {
-			if strings.HasPrefix(s.format, ", then ") {
+			if strings.HasPrefix(s.format, prefix) {
 				m.heard([]*statement{s})
 			}
 		}
 	}
 	title.judgeDrawing(topic{asked: fmt.Sprint("kept Ready of ", id), id: id}, drawing{}, 140, 9, func(c grid.Canvas) { ready.Draw(f, c) })
+}
+
+// showsReadyOfTick reports whether the subject has taken the pane's Ready since the previous tick has ended.
+func (s *statement) showsReadyOfTick() bool {
+	isShown := func(e *view.Event) bool {
+		return e.Node == s.id && e.Kind == view.Took && s.paneShows(fmt.Sprintf("Ready #%d ", e.Index))
+	}
+	taken := s.lastStepUpTo(s.at, func(step *view.Step) bool { return hasEvent(step, isShown) })
+	return taken > ticksummary.PreviousEnd(s.lab.Kept(), s.at)
 }
 
 // keepsReady reports whether the pane has the subject's last Ready with more than heartbeats, and others have followed it.

@@ -30,6 +30,7 @@ func init() {
 func speakReady(m *moment) {
 	for _, id := range m.nodesOfPanes() {
 		speakOfKeptReady(m, id)
+		speakOfReadyOfTick(m, id)
 		about := topic{asked: fmt.Sprint("view ready of ", id), id: id}
 		f := m.frameWithoutFiles(frame.ReadyPage, id)
 		m.judgeDrawing(about, drawing{}, 140, 9, func(c grid.Canvas) { ready.Draw(f, c) })
@@ -233,6 +234,7 @@ func wentDownBy(kind view.EventKind, cause view.StopCause) check {
 func readyTitleChecks() checks {
 	waits := fact(func(s *statement) bool { return s.subject().ReadyWaiting })
 	return checks{
+		", from this tick":       fact((*statement).showsReadyOfTick),
 		", the last one":         fact(func(s *statement) bool { return s.lastReady().complete() }),
 		", then only heartbeats": fact((*statement).keepsReady),
 		", then heartbeats":      fact((*statement).keepsReady),

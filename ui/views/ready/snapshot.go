@@ -44,7 +44,11 @@ func (v *readyView) takenSnapshot() *view.Event {
 	if v.rd != nil && len(v.Ready) > 0 {
 		first = v.Ready[0].Step
 	}
-	for i, left := v.At, frame.LookBack; i >= first && left > 0 && v.node.Disk.Snapshot > 0; i, left = i-1, left-1 {
+	last := v.At
+	if v.IsReadyOfTick { // a later Ready can have taken one
+		last = v.Ready[len(v.Ready)-1].Step
+	}
+	for i, left := last, frame.LookBack; i >= first && left > 0 && v.node.Disk.Snapshot > 0; i, left = i-1, left-1 {
 		if v.KeepsReady {
 			for _, idle := range v.Summary.IdleIn(i, i) {
 				i = idle.First

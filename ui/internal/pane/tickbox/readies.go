@@ -11,7 +11,7 @@ import (
 	"raftviz/ui/paint"
 )
 
-// This file draws the list of the tick's Readies: "Readies n3 #2, n1 #2 +5  ( first".
+// This file draws the list of the tick's Readies: "Readies n3 #2, n1 #2 +5  press ( for the first".
 
 // list is a line of text. items has the item that a click on each piece chooses, or the zero Item.
 type list struct {
@@ -26,15 +26,7 @@ func (l *list) add(item frame.Item, pieces ...paint.Piece) {
 
 // listReadies names the first Ready and the next ones that fit into a width, and counts the others.
 func (b box) listReadies(width int) (l list) {
-	var key []paint.Piece
-	if b.offersKeys() && b.Tick.Phase == ticksummary.Ended { // inside a tick, the key goes to the previous Ready
-		key = []paint.Piece{paint.In(paint.Key, "  "+b.Key(keyaction.PreviousReady.Name(), "(")), paint.Label(" " + b.Within("Ready", "first"))}
-	}
-	table := keyaction.View(frame.ReadyPage).Name()
-	var tableKey []paint.Piece
-	if b.offersKeys() && b.Lesson == nil && width >= len("Readies n1 #100 +10  ( first  2 table") {
-		tableKey = []paint.Piece{paint.In(paint.Key, "  "+b.Key(table, "2")), paint.Label(" " + b.Within("Ready", "table"))}
-	}
+	keys := b.listKeys(width)
 	count := func(hidden int) paint.Piece {
 		if hidden == 0 {
 			return paint.Piece{}
@@ -43,7 +35,7 @@ func (b box) listReadies(width int) (l list) {
 	}
 	l.add(frame.Item{}, paint.Label(b.T("Readies")))
 	hidden, separator := len(b.Tick.Readies), " "
-	room := width - paint.Width(l.pieces) - paint.Width(key) - paint.Width(tableKey)
+	room := width - paint.Width(l.pieces) - paint.Width(keys.pieces)
 	for i, rd := range b.Tick.Readies {
 		name := paint.Plain(fmt.Sprintf("%s #%d", b.Node(rd.Node), rd.Number))
 		if rd.OnlyHeartbeats {
@@ -58,8 +50,32 @@ func (b box) listReadies(width int) (l list) {
 		hidden, separator = hidden-1, ", "
 	}
 	l.add(frame.Item{}, count(hidden))
-	l.add(frame.Item{Kind: frame.Press, Name: keyaction.PreviousReady.Name()}, key...)
-	l.add(frame.Item{Kind: frame.Press, Name: table}, tableKey...)
+	return list{slices.Concat(l.pieces, keys.pieces), slices.Concat(l.items, keys.items)}
+}
+
+// listKeys names the keys that show the Readies, for a list of that width. It uses a sentence, because a lone "(" reads like a typo.
+func (b box) listKeys(width int) (l list) {
+	if !b.offersKeys() {
+		return l
+	}
+	add := func(action keyaction.ID, usual, does string) {
+		lead := paint.Label("  " + b.Within("Ready", "press") + " ")
+		if l.pieces != nil {
+			lead = paint.Label(b.Within("Ready", ", or") + " ")
+		}
+		l.add(frame.Item{}, lead)
+		l.add(frame.Item{Kind: frame.Press, Name: action.Name()}, paint.In(paint.Key, b.Key(action.Name(), usual)), paint.Label(does))
+	}
+	switch {
+	case b.Tick.Phase != ticksummary.Ended: // inside a tick, the key goes to the previous Ready
+	case width >= len("Readies n1 #100 +10  press ( for the first"):
+		add(keyaction.PreviousReady, "(", " "+b.Within("Ready", "for the first"))
+	default:
+		add(keyaction.PreviousReady, "(", "")
+	}
+	if width >= len("Readies n1 #100, n2 #100 +10  press ( for the first, or 2 for all") {
+		add(keyaction.View(frame.ReadyPage), "2", " "+b.Within("Ready", "for all"))
+	}
 	return l
 }
 

@@ -105,7 +105,7 @@ func TestTheBoxNamesOrCountsEachReadyOfTheTick(t *testing.T) {
 		if hidden := len(want) - len(areas); hidden > 0 {
 			list += fmt.Sprintf(" +%d", hidden)
 		}
-		if box := strings.Join(rows, "\n"); len(areas) == 0 || !strings.Contains(box, list+"  ( first") || !strings.Contains(box, "tick 15 ") {
+		if box := strings.Join(rows, "\n"); len(areas) == 0 || !strings.Contains(box, list+"  press (") || !strings.Contains(box, "tick 15 ") {
 			t.Fatalf("width %d: the box lacks %q:\n%s", w, list, box)
 		}
 	}
@@ -114,7 +114,7 @@ func TestTheBoxNamesOrCountsEachReadyOfTheTick(t *testing.T) {
 func TestOnlyTheEndOfATickOffersItsFirstReady(t *testing.T) {
 	s := run(t, "run 15 settled")
 	rows, _ := draw(s, s.Lab().Len()-2, 100, 6)
-	if box := strings.Join(rows, "\n"); !strings.Contains(box, "Readies n3 #2") || strings.Contains(box, "( first") {
+	if box := strings.Join(rows, "\n"); !strings.Contains(box, "Readies n3 #2") || strings.Contains(box, "press (") {
 		t.Errorf("the box must list the Readies without a key:\n%s", box)
 	}
 }

@@ -42,6 +42,11 @@ type Ready struct {
 	Number         uint64
 	Step           int
 	OnlyHeartbeats bool
+	// changesRole is set if it is the node's first Ready in a new role.
+	changesRole bool
+	// place and isRare are its rank in the notation. Only a tick that has ended has them.
+	place  int
+	isRare bool
 }
 
 // Phase says which part of a tick a summary has.
@@ -83,6 +88,8 @@ type Row struct {
 	tickedAt int
 	// wentDown and started are set if the node's process has done so. missedTick is set if a stall has kept a tick from raft.
 	wentDown, started, missedTick bool
+	// hasNewRole is set from a change of the role until the node takes a Ready.
+	hasNewRole bool
 	// wonTerm is the last term that the node has won, 0 for none.
 	wonTerm uint64
 	// endedBy is the message that has made the node a follower after its last campaign, nil for none. endedRole is the role
@@ -120,6 +127,8 @@ func Update(nearby *Summary, kept *history.Kept, at int) *Summary {
 		s.Phase = Open
 	case tick.Last < at:
 		s.Phase = Between
+	default:
+		s.rankReadies(kept)
 	}
 	var known []Column
 	if nearby != nil {
@@ -245,7 +254,7 @@ func (r *Row) addLife(was, now *view.Node) {
 }
 
 func (r *Row) addRole(step *view.Step, was, now *view.Node) {
-	r.Roles, r.endedBy = append(r.Roles, now.Role), nil
+	r.Roles, r.endedBy, r.hasNewRole = append(r.Roles, now.Role), nil, true
 	switch {
 	case now.Role == view.Leader:
 		r.wonTerm = now.Term
@@ -279,10 +288,12 @@ func (s *Summary) addEvent(step *view.Step, e *view.Event) {
 	if m, isMessage := e.Subject.(*view.Message); isMessage && fates[e.Kind] != 0 {
 		s.addMessage(m, fates[e.Kind])
 	}
+	r := s.Row(e.Node)
 	if e.Kind == view.Took {
-		s.Readies, s.HasReadies = append(s.Readies, Ready{e.Node, e.Index, step.Step, step.NewReady() == nil}), true
+		rd := Ready{Node: e.Node, Number: e.Index, Step: step.Step, OnlyHeartbeats: step.NewReady() == nil, changesRole: r != nil && r.hasNewRole}
+		s.Readies, s.HasReadies = append(s.Readies, rd), true
 	}
-	if r := s.Row(e.Node); r != nil {
+	if r != nil {
 		r.addEvent(step, e)
 	}
 }
@@ -294,6 +305,8 @@ func (r *Row) addEvent(step *view.Step, e *view.Event) {
 		}
 	}
 	switch {
+	case e.Kind == view.Took:
+		r.hasNewRole = false
 	case e.ReplacedChange():
 		r.replacedChange = sayReplacedChange(step, e)
 	case e.Kind == view.Refused && step.Kind == view.KindTick:

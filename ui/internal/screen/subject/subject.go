@@ -3,7 +3,7 @@
 //
 //	the user                the heavy frame                   the caption, the Ready and the code
 //	runs or shows steps     goes to the node that acts        that node
-//	runs or shows ticks     goes to the node of the news      the whole tick
+//	runs or shows ticks     goes to the node of the news      the whole tick, and its most important Ready
 //	chooses a node          goes there, until the next step   that node
 //	lets the cluster play   stays                             the node that acts
 //	pauses                  goes to the node that has acted   unchanged
@@ -59,10 +59,10 @@ type Subject struct {
 	// Node is the node of the caption, of the Ready and of the code.
 	Node view.NodeID
 	// Ready has the steps of its current or last Ready, as frame.ReadySteps returns them. KeepsReady is set if it has
-	// had later ones, with only heartbeats.
-	Ready      []*view.Step
-	KeepsReady bool
-	in         Situation
+	// had later ones, with only heartbeats. IsOfTick is also set if the later ones were less important ones of the same tick.
+	Ready                []*view.Step
+	KeepsReady, IsOfTick bool
+	in                   Situation
 }
 
 // Subject returns what the screen is about.
@@ -72,6 +72,9 @@ func (s Situation) Subject() Subject {
 	about.KeepsReady = about.Ready != nil
 	if !about.KeepsReady {
 		about.Ready = frame.ReadySteps(s.Kept.Step, about.Node, s.Oldest, s.At)
+	}
+	if main := s.readyOfTick(about.Node); len(main) > 0 && len(about.Ready) > 0 && main[0].Step != about.Ready[0].Step {
+		about.Ready, about.KeepsReady, about.IsOfTick = main, true, true
 	}
 	return about
 }
@@ -89,7 +92,7 @@ func (s Situation) Node() view.NodeID {
 // Show gives the subject to the panes of a frame.
 func (s Subject) Show(f *frame.Frame) {
 	f.Selected, f.Pinned, f.Skims = s.in.Framed, s.in.Pinned, s.in.skims()
-	f.Acting, f.Ready, f.KeepsReady = s.Node, s.Ready, s.KeepsReady
+	f.Acting, f.Ready, f.KeepsReady, f.IsReadyOfTick = s.Node, s.Ready, s.KeepsReady, s.IsOfTick
 }
 
 // IsOfOther reports whether a step belongs to another node than the subject.

@@ -6,6 +6,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
+	"raftviz/ui/frame"
 	"raftviz/ui/internal/pane/ticksummary"
 )
 
@@ -29,12 +30,46 @@ func (s Steps) isAboutTick() bool {
 	return s.Tick != nil && s.Tick.Phase == ticksummary.Ended && s.At > 0
 }
 
-// nodeOfTick returns the node of the tick's most important event, or else the framed one. Keys could not act on a node that is down.
+// nodeOfTick returns the node of the tick's most important Ready or event, or else the framed one. Keys could not act on a
+// node that is down.
 func (s Situation) nodeOfTick() view.NodeID {
+	id := s.Framed
 	if news := s.Tick.News(); len(news) > 0 && news[0].Node != 0 && s.view().Node(news[0].Node).Up {
-		return news[0].Node
+		id = news[0].Node
 	}
-	return s.Framed
+	return s.Tick.MainNode(id)
+}
+
+// readyOfTick returns the steps of a node's most important Ready in the tick that has just ended. It returns nil if the
+// screen shows another Ready: one that is not done, or the last one beside a lesson, whose text can be about it.
+func (s Situation) readyOfTick(id view.NodeID) []*view.Step {
+	if !s.isAboutTick() || s.Plays || s.InLesson {
+		return nil
+	}
+	main, n := s.Tick.MainReady(id), s.view().Node(id)
+	if main == nil || n.BusyLane() != view.NoLane || n.ReadyWaiting || n.StalledLane() != view.NoLane {
+		return nil
+	}
+	return frame.ReadySteps(s.Kept.Step, id, s.Oldest, s.endOfReady(s.Kept.Step(main.Step)))
+}
+
+// endOfReady returns the last step that works on the Ready which a step has taken.
+func (s Steps) endOfReady(take *view.Step) int {
+	end, rd := take.Step, take.NewReady()
+	for at := end + 1; at <= min(s.At, take.Step+frame.LookBack-1); at++ {
+		switch step := s.Kept.Step(at); {
+		case step.Node != take.Node:
+		case rd.Async:
+			if step.AsyncReady(s.before(step)) == rd {
+				end = at
+			}
+		case step.Kind == view.KindTake:
+			return end
+		case step.Kind == view.KindStage:
+			end = at
+		}
+	}
+	return end
 }
 
 // wholeTick returns the caption of the tick: its most important event, and the next ones while they fit.

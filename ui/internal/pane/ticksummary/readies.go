@@ -1,0 +1,48 @@
+package ticksummary
+
+import (
+	"raftviz/cluster"
+	"raftviz/cluster/history"
+	"raftviz/cluster/view"
+)
+
+// This file finds the most important Ready of a whole tick.
+
+// rankReadies gives each Ready its place in the order of the notation. A change of the role counts as what the caption is about.
+func (s *Summary) rankReadies(kept *history.Kept) {
+	for i := range s.Readies {
+		rd := &s.Readies[i]
+		if taken := kept.Step(rd.Step).NewReady(); taken != nil {
+			before := kept.Step(rd.Step - 1).View.Node(rd.Node)
+			rd.place, rd.isRare = cluster.Notation{}.RankReady(before, taken, rd.changesRole)
+		}
+	}
+}
+
+// MainReady returns the most important Ready that a node has taken in a tick that has ended, and of these the newest. It
+// returns nil if the node has had only heartbeats, or has gone down.
+func (s *Summary) MainReady(id view.NodeID) (main *Ready) {
+	if r := s.Row(id); r == nil || r.wentDown || !r.Now.Up {
+		return nil
+	}
+	for i := range s.Readies {
+		rd := &s.Readies[i]
+		if rd.Node == id && !rd.OnlyHeartbeats && (main == nil || rd.place <= main.place) {
+			main = rd
+		}
+	}
+	return main
+}
+
+// MainNode returns the node that a tick which has ended is about. That is the given one, unless another one has a more
+// important Ready with a snapshot, a membership change, a refusal or replaced entries.
+func (s *Summary) MainNode(usual view.NodeID) view.NodeID {
+	id, main := usual, s.MainReady(usual)
+	for _, r := range s.Rows {
+		rd := s.MainReady(r.Now.ID)
+		if rd != nil && rd.isRare && (main == nil || rd.place < main.place) {
+			id, main = rd.Node, rd
+		}
+	}
+	return id
+}
