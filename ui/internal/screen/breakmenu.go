@@ -19,6 +19,9 @@ import (
 
 // This file has the menu of the breakpoints. A "stop" is an argument of the command "breakpoint", such as "send".
 
+// refusedAppend is the stop at a follower that refuses entries.
+const refusedAppend = "refused MsgApp"
+
 // openBreakpoints opens the menu. Its offers stay the same while a cluster runs behind it.
 func openBreakpoints(m *Model) {
 	offers := offerStops(m)
@@ -148,7 +151,7 @@ func generalStopItems(m *Model) []Item {
 		{Key: "e", Does: m.T("pause when a leader is elected"), Line: "breakpoint " + command.Election},
 		{Key: "c", Does: m.T("pause when entries are committed"), Line: "breakpoint " + command.Commit},
 		{Key: "a", Does: m.T("pause when a client is answered"), Line: "breakpoint " + command.Acknowledgement},
-		{Key: "n", Does: m.T("pause when a node refuses a MsgApp"), Line: "breakpoint refused MsgApp"},
+		{Key: "n", Does: m.T("pause when a node refuses a MsgApp"), Line: "breakpoint " + refusedAppend},
 		{Key: "m", Does: m.T("pause at a message, field or stage") + " …", Act: openNamedStops},
 		{Key: "o", Does: m.T("pause when a condition holds"), Line: "breakpoint ", Complete: true},
 		{Key: "w", Does: m.T("pause when a value changes"), Line: "watch ", Complete: true},
@@ -178,8 +181,12 @@ func (m *Model) wayToBreakpoint(out Outcome) string {
 	if !out.addedBreakpoint || out.addedBranch || m.playing() || m.appearance.touch {
 		return ""
 	}
-	if p := m.state.Breakpoints[len(m.state.Breakpoints)-1].Point; p != nil && p.Node() != 0 && m.view().Node(p.Node()) == nil {
+	switch p := m.state.Breakpoints[len(m.state.Breakpoints)-1].Point; {
+	case p == nil:
+	case p.Node() != 0 && m.view().Node(p.Node()) == nil:
 		return m.F("there is no %v", p.Node())
+	case p.String() == refusedAppend && m.row(keyaction.Members).isInBottomLine(m) && m.Allows(keyaction.Members.Name()):
+		return m.F("%s f runs to it; to cause one, first add a member with %s", m.KeyOf(keyaction.Breakpoint), m.KeyOf(keyaction.Members))
 	}
 	return m.F("%s f runs to it", m.KeyOf(keyaction.Breakpoint))
 }

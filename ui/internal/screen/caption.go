@@ -45,11 +45,12 @@ func (m *Model) showCaption(c subject.Caption, advice string) {
 	if c.Topic == subject.Timers {
 		advice = tickAdvice(m)
 	}
-	m.told = shownCaption{}
-	m.explain(c.Text(advice))
+	prelude := m.prelude
+	m.told, m.prelude = shownCaption{}, ""
+	m.explain(subject.Sentences(prelude, c.Text(advice)))
 	if advice == howToStep(m) && m.cutsStatus() { // the bottom line has these keys too, so they need not cover the Ready
 		advice = ""
-		m.explain(c.Text(advice))
+		m.explain(subject.Sentences(prelude, c.Text(advice)))
 	}
 	m.told = shownCaption{m.status.Note, m.situation().Node(), c.Topic, advice != ""}
 }
@@ -79,7 +80,11 @@ func (labMode) tell(m *Model, _ int) {
 
 // whatIdleCanDo names the keys that change an idle cluster.
 func whatIdleCanDo(m *Model) string {
-	if m.offersKey(keyaction.Put) && m.Allows(keyaction.Put.Name()) && tickAdvice(m) != "" {
+	canChoose := m.offersKey(keyaction.Put) && m.Allows(keyaction.Put.Name()) && tickAdvice(m) != ""
+	if canChoose && m.situation().ShowsIdleHeartbeats(m.arrival()) {
+		return m.F("To get past them, press %s for a put, or %s for a whole tick.", m.KeyOf(keyaction.Put), m.KeyOf(keyaction.NextTick))
+	}
+	if canChoose {
 		return m.F("Press %s to write a key, or %s for a whole tick.", m.KeyOf(keyaction.Put), m.KeyOf(keyaction.NextTick))
 	}
 	return cmp.Or(tickAdvice(m), m.F("Press %s to watch the heartbeats.", m.KeyOf(keyaction.Play)))

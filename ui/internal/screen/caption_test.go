@@ -27,7 +27,7 @@ func TestTheKeyForTheNextReadyShowsTheHeartbeatsOfAnIdleCluster(t *testing.T) {
 	for _, node := range []string{"n3", "n1", "n2", "n3"} {
 		s.Press(")")
 		s.caption("The cluster is idle. " + node + " has taken a Ready that has only heartbeats")
-		s.caption("Press p to write a key, or . for a whole tick.")
+		s.caption("To get past them, press p for a put, or . for a whole tick.")
 		s.Shows("MsgHeartbeat")
 	}
 	s.Press("S")

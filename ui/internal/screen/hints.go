@@ -162,6 +162,9 @@ func (b *binding) rank(m *Model) rank {
 	if r, ok := ranksInTable[b.id]; ok && b.hint.rank != unranked && isInTable(m) {
 		return r
 	}
+	if b.id == keyaction.Play && b.hint.rank == urgent && stepsByHand(m) && m.at > m.trace.oldest && !m.Past() { // the way back has its place
+		return spare
+	}
 	isUrgentRestart := b.id == keyaction.Restart && b.hint.rank == urgent
 	isNarrowClusterView := m.width < roomyLine && m.page == frame.ClusterPage
 	if isUrgentRestart && isNarrowClusterView && canStep(m) {
@@ -172,6 +175,15 @@ func (b *binding) rank(m *Model) rank {
 	}
 	return b.hint.rank
 }
+
+// stepsByHand reports whether the user has chosen "Step by hand", and has paused. The bottom line then always has a way back.
+func stepsByHand(m *Model) bool { return m.mode.Traits().byHand && paused(m) }
+
+// offersTickBack reports whether the way back in the bottom line is a whole tick.
+func offersTickBack(m *Model) bool { return stepsByHand(m) && m.byTicks && offersNextReady(m) }
+
+// offersStepBack reports whether the way back in the bottom line is one step.
+func offersStepBack(m *Model) bool { return (m.Past() || stepsByHand(m)) && !offersTickBack(m) }
 
 // hintNow returns the hint for a key of the main screen or of a lesson.
 func (b *binding) hintNow(m *Model) frame.Hint {

@@ -110,7 +110,8 @@ func (m *Model) route(msg tea.Msg) {
 	case tea.WindowSizeMsg:
 		m.width, m.height = clampSize(msg.Width, msg.Height)
 	case tea.KeyMsg:
-		m.awaited, m.held, m.notice, m.offer = nil, heldResult{}, heldResult{}, ""
+		m.awaited = nil
+		m.dropPassingTexts()
 		if m.role.Accept(m, msg) {
 			m.typed(msg)
 		}
@@ -118,7 +119,7 @@ func (m *Model) route(msg tea.Msg) {
 		m.awaited = nil
 		if msg.Action == tea.MouseActionPress {
 			m.transit.skip()
-			m.held, m.notice, m.offer = heldResult{}, heldResult{}, ""
+			m.dropPassingTexts()
 		}
 		m.mouse(msg)
 	case terminput.LongPaste:

@@ -22,7 +22,7 @@ func TestAClickChoosesAMenuItem(t *testing.T) {
 	if s.M.overlay == nil || s.M.trace.len != steps || s.M.Frame().Dialog.Note != "it is down" {
 		t.Errorf("a click chooses an item that is disabled, because n2 is down: status %+v", s.M.status)
 	}
-	s.Press("down") // the note has covered the last items
+	s.Press("end") // the note has covered the last items
 	s.Click("make n2 break a rule")
 	s.Shows("rules for n2")
 	s.Click("send-before-save")

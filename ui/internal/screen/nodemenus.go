@@ -84,6 +84,7 @@ func faultsOf(m *Model, id view.NodeID) []Item {
 		{Key: "d", Does: m.F("make %v's disk fail in a stage", id), Line: "fail-disk " + word + " at ", Complete: true, endings: writing, disabled: down, onNode: true},
 		m.unlessObstacle(stalled, Item{Key: "t", Does: m.F("set %v's election timeout", id), Line: "timeout " + word + " ", Complete: true, endings: timeouts(m.state.Settings), disabled: down, onNode: true}),
 		m.unlessObstacle(offer.Snapshot(m.view(), id), Item{Key: "s", Does: m.F("snapshot and compact %v", id), Line: "snapshot " + word, disabled: down, onNode: true}),
+		needSnapshotItem(m),
 		{Key: "C", Does: m.F("make %v's clock slow or fast", id), Line: "clock " + word + " ", Complete: true, endings: clockSpeeds, disabled: realTime, onNode: true},
 		{Key: "D", Does: m.F("make %v's disk slow", id), Line: "slow-disk " + word + " ", Complete: true, endings: append(slices.Clip(tickCounts), "0"), disabled: realTime, onNode: true},
 		{Key: "v", Does: m.F("make %v break a rule", id), Line: "violate ", Complete: true, Act: openRules(m.F("rules for %v", id), id), onNode: true},

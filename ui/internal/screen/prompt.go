@@ -101,6 +101,7 @@ func (s shell) enter(text string, ok bool) {
 }
 
 func (s shell) run(line string, options ...session.Option) {
+	line = expandHabit(line)
 	switch w := s.wordOf(line); {
 	case w != nil:
 		w.runLine(s.m, line)
@@ -112,7 +113,7 @@ func (s shell) run(line string, options ...session.Option) {
 		s.m.home = nil
 		commands := splitAtSemicolons(line)
 		if commands == nil {
-			if s.answerGuess(line) || pausesPlayer(s.m, line) {
+			if s.answerGuess(line) || pausesPlayer(s.m, line) || opensBreakpoints(s.m, line) {
 				return
 			}
 			commands = splitAdvice(line)

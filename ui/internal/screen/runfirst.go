@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/moment"
 	"raftviz/cluster/session"
 	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/internal/screen/keyaction"
@@ -15,11 +16,16 @@ import (
 // maxElections is the number of election timeouts for which a request waits.
 const maxElections = 20
 
+// ticksToWait returns the limit for the "until" of a key.
+func ticksToWait(m *Model) int {
+	const maxTicks = 100_000
+	return min(maxElections*m.state.Settings.Election, maxTicks)
+}
+
 // untilLeaderIsReady returns the command that runs until a leader accepts puts and membership changes.
 func untilLeaderIsReady(m *Model) string {
-	const maxTicks = 100_000
 	return fmt.Sprintf("until leader != 0 && node(leader).transferee == 0 && node(leader).applied >= node(leader).pendingConfIndex within %d",
-		min(maxElections*m.state.Settings.Election, maxTicks))
+		ticksToWait(m))
 }
 
 // finishTick is the command that ends the present tick, so that the request begins in a cluster at rest.
@@ -36,7 +42,7 @@ func (m *Model) canRunFirst(o offer.Obstacle) bool {
 
 // runFirst runs the cluster until a leader is ready, and then makes a request. The selected node and the size of the steps stay.
 func (m *Model) runFirst(request Action) {
-	selected, byTicks := m.selected, m.byTicks
+	selected, byTicks, before := m.selected, m.byTicks, m.at
 	m.Begin(untilLeaderIsReady(m), func(out Outcome) {
 		switch {
 		case errors.As(out.Err, new(*command.Unmet)):
@@ -50,10 +56,20 @@ func (m *Model) runFirst(request Action) {
 					return
 				}
 				m.selected, m.byTicks = selected, byTicks
+				m.prelude = describeRun(m, before)
+				m.explain(m.prelude)
 				request(m)
 			}, session.UntilFlood, session.Continued)
 		}
 	}, session.UntilFlood)
+}
+
+// describeRun says why the screen has gone from the step `before` to the shown one.
+func describeRun(m *Model, before int) string {
+	if m.summary.Count(moment.Elected, before+1, m.at+1) == 0 {
+		return m.F("First, %s ran until the leader was ready.", m.steps(m.at-before))
+	}
+	return m.F("First, %s ran, in which %v was elected.", m.steps(m.at-before), m.view().Leader())
 }
 
 // failBeforeRequest shows what has ended the run for a leader, such as a breakpoint.

@@ -110,7 +110,7 @@ func toMatch(by int) Action {
 func whyNoMatch(by int) Reason {
 	return func(m *Model) string {
 		if m.found == nil {
-			return m.F("no filter is set; %s sets one", m.KeyOf(keyaction.Filter))
+			return m.joined(m.F("no filter is set; %s sets one", m.KeyOf(keyaction.Filter)), nameKeyForReady(m, by))
 		}
 		step, known := m.found.Next(m.at, by, m.trace.len)
 		switch {

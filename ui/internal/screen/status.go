@@ -18,6 +18,8 @@ type statusRow struct {
 	echo string
 	// notice is a text about the terminal that covers the status.
 	notice heldResult
+	// prelude tells what has run before the user's request. The next caption begins with it, unless a key or a click comes first.
+	prelude string
 	// offer mentions rescued sessions until the first key or click, "" for none.
 	offer string
 }
@@ -67,6 +69,11 @@ func (s *statusRow) dropExplanation() {
 	if s.status.Explains {
 		s.status = frame.Status{Line: s.status.Line}
 	}
+}
+
+// dropPassingTexts removes the texts that last only until the next key or click.
+func (s *statusRow) dropPassingTexts() {
+	s.held, s.notice, s.offer, s.prelude = heldResult{}, heldResult{}, "", ""
 }
 
 // dropResult removes the result or the error of an earlier line, and keeps a caption.

@@ -146,6 +146,17 @@ func (n *narrator) Stay(m *Model) time.Duration {
 	return n.labMode.Stay(m)
 }
 
+// PlayNext makes one step at a time, so that a lab which pauses by itself does so at the same step at each speed.
+func (n *narrator) PlayNext(m *Model) {
+	if !n.guides || m.Past() {
+		n.labMode.PlayNext(m)
+		return
+	}
+	for left := m.play.Steps(); left > 0 && m.play.On() && !m.Busy(); left-- {
+		m.playOn(1)
+	}
+}
+
 // readingTime returns how long the player waits at a new sentence. Until the first example has its leader, it goes on
 // while the user reads the second half: those sentences stay for several steps.
 func (n *narrator) readingTime(m *Model) time.Duration {
@@ -208,9 +219,7 @@ func (n *narrator) tell(m *Model, before int) {
 	c, advice := m.caption(subject.Voice{Narrates: true, Story: sentence, News: n.news, Example: own}), ""
 	switch c.Topic {
 	case subject.Tick:
-		if !m.Past() && (m.needsRestart() || m.needsHealing()) { // ticks alone lead nowhere
-			advice = m.F("There is no majority: %s.", m.howToGoOn(offer.Wait))
-		}
+		advice = n.adviseAfterTick(m, now.Ended)
 		if own != "" && n.example.speed == byTicks {
 			m.explain(subject.Sentences(own, tickAdvice(m)))
 			return
@@ -227,6 +236,19 @@ func (n *narrator) tell(m *Model, before int) {
 		advice = subject.Sentences(n.hints.once(m.at, m.Say(wordOnReady)), advice)
 	}
 	m.showCaption(c, advice)
+}
+
+// adviseAfterTick names the keys that help if ticks alone lead nowhere, and else returns "". ended is set if the line of the
+// story has ended.
+func (n *narrator) adviseAfterTick(m *Model, ended bool) string {
+	switch {
+	case m.Past():
+	case m.needsRestart() || m.needsHealing():
+		return m.F("There is no majority: %s.", m.howToGoOn(offer.Wait))
+	case ended && !m.hasFault():
+		return n.proposals.once(m.at, adviseAfterOwnSnapshot(m))
+	}
+	return ""
 }
 
 func (n *narrator) noteSaid(text string, at int) {
@@ -321,34 +343,59 @@ func (n *narrator) whatNext(m *Model, routine bool) string {
 		return m.F("Select %v with %s. Then press %s to restart it, and %s to play on.", down, m.KeyOf(keyaction.NextNode), m.KeyOf(keyaction.Restart), m.KeyOf(keyaction.Play))
 	case down != 0:
 		return m.F("Press %s to restart %v, and %s to play on.", m.KeyOf(keyaction.Restart), down, m.KeyOf(keyaction.Play))
-	case n.example == nil && len(m.summary.OperationsUpTo(m.at)) > 0:
+	}
+	return cmp.Or(adviseAfterOwnSnapshot(m), n.proposeExperiment(m, routine))
+}
+
+// proposeExperiment is whatNext for a cluster without a fault.
+func (n *narrator) proposeExperiment(m *Model, routine bool) string {
+	hasRequest := len(m.summary.OperationsUpTo(m.at)) > 0
+	switch {
+	case n.example == nil && hasRequest:
 		return afterFirstPut(m)
-	case len(m.summary.OperationsUpTo(m.at)) > 0 && m.offersKey(keyaction.Crash):
-		return m.F("Press %s and then %s to play it all again, %s to crash %v, or %s for what to do next.",
-			m.KeyOf(keyaction.FirstStep), m.KeyOf(keyaction.Play), m.KeyOf(keyaction.Crash), m.selected, m.KeyOf(keyaction.HomeScreen))
-	case m.summary.Count(moment.Configured, 0, m.at+1) > 0 && m.offersKey(keyaction.Members):
-		return m.F("Press %s to change the members, or %s for what to do next.", m.KeyOf(keyaction.Members), m.KeyOf(keyaction.HomeScreen))
+	case hasRequest && m.offersKey(keyaction.Crash):
+		return m.F("Press %s and then %s to play it all again, %s to crash %v, or %s.",
+			m.KeyOf(keyaction.FirstStep), m.KeyOf(keyaction.Play), m.KeyOf(keyaction.Crash), m.selected, nameExperiment(m))
+	case m.hasHappened(moment.Configured) && m.offersKey(keyaction.Members):
+		return m.F("Press %s to change the members, or %s.", m.KeyOf(keyaction.Members), nameExperiment(m))
 	case !m.offersKey(keyaction.Put) && m.situation().EndedIdle(m.arrival()):
 		return ""
 	case !m.offersKey(keyaction.Put):
 		return howToStep(m)
-	case m.selected == v.Leader() && !routine:
-		return m.F("Press %s to write a key, %s to crash the leader, or %s for what to do next.", m.KeyOf(keyaction.Put), m.KeyOf(keyaction.Crash), m.KeyOf(keyaction.HomeScreen))
+	case m.selected == m.view().Leader() && !routine:
+		return m.F("Press %s to write a key, %s to crash the leader, or %s.", m.KeyOf(keyaction.Put), m.KeyOf(keyaction.Crash), nameExperiment(m))
 	}
-	return m.F("Press %s to write a key, or %s for what to do next.", m.KeyOf(keyaction.Put), m.KeyOf(keyaction.HomeScreen))
+	return m.F("Press %s to write a key, or %s.", m.KeyOf(keyaction.Put), nameExperiment(m))
 }
+
+// nameExperiment names the keys for something that the user has not seen in this cluster. It follows a verb such as "press".
+func nameExperiment(m *Model) string {
+	switch {
+	case proposesSnapshot(m):
+		return m.F("%s and then %s for a snapshot", m.KeyOf(keyaction.Faults), needSnapshotKey)
+	case m.offersKey(keyaction.Members) && !m.hasHappened(moment.Configured):
+		return m.F("%s to add a member", m.KeyOf(keyaction.Members))
+	}
+	return m.F("%s for more examples", m.KeyOf(keyaction.HomeScreen))
+}
+
+func proposesSnapshot(m *Model) bool { return !m.hasHappened(moment.Snapshotted) && offersSnapshot(m) }
+
+// hasHappened reports whether the steps up to the shown one have a moment of a kind.
+func (m *Model) hasHappened(k moment.Kind) bool { return m.summary.Count(k, 0, m.at+1) > 0 }
 
 // afterFirstPut proposes a change of the members, and then a snapshot. It returns "" if the user has seen both.
 func afterFirstPut(m *Model) string {
-	happened := func(k moment.Kind) bool { return m.summary.Count(k, 0, m.at+1) > 0 }
 	switch {
 	case !m.offersKey(keyaction.Members):
-	case !happened(moment.Configured):
+	case !m.hasHappened(moment.Configured) && proposesSnapshot(m):
+		return m.F("Press %s to change the members, or %s.", m.KeyOf(keyaction.Members), nameExperiment(m))
+	case !m.hasHappened(moment.Configured):
 		return m.F("Press %s to add or remove a member.", m.KeyOf(keyaction.Members))
 	case !m.worksHere(m.row(keyaction.Snapshot).line):
-	case !happened(moment.Snapshotted) && m.mustSelect(m.view().Leader()):
+	case !m.hasHappened(moment.Snapshotted) && m.mustSelect(m.view().Leader()):
 		return m.F("For a snapshot on the leader, select %v with %s and press %s.", m.view().Leader(), m.KeyOf(keyaction.NextNode), m.KeyOf(keyaction.Snapshot))
-	case !happened(moment.Snapshotted) && m.offersKey(keyaction.Snapshot):
+	case !m.hasHappened(moment.Snapshotted) && m.offersKey(keyaction.Snapshot):
 		return m.F("Press %s for the members, or %s for a snapshot.", m.KeyOf(keyaction.Members), m.KeyOf(keyaction.Snapshot))
 	}
 	return ""

@@ -1,0 +1,164 @@
+package screen
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"raftviz/cluster/moment"
+	"raftviz/cluster/session"
+	"raftviz/cluster/view"
+	"raftviz/cluster/why"
+	"raftviz/ui/internal/pane/offer"
+	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/ui/internal/screen/subject"
+)
+
+// This file has the item of the menu "faults" that makes a follower need a snapshot.
+
+// needSnapshotKey chooses the item in its menu.
+const needSnapshotKey = "S"
+
+// snapshotPlan has the commands that let a follower miss an entry, which the leader then compacts.
+type snapshotPlan struct {
+	follower, leader view.NodeID
+	// index is that of the missed entry.
+	index uint64
+	lines []string
+}
+
+// planSnapshot returns the plan for the shown step, nil if no follower can be missing.
+func planSnapshot(m *Model) *snapshotPlan {
+	v := m.view()
+	leader := v.Node(v.Leader())
+	follower := chooseSpareFollower(v, leader, m.selected)
+	if follower == nil {
+		return nil
+	}
+	p := &snapshotPlan{follower: follower.ID, leader: leader.ID, index: leader.Log.Last() + 1}
+	word := v.Word(follower.ID)
+	if follower.Up {
+		p.lines = []string{"crash " + word}
+	}
+	within := ticksToWait(m)
+	// The conditions name no node by its number, so that they also hold in a run with other settings.
+	p.lines = append(p.lines,
+		"put missed 1",
+		fmt.Sprintf("until node(leader).raftApplied >= %d within %d", p.index, within),
+		fmt.Sprintf("compact %s %d", v.Word(leader.ID), p.index),
+		"settle",
+		"restart "+word,
+		fmt.Sprintf("until any(1..%d, ready(#).snapshot != nil) within %d", view.MaxNodes, within))
+	return p
+}
+
+// chooseSpareFollower returns a member without which the leader can commit, nil for none. It prefers one that is down
+// already, and then the selected one. leader can be nil.
+func chooseSpareFollower(v *view.View, leader *view.Node, selected view.NodeID) *view.Node {
+	if leader == nil {
+		return nil
+	}
+	follows := func(id view.NodeID) bool {
+		return id == leader.ID || v.Node(id) != nil && why.Follows(v, leader, v.Node(id))
+	}
+	isSpare := func(n *view.Node) bool {
+		isLinked := v.Links.Between(leader.ID, n.ID) == nil && v.Links.Between(n.ID, leader.ID) == nil
+		canReturn := n.Down() && !n.Removed && isLinked && n.Term <= leader.Term
+		isFollower := n != leader && leader.Config.Has(n.ID) && (canReturn || n.Up && follows(n.ID))
+		return isFollower && leader.Config.Majority(func(id view.NodeID) bool { return id != n.ID && follows(id) })
+	}
+	spare := slices.DeleteFunc(slices.Clone(v.Nodes), func(n *view.Node) bool { return !isSpare(n) })
+	if len(spare) == 0 {
+		return nil
+	}
+	rank := func(n *view.Node) int { return slices.Index([]bool{n.Down(), n.ID == selected, true}, true) }
+	return slices.MinFunc(spare, func(a, b *view.Node) int { return cmp.Compare(rank(a), rank(b)) })
+}
+
+// needSnapshotItem returns the item. Its line is the one command without which the plan cannot work.
+func needSnapshotItem(m *Model) Item {
+	it := Item{Key: needSnapshotKey, Does: m.T("make a follower need a snapshot"), Line: "compact ", Complete: true, Act: sendSnapshot}
+	it = it.disabledBy(Unless(!m.mode.Traits().realTime, m.T("this works only in the lab")))
+	it = m.unlessObstacle(offer.Put(m.view()), it)
+	p := planSnapshot(m)
+	switch {
+	case it.disabled != "":
+	case p == nil:
+		it.disabled, it.remedy = m.T("no follower can be missing"), m.F("after %s, %s", m.KeyOf(keyaction.MenuClose), howToSpareFollower(m))
+	default:
+		it.About = m.F("%v misses a put, %v compacts its log, and %v restarts", p.follower, p.leader, p.follower)
+		for _, line := range p.lines {
+			it = it.disabledBy(Unless(m.mode.WhyForbidden(m, line) == "", m.T("the task does not allow it")))
+		}
+	}
+	return it
+}
+
+// howToSpareFollower names the key that gives the leader more followers than it needs.
+func howToSpareFollower(m *Model) string {
+	switch down, _ := m.nodeToRestart(); {
+	case m.view().Links.IsDisturbed():
+		return m.F("%s and then h heals the network", m.KeyOf(keyaction.Faults))
+	case down != 0:
+		return m.howToRestart()
+	}
+	return m.F("%s adds a node", m.KeyOf(keyaction.Members))
+}
+
+// sendSnapshot runs the plan. One undo takes back all its commands.
+func sendSnapshot(m *Model) {
+	if m.Refuse(WhyBusy(m)) {
+		return
+	}
+	m.Pause()
+	p := planSnapshot(m)
+	if p == nil { // the cluster has played on behind the menu of a touch screen
+		m.ShowError(m.T("no follower can be missing"))
+		return
+	}
+	p.run(m, p.lines)
+}
+
+// run runs the lines that are left, up to an error or a breakpoint.
+func (p *snapshotPlan) run(m *Model, lines []string, options ...session.Option) {
+	m.Begin(lines[0], func(out Outcome) {
+		switch left := lines[1:]; {
+		case out.Err != nil || m.problemOf(out) != "":
+			m.report(out, 0)
+			m.status.Note = m.joined(m.status.Note, Unless(len(left) == 0, m.F("%s takes back these commands", m.KeyOf(keyaction.Undo))))
+		case len(left) > 0:
+			p.run(m, left, session.Continued)
+		case out.Made() == 0: // a stalled node is still busy with another snapshot
+			m.tell(m.at)
+		default:
+			p.showReady(m)
+		}
+	}, append(options, session.ByKey, session.UntilFlood)...)
+}
+
+// showReady selects the node that has taken the Ready with the Snapshot, and says what has led to it.
+func (p *snapshotPlan) showReady(m *Model) {
+	m.ShowTicks(false)
+	m.selectNode(m.trace.step(m.at).Node)
+	m.ClearStatus()
+	m.explain(subject.Sentences(
+		m.F("%v was down while %v compacted its log up to index %d.", p.follower, p.leader, p.index),
+		m.F("%v has taken a Ready with a Snapshot.", m.selected),
+		m.F("Press %s for its stages, or %s to undo all this.", m.KeyOf(keyaction.Step), m.KeyOf(keyaction.Undo))))
+}
+
+// offersSnapshot reports whether a caption may propose the item.
+func offersSnapshot(m *Model) bool {
+	it := needSnapshotItem(m)
+	return m.offersKey(keyaction.Faults) && it.disabled == "" && m.worksHere(it.Line)
+}
+
+// adviseAfterOwnSnapshot offers the item if the user has taken a snapshot, and no node has applied one since. It returns ""
+// otherwise.
+func adviseAfterOwnSnapshot(m *Model) string {
+	last, exists := m.summary.Last(moment.Snapshotted, m.at)
+	if !exists || m.trace.step(last).Kind != view.KindControl || !offersSnapshot(m) {
+		return ""
+	}
+	return m.F("Press %s and then %s to have a snapshot sent.", m.KeyOf(keyaction.Faults), needSnapshotKey)
+}
