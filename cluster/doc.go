@@ -11,5 +11,9 @@
 // itself is wrong, the method returns an error and does not change the cluster. A method that has
 // to end early also returns an error, such as a *Violated. The steps before that are recorded.
 //
+// One lock guards a live cluster, so its steps have an order. A stage releases the lock while it waits for the disk, so
+// that raft receives proposals and messages meanwhile. Messages and answers leave the process only after the step that
+// caused them is recorded.
+//
 // README.md in this folder has a line for each package below it, and says which are meant for other programs.
 package cluster

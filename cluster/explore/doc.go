@@ -10,4 +10,7 @@
 //
 // A run depends only on its seed and the options, so the result of a search does not depend on the
 // number of workers. Each worker is a goroutine with its own clusters.
+//
+// The runs keep their files in memory, because etcd's WAL is slow to open. Each finding, and each way that [Ask] finds, is
+// replayed on real files.
 package explore

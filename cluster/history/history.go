@@ -1,6 +1,12 @@
 // Package history keeps the steps of a cluster, all of them or the newest.
 //
 // A step is immutable and shares everything that it did not change with the step before it.
+//
+// Steps keep their numbers when older ones are forgotten. A session keeps all commands, so a replay can make forgotten
+// steps again. In virtual time, the clients' operations are never forgotten.
+//
+// A tick ends in the first step after which the schedule can only move the clock. [Kept.Tick] finds that step from the
+// views, so the keys for ticks also work on steps that other commands have made.
 package history
 
 import (

@@ -1,6 +1,8 @@
 // Package say represents sentences as data: an English format and its arguments. The core
 // records and returns texts, and the program that shows them chooses the language. Scripts,
 // JSON and saved files always have the English form.
+//
+// The screen cuts long keys and values before it measures them, so give such a text to a sentence with [Long].
 package say
 
 import (

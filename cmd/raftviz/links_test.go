@@ -86,13 +86,15 @@ func TestLinksInTheDocumentationHaveATarget(t *testing.T) {
 func TestFilesNamedInContributingExist(t *testing.T) {
 	path := regexp.MustCompile("`((?:cluster|cmd|docs|kv|ui|walkthrough)/[\\w./-]+)`")
 	all := pages(t)
-	found := path.FindAllStringSubmatch(all["../../CONTRIBUTING.md"]+all["../../docs/releasing.md"], -1)
-	if len(found) == 0 {
-		t.Error("the test finds no path in CONTRIBUTING.md")
-	}
-	for _, name := range found {
-		if _, err := os.Stat("../../" + name[1]); err != nil {
-			t.Errorf("CONTRIBUTING.md or docs/releasing.md names a file that does not exist: %v", err)
+	for _, page := range []string{"CONTRIBUTING.md", "docs/architecture.md", "docs/recipes.md", "docs/releasing.md"} {
+		found := path.FindAllStringSubmatch(all["../../"+page], -1)
+		if len(found) == 0 {
+			t.Errorf("the test finds no path in %s", page)
+		}
+		for _, name := range found {
+			if _, err := os.Stat("../../" + name[1]); err != nil {
+				t.Errorf("%s names a file that does not exist: %v", page, err)
+			}
 		}
 	}
 }

@@ -1,4 +1,6 @@
 // Package glossary explains the terms of raft, each with its source.
+//
+// The screen registers it with package command, so "help TERM" also works in scripts.
 package glossary
 
 import (

@@ -6,7 +6,9 @@
 // files, it reads from the cluster.Lab.
 //
 // A [Model] is one screen, and [Screens] is the stack of them that a user has open. A covered screen stays unchanged until
-// the user returns to it. Two values decide how a screen behaves:
+// the user returns to it. Screens keeps the keys that arrive before a screen has its cluster (earlykeys.go).
+//
+// Two values decide how a screen behaves:
 //
 //   - Its [Mode] says what it shows: a lab, a live cluster, a recording, a lesson.
 //   - Its [Role] says who looks at it: somebody alone, a presenter, a guest.
@@ -35,7 +37,7 @@
 //		line: "tick N 5", why: []Reason{whyNoChange, whyNotUp}},
 //
 // The help, the configuration and the menus of a touch screen come from that row. If only one mode has the action, leave
-// out line, let why say that the key does nothing elsewhere, and call Supply in the mode's Start. CONTRIBUTING.md has the
+// out line, let why say that the key does nothing elsewhere, and call Supply in the mode's Start. docs/recipes.md has the
 // remaining steps.
 //
 // # A new mode

@@ -20,6 +20,9 @@ import (
 )
 
 // This file shows the screens in a browser. cmd/raftviz/internal/web has the other side.
+//
+// In the page, the program has one thread, and gets the browser's events only while all goroutines wait. So long commands
+// yield, and timers wait after each frame.
 
 const (
 	inPage         = true

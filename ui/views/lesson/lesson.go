@@ -1,4 +1,7 @@
 // Package lesson draws a step of a lesson: its text, its question, and the commands that run.
+//
+// A slide shows a long text in several parts, one for each click (clicks.go). The text is divided for 80 columns, so a
+// whole class has the same parts. The progress file and links store only the step, and not the part.
 package lesson
 
 import (

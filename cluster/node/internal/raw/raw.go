@@ -1,5 +1,12 @@
 // Package raw gives the RawNodes of all versions of raft one interface, and reads their private state. It has no stages,
 // files or events: package node adds them.
+//
+// Each call that can change a RawNode passes a boundary, which compares raft's queues before and after it. The history
+// keeps the calls that have added to a Ready, so finding a cause needs no replay. Only the command "stack" replays the
+// lab, to collect the stacks of one step.
+//
+// A [Breaker] switches off rules of the algorithm. Explanations know nothing about these rules. They ask View.RunsRaft,
+// and leave out what Raft no longer guarantees.
 package raw
 
 import (

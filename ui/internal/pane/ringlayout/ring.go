@@ -1,5 +1,8 @@
 // Package ringlayout computes the geometry of the ring: where the nodes, the logs and the list stand, and which cells a lane
 // or the wall of a partition has. It knows only numbers, and draws nothing.
+//
+// The places depend only on the size and the number of nodes. The seats of up to five nodes depend on how many have
+// founded the cluster, so a join moves none of them.
 package ringlayout
 
 import "raftviz/ui/grid"

@@ -2,6 +2,10 @@
 // talks to whom. Beside it stand the logs with a row for each node, the quorum, and the list of what is in flight.
 //
 // It has the same facts as the row of boxes, from the packages nodestate and traffic. Package ringlayout has the geometry.
+//
+// The ring is the pane of both the nodes and the messages, and registers the same items as the row. A lane shows one
+// message, and the list has or counts all of them. Package logconflict decides what a conflict is, also for the view
+// "logs".
 package ringview
 
 import (

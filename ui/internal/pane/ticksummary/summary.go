@@ -3,6 +3,9 @@
 //
 // A summary has the tick of each node, and all that follows from it. history.TickSpan says where that ends. It also has the
 // rest of the tick before: the user's commands and the pending work, unless the user has stepped through that. See Begin.
+//
+// The tick summary on the screen, the network, the caption and the inspector all read the result of [At]. It ranks the
+// tick's Readies as the notation does, and the box shows the most important one.
 package ticksummary
 
 import (

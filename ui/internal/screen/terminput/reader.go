@@ -3,6 +3,10 @@
 // Bubble Tea 1 takes the end of a read for the end of a key, so it turns the rest of a cut mouse report into key presses.
 // It does the same with a terminal's replies. A reader gives it one whole sequence in each read, and sends everything else
 // to the program as a message.
+//
+// The input of the local screen and of each guest passes here. No frame waits for a reply: the replies correct the
+// display.Display that all screens of a user share. The console of Windows and the page deliver whole events, and are
+// asked nothing.
 package terminput
 
 import (

@@ -3,6 +3,15 @@
 // A reader (reader.go) adds the text and the keys of a lesson to another mode. The mode lessonMode also runs the lesson's
 // commands (lesson.go), plays their steps (play.go), and lets the reader solve tasks (task.go). The position, the answers
 // and the attempt are data in package lessonstate.
+//
+// Each step of a lesson runs once. Going back and playing only move between recorded steps. The reader's own commands go
+// to a separate branch. A lesson gets captions without the narrator's story, which would give answers away.
+//
+// A presented step is a slide: the same screen, without the rows that nobody uses. Handouts are slides without their text.
+// The ring finds the marked messages and clients in the recorded steps of the page.
+//
+// A student solves a task on one branch. The session asks grade.Limits before each move, and passes each new step to the
+// checks of package grade. So the screen, "walk check" and "grade" follow the same rules.
 package lessons
 
 import (
