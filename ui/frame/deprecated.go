@@ -1,11 +1,13 @@
 package frame
 
 import (
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 )
 
-// This file keeps the names of release d5b0543 working.
+// This file keeps released names working.
 
 // Deprecated: Use [Item].
 type Thing = Item
@@ -32,3 +34,13 @@ func (f *Frame) SpotAside(p Pane, c grid.Canvas, r grid.Rect, item Item) {
 
 // Deprecated: Use [Frame.HitAt].
 func (f *Frame) SpotAt(x, y int) *HitArea { return f.HitAt(x, y) }
+
+// RowText returns the content of a row of view.Folds whose last entry is e.
+//
+// Deprecated: Use [Frame.EntryText] for one entry, and [Frame.RunText] for several.
+func (f *Frame) RowText(e *raftpb.Entry, row view.Span, room int) string {
+	if row.Len() == 1 {
+		return f.EntryText(e)
+	}
+	return f.RunText(row, room)
+}

@@ -15,14 +15,6 @@ func (s Signs) Keys(label string) string {
 	return label
 }
 
-// Brackets returns the edges of an entry that is not filled. In ASCII, the filled one has the square brackets.
-func (s Signs) Brackets() (left, right string) {
-	if s.ASCII {
-		return "(", ")"
-	}
-	return "[", "]"
-}
-
 // Bar returns the bar before a caption.
 func (s Signs) Bar() string {
 	if s.ASCII {

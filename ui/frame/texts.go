@@ -44,14 +44,6 @@ func (f *Frame) CellText(s *view.Step, column, width int, format func() string) 
 	return f.Texts.get(textKey{step: s, n: width, column: column + 1}, format)
 }
 
-// RowText returns the content of a row of view.Folds whose last entry is e. For room, see RunText.
-func (f *Frame) RowText(e *raftpb.Entry, row view.Span, room int) string {
-	if row.Len() == 1 {
-		return f.EntryText(e)
-	}
-	return f.RunText(row, room)
-}
-
 // RunText returns the longest text for a run of empty entries that fits in room columns.
 func (f *Frame) RunText(run view.Span, room int) string {
 	return grid.Fit(room, f.Say(view.EmptyEntries(run.Len())), f.F("%d no-ops", run.Len()), "×"+strconv.Itoa(run.Len()))

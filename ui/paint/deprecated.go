@@ -1,6 +1,9 @@
 package paint
 
 import (
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/lang"
@@ -48,4 +51,25 @@ func Mute(s grid.Style) grid.Style {
 		return Shaded | s&grid.Highlight
 	}
 	return Faint | s&grid.Highlight
+}
+
+// maxListed is the largest number of entries that EntryList describes.
+const maxListed = 6
+
+// EntryList returns a text with the first entries, separated by commas. If there are more than
+// maxListed, it ends with the number of the others: "and 3 more".
+//
+// Deprecated: The panes write entries with cluster.Notation.
+func EntryList(es []raftpb.Entry) *say.Text {
+	return say.New("%s", say.Func(func(p say.Printer) string {
+		var rows []*say.Text
+		left := len(es)
+		for row := range view.Folded(es, p.Folds) {
+			if len(rows) == maxListed {
+				return p.Sprintf("%s and %d more", say.Join(rows, ", "), left)
+			}
+			rows, left = append(rows, view.SayRow(row)), left-len(row)
+		}
+		return p.Say(say.Join(rows, ", "))
+	}))
 }

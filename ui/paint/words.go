@@ -3,32 +3,11 @@ package paint
 import (
 	"strconv"
 
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/lang"
 )
-
-// maxListed is the largest number of entries that EntryList describes.
-const maxListed = 6
-
-// EntryList returns a text with the first entries, separated by commas. If there are more than
-// maxListed, it ends with the number of the others: "and 3 more".
-func EntryList(es []raftpb.Entry) *say.Text {
-	return say.New("%s", say.Func(func(p say.Printer) string {
-		var rows []*say.Text
-		left := len(es)
-		for row := range view.Folded(es, p.Folds) {
-			if len(rows) == maxListed {
-				return p.Sprintf("%s and %d more", say.Join(rows, ", "), left)
-			}
-			rows, left = append(rows, view.SayRow(row)), left-len(row)
-		}
-		return p.Say(say.Join(rows, ", "))
-	}))
-}
 
 // OutOf returns a count with its limit: "3 of 10". A slash would look like a position in the log.
 func OutOf(in lang.Language, count, limit int) string {

@@ -56,7 +56,8 @@ func (r Row) Cell(w notation.Writer, steps Steps, part view.ReadyPart, width int
 	}
 }
 
-// SayPart returns the forms of Cell for a wide and for a narrow column, and none for an empty field.
+// SayPart returns the forms of Cell for a wide and for a narrow column, and none for an empty field. The type is
+// released, so the method stays.
 func (r Row) SayPart(steps Steps, part view.ReadyPart) []say.Sayer {
 	const narrowColumns = 12
 	if r.Cell(notation.ForPrinter(say.Printer{}), steps, part, narrowColumns) == nil {

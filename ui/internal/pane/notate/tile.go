@@ -16,12 +16,20 @@ func DrawTile(f *frame.Frame, c grid.Canvas, term uint64, isFilled bool, text st
 	left, right := "▐", "▌"
 	if !isFilled {
 		fill = edge
-		left, right = f.Signs.Brackets()
+		left, right = Brackets(f)
 	}
 	c.Repeat(1, 0, c.W()-2, fill, ' ')
 	c.Text(1, 0, fill, text)
 	c.Text(0, 0, edge, left)
 	c.Right(c.W(), 0, edge, right)
+}
+
+// Brackets returns the edges of an entry that is not filled. In ASCII, the filled one has the square brackets.
+func Brackets(f *frame.Frame) (left, right string) {
+	if f.Signs.ASCII {
+		return "(", ")"
+	}
+	return "[", "]"
 }
 
 // Indexes returns the text of a tile that folds several entries: "1-5". For one index, it returns "5".

@@ -152,7 +152,7 @@ func (r *ruler) drawCell(c grid.Canvas, n *view.Node, s slot) {
 	}
 	notate.DrawTile(r.Frame, c, e.Term, isFilled, text)
 	if !isFilled && r.hasConflict(n) && s.Last >= r.conflicts[n.ID] {
-		left, right := r.Signs.Brackets()
+		left, right := notate.Brackets(r.Frame)
 		c.Text(0, 0, paint.Bad, left)
 		c.Right(c.W(), 0, paint.Bad, right)
 	}
