@@ -58,6 +58,7 @@ func TestAPointStopsWhereItsConditionDoes(t *testing.T) {
 				"ReadStates":            "len(ready(3).readStates) > 0",
 				"entry 5 on 3":          "any(ready(3).entries, .index == 5) || any(ready(3).committedEntries, .index == 5)",
 				"send on 3":             `node(3).stage == "send"`,
+				"refused":               "any(messages, .reject)",
 				"refused MsgApp":        `any(messages, .type == "MsgAppResp" && .reject)`,
 			} {
 				got, want := stepsOfStop(t, s, point), stepsOfStop(t, s, condition)
@@ -146,7 +147,7 @@ func TestARefusedBreakpointShowsOneThatWorks(t *testing.T) {
 	form := regexp.MustCompile(`"(breakpoint [^"]+)"`)
 	for settings, stops := range map[string]map[string]string{
 		"": {
-			"MsgSanp": "MsgSnap", "MsgHup": "MsgApp", "refused": "refused MsgApp", "MsgApp && reject": "refused MsgApp", "send 2": "send",
+			"MsgSanp": "MsgSnap", "MsgHup": "MsgApp", "refused MsgSnap": "refused MsgApp", "MsgApp && reject": "refused MsgApp", "send 2": "send",
 			"2 on 12": "send on 1", "98 on 2": "raft.go:47 on 2", "x.go:1": "raft.go:37", "entry": "entry 5", "bananas": "MsgSnap",
 			"election on 2": "election", "send-responses": "send", "Responses": "Messages", "leader ==": "leader == 2",
 		},

@@ -4,6 +4,7 @@ package screen
 
 import (
 	"cmp"
+	"errors"
 	"net/http"
 
 	"raftviz/cluster/view"
@@ -41,7 +42,7 @@ func (m *Model) clientRan(visible *Model, method string, out cmdrunner.Outcome) 
 		m.home.status, m.status = m.status, frame.Status{}
 	}
 	if m.isCovered(visible) {
-		showNotice(visible, m.F("A %s has reached your cluster with the REST API.", method))
+		showNotice(visible, m.F("A %s has reached your cluster with the REST API, which this screen covers.", method))
 	}
 }
 
@@ -63,9 +64,12 @@ func (m *Model) announceRequest(method string, out Outcome) {
 	m.holdResult()
 }
 
-// adviseClient says what lets a failed request to a node succeed.
-func (m *Model) adviseClient(visible *Model, id view.NodeID, method string) string {
-	advice := m.findRemedyForClient(id, method)
+// adviseClient says what lets a failed request to a node succeed. It returns "" if only another request can.
+func (m *Model) adviseClient(visible *Model, id view.NodeID, method string, refusal error) string {
+	advice := m.findRemedyForClient(id, method, refusal)
+	if advice == "" {
+		return ""
+	}
 	if m.isCovered(visible) {
 		advice = m.joined(m.T("return to this cluster"), advice)
 	} else if m.Past() { // no command has run, so the status has nothing about the request
@@ -74,7 +78,7 @@ func (m *Model) adviseClient(visible *Model, id view.NodeID, method string) stri
 	return m.F("In raftviz, %s.", advice)
 }
 
-func (m *Model) findRemedyForClient(id view.NodeID, method string) string {
+func (m *Model) findRemedyForClient(id view.NodeID, method string, refusal error) string {
 	v := m.view()
 	switch n := v.Node(id); {
 	case m.running != nil:
@@ -85,6 +89,8 @@ func (m *Model) findRemedyForClient(id view.NodeID, method string) string {
 		return m.T(":help curl has the address of another node")
 	case n.Down():
 		return m.F(":restart %d starts it again", uint64(id))
+	case errors.As(refusal, new(commandError)):
+		return ""
 	case isCutFromLeader(v, id):
 		return m.F("%s and then h heals the network", m.KeyOf(keyaction.Faults))
 	}

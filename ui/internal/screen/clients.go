@@ -192,9 +192,9 @@ func (m *labMember) Remove(ctx context.Context, id view.NodeID) error {
 }
 
 // Advise asks the screen what its user can do, so that a refused request succeeds.
-func (m *labMember) Advise(ctx context.Context, method string, _ error) string {
+func (m *labMember) Advise(ctx context.Context, method string, refusal error) string {
 	advice := make(chan string, 1)
-	m.send(Action(func(visible *Model) { advice <- m.screen.adviseClient(visible, m.id, method) }))
+	m.send(Action(func(visible *Model) { advice <- m.screen.adviseClient(visible, m.id, method, refusal) }))
 	select {
 	case text := <-advice:
 		return text
@@ -225,6 +225,11 @@ func (m *labMember) request(ctx context.Context, name string, args command.Args,
 	return nil, fmt.Errorf("step %d has no request", out.First)
 }
 
+// commandError is the error of a command that has made no step, such as the removal of an unknown node.
+type commandError string
+
+func (e commandError) Error() string { return string(e) }
+
 // run runs a command, and shows its outcome on the screen. It returns an error if the command
 // fails without a step, or if its first step has a refusal. After a refusal, the outcome is also
 // returned.
@@ -245,7 +250,7 @@ func (m *labMember) run(ctx context.Context, name string, args command.Args) (cm
 	}
 	m.send(Action(func(visible *Model) { m.screen.clientRan(visible, methodOf[name], out) }))
 	if out.Err != nil && out.Made() == 0 {
-		return cmdrunner.Outcome{}, errors.New(firstLine(out.Err.Error()))
+		return cmdrunner.Outcome{}, commandError(firstLine(out.Err.Error()))
 	}
 	refused := out.Lab.Step(out.First).Refusal()
 	switch {

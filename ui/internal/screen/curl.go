@@ -129,10 +129,19 @@ func curlItems(m *Model) []Item {
 		return nil
 	}
 	it := Item{Does: m.Say(curlTitle), Line: m.T("raftexample's REST API, from another terminal"), Act: openLabForCurl}
-	if served := findScreen(m, func(m *Model) bool { return m.apiAddress != nil }); served != nil {
+	if served := findScreen(m, (*Model).servesAPI); served != nil {
 		it.Act = returnTo(served)
+	} else if coversAPI(m) {
+		it.Line = m.T("a new cluster; your old one keeps its ports")
 	}
 	return []Item{it}
+}
+
+func (m *Model) servesAPI() bool { return m.apiAddress != nil }
+
+// coversAPI reports whether a screen below m has a REST API.
+func coversAPI(m *Model) bool {
+	return m.below != nil && (m.below.servesAPI() || coversAPI(m.below))
 }
 
 func openLabForCurl(m *Model) {
@@ -199,6 +208,9 @@ func (s shell) explainCurl(line string) bool {
 	t, _ := m.curlTarget()
 	lines := func(width int) []frame.Line {
 		h := &helpPage{width: width}
+		if isRequest := words[0] == curlWord && len(words) > 1; isRequest {
+			h.text(m.T("This prompt has not run your line of curl."))
+		}
 		h.addCurl(m)
 		return h.lines
 	}

@@ -89,19 +89,20 @@ func parseCurl(t *testing.T, line string) *http.Request {
 	return r
 }
 
-// run runs a line in the shell, and fails unless the status and the body of the answer begin with want.
-func (u *curlUser) run(line, want string) {
+// run runs a line in the shell, and fails unless the status and the body of the answer begin with want. It returns them.
+func (u *curlUser) run(line, want string) (got string) {
 	u.t.Helper()
 	for answer := sendRequest(parseCurl(u.t, line)); answer != nil || len(u.sent) > 0; {
 		select {
 		case msg := <-u.sent:
 			u.Send(msg)
-		case got := <-answer:
+		case got = <-answer:
 			if answer = nil; !strings.HasPrefix(got, want) {
 				u.t.Fatalf("%s gets %q, want %q", line, got, want)
 			}
 		}
 	}
+	return got
 }
 
 func TestANewcomerPutsAKeyWithCurlAndFollowsItWithin15Keys(t *testing.T) {
@@ -182,6 +183,31 @@ func TestARequestIsAnnouncedOnTheScreenThatCoversItsLab(t *testing.T) {
 	if u.Press("H", "down", "enter"); u.M != lab {
 		t.Errorf("the item does not return to the lab:\n%s", u.M.View())
 	}
+}
+
+func TestAWrongRequestGetsNoKeyAsAdvice(t *testing.T) {
+	u := startCurlUser(t, Options{Home: true})
+	u.Press("up", "enter")
+	target, _ := u.M.curlTarget()
+	target.removed = 9
+	if answer := u.run(target.requests()[3].line, "503 remove: unknown node 9"); strings.Contains(answer, "In raftviz") {
+		t.Errorf("the answer is %q", answer)
+	}
+}
+
+func TestTheHomeScreenSaysThatCurlGetsASecondCluster(t *testing.T) {
+	u := startCurlUser(t, Options{Home: true})
+	u.Press("up", "enter", ".", "H", "up", "up", "enter", ".", "H")
+	u.Shows("a new cluster; your old one keeps its ports")
+}
+
+func TestALineOfCurlAtThePromptIsSaidNotToRun(t *testing.T) {
+	u := startCurlUser(t, Options{Home: true})
+	u.Paste("curl -L http://127.0.0.1:12380/k -XPUT -d v")
+	u.Press("enter")
+	u.Shows("has not run your line")
+	u.Press("esc", ":help curl", "enter")
+	u.Lacks("has not run your line")
 }
 
 func TestTheHomeScreenTakesTheUsualPortOnlyIfItIsFree(t *testing.T) {

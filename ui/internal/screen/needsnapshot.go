@@ -1,7 +1,6 @@
 package screen
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -71,8 +70,13 @@ func chooseSpareFollower(v *view.View, leader *view.Node, selected view.NodeID) 
 	if len(spare) == 0 {
 		return nil
 	}
-	rank := func(n *view.Node) int { return slices.Index([]bool{n.Down(), n.ID == selected, true}, true) }
-	return slices.MinFunc(spare, func(a, b *view.Node) int { return cmp.Compare(rank(a), rank(b)) })
+	if i := slices.IndexFunc(spare, (*view.Node).Down); i >= 0 {
+		return spare[i]
+	}
+	if n := v.Node(selected); slices.Contains(spare, n) {
+		return n
+	}
+	return spare[0]
 }
 
 // needSnapshotItem returns the item. Its line is the one command without which the plan cannot work.

@@ -1,6 +1,7 @@
 package stoppoint
 
 import (
+	"maps"
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -41,6 +42,19 @@ func (t refusal) matches(m *view.Message) bool {
 }
 
 func (t refusal) hits(s *view.Step, n *view.Node) []Hit { return findSent(s, n, t) }
+
+// anyRefusal matches each answer that refuses a request.
+type anyRefusal struct{}
+
+func (anyRefusal) String() string               { return "refused" }
+func (anyRefusal) matches(m *view.Message) bool { return m.Reject }
+
+func (anyRefusal) hits(s *view.Step, n *view.Node) (hits []Hit) {
+	for _, request := range slices.Sorted(maps.Keys(answers)) {
+		hits = append(hits, refusal(request).hits(s, n)...)
+	}
+	return hits
+}
 
 // findSent returns one hit for all matching messages that a node sends in a step.
 func findSent(s *view.Step, n *view.Node, t messageTarget) []Hit {

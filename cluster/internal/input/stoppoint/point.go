@@ -84,6 +84,9 @@ func parseTarget(text string) target {
 	}
 	words := strings.Fields(text)
 	others := slices.DeleteFunc(slices.Clone(words), meansRefused)
+	if len(words) == 1 && len(others) == 0 {
+		return anyRefusal{}
+	}
 	if len(others) != 1 {
 		return nil
 	}

@@ -267,3 +267,12 @@ func TestTheLessonLoopShowsTheFailureOfEachTask(t *testing.T) {
 	s.Press(strings.Fields(keysOfTasks["loop 4"] + " !")...)
 	s.Shows("Nothing found")
 }
+
+func TestTheSnapshotOfTheMenuObeysATask(t *testing.T) {
+	l := walkthrough.OwnLesson("en", "snapshot") // its task forbids compact
+	s := openTask(t, l, l.Tasks()[0])
+	before := s.M.At()
+	if s.Press("f", "S"); s.M.At() != before {
+		t.Errorf("the item has made steps:\n%s", s.M.View())
+	}
+}
