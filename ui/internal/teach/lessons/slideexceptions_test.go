@@ -28,7 +28,7 @@ var exceptionsByReason = map[string]map[string]string{
 	},
 	"is over, and the picture has its result": {
 		"async 5 after": "MsgStorageApply", "async 9": "MsgVote", "crash 3 after": "MustSync", "find-the-bug 8 after": "MsgSnap",
-		"reads 4 after": "ReadStates", "ready 4 after": "HardState", "ready 7 after": "Entries MustSync", "replication 7 after": "MsgApp",
+		"reads 4 after": "ReadStates", "ready 7 after": "Entries MustSync", "replication 7 after": "MsgApp",
 		"rules 7 after": "MsgApp", "save-before-send 11 after": "MsgApp", "snapshot 12 after": "ReportSnapshot",
 	},
 	"does not happen here, as the text says": {
