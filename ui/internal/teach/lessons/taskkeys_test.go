@@ -269,10 +269,11 @@ func TestTheLessonLoopShowsTheFailureOfEachTask(t *testing.T) {
 }
 
 func TestTheSnapshotOfTheMenuObeysATask(t *testing.T) {
-	l := walkthrough.OwnLesson("en", "snapshot") // its task forbids compact
-	s := openTask(t, l, l.Tasks()[0])
-	before := s.M.At()
-	if s.Press("f", "S"); s.M.At() != before {
-		t.Errorf("the item has made steps:\n%s", s.M.View())
+	for forbidden, runs := range map[string]bool{"drop": true, "restart": false} {
+		s := openLesson(t, 80, 24, strings.Replace(withTask, "without=snapshot", "without="+forbidden, 1))
+		before := s.M.At()
+		if s.Press("f", "S"); (s.M.At() > before) != runs {
+			t.Errorf("without %s, the screen is\n%s", forbidden, s.M.View())
+		}
 	}
 }
