@@ -131,6 +131,7 @@ func (l *Lab) Wipe(id view.NodeID) error {
 		return say.Errorf("wipe: %w", err)
 	}
 	m.wiped, m.database, m.damage, m.keys = true, 0, nil, nil
+	m.store, m.appliedBefore = nil, 0
 	l.recorder.Emit(view.Event{Kind: view.Wiped, Node: id, Index: m.now.Log.Last()})
 	l.down(m, nil)
 	return l.record(view.Step{Kind: view.KindControl, Node: id})

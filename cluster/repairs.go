@@ -52,6 +52,8 @@ func (l *Lab) reopenAlone(id view.NodeID) error {
 	if err := l.mode.cannotForce(id, &r); err != nil {
 		return l.failedToStart(id, files, err)
 	}
+	own := l.members.get(id)
+	own.appliedBefore = min(own.appliedBefore, r.Hard.Commit) // other entries follow there now
 	removals := removeOthers(id, &r)
 	r.Entries = append(slices.Clip(r.Entries), removals...)
 	r.Hard.Commit += uint64(len(removals))

@@ -23,10 +23,16 @@ func (l *Lab) Restart(id view.NodeID) error {
 	if l.mode.startedByItself(id) {
 		return l.needless(id, say.New("%v has started from its files already", id))
 	}
+	return l.restartAtOnce(id, nil)
+}
+
+// restartAtOnce runs the whole start of node id, or its stages up to a planned crash. kept is as in reopenWith.
+func (l *Lab) restartAtOnce(id view.NodeID, kept *node.KeptStore) error {
+	m := l.members.get(id)
 	if m == nil || !m.crash.at.InStart() {
-		return l.restart(id, l.reopen)
+		return l.restart(id, func(id view.NodeID) error { return l.reopenWith(id, kept) })
 	}
-	err := l.RestartInStages(id)
+	err := l.beginStart(id, kept)
 	for err == nil && m.starting != nil { // until the crash
 		err = l.runStage(m)
 	}
@@ -88,12 +94,15 @@ func (l *Lab) foundDamage(m *member, damaged *disk.Damaged) {
 
 // RestartInStages begins the start of node id, which must be down, and runs only the first stage. Stage,
 // Ready and the schedule run the others. The node is up after the last one.
-func (l *Lab) RestartInStages(id view.NodeID) error {
+func (l *Lab) RestartInStages(id view.NodeID) error { return l.beginStart(id, nil) }
+
+// beginStart is RestartInStages. kept is as in reopenWith.
+func (l *Lab) beginStart(id view.NodeID, kept *node.KeptStore) error {
 	m, err := l.startable(id)
 	if err != nil {
 		return err
 	}
-	m.starting = node.Begin(l.config(id), l.dir.Closed(id), func(r *disk.Recovered) []view.NodeID {
+	m.starting = node.Begin(l.configWith(id, kept), l.dir.Closed(id), func(r *disk.Recovered) []view.NodeID {
 		m.begins = l.beginning(id, r)
 		return m.begins.peers
 	})

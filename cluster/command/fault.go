@@ -30,7 +30,7 @@ func (c Command) IsFault() bool {
 // word.
 func (c Command) faultyForm() string {
 	for _, p := range c.Spec.Params {
-		if p.fault && c.Args.Bool(p.key()) {
+		if p.fault && c.Args[p.key()] != p.fallback() {
 			return c.Spec.Name + "-" + p.key()
 		}
 	}

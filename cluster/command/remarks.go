@@ -40,6 +40,9 @@ func remarkOnPartition(v *view.View, _ Args) say.Sayer {
 // removed (ValidateConfigurationChange), and then removes the last voter.
 func remarkOnRestart(v *view.View, a Args) say.Sayer {
 	n := v.Node(a.Node("N"))
+	if keepsStore(a) && n != nil {
+		return remarkOnApplied(n, a)
+	}
 	if !a.Bool("alone") || n == nil || !n.Up {
 		return nil
 	}

@@ -107,7 +107,7 @@ type Param struct {
 	// the zero value of the Type, and Command.Full does not print it.
 	Optional bool
 	Default  any
-	// fault is set for a flag that makes a fault of a command that otherwise is none.
+	// fault is set for an argument that makes a fault of a command that otherwise is none.
 	fault bool
 	// programs is set if the argument does not work with a user's program.
 	programs programUse

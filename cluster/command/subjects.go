@@ -36,14 +36,19 @@ func about(s whyanswer.Subject, output say.Sayer) *whyanswer.Answer {
 	return a
 }
 
-// whyBare returns the output of "why" without a subject. It explains the first of these: a leader or an entry that waits, a
-// violation, a broken node, a request, and the election. The first row always has a violation and a read that waits.
+// whyBare returns the output of "why" without a subject. It explains the first of these: a get that is stale because of a replay,
+// a leader or an entry that waits, a violation, a broken node, a request, and the election. The first row always has a violation
+// and a read that waits.
 func whyBare(l *cluster.Lab, at int) (say.Sayer, error) {
 	v := &l.Step(at).View
+	stale, replay := whycause.At(l.Kept(), at).StaleReplay()
 	subject, waits := waitingSubject(v)
 	var a *whyanswer.Answer
 	read, put := newestWaiting(l, v, view.ReadRequest), newestWaiting(l, v, view.PutRequest)
 	switch {
+	case stale != nil && len(v.Violations) == 0:
+		a = &whyanswer.Answer{First: []*say.Text{stale}}
+		a.Because(replay...)
 	case waits:
 		a = whySubject(l, at, subject)
 		if len(v.Violations) > 0 {

@@ -97,10 +97,10 @@ func (s *Spec) OnlyRunsSchedule() bool {
 func (s *Spec) SetsBehaviour() bool { return s.Does(BreaksRule, ObeysRule, SetsLoop) }
 
 // LeavesRaft reports whether the command can break an assumption of Raft: that nodes keep its rules, their disks and their
-// members, and that no ID is used twice.
+// members, that they apply their log from its snapshot on, and that no ID is used twice.
 func (c Command) LeavesRaft() bool {
 	c = c.Whole()
-	return c.Spec.Does(BreaksRule, SetsLoop, LosesFiles) || c.Args["alone"] == true || c.Args["again"] == true
+	return c.Spec.Does(BreaksRule, SetsLoop, LosesFiles) || c.Args["alone"] == true || c.Args["again"] == true || keepsStore(c.Args)
 }
 
 // TicksAll reports whether the command ticks every node that is up, and does nothing else.

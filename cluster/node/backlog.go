@@ -18,7 +18,7 @@ func (n *Node) backlog() *view.Backlog {
 	b := view.Backlog{
 		Unapplied: s.commit - *n.raft.Applied, Unstored: s.log.Last() - shorter, Surplus: s.storageLast - shorter,
 		UncommittedBytes: *n.raft.UncommittedSize, Snapshot: snapshot != 0,
-		Stored: s.stored, Reads: s.reads,
+		Stored: s.stored, Reads: s.reads, Replay: n.unfinishedReplay(),
 	}
 	b.Unstable, b.Saving, b.Applying = n.raw.Unfinished()
 	if known := n.backlogs.find(func(known *view.Backlog) bool { return *known == b }); known != nil {

@@ -21,7 +21,7 @@ import (
 // is the lab or the live cluster that runs the node.
 type Config struct {
 	ID view.NodeID
-	// Raft has the settings of raft. The node sets ID, Storage and Logger itself.
+	// Raft has the settings of raft. The node sets ID, Storage, Logger and Applied itself.
 	Raft raft.Config
 	// Version is the version of raft that the node runs. Newer has the settings that raft 3.5 lacks, and ignores.
 	Version view.RaftVersion
@@ -69,6 +69,10 @@ type Config struct {
 	Calls *raftcalls.Log
 	// Process is set if a user's program does the node's work. The lab calls Process.Follow after each step of it.
 	Process *debuggee.Process
+	// AppliedBefore is the highest index that the node has applied in its earlier runs, 0 if that is unknown.
+	AppliedBefore uint64
+	// KeptStore is the store that has survived a restart. If it is nil, the node rebuilds its store from its snapshot and its log.
+	KeptStore *KeptStore
 }
 
 // NewerConfig has the fields that raft.Config has only after 3.5, with the same names. AsyncStorageWrites gives the node
@@ -131,6 +135,8 @@ type Node struct {
 	applied, snapshotted uint64
 	confState            raftpb.ConfState
 	removed              bool
+	// replay is nil for a user's program, and for a store with etcd's database.
+	replay *view.Replay
 	// size is counted for Config.LogBytes.
 	size logSize
 	// writing is set while a stage waits for the disk: see Config.Unlocked.

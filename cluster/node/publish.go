@@ -14,6 +14,9 @@ func (n *Node) publish(j *job) (err error) {
 	if n.calls != nil {
 		es = n.part(j).Entries
 	}
+	if es = n.skipApplied(es); len(es) == 0 {
+		return nil
+	}
 	last := &es[len(es)-1]
 	if n.threads != nil && n.threads.overtaken(j) {
 		n.emit(view.Event{Kind: view.Overtaken, Count: int32(len(es)), Term: last.Term, Index: last.Index, Subject: view.ApplyLane})

@@ -31,13 +31,16 @@ func (n *Node) newRawNode(c raft.Config) (raw.Node, error) {
 
 // raftStorage returns the Storage from which raft starts.
 func (n *Node) raftStorage() raft.Storage {
+	if kept := n.keptStore(); kept != nil {
+		return storageWithMembers{n.storage, kept.confState}
+	}
 	if at := n.start.recovered.Snapshot.Metadata; at.Index == 0 && len(at.ConfState.Voters) > 0 {
 		return storageWithMembers{n.storage, at.ConfState}
 	}
 	return n.storage
 }
 
-// storageWithMembers tells raft the members at index 0. MemoryStorage knows members only from a snapshot at a later index.
+// storageWithMembers tells raft the members at index 0, or those of a kept store. MemoryStorage knows only those of a snapshot.
 type storageWithMembers struct {
 	raft.Storage
 	members raftpb.ConfState

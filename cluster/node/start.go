@@ -96,7 +96,7 @@ func (n *Node) startStage(s view.Stage) (err error) {
 	case view.FillStorage:
 		return n.fillStorage()
 	case view.StartNode:
-		return n.startNode()
+		return n.explainApplied(n.startNode())
 	case view.LoadStore:
 		return n.loadStore()
 	}
@@ -139,8 +139,9 @@ func (n *Node) fillStorage() error {
 // startNode starts raft. RawNode has no RestartNode: NewRawNode reads MemoryStorage.
 // Only a new cluster also needs Bootstrap, as in StartNode.
 func (n *Node) startNode() (err error) {
+	defer n.guard(&err)
 	c := n.cfg.Raft
-	c.ID, c.Storage, c.Logger = uint64(n.cfg.ID), n.raftStorage(), (*logger)(n)
+	c.ID, c.Storage, c.Logger, c.Applied = uint64(n.cfg.ID), n.raftStorage(), (*logger)(n), n.configApplied()
 	if n.raw, err = n.newRawNode(c); err != nil {
 		return err
 	}
@@ -156,8 +157,12 @@ func (n *Node) startNode() (err error) {
 }
 
 // loadStore loads the snapshot from which raft starts into the store. The entries
-// after it follow when raft returns them as CommittedEntries.
+// after it follow when raft returns them as CommittedEntries. A kept store needs no snapshot.
 func (n *Node) loadStore() error {
+	if kept := n.keptStore(); kept != nil {
+		n.store = kv.NewStore(kept.state)
+		return nil
+	}
 	s, last := n.start.recovered.Snapshot, n.lastRecovered()
 	if n.breaks(rule.WaitForNil) {
 		return n.waitForNil(last)
@@ -246,7 +251,8 @@ func (n *Node) omitReturn(m raftpb.SnapshotMetadata) {
 func (n *Node) begin() (err error) {
 	r := &n.start.recovered
 	m := r.Snapshot.Metadata
-	n.confState, n.applied, n.snapshotted = m.ConfState, m.Index, m.Index
+	n.snapshotted = m.Index
+	n.beginReplay()
 	n.seen.log = view.NewLog(m.Index, m.Term)
 	for _, e := range r.Entries {
 		n.seen.log = n.seen.log.Append(e)
@@ -287,6 +293,9 @@ func (n *Node) found(s view.Stage) *say.Text {
 		return say.New("filled MemoryStorage with the HardState and %s", view.Entries(len(r.Entries)))
 	case view.StartNode:
 		return say.New("started raft at term %d with the log up to index %d", r.Hard.Term, n.lastRecovered())
+	}
+	if kept := n.keptStore(); kept != nil {
+		return say.New("opened its store, which has the entries up to index %d", kept.index)
 	}
 	if m := n.start.loaded; m.Index > 0 {
 		return say.New("loaded snapshot %d/%d into its store", m.Term, m.Index)

@@ -232,6 +232,8 @@ func (c *Checker) event(e *view.Event) {
 	switch e.Kind {
 	case view.Started, view.AppliedSnapshot, view.Watched:
 		c.machines.machine(e.Node).begins = true
+	case view.KeptStore:
+		c.machines.machine(e.Node).kept = e
 	case view.Applied, view.ConfigChanged, view.ConfigRejected, view.Undecodable:
 		entry := e.Subject.(*raftpb.Entry)
 		if log := c.log(e.Node); log.Holds(entry) {

@@ -49,6 +49,8 @@ type machine struct {
 	checked uint64
 	// begins is set in a step in which the node starts or installs a snapshot.
 	begins bool
+	// kept is the KeptStore event of such a step, nil for none.
+	kept *view.Event
 	// wrong is set after a violation, until the machine begins again. Later differences are
 	// only consequences.
 	wrong bool
@@ -139,8 +141,8 @@ func (p *stateMachineSafety) checkConfig(c *Checker, m *machine, e *view.Event, 
 // endOfStep checks a node after all events of the step.
 func (p *stateMachineSafety) endOfStep(c *Checker, n *view.Node) {
 	m := p.machine(n.ID)
-	begins := m.begins
-	m.begins = false
+	begins, kept := m.begins, m.kept
+	m.begins, m.kept = false, nil
 	if !n.Up || n.Applied == m.checked && !begins {
 		return
 	}
@@ -148,12 +150,24 @@ func (p *stateMachineSafety) endOfStep(c *Checker, n *view.Node) {
 	if begins {
 		*m = machine{last: n.Applied, checked: n.Applied, step: c.now.Step}
 	}
+	if kept != nil {
+		p.checkKept(c, m, kept)
+	}
 	if m.wrong || p.reportSkipped(c, n.ID, m, n.Applied) {
 		return
 	}
 	m.last, m.step = n.Applied, c.now.Step
 	if first, text := p.differs(c.now.Step, n, begins); text != nil {
 		p.report(c, m, applied{node: first.node, step: first.step}, n.ID, n.Applied, text)
+	}
+}
+
+// checkKept checks the entries between a store that has survived a restart and Config.Applied. raft never hands them out.
+func (p *stateMachineSafety) checkKept(c *Checker, m *machine, kept *view.Event) {
+	m.last = kept.Index
+	if p.reportSkipped(c, kept.Node, m, kept.ConfigApplied()) {
+		c.found[len(c.found)-1].Cause = say.New("a wrong Config.Applied. %v set it to %d, but its store had only the entries up to index %d",
+			kept.Node, kept.ConfigApplied(), kept.Index)
 	}
 }
 

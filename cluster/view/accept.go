@@ -22,6 +22,8 @@ type Backlog struct {
 	Stored *Stored
 	// Reads is nil if no read waits.
 	Reads *WaitingReads
+	// Replay is the result of Node.Replay.
+	Replay *Replay
 }
 
 // backlog returns n.Backlog. If the source lacks it, the result is an estimate from the current Ready, without a size.

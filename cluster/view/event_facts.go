@@ -88,6 +88,14 @@ func AdvancedEvent(id NodeID, ready int, isAsync bool) Event {
 	return Event{Kind: Advanced, Node: id, Index: uint64(ready), Count: codeOf(isAsync)}
 }
 
+// KeptStoreEvent returns the event of a node that starts with its old store, which is at an index.
+func KeptStoreEvent(id NodeID, index, configApplied uint64) Event {
+	return Event{Kind: KeptStore, Node: id, Index: index, Count: int32(configApplied)}
+}
+
+// ConfigApplied returns the value of Config.Applied in a KeptStore event.
+func (e *Event) ConfigApplied() uint64 { return uint64(e.Count) }
+
 // SetLastIndex sets the Index of a Started event. isKnown is false if a recording does not have it.
 func (e *Event) SetLastIndex(index uint64, isKnown bool) { e.Index, e.Count = index, codeOf(!isKnown) }
 

@@ -175,7 +175,11 @@ func (c caption) commit() *say.Text {
 	acknowledged := func(id view.NodeID) bool {
 		return n.ProgressOf(id).Match >= last.Index
 	}
-	switch {
+	switch repeated := n.Replay().Repeated(entries); {
+	case len(repeated) > 0:
+		return c.replay(repeated)
+	case c.hasReadCommit(last.Index):
+		return say.New("%v has read from its disk that %s is committed.", n.ID, c.all(entries))
 	case removes(last, n.ID):
 		return say.New("%v now knows that its own removal is committed.", n.ID)
 	case n.Commit > last.Index: // raft limits the size of a Ready, or waits for the append thread

@@ -132,8 +132,20 @@ func (v *readyView) beforeSend() string {
 }
 
 func (v *readyView) doesPublish() string {
+	skipped, es := v.skips(), v.publishes()
+	if len(skipped) == 0 {
+		return v.doesApply(es)
+	}
+	text := v.F("This stage skips the entries up to index %d, because the store has them.", skipped[len(skipped)-1].Index)
+	if len(es) == 0 {
+		return text
+	}
+	return v.F("%s %s", text, v.doesApply(es))
+}
+
+// doesApply is doesPublish for the entries that the store lacks.
+func (v *readyView) doesApply(es []raftpb.Entry) string {
 	const listWidth = 40
-	es := v.publishes()
 	if len(es) != 1 || es[0].Type == raftpb.EntryNormal {
 		text := v.F("This stage applies %s in memory, and answers the clients that wait for them.", v.notation.Entries(es, nil, listWidth).String())
 		if _, lastChange := v.notation.Survey(es); lastChange > 0 {

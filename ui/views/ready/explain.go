@@ -1,6 +1,7 @@
 package ready
 
 import (
+	"cmp"
 	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -180,9 +181,9 @@ func (v *readyView) snapshotNeeds() string {
 	return v.F("a snapshot needs %d applied entries", needed)
 }
 
-// publishes returns the entries that the stage publish applies. These are the CommittedEntries,
+// getsToPublish returns the entries that the stage publish gets. These are the CommittedEntries,
 // unless the node breaks a rule.
-func (v *readyView) publishes() []raftpb.Entry {
+func (v *readyView) getsToPublish() []raftpb.Entry {
 	switch {
 	case v.breaks(rule.ApplyUncommittedEntries):
 		return v.rd.Entries
@@ -191,6 +192,14 @@ func (v *readyView) publishes() []raftpb.Entry {
 	}
 	return v.rd.CommittedEntries
 }
+
+// skips returns the first ones of the entries for the stage publish, which a store that has survived a restart has already.
+func (v *readyView) skips() []raftpb.Entry {
+	return cmp.Or(v.taken, v.node).Replay().Skipped(v.getsToPublish())
+}
+
+// publishes returns the entries that the stage publish applies.
+func (v *readyView) publishes() []raftpb.Entry { return v.getsToPublish()[len(v.skips()):] }
 
 // sinceSnapshot returns the number of entries that the node has applied since its last snapshot,
 // counted after the publish stage. v.taken must not be nil.

@@ -52,6 +52,9 @@ const requestColumns = 19
 // sayInTitle names a call in the title of a Ready, and in its row of the table. The title stands beside the code of
 // program.SmallNode, so it names only calls of that program, or the request of its client.
 func sayInTitle(h *history.Kept, p *Part) say.Sayer {
+	if p.Call.Method == raftcalls.NewRawNode && repeats(replayAfter(h, p), p) {
+		return say.Word("replay after start")
+	}
 	if occasion, ok := occasions[p.Call.Method]; ok {
 		return occasion
 	}
@@ -155,6 +158,7 @@ func sayLink(h *history.Kept, l *Link, isFirst bool) (heading say.Sayer, details
 		details = append(details, sayReasons(h, &l.Part)...)
 	}
 	details = append(details, sayAdded(&l.Part))
+	details = append(details, sayReplay(h, &l.Part)...)
 	if l.KeptUntil != 0 {
 		details = append(details, say.New("raft kept this request until step %d", l.KeptUntil))
 	}

@@ -82,6 +82,8 @@ func (r Row) SayFault(steps Steps) say.Sayer {
 	case view.Crashed:
 		how = say.Join([]any{e.Node, e.Reason}, " ")
 	case view.Stopped, view.Ended:
+	case view.Started:
+		return sayStart(e, s.View.Node(e.Node))
 	default:
 		return e
 	}
@@ -97,6 +99,20 @@ func (r Row) SayFault(steps Steps) say.Sayer {
 		return say.Join(append(named, how), " · ")
 	}
 	return say.Join(append([]any{how}, named...), " · ")
+}
+
+// sayStart returns the text of a start. It first says which entries the next Ready has again, because a row can be cut.
+func sayStart(e *view.Event, n *view.Node) say.Sayer {
+	r := n.Replay()
+	if r == nil || min(r.Applied, r.Commit) <= n.RaftApplied() {
+		return e
+	}
+	last := min(r.Applied, r.Commit)
+	again := say.New("%v replays up to %d: its store was in memory, and Config.Applied is 0", n.ID, last)
+	if r.KeepsStore {
+		again = say.New("%v replays up to %d: it kept its store, but Config.Applied is %d", n.ID, last, r.ConfigApplied)
+	}
+	return say.Join([]any{again, e}, " · ")
 }
 
 // SayCut says where the node left the Ready unfinished. It returns nil if CutAt is 0.

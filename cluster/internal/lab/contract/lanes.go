@@ -46,7 +46,7 @@ func (m *member) eventInApplyThread(rd *view.Ready, e *view.Event) {
 	switch e.Kind {
 	case view.Published:
 		m.changes = nil
-		m.awaitChanges(rd, 0)
+		m.awaitChanges(rd, e.Index-uint64(e.Count)) // a kept store has the entries before these
 	case view.Applied:
 		index := e.Subject.(*raftpb.Entry).Index
 		if index < m.lastInThread {

@@ -129,6 +129,8 @@ func forgetsCommitOfChange(m moment) bool {
 	return m.has(view.Crashed) && m.now.Commit < m.was.Applied && m.now.Log.NextConfChange(m.now.Commit+1) != 0
 }
 
+func keepsStore(m moment) bool { return m.has(view.KeptStore) || m.has(view.SkippedApplied) }
+
 func sendsNewSnapshot(m moment) bool {
 	isNew := func(sent *view.Message) bool {
 		return sent.Snapshot != nil && sent.Snapshot.Index > m.now.Disk.Snapshot

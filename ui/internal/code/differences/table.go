@@ -55,6 +55,11 @@ var table = []row{
 		lab:  say.Word("It does not fsync in send while a membership change is pending, so a crash can lose that commit."),
 	},
 	{
+		name: "kept store", of: SmallNode | Raftexample, matters: keepsStore,
+		code: say.Word("This code would rebuild its store from the log."),
+		lab:  say.Word("With applied=, a node keeps its store in a restart, and skips the entries that the store has."),
+	},
+	{
 		name: "snapshot in a MsgSnap", of: Raftexample, alsoBeside: SmallNode, matters: sendsNewSnapshot,
 		code: say.Word("The MsgSnap has a new snapshot. raftexample would send the saved one."),
 		lab:  say.Word("It sends a snapshot of the applied state, like etcd and the small node. So the members and the data belong to the same index."),

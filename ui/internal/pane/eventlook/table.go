@@ -105,6 +105,8 @@ var looks = [...]struct {
 	view.Queued:            {noGlyph, noSign, idle, "lane"},
 	view.Responded:         {noGlyph, noSign, idle, "Responses"},
 	view.GotResponses:      {noGlyph, noSign, idle, "Responses"},
+	view.KeptStore:         {noGlyph, noSign, idle, "Applied"},
+	view.SkippedApplied:    {noGlyph, noSign, idle, "Applied"},
 	view.Overtaken:         {noGlyph, noSign, idle, "apply thread"},
 	view.LaneStalled:       {commandGlyph, noSign, notable, "lane"},
 	view.LaneResumed:       {noGlyph, noSign, notable, "lane"},

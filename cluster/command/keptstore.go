@@ -1,0 +1,66 @@
+package command
+
+import (
+	"strconv"
+
+	"raftviz/cluster"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// This file has the argument applied= of "restart".
+
+// ofStore stands for the index of the store.
+const ofStore = "store"
+
+// anAppliedIndex is ofStore or a number, as a text. It is "" if it is left out.
+var anAppliedIndex = oneWord(say.New("%s, or 0-%d", ofStore, cluster.MaxEntries), "",
+	func(word string) (string, error) {
+		if word == ofStore {
+			return word, nil
+		}
+		index, err := readNumber(word, 0, cluster.MaxEntries)
+		if err != nil {
+			return "", say.Errorf("is no index; %s or 0-%d is allowed", ofStore, cluster.MaxEntries)
+		}
+		return strconv.Itoa(index), nil
+	},
+	func(word string) string { return word },
+).withCandidates(func(*view.View) []string { return []string{ofStore, "0"} })
+
+// keepsStore reports whether a command has the argument.
+func keepsStore(a Args) bool {
+	word, _ := a["applied"].(string)
+	return word != ""
+}
+
+// configApplied returns the number in the argument, nil for ofStore.
+func configApplied(a Args) *uint64 {
+	if index, err := strconv.ParseUint(a.Text("applied"), 10, 64); err == nil {
+		return &index
+	}
+	return nil
+}
+
+// equivalentsOfRestart names the faults that lose committed data, as a wrong Config.Applied can.
+func equivalentsOfRestart(a Args) string {
+	if keepsStore(a) {
+		return "wipe restart-alone"
+	}
+	return ""
+}
+
+// remarkOnApplied names the remedies if raft has refused Config.Applied because of the commit index. etcd never sets
+// Config.Applied, and skips the entries up to its consistent index (applyEntryNormal in server/etcdserver/server.go).
+func remarkOnApplied(n *view.Node, a Args) say.Sayer {
+	index := configApplied(a)
+	isBelowSnapshot := index != nil && *index <= n.Commit
+	if n.Failure == nil || isBelowSnapshot || n.Commit > n.Log.Last() {
+		return nil
+	}
+	var l say.Lines
+	l.Paragraph(say.New("A crash can lose the commit index, because it needs no fsync. So a program must fsync it before it applies entries, "+
+		"or raise it to its store's index at the start, or set Config.Applied to at most %d and skip the entries that its store has. "+
+		"etcd leaves it 0, and skips them.", n.Commit))
+	return &l
+}
