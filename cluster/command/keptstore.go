@@ -49,18 +49,3 @@ func equivalentsOfRestart(a Args) string {
 	}
 	return ""
 }
-
-// remarkOnApplied names the remedies if raft has refused Config.Applied because of the commit index. etcd never sets
-// Config.Applied, and skips the entries up to its consistent index (applyEntryNormal in server/etcdserver/server.go).
-func remarkOnApplied(n *view.Node, a Args) say.Sayer {
-	index := configApplied(a)
-	isBelowSnapshot := index != nil && *index <= n.Commit
-	if n.Failure == nil || isBelowSnapshot || n.Commit > n.Log.Last() {
-		return nil
-	}
-	var l say.Lines
-	l.Paragraph(say.New("A crash can lose the commit index, because it needs no fsync. So a program must fsync it before it applies entries, "+
-		"or raise it to its store's index at the start, or set Config.Applied to at most %d and skip the entries that its store has. "+
-		"etcd leaves it 0, and skips them.", n.Commit))
-	return &l
-}

@@ -54,6 +54,21 @@ func remarkOnRestart(v *view.View, a Args) say.Sayer {
 	return nil
 }
 
+// remarkOnApplied names the remedies if raft has refused Config.Applied because of the commit index. etcd never sets
+// Config.Applied, and skips the entries up to its consistent index (applyEntryNormal in server/etcdserver/server.go).
+func remarkOnApplied(n *view.Node, a Args) say.Sayer {
+	index := configApplied(a)
+	canBeLostCommit := index == nil || n.Commit < *index && *index <= n.Log.Last()
+	if n.Failure == nil || !canBeLostCommit || n.Commit >= n.Log.Last() {
+		return nil
+	}
+	var l say.Lines
+	l.Paragraph(say.New("A crash can lose the commit index, because it needs no fsync. So a program must fsync it before it applies entries, "+
+		"or raise it to its store's index at the start, or set Config.Applied to at most %d and skip the entries that its store has. "+
+		"etcd leaves it 0, and skips them.", n.Commit))
+	return &l
+}
+
 // stillArrive counts the messages in flight on some links, except those to a node that is down. It returns nil for none.
 func stillArrive(v *view.View, isAffected func(view.Link) bool) say.Sayer {
 	count := 0

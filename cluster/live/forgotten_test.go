@@ -15,6 +15,8 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/view"
 )
 
@@ -177,10 +179,22 @@ func TestAFurtherMemberIsWarnedOfAForgottenJoin(t *testing.T) {
 	for _, join := range []bool{false, true} {
 		p := newProcesses(t, 2)
 		p.start(1, p.peers[:1], false)
+		p.members[0].cluster.members.learn(raftpb.ConfChange{NodeID: 2, Context: []byte(p.peers[1])}.AsV2())
 		p.start(2, p.peers[:2], join)
 		text := p.members[1].cluster.Warning
 		if warns := text != nil && strings.HasPrefix(text.String(), "--join is missing: n1"); warns == join {
 			t.Errorf("with join %t, the warning is %v", join, text)
 		}
+	}
+}
+
+func TestAFirstMemberIsNotToldToLeaveIfTheListsDiffer(t *testing.T) {
+	t.Parallel()
+	p := newProcesses(t, 3)
+	p.start(1, p.peers[:2], false)
+	p.start(3, p.peers[:3], false)
+	text := fmt.Sprint(p.members[2].cluster.Warning)
+	if !strings.HasPrefix(text, "the lists in --cluster differ: n1 was started without n3") || strings.Contains(text, "remove") {
+		t.Errorf("the warning is %s", text)
 	}
 }

@@ -32,6 +32,8 @@ type aboutMember struct {
 	known
 	// Unlisted is set if the process was started with a list of members that ends before this one.
 	Unlisted bool `json:"unlisted,omitempty"`
+	// Added is set if the process knows that the member was added to the running cluster.
+	Added bool `json:"added,omitempty"`
 }
 
 // serve answers a request below membersPath.
@@ -50,7 +52,8 @@ func (m *members) serve(w http.ResponseWriter, r *http.Request) {
 			http.NotFound(w, r)
 			return
 		}
-		answer = aboutMember{m.get(view.NodeID(id)).known, id > m.listed}
+		one := m.get(view.NodeID(id))
+		answer = aboutMember{one.known, id > m.listed, one.wasAdded}
 	} else {
 		urls := map[view.NodeID]string{}
 		for _, id := range m.reachable() {
@@ -69,7 +72,7 @@ type Forgotten struct{ error }
 // checkNew asks all other members whether member id, whose files are empty, has voted or acknowledged
 // entries before: see known.Promised. If so, the member must not start, and checkNew returns a
 // *Forgotten. checkNew ignores members that do not answer within askTime. If a member answers, but
-// does not know this path, like raftexample, checkNew sets the warning. It also warns of a forgotten Join.
+// does not know this path, like raftexample, checkNew sets the warning. It also warns of a forgotten Join, and of different lists.
 func (c *Cluster) checkNew(id view.NodeID) error {
 	peers := slices.DeleteFunc(c.members.reachable(), func(peer view.NodeID) bool { return peer == id })
 	said := make([]aboutMember, len(peers))
@@ -88,8 +91,14 @@ func (c *Cluster) checkNew(id view.NodeID) error {
 	if i := slices.Index(unable, true); i >= 0 {
 		c.Warning = say.New("%[1]v cannot say whether %[2]v has acknowledged entries before; if %[2]v has lost its files, acknowledged writes can be lost", peers[i], id)
 	}
-	if i := slices.IndexFunc(said, func(k aboutMember) bool { return k.Unlisted }); i >= 0 && !c.config.Join {
-		c.Warning = say.New("--join is missing: %[1]v was started without %[2]v, so %[2]v begins a log of its own; remove %[2]v, and start a member with an unused ID and --join", peers[i], id)
+	added := slices.IndexFunc(said, func(k aboutMember) bool { return k.Added })
+	unlisted := slices.IndexFunc(said, func(k aboutMember) bool { return k.Unlisted })
+	switch {
+	case c.config.Join:
+	case added >= 0:
+		c.Warning = say.New("--join is missing: %[1]v knows that %[2]v was added to the running cluster, but %[2]v begins a log of its own; remove %[2]v, and start a member with an unused ID and --join", peers[added], id)
+	case unlisted >= 0: // either list can be the wrong one, and the logs can still agree
+		c.Warning = say.New("the lists in --cluster differ: %v was started without %v; all first members need the same list, and a later member needs --join", peers[unlisted], id)
 	}
 	return nil
 }

@@ -113,7 +113,7 @@ func (w *commandWriter) step(_ string, before *view.View, s *view.Step) {
 			w.running.answered++
 			w.running.answer = e
 		case e.Kind == view.Got, e.Kind == view.Held, e.Kind == view.Abandoned, e.Kind == view.Recovered, e.RepairedFiles(),
-			e.Kind == view.ConfigRejected, e.Kind == view.Compared && e.Index > 0:
+			e.Kind == view.ConfigRejected, e.Kind == view.Compared && e.Index > 0, e.Kind == view.KeptStore, e.Kind == view.SkippedApplied:
 			w.running.show(e)
 		case isNewsOfProgram(s, e):
 			w.running.show(e)

@@ -32,6 +32,19 @@ func TestAYesTellsTheVotesAndTheOverwrites(t *testing.T) {
 	}
 }
 
+func TestCanFindsAReadyThatTwoMessagesHaveFilled(t *testing.T) {
+	for _, cluster := range labtest.Sample([]string{"cluster catchup=0", "cluster", "cluster raft=3.7", "cluster nodes=5 raft=3.7 async=true"}, 4) {
+		for _, fields := range []string{
+			"ready(2).snapshot != nil && len(ready(2).entries) > 0",
+			"len(ready(2).readStates) > 0 && len(ready(2).entries) > 0",
+		} {
+			if got := tell(t, cluster+"; settle; campaign 1; settle", "can "+fields); !strings.HasPrefix(got, "yes") {
+				t.Errorf("%s; can %s: %s", cluster, fields, got)
+			}
+		}
+	}
+}
+
 func TestAYesNamesItsDetours(t *testing.T) {
 	const (
 		led     = "settle; campaign 1; settle"

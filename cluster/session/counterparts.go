@@ -111,6 +111,10 @@ func (known counterparts) choose(id view.NodeID, then, now *view.View, taken []v
 		})
 	}
 	ids = slices.DeleteFunc(ids, func(other view.NodeID) bool { return slices.Contains(taken, other) })
+	if was != nil && isCandidate(was) {
+		ids = prefer(ids, func(other view.NodeID) bool { return isCandidate(now.Node(other)) })
+		ids = prefer(ids, func(other view.NodeID) bool { return now.Node(other).Role == was.Role })
+	}
 	ids = prefer(ids, func(other view.NodeID) bool { return other == known[id] })
 	if was != nil {
 		ids = prefer(ids, func(other view.NodeID) bool {

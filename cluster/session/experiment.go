@@ -25,6 +25,8 @@ type action struct {
 	elected *view.View
 	// campaigns is set if the user has chosen a candidate.
 	campaigns bool
+	// leadsToCandidate is set for counted steps after which a key has acted on a candidate.
+	leadsToCandidate bool
 }
 
 // experiment returns the actions of the branch up to endOfRun.
@@ -43,6 +45,9 @@ func (b *branch) experiment() *experiment {
 		}
 		e.actions = append(e.actions, b.newAction(rest[:count], before))
 		before, rest = rest[count-1].end-1, rest[count:]
+	}
+	for i := 1; i < len(e.actions); i++ {
+		e.actions[i-1].leadsToCandidate = e.actions[i-1].isCounted() && e.actions[i].candidate() != nil
 	}
 	return e
 }
@@ -76,9 +81,11 @@ func countsSteps(c command.Command) bool {
 	return whole.Does(command.RunsSteps, command.RunsToReady) || wasStopped && whole.Does(command.RunsTicks, command.RunsUntil)
 }
 
+func (a action) isCounted() bool { return a.before != nil && countsSteps(a.first()) }
+
 // finishesWork reports whether counted steps have a result that another run can reach: a later tick, a leader, a commit, or rest.
 func (a action) finishesWork() bool {
-	if a.before == nil || !countsSteps(a.first()) {
+	if !a.isCounted() {
 		return false
 	}
 	return a.after.Tick > a.before.Tick || a.elected != nil || isServed(a.after) || !hasWork(a.after)
@@ -94,6 +101,23 @@ func (a action) needsLeader() bool {
 		return n != nil && !n.Up || a.amendsFaultOf(id)
 	}
 	return hasLeader(a.before) && !slices.ContainsFunc(listNodes(a.first()), endsFault)
+}
+
+// candidate returns the candidate or pre-candidate on which a key has acted, nil for none. The end of a fault does not count.
+func (a action) candidate() *view.Node {
+	if !a.isKey() {
+		return nil
+	}
+	for _, id := range listNodes(a.first()) {
+		if n := a.before.Node(id); n != nil && isCandidate(n) && !a.amendsFaultOf(id) {
+			return n
+		}
+	}
+	return nil
+}
+
+func isCandidate(n *view.Node) bool {
+	return n.Up && (n.Role == view.Candidate || n.Role == view.PreCandidate)
 }
 
 func hasLeader(v *view.View) bool { return totals.FindLeader(v) != nil }

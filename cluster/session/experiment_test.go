@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/view"
 )
 
 // pressed runs commands. Those that begin with * come from keys.
@@ -58,6 +59,33 @@ func TestAKeyKeepsItsMeaningInOtherRuns(t *testing.T) {
 			}
 			mustDo(t, s, "fork") // it fails unless the commands of the new branch make its steps
 		}
+	}
+}
+
+func TestAKeyOnACandidateWaitsForACandidate(t *testing.T) {
+	t.Parallel()
+	for _, steps := range []string{"next 4", "run 9 settled; next 1"} {
+		s := pressed(t, "cluster seed=1; "+steps+"; *crash 3; run 30 settled")
+		mustDo(t, s, "fork original")
+		for seed := range labtest.Size(3, 12) {
+			mustDo(t, s, "branch original")
+			for _, rerun := range []string{fmt.Sprint("rerun seed=", 2+seed), "rerun prevote=true nodes=5"} {
+				output, lab := mustDo(t, s, rerun), s.Lab()
+				at, crash := lab.Kept().Last(lab.Len()-1, func(_ int, e *view.Event) bool { return e.Kind == view.Crashed })
+				if crash == nil || lab.Step(at-1).View.Node(crash.Node).Role != view.Candidate || lab.Step(at).Term() > 2 {
+					t.Fatalf("%s; %s has crashed no candidate of the first election:\n%s", steps, rerun, output)
+				}
+			}
+			mustDo(t, s, "fork") // it fails unless the commands of the new branch make its steps
+		}
+	}
+}
+
+func TestARunWithoutACandidateSaysSo(t *testing.T) {
+	t.Parallel()
+	s := pressed(t, "cluster; settle; campaign 1; settle; isolate 3; run 25 settled; *crash 3")
+	if got := strings.Join(strings.Fields(mustDo(t, s, "rerun nodes=3 index=1 learners=3")), " "); !strings.Contains(got, "n3 was a candidate, but no node became one") {
+		t.Errorf("the rerun prints %s", got)
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/internal/explain/totals"
 	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -74,6 +75,8 @@ func shorten(c command.Command) any {
 func (r repetition) run(a action) error {
 	switch {
 	case r.isLiteral:
+	case a.leadsToCandidate && a.elected == nil: // whole ticks would pass the election, so the key waits for it
+		return nil
 	case a.finishesWork():
 		return r.finishWork(a)
 	case a.isKey():
@@ -93,6 +96,11 @@ func (r repetition) run(a action) error {
 func (r repetition) runKey(a action) error {
 	if a.needsLeader() {
 		if err := r.awaitLeader(); err != nil {
+			return err
+		}
+	}
+	if was := a.candidate(); was != nil {
+		if err := r.awaitCandidate(was, a.before); err != nil {
 			return err
 		}
 	}
@@ -131,6 +139,19 @@ func (r repetition) awaitLeader() error {
 	return &command.Unmet{Text: say.New("no leader was elected within %d election timeouts", leaderTimeouts)}
 }
 
+// awaitCandidate runs single steps until a node campaigns as the node was has done in the view then. A pre-candidate can stand
+// for a candidate without a quorum, because with PreVote such a node gets no further.
+func (r repetition) awaitCandidate(was *view.Node, then *view.View) error {
+	needsVotes := was.Role == view.Candidate && totals.ReachesQuorum(then, was)
+	fits := func(n *view.Node) bool { return isCandidate(n) && (n.Role == view.Candidate || !needsVotes) }
+	hasCandidate := func(v *view.View) bool { return slices.ContainsFunc(v.Nodes, fits) }
+	lab := r.on.lab
+	if err := r.runUntil(hasCandidate, leaderTimeouts*lab.Settings().Election); err != nil || hasCandidate(lab.View()) {
+		return err
+	}
+	return &command.Unmet{Text: say.New("%v was a candidate, but no node became one within %d election timeouts", was.ID, leaderTimeouts)}
+}
+
 // await runs whole ticks until a condition holds, or some election timeouts have passed.
 func (r repetition) await(holds func(*view.View) bool, timeouts int) (err error) {
 	lab := r.on.lab
@@ -140,10 +161,16 @@ func (r repetition) await(holds func(*view.View) bool, timeouts int) (err error)
 	return err
 }
 
-// runTicks is "run TICKS settled". The branch remembers it as "step", so that its own reruns finish the same work.
+// runTicks is "run TICKS settled".
 func (r repetition) runTicks(ticks int) error {
+	return r.runUntil(func(*view.View) bool { return false }, ticks)
+}
+
+// runUntil is runTicks, but ends at the first step after which a condition holds. The branch remembers it as "step", so that its
+// own reruns finish the same work.
+func (r repetition) runUntil(holds func(*view.View) bool, ticks int) error {
 	b, count, before := r.on, 0, r.on.newest()
-	if !slices.ContainsFunc(b.lab.View().Nodes, runs) {
+	if !slices.ContainsFunc(b.lab.View().Nodes, runs) || holds(b.lab.View()) {
 		return nil
 	}
 	step := command.Find("step")
@@ -151,11 +178,11 @@ func (r repetition) runTicks(ticks int) error {
 	if !continued {
 		b.lab.Begin(step.Name)
 	}
-	err := b.lab.Until(func(*view.View) (bool, error) {
+	err := b.lab.Until(func(v *view.View) (bool, error) {
 		count++
-		return false, nil
+		return holds(v), nil
 	}, ticks)
-	if errors.As(err, new(*cluster.Timeout)) {
+	if err == nil || errors.As(err, new(*cluster.Timeout)) {
 		count, err = count-1, nil // no step has followed the last call
 	}
 	end := endingOf(err)
@@ -166,7 +193,7 @@ func (r repetition) runTicks(ticks int) error {
 		b.remember(command.Command{Spec: step, Args: command.Args{"COUNT": count}}, end, continued)
 	}
 	if endingOf(err) == violating {
-		return r.runTicks(0)
+		return r.runUntil(holds, 0)
 	}
 	return err
 }

@@ -82,7 +82,10 @@ func (h *history) failureAt(line int) *failure {
 	if strings.Contains(h.Text(line).Reason, unknownRemoval) {
 		return cmp.Or(h.replayedRemoval(h.LifeOf(line)), f)
 	}
-	if f != nil && h.OtherProgram && !f.general {
+	switch {
+	case f == nil, f.ofOwnProgram && !h.OtherProgram:
+		return nil
+	case h.OtherProgram && !f.general && !f.ofOwnProgram:
 		return &failure{cause: f.cause, clause: f.clause, probable: f.probable}
 	}
 	return f

@@ -23,6 +23,8 @@ type failure struct {
 	ofEmptyDir bool
 	// general is set if the explanation and the advice also hold for other programs than etcd.
 	general bool
+	// ofOwnProgram is set for a mistake in a program's use of raft. If etcd has the same error, its cause is another one.
+	ofOwnProgram bool
 }
 
 // failures are the known failures. An error names the operation that failed, and then the reason. So reasons come first
@@ -141,6 +143,34 @@ var failures = []failure{
 		clause:      say.New("it applied the removal of a member that it does not know"),
 		explanation: say.New("rafthttp panics if it must remove a peer that was never added, or was removed before. The entry is committed, so a start can apply it again"),
 	}, {
+		cause:       Exited,
+		parts:       []string{"snap: no such file", "wal: no such file", ".tmp: no such file", "/db: no such file", "/member: no such file"},
+		general:     true,
+		clause:      say.New("its data directory, or a file in it, is gone"),
+		explanation: say.New("it was moved, deleted or unmounted while the member ran. The files can be intact in another place"),
+		lookAt:      texts(say.New("the path in the error, its mount, and jobs that move or delete files there")),
+	}, {
+		cause:        Panicked,
+		probable:     true,
+		parts:        []string{"requested index is unavailable due to compaction"},
+		ofOwnProgram: true,
+		clause:       say.New("it compacted its log twice at the same index"),
+		explanation:  say.New("raftexample up to 3.5 compacts at index 1 until it has applied more than snapshotCatchUpEntriesN entries. If snapCount is lower, the second snapshot does so again, and the program panics on ErrCompacted"),
+		fix:          texts(say.New("ignore raft.ErrCompacted from Compact, or make snapCount at least snapshotCatchUpEntriesN")),
+	}, {
+		cause:        Panicked,
+		parts:        []string{"no peers given; use RestartNode instead"},
+		ofOwnProgram: true,
+		clause:       say.New("it called raft.StartNode without peers"),
+		explanation:  say.New("a node that joins must call raft.RestartNode with an empty Storage"),
+	}, {
+		cause:        Panicked,
+		parts:        []string{"is out of range [prevApplied("},
+		ofOwnProgram: true,
+		probable:     true,
+		clause:       say.New("its Config.Applied does not fit its log"),
+		explanation:  say.New("it must be between the index of the snapshot and the commit index on disk, which a crash can lower. `help Config.Applied` names the remedies"),
+	}, {
 		cause:       InconsistentData,
 		parts:       []string{"found data inconsistency with peers"},
 		clause:      say.New("its data differs from the data of the others"),
@@ -250,9 +280,20 @@ func failureOf(reason string) *failure {
 		return f
 	}
 	for i := range failures {
-		if slices.ContainsFunc(failures[i].parts, func(part string) bool { return strings.Contains(reason, part) }) {
+		if slices.ContainsFunc(failures[i].parts, func(part string) bool { return hasPart(reason, part) }) {
 			return &failures[i]
 		}
 	}
 	return nil
+}
+
+// folderNames removes the colon after the folders whose names also begin the errors of etcd's packages wal and snap.
+var folderNames = strings.NewReplacer("/wal: ", "/wal ", "/snap: ", "/snap ", `\wal: `, `\wal `, `\snap: `, `\snap `)
+
+// hasPart reports whether an error has a part. The end of a path does not count as the name of a package.
+func hasPart(reason, part string) bool {
+	if isPackage := part == "wal: " || part == "snap: "; isPackage {
+		reason = folderNames.Replace(reason)
+	}
+	return strings.Contains(reason, part)
 }

@@ -53,6 +53,7 @@ var rules = []rule{
 	{find: removedMembers, needs: facts.Configs | facts.Traffic, explains: absence | lostMessages | handover},
 	{find: restartsAfterRemoval, needs: facts.Configs, explains: absence},
 	{find: bootstrappedJoiners, needs: facts.Configs},
+	{find: refusedChanges, needs: facts.Configs},
 	{find: membershipChanges, needs: facts.Configs | facts.Barriers, explains: lostLeader | unanswered},
 	{find: endedProcesses, needs: facts.Configs | facts.Leaders | facts.Downs, explains: absence | handover},
 	{find: twinProcesses, explains: absence | lostMessages},

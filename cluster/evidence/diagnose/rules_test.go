@@ -71,19 +71,21 @@ const (
 		a1 5 connects b1
 		a1 7 failed to reach the peer URL | level=warn | remote-member-id=b1 | error=Get http://b:1/version: connection refused
 	`
-	removedC1    = "a1 5 a1 switched to configuration voters=(161 177 193)\n a1 9 a1 switched to configuration voters=(161 177)\n"
-	addedC1      = "a1 5 a1 switched to configuration voters=(161 177)\n a1 19 a1 switched to configuration voters=(161 177 193)\n"
-	startsRaft   = " newRaft c1 [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]\n c1 30 c1 switched to configuration voters=(161)\n"
-	restartsRaft = " newRaft c1 [peers: [], term: 2, commit: 9, applied: 0, lastindex: 9, lastterm: 2]\n"
-	fromSnapshot = " newRaft $0 [peers: [a1,b1], term: 1, commit: 2, applied: 2, lastindex: 2, lastterm: 1]\n"
-	forced       = "c1 5 starting an etcd server\n c1 5 forcing restart member | cluster-id=cc\n c1 6 leads 3\n"
-	lateBeat     = " leader failed to send out heartbeat on time | level=warn | exceeded-duration="
-	slowApply    = " apply request took too long | level=warn | took="
-	waitingRead  = " waiting for ReadIndex response took too long | level=warn\n"
-	drift        = " prober found high clock drift | level=warn | remote-peer-id=b1 | clock-drift=5s\n"
-	smallQuota   = "a1 0 starting an etcd server | quota-backend-bytes=1000\n"
-	compactedTo  = " finished scheduled compaction | compact-revision=7 | took=1ms | current-db-size-bytes="
-	notPublished = " failed to publish local member to cluster through raft | level=warn | error=timed out\n"
+	a1AddsD1      = "a1 50 added member | added-peer-id=d1\n"
+	refusesChange = " Validation on configuration change failed | level=error | error=membership: too many learner members in cluster\n"
+	removedC1     = "a1 5 a1 switched to configuration voters=(161 177 193)\n a1 9 a1 switched to configuration voters=(161 177)\n"
+	addedC1       = "a1 5 a1 switched to configuration voters=(161 177)\n a1 19 a1 switched to configuration voters=(161 177 193)\n"
+	startsRaft    = " newRaft c1 [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]\n c1 30 c1 switched to configuration voters=(161)\n"
+	restartsRaft  = " newRaft c1 [peers: [], term: 2, commit: 9, applied: 0, lastindex: 9, lastterm: 2]\n"
+	fromSnapshot  = " newRaft $0 [peers: [a1,b1], term: 1, commit: 2, applied: 2, lastindex: 2, lastterm: 1]\n"
+	forced        = "c1 5 starting an etcd server\n c1 5 forcing restart member | cluster-id=cc\n c1 6 leads 3\n"
+	lateBeat      = " leader failed to send out heartbeat on time | level=warn | exceeded-duration="
+	slowApply     = " apply request took too long | level=warn | took="
+	waitingRead   = " waiting for ReadIndex response took too long | level=warn\n"
+	drift         = " prober found high clock drift | level=warn | remote-peer-id=b1 | clock-drift=5s\n"
+	smallQuota    = "a1 0 starting an etcd server | quota-backend-bytes=1000\n"
+	compactedTo   = " finished scheduled compaction | compact-revision=7 | took=1ms | current-db-size-bytes="
+	notPublished  = " failed to publish local member to cluster through raft | level=warn | error=timed out\n"
 )
 
 // repeat returns a part of a story once for each value, which replaces "#".
@@ -236,6 +238,14 @@ var ruleCases = map[string][]struct{ story, want string }{
 		{repeat("a1 # a1 received msgApp rejection(lastindex: 3) from c1 for index 3\n", "1", "2.5", "4"), "rejected-entries c1"},
 		{repeat("a1 # a1 received MsgAppResp(rejected, hint: (index 3, term 1)) from c1 for index 3\n", "1", "2.5"), ""},
 		{repeat("a1 # a1 received MsgAppResp(rejected, hint: (index 3, term 1)) from c1 for index #\n", "5", "7", "9"), ""},
+	},
+	"refusedChanges": {
+		{led + a1AddsD1 + "c1 50" + refusesChange, "inconsistent-data c1"},
+		{led + "a1 50 removed member | removed-remote-peer-id=b1\n c1 50" + refusesChange, "inconsistent-data c1"},
+		{led + a1AddsD1 + "c1 90" + refusesChange, ""},
+		{led + a1AddsD1 + "c1 50" + refusesChange + "a1 49" + refusesChange, ""},
+		{led + a1AddsD1 + "c1 50" + refusesChange + "c1 51 added member | added-peer-id=d1", ""},
+		{led + a1AddsD1 + "c1 49 stops\n c1 49.5 starting an etcd server\n c1 50" + refusesChange + "c1 51 published local member to cluster through raft", ""},
 	},
 	"bootstrappedJoiners": {
 		{addedC1 + "c1 30" + startsRaft, "wrong-settings c1"},

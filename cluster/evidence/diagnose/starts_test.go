@@ -25,6 +25,29 @@ func (c storyCase) check(t *testing.T, name string, r *Report) {
 	}
 }
 
+func TestAMissingDirectoryIsNoDamage(t *testing.T) {
+	t.Parallel()
+	const fails, gone = "b1 50 failed to purge file | level=fatal | error=", "moved, deleted or unmounted"
+	checkStories(t, map[string]storyCase{
+		"the snapshots":   {led + fails + "open /b/member/snap: no such file or directory", "exited b1", gone, "damaged"},
+		"the WAL":         {led + fails + "open /b/member/wal: no such file or directory", "exited b1", gone, "damaged"},
+		"the next file":   {led + fails + "open /b/member/wal/1.tmp: no such file or directory", "exited b1", gone, "damaged"},
+		"another error":   {led + fails + "open /b/member/wal: stale file handle", "panicked b1", "does not know", "damaged"},
+		"an error of wal": {led + fails + "wal: decoder not found", "damaged-files? b1", "damaged", gone},
+	})
+}
+
+func TestAMistakeOfAProgramIsNamedOnlyOutsideEtcd(t *testing.T) {
+	t.Parallel()
+	const program, twice = "c1 0" + restartsRaft + "c1 1 leads 3\n", "c1 50 requested index is unavailable due to compaction | level=panic"
+	checkStories(t, map[string]storyCase{
+		"a second compaction": {program + twice, "panicked? c1", "snapshotCatchUpEntriesN", "does not know"},
+		"the same in etcd":    {led + twice, "panicked c1", "does not know", "snapshotCatchUpEntriesN"},
+		"no peers":            {program + "c1 50 no peers given; use RestartNode instead | level=panic", "panicked c1", "must call raft.RestartNode", "does not know"},
+		"Config.Applied":      {program + "c1 50 applied(5) is out of range [prevApplied(0), committed(4)] | level=panic", "panicked? c1", "Config.Applied", "does not know"},
+	})
+}
+
 const portInUse = "b1 # configuring peer listeners\n b1 # closed etcd server\n b1 # discovery failed | level=fatal | error=bind: address already in use\n"
 
 func TestASecondProcessDoesNotEndTheFirst(t *testing.T) {

@@ -37,6 +37,8 @@ type inputs struct {
 	// skipped says why files or folders cannot be read.
 	skipped  []error
 	problems []evidence.Problem
+	// unread names a file in the last folder that was not read because of its name, "" for none.
+	unread string
 }
 
 // logFile is a file that can be a log.
@@ -52,6 +54,7 @@ func (f *inputs) find(paths []string) (err error) {
 	f.follows = map[string]string{}
 	for _, path := range expand(paths) {
 		before := len(f.logs) + len(f.recordings) + len(f.found) + len(f.skipped) + len(f.places)
+		f.unread = ""
 		info, err := os.Stat(path)
 		switch {
 		case path == "-":
@@ -75,7 +78,7 @@ func (f *inputs) find(paths []string) (err error) {
 			return say.Errorf("open: %w", err)
 		}
 		if before == len(f.logs)+len(f.recordings)+len(f.found)+len(f.skipped)+len(f.places) {
-			return errEmpty(path)
+			return f.errEmpty(path)
 		}
 	}
 	f.logs = unique(f.logs, func(l logFile) string {
@@ -149,6 +152,8 @@ func (f *inputs) search(folder string, depth int) error {
 			if info, missing := os.Stat(path); missing == nil && info.Mode().IsRegular() {
 				err = f.addFile(logFile{path, info.Size(), true}, depth)
 			}
+		default:
+			f.unread = e.Name()
 		}
 		if err := cmp.Or(f.ctx.Err(), err); err != nil {
 			return err
@@ -162,7 +167,11 @@ func leftOut(err error) evidence.Problem {
 	return evidence.Problem{Text: say.New("A file was left out: %v.", err)}
 }
 
-func errEmpty(folder string) error {
+// errEmpty returns the error for paths in which nothing was found.
+func (f *inputs) errEmpty(folder string) error {
+	if f.unread != "" {
+		return say.Errorf("open: no data of a member and no log of etcd or raft was found in %s; files such as %q were skipped for their names, so give logs by their own paths", folder, f.unread)
+	}
 	return say.Errorf("open: %s has neither the data of a member nor a log of etcd or raft; give log files or data directories of members", folder)
 }
 
@@ -193,9 +202,9 @@ func expand(paths []string) (all []string) {
 const logExtensions = `logs?|txt|out|err|json|jsonl|ndjson|csv|tsv`
 
 var (
-	// logName matches the names of files that can be logs, recordings or archives: alpha.log, etcd.log.2.gz, syslog.1, logs.zip.
+	// logName matches the names of files that can be logs, recordings or archives: alpha.log, etcd.log.2.gz, syslog.1, log-alpha, logs.zip.
 	logName = regexp.MustCompile(`(?i)(\.(` + logExtensions + `)|^(messages|syslog|stderr|stdout))([.-][\w.:-]+)?$` +
-		`|\.(gz|xz|zst|bz2|tar|t[gx]z|tbz2?|zip|raftrec(\.old)?)$|^journalctl|^(etcd[_-]|k[03]s[_-])[^.]*$|logs?\.yaml$`)
+		`|\.(gz|xz|zst|bz2|tar|t[gx]z|tbz2?|zip|raftrec(\.old)?)$|^journalctl|^(etcd[_-]|k[03]s[_-])[^.]*$|^([^.]*[_-])?logs?([_-][^.]*)?$|logs?\.yaml$`)
 	// dataName matches the names in a data directory.
 	dataName = regexp.MustCompile(`^(member|wal|[0-9a-f]{16}-[0-9a-f]{16}\.wal)$`)
 )

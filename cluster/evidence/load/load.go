@@ -52,7 +52,7 @@ func Open(ctx context.Context, paths []string, o Options) (*evidence.Evidence, e
 		return nil, say.Errorf("open: %w", err)
 	}
 	if len(r.logs)+len(r.members)+len(r.inputs.recordings) == 0 && w == (window{}) {
-		return nil, errEmpty(strings.Join(paths, ", "))
+		return nil, r.inputs.errEmpty(strings.Join(paths, ", "))
 	}
 	if len(r.all) == 0 && len(r.inputs.recordings) > 0 && w != (window{}) {
 		return nil, say.Errorf("open: --since and --until work only with log files; leave them out")

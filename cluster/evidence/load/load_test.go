@@ -76,6 +76,21 @@ func TestOpenFindsOutWhatEachPathIs(t *testing.T) {
 	}
 }
 
+func TestALogInAFolderIsReadOrNamedAsSkipped(t *testing.T) {
+	const line = `{"level":"info","ts":"2026-03-02T09:00:01.300000Z","logger":"raft","msg":"a1a1a1a1a1a1a1a1 became leader at term 2"}` + "\n"
+	for name, isRead := range map[string]bool{"log-alpha": true, "alpha_log": true, "log": true, "alpha": false, "catalog": false} {
+		folder := t.TempDir()
+		if err := os.WriteFile(filepath.Join(folder, name), []byte(line), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		_, err := Open(t.Context(), []string{folder}, Options{})
+		isNamed := err != nil && strings.Contains(err.Error(), `"`+name+`" were skipped for their names`)
+		if isRead && err != nil || !isRead && !isNamed {
+			t.Errorf("a folder with the log %s gives the error %v", name, err)
+		}
+	}
+}
+
 func TestWrongPathsGetOneClearLine(t *testing.T) {
 	empty, other := t.TempDir(), t.TempDir()
 	if err := os.WriteFile(filepath.Join(other, "notes.log"), []byte("a shopping list\n"), 0o600); err != nil {

@@ -83,6 +83,8 @@ func readyDifferences() checks {
 			sends(func(n *view.Node, m *view.Message) bool { return !n.Config.Has(m.To) }), view.Sent),
 		"This code would have fsynced a later commit index.": afterEvent("send",
 			func(_ *view.Event, was, n *view.Node) bool { return n.Commit < was.Commit }, view.Crashed),
+		"This code would rebuild its store from the log.": afterEvent("replayWAL",
+			func(_ *view.Event, _, n *view.Node) bool { return n.Up }, view.KeptStore, view.SkippedApplied),
 		"The MsgSnap has a new snapshot. raftexample would send the saved one.": afterEvent("processMessages",
 			sends(func(n *view.Node, m *view.Message) bool {
 				return m.Snapshot != nil && m.Snapshot.Index != n.Disk.Snapshot

@@ -100,6 +100,17 @@ var asCode = []string{
 	"loop $node save-snapshot save-wal append-storage send publish trigger-snapshot advance as-code",
 }
 
+// keepsStores reports whether the run of a seed restarts nodes with applied=.
+func keepsStores(seed int) bool { return seed%4 == 1 }
+
+// withKeptStore is the family of these runs. A crash can lose the commit index, and a stop within a Ready leaves the store behind it.
+var withKeptStore = []string{
+	"stop $node;restart $down applied=store", "stop $node;restart $down applied=0;step $few", "crash $node;restart $down applied=0",
+	"crash $node;restart $down applied=store;restart $down applied=0;run $few", "crash $leader power;restart $down applied=0;step $many",
+	"put $key $value;step $many;stop $node;restart $down applied=$applied", "restart $down applied=$applied", "restart $down slowly applied=0",
+	"put $key $value;settle;crash $node;restart $down;get $key via $node",
+}
+
 var placeholders = regexp.MustCompile(`\$[a-z]+`)
 
 // rare has the families that break the assumptions of Raft. Fewer runs use them.
@@ -126,6 +137,9 @@ func generate(seed int) *run {
 	}
 	if runsAsCode(seed) {
 		choices = slices.Concat(choices, asCode, families["snapshots"])
+	}
+	if keepsStores(seed) {
+		choices = slices.Concat(choices, withKeptStore)
 	}
 	for range 8 + g.IntN(20) {
 		g.commands(pick(g, choices...))

@@ -177,7 +177,7 @@ func captionEntryChecks() checks {
 			return s.gotFrom(s.nodeID(2), raftpb.MsgApp, func(m *view.Message) bool { return slices.ContainsFunc(m.Entries, isLast) }) != nil
 		}),
 		"%v now knows that %s is committed.": aboutTaker(func(s *statement, n *view.Node) bool {
-			return s.lastNamed(s.captioned().CommittedEntries).Index == n.Commit
+			return s.lastNamed(s.captioned().CommittedEntries).Index == n.Commit && s.learnsLastCommit()
 		}),
 		"%v knows that index %d is committed, but applies it only after its own append thread has saved it.": aboutTaker(func(s *statement, n *view.Node) bool {
 			return n.Threads != nil && n.Commit == s.number(1) && n.Applied < n.Commit
@@ -193,7 +193,7 @@ func captionEntryChecks() checks {
 			return leads(n) && index <= n.Commit &&
 				holdsForMajority(n.Config, func(id view.NodeID) bool { return id == n.ID || s.gotFrom(id, raftpb.MsgAppResp, confirms) != nil })
 		}),
-	}
+	}.and(captionReplayChecks())
 }
 
 func captionReplicationChecks() checks {

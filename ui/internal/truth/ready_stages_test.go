@@ -162,6 +162,13 @@ func stagePlanChecks() checks {
 				s.detail = findEntriesFault(s.text(0), applied, nil)
 				return s.detail == ""
 			}),
+		"This stage skips the entries up to index %d, because the store has them.": stageDoes(view.Publish, view.SkippedApplied,
+			func(s *statement, step *view.Step, e *view.Event) bool {
+				appliesOne := hasEvent(step, func(e *view.Event) bool {
+					return (e.Kind == view.Applied || e.Kind == view.ConfigChanged) && e.Index <= s.number(0)
+				})
+				return e.Index == s.number(0) && !appliesOne
+			}),
 		" A ConfChange is for RawNode.ApplyConfChange, not for the store.": general("raftexample: publishEntries", func(s *statement) bool {
 			return slices.ContainsFunc(slices.Concat(s.lastReady().CommittedEntries, s.lastReady().Entries), isConfChange)
 		}),

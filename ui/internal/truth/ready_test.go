@@ -468,7 +468,8 @@ func readyOutcomeChecks() checks {
 		})),
 		"skipped": fact(forParts(func(s *statement, part string) bool {
 			broken := s.lastReady().taken.Broken != 0 || s.subject().Broken != 0
-			skipsEntries := s.skippedChange() || eventIn(s.lastReady().steps, s.id, view.Overtaken) != nil
+			skipsEntries := s.skippedChange() || eventIn(s.lastReady().steps, s.id, view.Overtaken) != nil ||
+				eventIn(s.lastReady().steps, s.id, view.SkippedApplied) != nil
 			return !slices.Contains(s.lastReady().Plan, stageOfPart[part]) || broken || part == "CommittedEntries" && skipsEntries
 		})),
 	}

@@ -12,13 +12,13 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "remarks", source: []string{"cluster/command/remarks.go"}, steps: 2,
-		speak: func(m *moment) { partitionFirstNode(m); restartAlone(m) },
+		speak: func(m *moment) { partitionFirstNode(m); restartAlone(m); restartWithStore(m) },
 		checks: checks{
 			"this separates no nodes; write | between the groups":                         fact(func(s *statement) bool { return s.more == len(s.v.Nodes) }),
 			"etcd would panic (removed all voters): it does not add the removed %v again": general("etcd's createConfigChangeEnts", hasOwnRemoval),
 			"1 message in flight still arrives":                                           fact(func(s *statement) bool { return crossingMessages(s) == 1 }),
 			"%d messages in flight still arrive":                                          fact(func(s *statement) bool { return crossingMessages(s) == s.args[0] }),
-		},
+		}.and(remarkReplayChecks()),
 	})
 }
 

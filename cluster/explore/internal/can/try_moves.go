@@ -10,7 +10,7 @@ import (
 
 // tryMove is a move that a try can make with a node that is chosen at random.
 type tryMove struct {
-	// weight is the chance of the move, relative to the others.
+	// weight is the chance of the move, relative to the others. With 0, only a condition with a word of affects gets it.
 	weight int
 	play   func(t *try, id view.NodeID)
 	// needs is an example of the command without which the move is useless.
@@ -75,6 +75,8 @@ var tryMoves = []tryMove{
 	{2, (*try).replicateToSome, "settle", ""},
 	{2, (*try).exchange, "settle", ""},
 	{1, (*try).receive, "deliver all", ofQueues + "ready readyWaiting"},
+	{0, (*try).gather, "deliver all", "ready readies"},
+	{0, (*try).overtakeBySnapshot, "deliver all", "ready readies"},
 	{1, (*try).tick, "tick 1", ofTimers},
 	{2, (*try).wait, "run 1", ofTimers},
 }

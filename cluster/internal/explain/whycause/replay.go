@@ -10,9 +10,9 @@ import (
 // This file explains a get that is stale because its node has restarted, and still replays its log.
 
 // StaleReplay says that the last stale get has missed a put that its node had applied before a restart, and returns the causes.
-// The text is nil if the get has another cause, and once the node has applied that put again.
+// The text is nil if the get has another cause, once the node has applied that put again, and once something else has happened.
 func (f Finder) StaleReplay() (*say.Text, []Cause) {
-	if f.v.IsRecorded() || f.v.Timing.StaleGet <= f.h.Oldest() {
+	if f.v.IsRecorded() || f.v.Timing.StaleGet <= f.h.Oldest() || !f.hasOnlyWorkSince(f.v.Timing.StaleGet) {
 		return nil, nil
 	}
 	s := f.h.Step(f.v.Timing.StaleGet)
@@ -22,7 +22,7 @@ func (f Finder) StaleReplay() (*say.Text, []Cause) {
 	}
 	get := s.Events[i].Subject.(*view.Request)
 	replay, n := s.View.Node(get.Node).Replay(), f.v.Node(get.Node)
-	if replay == nil || replay.KeepsStore || n.Replay() != replay {
+	if replay == nil || replay.KeepsStore || !n.Up {
 		return nil, nil
 	}
 	missed := f.newestPut(get.Key, s.Step)
@@ -31,6 +31,16 @@ func (f Finder) StaleReplay() (*say.Text, []Cause) {
 	}
 	return say.New("the get of step %d was stale: %v had applied %d/%d before its restart, and has not applied it again yet", s.Step, n.ID, missed.Term, missed.Index),
 		Ranked(Root, because(say.New("the store of %v was only in memory, and Config.Applied is 0, so the committed entries come again", n.ID)))
+}
+
+// hasOnlyWorkSince reports whether the steps after one have only processed Readies and messages.
+func (f Finder) hasOnlyWorkSince(step int) bool {
+	for at := f.at; at > step; at-- {
+		if !f.h.Step(at).Kind.IsWork() {
+			return false
+		}
+	}
+	return true
 }
 
 // newestPut returns the acknowledgement of the put of a key that has the highest index before a step, nil for none.

@@ -31,10 +31,18 @@ func (f Finder) OfRequest(s *trace.Story) []Cause {
 	case s.Fate == trace.Gone || !Waits(f.v, s.Request):
 		return append(Ranked(Root, lastMoments(s, 1)...), f.afterLoss(s.Request, present)...)
 	}
-	if s.Request.Kind == view.PutRequest {
-		return Lines(present)
+	if s.Request.Kind != view.PutRequest {
+		present = First(present, f.ofFollowerRead(s.Request), First(lastMoments(s, 1)...))
 	}
-	return Lines(First(present, f.ofFollowerRead(s.Request), First(lastMoments(s, 1)...)))
+	return append(Lines(present), f.faultsOfElection()...)
+}
+
+// faultsOfElection returns all faults of the voters while no node leads. Each of them can delay the leader that a request needs.
+func (f Finder) faultsOfElection() []Cause {
+	if f.v.KnownLeader() != 0 || !nodefacts.IsExplainable(f.v) {
+		return nil
+	}
+	return Ranked(Background, f.ConditionsOfVoters()...)
 }
 
 // afterLoss ranks the present faults of the cluster for a lost request, and adds those of the client's node. The faults of
@@ -47,7 +55,7 @@ func (f Finder) afterLoss(r *view.Request, present Cause) []Cause {
 	if led != nil {
 		return Ranked(Aside, present, f.OfNode(r.Node))
 	}
-	return append(Lines(present), Ranked(Aside, f.OfNode(r.Node))...)
+	return slices.Concat(Lines(present), f.faultsOfElection(), Ranked(Aside, f.OfNode(r.Node)))
 }
 
 // endsWithAbandonment reports whether the client gives up in the last moment of a story. The loss then comes before it.

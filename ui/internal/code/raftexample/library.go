@@ -24,7 +24,9 @@ var configFields = NameSection{Title: "raft.Config", Names: []Identifier{
 	},
 	{
 		Name: "Config.Applied",
-		Does: "is the last index that the program has applied before a restart. raftexample leaves it 0, so raft returns all committed entries after the snapshot again.",
+		Does: "is the last index that the program has applied before a restart. raftexample leaves it 0, so raft returns all committed entries after the snapshot again. " +
+			"raft panics if it is above the commit index on disk, which a crash can lower, or below the snapshot. " +
+			"A store on disk can fsync the commit index first, raise it at the start, or leave this 0 and skip entries, as etcd does. `restart 2 applied=store` tries it.",
 	},
 	{
 		Name: "Config.MaxSizePerMsg", Try: ":cluster msgsize=0",
