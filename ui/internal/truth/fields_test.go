@@ -73,11 +73,13 @@ var rareReadies = func() []string {
 	const (
 		led       = "; settle; campaign 1; settle; "
 		overtaken = led + "put a 1; ready 1; drop 1->2; settle 1,3; snapshot 1; put b 2; ready 1; deliver #16; ready 2; deliver 2->1; ready 1; " +
-			"settle 1,3; deliver 1->2 MsgSnap; deliver 1->2 MsgApp; ready 2"
+			"deliver 1->2 MsgSnap; deliver 1->2 MsgApp; ready 2"
+		followed = led + "put a 1; settle 1,3; drop 1->2; send-snapshot 1->2; put b 2; settle 1,3; deliver 1->2; ready 2"
 	)
 	return []string{
 		"cluster catchup=0" + overtaken,
-		"cluster catchup=0 raft=3.7" + overtaken,
+		"cluster" + followed,
+		"cluster raft=3.7" + followed,
 		"cluster catchup=0" + led + "isolate 2; put a 1; settle; snapshot 1; heal; run 2",
 		"cluster checkquorum=true" + led + "isolate 1; run 25",
 		"cluster" + led + "read x; settle; put x 1; ready 1; drop 1->2; settle 1,3; read x via 2; ready 2; settle 1,3; drop 1->2 MsgApp; deliver 1->2 MsgReadIndexResp; ready 2",
@@ -117,7 +119,7 @@ func TestTheHelpOfEachFieldSaysWithWhichOthersItComes(t *testing.T) {
 
 // judgeFields compares a Ready with each claim, and notes in isSeen which ones it shows.
 func judgeFields(t *testing.T, r *run, taken take, isSeen []bool) {
-	step := taken.STEP
+	step := taken.step
 	if !step.RunsRaft() {
 		return
 	}

@@ -49,10 +49,12 @@ func (l lastStart) configApplied() (index uint64, keepsStore bool) {
 
 // hasApplied reports whether the node has applied an index in a step before the start.
 func (l lastStart) hasApplied(index uint64) bool {
-	return l.began > 0 && l.m.anyStep(0, l.began-1, func(s *view.Step) bool {
-		n := s.View.Node(l.node.ID)
-		return n != nil && n.Applied >= index
-	})
+	for at := range l.began {
+		if n := l.m.step(at).View.Node(l.node.ID); n != nil && n.Applied >= index {
+			return true
+		}
+	}
+	return false
 }
 
 // rebuilds reports whether the start has lost a store that had an index.
@@ -121,9 +123,13 @@ func causeReplayChecks() checks {
 	return checks{
 		"replay after start": ofReplayedCall(func(_ *statement, start lastStart) bool { return start.hasApplied(start.node.Log.First()) }),
 		"the entries up to index %d come again: the store of %v was only in memory, and Config.Applied is 0": ofReplayedCall(
-			func(s *statement, start lastStart) bool { return start.node.ID == s.nodeID(1) && start.rebuilds(s.number(0)) }),
+			func(s *statement, start lastStart) bool {
+				return start.node.ID == s.nodeID(1) && start.rebuilds(s.number(0))
+			}),
 		"the entries up to index %d come again, because Config.Applied is %d; the store of %v has them, so the loop must skip them": ofReplayedCall(
-			func(s *statement, start lastStart) bool { return start.node.ID == s.nodeID(2) && start.keeps(s.number(0), s.number(1)) }),
+			func(s *statement, start lastStart) bool {
+				return start.node.ID == s.nodeID(2) && start.keeps(s.number(0), s.number(1))
+			}),
 		"a store on disk must save its applied index, and skip them": general("Config.Applied in raft.go", func(s *statement) bool {
 			return strings.Contains(s.earlier[len(s.earlier)-1].format+s.earlier[len(s.earlier)-2].format, "come again")
 		}),

@@ -18,7 +18,7 @@ func init() {
 		name: "why, the cause", source: []string{"cluster/internal/explain/whycause/"}, steps: 3, speak: askForTrouble,
 		checks: troubleFaultChecks().and(troubleMessageChecks(), troubleMemberChecks(), troubleChangeChecks(), troubleTermChecks(),
 			troublePastChecks(), troubleClusterChecks(), troubleLeadChecks(), troubleConditionChecks(), troubleStartChecks(), troubleHarmChecks(),
-			troubleReplayChecks(), 			wording("%s; %s", ", ", "; ")),
+			troubleReplayChecks(), wording("%s; %s", ", ", "; ")),
 	})
 }
 

@@ -140,7 +140,7 @@ func (v *readyView) doesPublish() string {
 	if len(es) == 0 {
 		return text
 	}
-	return v.F("%s %s", text, v.doesApply(es))
+	return text + " " + v.doesApply(es)
 }
 
 // doesApply is doesPublish for the entries that the store lacks.

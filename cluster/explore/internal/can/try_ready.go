@@ -38,11 +38,10 @@ func (t *try) overtakeBySnapshot(id view.NodeID) {
 	if leader == id {
 		id = t.otherThan(leader)
 	}
-	others := engine.ListOf(t.Lab.View().Where(func(n *view.Node) bool { return n.ID != id }))
 	t.putVia(leader)
 	t.command("ready %d", leader)
 	t.command("drop ->%d", id)
-	t.command("settle %s", others)
+	t.command("settle %s", engine.ListOf(t.Lab.View().Where(func(n *view.Node) bool { return n.ID != id })))
 	t.compact(leader)
 	t.putVia(leader)
 	t.command("ready %d", leader)
@@ -50,9 +49,6 @@ func (t *try) overtakeBySnapshot(id view.NodeID) {
 	t.command("ready %d", id)
 	t.command("deliver %d->%d", id, leader)
 	t.command("ready %d", leader)
-	if t.chance.OneIn(2) { // a further MsgApp has the commit of the second put
-		t.command("settle %s", others)
-	}
 	t.command("deliver %d->%d MsgSnap", leader, id)
 	t.command("deliver ->%d", id)
 	t.command("ready %d", id)
