@@ -63,7 +63,8 @@ func remarkOnApplied(n *view.Node, a Args) say.Sayer {
 		return nil
 	}
 	var l say.Lines
-	l.Paragraph(say.New("A crash can lose the commit index, because it needs no fsync. So a program must fsync it before it applies entries, "+
+	l.Paragraph(say.New("raft has panicked, because Config.Applied is above the commit index on disk. A crash can lose that index, which needs no fsync. So "+
+		"a program must fsync it before it applies entries, "+
 		"or raise it to its store's index at the start, or set Config.Applied to at most %d and skip the entries that its store has. "+
 		"etcd leaves it 0, and skips them.", n.Commit))
 	return &l

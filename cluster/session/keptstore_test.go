@@ -165,7 +165,7 @@ func TestAnswersExplainTheReplay(t *testing.T) {
 		{"snapshot 2; put m 1; settle; stop 2; restart 2", "why ready 2", memory, "ApplyConfChange"},
 		{"stop 2; restart 2 applied=0", "why ready 2", "the loop must skip them", memory},
 		{"crash 2; wipe 2; restart 2; campaign 3; settle", "why ready 2", "n2", "again"},
-		{"stop 2; restart 2; next", "show readies 2", "n2 replays up to 5: its store was in memory", "?"},
+		{"stop 2; restart 2; next", "show readies 2", "entries up to 5 come again: store in memory", "?"},
 		{"stop 2; restart 2; next", "show readies 2", "n2 #1 replay after start", "?"},
 		{"stop 2; restart 2; get n via 2", "why", "n2 had applied 2/5 before its restart", "leads"},
 		{"stop 2; restart 2; get n via 2; settle", "why", "n1", "stale"},
@@ -184,6 +184,16 @@ func TestTheEntriesOfAForcedStartDoNotComeAgain(t *testing.T) {
 	s := scripted(t, "cluster"+withPut+"crash 2")
 	_, _ = s.Do("restart 2 alone") // it writes another entry 2/5, which violates log-matching
 	if got := flatOutput(t, s, "why ready 2"); !strings.Contains(got, "up to index 4 come again") {
+		t.Errorf("the answer is %s", got)
+	}
+}
+
+func TestWhyPutPrefersAQuickRestartToASlowElection(t *testing.T) {
+	t.Parallel()
+	s := scripted(t, "cluster nodes=4 seed=22 election=4; until leader != 0; settle; slow-disk leader 10; settle; snapshot follower; run 7 settled; "+
+		"transfer 3; run 6 settled; campaign leader; crash leader; link all delay=0..2 loss=10%; stall 2 5; get x via 1; step 4; slow-disk follower 4; "+
+		"read x via follower; read x via follower; settle; put y 1; stall 1 5; slow-disk follower 0; step 20")
+	if got := flatOutput(t, s, "why put"); !strings.Contains(got, "n3 is down") || !strings.Contains(got, "restart 3") {
 		t.Errorf("the answer is %s", got)
 	}
 }

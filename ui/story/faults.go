@@ -85,7 +85,7 @@ func (t *teller) restart() Line {
 	switch {
 	case n.Lead == 0 && n.Term == started.Term:
 		cutOff := t.lead != nil && !t.reached(n)
-		return Line{Text: restarted(started), Ended: cutOff, began: began}
+		return Line{Text: cmp.Or(keptStore(t.step(began)), restarted(started)), Ended: cutOff, began: began}
 	case t.caughtUp(n, t.at) && !seesApplying(n):
 		return ended(began, say.New("%v has caught up: raft has given it all committed entries.", n.ID))
 	case t.caughtUp(n, t.at):

@@ -6,10 +6,11 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 	"raftviz/ui/internal/pane/notate"
 )
 
-// This file has the captions of the Readies after a restart.
+// This file has the captions of a restart, and of the Readies after it.
 
 // replay tells about committed entries that the node had applied before its restart.
 func (c caption) replay(entries []raftpb.Entry) *say.Text {
@@ -22,7 +23,7 @@ func (c caption) replay(entries []raftpb.Entry) *say.Text {
 	}
 	again := say.New("%v gets %s again: its store was only in memory, and Config.Applied is 0.", id, places)
 	if _, lastChange := (cluster.Notation{}).Survey(entries); lastChange > 0 {
-		return say.New("%s It must call ApplyConfChange again, as only a snapshot saves the members.", again)
+		return say.New("%s It must call ApplyConfChange again, as only a snapshot keeps the members.", again)
 	}
 	return again
 }
@@ -34,4 +35,14 @@ func (c caption) hasReadCommit(index uint64) bool {
 		return index <= r.Commit
 	}
 	return c.Number == 1 && raft.IsEmptyHardState(c.Hard)
+}
+
+// keptStore tells about a node that a step has started with its old store. It returns nil for other steps.
+func keptStore(s *view.Step) *say.Text {
+	for i := range s.Events {
+		if e := &s.Events[i]; e.Kind == view.KeptStore {
+			return say.New("%v has read its log, and has kept its store at index %d. It has started raft with Config.Applied %d.", e.Node, e.Index, e.ConfigApplied())
+		}
+	}
+	return nil
 }

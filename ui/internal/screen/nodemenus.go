@@ -82,7 +82,6 @@ func faultsOf(m *Model, id view.NodeID) []Item {
 		m.unlessObstacle(stalled, Item{Key: "z", Does: m.F("stall %v for some ticks", id), Line: "stall " + word + " ", Complete: true, endings: tickCounts, disabled: down, onNode: true}),
 		{Key: "e", Does: m.F("empty %v's disk", id), Line: "wipe " + word, disabled: up, onNode: true},
 		{Key: "R", Does: m.F("restart %v from its disk", id), Line: "restart " + word, disabled: up, onNode: true},
-		{Key: "S", Does: m.F("restart %v with its store on disk", id), Line: "restart " + word + " applied=", Complete: true, endings: appliedIndexes(n), disabled: cmp.Or(realTime, up), onNode: true},
 		{Key: "d", Does: m.F("make %v's disk fail in a stage", id), Line: "fail-disk " + word + " at ", Complete: true, endings: writing, disabled: down, onNode: true},
 		m.unlessObstacle(stalled, Item{Key: "t", Does: m.F("set %v's election timeout", id), Line: "timeout " + word + " ", Complete: true, endings: timeouts(m.state.Settings), disabled: down, onNode: true}),
 		m.unlessObstacle(offer.Snapshot(m.view(), id), Item{Key: "s", Does: m.F("snapshot and compact %v", id), Line: "snapshot " + word, disabled: down, onNode: true}),
@@ -90,6 +89,7 @@ func faultsOf(m *Model, id view.NodeID) []Item {
 		{Key: "D", Does: m.F("make %v's disk slow", id), Line: "slow-disk " + word + " ", Complete: true, endings: append(slices.Clip(tickCounts), "0"), disabled: realTime, onNode: true},
 		{Key: "v", Does: m.F("make %v break a rule", id), Line: "violate ", Complete: true, Act: openRules(m.F("rules for %v", id), id), onNode: true},
 		{Key: "V", Does: m.T("make all nodes break a rule"), Line: "violate ", Complete: true, Act: openRules(m.T("rules for all nodes"), 0)},
+		{Key: "S", Does: m.F("restart %v with its store on disk", id), Line: "restart " + word + " applied=", Complete: true, endings: appliedIndexes(n), disabled: cmp.Or(realTime, up), onNode: true},
 	}
 }
 

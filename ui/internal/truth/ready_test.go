@@ -489,6 +489,9 @@ func readyAppliedChecks() checks {
 		"applied": fact(func(s *statement) bool {
 			return published(s) && (s.subject().Up || s.hasAppliedRemoval(s.id)) && !s.skippedChange()
 		}),
+		"partly skipped": fact(func(s *statement) bool {
+			return published(s) && eventIn(s.lastReady().steps, s.id, view.SkippedApplied) != nil
+		}),
 		"incomplete":           fact((*statement).skippedChange),
 		"lost with the memory": fact(func(s *statement) bool { return published(s) && !s.subject().Up }),
 	}

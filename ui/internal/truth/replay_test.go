@@ -92,8 +92,14 @@ func captionReplayChecks() checks {
 			entries := s.namedRange()
 			return s.lastStartOf(n.ID).keeps(entries[len(entries)-1].Index, s.number(2))
 		}),
-		"%s It must call ApplyConfChange again, as only a snapshot saves the members.": general("newRaft: Storage.InitialState", func(s *statement) bool {
+		"%s It must call ApplyConfChange again, as only a snapshot keeps the members.": general("newRaft: Storage.InitialState", func(s *statement) bool {
 			return slices.ContainsFunc(s.part(0).namedRange(), isConfChange)
+		}),
+		"%v has read its log, and has kept its store at index %d. It has started raft with Config.Applied %d.": fact(func(s *statement) bool {
+			start := s.lastStartOf(s.nodeID(0))
+			given, keepsStore := start.configApplied()
+			isOld := start.hasApplied(s.number(1)) || s.number(1) == start.node.Log.Compacted
+			return keepsStore && isOld && given == s.number(2) && start.node.Applied == max(given, s.number(1))
 		}),
 		"%v has read from its disk that %s is committed.": aboutTaker(func(s *statement, n *view.Node) bool {
 			return s.lastNamed(s.captioned().CommittedEntries).Index <= s.lastStartOf(n.ID).node.Disk.Commit
@@ -169,7 +175,7 @@ func restartWithStore(m *moment) {
 
 func remarkReplayChecks() checks {
 	return checks{
-		"A crash can lose the commit index, because it needs no fsync. So a program must fsync it before it applies entries, or raise it to its store's index at the start, or set Config.Applied to at most %d and skip the entries that its store has. etcd leaves it 0, and skips them.": prediction(
+		"raft has panicked, because Config.Applied is above the commit index on disk. A crash can lose that index, which needs no fsync. So a program must fsync it before it applies entries, or raise it to its store's index at the start, or set Config.Applied to at most %d and skip the entries that its store has. etcd leaves it 0, and skips them.": prediction(
 			func(s *statement) bool {
 				starts := func(applied uint64) bool {
 					b := s.branch()

@@ -105,18 +105,24 @@ func commandsIn(all []repair) []string {
 	return say.Each(all, func(r repair) string { return r.command })
 }
 
-// sufficient returns repairs that succeed. It first tries the speedups, then all together, then with the restarts that these make necessary,
+// sufficient returns repairs that succeed. It first tries the speedups, unless all repairs together are much faster. It then
+// tries all together, then with the restarts that these make necessary,
 // then with a wait before the requests of the goal. At last it tries each one alone, because a repair can also hinder, for
 // example if it brings back a rival.
 func (s *search) sufficient(untouched outcome) ([]repair, outcome) {
-	if len(s.speedups) > 0 {
-		if o := s.tryAndWait(s.speedups); o.succeeds {
-			return s.speedups, o
-		}
-	}
 	v, requests := s.now(), requestsOf(s.Goal.requests...)
+	var faster outcome
+	if len(s.speedups) > 0 {
+		faster = s.tryAndWait(s.speedups)
+	}
+	if faster.succeeds && faster.waited <= 2*v.Timing.Election {
+		return s.speedups, faster
+	}
 	ofFaults := slices.Concat(repairs(s.History, s.At, s.Subject), stallRepairs(v, s.Ticks-s.Lasting), restartsAfter(v, untouched.events))
 	all, o := s.tryAccepted(slices.Concat(ofFaults, requests))
+	if savesTime := o.succeeds && o.waited+v.Timing.Election < faster.waited; faster.succeeds && !savesTime {
+		return s.speedups, faster
+	}
 	if o.succeeds {
 		return all, o
 	}

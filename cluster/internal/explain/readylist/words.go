@@ -101,18 +101,18 @@ func (r Row) SayFault(steps Steps) say.Sayer {
 	return say.Join(append([]any{how}, named...), " · ")
 }
 
-// sayStart returns the text of a start. It first says which entries the next Ready has again, because a row can be cut.
+// sayStart returns the text of a start. It says which entries raft hands out again at once, and why.
 func sayStart(e *view.Event, n *view.Node) say.Sayer {
 	r := n.Replay()
 	if r == nil || min(r.Applied, r.Commit) <= n.RaftApplied() {
 		return e
 	}
 	last := min(r.Applied, r.Commit)
-	again := say.New("%v replays up to %d: its store was in memory, and Config.Applied is 0", n.ID, last)
+	again := say.New("entries up to %d come again: store in memory, Config.Applied 0", last)
 	if r.KeepsStore {
-		again = say.New("%v replays up to %d: it kept its store, but Config.Applied is %d", n.ID, last, r.ConfigApplied)
+		again = say.New("entries up to %d come again: store kept, Config.Applied %d", last, r.ConfigApplied)
 	}
-	return say.Join([]any{again, e}, " · ")
+	return say.Join([]any{e, again}, " · ")
 }
 
 // SayCut says where the node left the Ready unfinished. It returns nil if CutAt is 0.
