@@ -40,7 +40,7 @@ var specialCases = map[string]say.Word{
 	"ReadStates":         "They can be the only field of a Ready. They can also come with CommittedEntries, or before the Ready that has their index.",
 	"Messages":           "They can be the only field of a Ready, as with heartbeats.",
 	"StartNode":          "All first members need the same list of peers, in the same order. StartNode writes a committed entry of term 1 for each peer. With different lists, the logs can differ at the same term and index, and no leader repairs that.",
-	"Applied":            "Only a store on disk can be ahead after a restart, because a crash can lose the commit index.",
+	"Applied":            "The exception is a store on disk after a restart, because a crash can lose the commit index.",
 	"State":              "The wait also ends if the application reports that it could not send the snapshot.",
 }
 
