@@ -42,10 +42,10 @@ func configApplied(a Args) *uint64 {
 	return nil
 }
 
-// equivalentsOfRestart names the faults that lose committed data, as a wrong Config.Applied can.
+// equivalentsOfRestart names the faults whose effects a wrong Config.Applied can have: it loses committed data, or stops the node.
 func equivalentsOfRestart(a Args) string {
 	if keepsStore(a) {
-		return "wipe restart-alone"
+		return "wipe restart-alone stop"
 	}
 	return ""
 }

@@ -89,6 +89,8 @@ var exampleErrors = map[string]string{
 	"restart 2 slowly":        "restart: n2 is up",
 	"restart 2 raft=3.7":      "restart: n2 is up",
 	"forget-leader 2":         "forget-leader: n2 runs raft 3.5",
+	"restart 2 applied=store": "restart: n2 is up",
+	"restart 2 applied=0":     "restart: n2 is up",
 	"restart 2 alone":         "restart: n2 is up",
 	"restore 3 /backup/gamma": "restore: this cluster was not started from data directories",
 	"plan":                    "plan: this needs a lab from data directories",

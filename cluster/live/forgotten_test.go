@@ -15,8 +15,6 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
 	"raftviz/cluster/view"
 )
 

@@ -28,7 +28,7 @@ var terms = strings.Fields(`
 	raftLog unstable offset stableSnapTo findConflict commitTo msgsAfterAppend Step stepLeader stepCandidate stepFollower
 	isUpToDate canVote VoteResult maybeAppend maybeCommit resetRandomizedElectionTimeout tocommit
 	tickElection tickHeartbeat propc recvc confc tickc readyc advancec
-	NewRawNode Bootstrap Campaign TransferLeader Logger
+	NewRawNode Bootstrap Campaign TransferLeader Logger Config Applied restart-applied
 	Ready Rejected ReportSnapshot ReportUnreachable STAGE STEP STEPS Save SaveSnap SaveSnapshot
 	SetHardState Snapshot Snapshotter SoftState StateProbe StateReplicate StateSnapshot Storage Sync
 	TICKS Term ValidSnapshotEntries WAL WHICH autoleave enter esc etcd etcdserver follower issue

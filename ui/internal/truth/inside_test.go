@@ -428,7 +428,7 @@ func insideCallChecks() checks {
 		"sends the messages to the other nodes":                          callsAt("raftNode.serveChannels", view.Sent),
 		"sends the committed puts on commitC":                            publishes(true),
 		"reads the committed entries; none of them is a put for commitC": publishes(false),
-		"drops the entries that are applied already":                     callsAt("raftNode.entriesToApply", view.SkippedApplied),
+		"drops the entries that are applied already":                     callsAt("raftNode.publishEntries", view.SkippedApplied),
 		"decodes the entry and writes the key into the map":              callsAt("kvstore.readCommits", view.Applied),
 		"tells raft the new configuration":                               callsAt("raftNode.publishEntries", view.ConfigChanged),
 		"connects to a new member, or forgets a removed one":             callsAt("raftNode.publishEntries", view.ConfigChanged),

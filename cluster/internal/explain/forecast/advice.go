@@ -105,8 +105,8 @@ func commandsIn(all []repair) []string {
 	return say.Each(all, func(r repair) string { return r.command })
 }
 
-// sufficient returns repairs that succeed. It first tries the speedups, unless all repairs together are much faster. It then
-// tries all together, then with the restarts that these make necessary,
+// sufficient returns repairs that succeed. It first tries the speedups, unless all repairs together answer a client much sooner.
+// It then tries all together, then with the restarts that these make necessary,
 // then with a wait before the requests of the goal. At last it tries each one alone, because a repair can also hinder, for
 // example if it brings back a rival.
 func (s *search) sufficient(untouched outcome) ([]repair, outcome) {
@@ -115,7 +115,8 @@ func (s *search) sufficient(untouched outcome) ([]repair, outcome) {
 	if len(s.speedups) > 0 {
 		faster = s.tryAndWait(s.speedups)
 	}
-	if faster.succeeds && faster.waited <= 2*v.Timing.Election {
+	clientWaitsLong := s.Request != nil && faster.waited > 2*v.Timing.Election
+	if faster.succeeds && !clientWaitsLong {
 		return s.speedups, faster
 	}
 	ofFaults := slices.Concat(repairs(s.History, s.At, s.Subject), stallRepairs(v, s.Ticks-s.Lasting), restartsAfter(v, untouched.events))

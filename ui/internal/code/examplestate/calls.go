@@ -19,7 +19,7 @@ var calls = map[view.EventKind][]Call{
 	view.SavedSnapshot:     saveSnap,
 	view.AppliedSnapshot:   applySnapshot,
 	view.Published:         publish,
-	view.SkippedApplied:    {{Function: "raftNode.entriesToApply", Line: Line{example.PublishEntries, "new"}, Does: "drops the entries that are applied already"}},
+	view.SkippedApplied:    {{Function: example.PublishEntries, Line: Line{example.PublishEntries, "new"}, Does: "drops the entries that are applied already"}},
 	view.Applied:           applyPuts,
 	view.Undecodable:       {sendPuts},
 	view.Omitted:           append(only(endsReplay, lateNil, loadOnNil), omitReport),
