@@ -115,7 +115,7 @@ func (s *search) sufficient(untouched outcome) ([]repair, outcome) {
 	if len(s.speedups) > 0 {
 		faster = s.tryAndWait(s.speedups)
 	}
-	clientWaitsLong := s.Request != nil && faster.waited > 2*v.Timing.Election
+	clientWaitsLong := s.isForClient && faster.waited > 2*v.Timing.Election
 	if faster.succeeds && !clientWaitsLong {
 		return s.speedups, faster
 	}

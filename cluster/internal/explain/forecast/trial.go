@@ -66,12 +66,14 @@ type search struct {
 	watched position
 	// speedups is the result of findSpeedups.
 	speedups []repair
+	// isForClient is set if the question is about a request, also while the search pursues another goal for it.
+	isForClient bool
 	// err is the first error. No replay starts after it.
 	err error
 }
 
 func newSearch(t Trial) *search {
-	s := &search{Trial: t, watched: t.Goal.entry}
+	s := &search{Trial: t, watched: t.Goal.entry, isForClient: t.Request != nil}
 	if n := s.now().Node(cmp.Or(t.Subject, s.now().Leader())); s.watched.index == 0 && n != nil {
 		s.watched = firstUncommitted(s.now(), n)
 	}
