@@ -196,3 +196,10 @@ func TestAFirstMemberIsNotToldToLeaveIfTheListsDiffer(t *testing.T) {
 		t.Errorf("the warning is %s", text)
 	}
 }
+
+func TestALiveNodeKeepsNoStore(t *testing.T) {
+	t.Parallel()
+	p := newProcesses(t, 1)
+	p.start(1, p.peers[:1], false)
+	p.members[0].mustFail("restart 1 applied=0", "works only with the lab's own nodes")
+}
