@@ -468,8 +468,7 @@ func readyOutcomeChecks() checks {
 		})),
 		"skipped": fact(forParts(func(s *statement, part string) bool {
 			broken := s.lastReady().taken.Broken != 0 || s.subject().Broken != 0
-			skipsEntries := s.skippedChange() || eventIn(s.lastReady().steps, s.id, view.Overtaken) != nil ||
-				eventIn(s.lastReady().steps, s.id, view.SkippedApplied) != nil
+			skipsEntries := s.skippedChange() || s.skippedKnownEntries()
 			return !slices.Contains(s.lastReady().Plan, stageOfPart[part]) || broken || part == "CommittedEntries" && skipsEntries
 		})),
 	}
@@ -489,12 +488,22 @@ func readyAppliedChecks() checks {
 		"applied": fact(func(s *statement) bool {
 			return published(s) && (s.subject().Up || s.hasAppliedRemoval(s.id)) && !s.skippedChange()
 		}),
-		"partly skipped": fact(func(s *statement) bool {
-			return published(s) && eventIn(s.lastReady().steps, s.id, view.SkippedApplied) != nil
-		}),
+		"partly skipped":       fact((*statement).skippedSomeEntries),
 		"incomplete":           fact((*statement).skippedChange),
 		"lost with the memory": fact(func(s *statement) bool { return published(s) && !s.subject().Up }),
 	}
+}
+
+// skippedKnownEntries reports whether the stage publish of the last Ready has skipped entries that a snapshot or a kept store has.
+func (s *statement) skippedKnownEntries() bool {
+	steps := s.lastReady().steps
+	return eventIn(steps, s.id, view.Overtaken) != nil || eventIn(steps, s.id, view.SkippedApplied) != nil
+}
+
+// skippedSomeEntries reports whether the stage publish of the last Ready has skipped entries, and has applied others.
+func (s *statement) skippedSomeEntries() bool {
+	steps := s.lastReady().steps
+	return eventIn(steps, s.id, view.SkippedApplied) != nil && eventIn(steps, s.id, view.Published) != nil
 }
 
 func readyCrashChecks() checks {
