@@ -2,6 +2,7 @@ package command
 
 import (
 	"bytes"
+	"cmp"
 	"flag"
 	"fmt"
 	"os"
@@ -64,7 +65,7 @@ func faultNames() (names []string) {
 		}
 		for _, p := range s.Params {
 			if p.fault {
-				names = append(names, s.Name+" … "+p.Word)
+				names = append(names, s.Name+" … "+cmp.Or(p.Word, p.Key+"="))
 			}
 		}
 	}

@@ -111,3 +111,13 @@ func TestAnAttemptThatSendsNoSnapshotOffersTheMenu(t *testing.T) {
 		p.Lacks("snapshot sent")
 	}
 }
+
+func TestEachFaultHasItsOwnKey(t *testing.T) {
+	used := map[string]string{}
+	for _, it := range faultsOf(elected(t, 80, 24).M, 1) {
+		if other, isUsed := used[it.Key]; isUsed {
+			t.Errorf("%q and %q have the key %s", other, it.Does, it.Key)
+		}
+		used[it.Key] = it.Does
+	}
+}

@@ -83,6 +83,8 @@ func (r Row) SayFault(steps Steps) say.Sayer {
 	case view.Crashed:
 		how = say.Join([]any{e.Node, e.Reason}, " ")
 	case view.Stopped, view.Ended:
+	case view.Started:
+		return sayStart(e, s.View.Node(e.Node))
 	default:
 		return e
 	}
@@ -98,6 +100,20 @@ func (r Row) SayFault(steps Steps) say.Sayer {
 		return say.Join(append(named, how), " · ")
 	}
 	return say.Join(append([]any{how}, named...), " · ")
+}
+
+// sayStart returns the text of a start. It says which entries raft hands out again at once, and why.
+func sayStart(e *view.Event, n *view.Node) say.Sayer {
+	r := n.Replay()
+	if r == nil || min(r.Applied, r.Commit) <= n.RaftApplied() {
+		return e
+	}
+	last := min(r.Applied, r.Commit)
+	again := say.New("entries up to %d come again: store in memory, Config.Applied 0", last)
+	if r.KeepsStore {
+		again = say.New("entries up to %d come again: store kept, Config.Applied %d", last, r.ConfigApplied)
+	}
+	return say.Join([]any{e, again}, " · ")
 }
 
 // SayCut says where the node left the Ready unfinished. It returns nil if CutAt is 0.
