@@ -85,7 +85,10 @@ func messageMeaningChecks() checks {
 				}
 				return p.Next <= n.Log.Compacted+1
 			}),
-	}.and(elsewhere("%v reports that it has no entry at index %d, or a different one than %v. The two logs may agree up to %d/%d."))
+		"%v reports that it has no entry at index %d, or a different one than %v. The two logs may agree up to %d/%d.": explains(raftpb.MsgAppResp,
+			func(m *view.Message) []any { return []any{m.From, m.Index, m.To, m.LogTerm, m.RejectHint} },
+			func(m *view.Message, _ *view.Node) bool { return m.Reject }),
+	}
 }
 
 func messageRequestChecks() checks {

@@ -170,7 +170,8 @@ func narratorMemberChecks() checks {
 		"%v is being made a learner. %s": fact(func(s *statement) bool { return leaves(s) && slices.Contains(config(s).LearnersNext, s.nodeID(0)) }),
 		"%v is being removed. %s":        fact(func(s *statement) bool { return leaves(s) && !slices.Contains(config(s).LearnersNext, s.nodeID(0)) }),
 		"%v is a learner now. The leader does not count it in a majority.": fact(func(s *statement) bool {
-			return slices.Contains(config(s).Learners, s.nodeID(0)) && s.wasOnce(func(c *view.Config) bool { return slices.Contains(c.Voters, s.nodeID(0)) })
+			votes := func(c *view.Config) bool { return slices.Contains(slices.Concat(c.Voters, c.Outgoing), s.nodeID(0)) }
+			return slices.Contains(config(s).Learners, s.nodeID(0)) && s.wasOnce(votes)
 		}),
 		"%v is a voter now. The leader counts it in a majority.": fact(func(s *statement) bool {
 			return slices.Contains(config(s).Voters, s.nodeID(0)) && s.wasOnce(func(c *view.Config) bool { return !slices.Contains(c.Voters, s.nodeID(0)) })

@@ -6,10 +6,10 @@ import (
 	"log"
 	"testing"
 
-	"go.etcd.io/etcd/raft/v3"
 	raft35 "go.etcd.io/etcd/raft/v3"
-	"go.etcd.io/etcd/raft/v3/raftpb"
 	pb35 "go.etcd.io/etcd/raft/v3/raftpb"
+	"go.etcd.io/raft/v3"
+	"go.etcd.io/raft/v3/raftpb"
 )
 
 // This file shows what the bare libraries do with Config.Applied, as the help of "restart" says it.

@@ -148,7 +148,7 @@ func (r *Row) electionTimer(isAlone bool) *say.Text {
 		return say.New("timer %d→0 of %d: a heartbeat has reset it", r.ResetAt, n.ElectionTimeout)
 	case isReset:
 		return say.New("timer %d→0 of %d: a %v has reset it", r.ResetAt, n.ElectionTimeout, r.ResetBy.Type)
-	case r.RanOut || r.way != nil || n.ElectionElapsed == was.ElectionElapsed:
+	case r.RanOut || r.hasJoined || r.way != nil || n.ElectionElapsed == was.ElectionElapsed:
 		return say.New("timer %d of %d", n.ElectionElapsed, n.ElectionTimeout)
 	}
 	return say.New("timer %d→%d of %d", was.ElectionElapsed, n.ElectionElapsed, n.ElectionTimeout)

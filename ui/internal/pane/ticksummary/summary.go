@@ -91,6 +91,8 @@ type Row struct {
 	tickedAt int
 	// wentDown and started are set if the node's process has done so. missedTick is set if a stall has kept a tick from raft.
 	wentDown, started, missedTick bool
+	// hasJoined is set if the node did not exist before the first step.
+	hasJoined bool
 	// hasNewRole is set from a change of the role until the node takes a Ready.
 	hasNewRole bool
 	// wonTerm is the last term that the node has won, 0 for none.
@@ -210,7 +212,7 @@ func (s *Summary) addStep(before *view.View, step *view.Step) {
 	for i := range s.Rows {
 		r := &s.Rows[i]
 		if r.Was == nil {
-			r.Was = step.View.Node(r.Now.ID)
+			r.Was, r.hasJoined = step.View.Node(r.Now.ID), true
 		}
 		r.addLife(before.Node(r.Now.ID), step.View.Node(r.Now.ID))
 	}

@@ -18,7 +18,8 @@ var exceptionsByReason = map[string]map[string]string{
 	"is about to be called": {
 		"election 2": "Tick", "shape 7": "publish", "snapshot 2": "publish trigger-snapshot",
 	},
-	"is in the next Ready": {"ready 8": "ReadStates"},
+	"is a setting, and the picture has its result": {"crash 7": "Config.Applied", "crash 7 after": "Config.Applied"},
+	"is in the next Ready":                         {"ready 8": "ReadStates"},
 	"is lost or replaced, and the picture shows that it is gone": {
 		"crash 11 after": "2/5 2/6", "ready 4 after": "SoftState MsgVote", "shape 11 after": "2/6", "snapshot 10 after": "MsgSnap",
 	},
