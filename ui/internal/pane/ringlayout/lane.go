@@ -34,19 +34,24 @@ func (p point) towards(q point, share float64) point {
 
 // Lane returns the way between two boxes. It bends towards the middle of the ring if another box is in the way. With
 // keepsRight, it leaves room for the lane of the other direction.
-func (r Ring) Lane(from, to int, keepsRight bool) (lane Lane) {
+func (r Ring) Lane(from, to int, keepsRight bool) Lane {
+	lane, _ := r.findLane(from, to, keepsRight)
+	return lane
+}
+
+// findLane is Lane. isClear is false if each way meets another box.
+func (r Ring) findLane(from, to int, keepsRight bool) (lane Lane, isClear bool) {
 	a, b := centerOf(r.Boxes[from]), centerOf(r.Boxes[to])
 	if keepsRight {
 		a, b = r.shiftRight(a, b)
 	}
 	for _, bend := range [...]float64{0, 0.3, 0.6, 1} {
-		var isClear bool
 		lane, isClear = r.trace(a, a.towards(b, 0.5).towards(centerOf(r.Area), bend), b, from, to)
 		if isClear {
 			break
 		}
 	}
-	return lane
+	return lane, isClear
 }
 
 // shiftRight moves a line to its right. Two level lines then have neighbouring rows.

@@ -35,16 +35,20 @@ func TestThePartsAreInThePictureAndApart(t *testing.T) {
 	})
 }
 
-func TestEachLaneHasCellsBetweenTheBoxes(t *testing.T) {
+func TestEachLaneJoinsItsBoxesAndEntersNone(t *testing.T) {
 	eachPlan(t, func(s Spec, p Plan) {
-		isMisplaced := func(c Cell) bool { return !p.Area.Contains(c.X, c.Y) || p.boxAt(c.X, c.Y) >= 0 }
+		isOutside := func(c Cell) bool { return !p.Area.Contains(c.X, c.Y) }
+		touches := func(c Cell, box int) bool {
+			return !p.Boxes[box].Intersect(grid.Rect{X: c.X - 1, Y: c.Y - 1, W: 3, H: 3}).Empty()
+		}
 		for pair := range s.Nodes * s.Nodes {
 			from, to := pair/s.Nodes, pair%s.Nodes
 			for _, keepsRight := range []bool{false, true} {
 				if from == to {
 					continue
 				}
-				if lane := p.Lane(from, to, keepsRight); len(lane) == 0 || slices.ContainsFunc(lane, isMisplaced) {
+				lane, isClear := p.findLane(from, to, keepsRight)
+				if !isClear || slices.ContainsFunc(lane, isOutside) || !touches(lane[0], from) || !touches(lane[len(lane)-1], to) {
 					t.Errorf("%+v has the lane %v from %d to %d", s, lane, from, to)
 				}
 			}
