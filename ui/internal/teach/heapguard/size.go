@@ -9,13 +9,14 @@ import (
 
 // Size returns the bytes that can be reached from some pointers. Shared memory counts once.
 //
-// It follows pointers as the garbage collector does, so it needs no knowledge of clusters. It does not see into functions,
-// channels, and the types that isOpaque names. It locks the sync.Mutex of a struct while it reads what that struct points to.
-// Values that no such mutex protects must not change during the call.
+// It follows all pointers, so it needs no knowledge of clusters. It does not see into functions, channels, and the types that
+// isOpaque names. It counts data[n:] from n on, although the garbage collector keeps the whole array.
+//
+// It locks the sync.Mutex of a struct while it reads what that struct points to. That must be a direct field, and the
+// struct's only lock. Values that no such mutex protects must not change during the call: a write to a map ends the process.
 func Size(roots ...any) int64 {
-	w := walker{seen: marks{pages: map[uintptr]*page{}}, layouts: layouts{}}
-	w.scanValue(reflect.ValueOf(roots))
-	w.drain(0)
+	w := newWalker()
+	w.walk(roots)
 	return w.bytes
 }
 
@@ -26,6 +27,13 @@ type walker struct {
 	layouts layouts
 	// pending has the values that are counted, but whose pointers are not yet followed.
 	pending []array
+}
+
+func newWalker() *walker { return &walker{seen: marks{pages: map[uintptr]*page{}}, layouts: layouts{}} }
+
+func (w *walker) walk(roots []any) {
+	w.scanValue(reflect.ValueOf(roots))
+	w.drain(0)
 }
 
 // array is a number of values in a row.
