@@ -3,6 +3,7 @@ package session
 import (
 	"cmp"
 	"fmt"
+	"hash/crc32"
 	"regexp"
 	"slices"
 	"strconv"
@@ -12,7 +13,8 @@ import (
 	"raftviz/cluster/say"
 )
 
-// A saved session has its breakpoints in comments below its endLine. So no checksum covers them, and a replay does not see them.
+// A saved session has its breakpoints in comments above its endLine, so a replay does not see them. Files of 0.12.0 have them
+// below that line.
 
 // savedBreakpoint matches such a comment: # watch: "leader".
 var savedBreakpoint = regexp.MustCompile(`(?m)^# (breakpoint|watch): (.*)$`)
@@ -20,16 +22,32 @@ var savedBreakpoint = regexp.MustCompile(`(?m)^# (breakpoint|watch): (.*)$`)
 // maxRestored limits the conditions that somebody else's file adds to each step.
 const maxRestored = 100
 
-// comments returns a line for each breakpoint.
-func (ps *breakpoints) comments() string {
-	var text strings.Builder
-	for _, p := range ps.set {
-		text.WriteString(p.description.Comment())
-	}
-	return text.String()
+// describe returns the breakpoints for a file.
+func (ps *breakpoints) describe() []Breakpoint {
+	return say.Each(ps.set, func(p *breakpoint) Breakpoint { return p.description })
 }
 
-// Comment returns the line that keeps the breakpoint after the text of Session.Saved.
+// WithBreakpoints adds breakpoints to the text of Session.Saved. The checksums stay valid, and stay the last line.
+func WithBreakpoints(saved string, breakpoints []Breakpoint) string {
+	commands, end, missing := cutEnd(saved)
+	commands += strings.Join(say.Each(breakpoints, Breakpoint.Comment), "")
+	if missing != nil {
+		return commands
+	}
+	end.commands = crc32.ChecksumIEEE([]byte(commands))
+	return commands + end.String()
+}
+
+// findBreakpoints returns the matches of savedBreakpoint in a script. Above the endLine, only a quoted text is one, because
+// a user's own comment can begin with the same word.
+func findBreakpoints(text string) [][]string {
+	above, below, _ := strings.Cut(strings.ReplaceAll(text, "\u00a0", " "), "\n"+endMark) // mail programs write no-break spaces
+	isUnquoted := func(match []string) bool { return !strings.HasPrefix(match[2], `"`) }
+	quoted := slices.DeleteFunc(savedBreakpoint.FindAllStringSubmatch(above, -1), isUnquoted)
+	return append(quoted, savedBreakpoint.FindAllStringSubmatch(below, -1)...)
+}
+
+// Comment returns the line that keeps the breakpoint in a saved session.
 func (b Breakpoint) Comment() string {
 	quoted := strings.ReplaceAll(strconv.Quote(b.Text), endMark, `\x23`+endMark[1:])
 	return fmt.Sprintf("# %s: %s\n", string(b.noun), quoted)
@@ -38,12 +56,8 @@ func (b Breakpoint) Comment() string {
 // RestoreBreakpoints adds the breakpoints in the text of a saved session, after its replay. It returns a note
 // for the user, nil if the file has none.
 func (s *Session) RestoreBreakpoints(text string) *say.Text {
-	end := strings.LastIndex(text, endMark)
-	if end < 0 {
-		return nil
-	}
-	saved := savedBreakpoint.FindAllStringSubmatch(text[end:], -1)
-	if saved == nil {
+	saved := findBreakpoints(text)
+	if len(saved) == 0 {
 		return nil
 	}
 	var firstErr error

@@ -10,8 +10,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-// endLine is the last line of a saved session before its breakpoints. With it, load checks whether the replay ends in the
-// same state.
+// endLine is the last line of a saved session. With it, load checks whether the replay ends in the same state.
 type endLine struct {
 	// steps is the number of the newest step.
 	steps int

@@ -37,7 +37,7 @@ func (s *Session) saveTo(command, path string) (say.Sayer, error) {
 	if err != nil {
 		return nil, err
 	}
-	text = WithHeader(text, s.savedHeader(path)) + s.breakpoints.comments()
+	text = WithBreakpoints(WithHeader(text, s.savedHeader(path)), s.breakpoints.describe())
 	if err := checkSize(command, text); err != nil {
 		return nil, err
 	}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/say"
 )
 
 func guestAfter(t *testing.T, script string) *Session {
@@ -22,7 +23,7 @@ func guestAfter(t *testing.T, script string) *Session {
 
 // describeWork returns the branches with their scripts and checksums, and the breakpoints.
 func describeWork(s *Session) string {
-	text := fmt.Sprintln(s.Branches(), s.breakpoints.comments())
+	text := fmt.Sprintln(s.Branches(), say.Each(s.breakpoints.describe(), Breakpoint.Comment))
 	for _, b := range s.branches {
 		text += fmt.Sprintln(b.file("save"))
 	}

@@ -172,12 +172,18 @@ func TestLoadRestoresBreakpointsAfterTheSameReplay(t *testing.T) {
 		mustDo(t, s, line)
 	}
 	text, _ := os.ReadFile(file)
-	if handedIn, _ := s.Saved(); handedIn != plain || !strings.HasPrefix(string(text), plain) {
+	commands, _, _ := cutEnd(plain)
+	if handedIn, _ := s.Saved(); handedIn != plain || !strings.HasPrefix(string(text), commands) {
 		t.Fatalf("the file or the hand-in differs from\n%s", plain)
 	}
+	if covered, end := intactPart(string(text)); covered+end.String() != string(text) {
+		t.Errorf("the checksums are not the last line of\n%s", text)
+	}
+	asInRelease12 := plain + string(text[len(commands):strings.LastIndex(string(text), endMark)])
 	loaded := newSession(t)
 	for edited, want := range map[string]string{
-		string(text): "5 of 5",
+		string(text):  "5 of 5",
+		asInRelease12: "5 of 5",
 		strings.ReplaceAll(string(text), "\n", "\r\n"):              "5 of 5",
 		string(text) + "# breakpoint: bananas\n":                    "5 of 6; ",
 		string(text) + strings.Repeat("# watch: \"leader\"\n", 200): "100 of 205",
@@ -190,6 +196,18 @@ func TestLoadRestoresBreakpointsAfterTheSameReplay(t *testing.T) {
 		}
 		if got := mustDo(t, loaded, "breakpoints"); got != mustDo(t, s, "breakpoints") || !strings.Contains(got, "leader = 3") {
 			t.Errorf("the breakpoints are\n%s", got)
+		}
+	}
+}
+
+func TestBreakpointsAreReadWithoutTheChecksums(t *testing.T) {
+	for _, text := range []string{
+		"cluster\n# watch: \"leader\"\n",
+		"cluster\n#\u00a0end:\u00a01 steps\n#\u00a0watch:\u00a0\"leader\"\n",
+		"cluster\n# watch: the leader\n# watch: \"leader\"\n# end: 1 steps\n",
+	} {
+		if got := newSession(t, "cluster").RestoreBreakpoints(text); got == nil || got.String() != "breakpoints restored: 1 of 1" {
+			t.Errorf("%q gives %v", text, got)
 		}
 	}
 }

@@ -25,35 +25,31 @@ func (s *Screens) rescue(out io.Writer) {
 
 // rescueBranches saves the shown branch, and then each other one that no file has.
 func (m *Model) rescueBranches(out io.Writer) {
-	fmt.Fprintln(out, m.sayRescue(m.rescue("")))
+	fmt.Fprintln(out, m.rescue(""))
 	for _, b := range m.state.Branches {
 		if m.hasWork() && !b.Current && m.inFiles.lacks(b) {
-			fmt.Fprintf(out, "%s: %s\n", b.Name, m.sayRescue(m.rescue(b.Name)))
+			fmt.Fprintf(out, "%s: %s\n", b.Name, m.rescue(b.Name))
 		}
 	}
 }
 
-func (m *Model) sayRescue(file string, err error) string {
-	switch {
-	case err != nil:
-		return m.F("this cannot be saved: %v", err)
-	case m.runsProgram():
-		return m.F("to get your unsaved session back, add --script %s to raftviz debug", command.Quote(file))
-	}
-	return m.F("to get your unsaved session back, run raftviz --script %s", command.Quote(file))
-}
-
-// rescue writes a branch to a new file, and returns its path. "" names the current branch.
-func (m *Model) rescue(branch string) (path string, err error) {
+// rescue writes a branch to a new file, and says how the user gets it back. "" names the current branch. If no file can be
+// written, the result has the whole session.
+func (m *Model) rescue(branch string) string {
 	text, err := m.engine.SavedBranch(branch)
 	if err != nil {
-		return "", err
+		return m.F("this cannot be saved: %v", err)
 	}
 	if header := m.mode.Header(m); header != nil {
 		text = session.WithHeader(text, header.String())
 	}
-	for _, b := range m.state.Breakpoints {
-		text += b.Comment()
+	text = session.WithBreakpoints(text, m.state.Breakpoints)
+	switch file, err := rescued.Write(text, m.runsProgram()); {
+	case err != nil:
+		return m.F("this cannot be saved: %v; copy these lines into a file:", err) + "\n" + text
+	case m.runsProgram():
+		return m.F("to get your unsaved session back, add --script %s to raftviz debug", command.Quote(file))
+	default:
+		return m.F("to get your unsaved session back, run raftviz --script %s", command.Quote(file))
 	}
-	return rescued.Write(text, m.runsProgram())
 }

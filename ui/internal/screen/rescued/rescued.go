@@ -42,19 +42,30 @@ func (f File) Label() string {
 	return at.Local().Format("2006-01-02 15:04")
 }
 
-// Write writes a session to a new file, and returns its path.
+// Write writes a session to a new file in Dir, or else in the working folder. It returns the path.
 func Write(text string, needsProgram bool) (path string, err error) {
-	if Dir() == "" {
-		return "", say.Errorf("there is no home directory")
-	}
-	if err := os.MkdirAll(Dir(), 0o700); err != nil {
-		return "", err
-	}
 	suffix := labSuffix
 	if needsProgram {
 		suffix = programSuffix
 	}
-	f, err := os.CreateTemp(Dir(), time.Now().UTC().Format(timeFormat)+"-*"+suffix)
+	pattern := time.Now().UTC().Format(timeFormat) + "-*" + suffix
+	if path, err = writeIn(Dir(), pattern, text); err == nil {
+		return path, nil
+	}
+	if working, unknown := os.Getwd(); unknown == nil { // raftviz removes its temporary folder at exit
+		return writeIn(working, "raftviz-unsaved-"+pattern, text)
+	}
+	return "", err
+}
+
+func writeIn(dir, pattern, text string) (path string, err error) {
+	if dir == "" {
+		return "", say.Errorf("there is no home directory")
+	}
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return "", err
+	}
+	f, err := os.CreateTemp(dir, pattern)
 	if err != nil {
 		return "", err
 	}
