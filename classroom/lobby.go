@@ -55,6 +55,8 @@ type login struct {
 	// code is the user's own code. returns is set if they have logged in with it.
 	code    string
 	returns bool
+	// isGone is set if they have logged in with a code that has no place.
+	isGone bool
 	// hasSession is set when the client has opened its only session.
 	hasSession atomic.Bool
 }

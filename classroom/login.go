@@ -3,6 +3,7 @@ package classroom
 import (
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/charmbracelet/ssh"
 	gossh "golang.org/x/crypto/ssh"
@@ -40,19 +41,38 @@ func (s *Server) welcome(ctx ssh.Context) string {
 		return ""
 	}
 	name := ctx.User()
-	if isCode(name, ownCodeLen) && s.lobby.guess(l, func() bool { return s.has(name) }) {
+	if isOwnCode(name) && s.lobby.guess(l, func() bool { return s.has(name) }) {
 		l.code, l.returns = name, true
 		return ""
 	}
-	l.code = newCode(ownCodeLen)
-	return fmt.Sprintf("raftviz: if the connection breaks, this brings you back to your place:\n    %s\n", command(ctx.LocalAddr(), l.code))
+	l.code, l.isGone = newOwnCode(), isOwnCode(name)
+	text := fmt.Sprintf("raftviz: if the connection breaks, this brings you back to your place:\n    %s\n", command(ctx.LocalAddr(), l.code))
+	if l.isGone {
+		return "raftviz: your earlier place is gone, and you get a new one.\n" + text
+	}
+	return text
+}
+
+// newOwnCode returns the code of a new place.
+func newOwnCode() string {
+	for {
+		if code := newCode(ownCodeLen); isOwnCode(code) {
+			return code
+		}
+	}
+}
+
+// isOwnCode reports whether a user name can be the code of a place. A code has a digit, so that benjamin is none.
+func isOwnCode(name string) bool {
+	return isCode(name, ownCodeLen) && strings.ContainsAny(name, "23456789")
 }
 
 // has reports whether a place has this code.
 func (s *Server) has(code string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.places[owner{code: code}] != nil
+	user := owner{code: code}
+	return s.places[user] != nil || s.Hall.HasPlace(user.String())
 }
 
 // config lets users come in without a question if they come back with their own code, or if the class has no code.

@@ -77,6 +77,8 @@ type Server struct {
 	lobby    *lobby
 	// keys is nil if users need none.
 	keys *keyFile
+	// isKept is set if the class is saved.
+	isKept bool
 
 	// sessions are the terminals that show a screen.
 	sessions sync.WaitGroup
@@ -153,7 +155,10 @@ func (s *Server) Serve(ctx context.Context) error {
 	stop := context.AfterFunc(ctx, func() { _ = s.listener.Close() })
 	defer stop()
 	serving, stopWatching := context.WithCancel(ctx)
+	var saving sync.WaitGroup
+	defer saving.Wait()
 	defer stopWatching()
+	saving.Go(func() { s.Hall.SaveChanges(serving) })
 	go s.Hall.GuardMemory(serving, int64(s.MemoryMiB)<<20)
 	if s.keys != nil {
 		go s.keys.watch(serving)
@@ -236,10 +241,22 @@ func (s *Server) session(on ssh.Session) {
 	s.mu.Lock()
 	closed := s.closed
 	s.mu.Unlock()
-	if closed && s.Hall.Presented() {
-		fmt.Fprintf(on, "%s\r\n", in.T("The presenter has ended the class."))
+	if closed {
+		fmt.Fprintf(on, "%s\r\n", s.farewell(in))
 	}
 	_ = on.Exit(0)
+}
+
+// farewell tells a user that the server has ended.
+func (s *Server) farewell(in lang.Language) string {
+	text := in.T("The server has ended.")
+	if s.Hall.Presented() {
+		text = in.T("The presenter has ended the class.")
+	}
+	if s.isKept {
+		text += "\r\n" + in.T("If your teacher resumes the class, the same ssh command brings you back to your place.")
+	}
+	return text
 }
 
 // whyEnded tells a user why their place has ended with an error. It names no path of the server.
@@ -265,12 +282,13 @@ func (s *Server) place(on ssh.Session, in lang.Language, t ui.Terminal) (*place,
 	case len(s.places) >= s.Users:
 		return nil, say.Errorf("there are %d users, and no more places; try again later", s.Users)
 	}
-	back := ui.Return{Command: command(on.LocalAddr(), user.code), Older: s.left(on.RemoteAddr())}
+	back := ui.Return{Command: command(on.LocalAddr(), user.code), Older: s.left(on.RemoteAddr()), Gone: loginOf(on.Context()).isGone}
 	var key ui.GuestKey
 	if on.PublicKey() != nil {
 		key = s.keys.guestKey(on.PublicKey())
 		back = ui.Return{Command: command(on.LocalAddr(), say.Printable(on.User()))}
 	}
+	back.Place = user.String()
 	seat, err := s.Hall.NewSeatFor(key, ui.Appearance{Language: in}, t, back)
 	if err != nil {
 		return nil, err

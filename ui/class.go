@@ -4,6 +4,7 @@ import (
 	"context"
 	"io"
 	"iter"
+	"time"
 
 	"github.com/muesli/termenv"
 
@@ -32,6 +33,32 @@ func (h *Hall) SetHomework(lessons []*walkthrough.Lesson) { h.inner().SetHomewor
 func (h *Hall) GuardMemory(ctx context.Context, limitBytes int64) {
 	h.inner().GuardMemory(ctx, limitBytes)
 }
+
+// SavedClass describes a class that can be resumed.
+type SavedClass struct {
+	// Time is that of its last change.
+	Time time.Time
+	// Places is the number of its guests. Step is the presenter's step, from 1, and 0 without a presenter.
+	Places, Step int
+}
+
+// Keep makes the hall save its class in the folder dir. Call it before NewSeat and Run, and then call SaveChanges. It removes
+// the files of old classes from the folders beside dir.
+//
+// If dir has a class, resumes decides whether the hall goes on with it. code is the code of a new class, "" for none. Keep
+// returns the code that guests need.
+func (h *Hall) Keep(dir, code string, resumes func(SavedClass) (bool, error)) (string, error) {
+	return h.inner().Keep(dir, code, func(saved class.SavedClass) (bool, error) { return resumes(SavedClass(saved)) })
+}
+
+// SaveChanges saves the class until ctx ends, and then once more. Without Keep, it returns at once.
+func (h *Hall) SaveChanges(ctx context.Context) { h.inner().SaveChanges(ctx) }
+
+// HasPlace reports whether a place is saved: see Return.Place.
+func (h *Hall) HasPlace(place string) bool { return h.inner().HasPlace(place) }
+
+// Students returns the number of guests who are connected.
+func (h *Hall) Students() int { return h.inner().Students() }
 
 // AwaitPresenter waits until the presenter shows something, or until ctx ends. Students who come before that would get
 // the home screen.
@@ -85,6 +112,10 @@ type Return struct {
 	Command string
 	// Older is set if somebody from the same address has other screens without a connection.
 	Older bool
+	// Place is the secret name under which a hall saves the guest's place: see Hall.Keep. With "", it is not saved.
+	Place string
+	// Gone is set if the guest has asked for a place that does not exist. Their screen says so.
+	Gone bool
 }
 
 // Seat has the screens of one guest. They stay when the connection breaks, and the guest can come back.

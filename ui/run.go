@@ -130,9 +130,13 @@ func (o Options) firstScreen() screen.Options {
 	}
 	hasCluster := o.Session != nil || o.Live != nil || o.Recording != nil
 	if w := o.Walk; w != nil && !hasCluster {
-		first = lessons.Show(lessons.Walk{
+		walk := lessons.Walk{
 			Lesson: w.Lesson, Course: w.Course, Progress: w.Progress, Again: w.Again, AtTask: w.AtTask, Presents: w.Presents,
-		})
+		}
+		if o.Hall != nil {
+			walk = o.Hall.inner().ResumeLesson(walk)
+		}
+		first = lessons.Show(walk)
 	}
 	if o.Hall != nil {
 		first.Role = class.Presenter(o.Hall.inner())

@@ -43,13 +43,28 @@ func (t *Task) Begin(on *session.Session) (*Attempt, error) {
 	if err := p.see(on.Lab(), start); err != nil {
 		return nil, err
 	}
-	admit := func(moves []session.Move, next command.Command) error { return t.Limits.Admit(next, faultsIn(moves)) }
-	forget := func() { *p = *newProgress(t, start) }
-	branch, err := on.BeginAttempt(session.Rules{Admit: admit, See: p.see, Forget: forget, Solution: t.acts()})
+	branch, err := on.BeginAttempt(t.rules(p, start))
 	if err != nil {
 		return nil, err
 	}
 	return &Attempt{task: t, on: on, progress: p, standing: Standing{Branch: branch, Start: on.At()}}, nil
+}
+
+// Resume continues the attempt in a shelf that on.ReadShelf has returned. Call it before the shelf's Restore. It returns nil
+// if the shelf has no attempt.
+func (t *Task) Resume(on *session.Session, shelf *session.Shelf) (a *Attempt) {
+	shelf.ResumeAttempt(func(branch string, start int) session.Rules {
+		a = &Attempt{task: t, on: on, progress: newProgress(t, start), standing: Standing{Branch: branch, Start: start}}
+		return t.rules(a.progress, start)
+	})
+	return a
+}
+
+// rules returns the rules of an attempt that begins at a step, and whose steps p sees.
+func (t *Task) rules(p *progress, start int) session.Rules {
+	admit := func(moves []session.Move, next command.Command) error { return t.Limits.Admit(next, faultsIn(moves)) }
+	forget := func() { *p = *newProgress(t, start) }
+	return session.Rules{Admit: admit, See: p.see, Forget: forget, Solution: t.acts()}
 }
 
 // Standing returns the state after all moves. While the session is on another branch, it repeats its last result.

@@ -24,6 +24,8 @@ type shelvedBranch struct {
 	settings   cluster.Settings
 	given      []string
 	commands   []shelvedCommand
+	// awaitsRules is set for an attempt from a file, until ResumeAttempt gives it its rules.
+	awaitsRules bool
 	// total is the number of commands that the branch had. The last ones are missing if they were too long.
 	total int
 }
@@ -43,6 +45,13 @@ const shelvedCommandBytes = 100
 // Shelve closes the clusters of a session from ForGuest, and keeps maxBytes of the user's commands. The current branch gets
 // them first. It forgets the undone commands, and the functions of Watch and Progress. No command may run until Restore.
 func (s *Session) Shelve(maxBytes int) *Shelf {
+	shelf := s.fillShelf(maxBytes)
+	shelf.Release()
+	return shelf
+}
+
+// fillShelf copies the commands. It does not change the session.
+func (s *Session) fillShelf(maxBytes int) *Shelf {
 	shelf := &Shelf{session: s}
 	order := slices.Clone(s.branches)
 	if i := slices.Index(order, s.current); i > 0 {
@@ -56,7 +65,6 @@ func (s *Session) Shelve(maxBytes int) *Shelf {
 	for _, p := range s.breakpoints.set {
 		shelf.breakpoints = append(shelf.breakpoints, [2]string{string(p.noun()), p.String()})
 	}
-	shelf.Release()
 	return shelf
 }
 

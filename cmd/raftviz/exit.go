@@ -39,7 +39,11 @@ func exitOnSignals() {
 	signals := make(chan os.Signal, 2)
 	signal.Notify(signals, endSignals...)
 	go func() {
-		status := 128 + int((<-signals).(syscall.Signal))
+		first := <-signals
+		for !acceptSignal(first) {
+			first = <-signals
+		}
+		status := 128 + int(first.(syscall.Signal))
 		if endsItself.Load() {
 			time.AfterFunc(endTime, func() { exit(status) })
 			for <-signals == syscall.SIGHUP { // both the shell and the terminal send it
@@ -53,6 +57,29 @@ func exitOnSignals() {
 func untilInterrupted(ctx context.Context) (context.Context, context.CancelFunc) {
 	defer endsItself.Store(true)
 	return signal.NotifyContext(ctx, endSignals...)
+}
+
+// confirmation is what untilConfirmed has set, nil for nothing.
+var confirmation atomic.Pointer[func(os.Signal) bool]
+
+// acceptSignal reports whether a signal ends the command.
+func acceptSignal(s os.Signal) bool {
+	accepts := confirmation.Load()
+	return accepts == nil || (*accepts)(s)
+}
+
+// untilConfirmed is untilInterrupted for a command that ctrl-c ends only if confirm agrees.
+func untilConfirmed(ctx context.Context, confirm func() bool) (context.Context, context.CancelFunc) {
+	ctx, cancel := context.WithCancel(ctx)
+	confirmation.Store(new(func(s os.Signal) bool {
+		if s == os.Interrupt && !confirm() {
+			return false
+		}
+		cancel()
+		return true
+	}))
+	endsItself.Store(true)
+	return ctx, cancel
 }
 
 // runScreen is ui.Run, which ends at a signal with the terminal restored.

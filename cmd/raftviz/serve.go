@@ -26,7 +26,17 @@ type serve struct {
 	look
 	classroom.Options
 	homework bool
+	// hasResumeFlag is set if the teacher has given a value to resume.
+	resume, hasResumeFlag bool
 }
+
+// classLessons are the lessons that the argument of raftviz serve names. first is nil without an argument, and course can be nil.
+type classLessons struct {
+	course *walkthrough.Course
+	first  *walkthrough.Lesson
+}
+
+func (c classLessons) isFolder() bool { return c.course != nil && c.course.Introduction == nil }
 
 // guestSegmentBytes is the size of WAL segments. Each guest has at least three nodes, and etcd allocates two segments
 // for each of them.
@@ -48,6 +58,7 @@ func newServe(in lang.Language) *cobra.Command {
 			"By default, only this machine can connect. With another address, users need the code that raftviz prints,\n" +
 			"or a key."),
 		Example: "  raftviz serve\n  raftviz serve --listen :2222 election\n  raftviz serve --keys class.pub --hand-in homework week5.md\n" +
+			"  raftviz serve --resume --listen :2222 election\n" +
 			"  raftviz serve --homework --keys class.pub --hand-in homework lessons/",
 		Args: oneArgument(0, "lessons", "serve NAME|FILE"),
 		RunE: func(c *cobra.Command, args []string) error {
@@ -57,21 +68,8 @@ func newServe(in lang.Language) *cobra.Command {
 			if s.homework && len(args) == 0 {
 				return say.Errorf("serve: --homework needs a lesson: raftviz serve --homework NAME|FILE|DIR")
 			}
-			disk.SetSegmentBytes(guestSegmentBytes)
-			server, err := classroom.New(s.Options)
-			if err != nil {
-				return err
-			}
-			ctx, stop := untilInterrupted(c.Context())
-			defer stop()
-			server.Hall.Join = s.join(server)
-			switch {
-			case len(args) == 0:
-				return s.runUnattended(ctx, server)
-			case s.homework || ui.CheckTerminal(ui.InsteadOfServe) != nil:
-				return s.offerHomework(ctx, server, args[0])
-			}
-			return s.present(ctx, server, args[0])
+			s.hasResumeFlag = c.Flags().Changed("resume")
+			return s.run(c.Context(), args)
 		},
 	}
 	flags := c.Flags()
@@ -80,10 +78,42 @@ func newServe(in lang.Language) *cobra.Command {
 	flags.StringVar(&s.HandIn, "hand-in", "", in.T("collect solved tasks, and sessions from :hand-in, in the folder `DIR`"))
 	flags.BoolVar(&s.AsksCode, "code", false, in.T("ask for the code also on this machine, for example if a tunnel ends here"))
 	flags.BoolVar(&s.homework, "homework", false, in.T("do not present the lesson; students take it on their own"))
+	flags.BoolVar(&s.resume, "resume", false, in.T("go on with the saved class without asking; --resume=false begins a new one"))
 	numberFlag(flags, &s.MemoryMiB, "memory", classroom.DefaultMemoryMiB, minMemoryMiB, maxMemoryMiB,
 		in.T("if the server keeps more than `N` MiB, close the clusters of the students who use most"))
 	s.screenFlags(in, c)
 	return c
+}
+
+// run serves a class until it ends. args has the name of its lessons, or nothing.
+func (s *serve) run(ctx context.Context, args []string) error {
+	disk.SetSegmentBytes(guestSegmentBytes)
+	server, err := classroom.New(s.Options)
+	if err != nil {
+		return err
+	}
+	var lessons classLessons
+	if len(args) > 0 {
+		progress, _ := walkthrough.OpenProgress("")
+		if lessons.course, lessons.first, err = walkthrough.Find(s.Language.Code(), args[0], progress); err != nil {
+			return err
+		}
+	}
+	if err := s.keep(server, lessons.name()); err != nil {
+		return err
+	}
+	server.Hall.Join = s.join(server)
+	if lessons.first != nil && !s.homework && ui.CheckTerminal(ui.InsteadOfServe) == nil {
+		ctx, stop := untilInterrupted(ctx)
+		defer stop()
+		return s.present(ctx, server, lessons)
+	}
+	ctx, stop := untilConfirmed(ctx, s.confirmEnd(server.Hall))
+	defer stop()
+	if lessons.first == nil {
+		return s.runUnattended(ctx, server)
+	}
+	return s.offerHomework(ctx, server, lessons)
 }
 
 // runUnattended serves without a presenter, until ctx ends.
@@ -97,15 +127,10 @@ func (s *serve) runUnattended(ctx context.Context, server *classroom.Server) err
 }
 
 // offerHomework serves a lesson, or the lessons of a folder, without a presenter.
-func (s *serve) offerHomework(ctx context.Context, server *classroom.Server, name string) error {
-	progress, _ := walkthrough.OpenProgress("")
-	course, lesson, err := walkthrough.Find(s.Language.Code(), name, progress)
-	if err != nil {
-		return err
-	}
-	lessons := []*walkthrough.Lesson{lesson}
-	if isFolder := course != nil && course.Introduction == nil; isFolder {
-		lessons = course.Lessons
+func (s *serve) offerHomework(ctx context.Context, server *classroom.Server, of classLessons) error {
+	lessons := []*walkthrough.Lesson{of.first}
+	if of.isFolder() {
+		lessons = of.course.Lessons
 	}
 	server.Hall.SetHomework(lessons)
 	fmt.Println(s.F("nobody presents; students find this in :walk: %s", say.Printable((&walkthrough.Course{Lessons: lessons}).Names())))
@@ -166,12 +191,9 @@ func ownAddress() string {
 }
 
 // present presents a lesson in this terminal, and serves the students until the presenter quits.
-func (s *serve) present(ctx context.Context, server *classroom.Server, name string) error {
+func (s *serve) present(ctx context.Context, server *classroom.Server, of classLessons) error {
 	progress, _ := walkthrough.OpenProgress("") // a presentation does not change the speaker's own progress
-	course, lesson, err := walkthrough.Find(s.Language.Code(), name, progress)
-	if err != nil {
-		return err
-	}
+	course, lesson := of.course, of.first
 	presents := walkthrough.Present(ui.PresentationFile())
 	ctx, stop := context.WithCancel(ctx)
 	lessons := []*walkthrough.Lesson{lesson}
@@ -192,7 +214,7 @@ func (s *serve) present(ctx context.Context, server *classroom.Server, name stri
 		server.Hall.AwaitPresenter(ctx)
 		served <- server.Serve(ctx)
 	}()
-	err = runScreen(ctx, ui.Options{
+	err := runScreen(ctx, ui.Options{
 		Walk: &ui.Walk{Lesson: lesson, Course: course, Progress: progress, Presents: presents}, Hall: server.Hall, Appearance: s.Appearance,
 	})
 	stop()

@@ -242,6 +242,12 @@ func joinClass(t *testing.T, address string, key ssh.Signer) *classTerminal {
 		User: "student", Auth: []ssh.AuthMethod{ssh.PublicKeys(key)}, HostKeyCallback: ssh.InsecureIgnoreHostKey(),
 	})
 	stopAt(t, err)
+	student := openTerminal(t, client)
+	student.press("", "solve it on your own cluster")
+	return student
+}
+
+func openTerminal(t *testing.T, client *ssh.Client) *classTerminal {
 	t.Cleanup(func() { _ = client.Close() })
 	session, err := client.NewSession()
 	stopAt(t, err)
@@ -251,9 +257,7 @@ func joinClass(t *testing.T, address string, key ssh.Signer) *classTerminal {
 	stopAt(t, err)
 	stopAt(t, session.RequestPty("xterm-256color", 40, 160, nil))
 	stopAt(t, session.Shell())
-	student := newClassTerminal(t, keys, screen)
-	student.press("", "solve it on your own cluster")
-	return student
+	return newClassTerminal(t, keys, screen)
 }
 
 func TestServeOffersHomeworkWithoutATerminalOrOnRequest(t *testing.T) {

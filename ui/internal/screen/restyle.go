@@ -68,7 +68,8 @@ func (u *user) display() *display.Display {
 func useDisplay(m *Model, d display.Display) {
 	before := *m.display()
 	*m.display() = d
-	if isGuest := !m.role.Rights().Files; isGuest && themeHint(m) != "" { // a follower sees no home screen
+	isGuest := !m.role.Rights().Files
+	if isGuest && m.home == nil && themeHint(m) != "" { // the home screen has the hint itself
 		showNotice(m, themeHint(m))
 	}
 	before.Replies, before.KnowsBackground = d.Replies, d.KnowsBackground // they do not change the look

@@ -87,6 +87,9 @@ func (s *Screens) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		return s, nil
 	}
 	cmd := s.update(msg)
+	if s.Top().wants != nil { // the role has asked for another screen, after the update
+		cmd = tea.Batch(cmd, s.update(s.size))
+	}
 	for k, ok := s.early.next(s.Top()); ok; k, ok = s.early.next(s.Top()) {
 		cmd = tea.Batch(cmd, s.update(k))
 	}
@@ -243,6 +246,12 @@ func (m *Model) End() {
 	} else {
 		m.Async(tea.Quit)
 	}
+}
+
+// Interrupt is End for ctrl-c. The user's unsaved work is then rescued.
+func (m *Model) Interrupt() {
+	m.interrupted = true
+	m.End()
 }
 
 // Close ends the cluster of the screen, closes its ports, and removes its temporary files.

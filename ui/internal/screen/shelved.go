@@ -1,6 +1,9 @@
 package screen
 
 import (
+	"cmp"
+	"maps"
+
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen/cmdrunner"
@@ -12,11 +15,60 @@ import (
 type Shelved struct {
 	work   *cmdrunner.Shelved
 	resume Action
-	// The other fields are those of the Model.
-	page    frame.Page
-	ring    bool
-	unsaved bool
-	inFiles savedSteps
+	// lesson is the mode that resume continues, nil for a lab. Other modes can refer to steps.
+	lesson Mode
+	state  ShelvedState
+}
+
+// ShelvedState has the fields of a Model that a restored screen gets back. It is part of the file of a class.
+type ShelvedState struct {
+	View    string     `json:"view"`
+	Ring    bool       `json:"ring"`
+	Unsaved bool       `json:"unsaved"`
+	InFiles savedSteps `json:"inFiles"`
+}
+
+func shelveState(m *Model) ShelvedState {
+	return ShelvedState{View: m.page.String(), Ring: m.ring, Unsaved: m.unsaved, InFiles: maps.Clone(m.inFiles)}
+}
+
+// Copy is the work of a guest's screen, which can stay open. Mode can be nil, and only the guest's updates may use it.
+type Copy struct {
+	*cmdrunner.Copy
+	Mode  Mode
+	State ShelvedState
+}
+
+// CopyWork returns the work of a guest's screen after its last finished command. ok is false if it has none of its own.
+func CopyWork(m *Model) (c Copy, ok bool) {
+	_, restores := m.mode.(*restoring)
+	work := m.engine.Copy()
+	if restores || work == nil || !hasOwnWork(m, m.Busy()) {
+		return c, false
+	}
+	return Copy{work, m.mode, shelveState(m)}, true
+}
+
+// Copy returns the work of the closed screen.
+func (s *Shelved) Copy() Copy { return Copy{s.work.Copy(), s.lesson, s.state} }
+
+// NewShelved returns a closed screen from the parts of a Copy. A nil mode stands for a lab.
+func NewShelved(work *cmdrunner.Shelved, mode Mode, state ShelvedState) *Shelved {
+	mode = cmp.Or(mode, Lab())
+	s := &Shelved{work: work, resume: mode.Shelve(), state: state}
+	if mode.Lesson() != nil {
+		s.lesson = mode
+	}
+	return s
+}
+
+// hasOwnWork reports whether a screen has a cluster of its own, in which the user has done something.
+func hasOwnWork(m *Model, isBusy bool) bool {
+	if m.trace.lab == nil || m.trace.lab.Recorded() {
+		return false
+	}
+	isUntouched := len(m.state.Branches) == 1 && m.trace.newest() == 0 && !m.trace.lab.Given().Exists()
+	return !isUntouched || isBusy || m.hasLesson()
 }
 
 // shelve ends the commands of a screen, and returns its work. It returns nil if the screen has none of its own.
@@ -28,14 +80,10 @@ func shelve(m *Model) *Shelved {
 		m.engine.AbortRestore(r.from.work)
 		return nil // the user still has r.from
 	}
-	if m.trace.lab == nil || m.trace.lab.Recorded() {
+	if !hasOwnWork(m, wasBusy) {
 		return nil
 	}
-	isUntouched := len(m.state.Branches) == 1 && m.trace.newest() == 0 && !m.trace.lab.Given().Exists()
-	if isUntouched && !wasBusy && !m.hasLesson() {
-		return nil
-	}
-	return &Shelved{work: m.engine.Shelve(), resume: m.mode.Shelve(), page: m.page, ring: m.ring, unsaved: m.unsaved, inFiles: m.inFiles}
+	return NewShelved(m.engine.Shelve(), m.mode, shelveState(m))
 }
 
 // Options returns the options for a screen that restores the work. That screen then calls done, with a sentence for each
@@ -70,7 +118,10 @@ func (r *restoring) finish(m *Model, leftOut []*say.Text, err error) {
 		m.leave()
 		return
 	}
-	m.page, m.ring, m.unsaved, m.inFiles = r.from.page, r.from.ring, r.from.unsaved, r.from.inFiles
+	state := r.from.state
+	m.page, _ = frame.ParsePage(state.View)
+	m.ring, m.unsaved, m.inFiles = state.Ring, state.Unsaved, maps.Clone(state.InFiles)
+	m.notice = heldResult{} // it would cover the result
 	r.from.resume(m)
 	r.done(m, say.Each(leftOut, func(t *say.Text) string { return m.Say(t) }))
 }

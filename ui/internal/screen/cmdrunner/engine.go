@@ -46,8 +46,13 @@ type Engine struct {
 	driver Driver
 	first  int // the first step of the running command, -1 if it has made none
 
-	// attempt is the last one that BeginTask has started, nil for none.
+	// attempt is the last one that BeginTask has started, nil for none. task is its task.
 	attempt *grade.Attempt
+	task    *grade.Task
+	// restored is nil unless Restore has made the session.
+	restored *restoredSize
+	// copied has a guest's work after their last command, nil for none.
+	copied atomic.Pointer[Copy]
 	// header is the last argument of SetHeader, nil outside a lesson.
 	header atomic.Pointer[grade.Header]
 
@@ -165,7 +170,9 @@ func (e *Engine) drive(use func() (say.Sayer, error)) (say.Sayer, error) {
 	if err := e.share.begin(); err != nil {
 		return nil, err
 	}
-	return use()
+	output, err := use()
+	e.copyWork()
+	return output, err
 }
 
 // Copied reports whether the cluster started from copies of data directories.

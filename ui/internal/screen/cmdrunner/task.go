@@ -13,6 +13,7 @@ func (e *Engine) BeginTask(t *grade.Task) Outcome {
 	e.using.Lock()
 	defer e.using.Unlock()
 	return e.work("fork", func() (_ say.Sayer, err error) {
+		e.task = t
 		e.attempt, err = t.Begin(e.driver.(*session.Session))
 		return nil, err
 	})

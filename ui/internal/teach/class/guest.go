@@ -62,6 +62,8 @@ type guest struct {
 	known lessonstate.Position
 	// solutions has the guest's shortest solution of each task. The lock of the hall guards it.
 	solutions map[asked]solution
+	// updates counts the updates of their screens that can have changed their place.
+	updates published[int]
 	// line is the connection, nil while there is none.
 	line atomic.Pointer[line]
 }
@@ -145,18 +147,25 @@ func (g *guest) Accept(*screen.Model, tea.KeyMsg) bool {
 	return true
 }
 
-func (g *guest) Updated(s *screen.Screens, _ tea.Msg) tea.Cmd {
+func (g *guest) Updated(s *screen.Screens, msg tea.Msg) tea.Cmd {
+	if reply, ok := msg.(copyRequest); ok {
+		reply <- g.copyScreens(s.All())
+	} else {
+		defer func() { g.updates.set(g.updates.get() + 1) }()
+	}
 	if now, ok := stageOf(s.Top(), g.following[s.Top()]); ok {
 		now.publish(&g.stage)
 	}
 	g.Worked(s.Top())
 	defer g.showLoss(s.Top())
 	defer g.showReceipt(s.Top())
+	g.welcomeBack(s.Top())
 	class := s.All()[0]
 	if g.following[class] == nil {
 		return nil
 	}
 	g.watch(class)
+	g.showVote(class)
 	g.noteNewRound(class)
 	g.announceQuestion(class, s.Top())
 	return class.TakeCmds() // it also follows while another screen covers it

@@ -2,7 +2,7 @@
 //
 // A Hall has what all users share. The roles presenter and guest each publish a stage, which is what their visible screen
 // shows. A screen with the mode follows shows the stage of another one. A Seat runs the screens of one guest, and
-// handin.go passes their work to the teacher.
+// handin.go passes their work to the teacher. saveclass.go and saveplace.go keep the class for a later server.
 package class
 
 import (
@@ -19,6 +19,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/cmdrunner"
+	"raftviz/ui/internal/teach/classfile"
 	"raftviz/ui/internal/teach/handin"
 	"raftviz/ui/internal/teach/heapguard"
 	"raftviz/ui/internal/teach/lessonstate"
@@ -35,6 +36,13 @@ type Hall struct {
 	folder *handin.Folder
 	// homework has the lessons that guests take on their own, nil for none.
 	homework []*walkthrough.Lesson
+	// lessons has the teacher's lessons, presented or not.
+	lessons []*walkthrough.Lesson
+	// files is the folder in which the class is saved, "" for none. code is the code of the class.
+	files classfile.Folder
+	code  string
+	// presented is what a later server needs to go on presenting.
+	presented published[presented]
 	// withholds is set while the presenter's lesson or the homework withholds its solutions.
 	withholds atomic.Bool
 	// stage is what the presenter shows, nil without a presenter.
@@ -54,24 +62,35 @@ type Hall struct {
 	hasKeys bool
 	// votes has the chosen options of each question, from 1.
 	votes map[asked]map[*guest]int
+	// rounds counts how often the vote on each question was repeated.
+	rounds map[asked]int
+}
+
+// presented is the state of the presenter's own lesson.
+type presented struct {
+	position position
+	ballot   ballot
 }
 
 // asked is the place of a question: the key of its lesson, and the number of its step.
 type asked struct {
-	lesson string
-	step   int
+	Lesson string `json:"lesson"`
+	Step   int    `json:"step"`
 }
 
 func askedIn(w *lessonstate.Walk) asked { return asked{w.Lesson.Key(), w.Step} }
 
 // NewHall returns a hall. Commands of at most n guests run at the same time.
 func NewHall(n int) *Hall {
-	return &Hall{turns: cmdrunner.NewTurns(n), memory: heapguard.New(), votes: map[asked]map[*guest]int{}, folder: handin.New("", nil)}
+	return &Hall{
+		turns: cmdrunner.NewTurns(n), memory: heapguard.New(), folder: handin.New("", nil),
+		votes: map[asked]map[*guest]int{}, rounds: map[asked]int{},
+	}
 }
 
 // SetHomework offers lessons to the guests of a hall without a presenter. Call it before NewSeat.
 func (h *Hall) SetHomework(lessons []*walkthrough.Lesson) {
-	h.homework = lessons
+	h.homework, h.lessons = lessons, lessons
 	h.withholds.Store(slices.ContainsFunc(lessons, func(l *walkthrough.Lesson) bool { return l.Withholds }))
 }
 
@@ -127,8 +146,8 @@ func (h *Hall) leave(s *Seat) {
 	}
 }
 
-// students returns the number of guests who are connected.
-func (h *Hall) students() int {
+// Students returns the number of guests who are connected.
+func (h *Hall) Students() int {
 	_, n := h.count(asked{}, 0) // no question, so no votes
 	return n
 }

@@ -5,10 +5,11 @@ import (
 	"strings"
 	"time"
 
+	"raftviz/cluster/say"
 	"raftviz/ui/internal/screen"
 )
 
-// This file tells a guest that the guard has closed their clusters, and offers to restore them.
+// This file restores the screens that the guard has closed, or that a guest had before the server was restarted.
 
 // loss has the closed screens of a guest. Only updates of their screens use it.
 type loss struct {
@@ -21,6 +22,12 @@ type loss struct {
 	// shelved has the screens that are not yet restored, the oldest first. dropped counts those beyond maxShelved.
 	shelved []*screen.Shelved
 	dropped int
+	// reopens is the number of the first shelved screens that were open in a saved place. isReturning is set until they
+	// begin to open.
+	reopens     int
+	isReturning bool
+	// news has what the guest must know about their saved place, until a screen has shown it.
+	news []*say.Text
 }
 
 const (
@@ -33,6 +40,7 @@ const (
 
 func (l *loss) noteLoss(closed []*screen.Shelved) {
 	l.isLossNew, l.hadLoss = true, true
+	l.reopens, l.isReturning = 0, false
 	l.shelved = append(l.shelved, closed...)
 	for len(l.shelved) > maxShelved {
 		l.removeOldest()
@@ -41,6 +49,28 @@ func (l *loss) noteLoss(closed []*screen.Shelved) {
 }
 
 func (l *loss) removeOldest() { l.shelved = slices.Delete(l.shelved, 0, 1) }
+
+// welcomeBack opens the screens of a saved place as soon as the first screen has started, and then shows the news.
+func (l *loss) welcomeBack(m *screen.Model) {
+	if !l.isReturning && len(l.news) == 0 {
+		return
+	}
+	_, hasStarted := m.Scene()
+	switch {
+	case !hasStarted || m.Busy():
+	case l.isReturning:
+		l.isReturning = false
+		l.restore(m)
+	case l.reopens == 0:
+		m.OpenText(m.T("your place"), strings.Join(l.takeNews(m), "\n"))
+	}
+}
+
+func (l *loss) takeNews(m *screen.Model) []string {
+	lines := say.Each(l.news, func(t *say.Text) string { return m.Say(t) })
+	l.news = nil
+	return lines
+}
 
 // showLoss opens the offer. It keeps the reason in the status row, until the guest presses a key.
 func (l *loss) showLoss(m *screen.Model) {
@@ -88,8 +118,13 @@ func (l *loss) restore(m *screen.Model) {
 func (l *loss) restoreNext(m *screen.Model, partial int) {
 	m.Open(l.shelved[0].Options(func(m *screen.Model, leftOut []string) {
 		l.removeOldest()
+		endsReturn := l.reopens == 1
+		l.reopens = max(l.reopens-1, 0)
+		if endsReturn {
+			leftOut = append(leftOut, l.takeNews(m)...)
+		}
 		l.report(m, leftOut, partial)
-		if len(l.shelved) > 0 {
+		if len(l.shelved) > 0 && !endsReturn {
 			l.restoreNext(m, partial+min(len(leftOut), 1))
 		}
 	}))

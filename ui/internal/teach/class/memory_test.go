@@ -5,6 +5,7 @@ import (
 	"io"
 	"os"
 	"runtime"
+	"runtime/metrics"
 	"slices"
 	"strings"
 	"sync"
@@ -17,6 +18,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/labtest"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/cmdrunner"
 	"raftviz/ui/internal/screen/screentest"
 )
 
@@ -140,6 +142,23 @@ func (s *student) run(lines ...string) (isStopped bool) {
 	return false
 }
 
+// runThroughPause starts a line that reaches the engine only when the guard pauses all commands. So it runs during a pause,
+// however fast the machine is. The channel gets its error.
+func (s *student) runThroughPause(line string) <-chan error {
+	ended := make(chan error, 1)
+	s.waitUntil(func(m *screen.Model) bool {
+		account := s.guest.account
+		m.BeginWork(line, func(e *cmdrunner.Engine) cmdrunner.Outcome {
+			for !account.Paused() && s.t.Context().Err() == nil {
+				time.Sleep(100 * time.Microsecond)
+			}
+			return e.Run(line)
+		}, func(out screen.Outcome) { ended <- out.Err })
+		return true
+	})
+	return ended
+}
+
 // awaitGuard waits until the heap is within the limit.
 func (s *student) awaitGuard(limitBytes int64) {
 	s.waitUntil(func(*screen.Model) bool { return liveBytes() <= limitBytes })
@@ -181,9 +200,11 @@ func TestTheGuardStopsOnlyAGreedyGuest(t *testing.T) {
 			limit := guard(t, h)
 			ordinary.run(slices.Concat(withLeader, []string{"put x 1", "run 30"})...)
 			greedy.run(slices.Concat(withLeader, labtest.Lines(c.once))...)
-			ordinary.waitUntil(func(m *screen.Model) bool { m.Run("run 100"); return true })
+			ended := ordinary.runThroughPause("run 100")
 			greedy.exhaust(limit, labtest.Lines(c.repeated)...)
-			ordinary.waitUntil(func(m *screen.Model) bool { return !m.Busy() })
+			if err := received(t, ended); err != nil {
+				t.Error("the ordinary guest's command has ended with", err)
+			}
 			if ordinary.run(`expect tick == 130 && node(1).kv["x"] == "1"`) {
 				t.Error("the ordinary guest is stopped")
 			}
@@ -224,9 +245,43 @@ func TestARestoredRunStaysBelowTheLimit(t *testing.T) {
 	if !strings.Contains(text, `"fill 60000"`) || strings.Contains(text, "The branch main") {
 		t.Errorf("the student sees\n%s", text)
 	}
-	if free := limit - liveBytes(); free < 0 || free > roomBytes*2/3 {
+	if free := limit - liveBytes(); free < roomBytes/2 || free > roomBytes*7/8 {
 		t.Errorf("%d of %d MiB are free", free>>20, roomBytes>>20)
 	}
+	s.answer("q")
+	if s.run("print node(2).kv", "branches", "undo") {
+		t.Error("the restored work cannot be used")
+	}
+}
+
+func TestOnlyWorkThatHasNotGrownIsHalvedAtTheNextRestore(t *testing.T) {
+	student := joinInLab(t, NewHall(1), slices.Concat([]string{"crash 1"}, slices.Repeat([]string{"fill 3000"}, 12))...)
+	restore := func() (fills int) {
+		student.loseClusters()
+		student.Press("r")
+		script, _ := student.M.Saved()
+		return strings.Count(script, "fill")
+	}
+	first := restore()
+	student.Do("fill 3000")
+	if grown, halved := restore(), restore(); first != 12 || grown != 13 || halved < 4 || halved > 7 {
+		t.Errorf("the restores bring back %d, %d and %d commands", first, grown, halved)
+	}
+}
+
+// Nothing waits for the guard here, so it must stop the commands by itself.
+func TestTheHeapStaysBelowThreeTimesTheLimit(t *testing.T) {
+	h := NewHall(1)
+	s := seatStudent(t, h)
+	limit := guard(t, h)
+	s.run(slices.Concat(withLeader, []string{"crash 1"})...)
+	used := []metrics.Sample{{Name: "/memory/classes/heap/objects:bytes"}}
+	for !s.run("fill 110000") {
+		if metrics.Read(used); int64(used[0].Value.Uint64()) > 3*limit {
+			t.Fatalf("the heap has %d MiB, and the limit is %d", used[0].Value.Uint64()>>20, limit>>20)
+		}
+	}
+	_ = received(t, s.told)
 }
 
 func TestAStoppedGuestKeepsTheirHandInsAndDisturbsNoPresenter(t *testing.T) {

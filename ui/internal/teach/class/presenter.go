@@ -23,11 +23,16 @@ type presenter struct {
 	// pictureWaits is set while a timer runs after which the class gets the next picture.
 	pictureWaits bool
 	ballot       ballot
+	// resumed is the saved position of the class, until the screen has opened its lesson.
+	resumed position
+	// wasInterrupted is set if the last key was a ctrl-c that has opened a question.
+	wasInterrupted bool
 }
 
 // Presenter returns the role of the user who presents to the guests of a hall.
 func Presenter(h *Hall) screen.Role {
-	return &presenter{Role: screen.LocalUser(), hall: h, following: followers{}}
+	saved := h.presented.get()
+	return &presenter{Role: screen.LocalUser(), hall: h, following: followers{}, ballot: saved.ballot, resumed: saved.position}
 }
 
 func (p *presenter) Rights() screen.Rights {
@@ -46,12 +51,17 @@ func (p *presenter) Program(ctx context.Context, s *screen.Screens, options ...t
 func (p *presenter) Equip(m *screen.Model) {
 	p.Role.Equip(m)
 	m.Supply(keyaction.Class, func(m *screen.Model) { m.OpenMenu(screen.Menu{Title: p.hall.Join, Items: p.classItems}) })
-	m.Caption(keyaction.Class, func(m *screen.Model) string { return m.Plural(p.hall.students(), "1 student", "%d students") })
+	m.Caption(keyaction.Class, func(m *screen.Model) string { return m.Plural(p.hall.Students(), "1 student", "%d students") })
 }
 
-func (p *presenter) Accept(*screen.Model, tea.KeyMsg) bool {
+// Accept asks before ctrl-c ends the class of connected students. A second ctrl-c is an answer.
+func (p *presenter) Accept(m *screen.Model, k tea.KeyMsg) bool {
 	p.hall.turns.Hush() // on Windows, Bubble Tea reads the console without Turns.Hushing
-	return true
+	p.wasInterrupted = k.Type == tea.KeyCtrlC && !p.wasInterrupted && p.hall.Students() > 0
+	if p.wasInterrupted {
+		p.askToEnd(m, (*screen.Model).Interrupt)
+	}
+	return !p.wasInterrupted
 }
 
 func (p *presenter) Show(m *screen.Model, f *frame.Frame) {
@@ -82,13 +92,17 @@ func (p *presenter) whose(m *screen.Model) string {
 }
 
 func (p *presenter) Quit(m *screen.Model) {
-	students, waiting := p.hall.students(), p.hall.folder.Waiting()
-	if students == 0 && waiting == 0 {
+	if p.hall.Students() == 0 && p.hall.folder.Waiting() == 0 {
 		p.Role.Quit(m)
 		return
 	}
+	p.askToEnd(m, (*screen.Model).End)
+}
+
+func (p *presenter) askToEnd(m *screen.Model, endClass screen.Action) {
+	students, waiting := p.hall.Students(), p.hall.folder.Waiting()
 	m.AskBeforeLoss(m.F("end the class? students connected: %d", students), func(m *screen.Model) []screen.Item {
-		end := screen.Item{Key: "y", Does: m.T("end the class for everybody"), Act: (*screen.Model).End}
+		end := screen.Item{Key: "y", Does: m.T("end the class for everybody"), Act: endClass}
 		if waiting == 0 {
 			return []screen.Item{end}
 		}
@@ -112,7 +126,7 @@ func (p *presenter) classItems(m *screen.Model) (items []screen.Item) {
 		items = append(items, screen.Item{Does: does, Act: func(*screen.Model) { f.toClass = !f.toClass }})
 	}
 	items = slices.Concat(items, p.voteItems(m), p.solutionItems(m))
-	connected := p.hall.students()
+	connected := p.hall.Students()
 	p.hall.mu.Lock()
 	defer p.hall.mu.Unlock()
 	for _, s := range p.hall.seats {
@@ -144,6 +158,7 @@ func (p *presenter) followStudent(g *guest, seen *stage) screen.Options {
 func (p *presenter) Updated(s *screen.Screens, msg tea.Msg) tea.Cmd {
 	p.hall.withholds.Store(slices.ContainsFunc(s.All(), withholds))
 	p.hall.voting.set(p.voteIn(s.All()))
+	p.notePosition(s.All())
 	now, ok := stageOf(s.Top(), p.following[s.Top()])
 	if !ok {
 		return nil
@@ -152,13 +167,32 @@ func (p *presenter) Updated(s *screen.Screens, msg tea.Msg) tea.Cmd {
 		if wait := p.untilNextPicture(msg); wait > 0 {
 			return p.publishLater(wait)
 		}
-		if p.hall.students() <= smallClass {
+		if p.hall.Students() <= smallClass {
 			now.motion = s.Top().Motion()
 		}
 	}
 	now.ballot = p.ballot
 	now.publish(&p.hall.stage)
 	return nil
+}
+
+// notePosition tells the hall where the presenter's own lesson is. The first time, it shows the saved part of the slide.
+func (p *presenter) notePosition(screens []*screen.Model) {
+	for _, m := range slices.Backward(screens) {
+		w := m.Mode().Lesson()
+		if w == nil || p.following[m] != nil {
+			continue
+		}
+		if w.Running {
+			return
+		}
+		if p.resumed.Lesson == w.Lesson.Key() && p.resumed.Position == w.Position {
+			w.Click = p.resumed.Click
+		}
+		p.resumed = position{}
+		p.hall.presented.set(presented{position{w.Lesson.Key(), w.Position, w.Click}, p.ballot})
+		return
+	}
 }
 
 // smallClass is the number of students up to which a class gets enough pictures to see things move.
@@ -168,7 +202,7 @@ const smallClass = 50
 // about half a millisecond for a screen. A large class gets far fewer pictures than that allows, because a key of the
 // presenter must seldom wait until all screens are drawn.
 func (h *Hall) pictureInterval() time.Duration {
-	students, each := h.students(), 2*time.Millisecond
+	students, each := h.Students(), 2*time.Millisecond
 	if students > smallClass {
 		each = 5 * time.Millisecond
 	}

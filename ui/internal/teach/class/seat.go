@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"sync"
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -41,6 +42,8 @@ type Seat struct {
 	// screens is the model of the program. Only its updates use it.
 	screens *screen.Screens
 	keys    *io.PipeWriter
+	// writer saves the place. It is nil if the place is not saved.
+	writer *writer
 	// ended is closed when the program has ended. err is then why, nil after Close.
 	ended chan struct{}
 	err   error
@@ -54,6 +57,8 @@ const guestFrames = 30
 type Return struct {
 	Command string
 	Older   bool
+	Place   string
+	Gone    bool
 }
 
 // GuestKey is the SSH key that a guest has proved. ui.GuestKey describes its fields.
@@ -76,13 +81,14 @@ func (h *Hall) NewSeat(key GuestKey, a screen.Appearance, t Terminal, r Return) 
 	}
 	s.screens = screen.NewScreens(m)
 	h.enter(s)
+	s.resumePlace()
 	s.program = s.screens.Program(context.Background(), tea.WithInput(keys), tea.WithoutSignalHandler())
 	go func() {
 		defer close(s.ended)
-		_, s.err = s.program.Run()
-		h.leave(s)
+		s.run()
 		g.account.Close()
-		s.err = cmp.Or(s.screens.Err(), s.err)
+		s.saveLastState()
+		h.leave(s)
 		for _, m := range s.screens.All() {
 			func() {
 				defer recoverAs(&s.err) // after a panic, the screen can be in any state
@@ -92,6 +98,17 @@ func (h *Hall) NewSeat(key GuestKey, a screen.Appearance, t Terminal, r Return) 
 		_ = keys.Close()
 	}()
 	return s, nil
+}
+
+// run runs the program until it ends, and saves its changes meanwhile.
+func (s *Seat) run() {
+	ctx, stop := context.WithCancel(context.Background())
+	var saving sync.WaitGroup
+	defer saving.Wait()
+	defer stop()
+	saving.Go(func() { s.saveChanges(ctx) })
+	_, err := s.program.Run()
+	s.err = cmp.Or(s.screens.Err(), err)
 }
 
 // recoverAs turns a panic of the function that defers it into an error, so that the other guests can go on.

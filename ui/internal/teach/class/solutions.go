@@ -49,7 +49,7 @@ func (h *Hall) solutions(w *lessonstate.Walk) (all []solution) {
 // addSolvers adds how many students have solved the task of a lesson's step, if it has one.
 func (h *Hall) addSolvers(shown *frame.Lesson, w *lessonstate.Walk) {
 	if w.Task() != nil {
-		shown.Task.Solvers, shown.Task.Students = len(h.solutions(w)), h.students()
+		shown.Task.Solvers, shown.Task.Students = len(h.solutions(w)), h.Students()
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/teach/lessons"
 	"raftviz/ui/internal/teach/lessonstate"
 	"raftviz/walkthrough"
 )
@@ -56,7 +57,7 @@ func (h *Hall) count(q asked, options int) (votes []int, guests int) {
 			continue
 		}
 		guests++
-		if option := h.votes[q][s.guest]; option > 0 {
+		if option := h.votes[q][s.guest]; option > 0 && option <= options { // the lesson can be newer than a saved vote
 			votes[option-1]++
 		}
 	}
@@ -81,6 +82,14 @@ func (h *Hall) clearVotes(q asked) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	delete(h.votes, q)
+	h.rounds[q]++
+}
+
+// roundOf returns how often the vote on a question was repeated.
+func (h *Hall) roundOf(q asked) int {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.rounds[q]
 }
 
 // openVote returns the question on which the class votes now. It stays open while the presenter shows a student's cluster.
@@ -103,7 +112,7 @@ func (p *presenter) voteIn(screens []*screen.Model) (vote screen.Vote) {
 // voteItems returns what the presenter can do with the votes on an open question.
 func (p *presenter) voteItems(m *screen.Model) []screen.Item {
 	w := m.Mode().Lesson()
-	if w == nil || w.OpenQuestion() == nil || p.following[m] != nil {
+	if w == nil || w.OpenQuestion() == nil || p.following[m] != nil || lessons.HasMoreText(m) {
 		return nil
 	}
 	q := askedIn(w)
@@ -134,4 +143,15 @@ func (g *guest) noteNewRound(class *screen.Model) {
 // whyNoTry returns why a student may not copy the followed cluster: it would tell them the answer.
 func whyNoTry(m *screen.Model) string {
 	return screen.Unless(m.Role().Rights().OpenVote.Lesson == nil, m.T("the class is voting; try it after the answer"))
+}
+
+// showVote marks the guest's vote on a screen of the class that is newer than the vote.
+func (g *guest) showVote(class *screen.Model) {
+	w := class.Mode().Lesson()
+	if w == nil || w.Question() == nil || w.Answers[w.Step] != 0 {
+		return
+	}
+	if option := g.hall.voteOf(askedIn(w), g); option > 0 && option <= len(w.Question().Options) {
+		w.Answers[w.Step] = option
+	}
 }

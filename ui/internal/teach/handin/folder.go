@@ -1,5 +1,5 @@
-// Package handin keeps the work of a class in the teacher's folder. The files are the only lasting record: the header of
-// each says whose it is, so a restarted server knows all that it needs. The package does not grade.
+// Package handin keeps the work of a class in the teacher's folder. The header of each file says whose it is, so a restarted
+// server needs no second record of them. The package does not grade.
 package handin
 
 import (
@@ -37,7 +37,7 @@ type Folder struct {
 	files []file
 	// replaced has the same for the folder of the replaced files.
 	replaced []file
-	// writers has the student who has created each file since the server started.
+	// writers has the student who has created each file since the class began.
 	writers map[string]*Student
 }
 
@@ -47,6 +47,8 @@ type file struct {
 	fs.FileInfo
 	// handedIn is the time in the header, zero for none.
 	handedIn time.Time
+	// place is the mark of the place that has written it, "" for none.
+	place string
 }
 
 // author returns the name in the header, or else that of the file.
@@ -91,8 +93,8 @@ func (f *Folder) scan(subfolder, suffix string, before []file) (files []file) {
 		}
 		now, ok := known[info.Name()]
 		if !ok || !isUnchanged(now.FileInfo, info) {
-			text, _ := f.read(filepath.Join(subfolder, info.Name())) // an unreadable file belongs to no key
-			now = file{grade.ParseHeader(text), info, timeIn(text)}
+			text, _ := f.readMarked(filepath.Join(subfolder, info.Name())) // an unreadable file belongs to no key
+			now = file{grade.ParseHeader(text), info, timeIn(text), placeIn(text)}
 		}
 		files = append(files, now)
 	}
@@ -103,7 +105,13 @@ func isUnchanged(before, now fs.FileInfo) bool {
 	return os.SameFile(before, now) && before.Size() == now.Size() && before.ModTime().Equal(now.ModTime())
 }
 
+// read returns the text of a file without the mark of its place.
 func (f *Folder) read(name string) (string, error) {
+	text, err := f.readMarked(name)
+	return withoutPlace(text), err
+}
+
+func (f *Folder) readMarked(name string) (string, error) {
 	_, text, err := script.ReadAs(filepath.Join(f.dir, name), nil, say.Word("a script"), grade.MaxBytes)
 	return text, err
 }
@@ -117,7 +125,7 @@ func (f *Folder) create(by *Student, stem, text string) error {
 		return f.failed(err)
 	}
 	for number, name := 2, stem+ending; ; number++ {
-		err := f.write(name, text, disk.CreateOutput)
+		err := f.write(name, withPlace(text, by), disk.CreateOutput)
 		if err == nil {
 			f.writers[name] = by
 		}
@@ -129,7 +137,7 @@ func (f *Folder) create(by *Student, stem, text string) error {
 }
 
 func (f *Folder) replace(name, text string) error {
-	return f.write(name, text, func(path string, data []byte) error { return disk.WriteOutput(path, data) })
+	return f.write(name, withPlace(text, f.writers[name]), func(path string, data []byte) error { return disk.WriteOutput(path, data) })
 }
 
 func (f *Folder) write(name, text string, output func(path string, data []byte) error) error {

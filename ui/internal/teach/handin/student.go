@@ -20,6 +20,8 @@ type Student struct {
 	// key is the fingerprint, "" for none. nameOfKey returns the name that the key's line has now.
 	key       string
 	nameOfKey func() string
+	// place marks the files of a student without a key, "" if the class is not saved.
+	place string
 	// name is "" until a student without a key gives one.
 	name string
 	// number is the number on the screens, 0 after the student's place has ended.

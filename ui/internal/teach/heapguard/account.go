@@ -81,12 +81,16 @@ func (a *Account) Paused() bool { return a.guard.paused.Load() }
 // minRoomParts gives a small cluster room on a full server: 1/minRoomParts of the limit. The guard then stops a larger one.
 const minRoomParts = 32
 
-// MeasureRoom returns the bytes that the guest can add without reaching the limit: three quarters of the free memory.
+// roomParts divides the free memory. One part is for a restored session. One is for its replay, which "undo" and "why" make
+// beside it. The last one is for drawing and for the other guests.
+const roomParts = 3
+
+// MeasureRoom returns the bytes that the guest can add, and still use their work without reaching the limit.
 func (a *Account) MeasureRoom() int64 {
 	g := a.guard
 	g.collect()
 	limit := g.limitBytes.Load()
-	return max((limit-g.read().liveBytes)/4*3, limit/minRoomParts)
+	return max((limit-g.read().liveBytes)/roomParts, limit/minRoomParts)
 }
 
 func (a *Account) listHolders() []Holder {

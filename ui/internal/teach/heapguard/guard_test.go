@@ -166,7 +166,7 @@ func TestTheGuardDoesNotWaitForGosNextCollection(t *testing.T) {
 
 func TestTheRoomIsBelowTheFreeMemoryButNeverNothing(t *testing.T) {
 	s := newServer(t, 0)
-	for used, want := range map[int64]int64{600: 300, 2 * limit: 31} {
+	for used, want := range map[int64]int64{600: 133, 2 * limit: 31} {
 		s.presenterBytes = used
 		if got := s.guests[0].MeasureRoom(); got != want {
 			t.Errorf("with %d bytes in use, the room is %d, want %d", used, got, want)

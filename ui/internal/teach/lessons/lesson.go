@@ -320,6 +320,9 @@ func (l *lessonMode) Shelve() screen.Action {
 	}
 	return func(m *screen.Model) {
 		m.SwitchTo(l)
+		if l.attempted != nil { // a file does not have them
+			l.needed = l.neededActions(m, l.attempted)
+		}
 		l.supplyKeys(m)
 		l.showStepView(m)
 	}

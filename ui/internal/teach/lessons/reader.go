@@ -130,6 +130,10 @@ func (r *reader) Press(m *screen.Model, button string) {
 // answer returns the action that answers the open question. Options count from 1.
 func (r *reader) answer(option int, then func(m *screen.Model, option int)) screen.Action {
 	return func(m *screen.Model) {
+		if r.walk.FollowsSlides && r.hasMoreText(m) {
+			m.ShowNote(m.T("the vote opens when the question is on the screen"))
+			return
+		}
 		if n := len(r.walk.OpenQuestion().Options); option > n {
 			m.ShowError(m.F("%s; %s", m.F("there is no answer %d; answers are 1 to %d", option, n),
 				m.F("%s and %s show other views", m.KeyOf(keyaction.PreviousView), m.KeyOf(keyaction.NextView))))

@@ -24,6 +24,12 @@ func (r *reader) hasMoreText(m *screen.Model) bool {
 	return shown < last
 }
 
+// HasMoreText reports whether a screen runs a lesson, and shows a part of a slide that is not the last one.
+func HasMoreText(m *screen.Model) bool {
+	l, ok := m.Mode().(*lessonMode)
+	return ok && l.hasMoreText(m)
+}
+
 func (r *reader) showClick(m *screen.Model, click int) {
 	m.ClearStatus()
 	r.walk.Click, r.walk.Scroll = click, 0

@@ -1,0 +1,6 @@
+//go:build !unix
+
+package main
+
+// isInForeground reports true, because this system has no jobs in the background.
+func isInForeground() bool { return true }

@@ -1,0 +1,167 @@
+// Package classfile keeps the files of a class, so that a later server can resume it. A class has a folder, with one file for
+// itself and one for each place. The package does not know what the files mean.
+//
+// Each file is JSON with a format number and a checksum. It is replaced atomically, and only its owner can read it.
+package classfile
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"time"
+
+	"raftviz/cluster/disk"
+	"raftviz/cluster/say"
+	"raftviz/cluster/script"
+)
+
+const (
+	// format is the number of the files that this release writes and reads.
+	format = 1
+	// MaxBytes limits the content of a file.
+	MaxBytes = 4 << 20
+	// MaxAge is how long a class stays after its last change, and a place too.
+	MaxAge = 30 * 24 * time.Hour
+	// maxPlaces leaves room for each student of a full server to log in anew several times.
+	maxPlaces = 2000
+)
+
+// ErrTooLarge says that a content has more than MaxBytes.
+var ErrTooLarge = say.Errorf("it has more than %d MiB", MaxBytes>>20)
+
+// Folder is the path of the folder of a class.
+type Folder string
+
+// File is the path of a file in a Folder.
+type File string
+
+// Class returns the file of the class itself.
+func (f Folder) Class() File { return File(filepath.Join(string(f), "class.json")) }
+
+// Place returns the file of a place. Its name does not reveal the owner, which is a secret.
+func (f Folder) Place(owner string) File {
+	return File(filepath.Join(string(f), fmt.Sprintf("place-%.16x.json", sha256.Sum256([]byte(owner)))))
+}
+
+// CountPlaces returns the number of the places that have a file.
+func (f Folder) CountPlaces() (count int) {
+	entries, _ := os.ReadDir(string(f)) // the folder need not exist
+	for _, e := range entries {
+		if isPlace, _ := filepath.Match("place-*.json", e.Name()); isPlace {
+			count++
+		}
+	}
+	return count
+}
+
+// CheckRoom returns an error if the folder can take no further place.
+func (f Folder) CheckRoom() error {
+	if f.CountPlaces() >= maxPlaces {
+		return say.Errorf("it has %d files, and no more are allowed", maxPlaces)
+	}
+	return nil
+}
+
+// Changed returns the time of the newest file, zero if there is none.
+func (f Folder) Changed() (newest time.Time) {
+	entries, _ := os.ReadDir(string(f)) // the folder need not exist
+	for _, e := range entries {
+		if info, err := e.Info(); err == nil && info.ModTime().After(newest) {
+			newest = info.ModTime()
+		}
+	}
+	return newest
+}
+
+// RemoveOld removes the files that are older than MaxAge from this folder, and from those of the other classes beside it.
+func (f Folder) RemoveOld() {
+	parent := filepath.Dir(string(f))
+	ours, _ := fs.Glob(os.DirFS(parent), "*/*.json*") // the pattern is valid
+	for _, name := range ours {
+		path := filepath.Join(parent, name)
+		if info, err := os.Stat(path); err == nil && time.Since(info.ModTime()) > MaxAge {
+			_ = os.Remove(path)               // the next start tries again
+			_ = os.Remove(filepath.Dir(path)) // it fails unless the folder is empty
+		}
+	}
+}
+
+// SetAside makes room for a new class. It keeps the files at the returned path, in place of those that it has kept before.
+func (f Folder) SetAside() (path string, err error) {
+	path = string(f) + ".previous"
+	if err := os.RemoveAll(path); err != nil {
+		return "", err
+	}
+	return path, os.Rename(string(f), path)
+}
+
+// envelope is the JSON of a file.
+type envelope struct {
+	Format   int             `json:"format"`
+	Checksum string          `json:"checksum"`
+	Content  json.RawMessage `json:"content"`
+}
+
+// sum covers the name too, so that a file which is copied over another one does not open.
+func (f File) sum(content []byte) string {
+	return fmt.Sprintf("%x", sha256.Sum256(append([]byte(filepath.Base(string(f))), content...)))
+}
+
+// Exists reports whether there is such a file, readable or not.
+func (f File) Exists() bool {
+	_, err := os.Lstat(string(f))
+	return err == nil
+}
+
+// Write replaces the file. content is a result of json.Marshal.
+func (f File) Write(content []byte) error {
+	if len(content) > MaxBytes {
+		return ErrTooLarge
+	}
+	text, err := json.Marshal(envelope{format, f.sum(content), content})
+	if err != nil {
+		return err
+	}
+	if err := os.MkdirAll(filepath.Dir(string(f)), 0o700); err != nil {
+		return err
+	}
+	return disk.Replace(string(f), append(text, '\n'), 0o600)
+}
+
+// Read decodes the content of the file. It leaves into unchanged if there is no file.
+func (f File) Read(into any) error {
+	if !f.Exists() {
+		return nil
+	}
+	_, text, err := script.ReadAs(string(f), nil, say.Word("a file of a class"), 4*MaxBytes) // an editor can have indented it
+	if err != nil {
+		return script.Cause(err)
+	}
+	var e envelope
+	var content bytes.Buffer
+	isJSON := json.Unmarshal([]byte(text), &e) == nil && json.Compact(&content, e.Content) == nil
+	switch {
+	case e.Format > format:
+		return say.Errorf("a newer raftviz has written it")
+	case !isJSON || e.Format != format || e.Checksum != f.sum(content.Bytes()):
+		return say.Errorf("it is damaged, or was edited")
+	}
+	return json.Unmarshal(content.Bytes(), into)
+}
+
+// SetAside gives a file that cannot be read another name, and returns its path. It replaces no other file.
+func (f File) SetAside() (path string, err error) {
+	for number := 1; ; number++ {
+		path = fmt.Sprintf("%s.%d.unread", f, number)
+		if _, err := os.Lstat(path); errors.Is(err, fs.ErrNotExist) {
+			return path, os.Rename(string(f), path)
+		} else if err != nil {
+			return "", err
+		}
+	}
+}

@@ -1,0 +1,109 @@
+package classfile
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"testing"
+	"time"
+)
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func newFolder(t *testing.T) Folder { return Folder(filepath.Join(t.TempDir(), "a")) }
+
+func TestAFileIsReadOnlyIfItsContentIsUnchanged(t *testing.T) {
+	t.Parallel()
+	folder := newFolder(t)
+	file, other := folder.Place("anna"), folder.Place("ben")
+	content, _ := json.Marshal([]string{"put x <李>"})
+	must(t, file.Write(content))
+	must(t, other.Write(content))
+	written, _ := os.ReadFile(string(file))
+	ofOther, _ := os.ReadFile(string(other))
+	var indented bytes.Buffer
+	must(t, json.Indent(&indented, written, "", "\t"))
+	text := string(written)
+	for _, c := range []struct{ text, want string }{
+		{text, "[put x <李>] <nil>"},
+		{"\ufeff" + strings.ReplaceAll(indented.String(), "\n", "\r\n"), "[put x <李>] <nil>"},
+		{strings.Replace(text, "put x", "put y", 1), "[] it is damaged"},
+		{text[:len(text)/2], "[] it is damaged"},
+		{"", "[] it is damaged"},
+		{string(ofOther), "[] it is damaged"},
+		{strings.Replace(text, `"format":1`, `"format":2`, 1), "[] a newer raftviz"},
+	} {
+		must(t, os.WriteFile(string(file), []byte(c.text), 0o600))
+		var read []string
+		err := file.Read(&read)
+		if got := fmt.Sprint(read, " ", err); !strings.HasPrefix(got, c.want) {
+			t.Errorf("%q gives %s, want %s", c.text, got, c.want)
+		}
+	}
+}
+
+func TestOnlyTheOwnerCanReadAFile(t *testing.T) {
+	t.Parallel()
+	if runtime.GOOS == "windows" {
+		t.Skip("Windows has no such modes")
+	}
+	folder := newFolder(t)
+	must(t, folder.Class().Write([]byte("1")))
+	for _, path := range []string{string(folder), string(folder.Class())} {
+		if info, err := os.Stat(path); err != nil || info.Mode().Perm()&0o077 != 0 {
+			t.Errorf("others can read %s (error: %v)", path, err)
+		}
+	}
+}
+
+func TestOnlyOldFilesAreRemoved(t *testing.T) {
+	t.Parallel()
+	folder := newFolder(t)
+	beside := folder + "b"
+	for file, age := range map[File]time.Duration{folder.Class(): MaxAge - time.Hour, folder.Place("x"): MaxAge + time.Hour, beside.Class(): 2 * MaxAge} {
+		must(t, file.Write([]byte("1")))
+		must(t, os.Chtimes(string(file), time.Time{}, time.Now().Add(-age)))
+	}
+	folder.RemoveOld()
+	if !folder.Class().Exists() || folder.CountPlaces() != 0 || File(beside).Exists() {
+		t.Errorf("class: %v, places: %d, other class: %v", folder.Class().Exists(), folder.CountPlaces(), File(beside).Exists())
+	}
+}
+
+func TestAFullFolderTakesNoFurtherPlace(t *testing.T) {
+	t.Parallel()
+	folder := Folder(t.TempDir())
+	for i := range maxPlaces {
+		if i == maxPlaces-1 {
+			must(t, folder.CheckRoom())
+		}
+		must(t, os.WriteFile(string(folder.Place(fmt.Sprint(i))), nil, 0o600))
+	}
+	if folder.CheckRoom() == nil {
+		t.Error("there is still room")
+	}
+}
+
+func TestAFileThatIsSetAsideReplacesNoOther(t *testing.T) {
+	t.Parallel()
+	file := newFolder(t).Class()
+	kept := map[string]bool{}
+	for range 2 {
+		must(t, file.Write([]byte("1")))
+		path, err := file.SetAside()
+		must(t, err)
+		kept[path] = true
+	}
+	if len(kept) != 2 || file.Exists() {
+		t.Errorf("the files are %v", kept)
+	}
+}
