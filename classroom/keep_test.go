@@ -5,6 +5,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync"
 	"testing"
 
@@ -56,6 +57,11 @@ func TestAUserComesBackAfterARestartOrLearnsThatTheirPlaceIsGone(t *testing.T) {
 	anna.wait("for the first Ready")
 	anna.press(":run 7\r:print tick + 4000\r")
 	anna.wait("4007")
+	until(t, "the running server has saved the command", func() bool {
+		files, _ := filepath.Glob(filepath.Join(dir, "classes", "*", "place-*.json"))
+		text, _ := os.ReadFile(files[0])
+		return strings.Contains(string(text), "run 7")
+	})
 	stop()
 	anna.wait("The server has ended.")
 

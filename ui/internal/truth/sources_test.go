@@ -31,7 +31,7 @@ var exempt = map[string][]string{
 		"ui", "ui/config", "ui/filter", "ui/internal/screen/cmdrunner", "ui/internal/screen/dialog", "ui/internal/screen/link", "ui/internal/screen/rescued", "ui/internal/pictures",
 	},
 	"the texts are about lessons and classes": {
-		"walkthrough", "ui/views/lesson", "ui/internal/teach/class", "ui/internal/teach/classfile", "ui/internal/teach/handin", "ui/internal/teach/lessons", "ui/internal/teach/speakernotes", "ui/internal/teach/lessonstate",
+		"classroom", "walkthrough", "ui/views/lesson", "ui/internal/teach/class", "ui/internal/teach/classfile", "ui/internal/teach/handin", "ui/internal/teach/lessons", "ui/internal/teach/speakernotes", "ui/internal/teach/lessonstate",
 	},
 	"the texts are names of panes, roles and states, which the speakers of the panes print": {"ui/frame", "ui/paint"},
 	"readytable_test.go reads the whole table of each run":                                  {"cluster/internal/explain/readylist", "ui/internal/pane/readytable"},

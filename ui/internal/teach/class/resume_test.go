@@ -2,6 +2,7 @@ package class
 
 import (
 	"encoding/json"
+	"errors"
 	"os"
 	"path/filepath"
 	"slices"
@@ -12,6 +13,7 @@ import (
 	"github.com/muesli/termenv"
 
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/cmdrunner"
 	"raftviz/ui/internal/screen/display"
 	"raftviz/ui/internal/teach/classfile"
 	"raftviz/ui/internal/teach/lessons"
@@ -209,6 +211,27 @@ func TestVotesAreResumedUnlessTheClassHasVotedAgain(t *testing.T) {
 	c.teacher.Shows("0 of 1 have answered")
 }
 
+func TestAVoteForAnOptionThatTheLessonHasLostDoesNotCount(t *testing.T) {
+	presenter, student, follow := openVote(t)
+	student.M.Role().(*guest).loadResults(placeFile{Votes: []storedVote{{storedRound{asked: askedIn(presenter.M.Mode().Lesson())}, 9}}})
+	follow()
+	presenter.Send(func() {})
+	presenter.Shows("0 of 1 have answered")
+}
+
+func TestThePresenterResumesAtTheSamePartOfASlide(t *testing.T) {
+	c := beginSavedClass(t, walkthrough.OwnLesson("en", "tour"))
+	for c.teacher.M.Mode().Lesson().Step == 0 || c.teacher.M.Mode().Lesson().Click == 0 {
+		c.teacher.Press(" ")
+		c.teacher.PlayToTheEnd()
+	}
+	want := c.teacher.M.Mode().Lesson()
+	c.restart()
+	if got := c.teacher.M.Mode().Lesson(); got.Position != want.Position || got.Click != want.Click {
+		t.Errorf("the presenter is at %v, part %d, want %v, part %d", got.Position, got.Click, want.Position, want.Click)
+	}
+}
+
 func TestADamagedPlaceCostsOnlyItsOwnWorkAndIsKept(t *testing.T) {
 	c := beginSavedClass(t, nil)
 	for _, place := range []string{"anna", "ben"} {
@@ -268,6 +291,33 @@ func TestTheOldestScreensOfALargePlaceAreLeftOut(t *testing.T) {
 	anna.seat.savePlace(p)
 	c.restart()
 	c.join("anna").Shows("too large to be saved")
+}
+
+func TestACommandIsSavedWhileTheNextOneRuns(t *testing.T) {
+	s := seatStudent(t, NewHall(1))
+	s.run("run 3")
+	s.waitUntil(func(m *screen.Model) bool {
+		m.BeginWork("seeds", func(e *cmdrunner.Engine) cmdrunner.Outcome {
+			<-t.Context().Done()
+			return e.Run("print tick")
+		}, func(screen.Outcome) {})
+		return true
+	})
+	reply := make(chan placeCopy, 1)
+	s.program.Send(copyRequest(reply))
+	if text, _ := json.Marshal(<-reply); !strings.Contains(string(text), "run 3") {
+		t.Errorf("the place is %s", text)
+	}
+}
+
+func TestScreensDoNotOpenByThemselvesAfterAnError(t *testing.T) {
+	c := beginSavedClass(t, nil)
+	anna := c.join("anna")
+	anna.Press("H")
+	anna.Do("run 3")
+	anna.seat.screens, anna.seat.err = screen.NewScreens(anna.M), errors.New("a bug")
+	anna.seat.saveLastState()
+	c.join("anna").Shows(":recover restores your work")
 }
 
 func TestTheTeacherLearnsThatTheClassIsNotSaved(t *testing.T) {
