@@ -121,7 +121,6 @@ func (r *restoring) finish(m *Model, leftOut []*say.Text, err error) {
 	state := r.from.state
 	m.page, _ = frame.ParsePage(state.View)
 	m.ring, m.unsaved, m.inFiles = state.Ring, state.Unsaved, maps.Clone(state.InFiles)
-	m.notice = heldResult{} // it would cover the result
 	r.from.resume(m)
 	r.done(m, say.Each(leftOut, func(t *say.Text) string { return m.Say(t) }))
 }

@@ -5,7 +5,6 @@ import (
 	"io"
 	"os"
 	"runtime"
-	"runtime/metrics"
 	"slices"
 	"strings"
 	"sync"
@@ -20,6 +19,7 @@ import (
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/cmdrunner"
 	"raftviz/ui/internal/screen/screentest"
+	"raftviz/ui/internal/teach/heapguard"
 )
 
 // The tests of this file measure the heap, so they are not parallel.
@@ -142,16 +142,21 @@ func (s *student) run(lines ...string) (isStopped bool) {
 	return false
 }
 
-// runThroughPause starts a line that reaches the engine only when the guard pauses all commands. So it runs during a pause,
-// however fast the machine is. The channel gets its error.
+// pauseWatcher is a holder that keeps nothing. The guard calls it during each pause.
+type pauseWatcher struct{ paused func() }
+
+func (w *pauseWatcher) AwaitPause(time.Time)            { w.paused() }
+func (*pauseWatcher) CancelSearch() bool                { return false }
+func (*pauseWatcher) Measure(time.Time) heapguard.Usage { return heapguard.Usage{} }
+
+// runThroughPause starts a line that reaches the engine in the guard's next pause, however fast the machine is. The channel
+// gets its error.
 func (s *student) runThroughPause(line string) <-chan error {
-	ended := make(chan error, 1)
+	ended, start := make(chan error, 1), make(chan struct{})
 	s.waitUntil(func(m *screen.Model) bool {
-		account := s.guest.account
+		s.guest.account.Add(&pauseWatcher{sync.OnceFunc(func() { start <- struct{}{} })})
 		m.BeginWork(line, func(e *cmdrunner.Engine) cmdrunner.Outcome {
-			for !account.Paused() && s.t.Context().Err() == nil {
-				time.Sleep(100 * time.Microsecond)
-			}
+			<-start
 			return e.Run(line)
 		}, func(out screen.Outcome) { ended <- out.Err })
 		return true
@@ -270,15 +275,14 @@ func TestOnlyWorkThatHasNotGrownIsHalvedAtTheNextRestore(t *testing.T) {
 }
 
 // Nothing waits for the guard here, so it must stop the commands by itself.
-func TestTheHeapStaysBelowThreeTimesTheLimit(t *testing.T) {
+func TestTheLiveHeapStaysBelowThreeTimesTheLimit(t *testing.T) {
 	h := NewHall(1)
 	s := seatStudent(t, h)
 	limit := guard(t, h)
 	s.run(slices.Concat(withLeader, []string{"crash 1"})...)
-	used := []metrics.Sample{{Name: "/memory/classes/heap/objects:bytes"}}
 	for !s.run("fill 110000") {
-		if metrics.Read(used); int64(used[0].Value.Uint64()) > 3*limit {
-			t.Fatalf("the heap has %d MiB, and the limit is %d", used[0].Value.Uint64()>>20, limit>>20)
+		if live := liveBytes(); live > 3*limit {
+			t.Fatalf("the heap has %d MiB, and the limit is %d", live>>20, limit>>20)
 		}
 	}
 	_ = received(t, s.told)
