@@ -17,7 +17,9 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/labtest"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/cmdrunner"
 	"raftviz/ui/internal/screen/screentest"
+	"raftviz/ui/internal/teach/heapguard"
 )
 
 // The tests of this file measure the heap, so they are not parallel.
@@ -140,6 +142,28 @@ func (s *student) run(lines ...string) (isStopped bool) {
 	return false
 }
 
+// pauseWatcher is a holder that keeps nothing. The guard calls it during each pause.
+type pauseWatcher struct{ paused func() }
+
+func (w *pauseWatcher) AwaitPause(time.Time)            { w.paused() }
+func (*pauseWatcher) CancelSearch() bool                { return false }
+func (*pauseWatcher) Measure(time.Time) heapguard.Usage { return heapguard.Usage{} }
+
+// runThroughPause starts a line that reaches the engine in the guard's next pause, however fast the machine is. The channel
+// gets its error.
+func (s *student) runThroughPause(line string) <-chan error {
+	ended, start := make(chan error, 1), make(chan struct{})
+	s.waitUntil(func(m *screen.Model) bool {
+		s.guest.account.Add(&pauseWatcher{sync.OnceFunc(func() { start <- struct{}{} })})
+		m.BeginWork(line, func(e *cmdrunner.Engine) cmdrunner.Outcome {
+			<-start
+			return e.Run(line)
+		}, func(out screen.Outcome) { ended <- out.Err })
+		return true
+	})
+	return ended
+}
+
 // awaitGuard waits until the heap is within the limit.
 func (s *student) awaitGuard(limitBytes int64) {
 	s.waitUntil(func(*screen.Model) bool { return liveBytes() <= limitBytes })
@@ -181,9 +205,11 @@ func TestTheGuardStopsOnlyAGreedyGuest(t *testing.T) {
 			limit := guard(t, h)
 			ordinary.run(slices.Concat(withLeader, []string{"put x 1", "run 30"})...)
 			greedy.run(slices.Concat(withLeader, labtest.Lines(c.once))...)
-			ordinary.waitUntil(func(m *screen.Model) bool { m.Run("run 100"); return true })
+			ended := ordinary.runThroughPause("run 100")
 			greedy.exhaust(limit, labtest.Lines(c.repeated)...)
-			ordinary.waitUntil(func(m *screen.Model) bool { return !m.Busy() })
+			if err := received(t, ended); err != nil {
+				t.Error("the ordinary guest's command has ended with", err)
+			}
 			if ordinary.run(`expect tick == 130 && node(1).kv["x"] == "1"`) {
 				t.Error("the ordinary guest is stopped")
 			}
@@ -224,9 +250,42 @@ func TestARestoredRunStaysBelowTheLimit(t *testing.T) {
 	if !strings.Contains(text, `"fill 60000"`) || strings.Contains(text, "The branch main") {
 		t.Errorf("the student sees\n%s", text)
 	}
-	if free := limit - liveBytes(); free < 0 || free > roomBytes*2/3 {
+	if free := limit - liveBytes(); free < roomBytes/2 || free > roomBytes*7/8 {
 		t.Errorf("%d of %d MiB are free", free>>20, roomBytes>>20)
 	}
+	s.answer("q")
+	if s.run("print node(2).kv", "branches", "undo") {
+		t.Error("the restored work cannot be used")
+	}
+}
+
+func TestOnlyWorkThatHasNotGrownIsHalvedAtTheNextRestore(t *testing.T) {
+	student := joinInLab(t, NewHall(1), slices.Concat([]string{"crash 1"}, slices.Repeat([]string{"fill 3000"}, 12))...)
+	restore := func() (fills int) {
+		student.loseClusters()
+		student.Press("r")
+		script, _ := student.M.Saved()
+		return strings.Count(script, "fill")
+	}
+	first := restore()
+	student.Do("fill 3000")
+	if grown, halved := restore(), restore(); first != 12 || grown != 13 || halved < 4 || halved > 7 {
+		t.Errorf("the restores bring back %d, %d and %d commands", first, grown, halved)
+	}
+}
+
+// Nothing waits for the guard here, so it must stop the commands by itself.
+func TestTheLiveHeapStaysBelowThreeTimesTheLimit(t *testing.T) {
+	h := NewHall(1)
+	s := seatStudent(t, h)
+	limit := guard(t, h)
+	s.run(slices.Concat(withLeader, []string{"crash 1"})...)
+	for !s.run("fill 110000") {
+		if live := liveBytes(); live > 3*limit {
+			t.Fatalf("the heap has %d MiB, and the limit is %d", live>>20, limit>>20)
+		}
+	}
+	_ = received(t, s.told)
 }
 
 func TestAStoppedGuestKeepsTheirHandInsAndDisturbsNoPresenter(t *testing.T) {
