@@ -84,7 +84,11 @@ func (n *Node) beginReplay() {
 	replay := view.Replay{Applied: min(n.cfg.AppliedBefore, n.lastRecovered()), Commit: n.start.recovered.Hard.Commit}
 	if n.cfg.KeptStore != nil {
 		replay.Applied, replay.ConfigApplied, replay.KeepsStore = index, n.configApplied(), true
-		n.emit(view.KeptStoreEvent(n.cfg.ID, index, replay.ConfigApplied))
+		kept := view.KeptStoreEvent(n.cfg.ID, index, replay.ConfigApplied)
+		if n.keptStore() == nil {
+			kept.Term = n.start.recovered.Snapshot.Metadata.Term
+		}
+		n.emit(kept)
 	}
 	if hasOwnStore := n.follower == nil && n.store.State().Database().Applied == 0; hasOwnStore {
 		n.replay = &replay

@@ -80,6 +80,11 @@ func TestAnAppliedIndexAboveTheStoreSkipsEntries(t *testing.T) {
 		mustDo(t, s, "put k 1")
 		mustDo(t, s, "run 3")
 		mustDo(t, s, `expect node(2).kv.k == "1" && !("m" in node(2).kv)`)
+		for _, c := range [][2]string{{"why 2 6", "although its store was at index 5"}, {"why 2 7", "it is applied"}, {"stop 2", ""}, {"restart 2", ""}, {"settle", ""}, {"why 2 6", "it is applied"}} {
+			if got := flatOutput(t, s, c[0]); !strings.Contains(got, c[1]) {
+				t.Errorf("%s; %s: want %q in %s", cluster, c[0], c[1], got)
+			}
+		}
 	}
 }
 
@@ -118,8 +123,11 @@ func TestRaftRefusesAnAppliedIndexBelowTheSnapshot(t *testing.T) {
 
 func TestASavedSnapshotReplacesAnOlderKeptStore(t *testing.T) {
 	t.Parallel()
-	scripted(t, "cluster catchup=0"+withPut+"isolate 2; put m 1; settle; snapshot 1; heal; crash 2 at apply-snapshot; run 3; expect !node(2).up; "+
+	s := scripted(t, "cluster catchup=0"+withPut+"isolate 2; put m 1; settle; snapshot 1; heal; crash 2 at apply-snapshot; run 3; expect !node(2).up; "+
 		`restart 2 applied=store; expect node(2).applied == 6 && node(2).kv.m == "1"`)
+	if _, e := s.Lab().Kept().Last(s.Lab().Len()-1, func(_ int, e *view.Event) bool { return e.Kind == view.KeptStore }); !strings.Contains(e.String(), "loaded the newer snapshot 2/6") {
+		t.Errorf("the event is %v", e)
+	}
 }
 
 func TestOnlyAnOwnNodeWithTheUsualLoopKeepsItsStore(t *testing.T) {
@@ -166,6 +174,7 @@ func TestAnswersExplainTheReplay(t *testing.T) {
 		{"stop 2; restart 2 applied=0", "why ready 2", "the loop must skip them", memory},
 		{"crash 2; wipe 2; restart 2; campaign 3; settle", "why ready 2", "n2", "again"},
 		{"stop 2; restart 2; next", "show readies 2", "entries up to 5 come again: store in memory", "?"},
+		{"stop 2; restart 2 applied=3; next", "show readies 2", "entries 4 to 5 come again: store kept", "?"},
 		{"stop 2; restart 2; next", "show readies 2", "n2 #1 replay after start", "?"},
 		{"stop 2; restart 2; get n via 2", "why", "n2 had applied 2/5 before its restart", "leads"},
 		{"stop 2; restart 2; get n via 2; settle", "why", "n1", "stale"},

@@ -45,6 +45,9 @@ func (q *question) entryConditions() {
 	n, finder := q.n, q.finder()
 	isOpen := n.Log.Entry(q.index) != nil && !q.v.IsCommitted(n, q.index) && !q.v.IsSuperseded(n.Log.Term(q.index), q.index)
 	switch {
+	case n.Applied >= q.index && q.skippingStart() != nil:
+		start := q.skippingStart()
+		q.Linef("it is not applied: %v has started with Config.Applied %d, although its store was at index %d", n.ID, start.ConfigApplied(), start.Index)
 	case n.Applied >= q.index:
 	case !isOpen:
 		q.sayRanked(whycause.Background, whycause.PlannedFault(n))
@@ -353,6 +356,29 @@ func (q *question) rejection() *view.Event {
 	_, e := q.h.Last(q.at, func(_ int, e *view.Event) bool {
 		return e.Kind == view.ConfigRejected && e.Node == q.n.ID && e.Index == q.index
 	})
+	return e
+}
+
+// skippingStart returns the KeptStore event of a start whose Config.Applied has skipped the entry. It returns nil if there is
+// none, and if the node has got the entry since.
+func (q *question) skippingStart() *view.Event {
+	if q.h == nil {
+		return nil
+	}
+	_, e := q.h.Last(q.at, func(_ int, e *view.Event) bool {
+		switch {
+		case e.Node != q.n.ID:
+			return false
+		case e.Kind == view.KeptStore:
+			return e.Index < q.index && q.index <= e.ConfigApplied()
+		case e.Kind == view.Published:
+			return e.Index-uint64(e.Count) < q.index && q.index <= e.Index
+		}
+		return e.Kind == view.AppliedSnapshot && q.index <= e.Index
+	})
+	if e == nil || e.Kind != view.KeptStore {
+		return nil
+	}
 	return e
 }
 

@@ -40,7 +40,11 @@ func (c caption) hasReadCommit(index uint64) bool {
 // keptStore tells about a node that a step has started with its old store. It returns nil for other steps.
 func keptStore(s *view.Step) *say.Text {
 	for i := range s.Events {
-		if e := &s.Events[i]; e.Kind == view.KeptStore {
+		switch e := &s.Events[i]; {
+		case e.Kind != view.KeptStore:
+		case e.Term != 0:
+			return say.New("%v has kept its store, but must load the newer snapshot at index %d into it. It has started raft with Config.Applied %d.", e.Node, e.Index, e.ConfigApplied())
+		default:
 			return say.New("%v has read its log, and has kept its store at index %d. It has started raft with Config.Applied %d.", e.Node, e.Index, e.ConfigApplied())
 		}
 	}

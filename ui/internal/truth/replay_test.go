@@ -101,6 +101,11 @@ func captionReplayChecks() checks {
 			isOld := start.hasApplied(s.number(1)) || s.number(1) == start.node.Log.Compacted
 			return keepsStore && isOld && given == s.number(2) && start.node.Applied == max(given, s.number(1))
 		}),
+		"%v has kept its store, but must load the newer snapshot at index %d into it. It has started raft with Config.Applied %d.": fact(func(s *statement) bool {
+			start := s.lastStartOf(s.nodeID(0))
+			given, keepsStore := start.configApplied()
+			return keepsStore && !start.hasApplied(s.number(1)) && s.number(1) == start.node.Log.Compacted && given == s.number(2)
+		}),
 		"%v has read from its disk that %s is committed.": aboutTaker(func(s *statement, n *view.Node) bool {
 			return s.lastNamed(s.captioned().CommittedEntries).Index <= s.lastStartOf(n.ID).node.Disk.Commit
 		}),

@@ -237,7 +237,14 @@ func whyApplicationChecks() checks {
 			e, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.ConfigRejected && e.Node == s.id && e.Index == s.index })
 			return e != nil
 		}),
-		"it is applied: %v's applied index is %d":                            fact(func(s *statement) bool { return s.node(0).Applied == s.number(1) && s.index <= s.number(1) }),
+		"it is applied: %v's applied index is %d": fact(func(s *statement) bool { return s.node(0).Applied == s.number(1) && s.index <= s.number(1) }),
+		"it is not applied: %v has started with Config.Applied %d, although its store was at index %d": fact(func(s *statement) bool {
+			lastRun := s.newestStep(func(step *view.Step) bool {
+				n := step.View.Node(s.nodeID(0))
+				return isUp(n) && n.Applied < s.index
+			})
+			return s.number(2) < s.index && s.index <= s.number(1) && lastRun != nil
+		}),
 		"it is not applied: %v is down":                                      fact(func(s *statement) bool { return !s.node(0).Up }),
 		"it is not applied: the Ready loop of %v does not have the stage %v": fact(unapplied(func(s *statement, n *view.Node) bool { return lacks(n, s.args[1]) })),
 		"it is not applied, and comes after %s, which removes %v":            fact(unapplied(comesAfterRemoval)),

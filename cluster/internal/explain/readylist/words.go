@@ -111,7 +111,7 @@ func sayStart(e *view.Event, n *view.Node) say.Sayer {
 	last := min(r.Applied, r.Commit)
 	again := say.New("entries up to %d come again: store in memory, Config.Applied 0", last)
 	if r.KeepsStore {
-		again = say.New("entries up to %d come again: store kept, Config.Applied %d", last, r.ConfigApplied)
+		again = say.New("entries %d to %d come again: store kept, Config.Applied %d", n.RaftApplied()+1, last, r.ConfigApplied)
 	}
 	return say.Join([]any{e, again}, " · ")
 }

@@ -3,6 +3,10 @@
 // A Hall has what all users share. The roles presenter and guest each publish a stage, which is what their visible screen
 // shows. A screen with the mode follows shows the stage of another one. A Seat runs the screens of one guest, and
 // handin.go passes their work to the teacher. saveclass.go and saveplace.go keep the class for a later server.
+//
+// A guest's engine copies its session.Shelf after each command, and the seat writes the newest copies to the file of the
+// place. A returning guest gets them as closed screens, which are then restored. A hand-in names its place in its own header,
+// so a crash cannot separate the two.
 package class
 
 import (
