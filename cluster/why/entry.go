@@ -45,9 +45,6 @@ func (q *question) entryConditions() {
 	n, finder := q.n, q.finder()
 	isOpen := n.Log.Entry(q.index) != nil && !q.v.IsCommitted(n, q.index) && !q.v.IsSuperseded(n.Log.Term(q.index), q.index)
 	switch {
-	case n.Applied >= q.index && q.skippingStart() != nil:
-		start := q.skippingStart()
-		q.Linef("it is not applied: %v has started with Config.Applied %d, although its store was at index %d", n.ID, start.ConfigApplied(), start.Index)
 	case n.Applied >= q.index:
 	case !isOpen:
 		q.sayRanked(whycause.Background, whycause.PlannedFault(n))
@@ -313,6 +310,9 @@ func (q *question) application() {
 		q.notRunning()
 	case n.Applied >= q.index && q.rejection() != nil:
 		q.Linef("it has changed nothing: %s", q.rejection().Reason)
+	case n.Applied >= q.index && q.skippingStart() != nil:
+		start := q.skippingStart()
+		q.Linef("it is not applied: %v has started with Config.Applied %d, although its store was at index %d", n.ID, start.ConfigApplied(), start.Index)
 	case n.Applied >= q.index:
 		q.Linef("it is applied: %v's applied index is %d", n.ID, n.Applied)
 	case nodefacts.RemovalUpTo(n, q.index-1) != 0:
