@@ -5,6 +5,7 @@ import (
 	"log"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -42,9 +43,11 @@ func Main(m *testing.M, programs map[string]func() error, status func(error) int
 }
 
 // Program returns the command that starts the test binary as one of the programs of Main. The program does not ask the
-// terminal for its colours, and saves no command history.
+// terminal for its colours, and saves no command history. It works in the folder of Run, where it rescues its sessions.
 func Program(name string) *exec.Cmd {
-	cmd := exec.Command(os.Args[0])
+	self, _ := filepath.Abs(os.Args[0]) // it fails only without a working folder
+	cmd := exec.Command(self)
+	cmd.Dir = os.Getenv("XDG_STATE_HOME")
 	cmd.Env = append(os.Environ(), asProgram+"="+name, "TERM=tmux-256color", "NO_COLOR=1",
 		"XDG_STATE_HOME=", "HOME=")
 	return cmd

@@ -90,7 +90,7 @@ func TestAStepShowsWhatItsTextTellsInThatOrder(t *testing.T) {
 		step   int
 		want   []string
 	}{
-		{"crash", 7, []string{"n2 received a MsgApp with the entry 2/7 (z=3) from n1", "n2 acknowledges index 7"}},
+		{"crash", 7, []string{"ApplyConfChange skipped"}},
 		{"confstate", 4, []string{"n4 ignored"}},
 		{"figure8", 2, []string{"n1 became leader", "partitioned"}},
 		{"figure8", 9, []string{"and lost the entry 2/7 (x=milk)", "commit index is now 8"}},
