@@ -44,7 +44,9 @@ func raftviz(t *testing.T) *screentest.Terminal {
 
 func TestARecordingInATerminal(t *testing.T) {
 	t.Parallel()
-	tm := screentest.InTerminal(t, screentest.Program("recording"))
+	program := screentest.Program("recording")
+	program.Dir = "" // it names its files relative to this package
+	tm := screentest.InTerminal(t, program)
 	tm.Wait("gamma lost its leadership to beta")
 	tm.TypeKeys("\r")
 	tm.Wait("leads term 3")
