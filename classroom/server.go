@@ -242,21 +242,29 @@ func (s *Server) session(on ssh.Session) {
 	closed := s.closed
 	s.mu.Unlock()
 	if closed {
-		fmt.Fprintf(on, "%s\r\n", s.farewell(in))
+		fmt.Fprintf(on, "%s\r\n", s.farewell(in, returnCommand(on)))
 	}
 	_ = on.Exit(0)
 }
 
-// farewell tells a user that the server has ended.
-func (s *Server) farewell(in lang.Language) string {
+// farewell tells a user that the server has ended. back is the command that leads to their place.
+func (s *Server) farewell(in lang.Language, back string) string {
 	text := in.T("The server has ended.")
 	if s.Hall.Presented() {
 		text = in.T("The presenter has ended the class.")
 	}
 	if s.isKept {
-		text += "\r\n" + in.T("If your teacher resumes the class, the same ssh command brings you back to your place.")
+		text += "\r\n" + in.T("If your teacher resumes the class, this brings you back to your place:") + "\r\n    " + back
 	}
 	return text
+}
+
+// returnCommand returns the ssh command that brings a user back to their place.
+func returnCommand(on ssh.Session) string {
+	if on.PublicKey() != nil {
+		return command(on.LocalAddr(), say.Printable(on.User()))
+	}
+	return command(on.LocalAddr(), ownerOf(on).code)
 }
 
 // whyEnded tells a user why their place has ended with an error. It names no path of the server.
@@ -282,11 +290,11 @@ func (s *Server) place(on ssh.Session, in lang.Language, t ui.Terminal) (*place,
 	case len(s.places) >= s.Users:
 		return nil, say.Errorf("there are %d users, and no more places; try again later", s.Users)
 	}
-	back := ui.Return{Command: command(on.LocalAddr(), user.code), Older: s.left(on.RemoteAddr()), Gone: loginOf(on.Context()).isGone}
+	back := ui.Return{Command: returnCommand(on), Older: s.left(on.RemoteAddr()), Gone: loginOf(on.Context()).isGone}
 	var key ui.GuestKey
 	if on.PublicKey() != nil {
 		key = s.keys.guestKey(on.PublicKey())
-		back = ui.Return{Command: command(on.LocalAddr(), say.Printable(on.User()))}
+		back = ui.Return{Command: returnCommand(on)}
 	}
 	back.Place = user.String()
 	seat, err := s.Hall.NewSeatFor(key, ui.Appearance{Language: in}, t, back)

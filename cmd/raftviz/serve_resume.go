@@ -31,9 +31,22 @@ func (s *serve) keep(server *classroom.Server, name string) error {
 		return s.decideToResume(saved)
 	})
 	if err == nil && s.resume && !isSaved {
-		fmt.Fprintln(os.Stderr, s.T("no class is saved with this lesson, --listen, --keys and --hand-in; a new one begins"))
+		return s.warnOfNewClass()
 	}
 	return err
+}
+
+// warnOfNewClass says that --resume has found nothing. It waits for an answer, because the presenter's screen would cover it.
+func (s *serve) warnOfNewClass() error {
+	fmt.Fprintln(os.Stderr, s.T("no class is saved with this lesson, --listen, --keys and --hand-in; a new one begins"))
+	if !canAsk() {
+		return nil
+	}
+	fmt.Fprint(os.Stderr, s.T("Press enter to go on, or ctrl-c to correct the command. A relative path must lead to the same folder."), " ")
+	if !bufio.NewScanner(os.Stdin).Scan() {
+		return say.Errorf("serve: there is no answer; leave out --resume for a new class")
+	}
+	return nil
 }
 
 // name returns the name under which a class with these lessons is saved. It is the same from each working folder.
@@ -57,6 +70,9 @@ func (s *serve) decideToResume(saved ui.SavedClass) (resumes bool, err error) {
 		return false, nil
 	}
 	fmt.Fprintln(os.Stderr, about)
+	if saved.Places > 0 && saved.Step > 0 {
+		fmt.Fprintln(os.Stderr, s.T("a student's votes and solutions count again when that student is back"))
+	}
 	resumes = s.resume
 	if !s.hasResumeFlag && canAsk() {
 		if resumes, err = s.askToResume(); err != nil {
@@ -67,7 +83,8 @@ func (s *serve) decideToResume(saved ui.SavedClass) (resumes bool, err error) {
 	case resumes:
 		fmt.Fprintln(os.Stderr, s.T("the class is resumed"))
 	case saved.Places > 0:
-		fmt.Fprintln(os.Stderr, s.F("a new class begins, because --resume was not chosen; the saved one is kept as *.previous in %s", say.Printable(classesDir())))
+		fmt.Fprintln(os.Stderr, s.F("a new class begins, because --resume was not chosen; the saved one is kept as NAME.previous in %s", say.Printable(classesDir())))
+		fmt.Fprintln(os.Stderr, s.T("to get it back, end the server, and replace the folder NAME by NAME.previous"))
 	}
 	return resumes, nil
 }

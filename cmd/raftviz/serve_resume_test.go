@@ -69,7 +69,7 @@ func TestServeResumesWithoutATerminalOnlyWithTheFlag(t *testing.T) {
 	anna.press("", "Explore a cluster")
 	anna.press(":run 7\r:print tick + 4000\r", "4007")
 	endServer(server, syscall.SIGTERM)
-	anna.press("", "The server has ended.")
+	anna.press("", `(?s)The server has ended.*back to your place:\s+ssh .*`+place+"@")
 
 	server, resumed := startWithoutTerminal(t, dir, "--listen", address, "--resume")
 	anna, _ = logIn(t, address, place, "")
@@ -97,6 +97,12 @@ func TestServeAsksInATerminalBeforeItEndsAndBeforeItResumes(t *testing.T) {
 	teacher.press("", `(?s)places of students: 1.*Resume it\?`)
 	teacher.press("what\r", `Resume it\?`)
 	teacher.press("\r", "code "+code)
+}
+
+func TestServeWaitsInATerminalIfThereIsNothingToResume(t *testing.T) {
+	teacher, _ := startServer(t, t.TempDir(), "--code", "--listen", chooseAddress(t), "--resume")
+	teacher.press("", `(?s)no class is saved.*Press enter`)
+	teacher.press("\r", `code \w+`)
 }
 
 // worker is a student of a generated class. Their lab counts their commands as ticks.

@@ -91,12 +91,16 @@ func (f Folder) RemoveOld() {
 	}
 }
 
-// SetAside makes room for a new class. It keeps the files at the returned path, in place of those that it has kept before.
+// SetAside makes room for a new class. It keeps the files at the returned path. A class that was kept there before gets the
+// time of its last change as an ending.
 func (f Folder) SetAside() (path string, err error) {
 	path = string(f) + ".previous"
-	if err := os.RemoveAll(path); err != nil {
-		return "", err
+	if changed := Folder(path).Changed(); !changed.IsZero() {
+		if err := os.Rename(path, path+changed.Format("-2006-01-02-150405.000000000")); err != nil {
+			return "", err
+		}
 	}
+	_ = os.Remove(path) // it can be an empty folder
 	return path, os.Rename(string(f), path)
 }
 

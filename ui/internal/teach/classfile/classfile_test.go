@@ -107,3 +107,16 @@ func TestAFileThatIsSetAsideReplacesNoOther(t *testing.T) {
 		t.Errorf("the files are %v", kept)
 	}
 }
+
+func TestASecondNewClassKeepsTheFirstOneToo(t *testing.T) {
+	folder := Folder(filepath.Join(t.TempDir(), "class"))
+	for _, student := range []string{"anna", "ben"} {
+		must(t, folder.Place(student).Write([]byte("{}")))
+		_, err := folder.SetAside()
+		must(t, err)
+	}
+	places, _ := filepath.Glob(string(folder) + ".previous*/place-*")
+	if len(places) != 2 || !Folder(folder+".previous").Place("ben").Exists() {
+		t.Errorf("the kept places are %v", places)
+	}
+}
