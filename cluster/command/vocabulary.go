@@ -23,12 +23,13 @@ func Vocabulary() (first, forNodes []string) {
 // addition has the words that a release has added to scripts. Earlier releases refuse a line with one of them.
 type addition struct {
 	release string
-	// topics are those of "show", and names are those in conditions.
-	commands, roles, topics, names []string
+	// topics are those of "show", names are those in conditions, and keys are those of arguments such as applied=.
+	commands, roles, topics, names, keys []string
 }
 
 // additions begins with the newest release. `make marks` fails if a word is missing.
 var additions = []addition{
+	{release: "0.13.0", keys: []string{"applied"}},
 	{release: "0.12.0", roles: []string{crashedWord}, topics: []string{"readies"}},
 	{
 		release: "0.11.0", commands: []string{"clock", "slow-disk", "seeds"}, roles: []string{"leader", "follower"},
@@ -44,7 +45,11 @@ func (c Command) Addition() string {
 		return "glossary"
 	}
 	for _, a := range additions {
-		isAdded := func(p Param) bool { return a.includes(p.Type, c.Args[p.key()]) }
+		isAdded := func(p Param) bool {
+			value := c.Args[p.key()]
+			hasNewKey := slices.Contains(a.keys, p.Key) && value != nil && value != p.fallback()
+			return hasNewKey || a.includes(p.Type, value)
+		}
 		if slices.Contains(a.commands, c.Spec.Name) || slices.ContainsFunc(c.Spec.Params, isAdded) {
 			return a.release
 		}

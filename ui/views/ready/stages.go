@@ -175,6 +175,19 @@ func (v *readyView) progress() []paint.Piece {
 	return []paint.Piece{paint.In(paint.Good, v.T("✓ done"))}
 }
 
+// nameNextStage returns the text after that of progress, on a screen without the row of stages: ": send". It returns nil if
+// that does not fit.
+func (v *readyView) nameNextStage(room int) []paint.Piece {
+	if v.rd == nil || v.rd.Foreign || !v.InProgress() || v.ShowsStages || v.inLanes() || v.current() == view.NoStage {
+		return nil
+	}
+	name := []paint.Piece{paint.Label(v.T(": ")), paint.In(paint.Accent, v.current().String())}
+	if paint.Width(name) > room {
+		return nil
+	}
+	return name
+}
+
 // codeCountsStages reports whether the code shows how many stages are left. A user's line can call several, and those of a
 // start are far apart.
 func (v *readyView) codeCountsStages() bool { return v.rd.Code == nil && !v.rd.IsStart() }
