@@ -178,6 +178,8 @@ func (c caption) commit() *say.Text {
 	switch repeated := n.Replay().Repeated(entries); {
 	case len(repeated) > 0:
 		return c.replay(repeated)
+	case c.hasReadCommit(last.Index) && n.HidesApplying(): // the disk of a user's program is unknown too
+		return say.New("%v has known since its start that %s is committed.", n.ID, c.all(entries))
 	case c.hasReadCommit(last.Index):
 		return say.New("%v has read from its disk that %s is committed.", n.ID, c.all(entries))
 	case removes(last, n.ID):

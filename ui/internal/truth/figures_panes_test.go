@@ -3,6 +3,7 @@ package truth
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -140,7 +141,7 @@ func readyFigures() []figure {
 		field(`^HardState.* term (?:\d+→)?(\d+) `, func(s *sighting) any { return s.ready().Hard.Term }),
 		field(`^HardState.* vote (?:\S+→)?(n\d|—) `, func(s *sighting) any { return idOrDash(view.NodeID(s.ready().Hard.Vote)) }),
 		field(`^HardState.* commit (?:\d+→)?(\d+) `, func(s *sighting) any { return s.ready().Hard.Commit }),
-		field(`^\w*Entries (\d+)/(\d+) `, func(s *sighting) any { return spaced(s.entries()[0].Term, s.entries()[0].Index) }),
+		field(`^\w*Entries (\d+)/(\d+) `, func(s *sighting) any { return s.findNamedPosition(s.entries()) }),
 		field(`^\w*Entries (–) `, func(s *sighting) any { return either(len(s.entries()) == 0, "–", "") }),
 		field(`^CommittedEntries .*[▶▷✗] (kv,|kv|ApplyConfChange) `, func(s *sighting) any {
 			hasPut := slices.ContainsFunc(s.entries(), func(e raftpb.Entry) bool { return !isConfChange(e) && len(e.Data) > 0 })
@@ -220,7 +221,7 @@ func messageFigures() []figure {
 		of(frame.FieldsPane, `#(\d+) (Msg\w+) → (n\d) `, func(m *view.Message) any { return spaced(m.ID, m.Type, m.To) }),
 		of(frame.SpaceTimePane, `^(◀)|(▶) $`, func(m *view.Message) any { return either(m.To < m.From, "◀", "▶") }),
 		of(frame.SpaceTimePane, `App \S+ (?:\S+ )?after (\d+)/(\d+)[ ,]`, func(m *view.Message) any { return spaced(m.LogTerm, m.Index) }),
-		of(frame.SpaceTimePane, `─ (\d+)/(\d+)[ …]`, func(m *view.Message) any { return spaced(m.Entries[0].Term, m.Entries[0].Index) }),
+		{frame.SpaceTimePane, frame.Message, `─ (\d+)/(\d+)[ …]`, func(s *sighting) any { return s.findNamedPosition(s.message().Entries) }},
 	}
 	for _, pane := range []frame.Pane{frame.MessagesPane, frame.FieldsPane} {
 		all = append(all,
@@ -228,6 +229,19 @@ func messageFigures() []figure {
 			of(pane, ` log (\d+)/(\d+) `, func(m *view.Message) any { return spaced(m.LogTerm, m.Index) }))
 	}
 	return all
+}
+
+// namesChange matches a position that stands before a membership change, in a list that counts its other entries.
+var namesChange = regexp.MustCompile(`\d/\d+ (?:[-+~]n\d|add|remove|learner|change|leave).* (?:\+|and )\d`)
+
+// findNamedPosition returns the position with which a list of entries begins: that of the first one, or of the change that it names.
+func (s *sighting) findNamedPosition(entries []raftpb.Entry) string {
+	named := entries[0]
+	isShownChange := func(e raftpb.Entry) bool { return isConfChange(e) && e.Index == s.number(1) }
+	if i := slices.IndexFunc(entries, isShownChange); i >= 0 && namesChange.MatchString(s.text) {
+		named = entries[i]
+	}
+	return spaced(named.Term, named.Index)
 }
 
 // tableFigures returns the figures of the views progress, kv and events.

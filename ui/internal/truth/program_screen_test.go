@@ -94,6 +94,15 @@ func narratorProgramChecks() checks {
 		return e.before.Node(e.Node).Ready.Code.Next() == line
 	}
 	return checks{
+		"%v has known since its start that %s is committed.": aboutTaker(func(s *statement, n *view.Node) bool {
+			index := s.lastNamed(s.captioned().CommittedEntries).Index
+			for at := s.lastStartOf(n.ID).began; eventIn([]*view.Step{s.step(at)}, n.ID, view.Delivered) == nil; at++ {
+				if s.step(at).View.Node(n.ID).Commit >= index {
+					return true
+				}
+			}
+			return false
+		}),
 		"%v has run line %d.": fact(func(s *statement) bool { return ran(s, s.int(1)) && s.more.(toldEvent).Node == s.nodeID(0) }),
 		"Line %d: %s.": fact(func(s *statement) bool {
 			isTold := func(e view.Event) bool { return say.English(e) == s.text(1) }
