@@ -7,7 +7,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-// StoreRestart has the choices of RestartWithStore.
+// StoreRestart has the options of Lab.RestartWithStore.
 type StoreRestart struct {
 	// Applied is the value of raft's Config.Applied, at most MaxEntries. If it is nil, the node sets it to its store's index.
 	Applied *uint64

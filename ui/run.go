@@ -76,8 +76,8 @@ type Live struct {
 	Hint, Warning string
 	// Warnings has later warnings for the status row. It can be nil.
 	Warnings <-chan *say.Text
-	// APIAddress returns the address of a member's REST API, "" for none. The screen makes its line of curl from it. It can
-	// be nil.
+	// APIAddress returns the address of a member's REST API, "" for none. The screen uses it in the curl command that it
+	// shows. The function can be nil.
 	APIAddress func(view.NodeID) string
 }
 

@@ -50,8 +50,8 @@ func (t *Task) Begin(on *session.Session) (*Attempt, error) {
 	return &Attempt{task: t, on: on, progress: p, standing: Standing{Branch: branch, Start: on.At()}}, nil
 }
 
-// Resume continues the attempt in a shelf that on.ReadShelf has returned. Call it before the shelf's Restore. It returns nil
-// if the shelf has no attempt.
+// Resume continues a saved attempt at the task. shelf has the saved commands, and comes from on.ReadShelf. Call Resume before
+// shelf.Restore. It returns nil if the commands include no attempt.
 func (t *Task) Resume(on *session.Session, shelf *session.Shelf) (a *Attempt) {
 	shelf.ResumeAttempt(func(branch string, start int) session.Rules {
 		a = &Attempt{task: t, on: on, progress: newProgress(t, start), standing: Standing{Branch: branch, Start: start}}

@@ -8,7 +8,7 @@ import (
 	"raftviz/kv"
 )
 
-// This file has what a node knows of its run before a restart: how far it had applied its log, and a store that survives.
+// This file handles the committed entries that raft hands out again after a restart, also if the node has kept its store.
 
 // KeptStore has what a program with a database saves in one transaction: its data, the index of the last applied entry, and
 // the ConfState at that index. It is immutable.

@@ -104,6 +104,12 @@ func (m *Model) paste(k tea.KeyMsg) {
 	}
 }
 
+// takesPastedCommands reports whether the cluster has started, and no menu, form or text covers the screen.
+func (m *Model) takesPastedCommands() bool {
+	hasNoDialog := m.overlay == nil || m.overlay == overlay(m.home) || m.commandPrompt() != nil
+	return m.trace.len > 0 && hasNoDialog
+}
+
 // pastedLink returns the fragment of a link that the user has pasted, unless it is a part of what they type.
 func (m *Model) pastedLink(k tea.KeyMsg) (fragment string, ok bool) {
 	_, fillsForm := m.overlay.(*form)

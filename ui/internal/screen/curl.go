@@ -16,7 +16,7 @@ import (
 	"raftviz/ui/paint"
 )
 
-// This file leads to curl: from the home screen, with a line on the screen, and in the help.
+// This file shows users how to send requests with curl. It has the home screen's item, the command on the screen, and the help.
 
 // curlWord asks for the help about curl, alone or after "help".
 const curlWord = "curl"
@@ -161,7 +161,10 @@ func inviteCurl(m *Model) string {
 
 // adviseFirstRequest is inviteCurl for a paused lab that would accept a put, and has not had one.
 func adviseFirstRequest(m *Model) string {
-	if m.apiAddress == nil || m.playing() || m.Past() || len(m.summary.OperationsUpTo(m.at)) > 0 || offer.Put(m.view()).Exists() {
+	if isPausedAtNewest := !m.playing() && !m.Past(); !m.servesAPI() || !isPausedAtNewest {
+		return ""
+	}
+	if hasHadRequest := len(m.summary.OperationsUpTo(m.at)) > 0; hasHadRequest || offer.Put(m.view()).Exists() {
 		return ""
 	}
 	return inviteCurl(m)

@@ -162,7 +162,8 @@ func (b *binding) rank(m *Model) rank {
 	if r, ok := ranksInTable[b.id]; ok && b.hint.rank != unranked && isInTable(m) {
 		return r
 	}
-	if b.id == keyaction.Play && b.hint.rank == urgent && stepsByHand(m) && m.at > m.trace.oldest && !m.Past() { // the way back has its place
+	isUrgentPlay := b.id == keyaction.Play && b.hint.rank == urgent
+	if isUrgentPlay && hasSteppedByHand(m) { // the key that goes back takes its place
 		return spare
 	}
 	isUrgentRestart := b.id == keyaction.Restart && b.hint.rank == urgent
@@ -202,3 +203,6 @@ func (b *binding) hintNow(m *Model) frame.Hint {
 	}
 	return frame.Hint{Key: m.charset.Keys(b.label), Does: does, Target: b.target(m), Action: b.id.Name()}
 }
+
+// hasSteppedByHand reports whether the user steps by hand, sees the newest step, and has an earlier one.
+func hasSteppedByHand(m *Model) bool { return stepsByHand(m) && m.at > m.trace.oldest && !m.Past() }

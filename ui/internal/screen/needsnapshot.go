@@ -63,7 +63,8 @@ func chooseSpareFollower(v *view.View, leader *view.Node, selected view.NodeID) 
 	isSpare := func(n *view.Node) bool {
 		isLinked := v.Links.Between(leader.ID, n.ID) == nil && v.Links.Between(n.ID, leader.ID) == nil
 		canReturn := n.Down() && !n.Removed && isLinked && n.Term <= leader.Term
-		isFollower := n != leader && leader.Config.Has(n.ID) && (canReturn || n.Up && follows(n.ID))
+		isOtherMember, followsNow := n != leader && leader.Config.Has(n.ID), n.Up && follows(n.ID)
+		isFollower := isOtherMember && (canReturn || followsNow)
 		return isFollower && leader.Config.Majority(func(id view.NodeID) bool { return id != n.ID && follows(id) })
 	}
 	spare := slices.DeleteFunc(slices.Clone(v.Nodes), func(n *view.Node) bool { return !isSpare(n) })

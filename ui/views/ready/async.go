@@ -77,7 +77,7 @@ func (v *readyView) doesInLane(s view.Stage) string {
 		return v.F("This stage runs in the %s, after the stage send has queued the %s.", lane.Title(), lane.Message())
 	case at > 0:
 		return v.F("This stage waits, because the %s is still busy with Ready #%d.", lane.Title(), v.node.Threads.Thread(lane).Queue[0].Number)
-	case lane == view.ApplyLane && v.state(view.Publish) != done && s != view.ReportApplied && len(v.publishes()) > 0 && v.isOvertaken():
+	case lane == view.ApplyLane && s != view.ReportApplied && v.hasEntriesToApply() && v.isOvertaken():
 		return v.T("The thread skips these entries, because raft has accepted a snapshot of the leader that has them.")
 	case lane == view.ApplyLane && v.removesItself() && v.runsBefore(view.Publish, s):
 		return ""
@@ -157,4 +157,9 @@ func (v *readyView) isReplaced(part view.ReadyPart) bool {
 		return n.Up && !v.remainsIn(part, n.Remains(false))
 	}
 	return false
+}
+
+// hasEntriesToApply reports whether the stage publish has not run yet, and has entries that the store lacks.
+func (v *readyView) hasEntriesToApply() bool {
+	return v.state(view.Publish) != done && len(v.publishes()) > 0
 }

@@ -17,7 +17,11 @@ const maxStoryRows = 500
 // and while the reader filters or plays freely.
 func findStory(f *frame.Frame) (story []int) {
 	l := f.Lesson
-	if l == nil || l.Step == nil || l.Away || l.Task.Allows != nil || f.Found != nil {
+	if l == nil || l.Step == nil {
+		return nil
+	}
+	playsFreely, filters := l.Away || l.Task.Allows != nil, f.Found != nil
+	if playsFreely || filters {
 		return nil
 	}
 	marks := slices.DeleteFunc(slices.Concat(l.Step.Marks(false), l.Step.Marks(true)), func(m walkthrough.Mark) bool { return m.Kind != "entry" })

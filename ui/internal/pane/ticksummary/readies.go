@@ -19,7 +19,7 @@ func (s *Summary) rankReadies(kept *history.Kept) {
 	}
 }
 
-// MainReady returns the most important Ready that a node has taken in a tick that has ended, and of these the newest. It
+// MainReady returns a node's most important Ready in a finished tick. Of equally important ones, it returns the newest. It
 // returns nil if the node has had only heartbeats, or has gone down.
 func (s *Summary) MainReady(id view.NodeID) (main *Ready) {
 	if r := s.Row(id); r == nil || r.wentDown || !r.Now.Up {

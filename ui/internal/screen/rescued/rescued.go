@@ -42,7 +42,7 @@ func (f File) Label() string {
 	return at.Local().Format("2006-01-02 15:04")
 }
 
-// Write writes a session to a new file in Dir, or else in the working folder. It returns the path.
+// Write writes a session to a new file in Dir, and returns its path. If that fails, it tries the working folder.
 func Write(text string, needsProgram bool) (path string, err error) {
 	suffix := labSuffix
 	if needsProgram {

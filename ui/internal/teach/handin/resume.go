@@ -10,10 +10,10 @@ import (
 	"raftviz/cluster/session"
 )
 
-// This file lets a student go on after a restart of the server.
+// This file gives a student their hand-ins back after a restart of the server.
 //
-// A file of a student without a key has the mark of their place in its first line. So the file and its owner are written
-// in one step, and no crash can make a student hand in a second file.
+// A student without an SSH key has a random ID, which stands in the first line of each of their files. One write saves both
+// the file and its owner, so a crash cannot cause a second hand-in for the same task.
 
 var placeLine = regexp.MustCompile(`\A# place: (\w+)\r*\n`)
 
