@@ -62,7 +62,7 @@ truth:
 # Checks that what was released keeps working. The API of RELEASE includes those from f015e866 on.
 RELEASED = ./cmd/raftviz/testdata/released
 compat: api marks
-	RAFTVIZ_TEST_EFFORT=3 go test -count 1 ./cmd/raftviz ./cluster/session ./cluster/steps ./cluster/watch $(SCREENS) -run TestReleased
+	RAFTVIZ_TEST_EFFORT=3 go test -count 1 ./cmd/raftviz ./classroom ./cluster/session ./cluster/steps ./cluster/watch $(SCREENS) -run TestReleased
 
 # Compares the marks of RELEASE with those of the work tree. MARKS="-seed 2 -keep DIR" generates other inputs, and keeps them.
 .PHONY: marks

@@ -31,6 +31,9 @@ import (
 // binary writes the server's address.
 const asPresenter = "RAFTVIZ_CLASSROOM_TEST_DIR"
 
+// withoutSaving is the environment variable with which the presenter saves no class, so that a benchmark can show the cost.
+const withoutSaving = "RAFTVIZ_TEST_UNSAVED"
+
 func TestMain(m *testing.M) {
 	dir := os.Getenv(asPresenter)
 	if dir == "" {
@@ -48,6 +51,11 @@ func present(dir string) error {
 	s, err := New(Options{Address: "127.0.0.1:0", HostKey: filepath.Join(dir, "key")})
 	if err != nil {
 		return err
+	}
+	if os.Getenv(withoutSaving) == "" {
+		if err := s.Keep(filepath.Join(dir, "classes"), "election", nil); err != nil { // no class is saved yet
+			return err
+		}
 	}
 	if err := os.WriteFile(filepath.Join(dir, "new"), []byte(s.Addr().String()), 0o600); err != nil {
 		return err

@@ -127,3 +127,33 @@ func TestANameWithoutADigitIsNoCodeOfAPlace(t *testing.T) {
 		t.Error("a name and a code are mixed up")
 	}
 }
+
+// The script record-class has made this class.
+func TestReleasedClassIsFoundAndLetsItsStudentsIn(t *testing.T) {
+	folders, _ := filepath.Glob("../cmd/raftviz/testdata/released/*/saved-class/course/classes/*")
+	if len(folders) == 0 {
+		t.Fatal("no class is recorded")
+	}
+	for _, folder := range folders {
+		read := func(name string) []string {
+			text, _ := os.ReadFile(filepath.Join(folder, "..", "..", name))
+			return strings.Split(string(text), "\n")
+		}
+		if a := read("arguments.txt"); nameFolder(a[0], a[1], "", a[2]) != filepath.Base(folder) {
+			t.Errorf("the same command does not find %s", folder)
+		}
+		dir := t.TempDir()
+		first, stop := serveKept(t, dir, Options{}, false)
+		stop()
+		address := first.Addr().String()
+		own := filepath.Join(dir, "classes", nameFolder("", address, "", ""))
+		if err := cmp.Or(os.RemoveAll(own), os.CopyFS(own, os.DirFS(folder))); err != nil {
+			t.Fatal(err)
+		}
+		s, _ := serveKept(t, dir, Options{Address: address, AsksCode: true}, true)
+		if code := read("code.txt")[0]; s.Code != code {
+			t.Errorf("the code is %s, want %s", s.Code, code)
+		}
+		openWith(t, s, read("dora.txt")[0], "").wait("your work is restored")
+	}
+}

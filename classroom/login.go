@@ -47,11 +47,19 @@ func (s *Server) welcome(ctx ssh.Context) string {
 	}
 	l.code, l.isGone = newOwnCode(), isOwnCode(name)
 	text := fmt.Sprintf("raftviz: if the connection breaks, this brings you back to your place:\n    %s\n", command(ctx.LocalAddr(), l.code))
+	if s.Hall.AwaitsReturns() {
+		text = resumedNote + text
+	}
 	if l.isGone {
 		return "raftviz: your earlier place is gone, and you get a new one.\n" + text
 	}
 	return text
 }
+
+// resumedNote tells a user who gets a new place in a resumed class how to reach their old one.
+const resumedNote = `raftviz: this class was resumed, and this command gives you a new, empty place.
+If you had a place, use the ssh command from the top row of your old screen, or ask your teacher to give it back.
+`
 
 // newOwnCode returns the code of a new place.
 func newOwnCode() string {

@@ -40,7 +40,35 @@ type SavedClass struct {
 	Time time.Time
 	// Places is the number of its guests. Step is the presenter's step, from 1, and 0 without a presenter.
 	Places, Step int
+	// Folder is the path of its files. They move to Aside if it has places and is not resumed.
+	Folder, Aside string
+	// IsDamaged is set if its code and its step cannot be read.
+	IsDamaged bool
 }
+
+// SetLessons names the teacher's lessons. Call it before Keep, so that DescribeSaved can compare them with the saved ones.
+func (h *Hall) SetLessons(lessons []*walkthrough.Lesson) { h.inner().SetLessons(lessons) }
+
+// ExpectKey says which key belongs to a place: see Return.Place. Call it before Keep, which then hands in the work that
+// waits in that place.
+func (h *Hall) ExpectKey(place string, key GuestKey) { h.inner().ExpectKey(place, class.GuestKey(key)) }
+
+// DescribeSaved returns a line for each saved place, and for each damaged file or changed lesson. Only the function that
+// Keep calls may call it.
+func (h *Hall) DescribeSaved() []*say.Text { return h.inner().DescribeSaved() }
+
+// CheckSaved returns an error if a change of the class is not saved. It says since when.
+func (h *Hall) CheckSaved() error { return h.inner().CheckSaved() }
+
+// AwaitsReturns reports whether a guest without a key has not come back since the class was resumed.
+func (h *Hall) AwaitsReturns() bool { return h.inner().AwaitsReturns() }
+
+// DescribePlaces returns a line for each place that GivePlace can give. It has the number of the student, and no secret.
+func (h *Hall) DescribePlaces() []*say.Text { return h.inner().DescribePlaces() }
+
+// GivePlace gives the saved place of a student who is not connected to one who is. Both are numbers of students without a
+// key. The secret of the given place then leads nowhere.
+func (h *Hall) GivePlace(from, to int) error { return h.inner().GivePlace(from, to) }
 
 // Keep makes the hall save its class in the folder dir. Call it before NewSeat and Run, and then call SaveChanges. It removes
 // the files of old classes from the folders beside dir.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftviz/cluster"
+	"raftviz/cluster/command"
 	"raftviz/cluster/internal/input/pin"
 )
 
@@ -28,6 +29,8 @@ type shelvedBranch struct {
 	awaitsRules bool
 	// total is the number of commands that the branch had. The last ones are missing if they were too long.
 	total int
+	// newerThan is the newest of pin.Releases that the program knew in which the commands ran.
+	newerThan pin.Release
 }
 
 // shelvedCommand is a doneCommand as text, because a parsed condition refers to the last step that it has read.
@@ -71,11 +74,12 @@ func (s *Session) fillShelf(maxBytes int) *Shelf {
 func (b *branch) shelve(maxBytes int) (s shelvedBranch, usedBytes int) {
 	s = shelvedBranch{
 		blank:    branch{name: b.name, number: b.number, fork: b.fork, automatic: b.automatic, ofLesson: b.ofLesson, rules: b.rules, shown: b.shown},
-		settings: b.lab.Settings(), given: b.lab.Given().Commands, total: len(b.done),
+		settings: b.lab.Settings(), given: b.lab.Given().Commands, total: len(b.done), newerThan: pin.Releases[0],
 	}
 	if b.parent != nil {
 		s.parentName = b.parent.name
 	}
+	begin := 1
 	for _, d := range b.done {
 		if !b.lessonNeeds(d.end - 1) {
 			size := shelvedCommandBytes + len(d.text)
@@ -84,9 +88,20 @@ func (b *branch) shelve(maxBytes int) (s shelvedBranch, usedBytes int) {
 			}
 			usedBytes += size
 		}
-		s.commands = append(s.commands, shelvedCommand{d.text, d.command.Pin(), d.end, d.ending, d.continued})
+		s.commands = append(s.commands, shelvedCommand{d.text, pinSteps(d.command, d.end-begin).Pin(), d.end, d.ending, d.continued})
+		begin = d.end
 	}
 	return s, usedBytes
+}
+
+// pinSteps makes an "until" repeat its number of steps, as in a saved session. So a corrected condition changes no replay.
+func pinSteps(c command.Command, steps int) command.Command {
+	if !isUntil(c) {
+		return c
+	}
+	p := c.Pin()
+	p.Steps = steps
+	return c.WithPin(p)
 }
 
 // lessonNeeds reports whether a step belongs to a lesson, or to the setup of a task. Such a step is never left out.

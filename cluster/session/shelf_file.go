@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"slices"
@@ -33,17 +34,23 @@ type storedBranch struct {
 	Given     []string        `json:"given,omitempty"`
 	Commands  []storedCommand `json:"commands"`
 	Total     int             `json:"total"`
+	// NewerThan is missing in the files of 0.13.0.
+	NewerThan string `json:"newerThan"`
 }
 
-// storedCommand is a shelvedCommand. It has only the pins that a guest's command can have.
+// storedCommand is a shelvedCommand with its pins. Ending is a position in storedEndings.
 type storedCommand struct {
 	Text      string `json:"text"`
 	End       int    `json:"end"`
-	Ending    ending `json:"ending,omitempty"`
+	Ending    int    `json:"ending,omitempty"`
 	Continued bool   `json:"continued,omitempty"`
 	ByKey     bool   `json:"byKey,omitempty"`
 	Steps     int    `json:"steps,omitempty"`
+	Release   string `json:"release,omitempty"`
+	Source    string `json:"source,omitempty"`
 }
+
+var storedEndings = []ending{completed, stoppedEarly, violating}
 
 // CopyShelf returns the commands that Shelve would keep, and leaves the session open. Any goroutine may use the result.
 func (s *Session) CopyShelf(maxBytes int) json.Marshaler { return s.fillShelf(maxBytes) }
@@ -58,11 +65,19 @@ func (b shelvedBranch) store() storedBranch {
 		Name: b.blank.name, Number: b.blank.number, Parent: b.parentName, Fork: b.blank.fork, Shown: b.blank.shown,
 		Automatic: b.blank.automatic, OfLesson: b.blank.ofLesson, IsAttempt: b.blank.rules != nil,
 		Setup: command.Setup(b.settings).Full(), Given: b.given, Commands: say.Each(b.commands, shelvedCommand.store), Total: b.total,
+		NewerThan: string(b.newerThan),
 	}
 }
 
 func (c shelvedCommand) store() storedCommand {
-	return storedCommand{Text: c.text, End: c.end, Ending: c.ending, Continued: c.continued, ByKey: c.pin.ByKey, Steps: c.pin.Steps}
+	stored := storedCommand{
+		Text: c.text, End: c.end, Ending: slices.Index(storedEndings, c.ending), Continued: c.continued,
+		ByKey: c.pin.ByKey, Steps: c.pin.Steps, Release: string(c.pin.Release),
+	}
+	if c.pin.Source != nil {
+		stored.Source = c.pin.Source.Text
+	}
+	return stored
 }
 
 // ReadShelf returns a shelf that restores its commands into this session, which must be a new one from ForGuest. An attempt
@@ -98,11 +113,22 @@ func (b storedBranch) read() (shelvedBranch, error) {
 		blank:      branch{name: b.Name, number: b.Number, fork: b.Fork, automatic: b.Automatic, ofLesson: b.OfLesson, shown: b.Shown},
 		parentName: b.Parent, settings: command.Settings(setup.Args), given: b.Given,
 		commands: say.Each(b.Commands, storedCommand.read), awaitsRules: b.IsAttempt, total: b.Total,
+		newerThan: cmp.Or(pin.Release(b.NewerThan), pin.Release10),
 	}, nil
 }
 
 func (c storedCommand) read() shelvedCommand {
-	return shelvedCommand{text: c.Text, pin: pin.Pin{Steps: c.Steps, ByKey: c.ByKey}, end: c.End, ending: c.Ending, continued: c.Continued}
+	read := shelvedCommand{
+		text: c.Text, end: c.End, ending: stoppedEarly, continued: c.Continued,
+		pin: pin.Pin{Steps: c.Steps, ByKey: c.ByKey, Release: pin.Release(c.Release)},
+	}
+	if 0 <= c.Ending && c.Ending < len(storedEndings) {
+		read.ending = storedEndings[c.Ending]
+	}
+	if c.Source != "" {
+		read.pin.Source = &pin.Source{Text: c.Source}
+	}
+	return read
 }
 
 // ResumeAttempt gives rules to the attempt in a shelf from ReadShelf. If there is one, rules gets its branch and its first step.

@@ -4,6 +4,7 @@ package main
 
 import (
 	"os"
+	"os/signal"
 
 	"golang.org/x/sys/unix"
 )
@@ -14,3 +15,6 @@ func isInForeground() bool {
 	own, _ := unix.Getpgid(0) // it cannot fail for this process
 	return err == nil && foreground == own
 }
+
+// failReadsInBackground makes a read of the terminal fail when the job moves to the background. Else it would stop the job.
+func failReadsInBackground() { signal.Ignore(unix.SIGTTIN) }

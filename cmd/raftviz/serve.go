@@ -28,6 +28,8 @@ type serve struct {
 	homework bool
 	// hasResumeFlag is set if the teacher has given a value to resume.
 	resume, hasResumeFlag bool
+	// setAside is the class that the teacher has not resumed. It is zero unless its files are kept.
+	setAside ui.SavedClass
 }
 
 // classLessons are the lessons that the argument of raftviz serve names. first is nil without an argument, and course can be nil.
@@ -37,6 +39,17 @@ type classLessons struct {
 }
 
 func (c classLessons) isFolder() bool { return c.course != nil && c.course.Introduction == nil }
+
+// all returns the lessons of the class.
+func (c classLessons) all() []*walkthrough.Lesson {
+	switch {
+	case c.first == nil:
+		return nil
+	case c.isFolder():
+		return c.course.Lessons
+	}
+	return []*walkthrough.Lesson{c.first}
+}
 
 // guestSegmentBytes is the size of WAL segments. Each guest has at least three nodes, and etcd allocates two segments
 // for each of them.
@@ -99,10 +112,17 @@ func (s *serve) run(ctx context.Context, args []string) error {
 			return err
 		}
 	}
+	defer claimTempDir()()
+	server.Hall.SetLessons(lessons.all())
 	if err := s.keep(server, lessons.name()); err != nil {
 		return err
 	}
 	server.Hall.Join = s.join(server)
+	return s.reportEnd(server.Hall, s.hold(ctx, server, lessons))
+}
+
+// hold serves the class in the way that the flags and the terminal choose.
+func (s *serve) hold(ctx context.Context, server *classroom.Server, lessons classLessons) error {
 	if lessons.first != nil && !s.homework && ui.CheckTerminal(ui.InsteadOfServe) == nil {
 		ctx, stop := untilInterrupted(ctx)
 		defer stop()
@@ -122,16 +142,18 @@ func (s *serve) runUnattended(ctx context.Context, server *classroom.Server) err
 		fmt.Fprintln(os.Stderr, s.Say(warning))
 	}
 	fmt.Println(server.Hall.Join)
-	go s.printWarnings(ctx, server.Hall)
+	ctx, stop := context.WithCancel(ctx)
+	var printing sync.WaitGroup
+	defer printing.Wait() // no warning may follow the last line
+	defer stop()
+	printing.Go(func() { s.printWarnings(ctx, server.Hall) })
+	s.offerPlaces(server.Hall)
 	return server.Serve(ctx)
 }
 
 // offerHomework serves a lesson, or the lessons of a folder, without a presenter.
 func (s *serve) offerHomework(ctx context.Context, server *classroom.Server, of classLessons) error {
-	lessons := []*walkthrough.Lesson{of.first}
-	if of.isFolder() {
-		lessons = of.course.Lessons
-	}
+	lessons := of.all()
 	server.Hall.SetHomework(lessons)
 	fmt.Println(s.F("nobody presents; students find this in :walk: %s", say.Printable((&walkthrough.Course{Lessons: lessons}).Names())))
 	if s.HandIn == "" {

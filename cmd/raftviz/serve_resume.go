@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -14,7 +15,7 @@ import (
 	"raftviz/ui/config"
 )
 
-// This file has the questions of raftviz serve: whether it resumes a class, and whether ctrl-c ends one.
+// This file has what raftviz serve asks and says about a saved class: at its start, at ctrl-c, and at its end.
 
 // classesDir returns the folder with the saved classes, "" if the user has no home directory.
 func classesDir() string { return config.StateFile("classes") }
@@ -28,7 +29,7 @@ func (s *serve) keep(server *classroom.Server, name string) error {
 	isSaved := false
 	err := server.Keep(classesDir(), name, func(saved ui.SavedClass) (bool, error) {
 		isSaved = true
-		return s.decideToResume(saved)
+		return s.decideToResume(saved, server.Hall.DescribeSaved())
 	})
 	if err == nil && s.resume && !isSaved {
 		return s.warnOfNewClass()
@@ -60,16 +61,19 @@ func (c classLessons) name() string {
 	return c.first.Key()
 }
 
-func (s *serve) decideToResume(saved ui.SavedClass) (resumes bool, err error) {
+func (s *serve) decideToResume(saved ui.SavedClass, details []*say.Text) (resumes bool, err error) {
 	about := s.F("this class was saved at %s; places of students: %d", saved.Time.Format("2006-01-02 15:04"), saved.Places)
 	if saved.Step > 0 {
 		about += "; " + s.F("step %d", saved.Step)
 	}
-	hasBegun := saved.Places > 0 || saved.Step > 1
+	hasBegun := saved.Places > 0 || saved.Step > 1 || saved.IsDamaged
 	if !hasBegun && !s.resume {
 		return false, nil
 	}
 	fmt.Fprintln(os.Stderr, about)
+	for _, line := range details {
+		fmt.Fprintln(os.Stderr, s.Say(line))
+	}
 	if saved.Places > 0 && saved.Step > 0 {
 		fmt.Fprintln(os.Stderr, s.T("a student's votes and solutions count again when that student is back"))
 	}
@@ -83,10 +87,34 @@ func (s *serve) decideToResume(saved ui.SavedClass) (resumes bool, err error) {
 	case resumes:
 		fmt.Fprintln(os.Stderr, s.T("the class is resumed"))
 	case saved.Places > 0:
-		fmt.Fprintln(os.Stderr, s.F("a new class begins, because --resume was not chosen; the saved one is kept as NAME.previous in %s", say.Printable(classesDir())))
-		fmt.Fprintln(os.Stderr, s.T("to get it back, end the server, and replace the folder NAME by NAME.previous"))
+		s.setAside = saved
+		fmt.Fprintln(os.Stderr, s.T("a new class begins, because --resume was not chosen"))
+		s.printSetAside()
 	}
 	return resumes, nil
+}
+
+func (s *serve) printSetAside() {
+	fmt.Fprintln(os.Stderr, s.F("the earlier class is kept as %s", say.Printable(s.setAside.Aside)))
+	fmt.Fprintln(os.Stderr, s.F("to get it back while no server runs, move that folder in place of %s", say.Printable(s.setAside.Folder)))
+}
+
+// reportEnd prints whether the class is saved. failure is the error of the server, nil for none.
+func (s *serve) reportEnd(hall *ui.Hall, failure error) error {
+	if s.setAside.Aside != "" { // the presenter's screen has covered it
+		s.printSetAside()
+	}
+	if err := hall.CheckSaved(); err != nil {
+		return errors.Join(failure, say.Errorf("serve: %w", err))
+	}
+	if classesDir() == "" {
+		fmt.Fprintln(os.Stderr, s.F("the class is not saved: %s", s.T("there is no home directory")))
+	} else if s.resume || !s.hasResumeFlag && canAsk() {
+		fmt.Fprintln(os.Stderr, s.T("the class is saved; the same command resumes it"))
+	} else {
+		fmt.Fprintln(os.Stderr, s.T("the class is saved; the same command with --resume resumes it"))
+	}
+	return failure
 }
 
 // askToResume asks until it understands the answer. Enter alone resumes, because that loses nothing.
@@ -113,12 +141,17 @@ func (s *serve) confirmEnd(hall *ui.Hall) func() bool {
 	const answerTime = 10 * time.Second
 	var askedAt time.Time
 	return func() bool {
-		students := hall.Students()
-		if students == 0 || !canAsk() || time.Since(askedAt) < answerTime {
+		students, unsaved := hall.Students(), hall.CheckSaved()
+		losesNothing := students == 0 && unsaved == nil
+		if losesNothing || !canAsk() || time.Since(askedAt) < answerTime {
 			return true
 		}
 		askedAt = time.Now()
-		fmt.Fprintf(os.Stderr, "\n%s\n%s\n", s.F("end the class? students connected: %d", students), s.T("to end it, press ctrl-c again within ten seconds"))
+		fmt.Fprintln(os.Stderr)
+		if unsaved != nil {
+			fmt.Fprintln(os.Stderr, s.Say(unsaved))
+		}
+		fmt.Fprintf(os.Stderr, "%s\n%s\n", s.F("end the class? students connected: %d", students), s.T("to end it, press ctrl-c again within ten seconds"))
 		return false
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -209,4 +210,106 @@ func TestServeLosesNoHandInAndAtMostFiveSecondsWhenItIsKilled(t *testing.T) {
 			w.comeBack(address, keptUntil)
 		}
 	}
+}
+
+// runToEnd starts a server without a terminal, calls during, and ends it with SIGTERM. It returns the standard error.
+func runToEnd(t *testing.T, dir string, during func(code string), args ...string) (lines []string, status int) {
+	server := classCommand(dir, append([]string{"serve", "--code"}, args...)...)
+	var said strings.Builder
+	server.Stderr = &said
+	output, err := server.StdoutPipe()
+	stopAt(t, err)
+	stopAt(t, server.Start())
+	t.Cleanup(func() { endServer(server, os.Kill) })
+	during(newClassTerminal(t, io.Discard, output).press("", `code (\w+)\n`)[1])
+	endServer(server, syscall.SIGTERM)
+	return strings.Split(strings.TrimSpace(said.String()), "\n"), server.ProcessState.ExitCode()
+}
+
+func TestServeSaysInItsLastLineWhetherTheClassIsSaved(t *testing.T) {
+	dir, address := t.TempDir(), chooseAddress(t)
+	visit := func(code string) *classTerminal {
+		anna, _ := logIn(t, address, "anna", code)
+		anna.press("", "Explore a cluster")
+		return anna
+	}
+	lines, status := runToEnd(t, dir, func(code string) { visit(code) }, "--listen", address)
+	if last := lines[len(lines)-1]; last != "the class is saved; the same command with --resume resumes it" || status != 0 {
+		t.Errorf("the status is %d after %q", status, lines)
+	}
+
+	folders, _ := filepath.Glob(filepath.Join(dir, "raftviz", "classes", "*"))
+	lines, status = runToEnd(t, dir, func(code string) {
+		anna := visit(code)
+		stopAt(t, os.Rename(folders[0], folders[0]+".moved"))
+		stopAt(t, os.WriteFile(folders[0], nil, 0o600))
+		anna.press(":run 7\r:print tick + 4000\r", "4007")
+	}, "--listen", address)
+	if last := lines[len(lines)-1]; !regexp.MustCompile(`not saved since \d\d:\d\d: `).MatchString(last) || status == 0 {
+		t.Errorf("the status is %d after %q", status, lines)
+	}
+	said := strings.Join(lines, "\n") + "\n"
+	for _, want := range []string{"student 1 · no name yet", "kept as " + folders[0] + ".previous\n", "in place of " + folders[0] + "\n"} {
+		if !strings.Contains(said, want) {
+			t.Errorf("serve does not say %q:\n%s", want, said)
+		}
+	}
+}
+
+func TestServeRemovesTheTemporaryFolderOfAKilledServerOnly(t *testing.T) {
+	dir := t.TempDir()
+	list := func() []string {
+		folders, _ := filepath.Glob(filepath.Join(dir, "raftviz-*"))
+		return folders
+	}
+	killed, _ := startWithoutTerminal(t, dir, "--listen", "127.0.0.1:0")
+	abandoned := list()
+	startWithoutTerminal(t, dir, "--listen", "127.0.0.1:0")
+	stopAt(t, os.Mkdir(filepath.Join(dir, "raftviz-1"), 0o700)) // as that of another command
+	endServer(killed, os.Kill)
+	startWithoutTerminal(t, dir, "--listen", "127.0.0.1:0")
+	if left := list(); len(left) != 3 || slices.Contains(left, abandoned[0]) {
+		t.Errorf("the killed server had %v, and %v are left", abandoned, left)
+	}
+}
+
+func TestServeGivesAPlaceBackWithoutAPresenter(t *testing.T) {
+	dir, address := t.TempDir(), chooseAddress(t)
+	server, code := startWithoutTerminal(t, dir, "--listen", address)
+	anna, place := logIn(t, address, "anna", code)
+	anna.press("", place+"@")
+	anna.press(":run 7\r:print tick + 4000\r", "4007")
+	endServer(server, syscall.SIGTERM)
+
+	teacher, _ := startServer(t, dir, "--code", "--listen", address, "--resume")
+	teacher.press("", "to give a student their place back")
+	anna, _ = logIn(t, address, "anna", code)
+	anna.press("", "(?s)This class was resumed.*student 2")
+	teacher.press("\r", "(?s)student 1 · no name yet.*type the number")
+	teacher.press("1 3\r", "student 3 is not connected")
+	teacher.press("1 2\r", "student 2 now has the place of student 1")
+	anna.press("", "given you your earlier place")
+	anna.press("q:print tick + 4000\r", "4007")
+}
+
+func TestServeHandsInTheWaitingWorkOfAKeyAtItsStart(t *testing.T) {
+	labtest.OnlyLong(t)
+	dir, address := t.TempDir(), chooseAddress(t)
+	key, folder := writeClassKeys(t, dir, "Anna Li")[0], filepath.Join(dir, "homework")
+	args := []string{"--listen", address, "--keys", filepath.Join(dir, "class.pub"), "--hand-in", folder, "--resume", classLesson}
+	teacher, _ := startServer(t, dir, args...)
+	teacher.press("", "Press enter")
+	teacher.press("\r", "Five logs")
+	teacher.press("L\x1b[B\r", "I hint")
+	anna := joinClass(t, address, key)
+	stopAt(t, os.Remove(folder))
+	stopAt(t, os.WriteFile(folder, nil, 0o600))
+	anna.solve(":campaign 3\r:settle\r", "not handed in")
+	teacher.press("qy", "the class is saved; the same command resumes it")
+
+	stopAt(t, os.Remove(folder))
+	teacher, _ = startServer(t, dir, args...)
+	teacher.press("", "(?s)Anna Li.*not yet handed in: 1.*I hint")
+	_, err := os.Stat(filepath.Join(folder, "anna-li+week5-task1.raft"))
+	stopAt(t, err)
 }

@@ -50,6 +50,10 @@ func drawHome(f *frame.Frame, screen grid.Canvas) {
 	c := screen.Sub(grid.Rect{X: (screen.W() - width) / 2, Y: top, W: width, H: screen.H() - 1 - top})
 
 	c.Text(0, 0, paint.Title, "raftviz")
+	if f.WayBack != "" {
+		screen.Row(0).Clear()
+		screen.Text(1, 0, paint.Dim, f.About)
+	}
 	y := 1 + gaps[0]
 	for _, line := range about {
 		c.Text(0, y, paint.Text, line)

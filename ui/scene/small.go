@@ -28,6 +28,9 @@ func smallHeader(f *frame.Frame, c grid.Canvas, hasBoxes bool) {
 	right := slices.Concat(wrong, []paint.Piece{paint.Plain(" ")}, play)
 	end := paint.WriteRight(c, c.W()-1, 0, right...)
 	facts = slices.DeleteFunc(facts, func(fact []paint.Piece) bool { return fact == nil })
+	if f.WayBack != "" {
+		facts = slices.Insert(facts, 0, []paint.Piece{paint.Label(f.WayBack)})
+	}
 	for i := range facts[1:] {
 		facts[i+1] = slices.Concat([]paint.Piece{paint.Plain("  ")}, facts[i+1])
 	}

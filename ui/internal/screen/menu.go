@@ -408,6 +408,9 @@ func leaveOrAsk(m *Model) {
 				{Key: "b", Does: m.T("go to that branch, to save it too"), Line: "branch " + names[0], disabled: WhyBusy(m)},
 			}
 		}
+		if user := m.role.Rights(); user.InClass && !user.Files {
+			return []Item{{Key: "y", Does: does, Act: leave}}
+		}
 		showsWork := m.hasWork() || hasMoves && m.home == nil
 		return []Item{
 			{Key: "y", Does: does, Act: leave},

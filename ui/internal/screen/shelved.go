@@ -41,9 +41,8 @@ type Copy struct {
 
 // CopyWork returns the work of a guest's screen after its last finished command. ok is false if it has none of its own.
 func CopyWork(m *Model) (c Copy, ok bool) {
-	_, restores := m.mode.(*restoring)
 	work := m.engine.Copy()
-	if restores || work == nil || !hasOwnWork(m, m.Busy()) {
+	if IsRestoring(m) || work == nil || !hasOwnWork(m, m.Busy()) {
 		return c, false
 	}
 	return Copy{work, m.mode, shelveState(m)}, true
@@ -97,6 +96,12 @@ type restoring struct {
 	labMode
 	from *Shelved
 	done func(m *Model, leftOut []string)
+}
+
+// IsRestoring reports whether a screen runs the commands of a Shelved.
+func IsRestoring(m *Model) bool {
+	_, restores := m.mode.(*restoring)
+	return restores
 }
 
 func (r *restoring) Start(m *Model, lines []string) {

@@ -29,15 +29,11 @@ func (e *Engine) copyWork() {
 // Copy returns the shelved work.
 func (s *Shelved) Copy() *Copy { return &Copy{s.shelf, s.task} }
 
-// ReadShelved is the reverse of Copy. on is a new session of the guest, and shelf is the JSON of Copy.Shelf.
-func ReadShelved(on *session.Session, shelf []byte, task *grade.Task) (*Shelved, error) {
-	read, err := on.ReadShelf(shelf)
-	if err != nil {
-		return nil, err
-	}
-	s := &Shelved{session: on, shelf: read, task: task}
+// NewShelved is the reverse of Copy. on is a new session of the guest, and shelf comes from its ReadShelf.
+func NewShelved(on *session.Session, shelf *session.Shelf, task *grade.Task) *Shelved {
+	s := &Shelved{session: on, shelf: shelf, task: task}
 	if task != nil {
-		s.attempt = task.Resume(on, read)
+		s.attempt = task.Resume(on, shelf)
 	}
-	return s, nil
+	return s
 }

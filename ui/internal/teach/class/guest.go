@@ -16,6 +16,7 @@ import (
 	"raftviz/ui/internal/screen/display"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/screen/player"
+	"raftviz/ui/internal/teach/classfile"
 	"raftviz/ui/internal/teach/heapguard"
 	"raftviz/ui/internal/teach/lessons"
 	"raftviz/ui/internal/teach/lessonstate"
@@ -54,6 +55,8 @@ type guest struct {
 	files *disk.Quota
 	// account counts the memory of their clusters. Only updates of their screens replace it.
 	account *heapguard.Account
+	// width is that of their terminal.
+	width int
 	// firstDisplay is the terminal of the first connection.
 	firstDisplay display.Display
 	// stage shows the guest's own cluster to the presenter. It is nil while the guest has none.
@@ -62,6 +65,8 @@ type guest struct {
 	known lessonstate.Position
 	// solutions has the guest's shortest solution of each task. The lock of the hall guards it.
 	solutions map[asked]solution
+	// replaces has the files of the places that the teacher has given to the guest.
+	replaces []classfile.File
 	// updates counts the updates of their screens that can have changed their place.
 	updates published[int]
 	// line is the connection, nil while there is none.
@@ -143,6 +148,9 @@ func (g *guest) Accept(*screen.Model, tea.KeyMsg) bool {
 	if g.isLossNew || time.Since(g.lostAt) < readingTime {
 		return false
 	}
+	if g.afterLesson != nil {
+		return false // a key can stop the lesson on its way, which would lose the attempt
+	}
 	g.back.Older, g.lostAt = false, time.Time{}
 	return true
 }
@@ -152,6 +160,9 @@ func (g *guest) Updated(s *screen.Screens, msg tea.Msg) tea.Cmd {
 		reply <- g.copyScreens(s.All())
 	} else {
 		defer func() { g.updates.set(g.updates.get() + 1) }()
+	}
+	if size, ok := msg.(tea.WindowSizeMsg); ok {
+		g.width = size.Width
 	}
 	if now, ok := stageOf(s.Top(), g.following[s.Top()]); ok {
 		now.publish(&g.stage)
@@ -198,9 +209,19 @@ func (g *guest) followPresenter() screen.Options {
 
 func (g *guest) Show(m *screen.Model, f *frame.Frame) {
 	m.Mode().Show(m, f)
-	if !g.hall.Presented() {
-		return
+	if g.hall.Presented() {
+		g.showClass(m, f)
 	}
+	if g.back.Command != "" && g.key.Fingerprint == "" {
+		f.About, f.InClass, f.WayBack = g.addWayBack(m, f.About), true, g.back.Command
+	}
+	if g.isComingBack(m) {
+		f.Home = &frame.Home{About: m.T("restoring your work …"), Note: m.T("your commands run again, as far as they fit into the memory")}
+	}
+}
+
+// showClass adds whose cluster a screen shows, and the votes.
+func (g *guest) showClass(m *screen.Model, f *frame.Frame) {
 	following := g.following[m] != nil
 	f.About, f.InClass = g.whose(m.Language, following), true
 	if !following {

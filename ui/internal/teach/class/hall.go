@@ -1,12 +1,18 @@
 // Package class connects the screens of a class. It has no network code: package classroom gives it the terminals.
 //
-// A Hall has what all users share. The roles presenter and guest each publish a stage, which is what their visible screen
-// shows. A screen with the mode follows shows the stage of another one. A Seat runs the screens of one guest, and
-// handin.go passes their work to the teacher. saveclass.go and saveplace.go keep the class for a later server.
+// Its nouns:
 //
-// A guest's engine copies its session.Shelf after each command, and the seat writes the newest copies to the file of the
-// place. A returning guest gets them as closed screens, which are then restored. A hand-in names its place in its own header,
-// so a crash cannot separate the two.
+//   - The hall has what all users of a server share: the processor, the presenter's lesson, the votes and the folders.
+//   - A guest is a user at another terminal, and the role of their screens. The screens call them a student.
+//   - A seat runs the screens of one guest. It outlasts a connection, and ends when it is idle or the server ends.
+//   - A place is what belongs to one guest and outlasts their seat: number, name, votes, progress and commands. It has a file,
+//     and a secret or a key opens it. A name never does.
+//   - A shelf (session.Shelf) has the commands of one screen without its clusters. A restore runs them again.
+//   - A stage is what the visible screen of the presenter or of a guest shows. A screen with the mode follows shows another's.
+//
+// A guest's engine copies its shelf after each command, and the seat writes the newest copies to the file of the place. A
+// returning guest gets them as closed screens, which are then restored. A hand-in names its place in its own header, so a
+// crash cannot separate the two. stored.go has the format of the files.
 package class
 
 import (
@@ -45,6 +51,11 @@ type Hall struct {
 	// files is the folder in which the class is saved, "" for none. code is the code of the class.
 	files classfile.Folder
 	code  string
+	// found is the saved class while Keep asks about it. keys has the arguments of ExpectKey.
+	found foundClass
+	keys  map[string]GuestKey
+	// guessed is storedClass.Guessed.
+	guessed outlines
 	// presented is what a later server needs to go on presenting.
 	presented published[presented]
 	// withholds is set while the presenter's lesson or the homework withholds its solutions.
@@ -60,7 +71,7 @@ type Hall struct {
 
 	mu    sync.Mutex
 	seats []*Seat
-	// begun is the number of seats that there were so far.
+	// begun is the highest number of a guest so far.
 	begun int
 	// hasKeys is set once a guest has come with a key.
 	hasKeys bool
@@ -68,6 +79,14 @@ type Hall struct {
 	votes map[asked]map[*guest]int
 	// rounds counts how often the vote on each question was repeated.
 	rounds map[asked]int
+	// outlines has the versions of the lessons in which the hall counts steps and options.
+	outlines outlines
+	places   map[classfile.File]*place
+	// failures has the files that lack changes.
+	failures map[classfile.File]failure
+	// closing counts the seats whose last save has not ended. closingSince is when the first of them began to close.
+	closing      int
+	closingSince time.Time
 }
 
 // presented is the state of the presenter's own lesson.
@@ -78,8 +97,8 @@ type presented struct {
 
 // asked is the place of a question: the key of its lesson, and the number of its step.
 type asked struct {
-	Lesson string `json:"lesson"`
-	Step   int    `json:"step"`
+	Lesson string
+	Step   int
 }
 
 func askedIn(w *lessonstate.Walk) asked { return asked{w.Lesson.Key(), w.Step} }
@@ -88,13 +107,15 @@ func askedIn(w *lessonstate.Walk) asked { return asked{w.Lesson.Key(), w.Step} }
 func NewHall(n int) *Hall {
 	return &Hall{
 		turns: cmdrunner.NewTurns(n), memory: heapguard.New(), folder: handin.New("", nil),
-		votes: map[asked]map[*guest]int{}, rounds: map[asked]int{},
+		votes: map[asked]map[*guest]int{}, rounds: map[asked]int{}, outlines: outlines{},
+		keys: map[string]GuestKey{}, places: map[classfile.File]*place{}, failures: map[classfile.File]failure{},
 	}
 }
 
 // SetHomework offers lessons to the guests of a hall without a presenter. Call it before NewSeat.
 func (h *Hall) SetHomework(lessons []*walkthrough.Lesson) {
-	h.homework, h.lessons = lessons, lessons
+	h.homework = lessons
+	h.SetLessons(lessons)
 	h.withholds.Store(slices.ContainsFunc(lessons, func(l *walkthrough.Lesson) bool { return l.Withholds }))
 }
 
@@ -132,8 +153,7 @@ func (h *Hall) showWarnings(ctx context.Context, s *screen.Screens, send func(te
 
 func (h *Hall) enter(s *Seat) {
 	h.mu.Lock()
-	h.begun++
-	s.guest.number = h.begun
+	s.guest.number = h.numberGuest(s.guest)
 	h.seats = append(h.seats, s)
 	h.hasKeys = h.hasKeys || s.guest.key.Fingerprint != ""
 	h.mu.Unlock() // the folder can wait for the disk
@@ -141,9 +161,16 @@ func (h *Hall) enter(s *Seat) {
 }
 
 func (h *Hall) leave(s *Seat) {
-	s.guest.student.Leave()
+	if s.writer == nil { // a saved place stays in the teacher's list
+		s.guest.student.Leave()
+	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
+	for _, p := range h.places {
+		if p.seat == s {
+			p.seat = nil
+		}
+	}
 	h.seats = slices.DeleteFunc(h.seats, func(other *Seat) bool { return other == s })
 	for _, votes := range h.votes {
 		delete(votes, s.guest)

@@ -169,7 +169,7 @@ func TestOnlyAConnectedStudentSeesThePresenterSolveATask(t *testing.T) {
 	connection := c.guest().line.Swap(nil)
 	c.teacher.Enter("campaign 3", "settle")
 	c.guest().watch(c.teacher.M)
-	c.lists("Anna · not connected")
+	c.lists("Anna · not connected · student 1")
 	c.guest().line.Store(connection)
 	c.guest().watch(c.teacher.M)
 	c.lists("Anna · student 1\n  ✗ week5, task 1 · saw the solution")

@@ -22,12 +22,19 @@ type loss struct {
 	// shelved has the screens that are not yet restored, the oldest first. dropped counts those beyond maxShelved.
 	shelved []*screen.Shelved
 	dropped int
-	// reopens is the number of the first shelved screens that were open in a saved place. isReturning is set until they
-	// begin to open.
-	reopens     int
+	// reopens is the number of the first shelved screens that open without a question, because they were open in the saved
+	// place. It is at most len(shelved), and falls with each restored screen.
+	reopens int
+	// isReturning is set from the load of such screens until the first one opens. That waits for the visible screen to start.
 	isReturning bool
+	// afterLesson is what follows a restored screen whose lesson still runs its commands, nil for none.
+	afterLesson screen.Action
+	// keepFile keeps a copy of the saved place. It is nil if no shelved screen comes from a file.
+	keepFile func()
 	// news has what the guest must know about their saved place, until a screen has shown it.
 	news []*say.Text
+	// lacksWork is set if the news say that a screen or a branch does not come back.
+	lacksWork bool
 }
 
 const (
@@ -40,7 +47,7 @@ const (
 
 func (l *loss) noteLoss(closed []*screen.Shelved) {
 	l.isLossNew, l.hadLoss = true, true
-	l.reopens, l.isReturning = 0, false
+	l.reopens, l.isReturning, l.afterLesson = 0, false, nil
 	l.shelved = append(l.shelved, closed...)
 	for len(l.shelved) > maxShelved {
 		l.removeOldest()
@@ -52,17 +59,36 @@ func (l *loss) removeOldest() { l.shelved = slices.Delete(l.shelved, 0, 1) }
 
 // welcomeBack opens the screens of a saved place as soon as the first screen has started, and then shows the news.
 func (l *loss) welcomeBack(m *screen.Model) {
-	if !l.isReturning && len(l.news) == 0 {
+	if !l.isReturning && l.afterLesson == nil && len(l.news) == 0 {
 		return
 	}
 	_, hasStarted := m.Scene()
 	switch {
 	case !hasStarted || m.Busy():
+	case l.afterLesson != nil:
+		goOn := l.afterLesson
+		l.afterLesson = nil
+		goOn(m)
 	case l.isReturning:
 		l.isReturning = false
 		l.restore(m)
 	case l.reopens == 0:
+		l.lacksWork = false
 		m.OpenText(m.T("your place"), strings.Join(l.takeNews(m), "\n"))
+	}
+}
+
+// isComingBack reports whether a screen has nothing to show yet, because the guest's work is still being restored.
+func (l *loss) isComingBack(m *screen.Model) bool {
+	return l.isReturning || l.afterLesson != nil || l.reopens > 0 && screen.IsRestoring(m)
+}
+
+// tell adds to the news, each text once.
+func (l *loss) tell(news ...*say.Text) {
+	for _, text := range news {
+		if !slices.ContainsFunc(l.news, func(told *say.Text) bool { return told.String() == text.String() }) {
+			l.news = append(l.news, text)
+		}
 	}
 }
 
@@ -120,18 +146,28 @@ func (l *loss) restoreNext(m *screen.Model, partial int) {
 		l.removeOldest()
 		endsReturn := l.reopens == 1
 		l.reopens = max(l.reopens-1, 0)
-		if endsReturn {
-			leftOut = append(leftOut, l.takeNews(m)...)
+		if len(leftOut) > 0 && l.keepFile != nil {
+			l.keepFile()
 		}
-		l.report(m, leftOut, partial)
-		if len(l.shelved) > 0 && !endsReturn {
-			l.restoreNext(m, partial+min(len(leftOut), 1))
+		if len(l.shelved) == 0 {
+			l.keepFile = nil
 		}
+		goOn := func(m *screen.Model) {
+			l.report(m, leftOut, partial, endsReturn)
+			if len(l.shelved) > 0 && !endsReturn {
+				l.restoreNext(m, partial+min(len(leftOut), 1))
+			}
+		}
+		if m.Busy() {
+			l.afterLesson = goOn
+			return
+		}
+		goOn(m)
 	}))
 }
 
-// report says on a restored screen what was left out.
-func (l *loss) report(m *screen.Model, lines []string, partial int) {
+// report says on a restored screen what was left out. The last screen of a return also has the news.
+func (l *loss) report(m *screen.Model, lines []string, partial int, endsReturn bool) {
 	if partial > 0 {
 		lines = append(lines, m.T("A screen below this one lacks commands. It names them when you return to it."))
 	}
@@ -139,10 +175,15 @@ func (l *loss) report(m *screen.Model, lines []string, partial int) {
 		lines = append(lines, m.F("Only your newest %d screens were kept.", maxShelved))
 		l.dropped = 0
 	}
-	if len(lines) == 0 {
-		m.ShowNote(m.T("your work is restored"))
-		return
+	title := m.T("a part of your work is restored")
+	if len(lines) == 0 && !l.lacksWork {
+		title = m.T("your work is restored")
 	}
-	m.ShowNote(m.T("a part of your work is restored"))
-	m.OpenText(m.T("a part of your work is restored"), strings.Join(lines, "\n"))
+	if endsReturn {
+		lines, l.lacksWork = append(lines, l.takeNews(m)...), false
+	}
+	m.ShowNote(title)
+	if len(lines) > 0 {
+		m.OpenText(title, strings.Join(lines, "\n"))
+	}
 }

@@ -5,6 +5,8 @@ import (
 	"io"
 	"os"
 	"runtime"
+	"runtime/debug"
+	"runtime/metrics"
 	"slices"
 	"strings"
 	"sync"
@@ -274,18 +276,35 @@ func TestOnlyWorkThatHasNotGrownIsHalvedAtTheNextRestore(t *testing.T) {
 	}
 }
 
-// Nothing waits for the guard here, so it must stop the commands by itself.
+// The commands do not wait for the guard here, so it must stop them by itself. Go does not collect by itself either, as
+// with a heap that has not yet doubled. So the guard learns of the excess only if it forces a collection.
 func TestTheLiveHeapStaysBelowThreeTimesTheLimit(t *testing.T) {
 	h := NewHall(1)
 	s := seatStudent(t, h)
 	limit := guard(t, h)
+	defer debug.SetGCPercent(debug.SetGCPercent(-1))
+	collections := readMetric("/gc/cycles/total:gc-cycles")
 	s.run(slices.Concat(withLeader, []string{"crash 1"})...)
 	for !s.run("fill 110000") {
+		if readMetric("/memory/classes/heap/objects:bytes") <= 3*limit {
+			continue
+		}
+		for deadline := time.Now().Add(screentest.WaitLimit); readMetric("/gc/cycles/total:gc-cycles") == collections; time.Sleep(time.Millisecond) {
+			if time.Now().After(deadline) {
+				t.Fatal("the guard forces no collection")
+			}
+		}
 		if live := liveBytes(); live > 3*limit {
 			t.Fatalf("the heap has %d MiB, and the limit is %d", live>>20, limit>>20)
 		}
 	}
 	_ = received(t, s.told)
+}
+
+func readMetric(name string) int64 {
+	sample := []metrics.Sample{{Name: name}}
+	metrics.Read(sample)
+	return int64(sample[0].Value.Uint64())
 }
 
 func TestAStoppedGuestKeepsTheirHandInsAndDisturbsNoPresenter(t *testing.T) {

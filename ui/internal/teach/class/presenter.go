@@ -12,6 +12,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/walkthrough"
 )
 
 // presenter is the role of a local user whose visible screen a class follows.
@@ -25,6 +26,8 @@ type presenter struct {
 	ballot       ballot
 	// resumed is the saved position of the class, until the screen has opened its lesson.
 	resumed position
+	// noted is the lesson in which the hall has last counted the position.
+	noted *walkthrough.Lesson
 	// wasInterrupted is set if the last key was a ctrl-c that has opened a question.
 	wasInterrupted bool
 }
@@ -54,10 +57,11 @@ func (p *presenter) Equip(m *screen.Model) {
 	m.Caption(keyaction.Class, func(m *screen.Model) string { return m.Plural(p.hall.Students(), "1 student", "%d students") })
 }
 
-// Accept asks before ctrl-c ends the class of connected students. A second ctrl-c is an answer.
+// Accept asks before ctrl-c ends a class that has connected students, or is not saved. A second ctrl-c is an answer.
 func (p *presenter) Accept(m *screen.Model, k tea.KeyMsg) bool {
 	p.hall.turns.Hush() // on Windows, Bubble Tea reads the console without Turns.Hushing
-	p.wasInterrupted = k.Type == tea.KeyCtrlC && !p.wasInterrupted && p.hall.Students() > 0
+	isFirstInterrupt := k.Type == tea.KeyCtrlC && !p.wasInterrupted
+	p.wasInterrupted = isFirstInterrupt && (p.hall.Students() > 0 || !p.hall.unsavedSince().IsZero())
 	if p.wasInterrupted {
 		p.askToEnd(m, (*screen.Model).Interrupt)
 	}
@@ -92,7 +96,7 @@ func (p *presenter) whose(m *screen.Model) string {
 }
 
 func (p *presenter) Quit(m *screen.Model) {
-	if p.hall.Students() == 0 && p.hall.folder.Waiting() == 0 {
+	if p.hall.Students() == 0 && p.hall.folder.Waiting() == 0 && p.hall.unsavedSince().IsZero() {
 		p.Role.Quit(m)
 		return
 	}
@@ -102,15 +106,27 @@ func (p *presenter) Quit(m *screen.Model) {
 func (p *presenter) askToEnd(m *screen.Model, endClass screen.Action) {
 	students, waiting := p.hall.Students(), p.hall.folder.Waiting()
 	m.AskBeforeLoss(m.F("end the class? students connected: %d", students), func(m *screen.Model) []screen.Item {
-		end := screen.Item{Key: "y", Does: m.T("end the class for everybody"), Act: endClass}
+		end := screen.Item{Key: "y", Does: p.hall.describeEnd(m, waiting), Act: endClass}
 		if waiting == 0 {
 			return []screen.Item{end}
 		}
-		end.Does = m.F("end it, and lose the solutions that are not handed in: %d", waiting)
 		roster := p.hall.rosterItem(m)
 		roster.Key = "l" // "n" answers the question
 		return []screen.Item{roster, end}
 	})
+}
+
+// describeEnd says what the end of the class loses. waiting is the number of solutions that are not handed in.
+func (h *Hall) describeEnd(m *screen.Model, waiting int) string {
+	switch since := h.unsavedSince(); {
+	case !since.IsZero():
+		return m.F("end it, and lose the work that is not saved since %s", since.Format("15:04"))
+	case waiting == 0:
+		return m.T("end the class for everybody")
+	case h.files != "":
+		return m.F("end it; the solutions that are not handed in are saved: %d", waiting)
+	}
+	return m.F("end it, and lose the solutions that are not handed in: %d", waiting)
 }
 
 // classItems returns the menu of the class: what the students do.
@@ -126,7 +142,7 @@ func (p *presenter) classItems(m *screen.Model) (items []screen.Item) {
 		items = append(items, screen.Item{Does: does, Act: func(*screen.Model) { f.toClass = !f.toClass }})
 	}
 	items = slices.Concat(items, p.voteItems(m), p.solutionItems(m))
-	connected := p.hall.Students()
+	connected, giving := p.hall.Students(), p.hall.giveItems(m)
 	p.hall.mu.Lock()
 	defer p.hall.mu.Unlock()
 	for _, s := range p.hall.seats {
@@ -145,7 +161,7 @@ func (p *presenter) classItems(m *screen.Model) (items []screen.Item) {
 	if p.hall.hasKeys || p.hall.folder.Accepts() {
 		items = append(items, p.hall.rosterItem(m))
 	}
-	return items
+	return append(items, giving...)
 }
 
 // followStudent returns the options for a student's screen. The presenter's answers there are no votes.
@@ -172,6 +188,9 @@ func (p *presenter) Updated(s *screen.Screens, msg tea.Msg) tea.Cmd {
 		}
 	}
 	now.ballot = p.ballot
+	if p.showsBars(s.Top()) {
+		now.changes = p.hall.changes.get()
+	}
 	now.publish(&p.hall.stage)
 	return nil
 }
@@ -185,6 +204,10 @@ func (p *presenter) notePosition(screens []*screen.Model) {
 		}
 		if w.Running {
 			return
+		}
+		if p.noted != w.Lesson {
+			p.noted = w.Lesson
+			p.hall.followEdit(w.Lesson)
 		}
 		if p.resumed.Lesson == w.Lesson.Key() && p.resumed.Position == w.Position {
 			w.Click = p.resumed.Click

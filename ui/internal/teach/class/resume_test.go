@@ -3,6 +3,7 @@ package class
 import (
 	"encoding/json"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -28,6 +29,8 @@ type savedClass struct {
 	hall           *Hall
 	teacher        *program
 	code           string
+	// said has what the last start has told the teacher before its question.
+	said string
 }
 
 // seated is a student of a savedClass.
@@ -56,8 +59,15 @@ func beginSavedClass(t *testing.T, lesson *walkthrough.Lesson) *savedClass {
 func (c *savedClass) start(code string, resumes bool) {
 	c.hall = NewHall(1)
 	c.hall.AcceptHandIns(c.handIns)
+	if c.lesson != nil {
+		c.hall.SetLessons([]*walkthrough.Lesson{c.lesson})
+	}
+	ask := func(SavedClass) (bool, error) {
+		c.said = fmt.Sprint(c.hall.DescribeSaved())
+		return resumes, nil
+	}
 	var err error
-	if c.code, err = c.hall.Keep(c.state, code, func(SavedClass) (bool, error) { return resumes, nil }); err != nil {
+	if c.code, err = c.hall.Keep(c.state, code, ask); err != nil {
 		c.t.Fatal(err)
 	}
 	if c.lesson != nil {
@@ -77,7 +87,7 @@ func (c *savedClass) restart(students ...seated) {
 }
 
 func (c *savedClass) join(place string) seated {
-	g := newGuest(c.hall, GuestKey{}, Terminal{}, Return{Place: place})
+	g := newGuest(c.hall, GuestKey{}, Terminal{}, Return{Place: place, Command: "ssh -p 2222 " + place + "@192.168.10.20"})
 	g.line.Store(&line{})
 	seat := &Seat{guest: g}
 	first := seat.beginAccount(screen.Appearance{})
@@ -95,6 +105,28 @@ func (s seated) save() {
 func (c *savedClass) listHandIns() []string {
 	files, _ := filepath.Glob(filepath.Join(c.handIns, "*.raft"))
 	return files
+}
+
+func (c *savedClass) checkSaid(texts ...string) {
+	c.t.Helper()
+	for _, text := range texts {
+		if !strings.Contains(c.said, text) {
+			c.t.Errorf("the start does not say %q, but %s", text, c.said)
+		}
+	}
+}
+
+// editPlace replaces a text in the file of a place, and gives it a valid checksum.
+func (c *savedClass) editPlace(place, old, now string) {
+	c.t.Helper()
+	var content json.RawMessage
+	file := c.hall.files.Place(place)
+	if err := file.Read(&content); err != nil || !strings.Contains(string(content), old) {
+		c.t.Fatalf("%v: the place has no %s:\n%s", err, old, content)
+	}
+	if err := file.Write([]byte(strings.ReplaceAll(string(content), old, now))); err != nil {
+		c.t.Fatal(err)
+	}
 }
 
 func beginAtTask(t *testing.T) *savedClass {
@@ -176,7 +208,7 @@ func TestASolutionThatWaitsForANameIsResumed(t *testing.T) {
 	c.teacher.Shows("the solution of student 1")
 }
 
-func TestWorkOnAnEditedLessonComesBackAsALab(t *testing.T) {
+func TestMovesAtAnEditedTaskComeBackAsABranch(t *testing.T) {
 	c := beginAtTask(t)
 	anna := c.join("anna")
 	anna.Press("a")
@@ -184,10 +216,16 @@ func TestWorkOnAnEditedLessonComesBackAsALab(t *testing.T) {
 	want := anna.M.State().Branch.Newest
 	c.lesson = week5(t, "leader == 3", "leader == 2")
 	c.restart(anna)
+	c.checkSaid("the lesson has changed", `the task of "Task A: a short log wins" has changed`)
 	anna = c.join("anna")
-	anna.Shows("The lesson has changed")
-	if got := anna.M.State().Branch.Newest; got != want || anna.M.Mode().Lesson() != nil {
-		t.Errorf("the lab has %d steps, want %d", got, want)
+	anna.Shows("The lesson has changed", ":branch task shows them")
+	anna.Press("esc")
+	if moves := anna.M.State().Task.Moves; moves != 0 || anna.M.Mode().Lesson().OpenTask() == nil {
+		t.Errorf("the new task has %d moves", moves)
+	}
+	anna.Do("branch task")
+	if got := anna.M.State().Branch.Newest; got != want {
+		t.Errorf("the branch has %d steps, want %d", got, want)
 	}
 }
 
@@ -213,7 +251,7 @@ func TestVotesAreResumedUnlessTheClassHasVotedAgain(t *testing.T) {
 
 func TestAVoteForAnOptionThatTheLessonHasLostDoesNotCount(t *testing.T) {
 	presenter, student, follow := openVote(t)
-	student.M.Role().(*guest).loadResults(placeFile{Votes: []storedVote{{storedRound{asked: askedIn(presenter.M.Mode().Lesson())}, 9}}})
+	student.M.Role().(*guest).loadResults(placeFile{Votes: []storedVote{{storedRound{storedStep: storedStep(askedIn(presenter.M.Mode().Lesson()))}, 9}}})
 	follow()
 	presenter.Send(func() {})
 	presenter.Shows("0 of 1 have answered")
@@ -261,8 +299,8 @@ func TestANewClassHasANewCodeAndKeepsTheFilesOfTheOldOne(t *testing.T) {
 	c.start("third", false)
 	c.start("fourth", false) // it has had no student
 	c.teacher.Lacks("I hint")
-	if kept := classfile.Folder(c.state + ".previous"); c.code != "fourth" || c.hall.HasPlace("anna") || kept.CountPlaces() != 1 {
-		t.Errorf("the code is %s, and %d places are kept", c.code, kept.CountPlaces())
+	if kept := classfile.Folder(c.state + ".previous"); c.code != "fourth" || c.hall.HasPlace("anna") || len(kept.Places()) != 1 {
+		t.Errorf("the code is %s, and %d places are kept", c.code, len(kept.Places()))
 	}
 }
 

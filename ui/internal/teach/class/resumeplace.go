@@ -4,25 +4,21 @@ import (
 	"encoding/json"
 	"slices"
 
-	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/cmdrunner"
+	"raftviz/ui/internal/teach/classfile"
+	"raftviz/ui/internal/teach/lessons"
+	"raftviz/walkthrough"
 )
 
 // This file gives a guest their saved place. Their screens come back as if the guard had closed them: see loss.go.
-
-// placeFile is a place that was read from its file.
-type placeFile = storedPlace[json.RawMessage]
-
-// HasPlace reports whether the place of an owner is saved.
-func (h *Hall) HasPlace(owner string) bool { return h.files != "" && h.files.Place(owner).Exists() }
 
 // resumePlace reads the guest's file if there is one, and begins to save their place. The seat's program has not started.
 func (s *Seat) resumePlace() {
 	g, h := s.guest, s.guest.hall
 	if g.back.Gone {
-		g.news = append(g.news, say.New("Your earlier place is gone. This is a new one."))
+		g.tell(say.New("Your earlier place is gone. This is a new one."))
 	}
 	if h.files == "" || g.back.Place == "" {
 		return
@@ -31,75 +27,103 @@ func (s *Seat) resumePlace() {
 	var err error
 	if !w.file.Exists() {
 		err = h.files.CheckRoom()
+		g.explainReturn()
 	}
-	if unread := g.load(w); unread != nil {
-		g.news = append(g.news, say.New("Your saved work cannot be read. Your teacher still has the file."))
-		g.student.Resume(placeFile{}.Student)
-		err = h.setAside(w.file, unread)
+	var p placeFile
+	if unread := w.file.Read(&p); unread != nil {
+		g.tell(say.New("Your saved work cannot be read. Your teacher still has the file."))
+		p, err = placeFile{}, h.setAside(w.file, unread)
 	}
+	g.load(p, w.file)
 	if err != nil {
 		w.report(err)
 		return
 	}
 	s.writer = w
+	h.notePlace(s)
 	s.savePlace(g.copyScreens(nil)) // a hand-in must not be older than its place
 }
 
-// load gives the guest what their file has. After an error, they have no screens from it.
-func (g *guest) load(w *writer) error {
-	var p placeFile
-	if err := w.file.Read(&p); err != nil {
-		return err
+// load gives the guest what a file has. They must have no closed screens.
+func (g *guest) load(p placeFile, from classfile.File) {
+	g.student.Resume(p.Student)
+	reader := lessons.Guest{Lessons: g.hall.lessons, Progress: g.progress, GetsNoSolutions: g.Rights().GetsNoSolutions}
+	for key, reached := range p.Progress {
+		reader.LoadProgress(key, walkthrough.Reached(reached), p.Outlines[key])
 	}
-	var shelved []*screen.Shelved
-	for _, from := range slices.Concat(p.Open, p.Closed) {
-		closed, err := g.loadScreen(from)
-		if err != nil {
-			return err
-		}
-		shelved = append(shelved, closed)
+	open, closed := g.loadScreens(reader, p.Open), g.loadScreens(reader, p.Closed)
+	g.shelved, g.reopens = slices.Concat(open, closed), len(open)
+	g.isReturning, g.hadLoss = len(open) > 0, g.hadLoss || len(g.shelved) > 0
+	g.keepFile = g.hall.keepOnce(from)
+	if g.lacksWork {
+		g.keepFile()
 	}
-	if p.Progress != nil {
-		if err := json.Unmarshal(p.Progress, &g.progress.Lessons); err != nil {
-			return err
-		}
+	if len(g.shelved) == 0 {
+		g.keepFile = nil
 	}
-	g.shelved, g.reopens, g.hadLoss = shelved, len(p.Open), len(shelved) > 0
-	g.isReturning = len(p.Open) > 0
-	if len(p.Closed) > 0 {
-		g.news = append(g.news, say.New("your commands are kept; :recover restores your work"))
+	if len(closed) > 0 {
+		g.tell(say.New("your commands are kept; :recover restores your work"))
 	}
 	if p.LacksScreens {
-		g.news = append(g.news, say.New("Your oldest screens were too large to be saved."))
+		g.tell(say.New("Your oldest screens were too large to be saved."))
+		g.lacksWork = true
 	}
-	g.student.Resume(p.Student)
 	g.loadResults(p)
-	return nil
 }
 
-func (g *guest) loadScreen(from storedScreen[json.RawMessage]) (*screen.Shelved, error) {
-	var mode screen.Mode
-	var task *grade.Task
-	if from.Lesson != nil {
-		if mode, task = from.Lesson.Load(g.hall.lessons, g.progress); mode == nil {
-			g.news = append(g.news, say.New("The lesson has changed, so your commands are in a plain lab."))
+// keepOnce returns the function that keeps a copy of a file whose work does not come back whole, and tells the teacher.
+func (h *Hall) keepOnce(file classfile.File) func() {
+	isKept := false
+	return func() {
+		if isKept {
+			return
+		}
+		path, err := file.KeepCopy()
+		if isKept = err == nil; isKept {
+			h.Warn(say.New("a student's saved work is restored only in part; all of it is kept as %s", say.Printable(path)))
+		} else {
+			h.Warn(say.New("a student's saved work is restored only in part, and no copy is kept: %s", say.OfError(err)))
 		}
 	}
-	work, err := cmdrunner.ReadShelved(g.NewSession(screen.Options{}), from.Shelf, task)
-	if err != nil {
-		return nil, err
+}
+
+// loadScreens leaves out the screens that cannot be read.
+func (g *guest) loadScreens(reader lessons.Guest, stored []storedScreen[json.RawMessage]) (shelved []*screen.Shelved) {
+	for _, from := range stored {
+		on := g.NewSession(screen.Options{})
+		shelf, err := on.ReadShelf(from.Shelf)
+		if err != nil {
+			g.tell(say.New("One of your screens cannot be restored: %s. Your teacher still has the file.", say.OfError(err)))
+			g.lacksWork = true
+			continue
+		}
+		var lesson lessons.Loaded
+		if from.Lesson != nil {
+			lesson = reader.Load(from.Lesson, shelf)
+		}
+		g.tell(lesson.News...)
+		g.lacksWork = g.lacksWork || lesson.LacksWork
+		shelved = append(shelved, screen.NewShelved(cmdrunner.NewShelved(on, shelf, lesson.Task), lesson.Mode, from.State))
 	}
-	return screen.NewShelved(work, mode, from.State), nil
+	return shelved
 }
 
 // loadResults gives the hall the guest's solutions, and their votes unless the class has voted again since.
 func (g *guest) loadResults(p placeFile) {
+	h := g.hall
 	for _, s := range p.Solutions {
-		g.hall.noteSolution(g, s.asked, solution{g.number, s.Moves, s.Script})
+		if task, ok := h.editSince(p.Outlines, s.Lesson).findStep(asked(s.storedStep)); ok {
+			h.noteSolution(g, task, solution{g.number, s.Moves, s.Script})
+		}
 	}
 	for _, v := range p.Votes {
-		if v.Round == g.hall.roundOf(v.asked) {
-			g.hall.vote(v.asked, g, v.Option)
+		edit := h.editSince(p.Outlines, v.Lesson)
+		q, _ := edit.findStep(asked(v.storedStep))
+		switch option := edit.findOption(asked(v.storedStep), v.Option); {
+		case option == 0:
+			g.tell(say.New("Your vote in step %d is dropped, because the lesson has changed.", v.Step+1))
+		case v.Round == h.roundOf(q):
+			h.vote(q, g, option)
 		}
 	}
 }

@@ -26,9 +26,12 @@ func (h *Hall) roster(m *screen.Model) string {
 		namesakes[row.Name]++
 	}
 	for _, row := range rows {
-		about := []string{cmp.Or(row.Name, m.T("no name yet")), m.T("not connected")}
-		if h.isConnected(row.Number) {
-			about[1] = m.F("student %d", row.Number)
+		about := []string{cmp.Or(row.Name, m.T("no name yet"))}
+		if !h.isConnected(row.Number) {
+			about = append(about, m.T("not connected"))
+		}
+		if row.Number > 0 {
+			about = append(about, m.F("student %d", row.Number))
 		}
 		if row.Key != "" && namesakes[row.Name] > 1 {
 			about = append(about, row.Key)

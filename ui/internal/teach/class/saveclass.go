@@ -1,17 +1,14 @@
 package class
 
 import (
-	"bytes"
 	"cmp"
 	"context"
-	"encoding/json"
 	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"raftviz/cluster/say"
-	"raftviz/cluster/script"
 	"raftviz/ui/internal/teach/classfile"
 	"raftviz/ui/internal/teach/lessons"
 	"raftviz/ui/internal/teach/lessonstate"
@@ -27,88 +24,85 @@ const (
 	touchInterval = time.Hour
 )
 
-// storedClass is the content of the file of the class.
-type storedClass struct {
-	Code     string       `json:"code,omitempty"`
-	Position position     `json:"position,omitzero"`
-	Ballot   storedBallot `json:"ballot,omitzero"`
-	// Rounds has each question whose vote was repeated.
-	Rounds []storedRound `json:"rounds,omitempty"`
-}
-
 // position is where the presenter is. Lesson is the lesson's key, "" without a presenter.
 type position struct {
-	Lesson string `json:"lesson"`
+	Lesson string
 	lessonstate.Position
-	Click int `json:"click"`
-}
-
-type storedBallot struct {
-	Shown    asked                       `json:"shown"`
-	Repeated asked                       `json:"repeated"`
-	Earlier  [walkthrough.MaxOptions]int `json:"earlier"`
-}
-
-type storedRound struct {
-	asked
-	Round int `json:"round"`
+	Click int
 }
 
 // SavedClass describes a class that can be resumed. ui.SavedClass describes its fields.
 type SavedClass struct {
-	Time         time.Time
-	Places, Step int
+	Time          time.Time
+	Places, Step  int
+	Folder, Aside string
+	IsDamaged     bool
 }
 
 // Keep makes the hall save the class in a folder. ui.Hall.Keep describes it.
 func (h *Hall) Keep(dir, code string, resumes func(SavedClass) (bool, error)) (_ string, err error) {
 	folder := classfile.Folder(dir)
 	folder.RemoveOld()
-	var stored storedClass
-	if changed := folder.Changed(); !changed.IsZero() {
-		unread := folder.Class().Read(&stored)
-		saved := SavedClass{Time: changed, Places: folder.CountPlaces()}
-		if stored.Position.Lesson != "" {
-			saved.Step = stored.Position.Step + 1
-		}
-		switch isWanted, err := resumes(saved); {
-		case err != nil:
+	h.found = readClass(folder, h.lessons)
+	defer func() { h.found = foundClass{} }()
+	if !h.found.changed.IsZero() {
+		if err := h.chooseClass(resumes); err != nil {
 			return "", err
-		case !isWanted:
-			stored = storedClass{}
-			if err := setClassAside(folder, saved); err != nil {
-				return "", err
-			}
-		case unread != nil:
-			stored = storedClass{}
-			if err := h.setAside(folder.Class(), unread); err != nil {
-				return "", err
-			}
 		}
 	}
 	if code != "" {
-		code = cmp.Or(stored.Code, code)
+		code = cmp.Or(h.found.stored.Code, code)
 	}
 	h.files, h.code = folder, code
-	h.resume(stored)
+	h.resume(h.found.stored)
+	h.listPlaces(h.found.places)
 	h.saveClass(&writer{hall: h, file: folder.Class()})
 	return code, nil
 }
 
-// setClassAside keeps the files of a class that is not resumed. A class without students does not replace one that is kept.
-func setClassAside(folder classfile.Folder, saved SavedClass) (err error) {
-	if saved.Places > 0 {
-		_, err = folder.SetAside()
+// chooseClass asks whether the saved class goes on, and sets aside what is not used. A class without students does not
+// replace one that is kept.
+func (h *Hall) chooseClass(resumes func(SavedClass) (bool, error)) error {
+	found := h.found
+	isWanted, err := resumes(found.summarize())
+	switch {
+	case err != nil:
+		return err
+	case !isWanted:
+		h.found = foundClass{}
+		if len(found.places) > 0 {
+			_, err = found.folder.SetAside()
+		}
+	case found.unread != nil && found.folder.Class().Exists():
+		err = h.setAside(found.folder.Class(), found.unread)
 	}
 	return err
 }
 
 func (h *Hall) resume(stored storedClass) {
-	b := stored.Ballot
-	h.presented.set(presented{stored.Position, ballot{shown: b.Shown, repeated: b.Repeated, earlier: b.Earlier}})
+	p, b := stored.Position, stored.Ballot
+	h.presented.set(presented{
+		position{p.Lesson, lessonstate.Position(p.StoredPosition), p.Click},
+		ballot{shown: asked(b.Shown), repeated: asked(b.Repeated), earlier: b.Earlier},
+	})
 	for _, r := range stored.Rounds {
-		h.rounds[r.asked] = r.Round
+		h.rounds[asked(r.storedStep)] = r.Round
 	}
+	h.outlines, h.guessed = stored.listOutlines(), stored.Guessed
+	h.followEdits()
+}
+
+// listOutlines returns the outlines of the lessons that the file names. An outline is nil if it is unknown.
+func (c storedClass) listOutlines() outlines {
+	all := outlines{}
+	maps.Copy(all, c.Outlines)
+	keys := say.Each(c.Rounds, func(r storedRound) string { return r.Lesson })
+	for _, key := range append(keys, c.Position.Lesson, c.Ballot.Shown.Lesson) {
+		if key != "" {
+			all[key] = all[key].OrReleased(key)
+		}
+	}
+	return all
 }
 
 // setAside keeps a file that cannot be read under another name, and tells the teacher.
@@ -123,10 +117,11 @@ func (h *Hall) setAside(file classfile.File, why error) error {
 
 // ResumeLesson returns the lesson with which the presenter begins: that of w, or the one at which the class was saved.
 func (h *Hall) ResumeLesson(w lessons.Walk) lessons.Walk {
-	h.lessons = []*walkthrough.Lesson{w.Lesson}
+	all := []*walkthrough.Lesson{w.Lesson}
 	if w.Course != nil && w.Course.Introduction == nil { // it is a folder
-		h.lessons = w.Course.Lessons
+		all = w.Course.Lessons
 	}
+	h.SetLessons(all)
 	saved := h.presented.get().position
 	if saved.Lesson == "" {
 		return w
@@ -134,7 +129,9 @@ func (h *Hall) ResumeLesson(w lessons.Walk) lessons.Walk {
 	if lesson := lessons.Find(saved.Lesson, w.Lesson.Language, h.lessons); lesson != nil {
 		w.Lesson = lesson
 		isAtEnd := saved.Step >= len(lesson.Steps)
-		w.Progress.Set(lesson, walkthrough.Reached{Step: min(saved.Step, len(lesson.Steps)-1), Done: saved.Ran || isAtEnd})
+		step := min(saved.Step, len(lesson.Steps)-1)
+		isWithheld := lesson.Withholds && lesson.Steps[step].Task != nil
+		w.Progress.Set(lesson, walkthrough.Reached{Step: step, Done: (saved.Ran || isAtEnd) && !isWithheld})
 	}
 	return w
 }
@@ -156,11 +153,15 @@ func (h *Hall) SaveChanges(ctx context.Context) {
 }
 
 func (h *Hall) saveClass(w *writer) {
-	now := h.presented.get()
-	stored := storedClass{Code: h.code, Position: now.position, Ballot: storedBallot{now.ballot.shown, now.ballot.repeated, now.ballot.earlier}}
 	h.mu.Lock()
+	now := h.presented.get()
+	stored := storedClass{
+		Code: h.code, Outlines: maps.Clone(h.outlines), Guessed: h.guessed,
+		Position: storedPosition{now.position.Lesson, lessonstate.StoredPosition(now.position.Position), now.position.Click},
+		Ballot:   storedBallot{storedStep(now.ballot.shown), storedStep(now.ballot.repeated), now.ballot.earlier},
+	}
 	for _, q := range slices.SortedFunc(maps.Keys(h.rounds), compareAsked) {
-		stored.Rounds = append(stored.Rounds, storedRound{q, h.rounds[q]})
+		stored.Rounds = append(stored.Rounds, storedRound{storedStep(q), h.rounds[q]})
 	}
 	h.mu.Unlock()
 	w.report(w.write(stored))
@@ -168,44 +169,4 @@ func (h *Hall) saveClass(w *writer) {
 
 func compareAsked(a, b asked) int {
 	return cmp.Or(strings.Compare(a.Lesson, b.Lesson), cmp.Compare(a.Step, b.Step))
-}
-
-// writer writes one file when its content has changed.
-type writer struct {
-	hall *Hall
-	file classfile.File
-	// content is that of the last write, which was at writtenAt.
-	content   []byte
-	writtenAt time.Time
-	// warning is the one about the last write, nil if that has succeeded.
-	warning *say.Text
-}
-
-func (w *writer) write(value any) error {
-	content, err := json.Marshal(value)
-	if err != nil {
-		return err
-	}
-	if bytes.Equal(content, w.content) && time.Since(w.writtenAt) < touchInterval {
-		return nil
-	}
-	if err := w.file.Write(content); err != nil {
-		return err
-	}
-	w.content, w.writtenAt = content, time.Now()
-	return nil
-}
-
-// report tells the teacher when the writes begin to fail, and when they work again.
-func (w *writer) report(err error) {
-	switch {
-	case err != nil && w.warning == nil:
-		w.warning = say.New("the class is not saved: %s", say.OfError(script.Cause(err)))
-		w.hall.Warn(w.warning)
-	case err == nil && w.warning != nil:
-		if w.hall.warning.get() == w.warning { // another problem stays
-			w.hall.Warn(nil)
-		}
-		w.warning = nil
-	}
 }

@@ -10,53 +10,20 @@ import (
 
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/teach/classfile"
-	"raftviz/ui/internal/teach/handin"
 	"raftviz/ui/internal/teach/lessons"
 )
 
 // This file saves the place of a guest. resumeplace.go reads it again.
-
-// storedPlace is the content of the file of a place. Shelf is the type of a screen's commands: they are written from a
-// json.Marshaler, and read as json.RawMessage.
-type storedPlace[Shelf any] struct {
-	Student handin.Saved `json:"student"`
-	// Progress is Progress.Lessons.
-	Progress  json.RawMessage  `json:"progress,omitempty"`
-	Votes     []storedVote     `json:"votes,omitempty"`
-	Solutions []storedSolution `json:"solutions,omitempty"`
-	// Open has the screens that open when the guest returns, the visible one last. Closed has those that wait for :recover.
-	Open   []storedScreen[Shelf] `json:"open,omitempty"`
-	Closed []storedScreen[Shelf] `json:"closed,omitempty"`
-	// LacksScreens is set if some screens did not fit into the file.
-	LacksScreens bool `json:"lacksScreens,omitempty"`
-}
-
-type storedScreen[Shelf any] struct {
-	Shelf  Shelf               `json:"shelf"`
-	State  screen.ShelvedState `json:"state"`
-	Lesson *lessons.Stored     `json:"lesson,omitempty"`
-}
-
-type storedVote struct {
-	storedRound
-	Option int `json:"option"`
-}
-
-type storedSolution struct {
-	asked
-	Moves  int    `json:"moves"`
-	Script string `json:"script"`
-}
-
-// placeCopy is a place on its way to the file.
-type placeCopy = storedPlace[json.Marshaler]
 
 // copyRequest is the message that asks a guest's program for its part of the place.
 type copyRequest chan<- placeCopy
 
 // copyScreens returns the part of the place that belongs to the updates of the guest's screens.
 func (g *guest) copyScreens(open []*screen.Model) (p placeCopy) {
-	p.Progress, _ = json.Marshal(g.progress.Lessons) // it has only texts and numbers
+	p.Progress, p.replaces = map[string]classfile.Reached{}, g.replaces
+	for key, reached := range g.progress.Lessons {
+		p.Progress[key] = classfile.Reached(reached)
+	}
 	for _, m := range open {
 		if work, ok := screen.CopyWork(m); ok {
 			p.Open = append(p.Open, storeScreen(work))
@@ -78,17 +45,24 @@ func storeScreen(work screen.Copy) storedScreen[json.Marshaler] {
 
 // addResults adds the part of the place that the hall has.
 func (g *guest) addResults(p *placeCopy) {
-	p.Student = g.student.Save()
+	p.Number, p.Student, p.Outlines = g.number, g.student.Save(), outlines{}
 	h := g.hall
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for _, q := range slices.SortedFunc(maps.Keys(h.votes), compareAsked) {
 		if option := h.votes[q][g]; option > 0 {
-			p.Votes = append(p.Votes, storedVote{storedRound{q, h.rounds[q]}, option})
+			p.Votes = append(p.Votes, storedVote{storedRound{storedStep(q), h.rounds[q]}, option})
+			p.Outlines[q.Lesson] = h.outlines[q.Lesson]
 		}
 	}
 	for _, task := range slices.SortedFunc(maps.Keys(g.solutions), compareAsked) {
-		p.Solutions = append(p.Solutions, storedSolution{task, g.solutions[task].moves, g.solutions[task].script})
+		p.Solutions = append(p.Solutions, storedSolution{storedStep(task), g.solutions[task].moves, g.solutions[task].script})
+		p.Outlines[task.Lesson] = h.outlines[task.Lesson]
+	}
+	for key := range p.Progress {
+		if outline := h.outlines[key]; outline != nil {
+			p.Outlines[key] = outline
+		}
 	}
 }
 
@@ -107,7 +81,13 @@ func (s *Seat) savePlace(p placeCopy) (isSaved bool) {
 		err = s.writer.write(p)
 	}
 	s.writer.report(err)
-	return err == nil
+	if err != nil {
+		return false
+	}
+	for _, file := range p.replaces {
+		file.Remove()
+	}
+	return true
 }
 
 // saveChanges saves the place after each update, until ctx ends. A guest who does nothing costs nothing.

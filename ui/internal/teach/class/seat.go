@@ -192,6 +192,7 @@ func (s *Seat) Ended() <-chan struct{} { return s.ended }
 
 // Close ends the screens, and waits for their end.
 func (s *Seat) Close() {
+	defer s.guest.hall.awaitLastSave()()
 	s.guest.hangUp()
 	s.program.Quit()
 	<-s.ended

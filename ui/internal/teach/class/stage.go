@@ -40,6 +40,8 @@ type scenery struct {
 	// pageSince is the result of Walk.Since.
 	pageSince int
 	ballot    ballot
+	// changes is that of the hall while the class sees the bars of a vote, so that each screen draws them again.
+	changes int
 	// hasSlides is set if the lesson is presented, and click is the shown part of its text.
 	hasSlides bool
 	click     int

@@ -109,6 +109,12 @@ func (p *presenter) voteIn(screens []*screen.Model) (vote screen.Vote) {
 	return vote
 }
 
+// showsBars reports whether the class sees the votes on the question of a screen.
+func (p *presenter) showsBars(m *screen.Model) bool {
+	w := m.Mode().Lesson()
+	return w != nil && w.Question() != nil && (w.ShowsResult() || p.ballot.shown == askedIn(w))
+}
+
 // voteItems returns what the presenter can do with the votes on an open question.
 func (p *presenter) voteItems(m *screen.Model) []screen.Item {
 	w := m.Mode().Lesson()

@@ -1,11 +1,12 @@
 // Package classfile keeps the files of a class, so that a later server can resume it. A class has a folder, with one file for
-// itself and one for each place. The package does not know what the files mean.
+// itself and one for each place. Their contents are defined by the packages that save them.
 //
-// Each file is JSON with a format number and a checksum. It is replaced atomically, and only its owner can read it.
+// Each file is JSON with a format number, the release that wrote it, and a checksum. It is replaced atomically, and only its owner can read it.
 package classfile
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"encoding/json"
 	"errors"
@@ -13,6 +14,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime/debug"
+	"sync"
 	"time"
 
 	"raftviz/cluster/disk"
@@ -27,9 +30,12 @@ const (
 	MaxBytes = 4 << 20
 	// MaxAge is how long a class stays after its last change, and a place too.
 	MaxAge = 30 * 24 * time.Hour
-	// maxPlaces leaves room for each student of a full server to log in anew several times.
-	maxPlaces = 2000
+	// MaxPlaces leaves room for each student of a full server to log in anew several times.
+	MaxPlaces = 2000
 )
+
+// Temporary is the pattern of the files that disk.Replace leaves behind if the process is killed.
+const Temporary = ".raftviz-[0-9]*-[0-9]*"
 
 // ErrTooLarge says that a content has more than MaxBytes.
 var ErrTooLarge = say.Errorf("it has more than %d MiB", MaxBytes>>20)
@@ -48,21 +54,21 @@ func (f Folder) Place(owner string) File {
 	return File(filepath.Join(string(f), fmt.Sprintf("place-%.16x.json", sha256.Sum256([]byte(owner)))))
 }
 
-// CountPlaces returns the number of the places that have a file.
-func (f Folder) CountPlaces() (count int) {
+// Places returns the files of the places.
+func (f Folder) Places() (files []File) {
 	entries, _ := os.ReadDir(string(f)) // the folder need not exist
 	for _, e := range entries {
 		if isPlace, _ := filepath.Match("place-*.json", e.Name()); isPlace {
-			count++
+			files = append(files, File(filepath.Join(string(f), e.Name())))
 		}
 	}
-	return count
+	return files
 }
 
 // CheckRoom returns an error if the folder can take no further place.
 func (f Folder) CheckRoom() error {
-	if f.CountPlaces() >= maxPlaces {
-		return say.Errorf("it has %d files, and no more are allowed", maxPlaces)
+	if len(f.Places()) >= MaxPlaces {
+		return say.Errorf("it has %d files, and no more are allowed", MaxPlaces)
 	}
 	return nil
 }
@@ -79,10 +85,16 @@ func (f Folder) Changed() (newest time.Time) {
 }
 
 // RemoveOld removes the files that are older than MaxAge from this folder, and from those of the other classes beside it.
+// From this folder, it also removes the temporary files of a crash. So no server may be using it.
 func (f Folder) RemoveOld() {
+	own, _ := fs.Glob(os.DirFS(string(f)), Temporary) // the patterns are valid
+	for _, name := range own {
+		File(filepath.Join(string(f), name)).Remove()
+	}
 	parent := filepath.Dir(string(f))
-	ours, _ := fs.Glob(os.DirFS(parent), "*/*.json*") // the pattern is valid
-	for _, name := range ours {
+	ours, _ := fs.Glob(os.DirFS(parent), "*/*.json*")
+	temporary, _ := fs.Glob(os.DirFS(parent), "*/"+Temporary)
+	for _, name := range append(ours, temporary...) {
 		path := filepath.Join(parent, name)
 		if info, err := os.Stat(path); err == nil && time.Since(info.ModTime()) > MaxAge {
 			_ = os.Remove(path)               // the next start tries again
@@ -91,10 +103,13 @@ func (f Folder) RemoveOld() {
 	}
 }
 
+// Previous returns the path at which SetAside keeps the files.
+func (f Folder) Previous() string { return string(f) + ".previous" }
+
 // SetAside makes room for a new class. It keeps the files at the returned path. A class that was kept there before gets the
 // time of its last change as an ending.
 func (f Folder) SetAside() (path string, err error) {
-	path = string(f) + ".previous"
+	path = f.Previous()
 	if changed := Folder(path).Changed(); !changed.IsZero() {
 		if err := os.Rename(path, path+changed.Format("-2006-01-02-150405.000000000")); err != nil {
 			return "", err
@@ -106,10 +121,20 @@ func (f Folder) SetAside() (path string, err error) {
 
 // envelope is the JSON of a file.
 type envelope struct {
-	Format   int             `json:"format"`
+	Format int `json:"format"`
+	// Release is missing in the files of 0.13.0.
+	Release  string          `json:"release"`
 	Checksum string          `json:"checksum"`
 	Content  json.RawMessage `json:"content"`
 }
+
+// release returns the version of this program.
+var release = sync.OnceValue(func() string {
+	if info, ok := debug.ReadBuildInfo(); ok && info.Main.Version != "" {
+		return info.Main.Version
+	}
+	return "(devel)"
+})
 
 // sum covers the name too, so that a file which is copied over another one does not open.
 func (f File) sum(content []byte) string {
@@ -122,12 +147,23 @@ func (f File) Exists() bool {
 	return err == nil
 }
 
+// Changed returns the time of the last write, zero if there is no such file.
+func (f File) Changed() time.Time {
+	if info, err := os.Stat(string(f)); err == nil {
+		return info.ModTime()
+	}
+	return time.Time{}
+}
+
+// Remove removes the file if it can.
+func (f File) Remove() { _ = os.Remove(string(f)) }
+
 // Write replaces the file. content is a result of json.Marshal.
 func (f File) Write(content []byte) error {
 	if len(content) > MaxBytes {
 		return ErrTooLarge
 	}
-	text, err := json.Marshal(envelope{format, f.sum(content), content})
+	text, err := json.Marshal(envelope{format, release(), f.sum(content), content})
 	if err != nil {
 		return err
 	}
@@ -151,7 +187,7 @@ func (f File) Read(into any) error {
 	isJSON := json.Unmarshal([]byte(text), &e) == nil && json.Compact(&content, e.Content) == nil
 	switch {
 	case e.Format > format:
-		return say.Errorf("a newer raftviz has written it")
+		return say.Errorf("a newer raftviz has written it: %s", say.Printable(cmp.Or(e.Release, "?")))
 	case !isJSON || e.Format != format || e.Checksum != f.sum(content.Bytes()):
 		return say.Errorf("it is damaged, or was edited")
 	}
@@ -160,10 +196,29 @@ func (f File) Read(into any) error {
 
 // SetAside gives a file that cannot be read another name, and returns its path. It replaces no other file.
 func (f File) SetAside() (path string, err error) {
+	if path, err = f.chooseUnreadPath(); err != nil {
+		return "", err
+	}
+	return path, os.Rename(string(f), path)
+}
+
+// KeepCopy is SetAside for a file that stays in use.
+func (f File) KeepCopy() (path string, err error) {
+	text, err := os.ReadFile(string(f))
+	if err != nil {
+		return "", err
+	}
+	if path, err = f.chooseUnreadPath(); err != nil {
+		return "", err
+	}
+	return path, disk.Replace(path, text, 0o600)
+}
+
+func (f File) chooseUnreadPath() (path string, err error) {
 	for number := 1; ; number++ {
 		path = fmt.Sprintf("%s.%d.unread", f, number)
 		if _, err := os.Lstat(path); errors.Is(err, fs.ErrNotExist) {
-			return path, os.Rename(string(f), path)
+			return path, nil
 		} else if err != nil {
 			return "", err
 		}

@@ -74,16 +74,16 @@ func TestOnlyOldFilesAreRemoved(t *testing.T) {
 		must(t, os.Chtimes(string(file), time.Time{}, time.Now().Add(-age)))
 	}
 	folder.RemoveOld()
-	if !folder.Class().Exists() || folder.CountPlaces() != 0 || File(beside).Exists() {
-		t.Errorf("class: %v, places: %d, other class: %v", folder.Class().Exists(), folder.CountPlaces(), File(beside).Exists())
+	if !folder.Class().Exists() || len(folder.Places()) != 0 || File(beside).Exists() {
+		t.Errorf("class: %v, places: %d, other class: %v", folder.Class().Exists(), len(folder.Places()), File(beside).Exists())
 	}
 }
 
 func TestAFullFolderTakesNoFurtherPlace(t *testing.T) {
 	t.Parallel()
 	folder := Folder(t.TempDir())
-	for i := range maxPlaces {
-		if i == maxPlaces-1 {
+	for i := range MaxPlaces {
+		if i == MaxPlaces-1 {
 			must(t, folder.CheckRoom())
 		}
 		must(t, os.WriteFile(string(folder.Place(fmt.Sprint(i))), nil, 0o600))
@@ -118,5 +118,37 @@ func TestASecondNewClassKeepsTheFirstOneToo(t *testing.T) {
 	places, _ := filepath.Glob(string(folder) + ".previous*/place-*")
 	if len(places) != 2 || !Folder(folder+".previous").Place("ben").Exists() {
 		t.Errorf("the kept places are %v", places)
+	}
+}
+
+func TestTheTemporaryFilesOfACrashAreRemoved(t *testing.T) {
+	t.Parallel()
+	folder := newFolder(t)
+	expired, running := folder+"b", folder+"c"
+	plant := func(in Folder, age time.Duration) File {
+		path := filepath.Join(string(in), ".raftviz-99-0")
+		must(t, os.MkdirAll(string(in), 0o700))
+		must(t, os.WriteFile(path, nil, 0o600))
+		must(t, os.Chtimes(path, time.Time{}, time.Now().Add(-age)))
+		return File(path)
+	}
+	plant(folder, 0)
+	plant(expired, 2*MaxAge)
+	inUse := plant(running, 0)
+	folder.RemoveOld()
+	if !folder.Changed().IsZero() || File(expired).Exists() || !inUse.Exists() {
+		t.Errorf("own: %v, expired: %v, running: %v", folder.Changed(), File(expired).Exists(), inUse.Exists())
+	}
+}
+
+func TestAFileNamesItsRelease(t *testing.T) {
+	t.Parallel()
+	file := newFolder(t).Class()
+	must(t, file.Write([]byte("1")))
+	text, _ := os.ReadFile(string(file))
+	newer := strings.Replace(string(text), `"format":1,"release":"(devel)"`, `"format":2,"release":"v9.0.0"`, 1)
+	must(t, os.WriteFile(string(file), []byte(newer), 0o600))
+	if err := file.Read(new(int)); !strings.Contains(fmt.Sprint(err), "a newer raftviz has written it: v9.0.0") {
+		t.Errorf("the error is %v for %s", err, newer)
 	}
 }

@@ -17,6 +17,7 @@ import (
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/ui/internal/teach/classfile"
 )
 
 const (
@@ -64,12 +65,25 @@ func New(dir string, warn func(*say.Text)) *Folder {
 func (f *Folder) Probe() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
+	f.removeLeftovers()
 	probe, err := os.MkdirTemp(f.dir, ".probe")
 	if err == nil {
 		err = os.Remove(probe)
 	}
 	if err != nil {
 		_ = f.failed(err) // no student waits for it
+	}
+}
+
+// removeLeftovers removes the temporary files of a server that was killed. A new one can belong to a server that runs.
+func (f *Folder) removeLeftovers() {
+	for _, pattern := range []string{classfile.Temporary, "*/" + classfile.Temporary, ".probe[0-9]*"} {
+		names, _ := fs.Glob(os.DirFS(f.dir), pattern) // the patterns are valid
+		for _, name := range names {
+			if file := classfile.File(filepath.Join(f.dir, name)); f.now().Sub(file.Changed()) > time.Minute {
+				file.Remove()
+			}
+		}
 	}
 }
 

@@ -1,13 +1,14 @@
 package handin
 
 import (
+	"cmp"
 	"crypto/rand"
 	"regexp"
 	"slices"
 	"time"
 
-	"raftviz/cluster/grade"
 	"raftviz/cluster/session"
+	"raftviz/ui/internal/teach/classfile"
 )
 
 // This file gives a student their hand-ins back after a restart of the server.
@@ -52,10 +53,26 @@ type Saved struct {
 
 // savedTask is a task.
 type savedTask struct {
-	Help    grade.Header  `json:"help"`
-	Solved  *grade.Header `json:"solved,omitempty"`
-	Waiting *Work         `json:"waiting,omitempty"`
-	Offered time.Time     `json:"offered,omitzero"`
+	Help    classfile.Header  `json:"help"`
+	Solved  *classfile.Header `json:"solved,omitempty"`
+	Waiting *savedWork        `json:"waiting,omitempty"`
+	Offered time.Time         `json:"offered,omitzero"`
+}
+
+type savedWork struct {
+	classfile.Header
+	Session string `json:"Session"`
+}
+
+func (t *task) store() savedTask {
+	saved := savedTask{Help: classfile.StoreHeader(t.help), Offered: t.offered}
+	if t.solved != nil {
+		saved.Solved = new(classfile.StoreHeader(*t.solved))
+	}
+	if t.waiting != nil {
+		saved.Waiting = &savedWork{classfile.StoreHeader(t.waiting.Header), t.waiting.Session}
+	}
+	return saved
 }
 
 // Save returns the state for Resume.
@@ -64,38 +81,79 @@ func (s *Student) Save() Saved {
 	defer s.folder.mu.Unlock()
 	saved := Saved{Place: s.place, Name: s.name}
 	for _, t := range s.tasks {
-		saved.Tasks = append(saved.Tasks, savedTask{t.help, t.solved, t.waiting, t.offered})
+		saved.Tasks = append(saved.Tasks, t.store())
 	}
 	return saved
+}
+
+// Count returns the number of the solved tasks, and of those among them whose solution is not yet written.
+func (s Saved) Count() (solved, waiting int) {
+	for _, t := range s.Tasks {
+		if t.Solved != nil {
+			solved++
+		}
+		if t.Waiting != nil && t.Waiting.Moves > 0 {
+			waiting++
+		}
+	}
+	return solved, waiting
+}
+
+// Absent is a student of a resumed class who has not come back yet. The other fields are the arguments of Join.
+type Absent struct {
+	Saved
+	Number    int
+	Key       string
+	NameOfKey func() string
+}
+
+// ResumeAbsent adds the students to the list, and writes their work that was waiting.
+func (f *Folder) ResumeAbsent(all []Absent) (students []*Student) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.look()
+	for _, a := range all {
+		s := &Student{folder: f, key: a.Key, nameOfKey: a.NameOfKey, number: a.Number}
+		f.students, students = append(f.students, s), append(students, s)
+		s.followKey()
+		s.resume(a.Saved)
+	}
+	return students
 }
 
 // Resume is called after Join if the class is saved. saved is zero for a new place. The files can be newer than it.
 func (s *Student) Resume(saved Saved) {
 	defer s.lock()()
+	s.resume(saved)
+}
+
+func (s *Student) resume(saved Saved) {
 	if s.key == "" {
 		s.resumePlace(saved)
 	}
 	for _, from := range saved.Tasks {
-		t := s.task(&Work{Header: from.Help})
+		t := s.task(&Work{Header: from.Help.Load()})
 		if from.Solved != nil {
-			t.solved = from.Solved
+			t.solved = new(from.Solved.Load())
 		}
-		if t.waiting == nil {
-			t.waiting, t.offered = from.Waiting, from.Offered
+		if t.waiting == nil && from.Waiting != nil {
+			t.waiting, t.offered = &Work{from.Waiting.Load(), from.Waiting.Session}, from.Offered
 		}
 	}
 	_ = s.flush() // the teacher is warned, and the work waits
 }
 
-// resumePlace gives a student without a key their name and their files.
+// resumePlace gives a student without a key their name and their files. If they had another place so far, its files stay theirs.
 func (s *Student) resumePlace(saved Saved) {
 	f := s.folder
-	s.place, s.name = saved.Place, saved.Name
-	if s.place == "" {
-		s.place = rand.Text()
-	}
+	before := s.place
+	s.place = cmp.Or(saved.Place, rand.Text())
+	s.rename(cmp.Or(saved.Name, s.name))
 	f.forgetPlace(s)
 	for _, own := range f.files {
+		if before != "" && own.place == before {
+			s.markAgain(own.Name())
+		}
 		if own.place != s.place {
 			continue
 		}
@@ -104,6 +162,13 @@ func (s *Student) resumePlace(saved Saved) {
 		if s.name == "" {
 			s.name = own.author()
 		}
+	}
+}
+
+// markAgain writes the student's place into one of their files.
+func (s *Student) markAgain(name string) {
+	if text, err := s.folder.read(name); err == nil {
+		_ = s.folder.replace(name, text) // the teacher is warned, and the file still counts
 	}
 }
 

@@ -76,6 +76,10 @@ type lessonMode struct {
 	firstStep int
 	// linked is the position that a link names, until it is shown. A link alone does not change the progress.
 	linked *lessonstate.Position
+	// restarts is set if linked is the position of a restart: see restart.go.
+	restarts bool
+	// outline is nil until the lesson is stored.
+	outline lessonstate.Outline
 }
 
 // Show returns the options for a screen with a lesson.
@@ -184,22 +188,25 @@ func (l *lessonMode) WayBack(m *screen.Model) screen.Action {
 // left it.
 func (l *lessonMode) Start(m *screen.Model, lines []string) {
 	l.supplyKeys(m)
-	m.Begin(lines[0], func(screen.Outcome) {
-		l.walk.Begin(here(m))
-		saved := l.walk.Resume(l.again)
-		first := *cmp.Or(l.linked, &saved)
-		if l.whyVoteIsOpen(m, first) != "" {
-			first = l.walk.Beginning(m.Role().Rights().OpenVote.Step)
-		}
-		l.firstStep = first.Step
-		if l.atTask && saved.Step < first.Step {
-			l.walk.VisitedTask = first.Step
-		}
-		user := m.Role().Rights()
-		l.walk.HasClass = user.Presents
-		l.walk.Withholds = l.walk.Lesson.Withholds && user.InClass || user.GetsNoSolutions
-		l.reach(m, first, m.ExplainLessonsVersion)
-	}, session.OfLesson)
+	m.Begin(lines[0], func(screen.Outcome) { l.begin(m) }, session.OfLesson)
+}
+
+// begin goes from the lesson's new cluster to the first position.
+func (l *lessonMode) begin(m *screen.Model) {
+	l.walk.Begin(here(m))
+	saved := l.walk.Resume(l.again)
+	first := *cmp.Or(l.linked, &saved)
+	if l.whyVoteIsOpen(m, first) != "" {
+		first = l.walk.Beginning(m.Role().Rights().OpenVote.Step)
+	}
+	l.firstStep = first.Step
+	if l.atTask && saved.Step < first.Step {
+		l.walk.VisitedTask = first.Step
+	}
+	user := m.Role().Rights()
+	l.walk.HasClass = user.Presents
+	l.walk.Withholds = l.walk.Lesson.Withholds && user.InClass || user.GetsNoSolutions
+	l.reach(m, first, m.ExplainLessonsVersion)
 }
 
 // returnToStep shows the cluster of the reader's position again. From the harm of a loop, it returns to that loop.
@@ -326,15 +333,20 @@ func (l *lessonMode) endRunning() {
 // Shelve keeps the mode itself. It knows the steps only by their branches and numbers, which a restored session has too.
 func (l *lessonMode) Shelve() screen.Action {
 	l.stepPlayer = stepPlayer{}
-	if l.walk.Running {
+	if l.walk.Running && !l.isRestarting() {
 		l.endRunning()
 	}
 	return func(m *screen.Model) {
 		m.SwitchTo(l)
+		l.noteCuts(m.State().Branches)
 		if l.attempted != nil { // a file does not have them
 			l.needed = l.neededActions(m, l.attempted)
 		}
 		l.supplyKeys(m)
+		if l.isRestarting() {
+			l.restart(m)
+			return
+		}
 		l.showStepView(m)
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"raftviz/cluster/grade"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/teach/lessonstate"
 	"raftviz/walkthrough"
@@ -25,6 +24,10 @@ type Stored struct {
 	// Attempted is the task that the mode has opened, and Judged the one of the session's attempt.
 	Attempted int `json:"attempted"`
 	Judged    int `json:"judged"`
+	// Outline is missing in the files of 0.13.0.
+	Outline lessonstate.Outline `json:"outline,omitempty"`
+	// Restarts is set if the lesson must run its commands again, up to the position of Walk.
+	Restarts bool `json:"restarts,omitempty"`
 }
 
 // Store returns the lesson of a screen's work, nil for none.
@@ -33,20 +36,24 @@ func Store(work screen.Copy) *Stored {
 	if !ok {
 		return nil
 	}
-	walk, hasBegun := l.walk.Store()
-	if !hasBegun {
+	walk, lesson := l.walk.Store(), l.walk.Lesson
+	if l.isRestarting() {
+		walk.Position = lessonstate.StoredPosition(*l.linked)
+	} else if hasBegun := len(walk.Places) > 0; !hasBegun {
 		return nil
 	}
-	lesson := l.walk.Lesson
+	if l.outline == nil {
+		l.outline = lessonstate.OutlineOf(lesson)
+	}
 	return &Stored{
 		Key: lesson.Key(), Language: lesson.Language, Checksum: sumCommands(lesson), HasCourse: l.walk.Course != nil,
-		Walk: walk, FirstStep: l.firstStep,
+		Walk: walk, FirstStep: l.firstStep, Outline: l.outline, Restarts: l.isRestarting(),
 		Attempted: slices.IndexFunc(lesson.Steps, func(s walkthrough.Step) bool { return s.Task != nil && s.Task == l.attempted }),
 		Judged:    slices.IndexFunc(lesson.Steps, func(s walkthrough.Step) bool { return s.Task != nil && &s.Task.Task == work.Task }),
 	}
 }
 
-// sumCommands returns a checksum of all that gives the positions in a lesson their meaning. The teacher can edit the text.
+// sumCommands returns a checksum of all that gives the places of a walk their meaning.
 func sumCommands(l *walkthrough.Lesson) string {
 	sum := sha256.New()
 	fmt.Fprintln(sum, l.Cluster.Command)
@@ -68,30 +75,4 @@ func Find(key, language string, ofTeacher []*walkthrough.Lesson) *walkthrough.Le
 		return ofTeacher[i].In(language)
 	}
 	return walkthrough.OwnLesson(language, key)
-}
-
-// Load returns the mode for screen.NewShelved, and the task of the session's attempt. The mode is nil if the lesson is gone,
-// or if its commands have changed.
-func (s *Stored) Load(ofTeacher []*walkthrough.Lesson, progress *walkthrough.Progress) (mode screen.Mode, judged *grade.Task) {
-	lesson := Find(s.Key, s.Language, ofTeacher)
-	if lesson == nil || sumCommands(lesson) != s.Checksum {
-		return nil, nil
-	}
-	w := Walk{Lesson: lesson, Progress: progress}
-	switch {
-	case s.HasCourse && lessonstate.IsOfCourse(lesson):
-		w.Course = walkthrough.Own(s.Language)
-	case s.HasCourse:
-		w.Course = &walkthrough.Course{Lessons: ofTeacher}
-	}
-	l := newLessonMode(w)
-	l.walk.Load(s.Walk)
-	l.firstStep = s.FirstStep
-	if s.Attempted >= 0 {
-		l.attempted = lesson.Steps[s.Attempted].Task
-	}
-	if s.Judged >= 0 {
-		judged = &lesson.Steps[s.Judged].Task.Task
-	}
-	return l, judged
 }

@@ -30,8 +30,7 @@ func (l *lessonMode) whyBarred(m *screen.Model, p lessonstate.Position) string {
 		if p == (lessonstate.Position{Step: task, Ran: true}) {
 			return l.whyWithheld(m)
 		}
-		isSkipped := l.firstStep <= task && task < p.Step && !l.walk.Passed(task)
-		if isSkipped && l.walk.BuildsOn(task) {
+		if task < p.Step && l.walk.Bars(task, l.firstStep) {
 			return m.T("the next steps would show the solution; solve the task first")
 		}
 	}

@@ -2,61 +2,112 @@ package lessonstate
 
 import (
 	"maps"
-	"slices"
 
 	"raftviz/cluster/grade"
+	"raftviz/cluster/say"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/teach/classfile"
 )
 
-// This file keeps a Walk in the file of a class. Later releases must read the names of these types and of their fields.
+// This file keeps a Walk in the file of a class. Later releases must read these tags.
 
 // Stored is the part of a Walk that belongs to a session. It shares nothing that the Walk changes.
 type Stored struct {
-	Position    Position             `json:"position"`
-	Places      []storedPlace        `json:"places"`
-	Latest      Position             `json:"latest"`
-	Done        []Result             `json:"done"`
-	Answers     map[int]int          `json:"answers"`
-	Attempt     frame.Attempt        `json:"attempt"`
-	Headers     map[int]grade.Header `json:"headers"`
-	VisitedTask int                  `json:"visitedTask"`
-	Withholds   bool                 `json:"withholds"`
-	Running     bool                 `json:"running"`
+	Position    StoredPosition           `json:"position"`
+	Places      []storedPlace            `json:"places"`
+	Latest      StoredPosition           `json:"latest"`
+	Done        []storedResult           `json:"done"`
+	Answers     map[int]int              `json:"answers"`
+	Attempt     storedAttempt            `json:"attempt"`
+	Headers     map[int]classfile.Header `json:"headers"`
+	VisitedTask int                      `json:"visitedTask"`
+	Withholds   bool                     `json:"withholds"`
+	Running     bool                     `json:"running"`
+}
+
+// StoredPosition is a Position in a file.
+type StoredPosition struct {
+	Step int  `json:"Step"`
+	Ran  bool `json:"Ran"`
 }
 
 type storedPlace struct {
-	Position
-	Location
+	StoredPosition
+	Branch string `json:"Branch"`
+	At     int    `json:"At"`
 }
 
-// Store returns the state for Load. ok is false before Begin.
-func (w *Walk) Store() (s Stored, ok bool) {
-	if w.places == nil {
-		return s, false
+type storedResult struct {
+	Right   int      `json:"Right"`
+	Outputs []string `json:"Outputs"`
+}
+
+// storedAttempt is a frame.Attempt.
+type storedAttempt struct {
+	storedStanding
+	Hints    int    `json:"Hints"`
+	Searched bool   `json:"Searched"`
+	Move     string `json:"Move"`
+	Student  int    `json:"Student"`
+	Held     uint64 `json:"Held"`
+}
+
+type storedStanding struct {
+	Branch   string `json:"Branch"`
+	Start    int    `json:"Start"`
+	Newest   int    `json:"Newest"`
+	Moves    int    `json:"Moves"`
+	Faults   int    `json:"Faults"`
+	Reached  bool   `json:"Reached"`
+	Broken   string `json:"Broken"`
+	Script   string `json:"Script"`
+	IsUndone bool   `json:"IsUndone"`
+}
+
+func storeAttempt(a frame.Attempt) storedAttempt {
+	return storedAttempt{
+		storedStanding: storedStanding(a.Standing), Hints: a.Hints, Searched: a.Searched, Move: a.Move, Student: a.Student, Held: uint64(a.Held),
 	}
-	s = Stored{
-		Position: w.Position, Latest: w.latest, Done: slices.Clone(w.Done), Answers: maps.Clone(w.Answers), Attempt: w.Attempt,
-		Headers: map[int]grade.Header{}, VisitedTask: w.VisitedTask, Withholds: w.Withholds, Running: w.Running,
+}
+
+func (a storedAttempt) load() frame.Attempt {
+	return frame.Attempt{
+		Standing: grade.Standing(a.storedStanding), Hints: a.Hints, Searched: a.Searched, Move: a.Move, Student: a.Student, Held: grade.Held(a.Held),
+	}
+}
+
+// Store returns the state for Load. It has no places before Begin.
+func (w *Walk) Store() Stored {
+	s := Stored{
+		Position: StoredPosition(w.Position), Latest: StoredPosition(w.latest), Answers: maps.Clone(w.Answers), Attempt: storeAttempt(w.Attempt),
+		Done:    say.Each(w.Done, func(r Result) storedResult { return storedResult(r) }),
+		Headers: map[int]classfile.Header{}, VisitedTask: w.VisitedTask, Withholds: w.Withholds, Running: w.Running,
 	}
 	for p := (Position{-1, true}); len(s.Places) < len(w.places); p = w.After(p) {
-		s.Places = append(s.Places, storedPlace{p, w.places[p]})
+		s.Places = append(s.Places, storedPlace{StoredPosition(p), w.places[p].Branch, w.places[p].At})
 	}
 	for step, header := range w.headers {
-		s.Headers[step] = *header
+		s.Headers[step] = classfile.StoreHeader(*header)
 	}
-	return s, true
+	return s
 }
 
 // Load continues a stored walk, instead of Begin. Its lesson must have the same steps.
 func (w *Walk) Load(s Stored) {
-	w.Position, w.latest, w.Done, w.Attempt = s.Position, s.Latest, s.Done, s.Attempt
+	w.Position, w.latest, w.Attempt = Position(s.Position), Position(s.Latest), s.Attempt.load()
+	w.Done = say.Each(s.Done, func(r storedResult) Result { return Result(r) })
 	w.VisitedTask, w.Withholds, w.Running = s.VisitedTask, s.Withholds, s.Running
 	maps.Copy(w.Answers, s.Answers)
-	w.places = map[Position]Location{}
-	for _, p := range s.Places {
-		w.places[p.Position] = p.Location
-	}
+	w.places = s.loadPlaces()
 	for step, header := range s.Headers {
-		w.headers[step] = &header
+		w.headers[step] = new(header.Load())
 	}
+}
+
+func (s Stored) loadPlaces() map[Position]Location {
+	places := map[Position]Location{}
+	for _, p := range s.Places {
+		places[Position(p.StoredPosition)] = Location{p.Branch, p.At}
+	}
+	return places
 }

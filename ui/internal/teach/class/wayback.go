@@ -1,0 +1,94 @@
+package class
+
+import (
+	tea "github.com/charmbracelet/bubbletea"
+
+	"raftviz/cluster/say"
+	"raftviz/ui/internal/screen"
+)
+
+// This file shows a guest without a key the way back to their place, and lets the presenter help one who has lost it. The
+// ssh command is a secret. It is only in the frames of its own guest: a stage has no part of a frame.
+
+// wideTopRow is the width from which the top row has room for the command and for whole words.
+const wideTopRow = 110
+
+// addWayBack returns the text of the top row. about is what it says otherwise.
+func (g *guest) addWayBack(m *screen.Model, about string) string {
+	if g.width < wideTopRow {
+		about = g.whoseInShort(m)
+	} else if !g.hall.Presented() {
+		about = m.F("student %d", g.number) + " · " + about
+	}
+	return g.back.Command + " · " + about
+}
+
+// whoseInShort is whose for a narrow screen.
+func (g *guest) whoseInShort(m *screen.Model) string {
+	shown := 0
+	if g.hall.Presented() {
+		shown = g.hall.stage.get().student
+	}
+	switch {
+	case shown == g.number:
+		return m.T("class sees it")
+	case g.following[m] == nil:
+		return m.F("yours: %d", g.number)
+	case shown != 0:
+		return m.F("student %d", shown)
+	}
+	return m.F("you: %d", g.number)
+}
+
+// explainReturn tells a guest with a new place how to reach an earlier one.
+func (g *guest) explainReturn() {
+	if g.key.Fingerprint != "" || !g.hall.AwaitsReturns() {
+		return
+	}
+	g.tell(
+		say.New("This class was resumed, and this is a new, empty place."),
+		say.New("If you had a place before, quit, and use the ssh command from the top row of your old screen."),
+		say.New("If you have lost that command, ask your teacher to give your place back. You are now student %d.", g.number),
+	)
+}
+
+// giveItems returns the item with which the presenter gives a place back, nil if there is no such place.
+func (h *Hall) giveItems(m *screen.Model) []screen.Item {
+	if len(h.selectPlaces(place.isLeft)) == 0 || len(h.selectPlaces(place.isConnected)) == 0 {
+		return nil
+	}
+	return []screen.Item{{Key: "g", Does: m.T("give a student their place back"), About: m.T("only on your screen: mind the projector"), Act: func(m *screen.Model) {
+		choosePlace(m, m.T("which place?"), h.selectPlaces(place.isLeft), func(m *screen.Model, from int) {
+			title := m.F("who gets the place of student %d?", from)
+			choosePlace(m, title, h.selectPlaces(place.isConnected), func(m *screen.Model, to int) { h.giveAndReport(m, from, to) })
+		})
+	}}}
+}
+
+// choosePlace opens a menu. Its rows stay, so that a student who comes or goes does not move the selection.
+func choosePlace(m *screen.Model, title string, places []place, then func(m *screen.Model, number int)) {
+	if len(places) == 0 {
+		m.ShowAnswer(m.T("nobody is left to choose"))
+		return
+	}
+	items := say.Each(places, func(p place) screen.Item {
+		return screen.Item{
+			Does: m.Say(p.describe()), About: m.T("a student finds their number in the top row of their screen"),
+			Act: func(m *screen.Model) { then(m, p.number) },
+		}
+	})
+	m.OpenMenu(screen.Menu{Title: title, Items: func(*screen.Model) []screen.Item { return items }})
+}
+
+func (h *Hall) giveAndReport(m *screen.Model, from, to int) {
+	m.Async(func() tea.Msg {
+		err := h.GivePlace(from, to)
+		return func() {
+			if err != nil {
+				m.ShowFailure(err)
+				return
+			}
+			m.ShowAnswer(m.F("student %d now has the place of student %d", to, from))
+		}
+	})
+}
