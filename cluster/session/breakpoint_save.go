@@ -3,7 +3,6 @@ package session
 import (
 	"cmp"
 	"fmt"
-	"hash/crc32"
 	"regexp"
 	"slices"
 	"strconv"
@@ -14,10 +13,13 @@ import (
 )
 
 // A saved session has its breakpoints in comments above its endLine, so a replay does not see them. Files of 0.12.0 have them
-// below that line.
+// below that line. Neither the checksum nor the line numbers of pins count them.
 
 // savedBreakpoint matches such a comment: # watch: "leader".
 var savedBreakpoint = regexp.MustCompile(`(?m)^# (breakpoint|watch): (.*)$`)
+
+// breakpointLine matches the whole line of such a comment, also if a user has typed it with other blanks.
+var breakpointLine = regexp.MustCompile(`(?m)^[ \t]*#[ \t\x{a0}]*(breakpoint|watch):.*\n`)
 
 // maxRestored limits the conditions that somebody else's file adds to each step.
 const maxRestored = 100
@@ -34,7 +36,6 @@ func WithBreakpoints(saved string, breakpoints []Breakpoint) string {
 	if missing != nil {
 		return commands
 	}
-	end.commands = crc32.ChecksumIEEE([]byte(commands))
 	return commands + end.String()
 }
 

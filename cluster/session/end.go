@@ -14,7 +14,7 @@ import (
 type endLine struct {
 	// steps is the number of the newest step.
 	steps int
-	// commands is the checksum of the file's text before the line.
+	// commands is the checksum of the file's text before the line: see sumCommands.
 	commands uint32
 	// fields is the id of the layout, which says what state covers.
 	fields uint32
@@ -35,7 +35,7 @@ func (e endLine) String() string {
 func (b *branch) endLine(commands string) endLine {
 	v := b.lab.View()
 	l := layoutToSave(v)
-	return endLine{b.newest(), crc32.ChecksumIEEE([]byte(commands)), l.id, l.sum(v)}
+	return endLine{b.newest(), sumCommands(commands), l.id, l.sum(v)}
 }
 
 // windowsLineEnd also matches a line end that was converted twice.
@@ -59,9 +59,8 @@ func cutEnd(text string) (commands string, e endLine, missing *say.Text) {
 	return text[:at], e, nil
 }
 
-// intactPart returns the commands of a saved session with their endLine, if they are as "save" wrote them. Otherwise both are
-// zero. Further lines can follow, and a terminal can have added blanks to each line.
-func intactPart(text string) (commands string, e endLine) {
+// savedPart is cutEnd for a text in which further lines can follow the endLine. Both results are zero without a valid one.
+func savedPart(text string) (commands string, e endLine) {
 	at := strings.LastIndex(text, endMark)
 	if at < 0 {
 		return "", endLine{}
@@ -71,6 +70,13 @@ func intactPart(text string) (commands string, e endLine) {
 	if missing != nil {
 		return "", endLine{}
 	}
+	return commands, e
+}
+
+// intactPart is savedPart for commands that are as "save" wrote them. Otherwise both results are zero. A terminal can have
+// added blanks to each line.
+func intactPart(text string) (commands string, e endLine) {
+	commands, e = savedPart(text)
 	if !e.covers(commands) {
 		commands = trailingBlanks.ReplaceAllString(commands, "")
 	}
@@ -82,9 +88,14 @@ func intactPart(text string) (commands string, e endLine) {
 
 var trailingBlanks = regexp.MustCompile(`(?m)[ \t]+$`)
 
-// covers reports whether these are the commands that were saved.
+// sumCommands returns the checksum of the text above an endLine. It leaves out the breakpoints, which users edit.
+func sumCommands(commands string) uint32 {
+	return crc32.ChecksumIEEE([]byte(breakpointLine.ReplaceAllString(commands, "")))
+}
+
+// covers reports whether these are the commands that were saved. The checksum of 0.13.0 includes the breakpoints.
 func (saved endLine) covers(commands string) bool {
-	return crc32.ChecksumIEEE([]byte(commands)) == saved.commands
+	return crc32.ChecksumIEEE([]byte(commands)) == saved.commands || sumCommands(commands) == saved.commands
 }
 
 // matches reports whether a view is known to be the saved state.

@@ -2,7 +2,6 @@ package session
 
 import (
 	"fmt"
-	"hash/crc32"
 	"strconv"
 	"strings"
 )
@@ -21,16 +20,16 @@ func WithHeader(text, header string) string {
 	_, added, _ := strings.Cut(text[strings.LastIndex(text, endMark):], "\n")
 	body, removed := cutHeader(commands)
 	commands = header + movePins(body, strings.Count(header, "\n")-removed)
-	end.commands = crc32.ChecksumIEEE([]byte(commands))
+	end.commands = sumCommands(commands)
 	return commands + end.String() + added
 }
 
-// cutHeader returns a script without the comments at its beginning, and their number.
+// cutHeader returns a script without the comments at its beginning, and the number of those that pins count.
 func cutHeader(text string) (body string, lines int) {
-	for ; strings.HasPrefix(text, "#"); lines++ {
-		_, text, _ = strings.Cut(text, "\n")
+	for body = text; strings.HasPrefix(body, "#"); lines++ {
+		_, body, _ = strings.Cut(body, "\n")
 	}
-	return text, lines
+	return body, lines - len(breakpointLine.FindAllString(strings.TrimSuffix(text, body), -1))
 }
 
 // movePins adds an offset to the line that each pin names.

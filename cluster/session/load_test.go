@@ -82,13 +82,14 @@ func TestLoadComparesTheChecksums(t *testing.T) {
 		t.Fatal(err)
 	}
 	const same = "the replay ended in the same state"
+	const withoutPins = `; the session was edited, so its pins are not used (the comments "# line")`
 	for _, tt := range []struct{ name, text, want string }{
 		{"as saved", text, same},
 		{"with other line ends", strings.ReplaceAll(text, "\n", "\r\n"), same},
 		{"without the last line end", strings.TrimSuffix(text, "\n"), same},
-		{"with a comment added", "# A comment.\n" + text, same},
+		{"with a comment added", "# A comment.\n" + text, same + withoutPins},
 		{"with a command changed", strings.Replace(text, "run 60", "run 59", 1),
-			"the replay ended in another state: the file was changed after it was saved"},
+			"the replay ended in another state: the file was changed after it was saved" + withoutPins},
 		{"with another number of steps", ending(func(e *endLine) { e.steps, e.state = 7, 0 }),
 			"the replay ended in another state: the saved session had 7 steps"},
 		{"with another state", ending(func(e *endLine) { e.state = 0 }),
@@ -96,7 +97,7 @@ func TestLoadComparesTheChecksums(t *testing.T) {
 		{"of another version", ending(func(e *endLine) { e.fields = 0 }),
 			"another version of raftviz saved the file, so the states are not compared"},
 		{"cut short", text[:strings.Index(text, "crash 3")], "the file has no checksums to compare with"},
-		{"cut short in the last line", text[:len(text)-7], "the line with the checksums is damaged or not the last, so nothing is compared"},
+		{"cut short in the last line", text[:len(text)-7], `the line "# end:" is damaged or missing, so the pins are not used (the comments "# line")`},
 		{"with a command behind the end", text + "tick 1\n", "the line with the checksums is damaged or not the last, so nothing is compared"},
 		{"of the first format", string(old), "an older version of raftviz wrote the checksums in the file, so they are ignored"},
 	} {

@@ -42,6 +42,26 @@ func pinComment(c command.Command, line, steps int) string {
 
 // readPins returns the pins in a saved session, by the number of their command's line.
 func readPins(text string) map[int]pin.Pin {
+	saved := readPinComments(text)
+	if len(saved) == 0 {
+		return nil
+	}
+	pins, inFile, counted := map[int]pin.Pin{}, 0, 0
+	for line := range strings.Lines(text) {
+		inFile++
+		if strings.Contains(line, "#") && breakpointLine.MatchString(line) {
+			continue
+		}
+		counted++
+		if p, ok := saved[counted]; ok {
+			pins[inFile] = p
+		}
+	}
+	return pins
+}
+
+// readPinComments returns the pins by the numbers in their comments, which count no line with a breakpoint.
+func readPinComments(text string) map[int]pin.Pin {
 	pins := map[int]pin.Pin{}
 	for comment := range strings.Lines(text) {
 		if !strings.HasPrefix(comment, pinMark) {

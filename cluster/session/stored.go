@@ -26,9 +26,11 @@ type Stored struct {
 	missing  *say.Text
 	// firstFormat has the lines of a session of the first format, nil for other files.
 	firstFormat []string
-	// differs says where the replay first differs from the file, and edited names a loop whose file has changed. Both
-	// can be nil.
+	// differs says where the replay first differs from the file, and edited names a loop whose file has changed, or says that
+	// the pins are not used. Both can be nil.
 	differs, edited *say.Text
+	// ignoresPins is set if the file has pins that cannot be used.
+	ignoresPins bool
 }
 
 // fileState says whether "save" has written a file, and whether the file is still the same.
@@ -64,8 +66,7 @@ func (st *Stored) Pin(on *Session) (err error) {
 	pins := readPins(st.commands)
 	commands, end := intactPart(st.script.Text())
 	if commands == "" {
-		st.edited = replacedLoop(st.script.Lines, pins, on.files)
-		return nil
+		return st.pinEdited(on, pins)
 	}
 	intact := Stored{script: st.script, state: intactSession, commands: commands, end: end}
 	if len(pins) > 0 {
@@ -94,25 +95,6 @@ func editedLoop(lines []script.Line, files userfile.Access) *say.Text {
 	return nil
 }
 
-// replacedLoop is editedLoop for a session that was changed, and whose pins therefore do not count.
-func replacedLoop(lines []script.Line, pins map[int]pin.Pin, files userfile.Access) *say.Text {
-	saved := map[string]bool{}
-	for _, p := range pins {
-		if p.Source != nil {
-			saved[p.Source.Text] = true
-		}
-	}
-	for _, l := range lines {
-		if len(saved) == 0 || !loadsLoop(l.Command) {
-			continue
-		}
-		if now, err := files.Read(l.Command.File(), userfile.Script); err == nil && !saved[now] {
-			return say.New("the session was edited, so the nodes run the new text of %s", l.Command.File())
-		}
-	}
-	return nil
-}
-
 // Ran takes the error of a line, and the cluster after it. It returns a *script.Error if the next line must not run.
 //
 // All checks in a saved session held when it was saved. If one fails now, raftviz has changed, and the session
@@ -123,6 +105,8 @@ func (st *Stored) Ran(line script.Line, lab *cluster.Lab, err error) error {
 	case st.state == intactSession && errors.As(err, new(*command.Unmet)):
 		what = say.New("%s no longer holds", line.Command.String())
 	case st.IsSession() && endedWithRefusedLoop(line.Command, err):
+	case endingOf(err) == stoppedEarly && st.ignoresPins && loadsLoop(line.Command):
+		return &script.Error{Name: st.script.Name, Line: line.Number, Err: say.Errorf("%w; %s", err, st.edited)}
 	case endingOf(err) == stoppedEarly:
 		return &script.Error{Name: st.script.Name, Line: line.Number, Err: err}
 	case line.Number < len(st.firstFormat) && lab != nil:
