@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/node"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
@@ -19,17 +20,38 @@ type StoreRestart struct {
 // with which it went down, and skips the committed entries that the store has. If raft refuses Config.Applied, the node stays
 // down, and the new step says why.
 func (l *Lab) RestartWithStore(id view.NodeID, r StoreRestart) error {
+	return l.RestartWithPinnedStore(id, r, pin.Pin{})
+}
+
+// RestartWithPinnedStore is RestartWithStore for a command with a pin.
+func (l *Lab) RestartWithPinnedStore(id view.NodeID, r StoreRestart, p pin.Pin) error {
 	kept, err := l.keptStore(id)
 	if err != nil {
 		return err
 	}
+	if p.Release == pin.Release13 {
+		kept = kept.WithoutRemoval()
+	}
 	if r.Applied != nil {
+		if p.RefusesWrongApplied && breaksContract(*r.Applied, kept.Index(), l.Node(id).Disk) {
+			return pin.ErrWrongApplied
+		}
 		kept = kept.WithConfigApplied(*r.Applied)
 	}
 	if r.InStages {
 		return l.beginStart(id, kept)
 	}
 	return l.restartAtOnce(id, kept)
+}
+
+// breaksContract reports whether a Config.Applied makes raft skip entries or panic. The store's own index does not count,
+// although raft panics for it if a crash has lost the commit index.
+func breaksContract(applied, stored uint64, d *view.Disk) bool {
+	stored = max(stored, d.Snapshot) // the node loads a newer snapshot
+	if applied == 0 || applied == stored {
+		return false
+	}
+	return applied > min(stored, d.Commit) || applied < d.Snapshot
 }
 
 // keptStore returns the store of node id, which must be down, and one of the lab's own nodes with the usual Ready loop.

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"raftviz/cluster"
+	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -49,3 +50,11 @@ func equivalentsOfRestart(a Args) string {
 	}
 	return ""
 }
+
+// ignoredRemoval reports whether a release let a removed node run on after this restart.
+func ignoredRemoval(a Args, r pin.Release, _ bool) bool { return keepsStore(a) && r == pin.Release13 }
+
+// restartApplied is the faultyForm of a restart with applied=. A goal that names it in "only" or "allow" admits each index.
+const restartApplied = "restart-applied"
+
+func isRestartApplied(word string) bool { return word == restartApplied }

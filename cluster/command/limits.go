@@ -20,7 +20,7 @@ func Admit(limits Args, c Command, faults int) error {
 		return say.Errorf("%s: the goal does not allow this command", form)
 	case equivalent != "":
 		return say.Errorf("%s: this counts as %s, which the goal does not allow", spec.Name, equivalent)
-	case leavesOut(limits, spec):
+	case leavesOut(limits, spec) && !namesForm(limits, form):
 		return say.Errorf("%s: the goal does not allow this command; it allows %s, and running the cluster", spec.Name, strings.Join(limits.names("only"), ", "))
 	case isLimited && c.IsFault() && faults >= most:
 		return say.Errorf("%s: this is fault %d; the goal allows %d", spec.Name, faults+1, most)
@@ -47,6 +47,11 @@ func leavesOut(limits Args, spec *Spec) bool {
 	isHarmless := spec.Run == nil || spec.OnlyRunsSchedule() || spec.Does(ChecksSafety, AddsNote)
 	isNamed := slices.Contains(only, spec.Name) || slices.Contains(limits.names("allow"), spec.Name)
 	return only != nil && !isHarmless && !isNamed
+}
+
+// namesForm reports whether "only" or "allow" names the faultyForm of a command.
+func namesForm(limits Args, form string) bool {
+	return slices.Contains(limits.names("only"), form) || slices.Contains(limits.names("allow"), form)
 }
 
 // names returns an argument that is a list of names, nil if the command has no such argument.

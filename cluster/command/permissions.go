@@ -17,10 +17,12 @@ const MaxFaults = 1000
 var RuleBreakers []string
 
 // behaviours returns the permissions that are no settings.
-func behaviours() []string { return slices.Concat(RuleBreakers, rule.Algorithm.Names()) }
+func behaviours() []string {
+	return slices.Concat(RuleBreakers, []string{restartApplied}, rule.Algorithm.Names())
+}
 
 // permissions is a list of what a student may choose: settings of the cluster, and behaviours.
-var permissions = oneWord(say.Word("settings of cluster, and violate, obey, raftexample, loop, and rules of the algorithm, separated by commas"), []string(nil),
+var permissions = oneWord(say.Word("settings of cluster, and violate, obey, raftexample, loop, restart-applied, and rules of the algorithm, separated by commas"), []string(nil),
 	func(word string) ([]string, error) {
 		names := strings.Split(word, ",")
 		for _, name := range names {
@@ -33,10 +35,10 @@ var permissions = oneWord(say.Word("settings of cluster, and violate, obey, raft
 	func(names []string) string { return strings.Join(names, ",") },
 ).withCandidates(func(*view.View) []string { return behaviours() })
 
-// actingCommands is a list of commands that change the cluster. forbiddenMoves can also have the forms of a command that
-// are faults, such as "restart-alone".
+// actingCommands is a list of commands that change the cluster, and can have restartApplied. forbiddenMoves can have each
+// form of a command that is a fault, such as "restart-alone".
 var (
-	actingCommands = commandList(func(string) bool { return false })
+	actingCommands = commandList(isRestartApplied)
 	forbiddenMoves = commandList(isFaultyForm)
 )
 

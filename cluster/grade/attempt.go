@@ -64,7 +64,7 @@ func (t *Task) Resume(on *session.Session, shelf *session.Shelf) (a *Attempt) {
 func (t *Task) rules(p *progress, start int) session.Rules {
 	admit := func(moves []session.Move, next command.Command) error { return t.Limits.Admit(next, faultsIn(moves)) }
 	forget := func() { *p = *newProgress(t, start) }
-	return session.Rules{Admit: admit, See: p.see, Forget: forget, Solution: t.acts()}
+	return session.Rules{Admit: admit, Restrict: t.Limits.restrict, See: p.see, Forget: forget, Solution: t.acts()}
 }
 
 // Standing returns the state after all moves. While the session is on another branch, it repeats its last result.

@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/disk"
+	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/internal/input/userfile"
 	"raftviz/cluster/program"
 	"raftviz/cluster/say"
@@ -122,7 +123,7 @@ func (g *Goal) gradeText(path, text, dir string, steps int) (r Result, err error
 		return r, err
 	}
 	r = Result{File: path, Of: g.of, Missing: []Missing{}}
-	stopped := runStudent(on, path, sub.lines, steps, func(c command.Command) error { return run(on, c) })
+	stopped := runStudent(on, path, sub.lines, steps, func(c command.Command) error { return run(on, g.limits.restrict(c)) })
 	switch err := cmp.Or(stopped, sub.bad); {
 	case disk.IsMachineError(err):
 		return r, describe(err)
@@ -285,7 +286,7 @@ func isRefusal(err error) bool { return errors.As(err, new(refusal)) }
 
 // markRefusal returns the error of a command, as a refusal if it is one.
 func markRefusal(c command.Command, err error) error {
-	if err != nil && command.IsLoopFile(c.File()) || errors.Is(err, program.ErrUnsupported) {
+	if err != nil && command.IsLoopFile(c.File()) || errors.Is(err, program.ErrUnsupported) || errors.Is(err, pin.ErrWrongApplied) {
 		return refusal{err}
 	}
 	return err

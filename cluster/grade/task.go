@@ -47,7 +47,7 @@ func (t *Task) acts() (acts []command.Command) {
 
 // Goal returns the limits and the checks, as a lesson writes them.
 func (t *Task) Goal() []string {
-	lines := []string{command.Command{Spec: command.Find("student"), Args: command.Args(t.Limits)}.String()}
+	lines := []string{command.Command{Spec: command.Find("student"), Args: command.Args(t.Limits.withoutWrongApplied())}.String()}
 	for _, c := range t.Always {
 		lines = append(lines, "always "+c.Condition().String())
 	}

@@ -16,13 +16,15 @@ type KeptStore struct {
 	state     *kv.State
 	index     uint64
 	confState raftpb.ConfState
+	// removed is set if the node has applied its own removal.
+	removed bool
 	// configApplied is the value of raft's Config.Applied, nil for the store's index.
 	configApplied *uint64
 }
 
 // KeepStore returns the node's store for Config.KeptStore of its next start.
 func (n *Node) KeepStore() *KeptStore {
-	return &KeptStore{state: n.store.State(), index: n.applied, confState: n.confState}
+	return &KeptStore{state: n.store.State(), index: n.applied, confState: n.confState, removed: n.removed}
 }
 
 // WithConfigApplied returns the same store for a node that sets raft's Config.Applied to index, instead of the store's index.
@@ -30,6 +32,15 @@ func (s KeptStore) WithConfigApplied(index uint64) *KeptStore {
 	s.configApplied = &index
 	return &s
 }
+
+// WithoutRemoval returns the same store for a node that does not notice that it has applied its own removal.
+func (s KeptStore) WithoutRemoval() *KeptStore {
+	s.removed = false
+	return &s
+}
+
+// Index returns the index of the last entry that the store has applied.
+func (s *KeptStore) Index() uint64 { return s.index }
 
 // keptStore returns the store with which the node starts. It is nil if the store was only in memory, and if the recovered
 // snapshot is newer. A crash between save-wal and apply-snapshot leaves such a snapshot, and the node must load it.
@@ -87,6 +98,8 @@ func (n *Node) beginReplay() {
 		kept := view.KeptStoreEvent(n.cfg.ID, index, replay.ConfigApplied)
 		if n.keptStore() == nil {
 			kept.Term = n.start.recovered.Snapshot.Metadata.Term
+		} else {
+			n.removed = n.cfg.KeptStore.removed // the node does not apply its removal again
 		}
 		n.emit(kept)
 	}
@@ -103,8 +116,9 @@ func (n *Node) unfinishedReplay() *view.Replay {
 	return n.replay
 }
 
-// skipApplied returns the committed entries that a kept store lacks, and emits an event for the others. raftexample's
-// entriesToApply and etcd's consistent index do the same.
+// skipApplied returns the committed entries that a kept store lacks, and emits an event for the others. It can skip
+// membership changes too, because raftStorage gives raft the kept ConfState. etcd gives raft the ConfState of its snapshot,
+// so it calls ApplyConfChange also for the entries up to its consistent index (EtcdServer.apply).
 func (n *Node) skipApplied(entries []raftpb.Entry) []raftpb.Entry {
 	skipped := n.replay.Skipped(entries)
 	if len(skipped) > 0 {

@@ -14,6 +14,8 @@ import (
 type Rules struct {
 	// Admit returns an error if a command may not follow the moves.
 	Admit func(moves []Move, next command.Command) error
+	// Restrict returns an admitted command with the pin that makes the cluster check it further. It can be nil.
+	Restrict func(command.Command) command.Command
 	// See is called with each new step. Its error ends the command.
 	See func(lab *cluster.Lab, step int) error
 	// Forget drops all steps that See has got. It can be nil. After Session.Shelve, See gets them again, from the first one.
@@ -84,6 +86,9 @@ func (s *Session) move(c command.Command, options []Option) (output say.Sayer, e
 	moves := attempt.moves(at)
 	if err := attempt.rules.Admit(moves, c); err != nil {
 		return nil, err
+	}
+	if restrict := attempt.rules.Restrict; restrict != nil {
+		c = restrict(c)
 	}
 	before := *attempt
 	if s.past() {

@@ -222,3 +222,24 @@ func TestARestartOfAProgramThatLacksTheArgumentIsNoFault(t *testing.T) {
 		t.Error("the command is a fault")
 	}
 }
+
+func TestARemovedNodeStopsAlsoWithItsStore(t *testing.T) {
+	t.Parallel()
+	for _, cluster := range eachRaft {
+		for _, restart := range []string{"restart 1 applied=store", "restart 1 applied=0", "restart 1 slowly applied=store; ready 1"} {
+			s := scripted(t, cluster+withPut+"transfer 2; settle; remove 1; run 3; "+restart+"; run 1; "+restart+"; run 1")
+			if n := s.View().Node(1); n.Up || !n.Removed {
+				t.Errorf("%s; %s: n1 has up=%v and removed=%v", cluster, restart, n.Up, n.Removed)
+			}
+		}
+	}
+}
+
+// 0.13.0 has saved the file itself.
+func TestReleasedSessionsKeepARemovedNodeThatRanOn(t *testing.T) {
+	s := newSession(t)
+	loadsWhole(t, s, readFile(t, "testdata/removed-15da7045.raft"))
+	if loadsWhole(t, s, mustSave(t, s)); !s.View().Node(1).Up {
+		t.Error("n1 is down")
+	}
+}

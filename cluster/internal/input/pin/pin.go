@@ -2,7 +2,10 @@
 // that a replay makes the same steps after a file was edited or a condition was corrected.
 package pin
 
-import "raftviz/cluster/view"
+import (
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
 
 // Pin has what a replay of one command needs besides its text. The zero value changes nothing.
 type Pin struct {
@@ -16,7 +19,13 @@ type Pin struct {
 	Release Release
 	// ByKey is set if a key or a menu has chosen the nodes. It changes no replay, but only the runs with other settings.
 	ByKey bool
+	// RefusesWrongApplied makes "restart" fail with ErrWrongApplied for an index that breaks raft's contract. A goal sets it.
+	// It is not saved, because such a command makes no step.
+	RefusesWrongApplied bool
 }
+
+// ErrWrongApplied is the error of a command that RefusesWrongApplied has stopped.
+var ErrWrongApplied = say.Errorf("restart-applied: the goal does not allow an index that breaks raft's contract; use applied=store or applied=0")
 
 // Release is the number of a release. The zero value stands for this build.
 type Release string
@@ -25,10 +34,11 @@ type Release string
 const (
 	Release09 Release = "0.9.0"
 	Release10 Release = "0.10.0"
+	Release13 Release = "0.13.0"
 )
 
 // Releases has these releases, the newest first.
-var Releases = []Release{Release10, Release09}
+var Releases = []Release{Release13, Release10, Release09}
 
 // Source is the text of a loop in Go. It is "" until the first Read.
 type Source struct{ Text string }
