@@ -54,8 +54,8 @@ func remarkOnRestart(v *view.View, a Args) say.Sayer {
 	return nil
 }
 
-// remarkOnApplied names the remedies if raft has refused Config.Applied because of the commit index. etcd never sets
-// Config.Applied, and skips the entries up to its consistent index (applyEntryNormal in server/etcdserver/server.go).
+// remarkOnApplied names the remedies if raft has refused Config.Applied because of the commit index. remedies_test.go
+// tries each one on the bare library.
 func remarkOnApplied(n *view.Node, a Args) say.Sayer {
 	index := configApplied(a)
 	canBeLostCommit := index == nil || n.Commit < *index && *index <= n.Log.Last()
@@ -66,7 +66,7 @@ func remarkOnApplied(n *view.Node, a Args) say.Sayer {
 	l.Paragraph(say.New("raft has panicked, because Config.Applied is above the commit index on disk. A crash can lose that index, which needs no fsync. So "+
 		"a program must fsync it before it applies entries, "+
 		"or raise it to its store's index at the start, or set Config.Applied to at most %d and skip the entries that its store has. "+
-		"etcd leaves it 0, and skips them.", n.Commit))
+		"In each case, Storage.InitialState must return the ConfState that was saved with the store.", n.Commit))
 	return &l
 }
 

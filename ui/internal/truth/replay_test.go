@@ -137,11 +137,11 @@ func causeReplayChecks() checks {
 			func(s *statement, start lastStart) bool {
 				return start.node.ID == s.nodeID(1) && start.rebuilds(s.number(0))
 			}),
-		"the entries up to index %d come again, because Config.Applied is %d; the store of %v has them, so the loop must skip them": ofReplayedCall(
+		"the entries up to index %d come again, because Config.Applied is %d; the store of %v has them, so the loop must skip them; raft has the store's ConfState from InitialState": ofReplayedCall(
 			func(s *statement, start lastStart) bool {
 				return start.node.ID == s.nodeID(2) && start.keeps(s.number(0), s.number(1))
 			}),
-		"a store on disk must save its applied index, and skip them": general("Config.Applied in raft.go", func(s *statement) bool {
+		"a store on disk must save its applied index and skip them; then InitialState must return the store's ConfState": general("Config.Applied in raft.go", func(s *statement) bool {
 			return strings.Contains(s.earlier[len(s.earlier)-1].format+s.earlier[len(s.earlier)-2].format, "come again")
 		}),
 		"%v must call ApplyConfChange again from %d/%d on: raft has only the members of the last snapshot, if there is one": ofReplayedCall(
@@ -180,7 +180,7 @@ func restartWithStore(m *moment) {
 
 func remarkReplayChecks() checks {
 	return checks{
-		"raft has panicked, because Config.Applied is above the commit index on disk. A crash can lose that index, which needs no fsync. So a program must fsync it before it applies entries, or raise it to its store's index at the start, or set Config.Applied to at most %d and skip the entries that its store has. etcd leaves it 0, and skips them.": prediction(
+		"raft has panicked, because Config.Applied is above the commit index on disk. A crash can lose that index, which needs no fsync. So a program must fsync it before it applies entries, or raise it to its store's index at the start, or set Config.Applied to at most %d and skip the entries that its store has. In each case, Storage.InitialState must return the ConfState that was saved with the store.": prediction(
 			func(s *statement) bool {
 				starts := func(applied uint64) bool {
 					b := s.branch()

@@ -44,11 +44,11 @@ func sayReplay(h *history.Kept, p *Part) []say.Sayer {
 	first := p.applied.At(0).Index
 	last := min(r.Applied, first+uint64(p.applied.Len())-1)
 	if r.KeepsStore {
-		return []say.Sayer{say.New("the entries up to index %d come again, because Config.Applied is %d; the store of %v has them, so the loop must skip them", last, r.ConfigApplied, id)}
+		return []say.Sayer{say.New("the entries up to index %d come again, because Config.Applied is %d; the store of %v has them, so the loop must skip them; raft has the store's ConfState from InitialState", last, r.ConfigApplied, id)}
 	}
 	lines := []say.Sayer{
 		say.New("the entries up to index %d come again: the store of %v was only in memory, and Config.Applied is 0", last, id),
-		say.New("a store on disk must save its applied index, and skip them"),
+		say.New("a store on disk must save its applied index and skip them; then InitialState must return the store's ConfState"),
 	}
 	for i := range int(last + 1 - first) {
 		if e := p.applied.At(i); e.Type != raftpb.EntryNormal {
