@@ -74,6 +74,8 @@ type lessonMode struct {
 	modified time.Time
 	// firstStep is the step at which the screen has opened. A presenter has passed the tasks before it.
 	firstStep int
+	// shownView has the view and the zoom that the lesson has shown last.
+	shownView walkthrough.Look
 	// linked is the position that a link names, until it is shown. A link alone does not change the progress.
 	linked *lessonstate.Position
 	// restarts is set if linked is the position of a restart: see restart.go.
@@ -187,6 +189,7 @@ func (l *lessonMode) WayBack(m *screen.Model) screen.Action {
 // Start starts the cluster of a lesson, and goes to the position at which the reader has
 // left it.
 func (l *lessonMode) Start(m *screen.Model, lines []string) {
+	l.walk.FirstView = m.FirstView()
 	l.supplyKeys(m)
 	m.Begin(lines[0], func(screen.Outcome) { l.begin(m) }, session.OfLesson)
 }
@@ -254,7 +257,6 @@ func (l *lessonMode) reach(m *screen.Model, p lessonstate.Position, then func())
 		}, session.OfLesson)
 	case !reached:
 		lines := w.Advance()
-		l.inheritView(m, p)
 		l.runLines(m, lines, nil, func() { l.reach(m, p, then) })
 	default:
 		l.enterTask(m, p, func() {
@@ -351,28 +353,18 @@ func (l *lessonMode) Shelve() screen.Action {
 	}
 }
 
-// inheritView shows the view of a step that runs on the way to a position. So a step without a view of its own looks the
-// same after a jump as after reading up to it.
-func (l *lessonMode) inheritView(m *screen.Model, to lessonstate.Position) {
-	if l.walk.Step < to.Step {
-		showLook(m, l.walk.Current().Looks)
-	}
-}
-
-func showLook(m *screen.Model, looks walkthrough.Look) { m.ShowNamed(looks.View, looks.Zoom) }
-
 // showStepView shows the view and selects the node that the text of the step or its open question asks
-// for.
+// for. A view that the reader has chosen stays until the lesson names or changes its own.
 func (l *lessonMode) showStepView(m *screen.Model) {
+	looks, isNamed := l.walk.Picture()
+	if shown := (walkthrough.Look{View: looks.View, Zoom: looks.Zoom}); isNamed || shown != l.shownView {
+		m.ShowNamed(looks.View, looks.Zoom)
+		l.shownView = shown
+	}
 	s := l.walk.Current()
 	if s == nil {
 		return
 	}
-	looks := s.Looks
-	if q := l.walk.OpenQuestion(); q != nil && q.Looks != (walkthrough.Look{}) {
-		looks = q.Looks
-	}
-	showLook(m, looks)
 	m.ShowTicks(l.walk.Detail().HasTicks())
 	m.PinNode(view.NodeID(looks.Node))
 	if s.Task != nil && s.Task == l.attempted && slices.Contains(l.needed, keyaction.ID(keyaction.ChangeLoop)) {

@@ -1,6 +1,7 @@
 package lessonstate
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -30,17 +31,30 @@ func (w *Walk) Detail() walkthrough.Detail {
 	return 0
 }
 
-// View returns the name of the view that the lesson has chosen last, "" for none.
-func (w *Walk) View() string {
-	if q := w.OpenQuestion(); q != nil && q.Looks.View != "" {
-		return q.Looks.View
+// Picture returns what the screen shows at the position, for a reader, a presenter, the check and the handout alike. A step
+// without a view has the view and the zoom of the one before. isNamed is set if the step or its question names the view.
+func (w *Walk) Picture() (look walkthrough.Look, isNamed bool) {
+	if q := w.OpenQuestion(); q != nil && q.Looks != (walkthrough.Look{}) {
+		look = q.Looks
+	} else if s := w.Current(); s != nil {
+		look = s.Looks
 	}
-	for _, s := range slices.Backward(w.stepsSoFar()) {
+	if look.View != "" {
+		return look, true
+	}
+	look.View, look.Zoom = cmp.Or(w.FirstView, frame.ClusterPage.String()), false
+	for _, s := range w.Lesson.Steps[:min(w.Step, len(w.Lesson.Steps))] {
 		if s.Looks.View != "" {
-			return s.Looks.View
+			look.View, look.Zoom = s.Looks.View, s.Looks.Zoom
 		}
 	}
-	return ""
+	return look, false
+}
+
+// View returns the name of the view of Picture.
+func (w *Walk) View() string {
+	look, _ := w.Picture()
+	return look.View
 }
 
 func (w *Walk) stepsSoFar() []walkthrough.Step {

@@ -22,6 +22,8 @@ type Walk struct {
 	// Course and Presents can be nil.
 	Course   *walkthrough.Course
 	Presents *walkthrough.Presentation
+	// FirstView is the view until a step names one. It is "" for the row of view 1.
+	FirstView string
 	Position
 	// places has the place in the cluster's history for each position that the lesson has reached.
 	// latest is the last of these positions. Done has the results of the steps that have run.
