@@ -78,6 +78,14 @@ func (l Line) CutAfter(count int) Line {
 	return Line{l.First(count), fmt.Sprintf("first %d %s", count, l.Text)}
 }
 
+// Uncut returns the line without its limit of steps.
+func (l Line) Uncut() Line {
+	if whole := l.Whole(); whole.Spec != l.Spec {
+		return Line{whole, whole.String()}
+	}
+	return l
+}
+
 // join returns one line that does the same as a and then b: `stage 2 3` and `stage 2` are `stage 2 4`. ok is false if it
 // knows none.
 func join(a, b Line) (joined Line, ok bool) {

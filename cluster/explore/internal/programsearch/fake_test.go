@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"log"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -35,6 +36,8 @@ type fake struct {
 	restored func(*fakeProcess)
 	// retryTicks is the time after which a request proposes again, 0 for never.
 	retryTicks, electionTicks int
+	// logLines is the number of statements without an effect at the beginning of the loop.
+	logLines int
 	// These are mistakes.
 	sendsFirst, sendsOldSnapshot, omitsReport, sharesIDs, bootstrapsOnce, savesSnapshotLate bool
 }
@@ -189,6 +192,9 @@ func (p *fakeProcess) runStatement() {
 	loop := []func(){p.take, p.save, p.send, p.publish}
 	if p.sendsFirst {
 		loop[1], loop[2] = loop[2], loop[1]
+	}
+	for range p.logLines {
+		loop = slices.Insert(loop, 1, func() {})
 	}
 	loop[p.line]()
 	p.line = (p.line + 1) % len(loop)

@@ -70,7 +70,7 @@ func (j *harmJudge) DoLine(l engine.Line) (*finding, error) {
 	}
 	if last, f := j.harmOf(ran); f != nil && j.counts(f) {
 		if b := j.FirstBreach(); j.contract && b != nil { // the run ends before the harm
-			j.Note(ran.CutAfter(b.Step + 1 - ran.before))
+			j.Note(j.runPast(ran.Line, b.Step))
 			f = j.breached()
 			f.steps, f.ends[len(f.ends)-1] = b.Step+1, b.Step+1
 			return f, nil

@@ -1,6 +1,7 @@
 package programsearch
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -77,8 +78,33 @@ func TestAMistakeGetsAScriptThatFailsOnlyWithIt(t *testing.T) {
 			if _, err := runScript(fake{}.program(), b.Lines); err != nil {
 				t.Errorf("%q fails without the mistake: %v", b.Lines, err)
 			}
+			s.logLines = 2
+			if _, err := runScript(s.program(), b.Lines); err == nil {
+				t.Errorf("%q passes with two more statements in the loop", b.Lines)
+			}
 		}
 	})
+}
+
+func TestTheScriptOfAStopCountsNoStepsAndKeepsNoNeedlessFault(t *testing.T) {
+	t.Parallel()
+	wrong := exiting(&debuggee.Exit{Panic: "panic: unknown peer"}, func(p *fakeProcess) bool { return len(p.store) > 0 })
+	c := criteria{program: wrong.program()}
+	const run = "cluster; until caughtUp; campaign 2; settle; isolate 1; put x 1; until caughtUp"
+	found := must(engine.Play(c.newJudge(), labtest.Lines(run)))
+	short := must(shrink(t.Context(), found, c, func() {}))
+	if slices.Contains(short.Lines, "isolate 1") {
+		t.Errorf("the script is %q", short.Lines)
+	}
+	wrong.logLines = 2
+	for _, script := range [][]string{found.script(), short.script()} {
+		if _, err := runScript(wrong.program(), script); err == nil || !strings.HasPrefix(err.Error(), "expect") {
+			t.Errorf("with two more statements, %q ends with %v", script, err)
+		}
+		if _, err := runScript(fake{}.program(), script); err != nil {
+			t.Errorf("%q fails without the mistake: %v", script, err)
+		}
+	}
 }
 
 func TestFindingsAreTheSameOnlyIfTheirCausesAre(t *testing.T) {

@@ -107,18 +107,48 @@ func (s lineShrinker) removeLines(chosen func(engine.Line) bool) {
 // simplifyLines replaces lines by those that a reader would prefer.
 func (s lineShrinker) simplifyLines() {
 	for at := firstRemovable; at < len(s.Best.Done); at++ {
-		switch d := s.Best.Done[at]; {
+		switch d, isLast := s.Best.Done[at], at == len(s.Best.Done)-1; {
 		case engine.Arg[view.NodeID](d.Line, "via") != 0 && d.Line.Spec == d.Line.Whole().Spec:
 			s.Replace(at, at+1, engine.Action{Line: d.Line.With("via", view.NodeID(0))})
-		case d.Line.Does(command.RunsUntil) && !waitsFor(d.Line, caughtUp) && at < len(s.Best.Done)-1:
-			if !s.Replace(at, at+1, engine.LineAction("settle")) {
-				s.Replace(at, at+1, engine.LineAction(caughtUpLine))
-			}
+		case d.Line.Does(command.RunsUntil) && !waitsFor(d.Line, caughtUp) && !isLast:
+			s.simplifyWait(at)
+		case isLast && s.Best.Found.kind == stoppedNode && d.Line.Does(command.RunsUntil):
+			s.Replace(at, at+1, engine.LineAction(caughtUpLine))
 		case engine.Arg[int](d.Line, "later") > 0:
 			s.Replace(at, at+1, engine.LineAction("restart %d", d.Node))
-		case d.Line.Does(command.RunsStages) && s.Best.Lab.Step(d.End-1).View.Node(d.Node).Ready == nil:
-			s.Replace(at, at+1, engine.LineAction("ready %d", d.Node)) // a fix can change the number of statements
+		case d.Line.Does(command.RunsStages):
+			s.replaceCountOfStatements(at)
 		}
 	}
 	s.NumberValuesInOrder()
+}
+
+// simplifyWait tries simpler lines for an "until". If it counts steps, a count of ticks is better too.
+func (s lineShrinker) simplifyWait(at int) {
+	d := s.Best.Done[at]
+	simpler := []engine.Action{engine.LineAction("settle"), engine.LineAction(caughtUpLine)}
+	if countsSteps := d.Line.Spec != d.Line.Whole().Spec; countsSteps {
+		ticks := s.Best.Lab.Step(d.End-1).Tick - s.Best.Lab.Step(s.Best.Done[at-1].End-1).Tick
+		simpler = append(simpler, engine.LineAction("run %d", max(ticks, 1)))
+	}
+	for _, a := range simpler {
+		if s.Replace(at, at+1, a) {
+			return
+		}
+	}
+}
+
+// replaceCountOfStatements tries a line that names the end of a line "stage": the end of the Ready, or a message that its
+// last statement has sent. Each edit of the program can change the number of statements.
+func (s lineShrinker) replaceCountOfStatements(at int) {
+	d := s.Best.Done[at]
+	last := s.Best.Lab.Step(d.End - 1)
+	if last.View.Node(d.Node).Ready == nil || at == len(s.Best.Done)-1 {
+		s.Replace(at, at+1, engine.LineAction("ready %d", d.Node))
+		return
+	}
+	if earlier := len(s.Best.Lab.Step(d.End - 2).Messages); len(last.Messages) > earlier {
+		m := last.Messages[earlier]
+		s.Replace(at, at+1, engine.LineAction(`until any(messages, .from == %d && .type == "%v") within 1`, m.From, m.Type))
+	}
 }

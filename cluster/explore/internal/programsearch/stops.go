@@ -47,20 +47,34 @@ func hasPanickedAfterStart(l *cluster.Lab, v *view.View, id view.NodeID) bool {
 	return stop != nil && l.Step(step).Kind != view.KindStart
 }
 
-// stopped returns the finding for a node that has stopped in a line. The script then ends at that step.
+// stopped returns the finding for a node that has stopped in a line, and the line for its script.
 func (j *harmJudge) stopped(l engine.Line, n *view.Node, before int) (engine.Line, *finding) {
 	f := &finding{Node: n.ID, kind: stoppedNode, detail: n.Failure, check: fmt.Sprintf(`expect node(%d).failure == ""`, n.ID)}
 	if wasRemoved(j.Lab, j.Lab.View(), n) {
 		f.kind, f.isExplained = removalPanic, true
 		f.check = fmt.Sprintf(`expect not (node(%d).failure startsWith %q)`, n.ID, strings.Fields(n.Failure.String())[0])
 	}
-	switch steps := j.FailedAt(n.ID, before) - before + 1; {
-	case waitsFor(l, caughtUp) && hasNoFault(j.Lab, &j.Lab.Step(before-1).View):
-		l = engine.Parsef(`%s || node(%d).failure != ""`, caughtUpLine, n.ID)
-	case before+steps < j.Steps() || l.Spec.Does(command.RunsUntil):
-		l = l.CutAfter(steps)
+	hasFailed := fmt.Sprintf(`node(%d).failure != ""`, n.ID)
+	if waitsFor(l, caughtUp) && hasNoFault(j.Lab, &j.Lab.Step(before-1).View) {
+		return engine.Parsef("%s || %s", caughtUpLine, hasFailed), f
 	}
-	return l, f
+	return j.runPast(l, j.FailedAt(n.ID, before), hasFailed), f
+}
+
+// runPast returns a line that replaces l as the last one of a script, and runs at least up to a step. It counts no steps,
+// because each added statement of the program makes more of them. It may end early at one of some conditions.
+//
+// The condition of an "until" need not come true in a fixed program, so the new line waits for the end of the step's tick.
+func (j *harmJudge) runPast(l engine.Line, step int, conditions ...string) engine.Line {
+	if !l.Does(command.RunsUntil) {
+		return l.Uncut()
+	}
+	tick := j.Lab.Step(step).Tick
+	wait := engine.Parse("until " + strings.Join(append(conditions, fmt.Sprint("tick > ", tick)), " || "))
+	if tick >= wait.Args.Int("within") {
+		return wait.With("within", tick+1)
+	}
+	return wait
 }
 
 // exit returns how the process of a stopped node has ended. It is the zero value for another finding, and for nil.
