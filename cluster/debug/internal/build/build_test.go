@@ -150,3 +150,24 @@ func TestNoCompilerOutlivesACancelledBuild(t *testing.T) {
 		t.Errorf("the child still has its pipe: %v", err)
 	}
 }
+
+func TestTheRootOfAModuleNamesItsMainPackage(t *testing.T) {
+	root := t.TempDir()
+	main := filepath.Join(root, "cmd", "node")
+	if err := os.MkdirAll(main, 0o700); err != nil {
+		t.Fatal(err)
+	}
+	writeFile(t, filepath.Join(root, "go.mod"), "module node\n")
+	writeFile(t, filepath.Join(main, "main.go"), "package main\nfunc main() {}\n")
+	check := func(want string) {
+		t.Helper()
+		if _, err := Program(t.Context(), root, t.TempDir()); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("the error is %v, want %q", err, want)
+		}
+	}
+	check("give the folder of the main package: " + main)
+	writeFile(t, filepath.Join(root, "a.go"), "package node\n")
+	check("give the folder of the main package: " + main)
+	writeFile(t, filepath.Join(root, "a.go"), "package main\nimport \"node/missing\"\n")
+	check("does not compile")
+}

@@ -6,7 +6,9 @@ import (
 	"encoding/json"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
+	"strings"
 
 	"raftviz/cluster/internal/debuggee"
 	"raftviz/cluster/say"
@@ -41,7 +43,7 @@ func (b *builder) checkFolderAndGo() error {
 func (b *builder) listPackages() (all []*goPackage, err error) {
 	output, err := b.runOnModule("list", "-deps", "-json=ImportPath,Name,Dir,GoFiles,Module", ".")
 	if err != nil {
-		return nil, errCompile(err)
+		return nil, cmp.Or(b.errOtherFolder(), errCompile(err))
 	}
 	for in := json.NewDecoder(bytes.NewReader(output)); in.More(); {
 		all = append(all, new(goPackage))
@@ -50,9 +52,47 @@ func (b *builder) listPackages() (all []*goPackage, err error) {
 		}
 	}
 	if main := all[len(all)-1]; main.Name != "main" || main.Module == nil {
-		return nil, say.Errorf("%s has the package %s; give the folder of the main package of a module", b.dir, main.Name)
+		return nil, cmp.Or(b.errOtherFolder(), say.Errorf("%s has the package %s; give the folder of the main package of a module", b.dir, main.Name))
 	}
 	return all, nil
+}
+
+// errOtherFolder names the main packages below the program's folder, if that folder itself has none. Otherwise it returns nil.
+func (b *builder) errOtherFolder() error {
+	output, err := b.runOnModule("list", "-e", "-f", `{{if eq .Name "main"}}{{.Dir}}{{end}}`, "./...")
+	given, statErr := os.Stat(b.dir)
+	if err != nil || statErr != nil {
+		return nil
+	}
+	var folders []string
+	for line := range strings.Lines(string(output)) {
+		path, ok := pathBelow(given, strings.TrimSpace(line))
+		if ok && path == "" {
+			return nil
+		}
+		if ok {
+			folders = append(folders, filepath.Join(b.dir, path))
+		}
+	}
+	if len(folders) == 0 {
+		return nil
+	}
+	return say.Errorf("%s has no main package; give the folder of the main package: %s", b.dir, say.Cut(strings.Join(folders, ", "), maxFolderColumns))
+}
+
+// maxFolderColumns limits the list of the folders in an error.
+const maxFolderColumns = 300
+
+// pathBelow returns the path from a folder down to another one, "" if they are the same. Go can print a path with other
+// symbolic links than the user's.
+func pathBelow(top os.FileInfo, folder string) (path string, ok bool) {
+	for ; folder != filepath.Dir(folder); folder = filepath.Dir(folder) {
+		if info, err := os.Stat(folder); err == nil && os.SameFile(info, top) {
+			return path, true
+		}
+		path = filepath.Join(filepath.Base(folder), path)
+	}
+	return "", false
 }
 
 // libraries are the packages that get hooks. wal and transport are nil if the program lacks them.
