@@ -85,7 +85,11 @@ func (known counterparts) translate(a action, now *view.View) (command.Command, 
 		}
 		taken = append(taken, known[id])
 	}
-	return replaceNodes(a.first(), func(id view.NodeID) view.NodeID { return known[id] }), nil
+	c := replaceNodes(a.first(), func(id view.NodeID) view.NodeID { return known[id] })
+	if _, hasIndex := c.Args["INDEX"]; hasIndex { // only "compact" has one, and its key means all that is applied
+		c.Args["INDEX"] = int(now.Node(c.Args.Node("N")).RaftApplied())
+	}
+	return c, nil
 }
 
 // amendsFaultOf reports whether the action has mended a link, or has changed a clock or a disk again. It then belongs to

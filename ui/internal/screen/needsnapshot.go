@@ -40,10 +40,10 @@ func planSnapshot(m *Model) *snapshotPlan {
 		p.lines = []string{"crash " + word}
 	}
 	within := ticksToWait(m)
-	// The conditions name no node by its number, so that they also hold in a run with other settings.
+	// The conditions name no node and no index by its number, so that they also hold in a run with other settings.
 	p.lines = append(p.lines,
 		"put missed 1",
-		fmt.Sprintf("until node(leader).raftApplied >= %d within %d", p.index, within),
+		fmt.Sprintf("until node(leader).raftApplied >= node(leader).last within %d", within),
 		fmt.Sprintf("compact %s %d", v.Word(leader.ID), p.index),
 		"settle",
 		"restart "+word,

@@ -121,3 +121,17 @@ func TestEachFaultHasItsOwnKey(t *testing.T) {
 		used[it.Key] = it.Does
 	}
 }
+
+func TestTheSnapshotOfTheMenuIsSentInARerunToo(t *testing.T) {
+	t.Parallel()
+	for _, setting := range []string{"nodes=5", "nodes=7 seed=4", "index=100"} {
+		s := open(t, 80, 24, "cluster", "until leader != 0", "settle")
+		s.Press("f", "S")
+		if s.Do("rerun " + setting); s.M.state.Branch.Name == "main" {
+			t.Fatalf("%s: there is no rerun:\n%s", setting, s.M.View())
+		}
+		if taken := s.M.Step(s.M.trace.newest()).NewReady(); taken == nil || taken.Snapshot == nil {
+			t.Errorf("%s: the rerun does not end at a Ready with a Snapshot:\n%s", setting, s.M.View())
+		}
+	}
+}
