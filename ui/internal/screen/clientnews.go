@@ -64,11 +64,11 @@ func (m *Model) announceRequest(method string, out Outcome) {
 	m.holdResult()
 }
 
-// adviseClient says what lets a failed request to a node succeed. It returns "" if only another request can.
+// adviseClient says what lets a failed request to a node succeed. It says so if only another request can.
 func (m *Model) adviseClient(visible *Model, id view.NodeID, method string, refusal error) string {
 	advice := m.findRemedyForClient(id, method, refusal)
 	if advice == "" {
-		return ""
+		return m.T("A retry cannot help; change the request.")
 	}
 	if m.isCovered(visible) {
 		advice = m.joined(m.T("return to this cluster"), advice)
@@ -87,14 +87,26 @@ func (m *Model) findRemedyForClient(id view.NodeID, method string, refusal error
 		return m.F("%s goes to the newest step", m.KeyOf(keyaction.Newest))
 	case n == nil || n.Removed:
 		return m.T(":help curl has the address of another node")
+	case n.Starting():
+		return m.F(":ready %d finishes its start", uint64(id))
 	case n.Down():
 		return m.F(":restart %d starts it again", uint64(id))
+	case isStalled(v, id, method):
+		return m.T("let the cluster run on")
 	case errors.As(refusal, new(commandError)):
 		return ""
 	case isCutFromLeader(v, id):
 		return m.F("%s and then h heals the network", m.KeyOf(keyaction.Faults))
 	}
 	return cmp.Or(m.remedy(findObstacle(v, id, method)), m.howToGoOn(offer.Wait), m.T("let the cluster run on"))
+}
+
+// isStalled reports whether a stall holds up a request to a node. The lab gives a membership change to the leader.
+func isStalled(v *view.View, id view.NodeID, method string) bool {
+	if method == http.MethodPost || method == http.MethodDelete {
+		id = v.ClientNode()
+	}
+	return v.Node(id) != nil && v.Node(id).StalledTicks > 0
 }
 
 func findObstacle(v *view.View, id view.NodeID, method string) offer.Obstacle {

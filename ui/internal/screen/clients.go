@@ -41,7 +41,7 @@ func (o Options) listen(line string) (*api.Ports, error) {
 	if err != nil || bad != nil || first < 0 || first > 65535 {
 		return nil, say.Errorf("http: %q is not an address; write HOST:PORT, like %s", o.HTTP, o.UsualHTTP)
 	}
-	if o.avoidsBusyPorts && !isFree(host, first) {
+	if o.avoidsBusyPorts && !isFree(net.Listen, host, first) {
 		first = 0
 	}
 	c, _ := command.Parse(line) // lines has checked it
@@ -53,7 +53,7 @@ func (o Options) listen(line string) (*api.Ports, error) {
 		switch {
 		case id == 1 || first == 0:
 			return first
-		case o.avoidsBusyPorts && !isFree(host, live.DefaultAPIPort(id)):
+		case o.avoidsBusyPorts && !isFree(net.Listen, host, live.DefaultAPIPort(id)):
 			return 0
 		}
 		return live.DefaultAPIPort(id)
@@ -64,9 +64,16 @@ func (o Options) listen(line string) (*api.Ports, error) {
 	return ports, nil
 }
 
-// isFree reports whether this process could listen at a port.
-func isFree(host string, port int) bool {
-	l, err := net.Listen("tcp", net.JoinHostPort(host, strconv.Itoa(port)))
+// isFree reports whether no program answers at a port, and this process could listen there. The second test is not enough:
+// macOS lets a process listen on loopback while another one listens on all interfaces.
+func isFree(listen func(network, address string) (net.Listener, error), host string, port int) bool {
+	const dialTimeout = 250 * time.Millisecond
+	address := net.JoinHostPort(host, strconv.Itoa(port))
+	if c, err := net.DialTimeout("tcp", address, dialTimeout); err == nil {
+		_ = c.Close()
+		return false
+	}
+	l, err := listen("tcp", address)
 	return err == nil && l.Close() == nil
 }
 

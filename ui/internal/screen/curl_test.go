@@ -190,8 +190,38 @@ func TestAWrongRequestGetsNoKeyAsAdvice(t *testing.T) {
 	u.Press("up", "enter")
 	target, _ := u.M.curlTarget()
 	target.removed = 9
-	if answer := u.run(target.requests()[3].line, "503 remove: unknown node 9"); strings.Contains(answer, "In raftviz") {
+	if answer := u.run(target.requests()[3].line, "503 remove: unknown node 9"); strings.Contains(answer, "In raftviz") || !strings.Contains(answer, "A retry cannot help") {
 		t.Errorf("the answer is %q", answer)
+	}
+}
+
+func TestTheAdviceForAStartingOrStalledNodeHelps(t *testing.T) {
+	u := startCurlUser(t, Options{HTTP: "127.0.0.1:0"})
+	u.Do("settle", "campaign 1", "settle")
+	line := u.curlLine()
+	u.Do("stall 1 2")
+	if answer := u.run(line, "503"); !strings.Contains(answer, "In raftviz, let the cluster run on") {
+		t.Errorf("for a stalled node, the answer is %q", answer)
+	}
+	u.Do("run 3")
+	u.run(line, "204")
+	u.Do("settle", "transfer 2", "settle", "crash 1", "restart 1 slowly")
+	if answer := u.run(line, "503"); !strings.Contains(answer, "In raftviz, :ready 1 finishes its start") {
+		t.Errorf("for a starting node, the answer is %q", answer)
+	}
+	u.Do("ready 1", "run 2")
+	u.run(line, "204")
+}
+
+func TestAPortAtWhichAProgramAnswersIsNotFree(t *testing.T) {
+	other, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer other.Close()
+	listenAsOnMacOS := func(network, _ string) (net.Listener, error) { return net.Listen(network, "127.0.0.1:0") }
+	if isFree(listenAsOnMacOS, "127.0.0.1", other.Addr().(*net.TCPAddr).Port) {
+		t.Error("the port counts as free")
 	}
 }
 
