@@ -12,7 +12,7 @@ var (
 	// undecidedRest matches bytes that can still become the rest of a sequence.
 	undecidedRest = regexp.MustCompile(`^(\[[\[<?]?|\[\??\d[\d;]{0,15}|\]1{0,2}|O)$`)
 	// certainRest matches the beginning of a key, a mouse report, a pasted text or a reply.
-	certainRest = regexp.MustCompile(`^(\[[A-DFHZM]|\[<\d|\[\[[A-E]|\[\d+[~$^@]|\[\d+;\d+[~A-Z]|\[\?[\d;]+c|\]11;|O[A-Za-z])$`)
+	certainRest = regexp.MustCompile(`^(\[[A-DFHZM]|\[<\d|\[\[[A-E]|\[\d+[~$^@]|\[\d+;\d+[~A-Z]|\[\?[\d;]+c|\]11;)$`)
 )
 
 // followsEsc reports whether the last input was taken for the key esc, and can still be the beginning of a sequence.
@@ -30,6 +30,9 @@ func (s *scanner) beginsLateRest() bool {
 		if !s.nextIs('!', '~', cutWait) {
 			return false
 		}
+	}
+	if isSS3 := len(seen) == 2 && seen[0] == 'O'; isSS3 {
+		return decodeSS3(seen[1]) != nil
 	}
 	return certainRest.Match(seen)
 }

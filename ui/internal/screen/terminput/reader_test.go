@@ -114,10 +114,10 @@ func TestTheEventsDoNotDependOnTheCuts(t *testing.T) {
 }
 
 // beginsLikeKeys reports whether an input cannot be told from typed keys after a pause: a key with alt, a string that
-// answers no question of raftviz, or a malformed sequence.
+// answers no question of raftviz, a key of the keypad that raftviz ignores, or a malformed sequence.
 func beginsLikeKeys(input [2]string) bool {
 	hasAlt := strings.HasPrefix(input[1], "alt+") && !strings.HasPrefix(input[0], "\x1b[")
-	return hasAlt || strings.HasPrefix(input[0], "\x1bP") || input[0] == "\x1b[1<x"
+	return hasAlt || strings.HasPrefix(input[0], "\x1bP") || input[0] == "\x1bOqx" || input[0] == "\x1b[1<x"
 }
 
 func TestAPauseOfUpToASecondAddsAtMostAnEsc(t *testing.T) {
@@ -150,7 +150,7 @@ func TestAPauseOfUpToASecondAddsAtMostAnEsc(t *testing.T) {
 }
 
 func TestKeysThatAreTypedAfterEscStayKeys(t *testing.T) {
-	for _, keys := range []string{"[", "]", "[[[", "]]", "[2", "[2P", "]1", "]11q", "[c", "[?q", "[<q", "[ ", "[键", "P1", "x[A"} {
+	for _, keys := range []string{"[", "]", "[[[", "]]", "[2", "[2P", "]1", "]11q", "[c", "[?q", "[<q", "[ ", "[键", "P1", "x[A", "Op", "Oc", "OT"} {
 		typed := strings.Split(keys, "")
 		want := "esc|" + strings.Join(typed, "|")
 		if got := eventsOf(t, 200*time.Millisecond, append([]string{"\x1b"}, typed...)...); got != want {
