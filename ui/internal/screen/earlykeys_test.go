@@ -1,13 +1,13 @@
 package screen
 
 import (
-	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/screen/screentest"
@@ -54,9 +54,22 @@ func TestEarlyKeysGoOnOnTheScreenThatTheyOpen(t *testing.T) {
 	}
 }
 
+// announced is a held session that closes begun when its held command has begun.
+type announced struct {
+	held
+	begun chan struct{}
+}
+
+func (a announced) Do(line string, options ...session.Option) (say.Sayer, error) {
+	if strings.HasPrefix(line, "held ") {
+		close(a.begun)
+	}
+	return a.held.Do(line, options...)
+}
+
 // startHeld returns screens with the early keys "S", whose start script waits until the test calls end.
 func startHeld(t *testing.T) (s *screen, end func()) {
-	d := held{session.New(""), make(chan struct{})}
+	d := announced{held{session.New(""), make(chan struct{})}, make(chan struct{})}
 	s = &screen{screentest.New[*Model](t, probeOf(newModel(d, grid.Plain(), "cluster seed=1", "held note first")))}
 	s.typeEarly(screentest.Runes("S"))
 	s.SetMaxWait(0)
@@ -68,6 +81,7 @@ func startHeld(t *testing.T) (s *screen, end func()) {
 			break
 		}
 	}
+	<-d.begun
 	s.SetMaxWait(time.Minute)
 	return s, func() {
 		close(d.letGo)
@@ -86,9 +100,8 @@ func TestEscDiscardsEarlyKeysThatWaitForACommand(t *testing.T) {
 	s, end := startHeld(t)
 	s.typeEarly(screentest.KeyPresses("esc")...)
 	end()
-	if commands := s.M.state.Commands; slices.Contains(commands, "settle") {
-		t.Errorf("the commands are %q", commands)
-	}
+	s.Press(":note last", "enter")
+	s.ranCommands("first 1 note first", "note last")
 }
 
 func TestCtrlCDoesNotWaitBehindEarlyKeys(t *testing.T) {

@@ -410,3 +410,22 @@ func TestTheCacheGivesTheCountOfEachList(t *testing.T) {
 		}
 	}
 }
+
+func TestReceiversShareATextOnlyIfTheyGetEquallyManyMessages(t *testing.T) {
+	got := english.Messages(toEach(commit(5), 2, 2, 3), nil, 70).String()
+	if want := "MsgApp ×2 → n2, commit 5; MsgApp → n3, commit 5"; got != want {
+		t.Errorf("the text is %q, want %q", got, want)
+	}
+}
+
+func TestEntriesAfterAWaitingSnapshotReplaceNothing(t *testing.T) {
+	n := &view.Node{Log: view.NewLog(4, 2).AppendAll(entriesFrom(2, 5, "a=1 b=2"))}
+	entries := entriesFrom(3, 6, "x=1")
+	if !Replaces(n, entries) {
+		t.Error("without a snapshot, 3/6 does not replace 2/6")
+	}
+	n.Waiting = &view.Waiting{Snapshot: true}
+	if Replaces(n, entries) {
+		t.Error("3/6 replaces an entry that the snapshot removes")
+	}
+}
