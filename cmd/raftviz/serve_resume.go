@@ -101,7 +101,7 @@ func (s *serve) printSetAside() {
 
 // reportEnd prints whether the class is saved. failure is the error of the server, nil for none.
 func (s *serve) reportEnd(hall *ui.Hall, failure error) error {
-	if s.setAside.Aside != "" { // the presenter's screen has covered it
+	if s.setAside.Aside != "" && hall.Presented() { // the presenter's screen has covered it
 		s.printSetAside()
 	}
 	if err := hall.CheckSaved(); err != nil {

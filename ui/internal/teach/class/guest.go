@@ -105,7 +105,7 @@ func (g *guest) Write(text []byte) (int, error) {
 	if l := g.line.Load(); l != nil {
 		now := time.Now()
 		l.writingSince.Store(&now)
-		_, _ = l.screen.Write(text) // the end of the connection is noticed elsewhere
+		_, _ = l.screen.Write(g.keepTopRow(text)) // the end of the connection is noticed elsewhere
 		l.writingSince.Store(nil)
 	}
 	return len(text), nil
@@ -212,7 +212,7 @@ func (g *guest) Show(m *screen.Model, f *frame.Frame) {
 	if g.hall.Presented() {
 		g.showClass(m, f)
 	}
-	if g.back.Command != "" && g.key.Fingerprint == "" {
+	if g.needsWayBack() {
 		f.About, f.InClass, f.WayBack = g.addWayBack(m, f.About), true, g.back.Command
 	}
 	if g.isComingBack(m) {

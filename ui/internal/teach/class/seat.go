@@ -122,7 +122,7 @@ func recoverAs(err *error) {
 const (
 	showScreen = ansi.SetModeAltScreenSaveCursor + ansi.EraseEntireScreen + ansi.HideCursor + ansi.SetModeBracketedPaste +
 		ansi.SetModeMouseButtonEvent + ansi.SetModeMouseExtSgr + terminput.AskBackground + terminput.AskWidths
-	leaveScreen = ansi.ResetModeMouseExtSgr + ansi.ResetModeMouseButtonEvent + ansi.ResetModeBracketedPaste +
+	leaveScreen = unpinTopRow + ansi.ResetModeMouseExtSgr + ansi.ResetModeMouseButtonEvent + ansi.ResetModeBracketedPaste +
 		ansi.ShowCursor + ansi.ResetModeAltScreenSaveCursor
 )
 

@@ -1,6 +1,8 @@
 package class
 
 import (
+	"bytes"
+
 	tea "github.com/charmbracelet/bubbletea"
 
 	"raftviz/cluster/say"
@@ -12,6 +14,25 @@ import (
 
 // wideTopRow is the width from which the top row has room for the command and for whole words.
 const wideTopRow = 110
+
+// The sequences that keep the top row from scrolling, and that undo this. Both move the cursor to the first cell, where each
+// picture begins.
+const (
+	pinTopRow   = "\x1b[2r"
+	unpinTopRow = "\x1b[r"
+)
+
+// needsWayBack reports whether only a secret command leads back to the guest's place.
+func (g *guest) needsWayBack() bool { return g.back.Command != "" && g.key.Fingerprint == "" }
+
+// keepTopRow returns the output for a terminal. When a connection dies, ssh and the shell print below the last row, which
+// would push the top row out. Each picture pins it again, because a new size undoes that.
+func (g *guest) keepTopRow(output []byte) []byte {
+	if isPicture := bytes.Contains(output, []byte("\n")); isPicture && g.needsWayBack() {
+		return append([]byte(pinTopRow), output...)
+	}
+	return output
+}
 
 // addWayBack returns the text of the top row. about is what it says otherwise.
 func (g *guest) addWayBack(m *screen.Model, about string) string {

@@ -1,6 +1,7 @@
 package class
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"os"
@@ -298,4 +299,27 @@ func TestAStudentIsNotOfferedAFile(t *testing.T) {
 	anna.Press("q")
 	anna.Shows("leave")
 	anna.Lacks("save it as a script")
+}
+
+func TestTheTopRowIsPinnedUntilTheStudentLeaves(t *testing.T) {
+	seat, err := NewHall(1).NewSeat(GuestKey{}, screen.Appearance{}, Terminal{}, Return{Command: ownCommand})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer seat.Close()
+	keys, keyboard := io.Pipe()
+	defer keyboard.Close()
+	ctx, leave := context.WithTimeout(t.Context(), screentest.WaitLimit)
+	defer leave()
+	var output strings.Builder
+	terminal := writerFunc(func(text string) {
+		if output.WriteString(text); strings.Contains(text, ownCode) {
+			leave()
+		}
+	})
+	_ = seat.Show(ctx, Terminal{Keys: keys, Screen: terminal, Width: 80, Height: 24})
+	before, after, _ := strings.Cut(output.String(), ownCode)
+	if !strings.Contains(before, "\x1b[2r") || !strings.Contains(after, "\x1b[r") {
+		t.Errorf("the terminal gets %q", &output)
+	}
 }
