@@ -357,3 +357,74 @@ func TestTheTeacherLearnsOfChangesAndDamageBeforeTheQuestion(t *testing.T) {
 	c.start("third", true)
 	c.checkSaid(class+" cannot be used", "the code is new", ben+" cannot be used", "student 1 · Anna")
 }
+
+func TestAWithholdingLessonLetsAStudentStayBeyondASolvedTask(t *testing.T) {
+	d := newDraft()
+	d.withholds, d.steps[3].body = true, strings.Replace(d.steps[3].body, ownCluster, "~~~raft\nrun 1\n", 1)
+	c, anna := beginAtFirst(t, d)
+	anna.Enter("put a 1", "settle")
+	anna.Press("X", "y", "I")
+	anna.Enter("put b 1")
+	d.steps = d.steps[1:]
+	c.lesson = d.parse(t)
+	c.restart(anna)
+	anna = c.join("anna")
+	anna.closeNews()
+	anna.checkAttempt()
+}
+
+func TestThePresenterDoesNotResumeAtASolutionThatIsWithheldNow(t *testing.T) {
+	d := newDraft()
+	c, _ := beginAtFirst(t, d)
+	c.teacher.Press("Y")
+	c.teacher.PlayToTheEnd()
+	c.teacher.Shows(secret)
+	d.withholds = true
+	c.lesson = d.parse(t)
+	c.restart()
+	c.teacher.Lacks(secret)
+}
+
+func TestMovesSurviveThatADeletedStepLeadsToAnotherTask(t *testing.T) {
+	d := newDraft()
+	d.steps = slices.Insert(d.steps, 3, &draftStep{title: "Between", body: "Text.\n"})
+	c, anna := beginAtFirst(t, d)
+	anna.Enter("put mine 1")
+	anna.Press("X")
+	d.steps = slices.Delete(d.steps, 3, 4)
+	c.lesson = d.parse(t)
+	c.restart(anna)
+	anna = c.join("anna")
+	anna.closeNews()
+	anna.Do("branch task", "settle", `expect node(2).kv["mine"] == "1"`)
+}
+
+func TestWorkOnALessonThatIsGoneComesBackAsALab(t *testing.T) {
+	for _, withholds := range []bool{false, true} {
+		d := newDraft()
+		c, anna := beginAtFirst(t, d)
+		anna.Press("X")
+		anna.Enter("put mine 1")
+		d.withholds = withholds
+		c.lesson = d.parse(t)
+		c.lesson.File = "renamed.md"
+		c.restart(anna)
+		c.checkSaid("no longer has the lesson")
+		anna = c.join("anna")
+		anna.Shows("The lesson is gone")
+		anna.closeNews()
+		if withholds {
+			anna.checkHidden()
+		}
+		anna.Do("branch "+anna.M.State().Branches[len(anna.M.State().Branches)-1].Name, "settle", `expect node(2).kv["mine"] == "1"`)
+	}
+}
+
+func TestAVoteIsDroppedIfTheConditionsAreSwapped(t *testing.T) {
+	d := newDraft()
+	c, anna := beginDraft(t, d)
+	d.steps[1].body = strings.NewReplacer(`== "banana"`, `== "damson"`, `== "damson"`, `== "banana"`).Replace(d.steps[1].body)
+	c.lesson = d.parse(t)
+	c.restart(anna)
+	c.join("anna").Shows("Your vote in step 2 is dropped")
+}

@@ -97,7 +97,6 @@ func TestAStudentReadsThatTheirWorkIsBeingRestored(t *testing.T) {
 		t.Fatal(err)
 	}
 	anna = seated{&program{screentest.New[*screen.Model](t, probe)}, seat}
-	anna.SetMaxWait(0)
 	msgs := make(chan tea.Msg, 100)
 	msgs <- tea.WindowSizeMsg{Width: 80, Height: 24}
 	for view := ""; !strings.Contains(view, "your work is restored"); {
@@ -105,6 +104,7 @@ func TestAStudentReadsThatTheirWorkIsBeingRestored(t *testing.T) {
 			t.Fatalf("the student sees\n%s", view)
 		}
 		msg := <-msgs
+		anna.SetMaxWait(0)
 		c.hall.turns.Hush() // as after a key of the presenter, so that commands do not end at once
 		_, cmd := anna.Update(msg)
 		screentest.Perform(cmd, msgs)
@@ -161,10 +161,13 @@ func TestTheTeacherGivesAPlaceBack(t *testing.T) {
 	c.teacher.Shows("who gets the place of student 1?", "student 2")
 	c.teacher.Press("enter")
 	now.await("Your teacher has given you your earlier place")
+	if c.hall.HasPlace("old") {
+		t.Error("the old secret still opens the place")
+	}
 	now.press("esc", ":settle", "enter")
 	now.await("task 1 is handed in as Anna")
-	if c.hall.HasPlace("old") || c.hall.GivePlace(1, 2) == nil {
-		t.Error("the old secret still opens the place, or it can be given again")
+	if c.hall.GivePlace(1, 2) == nil {
+		t.Error("the place is given again")
 	}
 	now.Close()
 	c.restart()
@@ -195,7 +198,7 @@ func TestAPlaceIsGivenOnlyWhileItsStudentIsAway(t *testing.T) {
 
 func TestFilesOfTheNewPlaceStayWithItsStudent(t *testing.T) {
 	c := beginAtTask(t)
-	c.join("old").Enter("hand-in Anna")
+	c.join("old")
 	c.restart()
 	now := c.sit("new")
 	now.press("esc", "a")
