@@ -212,7 +212,9 @@ func TestFilesOfTheNewPlaceStayWithItsStudent(t *testing.T) {
 	c.restart()
 	anna := c.join("new")
 	anna.Enter("undo", "undo", "undo", "campaign 3", "settle")
-	anna.Shows("replaces your earlier file")
+	if anna.Shows("replaces your earlier file"); len(c.listHandIns()) != 1 {
+		t.Errorf("the hand-ins are %v", c.listHandIns())
+	}
 }
 
 func TestWaitingHandInsAreWrittenAtTheStart(t *testing.T) {
