@@ -50,6 +50,8 @@ type Appearance struct {
 	Keys map[string][]string
 	// PageURL is the address of raftviz's page for links, "" for none.
 	PageURL string
+	// Numbers and NoNumbers fix the level with which each ring begins. Without them, the kind of screen decides.
+	Numbers, NoNumbers bool
 }
 
 // Check returns an error if the theme, the view or the speed does not exist.
@@ -58,7 +60,7 @@ func (a Appearance) Check() error { return a.inner().Check() }
 func (a Appearance) inner() screen.Appearance {
 	return screen.Appearance{
 		Language: a.Language, Theme: a.Theme, ASCII: a.ASCII, Unicode: a.Unicode, NoMouse: a.NoMouse, NoMotion: a.NoMotion,
-		View: a.View, Speed: a.Speed, Keys: a.Keys, PageURL: a.PageURL,
+		View: a.View, Speed: a.Speed, Keys: a.Keys, PageURL: a.PageURL, Numbers: a.Numbers, NoNumbers: a.NoNumbers,
 	}
 }
 

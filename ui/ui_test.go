@@ -22,7 +22,7 @@ func unsetFields(value any) (names []string) {
 }
 
 func TestEachFieldOfAPictureReachesItsPart(t *testing.T) {
-	a := Appearance{lang.Chinese, "dark", true, true, true, true, "logs", 2, map[string][]string{}, "https://example.org"}
+	a := Appearance{lang.Chinese, "dark", true, true, true, true, "logs", 2, map[string][]string{}, "https://example.org", true, true}
 	p := Picture{"a.raft", &Recording{}, 80, 24, 1, 2, a}.inner()
 	if unset := append(unsetFields(p), unsetFields(p.Appearance)...); !slices.Equal(unset, []string{"StartsWithRing"}) {
 		t.Errorf("the fields %v are unset; only a screen with keys starts with the ring", unset)

@@ -21,16 +21,17 @@ const (
 	withLoop
 	withStruct
 	withParts
+	withNumbers
 )
 
 // detailOf reads the value of the option "show".
 func detailOf(value string) (Detail, error) {
 	d, ok := map[string]Detail{
 		"nodes": upToNodes, "messages": upToMessages, "logs": upToLogs, "ticks": withTicks, "progress": withProgress, "table": withTable,
-		"loop": withLoop, "struct": withStruct, "parts": withParts,
+		"loop": withLoop, "struct": withStruct, "parts": withParts, "numbers": withNumbers,
 	}[value]
 	if !ok {
-		return 0, say.Errorf("show is %q; allowed are nodes, messages, logs, ticks, progress, table, loop, struct and parts", excerpt(value))
+		return 0, say.Errorf("show is %q; allowed are nodes, messages, logs, ticks, numbers, progress, table, loop, struct and parts", excerpt(value))
 	}
 	return d, nil
 }
@@ -46,6 +47,9 @@ func (d Detail) HasReady() bool { return d == 0 || d > upToLogs }
 
 // HasProgress reports whether the ring shows what the leader knows of each follower.
 func (d Detail) HasProgress() bool { return d == withProgress }
+
+// HasNumbers reports whether the ring has the values that decide what raft does, as it has them outside a lesson.
+func (d Detail) HasNumbers() bool { return d == withNumbers }
 
 // HasTable reports whether the view "ready" has the table of Readies.
 func (d Detail) HasTable() bool { return d == withTable }
@@ -74,13 +78,15 @@ func (s *Step) checkDetail() error {
 }
 
 // onlyViews has the view of each detail that works only in one.
-var onlyViews = map[Detail]string{withProgress: "ring", withTable: "ready", withLoop: "ready", withStruct: "ready", withParts: "inside"}
+var onlyViews = map[Detail]string{
+	withNumbers: "ring", withProgress: "ring", withTable: "ready", withLoop: "ready", withStruct: "ready", withParts: "inside",
+}
 
 func (l Look) checkDetail() error {
 	only, hasOne := onlyViews[l.Detail]
 	switch {
 	case hasOne && l.View != only:
-		return say.Errorf("show=progress needs view=ring, show=parts needs view=inside, and show=table, loop or struct need view=ready")
+		return say.Errorf("show=numbers or progress need view=ring, show=parts needs view=inside, and show=table, loop or struct need view=ready")
 	case hasOne, l.Detail == 0, l.View == "cluster", l.View == "ring", l.View == "logs" && l.Detail == upToLogs:
 		return nil
 	}

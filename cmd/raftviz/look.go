@@ -75,6 +75,7 @@ func (l *look) read(c *cobra.Command) (config.Config, error) {
 		l.ASCII, l.Unicode = file.ASCII, file.Unicode
 	}
 	l.NoMotion, l.PageURL = file.NoMotion, file.Page
+	l.Numbers, l.NoNumbers = file.Numbers, file.NoNumbers
 	if !changed("no-mouse") {
 		l.NoMouse = file.NoMouse
 	}

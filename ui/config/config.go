@@ -40,6 +40,8 @@ type Config struct {
 	Page string
 	// Keys maps the name of an action to its keys. Other actions keep the default keys that are not taken here.
 	Keys map[string][]string
+	// Numbers and NoNumbers are set by "numbers = true" and "numbers = false".
+	Numbers, NoNumbers bool
 }
 
 // Load reads the file at path. actions are all actions that have keys. The error wraps

@@ -68,7 +68,7 @@ const (
 var faultyFiles = []struct{ name, text, want string }{
 	{notTOML, "theme = \n", ":1: "},
 	{givenTwice, "ascii = true\nascii = false\n", ":2: "},
-	{"unknown setting", "\ncolour = 1\n", `:2: "colour" is not a setting; allowed are theme, lang, ascii, mouse, motion, home, view, speed, nodes, seed, page and [keys]`},
+	{"unknown setting", "\ncolour = 1\n", `:2: "colour" is not a setting; allowed are theme, lang, ascii, mouse, motion, home, view, numbers, speed, nodes, seed, page and [keys]`},
 	{"unknown table", "ascii = true\n[mouse]\n", ":2: mouse: a table is not allowed; allowed are true and false"},
 	{"unknown theme", "# x\ntheme = \"pink\"\n", `:2: theme: "pink" is not allowed; allowed are auto, dark, light, okabe-ito, plain`},
 	{"theme is a number", "theme = 3\n", ":1: theme: 3 is not allowed; allowed are auto"},
@@ -189,6 +189,14 @@ func TestOnlyAutoLeavesTheSignsToTheTerminal(t *testing.T) {
 	for value, want := range map[string][2]bool{"true": {true, false}, "false": {false, true}, `"auto"`: {}} {
 		if c, err := Parse("config.toml", []byte("ascii = "+value), testActions); err != nil || [2]bool{c.ASCII, c.Unicode} != want {
 			t.Errorf("ascii = %s: %+v, %v", value, c, err)
+		}
+	}
+}
+
+func TestNumbersCanBeFixedOrLeftToTheScreen(t *testing.T) {
+	for value, want := range map[string][2]bool{"true": {true, false}, "false": {false, true}, `"auto"`: {}} {
+		if c, err := Parse("config.toml", []byte("numbers = "+value), testActions); err != nil || [2]bool{c.Numbers, c.NoNumbers} != want {
+			t.Errorf("numbers = %s: %+v, %v", value, c, err)
 		}
 	}
 }

@@ -34,12 +34,7 @@ var Settings = []Setting{
 		return oneOf(&c.Lang, v, []string{lang.English.Code(), lang.Chinese.Code()})
 	}},
 	{"ascii", "use only ASCII characters", `true, false or "auto"`, `"auto"`, func(c *Config, v any) error {
-		on, isBool := v.(bool)
-		if !isBool && v != "auto" {
-			return say.Errorf(`%s is not allowed; allowed are true, false and "auto"`, written(v))
-		}
-		c.ASCII, c.Unicode = on, isBool && !on
-		return nil
+		return setEither(&c.ASCII, &c.Unicode, v)
 	}},
 	{"mouse", "use the mouse: clicks, the wheel and dragging", "true or false", "true", func(c *Config, v any) error {
 		return setIf(&c.NoMouse, v, false)
@@ -52,6 +47,9 @@ var Settings = []Setting{
 	}},
 	{"view", "the view that is shown first", strings.Join(frame.ViewNames(), ", "), `"ring"`, func(c *Config, v any) error {
 		return oneOf(&c.View, v, frame.ViewNames())
+	}},
+	{"numbers", "begin each ring with or without raft's numbers; with auto, only the examples lack them", `true, false or "auto"`, `"auto"`, func(c *Config, v any) error {
+		return setEither(&c.Numbers, &c.NoNumbers, v)
 	}},
 	{"speed", "the speed of playing at the start; 1 is about four steps per second", "0.25, 0.5, 1, 2 and so on up to 64", "1", setSpeed},
 	{"nodes", "the number of nodes of the cluster at the start", fmt.Sprintf("1 to %d", view.MaxNodes), "3", func(c *Config, v any) error {
@@ -105,6 +103,16 @@ func oneOf(to *string, v any, names []string) error {
 		return say.Errorf("%s is not allowed; allowed are %s", written(v), strings.Join(names, ", "))
 	}
 	*to = name
+	return nil
+}
+
+// setEither sets one flag for true, the other one for false, and neither for "auto".
+func setEither(yes, no *bool, v any) error {
+	on, isBool := v.(bool)
+	if !isBool && v != "auto" {
+		return say.Errorf(`%s is not allowed; allowed are true, false and "auto"`, written(v))
+	}
+	*yes, *no = on, isBool && !on
 	return nil
 }
 

@@ -74,7 +74,11 @@ func (s *Screen) hasRoomForLoop(body grid.Rect) bool {
 func (s *Screen) planSmall(body grid.Rect, caption int) (p plan) {
 	spare := body.H - caption - partRows
 	body, p.stages = below(body, clamp(spare-s.pictureBeforeStages(), 0, s.stageRows()))
-	body, p.ready = below(body, clamp(body.H-caption-s.leastPicture(), usualParts, partRows))
+	fields := clamp(body.H-caption-s.leastPicture(), usualParts, partRows)
+	if s.isCrowded() { // its list must not be longer than on a larger screen, which has the table
+		fields = clamp(body.H-caption-crowdedRingHeight, fields, fieldRows)
+	}
+	body, p.ready = below(body, fields)
 	p.picture, p.caption = below(body, caption)
 	return p
 }
@@ -107,7 +111,7 @@ func (s *Screen) planTall(body grid.Rect) (p plan) {
 	return p
 }
 
-// planWide has the loop beside the Ready. While the user goes by ticks, the timers have its place.
+// planWide has the loop beside the Ready. Without numbers, and while the user goes by ticks, the timers have its place.
 func (s *Screen) planWide(body grid.Rect) (p plan) {
 	fields, hasLoop := partRows, s.hasRing() && !s.NamesStages && body.H >= loopHeight
 	switch {
@@ -118,7 +122,7 @@ func (s *Screen) planWide(body grid.Rect) (p plan) {
 	}
 	top, bottom := below(body, fields+s.stageRows())
 	switch {
-	case hasLoop && !s.HasTick:
+	case hasLoop && !s.HasTick && s.Level != WithoutNumbers:
 		bottom, p.loop = besideReady(bottom, body.W/3)
 	case s.HasClock:
 		bottom, p.timers = besideReady(bottom, body.W/3)
@@ -135,7 +139,10 @@ func (s *Screen) planWithLoop(body grid.Rect) (p plan) {
 		least = clamp(partRows+1+s.seatedNodes(), codeRows, body.H-loopHeight+codeRows)
 	}
 	wanted := s.roomyPicture()
-	if s.hasRing() {
+	switch {
+	case s.Kind == view.SteppedProgram: // its source comes before the table
+		wanted = max(s.roomyRow(), minRingHeight)
+	case s.hasRing():
 		wanted = wideRingHeight + s.rowsBelowPicture()
 	}
 	top, bottom := below(body, clamp(body.H-usualCaption-wanted, least, wholeLoop))

@@ -9,11 +9,12 @@ import (
 
 // Heights of the ring.
 const (
-	minRingHeight   = 9
-	usualRingHeight = 12
-	wideRingHeight  = 15
-	roomyRingHeight = 18
-	maxRingHeight   = 22
+	minRingHeight     = 9
+	usualRingHeight   = 12
+	wideRingHeight    = 15
+	crowdedRingHeight = 16
+	roomyRingHeight   = 18
+	maxRingHeight     = 22
 )
 
 // Heights in the row.
@@ -33,6 +34,11 @@ func (s *Screen) seatedNodes() int {
 	return s.Nodes
 }
 
+// isCrowded reports whether the logs of the ring would leave few rows to its list.
+func (s *Screen) isCrowded() bool {
+	return s.hasRing() && s.Level != LessonLevel && s.Nodes > ringlayout.SteadyNodes
+}
+
 func (s *Screen) rowsOfBoxes() int {
 	rows, _ := fewestRows(s.W, max(s.Nodes, 1))
 	return rows
@@ -48,6 +54,9 @@ func (s *Screen) leastPicture() int {
 
 // pictureBeforeStages returns the height that the picture gets before the Ready gets a row for its stages.
 func (s *Screen) pictureBeforeStages() int {
+	if s.hasRing() && s.Kind == view.SteppedProgram { // that row has the user's next statement
+		return minRingHeight
+	}
 	if s.hasRing() || s.rowsOfBoxes() > 1 {
 		return s.usualPicture()
 	}
@@ -70,12 +79,19 @@ func (s *Screen) roomyPicture() int {
 	if s.hasRing() {
 		return roomyRingHeight
 	}
-	return s.rowsOfBoxes()*usualBoxHeight + s.allArrows()
+	return s.roomyRow()
 }
+
+// roomyRow is roomyPicture for the row of boxes.
+func (s *Screen) roomyRow() int { return s.rowsOfBoxes()*usualBoxHeight + s.allArrows() }
 
 // pictureBesideTable returns the least height of a picture that shares the view with the table.
 func (s *Screen) pictureBesideTable() int {
-	if s.hasRing() {
+	const usualHeight, rowsPerRow = 35, 5
+	switch {
+	case s.isCrowded():
+		return crowdedRingHeight + max(s.H-usualHeight, 0)/rowsPerRow
+	case s.hasRing():
 		return usualRingHeight
 	}
 	return s.rowsOfBoxes()*usualBoxHeight + roomyArrows

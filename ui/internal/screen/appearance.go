@@ -43,6 +43,8 @@ type Appearance struct {
 	Keys map[string][]string
 	// PageURL is the address of raftviz's page for links, "" for none.
 	PageURL string
+	// Numbers and NoNumbers fix the level with which each ring begins. Without them, the kind of screen decides.
+	Numbers, NoNumbers bool
 	// touch is set for the page on a touch screen.
 	touch bool
 	// display is the terminal, which all screens of a user share. It is nil for a picture, and until the first screen opens.

@@ -111,7 +111,8 @@ func TestTheRingOfARecordingHasOnlyWhatTheFilesSay(t *testing.T) {
 	s.Shows("alpha", "beta", "events")
 	s.Lacks("election", "heartbeat", "Ready #")
 	s.Press("end")
-	s.Shows(" 5497… ?", "▐filled▌")
+	s.Shows(" 5497… ?", "vote commit")
+	s.Lacks("progress match", "applied")
 	if !s.hasRing() {
 		t.Errorf("the screen has no ring:\n%s", s.M.View())
 	}

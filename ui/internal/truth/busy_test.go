@@ -229,9 +229,14 @@ func findRowFault(table []string, title string, k take) string {
 		findEntriesFault(values[3], rd.CommittedEntries, nil), findSnapshotFault(values[4], rd.Snapshot))
 }
 
-// isSameCause compares a cell, which can be cut, with a match of titleCause.
+// isSameCause compares a cell, which can be cut, with a match of titleCause. A message keeps its sender.
 func isSameCause(cell string, said []string) bool {
 	cell, isLast := strings.CutPrefix(cell, "… ")
+	if kind, sender, isMessage := strings.Cut(cell, " from "); isMessage && strings.HasPrefix(said[2], "Msg") {
+		begin, isCut := strings.CutSuffix("Msg"+strings.TrimPrefix(kind, "Msg"), "…")
+		hasKind := strings.HasPrefix(said[2], begin+" ") || isCut && strings.HasPrefix(said[2], begin)
+		return isLast == (said[1] != "") && hasKind && strings.HasSuffix(said[2], " from "+sender)
+	}
 	begin, isCut := strings.CutSuffix(cell, "…")
 	return isLast == (said[1] != "") && (cell == said[2] || isCut && strings.HasPrefix(said[2], begin))
 }

@@ -22,7 +22,7 @@ func init() {
 		name: "ready: stages", source: []string{"ui/views/ready/"}, steps: 2, speak: speakReady,
 		checks: readyTitleChecks().and(onlyOfPrograms(codeProgramChecks()), readyFieldChecks(), readyMessageChecks(), readyOutcomeChecks(), readyAppliedChecks(), readyCrashChecks(), readyOutlineChecks(), readySnapshotChecks(),
 			stagePlanChecks(), stageSaveChecks(), stagePastChecks(), stageSkipChecks(), stagePurposeChecks(), laneStageChecks(), lanePaneChecks(), codeChecks(),
-			readyClientChecks(), wording("where entries are", "explain"), inLessons(
+			readyClientChecks(), wording(causeTexts...), wording("where entries are", "explain"), inLessons(
 				"the role and the leader: not saved", "term, vote and commit index: save them", "confirmed reads: answer them", "new entries: save them",
 				"from the leader: save and apply it", "committed entries: apply them", "for other nodes: send them", "the save must wait for the disk")),
 	})

@@ -41,6 +41,9 @@ func (p ringPicture) listFaults() (all []string) {
 	if title == nil && len(p.v.Messages) == 0 { // an empty list has no title
 		return all
 	}
+	if title != nil && p.f.Level != frame.LessonLevel {
+		return append(all, p.countFaults(title, len(unlisted))...)
+	}
 	ended := 0 // the count also has the lost and the refused messages without a row
 	if title != nil && p.plan.List.H > 1 {
 		ended = int(parseIndex(title[2])) - len(unlisted)
@@ -182,6 +185,9 @@ func (p ringPicture) isTrueWord(m *view.Message, place grid.Rect) bool {
 	if strings.HasPrefix(text, "(") {
 		text = strings.Trim(text, "() ")
 	}
+	if isSimple := p.f.Level == frame.WithoutNumbers; isSimple && meansInSimpleWords(m, strings.TrimSpace(text)) {
+		return hasShape
+	}
 	return hasShape && p.carries(m, strings.TrimSpace(text))
 }
 
@@ -190,7 +196,7 @@ var ringClient = regexp.MustCompile(`client at (n\d+) +(waits for|has its answer
 // clientFaults checks that a client is shown if one waits, and the puts that the list names.
 func (p ringPicture) clientFaults() (all []string) {
 	waits := slices.ContainsFunc(p.v.Requests, func(r *view.Request) bool { return !r.NoWait })
-	if p.has("client waits") && !waits || waits && !strings.Contains(p.words(p.plan.List), "client") {
+	if p.has("client waits") && !waits || waits && !strings.Contains(p.words(p.plan.List), "client") && !p.mayOmitClients() {
 		all = append(all, fmt.Sprint("a client waits: ", waits))
 	}
 	for _, row := range ringClient.FindAllStringSubmatch(p.words(p.plan.List), -1) {

@@ -12,6 +12,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/ringlayout"
+	"raftviz/ui/internal/pane/ringview"
 )
 
 // This file reads the boxes of the ring, and the notes about its nodes.
@@ -24,8 +25,14 @@ type ringPicture struct {
 }
 
 func readRing(m *moment, p *panePicture) ringPicture {
-	plan, _ := ringlayout.Fit(ringlayout.Spec{W: len(p.rows[0]), H: len(p.rows), Nodes: len(m.v.Nodes), Founders: p.f.Settings.Nodes})
+	spec := ringview.Spec(p.f)
+	spec.W, spec.H = len(p.rows[0]), len(p.rows)
+	plan, _ := ringlayout.Fit(spec)
 	picture := ringPicture{m, p, plan}
+	if !plan.Quorum.Empty() && ringCount.MatchString(picture.row(plan.Quorum, 0)) { // a full list takes the row of the quorum
+		picture.plan.List.Y--
+		picture.plan.List.H++
+	}
 	if plan.List.H > 0 && strings.Contains(picture.row(plan.List, 0), "  new voters ") { // the second row of a joint quorum
 		picture.plan.List.Y++
 		picture.plan.List.H--
@@ -43,7 +50,8 @@ func (p ringPicture) faults() (all []string) {
 		for subject, holds := range map[string]bool{
 			"frame": p.hasWholeFrame(n, box), "role": p.hasTrueRole(n, box), "timer": p.hasTrueTimer(n, box), "tags": p.hasTrueTags(n),
 			"entries": p.hasTrueEntries(n), "columns": p.hasTrueColumns(n), "voters": p.hasTrueVoters(n), "quorum": p.hasTrueQuorum(n),
-			"commit line": p.hasTrueCommitLine(n),
+			"commit line": p.hasTrueCommitLine(n), "numbers": p.hasTrueNumbers(n), "unsaved entries": p.hasTrueUnsaved(n),
+			"line of stores": p.hasTrueStoreLine(n),
 		} {
 			if !holds {
 				all = append(all, fmt.Sprintf("wrong %s of %v", subject, n.ID))
@@ -81,7 +89,7 @@ func (p ringPicture) hasWholeFrame(n *view.Node, box grid.Rect) bool {
 	return true
 }
 
-var ringTerm = regexp.MustCompile(`\b(?:t|term )(\d+)`)
+var ringTerm = regexp.MustCompile(`\b(?:t|term )(?:\d+→)?(\d+)`)
 
 func (p ringPicture) hasTrueRole(n *view.Node, box grid.Rect) bool {
 	text := p.words(box)
@@ -111,14 +119,20 @@ var ringTimer = regexp.MustCompile(`(\d+) of (\d+)`)
 // hasTrueTimer checks that each follower that can campaign has a bar, which is filled as far as its time has passed.
 func (p ringPicture) hasTrueTimer(n *view.Node, box grid.Rect) bool {
 	foot := p.row(box, box.H-1)
+	if p.f.Level != frame.LessonLevel {
+		return p.hasTrueLevelTimer(n, foot)
+	}
 	full, cells := strings.Count(foot, "▰"), strings.Count(foot, "▰")+strings.Count(foot, "▱")
 	if cells == 0 {
-		canCampaign := n.Up && n.Role == view.Follower && n.Config.IsVoter(n.ID) && !n.AwaitsSnapshot()
-		return !canCampaign
+		return !isFollowerWithTimer(n)
 	}
 	share := min(float64(n.ElectionElapsed)/float64(n.ElectionTimeout), 1)
 	isTrueBar := leads(n) || math.Abs(float64(full)-share*float64(cells)) < 1
 	return n.Up && isTrueBar && p.isTrueCount(n, foot)
+}
+
+func isFollowerWithTimer(n *view.Node) bool {
+	return n.Up && n.Role == view.Follower && n.Config.IsVoter(n.ID) && !n.AwaitsSnapshot()
 }
 
 // isTrueCount tries on a branch when a timer such as "3 of 17" runs out.
@@ -191,7 +205,12 @@ func (p ringPicture) hasTrueTags(n *view.Node) bool {
 
 var ringVoters = regexp.MustCompile(`on (n\d+): (?:old voters (` + ringNodes + `), new|voters) (` + ringNodes + `)(?:, learners (` + ringNodes + `))?(?:  |, q)`)
 
+var ringJoint = regexp.MustCompile(`on (n\d+): joint, new voters (` + ringNodes + `)(?:  |\n)`)
+
 func (p ringPicture) hasTrueVoters(n *view.Node) bool {
+	if joint := ringJoint.FindStringSubmatch(p.panePicture.String()); joint != nil && joint[1] == n.ID.String() {
+		return n.Config.Joint() && slices.Equal(parseRingNodes(joint[2]), n.Config.Voters)
+	}
 	return every(ringVoters.FindAllStringSubmatch(p.panePicture.String(), -1), func(found []string) bool {
 		is := func(i int, ids []view.NodeID) bool { return slices.Equal(parseRingNodes(found[i]), ids) }
 		return found[1] != n.ID.String() || is(2, n.Config.Outgoing) && is(3, n.Config.Voters) && (found[4] == "" || is(4, n.Config.Learners))
@@ -222,7 +241,7 @@ var (
 // hasTrueQuorum compares the votes with raft's own log. The answers of a leader are for an entry that it has not committed,
 // or not yet applied.
 func (p ringPicture) hasTrueQuorum(n *view.Node) bool {
-	text := p.all()
+	text := p.withIndexesOfGauges(p.all())
 	if old, now := ringOldVoters.FindStringSubmatch(text), ringNewVoters.FindStringSubmatch(text); old != nil && now != nil {
 		text = old[1] + old[2] + "→" + now[1]
 	}

@@ -25,6 +25,8 @@ func init() {
 // ringScreens are the five sizes of the law.
 var ringScreens = []struct{ w, h int }{{80, 24}, {100, 40}, {120, 35}, {160, 45}, {200, 60}}
 
+var ringLevels = []frame.Level{frame.WithNumbers, frame.WithoutNumbers, frame.LessonLevel}
+
 // ringFrame returns a frame of the ring, about the node that has acted.
 func (m *moment) ringFrame(byTicks bool) *frame.Frame {
 	f := m.frameWithoutFiles(frame.ClusterPage, m.nodesOfPanes()[0])
@@ -41,7 +43,7 @@ func speakRing(m *moment) {
 	speakPlainRing(m)
 	for i, screen := range ringScreens {
 		f := m.ringFrame((m.at+i)%4 == 0)
-		f.Pinned = m.at%5 == 0
+		f.Pinned, f.Level = m.at%5 == 0, ringLevels[(m.at/4+i)%len(ringLevels)]
 		room := scene.Layout(f, screen.w, screen.h).Panes[frame.NodesPane]
 		m.drawPane(topic{asked: "ring"}, f, room.W, room.H, func(f *frame.Frame, c grid.Canvas) {
 			f.T("ring")
@@ -69,6 +71,7 @@ func ringChecks() checks {
 		"%s does not know that yet.", "%s; not known to %s", "%s; not known to all",
 		"%d in flight", "%d more", "arrived", "%d arrived", "%d lost", "some arrived", "some lost", "in tick %d", "in 1 tick", "in %d ticks", "vote?", "yes", "no",
 		"client", "client waits", "client at %v", "waits for %s", "%d waiting", "no answer yet for %s", "has its answer: %s",
+		"%s paused", "numbers", "simple", "beat", "%v's progress", "not saved", "%s not saved", "index %s not saved", "missing", "save", "update", "joint, new voters %s",
 		"on %v: ", "voters %s", "learners %s", "old voters %s, new %s")
 	linkFaults := linkFaultChecks()
 	delete(linkFaults, "network") // only the view of the messages has these texts
@@ -85,8 +88,34 @@ func ringChecks() checks {
 		"quorum %d of %d":              fact(func(s *statement) bool { return 2*s.int(0) > s.int(1) && 2*(s.int(0)-1) <= s.int(1) }),
 		"%s is committed, not applied": pending(true),
 		"%s is not committed":          pending(false),
+
+		"%v is a voter for %s, not yet for %s":     differs(votersOf, true),
+		"%v is still a voter for %s, not for %s":   differs(votersOf, false),
+		"%v is a learner for %s, not yet for %s":   differs(learnersOf, true),
+		"%v is still a learner for %s, not for %s": differs(learnersOf, false),
 	}.and(readInPicture, plainWordChecks(), linkFaults, elsewhere("at least %s", "the ring needs a larger window, so this is the row",
 		"the ring has at most %d nodes, so this is the row"))
+}
+
+func learnersOf(c *view.Config) []view.NodeID { return c.Learners }
+
+// differs checks that the first nodes of a text list a member, and that the others do not. With isAdded, the first ones have
+// applied at least as much as the others, and otherwise at most as much.
+func differs(listed func(*view.Config) []view.NodeID, isAdded bool) check {
+	return fact(func(s *statement) bool {
+		member := parseRingNodes(fmt.Sprint(s.args[0]))[0]
+		var applied [2]uint64
+		for i := range applied {
+			for _, id := range parseRingNodes(s.text(i + 1)) {
+				n := s.v.Node(id)
+				if !n.Up || slices.Contains(listed(n.Config), member) != (i == 0) {
+					return false
+				}
+				applied[i] = max(applied[i], n.Applied)
+			}
+		}
+		return applied[0] == applied[1] || applied[0] > applied[1] == isAdded
+	})
 }
 
 // hasPendingChange reports whether a node has a change with a text that it has not applied.
@@ -171,6 +200,7 @@ func TestNoSizeOfTheRingLosesAMessage(t *testing.T) {
 	for w := 44; w < 130; w += 9 {
 		for h := 9; h < 30; h += 4 {
 			f := m.ringFrame(false)
+			f.Level = ringLevels[(w+h)%len(ringLevels)]
 			g := grid.New(w, h)
 			ringview.Draw(f, g.Canvas(), ringview.Spec(f))
 			p := &panePicture{f: f, rows: rowsOf(g), read: map[grid.Rect]string{}}

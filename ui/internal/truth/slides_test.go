@@ -1,6 +1,7 @@
 package truth
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -80,7 +81,15 @@ func plainWordChecks() checks {
 	return checks{
 		"vote for me?": means(false, raftpb.MsgVote), "would you vote for me?": means(false, raftpb.MsgPreVote),
 		"I lead": means(false, raftpb.MsgHeartbeat, raftpb.MsgApp), "something is missing": means(true, raftpb.MsgAppResp),
-		"please write %s": carries(raftpb.MsgProp), "save %s": carries(raftpb.MsgApp),
+		"take my snapshot": means(false, raftpb.MsgSnap), "log update": means(false, raftpb.MsgApp),
+		"please write %s": carries(raftpb.MsgProp),
+		"save %s": fact(func(s *statement) bool {
+			return s.hasMessage(func(m *view.Message) bool {
+				isCounted := s.text(0) == fmt.Sprint(len(m.Entries), " entries")
+				isNamed := len(m.Entries) == 1 && describes(s.text(0), &m.Entries[0])
+				return isCounted || isNamed || slices.ContainsFunc(m.Entries, s.namesWrite)
+			}, raftpb.MsgApp)
+		}),
 		"%s is final": fact(func(s *statement) bool {
 			return s.hasMessage(func(m *view.Message) bool {
 				e := s.v.Node(m.From).Log.Entry(m.Commit)

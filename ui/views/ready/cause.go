@@ -1,8 +1,13 @@
 package ready
 
 import (
+	"slices"
+	"strings"
+
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/paint"
 )
 
@@ -10,6 +15,9 @@ import (
 func (v *readyView) withCause(title []paint.Piece, room int) []paint.Piece {
 	if v.rd != nil && v.rd.IsStart() {
 		return title
+	}
+	if withValues := v.addCauseWithValues(title, room); withValues != nil {
+		return withValues
 	}
 	causes := v.Causes.At(max(v.ReadyAt(), v.Oldest))
 	forms := causes.Line
@@ -24,4 +32,105 @@ func (v *readyView) withCause(title []paint.Piece, room int) []paint.Piece {
 		}
 	}
 	return title
+}
+
+// causeMessage returns the message whose values the title has, nil for none. isOnly is set if no other call has added to the Ready.
+func (v *readyView) causeMessage() (m *view.Message, isOnly bool) {
+	if v.Level != frame.WithNumbers || v.rd != nil && v.rd.IsStart() {
+		return nil, false
+	}
+	call, _ := v.Causes.At(max(v.ReadyAt(), v.Oldest)).LastCall(v.ReadyNode(), v.rd, frame.LookBack)
+	return call.Message, call.IsOnly
+}
+
+// addCauseWithValues is withCause for a message and its values. An arrow replaces the word "cause" before a value goes, and
+// so does the remark of the title. It returns nil if the cause is no message, or has no room.
+func (v *readyView) addCauseWithValues(title []paint.Piece, room int) []paint.Piece {
+	m, isOnly := v.causeMessage()
+	if m == nil {
+		return nil
+	}
+	name := v.F("%v from %v", m.Type, m.From)
+	long, short := " · "+v.F("cause: %s", name), " ← "+name
+	if !isOnly {
+		long, short = " · "+v.F("last cause: %s", name), " ← … "+name
+	}
+	brief, style := v.shortenTitle(title), paint.Text
+	if m.Reject {
+		style = paint.Bad
+	}
+	for _, values := range append(v.listValues(m), "") {
+		switch {
+		case values == "":
+		case v.notation.Sign(m) != "":
+			values = " " + values
+		default:
+			values = v.T(": ") + values
+		}
+		for _, form := range [...]struct {
+			title []paint.Piece
+			cause string
+		}{{title, long}, {title, short}, {brief, long}, {brief, short}} {
+			if paint.Width(form.title)+grid.Width(form.cause)+grid.Width(values) <= room {
+				return append(slices.Clip(form.title), paint.Label(form.cause), paint.In(style, values))
+			}
+		}
+	}
+	return nil
+}
+
+// listValues returns the values of a message, the longest form first. That one has the term, if the others lack it.
+func (v *readyView) listValues(m *view.Message) []string {
+	values := notate.Values(v.Frame, m)
+	term := v.F("term %d", m.Term)
+	switch {
+	case m.Term == 0, len(values) > 0 && strings.Contains(values[0], term):
+		return values
+	case len(values) == 0:
+		return []string{term}
+	}
+	return slices.Insert(values, 0, values[0]+v.T(", ")+term)
+}
+
+// shortenTitle leaves out the keys behind a Ready that waits. The title of any other Ready stays.
+func (v *readyView) shortenTitle(title []paint.Piece) []paint.Piece {
+	const nameAndNode = 2
+	if v.rd == nil && v.node.ReadyWaiting && v.node.StalledTicks == 0 && !v.panicsAtReady() {
+		return append(slices.Clone(title[:nameAndNode]), paint.Label(v.T(" waits")))
+	}
+	return title
+}
+
+// shortenProgress returns the right end of the title at the two levels, on a screen without the row of the stages. A Ready
+// that a crash has cut short has all its stages there. Beside a cause with values, only the next stage has room.
+func (v *readyView) shortenProgress(usual []paint.Piece, width int) []paint.Piece {
+	if v.Level == frame.LessonLevel || v.ShowsStages || v.rd == nil || v.rd.Foreign || v.inLanes() {
+		return usual
+	}
+	if v.stoppedAt() != view.NoStage {
+		return v.listStages(usual, width-len("-- Ready #100 of n1 -  --"))
+	}
+	if m, _ := v.causeMessage(); m != nil && v.InProgress() && v.current() != view.NoStage {
+		return []paint.Piece{paint.In(paint.Accent, looks[next].glyph+" "+v.current().String())}
+	}
+	return usual
+}
+
+// listStages returns the stages with their states, or the fallback if they are wider than width. Stages in the same state share
+// their sign if that helps.
+func (v *readyView) listStages(fallback []paint.Piece, width int) []paint.Piece {
+	for _, sharesSigns := range [...]bool{false, true} {
+		var pieces []paint.Piece
+		for i, s := range v.plan() {
+			l := looks[v.stateAt(i)]
+			if !sharesSigns || i == 0 || v.stateAt(i-1) != v.stateAt(i) {
+				pieces = append(pieces, paint.In(l.mark, l.glyph+" "))
+			}
+			pieces = append(pieces, paint.In(l.name, s.String()), paint.Plain(" "))
+		}
+		if pieces = pieces[:max(len(pieces)-1, 0)]; paint.Width(pieces) <= width {
+			return pieces
+		}
+	}
+	return fallback
 }

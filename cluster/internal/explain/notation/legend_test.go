@@ -324,6 +324,11 @@ func TestLegendOfOneMessage(t *testing.T) {
 	}
 }
 
+func TestTheValuesOfARefusalKeepItsHint(t *testing.T) {
+	refusal := view.Message{Type: raftpb.MsgAppResp, Reject: true, Index: 5, LogTerm: 2, RejectHint: 3}
+	checkForms(t, english.Values(&refusal), []string{"✗ rejected, no match at 5, hint 2/3", "✗ rejected at 5, hint 2/3", "✗ hint 2/3", "✗ rejected", "✗"})
+}
+
 func TestLegendOfSnapshots(t *testing.T) {
 	ids := func(all ...view.NodeID) []view.NodeID { return all }
 	for name, tt := range map[string]struct {

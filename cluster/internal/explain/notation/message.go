@@ -160,6 +160,17 @@ func (w Writer) Details(m *view.Message) []string {
 	return w.Payload(m)
 }
 
+// Values is Details for a reader who checks what raft does with a message. A refusal keeps its hint as long as it keeps any
+// number.
+func (w Writer) Values(m *view.Message) []string {
+	details := w.Details(m)
+	if isRefusal := m.Type == raftpb.MsgAppResp && m.Reject && m.Index > 0 && !m.Partial; isRefusal {
+		const withoutHint = 1
+		details[withoutHint] = "✗ " + w.phrase("rejected at %d", m.Index) + w.phrase(", ") + w.writeHint(m)
+	}
+	return details
+}
+
 // addPositionToRange inserts "3/10…4/14 after 2/9" before the form of a MsgApp's entries that is only their range.
 func (w Writer) addPositionToRange(forms []string, m *view.Message) []string {
 	span := writeRange(positionOf(&m.Entries[0]), positionOf(&m.Entries[len(m.Entries)-1])).String()

@@ -24,10 +24,15 @@ type Node struct {
 // Of returns a node of the frame.
 func Of(f *frame.Frame, n *view.Node) Node {
 	was := n
-	if before := f.Before(); before != nil && !(f.Live && f.Playing) && !AwaitsAnswer(f) {
-		was = cmp.Or(before.Node(n.ID), n)
+	if ShowsChanges(f) {
+		was = cmp.Or(f.Before().Node(n.ID), n)
 	}
 	return Node{n, was, f}
+}
+
+// ShowsChanges reports whether the screen highlights what the shown step or tick has changed.
+func ShowsChanges(f *frame.Frame) bool {
+	return f.Before() != nil && !(f.Live && f.Playing) && !AwaitsAnswer(f)
 }
 
 // AwaitsAnswer reports whether a lesson asks a question now. A highlighted change could point at its answer.

@@ -17,6 +17,7 @@ type (
 	labelsKey  *view.Message
 	payloadKey *view.Message
 	detailsKey *view.Message
+	valuesKey  *view.Message
 )
 
 // Labels returns the labels of one message, from long to short: "MsgApp x=1", "App x=1", "App".
@@ -32,6 +33,11 @@ func Payload(f *frame.Frame, m *view.Message) []string {
 // Details returns what a list says after the name of a message, from long to short.
 func Details(f *frame.Frame, m *view.Message) []string {
 	return memo.Get(cacheFor(f, m), detailsKey(m), func() []string { return slices.Clip(Of(f).Details(m)) })
+}
+
+// Values is Details, but a refusal keeps its hint.
+func Values(f *frame.Frame, m *view.Message) []string {
+	return memo.Get(cacheFor(f, m), valuesKey(m), func() []string { return slices.Clip(Of(f).Values(m)) })
 }
 
 // cacheFor returns no cache for a partial message, because each frame can make such a message anew.

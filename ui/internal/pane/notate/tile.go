@@ -10,9 +10,12 @@ import (
 )
 
 // DrawTile fills a canvas with an entry in one of its two states: filled if its node knows that it is committed, or else in
-// brackets.
+// brackets. The term 0 stands for entries of several terms.
 func DrawTile(f *frame.Frame, c grid.Canvas, term uint64, isFilled bool, text string) {
 	edge, fill := paint.Term(term), paint.TermFilled(term)
+	if term == 0 && isFilled {
+		edge, fill = paint.Faint, paint.Shaded
+	}
 	left, right := "▐", "▌"
 	if !isFilled {
 		fill = edge

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -139,7 +140,7 @@ func (d *drawing) drawReady(c grid.Canvas, r cluster.ReadyRow) {
 	}
 	d.write(c, nameColumn, nameStyle, d.CellText(s, nameColumn, 0, func() string { return fmt.Sprintf("%s #%d", d.Node(r.Node), rd.Number) }))
 	if d.columns[causeColumn].width > 0 {
-		d.write(c, causeColumn, paint.Dim, d.CellText(s, causeColumn, 0, func() string { return d.Say(r.SayCause(d.Step, d.Causes)) }))
+		d.write(c, causeColumn, paint.Dim, d.formatCause(r))
 	}
 	if r.HasChange(d.Step) {
 		c.Text(1, 0, paint.AccentStrong, ChangeSign)
@@ -161,6 +162,24 @@ func (d *drawing) drawReady(c grid.Canvas, r cluster.ReadyRow) {
 			d.locateCell(c, r, i)
 		}
 	}
+}
+
+// formatCause returns the cause of a Ready. Outside a lesson, a message loses a part of its type before it loses its sender.
+func (d *drawing) formatCause(r cluster.ReadyRow) string {
+	s, width := d.Step(r.Step), d.columns[causeColumn].width
+	text := d.CellText(s, causeColumn, 0, func() string { return d.Say(r.SayCause(d.Step, d.Causes)) })
+	if d.Lesson != nil || grid.Width(text) <= width {
+		return text
+	}
+	return d.CellText(s, causeColumn, width, func() string {
+		call, _ := d.Causes.At(r.Step).LastCall(r.Node, r.Ready(d.Step), frame.LookBack)
+		if call.Message == nil {
+			return text
+		}
+		kind := call.Message.Type.String()
+		short := strings.TrimPrefix(kind, "Msg")
+		return strings.Replace(text, kind, grid.Clip(short, max(width-grid.Width(text)+len(kind), 1)), 1)
+	})
 }
 
 // locateCell lets a lesson point at a field of the shown Ready, and at an entry in any Ready.

@@ -22,16 +22,24 @@ type Spec struct {
 	Founders int
 	// Deprecated: AllowsFlat has no effect.
 	AllowsFlat bool
+	// HasLevels is set for the picture that a user can have with and without numbers. Its ring and its logs have the same
+	// places in both cases. Otherwise it is the picture of a lesson.
+	HasLevels bool
+	// HasProgress is set if the numbers include those of the leader. They then get rows of their own beside narrow logs.
+	HasProgress bool
 }
 
 // Plan has the parts of the picture.
 type Plan struct {
 	Ring
 	// Legend is the key to the logs. It stands below them, and so do the rows Commit and Quorum. A low picture lacks them.
+	// With HasLevels, the key has no row of its own.
 	Legend, Commit, Quorum grid.Rect
 	// Logs has the row of the indexes, and then the nodes. Their rows are RowStep apart.
 	Logs    grid.Rect
 	RowStep int
+	// Numbers has a row of titles, and a row for each node. It is empty if the numbers stand beside the logs.
+	Numbers grid.Rect
 	// List has a title, and the messages in flight.
 	List grid.Rect
 }
@@ -58,16 +66,32 @@ func Fit(s Spec) (p Plan, ok bool) {
 	if s.isStacked() {
 		const usualHeight, besideNodes = 12, 6
 		p.Area = grid.Rect{W: s.W, H: min(max(s.H-Seated(s.Nodes)-besideNodes, minHeight), usualHeight, s.H-1)}
-		p.placeBoxes(s.chooseSeats())
-		p.divideSide(grid.Rect{Y: p.Area.H, W: s.W, H: s.H - p.Area.H}, s.Nodes)
+		p.placeParts(s, grid.Rect{Y: p.Area.H, W: s.W, H: s.H - p.Area.H})
 		return p, true
 	}
-	const ringPercent = 43
-	width := min(max(percent(s.W, ringPercent), minRingWidth), maxRingWidth)
+	width := s.ringWidth()
 	p.Area = grid.Rect{W: width, H: min(s.H, width/2, maxRingHeight)}
-	p.placeBoxes(s.chooseSeats())
-	p.divideSide(grid.Rect{X: width + 1, W: s.W - width - 1, H: s.H}, s.Nodes)
+	p.placeParts(s, grid.Rect{X: width + 1, W: s.W - width - 1, H: s.H})
 	return p, true
+}
+
+// ringWidth returns the width of a ring beside the logs. A ring of few nodes leaves room for their numbers.
+func (s Spec) ringWidth() int {
+	const usualPercent, narrowPercent, leastForWords = 43, 35, 34
+	width := min(max(percent(s.W, usualPercent), minRingWidth), maxRingWidth)
+	if s.HasLevels && s.Nodes <= SteadyNodes {
+		return min(width, max(percent(s.W, narrowPercent), leastForWords))
+	}
+	return width
+}
+
+func (p *Plan) placeParts(s Spec, side grid.Rect) {
+	p.placeBoxes(s)
+	if s.HasLevels {
+		p.divideSideForLevels(s, side)
+	} else {
+		p.divideSide(side, s.Nodes)
+	}
 }
 
 // isStacked reports whether the logs stand below the ring, as on a phone.
@@ -76,32 +100,70 @@ func (s Spec) isStacked() bool {
 	return s.W < narrow || s.W < roomy && s.H >= minHeight+Seated(s.Nodes)+besideNodes
 }
 
-// divideSide places the parts beside or below the ring.
+// Rows of the side. Those that begin with "for" are the spare rows from which a part exists.
+const indexAndTitle, forQuorum, forLegend, forCommit, forGaps, fewestLogs = 2, 2, 4, 5, 7, 2
+
+// take cuts some rows from the top of the list.
+func (p *Plan) take(rows int) grid.Rect {
+	part := p.List
+	part.H, p.List.Y, p.List.H = rows, p.List.Y+rows, p.List.H-rows
+	return part
+}
+
+// divideSide places the parts beside or below the ring of a lesson.
 func (p *Plan) divideSide(side grid.Rect, nodes int) {
-	const indexAndTitle, forQuorum, forLegend, forCommit, forGaps, fewestLogs = 2, 2, 4, 5, 7, 2
 	spare := side.H - nodes - indexAndTitle
-	take := func(rows int) grid.Rect {
-		part := grid.Rect{X: side.X, Y: side.Y, W: side.W, H: rows}
-		side.Y, side.H = side.Y+rows, side.H-rows
-		return part
-	}
+	p.List = side
 	p.RowStep = 1
 	if spare-nodes >= max(forGaps, nodes) {
 		p.RowStep = 2
 	}
 	if side.H >= indexAndTitle+min(nodes, fewestLogs) {
-		p.Logs = take(min(1+nodes*p.RowStep, side.H-1))
+		p.Logs = p.take(min(1+nodes*p.RowStep, side.H-1))
 	}
 	if spare >= forLegend {
-		p.Legend = take(1)
+		p.Legend = p.take(1)
 	}
 	if spare >= forCommit {
-		p.Commit = take(1)
+		p.Commit = p.take(1)
 	}
 	if spare >= forQuorum {
-		p.Quorum = take(1)
+		p.Quorum = p.take(1)
 	}
-	p.List = side
+}
+
+// divideSideForLevels is divideSide for a Spec with HasLevels.
+func (p *Plan) divideSideForLevels(s Spec, side grid.Rect) {
+	const forSharedRow = 66 // columns for the quorum and the commit index together
+	p.List, p.RowStep = side, 1
+	if side.H >= indexAndTitle+min(s.Nodes, fewestLogs) {
+		p.Logs = p.take(min(1+s.Nodes, side.H-1))
+	}
+	if s.HasProgress && hasNumbersBelow(side.W, p.List.H-p.Logs.H) {
+		p.Numbers = p.take(p.Logs.H)
+	}
+	spare := p.List.H - 1
+	if spare >= forCommit && side.W < forSharedRow && !s.HasProgress {
+		p.Commit = p.take(1)
+	}
+	if spare > forQuorum || spare == forQuorum && p.Numbers.Empty() {
+		p.Quorum = p.take(1)
+	}
+}
+
+// hasNumbersBelow reports whether the numbers stand below logs of that width, if this leaves so many rows for the rest.
+func hasNumbersBelow(width, rowsLeft int) bool {
+	const (
+		tightWidth, roomyWidth = 77, 93 // all numbers fit beside two entries, and beside four
+		shortList, usualList   = 3, 6
+	)
+	switch {
+	case width >= roomyWidth:
+		return false
+	case width >= tightWidth:
+		return rowsLeft >= usualList
+	}
+	return rowsLeft >= shortList
 }
 
 // boxAt returns the index of the box that has a cell, -1 for none.

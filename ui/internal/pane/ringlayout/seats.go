@@ -41,15 +41,22 @@ func (s Spec) chooseSeats() []seat {
 }
 
 // boxSize is a size of the boxes, for at most so many nodes in a ring of at least that size.
-type boxSize struct{ w, h, nodes, ringW, ringH int }
+// Some sizes are only for a Spec with HasLevels.
+type boxSize struct {
+	w, h, nodes, ringW, ringH int
+	needsLevels               bool
+}
 
 // boxSizes has the largest size first. The last one fits in each ring.
 var boxSizes = []boxSize{
 	{w: 17, h: 3, nodes: 3, ringW: 60},
 	{w: 17, h: 3, nodes: 5, ringW: 66, ringH: 14},
+	{w: 17, h: 3, nodes: 3, ringW: 52, needsLevels: true},
 	{w: 13, h: 3, nodes: 5, ringW: 46, ringH: 11},
+	{w: 13, h: 3, nodes: 5, ringW: 42, ringH: 11, needsLevels: true},
 	{w: 13, h: 3, nodes: 7, ringW: 60, ringH: 17},
 	{w: 13, h: 3, nodes: 3, ringW: 34},
+	{w: 11, h: 3, nodes: 5, ringW: 34, ringH: 10, needsLevels: true},
 	{w: 10, h: 3, nodes: 5, ringW: 34, ringH: 10},
 	{w: 9, h: 3, nodes: 3},
 	{w: 9, h: 3, nodes: 5, ringW: 33, ringH: 10},
@@ -59,14 +66,15 @@ var boxSizes = []boxSize{
 }
 
 // placeBoxes puts a box on each seat. A smaller box lies within a larger one of the same seat.
-func (r *Ring) placeBoxes(taken []seat) {
+func (r *Ring) placeBoxes(s Spec) {
 	const narrow = 36
-	margin := 1
+	taken, margin := s.chooseSeats(), 1
 	if r.Area.W < narrow {
 		margin = 0
 	}
 	for _, size := range boxSizes {
-		if len(taken) > size.nodes || r.Area.W < size.ringW || r.Area.H < size.ringH {
+		hasRoom := len(taken) <= size.nodes && r.Area.W >= size.ringW && r.Area.H >= size.ringH
+		if !hasRoom || size.needsLevels && !s.HasLevels {
 			continue
 		}
 		for _, at := range taken {

@@ -20,7 +20,7 @@ type box struct {
 }
 
 // wordedBox is the least width of a box that has the word for its role.
-const wordedBox = 13
+const wordedBox = 11
 
 // The frames of a node that does not vote.
 var (
@@ -49,7 +49,11 @@ func (p *picture) drawNode(i int, side paint.Piece) {
 	x := inside.Text(0, 0, side.Style, side.Text)
 	b.drawRole(inside.Sub(grid.Rect{X: x, W: inside.W() - x, H: 1}), c.W() >= wordedBox)
 	b.drawTitle(c.Row(0))
-	b.drawFoot(c.Row(c.H() - 1))
+	if p.hasLevels() {
+		b.drawLevelFoot(c.Row(c.H() - 1))
+	} else {
+		b.drawFoot(c.Row(c.H() - 1))
+	}
 }
 
 // hasCrashed reports whether the node is a member that a fault has stopped.
@@ -128,6 +132,9 @@ func (b box) drawTitle(c grid.Canvas) {
 	if b.n.Term != b.n.Was.Term {
 		style |= grid.Highlight
 	}
+	if change := b.formatTermChange(room); change != "" {
+		term, style = change, style|grid.Highlight
+	}
 	width, between := grid.Width(term), paint.Piece{}
 	if name != "" {
 		name, between = grid.Clip(name, c.W()-corners-width-1), blank
@@ -140,12 +147,24 @@ func (b box) drawTitle(c grid.Canvas) {
 	paint.Write(c, (c.W()-width+1)/2, 0, c.W()-1, around, paint.In(paint.Strong, name), between, paint.In(style, term), around)
 }
 
+// formatTermChange returns "term 2→3" with numbers. It returns "" if the term is the same, or if the text needs room columns.
+func (b box) formatTermChange(room int) string {
+	old, ok := findOldValue(b.picture, b.n, func(n *view.Node) (uint64, bool) { return n.Term, !hidesTerm(n) })
+	if !ok || !b.hasNumbers() || hidesTerm(b.n.Node) {
+		return ""
+	}
+	now := "→" + strconv.FormatUint(b.n.Term, 10)
+	return grid.Fit(room-1, b.F("term %d", old)+now, formatTerm(old)+now, "")
+}
+
 // drawRole fills the inside of a box. A narrow one has the name there.
 func (b box) drawRole(c grid.Canvas, hasWord bool) {
 	text, style := b.shortName(c.W()), b.fill(paint.Strong)
 	if hasWord && !b.isUnexplained() {
 		text, style = b.state.Word(b.Language, c.W()-1), b.fill(paint.Text)
-		if !b.isFollower() {
+		if whole := b.state.Word(b.Language, c.W()); text == "" && whole != "" && b.hasLevels() { // the word says more than the symbol
+			text = whole
+		} else if !b.isFollower() {
 			text = grid.Fit(c.W(), b.state.Glyph+" "+text, b.state.Glyph+text)
 		}
 	}
@@ -168,7 +187,7 @@ func (b box) hasTimer() bool {
 	return isKnown && b.LessonDetail.HasMessages() && b.n.NoCampaign() == nil
 }
 
-// drawFoot draws the timer into the lower border.
+// drawFoot draws the timer of a lesson into the lower border.
 func (b box) drawFoot(c grid.Canvas) {
 	const shortBarWidth = 3
 	barWidth := 6 - c.W()%2 // so that it stands in the middle
@@ -211,7 +230,12 @@ func (b box) drawChip(c grid.Canvas) {
 	style, room := b.fill(paint.TermShaded(b.n.Term)), c.W()-2
 	text := b.shortName(room)
 	if timer, ok := b.timer(); ok && b.isFollower() {
-		text = b.shortName(room-barWidth-1) + " " + formatBar(timer, barWidth)
+		bar := formatBar(timer, barWidth)
+		if b.hasLevels() {
+			full, rest := b.formatRisingBar(timer, barWidth)
+			bar = full + rest
+		}
+		text = b.shortName(room-barWidth-1) + " " + bar
 	}
 	c.Repeat(0, 0, c.W(), style, ' ')
 	c.Text((c.W()-grid.Width(text))/2, 0, style, text)

@@ -1,7 +1,6 @@
 package ringview
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 
@@ -12,55 +11,76 @@ import (
 	"raftviz/ui/paint"
 )
 
-// This file has the columns beside the logs.
+// This file has the columns beside the logs, and chooses those of a lesson.
 
 // field is the subject of a column. The columns stand in this order.
 type field uint8
 
 const (
-	timerField field = iota
-	progressField
+	timerField    field = iota
+	progressField       // match and next in one column, for a lesson
 	termField
 	voteField
 	commitField
 	appliedField
+	stateField
+	matchField
+	nextField
 	storeField
 )
 
-// column has a cell for each node.
+// column has a value for each node.
 type column struct {
 	field field
 	title string
-	cells []paint.Cell
 	width int
 }
 
 // widthOf returns the width of some columns, with a gap before each.
 func widthOf(columns []column) (width int) {
 	for _, c := range columns {
-		width += c.width + 1
+		width += c.width + c.gap()
 	}
 	return width
 }
 
-// chooseColumns returns the columns for logs of that width. Only the layout, the kind of source and the text of a lesson
+// gap returns the blank columns before a column. The leader's fields stand apart from the node's own ones.
+func (c *column) gap() int {
+	if c.field == stateField {
+		return 2
+	}
+	return 1
+}
+
+// isOfLeader reports whether a field has what the leader knows of a node.
+func (f field) isOfLeader() bool { return f == stateField || f == matchField || f == nextField }
+
+// chooseColumns returns the columns beside logs of that width, and those below them. They have no cells yet.
+func (p *picture) chooseColumns(width int) (beside, below []column) {
+	if p.hasLevels() {
+		return p.chooseLevelColumns(width)
+	}
+	return p.chooseLessonColumns(width), nil
+}
+
+// chooseLessonColumns returns the columns for logs of that width. Only the layout, the kind of source and the text
 // decide, so no column comes or goes with a step.
-func (p *picture) chooseColumns(width int) (columns []column) {
+func (p *picture) chooseLessonColumns(width int) (columns []column) {
 	needed, optional := p.rankFields()
 	for _, f := range needed {
-		columns = append(columns, p.newColumn(f, width))
+		columns = append(columns, p.measureColumn(f, width))
 	}
 	for _, f := range optional {
 		if slices.Contains(needed, f) || p.Unknown()&fieldFacts[f] != 0 {
 			continue
 		}
-		c := p.newColumn(f, width)
+		c := p.measureColumn(f, width)
 		if width-widthOf(columns)-c.width-1 < p.leastEntryWidth(width) {
 			break
 		}
 		columns = append(columns, c)
 	}
-	slices.SortFunc(columns, func(a, b column) int { return cmp.Compare(a.field, b.field) })
+	slices.SortFunc(columns, compareFields)
 	return columns
 }
 
@@ -78,7 +98,7 @@ func (p *picture) rankFields() (needed, optional []field) {
 	if isPlain(p.Frame) {
 		return []field{storeField}, nil
 	}
-	if p.MarksKind(frame.Key) {
+	if p.marksKey() {
 		needed = append(needed, storeField)
 	}
 	if p.wantsProgress() && p.plan.RowStep == 1 {
@@ -98,21 +118,34 @@ func (p *picture) rankFields() (needed, optional []field) {
 	return needed, optional
 }
 
-// newColumn returns a column for logs of that width.
-func (p *picture) newColumn(f field, width int) column {
-	c := column{field: f, title: p.titleOf(f), cells: make([]paint.Cell, len(p.nodes)), width: p.measureField(f, width)}
-	values := make([]paint.Piece, len(p.nodes))
-	for i, n := range p.nodes {
-		switch node := nodestate.Of(p.Frame, n); {
-		case !isKnown(f, n):
-		case f == storeField && (n.KV.Len() > 0 || isPlain(p.Frame)):
-			c.cells[i] = node.Keys(c.width)
-		default:
-			values[i] = p.formatField(f, node)
-			c.cells[i] = values[i : i+1]
-		}
+func (p *picture) marksKey() bool { return p.MarksKind(frame.Key) }
+
+// measureColumn returns a column for logs of that width.
+func (p *picture) measureColumn(f field, width int) column {
+	c := column{field: f, title: p.titleOf(f)}
+	if p.hasLevels() && f != storeField {
+		c.width = max(p.measureNumber(f), grid.Width(c.title))
+	} else {
+		c.width = p.measureField(f, width)
 	}
 	return c
+}
+
+// formatCell returns the value of a node in a column. It appends to an empty cell.
+func (p *picture) formatCell(cell paint.Cell, c *column, n *view.Node) paint.Cell {
+	if c.field.isOfLeader() {
+		return append(cell, p.formatProgressCell(c.field, n.ID, c.width))
+	}
+	switch node := nodestate.Of(p.Frame, n); {
+	case !isKnown(c.field, n):
+		return nil
+	case c.field == storeField && (n.KV.Len() > 0 || isPlain(p.Frame)):
+		return node.Keys(c.width)
+	case p.hasNumbers() && c.field != storeField:
+		return append(cell, p.formatNumberCell(c.field, node, c.width))
+	default:
+		return append(cell, p.formatField(c.field, node))
+	}
 }
 
 // measureField returns the width of a column, whatever its values are. The store gets a share of the logs' width.
@@ -120,7 +153,7 @@ func (p *picture) measureField(f field, width int) int {
 	const ofNumber = len("100000")
 	switch f {
 	case storeField:
-		if p.MarksKind(frame.Key) || isPlain(p.Frame) {
+		if p.marksKey() || isPlain(p.Frame) {
 			return p.measureStores(width / 2)
 		}
 		return max(width/5, len("color=red"))
@@ -162,6 +195,15 @@ func (p *picture) titleOf(f field) string {
 		return p.T("commit")
 	case appliedField:
 		return p.T("applied")
+	case stateField:
+		if lead := p.progressOwner(); lead != nil {
+			return p.F("%v's progress", lead.ID)
+		}
+		return "progress"
+	case matchField:
+		return "match"
+	case nextField:
+		return "next"
 	}
 	return "kv"
 }
@@ -170,6 +212,7 @@ func (p *picture) titleOf(f field) string {
 var fieldFacts = [...]view.Facts{
 	timerField: view.FactTimers, termField: view.FactTerm, voteField: view.FactTerm, commitField: view.FactCommit,
 	appliedField: view.FactApplied, storeField: view.FactStore,
+	stateField: view.FactProgress, matchField: view.FactProgress, nextField: view.FactProgress,
 }
 
 var noValue = paint.In(paint.Faint, "–")
@@ -266,19 +309,27 @@ func appendBlanks(text []byte, count int) []byte {
 
 // drawColumns draws the titles, and the cells of the nodes with the indexes in rows.
 func (p *picture) drawColumns(c grid.Canvas, columns []column, rows []int) {
-	x := 1
+	x, room := 0, make(paint.Cell, 0, 1)
 	for _, col := range columns {
-		c.Text(x, 0, paint.Dim, col.title)
+		x += col.gap()
+		indent := func(width int) int {
+			if isNumber := col.field != storeField && col.field != stateField; isNumber && p.hasLevels() {
+				return max(col.width-width, 0)
+			}
+			return 0
+		}
+		c.Text(x+indent(grid.Width(col.title)), 0, paint.Dim, col.title)
 		for k, i := range rows {
 			cell := c.Sub(grid.Rect{X: x, Y: 1 + k*p.plan.RowStep, W: col.width, H: 1})
-			paint.Write(cell, 0, 0, cell.W(), col.cells[i]...)
-			switch col.field {
-			case storeField:
-				nodestate.LocateKeys(p.Frame, cell, col.cells[i])
-			case progressField:
+			value := p.formatCell(room, &col, p.nodes[i])
+			paint.Write(cell, indent(paint.Width(value)), 0, cell.W(), value...)
+			switch {
+			case col.field == storeField:
+				nodestate.LocateKeys(p.Frame, cell, value)
+			case col.field == progressField, col.field.isOfLeader():
 				p.Locate(cell, grid.Rect{W: cell.W(), H: 1}, frame.Item{Kind: frame.Member, Number: uint64(p.nodes[i].ID)})
 			}
 		}
-		x += col.width + 1
+		x += col.width
 	}
 }

@@ -45,6 +45,10 @@ type ruler struct {
 	contentWidth int
 	// open has the slots that are no folds, in their order.
 	open []slot
+	// wordWidth is the room behind the entries for the words "conflict" or "not saved".
+	wordWidth int
+	// unsaved has the entries for whose words a row had no room.
+	unsaved []unsavedEntries
 }
 
 func showsLog(n *view.Node) bool {
@@ -63,13 +67,11 @@ func (p *picture) newRuler(width int) *ruler {
 	r.findConflicts()
 	subjects := r.findSubjects()
 	r.runs = p.View().FoldLogs(r.logs, subjects...)
-	if len(r.conflicts) > 0 {
-		forWord := grid.Width(r.T("conflict"))
-		if !r.unfoldSubjects(subjects, width-forWord, shortContent) {
-			forWord = grid.Width(conflictSign)
-		}
-		width -= forWord
+	if r.hasLevels() && r.Lesson == nil {
+		subjects = r.keepContents(subjects, width)
 	}
+	r.wordWidth = r.measureWords(subjects, width)
+	width -= r.wordWidth
 	if !r.unfoldSubjects(subjects, width, 0) && r.Lesson != nil {
 		r.hasShortFolds = true
 		r.unfoldSubjects(subjects, width, 0)
@@ -77,6 +79,35 @@ func (p *picture) newRuler(width int) *ruler {
 	r.unfoldNewest(width)
 	return r
 }
+
+// keepContents returns the first subjects, as many as have room with their contents. It returns all if not even one has.
+func (r *ruler) keepContents(subjects []uint64, width int) []uint64 {
+	if len(r.conflicts) > 0 {
+		width -= grid.Width(conflictSign)
+	}
+	for count := len(subjects); count > 0; count-- {
+		if r.unfoldSubjects(subjects[:count], width, shortContent) {
+			return subjects[:count]
+		}
+	}
+	return subjects
+}
+
+// measureWords returns the room for the words behind the entries, as far as the subjects keep their contents.
+func (r *ruler) measureWords(subjects []uint64, width int) int {
+	if room := r.measureUnsaved(); r.isSaving() && r.unfoldSubjects(subjects, width-room, shortContent) {
+		return room
+	}
+	if len(r.conflicts) == 0 {
+		return 0
+	}
+	if room := grid.Width(r.T("conflict")); r.unfoldSubjects(subjects, width-room, shortContent) {
+		return room
+	}
+	return grid.Width(conflictSign)
+}
+
+func (r *ruler) measureUnsaved() int { return 1 + grid.Width(r.T("not saved")) }
 
 // shortContent is the least width at which the content of an entry still says something.
 const shortContent = 6
@@ -100,7 +131,11 @@ func (r *ruler) unfoldSubjects(subjects []uint64, width, leastContent int) (hasA
 func (r *ruler) findSubjects() (indexes []uint64) {
 	indexes = r.markedIndexes()
 	if !isPlain(r.Frame) {
-		indexes = slices.Concat(indexes, []uint64{r.findChange(), r.firstConflict()}, r.indexesOfCaption())
+		ofCaption := r.indexesOfCaption()
+		if r.hasLevels() { // a node that replays its log would unfold the founders, which all logs share
+			ofCaption = slices.DeleteFunc(ofCaption, func(index uint64) bool { return !r.isWorthAColumn(index) })
+		}
+		indexes = slices.Concat(indexes, []uint64{r.findChange(), r.firstConflict()}, ofCaption)
 	}
 	if r.isWorthAColumn(r.last) {
 		indexes = append(indexes, r.last)
@@ -201,11 +236,32 @@ func (r *ruler) unfoldNewest(width int) {
 			r.unfold(next, width)
 		}
 	}
+	if missing := r.firstMissing(); r.hasLevels() && r.isWorthAColumn(missing) {
+		r.unfold(missing, width)
+	}
 	for index := r.last; r.anyEntry(index) != nil; index = r.runs.Around(index).First - 1 {
-		if r.isWorthAColumn(index) && !r.unfold(index, width) {
+		if r.isWorthAColumn(index) && !r.unfold(index, r.widthForOld(index, width)) {
 			return
 		}
 	}
+}
+
+// firstMissing returns the first index that some log lacks.
+func (r *ruler) firstMissing() uint64 {
+	last := r.last
+	for _, n := range r.logs {
+		last = min(last, n.Log.Last())
+	}
+	return last + 1
+}
+
+// widthForOld returns the width within which an old entry gets a column. A no-op entry that all logs have never takes the room
+// of the words, so that it does not come back after each put.
+func (r *ruler) widthForOld(index uint64, width int) int {
+	if r.hasLevels() && index < r.firstMissing() && len(r.anyEntry(index).Data) == 0 {
+		return width + r.wordWidth - max(r.wordWidth, r.measureUnsaved())
+	}
+	return width
 }
 
 // unfold gives an index a column if the ruler then fits in width, and reports whether it has one.

@@ -6,14 +6,18 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/memo"
+	"raftviz/ui/internal/pane/nodestate"
 	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/paint"
 )
 
-// This file draws the two lines below the logs: their key, and how far the log is really committed.
+// This file draws the lines below the logs: their key, how far the log is really committed, and the stores.
 
 // drawLegend explains the fill of an entry, and its position.
 func (r *ruler) drawLegend(c grid.Canvas) {
+	if c.H() == 0 {
+		return
+	}
 	e := r.anyEntry(r.last)
 	if len(r.open) > 0 {
 		e = r.anyEntry(r.open[len(r.open)-1].Last)
@@ -42,7 +46,59 @@ func (r *ruler) drawLegend(c grid.Canvas) {
 	if r.Lesson != nil && !r.lacksRoomForWord { // an open question hides the line that says what is really committed
 		short = r.T("its node knows of the commit")
 	}
-	c.Text(x, 0, paint.Dim, grid.Fit(c.W()-x, long+spelled, short+spelled, short+terse, short))
+	forms := []string{long + spelled, short + spelled, short + terse, short}
+	if r.hasNumbers() && !r.Unknown().Has(view.FactTimers) && r.plan.Boxes[0].W >= wordedBox {
+		timer := "  " + timerSign + " " + r.T("timer")
+		forms = []string{short + spelled + timer, short + terse + timer, short + timer, short}
+	} else if r.hasLevels() {
+		forms = forms[1:]
+	}
+	c.Text(x, 0, paint.Dim, grid.Fit(c.W()-x, forms...))
+}
+
+// fillFreeRows draws what takes no row from anything else: the stores if they have no column, and the key. The key has the
+// last row, because directly below the logs it would look like one of them.
+func (r *ruler) fillFreeRows(free freeRows) {
+	const leastListWithKey = 5
+	list := free.list
+	if stores := r.formatStores(); stores != nil {
+		row := free.quorum
+		if row.Empty() && list.H > 0 {
+			row, list.H = grid.Rect{X: list.X, Y: list.Y, W: list.W, H: 1}, list.H-1
+		}
+		paint.Write(r.c.Sub(row), 1, 0, row.W, stores...)
+	}
+	if list.H > 0 && r.plan.List.H >= leastListWithKey {
+		r.drawLegend(r.c.Sub(grid.Rect{X: list.X, Y: r.plan.List.Bottom() - 1, W: list.W, H: 1}))
+	}
+}
+
+// formatStores returns the stores in one line: "kv  n1 n3: a=1  n2: empty". It returns nil if they have a column, or no key.
+func (r *ruler) formatStores() []paint.Piece {
+	known := slices.DeleteFunc(slices.Clone(r.nodes), func(n *view.Node) bool { return !n.Up || !isKnown(storeField, n) })
+	if r.hasStoreColumn || r.Unknown().Has(view.FactStore) || !slices.ContainsFunc(known, func(n *view.Node) bool { return n.KV.Len() > 0 }) {
+		return nil
+	}
+	type store struct {
+		keys  []paint.Piece
+		nodes []view.NodeID
+	}
+	var stores []store
+	for _, n := range known {
+		keys := nodestate.Of(r.Frame, n).Keys(r.plan.List.W)
+		i := slices.IndexFunc(stores, func(s store) bool {
+			return slices.EqualFunc(s.keys, keys, func(a, b paint.Piece) bool { return a.Text == b.Text })
+		})
+		if i < 0 {
+			i, stores = len(stores), append(stores, store{keys: keys})
+		}
+		stores[i].nodes = append(stores[i].nodes, n.ID)
+	}
+	line := []paint.Piece{paint.Label("kv")}
+	for _, s := range stores {
+		line = append(append(line, paint.Label("  "+r.formatNodes(s.nodes)+": ")), s.keys...)
+	}
+	return line
 }
 
 // drawCommitted says how far the log is committed, and who does not know that. Without a row, it returns that as a note, if
@@ -61,12 +117,26 @@ func (r *ruler) drawCommitted(c grid.Canvas) (notes []paint.Piece) {
 			behind = append(behind, n.ID)
 		}
 	}
-	if c.H() > 0 {
+	switch {
+	case r.hasLevels() && behind == nil, r.hasCommitColumn: // the fills or the numbers say it
+	case c.H() > 0:
 		c.Text(1, 0, paint.Text, r.formatCommitted(index, behind, c.W()-1))
-	} else if behind != nil {
-		notes = append(notes, paint.Label(r.formatCommitted(index, behind, r.plan.List.W-1)))
+	case behind != nil:
+		notes = append(notes, paint.Label(r.formatCommitted(index, behind, r.widthOfNote())))
 	}
 	return notes
+}
+
+// widthOfNote returns the columns for the note about the commit index. It fits beside the quorum if that leaves enough.
+func (r *ruler) widthOfNote() int {
+	const least = len("committed up to 10; not known to all")
+	width := r.plan.List.W - 1
+	if quorums := r.formatQuorums(width); r.hasLevels() && len(quorums) == 1 {
+		if rest := width - paint.Width(quorums) - len(separator.Text); rest >= least {
+			return rest
+		}
+	}
+	return width
 }
 
 // formatCommitted returns the longest text for drawCommitted that fits. The text of a step is the same in each frame.

@@ -3,6 +3,7 @@ package ringview
 import (
 	"slices"
 
+	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/traffic"
@@ -14,23 +15,41 @@ import (
 // drawList draws the quorum and the list. The faults of the network stand in the title, as far as it has room. The other
 // notes use the row of the quorum while that is free, and then the end of the list. The ring shows a partition, so its text
 // takes no row from a message.
-func (p *picture) drawList(clients []traffic.Client, partition paint.Piece, notes []paint.Piece) {
-	hasQuorumRow := !p.plan.Quorum.Empty()
-	if hasQuorumRow && !p.drawJointQuorum() {
-		notes = p.drawQuorumRow(notes)
+func (p *picture) drawList(clients []traffic.Client, partition paint.Piece, notes []paint.Piece) (free freeRows) {
+	if !p.plan.Quorum.Empty() && !p.drawJointQuorum() {
+		rest := p.drawQuorumRow(notes)
+		if len(p.gauges) == 0 && len(rest) == len(notes) {
+			free.quorum = p.plan.Quorum
+		}
+		notes = rest
 	}
-	c := p.c.Sub(p.plan.List)
+	if !free.quorum.Empty() && p.hasLevels() && len(p.findWaves(p.plan.List.H))+len(clients)+len(notes) >= p.plan.List.H {
+		p.plan.List.Y, p.plan.List.H, free.quorum = p.plan.List.Y-1, p.plan.List.H+1, grid.Rect{}
+	}
+	used := p.drawListRows(p.c.Sub(p.plan.List), clients, partition, notes)
+	free.list = p.plan.List
+	free.list.Y, free.list.H = free.list.Y+used, free.list.H-used
+	return free
+}
+
+// freeRows are the rows that drawList has left blank: that of the quorum, and the last ones of the list.
+type freeRows struct{ quorum, list grid.Rect }
+
+// drawListRows draws the list, and returns the number of its rows.
+func (p *picture) drawListRows(c grid.Canvas, clients []traffic.Client, partition paint.Piece, notes []paint.Piece) int {
 	rows, width := c.H()-1, c.W()-1
+	if p.hasLevels() && len(clients) > 0 && len(p.trips) > 0 {
+		clients = p.dropOldLosses(clients, rows-len(notes)-len(p.networkNotes()))
+	}
 	var inTitle []paint.Piece
-	if hasNoRow := rows == 0 || rows == 1 && len(p.View().Messages) > 0 && !p.MarksKind(frame.Operation); hasNoRow && clients != nil {
+	if len(clients) > 0 && !p.hasRowForClient(rows) {
 		inTitle, clients = append(inTitle, paint.In(clients[0].Style(), p.clientTags(clients[0])[0])), nil
 	}
-	if !hasQuorumRow {
+	if p.plan.Quorum.Empty() {
 		inTitle = append(inTitle, p.formatQuorums(width/2)...)
 	}
 	if len(p.trips) == 0 {
-		p.drawQuietList(c, clients, partition, slices.Concat(inTitle, p.networkNotes(), notes))
-		return
+		return p.drawQuietList(c, clients, partition, slices.Concat(inTitle, p.networkNotes(), notes))
 	}
 	waves := p.findWaves(rows)
 	urgent := len(slices.DeleteFunc(slices.Clone(waves), func(w wave) bool { return !w.isUrgent() }))
@@ -43,20 +62,97 @@ func (p *picture) drawList(clients []traffic.Client, partition paint.Piece, note
 		inTitle = append(inTitle, partition)
 	}
 	title, rest := p.formatTitle(inTitle, waves[:worst.waves])
-	if urgent+len(clients)+len(flowNotes(slices.Concat(rest, notes), width)) > rows {
+	beforePartition := urgent
+	if p.hasLevels() {
+		beforePartition = len(waves)
+	}
+	if beforePartition+len(clients)+len(flowNotes(slices.Concat(rest, notes), width)) > rows {
 		rest = slices.DeleteFunc(rest, func(note paint.Piece) bool { return note == partition })
 	}
 	lines := flowNotes(append(rest, notes...), width)
 
 	share := shareRows(rows, rowCounts{waves: urgent, clients: len(clients), notes: len(lines)})
 	waves = waves[:min(len(waves), rows-share.clients-share.notes)]
-	paint.Heading(c, p.Focus == frame.MessagesPane, p.addEnded(title, waves), p.formatUnlisted(waves)...)
+	p.drawListTitle(c, title, waves)
 	y := 1 + p.drawRows(c.Sub(grid.Rect{Y: 1, W: c.W(), H: rows}), waves, clients, share.clients)
 	drawNotes(c.Sub(grid.Rect{Y: y, W: c.W(), H: share.notes}), lines)
+	return y + share.notes
 }
 
-// drawQuietList draws the clients and the notes while there is no message. Then the list has no title.
-func (p *picture) drawQuietList(c grid.Canvas, clients []traffic.Client, partition paint.Piece, notes []paint.Piece) {
+// hasRowForClient reports whether a list of so many rows has one for a client. A message comes first, and so does a change of
+// the members.
+func (p *picture) hasRowForClient(rows int) bool {
+	if len(p.View().Messages) > 0 && !p.MarksKind(frame.Operation) {
+		rows--
+		if p.hasLevels() && p.members.Matter() {
+			rows--
+		}
+	}
+	return rows > 0
+}
+
+// drawListTitle draws the title with the counts. At the two levels, the rows and "more" add up to the numbers of the title.
+func (p *picture) drawListTitle(c grid.Canvas, title []paint.Piece, waves []wave) {
+	isFocused := p.Focus == frame.MessagesPane
+	if !p.hasLevels() {
+		paint.Heading(c, isFocused, p.addEnded(title, waves), p.formatUnlisted(waves)...)
+		return
+	}
+	var all, listed fateCounts
+	for i := range p.trips {
+		all.add(&p.trips[i], 1+p.trips[i].repeats)
+	}
+	for _, w := range waves {
+		listed.add(w.trip, w.count)
+	}
+	ended := ""
+	if all.arrived > 0 {
+		ended += p.T(", ") + p.F("%d arrived", all.arrived)
+	}
+	if all.lost > 0 {
+		ended += p.T(", ") + p.F("%d lost", all.lost)
+	}
+	more := p.formatMore(all.sum() - listed.sum())
+	if paint.Width(title)+grid.Width(ended) > paint.TitleRoom(c.W(), more) {
+		ended, more = "", p.formatMore(all.flying-listed.flying)
+	}
+	paint.Heading(c, isFocused, slices.Insert(title, 1, paint.Label(ended)), more...)
+}
+
+// fateCounts counts messages.
+type fateCounts struct{ flying, arrived, lost int }
+
+func (c *fateCounts) add(t *trip, count int) {
+	switch {
+	case t.isFlying():
+		c.flying += count
+	case t.isLost():
+		c.lost += count
+	default:
+		c.arrived += count
+	}
+}
+
+func (c *fateCounts) sum() int { return c.flying + c.arrived + c.lost }
+
+// dropOldLosses leaves out the clients whose put was lost earlier, if the present needs their rows.
+func (p *picture) dropOldLosses(clients []traffic.Client, rows int) []traffic.Client {
+	isLost := func(c traffic.Client) bool { return c.State == traffic.Waits && p.isLost(c.Request) }
+	if p.Before() == nil || !slices.ContainsFunc(clients, isLost) || len(p.findWaves(max(rows, 0)+1))+len(clients) <= rows {
+		return clients
+	}
+	before := *p.Frame
+	before.At = max(p.Before().Step, p.Oldest)
+	return slices.DeleteFunc(slices.Clone(clients), func(c traffic.Client) bool {
+		isRecent := func(r *view.Request) bool {
+			return r.Node == c.Node && !r.NoWait && (r.Step > before.At || traffic.Loss(&before, r) == nil)
+		}
+		return isLost(c) && !slices.ContainsFunc(p.View().Requests, isRecent)
+	})
+}
+
+// drawQuietList is drawListRows while there is no message. Then the list has no title.
+func (p *picture) drawQuietList(c grid.Canvas, clients []traffic.Client, partition paint.Piece, notes []paint.Piece) int {
 	lines := flowNotes(notes, c.W()-1)
 	if all := flowNotes(append([]paint.Piece{partition}, notes...), c.W()-1); partition.Text != "" && len(clients)+len(all) <= c.H() {
 		lines = all
@@ -64,6 +160,7 @@ func (p *picture) drawQuietList(c grid.Canvas, clients []traffic.Client, partiti
 	share := shareRows(c.H(), rowCounts{clients: len(clients), notes: len(lines)})
 	y := p.drawRows(c, nil, clients, share.clients)
 	drawNotes(c.Sub(grid.Rect{Y: y, W: c.W(), H: share.notes}), lines)
+	return y + share.notes
 }
 
 // drawNotes draws as many lines as fit. The last one ends in a cut sign if there are more.
@@ -153,6 +250,10 @@ func (p *picture) formatUnlisted(waves []wave) []paint.Piece {
 			count -= len(w.peers)
 		}
 	}
+	return p.formatMore(count)
+}
+
+func (p *picture) formatMore(count int) []paint.Piece {
 	if count == 0 || p.plan.List.H == 1 {
 		return nil
 	}
@@ -183,7 +284,11 @@ func shareRows(rows int, wanted rowCounts) (got rowCounts) {
 // drawRows draws the waves and the first clients in two columns, and returns the number of their rows.
 func (p *picture) drawRows(c grid.Canvas, waves []wave, clients []traffic.Client, clientRows int) int {
 	const margins, usualRoute = 3, 10
-	sortByAge(waves)
+	if p.hasLevels() {
+		sortByTime(waves)
+	} else {
+		sortByAge(waves)
+	}
 	x := usualRoute
 	for _, w := range waves {
 		x = max(x, grid.Width(p.formatRoute(w)))

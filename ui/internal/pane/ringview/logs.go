@@ -14,18 +14,24 @@ import (
 
 // This file draws the logs: a row for each node, aligned by index.
 
-// drawLogs draws the logs with their key. It returns the line about the commit index if that has no row of its own.
-func (p *picture) drawLogs() (notes []paint.Piece) {
+// nameEnd returns the column after the names of the nodes.
+func (p *picture) nameEnd() int {
 	const maxNameWidth = 10
+	return 1 + min(p.NodeWidth(), maxNameWidth)
+}
+
+// drawLogs draws the logs with their columns. It returns their ruler, nil if they have no room, and what they must say in notes.
+func (p *picture) drawLogs() (r *ruler, notes []paint.Piece) {
 	if p.plan.Logs.Empty() {
-		return nil
+		return nil, nil
 	}
 	c := p.c.Sub(p.plan.Logs)
-	nameWidth := min(p.NodeWidth(), maxNameWidth)
+	nameWidth := p.nameEnd() - 1
 	gutter := nameWidth + len("  * ")
-	columns := p.chooseColumns(c.W() - gutter)
+	columns, below := p.chooseColumns(c.W() - gutter)
 	start := c.W() - gutter - widthOf(columns)
-	r := p.newRuler(start)
+	r = p.newRuler(start)
+	start -= r.widenStores(columns, start)
 	slots, rows := r.appendSlots(make([]slot, 0, len(r.open)+2)), p.chooseRows(c.H()-1)
 	table := c.Sub(grid.Rect{X: gutter, W: c.W() - gutter, H: c.H()})
 
@@ -53,8 +59,21 @@ func (p *picture) drawLogs() (notes []paint.Piece) {
 		}
 	}
 	p.drawColumns(table.Sub(grid.Rect{X: start, W: table.W() - start, H: table.H()}), columns, rows)
+	p.drawNumbersBelow(below, rows)
 	r.drawLegend(p.c.Sub(p.plan.Legend))
-	return r.drawCommitted(p.c.Sub(p.plan.Commit))
+	return r, append(r.unsavedNotes(), r.drawCommitted(p.c.Sub(p.plan.Commit))...)
+}
+
+// widenStores gives the stores the columns that the entries leave of their width, as far as a store is cut. It returns their number.
+func (r *ruler) widenStores(columns []column, width int) (added int) {
+	if !r.hasStoreColumn {
+		return 0
+	}
+	if store, free := &columns[0], width-r.width()-r.wordWidth-1; free > 0 {
+		added = max(r.measureStores(store.width+free)-store.width, 0)
+		store.width += added
+	}
+	return added
 }
 
 // chooseRows returns the indexes of at most count nodes. It leaves out the last followers that are not selected.
@@ -97,7 +116,9 @@ func (r *ruler) drawLog(c grid.Canvas, n *view.Node, slots []slot) {
 	case len(slots) == 0:
 		c.Text(1, 0, paint.Faint, "·")
 	default:
-		r.drawConflict(c, r.drawCells(c, n, slots), n)
+		end := r.drawCells(c, n, slots)
+		r.drawConflict(c, end, n)
+		r.drawUnsaved(c, end, n, slots)
 	}
 }
 
@@ -169,8 +190,11 @@ func (r *ruler) drawFold(c grid.Canvas, n *view.Node, s slot) {
 	if n.Log.First() > s.First {
 		x = c.Text(0, 0, paint.Dim, "░")
 	}
-	draw := func(text string, index uint64) {
+	draw := func(text string, first, index uint64) {
 		width, term := grid.Width(text)+len("[]"), n.Log.Term(index)
+		if r.hasLevels() && n.Log.Term(first) != term { // no colour is true of all its entries
+			term = 0
+		}
 		if index == s.Last { // the last tile reaches the next slot
 			width = c.W() - x
 		}
@@ -178,12 +202,12 @@ func (r *ruler) drawFold(c grid.Canvas, n *view.Node, s slot) {
 		x += width
 	}
 	if isPlain(r.Frame) {
-		draw("…", last)
+		draw("…", last, last)
 		return
 	}
 	for _, part := range splitFold(n, s.Span) {
 		if part.First <= part.Last {
-			draw(r.formatFold(n.Log, part), part.Last)
+			draw(r.formatFold(n.Log, part), part.First, part.Last)
 		}
 	}
 }

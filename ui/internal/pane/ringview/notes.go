@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/nodestate"
 	"raftviz/ui/internal/pane/traffic"
 	"raftviz/ui/paint"
@@ -26,10 +28,44 @@ func (p *picture) findGauges() (all []gauge) {
 	for _, n := range p.nodes {
 		g, ok := nodestate.Of(p.Frame, n).Quorum()
 		if isOfEntry := g.Subject != ""; ok && !(isOfEntry && isPlain(p.Frame)) {
-			all = append(all, gauge{g, p.Node(n.ID) + ": " + cmp.Or(g.Subject, g.Label)})
+			all = append(all, gauge{g, p.Node(n.ID) + ": " + cmp.Or(p.nameEntryOfGauge(n, g), g.Label)})
 		}
 	}
 	return all
+}
+
+// nameEntryOfGauge returns "" for an election. The two levels name an entry by its content, because "2/5" before a meter reads
+// as two of five.
+func (p *picture) nameEntryOfGauge(n *view.Node, g nodestate.Gauge) string {
+	e := n.Log.Entry(g.Index)
+	if !p.hasLevels() || g.Subject == "" || e == nil {
+		return g.Subject
+	}
+	return cmp.Or(p.notation.Content(e, shortWriteWidth).String(), g.Subject)
+}
+
+// disagreementNotes says for whom a change has taken effect, while only some nodes have applied it.
+func (p *picture) disagreementNotes() (notes []paint.Piece) {
+	if !p.hasLevels() || p.HasOpenQuestion {
+		return nil
+	}
+	for _, d := range p.members.Disagreements() {
+		notes = append(notes, paint.In(paint.Warn, p.formatDisagreement(d)))
+	}
+	return notes
+}
+
+func (p *picture) formatDisagreement(d nodestate.Disagreement) string {
+	with, without := p.formatNodes(d.For), p.formatNodes(d.NotFor)
+	switch {
+	case d.IsAdded && d.IsAboutLearner:
+		return p.F("%v is a learner for %s, not yet for %s", d.Member, with, without)
+	case d.IsAdded:
+		return p.F("%v is a voter for %s, not yet for %s", d.Member, with, without)
+	case d.IsAboutLearner:
+		return p.F("%v is still a learner for %s, not for %s", d.Member, with, without)
+	}
+	return p.F("%v is still a voter for %s, not for %s", d.Member, with, without)
 }
 
 // formatQuorums returns a meter for each gauge. They lose their words if they do not
@@ -86,17 +122,26 @@ func (p *picture) memberNotes() (notes []paint.Piece) {
 			}
 			notes = append(notes, note)
 		}
-	case p.members.Matter() && !isPlain(p.Frame):
+	case p.members.Matter() && !isPlain(p.Frame) && !p.namesOnlyDisagreement():
 		source := p.members.Source()
 		notes = append(notes, p.formatVoters(source))
 		for _, n := range p.findMarkedDissenters(source) {
 			notes = append(notes, p.formatVoters(n))
 		}
 	}
-	if pending != "" {
-		notes = append(notes, paint.In(paint.Warn, pending))
+	switch note := paint.In(paint.Warn, pending); {
+	case pending == "":
+	case p.hasLevels(): // a short list has room for only one note
+		notes = slices.Insert(notes, 0, note)
+	default:
+		notes = append(notes, note)
 	}
 	return notes
+}
+
+// namesOnlyDisagreement reports whether disagreementNotes says enough about the members for somebody who watches.
+func (p *picture) namesOnlyDisagreement() bool {
+	return p.Level == frame.WithoutNumbers && !p.members.Source().Config.Joint() && p.members.Disagreements() != nil
 }
 
 // findMarkedDissenters returns the nodes that a lesson points at, and that count other voters than a source.
@@ -115,7 +160,11 @@ func (p *picture) findMarkedDissenters(source *view.Node) (all []*view.Node) {
 func (p *picture) formatVoters(n *view.Node) paint.Piece {
 	c, owner := n.Config, p.F("on %v: ", n.ID)
 	if c.Joint() {
-		return paint.In(paint.Warn, owner+p.F("old voters %s, new %s", p.formatNodes(c.Outgoing), p.formatNodes(c.Voters)))
+		text := owner + p.F("old voters %s, new %s", p.formatNodes(c.Outgoing), p.formatNodes(c.Voters))
+		if p.hasLevels() && grid.Width(text) >= p.plan.List.W {
+			text = owner + p.F("joint, new voters %s", p.formatNodes(c.Voters))
+		}
+		return paint.In(paint.Warn, text)
 	}
 	text := owner + p.F("voters %s", p.formatNodes(c.Voters))
 	if len(c.Learners) > 0 {

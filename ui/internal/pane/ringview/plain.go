@@ -20,18 +20,54 @@ func isWrite(e *raftpb.Entry) bool {
 	return e != nil && e.Type == raftpb.EntryNormal && len(e.Data) > 0
 }
 
-const maxWriteWidth = 24
+const maxWriteWidth, shortWriteWidth = 24, 12
 
 // formatWrite returns an entry for a beginner, who does not know positions yet: "x=1".
 func (p *picture) formatWrite(e *raftpb.Entry, width int) string {
 	return cmp.Or(p.notation.Content(e, min(width, maxWriteWidth)).String(), "…")
 }
 
+// simpleWords returns the words on a lane without numbers, the longest first. It returns nil if a message keeps its name.
+// Unlike the first lesson, this level has all entries in its logs, so it names each of them.
+func (p *picture) simpleWords(t *trip) []string {
+	switch sign := p.notation.Sign(t.Message); {
+	case t.Type == raftpb.MsgSnap:
+		return []string{p.T("take my snapshot"), p.T("snapshot")}
+	case t.Type == raftpb.MsgApp:
+		return p.simpleWordsOfAppend(t.Message)
+	case p.plainWords(t) == "", isAnswer(t.Message) && sign == "":
+		return nil
+	case t.Type == raftpb.MsgAppResp && t.Reject:
+		return []string{sign + " " + p.plainWords(t), sign + " " + p.T("missing"), sign}
+	case isAnswer(t.Message):
+		return []string{sign + " " + p.plainWords(t), sign}
+	case t.Type == raftpb.MsgVote, t.Type == raftpb.MsgPreVote:
+		return []string{p.plainWords(t), p.T("vote?")}
+	case p.writesIn(t.Message) != "":
+		return []string{p.plainWords(t), p.writesIn(t.Message)}
+	}
+	return []string{p.plainWords(t)}
+}
+
+func (p *picture) simpleWordsOfAppend(m *view.Message) []string {
+	switch {
+	case m.Partial:
+		return []string{p.T("log update"), p.T("update")}
+	case len(m.Entries) > 0:
+		content := p.formatWrite(&m.Entries[0], shortWriteWidth)
+		if len(m.Entries) > 1 {
+			content = p.Say(view.Entries(len(m.Entries)))
+		}
+		return []string{p.F("save %s", content), content, p.T("save")}
+	}
+	if e := p.findFinalWrite(m); e != nil {
+		return []string{p.F("%s is final", p.formatWrite(e, maxWriteWidth)), p.T("final")}
+	}
+	return []string{p.T("I lead")}
+}
+
 // plainWords returns what a message says to a beginner, "" if it keeps its name.
 func (p *picture) plainWords(t *trip) string {
-	if !isPlain(p.Frame) {
-		return ""
-	}
 	switch t.Type {
 	case raftpb.MsgVote:
 		return p.T("vote for me?")
@@ -62,11 +98,19 @@ func (p *picture) wordsOfAppend(m *view.Message) string {
 	if writes := p.writesIn(m); writes != "" {
 		return p.F("save %s", writes)
 	}
-	sender := p.View().Node(m.From)
-	if e := sender.Log.Entry(m.Commit); len(m.Entries) == 0 && isWrite(e) && m.Commit <= sender.Commit {
+	if e := p.findFinalWrite(m); e != nil {
 		return p.F("%s is final", p.formatWrite(e, maxWriteWidth))
 	}
 	return p.T("I lead")
+}
+
+// findFinalWrite returns the write that an empty MsgApp reports as committed, nil for none.
+func (p *picture) findFinalWrite(m *view.Message) *raftpb.Entry {
+	sender := p.View().Node(m.From)
+	if sender == nil || len(m.Entries) > 0 || m.Commit > sender.Commit || !isWrite(sender.Log.Entry(m.Commit)) {
+		return nil
+	}
+	return sender.Log.Entry(m.Commit)
 }
 
 // writesIn lists the first writes of a message.

@@ -12,7 +12,7 @@ import (
 // This file shows the leader's progress for a lesson that is about it. The fields have raft's names in all languages.
 
 func (p *picture) wantsProgress() bool {
-	return (p.LessonDetail.HasProgress() || p.MarksKind(frame.Member)) && !isPlain(p.Frame)
+	return (p.LessonDetail.HasProgress() || p.MarksKind(frame.Member)) && !isPlain(p.Frame) && !p.hasLevels()
 }
 
 func (p *picture) needsProgress() bool { return p.wantsProgress() && p.leader() != nil }

@@ -1,6 +1,8 @@
 // Package ringview draws the cluster as a picture, in which each question has one place. A small ring shows who leads and who
 // talks to whom. Beside it stand the logs with a row for each node, the quorum, and the list of what is in flight.
 //
+// It has two levels of detail, and the picture of the lessons: see frame.Level. numbers.go chooses the numbers.
+//
 // It has the same facts as the row of boxes, from the packages nodestate and traffic. Package ringlayout has the geometry.
 //
 // The ring is the pane of both the nodes and the messages, and registers the same items as the row. A lane shows one
@@ -20,12 +22,16 @@ import (
 	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/internal/pane/ticksummary"
 	"raftviz/ui/internal/pane/traffic"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
 )
 
 // Spec describes the ring of a frame, without its size.
 func Spec(f *frame.Frame) ringlayout.Spec {
-	return ringlayout.Spec{Nodes: len(f.View().Nodes), Founders: f.Settings.Nodes}
+	return ringlayout.Spec{
+		Nodes: len(f.View().Nodes), Founders: f.Settings.Nodes, HasLevels: f.Level != frame.LessonLevel,
+		HasProgress: f.Level == frame.WithNumbers && !f.Unknown().Has(view.FactProgress),
+	}
 }
 
 // WhyNoRoom says why a screen has the row in place of the ring.
@@ -59,6 +65,10 @@ type picture struct {
 	countsTicks bool
 	// isCrowded is set if the lanes are too many for a word on each.
 	isCrowded bool
+	// beforeCause is the node of the shown Ready before the call that has caused it, nil if no such change is shown.
+	beforeCause *view.Node
+	// hasStoreColumn and hasCommitColumn are set once one of the two levels has chosen these columns.
+	hasStoreColumn, hasCommitColumn bool
 }
 
 // Draw draws a ring in the size of the canvas.
@@ -84,20 +94,51 @@ func (p *picture) draw() {
 	p.sides = traffic.SidesOf(p.View().Links, p.nodes)
 	p.cells = make([]occupant, p.plan.Area.W*p.plan.Area.H)
 	p.trips = p.shownTrips()
-	p.gauges = p.findGauges()
+	p.gauges, p.beforeCause = p.findGauges(), p.findNodeBeforeCause()
 	clients := p.shownClients()
 
 	letters, partition := p.drawSides()
 	for i := range p.nodes {
 		p.drawNode(i, letters[i])
 	}
+	p.drawSwitch()
 	p.drawLanes()
 	untagged := p.drawTags()
 	p.tagClients(clients)
 
-	ofLogs := p.drawLogs()
-	p.drawList(clients, paint.In(paint.Warn, partition), slices.Concat(p.progressNotes(), untagged, p.memberNotes(), ofLogs))
+	r, ofLogs := p.drawLogs()
+	notes := slices.Concat(p.disagreementNotes(), p.progressNotes(), untagged, p.memberNotes(), ofLogs)
+	free := p.drawList(clients, paint.In(paint.Warn, partition), notes)
+	if r != nil && p.hasLevels() {
+		r.fillFreeRows(free)
+	}
 	p.addAreas()
+}
+
+// hasLevels reports whether the picture is one of the two between which the user switches.
+func (p *picture) hasLevels() bool { return p.Level != frame.LessonLevel }
+
+func (p *picture) hasNumbers() bool { return p.Level == frame.WithNumbers }
+
+// drawSwitch offers the other level in the upper left corner, where a pane has its title.
+func (p *picture) drawSwitch() {
+	if !p.hasLevels() || p.NoKeys || p.Lesson != nil {
+		return
+	}
+	action, does := keyaction.Numbers.Name(), p.T("numbers")
+	if p.hasNumbers() {
+		does = p.T("simple")
+	}
+	offer := []paint.Piece{paint.In(paint.Key, p.Key(action, "#")), paint.Label(" " + does)}
+	place := grid.Rect{X: 1, W: paint.Width(offer), H: 1}
+	if p.Touch || !p.coversOnlyLines(place) { // the word alone can still be clicked
+		offer, place.W = []paint.Piece{paint.In(paint.Key, does)}, grid.Width(does)
+	}
+	if p.coversOnlyLines(place) {
+		p.occupy(place)
+		paint.Write(p.c, place.X, place.Y, place.Right(), offer...)
+		p.Hit(frame.NoPane, p.c, place, frame.Item{Kind: frame.Press, Name: action})
+	}
 }
 
 // indexOf returns the index of a node, -1 if the ring does not have it.

@@ -24,6 +24,9 @@ type trip struct {
 	isRare     bool
 	// place is that of its word or its sign on the lane, empty if it has none.
 	place grid.Rect
+	// sequence orders the trips of a tick by their first messages. repeats counts the further messages of its kind in that
+	// tick, on the first of their lanes.
+	sequence, repeats int
 }
 
 // rank orders the trips by their right to a word, and to a row of the list.
@@ -128,22 +131,40 @@ func (p *picture) endedTrips() (all []trip) {
 			continue
 		}
 		for _, t := range traffic.EndedIn(nil, step) {
-			if t.Fate == traffic.Lost && !t.IsStale(p.Frame) {
-				all = append(all, trip{Trip: t, rank: ofReady})
+			if lost, ok := p.recallLoss(t, ofReady); ok {
+				all = append(all, lost)
 			}
 		}
 	}
 	return all
 }
 
+// recallLoss returns a message that an earlier step of the shown Ready has lost. At the two levels, only a loss of the shown
+// tick counts, but that one comes before the answers in flight.
+func (p *picture) recallLoss(t traffic.Trip, ofReady rank) (lost trip, ok bool) {
+	if t.Fate != traffic.Lost || t.IsStale(p.Frame) {
+		return lost, false
+	}
+	if !p.hasLevels() {
+		return trip{Trip: t, rank: ofReady}, true
+	}
+	if !t.IsPlainHeartbeat() {
+		ofReady = min(ofReady, waiting)
+	}
+	return trip{Trip: t, rank: ofReady}, p.Live || p.Step(t.Ended).Tick == p.View().Tick
+}
+
 // crossingsOf returns a trip for each kind of message that has arrived or was lost on a lane in a tick.
 func crossingsOf(tick *ticksummary.Summary) (all []trip) {
-	for _, wave := range tick.Waves {
+	for sequence, wave := range tick.Waves {
 		if wave.Fate == ticksummary.InFlight {
 			continue
 		}
-		for _, peer := range wave.Peers {
+		for i, peer := range wave.Peers {
 			t := crossingOf(wave, peer, tick.After.Step)
+			if t.sequence = sequence; i == 0 {
+				t.repeats = wave.Count - len(wave.Peers)
+			}
 			if seemsToCrossCut := t.Fate == traffic.Delivered && !traffic.IsOpen(tick.After.Links, t.From, t.To); !seemsToCrossCut {
 				all = append(all, t)
 			}

@@ -2,6 +2,7 @@ package ringview
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 
@@ -21,6 +22,8 @@ type wave struct {
 	*trip
 	// peers has the other end of each message.
 	peers []view.NodeID
+	// count is the number of its messages.
+	count int
 }
 
 // ends returns the node that the messages of a wave share, and the other end of this one.
@@ -77,21 +80,35 @@ func (p *picture) findWaves(count int) (waves []wave) {
 			k := slices.IndexFunc(waves, func(w wave) bool { return w.accepts(t, tick) && !p.isSelected(w.trip) && p.haveSameMarks(w.trip, t) })
 			if k >= 0 && !p.isSelected(t) {
 				waves[k].peers = append(waves[k].peers, peer)
+				waves[k].count += 1 + t.repeats
 			} else if len(waves) < count {
-				waves = append(waves, wave{t, []view.NodeID{peer}})
+				waves = append(waves, wave{t, []view.NodeID{peer}, 1 + t.repeats})
 			}
 		}
 	}
 	return waves
 }
 
-// sortByAge puts the messages that have ended first, and then the oldest.
+// sortByAge is the order of a lesson. It puts the messages that have ended first, and then the oldest.
 func sortByAge(waves []wave) {
 	slices.SortStableFunc(waves, func(a, b wave) int {
 		if a.isFlying() != b.isFlying() {
 			return cmp.Compare(b.Ended, a.Ended)
 		}
 		return cmp.Compare(a.ID, b.ID)
+	})
+}
+
+// sortByTime puts the messages that have ended first, in the order in which they have, and then the oldest in flight.
+func sortByTime(waves []wave) {
+	end := func(w wave) int {
+		if w.isFlying() {
+			return math.MaxInt
+		}
+		return w.Ended
+	}
+	slices.SortStableFunc(waves, func(a, b wave) int {
+		return cmp.Or(cmp.Compare(end(a), end(b)), cmp.Compare(a.sequence, b.sequence), cmp.Compare(a.ID, b.ID))
 	})
 }
 
@@ -146,9 +163,14 @@ func (p *picture) drawWave(c grid.Canvas, x int, w wave) {
 		kind.Style = paint.Text
 	}
 	var details []string
-	if plain := p.plainWords(w.trip); plain != "" {
+	switch plain := p.lessonWords(w.trip); {
+	case plain != "":
 		kind.Text = plain
-	} else {
+	case p.Level == frame.WithoutNumbers && !w.Reject && w.Snapshot == nil:
+		details = notate.Payload(p.Frame, w.Message)
+	case p.hasLevels():
+		details = notate.Values(p.Frame, w.Message)
+	default:
 		details = notate.Details(p.Frame, w.Message)
 	}
 	x = max(x, c.Text(1, 0, style, p.formatRoute(w))+1)

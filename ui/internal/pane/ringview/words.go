@@ -2,11 +2,13 @@ package ringview
 
 import (
 	"cmp"
+	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
 	"raftviz/cluster/view"
+	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/internal/pane/ringlayout"
@@ -69,6 +71,10 @@ func (p *picture) formatWord(l *lane) (style grid.Style, forms []string) {
 		style = paint.Text
 	case l.isLost():
 		fate := p.Say(l.Fate.Word())
+		// "I lead lost" would read as a lost election, and the sign of an answer would be a second one.
+		if p.Level == frame.WithoutNumbers || p.hasNumbers() && isAnswer(l.Message) {
+			return paint.LossStyle(p.View(), l.Message), []string{strings.TrimSpace("╳ "+p.writesIn(l.Message)) + " " + fate, "╳ " + fate}
+		}
 		return paint.LossStyle(p.View(), l.Message), []string{"╳ " + p.wordsOf(l.trip)[0] + " " + fate, "╳ " + fate}
 	}
 	if p.isSelected(l.trip) {
@@ -90,7 +96,12 @@ func (p *picture) formatWord(l *lane) (style grid.Style, forms []string) {
 
 // wordsOf returns the short words for a message, the longest first. The parentheses of an answer stand for its name.
 func (p *picture) wordsOf(t *trip) []string {
-	switch plain := p.plainWords(t); {
+	if p.Level == frame.WithoutNumbers {
+		if words := p.simpleWords(t); words != nil {
+			return words
+		}
+	}
+	switch plain := p.lessonWords(t); {
 	case plain == "" && isAnswer(t.Message):
 		return p.answerWords(t.Message)
 	case plain == "":
@@ -104,6 +115,14 @@ func (p *picture) wordsOf(t *trip) []string {
 	default:
 		return []string{plain}
 	}
+}
+
+// lessonWords is plainWords for a lesson that has not introduced raft's names, and "" otherwise.
+func (p *picture) lessonWords(t *trip) string {
+	if !isPlain(p.Frame) {
+		return ""
+	}
+	return p.plainWords(t)
 }
 
 func (p *picture) answerWords(m *view.Message) []string {

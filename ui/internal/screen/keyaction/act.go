@@ -66,6 +66,7 @@ const (
 	Zoom             name = "zoom"
 	Source           name = "source"
 	Unfold           name = "unfold"
+	Numbers          name = "numbers"
 	NextPane         name = "next-pane"
 	PreviousPane     name = "previous-pane"
 	Down             name = "down"

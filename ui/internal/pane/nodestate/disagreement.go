@@ -1,0 +1,61 @@
+package nodestate
+
+import (
+	"raftviz/cluster/view"
+)
+
+// Disagreement is a member whose place differs between the configurations that the running nodes have applied.
+type Disagreement struct {
+	Member view.NodeID
+	// IsAboutLearner is set if the nodes agree that it does not vote.
+	IsAboutLearner bool
+	// For has the nodes for which it is a voter or a learner, and NotFor the others.
+	For, NotFor []view.NodeID
+	// IsAdded is set if the node that has applied most is one of For.
+	IsAdded bool
+}
+
+// Disagreements returns the members of a change that only some nodes have applied. A node without a configuration has no
+// part in them.
+func (m *Members) Disagreements() (all []Disagreement) {
+	var room [view.MaxNodes]*view.Node
+	informed := room[:0]
+	for _, n := range m.f.View().Nodes {
+		isKnown := n.Config != nil && !n.Unknown.Has(view.FactConfig) && !n.Unobserved() && !n.IsRecorded()
+		if n.Up && isKnown && len(n.Config.Voters) > 0 {
+			informed = append(informed, n)
+		}
+	}
+	for _, member := range m.f.View().Nodes {
+		if d, ok := compareConfigs(informed, member.ID, (*view.Config).IsVoter); ok {
+			all = append(all, d)
+		} else if d, ok := compareConfigs(informed, member.ID, (*view.Config).Has); ok {
+			d.IsAboutLearner = true
+			all = append(all, d)
+		}
+	}
+	return all
+}
+
+// compareConfigs reports whether only some nodes give a member a place.
+func compareConfigs(nodes []*view.Node, member view.NodeID, hasPlace func(*view.Config, view.NodeID) bool) (d Disagreement, ok bool) {
+	for _, n := range nodes {
+		ok = ok || hasPlace(n.Config, member) != hasPlace(nodes[0].Config, member)
+	}
+	if !ok {
+		return d, false
+	}
+	newest := nodes[0]
+	for _, n := range nodes {
+		if hasPlace(n.Config, member) {
+			d.For = append(d.For, n.ID)
+		} else {
+			d.NotFor = append(d.NotFor, n.ID)
+		}
+		if n.Applied > newest.Applied {
+			newest = n
+		}
+	}
+	d.Member, d.IsAdded = member, hasPlace(newest.Config, member)
+	return d, true
+}

@@ -1,0 +1,77 @@
+package ringview
+
+import (
+	"strconv"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/nodestate"
+	"raftviz/ui/internal/pane/traffic"
+	"raftviz/ui/paint"
+)
+
+// This file finds the old values of the numbers: those before the shown step or tick, and before the cause of the shown Ready.
+
+// findNodeBeforeCause returns the value for picture.beforeCause. The changes of a cause stay until its Ready has ended, so
+// that one screen has the input, the change and the output.
+func (p *picture) findNodeBeforeCause() *view.Node {
+	n := p.ReadyOwner()
+	if !p.hasNumbers() || p.Tick != nil || n == nil || !n.Up || !nodestate.ShowsChanges(p.Frame) || !traffic.IsReadyCurrent(p.Frame) {
+		return nil
+	}
+	rd := p.ShownReady()
+	switch showsWaiting := n.ReadyWaiting && !p.InProgress(); {
+	case showsWaiting:
+		rd = nil
+	case rd == nil || rd.IsStart():
+		return nil
+	}
+	call, ok := p.Causes.At(max(p.ReadyAt(), p.Oldest)).LastCall(n.ID, rd, frame.LookBack)
+	if !ok || call.Step <= p.Oldest || p.hasOtherReadySince(call.Step, n.ID, rd != nil) {
+		return nil
+	}
+	return p.Step(call.Step - 1).View.Node(n.ID)
+}
+
+// hasOtherReadySince reports whether a node has taken a Ready other than the shown one after a step. raft can spread the
+// committed entries of one call over several Readies, whose changes are not those of the shown one.
+func (p *picture) hasOtherReadySince(step int, id view.NodeID, isShownTaken bool) bool {
+	takes := 0
+	for i := step + 1; i <= p.At; i++ {
+		if s := p.Step(i); s.Node == id && s.Kind == view.KindTake {
+			takes++
+		}
+	}
+	return takes > 1 || takes == 1 && !isShownTaken
+}
+
+// findOldValue returns the value that a node had before it changed. ok is false if it has not changed. read reports whether a
+// state of the node has the value.
+func findOldValue[V comparable](p *picture, n nodestate.Node, read func(*view.Node) (V, bool)) (old V, ok bool) {
+	now, _ := read(n.Node)
+	for _, was := range [...]*view.Node{n.Was, p.beforeCause} {
+		if was == nil || was.ID != n.ID {
+			continue
+		}
+		if old, has := read(was); has && old != now {
+			return old, true
+		}
+	}
+	return old, false
+}
+
+// formatChange returns "6→5". Without room, it leaves out the old value.
+func formatChange(old, now string, width int) paint.Piece {
+	return paint.In(paint.Changed, grid.Fit(width, old+"→"+now, "→"+now, now))
+}
+
+// formatCounter returns a number of a node, or its change.
+func (p *picture) formatCounter(n nodestate.Node, width int, read func(*view.Node) (uint64, bool)) paint.Piece {
+	now, _ := read(n.Node)
+	text := p.lastNumber.format(now, func() string { return strconv.FormatUint(now, 10) })
+	if old, ok := findOldValue(p, n, read); ok {
+		return formatChange(strconv.FormatUint(old, 10), text, width)
+	}
+	return paint.Plain(text)
+}

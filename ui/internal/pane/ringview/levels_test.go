@@ -1,0 +1,131 @@
+package ringview
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/frametest"
+	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/nodestate"
+	"raftviz/ui/lang"
+	"raftviz/ui/paint"
+)
+
+const refusal = "isolate 2; put a 1; settle; transfer 3; run 1 settled; heal; until node(3).progress[2].next in [5, 7]; next"
+
+func TestPicturesOfTheLevels(t *testing.T) {
+	for name, level := range map[string]frame.Level{"simple": frame.WithoutNumbers, "numbers": frame.WithNumbers} {
+		for _, c := range []struct {
+			name, nodes, script string
+			w, h                int
+		}{
+			{"put", "3", "put x 1; next", 80, 12},
+			{"five", "5", refusal, 120, 14},
+			{"phone", "3", refusal, 44, 26},
+			{"ascii", "3", "crash 1; run 7; put x 1 via 2", 80, 12},
+			{"chinese", "3", refusal, 80, 12},
+		} {
+			t.Run(name+"-"+c.name, func(t *testing.T) {
+				if c.name == "chinese" {
+					frametest.Speak(t, lang.Chinese)
+				}
+				f := ledByN1(t, "nodes="+c.nodes, c.script)
+				f.Level, f.Signs.ASCII = level, c.name == "ascii"
+				g := draw(f, c.w, c.h)
+				if f.Signs.ASCII {
+					g.ASCII()
+				}
+				frametest.RequireEqual(t, g)
+			})
+		}
+	}
+}
+
+func TestWhatTheLevelsSay(t *testing.T) {
+	const simple, numbers = frame.WithoutNumbers, frame.WithNumbers
+	const overwritten = "isolate 1; put a 1 via 1; campaign 2; settle; heal; run 13; link all delay=1..3; put b 1 via 2; put c 1 via 2; run 1"
+	for _, c := range []struct {
+		name          string
+		level         frame.Level
+		nodes, script string
+		has, lacks    string
+	}{
+		{"a tick has the new timeout and the commit", numbers, "3", "crash 1; timeout 2 11; timeout 3 19; run 10; run 1 settled", `(?s)4→5.*11→0 of \d+`, ""},
+		{"a change stays until its Ready has ended", numbers, "3", "put x 1; stage 1", `5→6`, ""},
+		{"it goes with that Ready", numbers, "3", "put x 1; ready 1; deliver 1->2", "", `5→6`},
+		{"the changes of other Readies do not stay", numbers, "3 committedsize=1", "put a 1; put b 1; until node(1).commit == 6; until node(1).applied == 6", `5→6`, `4→6|4→5`},
+		{"a new leader's progress is no change", numbers, "3", "campaign 2; until leader == 2", `n2's progress`, `→probe`},
+		{"a lost message changes the state", numbers, "3", "isolate 2; put x 1; ready 1", `repl.→probe`, ""},
+		{"four nodes drop the vote first", numbers, "4", "put x 1", `2/\d x=1`, `vote`},
+		{"but not in an election", numbers, "4", "campaign 2", `vote`, `match`},
+		{"several unsaved entries have a range", simple, "3", "put x 1; put y 2", `5-6 not saved`, ""},
+		{"a tick has the order of time", simple, "3", "put x 1; run 1 settled", `(?s)\d+ arrived.*MsgApp ·.*MsgAppResp ·`, `some`},
+		{"the title counts the losses", numbers, "5", "partition 1,2,3 | 4,5; put a 1; put b 2; ready 1; deliver all; ready 2; ready 3; step 1",
+			`(?s)3 in flight, 1 arrived, 4 lost.* 2 more.*a=1 · lost`, ""},
+		{"an old loss leaves", simple, "7", "partition 6,7 | 1,2,3,4,5; campaign 7; run 5; campaign 6; ready 6; deliver 6->7", `n6 → n7 +MsgVote`, `lost`},
+		{"an old lost put yields to the present", simple, "3", overwritten, "", `a=1 is`},
+		{"a replay does not unfold the founders", simple, "3", "crash 3; put x 1; settle; restart 3", `2/5 x=1`, `add n3`},
+		{"a change keeps its content", simple, "7", "put a 1; ready 1; change ~6 ~7 implicit; put b 2; put c 3; deliver 1->2; stage 2", `\[2/10 ~n6 ?~n7\]`, ""},
+		{"a joint configuration is named", numbers, "7", "change ~6 ~2 explicit; put y 1; until node(1).applied == 10", `joint|still a voter`, ""},
+		{"a removal is half applied", simple, "3", "remove 3; until len(node(1).voters) == 2", `n3 is still a voter for n2 n3, not for n1`, ""},
+		{"a learner is half applied", simple, "3", "add 4 learner; until len(node(1).learners) == 1", `n4 is a learner for n1, not yet for n2 n3`, ""},
+		{"a lost heartbeat is no lost election", simple, "3", "crash 2; run 1 settled", `╳ lost`, `lead lost`},
+	} {
+		f := ledByN1(t, "nodes="+c.nodes, c.script)
+		f.Level = c.level
+		if got := text(f); !regexp.MustCompile(c.has).MatchString(got) || c.lacks != "" && regexp.MustCompile(c.lacks).MatchString(got) {
+			t.Errorf("%s: want %q, and not %q:\n%s", c.name, c.has, c.lacks, got)
+		}
+	}
+}
+
+func TestALongStoreGetsTheFreeColumns(t *testing.T) {
+	f := ledByN1(t, "nodes=3", "put colour darkgreen; put shape triangle; settle")
+	for _, f.Level = range []frame.Level{frame.WithoutNumbers, frame.WithNumbers} {
+		if got := draw(f, 200, 17).Render(grid.Plain()); strings.Count(got, "colour=darkgreen shape=triangle") != 3 {
+			t.Errorf("a store is cut:\n%s", got)
+		}
+	}
+}
+
+func TestASourceHasNoColumnForWhatItDoesNotKnow(t *testing.T) {
+	f := ledByN1(t, "nodes=3", "put x 1; settle")
+	f.Level, f.Report = frame.WithNumbers, &frame.Report{Unknown: view.FactProgress | view.FactApplied | view.FactTimers | view.FactStore}
+	if got := draw(f, 120, 14).Render(grid.Plain()); !strings.Contains(got, "vote commit") || regexp.MustCompile(`applied|progress|match|kv`).MatchString(got) {
+		t.Errorf("want only vote and commit:\n%s", got)
+	}
+}
+
+func TestAFoldOfSeveralTermsHasTheColourOfNone(t *testing.T) {
+	f := ledByN1(t, "nodes=3", "put a 1; put b 1; put c 1; settle")
+	f.Level = frame.WithoutNumbers
+	g := draw(f, 80, 12)
+	before, _, _ := strings.Cut(strings.Split(g.Render(grid.Plain()), "\n")[1], "1-5")
+	var styles []grid.Style
+	for _, style := range g.Canvas().Sub(grid.Rect{X: grid.Width(before), Y: 1, W: 1, H: 1}).Cells {
+		styles = append(styles, style)
+	}
+	if len(styles) != 1 || styles[0] != paint.Shaded {
+		t.Errorf("the fold has the styles %v:\n%s", styles, g.Render(grid.Plain()))
+	}
+}
+
+func TestABarHasTenLevelsAndIsFullOnlyAtItsTimeout(t *testing.T) {
+	const narrowest, limit = 3, 19
+	for _, isASCII := range []bool{false, true} {
+		b, seen := box{picture: &picture{Frame: &frame.Frame{Signs: frame.Signs{ASCII: isASCII}}}}, map[string]bool{}
+		for now := range limit + 1 {
+			full, rest := b.formatRisingBar(nodestate.Timer{Now: now, Limit: limit}, narrowest)
+			isFull := full == "███" || full == "###"
+			if seen[full] = true; isFull != (now == limit) || (full == "") != (now == 0) || grid.Width(full+rest) != narrowest {
+				t.Errorf("%d of %d is %q", now, limit, full+rest)
+			}
+		}
+		if len(seen) < 10 {
+			t.Errorf("the bar has the levels %v", seen)
+		}
+	}
+}

@@ -1,0 +1,261 @@
+package screen
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+)
+
+// This file reads the facts of facts_test.go from the cells of a screen.
+
+// viewReader has the cells of view 1, and the steps from which the expected values come.
+type viewReader struct {
+	*frame.Frame
+	rows []string
+	// missing has what the present fact lacks.
+	missing []string
+}
+
+func readView(s *screen) *viewReader {
+	return &viewReader{Frame: s.M.drawn(), rows: strings.Split(s.M.View(), "\n")}
+}
+
+func (r *viewReader) tells(fact string) bool {
+	factReaders[fact](r)
+	return r.missing == nil
+}
+
+// want notes a pattern that a text lacks.
+func (r *viewReader) want(text, pattern string, args ...any) {
+	if pattern = fmt.Sprintf(pattern, args...); !regexp.MustCompile(pattern).MatchString(text) {
+		r.missing = append(r.missing, fmt.Sprintf("%s in %.30s", pattern, text))
+	}
+}
+
+func (r *viewReader) all() string { return strings.Join(r.rows, "\n") }
+
+func (r *viewReader) cut(area grid.Rect) (text string) {
+	for _, row := range r.rows[area.Y:area.Bottom()] {
+		text += string([]rune(row + strings.Repeat(" ", area.Right()))[area.X:area.Right()]) + "\n"
+	}
+	return text
+}
+
+func (r *viewReader) box(id view.NodeID) string {
+	i := slices.IndexFunc(r.HitAreas, func(a frame.HitArea) bool { return a.Item == frame.Item{Kind: frame.Node, Node: id} })
+	return r.cut(r.HitAreas[i].Rect)
+}
+
+// log returns the row of a node in the logs, which begin in the first row of the view.
+func (r *viewReader) log(n *view.Node) string {
+	const firstRow = 2
+	before, _, _ := strings.Cut(r.rows[firstRow], " logs ")
+	return r.cut(grid.Rect{X: grid.Width(before), Y: firstRow + 1 + slices.Index(r.View().Nodes, n), W: 200, H: 1})
+}
+
+// cell returns what a node has in the columns of a title. A number ends where its title does.
+func (r *viewReader) cell(title string, n *view.Node) string {
+	const widest = 7
+	pattern := regexp.MustCompile(`(?:logs |─── ).*?` + title + `\b`)
+	for y, row := range r.rows {
+		if at := pattern.FindStringIndex(row); at != nil {
+			area := grid.Rect{X: grid.Width(row[:at[1]]) - widest, Y: y + 1 + slices.Index(r.View().Nodes, n), W: widest, H: 1}
+			if strings.HasSuffix(title, "progress") {
+				area.X, area.W = area.Right()-len(title), len("repl.>probe paused")
+			}
+			return strings.TrimRight(r.cut(area), "\n")
+		}
+	}
+	return "no column " + title
+}
+
+func (r *viewReader) title() string {
+	return r.rows[slices.IndexFunc(r.rows, func(row string) bool { return strings.Contains(row, "   HardState   ") })-1]
+}
+
+func (r *viewReader) forEachUp(read func(n *view.Node)) {
+	for _, n := range r.View().Nodes {
+		if n.Up {
+			read(n)
+		}
+	}
+}
+
+// forEachFollower reads the progress of the leader that the titles name.
+func (r *viewReader) forEachFollower(read func(lead, n *view.Node, p view.Progress)) {
+	leaders := r.View().Leaders()
+	if len(leaders) == 0 {
+		return
+	}
+	named := regexp.MustCompile(`(n\d)(?:'s progress|: match)`).FindStringSubmatch(r.all())
+	i := slices.IndexFunc(r.View().Nodes, func(n *view.Node) bool { return named != nil && n.ID.String() == named[1] && n.Role == view.Leader })
+	if i < 0 {
+		r.missing = append(r.missing, "the leader whose progress it is")
+		return
+	}
+	lead := r.View().Nodes[i]
+	for _, p := range lead.Progress {
+		if p.ID != lead.ID {
+			read(lead, r.View().Node(p.ID), p)
+		}
+	}
+}
+
+// lastDelivery returns the last message that has arrived.
+func (r *viewReader) lastDelivery() *view.Message {
+	step := r.At
+	for r.Step(step).Message == nil {
+		step--
+	}
+	return r.Step(step).Message
+}
+
+// earlier returns a node in the last step in which a value of it was different.
+func (r *viewReader) earlier(n *view.Node, value func(*view.Node) uint64) *view.Node {
+	step := r.At
+	for value(r.Step(step).View.Node(n.ID)) == value(n) {
+		step--
+	}
+	return r.Step(step).View.Node(n.ID)
+}
+
+func (r *viewReader) leader() *view.Node { return r.View().Node(r.View().Leader()) }
+
+func (r *viewReader) readVotes() {
+	r.forEachUp(func(n *view.Node) {
+		r.want(r.cell("vote", n), `%s$`, strings.Replace(n.Vote.String(), view.NodeID(0).String(), "–", 1))
+	})
+}
+
+var roleWords = map[view.Role]string{view.Follower: "follower|joining", view.Candidate: "◆ cand", view.Leader: "★ leader"}
+
+// factReaders has a function for each fact of the table.
+var factReaders = map[string]func(r *viewReader){
+	"role and term of each node": func(r *viewReader) {
+		for _, n := range r.View().Nodes {
+			word := roleWords[n.Role]
+			if !n.Up {
+				word = "✗ crashed"
+			}
+			r.want(r.box(n.ID), `(?s)%v (term |t)(\d+→)?%d\b.*(%s)`, n.ID, n.Term, word)
+		}
+	},
+	"five fields of the Ready": func(r *viewReader) {
+		r.want(r.all(), `Ready.* of n\d.*\n +HardState .*\n(.*\n)? +Entries .*\n(.*\n)? +Messages .*\n(.*\n)? +CommittedEntries .*\n(.*\n)? +Snapshot `)
+	},
+	"count of the messages in flight": func(r *viewReader) {
+		if count := len(r.View().Messages); count > 0 {
+			r.want(r.all(), ` %d in flight`, count)
+		}
+	},
+	"timers as bars": func(r *viewReader) {
+		r.forEachUp(func(n *view.Node) {
+			switch {
+			case n.Role == view.Leader, !n.Config.IsVoter(n.ID):
+			case n.ElectionElapsed == 0:
+				r.want(r.box(n.ID), `timer ▁▁▁`)
+			default:
+				r.want(r.box(n.ID), `timer [█-▏]`)
+			}
+		})
+	},
+	"timers and timeouts": func(r *viewReader) {
+		r.forEachUp(func(n *view.Node) {
+			if n.Role != view.Leader && n.Config.IsVoter(n.ID) {
+				r.want(r.box(n.ID), `\b%d of %d`, n.ElectionElapsed, n.ElectionTimeout)
+			}
+		})
+	},
+	"kv beside the logs": func(r *viewReader) { r.want(r.all(), ` logs .* kv\b`) },
+	"stores": func(r *viewReader) {
+		for key, value := range r.leader().KV.All {
+			r.want(r.log(r.leader())+r.all(), `▌ +%[1]s=%[2]s|kv  .*%[3]v[ n\d]*: %[1]s=%[2]s`, key, value, r.leader().ID)
+		}
+	},
+	"votes": (*viewReader).readVotes,
+	"vote, commit and applied": func(r *viewReader) {
+		r.readVotes()
+		r.forEachUp(func(n *view.Node) {
+			r.want(r.cell("commit", n), `\b%d$`, n.Commit)
+			r.want(r.cell("applied", n), `\b%d$`, n.Applied)
+		})
+	},
+	"match and next": func(r *viewReader) {
+		r.forEachFollower(func(_, n *view.Node, p view.Progress) {
+			r.want(r.cell("match", n), `\b%d$`, p.Match)
+			r.want(r.cell("next", n), `\b%d$`, p.Next)
+		})
+	},
+	"state of each follower": func(r *viewReader) {
+		r.forEachFollower(func(lead, n *view.Node, p view.Progress) {
+			word := p.State.String()[:len("snap")] + `\S*`
+			if p.Paused {
+				word += " paused"
+			}
+			r.want(r.cell(fmt.Sprint(lead.ID, "'s progress"), n), `%s( +[\d→]*)?$`, word)
+		})
+	},
+	"changed vote": func(r *viewReader) {
+		n := r.View().Node(r.lastDelivery().To)
+		r.want(r.cell("vote", n), `%v→%v$`, r.earlier(n, func(n *view.Node) uint64 { return uint64(n.Vote) }).Vote, n.Vote)
+	},
+	"changed next": func(r *viewReader) {
+		next := func(n *view.Node) uint64 { return n.ProgressOf(2).Next }
+		r.want(r.cell("next", r.View().Node(2)), `\b%d→%d$`, next(r.earlier(r.leader(), next)), next(r.leader()))
+	},
+	"cause with the candidate's last entry": func(r *viewReader) {
+		m := r.lastDelivery()
+		r.want(r.title(), `MsgVote from %v: term %d, last entry %d/%d`, m.From, m.Term, m.LogTerm, m.Index)
+	},
+	"cause with the refused index and the hint": func(r *viewReader) {
+		m := r.lastDelivery()
+		r.want(r.title(), `MsgAppResp from %v ✗ rejected.* at %d, hint %d/%d`, m.From, m.Index, m.LogTerm, m.RejectHint)
+	},
+	"hint in the list": func(r *viewReader) {
+		m := r.lastDelivery()
+		r.want(r.all(), `%v → %v +MsgAppResp ✗.* hint %d/%d`, m.From, m.To, m.LogTerm, m.RejectHint)
+	},
+	"quorum": func(r *viewReader) {
+		r.want(r.all(), `n\d: (votes|x=1) ■□{%[1]d} needs %[1]d more`, len(r.View().Nodes)/2)
+	},
+	"plain words on a lane": func(r *viewReader) { r.want(r.all(), `vote( for me)?\?|save x=1`) },
+	"raft's names in the list": func(r *viewReader) {
+		m := r.View().Messages[len(r.View().Messages)-1]
+		r.want(r.all(), `%v → [n\d ,]+ %v `, m.From, m.Type)
+	},
+	"newest entry with its content": func(r *viewReader) {
+		log := r.leader().Log
+		content := strings.TrimPrefix(r.Say(view.SayData(log.Entry(log.Last()))), "put ")
+		r.want(r.log(r.leader()), `%d/%d %s`, log.Term(log.Last()), log.Last(), content)
+	},
+	"whether it is saved": func(r *viewReader) {
+		if n := r.leader(); strings.Contains(r.all(), "not saved") != (n.Disk.Last < n.Log.Last()) {
+			r.missing = append(r.missing, fmt.Sprint("the WAL ends at ", n.Disk.Last))
+		}
+	},
+	"next stage": func(r *viewReader) { r.want(r.all(), `(: |▶ )%v|▶ +saveWAL`, r.leader().Stage) },
+	"loop":       func(r *viewReader) { r.want(r.all(), `▶ +saveWAL\(rd\)`) },
+	"client": func(r *viewReader) {
+		put := r.View().Requests[0]
+		r.want(r.all(), `client at %v +waits for %s=%s`, put.Node, put.Key, put.Value)
+	},
+	"who does not know of the commit": func(r *viewReader) { r.want(r.all(), `ommitted up to (index )?%d.* n2`, r.leader().Commit) },
+	"conflict":                        func(r *viewReader) { r.want(r.log(r.View().Node(1)), `\](✗| ?conflict)`) },
+	"who is cut off":                  func(r *viewReader) { r.want(r.all(), `cut off`) },
+	"stages that ran, and those that did not": func(r *viewReader) {
+		r.want(r.all(), `✓ save-wal +(✓ )?append-storage +✗ send +(✗ )?advance|(?s)✓ +saveWAL.*✗ +send`)
+	},
+	"for whom n4 is a voter": func(r *viewReader) {
+		name := func(isVoter bool) string {
+			ids := r.View().Where(func(n *view.Node) bool { return n.ID != 4 && n.Config.IsVoter(4) == isVoter })
+			return strings.Trim(fmt.Sprint(ids), "[]")
+		}
+		r.want(r.all(), `n4 is a voter for %s, not yet for %s`, name(true), name(false))
+	},
+	"compacted log": func(r *viewReader) { r.want(r.log(r.leader()), `░`) },
+}

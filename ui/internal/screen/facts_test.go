@@ -1,0 +1,168 @@
+package screen
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/labtest"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/pane/ringlayout"
+)
+
+// This file lists what view 1 tells. It has no golden file, so -update cannot change it. A new drawing must keep each line.
+// factreader_test.go says how each fact is read from the cells, and which value of the step it must equal.
+//
+// Only the row of boxes has the leader that each node follows, the term of each folded entry, the number of each message,
+// how many nodes match a stale leader, and the role as a word with more than five nodes on a small screen.
+
+// situations has the commands that follow the election of n1.
+var situations = map[string]string{
+	"election":         "crash 1; timeout 2 11; timeout 3 19; run 4; campaign 2; ready 2; deliver 2->3",
+	"put, not saved":   "put x 1; next",
+	"put, saved":       "put x 1; ready 1",
+	"refusal":          "isolate 2; put a 1; settle; transfer 3; run 1 settled; heal; until node(3).progress[2].next in [5, 7]; next",
+	"two leaders":      "isolate 1; put a 1 via 1; campaign 2; settle",
+	"crash in a Ready": "crash 2 at send; put x 1; ready 1; deliver 1->2; ready 2",
+	"half-applied":     "add 4; until 4 in node(1).voters",
+	"snapshot":         "crash 3; fill 9; settle; snapshot 1; settle; restart 3; until any(messages, .type == \"MsgSnap\")",
+}
+
+// The levels and the sizes of the table. Each size must show all that a smaller one does.
+var (
+	simple, numbers = []frame.Level{frame.WithoutNumbers}, []frame.Level{frame.WithNumbers}
+	both            = slices.Concat(simple, numbers)
+	factSizes       = [][2]int{{80, 24}, {100, 30}, {120, 35}, {160, 45}, {200, 50}}
+)
+
+const each = "each situation"
+
+var factTable = []struct {
+	situation string
+	nodes     int
+	fact      string
+	levels    []frame.Level
+	from      string
+}{
+	{each, 3, "role and term of each node", both, "80x24"},
+	{each, 5, "role and term of each node", both, "80x24"},
+	{each, 3, "five fields of the Ready", both, "80x24"},
+	{each, 5, "five fields of the Ready", both, "80x24"},
+	{each, 3, "count of the messages in flight", both, "80x24"},
+	{each, 5, "count of the messages in flight", both, "80x24"},
+	{each, 3, "timers as bars", simple, "80x24"},
+	{each, 5, "timers as bars", simple, "80x24"},
+	{each, 3, "timers and timeouts", numbers, "80x24"},
+	{each, 5, "timers and timeouts", numbers, "80x24"},
+	{each, 3, "kv beside the logs", simple, "80x24"},
+	{each, 5, "kv beside the logs", simple, "80x24"},
+	{each, 3, "vote, commit and applied", numbers, "100x30"},
+	{each, 5, "vote, commit and applied", numbers, "120x35"},
+	{each, 3, "match and next", numbers, "80x24"},
+	{each, 5, "match and next", numbers, "80x24"},
+	{each, 3, "state of each follower", numbers, "100x30"},
+	{each, 5, "state of each follower", numbers, "120x35"},
+
+	{"election", 3, "vote, commit and applied", numbers, "80x24"},
+	{"election", 5, "votes", numbers, "80x24"},
+	{"election", 5, "quorum", both, "80x24"},
+	{"election", 5, "changed vote", numbers, "80x24"},
+	{"election", 3, "cause with the candidate's last entry", numbers, "80x24"},
+	{"election", 3, "plain words on a lane", simple, "80x24"},
+
+	{"put, not saved", 3, "newest entry with its content", both, "80x24"},
+	{"put, not saved", 5, "newest entry with its content", both, "80x24"},
+	{"put, not saved", 3, "whether it is saved", both, "80x24"},
+	{"put, not saved", 5, "whether it is saved", both, "80x24"},
+	{"put, not saved", 3, "next stage", both, "80x24"},
+	{"put, not saved", 3, "client", both, "80x24"},
+	{"put, not saved", 3, "changed next", numbers, "80x24"},
+	{"put, not saved", 3, "loop", numbers, "120x35"},
+	{"put, saved", 3, "whether it is saved", both, "80x24"},
+	{"put, saved", 3, "vote, commit and applied", numbers, "80x24"},
+	{"put, saved", 3, "quorum", both, "80x24"},
+	{"put, saved", 5, "quorum", both, "80x24"},
+	{"put, saved", 5, "client", both, "80x24"},
+	{"put, saved", 3, "raft's names in the list", both, "80x24"},
+	{"put, saved", 3, "plain words on a lane", simple, "80x24"},
+
+	{"refusal", 3, "vote, commit and applied", numbers, "80x24"},
+	{"refusal", 3, "state of each follower", numbers, "80x24"},
+	{"refusal", 3, "newest entry with its content", both, "80x24"},
+	{"refusal", 3, "cause with the refused index and the hint", numbers, "80x24"},
+	{"refusal", 5, "cause with the refused index and the hint", numbers, "80x24"},
+	{"refusal", 3, "hint in the list", both, "80x24"},
+	{"refusal", 3, "changed next", numbers, "80x24"},
+	{"refusal", 5, "changed next", numbers, "80x24"},
+	{"refusal", 3, "stores", both, "80x24"},
+	{"refusal", 3, "who does not know of the commit", simple, "80x24"},
+
+	{"two leaders", 3, "vote, commit and applied", numbers, "80x24"},
+	{"two leaders", 3, "state of each follower", numbers, "80x24"},
+	{"two leaders", 3, "conflict", both, "80x24"},
+	{"two leaders", 5, "conflict", both, "80x24"},
+	{"two leaders", 5, "who is cut off", both, "80x24"},
+
+	{"crash in a Ready", 3, "stages that ran, and those that did not", both, "80x24"},
+	{"crash in a Ready", 5, "stages that ran, and those that did not", both, "80x24"},
+	{"crash in a Ready", 3, "vote, commit and applied", numbers, "80x24"},
+
+	{"half-applied", 3, "for whom n4 is a voter", both, "80x24"},
+	{"half-applied", 3, "newest entry with its content", both, "80x24"},
+
+	{"snapshot", 3, "compacted log", both, "80x24"},
+	{"snapshot", 5, "compacted log", both, "80x24"},
+	{"snapshot", 3, "raft's names in the list", both, "80x24"},
+	{"snapshot", 3, "state of each follower", numbers, "80x24"},
+}
+
+func TestWhatViewOneTells(t *testing.T) {
+	for name, commands := range situations {
+		for _, nodes := range []int{3, 5} {
+			if name == "half-applied" && nodes > 3 { // it ends with four
+				continue
+			}
+			t.Run(fmt.Sprint(name, " with ", nodes), func(t *testing.T) {
+				s := ledByN1(t, fmt.Sprint("nodes=", nodes))
+				s.pressView(ringlayout.ViewName)
+				s.Do(labtest.Lines(commands)...)
+				for _, level := range both {
+					if s.M.level() != level {
+						s.Press("#")
+					}
+					checkFacts(t, s, name, nodes)
+				}
+			})
+		}
+	}
+}
+
+// checkFacts checks the lines of the table for a situation at the shown level.
+func checkFacts(t *testing.T, s *screen, situation string, nodes int) {
+	var reached []string
+	for _, size := range factSizes {
+		s.Resize(size[0], size[1])
+		reached = append(reached, fmt.Sprint(size[0], "x", size[1]))
+		r := readView(s)
+		for _, line := range factTable {
+			isAbout := (line.situation == situation || line.situation == each) && line.nodes == nodes
+			if !isAbout || !slices.Contains(line.levels, s.M.level()) || !slices.Contains(reached, line.from) {
+				continue
+			}
+			if r.missing = nil; !r.tells(line.fact) {
+				t.Errorf("%v lacks the %s: %q\n%s", size, line.fact, r.missing, strings.Join(r.rows, "\n"))
+			}
+		}
+	}
+}
+
+func TestEachLineOfTheTableOfFactsIsChecked(t *testing.T) {
+	for _, line := range factTable {
+		isSize := slices.ContainsFunc(factSizes, func(size [2]int) bool { return fmt.Sprint(size[0], "x", size[1]) == line.from })
+		hasNodes := line.nodes == 3 || line.nodes == 5 && line.situation != "half-applied"
+		if situations[line.situation] == "" && line.situation != each || factReaders[line.fact] == nil || !isSize || !hasNodes {
+			t.Errorf("no run checks %v", line)
+		}
+	}
+}
