@@ -25,8 +25,9 @@ type releasedClass struct {
 	dir string
 }
 
-func forEachReleased(t *testing.T, class string, test func(*testing.T, releasedClass)) {
-	folders, _ := filepath.Glob(filepath.Join(releasedDir, "*", "saved-class", class, "classes", "*"))
+// forEachReleased tests a class of each release whose commit matches a pattern.
+func forEachReleased(t *testing.T, release, class string, test func(*testing.T, releasedClass)) {
+	folders, _ := filepath.Glob(filepath.Join(releasedDir, release, "saved-class", class, "classes", "*"))
 	if len(folders) == 0 {
 		t.Fatal("no class is recorded")
 	}
@@ -91,7 +92,7 @@ func (s seated) checkAttempt() {
 }
 
 func TestReleasedClassHasItsVotesNamesAndWork(t *testing.T) {
-	forEachReleased(t, "lesson", func(t *testing.T, c releasedClass) {
+	forEachReleased(t, "*", "lesson", func(t *testing.T, c releasedClass) {
 		c.resumeQuorums()
 		c.teacher.Shows("Write two keys")
 		c.checkSaid("Anna Li", "Carol Ng", "no name yet")
@@ -121,8 +122,9 @@ func TestReleasedClassHasItsVotesNamesAndWork(t *testing.T) {
 	})
 }
 
+// Only the files of 0.13.0 have no outline.
 func TestReleasedClassFindsItsTaskInAnEditedLesson(t *testing.T) {
-	forEachReleased(t, "lesson", func(_ *testing.T, c releasedClass) {
+	forEachReleased(t, "15da7045", "lesson", func(_ *testing.T, c releasedClass) {
 		c.resumeQuorums("## A leader", "## Welcome\n\nHello.\n\n## A leader")
 		c.checkSaid("the lesson has changed")
 		c.teacher.Shows("Write two keys")
@@ -136,7 +138,7 @@ func TestReleasedClassFindsItsTaskInAnEditedLesson(t *testing.T) {
 	})
 }
 
-// What the tour had when Dora voted and began its task.
+// What the tour of 0.13.0 had when Dora voted and began its task.
 const (
 	dorasVote     = `all(1..3, node(#).kv["x"] == "1")`
 	dorasQuestion = `settle; until leader != 0; settle; put x 1; settle; ` + dorasVote +
@@ -162,7 +164,7 @@ func findDorasQuestion(l *walkthrough.Lesson) int {
 
 // The course can have been edited since. What it still has must come back, and Dora must be told about the rest.
 func TestReleasedClassOfTheCourseResumes(t *testing.T) {
-	forEachReleased(t, "course", func(t *testing.T, c releasedClass) {
+	forEachReleased(t, "15da7045", "course", func(t *testing.T, c releasedClass) {
 		c.lesson = walkthrough.OwnLesson("en", "tour")
 		c.start("other", true)
 		c.checkRoster("Dora Novak", "hints: 1")
