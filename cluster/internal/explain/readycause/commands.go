@@ -16,11 +16,30 @@ func WhyReady(h *history.Kept, at int, id view.NodeID) say.Sayer {
 	if why := f.unobserved(id); why != nil {
 		return say.Line("%s", why)
 	}
-	filling := f.current(id)
-	if filling == nil {
-		return say.Line("%v has no Ready, and no kept step since its start has taken one", id)
+	var l say.Lines
+	filling, noReady := f.current(id), f.NoReady(id)
+	endsWithout := noReady != nil && noReady[0].Step == h.BeforeArrivals(at) && !hasWork(h.Step(at).View.Node(id))
+	switch {
+	case filling == nil:
+		write(&l, noReady)
+		sayNoReadyYet(&l, h.Step(at).View.Node(id))
+	case endsWithout:
+		write(&l, noReady)
+		l.Linef("the previous Ready of %v was #%d, in step %d; other calls had filled it:", id, filling.Ready.Number, filling.Taken)
+		write(&l, f.notesOfFilling(filling, ""))
+	default:
+		l.Append(f.sayFilling(filling))
+		write(&l, noReady)
 	}
-	return f.sayFilling(filling)
+	return &l
+}
+
+// sayNoReadyYet answers for a node that has taken no Ready since its start.
+func sayNoReadyYet(l *say.Lines, n *view.Node) {
+	l.Linef("%v has no Ready, and no kept step since its start has taken one", n.ID)
+	if n.Up && !n.HidesApplying() && n.Applied >= n.Commit {
+		l.Linef("  %s", say.New("it has no entries to apply: its commit index is %d, and it has applied index %d", n.Commit, n.Applied))
+	}
 }
 
 // WhyNumberedReady is WhyReady for the node's Ready with a number.
@@ -47,8 +66,13 @@ func (f Finder) sayFilling(filling *Filling) say.Sayer {
 	return &l
 }
 
-// actingNode returns the node of the last step that has worked on a Ready, or has left one waiting.
+// actingNode returns the node of the last step that has worked on a Ready, or has left one waiting. The node of the
+// finder's step comes first if that step was a command of its own, which has led to no Ready.
 func (f Finder) actingNode() view.NodeID {
+	s := f.h.Step(f.at)
+	if isAlone := s.Command != f.h.Step(f.at-1).Command; isAlone && s.Node != 0 && f.lastFruitless(s.Node) != nil {
+		return s.Node
+	}
 	for at := f.at; at >= f.h.Oldest(); at-- {
 		s := f.h.Step(at)
 		if n := s.View.Node(s.Node); n != nil && (s.Kind.IsWork() || n.ReadyWaiting) {

@@ -67,7 +67,7 @@ func (f Finder) delivery(step int, to view.NodeID) Note {
 			p.Unnumbered = append(c.Messages.All(), p.Unnumbered...)
 		}
 	}
-	n.Details = withoutNil(slices.Concat(n.Details, sayReasons(f.h, &p), []say.Sayer{sayAdded(&p)}))
+	n.Details = withoutNil(slices.Concat(n.Details, sayReasons(f.h, &p), []say.Sayer{sayAdded(&p)}, sayLacks(f.h, &p)))
 	return n
 }
 

@@ -1,7 +1,8 @@
 // Package readycause finds the calls into raft that have made a Ready, a message or an entry. It reads only the recorded
 // steps and calls, so it needs no replay.
 //
-// Filling and Chain are the answers as data. words.go, changes.go and finder.go turn them into sentences.
+// Filling and Chain are the answers as data. words.go, changes.go and finder.go turn them into sentences. lacks.go and
+// noready.go say what a call has not added.
 package readycause
 
 import (

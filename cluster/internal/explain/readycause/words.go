@@ -158,6 +158,9 @@ func sayLink(h *history.Kept, l *Link, isFirst bool) (heading say.Sayer, details
 		details = append(details, sayReasons(h, &l.Part)...)
 	}
 	details = append(details, sayAdded(&l.Part))
+	if isFirst {
+		details = append(details, sayLacks(h, &l.Part)...)
+	}
 	details = append(details, sayReplay(h, &l.Part)...)
 	if l.KeptUntil != 0 {
 		details = append(details, say.New("raft kept this request until step %d", l.KeptUntil))
