@@ -188,7 +188,7 @@ var historySpecs = []*Spec{
 		Name:    "watch",
 		Params:  []Param{{Name: "EXPR", Type: anExpression}},
 		Summary: "stop every command at a step that changes a value",
-		Help: `A watch is a breakpoint that shows the old and the new value. It also stops if the value appears or ` +
+		Help: `A watch is a breakpoint that shows the old and the new value, and the call that has changed it. It also stops if the value appears or ` +
 			`disappears, as that of an entry can. "breakpoints" lists it, and "clear" removes it.`,
 		Examples:       []string{"watch node(1).commit", "watch entry(1, 5).term"},
 		guessed:        "watchpoint monitor",

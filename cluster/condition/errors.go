@@ -3,7 +3,9 @@ package condition
 import (
 	"errors"
 	"math"
+	"reflect"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/expr-lang/expr/file"
@@ -71,6 +73,7 @@ var (
 	unexpected   = regexp.MustCompile(`^unexpected token \w+\("(.*)"\)`)
 	aboutTypes   = regexp.MustCompile(`^(invalid operation|invalid argument|builtin)\b`)
 	numberAsBool = regexp.MustCompile(`^invalid operation: (!|not|&&|and|\|\||or) \(mismatched types? .*\bint\b`)
+	mapAsCall    = regexp.MustCompile(`^map\[(\w+)]\S+ is not callable$`)
 	badArgument  = regexp.MustCompile(`^cannot use (\S+) as argument \(type (\S+)\) to call (\w+) ?$`)
 )
 
@@ -104,18 +107,35 @@ func rephrase(message string) *say.Text {
 		return say.New("%s takes %s, not %s", m[3], plainTypes(m[2]), plainTypes(m[1]))
 	}
 	if m := unknownField.FindStringSubmatch(message); m != nil {
-		for _, s := range Scopes() {
-			if s.goType == m[1] {
-				return say.New("%s has no %q; it has %s", s.Of, cutToken(m[2]), s.list())
-			}
-		}
-		return say.New("%s has no field %q", plainTypes(m[1]), cutToken(m[2]))
+		return sayUnknownField(m[1], m[2])
 	}
 	return rephraseTypes(message)
 }
 
+// sayUnknownField names the fields that a Go type has. For a field of the progress, it has the right form instead.
+func sayUnknownField(goType, name string) *say.Text {
+	isField := func(f field) bool { return f.name == name }
+	if goType == reflect.TypeFor[node]().String() && slices.ContainsFunc(fieldsOf(reflect.TypeFor[progress]()), isField) {
+		return say.New("only the leader has %q, for each member; write node(leader).progress[2].%s for n2", name, name)
+	}
+	for _, s := range Scopes() {
+		if s.goType == goType {
+			return say.New("%s has no %q; it has %s", s.Of, cutToken(name), s.list())
+		}
+	}
+	return say.New("%s has no field %q", plainTypes(goType), cutToken(name))
+}
+
 // rephraseTypes is rephrase for a message that can be about wrong types.
 func rephraseTypes(message string) *say.Text {
+	switch m := mapAsCall.FindStringSubmatch(message); {
+	case m != nil && m[1] == "int":
+		return say.New("this is a map and not a function; write square brackets, as in progress[2]")
+	case m != nil:
+		return say.New(`this is a map and not a function; write square brackets, as in kv["x"]`)
+	case strings.HasSuffix(message, " is not callable"):
+		return say.New("this is a value and not a function; leave out the round brackets, or write [0] for an item of a list")
+	}
 	if aboutTypes.MatchString(message) {
 		message = plainTypes(message)
 	}

@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
+	"raftviz/cluster/internal/explain/readycause"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -34,31 +35,31 @@ type breakpoint struct {
 
 // watch returns a function for Lab.Watch that returns a *Break at a breakpoint.
 func (ps *breakpoints) watch(lab *cluster.Lab) func(step int) error {
-	_ = ps.hit(lab.Step(lab.Len() - 1)) // a condition that is already true must first become false
-	return func(step int) error { return ps.hit(lab.Step(step)) }
+	_ = ps.hit(lab, lab.Len()-1) // a condition that is already true must first become false
+	return func(step int) error { return ps.hit(lab, step) }
 }
 
 // hit returns a *Break for the breakpoints that stop at a step, nil if none does. It must be called for each
 // step, because a condition must have been false before.
-func (ps *breakpoints) hit(s *view.Step) error {
-	var stops []*say.Text
+func (ps *breakpoints) hit(lab *cluster.Lab, step int) error {
+	s, st := lab.Step(step), stopTexts{}
 	for _, p := range ps.set {
 		before := p.last
 		p.last = p.read(s)
-		stops = append(stops, p.stopAt(s, before, p.last))
+		st.add(p, p.stopAt(s, before, p.last))
 	}
-	return breakAt(s, stops)
+	return st.breakAt(lab, s)
 }
 
-// hitBackwards is like hit for the step s, but is called for the steps from newer to older ones. earlier is the step before s.
-func (ps *breakpoints) hitBackwards(earlier, s *view.Step) error {
-	var stops []*say.Text
+// hitBackwards is like hit, but is called for the steps from newer to older ones.
+func (ps *breakpoints) hitBackwards(lab *cluster.Lab, step int) error {
+	earlier, s, st := lab.Step(step-1), lab.Step(step), stopTexts{}
 	for _, p := range ps.set {
 		after := p.last
 		p.last = p.read(earlier)
-		stops = append(stops, p.stopAt(s, p.last, after))
+		st.add(p, p.stopAt(s, p.last, after))
 	}
-	return breakAt(s, stops)
+	return st.breakAt(lab, s)
 }
 
 // stopAt says why the breakpoint stops at a step, nil if it does not.
@@ -73,19 +74,37 @@ func (p *breakpoint) stopAt(s *view.Step, before, after reading) *say.Text {
 	return say.New("%s %d at step %d: %s", p.noun(), p.number, s.View.Step, reason)
 }
 
-// breakAt returns a *Break with the texts in stops that are not nil, or nil if there is none. It adds the entries that the step
-// has overwritten, because the picture no longer has them.
-func breakAt(s *view.Step, stops []*say.Text) error {
-	stops = slices.DeleteFunc(stops, func(t *say.Text) bool { return t == nil })
-	if len(stops) == 0 {
+// stopTexts has the texts of the breakpoints that stop at one step.
+type stopTexts struct {
+	texts    []*say.Text
+	hasWatch bool
+}
+
+// add adds the text of a breakpoint, unless it is nil.
+func (st *stopTexts) add(p *breakpoint, text *say.Text) {
+	if text != nil {
+		st.texts, st.hasWatch = append(st.texts, text), st.hasWatch || p.description.IsWatch()
+	}
+}
+
+// breakAt returns a *Break with the texts, or nil if there is none. It adds the entries that the step has overwritten, because
+// the picture no longer has them. After a watch, it names the call that has changed the value.
+func (st *stopTexts) breakAt(lab *cluster.Lab, s *view.Step) error {
+	if len(st.texts) == 0 {
 		return nil
 	}
+	texts := st.texts
 	for _, e := range s.Events {
 		if e.Kind == view.Overwrote {
-			stops = append(stops, say.New("%s", e))
+			texts = append(texts, say.New("%s", e))
 		}
 	}
-	return &Break{say.New("%s", say.Join(stops, "; "))}
+	if st.hasWatch {
+		if cause := readycause.SayCauseOfStep(lab.Kept(), s.Step); cause != nil {
+			texts = append(texts, cause)
+		}
+	}
+	return &Break{say.New("%s", say.Join(texts, "; "))}
 }
 
 // watcher returns a function for Lab.Watch while a command runs. It calls the function given

@@ -25,6 +25,9 @@ type watchedValue struct {
 	expression onChange
 	step       *view.Step
 	value      say.Sayer
+	// hasChanged is the result of HasChanged for the step compared.
+	compared   *view.Step
+	hasChanged bool
 }
 
 func describeBreakpoint(number int, t trigger) Breakpoint {
@@ -66,4 +69,18 @@ func (b Breakpoint) Value(s *view.Step) say.Sayer {
 		w.step, w.value = s, say.New("%s", w.expression.read(s).shown(0))
 	}
 	return w.value
+}
+
+// HasChanged reports whether a watch has another value in a step than in the step before it. It is false for a breakpoint.
+func (b Breakpoint) HasChanged(before, s *view.Step) bool {
+	w := b.watch
+	if w == nil {
+		return false
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if x := w.expression; w.compared != s {
+		w.compared, w.hasChanged = s, x.reason(x.read(before), x.read(s)) != nil
+	}
+	return w.hasChanged
 }

@@ -15,12 +15,12 @@ import (
 func (s *Session) forwardTo(to int) error {
 	b, from := s.current, s.At()
 	if len(s.breakpoints.set) > 0 {
-		_ = s.breakpoints.hit(b.lab.Step(from)) // a condition that is already true must first become false
+		_ = s.breakpoints.hit(b.lab, from) // a condition that is already true must first become false
 		for i := from + 1; i <= to; i++ {
 			if err := s.reportProgress(i-from, to-from); err != nil {
 				return err
 			}
-			if err := s.breakpoints.hit(b.lab.Step(i)); err != nil {
+			if err := s.breakpoints.hit(b.lab, i); err != nil {
 				b.show(i)
 				return err
 			}
@@ -34,12 +34,12 @@ func (s *Session) forwardTo(to int) error {
 func (s *Session) backTo(to int) error {
 	b, from := s.current, s.At()-1
 	if len(s.breakpoints.set) > 0 && from > to {
-		_ = s.breakpoints.hit(b.lab.Step(from))
+		_ = s.breakpoints.hit(b.lab, from)
 		for i := from; i > to; i-- {
 			if err := s.reportProgress(from-i, from-to); err != nil {
 				return err
 			}
-			if err := s.breakpoints.hitBackwards(b.lab.Step(i-1), b.lab.Step(i)); err != nil {
+			if err := s.breakpoints.hitBackwards(b.lab, i); err != nil {
 				b.show(i)
 				return err
 			}

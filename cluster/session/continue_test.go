@@ -35,8 +35,8 @@ func TestRewindFindsTheStepThatOverwroteAnEntry(t *testing.T) {
 			t.Errorf("%s: watch says %q", settings, got)
 		}
 		got := stops(t, s, "rewind")
-		want := []string{": 2 → 3; n1 overwrote 2/5 put y=2 with 3/5, and removed 1 entry after it", ": no value → 2"}
-		if !slices.EqualFunc(got, want, strings.HasSuffix) || s.At() != 0 {
+		want := []string{": 2 → 3; n1 overwrote 2/5 put y=2 with 3/5, and removed 1 entry after it; caused by MsgApp #", ": no value → 2; caused by call of Propose on n1"}
+		if !slices.EqualFunc(got, want, strings.Contains) || s.At() != 0 {
 			t.Errorf("%s: rewind ends at step %d after %q, want step 0 after %q", settings, s.At(), got, want)
 		}
 	}
@@ -62,7 +62,7 @@ func TestContinueRunsTheLabAndReplaysWithoutItsWatch(t *testing.T) {
 		t.Errorf("without a breakpoint, continue says %q", got)
 	}
 	mustDo(t, s, "watch term")
-	if got := stops(t, s, "continue within 30"); len(got) != 1 || !strings.HasSuffix(got[0], "term: 1 → 2") {
+	if got := stops(t, s, "continue within 30"); len(got) != 1 || !strings.Contains(got[0], "term: 1 → 2; caused by call of Tick on n3") {
 		t.Errorf("continue stops at %q, want only the election", got)
 	}
 	want := stateSum(s.View())

@@ -17,8 +17,8 @@ func TestThePageAboutDebuggingHasTheRealOutput(t *testing.T) {
 		t.Fatal(err)
 	}
 	tasks := regexp.MustCompile("(?s)```\n:(.*?)\n```").FindAllStringSubmatch(string(page), -1)
-	if len(tasks) != 5 {
-		t.Fatalf("the page has %d tasks, want 5", len(tasks))
+	if len(tasks) != 6 {
+		t.Fatalf("the page has %d tasks, want 6", len(tasks))
 	}
 	for _, task := range tasks {
 		s := New("")

@@ -70,6 +70,8 @@ const (
 	ThenHeartbeats
 	// ByKey marks the command of a key or a menu. "rerun" and "seeds" give it to the nodes that have the same roles.
 	ByKey
+	// AtWaiting makes "next" also stop at a Ready with only heartbeats, if that Ready waits at the shown step.
+	AtWaiting
 )
 
 // redone marks a command that "redo" runs. Like any replay, it does not stop at breakpoints.
