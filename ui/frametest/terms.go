@@ -40,7 +40,7 @@ var terms = strings.Fields(`
 	AsyncStorageWrites MsgStorageAppend MsgStorageApply MsgStorageAppendResp MsgStorageApplyResp Responses Resp async lane append apply Config README
 	HTTP RestartNode peers grade acknowledgement contrib open lab force-new-cluster serve debug LESSON ctrl-r Step theme dark light ascii ASCII shift option Mac LC_ALL LC_MESSAGES LANG ALL MESSAGES
 	curl my-key hello XPUT XPOST XDELETE
-	REST PUT GET POST DELETE Propose Lookup Process Send Handler ServeHTTP Tick Fatal AddPeer RemovePeer
+	REST PUT GET POST DELETE Propose ProposeConfChange Lookup Process Send Handler ServeHTTP Tick Fatal AddPeer RemovePeer
 	raftNode raftStorage transport httpKVAPI appliedIndex snapshotIndex proposeC confChangeC commitC errorC stopc
 	httpstopc httpdonec snapshotterReady newKVStore serveHTTPKVAPI startRaft replayWAL readCommits getSnapshot
 	snapshotter serveChannels saveSnap publishEntries publishSnapshot maybeTriggerSnapshot processMessages

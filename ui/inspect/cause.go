@@ -52,11 +52,8 @@ func (d *Description) CauseStep() *int {
 	return nil
 }
 
-// causes writes the calls that have made the item.
-func (w *writer) causes(all []cluster.Cause) {
-	if len(all) > 0 {
-		w.title(w.T("cause"))
-	}
+// notes writes some calls, each with its details.
+func (w *writer) notes(all []cluster.Cause) {
 	for _, c := range all {
 		for _, line := range grid.Wrap(w.Say(c.Heading), w.columns) {
 			w.lines = append(w.lines, frame.Words(paint.Strong, line))
@@ -69,12 +66,9 @@ func (w *writer) causes(all []cluster.Cause) {
 	}
 }
 
-// causesText is the same for the clipboard.
-func (d *Description) causesText() (text string) {
-	if len(d.causes) > 0 {
-		text = "\n" + d.T("cause") + "\n"
-	}
-	for _, c := range d.causes {
+// notesText is the same for the clipboard.
+func (d *Description) notesText(all []cluster.Cause) (text string) {
+	for _, c := range all {
 		text += "  " + d.Say(c.Heading) + "\n"
 		for _, detail := range c.Details {
 			text += "    " + d.Say(detail) + "\n"

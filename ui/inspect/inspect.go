@@ -41,6 +41,8 @@ type Description struct {
 type group struct {
 	title any
 	rows  []row
+	// notes are sentences in place of rows.
+	notes []cluster.Cause
 	// endsWithData is set if the last row has the bytes of an entry or a snapshot.
 	endsWithData bool
 }
@@ -194,10 +196,10 @@ func (g *group) rename(name, term string) {
 	}
 }
 
-// add adds groups. It leaves out those without fields.
+// add adds groups. It leaves out the empty ones.
 func (d *Description) add(groups ...group) {
 	for _, g := range groups {
-		if len(g.rows) > 0 {
+		if len(g.rows)+len(g.notes) > 0 {
 			d.groups = append(d.groups, g)
 		}
 	}
@@ -238,9 +240,11 @@ func (d *Description) text() string {
 	if len(d.sentences) > 0 {
 		b.WriteString(d.paragraph() + "\n")
 	}
-	b.WriteString(d.causesText())
+	if len(d.causes) > 0 {
+		b.WriteString("\n" + d.T("cause") + "\n" + d.notesText(d.causes))
+	}
 	for _, g := range d.groups {
-		b.WriteString("\n" + d.Say(g.title) + "\n")
+		b.WriteString("\n" + d.Say(g.title) + "\n" + d.notesText(g.notes))
 		for _, r := range g.rows {
 			fmt.Fprintf(&b, "  %s: %s\n", d.Say(r.name), d.Say(r.value))
 		}

@@ -18,11 +18,15 @@ func (d *Description) Lines(columns int) []frame.Line {
 	w.paragraph(paint.Text, d.paragraph())
 	for _, g := range d.groups {
 		w.title(w.Say(g.title))
+		w.notes(g.notes)
 		for _, r := range g.rows {
 			w.field(r.name, r.value, paint.Strong)
 		}
 	}
-	w.causes(d.causes)
+	if len(d.causes) > 0 {
+		w.title(w.T("cause"))
+		w.notes(d.causes)
+	}
 	if d.line != "" {
 		w.title(w.T("the line in the log"))
 		for _, line := range grid.Wrap(d.line, columns) {

@@ -22,6 +22,8 @@ func describeNode(f *frame.Frame, item frame.Item) *Description {
 		d.add(recorded(n), store(n))
 		return d
 	}
+	present, past := answerAbout(f, n)
+	d.add(present...)
 	if f.Tick != nil {
 		d.addTick(f.Tick, f.Tick.Row(n.ID))
 	}
@@ -39,6 +41,7 @@ func describeNode(f *frame.Frame, item frame.Item) *Description {
 		progress.add(view.NodeID(p.ID), p, p.State)
 	}
 	d.add(takePaperState(&state), progress, ready)
+	d.add(past...)
 	if !n.Unknown.Has(view.FactConfig) {
 		d.add(fieldsOf("configuration", whole.Configuration))
 	}

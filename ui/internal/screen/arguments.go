@@ -65,7 +65,23 @@ func withArguments(m *Model, it Item) Item {
 // withEndings returns the menu of the commands that complete an item.
 func withEndings(m *Model, it Item) Item {
 	items := say.Each(it.endings, func(end string) Item { return Item{Does: end, Line: it.Line + end} })
+	if keys := findFreeLetters(m, it); !m.appearance.touch {
+		for i := range min(len(items), len(keys)) {
+			items[i].Key = keys[i : i+1]
+		}
+	}
 	return submenu(m, it.Does, append(items, typedItem(m, it.Line))...)
+}
+
+// findFreeLetters returns the keys for the endings of an item. No word that the user may type instead begins with one of them.
+func findFreeLetters(m *Model, it Item) string {
+	words := slices.Concat(it.endings, command.Complete(it.Line, m.view()))
+	return strings.Map(func(letter rune) rune {
+		if slices.ContainsFunc(words, func(word string) bool { return strings.HasPrefix(word, string(letter)) }) {
+			return -1
+		}
+		return letter
+	}, "abcdefghilmoprstuvwxyz") // n begins the name of a node, and j, k and q are keys of all menus
 }
 
 // typedItem opens the prompt with the beginning of a command. Typing in its menu does that too.

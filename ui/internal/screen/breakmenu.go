@@ -154,7 +154,7 @@ func generalStopItems(m *Model) []Item {
 		{Key: "n", Does: m.T("pause when a node refuses a MsgApp"), Line: "breakpoint " + refusedAppend},
 		{Key: "m", Does: m.T("pause at a message, field or stage") + " …", Act: openNamedStops},
 		{Key: "o", Does: m.T("pause when a condition holds"), Line: "breakpoint ", Complete: true},
-		{Key: "w", Does: m.T("pause when a value changes"), Line: "watch ", Complete: true},
+		{Key: "w", Does: m.T("pause when a value changes"), Line: "watch ", Complete: true, Act: openWatches},
 	}
 	if len(m.state.Breakpoints) == 0 {
 		items = append(items, runToStopItems(m)...)

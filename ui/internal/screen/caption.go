@@ -24,7 +24,7 @@ type shownCaption struct {
 }
 
 func (m *Model) arrival() subject.Arrival {
-	return subject.Arrival{Line: m.status.Line, ByKey: m.status.Line != "" && m.echo == "", StoodStill: m.stoodStill}
+	return subject.Arrival{Line: m.status.Line, ByKey: m.status.Line != "" && m.echo == "", StoodStill: m.stoodStill, From: m.cameFrom}
 }
 
 // caption returns the caption of the subject. v has what the mode adds.
@@ -64,7 +64,7 @@ func openCaption(m *Model) {
 func (m *Model) replaceStaleCaption() {
 	isShown := m.status.Explains && m.status.Note == m.told.text
 	if isShown && m.told.node != m.selected && !m.playing() && !m.Busy() {
-		m.chooseNode(m.selected)
+		m.announceNode()
 	}
 }
 

@@ -101,7 +101,7 @@ func (m *Model) choose(p frame.Pane, t frame.Item) {
 		m.chooseNode(t.Node)
 		return
 	case frame.Entry, frame.Configuration, frame.Key, frame.Identifier:
-		m.selectNode(t.Node)
+		m.selectByHand(t.Node)
 	}
 	if m.isTable(p) {
 		goToRow(m, t)
@@ -126,7 +126,13 @@ func (m *Model) chooseNode(id view.NodeID) {
 		m.ShowError(m.F("there is no %v", id))
 		return
 	}
-	m.selectNode(id)
+	m.selectByHand(id)
+	m.announceNode()
+}
+
+// announceNode says in the status row which node is selected.
+func (m *Model) announceNode() {
+	id := m.selected
 	if m.page == frame.ClusterPage && isInTable(m) { // so that enter inspects the node
 		m.focus[m.page] = frame.NoPane
 	}

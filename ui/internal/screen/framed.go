@@ -20,13 +20,19 @@ func (v *viewer) situation() subject.Situation {
 			Plays: v.playing(), Passes: v.inTransit || t.CopiesPlay, Live: t.realTime, Recorded: v.recorded(), InLesson: v.hasLesson(),
 			Tick: v.shownTick(),
 		},
-		Choice: subject.Choice{Framed: v.selected, Pinned: v.pinned, Skimmed: v.skimmed, Page: v.page},
+		Choice: subject.Choice{Framed: v.selected, Pinned: v.pinned, Chosen: v.chosen, Skimmed: v.skimmed, Page: v.page},
 	}
 }
 
 // selectNode moves the frame to a node. A pin on another node ends.
 func (s *selection) selectNode(id view.NodeID) {
 	s.selected, s.pinned = id, s.pinned && id == s.selected
+}
+
+// selectByHand is selectNode for a choice of the user. The frame stays there until they step.
+func (s *selection) selectByHand(id view.NodeID) {
+	s.selectNode(id)
+	s.chosen = true
 }
 
 // PinNode selects a node and pins it. With 0, it ends the pin, and selects the node that has acted last.
@@ -36,12 +42,12 @@ func (v *viewer) PinNode(id view.NodeID) {
 }
 
 // SelectActingNode selects the node that has acted last, unless a node is pinned.
-func (v *viewer) SelectActingNode() { v.selected = v.situation().Acting() }
+func (v *viewer) SelectActingNode() { v.selected, v.chosen = v.situation().Acting(), false }
 
 // SelectNodeOf selects the node that the text of a lesson's step is about, unless a node is pinned. ran chooses the text
 // about the result.
 func (v *viewer) SelectNodeOf(step *walkthrough.Step, ran bool) {
-	v.selected = v.situation().ForText(step, ran)
+	v.selected, v.chosen = v.situation().ForText(step, ran), false
 }
 
 // Pause stops the player, and selects the node that the screen is about.
@@ -70,14 +76,17 @@ func (m *Model) noteLivePause(ran bool) {
 // notePause moves the frame at a pause, unless the user is about to act on the selected node.
 func (m *Model) notePause() {
 	if !m.choosesNode() {
-		m.selected = m.situation().AtPause()
+		m.selected, m.chosen = m.situation().AtPause(), false
 	}
 }
 
 // follow moves the frame after a command.
 func (v *viewer) follow(out Outcome) {
+	if out.stepped && v.isStepping(out) {
+		v.chosen = false
+	}
 	switch {
-	case !out.stepped:
+	case !out.stepped, v.chosen:
 	case out.Made() == 0:
 		v.selected = v.situation().AfterLook()
 	default:
@@ -85,10 +94,22 @@ func (v *viewer) follow(out Outcome) {
 	}
 }
 
+// isStepping reports whether a command has gone to a step or a Ready, so that the user wants to see who acts there. A whole
+// tick belongs to all nodes.
+func (v *viewer) isStepping(out Outcome) bool {
+	goesToStep := out.Spec.Does(command.GoesTo) && !v.byTicks
+	return goesToStep || out.isBreak() || out.Spec.Does(command.RunsToReady, command.GoesBackToReady, command.RunsSteps,
+		command.GoesForward, command.GoesBack, command.RunsStages, command.RunsReady, command.Explores)
+}
+
 // notePace notes whether a command has run past heartbeats, or has led the user to one. before is the step that was shown
 // before it.
 func (v *viewer) notePace(out Outcome, before int) {
-	isSingle := out.isOneStep() || out.Spec.Does(command.RunsStages, command.RunsReady) || v.Past()
+	kind := v.trace.step(v.at).Kind
+	stopsAtReady := out.Spec.Does(command.RunsToReady) && kind == view.KindTake
+	stopsAtMessage := out.Spec.Does(command.RunsUntil) && kind == view.KindDeliver
+	asksForStep := out.isOneStep() || out.isBreak() || out.Spec.Does(command.RunsStages, command.RunsReady)
+	isSingle := stopsAtReady || stopsAtMessage || asksForStep || v.Past()
 	v.skimmed = v.situation().SkimmedAfter(before, isSingle)
 }
 

@@ -43,8 +43,11 @@ func TestOnlyStepsAndChoicesMoveTheFrame(t *testing.T) {
 		{"nor do ticks without an effect", "alt+1 c alt+2 T", 2, false},
 		{"single ticks stay on their node", "alt+2 t t t", 2, false},
 		{"a crash can be followed by a restart", "alt+2 c R", 2, false},
-		{"a typed command moves it to its node", "alt+2 :tick_3_4 enter", 3, false},
-		{"a request moves it to the node that is asked", "alt+2 p enter enter", 1, false},
+		{"a typed command moves it to its node", ":tick_3_4 enter", 3, false},
+		{"but not away from a chosen one", "alt+2 :tick_3_4 enter", 2, false},
+		{"a request moves it to the node that is asked", ":tick_3 enter p enter enter", 1, false},
+		{"unless the user has chosen a node", "alt+2 p enter enter", 2, false},
+		{"a step ends that choice", "alt+2 p enter enter _", 1, false},
 		{"a pin holds it", "alt+2 0 p enter enter ) _ left", 2, true},
 		{"also after an action", "alt+2 0 Z p enter enter", 2, true},
 		{"and after the choice of the same node", "alt+2 0 alt+2", 2, true},
@@ -228,9 +231,10 @@ func TestTheViewsOfOneNodeShowTheFramedNode(t *testing.T) {
 	}
 }
 
-func TestAClientMovesTheFrameUnlessAMenuOfTheNodeIsOpen(t *testing.T) {
-	for keys, want := range map[string]view.NodeID{"alt+2": 1, "alt+2 f": 2} {
+func TestAClientMovesTheFrameUnlessItsNodeIsChosenOrHasAMenuOpen(t *testing.T) {
+	for keys, want := range map[string]view.NodeID{"": 1, "alt+2": 2, "f": 2} {
 		s := ledByN1(t, "")
+		s.Do("tick 2")
 		s.Press(strings.Fields(keys)...)
 		s.Send(func() { s.M.clientRan(s.M, "PUT", s.M.engine.Run("put x 1")) })
 		s.frames(want, want)

@@ -104,7 +104,7 @@ func isUseful(m *Model, b *binding) bool {
 
 // Allows reports whether the mode allows the action with this name. A menu is allowed if any of its commands is.
 func (m *Model) Allows(action string) bool {
-	isAllowed := func(it Item) bool { return m.mode.WhyForbidden(m, it.Line) == "" }
+	isAllowed := func(it Item) bool { return !it.IsHeading && m.mode.WhyForbidden(m, it.Line) == "" }
 	switch b := m.named(action); b.id {
 	case keyaction.Faults:
 		return slices.ContainsFunc(faultItems(m), isAllowed)

@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/ui/frame"
 )
 
@@ -40,7 +42,9 @@ func TestSingleStepsShowEachHeartbeat(t *testing.T) {
 	for _, key := range []string{" ", "left", "right"} {
 		for range 15 {
 			s.Press(key)
-			if !s.M.Frame().ShownReady().OnlyHeartbeats() {
+			if m := s.M.Step(s.M.at).Message; m != nil && m.Type == raftpb.MsgHeartbeatResp {
+				s.Shows("this step has led to no Ready")
+			} else if !s.M.Frame().ShownReady().OnlyHeartbeats() {
 				t.Fatalf("after %q the screen is\n%s", key, s.M.View())
 			}
 		}

@@ -76,7 +76,7 @@ func TestMenuItemsHaveTheirOwnKeys(t *testing.T) {
 	} {
 		seen := map[string]bool{}
 		for _, it := range items {
-			if b := s.M.actionIn(inMenu, screentest.Runes(it.Key)); b != nil || seen[it.Key] {
+			if b := s.M.actionIn(inMenu, screentest.Runes(it.Key)); !it.IsHeading && (b != nil || seen[it.Key]) {
 				t.Errorf("in the menu %s, the key %q of %q has another action too", name, it.Key, it.Does)
 			}
 			seen[it.Key] = true

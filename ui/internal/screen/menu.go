@@ -85,19 +85,36 @@ func (m *Model) AskBeforeLoss(title string, items func(m *Model) []Item) {
 func (me *Menu) shownItems(m *Model) []Item {
 	all := me.Items(m)
 	allowed := slices.DeleteFunc(slices.Clone(all), func(it Item) bool { return m.mode.WhyForbidden(m, it.Line) != "" })
-	if len(allowed) == 0 {
-		return all
+	if allowed = dropEmptyGroups(allowed); len(allowed) == 0 {
+		return dropEmptyGroups(all)
 	}
 	return allowed
 }
 
+// dropEmptyGroups returns the items without the headings that have no item below them.
+func dropEmptyGroups(items []Item) (kept []Item) {
+	for i, it := range items {
+		if hasItem := i+1 < len(items) && !items[i+1].IsHeading; !it.IsHeading || hasItem {
+			kept = append(kept, it)
+		}
+	}
+	return kept
+}
+
 // selected returns the selected one of the items. They can become fewer while the menu is open, as when a student leaves.
-func (me *Menu) selected(items []Item) int { return min(me.At, len(items)-1) }
+func (me *Menu) selected(items []Item) int {
+	at := min(me.At, len(items)-1)
+	if items[at].IsHeading {
+		return at + 1
+	}
+	return at
+}
 
 func (me *Menu) key(m *Model, k tea.KeyMsg) {
 	items := me.shownItems(m)
 	me.At, me.refused = me.selected(items), ""
-	if last := items[len(items)-1]; last.takesTyping && k.Type == tea.KeyRunes && !k.Alt {
+	isText := k.Type == tea.KeyRunes && !k.Alt && !slices.ContainsFunc(items, hasKey(k))
+	if last := items[len(items)-1]; last.takesTyping && isText {
 		m.openPromptFor(last)
 		m.overlay.key(m, k)
 		return
@@ -141,9 +158,8 @@ func (me *Menu) moveSideways(m *Model, it Item, by int) {
 // otherKey chooses the item of a key, or closes the menu with the key that has opened it. The key of a hidden item says why
 // the task forbids it.
 func (me *Menu) otherKey(m *Model, k tea.KeyMsg) {
-	hasKey := func(it Item) bool { return it.Key == say.Narrow(k.String()) }
 	all := me.Items(m)
-	switch shown, hidden := slices.IndexFunc(me.shownItems(m), hasKey), slices.IndexFunc(all, hasKey); {
+	switch shown, hidden := slices.IndexFunc(me.shownItems(m), hasKey(k)), slices.IndexFunc(all, hasKey(k)); {
 	case shown >= 0:
 		me.chooseNow(m, shown)
 	case hidden >= 0:
@@ -152,6 +168,11 @@ func (me *Menu) otherKey(m *Model, k tea.KeyMsg) {
 	case me.OpenedBy != nil && m.actionIn(onLesson, k) == me.OpenedBy:
 		m.overlay = nil
 	}
+}
+
+// hasKey returns a function that reports whether a key chooses an item.
+func hasKey(k tea.KeyMsg) func(Item) bool {
+	return func(it Item) bool { return it.Key == say.Narrow(k.String()) }
 }
 
 // selectNumber selects the item whose number a key continues, or else begins. It reports whether there is one.

@@ -33,6 +33,7 @@ type Model struct {
 
 	history prompt.History
 	transit transit
+	trail   trail
 	// explored is the last run that the command "explore" has found, nil for none.
 	explored *exploredRun
 	// lastPut is the last put of the form, zero before the first.
@@ -41,6 +42,8 @@ type Model struct {
 	overlay overlay
 	// stoodStill is set if the last command has found the cluster idle.
 	stoodStill bool
+	// cameFrom is the step that was shown before the last command, -1 unless a key has given that command.
+	cameFrom int
 	// dragging is set while the mouse drags on the timeline.
 	dragging bool
 	// draggedRow is the row in which the mouse has begun to drag a call of the loop, 0 for none.

@@ -99,7 +99,7 @@ func TestTheReadyOfATickLooksAsWhenItWasDone(t *testing.T) {
 func TestAPutWithoutALeaderNamesTheElection(t *testing.T) {
 	p := openByHand(t, 80, 24)
 	p.Press("p", "enter", "enter")
-	p.Shows("First, 123 steps ran, in which n3 was elected. x=1 waits")
+	p.Shows("First, 15 ticks and 13 Readies ran, in which n3 was elected. x=1 waits")
 	p.Press(")")
 	p.Lacks("First,")
 	p.Do("settle", "add 4")

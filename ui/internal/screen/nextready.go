@@ -38,17 +38,20 @@ func whyBusyWithOther(m *Model) string {
 	return WhyBusy(m)
 }
 
-// nextReady goes to the next Ready. Heartbeats count only in an idle cluster. A live cluster that runs only pauses.
+// nextReady goes to the next Ready. Heartbeats count only if they wait already, or in an idle cluster. A live cluster
+// that runs only pauses.
 func nextReady(m *Model) {
 	switch {
 	case m.clusterRuns() && !m.Past():
 		TogglePlay(m)
 	case m.readyAfterHeartbeats() > 0:
+		m.noteDeparture(byReady)
 		openReady(m, m.readyAfterHeartbeats())
 	default:
 		from, newest := m.at, m.trace.newest()
 		m.Pause()
-		m.runLine("next", false, session.UnlessIdle, session.ThenHeartbeats)
+		m.noteDeparture(byReady)
+		m.runLine("next", false, session.UnlessIdle, session.ThenHeartbeats, session.AtWaiting)
 		if mayMove(m) && m.page != frame.DiskPage && m.page != frame.ReportPage { // these do not follow the steps at once
 			t := &m.transit
 			t.to, t.newest = m.at, newest

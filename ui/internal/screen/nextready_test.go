@@ -92,7 +92,7 @@ func TestGoingBackShowsTheSameCaptions(t *testing.T) {
 	}
 	for _, caption := range slices.Backward(captions[:7]) {
 		s.Press("(")
-		s.Status("prev", caption)
+		s.Status("next", caption)
 	}
 	s.Shows("n1 starts")
 }

@@ -18,7 +18,7 @@ import (
 
 // answered reports whether the output of a command says more than the header and the caption do.
 func (m *Model) answered(out Outcome) bool {
-	if out.Spec.Does(command.RunsToReady) && m.trace.step(m.trace.kept.BeforeArrivals(m.at)).NewReady() == nil || out.isIdle() {
+	if out.Spec.Does(command.RunsToReady) && m.trace.step(m.trace.kept.BeforeArrivals(m.at)).Kind != view.KindTake || out.isIdle() {
 		return !m.situation().EndedIdle(m.arrival()) // the caption says it
 	}
 	_, isPosition := out.Output.(session.Position)

@@ -58,7 +58,9 @@ func (m *Model) runFirst(request Action) {
 				m.selected, m.byTicks = selected, byTicks
 				m.prelude = describeRun(m, before)
 				m.explain(m.prelude)
+				m.continuesKey = m.at != before
 				request(m)
+				m.continuesKey = false
 			}, session.UntilFlood, session.Continued)
 		}
 	}, session.UntilFlood)
@@ -66,10 +68,14 @@ func (m *Model) runFirst(request Action) {
 
 // describeRun says why the screen has gone from the step `before` to the shown one.
 func describeRun(m *Model, before int) string {
-	if m.summary.Count(moment.Elected, before+1, m.at+1) == 0 {
-		return m.F("First, %s ran until the leader was ready.", m.steps(m.at-before))
+	way := m.Say(m.situation().Distance(before))
+	if way == "" {
+		way = m.steps(m.at - before)
 	}
-	return m.F("First, %s ran, in which %v was elected.", m.steps(m.at-before), m.view().Leader())
+	if m.summary.Count(moment.Elected, before+1, m.at+1) == 0 {
+		return m.F("First, %s ran until the leader was ready.", way)
+	}
+	return m.F("First, %s ran, in which %v was elected.", way, m.view().Leader())
 }
 
 // failBeforeRequest shows what has ended the run for a leader, such as a breakpoint.

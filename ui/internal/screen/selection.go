@@ -30,6 +30,8 @@ type selection struct {
 	// subject has the rules.
 	selected view.NodeID
 	pinned   bool
+	// chosen is set if the user has chosen that node, and has not stepped since.
+	chosen bool
 	// opensCall is set while the code pane shows the function that the marked line calls.
 	opensCall bool
 	// unfolded is set while the space-time view has an arrow for every message.

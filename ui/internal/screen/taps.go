@@ -132,7 +132,7 @@ func nodeMenu(m *Model, id view.NodeID) Item {
 	it := submenu(m, m.Node(id), say.Each(m.rowsOf(ofNode), func(b *binding) Item { return nodeItem(m, b, id) })...)
 	open := it.Act
 	it.Act = func(m *Model) {
-		m.selectNode(id)
+		m.selectByHand(id)
 		open(m)
 	}
 	return it

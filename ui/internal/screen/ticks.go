@@ -23,6 +23,8 @@ func NextTick(m *Model) {
 			return
 		}
 		from, next := m.at, ticksummary.Next(m.trace.kept, m.at, m.trace.newest())
+		m.Pause()
+		m.noteDeparture(byTick)
 		goToTick(m, next)
 		// A live cluster can wait for a message that TCP has lost. Then the tick never comes to rest.
 		if isStuck := m.mode.Traits().realTime && m.at == from && !m.Busy() && !m.status.Error; isStuck {
@@ -49,6 +51,9 @@ func tickAll(m *Model) {
 }
 
 func previousTick(m *Model) {
+	if m.retrace(byTick) {
+		return
+	}
 	m.ShowTicks(true)
 	m.lookAt(ticksummary.Begin(m.trace.kept, m.at))
 }
@@ -56,6 +61,9 @@ func previousTick(m *Model) {
 // previousReady opens the first Ready of a whole tick, and otherwise goes to the previous Ready. The command skips
 // heartbeats, but they are all that most ticks have to show.
 func previousReady(m *Model) {
+	if m.retrace(byReady) {
+		return
+	}
 	isBetweenHeartbeats := m.byTicks || takesHeartbeats(m.trace.step(m.at))
 	var earlier []ticksummary.Ready
 	tick := ticksummary.At(m.trace.kept, m.at)
@@ -136,7 +144,11 @@ func (s *selection) showsTickBox() bool {
 
 // noteStepSize notes whether a command has gone by ticks, or by smaller steps. Other commands keep the size.
 func (v *viewer) noteStepSize(out Outcome) {
+	kind := v.trace.step(v.at).Kind
+	isInReady := kind.IsWork() && kind != view.KindDeliver
 	switch {
+	case out.isBreak() && isInReady: // the timers would hide it
+		v.ShowTicks(false)
 	case subject.GoesByTick(out.Line) && (out.Err == nil || out.stepped):
 		v.ShowTicks(true)
 	case out.Spec.Does(command.RunsToReady, command.GoesBackToReady, command.RunsSteps, command.GoesForward, command.GoesBack,

@@ -94,8 +94,8 @@ func TestTheTickKeysMakeTheStepsOfRunSettledAndASessionReplaysThem(t *testing.T)
 
 func TestTheThreeSizesMix(t *testing.T) {
 	s := openToTick(t)
-	s.Enter("goto tick 15")
 	for _, smaller := range [][]string{{"("}, {"(", "left"}, {"left"}, {",", ")"}, {",", " "}} {
+		s.Enter("goto 0", "goto tick 15")
 		s.Press(smaller...)
 		s.Lacks("election timers")
 		s.Shows("tick 15")
@@ -149,6 +149,8 @@ func TestABreakpointStopsInsideATick(t *testing.T) {
 		s.Shows("tick 15, unfinished", "breakpoint")
 		s.Press(".")
 		s.isAtTick(15, 123)
+		s.Press(",")
+		s.isAtTick(15, 78)
 		s.Press(",")
 	}
 }

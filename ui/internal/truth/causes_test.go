@@ -16,6 +16,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "causes", source: []string{"cluster/internal/explain/readycause/"}, steps: 3, speak: askForCauses,
 		checks: causeReadyChecks().and(causeCallChecks(), causeAddedChecks(), causeChangeChecks(), causeOriginChecks(), messageFateChecks(), causeReplayChecks(),
+			noReadyChecks(), lackChecks(), unsentChecks(), moveChecks(),
 			onlyOfPrograms(causeProgramChecks()),
 			wording("%s", "  %s", ", ", "; ", "none", "changes %s", "progress of %v: %s", "message #%d: %s", "… %d more calls",
 				`why: steps %d-%d have no message #%d; "show messages" and "show ready N" have the numbers`),
@@ -29,6 +30,7 @@ func init() {
 }
 
 func askForCauses(m *moment) {
+	askForLacks(m)
 	for _, n := range m.v.Nodes {
 		m.ask(topic{asked: fmt.Sprint("why ready ", n.ID), id: n.ID})
 		m.ask(topic{asked: fmt.Sprint("why ready ", n.ID, " 3"), id: n.ID})
@@ -80,8 +82,14 @@ func (s *statement) calledIn(step int, id view.NodeID) calledIn {
 // ofCall checks a statement about the call in the heading before it.
 func ofCall(holds func(s *statement, c calledIn) bool) check {
 	return fact(func(s *statement) bool {
-		if heading := s.after(callHeading); heading != nil {
+		switch heading := s.after(callHeading, moveHeading, noReadyHeading, addsNothingHeading, causeOfStop); {
+		case heading == nil:
+		case heading.format == callHeading || heading.format == moveHeading:
 			return holds(s, s.calledIn(heading.int(0), heading.nodeID(1)))
+		case heading.format == causeOfStop:
+			return holds(s, s.calledIn(s.more.(int), heading.nodeID(1)))
+		default:
+			return holds(s, s.calledIn(heading.int(2), heading.nodeID(1)))
 		}
 		if heading := s.after(receivedHeading); heading != nil {
 			return holds(s, s.calledIn(heading.int(1), heading.nodeID(0)))

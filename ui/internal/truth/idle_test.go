@@ -35,7 +35,7 @@ func speakOfReadyOfTick(m *moment, id view.NodeID) {
 	steps := subject.Steps{Lab: m.lab, Kept: m.lab.Kept(), Summary: m.past, At: m.at, Tick: ticksummary.At(m.lab.Kept(), m.at)}
 	if about := (subject.Situation{Steps: steps, Choice: subject.Choice{Framed: id}}).Subject(); about.IsOfTick {
 		about.Show(f)
-		judgeTitle(m, f, ", from this tick")
+		judgeTitle(m, f, ", from ")
 	}
 }
 
@@ -52,13 +52,20 @@ func judgeTitle(m *moment, f *frame.Frame, prefix string) {
 	title.judgeDrawing(topic{asked: fmt.Sprint("kept Ready of ", id), id: id}, drawing{}, 140, 9, func(c grid.Canvas) { ready.Draw(f, c) })
 }
 
-// showsReadyOfTick reports whether the subject has taken the pane's Ready since the previous tick has ended.
-func (s *statement) showsReadyOfTick() bool {
+// speakOfNoReady judges the title of a step that has led to no Ready. The speaker "causes" has the reasons below it.
+func speakOfNoReady(m *moment, id view.NodeID) {
+	f := m.frameWithoutFiles(frame.ClusterPage, id)
+	f.Ready = nil
+	judgeTitle(m, f, "this step has led")
+}
+
+// showsReadyOfTick reports whether the subject has taken the pane's Ready in a tick, and since the previous tick has ended.
+func (s *statement) showsReadyOfTick(tick int) bool {
 	isShown := func(e *view.Event) bool {
 		return e.Node == s.id && e.Kind == view.Took && s.paneShows(fmt.Sprintf("Ready #%d ", e.Index))
 	}
 	taken := s.lastStepUpTo(s.at, func(step *view.Step) bool { return hasEvent(step, isShown) })
-	return taken > ticksummary.PreviousEnd(s.lab.Kept(), s.at)
+	return taken > ticksummary.PreviousEnd(s.lab.Kept(), s.at) && s.step(taken).Tick == tick
 }
 
 // keepsReady reports whether the pane has the subject's last Ready with more than heartbeats, and others have followed it.

@@ -19,7 +19,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "pane of the inspector", source: []string{"ui/inspect/", "ui/summary/"}, steps: paneSteps, speak: speakOfItems,
 		checks: inspectedItemChecks().and(wording("tick %d", "raft's counters, before and after", "%d → %d", "%d (randomized)"), inspectedEntryChecks(), inspectedStepChecks(), inspectedFileChecks(), inspectedFateChecks(), operationReasonChecks(),
-			inspectorRunChecks(), elsewhere("asked in step %d, at index %d"),
+			inspectorRunChecks(), inspectedAnswerChecks(), elsewhere("asked in step %d, at index %d"),
 			wording(" ", ", ", " · ", "#%d", "%s (%s)", "%s of %v", "%s.", "%s: %s", "%v, %s", "%v %s", "HardState", "Snapshot %s", "WAL record %d", "a stage",
 				"after a crash", "after a power loss", "allocated", "arrives", "cause", "configuration", "delivery", "disk", "empty", "end", "ended in", "entry", "event", "result",
 				"events of step %d", "failure", "file %s", "first record", "index %d", "key %s", "message", "message #%d", "node", "on the nodes",
@@ -56,6 +56,10 @@ func speakOfItems(m *moment) {
 			continue
 		}
 		describe(item)
+	}
+	if f.Causes.EndsWithoutReady(n.ID) {
+		f.Ready = nil
+		describe(frame.Item{Kind: frame.Node, Node: n.ID})
 	}
 	older := *f
 	f, older.Oldest = &older, m.at
@@ -330,4 +334,15 @@ func inspectedFateChecks() checks {
 			return ofRequest(requestIsUnanswered)(s)
 		}),
 	}
+}
+
+// inspectedAnswerChecks has the titles of the answers about a node. The speakers "causes" and "why" have their sentences.
+func inspectedAnswerChecks() checks {
+	return checks{
+		"why no Ready":       fact(func(s *statement) bool { return s.calledIn(s.at, s.id).changesNoReady() }),
+		"why a Ready waits":  fact(func(s *statement) bool { return s.subject().ReadyWaiting }),
+		"why Ready #%d":      fact(func(s *statement) bool { return s.inspected().f.ShownReady().Number == s.int(0) }),
+		"why not committed":  fact(func(s *statement) bool { return s.subject().Log.Entry(s.subject().Commit+1) != nil }),
+		"why next has moved": fact(func(s *statement) bool { return slices.ContainsFunc(s.v.Nodes, leads) }),
+	}.and(wording("%s"))
 }

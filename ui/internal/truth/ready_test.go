@@ -33,6 +33,7 @@ func speakReady(m *moment) {
 	for _, id := range m.nodesOfPanes() {
 		speakOfKeptReady(m, id)
 		speakOfReadyOfTick(m, id)
+		speakOfNoReady(m, id)
 		about := topic{asked: fmt.Sprint("view ready of ", id), id: id}
 		f := m.frameWithoutFiles(frame.ReadyPage, id)
 		m.judgeDrawing(about, drawing{}, 140, 9, func(c grid.Canvas) { ready.Draw(f, c) })
@@ -236,7 +237,12 @@ func wentDownBy(kind view.EventKind, cause view.StopCause) check {
 func readyTitleChecks() checks {
 	waits := fact(func(s *statement) bool { return s.subject().ReadyWaiting })
 	return checks{
-		", from this tick":       fact((*statement).showsReadyOfTick),
+		"this step has led to no Ready": fact(func(s *statement) bool {
+			c := s.calledIn(s.at, s.id)
+			return c.Node == s.id && c.changesNoReady() && !c.now.ReadyWaiting
+		}),
+		", from this tick":       fact(func(s *statement) bool { return s.showsReadyOfTick(s.v.Tick) }),
+		", from tick %d":         fact(func(s *statement) bool { return s.showsReadyOfTick(s.int(0)) }),
 		", the last one":         fact(func(s *statement) bool { return s.lastReady().complete() }),
 		", then only heartbeats": fact((*statement).keepsReady),
 		", then heartbeats":      fact((*statement).keepsReady),

@@ -3,6 +3,7 @@ package truth
 import (
 	"fmt"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/screen/subject"
 )
@@ -31,6 +32,42 @@ func speakCaptions(m *moment) {
 			in.Subject().Caption(subject.Voice{Arrival: subject.Arrival{Line: line}, UnpinKey: "0"})
 		})
 	}
+	for _, distance := range []int{3, 12, 90} {
+		from := max(m.at-distance, 0)
+		m.listen(topic{asked: fmt.Sprint("the way from step ", from), id: id, more: from}, func() {
+			in.Subject().Caption(subject.Voice{Arrival: subject.Arrival{Line: "next", ByKey: true, From: from}, UnpinKey: "0"})
+			say.English(in.Passed(from))
+		})
+	}
+}
+
+// passedReadies checks a count of the Readies between the step in topic.more and the shown one. It is argument 0, or else 1.
+func passedReadies(onlyHeartbeats bool) check {
+	return fact(func(s *statement) bool {
+		left := 1
+		if len(s.args) > 0 {
+			left = s.int(0)
+		}
+		for at := s.more.(int) + 1; at < s.at; at++ {
+			if e := eventIn([]*view.Step{s.step(at)}, s.step(at).Node, view.Took); e != nil {
+				left--
+				if onlyHeartbeats && !every(e.Subject.(*view.Ready).Messages, isBeat) {
+					return false
+				}
+			}
+		}
+		return left == 0
+	})
+}
+
+func passedChecks() checks {
+	ticks := func(s *statement) int { return s.v.Tick - s.step(s.more.(int)).Tick }
+	return checks{
+		"1 tick":   fact(func(s *statement) bool { return ticks(s) == 1 }),
+		"%d ticks": fact(func(s *statement) bool { return ticks(s) == s.int(0) }),
+		"1 Ready":  passedReadies(false), "%d Readies": passedReadies(false),
+		"1 Ready with heartbeats": passedReadies(true), "%d Readies with heartbeats": passedReadies(true),
+	}.and(wording("On the way: %s.", "on the way: %s", " and "))
 }
 
 // hasNoNewReady reports whether the nodes have taken only Readies with heartbeats for some ticks.
@@ -55,5 +92,5 @@ func subjectChecks() checks {
 		"The cluster is idle.": fact(func(s *statement) bool {
 			return s.hasNoNewReady(2*s.electionTicks()) && every(s.v.Messages, func(f view.InFlight) bool { return isBeat(f.Message) })
 		}),
-	}.and(wording("%s.", "The %s.", "%s; %s")) // they pass on the sentences of events
+	}.and(passedChecks(), wording("%s.", "The %s.", "%s; %s")) // they pass on the sentences of events
 }

@@ -20,3 +20,16 @@ func Format(f *frame.Frame, b session.Breakpoint, width int) string {
 	}
 	return grid.Clip(grid.Clip(text, max(width-grid.Width(value), width/2))+value, width)
 }
+
+// FormatEnd is Format for a watch with little room. It keeps the end of the expression, which names the field.
+func FormatEnd(f *frame.Frame, b session.Breakpoint, width int) string {
+	value := grid.Clip(" = "+f.Say(b.Value(f.Step(f.At))), width*2/3)
+	text, room := []rune(say.OneLine(b.Text)), width-grid.Width(value)
+	if grid.Width(string(text)) <= room {
+		return string(text) + value
+	}
+	for text = text[max(len(text)-room, 0):]; len(text) > 0 && grid.Width(string(text)) >= room; {
+		text = text[1:]
+	}
+	return "…" + string(text) + value
+}

@@ -32,14 +32,25 @@ func IsInFold(f *frame.Frame) bool {
 	return position >= 0 && t.lineAt(position, t.listed).isFold()
 }
 
-// Move returns the Ready that is a number of lines below the highlighted one, or above it for a negative number. It stops at
+// isAtHighlighted reports whether the shown step belongs to the highlighted line. It does not if later Readies were taken
+// since, or if heartbeats have only ended there.
+func (t *table) isAtHighlighted() bool {
+	position := t.highlighted()
+	if position < 0 || position != t.countUpTo(t.At)-1 {
+		return false
+	}
+	r := t.row(position)
+	return !r.OnlyHeartbeats || r.Step == t.At || t.InProgress()
+}
+
+// Move returns the Ready that is a number of lines below the shown step, or above it for a negative number. It stops at
 // the ends of the table, and returns the zero Item if no Ready lies in that direction.
 func Move(f *frame.Frame, lines int) (item frame.Item) {
 	t := newTable(f)
 	now := t.countUpTo(f.At)
 	here := line{first: now, last: now - 1} // between two rows
-	if position := t.highlighted(); position >= 0 {
-		here = t.lineAt(position, t.len)
+	if t.isAtHighlighted() {
+		here = t.lineAt(now-1, t.len)
 	}
 	for left := max(lines, -lines); left > 0; {
 		next := here.last + 1
@@ -49,7 +60,9 @@ func Move(f *frame.Frame, lines int) (item frame.Item) {
 		if next < 0 || next >= t.len {
 			break
 		}
-		here = t.lineAt(next, t.len)
+		if here = t.lineAt(next, t.len); lines < 0 {
+			here.last = next // a fold can go on after the shown step
+		}
 		if r := t.row(here.last); r.IsReady {
 			item, left = itemOf(r), left-1
 		}

@@ -61,7 +61,9 @@ func (fo *Form) Key(action keyaction.ID, k tea.KeyMsg) Result {
 	case keyaction.FormEnter:
 		switch {
 		case fo.Field == putKey:
-			fo.splitKey()
+			if fo.splitKey() && fo.Put().Value != "" {
+				return Submitted
+			}
 			fo.Field++
 		case fo.Put().Key == "":
 			fo.Field, fo.Note = putKey, fo.in.T("the key is empty")
@@ -87,13 +89,16 @@ func (fo *Form) Key(action keyaction.ID, k tea.KeyMsg) Result {
 }
 
 // splitKey moves the 5 of a typed "x=5" into the field of the value, unless the user has typed a value. Only enter does
-// this, so that a key can still contain "=".
-func (fo *Form) splitKey() {
+// this, so that a key can still contain "=". It reports whether it has split the key.
+func (fo *Form) splitKey() bool {
 	key, value := &fo.Fields[putKey], &fo.Fields[putValue]
 	before, after, found := strings.Cut(key.Input.Value(), "=")
-	if found && before != "" && !key.Given && value.Given {
-		key.Input, value.Input = prompt.NewInput(strings.TrimSpace(before)), prompt.NewInput(strings.TrimSpace(after))
+	before, after = strings.TrimSpace(before), strings.TrimSpace(after)
+	if !found || before == "" || key.Given || !value.Given {
+		return false
 	}
+	key.Input, value.Input = prompt.NewInput(before), prompt.NewInput(after)
+	return true
 }
 
 // Put returns what the user has typed.

@@ -12,6 +12,8 @@ type Arrival struct {
 	ByKey bool
 	// StoodStill is set if it has found the cluster idle, without waiting for two election timeouts.
 	StoodStill bool
+	// From is the step that was shown before it. It is negative if the caption need not count the way.
+	From int
 }
 
 // GoesByReady reports whether a command is "next" or "prev".

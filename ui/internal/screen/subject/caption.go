@@ -54,6 +54,16 @@ const maxCaption = 145
 // Caption returns the caption of the subject.
 func (s Subject) Caption(v Voice) Caption {
 	t := teller{s, v}
+	c := t.caption()
+	if passed := t.passed(); passed != "" {
+		c.Topic, c.last = max(c.Topic, Step), Sentences(c.last, passed)
+	}
+	return c
+}
+
+// caption is Subject.Caption without the way to the step.
+func (t teller) caption() Caption {
+	s, v := t.about, t.Voice
 	if command.SpecOf(v.Line).Does(command.TicksNodes) && !s.in.Plays {
 		return t.onlyTimers()
 	}

@@ -24,7 +24,7 @@ func (s Situation) SkimmedAfter(before int, isSingle bool) bool {
 }
 
 // skims reports whether the user does not follow single heartbeats. The text of a lesson can be about one.
-func (s Situation) skims() bool { return (s.Skimmed || s.Plays) && !s.InLesson }
+func (s Situation) skims() bool { return (s.Skimmed || s.Plays || s.isAboutTick()) && !s.InLesson }
 
 // keptReady returns the steps of the Ready that the screen shows instead of a node's heartbeats, nil for none.
 func (s Situation) keptReady(id view.NodeID) []*view.Step {

@@ -37,6 +37,9 @@ func (t teller) ready() string {
 	case s.Node != t.about.Node || len(steps) == 0 || t.about.KeepsReady:
 		return ""
 	}
+	if takesHeartbeats := s.Kind == view.KindTake && s.NewReady() == nil; takesHeartbeats && GoesByReady(t.Line) {
+		return t.sayStep(s)
+	}
 	take := steps[0].Step
 	if take != s.Step {
 		if now := in.StoryAt(s.Step); now.Ended || now.Text.String() != in.StoryAt(take).Text.String() {
@@ -52,7 +55,10 @@ func (t teller) withStage(ready string) string {
 	case !t.Narrates || s.Node != t.about.Node:
 		return ready
 	case s.Kind == view.KindTake:
-		return around(ready, t.Say(story.Duty(s)), "")
+		if duty := t.Say(story.Duty(s)); fits(ready, duty, t.passed()) {
+			return Sentences(ready, duty)
+		}
+		return ready
 	case !t.about.in.WentByStep(t.Arrival):
 		return ready
 	}
@@ -66,16 +72,16 @@ func (t teller) step() string {
 	case !in.WentByStep(t.Arrival) || in.At == 0: // step 0 starts all nodes
 	case t.tickedAll():
 		return t.T("Each node that is up has ticked.")
-	case !in.IsOfOther(s) || in.Pinned:
+	case !in.IsOfOther(s) || in.stays():
 		return Sentences(t.sayStep(s), t.pin())
 	}
 	return ""
 }
 
-// pin says that the user has gone to a step of another node than the pinned one.
+// pin says that the user has gone to a step of another node than the pinned or chosen one.
 func (t teller) pin() string {
 	in := t.about.in
-	if !in.Pinned || !in.WentByStep(t.Arrival) || !in.IsOfOther(in.ownStep()) {
+	if !in.stays() || !in.WentByStep(t.Arrival) || !in.IsOfOther(in.ownStep()) {
 		return ""
 	}
 	return t.F("The screen stays on %v.", t.about.Node)

@@ -4,7 +4,7 @@
 //	the user                the heavy frame                   the caption, the Ready and the code
 //	runs or shows steps     goes to the node that acts        that node
 //	runs or shows ticks     goes to the node of the news      the whole tick, and its most important Ready
-//	chooses a node          goes there, until the next step   that node
+//	chooses a node          goes there, until the user steps  that node
 //	lets the cluster play   stays                             the node that acts
 //	pauses                  goes to the node that has acted   unchanged
 //	reads a lesson's step   goes to the node of the text      that node
@@ -14,6 +14,8 @@
 package subject
 
 import (
+	"slices"
+
 	"raftviz/cluster"
 	"raftviz/cluster/history"
 	"raftviz/cluster/view"
@@ -49,6 +51,8 @@ type Choice struct {
 	// Framed is the node with the heavy frame, on which keys act. Pinned is set if steps do not move the frame.
 	Framed view.NodeID
 	Pinned bool
+	// Chosen is set if the user has chosen the framed node, and has not gone to a step or a Ready since.
+	Chosen bool
 	// Skimmed is set if the user has come to the shown step by running many steps: see SkimmedAfter.
 	Skimmed bool
 	Page    frame.Page
@@ -58,7 +62,8 @@ type Choice struct {
 type Subject struct {
 	// Node is the node of the caption, of the Ready and of the code.
 	Node view.NodeID
-	// Ready has the steps of its current or last Ready, as frame.ReadySteps returns them. KeepsReady is set if it has
+	// Ready has the steps of its current or last Ready, as frame.ReadySteps returns them. It is nil if the shown step has
+	// led to no Ready. KeepsReady is set if the node has
 	// had later ones, with only heartbeats. IsOfTick is also set if the later ones were less important ones of the same tick.
 	Ready                []*view.Step
 	KeepsReady, IsOfTick bool
@@ -68,6 +73,9 @@ type Subject struct {
 // Subject returns what the screen is about.
 func (s Situation) Subject() Subject {
 	about := Subject{Node: s.Node(), in: s}
+	if s.showsNoReady(about.Node) {
+		return about
+	}
 	about.Ready = s.keptReady(about.Node)
 	about.KeepsReady = about.Ready != nil
 	if !about.KeepsReady {
@@ -77,6 +85,19 @@ func (s Situation) Subject() Subject {
 		about.Ready, about.KeepsReady, about.IsOfTick = main, true, true
 	}
 	return about
+}
+
+// showsNoReady reports whether the user has gone to a message or a request that has led to no Ready on a node. The previous
+// Ready would look like its result.
+func (s Situation) showsNoReady(id view.NodeID) bool {
+	step := s.ownStep()
+	if step.Node != id || s.Lab == nil || s.Plays || s.Passes || s.isAboutTick() {
+		return false
+	}
+	isAlone := step.Command != s.Kept.Step(step.Step-1).Command
+	isRefused := slices.ContainsFunc(step.Events, func(e view.Event) bool { return e.Kind.GivesReason() })
+	isLookedAt := !s.InLesson && (!s.Skimmed || isRefused) // the text of a lesson can be about the last Ready of a longer run
+	return (isAlone || isLookedAt) && s.Lab.Causes(s.At).EndsWithoutReady(id)
 }
 
 // Node returns the node of the subject: the framed one, or the one that acts while the cluster plays. The files of a
@@ -94,6 +115,9 @@ func (s Subject) Show(f *frame.Frame) {
 	f.Selected, f.Pinned, f.Skims = s.in.Framed, s.in.Pinned, s.in.skims()
 	f.Acting, f.Ready, f.KeepsReady, f.IsReadyOfTick = s.Node, s.Ready, s.KeepsReady, s.IsOfTick
 }
+
+// stays reports whether the frame has stayed on its node, whichever node has acted.
+func (c Choice) stays() bool { return c.Pinned || c.Chosen }
 
 // IsOfOther reports whether a step belongs to another node than the subject.
 func (s Situation) IsOfOther(step *view.Step) bool {

@@ -62,7 +62,7 @@ func TestTheHeaderNamesTheViolationBesideALostQuorum(t *testing.T) {
 	s := openStill(t, "find-the-bug")
 	tasks := walkOf(s.M).Lesson.Tasks()
 	s.goTo(walkOf(s.M).Beginning(tasks[len(tasks)-1]))
-	s.Press("f", "left", "i", "p", "enter", "enter", "S", "f", "right", "w")
+	s.Press("f", "left", "i", "p", "enter", "enter", "S", "f", "left", "w")
 	if header, _, _ := strings.Cut(s.M.View(), "\n"); !strings.Contains(header, "✗ durability  ✗ quorum lost") {
 		t.Errorf("the header is %q", header)
 	}

@@ -1,0 +1,100 @@
+package screen
+
+import (
+	"fmt"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+)
+
+// This file lets "," and "(" return to the picture that "." and ")" have left. The steps alone do not say where that was,
+// because a key can begin in the middle of a tick or of a Ready.
+
+// stride is the distance that a pair of keys goes.
+type stride uint8
+
+const (
+	byTick stride = iota
+	byReady
+)
+
+// departure is the picture at which the user has pressed a key that goes forward.
+type departure struct {
+	stride stride
+	// from is the step of the picture, and to the step at which the key has ended.
+	from, to int
+
+	selected                 view.NodeID
+	chosen, skimmed, byTicks bool
+	status                   frame.Status
+	told                     shownCaption
+}
+
+// trail has the departures that have led to the shown step, oldest first.
+type trail struct {
+	departures []departure
+	// pending is that of the key whose command runs, nil for none.
+	pending *departure
+}
+
+// maxDepartures limits the memory of a trail. Before these, the keys go back by the steps alone.
+const maxDepartures = 1000
+
+// noteDeparture keeps the picture. The caller then runs one command that goes forward.
+func (m *Model) noteDeparture(by stride) {
+	m.trail.pending = &departure{
+		stride: by, from: m.at,
+		selected: m.selected, chosen: m.chosen, skimmed: m.skimmed, byTicks: m.byTicks, status: m.status, told: m.told,
+	}
+}
+
+// extend updates the trail after a command, which has ended at the step `at`.
+func (t *trail) extend(out Outcome, at int) {
+	d, last := t.pending, len(t.departures)-1
+	t.pending = nil
+	switch {
+	case d != nil && at > d.from:
+		d.to = at
+		t.departures = append(t.departures[max(len(t.departures)-maxDepartures, 0):], *d)
+	case last < 0 || !out.stepped:
+	case t.departures[last].from == at && out.Spec.Does(command.GoesTo):
+		t.departures = t.departures[:last]
+	default:
+		t.departures = nil
+	}
+}
+
+// retrace goes back to the picture of the last departure, and reports whether it has this stride and has led to the shown step.
+func (m *Model) retrace(by stride) bool {
+	all := m.trail.departures
+	if len(all) == 0 {
+		return false
+	}
+	d := all[len(all)-1]
+	if d.stride != by || d.to != m.at || d.from < m.trace.oldest {
+		return false
+	}
+	m.Pause()
+	m.seenUpTo = max(m.seenUpTo, m.at)
+	m.Begin(fmt.Sprintf("goto %d", d.from), func(out Outcome) {
+		if m.report(out, 0); out.Err == nil {
+			m.restorePicture(d)
+		}
+	})
+	return true
+}
+
+// restorePicture shows the step of a departure as it was. A note or an error does not come back, but a caption does.
+func (m *Model) restorePicture(d departure) {
+	m.skimmed = d.skimmed
+	m.ShowTicks(d.byTicks)
+	if !m.pinned {
+		m.selected, m.chosen = d.selected, d.chosen
+	}
+	if d.status.Explains && d.selected == m.selected {
+		m.status, m.told = d.status, d.told
+	} else {
+		m.tell(d.to)
+	}
+}
