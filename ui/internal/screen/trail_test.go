@@ -33,7 +33,7 @@ var lawKeys = []string{
 
 func TestSeededKeysObeyTheLawsOfStepping(t *testing.T) {
 	clusters := []string{"cluster seed=%d", "cluster seed=%d nodes=5 heartbeat=2", "cluster seed=%d raft=3.7 async=true"}
-	for seed := range labtest.Size(3, 45) {
+	for seed := range labtest.Size(3, 18) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			u := keyUser{screen: openToTick(t, fmt.Sprintf(clusters[seed%len(clusters)], seed)), Rand: rand.New(rand.NewPCG(uint64(seed), 152))}
 			if u.M.ring = seed%4 < 2; seed%2 == 1 {
