@@ -76,6 +76,9 @@ func (m *Model) retrace(by stride) bool {
 		return false
 	}
 	m.Pause()
+	if hasChosenSince := m.chosen && (!d.chosen || m.selected != d.selected); hasChosenSince && by == byTick { // a tick ends no choice
+		d.selected, d.chosen, d.status = m.selected, true, frame.Status{}
+	}
 	m.seenUpTo = max(m.seenUpTo, m.at)
 	m.Begin(fmt.Sprintf("goto %d", d.from), func(out Outcome) {
 		if m.report(out, 0); out.Err == nil {

@@ -225,6 +225,8 @@ func TestAChosenNodeStaysUntilTheUserSteps(t *testing.T) {
 	s.Status("crash 1", "")
 	s.Press("p", "enter", "enter", ")")
 	s.frames(3, 3)
+	s.Press(".", "alt+2", ",")
+	s.frames(2, 2)
 }
 
 func TestAKeyWithItsValuePutsAtOnce(t *testing.T) {
