@@ -32,7 +32,7 @@ func askForLacks(m *moment) {
 		then.heard = m.heard
 		id, causes := m.step(at).Node, m.lab.Causes(at)
 		then.listen(topic{asked: fmt.Sprint("why ready ", id), id: id}, func() { printNotes(causes.NoReady(id)) })
-		if n := then.v.Node(id); isUp(n) && n.ReadyWaiting && m.step(at).Kind != view.KindStage {
+		if n := then.v.Node(id); isUp(n) && n.ReadyWaiting && !m.mayDrop() {
 			then.listen(topic{asked: fmt.Sprint("why ready ", id), id: id}, func() { printNotes(causes.Ready(id, nil, "")) })
 		}
 	}
@@ -166,6 +166,11 @@ func lackChecks() checks {
 		"%v has lost the election: too many voters have refused for a majority": ofCall(func(_ *statement, c calledIn) bool {
 			return logs(c, counted) && logs(c, "became follower")
 		}),
+	}
+}
+
+func commitChecks() checks {
+	return checks{
 		"it commits nothing: it acknowledges index %d, and the commit index is %d already": ofCall(func(s *statement, c calledIn) bool {
 			return c.acknowledgesInVain() && c.Message.Index == s.number(0) && s.number(0) <= s.number(1) && c.was.Commit == s.number(1)
 		}),

@@ -16,7 +16,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "causes", source: []string{"cluster/internal/explain/readycause/"}, steps: 3, speak: askForCauses,
 		checks: causeReadyChecks().and(causeCallChecks(), causeAddedChecks(), causeChangeChecks(), causeOriginChecks(), messageFateChecks(), causeReplayChecks(),
-			noReadyChecks(), lackChecks(), unsentChecks(), moveChecks(),
+			noReadyChecks(), lackChecks(), commitChecks(), unsentChecks(), moveChecks(),
 			onlyOfPrograms(causeProgramChecks()),
 			wording("%s", "  %s", ", ", "; ", "none", "changes %s", "progress of %v: %s", "message #%d: %s", "… %d more calls",
 				`why: steps %d-%d have no message #%d; "show messages" and "show ready N" have the numbers`),
