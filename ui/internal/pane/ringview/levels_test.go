@@ -68,6 +68,7 @@ func TestWhatTheLevelsSay(t *testing.T) {
 		{"an old loss leaves", simple, "7", "partition 6,7 | 1,2,3,4,5; campaign 7; run 5; campaign 6; ready 6; deliver 6->7", `n6 → n7 +MsgVote`, `lost`},
 		{"an old lost put yields to the present", simple, "3", overwritten, "", `a=1 is`},
 		{"a replay does not unfold the founders", simple, "3", "crash 3; put x 1; settle; restart 3", `2/5 x=1`, `add n3`},
+		{"the first entry that a log lacks has a column", numbers, "3", "crash 1; campaign 2; settle; put x 1; settle; restart 1; ready 1", `▐3/5 no-op▌▐3/6 x=1▌`, ""},
 		{"a change keeps its content", simple, "7", "put a 1; ready 1; change ~6 ~7 implicit; put b 2; put c 3; deliver 1->2; stage 2", `\[2/10 ~n6 ?~n7\]`, ""},
 		{"a joint configuration is named", numbers, "7", "change ~6 ~2 explicit; put y 1; until node(1).applied == 10", `joint|still a voter`, ""},
 		{"a removal is half applied", simple, "3", "remove 3; until len(node(1).voters) == 2", `n3 is still a voter for n2 n3, not for n1`, ""},

@@ -29,9 +29,13 @@ func (r *ruler) findUnsaved(n *view.Node) (s view.Span, ok bool) {
 // isSaving reports whether the logs keep room for the words. They do so until the entries are committed, so that no entry
 // moves while one node after another saves it.
 func (r *ruler) isSaving() bool {
-	return r.hasLevels() && !r.Unknown().Has(view.FactDisk) && !r.Recorded() && slices.ContainsFunc(r.logs, func(n *view.Node) bool {
+	if !r.hasLevels() || r.Unknown().Has(view.FactDisk) || r.Recorded() {
+		return false
+	}
+	return slices.ContainsFunc(r.logs, func(n *view.Node) bool {
 		_, hasUnsaved := r.findUnsaved(n)
-		return hasUnsaved || n.Up && n.Commit < n.Log.Last()
+		awaitsCommit := n.Up && n.Log.Last() == r.last && n.Commit < r.last
+		return hasUnsaved || awaitsCommit
 	})
 }
 
