@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/memo"
 	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/paint"
 )
@@ -39,8 +40,20 @@ func (v *readyView) causeMessage() (m *view.Message, isOnly bool) {
 	if v.Level != frame.WithNumbers || v.rd != nil && v.rd.IsStart() {
 		return nil, false
 	}
-	call, _ := v.Causes.At(max(v.ReadyAt(), v.Oldest)).LastCall(v.ReadyNode(), v.rd, frame.LookBack)
-	return call.Message, call.IsOnly
+	type key struct {
+		step *view.Step
+		node view.NodeID
+		rd   *view.Ready
+	}
+	type cause struct {
+		message *view.Message
+		isOnly  bool
+	}
+	found := memo.Get(v.Memo, key{v.Step(v.At), v.ReadyNode(), v.rd}, func() cause {
+		call, _ := v.Causes.At(max(v.ReadyAt(), v.Oldest)).LastCall(v.ReadyNode(), v.rd, frame.LookBack)
+		return cause{call.Message, call.IsOnly}
+	})
+	return found.message, found.isOnly
 }
 
 // addCauseWithValues is withCause for a message and its values. An arrow replaces the word "cause" before a value goes, and

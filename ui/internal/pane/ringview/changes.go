@@ -6,6 +6,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/memo"
 	"raftviz/ui/internal/pane/nodestate"
 	"raftviz/ui/internal/pane/traffic"
 	"raftviz/ui/paint"
@@ -27,11 +28,18 @@ func (p *picture) findNodeBeforeCause() *view.Node {
 	case rd == nil || rd.IsStart():
 		return nil
 	}
-	call, ok := p.Causes.At(max(p.ReadyAt(), p.Oldest)).LastCall(n.ID, rd, frame.LookBack)
-	if !ok || call.Step <= p.Oldest || p.hasOtherReadySince(call.Step, n.ID, rd != nil) {
-		return nil
+	type key struct {
+		step *view.Step
+		node view.NodeID
+		rd   *view.Ready
 	}
-	return p.Step(call.Step - 1).View.Node(n.ID)
+	return memo.Get(p.Memo, key{p.Step(p.At), n.ID, rd}, func() *view.Node {
+		call, ok := p.Causes.At(max(p.ReadyAt(), p.Oldest)).LastCall(n.ID, rd, frame.LookBack)
+		if !ok || call.Step <= p.Oldest || p.hasOtherReadySince(call.Step, n.ID, rd != nil) {
+			return nil
+		}
+		return p.Step(call.Step - 1).View.Node(n.ID)
+	})
 }
 
 // hasOtherReadySince reports whether a node has taken a Ready other than the shown one after a step. raft can spread the
@@ -69,9 +77,18 @@ func formatChange(old, now string, width int) paint.Piece {
 // formatCounter returns a number of a node, or its change.
 func (p *picture) formatCounter(n nodestate.Node, width int, read func(*view.Node) (uint64, bool)) paint.Piece {
 	now, _ := read(n.Node)
-	text := p.lastNumber.format(now, func() string { return strconv.FormatUint(now, 10) })
-	if old, ok := findOldValue(p, n, read); ok {
-		return formatChange(strconv.FormatUint(old, 10), text, width)
+	old, hasChanged := findOldValue(p, n, read)
+	if !hasChanged {
+		old = now
 	}
-	return paint.Plain(text)
+	type key struct {
+		old, now uint64
+		width    int
+	}
+	return memo.Get(p.Memo, key{old, now, width}, func() paint.Piece {
+		if !hasChanged {
+			return paint.Plain(strconv.FormatUint(now, 10))
+		}
+		return formatChange(strconv.FormatUint(old, 10), strconv.FormatUint(now, 10), width)
+	})
 }

@@ -70,7 +70,7 @@ func (r *ruler) widenStores(columns []column, width int) (added int) {
 		return 0
 	}
 	if store, free := &columns[0], width-r.width()-r.wordWidth-1; free > 0 {
-		added = max(r.measureStores(store.width+free)-store.width, 0)
+		added = max(r.measureStoresOnce(store.width+free)-store.width, 0)
 		store.width += added
 	}
 	return added

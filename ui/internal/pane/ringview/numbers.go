@@ -6,6 +6,7 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/memo"
 	"raftviz/ui/internal/pane/nodestate"
 	"raftviz/ui/paint"
 )
@@ -49,15 +50,28 @@ func (p *picture) measureStoreColumn(width int) column {
 	switch {
 	case p.marksKey():
 	case width >= roomyWidth:
-		store.width = max(store.width, p.measureStores(width*3/10))
+		store.width = max(store.width, p.measureStoresOnce(width*3/10))
 	case p.hasNumbers():
 		store.width = max(store.width/2, len("color=red"))
 	}
 	return store
 }
 
+// measureStoresOnce is measureStores with the cache of the frame. The marks of a lesson can change the result.
+func (p *picture) measureStoresOnce(most int) int {
+	type key struct {
+		step *view.Step
+		most int
+	}
+	if p.Lesson != nil {
+		return p.measureStores(most)
+	}
+	return memo.Get(p.Memo, key{p.Step(p.At), most}, func() int { return p.measureStores(most) })
+}
+
 // rankNumbers returns the columns that the source knows, by their right to room.
-func (p *picture) rankNumbers() (all []column) {
+func (p *picture) rankNumbers() []column {
+	all := make([]column, 0, storeField)
 	fields := [...]field{matchField, nextField, commitField, stateField, timerField, appliedField, voteField}
 	if p.isElecting() {
 		fields = [...]field{voteField, timerField, commitField, appliedField, matchField, nextField, stateField}
@@ -92,6 +106,7 @@ func (p *picture) moveNumbersBelow(ranked []column) (rest, below []column) {
 // fitNumbers adds the first ranked columns that fit in width. If match and next do not, it goes on without the leader's fields.
 func (p *picture) fitNumbers(columns, ranked []column, width int) []column {
 	first := len(columns)
+	columns = slices.Grow(columns, len(ranked)+1) // and one for the stores
 	for count := len(ranked); count > 0; count-- {
 		if ranked[count-1].field == matchField { // it does not stand without next
 			continue
@@ -250,7 +265,10 @@ func (p *picture) formatStateChange(lead nodestate.Node, width int, read func(*v
 	now, _ := readFlow(lead.Node)
 	style, text := paint.Text, now.state.String()
 	if now.isPaused {
-		style, text = paint.Warn, grid.Fit(width, p.F("%s paused", text), p.F("%s paused", abbreviateState(now.state)))
+		style, text = paint.Warn, p.F("%s paused", text)
+		if grid.Width(text) > width {
+			text = p.F("%s paused", abbreviateState(now.state))
+		}
 	}
 	switch old, hasChanged := findOldValue(p, lead, readFlow); {
 	case !hasChanged:

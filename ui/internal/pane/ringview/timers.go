@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/memo"
 	"raftviz/ui/internal/pane/nodestate"
 	"raftviz/ui/internal/pane/ticksummary"
 	"raftviz/ui/paint"
@@ -20,22 +21,24 @@ const timerSign = "◷"
 // drawLevelFoot draws the timer into the lower border. A box without room for the numbers has the bar.
 func (b box) drawLevelFoot(c grid.Canvas) {
 	room := c.W() - len("||")
-	var pieces []paint.Piece
+	var text [3]paint.Piece
 	if b.hasNumbers() && c.W() >= wordedBox {
-		pieces = []paint.Piece{b.formatCount(room, true)}
+		text[0] = b.formatCount(room, true)
 	} else if timer, ok := b.timer(); ok {
-		pieces = b.formatLabelledBar(timer, room)
+		text = b.formatLabelledBar(timer, room)
 	}
-	if width := paint.Width(pieces); width > 0 && width < room {
-		pieces = slices.Insert(pieces, 0, blank)
+	var before, after paint.Piece
+	if width := paint.Width(text[:]); width > 0 && width < room {
+		before = blank
 		if width+1 < room {
-			pieces = append(pieces, blank)
+			after = blank
 		}
 	}
-	paint.Write(c, (c.W()-paint.Width(pieces))/2, 0, c.W()-1, pieces...)
+	pieces := [...]paint.Piece{before, text[0], text[1], text[2], after}
+	paint.Write(c, (c.W()-paint.Width(pieces[:]))/2, 0, c.W()-1, pieces[:]...)
 }
 
-func (b box) formatLabelledBar(timer nodestate.Timer, room int) []paint.Piece {
+func (b box) formatLabelledBar(timer nodestate.Timer, room int) [3]paint.Piece {
 	const shortBar, usualBar, longBar = 2, 5, 7
 	word := b.T(string(timer.Short)) + " "
 	cells := min(room-grid.Width(word), longBar)
@@ -43,7 +46,7 @@ func (b box) formatLabelledBar(timer nodestate.Timer, room int) []paint.Piece {
 		word, cells = "", usualBar
 	}
 	full, rest := b.formatRisingBar(timer, cells)
-	return []paint.Piece{paint.Label(word), paint.In(timer.Style, full), paint.In(paint.Faint, rest)}
+	return [...]paint.Piece{paint.Label(word), paint.In(timer.Style, full), paint.In(paint.Faint, rest)}
 }
 
 // formatRisingBar returns the filled part of a bar and its rest. It is empty only at 0, and full only at the timeout.
@@ -61,35 +64,47 @@ func (b box) formatRisingBar(t nodestate.Timer, cells int) (full, rest string) {
 	return full, strings.Repeat(empty, cells-(level+perCell-1)/perCell)
 }
 
+// countText has all that decides the text of a timer. It is the key of that text in the cache.
+type countText struct {
+	nodestate.Timer
+	old, width int
+	hasLabel   bool
+}
+
 // formatCount returns a timer as "3→4 of 17", as far as width has room for the old value. With hasLabel, it says what it counts.
 func (b box) formatCount(width int, hasLabel bool) paint.Piece {
 	if !b.hasTimer() {
 		return paint.Piece{}
 	}
 	timer := nodestate.TimerOf(b.Frame, b.n.Node)
-	style, counts := paint.Dim, []string{timer.Count(b.Frame)}
+	style, count := paint.Dim, countText{Timer: timer, old: timer.Now, width: width, hasLabel: hasLabel}
 	if timer.Style == paint.Warn {
 		style = paint.Warn
 	}
 	if old, hasChanged := b.findOldCount(timer); hasChanged {
-		style = paint.Changed
-		if old != timer.Now { // otherwise only the timeout is new
-			counts = slices.Insert(counts, 0, strconv.Itoa(old)+"→"+counts[0])
-		}
+		style, count.old = paint.Changed, old
 	}
-	if !hasLabel {
-		return paint.In(style, grid.Fit(width, counts...))
+	return paint.In(style, memo.Get(b.Memo, count, func() string { return grid.Fit(width, b.listCounts(count)...) }))
+}
+
+// listCounts returns the texts for a timer, the longest first.
+func (b box) listCounts(t countText) []string {
+	now := t.Count(b.Frame)
+	changed := now
+	if t.old != t.Now {
+		changed = strconv.Itoa(t.old) + "→" + now
 	}
-	word, changed := b.T(string(timer.Short)), counts[0]
-	if timer.Label == "heartbeat" { // the sign would make it an election timer
-		word = b.T("beat")
-		return paint.In(style, grid.Fit(width, word+" "+changed, word+" "+counts[len(counts)-1], ""))
+	switch {
+	case !t.hasLabel:
+		return []string{changed, now}
+	case t.Label == "heartbeat": // the sign would make it an election timer
+		return []string{b.T("beat") + " " + changed, b.T("beat") + " " + now, ""}
 	}
-	forms := []string{word + " " + changed, timerSign + " " + changed, timerSign + changed}
-	if len(counts) > 1 {
-		forms = append(forms, changed, timerSign+" "+counts[1], timerSign+counts[1])
+	forms := []string{b.T(string(t.Short)) + " " + changed, timerSign + " " + changed, timerSign + changed}
+	if changed != now {
+		forms = append(forms, changed, timerSign+" "+now, timerSign+now)
 	}
-	return paint.In(style, grid.Fit(width, forms...))
+	return forms
 }
 
 // findOldCount returns the count of a timer before it has changed, or before its timeout has.
