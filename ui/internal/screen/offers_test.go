@@ -60,7 +60,7 @@ func (s *screen) acceptOffer(r *rand.Rand) string {
 	}
 	addItems := func(key string, items []Item) {
 		for _, it := range items {
-			if it.disabled == "" && !it.Complete && !strings.HasPrefix(it.Line, "wipe") { // a wipe can violate safety
+			if isChoice := !it.IsHeading && it.disabled == ""; isChoice && !it.Complete && !strings.HasPrefix(it.Line, "wipe") { // a wipe can violate safety
 				offers = append(offers, []string{key, it.Key})
 			}
 		}

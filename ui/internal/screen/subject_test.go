@@ -55,7 +55,7 @@ func (a *agreement) problemOfCaption(m *Model, f *frame.Frame) string {
 	for _, ofCluster := range []string{m.Say(line.Text), m.Say(line.Heartbeats)} {
 		caption = strings.Replace(caption, ofCluster, "", 1)
 	}
-	saysPin := f.Pinned && strings.Contains(caption, "screen stays on "+f.Node(f.Selected))
+	saysPin := (f.Pinned || m.chosen) && strings.Contains(caption, "screen stays on "+f.Node(f.Selected))
 	for _, n := range m.view().Nodes {
 		for _, sentence := range sentencesAbout(m, n.ID) {
 			switch {

@@ -49,7 +49,9 @@ func (e *effect) sayCause() say.Sayer {
 // sayActs names the node's calls in the step, after the stage in which it has made them. It returns nil for none.
 func (e *effect) sayActs() say.Sayer {
 	acts := e.sayInputs()
-	if isOwn := e.step.Node == e.now.ID; isOwn && e.step.Kind == view.KindStage && !e.has(view.Advanced) && e.step.Stage != view.NoStage {
+	isOwnStage := e.step.Node == e.now.ID && e.step.Kind == view.KindStage
+	hasStages := e.now.Kind != view.SteppedProgram // a program has lines instead
+	if isOwnStage && hasStages && !e.has(view.Advanced) {
 		acts = slices.Insert(acts, 0, say.Sayer(say.New("the stage %v", e.step.Stage)))
 	}
 	if e.has(view.GotResponses) {
