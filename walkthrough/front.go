@@ -61,12 +61,16 @@ func (p *parser) front(matter string) {
 	if l.Title == "" {
 		p.wrong(1, say.Errorf("title is missing; it says what the lesson is about"))
 	}
-	if l.Minutes < 1 || l.Minutes > maxMinutes {
+	if l.Minutes == 0 && lineOf(matter, "minutes") == 1 {
+		p.wrong(1, say.Errorf("minutes is missing; it says how long the lesson takes, from 1 to %d", maxMinutes))
+	} else if l.Minutes < 1 || l.Minutes > maxMinutes {
 		p.wrong(lineOf(matter, "minutes"), say.Errorf("minutes is %d; allowed are 1-%d", l.Minutes, maxMinutes))
 	}
 	// A locale such as zh_CN is allowed, too.
 	l.Language, _, _ = strings.Cut(strings.ReplaceAll(strings.ToLower(f.Lang), "-", "_"), "_")
-	if l.Language != "en" && l.Language != "zh" {
+	if f.Lang == "" {
+		p.wrong(lineOf(matter, "lang"), say.Errorf("lang is missing; allowed are en and zh"))
+	} else if l.Language != "en" && l.Language != "zh" {
 		p.wrong(lineOf(matter, "lang"), say.Errorf("lang is %q; allowed are en and zh", excerpt(f.Lang)))
 	}
 	at := lineOf(matter, "cluster")

@@ -202,3 +202,10 @@ func TestParseErrorHasItsLine(t *testing.T) {
 		t.Errorf("the error %v has the place %+v, want line 11", err, at)
 	}
 }
+
+func TestMissingFrontMatterIsCalledMissing(t *testing.T) {
+	_, err := Parse("a.md", "+++\ntitle = \"A\"\n+++\n## A\nText.\n")
+	if err == nil || !strings.Contains(err.Error(), "minutes is missing") || !strings.Contains(err.Error(), "lang is missing") {
+		t.Errorf("the error is %v", err)
+	}
+}

@@ -39,13 +39,19 @@ func WithBreakpoints(saved string, breakpoints []Breakpoint) string {
 	return commands + end.String()
 }
 
-// findBreakpoints returns the matches of savedBreakpoint in a script. Above the endLine, only a quoted text is one, because
-// a user's own comment can begin with the same word.
+// findBreakpoints returns the matches of savedBreakpoint in a script. A user's own comment can begin with the same word. So
+// above the endLine, a text without quotes counts only in a saved session, and only if it is a valid argument.
 func findBreakpoints(text string) [][]string {
-	above, below, _ := strings.Cut(strings.ReplaceAll(text, "\u00a0", " "), "\n"+endMark) // mail programs write no-break spaces
-	isUnquoted := func(match []string) bool { return !strings.HasPrefix(match[2], `"`) }
-	quoted := slices.DeleteFunc(savedBreakpoint.FindAllStringSubmatch(above, -1), isUnquoted)
-	return append(quoted, savedBreakpoint.FindAllStringSubmatch(below, -1)...)
+	above, below, isSession := strings.Cut(strings.ReplaceAll(text, "\u00a0", " "), "\n"+endMark) // mail programs write no-break spaces
+	isOwnComment := func(match []string) bool {
+		if strings.HasPrefix(match[2], `"`) {
+			return false
+		}
+		_, err := command.Parse(match[1] + " " + match[2])
+		return !isSession || err != nil
+	}
+	found := slices.DeleteFunc(savedBreakpoint.FindAllStringSubmatch(above, -1), isOwnComment)
+	return append(found, savedBreakpoint.FindAllStringSubmatch(below, -1)...)
 }
 
 // Comment returns the line that keeps the breakpoint in a saved session.

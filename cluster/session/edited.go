@@ -36,9 +36,9 @@ func (st *Stored) pinEdited(on *Session, pins map[int]pin.Pin) error {
 			return err
 		}
 	}
-	st.ignoresPins, st.edited = true, say.New(`the session was edited, so its pins are not used (the comments "# line")`)
+	st.ignoresPins, st.edited = true, say.New(`the session was edited, so its pins (the comments "# line") are not used, and it runs as a plain script`)
 	if commands == "" {
-		st.edited = say.New(`the line "# end:" is damaged or missing, so the pins are not used (the comments "# line")`)
+		st.edited = say.New(`the line "# end:" is damaged or missing, so the pins (the comments "# line") are not used, and the file runs as a plain script`)
 	}
 	if replaced != nil {
 		st.edited = say.New("%s; %s", st.edited, replaced)

@@ -12,7 +12,7 @@ import (
 	"raftviz/cluster/script"
 )
 
-const unusedPins = "pins are not used"
+const unusedPins = `(the comments "# line") are not used`
 
 // savedWithPins returns a session with each kind of pin and two breakpoints, as this build and two releases write it.
 func savedWithPins(t *testing.T) (files map[string]string, loop string) {

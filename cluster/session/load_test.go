@@ -82,7 +82,7 @@ func TestLoadComparesTheChecksums(t *testing.T) {
 		t.Fatal(err)
 	}
 	const same = "the replay ended in the same state"
-	const withoutPins = `; the session was edited, so its pins are not used (the comments "# line")`
+	const withoutPins = `; the session was edited, so its pins (the comments "# line") are not used, and it runs as a plain script`
 	for _, tt := range []struct{ name, text, want string }{
 		{"as saved", text, same},
 		{"with other line ends", strings.ReplaceAll(text, "\n", "\r\n"), same},
@@ -97,7 +97,7 @@ func TestLoadComparesTheChecksums(t *testing.T) {
 		{"of another version", ending(func(e *endLine) { e.fields = 0 }),
 			"another version of raftviz saved the file, so the states are not compared"},
 		{"cut short", text[:strings.Index(text, "crash 3")], "the file has no checksums to compare with"},
-		{"cut short in the last line", text[:len(text)-7], `the line "# end:" is damaged or missing, so the pins are not used (the comments "# line")`},
+		{"cut short in the last line", text[:len(text)-7], `the line "# end:" is damaged or missing, so the pins (the comments "# line") are not used, and the file runs as a plain script`},
 		{"with a command behind the end", text + "tick 1\n", "the line with the checksums is damaged or not the last, so nothing is compared"},
 		{"of the first format", string(old), "an older version of raftviz wrote the checksums in the file, so they are ignored"},
 	} {

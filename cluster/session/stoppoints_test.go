@@ -205,6 +205,8 @@ func TestBreakpointsAreReadWithoutTheChecksums(t *testing.T) {
 	for _, text := range []string{
 		"cluster\n# watch: \"leader\"\n",
 		"cluster\n#\u00a0end:\u00a01 steps\n#\u00a0watch:\u00a0\"leader\"\n",
+		"cluster\n# breakpoint: MsgVote\n# end: 1 steps\n",
+		"cluster\n# watch: term\n# watch: \"leader\"\n",
 		"cluster\n# watch: the leader\n# watch: \"leader\"\n# end: 1 steps\n",
 	} {
 		if got := newSession(t, "cluster").RestoreBreakpoints(text); got == nil || got.String() != "breakpoints restored: 1 of 1" {
