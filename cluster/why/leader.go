@@ -148,6 +148,10 @@ func (q *question) leads(a *Standing) {
 		q.sayCause(q.mainCause(a))
 	}
 	q.leadership(l)
+	q.sayOutdatedConfigs(q.v.Where(func(n *view.Node) bool { return n.Up && (n == l || n.Lead != l.ID) })...)
+	for _, n := range q.v.Nodes {
+		q.sayRanked(whycause.Root, q.finder().SurvivedRemoval(n))
+	}
 	q.sayRanked(whycause.Background, q.finder().OfMembers()...)
 	q.sayRanked(whycause.Background, q.finder().Conditions(l)...)
 	q.sayReason(cmp.Or(say.Each(l.Progress, q.unsentLeave)...))

@@ -29,6 +29,7 @@ func (q *question) nobodyLeads(a *Standing) {
 	q.sayRanked(whycause.Blocking, q.finder().SlowVotes())
 	q.refusedCampaigns()
 	q.sayCause(q.mainCause(a))
+	q.sayOutdatedConfigs(q.v.Where(nodefacts.NeedsQuorum)...)
 	q.sayCause(q.finder().Refusals(0)...)
 	q.inabilities()
 	if slices.ContainsFunc(q.v.Nodes, hasPast) && !a.QuorumLost { // before the first election, no link matters
@@ -135,6 +136,11 @@ func (q *question) oldConfigurations(ids []view.NodeID) {
 		q.Linef("%s is in the log of %s; a candidate that has not applied it still needs %s",
 			nodefacts.SayEntryAt(n, at.index), names(holders[at], say.Word(" and ")), nodefacts.SayMajority(n.Config))
 	}
+}
+
+// sayOutdatedConfigs names those of some nodes that act on an outdated configuration.
+func (q *question) sayOutdatedConfigs(ids ...view.NodeID) {
+	q.sayRanked(whycause.Root, q.finder().OutdatedConfigs(ids...)...)
 }
 
 // pendingChange returns the change of the voters that a node has in its log, and cannot apply because it does not know

@@ -81,6 +81,10 @@ func (q *question) conditionsOfNode() {
 	if causes.WasDropped(n) {
 		q.sayRanked(whycause.Root, causes.RestartAlone())
 	}
+	q.sayRanked(whycause.Root, causes.SurvivedRemoval(n))
+	if n.Up && (n.Lead == 0 || n.Role == view.Leader) {
+		q.sayOutdatedConfigs(n.ID)
+	}
 	q.sayCause(causes.EarlierWipe(n))
 	if change := whycause.Lines(causes.ChangeOf(n.ID)); len(change) > 0 && n.Up && n.Log.Last() == 0 { // it waits to be added
 		q.sayRanked(whycause.Root, change[0])

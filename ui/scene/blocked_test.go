@@ -10,7 +10,7 @@ import (
 )
 
 func TestCommitsAreInDoubtOnlyIfAChangeCanTakeEffect(t *testing.T) {
-	const blocked, doubt = "! n1 cannot commit: n3 n4 missing", "! commits are in doubt"
+	const blocked, doubt = "! n1 cannot commit: n3 n4 missing", "! new puts may not commit"
 	for lines, want := range map[string]string{
 		"cut 1->4; put y 2; settle":                          blocked,
 		"cut 1->4; remove 4; ready 1":                        blocked,

@@ -52,7 +52,7 @@ func hindered(f *frame.Frame, obstacle *say.Text) []string {
 	mayGetQuorum := mayApplyChange(v, l) || slices.ContainsFunc(v.Nodes, (*view.Node).Starting)
 	switch o := why.Unanswered(v, l); {
 	case (o.Exists() || why.Unsaved(v, l).Exists()) && mayGetQuorum:
-		return []string{long, f.T("! commits are in doubt")}
+		return []string{long, f.T("! new puts may not commit")}
 	case o.Exists():
 		return unanswered(f, l, o)
 	case l.StalledTicks > 0:
@@ -62,7 +62,7 @@ func hindered(f *frame.Frame, obstacle *say.Text) []string {
 	case why.Unsaved(v, l).Exists():
 		return []string{f.F("! %v cannot commit: %s", l.ID, why.Unsaved(v, l).Text()), f.F("! %v cannot commit", l.ID)}
 	}
-	return []string{long, f.T("! commits are in doubt")}
+	return []string{long, f.T("! new puts may not commit")}
 }
 
 // mayApplyChange reports whether a leader has a membership change that can still take effect.

@@ -5,6 +5,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
+	"raftviz/ui/internal/pane/ticksummary"
 )
 
 // earlier has events of a node since its previous Ready, nil for none. A Ready itself has only the new state.
@@ -12,6 +13,9 @@ type earlier struct {
 	steppedDown, overwrote, indexedRead *view.Event
 	// backtrack is the newest result of view.Step.Backtrack.
 	backtrack *say.Text
+	// autoLeave is the newest result of findAutoLeave, and replacedChange tells of a change that raft has replaced.
+	autoLeave      *raftpb.Entry
+	replacedChange *say.Text
 }
 
 // earlierThan returns those events of the node that takes a Ready in the step `at`.
@@ -28,8 +32,15 @@ func earlierThan(step func(int) *view.Step, oldest, at int) (found earlier) {
 		if found.backtrack == nil && i > oldest {
 			found.backtrack = s.Backtrack(&step(i - 1).View)
 		}
+		if found.autoLeave == nil && i > oldest {
+			found.autoLeave = findAutoLeave(&step(i-1).View, s)
+		}
 		for k := range s.Events {
 			switch e := &s.Events[k]; e.Kind {
+			case view.Refused:
+				if e.ReplacedChange() && found.replacedChange == nil {
+					found.replacedChange = ticksummary.SayReplacedChange(s, e)
+				}
 			case view.SteppedDown:
 				found.steppedDown = e
 			case view.ReadIndexed:

@@ -152,6 +152,9 @@ func (t *teller) hindered(s why.Standing, then any) *say.Text {
 	if o := why.Unanswered(t.View, leader); o.Exists() {
 		return say.New("%v leads, but cannot commit, because no majority answers it: %s. %s", leader.ID, o.Text(), then)
 	}
+	if text := ownRemoval(leader); text != nil {
+		return text
+	}
 	return say.New("%v leads, but not as usual: %s. %s", leader.ID, s.Obstacle, then)
 }
 

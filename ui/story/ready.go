@@ -153,6 +153,12 @@ func (c caption) newEntries() *say.Text {
 
 // appended names the last entry of a leader, or its last run of no-op entries. It also names a membership change before that.
 func (c caption) appended() *say.Text {
+	if c.replacedChange != nil {
+		return c.replacedChange
+	}
+	if c.autoLeave != nil {
+		return sayAutoLeave(c.node.ID, c.autoLeave)
+	}
 	if change := findChange(c.Entries); change != nil {
 		return say.New("The leader %v has appended %d entries, among them %s.", c.node.ID, len(c.Entries), entry(change))
 	}
@@ -182,6 +188,8 @@ func (c caption) commit() *say.Text {
 		return say.New("%v has known since its start that %s is committed.", n.ID, c.all(entries))
 	case c.hasReadCommit(last.Index):
 		return say.New("%v has read from its disk that %s is committed.", n.ID, c.all(entries))
+	case c.commitsChange(last):
+		return sayCommitOfChange(n, last)
 	case removes(last, n.ID):
 		return say.New("%v now knows that its own removal is committed.", n.ID)
 	case n.Commit > last.Index: // raft limits the size of a Ready, or waits for the append thread
@@ -190,6 +198,11 @@ func (c caption) commit() *say.Text {
 		return say.New("%v has committed %s: a majority has confirmed it.", n.ID, c.all(entries))
 	}
 	return say.New("%v now knows that %s is committed.", n.ID, c.all(entries))
+}
+
+// commitsChange reports whether an entry is a membership change that the node has committed as the leader.
+func (c caption) commitsChange(e *raftpb.Entry) bool {
+	return e.Type != raftpb.EntryNormal && hasKnownConfig(c.node) && hasQuorumFor(c.node, e)
 }
 
 // findChange returns the last membership change among some entries, unless it is their last one or adds a first member.

@@ -246,7 +246,7 @@ var failures = []failure{
 		probable:    true,
 		parts:       []string{"removed all voters"},
 		clause:      say.New("it would be a cluster without a voter"),
-		explanation: say.New("--force-new-cluster does not work on a learner"),
+		explanation: say.New("a change has removed the last voter. --force-new-cluster does that on the files of a member that is no voter, or was removed"),
 	}, {
 		cause:       DamagedFiles,
 		probable:    true,

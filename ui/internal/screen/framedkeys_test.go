@@ -170,13 +170,28 @@ func (u *keyUser) framedNode() view.NodeID {
 	return f.Selected
 }
 
-// targetOf returns the node on which keys must act: the framed one, but for R the only node that is down.
+// targetOf returns the node on which keys must act: the framed one, but for R the only node that is down, and for the
+// menu of members the node that its row names.
 func (u *keyUser) targetOf(keys string) view.NodeID {
 	down := slices.DeleteFunc(slices.Clone(u.M.view().Nodes), func(n *view.Node) bool { return n.Up || n.Starting() || n.Removed })
-	if keys == "R" && len(down) == 1 {
+	if n := u.M.node(); keys == "R" && len(down) == 1 && !(n.Removed && n.Down()) {
 		return down[0].ID
 	}
+	if key, isOfMembers := strings.CutPrefix(keys, "m "); isOfMembers {
+		return u.nodeOfRow(key)
+	}
 	return u.M.selected
+}
+
+// nodeOfRow returns the node that a row of the menu of members names. That is the framed node if the row can act on it.
+func (u *keyUser) nodeOfRow(key string) view.NodeID {
+	hasKey := func(it Item) bool { return it.Key == key }
+	if own := changesOf(u.M, u.M.selected); own[slices.IndexFunc(own, hasKey)].disabled == "" {
+		return u.M.selected
+	}
+	rows := memberItems(u.M)
+	words := strings.Fields(rows[slices.IndexFunc(rows, hasKey)].Does)
+	return u.M.view().Where(func(n *view.Node) bool { return slices.Contains(words, u.M.Frame().Node(n.ID)) })[0]
 }
 
 // tapNode opens the menu of a node, and crashes or restarts the node.

@@ -53,6 +53,8 @@ type Item struct {
 	About string
 	// disabled is the reason why the item cannot be chosen, "" if it can. remedy names the key that helps then.
 	disabled, remedy string
+	// warning says why the item will not have its effect, although it can be chosen. It is "" for most items.
+	warning string
 	// runsFirst is set if a disabled item offers to run the cluster until it is possible.
 	runsFirst bool
 	// onNode is set if the item acts on the selected node.
@@ -267,6 +269,9 @@ func (me *Menu) show(m *Model, f *frame.Frame) {
 	}
 	if f.Touch { // a tap chooses an item at once, so each one has its own description
 		d.Note = ""
+	}
+	if warning := items[at].warning; warning != "" {
+		d.Note, d.Warns = warning, true
 	}
 	if items[at].runsFirst {
 		d.Note = m.joined(items[at].disabled, items[at].remedy)

@@ -26,29 +26,6 @@ func (me *Menu) moveNode(m *Model, by int) {
 	}
 }
 
-// memberItems returns the menu of membership changes. They add a node with the lowest ID that was
-// never used, or change the selected node.
-func memberItems(m *Model) []Item { return changesOf(m, m.selected) }
-
-func changesOf(m *Model, id view.NodeID) []Item {
-	v := m.view()
-	word, change := v.Word(id), offer.Change(v)
-	free, unused := view.NodeID(view.MaxNodes), v.Unused()
-	if len(unused) > 0 {
-		free = unused[0]
-	}
-	full := Unless(len(unused) > 0, m.T("all nine nodes have been used"))
-	return []Item{
-		m.unlessObstacle(change, Item{Key: "a", Does: m.F("add %v as a voter", free), Line: fmt.Sprintf("add %d", free), disabled: full}),
-		m.unlessObstacle(change, Item{Key: "l", Does: m.F("add %v as a learner", free), Line: fmt.Sprintf("add %d learner", free), disabled: full}),
-		m.unlessObstacle(offer.Promote(v, id), Item{Key: "p", Does: m.F("promote %v to a voter", id), Line: "promote " + word, onNode: true}),
-		m.unlessObstacle(offer.Remove(v, id), Item{Key: "r", Does: m.F("remove %v", id), Line: "remove " + word, onNode: true}),
-		m.unlessObstacle(offer.Transfer(v, id), Item{Key: "t", Does: m.F("transfer leadership to %v", id), Line: "transfer " + word, onNode: true}),
-		m.unlessObstacle(change, Item{Key: "c", Does: m.T("change several members at once"), Line: "change ", Complete: true}),
-		m.unlessObstacle(offer.LeaveJoint(v), Item{Key: "J", Does: m.T("leave the joint configuration"), Line: "leave-joint"}),
-	}
-}
-
 // faultItems returns the faults of the selected node, of the network, and of single messages, under headings.
 func faultItems(m *Model) []Item { return groupedFaultsOf(m, m.selected) }
 

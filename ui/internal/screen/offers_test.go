@@ -58,10 +58,11 @@ func (s *screen) acceptOffer(r *rand.Rand) string {
 	if s.M.offersKey(keyaction.Put) {
 		offers = append(offers, []string{"p", "enter", "enter"})
 	}
+	warned := map[string]bool{}
 	addItems := func(key string, items []Item) {
 		for _, it := range items {
 			if isChoice := !it.IsHeading && it.disabled == ""; isChoice && !it.Complete && !strings.HasPrefix(it.Line, "wipe") { // a wipe can violate safety
-				offers = append(offers, []string{key, it.Key})
+				offers, warned[key+" "+it.Key] = append(offers, []string{key, it.Key}), it.warning != ""
 			}
 		}
 	}
@@ -75,7 +76,9 @@ func (s *screen) acceptOffer(r *rand.Rand) string {
 	if me, isOpen := s.M.overlay.(*Menu); isOpen && me.refused != "" {
 		s.M.ShowError(me.refused)
 	}
-	if st := s.M.status; st.Error {
+	if warned[strings.Join(keys, " ")] {
+		s.checkChangeIsReplaced()
+	} else if st := s.M.status; st.Error {
 		s.T.Fatalf("%q was offered, but: %s: %s\n%s", keys, st.Line, st.Note, strings.Join(s.M.state.Commands, "; "))
 	}
 	return strings.Join(keys, " ")
@@ -92,10 +95,10 @@ func TestARefusalNamesTheKeyThatHelps(t *testing.T) {
 		{"settle; crash 2; crash 3", "p enter enter", "select n2 with tab, and f3 restarts it"},
 		{"settle; isolate 1; isolate 2", "p enter enter", "f and then h heals"},
 		{led, "alt+1 e", "tab selects another node"},
-		{led, "alt+1 m t", "→ selects another node"},
+		{led, "alt+1 m p", "→ selects another node"},
 		{led, "Z Z", "p puts a key"},
-		{led + "; add 4", "m a", "enter first runs"},
-		{led + "; change +4 explicit; settle", "m a", "J leaves it"},
+		{led + "; transfer 2", "m a", "enter first runs"},
+		{led + "; change +4 explicit; settle", "m", "J leaves it"},
 	} {
 		s := open(t, 80, 24)
 		s.M.remap(map[string][]string{"settle": {"f1"}, "play": {"f2"}, "restart": {"f3"}})

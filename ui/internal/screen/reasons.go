@@ -97,7 +97,7 @@ func whyStopped(m *Model, id view.NodeID) string {
 
 // whyNoRestart returns why the key restarts no node, "" if it restarts one.
 func whyNoRestart(m *Model) string {
-	down, isClear := m.nodeToRestart()
+	down, isClear := m.targetOfRestart()
 	if down == 0 {
 		return m.T("no node is down")
 	}

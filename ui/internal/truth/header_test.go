@@ -14,7 +14,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "header", source: []string{"ui/scene/header.go", "ui/scene/trouble.go", "ui/scene/small.go"}, steps: 3, speak: drawHeaders,
-		checks: headerFactChecks().and(wording("! commits are in doubt"), headerSafetyChecks(), headerTroubleChecks()),
+		checks: headerFactChecks().and(wording("! new puts may not commit"), headerSafetyChecks(), headerTroubleChecks()),
 	})
 }
 

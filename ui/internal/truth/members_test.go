@@ -114,7 +114,7 @@ func memberRowChecks() checks {
 		"not a member: %s":             outside(false),
 		"%s is committed, not applied": pending(true),
 		"%s is not committed":          pending(false),
-	}
+	}.and(disagreementChecks())
 }
 
 func boxSnapshotChecks() checks {

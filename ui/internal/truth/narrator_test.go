@@ -17,10 +17,10 @@ import (
 // and a second one tries its predictions at a few. A sentence that has both has a check in both tables.
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "narrator", source: []string{"ui/story/"}, steps: 60, speak: func(m *moment) { narrate(m); captionReady(m); tellEvents(m) },
+		name: "narrator", source: []string{"ui/story/"}, steps: 60, speak: func(m *moment) { narrate(m); captionReady(m); tellEvents(m); tellSwitches(m) },
 		checks: narratorElectionChecks().and(onlyOfPrograms(narratorProgramChecks()), wording("%s."), narratorVoteChecks(), narratorPutChecks(), narratorPendingPutChecks(), narratorMemberChecks(),
 			narratorFaultChecks(), narratorLinkChecks(), narratorHeartbeatChecks(), narratorSnapshotChecks(), narratorCatchUpChecks(), narratorThreadChecks(), captionChecks(),
-			narratorReadChecks(), toldMessageChecks(), toldNodeChecks(), toldStepChecks()),
+			narratorSwitchChecks(), narratorReadChecks(), toldMessageChecks(), toldNodeChecks(), toldStepChecks()),
 	}, &speaker{name: "narrator-future", steps: 3, speak: narrate, checks: narratorStuckPredictions().and(narratorCoursePredictions())})
 }
 

@@ -200,9 +200,18 @@ func pendingChangeChecks() checks {
 			return strings.Contains(row, "in the logs of "+spacedIDs(slices.DeleteFunc(holdersOf(s.v, e.Term, e.Index), hasOther))+",")
 		})),
 		", not committed": fact(pendingRowsWith("not committed", func(s *statement, e *raftpb.Entry, _ string) bool { return !s.wasCommitted(e.Term, e.Index) })),
-		", committed, applied by %s": fact(pendingRowsWith("applied by", func(s *statement, e *raftpb.Entry, row string) bool {
+		", committed, not applied by %s": fact(pendingRowsWith("not applied by", func(s *statement, e *raftpb.Entry, row string) bool {
+			waiting := s.v.Where(func(n *view.Node) bool {
+				return n.Up && n.Applied < e.Index && n.Log.Entry(e.Index).String() == e.String()
+			})
+			_, named, _ := strings.Cut(row, "not applied by ")
+			named, _, hasAppliers := strings.Cut(named, ",")
+			isApplied := slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return s.hasAppliedChange(n, e) })
+			return s.wasCommitted(e.Term, e.Index) && strings.TrimSpace(named) == spacedIDs(waiting) && hasAppliers == isApplied
+		})),
+		", but by %s": fact(pendingRowsWith("but by", func(s *statement, e *raftpb.Entry, row string) bool {
 			applied := s.v.Where(func(n *view.Node) bool { return s.hasAppliedChange(n, e) })
-			return s.wasCommitted(e.Term, e.Index) && strings.HasSuffix(row, "applied by "+spacedIDs(applied)+" ")
+			return strings.HasSuffix(row, "but by "+spacedIDs(applied)+" ")
 		})),
 		", lost: %s": general("the paper, §5.4.3", pendingRowsWith("lost:", func(s *statement, e *raftpb.Entry, row string) bool {
 			return !strings.Contains(row, s.String()) || s.part(0).supersedes(e.Term, e.Index)

@@ -88,13 +88,21 @@ func ringChecks() checks {
 		"quorum %d of %d":              fact(func(s *statement) bool { return 2*s.int(0) > s.int(1) && 2*(s.int(0)-1) <= s.int(1) }),
 		"%s is committed, not applied": pending(true),
 		"%s is not committed":          pending(false),
+	}.and(disagreementChecks(), readInPicture, plainWordChecks(), linkFaults, elsewhere("at least %s", "the ring needs a larger window, so this is the row",
+		"the ring has at most %d nodes, so this is the row"))
+}
 
+func disagreementChecks() checks {
+	return checks{
 		"%v is a voter for %s, not yet for %s":     differs(votersOf, true),
 		"%v is still a voter for %s, not for %s":   differs(votersOf, false),
 		"%v is a learner for %s, not yet for %s":   differs(learnersOf, true),
 		"%v is still a learner for %s, not for %s": differs(learnersOf, false),
-	}.and(readInPicture, plainWordChecks(), linkFaults, elsewhere("at least %s", "the ring needs a larger window, so this is the row",
-		"the ring has at most %d nodes, so this is the row"))
+		"joint for %s, not for %s": fact(func(s *statement) bool {
+			isJoint := func(id view.NodeID) bool { return s.v.Node(id).Up && len(s.v.Node(id).Config.Outgoing) > 0 }
+			return every(parseRingNodes(s.text(0)), isJoint) && !slices.ContainsFunc(parseRingNodes(s.text(1)), isJoint)
+		}),
+	}
 }
 
 func learnersOf(c *view.Config) []view.NodeID { return c.Learners }

@@ -122,7 +122,9 @@ func troubleMessageChecks() checks {
 	}
 }
 
-func troubleMemberChecks() checks {
+func troubleMemberChecks() checks { return troubleRemovalChecks().and(outdatedConfigChecks()) }
+
+func troubleRemovalChecks() checks {
 	isExplicit := func(n *view.Node) bool { return n.Up && len(n.Config.Outgoing) > 0 && !n.Config.AutoLeave }
 	return checks{
 		"%v was removed by %s, but has not applied its removal": fact(func(s *statement) bool {

@@ -206,7 +206,7 @@ func pendingRows(f *frame.Frame, width int) (rows []row) {
 		case committed && f.Kind() == view.SteppedProgram:
 			label, state = "■ ", f.T(", committed")
 		case committed:
-			label, state = f.T("■ pending "), f.F(", committed, applied by %s", names(f.Language, appliers(f, e)))
+			label, state = f.T("■ pending "), sayApplying(f, e, have)
 		case index > 0:
 			label, state = f.T("□ pending "), f.F(", lost: %s", view.SaySuperseded(term, index, e.Index))
 		default:
@@ -218,6 +218,17 @@ func pendingRows(f *frame.Frame, width int) (rows []row) {
 			paint.Plain(f.EntryText(e)), paint.Label(f.T(" in the logs of ")), paint.Plain(f.NodeList(have, " ")), paint.Label(state))...)
 	}
 	return rows
+}
+
+// sayApplying says which running nodes have yet to apply a committed change, and which have. holders have it in their logs.
+// A node that is down can have applied it before.
+func sayApplying(f *frame.Frame, e *raftpb.Entry, holders []view.NodeID) string {
+	waiting := nodesWhere(f, func(n *view.Node) bool { return n.Up && n.Applied < e.Index && slices.Contains(holders, n.ID) })
+	text := f.F(", committed, not applied by %s", f.NodeList(waiting, " "))
+	if done := appliers(f, e); len(done) > 0 {
+		text += f.F(", but by %s", f.NodeList(done, " "))
+	}
+	return text
 }
 
 // appliers returns the nodes that have applied a committed change. They can have compacted it since. If one node has

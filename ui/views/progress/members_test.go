@@ -150,7 +150,7 @@ func TestPendingChangesAreNotAppliedByAllNodes(t *testing.T) {
 	}
 	want := []string{
 		"□ pending 2/3 add n5 in the logs of n1, not committed",
-		"■ pending 1/2 add n5 in the logs of n1 n2 n3 n4, committed, applied by n1",
+		"■ pending 1/2 add n5 in the logs of n1 n2 n3 n4, committed, not applied by n2 n3, but by n1",
 		"□ pending 3/3 add n5 in the logs of n3, not committed",
 	}
 	if fmt.Sprint(got) != fmt.Sprint(want) {

@@ -19,7 +19,7 @@ func TestPanesSayWhatIsTrueOfTheCluster(t *testing.T) {
 	}{
 		"a change that the other nodes have compacted is committed": {
 			"cluster catchup=0; " + elected + "add 4 learner; ready 1; deliver 1->3; ready 3; isolate 3; run 2; snapshot 1; snapshot 2; snapshot 4",
-			frame.ConfigPane, "■ pending 2/5 add learner n4 in the logs of n3, committed, applied by n1 n2 n4",
+			frame.ConfigPane, "■ pending 2/5 add learner n4 in the logs of n3, committed, not applied by n3, but by n1 n2 n4",
 		},
 		"the link of the answers is cut": {
 			"cluster; " + elected + "cut 2->1; cut 3->1; put x 1; run 30",

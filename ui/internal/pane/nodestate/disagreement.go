@@ -2,10 +2,12 @@ package nodestate
 
 import (
 	"raftviz/cluster/view"
+	"raftviz/ui/frame"
 )
 
 // Disagreement is a member whose place differs between the configurations that the running nodes have applied.
 type Disagreement struct {
+	// Member is 0 if they have the same members, but only the nodes in For are joint.
 	Member view.NodeID
 	// IsAboutLearner is set if the nodes agree that it does not vote.
 	IsAboutLearner bool
@@ -34,7 +36,29 @@ func (m *Members) Disagreements() (all []Disagreement) {
 			all = append(all, d)
 		}
 	}
-	return all
+	if all != nil {
+		return all
+	}
+	if d, ok := compareConfigs(informed, 0, func(c *view.Config, _ view.NodeID) bool { return c.Joint() }); ok {
+		return []Disagreement{d}
+	}
+	return nil
+}
+
+// Format names the difference. list writes some nodes.
+func (d Disagreement) Format(f *frame.Frame, list func([]view.NodeID) string) string {
+	with, without := list(d.For), list(d.NotFor)
+	switch {
+	case d.Member == 0:
+		return f.F("joint for %s, not for %s", with, without)
+	case d.IsAdded && d.IsAboutLearner:
+		return f.F("%v is a learner for %s, not yet for %s", d.Member, with, without)
+	case d.IsAdded:
+		return f.F("%v is a voter for %s, not yet for %s", d.Member, with, without)
+	case d.IsAboutLearner:
+		return f.F("%v is still a learner for %s, not for %s", d.Member, with, without)
+	}
+	return f.F("%v is still a voter for %s, not for %s", d.Member, with, without)
 }
 
 // compareConfigs reports whether only some nodes give a member a place.

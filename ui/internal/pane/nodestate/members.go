@@ -86,7 +86,15 @@ func (m *Members) Matter() bool {
 	}
 	c := m.on.Config
 	changes := m.pending != nil || c.Joint() || isChange(m.on.Log.Entry(m.on.Applied))
-	return changes || len(c.Learners)+len(m.joining)+len(m.outside) > 0
+	return changes || len(c.Learners)+len(m.joining)+len(m.outside) > 0 || m.shownDisagreements() != nil
+}
+
+// shownDisagreements leaves the pictures of lessons as they are.
+func (m *Members) shownDisagreements() []Disagreement {
+	if m.f.Lesson != nil {
+		return nil
+	}
+	return m.Disagreements()
 }
 
 // Source returns the node whose configuration counts, nil if none is known.
@@ -107,12 +115,35 @@ func (m *Members) StateOf(n *view.Node) paint.State {
 
 // Draw names the members in a row. With little room it has numbers for names, and then leaves out its last parts.
 func (m *Members) Draw(c grid.Canvas) {
+	if all := m.shownDisagreements(); all != nil {
+		m.drawDisagreements(c, all)
+		return
+	}
 	parts := m.parts(m.f.Node)
 	if paint.Width(slices.Concat(parts...)) > c.W()-2 {
 		parts = m.parts(func(id view.NodeID) string { return strconv.Itoa(m.f.View().Number(id)) })
 	}
 	if m.pending != nil && paint.Width(slices.Concat(parts[:2]...)) > c.W()-2 {
 		paint.Write(c, 1, 0, c.W()-1, slices.Concat(parts...)...) // a part of the change is better than none
+		return
+	}
+	paint.Write(c, 1, 0, c.W()-1, paint.Fitting(c.W()-2, parts...)...)
+}
+
+// drawDisagreements names the differences first, and then as much of the usual row as fits.
+func (m *Members) drawDisagreements(c grid.Canvas, all []Disagreement) {
+	list := func(ids []view.NodeID) string { return m.f.NodeList(ids, " ") }
+	var parts [][]paint.Piece
+	for _, d := range all {
+		parts = append(parts, []paint.Piece{paint.In(paint.Warn, d.Format(m.f, list))})
+	}
+	differences := len(parts)
+	parts = append(parts, m.parts(m.f.Node)...)
+	for i := 1; i <= differences; i++ {
+		parts[i] = slices.Insert(parts[i], 0, paint.Label(" · "))
+	}
+	if own := slices.Concat(parts[:differences]...); paint.Width(own) > c.W()-2 {
+		paint.Write(c, 1, 0, c.W()-1, own...) // it ends with a sign of the cut
 		return
 	}
 	paint.Write(c, 1, 0, c.W()-1, paint.Fitting(c.W()-2, parts...)...)

@@ -147,6 +147,14 @@ func Remove(v *view.View, id view.NodeID) Obstacle {
 	return Obstacle{}
 }
 
+// AddAgain returns an obstacle unless a node has stopped after its removal.
+func AddAgain(v *view.View, id view.NodeID) Obstacle {
+	if n := v.Node(id); n != nil && n.Removed && n.Down() {
+		return Obstacle{}
+	}
+	return Obstacle{say.New("%v was not removed", id), OtherNode}
+}
+
 // Transfer returns the obstacle for a transfer of the leadership to a node.
 func Transfer(v *view.View, id view.NodeID) Obstacle {
 	if o := leader(v); o.Exists() {
@@ -189,6 +197,17 @@ func proposal(v *view.View) Obstacle {
 		return Obstacle{say.New("%v is near its limit of entries", n.ID), Wait}
 	}
 	return Obstacle{}
+}
+
+// ReplacesChange reports whether the leader would take a change, and turn it into a no-op entry. The menu lets its users
+// make that mistake.
+func ReplacesChange(v *view.View) bool {
+	n := v.Node(v.Leader())
+	if proposal(v).Exists() || n == nil || n.ID != v.ClientNode() {
+		return false
+	}
+	denials := []view.Denial{view.DeniedByChange, view.DeniedByLostChange, view.DeniedInJoint}
+	return slices.Contains(denials, n.DeniesChange(v.Timing, 0, false))
 }
 
 // anyChange leaves the joint configuration to its callers, because they check it also where raft does not.

@@ -50,22 +50,9 @@ func (p *picture) disagreementNotes() (notes []paint.Piece) {
 		return nil
 	}
 	for _, d := range p.members.Disagreements() {
-		notes = append(notes, paint.In(paint.Warn, p.formatDisagreement(d)))
+		notes = append(notes, paint.In(paint.Warn, d.Format(p.Frame, p.formatNodes)))
 	}
 	return notes
-}
-
-func (p *picture) formatDisagreement(d nodestate.Disagreement) string {
-	with, without := p.formatNodes(d.For), p.formatNodes(d.NotFor)
-	switch {
-	case d.IsAdded && d.IsAboutLearner:
-		return p.F("%v is a learner for %s, not yet for %s", d.Member, with, without)
-	case d.IsAdded:
-		return p.F("%v is a voter for %s, not yet for %s", d.Member, with, without)
-	case d.IsAboutLearner:
-		return p.F("%v is still a learner for %s, not for %s", d.Member, with, without)
-	}
-	return p.F("%v is still a voter for %s, not for %s", d.Member, with, without)
 }
 
 // formatQuorums returns a meter for each gauge. They lose their words if they do not

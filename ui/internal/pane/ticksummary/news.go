@@ -108,9 +108,9 @@ func endedStall(r *Row) *say.Text {
 
 func replacedChange(r *Row) *say.Text { return r.replacedChange }
 
-// sayReplacedChange tells of an event of view.ReplacedChangeEvent. The reason of a pending change has raft's applied
+// SayReplacedChange tells of an event of view.ReplacedChangeEvent. The reason of a pending change has raft's applied
 // index, which can be out of date at the end of the tick.
-func sayReplacedChange(step *view.Step, e *view.Event) *say.Text {
+func SayReplacedChange(step *view.Step, e *view.Event) *say.Text {
 	n, change := step.View.Node(e.Node), say.New("a membership change")
 	at := cluster.Notation{}.Position(n.Log.Term(e.Index), e.Index)
 	if n.PendingConfIndex <= n.RaftApplied() {

@@ -313,7 +313,7 @@ func (r *Row) addEvent(step *view.Step, e *view.Event) {
 	case e.Kind == view.Took:
 		r.hasNewRole = false
 	case e.ReplacedChange():
-		r.replacedChange = sayReplacedChange(step, e)
+		r.replacedChange = SayReplacedChange(step, e)
 	case e.Kind == view.Refused && step.Kind == view.KindTick:
 		r.Refusal = e
 	case e.Kind == view.ConfigChanged && leads(step.View.Node(e.Node)):

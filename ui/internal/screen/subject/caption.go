@@ -54,7 +54,7 @@ const maxCaption = 145
 // Caption returns the caption of the subject.
 func (s Subject) Caption(v Voice) Caption {
 	t := teller{s, v}
-	c := t.caption()
+	c := t.withMembers(t.caption())
 	if passed := t.passed(); passed != "" {
 		c.Topic, c.last = max(c.Topic, Step), Sentences(c.last, passed)
 	}

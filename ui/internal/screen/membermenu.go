@@ -1,0 +1,69 @@
+package screen
+
+import (
+	"fmt"
+
+	"raftviz/cluster/view"
+	"raftviz/ui/internal/pane/offer"
+	"raftviz/ui/internal/screen/keyaction"
+)
+
+// This file has the menu of membership changes.
+
+// nodeObstacle returns the obstacle for a change of one node.
+type nodeObstacle func(*view.View, view.NodeID) offer.Obstacle
+
+// memberItems returns the menu of membership changes. A row names the selected node if it applies to it, and else the first
+// node to which it applies.
+func memberItems(m *Model) []Item {
+	return listChanges(m, func(obstacle nodeObstacle) view.NodeID {
+		v := m.view()
+		applies := func(n *view.Node) bool { return obstacle(v, n.ID).Remedy != offer.OtherNode }
+		if fitting := v.Where(applies); len(fitting) > 0 && !applies(m.node()) {
+			return fitting[0]
+		}
+		return m.selected
+	})
+}
+
+// changesOf returns the menu for one node.
+func changesOf(m *Model, id view.NodeID) []Item {
+	return listChanges(m, func(nodeObstacle) view.NodeID { return id })
+}
+
+// listChanges returns the items. They add a node with the lowest ID that was never used, or change the node that choose returns.
+func listChanges(m *Model, choose func(nodeObstacle) view.NodeID) []Item {
+	v := m.view()
+	change, free, unused := offer.Change(v), view.NodeID(view.MaxNodes), v.Unused()
+	if len(unused) > 0 {
+		free = unused[0]
+	}
+	full := Unless(len(unused) > 0, m.T("all nine nodes have been used"))
+	learner, member, voter := choose(offer.Promote), choose(offer.Remove), choose(offer.Transfer)
+	items := []Item{
+		m.warnOrDisable(change, Item{Key: "a", Does: m.F("add %v as a voter", free), Line: fmt.Sprintf("add %d", free), disabled: full}),
+		m.warnOrDisable(change, Item{Key: "l", Does: m.F("add %v as a learner", free), Line: fmt.Sprintf("add %d learner", free), disabled: full}),
+		m.warnOrDisable(offer.Promote(v, learner), Item{Key: "p", Does: m.F("promote %v to a voter", learner), Line: "promote " + v.Word(learner), onNode: true}),
+		m.warnOrDisable(offer.Remove(v, member), Item{Key: "r", Does: m.F("remove %v", member), Line: "remove " + v.Word(member), onNode: true}),
+		m.unlessObstacle(offer.Transfer(v, voter), Item{Key: "t", Does: m.F("transfer leadership to %v", voter), Line: "transfer " + v.Word(voter), onNode: true}),
+		m.warnOrDisable(change, Item{Key: "c", Does: m.T("change several members at once"), Line: "change ", Complete: true}),
+		m.unlessObstacle(offer.LeaveJoint(v), Item{Key: "J", Does: m.T("leave the joint configuration"), Line: "leave-joint"}),
+	}
+	if id := choose(offer.AddAgain); !offer.AddAgain(v, id).Exists() && !m.mode.Traits().realTime {
+		again := Item{Key: "A", Does: m.F("add the removed %v again", id), Line: "add " + v.Word(id) + " again", onNode: true}
+		again.About = m.T("this is unsafe, because an ID must be used only once; the node needs a restart then")
+		items = append(items, m.warnOrDisable(change, again))
+	}
+	return items
+}
+
+// warnOrDisable is unlessObstacle for a change. If raft would turn it into a no-op entry, the user can try that.
+func (m *Model) warnOrDisable(o offer.Obstacle, it Item) Item {
+	isAboutItem := o.Remedy == offer.OtherNode || o.Remedy == offer.NoRemedy
+	if !o.Exists() || isAboutItem || !offer.ReplacesChange(m.view()) {
+		return m.unlessObstacle(o, it)
+	}
+	warning := m.F("%s, so raft will turn a change into a no-op entry", m.Say(o.Why))
+	it.warning = m.joined(warning, m.remedyFromDialog(o, keyaction.MenuClose))
+	return it
+}
