@@ -15,13 +15,16 @@ import (
 
 // This file answers the usual questions about a node, so that the user need not type "why".
 
-// answerAbout explains a running node. present has what the shown step leaves open: no Ready, the Ready in progress, and an
+// answerAbout explains a node. present has what the shown step leaves open: no Ready, the Ready in progress, and an
 // entry without a commit. past has the calls that have moved its progress, and those of a finished Ready. A group can be empty.
 func answerAbout(f *frame.Frame, n *view.Node) (present, past []group) {
-	if !n.Up || n.Remote || f.View().IsRecorded() {
+	if n.Remote || f.View().IsRecorded() {
 		return nil, nil
 	}
 	past = []group{{title: say.Word("why next has moved"), notes: explainMoves(f, n)}}
+	if !n.Up {
+		return nil, past
+	}
 	switch rd := readyOf(f, n.ID); {
 	case n.ID != f.ReadyNode():
 	case ready.ShowsWaiting(f):
@@ -55,10 +58,10 @@ func explainLastEntry(f *frame.Frame, n *view.Node) []cluster.Cause {
 	return []cluster.Cause{{Step: -1, Heading: sentences[0], Details: sentences[1:]}}
 }
 
-// explainMoves has the last change of each next index of a leader, or of the one that the leader has for a follower. It
-// names each step once, the newest first.
+// explainMoves has the last change of each next index of a leader, or of the one that the leader has for a follower. The
+// newest is first.
 func explainMoves(f *frame.Frame, n *view.Node) (notes []cluster.Cause) {
-	if n.Role != view.Leader {
+	if !n.Up || n.Role != view.Leader {
 		if leader := f.View().Leader(); leader != 0 {
 			return f.Causes.LastMove(leader, n.ID)
 		}
@@ -70,5 +73,5 @@ func explainMoves(f *frame.Frame, n *view.Node) (notes []cluster.Cause) {
 		}
 	}
 	slices.SortStableFunc(notes, func(a, b cluster.Cause) int { return b.Step - a.Step })
-	return slices.CompactFunc(notes, func(a, b cluster.Cause) bool { return a.Step == b.Step })
+	return notes
 }

@@ -85,7 +85,7 @@ func TestAConfigurationKeepsItsOwnUseOfTheKeyForNumbers(t *testing.T) {
 		t.Errorf("the key has not made a step:\n%s", s.M.View())
 	}
 	s.Lacks("# simple")
-	s.Click("simple")
+	s.Click("simpler")
 	s.Shows("numbers")
 }
 

@@ -246,3 +246,26 @@ func TestTheFaultsStandUnderHeadingsAndTheirChoicesHaveLetters(t *testing.T) {
 	s.Press("f", "l", "delay=7", "enter")
 	s.Status("link all delay=7", "")
 }
+
+func TestAPauseOfThePlayerKeepsTheLastReady(t *testing.T) {
+	s := afterElection(t, 80, 24)
+	s.Do("put x 1", "until len(messages) == 1 && messages[0].type == \"MsgAppResp\" && node(1).applied == 5 && node(2).applied == 5")
+	s.Press("P")
+	s.Send(func() { s.M.playOn(1) })
+	s.Send(s.M.Pause)
+	if step := s.M.Step(s.M.at); step.Kind != view.KindDeliver {
+		t.Fatalf("the player has paused at %v", step.Kind)
+	}
+	s.Lacks("no Ready")
+	s.Press("left", "right")
+	s.Shows("this step has led to no Ready")
+}
+
+func TestTheInspectorExplainsTheNextOfEachFollower(t *testing.T) {
+	s := afterElection(t, 160, 60)
+	s.Do("crash 1", "crash 2", "put x 1", "ready 3")
+	s.Press("alt+3", "enter")
+	s.Shows("has set the next of n1", "has set the next of n2")
+	s.Press("esc", "alt+2", "enter")
+	s.Shows("has set the next of n2")
+}

@@ -8,12 +8,12 @@ import (
 
 // endsWithoutReady reports whether the box explains a step that has led to no Ready.
 func (v *readyView) endsWithoutReady() bool {
-	return v.rd == nil && v.Causes.EndsWithoutReady(v.ReadyNode())
+	return v.rd == nil && v.Causes.At(v.At).EndsWithoutReady(v.ReadyNode())
 }
 
 // drawNoReady names the input that has led to no Ready, and gives the reasons while they fit.
 func (v *readyView) drawNoReady(c grid.Canvas) {
-	note := v.Causes.NoReady(v.ReadyNode())[0]
+	note := v.Causes.At(v.At).NoReady(v.ReadyNode())[0]
 	hasRoom := func(y int, text say.Sayer) bool { return y+len(grid.Wrap(v.Say(text), c.W()-4)) <= c.H() }
 	y := paint.WriteWrapped(c, 3, 0, paint.Text, v.Say(note.Heading))
 	for _, detail := range note.Details {

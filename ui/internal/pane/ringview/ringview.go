@@ -127,7 +127,7 @@ func (p *picture) drawSwitch() {
 	}
 	action, does := keyaction.Numbers.Name(), p.T("numbers")
 	if p.hasNumbers() {
-		does = p.T("simple")
+		does = p.T("simpler")
 	}
 	offer := []paint.Piece{paint.In(paint.Key, p.Key(action, "#")), paint.Label(" " + does)}
 	place := grid.Rect{X: 1, W: paint.Width(offer), H: 1}

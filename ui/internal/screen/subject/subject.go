@@ -94,7 +94,8 @@ func (s Situation) showsNoReady(id view.NodeID) bool {
 	if step.Node != id || s.Lab == nil || s.Plays || s.Passes || s.isAboutTick() {
 		return false
 	}
-	isAlone := step.Command != s.Kept.Step(step.Step-1).Command
+	wasPlayed := s.Skimmed && step.Kind == view.KindDeliver // the player makes each step with a command of its own
+	isAlone := step.Command != s.Kept.Step(step.Step-1).Command && !wasPlayed
 	isRefused := slices.ContainsFunc(step.Events, func(e view.Event) bool { return e.Kind.GivesReason() })
 	isLookedAt := !s.InLesson && (!s.Skimmed || isRefused) // the text of a lesson can be about the last Ready of a longer run
 	return (isAlone || isLookedAt) && s.Lab.Causes(s.At).EndsWithoutReady(id)
