@@ -14,12 +14,13 @@ import (
 type nodeObstacle func(*view.View, view.NodeID) offer.Obstacle
 
 // memberItems returns the menu of membership changes. A row names the selected node if it applies to it, and else the first
-// node to which it applies.
+// node to which it applies, a running one if there is one.
 func memberItems(m *Model) []Item {
 	return listChanges(m, func(obstacle nodeObstacle) view.NodeID {
 		v := m.view()
 		applies := func(n *view.Node) bool { return obstacle(v, n.ID).Remedy != offer.OtherNode }
-		if fitting := v.Where(applies); len(fitting) > 0 && !applies(m.node()) {
+		running := v.Where(func(n *view.Node) bool { return n.Up && applies(n) })
+		if fitting := append(running, v.Where(applies)...); len(fitting) > 0 && !applies(m.node()) {
 			return fitting[0]
 		}
 		return m.selected

@@ -102,8 +102,8 @@ func TestAPutWithoutALeaderNamesTheElection(t *testing.T) {
 	p.Shows("First, 15 ticks and 13 Readies ran, in which n3 was elected. x=1 waits")
 	p.Press(")")
 	p.Lacks("First,")
-	p.Do("settle", "transfer 1")
-	p.Press("m", "a", "enter")
+	p.Do("settle", "change +4 explicit")
+	p.Press("m", "J", "enter")
 	p.Shows("ran until the leader was ready")
 }
 

@@ -189,6 +189,13 @@ func TestEachRowOfTheMenuBeginsWithANodeToWhichItApplies(t *testing.T) {
 	if got := s.M.state.Commands; got[len(got)-1] != "add 1 again" {
 		t.Errorf("the commands are %q", got)
 	}
+	s.Do("settle")
+	s.Press("m")
+	s.Shows("leadership to n2") // n1 is a voter again, but down
+	s.Press("esc")
+	s.Do("change +5 explicit", "settle")
+	s.Press("m")
+	s.Shows("promote n4")
 }
 
 func TestTheKeyRestartsARemovedNode(t *testing.T) {
@@ -235,4 +242,12 @@ func TestViewOneSaysWhoUsesWhichConfiguration(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestTheRingNamesTheNewestDifferenceWhole(t *testing.T) {
+	t.Parallel()
+	s := openLed(t, "nodes=5")
+	s.M.ring = true
+	s.Do("isolate 1", "change ~2", "settle", "add 6", "until 6 in node(3).voters")
+	hasInOrder(t, s.M.View(), "n6 is a voter for n2 n3 n5, not for n1 n4", "n2 is a voter for n1, not for n2,3,4,5")
 }

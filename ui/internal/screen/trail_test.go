@@ -251,7 +251,6 @@ func TestAPauseOfThePlayerKeepsTheLastReady(t *testing.T) {
 	s := afterElection(t, 80, 24)
 	s.Do("put x 1", "until len(messages) == 1 && messages[0].type == \"MsgAppResp\" && node(1).applied == 5 && node(2).applied == 5")
 	s.Press("P")
-	s.Send(func() { s.M.playOn(1) })
 	s.Send(s.M.Pause)
 	if step := s.M.Step(s.M.at); step.Kind != view.KindDeliver {
 		t.Fatalf("the player has paused at %v", step.Kind)

@@ -93,10 +93,10 @@ func raftHasLogged(text string) check {
 
 func narratorSwitchChecks() checks {
 	return checks{
-		"%s applied entry %s; the quorum is still %s.":           haveSwitched(func(before, after string) bool { return before == after }),
-		"%s applied entry %s; the quorum there is joint: %s.":    haveSwitched(func(_, after string) bool { return strings.Contains(after, "and") }),
-		"%s applied entry %s; the quorum there is now %s.":       haveSwitched(func(before, after string) bool { return before != after && !strings.Contains(after, "and") }),
-		"%v has the members of a snapshot, and counts %s.": fact(hasMembersOfSnapshot),
+		"%s applied entry %s; the quorum is still %s.":        haveSwitched(func(before, after string) bool { return before == after }),
+		"%s applied entry %s; the quorum there is joint: %s.": haveSwitched(func(_, after string) bool { return strings.Contains(after, "and") }),
+		"%s applied entry %s; the quorum there is now %s.":    haveSwitched(func(before, after string) bool { return before != after && !strings.Contains(after, "and") }),
+		"%v has the members of a snapshot, and counts %s.":    fact(hasMembersOfSnapshot),
 		"%v has applied entry %s, which removes it.": fact(func(s *statement) bool {
 			quorum, rest := s.loggedConfig(s.nodeID(0), s.lastApplied(s.nodeID(0), 1))
 			return !strings.Contains(quorum, s.text(0)) && !strings.Contains(rest, s.text(0)[1:])

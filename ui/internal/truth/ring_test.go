@@ -98,6 +98,10 @@ func disagreementChecks() checks {
 		"%v is still a voter for %s, not for %s":   differs(votersOf, false),
 		"%v is a learner for %s, not yet for %s":   differs(learnersOf, true),
 		"%v is still a learner for %s, not for %s": differs(learnersOf, false),
+		"%v is a voter for %s, not for %s": fact(func(s *statement) bool {
+			_, isSplit := s.splitBy(votersOf)
+			return isSplit
+		}),
 		"joint for %s, not for %s": fact(func(s *statement) bool {
 			isJoint := func(id view.NodeID) bool { return s.v.Node(id).Up && len(s.v.Node(id).Config.Outgoing) > 0 }
 			return every(parseRingNodes(s.text(0)), isJoint) && !slices.ContainsFunc(parseRingNodes(s.text(1)), isJoint)
@@ -107,23 +111,29 @@ func disagreementChecks() checks {
 
 func learnersOf(c *view.Config) []view.NodeID { return c.Learners }
 
-// differs checks that the first nodes of a text list a member, and that the others do not. With isAdded, the first ones have
-// applied at least as much as the others, and otherwise at most as much.
+// differs checks what splitBy does. With isAdded, the first nodes have applied at least as much as the others, and otherwise
+// at most as much.
 func differs(listed func(*view.Config) []view.NodeID, isAdded bool) check {
 	return fact(func(s *statement) bool {
-		member := parseRingNodes(fmt.Sprint(s.args[0]))[0]
-		var applied [2]uint64
-		for i := range applied {
-			for _, id := range parseRingNodes(s.text(i + 1)) {
-				n := s.v.Node(id)
-				if !n.Up || slices.Contains(listed(n.Config), member) != (i == 0) {
-					return false
-				}
-				applied[i] = max(applied[i], n.Applied)
-			}
-		}
-		return applied[0] == applied[1] || applied[0] > applied[1] == isAdded
+		applied, isSplit := s.splitBy(listed)
+		return isSplit && (applied[0] == applied[1] || applied[0] > applied[1] == isAdded)
 	})
+}
+
+// splitBy reports whether the first nodes of a text list a member, and the others do not. It returns the highest applied index
+// of each side.
+func (s *statement) splitBy(listed func(*view.Config) []view.NodeID) (applied [2]uint64, ok bool) {
+	member := parseRingNodes(fmt.Sprint(s.args[0]))[0]
+	for i := range applied {
+		for _, id := range parseRingNodes(s.text(i + 1)) {
+			n := s.v.Node(id)
+			if !n.Up || slices.Contains(listed(n.Config), member) != (i == 0) {
+				return applied, false
+			}
+			applied[i] = max(applied[i], n.Applied)
+		}
+	}
+	return applied, true
 }
 
 // hasPendingChange reports whether a node has a change with a text that it has not applied.

@@ -1,8 +1,12 @@
 package nodestate
 
 import (
+	"cmp"
+	"slices"
+
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/grid"
 )
 
 // Disagreement is a member whose place differs between the configurations that the running nodes have applied.
@@ -15,10 +19,12 @@ type Disagreement struct {
 	For, NotFor []view.NodeID
 	// IsAdded is set if the node that has applied most is one of For.
 	IsAdded bool
+	// lastLagging is the highest applied index of the nodes that have yet to switch.
+	lastLagging uint64
 }
 
-// Disagreements returns the members of a change that only some nodes have applied. A node without a configuration has no
-// part in them.
+// Disagreements returns the members of a change that only some nodes have applied. Those of the newest change are first.
+// A node without a configuration has no part in them.
 func (m *Members) Disagreements() (all []Disagreement) {
 	var room [view.MaxNodes]*view.Node
 	informed := room[:0]
@@ -37,6 +43,7 @@ func (m *Members) Disagreements() (all []Disagreement) {
 		}
 	}
 	if all != nil {
+		slices.SortStableFunc(all, func(a, b Disagreement) int { return cmp.Compare(b.lastLagging, a.lastLagging) })
 		return all
 	}
 	if d, ok := compareConfigs(informed, 0, func(c *view.Config, _ view.NodeID) bool { return c.Joint() }); ok {
@@ -45,9 +52,17 @@ func (m *Members) Disagreements() (all []Disagreement) {
 	return nil
 }
 
-// Format names the difference. list writes some nodes.
-func (d Disagreement) Format(f *frame.Frame, list func([]view.NodeID) string) string {
+// Format names the difference, with fewer words if that helps it into width columns. list writes some nodes.
+func (d Disagreement) Format(f *frame.Frame, list func([]view.NodeID) string, width int) string {
 	with, without := list(d.For), list(d.NotFor)
+	text := d.formatWhole(f, with, without)
+	if grid.Width(text) > width && d.Member != 0 && !d.IsAboutLearner {
+		return f.F("%v is a voter for %s, not for %s", d.Member, with, without)
+	}
+	return text
+}
+
+func (d Disagreement) formatWhole(f *frame.Frame, with, without string) string {
 	switch {
 	case d.Member == 0:
 		return f.F("joint for %s, not for %s", with, without)
@@ -81,5 +96,10 @@ func compareConfigs(nodes []*view.Node, member view.NodeID, hasPlace func(*view.
 		}
 	}
 	d.Member, d.IsAdded = member, hasPlace(newest.Config, member)
+	for _, n := range nodes {
+		if hasPlace(n.Config, member) != d.IsAdded {
+			d.lastLagging = max(d.lastLagging, n.Applied)
+		}
+	}
 	return d, true
 }

@@ -135,7 +135,7 @@ func (m *Members) drawDisagreements(c grid.Canvas, all []Disagreement) {
 	list := func(ids []view.NodeID) string { return m.f.NodeList(ids, " ") }
 	var parts [][]paint.Piece
 	for _, d := range all {
-		parts = append(parts, []paint.Piece{paint.In(paint.Warn, d.Format(m.f, list))})
+		parts = append(parts, []paint.Piece{paint.In(paint.Warn, d.Format(m.f, list, c.W()-2))})
 	}
 	differences := len(parts)
 	parts = append(parts, m.parts(m.f.Node)...)

@@ -9,10 +9,10 @@ import (
 )
 
 // hidesConfig reports whether an obstacle is named before any that the present configuration has. A wait for the leader is
-// not, unless a pending change matters for the request: the user would wait only to be refused.
+// not, unless a pending change matters for the request: the user would wait only to be refused. Nor is a joint configuration.
 func (o Obstacle) hidesConfig(v *view.View, matters func(raftpb.ConfChangeV2) bool) bool {
 	if o.Remedy != Finish {
-		return o.Exists()
+		return o.Exists() && o.Remedy != ChangeConfig
 	}
 	n := v.Node(v.ClientNode())
 	isInDoubt := n.ID != v.Leader() || n.Config.Joint() || n.Log.Last() > n.RaftApplied()+maxScanned

@@ -49,8 +49,9 @@ func (p *picture) disagreementNotes() (notes []paint.Piece) {
 	if !p.hasLevels() || p.HasOpenQuestion {
 		return nil
 	}
+	const marginAndCutSign = 3
 	for _, d := range p.members.Disagreements() {
-		notes = append(notes, paint.In(paint.Warn, d.Format(p.Frame, p.formatNodes)))
+		notes = append(notes, paint.In(paint.Warn, d.Format(p.Frame, p.formatNodes, p.plan.List.W-marginAndCutSign)))
 	}
 	return notes
 }
