@@ -194,6 +194,9 @@ func (s *Seat) adopt(file classfile.File) error {
 		}
 		if err == nil {
 			g.tell(say.New("Your teacher has given you your earlier place. From now on, use the ssh command in the top row."))
+			if len(p.Open) > 0 {
+				g.tell(say.New("What you have done in the new place is on the screen below. To go on there, leave this screen, which gives up its moves."))
+			}
 			g.replaces = append(g.replaces, file)
 			g.load(p, file)
 		}

@@ -160,6 +160,11 @@ func TestTheTeacherGivesAPlaceBack(t *testing.T) {
 	c.teacher.Press("enter")
 	c.teacher.Shows("who gets the place of student 1?", "student 2")
 	c.teacher.Press("enter")
+	c.teacher.Shows("the place of student 1 · Anna", "give it to student 2")
+	if !c.hall.HasPlace("old") {
+		t.Error("the place is given without a question")
+	}
+	c.teacher.Press("y")
 	now.await("Your teacher has given you your earlier place")
 	if c.hall.HasPlace("old") {
 		t.Error("the old secret still opens the place")
@@ -194,6 +199,27 @@ func TestAPlaceIsGivenOnlyWhileItsStudentIsAway(t *testing.T) {
 	}
 	now.await("your work is restored")
 	now.run("expect tick == 7")
+}
+
+func TestMovesOfTheNewPlaceStayBelowTheGivenOne(t *testing.T) {
+	c := beginAtTask(t)
+	anna := c.join("old")
+	anna.Press("a")
+	anna.Enter("campaign 3")
+	c.restart(anna)
+	now := c.sit("new")
+	now.press("esc", "a")
+	now.await("I hint")
+	now.press(":campaign 2", "enter")
+	now.await("n2 ◆")
+	if err := c.hall.GivePlace(1, 2); err != nil {
+		t.Fatal(err)
+	}
+	now.await("is on the screen below")
+	now.press("esc")
+	now.await("n3 ◆")
+	now.press("q", "y")
+	now.await("n2 ◆")
 }
 
 func TestFilesOfTheNewPlaceStayWithItsStudent(t *testing.T) {
