@@ -150,7 +150,8 @@ var (
 // watchReadies goes from Ready to Ready until the screen says that the cluster is idle.
 func (u *newcomer) watchReadies() {
 	u.T.Helper()
-	for u.press(")"); !strings.Contains(u.picture, u.twin.M.T("The cluster is idle.")); u.press(")") {
+	idle := withoutBlanks(u.twin.M.T("The cluster is idle."))
+	for u.press(")"); !strings.Contains(withoutBlanks(u.picture), idle); u.press(")") {
 		title, caption := readyTitle.FindStringSubmatch(u.picture), u.twin.M.status.Note
 		if title == nil {
 			u.T.Fatalf("the picture has no Ready:\n%s", u.picture)
