@@ -2,6 +2,7 @@ package screen
 
 import (
 	"fmt"
+	"slices"
 
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/pane/offer"
@@ -41,11 +42,13 @@ func listChanges(m *Model, choose func(nodeObstacle) view.NodeID) []Item {
 	}
 	full := Unless(len(unused) > 0, m.T("all nine nodes have been used"))
 	learner, member, voter := choose(offer.Promote), choose(offer.Remove), choose(offer.Transfer)
+	isLearner := func(c *view.Config) bool { return slices.Contains(c.Learners, learner) }
+	isMember := func(c *view.Config) bool { return c.Has(member) }
 	items := []Item{
 		m.warnOrDisable(change, Item{Key: "a", Does: m.F("add %v as a voter", free), Line: fmt.Sprintf("add %d", free), disabled: full}),
 		m.warnOrDisable(change, Item{Key: "l", Does: m.F("add %v as a learner", free), Line: fmt.Sprintf("add %d learner", free), disabled: full}),
-		m.warnOrDisable(offer.Promote(v, learner), Item{Key: "p", Does: m.F("promote %v to a voter", learner), Line: "promote " + v.Word(learner), onNode: true}),
-		m.warnOrDisable(offer.Remove(v, member), Item{Key: "r", Does: m.F("remove %v", member), Line: "remove " + v.Word(member), onNode: true}),
+		m.warnIfFits(isLearner, offer.Promote(v, learner), Item{Key: "p", Does: m.F("promote %v to a voter", learner), Line: "promote " + v.Word(learner), onNode: true}),
+		m.warnIfFits(isMember, offer.Remove(v, member), Item{Key: "r", Does: m.F("remove %v", member), Line: "remove " + v.Word(member), onNode: true}),
 		m.unlessObstacle(offer.Transfer(v, voter), Item{Key: "t", Does: m.F("transfer leadership to %v", voter), Line: "transfer " + v.Word(voter), onNode: true}),
 		m.warnOrDisable(change, Item{Key: "c", Does: m.T("change several members at once"), Line: "change ", Complete: true}),
 		m.unlessObstacle(offer.LeaveJoint(v), Item{Key: "J", Does: m.T("leave the joint configuration"), Line: "leave-joint"}),
@@ -53,9 +56,17 @@ func listChanges(m *Model, choose func(nodeObstacle) view.NodeID) []Item {
 	if id := choose(offer.AddAgain); !offer.AddAgain(v, id).Exists() && !m.mode.Traits().realTime {
 		again := Item{Key: "A", Does: m.F("add the removed %v again", id), Line: "add " + v.Word(id) + " again", onNode: true}
 		again.About = m.T("this is unsafe, because an ID must be used only once; the node needs a restart then")
-		items = append(items, m.warnOrDisable(change, again))
+		items = append(items, m.warnIfFits(func(c *view.Config) bool { return !c.Has(id) }, change, again))
 	}
 	return items
+}
+
+// warnIfFits is warnOrDisable for a request that reaches raft only if it fits the leader's configuration.
+func (m *Model) warnIfFits(fits func(*view.Config) bool, o offer.Obstacle, it Item) Item {
+	if leader := m.view().Node(m.view().Leader()); leader == nil || !fits(leader.Config) {
+		return m.unlessObstacle(o, it)
+	}
+	return m.warnOrDisable(o, it)
 }
 
 // warnOrDisable is unlessObstacle for a change. If raft would turn it into a no-op entry, the user can try that.

@@ -251,3 +251,13 @@ func TestTheRingNamesTheNewestDifferenceWhole(t *testing.T) {
 	s.Do("isolate 1", "change ~2", "settle", "add 6", "until 6 in node(3).voters")
 	hasInOrder(t, s.M.View(), "n6 is a voter for n2 n3 n5, not for n1 n4", "n2 is a voter for n1, not for n2,3,4,5")
 }
+
+func TestATickSaysThatTheLastNodeHasStopped(t *testing.T) {
+	t.Parallel()
+	s := openLed(t, "")
+	s.Do("remove 1", "settle", "crash 2", "crash 3", "restart 1")
+	s.Press(".")
+	if s.Shows("the last running node has stopped", "restarts"); s.M.status.Error {
+		t.Error("the end of the tick is shown as an error")
+	}
+}

@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 
@@ -43,6 +44,22 @@ func (m *Model) TickEndAfter(step int) int {
 }
 
 func goToTick(m *Model, number int) { look(fmt.Sprintf("goto tick %d", number))(m) }
+
+// endsWithLastNode reports whether the last running node has stopped in the steps of a tick, such as by applying its own
+// removal. That is what the tick has done, and no mistake of the user.
+func (m *Model) endsWithLastNode(out Outcome) bool {
+	_, isViolation := errors.AsType[*cluster.Violated](out.Err)
+	isAnyUp := slices.ContainsFunc(m.view().Nodes, func(n *view.Node) bool { return !n.Down() })
+	return subject.GoesByTick(out.Line) && out.Made() > 0 && !isAnyUp && !isViolation && m.problemOf(out) == ""
+}
+
+func (m *Model) sayLastNodeStopped() string {
+	text := m.T("the last running node has stopped, so the clock stands still")
+	if id, _ := m.nodeToRestart(); id != 0 {
+		return m.joined(text, m.howToRestart())
+	}
+	return text
+}
 
 // tickAll begins a tick, and shows what that does to the timers.
 func tickAll(m *Model) {

@@ -21,7 +21,7 @@ func speakOffers(m *moment) {
 		m.listen(topic{asked: fmt.Sprint("offers for ", id), id: id}, func() {
 			v := m.v
 			for _, o := range []offer.Obstacle{offer.Campaign(v, id), offer.Snapshot(v, id), offer.Put(v), offer.LeaveJoint(v),
-				offer.Promote(v, id), offer.Remove(v, id), offer.Transfer(v, id), offer.Read(v, id)} {
+				offer.Promote(v, id), offer.Remove(v, id), offer.Transfer(v, id), offer.Read(v, id), offer.AddAgain(v, id)} {
 				lang.English.Say(o.Why)
 			}
 		})
@@ -69,6 +69,7 @@ func offerChecks() checks {
 		"the configuration is joint":     onLeader(func(_ *statement, c *view.Config) bool { return len(c.Outgoing) > 0 }),
 		"the configuration is not joint": onLeader(func(_ *statement, c *view.Config) bool { return len(c.Outgoing) == 0 }),
 		"%v is not a learner":            fact(func(s *statement) bool { return !slices.Contains(s.v.Node(s.v.Leader()).Config.Learners, s.id) }),
+		"%v was not removed":             fact(func(s *statement) bool { return s.subject().Up || !s.subject().Removed }),
 		"%v is not a member":             onLeader(func(s *statement, c *view.Config) bool { return !c.Has(s.nodeID(0)) }),
 		"%v is the only voter":           onLeader(func(s *statement, c *view.Config) bool { return slices.Equal(votersOf(c), s.nodeIDs(0)) }),
 	}
