@@ -151,8 +151,12 @@ func (q *question) committed() {
 
 // superseded explains an entry that conflicts with committed entries. It says "never" only while Raft's guarantees hold.
 func (q *question) superseded() {
-	_, fault := q.h.Last(q.at, func(_ int, e *view.Event) bool { return e.Kind.VoidsGuarantees() })
-	if fault != nil {
+	hasGuarantees := false // only earlier steps can tell
+	if q.h != nil {
+		_, fault := q.h.Last(q.at, func(_ int, e *view.Event) bool { return e.Kind.VoidsGuarantees() })
+		hasGuarantees = fault == nil
+	}
+	if !hasGuarantees {
 		q.sayFirst(say.New("it conflicts with a committed entry of another term, so its commit would violate safety"))
 		return
 	}
