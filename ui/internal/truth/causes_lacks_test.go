@@ -125,12 +125,35 @@ func (s *statement) acknowledgedBy(c calledIn, peer view.NodeID) (index uint64) 
 	if peer == c.now.ID {
 		return progressOf(c.was, peer).Match
 	}
+	if absent := s.lastStepWithout(c, peer); absent > 0 { // raft forgets the answers of a member that it removes
+		for at := absent + 1; at <= c.View.Step; at++ {
+			m := s.step(at).Message
+			isAnswer := s.step(at).Kind == view.KindDeliver && m.Type == raftpb.MsgAppResp && !m.Reject
+			if isAnswer && m.From == peer && m.To == c.now.ID && m.Term == c.now.Term {
+				index = max(index, m.Index)
+			}
+		}
+		return index
+	}
 	for _, m := range s.answersUpTo(c, raftpb.MsgAppResp, c.now.Term) {
 		if m.From == peer && !m.Reject {
 			index = max(index, m.Index)
 		}
 	}
 	return index
+}
+
+// lastStepWithout returns the last step of a leader's term up to a call in which a peer was no member for it, 0 for none.
+func (s *statement) lastStepWithout(c calledIn, peer view.NodeID) int {
+	for at := c.View.Step; at > 0; at-- {
+		switch n := s.step(at).View.Node(c.now.ID); {
+		case !leads(n) || n.Term != c.now.Term:
+			return 0
+		case !n.Config.Has(peer):
+			return at
+		}
+	}
+	return 0
 }
 
 // acknowledgesInVain reports whether a leader has got an acknowledgement, and has kept its commit index.

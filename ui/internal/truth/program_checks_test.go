@@ -22,6 +22,8 @@ func onlyOfPrograms(c checks) checks { return elsewhere(sortedKeys(c)...) }
 var aboutRaftOnly = []string{
 	"%v must apply configuration changes first", "%v must apply a snapshot first", "%s; it has not applied %s",
 	"%v is not in the configuration that it has applied",
+	"%s applied entry %s; the quorum there is now %s.", "%s applied entry %s; the quorum there is joint: %s.",
+	"%s applied entry %s; the quorum is still %s.", "%v has applied entry %s, which removes it.",
 	"%v is not a voter in the configuration that it has applied, so it cannot ask for votes",
 	"%v cannot ask for votes, because it has not finished applying a snapshot",
 	"%v starts an election, but has not applied %s: raft counts the votes in %s",

@@ -42,13 +42,18 @@ func readyCauseChecks() checks {
 }
 
 // namesADeliveredMessage reports whether the node has got the message of the title while it filled the Ready, which is after
-// it took the Ready before. With a limit on the committed entries of a Ready, an earlier message can be the cause.
+// it took the Ready before. A title without values can name an earlier message, such as with a limit on the size of a Ready,
+// or one of the node's own. The speaker "causes" judges that choice.
 func namesADeliveredMessage(s *statement) bool {
 	title := titleWithCause.FindStringSubmatch(s.rowsWith("Ready")[0])
 	if title == nil { // it had no room
 		return true
 	}
 	s.detail = title[0]
+	hasValues := strings.TrimSpace(title[2]) != ""
+	if !hasValues && s.nodeID(1) == s.id {
+		return true
+	}
 	isFilling := title[1] == "" // the Ready waits
 	for at := s.at; at > 0; at-- {
 		step := s.step(at)
@@ -56,7 +61,7 @@ func namesADeliveredMessage(s *statement) bool {
 			continue
 		}
 		if rd := step.View.Node(s.id).Ready; step.Kind == view.KindTake {
-			if isFilling && s.lab.Settings().CommittedSize == 0 {
+			if isFilling && hasValues {
 				return false
 			}
 			isFilling = isFilling || rd == nil || fmt.Sprint(rd.Number) == title[1]

@@ -80,8 +80,10 @@ func (p ringPicture) isTrueNumber(n *view.Node, name, cell string) bool {
 	if hasChanged && old != "" && !p.hadValue(owner.ID, n.ID, name, old) {
 		return false
 	}
-	return now == want || now == "" && n.Removed || name == "progress" && strings.Replace(now, "repl.", "replicate", 1) == want
+	return now == want || now == "" && n.Removed || name == "progress" && wholeStates.Replace(now) == want
 }
+
+var wholeStates = strings.NewReplacer("repl.", "replicate", "snap.", "snapshot")
 
 func hasPairs(n *view.Node, text string) bool {
 	return every(ringPair.FindAllStringSubmatch(text+" ", -1), func(pair []string) bool { value, _ := n.KV.Get(pair[1]); return value == pair[2] })

@@ -51,9 +51,23 @@ func (v *readyView) causeMessage() (m *view.Message, isOnly bool) {
 	}
 	found := memo.Get(v.Memo, key{v.Step(v.At), v.ReadyNode(), v.rd}, func() cause {
 		call, _ := v.Causes.At(max(v.ReadyAt(), v.Oldest)).LastCall(v.ReadyNode(), v.rd, frame.LookBack)
+		if call.Message == nil || call.Message.From == v.ReadyNode() || !v.isFirstReadyAfter(call.Step) {
+			return cause{}
+		}
 		return cause{call.Message, call.IsOnly}
 	})
 	return found.message, found.isOnly
+}
+
+// isFirstReadyAfter reports whether the node has taken no other Ready between a step and the shown one. Otherwise the values
+// of that step's message belong to the earlier Ready.
+func (v *readyView) isFirstReadyAfter(step int) bool {
+	for at := max(step+1, v.Oldest); at <= v.At; at++ {
+		if s := v.Step(at); s.Kind == view.KindTake && s.Node == v.ReadyNode() {
+			return v.rd != nil && len(v.Ready) > 0 && v.Ready[0].Step == at
+		}
+	}
+	return true
 }
 
 // addCauseWithValues is withCause for a message and its values. An arrow replaces the word "cause" before a value goes, and

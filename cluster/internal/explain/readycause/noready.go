@@ -1,6 +1,7 @@
 package readycause
 
 import (
+	"reflect"
 	"slices"
 
 	"raftviz/cluster/internal/lab/raftcalls"
@@ -65,7 +66,14 @@ func (e *effect) hasTicked() bool {
 func (e *effect) isFruitless() bool {
 	isOfReady := e.step.Kind.IsWork() && e.step.Kind != view.KindDeliver
 	adds := func(c raftcalls.Call) bool { return c.Added != raftcalls.Added{} }
-	return !isOfReady && !slices.ContainsFunc(e.calls, adds) && len(e.sayInputs()) > 0
+	return !isOfReady && !slices.ContainsFunc(e.calls, adds) && e.keepsWork() && len(e.sayInputs()) > 0
+}
+
+// keepsWork reports whether the node's state and its waiting Ready are as before. A node that omits Advance gets no Ready, so
+// its calls do not tell what they have added.
+func (e *effect) keepsWork() bool {
+	keepsState := e.was.Term == e.now.Term && e.was.Commit == e.now.Commit && e.was.Log.Last() == e.now.Log.Last()
+	return keepsState && reflect.DeepEqual(e.was.Waiting, e.now.Waiting)
 }
 
 // hasWork reports whether a Ready waits on a node, or is in progress.
