@@ -111,7 +111,7 @@ func (m *Model) Allows(action string) bool {
 	case keyaction.WhatBreaks: // a task allows the search together with the command "loop"
 		return m.Allows(keyaction.ChangeLoop.Name())
 	case keyaction.Members:
-		return slices.ContainsFunc(memberItems(m), isAllowed)
+		return slices.ContainsFunc(changesOf(m, m.selected), isAllowed)
 	default:
 		return isAllowed(Item{Line: b.line})
 	}

@@ -27,7 +27,8 @@ func TestLeadershipCanBeTransferredToAFollowerOfARemoteLeader(t *testing.T) {
 	}
 }
 
-// walkMenu chooses each row of the menu that `reach` opens, and of its submenus. A row that is on offer must not be refused.
+// walkMenu chooses each row of the menu that `reach` opens, and of its submenus. A row that is on offer must not be refused,
+// unless it warns of that.
 func walkMenu(t *testing.T, path string, reach func() *screen) {
 	first := reach()
 	menu, isMenu := first.M.overlay.(*Menu)
@@ -42,12 +43,17 @@ func walkMenu(t *testing.T, path string, reach func() *screen) {
 		if it.disabled != "" || it.IsHeading || reopens {
 			continue
 		}
-		walkMenu(t, path+" > "+it.Does, func() *screen {
+		choose := func() *screen {
 			s := reach()
 			s.M.overlay.(*Menu).At = i
 			s.Press("enter")
 			return s
-		})
+		}
+		if it.warning != "" && !it.Complete {
+			choose().checkChangeIsReplaced()
+			continue
+		}
+		walkMenu(t, path+" > "+it.Does, choose)
 	}
 }
 

@@ -33,7 +33,7 @@ var promises = map[keyaction.ID]struct {
 		isAtRest := !slices.ContainsFunc(m.view().Nodes, func(n *view.Node) bool { return n.ReadyWaiting || n.Ready != nil })
 		return m.at > before.Step && m.view().Tick <= before.Tick+1 && isAtRest
 	}},
-	keyaction.NextReady: {nil, func(m *Model, before *view.View) bool { return m.at > before.Step && m.Step(m.at).NewReady() != nil }},
+	keyaction.NextReady: {nil, hasTakenReady},
 	keyaction.Step:      {nil, func(m *Model, before *view.View) bool { return m.at == before.Step+1 }},
 	keyaction.Play:      {[]string{"P"}, func(m *Model, before *view.View) bool { return m.at > before.Step }},
 	keyaction.Put:       {[]string{"enter", "enter"}, func(m *Model, before *view.View) bool { return hasAccepted(m, before, view.Proposed) }},
@@ -210,4 +210,13 @@ func TestAKeyOfAnotherKindOfSessionNamesAWayOn(t *testing.T) {
 		s.Press(key)
 		s.Shows(want)
 	}
+}
+
+// hasTakenReady reports whether a key has gone to a Ready with work, to one that was waiting, or from one with only
+// heartbeats to the next one of that tick.
+func hasTakenReady(m *Model, before *view.View) bool {
+	step := m.Step(m.at)
+	wasWaiting := step.Kind == view.KindTake && before.Node(step.Node) != nil && before.Node(step.Node).ReadyWaiting
+	followsHeartbeats := step.Kind == view.KindTake && step.Tick == before.Tick && takesHeartbeats(m.Step(before.Step))
+	return m.at > before.Step && (step.NewReady() != nil || wasWaiting || followsHeartbeats)
 }
