@@ -25,10 +25,13 @@ type addition struct {
 	release string
 	// topics are those of "show", names are those in conditions, and keys are those of arguments such as applied=.
 	commands, roles, topics, names, keys []string
+	// moves are the words in allow= and only=.
+	moves []string
 }
 
 // additions begins with the newest release. `make marks` fails if a word is missing.
 var additions = []addition{
+	{release: "0.14.0", moves: []string{restartApplied}},
 	{release: "0.13.0", keys: []string{"applied"}},
 	{release: "0.12.0", roles: []string{crashedWord}, topics: []string{"readies"}},
 	{
@@ -67,6 +70,8 @@ func (a addition) includes(t *Type, value any) bool {
 	switch text := t.write(value); {
 	case t.names:
 		return slices.ContainsFunc(roles, func(r role) bool { return slices.Contains(a.roles, r.word) && strings.Contains(text, r.placeholder) })
+	case t == permissions, t == actingCommands:
+		return slices.ContainsFunc(strings.Split(text, ","), func(move string) bool { return slices.Contains(a.moves, move) })
 	case t == aTopic:
 		return slices.Contains(a.topics, text)
 	case t.readLine != nil && !t.asTyped:
