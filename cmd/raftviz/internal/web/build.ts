@@ -80,8 +80,13 @@ function picture(name: string) {
   return "data:image/svg+xml," + read(`${root}/docs/pictures/${name}`).replace(/[%#'&\n]/g, (c) => "%" + c.charCodeAt(0).toString(16).padStart(2, "0"));
 }
 
+/** packPicture returns a large picture of the documentation for unpackPicture. */
+function packPicture(name: string): string {
+  return zlib.gzipSync(read(`${root}/docs/pictures/${name}`), { level: 9 }).toString("base64");
+}
+
 function writePage(file: string, parts: Record<string, string>) {
-  parts = { script, style, hash: sha256(script, "base64"), moving: picture("cluster.svg"), still: picture("ready.svg"), ...parts };
+  parts = { script, style, hash: sha256(script, "base64"), moving: packPicture("cluster.svg"), still: picture("ready.svg"), ...parts };
   fs.writeFileSync(`${dist}/${file}`, read("index.html").replace(/{{(\w+)}}/g, (_, name) => parts[name]));
 }
 // The name changes with the content, for caches. Some servers would let the browser unpack a file that ends in .br.

@@ -7,7 +7,10 @@ import { firstVisit, showPlace, visit } from "./address";
 import { connectButtons, showButtons } from "./buttons";
 import { all, element, isFigure, isTouch, language, seen, settings } from "./surroundings";
 import { draw, terminal, themes } from "./terminal";
+import { unpackPicture } from "./picture";
 import type { Actions, Input, Program } from "./protocol";
+
+void unpackPicture(document.querySelector<HTMLImageElement>("#moving"));
 
 /** build.ts defines these. */
 declare const WORKER_SOURCE: string, PROGRAM_BYTES: number;
