@@ -143,6 +143,12 @@ func withMissing(f *frame.Frame, what, since string) []string {
 	if len(missing) == 0 {
 		return []string{what + since, what}
 	}
+	if l := v.Node(v.Leader()); l != nil && l.Up && slices.Contains(missing, l.ID) { // the header names the leader, so it takes its side
+		isUnreached := func(id view.NodeID) bool { return v.Exchange(l.ID, id).Lasting() }
+		if sends(l) && !isUnreached(l.ID) {
+			best, missing = l.ID, v.Where(func(n *view.Node) bool { return l.Config.IsVoter(n.ID) && isUnreached(n.ID) })
+		}
+	}
 	mute := v.Where(func(n *view.Node) bool {
 		return n.Up && !sends(n) && (n.ID == best || slices.Contains(missing, n.ID))
 	})

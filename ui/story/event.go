@@ -5,6 +5,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
+	"raftviz/ui/internal/pane/notate"
 )
 
 // Event returns a short sentence for an event whose own sentence has raft's notation, or leaves out what a newcomer
@@ -57,12 +58,19 @@ func content(m *view.Message) *say.Text {
 	}
 }
 
-// overwrite names the first entry with data that a node loses from an index on. The entry at that index is often the empty
-// one of a leader.
+// overwrite names the entries that a node loses from an index on, and the first one with data among them. It returns nil if
+// none has data.
 func overwrite(was *view.Node, from uint64) *say.Text {
-	for i := from; i <= was.Log.Last(); i++ {
-		if lost := was.Log.Entry(i); lost != nil && len(lost.Data) > 0 {
+	last := was.Log.Last()
+	for i := from; i <= last; i++ {
+		lost := was.Log.Entry(i)
+		switch {
+		case lost == nil || len(lost.Data) == 0:
+		case from == last:
 			return say.New("%v overwrote its log from index %d on, and lost %s", was.ID, from, entry(lost))
+		default:
+			all := notate.Position(was.Log.Term(from), from) + "…" + notate.Position(was.Log.Term(last), last)
+			return say.New("%v overwrote %s in its log, among them %s", was.ID, all, entry(lost))
 		}
 	}
 	return nil

@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/code/differences"
@@ -96,12 +97,13 @@ func skippedIn(s *view.Step) *say.Text {
 
 // saySkipped returns the sentence for a ConfigRejected event of a step, nil if its entry cannot be decoded.
 func saySkipped(s *view.Step, e *view.Event) *say.Text {
-	cc, err := view.DecodeConfChange(e.Subject.(*raftpb.Entry))
+	skipped := e.Subject.(*raftpb.Entry)
+	cc, err := view.DecodeConfChange(skipped)
 	if err != nil {
 		return nil
 	}
 	reason := cmp.Or(lossOfLastVoter(s.View.Node(e.Node).Config, cc.AsV2()), e.Reason)
-	return say.New("%v has skipped %q: %s.", e.Node, view.SayConfChange(cc), reason)
+	return say.New("%v has skipped %q: %s.", e.Node, cluster.Notation{}.SayChange(skipped), reason)
 }
 
 // tellDifference tells of a step after which raftexample would go another way, nil for other steps. It reads no step before

@@ -69,7 +69,7 @@ var signs = []sign{
 	{[]frame.Pane{frame.EventsPane}, "→ ← □ ■", "events: sent, received, written without and with an fsync"},
 	{[]frame.Pane{tablePane}, "n3 #6  ·", "in the table: the sixth Ready of n3, and an empty field"},
 	{[]frame.Pane{tablePane}, readytable.ChangeSign, "in the table: the Ready has a membership change"},
-	{[]frame.Pane{tablePane, frame.FieldsPane}, "×14  +6", "fourteen items in all, and six that are left out"},
+	{[]frame.Pane{tablePane, frame.FieldsPane}, "App ×14  …", "fourteen messages in all; items that are left out"},
 	{nil, "✗", "down, lost, refused or violated"},
 	{nil, "✓ safe", "Raft's safety properties held after every step so far"},
 }

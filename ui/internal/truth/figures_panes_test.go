@@ -111,7 +111,7 @@ func logFigures() []figure {
 	return []figure{
 		cell(`^[▐▕] ?(\d+)`, func(n *view.Node, index uint64) any { return n.Log.Term(index) }),
 		cell(`[▌▏] (\w=\d+) `, func(n *view.Node, index uint64) any {
-			return strings.TrimPrefix(view.DescribeData(n.Log.Entry(index)), "put ")
+			return strings.TrimPrefix(spellChange(n.Log.Entry(index)), "put ")
 		}),
 		mark("commit", func(n *view.Node) uint64 { return n.Commit }),
 		mark("applied", func(n *view.Node) uint64 { return n.Applied }),
@@ -141,7 +141,7 @@ func readyFigures() []figure {
 		field(`^HardState.* term (?:\d+→)?(\d+) `, func(s *sighting) any { return s.ready().Hard.Term }),
 		field(`^HardState.* vote (?:\S+→)?(n\d|—) `, func(s *sighting) any { return idOrDash(view.NodeID(s.ready().Hard.Vote)) }),
 		field(`^HardState.* commit (?:\d+→)?(\d+) `, func(s *sighting) any { return s.ready().Hard.Commit }),
-		field(`^\w*Entries (\d+)/(\d+) `, func(s *sighting) any { return s.findNamedPosition(s.entries()) }),
+		field(`^\w*Entries (\d+)/(\d+) `, func(s *sighting) any { return spaced(s.entries()[0].Term, s.entries()[0].Index) }),
 		field(`^\w*Entries (–) `, func(s *sighting) any { return either(len(s.entries()) == 0, "–", "") }),
 		field(`^CommittedEntries .*[▶▷✗] (kv,|kv|ApplyConfChange) `, func(s *sighting) any {
 			hasPut := slices.ContainsFunc(s.entries(), func(e raftpb.Entry) bool { return !isConfChange(e) && len(e.Data) > 0 })
@@ -221,7 +221,10 @@ func messageFigures() []figure {
 		of(frame.FieldsPane, `#(\d+) (Msg\w+) → (n\d) `, func(m *view.Message) any { return spaced(m.ID, m.Type, m.To) }),
 		of(frame.SpaceTimePane, `^(◀)|(▶) $`, func(m *view.Message) any { return either(m.To < m.From, "◀", "▶") }),
 		of(frame.SpaceTimePane, `App \S+ (?:\S+ )?after (\d+)/(\d+)[ ,]`, func(m *view.Message) any { return spaced(m.LogTerm, m.Index) }),
-		{frame.SpaceTimePane, frame.Message, `─ (\d+)/(\d+)[ …]`, func(s *sighting) any { return s.findNamedPosition(s.message().Entries) }},
+		{frame.SpaceTimePane, frame.Message, `─ (\d+)/(\d+)[ …]`, func(s *sighting) any {
+			first := s.message().Entries[0]
+			return spaced(first.Term, first.Index)
+		}},
 	}
 	for _, pane := range []frame.Pane{frame.MessagesPane, frame.FieldsPane} {
 		all = append(all,
@@ -229,19 +232,6 @@ func messageFigures() []figure {
 			of(pane, ` log (\d+)/(\d+) `, func(m *view.Message) any { return spaced(m.LogTerm, m.Index) }))
 	}
 	return all
-}
-
-// namesChange matches a position that stands before a membership change, in a list that counts its other entries.
-var namesChange = regexp.MustCompile(`\d/\d+ (?:[-+~]n\d|add|remove|learner|change|leave).* (?:\+|and )\d`)
-
-// findNamedPosition returns the position with which a list of entries begins: that of the first one, or of the change that it names.
-func (s *sighting) findNamedPosition(entries []raftpb.Entry) string {
-	named := entries[0]
-	isShownChange := func(e raftpb.Entry) bool { return isConfChange(e) && e.Index == s.number(1) }
-	if i := slices.IndexFunc(entries, isShownChange); i >= 0 && namesChange.MatchString(s.text) {
-		named = entries[i]
-	}
-	return spaced(named.Term, named.Index)
 }
 
 // tableFigures returns the figures of the views progress, kv and events.

@@ -162,7 +162,9 @@ func headerTroubleChecks() checks {
 			missesAll := func(n *view.Node) bool {
 				return n.Up && every(s.nodeIDs(0), func(id view.NodeID) bool { return !arrives(s.v, n.ID, id) || !arrives(s.v, id, n.ID) })
 			}
-			return slices.ContainsFunc(s.v.Nodes, missesAll)
+			l := s.leader() // the header names it, so it is not missing while it runs and sends
+			blamesLeader := l != nil && slices.Contains(s.nodeIDs(0), l.ID) && l.Up && l.Loop.Has(view.Send) && arrives(s.v, l.ID, l.ID)
+			return slices.ContainsFunc(s.v.Nodes, missesAll) && !blamesLeader
 		}),
 		"! %v cannot commit: %s": prediction(func(s *statement) bool { return s.obstacleHolds(1) && s.cannotCommit(s.node(0)) }),
 		"! %v cannot commit":     prediction(func(s *statement) bool { return s.cannotCommit(s.node(0)) }),

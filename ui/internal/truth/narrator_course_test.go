@@ -132,7 +132,7 @@ func countsVotes(s *statement) bool {
 func (s *statement) unappliedChange(l *view.Node, i int) *raftpb.Entry {
 	for index := l.Applied + 1; index <= l.Log.Last(); index++ {
 		if e := l.Log.Entry(index); e != nil && e.Type != raftpb.EntryNormal {
-			if cc, _ := view.DecodeConfChange(e); view.SayConfChange(cc).String() == s.text(i) {
+			if spellChange(e) == s.text(i) {
 				return e
 			}
 		}
@@ -192,8 +192,7 @@ func narratorSkippedChangeChecks() checks {
 			if e.Kind != view.ConfigRejected || e.Node != s.nodeID(0) {
 				return false
 			}
-			cc, err := view.DecodeConfChange(e.Subject.(*raftpb.Entry))
-			return err == nil && view.SayConfChange(cc).String() == s.text(1) && holds(e)
+			return spellChange(e.Subject.(*raftpb.Entry)) == s.text(1) && holds(e)
 		})
 		return e != nil
 	}

@@ -144,8 +144,22 @@ func toldNodeChecks() checks {
 		}),
 		"%v overwrote its log from index %d on, and lost %s": ofToldNode(func(s *statement, was, n *view.Node) bool {
 			from, index := s.number(1), s.toldIndex(2)
-			isLost := nameOf(was.Log.Entry(index)) == s.text(2) && n.Log.Term(index) != was.Log.Term(index)
-			return isLost && was.Log.Term(from) != n.Log.Term(from) && was.Log.Term(from-1) == n.Log.Term(from-1)
+			return index == from && from == was.Log.Last() && s.hasLostFrom(from, was, n)
+		}),
+		"%v overwrote %s in its log, among them %s": ofToldNode(func(s *statement, was, n *view.Node) bool {
+			from, last := s.toldIndex(1), was.Log.Last()
+			coversAll := s.text(1) == fmt.Sprint(was.Log.Term(from), "/", from, "…", was.Log.Term(last), "/", last)
+			return coversAll && s.hasLostFrom(from, was, n)
+		}),
+		"%v has compacted the entries that %v needs next, so it offers a snapshot.": ofToldNode(func(s *statement, _, n *view.Node) bool {
+			return n.Log.Compacted > 0 && progressOf(n, s.nodeID(1)).PendingSnapshot >= n.Log.Compacted
 		}),
 	}
+}
+
+// hasLostFrom reports whether a log differs from an index on, and has lost the entry that the third argument names.
+func (s *statement) hasLostFrom(from uint64, was, n *view.Node) bool {
+	index := s.toldIndex(2)
+	isLost := nameOf(was.Log.Entry(index)) == s.text(2) && n.Log.Term(index) != was.Log.Term(index)
+	return isLost && was.Log.Term(from) != n.Log.Term(from) && was.Log.Term(from-1) == n.Log.Term(from-1)
 }

@@ -113,7 +113,7 @@ func nameOf(e *raftpb.Entry) string {
 	if e.Type == raftpb.EntryNormal && len(e.Data) == 0 {
 		return fmt.Sprintf("the no-op entry %d/%d", e.Term, e.Index)
 	}
-	return fmt.Sprintf("the entry %d/%d (%s)", e.Term, e.Index, say.English(say.Cut(say.New("%s", strings.TrimPrefix(view.DescribeData(e), "put ")), 40)))
+	return fmt.Sprintf("the entry %d/%d (%s)", e.Term, e.Index, say.English(say.Cut(say.New("%s", strings.TrimPrefix(spellChange(e), "put ")), 40)))
 }
 
 func captionChecks() checks {

@@ -41,33 +41,10 @@ func (p ringPicture) listFaults() (all []string) {
 	if title == nil && len(p.v.Messages) == 0 { // an empty list has no title
 		return all
 	}
-	if title != nil && p.f.Level != frame.LessonLevel {
-		return append(all, p.countFaults(title, len(unlisted))...)
+	if title == nil {
+		return append(all, fmt.Sprintf("%d messages are in flight, and the list has no title", len(p.v.Messages)))
 	}
-	ended := 0 // the count also has the lost and the refused messages without a row
-	if title != nil && p.plan.List.H > 1 {
-		ended = int(parseIndex(title[2])) - len(unlisted)
-	}
-	if title == nil || title[1] != fmt.Sprint(len(p.v.Messages)) || ended < 0 || ended > p.countRecentFailures() {
-		all = append(all, fmt.Sprintf("%d messages are in flight, and %d have no row", len(p.v.Messages), len(unlisted)))
-	}
-	return all
-}
-
-// countRecentFailures counts the messages that were lost or have refused, in this tick or in the Ready that is shown.
-func (p ringPicture) countRecentFailures() (count int) {
-	first := p.at
-	for first > p.f.Oldest && (p.f.Step(first).Tick == p.v.Tick || len(p.f.Ready) > 0 && first >= p.f.Ready[0].Step) {
-		first--
-	}
-	for step := first; step <= p.at; step++ {
-		for _, e := range p.f.Step(step).Events {
-			if m, ok := e.Subject.(*view.Message); ok && (e.Kind == view.Lost || e.Kind == view.Dropped || e.Kind == view.Delivered && m.Reject) {
-				count++
-			}
-		}
-	}
-	return count
+	return append(all, p.countFaults(title, len(unlisted))...)
 }
 
 // takeListed reports whether a link has the message of a row. It removes one that is in flight from a list.

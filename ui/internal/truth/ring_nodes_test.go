@@ -145,12 +145,16 @@ func (p ringPicture) isTrueCount(n *view.Node, text string) bool {
 	return !ok || max(int(parseIndex(timer[2]))-int(parseIndex(timer[1])), 1) == left
 }
 
-// ringNodes matches "n1 n2" and "n1,2,3,4".
-const ringNodes = `n\d+(?:(?: n|,)\d+)*`
+// ringNodes matches "n1 n2" and "n1 n3…n7".
+const ringNodes = `n\d+(?:[ …]n\d+)*`
+
+var ringNodeRange = regexp.MustCompile(`(\d+)(?:…n(\d+))?`)
 
 func parseRingNodes(text string) (ids []view.NodeID) {
-	for number := range strings.FieldsFuncSeq(text, func(r rune) bool { return r < '0' || r > '9' }) {
-		ids = append(ids, view.NodeID(parseIndex(number)))
+	for _, found := range ringNodeRange.FindAllStringSubmatch(text, -1) {
+		for id := parseIndex(found[1]); id <= max(parseIndex(found[1]), parseIndex(found[2])); id++ {
+			ids = append(ids, view.NodeID(id))
+		}
 	}
 	return ids
 }

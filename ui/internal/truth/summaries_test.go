@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
@@ -25,18 +25,36 @@ func rangeOfEntries(entries []raftpb.Entry) string {
 	return strings.Join(slices.Compact([]string{positionOfEntry(&entries[0]), positionOfEntry(&entries[len(entries)-1])}), "…")
 }
 
-var changeSigns = strings.NewReplacer("add learner ", "~", "learner ", "~", "add ", "+", "remove ", "-", "update ", "=",
-	"change ", "", " (explicit)", "", " (implicit)", "", "-joint", "")
+// spellChange returns a membership change in words, from its spelling in scripts: "add n4 n5, remove n1 (explicit)". It
+// returns the content of any other entry as it is.
+func spellChange(e *raftpb.Entry) string {
+	steps, isJoint := strings.CutPrefix(view.DescribeData(e), "change ")
+	if !isJoint || !isConfChange(*e) {
+		return view.DescribeData(e)
+	}
+	verbs := map[byte]string{'+': "add", '-': "remove", '~': "add learner", '=': "update"}
+	text, last := "", byte(0)
+	for step := range strings.FieldsSeq(steps) {
+		switch step[0] {
+		case '(':
+			text += " " + step
+		case last:
+			text += " " + step[1:]
+		default:
+			text, last = text+", "+verbs[step[0]]+" "+step[1:], step[0]
+		}
+	}
+	return strings.TrimPrefix(text, ", ")
+}
 
-// signChange returns each form of a membership change in the same spelling: "+n4-n1".
-func signChange(text string) string { return strings.ReplaceAll(changeSigns.Replace(text), " ", "") }
+var optionalWords = strings.NewReplacer("add learner", "learner", " (explicit)", "", " (implicit)", "")
 
 // describes reports whether a text is the content of an entry. Only a put may be cut.
 func describes(text string, e *raftpb.Entry) bool {
 	whole := view.DescribeData(e)
 	switch begin, isCut := strings.CutSuffix(text, "…"); {
 	case isConfChange(*e):
-		return signChange(text) == signChange(whole)
+		return slices.Contains([]string{spellChange(e), optionalWords.Replace(spellChange(e)), "change"}, text)
 	case len(e.Data) == 0:
 		return text == "no-op"
 	case isCut:
@@ -47,39 +65,57 @@ func describes(text string, e *raftpb.Entry) bool {
 
 var (
 	replacedText = regexp.MustCompile(`,? ?replaces(?: (\S+))?$`)
-	spanText     = regexp.MustCompile(`^(\d+/\d+(?:…\d+/\d+)?)(?:: |$)`)
-	restText     = regexp.MustCompile(`(?:^| and )((?:\d+ (?:puts?|no-ops?|entry|entries)(?:, )?)+)$| \+(\d+)(?: more)?$|^×(\d+)$`)
-	countText    = regexp.MustCompile(`(\d+) (put|no-op|entr)`)
+	extentText   = regexp.MustCompile(`^(\d+/\d+(?:…\d+/\d+)?|\d+ entr(?:y|ies))(?: with (.+)|: (\d+) no-ops)?$`)
 	namedText    = regexp.MustCompile(`^(?:(\d+/\d+(?:…\d+/\d+)?) )?(.+)$`)
-	mergedText   = regexp.MustCompile(`^(\D*?) ?(n\d(?:[ ,]n?\d)+)$`)
+	mergedText   = regexp.MustCompile(`^(\D+) (n\d(?: n\d)+)$`)
 )
+
+// isFounder reports whether an entry of a list adds one of the first members.
+func isFounder(e raftpb.Entry, entries []raftpb.Entry) bool {
+	return e.Term == 1 && e.Type == raftpb.EntryConfChange && entries[0].Index == 1
+}
 
 // findEntriesFault checks a list of entries. replaced are those that they overwrite.
 func findEntriesFault(text string, entries, replaced []raftpb.Entry) string {
 	if len(entries) == 0 || isEmptyCell(text) {
 		return faultUnless(len(entries) == 0 && isEmptyCell(text), "only an empty field has the sign for that")
 	}
-	hasChange := slices.ContainsFunc(entries, isConfChange)
-	text, admitsMore := strings.CutSuffix(text, " …")
+	hasChange := slices.ContainsFunc(entries, func(e raftpb.Entry) bool { return isConfChange(e) && !isFounder(e, entries) })
+	isCut := strings.HasSuffix(text, " …")
 	if said := replacedText.FindStringSubmatch(text); said != nil {
-		if replaced == nil || !slices.Contains([]string{"", rangeOfEntries(replaced), fmt.Sprint("×", len(replaced))}, said[1]) {
+		if replaced == nil || !slices.Contains([]string{"", rangeOfEntries(replaced)}, said[1]) {
 			return "it does not replace these entries"
 		}
-		if text = strings.TrimSuffix(text, said[0]); text == "" {
+		if text, replaced = strings.TrimSuffix(text, said[0]), nil; text == "" {
 			return faultUnless(!hasChange, "a membership change is left out before the replaced entries")
 		}
-	} else if admitsMore != (replaced != nil) || admitsMore && !hasChange {
+	} else if replaced != nil && !(isCut && hasChange) {
 		return "the replaced entries are left out"
 	}
-	if span := spanText.FindStringSubmatch(text); span != nil {
-		if span[1] != rangeOfEntries(entries) {
-			return "the range is false"
-		}
-		if text = strings.TrimPrefix(text, span[0]); text == "" {
-			return faultUnless(!hasChange, "a membership change is left out")
-		}
+	if said := extentText.FindStringSubmatch(text); said != nil {
+		return findExtentFault(said, entries, hasChange)
 	}
-	return findItemsFault(text, entries, admitsMore)
+	if text == "…" {
+		return faultUnless(!hasChange, "a membership change is left out")
+	}
+	text, isCut = strings.CutSuffix(text, " …")
+	left, fault := findItemsFault(text, entries)
+	return cmp.Or(fault, faultUnless(isCut == (len(left) > 0 || replaced != nil), "only a list that lacks something has a cut sign"))
+}
+
+// findExtentFault checks a match of extentText: its range or its count covers the whole list.
+func findExtentFault(said []string, entries []raftpb.Entry, hasChange bool) string {
+	switch {
+	case said[1] != rangeOfEntries(entries) && said[1] != view.Entries(len(entries)).String():
+		return "the range or the count is not that of the whole list"
+	case said[3] != "":
+		hasData := slices.ContainsFunc(entries, func(e raftpb.Entry) bool { return isConfChange(e) || len(e.Data) > 0 })
+		return faultUnless(said[3] == fmt.Sprint(len(entries)) && !hasData, "it has not so many no-op entries")
+	case said[2] == "":
+		return faultUnless(!hasChange, "a membership change is left out")
+	}
+	_, fault := findItemsFault(said[2], entries)
+	return fault
 }
 
 func faultUnless(isTrue bool, fault string) string {
@@ -89,72 +125,65 @@ func faultUnless(isTrue bool, fault string) string {
 	return fault
 }
 
-// findItemsFault checks the entries that a text names, and the count of the others.
-func findItemsFault(text string, entries []raftpb.Entry, hasOnlyChanges bool) string {
-	rest := restText.FindStringSubmatch(text)
-	if rest == nil {
-		rest = []string{"", "", "0", ""}
-	}
-	left, named := slices.Clone(entries), []raftpb.Entry(nil)
-	for item := range strings.SplitSeq(strings.TrimSuffix(text, rest[0]), ", ") {
-		if item == "" {
-			continue
+// findItemsFault checks the entries that a text names, and returns the others.
+func findItemsFault(text string, entries []raftpb.Entry) (left []raftpb.Entry, fault string) {
+	left = slices.Clone(entries)
+	var named []raftpb.Entry
+	for items := strings.Split(text, ", "); len(items) > 0; {
+		// A joint change has commas too, so try the most items first.
+		used, first, count := len(items)+1, 0, 0
+		for count == 0 && used > 1 {
+			used--
+			first, count = findNamed(strings.Join(items[:used], ", "), left)
 		}
-		first, count := findNamed(item, left)
 		if count == 0 {
-			return fmt.Sprintf("there is no %q", item)
+			return nil, fmt.Sprintf("there is no %q", items[0])
 		}
 		named = append(named, left[first:first+count]...)
-		left = slices.Delete(left, first, first+count)
+		left, items = slices.Delete(left, first, first+count), items[used:]
 	}
-	return cmp.Or(findRestFault(rest, left), findOrderFault(named, left, hasOnlyChanges))
+	return left, findOrderFault(named, left, entries)
 }
 
 // findNamed returns the place and the number of the last entries that an item stands for.
 func findNamed(item string, entries []raftpb.Entry) (first, count int) {
 	parts := namedText.FindStringSubmatch(item)
-	contents := []string{parts[2]}
+	readings := [][]string{{parts[2]}}
 	if merged := mergedText.FindStringSubmatch(parts[2]); merged != nil {
-		contents = nil
-		for _, id := range parseRingNodes(merged[2]) {
-			contents = append(contents, fmt.Sprint(merged[1], " ", id))
-		}
+		readings = append(readings, say.Each(parseRingNodes(merged[2]), func(id view.NodeID) string { return fmt.Sprint(merged[1], " ", id) }))
 	}
-	matches := func(text string, e raftpb.Entry) bool {
-		return describes(text, &e) || text == "change" && isConfChange(e)
-	}
-	for first = len(entries) - len(contents); first >= 0; first-- {
-		run := entries[first : first+len(contents)]
-		if slices.EqualFunc(contents, run, matches) && (parts[1] == "" || parts[1] == rangeOfEntries(run)) {
-			return first, len(run)
+	matches := func(text string, e raftpb.Entry) bool { return describes(text, &e) }
+	for _, contents := range readings {
+		for first = len(entries) - len(contents); first >= 0; first-- {
+			run := entries[first : first+len(contents)]
+			if slices.EqualFunc(contents, run, matches) && (parts[1] == "" || parts[1] == rangeOfEntries(run)) {
+				return first, len(run)
+			}
 		}
 	}
 	return 0, 0
 }
 
-// findRestFault compares a match of restText with the entries that are not named.
-func findRestFault(rest []string, left []raftpb.Entry) string {
-	total, _ := strconv.Atoi(rest[2] + rest[3])
-	for _, said := range countText.FindAllStringSubmatch(rest[1], -1) {
-		n, _ := strconv.Atoi(said[1])
-		total += n
-		isOfKind := func(e raftpb.Entry) bool {
-			return said[2] == "entr" || !isConfChange(e) && (len(e.Data) == 0) == (said[2] == "no-op")
+// findOrderFault checks that no entry is left out while a less important one is named. Of two puts, the newer one is more
+// important.
+func findOrderFault(named, left, all []raftpb.Entry) string {
+	const change, put, founder, noOp = 0, 1, 2, 3
+	rankOf := func(e raftpb.Entry) int {
+		switch {
+		case isFounder(e, all):
+			return founder
+		case isConfChange(e):
+			return change
+		case len(e.Data) > 0:
+			return put
 		}
-		if count(left, isOfKind) != n {
-			return "it has not " + said[0]
-		}
+		return noOp
 	}
-	return faultUnless(total == len(left), fmt.Sprint(len(left), " entries are left out"))
-}
-
-// findOrderFault checks that no entry is left out while a less important one is named.
-func findOrderFault(named, left []raftpb.Entry, hasOnlyChanges bool) string {
 	for _, shown := range named {
 		isMoreImportant := func(e raftpb.Entry) bool {
-			return isConfChange(e) || len(e.Data) > 0 && (len(shown.Data) == 0 || e.Index > shown.Index)
+			return rankOf(e) < rankOf(shown) || rankOf(e) == put && rankOf(shown) == put && e.Index > shown.Index
 		}
-		if !isConfChange(shown) && (hasOnlyChanges || slices.ContainsFunc(left, isMoreImportant)) {
+		if slices.ContainsFunc(left, isMoreImportant) {
 			return positionOfEntry(&shown) + " is named before something more important"
 		}
 	}
@@ -180,7 +209,7 @@ func weigh(m *view.Message) int {
 }
 
 var (
-	leftOutText = regexp.MustCompile(` \+(\d+)(?: more)?$|^×(\d+)$`)
+	leftOutText = regexp.MustCompile(`(?:^|; )(?:(\d+) (heartbeat|more message|message)s?|…)$`)
 	batchText   = regexp.MustCompile(`^(?:Msg)?(\w+)(?: ×(\d+))?(?: → (` + ringNodes + `))?(?: (✗|✓))?(?: rejected| granted)?,? ?(.*)$`)
 )
 
@@ -191,17 +220,23 @@ func findMessagesFault(text string, direct, afterSave []*view.Message) string {
 	}
 	rest := leftOutText.FindStringSubmatch(text)
 	if rest == nil {
-		return findBatchesFault(text, 0, direct, afterSave)
+		rest = []string{"", "0", ""}
 	}
-	count, _ := strconv.Atoi(rest[1] + rest[2])
-	fault := findBatchesFault(strings.TrimSuffix(text, rest[0]), count, direct, afterSave)
-	if countsEntries := fault != "" && findBatchesFault(text, 0, direct, afterSave) == ""; countsEntries {
-		return ""
+	left, fault := findBatchesFault(strings.TrimSuffix(text, rest[0]), direct, afterSave)
+	isOther := func(m *view.Message) bool { return m.Type != raftpb.MsgHeartbeat }
+	switch {
+	case fault != "":
+		return fault
+	case rest[1] == "":
+		return faultUnless(len(left) > 0, "it has a cut sign, but lacks no message")
+	case rest[2] == "heartbeat" && slices.ContainsFunc(left, isOther):
+		return "not all messages that are left out are heartbeats"
 	}
-	return fault
+	return faultUnless(rest[1] == fmt.Sprint(len(left)), fmt.Sprint(len(left), " messages are left out"))
 }
 
-func findBatchesFault(text string, leftOut int, direct, afterSave []*view.Message) string {
+// findBatchesFault checks the messages that a text names, and returns the others.
+func findBatchesFault(text string, direct, afterSave []*view.Message) (left []*view.Message, fault string) {
 	lists, leastShown := [2][]*view.Message{slices.Clone(direct), slices.Clone(afterSave)}, 0
 	for batch := range strings.SplitSeq(text, "; ") {
 		if batch == "" {
@@ -213,16 +248,14 @@ func findBatchesFault(text string, leftOut int, direct, afterSave []*view.Messag
 		}
 		covered, fault := findCovered(batch, *list)
 		if fault != "" {
-			return fmt.Sprintf("%q: %s", batch, fault)
+			return nil, fmt.Sprintf("%q: %s", batch, fault)
 		}
 		leastShown = max(leastShown, weigh(covered[len(covered)-1]))
 		*list = slices.DeleteFunc(*list, func(m *view.Message) bool { return slices.Contains(covered, m) })
 	}
-	left := slices.Concat(lists[0], lists[1])
-	if slices.ContainsFunc(left, func(m *view.Message) bool { return weigh(m) < leastShown }) {
-		return "a message is left out while a less important one is shown"
-	}
-	return faultUnless(len(left) == leftOut, fmt.Sprint(len(left), " messages are left out"))
+	left = slices.Concat(lists[0], lists[1])
+	isMoreImportant := func(m *view.Message) bool { return weigh(m) < leastShown }
+	return left, faultUnless(!slices.ContainsFunc(left, isMoreImportant), "a message is left out while a less important one is shown")
 }
 
 // findCovered returns the messages that a batch stands for, the most important first.
@@ -308,7 +341,7 @@ func reachesBothEnds(messages []*view.Message, values string) bool {
 
 var (
 	writtenSnapshot = regexp.MustCompile(`^(\d+/\d+)(.*?)( …)?(?: +(\d+) bytes)?$`)
-	shortNodes      = regexp.MustCompile(`,(\d)`)
+	shortNodes      = regexp.MustCompile(`n\d…n\d`)
 )
 
 // findSnapshotFault checks a snapshot. It has all its members, or none, or a sign that some are cut.
@@ -320,7 +353,8 @@ func findSnapshotFault(text string, s *view.Snapshot) string {
 	if said == nil || said[1] != fmt.Sprint(s.Term, "/", s.Index) || said[4] != "" && said[4] != fmt.Sprint(len(s.Data)) {
 		return "its position or its size is false"
 	}
-	members, isCut := strings.TrimSpace(shortNodes.ReplaceAllString(said[2], " n$1")), said[3] != ""
+	spellOut := func(nodes string) string { return strings.Trim(fmt.Sprint(parseRingNodes(nodes)), "[]") }
+	members, isCut := strings.TrimSpace(shortNodes.ReplaceAllStringFunc(said[2], spellOut)), said[3] != ""
 	switch {
 	case members == "", members == "joint" && isCut && s.Config.Joint():
 		return ""

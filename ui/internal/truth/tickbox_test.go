@@ -118,7 +118,7 @@ func listsReadies(s *statement) bool {
 	shown := strings.Count(row, "#")
 	list := "Readies " + strings.Join(want[:shown], ", ")
 	if shown < len(want) {
-		list += fmt.Sprintf(" +%d", len(want)-shown)
+		list += fmt.Sprintf(", %d more", len(want)-shown)
 	}
 	return strings.Contains(row+" ", list+" ")
 }

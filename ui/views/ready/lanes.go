@@ -156,17 +156,14 @@ func (v *readyView) laneState(l *lane, room int, withStage bool) []paint.Piece {
 	return paint.Fitting(room, append([]paint.Piece{paint.In(paint.Accent, queue)}, stall...), stage)
 }
 
-// queueNumbers returns the numbers of the Readies in a queue, each with a blank behind it. If they do not fit, it counts
-// the last ones: "#7 #9 +3 ".
+// queueNumbers returns the numbers of the Readies in a queue, each with a blank behind it. If they do not fit, it leaves out
+// those before the last one: "#7 #9 … #14 ".
 func queueNumbers(queue []view.Responses, room int) string {
 	text := ""
 	for i, r := range queue {
-		number, rest := fmt.Sprintf("#%d ", r.Ready.Number), ""
-		if i+1 < len(queue) {
-			rest = fmt.Sprintf("+%d ", len(queue)-i-1)
-		}
-		if i > 0 && len(text+number+rest) > room {
-			return fmt.Sprintf("%s+%d ", text, len(queue)-i)
+		number, rest := fmt.Sprintf("#%d ", r.Ready.Number), fmt.Sprintf("… #%d ", queue[len(queue)-1].Ready.Number)
+		if isInner := i > 0 && i+1 < len(queue); isInner && grid.Width(text+number+rest) > room {
+			return text + rest
 		}
 		text += number
 	}

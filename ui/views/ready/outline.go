@@ -72,7 +72,9 @@ func (v *readyView) waitingMessages(name view.ReadyPart, counts view.MessageCoun
 	d := field{name: name}
 	if len(counts) > 0 {
 		d.fit = func(width int) []paint.Piece {
-			return notate.PaintWaiting(v.Frame, v.node.ID, name, width, func() cluster.NotationText { return v.notation.WaitingMessages(counts, width) })
+			return notate.PaintWaiting(v.Frame, v.node.ID, name, width, func() cluster.NotationText {
+				return v.notation.WaitingMessagesOf(v.node, counts, width)
+			})
 		}
 	}
 	return d

@@ -29,7 +29,7 @@ func drawBreakpoints(f *frame.Frame, c grid.Canvas) grid.Canvas {
 		}
 	}
 	if left := len(f.Breakpoints) - count; left > 0 {
-		pieces = append(pieces, paint.Label(fmt.Sprintf("+%d ", left)))
+		pieces = append(pieces, paint.Label(f.F("%d more", left)+" "))
 	}
 	x := paint.WriteRight(c, c.W(), 0, pieces...)
 	f.Hit(frame.NoPane, c, grid.Rect{X: x, W: c.W() - x, H: 1}, frame.Item{Kind: frame.Press, Name: keyaction.Breakpoint.Name()})

@@ -8,7 +8,6 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
-	"raftviz/kv"
 )
 
 // list is some entries in their order. It reads them from a slice, or else from a log without a copy.
@@ -40,9 +39,8 @@ type census struct {
 	// changes has the places of the membership changes in the list, in their order. newest has those of the last maxNamed
 	// entries with other data, the newest first.
 	changes, newest []int
-	// data counts all entries with other data. hasForeignData is set if not all of them are known to be puts.
-	data, noOps    int
-	hasForeignData bool
+	// data counts all entries with other data.
+	data, noOps int
 }
 
 func (l list) count() (c census) {
@@ -58,7 +56,6 @@ func (l list) count() (c census) {
 			c.noOps++
 		default:
 			c.data++
-			c.hasForeignData = c.hasForeignData || !kv.IsOwnPut(e.Data)
 			if len(c.newest) < maxNamed {
 				c.newest = append(c.newest, i)
 			}

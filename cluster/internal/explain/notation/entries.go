@@ -9,7 +9,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-// Entries returns a list of entries: "2/5 a=1, 2/6 b=2", "2/8 remove n1 and 6 puts", "2/5…2/11".
+// Entries returns a list of entries: "2/5 a=1, 2/6 b=2", "2/5…2/11 with remove n1", "2/5…2/11".
 //
 // If the list is the field Entries of a Ready, pass the node that will save them as saver, in its state before it takes that
 // Ready. The text then also says which stored entries they replace. Pass nil for any other list.
@@ -30,17 +30,18 @@ func (w Writer) fitEntries(l list, saver *view.Node, width int) Text {
 	if old, ok := findReplaced(saver, l.at(0)); ok {
 		return s.fitReplacing(old, width)
 	}
-	return w.fit(width, s.withData(width), s.withChanges(), s.withSomeChanges(), s.withCounts())
+	return w.fit(width, s.withAll(width), s.withSome(width), s.withOnlyChanges(), s.withNone())
 }
 
-// summary writes the forms of a list of entries. Its methods named with… return them, by the least important item that they
-// still name.
+// summary writes the forms of a list of entries. Its methods named with… return them, by the entries that they still name.
 type summary struct {
 	Writer
 	list
 	census
 	// merged has the membership changes, in their order.
 	merged []change
+	// news is merged without the first members, unless the list has nothing else.
+	news []change
 }
 
 func (w Writer) summarize(l list) *summary {
@@ -50,186 +51,164 @@ func (w Writer) summarize(l list) *summary {
 			s.merged = append(s.merged, change{first: e, last: e})
 		}
 	}
+	s.news = s.merged
+	if len(s.merged) > 0 && s.merged[0].addsFirstMembers() && s.merged[0].last != l.at(l.len()-1) {
+		s.news = s.merged[1:]
+	}
 	return s
 }
 
-// writeSpan returns the range of all entries. It is nil for those of a proposal, which have no positions yet.
-func (s *summary) writeSpan() Text {
+// writeExtent returns the range of all entries. Those of a proposal have no positions yet, so it counts them.
+func (s *summary) writeExtent() Text {
 	if s.at(0).Index == 0 {
-		return nil
+		return s.countEntries(s.len())
 	}
 	return writeRange(positionOf(s.at(0)), positionOf(s.at(s.len()-1)))
 }
 
+func (w Writer) countEntries(count int) Text { return minor(w.Say(view.Entries(count))) }
+
 const (
 	// minEntryWidth is the width of the shortest entry in a list: "2/5 x=1, ".
 	minEntryWidth = 9
+	// minContentWidth is the same without the position: "x=1, ".
+	minContentWidth = 5
 	// usualDataWidth is the width to which a list cuts long values, before it leaves out entries.
 	usualDataWidth = 14
 	// maxNamedNoOps is the most no-op entries that a list names. More of them are a fill.
 	maxNamedNoOps = 3
 )
 
-// withData returns the forms that name all membership changes and some other entries.
-func (s *summary) withData(width int) ladder {
+// withAll returns the forms that name each entry.
+func (s *summary) withAll(width int) ladder {
 	return func(yield func(Text) bool) {
-		if len(s.changes) > maxNamed {
-			return
-		}
 		if s.len() == 1 && len(s.changes) == 0 && s.at(0).Index > 0 {
 			yield(s.Entry(s.at(0), width))
 			return
 		}
-		if canNameAll := s.data <= maxNamed && s.noOps <= maxNamedNoOps; canNameAll && s.data+s.noOps <= width/minEntryWidth+1 {
-			others := s.findOthers()
-			if !yield(s.name(others, width)) || !yield(s.name(others, usualDataWidth)) {
-				return
-			}
+		isTooLong := max(len(s.changes), s.data) > maxNamed || s.noOps > maxNamedNoOps
+		if isTooLong || s.data+s.noOps > width/minEntryWidth+1 {
+			return
 		}
-		for count := min(len(s.newest), width/minEntryWidth); count > 0; count-- {
-			named := s.addRest(s.name(s.newest[:count], usualDataWidth), s.data-count)
-			if !yield(join(": ", s.writeSpan(), named)) {
-				return
-			}
+		if yield(s.nameAll(width, false)) && yield(s.nameAll(usualDataWidth, false)) {
+			yield(s.nameAll(usualDataWidth, true))
 		}
 	}
 }
 
-// findOthers returns the places of the entries that are no membership changes.
-func (s *summary) findOthers() (places []int) {
-	for i := range s.len() {
-		if !isChange(s.at(i)) {
-			places = append(places, i)
-		}
-	}
-	return places
-}
-
-// name lists the membership changes and the entries at some other places, in the order of the log.
-func (s *summary) name(places []int, dataWidth int) Text {
+// nameAll lists all entries with their positions. isShort is as in writeChange.
+func (s *summary) nameAll(dataWidth int, isShort bool) Text {
 	var texts []Text
+	add := func(first, last *raftpb.Entry, content Text) {
+		if first.Index > 0 {
+			content = join(" ", writeRange(positionOf(first), positionOf(last)), content)
+		}
+		texts = append(texts, content)
+	}
 	changes := s.merged
-	for _, i := range slices.Sorted(slices.Values(places)) {
-		e := s.at(i)
-		for ; len(changes) > 0 && changes[0].first.Index < e.Index; changes = changes[1:] {
-			texts = append(texts, s.changeForms(changes[0])[wholeChange])
+	for i := range s.len() {
+		if e := s.at(i); !isChange(e) {
+			add(e, e, s.Content(e, max(dataWidth, usualDataWidth)))
+		} else if c := changes[0]; c.last == e {
+			add(c.first, c.last, s.writeChange(c, isShort))
+			changes = changes[1:]
 		}
-		text := s.Content(e, max(dataWidth, usualDataWidth))
-		if e.Index > 0 {
-			text = join(" ", writeRange(positionOf(e), positionOf(e)), text)
-		}
-		texts = append(texts, text)
 	}
-	return join(", ", append(texts, s.nameChanges(changes, wholeChange))...)
+	return join(", ", texts...)
 }
 
-func (s *summary) nameChanges(changes []change, level int) Text {
-	return join(", ", say.Each(changes, func(c change) Text { return s.changeForms(c)[level] })...)
-}
-
-// addRest counts the no-op entries, and so many entries with data, behind the named ones: "… and 6 puts".
-func (s *summary) addRest(named Text, data int) Text {
-	rest := s.countByKind(data)
-	if rest == nil {
-		return named
-	}
-	return slices.Concat(named, minor(s.phrase(" and ")), rest)
-}
-
-// countByKind returns "6 puts, 1 no-op".
-func (s *summary) countByKind(data int) Text {
-	count := func(n int, one, many *say.Text) Text {
-		switch n {
-		case 0:
-			return nil
-		case 1:
-			return minor(s.Say(one))
-		}
-		return minor(s.Say(many))
-	}
-	if all := data + s.noOps; s.hasForeignData {
-		return count(all, view.Entries(1), view.Entries(all))
-	}
-	puts := count(data, say.New("1 put"), say.New("%d puts", data))
-	return join(", ", puts, count(s.noOps, say.New("1 no-op"), say.New("%d no-ops", s.noOps)))
-}
-
-// withChanges returns the forms that name all membership changes, and count the other entries.
-func (s *summary) withChanges() ladder {
+// withSome returns the range of all entries with the most important ones: "2/5…2/11 with remove n1, f=6". The oldest puts go
+// first, and then the oldest membership changes.
+func (s *summary) withSome(width int) ladder {
 	return func(yield func(Text) bool) {
-		if len(s.changes) == 0 || len(s.changes) > maxNamed {
+		if s.len() == 1 {
 			return
 		}
-		rest := s.data + s.noOps
-		counted := s.addRest(s.nameChanges(s.merged, wholeChange), s.data)
-		if rest > 0 && (!yield(join(": ", s.writeSpan(), counted)) || !yield(counted)) {
-			return
+		changes, places := s.news, s.newest[:min(len(s.newest), max(width, 0)/minContentWidth)]
+		if len(s.changes) > maxNamed {
+			places = nil
 		}
-		for level := range changeLevels {
-			if !yield(join(" ", s.nameChanges(s.merged, level), leftOut(rest))) {
+		if len(changes)+s.data == 0 { // nothing is more important than the first members
+			changes = s.merged
+		}
+		start := join(" ", s.writeExtent(), minor(s.phrase("with")))
+		for len(changes)+len(places) > 0 {
+			if !yield(join(" ", start, s.nameSome(changes, places))) {
 				return
 			}
+			if len(places) > 0 {
+				places = places[:len(places)-1]
+			} else {
+				changes = changes[1:]
+			}
 		}
 	}
 }
 
-// withSomeChanges returns the forms that lack the oldest membership changes, or their nodes.
-func (s *summary) withSomeChanges() ladder {
+// nameSome lists some membership changes, and then the entries at some places, of which the newest is first.
+func (s *summary) nameSome(changes []change, places []int) Text {
+	texts := say.Each(changes, func(c change) Text { return s.writeChange(c, true) })
+	for _, i := range slices.Backward(places) {
+		texts = append(texts, s.Content(s.at(i), usualDataWidth))
+	}
+	return join(", ", texts...)
+}
+
+// withOnlyChanges returns the forms that name the newest membership change without a position: "remove n1 …".
+func (s *summary) withOnlyChanges() ladder {
 	return func(yield func(Text) bool) {
-		for first := 1; first < len(s.merged); first++ {
-			rest := s.len()
-			for _, c := range s.merged[first:] {
-				rest -= c.count()
-			}
-			for level := shortChange; level < changeLevels; level++ {
-				if !yield(join(" ", s.nameChanges(s.merged[first:], level), leftOut(rest))) {
-					return
-				}
-			}
+		if len(s.news) == 0 {
+			return
 		}
-		if len(s.changes) > 0 {
-			yield(join(" ", rare("change"), leftOut(s.len()-1)))
+		var rest Text
+		newest := s.news[len(s.news)-1]
+		if newest.first != s.at(0) || newest.last != s.at(s.len()-1) {
+			rest = cutSign
 		}
+		if !yield(join(" ", s.writeChange(newest, true), rest)) || newest.addsFirstMembers() {
+			return
+		}
+		if s.len() > 1 {
+			rest = cutSign
+		}
+		yield(join(" ", rare(anyChange), rest))
 	}
 }
 
-// withCounts returns the forms that name no entry.
-func (s *summary) withCounts() ladder {
-	var forms []Text
-	if len(s.changes) == 0 {
-		forms = append(forms, join(": ", s.writeSpan(), s.countByKind(s.data)))
+// withNone returns the forms that name no entry. A single entry keeps its position at any width.
+func (s *summary) withNone() ladder {
+	forms := []Text{s.writeExtent()}
+	if s.len() > 1 && s.noOps == s.len() {
+		forms = slices.Insert(forms, 0, join(": ", forms[0], minor(s.phrase("%d no-ops", s.noOps))))
 	}
-	if span := s.writeSpan(); span != nil {
-		forms = append(forms, span)
-	}
-	if s.len() > 1 || s.at(0).Index == 0 {
-		forms = append(forms, minor(times(s.len())))
+	if s.len() > 1 {
+		forms = append(forms, s.countEntries(s.len()), cutSign)
 	}
 	return slices.Values(forms)
+}
+
+// addToEach returns the forms with a text behind each.
+func addToEach(forms ladder, separator string, text Text) ladder {
+	return func(yield func(Text) bool) {
+		for form := range forms {
+			if !yield(join(separator, form, text)) {
+				return
+			}
+		}
+	}
 }
 
 // fitReplacing returns the entries with those that they replace. Only a membership change is more important than these.
 func (s *summary) fitReplacing(old replaced, width int) Text {
 	note := rare(s.phrase("replaces %s", writeRange(old.first, old.last).String()))
-	short := note
-	if count := int(old.last.index-old.first.index) + 1; count > 1 {
-		short = rare(s.phrase("replaces %s", times(count)))
+	room := width - s.measure(note) - len(", ")
+	all, some := addToEach(s.withAll(room), ", ", note), addToEach(s.withSome(room), ", ", note)
+	if len(s.news) > 0 {
+		cut := join(" ", s.writeChange(s.news[len(s.news)-1], true), cutSign)
+		short := slices.Values([]Text{cut, join(" ", rare(anyChange), cutSign)})
+		return s.fit(width, all, some, addToEach(s.withOnlyChanges(), ", ", note), short, s.withNone())
 	}
-	add := func(forms ladder, separator string, note Text) ladder {
-		return func(yield func(Text) bool) {
-			for form := range forms {
-				if !yield(join(separator, form, note)) {
-					return
-				}
-			}
-		}
-	}
-	whole := add(s.withData(width-s.measure(note)-len(", ")), ", ", note)
-	if len(s.changes) > 0 {
-		cut := minor("…")
-		return s.fit(width, whole, add(s.withChanges(), ", ", note), add(s.withChanges(), ", ", short),
-			add(s.withChanges(), " ", cut), add(s.withSomeChanges(), " ", cut), s.withCounts())
-	}
-	alone := slices.Values([]Text{note, short, rare(s.phrase("replaces"))})
-	return s.fit(width, whole, add(s.withCounts(), ", ", note), add(s.withCounts(), " ", note), add(s.withCounts(), " ", short), alone, s.withCounts())
+	extent := s.writeExtent()
+	short := []Text{join(", ", extent, note), join(" ", extent, note), note, rare(s.phrase("replaces"))}
+	return s.fit(width, all, some, slices.Values(short), s.withNone())
 }

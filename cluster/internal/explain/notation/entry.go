@@ -1,7 +1,6 @@
 package notation
 
 import (
-	"slices"
 	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -20,8 +19,7 @@ func isNoOp(e *raftpb.Entry) bool { return e.Type == raftpb.EntryNormal && len(e
 // Entry returns "2/5 x=1", and without room "2/5". A membership change gives up its position first: "remove n1".
 func (w Writer) Entry(e *raftpb.Entry, width int) Text {
 	if isChange(e) {
-		forms := w.changeForms(change{first: e, last: e})
-		return w.fit(width, slices.Values(append(forms[:], writeRange(positionOf(e), positionOf(e)))))
+		return w.Entries([]raftpb.Entry{*e}, nil, width)
 	}
 	at := writeRange(positionOf(e), positionOf(e))
 	return join(" ", at, w.Content(e, width-w.measure(at)-1))
@@ -32,7 +30,8 @@ func (w Writer) SayEntry(e *raftpb.Entry, width int) *say.Text {
 	at, whole := w.Position(e.Term, e.Index), view.SayData(e)
 	content := whole
 	switch {
-	case e.Type != raftpb.EntryNormal:
+	case isChange(e):
+		content = w.SayChange(e)
 	case len(e.Data) == 0:
 		return say.New("the no-op entry %s", at)
 	default:
@@ -43,13 +42,16 @@ func (w Writer) SayEntry(e *raftpb.Entry, width int) *say.Text {
 
 // Content returns an entry without its position: "x=1", "no-op", "remove n1". It returns nil if nothing of it fits.
 func (w Writer) Content(e *raftpb.Entry, width int) Text {
-	text := strings.TrimPrefix(w.Data(e), "put ")
-	switch {
-	case isChange(e):
-		words := w.changeWords(change{first: e, last: e})
-		if i := slices.IndexFunc(words[:], func(text string) bool { return w.Width(text) <= width }); i >= 0 {
-			return rare(words[i])
+	if isChange(e) {
+		whole := w.spellChange(e)
+		for _, text := range [...]string{whole, shortenChange.Replace(whole), anyChange} {
+			if w.Width(text) <= width {
+				return rare(text)
+			}
 		}
+		return nil
+	}
+	switch text := strings.TrimPrefix(w.Data(e), "put "); {
 	case w.Width(text) <= width:
 		return plain(text)
 	case width >= minCutData && !isNoOp(e):
@@ -58,71 +60,87 @@ func (w Writer) Content(e *raftpb.Entry, width int) Text {
 	return nil
 }
 
+// anyChange stands for a membership change whose nodes have no room.
+const anyChange = "change"
+
+var verbs = map[raftpb.ConfChangeType]string{
+	raftpb.ConfChangeAddNode: "add", raftpb.ConfChangeRemoveNode: "remove", raftpb.ConfChangeUpdateNode: "update",
+	raftpb.ConfChangeAddLearnerNode: "add learner",
+}
+
+// transitions has the words behind a joint change. The usual transition has none.
+var transitions = map[raftpb.ConfChangeTransition]string{
+	raftpb.ConfChangeTransitionJointExplicit: " (explicit)", raftpb.ConfChangeTransitionJointImplicit: " (implicit)",
+}
+
+var shortenChange = strings.NewReplacer("add learner", "learner", " (explicit)", "", " (implicit)", "")
+
+// SayChange names a membership change in a sentence, as Content does.
+func (Writer) SayChange(e *raftpb.Entry) say.Sayer {
+	return say.Func(func(p say.Printer) string { return ForPrinter(p).spellChange(e) })
+}
+
+// spellChange returns a membership change in words: "add n4 n5, remove n1 (explicit)".
+func (w Writer) spellChange(e *raftpb.Entry) string {
+	cc, err := view.DecodeConfChange(e)
+	if err != nil || len(cc.AsV2().Changes) == 0 {
+		return w.Data(e)
+	}
+	return w.spellSteps(cc.AsV2().Changes) + transitions[cc.AsV2().Transition]
+}
+
+// spellSteps returns the steps of a change. Neighbours of the same type share their verb.
+func (w Writer) spellSteps(steps []raftpb.ConfChangeSingle) string {
+	var parts []string
+	for i, step := range steps {
+		if i == 0 || step.Type != steps[i-1].Type {
+			parts = append(parts, verbs[step.Type])
+		}
+		parts[len(parts)-1] += " " + w.Say(view.NodeID(step.NodeID))
+	}
+	return strings.Join(parts, ", ")
+}
+
 // change is a membership change, or several consecutive ones that differ only in their node.
 type change struct {
 	first, last *raftpb.Entry
-	// nodes has the node of each entry if there are several.
-	nodes []view.NodeID
+	// steps has the step of each entry if there are several.
+	steps []raftpb.ConfChangeSingle
 }
 
-func (c change) count() int { return max(len(c.nodes), 1) }
-
 // decodeSimple returns the change of an entry, if it is for one node and not joint.
-func decodeSimple(e *raftpb.Entry) (cc raftpb.ConfChange, ok bool) {
-	return cc, e.Type == raftpb.EntryConfChange && cc.Unmarshal(e.Data) == nil
+func decodeSimple(e *raftpb.Entry) (step raftpb.ConfChangeSingle, ok bool) {
+	var cc raftpb.ConfChange
+	ok = e.Type == raftpb.EntryConfChange && cc.Unmarshal(e.Data) == nil
+	return raftpb.ConfChangeSingle{Type: cc.Type, NodeID: cc.NodeID}, ok
 }
 
 // extend adds an entry to the change if that can stand for it too, and reports whether it has.
 func (c *change) extend(e *raftpb.Entry) bool {
 	last, wasSimple := decodeSimple(c.last)
 	next, isSimple := decodeSimple(e)
-	if follows := e.Index == c.last.Index+1; !follows || !wasSimple || !isSimple || next.Type != last.Type {
+	follows := e.Index == c.last.Index+1 && e.Term == c.last.Term
+	if hasSameVerb := wasSimple && isSimple && next.Type == last.Type; !follows || !hasSameVerb {
 		return false
 	}
-	if c.nodes == nil {
-		c.nodes = []view.NodeID{view.NodeID(last.NodeID)}
+	if c.steps == nil {
+		c.steps = []raftpb.ConfChangeSingle{last}
 	}
-	c.last, c.nodes = e, append(c.nodes, view.NodeID(next.NodeID))
+	c.last, c.steps = e, append(c.steps, next)
 	return true
 }
 
-// signs has the short forms of the verbs, as the command "change" has them.
-var signs = map[raftpb.ConfChangeType]string{
-	raftpb.ConfChangeAddNode: "+", raftpb.ConfChangeRemoveNode: "-", raftpb.ConfChangeUpdateNode: "=", raftpb.ConfChangeAddLearnerNode: "~",
-}
+// addsFirstMembers reports whether the change is the beginning of each log, which raft's Bootstrap writes.
+func (c change) addsFirstMembers() bool { return positionOf(c.first) == position{1, 1} }
 
-// shortenJoint leaves only the nodes and their signs of "change +n4 -n1 (explicit)".
-var shortenJoint = strings.NewReplacer("change ", "", " (explicit)", "", " (implicit)", "")
-
-// changeWords returns a change without its position, from long to short.
-func (w Writer) changeWords(c change) [3]string {
-	whole := w.Data(c.first)
-	cc, isSimple := decodeSimple(c.first)
-	if !isSimple {
-		short := shortenJoint.Replace(whole)
-		return [...]string{whole, short, strings.TrimSuffix(strings.ReplaceAll(short, " ", ""), "-joint")}
+// writeChange returns a change without its position. The short form has "learner n4" for "add learner n4".
+func (w Writer) writeChange(c change, isShort bool) Text {
+	text := w.spellSteps(c.steps)
+	if c.steps == nil {
+		text = w.spellChange(c.first)
 	}
-	nodes := c.nodes
-	if nodes == nil {
-		nodes = []view.NodeID{view.NodeID(cc.NodeID)}
+	if isShort {
+		text = shortenChange.Replace(text)
 	}
-	verb, names := strings.TrimSuffix(whole, w.Say(nodes[0])), w.Nodes(nodes, false)
-	return [...]string{verb + names, strings.Replace(verb, "add learner", "learner", 1) + names, signs[cc.Type] + w.Nodes(nodes, true)}
-}
-
-// The forms of a change.
-const (
-	wholeChange  = iota // 2/8 add learner n4
-	shortChange         // 2/8 learner n4
-	bareChange          // learner n4
-	signedChange        // ~n4
-	changeLevels
-)
-
-func (w Writer) changeForms(c change) [changeLevels]Text {
-	words, at := w.changeWords(c), writeRange(positionOf(c.first), positionOf(c.last))
-	if c.first.Index == 0 { // a proposal has no position yet
-		at = nil
-	}
-	return [...]Text{join(" ", at, rare(words[0])), join(" ", at, rare(words[1])), rare(words[1]), rare(words[2])}
+	return rare(text)
 }

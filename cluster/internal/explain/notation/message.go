@@ -85,12 +85,12 @@ func (w Writer) writeCarried(entries []raftpb.Entry) (forms []string) {
 	return slices.Compact(forms)
 }
 
-// Carried returns the entries of a message. It writes "7 entries" even if that is wider than width, because "×7" would be
-// read as seven messages.
+// Carried returns the entries of a message. It writes "7 entries" even if that is wider than width, because a bare "…" would
+// hide that the message has any.
 func (w Writer) Carried(entries []raftpb.Entry, width int) Text {
 	text := w.Entries(entries, nil, width)
-	if text.String() == times(len(entries)) {
-		return minor(w.Say(view.Entries(len(entries))))
+	if slices.Equal(text, cutSign) {
+		return w.countEntries(len(entries))
 	}
 	return text
 }

@@ -23,15 +23,29 @@ func (w Writer) WaitingMessages(counts view.MessageCounts, width int) Text {
 	return w.fitBatches(countedBatches(counts), width)
 }
 
+// WaitingMessagesOf is WaitingMessages for a node. It adds the position of a snapshot, which the node's progress has.
+func (w Writer) WaitingMessagesOf(n *view.Node, counts view.MessageCounts, width int) Text {
+	batches := countedBatches(counts)
+	for i := range batches {
+		if b := &batches[i]; b.name == raftpb.MsgSnap && b.count == 1 {
+			index := n.ProgressOf(b.to[0]).PendingSnapshot
+			if at := (position{n.Log.Term(index), index}); at.term != 0 {
+				b.values = values{snapshotPayload, at, at}
+			}
+		}
+	}
+	return w.fitBatches(batches, width)
+}
+
 // detail says how a batch is written. Each one is shorter than the one before.
 type detail int
 
 const (
-	withPrefix  detail = iota // MsgAppResp → n3 ✓ up to 5
-	withValues                // AppResp → n3 ✓ up to 5
-	withNames                 // App ×4 → n1 n2
-	withNumbers               // App ×4 → n1,2
-	withCount                 // App ×4
+	withPrefix detail = iota // MsgAppResp → n3 ✓ up to 5
+	withValues               // AppResp → n3 ✓ up to 5
+	withNames                // App ×4 → n1 n2
+	withRanges               // App ×8 → n1…n4
+	withCount                // App ×4
 )
 
 // Narrower lists leave out "Msg", and the values. So the rows of a narrow column all look alike.
@@ -56,7 +70,7 @@ func (w Writer) withReceivers(batches []batch, first detail) ladder {
 	return func(yield func(Text) bool) {
 		for kept := len(batches); kept > 0; kept = dropLast(batches[:kept]) {
 			for d := first; d < withCount; d++ {
-				if !yield(join(" ", w.writeBatches(batches[:kept], d), leftOut(countMessages(batches[kept:])))) {
+				if !w.yieldKept(yield, batches, kept, d) {
 					return
 				}
 			}
@@ -82,16 +96,43 @@ func compareBools(a, b bool) int {
 	return -1
 }
 
-// withoutReceivers returns the forms for a few columns. The last one only counts the messages.
+// withoutReceivers returns the forms for a few columns. The last ones name no message.
 func (w Writer) withoutReceivers(batches []batch) ladder {
 	return func(yield func(Text) bool) {
 		for kept := len(batches); kept > 0; kept = dropLast(batches[:kept]) {
-			if !yield(join(" ", w.writeBatches(batches[:kept], withCount), leftOut(countMessages(batches[kept:])))) {
+			if !w.yieldKept(yield, batches, kept, withCount) {
 				return
 			}
 		}
-		yield(minor(times(countMessages(batches))))
+		if count := countMessages(batches); count == 1 || yield(minor(w.phrase("%d messages", count))) {
+			yield(cutSign)
+		}
 	}
+}
+
+// yieldKept yields the first batches with a count of the other messages, and then with only a cut sign. It reports whether
+// yield wants more forms.
+func (w Writer) yieldKept(yield func(Text) bool, batches []batch, kept int, d detail) bool {
+	text := w.writeBatches(batches[:kept], d)
+	if kept == len(batches) {
+		return yield(text)
+	}
+	return yield(join("; ", text, minor(w.countLeftOut(batches[kept:])))) && yield(join("; ", text, cutSign))
+}
+
+// countLeftOut returns "4 heartbeats", or "4 more messages" if not all of them are heartbeats.
+func (w Writer) countLeftOut(batches []batch) string {
+	count := countMessages(batches)
+	areHeartbeats := !slices.ContainsFunc(batches, func(b batch) bool { return b.name != raftpb.MsgHeartbeat })
+	switch {
+	case areHeartbeats && count == 1:
+		return w.phrase("1 heartbeat")
+	case areHeartbeats:
+		return w.phrase("%d heartbeats", count)
+	case count == 1:
+		return w.phrase("1 more message")
+	}
+	return w.phrase("%d more messages", count)
 }
 
 func countMessages(batches []batch) (count int) {
@@ -118,7 +159,7 @@ func (w Writer) writeBatch(b *batch, d detail) Text {
 		head += " " + times(b.count)
 	}
 	if d != withCount {
-		head += " → " + w.Nodes(b.to, d == withNumbers)
+		head += " → " + w.Nodes(b.to, d == withRanges)
 	}
 	text := Text{{Text: head, IsRare: b.rank == snapshotRank}}
 	if d <= withValues {

@@ -2,14 +2,14 @@
 // It knows nothing of panes: a caller gives a width, and gets the longest form that fits.
 //
 // A form is true of each item that it covers. A value that differs between these items is a range, such as "commit 5…11". A
-// list that does not fit loses its least important items first, and counts them: "Snap → n5 +10".
+// list that does not fit loses its least important items first, and says so: "Snap → n5; 4 heartbeats", "Snap → n5; …".
+// A count has its noun, and a range covers the whole list.
 //
 // legend_test.go has each form.
 package notation
 
 import (
 	"iter"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -88,24 +88,9 @@ func (w Writer) fit(width int, ladders ...ladder) (form Text) {
 	for _, forms := range ladders {
 		for form = range forms {
 			if w.measure(form) <= width {
-				return w.spellOutRest(form, width)
+				return form
 			}
 		}
-	}
-	return form
-}
-
-// spellOutRest turns the "+2" at the end of a form into "+2 more" if there is room, because "+n2" adds a node.
-func (w Writer) spellOutRest(form Text, width int) Text {
-	if len(form) == 0 {
-		return form
-	}
-	last := form[len(form)-1]
-	if isRest := last.IsMinor && strings.HasPrefix(last.Text, "+"); !isRest {
-		return form
-	}
-	if long := slices.Concat(form[:len(form)-1], minor(w.phrase("%s more", last.Text))); w.measure(long) <= width {
-		return long
 	}
 	return form
 }
@@ -124,16 +109,11 @@ func (w Writer) phrase(format say.Word, args ...any) string {
 
 func number(n uint64) string { return strconv.FormatUint(n, 10) }
 
-// times counts all items: "×7".
+// times counts the messages whose name stands before it: "×7".
 func times(count int) string { return "×" + strconv.Itoa(count) }
 
-// leftOut counts the items that a form does not have: "+6". It returns nil for 0.
-func leftOut(count int) Text {
-	if count == 0 {
-		return nil
-	}
-	return minor("+" + strconv.Itoa(count))
-}
+// cutSign stands for items that a form leaves out without counting them.
+var cutSign = minor("…")
 
 // position is a place in a log.
 type position struct{ term, index uint64 }
@@ -161,15 +141,30 @@ func (Writer) Run(term uint64, s view.Span) string {
 	return writeRange(position{term, s.First}, position{term, s.Last}).String()
 }
 
-// Nodes returns "n1 n2 n3". The short form is "n1,2,3", unless a node has a name of its own.
+// Nodes returns "n1 n2 n3". The short form has a range for three or more consecutive nodes: "n1 n3…n7". A node with a name of
+// its own is in no range.
 func (w Writer) Nodes(ids []view.NodeID, isShort bool) string {
+	const leastRange = 3
 	names := make([]string, len(ids))
 	for i, id := range ids {
 		names[i] = w.Say(id)
 		isShort = isShort && id <= view.MaxNodes && names[i] == id.String()
 	}
-	if isShort {
-		return strings.ReplaceAll(strings.Join(names, " "), " n", ",")
+	if !isShort {
+		return strings.Join(names, " ")
 	}
-	return strings.Join(names, " ")
+	short := names[:0]
+	for first := 0; first < len(ids); {
+		end := first + 1
+		for end < len(ids) && ids[end] == ids[end-1]+1 {
+			end++
+		}
+		if end-first >= leastRange {
+			short = append(short, names[first]+"…"+names[end-1])
+		} else {
+			short = append(short, names[first:end]...)
+		}
+		first = end
+	}
+	return strings.Join(short, " ")
 }

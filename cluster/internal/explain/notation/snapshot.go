@@ -17,7 +17,7 @@ func (w Writer) Snapshot(s *view.Snapshot, width int) Text {
 }
 
 func (w Writer) snapshotForms(s *view.Snapshot) []Text {
-	at, cut := writeRange(position{s.Term, s.Index}, position{s.Term, s.Index}), minor("…")
+	at, cut := writeRange(position{s.Term, s.Index}, position{s.Term, s.Index}), cutSign
 	members := w.memberForms(&s.Config)
 	if s.Config.Joint() {
 		members = append(members, join(" ", rare("joint"), cut))

@@ -43,10 +43,10 @@ func entryText(f *frame.Frame, e *raftpb.Entry) string {
 	return grid.Clip(strings.TrimPrefix(f.EntryText(e), "put "), 2*maxText)
 }
 
-// several adds the number of the other things to the name of the first one: "x=1 +2".
+// several adds a cut sign to the name of the first of several things: "x=1 …".
 func several(first string, count int) string {
 	if count > 1 {
-		return first + " +" + strconv.Itoa(count-1)
+		return first + " …"
 	}
 	return first
 }

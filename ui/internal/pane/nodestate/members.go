@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/paint"
 )
 
@@ -182,7 +183,7 @@ func (m *Members) SayPending() string {
 	if m.pending == nil {
 		return ""
 	}
-	change := m.f.EntryText(m.pending)
+	change := notate.Of(m.f).Content(m.pending, notate.Whole).String()
 	if m.f.View().IsCommitted(m.on, m.pending.Index) {
 		if m.on.Unknown.Has(view.FactApplied) {
 			return m.f.F("%s is committed", change)

@@ -2,7 +2,6 @@ package ringview
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"raftviz/cluster/say"
@@ -81,7 +80,7 @@ func (p *picture) clientTags(c traffic.Client) []string {
 func (p *picture) drawClient(c grid.Canvas, x int, client traffic.Client, others int) {
 	end := c.W()
 	if others > 0 {
-		end = c.Right(end, 0, paint.Dim, " +"+strconv.Itoa(others)+" "+p.T("client"))
+		end = c.Right(end, 0, paint.Dim, " "+p.Plural(others, "1 more client", "%d more clients"))
 	}
 	x = max(x, c.Text(1, 0, paint.Text, p.F("client at %v", client.Node))+1)
 	style, forms := p.formatClient(client)
@@ -120,7 +119,7 @@ func (p *picture) formatUnanswered(c traffic.Client) (style grid.Style, forms []
 		open = []*view.Request{c.Request}
 	case len(open) > maxSorted:
 		count := traffic.CountWaiting(p.Frame, c.Node)
-		return c.Style(), []string{p.F("no answer yet for %s", formatAmong(c.Request, count))}
+		return c.Style(), []string{p.F("no answer yet for %s", p.formatAmong(c.Request, count))}
 	}
 	waiting, lost := p.sortRequests(open, c)
 	switch {
@@ -159,25 +158,25 @@ func (p *picture) formatWaiting(rs []*view.Request) (forms []string) {
 	if len(rs) > 1 && len(rs) <= mostNamed {
 		forms = append(forms, p.F("waits for %s", strings.Join(say.Each(rs, formatRequest), p.T(", "))))
 	}
-	return append(forms, p.F("waits for %s", formatAmong(rs[len(rs)-1], len(rs))))
+	return append(forms, p.F("waits for %s", p.formatAmong(rs[len(rs)-1], len(rs))))
 }
 
 // formatLost returns the texts for lost puts, the longest first.
 func (p *picture) formatLost(rs []*view.Request) []string {
 	count := p.F("%d lost", len(rs))
 	if len(rs) > 1 {
-		return []string{count + ": " + formatAmong(rs[0], len(rs)), count}
+		return []string{count + ": " + formatRequest(rs[0]) + " …", count}
 	}
 	name := formatRequest(rs[0])
 	return []string{name + " " + p.Say(traffic.Loss(p.Frame, rs[0])), count + ": " + name, count}
 }
 
 // formatAmong names one of count requests, and counts the others.
-func formatAmong(r *view.Request, count int) string {
+func (p *picture) formatAmong(r *view.Request, count int) string {
 	if count <= 1 {
 		return formatRequest(r)
 	}
-	return formatRequest(r) + " +" + strconv.Itoa(count-1)
+	return p.F("%s and %d more", formatRequest(r), count-1)
 }
 
 func formatRequest(r *view.Request) string { return strings.TrimPrefix(r.Brief().Asks(), "put ") }

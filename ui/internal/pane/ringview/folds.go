@@ -397,8 +397,10 @@ func (r *ruler) formatEntry(e *raftpb.Entry, s slot) string {
 		return notate.Run(e.Term, s.Span)
 	}
 	width := r.contentWidth
-	if e.Type != raftpb.EntryNormal {
-		width = max(width, len("+n1"))
+	if isChange := e.Type != raftpb.EntryNormal; isChange && width > 0 { // the other entries are cut or folded first
+		width = maxWriteWidth
+	} else if isChange {
+		width = len("learner n1")
 	}
 	return strings.TrimSpace(notate.Position(e.Term, e.Index) + " " + r.formatContent(e, min(width, maxWriteWidth)))
 }

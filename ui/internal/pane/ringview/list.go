@@ -73,7 +73,7 @@ func (p *picture) drawListRows(c grid.Canvas, clients []traffic.Client, partitio
 
 	share := shareRows(rows, rowCounts{waves: urgent, clients: len(clients), notes: len(lines)})
 	waves = waves[:min(len(waves), rows-share.clients-share.notes)]
-	p.drawListTitle(c, title, waves)
+	p.drawListTitle(c, title, waves, partition)
 	y := 1 + p.drawRows(c.Sub(grid.Rect{Y: 1, W: c.W(), H: rows}), waves, clients, share.clients)
 	drawNotes(c.Sub(grid.Rect{Y: y, W: c.W(), H: share.notes}), lines)
 	return y + share.notes
@@ -91,20 +91,9 @@ func (p *picture) hasRowForClient(rows int) bool {
 	return rows > 0
 }
 
-// drawListTitle draws the title with the counts. At the two levels, the rows and "more" add up to the numbers of the title.
-func (p *picture) drawListTitle(c grid.Canvas, title []paint.Piece, waves []wave) {
-	isFocused := p.Focus == frame.MessagesPane
-	if !p.hasLevels() {
-		paint.Heading(c, isFocused, p.addEnded(title, waves), p.formatUnlisted(waves)...)
-		return
-	}
-	var all, listed fateCounts
-	for i := range p.trips {
-		all.add(&p.trips[i], 1+p.trips[i].repeats)
-	}
-	for _, w := range waves {
-		listed.add(w.trip, w.count)
-	}
+// drawListTitle draws the title with the counts. The rows and "more" add up to the numbers of the title.
+func (p *picture) drawListTitle(c grid.Canvas, title []paint.Piece, waves []wave, partition paint.Piece) {
+	all, listed := p.countFates(waves)
 	ended := ""
 	if all.arrived > 0 {
 		ended += p.T(", ") + p.F("%d arrived", all.arrived)
@@ -113,10 +102,35 @@ func (p *picture) drawListTitle(c grid.Canvas, title []paint.Piece, waves []wave
 		ended += p.T(", ") + p.F("%d lost", all.lost)
 	}
 	more := p.formatMore(all.sum() - listed.sum())
-	if paint.Width(title)+grid.Width(ended) > paint.TitleRoom(c.W(), more) {
+	fits := func(title []paint.Piece) bool {
+		return paint.Width(title)+grid.Width(ended) <= paint.TitleRoom(c.W(), more)
+	}
+	switch last := len(title) - 1; {
+	case fits(title):
+	case title[last] == partition && fits(title[:last-1]): // the ring shows the partition too
+		title = title[:last-1]
+	default:
 		ended, more = "", p.formatMore(all.flying-listed.flying)
 	}
-	paint.Heading(c, isFocused, slices.Insert(title, 1, paint.Label(ended)), more...)
+	paint.Heading(c, p.Focus == frame.MessagesPane, slices.Insert(title, 1, paint.Label(ended)), more...)
+}
+
+// countFates counts the messages of the title, and those of some waves. A lesson counts a message that has arrived only if it
+// has a row or refuses.
+func (p *picture) countFates(waves []wave) (all, listed fateCounts) {
+	isCounted := func(t *trip) bool { return p.hasLevels() || t.isFlying() || t.isLost() || t.Reject }
+	for i := range p.trips {
+		if t := &p.trips[i]; isCounted(t) {
+			all.add(t, 1+t.repeats)
+		}
+	}
+	for _, w := range waves {
+		listed.add(w.trip, w.count)
+		if !isCounted(w.trip) {
+			all.add(w.trip, w.count)
+		}
+	}
+	return all, listed
 }
 
 // fateCounts counts messages.
@@ -205,52 +219,8 @@ func (p *picture) drawQuorumRow(notes []paint.Piece) []paint.Piece {
 // the count of the messages that are not listed.
 func (p *picture) formatTitle(notes []paint.Piece, listed []wave) (title, rest []paint.Piece) {
 	title = []paint.Piece{paint.In(paint.Title, p.F("%d in flight", len(p.View().Messages)))}
-	return fillLine(title, notes, paint.TitleRoom(p.plan.List.W, p.formatUnlisted(listed)))
-}
-
-// addEnded counts in the title the listed messages that are lost or have arrived, as far as it has room for that.
-func (p *picture) addEnded(title []paint.Piece, waves []wave) []paint.Piece {
-	lost, arrived := 0, 0
-	for _, w := range waves {
-		switch {
-		case w.isLost():
-			lost += len(w.peers)
-		case !w.isFlying():
-			arrived += len(w.peers)
-		}
-	}
-	counts := []string{p.F("%d arrived", arrived), p.F("%d lost", lost)}
-	if p.Tick != nil { // its rows stand for several messages
-		counts = []string{p.T("some arrived"), p.T("some lost")}
-	}
-	room := paint.TitleRoom(p.plan.List.W, p.formatUnlisted(waves)) - paint.Width(title)
-	text := ""
-	for i, count := range [...]int{arrived, lost} {
-		if count > 0 {
-			text += p.T(", ") + counts[i]
-		}
-	}
-	if grid.Width(text) > room {
-		return title
-	}
-	return slices.Insert(title, 1, paint.Label(text))
-}
-
-// formatUnlisted counts the messages that some waves lack: those in flight, the lost ones and the refusals. It returns nil if
-// there is none, or if the list is only a title.
-func (p *picture) formatUnlisted(waves []wave) []paint.Piece {
-	count := 0
-	for i := range p.trips {
-		if p.trips[i].isCounted() {
-			count++
-		}
-	}
-	for _, w := range waves {
-		if w.isCounted() {
-			count -= len(w.peers)
-		}
-	}
-	return p.formatMore(count)
+	all, shown := p.countFates(listed)
+	return fillLine(title, notes, paint.TitleRoom(p.plan.List.W, p.formatMore(all.flying-shown.flying)))
 }
 
 func (p *picture) formatMore(count int) []paint.Piece {
@@ -259,9 +229,6 @@ func (p *picture) formatMore(count int) []paint.Piece {
 	}
 	return []paint.Piece{paint.Label(p.F("%d more", count))}
 }
-
-// isCounted reports whether the list must have a message, or count it.
-func (t *trip) isCounted() bool { return t.isFlying() || t.isLost() || t.Reject }
 
 type rowCounts struct{ waves, clients, notes int }
 

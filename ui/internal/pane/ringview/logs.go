@@ -2,7 +2,6 @@ package ringview
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"raftviz/cluster/view"
@@ -35,8 +34,8 @@ func (p *picture) drawLogs() (r *ruler, notes []paint.Piece) {
 	slots, rows := r.appendSlots(make([]slot, 0, len(r.open)+2)), p.chooseRows(c.H()-1)
 	table := c.Sub(grid.Rect{X: gutter, W: c.W() - gutter, H: c.H()})
 
-	if hidden := len(p.nodes) - len(rows); hidden > 0 {
-		c.Text(1, 0, paint.Warn, "+"+strconv.Itoa(hidden)+" ↓")
+	if len(rows) < len(p.nodes) {
+		c.Text(1, 0, paint.Warn, p.F("%d of %d", len(rows), len(p.nodes)))
 	} else if p.LessonDetail.HasLogs() {
 		c.Text(1, 0, paint.Title, p.T("logs"))
 	}

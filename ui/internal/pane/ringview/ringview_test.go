@@ -156,7 +156,7 @@ func TestAFullRingStaysClear(t *testing.T) {
 		name, script, text string
 		count              int
 	}{
-		{"equal messages share a row", "put x 1; ready 1", "n1 → n2,3,4,5", 1},
+		{"equal messages share a row", "put x 1; ready 1", "n1 → n2…n5", 1},
 		{"equal losses share a word", "isolate 1; run 1 settled", "╳ lost", 1},
 		{"heartbeats leave the words to an entry", "link all delay=9; run 3; put x 1; run 1", "beat ↘", 0},
 		{"a large ring has no idle link", "settle; snapshot 1; settle", "⠄", 0},

@@ -112,7 +112,7 @@ func sortByTime(waves []wave) {
 	})
 }
 
-// formatNodes returns "n1 n2", or "n1,2,4,5" for many nodes without names of their own.
+// formatNodes returns "n1 n2", or "n1 n3…n7" for many nodes without names of their own.
 func (p *picture) formatNodes(ids []view.NodeID) string {
 	const few = 3
 	return p.notation.Nodes(ids, len(ids) > few)

@@ -31,7 +31,7 @@ func (b box) listReadies(width int) (l list) {
 		if hidden == 0 {
 			return paint.Piece{}
 		}
-		return paint.Label(fmt.Sprintf(" +%d", hidden))
+		return paint.Label(b.T(", ") + b.F("%d more", hidden))
 	}
 	l.add(frame.Item{}, paint.Label(b.T("Readies")))
 	hidden, separator := len(b.Tick.Readies), " "

@@ -103,7 +103,7 @@ func TestTheBoxNamesOrCountsEachReadyOfTheTick(t *testing.T) {
 		}
 		list := "Readies " + strings.Join(names[:len(areas)], ", ")
 		if hidden := len(want) - len(areas); hidden > 0 {
-			list += fmt.Sprintf(" +%d", hidden)
+			list += fmt.Sprintf(", %d more", hidden)
 		}
 		if box := strings.Join(rows, "\n"); len(areas) == 0 || !strings.Contains(box, list+"  press (") || !strings.Contains(box, "tick 15 ") {
 			t.Fatalf("width %d: the box lacks %q:\n%s", w, list, box)

@@ -41,8 +41,8 @@ func TestASlideHasThePictureOfItsText(t *testing.T) {
 		{"the hint", "replication", 9, after, []string{"✗ hint 2/12"}, nil},
 		{"the entry before a range", "replication", 10, before, []string{"MsgApp 3/10…4/14 after 2/9"}, nil},
 		{"no message of the last page", "election", 7, before, []string{"election timers"}, []string{"MsgVote"}},
-		{"the voters of a marked node", "members", 9, before, []string{"on n1: voters n1,2,3,4,5", "on n2: voters n1 n2 n3"}, nil},
-		{"one note for all nodes", "members", 11, before, []string{"n1,2,3,4,5: cut off"}, []string{"┃ cut off"}},
+		{"the voters of a marked node", "members", 9, before, []string{"on n1: voters n1…n5", "on n2: voters n1 n2 n3"}, nil},
+		{"one note for all nodes", "members", 11, before, []string{"n1…n5: cut off"}, []string{"┃ cut off"}},
 		{"a marked key of a long store", "snapshot", 11, after, []string{"… l=12"}, nil},
 		{"no unexplained tag", "ready", 9, before, []string{"MsgSnap"}, []string{"no campaign"}},
 	} {
