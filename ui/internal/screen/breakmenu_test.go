@@ -63,7 +63,7 @@ func TestAWatchShowsItsValueAndMovesNoPane(t *testing.T) {
 	before := scene.Layout(s.M.Frame(), 80, 24).Panes
 	s.Do("breakpoint MsgSnap", "watch leader", "watch node(1).commit")
 	s.Press("right", "left")
-	s.Shows("◉ leader = 3", "+2")
+	s.Shows("◉ leader = 3", "2 more")
 	if after := scene.Layout(s.M.Frame(), 80, 24).Panes; after != before {
 		t.Errorf("the panes have moved from %v to %v", before, after)
 	}

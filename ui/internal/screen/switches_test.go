@@ -249,7 +249,7 @@ func TestTheRingNamesTheNewestDifferenceWhole(t *testing.T) {
 	s := openLed(t, "nodes=5")
 	s.M.ring = true
 	s.Do("isolate 1", "change ~2", "settle", "add 6", "until 6 in node(3).voters")
-	hasInOrder(t, s.M.View(), "n6 is a voter for n2 n3 n5, not for n1 n4", "n2 is a voter for n1, not for n2…n5")
+	hasInOrder(t, s.M.View(), "n6 is a voter for n2 n3 n5, not for n1 n4", "n2 is still a voter for n1, not for n2…n5")
 }
 
 func TestATickSaysThatTheLastNodeHasStopped(t *testing.T) {

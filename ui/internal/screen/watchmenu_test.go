@@ -35,7 +35,7 @@ func TestAStopNamesTheCallAndEachWatchThatHasChanged(t *testing.T) {
 	s.Status("put x 1", "next: 5 → 6; caused by call of Propose on n3")
 	s.Press(".")
 	s.Status("goto tick 16", "call of ReportUnreachable on n3; changes progress of n2: next 6→5, state replicate→probe")
-	s.Shows(`state = "probe"`, "next = 5", "+1")
+	s.Shows(`state = "probe"`, "next = 5", "1 more")
 }
 
 func TestEnterOnANodeSaysWhyItHasNoReadyNoCommitAndAnotherNext(t *testing.T) {

@@ -3,7 +3,6 @@ package truth
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 

@@ -69,7 +69,7 @@ func ringChecks() checks {
 		"The log is committed up to index %d.", "committed up to %d", "Committed up to %d. %s",
 		"The log is committed up to index %d. %s", "%s do not know that yet.",
 		"%s does not know that yet.", "%s; not known to %s", "%s; not known to all",
-		"%d in flight", "%d more", "arrived", "%d arrived", "%d lost", "%d of %d", "%s and %d more", "1 more client", "%d more clients", "in tick %d", "in 1 tick", "in %d ticks", "vote?", "yes", "no",
+		"%d in flight", "%d more", "arrived", "%d arrived", "%d lost", "%s and %d more", "1 more client", "%d more clients", "in tick %d", "in 1 tick", "in %d ticks", "vote?", "yes", "no",
 		"client", "client waits", "client at %v", "waits for %s", "%d waiting", "no answer yet for %s", "has its answer: %s",
 		"%s paused", "numbers", "simpler", "beat", "%v's progress", "not saved", "%s not saved", "index %s not saved", "missing", "save", "update", "joint, new voters %s",
 		"on %v: ", "voters %s", "learners %s", "old voters %s, new %s")
@@ -140,7 +140,7 @@ func (s *statement) splitBy(listed func(*view.Config) []view.NodeID) (applied [2
 func (s *statement) hasPendingChange(n *view.Node, text string, committed bool) bool {
 	for i := n.Applied + 1; i <= n.Log.Last(); i++ {
 		e := n.Log.Entry(i)
-		if e != nil && isConfChange(*e) && spellChange(e) == text && (i <= n.Commit || s.wasCommitted(e.Term, i)) == committed {
+		if e != nil && isConfChange(*e) && describes(text, e) && (i <= n.Commit || s.wasCommitted(e.Term, i)) == committed {
 			return true
 		}
 	}

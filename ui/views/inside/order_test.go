@@ -11,7 +11,7 @@ import (
 )
 
 func TestPublishEntriesHasTheOrderOfItsVersion(t *testing.T) {
-	for version, want := range map[string][]string{"2020": {"change", "x=1", "change", "y=2"}, "3.6": {"change", "x=1 +1"}} {
+	for version, want := range map[string][]string{"2020": {"change", "x=1", "change", "y=2"}, "3.6": {"change", "x=1 …"}} {
 		p := newPane(led(t, "raftexample "+version, "put x 1", "settle", "remove 3", "settle", "put y 2", "settle",
 			"stop 1", "restart 1", "until node(1).applied > 0"), 1)
 		var got []string

@@ -43,8 +43,7 @@ func (w Writer) SayEntry(e *raftpb.Entry, width int) *say.Text {
 // Content returns an entry without its position: "x=1", "no-op", "remove n1". It returns nil if nothing of it fits.
 func (w Writer) Content(e *raftpb.Entry, width int) Text {
 	if isChange(e) {
-		whole := w.spellChange(e)
-		for _, text := range [...]string{whole, shortenChange.Replace(whole), anyChange} {
+		for _, text := range [...]string{w.Change(e, width), anyChange} {
 			if w.Width(text) <= width {
 				return rare(text)
 			}
@@ -74,6 +73,15 @@ var transitions = map[raftpb.ConfChangeTransition]string{
 }
 
 var shortenChange = strings.NewReplacer("add learner", "learner", " (explicit)", "", " (implicit)", "")
+
+// Change returns a membership change with all its nodes. It leaves out other words if it has more than width columns.
+func (w Writer) Change(e *raftpb.Entry, width int) string {
+	whole := w.spellChange(e)
+	if w.Width(whole) > width {
+		return shortenChange.Replace(whole)
+	}
+	return whole
+}
 
 // SayChange names a membership change in a sentence, as Content does.
 func (Writer) SayChange(e *raftpb.Entry) say.Sayer {

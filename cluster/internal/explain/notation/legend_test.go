@@ -427,3 +427,11 @@ func TestOnlyConsecutiveNodesAreARange(t *testing.T) {
 		}
 	}
 }
+
+func TestAWaitingSnapshotHasThePositionOfTheProgress(t *testing.T) {
+	leader := &view.Node{Log: view.NewLog(5, 2), Progress: []view.Progress{{ID: 4, PendingSnapshot: 5}, {ID: 5}}}
+	counts := view.MessageCounts{{Type: raftpb.MsgSnap, To: 4, Count: 1}, {Type: raftpb.MsgSnap, To: 5, Count: 1}}
+	if got, want := english.WaitingMessagesOf(leader, counts, 70).String(), "MsgSnap → n4 with 2/5; MsgSnap → n5"; got != want {
+		t.Errorf("the text is %q, want %q", got, want)
+	}
+}

@@ -171,10 +171,12 @@ func (w Writer) Values(m *view.Message) []string {
 	return details
 }
 
-// addPositionToRange inserts "3/10…4/14 after 2/9" before the form of a MsgApp's entries that is only their range.
+// addPositionToRange inserts "3/10…4/14 after 2/9" before the forms of a MsgApp's entries that begin with their range.
+// Only a membership change is more important than that position.
 func (w Writer) addPositionToRange(forms []string, m *view.Message) []string {
 	span := writeRange(positionOf(&m.Entries[0]), positionOf(&m.Entries[len(m.Entries)-1])).String()
-	if i := slices.Index(forms, span); i > 0 && len(m.Entries) > 1 {
+	isRange := func(form string) bool { return form == span || strings.HasPrefix(form, span) && !HasChange(m.Entries) }
+	if i := slices.IndexFunc(forms, isRange); i >= 0 && len(m.Entries) > 1 {
 		return slices.Insert(forms, i, w.phrase("%s after %s", span, w.Position(m.LogTerm, m.Index)))
 	}
 	return forms

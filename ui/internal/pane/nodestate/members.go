@@ -183,7 +183,8 @@ func (m *Members) SayPending() string {
 	if m.pending == nil {
 		return ""
 	}
-	change := notate.Of(m.f).Content(m.pending, notate.Whole).String()
+	const usualWidth = len("add learner n4, remove n1")
+	change := notate.Of(m.f).Change(m.pending, usualWidth)
 	if m.f.View().IsCommitted(m.on, m.pending.Index) {
 		if m.on.Unknown.Has(view.FactApplied) {
 			return m.f.F("%s is committed", change)

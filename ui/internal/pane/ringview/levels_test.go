@@ -69,7 +69,7 @@ func TestWhatTheLevelsSay(t *testing.T) {
 		{"an old lost put yields to the present", simple, "3", overwritten, "", `a=1 is`},
 		{"a replay does not unfold the founders", simple, "3", "crash 3; put x 1; settle; restart 3", `2/5 x=1`, `add n3`},
 		{"the first entry that a log lacks has a column", numbers, "3", "crash 1; campaign 2; settle; put x 1; settle; restart 1; ready 1", `▐3/5 no-op▌▐3/6 x=1▌`, ""},
-		{"a change keeps its content", simple, "7", "put a 1; ready 1; change ~6 ~7 implicit; put b 2; put c 3; deliver 1->2; stage 2", `\[2/10 learner n6 n7\]`, ""},
+		{"a change keeps its content", simple, "7", "put a 1; ready 1; change ~6 ~7 implicit; put b 2; put c 3; deliver 1->2; stage 2", `(?s)\[2/10 change\].*learner n6 n7 is not committed`, ""},
 		{"a joint configuration is named", numbers, "7", "change ~6 ~2 explicit; put y 1; until node(1).applied == 10", `joint|still a voter`, ""},
 		{"a removal is half applied", simple, "3", "remove 3; until len(node(1).voters) == 2", `n3 is still a voter for n2 n3, not for n1`, ""},
 		{"a learner is half applied", simple, "3", "add 4 learner; until len(node(1).learners) == 1", `n4 is a learner for n1, not yet for n2 n3`, ""},

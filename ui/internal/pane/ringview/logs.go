@@ -35,7 +35,7 @@ func (p *picture) drawLogs() (r *ruler, notes []paint.Piece) {
 	table := c.Sub(grid.Rect{X: gutter, W: c.W() - gutter, H: c.H()})
 
 	if len(rows) < len(p.nodes) {
-		c.Text(1, 0, paint.Warn, p.F("%d of %d", len(rows), len(p.nodes)))
+		c.Text(1, 0, paint.Warn, "… ↓")
 	} else if p.LessonDetail.HasLogs() {
 		c.Text(1, 0, paint.Title, p.T("logs"))
 	}

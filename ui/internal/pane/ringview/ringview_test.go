@@ -100,7 +100,7 @@ func TestWhatThePictureSays(t *testing.T) {
 		{"a node that cannot send is cut off", "cut 1->2; cut 1->3", []string{"cut off"}, nil},
 		{"the answer reaches the client", "put x 1; settle", []string{"client ✓", "has its answer: ✓ put x=1"}, nil},
 		{"a long store is cut before it goes", "put x 1; put y 2; settle; add 4; run 3", []string{" kv", " x=1"}, []string{" vote "}},
-		{"lost puts are counted", divided, []string{"3 lost: a=1 +2"}, []string{"needs", "waits"}},
+		{"lost puts are counted", divided, []string{"3 lost: a=1 …"}, []string{"needs", "waits"}},
 		{"a lost put does not wait", divided + "; heal; run 2; isolate 1; put q 2 via 1", []string{"; 3 lost"}, []string{"waits for a"}},
 		{"an empty list has no heading", "put x 1", nil, []string{"in flight"}},
 		{"a joint quorum has two rows", "change +4 -2 explicit; run 2; put x 1", []string{"2/6 old voters ■□", "  new voters ■□"}, nil},

@@ -11,7 +11,7 @@ import (
 	"raftviz/ui/paint"
 )
 
-// This file draws the list of the tick's Readies: "Readies n3 #2, n1 #2 +5  press ( for the first".
+// This file draws the list of the tick's Readies: "Readies n3 #2, n1 #2, 5 more  press ( for the first".
 
 // list is a line of text. items has the item that a click on each piece chooses, or the zero Item.
 type list struct {
@@ -28,8 +28,11 @@ func (l *list) add(item frame.Item, pieces ...paint.Piece) {
 func (b box) listReadies(width int) (l list) {
 	keys := b.listKeys(width)
 	count := func(hidden int) paint.Piece {
-		if hidden == 0 {
+		switch {
+		case hidden == 0:
 			return paint.Piece{}
+		case width < len("Readies n1 #100, 10 more  press ("):
+			return paint.Label(" …")
 		}
 		return paint.Label(b.T(", ") + b.F("%d more", hidden))
 	}
@@ -68,12 +71,12 @@ func (b box) listKeys(width int) (l list) {
 	}
 	switch {
 	case b.Tick.Phase != ticksummary.Ended: // inside a tick, the key goes to the previous Ready
-	case width >= len("Readies n1 #100 +10  press ( for the first"):
+	case width >= len("Readies n1 #100, 10 more  press ( for the first"):
 		add(keyaction.PreviousReady, "(", " "+b.Within("Ready", "for the first"))
 	default:
 		add(keyaction.PreviousReady, "(", "")
 	}
-	if width >= len("Readies n1 #100, n2 #100 +10  press ( for the first, or 2 for all") {
+	if width >= len("Readies n1 #100, n2 #100, 10 more  press ( for the first, or 2 for all") {
 		add(keyaction.View(frame.ReadyPage), "2", " "+b.Within("Ready", "for all"))
 	}
 	return l

@@ -102,7 +102,9 @@ func TestTheBoxNamesOrCountsEachReadyOfTheTick(t *testing.T) {
 			}
 		}
 		list := "Readies " + strings.Join(names[:len(areas)], ", ")
-		if hidden := len(want) - len(areas); hidden > 0 {
+		if hidden := len(want) - len(areas); hidden > 0 && w < 60 && strings.Contains(strings.Join(rows, ""), list+" …") {
+			list += " …"
+		} else if hidden > 0 {
 			list += fmt.Sprintf(", %d more", hidden)
 		}
 		if box := strings.Join(rows, "\n"); len(areas) == 0 || !strings.Contains(box, list+"  press (") || !strings.Contains(box, "tick 15 ") {
