@@ -19,7 +19,7 @@ func init() {
 		checks: eventListChecks().and(wording("events", "'s ", ", ", "%s and %s go to a match", "(key %s unfolds) ")),
 	}, &speaker{
 		name: "pane of the timeline", source: []string{"ui/views/timeline/"}, steps: paneSteps, speak: speakOfTimeline,
-		checks: timelineChecks().and(elsewhere("step ", " of %d")),
+		checks: timelineChecks().and(wording("%d more"), elsewhere("step ", " of %d")),
 	})
 }
 

@@ -72,7 +72,7 @@ func tickBoxChecks() checks {
 		"Readies":       fact(listsReadies),
 		"timers":        prediction(timersRunOutAsShown),
 		"%d more nodes": fact(func(s *statement) bool { return len(s.timerRows())+s.int(0) == len(s.v.Nodes) }),
-	}.and(wording("only its last %d steps", "the charts end at tick %d", "slow disk", "too many steps", "pre-vote", "stalled", "campaigns", "leads", "down", "tick back", "counters", texts.Within("Ready", "press"), texts.Within("Ready", ", or"), texts.Within("Ready", "for the first"), texts.Within("Ready", "for all")))
+	}.and(wording(", ", "%d more", "only its last %d steps", "the charts end at tick %d", "slow disk", "too many steps", "pre-vote", "stalled", "campaigns", "leads", "down", "tick back", "counters", texts.Within("Ready", "press"), texts.Within("Ready", ", or"), texts.Within("Ready", "for the first"), texts.Within("Ready", "for all")))
 }
 
 // timerRows returns the row of each node that the box shows.

@@ -102,7 +102,7 @@ func TestTheBoxNamesOrCountsEachReadyOfTheTick(t *testing.T) {
 			}
 		}
 		list := "Readies " + strings.Join(names[:len(areas)], ", ")
-		if hidden := len(want) - len(areas); hidden > 0 && w < 60 && strings.Contains(strings.Join(rows, ""), list+" …") {
+		if hidden := len(want) - len(areas); hidden > 0 && w < 80 && strings.Contains(strings.Join(rows, ""), list+" …") {
 			list += " …"
 		} else if hidden > 0 {
 			list += fmt.Sprintf(", %d more", hidden)
