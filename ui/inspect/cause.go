@@ -55,13 +55,32 @@ func (d *Description) CauseStep() *int {
 // notes writes some calls, each with its details.
 func (w *writer) notes(all []cluster.Cause) {
 	for _, c := range all {
-		for _, line := range grid.Wrap(w.Say(c.Heading), w.columns) {
-			w.lines = append(w.lines, frame.Words(paint.Strong, line))
-		}
+		w.wrap(0, paint.Strong, w.Say(c.Heading))
 		for _, detail := range c.Details {
-			for _, line := range grid.Wrap(w.Say(detail), w.columns-2) {
-				w.lines = append(w.lines, frame.Line{{At: 2, Style: paint.Text, Text: line}})
-			}
+			w.wrap(2, paint.Text, w.Say(detail))
+		}
+	}
+}
+
+// writeCauses writes the calls that have made the item. An overview has the details of each call on a page of their own,
+// because they name the entries and the messages again.
+func (d *Description) writeCauses(w *writer) {
+	if len(d.causes) == 0 {
+		return
+	}
+	w.title(w.T("cause"))
+	if !d.isOverview {
+		w.notes(d.causes)
+		return
+	}
+	for _, c := range d.causes {
+		var open func(*frame.Frame) *Description
+		if len(c.Details) > 0 {
+			open = func(*frame.Frame) *Description { return &Description{Title: d.Title, causes: []cluster.Cause{c}} }
+		}
+		for _, text := range grid.Wrap(w.Say(c.Heading), w.columns-linkIndent) {
+			w.link(frame.Line{{At: linkIndent, Style: paint.Text, Text: text}}, open)
+			open = nil
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster"
 	"raftviz/cluster/record"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -33,7 +34,7 @@ func describeEntry(f *frame.Frame, item frame.Item) *Description {
 		d.sentences = []any{say.New("%v has no entry at this index. Its log ends at index %d.", n.ID, n.Log.Last())}
 		return d
 	}
-	d.Title = say.New("%s of %v", view.SayEntry(e), n.ID)
+	d.Title = say.New("%s of %v", sayEntry(e), n.ID)
 	if run := f.View().FoldLogs([]*view.Node{n}).Around(e.Index); run.Len() > 1 {
 		d.sentences = []any{say.New("It is one of %s.", run.SayEmpty(e.Term))}
 	}
@@ -45,11 +46,16 @@ func describeEntry(f *frame.Frame, item frame.Item) *Description {
 	return d
 }
 
+// sayEntry returns "2/5 x=1".
+func sayEntry(e *raftpb.Entry) say.Sayer {
+	return say.Join([]any{notate.Position(e.Term, e.Index), cluster.Notation{}.SayContent(e)}, " ")
+}
+
 // entryFields returns the fields of an entry. The entry's data is in two fields: as a text, and in
 // hexadecimal.
 func entryFields(e *raftpb.Entry) group {
 	g := fieldsOf("entry", record.EntryOf(&raftpb.Entry{Term: e.Term, Index: e.Index, Type: e.Type}))
-	g.set("data", view.SayData(e))
+	g.set("data", cluster.Notation{}.SayContent(e))
 	if len(e.Data) > 0 {
 		g.add("hex", hexOf(e.Data))
 		g.endsWithData = true
@@ -85,7 +91,7 @@ func statusOf(v *view.View, n *view.Node, e *raftpb.Entry) any {
 	case have == nil:
 		return say.New("no: its log ends at index %d", n.Log.Last())
 	case have.Term != e.Term || !bytes.Equal(have.Data, e.Data):
-		return say.New("no: it has %s at this index", view.SayEntry(have))
+		return say.New("no: it has %s at this index", sayEntry(have))
 	}
 	return stateOfEntry(v, n, e)
 }

@@ -31,15 +31,11 @@ func describeEvent(f *frame.Frame, item frame.Item) *Description {
 	d := &Description{Title: say.New("%s, step %d", e.Kind, item.Step), Term: eventlook.TermOf(e.Kind)}
 	d.sentences = []any{say.New("%s.", e)}
 	g := fieldsOf("event", record.EventWithoutText(*e)) // the text is one of the sentences
-	if f.Recorded() {                                   // then the IDs are long
-		g.set("node", e.Node)
-		g.set("peer", e.Peer)
-	}
 	if slices.Contains(numberedByReady, e.Kind) {
 		g.rename("index", "Ready")
 	}
 	d.add(g)
-	d.subject(f.View(), e)
+	d.subject(f.View(), e, item.Step)
 	d.add(stepFields(f, s))
 	d.quote(f, s)
 	d.see = append(d.see, fmt.Sprintf("goto %d", item.Step))
@@ -47,7 +43,7 @@ func describeEvent(f *frame.Frame, item frame.Item) *Description {
 }
 
 // subject adds the fields of the event's subject.
-func (d *Description) subject(v *view.View, e *view.Event) {
+func (d *Description) subject(v *view.View, e *view.Event, step int) {
 	switch subject := e.Subject.(type) {
 	case *view.Message:
 		m := aboutMessage(v, subject)
@@ -55,10 +51,8 @@ func (d *Description) subject(v *view.View, e *view.Event) {
 		d.sentences = append(d.sentences, m.sentences...)
 		d.groups = append(d.groups, m.groups...)
 	case *view.Ready:
-		d.Term = "Ready"
-		for _, part := range readyParts {
-			d.add(partGroup(subject, part, v.HasFill()))
-		}
+		d.Term, d.isOverview = "Ready", true
+		d.add(listing{Ready: subject, step: step, folds: v.HasFill()}.listParts(readyParts...))
 	case *raftpb.Entry:
 		d.Term = "entry"
 		d.add(entryFields(subject))
@@ -103,7 +97,6 @@ func stepFields(f *frame.Frame, s *view.Step) group {
 		g.add(say.Word("next step"), f.Upcoming)
 	}
 	if f.Recorded() {
-		g.set("node", s.Node)
 		if s.Time() != 0 {
 			g.add(say.Word("time"), walltime.String(s.Time()))
 		}

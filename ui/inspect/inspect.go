@@ -5,6 +5,8 @@ package inspect
 import (
 	"cmp"
 	"fmt"
+	"math"
+	"reflect"
 	"strings"
 
 	"raftviz/cluster"
@@ -13,6 +15,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/glossary"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/lang"
 	"raftviz/ui/views/ready"
@@ -35,9 +38,11 @@ type Description struct {
 	line string
 	// see has commands that show more about the item.
 	see []string
+	// isOverview is set if the description leaves the details of its causes and its words to other pages.
+	isOverview bool
 }
 
-// group is a list of fields with a title.
+// group is a list of fields. Its title can be nil.
 type group struct {
 	title any
 	rows  []row
@@ -48,7 +53,13 @@ type group struct {
 }
 
 // row is a field. means is the explanation of its name, nil for none.
-type row struct{ name, value, means any }
+type row struct {
+	name, value, means any
+	// write replaces value. It returns one line in the notation, with at most width columns.
+	write func(w cluster.Notation, width int) cluster.NotationText
+	// open returns the page with the fields of the row. It is nil if there is none.
+	open func(*frame.Frame) *Description
+}
 
 // describers has a function for each kind of item that can be described. The function returns nil if
 // the item does not exist.
@@ -95,6 +106,11 @@ func Describe(f *frame.Frame, item frame.Item) *Description {
 	} else {
 		d.causes = causesOf(f, item)
 	}
+	return d.adaptTo(f)
+}
+
+// adaptTo gives the description the language of a frame, and removes what the frame's source does not know.
+func (d *Description) adaptTo(f *frame.Frame) *Description {
 	if f.Kind() == view.SteppedProgram {
 		d.dropData()
 	}
@@ -148,7 +164,7 @@ func nameOf(item frame.Item) any {
 
 // add adds a field. Its explanation is the result of explained(terms...).
 func (g *group) add(name, value any, terms ...string) {
-	g.rows = append(g.rows, row{name, value, explained(terms...)})
+	g.rows = append(g.rows, row{name: name, value: value, means: explained(terms...)})
 }
 
 // explained looks up the terms in the glossary, in their order. It returns the first explanation
@@ -173,9 +189,28 @@ func fieldsOf(kind say.Word, of any) group {
 			continue
 		}
 		means := cmp.Or[any](explained(string(kind)+" "+f.Name, f.Name), say.Word(f.Doc))
-		g.rows = append(g.rows, row{f.Name, f.Value, means})
+		g.rows = append(g.rows, row{name: f.Name, value: f.Value, means: means})
 	}
+	g.nameNodes(reflect.ValueOf(of))
 	return g
+}
+
+// nameNodes replaces the numbers of nodes with their names, in the fields of a struct of package record. The field "id" keeps
+// raft's number.
+func (g *group) nameNodes(of reflect.Value) {
+	toNode := func(id record.ID) view.NodeID { return view.NodeID(id) }
+	for field, value := range of.Fields() {
+		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+		if name == "" || name == "id" {
+			continue
+		}
+		switch ids := value.Interface().(type) {
+		case record.ID:
+			g.set(name, toNode(ids))
+		case []record.ID:
+			g.set(name, say.Join(say.Each(ids, toNode), " "))
+		}
+	}
 }
 
 // set replaces the value of a field, if the group has the field.
@@ -244,8 +279,16 @@ func (d *Description) text() string {
 		b.WriteString("\n" + d.T("cause") + "\n" + d.notesText(d.causes))
 	}
 	for _, g := range d.groups {
-		b.WriteString("\n" + d.Say(g.title) + "\n" + d.notesText(g.notes))
+		b.WriteString("\n")
+		if g.title != nil {
+			b.WriteString(d.Say(g.title) + "\n" + d.notesText(g.notes))
+		}
+		name := "" // a row without a name continues the field above it
 		for _, r := range g.rows {
+			if r.write != nil {
+				name = cmp.Or(d.Say(r.name), name)
+				r.name, r.value = name, r.write(notate.In(d.Language), math.MaxInt32).String()
+			}
 			fmt.Fprintf(&b, "  %s: %s\n", d.Say(r.name), d.Say(r.value))
 		}
 	}

@@ -123,7 +123,7 @@ var selfExplaining = []string{
 }
 
 // lists has the beginnings of the titles of groups whose rows are elements of a list, not fields.
-var lists = []string{"Entries", "Messages", "events of step", "on the nodes", "operations", "progress", "store"}
+var lists = []string{"Entries", "events of step", "on the nodes", "operations", "progress", "store"}
 
 // requireExplained fails for each field that needs an explanation and has none.
 func requireExplained(t *testing.T, d *Description) {
@@ -132,7 +132,8 @@ func requireExplained(t *testing.T, d *Description) {
 		for _, r := range g.rows {
 			name, title := d.Say(r.name), d.Say(g.title)
 			isList := slices.ContainsFunc(lists, func(l string) bool { return strings.HasPrefix(title, l) })
-			if !isList && !slices.Contains(selfExplaining, name) && (r.means == nil || d.Say(r.means) == "") {
+			continuesField := r.write != nil && name == ""
+			if !isList && !continuesField && !slices.Contains(selfExplaining, name) && (r.means == nil || d.Say(r.means) == "") {
 				t.Errorf("the field %q in the group %q is not explained", name, title)
 			}
 		}

@@ -1,56 +1,78 @@
 package inspect
 
 import (
+	"slices"
+
+	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/glossary"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 )
 
-// valueColumn is the column in which values begin.
-const valueColumn = 18
+const (
+	// valueColumn is the column in which values begin.
+	valueColumn = 18
+	// linkIndent leaves room for the cursor before a line that leads to another page.
+	linkIndent = 2
+	// minSideWidth is the width from which on the meanings stand beside the values.
+	minSideWidth = 150
+	// columnGap separates texts that stand side by side.
+	columnGap = 3
+	// fieldWidth is the width of a name with a short value. A line has as many of these as fit.
+	fieldWidth = 36
+)
 
-// Lines returns the description in lines of at most columns columns: what is true of the item, its values, its causes, and
-// last what the words mean.
-func (d *Description) Lines(columns int) []frame.Line {
-	w := writer{Language: d.Language, columns: columns}
+// Page is a description for one width.
+type Page struct {
+	Lines []frame.Line
+	// Links has the places of the lines that lead to another page, from top to bottom.
+	Links   []grid.Rect
+	targets []func(*frame.Frame) *Description
+}
+
+// Open returns the description to which a link leads. link is an index of Links.
+func (p Page) Open(f *frame.Frame, link int) *Description { return p.targets[link](f).adaptTo(f) }
+
+// Lines returns the lines of Layout.
+func (d *Description) Lines(columns int) []frame.Line { return d.Layout(columns).Lines }
+
+// Layout returns the description in lines of at most columns columns: what is true of the item, its values, its causes, and
+// what the words mean. With much room, the meanings stand at the right.
+func (d *Description) Layout(columns int) Page {
+	w, meanings := writer{Language: d.Language, columns: columns}, d.meanings()
+	hasSide := columns >= minSideWidth && len(meanings) > 0
+	if hasSide {
+		w.columns = (columns - columnGap) / 2
+	}
 	w.paragraph(paint.Text, d.paragraph())
 	for _, g := range d.groups {
-		w.title(w.Say(g.title))
-		w.notes(g.notes)
-		for _, r := range g.rows {
-			w.field(r.name, r.value, paint.Strong)
-		}
+		w.group(g)
 	}
-	if len(d.causes) > 0 {
-		w.title(w.T("cause"))
-		w.notes(d.causes)
-	}
+	d.writeCauses(&w)
 	if d.line != "" {
 		w.title(w.T("the line in the log"))
-		for _, line := range grid.Wrap(d.line, columns) {
-			w.lines = append(w.lines, frame.Words(paint.Text, line))
-		}
+		w.wrap(0, paint.Text, d.line)
 	}
-	if len(d.see) > 0 {
-		w.title("")
-		line, at := frame.Words(paint.Dim, w.T("see also")), valueColumn
-		for _, c := range d.see {
-			line = append(line, frame.Part{At: at, Style: paint.Command, Text: ":" + c})
-			at += grid.Width(c) + 4
-		}
-		w.lines = append(w.lines, line)
+	w.commands(d.see)
+	switch {
+	case hasSide:
+		side := writer{Language: d.Language, columns: columns - w.columns - columnGap}
+		side.meanings(meanings)
+		w.addBeside(side.Lines, w.columns+columnGap)
+	case d.isOverview:
+		words := &Description{Title: say.Word("what the words mean"), groups: []group{{rows: say.Each(meanings, row.asMeaning)}}}
+		w.link(frame.Line{{At: linkIndent, Style: paint.Dim, Text: w.Say(words.Title)}}, func(*frame.Frame) *Description { return words })
+	default:
+		w.meanings(meanings)
 	}
-	meanings := d.meanings()
-	if len(meanings) > 0 {
-		w.title(w.T("what the words mean"))
-	}
-	for _, r := range meanings {
-		w.field(r.name, r.means, paint.Dim)
-	}
-	return w.lines
+	return w.Page
 }
+
+// asMeaning returns the row with its explanation as its value.
+func (r row) asMeaning() row { return row{name: r.name, value: r.means} }
 
 // meanings returns the explanations of the item's kind and of its fields. If several have the same one, only the first
 // of them is listed.
@@ -66,7 +88,7 @@ func (d *Description) meanings() (all []row) {
 	}
 	for _, g := range d.groups {
 		for _, r := range g.rows {
-			add(r)
+			add(row{name: r.name, means: r.means})
 		}
 	}
 	return all
@@ -76,17 +98,114 @@ func (d *Description) meanings() (all []row) {
 type writer struct {
 	lang.Language
 	columns int
-	lines   []frame.Line
+	Page
+}
+
+// group writes the title and the rows of a group. Short fields share their lines.
+func (w *writer) group(g group) {
+	w.title(w.Say(g.title))
+	w.notes(g.notes)
+	isLong := func(r row) bool {
+		return r.write != nil || r.open != nil || w.Say(r.name) == "" ||
+			grid.Width(w.Say(r.name)) >= valueColumn || grid.Width(w.Say(r.value)) > fieldWidth-valueColumn-1
+	}
+	if perLine := w.columns / fieldWidth; perLine > 1 && len(g.rows) > maxSingleColumn && !slices.ContainsFunc(g.rows, isLong) {
+		w.fieldsInColumns(g.rows, perLine)
+		return
+	}
+	for _, r := range g.rows {
+		if r.write != nil {
+			w.item(r)
+		} else {
+			w.field(r.name, r.value, paint.Strong)
+		}
+	}
+}
+
+// maxSingleColumn is the most fields of a group that stand below each other at any width.
+const maxSingleColumn = 4
+
+// fieldsInColumns writes short fields in some columns, each from top to bottom.
+func (w *writer) fieldsInColumns(rows []row, columns int) {
+	lines := make([]frame.Line, (len(rows)+columns-1)/columns)
+	for i, r := range rows {
+		x, line := i/len(lines)*fieldWidth, &lines[i%len(lines)]
+		*line = append(*line, frame.Part{At: x, Style: paint.Dim, Text: w.Say(r.name)}, frame.Part{At: x + valueColumn, Style: paint.Strong, Text: w.Say(r.value)})
+	}
+	w.Lines = append(w.Lines, lines...)
+}
+
+// item writes a row of the notation in one line.
+func (w *writer) item(r row) {
+	line, x := frame.Line{{At: linkIndent, Style: paint.Dim, Text: w.Say(r.name)}}, valueColumn+1
+	if r.name == nil {
+		x = linkIndent
+	}
+	for _, piece := range notate.Paint(r.write(notate.In(w.Language), w.columns-x)) {
+		line, x = append(line, frame.Part{At: x, Style: piece.Style, Text: piece.Text}), x+grid.Width(piece.Text)
+	}
+	w.link(line, r.open)
+}
+
+// link writes a line that leads to another page, unless open is nil.
+func (w *writer) link(line frame.Line, open func(*frame.Frame) *Description) {
+	if open != nil {
+		w.Links, w.targets = append(w.Links, grid.Rect{Y: len(w.Lines), W: w.columns, H: 1}), append(w.targets, open)
+	}
+	w.Lines = append(w.Lines, line)
+}
+
+// commands writes the commands that show more.
+func (w *writer) commands(all []string) {
+	if len(all) == 0 {
+		return
+	}
+	w.title("")
+	line, at := frame.Words(paint.Dim, w.T("see also")), valueColumn
+	for _, c := range all {
+		line = append(line, frame.Part{At: at, Style: paint.Command, Text: ":" + c})
+		at += grid.Width(c) + 4
+	}
+	w.Lines = append(w.Lines, line)
+}
+
+func (w *writer) meanings(all []row) {
+	if len(all) > 0 {
+		w.title(w.T("what the words mean"))
+	}
+	for _, r := range all {
+		w.field(r.name, r.means, paint.Dim)
+	}
+}
+
+// addBeside adds lines that begin in column x to those that are written.
+func (w *writer) addBeside(lines []frame.Line, x int) {
+	for y, line := range lines {
+		if y == len(w.Lines) {
+			w.Lines = append(w.Lines, nil)
+		}
+		for _, part := range line {
+			part.At += x
+			w.Lines[y] = append(w.Lines[y], part)
+		}
+	}
+}
+
+// wrap writes a text in as many lines as it needs, from column x on.
+func (w *writer) wrap(x int, style grid.Style, text string) {
+	for _, line := range grid.Wrap(text, w.columns-x) {
+		w.Lines = append(w.Lines, frame.Line{{At: x, Style: style, Text: line}})
+	}
 }
 
 // title writes a blank line, except at the beginning, and then the title. For "", it writes only
 // the blank line.
 func (w *writer) title(text string) {
-	if len(w.lines) > 0 {
-		w.lines = append(w.lines, nil)
+	if len(w.Lines) > 0 {
+		w.Lines = append(w.Lines, nil)
 	}
 	if text != "" {
-		w.lines = append(w.lines, frame.Words(paint.Title, text))
+		w.Lines = append(w.Lines, frame.Words(paint.Title, text))
 	}
 }
 
@@ -96,21 +215,19 @@ func (w *writer) paragraph(style grid.Style, text string) {
 		return
 	}
 	w.title("")
-	for _, line := range grid.Wrap(text, w.columns) {
-		w.lines = append(w.lines, frame.Words(style, line))
-	}
+	w.wrap(0, style, text)
 }
 
 // field writes the name and the value of a field. A long name has a line of its own.
 func (w *writer) field(name, value any, style grid.Style) {
 	line := frame.Words(paint.Dim, grid.Clip(w.Say(name), w.columns))
 	if grid.Width(w.Say(name)) >= valueColumn {
-		w.lines, line = append(w.lines, line), nil
+		w.Lines, line = append(w.Lines, line), nil
 	}
 	for _, text := range grid.Wrap(w.Say(value), w.columns-valueColumn) {
-		w.lines, line = append(w.lines, append(line, frame.Part{At: valueColumn, Style: style, Text: text})), nil
+		w.Lines, line = append(w.Lines, append(line, frame.Part{At: valueColumn, Style: style, Text: text})), nil
 	}
 	if line != nil {
-		w.lines = append(w.lines, line)
+		w.Lines = append(w.Lines, line)
 	}
 }

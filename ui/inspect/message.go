@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"raftviz/cluster"
 	"raftviz/cluster/record"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -53,7 +54,9 @@ func aboutMessage(v *view.View, m *view.Message) *Description {
 	if context := m.ReadContext(); context != "" {
 		fields.add("Context", context, "Context")
 	}
-	d.add(fields, entriesGroup("Entries", m.LogEntries(), v.HasFill()), snapshotGroup(m.Snapshot))
+	entries := group{title: say.New("%s: %s", "Entries", view.Entries(len(m.LogEntries()))), rows: listEntries(m.LogEntries(), nil, v.HasFill())}
+	dump := group{title: say.Word("as raft logs it"), notes: []cluster.Cause{{Heading: m}}}
+	d.add(fields, entries, snapshotGroup(m.Snapshot), dump)
 	return d
 }
 

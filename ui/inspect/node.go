@@ -27,6 +27,7 @@ func describeNode(f *frame.Frame, item frame.Item) *Description {
 	if f.Tick != nil {
 		d.addTick(f.Tick, f.Tick.Row(n.ID))
 	}
+	d.add(past...)
 	whole := record.WithoutLog(n)
 	state := fieldsOf("node", whole.Node)
 	state.rows = slices.DeleteFunc(state.rows, func(r row) bool { return !record.Knows(n, fmt.Sprint(r.name)) })
@@ -41,9 +42,8 @@ func describeNode(f *frame.Frame, item frame.Item) *Description {
 		progress.add(view.NodeID(p.ID), p, p.State)
 	}
 	d.add(takePaperState(&state), progress, ready)
-	d.add(past...)
 	if !n.Unknown.Has(view.FactConfig) {
-		d.add(fieldsOf("configuration", whole.Configuration))
+		d.add(configFields(n.Config))
 	}
 	d.add(store(n), state)
 	if n.Unknown.Has(view.FactDisk) {
@@ -164,7 +164,7 @@ func describeConfiguration(f *frame.Frame, item frame.Item) *Description {
 			d.Title = say.New("the first members of %v", n.ID)
 		}
 	}
-	g := fieldsOf("configuration", record.ConfigurationOf(n.Config))
+	g := configFields(n.Config)
 	if len(n.Config.Voters) > 0 {
 		g.add(say.Word("quorum"), quorum(n.Config), "quorum")
 	}
@@ -172,10 +172,21 @@ func describeConfiguration(f *frame.Frame, item frame.Item) *Description {
 	return d
 }
 
+// configFields returns the fields of a configuration. A joint one has its old voters before its new ones.
+func configFields(c *view.Config) group {
+	g := fieldsOf("configuration", record.ConfigurationOf(c))
+	if c != nil && c.Joint() && len(c.Voters) > 0 {
+		voters, outgoing := g.rows[0], g.rows[1]
+		voters.name, outgoing.name = say.Word("new voters"), say.Word("old voters")
+		g.rows[0], g.rows[1] = outgoing, voters
+	}
+	return g
+}
+
 // quorum returns a text with the number of voters that must agree on a decision: "2 of 3 voters".
 func quorum(c *view.Config) any {
 	if c.Joint() {
-		return say.New("%d of %d voters, and %d of %d outgoing voters", len(c.Voters)/2+1, len(c.Voters), len(c.Outgoing)/2+1, len(c.Outgoing))
+		return say.New("%d of %d old voters, and %d of %d new voters", len(c.Outgoing)/2+1, len(c.Outgoing), len(c.Voters)/2+1, len(c.Voters))
 	}
 	return say.New("%d of %d voters", len(c.Voters)/2+1, len(c.Voters))
 }

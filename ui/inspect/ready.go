@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
 	"raftviz/cluster/record"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -69,14 +67,15 @@ func describeReadyField(f *frame.Frame, item frame.Item) *Description {
 	if rd == nil {
 		return nil
 	}
-	d := &Description{Title: say.New("%s of Ready #%d of %v", item.Name, rd.Number, item.Node), Term: item.Name}
-	part := view.ReadyPart(item.Name)
-	if part == view.PartEntries || part == view.PartSnapshot {
-		d.Term = "Ready " + item.Name // the glossary also has the fields of messages with these names
-	}
-	d.add(partGroup(rd, part, f.View().HasFill()))
-	if part == view.PartMessages { // the responses are inside one of them, the MsgStorageAppend
-		d.add(partGroup(rd, view.PartResponses, false))
+	part, l := view.ReadyPart(item.Name), listing{Ready: rd, step: f.At, folds: f.View().HasFill()}
+	d := &Description{Title: say.New("%s of Ready #%d of %v", item.Name, rd.Number, item.Node), Term: termOf(part)}
+	switch fields := partFields(rd, part); {
+	case len(fields.rows) > 0:
+		d.add(fields)
+	case part == view.PartMessages: // the responses are inside one of them, the MsgStorageAppend
+		d.add(l.listParts(part, view.PartResponses))
+	default:
+		d.add(l.listParts(part))
 	}
 	if len(d.groups) == 0 {
 		d.sentences = []any{say.New("This field is empty. This Ready has %v.", rd)}
@@ -100,14 +99,16 @@ func placesGroup(n *view.Node) group {
 
 var placeFields = []string{"commit", "applied", "raftApplied", "unstable", "unstableOffset", "storageFirst", "storageLast"}
 
-// readyParts has the parts of a Ready in the order in which they are shown.
-var readyParts = []view.ReadyPart{
-	view.PartSoftState, view.PartHardState, view.PartReadStates, view.PartEntries, view.PartSnapshot,
-	view.PartCommittedEntries, view.PartMessages, view.PartResponses, view.PartMustSync,
+// termOf returns the glossary's name for a part of a Ready. It also has fields of messages named Entries and Snapshot.
+func termOf(part view.ReadyPart) string {
+	if part == view.PartEntries || part == view.PartSnapshot {
+		return "Ready " + string(part)
+	}
+	return string(part)
 }
 
-// partGroup returns the group for a part of a Ready. It has no rows if the part is empty.
-func partGroup(rd *view.Ready, part view.ReadyPart, folds bool) group {
+// partFields returns the fields of a part of a Ready. The group is empty for an empty part, and for entries and messages.
+func partFields(rd *view.Ready, part view.ReadyPart) group {
 	g := group{title: part}
 	switch part {
 	case view.PartSoftState:
@@ -121,6 +122,7 @@ func partGroup(rd *view.Ready, part view.ReadyPart, folds bool) group {
 		}
 	case view.PartHardState:
 		g.rows = fieldsOf("HardState", rd.Hard).rows
+		g.set("vote", view.NodeID(rd.Hard.Vote))
 	case view.PartReadStates:
 		if rd.RecordedReads > 0 {
 			g.add("len", fmt.Sprint(rd.RecordedReads), "ReadStates")
@@ -128,42 +130,8 @@ func partGroup(rd *view.Ready, part view.ReadyPart, folds bool) group {
 		for _, s := range rd.ReadStates {
 			g.add(fmt.Sprintf("%q", s.RequestCtx), fmt.Sprintf("Index %d", s.Index), "ReadIndex")
 		}
-	case view.PartEntries:
-		return entriesGroup(string(part), rd.Entries, folds)
 	case view.PartSnapshot:
 		return snapshotGroup(rd.Snapshot)
-	case view.PartCommittedEntries:
-		return entriesGroup(string(part), rd.CommittedEntries, folds)
-	case view.PartMessages:
-		for _, m := range rd.Messages {
-			g.add(fmt.Sprintf("#%d", m.ID), m)
-		}
-	case view.PartResponses:
-		if rd.Append == nil {
-			break
-		}
-		for _, m := range rd.Append.Responses {
-			g.add(fmt.Sprintf("#%d", m.ID), m)
-		}
-		if r := rd.Append.Stable; r != nil {
-			g.add("MsgStorageAppendResp", fmt.Sprintf("Term:%d Log:%d/%d", r.Term, r.LogTerm, r.Index))
-		}
-	case view.PartMustSync:
-		g.add("MustSync", fmt.Sprint(rd.MustSync), "MustSync")
-	}
-	return g
-}
-
-// entriesGroup returns entries, each with its position and its content. For folds, see view.Folded.
-func entriesGroup(title string, entries []raftpb.Entry, folds bool) group {
-	g := group{title: say.New("%s: %s", title, view.Entries(len(entries)))}
-	for row := range view.Folded(entries, folds) {
-		first, last := &row[0], &row[len(row)-1]
-		name := notate.Position(first.Term, first.Index)
-		if last.Index > first.Index {
-			name += "…" + notate.Position(last.Term, last.Index)
-		}
-		g.add(name, view.SayRowData(row))
 	}
 	return g
 }
@@ -176,7 +144,7 @@ func snapshotGroup(s *view.Snapshot) group {
 	if s == nil {
 		return group{}
 	}
-	g := fieldsOf("configuration", record.ConfigurationOf(&s.Config))
+	g := configFields(&s.Config)
 	g.title = say.New("Snapshot %s", notate.Position(s.Term, s.Index))
 	g.add("data", say.New("%d bytes: %s", len(s.Data), fmt.Sprintf("%q", s.Data[:min(len(s.Data), maxSnapshotBytes)])), "Snapshot")
 	g.endsWithData = true

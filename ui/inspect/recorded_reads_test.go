@@ -7,7 +7,7 @@ import (
 )
 
 func TestRecordedReadsAreNoEmptyField(t *testing.T) {
-	if g := partGroup(&view.Ready{Foreign: true, RecordedReads: 2}, view.PartReadStates, false); len(g.rows) != 1 {
+	if g := partFields(&view.Ready{Foreign: true, RecordedReads: 2}, view.PartReadStates); len(g.rows) != 1 {
 		t.Errorf("ReadStates has the rows %v, want their number", g.rows)
 	}
 }

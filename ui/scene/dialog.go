@@ -150,6 +150,11 @@ func (d dialogBox) text(c grid.Canvas) int {
 			c.Row(y).Select() // the search has found a word that the line does not show
 		}
 	}
+	for i, place := range d.Links {
+		if place.Y -= d.Scroll; place.Y >= 0 && place.Y < c.H() {
+			option(d.f, c.Sub(place), i, i == d.Chosen)
+		}
+	}
 	return len(lines)
 }
 

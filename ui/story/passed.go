@@ -103,7 +103,7 @@ func saySkipped(s *view.Step, e *view.Event) *say.Text {
 		return nil
 	}
 	reason := cmp.Or(lossOfLastVoter(s.View.Node(e.Node).Config, cc.AsV2()), e.Reason)
-	return say.New("%v has skipped %q: %s.", e.Node, cluster.Notation{}.SayChange(skipped), reason)
+	return say.New("%v has skipped %q: %s.", e.Node, cluster.Notation{}.SayContent(skipped), reason)
 }
 
 // tellDifference tells of a step after which raftexample would go another way, nil for other steps. It reads no step before

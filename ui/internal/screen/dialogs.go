@@ -47,6 +47,9 @@ func (p *pager) key(m *Model, k tea.KeyMsg) {
 		m.openPrompt(p.Advice)
 		return
 	}
+	if !p.Searching() && p.followLink(m, k) {
+		return
+	}
 	if p.YieldsToKeys && !p.Searching() && m.actionIn(onMain, k) == keyaction.Faults { // else it would turn the page
 		m.Perform(keyaction.Faults)
 		return
@@ -73,7 +76,7 @@ func (p *pager) key(m *Model, k tea.KeyMsg) {
 // noteCopy shows the result of a copy beside its key.
 func (p *pager) noteCopy(note string) { p.Copied = note }
 
-func (p *pager) click(*Model, int) {}
+func (p *pager) click(_ *Model, link int) { p.Open(link) }
 
 func (p *pager) wheel(m *Model, by int) { p.Move(p.size(m), by) }
 
@@ -94,7 +97,7 @@ func (p *pager) show(m *Model, f *frame.Frame) {
 		d.Keys = append(d.Keys, frame.Hint{Key: m.KeyOf(keyaction.GoThere), Does: m.F("go to step %d", *p.Cause), Action: keyaction.GoThere.Name()})
 	}
 	if !p.Searching() {
-		keys = p.withAnswerKeys(m, keys)
+		keys = p.withLinkKeys(m, p.withAnswerKeys(m, keys))
 	}
 	d.Keys = append(d.Keys, keys...)
 	f.Dialog = d

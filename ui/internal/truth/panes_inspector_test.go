@@ -21,7 +21,7 @@ func init() {
 		checks: inspectedItemChecks().and(wording("tick %d", "raft's counters, before and after", "%d → %d", "%d (randomized)"), inspectedEntryChecks(), inspectedStepChecks(), inspectedFileChecks(), inspectedFateChecks(), operationReasonChecks(),
 			inspectorRunChecks(), inspectedAnswerChecks(), elsewhere("asked in step %d, at index %d"),
 			wording(" ", ", ", " · ", "#%d", "%s (%s)", "%s of %v", "%s.", "%s: %s", "%v, %s", "%v %s", "HardState", "Snapshot %s", "WAL record %d", "a stage",
-				"after a crash", "after a power loss", "allocated", "arrives", "cause", "configuration", "delivery", "disk", "empty", "end", "ended in", "entry", "event", "result",
+				"as raft logs it", "old voters", "new voters", "term %d", "after a crash", "after a power loss", "allocated", "arrives", "cause", "configuration", "delivery", "disk", "empty", "end", "ended in", "entry", "event", "result",
 				"events of step %d", "failure", "file %s", "first record", "index %d", "key %s", "message", "message #%d", "node", "on the nodes",
 				"operations, newest first", "outcome", "position", "progress", "progress of %v", "quorum", "request", "request %d", "see also",
 				"value", "written by", "read by", "outline", "outline up to etcd %s", "next step", "none", "on %v at step %d", "segment of the WAL", "sent", "snapshot file", "state, as in the Raft paper", "step", "store", "the configuration", "used", "violation", "what the words mean", "why"),
@@ -145,8 +145,8 @@ func inspectedItemChecks() checks {
 		"%d of %d voters": general("quorum.MajorityConfig.VoteResult", func(s *statement) bool {
 			return isQuorumOf(s, 0, s.subject().Config.Voters) && len(s.subject().Config.Outgoing) == 0
 		}),
-		"%d of %d voters, and %d of %d outgoing voters": general("quorum.JointConfig.VoteResult", func(s *statement) bool {
-			return isQuorumOf(s, 0, s.subject().Config.Voters) && isQuorumOf(s, 2, s.subject().Config.Outgoing)
+		"%d of %d old voters, and %d of %d new voters": general("quorum.JointConfig.VoteResult", func(s *statement) bool {
+			return isQuorumOf(s, 0, s.subject().Config.Outgoing) && isQuorumOf(s, 2, s.subject().Config.Voters)
 		}),
 		appliedUpTo: fact(func(s *statement) bool {
 			n := withStore(s, s.countEarlier(appliedUpTo))

@@ -27,17 +27,11 @@ func (w Writer) Entry(e *raftpb.Entry, width int) Text {
 
 // SayEntry names an entry in a sentence: "the entry 2/5 (x=1)". The word keeps "2/5" from being read as a fraction.
 func (w Writer) SayEntry(e *raftpb.Entry, width int) *say.Text {
-	at, whole := w.Position(e.Term, e.Index), view.SayData(e)
-	content := whole
-	switch {
-	case isChange(e):
-		content = w.SayChange(e)
-	case len(e.Data) == 0:
+	at := w.Position(e.Term, e.Index)
+	if isNoOp(e) {
 		return say.New("the no-op entry %s", at)
-	default:
-		content = say.Func(func(p say.Printer) string { return strings.TrimPrefix(p.Say(whole), "put ") })
 	}
-	return say.New("the entry %s (%s)", at, say.Cut(content, width))
+	return say.New("the entry %s (%s)", at, say.Cut(w.SayContent(e), width))
 }
 
 // Content returns an entry without its position: "x=1", "no-op", "remove n1". It returns nil if nothing of it fits.
@@ -83,9 +77,14 @@ func (w Writer) Change(e *raftpb.Entry, width int) string {
 	return whole
 }
 
-// SayChange names a membership change in a sentence, as Content does.
-func (Writer) SayChange(e *raftpb.Entry) say.Sayer {
-	return say.Func(func(p say.Printer) string { return ForPrinter(p).spellChange(e) })
+// SayContent returns the whole Content of an entry, for a text that is printed later.
+func (Writer) SayContent(e *raftpb.Entry) say.Sayer {
+	return say.Func(func(p say.Printer) string {
+		if isChange(e) {
+			return ForPrinter(p).spellChange(e)
+		}
+		return strings.TrimPrefix(p.Say(view.SayData(e)), "put ")
+	})
 }
 
 // spellChange returns a membership change in words: "add n4 n5, remove n1 (explicit)".

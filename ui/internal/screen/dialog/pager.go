@@ -2,6 +2,7 @@ package dialog
 
 import (
 	"regexp"
+	"sort"
 	"strings"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -20,6 +21,12 @@ type Pager struct {
 	Title        string
 	// Lines returns the text for a width in columns.
 	Lines func(width int) []frame.Line
+	// Links returns the places of the lines that lead to another text, from top to bottom. It may be nil.
+	Links func(width int) []grid.Rect
+	// Open shows the text of a link. It must be set if Links is.
+	Open func(link int)
+	// Back is the text from which a link has led here, nil for none.
+	Back *Pager
 	// Words has more words that the search finds in a line, by the number of the line. It may be nil.
 	Words map[int]string
 	// Text is the text for the clipboard. "" stands for the lines.
@@ -75,6 +82,7 @@ func (p *Pager) Shown(size Size) *frame.Dialog {
 	d := p.shown
 	d.Bare = p.Bare
 	d.Title, d.Lines, d.Scroll = p.Title, p.Lines(size.Width), p.clamp(size)
+	d.Links, d.Chosen = p.links(size), p.Chosen(size)
 	return &d
 }
 
@@ -100,9 +108,9 @@ func (p *Pager) Key(size Size, action keyaction.ID, k tea.KeyMsg) Result {
 	case keyaction.DialogPlaceBefore:
 		p.next(size, -1)
 	case keyaction.DialogDown:
-		p.Move(size, 1)
+		p.step(size, 1)
 	case keyaction.DialogUp:
-		p.Move(size, -1)
+		p.step(size, -1)
 	case keyaction.DialogPageDown:
 		p.Move(size, size.Rows-1)
 	case keyaction.DialogPageUp:
@@ -119,6 +127,33 @@ func (p *Pager) Key(size Size, action keyaction.ID, k tea.KeyMsg) Result {
 		return Ignored
 	}
 	return Handled
+}
+
+func (p *Pager) links(size Size) []grid.Rect {
+	if p.Links == nil {
+		return nil
+	}
+	return p.Links(size.Width)
+}
+
+// Chosen returns the link that has the cursor, -1 if none is visible. If the text has scrolled away from the cursor, that is the
+// nearest visible one.
+func (p *Pager) Chosen(size Size) int {
+	links, top := p.links(size), p.clamp(size)
+	first := sort.Search(len(links), func(i int) bool { return links[i].Y >= top })
+	end := sort.Search(len(links), func(i int) bool { return links[i].Y >= top+size.Rows })
+	if first == end {
+		return -1
+	}
+	return min(max(p.shown.Chosen, first), end-1)
+}
+
+// step moves the cursor to the next link, or to the previous one if by is -1. If that link is not visible, it scrolls by one row.
+func (p *Pager) step(size Size, by int) {
+	wanted := p.Chosen(size) + by
+	if p.shown.Chosen = wanted; wanted < 0 || p.Chosen(size) != wanted {
+		p.Move(size, by)
+	}
 }
 
 // Move scrolls down by so many rows, or up if by is negative.
