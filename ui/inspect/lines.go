@@ -18,7 +18,7 @@ const (
 	// linkIndent leaves room for the cursor before a line that leads to another page.
 	linkIndent = 2
 	// minSideWidth is the width from which on the meanings stand beside the values.
-	minSideWidth = 150
+	minSideWidth = 160
 	// columnGap separates texts that stand side by side.
 	columnGap = 3
 	// fieldWidth is the width of a name with a short value. A line has as many of these as fit.

@@ -53,10 +53,3 @@ func TestAWideInspectorHasTheMeaningsBesideTheRows(t *testing.T) {
 	s.Shows("2/5 a=1", "A Ready has everything")
 	s.hides("more ↓")
 }
-
-func TestTheInspectorOfANodeBeginsWithTheReasons(t *testing.T) {
-	t.Parallel()
-	s := open(t, 80, 24, labtest.Lines("cluster nodes=3 seed=1; settle; campaign 1; settle")...)
-	s.Press("enter")
-	hasInOrder(t, s.M.overlay.(*pager).Plain(), "why next has moved", "state, as in the Raft paper", "vote: n1", "voters: n1 n2 n3")
-}

@@ -178,10 +178,12 @@ func TestAShortWordHidesNoCommand(t *testing.T) {
 	}
 }
 
-func TestTheInspectorBeginsWithTheStateOfThePaper(t *testing.T) {
+func TestTheInspectorHasTheStateOfThePaperAfterTheReasons(t *testing.T) {
 	s := elected(t, 80, 24)
 	s.Press("enter")
-	s.Shows("2 (currentTerm)", "3 (votedFor)", "4 (commitIndex)", "4 (lastApplied)", "progress")
+	s.Shows("why next has moved", "state, as in the Raft paper")
+	s.Press(slices.Repeat([]string{"down"}, 10)...)
+	s.Shows("2 (currentTerm)", "n3 (votedFor)", "4 (commitIndex)", "4 (lastApplied)", "progress")
 	s.Lacks("pendingConfIndex")
 }
 

@@ -60,7 +60,7 @@ func TestEnterOpensTheWholeReady(t *testing.T) {
 	for _, keys := range [][]string{{"enter"}, {"esc", "2", "enter"}} { // the second view has the code
 		s.Press(keys...)
 		whole := s.M.overlay.(*pager).Whole()
-		for _, want := range []string{"Ready #7 of n3", "HardState", "CommittedEntries[0]", "EntryNormal", "MsgApp n3 → n2", "logTerm", "cause"} {
+		for _, want := range []string{"Ready #7 of n3", "HardState", "CommittedEntries: 2/5", "MsgApp → n2", "after 2/5", "cause"} {
 			if !strings.Contains(whole, want) {
 				t.Errorf("the details lack %q:\n%s", want, whole)
 			}

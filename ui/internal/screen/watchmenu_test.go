@@ -46,6 +46,5 @@ func TestEnterOnANodeSaysWhyItHasNoReadyNoCommitAndAnotherNext(t *testing.T) {
 	s.Resize(120, 35)
 	s.Press("enter")
 	s.Shows("why no Ready", reason, "why not committed", "voters still needed: 1")
-	s.Press(" ")
 	s.Shows("why next has moved", "call of Propose has set the next of n2 to 8")
 }

@@ -21,7 +21,7 @@ import (
 var inspectedRuns = []string{
 	"cluster nodes=5 seed=1 catchup=0; settle; campaign 1; settle; partition 1,2 | 3,4,5; put a 1 via 1; put b 2 via 1; settle; campaign 3; settle; " +
 		"heal; run 3; put c 3 via 4; read c; settle; change +6 ~7 -2 explicit; settle; snapshot 3; leave-joint; run 3; add 8; run 3",
-	"cluster nodes=3 seed=2 async=true prevote=true; until leader != 0; settle; put a 1; put b 2; add 4; run 3; transfer 2; run 3",
+	"cluster nodes=3 seed=2 raft=3.7 async=true prevote=true; until leader != 0; settle; put a 1; put b 2; add 4; run 3; transfer 2; run 3",
 }
 
 func TestTheInspectorHasOneTrueRowForEachItemOfAReady(t *testing.T) {
