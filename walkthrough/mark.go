@@ -28,7 +28,7 @@ const markScheme = "raft:"
 
 // markKinds says for each kind of mark whether its items have numbers.
 var markKinds = map[string]bool{
-	"node": true, "progress": true, "configuration": true, "entry": true, "request": true, "record": true,
+	"node": true, "progress": true, "configuration": true, "snapshot": true, "entry": true, "request": true, "record": true,
 	"message": false, "field": false, "stage": false, "key": false, "get": false, "name": false,
 }
 
@@ -57,7 +57,7 @@ func parseMark(address string) (m Mark, err error) {
 		m.Number, _ = strconv.ParseUint(m.Name, 10, 64)
 	}
 	if !known || m.Name == "" || numbered && m.Number == 0 {
-		return Mark{}, say.Errorf("%q is not a mark; after raft: come node/N, progress/N, configuration/N, entry/INDEX, request/N, record/N, message/TYPE, field/NAME, stage/NAME, key/KEY, get/KEY or name/NAME", excerpt(address))
+		return Mark{}, say.Errorf("%q is not a mark; after raft: come node/N, progress/N, configuration/N, snapshot/N, entry/INDEX, request/N, record/N, message/TYPE, field/NAME, stage/NAME, key/KEY, get/KEY or name/NAME", excerpt(address))
 	}
 	return m, m.checkFilters()
 }

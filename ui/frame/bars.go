@@ -43,12 +43,13 @@ func rowIf(isWanted bool) int {
 	return 0
 }
 
-// hidesFaults reports whether a lesson has a fault that no pane is certain to show.
+// hidesFaults reports whether a lesson has a fault or a marked node that no pane is certain to show.
 func (l *Layout) hidesFaults(s *Screen) bool {
 	if l.IsSmall || l.Ring.Nodes > 0 {
 		return false
 	}
-	return s.Slide.HasCut || s.Slide.HasCrash && l.Panes[NodesPane].Empty()
+	needsRoles := s.Slide.HasCrash || s.Slide.MarksNode && s.Page == DiskPage
+	return s.Slide.HasCut || needsRoles && l.Panes[NodesPane].Empty()
 }
 
 // minFaultsHeight is the least height of a screen that has both the faults and the timeline.

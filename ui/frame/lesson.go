@@ -113,6 +113,7 @@ const (
 	lessonLoopRows  = leastFields + lowLoop
 	structRows      = 11
 	partsRows       = 12
+	recordRows      = 12 // the headings and six records
 )
 
 // rowsOfPicture returns the height for which the picture of a page takes the rows of the bars, 0 for none.
@@ -121,6 +122,8 @@ func (s *Screen) rowsOfPicture() int {
 	case !s.hasTextAbove():
 	case s.Page == ClusterPage && s.Ring.Nodes > 0 && detail.HasTicks():
 		return minRingHeight + 1 + aroundTimers + s.Nodes
+	case s.Page == ClusterPage && s.Ring.Nodes > 0 && s.NeedsReady:
+		return minRingHeight + usualParts
 	case s.Page == ClusterPage && s.Ring.Nodes > 0:
 		return usualRingHeight
 	case s.Page == ReadyPage && detail.HasLoop():
@@ -129,6 +132,8 @@ func (s *Screen) rowsOfPicture() int {
 		return structRows
 	case s.Page == InsidePage && detail.HasParts():
 		return partsRows
+	case s.Page == DiskPage:
+		return recordRows
 	}
 	return 0
 }

@@ -69,6 +69,9 @@ func (f *Frame) MarksKind(k Kind) bool {
 	return slices.ContainsFunc(f.marks(), func(m walkthrough.Mark) bool { return m.Kind == markKinds[k] })
 }
 
+// MarksNode reports whether the text of the lesson points at a node.
+func (f *Frame) MarksNode(id view.NodeID) bool { return f.marked(Item{Kind: Node, Node: id}) }
+
 // MarkedKeys returns the keys of the stores that the text of the lesson points at.
 func (f *Frame) MarkedKeys() (keys []string) {
 	for _, m := range f.marks() {
@@ -94,6 +97,9 @@ var markKinds = map[Kind]string{
 func (f *Frame) names(m walkthrough.Mark, item Item) bool {
 	if m.Kind == "get" && item.Kind == Operation {
 		return item.Number == 0 && item.Step == f.LastGet(m.Name)
+	}
+	if item.Kind == Configuration && item.Name != "" { // that of a snapshot has the kind of its mark as its name
+		return item.Name == m.Kind && m.Number == uint64(item.Node)
 	}
 	if kind, ok := markKinds[item.Kind]; !ok || kind != m.Kind {
 		return false

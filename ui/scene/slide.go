@@ -14,6 +14,9 @@ import (
 // roomySlide is the height from which a slide has a blank row between its text and its picture.
 const roomySlide = 30
 
+// tallLesson is the height from which a reader's ring leaves room for the Ready.
+const tallLesson = 48
+
 // addLesson adds the needs of the frame's lesson to a screen.
 func addLesson(s *frame.Screen, f *frame.Frame) {
 	l := f.Lesson
@@ -25,10 +28,11 @@ func addLesson(s *frame.Screen, f *frame.Frame) {
 	s.NeedsReady = l.Task.IsAboutReady || wantsRing(f) && marksReady
 	pinsNode := l.Step != nil && l.Step.Looks.Node != 0
 	readerExplores := l.Away && !l.Presented
-	wantsDetail := s.NeedsReady || s.HasTick || pinsNode || readerExplores
+	hasSpareRows := !l.Presented && s.H >= tallLesson
+	wantsDetail := s.NeedsReady || s.HasTick || pinsNode || readerExplores || hasSpareRows
 	s.Slide = slide.Spec{
 		HasAddress: f.InClass, HasTabs: l.UsesTabs, HasTimeline: l.UsesTimeline, HidesText: l.HidesText, IsRingAlone: !wantsDetail,
-		HasCrash: faultrow.HasCrash(f.View()), HasCut: faultrow.HasCut(f.View()),
+		HasCrash: faultrow.HasCrash(f.View()), HasCut: faultrow.HasCut(f.View()), MarksNode: f.MarksKind(frame.Node),
 		IsCentered: l.Presented && !f.NoKeys, HasCaptionAsText: l.Presented && l.Away && !l.HidesText,
 	}
 }
@@ -37,6 +41,9 @@ func addLesson(s *frame.Screen, f *frame.Frame) {
 func drawSlideHeader(f *frame.Frame, c grid.Canvas) {
 	c.Within(1, 0, c.W()-1, paint.Strong, f.About)
 	f.Lesson.Alerts = nil
+	if isSummary(f.Lesson) {
+		return
+	}
 	forms := safety(f)
 	if style, texts := trouble(f); texts != nil && f.LessonDetail.HasReady() { // a beginner does not know its words
 		forms = withTrouble(forms, style, texts)
@@ -50,6 +57,14 @@ func drawSlideHeader(f *frame.Frame, c grid.Canvas) {
 			f.Lesson.Alerts = append(f.Lesson.Alerts, alert)
 		}
 	}
+}
+
+// isSummary reports whether a slide does nothing with the cluster. An alert would be about an earlier step.
+func isSummary(l *frame.Lesson) bool {
+	if l.Away || l.Step == nil {
+		return !l.Away
+	}
+	return !l.Step.HasResult() && len(l.Step.Acts()) == 0
 }
 
 // hideKeysOfSlide keeps the panes of a slide from naming keys, which only the presenter has. A task and free play keep them.

@@ -34,7 +34,7 @@ func openLesson(t *testing.T, text string) *screentest.Driver[*screen.Model] {
 	return screentest.Open(t, 80, 24, o.Probe)
 }
 
-// highlighted returns the highlighted words of a screen. A filled entry counts if its edges are highlighted.
+// highlighted returns the highlighted words of a screen. An entry counts if its edges are highlighted.
 func highlighted(m *screen.Model) string {
 	all := m.Layout().Screen
 	g := scene.Draw(m.Frame(), all.W, all.H)
@@ -43,9 +43,9 @@ func highlighted(m *screen.Model) string {
 		for x := range all.W {
 			cell, keep := g.Canvas().Sub(grid.Rect{X: x, Y: y, W: 1, H: 1}), false
 			for sign, style := range cell.Cells {
-				isEdge := sign == '▐' || sign == '▌'
+				isEdge := strings.ContainsRune("▐▌[]", sign) && paint.Mark(style) != style
 				if isEdge {
-					isInMarkedEntry = sign == '▐' && paint.MarkLine(style) == style
+					isInMarkedEntry = (sign == '▐' || sign == '[') && paint.MarkLine(style) == style
 				}
 				keep = !isEdge && (isInMarkedEntry || paint.Mark(style) == style)
 			}
@@ -82,7 +82,7 @@ func TestMarkedWordsAndTheirItemAreHighlightedTogether(t *testing.T) {
 		{"view=inside node=1 show=parts", "entry/6", "2/6"},
 		{"view=ready node=1 show=struct", "field/Entries", "Entries []pb.Entry"},
 		{"view=ready node=1 show=loop", "stage/save-wal", "saveWAL(rd)"},
-		{"view=ready node=1 show=loop", "entry/6", "[2/6]"},
+		{"view=ready node=1 show=loop", "entry/6", "2/6"},
 		{"view=ready node=1 show=loop", "key/k", "k=0"},
 	} {
 		t.Run(tt.look+" "+tt.mark, func(t *testing.T) {

@@ -17,11 +17,15 @@ import (
 const (
 	textRows  = 4
 	slideRows = textRows + 1
+	// questionRows is the most rows for a question with its premise. A reader has the same.
+	questionRows = roomAbove
 )
 
 // click is the part of a text that a slide shows at one time.
 type click struct {
 	blocks []walkthrough.Block
+	// premise has the blocks that stay above a question with its answer.
+	premise []walkthrough.Block
 	// asks is set if the question or the task follows the blocks. answers is set if it stands above them, with its answer.
 	asks, answers bool
 }
@@ -44,12 +48,18 @@ func shownClick(in lang.Language, l *frame.Lesson) click {
 }
 
 // divider measures the text of a slide for the usual screen.
-type divider struct{ blank page }
+type divider struct {
+	blank page
+	// answerRows is the most rows for the click with an answer. It is at least the height of the open question.
+	answerRows int
+	// textRows is the most rows for a click with only text.
+	textRows int
+}
 
 // divide returns at least one click.
 func divide(in lang.Language, l *frame.Lesson) []click {
 	usual := &frame.Lesson{Step: l.Step, Chosen: -1, Right: -1, Presented: true, HasClass: l.HasClass}
-	d, s := divider{page{Language: in, Lesson: usual, width: frame.FullWidth - 2*margin}}, l.Step
+	d, s := divider{blank: page{Language: in, Lesson: usual, width: frame.FullWidth - 2*margin}, textRows: textRows}, l.Step
 	before := slices.Concat(dropAsides(s.Before), explainTerms(in, l.Terms.Before))
 	after := slices.Concat(dropAsides(s.After), formatOutputs(l), explainTerms(in, l.Terms.After))
 	switch {
@@ -57,10 +67,10 @@ func divide(in lang.Language, l *frame.Lesson) []click {
 		return []click{{asks: true}}
 	case !s.HasResult():
 		return d.pack(click{}, append(before, after...))
-	case !l.Ran:
-		return d.appendQuestion(d.pack(click{}, before))
 	case s.Question != nil:
-		return d.pack(click{answers: true}, append(dropAsides(s.Question.Explanation), after...))
+		return d.divideQuestion(before, append(dropAsides(s.Question.Explanation), after...), l)
+	case !l.Ran:
+		return d.appendTask(d.pack(click{}, before))
 	case len(after) == 0:
 		told := d.pack(click{}, before)
 		return told[len(told)-1:]
@@ -68,23 +78,63 @@ func divide(in lang.Language, l *frame.Lesson) []click {
 	return d.pack(click{}, after)
 }
 
-func (d divider) fits(c click) bool {
+func (d divider) measure(c click) (rows int) {
 	p := d.blank
 	p.click(c)
-	return len(p.rows) <= textRows || (c.asks || c.answers) && len(p.rows) <= slideRows
+	return len(p.rows)
+}
+
+func (d divider) fits(c click) bool {
+	switch rows := d.measure(c); {
+	case c.answers:
+		return rows <= d.answerRows
+	case c.asks:
+		return rows <= slideRows
+	default:
+		return rows <= d.textRows
+	}
+}
+
+// divideQuestion keeps the text before a question with it, also when it has its answer. Only the beginning of a very long text
+// gets clicks of its own.
+func (d divider) divideQuestion(before, after []walkthrough.Block, l *frame.Lesson) []click {
+	first := 0
+	for first < len(before) && d.measure(click{blocks: before[first:], asks: true}) > questionRows {
+		first++
+	}
+	asked := click{blocks: before[first:], asks: true}
+	switch {
+	case l.Ran:
+		repeated := d.blank
+		repeated.repeatAnswer(l.Right)
+		d.answerRows = max(d.measure(asked), slideRows)
+		d.textRows = min(textRows, d.answerRows-len(repeated.rows))
+		return d.pack(click{premise: asked.blocks, answers: true}, after)
+	case first == 0:
+		return []click{asked}
+	}
+	return append(d.pack(click{}, before[:first]), asked)
 }
 
 // pack adds blocks to a click, and to further ones. It splits only a block or a list that is too long for a click of its own.
 func (d divider) pack(last click, blocks []walkthrough.Block) (all []click) {
-	for _, unit := range d.findUnits(blocks) {
-		longer := click{blocks: slices.Concat(last.blocks, unit), answers: last.answers}
-		if isEmpty := last.blocks == nil && !last.answers; isEmpty || d.fits(longer) {
+	units := d.findUnits(blocks)
+	for i, unit := range units {
+		longer := click{blocks: slices.Concat(last.blocks, unit), premise: last.premise, answers: last.answers}
+		isEmpty := last.blocks == nil && !last.answers
+		if isEmpty || d.fits(longer) || i == len(units)-1 && d.fitsAsLastRow(longer, unit) {
 			last = longer
 		} else {
 			all, last = append(all, last), click{blocks: unit}
 		}
 	}
 	return append(all, last)
+}
+
+// fitsAsLastRow reports whether the end of a text has only one row, which can be the one between the text and the picture.
+func (d divider) fitsAsLastRow(c click, end []walkthrough.Block) bool {
+	hasQuestion := d.answerRows > 0 // it has that row
+	return !hasQuestion && d.measure(click{blocks: end}) == 1 && d.measure(c) <= slideRows
 }
 
 // findUnits returns the runs of blocks that stay in one click.
@@ -124,9 +174,9 @@ func (d divider) split(b walkthrough.Block) []walkthrough.Block {
 	return append(d.split(first), d.split(second)...)
 }
 
-// appendQuestion adds the question to the last click. If that is too full, the question gets its own one, with the last
+// appendTask adds the task or the commands to the last click. If that is too full, they get their own one, with the last
 // block if there is room.
-func (d divider) appendQuestion(all []click) []click {
+func (d divider) appendTask(all []click) []click {
 	last := &all[len(all)-1]
 	if last.blocks == nil || d.fits(click{blocks: last.blocks, asks: true}) {
 		last.asks = true

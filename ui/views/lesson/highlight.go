@@ -1,19 +1,30 @@
 package lesson
 
 import (
+	"strings"
+
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/paint"
 )
 
 // Highlight highlights the items that the text of the lesson points at. c is the whole screen, with the panes drawn.
 func Highlight(f *frame.Frame, c grid.Canvas) {
+	left, right := notate.Brackets(f)
+	edges := edges{opening: left + "▕", closing: right + "▏"}
+	if f.LessonDetail.HasStruct() { // its brackets are Go
+		edges.opening = ""
+	}
 	for _, area := range MarkedAreas(f) {
 		for y := range area.H {
-			highlightRow(c.Sub(area).Row(y))
+			highlightRow(c.Sub(area).Row(y), edges)
 		}
 	}
 }
+
+// edges has the signs around an entry that is not filled.
+type edges struct{ opening, closing string }
 
 // ink is what the highlighter does with a cell.
 type ink uint8
@@ -22,13 +33,14 @@ const (
 	// inkOfBlank highlights a cell only between two words.
 	inkOfBlank ink = iota
 	inkOfWord
+	// inkOfLine has no background. It is also for an entry in brackets, because a filled entry is committed.
 	inkOfLine
 	// noInk is for the inside of a filled entry, whose edges show the mark.
 	noInk
 )
 
-func highlightRow(row grid.Canvas) {
-	inks := fillGaps(chooseInks(row))
+func highlightRow(row grid.Canvas, e edges) {
+	inks := fillGaps(chooseInks(row, e))
 	x := -1
 	row.Restyle(func(s grid.Style) grid.Style {
 		x++
@@ -42,12 +54,14 @@ func highlightRow(row grid.Canvas) {
 	})
 }
 
-func chooseInks(row grid.Canvas) (inks []ink) {
-	isInEntry := false
+func chooseInks(row grid.Canvas, e edges) (inks []ink) {
+	isInEntry, isInBrackets := false, false
 	for sign, style := range row.Cells {
 		switch {
 		case sign == '▐', sign == '▌':
 			inks, isInEntry = append(inks, inkOfLine), sign == '▐'
+		case isInBrackets || strings.ContainsRune(e.opening, sign):
+			inks, isInBrackets = append(inks, inkOfLine), !strings.ContainsRune(e.closing, sign)
 		case isInEntry && paint.IsFilled(style):
 			inks = append(inks, noInk)
 		case sign == '·', sign == ' ' && !paint.IsFilled(style):

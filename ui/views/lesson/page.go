@@ -56,6 +56,7 @@ func text(in lang.Language, l *frame.Lesson, columns int, beside bool) *page {
 		p.whole()
 	case l.Ran:
 		p.afterRun()
+		p.keepPremise()
 	default:
 		p.beforeRun()
 	}
@@ -95,11 +96,28 @@ func (p *page) afterRun() {
 	if p.Step.Question == nil && len(p.Step.After) == 0 {
 		p.blocks(p.Step.Before, paint.Text)
 	}
+	if q := p.Step.Question; q != nil {
+		p.wrap("? ", p.pieces(q.Text, paint.Text)...)
+	}
 	p.answer()
 	p.votes()
 	p.blocks(p.Step.After, paint.Text)
 	p.outputs()
 	p.terms(p.Terms.After)
+}
+
+// keepPremise puts the text before a question above its answer, if that takes no row from the picture.
+func (p *page) keepPremise() {
+	if p.Step.Question == nil {
+		return
+	}
+	open := page{Language: p.Language, Lesson: p.Lesson, width: p.width}
+	premise := open
+	open.beforeRun()
+	premise.blocks(p.Step.Before, paint.Dim)
+	if len(premise.rows)+len(p.rows) <= len(open.rows) {
+		p.rows = append(premise.rows, p.rows...)
+	}
 }
 
 // whole adds the whole step.

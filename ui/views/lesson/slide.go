@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"math"
 	"slices"
 
 	"raftviz/ui/frame"
@@ -10,14 +11,23 @@ import (
 
 // This file adds one click of a slide to a page.
 
-// rowsOfSlide returns the height of a slide's text. It is fixed, unless a click does not fit and cannot be split.
+// rowsOfSlide returns the height of a slide's text. It is fixed, unless the step has a question, or a click does not fit and
+// cannot be split.
 func rowsOfSlide(in lang.Language, l *frame.Lesson, width int) int {
 	rows := slideRows * frame.FullWidth / min(max(width, frame.MinWidth), frame.FullWidth)
 	if l.HasClass {
 		rows++ // for the number of votes
 	}
+	if l.Step != nil && l.Step.Question != nil { // the picture keeps its place when the answer comes
+		open := *l
+		open.Ran, open.Away, open.Click = false, false, lastClick
+		rows = max(rows, len(text(in, &open, width, false).rows))
+	}
 	return max(rows, len(text(in, l, width, false).rows))
 }
+
+// lastClick is beyond the clicks of any text.
+const lastClick = math.MaxInt
 
 func (p *page) slide() {
 	if p.Away { // the text may no longer be true
@@ -27,14 +37,15 @@ func (p *page) slide() {
 		p.width = min(p.width, frame.FullWidth-2*margin)
 	}
 	c := shownClick(p.Language, p.Lesson)
-	if p.Ran && p.Step.Question != nil && p.Right >= 0 && !c.answers {
-		p.repeatAnswer(c)
+	if p.Ran && !c.answers {
+		p.repeatAnswer(p.Right)
 	}
 	p.click(c)
 }
 
 func (p *page) click(c click) {
 	if c.answers {
+		p.blocks(c.premise, paint.Dim)
 		p.slideQuestion()
 	}
 	p.blocks(c.blocks, paint.Text)
@@ -49,16 +60,11 @@ func (p *page) click(c click) {
 	}
 }
 
-// repeatAnswer adds the question with its answer, as far as a click leaves room for them.
-func (p *page) repeatAnswer(c click) {
-	rest, q := *p, p.Step.Question
-	rest.click(c)
-	answer := append([]paint.Piece{paint.In(paint.Good, "→ ")}, p.pieces(q.Options[p.Right].Text, paint.Good)...)
-	for _, form := range [][]paint.Piece{slices.Concat(p.pieces(q.Text, paint.Dim), []paint.Piece{paint.Plain(" ")}, answer), answer} {
-		if len(paint.Lines(p.width, form...))+len(rest.rows) <= slideRows {
-			p.wrap("", form...)
-			return
-		}
+// repeatAnswer adds the question with its right option, unless that is -1.
+func (p *page) repeatAnswer(right int) {
+	if q := p.Step.Question; q != nil && right >= 0 {
+		arrow := []paint.Piece{paint.In(paint.Good, " → ")}
+		p.wrap("", slices.Concat(p.pieces(q.Text, paint.Dim), arrow, p.pieces(q.Options[right].Text, paint.Good))...)
 	}
 }
 

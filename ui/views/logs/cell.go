@@ -98,12 +98,17 @@ func (s *sheet) content(col *column, i uint64, arriving *view.Message) string {
 	return ""
 }
 
+// hasConflict reports whether an entry has the sign of a conflict. An open question may ask for it.
+func (s *sheet) hasConflict(col *column, i uint64) bool {
+	return !s.f.HasOpenQuestion && logconflict.At(s.f.View(), col.Node, s.lead, i)
+}
+
 // drawMarks draws the marks of an entry behind its content, or over its end, and returns the column in
 // front of them. whole is the column after the content of the entry.
 func (s *sheet) drawMarks(c grid.Canvas, col *column, i uint64, arriving bool, whole int) int {
 	var room [marks + 4]*mark
 	list := room[:0]
-	if logconflict.At(s.f.View(), col.Node, s.lead, i) {
+	if s.hasConflict(col, i) {
 		list = append(list, &conflict)
 	}
 	if i == s.differ && i > 0 && col.Log.Entry(i) != nil {

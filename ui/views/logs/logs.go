@@ -193,7 +193,7 @@ func (s *sheet) legend(from, to uint64, columns int) []paint.Piece {
 		}
 	}
 	add(paint.Text, s.f.T("■ committed"), func(col *column, i uint64) bool { return col.Log.Entry(i) != nil && i <= col.Commit })
-	add(conflict.style, s.f.Say(conflict.word), func(col *column, i uint64) bool { return logconflict.At(s.f.View(), col.Node, s.lead, i) })
+	add(conflict.style, s.f.Say(conflict.word), s.hasConflict)
 	add(heldBack.style, s.f.Say(heldBack.word), s.isHeldBack)
 	add(paint.Text, s.f.T("□ not yet"), func(col *column, i uint64) bool { return col.Log.Entry(i) != nil && i > col.Commit })
 	add(coming.style, s.f.Say(coming.word), func(col *column, i uint64) bool { return s.arriving[place{col.ID, i}] != nil })

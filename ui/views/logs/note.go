@@ -16,10 +16,13 @@ import (
 // the first of these that exists: a conflict, an entry that is held back, the leader's commit
 // index. If there is no leader, the sentence says so.
 func (s *sheet) note() []paint.Piece {
+	if s.f.HasOpenQuestion {
+		return nil
+	}
 	if s.chosen() >= 0 {
 		return s.explain(s.f.Selected, s.f.Cursors[frame.LogsPane].Number)
 	}
-	if s.f.HasOpenQuestion || !s.f.LessonDetail.HasReady() {
+	if !s.f.LessonDetail.HasReady() {
 		return nil
 	}
 	if s.differ > 0 {

@@ -91,7 +91,7 @@ func (t *table) inflight(p *view.Progress) paint.Cell {
 // details returns why the leader sends a member no entries, or why the member does not answer. It
 // returns nil if everything is normal.
 func (t *table) details(p *view.Progress) []paint.Piece {
-	if p.ID == t.lead.ID {
+	if p.ID == t.lead.ID || t.f.HasOpenQuestion {
 		return nil
 	}
 	var ps []paint.Piece

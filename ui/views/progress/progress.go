@@ -40,8 +40,11 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	}
 	title = append(title, paint.Label(f.F("  leader %v, term %d", lead.ID, lead.Term)))
 	body := c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
-	facts := append(quorum(f, lead), readFacts(f, lead, max(body.H()/rowsPerRead, 1))...)
-	if len(ls) > 1 {
+	var facts []fact
+	if !f.HasOpenQuestion { // they would answer it
+		facts = append(quorum(f, lead), readFacts(f, lead, max(body.H()/rowsPerRead, 1))...)
+	}
+	if len(ls) > 1 && facts != nil {
 		facts[0].text = append([]paint.Piece{paint.Label(f.T("for ")), paint.In(paint.Strong, f.Node(lead.ID)), paint.Label(f.T(": "))}, facts[0].text...)
 	}
 	tables := make([]leaderTable, len(ls))
@@ -52,7 +55,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	right := paint.Fitting(c.W()-paint.Width(title)-9, signs...)
 	whole := paint.Fitting(c.W()-4, signs...)
 	legendBelow := len(ls) > 1 || paint.Width(whole) > paint.Width(right)
-	if len(ls) > 1 {
+	if len(ls) > 1 && facts != nil {
 		right = otherLeader(f, ls[1], title, c.W())
 	}
 	maxRows, height := fitFacts(body, facts)

@@ -8,7 +8,7 @@ import (
 
 // endsWithoutReady reports whether the box explains a step that has led to no Ready.
 func (v *readyView) endsWithoutReady() bool {
-	return v.rd == nil && v.Causes.At(v.At).EndsWithoutReady(v.ReadyNode())
+	return v.rd == nil && !v.wouldMislead() && v.Causes.At(v.At).EndsWithoutReady(v.ReadyNode())
 }
 
 // drawNoReady names the input that has led to no Ready, and gives the reasons while they fit.

@@ -5,12 +5,14 @@ import (
 	"strings"
 
 	"raftviz/cluster/view"
+	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/code/nodecode"
+	"raftviz/ui/internal/pane/nodestate"
 	"raftviz/walkthrough"
 )
 
-// This file fits the loop into the few rows that it has below the text of a lesson and the Ready.
+// This file has what a lesson changes in the Ready and in its loop.
 
 // fitBelowLesson removes rows from a loop that is too long for its pane. The lines around the calls go first, then the notes,
 // and then the calls that have no work. A remark does not cut its call.
@@ -53,4 +55,27 @@ func (p *smallNode) isIdle(r codeRow) bool {
 		return m.Kind == "stage" && m.Name == stageOfLine(r.line).String()
 	})
 	return !hasWork && !isMarked && !p.hasFault(r)
+}
+
+// wouldMislead reports whether the last Ready would look like the answer to an open question. A question that is about this
+// Ready marks one of its fields or stages.
+func (v *readyView) wouldMislead() bool {
+	if !nodestate.AwaitsAnswer(v.Frame) || v.InProgress() {
+		return false
+	}
+	return !v.MarksKind(frame.ReadyField) && !v.MarksKind(frame.Stage)
+}
+
+// callsOfStages has the stages whose calls in the loop have other names. None is longer than the name of its stage.
+var callsOfStages = map[view.Stage]string{
+	view.SaveSnapshot: "saveSnapshot", view.SaveWAL: "saveWAL", view.ApplySnapshot: "applySnapshot",
+	view.AppendStorage: "storage.Append", view.TriggerSnapshot: "triggerSnapshot",
+}
+
+// nameStage returns the name of a stage. Below the table of a lesson it is the call, because the other steps show the loop.
+func (v *readyView) nameStage(s view.Stage) string {
+	if call, ok := callsOfStages[s]; ok && v.LessonDetail.HasTable() {
+		return call
+	}
+	return s.String()
 }

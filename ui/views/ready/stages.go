@@ -109,7 +109,7 @@ func height(places []place) int {
 
 // name draws the name of a stage that can be selected, and returns the column after it.
 func (v *readyView) name(c grid.Canvas, x, y int, s view.Stage) int {
-	name, item := s.String(), v.stageItem(s)
+	name, item := v.nameStage(s), v.stageItem(s)
 	area := grid.Rect{X: x, Y: y, W: len(name), H: 1}
 	c.Text(x, y, looks[v.state(s)].name, name)
 	v.Hit(v.pane, c, area, item)

@@ -33,6 +33,9 @@ type row struct {
 // Remark says what a program would do differently on a node, in the shown step or else in the node's shown Ready. It returns ""
 // for nothing.
 func Remark(f *frame.Frame, p Program, id view.NodeID) say.Word {
+	if f.HasOpenQuestion { // it is about the lab's node
+		return ""
+	}
 	found := firstRow(f, p, f.At, id)
 	showsReady := f.Step(f.At).Kind.IsWork() && id == f.ReadyNode()
 	for i := len(f.Ready) - 1; showsReady && found == nil && i >= 0; i-- {

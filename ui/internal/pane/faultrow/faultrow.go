@@ -3,7 +3,9 @@
 package faultrow
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -27,7 +29,14 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	if paint.Width(pieces) > c.W() {
 		pieces = format(f, false)
 	}
-	paint.Write(c, max(c.W()-paint.Width(pieces), 0)/2, 0, c.W(), pieces...)
+	x := max(c.W()-paint.Width(pieces), 0) / 2
+	paint.Write(c, x, 0, c.W(), pieces...)
+	for _, n := range f.Nodes() {
+		name := " " + f.Node(n.ID) + " "
+		if i := slices.IndexFunc(pieces, func(p paint.Piece) bool { return strings.HasPrefix(p.Text, name) }); i >= 0 {
+			f.Locate(c, grid.Rect{X: x + paint.Width(pieces[:i]), W: grid.Width(pieces[i].Text), H: 1}, frame.Item{Kind: frame.Node, Node: n.ID})
+		}
+	}
 }
 
 // Fits reports whether a row of that width has all faults.
@@ -71,18 +80,26 @@ func format(f *frame.Frame, hasWords bool) (pieces []paint.Piece) {
 	return pieces
 }
 
-// formatNode returns the name of a node, and its state unless it only follows.
+// formatNode returns the name of a node, and its state unless it only follows. A node at which the lesson points always has its
+// state, and after a crash also the commit index on its disk.
 func formatNode(f *frame.Frame, n *view.Node, state paint.State, hasWords bool) paint.Piece {
 	style, isNotable := nodestate.FilledRole(state)
 	if hasCrashed(n) {
 		style, isNotable = paint.Filled(paint.Bad), true
 	}
+	isMarked := f.MarksNode(n.ID)
 	if !isNotable {
-		return paint.In(paint.Strong, f.Node(n.ID))
+		style = paint.Strong
+	}
+	if !isNotable && !isMarked {
+		return paint.In(style, f.Node(n.ID))
 	}
 	text := f.Node(n.ID) + " " + state.Glyph
 	if hasWords {
 		text += " " + state.Words(f.Language)[0]
+	}
+	if hasWords && isMarked && hasCrashed(n) {
+		text += f.T(", ") + fmt.Sprint(f.T("commit"), " ", n.Commit)
 	}
 	return paint.In(style, text)
 }

@@ -189,6 +189,10 @@ func (m *Members) SayPending() string {
 		if m.on.Unknown.Has(view.FactApplied) {
 			return m.f.F("%s is committed", change)
 		}
+		hasApplied := func(n *view.Node) bool { return n.Applied >= m.pending.Index || n.Removed && m.pendingRemoves(n.ID) }
+		if m.f.Lesson != nil && slices.ContainsFunc(m.f.View().Nodes, hasApplied) {
+			return change + m.f.F(", committed, not applied by %s", m.f.Node(m.on.ID))
+		}
 		return m.f.F("%s is committed, not applied", change)
 	}
 	return m.f.F("%s is not committed", change)

@@ -213,12 +213,12 @@ func (b box) drawFoot(c grid.Canvas) {
 }
 
 // formatBar returns the bar of a timer, of at most seven cells. Its first cell is filled from the first tick on,
-// and its last one only when the next tick ends the timer.
+// and its last one only when the timer has run out.
 func formatBar(t nodestate.Timer, width int) string {
 	const cells, size = "▰▰▰▰▰▰▰▱▱▱▱▱▱▱", len("▰")
 	limit := max(t.Limit, 1)
 	full := min((t.Now*width+limit-1)/limit, width)
-	if t.Now < limit-1 {
+	if t.Now < limit {
 		full = min(full, width-1)
 	}
 	return cells[len(cells)/2-full*size:][:width*size]

@@ -98,7 +98,7 @@ func (p *picture) rankFields() (needed, optional []field) {
 	if isPlain(p.Frame) {
 		return []field{storeField}, nil
 	}
-	if p.marksKey() {
+	if p.needsWideStore() {
 		needed = append(needed, storeField)
 	}
 	if p.wantsProgress() && p.plan.RowStep == 1 {
@@ -119,6 +119,19 @@ func (p *picture) rankFields() (needed, optional []field) {
 }
 
 func (p *picture) marksKey() bool { return p.MarksKind(frame.Key) }
+
+const usualPairWidth = len("color=red")
+
+// needsWideStore reports whether a lesson points at a key, or has a store whose first pair would lose its value.
+func (p *picture) needsWideStore() bool {
+	hasLongPair := func(n *view.Node) bool {
+		for key, value := range n.KV.All {
+			return len(key)+len("=")+len(value) > usualPairWidth
+		}
+		return false
+	}
+	return p.marksKey() || p.Lesson != nil && slices.ContainsFunc(p.nodes, hasLongPair)
+}
 
 // measureColumn returns a column for logs of that width.
 func (p *picture) measureColumn(f field, width int) column {
@@ -153,10 +166,10 @@ func (p *picture) measureField(f field, width int) int {
 	const ofNumber = len("100000")
 	switch f {
 	case storeField:
-		if p.marksKey() || isPlain(p.Frame) {
+		if p.needsWideStore() || isPlain(p.Frame) {
 			return p.measureStores(width / 2)
 		}
-		return max(width/5, len("color=red"))
+		return max(width/5, usualPairWidth)
 	case timerField:
 		return len("10 of 20")
 	case progressField:

@@ -75,7 +75,7 @@ func (p *picture) drawListRows(c grid.Canvas, clients []traffic.Client, partitio
 	waves = waves[:min(len(waves), rows-share.clients-share.notes)]
 	p.drawListTitle(c, title, waves, partition)
 	y := 1 + p.drawRows(c.Sub(grid.Rect{Y: 1, W: c.W(), H: rows}), waves, clients, share.clients)
-	drawNotes(c.Sub(grid.Rect{Y: y, W: c.W(), H: share.notes}), lines)
+	p.drawNotes(c.Sub(grid.Rect{Y: y, W: c.W(), H: share.notes}), lines)
 	return y + share.notes
 }
 
@@ -173,17 +173,17 @@ func (p *picture) drawQuietList(c grid.Canvas, clients []traffic.Client, partiti
 	}
 	share := shareRows(c.H(), rowCounts{clients: len(clients), notes: len(lines)})
 	y := p.drawRows(c, nil, clients, share.clients)
-	drawNotes(c.Sub(grid.Rect{Y: y, W: c.W(), H: share.notes}), lines)
+	p.drawNotes(c.Sub(grid.Rect{Y: y, W: c.W(), H: share.notes}), lines)
 	return y + share.notes
 }
 
 // drawNotes draws as many lines as fit. The last one ends in a cut sign if there are more.
-func drawNotes(c grid.Canvas, lines [][]paint.Piece) {
+func (p *picture) drawNotes(c grid.Canvas, lines [][]paint.Piece) {
 	for y, line := range lines[:c.H()] {
 		if y == c.H()-1 && c.H() < len(lines) {
 			line = slices.Concat(line, []paint.Piece{separator}, lines[y+1])
 		}
-		paint.Write(c, 1, y, c.W(), line...)
+		p.drawNoteLine(c.Row(y), line)
 	}
 }
 
@@ -211,7 +211,7 @@ func (p *picture) drawQuorumRow(notes []paint.Piece) []paint.Piece {
 	c := p.c.Sub(p.plan.Quorum)
 	quorums := p.formatQuorums(c.W() - 1)
 	line, rest := fillLine(nil, append(quorums, notes...), c.W()-1)
-	paint.Write(c, 1, 0, c.W(), line...)
+	p.drawNoteLine(c, line)
 	return rest
 }
 

@@ -55,6 +55,8 @@ type picture struct {
 	cells []occupant
 	// trips are the messages, in the order of their ranks.
 	trips []trip
+	// markedVoters are the notes at which a lesson points.
+	markedVoters []markedNote
 	// gauges are the quorums that the nodes collect.
 	gauges []gauge
 	// lastNumber is that of a column, and lastTerm that of a box.
@@ -108,7 +110,8 @@ func (p *picture) draw() {
 
 	r, ofLogs := p.drawLogs()
 	notes := slices.Concat(p.disagreementNotes(), p.progressNotes(), untagged, p.memberNotes(), ofLogs)
-	free := p.drawList(clients, paint.In(paint.Warn, partition), notes)
+	p.markedVoters = p.findMarkedVoters()
+	free := p.drawList(clients, paint.In(paint.Warn, partition), p.prependMarkedVoters(notes))
 	if r != nil && p.hasLevels() {
 		r.fillFreeRows(free)
 	}

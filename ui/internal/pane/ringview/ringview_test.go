@@ -288,8 +288,8 @@ func TestAProgramThatRunsHasItsLogAlthoughItsFilesAreUnknown(t *testing.T) {
 	}
 }
 
-func TestABarIsFullOnlyBeforeItsTimeout(t *testing.T) {
-	for now, want := range map[int]string{0: "▱▱▱▱▱", 1: "▰▱▱▱▱", 15: "▰▰▰▰▱", 16: "▰▰▰▰▰"} {
+func TestABarIsFullOnlyAtItsTimeout(t *testing.T) {
+	for now, want := range map[int]string{0: "▱▱▱▱▱", 1: "▰▱▱▱▱", 16: "▰▰▰▰▱", 17: "▰▰▰▰▰"} {
 		if got := formatBar(nodestate.Timer{Now: now, Limit: 17}, 5); got != want {
 			t.Errorf("%d of 17 is %s, want %s", now, got, want)
 		}

@@ -25,8 +25,10 @@ func (p *picture) drawTags() (notes []paint.Piece) {
 	cutOff := traffic.CutOff(p.View())
 	isConnected := func(n *view.Node) bool { return !n.Down() && !slices.Contains(cutOff, n.ID) }
 	if cutOff != nil && !slices.ContainsFunc(p.nodes, isConnected) { // a tag on all nodes would tell none of them apart
-		up := p.View().Where(func(n *view.Node) bool { return !n.Down() })
-		notes, cutOff = append(notes, paint.In(paint.Bad, p.formatNodes(up)+": "+p.T("cut off"))), nil
+		if up := p.View().Where(func(n *view.Node) bool { return !n.Down() }); p.Lesson == nil { // its text tells of the partition
+			notes = append(notes, paint.In(paint.Bad, p.formatNodes(up)+": "+p.T("cut off")))
+		}
+		cutOff = nil
 	}
 	var all []sharedTag
 	for i, n := range p.nodes {
@@ -59,7 +61,7 @@ func (b box) tags(isCutOff bool) (all []nodestate.Notice) {
 	stall, membership := b.n.Stall(), b.members.Of(b.n.ID)
 	add(isCutOff && !b.n.Down(), paint.Bad, b.T("cut off"))
 	add(stall != nil, paint.Warn, stall...)
-	add(membership.Leaves, paint.Warn, b.T("leaving"))
+	add(membership.Leaves && !b.n.Removed, paint.Warn, b.T("leaving"))
 	add(membership.IsOutside, paint.Warn, b.T("no member"))
 	if isPlain(b.Frame) || b.n.Unobserved() {
 		return all

@@ -118,10 +118,10 @@ func TestAClassSeesTheFrameAndTheReadyOfThePresenter(t *testing.T) {
 }
 
 func TestAStudentSeesTheSameClick(t *testing.T) {
-	presenter, student := openClassOfOne(t, "members")
+	presenter, student := openClassOfOne(t, "confstate")
 	presenter.M.Mode().Lesson().Presents = walkthrough.Present(filepath.Join(t.TempDir(), "presented"))
 	presenter.Press(" ")
 	student.Send(func() { followedBy(student.M).take(student.M, presenter.role().hall.stage.get()) })
-	student.Shows("Three nodes have elected")
-	student.Lacks("The configuration says")
+	student.Shows("A client has written three keys")
+	student.Lacks("The machine of n3")
 }

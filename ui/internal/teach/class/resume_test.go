@@ -389,11 +389,12 @@ func TestCtrlCAsksBeforeItEndsAClass(t *testing.T) {
 }
 
 func TestTheVoteOpensWithTheQuestion(t *testing.T) {
-	c := beginSavedClass(t, walkthrough.OwnLesson("en", "tour"))
-	for c.teacher.M.Mode().Lesson().OpenQuestion() == nil {
-		c.teacher.Press(" ")
-		c.teacher.PlayToTheEnd()
+	head, premise := "+++\ntitle = 'A'\nlang = 'en'\nminutes = 1\n+++\n## A\n", strings.Repeat("A long premise.\n\n", 9)
+	long, err := walkthrough.Parse("long.md", head+premise+"~~~question\nWhich?\n- one\n- [x] two\n~~~\n")
+	if err != nil {
+		t.Fatal(err)
 	}
+	c := beginSavedClass(t, long)
 	if !lessons.HasMoreText(c.teacher.M) {
 		t.Fatal("the test needs a question that is not on the first part of its slide")
 	}

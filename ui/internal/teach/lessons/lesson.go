@@ -159,7 +159,7 @@ func (l *lessonMode) FirstKeys(m *screen.Model, ofLesson []frame.Hint) (keys []f
 	if m.Away() && l.walk.Presents != nil {
 		return slices.Concat(keys[:min(1, len(keys))], m.Hints(freePlayKeys...)), false
 	}
-	if l.walk.Detail().HasTicks() && (l.beforeStep(m) || l.midStep(m)) {
+	if l.walk.IsAboutTicks() && (l.beforeStep(m) || l.midStep(m)) {
 		keys = slices.Insert(keys, min(1, len(keys)), m.Hints(keyaction.NextTick)...)
 	}
 	if l.PlaysStep(m) || l.midStep(m) && l.walk.Presents != nil { // a reader has the keys of the lab

@@ -229,7 +229,7 @@ func (l *lessonMode) lookForward(m *screen.Model) {
 // nextTick shows the next tick of the passage. In a step about ticks, it runs the step's commands if needed, and stops at
 // their end. Elsewhere it runs a tick of the reader's own.
 func (l *lessonMode) nextTick(m *screen.Model) {
-	isAboutTicks := l.walk.Detail().HasTicks() && l.walk.Task() == nil && !m.Away()
+	isAboutTicks := l.walk.IsAboutTicks() && l.walk.Task() == nil && !m.Away()
 	switch {
 	case !isAboutTicks && !l.midStep(m):
 		screen.NextTick(m)

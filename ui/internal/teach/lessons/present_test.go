@@ -55,8 +55,16 @@ func TestThePictureOfASlideBeginsInTheSameRow(t *testing.T) {
 	for _, language := range []string{"en", "zh"} {
 		for _, l := range frametest.Some(t, labtest.Sample(walkthrough.Own(language).All(), 6)) {
 			s := present(t, 80, 24, l)
-			for ; walkOf(s.M).Current() != nil; s.Press(" ") {
-				if rows := s.M.Layout().Lesson.H; rows != titleAndText {
+			want := titleAndText
+			for w := walkOf(s.M); w.Current() != nil; s.Press(" ") {
+				rows := s.M.Layout().Lesson.H
+				switch {
+				case w.Question() == nil:
+					want = titleAndText
+				case w.OpenQuestion() != nil: // it has the rows for its premise, and its answer keeps them
+					want = max(rows, titleAndText)
+				}
+				if rows != want {
 					s.failf("the text of %s has %d rows", l.File, rows)
 				}
 			}

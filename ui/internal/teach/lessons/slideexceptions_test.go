@@ -9,11 +9,11 @@ type exception struct{ slide, item string }
 // exceptionsByReason has the items of each slide, below the reason for them.
 var exceptionsByReason = map[string]map[string]string{
 	"is about to be sent": {
-		"clients 1": "MsgProp", "crash 5": "MsgHeartbeat", "election 5": "MsgVoteResp", "prevote 4": "MsgPreVote",
+		"clients 1": "MsgProp", "confstate 7": "MsgSnap", "crash 5": "MsgHeartbeat", "election 5": "MsgVoteResp", "prevote 4": "MsgPreVote",
 		"prevote 10": "MsgTimeoutNow", "replication 6": "MsgApp", "save-before-send 9": "MsgAppResp",
 	},
 	"is about to be appended": {
-		"crash 6": "2/7", "figure8 5": "4/8", "reads 7": "3/9", "replication 2": "2/4", "replication 3": "2/5",
+		"crash 6": "2/7", "find-the-bug 3": "2/4", "figure8 5": "4/8", "reads 7": "3/9", "replication 2": "2/4", "replication 3": "2/5",
 	},
 	"is about to be called": {
 		"election 2": "Tick", "shape 7": "publish", "snapshot 2": "publish trigger-snapshot",
@@ -21,7 +21,8 @@ var exceptionsByReason = map[string]map[string]string{
 	"is a setting, and the picture has its result": {"crash 7": "Config.Applied", "crash 7 after": "Config.Applied"},
 	"is in the next Ready":                         {"ready 8": "ReadStates"},
 	"is lost or replaced, and the picture shows that it is gone": {
-		"crash 11 after": "2/5 2/6", "ready 4 after": "SoftState MsgVote", "shape 11 after": "2/6", "snapshot 10 after": "MsgSnap",
+		"crash 11 after": "2/5 2/6", "find-the-bug 8": "MsgSnap",
+		"ready 4 after": "SoftState MsgVote", "shape 11 after": "2/6", "snapshot 10 after": "MsgSnap",
 	},
 	"is the moment of a crash, and the picture has its result": {
 		"crash 8": "publish", "nil 13": "HardState", "save-before-send 4": "save-wal", "save-before-send 6": "save-wal",
@@ -30,7 +31,7 @@ var exceptionsByReason = map[string]map[string]string{
 	"is over, and the picture has its result": {
 		"async 5 after": "MsgStorageApply", "async 9": "MsgVote", "crash 3 after": "MustSync", "find-the-bug 8 after": "MsgSnap",
 		"reads 4 after": "ReadStates", "ready 7 after": "Entries MustSync", "replication 7 after": "MsgApp",
-		"rules 7 after": "MsgApp", "save-before-send 11 after": "MsgApp", "snapshot 12 after": "ReportSnapshot",
+		"rules 7 after": "MsgApp", "save-before-send 11 after": "MsgApp", "shape 5": "advance", "snapshot 12 after": "ReportSnapshot",
 	},
 	"does not happen here, as the text says": {
 		"async 4 after": "MsgAppResp", "async 5 after": "Advance", "find-the-bug 1 after": "HardState", "prevote 11": "MsgTimeoutNow",
@@ -38,12 +39,12 @@ var exceptionsByReason = map[string]map[string]string{
 	"is part of a rule or a summary, which is about no moment": {
 		"async 10": "Advance", "confstate 6": "ApplyConfChange MsgSnap Storage.Snapshot", "confstate 10": "MsgSnap", "crash 13": "MustSync",
 		"figure8 15": "MsgApp", "find-the-bug 11": "Advance ReadIndex", "reads 5 after": "ReadStates", "reads 11": "ReadIndex",
-		"replication 11": "MsgApp", "save-before-send 1": "HardState", "save-before-send 12": "MsgApp", "snapshot 13 after": "MsgApp publish",
+		"replication 11": "MsgApp", "save-before-send 1": "HardState", "save-before-send 12": "MsgApp", "snapshot 13": "MsgApp MsgSnap publish",
 		"versions 9": "Advance",
 	},
 	"is a cell in the row of nodes, which has only the term": {"figure8 15": "2/2 3/2", "figure8 15 after": "2/2 3/2"},
 	"is the goal of a task": {
-		"replication 12": "MsgApp", "replication 12 after": "MsgApp", "snapshot 14": "MsgSnap Snapshot",
+		"replication 12": "MsgApp", "replication 12 after": "MsgApp", "snapshot 14": "MsgSnap", "snapshot 14 after": "MsgSnap",
 	},
 	"is in the source of etcd or raftexample, which the text quotes": {
 		"figure8 7": "commitTo maxIndex maybeCommit", "loop 6": "raft.Node raft.RawNode", "members 13 after": "stopWithDelay",

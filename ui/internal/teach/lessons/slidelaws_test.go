@@ -12,8 +12,11 @@ import (
 	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
+	"raftviz/ui/grid"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/lang"
+	"raftviz/ui/paint"
+	"raftviz/ui/scene"
 	"raftviz/ui/views/lesson"
 	"raftviz/walkthrough"
 )
@@ -46,6 +49,9 @@ func visitSlides(t *testing.T, l *walkthrough.Lesson, language lang.Language, vi
 		for w.Click = 0; w.Click < lesson.Clicks(language, s.M.Frame().Lesson); w.Click++ {
 			room, rows := s.M.Layout().Lesson, strings.Split(s.M.View(), "\n")
 			_, text, _ := strings.Cut(lesson.Spoken(language, s.M.Frame().Lesson), "\n")
+			if _, answer, hasPremise := strings.Cut("\n"+text, "\n? "); hasPremise && w.Ran && w.Question() != nil {
+				text = answer // the premise was checked beside the picture that it is about
+			}
 			slide := slideAtRest{
 				name: fmt.Sprint(l.Name, " ", at.Step+1), step: w.Current(), right: -1,
 				text: optionOrCommand.ReplaceAllString(text, ""), picture: strings.Join(rows[room.Bottom():frame.FullHeight-1], "\n"),
@@ -165,11 +171,14 @@ func TestEachSlideHasWhatItsTextNames(t *testing.T) {
 	for _, language := range lang.Languages() {
 		frametest.Speak(t, language)
 		for _, l := range walkthrough.Own(language.Code()).All() {
-			if !labtest.Long() && l.Name != "ready" {
+			if !labtest.Long() && l.Name != "ready" && l.Name != "shape" {
 				continue
 			}
 			t.Run(language.Code()+"/"+l.Name, func(t *testing.T) {
 				visitSlides(t, l, language, func(s *lessonScreen, slide slideAtRest) {
+					if entry := findFilledEntry(s); entry != "" {
+						s.failf("%s: %s has a background, which says that it is committed", slide.name, entry)
+					}
 					for _, fault := range findFaults(slide) {
 						if excused[exception{slide.name, fault}] == "" {
 							s.failf("%s: the picture does not fit the text: %s", slide.name, fault)
@@ -185,6 +194,29 @@ func TestEachSlideHasWhatItsTextNames(t *testing.T) {
 			t.Errorf("%s needs no exception for %s, which %s", e.slide, e.item, reason)
 		}
 	}
+}
+
+// uncommittedEntry matches an entry whose node knows of no commit.
+var uncommittedEntry = regexp.MustCompile(`\[ ?\d[^\]]*\]|▕[^▏]*▏`)
+
+// findFilledEntry returns the first such entry of a picture that has a background, "" for none.
+func findFilledEntry(s *lessonScreen) string {
+	c := scene.Draw(s.M.Frame(), frame.FullWidth, frame.FullHeight).Canvas()
+	for y := s.M.Layout().Lesson.Bottom(); y < c.H(); y++ {
+		var row string
+		var styles []grid.Style // one for each byte
+		for sign, style := range c.Row(y).Cells {
+			row += string(sign)
+			styles = append(styles, slices.Repeat([]grid.Style{style}, len(row)-len(styles))...)
+		}
+		hasBackground := func(s grid.Style) bool { return paint.IsFilled(s) || s == paint.Mark(s) }
+		for _, at := range uncommittedEntry.FindAllStringIndex(row, -1) {
+			if slices.ContainsFunc(styles[at[0]:at[1]], hasBackground) {
+				return row[at[0]:at[1]]
+			}
+		}
+	}
+	return ""
 }
 
 // findFaults returns the items of the text that the picture lacks, "answer" if it prints the answer, and what it must not have.

@@ -37,6 +37,10 @@ type solver struct {
 // lesson's cluster at that position. It also calls then after an error, so that the reader can skip the task.
 func (l *lessonMode) enterTask(m *screen.Model, p lessonstate.Position, then func()) {
 	w := l.walk
+	if w.EndsWithAttempt(p) {
+		l.showAttempt(m, func(screen.Outcome) { then() })
+		return
+	}
 	if p.Ran || p.Step == len(w.Lesson.Steps) || w.Lesson.Steps[p.Step].Task == nil {
 		then()
 		return
@@ -57,7 +61,12 @@ func (l *lessonMode) enterTask(m *screen.Model, p lessonstate.Position, then fun
 		m.BeginWork("fork", func(e *cmdrunner.Engine) cmdrunner.Outcome { return e.BeginTask(&task.Task) }, entered)
 		return
 	}
-	m.Begin("branch "+w.Attempt.Branch, func(screen.Outcome) { m.Begin("goto newest", entered, session.OfLesson) }, session.OfLesson)
+	l.showAttempt(m, entered)
+}
+
+// showAttempt goes to the reader's last move.
+func (l *lessonMode) showAttempt(m *screen.Model, then func(screen.Outcome)) {
+	m.Begin("branch "+l.walk.Attempt.Branch, func(screen.Outcome) { m.Begin("goto newest", then, session.OfLesson) }, session.OfLesson)
 }
 
 // NoteMoves takes over the standing after the reader's commands. If they have decided the task, the cluster pauses.
@@ -183,7 +192,10 @@ func (l *lessonMode) turnTo(m *screen.Model, p lessonstate.Position) {
 	steps := l.walk.Lesson.Steps
 	opensTask := p.Step < len(steps) && steps[p.Step].Task != nil
 	leavesSolved := l.walk.OpenTask() != nil && l.walk.Attempt.Reached && p.Step > l.walk.Step
+	l.walk.HasSolvedLastStep = leavesSolved && l.walk.Step == len(steps)-1
 	switch {
+	case !risksMoves(m) && l.walk.EndsWithAttempt(p):
+		l.walkTo(m, p)
 	case !risksMoves(m) && leavesSolved && !opensTask:
 		l.reach(m, p, func() { m.ShowNote(m.T("this is the lesson's own cluster again, without your moves")) })
 	case !risksMoves(m) || p.Step == l.walk.Step:

@@ -99,6 +99,9 @@ func (r *reader) neededActions(m *screen.Model, task *walkthrough.Task) []keyact
 		if line.Command.Spec.Run != nil {
 			needed = append(needed, m.ActionsFor(line.Command)...)
 		}
+		if line.Command.Spec.Name == "drop" { // without a chosen message, only the menu has it
+			needed = append(needed, keyaction.Faults)
+		}
 	}
 	if lessonstate.ActsAtStage(task) { // single steps lead to that stage too
 		needed = append(needed, keyaction.Step)
@@ -108,6 +111,9 @@ func (r *reader) neededActions(m *screen.Model, task *walkthrough.Task) []keyact
 
 // moveHints returns the keys of the bottom line in a task.
 func (l *lessonMode) moveHints(m *screen.Model) (hints []frame.Hint) {
+	if most, isLimited := l.walk.Task().Limits.Faults(); isLimited && most > 0 && l.walk.Attempt.Faults >= most {
+		hints = m.Hints(keyaction.Undo) // it returns a fault
+	}
 	for _, action := range movesInTasks {
 		switch {
 		case !slices.Contains(l.needed, action):

@@ -31,6 +31,11 @@ func (w *Walk) Detail() walkthrough.Detail {
 	return 0
 }
 
+// IsAboutTicks reports whether the reader can go through the step by ticks, also if its question has another picture.
+func (w *Walk) IsAboutTicks() bool {
+	return w.Detail().HasTicks() || w.Question() != nil && w.Current().Looks.Detail.HasTicks()
+}
+
 // Picture returns what the screen shows at the position, for a reader, a presenter, the check and the handout alike. A step
 // without a view has the view and the zoom of the one before. isNamed is set if the step or its question names the view.
 func (w *Walk) Picture() (look walkthrough.Look, isNamed bool) {

@@ -38,6 +38,8 @@ type Walk struct {
 	Answers map[int]int
 	// Attempt is the reader's work on the last task that they have opened.
 	Attempt frame.Attempt
+	// HasSolvedLastStep is set if the reader has left the last step with their own solution.
+	HasSolvedLastStep bool
 	// headers has the results of Header by step.
 	headers map[int]*grade.Header
 	// terms are the terms that each step uses for the first time.
@@ -154,7 +156,16 @@ func (w *Walk) Away(here Location) bool {
 	if w.OpenTask() != nil {
 		return here.Branch != w.Attempt.Branch || here.At < w.Attempt.Start
 	}
+	if w.EndsWithAttempt(w.Position) && here.Branch == w.Attempt.Branch {
+		return false
+	}
 	return !w.Running && w.places[w.Position] != here
+}
+
+// EndsWithAttempt reports whether a position is the end of the lesson, and the reader has just solved the task of its last step.
+// The end then keeps their cluster.
+func (w *Walk) EndsWithAttempt(p Position) bool {
+	return p.Step == len(w.Lesson.Steps) && w.HasSolvedLastStep && w.Attempt.Reached
 }
 
 // Advance returns the commands that lead to the first position which the lesson has not reached. The caller runs

@@ -7,6 +7,8 @@ type Spec struct {
 	HasAddress, HasTabs, HasTimeline bool
 	// HasCrash is set if a node is down, and HasCut if the network has a partition or a cut link.
 	HasCrash, HasCut bool
+	// MarksNode is set if the text points at a node.
+	MarksNode bool
 	// HidesText is set if the text has only the title and the question.
 	HidesText bool
 	// IsRingAlone is set if the page is not about a Ready, so that the ring gets the whole view.

@@ -1,0 +1,134 @@
+package lessons
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"raftviz/cluster/labtest"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/teach/lessonstate"
+	"raftviz/walkthrough"
+)
+
+// This file tests that a question stands alone: the screen has what decides it, and nothing that answers it.
+
+// visitQuestions shows each open question of some lessons of the course.
+func visitQuestions(t *testing.T, open func(*testing.T, *walkthrough.Lesson) *lessonScreen, visit func(*lessonScreen, *walkthrough.Step)) {
+	for _, l := range walkthrough.Own("en").All() {
+		if !labtest.Long() && l.Name != "replication" && l.Name != "minority" {
+			continue
+		}
+		t.Run(l.Name, func(t *testing.T) {
+			s := open(t, l)
+			for i := range l.Steps {
+				if l.Steps[i].Question != nil {
+					s.goTo(lessonstate.Position{Step: i})
+					visit(s, &l.Steps[i])
+				}
+			}
+		})
+	}
+}
+
+func readAt(w, h int) func(*testing.T, *walkthrough.Lesson) *lessonScreen {
+	return func(t *testing.T, l *walkthrough.Lesson) *lessonScreen {
+		progress, _ := walkthrough.OpenProgress("")
+		return openWalk(t, w, h, Walk{Lesson: l, Progress: progress})
+	}
+}
+
+// showsText fails unless the screen has a text without its aside, however its rows are broken.
+func (s *lessonScreen) showsText(spans []walkthrough.Span) {
+	s.T.Helper()
+	text := ""
+	for _, span := range spans {
+		if span.IsAside {
+			break
+		}
+		text += span.Text
+	}
+	withoutBlanks := func(text string) string { return strings.Join(strings.Fields(text), "") }
+	if !strings.Contains(withoutBlanks(s.M.View()), withoutBlanks(text)) {
+		s.failf("the screen lacks %q", text)
+	}
+}
+
+func TestAQuestionHasItsPremiseAndStaysWithItsAnswer(t *testing.T) {
+	t.Parallel()
+	check := func(s *lessonScreen, step *walkthrough.Step) {
+		for _, b := range step.Before {
+			s.showsText(b.Spans)
+		}
+		s.showsText(step.Question.Text)
+		s.Press("1", " ")
+		for s.showsText(step.Question.Text); HasMoreText(s.M); s.showsText(step.Question.Text) {
+			s.Press(" ")
+		}
+	}
+	t.Run("reader", func(t *testing.T) { visitQuestions(t, readAt(80, 24), check) })
+	t.Run("slide", func(t *testing.T) {
+		visitQuestions(t, func(t *testing.T, l *walkthrough.Lesson) *lessonScreen { return present(t, 80, 24, l) }, check)
+	})
+}
+
+// verdict matches what the views conclude from the values of a cluster.
+var verdict = regexp.MustCompile(`needs \d|held back|conflict|majority +has|to commit|paused until|a restart recovers|` +
+	`■ quorum|not known to|This code would|raftexample would`)
+
+func TestNoViewAnswersAnOpenQuestion(t *testing.T) {
+	t.Parallel()
+	visitQuestions(t, readAt(200, 55), func(s *lessonScreen, step *walkthrough.Step) {
+		isAboutReady := s.M.Frame().MarksKind(frame.ReadyField) || s.M.Frame().MarksKind(frame.Stage)
+		const views = 9
+		for range views {
+			s.Press(">")
+			rows := strings.Split(s.M.View(), "\n")
+			for _, row := range rows[:len(rows)-1] { // the last one has the keys
+				picture := string([]rune(row)[min(s.M.Layout().Lesson.W, len([]rune(row))):])
+				if found := verdict.FindString(picture); found != "" {
+					s.failf("%s: the picture has %q", step.Title, found)
+				}
+				if strings.Contains(picture, "the last one") && !isAboutReady {
+					s.failf("%s: the picture has a finished Ready", step.Title)
+				}
+			}
+		}
+	})
+}
+
+func TestEnterPlaysNoSolution(t *testing.T) {
+	s := present(t, 80, 24, newWalk(t, withTask).Lesson)
+	for range 4 {
+		s.Press("enter")
+	}
+	if walkOf(s.M).OpenTask() == nil {
+		s.failf("the task is over")
+	}
+}
+
+func TestATaskWithoutFaultsLeftOffersUndo(t *testing.T) {
+	s := presentAt(t, "ready", 14, false)
+	s.Press("c")
+	s.Lacks("u undo  )")
+	s.Press("tab", "c")
+	s.Shows("faults left: 0 of 2", "u undo  )")
+}
+
+func TestATaskThatDropsAMessageOffersTheFaults(t *testing.T) {
+	presentAt(t, "replication", 12, false).Shows("f faults")
+}
+
+func TestTheEndKeepsTheClusterOfASolvedTask(t *testing.T) {
+	s := presentAt(t, "shape", 13, false)
+	s.Do("campaign 3", "settle", "put own 7", "settle")
+	s.Press(" ")
+	s.Shows("the end", "own=7")
+	s.Lacks("free play")
+}
+
+func TestATallScreenHasTheReadyBelowTheRing(t *testing.T) {
+	s := readAt(200, 50)(t, walkthrough.OwnLesson("en", "members"))
+	s.goTo(lessonstate.Position{Step: 3, Ran: true})
+	s.Shows("Ready #")
+}
