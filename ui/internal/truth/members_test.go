@@ -110,11 +110,12 @@ func memberRowChecks() checks {
 		"joint voters %s & %s": inRow(func(s *statement, on *view.Node) bool {
 			return slices.Equal(s.listed(0), on.Config.Voters) && slices.Equal(s.listed(1), on.Config.Outgoing)
 		}),
-		"learners %s":                  inRow(func(s *statement, on *view.Node) bool { return slices.Equal(s.listed(0), on.Config.Learners) }),
-		"not a member yet: %s":         outside(true),
-		"not a member: %s":             outside(false),
-		"%s is committed, not applied": pending(true),
-		"%s is not committed":          pending(false),
+		"learners %s":                        inRow(func(s *statement, on *view.Node) bool { return slices.Equal(s.listed(0), on.Config.Learners) }),
+		"not a member yet: %s":               outside(true),
+		"not a member: %s":                   outside(false),
+		"%s is committed, not applied":       pending(true),
+		"%s is not committed":                pending(false),
+		"%s is committed, not applied on %v": fact(isUnappliedOnNode),
 	}.and(disagreementChecks())
 }
 

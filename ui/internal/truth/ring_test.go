@@ -41,6 +41,7 @@ func (m *moment) ringFrame(byTicks bool) *frame.Frame {
 // speakRing draws the ring of each screen. The word "ring" stands for all that the picture says without a text.
 func speakRing(m *moment) {
 	speakPlainRing(m)
+	speakMarkedRing(m)
 	for i, screen := range ringScreens {
 		f := m.ringFrame((m.at+i)%4 == 0)
 		f.Pinned, f.Level = m.at%5 == 0, ringLevels[(m.at/4+i)%len(ringLevels)]
@@ -79,7 +80,8 @@ func ringChecks() checks {
 	delete(linkFaults, "✗  the link loses all messages")
 	delete(linkFaults, "partition %s")
 	return checks{
-		"ring": wholePicture,
+		"ring": wholePicture, "%v's snapshot at %d: voters %s": fact(hasVotersOfSnapshot),
+		"%s is committed, not applied on %v": fact(isUnappliedOnNode),
 		"client got 204": fact(func(s *statement) bool {
 			e, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.Proposed && e.Subject.(*view.Request).NoWait })
 			return e != nil

@@ -7,7 +7,9 @@ import (
 	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
+	"go.etcd.io/etcd/server/v3/wal/walpb"
 
+	"raftviz/cluster/disk"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -16,16 +18,50 @@ import (
 	"raftviz/walkthrough"
 )
 
-// This file judges what only a lesson draws: the row of the faults, and the plain words in the ring.
+// This file judges what only a lesson draws: the row of the faults, and the plain words and marked notes in the ring.
 
 func init() {
 	ofLinks := linkFaultChecks()
 	speakers = append(speakers, &speaker{
 		name: "row of faults", source: []string{"ui/internal/pane/faultrow/"}, steps: paneSteps,
-		speak:  func(m *moment) { m.drawPane(topic{asked: "faults"}, m.ringFrame(false), 600, 1, faultrow.Draw) },
-		checks: checks{"partition": fact(hasTrueWalls), "cut %v→%v": ofLinks["cut %v→%v"], "cut %v↔%v": ofLinks["cut %v↔%v"]},
+		speak: func(m *moment) { m.drawPane(topic{asked: "faults"}, m.markedFrame("node"), 600, 1, faultrow.Draw) },
+		checks: checks{
+			"partition": fact(hasTrueWalls), "cut %v→%v": ofLinks["cut %v→%v"], "cut %v↔%v": ofLinks["cut %v↔%v"],
+			"%v %s, commit %d on disk": fact(func(s *statement) bool {
+				return s.node(0).Down() && s.node(0).Remains(false).Commit == s.number(2)
+			}),
+		},
 	})
 }
+
+// markedFrame returns the frame of a lesson that points at an item of one node.
+func (m *moment) markedFrame(kind string) *frame.Frame {
+	f, n := m.ringFrame(false), m.v.Nodes[m.at%len(m.v.Nodes)]
+	f.Lesson = &frame.Lesson{Marks: []walkthrough.Mark{{Kind: kind, Number: uint64(n.ID)}}}
+	return f
+}
+
+// speakMarkedRing draws the ring of a lesson that points at a snapshot.
+func speakMarkedRing(m *moment) {
+	f := m.markedFrame("snapshot")
+	spec := ringview.Spec(f)
+	spec.W, spec.H = 120, 30
+	m.drawPane(topic{asked: "marked ring"}, f, spec.W, spec.H, func(f *frame.Frame, c grid.Canvas) { ringview.Draw(f, c, spec) })
+}
+
+// hasVotersOfSnapshot compares the voters with those in the WAL's record of the snapshot.
+func hasVotersOfSnapshot(s *statement) bool {
+	return slices.ContainsFunc(s.frame(frame.DiskPage, s.nodeID(0)).Disk.Listing.Records, func(r disk.Record) bool {
+		var saved walpb.Snapshot
+		if r.Kind != disk.KindSnapshot || r.Index != s.number(1) || saved.Unmarshal(r.Data) != nil {
+			return false
+		}
+		return slices.EqualFunc(saved.ConfState.Voters, s.listed(2), func(a uint64, b view.NodeID) bool { return a == uint64(b) })
+	})
+}
+
+// isUnappliedOnNode checks a committed change that one node has not applied.
+func isUnappliedOnNode(s *statement) bool { return s.hasPendingChange(s.node(1), s.text(0), true) }
 
 var nodeInRow = regexp.MustCompile(` n(\d) `)
 

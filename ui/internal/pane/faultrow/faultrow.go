@@ -3,7 +3,6 @@
 package faultrow
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -99,7 +98,7 @@ func formatNode(f *frame.Frame, n *view.Node, state paint.State, hasWords bool) 
 		text += " " + state.Words(f.Language)[0]
 	}
 	if hasWords && isMarked && hasCrashed(n) {
-		text += f.T(", ") + fmt.Sprint(f.T("commit"), " ", n.Commit)
+		text = f.F("%v %s, commit %d on disk", n.ID, state.Glyph, n.Commit)
 	}
 	return paint.In(style, text)
 }

@@ -191,7 +191,7 @@ func (m *Members) SayPending() string {
 		}
 		hasApplied := func(n *view.Node) bool { return n.Applied >= m.pending.Index || n.Removed && m.pendingRemoves(n.ID) }
 		if m.f.Lesson != nil && slices.ContainsFunc(m.f.View().Nodes, hasApplied) {
-			return change + m.f.F(", committed, not applied by %s", m.f.Node(m.on.ID))
+			return m.f.F("%s is committed, not applied on %v", change, m.on.ID)
 		}
 		return m.f.F("%s is committed, not applied", change)
 	}

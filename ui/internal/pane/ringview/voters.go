@@ -25,7 +25,7 @@ func (p *picture) findMarkedVoters() (notes []markedNote) {
 	}
 	for _, m := range p.marksOf("snapshot") {
 		if n := p.findAtSnapshot(view.NodeID(m.Number)); n != nil {
-			text := p.F("on %v: ", n.ID) + p.F("snapshot at %d", n.Disk.Snapshot) + p.T(", ") + p.F("voters %s", p.formatNodes(n.Config.Voters))
+			text := p.F("%v's snapshot at %d: voters %s", n.ID, n.Disk.Snapshot, p.NodeList(n.Config.Voters, " "))
 			notes = append(notes, markedNote{paint.Plain(text), frame.Item{Kind: frame.Configuration, Node: n.ID, Name: m.Kind}})
 		}
 	}
