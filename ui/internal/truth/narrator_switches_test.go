@@ -198,6 +198,9 @@ func narratorReusedIDChecks() checks {
 // want synced, and whether its disk has that snapshot.
 func (m *moment) lastSyncIsForSnapshot(id view.NodeID) bool {
 	e, _ := m.lastEvent(func(e *view.Event) bool { return e.Kind == view.SavedWAL && e.Node == id && e.Synced })
+	if e == nil {
+		return false
+	}
 	rd := e.Subject.(*view.Ready)
 	return rd.Snapshot != nil && !rd.MustSync && m.v.Node(id).Disk.Snapshot == rd.Snapshot.Index
 }
