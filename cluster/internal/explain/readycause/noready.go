@@ -78,7 +78,9 @@ func (e *effect) keepsWork() bool {
 
 // hasWork reports whether a Ready waits on a node, or is in progress.
 func hasWork(n *view.Node) bool {
-	return n.Waiting != nil || n.ReadyWaiting || n.Ready != nil || n.BusyLane() != view.NoLane || n.HasResponses()
+	waits := n.Waiting != nil || n.ReadyWaiting
+	isInProgress := n.Ready != nil || n.BusyLane() != view.NoLane || n.HasResponses()
+	return waits || isInProgress
 }
 
 // lastFruitless returns the node's last step if it is fruitless, and else nil.
@@ -106,7 +108,9 @@ func (f Finder) EndsWithoutReady(id view.NodeID) bool {
 	}
 	s := f.h.Step(f.h.BeforeArrivals(f.at))
 	n := s.View.Node(id)
-	return s.Node == id && s.Kind != view.KindTick && n != nil && !hasWork(n) && f.lastFruitless(id) != nil
+	isInput := s.Node == id && s.Kind != view.KindTick
+	isIdle := n != nil && !hasWork(n)
+	return isInput && isIdle && f.lastFruitless(id) != nil
 }
 
 // NoReady returns a note if the node's last step has called raft, and that has added nothing to a Ready.

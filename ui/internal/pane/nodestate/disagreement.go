@@ -9,7 +9,7 @@ import (
 	"raftviz/ui/grid"
 )
 
-// Disagreement is a member whose place differs between the configurations that the running nodes have applied.
+// Disagreement says that only some running nodes have applied a change about one member: n4 is a voter for n3, but not yet for n1.
 type Disagreement struct {
 	// Member is 0 if they have the same members, but only the nodes in For are joint.
 	Member view.NodeID

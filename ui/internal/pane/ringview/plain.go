@@ -28,7 +28,7 @@ func (p *picture) formatWrite(e *raftpb.Entry, width int) string {
 }
 
 // simpleWords returns the words on a lane without numbers, the longest first. It returns nil if a message keeps its name.
-// Unlike the first lesson, this level has all entries in its logs, so it names each of them.
+// It names each kind of entry, and not only the clients' writes, because the logs beside it show them all.
 func (p *picture) simpleWords(t *trip) []string {
 	switch sign := p.notation.Sign(t.Message); {
 	case t.Type == raftpb.MsgSnap:

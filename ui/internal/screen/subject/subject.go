@@ -91,7 +91,9 @@ func (s Situation) Subject() Subject {
 // Ready would look like its result.
 func (s Situation) showsNoReady(id view.NodeID) bool {
 	step := s.ownStep()
-	if step.Node != id || s.Lab == nil || s.Plays || s.Passes || s.isAboutTick() {
+	isMoving := s.Plays || s.Passes
+	isAboutNode := step.Node == id && !s.isAboutTick()
+	if s.Lab == nil || isMoving || !isAboutNode {
 		return false
 	}
 	wasPlayed := s.Skimmed && step.Kind == view.KindDeliver // the player makes each step with a command of its own

@@ -76,7 +76,7 @@ func (s Stored) GuessOutline(steps int) Outline {
 	return o
 }
 
-// WithGuess returns a guessed outline with the tasks of another one. Both can be nil.
+// WithGuess merges two results of GuessOutline: other fills in the steps whose task o does not know. Both can be nil.
 func (o Outline) WithGuess(other Outline) Outline {
 	both := slices.Clone(o)
 	for i, step := range other {
