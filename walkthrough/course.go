@@ -79,12 +79,12 @@ func (c *Course) Find(name string) *Lesson {
 // Find returns the lesson that a name means, and its course. The name is that of a lesson of the program's own
 // course, a file, or a folder. In a folder, Find chooses the first unfinished lesson, or the first one if all are
 // finished. If a lesson and a folder have the same name, it returns the lesson. For a file, the course is nil. Any other
-// name can be a word in the title of one lesson.
+// name can be a word in the title of one lesson, or "practice" for the next practice lesson.
 func Find(language, name string, p *Progress) (*Course, *Lesson, error) {
 	own := Own(language)
 	info, err := os.Stat(name)
 	if err != nil && own.Find(name) == nil {
-		if found := own.search(name); len(found) == 1 {
+		if found := own.findMeant(name, p); len(found) == 1 {
 			return own, found[0], nil
 		}
 	}
@@ -104,12 +104,12 @@ func Find(language, name string, p *Progress) (*Course, *Lesson, error) {
 }
 
 // FindOwn is Find for the program's own course. It never reads files.
-func FindOwn(language, name string, _ *Progress) (*Course, *Lesson, error) {
+func FindOwn(language, name string, p *Progress) (*Course, *Lesson, error) {
 	own := Own(language)
 	if l := own.Find(name); l != nil {
 		return own, l, nil
 	}
-	found := own.search(name)
+	found := own.findMeant(name, p)
 	if len(found) == 1 {
 		return own, found[0], nil
 	}

@@ -123,7 +123,7 @@ func TestLessonsDifferOnlyInTheirText(t *testing.T) {
 }
 
 // courseLessons is the number of lessons in the course.
-const courseLessons = 22
+const courseLessons = 25
 
 // withoutText returns all parts of a lesson that are not text.
 func withoutText(l *Lesson) []string {
@@ -143,6 +143,7 @@ func withoutText(l *Lesson) []string {
 			all = append(all, fmt.Sprint(t.Limits, t.Checks, t.Always, len(t.Hints), t.hintsDone))
 		}
 		if s.Question != nil {
+			all = append(all, "review "+s.Question.Review)
 			for _, o := range s.Question.Options {
 				all = append(all, o.Right)
 			}

@@ -15,4 +15,5 @@ var Groups = []Group{
 	{say.Word("The protocol"), []string{"minority", "figure8", "members", "prevote", "reads", "rules", "clients"}},
 	{say.Word("The Ready loop"), []string{"save-before-send", "crash", "snapshot", "nil", "confstate", "loop", "find-the-bug"}},
 	{say.Word("Today's raft"), []string{"versions", "async"}},
+	{say.Word("Practice: predict the next Ready"), []string{"practice-elections", "practice-replication", "practice-restarts"}},
 }

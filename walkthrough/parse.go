@@ -266,11 +266,7 @@ func (p *parser) fenced(n *ast.FencedCodeBlock, line int) {
 	default:
 		p.step.Question = p.question(p.doc.lines(n), line+1)
 		for _, option := range words[1:] {
-			if option == "ordered" {
-				p.step.Question.ordered = true
-			} else {
-				p.wrong(line, p.step.Question.Looks.set(option))
-			}
+			p.wrong(line, p.step.Question.set(option))
 		}
 	}
 }
@@ -364,7 +360,7 @@ func (l *Look) set(option string) (err error) {
 	case key == "show":
 		l.Detail, err = detailOf(value)
 	default:
-		return say.Errorf("unexpected %q; allowed after \"raft\" and \"question\" are view=NAME, node=N, show=PART and zoom, and after \"raft\" also commands=show|fold, controls=show and output=hide", excerpt(option))
+		return say.Errorf("unexpected %q; allowed after \"raft\" and \"question\" are view=NAME, node=N, show=PART and zoom, after \"question\" also ordered and review=LESSON, and after \"raft\" also commands=show|fold, controls=show and output=hide", excerpt(option))
 	}
 	return err
 }

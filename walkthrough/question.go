@@ -33,8 +33,25 @@ type Question struct {
 	// Looks says what the screen shows until the commands run, if the view of the step would give the answer
 	// away. It is zero if the screen shows the view of the step.
 	Looks Look
+	// Review is the name of the lesson that explains the answer, "" for none.
+	Review string
 	// ordered is set if the options keep the order of the file.
 	ordered bool
+}
+
+// set reads one of the words after "question".
+func (q *Question) set(word string) error {
+	switch name, isReview := strings.CutPrefix(word, "review="); {
+	case word == "ordered":
+		q.ordered = true
+	case !isReview:
+		return q.Looks.set(word)
+	case name == "":
+		return say.Errorf("review= needs the name of a lesson, such as review=election")
+	default:
+		q.Review = name
+	}
+	return nil
 }
 
 // Option is a possible answer to a question.

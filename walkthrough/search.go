@@ -18,9 +18,9 @@ func (c *Course) search(text string) []*Lesson {
 	if i := slices.IndexFunc(c.All(), func(l *Lesson) bool { return slices.Equal(wordsOf(l.Name), words) }); i >= 0 {
 		return []*Lesson{c.All()[i]}
 	}
-	return slices.DeleteFunc(slices.Clone(c.All()), func(l *Lesson) bool {
+	return preferTeaching(slices.DeleteFunc(slices.Clone(c.All()), func(l *Lesson) bool {
 		return !hasWords(l.Title+" "+l.In("en").Title, words)
-	})
+	}))
 }
 
 // wordsOf returns the words of a text in lower case, and without a final s.

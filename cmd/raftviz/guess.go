@@ -33,6 +33,7 @@ var guessedUses = []guessedUse{
 	{"step steps stepping tick ticks manual pause paused debug", "raftviz --nodes 3 opens a paused cluster; there, . runs one tick, and ) goes to the next Ready"},
 	{"speed fast slow autoplay interval", "on the screen, P plays, and + and - change the speed"},
 	{"present presentation presenter slides lecture projector", "raftviz walk --present NAME presents a lesson, and raftviz walk lists them"},
+	{"quiz practice practise predict", "raftviz walk practice asks you to predict the next Ready"},
 	{"no-color no-colour nocolor", "the environment variable NO_COLOR=1 switches colours off"},
 	{"docs doc usage commands", "raftviz --help lists the subcommands, and raftviz help TERM explains a term"},
 }

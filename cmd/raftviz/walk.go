@@ -34,7 +34,7 @@ func newWalk(in lang.Language) *cobra.Command {
 	c := &cobra.Command{
 		Use:        "walk [NAME|FILE|DIR]",
 		Aliases:    []string{"walkthrough"},
-		SuggestFor: []string{"lesson", "lessons", "course", "tutorial", "learn", "guide", "intro", "quiz", "list", "classroom", "class", "teach"},
+		SuggestFor: []string{"lesson", "lessons", "course", "tutorial", "learn", "guide", "intro", "list", "classroom", "class", "teach"},
 		Short:      in.T("open a course on etcd's raft, with a real cluster beside the text"),
 		Long: in.T("raftviz walk lists the lessons of the course, with your progress. With the name or the number of a\n" +
 			"lesson, it opens that lesson at the step where you left it. The screen shows the text and a cluster that\n" +
@@ -126,7 +126,7 @@ func listLessons(in lang.Language) error {
 // printLesson prints the row of a lesson, and below it the progress and the tasks. It leaves out the lesson's number, which
 // is not its place in the course.
 func printLesson(in lang.Language, l *walkthrough.Lesson, progress *walkthrough.Progress) {
-	head := fmt.Sprintf("  %-16s %s  ", l.Name, in.F("%2d min", l.Minutes))
+	head := fmt.Sprintf("  %-20s %s  ", l.Name, in.F("%2d min", l.Minutes))
 	fmt.Println(head + l.Title)
 	if text := ui.ProgressText(l, progress); text != "" {
 		fmt.Println(strings.Repeat(" ", ansi.StringWidth(head)) + text)

@@ -185,6 +185,9 @@ func (h *helpPage) addKeys(m *Model) {
 // addCommands adds the commands that no key runs.
 func (h *helpPage) addCommands(m *Model) {
 	h.beginTopic(m.T("commands without a key"))
+	for _, w := range learnWords() {
+		h.row(frame.Line{{At: 0, Style: paint.Command, Text: ":" + w.Name}}, helpName, m.Say(w.About))
+	}
 	for _, s := range command.Specs() {
 		hasKey := m.binding(func(b *binding) bool { return strings.HasPrefix(b.line+" ", s.Name+" ") }) != nil
 		if !hasKey && m.offers(s) && (!m.recorded() || s.InRecordings()) {

@@ -36,19 +36,26 @@ const (
 
 // newShell returns a shell with the words that the user can type now.
 func newShell(m *Model) shell {
-	all := []PromptWord{
-		{Name: homeWord, guessed: "menu welcome", About: "what to do first", Run: withoutArguments(openHome)},
-		{Name: "walk", guessed: "walkthrough lesson lessons course tutorial learn tour quiz task tasks exercises slides lecture present classroom teach",
-			Usage: "[NAME|FILE|DIR]", About: "take a lesson of the course", Run: runWalk, complete: func(m *Model) []string { return m.lessons.Names(m.Language) }},
-		{Name: examplesWord, guessed: "example demo demos scenario scenarios",
-			Usage: "[NAME]", About: "short examples of what can happen", Run: runExample, complete: func(*Model) []string { return exampleNames() }},
+	home := PromptWord{Name: homeWord, guessed: "menu welcome", About: "what to do first", Run: withoutArguments(openHome)}
+	others := []PromptWord{
 		{Name: "open", Usage: "FILE|DIR...", About: "open your own cluster, or a script", files: true, Run: openFiles},
 		{Name: "share", guessed: "url permalink", About: "copy a link to this screen", Run: withoutArguments(share)},
 		{Name: "screenshot", guessed: "picture svg capture", Usage: "FILE.svg", About: "save a picture of this screen", files: true, Run: saveScreenshot},
 		{Name: "quit", About: "end the program", Run: withoutArguments(quit)},
 	}
-	all = slices.Concat(all, rescuedWords(m), lookWords(), m.role.Words(), m.mode.Words())
+	all := slices.Concat([]PromptWord{home}, learnWords(), others, rescuedWords(m), lookWords(), m.role.Words(), m.mode.Words())
 	return shell{m: m, words: slices.DeleteFunc(all, func(w PromptWord) bool { return w.files && whyNoFiles(m) != "" })}
+}
+
+// learnWords returns the words that open the course and the examples.
+func learnWords() []PromptWord {
+	return []PromptWord{
+		{Name: "walk", guessed: "walkthrough lesson lessons course tutorial learn tour task tasks exercises slides lecture present classroom teach",
+			Usage: "[NAME|FILE|DIR]", About: "take a lesson of the course", Run: runWalk, complete: func(m *Model) []string { return m.lessons.Names(m.Language) }},
+		{Name: "quiz", guessed: "practice practise predict", About: "practise: predict the next Ready of a node", Run: withoutArguments(openQuiz)},
+		{Name: examplesWord, guessed: "example demo demos scenario scenarios",
+			Usage: "[NAME]", About: "short examples of what can happen", Run: runExample, complete: func(*Model) []string { return exampleNames() }},
+	}
 }
 
 // wordOf returns the word with which a line begins, nil if the session runs the line. q stands for quit.
@@ -115,6 +122,9 @@ func runWalk(m *Model, args []string) {
 	}
 	m.lessons.Open(m, script.WithHome(args[0]), whyNoFiles(m) == "")
 }
+
+// openQuiz opens the next practice lesson.
+func openQuiz(m *Model) { m.lessons.Open(m, "quiz", false) }
 
 // OpenCourse opens the list of the lessons.
 func (m *Model) OpenCourse() { m.lessons.OpenList(m) }

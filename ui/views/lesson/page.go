@@ -174,6 +174,9 @@ func (p *page) end() {
 	if p.Solved != "" {
 		p.line(paint.Plain(p.Solved))
 	}
+	for _, row := range p.Recommended {
+		p.wrap("", paint.Plain(row))
+	}
 	p.gap()
 	switch {
 	case p.Next != "":

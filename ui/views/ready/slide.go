@@ -66,6 +66,11 @@ func (v *readyView) wouldMislead() bool {
 	return !v.MarksKind(frame.ReadyField) && !v.MarksKind(frame.Stage)
 }
 
+// isAskedFor reports whether the reader is to predict the Ready that the box will show.
+func (v *readyView) isAskedFor() bool {
+	return v.rd == nil && nodestate.AwaitsAnswer(v.Frame) && nodestate.AsksForReady(v.Frame)
+}
+
 // callsOfStages has the stages whose calls in the loop have other names. None is longer than the name of its stage.
 var callsOfStages = map[view.Stage]string{
 	view.SaveSnapshot: "saveSnapshot", view.SaveWAL: "saveWAL", view.ApplySnapshot: "applySnapshot",

@@ -12,6 +12,7 @@ import (
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/logconflict"
 	"raftviz/ui/internal/pane/notate"
+	"raftviz/ui/internal/pane/nodestate"
 	"raftviz/ui/internal/pane/traffic"
 	"raftviz/ui/majority"
 )
@@ -129,7 +130,7 @@ func (r *ruler) unfoldSubjects(subjects []uint64, width, leastContent int) (hasA
 
 // findSubjects returns the indexes that must not be folded, the most important first.
 func (r *ruler) findSubjects() (indexes []uint64) {
-	indexes = r.markedIndexes()
+	indexes = append(r.markedIndexes(), r.indexesOfQuestion()...)
 	if !isPlain(r.Frame) {
 		ofCaption := r.indexesOfCaption()
 		if r.hasLevels() { // a node that replays its log would unfold the founders, which all logs share
@@ -141,6 +142,25 @@ func (r *ruler) findSubjects() (indexes []uint64) {
 		indexes = append(indexes, r.last)
 	}
 	return slices.DeleteFunc(indexes, func(index uint64) bool { return r.anyEntry(index) == nil })
+}
+
+// indexesOfQuestion returns the entries whose terms can decide a question about the selected node's Ready: those that the
+// messages to it name, and its last one.
+func (r *ruler) indexesOfQuestion() (indexes []uint64) {
+	n := r.View().Node(r.Selected)
+	if n == nil || !nodestate.AsksForReady(r.Frame) || r.Lesson.Away {
+		return nil
+	}
+	asked := r.At
+	if r.Lesson.Ran {
+		asked = max(r.Lesson.Since, r.Oldest)
+	}
+	for _, m := range r.Step(asked).View.Messages {
+		if m.To == n.ID {
+			indexes = append(indexes, m.Index)
+		}
+	}
+	return append(indexes, n.Log.Last())
 }
 
 // findChange returns the index of the newest membership change that a running node has yet to apply, or that the shown Ready

@@ -28,7 +28,7 @@ func TestOnlyANewReaderBeginsWithTheIntroduction(t *testing.T) {
 
 func TestAReaderGoesOnAfterTheLastFinishedLesson(t *testing.T) {
 	c := walkthrough.Own("en")
-	for finished, want := range map[string]string{"replication": "minority", "save-before-send": "crash", "async": "five-minutes"} {
+	for finished, want := range map[string]string{"replication": "minority", "save-before-send": "crash", "async": "practice-elections", "practice-restarts": "five-minutes"} {
 		p, _ := walkthrough.OpenProgress("")
 		p.Set(c.Find(finished), walkthrough.Reached{Finished: true})
 		if l, _ := currentLesson(c, p); l.Name != want {

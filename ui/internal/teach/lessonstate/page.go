@@ -105,6 +105,7 @@ func (w *Walk) Shown(in lang.Language, away bool) *frame.Lesson {
 		if tasks := len(w.Lesson.Tasks()); tasks > 0 && w.Presents == nil { // a presenter's progress is not kept
 			l.Solved = in.F("%d of %d tasks solved", w.Progress.Solved(w.Lesson), tasks)
 		}
+		l.Recommended = w.recommend(in)
 		if n := w.Next(); n != nil {
 			l.Next = n.Title
 		}

@@ -1,0 +1,60 @@
+package lessonstate
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftviz/ui/lang"
+	"raftviz/walkthrough"
+)
+
+// This file has the other lessons that the end of a lesson recommends.
+
+// recommend returns a row for each lesson that explains a wrong answer, and one for a lesson that practises this one.
+func (w *Walk) recommend(in lang.Language) (rows []string) {
+	names, steps := w.findMisses()
+	for _, name := range names {
+		missed := strings.Join(steps[name], ", ")
+		if len(steps[name]) == 1 {
+			rows = append(rows, in.F("for step %s, read :walk %s", missed, name))
+		} else {
+			rows = append(rows, in.F("for steps %s, read :walk %s", missed, name))
+		}
+	}
+	if practice := w.findPractice(); practice != nil {
+		rows = append(rows, in.F("to practise, type :walk %s", practice.Name))
+	}
+	return rows
+}
+
+// findMisses returns the lessons that the wrongly answered questions name, and for each the numbers of these steps.
+func (w *Walk) findMisses() (names []string, steps map[string][]string) {
+	steps = map[string][]string{}
+	for i, result := range w.Done {
+		q, chosen := w.Lesson.Steps[i].Question, w.Answers[i]
+		isWrong := result.Right >= 0 && chosen != 0 && chosen != result.Right+1
+		if !isWrong || q.Review == "" {
+			continue
+		}
+		if steps[q.Review] == nil {
+			names = append(names, q.Review)
+		}
+		steps[q.Review] = append(steps[q.Review], strconv.Itoa(i+1))
+	}
+	return names, steps
+}
+
+// findPractice returns the first other lesson of the course with a question that this lesson explains, nil for none.
+func (w *Walk) findPractice() *walkthrough.Lesson {
+	if w.Course == nil || !IsOfCourse(w.Lesson) {
+		return nil
+	}
+	isExplained := func(s walkthrough.Step) bool { return s.Question != nil && s.Question.Review == w.Lesson.Name }
+	for _, l := range w.Course.Lessons {
+		if slices.ContainsFunc(l.Steps, isExplained) {
+			return l
+		}
+	}
+	return nil
+}
