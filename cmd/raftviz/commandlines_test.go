@@ -37,8 +37,8 @@ func TestCommandLinesInTheDocumentationWork(t *testing.T) {
 		t.Fatal(err)
 	}
 	scenario := "add-nodes 3 voters=(1,2,3) index=2\n----\nok\n\ncampaign 1\n----\nok\n"
-	leastLines := map[string]int{"README.md": 5, "docs/guide.md": 5, "docs/what-if.md": 2}
-	for _, name := range labtest.Sample([]string{"README.md", "docs/guide.md", "docs/what-if.md"}, 3) {
+	leastLines := map[string]int{"README.md": 5, "docs/guide.md": 3, "docs/screen.md": 4, "docs/what-if.md": 2}
+	for _, name := range labtest.Sample([]string{"README.md", "docs/guide.md", "docs/screen.md", "docs/what-if.md"}, 3) {
 		page, err := os.ReadFile(filepath.Join(root, name))
 		if err != nil {
 			t.Fatal(err)

@@ -102,7 +102,7 @@ func TestYourFirstReadyHasTheKeysOfTheMainJob(t *testing.T) {
 		section, _, _ = strings.Cut(section, "\n## ")
 		return typed(section)
 	}
-	keys := append(keysIn("README.md", "Your first Ready"), keysIn("docs/guide.md", "Members and snapshots")...)
+	keys := append(keysIn("README.md", "Your first Ready"), keysIn("docs/guide.md", "Change members")...)
 	if want := strings.Fields("↓ enter ) p enter x=1 ) 2 Entries CommittedEntries 2/5 1 ? q m → r ) Z m a ) Snapshot"); !slices.Equal(keys, want) {
 		t.Fatalf("the README and the guide have the keys %q; TestANewcomerSeesEachReadyOfTheMainJobWithin55Keys begins with those of %q", keys, want)
 	}
@@ -290,12 +290,11 @@ func typed(paragraph string) (all []string) {
 }
 
 func TestThingsToTryWorkAsWritten(t *testing.T) {
-	page, err := os.ReadFile("../../../docs/guide.md")
+	page, err := os.ReadFile("../../../docs/examples.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, section, _ := strings.Cut(string(page), "\n## Things to try\n")
-	section, _, _ = strings.Cut(section, "\n## ")
+	_, section, _ := strings.Cut(string(page), "\n") // the title
 	paragraphs := strings.Split(strings.TrimSpace(section), "\n\n")
 	if len(paragraphs) != 2+len(examples)-3 {
 		t.Fatalf("the section has %d paragraphs, want 2, and one for each example but the election and the two of raftexample", len(paragraphs))
@@ -453,7 +452,7 @@ func TestStepByHandStartsANewCluster(t *testing.T) {
 func TestAMenuThatDoesNotFitSaysSo(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Press("down", "enter")
-	p.Shows("11 more ↓")
+	p.Shows("15 more ↓")
 }
 
 func TestTitlesOfALessonAreWhole(t *testing.T) {
