@@ -81,7 +81,8 @@ for (const [lang, step, skip, end] of [["en", "step", "[skip]", /questions answe
     let answers = 0;
     for (const spoken = page.locator("#spoken-lesson"); !end.test(await spoken.textContent()); ) {
       const isTask = (await spoken.textContent()).includes(skip);
-      if (!isTask && /^\? /m.test(await spoken.textContent())) {
+      const isAnswered = /^[✓→] /m.test(await spoken.textContent()); // the question stays with its answer
+      if (!isTask && !isAnswered && /^\? /m.test(await spoken.textContent())) {
         await shows(page, new RegExp(`${headingOf(await spoken.textContent())}[^]*^ +2 \\S`, "m"));
         await tapRow(page, /^\s+2 \S/); // a Chinese text can have a "2" between its letters
         await shows(page, /^ +▸ 2 /m);
