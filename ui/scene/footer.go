@@ -38,13 +38,13 @@ func keys(f *frame.Frame, c grid.Canvas) {
 }
 
 // lastKeys returns the keys at the right end of the row. A task does without the key that quits, if all of its own keys fit then.
-// The key that restarts does not count, because the box of the node names it too.
+// The keys that restart and undo do not count, because the box of the node and the text of the task name them too.
 func lastKeys(f *frame.Frame, width int) []frame.Hint {
 	fits := func(keys, last []frame.Hint) bool { return hintsWidth(keys)+hintsWidth(last) <= width }
 	if isInTask := f.Lesson != nil && f.Lesson.Task.Allows != nil; !isInTask || fits(f.Keys, f.Last) {
 		return f.Last
 	}
-	if fewer := withoutKey(f.Last, keyaction.Quit); fits(withoutKey(f.Keys, keyaction.Restart), fewer) {
+	if fewer := withoutKey(f.Last, keyaction.Quit); fits(withoutKey(withoutKey(f.Keys, keyaction.Restart), keyaction.Undo), fewer) {
 		return fewer
 	}
 	return f.Last

@@ -11,8 +11,8 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/logconflict"
-	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/internal/pane/nodestate"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/internal/pane/traffic"
 	"raftviz/ui/majority"
 )

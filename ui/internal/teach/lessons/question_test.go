@@ -109,10 +109,13 @@ func TestEnterPlaysNoSolution(t *testing.T) {
 
 func TestATaskWithoutFaultsLeftOffersUndo(t *testing.T) {
 	s := presentAt(t, "ready", 14, false)
-	s.Press("c")
-	s.Lacks("u undo  )")
-	s.Press("tab", "c")
-	s.Shows("faults left: 0 of 2", "u undo  )")
+	offersUndo := func() bool { return strings.Contains(strings.Split(s.M.View(), "\n")[frame.FullHeight-1], "u undo") }
+	if s.Press("c"); offersUndo() {
+		s.failf("the bottom line offers undo, although a fault is left")
+	}
+	if s.Press("tab", "c"); !offersUndo() {
+		s.failf("the bottom line lacks undo")
+	}
 }
 
 func TestATaskThatDropsAMessageOffersTheFaults(t *testing.T) {

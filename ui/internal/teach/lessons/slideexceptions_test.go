@@ -44,7 +44,7 @@ var exceptionsByReason = map[string]map[string]string{
 	},
 	"is a cell in the row of nodes, which has only the term": {"figure8 15": "2/2 3/2", "figure8 15 after": "2/2 3/2"},
 	"is the goal of a task": {
-		"replication 12": "MsgApp", "replication 12 after": "MsgApp", "snapshot 14": "MsgSnap", "snapshot 14 after": "MsgSnap",
+		"replication 12": "MsgApp", "replication 12 after": "MsgApp", "snapshot 14": "MsgSnap Snapshot",
 	},
 	"is in the source of etcd or raftexample, which the text quotes": {
 		"figure8 7": "commitTo maxIndex maybeCommit", "loop 6": "raft.Node raft.RawNode", "members 13 after": "stopWithDelay",

@@ -111,9 +111,6 @@ func (r *reader) neededActions(m *screen.Model, task *walkthrough.Task) []keyact
 
 // moveHints returns the keys of the bottom line in a task.
 func (l *lessonMode) moveHints(m *screen.Model) (hints []frame.Hint) {
-	if most, isLimited := l.walk.Task().Limits.Faults(); isLimited && most > 0 && l.walk.Attempt.Faults >= most {
-		hints = m.Hints(keyaction.Undo) // it returns a fault
-	}
 	for _, action := range movesInTasks {
 		switch {
 		case !slices.Contains(l.needed, action):
@@ -124,6 +121,9 @@ func (l *lessonMode) moveHints(m *screen.Model) (hints []frame.Hint) {
 		default:
 			hints = append(hints, m.Hints(action)...)
 		}
+	}
+	if most, isLimited := l.walk.Task().Limits.Faults(); isLimited && most > 0 && l.walk.Attempt.Faults >= most {
+		hints = append(hints, m.Hints(keyaction.Undo)...) // it returns a fault
 	}
 	return hints
 }
