@@ -58,6 +58,6 @@ func TestThePracticeShowsItsFactsAndThenTheReady(t *testing.T) {
 		s.Send(func() { s.lesson().walkTo(s.M, lessonstate.Position{Step: tt.step - 1}) })
 		s.Shows(append(tt.facts, " · ? ─", "HardState        ?")...)
 		s.Press("1", " ")
-		s.Shows(append(tt.ready, "next Ready?")...)
+		s.Shows(append(tt.ready, "Ready?")...)
 	}
 }
