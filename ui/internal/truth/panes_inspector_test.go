@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"slices"
+	"strings"
 
 	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -225,7 +226,8 @@ func inspectedEntryChecks() checks {
 			return n.Log.Last() == s.number(0) && n.Log.Last() < e.Index
 		})),
 		"no: it has %s at this index": fact(entryOnNode(func(s *statement, n *view.Node, e *raftpb.Entry) bool {
-			return !hasSameEntry(n, e) && s.text(0) == say.English(view.SayEntry(n.Log.Entry(e.Index)))
+			own := n.Log.Entry(e.Index)
+			return !hasSameEntry(n, e) && s.text(0) == positionOfEntry(own)+" "+strings.TrimPrefix(spellChange(own), "put ")
 		})),
 		"not committed, as far as the node knows": hasIt(false, false), "applied, but not committed, as far as the node knows": hasIt(false, true),
 		"committed, not applied yet": hasIt(true, false), "committed and applied": hasIt(true, true),

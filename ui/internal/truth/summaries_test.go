@@ -355,11 +355,21 @@ func findSnapshotFault(text string, s *view.Snapshot) string {
 	}
 	spellOut := func(nodes string) string { return strings.Trim(fmt.Sprint(parseRingNodes(nodes)), "[]") }
 	members, isCut := strings.TrimSpace(shortNodes.ReplaceAllStringFunc(said[2], spellOut)), said[3] != ""
+	c := &s.Config
+	voters := fmt.Sprint("voters ", c.Voters)
+	if c.Joint() {
+		voters = fmt.Sprint("old ", c.Outgoing, " new ", c.Voters)
+	}
+	all := voters + either(len(c.Learners) > 0, fmt.Sprint(" learners ", c.Learners), "") +
+		either(len(c.LearnersNext) > 0, fmt.Sprint(" future learners ", c.LearnersNext), "") + either(c.AutoLeave, " autoLeave", "")
+	members, all = optionalInConfig.Replace(members), optionalInConfig.Replace(all)
 	switch {
-	case members == "", members == "joint" && isCut && s.Config.Joint():
+	case members == "", members == "joint" && isCut && c.Joint():
 		return ""
 	case isCut:
-		return faultUnless(strings.HasPrefix(s.Config.String(), members+" "), "its members are false")
+		return faultUnless(strings.HasPrefix(all, members+" ") && strings.HasPrefix(members, optionalInConfig.Replace(voters)), "its members are false")
 	}
-	return faultUnless(s.Config.String() == members, "its members are false, or cut without a sign")
+	return faultUnless(all == members, "its members are false, or cut without a sign")
 }
+
+var optionalInConfig = strings.NewReplacer("old voters", "old", "new voters", "new", ",", "", "[", "", "]", "")

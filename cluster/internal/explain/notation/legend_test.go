@@ -306,7 +306,7 @@ func TestLegendOfOneMessage(t *testing.T) {
 			"✓",
 		}, []string{"✓ granted", "✓"}},
 		"a heartbeat": {heartbeat, []string{"MsgHeartbeat", "Heartbeat", "Hb"}, []string{"commit 4"}},
-		"a snapshot":  {snapshot, []string{"MsgSnap 2/7", "Snap 2/7", "Snap"}, []string{"2/7 voters=(n1 n2 n3)", "2/7 voters=(n1…n3)", "2/7 …", "2/7"}},
+		"a snapshot":  {snapshot, []string{"MsgSnap 2/7", "Snap 2/7", "Snap"}, []string{"2/7 voters n1 n2 n3", "2/7 voters n1…n3", "2/7 …", "2/7"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			checkForms(t, english.Labels(&tt.message, 1), tt.labels)
@@ -326,10 +326,11 @@ func TestLegendOfSnapshots(t *testing.T) {
 		config view.Config
 		want   []string
 	}{
-		"voters": {view.Config{Voters: ids(1, 2, 3)}, []string{"2/7 voters=(n1 n2 n3)", "2/7 voters=(n1…n3)", "2/7 …", "2/7"}},
+		"voters": {view.Config{Voters: ids(1, 2, 3)}, []string{"2/7 voters n1 n2 n3", "2/7 voters n1…n3", "2/7 …", "2/7"}},
 		"joint": {view.Config{Voters: ids(3, 5), Outgoing: ids(1, 3), Learners: ids(4)}, []string{
-			"2/7 voters=(n3 n5)&&(n1 n3) learners=(n4)",
-			"2/7 voters=(n3 n5)&&(n1 n3) …",
+			"2/7 old voters n1 n3, new voters n3 n5, learners n4",
+			"2/7 old n1 n3 new n3 n5 learners n4",
+			"2/7 old n1 n3 new n3 n5 …",
 			"2/7 joint …",
 			"2/7 …",
 			"2/7",

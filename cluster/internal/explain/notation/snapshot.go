@@ -7,8 +7,8 @@ import (
 	"raftviz/cluster/view"
 )
 
-// Snapshot returns a snapshot with its members, as raft logs them: "2/7 voters=(n1 n2 n3)". A form without all members ends
-// in "…", as long as that fits. It returns nil for nil.
+// Snapshot returns a snapshot with its members: "2/7 voters n1 n2 n3". A form without all members ends in "…", as long as
+// that fits. It returns nil for nil.
 func (w Writer) Snapshot(s *view.Snapshot, width int) Text {
 	if s == nil {
 		return nil
@@ -30,17 +30,13 @@ func (w Writer) memberForms(c *view.Config) []Text {
 	if len(c.Voters) == 0 {
 		return nil
 	}
-	voters := "voters=(" + w.Nodes(c.Voters, true) + ")"
-	if c.Joint() {
-		voters += "&&(" + w.Nodes(c.Outgoing, true) + ")"
+	var autoLeave, rest Text
+	if c.AutoLeave {
+		autoLeave, rest = minor("autoLeave"), cutSign
 	}
-	var rest Text
-	if len(c.LearnersNext) > 0 || c.AutoLeave {
-		rest = minor("…")
+	forms := []Text{join(w.phrase(", "), w.Config(c, false), autoLeave), join(" ", w.Config(c, true), rest)}
+	if len(c.Learners)+len(c.LearnersNext) > 0 {
+		forms = append(forms, join(" ", w.Config(&view.Config{Voters: c.Voters, Outgoing: c.Outgoing}, true), cutSign))
 	}
-	if len(c.Learners) == 0 {
-		return []Text{plain(w.Say(c)), join(" ", plain(voters), rest)}
-	}
-	learners := "learners=(" + w.Nodes(c.Learners, true) + ")"
-	return []Text{plain(w.Say(c)), join(" ", plain(voters), plain(learners), rest), join(" ", plain(voters), minor("…"))}
+	return forms
 }
