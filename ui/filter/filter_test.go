@@ -6,7 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
 	"raftviz/cluster/say"
+
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/lang"
@@ -252,5 +254,15 @@ func BenchmarkScan(b *testing.B) {
 			}
 			b.ReportMetric(float64(lab.Len())*float64(b.N)/b.Elapsed().Seconds(), "steps/s")
 		})
+	}
+}
+
+func TestAMessageIsFoundByTheWordsOfTheScreenAndOfRaft(t *testing.T) {
+	m := &view.Message{From: 2, To: 1, Type: raftpb.MsgAppResp, Term: 3, Index: 16}
+	s := &view.Step{Events: []view.Event{{Kind: view.Delivered, Node: 1, Subject: m}}}
+	for text, want := range map[string]bool{"n2→n1 up to 16": true, "n2->n1 0/16": true, "rejected": false} {
+		if f := parse(t, text); f.Match(s, 0, lang.English) != want {
+			t.Errorf("%q matches: %v, want %v", text, !want, want)
+		}
 	}
 }

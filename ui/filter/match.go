@@ -6,8 +6,10 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster"
 	"raftviz/cluster/view"
 	"raftviz/kv"
+	"raftviz/ui/grid"
 	"raftviz/ui/lang"
 )
 
@@ -175,12 +177,19 @@ func (f *Filter) matchTerm(s *view.Step, e *view.Event) bool {
 	return n != nil && slices.Contains(f.terms, n.Term)
 }
 
-// rowOf returns the event's row on the screen in lower case, "" if the filter has no words.
+// rowOf returns the event's row on the screen in lower case, "" if the filter has no words. The row is followed by the
+// sentence of a trace if that differs, so that raft's own words, such as "Log:2/4", find the event too.
 func (f *Filter) rowOf(e *view.Event, in lang.Language) string {
 	if len(f.words) == 0 {
 		return ""
 	}
-	return strings.ToLower(in.Node(e.Node) + " " + in.Say(e))
+	data := func(e *raftpb.Entry) string { return in.Say(view.SayData(e)) }
+	text := in.Node(e.Node) + " " + in.Say(e)
+	switch e.Subject.(type) {
+	case *view.Message, *raftpb.Entry:
+		text = cluster.Notation{Say: in.Say, Data: data, Width: grid.Width, Clip: grid.Clip}.Event(e) + " | " + text
+	}
+	return strings.ToLower(text)
 }
 
 // matchWords reports whether a row has all words.

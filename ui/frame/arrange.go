@@ -129,13 +129,18 @@ const (
 	minLogsBelow = 36 // the rows of a detail that has the logs below it
 )
 
+// wantsBoxes reports whether a view has the cluster above its detail, if there is room.
+func (s *Screen) wantsBoxes() bool {
+	isDetail := s.Page == LogsPage || s.Page == ProgressPage || s.Page == KeyValuePage
+	usesRow := !s.PrefersRing || s.Lesson > 0 // a lesson can mark nodes and messages
+	return isDetail && usesRow && !s.Presented && s.LessonDetail.HasReady() && !s.isRecording()
+}
+
 // clusterAbove gives the spare rows of the views logs, progress and kv to the boxes of the nodes and to the messages. It
 // returns the rest of the view. The boxes stay if the detail needs more rows than it gets, because a detail can scroll.
 func (s *Screen) clusterAbove(body grid.Rect, panes *[Panes]grid.Rect) grid.Rect {
 	rows, _ := fewestRows(body.W, max(s.Nodes, 1))
-	isDetail := s.Page == LogsPage || s.Page == ProgressPage || s.Page == KeyValuePage
-	wantsBoxes := isDetail && !s.Presented && s.LessonDetail.HasReady() && !s.isRecording()
-	if !wantsBoxes || body.H-rows*voteBoxHeight < minDetail {
+	if !s.wantsBoxes() || body.H-rows*voteBoxHeight < minDetail {
 		return body
 	}
 	box, arrows := voteBoxHeight, 0
@@ -172,10 +177,16 @@ const (
 	titledConfig       = 2 // a title and one row
 )
 
+// narrowConfig is the least width of the configurations beside the progress.
+const narrowConfig = 40
+
 // arrangeProgress shows what the leader knows of the members, and the configurations. A large
 // screen has the logs below them.
 func arrangeProgress(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
-	if body.W < minPair {
+	if body.W >= minPair && body.H >= minLogsBelow {
+		body, panes[LogsPane] = above(body, max(body.H/2, min(n.detail, body.H*2/3)))
+	}
+	if hasRows := body.H >= n.detail+usualConfig; body.W < minPair || body.W < minBands && hasRows {
 		least := n.nodes + tightAroundMembers + max(n.leaders-1, 0)*(n.nodes+aroundOtherLeader)
 		wanted := max(n.nodes+aroundMembers, body.H*2/3, min(n.detail, body.H-usualConfig))
 		rows := max(min(wanted, body.H-minConfig), least)
@@ -185,10 +196,7 @@ func arrangeProgress(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 		panes[ProgressPane], panes[ConfigPane] = above(body, rows)
 		return
 	}
-	if body.H >= minLogsBelow {
-		body, panes[LogsPane] = above(body, max(body.H/2, min(n.detail, body.H*2/3)))
-	}
-	panes[ProgressPane], panes[ConfigPane] = beside(body, body.W*55/100)
+	panes[ProgressPane], panes[ConfigPane] = beside(body, max(body.W*55/100, min(FullWidth, body.W-gap-narrowConfig)))
 }
 
 // Sizes of the panes of the key-value view.
@@ -211,7 +219,7 @@ func arrangeKeyValue(body grid.Rect, n needs, panes *[Panes]grid.Rect) {
 		panes[StoresPane], panes[OperationsPane] = beside(body, left)
 		return
 	}
-	rows := body.H / 2
+	rows := (body.H + 1) / 2 // the stores have one more row of headings
 	if body.H < lowPage {
 		rows = min(rows, lowStores)
 	}
@@ -225,7 +233,7 @@ func arrangeDisk(body grid.Rect, _ needs, panes *[Panes]grid.Rect) {
 		panes[FilesPane], panes[RecoveryPane] = above(body, body.H*2/3)
 		return
 	}
-	panes[FilesPane], body = beside(body, body.W*3/5)
+	panes[FilesPane], body = beside(body, body.W*5/8)
 	if body.H >= largePage {
 		body, panes[SourcePane] = above(body, body.H/2)
 	}

@@ -5,6 +5,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 )
@@ -25,9 +26,11 @@ type textKey struct {
 // maxTexts is more than the number of events and entries on one screen.
 const maxTexts = 4096
 
-// EventText returns the text of event number i of a step.
+// EventText returns the text of event number i of a step, in the notation of the screen.
 func (f *Frame) EventText(s *view.Step, i int) string {
-	return f.Texts.get(textKey{step: s, n: i}, func() string { return f.Say(s.Events[i]) })
+	return f.Texts.get(textKey{step: s, n: i}, func() string {
+		return cluster.Notation{Say: f.Say, Data: f.EntryText, Width: grid.Width, Clip: grid.Clip}.Event(&s.Events[i])
+	})
 }
 
 // EntryText returns the content of an entry, like "put x=1".

@@ -150,12 +150,24 @@ func (c Canvas) Select() {
 func (c Canvas) put(x, y int, r rune, width int, style Style) {
 	x, y = x+c.area.X, y+c.area.Y
 	if !c.clip.Contains(x, y) {
+		c.noteOverflow(x, y, r)
 		return
 	}
 	if x+width > c.clip.Right() {
 		r, width = ' ', 1 // a part of a wide sign cannot be drawn
 	}
 	c.g.set(x, y, r, width, style)
+}
+
+// noteOverflow records for Grid.Overflow that a rune for a cell of the grid is outside of the canvas.
+func (c Canvas) noteOverflow(x, y int, r rune) {
+	switch {
+	case r == ' ' || c.clip.Empty():
+	case y >= c.clip.Bottom():
+		c.g.overflow = Rect{X: c.clip.X, Y: c.clip.Bottom() - 1, W: c.clip.W, H: 1}
+	case x >= c.clip.Right() && y >= c.clip.Y:
+		c.g.overflow = Rect{X: c.clip.Right() - 1, Y: y, W: 1, H: 1}
+	}
 }
 
 // Border has the runes of a box.

@@ -33,7 +33,13 @@ type Grid struct {
 	cells []cell
 	// clusters has the signs that have several runes.
 	clusters []string
+	// overflow is the result of Overflow.
+	overflow Rect
 }
+
+// Overflow returns where the last text was cut because its canvas ended: the cell before the right edge, or the row above the
+// lower edge. It is empty if no text was. Tests use it.
+func (g *Grid) Overflow() Rect { return g.overflow }
 
 // New returns a blank grid of w by h cells.
 func New(w, h int) *Grid {

@@ -2,6 +2,7 @@ package scene
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"raftviz/ui/frame"
@@ -76,7 +77,7 @@ func cover(f *frame.Frame, c grid.Canvas) {
 func (d dialogBox) size(columns int) (w, h int) {
 	w = max(grid.Width(d.Title), paint.Width(hints(d.Keys))+12, 40, frame.Widest(d.Lines))
 	for _, it := range d.Menu {
-		w = max(w, itemWidth+grid.Width(it.Line), itemWidth+grid.Width(it.Disabled))
+		w = max(w, max(itemWidth, 7+grid.Width(it.Does))+max(grid.Width(it.Line), grid.Width(it.Disabled)))
 		if it.Line == "" {
 			w = max(w, 5+grid.Width(it.Does))
 		}
@@ -212,12 +213,40 @@ func (d dialogBox) menu(c grid.Canvas, y int) int {
 			row.Within(5, 0, row.W()-5, does, it.Does)
 		default:
 			row.Text(2, 0, paint.Key, it.Key)
-			row.Within(5, 0, itemWidth-6, does, it.Does)
-			row.Within(itemWidth, 0, row.W()-itemWidth, style, line)
+			free := row.Within(5, 0, row.W()-5, does, it.Does) + 2
+			if it.Disabled == "" {
+				line = shortenCommand(line, row.W()-free, d.Menu)
+			}
+			x := max(min(itemWidth, row.W()-grid.Width(line)), free) // a long text begins before its column
+			row.Within(x, 0, row.W()-x, style, line)
 		}
 		option(d.f, row, top+i, top+i == d.Chosen)
 	}
 	return y + rows*d.f.OptionRows()
+}
+
+// shortenCommand returns a command of a menu. If it is wider than width, "…" replaces the first words that most
+// commands of its kind in the menu have too, so that the words in which it differs stay.
+func shortenCommand(line string, width int, menu []frame.MenuItem) string {
+	words := strings.Fields(line)
+	for i := 1; i < len(words) && grid.Width(line) > width; i++ {
+		ofKind, withWord := 0, 0
+		for _, it := range menu {
+			other := strings.Fields(it.Line)
+			if len(other) == 0 || other[0] != words[0] {
+				continue
+			}
+			ofKind++
+			if slices.Contains(other, words[i]) {
+				withWord++
+			}
+		}
+		if withWord > 1 && 2*withWord > ofKind {
+			words[i] = "…"
+			line = strings.Join(slices.Compact(slices.Clone(words)), " ")
+		}
+	}
+	return line
 }
 
 // optionRows returns the place of option i of a list that begins in row y.

@@ -76,7 +76,7 @@ func TestMarkedWordsAndTheirItemAreHighlightedTogether(t *testing.T) {
 		{"view=progress", "configuration/1", "voters"},
 		{"view=kv", "key/k", "k 0"},
 		{"view=kv", "request/1", "put k=0"},
-		{"view=disk node=1", "record/11", "put k=0"},
+		{"view=disk node=1", "record/11", "2/5 k=0"},
 		{"view=inside node=1", "name/commitC", "commitC"},
 		{"view=inside node=1 show=parts", "name/commitC", "commitC"},
 		{"view=inside node=1 show=parts", "entry/6", "2/6"},

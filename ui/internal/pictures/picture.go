@@ -13,6 +13,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
+	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/display"
@@ -115,6 +116,8 @@ func (p Picture) open() (h screen.Headless, s *script.Script, err error) {
 
 func (p Picture) newScreen(o screen.Options) (screen.Headless, error) {
 	o.Appearance = p.Appearance
+	// A picture has the row of boxes as view 1, but not above another view.
+	o.StartsWithRing = o.StartsWithRing || p.View != "" && p.View != frame.ClusterPage.String()
 	return screen.NewHeadless(o, p.Width, p.Height)
 }
 

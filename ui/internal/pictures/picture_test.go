@@ -294,7 +294,7 @@ func TestRecordingErrorsSayWhatIsWrong(t *testing.T) {
 func TestScreenshotWaitsForLookups(t *testing.T) {
 	p := pictureOf(t, "cluster seed=1", "settle", "campaign 1", "settle", "put x 1", "settle")
 	p.Node = 1
-	for page, want := range map[frame.Page]string{frame.DiskPage: "2/5 put x=1", frame.KeyValuePage: "✓ linearizable up to step"} {
+	for page, want := range map[frame.Page]string{frame.DiskPage: "2/5 x=1", frame.KeyValuePage: "✓ linearizable up to step"} {
 		p.View = page.String()
 		got, err := p.Screenshot(Newest, "x.txt")
 		if err != nil || !strings.Contains(got, want) {

@@ -55,7 +55,7 @@ func TestACrashDoesNotSayThatNothingIsLostBesideALostStore(t *testing.T) {
 	s := ledByN1(t, "")
 	s.Do("put x 1", "settle", "put y 2", "ready 1", "crash 1")
 	s.Press("8")
-	s.Shows("its log and HardState are on disk; its store was in")
+	s.Shows("its log and HardState are on disk; its store was", "in memory")
 	s.Lacks("nothing is lost")
 	if got := s.M.trace.step(s.M.at).Events[0].String(); got != "n1 crashed: nothing is lost" {
 		t.Errorf("programs read %q, want the released words", got)
@@ -86,7 +86,7 @@ func TestTheConflictMarkStandsOnTheEntryThatWillBeOverwritten(t *testing.T) {
 	s.Press("3")
 	for range 2 { // each stops at a violation: when n2 leads, and when it commits
 		s.Press(":", "settle", "enter")
-		s.Shows("▕2▏ x=1 ✗", "n1 2/5 x=1 was committed, but leader n2 does not have it")
+		s.Shows("[2/5] x=1 ✗", "n1 2/5 x=1 was committed, but leader n2 does not have it")
 		s.Lacks("no-op ✗")
 	}
 }
@@ -95,12 +95,12 @@ func TestArrowsHaveFewerLabelsUntilOneIsSelected(t *testing.T) {
 	s := ledByN1(t, "")
 	s.Do("put x 1", "settle")
 	s.Press("4")
-	s.Shows(" 2/5 x=1 ", "─ ✓ up to 5 ─", "MsgApp commit 5", "↑ shows all labels")
-	s.Lacks("AppResp", "after 2/4")
+	s.Shows("App 2/5 x=1 ", "AppResp ✓ up to 5", "MsgApp commit 5", "↑ shows all labels")
+	s.Lacks("after 2/4")
 	s.Press("up")
-	s.Shows("AppResp ✓ up to 5", "App 2/5 after 2/4")
+	s.Shows("App 2/5 after 2/4")
 	s.Press("esc")
-	s.Lacks("AppResp")
+	s.Lacks("after 2/4")
 }
 
 func TestTheInspectorHasTheValuesFirst(t *testing.T) {

@@ -86,7 +86,7 @@ func TestNewStepsDoNotMoveTheSelectedEvent(t *testing.T) {
 
 func TestTheWheelScrollsTheEvents(t *testing.T) {
 	s := busyEvents(t, 80, 24)
-	firstRow := func() string { return strings.Split(s.M.View(), "\n")[3] }
+	firstRow := func() string { return strings.Split(s.M.View(), "\n")[4] }
 	top := firstRow()
 	s.Send(tea.MouseMsg{X: 10, Y: 10, Button: tea.MouseButtonWheelUp, Action: tea.MouseActionPress})
 	if firstRow() == top {

@@ -173,7 +173,7 @@ func TestFilesOfALiveClusterAreShown(t *testing.T) {
 	fl.Press("alt+2", "7")
 	fl.WaitFor("snapshot   0/0")
 	fl.Press(":put x 1", "enter")
-	fl.WaitFor("put x=1")
+	fl.WaitFor(" x=1  ")
 	m := fl.quitLive()
 	if d := m.shownDisk(); d == nil || d.Err != nil || len(d.Listing.Segments) == 0 {
 		t.Errorf("the known files are %+v, want at least one WAL segment", d)
@@ -184,7 +184,7 @@ func TestALiveClusterShowsTheFilesOfAnEarlierStep(t *testing.T) {
 	t.Parallel()
 	fl := startLiveFlow(t)
 	fl.Press("alt+2", "7", ":put x 1", "enter")
-	fl.WaitFor("put x=1")
+	fl.WaitFor(" x=1  ")
 	fl.Press(":goto 0", "enter")
 	fl.WaitFor("as of step 0 ")
 	if d := fl.quitLive().shownDisk(); d == nil || d.Err != nil || d.Step != 0 || !d.Listing.Killed.Empty() {

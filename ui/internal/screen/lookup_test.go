@@ -42,7 +42,7 @@ func TestFilesAreReadWhenTheyAreShown(t *testing.T) {
 	s.Shows("files of n1", "2/4 no-op")
 	s.Do("put x 1", "settle")
 	s.checkFiles(1)
-	s.Shows("2/5 put x=1")
+	s.Shows("2/5 x=1")
 	s.Press("l")
 	s.checkFiles(2)
 	s.Shows("files of n2")
@@ -65,7 +65,7 @@ func TestOlderStepsShowTheFilesAsTheyWere(t *testing.T) {
 	s.Shows(fmt.Sprint("as of step ", before), "if the process crashes now")
 	s.Do("put y 2", "settle") // this starts a branch, which has its own files
 	s.checkFiles(1)
-	s.Shows("2/5 put y=2")
+	s.Shows("2/5 y=2")
 }
 
 // The screen is drawn between a key and the end of the lookup that the key starts.

@@ -22,6 +22,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/screen/link"
 )
@@ -84,7 +85,7 @@ func listing(e *evidence.Evidence, d *evidence.Data) *disk.Listing {
 			l.Records = append(l.Records, disk.Record{Kind: disk.KindHardState, Hard: r.Hard, Text: say.New("term %d, vote %s, commit %d", r.Hard.Term, vote, r.Hard.Commit), Bytes: r.Hard.Size()})
 		}
 		if r.SnapshotIndex > 0 {
-			l.Records = append(l.Records, disk.Record{Kind: disk.KindSnapshot, Term: r.SnapshotTerm, Index: r.SnapshotIndex, Text: say.New("%d/%d", r.SnapshotTerm, r.SnapshotIndex)})
+			l.Records = append(l.Records, disk.Record{Kind: disk.KindSnapshot, Term: r.SnapshotTerm, Index: r.SnapshotIndex, Text: say.New("%v", notate.At(r.SnapshotTerm, r.SnapshotIndex))})
 		}
 	}
 	markUsed(l.Records, d.Log)

@@ -26,7 +26,7 @@ const tablePane = ringPane + 1
 
 // logPanes are the panes that draw logs as tiles. boxPanes are those that have the boxes of the nodes.
 var (
-	logPanes = []frame.Pane{frame.NodesPane, frame.LogsPane, frame.ProgressPane}
+	logPanes = []frame.Pane{frame.NodesPane, frame.LogsPane}
 	boxPanes = []frame.Pane{frame.NodesPane, ringPane}
 	inRing   = []frame.Pane{ringPane}
 )
@@ -35,8 +35,8 @@ var (
 var signs = []sign{
 	{boxPanes, "★ ◆ ◇ ● ○", "leader, candidate, pre-candidate, follower, learner"},
 	{boxPanes, "┏━┓", "keys act on the node with the heavy frame"},
-	{logPanes, "▐2▌ ▕2▏", "entries of term 2: known to be committed, and not yet"},
-	{inRing, "▐2/5▌ [2/6]", "an entry; filled once the node knows of its commit"},
+	{[]frame.Pane{frame.NodesPane}, "▐2▌ ▕2▏", "entries of term 2: known to be committed, and not yet"},
+	{[]frame.Pane{ringPane, frame.LogsPane}, "▐2/5▌ [2/6]", "an entry; filled once the node knows of its commit"},
 	{nil, "2/7", "a position in the log: term 2, index 7"},
 	{inRing, "App → (✓)", "in flight: a request, which is filled, and an answer"},
 	{[]frame.Pane{frame.SpaceTimePane}, "●── App ──▶", "a message from one node to another; time runs downwards"},

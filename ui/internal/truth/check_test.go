@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
+	"raftviz/ui/internal/pane/notate"
 )
 
 // speaker is a part of raftviz that says things about a cluster.
@@ -110,7 +111,8 @@ type statement struct {
 	*moment
 	topic
 	format string
-	args   []any
+	// args has the arguments for a check: see splitPlaces. printed has them as the format needs them.
+	args, printed []any
 	// earlier and later are the other texts of the same answer, in the order in which they were printed.
 	earlier, later []*statement
 	// void is set by a check if the branch could not try the prediction: see branch.overtaken.
@@ -119,7 +121,19 @@ type statement struct {
 	detail string
 }
 
-func (s *statement) String() string { return say.Printer{}.Sprintf(s.format, s.args...) }
+func (s *statement) String() string { return say.Printer{}.Sprintf(s.format, s.printed...) }
+
+// splitPlaces returns arguments in which each place in a log is two numbers: its term and its index.
+func splitPlaces(args []any) (split []any) {
+	for _, arg := range args {
+		if at, ok := arg.(notate.Place); ok {
+			split = append(split, at.Term, at.Index)
+		} else {
+			split = append(split, arg)
+		}
+	}
+	return split
+}
 
 // after returns the nearest earlier statement that has one of the formats, nil for none. It tells a check what "it" is.
 func (s *statement) after(formats ...string) *statement {
@@ -196,5 +210,5 @@ func (s *statement) text(i int) string { return say.Printer{}.Say(s.args[i]) }
 // part returns argument i, which is a *say.Text, as a statement.
 func (s *statement) part(i int) *statement {
 	text := s.args[i].(*say.Text)
-	return &statement{moment: s.moment, topic: s.topic, format: text.Format, args: text.Args}
+	return &statement{moment: s.moment, topic: s.topic, format: text.Format, args: splitPlaces(text.Args), printed: text.Args}
 }

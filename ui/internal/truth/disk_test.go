@@ -142,7 +142,7 @@ func diskFileChecks() checks {
 		"step %d  ":     fact(func(s *statement) bool { return s.int(0) == s.at }),
 		"files of %v":   fact(func(s *statement) bool { return s.nodeID(0) == s.id }),
 	}.and(
-		wording("%s of %s", "bytes", "content", "record", "state", "recovery", "snapshot", "entries", "lost", "snapshot %d/%d: ",
+		wording("%s of %s", "bytes", "content", "record", "state", "other nodes", "term", "vote", "commit", "log up to", "recovery", "snapshot", "entries", "lost", "snapshot %v: ",
 			"✓ marks the records that a restart after a crash uses"),
 		// The judge always draws a node that exists, with files that it has read.
 		elsewhere("the files are being read", "the files cannot be read: %v", "as collected, not as of this step",
@@ -159,7 +159,7 @@ func entriesText(log *view.Log) string {
 	case first == last:
 		return fmt.Sprintf("%d/%d", log.Term(last), last)
 	}
-	return fmt.Sprintf("%d/%d to %d/%d", log.Term(first), first, log.Term(last), last)
+	return fmt.Sprintf("%d/%d…%d/%d", log.Term(first), first, log.Term(last), last)
 }
 
 // snapshotText returns the position of the snapshot with which a log begins.
@@ -197,7 +197,6 @@ func diskRecoveryChecks() checks {
 		"none: the log is read from its beginning": recovers(func(_ *statement, n *view.Node) bool { return n.Log.Compacted == 0 }),
 		"no HardState":                     recovers(func(_ *statement, n *view.Node) bool { return hasNoHardState(n) }),
 		"%s: the last record that remains": recovers(func(_ *statement, n *view.Node) bool { return !hasNoHardState(n) }),
-		"%v to %v":                         recovers(func(s *statement, n *view.Node) bool { return s.String() == entriesText(n.Log) }),
 		"none":                             recovers(func(_ *statement, n *view.Node) bool { return n.Log.Compacted == 0 || n.Log.Last() == n.Log.Compacted }),
 		"%s, after the snapshot":           namesEntries,
 		"%s; if several records have the same index, the last one counts": namesEntries,
@@ -215,7 +214,7 @@ func diskSnapshotChecks() checks {
 	// about returns a check that gets the snapshot which the pane has named last, and the crash of the process.
 	about := func(holds func(s *statement, index uint64, recorded bool, t *crashTrial) bool) check {
 		return prediction(func(s *statement) bool {
-			index, t := s.after("snapshot %d/%d: ").number(1), s.crashOf(s.id, false)
+			index, t := s.after("snapshot %v: ").number(1), s.crashOf(s.id, false)
 			recorded := slices.ContainsFunc(t.files.Records, func(r disk.Record) bool { return r.Kind == "snapshot" && r.Index == index })
 			return holds(s, index, recorded, t)
 		})

@@ -236,7 +236,7 @@ func messageFigures() []figure {
 // tableFigures returns the figures of the views progress, kv and events.
 func tableFigures() []figure {
 	return []figure{
-		{frame.ProgressPane, frame.Member, `^(n\d) .*(probe|replicate|snapshot) (?:▮▮ )?(?:\d+/\d+ )?(\d+) (\d+) `,
+		{frame.ProgressPane, frame.Member, `^(n\d) .*(probe|replicate|snapshot)(?:, paused| ▮▮)? (?:\d+/\d+ )?(\d+) (\d+) `,
 			ofMember(func(p *view.Progress) string { return spaced(p.State, p.Match, p.Next) })},
 		{frame.ProgressPane, frame.Member, `^(n\d) .* (\d+) of \d+ $`, ofMember(func(p *view.Progress) string { return spaced(p.Inflight) })},
 		{frame.ProgressPane, frame.Node, `^n\d ` + roleSigns + ` \D+ (\d+) (\S+) (\S+) (\d+)/(\d+) (\d+) $`, func(s *sighting) any {

@@ -125,7 +125,7 @@ func (s *statement) showsFields() bool {
 		"snapCount": s.lab.Settings().Snapshot, "id": uint64(n.ID),
 	}
 	if c := s.confState(); len(c.Voters) > 0 && len(c.Outgoing)+len(c.Learners) == 0 {
-		fields["confState"] = strings.NewReplacer("n", "", "[", "", "]", "").Replace(fmt.Sprint(c.Voters))
+		fields["confState"] = spacedIDs(c.Voters)
 	}
 	if n.Ready != nil {
 		fields["Ready"] = fmt.Sprint("#", n.Ready.Number)

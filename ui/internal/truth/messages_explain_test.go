@@ -63,7 +63,7 @@ func messageMeaningChecks() checks {
 			func(m *view.Message) []any { return []any{m.From, m.Term, m.Commit} }, ledItsTerm),
 		"%v has received the heartbeat of %v. Such an answer makes a leader send the entries that the follower lacks.": explains(raftpb.MsgHeartbeatResp,
 			fromAndTo, func(m *view.Message, n *view.Node) bool { return isInItsTerm(m, n) && n.Lead == m.To }),
-		"%v sends %v the snapshot at %d/%d, although raft has not asked for it. It has %d bytes.": fact(func(s *statement) bool {
+		"%v sends %v the snapshot at %v, although raft has not asked for it. It has %d bytes.": fact(func(s *statement) bool {
 			m := s.drawing().message
 			isIt := slices.Equal(s.args, []any{m.From, m.To, m.Snapshot.Term, m.Snapshot.Index, len(m.Snapshot.Data)})
 			e, _ := s.lastEvent(func(e *view.Event) bool {
@@ -71,7 +71,7 @@ func messageMeaningChecks() checks {
 			})
 			return isIt && e != nil
 		}),
-		"%v has compacted the entries that it would send to %v. The snapshot at %d/%d replaces them. It has %d bytes.": explains(raftpb.MsgSnap,
+		"%v has compacted the entries that it would send to %v. The snapshot at %v replaces them. It has %d bytes.": explains(raftpb.MsgSnap,
 			func(m *view.Message) []any {
 				return []any{m.From, m.To, m.Snapshot.Term, m.Snapshot.Index, len(m.Snapshot.Data)}
 			},
@@ -85,7 +85,7 @@ func messageMeaningChecks() checks {
 				}
 				return p.Next <= n.Log.Compacted+1
 			}),
-		"%v reports that it has no entry at index %d, or a different one than %v. The two logs may agree up to %d/%d.": explains(raftpb.MsgAppResp,
+		"%v reports that it has no entry at index %d, or a different one than %v. The two logs may agree up to %v.": explains(raftpb.MsgAppResp,
 			func(m *view.Message) []any { return []any{m.From, m.Index, m.To, m.LogTerm, m.RejectHint} },
 			func(m *view.Message, _ *view.Node) bool { return m.Reject }),
 	}
@@ -119,7 +119,7 @@ func messageVoteChecks() checks {
 		"%v asks whether %v would vote for %v in term %d.": explains(raftpb.MsgPreVote,
 			func(m *view.Message) []any { return []any{m.From, m.To, m.From, m.Term} },
 			func(m *view.Message, n *view.Node) bool { return n.Role == view.PreCandidate && n.Term+1 == m.Term }),
-		" %v reports that its log ends at %d/%d. %v votes only if its own log is not more up to date.": general("raft.Step: raftLog.isUpToDate", func(s *statement) bool {
+		" %v reports that its log ends at %v. %v votes only if its own log is not more up to date.": general("raft.Step: raftLog.isUpToDate", func(s *statement) bool {
 			return explains(s.drawing().message.Type,
 				func(m *view.Message) []any { return []any{m.From, m.LogTerm, m.Index, m.To} },
 				func(m *view.Message, n *view.Node) bool {

@@ -16,7 +16,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "pane of the events", source: []string{"ui/views/events/"}, steps: paneSteps, speak: speakOfEventList,
-		checks: eventListChecks().and(wording("events", "'s ", ", ", "%s and %s go to a match", "(key %s unfolds) ")),
+		checks: eventListChecks().and(wording("events", "step", "tick", "'s ", ", ", "%s and %s go to a match", "(key %s unfolds) ")),
 	}, &speaker{
 		name: "pane of the timeline", source: []string{"ui/views/timeline/"}, steps: paneSteps, speak: speakOfTimeline,
 		checks: timelineChecks().and(wording("%d more"), elsewhere("step ", " of %d")),

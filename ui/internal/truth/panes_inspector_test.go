@@ -180,7 +180,7 @@ func inspectedItemChecks() checks {
 
 // entryStatusFormats has the texts that say what a node has at the index of an entry. Each node gets one.
 var entryStatusFormats = []string{
-	"compacted: the snapshot replaces it", "no: its snapshot has %d/%d instead", "no: its log ends at index %d", "no: it has %s at this index",
+	"compacted: the snapshot replaces it", "no: its snapshot has %v instead", "no: its log ends at index %d", "no: it has %s at this index",
 	"its log is compacted up to index %d", "is committed", "its entries are unknown",
 	"not committed, as far as the node knows", "applied, but not committed, as far as the node knows", "committed and applied", "committed, not applied yet",
 }
@@ -219,7 +219,7 @@ func inspectedEntryChecks() checks {
 		"its log is compacted up to index %d": fact(entryOnNode(func(s *statement, n *view.Node, e *raftpb.Entry) bool {
 			return n.Log.Compacted == s.number(0) && n.Log.Compacted >= e.Index
 		})),
-		"no: its snapshot has %d/%d instead": fact(entryOnNode(func(s *statement, n *view.Node, e *raftpb.Entry) bool {
+		"no: its snapshot has %v instead": fact(entryOnNode(func(s *statement, n *view.Node, e *raftpb.Entry) bool {
 			return n.Log.Compacted >= s.number(1) && s.replacesEntry(s.number(0), s.number(1), e.Term, e.Index)
 		})),
 		"no: its log ends at index %d": fact(entryOnNode(func(s *statement, n *view.Node, e *raftpb.Entry) bool {

@@ -18,7 +18,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "pane of the logs", source: []string{"ui/views/logs/"}, steps: paneSteps, speak: speakOfLogs,
 		checks: logSignChecks().and(logNoteChecks(), logEntryChecks(), logConflictChecks(), logPlaceChecks(), logRunChecks(),
-			wording("logs", ", ", ", but %s", "commit", "applied", "disk", "snapshot"),
+			wording("logs", ", ", ", but %s", "commit", "applied", "disk", "snapshot", "content"),
 			elsewhere("its entries are unknown", "is committed", "≠ first difference",
 				"index %d is the first at which two logs differ: %v has %s, and %v has %s",
 				"Data directories do not say who leads. A node votes only for a candidate whose log is at least as up to date as its own (§5.4.1).")),
@@ -94,11 +94,11 @@ func logSignChecks() checks {
 	return checks{
 		"  match, next: %v's view": fact(func(s *statement) bool { return leads(s.node(0)) && s.node(0).Term == newestLeader(s.v).Term }),
 
-		"partition: %s": fact(showsPartition),
-		"■ committed":   cellsWith("▐", func(_ *statement, n *view.Node, i uint64) bool { return i <= n.Commit }),
-		"□ not yet":     cellsWith("▕", func(_ *statement, n *view.Node, i uint64) bool { return i > n.Commit }),
-		"· missing":     cellsWith("·", func(_ *statement, n *view.Node, i uint64) bool { return i > n.Log.Last() }),
-		"░ compacted":   cellsWith("░", func(_ *statement, n *view.Node, i uint64) bool { return i <= n.Log.Compacted }),
+		"partition: %s":          fact(showsPartition),
+		"known as committed":     cellsWith("▐", func(_ *statement, n *view.Node, i uint64) bool { return i <= n.Commit }),
+		"not known as committed": cellsWith("[", func(_ *statement, n *view.Node, i uint64) bool { return i > n.Commit }),
+		"· missing":              cellsWith("·", func(_ *statement, n *view.Node, i uint64) bool { return i > n.Log.Last() }),
+		"░ compacted":            cellsWith("░", func(_ *statement, n *view.Node, i uint64) bool { return i <= n.Log.Compacted }),
 		"→ in flight": cellsWith("→", func(s *statement, n *view.Node, i uint64) bool {
 			return slices.ContainsFunc(s.v.Messages, func(m view.InFlight) bool { return m.To == n.ID && carriesIndex(m.Message, i) })
 		}),
@@ -107,7 +107,7 @@ func logSignChecks() checks {
 		}),
 		"✗ conflict": cellsWith("✗", (*statement).isInConflict),
 		"term %d":    fact(func(s *statement) bool { return s.v.Nodes[s.countEarlier("term %d")].Term == s.number(0) }),
-		"up to %d/%d": fact(func(s *statement) bool {
+		"up to %v": fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool {
 				return n.Log.Compacted == s.number(1) && n.Log.CompactedTerm == s.number(0)
 			})
@@ -162,16 +162,16 @@ func logNoteChecks() checks {
 		"all logs are empty": fact(func(s *statement) bool { return every(s.v.Nodes, func(n *view.Node) bool { return n.Log.Last() == 0 }) }),
 		"There is no leader. A node votes only for a candidate whose log is at least as up to date as its own (§5.4.1).": general(
 			"raft.Step: raftLog.isUpToDate", func(s *statement) bool { return newestLeader(s.v) == nil }),
-		"leader %v has committed all of its log, up to %d/%d": fact(func(s *statement) bool {
+		"leader %v has committed all of its log, up to %v": fact(func(s *statement) bool {
 			return hasCommitted(s) && s.node(0).Log.Last() == s.number(2)
 		}),
-		"leader %v has committed up to %d/%d; 1 more entry waits for a majority":   fact(func(s *statement) bool { return wait(s, 1) }),
-		"leader %v has committed up to %d/%d; %d more entries wait for a majority": fact(func(s *statement) bool { return wait(s, s.number(3)) }),
-		"has compacted its log up to %d/%d: entry %d is in its snapshot": fact(func(s *statement) bool {
+		"leader %v has committed up to %v; 1 more entry waits for a majority":   fact(func(s *statement) bool { return wait(s, 1) }),
+		"leader %v has committed up to %v; %d more entries wait for a majority": fact(func(s *statement) bool { return wait(s, s.number(3)) }),
+		"has compacted its log up to %v: entry %d is in its snapshot": fact(func(s *statement) bool {
 			l := s.subject().Log
 			return l.CompactedTerm == s.number(0) && l.Compacted == s.number(1) && s.hasSnapshotOf(s.subject(), s.number(2))
 		}),
-		"has no entry %d: its log ends at %d/%d": fact(func(s *statement) bool {
+		"has no entry %d: its log ends at %v": fact(func(s *statement) bool {
 			l := s.subject().Log
 			return s.number(0) > l.Last() && l.Last() == s.number(2) && l.Term(l.Last()) == s.number(1)
 		}),
@@ -252,7 +252,7 @@ func logConflictChecks() checks {
 		return leads(s.node(0)) && s.number(2) == i && s.node(0).Log.Term(i) == s.number(1) && s.number(1) != term
 	}
 	return checks{
-		"conflicts with %v's %d/%d: it is overwritten when %v replicates its log": prediction(
+		"conflicts with %v's %v: it is overwritten when %v replicates its log": prediction(
 			notedEntry(func(s *statement, n *view.Node, term, i uint64) bool {
 				return leaderHasOther(s, term, i) && s.isRemovedByReplication(n, i)
 			})),
@@ -263,7 +263,7 @@ func logConflictChecks() checks {
 		"was committed, but leader %v does not have it, and will try to overwrite it": general("raftLog.maybeAppend",
 			notedEntry(leaderLacksCommitted)),
 		"%v is not in the configuration of %v": fact(func(s *statement) bool { return progressOf(s.node(1), s.nodeID(0)) == nil }),
-		"conflicts with %v's %d/%d, although %v has committed it. raft never overwrites a committed entry": general("raftLog.maybeAppend",
+		"conflicts with %v's %v, although %v has committed it. raft never overwrites a committed entry": general("raftLog.maybeAppend",
 			notedEntry(func(s *statement, n *view.Node, term, i uint64) bool {
 				return leaderHasOther(s, term, i) && n == s.node(3) && n.Commit >= i
 			})),
@@ -271,7 +271,7 @@ func logConflictChecks() checks {
 			notedEntry(func(s *statement, n *view.Node, _, i uint64) bool {
 				return leads(s.node(0)) && s.node(0).Log.Last() < i && n == s.node(1) && n.Commit >= i
 			})),
-		"differs from %v's %d/%d, although the terms are equal. This violates log-matching, and no MsgApp repairs it": general("raftLog.findConflict",
+		"differs from %v's %v, although the terms are equal. This violates log-matching, and no MsgApp repairs it": general("raftLog.findConflict",
 			notedEntry(func(s *statement, n *view.Node, term, i uint64) bool {
 				own, other := n.Log.Entry(i), s.node(0).Log.Entry(s.number(2))
 				return other.Index == i && other.Term == term && term == s.number(1) && !bytes.Equal(own.Data, other.Data)
@@ -279,7 +279,7 @@ func logConflictChecks() checks {
 		"is lost: %s": general("the paper, §5.4.3", notedEntry(func(s *statement, _ *view.Node, term, i uint64) bool {
 			return s.part(0).supersedes(term, i)
 		})),
-		"is committed on %v, but %d/%d was committed too. No log can have both": fact(notedEntry(func(s *statement, _ *view.Node, term, i uint64) bool {
+		"is committed on %v, but %v was committed too. No log can have both": fact(notedEntry(func(s *statement, _ *view.Node, term, i uint64) bool {
 			return s.node(0).Commit >= i && s.node(0).Log.Term(i) == term && s.excludesEntry(s.number(1), s.number(2), term, i)
 		})),
 		". %v leads an older term, so the nodes at term %d ignore its MsgApps": general("raft.Step: m.Term < r.Term", func(s *statement) bool {
@@ -315,7 +315,7 @@ func (s *statement) isRemovedByReplication(n *view.Node, index uint64) bool {
 }
 
 func logPlaceChecks() checks {
-	const place = "%v %d/%d: %s"
+	const place = "%v %v: %s"
 	at := func(holds func(s *statement, n *view.Node, index uint64) bool) check {
 		return fact(func(s *statement) bool {
 			i := slices.IndexFunc(s.later, func(other *statement) bool { return other.format == place })

@@ -19,7 +19,7 @@ func init() {
 		name: "pane of the progress", source: []string{"ui/views/progress/"}, steps: paneSteps, speak: speakOfProgress,
 		checks: progressHeadChecks().and(elsewhere(", committed"), progressRowChecks(), progressPauseChecks(), progressQuorumChecks(), configPaneChecks(), obstacleChecks(), waitingReadChecks(),
 			wording("progress", "member", "state", "active", "inflight", "node", "role", "term", "vote", "leader", "last", "commit", ": ", "; ",
-				"for ", "majority", "incoming", "outgoing", "to commit", "committed", "on all nodes:", "on %s:", "held back", "new voters", "old voters", "nobody",
+				"for ", "majority", ", ", "to commit", "committed", "on all nodes:", "on %s:", "held back", "nobody",
 				"a change", "configuration", "  applied by each node"),
 			elsewhere("  leader %v, term %d, runs in another process", "The files do not say what a leader knows about the other members.",
 				"log, empty", "no voter is in the configuration", "the leader has no entry of its term %d yet, so it commits nothing",
@@ -103,6 +103,7 @@ func progressRowChecks() checks {
 	})
 	return checks{
 		"leads":   fact(namesEachObstacle),
+		"paused":  memberRowsWith("paused", func(_ *view.Node, p *view.Progress) bool { return p.Paused }),
 		"learner": memberRowsWith("learner", func(l *view.Node, p *view.Progress) bool { return slices.Contains(l.Config.Learners, p.ID) }),
 		"yes":     memberRowsWith("yes", func(_ *view.Node, p *view.Progress) bool { return p.RecentActive }),
 		"no":      memberRowsWith("no", func(_ *view.Node, p *view.Progress) bool { return !p.RecentActive }),

@@ -14,9 +14,12 @@ import (
 
 // This file has the checks of the progress pane's texts about the quorum, and those of the configuration pane.
 
-// halfOfLeader returns the first or the second set of voters of the selected leader.
+// halfOfLeader returns the first or the second set of voters of the selected leader. The old voters come first.
 func (s *statement) halfOfLeader(i int) []view.NodeID {
-	return [][]view.NodeID{s.subject().Config.Voters, s.subject().Config.Outgoing}[i]
+	if c := s.subject().Config; i == 0 && len(c.Outgoing) > 0 {
+		return c.Outgoing
+	}
+	return s.subject().Config.Voters
 }
 
 // highestMatchOf returns the highest index that a majority of some voters has acknowledged.
@@ -63,10 +66,10 @@ func progressQuorumChecks() checks {
 		"  both: index ": fact(func(s *statement) bool {
 			return s.pane().has("both: index %d ", min(highestMatchOf(s.subject(), s.halfOfLeader(0)), highestMatchOf(s.subject(), s.halfOfLeader(1))))
 		}),
-		"all entries, up to %d/%d": fact(func(s *statement) bool {
+		"all entries, up to %v": fact(func(s *statement) bool {
 			return s.subject().Log.Last() == s.number(1) && s.wasCommitted(s.number(0), s.number(1))
 		}),
-		" from an earlier term: the leader commits it only together with %d/%d (§5.4.2, figure 8)": general("raftLog.maybeCommit", func(s *statement) bool {
+		" from an earlier term: the leader commits it only together with %v (§5.4.2, figure 8)": general("raftLog.maybeCommit", func(s *statement) bool {
 			n := s.subject()
 			return s.number(0) == n.Term && s.number(1) == firstOwnUncommitted(n) && s.pane().has("held back %d/%d", n.Log.Term(n.Commit+1), n.Commit+1)
 		}),
@@ -118,7 +121,7 @@ func (s *statement) nodesOfConfigRow(row string) (nodes []*view.Node) {
 
 // listsMembers checks the nodes that follow a label in the configuration pane.
 func listsMembers(label string, members func(c *view.Config) []view.NodeID) check {
-	pattern := regexp.MustCompile(label + ` (n\d(?: n\d)*)`)
+	pattern := regexp.MustCompile(`(?:[:,]|differs) +` + label + ` (n\d(?: n\d)*)`)
 	return fact(configRowsWith(label, func(_ *statement, n *view.Node, row string) bool {
 		return n.Up && labelShows(row, pattern, spacedIDs(members(n.Config)))
 	}))
@@ -126,11 +129,12 @@ func listsMembers(label string, members func(c *view.Config) []view.NodeID) chec
 
 func configPaneChecks() checks {
 	return checks{
-		"voters ":          listsMembers("voters", func(c *view.Config) []view.NodeID { return c.Voters }),
-		" & outgoing ":     listsMembers("outgoing", func(c *view.Config) []view.NodeID { return c.Outgoing }),
-		"  learners ":      listsMembers("learners", func(c *view.Config) []view.NodeID { return c.Learners }),
-		"  learners next ": listsMembers("learners next", func(c *view.Config) []view.NodeID { return c.LearnersNext }),
-		"  joint":          fact(configRowsWith("joint", func(_ *statement, n *view.Node, _ string) bool { return len(n.Config.Outgoing) > 0 })),
+		"voters":          listsMembers("voters", func(c *view.Config) []view.NodeID { return c.Voters }),
+		"new voters":      listsMembers("new voters", func(c *view.Config) []view.NodeID { return c.Voters }),
+		"old voters":      listsMembers("old voters", func(c *view.Config) []view.NodeID { return c.Outgoing }),
+		"learners":        listsMembers("learners", func(c *view.Config) []view.NodeID { return c.Learners }),
+		"future learners": listsMembers("future learners", func(c *view.Config) []view.NodeID { return c.LearnersNext }),
+		"  joint":         fact(configRowsWith("joint", func(_ *statement, n *view.Node, _ string) bool { return len(n.Config.Outgoing) > 0 })),
 		"✗ differs  ": fact(configRowsWith("differs", func(s *statement, n *view.Node, _ string) bool {
 			return fmt.Sprint(*n.Config) != fmt.Sprint(*newestLeader(s.v).Config)
 		})),

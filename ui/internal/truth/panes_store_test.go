@@ -197,6 +197,12 @@ func operationReasonChecks() checks {
 		answersUncommitted := s.v.Node(r.Node).Broken.Has(rule.ApplyBeforeCommit) && requestIsPending(s, r)
 		return isReplaced(s, r) && (s.within("acknowledged, but %s") != nil || answersUncommitted || s.getsNoAnswer(r))
 	}))
+	isImpossible := prediction(ofRequest(func(s *statement, r *view.Request) bool {
+		if len(s.args) > 0 {
+			return isReplaced(s.part(0), r)
+		}
+		return isReplaced(s.after(committedInstead, committedBefore), r)
+	}))
 	endsMessage := func(s *statement, holds func(e *view.Event) bool) bool {
 		return slices.ContainsFunc([]view.EventKind{view.Lost, view.Dropped, view.Delivered}, func(kind view.EventKind) bool {
 			e, _ := s.lastEvent(func(e *view.Event) bool { return e.Kind == kind && e.Subject.(*view.Message).ID == s.int(0) })
@@ -205,6 +211,7 @@ func operationReasonChecks() checks {
 	}
 	const message = "#%d %v->%v %v: %s"
 	return checks{
+		"✗ can never be committed": isImpossible, "it can never be committed; %s": isImpossible,
 		committedInstead: conflicts, committedBefore: conflicts,
 		"acknowledged, but %s": fact(ofRequest(func(s *statement, r *view.Request) bool {
 			e, _ := s.endOfRequest(r, view.Acknowledged)

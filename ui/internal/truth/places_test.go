@@ -54,13 +54,13 @@ func placesInMemoryChecks() checks {
 			return s.hasRowOfPlaces(fmt.Sprint("applied ", s.subject().Applied)) == s.subject().Up
 		}),
 		"lost with the process": fact(func(s *statement) bool { return !s.subject().Up }),
-		"snapshot %d/%d": ofRaft(func(s *statement, r record.Node) bool {
+		"snapshot %v": ofRaft(func(s *statement, r record.Node) bool {
 			return r.UnstableSnapshot == s.number(1) && s.subject().Log.Term(s.number(1)) == s.number(0)
 		}),
 		"raft has counted up to %d": ofRaft(func(s *statement, r record.Node) bool {
 			return r.Applied != s.number(0) && r.RaftApplied == s.number(0)
 		}),
-		"%d/%d is not saved yet": ofRaft(func(s *statement, r record.Node) bool { return r.Last == s.number(1) && !s.lastEntrySurvives() }),
+		"%v is not saved yet": ofRaft(func(s *statement, r record.Node) bool { return r.Last == s.number(1) && !s.lastEntrySurvives() }),
 		"saved, but still unstable": ofRaft(func(s *statement, r record.Node) bool {
 			return r.Unstable > 0 && (s.lastEntrySurvives() || s.hasDamagedFiles())
 		}),

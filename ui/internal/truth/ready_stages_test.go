@@ -122,9 +122,9 @@ func stageSaveChecks() checks {
 		"This stage saves nothing, because the node leaves out the HardState.": stageDoes(view.SaveWAL, view.SavedWAL,
 			func(_ *statement, _ *view.Step, e *view.Event) bool { return e.Bytes == 0 }),
 
-		"This stage calls Snapshotter.SaveSnap, which writes snapshot %d/%d to a file. Then it calls WAL.SaveSnapshot, which adds a record to the WAL, and fsyncs. The file comes first, so that every record has its file.": savesSnapshot(true, true),
-		"This stage writes snapshot %d/%d to a file, and adds its record to the WAL. It skips the fsync, so both stay in the OS cache.":                                                                                      savesSnapshot(true, false),
-		"This stage adds the record of snapshot %d/%d to the WAL, but does not write its file.":                                                                                                                              savesSnapshot(false, false),
+		"This stage calls Snapshotter.SaveSnap, which writes snapshot %v to a file. Then it calls WAL.SaveSnapshot, which adds a record to the WAL, and fsyncs. The file comes first, so that every record has its file.": savesSnapshot(true, true),
+		"This stage writes snapshot %v to a file, and adds its record to the WAL. It skips the fsync, so both stay in the OS cache.":                                                                                      savesSnapshot(true, false),
+		"This stage adds the record of snapshot %v to the WAL, but does not write its file.":                                                                                                                              savesSnapshot(false, false),
 	}
 }
 
@@ -133,11 +133,11 @@ func stagePlanChecks() checks {
 		return general("raft.Ready: Messages are sent after the data is on stable storage", func(s *statement) bool { return holds(s.lastReady()) })
 	}
 	return checks{
-		"This stage calls MemoryStorage.ApplySnapshot with snapshot %d/%d, and the store recovers from the snapshot. Both are in memory, so nothing is fsynced.": stageDoes(
+		"This stage calls MemoryStorage.ApplySnapshot with snapshot %v, and the store recovers from the snapshot. Both are in memory, so nothing is fsynced.": stageDoes(
 			view.ApplySnapshot, view.AppliedSnapshot, func(s *statement, step *view.Step, e *view.Event) bool {
 				return atArguments(s, step, e) && eventIn([]*view.Step{step}, s.id, view.SavedSnapshot) == nil
 			}),
-		"This stage writes the missing file of snapshot %d/%d. Then MemoryStorage and the store recover from the snapshot.": stageDoes(
+		"This stage writes the missing file of snapshot %v. Then MemoryStorage and the store recover from the snapshot.": stageDoes(
 			view.ApplySnapshot, view.SavedSnapshot, atArguments),
 		"This stage adds %s to MemoryStorage, where raft reads its log. Nothing is fsynced.": stageDoes(
 			view.AppendStorage, view.AppendedStorage, func(s *statement, _ *view.Step, e *view.Event) bool {

@@ -131,7 +131,7 @@ func (m *moment) lastEvent(matches func(e *view.Event) bool) (*view.Event, int) 
 func (m *moment) listen(about topic, print func()) {
 	var all []*statement
 	say.Printed = func(format string, args []any) {
-		all = append(all, &statement{moment: m, topic: about, format: format, args: slices.Clone(args)})
+		all = append(all, &statement{moment: m, topic: about, format: format, args: splitPlaces(args), printed: slices.Clone(args)})
 	}
 	print()
 	say.Printed = nil

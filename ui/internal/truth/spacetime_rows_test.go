@@ -33,6 +33,8 @@ var (
 	// rowNumber matches the gutter of a row with a step, and rowTicks that of a row for ticks.
 	rowNumber = regexp.MustCompile(`^ [ ▸] {0,8}(\d+)[ +]`) // a number further right is a term
 	rowTicks  = regexp.MustCompile(`^ [ ▸] *\d+ ticks`)
+	// keyRow matches the rows below the diagram, which have the faults of the network and the signs.
+	keyRow = regexp.MustCompile(`^   [^ \d]`)
 	// panelTitle matches the beginning of a panel: its heading with a step or a message.
 	panelTitle = regexp.MustCompile(`── (step \d|#\d)`)
 )
@@ -51,7 +53,7 @@ func (s *statement) diagramRows() (rows []diagramRow) {
 	}
 	first, open := 0, 0 // the rows from open on wait for the next number
 	for _, line := range lines[2:] {
-		if at := panelTitle.FindStringIndex(line); at != nil && at[0] == 0 {
+		if at := panelTitle.FindStringIndex(line); at != nil && at[0] == 0 || keyRow.MatchString(line) {
 			break
 		}
 		if number := rowNumber.FindStringSubmatch(line); number != nil && !rowTicks.MatchString(line) {
@@ -60,6 +62,7 @@ func (s *statement) diagramRows() (rows []diagramRow) {
 				rows[open].last = s.lastStepBefore(rows[open].first, first, strings.Contains(line, " now "))
 			}
 		}
+		line, _, _ = strings.Cut(line, "in flight: ") // the notation has its own judges
 		if !strings.Contains(line, "╌") {
 			text := string([]rune(line)[:min(width, len([]rune(line)))])
 			rows = append(rows, diagramRow{text: text, first: first, last: s.at, lanes: lanes, commandColumn: strings.Index(header, "tick") + len("tick  ")})

@@ -112,7 +112,7 @@ func spaceTimeMarkChecks() checks {
 		"applied":     marksEvent(nil, view.Published),
 		"starts":      marksEvent(nil, view.Started),
 		"stopped":     marksEvent(nil, view.Stopped),
-		"refused":     marksEvent(nil, view.Refused),
+		"refused":     fact(func(s *statement) bool { return s.isInKey() || marksEvent(nil, view.Refused).holds(s) }),
 		"applied %s": marksEvent(func(s *statement, e *view.Event) bool {
 			return say.English(view.SayData(e.Subject.(*raftpb.Entry))) == s.text(0)
 		}, view.ConfigChanged),
@@ -196,10 +196,13 @@ func spaceTimePanelChecks() checks {
 	return checks{
 		"sent at step %d":    fact(func(s *statement) bool { return s.int(0) == s.sendingStep(s.drawing().message.ID) }),
 		"arrived at step %d": endsWith(view.Delivered),
-		"✗ lost at step %d":  endsWith(view.Lost, view.Dropped),
+		"╳ lost at step %d":  endsWith(view.Lost, view.Dropped),
 		"in flight": fact(func(s *statement) bool {
-			m := s.drawing().message // without a selected message, it is a part of the legend
-			return m == nil || slices.ContainsFunc(s.v.Messages, func(f view.InFlight) bool { return f.ID == m.ID })
+			return slices.ContainsFunc(s.v.Messages, func(f view.InFlight) bool { return f.ID == s.drawing().message.ID })
+		}),
+		"in flight: %s": fact(func(s *statement) bool {
+			hasSnapshot := slices.ContainsFunc(s.v.Messages, func(f view.InFlight) bool { return f.Snapshot != nil })
+			return len(s.v.Messages) > 0 && hasSnapshot == strings.Contains(s.text(0), "Snap")
 		}),
 		"in flight at step %d": fact(func(s *statement) bool {
 			return slices.ContainsFunc(s.step(s.int(0)).Messages, func(f view.InFlight) bool { return f.ID == s.drawing().message.ID })
@@ -221,10 +224,13 @@ func spaceTimePanelChecks() checks {
 		"from step %d on ": fact(func(s *statement) bool { return 0 < s.int(0) && s.int(0) <= s.at }),
 	}.and(
 		wording("(key %s folds) ", "(key %s unfolds) ", "(%s shows all labels) "),
-		wording("space-time", "signs", "step", "step ", "tick", "  tick ", "now", "now %d", "now: step %d", ", ", "request",
+		wording("space-time", "signs", "step", "step ", "tick", "  tick ", "now", "now %d", "now: step %d", ", ", "term", "request",
 			"the pane is too narrow for all nodes; %s zooms", "─▶ append ", "─▶ heartbeat ", "─▶ snapshot", "─▶ vote "),
 		wording("leads", "while it leads", "candidate", "pre-candidate", "votes, new term", "commit advances", "sends", "answer follows",
-			"client request", "client answer", "snapshot", "configuration", "crash, loss", "start", "only ticks"), // the legend
+			"client request", "client answer", "snapshot", "configuration", "lost", "partition", "goes down", "still in flight", "heartbeat", "accepted", "start", "only ticks"), // the legend
 		elsewhere("%s later", "time", "step %d", "nothing logged", "warning", "its log ends", "to another process"),
 	)
 }
+
+// isInKey reports whether a statement explains a sign. The diagram writes the words of its marks before the names of the gutter.
+func (s *statement) isInKey() bool { return s.after("step") != nil }

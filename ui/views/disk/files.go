@@ -9,11 +9,14 @@ import (
 	"sort"
 	"strings"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/disk"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
 )
@@ -28,7 +31,8 @@ const (
 // Draw draws the selected node's files: the snapshots, and the WAL's segments with their
 // records. The newest are at the bottom.
 func Draw(f *frame.Frame, c grid.Canvas) {
-	body := paint.Heading(c, f.Focus == frame.FilesPane, []paint.Piece{paint.In(paint.Title, f.F("files of %v", f.Selected))}, asOf(f)...)
+	title := []paint.Piece{paint.In(paint.Title, f.F("files of %v", f.Selected))}
+	body := paint.Heading(c, f.Focus == frame.FilesPane, title, asOf(f)...)
 	y := summary(f, body)
 	body = body.Sub(grid.Rect{Y: y, W: body.W(), H: body.H() - y})
 	if unread(f, body) {
@@ -50,10 +54,40 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	t.contentWidth = columns[contentColumn].Width + 1 // a cell can use one of the blanks after it
 	t.Head(body)
 	rows := len(l.Snapshots) + len(l.Segments) + t.rowOf(len(l.Records))
-	f.List(body.Sub(grid.Rect{Y: 1, W: body.W(), H: body.H() - 1}), frame.List{
+	top := f.List(body.Sub(grid.Rect{Y: 1, W: body.W(), H: body.H() - 1}), frame.List{
 		Pane: frame.FilesPane, Len: rows, Chosen: t.chosen(), Tail: true, Item: t.item, Draw: t.row,
 	})
+	if hidden := f.HiddenRows(top, body.H()-1, rows); hidden != nil {
+		paint.Heading(c, f.Focus == frame.FilesPane, slices.Concat(title, []paint.Piece{paint.Plain("  ")}, hidden), asOf(f)...)
+	}
 	t.cut.Draw(body, 1+rows+1)
+	if y := 1 + rows + 1 + len(t.cut); f.Lesson == nil {
+		drawOthers(f, body.Sub(grid.Rect{Y: y, W: body.W(), H: body.H() - y}))
+	}
+}
+
+// drawOthers draws a table of what the other nodes have saved, at the bottom of a canvas that has room for all of them.
+func drawOthers(f *frame.Frame, c grid.Canvas) {
+	others := slices.DeleteFunc(slices.Clone(f.Nodes()), func(n *view.Node) bool {
+		return n.ID == f.Selected || n.Disk == nil || n.Unknown.Has(view.FactDisk) || !n.Up && n.Remains(false).Damaged
+	})
+	y := c.H() - len(others) - 2 // a row for the titles, and one that a long status can take
+	if len(others) == 0 || y < 0 || c.W() < minFullWidth {
+		return
+	}
+	const numberWidth = 9
+	t := paint.NewTable(c.W(), paint.Column{Title: f.T("other nodes"), Width: max(f.NodeWidth(), len("other nodes"))},
+		paint.Column{Title: f.T("term"), Width: 4}, paint.Column{Title: f.T("vote"), Width: max(f.NodeWidth(), 4)},
+		paint.Column{Title: f.T("commit"), Width: numberWidth}, paint.Column{Title: f.T("log up to"), Width: numberWidth},
+		paint.Column{Title: f.T("snapshot")})
+	t.Head(c.Row(y))
+	for i, n := range others {
+		cells := []paint.Cell{paint.CellOf(paint.Strong, f.Node(n.ID))}
+		for _, value := range []any{n.Disk.Term, f.Node(n.Disk.Vote), n.Disk.Commit, n.Disk.Last, n.Disk.Snapshot} {
+			cells = append(cells, paint.CellOf(paint.Text, fmt.Sprint(value)))
+		}
+		t.Row(c.Row(y+1+i), cells...)
+	}
 }
 
 // asOf returns a text with the step that the files are from. While the cluster plays, it can differ from the shown one. A
@@ -272,24 +306,36 @@ func (t *files) record(c grid.Canvas, i int) {
 	case r.Kind == disk.KindEntry:
 		text = paint.Term(r.Term)
 	}
-	content := t.f.Say(r.Text)
 	bytes, room := fmt.Sprint(r.Bytes), t.contentWidth
 	if !t.narrow {
 		room += bytesWidth - len(bytes)
 	}
-	if r.Kind == disk.KindHardState && grid.Width(content) > room { // the summary names term, vote and commit in this order
-		values := fmt.Sprintf("%d, %s, %d", r.Hard.Term, t.f.Node(view.NodeID(r.Hard.Vote)), r.Hard.Commit)
-		content = grid.Fit(room, strings.ReplaceAll(content, ", ", " "), values)
-	}
-	if row.Len() > 1 && grid.Width(content) > room {
-		position := fmt.Sprintf("%d/%v ", r.Term, view.Span{First: r.Index, Last: t.l.Records[row.Last].Index})
-		content = position + t.f.RunText(row, room-grid.Width(position))
-	}
+	content := t.formatContent(r, row, room)
 	if grid.WidthUpTo(content, room) > room {
 		t.cut.Add(paint.In(paint.Faint, fmt.Sprint("#", i+1)), content)
 	}
 	t.Row(c, paint.CellOf(paint.Faint, fmt.Sprint(i+1)), paint.Cell{paint.In(paint.Good, mark), paint.In(kind, t.f.Say(r.Kind))},
 		paint.CellOf(text, content), paint.CellOf(paint.Dim, bytes), t.durability(r.Where, r.Used))
+}
+
+// formatContent returns the content of a row of records, in a shorter form if it has one and needs it for room columns.
+func (t *files) formatContent(r *disk.Record, row view.Span, room int) string {
+	text := t.f.Say(r.Text)
+	var e raftpb.Entry
+	switch {
+	case r.Kind == disk.KindHardState: // the summary names term, vote and commit in this order
+		vote := t.f.Node(view.NodeID(r.Hard.Vote))
+		text = t.f.F("term %d, vote %s, commit %d", r.Hard.Term, vote, r.Hard.Commit)
+		return grid.Fit(room, text, strings.ReplaceAll(text, ", ", " "), fmt.Sprintf("%d, %s, %d", r.Hard.Term, vote, r.Hard.Commit))
+	case r.Kind != disk.KindEntry:
+		return text
+	case row.Len() > 1:
+		run := notate.Run(r.Term, view.Span{First: r.Index, Last: t.l.Records[row.Last].Index}) + " "
+		return run + t.f.RunText(row, room-grid.Width(run))
+	case len(r.Data) == 0 || e.Unmarshal(r.Data) != nil: // the listing keeps only the text of a large entry
+		return strings.Replace(text, " put ", " ", 1)
+	}
+	return notate.In(t.f.Language).Entry(&e, notate.Whole).String()
 }
 
 // durability returns a cell that says whether data is fsynced, in the operating system's cache, or

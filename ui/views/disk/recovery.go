@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
 )
@@ -24,7 +25,8 @@ func DrawRecovery(f *frame.Frame, c grid.Canvas) {
 	if f.HasOpenQuestion { // a lesson asks what a restart recovers
 		return
 	}
-	body := paint.Heading(c, f.Focus == frame.RecoveryPane, []paint.Piece{paint.In(paint.Title, f.T("recovery"))}, asOf(f)...)
+	title := []paint.Piece{paint.In(paint.Title, f.T("recovery"))}
+	body := paint.Heading(c, f.Focus == frame.RecoveryPane, title, asOf(f)...)
 	if unread(f, body) {
 		return
 	}
@@ -45,6 +47,9 @@ func DrawRecovery(f *frame.Frame, c grid.Canvas) {
 		}
 	}
 	r.snapshots()
+	if hidden := f.HiddenRows(0, body.H(), r.y); hidden != nil {
+		paint.Heading(c, f.Focus == frame.RecoveryPane, title, hidden...)
+	}
 }
 
 // recovery writes the text about one listing, row by row.
@@ -138,7 +143,7 @@ func (r *recovery) hardState(l *disk.Left) string {
 	return r.F("term %d, vote %s, commit %d", l.Hard.Term, r.Node(view.NodeID(l.Hard.Vote)), l.Hard.Commit)
 }
 
-// entries returns a range of positions: "2/5 to 2/7", "2/5" or "none".
+// entries returns a range of positions: "2/5…2/7", "2/5" or "none".
 func (r *recovery) entries(first, last disk.Position) string {
 	switch {
 	case last.Index == 0:
@@ -146,7 +151,7 @@ func (r *recovery) entries(first, last disk.Position) string {
 	case first == last:
 		return last.String()
 	}
-	return r.F("%v to %v", first, last)
+	return first.String() + "…" + last.String()
 }
 
 // entriesReason returns the entries that a restart reads, and why.
@@ -178,14 +183,11 @@ func (r *recovery) lost(power bool) say.Sayer {
 // snapshots writes for each snapshot whether a restart loads it, and why.
 func (r *recovery) snapshots() {
 	for _, s := range slices.Backward(r.l.Snapshots) {
-		if r.y >= r.c.H() {
-			return
-		}
 		mark := paint.In(paint.Dim, "· ")
 		if s.Chosen {
 			mark = paint.In(paint.Good, "✓ ")
 		}
-		x := paint.Write(r.c, 3, r.y, r.c.W()-1, mark, paint.Plain(r.F("snapshot %d/%d: ", s.Term, s.Index)))
+		x := paint.Write(r.c, 3, r.y, r.c.W()-1, mark, paint.Plain(r.F("snapshot %v: ", notate.At(s.Term, s.Index))))
 		r.say(x, paint.Dim, r.Say(s.Why))
 	}
 	for _, name := range r.l.MissingSnapshots() {

@@ -18,12 +18,13 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 		return
 	}
 	t := newTable(f, c.W())
-	rows := fitting(f, t, window(f, c.H()-1), c.H()-1)
+	body := drawHead(f, t, c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1}))
+	rows := fitting(f, t, window(f, body.H()), body.H())
 	var right []paint.Piece
 	if n := len(rows); n > 0 && rows[n-1].last() < f.At {
 		right = []paint.Piece{paint.Label(f.Plural(f.At-rows[n-1].last(), "1 newer step below ↓", "%d newer steps below ↓"))}
 	}
-	body := paint.Heading(c, f.Focus == frame.EventsPane, title(f.Language), right...)
+	paint.Heading(c, f.Focus == frame.EventsPane, title(f.Language), right...)
 	if len(rows) > 0 {
 		drawRows(f, t, body, rows)
 	}
@@ -34,19 +35,32 @@ func title(in lang.Language) []paint.Piece {
 }
 
 // textColumn is the column of the table that has the event.
-const textColumn = 2
+const textColumn = 3
 
-// newTable returns the columns of the list: step, node and event. A recording has the time instead of the step, and in a
-// wide pane also the place in a file.
+// newTable returns the columns of the list: step, tick, node and event. A recording has the time instead of the first two,
+// and in a wide pane also the place in a file.
 func newTable(f *frame.Frame, width int) *paint.Table {
+	step := paint.Column{Title: f.T("step"), Width: max(len(strconv.Itoa(f.Newest)), 4), Right: true}
+	tick := paint.Column{Title: f.T("tick"), Width: max(len(strconv.Itoa(f.Step(f.Newest).Tick)), 4), Right: true, Hidden: !hasTicks(f, width)}
 	if f.Recorded() {
-		return paint.NewTable(width,
-			paint.Column{Width: len("16:37:19.740")}, paint.Column{Width: f.NodeWidth() + len(" s")}, paint.Column{},
-			paint.Column{Width: 1, Right: true, Optional: true, Hidden: width < 70})
+		step = paint.Column{Width: len("16:37:19.740")}
 	}
-	return paint.NewTable(width,
-		paint.Column{Width: max(len(strconv.Itoa(f.Newest)), 3), Right: true}, paint.Column{Width: f.NodeWidth() + len(" s")}, paint.Column{},
-		paint.Column{Width: 1, Right: true, Optional: true, Hidden: true})
+	return paint.NewTable(width, step, tick, paint.Column{Width: f.NodeWidth() + len(" s")}, paint.Column{},
+		paint.Column{Width: 1, Right: true, Optional: true, Hidden: width < minWideTable || !f.Recorded()})
+}
+
+// minWideTable is the least width of a table with all its columns.
+const minWideTable = 70
+
+func hasTicks(f *frame.Frame, width int) bool { return !f.Recorded() && width >= minWideTable }
+
+// drawHead draws the titles of a table that has two columns of numbers. It returns the rows below them.
+func drawHead(f *frame.Frame, t *paint.Table, c grid.Canvas) grid.Canvas {
+	if !hasTicks(f, c.W()) || c.H() < 2 {
+		return c
+	}
+	t.Head(c)
+	return c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
 }
 
 // fitting sets the heights of the rows, and returns those that fit. Long texts need several lines. The

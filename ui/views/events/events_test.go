@@ -1,6 +1,7 @@
 package events
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -154,6 +155,17 @@ func TestLongEventsAreNotCut(t *testing.T) {
 			if !strings.Contains(got, "raft was told that n3 is unreachable") || strings.Contains(got, "…") {
 				t.Errorf("at %dx%d an event is cut:\n%s", width, height, g.Render(grid.Plain()))
 			}
+		}
+	}
+}
+
+func TestARefusalStandsOutAndEachTickIsNamed(t *testing.T) {
+	f := frametest.Of(t, frame.EventsPage, "cluster", "settle", "campaign 1", "settle", "run 2", "add 4",
+		"until any(messages, #.reject)", "settle")
+	got := draw(f, 120, 120).Render(grid.Plain())
+	for _, want := range []string{`step +tick`, `(?m)^ +\d+ +2  `, `n1 ✗  received #\d+ n4→n1 MsgAppResp ✗ rejected`} {
+		if !regexp.MustCompile(want).MatchString(got) {
+			t.Errorf("the events do not have %s:\n%s", want, got)
 		}
 	}
 }

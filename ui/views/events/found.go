@@ -25,7 +25,9 @@ func drawFound(f *frame.Frame, c grid.Canvas) {
 		drawNothingFound(f, body)
 		return
 	}
-	t, top := newTable(f, c.W()), f.Top(&list, body.H())
+	t := newTable(f, c.W())
+	body = drawHead(f, t, body)
+	top := f.Top(&list, body.H())
 	list.Draw = func(c grid.Canvas, i int) {
 		ref := f.Found.Events[i]
 		r := row{step: f.Step(ref.Step), number: ref.Number}

@@ -74,10 +74,13 @@ func (r *row) text(f *frame.Frame) (node, text string) {
 	return node, text
 }
 
-// draw draws the row. It leaves out the step if that of the row before is the same,
+// draw draws the row. It leaves out the step or the tick if that of the row before is the same,
 // except in the first row that is visible.
 func (r *row) draw(f *frame.Frame, t *paint.Table, c grid.Canvas, before *view.Step, top bool) {
-	var step, place paint.Cell
+	var step, tick, place paint.Cell
+	if top || before.Tick != r.step.Tick {
+		tick = paint.CellOf(paint.Dim, fmt.Sprint(r.step.Tick))
+	}
 	if top || before.View.Step != r.step.View.Step {
 		step = paint.CellOf(paint.Faint, strconv.Itoa(r.step.View.Step))
 		if f.Recorded() {
@@ -111,10 +114,13 @@ func (r *row) draw(f *frame.Frame, t *paint.Table, c grid.Canvas, before *view.S
 		words = highlight(text, style, f.Found.Filter.Words())
 	}
 	sign := paint.In(style, eventlook.SignOf(e))
+	if isRefusal(e) {
+		sign.Text = "✗"
+	}
 	if f.Summary.IsStale(e) || f.Summary.IsDisputed(e, f.At) {
 		sign = paint.In(paint.Warn, "≠")
 	}
-	t.Row(c, step, paint.Cell{name, sign}, words, place)
+	t.Row(c, step, tick, paint.Cell{name, sign}, words, place)
 }
 
 // ticked lists the nodes that ticked, with their timers: "ticked: n1 3 of 10, n2 1 of 2".
@@ -144,10 +150,19 @@ var styles = [...]grid.Style{
 	view.Minor: paint.Dim, view.Usual: paint.Text, view.Notable: paint.Strong, view.Warning: paint.Warn, view.Bad: paint.Bad,
 }
 
+// isRefusal reports whether a node refuses a vote or entries in an event, or receives such a refusal.
+func isRefusal(e *view.Event) bool {
+	m, isMessage := e.Subject.(*view.Message)
+	return e.Kind == view.VoteRejected || e.Kind == view.Delivered && isMessage && m.Reject
+}
+
 // styleOf returns the style of an event. The end of a removed node, and of its messages, is no fault.
 func styleOf(s *view.Step, e *view.Event) grid.Style {
 	if m, ok := e.Subject.(*view.Message); ok && e.Kind == view.Lost {
 		return paint.LossStyle(&s.View, m)
+	}
+	if isRefusal(e) {
+		return paint.Warn
 	}
 	if e.StopCause() == view.StoppedByRemoval {
 		return styles[view.Notable]

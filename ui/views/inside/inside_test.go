@@ -126,7 +126,7 @@ func TestEachPartThatArticlesDescribeHasAStep(t *testing.T) {
 		},
 		"entriesToApply, publishEntries": {
 			see(applied, "entriesToApply: new ones only", "→ send all puts on commitC"),
-			see([]string{"remove 3", "until node(1).applied == 5"}, "✓ ConfChange: ApplyConfChange", "→ AddPeer or RemovePeer", "confState 1 2 │"),
+			see([]string{"remove 3", "until node(1).applied == 5"}, "✓ ConfChange: ApplyConfChange", "→ AddPeer or RemovePeer", "confState n1 n2 │"),
 			see([]string{"remove 1", "until !node(1).up within 40"}, "→ own removal: stop"),
 		},
 		"maybeTriggerSnapshot": {

@@ -140,7 +140,7 @@ func (p *pane) drawOutline(c grid.Canvas, o raftexample.Outline) {
 		switch {
 		case line.Code == "":
 			row.Within(2, 0, row.W()-2, style, says)
-		case row.W() >= saysX+maxSays:
+		case row.W() >= saysX+maxSays && p.ID == p.f.ReadyNode(): // its neighbours would repeat it
 			row.Text(saysX, 0, paint.Dim, says)
 		}
 		if s := stageOf(o, line); s != view.NoStage {

@@ -96,12 +96,18 @@ type picture struct {
 	c grid.Canvas
 	// lanesX and raftNodeX are the first columns of the lanes and of raftNode.
 	lanesX, raftNodeX int
+	// bareLanesX is the first column of a lane beside a box without a border.
+	bareLanesX int
 }
 
 func (p *pane) drawPicture(c grid.Canvas, s *shape) {
 	// raftNode gets most of the columns beyond the usual width, because it has the longest texts.
 	raftNodeX := c.W() - min(max((c.W()-usualPicture+1)*3/4+leastRaftNode+1, leastRaftNode), maxRaftNode)
 	d := picture{pane: p, shape: s, c: c, raftNodeX: raftNodeX, lanesX: min(max(c.W()*3/10, len("| MemoryStorage |")), raftNodeX-leastLane)}
+	d.bareLanesX = min(raftNodeX-shortLane, d.lanesX+3)
+	if s == &medium { // its boxes have short titles, so a piece of line can keep each label apart from them
+		d.lanesX = min(d.lanesX, raftNodeX-leastLane-len("--"))
+	}
 	d.drawAPI()
 	d.drawStore()
 	for i, name := range [...]string{"confChangeC", "proposeC", "commitC", "applyDoneC"} {
@@ -254,7 +260,7 @@ func (d *picture) drawResources() {
 		value := d.stateAfter(r.ways...).Value(r.name)
 		x := d.lanesX
 		if rows.rows == 1 {
-			x = min(d.raftNodeX-shortLane, d.lanesX+3)
+			x = d.bareLanesX
 			if tooWide := 1+len(r.title)+1+grid.Width(value) >= x; tooWide && r.name == "snapshotter" {
 				value = strings.TrimPrefix(value, d.f.T("at ")) // its lane has no column to spare
 			}

@@ -28,13 +28,13 @@ type field struct {
 
 func (f field) width() int { return grid.Width(f.label) + 1 + grid.Width(f.value) }
 
-// height returns 2 if the value needs a row of its own. The rows about raft and its Ready never get one, because their values
-// change at most steps, and the rows below them would jump.
+// height returns more than 1 if the value needs rows of its own. The rows about raft and its Ready never get one, because their
+// values change at most steps, and the rows below them would jump.
 func (f field) height(width int) int {
-	if f.width() > width && !strings.HasPrefix(f.name, "node") {
-		return 2
+	if f.width() <= width || strings.HasPrefix(f.name, "node") {
+		return 1
 	}
-	return 1
+	return 1 + len(grid.Wrap(f.value, width))
 }
 
 // maxFields is the number of rows that the box can have: four about raft, the fields of a Ready, and those of raftNode.
@@ -80,7 +80,7 @@ func firstField(rows []field, name string, c grid.Canvas) int {
 	return first
 }
 
-// drawField draws the label on the left, and the value on the right of the last row. A long value shortens the label, but
+// drawField draws the label on the left, and the value on the right, or in the rows below. A long value shortens the label, but
 // leaves it half of the row.
 func (p *pane) drawField(c grid.Canvas, f field) {
 	room, labelWidth := c.W(), c.W()
@@ -93,7 +93,13 @@ func (p *pane) drawField(c grid.Canvas, f field) {
 		style = p.style(f.name)
 	}
 	c.Within(0, 0, labelWidth, style, f.label)
-	c.Right(c.W(), c.H()-1, valueStyle(f.value), grid.Clip(f.value, room))
+	if c.H() == 1 {
+		c.Right(c.W(), 0, valueStyle(f.value), grid.Clip(f.value, room))
+	} else {
+		for y, line := range grid.Wrap(f.value, room) {
+			c.Right(c.W(), 1+y, valueStyle(f.value), line)
+		}
+	}
 	p.hit(c, f.name)
 }
 

@@ -1,7 +1,9 @@
 package logs
 
 import (
+	"slices"
 	"strconv"
+	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -16,10 +18,16 @@ import (
 // room returns the part of the canvas that belongs to a column, without the gap behind it.
 func (s *sheet) room(col *column, c grid.Canvas) grid.Canvas {
 	gap := 1
-	if s.width >= minContentWidth {
+	if !s.sharesContent {
 		gap = 2
 	}
 	return c.Sub(grid.Rect{X: col.x, W: s.width - gap, H: c.H()})
+}
+
+// sharedRoom returns the part of the canvas right of all columns.
+func (s *sheet) sharedRoom(c grid.Canvas) grid.Canvas {
+	x := s.gutter + len(s.columns)*s.width + 1
+	return c.Sub(grid.Rect{X: x, W: c.W() - x, H: c.H()})
 }
 
 // row draws an index, and the entry that each node has there.
@@ -33,6 +41,75 @@ func (s *sheet) row(c grid.Canvas, i int) {
 		s.cell(room, col, index)
 		s.f.HitClickOnly(frame.LogsPane, room, grid.Rect{W: s.width, H: 1}, frame.Item{Kind: frame.Entry, Node: col.ID, Number: index})
 	}
+	if s.sharesContent {
+		s.drawShared(s.sharedRoom(c), span)
+	}
+}
+
+// drawShared draws the content of a row once for all logs. If they have different entries, each has its position.
+func (s *sheet) drawShared(c grid.Canvas, span view.Span) {
+	var entries []*raftpb.Entry
+	for _, col := range s.columns {
+		e := col.Log.Entry(span.Last)
+		isListed := func(other *raftpb.Entry) bool { return logconflict.IsSame(e, other) }
+		if e != nil && !col.Unknown.Has(view.FactLog) && !slices.ContainsFunc(entries, isListed) {
+			entries = append(entries, e)
+		}
+	}
+	var text []paint.Piece
+	for i, e := range entries {
+		if i > 0 {
+			text = append(text, paint.Label(s.f.T(", ")))
+		}
+		if len(entries) > 1 {
+			text = append(text, paint.In(paint.Term(e.Term), notate.Run(e.Term, span)+" "))
+		}
+		content := notate.RowContent(s.f, e, span, c.W())
+		if s.isCut(e, span, content, c.W()-paint.Width(text)) {
+			s.addFootnote(e, span)
+		}
+		text = append(text, paint.Plain(content))
+	}
+	paint.Write(c, 0, 0, c.W(), text...)
+}
+
+// isCut reports whether the content of an entry is wider than its room, or is a short form of a membership change.
+func (s *sheet) isCut(e *raftpb.Entry, span view.Span, content string, room int) bool {
+	if e.Type != raftpb.EntryNormal && content != notate.RowContent(s.f, e, span, maxColumnWidth) {
+		return true
+	}
+	return grid.WidthUpTo(content, room) > room || strings.HasSuffix(content, "…")
+}
+
+// addFootnote lists an entry below the logs, because its content is cut.
+func (s *sheet) addFootnote(e *raftpb.Entry, span view.Span) {
+	s.cut.Add(paint.In(paint.Term(e.Term), notate.Run(e.Term, span)), notate.RowContent(s.f, e, span, maxColumnWidth))
+}
+
+// drawTile draws the entry of a node at an index as view 1 does, or a sign for its absence.
+func (s *sheet) drawTile(c grid.Canvas, col *column, i uint64) {
+	e := col.Log.Entry(i)
+	switch {
+	case e == nil && s.arriving[place{col.ID, i}] != nil:
+		c.Text(1, 0, coming.style, string(coming.sign))
+	case e == nil && i < col.Log.First():
+		c.Repeat(0, 0, s.tileWidth, paint.Faint, '░')
+	case e == nil:
+		c.Text(1, 0, paint.Faint, "·")
+	default:
+		notate.DrawTile(s.f, c.Sub(grid.Rect{W: s.tileWidth, H: 1}), e.Term, i <= col.Commit, s.formatTile(e))
+	}
+}
+
+// formatTile returns the position of an entry. A row of several entries has their indexes only at its left.
+func (s *sheet) formatTile(e *raftpb.Entry) string {
+	switch {
+	case !s.hasIndexes:
+		return strconv.FormatUint(e.Term, 10)
+	case s.folds.Around(e.Index).Len() > 1:
+		return strconv.FormatUint(e.Term, 10) + "/…"
+	}
+	return notate.Position(e.Term, e.Index)
 }
 
 // cell draws the entry of a node at an index, with its marks.
@@ -40,7 +117,7 @@ func (s *sheet) cell(c grid.Canvas, col *column, i uint64) {
 	if col.Unknown.Has(view.FactLog) {
 		return
 	}
-	s.tile.Draw(c, 0, 0, col.Node, i)
+	s.drawTile(c, col, i)
 	style := paint.Dim
 	if col.ID == s.f.Selected {
 		style = paint.Text
@@ -48,9 +125,8 @@ func (s *sheet) cell(c grid.Canvas, col *column, i uint64) {
 	missing, arriving := col.Log.Entry(i) == nil, s.arriving[place{col.ID, i}]
 	if missing && arriving != nil {
 		style = coming.style
-		c.Text(s.tile.Digits, 0, style, string(coming.sign))
 	}
-	x := s.tile.Width() + 1
+	x := s.tileWidth + 1
 	text := s.content(col, i, arriving)
 	e, span := col.Log.Entry(i), s.folds.Around(i)
 	end := s.drawMarks(c, col, i, arriving != nil && !missing, x+grid.WidthUpTo(text, c.W()))
@@ -61,29 +137,20 @@ func (s *sheet) cell(c grid.Canvas, col *column, i uint64) {
 		text = grid.Fit(end-x, text, notate.Position(col.Log.CompactedTerm, i))
 	}
 	c.Within(x, 0, end-x, style, text)
-	if e != nil && s.needsFootnote(e.Term, text, end-x) {
-		s.cut.Add(paint.In(paint.Term(e.Term), notate.Run(e.Term, span)), notate.RowContent(s.f, e, span, maxColumnWidth))
+	if e != nil && text != "" && s.isCut(e, span, text, end-x) {
+		s.addFootnote(e, span)
 	}
 	if !col.Up {
 		c.Restyle(paint.Fade)
 	}
 }
 
-// needsFootnote reports whether the content of an entry belongs below the logs. text is that of its cell, which has room
-// columns for it. A narrow pane has no texts, and lists all entries but those of term 1, with which a cluster starts.
-func (s *sheet) needsFootnote(term uint64, text string, room int) bool {
-	if text == "" {
-		return s.narrow && term > 1
-	}
-	return grid.WidthUpTo(text, room) > room
-}
-
 // content returns the text of a cell: the content of the entry, or the message that carries the
-// missing entry. It returns "" if the columns are too narrow for text.
+// missing entry. It returns "" if the logs share a column for the content.
 func (s *sheet) content(col *column, i uint64, arriving *view.Message) string {
 	e := col.Log.Entry(i)
 	switch {
-	case s.width < minContentWidth:
+	case s.sharesContent:
 		return ""
 	case e != nil:
 		return notate.RowContent(s.f, e, s.folds.Around(i), maxColumnWidth)
@@ -92,8 +159,8 @@ func (s *sheet) content(col *column, i uint64, arriving *view.Message) string {
 	case arriving != nil:
 		return arriving.Type.String() + " #" + strconv.Itoa(arriving.ID)
 	case i > 0 && i == col.Log.Compacted:
-		room := s.width - s.tile.Width() - len("   ") // a blank before the text, and two after it
-		return grid.Fit(room, s.f.F("up to %d/%d", col.Log.CompactedTerm, i), notate.Position(col.Log.CompactedTerm, i))
+		room := s.width - s.tileWidth - len("   ") // a blank before the text, and two after it
+		return grid.Fit(room, s.f.F("up to %v", notate.At(col.Log.CompactedTerm, i)), notate.Position(col.Log.CompactedTerm, i))
 	}
 	return ""
 }
@@ -122,21 +189,18 @@ func (s *sheet) drawMarks(c grid.Canvas, col *column, i uint64, arriving bool, w
 	}
 	signs := len(list)
 	for k := range markOf {
-		if i > 0 && col.marks[k] == i && s.worded() && s.f.LessonDetail.HasReady() {
+		if i > 0 && col.marks[k] == i && s.width >= minWordsWidth && !s.sharesContent && s.f.LessonDetail.HasReady() {
 			list = append(list, &markOf[k])
 		}
 	}
 	words := s.words(list[signs:], c.W()-whole-2*signs)
-	if s.f.Lesson != nil && whole+paint.Width(words) > c.W() { // its text talks about the entry
-		words = nil
-	}
 	list = list[:signs]
 	width := signs + min(signs, 1) + paint.Width(words)
 	end := min(whole+width, c.W())
 	if words != nil {
 		end = paint.WriteRight(c, end, 0, words[1:]...) - 1
 	}
-	x := max(end-len(list), s.tile.Width())
+	x := max(end-len(list), s.tileWidth)
 	for k, m := range list {
 		c.Repeat(x+k, 0, 1, m.style, m.sign)
 	}
@@ -146,30 +210,22 @@ func (s *sheet) drawMarks(c grid.Canvas, col *column, i uint64, arriving bool, w
 	return x - min(len(list), 1)
 }
 
-// worded reports whether a column has room for the word of a mark. Otherwise only the headings have the marks.
-func (s *sheet) worded() bool {
-	return s.width >= minWordsWidth || s.width < minContentWidth && s.width > s.tile.Width()+len(" applied")
-}
-
-// words returns the words of marks, each after a blank, nil for none. A pointer ties them to their entry. Only the first
-// word can exceed room columns. The heading has all marks.
+// words returns the words of the marks that fit in room columns, nil for none. A pointer ties them to their entry.
 func (s *sheet) words(list []*mark, room int) (ps []paint.Piece) {
 	if len(list) == 0 {
 		return nil
 	}
-	ps = append(make([]paint.Piece, 0, 2+2*len(list)), paint.Plain(" "), paint.In(paint.Faint, "◂"))
-	for k, m := range list {
-		word := []paint.Piece{paint.Plain(" "), paint.In(m.style, s.f.Say(m.word))}
-		switch {
-		case paint.Width(ps)+paint.Width(word) <= room:
-			ps = append(ps, word...)
-		case k == 0 && s.width >= minContentWidth: // the word must not seem to continue the content
-			return append(ps, word[1])
-		case k == 0:
-			return append(ps[:0], word...)
-		default:
-			return ps
+	const pointerPieces = 2
+	ps = append(make([]paint.Piece, 0, pointerPieces+2*len(list)), paint.Plain(" "), paint.In(paint.Faint, "◂"))
+	for _, m := range list {
+		word := s.f.Say(m.word)
+		if paint.Width(ps)+1+grid.Width(word) > room {
+			break
 		}
+		ps = append(ps, paint.Plain(" "), paint.In(m.style, word))
+	}
+	if len(ps) == pointerPieces {
+		return nil
 	}
 	return ps
 }

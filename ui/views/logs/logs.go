@@ -3,22 +3,28 @@
 package logs
 
 import (
+	"strconv"
+
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/logconflict"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/majority"
 	"raftviz/ui/paint"
 )
 
 const (
-	noteRows        = 2  // the least rows of the note below the logs
-	minNoteHeight   = 16 // the least height of a pane with a note
-	maxColumnWidth  = 48 // in a wider column the marks would be far from the entry
-	minWordsWidth   = 20 // the least width of a column that has the content and the word of a mark
-	minContentWidth = 14 // the least width of a column that has the content of entries
+	noteRows       = 2  // the least rows of the note below the logs
+	minNoteHeight  = 16 // the least height of a pane with a note, and with the key in its last row
+	maxColumnWidth = 48 // in a wider column the marks would be far from the entry
+	minWordsWidth  = 20 // the least width of a column that has the content and the word of a mark
+	// An entry has its content beside it if there is room for "learner n4". Otherwise all logs share a column for the
+	// content, and their own columns are only as wide as their headings need.
+	minContent, sharedContent = len("learner n4"), len("2/18 y=2, 3/18 remove n10")
+	bareColumnWidth           = len("n1 * term 2  ")
 )
 
 // sheet is the table of the logs.
@@ -27,8 +33,11 @@ type sheet struct {
 	columns []column
 	// width is the width of a column, and gutter the width of the indexes left of the columns.
 	width, gutter int
-	// narrow is set if the pane has less than the width that a screen of 80 columns or a lesson leaves.
-	narrow bool
+	// sharesContent is set if the content of the entries is right of all columns.
+	sharesContent bool
+	// tileWidth is the width of an entry. hasIndexes is set if that has room for more than the term.
+	tileWidth  int
+	hasIndexes bool
 	// lead is the leader of the highest term, nil if there is none.
 	lead *view.Node
 	// held is the index of the leader's last entry that is held back, 0 for none: a majority has
@@ -43,7 +52,6 @@ type sheet struct {
 	first, last uint64
 	// folds has the indexes that share a row. A row looks like its last index.
 	folds view.Folds
-	tile  paint.Tile
 	// headings and labelled are the results of headingMarks.
 	headings [][]int
 	labelled bool
@@ -70,10 +78,14 @@ type place struct {
 // visible.
 func Draw(f *frame.Frame, c grid.Canvas) {
 	s := newSheet(f, c.W())
+	hasNote, keyRow := c.H() >= minNoteHeight, grid.Canvas{}
 	s.headings, s.labelled = s.headingMarks(c.H())
+	if hasNote {
+		c, keyRow = c.Sub(grid.Rect{W: c.W(), H: c.H() - 1}), c.Row(c.H()-1)
+	}
 	headingRows := 1 + len(s.headings)
 	rows := c.H() - 1 - headingRows
-	if c.H() >= minNoteHeight {
+	if hasNote {
 		rows -= noteRows
 	}
 	count := s.rowOf(s.last) + 1
@@ -102,13 +114,17 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 			f.HitClickOnly(frame.LogsPane, body, grid.Rect{X: col.x, W: s.width, H: headingRows}, frame.Item{Kind: frame.Node, Node: col.ID})
 		}
 	}
+	if s.sharesContent {
+		shared := s.sharedRoom(body)
+		shared.Text(0, 0, paint.Dim, grid.Fit(shared.W(), f.T("content"), ""))
+	}
 	for y, row := range s.headings {
 		if m := markOf[row[0]]; s.labelled {
-			body.Right(s.gutter-1, 1+y, m.style, f.Say(m.word))
+			body.Right(s.gutter-1, 1+y, m.style, grid.Fit(s.gutter-1, f.Say(m.word), "snap"))
 		}
 	}
 	s.findArriving(from, to)
-	paint.Heading(c, f.Focus == frame.LogsPane, title, paint.Beside(c.W(), title, s.legend(from, to, c.W()-paint.Width(title)-9)...)...)
+	paint.Heading(c, f.Focus == frame.LogsPane, title, fitKeyInHeading(c.W(), title, drawKey(keyRow, s.key(from, to)))...)
 	if count == 0 {
 		s.drawWalls(body.Sub(grid.Rect{W: body.W(), H: headingRows}))
 		body.Text(s.gutter, headingRows, paint.Faint, f.T("all logs are empty"))
@@ -116,7 +132,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	}
 	f.List(body.Sub(grid.Rect{Y: headingRows, W: body.W(), H: rows}), list)
 	s.drawWalls(body.Sub(grid.Rect{W: body.W(), H: headingRows + shown}))
-	if c.H() >= minNoteHeight {
+	if hasNote {
 		below := min(1+headingRows+shown+1, c.H()-noteRows)
 		below = paint.Paragraph(c, 3, below, c.W()-1, c.H()-below, s.note()...)
 		s.cut.Draw(c, below)
@@ -137,11 +153,9 @@ func newSheet(f *frame.Frame, width int) *sheet {
 		term = max(term, n.Log.Term(n.Log.Last()))
 	}
 	s.first = max(s.first, 2) - 1 // a row for the last compacted entry
-	s.narrow = width < frame.FullWidth-2
-	s.tile = paint.TileFor(term)
 	s.folds = s.fold(nodes)
 	s.gutter = 3 + max(s.widestIndex(), 3) + 2
-	s.width = min((width-s.gutter)/len(nodes), maxColumnWidth)
+	s.divide(width-s.gutter, len(nodes), term)
 	s.columns = make([]column, len(nodes))
 	for i, n := range nodes {
 		s.columns[i] = column{Node: n, x: s.gutter + i*s.width, marks: marksOf(s.f.View(), n, s.lead)}
@@ -151,6 +165,25 @@ func newSheet(f *frame.Frame, width int) *sheet {
 		s.differ, s.differing[0], s.differing[1] = index, &s.columns[a], &s.columns[b]
 	}
 	return s
+}
+
+// divide sets the widths of the columns and the tiles, for so many logs in a width. term is the highest one.
+func (s *sheet) divide(width, logs int, term uint64) {
+	const steadyIndex = 99 // the columns of a short log do not change when it gets its tenth entry
+	s.width = min(width/logs, maxColumnWidth)
+	widest := len(notate.Position(term, max(s.last, steadyIndex))) + len("[]")
+	s.tileWidth = len(notate.Position(term, s.last)) + len("[]")
+	if s.hasIndexes = s.tileWidth < s.width; !s.hasIndexes {
+		s.tileWidth = paint.TileFor(term).Width()
+	}
+	content := minContent
+	if len(s.folds) > 0 {
+		content = len(strconv.FormatUint(s.last, 10) + " no-ops")
+	}
+	if s.sharesContent = s.width < widest+content+len("   "); s.sharesContent {
+		leastWidth := max(s.tileWidth+len("x "), len("n1 * t2 "))
+		s.width = min(s.width, max(min((width-sharedContent-1)/logs, bareColumnWidth), leastWidth))
+	}
 }
 
 // chosen returns the index of the selected row, -1 for none.
@@ -182,39 +215,4 @@ func carriedBy(m *view.Message) (first, last uint64) {
 		return m.Snapshot.Index, m.Snapshot.Index
 	}
 	return 0, 0
-}
-
-// legend returns the meaning of the signs at the indexes from..to-1, as far as they fit in that many columns.
-func (s *sheet) legend(from, to uint64, columns int) []paint.Piece {
-	var groups [][]paint.Piece
-	add := func(style grid.Style, text string, has func(col *column, i uint64) bool) {
-		if s.anyCell(from, to, has) {
-			groups = append(groups, []paint.Piece{paint.Plain("  "), paint.In(style, text)})
-		}
-	}
-	add(paint.Text, s.f.T("■ committed"), func(col *column, i uint64) bool { return col.Log.Entry(i) != nil && i <= col.Commit })
-	add(conflict.style, s.f.Say(conflict.word), s.hasConflict)
-	add(heldBack.style, s.f.Say(heldBack.word), s.isHeldBack)
-	add(paint.Text, s.f.T("□ not yet"), func(col *column, i uint64) bool { return col.Log.Entry(i) != nil && i > col.Commit })
-	add(coming.style, s.f.Say(coming.word), func(col *column, i uint64) bool { return s.arriving[place{col.ID, i}] != nil })
-	add(paint.Faint, s.f.T("░ compacted"), func(col *column, i uint64) bool { return i < col.Log.First() })
-	add(paint.Faint, s.f.T("· missing"), func(col *column, i uint64) bool { return i > col.Log.Last() })
-	if groups == nil {
-		return nil
-	}
-	groups[0] = groups[0][1:] // without the blanks before it
-	return paint.Fitting(columns, groups...)
-}
-
-// anyCell reports whether a condition holds for one of the indexes from..to-1 of a known log.
-func (s *sheet) anyCell(from, to uint64, holds func(col *column, i uint64) bool) bool {
-	for k := range s.columns {
-		col := &s.columns[k]
-		for i := s.endOfRow(from); i < to && !col.Unknown.Has(view.FactLog); i = s.endOfRow(i + 1) {
-			if holds(col, i) {
-				return true
-			}
-		}
-	}
-	return false
 }

@@ -1,6 +1,7 @@
 package logs
 
 import (
+	"slices"
 	"strconv"
 
 	"raftviz/cluster/say"
@@ -76,24 +77,31 @@ func knowsMark(v *view.View, n *view.Node, m int) bool {
 	return !n.Unknown.Has(factOfMark[m])
 }
 
-// minTermWidth is the least width of a column whose heading has the word "term".
-const minTermWidth = 20
+// minLinedWidth is the least width of a column whose heading begins with a line.
+const minLinedWidth = 20
 
-// heading draws the heading of a column: the node with its role and term, and the indexes of
-// its marks.
-func (s *sheet) heading(col *column, c grid.Canvas) {
+// drawTitle draws the node of a column, with its role and term.
+func (s *sheet) drawTitle(col *column, c grid.Canvas) {
 	line, start, style := '─', "── ", paint.Faint
 	if col.ID == s.f.Selected {
 		line, start, style = '━', "┏━ ", paint.AccentStrong
 	}
 	title := c.Sub(grid.Rect{X: col.x, W: s.width, H: 1})
 	title.Repeat(0, 0, s.width, style, line)
-	term := " " + s.f.F("term %d", col.Term)
-	if s.width < minTermWidth {
-		start, term = "", " "+strconv.FormatUint(col.Term, 10)
+	if s.width < minLinedWidth {
+		start = ""
+	}
+	left := s.width - grid.Width(start+s.f.Node(col.ID)) - len("* ")
+	term := grid.Fit(left-1, " "+s.f.F("term %d", col.Term), "")
+	if term == "" {
+		digits := strconv.FormatUint(col.Term, 10)
+		term = grid.Fit(left, " t"+digits, "t"+digits, "")
 	}
 	if col.HidesTerm() {
 		term = ""
+	}
+	if col.ID == s.f.Selected && start == "" { // a narrow heading can lack its heavy line
+		c.Text(col.x-1, 0, style, "┏")
 	}
 	x := title.Text(0, 0, style, start)
 	x = title.Within(x, 0, s.width-x-1, paint.Strong, s.f.Node(col.ID))
@@ -101,6 +109,11 @@ func (s *sheet) heading(col *column, c grid.Canvas) {
 	x = title.Text(x, 0, state.Style, s.role(state, s.width-x-grid.Width(term)-1))
 	x = title.Text(x, 0, paint.Term(col.Term), term)
 	title.Text(x, 0, style, " ")
+}
+
+// heading draws the heading of a column: its title, and the indexes of its marks.
+func (s *sheet) heading(col *column, c grid.Canvas) {
+	s.drawTitle(col, c)
 	room := s.room(col, c)
 	if col.Unknown.Has(view.FactLog) {
 		room.Within(0, 1, room.W(), paint.Faint, s.f.T("its entries are unknown"))
@@ -120,7 +133,8 @@ func (s *sheet) heading(col *column, c grid.Canvas) {
 				x = room.Text(x, 1+y, markOf[m].style, s.f.Say(markOf[m].word)) + 1
 			}
 			index := strconv.FormatUint(col.marks[m], 10)
-			if m == applied && col.Down() && col.Applied == 0 { // the index has ended with the process
+			hasEnded := m == applied && col.Down() // the index has ended with the process
+			if col.marks[m] == 0 && (hasEnded || m == snapshot) {
 				index = "–"
 			}
 			x = room.Within(x, 1+y, room.W()-x, paint.Strong, index) + 1
@@ -158,6 +172,7 @@ func (s *sheet) headingMarks(height int) (rows [][]int, labelled bool) {
 		}
 		return [][]int{{commit}, {match}, {next}}, true
 	}
+	hasSnapshot := func(col column) bool { return col.marks[snapshot] > 0 }
 	switch pairs, tall := fit(commit, applied) && fit(match, next), height >= minNoteHeight; {
 	case pairs && fit(commit, applied, disk):
 		return [][]int{{commit, applied, disk}, {match, next}}, false
@@ -167,6 +182,8 @@ func (s *sheet) headingMarks(height int) (rows [][]int, labelled bool) {
 		return [][]int{{commit, applied}, {disk}, {match, next}}, false
 	case pairs:
 		return [][]int{{commit, applied}, {match, next}}, false
+	case tall && slices.ContainsFunc(s.columns, hasSnapshot):
+		return [][]int{{snapshot}, {commit}, {applied}, {disk}, {match}, {next}}, true
 	case tall:
 		return [][]int{{commit}, {applied}, {disk}, {match}, {next}}, true
 	}

@@ -100,7 +100,7 @@ func TestLastEntriesAreShownUntilOneIsSelected(t *testing.T) {
 	f := frametest.Of(t, frame.LogsPage, "cluster nodes=3 snapshot=100", "settle", "campaign 1", "settle")
 	lengthenLogs(f, 1000, 3)
 	shown := func() string { return frametest.Panes(f, 80, 24, panes).Render(grid.Plain()) }
-	if got := shown(); !strings.Contains(got, "991…1000 of 1000") {
+	if got := shown(); !strings.Contains(got, "992…1000 of 1000") {
 		t.Errorf("the last entries are not shown:\n%s", got)
 	}
 	f.Cursors[frame.LogsPane] = frame.Item{Kind: frame.Entry, Node: 1, Number: 500}

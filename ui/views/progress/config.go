@@ -20,8 +20,14 @@ import (
 // DrawConfig draws the configuration that each node has applied, and the configuration changes that
 // are pending or were refused.
 func DrawConfig(f *frame.Frame, c grid.Canvas) {
-	body := paint.Heading(c, f.Focus == frame.ConfigPane, []paint.Piece{paint.In(paint.Title, f.T("configuration")), paint.Label(f.T("  applied by each node"))})
-	drawList(f, frame.ConfigPane, body, slices.Concat(configRows(f, c.W()), pendingRows(f, c.W()), refusedRows(f, c.W())))
+	body := c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
+	rows := slices.Concat(configRows(f, c.W()), pendingRows(f, c.W()), refusedRows(f, c.W()))
+	hidden := f.HiddenRows(drawList(f, frame.ConfigPane, body, rows), body.H(), len(rows))
+	title := []paint.Piece{paint.In(paint.Title, f.T("configuration")), paint.Label(f.T("  applied by each node"))}
+	if paint.Width(title) > paint.TitleRoom(c.W(), hidden) {
+		title = title[:1]
+	}
+	paint.Heading(c, f.Focus == frame.ConfigPane, title, hidden...)
 }
 
 // group is a set of nodes for which the pane shows the same text.
@@ -143,22 +149,12 @@ func jointPieces(in lang.Language, cfg *view.Config, lead *view.Node) []paint.Pi
 	return []paint.Piece{paint.In(paint.Warn, in.T("  joint")), paint.Label(end)}
 }
 
-// configPieces describes a configuration in raft's words.
-func configPieces(in lang.Language, cfg *view.Config) (ps []paint.Piece) {
+// configPieces describes a configuration.
+func configPieces(in lang.Language, cfg *view.Config) []paint.Piece {
 	if len(cfg.Voters) == 0 {
 		return []paint.Piece{paint.Label(in.T("no voters: it has applied no configuration yet"))}
 	}
-	ps = make([]paint.Piece, 0, 8)
-	add := func(label paint.Piece, ids []view.NodeID) {
-		if len(ids) > 0 {
-			ps = append(ps, label, paint.Plain(in.NodeList(ids, " ")))
-		}
-	}
-	add(paint.Label(in.T("voters ")), cfg.Voters)
-	add(paint.In(paint.Warn, in.T(" & outgoing ")), cfg.Outgoing)
-	add(paint.Label(in.T("  learners ")), cfg.Learners)
-	add(paint.Label(in.T("  learners next ")), cfg.LearnersNext)
-	return ps
+	return notate.Paint(notate.In(in).Config(cfg, false))
 }
 
 // refusedRows returns rows for the last changes that were refused, the newest first.
@@ -215,7 +211,7 @@ func pendingRows(f *frame.Frame, width int) (rows []row) {
 		item := frame.Item{Kind: frame.Entry, Node: selectedOr(f, have), Number: e.Index}
 		rows = append(rows, paragraphRows(item, 3, width,
 			paint.In(paint.Warn, label), paint.In(paint.Term(e.Term), notate.Position(e.Term, e.Index)+" "),
-			paint.Plain(f.EntryText(e)), paint.Label(f.T(" in the logs of ")), paint.Plain(f.NodeList(have, " ")), paint.Label(state))...)
+			paint.Plain(notate.Of(f).Content(e, notate.Whole).String()), paint.Label(f.T(" in the logs of ")), paint.Plain(f.NodeList(have, " ")), paint.Label(state))...)
 	}
 	return rows
 }

@@ -21,10 +21,15 @@ type table struct {
 	track track
 	// ofLimit follows each number in the column inflight.
 	ofLimit string
+	// paused follows the state of a member to which the leader sends no entries now.
+	paused string
 }
 
 // minWideTable is the least width of a table with all its columns.
 const minWideTable = 62
+
+// minWordedTable is the least width of a table that has the word "paused", and not only its sign.
+const minWordedTable = 76
 
 func newTable(f *frame.Frame, lead *view.Node, width int) *table {
 	digits := max(len(strconv.FormatUint(lead.Log.Last()+1, 10)), len("match"))
@@ -33,9 +38,14 @@ func newTable(f *frame.Frame, lead *view.Node, width int) *table {
 		name = max(f.NodeWidth()+2, len("member"))
 	}
 	ofLimit := f.F(" of %v", f.Settings.Inflight) // " of %d" is translated as a total, and this is a limit
+	paused, stateWidth := " ▮▮", len("replicate ||")
+	if width >= minWordedTable {
+		paused = f.T(", ") + f.T("paused")
+		stateWidth = len("replicate") + grid.Width(paused)
+	}
 	columns := []paint.Column{
 		{Title: f.T("member"), Width: name},
-		{Title: f.T("state"), Width: 12},
+		{Title: f.T("state"), Width: stateWidth},
 		{Title: "match", Width: digits, Right: true},
 		{Title: "next", Width: digits, Right: true},
 		{},
@@ -44,7 +54,7 @@ func newTable(f *frame.Frame, lead *view.Node, width int) *table {
 		{Title: f.T("inflight"), Width: max(len("inflight"), 1+grid.Width(ofLimit)), Right: true, Hidden: narrow},
 	}
 	const logColumn = 4
-	t := &table{Table: paint.NewTable(width, columns...), f: f, lead: lead, ofLimit: ofLimit}
+	t := &table{Table: paint.NewTable(width, columns...), f: f, lead: lead, ofLimit: ofLimit, paused: paused}
 	t.track = newTrack(f, lead, columns[logColumn].Width) // t has the same columns
 	columns[logColumn].Title = t.track.label(f.Language, columns[logColumn].Width)
 	return t
@@ -66,7 +76,7 @@ func (t *table) member(c grid.Canvas, p *view.Progress) {
 	if p.ID != t.lead.ID {
 		state, active, inflight = paint.CellOf(paint.ProgressStyle(p.State), p.State.String()), paint.CellOf(paint.Text, t.f.T("no")), t.inflight(p)
 		if p.Paused {
-			state[0].Text += " ▮▮"
+			state[0].Text += t.paused
 		}
 		if p.RecentActive {
 			active[0].Text = t.f.T("yes")
@@ -106,7 +116,7 @@ func (t *table) details(p *view.Progress) []paint.Piece {
 		ps = append(ps, paint.In(style, text))
 	}
 	if p.Paused {
-		add(paint.Warn, "▮▮ "+t.pausedWhy(p))
+		add(paint.Warn, t.pausedWhy(p))
 	}
 	obstacle := t.f.View().Exchange(t.lead.ID, p.ID)
 	if isCertain := obstacle.Kind != view.TermTooLow || t.f.View().RunsRaft(); obstacle.Exists() && isCertain {

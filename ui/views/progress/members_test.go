@@ -161,7 +161,7 @@ func TestPendingChangesAreNotAppliedByAllNodes(t *testing.T) {
 func TestConfigurationThatDiffersFromTheLeadersIsMarked(t *testing.T) {
 	f := frametest.Of(t, frame.ProgressPage, "cluster nodes=3 seed=7", "settle", "campaign 1", "settle", "isolate 3", "add 4 learner", "settle")
 	got := frametest.Panes(f, 80, 24, draw).Render(grid.Plain())
-	for _, want := range []string{"on n1 n2 n4: voters n1 n2 n3  learners n4", "on n3:       ✗ differs  voters n1 n2 n3  "} {
+	for _, want := range []string{"on n1 n2 n4: voters n1 n2 n3, learners n4", "on n3:       ✗ differs  voters n1 n2 n3  "} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is not shown:\n%s", want, got)
 		}

@@ -2,6 +2,7 @@ package progress
 
 import (
 	"fmt"
+	"slices"
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
@@ -18,7 +19,7 @@ type fact struct {
 	text  []paint.Piece
 }
 
-const labelWidth = len("held back ")
+const labelWidth = len("old voters ")
 
 // drawFacts draws the facts from row y on, each on at most maxRows rows. It returns the row below.
 func drawFacts(c grid.Canvas, y, maxRows int, facts []fact) int {
@@ -50,10 +51,18 @@ func quorum(f *frame.Frame, lead *view.Node) []fact {
 		return []fact{{paint.Label(in.T("majority")), []paint.Piece{paint.In(paint.Warn, in.T("no voter is in the configuration"))}}}
 	}
 	var facts []fact
-	for i := range t.Halves {
+	for i := range slices.Backward(t.Halves) { // the old voters come first
 		facts = append(facts, halfFact(in, &t, i))
 	}
 	return append(facts, nextFacts(f, &t, lead)...)
+}
+
+// nameHalf names half i of a joint configuration.
+func nameHalf(in lang.Language, i int) string {
+	if i == 0 {
+		return in.T("new voters")
+	}
+	return in.T("old voters")
 }
 
 // halfFact says which index a majority of half i of the configuration has. It lists the voters, the highest match first.
@@ -61,7 +70,7 @@ func halfFact(in lang.Language, t *majority.Tally, i int) fact {
 	h := &t.Halves[i]
 	var name, has string
 	if len(t.Halves) > 1 {
-		name, has = [...]string{in.T("incoming"), in.T("outgoing")}[i], in.T("a majority has index ")
+		name, has = nameHalf(in, i), in.T("a majority has index ")
 	} else {
 		name, has = in.T("majority"), in.T("has index ")
 	}
@@ -79,7 +88,7 @@ func halfFact(in lang.Language, t *majority.Tally, i int) fact {
 		ps = append(ps, paint.Label(voter))
 	}
 	ps = append(ps, paint.Label(")"))
-	if i > 0 {
+	if isLastOfTwo := len(t.Halves) > 1 && i == 0; isLastOfTwo {
 		ps = append(ps, paint.Label(in.T("  both: index ")), paint.In(paint.Strong, fmt.Sprint(t.Index)))
 	}
 	return fact{paint.Label(name), ps}
@@ -91,7 +100,7 @@ func nextFacts(f *frame.Frame, t *majority.Tally, lead *view.Node) []fact {
 	next := fact{label: paint.Label(in.T("to commit"))}
 	switch {
 	case lead.Commit >= lead.Log.Last():
-		all := in.F("all entries, up to %d/%d", lead.Log.Term(lead.Commit), lead.Commit)
+		all := in.F("all entries, up to %v", notate.At(lead.Log.Term(lead.Commit), lead.Commit))
 		return []fact{{paint.Label(in.T("committed")), []paint.Piece{paint.Label(all)}}}
 	case !f.View().RunsRaft():
 		return nil
@@ -106,15 +115,15 @@ func nextFacts(f *frame.Frame, t *majority.Tally, lead *view.Node) []fact {
 			which += "…" + notate.Position(lead.Log.Term(last), last)
 		}
 		facts = append(facts, fact{paint.In(paint.Warn, in.T("held back")), []paint.Piece{paint.Plain(which), paint.Label(
-			in.F(" from an earlier term: the leader commits it only together with %d/%d (§5.4.2, figure 8)", lead.Term, t.Next))}})
+			in.F(" from an earlier term: the leader commits it only together with %v (§5.4.2, figure 8)", notate.At(lead.Term, t.Next)))}})
 	}
 	next.text = []paint.Piece{paint.In(paint.Term(lead.Term), notate.Of(f).Entry(lead.Log.Entry(t.Next), notate.Whole).String()), paint.Label(in.T(": "))}
-	for k := range t.Halves {
-		if k > 0 {
+	for k := range slices.Backward(t.Halves) {
+		if k < len(t.Halves)-1 {
 			next.text = append(next.text, paint.Label(in.T("; ")))
 		}
 		if len(t.Halves) > 1 {
-			next.text = append(next.text, paint.In(paint.Strong, [...]string{in.T("new voters"), in.T("old voters")}[k]), paint.Label(in.T(": ")))
+			next.text = append(next.text, paint.In(paint.Strong, nameHalf(in, k)), paint.Label(in.T(": ")))
 		}
 		next.text = append(next.text, acknowledged(in, &t.Halves[k], t.Next)...)
 	}

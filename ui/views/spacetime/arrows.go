@@ -1,9 +1,13 @@
 package spacetime
 
 import (
+	"slices"
 	"strings"
 
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/paint"
 )
 
@@ -99,7 +103,7 @@ func (p *picture) drawArrow(a *arrow, style grid.Style) {
 	case a.outcome == leftProcess:
 		head = '▸'
 	case a.outcome != delivered:
-		head, style = '✗', paint.LossStyle(&p.f.Step(max(a.endStep, p.f.Oldest)).View, a.Message)
+		head, style = '╳', paint.LossStyle(&p.f.Step(max(a.endStep, p.f.Oldest)).View, a.Message)
 	case side < 0:
 		head = '◀'
 	}
@@ -123,8 +127,7 @@ func (p *picture) highlight(a *arrow) {
 	}
 }
 
-// drawOpenTracks marks the tracks that continue after the last visible row. If the diagram ends
-// with the current step, drawOpenTracks also writes which messages are in flight.
+// drawOpenTracks marks the tracks that continue after the last visible row, and writes which messages are in flight.
 func (p *picture) drawOpenTracks() {
 	for i := range p.arrows {
 		a := &p.arrows[i]
@@ -134,19 +137,46 @@ func (p *picture) drawOpenTracks() {
 			}
 		}
 	}
-	if p.rows[p.hi-1].kind != present {
+	now := p.lo + slices.IndexFunc(p.rows[p.lo:p.hi], func(r row) bool { return r.kind == present })
+	if now < p.lo {
 		return
 	}
+	hasUnlabelledSnapshot := func(a arrow) bool { return a.Snapshot != nil && a.sent < now && a.end >= p.hi }
+	needsList := slices.ContainsFunc(p.arrows, hasUnlabelledSnapshot)
+	if now == p.hi-1 {
+		row := p.cells[p.y(now)*p.w:][:p.w]
+		before := slices.Clone(row)
+		if needsList = !p.labelTracks(); needsList {
+			copy(row, before)
+		}
+	}
+	if needsList {
+		p.listInFlight(now)
+	}
+}
+
+// listInFlight writes the messages in flight across all lanes of the row of the current step, the most important first.
+func (p *picture) listInFlight(now int) {
+	flying := say.Each(p.rows[now].after.Messages, func(m view.InFlight) *view.Message { return m.Message })
+	const titleWidth = len(" in flight:  ")
+	words := grid.Clip(p.f.F("in flight: %s", notate.Of(p.f).Messages(flying, nil, p.w-titleWidth).String()), p.w-2)
+	p.write((p.w-grid.Width(words))/2-1, p.y(now), paint.Text, " ", words, " ")
+}
+
+// labelTracks writes the messages in flight beside their senders in the last row. It reports whether all have room.
+func (p *picture) labelTracks() bool {
 	for lane := range p.lanes {
 		for _, side := range []int{1, -1} {
-			for _, width := range trackLabelWidths {
+			isLabelled := slices.ContainsFunc(trackLabelWidths[:], func(width int) bool {
 				words, style := p.messagesOnTracks(lane, side, width)
-				if words == "" || p.writeBeside(lane, p.hi-1, style, words, side) {
-					break
-				}
+				return words == "" || p.writeBeside(lane, p.hi-1, style, words, side)
+			})
+			if !isLabelled {
+				return false
 			}
 		}
 	}
+	return true
 }
 
 // trackLabelWidths are the widths that the labels of the messages in flight get, the first one if it has room.

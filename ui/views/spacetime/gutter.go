@@ -132,7 +132,7 @@ func (g gutter) draw(p *picture, c grid.Canvas) {
 			c.Right(g.tick, y, paint.Dim, number(uint64(row.after.Tick)))
 		}
 		if g.command > g.tick {
-			c.Within(g.tick+2, y, commandWidth-3, paint.Command, p.newCommand(r))
+			c.Within(g.tick+2, y, commandWidth-3+p.countLeadingBlanks(p.y(r)), paint.Command, p.newCommand(r))
 		}
 	}
 }

@@ -14,21 +14,36 @@ import (
 	"raftviz/ui/paint"
 )
 
-// drawLabels writes on each arrow the label of its message, if there is room.
+// A label that is shorter than minClearLabel is only a sign or an abbreviation. A label that covers other lines is at most
+// maxCoveringLabel wide.
+const minClearLabel, maxCoveringLabel = 5, 24
+
+// drawLabels writes on each arrow the label of its message. A label covers the lines that cross its arrow only if there is no
+// room for a clear one between them.
 func (p *picture) drawLabels() {
 	for i := range p.arrows {
 		a := &p.arrows[i]
 		if !p.visible(a.end) || a.place > 0 {
 			continue
 		}
-		start, length := p.longestLine(a)
-		if words := p.labelFor(a, length-2); words != "" {
-			p.write(start+(length-grid.Width(words)-2)/2, p.y(a.end), paint.MessageStyle(a.Message), " ", words, " ")
+		start, length := p.longestLine(a, (*cell).isPlainLine)
+		words := p.labelFor(a, length-2)
+		if grid.Width(words) < minClearLabel {
+			from, across := p.longestLine(a, (*cell).isLineOrCrossing)
+			if longer := p.labelFor(a, min(across-2, maxCoveringLabel)); longer != words || words == "" {
+				start, length, words = from, across, longer
+			}
+		}
+		switch y, style := p.y(a.end), paint.MessageStyle(a.Message); {
+		case words != "":
+			p.write(start+(length-grid.Width(words)-2)/2, y, style, " ", words, " ")
+		case a.Reject || a.Snapshot != nil: // they have a label even without blanks around it
+			p.write(start, y, style, p.labelFor(a, length))
 		}
 	}
 }
 
-// hasAllLabels reports whether each arrow has its type and its positions. Else a plain arrow has only its news.
+// hasAllLabels reports whether each arrow has all its values. Else a MsgApp has only its entries.
 func (p *picture) hasAllLabels() bool {
 	f := p.f
 	return f.Cursors[frame.SpaceTimePane].Kind != frame.Nothing || f.Unfolded || f.Recorded() || f.MarksKind(frame.Message)
@@ -43,36 +58,29 @@ func (p *picture) labelsOf(a *arrow) []string {
 		return labels
 	case p.hasAllLabels() && a.Type == raftpb.MsgApp, a.Reject:
 		return append(notation.DetailedLabels(a.Message), labels...)
-	case p.hasAllLabels() || !a.isPlain():
-		return labels
-	case len(a.Entries) > 0:
-		const long, short = 26, 8
-		news := []string{notation.Carried(a.Entries, long).String(), notation.Carried(a.Entries, short).String()}
-		return append(news, labels...)
-	case notation.Sign(a.Message) == "": // "commit 5" or "term 2" alone would look like the mark of a node
-		return labels
+	case a.isPlain() && len(a.Entries) > 0:
+		const width = 26
+		entries := notation.Carried(a.Entries, width).String()
+		return append([]string{"MsgApp " + entries, "App " + entries}, labels...)
 	}
-	return append(notation.Payload(a.Message), labels...)
+	return labels
 }
 
-// isPlain reports whether an arrow is one message of replication, and no refusal.
-func (a *arrow) isPlain() bool {
-	isRoutine := a.Type == raftpb.MsgApp || a.Type == raftpb.MsgAppResp
-	return isRoutine && !a.Reject && !a.Partial && a.followers == 0
-}
+// isPlain reports whether an arrow is one MsgApp whose values are known.
+func (a *arrow) isPlain() bool { return a.Type == raftpb.MsgApp && !a.Partial && a.followers == 0 }
 
 // hidesLabels reports whether a selection would give a visible arrow another label.
 func (p *picture) hidesLabels() bool {
 	return !p.hasAllLabels() && slices.ContainsFunc(p.arrows, func(a arrow) bool { return p.visible(a.end) && a.isPlain() })
 }
 
-// longestLine returns the longest piece of an arrow's horizontal part that no other line crosses.
+// longestLine returns the longest piece of an arrow's horizontal part whose cells are all free.
 // If two pieces are equally long, it returns the one nearer to the tip.
-func (p *picture) longestLine(a *arrow) (start, length int) {
+func (p *picture) longestLine(a *arrow, isFree func(*cell) bool) (start, length int) {
 	from, tip := p.reach(a)
 	first, last, run := min(from, tip+1), max(from, tip-1), 0
 	for x := first; x <= last+1; x++ {
-		if c := p.at(x, p.y(a.end)); x <= last && c != nil && c.r == 0 && c.sides == left|right {
+		if c := p.at(x, p.y(a.end)); x <= last && c != nil && isFree(c) {
 			run++
 			continue
 		}

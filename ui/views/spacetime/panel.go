@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/paint"
 	"raftviz/ui/views/messages"
 )
@@ -56,7 +57,7 @@ func (p *picture) describeMessage(c grid.Canvas, a *arrow) (y int) {
 			status += f.T("in flight")
 		}
 	default:
-		style, status = paint.Bad, status+f.F("✗ lost at step %d", a.endStep)
+		style, status = paint.Bad, status+f.F("╳ lost at step %d", a.endStep)
 	}
 	body.Within(1, 0, body.W()-2, style, status)
 	y = p.drawParagraph(body, 1, f.Say(messages.ExplainIn(f.View(), m)))
@@ -68,7 +69,7 @@ func (p *picture) describeMessage(c grid.Canvas, a *arrow) (y int) {
 		}
 	}
 	if len(m.LogEntries()) > 0 {
-		y = p.drawParagraph(body, y, "+ "+f.Say(view.SayEntries(m.Entries)))
+		y = p.drawParagraph(body, y, notate.Of(f).Entries(m.Entries, nil, notate.Whole).String())
 	}
 	if a.followers > 0 {
 		y = p.drawParagraph(body, y, f.F("The arrow also stands for %d later messages of this type on the same way.", a.followers))
@@ -88,7 +89,7 @@ func (p *picture) describeStep(c grid.Canvas, s *view.Step, node view.NodeID) (y
 	body := paint.Heading(c, false, title)
 	for i := range s.Events {
 		if e := &s.Events[i]; (e.Kind != view.Raft || p.f.Raft) && (node == 0 || e.Node == node) {
-			y = p.drawParagraph(body, y, p.f.Say(e))
+			y = p.drawParagraph(body, y, p.f.EventText(s, i))
 		}
 	}
 	if s.Source() != nil {
@@ -99,23 +100,31 @@ func (p *picture) describeStep(c grid.Canvas, s *view.Step, node view.NodeID) (y
 
 // drawParagraph writes a text from row y on, and returns the row below.
 func (p *picture) drawParagraph(c grid.Canvas, y int, text string) int {
-	below := paint.WriteWrapped(c, 3, y, paint.Text, text)
-	for ; y < below; y++ {
+	for _, line := range grid.Wrap(text, c.W()-4) {
+		if y >= c.H() {
+			c.Text(c.W()-1, c.H()-1, paint.Text, "…")
+			break
+		}
 		c.Text(1, y, paint.Accent, p.f.Signs.Bar())
+		c.Text(3, y, paint.Text, line)
+		y++
 	}
-	return min(below, c.H())
+	return y
 }
 
-// legend has the meaning of the signs on the lanes.
+// legend has the meaning of the signs, the most important first. "┊" must be the last one: see legendOf.
 var legend = []legendSign{
+	{"✓", "accepted", paint.Good}, {"✗", "refused", paint.Bad}, {"╳", "lost", paint.Bad},
+	{"▼", "goes down", paint.Bad}, {"Hb", "heartbeat", paint.Heartbeat},
 	{"★", "leads", paint.Leader}, {"┃", "while it leads", paint.Text},
 	{"◆", "candidate", paint.Candidate}, {"◇", "pre-candidate", paint.Candidate},
-	{"○", "votes, new term", paint.Vote}, {"✓", "commit advances", paint.Good},
-	{"●", "sends", paint.Append}, {"┬", "answer follows", paint.Append},
-	{"▷", "client request", paint.Command}, {"◁", "client answer", paint.Good},
 	{"■", "snapshot", paint.Snapshot}, {"□", "configuration", paint.Accent},
-	{"✗", "crash, loss", paint.Bad}, {"▲", "start", paint.Good},
-	{"▾", "in flight", paint.Append}, {"┊", "only ticks", paint.Dim},
+	{"◎", "commit advances", paint.Good}, {"○", "votes, new term", paint.Vote},
+	{"▷", "client request", paint.Command}, {"◁", "client answer", paint.Good},
+	{"●", "sends", paint.Append},
+	{"▲", "start", paint.Good}, {"┬", "answer follows", paint.Append},
+	{"║", "partition", paint.Warn}, {"▾", "still in flight", paint.Append},
+	{"┊", "only ticks", paint.Dim},
 }
 
 // legendOf returns the legend for a frame. Recordings have signs of their own.
@@ -160,7 +169,19 @@ func drawLegend(f *frame.Frame, c grid.Canvas, signs []legendSign) {
 	body := paint.Heading(c, false, []paint.Piece{paint.Label(f.T("signs"))})
 	for i, s := range signs {
 		x, y := 1+i%2*(c.W()/2), i/2
-		body.Text(x, y, s.style, s.sign)
-		body.Within(x+2, y, c.W()/2-3, paint.Dim, f.Say(s.means))
+		body.Within(body.Text(x, y, s.style, s.sign)+1, y, c.W()/2-3, paint.Dim, f.Say(s.means))
+	}
+}
+
+// drawKey draws the first signs in one row, for a diagram without a panel beside it.
+func drawKey(f *frame.Frame, row grid.Canvas, signs []legendSign) {
+	x := 3
+	for _, s := range signs {
+		meaning := " " + f.Say(s.means)
+		if x+grid.Width(s.sign+meaning+"  …") > row.W() {
+			row.Text(x, 0, paint.Dim, "…")
+			return
+		}
+		x = row.Text(row.Text(x, 0, paint.Text, s.sign), 0, paint.Dim, meaning) + 2
 	}
 }

@@ -7,6 +7,8 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/eventlook"
+	"raftviz/ui/internal/pane/faultrow"
+	"raftviz/ui/internal/pane/traffic"
 	"raftviz/ui/paint"
 )
 
@@ -50,6 +52,7 @@ func (p *picture) draw() {
 	p.drawLabels()
 	p.drawOpenTracks()
 	p.drawWords()
+	p.drawWalls()
 	selected := p.f.Cursors[frame.SpaceTimePane]
 	if a := p.selectedArrow(selected); a != nil {
 		p.highlight(a)
@@ -163,6 +166,29 @@ func (p *picture) drawBanners() {
 		}
 		words := grid.Clip(p.f.Say(e), p.w-4)
 		p.write((p.w-grid.Width(words))/2-1, y, style, " ", words, " ")
+	}
+}
+
+// drawWalls draws a wall between neighbouring lanes in each row in which the network separates their nodes. Lines and words
+// interrupt it.
+func (p *picture) drawWalls() {
+	var links *view.Links
+	var sides traffic.Sides
+	for r := p.lo; r < p.hi; r++ {
+		v := p.rows[r].after
+		if !faultrow.HasCut(v) {
+			continue
+		}
+		nodes := p.f.Sorted(v.Nodes)
+		if v.Links != links || len(sides) != len(nodes) {
+			links, sides = v.Links, traffic.SidesOf(v.Links, nodes)
+		}
+		for i := 1; i < len(nodes); i++ {
+			isApart := sides[i-1] != sides[i] && sides[i-1] != traffic.NoSide && sides[i] != traffic.NoSide
+			if lane := p.laneOf(nodes[i].ID); isApart && lane > 0 && p.at(p.x[lane]-p.gap/2-1, p.y(r)).empty() {
+				p.put(p.x[lane]-p.gap/2-1, p.y(r), '║', paint.Warn)
+			}
+		}
 	}
 }
 

@@ -111,7 +111,10 @@ func checkUsage(t *rapid.T, p *picture) {
 	used := p.show(grid.New(p.w, p.h).Canvas())
 	for _, s := range legendOf(p.f) {
 		r := []rune(s.sign)[0]
-		want := slices.ContainsFunc(p.cells, func(c cell) bool { return cmp.Or(c.r, lineRunes[c.sides]) == r })
+		want := slices.ContainsFunc(p.cells, func(c cell) bool {
+			isInLabel := c.r < 0 && p.signs[^c.r] == s.sign && (r == '✓' || r == '✗')
+			return isInLabel || cmp.Or(c.r, lineRunes[c.sides]) == r
+		})
 		if used.runes[r] != want {
 			t.Fatalf("the use of %c is %v, want %v", r, !want, want)
 		}
@@ -168,7 +171,7 @@ func checkEnds(t *rapid.T, f *frame.Frame, p *picture) {
 			t.Fatalf("the end of the arrow of #%d is outside of the diagram", a.ID)
 		case a.outcome == delivered && (!arrived[a.ID] || c.r != '▶' && c.r != '◀' || x != p.x[a.to]-a.direction()):
 			t.Fatalf("#%d is drawn as delivered (arrived: %v), and ends with %q in column %d; the lane of its receiver is in column %d", a.ID, arrived[a.ID], c.r, x, p.x[a.to])
-		case a.outcome != delivered && (!lost[a.ID] || c.r != '✗'):
+		case a.outcome != delivered && (!lost[a.ID] || c.r != '╳'):
 			t.Fatalf("#%d is drawn as lost (lost: %v), and ends with %q", a.ID, lost[a.ID], c.r)
 		}
 		if other := tips[[2]int{x, a.end}]; other != 0 {

@@ -3,6 +3,7 @@ package spacetime
 import (
 	"cmp"
 	"math"
+	"unicode/utf8"
 
 	"raftviz/ui/grid"
 )
@@ -32,6 +33,16 @@ type cell struct {
 }
 
 func (c *cell) empty() bool { return c.sides == 0 && c.r == 0 }
+
+// isPlainLine reports whether a cell has only a horizontal line.
+func (c *cell) isPlainLine() bool { return c.r == 0 && c.sides == left|right }
+
+// isLineOrCrossing reports whether a cell has a horizontal line, which a track or a lane may cross.
+func (c *cell) isLineOrCrossing() bool {
+	crossesTrack := c.r == 0 && c.sides == left|right|up|down
+	crossesLane := c.r == '┼' || c.r == '╂' || c.r == '─'
+	return c.isPlainLine() || crossesTrack || crossesLane
+}
 
 // sheet is a drawing on which lines that meet are joined.
 type sheet struct {
@@ -118,6 +129,10 @@ func (s *sheet) show(c grid.Canvas) (used usage) {
 			switch {
 			case cell.r < 0:
 				c.Text(x, y, cell.style, s.signs[^cell.r])
+				if sign := s.signs[^cell.r]; sign == "✗" || sign == "✓" { // the labels of answers have them
+					r, _ := utf8.DecodeRuneInString(sign)
+					used.add(cell, r)
+				}
 			case !cell.empty():
 				r := cmp.Or(cell.r, lineRunes[cell.sides])
 				c.Repeat(x, y, count, cell.style, r)
@@ -145,4 +160,12 @@ func (s *sheet) blank(x, end, y int) bool {
 		}
 	}
 	return true
+}
+
+// countLeadingBlanks returns the number of empty cells at the beginning of a row.
+func (s *sheet) countLeadingBlanks(y int) (count int) {
+	for count < s.w && s.at(count, y).empty() {
+		count++
+	}
+	return count
 }

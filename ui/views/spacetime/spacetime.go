@@ -14,6 +14,7 @@ import (
 
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/faultrow"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
 )
@@ -23,6 +24,7 @@ const (
 	minPanelWidth = 116 // the least width of a pane with a panel beside the diagram
 	panelWidth    = 36
 	panelRows     = 4  // the height of a panel below the diagram
+	minKeyHeight  = 12 // the least height of a diagram that gives rows to the signs and the faults
 	readableLane  = 15 // the least width of a lane whose arrows have room for a label
 )
 
@@ -41,6 +43,17 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 func drawBody(f *frame.Frame, body grid.Canvas) (notes string, colours []paint.Piece) {
 	lanes := len(f.Nodes())
 	body, panel := split(body, lanes, f.Cursors[frame.SpaceTimePane])
+	var keyRow grid.Canvas
+	if hasSpareRows := body.H() >= minKeyHeight && f.Lesson == nil; hasSpareRows { // a lesson has its own row of faults
+		if panel.H() <= panelRows {
+			body, keyRow = takeLastRow(body)
+		}
+		if faultrow.HasCut(f.View()) {
+			var faults grid.Canvas
+			body, faults = takeLastRow(body)
+			faults.Within(3, 0, faults.W()-3, paint.Warn, faultrow.Network(f, "║"))
+		}
+	}
 	rows := body.H() - 1
 	if rows < 1 {
 		return "", nil
@@ -57,8 +70,14 @@ func drawBody(f *frame.Frame, body grid.Canvas) (notes string, colours []paint.P
 	left.draw(p, body)
 	p.fade(body)
 	p.addHitAreas(body, left.width)
-	p.describe(panel, used.signs(f))
+	signs := used.signs(f)
+	p.describe(panel, signs)
+	drawKey(f, keyRow, signs)
 	return p.omissions(), used.colours(f)
+}
+
+func takeLastRow(c grid.Canvas) (rest, row grid.Canvas) {
+	return c.Sub(grid.Rect{W: c.W(), H: c.H() - 1}), c.Row(c.H() - 1)
 }
 
 // omissions says what the diagram leaves out.
@@ -103,8 +122,9 @@ func (p *picture) names(c grid.Canvas) {
 			c.Text(x-1, 0, style, "┏")
 		}
 		x = c.Within(x, 0, p.gap, style, p.f.Node(id))
-		if n := p.nodeBefore(id); n != nil && p.gap >= 5 {
-			c.Text(x+1, 0, paint.TermFilled(n.Term), number(n.Term))
+		if n := p.nodeBefore(id); n != nil {
+			room := min(p.x[i]-2+p.gap, c.W()) - x - 1
+			c.Text(x+1, 0, paint.TermFilled(n.Term), grid.Fit(room, p.f.T("term")+" "+number(n.Term), "t"+number(n.Term), ""))
 		}
 	}
 }

@@ -167,7 +167,11 @@ func fate(f *frame.Frame, o *summary.Operation) paint.Cell {
 	case summary.Refused:
 		return paint.Cell{paint.In(paint.Bad, in.T("✗ refused")), colon, paint.Plain(in.Say(o.Why))}
 	case summary.Overwritten:
-		outcome := paint.CellOf(paint.Bad, "✗ "+in.Say(o.OutcomeIn(f.View())))
+		rival := in.Say(o.OutcomeIn(f.View()))
+		outcome := paint.CellOf(paint.Bad, "✗ "+rival)
+		if o.Fate != summary.Acknowledged {
+			outcome = paint.Cell{paint.In(paint.Bad, in.T("✗ can never be committed")), colon, paint.Plain(rival)}
+		}
 		if clientWaits(f, o) {
 			outcome = append(outcome, paint.Label(in.T("; ")), paint.In(paint.Warn, in.T("its client waits")))
 		}
@@ -201,7 +205,7 @@ func fateAfter204(f *frame.Frame, o *summary.Operation) paint.Cell {
 	case trace.Committed:
 		return paint.Cell{paint.In(paint.Good, "✓ "+f.Say(fate.After204())), paint.In(paint.Term(o.Term), " "+notate.Position(o.Term, o.Index))}
 	case trace.Impossible:
-		return lost(o.OutcomeIn(f.View()))
+		return lost(say.New("it can never be committed; %s", o.OutcomeIn(f.View())))
 	case trace.Gone:
 		return lost(o.ReasonIn(f.View()))
 	}

@@ -259,7 +259,7 @@ func TestAnOverwrittenPutHasNotEndedForItsClient(t *testing.T) {
 	f := frameOf(t, "isolate 1", "put x old via 1", "settle", "campaign 2", "settle")
 	for width, want := range map[int]string{
 		120: "is committed instead; its client waits",
-		50:  "is committed instead its client waits",
+		50:  "can never be committed 3/5 is committed instead; its client waits",
 	} {
 		g := grid.New(width, 12)
 		store.DrawOperations(f, g.Canvas())

@@ -10,6 +10,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 )
 
 // This file names the data that calls move. The names are short, because they travel through the picture.
@@ -57,7 +58,7 @@ func entriesText(f *frame.Frame, es []raftpb.Entry) string {
 	case len(es) == 0:
 		return ""
 	case len(es[0].Data) == 0: // the entry of a new leader
-		return several(number(es[0].Term)+"/"+number(es[0].Index), len(es))
+		return several(notate.Position(es[0].Term, es[0].Index), len(es))
 	}
 	return several(entryText(f, &es[0]), len(es))
 }

@@ -8,6 +8,7 @@ import (
 	"go.etcd.io/etcd/raft/v3"
 
 	"raftviz/cluster/view"
+	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/paint"
 )
 
@@ -200,7 +201,7 @@ func (p *Process) ReadyValues() (values [len(ReadyFields)]string) {
 	return [...]string{hard, snapshot, entriesText(p.f, rd.Entries), messagesText(rd.Messages), entriesText(p.f, rd.CommittedEntries)}
 }
 
-// members lists the voters. Learners follow with a tilde, and the outgoing voters of a joint configuration after &&.
+// members lists the members. If all of them are plain voters, it has only their names.
 func (p *Process) members() string {
 	c := p.publishedConfig()
 	if c == nil {
@@ -209,18 +210,10 @@ func (p *Process) members() string {
 	if len(c.Voters) == 0 || p.Applied == 0 { // raft knows the members of a new cluster before their entries are published
 		return p.f.T("empty")
 	}
-	text := appendIDs(make([]byte, 0, 64), " ", c.Voters)
-	if c.Joint() {
-		text = appendIDs(append(text, " &&"...), " ", c.Outgoing)
+	if !c.Joint() && len(c.Learners) == 0 {
+		return p.f.NodeList(c.Voters, " ")
 	}
-	return string(appendIDs(text, " ~", c.Learners)[1:])
-}
-
-func appendIDs(text []byte, before string, ids []view.NodeID) []byte {
-	for _, id := range ids {
-		text = strconv.AppendUint(append(text, before...), uint64(id), 10)
-	}
-	return text
+	return notate.Of(p.f).Config(c, true).String()
 }
 
 func (p *Process) snapshotFile() string {

@@ -63,10 +63,15 @@ func stopGlyph(e *view.Event) Glyph {
 	if e.StopCause() == view.StoppedByRemoval {
 		return Glyph{10, '▼', paint.Dim}
 	}
-	return Glyph{10, '✗', paint.Bad}
+	return Glyph{10, '▼', paint.Bad}
 }
 
-func stopSign(e *view.Event) string { return string(stopGlyph(e).Rune) }
+func stopSign(e *view.Event) string {
+	if e.StopCause() == view.StoppedByRemoval {
+		return "▼"
+	}
+	return "✗"
+}
 
 func voteGlyph(e *view.Event) Glyph {
 	if e.Peer == e.Node {

@@ -64,19 +64,52 @@ func format(f *frame.Frame, hasWords bool) (pieces []paint.Piece) {
 			}
 		}
 	}
+	for _, cut := range formatCuts(f, sideOf) {
+		add(paint.In(wall.Style, cut))
+	}
+	return pieces
+}
+
+// Network returns the faults of the network without those of the nodes: "partition n1 n2 ║ n3  cut n1→n2".
+func Network(f *frame.Frame, wall string) string {
+	nodes := f.Nodes()
+	sides, sideOf := traffic.SidesOf(f.View().Links, nodes), map[view.NodeID]int{}
+	var groups []string
+	for first, side := range sides {
+		if side == traffic.NoSide || slices.Index(sides, side) < first {
+			continue
+		}
+		var ids []view.NodeID
+		for i, n := range nodes {
+			if sides[i] == side {
+				ids, sideOf[n.ID] = append(ids, n.ID), side
+			}
+		}
+		groups = append(groups, f.NodeList(ids, " "))
+	}
+	faults := formatCuts(f, sideOf)
+	if len(groups) > 1 {
+		faults = slices.Insert(faults, 0, f.T("partition")+" "+strings.Join(groups, " "+wall+" "))
+	}
+	return strings.Join(faults, "  ")
+}
+
+// formatCuts returns the links that are cut within a side.
+func formatCuts(f *frame.Frame, sideOf map[view.NodeID]int) (cuts []string) {
+	links := f.View().Links
 	if links == nil {
-		return pieces
+		return nil
 	}
 	for _, cut := range links.Cut {
 		switch isBothWays := links.Severed(cut.To, cut.From); {
 		case sideOf[cut.From] != sideOf[cut.To]:
 		case !isBothWays:
-			add(paint.In(wall.Style, f.F("cut %v→%v", cut.From, cut.To)))
+			cuts = append(cuts, f.F("cut %v→%v", cut.From, cut.To))
 		case cut.From < cut.To:
-			add(paint.In(wall.Style, f.F("cut %v↔%v", cut.From, cut.To)))
+			cuts = append(cuts, f.F("cut %v↔%v", cut.From, cut.To))
 		}
 	}
-	return pieces
+	return cuts
 }
 
 // formatNode returns the name of a node, and its state unless it only follows. A node at which the lesson points always has its
