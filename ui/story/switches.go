@@ -122,7 +122,7 @@ func tellSwitches(all []configSwitch, after *view.View) (sentences []*say.Text) 
 // isUsedByAll reports whether a configuration is final, and each of its members runs with it.
 func isUsedByAll(c *view.Config, v *view.View) bool {
 	usesOther := func(id view.NodeID) bool { return !hasKnownConfig(v.Node(id)) || !isSameConfig(v.Node(id).Config, c) }
-	return !c.AutoLeave && !slices.ContainsFunc(slices.Concat(c.Voters, c.Outgoing, c.Learners), usesOther)
+	return !c.Joint() && !slices.ContainsFunc(slices.Concat(c.Voters, c.Learners), usesOther)
 }
 
 // committedChange tells by which quorum a leader has committed the change of its switch. It returns nil for other nodes.

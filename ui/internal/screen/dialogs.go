@@ -76,7 +76,11 @@ func (p *pager) key(m *Model, k tea.KeyMsg) {
 // noteCopy shows the result of a copy beside its key.
 func (p *pager) noteCopy(note string) { p.Copied = note }
 
-func (p *pager) click(_ *Model, link int) { p.Open(link) }
+func (p *pager) click(_ *Model, link int) {
+	if p.Open != nil {
+		p.Open(link)
+	}
+}
 
 func (p *pager) wheel(m *Model, by int) { p.Move(p.size(m), by) }
 

@@ -146,9 +146,13 @@ func (p *pane) drawBox(c grid.Canvas, b box) grid.Canvas {
 // column after them.
 func (d *picture) drawBare(b box, y, end int, value string) int {
 	x := d.c.Text(1, y, d.style(b.ways...), b.title) + 1
+	style := valueStyle(value)
+	if b.name == restAPI.name && x+grid.Width(value) > end { // the lane beside it has no column to spare
+		value = strings.TrimPrefix(value, "✗ ")
+	}
 	value = grid.Clip(value, d.raftNodeX-x-2)
 	end = max(end, x+grid.Width(value))
-	d.c.Right(end, y, valueStyle(value), value)
+	d.c.Right(end, y, style, value)
 	d.hit(cells(d.c, 0, y, end), b.name)
 	return end
 }

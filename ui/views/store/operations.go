@@ -80,7 +80,12 @@ func DrawOperations(f *frame.Frame, c grid.Canvas) {
 const outcomeColumn = 4
 
 // shortened returns an outcome whose last piece has only the clauses that fit a width. If none does, the outcome stays whole.
+// A warning behind the reason is more important than the reason.
 func shortened(outcome paint.Cell, width int) paint.Cell {
+	const withWarning = 5 // the state, the reason and the warning, with two separators
+	if len(outcome) == withWarning && paint.Width(outcome) > width {
+		outcome = slices.Delete(outcome, 1, 3)
+	}
 	last := &outcome[len(outcome)-1]
 	room := width - paint.Width(outcome[:len(outcome)-1])
 	if text := clause.First(last.Text, room); grid.Width(text) <= room {

@@ -269,6 +269,15 @@ func TestAnOverwrittenPutHasNotEndedForItsClient(t *testing.T) {
 	}
 }
 
+func TestWithoutAFreeRowTheWaitingClientIsKeptBeforeTheReason(t *testing.T) {
+	f := frameOf(t, "isolate 1", "put x old via 1", "put y old via 1", "put z old via 1", "settle", "campaign 2", "settle")
+	g := grid.New(80, 5)
+	store.DrawOperations(f, g.Canvas())
+	if got := g.Render(grid.Plain()); !strings.Contains(got, "can never be committed; its client waits") {
+		t.Errorf("the outcome is cut:\n%s", got)
+	}
+}
+
 func TestAReasonIsWholeAtEachWidthIfThereAreFreeRows(t *testing.T) {
 	f := frameOf(t, "isolate 2", "put x 1 via 2", "settle")
 	want := say.English(f.Summary.Operations[0].Why)

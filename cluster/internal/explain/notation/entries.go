@@ -145,12 +145,16 @@ func (s *summary) withSome(width int) ladder {
 	}
 }
 
-// nameSome lists some membership changes, and then the entries at some places, of which the newest is first.
+// nameSome lists some membership changes and the entries at some places, in the order of the log. places has the newest first.
 func (s *summary) nameSome(changes []change, places []int) Text {
-	texts := say.Each(changes, func(c change) Text { return s.writeChange(c, true) })
+	var texts []Text
 	for _, i := range slices.Backward(places) {
+		for ; len(changes) > 0 && changes[0].first.Index < s.at(i).Index; changes = changes[1:] {
+			texts = append(texts, s.writeChange(changes[0], true))
+		}
 		texts = append(texts, s.Content(s.at(i), usualDataWidth))
 	}
+	texts = append(texts, say.Each(changes, func(c change) Text { return s.writeChange(c, true) })...)
 	return join(", ", texts...)
 }
 

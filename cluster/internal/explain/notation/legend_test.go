@@ -94,9 +94,9 @@ func TestLegendOfEntries(t *testing.T) {
 		}},
 		"a change among puts": {entriesFrom(2, 5, "a=1 b=2 c=3 -1 d=4 e=5 f=6"), nil, []string{
 			"2/5 a=1, 2/6 b=2, 2/7 c=3, 2/8 remove n1, 2/9 d=4, 2/10 e=5, 2/11 f=6",
-			"2/5…2/11 with remove n1, a=1, b=2, c=3, d=4, e=5, f=6",
-			"2/5…2/11 with remove n1, b=2, c=3, d=4, e=5, f=6",
-			"2/5…2/11 with remove n1, c=3, d=4, e=5, f=6",
+			"2/5…2/11 with a=1, b=2, c=3, remove n1, d=4, e=5, f=6",
+			"2/5…2/11 with b=2, c=3, remove n1, d=4, e=5, f=6",
+			"2/5…2/11 with c=3, remove n1, d=4, e=5, f=6",
 			"2/5…2/11 with remove n1, d=4, e=5, f=6",
 			"2/5…2/11 with remove n1, e=5, f=6",
 			"2/5…2/11 with remove n1, f=6",
@@ -123,7 +123,7 @@ func TestLegendOfEntries(t *testing.T) {
 		"the first members and a change": {entriesFrom(1, 1, "+1 +2 +3 no-op x=1 ~4"), nil, []string{
 			"1/1…1/3 add n1 n2 n3, 1/4 no-op, 1/5 x=1, 1/6 add learner n4",
 			"1/1…1/3 add n1 n2 n3, 1/4 no-op, 1/5 x=1, 1/6 learner n4",
-			"1/1…1/6 with learner n4, x=1",
+			"1/1…1/6 with x=1, learner n4",
 			"1/1…1/6 with learner n4",
 			"learner n4 …",
 			"change …",

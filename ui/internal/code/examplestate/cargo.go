@@ -7,10 +7,10 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/pane/notate"
 )
 
 // This file names the data that calls move. The names are short, because they travel through the picture.
@@ -58,7 +58,7 @@ func entriesText(f *frame.Frame, es []raftpb.Entry) string {
 	case len(es) == 0:
 		return ""
 	case len(es[0].Data) == 0: // the entry of a new leader
-		return several(notate.Position(es[0].Term, es[0].Index), len(es))
+		return several(cluster.Notation{}.Position(es[0].Term, es[0].Index), len(es))
 	}
 	return several(entryText(f, &es[0]), len(es))
 }

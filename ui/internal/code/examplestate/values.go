@@ -7,8 +7,8 @@ import (
 
 	"go.etcd.io/etcd/raft/v3"
 
+	"raftviz/cluster"
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/paint"
 )
 
@@ -213,7 +213,7 @@ func (p *Process) members() string {
 	if !c.Joint() && len(c.Learners) == 0 {
 		return p.f.NodeList(c.Voters, " ")
 	}
-	return notate.Of(p.f).Config(c, true).String()
+	return cluster.Notation{Say: p.f.Say}.Config(c, true).String()
 }
 
 func (p *Process) snapshotFile() string {

@@ -47,7 +47,9 @@ func (r *ruler) drawLegend(c grid.Canvas) {
 		short = r.T("its node knows of the commit")
 	}
 	forms := []string{long + spelled, short + spelled, short + terse, short}
-	if r.hasNumbers() && !r.Unknown().Has(view.FactTimers) && r.plan.Boxes[0].W >= wordedBox {
+	const boxWithWord = len("| timer 10 of 20 |")
+	hasTimerSign := r.plan.Boxes[0].W >= wordedBox && r.plan.Boxes[0].W < boxWithWord
+	if r.hasNumbers() && !r.Unknown().Has(view.FactTimers) && hasTimerSign {
 		timer := "  " + timerSign + " " + r.T("timer")
 		forms = []string{short + spelled + timer, short + terse + timer, short + timer, short}
 	} else if r.hasLevels() {
