@@ -6,6 +6,7 @@ import (
 
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/lang"
+	"raftviz/walkthrough"
 )
 
 func TestAWorksheetDoesNotExplainItsQuestion(t *testing.T) {
@@ -18,6 +19,19 @@ func TestAWorksheetDoesNotExplainItsQuestion(t *testing.T) {
 		}
 		if explains := strings.Contains(pictures[0], "§5.4.1"); explains != answers {
 			t.Errorf("with answers = %t, the picture has the rule of votes: %t", answers, explains)
+		}
+	}
+}
+
+func TestAWorksheetLeavesTheReadyOfAPracticeQuestionOpen(t *testing.T) {
+	p := Picture{Width: 100, Height: 30, Appearance: screen.Appearance{Language: lang.English}}
+	pictures, _, err := p.drawLesson(walkthrough.OwnLesson("en", "practice-replication"), false, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, picture := range pictures[1:] {
+		if strings.Contains(picture, "nothing") || !strings.Contains(picture, "CommittedEntries?") {
+			t.Errorf("step %d does not ask for the fields of the Ready", i+2)
 		}
 	}
 }

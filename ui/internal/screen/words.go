@@ -52,7 +52,7 @@ func learnWords() []PromptWord {
 	return []PromptWord{
 		{Name: "walk", guessed: "walkthrough lesson lessons course tutorial learn tour task tasks exercises slides lecture present classroom teach",
 			Usage: "[NAME|FILE|DIR]", About: "take a lesson of the course", Run: runWalk, complete: func(m *Model) []string { return m.lessons.Names(m.Language) }},
-		{Name: "quiz", guessed: "practice practise predict", About: "practise: predict the next Ready of a node", Run: withoutArguments(openQuiz)},
+		{Name: "quiz", guessed: "practice practise predict", Usage: "[TOPIC]", About: "practise: predict the next Ready of a node", Run: openQuiz},
 		{Name: examplesWord, guessed: "example demo demos scenario scenarios",
 			Usage: "[NAME]", About: "short examples of what can happen", Run: runExample, complete: func(*Model) []string { return exampleNames() }},
 	}
@@ -123,8 +123,10 @@ func runWalk(m *Model, args []string) {
 	m.lessons.Open(m, script.WithHome(args[0]), whyNoFiles(m) == "")
 }
 
-// openQuiz opens the next practice lesson.
-func openQuiz(m *Model) { m.lessons.Open(m, "quiz", false) }
+// openQuiz opens the practice lesson whose title has the words, or else the next one.
+func openQuiz(m *Model, words []string) {
+	m.lessons.Open(m, strings.Join(append([]string{"practice"}, words...), " "), false)
+}
 
 // OpenCourse opens the list of the lessons.
 func (m *Model) OpenCourse() { m.lessons.OpenList(m) }

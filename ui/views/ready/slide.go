@@ -9,6 +9,7 @@ import (
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/code/nodecode"
 	"raftviz/ui/internal/pane/nodestate"
+	"raftviz/ui/paint"
 	"raftviz/walkthrough"
 )
 
@@ -68,7 +69,12 @@ func (v *readyView) wouldMislead() bool {
 
 // isAskedFor reports whether the reader is to predict the Ready that the box will show.
 func (v *readyView) isAskedFor() bool {
-	return v.rd == nil && nodestate.AwaitsAnswer(v.Frame) && nodestate.AsksForReady(v.Frame)
+	return v.rd == nil && nodestate.AwaitsAnswer(v.Frame) && v.Lesson.AsksForReady
+}
+
+// drawAskedFields names the fields of a Ready that the reader is to predict. A low box has no row for each of them.
+func drawAskedFields(c grid.Canvas) {
+	paint.WriteWrapped(c, 3, 0, paint.Dim, "SoftState? HardState? Entries? Messages? CommittedEntries? Snapshot?")
 }
 
 // callsOfStages has the stages whose calls in the loop have other names. None is longer than the name of its stage.

@@ -5,14 +5,12 @@ package nodestate
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
-	"raftviz/walkthrough"
 )
 
 // Node is a node at the shown step.
@@ -35,15 +33,6 @@ func Of(f *frame.Frame, n *view.Node) Node {
 // ShowsChanges reports whether the screen highlights what the shown step or tick has changed.
 func ShowsChanges(f *frame.Frame) bool {
 	return f.Before() != nil && !(f.Live && f.Playing) && !AwaitsAnswer(f)
-}
-
-// AsksForReady reports whether a lesson has the ring with numbers, and a question that a Ready decides.
-func AsksForReady(f *frame.Frame) bool {
-	if f.Lesson == nil || f.Lesson.Step == nil || f.Lesson.Step.Question == nil || !f.LessonDetail.HasNumbers() {
-		return false
-	}
-	readsReady := func(o walkthrough.Option) bool { return strings.Contains(o.Right, "ready(") }
-	return slices.ContainsFunc(f.Lesson.Step.Question.Options, readsReady)
 }
 
 // AwaitsAnswer reports whether a lesson asks a question now. A highlighted change could point at its answer.

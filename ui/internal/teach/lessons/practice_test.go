@@ -30,6 +30,8 @@ func TestTheEndNamesTheLessonForEachMiss(t *testing.T) {
 	if n := strings.Count(s.M.View(), ":walk"); n != 2 {
 		t.Errorf("the end names %d lessons, want 2:\n%s", n, s.M.View())
 	}
+	s.Press("L")
+	s.Shows("✗  3  Q", "✓  4  Q")
 }
 
 func TestTheLessonReadyAndTheHelpLeadToThePractice(t *testing.T) {
@@ -40,6 +42,8 @@ func TestTheLessonReadyAndTheHelpLeadToThePractice(t *testing.T) {
 	s.Shows("quiz")
 	s.Press("esc", "q", ":quiz", "enter")
 	s.Shows("Predict the next Ready", "Practice: elections")
+	s.Press(":quiz members", "enter")
+	s.Shows("1 of 11: Predict the next Ready")
 }
 
 // The box is empty while the question is open. With the answer, it has the Ready that decides, or says that there is none.
@@ -49,14 +53,14 @@ func TestThePracticeShowsItsFactsAndThenTheReady(t *testing.T) {
 		step         int
 		facts, ready []string
 	}{
-		{"practice-elections", 2, []string{"9 of 14"}, []string{"no Ready"}},
+		{"practice-elections", 6, []string{"9 of 14"}, []string{"no Ready"}},
 		{"practice-elections", 13, []string{"n2   [1-2][2/3 no-op]"}, []string{"MsgVoteResp → n1 ✗ rejected"}},
-		{"practice-replication", 10, []string{"[2/3][2/4][2/5]"}, []string{"3/4, replaces 2/4…2/5"}},
+		{"practice-replication", 11, []string{"[2/3][2/4][2/5]"}, []string{"3/4, replaces 2/4…2/5"}},
 		{"practice-replication", 12, []string{"[2/4][3/5]"}, []string{"[2/4][3/5]", "MsgApp → n2 with 3/5"}},
 	} {
 		s := openInCourse(t, tt.lesson)
 		s.Send(func() { s.lesson().walkTo(s.M, lessonstate.Position{Step: tt.step - 1}) })
-		s.Shows(append(tt.facts, " · ? ─", "HardState        ?")...)
+		s.Shows(append(tt.facts, " · ? ─", "CommittedEntries? Snapshot?")...)
 		s.Press("1", " ")
 		s.Shows(append(tt.ready, "Ready?")...)
 	}

@@ -96,7 +96,9 @@ func (l *lessonMode) stepItems(m *screen.Model) []screen.Item {
 	items := make([]screen.Item, len(w.Lesson.Steps))
 	for i, s := range w.Lesson.Steps {
 		sign := "  "
-		if w.Passed(i) {
+		if w.IsMissed(i) {
+			sign = "✗ "
+		} else if w.Passed(i) {
 			sign = "✓ "
 		}
 		items[i] = screen.Item{

@@ -28,13 +28,18 @@ func (w *Walk) recommend(in lang.Language) (rows []string) {
 	return rows
 }
 
+// IsMissed reports whether the question of a step has run, and the reader has chosen a wrong option.
+func (w *Walk) IsMissed(step int) bool {
+	chosen := w.Answers[step]
+	return step < len(w.Done) && chosen != 0 && chosen != w.Done[step].Right+1
+}
+
 // findMisses returns the lessons that the wrongly answered questions name, and for each the numbers of these steps.
 func (w *Walk) findMisses() (names []string, steps map[string][]string) {
 	steps = map[string][]string{}
-	for i, result := range w.Done {
-		q, chosen := w.Lesson.Steps[i].Question, w.Answers[i]
-		isWrong := result.Right >= 0 && chosen != 0 && chosen != result.Right+1
-		if !isWrong || q.Review == "" {
+	for i := range w.Done {
+		q := w.Lesson.Steps[i].Question
+		if !w.IsMissed(i) || q.Review == "" {
 			continue
 		}
 		if steps[q.Review] == nil {
