@@ -46,6 +46,9 @@ const (
 	maxWidth     = 170 // wider columns would only be harder to read
 )
 
+// shortRangeWidth is the width of "1/1…1/5". A narrower cell has only a cut sign for several entries.
+const shortRangeWidth = 7
+
 // column is the place of a column. Its width is 0 if the table does not have it.
 type column struct{ x, width int }
 
@@ -81,7 +84,11 @@ func (t *table) placeColumns(width int, lines []line) (columns [columnCount]colu
 	wanted -= widths[snapshotColumn]
 	for i := first; i < snapshotColumn; i++ {
 		room := end - x - snapshot - (snapshotColumn - i)
-		place(i, max(room*widths[i]/wanted, 1))
+		least := 1
+		if i == entriesColumn && room >= 3*shortRangeWidth { // the two columns after it keep as much
+			least = shortRangeWidth
+		}
+		place(i, max(room*widths[i]/wanted, least))
 		wanted -= widths[i]
 	}
 	place(snapshotColumn, snapshot)

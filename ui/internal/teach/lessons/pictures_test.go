@@ -13,6 +13,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/teach/lessonstate"
 	"raftviz/ui/lang"
@@ -188,8 +189,15 @@ func (s *lessonScreen) checkNothingPointsAtTheAnswer() {
 	f := s.M.Frame()
 	f.Lesson.Marks = nil
 	g := scene.Draw(f, frame.FullWidth, frame.FullHeight)
+	picture := g.Canvas().Sub(s.M.Layout().Panes[frame.NodesPane])
+	plan, _ := ringlayout.Fit(s.M.Layout().Ring)
+	for _, box := range plan.Boxes {
+		if box.H == 1 { // it always has a shade in place of a border
+			picture.Sub(box).Clear()
+		}
+	}
 	isHighlighted := false
-	g.Canvas().Sub(s.M.Layout().Panes[frame.NodesPane]).Restyle(func(style grid.Style) grid.Style {
+	picture.Restyle(func(style grid.Style) grid.Style {
 		isHighlighted = isHighlighted || style&grid.Highlight != 0
 		return style
 	})
