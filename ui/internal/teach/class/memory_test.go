@@ -276,17 +276,20 @@ func TestOnlyWorkThatHasNotGrownIsHalvedAtTheNextRestore(t *testing.T) {
 	}
 }
 
-// The commands do not wait for the guard here, so it must stop them by itself. Go does not collect by itself either, as
-// with a heap that has not yet doubled. So the guard learns of the excess only if it forces a collection.
+// Go does not collect by itself here, as with a heap that has not yet doubled. So the guard learns of the excess only if it
+// forces a collection. The commands wait for that only far above the limit, because a busy machine can delay the guard.
 func TestTheLiveHeapStaysBelowThreeTimesTheLimit(t *testing.T) {
 	h := NewHall(1)
 	s := seatStudent(t, h)
 	limit := guard(t, h)
 	defer debug.SetGCPercent(debug.SetGCPercent(-1))
-	collections := readMetric("/gc/cycles/total:gc-cycles")
 	s.run(slices.Concat(withLeader, []string{"crash 1"})...)
-	for !s.run("fill 110000") {
-		if readMetric("/memory/classes/heap/objects:bytes") <= 3*limit {
+	for {
+		collections := readMetric("/gc/cycles/total:gc-cycles")
+		if s.run("fill 110000") {
+			break
+		}
+		if readMetric("/memory/classes/heap/objects:bytes") <= 2*limit {
 			continue
 		}
 		for deadline := time.Now().Add(screentest.WaitLimit); readMetric("/gc/cycles/total:gc-cycles") == collections; time.Sleep(time.Millisecond) {

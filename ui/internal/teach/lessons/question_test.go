@@ -13,10 +13,10 @@ import (
 
 // This file tests that a question stands alone: the screen has what decides it, and nothing that answers it.
 
-// visitQuestions shows each open question of some lessons of the course.
-func visitQuestions(t *testing.T, open func(*testing.T, *walkthrough.Lesson) *lessonScreen, visit func(*lessonScreen, *walkthrough.Step)) {
+// visitQuestions shows each open question of the course, or else of two of its lessons.
+func visitQuestions(t *testing.T, isWhole bool, open func(*testing.T, *walkthrough.Lesson) *lessonScreen, visit func(*lessonScreen, *walkthrough.Step)) {
 	for _, l := range walkthrough.Own("en").All() {
-		if !labtest.Long() && l.Name != "replication" && l.Name != "minority" {
+		if !isWhole && l.Name != "replication" && l.Name != "minority" {
 			continue
 		}
 		t.Run(l.Name, func(t *testing.T) {
@@ -66,9 +66,9 @@ func TestAQuestionHasItsPremiseAndStaysWithItsAnswer(t *testing.T) {
 			s.Press(" ")
 		}
 	}
-	t.Run("reader", func(t *testing.T) { visitQuestions(t, readAt(80, 24), check) })
+	t.Run("reader", func(t *testing.T) { visitQuestions(t, labtest.Long(), readAt(80, 24), check) })
 	t.Run("slide", func(t *testing.T) {
-		visitQuestions(t, func(t *testing.T, l *walkthrough.Lesson) *lessonScreen { return present(t, 80, 24, l) }, check)
+		visitQuestions(t, labtest.Long(), func(t *testing.T, l *walkthrough.Lesson) *lessonScreen { return present(t, 80, 24, l) }, check)
 	})
 }
 
@@ -78,7 +78,7 @@ var verdict = regexp.MustCompile(`needs \d|held back|conflict|majority +has|to c
 
 func TestNoViewAnswersAnOpenQuestion(t *testing.T) {
 	t.Parallel()
-	visitQuestions(t, readAt(200, 55), func(s *lessonScreen, step *walkthrough.Step) {
+	visitQuestions(t, labtest.Long(), readAt(200, 55), func(s *lessonScreen, step *walkthrough.Step) {
 		isAboutReady := s.M.Frame().MarksKind(frame.ReadyField) || s.M.Frame().MarksKind(frame.Stage)
 		const views = 9
 		for range views {
