@@ -36,6 +36,13 @@ func TestEnterOpensARowOfAReadyAndEscReturnsToIt(t *testing.T) {
 	s.hides("═")
 }
 
+func TestAClickOpensARowOfAReady(t *testing.T) {
+	t.Parallel()
+	s := inspectTwoPuts(t, 80, 24)
+	s.Click("#16 MsgApp")
+	s.Shows("#16 MsgApp n1 → n3", "logTerm")
+}
+
 func TestTheCursorOfALongReadyStaysVisible(t *testing.T) {
 	t.Parallel()
 	s := open(t, 80, 24, labtest.Lines("cluster nodes=9 seed=1; settle; campaign 1; settle; put a 1; put b 2; put c 3; ready 1")...)

@@ -56,6 +56,15 @@ func TestTheCaptionsTellEachMomentOfAJointChange(t *testing.T) {
 	}
 }
 
+func TestAJointConfigurationIsNotTheEndOfAChange(t *testing.T) {
+	t.Parallel()
+	s := openLed(t, "")
+	s.Do("change +4 -1 explicit")
+	if captions := s.captionsOf(".", 3); !strings.Contains(captions, "joint") || strings.Contains(captions, "All members") {
+		t.Errorf("the captions are %s", captions)
+	}
+}
+
 func TestTheCaptionGivesTheReasonForWhatIsIgnored(t *testing.T) {
 	t.Parallel()
 	const reused = "remove 1; settle; add 1 again; settle; wipe 1; restart 1"
