@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster/script"
 	"raftviz/ui/frame"
 	"raftviz/ui/glossary"
+	"raftviz/ui/internal/teach/lessonstate"
 	"raftviz/ui/lang"
 	"raftviz/walkthrough"
 )
@@ -25,6 +26,7 @@ func Faults(l *walkthrough.Lesson) []error {
 		fault := func(err error) { all = append(all, &script.Error{Name: l.File, Line: s.Line, Err: err}) }
 		shown := &frame.Lesson{Step: s, Chosen: -1, Right: -1} // without explanations of terms
 		shown.Task.Buttons = []frame.Hint{{}}                  // they take one row
+		shown.HasRoomForQuestion = lessonstate.IsOfCourse(l)
 		if rows := rowsAbove(l, shown); rows > roomAbove {
 			fault(say.Errorf("the step has %d rows on a screen of %dx%d; %d fit", rows, frame.FullWidth, frame.FullHeight, roomAbove))
 		}

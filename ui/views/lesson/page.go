@@ -56,7 +56,7 @@ func text(in lang.Language, l *frame.Lesson, columns int, beside bool) *page {
 		p.whole()
 	case l.Ran:
 		p.afterRun()
-		p.keepPremise()
+		p.keepQuestion()
 	default:
 		p.beforeRun()
 	}
@@ -96,9 +96,6 @@ func (p *page) afterRun() {
 	if p.Step.Question == nil && len(p.Step.After) == 0 {
 		p.blocks(p.Step.Before, paint.Text)
 	}
-	if q := p.Step.Question; q != nil {
-		p.wrap("? ", p.pieces(q.Text, paint.Text)...)
-	}
 	p.answer()
 	p.votes()
 	p.blocks(p.Step.After, paint.Text)
@@ -106,16 +103,22 @@ func (p *page) afterRun() {
 	p.terms(p.Terms.After)
 }
 
-// keepPremise puts the text before a question above its answer, if that takes no row from the picture.
-func (p *page) keepPremise() {
+// keepQuestion puts a question and then its premise above the answer, as far as they take no row from the picture.
+func (p *page) keepQuestion() {
 	if p.Step.Question == nil {
 		return
 	}
 	open := page{Language: p.Language, Lesson: p.Lesson, width: p.width}
-	premise := open
+	question, premise := open, open
 	open.beforeRun()
+	question.wrap("? ", p.pieces(p.Step.Question.Text, paint.Text)...)
 	premise.blocks(p.Step.Before, paint.Dim)
-	if len(premise.rows)+len(p.rows) <= len(open.rows) {
+	fits := func(part page) bool { return len(part.rows)+len(p.rows) <= len(open.rows) }
+	if !fits(question) && !p.HasRoomForQuestion {
+		return
+	}
+	p.rows = append(question.rows, p.rows...)
+	if fits(premise) {
 		p.rows = append(premise.rows, p.rows...)
 	}
 }

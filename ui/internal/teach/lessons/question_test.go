@@ -72,6 +72,17 @@ func TestAQuestionHasItsPremiseAndStaysWithItsAnswer(t *testing.T) {
 	})
 }
 
+func TestTheQuestionOfAUsersLessonTakesNoRowFromThePicture(t *testing.T) {
+	const head = "+++\ntitle = 'A'\nlang = 'en'\nminutes = 1\n+++\n## A\n~~~question ordered\nWhich one?\n- [x] one\n- two\n~~~\n~~~raft commands=fold\nsettle\n~~~\n"
+	for after, stays := range map[string]bool{"Short.": true, "One.\n\nTwo.": false} {
+		s := openLesson(t, 80, 24, head+after)
+		s.Press("1", " ")
+		if got := strings.Contains(s.M.View(), "Which one?"); got != stays {
+			s.failf("above %q, the question stays: %t", after, got)
+		}
+	}
+}
+
 // verdict matches what the views conclude from the values of a cluster.
 var verdict = regexp.MustCompile(`needs \d|held back|conflict|majority +has|to commit|paused until|a restart recovers|` +
 	`■ quorum|not known to|This code would|raftexample would`)

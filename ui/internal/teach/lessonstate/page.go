@@ -94,7 +94,7 @@ func (w *Walk) Shown(in lang.Language, away bool) *frame.Lesson {
 		Title: w.Lesson.Title, Number: w.Step + 1, Steps: len(w.Lesson.Steps), Step: w.Current(),
 		Ran: w.ShowsResult(), Chosen: w.Answers[w.Step] - 1, Right: -1, Away: away, Scroll: w.Scroll,
 		Presented: w.Presents != nil || w.FollowsSlides && !away, Click: w.Click, HasClass: w.HasClass,
-		HidesText: w.HidesText, Since: w.Since(),
+		HidesText: w.HidesText, Since: w.Since(), HasRoomForQuestion: IsOfCourse(w.Lesson),
 	}
 	if w.Pending {
 		l.Click = LastClick
