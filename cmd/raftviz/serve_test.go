@@ -231,7 +231,7 @@ func startServer(t *testing.T, dir string, args ...string) (teacher *classTermin
 func startClass(t *testing.T, dir string) (teacher *classTerminal, address string, kill func()) {
 	teacher, kill = startServer(t, dir, "--keys", filepath.Join(dir, "class.pub"), "--hand-in", filepath.Join(dir, "homework"), classLesson)
 	port := teacher.press("", `ssh -p (\d+) `)[1]
-	teacher.press("", "space next")
+	teacher.press("", "space run")
 	teacher.press("L", "Summary")
 	teacher.press("\x1b[B\r", "I hint")
 	return teacher, "127.0.0.1:" + port, kill

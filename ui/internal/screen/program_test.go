@@ -222,7 +222,7 @@ func saysWhatIsUnknown(s *screen) {
 func inspectsNoLabels(s *screen) {
 	s.Do("put x 1", "settle")
 	s.Press("3", "end", "enter")
-	s.Shows("2/5 put x=1 of")
+	s.Shows("2/5 x=1 of")
 	s.Lacks("hex")
 }
 
