@@ -45,10 +45,11 @@ func rowIf(isWanted bool) int {
 
 // hidesFaults reports whether a lesson has a fault or a marked node that no pane is certain to show.
 func (l *Layout) hidesFaults(s *Screen) bool {
-	if l.IsSmall || l.Ring.Nodes > 0 {
+	marksRole := s.Slide.MarksNode && s.Page == DiskPage
+	if l.IsSmall && !marksRole || l.Ring.Nodes > 0 {
 		return false
 	}
-	needsRoles := s.Slide.HasCrash || s.Slide.MarksNode && s.Page == DiskPage
+	needsRoles := s.Slide.HasCrash || marksRole
 	return s.Slide.HasCut || needsRoles && l.Panes[NodesPane].Empty()
 }
 

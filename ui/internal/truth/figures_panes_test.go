@@ -220,7 +220,7 @@ func messageFigures() []figure {
 		of(frame.FieldsPane, `#(\d+) (Msg\w+) → (n\d) `, func(m *view.Message) any { return spaced(m.ID, m.Type, m.To) }),
 		of(frame.SpaceTimePane, `^(◀)|(▶) $`, func(m *view.Message) any { return either(m.To < m.From, "◀", "▶") }),
 		of(frame.SpaceTimePane, `App \S+ (?:\S+ )?after (\d+)/(\d+)[ ,]`, func(m *view.Message) any { return spaced(m.LogTerm, m.Index) }),
-		{frame.SpaceTimePane, frame.Message, `─ (\d+)/(\d+)[ …]`, func(s *sighting) any {
+		{frame.SpaceTimePane, frame.Message, `App (\d+)/(\d+)[ …]`, func(s *sighting) any {
 			first := s.message().Entries[0]
 			return spaced(first.Term, first.Index)
 		}},

@@ -99,11 +99,11 @@ func (s *statement) hasWorked(id view.NodeID) bool {
 	})
 }
 
-// showsField reports whether the box of raftNode has a field with a value. A long value is in the next row, at
+// showsField reports whether the box of raftNode has a field with a value. A long value is in the next rows, at
 // the right edge.
 func (s *statement) showsField(name string, value any) bool {
-	text := regexp.QuoteMeta(fmt.Sprint(value))
-	return regexp.MustCompile(`│ ` + name + `( +` + text + `[ │]| +│.*\n.*│ +` + text + ` │)`).MatchString(strings.Join(s.rowsWith(""), "\n"))
+	text := strings.ReplaceAll(regexp.QuoteMeta(fmt.Sprint(value)), " ", `(?: | ?│.*\n.*│ +)`)
+	return regexp.MustCompile(`│ ` + name + `( +` + text + `[ │]| +│.*\n.*│ +` + text + ` ?│)`).MatchString(strings.Join(s.rowsWith(""), "\n"))
 }
 
 // showsStore reports whether the box of the store has the first key and its value, if there are few and they are short.

@@ -96,7 +96,7 @@ func memberRowChecks() checks {
 		return inRow(func(s *statement, on *view.Node) bool {
 			for i := on.Applied + 1; i <= on.Log.Last(); i++ {
 				if e := on.Log.Entry(i); e != nil && e.Term > 1 && isConfChange(*e) {
-					return s.pane().f.EntryText(e) == s.text(0) && (i <= on.Commit || s.wasCommitted(e.Term, i)) == committed
+					return describes(s.text(0), e) && (i <= on.Commit || s.wasCommitted(e.Term, i)) == committed
 				}
 			}
 			return false

@@ -212,7 +212,8 @@ func removesItself(s *statement) bool {
 
 // namesSubject reports whether the first argument is the entry of an event.
 func namesSubject(s *statement, _ *view.Step, e *view.Event) bool {
-	return s.text(0) == view.SayEntry(e.Subject.(*raftpb.Entry)).String()
+	entry := e.Subject.(*raftpb.Entry)
+	return s.text(0) == positionOfEntry(entry)+" "+spellChange(entry)
 }
 
 func stagePastChecks() checks {

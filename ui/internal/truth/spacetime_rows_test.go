@@ -84,6 +84,15 @@ func (s *statement) lastStepBefore(first, next int, isPresent bool) int {
 	return next - 1
 }
 
+// isInCommand reports whether a column is within the command at the left of a row. A gap ends that.
+func (r diagramRow) isInCommand(column int) bool {
+	if column < r.commandColumn {
+		return false
+	}
+	before := string([]rune(r.text)[r.commandColumn:column])
+	return !strings.HasPrefix(before, " ") && !strings.Contains(before, "  ")
+}
+
 // lanesBeside returns, for each place in which the row has words as those of a mark, the nodes left and right of it.
 func (r diagramRow) lanesBeside(words string) (places [][]view.NodeID) {
 	if !strings.Contains(r.text, words) {
@@ -93,7 +102,7 @@ func (r diagramRow) lanesBeside(words string) (places [][]view.NodeID) {
 	pattern := regexp.MustCompile(`(?:` + edge + `) ?(` + regexp.QuoteMeta(words) + `)(?: ?$| ?(?:` + edge + `))`)
 	for _, at := range pattern.FindAllStringSubmatchIndex(r.text, -1) {
 		column := grid.Width(r.text[:at[2]])
-		isInCommand := column == r.commandColumn || strings.HasSuffix(r.text[:at[2]], "-") // as in send-snapshot
+		isInCommand := r.isInCommand(column) || strings.HasSuffix(r.text[:at[2]], "-") // as in send-snapshot
 		if isInCommand {
 			continue
 		}

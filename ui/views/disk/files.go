@@ -16,6 +16,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/memo"
 	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
@@ -81,13 +82,19 @@ func drawOthers(f *frame.Frame, c grid.Canvas) {
 		paint.Column{Title: f.T("commit"), Width: numberWidth}, paint.Column{Title: f.T("log up to"), Width: numberWidth},
 		paint.Column{Title: f.T("snapshot")})
 	t.Head(c.Row(y))
+	type key struct{ node *view.Node }
 	for i, n := range others {
-		cells := []paint.Cell{paint.CellOf(paint.Strong, f.Node(n.ID))}
-		for _, value := range []any{n.Disk.Term, f.Node(n.Disk.Vote), n.Disk.Commit, n.Disk.Last, n.Disk.Snapshot} {
-			cells = append(cells, paint.CellOf(paint.Text, fmt.Sprint(value)))
-		}
-		t.Row(c.Row(y+1+i), cells...)
+		t.Row(c.Row(y+1+i), memo.Get(f.Memo, key{n}, func() []paint.Cell { return formatSaved(f, n) })...)
 	}
+}
+
+// formatSaved returns the row of a node in the table of drawOthers.
+func formatSaved(f *frame.Frame, n *view.Node) []paint.Cell {
+	cells := []paint.Cell{paint.CellOf(paint.Strong, f.Node(n.ID))}
+	for _, value := range []any{n.Disk.Term, f.Node(n.Disk.Vote), n.Disk.Commit, n.Disk.Last, n.Disk.Snapshot} {
+		cells = append(cells, paint.CellOf(paint.Text, fmt.Sprint(value)))
+	}
+	return cells
 }
 
 // asOf returns a text with the step that the files are from. While the cluster plays, it can differ from the shown one. A
@@ -310,7 +317,12 @@ func (t *files) record(c grid.Canvas, i int) {
 	if !t.narrow {
 		room += bytesWidth - len(bytes)
 	}
-	content := t.formatContent(r, row, room)
+	type key struct {
+		listing *disk.Listing
+		row     view.Span
+		room    int
+	}
+	content := memo.Get(t.f.Memo, key{t.l, row, room}, func() string { return t.formatContent(r, row, room) })
 	if grid.WidthUpTo(content, room) > room {
 		t.cut.Add(paint.In(paint.Faint, fmt.Sprint("#", i+1)), content)
 	}

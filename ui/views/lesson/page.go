@@ -114,7 +114,8 @@ func (p *page) keepQuestion() {
 	question.wrap("? ", p.pieces(p.Step.Question.Text, paint.Text)...)
 	premise.blocks(p.Step.Before, paint.Dim)
 	fits := func(part page) bool { return len(part.rows)+len(p.rows) <= len(open.rows) }
-	if !fits(question) && !p.HasRoomForQuestion {
+	isPhone := p.width+2*margin < frame.FullWidth
+	if hasRoom := p.HasRoomForQuestion && !isPhone; !fits(question) && !hasRoom {
 		return
 	}
 	p.rows = append(question.rows, p.rows...)

@@ -11,6 +11,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/logconflict"
+	"raftviz/ui/internal/pane/memo"
 	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
@@ -52,7 +53,8 @@ func configRows(f *frame.Frame, width int) (rows []row) {
 	var text []paint.Piece
 	for _, n := range f.Nodes() {
 		if !shareConfig(n, last) {
-			text, last = appliedConfig(f.Language, n, lead), n
+			type key struct{ node, lead *view.Node }
+			text, last = memo.Get(f.Memo, key{n, lead}, func() []paint.Piece { return appliedConfig(f.Language, n, lead) }), n
 		}
 		i := slices.IndexFunc(groups, func(g group) bool { return slices.Equal(g.text, text) })
 		if i < 0 {
