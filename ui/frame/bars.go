@@ -45,12 +45,15 @@ func rowIf(isWanted bool) int {
 
 // hidesFaults reports whether a lesson has a fault or a marked node that no pane is certain to show.
 func (l *Layout) hidesFaults(s *Screen) bool {
-	marksRole := s.Slide.MarksNode && s.Page == DiskPage
-	if l.IsSmall && !marksRole || l.Ring.Nodes > 0 {
+	if l.Ring.Nodes > 0 {
 		return false
 	}
-	needsRoles := s.Slide.HasCrash || marksRole
-	return s.Slide.HasCut || needsRoles && l.Panes[NodesPane].Empty()
+	needsRoles := s.Slide.HasCrash || s.Slide.MarksNode && s.Page == DiskPage
+	hidesRoles := needsRoles && l.Panes[NodesPane].Empty()
+	if l.IsSmall {
+		return hidesRoles && s.Slide.MarksNode
+	}
+	return s.Slide.HasCut || hidesRoles
 }
 
 // minFaultsHeight is the least height of a screen that has both the faults and the timeline.

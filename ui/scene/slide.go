@@ -28,7 +28,7 @@ func addLesson(s *frame.Screen, f *frame.Frame) {
 	s.NeedsReady = l.Task.IsAboutReady || wantsRing(f) && (marksReady || l.AsksForReady)
 	pinsNode := l.Step != nil && l.Step.Looks.Node != 0
 	readerExplores := l.Away && !l.Presented
-	hasSpareRows := !l.Presented && s.H >= tallLesson
+	hasSpareRows := !l.Presented && s.H >= tallLesson && s.W >= frame.FullWidth
 	wantsDetail := s.NeedsReady || s.HasTick || pinsNode || readerExplores || hasSpareRows
 	s.Slide = slide.Spec{
 		HasAddress: f.InClass, HasTabs: l.UsesTabs, HasTimeline: l.UsesTimeline, HidesText: l.HidesText, IsRingAlone: !wantsDetail,

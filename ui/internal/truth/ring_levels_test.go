@@ -271,6 +271,8 @@ func meansInSimpleWords(m *view.Message, text string) bool {
 	case isSave:
 		return m.Type == raftpb.MsgApp && len(m.Entries) > 0 &&
 			(content == "" || content == fmt.Sprint(len(m.Entries), " entries") || len(m.Entries) == 1 && describes(content, &m.Entries[0]))
+	case text == fmt.Sprint(len(m.Entries), " entries"): // a short lane has no room for the verb
+		return m.Type == raftpb.MsgApp
 	case strings.HasSuffix(text, "final"):
 		return m.Type == raftpb.MsgApp && len(m.Entries) == 0
 	case m.Type == raftpb.MsgProp:

@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/memo"
 	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/internal/screen/keyaction"
@@ -42,7 +43,12 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	body := c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
 	var facts []fact
 	if !f.HasOpenQuestion { // they would answer it
-		facts = append(quorum(f, lead), readFacts(f, lead, max(body.H()/rowsPerRead, 1))...)
+		type key struct {
+			step *view.Step
+			lead *view.Node
+		}
+		ofQuorum := memo.Get(f.Memo, key{f.Step(f.At), lead}, func() []fact { return quorum(f, lead) })
+		facts = slices.Concat(ofQuorum, readFacts(f, lead, max(body.H()/rowsPerRead, 1)))
 	}
 	if len(ls) > 1 && facts != nil {
 		facts[0].text = append([]paint.Piece{paint.Label(f.T("for ")), paint.In(paint.Strong, f.Node(lead.ID)), paint.Label(f.T(": "))}, facts[0].text...)

@@ -88,9 +88,6 @@ func (w Writer) writeCarried(entries []raftpb.Entry) (forms []string) {
 // Carried returns the entries of a message. It writes "7 entries" even if that is wider than width, because a bare "…" would
 // hide that the message has any.
 func (w Writer) Carried(entries []raftpb.Entry, width int) Text {
-	if HasChange(entries) { // no count may replace it
-		width = max(width, w.measure(join(" ", rare(anyChange), cutSign)))
-	}
 	text := w.Entries(entries, nil, width)
 	if slices.Equal(text, cutSign) {
 		return w.countEntries(len(entries))
