@@ -57,7 +57,12 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	for i, l := range ls {
 		tables[i] = leaderRows(f, l, i, c.W())
 	}
-	signs := legend(f, tables)
+	type legendKey struct {
+		step         *view.Step
+		width        int
+		hidesAnswers bool
+	}
+	signs := memo.Get(f.Memo, legendKey{f.Step(f.At), c.W(), f.HasOpenQuestion}, func() [][]paint.Piece { return legend(f, tables) })
 	right := paint.Fitting(c.W()-paint.Width(title)-9, signs...)
 	whole := paint.Fitting(c.W()-4, signs...)
 	legendBelow := len(ls) > 1 || paint.Width(whole) > paint.Width(right)
