@@ -133,7 +133,8 @@ const (
 func (s *Screen) wantsBoxes() bool {
 	isDetail := s.Page == LogsPage || s.Page == ProgressPage || s.Page == KeyValuePage
 	usesRow := !s.PrefersRing || s.Lesson > 0 // a lesson can mark nodes and messages
-	return isDetail && usesRow && !s.Presented && s.LessonDetail.HasReady() && !s.isRecording()
+	lessonAllowsIt := !s.Presented && s.LessonDetail.HasReady()
+	return isDetail && usesRow && lessonAllowsIt && !s.isRecording()
 }
 
 // clusterAbove gives the spare rows of the views logs, progress and kv to the boxes of the nodes and to the messages. It

@@ -201,7 +201,8 @@ func (f *Frame) MoreRows(n int) []paint.Piece {
 	return []paint.Piece{paint.In(paint.Key, f.Signs.Keys("↓")), paint.Label(strings.TrimRight(f.Plural(n, " 1 more row ", " %d more rows "), " "))}
 }
 
-// HiddenRows says how many rows of a list are below the visible ones, or else above them. It returns nil if all are visible.
+// HiddenRows returns a scroll hint such as "↓ 3 more rows". At the end of the list, it counts the rows above instead. It
+// returns nil if all rows are visible.
 func (f *Frame) HiddenRows(top, visible, all int) []paint.Piece {
 	if below := all - top - visible; below > 0 {
 		return f.MoreRows(below)

@@ -29,7 +29,8 @@ func addLesson(s *frame.Screen, f *frame.Frame) {
 	pinsNode := l.Step != nil && l.Step.Looks.Node != 0
 	readerExplores := l.Away && !l.Presented
 	hasSpareRows := !l.Presented && s.H >= tallLesson && s.W >= frame.FullWidth
-	wantsDetail := s.NeedsReady || s.HasTick || pinsNode || readerExplores || hasSpareRows
+	stepNeedsDetail := s.NeedsReady || s.HasTick || pinsNode
+	wantsDetail := stepNeedsDetail || readerExplores || hasSpareRows
 	s.Slide = slide.Spec{
 		HasAddress: f.InClass, HasTabs: l.UsesTabs, HasTimeline: l.UsesTimeline, HidesText: l.HidesText, IsRingAlone: !wantsDetail,
 		HasCrash: faultrow.HasCrash(f.View()), HasCut: faultrow.HasCut(f.View()), MarksNode: f.MarksKind(frame.Node),

@@ -70,7 +70,11 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 // drawOthers draws a table of what the other nodes have saved, at the bottom of a canvas that has room for all of them.
 func drawOthers(f *frame.Frame, c grid.Canvas) {
 	others := slices.DeleteFunc(slices.Clone(f.Nodes()), func(n *view.Node) bool {
-		return n.ID == f.Selected || n.Disk == nil || n.Unknown.Has(view.FactDisk) || !n.Up && n.Remains(false).Damaged
+		isUnknown := n.Disk == nil || n.Unknown.Has(view.FactDisk)
+		if n.ID == f.Selected || isUnknown {
+			return true
+		}
+		return !n.Up && n.Remains(false).Damaged
 	})
 	y := c.H() - len(others) - 2 // a row for the titles, and one that a long status can take
 	if len(others) == 0 || y < 0 || c.W() < minFullWidth {

@@ -188,8 +188,10 @@ func (s *sheet) drawMarks(c grid.Canvas, col *column, i uint64, arriving bool, w
 		list = append(list, &heldBack)
 	}
 	signs := len(list)
+	hasRoomForWords := s.width >= minWordsWidth && !s.sharesContent
+	showsWords := hasRoomForWords && s.f.LessonDetail.HasReady()
 	for k := range markOf {
-		if i > 0 && col.marks[k] == i && s.width >= minWordsWidth && !s.sharesContent && s.f.LessonDetail.HasReady() {
+		if showsWords && i > 0 && col.marks[k] == i {
 			list = append(list, &markOf[k])
 		}
 	}

@@ -1,6 +1,6 @@
 package notate
 
-// Place is a place in a log, as the argument of a sentence. It prints as Position does.
+// Place is the term and index of a log entry. In a formatted sentence, it prints as "2/5".
 type Place struct{ Term, Index uint64 }
 
 // At returns a Place.

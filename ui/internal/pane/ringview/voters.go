@@ -9,7 +9,7 @@ import (
 	"raftviz/ui/paint"
 )
 
-// This file has the voters at which a lesson points: those of a node, or those of its snapshot.
+// This file lists the voters of a node's configuration or snapshot when a lesson marks them.
 
 type markedNote struct {
 	paint.Piece

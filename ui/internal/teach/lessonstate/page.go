@@ -32,7 +32,7 @@ func (w *Walk) Detail() walkthrough.Detail {
 	return 0
 }
 
-// IsAboutTicks reports whether the reader can go through the step by ticks, also if its question has another picture.
+// IsAboutTicks reports whether the step has show=ticks, even while its open question shows another view.
 func (w *Walk) IsAboutTicks() bool {
 	return w.Detail().HasTicks() || w.Question() != nil && w.Current().Looks.Detail.HasTicks()
 }

@@ -76,7 +76,8 @@ func (s Stored) GuessOutline(steps int) Outline {
 	return o
 }
 
-// WithGuess merges two results of GuessOutline: other fills in the steps whose task o does not know. Both can be nil.
+// WithGuess merges two results of GuessOutline. It keeps each step whose task is known, and takes the remaining steps from
+// the other outline. Both outlines can be nil.
 func (o Outline) WithGuess(other Outline) Outline {
 	both := slices.Clone(o)
 	for i, step := range other {

@@ -9,7 +9,7 @@ import (
 	"raftviz/walkthrough"
 )
 
-// This file has the other lessons that the end of a lesson recommends.
+// This file recommends further lessons on the last page of a lesson.
 
 // recommend returns a row for each lesson that explains a wrong answer, and one for a lesson that practises this one.
 func (w *Walk) recommend(in lang.Language) (rows []string) {
