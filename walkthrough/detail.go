@@ -22,16 +22,17 @@ const (
 	withStruct
 	withParts
 	withNumbers
+	withFields
 )
 
 // detailOf reads the value of the option "show".
 func detailOf(value string) (Detail, error) {
 	d, ok := map[string]Detail{
 		"nodes": upToNodes, "messages": upToMessages, "logs": upToLogs, "ticks": withTicks, "progress": withProgress, "table": withTable,
-		"loop": withLoop, "struct": withStruct, "parts": withParts, "numbers": withNumbers,
+		"loop": withLoop, "struct": withStruct, "parts": withParts, "numbers": withNumbers, "fields": withFields,
 	}[value]
 	if !ok {
-		return 0, say.Errorf("show is %q; allowed are nodes, messages, logs, ticks, numbers, progress, table, loop, struct and parts", excerpt(value))
+		return 0, say.Errorf("show is %q; allowed are nodes, messages, logs, ticks, numbers, progress, table, loop, fields, struct and parts", excerpt(value))
 	}
 	return d, nil
 }
@@ -57,6 +58,9 @@ func (d Detail) HasTable() bool { return d == withTable }
 // HasLoop reports whether the view "ready" has the Ready, the loop and the places of the entries together.
 func (d Detail) HasLoop() bool { return d == withLoop }
 
+// HasOnlyFields reports whether the view "ready" has only the fields of a Ready, with their values or as code.
+func (d Detail) HasOnlyFields() bool { return d == withFields || d == withStruct }
+
 // HasStruct reports whether the view "ready" has only raft's type Ready, as code.
 func (d Detail) HasStruct() bool { return d == withStruct }
 
@@ -79,14 +83,15 @@ func (s *Step) checkDetail() error {
 
 // onlyViews has the view of each detail that works only in one.
 var onlyViews = map[Detail]string{
-	withNumbers: "ring", withProgress: "ring", withTable: "ready", withLoop: "ready", withStruct: "ready", withParts: "inside",
+	withNumbers: "ring", withProgress: "ring", withTable: "ready", withLoop: "ready", withStruct: "ready", withFields: "ready",
+	withParts: "inside",
 }
 
 func (l Look) checkDetail() error {
 	only, hasOne := onlyViews[l.Detail]
 	switch {
 	case hasOne && l.View != only:
-		return say.Errorf("show=numbers or progress need view=ring, show=parts needs view=inside, and show=table, loop or struct need view=ready")
+		return say.Errorf("show=numbers or progress need view=ring, show=parts needs view=inside, and show=table, loop, fields or struct need view=ready")
 	case hasOne, l.Detail == 0, l.View == "cluster", l.View == "ring", l.View == "logs" && l.Detail == upToLogs:
 		return nil
 	}

@@ -30,6 +30,8 @@ func (s *Screen) planLesson(body grid.Rect) (p plan) {
 func (s *Screen) lessonReadyRows(height int) (fields, stages int) {
 	const pictureAndCaption = usualBoxHeight + usualArrows + 1
 	switch spare := height - pictureAndCaption; {
+	case spare <= partRows && s.hasStagesBelowRing(height):
+		return clamp(height-1-minRingHeight-stagesRow, usualParts, partRows), stagesRow
 	case spare >= partRows:
 		return clamp(height-s.roomyPicture()-usualCaption-s.stageRows(), partRows, spacedParts), min(spare-partRows, s.stageRows())
 	case s.NeedsReady && s.hasRing():
@@ -40,6 +42,11 @@ func (s *Screen) lessonReadyRows(height int) (fields, stages int) {
 		return usualParts, 0
 	}
 	return 0, 0
+}
+
+// hasStagesBelowRing reports whether a page needs the row of the stages, and a view of that height keeps its ring with it.
+func (s *Screen) hasStagesBelowRing(height int) bool {
+	return s.Slide.NeedsStages && s.hasRing() && height >= s.leastRing()+1+usualParts+stagesRow
 }
 
 // planBeginner has only the row, for a lesson that has not introduced the Ready yet. The rows below the caption stay empty.
@@ -118,17 +125,20 @@ const (
 
 // rowsOfPicture returns the height for which the picture of a page takes the rows of the bars, 0 for none.
 func (s *Screen) rowsOfPicture() int {
+	showsRing := s.Page == ClusterPage && s.Ring.Nodes > 0
 	switch detail := s.LessonDetail; {
 	case !s.hasTextAbove():
-	case s.Page == ClusterPage && s.Ring.Nodes > 0 && detail.HasTicks():
+	case showsRing && detail.HasTicks():
 		return minRingHeight + 1 + aroundTimers + s.Nodes
-	case s.Page == ClusterPage && s.Ring.Nodes > 0 && s.NeedsReady:
+	case showsRing && s.Slide.NeedsStages:
+		return minRingHeight + partRows + stagesRow
+	case showsRing && s.NeedsReady:
 		return minRingHeight + usualParts
-	case s.Page == ClusterPage && s.Ring.Nodes > 0:
+	case showsRing:
 		return usualRingHeight
 	case s.Page == ReadyPage && detail.HasLoop():
 		return lessonLoopRows + narratorRows
-	case s.Page == ReadyPage && detail.HasStruct():
+	case s.Page == ReadyPage && detail.HasOnlyFields():
 		return structRows
 	case s.Page == InsidePage && detail.HasParts():
 		return partsRows

@@ -44,6 +44,17 @@ func (s *Screen) rowsOfBoxes() int {
 	return rows
 }
 
+// leastRing returns the height below which the row replaces the ring. Above the stages, the ring of a lesson can be lower,
+// so that a long text or a hint removes neither of them.
+func (s *Screen) leastRing() int {
+	if s.Slide.NeedsStages && s.hasTextAbove() {
+		ring := s.Ring
+		ring.W = s.W
+		return ringlayout.LeastHeight(ring)
+	}
+	return minRingHeight
+}
+
 // leastPicture returns the least height of the picture. The row can name all nodes in one line.
 func (s *Screen) leastPicture() int {
 	if s.hasRing() {

@@ -1,12 +1,15 @@
 package scene
 
 import (
+	"slices"
+
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/faultrow"
 	"raftviz/ui/internal/teach/slide"
 	"raftviz/ui/paint"
 	"raftviz/ui/views/lesson"
+	"raftviz/walkthrough"
 )
 
 // This file has what a lesson changes in the screen around its text.
@@ -35,7 +38,14 @@ func addLesson(s *frame.Screen, f *frame.Frame) {
 		HasAddress: f.InClass, HasTabs: l.UsesTabs, HasTimeline: l.UsesTimeline, HidesText: l.HidesText, IsRingAlone: !wantsDetail,
 		HasCrash: faultrow.HasCrash(f.View()), HasCut: faultrow.HasCut(f.View()), MarksNode: f.MarksKind(frame.Node),
 		IsCentered: l.Presented && !f.NoKeys, HasCaptionAsText: l.Presented && l.Away && !l.HidesText,
+		NeedsStages: l.Task.IsAboutReady || marksStage(l.Step),
 	}
+}
+
+// marksStage reports whether any text of a step points at a stage. All texts count, so that the Ready keeps its place.
+func marksStage(s *walkthrough.Step) bool {
+	isStage := func(m walkthrough.Mark) bool { return m.Kind == "stage" }
+	return s != nil && slices.ContainsFunc(slices.Concat(s.Marks(false), s.Marks(true)), isStage)
 }
 
 // drawSlideHeader draws the address of a class, if the canvas has a row. What is wrong goes beside the title instead.

@@ -13,7 +13,7 @@ import (
 // This file divides the text of a slide into clicks. They depend neither on the screen nor on the votes, so that a whole
 // class has the same ones.
 
-// A click has at most textRows. A question can also use the row between the text and the picture.
+// A click has at most textRows. A question, or two short parts of a text, can also use the row between the text and the picture.
 const (
 	textRows  = 4
 	slideRows = textRows + 1
@@ -66,16 +66,16 @@ func divide(in lang.Language, l *frame.Lesson) []click {
 	case s.Task != nil && hasBegunTask(l):
 		return []click{{asks: true}}
 	case !s.HasResult():
-		return d.pack(click{}, append(before, after...))
+		return d.packText(append(before, after...))
 	case s.Question != nil:
 		return d.divideQuestion(before, append(dropAsides(s.Question.Explanation), after...), l)
 	case !l.Ran:
-		return d.appendTask(d.pack(click{}, before))
+		return d.appendTask(d.packText(before))
 	case len(after) == 0:
-		told := d.pack(click{}, before)
+		told := d.packText(before)
 		return told[len(told)-1:]
 	}
-	return d.pack(click{}, after)
+	return d.packText(after)
 }
 
 func (d divider) measure(c click) (rows int) {
@@ -113,16 +113,15 @@ func (d divider) divideQuestion(before, after []walkthrough.Block, l *frame.Less
 	case first == 0:
 		return []click{asked}
 	}
-	return append(d.pack(click{}, before[:first]), asked)
+	return append(d.packText(before[:first]), asked)
 }
 
 // pack adds blocks to a click, and to further ones. It splits only a block or a list that is too long for a click of its own.
 func (d divider) pack(last click, blocks []walkthrough.Block) (all []click) {
-	units := d.findUnits(blocks)
-	for i, unit := range units {
+	for _, unit := range d.findUnits(blocks) {
 		longer := click{blocks: slices.Concat(last.blocks, unit), premise: last.premise, answers: last.answers}
 		isEmpty := last.blocks == nil && !last.answers
-		if isEmpty || d.fits(longer) || i == len(units)-1 && d.fitsAsLastRow(longer, unit) {
+		if isEmpty || d.fits(longer) {
 			last = longer
 		} else {
 			all, last = append(all, last), click{blocks: unit}
@@ -131,10 +130,16 @@ func (d divider) pack(last click, blocks []walkthrough.Block) (all []click) {
 	return append(all, last)
 }
 
-// fitsAsLastRow reports whether the end of a text has only one row, which can be the one between the text and the picture.
-func (d divider) fitsAsLastRow(c click, end []walkthrough.Block) bool {
-	hasQuestion := d.answerRows > 0 // it has that row
-	return !hasQuestion && d.measure(click{blocks: end}) == 1 && d.measure(c) <= slideRows
+// packText is pack for clicks without a question. It joins two short clicks if the row between the text and the picture is
+// enough for that.
+func (d divider) packText(blocks []walkthrough.Block) []click {
+	all := d.pack(click{}, blocks)
+	for i := len(all) - 1; i > 0; i-- {
+		if both := (click{blocks: slices.Concat(all[i-1].blocks, all[i].blocks)}); d.measure(both) <= slideRows {
+			all = slices.Replace(all, i-1, i+1, both)
+		}
+	}
+	return all
 }
 
 // findUnits returns the runs of blocks that stay in one click.

@@ -56,11 +56,21 @@ const (
 	minWidth, minHeight        = 40, 9
 	minRingWidth, maxRingWidth = 30, 70
 	maxRingHeight              = 24
+	minBesideWidth             = 60 // for the logs beside the ring
 )
+
+// LeastHeight returns the fewest rows that a picture needs. Three founders beside their logs need only one row between their boxes.
+func LeastHeight(s Spec) int {
+	const corners, triangleHeight = 3, 7
+	if isTriangle := s.Nodes == corners && s.Founders == corners; isTriangle && s.W >= minBesideWidth {
+		return triangleHeight
+	}
+	return minHeight
+}
 
 // Fit returns the plan of a picture. ok is false if there is no room for one.
 func Fit(s Spec) (p Plan, ok bool) {
-	if s.Nodes < 1 || s.Nodes >= len(seats) || s.W < minWidth || s.H < minHeight {
+	if s.Nodes < 1 || s.Nodes >= len(seats) || s.W < minWidth || s.H < LeastHeight(s) {
 		return Plan{}, false
 	}
 	if s.isStacked() {
@@ -96,8 +106,8 @@ func (p *Plan) placeParts(s Spec, side grid.Rect) {
 
 // isStacked reports whether the logs stand below the ring, as on a phone.
 func (s Spec) isStacked() bool {
-	const narrow, roomy, besideNodes = 60, 72, 5
-	return s.W < narrow || s.W < roomy && s.H >= minHeight+Seated(s.Nodes)+besideNodes
+	const roomy, besideNodes = 72, 5
+	return s.W < minBesideWidth || s.W < roomy && s.H >= minHeight+Seated(s.Nodes)+besideNodes
 }
 
 // Rows of the side. Those that begin with "for" are the spare rows from which a part exists.

@@ -21,6 +21,16 @@ func eachPlan(t *testing.T, check func(Spec, Plan)) {
 			}
 		}
 	}
+	for founders := 1; founders <= SteadyNodes; founders++ {
+		for w := minWidth; w <= 120; w += 4 {
+			for h := 1; h < minHeight; h++ {
+				s := Spec{W: w, H: h, Nodes: 3, Founders: founders}
+				if p, ok := Fit(s); ok {
+					check(s, p)
+				}
+			}
+		}
+	}
 }
 
 func TestThePartsAreInThePictureAndApart(t *testing.T) {

@@ -13,7 +13,7 @@ var exceptionsByReason = map[string]map[string]string{
 		"prevote 10": "MsgTimeoutNow", "replication 6": "MsgApp", "save-before-send 9": "MsgAppResp",
 	},
 	"is about to be appended": {
-		"crash 6": "2/7", "find-the-bug 3": "2/4", "figure8 5": "4/8", "reads 7": "3/9", "replication 2": "2/4", "replication 3": "2/5",
+		"crash 6": "2/7", "figure8 5": "4/8", "reads 7": "3/9", "replication 2": "2/4", "replication 3": "2/5",
 	},
 	"is about to be called": {
 		"election 2": "Tick", "shape 7": "publish", "snapshot 2": "publish trigger-snapshot",
@@ -48,9 +48,8 @@ var exceptionsByReason = map[string]map[string]string{
 		"replication 11": "MsgApp", "save-before-send 1": "HardState", "save-before-send 12": "MsgApp", "snapshot 13": "MsgApp MsgSnap publish",
 		"versions 9": "Advance",
 	},
-	"is a cell in the row of nodes, which has only the term": {"figure8 15": "2/2 3/2", "figure8 15 after": "2/2 3/2"},
 	"is the goal of a task": {
-		"replication 12": "MsgApp", "replication 12 after": "MsgApp", "snapshot 14": "MsgSnap Snapshot",
+		"replication 12": "MsgApp", "replication 12 after": "MsgApp", "snapshot 14": "MsgSnap",
 	},
 	"is in the source of etcd or raftexample, which the text quotes": {
 		"figure8 7": "commitTo maxIndex maybeCommit", "loop 6": "raft.Node raft.RawNode", "members 13 after": "stopWithDelay",

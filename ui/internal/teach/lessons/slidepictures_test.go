@@ -29,7 +29,11 @@ func TestASlideHasThePictureOfItsText(t *testing.T) {
 		{"the loop", "ready", 5, after, []string{"3/5 x=1", "✓   saveWAL(rd)", "▶   node.Advance()", "MemoryStorage", "waits for Advance"}, nil},
 		{"no key", "ready", 2, before, []string{"a Ready waits"}, []string{"s runs", "V open"}},
 		{"no note in a question", "ready", 7, before, []string{"commit 5"}, []string{"resets it to 4"}},
-		{"a whole call", "save-before-send", 2, after, []string{"▶   must(storage.Append(rd.Entries))"}, nil},
+		{"a whole call", "ready", 10, after, []string{"▶   must(storage.Append(rd.Entries))"}, nil},
+		{"a marked stage below the ring", "save-before-send", 5, after, []string{"(✓ granted)", "✓ send  ▶ save-wal"}, nil},
+		{"only the fields", "ready", 9, before, []string{"commit 5→8", "Snapshot         3/8"}, []string{"logs", "saveSnapshot", "unstable"}},
+		{"a term beside its text", "async", 2, after, []string{"The two MsgApp", "append thread ·"}, nil},
+		{"a whole summary", "confstate", 10, after, []string{"• A snapshot lists", "• A new member counts"}, nil},
 		{"the rows of a story", "ready", 6, after, []string{"n1 #6", "n2 #5", "n1 #7"}, []string{"no-op", "n3 #"}},
 		{"no number of a step", "ready", 7, after, []string{"files of n2"}, []string{"step 1"}},
 		{"the proposal", "shape", 3, after, []string{"PUT /greeting=hello waits", "╮   /greeting=hello", "Ready waits", "[2/5]"}, []string{"httpstopc"}},
@@ -76,12 +80,12 @@ func TestTheEditorOfALoopEndsWithItsTask(t *testing.T) {
 }
 
 func TestAListOfASlideStaysTogether(t *testing.T) {
-	text := lessonWith("## A\nOne.\n\nTwo.\n\n- first\n- second\n- third\n")
+	text := lessonWith("## A\nOne.\n\nTwo.\n\nThree.\n\n- first\n- second\n- third\n")
 	s := present(t, 80, 24, newWalk(t, text).Lesson)
 	s.Lacks("first")
 	s.Press(" ")
 	s.Shows("first", "third")
-	long := lessonWith("## A\n" + strings.Repeat("- early\n", 2) + strings.Repeat("- late\n", 3))
+	long := lessonWith("## A\n" + strings.Repeat("- early\n", 3) + strings.Repeat("- late\n", 3))
 	present(t, 80, 24, newWalk(t, long).Lesson).Lacks("late")
 }
 

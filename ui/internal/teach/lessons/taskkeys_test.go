@@ -102,12 +102,12 @@ func TestTheKeysOnTheScreenSolveEachTaskOfTheCourse(t *testing.T) {
 
 func TestATaskAboutAReadyShowsIt(t *testing.T) {
 	t.Parallel()
-	for _, name := range labtest.Sample([]string{"save-before-send", "crash", "snapshot", "figure8"}, 4) {
+	for _, name := range labtest.Sample([]string{"crash", "save-before-send", "snapshot", "figure8"}, 4) {
 		l := walkthrough.OwnLesson("en", name)
 		s := openTask(t, l, l.Tasks()[0])
 		for range len(l.Steps[l.Tasks()[0]].Task.Hints) + 1 {
-			if panes := s.M.Layout().Panes; panes[frame.FieldsPane].H < 4 || panes[frame.StagesPane].Empty() || panes[frame.NodesPane].H < 3 {
-				t.Errorf("%s lacks the Ready, its stages or the nodes:\n%s", name, s.M.View())
+			if panes := s.M.Layout().Panes; panes[frame.FieldsPane].H < 4 || panes[frame.StagesPane].Empty() || s.M.Layout().Ring.Nodes == 0 {
+				t.Errorf("%s lacks the Ready, its stages or the ring:\n%s", name, s.M.View())
 			}
 			s.Press("I")
 		}
@@ -197,7 +197,7 @@ func TestATaskAboutAVoteShowsItAndOffersASingleStep(t *testing.T) {
 	l := walkthrough.OwnLesson("en", "save-before-send")
 	s := openTask(t, l, l.Tasks()[0])
 	s.Press("tab", "e", "tab", "e", ")", ")", ")", ")", " ")
-	s.Shows("┃ vote n1", "● n3: MsgVoteResp", "space step")
+	s.Shows("–→n1", "(✓ granted)", "✓ send  ▶ save-wal", "space step")
 }
 
 func TestTheMenuOfFaultsLeadsToASingleMessage(t *testing.T) {

@@ -13,6 +13,8 @@ type Spec struct {
 	HidesText bool
 	// IsRingAlone is set if the page is not about a Ready, so that the ring gets the whole view.
 	IsRingAlone bool
+	// NeedsStages is set if the step marks a stage, or has a task about a Ready.
+	NeedsStages bool
 	// IsCentered is set if a large screen has the slide in its middle.
 	IsCentered bool
 	// HasCaptionAsText is set if the caption has the place of the text.

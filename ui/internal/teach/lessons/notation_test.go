@@ -1,0 +1,54 @@
+package lessons
+
+import (
+	"regexp"
+	"slices"
+	"testing"
+
+	"raftviz/cluster/labtest"
+	"raftviz/ui/frame"
+	"raftviz/ui/frametest"
+	"raftviz/ui/lang"
+	"raftviz/walkthrough"
+)
+
+// This file tests that a lesson keeps its picture and its names, also in its tasks.
+
+func TestALessonHasOnePictureAndOneNameForAStage(t *testing.T) {
+	asStage := regexp.MustCompile(`(?:save|append|apply|trigger)-(?:wal|storage|snapshot)`)
+	asCall := regexp.MustCompile(`saveWAL|storage\.Append|(?:save|apply|trigger)Snapshot`)
+	listsBoth := []string{"loop", "nil"} // their code has the name of each stage beside its call
+	for _, language := range labtest.Sample(lang.Languages(), 2) {
+		frametest.Speak(t, language)
+		for _, l := range walkthrough.Own(language.Code()).All() {
+			if !labtest.Long() && l.Name != "crash" {
+				continue
+			}
+			t.Run(language.Code()+"/"+l.Name, func(t *testing.T) {
+				var withStage, withCall []string
+				visitSlides(t, l, language, func(s *lessonScreen, slide slideAtRest) {
+					if s.M.Frame().Page == frame.ClusterPage && s.M.Layout().Ring.Nodes == 0 {
+						s.failf("%s has the row of boxes", slide.name)
+					}
+					if asStage.MatchString(s.M.View()) {
+						withStage = append(withStage, slide.name)
+					}
+					if asCall.MatchString(s.M.View()) {
+						withCall = append(withCall, slide.name)
+					}
+				})
+				if withStage != nil && withCall != nil && !slices.Contains(listsBoth, l.Name) {
+					t.Errorf("%q name a stage, and %q its call", withStage, withCall)
+				}
+			})
+		}
+	}
+}
+
+func TestTheReadyKeepsItsPlaceInAStepThatMarksAStage(t *testing.T) {
+	t.Parallel()
+	before, after := presentAt(t, "save-before-send", 2, false), presentAt(t, "save-before-send", 2, true)
+	if before.M.Layout().Panes != after.M.Layout().Panes {
+		t.Errorf("the panes have moved from\n%s\nto\n%s", before.M.View(), after.M.View())
+	}
+}
