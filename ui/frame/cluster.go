@@ -3,6 +3,7 @@ package frame
 import (
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/ringlayout"
 )
 
 // This file has the layouts of view 1. testdata/TestLayouts has a drawing of each.
@@ -122,7 +123,7 @@ func (s *Screen) planWide(body grid.Rect) (p plan) {
 	}
 	top, bottom := below(body, fields+s.stageRows())
 	switch {
-	case hasLoop && !s.HasTick && s.Level != WithoutNumbers:
+	case hasLoop && !s.HasTick && s.Ring.Level != ringlayout.WithoutNumbers:
 		bottom, p.loop = besideReady(bottom, body.W/3)
 	case s.HasClock:
 		bottom, p.timers = besideReady(bottom, body.W/3)

@@ -201,20 +201,6 @@ func (f *Frame) MoreRows(n int) []paint.Piece {
 	return []paint.Piece{paint.In(paint.Key, f.Signs.Keys("↓")), paint.Label(strings.TrimRight(f.Plural(n, " 1 more row ", " %d more rows "), " "))}
 }
 
-// HiddenRows returns a scroll hint such as "↓ 3 more rows". At the end of the list, it counts the rows above instead. It
-// returns nil if all rows are visible.
-func (f *Frame) HiddenRows(top, visible, all int) []paint.Piece {
-	if below := all - top - visible; below > 0 {
-		return f.MoreRows(below)
-	}
-	if top == 0 {
-		return nil
-	}
-	note := f.MoreRows(top)
-	note[0].Text = f.Signs.Keys("↑")
-	return note
-}
-
 // Mark marks the selected row of a pane. It highlights the row if the pane has the focus.
 func (f *Frame) Mark(p Pane, c grid.Canvas) {
 	c.Text(1, 0, paint.AccentStrong, "▸")

@@ -69,9 +69,6 @@ func (f *Frame) MarksKind(k Kind) bool {
 	return slices.ContainsFunc(f.marks(), func(m walkthrough.Mark) bool { return m.Kind == markKinds[k] })
 }
 
-// MarksNode reports whether the text of the lesson points at a node.
-func (f *Frame) MarksNode(id view.NodeID) bool { return f.marked(Item{Kind: Node, Node: id}) }
-
 // MarkedKeys returns the keys of the stores that the text of the lesson points at.
 func (f *Frame) MarkedKeys() (keys []string) {
 	for _, m := range f.marks() {

@@ -16,7 +16,7 @@ func TestTheRingTakesNoRowFromTheSourceOfAProgram(t *testing.T) {
 		for _, nodes := range []int{3, 5} {
 			row := Screen{W: size[0], H: size[1], Nodes: nodes, Page: ClusterPage, Kind: view.SteppedProgram, HasClock: true}
 			ring := row
-			ring.Ring, ring.Level = ringlayout.Spec{Nodes: nodes, HasLevels: true}, WithNumbers
+			ring.Ring = ringlayout.Spec{Nodes: nodes, Level: ringlayout.WithNumbers}
 			if got, want := codeRows(ring), max(codeRows(row), 1); got < want || Compute(ring).Ring.Nodes == 0 {
 				t.Errorf("%d nodes at %v have %d rows of code beside the ring, want %d", nodes, size, got, want)
 			}

@@ -25,23 +25,17 @@ const (
 	fieldWidth = 36
 )
 
-// Page is a description for one width.
-type Page struct {
-	Lines []frame.Line
-	// Links has the places of the lines that lead to another page, from top to bottom.
-	Links   []grid.Rect
-	targets []func(*frame.Frame) *Description
-}
-
-// Open returns the description to which a link leads. link is an index of Links.
-func (p Page) Open(f *frame.Frame, link int) *Description { return p.targets[link](f).adaptTo(f) }
-
 // Lines returns the lines of Layout.
-func (d *Description) Lines(columns int) []frame.Line { return d.Layout(columns).Lines }
+func (d *Description) Lines(columns int) []frame.Line {
+	lines, _, _ := d.Layout(columns)
+	return lines
+}
 
 // Layout returns the description in lines of at most columns columns: what is true of the item, its values, its causes, and
 // what the words mean. With much room, the meanings stand at the right.
-func (d *Description) Layout(columns int) Page {
+//
+// links has the places of the lines that lead to another description, from top to bottom. open takes an index of links.
+func (d *Description) Layout(columns int) (lines []frame.Line, links []grid.Rect, open func(*frame.Frame, int) *Description) {
 	w, meanings := writer{Language: d.Language, columns: columns}, d.meanings()
 	hasSide := columns >= minSideWidth && len(meanings) > 0
 	if hasSide {
@@ -61,14 +55,14 @@ func (d *Description) Layout(columns int) Page {
 	case hasSide:
 		side := writer{Language: d.Language, columns: columns - w.columns - columnGap}
 		side.meanings(meanings)
-		w.addBeside(side.Lines, w.columns+columnGap)
+		w.addBeside(side.lines, w.columns+columnGap)
 	case d.isOverview:
 		words := &Description{Title: say.Word("what the words mean"), groups: []group{{rows: say.Each(meanings, row.asMeaning)}}}
 		w.link(frame.Line{{At: linkIndent, Style: paint.Dim, Text: w.Say(words.Title)}}, func(*frame.Frame) *Description { return words })
 	default:
 		w.meanings(meanings)
 	}
-	return w.Page
+	return w.lines, w.links, w.openLink
 }
 
 // asMeaning returns the row with its explanation as its value.
@@ -98,7 +92,14 @@ func (d *Description) meanings() (all []row) {
 type writer struct {
 	lang.Language
 	columns int
-	Page
+	lines   []frame.Line
+	// links and targets have an item for each line that leads to another description.
+	links   []grid.Rect
+	targets []func(*frame.Frame) *Description
+}
+
+func (w *writer) openLink(f *frame.Frame, link int) *Description {
+	return w.targets[link](f).adaptTo(f)
 }
 
 // group writes the title and the rows of a group. Short fields share their lines.
@@ -132,7 +133,7 @@ func (w *writer) fieldsInColumns(rows []row, columns int) {
 		x, line := i/len(lines)*fieldWidth, &lines[i%len(lines)]
 		*line = append(*line, frame.Part{At: x, Style: paint.Dim, Text: w.Say(r.name)}, frame.Part{At: x + valueColumn, Style: paint.Strong, Text: w.Say(r.value)})
 	}
-	w.Lines = append(w.Lines, lines...)
+	w.lines = append(w.lines, lines...)
 }
 
 // item writes a row of the notation in one line.
@@ -150,9 +151,9 @@ func (w *writer) item(r row) {
 // link writes a line that leads to another page, unless open is nil.
 func (w *writer) link(line frame.Line, open func(*frame.Frame) *Description) {
 	if open != nil {
-		w.Links, w.targets = append(w.Links, grid.Rect{Y: len(w.Lines), W: w.columns, H: 1}), append(w.targets, open)
+		w.links, w.targets = append(w.links, grid.Rect{Y: len(w.lines), W: w.columns, H: 1}), append(w.targets, open)
 	}
-	w.Lines = append(w.Lines, line)
+	w.lines = append(w.lines, line)
 }
 
 // commands writes the commands that show more.
@@ -166,7 +167,7 @@ func (w *writer) commands(all []string) {
 		line = append(line, frame.Part{At: at, Style: paint.Command, Text: ":" + c})
 		at += grid.Width(c) + 4
 	}
-	w.Lines = append(w.Lines, line)
+	w.lines = append(w.lines, line)
 }
 
 func (w *writer) meanings(all []row) {
@@ -181,12 +182,12 @@ func (w *writer) meanings(all []row) {
 // addBeside adds lines that begin in column x to those that are written.
 func (w *writer) addBeside(lines []frame.Line, x int) {
 	for y, line := range lines {
-		if y == len(w.Lines) {
-			w.Lines = append(w.Lines, nil)
+		if y == len(w.lines) {
+			w.lines = append(w.lines, nil)
 		}
 		for _, part := range line {
 			part.At += x
-			w.Lines[y] = append(w.Lines[y], part)
+			w.lines[y] = append(w.lines[y], part)
 		}
 	}
 }
@@ -194,18 +195,18 @@ func (w *writer) addBeside(lines []frame.Line, x int) {
 // wrap writes a text in as many lines as it needs, from column x on.
 func (w *writer) wrap(x int, style grid.Style, text string) {
 	for _, line := range grid.Wrap(text, w.columns-x) {
-		w.Lines = append(w.Lines, frame.Line{{At: x, Style: style, Text: line}})
+		w.lines = append(w.lines, frame.Line{{At: x, Style: style, Text: line}})
 	}
 }
 
 // title writes a blank line, except at the beginning, and then the title. For "", it writes only
 // the blank line.
 func (w *writer) title(text string) {
-	if len(w.Lines) > 0 {
-		w.Lines = append(w.Lines, nil)
+	if len(w.lines) > 0 {
+		w.lines = append(w.lines, nil)
 	}
 	if text != "" {
-		w.Lines = append(w.Lines, frame.Words(paint.Title, text))
+		w.lines = append(w.lines, frame.Words(paint.Title, text))
 	}
 }
 
@@ -222,12 +223,12 @@ func (w *writer) paragraph(style grid.Style, text string) {
 func (w *writer) field(name, value any, style grid.Style) {
 	line := frame.Words(paint.Dim, grid.Clip(w.Say(name), w.columns))
 	if grid.Width(w.Say(name)) >= valueColumn {
-		w.Lines, line = append(w.Lines, line), nil
+		w.lines, line = append(w.lines, line), nil
 	}
 	for _, text := range grid.Wrap(w.Say(value), w.columns-valueColumn) {
-		w.Lines, line = append(w.Lines, append(line, frame.Part{At: valueColumn, Style: style, Text: text})), nil
+		w.lines, line = append(w.lines, append(line, frame.Part{At: valueColumn, Style: style, Text: text})), nil
 	}
 	if line != nil {
-		w.Lines = append(w.Lines, line)
+		w.lines = append(w.lines, line)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/pane/ticksummary"
+	"raftviz/ui/internal/screen/membernews"
 )
 
 // earlier has events of a node since its previous Ready, nil for none. A Ready itself has only the new state.
@@ -13,7 +14,7 @@ type earlier struct {
 	steppedDown, overwrote, indexedRead *view.Event
 	// backtrack is the newest result of view.Step.Backtrack.
 	backtrack *say.Text
-	// autoLeave is the newest result of findAutoLeave, and replacedChange tells of a change that raft has replaced.
+	// autoLeave is the newest result of membernews.FindAutoLeave, and replacedChange tells of a change that raft has replaced.
 	autoLeave      *raftpb.Entry
 	replacedChange *say.Text
 }
@@ -33,7 +34,7 @@ func earlierThan(step func(int) *view.Step, oldest, at int) (found earlier) {
 			found.backtrack = s.Backtrack(&step(i - 1).View)
 		}
 		if found.autoLeave == nil && i > oldest {
-			found.autoLeave = findAutoLeave(&step(i-1).View, s)
+			found.autoLeave = membernews.FindAutoLeave(&step(i-1).View, s)
 		}
 		for k := range s.Events {
 			switch e := &s.Events[k]; e.Kind {

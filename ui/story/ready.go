@@ -10,6 +10,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/pane/notate"
+	"raftviz/ui/internal/screen/membernews"
 )
 
 // ReadyAt returns the caption of the Ready that the step `at` has taken: its most important news, with the reason. It
@@ -157,7 +158,7 @@ func (c caption) appended() *say.Text {
 		return c.replacedChange
 	}
 	if c.autoLeave != nil {
-		return sayAutoLeave(c.node.ID, c.autoLeave)
+		return membernews.SayAutoLeave(c.node.ID, c.autoLeave)
 	}
 	if change := findChange(c.Entries); change != nil {
 		return say.New("The leader %v has appended %d entries, among them %s.", c.node.ID, len(c.Entries), entry(change))
@@ -189,7 +190,7 @@ func (c caption) commit() *say.Text {
 	case c.hasReadCommit(last.Index):
 		return say.New("%v has read from its disk that %s is committed.", n.ID, c.all(entries))
 	case c.commitsChange(last):
-		return sayCommitOfChange(n, last)
+		return membernews.SayCommitOfChange(n, last)
 	case removes(last, n.ID):
 		return say.New("%v now knows that its own removal is committed.", n.ID)
 	case n.Commit > last.Index: // raft limits the size of a Ready, or waits for the append thread
@@ -202,7 +203,7 @@ func (c caption) commit() *say.Text {
 
 // commitsChange reports whether an entry is a membership change that the node has committed as the leader.
 func (c caption) commitsChange(e *raftpb.Entry) bool {
-	return e.Type != raftpb.EntryNormal && hasKnownConfig(c.node) && hasQuorumFor(c.node, e)
+	return e.Type != raftpb.EntryNormal && membernews.HasQuorumFor(c.node, e)
 }
 
 // findChange returns the last membership change among some entries, unless it is their last one or adds a first member.

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"raftviz/cluster/labtest"
-	"raftviz/ui/frame"
 	"raftviz/ui/internal/pane/ringlayout"
 )
 
@@ -31,7 +30,7 @@ var situations = map[string]string{
 
 // The levels and the sizes of the table. Each size must show all that a smaller one does.
 var (
-	simple, numbers = []frame.Level{frame.WithoutNumbers}, []frame.Level{frame.WithNumbers}
+	simple, numbers = []ringlayout.Level{ringlayout.WithoutNumbers}, []ringlayout.Level{ringlayout.WithNumbers}
 	both            = slices.Concat(simple, numbers)
 	factSizes       = [][2]int{{80, 24}, {100, 30}, {120, 35}, {160, 45}, {200, 50}}
 )
@@ -42,7 +41,7 @@ var factTable = []struct {
 	situation string
 	nodes     int
 	fact      string
-	levels    []frame.Level
+	levels    []ringlayout.Level
 	from      string
 }{
 	{each, 3, "role and term of each node", both, "80x24"},

@@ -23,19 +23,19 @@ func (o Options) startsWithNumbers() bool {
 func (e *example) isAboutNumbers() bool { return e.speed == byTicks }
 
 // level returns the level of the shown view.
-func (v *viewer) level() frame.Level {
+func (v *viewer) level() ringlayout.Level {
 	switch {
 	case !v.showsRing():
-		return frame.LessonLevel
+		return ringlayout.LessonLevel
 	case v.hasLesson():
 		if detail := v.mode.Lesson().Detail(); detail.HasNumbers() || v.lessonHasNumbers && detail.HasReady() {
-			return frame.WithNumbers
+			return ringlayout.WithNumbers
 		}
-		return frame.LessonLevel
+		return ringlayout.LessonLevel
 	case v.hidesNumbers:
-		return frame.WithoutNumbers
+		return ringlayout.WithoutNumbers
 	}
-	return frame.WithNumbers
+	return ringlayout.WithNumbers
 }
 
 // whyLevelIsFixed returns why a step of a lesson keeps its picture, "" if the user can switch.
@@ -48,7 +48,7 @@ func whyLevelIsFixed(m *Model) string {
 
 // toggleNumbers switches the level. From another view, it shows the ring with numbers.
 func toggleNumbers(m *Model) {
-	wantsNumbers := m.level() != frame.WithNumbers
+	wantsNumbers := m.level() != ringlayout.WithNumbers
 	if m.hasLesson() {
 		m.lessonHasNumbers = wantsNumbers
 	} else {

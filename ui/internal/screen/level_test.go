@@ -20,15 +20,15 @@ func TestWithWhichLevelTheRingBegins(t *testing.T) {
 	for _, c := range []struct {
 		keys  string
 		fixed Appearance
-		want  frame.Level
+		want  ringlayout.Level
 	}{
-		{explore, Appearance{}, frame.WithoutNumbers},
-		{":examples_put enter", Appearance{}, frame.WithoutNumbers},
-		{":examples_split-vote enter", Appearance{}, frame.WithNumbers},
-		{byHand, Appearance{}, frame.WithNumbers},
-		{explore, Appearance{Numbers: true}, frame.WithNumbers},
-		{byHand, Appearance{NoNumbers: true}, frame.WithoutNumbers},
-		{byHand + " #", Appearance{NoNumbers: true}, frame.WithNumbers},
+		{explore, Appearance{}, ringlayout.WithoutNumbers},
+		{":examples_put enter", Appearance{}, ringlayout.WithoutNumbers},
+		{":examples_split-vote enter", Appearance{}, ringlayout.WithNumbers},
+		{byHand, Appearance{}, ringlayout.WithNumbers},
+		{explore, Appearance{Numbers: true}, ringlayout.WithNumbers},
+		{byHand, Appearance{NoNumbers: true}, ringlayout.WithoutNumbers},
+		{byHand + " #", Appearance{NoNumbers: true}, ringlayout.WithNumbers},
 	} {
 		t.Setenv("XDG_STATE_HOME", t.TempDir())
 		c.fixed.StartsWithRing = true
@@ -58,7 +58,7 @@ func TestTheSwitchMovesNothing(t *testing.T) {
 			s.Resize(size[0], size[1])
 			step, before := s.M.at, placesOfViewOne(s)
 			s.Click("# simple")
-			if after := placesOfViewOne(s); after != before || s.M.at != step || s.M.level() != frame.WithoutNumbers {
+			if after := placesOfViewOne(s); after != before || s.M.at != step || s.M.level() != ringlayout.WithoutNumbers {
 				t.Errorf("%d nodes at %v have the places %s, and then %s:\n%s", nodes, size, before, after, s.M.View())
 			}
 			s.Click("# numbers")
@@ -81,7 +81,7 @@ func TestAConfigurationKeepsItsOwnUseOfTheKeyForNumbers(t *testing.T) {
 	o := Options{Appearance: Appearance{StartsWithRing: true, Keys: map[string][]string{"step": {"#"}}}}
 	s := &screen{screentest.Open(t, 80, 24, o.Probe)}
 	s.Press("#")
-	if s.M.at != 1 || s.M.level() != frame.WithNumbers {
+	if s.M.at != 1 || s.M.level() != ringlayout.WithNumbers {
 		t.Errorf("the key has not made a step:\n%s", s.M.View())
 	}
 	s.Lacks("# simple")

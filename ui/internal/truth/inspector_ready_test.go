@@ -35,10 +35,10 @@ func TestTheInspectorHasOneTrueRowForEachItemOfAReady(t *testing.T) {
 			}
 			d := inspect.Describe(f, frame.Item{Kind: frame.Event, Node: f.Step(at).Node, Step: at})
 			for _, width := range []int{72, 112} {
-				page := d.Layout(width)
-				fields := readFields(page.Lines)
+				lines := d.Lines(width)
+				fields := readFields(lines)
 				fault := cmp.Or(findEntryRowsFault(fields["Entries"], rd.Entries), findEntryRowsFault(fields["CommittedEntries"], rd.CommittedEntries),
-					findMessageRowsFault(fields["Messages"], rd.Messages), faultUnless(frame.Widest(page.Lines) <= width, "it is too wide"))
+					findMessageRowsFault(fields["Messages"], rd.Messages), faultUnless(frame.Widest(lines) <= width, "it is too wide"))
 				if fault != "" {
 					t.Fatalf("step %d, width %d: %s:\n%s", at, width, fault, d.Text())
 				}

@@ -10,7 +10,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
-	"raftviz/ui/story"
+	"raftviz/ui/internal/screen/membernews"
 )
 
 // This file judges what is said about a membership change that takes effect. It reads each node's configuration from raft's
@@ -27,7 +27,7 @@ func tellSwitches(m *moment) {
 		if e, at := m.lastEvent(matches); e != nil {
 			then := m.run.moment(at)
 			then.heard = m.heard
-			then.listen(topic{asked: "the members in a tick"}, func() { say.English(say.Join(story.InSteps(m.step, 0, max(at-steps, 0), at), " ")) })
+			then.listen(topic{asked: "the members in a tick"}, func() { say.English(say.Join(membernews.InSteps(m.step, 0, max(at-steps, 0), at), " ")) })
 			then.close()
 		}
 	}

@@ -17,7 +17,7 @@ import (
 // and a second one tries its predictions at a few. A sentence that has both has a check in both tables.
 func init() {
 	speakers = append(speakers, &speaker{
-		name: "narrator", source: []string{"ui/story/"}, steps: 60, speak: func(m *moment) { narrate(m); captionReady(m); tellEvents(m); tellSwitches(m) },
+		name: "narrator", source: []string{"ui/story/", "ui/internal/screen/membernews/"}, steps: 60, speak: func(m *moment) { narrate(m); captionReady(m); tellEvents(m); tellSwitches(m) },
 		checks: narratorElectionChecks().and(onlyOfPrograms(narratorProgramChecks()), wording("%s."), narratorVoteChecks(), narratorPutChecks(), narratorPendingPutChecks(), narratorMemberChecks(),
 			narratorFaultChecks(), narratorLinkChecks(), narratorHeartbeatChecks(), narratorSnapshotChecks(), narratorCatchUpChecks(), narratorThreadChecks(), captionChecks(),
 			narratorSwitchChecks(), narratorReadChecks(), toldMessageChecks(), toldNodeChecks(), toldStepChecks()),

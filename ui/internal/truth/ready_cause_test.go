@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/views/ready"
 )
 
@@ -27,7 +28,7 @@ func init() {
 func speakOfCause(m *moment) {
 	for _, id := range m.nodesOfPanes() {
 		f := m.frameWithoutFiles(frame.ClusterPage, id)
-		f.Level = frame.WithNumbers
+		f.Level = ringlayout.WithNumbers
 		for _, width := range []int{80, 140} {
 			m.judgeDrawing(topic{asked: fmt.Sprint("the title of the Ready of ", id), id: id}, drawing{}, width, 6, func(c grid.Canvas) { ready.Draw(f, c) })
 		}

@@ -10,8 +10,8 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
-	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/internal/pane/ticksummary"
 )
 
@@ -25,7 +25,7 @@ var (
 
 // hasTrueNumbers checks the columns beside and below the logs.
 func (p ringPicture) hasTrueNumbers(n *view.Node) bool {
-	if p.f.Level == frame.LessonLevel {
+	if p.f.Level == ringlayout.LessonLevel {
 		return true
 	}
 	return every([]grid.Rect{p.plan.Logs, p.plan.Numbers}, func(table grid.Rect) bool {
@@ -189,7 +189,7 @@ var ringGaugeOfContent = regexp.MustCompile(`(n\d+): ([^:■□\n]{1,12}?) ((?:o
 // withIndexesOfGauges replaces the content in the title of a leader's gauge by the index of the entry that has it. That is the
 // one at the commit index if all its squares are filled.
 func (p ringPicture) withIndexesOfGauges(text string) string {
-	if p.f.Level == frame.LessonLevel {
+	if p.f.Level == ringlayout.LessonLevel {
 		return text
 	}
 	for _, at := range slices.Backward(ringGaugeOfContent.FindAllStringSubmatchIndex(text, -1)) {
@@ -292,5 +292,5 @@ func (p ringPicture) mayOmitClients() bool {
 			}
 		}
 	}
-	return isFull && p.f.Level != frame.LessonLevel
+	return isFull && p.f.Level != ringlayout.LessonLevel
 }

@@ -12,7 +12,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
-	"raftviz/ui/frame"
+	"raftviz/ui/internal/pane/ringlayout"
 )
 
 // This file reads the logs beside the ring, and the columns beside them.
@@ -145,7 +145,7 @@ func (p ringPicture) hasTrueCommitLine(n *view.Node) bool {
 	line := ringCommitted.FindStringSubmatch(p.panePicture.String())
 	if line == nil {
 		hasUnsavedCommit := slices.ContainsFunc(p.v.Nodes, func(n *view.Node) bool { return n.Saved() < n.Commit })
-		isInFills := p.f.Level != frame.LessonLevel && !slices.ContainsFunc(p.v.Nodes, func(o *view.Node) bool { return !n.Removed && o.Commit > n.Commit })
+		isInFills := p.f.Level != ringlayout.LessonLevel && !slices.ContainsFunc(p.v.Nodes, func(o *view.Node) bool { return !n.Removed && o.Commit > n.Commit })
 		return isInFills || p.plan.Commit.Empty() || n.Commit == 0 || n.Removed || hasUnsavedCommit
 	}
 	index := parseIndex(line[1])
@@ -190,7 +190,7 @@ var (
 
 func (p ringPicture) hasTrueColumns(n *view.Node) bool {
 	titles, row := p.logRows(n.ID)
-	if p.f.Level != frame.LessonLevel { // see hasTrueNumbers
+	if p.f.Level != ringlayout.LessonLevel { // see hasTrueNumbers
 		return row != nil
 	}
 	return row != nil && every(findInRow(ringColumn, titles), func(title rowMatch) bool {

@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/ringlayout"
 )
 
 // This file reads the messages and the clients of the ring.
@@ -162,7 +163,7 @@ func (p ringPicture) isTrueWord(m *view.Message, place grid.Rect) bool {
 	if strings.HasPrefix(text, "(") {
 		text = strings.Trim(text, "() ")
 	}
-	if isSimple := p.f.Level == frame.WithoutNumbers; isSimple && meansInSimpleWords(m, strings.TrimSpace(text)) {
+	if isSimple := p.f.Level == ringlayout.WithoutNumbers; isSimple && meansInSimpleWords(m, strings.TrimSpace(text)) {
 		return hasShape
 	}
 	return hasShape && p.carries(m, strings.TrimSpace(text))

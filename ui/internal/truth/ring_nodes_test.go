@@ -119,7 +119,7 @@ var ringTimer = regexp.MustCompile(`(\d+) of (\d+)`)
 // hasTrueTimer checks that each follower that can campaign has a bar, which is filled as far as its time has passed.
 func (p ringPicture) hasTrueTimer(n *view.Node, box grid.Rect) bool {
 	foot := p.row(box, box.H-1)
-	if p.f.Level != frame.LessonLevel {
+	if p.f.Level != ringlayout.LessonLevel {
 		return p.hasTrueLevelTimer(n, foot)
 	}
 	full, cells := strings.Count(foot, "▰"), strings.Count(foot, "▰")+strings.Count(foot, "▱")

@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/internal/pane/ringview"
 	"raftviz/ui/internal/pane/ticksummary"
 	"raftviz/ui/scene"
@@ -25,7 +26,7 @@ func init() {
 // ringScreens are the five sizes of the law.
 var ringScreens = []struct{ w, h int }{{80, 24}, {100, 40}, {120, 35}, {160, 45}, {200, 60}}
 
-var ringLevels = []frame.Level{frame.WithNumbers, frame.WithoutNumbers, frame.LessonLevel}
+var ringLevels = []ringlayout.Level{ringlayout.WithNumbers, ringlayout.WithoutNumbers, ringlayout.LessonLevel}
 
 // ringFrame returns a frame of the ring, about the node that has acted.
 func (m *moment) ringFrame(byTicks bool) *frame.Frame {

@@ -58,7 +58,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	top := f.List(body.Sub(grid.Rect{Y: 1, W: body.W(), H: body.H() - 1}), frame.List{
 		Pane: frame.FilesPane, Len: rows, Chosen: t.chosen(), Tail: true, Item: t.item, Draw: t.row,
 	})
-	if hidden := f.HiddenRows(top, body.H()-1, rows); hidden != nil {
+	if hidden := notate.CountHiddenRows(f, top, body.H()-1, rows); hidden != nil {
 		paint.Heading(c, f.Focus == frame.FilesPane, slices.Concat(title, []paint.Piece{paint.Plain("  ")}, hidden), asOf(f)...)
 	}
 	t.cut.Draw(body, 1+rows+1)

@@ -47,7 +47,7 @@ func DrawRecovery(f *frame.Frame, c grid.Canvas) {
 		}
 	}
 	r.snapshots()
-	if hidden := f.HiddenRows(0, body.H(), r.y); hidden != nil {
+	if hidden := notate.CountHiddenRows(f, 0, body.H(), r.y); hidden != nil {
 		paint.Heading(c, f.Focus == frame.RecoveryPane, title, hidden...)
 	}
 }

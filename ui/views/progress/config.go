@@ -23,7 +23,7 @@ import (
 func DrawConfig(f *frame.Frame, c grid.Canvas) {
 	body := c.Sub(grid.Rect{Y: 1, W: c.W(), H: c.H() - 1})
 	rows := slices.Concat(configRows(f, c.W()), pendingRows(f, c.W()), refusedRows(f, c.W()))
-	hidden := f.HiddenRows(drawList(f, frame.ConfigPane, body, rows), body.H(), len(rows))
+	hidden := notate.CountHiddenRows(f, drawList(f, frame.ConfigPane, body, rows), body.H(), len(rows))
 	title := []paint.Piece{paint.In(paint.Title, f.T("configuration")), paint.Label(f.T("  applied by each node"))}
 	if paint.Width(title) > paint.TitleRoom(c.W(), hidden) {
 		title = title[:1]

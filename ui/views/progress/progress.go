@@ -81,7 +81,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 		room = left // the last member instead of a blank row
 	}
 	top := drawList(f, frame.ProgressPane, body.Sub(grid.Rect{W: c.W(), H: room}), rows)
-	if hidden := f.HiddenRows(top, room, len(rows)); hidden != nil {
+	if hidden := notate.CountHiddenRows(f, top, room, len(rows)); hidden != nil {
 		right = hidden
 	}
 	below := drawFacts(body, min(len(rows)+1, left), maxRows, facts)

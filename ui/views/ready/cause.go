@@ -9,6 +9,7 @@ import (
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/memo"
 	"raftviz/ui/internal/pane/notate"
+	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/paint"
 )
 
@@ -37,7 +38,7 @@ func (v *readyView) withCause(title []paint.Piece, room int) []paint.Piece {
 
 // causeMessage returns the message whose values the title has, nil for none. isOnly is set if no other call has added to the Ready.
 func (v *readyView) causeMessage() (m *view.Message, isOnly bool) {
-	if v.Level != frame.WithNumbers || v.rd != nil && v.rd.IsStart() {
+	if v.Level != ringlayout.WithNumbers || v.rd != nil && v.rd.IsStart() {
 		return nil, false
 	}
 	type key struct {
@@ -131,7 +132,7 @@ func (v *readyView) shortenTitle(title []paint.Piece) []paint.Piece {
 // shortenProgress returns the right end of the title at the two levels, on a screen without the row of the stages. A Ready
 // that a crash has cut short has all its stages there. Beside a cause with values, only the next stage has room.
 func (v *readyView) shortenProgress(usual []paint.Piece, width int) []paint.Piece {
-	if v.Level == frame.LessonLevel || v.ShowsStages || v.rd == nil || v.rd.Foreign || v.inLanes() {
+	if v.Level == ringlayout.LessonLevel || v.ShowsStages || v.rd == nil || v.rd.Foreign || v.inLanes() {
 		return usual
 	}
 	if v.stoppedAt() != view.NoStage {

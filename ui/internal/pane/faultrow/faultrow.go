@@ -12,6 +12,7 @@ import (
 	"raftviz/ui/internal/pane/nodestate"
 	"raftviz/ui/internal/pane/traffic"
 	"raftviz/ui/paint"
+	"raftviz/walkthrough"
 )
 
 // HasCrash reports whether a node is down that was not removed.
@@ -119,7 +120,7 @@ func formatNode(f *frame.Frame, n *view.Node, state paint.State, hasWords bool) 
 	if hasCrashed(n) {
 		style, isNotable = paint.Filled(paint.Bad), true
 	}
-	isMarked := f.MarksNode(n.ID)
+	isMarked := marksNode(f, n.ID)
 	if !isNotable {
 		style = paint.Strong
 	}
@@ -134,4 +135,10 @@ func formatNode(f *frame.Frame, n *view.Node, state paint.State, hasWords bool) 
 		text = f.F("%v %s, commit %d on disk", n.ID, state.Glyph, n.Commit)
 	}
 	return paint.In(style, text)
+}
+
+// marksNode reports whether the text of the lesson points at a node.
+func marksNode(f *frame.Frame, id view.NodeID) bool {
+	namesIt := func(m walkthrough.Mark) bool { return m.Kind == "node" && m.Number == uint64(id) }
+	return f.Lesson != nil && slices.ContainsFunc(f.Lesson.Marks, namesIt)
 }

@@ -73,3 +73,17 @@ func RowContent(f *frame.Frame, e *raftpb.Entry, row view.Span, room int) string
 		return Of(f).Content(e, Whole).String()
 	})
 }
+
+// CountHiddenRows returns a scroll hint such as "↓ 3 more rows". At the end of the list, it counts the rows above instead. It
+// returns nil if all rows are visible.
+func CountHiddenRows(f *frame.Frame, top, visible, all int) []paint.Piece {
+	if below := all - top - visible; below > 0 {
+		return f.MoreRows(below)
+	}
+	if top == 0 {
+		return nil
+	}
+	note := f.MoreRows(top)
+	note[0].Text = f.Signs.Keys("↑")
+	return note
+}

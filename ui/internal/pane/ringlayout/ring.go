@@ -22,9 +22,8 @@ type Spec struct {
 	Founders int
 	// Deprecated: AllowsFlat has no effect.
 	AllowsFlat bool
-	// HasLevels is set for the picture that a user can have with and without numbers. Its ring and its logs have the same
-	// places in both cases. Otherwise it is the picture of a lesson.
-	HasLevels bool
+	// Level is the detail of the picture.
+	Level Level
 	// HasProgress is set if the numbers include those of the leader. They then get rows of their own beside narrow logs.
 	HasProgress bool
 }
@@ -33,7 +32,7 @@ type Spec struct {
 type Plan struct {
 	Ring
 	// Legend is the key to the logs. It stands below them, and so do the rows Commit and Quorum. A low picture lacks them.
-	// With HasLevels, the key has no row of its own.
+	// Only at LessonLevel, the key has a row of its own.
 	Legend, Commit, Quorum grid.Rect
 	// Logs has the row of the indexes, and then the nodes. Their rows are RowStep apart.
 	Logs    grid.Rect
@@ -89,7 +88,7 @@ func Fit(s Spec) (p Plan, ok bool) {
 func (s Spec) ringWidth() int {
 	const usualPercent, narrowPercent, leastForWords = 43, 35, 34
 	width := min(max(percent(s.W, usualPercent), minRingWidth), maxRingWidth)
-	if s.HasLevels && s.Nodes <= SteadyNodes {
+	if s.hasLevels() && s.Nodes <= SteadyNodes {
 		return min(width, max(percent(s.W, narrowPercent), leastForWords))
 	}
 	return width
@@ -97,7 +96,7 @@ func (s Spec) ringWidth() int {
 
 func (p *Plan) placeParts(s Spec, side grid.Rect) {
 	p.placeBoxes(s)
-	if s.HasLevels {
+	if s.hasLevels() {
 		p.divideSideForLevels(s, side)
 	} else {
 		p.divideSide(side, s.Nodes)
@@ -142,7 +141,7 @@ func (p *Plan) divideSide(side grid.Rect, nodes int) {
 	}
 }
 
-// divideSideForLevels is divideSide for a Spec with HasLevels.
+// divideSideForLevels is divideSide for the levels with and without numbers.
 func (p *Plan) divideSideForLevels(s Spec, side grid.Rect) {
 	const forSharedRow = 66 // columns for the quorum and the commit index together
 	p.List, p.RowStep = side, 1

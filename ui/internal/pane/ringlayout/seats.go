@@ -41,7 +41,7 @@ func (s Spec) chooseSeats() []seat {
 }
 
 // boxSize is a size of the boxes, for at most so many nodes in a ring of at least that size.
-// Some sizes are only for a Spec with HasLevels.
+// Some sizes are only for the levels with and without numbers.
 type boxSize struct {
 	w, h, nodes, ringW, ringH int
 	needsLevels               bool
@@ -74,7 +74,7 @@ func (r *Ring) placeBoxes(s Spec) {
 	}
 	for _, size := range boxSizes {
 		hasRoom := len(taken) <= size.nodes && r.Area.W >= size.ringW && r.Area.H >= size.ringH
-		if !hasRoom || size.needsLevels && !s.HasLevels {
+		if !hasRoom || size.needsLevels && !s.hasLevels() {
 			continue
 		}
 		for _, at := range taken {

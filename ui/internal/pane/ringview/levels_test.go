@@ -10,6 +10,7 @@ import (
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/nodestate"
+	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
 )
@@ -17,7 +18,7 @@ import (
 const refusal = "isolate 2; put a 1; settle; transfer 3; run 1 settled; heal; until node(3).progress[2].next in [5, 7]; next"
 
 func TestPicturesOfTheLevels(t *testing.T) {
-	for name, level := range map[string]frame.Level{"simple": frame.WithoutNumbers, "numbers": frame.WithNumbers} {
+	for name, level := range map[string]ringlayout.Level{"simple": ringlayout.WithoutNumbers, "numbers": ringlayout.WithNumbers} {
 		for _, c := range []struct {
 			name, nodes, script string
 			w, h                int
@@ -45,11 +46,11 @@ func TestPicturesOfTheLevels(t *testing.T) {
 }
 
 func TestWhatTheLevelsSay(t *testing.T) {
-	const simple, numbers = frame.WithoutNumbers, frame.WithNumbers
+	const simple, numbers = ringlayout.WithoutNumbers, ringlayout.WithNumbers
 	const overwritten = "isolate 1; put a 1 via 1; campaign 2; settle; heal; run 13; link all delay=1..3; put b 1 via 2; put c 1 via 2; run 1"
 	for _, c := range []struct {
 		name          string
-		level         frame.Level
+		level         ringlayout.Level
 		nodes, script string
 		has, lacks    string
 	}{
@@ -85,7 +86,7 @@ func TestWhatTheLevelsSay(t *testing.T) {
 
 func TestALongStoreGetsTheFreeColumns(t *testing.T) {
 	f := ledByN1(t, "nodes=3", "put colour darkgreen; put shape triangle; settle")
-	for _, f.Level = range []frame.Level{frame.WithoutNumbers, frame.WithNumbers} {
+	for _, f.Level = range []ringlayout.Level{ringlayout.WithoutNumbers, ringlayout.WithNumbers} {
 		if got := draw(f, 200, 17).Render(grid.Plain()); strings.Count(got, "colour=darkgreen shape=triangle") != 3 {
 			t.Errorf("a store is cut:\n%s", got)
 		}
@@ -94,7 +95,7 @@ func TestALongStoreGetsTheFreeColumns(t *testing.T) {
 
 func TestASourceHasNoColumnForWhatItDoesNotKnow(t *testing.T) {
 	f := ledByN1(t, "nodes=3", "put x 1; settle")
-	f.Level, f.Report = frame.WithNumbers, &frame.Report{Unknown: view.FactProgress | view.FactApplied | view.FactTimers | view.FactStore}
+	f.Level, f.Report = ringlayout.WithNumbers, &frame.Report{Unknown: view.FactProgress | view.FactApplied | view.FactTimers | view.FactStore}
 	if got := draw(f, 120, 14).Render(grid.Plain()); !strings.Contains(got, "vote commit") || regexp.MustCompile(`applied|progress|match|kv`).MatchString(got) {
 		t.Errorf("want only vote and commit:\n%s", got)
 	}
@@ -102,7 +103,7 @@ func TestASourceHasNoColumnForWhatItDoesNotKnow(t *testing.T) {
 
 func TestAFoldOfSeveralTermsHasTheColourOfNone(t *testing.T) {
 	f := ledByN1(t, "nodes=3", "put a 1; put b 1; put c 1; settle")
-	f.Level = frame.WithoutNumbers
+	f.Level = ringlayout.WithoutNumbers
 	g := draw(f, 80, 12)
 	before, _, _ := strings.Cut(strings.Split(g.Render(grid.Plain()), "\n")[1], "1-5")
 	var styles []grid.Style

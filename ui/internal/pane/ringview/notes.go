@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"raftviz/cluster/view"
-	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/nodestate"
+	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/internal/pane/traffic"
 	"raftviz/ui/paint"
 )
@@ -129,7 +129,7 @@ func (p *picture) memberNotes() (notes []paint.Piece) {
 
 // namesOnlyDisagreement reports whether disagreementNotes says enough about the members for somebody who watches.
 func (p *picture) namesOnlyDisagreement() bool {
-	return p.Level == frame.WithoutNumbers && !p.members.Source().Config.Joint() && p.members.Disagreements() != nil
+	return p.Level == ringlayout.WithoutNumbers && !p.members.Source().Config.Joint() && p.members.Disagreements() != nil
 }
 
 // findMarkedDissenters returns the nodes that a lesson points at, and that count other voters than a source.

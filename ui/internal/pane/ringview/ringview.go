@@ -1,7 +1,7 @@
 // Package ringview draws the cluster as a picture, in which each question has one place. A small ring shows who leads and who
 // talks to whom. Beside it stand the logs with a row for each node, the quorum, and the list of what is in flight.
 //
-// It has two levels of detail, and the picture of the lessons: see frame.Level. numbers.go chooses the numbers.
+// It has two levels of detail, and the picture of the lessons: see ringlayout.Level. numbers.go chooses the numbers.
 //
 // It has the same facts as the row of boxes, from the packages nodestate and traffic. Package ringlayout has the geometry.
 //
@@ -29,8 +29,8 @@ import (
 // Spec describes the ring of a frame, without its size.
 func Spec(f *frame.Frame) ringlayout.Spec {
 	return ringlayout.Spec{
-		Nodes: len(f.View().Nodes), Founders: f.Settings.Nodes, HasLevels: f.Level != frame.LessonLevel,
-		HasProgress: f.Level == frame.WithNumbers && !f.Unknown().Has(view.FactProgress),
+		Nodes: len(f.View().Nodes), Founders: f.Settings.Nodes, Level: f.Level,
+		HasProgress: f.Level == ringlayout.WithNumbers && !f.Unknown().Has(view.FactProgress),
 	}
 }
 
@@ -119,9 +119,9 @@ func (p *picture) draw() {
 }
 
 // hasLevels reports whether the picture is one of the two between which the user switches.
-func (p *picture) hasLevels() bool { return p.Level != frame.LessonLevel }
+func (p *picture) hasLevels() bool { return p.Level != ringlayout.LessonLevel }
 
-func (p *picture) hasNumbers() bool { return p.Level == frame.WithNumbers }
+func (p *picture) hasNumbers() bool { return p.Level == ringlayout.WithNumbers }
 
 // drawSwitch offers the other level in the upper left corner, where a pane has its title.
 func (p *picture) drawSwitch() {

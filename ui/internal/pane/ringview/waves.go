@@ -12,6 +12,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/notate"
+	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/paint"
 )
 
@@ -166,7 +167,7 @@ func (p *picture) drawWave(c grid.Canvas, x int, w wave) {
 	switch plain := p.lessonWords(w.trip); {
 	case plain != "":
 		kind.Text = plain
-	case p.Level == frame.WithoutNumbers && !w.Reject && w.Snapshot == nil:
+	case p.Level == ringlayout.WithoutNumbers && !w.Reject && w.Snapshot == nil:
 		details = notate.Payload(p.Frame, w.Message)
 	case p.hasLevels():
 		details = notate.Values(p.Frame, w.Message)

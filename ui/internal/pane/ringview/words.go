@@ -8,7 +8,6 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/view"
-	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/internal/pane/ringlayout"
@@ -72,7 +71,7 @@ func (p *picture) formatWord(l *lane) (style grid.Style, forms []string) {
 	case l.isLost():
 		fate := p.Say(l.Fate.Word())
 		// "I lead lost" would read as a lost election, and the sign of an answer would be a second one.
-		if p.Level == frame.WithoutNumbers || p.hasNumbers() && isAnswer(l.Message) {
+		if p.Level == ringlayout.WithoutNumbers || p.hasNumbers() && isAnswer(l.Message) {
 			return paint.LossStyle(p.View(), l.Message), []string{strings.TrimSpace("╳ "+p.writesIn(l.Message)) + " " + fate, "╳ " + fate}
 		}
 		return paint.LossStyle(p.View(), l.Message), []string{"╳ " + p.wordsOf(l.trip)[0] + " " + fate, "╳ " + fate}
@@ -96,7 +95,7 @@ func (p *picture) formatWord(l *lane) (style grid.Style, forms []string) {
 
 // wordsOf returns the short words for a message, the longest first. The parentheses of an answer stand for its name.
 func (p *picture) wordsOf(t *trip) []string {
-	if p.Level == frame.WithoutNumbers {
+	if p.Level == ringlayout.WithoutNumbers {
 		if words := p.simpleWords(t); words != nil {
 			return words
 		}

@@ -4,7 +4,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/story"
+	"raftviz/ui/internal/screen/membernews"
 )
 
 // This file adds to a caption what has happened to the members on the way to its step.
@@ -33,11 +33,11 @@ func (t teller) memberNews() []*say.Text {
 	switch to := in.ownStep().Step; {
 	case in.Plays || in.Recorded || to <= in.Oldest:
 	case in.isAboutTick():
-		return story.InSteps(in.Kept.Step, in.Oldest, max(in.Tick.Before.Step, in.Oldest, in.At-maxMemberSteps), in.At)
+		return membernews.InSteps(in.Kept.Step, in.Oldest, max(in.Tick.Before.Step, in.Oldest, in.At-maxMemberSteps), in.At)
 	case GoesByReady(t.Line):
-		return story.SinceReady(in.Kept.Step, in.Oldest, in.previousTake(to), to)
+		return membernews.SinceReady(in.Kept.Step, in.Oldest, in.previousTake(to), to)
 	case in.WentByStep(t.Arrival), t.Narrates && in.Kept.Step(to).Kind == view.KindControl:
-		return story.SinceReady(in.Kept.Step, in.Oldest, to-1, to)
+		return membernews.SinceReady(in.Kept.Step, in.Oldest, to-1, to)
 	}
 	return nil
 }

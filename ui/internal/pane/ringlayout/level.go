@@ -1,4 +1,4 @@
-package frame
+package ringlayout
 
 // Level is the detail of the ring. The nodes, the logs, the caption and the Ready have the same places with and without numbers.
 type Level uint8
@@ -13,3 +13,6 @@ const (
 	// WithNumbers is for debugging: it adds the values that decide what raft does next.
 	WithNumbers
 )
+
+// hasLevels reports whether the picture is one of the two between which the user switches.
+func (s Spec) hasLevels() bool { return s.Level != LessonLevel }

@@ -1,16 +1,20 @@
-package story
+package membernews
 
 import (
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/pane/notate"
 )
 
 // This file tells how a membership change takes effect: each node switches its configuration when it applies the entry.
+
+// maxChangeColumns is the room for a membership change in a sentence.
+const maxChangeColumns = 40
 
 // configSwitch is a step in which a running node has got another configuration.
 type configSwitch struct {
@@ -127,24 +131,28 @@ func isUsedByAll(c *view.Config, v *view.View) bool {
 
 // committedChange tells by which quorum a leader has committed the change of its switch. It returns nil for other nodes.
 func (sw configSwitch) committedChange() *say.Text {
-	if sw.change == nil || sw.was.Config.Joint() || !hasQuorumFor(sw.was, sw.change) {
+	if sw.change == nil || sw.was.Config.Joint() || !HasQuorumFor(sw.was, sw.change) {
 		return nil
 	}
-	return sayCommitOfChange(sw.was, sw.change)
+	return SayCommitOfChange(sw.was, sw.change)
 }
 
-// hasQuorumFor reports whether a leader has a quorum for an entry of its own term, in the configuration that it uses.
-func hasQuorumFor(l *view.Node, e *raftpb.Entry) bool {
+// HasQuorumFor reports whether a leader has a quorum for an entry of its own term, in the configuration that it uses.
+func HasQuorumFor(l *view.Node, e *raftpb.Entry) bool {
+	if !hasKnownConfig(l) {
+		return false
+	}
 	acknowledged := func(id view.NodeID) bool { return l.ProgressOf(id).Match >= e.Index }
 	return l.Role == view.Leader && e.Term == l.Term && len(l.Config.Voters) > 0 && l.Config.Majority(acknowledged)
 }
 
-func sayCommitOfChange(l *view.Node, e *raftpb.Entry) *say.Text {
-	return say.New("%v has committed %s with the old quorum: %s.", l.ID, entry(e), quorum(l.Config))
+// SayCommitOfChange tells by which quorum a leader has committed a membership change. It needs HasQuorumFor.
+func SayCommitOfChange(l *view.Node, e *raftpb.Entry) *say.Text {
+	return say.New("%v has committed %s with the old quorum: %s.", l.ID, cluster.Notation{}.SayEntry(e, maxChangeColumns), quorum(l.Config))
 }
 
-// findAutoLeave returns the entry with which raft itself has proposed in a step to leave a joint configuration, nil for none.
-func findAutoLeave(before *view.View, s *view.Step) *raftpb.Entry {
+// FindAutoLeave returns the entry with which raft itself has proposed in a step to leave a joint configuration, nil for none.
+func FindAutoLeave(before *view.View, s *view.Step) *raftpb.Entry {
 	was, n := before.Node(s.Node), s.View.Node(s.Node)
 	isRequest := s.Kind == view.KindMember || s.Message != nil && s.Message.Type == raftpb.MsgProp
 	if isRequest || !hasKnownConfig(was) || !hasKnownConfig(n) {
@@ -159,6 +167,7 @@ func findAutoLeave(before *view.View, s *view.Step) *raftpb.Entry {
 	return nil
 }
 
-func sayAutoLeave(id view.NodeID, e *raftpb.Entry) *say.Text {
-	return say.New("raft itself has appended %s on %v.", entry(e), id)
+// SayAutoLeave returns the sentence for a result of FindAutoLeave.
+func SayAutoLeave(id view.NodeID, e *raftpb.Entry) *say.Text {
+	return say.New("raft itself has appended %s on %v.", cluster.Notation{}.SayEntry(e, maxChangeColumns), id)
 }

@@ -1,4 +1,6 @@
-package story
+// Package membernews tells what has happened to the members in the steps that a key has passed. The Ready or the tick at which
+// the key stops would not show it.
+package membernews
 
 import (
 	"cmp"
@@ -12,9 +14,6 @@ import (
 	"raftviz/ui/internal/code/differences"
 	"raftviz/ui/internal/pane/ticksummary"
 )
-
-// This file tells what has happened to the members in steps that a key has passed. The Ready or the tick at which the key
-// stops would not show it.
 
 // SinceReady returns the sentences about the members for the steps between two Readies: after step `from`, up to step `to`.
 // The function step returns the steps from oldest on.
@@ -39,8 +38,8 @@ func tellPassed(step func(int) *view.Step, oldest, from, to int, includesReadies
 		if hasSwitched && includesReadies {
 			course = append(course, sw.committedChange())
 		}
-		if e := findAutoLeave(before, s); e != nil && includesReadies {
-			course = append(course, say.New("The configuration was joint."), sayAutoLeave(s.Node, e))
+		if e := FindAutoLeave(before, s); e != nil && includesReadies {
+			course = append(course, say.New("The configuration was joint."), SayAutoLeave(s.Node, e))
 		}
 		if e := s.Refusal(); e != nil && e.ReplacedChange() && includesReadies {
 			surprises = append(surprises, ticksummary.SayReplacedChange(s, e))
@@ -92,11 +91,11 @@ func skippedIn(s *view.Step) *say.Text {
 	if i < 0 {
 		return nil
 	}
-	return saySkipped(s, &s.Events[i])
+	return SaySkipped(s, &s.Events[i])
 }
 
-// saySkipped returns the sentence for a ConfigRejected event of a step, nil if its entry cannot be decoded.
-func saySkipped(s *view.Step, e *view.Event) *say.Text {
+// SaySkipped returns the sentence for a ConfigRejected event of a step, nil if its entry cannot be decoded.
+func SaySkipped(s *view.Step, e *view.Event) *say.Text {
 	skipped := e.Subject.(*raftpb.Entry)
 	cc, err := view.DecodeConfChange(skipped)
 	if err != nil {
@@ -104,6 +103,27 @@ func saySkipped(s *view.Step, e *view.Event) *say.Text {
 	}
 	reason := cmp.Or(lossOfLastVoter(s.View.Node(e.Node).Config, cc.AsV2()), e.Reason)
 	return say.New("%v has skipped %q: %s.", e.Node, cluster.Notation{}.SayContent(skipped), reason)
+}
+
+// lossOfLastVoter says that a configuration would have no voter after a change. It returns nil if one is left.
+func lossOfLastVoter(c *view.Config, cc raftpb.ConfChangeV2) *say.Text {
+	voters, removes := slices.Clone(c.Voters), false
+	for _, single := range cc.Changes {
+		switch id := view.NodeID(single.NodeID); single.Type {
+		case raftpb.ConfChangeAddNode:
+			voters = append(voters, id)
+		case raftpb.ConfChangeRemoveNode, raftpb.ConfChangeAddLearnerNode:
+			voters = slices.DeleteFunc(voters, func(voter view.NodeID) bool { return voter == id })
+			removes = single.Type == raftpb.ConfChangeRemoveNode
+		}
+	}
+	switch {
+	case len(voters) > 0:
+		return nil
+	case removes:
+		return say.New("the last voter cannot be removed")
+	}
+	return say.New("the last voter must stay a voter")
 }
 
 // tellDifference tells of a step after which raftexample would go another way, nil for other steps. It reads no step before
