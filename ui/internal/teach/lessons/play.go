@@ -70,6 +70,8 @@ func (l *lessonMode) subjectOfStep(m *screen.Model) player.Subject {
 			about.Messages = append(about.Messages, mark.Name)
 		case "entry":
 			about.Entries = append(about.Entries, mark.Number)
+		case "stage":
+			about.Stages = true
 		}
 	}
 	return about
