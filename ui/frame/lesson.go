@@ -44,9 +44,11 @@ func (s *Screen) lessonReadyRows(height int) (fields, stages int) {
 	return 0, 0
 }
 
-// hasStagesBelowRing reports whether a page needs the row of the stages, and a view of that height keeps its ring with it.
+// hasStagesBelowRing reports whether a view of that height has the stages for a page that needs them. A task does without them
+// to keep its ring. A marked stage must be visible, even if the row of boxes then replaces the ring.
 func (s *Screen) hasStagesBelowRing(height int) bool {
-	return s.Slide.NeedsStages && s.hasRing() && height >= s.leastRing()+1+usualParts+stagesRow
+	keepsRing := height >= s.leastRing()+1+usualParts+stagesRow
+	return s.Slide.NeedsStages && s.hasRing() && (keepsRing || s.NamesStages)
 }
 
 // planBeginner has only the row, for a lesson that has not introduced the Ready yet. The rows below the caption stay empty.

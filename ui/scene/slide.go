@@ -6,7 +6,6 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/faultrow"
-	"raftviz/ui/internal/pane/nodestate"
 	"raftviz/ui/internal/teach/slide"
 	"raftviz/ui/paint"
 	"raftviz/ui/views/lesson"
@@ -29,7 +28,7 @@ func addLesson(s *frame.Screen, f *frame.Frame) {
 		s.Lesson++
 	}
 	marksReady := f.MarksKind(frame.ReadyField) || f.MarksKind(frame.Stage)
-	s.NeedsReady = l.Task.IsAboutReady || wantsRing(f) && (marksReady || nodestate.AsksForReady(f))
+	s.NeedsReady = l.Task.IsAboutReady || wantsRing(f) && (marksReady || l.AsksForReady)
 	pinsNode := l.Step != nil && l.Step.Looks.Node != 0
 	readerExplores := l.Away && !l.Presented
 	hasSpareRows := !l.Presented && s.H >= tallLesson && s.W >= frame.FullWidth

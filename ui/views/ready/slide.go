@@ -69,7 +69,7 @@ func (v *readyView) wouldMislead() bool {
 
 // isAskedFor reports whether the reader is to predict the Ready that the box will show.
 func (v *readyView) isAskedFor() bool {
-	return v.rd == nil && nodestate.AwaitsAnswer(v.Frame) && nodestate.AsksForReady(v.Frame)
+	return v.rd == nil && nodestate.AwaitsAnswer(v.Frame) && v.Lesson.AsksForReady
 }
 
 // drawAskedFields names the fields of a Ready that the reader is to predict. A low box has no row for each of them.

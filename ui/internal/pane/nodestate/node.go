@@ -5,14 +5,12 @@ package nodestate
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
-	"raftviz/walkthrough"
 )
 
 // Node is a node at the shown step.
@@ -40,16 +38,6 @@ func ShowsChanges(f *frame.Frame) bool {
 // AwaitsAnswer reports whether a lesson asks a question now. A highlighted change could point at its answer.
 func AwaitsAnswer(f *frame.Frame) bool {
 	return f.HasOpenQuestion && f.Lesson != nil && f.Lesson.Right < 0
-}
-
-// AsksForReady reports whether a lesson shows the ring with numbers, and a question that a Ready decides.
-func AsksForReady(f *frame.Frame) bool {
-	if !f.LessonDetail.HasNumbers() || f.Lesson == nil || f.Lesson.Step == nil {
-		return false
-	}
-	readsReady := func(o walkthrough.Option) bool { return strings.Contains(o.Right, "ready(") }
-	q := f.Lesson.Step.Question
-	return q != nil && slices.ContainsFunc(q.Options, readsReady)
 }
 
 // NextStage returns the Ready and the stage with which a node goes on, nil for none. A stalled storage thread has a notice

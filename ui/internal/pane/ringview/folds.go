@@ -11,7 +11,6 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/logconflict"
-	"raftviz/ui/internal/pane/nodestate"
 	"raftviz/ui/internal/pane/notate"
 	"raftviz/ui/internal/pane/traffic"
 	"raftviz/ui/majority"
@@ -148,7 +147,7 @@ func (r *ruler) findSubjects() (indexes []uint64) {
 // messages to it name, and its last one.
 func (r *ruler) indexesOfQuestion() (indexes []uint64) {
 	n := r.View().Node(r.Selected)
-	if n == nil || !nodestate.AsksForReady(r.Frame) || r.Lesson.Away {
+	if n == nil || r.Lesson == nil || !r.Lesson.AsksForReady || r.Lesson.Away {
 		return nil
 	}
 	asked := r.At

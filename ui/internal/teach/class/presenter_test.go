@@ -118,10 +118,10 @@ func TestAClassSeesTheFrameAndTheReadyOfThePresenter(t *testing.T) {
 }
 
 func TestAStudentSeesTheSameClick(t *testing.T) {
-	presenter, student := openClassOfOne(t, "confstate")
+	presenter, student := openClassOfOne(t, "shape")
 	presenter.M.Mode().Lesson().Presents = walkthrough.Present(filepath.Join(t.TempDir(), "presented"))
 	presenter.Press(" ")
 	student.Send(func() { followedBy(student.M).take(student.M, presenter.role().hall.stage.get()) })
-	student.Shows("A client has written three keys")
-	student.Lacks("The machine of n3")
+	student.Shows("A cluster needs a leader first")
+	student.Lacks("raftexample is a small program")
 }

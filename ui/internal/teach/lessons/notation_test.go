@@ -1,8 +1,10 @@
 package lessons
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"raftviz/cluster/labtest"
@@ -50,5 +52,25 @@ func TestTheReadyKeepsItsPlaceInAStepThatMarksAStage(t *testing.T) {
 	before, after := presentAt(t, "save-before-send", 2, false), presentAt(t, "save-before-send", 2, true)
 	if before.M.Layout().Panes != after.M.Layout().Panes {
 		t.Errorf("the panes have moved from\n%s\nto\n%s", before.M.View(), after.M.View())
+	}
+}
+
+func TestAMarkedStageIsVisibleBelowAnyText(t *testing.T) {
+	t.Parallel()
+	for _, nodes := range []int{3, 5} {
+		for rows := range 9 {
+			text := fmt.Sprintf("## A\n[It](raft:stage/advance)\n\n%s~~~raft view=ring node=1\ncluster nodes=%d\nstage 1\n---\n~~~\n",
+				strings.Repeat("A row.\n\n", rows), nodes)
+			openLesson(t, 80, 24, lessonWith(text)).Shows("· advance")
+		}
+	}
+}
+
+func TestATaskWithoutRoomForTheStagesKeepsItsRing(t *testing.T) {
+	t.Parallel()
+	const task = "~~~task\nCrash n2.\n# n2 is down\nexpect !node(2).up\nsolution:\ncrash 2 at advance\nsettle\n~~~\n"
+	s := openLesson(t, 80, 24, lessonWith("## A\nOne.\n\nTwo.\n\nThree.\n~~~raft view=ring\ncluster nodes=5\n~~~\n"+task))
+	if l := s.M.Layout(); l.Ring.Nodes == 0 || !l.Panes[frame.StagesPane].Empty() {
+		s.failf("want the ring, and no stages")
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strings"
 
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/pane/ringlayout"
@@ -115,7 +116,7 @@ func (w *Walk) Shown(in lang.Language, away bool) *frame.Lesson {
 		return l
 	}
 	l.UsesTabs, l.UsesTimeline = l.Step.ShowsControls, l.Step.ShowsControls
-	l.Task.IsAboutReady = w.aboutReady[w.Step]
+	l.Task.IsAboutReady, l.AsksForReady = w.aboutReady[w.Step], w.asksForReady()
 	l.Terms, l.Solves = w.terms[w.Step], w.Task() != nil && w.Ran
 	if w.OpenTask() != nil {
 		l.Task.Attempt = w.Attempt
@@ -127,6 +128,12 @@ func (w *Walk) Shown(in lang.Language, away bool) *frame.Lesson {
 		l.Right, l.Outputs = w.Done[w.Step].Right, w.Done[w.Step].Outputs
 	}
 	return l
+}
+
+// asksForReady reports whether the shown step has the ring with numbers, and a question that a Ready decides.
+func (w *Walk) asksForReady() bool {
+	readsReady := func(o walkthrough.Option) bool { return strings.Contains(o.Right, "ready(") }
+	return w.Question() != nil && w.Detail().HasNumbers() && slices.ContainsFunc(w.Question().Options, readsReady)
 }
 
 // marks returns the marks of the shown text. While the ring plays, it already marks the messages that the result is about.
