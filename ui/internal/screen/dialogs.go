@@ -122,7 +122,7 @@ func openPut(m *Model) {
 	} else if o.Exists() {
 		fo.Note = m.joined(m.Say(o.Why), m.remedyFromDialog(o, keyaction.FormClose))
 	}
-	fo.Keys, m.overlay = m.placeHints(inForm), &form{fo, m.canRunFirst(o)}
+	m.overlay = &form{fo, m.canRunFirst(o)}
 }
 
 func (fo *form) key(m *Model, k tea.KeyMsg) {
@@ -145,4 +145,11 @@ func (fo *form) click(_ *Model, i int) { fo.Field = i }
 
 func (fo *form) wheel(*Model, int) {}
 
-func (fo *form) show(_ *Model, f *frame.Frame) { f.Dialog = &fo.Dialog }
+func (fo *form) show(m *Model, f *frame.Frame) {
+	f.Dialog, fo.Keys = &fo.Dialog, m.placeHints(inForm)
+	for i, h := range fo.Keys {
+		if h.Action == keyaction.FormEnter.Name() && fo.HasWholePair() {
+			fo.Keys[i].Does = m.Within("key", "put")
+		}
+	}
+}

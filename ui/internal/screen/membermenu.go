@@ -75,7 +75,22 @@ func (m *Model) warnOrDisable(o offer.Obstacle, it Item) Item {
 	if !o.Exists() || isAboutItem || !offer.ReplacesChange(m.view()) {
 		return m.unlessObstacle(o, it)
 	}
-	warning := m.F("%s, so raft will turn a change into a no-op entry", m.Say(o.Why))
-	it.warning = m.joined(warning, m.remedyFromDialog(o, keyaction.MenuClose))
-	return it
+	warned := it
+	warned.warning = m.F("%s, so raft will turn a change into a no-op entry", m.Say(o.Why))
+	if !m.canRunFirst(o) {
+		warned.warning = m.joined(warned.warning, m.remedyFromDialog(o, keyaction.MenuClose))
+		return warned
+	}
+	asks := it
+	asks.About, asks.Act = m.Say(o.Why), func(m *Model) { m.askWhetherToWait(it, warned) }
+	return asks
+}
+
+// askWhetherToWait lets the user make a change after the pending one, or at once.
+func (m *Model) askWhetherToWait(change, warned Item) {
+	later := &Menu{Items: func(*Model) []Item { return []Item{change} }}
+	wait := Item{Key: "w", Does: m.T("wait, and then propose it"), Act: later.chooseAfterRun}
+	wait.About = m.T("raft takes one change at a time, so the cluster first runs until the leader is ready")
+	warned.Key, warned.Does, warned.onNode = "n", m.T("propose it too early"), false
+	m.OpenMenu(Menu{Title: change.Does, Items: func(*Model) []Item { return []Item{wait, warned} }})
 }

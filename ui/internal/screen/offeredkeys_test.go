@@ -85,6 +85,9 @@ func (s *screen) keeps(id keyaction.ID) (kept bool, hint string) {
 	}
 	before := s.M.view()
 	s.Press(slices.Concat(s.M.row(id).firstKey(), promise.then)...)
+	if d := s.M.Frame().Dialog; id == keyaction.Members && d != nil && d.Menu[d.Chosen].Key == "w" { // it offers to wait
+		s.Press("enter")
+	}
 	kept, hint = promise.kept(s.M, before), s.M.status.Note
 	if d := s.M.Frame().Dialog; d != nil {
 		hint, _ = spokenDialog(d)

@@ -62,6 +62,10 @@ func (s *screen) acceptOffer(r *rand.Rand) string {
 	addItems := func(key string, items []Item) {
 		for _, it := range items {
 			if isChoice := !it.IsHeading && it.disabled == ""; isChoice && !it.Complete && !strings.HasPrefix(it.Line, "wipe") { // a wipe can violate safety
+				if asksWhetherToWait := key == "m" && it.Act != nil; asksWhetherToWait {
+					offers, warned["m "+it.Key+" n"] = append(offers, []string{key, it.Key, "n"}), true
+					continue
+				}
 				offers, warned[key+" "+it.Key] = append(offers, []string{key, it.Key}), it.warning != ""
 			}
 		}
@@ -110,4 +114,14 @@ func TestARefusalNamesTheKeyThatHelps(t *testing.T) {
 			t.Errorf("after %q and the keys %q, the status is %+v; want an error with %q", tt.before, tt.keys, st, tt.want)
 		}
 	}
+}
+
+func TestTheFormSaysWhenItsFirstEnterPuts(t *testing.T) {
+	s := ledByN1(t, "")
+	s.Press("p", "color=")
+	s.Shows("enter next field")
+	s.Press("blue")
+	s.Shows("enter put")
+	s.Press("enter", "S")
+	s.Do(`expect node(1).kv["color"] == "blue"`)
 }

@@ -171,14 +171,29 @@ func TestNoSwitchPassesUntold(t *testing.T) {
 
 func TestTheMenuWarnsOfASecondChangeAndThenProposesIt(t *testing.T) {
 	t.Parallel()
-	for _, first := range []string{"add 4", "change +4 explicit; settle"} {
+	for first, keys := range map[string]string{"add 4": "m a down", "change +4 explicit; settle": "m"} {
 		s := openLed(t, "")
 		s.Enter(labtest.Lines(first)...)
-		s.Press("m")
+		s.Press(strings.Fields(keys)...)
 		s.Shows("so raft will turn a change")
-		s.Press("a")
+		s.Press("enter")
 		s.checkChangeIsReplaced()
 	}
+}
+
+func TestTheMenuOffersToWaitWithASecondChange(t *testing.T) {
+	t.Parallel()
+	s := openLed(t, "")
+	s.Press("m", "enter", "m", "enter", "enter", "S")
+	s.Do("expect node(1).voters == [1, 2, 3, 4, 5]")
+}
+
+func TestAChangeThatHasWaitedKeepsItsNode(t *testing.T) {
+	t.Parallel()
+	s := openLed(t, "")
+	s.Do("remove 3")
+	s.Press("alt+3", "m", "r", "w", "S")
+	s.Do("expect node(1).voters == [1, 2]")
 }
 
 func (s *screen) checkChangeIsReplaced() {

@@ -91,14 +91,25 @@ func (fo *Form) Key(action keyaction.ID, k tea.KeyMsg) Result {
 // splitKey moves the 5 of a typed "x=5" into the field of the value, unless the user has typed a value. Only enter does
 // this, so that a key can still contain "=". It reports whether it has split the key.
 func (fo *Form) splitKey() bool {
-	key, value := &fo.Fields[putKey], &fo.Fields[putValue]
-	before, after, found := strings.Cut(key.Input.Value(), "=")
-	before, after = strings.TrimSpace(before), strings.TrimSpace(after)
-	if !found || before == "" || key.Given || !value.Given {
-		return false
+	key, value, ok := fo.cutPair()
+	if ok {
+		fo.Fields[putKey].Input, fo.Fields[putValue].Input = prompt.NewInput(key), prompt.NewInput(value)
 	}
-	key.Input, value.Input = prompt.NewInput(before), prompt.NewInput(after)
-	return true
+	return ok
+}
+
+// cutPair returns the parts into which splitKey would split the key.
+func (fo *Form) cutPair() (key, value string, ok bool) {
+	key, value, found := strings.Cut(fo.Fields[putKey].Input.Value(), "=")
+	key, value = strings.TrimSpace(key), strings.TrimSpace(value)
+	isOnlyKeyTyped := !fo.Fields[putKey].Given && fo.Fields[putValue].Given
+	return key, value, found && key != "" && isOnlyKeyTyped
+}
+
+// HasWholePair reports whether the user has typed "x=5" as the key, so that the next enter puts it.
+func (fo *Form) HasWholePair() bool {
+	_, value, ok := fo.cutPair()
+	return fo.Field == putKey && ok && value != ""
 }
 
 // Put returns what the user has typed.
