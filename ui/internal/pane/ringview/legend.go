@@ -58,7 +58,7 @@ func (r *ruler) drawLegend(c grid.Canvas) {
 	c.Text(x, 0, paint.Dim, grid.Fit(c.W()-x, forms...))
 }
 
-// fillFreeRows draws what takes no row from anything else: the stores if they have no column, and the key. The key has the
+// fillFreeRows draws into the rows that the list has left: the stores if they have no column, and the key. The key has the
 // last row, because directly below the logs it would look like one of them.
 func (r *ruler) fillFreeRows(free freeRows) {
 	const leastListWithKey = 5
@@ -75,10 +75,18 @@ func (r *ruler) fillFreeRows(free freeRows) {
 	}
 }
 
-// formatStores returns the stores in one line: "kv  n1 n3: a=1  n2: empty". It returns nil if they have a column, or no key.
+// needsStoreLine reports whether a store has a key, and the stores have no column.
+func (p *picture) needsStoreLine() bool {
+	lacksColumn := p.hasLevels() && !p.hasStoreColumn && !p.plan.Logs.Empty()
+	hasKey := func(n *view.Node) bool { return showsStore(n) && n.KV.Len() > 0 }
+	return lacksColumn && !p.Unknown().Has(view.FactStore) && slices.ContainsFunc(p.nodes, hasKey)
+}
+
+func showsStore(n *view.Node) bool { return n.Up && isKnown(storeField, n) }
+
+// formatStores returns the stores in one line: "kv  n1 n3: a=1  n2: empty". It returns nil unless needsStoreLine.
 func (r *ruler) formatStores() []paint.Piece {
-	known := slices.DeleteFunc(slices.Clone(r.nodes), func(n *view.Node) bool { return !n.Up || !isKnown(storeField, n) })
-	if r.hasStoreColumn || r.Unknown().Has(view.FactStore) || !slices.ContainsFunc(known, func(n *view.Node) bool { return n.KV.Len() > 0 }) {
+	if !r.needsStoreLine() {
 		return nil
 	}
 	type store struct {
@@ -86,7 +94,10 @@ func (r *ruler) formatStores() []paint.Piece {
 		nodes []view.NodeID
 	}
 	var stores []store
-	for _, n := range known {
+	for _, n := range r.nodes {
+		if !showsStore(n) {
+			continue
+		}
 		keys := nodestate.Of(r.Frame, n).Keys(r.plan.List.W)
 		i := slices.IndexFunc(stores, func(s store) bool {
 			return slices.EqualFunc(s.keys, keys, func(a, b paint.Piece) bool { return a.Text == b.Text })

@@ -26,7 +26,7 @@ func (p *picture) drawList(clients []traffic.Client, partition paint.Piece, note
 	if !free.quorum.Empty() && p.hasLevels() && len(p.findWaves(p.plan.List.H))+len(clients)+len(notes) >= p.plan.List.H {
 		p.plan.List.Y, p.plan.List.H, free.quorum = p.plan.List.Y-1, p.plan.List.H+1, grid.Rect{}
 	}
-	used := p.drawListRows(p.c.Sub(p.plan.List), clients, partition, notes)
+	used := p.drawListRows(p.c.Sub(p.plan.List), clients, partition, notes, free.quorum.Empty() && p.needsStoreLine())
 	free.list = p.plan.List
 	free.list.Y, free.list.H = free.list.Y+used, free.list.H-used
 	return free
@@ -35,8 +35,9 @@ func (p *picture) drawList(clients []traffic.Client, partition paint.Piece, note
 // freeRows are the rows that drawList has left blank: that of the quorum, and the last ones of the list.
 type freeRows struct{ quorum, list grid.Rect }
 
-// drawListRows draws the list, and returns the number of its rows.
-func (p *picture) drawListRows(c grid.Canvas, clients []traffic.Client, partition paint.Piece, notes []paint.Piece) int {
+// drawListRows draws the list, and returns the number of its rows. With sparesRow, a message that has ended gives its row
+// to the stores.
+func (p *picture) drawListRows(c grid.Canvas, clients []traffic.Client, partition paint.Piece, notes []paint.Piece, sparesRow bool) int {
 	rows, width := c.H()-1, c.W()-1
 	if p.hasLevels() && len(clients) > 0 && len(p.trips) > 0 {
 		clients = p.dropOldLosses(clients, rows-len(notes)-len(p.networkNotes()))
@@ -72,7 +73,11 @@ func (p *picture) drawListRows(c grid.Canvas, clients []traffic.Client, partitio
 	lines := flowNotes(append(rest, notes...), width)
 
 	share := shareRows(rows, rowCounts{waves: urgent, clients: len(clients), notes: len(lines)})
-	waves = waves[:min(len(waves), rows-share.clients-share.notes)]
+	waveRows := rows - share.clients - share.notes
+	if sparesRow && waveRows > p.countNeeded(waves) {
+		waveRows--
+	}
+	waves = waves[:min(len(waves), waveRows)]
 	p.drawListTitle(c, title, waves, partition)
 	y := 1 + p.drawRows(c.Sub(grid.Rect{Y: 1, W: c.W(), H: rows}), waves, clients, share.clients)
 	p.drawNotes(c.Sub(grid.Rect{Y: y, W: c.W(), H: share.notes}), lines)
@@ -152,7 +157,7 @@ func (c *fateCounts) sum() int { return c.flying + c.arrived + c.lost }
 // dropOldLosses leaves out the clients whose put was lost earlier, if the present needs their rows.
 func (p *picture) dropOldLosses(clients []traffic.Client, rows int) []traffic.Client {
 	isLost := func(c traffic.Client) bool { return c.State == traffic.Waits && p.isLost(c.Request) }
-	if p.Before() == nil || !slices.ContainsFunc(clients, isLost) || len(p.findWaves(max(rows, 0)+1))+len(clients) <= rows {
+	if p.Before() == nil || !slices.ContainsFunc(clients, isLost) || p.countNeeded(p.findWaves(max(rows, 0)+1))+len(clients) <= rows {
 		return clients
 	}
 	before := *p.Frame

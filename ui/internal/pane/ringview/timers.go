@@ -91,7 +91,7 @@ func (b box) formatCount(width int, hasLabel bool) paint.Piece {
 func (b box) listCounts(t countText) []string {
 	now := t.Count(b.Frame)
 	changed := now
-	if t.old != t.Now {
+	if t.old != t.Now && t.old <= t.Limit { // a higher count belongs to the timeout before, and would look overdue
 		changed = strconv.Itoa(t.old) + "→" + now
 	}
 	switch {

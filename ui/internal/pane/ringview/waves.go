@@ -90,6 +90,19 @@ func (p *picture) findWaves(count int) (waves []wave) {
 	return waves
 }
 
+// countNeeded returns how many of the first waves come before the stores and a lost put. These are the urgent ones, that of the
+// shown step, and at least one. A lost heartbeat can wait, because its lane shows it in each tick.
+func (p *picture) countNeeded(waves []wave) int {
+	for i, w := range slices.Backward(waves) {
+		isRoutine := w.isLost() && w.IsPlainHeartbeat() && w.rank != chosen
+		isOfStep := p.Tick == nil && w.Ended == p.At
+		if isOfStep || w.isUrgent() && !isRoutine {
+			return i + 1
+		}
+	}
+	return 1
+}
+
 // sortByAge is the order of a lesson. It puts the messages that have ended first, and then the oldest.
 func sortByAge(waves []wave) {
 	slices.SortStableFunc(waves, func(a, b wave) int {
