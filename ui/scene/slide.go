@@ -40,6 +40,23 @@ func addLesson(s *frame.Screen, f *frame.Frame) {
 		IsCentered: l.Presented && !f.NoKeys, HasCaptionAsText: l.Presented && l.Away && !l.HidesText,
 		NeedsStages: l.Task.IsAboutReady || marksStage(l.Step),
 	}
+	if l.Votes != nil && !l.Presented && wantsRing(f) {
+		keepRingBesideVotes(s, f)
+	}
+}
+
+// keepRingBesideVotes gives a reader's text no rows for the votes of the class, if the ring needs these rows. The votes are
+// the end of the text, so the reader can scroll to them.
+func keepRingBesideVotes(s *frame.Screen, f *frame.Frame) {
+	if frame.Compute(*s).Ring.Nodes > 0 {
+		return
+	}
+	text, shorter := *f.Lesson, *s
+	text.Votes = nil
+	shorter.Lesson = lesson.Rows(f.Language, &text, s.W)
+	if frame.Compute(shorter).Ring.Nodes > 0 {
+		*s = shorter
+	}
 }
 
 // marksStage reports whether any text of a step points at a stage. All texts count, so that the Ready keeps its place.

@@ -97,10 +97,10 @@ func (p *page) afterRun() {
 		p.blocks(p.Step.Before, paint.Text)
 	}
 	p.answer()
-	p.votes()
 	p.blocks(p.Step.After, paint.Text)
 	p.outputs()
 	p.terms(p.Terms.After)
+	p.votes()
 }
 
 // keepQuestion puts a question and then its premise above the answer, as far as they take no row from the picture.

@@ -11,10 +11,11 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/lang"
+	"raftviz/ui/scene"
 	"raftviz/walkthrough"
 )
 
-// This file tests that a lesson keeps its picture and its names, also in its tasks.
+// This file tests that a lesson keeps its picture and its names, also in its tasks and below a long text.
 
 func TestALessonHasOnePictureAndOneNameForAStage(t *testing.T) {
 	asStage := regexp.MustCompile(`(?:save|append|apply|trigger)-(?:wal|storage|snapshot)`)
@@ -72,5 +73,48 @@ func TestATaskWithoutRoomForTheStagesKeepsItsRing(t *testing.T) {
 	s := openLesson(t, 80, 24, lessonWith("## A\nOne.\n\nTwo.\n\nThree.\n~~~raft view=ring\ncluster nodes=5\n~~~\n"+task))
 	if l := s.M.Layout(); l.Ring.Nodes == 0 || !l.Panes[frame.StagesPane].Empty() {
 		s.failf("want the ring, and no stages")
+	}
+}
+
+func TestMarkedEntriesComeBeforeTheNameOfAChange(t *testing.T) {
+	t.Parallel()
+	const commands = "~~~raft view=ring show=progress\nsettle\ncampaign 1\nsettle\nput a 1\nsettle\ncrash 3\nput x 1\nready 1\n---\n~~~\n"
+	openLesson(t, 80, 24, lessonWith("## A\n[One](raft:entry/5) [two](raft:entry/2)\n\nA row.\n\nA row.\n"+commands)).Shows("▐1/2▌", "▐2/5")
+}
+
+func TestTheTaskOfFigure8KeepsItsEntryUnfolded(t *testing.T) {
+	t.Parallel()
+	l := walkthrough.OwnLesson("en", "figure8")
+	s := openTask(t, l, l.Tasks()[0])
+	s.Do("campaign 1", "settle")
+	s.Shows("▐2/2")
+}
+
+func TestTheVotesOfAClassLeaveRoomForTheRing(t *testing.T) {
+	for _, language := range labtest.Sample(lang.Languages(), 2) {
+		frametest.Speak(t, language)
+		for _, l := range walkthrough.Own(language.Code()).All() {
+			if !labtest.Long() && l.Name != "practice-restarts" {
+				continue
+			}
+			visitSlides(t, l, language, func(s *lessonScreen, slide slideAtRest) {
+				if slide.step.Question != nil && s.M.Layout().Ring.Nodes > 0 {
+					checkRingBesideVotes(t, s.M.Frame(), language.Code()+" "+slide.name)
+				}
+			})
+		}
+	}
+}
+
+// checkRingBesideVotes tries each answer on a slide, and for a student who reads a translation and so has no slides.
+func checkRingBesideVotes(t *testing.T, f *frame.Frame, name string) {
+	l, options := f.Lesson, len(f.Lesson.Step.Question.Options)
+	f.InClass, l.HasClass, l.Votes, l.Voters = true, true, slices.Repeat([]int{10}, options), 10*options
+	for _, l.Presented = range []bool{true, false} {
+		for l.Chosen = range options {
+			if scene.Layout(f, frame.FullWidth, frame.FullHeight).Ring.Nodes == 0 {
+				t.Errorf("%s has no ring with option %d; presented: %t", name, l.Chosen+1, l.Presented)
+			}
+		}
 	}
 }
