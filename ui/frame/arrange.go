@@ -281,6 +281,8 @@ func (p Page) minHeight(width, nodes int) int {
 	switch p {
 	case KeyValuePage, ReadyPage:
 		return 0
+	case DiskPage:
+		return recordRows
 	case ClusterPage:
 		rows, _ := fewestRows(width, max(nodes, 1))
 		if rows == 1 {

@@ -122,7 +122,7 @@ const (
 	lessonLoopRows  = leastFields + lowLoop
 	structRows      = 11
 	partsRows       = 12
-	recordRows      = 12 // the headings and six records
+	recordRows      = 13 // the headings and four records, above the recovery
 )
 
 // rowsOfPicture returns the height for which the picture of a page takes the rows of the bars, 0 for none.

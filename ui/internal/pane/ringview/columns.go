@@ -130,7 +130,7 @@ func (p *picture) needsWideStore() bool {
 		}
 		return false
 	}
-	return p.marksKey() || p.Lesson != nil && slices.ContainsFunc(p.nodes, hasLongPair)
+	return p.marksKey() || p.Lesson != nil && !p.cutsPairs && slices.ContainsFunc(p.nodes, hasLongPair)
 }
 
 // measureColumn returns a column for logs of that width.

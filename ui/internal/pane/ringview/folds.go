@@ -41,8 +41,8 @@ type ruler struct {
 	lacksRoomForWord bool
 	// hasShortFolds is set if the marked entries of a lesson need the room of the indexes in the folds.
 	hasShortFolds bool
-	// hidesChanges is set if they also need the room of the names of membership changes.
-	hidesChanges bool
+	// lacksRoomForMarks is set if that room is not enough. A membership change then has only its position.
+	lacksRoomForMarks bool
 	// contentWidth is the most columns for the content of an entry.
 	contentWidth int
 	// open has the slots that are no folds, in their order.
@@ -76,7 +76,7 @@ func (p *picture) newRuler(width int) *ruler {
 	width -= r.wordWidth
 	if !r.unfoldSubjects(subjects, width, 0) && r.Lesson != nil {
 		r.hasShortFolds = true
-		r.hidesChanges = !r.unfoldSubjects(r.markedIndexes(), width, 0)
+		r.lacksRoomForMarks = !r.unfoldSubjects(r.markedIndexes(), width, 0)
 		r.unfoldSubjects(subjects, width, 0)
 	}
 	r.unfoldNewest(width)
@@ -421,7 +421,7 @@ func (r *ruler) formatEntry(e *raftpb.Entry, s slot) string {
 	width := r.contentWidth
 	if isChange := e.Type != raftpb.EntryNormal; isChange && width > 0 { // the other entries are cut or folded first
 		width = maxWriteWidth
-	} else if isChange && !r.hidesChanges {
+	} else if isChange && !r.lacksRoomForMarks {
 		width = len("learner n1")
 	}
 	return strings.TrimSpace(notate.Position(e.Term, e.Index) + " " + r.formatContent(e, min(width, maxWriteWidth)))

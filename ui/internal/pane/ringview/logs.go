@@ -27,9 +27,8 @@ func (p *picture) drawLogs() (r *ruler, notes []paint.Piece) {
 	c := p.c.Sub(p.plan.Logs)
 	nameWidth := p.nameEnd() - 1
 	gutter := nameWidth + len("  * ")
-	columns, below := p.chooseColumns(c.W() - gutter)
+	r, columns, below := p.divideLogs(c.W() - gutter)
 	start := c.W() - gutter - widthOf(columns)
-	r = p.newRuler(start)
 	start -= r.widenStores(columns, start)
 	slots, rows := r.appendSlots(make([]slot, 0, len(r.open)+2)), p.chooseRows(c.H()-1)
 	table := c.Sub(grid.Rect{X: gutter, W: c.W() - gutter, H: c.H()})
@@ -61,6 +60,17 @@ func (p *picture) drawLogs() (r *ruler, notes []paint.Piece) {
 	p.drawNumbersBelow(below, rows)
 	r.drawLegend(p.c.Sub(p.plan.Legend))
 	return r, append(r.unsavedNotes(), r.drawCommitted(p.c.Sub(p.plan.Commit))...)
+}
+
+// divideLogs shares a width between the entries and the columns. The entries that a lesson marks come before a long pair.
+func (p *picture) divideLogs(width int) (r *ruler, beside, below []column) {
+	for _, p.cutsPairs = range [...]bool{false, true} {
+		beside, below = p.chooseColumns(width)
+		if r = p.newRuler(width - widthOf(beside)); !r.lacksRoomForMarks {
+			break
+		}
+	}
+	return r, beside, below
 }
 
 // widenStores gives the stores the columns that the entries leave of their width, as far as a store is cut. It returns their number.

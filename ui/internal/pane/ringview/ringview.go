@@ -69,6 +69,8 @@ type picture struct {
 	isCrowded bool
 	// beforeCause is the node of the shown Ready before the call that has caused it, nil if no such change is shown.
 	beforeCause *view.Node
+	// cutsPairs is set if the stores of a lesson get no more room for a long pair.
+	cutsPairs bool
 	// hasStoreColumn and hasCommitColumn are set once one of the two levels has chosen these columns.
 	hasStoreColumn, hasCommitColumn bool
 }

@@ -118,3 +118,16 @@ func checkRingBesideVotes(t *testing.T, f *frame.Frame, name string) {
 		}
 	}
 }
+
+func TestMarkedEntriesComeBeforeALongPair(t *testing.T) {
+	t.Parallel()
+	const commands = "~~~raft view=ring show=progress node=2\nsettle\ncampaign 1\nsettle\nput a-long-key a-long-value\nsettle\nput x 1\n---\n~~~\n"
+	openLesson(t, 80, 24, lessonWith("## A\n[One](raft:entry/5)\n"+commands)).Shows("▐2/5")
+}
+
+func TestTheRecordsBelowALongTextComeBeforeTheRecovery(t *testing.T) {
+	t.Parallel()
+	const commands = "~~~raft view=disk node=2\nsettle\ncampaign 1\nsettle\nput x 1\nsettle\n---\n~~~\n"
+	text := "## A\n[One](raft:record/7) [two](raft:record/11)\n\n" + strings.Repeat("A row.\n\n", 8)
+	openLesson(t, 80, 24, lessonWith(text+commands)).Shows("term 1, vote —, commit 3", "2/5 x=1")
+}
