@@ -90,7 +90,7 @@ func (m *Model) warnOrDisable(o offer.Obstacle, it Item) Item {
 func (m *Model) askWhetherToWait(change, warned Item) {
 	later := &Menu{Items: func(*Model) []Item { return []Item{change} }}
 	wait := Item{Key: "w", Does: m.T("wait, and then propose it"), Act: later.chooseAfterRun}
-	wait.About = m.T("raft takes one change at a time, so the cluster first runs until the leader is ready")
+	wait.About = m.T("raft takes one change at a time, so the cluster runs first")
 	warned.Key, warned.Does, warned.onNode = "n", m.T("propose it too early"), false
 	m.OpenMenu(Menu{Title: change.Does, Items: func(*Model) []Item { return []Item{wait, warned} }})
 }

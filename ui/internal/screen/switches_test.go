@@ -184,7 +184,10 @@ func TestTheMenuWarnsOfASecondChangeAndThenProposesIt(t *testing.T) {
 func TestTheMenuOffersToWaitWithASecondChange(t *testing.T) {
 	t.Parallel()
 	s := openLed(t, "")
-	s.Press("m", "enter", "m", "enter", "enter", "S")
+	s.Resize(80, 24)
+	s.Press("m", "enter", "m", "enter")
+	s.Shows("so the cluster runs first")
+	s.Press("enter", "S")
 	s.Do("expect node(1).voters == [1, 2, 3, 4, 5]")
 }
 

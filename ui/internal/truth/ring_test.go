@@ -65,7 +65,7 @@ func ringChecks() checks {
 			return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n.Up && s.hasPendingChange(n, s.text(0), committed) })
 		})
 	}
-	readInPicture := wording("term %d", "removed from the cluster", "cut off", "leaving", "no member", "pinned", ", ",
+	readInPicture := wording("term %d", "removed from the cluster", "removed", "cut off", "leaving", "no member", "pinned", ", ",
 		"logs", "conflict", "conflict from %d", "snapshot", "timer", "term", "vote", "commit", "applied",
 		"filled", "its node knows that it is committed", "known as committed", "its node knows of the commit", ": term %d, index %d", ": term/index", "not final", "final",
 		"The log is committed up to index %d.", "committed up to %d", "Committed up to %d. %s",

@@ -89,3 +89,11 @@ func TestSidesThatAreNoNeighboursHaveNoWall(t *testing.T) {
 		t.Errorf("the wall is %v", wall)
 	}
 }
+
+func TestOnlyARingBesideItsLogsCanBeLow(t *testing.T) {
+	for width, want := range map[int]bool{59: false, 60: true} {
+		if _, ok := Fit(Spec{W: width, H: 7, Nodes: 3, Founders: 3}); ok != want {
+			t.Errorf("seven rows of %d columns fit: %t", width, ok)
+		}
+	}
+}

@@ -73,6 +73,7 @@ func TestWhatTheLevelsSay(t *testing.T) {
 		{"a lost put and the stores come before lost heartbeats", numbers, "3", "isolate 1; put a 1 via 1; campaign 2; settle; put b 1; run 9; run 1 settled",
 			`(?s)client at n1 .*a=1.*kv  n1: empty  n2 n3: b=1`, ""},
 		{"no count is above its timeout", numbers, "3", "crash 1; timeout 2 19; timeout 3 19; run 18; run 1 settled", `0 of 1[0-7]`, `1[89]→0 of 1[0-7]`},
+		{"a narrow log says that its node is removed", numbers, "4", "remove 3; run 5", `n3 – removed`, ""},
 		{"a replay does not unfold the founders", simple, "3", "crash 3; put x 1; settle; restart 3", `2/5 x=1`, `add n3`},
 		{"the first entry that a log lacks has a column", numbers, "3", "crash 1; campaign 2; settle; put x 1; settle; restart 1; ready 1", `▐3/5 no-op▌▐3/6 x=1▌`, ""},
 		{"a change keeps its content", simple, "7", "put a 1; ready 1; change ~6 ~7 implicit; put b 2; put c 3; deliver 1->2; stage 2", `(?s)\[2/10 change\].*learner n6 n7 is not committed`, ""},

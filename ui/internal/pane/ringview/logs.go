@@ -117,7 +117,7 @@ func (r *ruler) drawIndexes(c grid.Canvas, slots []slot) {
 func (r *ruler) drawLog(c grid.Canvas, n *view.Node, slots []slot) {
 	switch last := n.Log.Last(); {
 	case n.Removed && !n.Up:
-		c.Text(0, 0, paint.Dim, grid.Fit(c.W(), r.T("removed from the cluster"), ""))
+		c.Text(0, 0, paint.Dim, grid.Fit(c.W(), r.T("removed from the cluster"), r.T("removed"), ""))
 	case n.Unknown.Has(view.FactLog) && !n.Unobserved() && last > 0:
 		c.Within(0, 0, c.W(), paint.Text, r.F("at least %s", notate.Position(n.Log.Term(last), last)))
 	case !showsLog(n):

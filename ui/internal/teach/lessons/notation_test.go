@@ -69,8 +69,9 @@ func TestAMarkedStageIsVisibleBelowAnyText(t *testing.T) {
 
 func TestATaskWithoutRoomForTheStagesKeepsItsRing(t *testing.T) {
 	t.Parallel()
-	const task = "~~~task\nCrash n2.\n# n2 is down\nexpect !node(2).up\nsolution:\ncrash 2 at advance\nsettle\n~~~\n"
+	const task = "~~~task\nCrash n2.\nstudent faults=1\n# n2 is down\nexpect !node(2).up\nsolution:\ncrash 2 at advance\nsettle\n~~~\n"
 	s := openLesson(t, 80, 24, lessonWith("## A\nOne.\n\nTwo.\n\nThree.\n~~~raft view=ring\ncluster nodes=5\n~~~\n"+task))
+	s.Shows("Ready of")
 	if l := s.M.Layout(); l.Ring.Nodes == 0 || !l.Panes[frame.StagesPane].Empty() {
 		s.failf("want the ring, and no stages")
 	}
@@ -130,4 +131,12 @@ func TestTheRecordsBelowALongTextComeBeforeTheRecovery(t *testing.T) {
 	const commands = "~~~raft view=disk node=2\nsettle\ncampaign 1\nsettle\nput x 1\nsettle\n---\n~~~\n"
 	text := "## A\n[One](raft:record/7) [two](raft:record/11)\n\n" + strings.Repeat("A row.\n\n", 8)
 	openLesson(t, 80, 24, lessonWith(text+commands)).Shows("term 1, vote —, commit 3", "2/5 x=1")
+}
+
+func TestTheTabsGiveWayBeforeTheRingOfATaskShrinks(t *testing.T) {
+	t.Parallel()
+	l := walkthrough.OwnLesson("en", "save-before-send")
+	if s := openTask(t, l, l.Tasks()[0]); s.M.Layout().Ring.H < 9 {
+		t.Errorf("the ring is low:\n%s", s.M.View())
+	}
 }
