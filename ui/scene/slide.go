@@ -40,15 +40,14 @@ func addLesson(s *frame.Screen, f *frame.Frame) {
 		IsCentered: l.Presented && !f.NoKeys, HasCaptionAsText: l.Presented && l.Away && !l.HidesText,
 		NeedsStages: l.Task.IsAboutReady || marksStage(l.Step),
 	}
-	if l.Votes != nil && !l.Presented && wantsRing(f) {
-		keepRingBesideVotes(s, f)
-	}
+	keepRingBesideVotes(s, f)
 }
 
 // keepRingBesideVotes gives a reader's text no rows for the votes of the class, if the ring needs these rows. The votes are
 // the end of the text, so the reader can scroll to them.
 func keepRingBesideVotes(s *frame.Screen, f *frame.Frame) {
-	if frame.Compute(*s).Ring.Nodes > 0 {
+	hasVoteRows := f.Lesson.Votes != nil && !f.Lesson.Presented
+	if !hasVoteRows || !wantsRing(f) || frame.Compute(*s).Ring.Nodes > 0 {
 		return
 	}
 	text, shorter := *f.Lesson, *s

@@ -88,7 +88,9 @@ func (m *Model) warnOrDisable(o offer.Obstacle, it Item) Item {
 
 // askWhetherToWait lets the user make a change after the pending one, or at once.
 func (m *Model) askWhetherToWait(change, warned Item) {
-	later := &Menu{Items: func(*Model) []Item { return []Item{change} }}
+	later := &Menu{Title: change.Does, Items: func(m *Model) []Item { // the first change can bring a new obstacle
+		return []Item{m.unlessObstacle(offer.Change(m.view()), change)}
+	}}
 	wait := Item{Key: "w", Does: m.T("wait, and then propose it"), Act: later.chooseAfterRun}
 	wait.About = m.T("raft takes one change at a time, so the cluster runs first")
 	warned.Key, warned.Does, warned.onNode = "n", m.T("propose it too early"), false

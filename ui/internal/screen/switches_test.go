@@ -191,12 +191,22 @@ func TestTheMenuOffersToWaitWithASecondChange(t *testing.T) {
 	s.Do("expect node(1).voters == [1, 2, 3, 4, 5]")
 }
 
+func TestAChangeThatHasWaitedNamesANewObstacle(t *testing.T) {
+	t.Parallel()
+	s := ledByN1(t, "")
+	s.Do("change +4 explicit")
+	s.Press("m", "a", "w")
+	s.Shows("the configuration is joint", "J leaves it")
+	s.Press("esc")
+	s.Do("expect node(1).last == 5")
+}
+
 func TestAChangeThatHasWaitedKeepsItsNode(t *testing.T) {
 	t.Parallel()
 	s := openLed(t, "")
-	s.Do("remove 3")
-	s.Press("alt+3", "m", "r", "w", "S")
-	s.Do("expect node(1).voters == [1, 2]")
+	s.Do("remove 2")
+	s.Press("alt+2", "m", "r", "w", "S")
+	s.Do("expect node(3).voters == [1, 3]")
 }
 
 func (s *screen) checkChangeIsReplaced() {

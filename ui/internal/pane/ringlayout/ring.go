@@ -32,7 +32,7 @@ type Spec struct {
 type Plan struct {
 	Ring
 	// Legend is the key to the logs. It stands below them, and so do the rows Commit and Quorum. A low picture lacks them.
-	// Only at LessonLevel, the key has a row of its own.
+	// The key has a row of its own only at LessonLevel.
 	Legend, Commit, Quorum grid.Rect
 	// Logs has the row of the indexes, and then the nodes. Their rows are RowStep apart.
 	Logs    grid.Rect

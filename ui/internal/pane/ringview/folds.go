@@ -76,7 +76,7 @@ func (p *picture) newRuler(width int) *ruler {
 	width -= r.wordWidth
 	if !r.unfoldSubjects(subjects, width, 0) && r.Lesson != nil {
 		r.hasShortFolds = true
-		r.lacksRoomForMarks = !r.unfoldSubjects(r.markedIndexes(), width, 0)
+		r.lacksRoomForMarks = !r.unfoldSubjects(r.dropMissing(r.markedIndexes()), width, 0)
 		r.unfoldSubjects(subjects, width, 0)
 	}
 	r.unfoldNewest(width)
@@ -143,6 +143,11 @@ func (r *ruler) findSubjects() (indexes []uint64) {
 	if r.isWorthAColumn(r.last) {
 		indexes = append(indexes, r.last)
 	}
+	return r.dropMissing(indexes)
+}
+
+// dropMissing removes the indexes that no log has.
+func (r *ruler) dropMissing(indexes []uint64) []uint64 {
 	return slices.DeleteFunc(indexes, func(index uint64) bool { return r.anyEntry(index) == nil })
 }
 
