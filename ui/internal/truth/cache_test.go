@@ -15,7 +15,10 @@ func TestAScreenIsTheSameWithoutItsCaches(t *testing.T) {
 	views := []struct {
 		page frame.Page
 		ring bool
-	}{{frame.ClusterPage, true}, {frame.ClusterPage, false}, {frame.ReadyPage, false}, {frame.LogsPage, false}, {frame.SpaceTimePage, false}}
+	}{
+		{frame.ClusterPage, true}, {frame.ClusterPage, false}, {frame.ReadyPage, false}, {frame.LogsPage, false},
+		{frame.SpaceTimePage, false}, {frame.ProgressPage, false}, {frame.DiskPage, false},
+	}
 	for seed := range labtest.Size(1, 4) {
 		r := runBusily(seed)
 		f := frametest.Showing(r.session, frame.ClusterPage)
@@ -23,6 +26,7 @@ func TestAScreenIsTheSameWithoutItsCaches(t *testing.T) {
 			f.Causes = f.Causes.At(f.At)
 			for _, n := range f.View().Nodes[:2] {
 				frametest.Select(f, n.ID)
+				frametest.ReadFiles(f, r.session.Lab())
 				for _, v := range views {
 					f.Page, f.Focus, f.Ring = v.page, frame.NoPane, v.ring
 					compareWithoutCaches(t, f)

@@ -221,3 +221,14 @@ func TestANarrowPaneKeepsTheContentOfTheRecords(t *testing.T) {
 	disk.Draw(frametest.Files(t, 1, with("put x 1", "settle", "put y 2", "settle")...), g.Canvas())
 	frametest.RequireEqual(t, g)
 }
+
+func TestTheCacheKeepsTheContentOfARecordForEachWidth(t *testing.T) {
+	cached := frametest.Files(t, 1, "settle", "campaign 1", "settle", "change +4 +5 -3", "settle")
+	plain := *cached
+	plain.Memo = nil
+	for _, width := range []int{200, 40, 80} {
+		if got, want := draw(cached, width, 40).Render(grid.Plain()), draw(&plain, width, 40).Render(grid.Plain()); got != want {
+			t.Errorf("%d columns have\n%s\nwithout the cache, they have\n%s", width, got, want)
+		}
+	}
+}
