@@ -89,7 +89,7 @@ func TestABusyReadyStaysTrueAndKeepsItsRareParts(t *testing.T) {
 			if parts == nil {
 				continue
 			}
-			for _, size := range ringScreens {
+			for _, size := range labtest.Sample(ringScreens, 3) {
 				for _, page := range []frame.Page{frame.ReadyPage, frame.ClusterPage} {
 					if fault := findScreenFault(f, k, page, size.w, size.h); fault != "" {
 						t.Fatalf("%s, step %d, %v at %v: %s", r.name, k.step.Step, page, size, fault)

@@ -166,7 +166,7 @@ func beginDraft(t *testing.T, d *draft) (*savedClass, seated) {
 }
 
 func TestGeneratedEditsOfALessonKeepWhatTheyDoNotChange(t *testing.T) {
-	for seed := range labtest.Size(6, 50) {
+	for seed := range labtest.Size(3, 50) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			d, random := newDraft(), rand.New(rand.NewPCG(uint64(seed), 156))
 			question, task := d.steps[1], d.steps[3]

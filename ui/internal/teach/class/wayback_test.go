@@ -13,6 +13,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
 
+	"raftviz/cluster/labtest"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/internal/teach/lessons"
@@ -25,7 +26,7 @@ const (
 )
 
 func TestTheWayBackIsInTheTopRowOfEachScreen(t *testing.T) {
-	for _, size := range [][2]int{{80, 24}, {110, 30}, {200, 60}, {60, 20}} {
+	for _, size := range labtest.Sample([][2]int{{80, 24}, {110, 30}, {200, 60}, {60, 20}}, 3) {
 		for _, lesson := range []*walkthrough.Lesson{nil, week5(t)} {
 			c := beginSavedClass(t, lesson)
 			keys := []string{"", "H", "S", "?", "esc", ":branches enter", "esc", "3", ":nonsense enter", ":walk enter", "esc", "H", ":nonsense enter"}

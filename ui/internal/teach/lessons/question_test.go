@@ -94,9 +94,9 @@ func TestNoViewAnswersAnOpenQuestion(t *testing.T) {
 		const views = 9
 		for range views {
 			s.Press(">")
-			rows := strings.Split(s.M.View(), "\n")
+			rows, textWidth := strings.Split(s.M.View(), "\n"), s.M.Layout().Lesson.W
 			for _, row := range rows[:len(rows)-1] { // the last one has the keys
-				picture := string([]rune(row)[min(s.M.Layout().Lesson.W, len([]rune(row))):])
+				picture := string([]rune(row)[min(textWidth, len([]rune(row))):])
 				if found := verdict.FindString(picture); found != "" {
 					s.failf("%s: the picture has %q", step.Title, found)
 				}

@@ -168,7 +168,7 @@ var forbidden = regexp.MustCompile(`\b[srR.)VzMO2] (runs|goes|starts|open|where|
 
 func TestEachSlideHasWhatItsTextNames(t *testing.T) {
 	excused, unused := listExceptions(), listExceptions()
-	for _, language := range lang.Languages() {
+	for _, language := range labtest.Sample(lang.Languages(), 2) {
 		frametest.Speak(t, language)
 		for _, l := range walkthrough.Own(language.Code()).All() {
 			if !labtest.Long() && l.Name != "ready" && l.Name != "shape" {
