@@ -125,3 +125,9 @@ func TestAStudentSeesTheSameClick(t *testing.T) {
 	student.Shows("A cluster needs a leader first")
 	student.Lacks("raftexample is a small program")
 }
+
+func TestOnlyAStudentIsOfferedToTry(t *testing.T) {
+	presenter, student := openClassOfOne(t, "shape")
+	student.Shows("a try it")
+	presenter.Lacks("a try it")
+}
