@@ -12,6 +12,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/screen/cmdrunner"
 	"raftviz/ui/internal/screen/screentest"
 )
 
@@ -102,6 +103,22 @@ func TestAnUpdateWaitsForTheEndOfAQuickCommand(t *testing.T) {
 	s.M.Update(screentest.Runes("TTTh"))
 	if s.M.view().Tick != 3 || s.M.selected != 2 {
 		t.Errorf("after TTTh, the tick is %d and %v is selected; want tick 3 and n2", s.M.view().Tick, s.M.selected)
+	}
+}
+
+// The tests of slow commands rely on this, when they set maxWait to 0.
+func TestAnUpdateWithoutTimeLeftTakesNoOutcome(t *testing.T) {
+	ended := make(chan cmdrunner.Outcome, 1)
+	ended <- cmdrunner.Outcome{Line: "tick all"}
+	r := runner{deadline: time.Now()}
+	for range 100 { // a select chooses at random
+		if _, ok := r.awaitOutcome(ended); ok {
+			t.Fatal("the update has taken the outcome after its deadline")
+		}
+	}
+	r.deadline = time.Now().Add(screentest.WaitLimit)
+	if out, ok := r.awaitOutcome(ended); !ok || out.Line != "tick all" {
+		t.Errorf("a later update gets %q, %v; want the outcome", out.Line, ok)
 	}
 }
 
