@@ -14,10 +14,10 @@ import (
 	"raftviz/ui/scene"
 )
 
-// This file shows the progress and the outcome of a command in the status row.
+// This file shows the progress and the outcome of a command: in the status row, or in a dialog if the text is long.
 
-// report shows the outcome of a command. left is the number of lines that follow in a script.
-// Long output opens a dialog, but only after the last line.
+// report shows the outcome of a command. If the command is part of a script, left is the number of commands after it.
+// Long output opens a dialog, unless more commands follow.
 func (m *Model) report(out Outcome, left int) {
 	if out.Err != nil {
 		m.Fail(out, left)
@@ -70,8 +70,8 @@ func (m *Model) report(out Outcome, left int) {
 	}
 }
 
-// Fail shows the error of a command, and pauses a lab that plays. left is the number of lines of a
-// script that do not run. If the error is too long for the status row, a dialog shows it.
+// Fail shows the error of a command, and stops the player. If the error has ended a script, left is the number of
+// commands that were skipped. An error that is too long for the status row opens a dialog.
 func (m *Model) Fail(out Outcome, left int) {
 	m.Pause()
 	text := strings.TrimSpace(m.Say(out.Err))

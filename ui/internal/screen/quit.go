@@ -1,0 +1,71 @@
+package screen
+
+import "cmp"
+
+// This file leaves a screen or ends the program, and asks first if work would be lost.
+
+// quit leaves the screen, or ends the program: see quits.
+func quit(m *Model) {
+	if m.quits() {
+		m.role.Quit(m)
+	} else {
+		leaveOrAsk(m)
+	}
+}
+
+// leaveOrAsk leaves the screen or ends the program. If the user would lose their work, it asks first.
+func leaveOrAsk(m *Model) {
+	hasMoves := m.HasUnsavedMoves()
+	switch {
+	case m.home != nil && !m.anyWork():
+		m.End()
+		return
+	case m.home == nil && !m.hasWork() && !hasMoves:
+		m.leave()
+		return
+	}
+	m.pauseLab()
+	title, does, leave := m.T("leave without saving?"), m.T("leave: the session is lost"), (*Model).leave
+	if m.quits() {
+		title, does, leave = m.T("quit without saving?"), m.T("quit: the session is lost"), (*Model).End
+	}
+	m.AskBeforeLoss(title, func(m *Model) []Item {
+		if names := m.otherUnsavedBranches(); names != nil {
+			loss := m.F("leave: the branch %s is lost", names[0])
+			if len(names) > 1 {
+				loss = m.F("leave: the branch %s and %d more are lost", names[0], len(names)-1)
+			}
+			return []Item{
+				{Key: "y", Does: loss, Act: leave},
+				{Key: "b", Does: m.T("go to that branch, to save it too"), Line: "branch " + names[0], disabled: WhyBusy(m)},
+			}
+		}
+		if user := m.role.Rights(); user.InClass && !user.Files {
+			return []Item{{Key: "y", Does: does, Act: leave}}
+		}
+		showsWork := m.hasWork() || hasMoves && m.home == nil
+		return []Item{
+			{Key: "y", Does: does, Act: leave},
+			{Key: "s", Does: m.T("save it as a script first"), Line: "save ", Complete: true, disabled: cmp.Or(WhyBusy(m), whyNoFiles(m), Unless(showsWork, m.T("first go back to your cluster")))},
+		}
+	})
+}
+
+// anyWork reports whether the user loses something on this screen, or on those below it, when the program ends.
+func (m *Model) anyWork() bool {
+	return m.hasWork() || m.HasUnsavedMoves() || m.below != nil && m.below.anyWork()
+}
+
+// hasWork reports whether the user loses something when the screen closes.
+func (m *Model) hasWork() bool {
+	isTemporary := m.mode.Traits().saves || m.outsideDataDir()
+	return isTemporary && (m.unsaved || m.running != nil) // the running command makes steps
+}
+
+// quitHint returns what quit does, for the bottom line.
+func (m *Model) quitHint() string {
+	if m.quits() {
+		return m.Within("key", "quit")
+	}
+	return m.Within("key", "leave")
+}
