@@ -61,7 +61,7 @@ truth:
 
 # Checks that what was released keeps working. The API of RELEASE includes those from f015e866 on.
 RELEASED = ./cmd/raftviz/testdata/released
-compat: api marks
+compat: api marks steps
 	RAFTVIZ_TEST_EFFORT=3 go test -count 1 ./cmd/raftviz ./classroom ./cluster/session ./cluster/steps ./cluster/watch $(SCREENS) -run TestReleased
 
 # Compares the marks of RELEASE with those of the work tree. MARKS="-seed 2 -keep DIR" generates other inputs, and keeps them.
@@ -69,7 +69,13 @@ compat: api marks
 marks:
 	bash .ci/marks $(RELEASE) $(MARKS)
 
-# With marks, this is the part of compat that test and test-long lack.
+# Compares the steps of RELEASE with those of the work tree, on generated scripts. STEPS="-seed 5000 -scripts 2000" generates
+# others. STEPS=-texts also compares the sentences, for a change that must change nothing.
+.PHONY: steps
+steps:
+	bash .ci/steps $(RELEASE) $(STEPS)
+
+# With marks and steps, this is the part of compat that test and test-long lack.
 api:
 	bash .ci/apidiff $(RELEASE)
 	go run $(RELEASED)/d5b0543/program | diff $(RELEASED)/d5b0543/program/output.txt -
