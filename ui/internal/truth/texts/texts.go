@@ -30,7 +30,7 @@ var calls = map[string][]int{
 var formats = map[string]int{
 	"F": 0, "Plural": 2, "sentence": 0, "say.New": 0, "say.Errorf": 0, "say.Line": 0, "Linef": 0,
 	"tell": 1, "linef": 0, // package trace
-	"refuse": 0, "contradicts": 0, "omit": 1, "saved": 1, // package node
+	"refuse": 0, "contradicts": 0, "omit": 1, // package node
 	"replaced": 3, "reportDifference": 5, // package safety
 	"errorf": 0, // package disk
 }

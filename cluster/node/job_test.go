@@ -48,7 +48,7 @@ func TestBrokenRulesChangeTheOrderOfStages(t *testing.T) {
 	} {
 		t.Run(fmt.Sprint(test.broken), func(t *testing.T) {
 			n := withReady(test.broken...)
-			n.toApply = n.entriesToApply()
+			n.toApply = n.chooseEntries()
 			if got := fmt.Sprint(n.plan()); got != test.want {
 				t.Errorf("the plan is %s, want %s", got, test.want)
 			}
@@ -83,7 +83,7 @@ func TestBrokenRulesChangeWhichEntriesAreApplied(t *testing.T) {
 			n := withReady(test.broken)
 			n.seen.role, n.applied = test.role, test.applied
 			var got []uint64
-			for _, e := range n.entriesToApply() {
+			for _, e := range n.chooseEntries() {
 				got = append(got, e.Index)
 			}
 			if !slices.Equal(got, test.want) {
