@@ -18,6 +18,7 @@ const (
 	needsRequest
 	needsReplays
 	needsOtherCluster
+	needsThreshold
 )
 
 var programRefusals = map[programUse]say.Word{
@@ -27,6 +28,7 @@ var programRefusals = map[programUse]say.Word{
 	needsRequest:      "raftexample's REST API has no request for this",
 	needsReplays:      "this replays raftviz's own nodes, and not a program",
 	needsOtherCluster: "this needs a live cluster or a lab from data directories, and not a program",
+	needsThreshold:    `a program takes its snapshots by itself; "fill COUNT" proposes the entries for one`,
 }
 
 // CheckProgram returns an error if the command does not work with a user's program.

@@ -13,7 +13,7 @@ var storageSpecs = []*Spec{
 		Summary:  "make a node take a snapshot and compact its log now",
 		Examples: []string{"snapshot 1"},
 		guessed:  "snap checkpoint backup",
-		traits:   traits{onNodes, TakesSnapshot, keepsClock, causesNoFault, needsOwnNode},
+		traits:   traits{onNodes, TakesSnapshot, keepsClock, causesNoFault, needsThreshold},
 		Run:      func(l *cluster.Lab, a Args) error { return l.Snapshot(a.Node("N")) },
 	},
 	{

@@ -48,8 +48,9 @@ func TestCommandLinesInTheDocumentationWork(t *testing.T) {
 			t.Errorf("%s has only the command lines %q", name, lines)
 		}
 		for _, line := range labtest.Sample(lines, 4) {
-			if line == "raftviz debug node" && !labtest.Long() {
-				continue // with an empty cache, it compiles etcd a second time
+			builds := strings.HasPrefix(line, "raftviz debug ")
+			if builds && !labtest.Long() {
+				continue // with an empty cache, it downloads or compiles etcd a second time
 			}
 			t.Run(line, func(t *testing.T) {
 				t.Parallel()
@@ -63,13 +64,13 @@ func TestCommandLinesInTheDocumentationWork(t *testing.T) {
 					}
 				}
 				args := strings.Fields(placeholders.Replace(line))
-				if line == "raftviz explore" || line == "raftviz explore node" {
+				if line == "raftviz explore" || line == "raftviz explore node" || line == "raftviz explore raftexample" {
 					args = append(args, "--help") // they search for minutes
 				}
 				c := exec.Command(args[0], args[1:]...)
 				c.Dir = dir
 				c.Env = append(os.Environ(), "HOME="+dir, "XDG_CONFIG_HOME=", "XDG_STATE_HOME=")
-				if line == "raftviz debug node" {
+				if builds {
 					provideProgram(t, c)
 				}
 				if out, err := c.CombinedOutput(); err != nil && !strings.HasPrefix(string(out), "the screen needs a terminal") {

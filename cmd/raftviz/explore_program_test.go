@@ -4,7 +4,6 @@ package main
 
 import (
 	"encoding/json"
-	"errors"
 	"io"
 	"os"
 	"os/exec"
@@ -16,24 +15,6 @@ import (
 	"raftviz/ui/grid"
 	"raftviz/ui/paint"
 )
-
-// copyRaftexample writes the unchanged raftexample 3.6 into a folder, as a module of its own.
-func copyRaftexample(t *testing.T, dir string) {
-	const pinning = "../../cluster/live/upstream"
-	source, err := exec.Command("go", "list", "-C", pinning, "-f", "{{.Dir}}", "go.etcd.io/etcd/v3/contrib/raftexample").Output()
-	if err != nil {
-		t.Fatal(err)
-	}
-	errs := []error{os.CopyFS(dir, os.DirFS(strings.TrimSpace(string(source))))}
-	for _, name := range []string{"go.mod", "go.sum"} {
-		text, err := os.ReadFile(filepath.Join(pinning, name))
-		errs = append(errs, err, os.WriteFile(filepath.Join(dir, name), text, 0o600))
-	}
-	errs = append(errs, exec.Command("go", "mod", "edit", "-C", dir, "-droprequire", "raftviz/cluster/recorder/raft").Run())
-	if err := errors.Join(errs...); err != nil {
-		t.Fatal(err)
-	}
-}
 
 // runIn runs raftviz in a folder, and requires an exit status.
 func runIn(t *testing.T, dir string, status int, args ...string) (stdout, stderr string) {
@@ -69,7 +50,6 @@ func TestThePictureOfABugInRaftexampleIsFresh(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
 	dir := t.TempDir()
-	copyRaftexample(t, dir+"/raftexample")
 	output, text := runIn(t, dir, 1, "explore", "--json", "--workers", "1", "--seeds", "5", "raftexample")
 	var s summary
 	if err := json.Unmarshal([]byte(output), &s); err != nil || len(s.Findings) != 2 {

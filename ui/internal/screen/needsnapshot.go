@@ -41,10 +41,15 @@ func planSnapshot(m *Model) *snapshotPlan {
 	}
 	within := ticksToWait(m)
 	// The conditions name no node and no index by its number, so that they also hold in a run with other settings.
-	p.lines = append(p.lines,
+	compacting := []string{
 		"put missed 1",
 		fmt.Sprintf("until node(leader).raftApplied >= node(leader).last within %d", within),
 		fmt.Sprintf("compact %s %d", v.Word(leader.ID), p.index),
+	}
+	if m.runsExample() {
+		compacting = fillLines(m, "leader", p.index)
+	}
+	p.lines = append(append(p.lines, compacting...),
 		"settle",
 		"restart "+word,
 		fmt.Sprintf("until any(1..%d, ready(#).snapshot != nil) within %d", view.MaxNodes, within))
@@ -83,6 +88,9 @@ func chooseSpareFollower(v *view.View, leader *view.Node, selected view.NodeID) 
 // needSnapshotItem returns the item. Its line is the one command without which the plan cannot work.
 func needSnapshotItem(m *Model) Item {
 	it := Item{Key: needSnapshotKey, Does: m.T("make a follower need a snapshot"), Line: "compact ", Complete: true, Act: sendSnapshot}
+	if m.runsExample() {
+		it.Line = "fill "
+	}
 	it = it.disabledBy(Unless(!m.mode.Traits().realTime, m.T("this works only in the lab")))
 	it = m.unlessObstacle(offer.Put(m.view()), it)
 	p := planSnapshot(m)
@@ -92,6 +100,9 @@ func needSnapshotItem(m *Model) Item {
 		it.disabled, it.remedy = m.T("no follower can be missing"), m.F("after %s, %s", m.KeyOf(keyaction.MenuClose), howToSpareFollower(m))
 	default:
 		it.About = m.F("%v misses a put, %v compacts its log, and %v restarts", p.follower, p.leader, p.follower)
+		if m.runsExample() {
+			it.About = m.F("%v misses many entries, %v compacts its log, and %v restarts", p.follower, p.leader, p.follower)
+		}
 		for _, line := range p.lines {
 			it = it.disabledBy(Unless(m.mode.WhyForbidden(m, line) == "", m.T("the task does not allow it")))
 		}
@@ -121,22 +132,22 @@ func sendSnapshot(m *Model) {
 		m.ShowError(m.T("no follower can be missing"))
 		return
 	}
-	p.run(m, p.lines)
+	runPlan(m, p.lines, p.showReady)
 }
 
-// run runs the lines that are left, up to an error or a breakpoint.
-func (p *snapshotPlan) run(m *Model, lines []string, options ...session.Option) {
+// runPlan runs the lines that are left, up to an error or a breakpoint. After the last one, it calls show.
+func runPlan(m *Model, lines []string, show Action, options ...session.Option) {
 	m.Begin(lines[0], func(out Outcome) {
 		switch left := lines[1:]; {
 		case out.Err != nil || m.problemOf(out) != "":
 			m.report(out, 0)
 			m.status.Note = m.joined(m.status.Note, Unless(len(left) == 0, m.F("%s takes back these commands", m.KeyOf(keyaction.Undo))))
 		case len(left) > 0:
-			p.run(m, left, session.Continued)
+			runPlan(m, left, show, session.Continued)
 		case out.Made() == 0: // a stalled node is still busy with another snapshot
 			m.tell(m.at)
 		default:
-			p.showReady(m)
+			show(m)
 		}
 	}, append(options, session.ByKey, session.UntilFlood)...)
 }

@@ -73,7 +73,7 @@ func groupedFaultsOf(m *Model, id view.NodeID) []Item {
 		{Key: "a", Does: m.F("crash %v before a stage", id), Line: "crash " + word + " at ", Complete: true, endings: stages, disabled: down, onNode: true},
 		{Key: "w", Does: m.F("cut the power of %v's machine", id), Line: "crash " + word + " power", disabled: down, onNode: true},
 		{Key: "e", Does: m.F("empty %v's disk", id), Line: "wipe " + word, disabled: up, onNode: true},
-		m.unlessObstacle(offer.Snapshot(m.view(), id), Item{Key: "s", Does: m.F("snapshot and compact %v", id), Line: "snapshot " + word, disabled: down, onNode: true}),
+		m.unlessObstacle(m.snapshotObstacle(id), Item{Key: "s", Does: m.F("snapshot and compact %v", id), Line: "snapshot " + word, disabled: down, onNode: true}),
 		{Key: "K", Does: m.F("restart %v with its store on disk", id), Line: "restart " + word + " applied=", Complete: true, endings: appliedIndexes(n), disabled: cmp.Or(realTime, up), onNode: true},
 		{Key: "d", Does: m.F("make %v's disk fail in a stage", id), Line: "fail-disk " + word + " at ", Complete: true, endings: writing, disabled: down, onNode: true},
 		{Key: "D", Does: m.F("make %v's disk slow", id), Line: "slow-disk " + word + " ", Complete: true, endings: append(slices.Clip(tickCounts), "0"), disabled: realTime, onNode: true},

@@ -21,7 +21,7 @@ func (b *binding) offered(m *Model) bool {
 
 func canPut(m *Model) bool      { return !offer.Put(m.view()).Exists() }
 func canCampaign(m *Model) bool { return !offer.Campaign(m.view(), m.selected).Exists() }
-func canSnapshot(m *Model) bool { return !offer.Snapshot(m.view(), m.selected).Exists() }
+func canSnapshot(m *Model) bool { return !m.snapshotObstacle(m.selected).Exists() }
 func canTickAll(m *Model) bool  { return m.view().ClientNode() != 0 }
 func canUndo(m *Model) bool     { return m.state.CanUndo }
 

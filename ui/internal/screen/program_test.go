@@ -240,7 +240,7 @@ func offersOnlyWhatWorks(s *screen) {
 	s.Press("esc", "g")
 	s.Shows("GET /x?consistency=linearizable")
 	s.Press("esc", "Z")
-	s.Shows("this needs raftviz's own node")
+	s.Shows("a program takes its snapshots by itself")
 	s.Press("C")
 	s.Lacks("PreVote", "raft 3.7")
 	s.Press("s")

@@ -24,8 +24,12 @@ func ticksToWait(m *Model) int {
 
 // untilLeaderIsReady returns the command that runs until a leader accepts puts and membership changes.
 func untilLeaderIsReady(m *Model) string {
-	return fmt.Sprintf("until leader != 0 && node(leader).transferee == 0 && node(leader).applied >= node(leader).pendingConfIndex within %d",
-		ticksToWait(m))
+	applied := "applied"
+	if m.runsProgram() { // its own index is unknown
+		applied = "raftApplied"
+	}
+	return fmt.Sprintf("until leader != 0 && node(leader).transferee == 0 && node(leader).%s >= node(leader).pendingConfIndex within %d",
+		applied, ticksToWait(m))
 }
 
 // finishTick is the command that ends the present tick, so that the request begins in a cluster at rest.

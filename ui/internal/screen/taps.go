@@ -167,7 +167,7 @@ func nodeItem(m *Model, b *binding, id view.NodeID) Item {
 	case keyaction.Get:
 		it = readMenu(m, id)
 	case keyaction.Snapshot:
-		it = m.unlessObstacle(offer.Snapshot(v, id), it)
+		it = m.unlessObstacle(m.snapshotObstacle(id), it)
 	}
 	return it.disabledBy(Unless(v.Node(id).Up, m.T("nothing can be done here now")))
 }

@@ -1,0 +1,185 @@
+package build
+
+import (
+	"bytes"
+	"context"
+	_ "embed"
+	"go/ast"
+	"go/types"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	"raftviz/cluster/say"
+)
+
+// This file builds etcd's own raftexample. Only its version and its checksums are in raftviz. Go downloads the source.
+
+// These module files pin raftexample. They have the versions of cluster/live/upstream, and a test compares them.
+var (
+	//go:embed raftexample/go.mod.txt
+	exampleMod string
+	//go:embed raftexample/go.sum.txt
+	exampleSum string
+)
+
+const (
+	// ExampleName stands for the folder in the names of raftexample's files.
+	ExampleName = "raftexample"
+	// ExampleModule and ExampleVersion name the module that has raftexample.
+	ExampleModule, ExampleVersion = "go.etcd.io/etcd/v3", "v3.6.8"
+
+	examplePackage = ExampleModule + "/contrib/raftexample"
+)
+
+// ExampleModules returns the number of modules that raftexample needs, with its own.
+func ExampleModules() int { return strings.Count(exampleMod, "\n\t") }
+
+// Example is Program for raftexample. It calls downloading for each module that Go begins to download, and then with "" if there
+// was one. Both builds listen only on loopback, but the Files have etcd's texts.
+func Example(ctx context.Context, work string, downloading func(module string)) (*Result, error) {
+	work, err := filepath.Abs(work)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := exec.LookPath("go"); err != nil {
+		return nil, WithoutExample(say.Errorf("the command go is not in PATH, and raftviz needs it to build raftexample"))
+	}
+	b := &builder{ctx: ctx, dir: filepath.Join(work, ExampleName), shownDir: ExampleName, work: work, overlay: overlay{}}
+	if err := b.writeExampleModule(); err != nil {
+		return nil, err
+	}
+	source, err := b.downloadExample(downloading)
+	if err != nil {
+		return nil, err
+	}
+	originals, err := copyExample(source, b.dir)
+	if err != nil {
+		return nil, err
+	}
+	r, err := b.build()
+	if err != nil {
+		return nil, err
+	}
+	r.Files = originals
+	return r, nil
+}
+
+// WithoutExample adds what a user can do who cannot run raftexample.
+func WithoutExample(err error) error {
+	return say.Errorf(`%w; "raftviz --view inside" shows its parts without running it`, err)
+}
+
+// writeExampleModule writes the module files. The user's settings of Go apply, except those that would choose other module files.
+func (b *builder) writeExampleModule() error {
+	if err := os.Mkdir(b.dir, 0o700); err != nil {
+		return err
+	}
+	for name, text := range map[string]string{"go.mod": exampleMod, "go.sum": exampleSum} {
+		if err := os.WriteFile(filepath.Join(b.dir, name), []byte(text), 0o600); err != nil {
+			return err
+		}
+	}
+	b.environment = []string{"GO111MODULE=on", "GOWORK=off"}
+	flags, err := b.runGo("env", "GOFLAGS")
+	if err != nil {
+		return b.errExample(say.Errorf("go cannot build raftexample: %w", err))
+	}
+	b.environment = append(b.environment, "GOFLAGS="+strings.TrimSpace(string(flags))+" -mod=readonly -modfile=")
+	return nil
+}
+
+// downloadExample returns the folder of raftexample in Go's module cache. Go downloads what the cache lacks, and checks it against
+// go.sum. It uses no network otherwise, and ignores what an interrupted download has left.
+func (b *builder) downloadExample(downloading func(module string)) (dir string, err error) {
+	watcher := &downloadWatcher{downloading: downloading}
+	output, err := b.runGoWatched(watcher, "list", "-deps", "-f", "{{if not .DepOnly}}{{.Dir}}{{end}}", examplePackage)
+	if watcher.hasDownloaded {
+		downloading("")
+	}
+	if err != nil {
+		cause := placeOfImport.ReplaceAllString(err.Error(), "")
+		return "", b.errExample(say.Errorf("go cannot download raftexample (%s); the first start needs a network", cause))
+	}
+	return strings.TrimSpace(string(output)), nil
+}
+
+// placeOfImport matches the beginning of an error about a module: the place at which another module imports it.
+var placeOfImport = regexp.MustCompile(`^(go: |.*\.go:\d+:\d+: )`)
+
+// errExample is WithoutExample, unless the user has interrupted the command.
+func (b *builder) errExample(err error) error {
+	if b.ctx.Err() != nil {
+		return b.ctx.Err()
+	}
+	return WithoutExample(err)
+}
+
+// downloadWatcher reads the standard error of go.
+type downloadWatcher struct {
+	downloading   func(module string)
+	hasDownloaded bool
+	// partial is the beginning of the next line.
+	partial []byte
+}
+
+func (w *downloadWatcher) Write(p []byte) (int, error) {
+	lines := bytes.Split(append(w.partial, p...), []byte("\n"))
+	w.partial = lines[len(lines)-1]
+	for _, line := range lines[:len(lines)-1] {
+		if module, isDownload := strings.CutPrefix(string(line), "go: downloading "); isDownload {
+			w.hasDownloaded = true
+			w.downloading(module)
+		}
+	}
+	return len(p), nil
+}
+
+// copyExample copies the Go files of raftexample, and binds its REST API to loopback. It returns their unchanged texts, by the names
+// that the user sees.
+func copyExample(from, to string) (originals map[string]*string, err error) {
+	entries, err := os.ReadDir(from)
+	if err != nil {
+		return nil, err
+	}
+	originals, servers := map[string]*string{}, 0
+	for _, entry := range entries {
+		name := entry.Name()
+		if filepath.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go") {
+			continue
+		}
+		f, err := parseFile(filepath.Join(from, name), name)
+		if err != nil {
+			return nil, err
+		}
+		originals[filepath.Join(ExampleName, name)] = &f.text
+		servers += bindToLoopback(f)
+		if err := os.WriteFile(filepath.Join(to, name), []byte(f.changed()), 0o600); err != nil {
+			return nil, err
+		}
+	}
+	if servers != 1 { // it must not start with an unknown address
+		return nil, say.Errorf(`%s is not the source of raftexample %s; "go clean -modcache" removes it`, from, ExampleVersion)
+	}
+	return originals, nil
+}
+
+// bindToLoopback puts a host before the Addr of each http.Server in a file, and returns their number. raftexample gives only a port
+// there. Its server for the peers takes the host from its own URL, which raftviz chooses.
+func bindToLoopback(f *goFile) (servers int) {
+	for n := range ast.Preorder(f.File) {
+		literal, isLiteral := n.(*ast.CompositeLit)
+		if !isLiteral || literal.Type == nil || types.ExprString(literal.Type) != "http.Server" {
+			continue
+		}
+		for _, element := range literal.Elts {
+			if field, isNamed := element.(*ast.KeyValueExpr); isNamed && types.ExprString(field.Key) == "Addr" {
+				f.insert(field.Value.Pos(), `"127.0.0.1" + `)
+				servers++
+			}
+		}
+	}
+	return servers
+}

@@ -1,0 +1,77 @@
+package screen
+
+import (
+	"fmt"
+
+	"raftviz/cluster/command"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+	"raftviz/ui/internal/pane/offer"
+	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/ui/internal/screen/subject"
+)
+
+// This file has what differs in "raftviz debug raftexample". raftviz knows when that program takes a snapshot, so the keys for a
+// snapshot propose enough entries.
+
+// runsExample reports whether the nodes are processes of the raftexample that raftviz has downloaded.
+func (s *shown) runsExample() bool { return s.runsProgram() && s.trace.lab.Program().Example != nil }
+
+// welcomeToExample says which program runs, and how to see its loop.
+func welcomeToExample(m *Model) {
+	m.explain(subject.Sentences(
+		m.F("Each node is a process of etcd's own raftexample %s.", m.trace.lab.Program().Example.Version),
+		m.F("Press %s for its serveChannels, %s for a Ready, and %s for a statement.",
+			m.KeyOf(keyaction.View(frame.ReadyPage)), m.KeyOf(keyaction.NextReady), m.KeyOf(keyaction.Step))))
+}
+
+// snapshotObstacle returns the obstacle for a snapshot on a node.
+func (m *Model) snapshotObstacle(id view.NodeID) offer.Obstacle {
+	if !m.runsExample() {
+		return offer.Snapshot(m.view(), id)
+	}
+	if o := offer.Node(m.view(), id); o.Exists() {
+		return o
+	}
+	return offer.Put(m.view())
+}
+
+// fillLines returns the commands after which raftexample has taken a snapshot on a node, and has compacted an index. The node can be
+// "leader".
+func fillLines(m *Model, node string, index uint64) []string {
+	return []string{
+		fmt.Sprint("fill ", m.trace.lab.Program().Example.SnapshotEntries),
+		fmt.Sprintf("until node(%s).first > %d within %d", node, index, ticksToWait(m)),
+	}
+}
+
+// exampleSnapshotNode returns the node that a line asks for a snapshot, if the nodes are raftexample. Otherwise it returns 0.
+func (m *Model) exampleSnapshotNode(line string) view.NodeID {
+	if !m.runsExample() {
+		return 0
+	}
+	c, err := (&command.Parser{View: m.view()}).Parse(line)
+	if err != nil || !c.Spec.Does(command.TakesSnapshot) {
+		return 0
+	}
+	return c.Args.Node("N")
+}
+
+// fillUntilSnapshot takes the place of the command "snapshot". One undo takes back its commands.
+func fillUntilSnapshot(m *Model, id view.NodeID) {
+	if o := m.snapshotObstacle(id); o.Exists() {
+		m.ShowError(m.joined(m.Say(o.Why), m.remedy(o)))
+		return
+	}
+	m.Pause()
+	next := m.view().Node(m.view().ClientNode()).Log.Last() + 1
+	runPlan(m, fillLines(m, fmt.Sprint(uint64(id)), next), func(m *Model) {
+		entries := m.trace.lab.Program().Example.SnapshotEntries
+		m.ShowTicks(false)
+		m.selectNode(id)
+		m.ClearStatus()
+		m.explain(subject.Sentences(
+			m.F("raftexample needs %d entries for a snapshot, so raftviz has proposed no-op entries.", entries),
+			m.F("The log of %v now begins at index %d.", id, m.view().Node(id).Log.First())))
+	})
+}
