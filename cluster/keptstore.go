@@ -33,10 +33,16 @@ func (l *Lab) RestartWithPinnedStore(id view.NodeID, r StoreRestart, p pin.Pin) 
 		kept = kept.WithoutRemoval()
 	}
 	if r.Applied != nil {
-		if p.RefusesWrongApplied && breaksContract(*r.Applied, kept.Index(), l.Node(id).Disk) {
+		applied, d := *r.Applied, l.Node(id).Disk
+		switch isWrong := breaksContract(applied, kept.Index(), d); {
+		case isWrong && p.RefusesWrongApplied:
 			return pin.ErrWrongApplied
+		case isWrong && p.CorrectsWrongApplied && isOutOfRange(applied, d):
+			return nil
+		case isWrong && p.CorrectsWrongApplied:
+			applied = 0
 		}
-		kept = kept.WithConfigApplied(*r.Applied)
+		kept = kept.WithConfigApplied(applied)
 	}
 	if r.InStages {
 		return l.beginStart(id, kept)
@@ -51,7 +57,12 @@ func breaksContract(applied, stored uint64, d *view.Disk) bool {
 	if applied == 0 || applied == stored {
 		return false
 	}
-	return applied > min(stored, d.Commit) || applied < d.Snapshot
+	return applied > stored || isOutOfRange(applied, d)
+}
+
+// isOutOfRange reports whether raft panics for a Config.Applied above 0.
+func isOutOfRange(applied uint64, d *view.Disk) bool {
+	return applied > d.Commit || applied < d.Snapshot
 }
 
 // keptStore returns the store of node id, which must be down, and one of the lab's own nodes with the usual Ready loop.

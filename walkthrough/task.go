@@ -150,7 +150,7 @@ func (p *parser) limits(source string, line int) {
 	}
 	p.step.Task.Limits = grade.Limits(c.Args)
 	for _, name := range p.step.Task.Limits.Allowed() {
-		isMove := slices.Contains(command.RuleBreakers, name) || name == "restart-applied"
+		isMove := slices.Contains(command.RuleBreakers, name) || name == grade.WrongApplied
 		if !isMove && !slices.Contains(rule.Algorithm.Names(), name) {
 			p.wrong(line, say.Errorf("student: a task cannot allow the setting %s, because its cluster runs already", name))
 		}

@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/disk"
+	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
@@ -113,6 +114,9 @@ func (a Assignment) judge(on *session.Session, path string, moves submission, st
 		return r, nil
 	}
 	r.Missing = attempt.missing()
+	if attempt.Standing().Broken == WrongApplied {
+		stopped = pin.ErrWrongApplied
+	}
 	if why := cmp.Or(stopped, moves.bad); why != nil {
 		r.Error = describe(why).Error()
 	}

@@ -28,7 +28,7 @@ type Standing struct {
 	// Moves does not count those after the goal was reached.
 	Moves, Faults int
 	Reached       bool
-	// Broken is the condition of Task.Always that has not held, "" for none. The goal is then out of reach.
+	// Broken is the condition of Task.Always that has not held, or WrongApplied, or "". The goal is then out of reach.
 	Broken string
 	// Script has a line for each command of the moves, once they have reached the goal.
 	Script string
@@ -39,15 +39,16 @@ type Standing struct {
 // Begin starts an attempt at the shown step of a session. It ends the attempt before it.
 func (t *Task) Begin(on *session.Session) (*Attempt, error) {
 	start := on.At()
-	p := newProgress(t, start)
-	if err := p.see(on.Lab(), start); err != nil {
+	a := &Attempt{task: t, on: on, progress: newProgress(t, start), standing: Standing{Start: start}}
+	if err := a.progress.see(on.Lab(), start); err != nil {
 		return nil, err
 	}
-	branch, err := on.BeginAttempt(t.rules(p, start))
+	branch, err := on.BeginAttempt(a.rules())
 	if err != nil {
 		return nil, err
 	}
-	return &Attempt{task: t, on: on, progress: p, standing: Standing{Branch: branch, Start: on.At()}}, nil
+	a.standing.Branch = branch
+	return a, nil
 }
 
 // Resume continues a saved attempt at the task. shelf has the saved commands, and comes from on.ReadShelf. Call Resume before
@@ -55,16 +56,16 @@ func (t *Task) Begin(on *session.Session) (*Attempt, error) {
 func (t *Task) Resume(on *session.Session, shelf *session.Shelf) (a *Attempt) {
 	shelf.ResumeAttempt(func(branch string, start int) session.Rules {
 		a = &Attempt{task: t, on: on, progress: newProgress(t, start), standing: Standing{Branch: branch, Start: start}}
-		return t.rules(a.progress, start)
+		return a.rules()
 	})
 	return a
 }
 
-// rules returns the rules of an attempt that begins at a step, and whose steps p sees.
-func (t *Task) rules(p *progress, start int) session.Rules {
+func (a *Attempt) rules() session.Rules {
+	t, p := a.task, a.progress
 	admit := func(moves []session.Move, next command.Command) error { return t.Limits.Admit(next, faultsIn(moves)) }
-	forget := func() { *p = *newProgress(t, start) }
-	return session.Rules{Admit: admit, Restrict: t.Limits.restrict, See: p.see, Forget: forget, Solution: t.acts()}
+	forget := func() { *p = *newProgress(t, a.standing.Start) }
+	return session.Rules{Admit: admit, Restrict: a.restrict, See: p.see, Forget: forget, Solution: t.acts()}
 }
 
 // Standing returns the state after all moves. While the session is on another branch, it repeats its last result.
@@ -76,6 +77,7 @@ func (a *Attempt) Standing() Standing {
 	s, p := &a.standing, a.progress
 	s.Newest = a.on.Lab().Len() - 1
 	p.forgetAfter(s.Newest)
+	a.confirmGoal(moves)
 	s.Reached, s.Broken, s.Faults = p.reached(), p.broken, faultsIn(moves)
 	hasMovedOn := s.Reached && len(moves) > 0 && moves[len(moves)-1].First > p.decidedAt
 	s.IsUndone = hasMovedOn && !p.stillHolds(a.on.Lab(), s.Newest)
@@ -88,6 +90,24 @@ func (a *Attempt) Standing() Standing {
 	}
 	s.Moves, s.Script = len(moves), strings.Join(lines, "\n")
 	return *s
+}
+
+// confirmGoal withdraws a goal that the moves have reached only through a wrong Config.Applied.
+func (a *Attempt) confirmGoal(moves []session.Move) {
+	p := a.progress
+	if !p.reached() || p.isConfirmed {
+		return
+	}
+	p.isConfirmed = true
+	var commands []command.Command
+	for _, m := range moves {
+		if m.First <= p.decidedAt {
+			commands = append(commands, m.Script...)
+		}
+	}
+	if a.needsHarm(a.standing.Start, commands) {
+		p.broken = WrongApplied
+	}
 }
 
 func faultsIn(moves []session.Move) (count int) {

@@ -42,9 +42,9 @@ func (a *Attempt) NextMove() (string, error) {
 
 // judgeOfTry returns a judge that goes on from a copy of p.
 func (p progress) judgeOfTry() explore.Judge {
-	p.checks, p.changes = slices.Clone(p.checks), slices.Clone(p.changes)
+	copied := p.cloneAt(never)
 	return func(lab *cluster.Lab, step int) (isReached, isMissed bool, err error) {
-		err = p.see(lab, step)
-		return p.reached(), p.broken != "", err
+		err = copied.see(lab, step)
+		return copied.reached(), copied.broken != "", err
 	}
 }

@@ -54,25 +54,12 @@ func (l Limits) admitRule(spec *command.Spec, r rule.Rule) error {
 	return nil
 }
 
-// wrongApplied is the word in "only" or "allow" that admits a Config.Applied which breaks raft's contract.
-const wrongApplied = "restart-applied"
-
-// restrict returns an admitted command as a student's cluster runs it. Only that cluster knows whether an index is wrong.
-func (l Limits) restrict(c command.Command) command.Command {
-	if !c.Whole().Spec.Does(command.Restarts) || l.allows(wrongApplied) || slices.Contains(l.Only(), wrongApplied) {
-		return c
-	}
-	p := c.Pin()
-	p.RefusesWrongApplied = true
-	return c.WithPin(p)
-}
-
-// withoutWrongApplied returns the limits without that word. 0.13.0 admitted each index, so the word makes no other task.
+// withoutWrongApplied returns the limits without the word WrongApplied. 0.13.0 admitted each index, so the word makes no other task.
 func (l Limits) withoutWrongApplied() Limits {
 	l = maps.Clone(l)
 	for key, names := range map[string][]string{"only": l.Only(), "allow": l.Allowed()} {
-		if slices.Contains(names, wrongApplied) {
-			l[key] = slices.DeleteFunc(slices.Clone(names), func(name string) bool { return name == wrongApplied })
+		if slices.Contains(names, WrongApplied) {
+			l[key] = slices.DeleteFunc(slices.Clone(names), func(name string) bool { return name == WrongApplied })
 		}
 	}
 	return l

@@ -20,6 +20,8 @@ type progress struct {
 	// decidedAt is the step at which all checks held, or at which the condition `broken` did not.
 	decidedAt int
 	broken    string
+	// isConfirmed is set once Attempt.confirmGoal has judged the moves up to decidedAt.
+	isConfirmed bool
 	// missing is the first check that has failed at the last step.
 	missing command.Command
 	// changes has each step at which other parts hold than before.
@@ -69,7 +71,7 @@ func (p *progress) stillHolds(lab *cluster.Lab, step int) bool {
 // forgetAfter forgets the steps that the student has taken back.
 func (p *progress) forgetAfter(step int) {
 	if p.decidedAt > step {
-		p.decidedAt, p.broken = never, ""
+		p.decidedAt, p.broken, p.isConfirmed = never, "", false
 	}
 	for len(p.changes) > 0 && p.changes[len(p.changes)-1].step > step {
 		p.changes = p.changes[:len(p.changes)-1]
@@ -79,6 +81,13 @@ func (p *progress) forgetAfter(step int) {
 			p.checks[i].heldAt = never
 		}
 	}
+}
+
+// cloneAt returns a copy that has seen the steps up to this one.
+func (p progress) cloneAt(step int) *progress {
+	p.checks, p.changes = slices.Clone(p.checks), slices.Clone(p.changes)
+	p.forgetAfter(step)
+	return &p
 }
 
 // heldAt returns the parts that held at a step. Before the first step, no part of always is broken.

@@ -11,7 +11,6 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/disk"
-	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/internal/input/userfile"
 	"raftviz/cluster/program"
 	"raftviz/cluster/say"
@@ -108,11 +107,37 @@ func (g *Goal) Grade(path, dir string, steps int) (Result, error) {
 }
 
 // gradeText is Grade for one reading of the file.
-func (g *Goal) gradeText(path, text, dir string, steps int) (r Result, err error) {
+func (g *Goal) gradeText(path, text, dir string, steps int) (Result, error) {
 	start, sub, err := g.read(path, text)
 	if err != nil {
 		return g.Failed(path, describe(err)), ofMachine(err)
 	}
+	var moves []command.Command
+	r, err := g.gradeMoves(path, start, dir, func(on *session.Session) error {
+		stopped := runStudent(on, path, sub.lines, steps, func(c command.Command) error {
+			moves = append(moves, c)
+			return run(on, c)
+		})
+		return cmp.Or(stopped, sub.bad)
+	})
+	mayBeUnearned := r.Points > 0 && !g.limits.admitsWrongApplied() && slices.ContainsFunc(moves, mayBeWrongApplied)
+	if err != nil || !mayBeUnearned {
+		return r, err
+	}
+	if dir != "" {
+		dir = filepath.Join(dir, "harmless")
+	}
+	harmless, err := g.gradeMoves(path, start, dir, func(on *session.Session) error {
+		defer beginStudent(on, path, steps)()
+		runHarmlessly(moves, func(c command.Command) error { return run(on, c) })
+		return nil
+	})
+	r.withdrawUnearned(harmless)
+	return r, err
+}
+
+// gradeMoves runs the goal on a new cluster. play runs the student's commands.
+func (g *Goal) gradeMoves(path string, start command.Command, dir string, play func(*session.Session) error) (r Result, err error) {
 	on := session.New(dir)
 	on.Keep(session.ScriptSteps)
 	defer func() { err = cmp.Or(err, on.Close()) }()
@@ -123,8 +148,7 @@ func (g *Goal) gradeText(path, text, dir string, steps int) (r Result, err error
 		return r, err
 	}
 	r = Result{File: path, Of: g.of, Missing: []Missing{}}
-	stopped := runStudent(on, path, sub.lines, steps, func(c command.Command) error { return run(on, g.limits.restrict(c)) })
-	switch err := cmp.Or(stopped, sub.bad); {
+	switch err := play(on); {
 	case disk.IsMachineError(err):
 		return r, describe(err)
 	case isRefusal(err):
@@ -245,6 +269,17 @@ func isBeside(file, script string) bool {
 
 // runStudent runs the student's commands up to the first that fails. It skips those that only look or check.
 func runStudent(on *session.Session, path string, lines []script.Line, steps int, run func(command.Command) error) error {
+	defer beginStudent(on, path, steps)()
+	for _, l := range acting(lines) {
+		if err := run(l.Command); err != nil {
+			return &script.Error{Line: l.Number, Err: err}
+		}
+	}
+	return nil
+}
+
+// beginStudent gives the next commands the student's folder, and limits their steps. end removes the limit.
+func beginStudent(on *session.Session, path string, steps int) (end func()) {
 	useFilesBeside(on, path)
 	made := 0
 	on.Watch(func(int) error {
@@ -253,13 +288,7 @@ func runStudent(on *session.Session, path string, lines []script.Line, steps int
 		}
 		return nil
 	})
-	defer on.Watch(nil)
-	for _, l := range acting(lines) {
-		if err := run(l.Command); err != nil {
-			return &script.Error{Line: l.Number, Err: err}
-		}
-	}
-	return nil
+	return func() { on.Watch(nil) }
 }
 
 // run runs a command. A violated safety property is no error, but it ends a command early. So run repeats "until",
@@ -286,7 +315,7 @@ func isRefusal(err error) bool { return errors.As(err, new(refusal)) }
 
 // markRefusal returns the error of a command, as a refusal if it is one.
 func markRefusal(c command.Command, err error) error {
-	if err != nil && command.IsLoopFile(c.File()) || errors.Is(err, program.ErrUnsupported) || errors.Is(err, pin.ErrWrongApplied) {
+	if err != nil && command.IsLoopFile(c.File()) || errors.Is(err, program.ErrUnsupported) {
 		return refusal{err}
 	}
 	return err

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -54,6 +55,22 @@ func (s *Session) Moves() (moves []Move, ok bool) {
 		return nil, false
 	}
 	return s.current.moves(s.current.newest()), true
+}
+
+// TryAt calls try with a copy of the cluster at a step of the current branch, and then discards the copy. see is called with
+// each new step, as Rules.See is. If TryAt returns an error, try has not run or was cut short.
+func (s *Session) TryAt(step int, see func(lab *cluster.Lab, step int) error, try func(*cluster.Lab)) error {
+	check := s.replayCheck()
+	lab, err := s.scratchLabAt(step, s.Lab().StartInMemory, check)
+	if err != nil {
+		return err
+	}
+	lab.Watch(func(step int) error {
+		err = cmp.Or(err, check())
+		return cmp.Or(err, see(lab, step))
+	})
+	try(lab)
+	return errors.Join(err, lab.Close())
 }
 
 func (s *Session) inAttempt() bool { return s.current != nil && s.current.rules != nil }

@@ -114,12 +114,17 @@ func namesComment(v *view.View) string {
 // scratchLab returns a new cluster from start, at the shown step. The caller must close it. An error of check, which is
 // called after each step, ends the replay.
 func (s *Session) scratchLab(start func() (*cluster.Lab, error), check func() error) (*cluster.Lab, error) {
+	return s.scratchLabAt(s.At(), start, check)
+}
+
+// scratchLabAt is scratchLab for any step of the current branch.
+func (s *Session) scratchLabAt(step int, start func() (*cluster.Lab, error), check func() error) (*cluster.Lab, error) {
 	from, b := s.current, &branch{shown: -1}
 	if err := s.build(b, start, 0, func() error {
 		b.lab.Keep(keptOfRevisit)
 		b.lab.SkipPastFiles()
 		b.lab.Watch(func(int) error { return check() })
-		return b.repeatAll(from, from.at()+1)
+		return b.repeatAll(from, step+1)
 	}); err != nil {
 		return nil, err
 	}

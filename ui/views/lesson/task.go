@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/grade"
 	"raftviz/cluster/script"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
@@ -76,6 +77,9 @@ func hasBegunTask(l *frame.Lesson) bool {
 func (p *page) unsolved(textRow int) int {
 	goalRow := len(p.rows)
 	p.goal()
+	if p.Task.Broken == grade.WrongApplied {
+		p.wrap("! ", paint.In(paint.Warn, p.T("Only a wrong Config.Applied has reached the goal. That needs allow=restart-applied, so undo your moves up to that restart.")))
+	}
 	if !p.Presented || len(p.rows)-textRow < slideRows || hasBegunTask(p.Lesson) {
 		p.standing()
 	}

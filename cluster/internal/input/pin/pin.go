@@ -22,10 +22,13 @@ type Pin struct {
 	// RefusesWrongApplied makes "restart" fail with ErrWrongApplied for an index that breaks raft's contract. A goal sets it.
 	// It is not saved, because such a command makes no step.
 	RefusesWrongApplied bool
+	// CorrectsWrongApplied takes the harm from such an index. If raft would panic, the node stays down. Otherwise it gets the
+	// Config.Applied 0. It is not saved, because a goal sets it only in a run that it discards.
+	CorrectsWrongApplied bool
 }
 
 // ErrWrongApplied is the error of a command that RefusesWrongApplied has stopped.
-var ErrWrongApplied = say.Errorf("restart-applied: the goal does not allow an index that breaks raft's contract; use applied=store or applied=0")
+var ErrWrongApplied = say.Errorf("restart-applied: an index that breaks raft's contract may reach this goal only with allow=restart-applied; use applied=store or applied=0")
 
 // Release is the number of a release. The zero value stands for this build.
 type Release string
