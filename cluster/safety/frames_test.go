@@ -26,12 +26,14 @@ func left(nodes ...*view.Node) frame { return frame{nodes: nodes} }
 type cases map[string]struct {
 	frames []frame
 	want   []string
+	// timing is that of all steps.
+	timing *view.Timing
 }
 
 func (cs cases) run(t *testing.T) {
 	for name, c := range cs {
 		t.Run(name, func(t *testing.T) {
-			var steps frameChecker
+			steps := frameChecker{last: view.View{Timing: c.timing}}
 			var got []string
 			for _, f := range c.frames {
 				for _, v := range steps.check(f) {

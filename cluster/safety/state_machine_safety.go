@@ -118,11 +118,11 @@ func (p *stateMachineSafety) reportSkipped(c *Checker, id view.NodeID, m *machin
 	return false
 }
 
-// checkConfig checks the result of a configuration change. It ignores the entries of a bootstrap,
-// which have term 1 (raft.RawNode.Bootstrap). These change nothing on the first nodes, which have
-// this configuration from the start.
+// checkConfig checks the result of a configuration change. It ignores the entries of a bootstrap.
+// These change nothing on the first nodes, which have this configuration from the start.
 func (p *stateMachineSafety) checkConfig(c *Checker, m *machine, e *view.Event, entry *raftpb.Entry) {
-	if e.Kind != view.ConfigChanged && e.Kind != view.ConfigRejected || entry.Term <= 1 || m.wrong {
+	isOfChange := e.Kind == view.ConfigChanged || e.Kind == view.ConfigRejected
+	if !isOfChange || c.now.IsBootstrapTerm(entry.Term) || m.wrong {
 		return
 	}
 	now := configured{say.New("the configuration is %s", e.Reason), applied{entry, c.now.Step, e.Node}}
@@ -157,7 +157,7 @@ func (p *stateMachineSafety) endOfStep(c *Checker, n *view.Node) {
 		return
 	}
 	m.last, m.step = n.Applied, c.now.Step
-	if first, text := p.differs(c.now.Step, n, begins); text != nil {
+	if first, text := p.differs(&c.now, n, begins); text != nil {
 		p.report(c, m, applied{node: first.node, step: first.step}, n.ID, n.Applied, text)
 	}
 }
@@ -192,13 +192,13 @@ type content struct {
 // returns that first content and the difference, nil for none. loaded is as in content. If both
 // nodes have applied all entries themselves, it does not compare them, because equal entries lead
 // to equal contents.
-func (p *stateMachineSafety) differs(step int, n *view.Node, loaded bool) (first content, text *say.Text) {
+func (p *stateMachineSafety) differs(now *view.View, n *view.Node, loaded bool) (first content, text *say.Text) {
 	if n.KV.Database().Applied > n.Applied {
 		return first, nil // etcd's database is ahead until the node has read its log again
 	}
 	first, ok := p.contents[n.Applied]
 	if !ok {
-		p.contents[n.Applied] = content{n.KV, n.Config, step, n.ID, loaded}
+		p.contents[n.Applied] = content{n.KV, n.Config, now.Step, n.ID, loaded}
 		return first, nil
 	}
 	if !loaded && !first.loaded {
@@ -212,8 +212,10 @@ func (p *stateMachineSafety) differs(step int, n *view.Node, loaded bool) (first
 	if !n.KV.Equal(first.store) {
 		return first, say.New("at index %d, %s", n.Applied, difference(first, n))
 	}
-	// The first nodes have the configuration of the bootstrap (term 1) from the start.
-	if n.Log.Term(n.Applied) > 1 && n.Config.String() != first.config.String() {
+	// The first nodes have the configuration of the bootstrap from the start.
+	term := n.Log.Term(n.Applied)
+	isAfterBootstrap := term > 0 && !now.IsBootstrapTerm(term)
+	if isAfterBootstrap && n.Config.String() != first.config.String() {
 		return first, say.New("at index %d, the configuration is %v on %v, and %v on %v", n.Applied, first.config, first.node, n.Config, n.ID)
 	}
 	return first, nil

@@ -132,6 +132,22 @@ func TestConfigurationsAreEqualAfterAChange(t *testing.T) {
 			changesConfig(follower(1, 2, bootstrap), view.ConfigChanged, "voters=(n1 n2)"),
 			changesConfig(follower(2, 2, bootstrap), view.ConfigChanged, "voters=(n1)"),
 		}},
+		"the configurations differ after a change in term 1 of a cluster without a bootstrap": {
+			timing: &view.Timing{NoBootstrap: true},
+			frames: []frame{
+				changesConfig(follower(1, 2, bootstrap), view.ConfigChanged, "voters=(n1 n2)"),
+				changesConfig(follower(2, 2, bootstrap), view.ConfigChanged, "voters=(n1)"),
+			},
+			want: []string{"state-machine-safety is violated: after 1/1 leave-joint, on n1 the configuration is voters=(n1 n2), but on n2 the configuration is voters=(n1) (steps 0 and 1)"},
+		},
+		"a snapshot of term 1 has another configuration in a cluster without a bootstrap": {
+			timing: &view.Timing{NoBootstrap: true},
+			frames: []frame{
+				left(holding(follower(1, 1, logOf("1")), 1, "")),
+				starts(withoutNode3(follower(2, 1, logBehind(1, 1))), view.AppliedSnapshot),
+			},
+			want: []string{"state-machine-safety is violated: at index 1, the configuration is voters=(n1 n2 n3) on n1, and voters=(n1 n2) on n2 (steps 0 and 1)"},
+		},
 		"the nodes change to different configurations": {
 			frames: []frame{
 				changesConfig(follower(1, 2, log), view.ConfigChanged, "voters=(n1 n2)"),

@@ -297,11 +297,10 @@ func (q *question) otherConfig() bool {
 	return true
 }
 
-// isFirst reports whether an entry is a configuration change of raft.RawNode.Bootstrap. No other configuration change has
-// term 1, unless the cluster has started from a snapshot: then its first leader has this term.
+// isFirst reports whether an entry is a configuration change of raft.RawNode.Bootstrap.
 func (q *question) isFirst(log *view.Log, index uint64) bool {
 	e := log.Entry(index)
-	return e != nil && e.Type != raftpb.EntryNormal && e.Term <= 1 && q.s.Index == 0
+	return e != nil && e.Type != raftpb.EntryNormal && q.v.IsBootstrapTerm(e.Term)
 }
 
 // application says whether a committed entry is applied, and if not, what the node must do first.

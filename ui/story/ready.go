@@ -22,7 +22,7 @@ func ReadyAt(step func(int) *view.Step, oldest, at int) *say.Text {
 	if rd == nil {
 		return nil
 	}
-	c := caption{Ready: rd, runsRaft: s.RunsRaft(), hasFill: s.HasFill(), node: s.View.Node(s.Node), earlier: earlierThan(step, oldest, at)}
+	c := caption{Ready: rd, shown: &s.View, node: s.View.Node(s.Node), earlier: earlierThan(step, oldest, at)}
 	c.sends = slices.DeleteFunc(slices.Concat(rd.Messages, rd.PeerResponses()), func(m *view.Message) bool { return m.To == s.Node })
 	news := cmp.Or(c.bootstrap(), c.win(), c.replaced(), c.rejection(), c.election(), c.newEntries(), c.commit(),
 		c.replication(), c.request(), c.role(), say.New("%v has taken Ready #%d.", s.Node, rd.Number))
@@ -40,9 +40,8 @@ type caption struct {
 	*view.Ready
 	node *view.Node
 	earlier
-	runsRaft bool
-	// hasFill is the result of View.HasFill.
-	hasFill bool
+	// shown is the cluster after the step.
+	shown *view.View
 	// sends has the messages for other nodes, also those that wait for the append thread.
 	sends []*view.Message
 }
@@ -71,7 +70,7 @@ func (c caption) all(entries []raftpb.Entry) say.Sayer {
 	if len(entries) == 1 {
 		return c.last(entries)
 	}
-	if change := findChange(entries); change != nil {
+	if change := c.findChange(entries); change != nil {
 		return say.New("the log with %s up to %s", entry(change), c.last(entries))
 	}
 	return say.New("the log up to %s", c.last(entries))
@@ -80,7 +79,7 @@ func (c caption) all(entries []raftpb.Entry) say.Sayer {
 // bootstrap tells about the entries of RawNode.Bootstrap. They have term 1, and no leader has sent them.
 func (c caption) bootstrap() *say.Text {
 	beginsLog := len(c.Entries) > 0 && c.Entries[0].Index == 1 && c.Entries[0].Type == raftpb.EntryConfChange
-	if !beginsLog || c.Hard.Term != 1 || len(c.sends) > 0 {
+	if !beginsLog || !c.shown.IsBootstrapTerm(c.Hard.Term) || len(c.sends) > 0 {
 		return nil
 	}
 	return say.New("%v starts: its first entries list the members, and count as committed.", c.node.ID)
@@ -160,11 +159,11 @@ func (c caption) appended() *say.Text {
 	if c.autoLeave != nil {
 		return membernews.SayAutoLeave(c.node.ID, c.autoLeave)
 	}
-	if change := findChange(c.Entries); change != nil {
+	if change := c.findChange(c.Entries); change != nil {
 		return say.New("The leader %v has appended %d entries, among them %s.", c.node.ID, len(c.Entries), entry(change))
 	}
 	var last []raftpb.Entry
-	for row := range view.Folded(c.Entries, c.hasFill) {
+	for row := range view.Folded(c.Entries, c.shown.HasFill()) {
 		last = row
 	}
 	if len(last) > 1 {
@@ -207,9 +206,9 @@ func (c caption) commitsChange(e *raftpb.Entry) bool {
 }
 
 // findChange returns the last membership change among some entries, unless it is their last one or adds a first member.
-func findChange(entries []raftpb.Entry) *raftpb.Entry {
+func (c caption) findChange(entries []raftpb.Entry) *raftpb.Entry {
 	_, index := cluster.Notation{}.Survey(entries)
-	if index == 0 || index == entries[len(entries)-1].Index || entries[index-entries[0].Index].Term == 1 {
+	if index == 0 || index == entries[len(entries)-1].Index || c.shown.IsBootstrapTerm(entries[index-entries[0].Index].Term) {
 		return nil
 	}
 	return &entries[index-entries[0].Index]
@@ -243,7 +242,7 @@ func (c caption) replication() *say.Text {
 		return say.New("%v offers %v its log from index %d on.", id, app.To, app.Index+1)
 	case app != nil:
 		return say.New("%v tells %v that the commit index is %d.", id, app.To, app.Commit)
-	case answer != nil && answer.Index > 0 && c.runsRaft:
+	case answer != nil && answer.Index > 0 && c.shown.RunsRaft():
 		return say.New("%v confirms that it has the log of %v up to index %d.", id, answer.To, answer.Index)
 	}
 	return nil

@@ -267,7 +267,7 @@ func (n *narrator) welcome(m *Model) {
 	}
 	n.hints.once(m.at, howToStep(m))
 	nodes := m.view().Nodes
-	hasPast := func(n *view.Node) bool { return n.Term != 1 || int(n.Log.Last()) != len(nodes) }
+	hasPast := func(n *view.Node) bool { return !m.view().IsBootstrapTerm(n.Term) || int(n.Log.Last()) != len(nodes) }
 	what := m.Plural(len(nodes), "One node has started, and the entry in its log adds it as a member.",
 		"%[1]d nodes have started without a leader, and the %[1]d entries in each log add the members.")
 	if slices.ContainsFunc(nodes, hasPast) {

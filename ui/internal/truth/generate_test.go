@@ -138,6 +138,9 @@ func generate(seed int) *run {
 	if runsAsCode(seed) {
 		choices = slices.Concat(choices, asCode, families["snapshots"])
 	}
+	if g.lab.Settings().Index > 0 { // its first leader has term 1, like the entries of a bootstrap
+		g.commands(pick(g, families["members"]...))
+	}
 	if keepsStores(seed) {
 		choices = slices.Concat(choices, withKeptStore)
 	}

@@ -95,7 +95,7 @@ func memberRowChecks() checks {
 	pending := func(committed bool) check {
 		return inRow(func(s *statement, on *view.Node) bool {
 			for i := on.Applied + 1; i <= on.Log.Last(); i++ {
-				if e := on.Log.Entry(i); e != nil && e.Term > 1 && isConfChange(*e) {
+				if e := on.Log.Entry(i); e != nil && s.wasProposed(e) && isConfChange(*e) {
 					return describes(s.text(0), e) && (i <= on.Commit || s.wasCommitted(e.Term, i)) == committed
 				}
 			}
@@ -178,4 +178,9 @@ func readySnapshotChecks() checks {
 func sendsUnsavedSnapshot(s *statement) bool {
 	isUnsaved := func(m *view.Message) bool { return m.Snapshot != nil && m.Snapshot.Index > s.subject().Disk.Snapshot }
 	return slices.ContainsFunc(s.lastReady().Messages, isUnsaved)
+}
+
+// wasProposed reports whether a leader has appended an entry. The others are those of the bootstrap.
+func (s *statement) wasProposed(e *raftpb.Entry) bool {
+	return e.Term > 1 || s.lab.Settings().Index > 0 || s.lab.Given().Exists()
 }

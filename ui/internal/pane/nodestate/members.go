@@ -66,19 +66,21 @@ func bestInformed(v *view.View) (best *view.Node) {
 func (m *Members) pendingChange() *raftpb.Entry {
 	n := m.on
 	for i := n.Applied + 1; i <= min(n.Log.Last(), n.Applied+frame.LookBack); i++ {
-		if e := n.Log.Entry(i); isChange(e) {
+		if e := n.Log.Entry(i); m.isChange(e) {
 			return e
 		}
 	}
-	if e := n.Log.Entry(n.PendingConfIndex); isChange(e) && e.Index > n.Applied {
+	if e := n.Log.Entry(n.PendingConfIndex); m.isChange(e) && e.Index > n.Applied {
 		return e
 	}
 	return nil
 }
 
-// isChange reports whether somebody has proposed an entry to change the members. The entries of term 1 are those of the
-// bootstrap, which are in effect from the start. e can be nil.
-func isChange(e *raftpb.Entry) bool { return e != nil && e.Type != raftpb.EntryNormal && e.Term > 1 }
+// isChange reports whether somebody has proposed an entry to change the members. Those of the bootstrap are in effect
+// from the start. e can be nil.
+func (m *Members) isChange(e *raftpb.Entry) bool {
+	return e != nil && e.Type != raftpb.EntryNormal && !m.f.View().IsBootstrapTerm(e.Term)
+}
 
 // Matter reports whether the screen must name the members: the members change or have just changed, or not all nodes that run are voters.
 func (m *Members) Matter() bool {
@@ -86,7 +88,7 @@ func (m *Members) Matter() bool {
 		return false
 	}
 	c := m.on.Config
-	changes := m.pending != nil || c.Joint() || isChange(m.on.Log.Entry(m.on.Applied))
+	changes := m.pending != nil || c.Joint() || m.isChange(m.on.Log.Entry(m.on.Applied))
 	return changes || len(c.Learners)+len(m.joining)+len(m.outside) > 0 || m.shownDisagreements() != nil
 }
 

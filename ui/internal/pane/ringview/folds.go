@@ -253,7 +253,7 @@ func (r *ruler) isWorthAColumn(index uint64) bool {
 	if isPlain(r.Frame) {
 		return isWrite(e)
 	}
-	return e != nil && (e.Term > 1 || e.Type == raftpb.EntryNormal)
+	return e != nil && (!r.View().IsBootstrapTerm(e.Term) || e.Type == raftpb.EntryNormal)
 }
 
 // unfoldNewest gives columns to the entry of the quorum and to the newest ones, until width is used up.

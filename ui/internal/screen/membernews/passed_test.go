@@ -28,3 +28,10 @@ func TestTheFirstMembersAreNoNews(t *testing.T) {
 		t.Errorf("the news are %q", say.English(say.Join(news, " ")))
 	}
 }
+
+func TestASwitchInTerm1IsNewsWithoutABootstrap(t *testing.T) {
+	f := frametest.Of(t, frame.ClusterPage, labtest.Lines("cluster index=10; settle; campaign 1; settle; remove 3; settle")...)
+	if news := say.English(say.Join(SinceReady(f.Step, 0, 0, f.At), " ")); !strings.HasPrefix(news, "n1 n2 applied entry 1/12; the quorum there is now 2 of n1 n2.") {
+		t.Errorf("the news are %q", news)
+	}
+}

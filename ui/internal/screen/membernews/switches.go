@@ -37,7 +37,7 @@ func findSwitch(before *view.View, s *view.Step) (sw configSwitch, ok bool) {
 	if sw.change == nil {
 		return sw, s.Message != nil && s.Message.Snapshot != nil
 	}
-	return sw, sw.change.Term > 1
+	return sw, !s.IsBootstrapTerm(sw.change.Term)
 }
 
 func hasKnownConfig(n *view.Node) bool {
