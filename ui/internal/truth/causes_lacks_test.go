@@ -97,7 +97,13 @@ func noReadyChecks() checks {
 			return n.Commit == s.number(0) && s.number(0) <= s.number(1) && (n.Waiting == nil || n.Waiting.Committed == 0)
 		}),
 		"its election timer is at %d, and runs out at %d": ofCall(func(s *statement, c calledIn) bool {
-			return !leads(c.was) && int(c.was.ElectionElapsed)+1 == s.int(0) && int(ticked(c).Bytes) == s.int(1)
+			return !leads(c.was) && isPromotable(c.was) && int(c.was.ElectionElapsed)+1 == s.int(0) && int(ticked(c).Bytes) == s.int(1)
+		}),
+		"raft ignores its election timer: it is no voter in its configuration, so it does not campaign": ofCall(func(_ *statement, c calledIn) bool {
+			return !leads(c.was) && !isVoter(c.was)
+		}),
+		"raft ignores its election timer until it has applied its snapshot": ofCall(func(_ *statement, c calledIn) bool {
+			return !leads(c.was) && isVoter(c.was) && !isPromotable(c.was)
 		}),
 		"its heartbeat timer is at %d, and runs out at %d": ofCall(func(s *statement, c calledIn) bool {
 			return leads(c.was) && int(c.was.HeartbeatElapsed)+1 == s.int(0) && s.lab.Settings().Heartbeat == s.int(1)
@@ -250,7 +256,7 @@ func unsentChecks() checks {
 		"%v needs no MsgApp: it has acknowledged the whole log, up to index %d": unsent(func(s *statement, c calledIn, p *view.Progress) bool {
 			return s.acknowledgedBy(c, p.ID) == s.number(1) && s.number(1) >= c.was.Log.Last()
 		}),
-		"%v gets no MsgApp: its progress is paused until it has the snapshot of index %d": unsent(func(s *statement, _ calledIn, p *view.Progress) bool {
+		"%v gets no MsgApp: its progress is paused for the snapshot of index %d, until it has caught up or the program calls ReportSnapshot": unsent(func(s *statement, _ calledIn, p *view.Progress) bool {
 			return p.Paused && p.PendingSnapshot == s.number(1)
 		}),
 		"%v gets no MsgApp: its progress is paused in the state probe, until it answers": unsent(func(_ *statement, _ calledIn, p *view.Progress) bool {

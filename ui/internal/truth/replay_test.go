@@ -141,7 +141,7 @@ func causeReplayChecks() checks {
 			func(s *statement, start lastStart) bool {
 				return start.node.ID == s.nodeID(2) && start.keeps(s.number(0), s.number(1))
 			}),
-		"a store on disk must save its applied index and skip them; then InitialState must return the store's ConfState": general("Config.Applied in raft.go", func(s *statement) bool {
+		"a store on disk must save its applied index and skip them; it must first load raft's snapshot if that is newer, and InitialState must then return the store's ConfState": general("Config.Applied in raft.go", func(s *statement) bool {
 			return strings.Contains(s.earlier[len(s.earlier)-1].format+s.earlier[len(s.earlier)-2].format, "come again")
 		}),
 		"%v must call ApplyConfChange again from %d/%d on: raft has only the members of the last snapshot, if there is one": ofReplayedCall(

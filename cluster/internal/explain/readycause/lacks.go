@@ -220,7 +220,7 @@ func (e *effect) lacksOfBroadcast() (lacks []say.Sayer) {
 func (e *effect) sayUnsent(p view.Progress) say.Sayer {
 	switch {
 	case p.State == view.StateSnapshot:
-		return say.New("%v gets no MsgApp: its progress is paused until it has the snapshot of index %d", p.ID, p.PendingSnapshot)
+		return say.New("%v gets no MsgApp: its progress is paused for the snapshot of index %d, until it has caught up or the program calls ReportSnapshot", p.ID, p.PendingSnapshot)
 	case p.Paused && p.State == view.StateProbe:
 		return say.New("%v gets no MsgApp: its progress is paused in the state probe, until it answers", p.ID)
 	case p.Paused:

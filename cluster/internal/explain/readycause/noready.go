@@ -133,13 +133,18 @@ func (f Finder) NoReady(id view.NodeID) []Note {
 	return []Note{n}
 }
 
-// sayTimer has the timer that a tick has moved, nil for another step or if the timer has run out.
+// sayTimer has the timer that a tick has moved, or why raft ignores it. It is nil for another step or if the timer has run out.
 func (e *effect) sayTimer() say.Sayer {
 	switch n := e.now; {
 	case e.step.Kind != view.KindTick:
 	case n.Role == view.Leader && n.HeartbeatElapsed > 0:
 		return say.New("its heartbeat timer is at %d, and runs out at %d", n.HeartbeatElapsed, e.step.Timing.Heartbeat)
-	case n.Role != view.Leader && 0 < n.ElectionElapsed && n.ElectionElapsed < n.ElectionTimeout:
+	case n.Role == view.Leader || n.Unknown.Has(view.FactConfig):
+	case !n.Config.IsVoter(n.ID): // see promotable in raft.go
+		return say.New("raft ignores its election timer: it is no voter in its configuration, so it does not campaign")
+	case n.AwaitsSnapshot():
+		return say.New("raft ignores its election timer until it has applied its snapshot")
+	case 0 < n.ElectionElapsed && n.ElectionElapsed < n.ElectionTimeout:
 		return say.New("its election timer is at %d, and runs out at %d", n.ElectionElapsed, n.ElectionTimeout)
 	}
 	return nil

@@ -48,7 +48,7 @@ func sayReplay(h *history.Kept, p *Part) []say.Sayer {
 	}
 	lines := []say.Sayer{
 		say.New("the entries up to index %d come again: the store of %v was only in memory, and Config.Applied is 0", last, id),
-		say.New("a store on disk must save its applied index and skip them; then InitialState must return the store's ConfState"),
+		say.New("a store on disk must save its applied index and skip them; it must first load raft's snapshot if that is newer, and InitialState must then return the store's ConfState"),
 	}
 	for i := range int(last + 1 - first) {
 		if e := p.applied.At(i); e.Type != raftpb.EntryNormal {
