@@ -1,9 +1,11 @@
 package command_test
 
 import (
+	"fmt"
 	"io"
 	"log"
 	"slices"
+	"strings"
 	"testing"
 
 	"go.etcd.io/etcd/raft/v3"
@@ -15,22 +17,40 @@ import (
 // remedy has what a program does about a commit index that a crash can lose.
 type remedy struct {
 	syncsCommit, raisesCommit, leavesAppliedZero bool
-	// returnsConfState makes InitialState return the store's ConfState. appliesChangesAgain is what etcd does instead.
+	// returnsConfState makes InitialState return the store's ConfState. appliesChangesAgain is what etcd 3.5 and 3.6 do instead.
 	returnsConfState, appliesChangesAgain bool
+	// loadsNewerSnapshot makes a start give the store a saved snapshot that is newer than it.
+	loadsNewerSnapshot bool
+	// syncsForSnapshot fsyncs the HardState of a Ready with a snapshot, even without MustSync.
+	syncsForSnapshot bool
 }
 
-// diskNode is a node whose store has the puts, the applied index and the ConfState. A crash keeps all but raw.
+// remedies has each one as the advice words it.
+var remedies = map[string]remedy{
+	"fsync the commit index":  {syncsCommit: true, returnsConfState: true, loadsNewerSnapshot: true, syncsForSnapshot: true},
+	"raise the commit index":  {raisesCommit: true, returnsConfState: true, loadsNewerSnapshot: true, syncsForSnapshot: true},
+	"leave Applied 0":         {leavesAppliedZero: true, returnsConfState: true, loadsNewerSnapshot: true, syncsForSnapshot: true},
+	"leave Applied 0 as etcd": {leavesAppliedZero: true, appliesChangesAgain: true, loadsNewerSnapshot: true, syncsForSnapshot: true},
+}
+
+// diskNode is a node whose store has the puts, the applied index and the ConfState. A crash keeps all but raw and log.
 type diskNode struct {
 	remedy
 	id  uint64
 	raw *raft.RawNode
-	// log has the entries, and synced the HardState of the last fsync.
-	log    *raft.MemoryStorage
-	synced raftpb.HardState
+	log *raft.MemoryStorage
+
+	// snapshots and entries are the saved ones. synced is the HardState of the last fsync, and written that of the last save.
+	snapshots       []raftpb.Snapshot
+	entries         [][]raftpb.Entry
+	synced, written raftpb.HardState
 
 	puts      []string
 	applied   uint64
 	confState raftpb.ConfState
+
+	// crashBefore is the stage of a Ready with a snapshot before which the node crashes once, "" for none.
+	crashBefore string
 }
 
 type storageWithConfState struct {
@@ -55,7 +75,10 @@ func (n *diskNode) start() {
 	if n.raisesCommit {
 		hard.Commit = max(hard.Commit, n.applied)
 	}
-	noError(n.log.SetHardState(hard))
+	snapshot := n.fillStorage(hard)
+	if n.loadsNewerSnapshot && snapshot.Metadata.Index > n.applied {
+		n.load(snapshot)
+	}
 	c := &raft.Config{
 		ID: n.id, ElectionTick: 10, HeartbeatTick: 1, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 16, Storage: n.log, Applied: n.applied,
 		Logger: &raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)},
@@ -71,20 +94,75 @@ func (n *diskNode) start() {
 	noError(err)
 }
 
-func (n *diskNode) handleReady() []raftpb.Message {
+// fillStorage returns the snapshot with which it has begun. Like etcd's WAL, it ignores one that is above the commit index.
+func (n *diskNode) fillStorage(hard raftpb.HardState) (snapshot raftpb.Snapshot) {
+	n.log, n.written = raft.NewMemoryStorage(), hard
+	for _, s := range n.snapshots {
+		if s.Metadata.Index <= hard.Commit {
+			snapshot = s
+		}
+	}
+	if !raft.IsEmptySnap(snapshot) {
+		noError(n.log.ApplySnapshot(snapshot))
+	}
+	for _, entries := range n.entries {
+		noError(n.log.Append(entries))
+	}
+	noError(n.log.SetHardState(hard))
+	return snapshot
+}
+
+func (n *diskNode) load(s raftpb.Snapshot) {
+	n.puts, n.applied, n.confState = strings.Fields(string(s.Data)), s.Metadata.Index, s.Metadata.ConfState
+}
+
+var stages = []string{"save-snapshot", "save-wal", "apply-snapshot", "load-store", "append-storage", "send", "publish", "advance"}
+
+func (n *diskNode) handleReady() (sent []raftpb.Message) {
 	rd := n.raw.Ready()
-	noError(n.log.Append(rd.Entries))
-	if !raft.IsEmptyHardState(rd.HardState) {
-		noError(n.log.SetHardState(rd.HardState))
+	hasSnapshot := !raft.IsEmptySnap(rd.Snapshot)
+	for _, stage := range stages {
+		switch {
+		case hasSnapshot && stage == n.crashBefore:
+			n.crashBefore = ""
+			n.start()
+			return sent
+		case stage == "send":
+			sent = rd.Messages
+		case hasSnapshot || !strings.HasSuffix(stage, "snapshot") && stage != "load-store":
+			n.runStage(stage, rd)
+		}
 	}
-	if rd.MustSync || n.syncsCommit && len(rd.CommittedEntries) > 0 {
-		n.synced, _, _ = n.log.InitialState()
+	return sent
+}
+
+func (n *diskNode) runStage(stage string, rd raft.Ready) {
+	switch stage {
+	case "save-snapshot":
+		n.snapshots = append(n.snapshots, rd.Snapshot)
+	case "save-wal":
+		n.entries = append(n.entries, rd.Entries)
+		if !raft.IsEmptyHardState(rd.HardState) {
+			n.written = rd.HardState
+		}
+		forEntries := n.syncsCommit && len(rd.CommittedEntries) > 0
+		forSnapshot := n.syncsForSnapshot && !raft.IsEmptySnap(rd.Snapshot)
+		if rd.MustSync || forEntries || forSnapshot {
+			n.synced = n.written
+		}
+	case "apply-snapshot":
+		noError(n.log.ApplySnapshot(rd.Snapshot))
+	case "load-store":
+		n.load(rd.Snapshot)
+	case "append-storage":
+		noError(n.log.Append(rd.Entries))
+	case "publish":
+		for _, e := range rd.CommittedEntries {
+			n.apply(e)
+		}
+	case "advance":
+		n.raw.Advance(rd)
 	}
-	for _, e := range rd.CommittedEntries {
-		n.apply(e)
-	}
-	n.raw.Advance(rd)
-	return rd.Messages
 }
 
 func (n *diskNode) apply(e raftpb.Entry) {
@@ -104,7 +182,9 @@ func settleNodes(nodes []*diskNode) {
 	for slices.ContainsFunc(nodes, func(n *diskNode) bool { return n.raw.HasReady() }) {
 		for _, n := range nodes {
 			for _, m := range n.handleReady() {
-				_ = nodes[m.To-1].raw.Step(m)
+				if int(m.To) <= len(nodes) { // the others are cut off
+					_ = nodes[m.To-1].raw.Step(m)
+				}
 			}
 		}
 	}
@@ -113,7 +193,7 @@ func settleNodes(nodes []*diskNode) {
 // restartAfterAChange returns three nodes that have all crashed and restarted, after n3 was added and "a" was put.
 func restartAfterAChange(r remedy) (nodes []*diskNode) {
 	for id := range uint64(3) {
-		nodes = append(nodes, &diskNode{remedy: r, id: id + 1, log: raft.NewMemoryStorage()})
+		nodes = append(nodes, &diskNode{remedy: r, id: id + 1})
 		nodes[id].start()
 	}
 	for _, n := range nodes[:2] {
@@ -134,12 +214,7 @@ func restartAfterAChange(r remedy) (nodes []*diskNode) {
 }
 
 func TestEachRemedyWorksOnTheBareLibrary(t *testing.T) {
-	for name, r := range map[string]remedy{
-		"fsync the commit index":  {syncsCommit: true, returnsConfState: true},
-		"raise the commit index":  {raisesCommit: true, returnsConfState: true},
-		"leave Applied 0":         {leavesAppliedZero: true, returnsConfState: true},
-		"leave Applied 0 as etcd": {leavesAppliedZero: true, appliesChangesAgain: true},
-	} {
+	for name, r := range remedies {
 		nodes := restartAfterAChange(r)
 		noError(nodes[2].raw.Campaign())
 		settleNodes(nodes)
@@ -170,4 +245,80 @@ func TestRaftPanicsWithoutARemedy(t *testing.T) {
 		}
 	}()
 	restartAfterAChange(remedy{returnsConfState: true})
+}
+
+// crashInASnapshot returns three voters, of which n3 was cut off while two learners were added and "b" was put. It has got a
+// snapshot, and has crashed before a stage of that Ready. If the stage is "", it has crashed after the Ready.
+func crashInASnapshot(t *testing.T, r remedy, stage string) []*diskNode {
+	nodes := restartAfterAChange(r)
+	leader, behind := nodes[0], nodes[2]
+	noError(leader.raw.Campaign())
+	settleNodes(nodes)
+	for _, id := range []uint64{4, 5} {
+		noError(leader.raw.ProposeConfChange(raftpb.ConfChange{Type: raftpb.ConfChangeAddLearnerNode, NodeID: id}))
+		settleNodes(nodes[:2])
+	}
+	noError(leader.raw.Propose([]byte("b")))
+	settleNodes(nodes[:2])
+	_, err := leader.log.CreateSnapshot(leader.applied, &leader.confState, []byte(strings.Join(leader.puts, " ")))
+	noError(err)
+	noError(leader.log.Compact(leader.applied))
+	behind.crashBefore = stage
+	leader.raw.ReportUnreachable(behind.id)
+	leader.raw.Tick()
+	settleNodes(nodes)
+	if behind.crashBefore != "" || stage == "" && behind.applied != leader.applied {
+		t.Fatal("n3 has got no snapshot")
+	}
+	if stage == "" {
+		behind.start()
+	}
+	return nodes
+}
+
+// goOnAfterTheSnapshot lets the leader put "c", and describes what n3 has then. A panic of raft is such a result too.
+func goOnAfterTheSnapshot(t *testing.T, r remedy, stage string) (result string) {
+	defer func() {
+		if failure := recover(); failure != nil {
+			result = fmt.Sprint("panic: ", failure)
+		}
+	}()
+	nodes := crashInASnapshot(t, r, stage)
+	leader, behind := nodes[0], nodes[2]
+	leader.raw.ReportSnapshot(behind.id, raft.SnapshotFailure) // the crash has closed the connection
+	leader.raw.Tick()
+	noError(leader.raw.Propose([]byte("c")))
+	settleNodes(nodes)
+	return fmt.Sprint(behind.raw.Status().Config, " ", behind.puts)
+}
+
+const caughtUp = "voters=(1 2 3) learners=(4 5) [a b c]"
+
+func TestEachRemedySurvivesACrashInAReadyWithASnapshot(t *testing.T) {
+	for name, r := range remedies {
+		for _, stage := range append(slices.Clone(stages), "") {
+			if got := goOnAfterTheSnapshot(t, r, stage); got != caughtUp {
+				t.Errorf("%s, with a crash before %q: n3 has %s", name, stage, got)
+			}
+		}
+	}
+}
+
+func TestEachRemedyNeedsToLoadANewerSnapshot(t *testing.T) {
+	for name, r := range remedies {
+		r.loadsNewerSnapshot = false
+		if got := goOnAfterTheSnapshot(t, r, "load-store"); got == caughtUp {
+			t.Errorf("%s: n3 has caught up", name)
+		}
+	}
+}
+
+func TestAReadyWithASnapshotNeedsAnFsyncWithoutMustSync(t *testing.T) {
+	for _, name := range []string{"fsync the commit index", "leave Applied 0"} {
+		r := remedies[name]
+		r.syncsForSnapshot = false
+		if got := goOnAfterTheSnapshot(t, r, ""); !strings.Contains(got, "out of range") {
+			t.Errorf("%s: n3 has %s", name, got)
+		}
+	}
 }
