@@ -191,7 +191,7 @@ func checkLessons(ctx context.Context, paths []string) error {
 			default:
 				fmt.Printf("%s: correct; %s\n", say.Printable(l.File), partsOf(l))
 				warnOfEncoding(l.File)
-				for _, fault := range slices.Concat(lesson.Faults(l), explainedAsWrong(l, right), ofPictures) {
+				for _, fault := range slices.Concat(lesson.Faults(l), explainedAsWrong(l, right), remarkOnFirstView(l), ofPictures) {
 					fmt.Fprintln(os.Stderr, say.Printable(fmt.Sprint(fault))) // a warning
 				}
 			}
@@ -201,6 +201,16 @@ func checkLessons(ctx context.Context, paths []string) error {
 		return &ui.ExitError{Code: report.ExitStatus(unreadable), Err: errors.Join(wrong...)}
 	}
 	return errors.Join(wrong...)
+}
+
+// remarkOnFirstView returns a warning if the first step chooses no picture, because releases differ in what it then shows.
+func remarkOnFirstView(l *walkthrough.Lesson) []error {
+	first := l.Steps[0]
+	if first.Looks.View != "" {
+		return nil
+	}
+	warning := say.Errorf("the first step has no view=, so it shows the row of boxes; write view=cluster for that, or view=ring for the ring")
+	return []error{&script.Error{Name: l.File, Line: first.Line, Err: warning}}
 }
 
 // explainedAsWrong returns a warning for each right option that has an explanation of why it is wrong. right is the result of

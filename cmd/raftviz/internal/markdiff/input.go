@@ -78,12 +78,14 @@ func gradeFiles(p program, exam string, files map[string]string) (marks, error) 
 		if err := objects.Decode(&result); err != nil {
 			return nil, err
 		}
-		all[fmt.Sprintf("%s %q", result.File, files[filepath.ToSlash(result.File)])] = mark{result.Points, result.Error}
+		all[subjectOf(result.File, files[filepath.ToSlash(result.File)])] = mark{result.Points, result.Error}
 	}
 	if len(all) == 0 { // two programs that refuse an input would agree
 		return nil, fmt.Errorf("nothing is graded: %s", stderr)
 	}
 	return all, nil
 }
+
+func subjectOf(file, text string) string { return fmt.Sprintf("%s %q", file, text) }
 
 func pick[T any](random *rand.Rand, from []T) T { return from[random.IntN(len(from))] }

@@ -44,7 +44,7 @@ func compareAll(oldProgram, newProgram string, seed uint64, dir string) (breaks 
 		defer os.RemoveAll(dir)
 	}
 	random := rand.New(rand.NewPCG(seed, 0))
-	inputs := slices.Concat(goalInputs(random), lessonInputs(random), classInputs(random))
+	inputs := slices.Concat(goalInputs(random), lessonInputs(random), classInputs(random), appliedInputs(random))
 	newWords, err := newWordsInput(random, program{oldProgram, dir})
 	if err != nil {
 		return 0, fmt.Errorf("the old program: %w", err)
