@@ -74,6 +74,12 @@ func TestNotesOnRaft37AreTrue(t *testing.T) {
 	}
 }
 
+// notesOnEtcd has the sentences about versions of etcd's programs, which no lab can check. Each names its place in etcd's source.
+var notesOnEtcd = map[string]string{
+	"etcd 3.5 and 3.6 call ApplyConfChange again; 3.7 takes the members from its database.": "buildConfStateFromV3store in etcdserver/bootstrap.go",
+	"etcd 3.5 和 3.6 会再次调用 ApplyConfChange；3.7 则从自己的数据库读取成员。":                                "the same",
+}
+
 // The lessons that run raft 3.7 check their statements themselves.
 func TestEachNoteOnANewerRaftHasACheck(t *testing.T) {
 	newerVersion := regexp.MustCompile(`.{0,30}\b3\.[6-9]\b.{0,30}`)
@@ -96,6 +102,9 @@ func TestEachNoteOnANewerRaftHasACheck(t *testing.T) {
 					found++
 				}
 			}
+		}
+		for sentence := range notesOnEtcd {
+			text = strings.Replace(text, sentence, "", 1)
 		}
 		for _, unchecked := range newerVersion.FindAllString(text, -1) {
 			t.Errorf("%s: %q has no check in notesOnRaft37", path, unchecked)

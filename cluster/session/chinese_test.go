@@ -58,7 +58,7 @@ func TestHelpIsTranslatedToChinese(t *testing.T) {
 	for _, name := range rule.Every.Names() {
 		lines = append(lines, "rules "+name)
 	}
-	onlyTerms(t, inChinese(t, lines...))
+	onlyTerms(t, strings.ReplaceAll(inChinese(t, lines...), "--json", "")) // a flag has no translation
 }
 
 func TestEveryCommandAndSettingHasItsTranslations(t *testing.T) {

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/lang"

@@ -180,7 +180,7 @@ func restartWithStore(m *moment) {
 
 func remarkReplayChecks() checks {
 	return checks{
-		"raft has panicked, because Config.Applied is above the commit index on disk. A crash can lose that index, which needs no fsync. So a program must fsync it before it applies entries, or raise it to its store's index at the start, or set Config.Applied to at most %d and skip the entries that its store has. In each case, Storage.InitialState must return the ConfState that was saved with the store. etcd leaves Config.Applied 0, and calls ApplyConfChange again instead.": prediction(
+		"raft has panicked, because Config.Applied is above the commit index on disk. A crash can lose that index, which needs no fsync. So a program must fsync it before it applies entries, or raise it to its store's index at the start, or set Config.Applied to at most %d and skip the entries that its store has. In each case, it must fsync the HardState of a Ready with a snapshot. At the start, it first loads raft's snapshot if that is newer than the store. Storage.InitialState must then return the store's ConfState. etcd 3.5 and 3.6 leave Config.Applied 0, and call ApplyConfChange again instead.": prediction(
 			func(s *statement) bool {
 				starts := func(applied uint64) bool {
 					b := s.branch()
