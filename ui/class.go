@@ -67,8 +67,11 @@ func (h *Hall) AwaitsReturns() bool { return h.inner().AwaitsReturns() }
 func (h *Hall) DescribePlaces() []*say.Text { return h.inner().DescribePlaces() }
 
 // GivePlace gives the saved place of a student who is not connected to one who is. Both are numbers of students without a
-// key. The secret of the given place then leads nowhere.
+// key. The places are merged, and the receiver's answers and votes win. The secret of the given place then leads nowhere.
 func (h *Hall) GivePlace(from, to int) error { return h.inner().GivePlace(from, to) }
+
+// IsRestored reports whether a connected student without a key has got a saved place already. They seldom need another one.
+func (h *Hall) IsRestored(student int) bool { return h.inner().IsRestored(student) }
 
 // Keep makes the hall save its class in the folder dir. Call it before NewSeat and Run, and then call SaveChanges. It removes
 // the files of old classes from the folders beside dir.

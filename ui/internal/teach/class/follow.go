@@ -41,6 +41,8 @@ type follows struct {
 	// walk is the lesson of the followed screen, nil for none. answered gets the user's answers to its questions.
 	walk     *lessonstate.Walk
 	answered func(m *screen.Model, q asked, option int)
+	// original is the lesson of walk as the followed screen has it.
+	original *walkthrough.Lesson
 }
 
 // followers has the modes of those screens of a user that follow another one.
@@ -158,7 +160,8 @@ func (f *follows) takeLesson(m *screen.Model) {
 		f.walk = nil
 		m.SwitchTo(f)
 		return
-	case f.walk == nil || f.walk.Lesson.Key() != lesson.Key():
+	case f.walk == nil || f.original != lesson:
+		f.original = lesson
 		f.beginLesson(m, lesson.In(m.Code()))
 	}
 	f.walk.Follow(f.seen.Position, f.seen.pending, f.seen.pageSince, f.seen.done)

@@ -168,6 +168,8 @@ func (g *guest) Updated(s *screen.Screens, msg tea.Msg) tea.Cmd {
 		now.publish(&g.stage)
 	}
 	g.Worked(s.Top())
+	g.creditSolutions(g.ownLesson(s.Top()))
+	g.passAnswersDown(s.All())
 	defer g.showLoss(s.Top())
 	defer g.showReceipt(s.Top())
 	g.welcomeBack(s.Top())
@@ -176,8 +178,8 @@ func (g *guest) Updated(s *screen.Screens, msg tea.Msg) tea.Cmd {
 		return nil
 	}
 	g.watch(class)
-	g.showVote(class)
 	g.noteNewRound(class)
+	g.showScore(class.Mode().Lesson())
 	g.announceQuestion(class, s.Top())
 	return class.TakeCmds() // it also follows while another screen covers it
 }

@@ -26,6 +26,10 @@ type place struct {
 	isAwaited bool
 	// isGiven is set if the teacher has given it to another seat. Its own secret then leads nowhere.
 	isGiven bool
+	// isRestored is set if its seat has got the work of a file, at a return or from the teacher.
+	isRestored bool
+	// isEmpty is set if its last save has had no name and no work.
+	isEmpty bool
 }
 
 // ExpectKey tells the hall whose place has a secret name, so that Keep can hand in their work while they are away.
@@ -77,11 +81,21 @@ func (h *Hall) numberGuest(g *guest) int {
 }
 
 // notePlace notes that a seat saves its place.
-func (h *Hall) notePlace(s *Seat) {
+func (h *Hall) notePlace(s *Seat, isRestored bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	g := s.guest
-	h.places[s.writer.file] = &place{file: s.writer.file, number: g.number, student: g.student, hasKey: g.key.Fingerprint != "", seat: s}
+	h.places[s.writer.file] = &place{
+		file: s.writer.file, number: g.number, student: g.student, hasKey: g.key.Fingerprint != "", seat: s, isRestored: isRestored,
+	}
+}
+
+// noteContent notes whether a place is empty.
+func (h *Hall) noteContent(file classfile.File, p placeCopy) {
+	work := len(p.Progress) + len(p.Votes) + len(p.Solutions) + len(p.Open) + len(p.Closed)
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.places[file].isEmpty = work == 0 && p.Student.Name == ""
 }
 
 // selectPlaces returns copies of the places without a key for which wanted is true, by their numbers.
@@ -119,6 +133,40 @@ func (h *Hall) DescribePlaces() []*say.Text {
 	return say.Each(h.selectPlaces(place.isLeft), place.describe)
 }
 
+// listReceivers returns the places that can get another one. The most likely receiver is the first: a newcomer who has done
+// nothing yet.
+func (h *Hall) listReceivers() []place {
+	receivers := h.selectPlaces(place.isConnected)
+	slices.Reverse(receivers)
+	rank := func(p place) int {
+		switch {
+		case p.isRestored:
+			return 2
+		case p.isEmpty:
+			return 0
+		}
+		return 1
+	}
+	slices.SortStableFunc(receivers, func(a, b place) int { return cmp.Compare(rank(a), rank(b)) })
+	return receivers
+}
+
+// describeReceiver is describe, and says whether the place is restored or empty.
+func (p place) describeReceiver() *say.Text {
+	switch {
+	case p.isRestored:
+		return say.New("%s · restored", p.describe())
+	case p.isEmpty:
+		return say.New("%s · new and empty", p.describe())
+	}
+	return p.describe()
+}
+
+// IsRestored reports whether a connected student without a key has got a saved place already.
+func (h *Hall) IsRestored(student int) bool {
+	return slices.ContainsFunc(h.selectPlaces(place.isConnected), func(p place) bool { return p.number == student && p.isRestored })
+}
+
 // giveTime is how long GivePlace waits for the screens of a guest.
 const giveTime = 10 * time.Second
 
@@ -138,12 +186,14 @@ func (h *Hall) GivePlace(from, to int) error {
 	if err = h.checkFile(given.file); err == nil {
 		err = receivers[0].seat.adopt(given.file)
 	}
+	h.mu.Lock()
+	defer h.mu.Unlock()
 	if err != nil {
-		h.mu.Lock()
-		defer h.mu.Unlock()
 		h.places[given.file].isGiven = false
+		return err
 	}
-	return err
+	h.places[receivers[0].file].isRestored = true
+	return nil
 }
 
 // claimPlace marks a place as given.
@@ -199,6 +249,7 @@ func (s *Seat) adopt(file classfile.File) error {
 			}
 			g.replaces = append(g.replaces, file)
 			g.load(p, file)
+			g.restoreAnswers(s.screens.All())
 		}
 	})
 	select {

@@ -31,6 +31,10 @@ type savedClass struct {
 	code           string
 	// said has what the last start has told the teacher before its question.
 	said string
+	// homework has the lessons of a class without a presenter.
+	homework []*walkthrough.Lesson
+	// sent is that of joinWithRelay.
+	sent relay
 }
 
 // seated is a student of a savedClass.
@@ -61,6 +65,9 @@ func (c *savedClass) start(code string, resumes bool) {
 	c.hall.AcceptHandIns(c.handIns)
 	if c.lesson != nil {
 		c.hall.SetLessons([]*walkthrough.Lesson{c.lesson})
+	}
+	if c.homework != nil {
+		c.hall.SetHomework(c.homework)
 	}
 	ask := func(SavedClass) (bool, error) {
 		c.said = fmt.Sprint(c.hall.DescribeSaved())

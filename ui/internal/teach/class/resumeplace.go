@@ -25,14 +25,15 @@ func (s *Seat) resumePlace() {
 	}
 	w := &writer{hall: h, file: h.files.Place(g.back.Place)}
 	var err error
-	if !w.file.Exists() {
+	isRestored := w.file.Exists()
+	if !isRestored {
 		err = h.files.CheckRoom()
 		g.explainReturn()
 	}
 	var p placeFile
 	if unread := w.file.Read(&p); unread != nil {
 		g.tell(say.New("Your saved work cannot be read. Your teacher still has the file."))
-		p, err = placeFile{}, h.setAside(w.file, unread)
+		p, isRestored, err = placeFile{}, false, h.setAside(w.file, unread)
 	}
 	g.load(p, w.file)
 	if err != nil {
@@ -40,11 +41,12 @@ func (s *Seat) resumePlace() {
 		return
 	}
 	s.writer = w
-	h.notePlace(s)
+	h.notePlace(s, isRestored)
 	s.savePlace(g.copyScreens(nil)) // a hand-in must not be older than its place
 }
 
-// load gives the guest what a file has. They must have no closed screens.
+// load adds the content of a file to what the guest has. Their own answers and votes count as the newer ones. They must have
+// no closed screens.
 func (g *guest) load(p placeFile, from classfile.File) {
 	g.student.Resume(p.Student)
 	reader := lessons.Guest{Lessons: g.hall.lessons, Progress: g.progress, GetsNoSolutions: g.Rights().GetsNoSolutions}
@@ -99,7 +101,7 @@ func (g *guest) loadScreens(reader lessons.Guest, stored []storedScreen[json.Raw
 		}
 		var lesson lessons.Loaded
 		if from.Lesson != nil {
-			lesson = reader.Load(from.Lesson, shelf)
+			lesson = reader.Load(from.Lesson, shelf, from.IsCopy)
 		}
 		g.tell(lesson.News...)
 		g.lacksWork = g.lacksWork || lesson.LacksWork
@@ -108,7 +110,7 @@ func (g *guest) loadScreens(reader lessons.Guest, stored []storedScreen[json.Raw
 	return shelved
 }
 
-// loadResults gives the hall the guest's solutions, and their votes unless the class has voted again since.
+// loadResults gives the hall the guest's solutions, and their votes unless they or the class have voted again since.
 func (g *guest) loadResults(p placeFile) {
 	h := g.hall
 	for _, s := range p.Solutions {
@@ -120,6 +122,7 @@ func (g *guest) loadResults(p placeFile) {
 		edit := h.editSince(p.Outlines, v.Lesson)
 		q, _ := edit.findStep(asked(v.storedStep))
 		switch option := edit.findOption(asked(v.storedStep), v.Option); {
+		case h.voteOf(q, g) != 0:
 		case option == 0:
 			g.tell(say.New("Your vote in step %d is dropped, because the lesson has changed.", v.Step+1))
 		case v.Round == h.roundOf(q):

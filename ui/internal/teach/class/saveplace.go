@@ -26,21 +26,23 @@ func (g *guest) copyScreens(open []*screen.Model) (p placeCopy) {
 	}
 	for _, m := range open {
 		if work, ok := screen.CopyWork(m); ok {
-			p.Open = append(p.Open, storeScreen(work))
+			p.Open = append(p.Open, g.storeScreen(work))
 		}
 	}
 	for i, closed := range g.shelved {
 		if i < g.reopens {
-			p.Open = append(p.Open, storeScreen(closed.Copy()))
+			p.Open = append(p.Open, g.storeScreen(closed.Copy()))
 		} else {
-			p.Closed = append(p.Closed, storeScreen(closed.Copy()))
+			p.Closed = append(p.Closed, g.storeScreen(closed.Copy()))
 		}
 	}
 	return p
 }
 
-func storeScreen(work screen.Copy) storedScreen[json.Marshaler] {
-	return storedScreen[json.Marshaler]{Shelf: work.Shelf, State: work.State, Lesson: lessons.Store(work)}
+func (g *guest) storeScreen(work screen.Copy) storedScreen[json.Marshaler] {
+	stored := storedScreen[json.Marshaler]{Shelf: work.Shelf, State: work.State, Lesson: lessons.Store(work)}
+	stored.IsCopy = stored.Lesson != nil && work.Mode.Lesson().Progress != g.progress
+	return stored
 }
 
 // addResults adds the part of the place that the hall has.
@@ -70,6 +72,7 @@ func (g *guest) addResults(p *placeCopy) {
 // are left out.
 func (s *Seat) savePlace(p placeCopy) (isSaved bool) {
 	s.guest.addResults(&p)
+	s.guest.hall.noteContent(s.writer.file, p)
 	err := s.writer.write(p)
 	for errors.Is(err, classfile.ErrTooLarge) && len(p.Closed)+len(p.Open) > 0 {
 		if len(p.Closed) > 0 {

@@ -32,6 +32,13 @@ func (h *Hall) noteSolution(g *guest, task asked, s solution) {
 	h.changes.set(h.changes.get() + 1)
 }
 
+// solutionOf returns the guest's solution of a task, zero for none.
+func (h *Hall) solutionOf(g *guest, task asked) solution {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return g.solutions[task]
+}
+
 // solutions returns the solutions that the connected guests have for the shown task, the shortest first.
 func (h *Hall) solutions(w *lessonstate.Walk) (all []solution) {
 	task := askedIn(w)

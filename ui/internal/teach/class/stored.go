@@ -81,6 +81,8 @@ type storedScreen[Shelf any] struct {
 	Shelf  Shelf               `json:"shelf"`
 	State  screen.ShelvedState `json:"state"`
 	Lesson *lessons.Stored     `json:"lesson,omitempty"`
+	// IsCopy is set for a copy of the presenter's lesson, which does not use the guest's progress. It is missing up to 0.14.0.
+	IsCopy bool `json:"isCopy,omitempty"`
 }
 
 type storedVote struct {

@@ -78,6 +78,20 @@ func (h *Hall) voteOf(q asked, g *guest) int {
 	return h.votes[q][g]
 }
 
+// listVotes returns the options that a guest has chosen in a lesson, by step.
+func (h *Hall) listVotes(g *guest, l *walkthrough.Lesson) map[int]int {
+	options, key := map[int]int{}, l.Key()
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for step, s := range l.Steps {
+		option := h.votes[asked{key, step}][g]
+		if s.Question != nil && option > 0 && option <= len(s.Question.Options) {
+			options[step] = option
+		}
+	}
+	return options
+}
+
 func (h *Hall) clearVotes(q asked) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -136,11 +150,10 @@ func (p *presenter) voteItems(m *screen.Model) []screen.Item {
 	return []screen.Item{bars, {Key: "v", Does: m.T("let the class vote again"), Act: again}}
 }
 
-// noteNewRound takes back the answer on a guest's screen of the class, after the presenter has cleared the votes.
+// noteNewRound tells a guest that the presenter has cleared their vote. showScore then takes it off the screen.
 func (g *guest) noteNewRound(class *screen.Model) {
 	w := class.Mode().Lesson()
 	if w != nil && w.Answers[w.Step] != 0 && g.hall.voteOf(askedIn(w), g) == 0 {
-		delete(w.Answers, w.Step)
 		g.known = lessonstate.Position{Step: -1} // so that a screen above this one announces it too
 		class.ShowNote(class.T("the class votes again; choose your answer"))
 	}
@@ -149,15 +162,4 @@ func (g *guest) noteNewRound(class *screen.Model) {
 // whyNoTry returns why a student may not copy the followed cluster: it would tell them the answer.
 func whyNoTry(m *screen.Model) string {
 	return screen.Unless(m.Role().Rights().OpenVote.Lesson == nil, m.T("the class is voting; try it after the answer"))
-}
-
-// showVote marks the guest's vote on a screen of the class that is newer than the vote.
-func (g *guest) showVote(class *screen.Model) {
-	w := class.Mode().Lesson()
-	if w == nil || w.Question() == nil || w.Answers[w.Step] != 0 {
-		return
-	}
-	if option := g.hall.voteOf(askedIn(w), g); option > 0 && option <= len(w.Question().Options) {
-		w.Answers[w.Step] = option
-	}
 }

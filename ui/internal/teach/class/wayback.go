@@ -83,32 +83,37 @@ func (h *Hall) giveItems(m *screen.Model) []screen.Item {
 		return nil
 	}
 	return []screen.Item{{Key: "g", Does: m.T("give a student their place back"), About: m.T("only on your screen: mind the projector"), Act: func(m *screen.Model) {
-		choosePlace(m, m.T("which place?"), m.T("its number was in the top row of the student's old screen"), h.selectPlaces(place.isLeft), h.chooseReceiver)
+		title, hint := m.T("which place?"), m.T("its number was in the top row of the student's old screen")
+		choosePlace(m, title, hint, h.selectPlaces(place.isLeft), place.describe, h.chooseReceiver)
 	}}}
 }
 
 func (h *Hall) chooseReceiver(m *screen.Model, from place) {
 	title, hint := m.F("who gets the place of student %d?", from.number), m.T("a student finds their number in the top row of their screen")
-	choosePlace(m, title, hint, h.selectPlaces(place.isConnected), func(m *screen.Model, to place) { h.askBeforeGiving(m, from, to) })
+	choosePlace(m, title, hint, h.listReceivers(), place.describeReceiver, func(m *screen.Model, to place) { h.askBeforeGiving(m, from, to) })
 }
 
 // askBeforeGiving names both students again, because two places that are joined cannot be parted.
 func (h *Hall) askBeforeGiving(m *screen.Model, from, to place) {
+	warning := screen.Item{Does: m.T("this cannot be undone, and the old ssh command stops working"), IsHeading: true}
+	if to.isRestored {
+		warning.Does = m.F("student %d already has a restored place, and this cannot be undone", to.number)
+	}
 	give := screen.Item{
-		Key: "y", Does: m.F("give it to %s", m.Say(to.describe())), About: m.T("this cannot be undone, and the old ssh command stops working"),
+		Key: "y", Does: m.F("give it to %s", m.Say(to.describe())),
 		Act: func(m *screen.Model) { h.giveAndReport(m, from.number, to.number) },
 	}
-	m.AskBeforeLoss(m.F("the place of %s", m.Say(from.describe())), func(*screen.Model) []screen.Item { return []screen.Item{give} })
+	m.AskBeforeLoss(m.F("the place of %s", m.Say(from.describe())), func(*screen.Model) []screen.Item { return []screen.Item{warning, give} })
 }
 
 // choosePlace opens a menu. Its rows stay, so that a student who comes or goes does not move the selection.
-func choosePlace(m *screen.Model, title, hint string, places []place, then func(*screen.Model, place)) {
+func choosePlace(m *screen.Model, title, hint string, places []place, describe func(place) *say.Text, then func(*screen.Model, place)) {
 	if len(places) == 0 {
 		m.ShowAnswer(m.T("nobody is left to choose"))
 		return
 	}
 	items := say.Each(places, func(p place) screen.Item {
-		return screen.Item{Does: m.Say(p.describe()), About: hint, Act: func(m *screen.Model) { then(m, p) }}
+		return screen.Item{Does: m.Say(describe(p)), About: hint, Act: func(m *screen.Model) { then(m, p) }}
 	})
 	m.OpenMenu(screen.Menu{Title: title, Items: func(*screen.Model) []screen.Item { return items }})
 }

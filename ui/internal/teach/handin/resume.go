@@ -136,8 +136,11 @@ func (s *Student) resume(saved Saved) {
 		if from.Solved != nil {
 			t.solved = new(from.Solved.Load())
 		}
-		if t.waiting == nil && from.Waiting != nil {
-			t.waiting, t.offered = &Work{from.Waiting.Load(), from.Waiting.Session}, from.Offered
+		if from.Waiting == nil {
+			continue
+		}
+		if work := (Work{from.Waiting.Load(), from.Waiting.Session}); t.waiting == nil || isWorse(t.waiting.Header, work.Header) {
+			t.waiting, t.offered = &work, from.Offered
 		}
 	}
 	_ = s.flush() // the teacher is warned, and the work waits

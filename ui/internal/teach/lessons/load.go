@@ -33,13 +33,17 @@ type Loaded struct {
 	LacksWork bool
 }
 
-// Load continues a stored lesson. If its steps no longer fit the lesson, Load takes them off the shelf.
-func (g Guest) Load(s *Stored, shelf *session.Shelf) Loaded {
+// Load continues a stored lesson. If its steps no longer fit the lesson, Load takes them off the shelf. A copy of the
+// presenter's lesson gets a progress of its own.
+func (g Guest) Load(s *Stored, shelf *session.Shelf, isCopy bool) Loaded {
 	lesson := Find(s.Key, s.Language, g.Lessons)
 	if lesson == nil {
 		return g.loadAsLab(s, shelf)
 	}
 	w := Walk{Lesson: lesson, Progress: g.Progress}
+	if isCopy {
+		w.Progress, _ = walkthrough.OpenProgress("") // it reads no file
+	}
 	switch {
 	case s.HasCourse && lessonstate.IsOfCourse(lesson):
 		w.Course = walkthrough.Own(s.Language)
@@ -149,8 +153,17 @@ func (l *Loaded) noteHidden(branches []string) {
 	}
 }
 
-// LoadProgress sets the saved progress in a lesson. It takes back a position that would show a withheld solution.
+// LoadProgress merges the saved progress in a lesson with the newer one that the guest can have.
 func (g Guest) LoadProgress(key string, saved walkthrough.Reached, before lessonstate.Outline) {
+	newer, hasNewer := g.Progress.Lessons[key]
+	g.setProgress(key, saved, before)
+	if hasNewer {
+		g.Progress.Lessons[key] = lessonstate.Merge(g.Progress.Lessons[key], newer)
+	}
+}
+
+// setProgress sets the saved progress in a lesson. It takes back a position that would show a withheld solution.
+func (g Guest) setProgress(key string, saved walkthrough.Reached, before lessonstate.Outline) {
 	g.Progress.Lessons[key] = saved
 	isOfTeacher := slices.ContainsFunc(g.Lessons, func(l *walkthrough.Lesson) bool { return l.Key() == key })
 	if !isOfTeacher && !g.GetsNoSolutions {

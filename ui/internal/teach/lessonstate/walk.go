@@ -316,12 +316,22 @@ func (w *Walk) seenSteps() []int {
 }
 
 // Resume returns the saved position, or the first one if again is set or the reader has finished the lesson. It
-// also restores the answers. It ignores answers that no longer fit the text of the lesson.
+// also restores the answers.
 func (w *Walk) Resume(again bool) Position {
 	r := w.Progress.Of(w.Lesson)
 	if again || r.Finished {
 		return w.Beginning(0)
 	}
+	w.RestoreAnswers()
+	if r.Done {
+		return Position{r.Step, true}
+	}
+	return w.Beginning(r.Step)
+}
+
+// RestoreAnswers takes over the answers of the progress. It ignores those that no longer fit the text of the lesson.
+func (w *Walk) RestoreAnswers() {
+	r := w.Progress.Of(w.Lesson)
 	for i, s := range w.Lesson.Steps {
 		if s.Question == nil {
 			continue
@@ -331,8 +341,4 @@ func (w *Walk) Resume(again bool) Position {
 			w.Answers[i] = at + 1
 		}
 	}
-	if r.Done {
-		return Position{r.Step, true}
-	}
-	return w.Beginning(r.Step)
 }
