@@ -122,6 +122,21 @@ func TestARemovedKeyStaysRemovedInAResumedClass(t *testing.T) {
 	c.wait("your work is restored")
 }
 
+func TestTheBannerSaysHowToReleaseTheTopRow(t *testing.T) {
+	s, _ := serveKept(t, t.TempDir(), Options{}, false)
+	banner := ""
+	conn, err := ssh.Dial("tcp", s.Addr().String(), &ssh.ClientConfig{
+		User: "anna", HostKeyCallback: ssh.InsecureIgnoreHostKey(),
+		BannerCallback: func(text string) error { banner = text; return nil },
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _ = conn.Close(); !strings.Contains(banner, "type: reset") {
+		t.Errorf("the banner is %q", banner)
+	}
+}
+
 func TestANameWithoutADigitIsNoCodeOfAPlace(t *testing.T) {
 	if isOwnCode("benjamin") || !isOwnCode(newOwnCode()) {
 		t.Error("a name and a code are mixed up")

@@ -47,6 +47,7 @@ func (s *Server) welcome(ctx ssh.Context) string {
 	}
 	l.code, l.isGone = newOwnCode(), isOwnCode(name)
 	text := fmt.Sprintf("raftviz: if the connection breaks, this brings you back to your place:\n    %s\n", command(ctx.LocalAddr(), l.code))
+	text += resetNote
 	if s.Hall.AwaitsReturns() {
 		text = resumedNote + text
 	}
@@ -55,6 +56,9 @@ func (s *Server) welcome(ctx ssh.Context) string {
 	}
 	return text
 }
+
+// resetNote says how to release the top row, which the screen pins. A server that has died cannot do that.
+const resetNote = "If the top row of your terminal then no longer scrolls, type: reset\n"
 
 // resumedNote tells a user who gets a new place in a resumed class how to reach their old one.
 const resumedNote = `raftviz: this class was resumed, and this command gives you a new, empty place.

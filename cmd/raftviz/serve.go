@@ -30,6 +30,8 @@ type serve struct {
 	resume, hasResumeFlag bool
 	// setAside is the class that the teacher has not resumed. It is zero unless its files are kept.
 	setAside ui.SavedClass
+	// chosenAddress is Address with the port that the system has chosen, "" if Address names a port.
+	chosenAddress string
 }
 
 // classLessons are the lessons that the argument of raftviz serve names. first is nil without an argument, and course can be nil.
@@ -114,6 +116,7 @@ func (s *serve) run(ctx context.Context, args []string) error {
 	}
 	defer claimTempDir()()
 	server.Hall.SetLessons(lessons.all())
+	s.chosenAddress = fillPort(s.Address, server.Addr())
 	if err := s.keep(server, lessons.name()); err != nil {
 		return err
 	}

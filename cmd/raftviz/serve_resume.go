@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"errors"
 	"fmt"
+	"net"
 	"os"
 	"path/filepath"
 	"strings"
@@ -31,10 +32,23 @@ func (s *serve) keep(server *classroom.Server, name string) error {
 		isSaved = true
 		return s.decideToResume(saved, server.Hall.DescribeSaved())
 	})
+	if err == nil && s.chosenAddress != "" { // a crash prints no last line
+		fmt.Fprintln(os.Stderr, s.F("each start chooses another port; to resume this class, give --listen %s --resume", s.chosenAddress))
+	}
 	if err == nil && s.resume && !isSaved {
 		return s.warnOfNewClass()
 	}
 	return err
+}
+
+// fillPort returns an address with the port of the listener, "" if it has a port of its own. A class is saved under that port.
+func fillPort(address string, listener net.Addr) string {
+	host, port, _ := net.SplitHostPort(address) // the server listens there
+	if number, _ := net.LookupPort("tcp", port); number != 0 {
+		return ""
+	}
+	_, port, _ = net.SplitHostPort(listener.String())
+	return net.JoinHostPort(host, port)
 }
 
 // warnOfNewClass says that --resume has found nothing. It waits for an answer, because the presenter's screen would cover it.
@@ -109,6 +123,8 @@ func (s *serve) reportEnd(hall *ui.Hall, failure error) error {
 	}
 	if classesDir() == "" {
 		fmt.Fprintln(os.Stderr, s.F("the class is not saved: %s", s.T("there is no home directory")))
+	} else if s.chosenAddress != "" {
+		fmt.Fprintln(os.Stderr, s.F("the class is saved; the same command with --listen %s --resume resumes it", s.chosenAddress))
 	} else if s.resume || !s.hasResumeFlag && canAsk() {
 		fmt.Fprintln(os.Stderr, s.T("the class is saved; the same command resumes it"))
 	} else {

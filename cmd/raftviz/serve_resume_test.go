@@ -18,6 +18,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/creack/pty"
 	"golang.org/x/crypto/ssh"
 
 	"raftviz/cluster/labtest"
@@ -290,6 +291,43 @@ func TestServeGivesAPlaceBackWithoutAPresenter(t *testing.T) {
 	teacher.press("1 2\r", "student 2 now has the place of student 1")
 	anna.press("", "given you your earlier place")
 	anna.press("q:print tick + 4000\r", "4007")
+	teacher.press("9 2\r", "(?s)student 2 already has a restored place.*the same numbers again")
+	teacher.press("9 2\r", "no place of student 9 is saved")
+}
+
+func TestServeReadsItsTerminalAgainInTheForeground(t *testing.T) {
+	shell := classCommand(t.TempDir())
+	shell.Path, shell.Args = "/bin/sh", []string{"sh", "-c", `set -m
+		raftviz serve --listen 127.0.0.1:0 & echo "pid $!;"; read line; fg
+		bg; echo "in the $line"; read line; fg`}
+	tty, err := pty.Start(shell)
+	stopAt(t, err)
+	teacher := newClassTerminal(t, tty, tty)
+	pid, _ := strconv.Atoi(teacher.press("", `(?s)pid (\d+);`)[1])
+	t.Cleanup(func() {
+		_ = syscall.Kill(pid, syscall.SIGKILL)
+		endServer(shell, os.Kill)
+		_ = tty.Close()
+	})
+	teacher.press("", "ssh -p")
+	teacher.press("background\r", "to give a student their place back")
+	teacher.press("\x04\r", "each saved place has its student") // ctrl-d ends a read too
+	teacher.press("\x1a", "in the background")
+	teacher.press("\r1 2\r", "student 2 is not connected")
+}
+
+func TestServeNamesTheAddressThatResumesAClassOfPortZero(t *testing.T) {
+	dir, codes := t.TempDir(), []string{}
+	noteCode := func(code string) { codes = append(codes, code) }
+	lines, _ := runToEnd(t, dir, noteCode, "--listen", "127.0.0.1:0")
+	flags := regexp.MustCompile(`--listen \S+ --resume`).FindString(lines[len(lines)-1])
+	if flags == "" || !strings.HasSuffix(lines[0], flags) {
+		t.Fatalf("serve says %q", lines)
+	}
+	runToEnd(t, dir, noteCode, append([]string{"--listen", "127.0.0.1:0"}, strings.Fields(flags)...)...)
+	if codes[0] != codes[1] {
+		t.Errorf("the codes are %q", codes)
+	}
 }
 
 func TestServeHandsInTheWaitingWorkOfAKeyAtItsStart(t *testing.T) {
