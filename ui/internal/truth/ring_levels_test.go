@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"testing"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
@@ -22,6 +23,43 @@ var (
 	ringOwner       = regexp.MustCompile(`(n\d+)(?:'s progress|: match)`)
 	ringLastWords   = regexp.MustCompile(`(?:\S+ of )?\S*$`)
 )
+
+// ringNoTitle matches the rest of a row of titles: the heading, the sign for more nodes, lines, and the indexes of the logs.
+var ringNoTitle = regexp.MustCompile(`^(?:logs|[\d…↓─-]+)$`)
+
+// titleFaults names each column that neither hasTrueNumbers nor hasTrueColumns reads. Its numbers could be wrong.
+func (p ringPicture) titleFaults() (all []string) {
+	isRead := ringNumberTitle
+	if p.f.Level == ringlayout.LessonLevel {
+		isRead = ringColumn
+	}
+	for _, table := range []grid.Rect{p.plan.Logs, p.plan.Numbers} {
+		if table.Empty() {
+			continue
+		}
+		for _, title := range findUnreadTitles(p.row(table, 0), isRead) {
+			all = append(all, fmt.Sprintf("no judge reads the column %q", title))
+		}
+	}
+	return all
+}
+
+func findUnreadTitles(row string, isRead *regexp.Regexp) []string {
+	return slices.DeleteFunc(strings.Fields(isRead.ReplaceAllString(row+" ", " ")), ringNoTitle.MatchString)
+}
+
+func TestAColumnOfTheRingThatNoJudgeReadsIsFound(t *testing.T) {
+	for row, want := range map[string]string{
+		" logs  1-7   8   kv    vote commit applied  n2's progress match  next": "",
+		"───  vote commit  n2: match  next inflights ────":                      "inflights",
+		" … ↓  1-7   8   kv  last  commit":                                      "last",
+		" logs  8   commits":                                                    "s",
+	} {
+		if got := strings.Join(findUnreadTitles(row, ringNumberTitle), " "); got != want {
+			t.Errorf("%q has the unread titles %q, want %q", row, got, want)
+		}
+	}
+}
 
 // hasTrueNumbers checks the columns beside and below the logs.
 func (p ringPicture) hasTrueNumbers(n *view.Node) bool {

@@ -58,7 +58,7 @@ func (p ringPicture) faults() (all []string) {
 			}
 		}
 	}
-	return slices.Concat(all, p.listFaults(), p.laneFaults(), p.clientFaults())
+	return slices.Concat(all, p.titleFaults(), p.listFaults(), p.laneFaults(), p.clientFaults())
 }
 
 func (p ringPicture) boxOf(id view.NodeID) grid.Rect {
