@@ -3,8 +3,6 @@ package cluster_test
 import (
 	"errors"
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 	"testing"
 
@@ -12,15 +10,45 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/labtest"
-	"raftviz/cluster/session"
+	"raftviz/cluster/rule"
+	"raftviz/cluster/view"
 )
 
 // purgeCase is a run in which n3 gets a snapshot after its WAL has grown to several segments.
 type purgeCase struct {
-	settings, loop string
-	// snapshot has the commands that lead to the snapshot.
-	snapshot string
-	power    bool
+	raft  view.RaftVersion
+	async bool
+	// loop and broken are the mistakes of n3, zero for none.
+	loop   view.Loop
+	broken rule.Rule
+	// isReceived is set if the snapshot comes from the leader. Otherwise n3 takes it.
+	isReceived bool
+	power      bool
+}
+
+func (c purgeCase) isCorrect() bool { return c.loop == view.Loop{} && c.broken == rule.None }
+
+// leadToSnapshot gives n3 its mistake, and stops before the Ready with the snapshot.
+func (c purgeCase) leadToSnapshot(l *cluster.Lab, check func(error)) {
+	check(l.Put("k", "1", 0))
+	check(l.Settle())
+	if c.loop.Own {
+		check(l.SetLoop(c.loop, 3))
+	}
+	if c.broken != rule.None {
+		check(l.Violate(c.broken, 3))
+	}
+	if !c.isReceived {
+		check(l.Put("k", "2", 0))
+		return
+	}
+	check(l.Isolate(3))
+	check(l.Put("k", "2", 0))
+	check(l.Put("k", "3", 0))
+	check(l.Settle())
+	check(l.Compact(1, 11))
+	check(l.Heal())
+	check(l.Tick(1, 1))
 }
 
 // restarted is the state of n3 after a crash and a restart.
@@ -31,26 +59,28 @@ type restarted struct {
 
 // run crashes n3 after a number of its steps, and restarts it. ended is set if n3 had no more steps to make.
 func (c purgeCase) run(t *testing.T, steps int, purges bool) (r restarted, segments int, ended bool) {
-	s := session.New("")
-	defer s.Close()
-	lines := func(text string) {
-		for _, line := range labtest.Lines(text) {
-			if _, err := s.Do(line); err != nil && (c.loop == "" || !errors.As(err, new(*cluster.Violated))) {
-				t.Fatalf("%.40s: %v", line, err)
-			}
+	check := func(err error) {
+		t.Helper()
+		if c.isCorrect() || !errors.As(err, new(*cluster.Violated)) {
+			do(t, err)
 		}
 	}
-	lines("cluster snapshot=9 catchup=1 " + c.settings)
-	l := s.Lab()
+	s := cluster.Defaults()
+	s.Snapshot, s.CatchUp, s.Raft, s.Async = 9, 1, view.Versions{c.raft}, c.async
+	l, err := cluster.New(s, "")
+	do(t, err)
+	defer l.Close()
 	if purges {
 		l.KeepSegments(1)
 	}
-	lines("settle;campaign 1;settle")
+	do(t, l.Settle())
+	do(t, l.Campaign(1))
+	do(t, l.Settle())
 	for range 4 {
 		do(t, l.Put("k", strings.Repeat("v", 40<<10), 1))
 		do(t, l.Settle())
 	}
-	lines("put k 1;settle;" + c.loop + ";" + c.snapshot)
+	c.leadToSnapshot(l, check)
 	stop := errors.New("stop")
 	l.Watch(func(i int) error {
 		if l.Step(i).Node == 3 {
@@ -68,7 +98,9 @@ func (c purgeCase) run(t *testing.T, steps int, purges bool) (r restarted, segme
 	})
 	r.acknowledged = l.Node(3).Log.Last()
 	ended = !errors.Is(l.Settle(), stop)
-	lines(map[bool]string{false: "crash 3", true: "crash 3 power"}[c.power] + ";restart 3")
+	l.Watch(nil)
+	check(l.Crash(3, c.power))
+	check(l.Restart(3))
 	n := l.Node(3)
 	r.up, r.term, r.commit, r.snapshot, r.last = n.Up, n.Term, n.Commit, n.Log.Compacted, n.Log.Last()
 	files, err := l.Disk(3)
@@ -80,7 +112,7 @@ func (c purgeCase) test(t *testing.T) {
 	t.Parallel()
 	for steps := 1; ; steps++ {
 		got, segments, ended := c.run(t, steps, true)
-		if c.loop != "" { // a wrong loop loses data, but not more than without the purge
+		if !c.isCorrect() { // a wrong loop loses data, but not more than without the purge
 			if want, _, _ := c.run(t, steps, false); got != want {
 				t.Fatalf("after %d steps, n3 restarts with %+v; without the purge with %+v", steps, got, want)
 			}
@@ -88,7 +120,7 @@ func (c purgeCase) test(t *testing.T) {
 			t.Fatalf("after %d steps, n3 restarts with %+v", steps, got)
 		}
 		if ended {
-			if c.loop == "" && (got.snapshot == 0 || segments != 1) {
+			if c.isCorrect() && (got.snapshot == 0 || segments != 1) {
 				t.Errorf("n3 ends with snapshot %d and %d segments, want a snapshot and 1 segment", got.snapshot, segments)
 			}
 			return
@@ -100,22 +132,18 @@ func TestAPurgeKeepsWhatARestartNeedsBeforeEachStage(t *testing.T) {
 	labtest.RealFiles(t)
 	cases := []purgeCase{{}}
 	if labtest.Long() {
-		cases = append(cases, purgeCase{settings: "raft=3.7"}, purgeCase{settings: "raft=3.7 async=true"},
-			purgeCase{loop: "loop 3 save-snapshot apply-snapshot append-storage publish trigger-snapshot save-wal send advance"})
-		for _, rule := range []string{"no-fsync", "snapshot-record-before-file", "save-hardstate-before-snapshot", "forget-hardstate"} {
-			cases = append(cases, purgeCase{loop: "violate " + rule + " on 3"})
+		savesLate := view.LoopOf([]view.Stage{
+			view.SaveSnapshot, view.ApplySnapshot, view.AppendStorage, view.Publish, view.TriggerSnapshot, view.SaveWAL, view.Send, view.Advance,
+		})
+		cases = append(cases, purgeCase{raft: view.Raft37}, purgeCase{raft: view.Raft37, async: true}, purgeCase{loop: savesLate})
+		for _, r := range []rule.Rule{rule.NoFsync, rule.SnapshotRecordBeforeFile, rule.SaveHardStateBeforeSnapshot, rule.ForgetHardState} {
+			cases = append(cases, purgeCase{broken: r})
 		}
 	}
 	for _, c := range cases {
-		snapshots := map[string]string{
-			"own":      "put k 2",
-			"received": "isolate 3;put k 2;put k 3;settle;compact 1 11;heal;tick 1",
-		}
-		for _, kind := range labtest.Sample(slices.Sorted(maps.Keys(snapshots)), 2) {
-			commands := snapshots[kind]
-			for _, power := range labtest.Sample([]bool{true, false}, 2) {
-				c.snapshot, c.power = commands, power
-				t.Run(fmt.Sprint(kind, " ", c.settings, c.loop, " power=", power), c.test)
+		for _, c.isReceived = range labtest.Sample([]bool{false, true}, 2) {
+			for _, c.power = range labtest.Sample([]bool{true, false}, 2) {
+				t.Run(fmt.Sprint(c.raft, " async=", c.async, " ", c.loop, " ", c.broken, " received=", c.isReceived, " power=", c.power), c.test)
 			}
 		}
 	}

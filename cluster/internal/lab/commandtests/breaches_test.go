@@ -1,43 +1,16 @@
-package cluster_test
+package commandtests
 
 import (
-	"errors"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
-	"raftviz/cluster"
 	"raftviz/cluster/command"
-	"raftviz/cluster/labtest"
 	"raftviz/cluster/program"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
-
-// playLines runs commands that are separated by "; ". The first one starts the cluster. A violation does not end them.
-func playLines(t *testing.T, commands string) *cluster.Lab {
-	t.Helper()
-	lines := labtest.Lines(commands)
-	first, err := (&command.Parser{}).Parse(lines[0])
-	do(t, err)
-	l := start(t, func(s *cluster.Settings) { *s = command.Settings(first.Args) })
-	for _, line := range lines[1:] {
-		if err := playLine(t, l, line); err != nil && !errors.As(err, new(*cluster.Violated)) {
-			t.Fatalf("%s: %v", line, err)
-		}
-	}
-	return l
-}
-
-func playLine(t *testing.T, l *cluster.Lab, line string) error {
-	t.Helper()
-	c, err := (&command.Parser{View: l.View()}).Parse(line)
-	if err == nil {
-		_, err = c.Do(l)
-	}
-	return err
-}
 
 // The loop sends requests for votes first, and all other messages after it has saved.
 const asksFirstLoop = `func readyLoop(n Node) {
