@@ -15,11 +15,20 @@ ci:
 timed-%:
 	@bash .ci/timed $* $(MAKE) $*
 
-# Checks the code, and tests the packages in which a Go file differs from the commit SINCE.
+# Checks the code, and tests the lab and the packages in which a Go file differs from the commit SINCE. Most tests of a pane
+# are in screen and truth, so any change below ui/ adds these two.
 SINCE ?= HEAD
-CHANGED = $(sort $(dir $(shell git diff --name-only --diff-filter=d $(SINCE) '*.go'; git ls-files --others --exclude-standard '*.go')))
+CHANGED = $(shell git diff --name-only $(SINCE); git ls-files --others --exclude-standard)
+CHANGED_PACKAGES = $(filter $(patsubst %/,raftviz/%,$(dir $(filter %.go,$(CHANGED)))),$(shell go list ./...))
+OF_LAB = raftviz/cluster raftviz/cluster/internal/lab/commandtests
+OF_SCREEN = $(if $(filter-out %.md,$(filter ui/%,$(CHANGED))),raftviz/ui/internal/screen raftviz/ui/internal/truth)
 quick: fmt complexity vet
-	go test ./cluster $(filter $(CHANGED:%/=raftviz/%),$(shell go list ./...))
+	GOGC=400 go test -vet=off $(sort $(OF_LAB) $(OF_SCREEN) $(CHANGED_PACKAGES))
+
+# Prints the lines of each feature. cluster/features_test.go has the table.
+.PHONY: size
+size:
+	@cd cluster && go test -run TestMapsGiveEachFileAFeature -size
 
 fmt:
 	@files="$$(gofmt -l */)"; test -z "$$files" || { echo "not gofmt'ed: $$files"; exit 1; }

@@ -3,12 +3,15 @@ package cluster_test
 import (
 	"flag"
 	"fmt"
-	"maps"
 	"os"
+	"path"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
+
+	"raftviz/cluster/labtest"
 )
 
 var updateMaps = flag.Bool("update", false, "write cluster/README.md and ui/README.md")
@@ -47,37 +50,60 @@ func TestMapsAreCurrent(t *testing.T) {
 }
 
 func renderMap(top string, packages []*sourcePackage) string {
-	var meant, old string
-	parts := map[string]string{} // by group
-	for _, p := range packages {
-		switch line := renderMapLine(top, p); {
-		case slices.Contains(forOtherPrograms[top], p.dir):
-			meant += line
-		case strings.Contains(p.comment, "\nDeprecated:"):
-			old += line
-		default:
-			parts[p.group()] += line
+	var b strings.Builder
+	fmt.Fprintf(&b, "<!-- Generated from the packages' comments and cluster/features_test.go: %s -->\n\n# The packages of %s\n\n", renewMaps, top)
+	b.WriteString("The packages stand by feature, with the core first. [How raftviz is built](../docs/architecture.md) says which to read first.\n")
+	var meant []string
+	for _, dir := range forOtherPrograms[top] {
+		meant = append(meant, renderLink(top, dir))
+	}
+	fmt.Fprintf(&b, "\nFor other programs: %s.\n", strings.Join(meant, ", "))
+	for _, f := range features {
+		var lines string
+		for _, pattern := range f.patterns() {
+			for _, p := range packages {
+				if patternOfPackage(path.Join(top, p.dir)) == pattern {
+					lines += fmt.Sprintf("- %s %s\n", renderLink(top, p.dir), synopsisSubject.ReplaceAllString(p.synopsis(), ""))
+				}
+			}
+		}
+		if lines != "" {
+			fmt.Fprintf(&b, "\n## %s\n\n%s", f.title(), lines)
 		}
 	}
-	var b strings.Builder
-	fmt.Fprintf(&b, "<!-- Generated from the packages' comments: %s -->\n\n# The packages of %s\n\n", renewMaps, top)
-	b.WriteString("[How raftviz is built](../docs/architecture.md) says which to read first.\n")
-	fmt.Fprintf(&b, "\n## For other programs\n\n%s", meant)
-	fmt.Fprintf(&b, "\n## Parts of raftviz\n\n%s", parts[""])
-	for _, group := range slices.Sorted(maps.Keys(groups[top])) {
-		fmt.Fprintf(&b, "\n### internal/%s\n\n%s", group, parts[group])
-	}
-	fmt.Fprintf(&b, "\n## Old import paths\n\n%s", old)
 	return b.String()
 }
 
+// synopsisSubject matches the words of a package's comment that its link replaces.
 var synopsisSubject = regexp.MustCompile(`^(Package|Command|This) \w+ `)
 
-// renderMapLine returns the first sentence of a package's comment, with a link in place of its subject.
-func renderMapLine(top string, p *sourcePackage) string {
-	name := strings.TrimPrefix(p.dir, "internal/")
+func renderLink(top, dir string) string {
+	name := strings.TrimPrefix(dir, "internal/")
 	if name == "." {
 		name = top
 	}
-	return fmt.Sprintf("- [`%s`](%s) %s\n", name, p.dir, synopsisSubject.ReplaceAllString(p.synopsis(), ""))
+	return fmt.Sprintf("[`%s`](%s)", name, dir)
+}
+
+// listedFile matches a file in the table of a package's comment. It can have a star.
+var listedFile = regexp.MustCompile(`[\w*]+\.go\b`)
+
+func TestMapsInTheCommentsOfTheLargePackagesHaveEachFileOnce(t *testing.T) {
+	for _, dir := range []string{"../cluster", "../ui/internal/screen"} {
+		comment, err := os.ReadFile(dir + "/doc.go")
+		do(t, err)
+		_, section, _ := strings.Cut(string(comment), "// # The files\n")
+		section, _, _ = strings.Cut(section, "// # ")
+		listed := map[string]int{"doc.go": 1}
+		for _, pattern := range listedFile.FindAllString(section, -1) {
+			for _, file := range labtest.Glob(t, dir+"/"+pattern) {
+				listed[filepath.Base(file)]++
+			}
+		}
+		for _, file := range labtest.Glob(t, dir+"/*.go") {
+			if name := filepath.Base(file); listed[name] != 1 && !strings.HasSuffix(name, "_test.go") {
+				t.Errorf("%s/doc.go lists %s %d times; it belongs to one subject below \"The files\"", dir, name, listed[name])
+			}
+		}
+	}
 }

@@ -29,6 +29,36 @@
 // This folder is also a group. A package belongs here if it handles input, or keeps state of a screen. It may import the
 // groups pane and code, and teach/heapguard, teach/lessonstate and teach/speakernotes.
 //
+// # The files
+//
+// The core is in these files. Begin with the first three rows.
+//
+//	one screen           model.go viewer.go shown.go options.go mode.go lab.go role.go user.go
+//	keys                 keytable.go keys.go keymap.go reasons.go offers.go hints.go escape.go earlykeys.go ahead.go
+//	command lines        command.go commandstatus.go prompt.go words.go guess.go habits.go version.go given.go unseen.go
+//	the program          run.go screens.go home.go examples.go open.go quit.go suspend_*.go
+//	time                 play.go navigate.go nextready.go ticks.go trail.go motion.go
+//	what is selected     cursor.go selection.go framed.go inspector.go search.go lookup.go clipboard.go
+//	views and looks      views.go level.go readytable.go appearance.go restyle.go
+//	the status row       status.go caption.go result.go answer.go tell.go tour.go spoken.go datadir.go
+//	menus and dialogs    menu.go dialogs.go nodemenus.go clustermenus.go membermenu.go arguments.go
+//	items of menus       needsnapshot.go runfirst.go breakmenu.go watchmenu.go
+//	mouse and touch      mouse.go buttons.go touch.go taps.go
+//	help                 help.go helpdialog.go basics.go signs.go terms.go
+//	saved work           unsaved.go stored.go rescue.go rescueoffer.go
+//	for lessons          lessons.go taskhints.go
+//	for tests            probe.go
+//
+// The other files serve one feature each:
+//
+//	live clusters, HTTP  live.go clients.go clientnews.go curl.go
+//	open                 recording.go
+//	a user's program     program.go raftexample.go loopedit.go
+//	why                  stack.go
+//	searches, what-if    explored.go way.go whatbreaks.go whatif.go whatifresult.go
+//	a class              mirror.go shelved.go
+//	the page, pictures   page_*.go places.go link.go share.go headless.go
+//
 // # A new key
 //
 // Add its ID to package keyaction, and a row to the table in keytable.go:
