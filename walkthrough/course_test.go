@@ -123,7 +123,7 @@ func TestLessonsDifferOnlyInTheirText(t *testing.T) {
 }
 
 // courseLessons is the number of lessons in the course.
-const courseLessons = 25
+const courseLessons = 26
 
 // withoutText returns all parts of a lesson that are not text.
 func withoutText(l *Lesson) []string {

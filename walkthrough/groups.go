@@ -13,7 +13,7 @@ type Group struct {
 var Groups = []Group{
 	{say.Word("The basics"), []string{"five-minutes", "tour", "shape", "election", "ready", "replication"}},
 	{say.Word("The protocol"), []string{"minority", "figure8", "members", "prevote", "reads", "rules", "clients"}},
-	{say.Word("The Ready loop"), []string{"save-before-send", "crash", "snapshot", "nil", "confstate", "loop", "find-the-bug"}},
+	{say.Word("The Ready loop"), []string{"save-before-send", "crash", "snapshot", "nil", "confstate", "loop", "find-the-bug", "read-raftexample"}},
 	{say.Word("Today's raft"), []string{"versions", "async"}},
 	{say.Word("Practice: predict the next Ready"), []string{"practice-elections", "practice-replication", "practice-restarts"}},
 }

@@ -78,6 +78,8 @@ func TestNotesOnRaft37AreTrue(t *testing.T) {
 var notesOnEtcd = map[string]string{
 	"etcd 3.5 and 3.6 call ApplyConfChange again; 3.7 takes the members from its database.": "buildConfStateFromV3store in etcdserver/bootstrap.go",
 	"etcd 3.5 和 3.6 会再次调用 ApplyConfChange；3.7 则从自己的数据库读取成员。":                                "the same",
+	"This lesson reads version 3.6": "contrib/raftexample",
+	"阅读它的 3.6 版":                    "the same",
 }
 
 // The lessons that run raft 3.7 check their statements themselves.
