@@ -37,7 +37,8 @@ var behaviourSpecs = []*Spec{
 		Summary: "run the raftexample of 2020, as in most articles, or that of etcd 3.6",
 		Help: "In 2020, a nil on commitC ended the replay, and the WAL was saved before the snapshot. That version breaks the rules " +
 			"save-hardstate-before-snapshot, snapshot-record-before-file, wait-for-nil, skip-snapshot-confstate and no-report-snapshot. " +
-			`A new cluster runs 3.6. Without "on", all nodes get the version, also those that join later. The version of raft stays the same.`,
+			`A new cluster runs 3.6. Without "on", all nodes get the version, also those that join later. The version of raft stays the same. ` +
+			`The nodes only imitate these programs; "raftviz debug raftexample" runs the real one of 3.6.`,
 		Examples: []string{"raftexample 2020", "raftexample 3.6 on 2"},
 		traits:   traits{onNodes, BreaksRule, keepsClock, causesNoFault, needsOwnNode},
 		Run: func(l *cluster.Lab, a Args) error {

@@ -152,7 +152,7 @@ func TestThePromptLeavesTheCaptionVisible(t *testing.T) {
 func TestWithAsyncTheLanesTakeThePlaceOfTheLoop(t *testing.T) {
 	screen := usual(frametest.Of(t, frame.ClusterPage, "cluster raft=3.7 async=true", "stage 1"))
 	column(t, screen, "save-wal")
-	lacks(t, screen, "the Ready loop")
+	lacks(t, screen, "the Ready loop", "not run")
 }
 
 func TestTheNameOfAPartitionCoversNoArrow(t *testing.T) {

@@ -142,6 +142,7 @@ func (h *helpPage) addNow(m *Model) {
 		h.listTopic(m.F("selected now: %s", m.T(f.Focus.String())))
 		h.text(m.aboutView())
 	}
+	h.addWhatRuns(m)
 	h.lines = append(h.lines, nil)
 	for _, hint := range hints {
 		b := m.named(hint.Action)
@@ -155,6 +156,22 @@ func (h *helpPage) addNow(m *Model) {
 		}
 		h.key(m, b, hint.Key, line)
 	}
+}
+
+// addWhatRuns says for the visible code and goroutines that the nodes do not run them.
+func (h *helpPage) addWhatRuns(m *Model) {
+	if m.runsProgram() || m.recorded() {
+		return
+	}
+	switch panes := m.Layout().Panes; {
+	case !panes[frame.InsidePane].Empty():
+		h.text(m.T("raftviz's own node runs here, and the goroutines are derived from its steps."))
+	case !panes[frame.SourcePane].Empty():
+		h.text(m.T("raftviz's own node runs here. The small node, a program with the same stages, is only shown."))
+	default:
+		return
+	}
+	h.text(m.T("To step etcd's real program, start: raftviz debug raftexample"))
 }
 
 // addKeys adds all keys of the session.

@@ -81,3 +81,14 @@ func fillsForAFollower(s *screen) {
 	s.Press("f", "S")
 	s.Shows("has taken a Ready with a Snapshot")
 }
+
+func TestTheHelpOfTheCodeAndOfViewNineNamesTheRealProgram(t *testing.T) {
+	for key, says := range map[string]string{"2": "The small node", "9": "derived from its"} {
+		s := open(t, 120, 35)
+		s.Press(key, "?", " ", "enter")
+		s.Shows(says, "raftviz debug raftexample")
+	}
+	s := open(t, 80, 24)
+	s.Press("3", "?", " ", "enter")
+	s.Lacks("raftviz debug raftexample")
+}

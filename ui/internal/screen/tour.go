@@ -16,8 +16,8 @@ func (c tourCaption) of2020() say.Word { return cmp.Or(c.in2020, c.usual) }
 
 var tourCaptions = []tourCaption{
 	{
-		usual:  "Each node is raftexample as in etcd 3.6, and n1 leads. Next come a PUT, a GET, a restart, a DELETE, a POST and a snapshot.",
-		in2020: "Each node is the raftexample of 2020, and n1 leads. Next come the four requests, a restart that works, and one that hangs.",
+		usual:  "These nodes imitate raftexample of etcd 3.6, and n1 leads. Next come a PUT, a GET, a restart, a DELETE, a POST and a snapshot.",
+		in2020: "These nodes imitate raftexample of 2020, and n1 leads. Next come the four requests, a restart that works, and one that hangs.",
 	},
 	{usual: "A PUT: the kvstore sends x=1 on proposeC to raft. The client gets its 204 at once, before anything is saved."},
 	{usual: "x=1 comes out of raft in a Ready. The event loop gives it to the WAL, to MemoryStorage and to the transport."},
@@ -60,8 +60,8 @@ var tourCaptions = []tourCaption{
 	},
 	{}, // the last paragraph has only one step
 	{
-		usual:  "n1 serves x=1 again. In the version of 2020 this restart hangs: :examples raftexample-2020 shows it.",
-		in2020: "The restart hangs: raft runs, but the REST API never opens, and a GET fails. :walk nil explains the fix.",
+		usual:  "n1 serves x=1 again. In :examples raftexample-2020 this restart hangs. To step the real program: raftviz debug raftexample",
+		in2020: "The restart hangs: raft runs, but the REST API never opens. :walk nil explains the fix; raftviz debug raftexample runs it.",
 	},
 }
 

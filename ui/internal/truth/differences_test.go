@@ -66,6 +66,22 @@ func requestDifferences() checks {
 	}
 }
 
+// lacksFsyncOfChange reports whether the subject has lost a commit index in a crash, or has had a change to apply while its last
+// save of a new commit index had no fsync. Both count since it took its last Ready.
+func (s *statement) lacksFsyncOfChange() bool {
+	for at := s.at; at > 0 && s.rewound(at).inStep(view.Took, s.id) == nil; at-- {
+		was, now, then := s.step(at-1).View.Node(s.id), s.step(at).View.Node(s.id), s.rewound(at)
+		if then.inStep(view.Crashed, s.id) != nil && now.Commit < was.Commit {
+			return true
+		}
+		save, _ := then.lastEvent(func(e *view.Event) bool { return e.Node == s.id && (e.Synced || e.Kind == view.SavedWAL) })
+		if save != nil && !save.Synced && now.Up && now.Log.NextConfChange(was.Applied+1) != 0 {
+			return true
+		}
+	}
+	return false
+}
+
 func readyDifferences() checks {
 	sends := func(test func(*view.Node, *view.Message) bool) func(*view.Event, *view.Node, *view.Node) bool {
 		return func(e *view.Event, _, n *view.Node) bool {
@@ -81,8 +97,7 @@ func readyDifferences() checks {
 			func(e *view.Event, _, n *view.Node) bool { return !n.Config.Has(e.Subject.(*view.Message).From) }, view.Delivered),
 		"This code would not reach a removed member.": afterEvent("RemovePeer",
 			sends(func(n *view.Node, m *view.Message) bool { return !n.Config.Has(m.To) }), view.Sent),
-		"This code would have fsynced a later commit index.": afterEvent("send",
-			func(_ *view.Event, was, n *view.Node) bool { return n.Commit < was.Commit }, view.Crashed),
+		"This code would fsync the commit index in send.": general("send", (*statement).lacksFsyncOfChange),
 		"This code would rebuild its store from the log.": afterEvent("replayWAL",
 			func(_ *view.Event, _, n *view.Node) bool { return n.Up }, view.KeptStore, view.SkippedApplied),
 		"The MsgSnap has a new snapshot. raftexample would send the saved one.": afterEvent("processMessages",

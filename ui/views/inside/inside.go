@@ -72,7 +72,7 @@ func shownNodes(f *frame.Frame, w, h int) []view.NodeID {
 
 func drawNode(f *frame.Frame, c grid.Canvas, id view.NodeID) {
 	isMain := id == f.ReadyNode()
-	title := []paint.Piece{paint.In(paint.Title, f.F("raftexample on %v", id))}
+	title := []paint.Piece{paint.In(paint.Title, f.F("derived raftexample on %v", id))}
 	f.Locate(c, grid.Rect{X: 3, W: paint.Width(title), H: 1}, frame.Item{Kind: frame.Node, Node: id})
 	p := newPane(f, id)
 	if p == nil {
@@ -80,14 +80,11 @@ func drawNode(f *frame.Frame, c grid.Canvas, id view.NodeID) {
 		paint.WriteWrapped(body, 3, 0, paint.Dim, f.T("This node runs in another process, so raftviz does not know its internal state."))
 		return
 	}
-	version, room := " ("+p.Version()+")", c.W()-paint.Width(title)-10
-	if hidesValue := p.chosen != "" && paint.Width(p.headline(room))+grid.Width(version) > room; !hidesValue {
-		title, room = append(title, paint.In(paint.Dim, version)), room-grid.Width(version)
-	}
+	title = p.fitTitle(title, c.W())
 	if isMain {
 		p.offerItems()
 	}
-	body := paint.Heading(c, isMain && f.Focus == frame.InsidePane, title, p.headline(room)...)
+	body := paint.Heading(c, isMain && f.Focus == frame.InsidePane, title, p.headline(headlineRoom(c.W(), title))...)
 	body = p.drawDifference(body)
 	switch {
 	case body.W() < besideWidth:
@@ -98,6 +95,26 @@ func drawNode(f *frame.Frame, c grid.Canvas, id view.NodeID) {
 		p.drawInBands(body)
 	}
 }
+
+// fitTitle adds to a title what a pane of a width has room for. The selected value comes first, but each title says that the picture
+// is derived.
+func (p *pane) fitTitle(name []paint.Piece, width int) []paint.Piece {
+	withVersion := slices.Concat(name, paint.CellOf(paint.Dim, " ("+p.Version()+")"))
+	titles := [][]paint.Piece{withVersion, name}
+	if width >= twoColumns {
+		titles = slices.Insert(titles, 0, slices.Concat(withVersion, paint.CellOf(paint.Dim, " · "+p.f.T("its code does not run"))))
+	}
+	for _, title := range titles {
+		hidesValue := p.chosen != "" && paint.Width(p.headline(width)) > headlineRoom(width, title)
+		if !hidesValue && paint.Width(title) <= paint.TitleRoom(width, nil) {
+			return title
+		}
+	}
+	return paint.CellOf(paint.Title, p.f.F("%v, derived", p.ID))
+}
+
+// headlineRoom returns the width that a heading has beside its title.
+func headlineRoom(width int, title []paint.Piece) int { return width - paint.Width(title) - 8 }
 
 // drawDifference says in the last rows what raftexample would do differently in this step. It returns the other rows.
 func (p *pane) drawDifference(c grid.Canvas) grid.Canvas {

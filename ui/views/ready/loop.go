@@ -33,12 +33,17 @@ func (p *smallNode) remark(l nodecode.Line, s state) string {
 	switch {
 	case s == blocked:
 		return p.T("client waits")
-	case l == p.Stages[view.AppendStorage] && l == p.present() && p.setsOnlyHardState():
+	case l == p.Stages[view.AppendStorage] && (l == p.present() || p.hasJustRun(view.AppendStorage)) && p.setsOnlyHardState():
 		return p.T("lab: SetHardState")
 	case l == p.call.line:
 		return "· " + p.Node(p.ReadyNode())
 	}
 	return ""
+}
+
+// hasJustRun reports whether a stage is the last one that has run for the shown Ready.
+func (p *smallNode) hasJustRun(s view.Stage) bool {
+	return p.ran[s] != nil && p.ran[s] == p.Ready[len(p.Ready)-1]
 }
 
 // setsOnlyHardState reports whether storage.Append has no work, although the lab runs its stage.
@@ -65,20 +70,32 @@ func (p *smallNode) notCalled(r codeRow) codeRow {
 
 // listing returns the code for the pane. l has its size.
 func (p *smallNode) listing(l listing) listing {
-	l.file = nodecode.File
+	l.file, l.isNotRun, l.isOnSlide = nodecode.File, true, p.Lesson != nil
+	if remark := differences.RemarkAt(p.Frame, differences.SmallNode, p.ReadyNode(), p.askingStep().View.Step); remark != "" {
+		l.difference = p.Say(remark)
+	}
 	switch {
 	case p.RealSource:
 		p.addCallee(&l)
+		l.addDifference()
 		p.hideOldMarks(l.rows)
 		p.hideOldMarks(l.below)
 	case p.stage.InStart() && p.EditedLoop == nil:
+		l.addDifference()
 		p.addFunction(&l, p.Config.Function())
 		p.addOutside(&l)
 	default:
-		l.notes = append(l.notes, p.differences()...)
+		l.notes = append(l.notes, p.differences(&l)...)
 		p.addLoop(&l)
 	}
 	return l
+}
+
+// addDifference makes the difference the first note, unless the notes have it.
+func (l *listing) addDifference() {
+	if l.difference != "" && !slices.Contains(l.notes, l.difference) {
+		l.notes = slices.Insert(l.notes, 0, l.difference)
+	}
 }
 
 // addCallee adds the function that the present line calls. The program does not have etcd's functions. For those, it adds
@@ -86,7 +103,7 @@ func (p *smallNode) listing(l listing) listing {
 func (p *smallNode) addCallee(l *listing) {
 	present := p.present()
 	if present == 0 {
-		l.notes = p.differences()
+		l.notes = p.differences(l)
 		p.addLoop(l)
 		return
 	}
@@ -119,11 +136,11 @@ func (p *smallNode) addCallee(l *listing) {
 func anyParagraph(string) bool { return true }
 
 // differences says what the program would do differently in this step, or else how the node's raft differs from the program's.
-func (p *smallNode) differences() []string {
-	switch remark := differences.Remark(p.Frame, differences.SmallNode, p.ReadyNode()); {
+func (p *smallNode) differences(l *listing) []string {
+	switch {
 	case p.node == nil:
-	case remark != "":
-		return []string{p.Say(remark)}
+	case l.difference != "":
+		return []string{l.difference}
 	case p.Settings.Async:
 		return []string{p.T("With AsyncStorageWrites the dim lines differ: two more goroutines save and apply, without Advance.")}
 	case p.node.Raft != view.Raft35:

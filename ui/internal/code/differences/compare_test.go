@@ -15,6 +15,7 @@ import (
 	"raftviz/cluster/debug"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
+	"raftviz/cluster/view"
 )
 
 var (
@@ -28,6 +29,8 @@ type symptom struct {
 	pattern string
 	// atRestart is set if the row shows at a later start of its node. Other rows show in the command that has their remark.
 	atRestart bool
+	// needsCrash is set if the remark must also be at a crash of that node.
+	needsCrash bool
 }
 
 // startsNewNode matches a node that only the program's cluster has, because the lab has refused to add it.
@@ -42,7 +45,7 @@ var symptoms = map[string]symptom{
 	"replayed removal":                {pattern: `\| n\d stopped`},
 	"message from a removed member":   {pattern: `delivered .* \| n\d lost`},
 	"message to a removed member":     {pattern: `\| n\d lost`},
-	"commit of a change":              {pattern: `state .* \| n\d state`, atRestart: true},
+	"commit of a change":              {pattern: `state .* \| n\d state`, atRestart: true, needsCrash: true},
 	"snapshot in a MsgSnap":           {pattern: `MsgSnap .* \| .*MsgSnap`},
 	"fsync after a received snapshot": {pattern: `state .* \| n\d state`, atRestart: true},
 	"compaction":                      {pattern: `\| n\d compacted`},
@@ -137,6 +140,9 @@ func (c *comparison) hasRemark(r *row, s symptom, ofLab fact) bool {
 		counts := at >= c.first
 		if s.atRestart {
 			counts = isRestart && lab.Step(at).Node == ofLab.node
+		}
+		if s.needsCrash {
+			counts = counts && slices.ContainsFunc(lab.Step(at).Events, func(e view.Event) bool { return e.Kind == view.Crashed })
 		}
 		if counts && r.mattersIn(lab, at) {
 			return true

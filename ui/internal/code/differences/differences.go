@@ -32,12 +32,15 @@ type row struct {
 
 // Remark says what a program would do differently on a node, in the shown step or else in the node's shown Ready. It returns ""
 // for nothing.
-func Remark(f *frame.Frame, p Program, id view.NodeID) say.Word {
+func Remark(f *frame.Frame, p Program, id view.NodeID) say.Word { return RemarkAt(f, p, id, f.At) }
+
+// RemarkAt is Remark for a pane that still marks the call of an earlier step.
+func RemarkAt(f *frame.Frame, p Program, id view.NodeID, at int) say.Word {
 	if f.HasOpenQuestion { // it is about the lab's node
 		return ""
 	}
-	found := firstRow(f, p, f.At, id)
-	showsReady := f.Step(f.At).Kind.IsWork() && id == f.ReadyNode()
+	found := firstRow(f, p, at, id)
+	showsReady := id == f.ReadyNode() && (f.Step(f.At).Kind.IsWork() || f.InProgress())
 	for i := len(f.Ready) - 1; showsReady && found == nil && i >= 0; i-- {
 		found = firstRow(f, p, f.Ready[i].Step, id)
 	}

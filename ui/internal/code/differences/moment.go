@@ -124,6 +124,19 @@ func sendsToRemoved(m moment) bool {
 	return m.hasMessage(view.Sent, func(sent *view.Message) bool { return m.hasRemoved(sent.To) })
 }
 
+func skipsFsyncOfChange(m moment) bool { return buffersCommitOfChange(m) || forgetsCommitOfChange(m) }
+
+// buffersCommitOfChange is true in the stages of a Ready that leave a commit index in the WAL's buffer, although the small node's
+// send would fsync it. The usual loop reaches send also without messages. In another loop, only that stage itself counts.
+func buffersCommitOfChange(m moment) bool {
+	if m.step.Kind != view.KindStage || m.step.Stage.InStart() || !m.now.Up {
+		return false
+	}
+	reachesSend := m.step.Stage == view.Send || !m.was.Loop.Own && m.step.Stage >= view.SaveWAL
+	isBuffered := m.now.Remains(false).Commit < m.now.Disk.Commit
+	return reachesSend && isBuffered && m.now.Log.ConfChangeIn(m.was.Applied+1, m.now.StorageLast()) != 0
+}
+
 // forgetsCommitOfChange is true if a crash loses a commit index that the small node fsyncs, because a change follows the saved one.
 func forgetsCommitOfChange(m moment) bool {
 	return m.has(view.Crashed) && m.now.Commit < m.was.Applied && m.now.Log.NextConfChange(m.now.Commit+1) != 0

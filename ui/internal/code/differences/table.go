@@ -50,8 +50,8 @@ var table = []row{
 		lab:  say.Word("It delivers the message. The program has removed that peer from its transport."),
 	},
 	{
-		name: "commit of a change", of: SmallNode, matters: forgetsCommitOfChange,
-		code: say.Word("This code would have fsynced a later commit index."),
+		name: "commit of a change", of: SmallNode, matters: skipsFsyncOfChange,
+		code: say.Word("This code would fsync the commit index in send."),
 		lab:  say.Word("It does not fsync in send while a membership change is pending, so a crash can lose that commit."),
 	},
 	{

@@ -30,7 +30,7 @@ var examples = map[string]string{
 	"replayed removal":                unaware + "add 3 again; settle; heal | run 2",
 	"message from a removed member":   unaware + "add 4; run 2; heal; campaign 3 | settle",
 	"message to a removed member":     led + "isolate 3; remove 3; ready 1; settle 2; deliver 2->1; heal; stage 1; tick 1; ready 1 | settle",
-	"commit of a change":              led + "crash 3; restart 3; settle; add 4; settle | crash 1; restart 1",
+	"commit of a change":              led + "crash 3; restart 3; settle; add 4; ready 1 | settle; crash 1; restart 1",
 	"kept store":                      led + "crash 3; restart 3; settle; stop 2 | restart 2 applied=0; settle",
 	"snapshot in a MsgSnap":           leftBehind + "put x 1 nowait; settle; heal | run 2",
 	"fsync after a received snapshot": leftBehind + "heal | run 1; crash 3; restart 3",
