@@ -61,19 +61,18 @@ func (a *Attempt) restrict(next command.Command) command.Command {
 	return next
 }
 
-// needsHarm reports whether the moves after a step have a wrong Config.Applied that the task does not admit, and miss the goal
-// without its harm. It is false if a replay fails.
+// needsHarm reports whether the moves after a step can have a wrong Config.Applied that the task does not admit, and miss the
+// goal without its harm. It is false if a replay fails.
 func (a *Attempt) needsHarm(step int, moves []command.Command) bool {
 	if a.task.Limits.admitsWrongApplied() || !slices.ContainsFunc(moves, mayBeWrongApplied) {
 		return false
 	}
 	settle, _ := command.Parse("settle") // the corrected node can need more steps
-	hasCorrected := false
 	isReached, err := a.replay(step, func(run func(command.Command) error) {
-		hasCorrected = runHarmlessly(moves, run)
+		runHarmlessly(moves, run)
 		_ = run(settle)
 	})
-	return err == nil && hasCorrected && !isReached && !a.solutionHasWrongApplied()
+	return err == nil && !isReached && !a.solutionHasWrongApplied()
 }
 
 func (a *Attempt) solutionHasWrongApplied() (hasOne bool) {

@@ -2,6 +2,7 @@ package grade
 
 import (
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -56,6 +57,7 @@ func TestAWrongConfigAppliedCostsOnlyThePointsThatItEarns(t *testing.T) {
 		{"expect !node(2).up", "restart 2 applied=9", 1},
 		{hasFailed, "restart 2 applied=9; restart 2; settle; " + losesDisk, 1},
 		{leads + "; " + hasFailed, "restart 2 applied=9; campaign 3; settle", 1},
+		{leads + "; expect tick == 99", "restart 2 applied=9; campaign 3; settle", 1},
 		{leads + ` && node(2).failure != ""`, "restart 2 applied=9; campaign 3; settle", 0},
 		{`happened node(2).failure != ""`, "restart 2 applied=9; restart 2", 0},
 		{hasFailed, "restart 2 applied=9; until false; restart 2; settle; " + losesDisk, 0},
@@ -119,6 +121,20 @@ func TestALaterMoveEarnsNothingFromAWrongConfigApplied(t *testing.T) {
 	play(t, a.on, strings.Split(losesDisk, "; ")...)
 	if s := a.Standing(); !s.Reached {
 		t.Errorf("the standing without that move is %+v", s)
+	}
+	play(t, a.on, fmt.Sprint("goto ", a.Standing().Start), "stop 2", "restart 2 applied=9", "campaign 3", "settle")
+	if s := a.Standing(); s.Reached {
+		t.Errorf("the standing with that move again is %+v", s)
+	}
+}
+
+func TestAGoalCountsIfTheCorrectedNodeOnlyNeedsMoreSteps(t *testing.T) {
+	t.Parallel()
+	a := begin(t, "student", "expect node(2).applied == 6")
+	play(t, a.on, strings.Split(savedNotApplied, "; ")[3:]...)
+	_, violation := a.on.Do("restart 2 applied=6")
+	if s := a.Standing(); !s.Reached {
+		t.Errorf("after %v, the standing is %+v", violation, s)
 	}
 }
 
