@@ -1,6 +1,6 @@
 // Package rule names the obligations of the Ready contract, and the rules that a node can break on purpose.
 //
-// The packages node, disk and cluster break a rule in the place that normally follows it.
+// Package node breaks most of them: see its file variants.go.
 package rule
 
 import (
