@@ -21,7 +21,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "ready: inside", source: []string{"ui/views/inside/", "ui/internal/code/examplestate/"}, steps: 4, speak: speakOfInside,
 		checks: insideBoxChecks().and(insideValueChecks(), insidePlaceChecks(), insideClientChecks(), insideCallChecks(), insideStartChecks(), insideNilChecks(),
-			insideVersionChecks(), wording("its code does not run", "serveChannels › proposals", "serveChannels › event loop", "in this step", "in earlier steps", "value", "written by", "read by"),
+			insideVersionChecks(), wording("%v, derived", "its code does not run", "serveChannels › proposals", "serveChannels › event loop", "in this step", "in earlier steps", "value", "written by", "read by"),
 			inLessons("client", "log", "membership changes", "the loop", "waits")),
 	})
 }
@@ -233,7 +233,6 @@ func (s *statement) showsWhatIsEmpty() bool {
 func insideBoxChecks() checks {
 	urls := func(s *statement) int { return max(s.lab.Settings().Nodes, int(s.id)) }
 	return checks{
-		"%v, derived": fact(func(s *statement) bool { return s.nodeID(0) == s.id }),
 		"derived raftexample on %v": fact(func(s *statement) bool {
 			return s.nodeID(0) == s.id && s.showsVersion() && (!s.subject().Up || s.showsFields() && s.marksStages())
 		}),
