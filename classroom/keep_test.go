@@ -80,7 +80,7 @@ func TestAUserComesBackAfterARestartOrLearnsThatTheirPlaceIsGone(t *testing.T) {
 	if _, _, err := dial(same.Address, anna.own, first.Code); err == nil {
 		t.Error("the codes of the old class open the new one")
 	}
-	openWith(t, third, anna.own, third.Code).wait("Your earlier place is gone.")
+	openWith(t, third, anna.own, third.Code).wait("no longer leads to your earlier place.")
 }
 
 func TestARemovedKeyStaysRemovedInAResumedClass(t *testing.T) {

@@ -52,7 +52,7 @@ func (s *Server) welcome(ctx ssh.Context) string {
 		text = resumedNote + text
 	}
 	if l.isGone {
-		return "raftviz: your earlier place is gone, and you get a new one.\n" + text
+		return "raftviz: this command no longer leads to your earlier place, and you get a new one.\n" + text
 	}
 	return text
 }

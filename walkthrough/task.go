@@ -96,6 +96,7 @@ func (p *parser) task(n ast.Node, options []string, line int) {
 	}
 	errorsBefore, first := len(p.errors), line+1
 	p.warnOfPoints(lines[:solution], first)
+	p.warnOfSetup(lines[:student], first)
 	s.Task.Text = p.taskText(lines[:student], first)
 	p.limits(lines[student], first+student)
 	p.checksAndHints(lines[student+1:solution], first+student+1)
@@ -112,6 +113,18 @@ var pointsComment = withAnySpace(`(?i)^\s*#\s*[(\[]?\d[\d.,]*\s*(points?\b|pts?\
 func (p *parser) warnOfPoints(lines []string, first int) {
 	if at := slices.IndexFunc(lines, pointsComment.MatchString); at >= 0 {
 		p.warn(first+at, say.Errorf("points in a task have no effect; each task is worth one point"))
+	}
+}
+
+// warnOfSetup warns at the first line of a task's text that reads as a command. The first line is the goal in words.
+func (p *parser) warnOfSetup(lines []string, first int) {
+	for i := 1; i < len(lines); i++ {
+		c, err := command.Parse(lines[i])
+		hasArguments := len(strings.Fields(lines[i])) > 1 // a sentence can end with the name of a command
+		if err == nil && hasArguments && c.Spec != nil && c.Spec.Run != nil && !c.Spec.Does(command.AddsNote) {
+			p.warn(first+i, say.Errorf(`this line is a part of the task's text, and does not run; write the setup into a block "raft" above the task`))
+			return
+		}
 	}
 }
 

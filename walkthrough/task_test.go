@@ -25,6 +25,7 @@ var taskCases = []struct {
 }{
 	{"student faults=0; expect leader == 2; hint: One;   more; Hint：two" + electN2, 0, ""},
 	{"student; expect leader == 3" + electN2, 1, "a.md:14: task: the solution misses the goal: expect leader == 3"},
+	{"student; expect leader == 2; solution:; put x 1; settle; crash 3; restart 3 alone; until leader == 2", 1, "has ended line"},
 	{"student; expect leader == 3; solution:\u3000; campaign 2", 1, "misses the goal"},
 	{"student\u00a0faults=0; expect leader == 2" + electN2, 2, "a.md:16: the line has a non-breaking or wide space"},
 	{"student; expect leader == 1" + electN2, 1, "reached without a move"},
@@ -77,6 +78,16 @@ func TestABlockTaskOfAnOlderLessonIsStillCode(t *testing.T) {
 		}
 		if s := l.Steps[0]; s.Task != nil || len(s.After) != 1 || s.After[0].Kind != Code || len(l.Warnings) != 1 {
 			t.Errorf("%s: the step is %+v, with the warnings %v", lines, s, l.Warnings)
+		}
+	}
+}
+
+func TestACommandInTheTextOfATaskGivesAWarning(t *testing.T) {
+	t.Parallel()
+	for line, want := range map[string]int{"crash 1": 1, "crash the leader first.": 0, "heal": 0, "note that n1 leads.": 0} {
+		l := lessonWith(t, "```task\nLet n2 lead, and\n"+line+"\nstudent\nexpect leader == 2\nsolution:\ncampaign 2\n```\n")
+		if len(l.Warnings) != want {
+			t.Errorf("%q has the warnings %v, want %d", line, l.Warnings, want)
 		}
 	}
 }

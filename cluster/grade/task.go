@@ -78,11 +78,15 @@ func (a *Attempt) verify() error {
 	if a.Standing().Reached {
 		return command.NewUnmet("task", say.New("the goal is reached without a move"), a.task.Checks[0])
 	}
+	missesGoal := say.New("the solution misses the goal")
 	for _, l := range a.task.Solution {
 		if err := a.task.Limits.Admit(l.Command, a.Standing().Faults); err != nil {
 			return command.NewUnmet("task", say.New("the solution breaks a limit in line %d", l.Number), err)
 		}
-		if _, err := a.on.Run(l.Command, session.WithoutOutput); err != nil && !errors.As(err, new(*cluster.Violated)) {
+		_, err := a.on.Run(l.Command, session.WithoutOutput)
+		if violated, isViolation := errors.AsType[*cluster.Violated](err); isViolation {
+			missesGoal = say.New("a violation of %v has ended line %d, and the solution misses the goal", violated.Property, l.Number)
+		} else if err != nil {
 			return say.Errorf("line %d: %w", l.Number, err)
 		}
 	}
@@ -90,7 +94,7 @@ func (a *Attempt) verify() error {
 	case s.Broken != "":
 		return command.NewUnmet("task", say.New("the solution breaks a limit"), "always "+s.Broken)
 	case !s.Reached:
-		return command.NewUnmet("task", say.New("the solution misses the goal"), a.progress.missing)
+		return command.NewUnmet("task", missesGoal, a.progress.missing)
 	}
 	return nil
 }

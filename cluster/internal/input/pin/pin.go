@@ -28,7 +28,7 @@ type Pin struct {
 }
 
 // ErrWrongApplied is the error of a command that RefusesWrongApplied has stopped.
-var ErrWrongApplied = say.Errorf("restart-applied: an index that breaks raft's contract may reach this goal only with allow=restart-applied; use applied=store or applied=0")
+var ErrWrongApplied = say.Errorf("restart-applied: an index that breaks raft's contract may reach this goal only with allow=restart-applied; applied=0 is always valid")
 
 // Release is the number of a release. The zero value stands for this build.
 type Release string

@@ -18,7 +18,7 @@ import (
 func (s *Seat) resumePlace() {
 	g, h := s.guest, s.guest.hall
 	if g.back.Gone {
-		g.tell(say.New("Your earlier place is gone. This is a new one."))
+		g.tell(say.New("This command no longer leads to your earlier place. This is a new one."))
 	}
 	if h.files == "" || g.back.Place == "" {
 		return

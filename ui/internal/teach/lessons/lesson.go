@@ -284,8 +284,7 @@ func (l *lessonMode) arrive(m *screen.Model, p lessonstate.Position) {
 }
 
 // runLines runs the lines that lead from the latest position to the next one, and calls then.
-// printed has the outputs of the lines before. The violation of a property is no error if
-// the lesson expects it.
+// printed has the outputs of the lines before. See endsLesson for their errors.
 func (l *lessonMode) runLines(m *screen.Model, lines []script.Line, printed []string, then func()) {
 	w := l.walk
 	if len(lines) == 0 {
@@ -296,8 +295,7 @@ func (l *lessonMode) runLines(m *screen.Model, lines []script.Line, printed []st
 		return
 	}
 	m.Begin(lines[0].Command.String(), func(out screen.Outcome) {
-		var violated *cluster.Violated
-		if out.Err != nil && !(errors.As(out.Err, &violated) && w.Lesson.Violates(violated.Property)) {
+		if endsLesson(w.Lesson, lines[0], out.Err) {
 			out.Err = &script.Error{Name: w.Lesson.File, Line: lines[0].Number, Err: out.Err}
 			l.stopLesson(m, out, len(lines)-1)
 			return
@@ -308,6 +306,19 @@ func (l *lessonMode) runLines(m *screen.Model, lines []script.Line, printed []st
 		}
 		l.runLines(m, lines[1:], printed, then)
 	}, session.OfLesson)
+}
+
+// endsLesson reports whether the error of a line stops a lesson. A violation does not if the lesson expects it. Neither does
+// it in the solution of a task, because it does not end a student's attempt.
+func endsLesson(l *walkthrough.Lesson, line script.Line, err error) bool {
+	violated, isViolation := errors.AsType[*cluster.Violated](err)
+	if !isViolation {
+		return err != nil
+	}
+	isInSolution := func(step int) bool {
+		return slices.ContainsFunc(l.Steps[step].Task.Solution, func(s script.Line) bool { return s.Number == line.Number })
+	}
+	return !l.Violates(violated.Property) && !slices.ContainsFunc(l.Tasks(), isInSolution)
 }
 
 // stopLesson shows why the lesson has not reached a position. left is the number of lines that

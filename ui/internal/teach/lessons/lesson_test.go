@@ -394,6 +394,14 @@ func TestAnUnexpectedViolationStopsALesson(t *testing.T) {
 	expected.at(1, true)
 }
 
+func TestAFurtherViolationInASolutionDoesNotStopALesson(t *testing.T) {
+	const task = "campaign 1\nsettle\nput x 1\nsettle\n```\n```task\nBreak it.\nstudent\nviolated state-machine-safety\nsolution:\ncrash 3\nrestart 3 alone\nsettle\n```\n"
+	s := openLesson(t, 120, 40, "+++\ntitle = \"A\"\nlang = \"en\"\nminutes = 5\n+++\n## One\nText.\n```raft\nsettle\n"+task)
+	s.Press("Y")
+	s.Lacks("did not run")
+	s.at(1, true)
+}
+
 // TestStepsOfTheCourse draws a step of the course in both languages, at all sizes.
 func TestStepsOfTheCourse(t *testing.T) {
 	for _, language := range lang.Languages() {
