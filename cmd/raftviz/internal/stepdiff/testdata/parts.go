@@ -1,4 +1,5 @@
-// This loop gives its calls only parts of a Ready, and repeats some calls.
+// This loop gives its calls only parts of a Ready, and repeats some calls. Other calls stand between the parts, because
+// the interpreter joins neighbours.
 package main
 
 import (
@@ -22,16 +23,14 @@ func readyLoop(n Node) {
 	for rd := range n.Ready() {
 		n.SaveSnapshot(rd.Snapshot)
 		n.SaveWAL(raftpb.HardState{}, rd.Entries)
-		n.SaveWAL(rd.HardState, nil)
 		n.ApplySnapshot(rd.Snapshot)
-		half := len(rd.Entries) / 2
-		n.AppendStorage(rd.Entries[:half])
-		n.AppendStorage(rd.Entries[half:])
+		n.AppendStorage(rd.Entries[:len(rd.Entries)/2])
+		n.SaveWAL(rd.HardState, nil)
+		n.AppendStorage(rd.Entries[len(rd.Entries)/2:])
 		n.Send(rd.Messages[:len(rd.Messages)/2])
+		n.Publish(rd.CommittedEntries[:len(rd.CommittedEntries)/2])
 		n.Send(rd.Messages)
-		for i := range rd.CommittedEntries {
-			n.Publish(rd.CommittedEntries[i : i+1])
-		}
+		n.Publish(rd.CommittedEntries[len(rd.CommittedEntries)/2:])
 		n.TriggerSnapshot()
 		n.Advance()
 	}
