@@ -60,7 +60,7 @@ var tourCaptions = []tourCaption{
 	},
 	{}, // the last paragraph has only one step
 	{
-		usual:  "n1 serves x=1 again. In :examples raftexample-2020 this restart hangs. To step the real program: raftviz debug raftexample",
+		usual:  "n1 serves x=1 again. In :examples raftexample-2020 this restart hangs. raftviz debug raftexample steps the real program.",
 		in2020: "The restart hangs: raft runs, but the REST API never opens. :walk nil explains the fix; raftviz debug raftexample runs it.",
 	},
 }

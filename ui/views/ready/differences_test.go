@@ -29,7 +29,7 @@ var differingLines = map[string][]differingLine{
 	"early read":   {{1, "read x; ready 1; settle 2,3; deliver 2->1; put x 1; first 1 stage 1", `✓ +answerReads\(`}},
 	"second change": {
 		{1, "add 4; ready 1; remove 3", `✗ +return node.ProposeConfChange\(`},
-		{1, "remove 3; ready 1; add 4", `✗ +return node.ProposeConfChange\(`},
+		{2, "remove 3; ready 1; deliver 1->2; ready 2; crash 1; add 4", `✓ +return node.ProposeConfChange\(`}, // its last step starts n4
 	},
 	"removed ID":                    {{1, removesThird + "add 3 again", `✓ +return node.ProposeConfChange\(`}, {1, "remove 3; settle; run 2; add 3 again", `✓ +return node.ProposeConfChange\(`}},
 	"own removal":                   {{2, "remove 2; until !node(2).up", `✓ +publish\(`}},
