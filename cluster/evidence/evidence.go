@@ -338,6 +338,11 @@ const (
 	OtherRaftLine                            // An unknown message of raft. It is kept only as the first line of a log.
 	AlarmReported                            // An unknown message, perhaps of another program, has etcd's words for the active alarm Text.Reason.
 	Replaying                                // The start has reached the point at which etcd applies its old entries again. Text.Version can be set.
+	SnapshotSent                             // The leader has sent its snapshot at Index to Peer.
+	SnapshotNotSent                          // It has failed to do so: Text.Reason.
+	SnapshotArrives                          // The member begins to receive the snapshot at Index from Peer.
+	SnapshotArrived                          // It has saved that snapshot. The download needed Took for Count bytes; 0 is unknown.
+	TransferEnded                            // etcd has handed the leadership over to Peer, which needed Took.
 )
 
 // Merged reports whether the lines of this kind that a member writes within one second are merged into one. Such

@@ -201,9 +201,27 @@ func transfers(h *history) (all []Incident) {
 			continue
 		}
 		line := append(lines, r.Lost)[0]
-		in.Explanation = h.forProgram(say.New("a leader transfers its leadership when it stops, or when somebody runs `etcdctl move-leader`"), nil)
+		in.Explanation = h.forProgram(whyTransfers, nil)
 		in.Because = []Reason{{say.New("the transfer began at %v", h.at(line)), h.source(line)}}
 		h.name(&in, say.New("%v transferred its leadership", r.Leader))
+		all = append(all, in)
+	}
+	return all
+}
+
+var whyTransfers = say.New("a leader transfers its leadership when it stops, or when somebody runs `etcdctl move-leader`")
+
+// endedTransfers finds the transfers of which an excerpt has etcd's line, but none of raft.
+func endedTransfers(h *history) (all []Incident) {
+	for _, i := range h.All(evidence.TransferEnded) {
+		l := &h.Lines[i]
+		during := h.During(h.LifeOf(i), l.Time-l.Took-facts.Moment, l.Time)
+		if h.First(during, evidence.TransferBegan, evidence.HigherTerm, evidence.BecameFollower) != facts.None {
+			continue
+		}
+		in := Incident{Cause: Transferred, Member: l.Member, NewLeader: l.Peer, Begin: l.Time, End: l.Time, status: over, Explanation: whyTransfers}
+		in.Because = []Reason{{say.New("the log of %v says this", l.Member), h.source(i)}}
+		h.name(&in, say.New("%v transferred its leadership", l.Member))
 		all = append(all, in)
 	}
 	return all

@@ -271,6 +271,7 @@ func TestPrefixesOfRaftexamplesLines(t *testing.T) {
 var ofEtcdAlone = []string{
 	"restores", "loneRestores", "differentSnapshots", "forcedClusters", "splitBrains", "emptyStarts", "certificates", "wrongAddresses",
 	"defragmentations", "alarms", "fullDatabases", "unpublished", "slowRequests", "lateHeartbeats", "slowReads", "slowStarts",
+	"endedTransfers",
 }
 
 func TestAnotherProgramGetsNoAdviceForEtcd(t *testing.T) {

@@ -298,10 +298,11 @@ func (h *history) blameSilent(in *Incident, breaks []*facts.Break) {
 	in.LookAt = texts(say.New("why %s did not take part: the logs of the members and of the hosts", say.Join(in.involved, ", ")))
 }
 
-// unpublished finds the members that could not finish their start, which needs a write. A lost quorum is probable.
+// unpublished finds the members that could not finish their start, which needs a write. Without a download of a snapshot,
+// a lost quorum is probable.
 func unpublished(h *history) (all []Incident) {
 	for _, p := range h.Lives {
-		failed := h.First(p.Lines, evidence.NotPublished)
+		_, _, failed := h.findUnpublished(p)
 		if leader, _ := h.LeaderOf(p, facts.Forever); leader != 0 || failed == facts.None || p.Published != facts.None || p.EndsAt(failed) {
 			continue
 		}

@@ -232,6 +232,18 @@ var ruleCases = map[string][]struct{ story, want string }{
 		{repeat("a1 # lost the TCP streaming connection with peer b1 (stream Message writer) | level=warn\n", "5", "9"), "unreachable? b1"},
 		{"a1 5 dropped internal Raft message since sending buffer is full | remote-peer-id=b1 | remote-peer-active=false", "unreachable b1"},
 	},
+	"startsDuringDownloads": {
+		{"a1 2 receiving database snapshot | remote-snapshot-sender-id=b1\n a1 7" + notPublished, "slow-snapshot? a1"},
+		{"a1 2 receiving database snapshot | remote-snapshot-sender-id=b1", ""},
+	},
+	"failedSnapshots": {
+		{repeat("a1 # database snapshot [index: 9, to: b1] failed to be sent out (EOF)\n", "1", "9"), "failed-snapshot b1"},
+		{"a1 1 database snapshot [index: 9, to: b1] failed to be sent out (EOF)", ""},
+	},
+	"endedTransfers": {
+		{"a1 5 a1 finished leadership transfer from a1 to b1 (took 100ms)", "transferred a1"},
+		{"a1 5 a1 [term 2] starts to transfer leadership to b1\n a1 5.1 a1 finished leadership transfer from a1 to b1 (took 100ms)", ""},
+	},
 	"stuckFollowers": {
 		{repeat("a1 # a1 received MsgAppResp(rejected, hint: (index 3, term 1)) from c1 for index 3\n", "1", "2.5", "4"), "rejected-entries c1"},
 		{repeat("a1 # a1 received MsgAppResp(MsgApp was rejected, lastindex: 3) from c1 for index 3\n", "1", "2.5", "4"), "rejected-entries c1"},

@@ -47,6 +47,7 @@ var knownWarnings = map[evidence.Kind]knownWarning{
 	evidence.SlowDisk:           {say.New("a write to the disk was slow"), SlowDisk, 0},
 	evidence.ClockDiffers:       {say.New("the clock of another member differed"), ClockDiffers, delays},
 	evidence.NotPublished:       {say.New("a member could not announce itself to the cluster"), QuorumLost, leaderless},
+	evidence.SnapshotNotSent:    {say.New("a snapshot could not be sent"), failedSnapshot, unanswered | lostMessages},
 	evidence.Blocked:            {say.New("a start had to wait"), WrongSettings, 0},
 	evidence.WrongVersion:       {say.New("the version of the cluster did not fit"), WrongSettings, 0},
 }

@@ -23,7 +23,7 @@ var routine = []evidence.Kind{
 	evidence.RestoredSnapshot, evidence.ReplacedEntries, evidence.PeerActive, evidence.StreamEstablished, evidence.Launched, evidence.Starting,
 	evidence.Advertises, evidence.StartedMember, evidence.Restarted, evidence.SimpleTokens, evidence.Revision, evidence.StoredMember, evidence.Named,
 	evidence.SavedSnapshot, evidence.Compacted, evidence.Defragmenting, evidence.Defragmented, evidence.AlarmDisarmed,
-	evidence.RejectedEntries, evidence.Discarded, evidence.Replaying,
+	evidence.RejectedEntries, evidence.Discarded, evidence.Replaying, evidence.SnapshotSent, evidence.SnapshotArrives, evidence.SnapshotArrived,
 }
 
 func TestNoKnownWarningDisappears(t *testing.T) {

@@ -26,9 +26,28 @@ func (p *player) otherLine(m *member, l *evidence.Line) {
 		p.emit(view.Event{Kind: kind, Node: l.Member, Peer: l.Peer, Count: int32(time.Duration(l.Took).Milliseconds())})
 	} else if l.Detail == evidence.RejectedEntries {
 		p.emit(view.Event{Kind: view.Logged, Node: l.Member, Reason: say.New("%v rejected the entries after index %d", l.Peer, l.Index)})
+	} else if kind, text := describeHandover(l); text != nil {
+		p.emit(view.Event{Kind: kind, Node: l.Member, Reason: text})
 	} else if kind, text := describe(l); text != nil {
 		p.emit(view.Event{Kind: kind, Node: l.Member, Reason: text})
 	}
+}
+
+// describeHandover is describe for the lines about a snapshot or a leadership that goes to another member.
+func describeHandover(l *evidence.Line) (view.EventKind, *say.Text) {
+	switch l.What() {
+	case evidence.SnapshotSent:
+		return view.Logged, say.New("sent the snapshot at index %d to %v", l.Index, l.Peer)
+	case evidence.SnapshotNotSent:
+		return view.Warned, say.New("could not send the snapshot at index %d to %v", l.Index, l.Peer)
+	case evidence.SnapshotArrives:
+		return view.Logged, say.New("begins to receive the snapshot at index %d from %v", l.Index, l.Peer)
+	case evidence.SnapshotArrived:
+		return view.Logged, say.New("has saved the snapshot at index %d from %v", l.Index, l.Peer)
+	case evidence.TransferEnded:
+		return view.Logged, say.New("has handed the leadership over to %v", l.Peer)
+	}
+	return 0, nil
 }
 
 // connectionLine handles a line about a connection, and returns false for other lines. A connection has several
