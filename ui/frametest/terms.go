@@ -29,7 +29,7 @@ var terms = strings.Fields(`
 	isUpToDate canVote VoteResult maybeAppend maybeCommit resetRandomizedElectionTimeout tocommit
 	tickElection tickHeartbeat propc recvc confc tickc readyc advancec
 	currentTerm votedFor lastLogIndex commitIndex lastApplied
-	NewRawNode Bootstrap Campaign TransferLeader Logger Config Applied restart-applied
+	NewRawNode Bootstrap Campaign TransferLeader Logger Config Applied restart-applied safe lease
 	Ready Rejected ReportSnapshot ReportUnreachable STAGE STEP STEPS Save SaveSnap SaveSnapshot
 	SetHardState Snapshot Snapshotter SoftState StateProbe StateReplicate StateSnapshot Storage Sync
 	TICKS Term ValidSnapshotEntries WAL WHICH autoleave enter esc etcd etcdserver follower issue

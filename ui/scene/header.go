@@ -104,6 +104,9 @@ func title(f *frame.Frame, columns int) []paint.Piece {
 	if columns >= wideHeader {
 		ps = append(ps, paint.In(paint.AccentStrong, "raftviz"), paint.Plain("  "))
 	}
+	if settings := nameSettings(f, columns); settings != "" {
+		return append([]paint.Piece{paint.Label(settings)}, branch(f, columns/5)...)
+	}
 	if crowded(f, columns) {
 		return crowdedTitle(f, columns)
 	}

@@ -264,7 +264,7 @@ func TestANewBranchIsShownWhileItsFirstCommandRuns(t *testing.T) {
 func TestANewClusterStartsABranch(t *testing.T) {
 	s := elected(t, 120, 40)
 	s.Press("C", "s")
-	s.Status("cluster seed=2", ") goes to the next Ready")
+	s.Status("cluster seed=2", "this is a new cluster; the old one is a branch, which B lists")
 	s.Shows("seed 2", "seed-2")
 	s.showsNewest(0)
 	s.Press("C", "5")

@@ -98,7 +98,7 @@ func freshItems(m *Model, s cluster.Settings) []Item {
 	if !m.runsProgram() { // a program has its own raft.Config
 		items = append(items, Item{Key: "v", Does: vote, Line: with(func(o *cluster.Settings) {
 			o.PreVote = !(s.PreVote && s.CheckQuorum)
-			o.CheckQuorum = o.PreVote
+			setCheckQuorum(o, o.PreVote)
 		})})
 		items = append(items, versionItems(m, s, with)...)
 	}

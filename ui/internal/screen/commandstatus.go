@@ -43,7 +43,7 @@ func (m *Model) report(out Outcome, left int) {
 		m.status = frame.Status{Line: out.Line}
 		m.warnOfGivenTerms()
 	case out.First == 0:
-		m.status = frame.Status{Line: out.Line, Note: m.joined(m.dataDirNote(out), m.F("%s goes to the next Ready", m.KeyOf(keyaction.NextReady)))}
+		m.status = frame.Status{Line: out.Line, Note: m.joined(m.dataDirNote(out), m.newClusterNote(out))}
 	case strings.Contains(output, "\n"), hasMore(answer):
 		m.status = frame.Status{Line: out.Line, Note: fork}
 		if left == 0 {
@@ -68,6 +68,14 @@ func (m *Model) report(out Outcome, left int) {
 			m.overlay, m.status.Note = p, fork
 		}
 	}
+}
+
+// newClusterNote says how to go on after a command has started a cluster, and where the one before it is.
+func (m *Model) newClusterNote(out Outcome) string {
+	if out.Spec.StartsLab() && !out.Spec.Does(command.GivesState) && len(m.state.Branches) > 1 {
+		return m.F("this is a new cluster; the old one is a branch, which %s lists", m.KeyOf(keyaction.Branches))
+	}
+	return m.F("%s goes to the next Ready", m.KeyOf(keyaction.NextReady))
 }
 
 // Fail shows the error of a command, and stops the player. If the error has ended a script, left is the number of

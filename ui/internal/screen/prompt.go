@@ -113,7 +113,7 @@ func (s shell) run(line string, options ...session.Option) {
 		s.m.home = nil
 		commands := splitAtSemicolons(line)
 		if commands == nil {
-			if s.answerGuess(line) || pausesPlayer(s.m, line) || opensBreakpoints(s.m, line) {
+			if opensSettings(s.m, line) || s.answerGuess(line) || pausesPlayer(s.m, line) || opensBreakpoints(s.m, line) {
 				return
 			}
 			commands = splitAdvice(line)

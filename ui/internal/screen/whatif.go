@@ -1,11 +1,13 @@
 package screen
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"raftviz/cluster"
+	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
@@ -66,7 +68,26 @@ var dials = []dial{
 	{
 		key: "checkquorum", title: say.Word("CheckQuorum"),
 		value: func(s *cluster.Settings) any { return s.CheckQuorum },
-		turn:  func(s *cluster.Settings, _ int) { s.CheckQuorum = !s.CheckQuorum },
+		turn:  func(s *cluster.Settings, _ int) { setCheckQuorum(s, !s.CheckQuorum) },
+	},
+	{
+		key: "readonly", title: say.Word("reads"),
+		value: func(s *cluster.Settings) any { return s.ReadOnly },
+		turn:  toggleLease,
+	},
+	{
+		key: "inflight", title: say.Word("inflight"),
+		value: func(s *cluster.Settings) any { return s.Inflight },
+		turn: func(s *cluster.Settings, by int) {
+			s.Inflight = turnAmong([]int{1, 2, 4, cluster.Defaults().Inflight}, s.Inflight, by)
+		},
+	},
+	{
+		key: "uncommitted", title: say.Word("uncommitted"),
+		value: func(s *cluster.Settings) any { return s.Uncommitted },
+		turn: func(s *cluster.Settings, by int) { // a short put has about 52 bytes
+			s.Uncommitted = turnAmong([]uint64{60, 120, 240, cluster.Defaults().Uncommitted}, s.Uncommitted, by)
+		},
 	},
 	{
 		key: "seed", title: say.Word("seed"),
@@ -79,14 +100,80 @@ var dials = []dial{
 	},
 }
 
+// setCheckQuorum also ends lease reads, which need CheckQuorum.
+func setCheckQuorum(s *cluster.Settings, isOn bool) {
+	if s.CheckQuorum = isOn; !isOn {
+		s.ReadOnly = cluster.Defaults().ReadOnly
+	}
+}
+
+func toggleLease(s *cluster.Settings, _ int) {
+	if s.ReadOnly == "lease" {
+		s.ReadOnly = cluster.Defaults().ReadOnly
+	} else {
+		s.ReadOnly, s.CheckQuorum = "lease", true
+	}
+}
+
+// turnAmong returns the next higher or lower one of some sorted values. After the last one comes the first.
+func turnAmong[T cmp.Ordered](values []T, now T, by int) T {
+	at, isListed := slices.BinarySearch(values, now)
+	if isListed || by < 0 {
+		at += by
+	}
+	return values[(at+len(values))%len(values)]
+}
+
 // openWhatIf opens the menu. A cluster that cannot run again with other settings gets only the new clusters.
-func openWhatIf(m *Model) {
+func openWhatIf(m *Model) { openWhatIfAt(m, 0) }
+
+// openWhatIfAt is openWhatIf with a selected dial.
+func openWhatIfAt(m *Model, dial int) {
 	w, lab := &whatIf{cmdrunner.ChosenSettings(m.trace.lab, m.state.Settings)}, m.trace.lab
 	if m.runsProgram() || lab.Copied() || lab.Resumed() {
 		m.OpenMenu(Menu{Title: m.T("new cluster"), Items: func(m *Model) []Item { return freshItems(m, w.chosen) }})
 		return
 	}
-	m.OpenMenu(Menu{Title: m.T("the same commands with other settings"), Items: w.items})
+	m.OpenMenu(Menu{Title: m.T("the same commands with other settings"), Items: w.items, At: dial})
+}
+
+// opensSettings opens the menu for a line such as "set" or "checkquorum=true". It selects the dial that the line names. For a
+// setting without one, it lets the user complete a command "rerun". It reports whether the line was of this kind.
+func opensSettings(m *Model, line string) bool {
+	words := strings.FieldsFunc(strings.ToLower(line), func(r rune) bool { return r == ' ' || r == '=' })
+	menu := m.binding(func(b *binding) bool { return b.id == keyaction.FreshCluster })
+	if len(words) == 0 || command.SpecOf(line) != nil || menu == nil || menu.impossible(m) {
+		return false
+	}
+	isBare := slices.Contains([]string{"set", "settings"}, words[0])
+	if isBare && len(words) > 2 && findSetting(words[1]) == "" { // "set x 1" means a put
+		return false
+	}
+	if isBare {
+		words = append(words[1:], "")
+	}
+	key := findSetting(words[0])
+	at := slices.IndexFunc(dials, func(d dial) bool { return d.key == key })
+	switch {
+	case at >= 0 || isBare && key == "":
+		openWhatIfAt(m, max(at, 0))
+	case key != "":
+		m.openPrompt("rerun " + key + "=")
+	default:
+		return false
+	}
+	return true
+}
+
+// findSetting returns the key of the first setting that a word begins, "" for none.
+func findSetting(word string) string {
+	const shortestWord = 4
+	for _, p := range command.Find("cluster").Params {
+		if len(word) >= shortestWord && strings.HasPrefix(p.Key, word) {
+			return p.Key
+		}
+	}
+	return ""
 }
 
 func (w *whatIf) items(m *Model) []Item {

@@ -37,3 +37,39 @@ func TestTheChartNamesASlowDiskAndAClock(t *testing.T) {
 	s.Press(".", ".", ".")
 	s.Shows("~~~", "~ slow disk", "fsync: 2 left", "clock 50%")
 }
+
+func TestKeysReachTheLimitsAndLeaseReads(t *testing.T) {
+	t.Parallel()
+	s := open(t, 80, 24, "cluster", "run 1")
+	s.Enter("readonly")
+	s.Press("right", "down", "right", "right", "down", "left", "enter")
+	if got := s.M.state.Settings; got.ReadOnly != "lease" || !got.CheckQuorum || got.Inflight != 2 || got.Uncommitted != 240 {
+		t.Errorf("the settings are %+v", got)
+	}
+	s.Press("esc")
+	s.Enter("set checkq")
+	s.Press("right", "enter")
+	if got := s.M.state.Settings; got.ReadOnly != "safe" || got.CheckQuorum {
+		t.Errorf("without CheckQuorum, the settings are %+v", got)
+	}
+}
+
+func TestTheNameOfASettingLeadsToIt(t *testing.T) {
+	t.Parallel()
+	for line, want := range map[string]string{
+		"set": "other settings", "settings": "other settings", "checkquorum=true": "other settings", "catchup 2": "rerun catchup=", "set x 1": "put",
+	} {
+		s := open(t, 80, 24, "cluster")
+		s.Enter(line)
+		s.Shows(want)
+	}
+}
+
+func TestTheScreenNamesOwnSettingsAndANewCluster(t *testing.T) {
+	t.Parallel()
+	for width, want := range map[int]string{80: "checkquorum +1 · seed-1", 100: "checkquorum inflight=2", 140: "seed 1 · checkquorum inflight=2"} {
+		s := open(t, width, 24, "cluster", "run 1")
+		s.Enter("cluster checkquorum=true inflight=2")
+		s.Shows(want, "the old one is a branch")
+	}
+}
