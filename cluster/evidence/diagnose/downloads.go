@@ -50,9 +50,11 @@ func (h *history) findDownloads(p *facts.Life) (all []download) {
 	return all
 }
 
-// delays reports whether the download overlaps an attempt to publish that has failed at a time.
+// delays reports whether the download overlaps an attempt to publish that has failed at a time. A short download explains no
+// timeout, because the first attempt of a healthy member can get lost too.
 func (d download) delays(failedAt int64) bool {
-	return d.From <= failedAt && failedAt-publishTimeout <= d.To
+	isLong := min(d.To, failedAt)-d.From >= publishTimeout/2
+	return isLong && failedAt-publishTimeout <= d.To
 }
 
 // findUnpublished returns the first failure to publish of a process during one of its downloads, and the first other one.

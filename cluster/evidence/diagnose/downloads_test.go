@@ -36,6 +36,8 @@ func TestLinesAboutSnapshotsAndTransfersNameTheirCause(t *testing.T) {
 		{[]string{unpublished("40"), unpublished("47"), arrived("50", "48.2s")}, "slow-snapshot", "took 48.2s for 1900.0 MB"},
 		{[]string{arrives, unpublished("40"), unpublished("47")}, "slow-snapshot?", "the snapshot at index 81000"},
 		{[]string{arrives, arrived("02", "1s"), unpublished("40"), unpublished("47")}, "quorum-lost?", "finds no quorum"},
+		{[]string{arrives, arrived("02", "1s"), unpublished("07"), unpublished("14")}, "quorum-lost?", "finds no quorum"},
+		{[]string{arrived("09", "8s"), unpublished("40"), unpublished("47")}, "quorum-lost?", "finds no quorum"},
 		{[]string{unpublished("10"), unpublished("17"), arrived("50", "2s")}, "quorum-lost?", "finds no quorum"},
 		{[]string{
 			plain("I", "01", "rafthttp: receiving database snapshot [index:81000, from b1b2c3d4e5f60718] ..."),
