@@ -51,9 +51,10 @@ func (r *viewReader) box(id view.NodeID) string {
 	return r.cut(r.HitAreas[i].Rect)
 }
 
-// log returns the row of a node in the logs, which begin in the first row of the view.
+// log returns the row of a node in the logs.
 func (r *viewReader) log(n *view.Node) string {
-	const firstRow = 2
+	const belowTabs = 2
+	firstRow := belowTabs + slices.IndexFunc(r.rows[belowTabs:], func(row string) bool { return strings.Contains(row, " logs ") })
 	before, _, _ := strings.Cut(r.rows[firstRow], " logs ")
 	return r.cut(grid.Rect{X: grid.Width(before), Y: firstRow + 1 + slices.Index(r.View().Nodes, n), W: 200, H: 1})
 }
@@ -69,6 +70,22 @@ func (r *viewReader) cell(title string, n *view.Node) string {
 				area.X, area.W = area.Right()-len(title), len("repl.>probe paused")
 			}
 			return strings.TrimRight(r.cut(area), "\n")
+		}
+	}
+	return r.valueInLine(strings.Replace(title, "'s progress", ": state", 1), n)
+}
+
+var groupInLine = regexp.MustCompile(`  (n\d(?:[ …]n\d)*): (\S+(?: \S+)*)`)
+
+// valueInLine returns what a node has in the lines of a field without a column: "applied  n1…n3: 4  n4: 0".
+func (r *viewReader) valueInLine(title string, n *view.Node) string {
+	for _, line := range regexp.MustCompile(` `+title+`(  n\d.*)`).FindAllStringSubmatch(r.all(), -1) {
+		for _, group := range groupInLine.FindAllStringSubmatch(line[1], -1) {
+			for names := range strings.FieldsSeq(group[1]) {
+				if name := n.ID.String(); names[:len(name)] <= name && name <= names[len(names)-len(name):] {
+					return group[2]
+				}
+			}
 		}
 	}
 	return "no column " + title
@@ -92,7 +109,7 @@ func (r *viewReader) forEachFollower(read func(lead, n *view.Node, p view.Progre
 	if len(leaders) == 0 {
 		return
 	}
-	named := regexp.MustCompile(`(n\d)(?:'s progress|: match)`).FindStringSubmatch(r.all())
+	named := regexp.MustCompile(`(n\d)(?:'s progress|: match|: state)`).FindStringSubmatch(r.all())
 	i := slices.IndexFunc(r.View().Nodes, func(n *view.Node) bool { return named != nil && n.ID.String() == named[1] && n.Role == view.Leader })
 	if i < 0 {
 		r.missing = append(r.missing, "the leader whose progress it is")
@@ -132,7 +149,14 @@ func (r *viewReader) readVotes() {
 	})
 }
 
-var roleWords = map[view.Role]string{view.Follower: "follower|joining", view.Candidate: "◆ cand", view.Leader: "★ leader"}
+func (r *viewReader) readIndexes() {
+	r.forEachUp(func(n *view.Node) {
+		r.want(r.cell("commit", n), `\b%d$`, n.Commit)
+		r.want(r.cell("applied", n), `\b%d$`, n.Applied)
+	})
+}
+
+var roleWords = map[view.Role]string{view.Follower: "follower|joining", view.Candidate: "◆ ?cand", view.Leader: "★ leader"}
 
 // factReaders has a function for each fact of the table.
 var factReaders = map[string]func(r *viewReader){
@@ -142,7 +166,8 @@ var factReaders = map[string]func(r *viewReader){
 			if !n.Up {
 				word = "✗ crashed"
 			}
-			r.want(r.box(n.ID), `(?s)%v (term |t)(\d+→)?%d\b.*(%s)`, n.ID, n.Term, word)
+			r.want(r.box(n.ID), `(?s)%v\b.*(%s)`, n.ID, word)
+			r.want(r.box(n.ID), `\b(term |t)(\d+→)?%d\b`, n.Term)
 		}
 	},
 	"five fields of the Ready": func(r *viewReader) {
@@ -167,7 +192,7 @@ var factReaders = map[string]func(r *viewReader){
 	"timers and timeouts": func(r *viewReader) {
 		r.forEachUp(func(n *view.Node) {
 			if n.Role != view.Leader && n.Config.IsVoter(n.ID) {
-				r.want(r.box(n.ID), `\b%d of %d`, n.ElectionElapsed, n.ElectionTimeout)
+				r.want(r.box(n.ID), `(?s)\b%d[ │┃\n]+of (\d+→)?%d`, n.ElectionElapsed, n.ElectionTimeout)
 			}
 		})
 	},
@@ -180,10 +205,25 @@ var factReaders = map[string]func(r *viewReader){
 	"votes": (*viewReader).readVotes,
 	"vote, commit and applied": func(r *viewReader) {
 		r.readVotes()
-		r.forEachUp(func(n *view.Node) {
-			r.want(r.cell("commit", n), `\b%d$`, n.Commit)
-			r.want(r.cell("applied", n), `\b%d$`, n.Applied)
-		})
+		r.readIndexes()
+	},
+	"commit and applied": (*viewReader).readIndexes,
+	"changed commit": func(r *viewReader) {
+		r.want(r.cell("commit", r.leader()), `\b%d→%d$`, r.leader().Commit-1, r.leader().Commit)
+	},
+	"heartbeat timer of each leader": func(r *viewReader) {
+		for _, id := range r.View().Leaders() {
+			r.want(r.box(id), `(?s)beat\b.*\b%d of %d`, r.View().Node(id).HeartbeatElapsed, r.Settings.Heartbeat)
+		}
+	},
+	"step in the header": func(r *viewReader) { r.want(r.rows[0], `  step %d `, r.At) },
+	"cause in the title": func(r *viewReader) { r.want(r.title(), `%v from %v`, r.lastDelivery().Type, r.lastDelivery().From) },
+	"cause in the list": func(r *viewReader) {
+		m := r.lastDelivery()
+		r.want(r.all(), `%v → %v +(Msg)?AppResp.* arrived`, m.From, m.To)
+	},
+	"only whole values": func(r *viewReader) {
+		r.want(r.all(), `w=6 x=7 (…|y=100 (…|z=2))|w=6 …`)
 	},
 	"match and next": func(r *viewReader) {
 		r.forEachFollower(func(_, n *view.Node, p view.Progress) {

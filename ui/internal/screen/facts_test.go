@@ -25,6 +25,11 @@ var situations = map[string]string{
 	"two leaders":      "isolate 1; put a 1 via 1; campaign 2; settle",
 	"crash in a Ready": "crash 2 at send; put x 1; ready 1; deliver 1->2; ready 2",
 	"half-applied":     "add 4; until 4 in node(1).voters",
+	"commit":           "put x 1; until node(1).commit == node(1).last",
+	"waiting Ready":    "put x 1; ready 1; deliver 1->2",
+	"new member":       "add 4; until len(node(1).progress) == 4; next",
+	"quorum lost":      "crash 2; crash 3; isolate 1; run 5",
+	"long store":       "put w 6; put x 7; put y 100; put z 2; settle",
 	"snapshot":         "crash 3; fill 9; settle; snapshot 1; settle; restart 3; until any(messages, .type == \"MsgSnap\")",
 }
 
@@ -62,6 +67,27 @@ var factTable = []struct {
 	{each, 5, "match and next", numbers, "80x24"},
 	{each, 3, "state of each follower", numbers, "100x30"},
 	{each, 5, "state of each follower", numbers, "120x35"},
+	{each, 4, "role and term of each node", both, "80x24"},
+	{each, 4, "timers as bars", simple, "80x24"},
+	{each, 4, "timers and timeouts", numbers, "80x24"},
+	{each, 4, "commit and applied", numbers, "80x24"},
+	{each, 4, "match and next", numbers, "80x24"},
+	{each, 4, "state of each follower", numbers, "80x24"},
+	{each, 3, "heartbeat timer of each leader", numbers, "80x24"},
+	{each, 4, "heartbeat timer of each leader", numbers, "80x24"},
+	{each, 5, "heartbeat timer of each leader", numbers, "80x24"},
+	{each, 3, "step in the header", both, "80x24"},
+	{each, 5, "step in the header", both, "80x24"},
+
+	{"commit", 5, "changed commit", numbers, "80x24"},
+	{"commit", 3, "cause in the list", both, "80x24"},
+	{"commit", 4, "cause in the list", both, "80x24"},
+	{"commit", 5, "cause in the list", both, "80x24"},
+	{"waiting Ready", 3, "cause in the title", both, "80x24"},
+	{"crash in a Ready", 3, "cause in the title", both, "80x24"},
+	{"new member", 3, "commit and applied", numbers, "80x24"},
+	{"new member", 3, "state of each follower", numbers, "80x24"},
+	{"long store", 3, "only whole values", both, "80x24"},
 
 	{"election", 3, "vote, commit and applied", numbers, "80x24"},
 	{"election", 5, "votes", numbers, "80x24"},
@@ -116,10 +142,15 @@ var factTable = []struct {
 	{"snapshot", 3, "state of each follower", numbers, "80x24"},
 }
 
+// isRun reports whether a situation is tried with so many founders. Those that add n4 begin with three.
+func isRun(situation string, nodes int) bool {
+	return nodes == 3 || nodes <= 5 && !strings.HasPrefix(situations[situation], "add 4")
+}
+
 func TestWhatViewOneTells(t *testing.T) {
 	for name, commands := range situations {
-		for _, nodes := range []int{3, 5} {
-			if name == "half-applied" && nodes > 3 { // it ends with four
+		for _, nodes := range []int{3, 4, 5} {
+			if !isRun(name, nodes) {
 				continue
 			}
 			t.Run(fmt.Sprint(name, " with ", nodes), func(t *testing.T) {
@@ -159,7 +190,7 @@ func checkFacts(t *testing.T, s *screen, situation string, nodes int) {
 func TestEachLineOfTheTableOfFactsIsChecked(t *testing.T) {
 	for _, line := range factTable {
 		isSize := slices.ContainsFunc(factSizes, func(size [2]int) bool { return fmt.Sprint(size[0], "x", size[1]) == line.from })
-		hasNodes := line.nodes == 3 || line.nodes == 5 && line.situation != "half-applied"
+		hasNodes := line.nodes >= 3 && isRun(line.situation, line.nodes)
 		if situations[line.situation] == "" && line.situation != each || factReaders[line.fact] == nil || !isSize || !hasNodes {
 			t.Errorf("no run checks %v", line)
 		}
