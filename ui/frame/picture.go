@@ -36,7 +36,7 @@ func (s *Screen) seatedNodes() int {
 
 // isCrowded reports whether the logs of the ring would leave few rows to its list.
 func (s *Screen) isCrowded() bool {
-	return s.hasRing() && s.Ring.Level != ringlayout.LessonLevel && s.Nodes > ringlayout.SteadyNodes
+	return s.hasRing() && s.Ring.Level != ringlayout.NoRing && s.Nodes > ringlayout.SteadyNodes
 }
 
 func (s *Screen) rowsOfBoxes() int {

@@ -244,3 +244,16 @@ func lab(l rgb) [3]float64 {
 	z := root((0.0193*l[0] + 0.1192*l[1] + 0.9505*l[2]) / 1.08883)
 	return [3]float64{116*y - 16, 500 * (x - y), 200 * (y - z)}
 }
+
+func TestNoTermHasAColourWithAnotherMeaning(t *testing.T) {
+	for name, look := range map[string]*grid.Look{"dark": Dark, "light": Light} {
+		see := func(s grid.Style) rgb { return seen(parse(t, look.Specs[s].Fg.Hex), colourVisions["all cones"]) }
+		for term := uint64(1); term <= termColors; term++ {
+			for _, other := range []grid.Style{Good, Warn, Bad, Candidate, Term(term + 1)} {
+				if d := distance(see(Term(term)), see(other)); d < minDistance {
+					t.Errorf("%s: term %d and the style %d have the distance %.1f", name, term, other, d)
+				}
+			}
+		}
+	}
+}

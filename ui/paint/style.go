@@ -47,6 +47,8 @@ const (
 	Cursor
 	// Shaded is normal text on a quiet background.
 	Shaded
+	// Track is for a bar and its empty rest. It is Shaded, but never inverse.
+	Track
 	// These are the results of Mark and MarkLine.
 	marked
 	markedLine
@@ -58,6 +60,7 @@ const (
 	filledGood
 	filledWarn
 	filledBad
+	filledDim
 	firstTerm
 )
 
@@ -77,6 +80,8 @@ func Filled(s grid.Style) grid.Style {
 		return filledWarn
 	case Bad:
 		return filledBad
+	case Dim:
+		return filledDim
 	}
 	return filledInk
 }

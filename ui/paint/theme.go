@@ -110,20 +110,20 @@ type colors struct {
 var Dark = dark.look(colors{
 	accent:    grid.Color{Hex: "#6cc0f5", ANSI: 14},
 	good:      grid.Color{Hex: "#62c98a", ANSI: 10},
-	warn:      grid.Color{Hex: "#e9b44c", ANSI: 11},
+	warn:      grid.Color{Hex: "#e6c84f", ANSI: 11},
 	bad:       grid.Color{Hex: "#f2777a", ANSI: 9},
 	leader:    grid.Color{Hex: "#f2c14e", ANSI: 11},
 	candidate: grid.Color{Hex: "#d79be8", ANSI: 13},
 	snapshot:  grid.Color{Hex: "#e98f5c", ANSI: 11},
 	command:   grid.Color{Hex: "#a9d18e", ANSI: 10},
 	terms: [termColors]grid.Color{
-		{Hex: "#9d8cf0", ANSI: 5},
-		{Hex: "#a3abba", ANSI: 7},
+		{Hex: "#6f9fd8", ANSI: 6},
+		{Hex: "#d6c7a1", ANSI: 7},
 		{Hex: "#56b4e9", ANSI: 14},
-		{Hex: "#e6a23c", ANSI: 11},
-		{Hex: "#4cc38a", ANSI: 10},
-		{Hex: "#d98fbf", ANSI: 13},
-		{Hex: "#e8703a", ANSI: 9},
+		{Hex: "#f58a2a", ANSI: 3},
+		{Hex: "#45d9dc", ANSI: 6},
+		{Hex: "#8f94ff", ANSI: 15},
+		{Hex: "#c08a5c", ANSI: 3},
 	},
 })
 
@@ -131,20 +131,20 @@ var Dark = dark.look(colors{
 var Light = light.look(colors{
 	accent:    grid.Color{Hex: "#0b6bb8", ANSI: 4, Xterm: 25},
 	good:      grid.Color{Hex: "#1a7641", ANSI: 4, Xterm: 22},
-	warn:      grid.Color{Hex: "#8a5800", ANSI: 5, Xterm: 94},
+	warn:      grid.Color{Hex: "#756400", ANSI: 5, Xterm: 94},
 	bad:       grid.Color{Hex: "#c0282d", ANSI: 1, Xterm: 124},
 	leader:    grid.Color{Hex: "#8a5800", ANSI: 5, Xterm: 94},
 	candidate: grid.Color{Hex: "#8a3ea3", ANSI: 5, Xterm: 91},
 	snapshot:  grid.Color{Hex: "#a84d18", ANSI: 1, Xterm: 88},
 	command:   grid.Color{Hex: "#38721b", ANSI: 4, Xterm: 22},
 	terms: [termColors]grid.Color{
-		{Hex: "#6a57c9", ANSI: 5, Xterm: 56},
-		{Hex: "#616876", ANSI: 8, Xterm: 241},
+		{Hex: "#3d5f8f", ANSI: 4, Xterm: 60},
+		{Hex: "#6f6048", ANSI: 8, Xterm: 58},
 		{Hex: "#1a6ea8", ANSI: 4, Xterm: 25},
-		{Hex: "#955a00", ANSI: 1, Xterm: 94},
-		{Hex: "#187a4b", ANSI: 0, Xterm: 22},
-		{Hex: "#a84489", ANSI: 5, Xterm: 126},
-		{Hex: "#b84512", ANSI: 4, Xterm: 124},
+		{Hex: "#a85200", ANSI: 1, Xterm: 88},
+		{Hex: "#0b7480", ANSI: 0, Xterm: 23},
+		{Hex: "#2f4fd0", ANSI: 4, Xterm: 26},
+		{Hex: "#7a4a35", ANSI: 0, Xterm: 52},
 	},
 })
 
@@ -211,6 +211,7 @@ func (b *background) look(c colors) *grid.Look {
 		Command:      {Fg: c.command},
 		Cursor:       {Invert: true},
 		Shaded:       {Fg: b.text, Bg: b.selection},
+		Track:        {Fg: b.text, Bg: b.selection},
 		marked:       {Fg: b.highlighter.words, Bg: b.highlighter.background, Bold: true},
 		markedLine:   {Fg: b.highlighter.line, Bold: true},
 
@@ -221,6 +222,7 @@ func (b *background) look(c colors) *grid.Look {
 		filledGood:      filled(c.good),
 		filledWarn:      filled(c.warn),
 		filledBad:       filled(c.bad),
+		filledDim:       filled(b.dim),
 	}
 	for _, term := range c.terms {
 		specs = append(specs, grid.Spec{Fg: term}, grid.Spec{Fg: b.onTerm, Bg: term, Bold: true})

@@ -20,8 +20,8 @@ import (
 const wideHeader = 110
 
 // header draws the first row: the title, facts about the cluster, its safety, and whether the
-// schedule plays. hasBoxes is set if the boxes of the nodes are visible.
-func header(f *frame.Frame, c grid.Canvas, hasBoxes bool) {
+// schedule plays. hasBoxes is set if the boxes of the nodes are visible. It returns the blank columns after the title.
+func header(f *frame.Frame, c grid.Canvas, hasBoxes bool) (blank grid.Rect) {
 	x := paint.Write(c, 1, 0, c.W(), title(f, c.W())...)
 	gap := "   "
 	if c.W() < wideHeader {
@@ -38,7 +38,7 @@ func header(f *frame.Frame, c grid.Canvas, hasBoxes bool) {
 			need = forms[len(forms)-1] // the trouble says more than the leader
 		}
 	}
-	wanted := x + 2*len(gap) + paint.Width(join(need, gap)) + paint.Width(choices[0]) + paint.Width(play) + 3
+	wanted := x + 2*len(gap) + measure(need, gap) + paint.Width(choices[0]) + paint.Width(play) + 3
 	if (crowded(f, c.W()) || wanted > c.W()) && len(play) > 0 {
 		sign, _, _ := strings.Cut(play[0].Text, " ")
 		play = []paint.Piece{paint.In(play[0].Style, sign)}
@@ -46,7 +46,7 @@ func header(f *frame.Frame, c grid.Canvas, hasBoxes bool) {
 	end, safe := 0, []paint.Piece(nil) // end is the column in which safe begins
 	for _, safe = range choices {
 		end = c.W() - 1 - paint.Width(safe) - len(gap) - paint.Width(play)
-		if x+len(gap)+paint.Width(join(need, gap))+2 <= end {
+		if x+len(gap)+measure(need, gap)+2 <= end {
 			break
 		}
 	}
@@ -58,6 +58,7 @@ func header(f *frame.Frame, c grid.Canvas, hasBoxes bool) {
 	ps := fitting(forms, room, gap)
 	third := min(c.W()/3, end-2-paint.Width(ps)) // a fixed position, so that nothing moves while it plays
 	paint.Write(c, max(x+len(gap), third), 0, end-2, ps...)
+	return grid.Rect{X: x + len(gap), W: third - x - 2*len(gap), H: 1}
 }
 
 // form is a choice of the facts about a cluster.
@@ -71,6 +72,17 @@ func fitting(forms []form, width int, gap string) (ps []paint.Piece) {
 		}
 	}
 	return ps
+}
+
+// measure returns the width of join.
+func measure(facts form, gap string) (width int) {
+	for _, fact := range facts {
+		if width > 0 && fact != nil {
+			width += len(gap)
+		}
+		width += paint.Width(fact)
+	}
+	return width
 }
 
 // join joins facts with a gap between them.
@@ -159,26 +171,33 @@ func facts(f *frame.Frame, hasBoxes bool) (forms []form, need form) {
 	if f.Recorded() {
 		return recordedFacts(f)
 	}
-	lead, term := leaders(f.Language, v), highestTerm(f.Language, v)
+	lead := leaders(f.Language, v)
 	shortLead := lead
 	if ids := v.Leaders(); len(ids) > 1 {
 		shortLead = leaderList(f.Language, ids)
 	} else if hasBoxes && v.KnownLeader() == v.Leader() {
 		lead, shortLead = nil, nil
 	}
-	if hasBoxes {
-		term = nil
+	var term []paint.Piece
+	if !hasBoxes {
+		term = highestTerm(f.Language, v)
 	}
+	const mostForms = 6
+	forms = make([]form, 0, mostForms)
 	tick := clock(f)
 	if !f.Past() {
-		step := []paint.Piece{paint.Label(f.T("step ")), paint.In(paint.Strong, fmt.Sprint(v.Step))}
-		need = form{lead, tick}
-		return []form{{lead, term, step, tick}, {lead, step, tick}, need, {shortLead, tick}, {tick}}, need
+		step := []paint.Piece{paint.Label(f.T("step ")), paint.In(paint.Strong, strconv.Itoa(v.Step))}
+		need = form{lead, step, tick}
+		forms = append(forms, form{lead, term, step, tick}, need, form{shortLead, step, tick})
+		if f.InClass {
+			forms = append(forms, form{shortLead, step})
+		}
+		return append(forms, form{step, tick}), need
 	}
-	stepOfAll := []paint.Piece{paint.In(paint.Warn, "◀ "), paint.Label(f.T("step ")), paint.In(paint.Warn, fmt.Sprint(v.Step)), paint.Label(f.F(" of %d", f.Newest))}
+	stepOfAll := []paint.Piece{paint.In(paint.Warn, "◀ "), paint.Label(f.T("step ")), paint.In(paint.Warn, strconv.Itoa(v.Step)), paint.Label(f.F(" of %d", f.Newest))}
 	step := stepOfAll[:3]
 	need = form{step, lead, tick}
-	forms = []form{{stepOfAll, lead, term, tick}, {stepOfAll, lead, tick}, need, {step, shortLead, tick}}
+	forms = append(forms, form{stepOfAll, lead, term, tick}, form{stepOfAll, lead, tick}, need, form{step, shortLead, tick})
 	if f.InClass { // its address can leave room for only two facts
 		forms = append(forms, form{step, shortLead})
 	}
@@ -325,8 +344,8 @@ func playing(f *frame.Frame) []paint.Piece {
 // their row also has a text at the right end.
 const wideTabs = 92
 
-// tabs draws the names of the views with their keys. hasRing is set if the first one is the ring.
-func tabs(f *frame.Frame, c grid.Canvas, hasRing bool) {
+// tabs draws the names of the views with their keys. hasRing is set if the first one is the ring. It returns the first free column.
+func tabs(f *frame.Frame, c grid.Canvas, hasRing bool) int {
 	zoomed := f.Zoom != frame.NoPane
 	x, gap, others := 1, 2, f.T("all panes")
 	if c.W() < wideTabs {
@@ -351,5 +370,7 @@ func tabs(f *frame.Frame, c grid.Canvas, hasRing bool) {
 	if zoomed && x+grid.Width(others) < c.W() {
 		x = paint.WriteRight(c, c.W()-1, 0, paint.In(paint.Key, f.Key(keyaction.Zoom.Name(), "z")), paint.Label(" "+others))
 		press(f, c, grid.Rect{X: x, W: c.W() - 1 - x, H: 1}, "zoom")
+		return c.W()
 	}
+	return x
 }

@@ -33,8 +33,13 @@ func findBoxes(f *frame.Frame, size [2]int) map[view.NodeID]grid.Rect {
 	return boxes
 }
 
-// A box can get smaller, but it stays within its place.
-func TestAJoinMovesNoNodeUpToFive(t *testing.T) {
+// hasCrossed reports whether two places that differed in an axis have changed their order in it.
+func hasCrossed(wasA, wasB, nowA, nowB grid.Rect) bool {
+	return (wasA.X-wasB.X)*(nowA.X-nowB.X) < 0 || (wasA.Y-wasB.Y)*(nowA.Y-nowB.Y) < 0
+}
+
+// A triangle becomes a square, and then a pentagon. A fourth node moves only the top one.
+func TestAJoinKeepsTheOrderOfUpToFiveNodes(t *testing.T) {
 	for founders := 1; founders < 5; founders++ {
 		lines := []string{fmt.Sprint("cluster nodes=", founders), "settle", "campaign 1", "settle"}
 		before := ringAfter(t, lines...)
@@ -46,10 +51,19 @@ func TestAJoinMovesNoNodeUpToFive(t *testing.T) {
 				if len(now) != len(was)+1 {
 					t.Fatalf("%v: %d boxes follow %d", size, len(now), len(was))
 				}
+				moved := 0
 				for node, box := range was {
 					if now[node].Intersect(box) != now[node] {
-						t.Errorf("%v, %d founders: n%d has moved %v from %v to %v", size, founders, id, node, box, now[node])
+						moved++
 					}
+					for other := range was {
+						if hasCrossed(box, was[other], now[node], now[other]) {
+							t.Errorf("%v, %d founders: n%d has made %v pass %v", size, founders, id, node, other)
+						}
+					}
+				}
+				if len(now) < 4 && moved > 0 || len(now) == 4 && moved > 1 {
+					t.Errorf("%v, %d founders: n%d has moved %d nodes: %v, %v", size, founders, id, moved, was, now)
 				}
 			}
 			before = after

@@ -185,7 +185,7 @@ func TestAnOwnLoopShowsItsFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	for stages, patterns := range map[string][]string{
-		"stage 3 3": {"── mine.go", `✓ n.Send\(rd.Messages\[:1`, `▶ n.Send\(rd.Messages\[1:`, "▷ network", "HardState .*✗ WAL incomplete", "Entries .*▶ WAL ✓ on disk"},
+		"stage 3 3": {"── mine.go", `✓ n.Send\(rd.Messages\[:1`, `▶ n.Send\(rd.Messages\[1:`, "·▶ network", "HardState .*✗ WAL incomplete", "Entries .*▶ WAL ✓ on disk"},
 		"stage 3 4": {`✓ n.Send\(rd.Messages\[1:`, `▶ n.Advance`, "▶ network"},
 	} {
 		f := ledByN3(t, "put x 1", "ready 3", "settle 1", "deliver 1->3", "put y 2", "loop 3 mine.go", stages)
@@ -219,7 +219,7 @@ func TestATallStatusHidesNoPartThatIsSet(t *testing.T) {
 }
 
 func TestAWaitingReadyShowsItsParts(t *testing.T) {
-	column(t, smallest(ledByN3(t, "put x 1")), ` Entries +2/5 x=1 ·+▷ WAL`)
+	column(t, smallest(ledByN3(t, "put x 1")), ` Entries +2/5 x=1 ·+▶ WAL`)
 	column(t, smallest(ledByN3(t, "put x 1", "stage 3")), ` Snapshot +–`)
 }
 

@@ -120,7 +120,7 @@ func TestTheLeaderIsFilledAndTheSelectedNodeIsNot(t *testing.T) {
 	filled, _, _ := strings.Cut(styled(paint.Filled(paint.Leader), palette), "x")
 	f := ledByN3(t)
 	frametest.Select(f, view.NodeID(1))
-	for isRing, title := range map[bool]string{false: " n3 ★ leader", true: "  ★ leader"} {
+	for isRing, title := range map[bool]string{false: " n3 ★ leader", true: " ★ leader"} {
 		f.Ring = isRing
 		screen := Draw(f, 80, 24).Render(palette)
 		if strings.Count(screen, filled) != 1 || !strings.Contains(screen, filled+title) {

@@ -26,12 +26,12 @@ func (e *example) isAboutNumbers() bool { return e.speed == byTicks }
 func (v *viewer) level() ringlayout.Level {
 	switch {
 	case !v.showsRing():
-		return ringlayout.LessonLevel
+		return ringlayout.NoRing
 	case v.hasLesson():
 		if detail := v.mode.Lesson().Detail(); detail.HasNumbers() || v.lessonHasNumbers && detail.HasReady() {
 			return ringlayout.WithNumbers
 		}
-		return ringlayout.LessonLevel
+		return ringlayout.WithoutNumbers
 	case v.hidesNumbers:
 		return ringlayout.WithoutNumbers
 	}

@@ -42,14 +42,17 @@ func TestWithWhichLevelTheRingBegins(t *testing.T) {
 	}
 }
 
-// placesOfViewOne returns where the nodes, the logs, the caption and the Ready stand.
+// placesOfViewOne returns where the picture, the caption and the Ready stand. A small screen has no air, so its logs stay too.
 func placesOfViewOne(s *screen) string {
 	l := s.M.Layout()
 	plan, _ := ringlayout.Fit(l.Ring)
-	return fmt.Sprint(plan.Boxes, plan.Logs, l.Status, l.Panes[frame.FieldsPane], l.Panes[frame.EventsPane])
+	if l.Screen.W > frame.FullWidth || l.Screen.H > frame.FullHeight {
+		plan.Logs = grid.Rect{}
+	}
+	return fmt.Sprint(l.Panes[frame.NodesPane], plan.Logs, l.Status, l.Panes[frame.FieldsPane], l.Panes[frame.EventsPane])
 }
 
-func TestTheSwitchMovesNothing(t *testing.T) {
+func TestTheSwitchMovesNoPane(t *testing.T) {
 	for _, nodes := range []int{3, 5, 9} {
 		s := ledByN1(t, fmt.Sprint("nodes=", nodes))
 		s.Press("1")
@@ -93,9 +96,9 @@ func TestWithTwoLeadersTheProgressIsThatOfTheSelectedOne(t *testing.T) {
 	s := ledByN1(t, "nodes=3")
 	s.Do("isolate 1", "campaign 2", "settle")
 	s.Press("#")
-	for _, name := range []string{"n1", "n2"} {
-		s.Click(name + " term")
-		s.Shows(name + "'s progress")
+	for _, title := range []string{"n1 stale", "n2 ─"} {
+		s.Click(title)
+		s.Shows(title[:len("n1")] + "'s progress")
 	}
 }
 

@@ -170,7 +170,7 @@ func marksTheNextLine(s *screen) {
 	s.Do("put x 1")
 	s.showsCode("./node · seed 1", "no violation", "▶ case rd :=")
 	s.Press(")", "s", "s")
-	s.showsCode("✓ saveWAL(rd) WAL + fsync", "▶ applySnapshot(rd.Snapshot)", "entry 2/5 (x=1)", "n1 saved 1 entry", "▶ WAL", "▷ network")
+	s.showsCode("✓ saveWAL(rd) WAL + fsync", "▶ applySnapshot(rd.Snapshot)", "entry 2/5 (x=1)", "n1 saved 1 entry", "▶ WAL", "·▶ network")
 	s.Do("stage 1 6")
 	s.Resize(80, 24)
 	s.showsCode("▶ node.Advance()", "▶ network")

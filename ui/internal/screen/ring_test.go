@@ -64,10 +64,10 @@ func TestNodesAndMessagesOfTheRingCanBeChosen(t *testing.T) {
 	s := ledByN1(t, "nodes=3")
 	s.Do("put x 1", "ready 1")
 	s.Press("1")
-	s.Click("n3 term")
-	s.Shows("┏ n3")
-	s.Click("↙ MsgApp x=1")
-	s.Shows("▸↙ MsgApp x=1", "▸n1 → n3")
+	s.Click("─ n3 ─")
+	s.Shows("━ n3 ━")
+	s.Click("MsgApp x=1")
+	s.Shows("▸MsgApp x=1", "▸n1 → n3")
 	s.Press("x")
 	s.Shows("x=1 dropped")
 	if left := s.M.view().Messages; len(left) != 1 || left[0].To != 2 {
@@ -111,8 +111,8 @@ func TestTheRingOfARecordingHasOnlyWhatTheFilesSay(t *testing.T) {
 	s.Shows("alpha", "beta", "events")
 	s.Lacks("election", "heartbeat", "Ready #")
 	s.Press("end")
-	s.Shows(" 5497… ?", "vote commit")
-	s.Lacks("progress match", "applied")
+	s.Shows(" 5497… ?", "vote commit", "applied  gamma: 28  ")
+	s.Lacks("progress match")
 	if !s.hasRing() {
 		t.Errorf("the screen has no ring:\n%s", s.M.View())
 	}

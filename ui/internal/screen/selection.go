@@ -16,7 +16,7 @@ type selection struct {
 	page frame.Page
 	// ring is set if the cluster view has the ring, and not the row.
 	ring bool
-	// hidesNumbers is the level of the ring. A lesson has its own picture, unless the reader sets lessonHasNumbers.
+	// hidesNumbers is the level of the ring. A step of a lesson chooses its level, unless the reader sets lessonHasNumbers.
 	hidesNumbers, lessonHasNumbers bool
 	// zoom is set while the pane in focus fills the view.
 	zoom bool

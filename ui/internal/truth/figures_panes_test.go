@@ -147,7 +147,12 @@ func readyFigures() []figure {
 			return either(slices.ContainsFunc(s.entries(), isConfChange), either(hasPut, "kv,", "ApplyConfChange"), "kv")
 		}),
 		field(`^Messages (Msg\w+) → (n\d) [^;+]*$`, func(s *sighting) any { return spaced(s.firstMessage().Type, s.firstMessage().To) }),
-		field(`^(?:Messages|Responses) .*([▶▷]) network`, func(s *sighting) any { return either(s.ready().stepOf(stageOfPart[s.item.Name]) != nil, "▶", "▷") }),
+		field(`^(?:Messages|Responses) .*[·●]▶ (network)`, func(s *sighting) any {
+			return either(s.ready().stepOf(stageOfPart[s.item.Name]) == nil, "network", "sent")
+		}),
+		field(`^(?:Messages|Responses) .*[─━]▶ (network)`, func(s *sighting) any {
+			return either(s.ready().stepOf(stageOfPart[s.item.Name]) != nil, "network", "not sent")
+		}),
 		{frame.FieldsPane, frame.Message, `^· #(\d+) (Msg\w+) → (n\d) `, func(s *sighting) any {
 			return spaced(s.item.Number, s.message().Type, s.message().To)
 		}},

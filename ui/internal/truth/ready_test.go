@@ -459,7 +459,7 @@ func readyOutcomeChecks() checks {
 			return part == "Snapshot" && !s.survives(part, false) && s.lastReady().stepOf(view.SaveSnapshot) != nil
 		})),
 		"still on disk": fact(forParts(func(s *statement, part string) bool { return !s.subject().Up && s.survives(part, false) })),
-		"lost": fact(forParts(func(s *statement, part string) bool {
+		"this write is lost": fact(forParts(func(s *statement, part string) bool {
 			return !s.subject().Up && (part == "CommittedEntries" || !s.survives(part, false))
 		})),
 		"sent": fact(forParts(func(s *statement, part string) bool {

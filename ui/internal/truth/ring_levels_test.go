@@ -12,32 +12,27 @@ import (
 
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/internal/pane/ticksummary"
 )
 
-// This file reads what only the two levels of the ring have: the numbers, the rising timers, "not saved" and the plain words.
+// This file reads the numbers, the rising timers, "not saved" and the plain words.
 
 var (
-	ringNumberTitle = regexp.MustCompile(`(?:n\d+'s )?progress|(?:n\d+: )?match|next|timer|term|vote|commit|applied|kv`)
-	ringOwner       = regexp.MustCompile(`(n\d+)(?:'s progress|: match)`)
+	ringNumberTitle = regexp.MustCompile(`(?:n\d+'s )?progress|(?:n\d+: )?match|next|inflight|timer|term|vote|commit|applied|kv`)
+	ringOwner       = regexp.MustCompile(`(n\d+)(?:'s progress|: (?:match|next|state|inflight))`)
 	ringLastWords   = regexp.MustCompile(`(?:\S+ of )?\S*$`)
 )
 
 // ringNoTitle matches the rest of a row of titles: the heading, the sign for more nodes, lines, and the indexes of the logs.
 var ringNoTitle = regexp.MustCompile(`^(?:logs|[\d…↓─-]+)$`)
 
-// titleFaults names each column that neither hasTrueNumbers nor hasTrueColumns reads. Its numbers could be wrong.
+// titleFaults names each column that hasTrueNumbers does not read. Its numbers could be wrong.
 func (p ringPicture) titleFaults() (all []string) {
-	isRead := ringNumberTitle
-	if p.f.Level == ringlayout.LessonLevel {
-		isRead = ringColumn
-	}
 	for _, table := range []grid.Rect{p.plan.Logs, p.plan.Numbers} {
 		if table.Empty() {
 			continue
 		}
-		for _, title := range findUnreadTitles(p.row(table, 0), isRead) {
+		for _, title := range findUnreadTitles(p.row(table, 0), ringNumberTitle) {
 			all = append(all, fmt.Sprintf("no judge reads the column %q", title))
 		}
 	}
@@ -51,7 +46,7 @@ func findUnreadTitles(row string, isRead *regexp.Regexp) []string {
 func TestAColumnOfTheRingThatNoJudgeReadsIsFound(t *testing.T) {
 	for row, want := range map[string]string{
 		" logs  1-7   8   kv    vote commit applied  n2's progress match  next": "",
-		"───  vote commit  n2: match  next inflights ────":                      "inflights",
+		"───  vote commit  n2: match  next active ────":                         "active",
 		" … ↓  1-7   8   kv  last  commit":                                      "last",
 		" logs  8   commits":                                                    "s",
 	} {
@@ -63,10 +58,7 @@ func TestAColumnOfTheRingThatNoJudgeReadsIsFound(t *testing.T) {
 
 // hasTrueNumbers checks the columns beside and below the logs.
 func (p ringPicture) hasTrueNumbers(n *view.Node) bool {
-	if p.f.Level == ringlayout.LessonLevel {
-		return true
-	}
-	return every([]grid.Rect{p.plan.Logs, p.plan.Numbers}, func(table grid.Rect) bool {
+	return p.hasTrueLines(n) && every([]grid.Rect{p.plan.Logs, p.plan.Numbers}, func(table grid.Rect) bool {
 		for y := 1; y < table.H; y++ {
 			if row := p.row(table, y); strings.HasPrefix(row, fmt.Sprint(" ", n.ID, " ")) {
 				return p.hasTrueCells(n, []rune(p.row(table, 0)), []rune(row))
@@ -74,6 +66,26 @@ func (p ringPicture) hasTrueNumbers(n *view.Node) bool {
 		}
 		return true
 	})
+}
+
+var ringLine = regexp.MustCompile(`^ (?:n\d+: )?(\w+)(  n\d.*: .*)`)
+
+// hasTrueLines checks the lines of the values that have no column. A title without a judge has no true value.
+func (p ringPicture) hasTrueLines(n *view.Node) bool {
+	side := p.plan.List
+	for y := p.plan.Logs.Bottom(); y < side.Bottom(); y++ {
+		line := ringLine.FindStringSubmatch(p.row(side, y-side.Y))
+		if line == nil || slices.Contains([]string{"kv", "pinned", "leaving", "removed"}, line[1]) { // the stores and the tags have other judges
+			continue
+		}
+		name := strings.Replace(line[1], "state", "progress", 1)
+		for _, group := range ringStore.FindAllStringSubmatch(line[2], -1) {
+			if slices.Contains(parseRingNodes(group[1]), n.ID) && !p.isTrueNumber(n, name, group[2]) {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 // hasTrueCells reads a number up to the end of its title, and a text from the beginning of its title.
@@ -103,14 +115,14 @@ func (p ringPicture) isTrueNumber(n *view.Node, name, cell string) bool {
 		return hasPairs(n, cell)
 	case "timer":
 		return p.isTrueCount(n, cell)
-	case "progress", "match", "next":
+	case "progress", "match", "next", "inflight":
 		named := ringOwner.FindStringSubmatch(p.panePicture.String())
 		if named == nil {
 			return cell == ""
 		}
 		owner = p.v.Node(parseRingNodes(named[1])[0])
 	}
-	old, now, hasChanged := strings.Cut(cell, "→")
+	old, now, hasChanged := strings.Cut(strings.Replace(cell, "none", "–", 1), "→")
 	if !hasChanged {
 		now = cell
 	}
@@ -133,14 +145,14 @@ func spellNumber(n *view.Node, member view.NodeID, name string) string {
 	switch {
 	case name == "vote" && n.Vote == 0, name == "applied" && n.Down():
 		return "–"
-	case name != "progress" && name != "match" && name != "next":
+	case name != "progress" && name != "match" && name != "next" && name != "inflight":
 		return fmt.Sprint(map[string]any{"term": n.Term, "vote": n.Vote, "commit": n.Commit, "applied": n.Applied}[name])
 	case i < 0, member == n.ID && name != "match":
 		return ""
 	case name == "progress" && n.Progress[i].Paused:
 		return n.Progress[i].State.String() + " paused"
 	}
-	return fmt.Sprint(map[string]any{"progress": n.Progress[i].State, "match": n.Progress[i].Match, "next": n.Progress[i].Next}[name])
+	return fmt.Sprint(map[string]any{"progress": n.Progress[i].State, "match": n.Progress[i].Match, "next": n.Progress[i].Next, "inflight": n.Progress[i].Inflight}[name])
 }
 
 // hadValue reports whether a cell had a text before the shown tick or step, or at some step since the node's last Ready but one.
@@ -168,17 +180,17 @@ func (p ringPicture) hadValue(id, member view.NodeID, name, text string) bool {
 // eighths has the cells of a bar, by their filling.
 var eighths = []rune("▁▏▎▍▌▋▊▉█")
 
-// hasTrueLevelTimer checks the count in the foot of a box, or that its bar is filled as far as its time has passed.
-func (p ringPicture) hasTrueLevelTimer(n *view.Node, foot string) bool {
+// hasTrueLevelTimer checks the count in a box, or that its bar is filled as far as its time has passed.
+func (p ringPicture) hasTrueLevelTimer(n *view.Node, text string) bool {
 	full, all := 0, 0
-	for _, r := range foot {
+	for _, r := range text {
 		if i := slices.Index(eighths, r); i >= 0 {
 			full, all = full+i, all+len(eighths)-1
 		}
 	}
 	switch {
-	case ringTimer.MatchString(foot):
-		return n.Up && p.isTrueCount(n, foot)
+	case ringTimer.MatchString(text):
+		return n.Up && p.isTrueCount(n, text) && hasTrueTimerWord(n, text)
 	case all == 0:
 		return !isFollowerWithTimer(n)
 	}
@@ -227,9 +239,6 @@ var ringGaugeOfContent = regexp.MustCompile(`(n\d+): ([^:■□\n]{1,12}?) ((?:o
 // withIndexesOfGauges replaces the content in the title of a leader's gauge by the index of the entry that has it. That is the
 // one at the commit index if all its squares are filled.
 func (p ringPicture) withIndexesOfGauges(text string) string {
-	if p.f.Level == ringlayout.LessonLevel {
-		return text
-	}
 	for _, at := range slices.Backward(ringGaugeOfContent.FindAllStringSubmatchIndex(text, -1)) {
 		n, content := p.v.Node(parseRingNodes(text[at[2]:at[3]])[0]), text[at[4]:at[5]]
 		if strings.HasSuffix(content, "votes") || strings.HasPrefix(content, "entry ") {
@@ -259,7 +268,8 @@ func (p ringPicture) countFaults(title []string, unlisted int) []string {
 	}
 	isTrue := title[1] == fmt.Sprint(len(p.v.Messages))
 	switch isOfTick := p.f.Tick != nil && p.f.Tick.Phase == ticksummary.Ended; {
-	case p.plan.List.H == 1:
+	case ended == 0 && more > unlisted: // the title has no room for the counts of the messages that have ended
+		isTrue = isTrue && !strings.Contains(title[0], strings.Repeat("─", len(", 10 arrived, 10 lost"))) && more-unlisted <= p.countEndedSince(0)
 	case ended == 0:
 		isTrue = isTrue && more == unlisted
 	case isOfTick:
@@ -297,12 +307,12 @@ func (p ringPicture) countEndedSince(first int) (count int) {
 var simpleWords = map[string][]raftpb.MessageType{
 	"vote for me?": {raftpb.MsgVote}, "would you vote for me?": {raftpb.MsgPreVote}, "vote?": {raftpb.MsgVote, raftpb.MsgPreVote},
 	"✓ yes": {raftpb.MsgVoteResp, raftpb.MsgPreVoteResp}, "✗ no": {raftpb.MsgVoteResp, raftpb.MsgPreVoteResp},
-	"I lead": {raftpb.MsgHeartbeat, raftpb.MsgApp}, "✓ ok": {raftpb.MsgHeartbeatResp, raftpb.MsgAppResp},
+	"I lead": {raftpb.MsgHeartbeat}, "update": {raftpb.MsgApp}, "✓ ok": {raftpb.MsgHeartbeatResp, raftpb.MsgAppResp},
 	"✗ something is missing": {raftpb.MsgAppResp}, "✗ missing": {raftpb.MsgAppResp},
 	"take my snapshot": {raftpb.MsgSnap}, "snapshot": {raftpb.MsgSnap},
 }
 
-func meansInSimpleWords(m *view.Message, text string) bool {
+func (p ringPicture) meansInSimpleWords(m *view.Message, text string) bool {
 	content, isSave := strings.CutPrefix(text, "save")
 	content = strings.TrimSpace(content)
 	switch {
@@ -312,6 +322,10 @@ func meansInSimpleWords(m *view.Message, text string) bool {
 	case text == fmt.Sprint(len(m.Entries), " entries"): // a short lane has no room for the verb
 		return m.Type == raftpb.MsgApp
 	case strings.HasSuffix(text, "final"):
+		e := p.v.Node(m.From).Log.Entry(m.Commit)
+		subject := strings.TrimSuffix(strings.TrimSuffix(text, " final"), " is")
+		return m.Type == raftpb.MsgApp && len(m.Entries) == 0 && e != nil && namesEntry(subject, e)
+	case strings.TrimPrefix(text, "do you have ") == fmt.Sprint(m.LogTerm, "/", m.Index, "?"):
 		return m.Type == raftpb.MsgApp && len(m.Entries) == 0
 	case m.Type == raftpb.MsgProp:
 		return strings.HasPrefix(text, "please write") || describes(strings.Fields(text)[0], &m.Entries[0])
@@ -330,5 +344,5 @@ func (p ringPicture) mayOmitClients() bool {
 			}
 		}
 	}
-	return isFull && p.f.Level != ringlayout.LessonLevel
+	return isFull
 }

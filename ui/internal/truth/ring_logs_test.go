@@ -12,7 +12,6 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/view"
-	"raftviz/ui/internal/pane/ringlayout"
 )
 
 // This file reads the logs beside the ring, and the columns beside them.
@@ -145,7 +144,7 @@ func (p ringPicture) hasTrueCommitLine(n *view.Node) bool {
 	line := ringCommitted.FindStringSubmatch(p.panePicture.String())
 	if line == nil {
 		hasUnsavedCommit := slices.ContainsFunc(p.v.Nodes, func(n *view.Node) bool { return n.Saved() < n.Commit })
-		isInFills := p.f.Level != ringlayout.LessonLevel && !slices.ContainsFunc(p.v.Nodes, func(o *view.Node) bool { return !n.Removed && o.Commit > n.Commit })
+		isInFills := !slices.ContainsFunc(p.v.Nodes, func(o *view.Node) bool { return !n.Removed && o.Commit > n.Commit })
 		return isInFills || p.plan.Commit.Empty() || n.Commit == 0 || n.Removed || hasUnsavedCommit
 	}
 	index := parseIndex(line[1])
@@ -183,31 +182,4 @@ func (p ringPicture) excludesFrom(n *view.Node, e *raftpb.Entry) bool {
 	return false
 }
 
-var (
-	ringColumn = regexp.MustCompile(`(timer|(?:n(\d+):)?match,next|term|vote|commit|applied|kv) +`)
-	ringPair   = regexp.MustCompile(`(\w+)=(\w+) `)
-)
-
-func (p ringPicture) hasTrueColumns(n *view.Node) bool {
-	titles, row := p.logRows(n.ID)
-	if p.f.Level != ringlayout.LessonLevel { // see hasTrueNumbers
-		return row != nil
-	}
-	return row != nil && every(findInRow(ringColumn, titles), func(title rowMatch) bool {
-		cell, name := strings.Join(strings.Fields(string(row[title.x:title.x+title.width])), " "), title.groups[1]
-		switch {
-		case cell == "":
-			return n.Removed || name == "timer" || strings.HasSuffix(name, "next")
-		case cell == "–":
-			return map[string]bool{"vote": n.Vote == 0, "applied": !n.Up, "kv": n.KV.Len() == 0}[name]
-		case name == "timer":
-			return p.isTrueCount(n, cell)
-		case name == "kv":
-			return every(ringPair.FindAllStringSubmatch(cell+" ", -1), func(pair []string) bool { value, _ := n.KV.Get(pair[1]); return value == pair[2] })
-		case title.groups[2] != "":
-			progress := progressOf(p.v.Node(view.NodeID(parseIndex(title.groups[2]))), n.ID)
-			return cell == fmt.Sprint(progress.Match, progress.Next)
-		}
-		return cell == fmt.Sprint(map[string]any{"term": n.Term, "vote": n.Vote, "commit": n.Commit, "applied": n.Applied}[name])
-	})
-}
+var ringPair = regexp.MustCompile(`(\w+)=(\w+)[ …]`)

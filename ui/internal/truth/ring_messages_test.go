@@ -104,7 +104,7 @@ func phrasesOf(m *view.Message) []string {
 	case strings.HasSuffix(name, "VoteResp"):
 		return append(all, "✓", "granted")
 	case strings.HasSuffix(name, "Resp"):
-		return append(all, "✓", "●", fmt.Sprint("up to ", m.Index))
+		return append(all, fmt.Sprint("✓ ", m.Index), "✓", "●", fmt.Sprint("up to ", m.Index))
 	case len(m.Entries) == 0:
 		return append(all, "●", "no entries", "after "+before)
 	}
@@ -113,7 +113,6 @@ func phrasesOf(m *view.Message) []string {
 
 // directions has the columns and rows to which each sign points.
 var directions = map[rune][2]int{
-	'→': {1, 0}, '↘': {1, 1}, '↓': {0, 1}, '↙': {-1, 1}, '←': {-1, 0}, '↖': {-1, -1}, '↑': {0, -1}, '↗': {1, -1},
 	'▶': {1, 0}, '▼': {0, 1}, '◀': {-1, 0}, '▲': {0, -1},
 }
 
@@ -135,6 +134,8 @@ func (p ringPicture) laneFaults() (all []string) {
 			continue
 		case slices.ContainsFunc(taken, func(r grid.Rect) bool { return !r.Intersect(place).Empty() }):
 			all = append(all, fmt.Sprintf("#%d covers something", m.ID))
+		case !p.plan.HasRays() && !isCut(p.v, m.From, m.To) && !p.hasHeadAt(m.To):
+			all = append(all, fmt.Sprintf("no head points at the receiver of #%d", m.ID))
 		case !p.isTrueWord(m.Message, place):
 			all = append(all, fmt.Sprintf("#%d %v is drawn as %q", m.ID, m.Message, p.row(place, 0)))
 		}
@@ -146,6 +147,57 @@ func (p ringPicture) laneFaults() (all []string) {
 		}
 	}
 	return all
+}
+
+// hasHeadAt reports whether a filled head touches the box of a node, and points at it. A cross can have its cell.
+func (p ringPicture) hasHeadAt(id view.NodeID) bool {
+	box := p.boxOf(id)
+	around := grid.Rect{X: box.X - 1, Y: box.Y - 1, W: box.W + 2, H: box.H + 2}.Intersect(p.plan.Area)
+	for y := around.Y; y < around.Bottom(); y++ {
+		for x := around.X; x < around.Right(); x++ {
+			if d, isHead := directions[p.rows[y][x]]; isHead && box.Contains(x+d[0], y+d[1]) || p.rows[y][x] == '╳' {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// wallFaults checks that a wall between corners has no gap: it stands between two nodes just if no message can pass, also
+// by way of other nodes.
+func (p ringPicture) wallFaults() (all []string) {
+	if p.plan.HasRays() || !strings.ContainsAny(p.panePicture.String(), "═║") {
+		return nil
+	}
+	isMember := func(n *view.Node) bool { return n.Up || !n.Removed }
+	for _, n := range p.v.Nodes {
+		reached, isAlone := map[[2]int]bool{}, true
+		p.flood(reached, p.boxOf(n.ID).X, p.boxOf(n.ID).Y)
+		isBeyond := func(other *view.Node) bool { return !reached[[2]int{p.boxOf(other.ID).X, p.boxOf(other.ID).Y}] }
+		for _, other := range p.v.Nodes {
+			isLinked := other != n && isMember(n) && isMember(other) && !(isCut(p.v, n.ID, other.ID) && isCut(p.v, other.ID, n.ID))
+			if isLinked && isBeyond(other) {
+				all = append(all, fmt.Sprintf("the wall stands between %v and %v", n.ID, other.ID))
+			}
+			isAlone = isAlone && !isLinked
+		}
+		leaks := func(other *view.Node) bool { return other != n && isMember(other) && !isBeyond(other) }
+		if !slices.ContainsFunc(p.v.Nodes, isBeyond) || isAlone && isMember(n) && slices.ContainsFunc(p.v.Nodes, leaks) {
+			all = append(all, fmt.Sprintf("the wall around %v has a gap", n.ID))
+		}
+	}
+	return all
+}
+
+// flood notes the cells of the ring that no wall separates from a cell. A cross or a head can stand on a wall.
+func (p ringPicture) flood(reached map[[2]int]bool, x, y int) {
+	if !p.plan.Area.Contains(x, y) || reached[[2]int{x, y}] || strings.ContainsRune("═║╔╗╚╝╠╣╦╩╬╳▶◀▲▼▷◁△▽", p.rows[y][x]) {
+		return
+	}
+	reached[[2]int{x, y}] = true
+	for _, d := range directions {
+		p.flood(reached, x+d[0], y+d[1])
+	}
 }
 
 // isTrueWord checks the text of a message, and that its arrow does not point away from its receiver.
@@ -163,7 +215,7 @@ func (p ringPicture) isTrueWord(m *view.Message, place grid.Rect) bool {
 	if strings.HasPrefix(text, "(") {
 		text = strings.Trim(text, "() ")
 	}
-	if isSimple := p.f.Level == ringlayout.WithoutNumbers; isSimple && meansInSimpleWords(m, strings.TrimSpace(text)) {
+	if isSimple := p.f.Level == ringlayout.WithoutNumbers; isSimple && p.meansInSimpleWords(m, strings.TrimSpace(text)) {
 		return hasShape
 	}
 	return hasShape && p.carries(m, strings.TrimSpace(text))

@@ -2,7 +2,6 @@ package truth
 
 import (
 	"fmt"
-	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -29,13 +28,14 @@ func readRing(m *moment, p *panePicture) ringPicture {
 	spec.W, spec.H = len(p.rows[0]), len(p.rows)
 	plan, _ := ringlayout.Fit(spec)
 	picture := ringPicture{m, p, plan}
-	if !plan.Quorum.Empty() && ringCount.MatchString(picture.row(plan.Quorum, 0)) { // a full list takes the row of the quorum
-		picture.plan.List.Y--
-		picture.plan.List.H++
-	}
-	if plan.List.H > 0 && strings.Contains(picture.row(plan.List, 0), "  new voters ") { // the second row of a joint quorum
-		picture.plan.List.Y++
-		picture.plan.List.H--
+	list := &picture.plan.List // lines of values and a joint quorum move it down, and a full list takes the row of the quorum
+	above := plan.Commit.H + plan.Quorum.H
+	list.Y, list.H = list.Y-above, list.H+above
+	for y := range list.H {
+		if ringCount.MatchString(picture.row(*list, y)) {
+			list.Y, list.H = list.Y+y, list.H-y
+			break
+		}
 	}
 	return picture
 }
@@ -49,7 +49,7 @@ func (p ringPicture) faults() (all []string) {
 		}
 		for subject, holds := range map[string]bool{
 			"frame": p.hasWholeFrame(n, box), "role": p.hasTrueRole(n, box), "timer": p.hasTrueTimer(n, box), "tags": p.hasTrueTags(n),
-			"entries": p.hasTrueEntries(n), "columns": p.hasTrueColumns(n), "voters": p.hasTrueVoters(n), "quorum": p.hasTrueQuorum(n),
+			"entries": p.hasTrueEntries(n), "voters": p.hasTrueVoters(n), "quorum": p.hasTrueQuorum(n),
 			"commit line": p.hasTrueCommitLine(n), "numbers": p.hasTrueNumbers(n), "unsaved entries": p.hasTrueUnsaved(n),
 			"line of stores": p.hasTrueStoreLine(n),
 		} {
@@ -58,7 +58,7 @@ func (p ringPicture) faults() (all []string) {
 			}
 		}
 	}
-	return slices.Concat(all, p.titleFaults(), p.listFaults(), p.laneFaults(), p.clientFaults())
+	return slices.Concat(all, p.titleFaults(), p.listFaults(), p.laneFaults(), p.wallFaults(), p.clientFaults())
 }
 
 func (p ringPicture) boxOf(id view.NodeID) grid.Rect {
@@ -89,16 +89,22 @@ func (p ringPicture) hasWholeFrame(n *view.Node, box grid.Rect) bool {
 	return true
 }
 
+var ringName = regexp.MustCompile(`n\d+( stale)?`)
+
 var ringTerm = regexp.MustCompile(`\b(?:t|term )(?:\d+→)?(\d+)`)
 
 func (p ringPicture) hasTrueRole(n *view.Node, box grid.Rect) bool {
 	text := p.words(box)
+	if box.H > ringlayout.LowBox { // a tag can follow the name, or stand below the role
+		text = ringName.FindString(p.row(box, 0)) + " " + p.row(box, 1) + " " + p.row(box, box.H-1)
+	}
+	isSuperseded := slices.ContainsFunc(p.v.Nodes, func(other *view.Node) bool { return leads(other) && other.Term > n.Term })
 	hasTerm := box.H == 1 || ringTerm.MatchString(text) && labelShows(text, ringTerm, n.Term)
 	isLearner := p.anyConfig(func(c *view.Config) bool { return slices.Contains(c.Learners, n.ID) })
 	for signs, holds := range map[string]bool{
 		"★ leader": leads(n), "◆": n.Role == view.Candidate, "◇ pre-cand": n.Role == view.PreCandidate, "follower": n.Up && n.Role == view.Follower,
 		"cand": n.Role == view.Candidate || n.Role == view.PreCandidate, "✗ ▼ ◐ crashed stopped starting": !n.Up, "– removed": n.Removed,
-		"◌ joining": n.Up && n.Log.Last() == 0, "○ learner": n.Up && isLearner,
+		"stale": leads(n) && isSuperseded, "◌ joining": n.Up && n.Log.Last() == 0, "○ learner": n.Up && isLearner,
 	} {
 		if !holds && slices.ContainsFunc(strings.Fields(signs), func(sign string) bool { return strings.Contains(text, sign) }) {
 			return false
@@ -114,21 +120,31 @@ func (p ringPicture) anyConfig(holds func(*view.Config) bool) bool {
 	return slices.ContainsFunc(p.v.Nodes, func(n *view.Node) bool { return n.Up && holds(n.Config) })
 }
 
-var ringTimer = regexp.MustCompile(`(\d+) of (\d+)`)
+var ringTimer = regexp.MustCompile(`(\d+) +of (?:(\d+)→)?(\d+)`)
 
 // hasTrueTimer checks that each follower that can campaign has a bar, which is filled as far as its time has passed.
 func (p ringPicture) hasTrueTimer(n *view.Node, box grid.Rect) bool {
-	foot := p.row(box, box.H-1)
-	if p.f.Level != ringlayout.LessonLevel {
-		return p.hasTrueLevelTimer(n, foot)
+	if box.H <= ringlayout.LowBox {
+		return p.hasTrueLevelTimer(n, p.row(box, box.H-1))
 	}
-	full, cells := strings.Count(foot, "▰"), strings.Count(foot, "▰")+strings.Count(foot, "▱")
-	if cells == 0 {
-		return !isFollowerWithTimer(n)
+	const belowRole = 2
+	return p.hasTrueLevelTimer(n, p.words(grid.Rect{X: box.X + 1, Y: box.Y + belowRole, W: box.W - 2, H: box.H - belowRole - 1}))
+}
+
+// hasTrueTimerWord checks that only the timer of an election or a transfer has the word "timer" or its sign.
+func hasTrueTimerWord(n *view.Node, text string) bool {
+	isOfLeader := strings.Contains(text, "beat") || strings.Contains(text, "check") || strings.Contains(text, "chk")
+	return isOfLeader == (leads(n) && n.Transferee == 0)
+}
+
+// hadTimeout reports whether a node had an election timeout at an earlier step.
+func (p ringPicture) hadTimeout(id view.NodeID, ticks uint64) bool {
+	for step := p.at - 1; step >= p.f.Oldest; step-- {
+		if n := p.f.Step(step).View.Node(id); n != nil && uint64(n.ElectionTimeout) == ticks {
+			return true
+		}
 	}
-	share := min(float64(n.ElectionElapsed)/float64(n.ElectionTimeout), 1)
-	isTrueBar := leads(n) || math.Abs(float64(full)-share*float64(cells)) < 1
-	return n.Up && isTrueBar && p.isTrueCount(n, foot)
+	return false
 }
 
 func isFollowerWithTimer(n *view.Node) bool {
@@ -141,8 +157,11 @@ func (p ringPicture) isTrueCount(n *view.Node, text string) bool {
 	if timer == nil || n.StalledTicks > 0 || n.FsyncLeft > 0 {
 		return true
 	}
+	if timer[2] != "" && !p.hadTimeout(n.ID, parseIndex(timer[2])) {
+		return false
+	}
 	left, ok := p.ticksUntilTimeout(n)
-	return !ok || max(int(parseIndex(timer[2]))-int(parseIndex(timer[1])), 1) == left
+	return !ok || max(int(parseIndex(timer[3]))-int(parseIndex(timer[1])), 1) == left
 }
 
 // ringNodes matches "n1 n2" and "n1 n3…n7".

@@ -15,6 +15,7 @@ import (
 	"raftviz/ui/internal/pane/ringview"
 	"raftviz/ui/internal/pane/ticksummary"
 	"raftviz/ui/scene"
+	"raftviz/walkthrough"
 )
 
 // This file judges the ring. It has few sentences, so the judge reads the whole picture: see ringPicture.faults.
@@ -26,7 +27,7 @@ func init() {
 // ringScreens are the five sizes of the law.
 var ringScreens = []struct{ w, h int }{{80, 24}, {100, 40}, {120, 35}, {160, 45}, {200, 60}}
 
-var ringLevels = []ringlayout.Level{ringlayout.WithNumbers, ringlayout.WithoutNumbers, ringlayout.LessonLevel}
+var ringLevels = []ringlayout.Level{ringlayout.WithNumbers, ringlayout.WithoutNumbers}
 
 // ringFrame returns a frame of the ring, about the node that has acted.
 func (m *moment) ringFrame(byTicks bool) *frame.Frame {
@@ -47,6 +48,9 @@ func speakRing(m *moment) {
 		f := m.ringFrame((m.at+i)%4 == 0)
 		f.Pinned, f.Level = m.at%5 == 0, ringLevels[(m.at/4+i)%len(ringLevels)]
 		room := scene.Layout(f, screen.w, screen.h).Panes[frame.NodesPane]
+		if isWidest := i == len(ringScreens)-1; isWidest && m.at%2 == 0 { // a lesson on the progress has a further column
+			f.LessonDetail = walkthrough.OwnLesson("en", "replication").Steps[1].Looks.Detail
+		}
 		m.drawPane(topic{asked: "ring"}, f, room.W, room.H, func(f *frame.Frame, c grid.Canvas) {
 			f.T("ring")
 			ringview.Draw(f, c, ringview.Spec(f))
@@ -67,13 +71,13 @@ func ringChecks() checks {
 	}
 	readInPicture := wording("term %d", "removed from the cluster", "removed", "cut off", "leaving", "no member", "pinned", ", ",
 		"logs", "conflict", "conflict from %d", "snapshot", "timer", "term", "vote", "commit", "applied",
-		"filled", "its node knows that it is committed", "known as committed", "its node knows of the commit", ": term %d, index %d", ": term/index", "not final", "final",
-		"The log is committed up to index %d.", "committed up to %d", "Committed up to %d. %s",
+		"filled", "known as committed", "its node knows of the commit", ": term %d, index %d", ": term/index", "not final", "final",
+		"committed up to %d", "Committed up to %d. %s",
 		"The log is committed up to index %d. %s", "%s do not know that yet.",
 		"%s does not know that yet.", "%s; not known to %s", "%s; not known to all",
 		"%d in flight", "%d more", "arrived", "%d arrived", "%d lost", "%s and %d more", "1 more client", "%d more clients", "in tick %d", "in 1 tick", "in %d ticks", "vote?", "yes", "no",
 		"client", "client waits", "client at %v", "waits for %s", "%d waiting", "no answer yet for %s", "has its answer: %s",
-		"%s paused", "numbers", "simpler", "beat", "%v's progress", "not saved", "%s not saved", "index %s not saved", "missing", "save", "update", "joint, new voters %s",
+		"%s paused", "numbers", "simpler", "beat", "%v of %d", "chk", "state", "stale", "none", "%s waits", "%v's progress", "not saved", "%s not saved", "index %s not saved", "missing", "save", "update", "joint, new voters %s",
 		"on %v: ", "voters %s", "learners %s", "old voters %s, new %s")
 	linkFaults := linkFaultChecks()
 	delete(linkFaults, "network") // only the view of the messages has these texts

@@ -114,6 +114,12 @@ func plainWordChecks() checks {
 			return s.hasMessage(func(m *view.Message) bool { return slices.ContainsFunc(m.Entries, s.namesWrite) }, kind)
 		})
 	}
+	isFinal := fact(func(s *statement) bool {
+		return s.hasMessage(func(m *view.Message) bool {
+			e := s.v.Node(m.From).Log.Entry(m.Commit)
+			return e != nil && (namesEntry(s.text(0), e) || s.namesWrite(*e)) && s.wasCommitted(e.Term, e.Index)
+		}, raftpb.MsgApp)
+	})
 	return checks{
 		"vote for me?": means(false, raftpb.MsgVote), "would you vote for me?": means(false, raftpb.MsgPreVote),
 		"I lead": means(false, raftpb.MsgHeartbeat, raftpb.MsgApp), "something is missing": means(true, raftpb.MsgAppResp),
@@ -126,11 +132,15 @@ func plainWordChecks() checks {
 				return isCounted || isNamed || slices.ContainsFunc(m.Entries, s.namesWrite)
 			}, raftpb.MsgApp)
 		}),
-		"%s is final": fact(func(s *statement) bool {
+		"%s is final": isFinal, "%s final": isFinal,
+		"do you have %s?": fact(func(s *statement) bool {
 			return s.hasMessage(func(m *view.Message) bool {
-				e := s.v.Node(m.From).Log.Entry(m.Commit)
-				return e != nil && s.namesWrite(*e) && s.wasCommitted(e.Term, e.Index)
+				return len(m.Entries) == 0 && s.text(0) == fmt.Sprint(m.LogTerm, "/", m.Index)
 			}, raftpb.MsgApp)
 		}),
 	}.and(wording("message\x04ok"))
+}
+
+func namesEntry(text string, e *raftpb.Entry) bool {
+	return text == fmt.Sprint(e.Term, "/", e.Index) || describes(text, e)
 }

@@ -3,6 +3,7 @@ package truth
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -58,7 +59,7 @@ func describes(text string, e *raftpb.Entry) bool {
 	case len(e.Data) == 0:
 		return text == "no-op"
 	case isCut:
-		return strings.HasPrefix(whole, "put "+begin)
+		return strings.HasPrefix(whole, "put "+begin) && len(whole) > len("put "+begin)+1 // a cut saves room
 	}
 	return whole == "put "+text
 }
@@ -238,7 +239,7 @@ func findMessagesFault(text string, direct, afterSave []*view.Message) string {
 // findBatchesFault checks the messages that a text names, and returns the others.
 func findBatchesFault(text string, direct, afterSave []*view.Message) (left []*view.Message, fault string) {
 	lists, leastShown := [2][]*view.Message{slices.Clone(direct), slices.Clone(afterSave)}, 0
-	for batch := range strings.SplitSeq(text, "; ") {
+	for _, batch := range sortBatches(strings.Split(text, "; "), slices.Concat(direct, afterSave)) {
 		if batch == "" {
 			continue
 		}
@@ -256,6 +257,19 @@ func findBatchesFault(text string, direct, afterSave []*view.Message) (left []*v
 	left = slices.Concat(lists[0], lists[1])
 	isMoreImportant := func(m *view.Message) bool { return weigh(m) < leastShown }
 	return left, faultUnless(!slices.ContainsFunc(left, isMoreImportant), "a message is left out while a less important one is shown")
+}
+
+// sortBatches puts the batches of the most important messages first, so that a broader one does not take their messages.
+func sortBatches(batches []string, messages []*view.Message) []string {
+	weight := func(batch string) int {
+		covered, fault := findCovered(strings.Trim(batch, "()"), messages)
+		if fault != "" {
+			return math.MaxInt
+		}
+		return weigh(covered[len(covered)-1])
+	}
+	slices.SortStableFunc(batches, func(a, b string) int { return cmp.Compare(weight(a), weight(b)) })
+	return batches
 }
 
 // findCovered returns the messages that a batch stands for, the most important first.

@@ -18,6 +18,10 @@ func (v *readyView) withCause(title []paint.Piece, room int) []paint.Piece {
 	if v.rd != nil && v.rd.IsStart() {
 		return title
 	}
+	hasCrashed := v.rd != nil && v.isUnfinished() && !v.node.Up
+	if hasCrashed && v.formatShortCause().Text != "" { // it would seem to be the cause of the crash, which the right end tells
+		title = v.formatName()
+	}
 	if withValues := v.addCauseWithValues(title, room); withValues != nil {
 		return withValues
 	}
@@ -33,7 +37,49 @@ func (v *readyView) withCause(title []paint.Piece, room int) []paint.Piece {
 			return append(title, paint.Label(text))
 		}
 	}
+	cause := v.formatShortCause()
+	for _, shorter := range [...][]paint.Piece{v.shortenTitle(title), v.formatName()} {
+		if cause.Text != "" && paint.Width(shorter)+grid.Width(cause.Text) <= room {
+			return append(slices.Clip(shorter), cause)
+		}
+		if v.rd == nil { // the title says why there is none
+			break
+		}
+	}
 	return title
+}
+
+// formatName returns the title without its remarks.
+func (v *readyView) formatName() []paint.Piece {
+	const nameAndNode = 2
+	return v.title(notate.Whole)[:nameAndNode:nameAndNode]
+}
+
+// formatShortCause returns the shortest form of the cause. Its text is "" if no call is known.
+func (v *readyView) formatShortCause() paint.Piece {
+	causes := v.Causes.At(max(v.ReadyAt(), v.Oldest))
+	call, _ := causes.LastCall(v.ReadyNode(), v.rd, frame.LookBack)
+	if m := call.Message; m != nil && m.From != v.ReadyNode() {
+		arrow := " ← … "
+		if call.IsOnly {
+			arrow = " ← "
+		}
+		return paint.Label(arrow + v.F("%v from %v", m.Type, m.From))
+	}
+	if forms := causes.BriefLine(v.ReadyNode(), v.rd, frame.LookBack); len(forms) > 0 {
+		return paint.Label(" · " + v.Say(forms[0]))
+	}
+	return paint.Piece{}
+}
+
+// formatShortTitle returns the least that the title of a Ready says.
+func (v *readyView) formatShortTitle() []paint.Piece {
+	type key struct {
+		step *view.Step
+		node view.NodeID
+		rd   *view.Ready
+	}
+	return memo.Get(v.Memo, key{v.Step(v.At), v.ReadyNode(), v.rd}, func() []paint.Piece { return append(v.formatName(), v.formatShortCause()) })
 }
 
 // causeMessage returns the message whose values the title has, nil for none. isOnly is set if no other call has added to the Ready.
@@ -132,11 +178,11 @@ func (v *readyView) shortenTitle(title []paint.Piece) []paint.Piece {
 // shortenProgress returns the right end of the title at the two levels, on a screen without the row of the stages. A Ready
 // that a crash has cut short has all its stages there. Beside a cause with values, only the next stage has room.
 func (v *readyView) shortenProgress(usual []paint.Piece, width int) []paint.Piece {
-	if v.Level == ringlayout.LessonLevel || v.ShowsStages || v.rd == nil || v.rd.Foreign || v.inLanes() {
+	if v.Level == ringlayout.NoRing || v.ShowsStages || v.rd == nil || v.rd.Foreign || v.inLanes() {
 		return usual
 	}
 	if v.stoppedAt() != view.NoStage {
-		return v.listStages(usual, width-len("-- Ready #100 of n1 -  --"))
+		return v.listStages(usual, paint.TitleRoom(width, usual)+paint.Width(usual)-paint.Width(v.formatShortTitle()))
 	}
 	if m, _ := v.causeMessage(); m != nil && v.InProgress() && v.current() != view.NoStage {
 		return []paint.Piece{paint.In(paint.Accent, looks[next].glyph+" "+v.current().String())}
@@ -159,6 +205,9 @@ func (v *readyView) listStages(fallback []paint.Piece, width int) []paint.Piece 
 		if pieces = pieces[:max(len(pieces)-1, 0)]; paint.Width(pieces) <= width {
 			return pieces
 		}
+	}
+	if first := []paint.Piece{paint.In(paint.Bad, looks[lost].glyph+" "+v.stoppedAt().String())}; paint.Width(first) <= width {
+		return first
 	}
 	return fallback
 }

@@ -45,7 +45,7 @@ func (v *readyView) remainsIn(part view.ReadyPart, r *view.Remains) bool {
 func (v *readyView) durability(part view.ReadyPart) (words say.Word, safe bool) {
 	switch l := v.level(part); {
 	case v.node.Down() && l == inProcess:
-		return say.Word("lost"), false
+		return say.Word("this write is lost"), false
 	case v.node.Down():
 		return say.Word("still on disk"), true
 	case l == onDisk:

@@ -21,7 +21,7 @@ func TestTheFieldsUseTheRoomOfTheScreen(t *testing.T) {
 	}{
 		"the reason for an fsync": {snapshot, 50, 60, `false +but the lab fsyncs after\s+a\s+snapshot`},
 		"the way of a snapshot":   {snapshot, 50, 60, `Snapshot .*▶ file\s+.*n7\b`},
-		"the way of entries":      {commits, 50, 60, `CommittedEntries 2/5.*▷ kv`},
+		"the way of entries":      {commits, 50, 60, `CommittedEntries 2/5.*·▶ kv`},
 		"the last row":            {commits, 120, 40, `ReadStates +–`},
 		"one row for each field":  {commits, 120, 40, `\n   HardState {8}term.*\n   Entries.*\n   Messages.*\n   CommittedEntries 2/5.*\n   Snapshot`},
 	} {

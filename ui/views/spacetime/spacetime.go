@@ -113,7 +113,7 @@ func split(c grid.Canvas, lanes int, selected frame.Item) (diagram, panel grid.C
 	return c.Sub(grid.Rect{W: w, H: h - panelRows}), c.Sub(grid.Rect{Y: h - panelRows, W: w, H: panelRows})
 }
 
-// names writes above each lane the name of its node, and the node's term before the first row.
+// names writes above each lane the name of its node, and the node's term before the first row. It adds a later one: "term 1→2".
 func (p *picture) names(c grid.Canvas) {
 	for i, id := range p.lanes {
 		x, style := p.x[i]-1, paint.Strong
@@ -124,7 +124,11 @@ func (p *picture) names(c grid.Canvas) {
 		x = c.Within(x, 0, p.gap, style, p.f.Node(id))
 		if n := p.nodeBefore(id); n != nil {
 			room := min(p.x[i]-2+p.gap, c.W()) - x - 1
-			c.Text(x+1, 0, paint.TermFilled(n.Term), grid.Fit(room, p.f.T("term")+" "+number(n.Term), "t"+number(n.Term), ""))
+			term := number(n.Term)
+			if now := p.f.View().Node(id); now != nil && now.Term > n.Term {
+				term += "→" + number(now.Term)
+			}
+			c.Text(x+1, 0, paint.TermFilled(n.Term), grid.Fit(room, p.f.T("term")+" "+term, "t"+term, "t"+number(n.Term), ""))
 		}
 	}
 }

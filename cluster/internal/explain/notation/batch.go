@@ -49,6 +49,8 @@ type batch struct {
 	to []view.NodeID
 	// sample has the entries of a message if all have the same, and else none.
 	sample []raftpb.Entry
+	// place is the number of the batches that raft has begun before this one.
+	place int
 }
 
 func valuesOf(m *view.Message) values {
@@ -77,7 +79,7 @@ func addMessages(batches []batch, messages []*view.Message, isAfterSave bool) []
 		k, v, r := kind{m.Type, m.Reject, isAfterSave}, valuesOf(m), rankOf(m)
 		i := slices.IndexFunc(batches, func(b batch) bool { return b.to[0] == m.To && b.kind == k && b.rank == r && b.payload == v.payload })
 		if i < 0 {
-			batches = append(batches, batch{k, v, r, 1, []view.NodeID{m.To}, m.LogEntries()})
+			batches = append(batches, batch{k, v, r, 1, []view.NodeID{m.To}, m.LogEntries(), len(batches)})
 			continue
 		}
 		b := &batches[i]
@@ -97,7 +99,7 @@ func countedBatches(counts view.MessageCounts) (batches []batch) {
 		add := func(count int, rejects bool, v values) {
 			if count > 0 {
 				k := kind{name: c.Type, rejects: rejects}
-				batches = append(batches, batch{k, v, rankOfKind(c.Type, rejects, c.HasEntries), count, []view.NodeID{c.To}, nil})
+				batches = append(batches, batch{k, v, rankOfKind(c.Type, rejects, c.HasEntries), count, []view.NodeID{c.To}, nil, len(batches)})
 			}
 		}
 		var v values

@@ -48,9 +48,18 @@ func (w Writer) Content(e *raftpb.Entry, width int) Text {
 	case w.Width(text) <= width:
 		return plain(text)
 	case width >= minCutData && !isNoOp(e):
-		return plain(w.Clip(text, width))
+		return plain(w.cutAfterWord(text, width))
 	}
 	return nil
+}
+
+// cutAfterWord cuts a text to width columns, but within no word or number: "y=…". Only a first word that is too wide is cut.
+func (w Writer) cutAfterWord(text string, width int) string {
+	clipped := w.Clip(text, width)
+	if end := strings.LastIndexAny(strings.TrimSuffix(clipped, "…"), "= ,/:("); end > 0 {
+		return clipped[:end+1] + "…"
+	}
+	return clipped
 }
 
 // anyChange stands for a membership change whose nodes have no room.

@@ -10,7 +10,7 @@ import (
 	"raftviz/cluster/view"
 )
 
-// Messages returns a list of messages, the most important first: "MsgSnap → n5 with 2/7; MsgApp ×14 → n1 n2, commit 5…11".
+// Messages returns a list of messages, in raft's order: "MsgSnap → n5 with 2/7; MsgApp ×14 → n1 n2, commit 5…11".
 // "×14" counts the messages to all receivers. It is left out if each receiver gets one.
 //
 // afterSave has the responses that wait for the append thread, with AsyncStorageWrites. They stand in brackets.
@@ -143,6 +143,11 @@ func countMessages(batches []batch) (count int) {
 }
 
 func (w Writer) writeBatches(batches []batch, d detail) Text {
+	byPlace := func(a, b batch) int { return cmp.Compare(a.place, b.place) }
+	if !slices.IsSortedFunc(batches, byPlace) { // the rank has chosen them, but raft decides their order
+		batches = slices.Clone(batches)
+		slices.SortFunc(batches, byPlace)
+	}
 	match := haveSameKind
 	if d <= withValues {
 		match = differOnlyInReceiver

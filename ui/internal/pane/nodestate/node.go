@@ -46,7 +46,7 @@ func NextStage(n *view.Node) (*view.Ready, view.Stage) {
 	return n.Work(cmp.Or(n.BusyLane(), view.RaftLane))
 }
 
-// Keys returns enough keys and values of the store to fill width columns.
+// Keys returns the keys and values of the store that fit in width columns. A cut sign stands for the others.
 func (n Node) Keys(width int) []paint.Piece {
 	switch {
 	case n.Unknown.Has(view.FactStore), n.Removed && n.Down() && n.KV.Len() == 0:
@@ -57,8 +57,8 @@ func (n Node) Keys(width int) []paint.Piece {
 		return []paint.Piece{paint.In(paint.Faint, n.f.T("empty"))}
 	}
 	ps := n.formatPairs(width, "")
-	if marked := n.findCutMarkedKey(ps, width); marked != "" {
-		return append(slices.Clone(cutPair), n.formatPairs(width, marked)...)
+	if marked := n.findCutMarkedKey(ps); marked != "" {
+		return append(slices.Clone(cutPair), n.formatPairs(width-paint.Width(cutPair), marked)...)
 	}
 	return ps
 }
@@ -70,7 +70,7 @@ const piecesOfPair = 3
 var cutPair = []paint.Piece{{}, paint.Label("…"), {}, paint.Plain(" ")}
 
 // findCutMarkedKey returns the key that a lesson points at, if it is the only one and some pairs have no room for it.
-func (n Node) findCutMarkedKey(pairs []paint.Piece, width int) string {
+func (n Node) findCutMarkedKey(pairs []paint.Piece) string {
 	keys := n.f.MarkedKeys()
 	if len(keys) != 1 {
 		return ""
@@ -78,15 +78,15 @@ func (n Node) findCutMarkedKey(pairs []paint.Piece, width int) string {
 	if _, has := n.KV.Get(keys[0]); !has {
 		return ""
 	}
-	for i := 0; i < len(pairs); i += piecesOfPair + 1 {
-		if isWhole := paint.Width(pairs[:i+piecesOfPair]) <= width; pairs[i].Text == say.Shorten(keys[0], view.BriefBytes) && (isWhole || i == 0) {
+	for i := 0; i+piecesOfPair <= len(pairs); i += piecesOfPair + 1 {
+		if pairs[i].Text == say.Shorten(keys[0], view.BriefBytes) {
 			return ""
 		}
 	}
 	return keys[0]
 }
 
-// formatPairs returns enough pairs from a key on to fill width columns.
+// formatPairs returns the pairs from a key on, in width columns.
 func (n Node) formatPairs(width int, first string) []paint.Piece {
 	ps := make([]paint.Piece, 0, 32)
 	for k, v := range n.KV.All {
@@ -103,7 +103,24 @@ func (n Node) formatPairs(width int, first string) []paint.Piece {
 		k, v = say.Shorten(k, view.BriefBytes), say.Shorten(v, view.BriefBytes)
 		ps = append(ps, paint.In(key, k), paint.In(key, "="), paint.In(text, v), paint.Plain(" "))
 	}
-	return ps[:max(len(ps)-1, 0)]
+	return cutPairs(ps[:max(len(ps)-1, 0)], width)
+}
+
+// cutPairs cuts some pairs between two of them. If even the first one is too wide, it loses its whole value.
+func cutPairs(ps []paint.Piece, width int) []paint.Piece {
+	if paint.Width(ps) <= width {
+		return ps
+	}
+	cutSign := paint.Label("…")
+	for end := len(ps) - piecesOfPair; end > 0; end -= piecesOfPair + 1 {
+		if paint.Width(ps[:end]) < width {
+			return append(ps[:end], cutSign)
+		}
+	}
+	if key := ps[:piecesOfPair-1]; paint.Width(key) < width {
+		return append(key, cutSign)
+	}
+	return []paint.Piece{cutSign}
 }
 
 // FilledRole returns the style of the name and the role of a leader or a candidate. ok is false for other states.

@@ -14,7 +14,7 @@ import (
 func DrawTile(f *frame.Frame, c grid.Canvas, term uint64, isFilled bool, text string) {
 	edge, fill := paint.Term(term), paint.TermFilled(term)
 	if term == 0 && isFilled {
-		edge, fill = paint.Faint, paint.Shaded
+		edge, fill = paint.Dim, paint.Filled(paint.Dim)
 	}
 	left, right := "▐", "▌"
 	if !isFilled {

@@ -9,10 +9,10 @@ import (
 // A cell has so many braille dots. They are as far apart in a row as in a column.
 const dotsPerColumn, dotsPerRow = 2, 4
 
-// Cell is a cell of a line, with its braille pattern.
+// Cell is a cell of a line, with its sign. That of a ray is a braille pattern.
 type Cell struct {
 	X, Y int
-	Dots rune
+	Sign rune
 }
 
 // Lane has the cells from one box to another. It has at least one.
@@ -20,6 +20,27 @@ type Lane []Cell
 
 // At returns the index of the cell after a share of the way, from 0 to 1.
 func (l Lane) At(share float64) int { return min(int(share*float64(len(l))), len(l)-1) }
+
+// Middle returns the index of the cell at half the length of a lane with right angles. A row counts as three columns, so that a
+// word stands clear of the boxes.
+func (l Lane) Middle() int {
+	const rowLength = 3
+	length := func(c Cell) int {
+		if c.Sign == '─' {
+			return 1
+		}
+		return rowLength
+	}
+	first, last, lead := 0, len(l)-1, 0
+	for first < last {
+		if lead <= 0 {
+			lead, first = lead+length(l[first]), first+1
+		} else {
+			lead, last = lead-length(l[last]), last-1
+		}
+	}
+	return max(first-1, 0)
+}
 
 // point is a position in dots.
 type point struct{ x, y float64 }
@@ -32,7 +53,7 @@ func (p point) towards(q point, share float64) point {
 	return point{p.x + (q.x-p.x)*share, p.y + (q.y-p.y)*share}
 }
 
-// Lane returns the way between two boxes. It bends towards the middle of the ring if another box is in the way. With
+// Lane returns the way between two boxes. A ray bends towards the middle of the ring if another box is in the way. With
 // keepsRight, it leaves room for the lane of the other direction.
 func (r Ring) Lane(from, to int, keepsRight bool) Lane {
 	lane, _ := r.findLane(from, to, keepsRight)
@@ -41,6 +62,9 @@ func (r Ring) Lane(from, to int, keepsRight bool) Lane {
 
 // findLane is Lane. isClear is false if each way meets another box.
 func (r Ring) findLane(from, to int, keepsRight bool) (lane Lane, isClear bool) {
+	if !r.HasRays() {
+		return r.layLane(from, to), true
+	}
 	a, b := centerOf(r.Boxes[from]), centerOf(r.Boxes[to])
 	if keepsRight {
 		a, b = r.shiftRight(a, b)
@@ -78,7 +102,7 @@ func (r Ring) trace(a, control, b point, from, to int) (lane Lane, isClear bool)
 		x, y := max(int(at.x), 0), min(max(int(at.y), 0), r.Area.H*dotsPerRow-1)
 		cell := Cell{x / dotsPerColumn, y / dotsPerRow, grid.Dot(x%dotsPerColumn, y%dotsPerRow)}
 		if last := len(lane) - 1; last >= 0 && lane[last].X == cell.X && lane[last].Y == cell.Y {
-			lane[last].Dots |= cell.Dots
+			lane[last].Sign |= cell.Sign
 			continue
 		}
 		switch r.boxAt(cell.X, cell.Y) {
@@ -95,25 +119,16 @@ func (r Ring) trace(a, control, b point, from, to int) (lane Lane, isClear bool)
 	return lane, isClear
 }
 
-// Heading is one of eight directions, clockwise.
+// Heading is one of four directions.
 type Heading int
 
-// The main headings. The diagonal ones lie between them.
+// The headings.
 const (
-	Right Heading = 2 * iota
+	Right Heading = iota
 	Down
 	Left
 	Up
-	headings
 )
-
-// Heading returns the direction from one box to another.
-func (r Ring) Heading(from, to int) Heading {
-	a, b := centerOf(r.Boxes[from]), centerOf(r.Boxes[to])
-	const flattening = 0.7 // a lane that visibly slants gets a diagonal arrow
-	turns := math.Atan2(flattening*(b.y-a.y), b.x-a.x) / (2 * math.Pi)
-	return (Heading(math.Round(turns*float64(headings))) + headings) % headings
-}
 
 // HeadingAt returns the main heading from a cell to a box.
 func (r Ring) HeadingAt(c Cell, to int) Heading {

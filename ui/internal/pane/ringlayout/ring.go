@@ -2,7 +2,7 @@
 // or the wall of a partition has. It knows only numbers, and draws nothing.
 //
 // The places depend only on the size and the number of nodes. The seats of up to five nodes depend on how many have
-// founded the cluster, so a join moves none of them.
+// founded the cluster, so they keep their order in a join.
 package ringlayout
 
 import "raftviz/ui/grid"
@@ -16,7 +16,7 @@ type Spec struct {
 	W, H int
 	// Nodes is the number of nodes.
 	Nodes int
-	// HasTimersElsewhere is set if another part of the screen has the numbers of the timers.
+	// Deprecated: HasTimersElsewhere has no effect.
 	HasTimersElsewhere bool
 	// Founders is the number of nodes at the start, 0 for all. The later ones take the seats that these leave free.
 	Founders int
@@ -31,23 +31,27 @@ type Spec struct {
 // Plan has the parts of the picture.
 type Plan struct {
 	Ring
-	// Legend is the key to the logs. It stands below them, and so do the rows Commit and Quorum. A low picture lacks them.
-	// The key has a row of its own only at LessonLevel.
-	Legend, Commit, Quorum grid.Rect
-	// Logs has the row of the indexes, and then the nodes. Their rows are RowStep apart.
-	Logs    grid.Rect
-	RowStep int
+	// Commit and Quorum are rows below the logs. A low picture lacks them.
+	Commit, Quorum grid.Rect
+	// Logs has the row of the indexes, and then a row for each node.
+	Logs grid.Rect
 	// Numbers has a row of titles, and a row for each node. It is empty if the numbers stand beside the logs.
 	Numbers grid.Rect
 	// List has a title, and the messages in flight.
 	List grid.Rect
 }
 
-// Ring has the boxes of the nodes, in the order in which these have joined. A box has three rows, or one in a crowded ring.
+// Ring has the boxes of the nodes, in the order in which these have joined. A box has three to five rows, or one in a
+// crowded ring.
 type Ring struct {
 	// Area is the left or upper part of the picture.
 	Area  grid.Rect
 	Boxes []grid.Rect
+	shape shape
+	// topY and baseY are the first rows of the upper and the lower boxes of a shape.
+	topY, baseY int
+	// isDivided is set if a shape has a wall.
+	isDivided bool
 }
 
 // Limits of the sizes. A larger ring would show nothing more.
@@ -88,19 +92,22 @@ func Fit(s Spec) (p Plan, ok bool) {
 func (s Spec) ringWidth() int {
 	const usualPercent, narrowPercent, leastForWords = 43, 35, 34
 	width := min(max(percent(s.W, usualPercent), minRingWidth), maxRingWidth)
-	if s.hasLevels() && s.Nodes <= SteadyNodes {
-		return min(width, max(percent(s.W, narrowPercent), leastForWords))
+	const airyWidth, mostAiryRing = 96, 50
+	narrow := min(width, max(percent(s.W, narrowPercent), leastForWords))
+	switch {
+	case s.Nodes > SteadyNodes:
+		return width
+	case s.Level != WithNumbers && s.W >= airyWidth:
+		return max(narrow, min(width, mostAiryRing))
 	}
-	return width
+	return narrow
 }
 
 func (p *Plan) placeParts(s Spec, side grid.Rect) {
-	p.placeBoxes(s)
-	if s.hasLevels() {
-		p.divideSideForLevels(s, side)
-	} else {
-		p.divideSide(side, s.Nodes)
+	if !p.placeAtCorners(s) {
+		p.placeBoxes(s)
 	}
+	p.divideSide(s, side)
 }
 
 // isStacked reports whether the logs stand below the ring, as on a phone.
@@ -110,7 +117,7 @@ func (s Spec) isStacked() bool {
 }
 
 // Rows of the side. Those that begin with "for" are the spare rows from which a part exists.
-const indexAndTitle, forQuorum, forLegend, forCommit, forGaps, fewestLogs = 2, 2, 4, 5, 7, 2
+const indexAndTitle, forQuorum, forCommit, forAir, fewestLogs = 2, 2, 5, 11, 2
 
 // take cuts some rows from the top of the list.
 func (p *Plan) take(rows int) grid.Rect {
@@ -119,38 +126,22 @@ func (p *Plan) take(rows int) grid.Rect {
 	return part
 }
 
-// divideSide places the parts beside or below the ring of a lesson.
-func (p *Plan) divideSide(side grid.Rect, nodes int) {
-	spare := side.H - nodes - indexAndTitle
-	p.List = side
-	p.RowStep = 1
-	if spare-nodes >= max(forGaps, nodes) {
-		p.RowStep = 2
-	}
-	if side.H >= indexAndTitle+min(nodes, fewestLogs) {
-		p.Logs = p.take(min(1+nodes*p.RowStep, side.H-1))
-	}
-	if spare >= forLegend {
-		p.Legend = p.take(1)
-	}
-	if spare >= forCommit {
-		p.Commit = p.take(1)
-	}
-	if spare >= forQuorum {
-		p.Quorum = p.take(1)
-	}
-}
-
-// divideSideForLevels is divideSide for the levels with and without numbers.
-func (p *Plan) divideSideForLevels(s Spec, side grid.Rect) {
+// divideSide places the parts beside or below the ring. Only the level without numbers has blank rows.
+func (p *Plan) divideSide(s Spec, side grid.Rect) {
 	const forSharedRow = 66 // columns for the quorum and the commit index together
-	p.List, p.RowStep = side, 1
+	p.List = side
+	air := 0
+	if s.Level != WithNumbers && s.Nodes <= SteadyNodes && side.H >= max(s.Nodes, 3)+forAir {
+		air = 1
+	}
+	p.take(air)
 	if side.H >= indexAndTitle+min(s.Nodes, fewestLogs) {
 		p.Logs = p.take(min(1+s.Nodes, side.H-1))
 	}
-	if s.HasProgress && hasNumbersBelow(side.W, p.List.H-p.Logs.H) {
+	if s.HasProgress && s.hasNumbersBelow(side.W, p.List.H-p.Logs.H) {
 		p.Numbers = p.take(p.Logs.H)
 	}
+	p.take(air)
 	spare := p.List.H - 1
 	if spare >= forCommit && side.W < forSharedRow && !s.HasProgress {
 		p.Commit = p.take(1)
@@ -161,7 +152,7 @@ func (p *Plan) divideSideForLevels(s Spec, side grid.Rect) {
 }
 
 // hasNumbersBelow reports whether the numbers stand below logs of that width, if this leaves so many rows for the rest.
-func hasNumbersBelow(width, rowsLeft int) bool {
+func (s Spec) hasNumbersBelow(width, rowsLeft int) bool {
 	const (
 		tightWidth, roomyWidth = 77, 93 // all numbers fit beside two entries, and beside four
 		shortList, usualList   = 3, 6
@@ -169,7 +160,7 @@ func hasNumbersBelow(width, rowsLeft int) bool {
 	switch {
 	case width >= roomyWidth:
 		return false
-	case width >= tightWidth:
+	case width >= tightWidth, s.Level != WithNumbers:
 		return rowsLeft >= usualList
 	}
 	return rowsLeft >= shortList

@@ -12,12 +12,14 @@ func eachPlan(t *testing.T, check func(Spec, Plan)) {
 	for nodes := 1; nodes < len(seats); nodes++ {
 		for _, w := range []int{40, 44, 46, 50, 59, 60, 71, 76, 80, 102, 106, 116, 120, 139, 153, 200} {
 			for _, h := range []int{9, 10, 11, 12, 14, 15, 17, 21, 50} {
-				s := Spec{W: w, H: h, Nodes: nodes}
-				p, ok := Fit(s)
-				if !ok || len(p.Boxes) != nodes {
-					t.Fatalf("%+v does not fit", s)
+				for _, level := range []Level{WithoutNumbers, WithNumbers} {
+					s := Spec{W: w, H: h, Nodes: nodes, Level: level}
+					p, ok := Fit(s)
+					if !ok || len(p.Boxes) != nodes {
+						t.Fatalf("%+v does not fit", s)
+					}
+					check(s, p)
 				}
-				check(s, p)
 			}
 		}
 	}
@@ -35,7 +37,7 @@ func eachPlan(t *testing.T, check func(Spec, Plan)) {
 
 func TestThePartsAreInThePictureAndApart(t *testing.T) {
 	eachPlan(t, func(s Spec, p Plan) {
-		parts := slices.DeleteFunc(append(p.Boxes, p.Legend, p.Logs, p.Quorum), grid.Rect.Empty)
+		parts := slices.DeleteFunc(append(p.Boxes, p.Logs, p.Quorum), grid.Rect.Empty)
 		for i, part := range append(parts, p.List) {
 			overlaps := func(other grid.Rect) bool { return !other.Intersect(part).Empty() }
 			if part.Empty() || part.Intersect(grid.Rect{W: s.W, H: s.H}) != part || slices.ContainsFunc(parts[:i], overlaps) {
@@ -47,7 +49,7 @@ func TestThePartsAreInThePictureAndApart(t *testing.T) {
 
 func TestEachLaneJoinsItsBoxesAndEntersNone(t *testing.T) {
 	eachPlan(t, func(s Spec, p Plan) {
-		isOutside := func(c Cell) bool { return !p.Area.Contains(c.X, c.Y) }
+		isBlocked := func(c Cell) bool { return !p.Area.Contains(c.X, c.Y) || p.boxAt(c.X, c.Y) >= 0 }
 		touches := func(c Cell, box int) bool {
 			return !p.Boxes[box].Intersect(grid.Rect{X: c.X - 1, Y: c.Y - 1, W: 3, H: 3}).Empty()
 		}
@@ -58,7 +60,7 @@ func TestEachLaneJoinsItsBoxesAndEntersNone(t *testing.T) {
 					continue
 				}
 				lane, isClear := p.findLane(from, to, keepsRight)
-				if !isClear || slices.ContainsFunc(lane, isOutside) || !touches(lane[0], from) || !touches(lane[len(lane)-1], to) {
+				if !isClear || slices.ContainsFunc(lane, isBlocked) || !touches(lane[0], from) || !touches(lane[len(lane)-1], to) {
 					t.Errorf("%+v has the lane %v from %d to %d", s, lane, from, to)
 				}
 			}
@@ -69,9 +71,9 @@ func TestEachLaneJoinsItsBoxesAndEntersNone(t *testing.T) {
 func TestAWallCrossesOnlyTheLanesBetweenSides(t *testing.T) {
 	for _, sides := range [][]int{{0, 1, 1}, {0, 0, 1, 1}, {0, 0, 1, 1, 1}, {0, 1, 0, 0, 0}, {0, 1, 1, 2, 2}, {0, 0, 1, 1, 1, 1, 0, 0, 0}} {
 		p, _ := Fit(Spec{W: 160, H: 20, Nodes: len(sides)})
-		wall, _ := p.Wall(sides)
+		wall, _ := p.Divide(sides)
 		meetsWall := func(c Cell) bool {
-			return slices.ContainsFunc(wall, func(w Cell) bool { return w.Y == c.Y && w.X >= c.X-1 && w.X <= c.X+1 })
+			return slices.ContainsFunc(wall, func(w Cell) bool { return w.Y == c.Y && w.X == c.X })
 		}
 		for to := range sides {
 			for from := range to {
@@ -85,7 +87,7 @@ func TestAWallCrossesOnlyTheLanesBetweenSides(t *testing.T) {
 
 func TestSidesThatAreNoNeighboursHaveNoWall(t *testing.T) {
 	p, _ := Fit(Spec{W: 80, H: 12, Nodes: 4})
-	if wall, ok := p.Wall([]int{0, 1, 0, 1}); ok || wall != nil {
+	if wall, ok := p.Divide([]int{0, 1, 0, 1}); ok || wall != nil {
 		t.Errorf("the wall is %v", wall)
 	}
 }
@@ -94,6 +96,38 @@ func TestOnlyARingBesideItsLogsCanBeLow(t *testing.T) {
 	for width, want := range map[int]bool{59: false, 60: true} {
 		if _, ok := Fit(Spec{W: width, H: 7, Nodes: 3, Founders: 3}); ok != want {
 			t.Errorf("seven rows of %d columns fit: %t", width, ok)
+		}
+	}
+}
+
+func TestTheLanesOfOneCornerShareNoCell(t *testing.T) {
+	eachPlan(t, func(s Spec, p Plan) {
+		for hub := 0; hub < s.Nodes && !p.HasRays(); hub++ {
+			owners := map[spot]int{}
+			for peer := range s.Nodes {
+				if peer == hub {
+					continue
+				}
+				for _, c := range append(p.Lane(hub, peer, false), p.Lane(peer, hub, false)...) {
+					if owner, isTaken := owners[spot{c.X, c.Y}]; isTaken && (owner != peer || p.shape != pentagon) {
+						t.Fatalf("%+v: the lanes between %d and %d meet another one at %v", s, hub, peer, c)
+					}
+					owners[spot{c.X, c.Y}] = peer
+				}
+			}
+		}
+	})
+}
+
+func TestEachNodeCanBeWalledInAt80x24(t *testing.T) {
+	for nodes := 2; nodes <= SteadyNodes; nodes++ {
+		for alone := range nodes {
+			p, _ := Fit(Spec{W: 80, H: 12, Nodes: nodes, Level: WithNumbers})
+			sides := make([]int, nodes)
+			sides[alone] = 1
+			if wall, ok := p.Divide(sides); !ok || wall == nil {
+				t.Errorf("node %d of %d has no wall", alone, nodes)
+			}
 		}
 	}
 }

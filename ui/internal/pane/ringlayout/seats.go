@@ -8,23 +8,19 @@ import (
 	"raftviz/ui/grid"
 )
 
-// This file gives each node its seat in the ring, and its box.
+// This file gives each node its seat and its box in a ring with rays.
 
 // seat is the place of a box, in percent of the room that the ring has beside and above one box.
 type seat struct{ x, y int }
 
-// SteadyNodes is the most nodes among which a join moves no other node.
+// SteadyNodes is the most nodes that stand at the corners of a shape, and keep their order in a join.
 const SteadyNodes = 5
 
 // Seated returns the number of nodes for which a layout keeps room, so that a join does not resize the ring.
 func Seated(nodes int) int { return max(nodes, SteadyNodes) }
 
-// seats has the seats of a cluster that starts with so many nodes, clockwise. The free seats follow them.
+// seats has the seats of a ring with rays, clockwise. Five nodes have rays only in a low or narrow ring.
 var seats = [][]seat{
-	1: {{50, 0}, {100, 100}, {0, 100}, {0, 38}, {100, 38}},
-	2: {{0, 38}, {100, 38}, {50, 0}, {87, 100}, {13, 100}},
-	3: {{50, 0}, {100, 100}, {0, 100}, {0, 38}, {100, 38}},
-	4: {{50, 0}, {100, 38}, {87, 100}, {13, 100}, {0, 38}},
 	5: {{50, 0}, {100, 38}, {87, 100}, {13, 100}, {0, 38}},
 	6: {{50, 0}, {100, 24}, {100, 76}, {50, 100}, {0, 76}, {0, 24}},
 	7: {{50, 0}, {94, 22}, {100, 62}, {77, 100}, {23, 100}, {0, 62}, {6, 22}},
@@ -33,32 +29,23 @@ var seats = [][]seat{
 }
 
 // chooseSeats returns a seat for each node. More than SteadyNodes spread evenly.
-func (s Spec) chooseSeats() []seat {
-	if s.Nodes > SteadyNodes || s.Founders < 1 || s.Founders > SteadyNodes {
-		return seats[s.Nodes][:s.Nodes]
+func (s Spec) chooseSeats() (taken []seat) {
+	if s.Nodes > SteadyNodes {
+		return seats[s.Nodes]
 	}
-	return seats[s.Founders][:s.Nodes]
+	for _, at := range s.chooseCorners() {
+		taken = append(taken, seats[SteadyNodes][at])
+	}
+	return taken
 }
 
 // boxSize is a size of the boxes, for at most so many nodes in a ring of at least that size.
-// Some sizes are only for the levels with and without numbers.
-type boxSize struct {
-	w, h, nodes, ringW, ringH int
-	needsLevels               bool
-}
+type boxSize struct{ w, h, nodes, ringW, ringH int }
 
 // boxSizes has the largest size first. The last one fits in each ring.
 var boxSizes = []boxSize{
-	{w: 17, h: 3, nodes: 3, ringW: 60},
-	{w: 17, h: 3, nodes: 5, ringW: 66, ringH: 14},
-	{w: 17, h: 3, nodes: 3, ringW: 52, needsLevels: true},
-	{w: 13, h: 3, nodes: 5, ringW: 46, ringH: 11},
-	{w: 13, h: 3, nodes: 5, ringW: 42, ringH: 11, needsLevels: true},
 	{w: 13, h: 3, nodes: 7, ringW: 60, ringH: 17},
-	{w: 13, h: 3, nodes: 3, ringW: 34},
-	{w: 11, h: 3, nodes: 5, ringW: 34, ringH: 10, needsLevels: true},
-	{w: 10, h: 3, nodes: 5, ringW: 34, ringH: 10},
-	{w: 9, h: 3, nodes: 3},
+	{w: 11, h: 3, nodes: 5, ringW: 34, ringH: 10},
 	{w: 9, h: 3, nodes: 5, ringW: 33, ringH: 10},
 	{w: 9, h: 3, nodes: 7, ringW: 44, ringH: 14},
 	{w: 9, h: 3, nodes: 9, ringW: 50, ringH: 21},
@@ -74,7 +61,7 @@ func (r *Ring) placeBoxes(s Spec) {
 	}
 	for _, size := range boxSizes {
 		hasRoom := len(taken) <= size.nodes && r.Area.W >= size.ringW && r.Area.H >= size.ringH
-		if !hasRoom || size.needsLevels && !s.hasLevels() {
+		if !hasRoom {
 			continue
 		}
 		for _, at := range taken {

@@ -13,33 +13,20 @@ type site struct {
 	side int
 }
 
-// Wall returns the cells at which the nearest side changes. sides has a number for each box, or a negative one for a box
-// without a side. ok is false if the boxes of a side are no neighbours, so that no wall can show the sides.
-func (r Ring) Wall(sides []int) (wall []Cell, ok bool) {
+// Divide returns the wall of a partition. sides has the index of some box for each box, or a negative number for a box without
+// a side. ok is false if no wall can show the sides. Call it before Lane, because the diagonals of a square make room for it.
+func (r *Ring) Divide(sides []int) (wall []Cell, ok bool) {
 	sites, ok := r.findSites(sides)
-	if len(sites) == 0 {
+	switch {
+	case len(sites) == 0:
 		return nil, ok
+	case r.HasRays():
+		isInBox := func(c Cell) bool { return r.boxAt(c.X, c.Y) >= 0 }
+		return slices.DeleteFunc(r.outline(mapSides(sites, r.Area.W, r.Area.H)), isInBox), true
 	}
-	w, h := r.Area.W, 2*r.Area.H
-	nearest := mapSides(sites, w, h)
-	isEdge := func(x, y int) bool {
-		row, above, below := y*w, max(y-1, 0)*w, min(y+1, h-1)*w
-		return nearest[row+x] < max(nearest[row+max(x-1, 0)], nearest[row+x+1], nearest[above+x], nearest[below+x])
-	}
-	for y := range r.Area.H {
-		for x := range w - 1 {
-			cell := Cell{X: x, Y: y}
-			for half, dots := range [...]rune{'⠛', '⣤'} {
-				if isEdge(x, 2*y+half) {
-					cell.Dots |= dots
-				}
-			}
-			if cell.Dots != 0 && r.boxAt(x, y) < 0 {
-				wall = append(wall, cell)
-			}
-		}
-	}
-	return wall, true
+	r.isDivided = true
+	wall, r.isDivided = r.fence(sides)
+	return wall, r.isDivided
 }
 
 // findSites returns the boxes, and points between the outer boxes of each side. These keep the wall off the lanes within a
@@ -75,12 +62,12 @@ func (r Ring) findSites(sides []int) (sites []site, ok bool) {
 	return sites, true
 }
 
-// mapSides returns the nearest side for each of w by h places, row by row.
+// mapSides returns the nearest side for each of w by h cells, row by row.
 func mapSides(sites []site, w, h int) []int8 {
 	nearest := make([]int8, 0, w*h)
 	for y := range h {
 		for x := 0; x < w; {
-			side, columns := nearestSide(sites, x, y)
+			side, columns := nearestSide(sites, x, 2*y)
 			for range min(columns, w-x) {
 				nearest = append(nearest, int8(side))
 			}

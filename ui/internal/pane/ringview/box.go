@@ -7,6 +7,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/nodestate"
+	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/paint"
 )
 
@@ -45,15 +46,15 @@ func (p *picture) drawNode(i int, side paint.Piece) {
 		c.Text(0, 0, side.Style, side.Text)
 		return
 	}
+	if c.H() > ringlayout.LowBox {
+		p.spareRows[i] = b.drawClosed(c, side)
+		return
+	}
 	inside := c.Box(b.frameStyle(), b.border())
 	x := inside.Text(0, 0, side.Style, side.Text)
 	b.drawRole(inside.Sub(grid.Rect{X: x, W: inside.W() - x, H: 1}), c.W() >= wordedBox)
 	b.drawTitle(c.Row(0))
-	if p.hasLevels() {
-		b.drawLevelFoot(c.Row(c.H() - 1))
-	} else {
-		b.drawFoot(c.Row(c.H() - 1))
-	}
+	b.drawFoot(c.Row(c.H() - 1))
 }
 
 // hasCrashed reports whether the node is a member that a fault has stopped.
@@ -90,8 +91,11 @@ func (b box) border() grid.Border {
 	return grid.Light
 }
 
-// fill returns the filled style of a node that needs attention, and else the usual one.
+// fill returns the filled style of a node that needs attention, and else the usual one. A stale leader is not filled.
 func (b box) fill(usual grid.Style) grid.Style {
+	if b.isStale() {
+		return paint.Warn
+	}
 	if style, ok := nodestate.FilledRole(b.state); ok || b.hasCrashed() {
 		return style
 	}
@@ -110,32 +114,51 @@ func hidesTerm(n *view.Node) bool {
 	return n.HidesTerm() || n.Term == 0 && (n.Unobserved() || n.Unknown.Has(view.FactTerm))
 }
 
-func formatTerm(term uint64) string { return "t" + strconv.FormatUint(term, 10) }
+func abbreviateTerm(term uint64) string { return "t" + strconv.FormatUint(term, 10) }
 
-// drawTitle draws the name and the term into the upper border.
-func (b box) drawTitle(c grid.Canvas) {
-	const corners = 2
-	name, style := "", b.frameStyle()
-	term := b.lastTerm.format(b.n.Term, func() string { return b.F("term %d", b.n.Term) })
-	if c.W() >= wordedBox && !b.isUnexplained() {
-		name = b.Node(b.n.ID)
-	}
-	room := c.W() - corners - grid.Width(name)
+// formatTerm returns the term in less than room columns.
+func (b box) formatTerm(room int) paint.Piece {
+	style, term := b.frameStyle(), b.lastTerm.format(b.n.Term, func() string { return b.F("term %d", b.n.Term) })
 	switch {
-	case b.isUnexplained():
-		return
 	case hidesTerm(b.n.Node):
 		term = "?"
 	case grid.Width(term) >= room:
-		term = formatTerm(b.n.Term)
+		term = abbreviateTerm(b.n.Term)
 	}
 	if b.n.Term != b.n.Was.Term {
 		style |= grid.Highlight
 	}
 	if change := b.formatTermChange(room); change != "" {
-		term, style = change, style|grid.Highlight
+		return paint.In(style|grid.Highlight, change)
 	}
-	width, between := grid.Width(term), paint.Piece{}
+	return paint.In(style, term)
+}
+
+// lastText keeps the text of a number, because most nodes have the same one as the node before.
+type lastText struct {
+	number uint64
+	text   string
+}
+
+func (l *lastText) format(number uint64, write func() string) string {
+	if l.text == "" || l.number != number {
+		l.number, l.text = number, write()
+	}
+	return l.text
+}
+
+// drawTitle draws the name and the term into the upper border of a low box.
+func (b box) drawTitle(c grid.Canvas) {
+	const corners = 2
+	if b.isUnexplained() {
+		return
+	}
+	name := ""
+	if c.W() >= wordedBox {
+		name = b.Node(b.n.ID)
+	}
+	term := b.formatTerm(c.W() - corners - grid.Width(name))
+	width, between := grid.Width(term.Text), paint.Piece{}
 	if name != "" {
 		name, between = grid.Clip(name, c.W()-corners-width-1), blank
 		width += grid.Width(name) + 1
@@ -144,7 +167,7 @@ func (b box) drawTitle(c grid.Canvas) {
 	if width+2 <= c.W()-corners {
 		around, width = blank, width+2
 	}
-	paint.Write(c, (c.W()-width+1)/2, 0, c.W()-1, around, paint.In(paint.Strong, name), between, paint.In(style, term), around)
+	paint.Write(c, (c.W()-width+1)/2, 0, c.W()-1, around, paint.In(paint.Strong, name), between, term, around)
 }
 
 // formatTermChange returns "term 2→3" with numbers. It returns "" if the term is the same, or if the text needs room columns.
@@ -154,7 +177,7 @@ func (b box) formatTermChange(room int) string {
 		return ""
 	}
 	now := "→" + strconv.FormatUint(b.n.Term, 10)
-	return grid.Fit(room-1, b.F("term %d", old)+now, formatTerm(old)+now, "")
+	return grid.Fit(room-1, b.F("term %d", old)+now, abbreviateTerm(old)+now, "")
 }
 
 // drawRole fills the inside of a box. A narrow one has the name there.
@@ -162,17 +185,17 @@ func (b box) drawRole(c grid.Canvas, hasWord bool) {
 	text, style := b.shortName(c.W()), b.fill(paint.Strong)
 	if hasWord && !b.isUnexplained() {
 		text, style = b.state.Word(b.Language, c.W()-1), b.fill(paint.Text)
-		if whole := b.state.Word(b.Language, c.W()); text == "" && whole != "" && b.hasLevels() { // the word says more than the symbol
+		if whole := b.state.Word(b.Language, c.W()); text == "" && whole != "" { // the word says more than the symbol
 			text = whole
 		} else if !b.isFollower() {
 			text = grid.Fit(c.W(), b.state.Glyph+" "+text, b.state.Glyph+text)
 		}
 	}
 	c.Repeat(0, 0, c.W(), style, ' ')
-	c.Text((c.W()-grid.Width(text)+1)/2, 0, style, text)
+	writeCentered(c, 0, paint.In(style, text))
 }
 
-// timer returns the timer that the node shows. That of a leader's heartbeats is left to the columns beside the logs.
+// timer returns the timer that the node shows. That of a leader's heartbeats is left to the level with numbers.
 func (b box) timer() (t nodestate.Timer, ok bool) {
 	if !b.hasTimer() {
 		return t, false
@@ -187,55 +210,14 @@ func (b box) hasTimer() bool {
 	return isKnown && b.LessonDetail.HasMessages() && b.n.NoCampaign() == nil
 }
 
-// drawFoot draws the timer of a lesson into the lower border.
-func (b box) drawFoot(c grid.Canvas) {
-	const shortBarWidth = 3
-	barWidth := 6 - c.W()%2 // so that it stands in the middle
-	timer, ok := b.timer()
-	if !ok {
-		return
-	}
-	style := paint.Dim
-	if timer.Style == paint.Warn {
-		style = paint.Warn
-	}
-	word, room := paint.In(style, b.T(string(timer.Short))), c.W()-len("|  |")
-	between := blank
-	switch free := room - grid.Width(word.Text) - 1; {
-	case free < shortBarWidth:
-		word, between = paint.Piece{}, paint.Piece{}
-	case free < barWidth:
-		barWidth = shortBarWidth
-	}
-	// Without blanks, a bar looks like a broken border.
-	pieces := [...]paint.Piece{blank, word, between, paint.In(style, formatBar(timer, barWidth)), blank}
-	paint.Write(c, (c.W()-paint.Width(pieces[:]))/2, 0, c.W()-1, pieces[:]...)
-}
-
-// formatBar returns the bar of a timer, of at most seven cells. Its first cell is filled from the first tick on,
-// and its last one only when the timer has run out.
-func formatBar(t nodestate.Timer, width int) string {
-	const cells, size = "▰▰▰▰▰▰▰▱▱▱▱▱▱▱", len("▰")
-	limit := max(t.Limit, 1)
-	full := min((t.Now*width+limit-1)/limit, width)
-	if t.Now < limit {
-		full = min(full, width-1)
-	}
-	return cells[len(cells)/2-full*size:][:width*size]
-}
-
 // drawChip draws a node in one row. Its term stands beside its log.
 func (b box) drawChip(c grid.Canvas) {
 	const barWidth = 3
 	style, room := b.fill(paint.TermShaded(b.n.Term)), c.W()-2
 	text := b.shortName(room)
 	if timer, ok := b.timer(); ok && b.isFollower() {
-		bar := formatBar(timer, barWidth)
-		if b.hasLevels() {
-			full, rest := b.formatRisingBar(timer, barWidth)
-			bar = full + rest
-		}
-		text = b.shortName(room-barWidth-1) + " " + bar
+		full, rest := b.formatRisingBar(timer, barWidth)
+		text = b.shortName(room-barWidth-1) + " " + full + rest
 	}
 	c.Repeat(0, 0, c.W(), style, ' ')
 	c.Text((c.W()-grid.Width(text))/2, 0, style, text)

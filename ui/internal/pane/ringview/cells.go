@@ -14,8 +14,11 @@ const (
 	nothing occupant = iota
 	// solid is a box, a word or the head of an arrow.
 	solid
-	// fault is a wall, or a link with a fault.
+	// idle is a link without a message, and fault one with a fault.
+	idle
 	fault
+	// wall is that of a partition. No line or word covers it.
+	wall
 	firstLane
 )
 
@@ -34,7 +37,11 @@ func (p *picture) isFree(r grid.Rect, mayCover func(occupant) bool) bool {
 	return true
 }
 
-func isLine(o occupant) bool { return o != solid }
+func isLine(o occupant) bool { return o != solid && o != wall }
+
+func isIdle(o occupant) bool { return o == idle }
+
+func coversNothing(occupant) bool { return false }
 
 func (p *picture) occupy(r grid.Rect) {
 	for y := r.Y; y < r.Bottom(); y++ {
@@ -53,9 +60,9 @@ func (p *picture) put(r grid.Rect, style grid.Style, text string) {
 // drawLine draws the cells of a line that have no text.
 func (p *picture) drawLine(line []ringlayout.Cell, style grid.Style, as occupant) {
 	for _, cell := range line {
-		if o := p.cellAt(cell.X, cell.Y); *o != solid {
+		if o := p.cellAt(cell.X, cell.Y); isLine(*o) {
 			*o = as
-			p.c.Repeat(cell.X, cell.Y, 1, style, cell.Dots)
+			p.c.Repeat(cell.X, cell.Y, 1, style, cell.Sign)
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/memo"
 	"raftviz/ui/internal/pane/traffic"
 	"raftviz/ui/paint"
 )
@@ -68,9 +69,12 @@ func (p *picture) clientTags(c traffic.Client) []string {
 	case c.State == traffic.Abandoned, c.State == traffic.Waits && p.isLost(c.Request):
 		return []string{name + " ✗"}
 	case c.State == traffic.AnsweredAtOnce:
-		return []string{p.T("client got 204"), name}
+		return []string{p.T("client got 204")}
 	case c.State == traffic.Waits:
-		return []string{p.T("client waits"), name}
+		type key *view.Request
+		return memo.Get(p.Memo, key(c.Request), func() []string {
+			return []string{p.T("client waits"), p.F("%s waits", formatRequest(c.Request))}
+		})
 	}
 	sign, _, _ := strings.Cut(c.Reply(p.Frame), " ")
 	return []string{name + " " + sign}
@@ -131,7 +135,7 @@ func (p *picture) formatUnanswered(c traffic.Client) (style grid.Style, forms []
 	waits, losses := p.formatWaiting(waiting), p.formatLost(lost)
 	fewest, count := waits[len(waits)-1], p.F("%d lost", len(lost))
 	return c.Style(), []string{
-		waits[0] + "; " + losses[0], fewest + "; " + losses[0], fewest + "; " + count, p.F("%d waiting", len(waiting)) + "; " + count,
+		waits[0] + "; " + losses[0], fewest + "; " + losses[len(losses)-2], fewest + "; " + count, p.F("%d waiting", len(waiting)) + "; " + count,
 	}
 }
 
@@ -165,7 +169,16 @@ func (p *picture) formatWaiting(rs []*view.Request) (forms []string) {
 func (p *picture) formatLost(rs []*view.Request) []string {
 	count := p.F("%d lost", len(rs))
 	if len(rs) > 1 {
-		return []string{count + ": " + formatRequest(rs[0]) + " …", count}
+		const mostNamed = 8
+		var forms []string
+		for named := min(len(rs), mostNamed); named > 0; named-- {
+			text := count + ": " + strings.Join(say.Each(rs[:named], formatRequest), p.T(", "))
+			if named < len(rs) {
+				text += " …"
+			}
+			forms = append(forms, text)
+		}
+		return append(forms, count)
 	}
 	name := formatRequest(rs[0])
 	return []string{name + " " + p.Say(traffic.Loss(p.Frame, rs[0])), count + ": " + name, count}

@@ -1,39 +1,40 @@
 package ringview
 
 import (
+	"cmp"
 	"slices"
-	"strconv"
 
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/memo"
 	"raftviz/ui/internal/pane/nodestate"
 	"raftviz/ui/paint"
 )
 
-// This file has the columns beside the logs, and chooses those of a lesson.
+// This file fits the columns beside and below the logs to the free width, by their ranks.
 
-// field is the subject of a column. The columns stand in this order.
-type field uint8
-
+// Columns that the entries keep.
 const (
-	timerField    field = iota
-	progressField       // match and next in one column, for a lesson
-	termField
-	voteField
-	commitField
-	appliedField
-	stateField
-	matchField
-	nextField
-	storeField
+	widthOfOneEntry    = 20 // the folds, and one entry with its content
+	widthOfTwoEntries  = 29
+	widthOfFourEntries = 48
 )
+
+const usualPairWidth = len("color=red")
 
 // column has a value for each node.
 type column struct {
-	field field
-	title string
-	width int
+	*field
+	title       string
+	width, rank int
+}
+
+// table has the columns beside the logs and those below them. The others are left out, the most important first.
+type table struct {
+	beside, below, leftOut []column
+	// ownerWidth is the room for the leader's name before match, 0 if a line has that name.
+	ownerWidth int
 }
 
 // widthOf returns the width of some columns, with a gap before each.
@@ -52,297 +53,256 @@ func (c *column) gap() int {
 	return 1
 }
 
-// isOfLeader reports whether a field has what the leader knows of a node.
-func (f field) isOfLeader() bool { return f == stateField || f == matchField || f == nextField }
-
-// chooseColumns returns the columns beside logs of that width, and those below them. They have no cells yet.
-func (p *picture) chooseColumns(width int) (beside, below []column) {
-	if p.hasLevels() {
-		return p.chooseLevelColumns(width)
-	}
-	return p.chooseLessonColumns(width), nil
+func indexOfField(columns []column, f *field) int {
+	return slices.IndexFunc(columns, func(c column) bool { return c.field == f })
 }
 
-// chooseLessonColumns returns the columns for logs of that width. Only the layout, the kind of source and the text
-// decide, so no column comes or goes with a step.
-func (p *picture) chooseLessonColumns(width int) (columns []column) {
-	needed, optional := p.rankFields()
-	for _, f := range needed {
-		columns = append(columns, p.measureColumn(f, width))
+func comparePlaces(a, b column) int {
+	return cmp.Compare(slices.Index(numberFields, a.field), slices.Index(numberFields, b.field))
+}
+
+// divideLogs shares a width between the entries and the columns. A changed value is left out last.
+func (p *picture) divideLogs(width int) (*ruler, table) {
+	t := p.rankColumns()
+	r := p.fitTable(&t, width, widthOfOneEntry)
+	if slices.ContainsFunc(t.leftOut, func(c column) bool { return p.hasChange(c) && !p.hasFixedLine(t, c) }) {
+		t = p.rankColumns()
+		p.putChangesFirst(t.leftOut)
+		r = p.fitTable(&t, width, p.newRuler(widthOfOneEntry).usedWidth())
 	}
-	for _, f := range optional {
-		if slices.Contains(needed, f) || p.Unknown()&fieldFacts[f] != 0 {
+	if match := indexOfField(t.beside, matchField); match >= 0 && t.measure(t.beside) > widthOf(t.beside) {
+		t.beside[match].title = p.nameOwner(matchField)
+		t.beside[match].width += t.ownerWidth
+	}
+	slices.SortFunc(t.beside, comparePlaces)
+	p.widenColumns(t.below, p.plan.Numbers.W-p.nameEnd())
+	return r, t
+}
+
+// rankColumns returns a table that has the last fields below the logs, as far as they fit, and leaves out all others.
+func (p *picture) rankColumns() (t table) {
+	all, isElecting := make([]column, 0, len(numberFields)), p.isElecting()
+	t.beside = make([]column, 0, len(numberFields)+1)
+	for _, f := range numberFields {
+		if !p.has(f) {
 			continue
 		}
-		c := p.measureColumn(f, width)
-		if width-widthOf(columns)-c.width-1 < p.leastEntryWidth(width) {
+		c := column{field: f, title: f.title(p), rank: f.rank}
+		if isElecting {
+			c.rank = f.rankInElection
+		}
+		if lead := p.progressOwner(); f == stateField && lead != nil {
+			c.title = p.F("%v's progress", lead.ID)
+		} else if f == stateField {
+			c.title = "progress"
+		}
+		least, _ := f.measure(p)
+		if c.width = max(least, grid.Width(c.title)); f == termField {
+			t.beside = append(t.beside, c)
+		} else {
+			all = append(all, c)
+		}
+	}
+	t.below = all
+	for len(t.below) > 0 && widthOf(t.below) > p.plan.Numbers.W-p.nameEnd() {
+		t.below = t.below[1:]
+	}
+	t.leftOut = all[:len(all)-len(t.below)]
+	slices.SortStableFunc(t.leftOut, func(a, b column) int { return cmp.Compare(a.rank, b.rank) })
+	if match := indexOfField(t.leftOut, matchField); match >= 0 && p.countFixedLines() == 0 {
+		t.ownerWidth = max(grid.Width(p.nameOwner(matchField))-t.leftOut[match].width, 0)
+	}
+	return t
+}
+
+// nameOwner returns the title of a field, with the name of the leader if it is one of its fields.
+func (p *picture) nameOwner(f *field) string {
+	if lead := p.progressOwner(); lead != nil && f.isOfLeader {
+		return p.Node(lead.ID) + ": " + f.title(p)
+	}
+	return f.title(p)
+}
+
+// fitTable moves columns beside logs of that width, and returns the ruler of the entries. These keep at least entryWidth
+// columns. The room that they leave blank goes to further columns.
+func (p *picture) fitTable(t *table, width, entryWidth int) (r *ruler) {
+	if wantsProgress(p.Frame) && p.marksOldEntry() {
+		t.take(max(width-widthOfFourEntries, t.measure(t.leftOut[:min(len(t.leftOut), 2)])+widthOf(t.beside)), true)
+	} else {
+		t.take(width-entryWidth, true)
+	}
+	p.widenColumns(t.beside, width-widthOfFourEntries-t.ownerWidth)
+	numbers := t.beside
+	for _, p.cutsPairs = range [...]bool{false, true} { // the entries that a lesson marks come before a long pair
+		t.beside = numbers
+		if store, ok := p.chooseStoreColumn(width, t.measure(numbers)); ok {
+			t.beside = append(numbers, store)
+		}
+		if r = p.newRuler(width - t.measure(t.beside)); !r.lacksRoomForMarks {
 			break
 		}
-		columns = append(columns, c)
 	}
-	slices.SortFunc(columns, compareFields)
-	return columns
+	p.putChangesFirst(t.leftOut)
+	t.take(width-r.usedWidth(), false)
+	return r
 }
 
-// leastEntryWidth returns the part of a width that the entries keep. They keep more if a lesson is about old ones.
-func (p *picture) leastEntryWidth(width int) int {
-	const usual, marked = 29, 48
+// measure returns the width of some columns. match names the leader unless the title of the state does.
+func (t *table) measure(columns []column) int {
+	if indexOfField(columns, matchField) >= 0 && indexOfField(columns, stateField) < 0 {
+		return widthOf(columns) + t.ownerWidth
+	}
+	return widthOf(columns)
+}
+
+// take moves the first columns that fit in width beside the logs. With keepsOrder, it skips none once it has taken one.
+func (t *table) take(width int, keepsOrder bool) {
+	hasTaken := false
+	for first := 0; first < len(t.leftOut); {
+		end := first + 1
+		for end < len(t.leftOut) && t.leftOut[end].rank == t.leftOut[first].rank {
+			end++
+		}
+		switch tried := append(t.beside, t.leftOut[first:end]...); {
+		case t.measure(tried) <= width:
+			t.beside, t.leftOut, hasTaken = tried, slices.Delete(t.leftOut, first, end), true
+		case keepsOrder && hasTaken:
+			return
+		default:
+			first = end
+		}
+	}
+}
+
+// putChangesFirst moves the ranks with a changed value before the others.
+func (p *picture) putChangesFirst(columns []column) {
+	var changed uint // a bit for each rank
+	for _, c := range columns {
+		if p.hasChange(c) {
+			changed |= 1 << c.rank
+		}
+	}
+	slices.SortStableFunc(columns, func(a, b column) int { return cmp.Compare(changed>>b.rank&1, changed>>a.rank&1) })
+}
+
+// hasChange reports whether a column has a changed value. Timers do not count, because each tick changes them.
+func (p *picture) hasChange(c column) bool {
+	isChanged := func(n *view.Node) bool { return p.formatCell(c.field, n, c.width).Style == paint.Changed }
+	return c.field != timerField && p.hasNumbers() && slices.ContainsFunc(p.nodes, isChanged)
+}
+
+// widenColumns gives the columns room for their longest changes, as far as they then fit in width.
+func (p *picture) widenColumns(columns []column, width int) {
+	for i := range slices.Backward(columns) {
+		c := &columns[i]
+		if _, wanted := c.measure(p); wanted > c.width && widthOf(columns)+wanted-c.width <= width {
+			c.width = wanted
+		}
+	}
+}
+
+// chooseStoreColumn returns the column of the stores for logs of that width, of which the numbers have taken a part. ok is
+// false if it has no room. It can still get more: see widenStores.
+func (p *picture) chooseStoreColumn(width, taken int) (store column, ok bool) {
+	const roomyWidth = 115 // the numbers leave room for four entries and the stores
+	store = column{field: storeField, title: storeField.title(p), width: max(width/5, usualPairWidth)}
+	isSubject := p.MarksKind(frame.Key) || isPlain(p.Frame) || p.hasLongPairInLesson() && !p.hasNumbers()
+	switch {
+	case isSubject:
+		store.width = p.measureStores(width / 2)
+	case width >= roomyWidth:
+		store.width = max(store.width, p.measureStores(width*3/10))
+	case p.hasNumbers():
+		store.width = max(store.width/2, usualPairWidth)
+	}
+	hasRoom := width-taken-store.width-1 >= widthOfTwoEntries || !p.hasNumbers() && taken == 0
 	if p.marksOldEntry() {
-		return marked
+		hasRoom = width-taken-store.width-1 >= widthOfFourEntries
 	}
-	return max(usual, width*3/5)
+	return store, !p.Unknown().Has(view.FactStore) && (hasRoom || isSubject)
 }
 
-// rankFields returns the fields that always have a column, and the others by their right to one.
-func (p *picture) rankFields() (needed, optional []field) {
-	if isPlain(p.Frame) {
-		return []field{storeField}, nil
-	}
-	if p.needsWideStore() {
-		needed = append(needed, storeField)
-	}
-	if p.wantsProgress() && p.plan.RowStep == 1 {
-		needed = append(needed, progressField)
-	}
-	if p.plan.Boxes[0].H == 1 {
-		needed = append(needed, termField)
-	}
-	optional = []field{storeField, commitField, voteField}
-	if p.countsTicks {
-		optional = append(optional, timerField)
-	}
-	optional = append(optional, appliedField)
-	if !p.wantsProgress() {
-		optional = append(optional, progressField)
-	}
-	return needed, optional
-}
-
-func (p *picture) marksKey() bool { return p.MarksKind(frame.Key) }
-
-const usualPairWidth = len("color=red")
-
-// needsWideStore reports whether a lesson points at a key, or has a store whose first pair would lose its value.
-func (p *picture) needsWideStore() bool {
+// hasLongPairInLesson reports whether a lesson has a store whose first pair would lose its value.
+func (p *picture) hasLongPairInLesson() bool {
 	hasLongPair := func(n *view.Node) bool {
 		for key, value := range n.KV.All {
 			return len(key)+len("=")+len(value) > usualPairWidth
 		}
 		return false
 	}
-	return p.marksKey() || p.Lesson != nil && !p.cutsPairs && slices.ContainsFunc(p.nodes, hasLongPair)
+	return p.Lesson != nil && !p.cutsPairs && slices.ContainsFunc(p.nodes, hasLongPair)
 }
 
-// measureColumn returns a column for logs of that width.
-func (p *picture) measureColumn(f field, width int) column {
-	c := column{field: f, title: p.titleOf(f)}
-	if p.hasLevels() && f != storeField {
-		c.width = max(p.measureNumber(f), grid.Width(c.title))
-	} else {
-		c.width = p.measureField(f, width)
-	}
-	return c
-}
-
-// formatCell returns the value of a node in a column. It appends to an empty cell.
-func (p *picture) formatCell(cell paint.Cell, c *column, n *view.Node) paint.Cell {
-	if c.field.isOfLeader() {
-		return append(cell, p.formatProgressCell(c.field, n.ID, c.width))
-	}
-	switch node := nodestate.Of(p.Frame, n); {
-	case !isKnown(c.field, n):
-		return nil
-	case c.field == storeField && (n.KV.Len() > 0 || isPlain(p.Frame)):
-		return node.Keys(c.width)
-	case p.hasNumbers() && c.field != storeField:
-		return append(cell, p.formatNumberCell(c.field, node, c.width))
-	default:
-		return append(cell, p.formatField(c.field, node))
-	}
-}
-
-// measureField returns the width of a column, whatever its values are. The store gets a share of the logs' width.
-func (p *picture) measureField(f field, width int) int {
-	const ofNumber = len("100000")
-	switch f {
-	case storeField:
-		if p.needsWideStore() || isPlain(p.Frame) {
-			return p.measureStores(width / 2)
-		}
-		return max(width/5, usualPairWidth)
-	case timerField:
-		return len("10 of 20")
-	case progressField:
-		return p.NodeWidth() + len(":match,next")
-	case termField:
-		return max(grid.Width(p.titleOf(f)), len("1000"))
-	case voteField:
-		return max(grid.Width(p.titleOf(f)), p.NodeWidth())
-	}
-	return max(grid.Width(p.titleOf(f)), ofNumber)
-}
-
-// measureStores returns the width of the widest store, for a lesson that is about the keys.
+// measureStores returns the width of the widest store, if each has at most so many columns.
 func (p *picture) measureStores(most int) int {
-	width := grid.Width(p.titleOf(storeField))
-	for _, n := range p.nodes {
-		width = max(width, paint.Width(nodestate.Of(p.Frame, n).Keys(most)))
+	type key struct {
+		step *view.Step
+		most int
 	}
-	return min(width, most)
-}
-
-func (p *picture) titleOf(f field) string {
-	switch f {
-	case timerField:
-		return p.T("timer")
-	case progressField:
-		if p.leader() == nil {
-			return "match,next"
+	measure := func() int {
+		width := len("kv")
+		for _, n := range p.nodes {
+			width = max(width, paint.Width(nodestate.Of(p.Frame, n).Keys(most)))
 		}
-		return p.Node(p.View().Leader()) + ":match,next"
-	case termField:
-		return p.T("term")
-	case voteField:
-		return p.T("vote")
-	case commitField:
-		return p.T("commit")
-	case appliedField:
-		return p.T("applied")
-	case stateField:
-		if lead := p.progressOwner(); lead != nil {
-			return p.F("%v's progress", lead.ID)
-		}
-		return "progress"
-	case matchField:
-		return "match"
-	case nextField:
-		return "next"
+		return min(width, most)
 	}
-	return "kv"
-}
-
-// fieldFacts has what a source must know for a field.
-var fieldFacts = [...]view.Facts{
-	timerField: view.FactTimers, termField: view.FactTerm, voteField: view.FactTerm, commitField: view.FactCommit,
-	appliedField: view.FactApplied, storeField: view.FactStore,
-	stateField: view.FactProgress, matchField: view.FactProgress, nextField: view.FactProgress,
-}
-
-var noValue = paint.In(paint.Faint, "–")
-
-func isKnown(f field, n *view.Node) bool {
-	hasState := n.Up || !n.Removed && !n.HidesFiles()
-	return hasState && !n.Unobserved() && n.Unknown&fieldFacts[f] == 0
-}
-
-// formatField returns the value of a node. Its text is "" if the field does not apply.
-func (p *picture) formatField(f field, n nodestate.Node) paint.Piece {
-	switch f {
-	case timerField:
-		return p.formatTimer(n)
-	case progressField:
-		return p.formatProgress(n.ID)
-	case termField:
-		return p.formatNumber(n.Term, n.Was.Term)
-	case voteField:
-		return p.formatVote(n)
-	case commitField:
-		return p.formatNumber(n.Commit, n.Was.Commit)
-	case appliedField:
-		if n.Down() {
-			return noValue
-		}
-		return p.formatNumber(n.Applied, n.Was.Applied)
+	if p.Lesson != nil { // its marks can change the result
+		return measure()
 	}
-	return noValue
-}
-
-func (p *picture) formatNumber(now, was uint64) paint.Piece {
-	return formatValue(p.lastNumber.format(now, func() string { return strconv.FormatUint(now, 10) }), now != was)
-}
-
-// lastText keeps the text of a number, because most nodes have the same one as the node before.
-type lastText struct {
-	number uint64
-	text   string
-}
-
-func (l *lastText) format(number uint64, write func() string) string {
-	if l.text == "" || l.number != number {
-		l.number, l.text = number, write()
-	}
-	return l.text
-}
-
-func formatValue(text string, hasChanged bool) paint.Piece {
-	if hasChanged {
-		return paint.In(paint.Changed, text)
-	}
-	return paint.In(paint.Dim, text)
-}
-
-func (p *picture) formatVote(n nodestate.Node) paint.Piece {
-	switch {
-	case n.Vote != 0:
-		return formatValue(p.Node(n.Vote), n.Vote != n.Was.Vote)
-	case n.IsRecorded(): // its files can lack the vote
-		return paint.Piece{}
-	}
-	return noValue
-}
-
-func (p *picture) formatTimer(n nodestate.Node) paint.Piece {
-	if !p.boxOf(n.Node).hasTimer() {
-		return paint.Piece{}
-	}
-	t := nodestate.TimerOf(p.Frame, n.Node)
-	return paint.In(paint.Dim, t.Count(p.Frame))
-}
-
-// formatProgress returns what the leader knows of a member, below the two words of the title.
-func (p *picture) formatProgress(id view.NodeID) paint.Piece {
-	lead := p.leader()
-	if lead == nil || p.hasProgressRows() || lead.Unknown.Has(view.FactProgress) || lead.ProgressOf(id).ID == 0 {
-		return paint.Piece{}
-	}
-	progress := lead.ProgressOf(id)
-	const matchWidth = 5
-	indent := grid.Width(p.Node(lead.ID)) + 1
-	text := strconv.AppendUint(appendBlanks(make([]byte, 0, 64), indent), progress.Match, 10)
-	text = appendBlanks(text, max(indent+matchWidth-len(text), 0)+1)
-	return paint.In(paint.Dim, string(strconv.AppendUint(text, progress.Next, 10)))
-}
-
-func appendBlanks(text []byte, count int) []byte {
-	for range count {
-		text = append(text, ' ')
-	}
-	return text
+	return memo.Get(p.Memo, key{p.Step(p.At), most}, measure)
 }
 
 // drawColumns draws the titles, and the cells of the nodes with the indexes in rows.
 func (p *picture) drawColumns(c grid.Canvas, columns []column, rows []int) {
-	x, room := 0, make(paint.Cell, 0, 1)
+	x := 0
 	for _, col := range columns {
 		x += col.gap()
-		indent := func(width int) int {
-			if isNumber := col.field != storeField && col.field != stateField; isNumber && p.hasLevels() {
-				return max(col.width-width, 0)
+		write := func(y int, value paint.Piece) {
+			indent := max(col.width-grid.Width(value.Text), 0)
+			if col.isText {
+				indent = 0
 			}
-			return 0
+			c.Within(x+indent, y, col.width, value.Style, value.Text)
 		}
-		c.Text(x+indent(grid.Width(col.title)), 0, paint.Dim, col.title)
+		write(0, paint.Label(col.title))
 		for k, i := range rows {
-			cell := c.Sub(grid.Rect{X: x, Y: 1 + k*p.plan.RowStep, W: col.width, H: 1})
-			value := p.formatCell(room, &col, p.nodes[i])
-			paint.Write(cell, indent(paint.Width(value)), 0, cell.W(), value...)
-			switch {
-			case col.field == storeField:
-				nodestate.LocateKeys(p.Frame, cell, value)
-			case col.field == progressField, col.field.isOfLeader():
-				p.Locate(cell, grid.Rect{W: cell.W(), H: 1}, frame.Item{Kind: frame.Member, Number: uint64(p.nodes[i].ID)})
+			cell := grid.Rect{X: x, Y: 1 + k, W: col.width, H: 1}
+			if col.field == storeField {
+				p.drawStore(c.Sub(cell), p.nodes[i])
+				continue
+			}
+			write(cell.Y, p.formatCell(col.field, p.nodes[i], col.width))
+			if col.isOfLeader {
+				p.Locate(c, cell, frame.Item{Kind: frame.Member, Number: uint64(p.nodes[i].ID)})
 			}
 		}
 		x += col.width
 	}
+}
+
+func (p *picture) drawStore(c grid.Canvas, n *view.Node) {
+	switch {
+	case !isKnown(view.FactStore, n):
+	case n.KV.Len() == 0 && !isPlain(p.Frame):
+		c.Text(0, 0, noValue.Style, noValue.Text)
+	default:
+		keys := nodestate.Of(p.Frame, n).Keys(c.W())
+		paint.Write(c, 0, 0, c.W(), keys...)
+		nodestate.LocateKeys(p.Frame, c, keys)
+	}
+}
+
+// drawNumbersBelow draws the columns that stand below the logs, with the names of the nodes in rows.
+func (p *picture) drawNumbersBelow(columns []column, rows []int) {
+	c := p.c.Sub(p.plan.Numbers)
+	if len(columns) == 0 {
+		return
+	}
+	c.Repeat(0, 0, p.nameEnd(), paint.Faint, '─')
+	end := p.nameEnd() + widthOf(columns) + 1
+	c.Repeat(end, 0, c.W()-end, paint.Faint, '─')
+	for k, i := range rows {
+		c.Within(1, 1+k, p.nameEnd()-1, paint.Strong, p.Node(p.nodes[i].ID))
+	}
+	p.drawColumns(c.Sub(grid.Rect{X: p.nameEnd(), W: c.W() - p.nameEnd(), H: c.H()}), columns, rows)
 }

@@ -69,7 +69,7 @@ func (p *picture) newRuler(width int) *ruler {
 	r.findConflicts()
 	subjects := r.findSubjects()
 	r.runs = p.View().FoldLogs(r.logs, subjects...)
-	if r.hasLevels() && r.Lesson == nil {
+	if r.Lesson == nil {
 		subjects = r.keepContents(subjects, width)
 	}
 	r.wordWidth = r.measureWords(subjects, width)
@@ -134,10 +134,8 @@ func (r *ruler) unfoldSubjects(subjects []uint64, width, leastContent int) (hasA
 func (r *ruler) findSubjects() (indexes []uint64) {
 	indexes = append(r.markedIndexes(), r.indexesOfQuestion()...)
 	if !isPlain(r.Frame) {
-		ofCaption := r.indexesOfCaption()
-		if r.hasLevels() { // a node that replays its log would unfold the founders, which all logs share
-			ofCaption = slices.DeleteFunc(ofCaption, func(index uint64) bool { return !r.isWorthAColumn(index) })
-		}
+		// A node that replays its log would unfold the founders, which all logs share.
+		ofCaption := slices.DeleteFunc(r.indexesOfCaption(), func(index uint64) bool { return !r.isWorthAColumn(index) })
 		indexes = slices.Concat(indexes, []uint64{r.findChange(), r.firstConflict()}, ofCaption)
 	}
 	if r.isWorthAColumn(r.last) {
@@ -263,7 +261,7 @@ func (r *ruler) unfoldNewest(width int) {
 			r.unfold(next, width)
 		}
 	}
-	if missing := r.firstMissing(); r.hasLevels() && r.isWorthAColumn(missing) {
+	if missing := r.firstMissing(); r.isWorthAColumn(missing) {
 		r.unfold(missing, width)
 	}
 	for index := r.last; r.anyEntry(index) != nil; index = r.runs.Around(index).First - 1 {
@@ -285,7 +283,7 @@ func (r *ruler) firstMissing() uint64 {
 // widthForOld returns the width within which an old entry gets a column. A no-op entry that all logs have never takes the room
 // of the words, so that it does not come back after each put.
 func (r *ruler) widthForOld(index uint64, width int) int {
-	if r.hasLevels() && index < r.firstMissing() && len(r.anyEntry(index).Data) == 0 {
+	if !r.isToldByText() && index < r.firstMissing() && len(r.anyEntry(index).Data) == 0 {
 		return width + r.wordWidth - max(r.wordWidth, r.measureUnsaved())
 	}
 	return width
@@ -349,6 +347,9 @@ func (r *ruler) width() (width int) {
 	}
 	return width
 }
+
+// usedWidth returns the columns of the entries, and of the words behind them.
+func (r *ruler) usedWidth() int { return r.width() + r.wordWidth }
 
 // measureFold returns the width of a fold. A log whose snapshot ends in it has a shade and a later first index.
 func (r *ruler) measureFold(s view.Span) int {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/view"
+	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/internal/pane/traffic"
 	"raftviz/ui/paint"
@@ -55,7 +56,6 @@ const middle = 0.5
 
 // The signs for the headings.
 var (
-	arrows      = [...]string{"→", "↘", "↓", "↙", "←", "↖", "↑", "↗"}
 	heads       = [...]string{ringlayout.Right: "▶", ringlayout.Down: "▼", ringlayout.Left: "◀", ringlayout.Up: "▲"}
 	hollowHeads = [...]string{ringlayout.Right: "▷", ringlayout.Down: "▽", ringlayout.Left: "◁", ringlayout.Up: "△"}
 )
@@ -63,10 +63,15 @@ var (
 // drawLanes draws the lines, then the heads, and then the words. Messages in flight cover those that have ended.
 func (p *picture) drawLanes() {
 	lanes, flying, used := p.chooseLanes()
-	p.isCrowded = used.count() > max(len(p.cells)/cellsPerWord, minWords)
+	p.isCrowded = p.plan.HasRays() && used.count() > max(len(p.cells)/cellsPerWord, minWords)
+	p.heads = make([]grid.Rect, 0, len(lanes))
 	p.drawLinks(used)
 	for i := range lanes {
 		lanes[i].path = p.pathOf(lanes[i].way, used)
+		if p.sharesLine(&lanes[i]) {
+			lanes[i].path = p.pathOf(lanes[i].back(), used)
+			slices.Reverse(lanes[i].path)
+		}
 		p.moveAlong(&lanes[i])
 	}
 	for _, l := range slices.Backward(lanes) {
@@ -111,12 +116,15 @@ func (p *picture) chooseLanes() (lanes []lane, flying, used *ways) {
 	}
 	lanes = slices.DeleteFunc(lanes, func(l lane) bool { return p.givesWay(l, flying, &busy) })
 	for _, l := range lanes {
-		if l.rank != silent {
+		if !p.sharesLine(&l) {
 			used.add(l.way)
 		}
 	}
 	return lanes, flying, used
 }
+
+// sharesLine reports whether an answer has only a head on the line of its request. Lanes of their own would make a knot.
+func (p *picture) sharesLine(l *lane) bool { return l.rank == silent && len(p.nodes) > maxMeshNodes }
 
 // givesWay reports whether a message that has ended leaves its link to one in flight. That of the caption does not leave it
 // to a heartbeat.
@@ -130,7 +138,7 @@ func (p *picture) givesWay(l lane, flying, busy *ways) bool {
 	return isOld && l.rank != chosen && isOutdated
 }
 
-// pathOf returns the cells of a way. It keeps to the right if both directions have a line, unless both are only cut. In a
+// pathOf returns the cells of a way. A ray keeps to the right if both directions have a line, unless both are only cut. In a
 // crowded ring, messages in both directions share a line with two heads.
 func (p *picture) pathOf(w way, used *ways) ringlayout.Lane {
 	forth, back := used.has(w), used.has(w.back())
@@ -143,7 +151,7 @@ func (p *picture) pathOf(w way, used *ways) ringlayout.Lane {
 
 // moveAlong sets the place of a message on its lane.
 func (p *picture) moveAlong(l *lane) {
-	cellAt := func(done, all int) int { return l.path.At(float64(done) / float64(all)) }
+	cellAt := func(done, all int) int { return p.findCell(l, float64(done)/float64(all)) }
 	start := 0
 	if p.Tick == nil {
 		start = cellAt(l.Start(p.Frame))
@@ -166,20 +174,28 @@ func (p *picture) moveAlong(l *lane) {
 
 // endOfLost returns the cell at which a message meets the wall, or else the middle of its lane.
 func (p *picture) endOfLost(l *lane) int {
-	isWall := func(c ringlayout.Cell) bool { return *p.cellAt(c.X, c.Y) == fault }
+	isWall := func(c ringlayout.Cell) bool { return *p.cellAt(c.X, c.Y) == wall }
 	if i := slices.IndexFunc(l.path, isWall); i >= 0 && p.sides[l.from] != p.sides[l.to] {
 		return i
 	}
-	return l.path.At(middle)
+	return p.findCell(l, middle)
 }
 
-// drawTrack draws the line of a lane. A cut has drawn its own line, and a silent answer uses that of its request.
+// findCell returns the cell after a share of a lane. Half of one with right angles is where the eye sees it.
+func (p *picture) findCell(l *lane, share float64) int {
+	if share == middle && !p.plan.HasRays() {
+		return l.path.Middle()
+	}
+	return l.path.At(share)
+}
+
+// drawTrack draws the line of a lane. A cut has drawn its own line.
 func (p *picture) drawTrack(l *lane) {
 	switch {
-	case p.isCut(l.way), l.rank == silent:
+	case p.isCut(l.way), p.sharesLine(l):
 	case l.isLost():
-		p.drawLine(l.path[:l.end], paint.Faint, l.occupant())
-	case l.isMoving(), l.rank == chosen, l.rank == crossed:
+		p.drawLine(l.path[:l.end], paint.Dim, l.occupant())
+	case l.isMoving(), l.rank == chosen:
 		p.drawLine(l.path, colorOf(l.Message), l.occupant())
 	default:
 		p.drawLine(l.path, paint.Dim, l.occupant())
@@ -188,6 +204,7 @@ func (p *picture) drawTrack(l *lane) {
 
 func (p *picture) drawHead(l *lane) {
 	cell, ok := p.lastFree(l.path)
+	p.heads = append(p.heads, rectOf(cell))
 	switch heading := p.plan.HeadingAt(cell, l.to); {
 	case !ok:
 	case l.isMoving():

@@ -6,12 +6,12 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/memo"
-	"raftviz/ui/internal/pane/nodestate"
 	"raftviz/ui/internal/pane/notate"
+	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/paint"
 )
 
-// This file draws the lines below the logs: their key, how far the log is really committed, and the stores.
+// This file draws the lines below the logs: their key, and how far the log is really committed.
 
 // drawLegend explains the fill of an entry, and its position.
 func (r *ruler) drawLegend(c grid.Canvas) {
@@ -36,7 +36,7 @@ func (r *ruler) drawLegend(c grid.Canvas) {
 		return
 	}
 	drawSample(true, r.T("filled"))
-	long, short := r.T("its node knows that it is committed"), r.T("known as committed")
+	short := r.T("known as committed")
 	at := "  " + notate.Position(e.Term, e.Index)
 	spelled, terse := at+r.F(": term %d, index %d", e.Term, e.Index), at+r.T(": term/index")
 	if r.lacksRoomForWord {
@@ -46,72 +46,14 @@ func (r *ruler) drawLegend(c grid.Canvas) {
 	if r.Lesson != nil && !r.lacksRoomForWord { // an open question hides the line that says what is really committed
 		short = r.T("its node knows of the commit")
 	}
-	forms := []string{long + spelled, short + spelled, short + terse, short}
-	const boxWithWord = len("| timer 10 of 20 |")
-	hasTimerSign := r.plan.Boxes[0].W >= wordedBox && r.plan.Boxes[0].W < boxWithWord
+	forms := []string{short + spelled, short + terse, short}
+	box := r.plan.Boxes[0]
+	hasTimerSign := box.W >= wordedBox && box.W-2 < wordedCount && box.H <= ringlayout.LowBox+1
 	if r.hasNumbers() && !r.Unknown().Has(view.FactTimers) && hasTimerSign {
 		timer := "  " + timerSign + " " + r.T("timer")
 		forms = []string{short + spelled + timer, short + terse + timer, short + timer, short}
-	} else if r.hasLevels() {
-		forms = forms[1:]
 	}
 	c.Text(x, 0, paint.Dim, grid.Fit(c.W()-x, forms...))
-}
-
-// fillFreeRows draws into the rows that the list has left: the stores if they have no column, and the key. The key has the
-// last row, because directly below the logs it would look like one of them.
-func (r *ruler) fillFreeRows(free freeRows) {
-	const leastListWithKey = 5
-	list := free.list
-	if stores := r.formatStores(); stores != nil {
-		row := free.quorum
-		if row.Empty() && list.H > 0 {
-			row, list.H = grid.Rect{X: list.X, Y: list.Y, W: list.W, H: 1}, list.H-1
-		}
-		paint.Write(r.c.Sub(row), 1, 0, row.W, stores...)
-	}
-	if list.H > 0 && r.plan.List.H >= leastListWithKey {
-		r.drawLegend(r.c.Sub(grid.Rect{X: list.X, Y: r.plan.List.Bottom() - 1, W: list.W, H: 1}))
-	}
-}
-
-// needsStoreLine reports whether a store has a key, and the stores have no column.
-func (p *picture) needsStoreLine() bool {
-	lacksColumn := p.hasLevels() && !p.hasStoreColumn && !p.plan.Logs.Empty()
-	hasKey := func(n *view.Node) bool { return showsStore(n) && n.KV.Len() > 0 }
-	return lacksColumn && !p.Unknown().Has(view.FactStore) && slices.ContainsFunc(p.nodes, hasKey)
-}
-
-func showsStore(n *view.Node) bool { return n.Up && isKnown(storeField, n) }
-
-// formatStores returns the stores in one line: "kv  n1 n3: a=1  n2: empty". It returns nil unless needsStoreLine.
-func (r *ruler) formatStores() []paint.Piece {
-	if !r.needsStoreLine() {
-		return nil
-	}
-	type store struct {
-		keys  []paint.Piece
-		nodes []view.NodeID
-	}
-	var stores []store
-	for _, n := range r.nodes {
-		if !showsStore(n) {
-			continue
-		}
-		keys := nodestate.Of(r.Frame, n).Keys(r.plan.List.W)
-		i := slices.IndexFunc(stores, func(s store) bool {
-			return slices.EqualFunc(s.keys, keys, func(a, b paint.Piece) bool { return a.Text == b.Text })
-		})
-		if i < 0 {
-			i, stores = len(stores), append(stores, store{keys: keys})
-		}
-		stores[i].nodes = append(stores[i].nodes, n.ID)
-	}
-	line := []paint.Piece{paint.Label("kv")}
-	for _, s := range stores {
-		line = append(append(line, paint.Label("  "+r.formatNodes(s.nodes)+": ")), s.keys...)
-	}
-	return line
 }
 
 // drawCommitted says how far the log is committed, and who does not know that. Without a row, it returns that as a note, if
@@ -131,7 +73,7 @@ func (r *ruler) drawCommitted(c grid.Canvas) (notes []paint.Piece) {
 		}
 	}
 	switch {
-	case r.hasLevels() && behind == nil, r.hasCommitColumn: // the fills or the numbers say it
+	case behind == nil, r.hasCommitColumn: // the fills or the numbers say it
 	case c.H() > 0:
 		c.Text(1, 0, paint.Text, r.formatCommitted(index, behind, c.W()-1))
 	case behind != nil:
@@ -144,7 +86,7 @@ func (r *ruler) drawCommitted(c grid.Canvas) (notes []paint.Piece) {
 func (r *ruler) widthOfNote() int {
 	const least = len("committed up to 10; not known to all")
 	width := r.plan.List.W - 1
-	if quorums := r.formatQuorums(width); r.hasLevels() && len(quorums) == 1 {
+	if quorums := r.formatQuorums(width); len(quorums) == 1 {
 		if rest := width - paint.Width(quorums) - len(separator.Text); rest >= least {
 			return rest
 		}
@@ -164,9 +106,6 @@ func (r *ruler) formatCommitted(index uint64, behind []view.NodeID, width int) s
 // listCommitted returns the texts for drawCommitted, the longest first.
 func (r *ruler) listCommitted(index uint64, behind []view.NodeID) []string {
 	short := r.F("committed up to %d", index)
-	if behind == nil {
-		return []string{r.F("The log is committed up to index %d.", index), short}
-	}
 	who := r.formatNodes(behind)
 	second := r.F("%s do not know that yet.", who)
 	if len(behind) == 1 {

@@ -54,25 +54,25 @@ func TestWhatTheLevelsSay(t *testing.T) {
 		nodes, script string
 		has, lacks    string
 	}{
-		{"a tick has the new timeout and the commit", numbers, "3", "crash 1; timeout 2 11; timeout 3 19; run 10; run 1 settled", `(?s)4→5.*11→0 of \d+`, ""},
+		{"a tick has the new timeout and the commit", numbers, "3", "crash 1; timeout 2 11; timeout 3 19; run 10; run 1 settled", `(?s)4→5.*11→0 .*of 19→\d+`, ""},
 		{"a change stays until its Ready has ended", numbers, "3", "put x 1; stage 1", `5→6`, ""},
 		{"it goes with that Ready", numbers, "3", "put x 1; ready 1; deliver 1->2", "", `5→6`},
 		{"the changes of other Readies do not stay", numbers, "3 committedsize=1", "put a 1; put b 1; until node(1).commit == 6; until node(1).applied == 6", `5→6`, `4→6|4→5`},
 		{"a new leader's progress is no change", numbers, "3", "campaign 2; until leader == 2", `n2's progress`, `→probe`},
 		{"a lost message changes the state", numbers, "3", "isolate 2; put x 1; ready 1", `repl.→probe`, ""},
-		{"four nodes drop the vote first", numbers, "4", "put x 1", `2/\d x=1`, `vote`},
-		{"but not in an election", numbers, "4", "campaign 2", `vote`, `match`},
+		{"four nodes have lines for what has no column", numbers, "4", "put x 1", `(?s)commit match +next.*2/\d x=1.*n1: state.*applied`, ""},
+		{"but not in an election", numbers, "4", "campaign 2", `logs.*vote`, `logs.*match`},
 		{"several unsaved entries have a range", simple, "3", "put x 1; put y 2", `5-6 not saved`, ""},
 		{"a tick has the order of time", simple, "3", "put x 1; run 1 settled", `(?s)\d+ arrived.*MsgApp ·.*MsgAppResp ·`, `some`},
 		{"the title counts the losses", numbers, "5", "partition 1,2,3 | 4,5; put a 1; put b 2; ready 1; deliver all; ready 2; ready 3; step 1",
-			`(?s)3 in flight, 1 arrived, 4 lost.* 2 more.*a=1 · lost`, ""},
+			`(?s)3 in flight, 1 arrived, 4 lost.* 3 more.*a=1 · lost`, ""},
 		{"an old loss leaves", simple, "7", "partition 6,7 | 1,2,3,4,5; campaign 7; run 5; campaign 6; ready 6; deliver 6->7", `n6 → n7 +MsgVote`, `lost`},
 		{"an old lost put yields to the present", simple, "3", overwritten, "", `a=1 is`},
 		{"the stores come before messages that have arrived", numbers, "3", "put x 1; run 1 settled", `(?s)MsgApp · arrived.*kv  n1 n2 n3: x=1`, ""},
-		{"but not before those in flight", numbers, "3", "put x 1; settle; link all delay=3; run 4", `(?s)in 1 tick.*in 2 ticks`, `kv  n`},
+		{"but not before those in flight", numbers, "3", "put x 1; settle; link all delay=3; run 4", `(?s)arrived.*in 1 tick`, `kv  n`},
 		{"a lost put and the stores come before lost heartbeats", numbers, "3", "isolate 1; put a 1 via 1; campaign 2; settle; put b 1; run 9; run 1 settled",
 			`(?s)client at n1 .*a=1.*kv  n1: empty  n2 n3: b=1`, ""},
-		{"no count is above its timeout", numbers, "3", "crash 1; timeout 2 19; timeout 3 19; run 18; run 1 settled", `0 of 1[0-7]`, `1[89]→0 of 1[0-7]`},
+		{"an old count stands before no new timeout", numbers, "3", "crash 1; timeout 2 19; timeout 3 19; run 18; run 1 settled", `(?s)timer 18→0.*of 19→1[0-7]`, `→0 of 1[0-7]`},
 		{"a narrow log says that its node is removed", numbers, "4", "remove 3; run 5", `n3 – removed`, ""},
 		{"a replay does not unfold the founders", simple, "3", "crash 3; put x 1; settle; restart 3", `2/5 x=1`, `add n3`},
 		{"the first entry that a log lacks has a column", numbers, "3", "crash 1; campaign 2; settle; put x 1; settle; restart 1; ready 1", `▐3/5 no-op▌▐3/6 x=1▌`, ""},
@@ -80,7 +80,18 @@ func TestWhatTheLevelsSay(t *testing.T) {
 		{"a joint configuration is named", numbers, "7", "change ~6 ~2 explicit; put y 1; until node(1).applied == 10", `joint|still a voter`, ""},
 		{"a removal is half applied", simple, "3", "remove 3; until len(node(1).voters) == 2", `n3 is still a voter for n2 n3, not for n1`, ""},
 		{"a learner is half applied", simple, "3", "add 4 learner; until len(node(1).learners) == 1", `n4 is a learner for n1, not yet for n2 n3`, ""},
-		{"a lost heartbeat is no lost election", simple, "3", "crash 2; run 1 settled", `╳ lost`, `lead lost`},
+		{"a lost heartbeat is no lost election", simple, "3", "crash 2; run 1 settled", `lost ╳`, `lead lost`},
+		{"the quorum check has its own word", numbers, "4 checkquorum=true", "run 4 settled", `chk 4 of 10`, `◷.* of 10.*\n.*leader`},
+		{"a narrow leader has its heartbeat timer", numbers, "5 heartbeat=3", "tick 1", `beat 1 of 3`, ""},
+		{"a changed value takes the place of another one", numbers, "6", "put x 1; ready 1; deliver 1->2; ready 2; deliver 2->1", `(?s)n1: match +next.*7→8`, ""},
+		{"no leader, no progress", numbers, "3", "crash 1", `vote commit applied`, `progress|match`},
+		{"a stale leader says so", simple, "3", "isolate 1; campaign 2; settle", `n1 stale`, `n2 stale`},
+		{"a commit index is no heartbeat", simple, "3", "remove 3; ready 1; deliver 1->2; ready 2; deliver 2->1; ready 1", `(remove n3|2/5) (is )?final`, `I lead`},
+		{"a change has no second verb", simple, "3", "add 4; ready 1", ` add n4 `, `save add`},
+		{"the answers of a tick have their own lanes", simple, "4", "run 1 settled", `(?s)(✓.*){3}`, ""},
+		{"a short title counts what it hides", numbers, "3", "cut 2->1; campaign 2; campaign 3; run 1 settled", `in flight.* \d+ more`, ""},
+		{"a store is cut between two keys", simple, "3", "put w 6; put x 7; put y 100; put z 2; settle", `w=6 x=7 …`, `y=10?…`},
+		{"a note is cut between two words", numbers, "4", "change +5 -3 explicit; settle; put x 1; put y 2; leave-joint; ready 1", `leave-joint`, `[a-z]…`},
 	} {
 		f := ledByN1(t, "nodes="+c.nodes, c.script)
 		f.Level = c.level
@@ -116,7 +127,7 @@ func TestAFoldOfSeveralTermsHasTheColourOfNone(t *testing.T) {
 	for _, style := range g.Canvas().Sub(grid.Rect{X: grid.Width(before), Y: 1, W: 1, H: 1}).Cells {
 		styles = append(styles, style)
 	}
-	if len(styles) != 1 || styles[0] != paint.Shaded {
+	if len(styles) != 1 || styles[0] != paint.Filled(paint.Dim) {
 		t.Errorf("the fold has the styles %v:\n%s", styles, g.Render(grid.Plain()))
 	}
 }

@@ -14,7 +14,7 @@ import (
 // This file draws the network without its messages: partitions, faults of single links, and idle links.
 
 // maxMeshNodes is the most nodes whose idle links are drawn. With more, they would look like a ring network.
-const maxMeshNodes = 3
+const maxMeshNodes = 4
 
 // sideStyles are the colours of the letters for the sides.
 var sideStyles = [...]grid.Style{paint.Bad, paint.Warn, paint.Good}
@@ -22,8 +22,8 @@ var sideStyles = [...]grid.Style{paint.Bad, paint.Warn, paint.Good}
 // drawSides draws the wall of a partition. If no wall can show the sides, it returns the letter of each node's side. text names
 // the sides, and is "" if there is only one.
 func (p *picture) drawSides() (letters []paint.Piece, text string) {
-	wall, hasWall := p.plan.Wall(p.sides)
-	p.drawLine(wall, paint.Bad, fault)
+	line, hasWall := p.plan.Divide(p.sides)
+	p.drawLine(line, paint.Bad, wall)
 	letters = make([]paint.Piece, len(p.nodes))
 	var groups []string
 	for first, side := range p.sides {
@@ -78,19 +78,39 @@ func (p *picture) drawLinks(used *ways) {
 }
 
 func (p *picture) drawLink(w way, used *ways) {
-	switch isIdle := !used.has(w) && !used.has(w.back()) && !p.isCut(w.back()); {
+	switch isUnused := !used.has(w) && !used.has(w.back()) && !p.isCut(w.back()); {
 	case p.isCut(w):
 		path := p.pathOf(w, used)
-		p.drawLine(path, paint.Bad, fault)
+		p.drawLine(p.dash(path), paint.Bad, fault)
 		p.putAtEnd(path, paint.Bad, "╳")
-	case !isIdle, p.nodes[w.from].Down(), p.nodes[w.to].Down():
+	case !isUnused, p.nodes[w.from].Down(), p.nodes[w.to].Down():
 	case p.isImpaired(w):
 		path := p.pathOf(w, used)
-		p.drawLine(thinOut(path), paint.Warn, fault)
+		p.drawLine(p.dash(path), paint.Warn, fault)
 		p.putAtEnd(path[:path.At(middle)+1], paint.Warn, "~")
-	case len(p.nodes) <= maxMeshNodes && w.from < w.to && !p.isImpaired(w.back()):
-		p.drawLine(thinOut(p.pathOf(w, used)), paint.Faint, nothing)
+	case len(p.nodes) > maxMeshNodes, p.plan.AreOpposite(w.from, w.to), p.isImpaired(w.back()):
+	case p.plan.Boxes[w.from].Y < p.plan.Boxes[w.to].Y, p.plan.Boxes[w.from].Y == p.plan.Boxes[w.to].Y && w.from < w.to: // one line for a link
+		p.drawLine(p.dash(p.pathOf(w, used)), paint.Faint, idle)
 	}
+}
+
+// dash returns a line with gaps. ASCII has no dashed line, so it gets dots.
+func (p *picture) dash(line []ringlayout.Cell) []ringlayout.Cell {
+	if p.plan.HasRays() {
+		return thinOut(line)
+	}
+	line = slices.Clone(line)
+	for i := range line {
+		switch cell := &line[i]; {
+		case cell.Sign == '│':
+			cell.Sign = '╎'
+		case p.Signs.ASCII:
+			cell.Sign = '·'
+		case cell.Sign == '─':
+			cell.Sign = '╌'
+		}
+	}
+	return line
 }
 
 // thinOut returns evenly spaced dots of a line: those at the middle height of their cells, in no neighbouring cells.
@@ -98,8 +118,8 @@ func thinOut(line []ringlayout.Cell) (dotted []ringlayout.Cell) {
 	const middleRow = 2
 	for i := 0; i < len(line); i++ {
 		for _, dot := range [...]rune{grid.Dot(0, middleRow), grid.Dot(1, middleRow)} {
-			if cell := line[i]; cell.Dots&dot == dot {
-				dotted = append(dotted, ringlayout.Cell{X: cell.X, Y: cell.Y, Dots: dot})
+			if cell := line[i]; cell.Sign&dot == dot {
+				dotted = append(dotted, ringlayout.Cell{X: cell.X, Y: cell.Y, Sign: dot})
 				if i+1 < len(line) && line[i+1].Y == cell.Y {
 					i++
 				}

@@ -23,7 +23,7 @@ func (p *picture) drawList(clients []traffic.Client, partition paint.Piece, note
 		}
 		notes = rest
 	}
-	if !free.quorum.Empty() && p.hasLevels() && len(p.findWaves(p.plan.List.H))+len(clients)+len(notes) >= p.plan.List.H {
+	if !free.quorum.Empty() && len(p.findWaves(p.plan.List.H))+len(clients)+len(notes) >= p.plan.List.H {
 		p.plan.List.Y, p.plan.List.H, free.quorum = p.plan.List.Y-1, p.plan.List.H+1, grid.Rect{}
 	}
 	used := p.drawListRows(p.c.Sub(p.plan.List), clients, partition, notes, free.quorum.Empty() && p.needsStoreLine())
@@ -39,7 +39,7 @@ type freeRows struct{ quorum, list grid.Rect }
 // to the stores.
 func (p *picture) drawListRows(c grid.Canvas, clients []traffic.Client, partition paint.Piece, notes []paint.Piece, sparesRow bool) int {
 	rows, width := c.H()-1, c.W()-1
-	if p.hasLevels() && len(clients) > 0 && len(p.trips) > 0 {
+	if !p.MarksKind(frame.Operation) && len(clients) > 0 && len(p.trips) > 0 {
 		clients = p.dropOldLosses(clients, rows-len(notes)-len(p.networkNotes()))
 	}
 	var inTitle []paint.Piece
@@ -62,12 +62,13 @@ func (p *picture) drawListRows(c grid.Canvas, clients []traffic.Client, partitio
 	if partition.Text != "" {
 		inTitle = append(inTitle, partition)
 	}
-	title, rest := p.formatTitle(inTitle, waves[:worst.waves])
-	beforePartition := urgent
-	if p.hasLevels() {
-		beforePartition = len(waves)
+	listed := waves[:worst.waves]
+	hasSpareRow := len(waves)+len(clients)+len(flowNotes(slices.Concat(inTitle, notes), width)) < rows
+	if hasSpareRow {
+		listed = waves
 	}
-	if beforePartition+len(clients)+len(flowNotes(slices.Concat(rest, notes), width)) > rows {
+	title, rest := p.formatTitle(inTitle, listed, hasSpareRow)
+	if len(waves)+len(clients)+len(flowNotes(slices.Concat(rest, notes), width)) > rows {
 		rest = slices.DeleteFunc(rest, func(note paint.Piece) bool { return note == partition })
 	}
 	lines := flowNotes(append(rest, notes...), width)
@@ -89,23 +90,17 @@ func (p *picture) drawListRows(c grid.Canvas, clients []traffic.Client, partitio
 func (p *picture) hasRowForClient(rows int) bool {
 	if len(p.View().Messages) > 0 && !p.MarksKind(frame.Operation) {
 		rows--
-		if p.hasLevels() && p.members.Matter() {
+		if p.members.Matter() {
 			rows--
 		}
 	}
 	return rows > 0
 }
 
-// drawListTitle draws the title with the counts. The rows and "more" add up to the numbers of the title.
+// drawListTitle draws the title with the counts. "more" counts each message without a row.
 func (p *picture) drawListTitle(c grid.Canvas, title []paint.Piece, waves []wave, partition paint.Piece) {
 	all, listed := p.countFates(waves)
-	ended := ""
-	if all.arrived > 0 {
-		ended += p.T(", ") + p.F("%d arrived", all.arrived)
-	}
-	if all.lost > 0 {
-		ended += p.T(", ") + p.F("%d lost", all.lost)
-	}
+	ended := p.formatEnded(all)
 	more := p.formatMore(all.sum() - listed.sum())
 	fits := func(title []paint.Piece) bool {
 		return paint.Width(title)+grid.Width(ended) <= paint.TitleRoom(c.W(), more)
@@ -115,25 +110,32 @@ func (p *picture) drawListTitle(c grid.Canvas, title []paint.Piece, waves []wave
 	case title[last] == partition && fits(title[:last-1]): // the ring shows the partition too
 		title = title[:last-1]
 	default:
-		ended, more = "", p.formatMore(all.flying-listed.flying)
+		ended = ""
+		if title[last] == partition && !fits(title) {
+			title = title[:last-1]
+		}
 	}
 	paint.Heading(c, p.Focus == frame.MessagesPane, slices.Insert(title, 1, paint.Label(ended)), more...)
 }
 
-// countFates counts the messages of the title, and those of some waves. A lesson counts a message that has arrived only if it
-// has a row or refuses.
+// formatEnded returns the counts after that of the messages in flight: ", 2 arrived, 1 lost".
+func (p *picture) formatEnded(all fateCounts) (text string) {
+	if all.arrived > 0 {
+		text += p.T(", ") + p.F("%d arrived", all.arrived)
+	}
+	if all.lost > 0 {
+		text += p.T(", ") + p.F("%d lost", all.lost)
+	}
+	return text
+}
+
+// countFates counts the messages of the title, and those of some waves.
 func (p *picture) countFates(waves []wave) (all, listed fateCounts) {
-	isCounted := func(t *trip) bool { return p.hasLevels() || t.isFlying() || t.isLost() || t.Reject }
 	for i := range p.trips {
-		if t := &p.trips[i]; isCounted(t) {
-			all.add(t, 1+t.repeats)
-		}
+		all.add(&p.trips[i], 1+p.trips[i].repeats)
 	}
 	for _, w := range waves {
 		listed.add(w.trip, w.count)
-		if !isCounted(w.trip) {
-			all.add(w.trip, w.count)
-		}
 	}
 	return all, listed
 }
@@ -186,10 +188,20 @@ func (p *picture) drawQuietList(c grid.Canvas, clients []traffic.Client, partiti
 func (p *picture) drawNotes(c grid.Canvas, lines [][]paint.Piece) {
 	for y, line := range lines[:c.H()] {
 		if y == c.H()-1 && c.H() < len(lines) {
-			line = slices.Concat(line, []paint.Piece{separator}, lines[y+1])
+			line = endWithCutSign(line, c.W()-1)
 		}
 		p.drawNoteLine(c.Row(y), line)
 	}
+}
+
+// endWithCutSign returns a line of at most width columns that ends in a cut sign, after a whole note or word.
+func endWithCutSign(line []paint.Piece, width int) []paint.Piece {
+	const cutSign = " …"
+	room := width - grid.Width(cutSign)
+	if paint.Width(line) > room {
+		line = paint.Lines(room, line...)[0]
+	}
+	return append(slices.Clip(line), paint.Label(cutSign))
 }
 
 // drawJointQuorum draws the old and the new voters of a joint quorum in two rows, and reports whether it has. It takes the
@@ -221,15 +233,19 @@ func (p *picture) drawQuorumRow(notes []paint.Piece) []paint.Piece {
 }
 
 // formatTitle returns the title of the list with the first notes, and the notes for which it has no room. It keeps room for
-// the count of the messages that are not listed.
-func (p *picture) formatTitle(notes []paint.Piece, listed []wave) (title, rest []paint.Piece) {
+// the count of the messages that are not listed, and with keepsCounts for those of all that have ended.
+func (p *picture) formatTitle(notes []paint.Piece, listed []wave, keepsCounts bool) (title, rest []paint.Piece) {
 	title = []paint.Piece{paint.In(paint.Title, p.F("%d in flight", len(p.View().Messages)))}
 	all, shown := p.countFates(listed)
-	return fillLine(title, notes, paint.TitleRoom(p.plan.List.W, p.formatMore(all.flying-shown.flying)))
+	room := paint.TitleRoom(p.plan.List.W, p.formatMore(all.sum()-shown.sum()))
+	if keepsCounts {
+		room -= grid.Width(p.formatEnded(all))
+	}
+	return fillLine(title, notes, room)
 }
 
 func (p *picture) formatMore(count int) []paint.Piece {
-	if count == 0 || p.plan.List.H == 1 {
+	if count == 0 {
 		return nil
 	}
 	return []paint.Piece{paint.Label(p.F("%d more", count))}
@@ -256,11 +272,7 @@ func shareRows(rows int, wanted rowCounts) (got rowCounts) {
 // drawRows draws the waves and the first clients in two columns, and returns the number of their rows.
 func (p *picture) drawRows(c grid.Canvas, waves []wave, clients []traffic.Client, clientRows int) int {
 	const margins, usualRoute = 3, 10
-	if p.hasLevels() {
-		sortByTime(waves)
-	} else {
-		sortByAge(waves)
-	}
+	sortByTime(waves)
 	x := usualRoute
 	for _, w := range waves {
 		x = max(x, grid.Width(p.formatRoute(w)))

@@ -27,7 +27,9 @@ func (p *picture) drawLogs() (r *ruler, notes []paint.Piece) {
 	c := p.c.Sub(p.plan.Logs)
 	nameWidth := p.nameEnd() - 1
 	gutter := nameWidth + len("  * ")
-	r, columns, below := p.divideLogs(c.W() - gutter)
+	r, t := p.divideLogs(c.W() - gutter)
+	columns := t.beside
+	p.hasStoreColumn = indexOfField(columns, storeField) >= 0
 	start := c.W() - gutter - widthOf(columns)
 	start -= r.widenStores(columns, start)
 	slots, rows := r.appendSlots(make([]slot, 0, len(r.open)+2)), p.chooseRows(c.H()-1)
@@ -43,34 +45,20 @@ func (p *picture) drawLogs() (r *ruler, notes []paint.Piece) {
 		start = 0
 	}
 	for k, i := range rows {
-		y, b := 1+k*p.plan.RowStep, p.boxOf(p.nodes[i])
+		y, b := 1+k, p.boxOf(p.nodes[i])
 		c.Within(1, y, nameWidth, paint.Strong, p.Node(b.n.ID))
 		if !b.isFollower() {
 			c.Text(gutter-2, y, b.state.Style, b.state.Glyph)
 		}
 		p.Locate(c, grid.Rect{Y: y, W: gutter, H: 1}, frame.Item{Kind: frame.Node, Node: b.n.ID})
-		if p.hasProgressRows() {
-			p.drawProgress(c.Row(y+1), b.n.ID)
-		}
 		if p.LessonDetail.HasLogs() {
 			r.drawLog(table.Sub(grid.Rect{Y: y, W: start, H: 1}), p.nodes[i], slots)
 		}
 	}
 	p.drawColumns(table.Sub(grid.Rect{X: start, W: table.W() - start, H: table.H()}), columns, rows)
-	p.drawNumbersBelow(below, rows)
-	r.drawLegend(p.c.Sub(p.plan.Legend))
+	p.drawNumbersBelow(t.below, rows)
+	p.drawFixedLines(t)
 	return r, append(r.unsavedNotes(), r.drawCommitted(p.c.Sub(p.plan.Commit))...)
-}
-
-// divideLogs shares a width between the entries and the columns. The entries that a lesson marks come before a long pair.
-func (p *picture) divideLogs(width int) (r *ruler, beside, below []column) {
-	for _, p.cutsPairs = range [...]bool{false, true} {
-		beside, below = p.chooseColumns(width)
-		if r = p.newRuler(width - widthOf(beside)); !r.lacksRoomForMarks {
-			break
-		}
-	}
-	return r, beside, below
 }
 
 // widenStores gives the stores the columns that the entries leave of their width, as far as a store is cut. It returns their number.
@@ -78,8 +66,8 @@ func (r *ruler) widenStores(columns []column, width int) (added int) {
 	if !r.hasStoreColumn {
 		return 0
 	}
-	if store, free := &columns[0], width-r.width()-r.wordWidth-1; free > 0 {
-		added = max(r.measureStoresOnce(store.width+free)-store.width, 0)
+	if store, free := &columns[0], width-r.usedWidth()-1; free > 0 {
+		added = max(r.measureStores(store.width+free)-store.width, 0)
 		store.width += added
 	}
 	return added
@@ -201,7 +189,7 @@ func (r *ruler) drawFold(c grid.Canvas, n *view.Node, s slot) {
 	}
 	draw := func(text string, first, index uint64) {
 		width, term := grid.Width(text)+len("[]"), n.Log.Term(index)
-		if r.hasLevels() && n.Log.Term(first) != term { // no colour is true of all its entries
+		if n.Log.Term(first) != term { // no colour is true of all its entries
 			term = 0
 		}
 		if index == s.Last { // the last tile reaches the next slot

@@ -27,6 +27,11 @@ func (p *picture) isStillPage() bool {
 	return !l.Away && !l.UsesTimeline && l.Task.Moves == 0
 }
 
+// isToldByText reports whether a lesson without numbers decides when to tell of details, such as an entry that is not saved.
+func (p *picture) isToldByText() bool {
+	return !p.hasNumbers() && (p.Lesson != nil || isPlain(p.Frame))
+}
+
 // isMarked reports whether the text points at a message.
 func (p *picture) isMarked(t *trip) bool {
 	return p.Lesson != nil && slices.ContainsFunc(p.Lesson.Marks, t.isNamedBy)

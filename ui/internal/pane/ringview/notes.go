@@ -7,7 +7,6 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/nodestate"
-	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/internal/pane/traffic"
 	"raftviz/ui/paint"
 )
@@ -34,11 +33,11 @@ func (p *picture) findGauges() (all []gauge) {
 	return all
 }
 
-// nameEntryOfGauge returns "" for an election. The two levels name an entry by its content, because "2/5" before a meter reads
-// as two of five.
+// nameEntryOfGauge returns "" for an election. It names an entry by its content, because "2/5" before a meter reads as two of
+// five. The text of a lesson has explained the position.
 func (p *picture) nameEntryOfGauge(n *view.Node, g nodestate.Gauge) string {
 	e := n.Log.Entry(g.Index)
-	if !p.hasLevels() || g.Subject == "" || e == nil {
+	if g.Subject == "" || e == nil || p.isToldByText() {
 		return g.Subject
 	}
 	return cmp.Or(p.notation.Content(e, shortWriteWidth).String(), g.Subject)
@@ -46,7 +45,7 @@ func (p *picture) nameEntryOfGauge(n *view.Node, g nodestate.Gauge) string {
 
 // disagreementNotes says for whom a change has taken effect, while only some nodes have applied it.
 func (p *picture) disagreementNotes() (notes []paint.Piece) {
-	if !p.hasLevels() || p.HasOpenQuestion {
+	if p.isToldByText() || p.HasOpenQuestion {
 		return nil
 	}
 	const marginAndCutSign = 3
@@ -117,19 +116,15 @@ func (p *picture) memberNotes() (notes []paint.Piece) {
 			notes = append(notes, p.formatVoters(n))
 		}
 	}
-	switch note := paint.In(paint.Warn, pending); {
-	case pending == "":
-	case p.hasLevels(): // a short list has room for only one note
-		notes = slices.Insert(notes, 0, note)
-	default:
-		notes = append(notes, note)
+	if pending != "" { // a short list has room for only one note
+		notes = slices.Insert(notes, 0, paint.In(paint.Warn, pending))
 	}
 	return notes
 }
 
 // namesOnlyDisagreement reports whether disagreementNotes says enough about the members for somebody who watches.
 func (p *picture) namesOnlyDisagreement() bool {
-	return p.Level == ringlayout.WithoutNumbers && !p.members.Source().Config.Joint() && p.members.Disagreements() != nil
+	return !p.hasNumbers() && !p.isToldByText() && !p.members.Source().Config.Joint() && p.members.Disagreements() != nil
 }
 
 // findMarkedDissenters returns the nodes that a lesson points at, and that count other voters than a source.
@@ -149,7 +144,7 @@ func (p *picture) formatVoters(n *view.Node) paint.Piece {
 	c, owner := n.Config, p.F("on %v: ", n.ID)
 	if c.Joint() {
 		text := owner + p.F("old voters %s, new %s", p.formatNodes(c.Outgoing), p.formatNodes(c.Voters))
-		if p.hasLevels() && grid.Width(text) >= p.plan.List.W {
+		if grid.Width(text) >= p.plan.List.W {
 			text = owner + p.F("joint, new voters %s", p.formatNodes(c.Voters))
 		}
 		return paint.In(paint.Warn, text)

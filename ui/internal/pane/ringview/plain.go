@@ -2,6 +2,7 @@ package ringview
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -9,6 +10,7 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/notate"
 )
 
 // This file has the ring for beginners: plain words on the messages.
@@ -58,12 +60,25 @@ func (p *picture) simpleWordsOfAppend(m *view.Message) []string {
 		if len(m.Entries) > 1 {
 			content = p.Say(view.Entries(len(m.Entries)))
 		}
+		if len(m.Entries) == 1 && m.Entries[0].Type != raftpb.EntryNormal { // a change has its own verb
+			return []string{content, p.T("save")}
+		}
 		return []string{p.F("save %s", content), content, p.T("save")}
 	}
-	if e := p.findFinalWrite(m); e != nil {
-		return []string{p.F("%s is final", p.formatWrite(e, maxWriteWidth)), p.T("final")}
+	if to := p.View().Node(m.To); to != nil && showsLog(to) && m.Index > to.Commit && to.Log.Term(m.Index) != m.LogTerm {
+		at := notate.Position(m.LogTerm, m.Index)
+		return []string{p.F("do you have %s?", at), at + "?"}
 	}
-	return []string{p.T("I lead")}
+	var subjects []string
+	if sender := p.View().Node(m.From); sender != nil && m.Commit <= sender.Commit && sender.Log.Entry(m.Commit) != nil {
+		e := sender.Log.Entry(m.Commit)
+		subjects = slices.Compact([]string{p.formatWrite(e, maxWriteWidth), notate.Position(e.Term, e.Index)})
+	}
+	var words []string
+	for _, subject := range subjects {
+		words = append(words, p.F("%s is final", subject), p.F("%s final", subject))
+	}
+	return append(words, p.T("update"))
 }
 
 // plainWords returns what a message says to a beginner, "" if it keeps its name.
@@ -117,10 +132,15 @@ func (p *picture) findFinalWrite(m *view.Message) *raftpb.Entry {
 func (p *picture) writesIn(m *view.Message) string {
 	const most = 12 // columns
 	text := ""
-	for i := 0; i < len(m.Entries) && len(text) <= 2*most; i++ {
-		if isWrite(&m.Entries[i]) {
-			text += " " + p.formatWrite(&m.Entries[i], maxWriteWidth)
+	for i := range m.Entries {
+		if !isWrite(&m.Entries[i]) {
+			continue
 		}
+		longer := strings.TrimSpace(text + " " + p.formatWrite(&m.Entries[i], most))
+		if grid.Width(longer) > most {
+			return text + " …"
+		}
+		text = longer
 	}
-	return grid.Clip(strings.TrimSpace(text), most)
+	return text
 }

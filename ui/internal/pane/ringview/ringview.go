@@ -1,7 +1,7 @@
 // Package ringview draws the cluster as a picture, in which each question has one place. A small ring shows who leads and who
 // talks to whom. Beside it stand the logs with a row for each node, the quorum, and the list of what is in flight.
 //
-// It has two levels of detail, and the picture of the lessons: see ringlayout.Level. numbers.go chooses the numbers.
+// It has two levels of detail: see ringlayout.Level. fields.go declares the numbers, and columns.go finds room for them.
 //
 // It has the same facts as the row of boxes, from the packages nodestate and traffic. Package ringlayout has the geometry.
 //
@@ -30,7 +30,7 @@ import (
 func Spec(f *frame.Frame) ringlayout.Spec {
 	return ringlayout.Spec{
 		Nodes: len(f.View().Nodes), Founders: f.Settings.Nodes, Level: f.Level,
-		HasProgress: f.Level == ringlayout.WithNumbers && !f.Unknown().Has(view.FactProgress),
+		HasProgress: (f.Level == ringlayout.WithNumbers || wantsProgress(f)) && !f.Unknown().Has(view.FactProgress),
 	}
 }
 
@@ -59,19 +59,20 @@ type picture struct {
 	markedVoters []markedNote
 	// gauges are the quorums that the nodes collect.
 	gauges []gauge
-	// lastNumber is that of a column, and lastTerm that of a box.
-	lastNumber, lastTerm lastText
-	// words are the places of the words on the lanes.
-	words []grid.Rect
-	// countsTicks is set if a column has the numbers of the timers, where it fits.
-	countsTicks bool
+	// lastTerm is that of a box.
+	lastTerm lastText
+	// words and heads are the places of the words on the lanes, and of their heads.
+	words, heads []grid.Rect
+	spareRows    [view.MaxNodes]spareRows
+	// leftOut has the numbers that have neither a column nor a line yet.
+	leftOut []column
 	// isCrowded is set if the lanes are too many for a word on each.
 	isCrowded bool
 	// beforeCause is the node of the shown Ready before the call that has caused it, nil if no such change is shown.
 	beforeCause *view.Node
 	// cutsPairs is set if the stores of a lesson get no more room for a long pair.
 	cutsPairs bool
-	// hasStoreColumn and hasCommitColumn are set once one of the two levels has chosen these columns.
+	// hasStoreColumn and hasCommitColumn are set once these values have their places.
 	hasStoreColumn, hasCommitColumn bool
 }
 
@@ -86,7 +87,7 @@ func Draw(f *frame.Frame, c grid.Canvas, spec ringlayout.Spec) {
 	if f.Tick != nil && f.Tick.Phase != ticksummary.Ended { // within a tick, the caption is about one step
 		own.Tick = nil
 	}
-	p := &picture{Frame: &own, notation: notate.Of(f), plan: plan, c: c, countsTicks: !spec.HasTimersElsewhere}
+	p := &picture{Frame: &own, notation: notate.Of(f), plan: plan, c: c}
 	p.draw()
 	own.Tick = f.Tick
 	*f = own // it has the areas of the items
@@ -111,38 +112,58 @@ func (p *picture) draw() {
 	p.tagClients(clients)
 
 	r, ofLogs := p.drawLogs()
-	notes := slices.Concat(p.disagreementNotes(), p.progressNotes(), untagged, p.memberNotes(), ofLogs)
+	notes := slices.Concat(p.disagreementNotes(), untagged, p.memberNotes(), ofLogs)
 	p.markedVoters = p.findMarkedVoters()
 	free := p.drawList(clients, paint.In(paint.Warn, partition), p.prependMarkedVoters(notes))
-	if r != nil && p.hasLevels() {
+	if r != nil {
 		r.fillFreeRows(free)
 	}
 	p.addAreas()
 }
 
-// hasLevels reports whether the picture is one of the two between which the user switches.
-func (p *picture) hasLevels() bool { return p.Level != ringlayout.LessonLevel }
-
 func (p *picture) hasNumbers() bool { return p.Level == ringlayout.WithNumbers }
 
-// drawSwitch offers the other level in the upper left corner, where a pane has its title.
+// Switch returns the offer of the other level, nil if the frame has none. On a touch screen, it has no key.
+func Switch(f *frame.Frame) []paint.Piece {
+	if f.Level == ringlayout.NoRing || f.NoKeys || f.Lesson != nil {
+		return nil
+	}
+	does := f.T("numbers")
+	if f.Level == ringlayout.WithNumbers {
+		does = f.T("simpler")
+	}
+	if f.Touch {
+		return []paint.Piece{paint.In(paint.Key, does)}
+	}
+	return []paint.Piece{paint.In(paint.Key, f.Key(keyaction.Numbers.Name(), "#")), paint.Plain(" "), paint.Label(does)}
+}
+
+// DrawSwitch draws an offer of Switch in the first row of a canvas, from column x on.
+func DrawSwitch(f *frame.Frame, c grid.Canvas, x int, offer []paint.Piece) {
+	end := paint.Write(c, x, 0, c.W(), offer...)
+	f.Hit(frame.NoPane, c, grid.Rect{X: x, W: end - x, H: 1}, switchItem)
+}
+
+var switchItem = frame.Item{Kind: frame.Press, Name: keyaction.Numbers.Name()}
+
+// drawSwitch offers the other level in the first row of the ring, if neither the tabs nor the header had room for that.
 func (p *picture) drawSwitch() {
-	if !p.hasLevels() || p.NoKeys || p.Lesson != nil {
+	if slices.ContainsFunc(p.HitAreas, func(a frame.HitArea) bool { return a.Item == switchItem }) {
 		return
 	}
-	action, does := keyaction.Numbers.Name(), p.T("numbers")
-	if p.hasNumbers() {
-		does = p.T("simpler")
+	offer := Switch(p.Frame)
+	if offer == nil {
+		return
 	}
-	offer := []paint.Piece{paint.In(paint.Key, p.Key(action, "#")), paint.Label(" " + does)}
-	place := grid.Rect{X: 1, W: paint.Width(offer), H: 1}
-	if p.Touch || !p.coversOnlyLines(place) { // the word alone can still be clicked
-		offer, place.W = []paint.Piece{paint.In(paint.Key, does)}, grid.Width(does)
-	}
-	if p.coversOnlyLines(place) {
-		p.occupy(place)
-		paint.Write(p.c, place.X, place.Y, place.Right(), offer...)
-		p.Hit(frame.NoPane, p.c, place, frame.Item{Kind: frame.Press, Name: action})
+	for _, form := range [...][]paint.Piece{offer, offer[len(offer)-1:]} { // the word alone can still be clicked
+		width := paint.Width(form)
+		for _, x := range [...]int{1, (p.plan.Area.W - width) / 2, p.plan.Area.W - width} {
+			if place := (grid.Rect{X: x, W: width, H: 1}); p.coversOnlyLines(place) {
+				p.occupy(place)
+				DrawSwitch(p.Frame, p.c, x, form)
+				return
+			}
+		}
 	}
 }
 

@@ -12,7 +12,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
-	"raftviz/ui/internal/pane/nodestate"
+	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/internal/pane/ticksummary"
 	"raftviz/ui/lang"
 	"raftviz/walkthrough"
@@ -31,6 +31,7 @@ func ledByN1(t *testing.T, settings, script string) *frame.Frame {
 		}
 	}
 	f := frametest.Showing(s, frame.ClusterPage)
+	f.Level = ringlayout.WithoutNumbers
 	frametest.Select(f, max(frame.ActingNode(f.Step, 0, f.At), 1))
 	if strings.HasSuffix(script, "settled") {
 		f.Tick = ticksummary.At(s.Lab().Kept(), f.At)
@@ -100,14 +101,14 @@ func TestWhatThePictureSays(t *testing.T) {
 		{"a node that cannot send is cut off", "cut 1->2; cut 1->3", []string{"cut off"}, nil},
 		{"the answer reaches the client", "put x 1; settle", []string{"client ✓", "has its answer: ✓ put x=1"}, nil},
 		{"a long store is cut before it goes", "put x 1; put y 2; settle; add 4; run 3", []string{" kv", " x=1"}, []string{" vote "}},
-		{"lost puts are counted", divided, []string{"3 lost: a=1 …"}, []string{"needs", "waits"}},
+		{"lost puts are counted", divided, []string{"3 lost: a=1, b=1, c=1"}, []string{"needs", "waits"}},
 		{"a lost put does not wait", divided + "; heal; run 2; isolate 1; put q 2 via 1", []string{"; 3 lost"}, []string{"waits for a"}},
 		{"an empty list has no heading", "put x 1", nil, []string{"in flight"}},
 		{"a joint quorum has two rows", "change +4 -2 explicit; run 2; put x 1", []string{"2/6 old voters ■□", "  new voters ■□"}, nil},
 		{"a run of no-op entries has one column", "fill 50", []string{"5-54", "[2/5…2/54]"}, nil},
 		{"a tick names no content that it does not know", "put x 1; put y 2; run 1 settled", []string{"MsgApp · arrived"}, []string{"App 2/"}},
 		{"a MsgApp with a no-op is not empty", "campaign 2; until leader == 2; ready 2", []string{"MsgApp 3/5 no-op"}, []string{"empty"}},
-		{"sides that are no neighbours have letters", "add 4; run 2; partition 1,3", []string{"┃A  n1 ★", "│B   n2"}, []string{"⣿"}},
+		{"sides that are no neighbours have letters", "add 4; run 2; partition 1,3", []string{"┏A━━ n1", "╭B── n2"}, []string{"═", "║"}},
 		{"the title counts a message that has arrived", "put x 1; ready 1; deliver 1->2", []string{"1 in flight, 1 arrived"}, nil},
 		{"an early answer is no name of a client", "put x 1 nowait", []string{"client"}, []string{"client 204"}},
 		{"a delayed message says when it is due", "link all delay=3; put x 1; ready 1", []string{"in 3 ticks"}, nil},
@@ -116,7 +117,9 @@ func TestWhatThePictureSays(t *testing.T) {
 			[]string{"[2/5 a=1]"}, nil},
 		{"a slow disk and a slow clock are named", "slow-disk 2 3; clock 3 50%", []string{"slow disk", "clock 50%"}, nil},
 	} {
-		got := text(ledByN1(t, "nodes=3", c.script))
+		f := ledByN1(t, "nodes=3", c.script)
+		f.Lesson = &frame.Lesson{Step: &walkthrough.Step{}, Right: -1, Away: true} // it has raft's names without numbers
+		got := text(f)
 		has := func(part string) bool { return strings.Contains(got, part) }
 		if slices.ContainsFunc(c.has, func(part string) bool { return !has(part) }) || slices.ContainsFunc(c.lacks, has) {
 			t.Errorf("%s: want %q, and not %q:\n%s", c.name, c.has, c.lacks, got)
@@ -146,7 +149,7 @@ func TestWithinATickTheRingShowsTheStep(t *testing.T) {
 func TestNeitherASnapshotNorTheHeavyFrameHidesATimer(t *testing.T) {
 	f := ledByN1(t, "nodes=3", "snapshot 2; crash 1; run 3")
 	frametest.Select(f, 2)
-	if got := draw(f, 160, 15).Render(grid.Plain()); strings.Count(got, " timer ▰") != 2 || !strings.Contains(got, "snap") {
+	if got := draw(f, 160, 15).Render(grid.Plain()); strings.Count(got, " timer ") != 2 || !strings.Contains(got, "snap") {
 		t.Errorf("want two timers and a snapshot:\n%s", got)
 	}
 }
@@ -157,9 +160,9 @@ func TestAFullRingStaysClear(t *testing.T) {
 		count              int
 	}{
 		{"equal messages share a row", "put x 1; ready 1", "n1 → n2…n5", 1},
-		{"equal losses share a word", "isolate 1; run 1 settled", "╳ lost", 1},
-		{"heartbeats leave the words to an entry", "link all delay=9; run 3; put x 1; run 1", "beat ↘", 0},
-		{"a large ring has no idle link", "settle; snapshot 1; settle", "⠄", 0},
+		{"each loss has a cross", "isolate 1; run 1 settled", "╳", 4},
+		{"heartbeats leave the words to an entry", "link all delay=9; run 3; put x 1; run 1", "I lead", 0},
+		{"a large ring has no idle link", "settle; snapshot 1; settle", "╌", 0},
 		{"the fate of a put is named", "isolate 1; put a 1 via 1; campaign 2; settle; heal; run 1", "a=1 is overwritten", 1},
 		{"leaders that disagree have their own voters", "isolate 1; campaign 2; settle; remove 5; settle", ", quorum 3 of ", 2},
 	} {
@@ -196,7 +199,7 @@ func TestTheSelectedMessageOfACrowdHasAWordAndARow(t *testing.T) {
 	f := ledByN1(t, "nodes=5", "link all delay=15; run 7")
 	last := f.View().Messages[len(f.View().Messages)-1]
 	f.Focus, f.Cursors[frame.MessagesPane] = frame.MessagesPane, frame.Item{Kind: frame.Message, Number: uint64(last.ID), Step: f.At}
-	if got := text(f); !strings.Contains(got, "▸Heartbeat") || !strings.Contains(got, "▸n1 → n5") {
+	if got := text(f); !strings.Contains(got, "▸I lead") || !strings.Contains(got, "▸n1 → n5") {
 		t.Errorf("no message is selected:\n%s", got)
 	}
 	if got := len(frametest.Items(f, frame.Message)); got != len(f.View().Messages) {
@@ -209,7 +212,7 @@ func TestALessonCanPointAtANodeAndAtAMessage(t *testing.T) {
 	marks := []walkthrough.Mark{{Kind: "node", Number: 3}, {Kind: "message", Name: "MsgApp"}}
 	f.Lesson = &frame.Lesson{Step: &walkthrough.Step{}, Right: -1, Marks: marks}
 	got := text(f)
-	const boxAndLog, wordsAndRow = 2, 2 + 2 // two lanes have room for a word; the list has the row and its text
+	const boxAndLog, wordsAndRow = 2, 4 + 2 // each lane has a word; the list has the row and its text
 	texts := map[grid.Rect]bool{}
 	for _, area := range f.AreasOf(marks[1]) {
 		if area.W > 1 { // the others are cells of a lane
@@ -244,7 +247,7 @@ func TestTheTwoStatesDifferInASCII(t *testing.T) {
 	f.Signs.ASCII = true
 	g := draw(f, 80, 12)
 	g.ASCII()
-	if got := g.Render(grid.Plain()); !strings.Contains(got, "[2/4 no-op](2/5 x=1)") {
+	if got := g.Render(grid.Plain()); !strings.Contains(got, "[1-4](2/5 x=1)") {
 		t.Errorf("the states look alike:\n%s", got)
 	}
 }
@@ -257,8 +260,8 @@ func TestNoColumnComesOrGoesWithAStep(t *testing.T) {
 		seen := map[string]bool{}
 		for f.At = 0; f.At <= last; f.At += 7 {
 			f.Ready = nil
-			first, _, _ := strings.Cut(draw(f, w, 14).Render(grid.Plain()), "\n")
-			_, logs, _ := strings.Cut(first, "logs")
+			_, logs, _ := strings.Cut(draw(f, w, 14).Render(grid.Plain()), "logs")
+			logs, _, _ = strings.Cut(logs, "\n")
 			columns := strings.ReplaceAll(titles.FindString(logs), " ", "")
 			if seen[columns] = true; !strings.HasSuffix(columns, "kv") {
 				t.Fatalf("width %d, step %d: the titles lack kv: %q", w, f.At, logs)
@@ -285,14 +288,6 @@ func TestAProgramThatRunsHasItsLogAlthoughItsFilesAreUnknown(t *testing.T) {
 	}
 	if got := text(f); strings.Count(got, "2/5 x=1") != 2 || !strings.Contains(got, "n2 ✗  ?") {
 		t.Errorf("only n1 and n3 must have a log:\n%s", got)
-	}
-}
-
-func TestABarIsFullOnlyAtItsTimeout(t *testing.T) {
-	for now, want := range map[int]string{0: "▱▱▱▱▱", 1: "▰▱▱▱▱", 16: "▰▰▰▰▱", 17: "▰▰▰▰▰"} {
-		if got := formatBar(nodestate.Timer{Now: now, Limit: 17}, 5); got != want {
-			t.Errorf("%d of 17 is %s, want %s", now, got, want)
-		}
 	}
 }
 

@@ -63,6 +63,7 @@ func (b box) tags(isCutOff bool) (all []nodestate.Notice) {
 	add(stall != nil, paint.Warn, stall...)
 	add(membership.Leaves && !b.n.Removed, paint.Warn, b.T("leaving"))
 	add(membership.IsOutside, paint.Warn, b.T("no member"))
+	add(b.n.Removed && b.n.Up && !membership.IsOutside, paint.Warn, b.T("removed"))
 	if isPlain(b.Frame) || b.n.Unobserved() {
 		return all
 	}
@@ -79,20 +80,13 @@ func (b box) tags(isCutOff bool) (all []nodestate.Notice) {
 	return all
 }
 
-// drawTag draws the longest of some texts that has room next to a box, and reports whether one has.
+// drawTag draws the longest of some texts in the best place that has room, and reports whether one has.
 func (p *picture) drawTag(node int, style grid.Style, texts []string) bool {
-	const maxWidth = 18
-	box := p.plan.Boxes[node]
-	coversNothing := func(occupant) bool { return false }
-	for _, text := range texts {
-		width := grid.Width(text)
-		if width > maxWidth {
-			continue
-		}
-		for _, place := range p.placesAround(box, width) {
-			padded := grid.Rect{X: place.X - 1, Y: place.Y, W: width + 2, H: 1}.Intersect(p.plan.Area)
-			if p.isFree(place, coversNothing) && p.isFree(padded, coversNothing) && p.touchesOnly(place, box) {
-				p.put(place, style, text)
+	inBlankRoom := func(node int, tag paint.Piece) bool { return p.drawTagOutside(node, tag, coversNothing) }
+	onIdleLink := func(node int, tag paint.Piece) bool { return p.drawTagOutside(node, tag, isIdle) }
+	for _, draw := range [...]func(int, paint.Piece) bool{p.drawTagInside, inBlankRoom, p.drawTagBelowTimer, p.drawTagAfterName, onIdleLink} {
+		for _, text := range texts {
+			if draw(node, paint.In(style, text)) {
 				return true
 			}
 		}
@@ -100,15 +94,75 @@ func (p *picture) drawTag(node int, style grid.Style, texts []string) bool {
 	return false
 }
 
-// placesAround returns the places for a text next to a box. Those at the outside of the ring come first.
-func (p *picture) placesAround(box grid.Rect, width int) []grid.Rect {
+func (p *picture) drawTagInside(node int, tag paint.Piece) bool {
+	const belowRole = 2
+	box := p.plan.Boxes[node]
+	if !p.spareRows[node].inside || grid.Width(tag.Text) > box.W-2 {
+		return false
+	}
+	p.spareRows[node].inside = false
+	writeCentered(p.c.Sub(box), belowRole, tag)
+	return true
+}
+
+// drawTagBelowTimer gives the timer of a tall box only one row, and the tag the other one.
+func (p *picture) drawTagBelowTimer(node int, tag paint.Piece) bool {
+	const belowRole = 2
+	box := p.plan.Boxes[node]
+	if !p.spareRows[node].belowTimer || grid.Width(tag.Text) > box.W-2 {
+		return false
+	}
+	p.spareRows[node].belowTimer = false
+	rows := p.c.Sub(grid.Rect{X: box.X + 1, Y: box.Y + belowRole, W: box.W - 2, H: 2})
+	rows.Clear()
+	p.boxOf(p.nodes[node]).drawTimer(rows.Row(0))
+	writeCentered(rows, 1, tag)
+	return true
+}
+
+func (p *picture) drawTagAfterName(node int, tag paint.Piece) bool {
+	box, name := p.plan.Boxes[node], paint.In(paint.Strong, p.Node(p.nodes[node].ID)+" ")
+	if !p.spareRows[node].name || grid.Width(name.Text+tag.Text) > box.W-2 {
+		return false
+	}
+	p.spareRows[node].name = false
+	writeInBorder(p.c.Sub(box), 0, name, tag)
+	return true
+}
+
+// drawTagOutside draws a tag next to its box. It keeps away from the head of a lane, where it would read as a message.
+func (p *picture) drawTagOutside(node int, tag paint.Piece, mayCover func(occupant) bool) bool {
+	const maxWidth, fromHead = 18, 3
+	box, width := p.plan.Boxes[node], grid.Width(tag.Text)
+	if width > maxWidth {
+		return false
+	}
+	for _, place := range p.placesAround(box, width) {
+		padded := grid.Rect{X: place.X - 1, Y: place.Y, W: width + 2, H: 1}.Intersect(p.plan.Area)
+		near := grid.Rect{X: place.X - fromHead, Y: place.Y, W: width + 2*fromHead, H: 1}
+		isAtHead := slices.ContainsFunc(p.heads, func(head grid.Rect) bool { return near.Contains(head.X, head.Y) })
+		if p.isFree(place, mayCover) && p.isFree(padded, mayCover) && p.touchesOnly(place, box) && !isAtHead {
+			p.put(place, tag.Style, tag.Text)
+			return true
+		}
+	}
+	return false
+}
+
+// placesAround returns the places for a text next to a box.
+func (p *picture) placesAround(box grid.Rect, width int) [8]grid.Rect {
+	const overhang = 4 // the columns that a text shares with the box at least
 	at := func(x, y int) grid.Rect { return grid.Rect{X: x, Y: y, W: width, H: 1} }
 	outer, inner := at(box.X-1-width, box.Y+box.H/2), at(box.Right()+1, box.Y+box.H/2)
-	x := box.X
+	middle, edge, inward := box.X+(box.W-width)/2, box.X, box.X+overhang
 	if isAtRight := box.X >= p.plan.Area.W-box.Right(); isAtRight {
-		outer, inner, x = inner, outer, box.Right()-width
+		outer, inner, edge, inward = inner, outer, box.Right()-width, box.Right()-overhang-width
 	}
-	return []grid.Rect{outer, at(x, box.Y-1), at(x, box.Bottom()), inner}
+	if isAtTop := 2*box.X+box.W >= p.plan.Area.W-1 && 2*box.X+box.W <= p.plan.Area.W+1; !isAtTop && !p.plan.HasRays() {
+		inner = outer // between two boxes, it would read as a message
+	}
+	above, below := box.Y-1, box.Bottom()
+	return [...]grid.Rect{at(middle, below), at(middle, above), outer, at(edge, above), at(edge, below), at(inward, above), at(inward, below), inner}
 }
 
 // touchesOnly reports whether a text in a place can only belong to one box.

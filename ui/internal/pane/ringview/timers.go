@@ -15,15 +15,38 @@ import (
 
 // This file has the timers of the two levels: a bar that rises with each tick, or the numbers.
 
-// timerSign stands for the word in a narrow box. Without it, a count below a candidate looks like its votes.
+// timerSign stands for the word "timer" in a narrow row. Without it, a count below a candidate looks like its votes.
 const timerSign = "◷"
 
-// drawLevelFoot draws the timer into the lower border. A box without room for the numbers has the bar.
-func (b box) drawLevelFoot(c grid.Canvas) {
+// drawTimer draws the timer into the one or two rows of a closed box, and reports whether the node has one.
+func (b box) drawTimer(c grid.Canvas) bool {
+	if !b.hasNumbers() {
+		timer, ok := b.timer()
+		if ok {
+			const padded = 12
+			bar := b.formatLabelledBar(timer, c.W()-2*min(c.W()/padded, 1))
+			writeCentered(c, 0, bar[:]...)
+		}
+		return ok
+	}
+	if c.H() == 1 {
+		text := b.formatCount(c.W(), wordBefore)
+		writeCentered(c, 0, text[:]...)
+	} else {
+		text := b.formatCount(c.W(), wordAbove)
+		writeCentered(c, 0, text[0])
+		writeCentered(c, 1, text[1])
+	}
+	return b.hasTimer()
+}
+
+// drawFoot draws the timer into the lower border of a low box. A box without room for the numbers has the bar.
+func (b box) drawFoot(c grid.Canvas) {
 	room := c.W() - len("||")
 	var text [3]paint.Piece
 	if b.hasNumbers() && c.W() >= wordedBox {
-		text[0] = b.formatCount(room, true)
+		count := b.formatCount(room, wordBefore)
+		copy(text[:], count[:])
 	} else if timer, ok := b.timer(); ok {
 		text = b.formatLabelledBar(timer, room)
 	}
@@ -46,7 +69,10 @@ func (b box) formatLabelledBar(timer nodestate.Timer, room int) [3]paint.Piece {
 		word, cells = "", usualBar
 	}
 	full, rest := b.formatRisingBar(timer, cells)
-	return [...]paint.Piece{paint.Label(word), paint.In(timer.Style, full), paint.In(paint.Faint, rest)}
+	if timer.Style == paint.Warn {
+		return [...]paint.Piece{paint.In(paint.Warn, word), paint.In(paint.Warn, full), paint.In(paint.Track, rest)}
+	}
+	return [...]paint.Piece{paint.Label(word), paint.In(paint.Track, full), paint.In(paint.Track, rest)}
 }
 
 // formatRisingBar returns the filled part of a bar and its rest. It is empty only at 0, and full only at the timeout.
@@ -64,61 +90,110 @@ func (b box) formatRisingBar(t nodestate.Timer, cells int) (full, rest string) {
 	return full, strings.Repeat(empty, cells-(level+perCell-1)/perCell)
 }
 
+// wordPlace says where the word of a timer stands.
+type wordPlace uint8
+
+const (
+	noWord wordPlace = iota
+	wordBefore
+	wordAbove
+)
+
 // countText has all that decides the text of a timer. It is the key of that text in the cache.
 type countText struct {
 	nodestate.Timer
-	old, width int
-	hasLabel   bool
+	old, oldLimit, width int
+	place                wordPlace
 }
 
-// formatCount returns a timer as "3→4 of 17", as far as width has room for the old value. With hasLabel, it says what it counts.
-func (b box) formatCount(width int, hasLabel bool) paint.Piece {
+// formatCount returns the word of a timer, and its count: "3→4 of 17", as far as width has room for the old values.
+func (b box) formatCount(width int, place wordPlace) (text [2]paint.Piece) {
 	if !b.hasTimer() {
-		return paint.Piece{}
+		return text
 	}
 	timer := nodestate.TimerOf(b.Frame, b.n.Node)
-	style, count := paint.Dim, countText{Timer: timer, old: timer.Now, width: width, hasLabel: hasLabel}
+	style, count := paint.Text, countText{timer, timer.Now, timer.Limit, width, place}
 	if timer.Style == paint.Warn {
 		style = paint.Warn
 	}
 	if old, hasChanged := b.findOldCount(timer); hasChanged {
-		style, count.old = paint.Changed, old
+		style, count.old, count.oldLimit = paint.Changed, old[0], old[1]
 	}
-	return paint.In(style, memo.Get(b.Memo, count, func() string { return grid.Fit(width, b.listCounts(count)...) }))
+	parts := memo.Get(b.Memo, count, func() [2]string { return b.fitCount(count) })
+	if isSplit := place == wordAbove && strings.Contains(parts[0], "→"); isSplit {
+		return [...]paint.Piece{paint.In(style, parts[0]), paint.In(style, parts[1])}
+	}
+	return [...]paint.Piece{paint.Label(parts[0]), paint.In(style, parts[1])}
 }
 
-// listCounts returns the texts for a timer, the longest first.
+// fitCount returns the word and the longest count that fit.
+func (b box) fitCount(t countText) [2]string {
+	counts, words := b.listCounts(t), b.listWords(t)
+	if hasTwoChanges := t.old != t.Now && t.oldLimit != t.Limit; t.place == wordAbove && hasTwoChanges && grid.Width(counts[0]) > t.width {
+		first, rest, _ := strings.Cut(counts[0], " ")
+		return [...]string{words[0] + " " + first, rest}
+	}
+	if t.place != wordBefore {
+		return [...]string{words[0], grid.Fit(t.width, counts...)}
+	}
+	for _, count := range counts {
+		for _, word := range words {
+			if isNamed := word != "" || count != counts[len(counts)-1]; isNamed && grid.Width(word+count) <= t.width {
+				return [...]string{word, count}
+			}
+		}
+	}
+	return [2]string{}
+}
+
+// listCounts returns the counts of a timer, the longest first. An old count never stands before a new timeout alone.
 func (b box) listCounts(t countText) []string {
-	now := t.Count(b.Frame)
-	changed := now
-	if t.old != t.Now && t.old <= t.Limit { // a higher count belongs to the timeout before, and would look overdue
-		changed = strconv.Itoa(t.old) + "→" + now
+	now, old := t.Count(b.Frame), ""
+	if t.old != t.Now {
+		old = strconv.Itoa(t.old) + "→"
+	}
+	if t.oldLimit == t.Limit {
+		return []string{old + now, now}
+	}
+	redrawn := b.F("%v of %d", t.Now, t.oldLimit) + "→" + strconv.Itoa(t.Limit)
+	return []string{old + redrawn, redrawn, now}
+}
+
+// listWords returns the words that can stand with a count, the longest first. Only an election timer has the sign, or gives up
+// its word for an old value.
+func (b box) listWords(t countText) []string {
+	word := b.T(string(t.Short))
+	if t.Label == "heartbeat" {
+		word = b.T("beat")
 	}
 	switch {
-	case !t.hasLabel:
-		return []string{changed, now}
-	case t.Label == "heartbeat": // the sign would make it an election timer
-		return []string{b.T("beat") + " " + changed, b.T("beat") + " " + now, ""}
+	case t.place != wordBefore:
+		return []string{word}
+	case t.Label == "heartbeat":
+		return []string{word + " "}
+	case t.Label == "quorum check":
+		return []string{word + " ", b.T("chk") + " "}
+	case t.width >= wordedCount:
+		return []string{word + " ", timerSign + " "}
 	}
-	forms := []string{b.T(string(t.Short)) + " " + changed, timerSign + " " + changed, timerSign + changed}
-	if changed != now {
-		forms = append(forms, changed, timerSign+" "+now, timerSign+now)
-	}
-	return forms
+	return []string{timerSign + " ", timerSign, ""}
 }
 
-// findOldCount returns the count of a timer before it has changed, or before its timeout has.
-func (b box) findOldCount(now nodestate.Timer) (count int, ok bool) {
-	old, ok := findOldValue(b.picture, b.n, func(n *view.Node) ([2]int, bool) {
+// wordedCount is the least width at which each timer has its word.
+const wordedCount = len("timer 10>11 of 20")
+
+// findOldCount returns the count and the timeout of a timer before one of them has changed.
+func (b box) findOldCount(now nodestate.Timer) (old [2]int, ok bool) {
+	old, ok = findOldValue(b.picture, b.n, func(n *view.Node) ([2]int, bool) {
 		t := nodestate.TimerOf(b.Frame, n)
 		return [2]int{t.Now, t.Limit}, n.Up && t.Label == now.Label && !n.Unobserved()
 	})
 	if !ok || b.Tick == nil {
-		return old[0], ok
+		return old, ok
 	}
 	i := slices.IndexFunc(b.Tick.Rows, func(r ticksummary.Row) bool { return r.Now.ID == b.n.ID })
 	if r := &b.Tick.Rows[i]; r.ResetBy != nil && now.Now == 0 && !r.RanOut { // it has ticked before the reset, as the summary says
-		return int(r.ResetAt), true
+		old[0] = int(r.ResetAt)
 	}
-	return old[0], true
+	return old, true
 }

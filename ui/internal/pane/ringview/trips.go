@@ -2,6 +2,7 @@ package ringview
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -22,6 +23,8 @@ type trip struct {
 	// importance and isRare are the results of Notation.Rank.
 	importance int
 	isRare     bool
+	// isCause is set if the shown step has delivered the message, or if it has caused the shown Ready.
+	isCause bool
 	// place is that of its word or its sign on the lane, empty if it has none.
 	place grid.Rect
 	// sequence orders the trips of a tick by their first messages. repeats counts the further messages of its kind in that
@@ -39,7 +42,7 @@ const (
 	crossed             // it has ended in the shown tick
 	routine             // it is a plain heartbeat, or the answer to one
 	earlier             // it was lost, and its Ready has ended
-	silent              // it is a usual answer in a tick, and gets only the head of its arrow
+	silent              // it is a usual answer in a tick, and has only a head in a large ring
 )
 
 // shownTrips returns the messages to draw, in the order of their ranks.
@@ -54,6 +57,9 @@ func (p *picture) shownTrips() []trip {
 			t.rank = chosen
 		}
 		t.importance, t.isRare = p.notation.Rank(t.Message, t.isLost(), t.rank == news)
+		if t.isCause {
+			t.importance = math.MinInt
+		}
 	}
 	slices.SortStableFunc(all, func(a, b trip) int {
 		return cmp.Or(cmp.Compare(a.order(), b.order()), cmp.Compare(a.importance, b.importance))
@@ -114,7 +120,7 @@ func (p *picture) endedTrips() (all []trip) {
 		return crossingsOf(p.Timers())
 	}
 	for _, t := range traffic.EndedIn(nil, p.Step(p.At)) {
-		all = append(all, trip{Trip: t, rank: news})
+		all = append(all, trip{Trip: t, rank: news, isCause: t.Fate == traffic.Delivered})
 	}
 	if p.ReadyOwner() == nil {
 		return all
@@ -124,7 +130,7 @@ func (p *picture) endedTrips() (all []trip) {
 		ofReady = news
 	}
 	if cause := traffic.Cause(p.Frame); cause.Exists() && cause.IsPast(p.Frame) && ofReady == news {
-		all = append(all, trip{Trip: cause, rank: ofReady})
+		all = append(all, trip{Trip: cause, rank: ofReady, isCause: true})
 	}
 	for _, step := range p.Ready {
 		if step.Step == p.At || step.Links != p.View().Links {
@@ -139,14 +145,11 @@ func (p *picture) endedTrips() (all []trip) {
 	return all
 }
 
-// recallLoss returns a message that an earlier step of the shown Ready has lost. At the two levels, only a loss of the shown
+// recallLoss returns a message that an earlier step of the shown Ready has lost. Only a loss of the shown
 // tick counts, but that one comes before the answers in flight.
 func (p *picture) recallLoss(t traffic.Trip, ofReady rank) (lost trip, ok bool) {
 	if t.Fate != traffic.Lost || t.IsStale(p.Frame) {
 		return lost, false
-	}
-	if !p.hasLevels() {
-		return trip{Trip: t, rank: ofReady}, true
 	}
 	if !t.IsPlainHeartbeat() {
 		ofReady = min(ofReady, waiting)

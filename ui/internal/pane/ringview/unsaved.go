@@ -19,7 +19,7 @@ type unsavedEntries struct {
 
 // findUnsaved returns the entries that a crash of a node would lose. ok is false if it has none, or if that is unknown.
 func (r *ruler) findUnsaved(n *view.Node) (s view.Span, ok bool) {
-	if !r.hasLevels() || !n.Up || n.Disk == nil || n.IsRecorded() || !r.View().KnowsSaved(n) {
+	if r.isToldByText() || !n.Up || n.Disk == nil || n.IsRecorded() || !r.View().KnowsSaved(n) {
 		return s, false
 	}
 	s = view.Span{First: max(n.Saved()+1, n.Log.First()), Last: n.Log.Last()}
@@ -29,7 +29,7 @@ func (r *ruler) findUnsaved(n *view.Node) (s view.Span, ok bool) {
 // isSaving reports whether the logs keep room for the words. They do so until the entries are committed, so that no entry
 // moves while one node after another saves it.
 func (r *ruler) isSaving() bool {
-	if !r.hasLevels() || r.Unknown().Has(view.FactDisk) || r.Recorded() {
+	if r.isToldByText() || r.Unknown().Has(view.FactDisk) || r.Recorded() {
 		return false
 	}
 	return slices.ContainsFunc(r.logs, func(n *view.Node) bool {

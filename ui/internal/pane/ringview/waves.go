@@ -12,7 +12,6 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/notate"
-	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/paint"
 )
 
@@ -65,7 +64,7 @@ func (t *trip) ticksLeft(tick int) int {
 
 // isUrgent reports whether a message gets a row before the notes get theirs.
 func (t *trip) isUrgent() bool {
-	return t.isFlying() || t.rank == chosen || t.isRare && t.rank != earlier
+	return t.isFlying() || t.isCause || t.rank == chosen || t.isRare && t.rank != earlier
 }
 
 // findWaves returns at most count waves, the most important first. The selected message has its own.
@@ -101,16 +100,6 @@ func (p *picture) countNeeded(waves []wave) int {
 		}
 	}
 	return 1
-}
-
-// sortByAge is the order of a lesson. It puts the messages that have ended first, and then the oldest.
-func sortByAge(waves []wave) {
-	slices.SortStableFunc(waves, func(a, b wave) int {
-		if a.isFlying() != b.isFlying() {
-			return cmp.Compare(b.Ended, a.Ended)
-		}
-		return cmp.Compare(a.ID, b.ID)
-	})
 }
 
 // sortByTime puts the messages that have ended first, in the order in which they have, and then the oldest in flight.
@@ -180,17 +169,17 @@ func (p *picture) drawWave(c grid.Canvas, x int, w wave) {
 	switch plain := p.lessonWords(w.trip); {
 	case plain != "":
 		kind.Text = plain
-	case p.Level == ringlayout.WithoutNumbers && !w.Reject && w.Snapshot == nil:
+	case p.hasPlainWords() && !w.Reject && w.Snapshot == nil:
 		details = notate.Payload(p.Frame, w.Message)
-	case p.hasLevels():
-		details = notate.Values(p.Frame, w.Message)
 	default:
-		details = notate.Details(p.Frame, w.Message)
+		details = notate.Values(p.Frame, w.Message)
 	}
-	x = max(x, c.Text(1, 0, style, p.formatRoute(w))+1)
+	least := c.Text(1, 0, style, p.formatRoute(w)) + 1
+	x = max(x, least)
 	room := c.W() - x - grid.Width(kind.Text+fate.Text)
 	if room < 0 || details != nil && room < measureLeastDetail(w.Message) {
 		kind.Text = strings.TrimPrefix(kind.Text, "Msg")
+		x = max(min(x, c.W()-grid.Width(kind.Text+fate.Text)), least)
 		room = c.W() - x - grid.Width(kind.Text+fate.Text)
 	}
 	detail := strings.TrimRight(" "+grid.Fit(max(room-1, 0), append(details, "")...), " ")

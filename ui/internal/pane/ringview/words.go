@@ -2,6 +2,8 @@ package ringview
 
 import (
 	"cmp"
+	"slices"
+	"strconv"
 	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
@@ -10,7 +12,6 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/notate"
-	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/paint"
 )
 
@@ -69,33 +70,43 @@ func (p *picture) formatWord(l *lane) (style grid.Style, forms []string) {
 	case !l.isLost() && l.rank == news:
 		style = paint.Text
 	case l.isLost():
-		fate := p.Say(l.Fate.Word())
-		// "I lead lost" would read as a lost election, and the sign of an answer would be a second one.
-		if p.Level == ringlayout.WithoutNumbers || p.hasNumbers() && isAnswer(l.Message) {
-			return paint.LossStyle(p.View(), l.Message), []string{strings.TrimSpace("╳ "+p.writesIn(l.Message)) + " " + fate, "╳ " + fate}
-		}
-		return paint.LossStyle(p.View(), l.Message), []string{"╳ " + p.wordsOf(l.trip)[0] + " " + fate, "╳ " + fate}
+		return paint.LossStyle(p.View(), l.Message), p.listLossWords(l.trip)
 	}
 	if p.isSelected(l.trip) {
 		style, left = paint.Cursor, "▸"
 	}
-	heading := p.plan.Heading(l.from, l.to)
 	for _, word := range p.wordsOf(l.trip) {
-		switch pointsLeft := heading > ringlayout.Down && heading < ringlayout.Up; {
-		case !l.isMoving(), isAnswer(l.Message):
-		case pointsLeft:
-			forms = append(forms, left+arrows[heading]+" "+word+right)
-		default:
-			forms = append(forms, left+word+" "+arrows[heading]+right)
-		}
-		forms = append(forms, left+word+right)
+		forms = append(forms, left+word+right, strings.TrimSpace(left+word+right))
 	}
 	return style, forms
 }
 
+// listLossWords returns the texts beside the cross of a lost message, the longest first.
+func (p *picture) listLossWords(t *trip) (forms []string) {
+	var subjects []string
+	switch {
+	case p.hasPlainWords(): // "I lead lost" would read as a lost election
+		subjects = []string{p.writesIn(t.Message)}
+	case isAnswer(t.Message): // its sign would be a second one
+		subjects = []string{strings.TrimPrefix(t.Type.String(), "Msg")}
+	default:
+		subjects = slices.Clone(p.wordsOf(t))
+	}
+	for _, subject := range slices.Compact(append(subjects, "")) {
+		text := strings.TrimSpace(subject + " " + p.Say(t.Fate.Word()))
+		forms = append(forms, " "+text+" ", text)
+	}
+	return forms
+}
+
+// hasPlainWords reports whether the lanes lack raft's names. They have them in a lesson that has introduced these.
+func (p *picture) hasPlainWords() bool {
+	return !p.hasNumbers() && (p.Lesson == nil || isPlain(p.Frame))
+}
+
 // wordsOf returns the short words for a message, the longest first. The parentheses of an answer stand for its name.
 func (p *picture) wordsOf(t *trip) []string {
-	if p.Level == ringlayout.WithoutNumbers {
+	if p.hasPlainWords() && !isPlain(p.Frame) {
 		if words := p.simpleWords(t); words != nil {
 			return words
 		}
@@ -104,9 +115,9 @@ func (p *picture) wordsOf(t *trip) []string {
 	case plain == "" && isAnswer(t.Message):
 		return p.answerWords(t.Message)
 	case plain == "":
-		return notate.Labels(p.Frame, t.Message)
+		return p.requestWords(t.Message)
 	case isAnswer(t.Message):
-		return []string{signOf(t.Message) + " " + plain}
+		return []string{signOf(t.Message) + " " + plain, signOf(t.Message)}
 	case t.Type == raftpb.MsgVote:
 		return []string{plain, p.T("vote?")}
 	case p.writesIn(t.Message) != "":
@@ -124,9 +135,24 @@ func (p *picture) lessonWords(t *trip) string {
 	return p.plainWords(t)
 }
 
-func (p *picture) answerWords(m *view.Message) []string {
-	if words := notate.Payload(p.Frame, m); words != nil {
-		return words
+// requestWords returns raft's name with the payload. The entries stay longer than the name.
+func (p *picture) requestWords(m *view.Message) []string {
+	labels, payloads := notate.Labels(p.Frame, m), notate.Payload(p.Frame, m)
+	if m.Type != raftpb.MsgApp || len(m.Entries) == 0 || payloads == nil {
+		return labels
 	}
-	return []string{signOf(m)}
+	const withWholePayload = 2
+	return slices.Concat(labels[:withWholePayload], payloads, labels[len(labels)-1:])
+}
+
+// answerWords returns the payload of an answer. An acknowledgement keeps its index as long as it can.
+func (p *picture) answerWords(m *view.Message) []string {
+	words := notate.Payload(p.Frame, m)
+	switch {
+	case words == nil:
+		return []string{signOf(m)}
+	case m.Type == raftpb.MsgAppResp && signOf(m) == "✓":
+		return []string{words[0], "✓ " + strconv.FormatUint(m.Index, 10), "✓"}
+	}
+	return words
 }

@@ -35,7 +35,7 @@ var marks = []struct {
 // signOf returns the sign of a node in a column. The height of a timer is electionElapsed, relative to the timeout.
 func signOf(column *ticksummary.Column, id view.NodeID) paint.Piece {
 	switch n := column.Node(id); {
-	case slices.Contains(column.Winners, id): // also if its lead has ended, which the next column shows
+	case slices.Contains(column.Winners, id) && n != nil && (n.Up || n.Removed): // also if it has stepped down or left, which the next column shows
 		return leads
 	case n == nil || n.Unobserved() || n.Removed && !n.Up:
 		return paint.Plain(" ")

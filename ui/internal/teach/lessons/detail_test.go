@@ -95,7 +95,7 @@ func TestAStepCanAskForTheRingOrTheRow(t *testing.T) {
 	steps := "## Ring\nSee.\n```raft view=ring show=messages\nsettle\ncampaign 1\nready 1\n```\n## Row\nSee.\n```raft view=cluster\nsettle\n```\n"
 	s := openLesson(t, 80, 24, head+steps)
 	s.Send(func() { s.lesson().walkTo(s.M, lessonstate.Position{Step: 0, Ran: true}) })
-	s.Shows("1 ring", "vote for me? ↘")
+	s.Shows("1 ring", "vote for me?")
 	s.Lacks("Ready", "1/3")
 	s.Send(func() { s.lesson().walkTo(s.M, lessonstate.Position{Step: 1, Ran: true}) })
 	s.Shows("1 cluster")

@@ -79,12 +79,12 @@ func TestACrashOfTheTeacherKeepsThePictureSimple(t *testing.T) {
 func TestTheRingRecallsOnlyTheMarkedMessagesOfItsPage(t *testing.T) {
 	const setup = "settle\ncampaign 1\nsettle\n---\n"
 	for _, c := range []struct{ commands, mark, shows, lacks string }{
-		{"put x 1\nready 1\ndrop 1->2\nrun 3", "MsgApp", "╳ MsgApp x=1 dropped", "Heartbeat"},
+		{"put x 1\nready 1\ndrop 1->2\nrun 3", "MsgApp", "x=1 dropped", "Heartbeat"},
 		{"put x 1\nready 1\ndrop 1->2\nrun 3", "MsgAppResp", "AppResp ✗ hint 2/4", "dropped"},
 		{"put x 1\nsettle", "MsgApp", "MsgApp 2/5 x=1", "commit 5"},
 		{"put x 1\nsettle", "MsgVote", "leader", "Msg"},
 		{"put x 1\nsettle\nisolate 1", "MsgApp", "cut off", "Msg"},
-		{"put x 1\nready 1\ndeliver 1->2", "MsgApp", "↙ MsgApp x=1", "n1 → n2"},
+		{"put x 1\nready 1\ndeliver 1->2", "MsgApp", "▼", "n1 → n2"},
 	} {
 		text := lessonWith("## A\nSee.\n```raft view=ring\n" + setup + c.commands + "\nnote end\n```\n[It](raft:message/" + c.mark + ").\n")
 		s := present(t, 80, 24, newWalk(t, text).Lesson)
