@@ -1,6 +1,10 @@
 package grid
 
-import "unicode"
+import (
+	"unicode"
+
+	"raftviz/ui/internal/pane/signs"
+)
 
 // ASCII replaces every symbol that a terminal or a font may lack with an ASCII character.
 // Symbols with different meanings get different characters: a committed entry is [2], an
@@ -17,11 +21,14 @@ func (g *Grid) ASCII() {
 // ascii returns the character that replaces r. It returns r if r is a letter or a digit, and
 // "?" for an unknown symbol.
 func ascii(r rune) rune {
-	if a, ok := asciiSigns[r]; ok {
-		return a
-	}
 	if isBraille(r) {
 		return brailleToASCII(r)
+	}
+	if a, ok := signs.Substitute(r); ok {
+		return a
+	}
+	if a, ok := lookalikes[r]; ok {
+		return a
 	}
 	if r >= 0x2500 && r < 0x2580 {
 		return '+' // crossings and corners of lines
@@ -32,30 +39,13 @@ func ascii(r rune) rune {
 	return '?'
 }
 
-// asciiSigns has the ASCII characters that replace symbols.
-var asciiSigns = map[rune]rune{
-	// Roles: leader, candidate, pre-candidate, follower, learner.
-	'★': '*', '◆': '?', '◇': '!', '●': '@', '○': 'o', '☆': '*',
-	// Tiles of the log: committed, not committed, compacted, missing.
-	'▐': '[', '▌': ']', '▕': '(', '▏': ')', '░': ':', '▒': ':', '·': '.', '∙': '.', '•': '*',
-	// Marks: done, failed, next, waiting, chosen.
-	'✓': '+', '✔': '+', '✗': 'x', '✘': 'x', '▶': '>', '▷': '}', '▸': '>', '▹': '}', '◀': '<', '◁': '{', '◂': '<',
-	'▲': '^', '△': '^', '▴': '^', '▼': 'v', '▽': 'v', '▾': 'v', '■': '#', '□': '=', '▪': '#', '▫': '=',
-	'▰': '#', '▱': '.', '▮': '|', '▯': '|', '◐': 'C', '◑': 'D', '◉': '@', '◎': 'O', '◌': '.', '▣': '%', '▢': '=', '†': 'x', '‡': 'x', '⚑': 'P',
-	// Arrows.
-	'→': '>', '←': '<', '↑': '^', '↓': 'v', '↔': '-', '↕': '|', '⇒': '>', '⇐': '<', '⇠': '<', '⇢': '>',
-	'↗': '/', '↘': '\\', '↙': '/', '↖': '\\', '↦': '>', '↤': '<', '↺': '@', '↻': '@', '↯': 'x', '⟶': '>', '⟵': '<',
-	// Lines. Heavy and double lines differ from light lines.
-	'─': '-', '│': '|', '━': '=', '┃': '|', '═': '=', '║': '|',
-	'╌': '-', '╍': '=', '┄': '-', '┅': '=', '┈': '-', '┉': '=', '╎': ':', '╏': ':', '┆': ':', '┇': ':', '┊': ':', '┋': ':',
-	'╴': '-', '╶': '-', '╸': '=', '╺': '=', '╵': '|', '╷': '|', '╹': '|', '╻': '|', '╱': '/', '╲': '\\', '╳': 'X',
-	'┏': '#', '┓': '#', '┗': '#', '┛': '#', '╔': '+', '╗': '+', '╚': '+', '╝': '+',
-	// Blocks of different heights, as in a sparkline.
-	'▁': '_', '▂': '_', '▃': '-', '▄': '-', '▅': '=', '▆': '=', '▇': '#', '█': '#', '▀': '"', '▓': '#',
-	// Parts of a bar, and the clock of a timer.
-	'▎': '|', '▍': '|', '▋': '#', '▊': '#', '▉': '#', '◷': 't',
-	// Punctuation and mathematics.
-	'…': '~', '—': '-', '–': '-', '‑': '-', '‹': '<', '›': '>', '«': '<', '»': '>', '×': 'x', '±': '&', '≤': '<', '≥': '>', '≠': '/', '≈': '~',
-	'“': '"', '”': '"', '‘': '\'', '’': '\'', '§': 'S', 'µ': 'u', 'μ': 'u', '∅': '0', '∞': '8', '°': 'o', '√': 'v', '⋯': '~', '⋮': ':',
+// lookalikes has the ASCII characters of symbols that are no signs of the screen. Prose has them, or a text of the user.
+var lookalikes = map[rune]rune{
+	'▒': ':', '∙': '.', '✔': '+', '✘': 'x', '▹': '}', '◂': '<', '▴': '^', '▾': 'v', '▪': '#', '▫': '=', '▰': '#', '▱': '.',
+	'▯': '|', '◑': 'D', '▣': '%', '▢': '=', '†': 'x', '‡': 'x', '⚑': 'P', '↕': '|', '⇒': '>', '⇐': '<', '⇠': '<', '⇢': '>',
+	'↗': '/', '↘': '\\', '↙': '/', '↖': '\\', '↦': '>', '↤': '<', '↺': '@', '↻': '@', '↯': 'x', '⟶': '>', '⟵': '<', '┄': '-',
+	'┅': '=', '┈': '-', '┉': '=', '┆': ':', '┇': ':', '┋': ':', '╴': '-', '╶': '-', '╸': '=', '╺': '=', '╵': '|', '╷': '|',
+	'╹': '|', '╻': '|', '╱': '/', '╲': '\\', '▀': '"', '▓': '#', '—': '-', '‑': '-', '‹': '<', '«': '<', '»': '>', '≈': '~',
+	'“': '"', '”': '"', '‘': '\'', '’': '\'', 'µ': 'u', 'μ': 'u', '∅': '0', '∞': '8', '°': 'o', '√': 'v', '⋯': '~', '⋮': ':',
 	'\u00a0': ' ', '\uFFFD': '?',
 }

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/charmbracelet/x/ansi"
+
+	"raftviz/ui/internal/pane/signs"
 )
 
 // inASCII returns s after Grid.ASCII has replaced its symbols.
@@ -48,9 +50,12 @@ func TestASCIISignsThatAreUsedTogetherDiffer(t *testing.T) {
 // TestASCIITableIsASCII also checks that no character changes its width.
 func TestASCIITableIsASCII(t *testing.T) {
 	var all strings.Builder
-	for from, to := range asciiSigns {
+	for from, to := range lookalikes {
 		if to < 0x20 || to > 0x7e {
 			t.Errorf("%c becomes %q", from, to)
+		}
+		if _, isSign := signs.Substitute(from); isSign {
+			t.Errorf("%c is in the table of signs, and among the lookalikes", from)
 		}
 		all.WriteRune(from)
 	}

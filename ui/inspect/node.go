@@ -217,7 +217,7 @@ func valuesOf(f *frame.Frame, key string) group {
 	nodes := group{title: say.Word("on the nodes")}
 	for _, n := range f.Nodes() {
 		if !n.Up && n.Applied == 0 { // it has no store, or raftviz does not see it
-			nodes.add(n.ID, "—")
+			nodes.add(n.ID, "–")
 			continue
 		}
 		var value any = say.Word("no value")

@@ -115,7 +115,7 @@ func partFields(rd *view.Ready, part view.ReadyPart) group {
 		if s := rd.Soft; s != nil {
 			lead := any(view.NodeID(s.Lead))
 			if s.Lead == 0 {
-				lead = "—"
+				lead = "–"
 			}
 			g.add("Lead", lead, "Lead")
 			g.add("RaftState", strings.TrimPrefix(s.RaftState.String(), "State"), "RaftState")

@@ -59,8 +59,12 @@ func (l Language) Brief(brief bool) Language {
 	return l
 }
 
-// Node returns the name of a member: alpha, or n1 if it has none. It returns "—" for 0.
+// Node returns the name of a member: alpha, or n1 if it has none. It returns "—" for 0, or on a screen its
+// sign for nothing, "–".
 func (l Language) Node(id view.NodeID) string {
+	if id == 0 && l.brief {
+		return "–"
+	}
 	if id == 0 {
 		return "—"
 	}

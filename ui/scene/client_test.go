@@ -15,7 +15,7 @@ func clientRow(f *frame.Frame) string { return strings.Split(smallest(f), "\n")[
 // way returns the columns of the request or the answer in the pictures of a motion.
 func way(t *testing.T, f *frame.Frame, motions ...float64) (columns []int) {
 	for _, f.Motion = range motions {
-		columns = append(columns, column(t, clientRow(f), "[●▶◀]"))
+		columns = append(columns, column(t, clientRow(f), "[●▷◁]"))
 	}
 	return columns
 }
@@ -26,13 +26,13 @@ func rises(columns []int) bool {
 
 func TestTheClientShowsWhatHasBecomeOfItsRequest(t *testing.T) {
 	for want, lines := range map[string][]string{
-		"client asks ├─+ put x=1 ▶┤":                                  {"put x 1"},
+		"client asks ├─+ put x=1 ▷┤":                                  {"put x 1"},
 		"client waits ├╌+ put x=1 ╌┤":                                 {"put x 1", "ready 3"},
 		"├╌ put x=1 ╌+┤ 2 clients wait":                               {"put z 3", "ready 3", "put y 2 via 1", "put x 1 via 1", "stage 1"},
-		"client has its answer ├◀ ✓ put x=1 ─+┤":                      {"put x 1", "settle"},
-		"client has its answer ├◀ ✓ x=1 ─+┤":                          {"put x 1", "settle", "read x", "settle"},
+		"client has its answer ├◁ ✓ put x=1 ─+┤":                      {"put x 1", "settle"},
+		"client has its answer ├◁ ✓ x=1 ─+┤":                          {"put x 1", "settle", "read x", "settle"},
 		"client gets no answer ├╌+ put x=1 ✗┤":                        {"put x 1", "crash 3"},
-		"├─+ ✗ put x=1 ▶┤ client was refused":                         {"campaign 1", "put x 1 via 1"},
+		"├─+ ✗ put x=1 ▷┤ client was refused":                         {"campaign 1", "put x 1 via 1"},
 		"client waits; the put can never be committed · put x=1 ├╌+┤": {"isolate 3", "put x 1", "until leader != 3", "settle"},
 		"^[ │]+$": {"put x 1", "run 20"},
 	} {

@@ -21,7 +21,7 @@ func TestEveryMessageOfFiveNodesTravelsAt80x24(t *testing.T) {
 	f := sending(t, 5)
 	for _, f.Language = range []lang.Language{lang.English, lang.Chinese} {
 		screen := smallest(f)
-		if arrows := regexp.MustCompile(`├.*MsgApp x=1 ●·*▷│`).FindAllString(screen, -1); len(arrows) != 4 {
+		if arrows := regexp.MustCompile(`├.*MsgApp x=1 ●·*▶│`).FindAllString(screen, -1); len(arrows) != 4 {
 			t.Errorf("the screen has %d arrows, want 4:\n%s", len(arrows), screen)
 		}
 	}
@@ -29,7 +29,7 @@ func TestEveryMessageOfFiveNodesTravelsAt80x24(t *testing.T) {
 
 func TestAShortArrowHasItsLabelBesideIt(t *testing.T) {
 	f := frametest.Of(t, frame.ClusterPage, "cluster nodes=5", "settle", "campaign 1", "ready 1", "deliver 1->2", "ready 2")
-	column(t, smallest(f), `│◁·+●─+┤ VoteResp ✓ granted`)
+	column(t, smallest(f), `│◀·+●─+┤ VoteResp ✓ granted`)
 }
 
 func TestMessagesWithoutALaneAreCountedAndCanBeSelected(t *testing.T) {
@@ -43,7 +43,7 @@ func TestATallNarrowWindowHasNodesMessagesAndTheReady(t *testing.T) {
 	for _, nodes := range []int{3, 5, 7} {
 		f := sending(t, nodes)
 		for _, width := range []int{44, 50, 79} {
-			column(t, Draw(f, width, 60).Render(grid.Plain()), fmt.Sprintf(`(?s)n%d .*commit.*client.*MsgApp.*▷.*HardState.*Snapshot.*─ (tick )?Ready +Hard`, nodes))
+			column(t, Draw(f, width, 60).Render(grid.Plain()), fmt.Sprintf(`(?s)n%d .*commit.*client.*MsgApp.*▶.*HardState.*Snapshot.*─ (tick )?Ready +Hard`, nodes))
 		}
 	}
 }
@@ -89,7 +89,7 @@ func TestABoxShowsNoPartOfAJointConfiguration(t *testing.T) {
 func TestTwoRowsOfBoxesInALowWindowKeepTheArrowsAndTheClient(t *testing.T) {
 	f := sending(t, 9)
 	column(t, smallest(f), `n1 +n2 +n3 .* n9`)
-	column(t, smallest(f), `├.*MsgApp x=1 ●·*▷│`)
+	column(t, smallest(f), `├.*MsgApp x=1 ●·*▶│`)
 	column(t, smallest(f), `╌+┤ client waits · put x=1`)
 }
 
@@ -100,5 +100,5 @@ func TestMessagesTravelBelowALongLesson(t *testing.T) {
 	for _, p := range []frame.Pane{frame.NodesPane, frame.MessagesPane} {
 		panes[p](f, g.Canvas().Sub(l.Panes[p]))
 	}
-	column(t, g.Render(grid.Plain()), `(?s)vote n1.*MsgApp x=1 ●·*▷│.*MsgApp x=1 ●·*▷│`)
+	column(t, g.Render(grid.Plain()), `(?s)vote n1.*MsgApp x=1 ●·*▶│.*MsgApp x=1 ●·*▶│`)
 }

@@ -42,7 +42,7 @@ func TestAMessageTravelsFromItsSenderToItsReceiver(t *testing.T) {
 	for _, lines := range [][]string{{"put x 1", "stage 3 3"}, {"put x 1", "stage 3 3", "deliver 3->1"}} {
 		f := ledByN3(t, lines...)
 		for _, f.Motion = range []float64{0.7, 0.3, 0} {
-			way = append(way, column(t, smallest(f), "[●◀]( n3:|─)"))
+			way = append(way, column(t, smallest(f), "[●◁]( n3:|─)"))
 		}
 	}
 	if slices.Reverse(way); !slices.IsSorted(way) || len(slices.Compact(slices.Clone(way))) < len(way) || way[0] != 14 {
@@ -52,14 +52,14 @@ func TestAMessageTravelsFromItsSenderToItsReceiver(t *testing.T) {
 
 func TestALostMessageEndsAtTheGap(t *testing.T) {
 	screen := smallest(ledByN3(t, "isolate 1", "put x 1", "stage 3 3"))
-	if end, gap := column(t, screen, "✗ n3: MsgApp"), column(t, screen, "╱ ╱")+1; end != gap {
+	if end, gap := column(t, screen, "╳ n3: MsgApp"), column(t, screen, "║"); end != gap {
 		t.Errorf("the message ends in column %d, and the gap is in column %d:\n%s", end, gap, screen)
 	}
-	column(t, smallest(ledByN3(t, "put x 1", "ready 3", "drop 3->1")), "dropped ✗ .*MsgApp x=1 ─+┤")
+	column(t, smallest(ledByN3(t, "put x 1", "ready 3", "drop 3->1")), "dropped ╳ .*MsgApp x=1 ─+┤")
 }
 
 func TestOneCutLinkIsNoGap(t *testing.T) {
-	if screen := smallest(ledByN3(t, "cut 1->2", "cut 2->1")); strings.Contains(screen, "╱") {
+	if screen := smallest(ledByN3(t, "cut 1->2", "cut 2->1")); strings.Contains(screen, "║") {
 		t.Errorf("n1 looks isolated, although it reaches n3:\n%s", screen)
 	}
 }

@@ -86,7 +86,7 @@ func TestTheLastMessagesAreDimAndKeepTheirRows(t *testing.T) {
 		return slices.IndexFunc(strings.Split(usual(f), "\n"), func(row string) bool { return strings.Contains(row, text) })
 	}
 	dim, _, _ := strings.Cut(styled(paint.Dim, palette), "x")
-	column(t, Draw(f, 120, 36).Render(palette), regexp.QuoteMeta(dim)+`[│ ]*◀ n3: MsgApp x=1`)
+	column(t, Draw(f, 120, 36).Render(palette), regexp.QuoteMeta(dim)+`[│ ]*◁ n3: MsgApp x=1`)
 	after := rowOf("n3: MsgApp x=1")
 	for len(f.View().Messages) != 2 || f.View().Messages[0].To != 1 {
 		f.At--
@@ -105,10 +105,10 @@ func styled(style grid.Style, p *grid.Palette) string {
 
 func TestNoWallStandsBetweenNodesThatReachEachOther(t *testing.T) {
 	screen := usual(ledByN3(t, "isolate 2", "run 2"))
-	lacks(t, screen, "╱")
+	lacks(t, screen, "║")
 	column(t, screen, `│ +╳ +│`)
 	column(t, screen, `partition n2 \| all others`)
-	column(t, usual(ledByN3(t, "isolate 1")), `│ +╱ ╱ +│ +│`)
+	column(t, usual(ledByN3(t, "isolate 1")), `│ +║ +│ +│`)
 }
 
 func TestAnOldArrowDoesNotPassANewWall(t *testing.T) {

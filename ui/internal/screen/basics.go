@@ -6,6 +6,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/signs"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
 )
@@ -54,11 +55,11 @@ const (
 	basicTextColumn = 7
 	// The first page has minBasicSigns signs even if it must scroll for them, and up to maxBasicSigns if they fit.
 	minBasicSigns = 3
-	maxBasicSigns = 10
+	maxBasicSigns = 16
 )
 
 // basics returns the first page of the help, for a dialog of that size.
-func (m *Model) basics(width, rows int) []frame.Line {
+func (m *Model) basics(width, rows int, shown []signs.Sign) []frame.Line {
 	h := &helpPage{width: width}
 	if note, command := m.role.Reconnect(m); note != "" {
 		h.title(m.T("if the connection breaks"))
@@ -73,9 +74,9 @@ func (m *Model) basics(width, rows int) []frame.Line {
 	if hint := themeHint(m); hint != "" {
 		end.text(hint)
 	}
-	for i, s := range m.signs(true) {
+	for i, s := range shown {
 		before := len(h.lines)
-		h.sign(m, s)
+		h.addSigns(m, s)
 		fits := len(h.lines)+len(end.lines) <= rows
 		if i == maxBasicSigns || i >= minBasicSigns && !fits {
 			h.lines = h.lines[:before]

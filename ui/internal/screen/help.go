@@ -12,6 +12,7 @@ import (
 	"raftviz/ui/glossary"
 	"raftviz/ui/grid"
 	"raftviz/ui/inspect"
+	"raftviz/ui/internal/pane/signs"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/paint"
 )
@@ -23,6 +24,8 @@ type helpPage struct {
 	// words has more words that a search finds in a line, by the number of the line.
 	words  map[int]string
 	topics []helpTopic
+	// shownSigns has the signs that the screen below the help has.
+	shownSigns []signs.Sign
 }
 
 // helpTopic is a section to which the user can jump. line is the number of the line with its title.
@@ -88,10 +91,10 @@ func (h *helpPage) key(m *Model, b *binding, label, line string) {
 // helpPage returns the whole text of the help: first the keys for what is selected now and the signs on the screen, then all
 // keys, and then what has no key.
 func (m *Model) helpPage(width int) *helpPage {
-	h := &helpPage{width: width, words: map[int]string{}}
+	h := &helpPage{width: width, words: map[int]string{}, shownSigns: m.findShownSigns()}
 	h.addNow(m)
 	h.beginTopic(m.T("signs on this screen"))
-	h.addSigns(m, true)
+	h.addSigns(m, h.shownSigns...)
 	h.addKeys(m)
 	h.addCommands(m)
 	h.title(m.T("curl and the REST API"))
@@ -112,7 +115,7 @@ func (m *Model) helpPage(width int) *helpPage {
 		}
 	}
 	h.beginTopic(m.T("other signs"))
-	h.addSigns(m, false)
+	h.addSigns(m, omitSigns(signs.Table, h.shownSigns)...)
 	h.beginTopic(m.T("terms"))
 	for _, t := range glossary.Terms {
 		h.row(frame.Line{{At: 0, Style: paint.Strong, Text: t.Name}}, helpName, m.Say(t.InFull()))

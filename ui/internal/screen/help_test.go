@@ -4,9 +4,11 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/signs"
 	"raftviz/ui/internal/screen/screentest"
 	"raftviz/ui/lang"
 	"raftviz/ui/paint"
@@ -53,7 +55,7 @@ func TestHelpExplainsTheMarksOfTheLogs(t *testing.T) {
 	s := open(t, 80, 24, "cluster seed=1", "settle", "campaign 1", "settle")
 	s.Press("?", " ", " ")
 	text := s.M.overlay.(*topicPager).Plain()
-	for _, mark := range []string{"\n║ ", "\nmatch, next "} {
+	for _, mark := range []string{"\n═══  ║ ", "\nmatch  next "} {
 		if !strings.Contains(text, mark) {
 			t.Errorf("the help does not explain %q", mark)
 		}
@@ -81,9 +83,9 @@ func TestASearchInTheHelpFindsTheFirstStep(t *testing.T) {
 func TestHelpExplainsTheSignsOnTheScreenBeforeAllKeys(t *testing.T) {
 	s := open(t, 80, 24)
 	s.Press("?", " ", " ")
-	signs, more, _ := strings.Cut(s.M.overlay.(*topicPager).Plain(), "\nall keys\n")
-	if !strings.Contains(signs, "▕2▏") || !strings.Contains(signs, "★") || !strings.Contains(more, "match, next") {
-		t.Errorf("before all keys, the help has\n%s", signs)
+	shown, more, _ := strings.Cut(s.M.overlay.(*topicPager).Plain(), "\nall keys\n")
+	if !strings.Contains(shown, "▐2▌") || strings.Contains(shown, "★") || !strings.Contains(more, "\n★ ") {
+		t.Errorf("before all keys, the help has\n%s", shown)
 	}
 }
 
@@ -143,14 +145,43 @@ func TestANarrowFirstPageScrollsBeforeTheTopics(t *testing.T) {
 	s.Shows("help: topics")
 }
 
-func TestTheHelpExplainsEitherTheTableOrTheEvents(t *testing.T) {
-	s := elected(t, 80, 24)
+func TestTheHelpBeginsWithTheSignsThatTheScreenHasNow(t *testing.T) {
+	s := elected(t, 80, 30)
 	s.Press("2", "?")
 	s.Shows("the sixth Ready of n3")
-	s.Lacks("events: sent")
-	s.Press("esc", "8", "?")
-	s.Shows("events: sent")
-	s.Lacks("the sixth Ready of n3")
+	s.Lacks("heavy frame")
+	s.Press("esc", "1", "?")
+	s.Shows("heavy frame")
+	s.Lacks("a partition: its wall")
+	s.Press("esc")
+	s.Do("isolate 1")
+	s.Press("?")
+	s.Shows("a partition: its wall")
+}
+
+func TestHelpExplainsTheSignsAndWordsOfTheScreen(t *testing.T) {
+	s := open(t, 120, 40, "cluster seed=1")
+	for asked, want := range map[string]string{
+		"beat": "heartbeat timer", "±": "a membership change", "&": "a membership change", "seed": "random choices",
+		"buffer": "collects writes", "final": "can never change", "lab": "simulated clock", "probe paused": "until it answers",
+		"publish": "CommittedEntries", "no campaign: snapshot pending": "not yet applied", "░": "only a snapshot", "━▸": "arrow keys",
+		"›": "typed command", "226+": "later steps", "57+": "later steps", `" more`: "whole caption", "no violation": "in what raftviz can see",
+		"✓ safe": "after every step", "missed=1": "need a snapshot", "Hb": "MsgHeartbeat", "被隔离": "from a quorum",
+	} {
+		s.Press(":help "+asked, "enter")
+		s.Shows(want)
+		s.Press("esc")
+	}
+}
+
+func TestHelpKnowsEachFormOfTheTableOfSigns(t *testing.T) {
+	for _, sign := range signs.Table {
+		for form := range strings.SplitSeq(string(sign.Form), "  ") {
+			if _, paragraphs := findTerm(form); !strings.Contains(strings.Join(say.Each(paragraphs, say.English), " "), string(sign.Means)) {
+				t.Errorf("help %s does not say %q", form, sign.Means)
+			}
+		}
+	}
 }
 
 func TestAdviceCanBeTypedAsItIsPrinted(t *testing.T) {

@@ -23,7 +23,8 @@ type helpDialog struct {
 // openHelp opens the first page of the help.
 func openHelp(m *Model) {
 	width, rows := scene.DialogText(m.width, m.height)
-	h := &helpDialog{m.basics(width, rows), m.helpPage(width)} // before an overlay is open: some reasons need the frame below it
+	whole := m.helpPage(width) // before an overlay is open: some reasons need the frame below it
+	h := &helpDialog{m.basics(width, rows, whole.shownSigns), whole}
 	h.openBasics(m)
 }
 

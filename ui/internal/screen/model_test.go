@@ -64,7 +64,7 @@ func TestAPutReachesAllNodes(t *testing.T) {
 	s := elected(t, 120, 40)
 	s.Press("p", "enter", "enter")
 	s.Status("put x 1", "")
-	s.Shows("client asks", "put x=1 ▶┤")
+	s.Shows("client asks", "put x=1 ▷┤")
 	s.Press("S")
 	for _, n := range s.M.view().Nodes {
 		if v, _ := n.KV.Get("x"); v != "1" {

@@ -157,8 +157,11 @@ func (p *snapshotPlan) showReady(m *Model) {
 	m.ShowTicks(false)
 	m.selectNode(m.trace.step(m.at).Node)
 	m.ClearStatus()
-	m.explain(subject.Sentences(
-		m.F("%v was down while %v compacted its log up to index %d.", p.follower, p.leader, p.index),
+	past := m.F("%v was down while raftviz put missed=1, and %v compacted.", p.follower, p.leader)
+	if m.runsExample() { // its plan has no such put
+		past = m.F("%v was down while %v compacted its log up to index %d.", p.follower, p.leader, p.index)
+	}
+	m.explain(subject.Sentences(past,
 		m.F("%v has taken a Ready with a Snapshot.", m.selected),
 		m.F("Press %s for its stages, or %s to undo all this.", m.KeyOf(keyaction.Step), m.KeyOf(keyaction.Undo))))
 }

@@ -53,7 +53,7 @@ func TestANewClusterGetsALeaderBeforeTheSnapshot(t *testing.T) {
 	p.Shows("S  make a follower need a snapshot")
 	p.Press("S", "enter")
 	p.showsSnapshot()
-	p.Shows("n1 was down while n3 compacted its log up to index 5")
+	p.Shows("n1 was down while raftviz put missed=1, and n3 compacted")
 }
 
 func TestTheSnapshotLeavesTheLeaderItsMajority(t *testing.T) {

@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"slices"
 	"strings"
 
 	"raftviz/cluster/command"
@@ -9,6 +10,7 @@ import (
 	"raftviz/ui/glossary"
 	"raftviz/ui/inspect"
 	"raftviz/ui/internal/code/raftexample"
+	"raftviz/ui/internal/pane/signs"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/screen/termsearch"
 )
@@ -20,21 +22,25 @@ func init() { command.RegisterGlossary(termInScript) }
 // helpWord is the command that explains a command, a term of raft or a name of raftexample.
 const helpWord = "help "
 
-// findTerm returns the title and the paragraphs about a term, nil for none. A name of raftexample goes before a term that is
-// only similar.
+// findTerm returns the title and the paragraphs about a term or a sign, nil for none. A name of raftexample goes before a
+// term that is only similar.
 func findTerm(name string) (title string, paragraphs []say.Sayer) {
 	t, ok := glossary.Of(name)
 	if !ok && raftexample.Find(name) == nil {
 		t, ok = termsearch.Find(name)
 	}
+	asSign := explainSigns(name, signs.FindNamed)
+	if !ok && asSign == nil && raftexample.Find(name) == nil {
+		asSign = explainSigns(name, signs.FindIn) // it may be copied from the screen, as "probe paused" is
+	}
 	if !ok {
-		return "", nil
+		return name, asSign
 	}
 	title = t.Name
 	if w, ok := glossary.OfPaper(name); ok {
 		title, paragraphs = w.Name, []say.Sayer{say.New("%s is a name in the Raft paper. In etcd's raft: %s.", w.Name, w.InEtcd)}
 	}
-	return title, append(paragraphs, t.InFull(), say.New("%s", t.Source))
+	return title, slices.Concat(paragraphs, []say.Sayer{t.InFull(), say.New("%s", t.Source)}, asSign)
 }
 
 // termInScript returns the output of "help" for a term or a name, nil for none.

@@ -138,7 +138,7 @@ func readyFigures() []figure {
 	}
 	return []figure{
 		field(`^HardState.* term (?:\d+→)?(\d+) `, func(s *sighting) any { return s.ready().Hard.Term }),
-		field(`^HardState.* vote (?:\S+→)?(n\d|—) `, func(s *sighting) any { return idOrDash(view.NodeID(s.ready().Hard.Vote)) }),
+		field(`^HardState.* vote (?:\S+→)?(n\d|–) `, func(s *sighting) any { return idOrDash(view.NodeID(s.ready().Hard.Vote)) }),
 		field(`^HardState.* commit (?:\d+→)?(\d+) `, func(s *sighting) any { return s.ready().Hard.Commit }),
 		field(`^\w*Entries (\d+)/(\d+) `, func(s *sighting) any { return spaced(s.entries()[0].Term, s.entries()[0].Index) }),
 		field(`^\w*Entries (–) `, func(s *sighting) any { return either(len(s.entries()) == 0, "–", "") }),
@@ -221,7 +221,7 @@ func messageFigures() []figure {
 		of(frame.MessagesPane, ` (n\d): (Msg\w+) `, func(m *view.Message) any { return spaced(m.From, m.Type) }),
 		of(frame.MessagesPane, ` ✓ up to (\d+) `, func(m *view.Message) any { return m.Index }),
 		of(frame.MessagesPane, ` index (\d+) `, func(m *view.Message) any { return m.Index }),
-		of(frame.MessagesPane, `([◁◀]·|·[▷▶])`, func(m *view.Message) any { return either(m.To < m.From, "◁·", "·▷") }),
+		of(frame.MessagesPane, `([◁◀]·|·[▷▶])`, func(m *view.Message) any { return either(m.To < m.From, "◀·", "·▶") }),
 		of(frame.FieldsPane, `#(\d+) (Msg\w+) → (n\d) `, func(m *view.Message) any { return spaced(m.ID, m.Type, m.To) }),
 		of(frame.SpaceTimePane, `^(◀)|(▶) $`, func(m *view.Message) any { return either(m.To < m.From, "◀", "▶") }),
 		of(frame.SpaceTimePane, `App \S+ (?:\S+ )?after (\d+)/(\d+)[ ,]`, func(m *view.Message) any { return spaced(m.LogTerm, m.Index) }),

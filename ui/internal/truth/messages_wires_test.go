@@ -51,8 +51,8 @@ func (s *statement) arrowsHaveEnded() bool {
 		if strings.Contains(row, " client ") { // its words can name a message, and have their own checks
 			return true
 		}
-		cells := []rune(strings.ReplaceAll(row, "Resp ✗", "Resp x")) // the sign of a refusal is no tip
-		tip := slices.IndexFunc(cells, func(r rune) bool { return strings.ContainsRune("◀▶✗", r) })
+		cells := []rune(row)
+		tip := slices.IndexFunc(cells, func(r rune) bool { return strings.ContainsRune("◁▷╳", r) })
 		if tip < 0 || strings.Contains(row, "●") || !strings.ContainsAny(row, "├┤") {
 			return true
 		}
@@ -61,7 +61,7 @@ func (s *statement) arrowsHaveEnded() bool {
 			if !isMessage || !strings.HasPrefix(m.Type.String(), arrowType.FindString(row)) || !s.joinsLine(row, m.From) {
 				return false
 			}
-			if cells[tip] == '✗' {
+			if cells[tip] == '╳' {
 				return e.Kind == view.Lost || e.Kind == view.Dropped
 			}
 			return e.Kind == view.Delivered && max(s.lineOf(m.To)-tip, tip-s.lineOf(m.To)) == 1

@@ -102,7 +102,7 @@ func logSignChecks() checks {
 		"→ in flight": cellsWith("→", func(s *statement, n *view.Node, i uint64) bool {
 			return slices.ContainsFunc(s.v.Messages, func(m view.InFlight) bool { return m.To == n.ID && carriesIndex(m.Message, i) })
 		}),
-		"◇ held back": cellsWith("◇", func(_ *statement, n *view.Node, i uint64) bool {
+		"! held back": cellsWith("!", func(_ *statement, n *view.Node, i uint64) bool {
 			return leads(n) && i > n.Commit && n.Log.Term(i) < n.Term && isMajorityOf(n.Config, matchingUpTo(n, votersOf(n.Config), i))
 		}),
 		"✗ conflict": cellsWith("✗", (*statement).isInConflict),

@@ -32,7 +32,7 @@ func boxDiskChecks() checks {
 		})),
 		"  snapshot ":  diskValue(`snapshot (\d+)`, func(n *view.Node) any { return n.Remains(false).Snapshot }),
 		"  term ":      diskValue(`term (\d+)`, func(n *view.Node) any { return n.Remains(false).Term }),
-		"  vote ":      diskValue(`vote (n\d|—)`, func(n *view.Node) any { return idOrDash(n.Remains(false).Vote) }),
+		"  vote ":      diskValue(`vote (n\d|–)`, func(n *view.Node) any { return idOrDash(n.Remains(false).Vote) }),
 		"%s not saved": notSaved, "index %s not saved": notSaved,
 		"unsaved": prediction(inBox(func(s *statement, n *view.Node) bool { return s.indexesLostInCrash(n) != "" })),
 	}

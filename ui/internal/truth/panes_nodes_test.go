@@ -54,7 +54,7 @@ func boxValue(pattern string, value func(n *view.Node) any) check {
 
 func idOrDash(id view.NodeID) any {
 	if id == 0 {
-		return "—"
+		return "–"
 	}
 	return id
 }
@@ -78,7 +78,7 @@ func boxValueChecks() checks {
 		"commit":         fact(func(s *statement) bool { return commitInMemory.holds(s) && commitOnDisk.holds(s) }),
 		"applied":        boxValue(`applied (\d+) `, func(n *view.Node) any { return n.Applied }),
 		"applied up to ": boxValue(`applied up to (\d+) `, func(n *view.Node) any { return n.Applied }),
-		"vote":           boxValue(`[│┃ ]vote (n\d|—)`, func(n *view.Node) any { return idOrDash(n.Vote) }),
+		"vote":           boxValue(`[│┃ ]vote (n\d|–)`, func(n *view.Node) any { return idOrDash(n.Vote) }),
 		"leader":         boxValue(`vote \S+ leader (\S+) `, func(n *view.Node) any { return idOrDash(n.Lead) }),
 		"  learner ":     boxValue(`voters [^│┃]*learner (n\d(?: n\d)*) `, func(n *view.Node) any { return spacedIDs(n.Config.Learners) }),
 		"  joint":        fact(inBox(func(_ *statement, n *view.Node) bool { return len(n.Config.Outgoing) > 0 })),

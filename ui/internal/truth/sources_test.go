@@ -25,7 +25,7 @@ var exempt = map[string][]string{
 	},
 	"the texts are about live clusters":           {"cluster/live", "cluster/watch", "cluster/internal/explain/flood"},
 	"the texts never reach the screen":            {"cluster/internal/model/availability"},
-	"the texts explain raft, and not one cluster": {"cluster/record", "cluster/rule", "ui/glossary", "ui/internal/code/raftexample"},
+	"the texts explain raft, and not one cluster": {"cluster/record", "cluster/rule", "ui/glossary", "ui/internal/pane/signs", "ui/internal/code/raftexample"},
 	"the texts are about commands, settings and files": {
 		"cmd/...", "cluster/condition", "cluster/disk", "cluster/internal/lab/setting", "cluster/internal/input/condspelling", "cluster/internal/input/pin", "cluster/internal/input/userfile", "cluster/internal/lab/steplog",
 		"ui", "ui/config", "ui/filter", "ui/internal/screen/cmdrunner", "ui/internal/screen/dialog", "ui/internal/screen/link", "ui/internal/screen/rescued", "ui/internal/pictures",

@@ -112,7 +112,7 @@ func spaceTimeMarkChecks() checks {
 		"applied":     marksEvent(nil, view.Published),
 		"starts":      marksEvent(nil, view.Started),
 		"stopped":     marksEvent(nil, view.Stopped),
-		"refused":     fact(func(s *statement) bool { return s.isInKey() || marksEvent(nil, view.Refused).holds(s) }),
+		"refused":     marksEvent(nil, view.Refused),
 		"applied %s": marksEvent(func(s *statement, e *view.Event) bool {
 			return say.English(view.SayData(e.Subject.(*raftpb.Entry))) == s.text(0)
 		}, view.ConfigChanged),
@@ -226,11 +226,8 @@ func spaceTimePanelChecks() checks {
 		wording("(key %s folds) ", "(key %s unfolds) ", "(%s shows all labels) "),
 		wording("space-time", "signs", "step", "step ", "tick", "  tick ", "now", "now %d", "now: step %d", ", ", "term", "request",
 			"the pane is too narrow for all nodes; %s zooms", "─▶ append ", "─▶ heartbeat ", "─▶ snapshot", "─▶ vote "),
-		wording("leads", "while it leads", "candidate", "pre-candidate", "votes, new term", "commit advances", "sends", "answer follows",
-			"client request", "client answer", "snapshot", "configuration", "lost", "partition", "goes down", "still in flight", "heartbeat", "accepted", "start", "only ticks"), // the legend
+		wording("failed", "leads", "while it leads", "candidate", "pre-candidate", "votes, new term", "commit advances", "sends", "answer follows",
+			"client request", "snapshot", "configuration", "lost", "partition", "goes down", "still in flight", "heartbeat", "accepted", "start", "only ticks"), // the legend
 		elsewhere("%s later", "time", "step %d", "nothing logged", "warning", "its log ends", "to another process"),
 	)
 }
-
-// isInKey reports whether a statement explains a sign. The diagram writes the words of its marks before the names of the gutter.
-func (s *statement) isInKey() bool { return s.after("step") != nil }

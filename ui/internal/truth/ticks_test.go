@@ -365,7 +365,7 @@ func tickLeaderChecks() checks {
 		}),
 		"gave up its transfer":    fact(func(s *statement) bool { return s.tickHas(s.id, view.TransferAborted) }),
 		"transfer timer %d of %d": fact(func(s *statement) bool { return s.subject().Transferee != 0 && isAt(s) }),
-		"quorum timer %d of %d":   fact(func(s *statement) bool { return s.lab.Settings().CheckQuorum && isAt(s) }),
+		"quorum check %d of %d":   fact(func(s *statement) bool { return s.lab.Settings().CheckQuorum && isAt(s) }),
 		"passed its quorum check": fact(func(s *statement) bool { return s.passedCheck(s.id) }),
 	}
 }

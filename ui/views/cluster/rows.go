@@ -172,10 +172,10 @@ func (p *pane) listRecorded() {
 	add(4, view.FactConfig, (*pane).config)
 }
 
-// known returns a number, or "—" if the fact is unknown.
+// known returns a number, or "–" if the fact is unknown.
 func (p *pane) known(facts view.Facts, n uint64) string {
 	if p.n.Unknown.Has(facts) {
-		return "—"
+		return "–"
 	}
 	return strconv.FormatUint(n, 10)
 }

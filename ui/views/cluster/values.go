@@ -110,7 +110,7 @@ func (p *pane) commit(c grid.Canvas) {
 
 func (p *pane) applied() paint.Piece {
 	if p.n.Down() && p.n.Applied == 0 && !p.f.Recorded() { // the index has ended with the process
-		return value("—", false)
+		return value("–", false)
 	}
 	return value(p.known(view.FactApplied, p.n.Applied), p.n.Applied != p.was.Applied)
 }
@@ -143,7 +143,7 @@ func (p *pane) isRestartedByKey() bool {
 // log draws the log as a row of tiles.
 func (p *pane) log(c grid.Canvas) {
 	if last := p.n.Log.Last(); p.n.Unknown.Has(view.FactLog) {
-		text := "—"
+		text := "–"
 		if last > 0 {
 			text = p.f.F("at least %s", notate.Position(p.n.Log.Term(last), last))
 		}
@@ -179,7 +179,7 @@ func (p *pane) config(c grid.Canvas) {
 		return
 	}
 	if p.n.Unknown.Has(view.FactConfig) {
-		p.labelled(c, p.f.T("voters"), paint.Plain("—"))
+		p.labelled(c, p.f.T("voters"), paint.Plain("–"))
 		return
 	}
 	voters := []paint.Piece{paint.Plain(p.f.NodeList(cfg.Voters, " "))}

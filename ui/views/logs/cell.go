@@ -218,7 +218,7 @@ func (s *sheet) words(list []*mark, room int) (ps []paint.Piece) {
 		return nil
 	}
 	const pointerPieces = 2
-	ps = append(make([]paint.Piece, 0, pointerPieces+2*len(list)), paint.Plain(" "), paint.In(paint.Faint, "◂"))
+	ps = append(make([]paint.Piece, 0, pointerPieces+2*len(list)), paint.Plain(" "), paint.In(paint.Faint, "←"))
 	for _, m := range list {
 		word := s.f.Say(m.word)
 		if paint.Width(ps)+1+grid.Width(word) > room {

@@ -44,7 +44,7 @@ var (
 	conflict   = mark{'✗', say.Word("✗ conflict"), paint.Bad}
 	coming     = mark{'→', say.Word("→ in flight"), paint.Append}
 	difference = mark{'≠', say.Word("≠ first difference"), paint.Bad}
-	heldBack   = mark{'◇', say.Word("◇ held back"), paint.Warn}
+	heldBack   = mark{'!', say.Word("! held back"), paint.Warn}
 )
 
 // marksOf returns the index of each mark of a node, 0 if the node does not have the mark. match and

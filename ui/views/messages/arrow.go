@@ -39,7 +39,7 @@ func (t track) travelled(head int, style grid.Style, label string) {
 // ahead draws the way from the cell head to the receiver.
 func (t track) ahead(head int, style grid.Style) {
 	t.fill(head+1, t.length, paint.Faint, '·', '·')
-	t.fill(t.length, t.length, style, '▷', '◁')
+	t.fill(t.length, t.length, style, '▶', '◀')
 }
 
 // spare returns the number of columns beyond a cell, and behind the sender. The first two columns are for a mark.
@@ -78,7 +78,7 @@ func (w wires) labels(t track, a traffic.Trip) (on, beside string) {
 }
 
 // drawArrow draws a message, and returns the place of its track. The way behind the message is a line, and the way
-// before it is dotted: ├── MsgApp x=1 ●····▷│.
+// before it is dotted: ├── MsgApp x=1 ●····▶│.
 func (w wires) drawArrow(c grid.Canvas, a lane) grid.Rect {
 	from, to := w.posts[w.post(a.From)].x, w.posts[w.post(a.To)].x
 	t := track{c, from, cmp.Compare(to, from), max(to-from, from-to) - 1}
@@ -117,9 +117,9 @@ func (w wires) drawArrow(c grid.Canvas, a lane) grid.Rect {
 		}
 		t.fill(head, head, style, '●', '●')
 	case a.Fate == traffic.Delivered:
-		t.fill(head, head, style, '▶', '◀')
+		t.fill(head, head, style, '▷', '◁')
 	default:
-		t.fill(head, head, lossStyle, '✗', '✗')
+		t.fill(head, head, lossStyle, '╳', '╳')
 		t.aside(head, lossStyle, " "+note+" ")
 	}
 	return grid.Rect{X: t.left(1, t.length), W: t.length, H: 1}

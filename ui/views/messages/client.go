@@ -118,7 +118,7 @@ func (w wires) drawExchange(back track, cl traffic.Client, labelled bool) {
 func (t track) carry(head int, style grid.Style, label string) {
 	t.travelled(head, style, label)
 	if head == t.length {
-		t.fill(head, head, style, '▶', '◀')
+		t.fill(head, head, style, '▷', '◁')
 		return
 	}
 	t.ahead(head, style)

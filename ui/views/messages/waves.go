@@ -125,11 +125,11 @@ func (w wires) drawWave(c grid.Canvas, wave ticksummary.Wave) {
 		}
 		switch wave.Fate {
 		case ticksummary.Delivered:
-			t.fill(t.length, t.length, style, '▶', '◀')
-		case ticksummary.InFlight:
 			t.fill(t.length, t.length, style, '▷', '◁')
+		case ticksummary.InFlight:
+			t.fill(t.length, t.length, style, '▶', '◀')
 		case ticksummary.Lost:
-			t.fill(t.length, t.length, paint.LossStyle(w.View(), wave.First), '✗', '✗')
+			t.fill(t.length, t.length, paint.LossStyle(w.View(), wave.First), '╳', '╳')
 		}
 	}
 	gap := between(hub, hub+cmp.Compare(w.post(wave.Peers[0]), hub))

@@ -188,7 +188,7 @@ func (w wires) drawPosts(c grid.Canvas, rows int) {
 		for y := range rows {
 			c.Text(p.x, y, line.Style, line.Text)
 			if parted {
-				c.Text(x-1, y, paint.Warn, "╱ ╱")
+				c.Text(x, y, paint.Warn, "║")
 			}
 		}
 	}

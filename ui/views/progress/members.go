@@ -65,14 +65,14 @@ func (t *table) member(c grid.Canvas, p *view.Progress) {
 	if p.ID == t.f.Selected {
 		c.Text(2, 0, paint.AccentStrong, "┏")
 	}
-	role := paint.In(paint.Faint, "—")
+	role := paint.In(paint.Faint, "–")
 	if n := t.f.View().Node(p.ID); p.Learner {
 		role = paint.Label(t.f.T("learner"))
 	} else if n != nil {
 		s := paint.StateOf(n)
 		role = paint.In(s.Style, s.Glyph)
 	}
-	state, active, inflight := paint.CellOf(paint.Good, t.f.T("leads")), paint.CellOf(paint.Faint, "—"), paint.CellOf(paint.Faint, "—")
+	state, active, inflight := paint.CellOf(paint.Good, t.f.T("leads")), paint.CellOf(paint.Faint, "–"), paint.CellOf(paint.Faint, "–")
 	if p.ID != t.lead.ID {
 		state, active, inflight = paint.CellOf(paint.ProgressStyle(p.State), p.State.String()), paint.CellOf(paint.Text, t.f.T("no")), t.inflight(p)
 		if p.Paused {

@@ -211,7 +211,7 @@ func nodeCells(in lang.Language, n *view.Node) []paint.Cell {
 	}
 	known := func(facts view.Facts, text string) paint.Cell {
 		if n.Unknown.Has(facts) {
-			text = "—"
+			text = "–"
 		}
 		return paint.CellOf(value, text)
 	}

@@ -99,9 +99,9 @@ func (p *picture) drawArrow(a *arrow, style grid.Style) {
 	head := '▶'
 	switch {
 	case a.outcome == leftProcess && side < 0:
-		head = '◂'
+		head = '←'
 	case a.outcome == leftProcess:
-		head = '▸'
+		head = '→'
 	case a.outcome != delivered:
 		head, style = '╳', paint.LossStyle(&p.f.Step(max(a.endStep, p.f.Oldest)).View, a.Message)
 	case side < 0:
@@ -133,7 +133,7 @@ func (p *picture) drawOpenTracks() {
 		a := &p.arrows[i]
 		if b := p.bundles[a.bundle]; b.start < p.hi-1 && b.end >= p.hi {
 			if c := p.at(p.trackColumn(a), p.y(p.hi-1)); c != nil && c.sides == up|down && c.r == 0 {
-				c.r = '▾'
+				c.r = '↓'
 			}
 		}
 	}

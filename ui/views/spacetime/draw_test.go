@@ -1,6 +1,7 @@
 package spacetime
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -126,15 +127,29 @@ func TestArrowKeysReachTheFirstStep(t *testing.T) {
 
 func TestTheStallOfALaneIsMarkedLikeThatOfANode(t *testing.T) {
 	for stall, mark := range map[string]string{
-		"stall 1 30":             "▷ is stalled for 30 ticks",
-		"stall 1 30 lane=append": "▷ append thread stalls",
-		"stall 1 30 lane=apply":  "▷ apply thread stalls",
+		"stall 1 30":             "› is stalled for 30 ticks",
+		"stall 1 30 lane=append": "› append thread stalls",
+		"stall 1 30 lane=apply":  "› apply thread stalls",
 	} {
 		f := frametest.Of(t, frame.SpaceTimePage, "cluster seed=1 raft=3.7 async=true", "until leader != 0", "settle", stall, "put x 1")
 		g := grid.New(200, 54)
 		Draw(f, g.Canvas())
 		if text := g.Render(grid.Plain()); !strings.Contains(text, mark) {
 			t.Errorf("%s has no mark:\n%s", stall, text)
+		}
+	}
+}
+
+func TestTheHeadingsEndWithTheTermsOfTheShownStep(t *testing.T) {
+	for script, want := range map[string]string{
+		"cluster; settle; campaign 3; ready 3":                                                   `n1 term (\d→)?1 .*n3 term \d→2 `,
+		"cluster; settle; campaign 3; ready 3; back 8":                                           `n3 term (\d→)?1 `,
+		"cluster; settle; campaign 3; settle; put x 1; settle; put x 2; settle; put x 3; settle": `n1 term 2 .*n3 term 2 `,
+	} {
+		g := grid.New(80, 19)
+		Draw(frametest.Of(t, frame.SpaceTimePage, strings.Split(script, "; ")...), g.Canvas())
+		if got := g.Render(grid.Plain()); !regexp.MustCompile(want).MatchString(got) {
+			t.Errorf("after %q, the headings do not match %q:\n%s", script, want, got)
 		}
 	}
 }

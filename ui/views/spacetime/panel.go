@@ -114,16 +114,16 @@ func (p *picture) drawParagraph(c grid.Canvas, y int, text string) int {
 
 // legend has the meaning of the signs, the most important first. "┊" must be the last one: see legendOf.
 var legend = []legendSign{
-	{"✓", "accepted", paint.Good}, {"✗", "refused", paint.Bad}, {"╳", "lost", paint.Bad},
-	{"▼", "goes down", paint.Bad}, {"Hb", "heartbeat", paint.Heartbeat},
+	{"✓", "accepted", paint.Good}, {"✗", "failed", paint.Bad}, {"╳", "lost", paint.Bad},
+	{"▼", "goes down", paint.Dim}, {"Hb", "heartbeat", paint.Heartbeat},
 	{"★", "leads", paint.Leader}, {"┃", "while it leads", paint.Text},
 	{"◆", "candidate", paint.Candidate}, {"◇", "pre-candidate", paint.Candidate},
-	{"■", "snapshot", paint.Snapshot}, {"□", "configuration", paint.Accent},
-	{"◎", "commit advances", paint.Good}, {"○", "votes, new term", paint.Vote},
-	{"▷", "client request", paint.Command}, {"◁", "client answer", paint.Good},
+	{"░", "snapshot", paint.Snapshot}, {"±", "configuration", paint.Accent},
+	{"◎", "commit advances", paint.Good}, {"•", "votes, new term", paint.Vote},
+	{"›", "client request", paint.Command},
 	{"●", "sends", paint.Append},
 	{"▲", "start", paint.Good}, {"┬", "answer follows", paint.Append},
-	{"║", "partition", paint.Warn}, {"▾", "still in flight", paint.Append},
+	{"║", "partition", paint.Warn}, {"↓", "still in flight", paint.Append},
 	{"┊", "only ticks", paint.Dim},
 }
 

@@ -10,6 +10,8 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/breaklabel"
+	"raftviz/ui/internal/pane/signs"
 	"raftviz/ui/paint"
 )
 
@@ -30,12 +32,10 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	l.drawTerms(c)
 }
 
-// Signs returns the signs of the timeline with their meanings, for the help.
+// Signs returns the signs of the timeline with their meanings.
 func Signs() [][2]say.Word {
-	return [][2]say.Word{
-		{"━━✗━━●──", "the timeline, with a crash and the shown step; click it to go there"},
-		{"◉", "the run pauses at this; a watch also shows its value"},
-	}
+	own := append(signs.FindNamed("━━✗━━●──", signs.InEnglish), signs.FindNamed(breaklabel.Sign, signs.InEnglish)...)
+	return say.Each(own, func(s signs.Sign) [2]say.Word { return [2]say.Word{s.Form, s.Means} })
 }
 
 // rightEnd returns what the header does not say about the steps, "" for nothing. Its width is the same for all steps.

@@ -49,11 +49,11 @@ func glyph(rank int, r rune, style grid.Style) func(*view.Event) Glyph {
 	return func(*view.Event) Glyph { return Glyph{rank, r, style} }
 }
 
-func termGlyph(e *view.Event) Glyph { return Glyph{1, '○', paint.Term(e.Term)} }
+func termGlyph(e *view.Event) Glyph { return Glyph{1, '•', paint.Term(e.Term)} }
 
 func roleGlyph(e *view.Event) Glyph {
 	if e.Subject == view.Follower {
-		return Glyph{8, '○', paint.Strong}
+		return Glyph{8, '•', paint.Strong}
 	}
 	s := paint.StateOf(&view.Node{Up: true, Role: e.Subject.(view.Role)})
 	return Glyph{8, []rune(s.Glyph)[0], s.Style}
@@ -63,7 +63,7 @@ func stopGlyph(e *view.Event) Glyph {
 	if e.StopCause() == view.StoppedByRemoval {
 		return Glyph{10, '▼', paint.Dim}
 	}
-	return Glyph{10, '▼', paint.Bad}
+	return Glyph{10, '✗', paint.Bad}
 }
 
 func stopSign(e *view.Event) string {
@@ -77,7 +77,7 @@ func voteGlyph(e *view.Event) Glyph {
 	if e.Peer == e.Node {
 		return Glyph{}
 	}
-	return Glyph{3, '○', paint.Vote}
+	return Glyph{3, '•', paint.Vote}
 }
 
 func sign(s string) func(*view.Event) string { return func(*view.Event) string { return s } }

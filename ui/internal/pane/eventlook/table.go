@@ -63,7 +63,7 @@ var looks = [...]struct {
 	view.TickMissed:        {noGlyph, sign("·"), idle, "tick"},
 	view.Stalled:           {commandGlyph, noSign, notable, "StalledTicks"},
 	view.Wiped:             {commandGlyph, noSign, notable, noTerm},
-	view.Crashed:           {glyph(10, '▼', paint.Bad), sign("✗"), decisive, noTerm},
+	view.Crashed:           {glyph(10, '✗', paint.Bad), sign("✗"), decisive, noTerm},
 	view.Stopped:           {stopGlyph, stopSign, decisive, "Failure"},
 	view.RuleBroken:        {noGlyph, noSign, notable, "Broken"},
 	view.RuleObeyed:        {noGlyph, noSign, notable, "Broken"},
@@ -118,12 +118,12 @@ var looks = [...]struct {
 
 var (
 	noGlyph       = func(*view.Event) Glyph { return Glyph{} }
-	snapshotGlyph = glyph(7, '■', paint.Snapshot)
-	configGlyph   = glyph(6, '□', paint.Accent)
+	snapshotGlyph = glyph(7, '░', paint.Snapshot)
+	configGlyph   = glyph(6, '±', paint.Accent)
 	failureGlyph  = glyph(6, '✗', paint.Warn)
 	warningGlyph  = glyph(5, '!', paint.Warn)
-	answerGlyph   = glyph(5, '◁', paint.Good)
-	commandGlyph  = glyph(5, '▷', paint.Command)
+	answerGlyph   = glyph(5, '✓', paint.Good)
+	commandGlyph  = glyph(5, '›', paint.Command)
 	noSign        = sign("")
 )
 

@@ -50,9 +50,9 @@ func NextStage(n *view.Node) (*view.Ready, view.Stage) {
 func (n Node) Keys(width int) []paint.Piece {
 	switch {
 	case n.Unknown.Has(view.FactStore), n.Removed && n.Down() && n.KV.Len() == 0:
-		return []paint.Piece{paint.Plain("—")}
+		return []paint.Piece{paint.Plain("–")}
 	case n.Down() && n.KV.Len() == 0:
-		return []paint.Piece{paint.In(paint.Faint, grid.Fit(width, n.f.T("was in memory"), n.f.T("lost"), "—"))}
+		return []paint.Piece{paint.In(paint.Faint, grid.Fit(width, n.f.T("was in memory"), n.f.T("lost"), "–"))}
 	case n.KV.Len() == 0:
 		return []paint.Piece{paint.In(paint.Faint, n.f.T("empty"))}
 	}

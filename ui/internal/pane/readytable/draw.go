@@ -45,7 +45,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	for i, l := range lines {
 		row := c.Row(i + 1)
 		if l == gap {
-			row.Text(d.columns[nameColumn].x, 0, paint.Dim, "⋮")
+			row.Text(d.columns[nameColumn].x, 0, paint.Dim, "…")
 			clock = -1
 			continue
 		}

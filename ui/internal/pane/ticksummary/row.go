@@ -175,7 +175,7 @@ func (s *Summary) leaderTimer(r *Row) *say.Text {
 	case timing.CheckQuorum && r.RanOut:
 		return say.New("passed its quorum check")
 	case timing.CheckQuorum:
-		return say.New("quorum timer %d of %d", n.ElectionElapsed, timing.Election)
+		return say.New("quorum check %d of %d", n.ElectionElapsed, timing.Election)
 	}
 	return nil
 }

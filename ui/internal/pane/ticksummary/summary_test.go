@@ -162,7 +162,7 @@ func TestARowHasTheChangesAndRaftsComparison(t *testing.T) {
 		{briefLead, 3, "timeout→candidate→leader→down", "electionElapsed 15 ≥ randomizedElectionTimeout 15"},
 		{restart, 3, "leader→down→follower, commit 4→3, timer 1 of 16", "electionElapsed 1 < randomizedElectionTimeout 16"},
 		{inLease, 2, "ignored n1: lease at 9 of 10, timer 8→9 of 15", "electionElapsed 9 < randomizedElectionTimeout 15"},
-		{leaderInLease, 3, "ignored n1 as the leader, sent heartbeats, quorum timer 6 of 10", "electionElapsed 6 < electionTimeout 10, heartbeatElapsed 1 ≥ heartbeatTimeout 1"},
+		{leaderInLease, 3, "ignored n1 as the leader, sent heartbeats, quorum check 6 of 10", "electionElapsed 6 < electionTimeout 10, heartbeatElapsed 1 ≥ heartbeatTimeout 1"},
 		{twoChanges, 3, "refused a change, commit 4→6, sent heartbeats", "electionElapsed 6 < electionTimeout 10, heartbeatElapsed 1 ≥ heartbeatTimeout 1"},
 		{endOfStall, 3, "stall ended, heartbeat timer 0 of 1", ""},
 		{"cluster prevote=true;" + led + "isolate 2; run 14 settled", 2, "still pre-candidate, timer 1→2 of 13", "electionElapsed 2 < randomizedElectionTimeout 13"},

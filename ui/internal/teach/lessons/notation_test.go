@@ -130,7 +130,7 @@ func TestTheRecordsBelowALongTextComeBeforeTheRecovery(t *testing.T) {
 	t.Parallel()
 	const commands = "~~~raft view=disk node=2\nsettle\ncampaign 1\nsettle\nput x 1\nsettle\n---\n~~~\n"
 	text := "## A\n[One](raft:record/7) [two](raft:record/11)\n\n" + strings.Repeat("A row.\n\n", 8)
-	openLesson(t, 80, 24, lessonWith(text+commands)).Shows("term 1, vote —, commit 3", "2/5 x=1")
+	openLesson(t, 80, 24, lessonWith(text+commands)).Shows("term 1, vote –, commit 3", "2/5 x=1")
 }
 
 func TestTheTabsGiveWayBeforeTheRingOfATaskShrinks(t *testing.T) {

@@ -204,7 +204,7 @@ func (s *lessonScreen) checkNothingPointsAtTheAnswer() {
 	if isHighlighted {
 		s.failf("a node's box has a highlight")
 	}
-	s.Lacks("◇ held back", "A crash now")
+	s.Lacks("! held back", "A crash now")
 }
 
 // The status row names the events of each step of the cluster. The short form has one lesson.

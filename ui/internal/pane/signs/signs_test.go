@@ -1,0 +1,96 @@
+package signs
+
+import (
+	"io/fs"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+	"unicode"
+
+	"raftviz/cluster/say"
+)
+
+func TestASymbolHasOneASCIIForm(t *testing.T) {
+	for _, s := range Table {
+		inASCII := strings.Map(func(r rune) rune {
+			if substitute, ok := Substitute(r); ok {
+				return substitute
+			}
+			return r
+		}, string(s.Form))
+		if strings.ContainsFunc(inASCII, func(r rune) bool { return r > unicode.MaxASCII }) {
+			t.Errorf("%s has no ASCII form", s.Form)
+		}
+		if s.ASCII != "" && s.ASCII != inASCII {
+			t.Errorf("%s is %s in its row, but %s in another one", s.Form, s.ASCII, inASCII)
+		}
+	}
+}
+
+func TestAFormAndAMeaningHaveOneRow(t *testing.T) {
+	seen := map[string]bool{}
+	for _, s := range Table {
+		for _, text := range append(strings.Split(string(s.Form), "  "), string(s.Means)) {
+			if seen[text] {
+				t.Errorf("two rows have %q", text)
+			}
+			seen[text] = true
+		}
+	}
+}
+
+func TestSignsAreFoundInTheirPlace(t *testing.T) {
+	for _, c := range []struct {
+		text       string
+		has, lacks say.Word
+	}{
+		{"n1 ● follower", "●", "━━✗━━●──"},
+		{"── Ready #3 ── ▶ send", "▶ send", "─▶  ◀─  ▲ ▼"},
+		{"x=1 ──▶ WAL", "─▶  ◀─  ▲ ▼", "▶ send"},
+		{"commit 4→5", "6→5", "226+"},
+		{"━▸ logs", "━▸", "▸"},
+		{"beat 0 of 1", "beat", "timer"},
+		{"heartbeat timer", "timer", "beat"},
+	} {
+		found := say.Each(FindIn(c.text, InEnglish), func(s Sign) say.Word { return s.Form })
+		if !slices.Contains(found, c.has) || slices.Contains(found, c.lacks) {
+			t.Errorf("%q has the signs %q, want %q and not %q", c.text, found, c.has, c.lacks)
+		}
+	}
+}
+
+// The help must not explain a symbol that the screen no longer has.
+func TestSomePackageDrawsEachSymbol(t *testing.T) {
+	var source strings.Builder
+	for _, dir := range []string{"ui/views", "ui/scene", "ui/paint", "ui/frame", "ui/internal/pane", "cluster/internal/explain", "ui/internal/code"} {
+		files := os.DirFS("../../../../" + dir)
+		err := fs.WalkDir(files, ".", func(name string, _ fs.DirEntry, err error) error {
+			isOtherSource := strings.HasSuffix(name, ".go") && !strings.HasSuffix(name, "_test.go") && !strings.HasPrefix(name, "signs/")
+			if err != nil || !isOtherSource {
+				return err
+			}
+			text, err := fs.ReadFile(files, name)
+			source.Write(text)
+			return err
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	for symbol := range substitutes {
+		isComputed := unicode.Is(unicode.Braille, symbol) // from its dots
+		if !isComputed && !strings.ContainsRune(source.String(), symbol) {
+			t.Errorf("no package draws %c", symbol)
+		}
+	}
+}
+
+// BenchmarkFindIn searches a screen of 200×60, as the key that opens the help does.
+func BenchmarkFindIn(b *testing.B) {
+	row := strings.Repeat("n1 follower ───     ", 10)
+	screen := strings.Repeat(row+"\n", 60)
+	for b.Loop() {
+		FindIn(screen, InEnglish)
+	}
+}
