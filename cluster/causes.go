@@ -10,6 +10,8 @@ type (
 	Causes = readycause.Finder
 	// Cause is one of these calls in words.
 	Cause = readycause.Note
+	// Reason says why a leader sends what it sends.
+	Reason = readycause.Reason
 	// Stack is the output of the command "stack".
 	Stack = stack.Tree
 )

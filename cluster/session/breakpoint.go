@@ -76,19 +76,20 @@ func (p *breakpoint) stopAt(s *view.Step, before, after reading) *say.Text {
 
 // stopTexts has the texts of the breakpoints that stop at one step.
 type stopTexts struct {
-	texts    []*say.Text
-	hasWatch bool
+	texts []*say.Text
+	// lacksCause is set if a text has a value or an event, and not the place in a Ready at which a node stands.
+	lacksCause bool
 }
 
 // add adds the text of a breakpoint, unless it is nil.
 func (st *stopTexts) add(p *breakpoint, text *say.Text) {
 	if text != nil {
-		st.texts, st.hasWatch = append(st.texts, text), st.hasWatch || p.description.IsWatch()
+		st.texts, st.lacksCause = append(st.texts, text), st.lacksCause || p.description.Point == nil
 	}
 }
 
 // breakAt returns a *Break with the texts, or nil if there is none. It adds the entries that the step has overwritten, because
-// the picture no longer has them. After a watch, it names the call that has changed the value.
+// the picture no longer has them. After a watch, a condition or an event, it names the node, its call and the changed values.
 func (st *stopTexts) breakAt(lab *cluster.Lab, s *view.Step) error {
 	if len(st.texts) == 0 {
 		return nil
@@ -99,7 +100,7 @@ func (st *stopTexts) breakAt(lab *cluster.Lab, s *view.Step) error {
 			texts = append(texts, say.New("%s", e))
 		}
 	}
-	if st.hasWatch {
+	if st.lacksCause {
 		if cause := readycause.SayCauseOfStep(lab.Kept(), s.Step); cause != nil {
 			texts = append(texts, cause)
 		}

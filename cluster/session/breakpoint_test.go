@@ -8,14 +8,14 @@ import (
 func TestABreakpointStopsACommandWhenItBecomesTrue(t *testing.T) {
 	s := newSession(t, "cluster", "breakpoint tick == 2", "breakpoint node(2).electionElapsed == 2")
 	var hit *Break
-	if _, err := s.Do("tick all 5"); !errors.As(err, &hit) || hit.Error() != "breakpoint 1 at step 4: tick == 2" {
+	if _, err := s.Do("tick all 5"); !errors.As(err, &hit) || hit.Error() != "breakpoint 1 at step 4: tick == 2; caused by call of Tick on n1" {
 		t.Fatalf("the error is %v, want breakpoint 1 at step 4", err)
 	}
 	if s.At() != 4 || s.Lab().Len() != 5 {
 		t.Errorf("step %d of %d steps is shown, want step 4 of 5", s.At(), s.Lab().Len())
 	}
 	// The first condition is still true, so it does not stop the command. The second becomes true.
-	if _, err := s.Do("tick all 5"); !errors.As(err, &hit) || hit.Error() != "breakpoint 2 at step 5: node(2).electionElapsed == 2" {
+	if _, err := s.Do("tick all 5"); !errors.As(err, &hit) || hit.Error() != "breakpoint 2 at step 5: node(2).electionElapsed == 2; caused by call of Tick on n2" {
 		t.Errorf("the error is %v, want breakpoint 2 at step 5", err)
 	}
 	mustDo(t, s, "tick all 5")

@@ -58,7 +58,7 @@ func TestNextSaysWhyNoReadyHasCome(t *testing.T) {
 
 func TestABreakpointStopsNextAndPrevAndTheSessionStillLoads(t *testing.T) {
 	s := newSession(t, "cluster seed=1", "breakpoint election")
-	const stop = "breakpoint 1 at step 78: election"
+	const stop = "breakpoint 1 at step 78: election; caused by MsgVoteResp #3 from n1 on n3; changes role candidate→leader, lead none→n3"
 	for _, line := range []string{"next 99", "prev 99", "next 99"} {
 		if _, err := s.Do(line); err == nil || err.Error() != stop || s.At() != 78 {
 			t.Fatalf("%s ends at step %d with %v, want %s", line, s.At(), err, stop)

@@ -27,6 +27,8 @@ type trigger interface {
 type reading struct {
 	holds bool
 	hits  []stoppoint.Hit
+	// event is set if the stop must quote it, because no change of a node's raft says the same.
+	event *view.Event
 	// value has at most maxWatched bytes, and digest stands for the others.
 	value, digest string
 	// err is the error of the evaluation, for example because an entry does not exist. Then the other fields are zero.
@@ -59,12 +61,19 @@ func (t onEvent) String() string { return string(t) }
 
 func (t onEvent) read(s *view.Step) reading {
 	matches := stopEvents[string(t)]
-	return reading{holds: slices.ContainsFunc(s.Events, func(e view.Event) bool { return matches(&s.View, &e) })}
+	i := slices.IndexFunc(s.Events, func(e view.Event) bool { return matches(&s.View, &e) })
+	if i >= 0 && (s.IsRecorded() || t == command.Acknowledgement) {
+		return reading{holds: true, event: &s.Events[i]}
+	}
+	return reading{holds: i >= 0}
 }
 
 func (t onEvent) reason(_, after reading) *say.Text {
-	if !after.holds {
+	switch {
+	case !after.holds:
 		return nil
+	case after.event != nil:
+		return say.New("%s: %s", t.String(), say.Cut(*after.event, 2*maxShown))
 	}
 	return say.New("%s", t.String())
 }

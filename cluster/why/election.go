@@ -197,6 +197,9 @@ func (q *election) tellCause() {
 	switch lead := q.formerLeader(); {
 	case q.cause == view.RoleChanged:
 		q.tellTransfer()
+		if nodefacts.TimingOf(q.v).PreVote {
+			q.Linef("PreVote is on, but a campaign for a transfer never begins with a pre-vote")
+		}
 	case q.cause == view.Campaigned && recorded(q.v):
 		q.Linef("the program had told %v to campaign", q.node.ID)
 	case recorded(q.v): // the faults are unknown

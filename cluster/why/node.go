@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/explain/readycause"
 	"raftviz/cluster/internal/explain/whycause"
 	"raftviz/cluster/internal/model/nodefacts"
 	"raftviz/cluster/rule"
@@ -317,13 +318,34 @@ func (q *question) replication(p view.Progress) {
 	switch {
 	case p.State == view.StateSnapshot:
 		q.snapshot(p)
+		q.snapshotLoop(p)
 	case p.State == view.StateProbe:
-		q.Linef("%v probes it: the leader sends one MsgApp, and waits for the answer", l.ID)
+		q.Linef("%s", sayProbe(l, p))
 		q.Linef("%s", q.probing())
 	case p.Paused && q.isFullOfBytes(p):
 		q.Linef("its window of %d bytes is full: %v waits for an answer before it sends more entries", nodefacts.TimingOf(q.v).InflightBytes, l.ID)
 	case p.Paused:
 		q.Linef("its window is full: %v has sent %d MsgApps, and waits for an answer before it sends more", l.ID, p.Inflight)
+	}
+}
+
+// sayProbe says what a leader waits for in the state probe (MsgHeartbeatResp in stepLeader).
+func sayProbe(l *view.Node, p view.Progress) *say.Text {
+	switch {
+	case p.Paused:
+		return say.New("%v probes it: the leader sends no further MsgApp until it gets an answer", l.ID)
+	case l.Raft == view.Raft35 && p.Match >= l.Log.Last():
+		return say.New("%v keeps it in the state probe, but waits for nothing: after a heartbeat, raft 3.5 sends a MsgApp only to a follower that lacks entries", l.ID)
+	}
+	return say.New("%v probes it: the leader tries again after the next answer to a heartbeat", l.ID)
+}
+
+// snapshotLoop names the cause if the node needs one snapshot after another.
+func (q *question) snapshotLoop(p view.Progress) {
+	if count, index := readycause.OutdatedSnapshots(q.h, q.at, q.leader, p.ID); count > 0 {
+		text := say.New("%v needs snapshot number %d in a row: %v compacted entry %d while the last one was on its way; a larger catchup, "+
+			"or no compaction during a send, ends that", p.ID, count+1, q.leader.ID, index+1)
+		q.sayRanked(whycause.Root, whycause.Cause{Text: text})
 	}
 }
 

@@ -19,9 +19,9 @@ const elected = ";settle;campaign 1;settle;"
 func TestWhyTriesBeforeItAdvises(t *testing.T) {
 	cases := map[string]struct{ script, want, unwanted string }{
 		"an unrelated message": {"cluster" + elected + "tick 1;ready 1;deliver 1->3;ready 3;put x 1;why 1 5",
-			"in this tick, 2/5 is committed try ready 1, settle", "MsgHeartbeat"},
+			"in this tick, 2/5 is committed try settle", "MsgHeartbeat"},
 		"a Ready behind another": {"cluster" + elected + "put x 1;stage 1 2;put y 1;why 1 6", "n1 has not finished Ready", ""},
-		"a message":              {"cluster" + elected + "put x 1;ready 1;drop 1->2;why 1 5", "#14 n1->n3 MsgApp with the entry is in flight next in this tick, 2/5 is committed try deliver #14, settle", ""},
+		"a message":              {"cluster" + elected + "put x 1;ready 1;drop 1->2;why 1 5", "#14 n1->n3 MsgApp with the entry is in flight next in this tick, 2/5 is committed try settle", ""},
 		"a doomed entry": {"cluster" + elected + "isolate 1;put x 1 via 1;campaign 2;settle;crash 2;why 1 5",
 			"it can never be committed", "voters|quorum|next| try "},
 		"a repair that does not help": {"cluster" + elected + "crash 3;crash 1 at save-wal;put x 1;why 1 5", "in this tick, n1 crashes; after 100 ticks, 2/5 is still not committed", " try "},

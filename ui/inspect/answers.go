@@ -31,9 +31,15 @@ func answerAbout(f *frame.Frame, n *view.Node) (present, past []group) {
 		present = []group{{title: say.Word("why a Ready waits"), notes: f.Causes.Ready(n.ID, nil, "")}}
 	case rd == nil && f.Causes.EndsWithoutReady(n.ID):
 		present = []group{{title: say.Word("why no Ready"), notes: f.Causes.NoReady(n.ID)}}
-	case rd == nil || rd.IsStart():
+	case rd == nil:
+		present = []group{{title: say.Word("why no Ready"), notes: slices.Concat(f.Causes.NoReady(n.ID), f.Causes.NoReadyYet(n.ID))}}
+	case rd.IsStart():
 	case f.InProgress():
 		present = []group{explainReady(f, n.ID, rd)}
+		present[0].notes = append(present[0].notes, f.Causes.ForNextReady(n.ID)...)
+	case f.Step(f.At).Kind == view.KindTick && f.Step(f.At).Node == n.ID:
+		present = []group{{title: say.Word("why no Ready"), notes: f.Causes.NoReady(n.ID)}}
+		fallthrough
 	default:
 		past = append(past, explainReady(f, n.ID, rd))
 	}

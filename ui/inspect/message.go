@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
 	"raftviz/cluster"
 	"raftviz/cluster/record"
 	"raftviz/cluster/say"
@@ -53,6 +55,9 @@ func aboutMessage(v *view.View, m *view.Message) *Description {
 	fields := fieldsOf("message", record.MessageOf(&head))
 	if context := m.ReadContext(); context != "" {
 		fields.add("Context", context, "Context")
+	}
+	if m.Type == raftpb.MsgVote && m.Context != "" {
+		fields.add("Context", m.Context, "Context")
 	}
 	entries := group{title: say.New("%s: %s", "Entries", view.Entries(len(m.LogEntries()))), rows: listEntries(m.LogEntries(), nil, v.HasFill())}
 	dump := group{title: say.Word("as raft logs it"), notes: []cluster.Cause{{Heading: m}}}

@@ -257,8 +257,11 @@ func (t *teller) newLeader() Line {
 			lead.ID, lead.Term, stale.ID, stale.Term))
 	}
 	unaware := func(n *view.Node) bool { return n != lead && t.reached(n) && n.Log.Term(n.Commit) < lead.Term }
-	if n := t.first(unaware); n != nil {
-		return ended(began, say.New("%v leads, and its first entry is committed. %v does not know yet that it is committed.", lead.ID, n.ID))
+	switch ids := t.Where(unaware); {
+	case len(ids) == 1:
+		return ended(began, say.New("%v leads, and its first entry is committed. %v does not know yet that it is committed.", lead.ID, ids[0]))
+	case len(ids) > 1:
+		return ended(began, say.New("%v leads, and its first entry is committed. %s do not know yet that it is committed.", lead.ID, list(ids)))
 	}
 	return ended(began, say.New("%v leads, and its first entry is committed.", lead.ID))
 }

@@ -19,6 +19,9 @@ func (t *teller) crash() Line {
 	if e == nil || t.Node(e.Node).Up || t.Node(e.Node).Starting() {
 		return Line{}
 	}
+	if down := t.Where(func(n *view.Node) bool { return n.Down() && (n.ID == e.Node || t.lead.Config.Has(n.ID)) }); len(down) > 1 {
+		return ended(began, say.New("%s are down. The others are a majority, and %v still leads.", list(down), t.lead.ID))
+	}
 	if n := t.step(began - 1).View.Node(e.Node); e.Kind == view.Crashed && n.CrashAt != view.NoStage && n.CrashAt == n.Stage {
 		if saved := t.unanswered(n); saved != nil {
 			return ended(began, say.New("%v had saved %s, but has crashed before it could send its answer. The others are a majority, and %v still leads.",
@@ -101,7 +104,8 @@ func (t *teller) catchUp(n *view.Node, began int) Line {
 	case t.caughtUp(n, t.at):
 		return ended(began, cmp.Or(t.unconfirmed(n), t.caughtUpBy(n.ID, began), say.New("%v has caught up: it has applied all committed entries.", n.ID)))
 	case knowsLeader && t.follows(n) && !t.caughtUp(n, began):
-		return ongoing(began, say.New("%v has heard from the leader. Now it learns which entries are committed, and applies them.", n.ID))
+		learns := say.New("%v has heard from the leader. Now it learns which entries are committed, and applies them.", n.ID)
+		return ongoing(began, cmp.Or(t.needsSnapshot(n), learns))
 	}
 	return Line{}
 }
@@ -118,16 +122,26 @@ func restarted(n *view.Node) *say.Text {
 func (t *teller) cut() Line {
 	began, faulted := t.past.Last(moment.Faulted, t.at)
 	lead := t.lead.ID
-	n := t.first(func(n *view.Node) bool { return n.Up && t.lead.Config.Has(n.ID) && !t.reached(n) })
-	if !faulted || n == nil {
+	silent := t.Where(func(n *view.Node) bool { return n.Up && t.lead.Config.Has(n.ID) && !t.reached(n) })
+	if !faulted || silent == nil {
 		return Line{}
 	}
+	if len(silent) > 1 {
+		text := say.New("%v gets no answer from %s. It still reaches a majority, and leads.", lead, list(silent))
+		return Line{Text: text, Ended: !slices.ContainsFunc(silent, t.willDisrupt), began: began}
+	}
+	n := t.Node(silent[0])
 	if t.Obstacle(lead, n.ID).Lasting() && t.Obstacle(n.ID, lead).Lasting() {
 		return ended(began, say.New("%v and %v cannot reach each other. %v still reaches a majority, and leads.", lead, n.ID, lead))
 	}
 	o := t.Exchange(lead, n.ID)
 	text := say.New("%v gets no answer from %v: %s. %v still reaches a majority, and leads.", lead, n.ID, o.Text(), lead)
-	return Line{Text: text, Ended: o.Kind != view.TermTooLow || !why.TimesOut(t.View, n), began: began}
+	return Line{Text: text, Ended: !t.willDisrupt(n.ID), began: began}
+}
+
+// willDisrupt reports whether a member ignores the leader's term, and is going to campaign.
+func (t *teller) willDisrupt(id view.NodeID) bool {
+	return t.Exchange(t.lead.ID, id).Kind == view.TermTooLow && why.TimesOut(t.View, t.Node(id))
 }
 
 // stalledThread tells about a storage thread that is stalled while its node runs, nil if there is none.

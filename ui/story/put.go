@@ -93,11 +93,8 @@ func (t *teller) awayFromLeader(o *summary.Operation) Line {
 func (t *teller) replication(o *summary.Operation, index uint64) *say.Text {
 	what, lead := written(o), t.lead
 	holds := func(n *view.Node) bool { return n != lead && t.follows(n) && t.has(n, index) }
-	if n := t.first(func(n *view.Node) bool { return holds(n) && n.Saved() >= index && t.answers(n, index) }); n != nil {
-		return say.New("%v has saved %s, so it may answer the leader.", n.ID, what)
-	}
-	if n := t.first(func(n *view.Node) bool { return holds(n) && n.Saved() < index }); n != nil {
-		return say.New("%v has received %s. It must save it before it answers.", n.ID, what)
+	if text := t.answers(what, index); text != nil && t.first(holds) != nil {
+		return text
 	}
 	switch {
 	case lead.Commit >= index && lead.Saved() < index:
@@ -110,16 +107,50 @@ func (t *teller) replication(o *summary.Operation, index uint64) *say.Text {
 	return say.New("%s waits at %v to be saved and committed.", what, lead.ID)
 }
 
-// answers reports whether a follower's acknowledgement of an index is in its Ready, is in flight, or has arrived.
-func (t *teller) answers(n *view.Node, index uint64) bool {
-	acknowledges := func(m *view.Message) bool {
+// answers tells about the followers that have the put at an index, nil if there is nothing to tell. It names all that are
+// at the told stage: the answer is due, the entry is not saved, the answer is in flight, or it has arrived.
+func (t *teller) answers(what string, index uint64) *say.Text {
+	followers := func(holds func(*view.Node) bool) []view.NodeID {
+		return t.Where(func(n *view.Node) bool { return n != t.lead && t.follows(n) && t.has(n, index) && holds(n) })
+	}
+	isInFlight := func(n *view.Node) bool {
+		return slices.ContainsFunc(t.Messages, func(f view.InFlight) bool { return t.acknowledges(n, index)(f.Message) })
+	}
+	isAwaited := func(n *view.Node) bool { return n.Saved() >= index && !t.acknowledged(n, index) }
+	due := followers(func(n *view.Node) bool { return isAwaited(n) && !isInFlight(n) && t.hasAnswer(n, index) })
+	unsaved := followers(func(n *view.Node) bool { return n.Saved() < index })
+	sent := followers(func(n *view.Node) bool { return isAwaited(n) && isInFlight(n) })
+	arrived := t.Where(func(n *view.Node) bool { return n != t.lead && t.acknowledged(n, index) })
+	switch {
+	case len(due) == 1:
+		return say.New("%v has saved %s, so it may answer the leader.", due[0], what)
+	case len(due) > 1:
+		return say.New("%s have saved %s, so they may answer the leader.", list(due), what)
+	case len(unsaved) == 1:
+		return say.New("%v has received %s. It must save it before it answers.", unsaved[0], what)
+	case len(unsaved) > 1:
+		return say.New("%s have received %s. They must save it before they answer.", list(unsaved), what)
+	case sent != nil:
+		return say.New("%s is not committed yet: the answer of %s is on its way to the leader.", what, list(sent))
+	case arrived != nil && t.lead.Commit < index:
+		return say.New("%s is not committed yet: the leader has an answer only from %s.", what, list(arrived))
+	}
+	return nil
+}
+
+// acknowledges returns a function that reports whether a message is a follower's acknowledgement of an index.
+func (t *teller) acknowledges(n *view.Node, index uint64) func(*view.Message) bool {
+	return func(m *view.Message) bool {
 		acceptsEntry := m.Type == raftpb.MsgAppResp && !m.Reject && m.Index >= index
 		return acceptsEntry && m.From == n.ID && m.Term == t.lead.Term
 	}
+}
+
+// hasAnswer reports whether a follower has an acknowledgement of an index in a Ready, and has not sent it.
+func (t *teller) hasAnswer(n *view.Node, index uint64) bool {
+	acknowledges := t.acknowledges(n, index)
 	isQueued := n.QueuedFor(view.SendResponses, func(rd *view.Ready) bool { return slices.ContainsFunc(rd.PeerResponses(), acknowledges) }) != nil
-	return isQueued || slices.Contains(n.StagesLeft(), view.Send) && slices.ContainsFunc(n.Ready.Messages, acknowledges) ||
-		slices.ContainsFunc(t.Messages, func(f view.InFlight) bool { return acknowledges(f.Message) }) ||
-		t.acknowledged(n, index)
+	return isQueued || slices.Contains(n.StagesLeft(), view.Send) && slices.ContainsFunc(n.Ready.Messages, acknowledges)
 }
 
 // application says how far the committed put at an index has come, which some nodes have not applied.

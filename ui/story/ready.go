@@ -25,7 +25,7 @@ func ReadyAt(step func(int) *view.Step, oldest, at int) *say.Text {
 	c := caption{Ready: rd, shown: &s.View, node: s.View.Node(s.Node), earlier: earlierThan(step, oldest, at)}
 	c.sends = slices.DeleteFunc(slices.Concat(rd.Messages, rd.PeerResponses()), func(m *view.Message) bool { return m.To == s.Node })
 	news := cmp.Or(c.bootstrap(), c.win(), c.replaced(), c.rejection(), c.election(), c.newEntries(), c.commit(),
-		c.replication(), c.request(), c.role(), say.New("%v has taken Ready #%d.", s.Node, rd.Number))
+		c.handover(), c.replication(), c.request(), c.role(), say.New("%v has taken Ready #%d.", s.Node, rd.Number))
 	if c.steppedDown != nil {
 		return say.New("%v steps down: %s. %s", s.Node, c.steppedDown.Reason, news)
 	}
@@ -248,7 +248,14 @@ func (c caption) replication() *say.Text {
 	return nil
 }
 
-// request tells about reads, forwarded requests, and transfers of the leadership.
+func (c caption) handover() *say.Text {
+	if m := c.message(raftpb.MsgTimeoutNow); m != nil {
+		return say.New("%v wants %v to start an election at once.", c.node.ID, m.To)
+	}
+	return nil
+}
+
+// request tells about reads and forwarded requests.
 func (c caption) request() *say.Text {
 	id := c.node.ID
 	if len(c.ReadStates) > 0 {
@@ -263,8 +270,6 @@ func (c caption) request() *say.Text {
 			return say.New("%v needs the index of a read from %v.", id, m.To)
 		case m.Type == raftpb.MsgProp, m.Type == raftpb.MsgTransferLeader:
 			return say.New("%v forwards a request to %v.", id, m.To)
-		case m.Type == raftpb.MsgTimeoutNow:
-			return say.New("%v wants %v to start an election at once.", id, m.To)
 		case m.Type == raftpb.MsgReadIndexResp:
 			return say.New("%v gives %v the index %d for its read.", id, m.To, m.Index)
 		case m.Type == raftpb.MsgHeartbeat && m.Context != "":

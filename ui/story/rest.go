@@ -68,8 +68,11 @@ func (t *teller) heartbeats(l Line) *say.Text {
 	if then := newTeller(t.step, t.past, round-1).line(); !then.Ended || then.Text.In(brief) != l.Text.In(brief) {
 		return nil
 	}
-	if n := t.first(func(n *view.Node) bool { return t.lead.Config.Has(n.ID) && !t.reached(n) }); n != nil {
-		return say.New("%v has sent heartbeats to show that it still leads. It gets no answer from %v: %s.", t.lead.ID, n.ID, t.Exchange(t.lead.ID, n.ID).Text())
+	switch silent := t.Where(func(n *view.Node) bool { return t.lead.Config.Has(n.ID) && !t.reached(n) }); {
+	case len(silent) == 1:
+		return say.New("%v has sent heartbeats to show that it still leads. It gets no answer from %v: %s.", t.lead.ID, silent[0], t.Exchange(t.lead.ID, silent[0]).Text())
+	case len(silent) > 1:
+		return say.New("%v has sent heartbeats to show that it still leads. It gets no answer from %s.", t.lead.ID, list(silent))
 	}
 	return say.New("%v has sent heartbeats to show that it still leads. Each one restarts the receiver's election timeout.", t.lead.ID)
 }

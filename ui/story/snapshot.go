@@ -21,6 +21,10 @@ func Taken(s *view.Step) *say.Text {
 	if n.Log.Compacted >= e.Index {
 		return say.New("%v has taken a snapshot at index %d. Its log has no entries up to there any more.", n.ID, e.Index)
 	}
+	if isInReady := n.Threads == nil && n.Ready != nil; isInReady && n.Kind == view.OwnNode && n.Log.Compacted == n.RaftApplied() {
+		return say.New("%v has taken a snapshot at index %d. Its log keeps %s up to there, whatever catchup says: raft can read them until Advance.",
+			n.ID, e.Index, view.Entries(int(e.Index-n.Log.Compacted)))
+	}
 	return say.New("%v has taken a snapshot at index %d. Its log keeps %s up to there. A follower gets the snapshot only if it needs older ones.",
 		n.ID, e.Index, view.Entries(int(e.Index-n.Log.Compacted)))
 }
@@ -53,12 +57,24 @@ func (t *teller) snapshot() *say.Text {
 		}
 	}
 	for _, n := range t.Nodes {
-		if t.follows(n) && n.Log.Last() < t.lead.Log.Compacted && !t.getsNextEntry(n) {
-			return say.New("%v needs index %d, but the log of %v now begins at %d. When the leader finds this out, it sends its snapshot.",
-				n.ID, n.Log.Last()+1, t.lead.ID, t.lead.Log.First())
+		if text := t.needsSnapshot(n); text != nil {
+			return text
 		}
 	}
 	return nil
+}
+
+// needsSnapshot tells about a follower whose next entry the leader has compacted. It returns nil for other nodes.
+func (t *teller) needsSnapshot(n *view.Node) *say.Text {
+	lead := t.lead
+	if !t.follows(n) || n.Log.Last() >= lead.Log.Compacted || t.getsNextEntry(n) {
+		return nil
+	}
+	if p := lead.ProgressOf(n.ID); p.State == view.StateSnapshot || p.Next <= lead.Log.Compacted { // the leader has found it out
+		return say.New("%v needs index %d, but the log of %v now begins at %d. So only a snapshot lets it catch up.", n.ID, n.Log.Last()+1, lead.ID, lead.Log.First())
+	}
+	return say.New("%v needs index %d, but the log of %v now begins at %d. When the leader finds this out, it sends its snapshot.",
+		n.ID, n.Log.Last()+1, lead.ID, lead.Log.First())
 }
 
 // getsNextEntry reports whether a message is in flight that has the entry after the end of a node's log.

@@ -28,17 +28,6 @@ func Step(before *view.View, s *view.Step) *say.Text {
 	case s.Kind == view.KindStage:
 		return stage(was, n, e)
 	}
-	return backtrack(before, s)
-}
-
-// backtrack is view.Step.Backtrack, unless the leader goes back to an entry that it has compacted.
-func backtrack(before *view.View, s *view.Step) *say.Text {
-	if m := s.Message; m != nil && m.Reject && m.To == s.Node {
-		sendsSnapshot := func(v *view.View) bool { return v.Node(m.To).ProgressOf(m.From).State == view.StateSnapshot }
-		if sendsSnapshot(&s.View) && !sendsSnapshot(before) {
-			return say.New("%v has compacted the entries that %v needs next, so it offers a snapshot.", m.To, m.From)
-		}
-	}
 	return s.Backtrack(before)
 }
 

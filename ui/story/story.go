@@ -204,6 +204,14 @@ func (t *teller) first(holds func(*view.Node) bool) *view.Node {
 	return nil
 }
 
+// list returns "n1", "n1 and n2" or "n1, n2, n3".
+func list(ids []view.NodeID) say.Sayer {
+	if len(ids) == 2 {
+		return say.Join(ids, " and ")
+	}
+	return say.Join(ids, ", ")
+}
+
 // all reports whether a condition holds for each node.
 func (t *teller) all(holds func(*view.Node) bool) bool {
 	return t.first(func(n *view.Node) bool { return !holds(n) }) == nil

@@ -19,8 +19,8 @@ type shownCaption struct {
 	text  string
 	node  view.NodeID
 	topic subject.Topic
-	// hasAdvice is set if the text ends with the keys that go on.
-	hasAdvice bool
+	// body and advice are the text without the count of what a key has passed. advice names the keys that go on.
+	body, advice string
 }
 
 func (m *Model) arrival() subject.Arrival {
@@ -50,9 +50,31 @@ func (m *Model) showCaption(c subject.Caption, advice string) {
 	m.explain(subject.Sentences(prelude, c.Text(advice)))
 	if advice == howToStep(m) && m.cutsStatus() { // the bottom line has these keys too, so they need not cover the Ready
 		advice = ""
-		m.explain(subject.Sentences(prelude, c.Text(advice)))
 	}
-	m.told = shownCaption{m.status.Note, m.situation().Node(), c.Topic, advice != ""}
+	m.showWithWay(shownCaption{node: m.situation().Node(), topic: c.Topic, body: subject.Sentences(prelude, c.Body(advice)), advice: advice}, c.Way)
+}
+
+// showWithWay shows a caption with the count of what the last key has passed, which can be "". The count comes first if the
+// end of the caption is cut.
+func (m *Model) showWithWay(c shownCaption, way string) {
+	m.explain(subject.Sentences(c.body, way, c.advice))
+	if way != "" && m.cutsStatus() {
+		m.explain(subject.Sentences(way, c.body, c.advice))
+	}
+	c.text = m.status.Note
+	m.told = c
+}
+
+// replaceWay gives the caption another count of what the last key has passed, which can be "".
+func (m *Model) replaceWay(way string) {
+	c := m.told
+	switch {
+	case !m.status.Explains:
+		return
+	case c.text != m.status.Note: // a welcome or a hint
+		c = shownCaption{node: m.situation().Node(), body: m.status.Note}
+	}
+	m.showWithWay(c, way)
 }
 
 // openCaption shows the whole text of the status in a dialog.
@@ -63,7 +85,7 @@ func openCaption(m *Model) {
 // replaceStaleCaption names the selected node instead of a caption whose node the frame has left.
 func (m *Model) replaceStaleCaption() {
 	isShown := m.status.Explains && m.status.Note == m.told.text
-	if isShown && m.told.node != m.selected && !m.playing() && !m.Busy() {
+	if isShown && m.told.node != m.selected && !m.playing() && !m.Busy() && m.told.node != m.situation().Node() {
 		m.announceNode()
 	}
 }

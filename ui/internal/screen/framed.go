@@ -20,13 +20,13 @@ func (v *viewer) situation() subject.Situation {
 			Plays: v.playing(), Passes: v.inTransit || t.CopiesPlay, Live: t.realTime, Recorded: v.recorded(), InLesson: v.hasLesson(),
 			Tick: v.shownTick(),
 		},
-		Choice: subject.Choice{Framed: v.selected, Pinned: v.pinned, Chosen: v.chosen, Skimmed: v.skimmed, Page: v.page},
+		Choice: subject.Choice{Framed: v.selected, Pinned: v.pinned, Chosen: v.chosen, Asked: v.asked, Skimmed: v.skimmed, Page: v.page},
 	}
 }
 
 // selectNode moves the frame to a node. A pin on another node ends.
 func (s *selection) selectNode(id view.NodeID) {
-	s.selected, s.pinned = id, s.pinned && id == s.selected
+	s.selected, s.pinned, s.asked = id, s.pinned && id == s.selected, 0
 }
 
 // selectByHand is selectNode for a choice of the user. The frame stays there until they step.
@@ -85,7 +85,12 @@ func (v *viewer) follow(out Outcome) {
 	if out.stepped && v.isStepping(out) {
 		v.chosen = false
 	}
+	if out.stepped {
+		v.asked = 0
+	}
 	switch {
+	case v.chosen && out.Made() > 0:
+		v.asked = v.situation().AskedIn(out.First)
 	case !out.stepped, v.chosen:
 	case out.Made() == 0:
 		v.selected = v.situation().AfterLook()

@@ -46,7 +46,7 @@ func TestOnlyStepsAndChoicesMoveTheFrame(t *testing.T) {
 		{"a typed command moves it to its node", ":tick_3_4 enter", 3, false},
 		{"but not away from a chosen one", "alt+2 :tick_3_4 enter", 2, false},
 		{"a request moves it to the node that is asked", ":tick_3 enter p enter enter", 1, false},
-		{"unless the user has chosen a node", "alt+2 p enter enter", 2, false},
+		{"unless the user has chosen a node", "alt+2 p enter enter S", 2, false},
 		{"a step ends that choice", "alt+2 p enter enter _", 1, false},
 		{"a pin holds it", "alt+2 0 p enter enter ) _ left", 2, true},
 		{"also after an action", "alt+2 0 Z p enter enter", 2, true},
@@ -237,7 +237,11 @@ func TestAClientMovesTheFrameUnlessItsNodeIsChosenOrHasAMenuOpen(t *testing.T) {
 		s.Do("tick 2")
 		s.Press(strings.Fields(keys)...)
 		s.Send(func() { s.M.clientRan(s.M, "PUT", s.M.engine.Run("put x 1")) })
-		s.frames(want, want)
+		if keys == "alt+2" { // the box shows the request
+			s.frames(want, 1)
+		} else {
+			s.frames(want, want)
+		}
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen/player"
 	"raftviz/ui/internal/screen/subject"
+	"raftviz/ui/views/ready"
 )
 
 // This file has the key that goes to the next Ready. Its command runs first, and the screen then draws the steps on the
@@ -38,26 +39,62 @@ func whyBusyWithOther(m *Model) string {
 	return WhyBusy(m)
 }
 
-// nextReady goes to the next Ready. Heartbeats count only if they wait already, or in an idle cluster. A live cluster
+// nextReady goes to the Ready that waits in the box, or else to the next one. Heartbeats count only if they wait already, or in an idle cluster. A live cluster
 // that runs only pauses.
 func nextReady(m *Model) {
-	switch {
+	switch announced := m.announcedNode(); {
 	case m.clusterRuns() && !m.Past():
 		TogglePlay(m)
-	case m.readyAfterHeartbeats() > 0:
+	case announced == 0 && m.readyAfterHeartbeats() > 0:
 		m.noteDeparture(byReady)
 		openReady(m, m.readyAfterHeartbeats())
 	default:
 		from, newest := m.at, m.trace.newest()
 		m.Pause()
 		m.noteDeparture(byReady)
-		m.runLine("next", false, session.UnlessIdle, session.ThenHeartbeats, session.AtWaiting)
+		if !m.Refuse(WhyBusy(m)) {
+			m.runToReady(announced, from)
+		}
 		if mayMove(m) && m.page != frame.DiskPage && m.page != frame.ReportPage { // these do not follow the steps at once
 			t := &m.transit
 			t.to, t.newest = m.at, newest
 			t.pictures = player.Transit(m.trace.step, max(from, m.trace.oldest, m.at-frame.LookBack), m.at, m.play.Speed)
 		}
 	}
+}
+
+// announcedNode returns the node whose waiting Ready the box shows. It is 0 for none, and if the schedule cannot take that Ready.
+func (m *Model) announcedNode() view.NodeID {
+	f := m.content()
+	n := f.ReadyOwner()
+	if n == nil || !ready.ShowsWaiting(f) {
+		return 0
+	}
+	isHeldUp := n.StalledTicks > 0 || n.FsyncLeft > 0 || n.Waiting != nil && n.Waiting.Repeats
+	if isHeldUp || n.Remote {
+		return 0
+	}
+	return n.ID
+}
+
+// runToReady runs "next", and again while the schedule takes other Readies before that of the announced node. The key was
+// pressed at the step `from`.
+func (m *Model) runToReady(announced view.NodeID, from int, options ...session.Option) {
+	m.Begin("next", func(out Outcome) {
+		step := m.trace.step(m.trace.kept.BeforeArrivals(m.at))
+		n := step.View.Node(announced)
+		isOtherFirst := step.Kind == view.KindTake && step.Node != announced && n != nil && n.ReadyWaiting
+		isInSameTick := from >= m.trace.oldest && step.Tick == m.trace.step(from).Tick
+		if out.Err != nil || !out.stepped || !isOtherFirst || !isInSameTick {
+			m.showOutcome(out, from, false)
+			return
+		}
+		if out.Made() > 0 {
+			options = []session.Option{session.Continued}
+		}
+		m.trail.resume()
+		m.runToReady(announced, from, options...)
+	}, append(options, session.UnlessIdle, session.ThenHeartbeats, session.AtWaiting, session.UntilFlood)...)
 }
 
 // animate starts the timer for the next picture. It ends the motion if something else has changed the shown step.

@@ -88,7 +88,7 @@ func TestGoingBackShowsTheSameCaptions(t *testing.T) {
 	var captions []string
 	for range 8 {
 		s.Press(")")
-		captions = append(captions, s.M.status.Note)
+		captions = append(captions, s.M.told.body)
 	}
 	for _, caption := range slices.Backward(captions[:7]) {
 		s.Press("(")
@@ -124,10 +124,10 @@ func TestALabWithFlagsPlaysOnAfterTheElection(t *testing.T) {
 
 func TestAPinnedScreenSaysWhoHasTheNextReady(t *testing.T) {
 	s := withFlags(t)
-	s.Press("alt+2", "0", ")")
-	s.Status("next", "n1 has taken a Ready, but the screen stays on n2")
+	s.Press("alt+1", "0", ")", ")")
+	s.Status("next", "n2 has taken a Ready, but the screen stays on n1")
 	s.Press("0")
-	s.Status("next", "n1 starts")
+	s.Status("next", "n2 starts")
 }
 
 func TestAUsersBindingOfTheKeysForReadiesWins(t *testing.T) {

@@ -50,7 +50,11 @@ func (m *Model) readValue(out Outcome) string {
 // problemOf says that raft has refused a command, or which nodes have failed in it. It returns "" for neither.
 func (m *Model) problemOf(out Outcome) string {
 	if refused := m.refusal(out); refused != nil {
-		return m.joined(m.Say(*refused), m.remedyAfter(out))
+		text := m.Say(*refused)
+		if proposesPut(m.trace.step(out.First)) {
+			text = m.F("%s (ErrProposalDropped)", text)
+		}
+		return m.joined(text, m.remedyAfter(out))
 	}
 	if out.Made() == 0 {
 		return ""
@@ -63,6 +67,13 @@ func (m *Model) problemOf(out Outcome) string {
 		}
 	}
 	return problem
+}
+
+// proposesPut reports whether a step gives a put to raft. A user's program, or a node that does not serve, can refuse one itself.
+func proposesPut(s *view.Step) bool {
+	r, _ := s.Events[0].Subject.(*view.Request)
+	n := s.View.Node(s.Node)
+	return r != nil && r.Kind == view.PutRequest && n.Kind == view.OwnNode && !n.WaitsForNil
 }
 
 // heldResult is a result that stays in the status row while the player runs further commands.

@@ -32,6 +32,8 @@ type selection struct {
 	pinned   bool
 	// chosen is set if the user has chosen that node, and has not stepped since.
 	chosen bool
+	// asked is subject.Choice.Asked.
+	asked view.NodeID
 	// opensCall is set while the code pane shows the function that the marked line calls.
 	opensCall bool
 	// unfolded is set while the space-time view has an arrow for every message.

@@ -31,7 +31,8 @@ var titleWithNode = regexp.MustCompile(`── (?:Ready|Ready #\d+|start) of ([^
 func (a *agreement) problem(m *Model) string {
 	f := m.Frame()
 	node := f.ReadyNode()
-	if (f.Pinned || !m.playing()) && node != f.Selected {
+	showsRequest := m.chosen && !f.Pinned && node == m.asked
+	if (f.Pinned || !m.playing()) && node != f.Selected && !showsRequest {
 		return fmt.Sprintf("%v has the frame, and %v the Ready", f.Selected, node)
 	}
 	if slices.ContainsFunc(f.Ready, func(s *view.Step) bool { return s.Node != node }) {

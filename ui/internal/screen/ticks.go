@@ -161,10 +161,12 @@ func (s *selection) showsTickBox() bool {
 
 // noteStepSize notes whether a command has gone by ticks, or by smaller steps. Other commands keep the size.
 func (v *viewer) noteStepSize(out Outcome) {
-	kind := v.trace.step(v.at).Kind
-	isInReady := kind.IsWork() && kind != view.KindDeliver
+	step := v.trace.step(v.at)
+	n := step.View.Node(step.Node)
+	isInReady := step.Kind.IsWork() && step.Kind != view.KindDeliver
+	leadsToReady := n != nil && n.ReadyWaiting
 	switch {
-	case out.isBreak() && isInReady: // the timers would hide it
+	case out.isBreak() && (isInReady || leadsToReady): // the timers would hide it
 		v.ShowTicks(false)
 	case subject.GoesByTick(out.Line) && (out.Err == nil || out.stepped):
 		v.ShowTicks(true)

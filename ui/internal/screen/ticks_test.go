@@ -146,7 +146,7 @@ func TestABreakpointStopsInsideATick(t *testing.T) {
 	s := openToTick(t, "run 14 settled", "breakpoint leader != 0")
 	for range 2 { // in new steps, and in recorded ones
 		s.Press(".")
-		s.Shows("tick 15, unfinished", "breakpoint")
+		s.Shows("Ready of n3", "breakpoint")
 		s.Press(".")
 		s.isAtTick(15, 123)
 		s.Press(",")

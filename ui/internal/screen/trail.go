@@ -25,7 +25,7 @@ type departure struct {
 	// from is the step of the picture, and to the step at which the key has ended.
 	from, to int
 
-	selected                 view.NodeID
+	selected, asked          view.NodeID
 	chosen, skimmed, byTicks bool
 	status                   frame.Status
 	told                     shownCaption
@@ -45,7 +45,7 @@ const maxDepartures = 1000
 func (m *Model) noteDeparture(by stride) {
 	m.trail.pending = &departure{
 		stride: by, from: m.at,
-		selected: m.selected, chosen: m.chosen, skimmed: m.skimmed, byTicks: m.byTicks, status: m.status, told: m.told,
+		selected: m.selected, asked: m.asked, chosen: m.chosen, skimmed: m.skimmed, byTicks: m.byTicks, status: m.status, told: m.told,
 	}
 }
 
@@ -65,6 +65,14 @@ func (t *trail) extend(out Outcome, at int) {
 	}
 }
 
+// resume lets the next command continue the last departure, because one key runs both.
+func (t *trail) resume() {
+	if last := len(t.departures) - 1; last >= 0 {
+		d := t.departures[last]
+		t.pending, t.departures = &d, t.departures[:last]
+	}
+}
+
 // retrace goes back to the picture of the last departure, and reports whether it has this stride and has led to the shown step.
 func (m *Model) retrace(by stride) bool {
 	all := m.trail.departures
@@ -77,7 +85,7 @@ func (m *Model) retrace(by stride) bool {
 	}
 	m.Pause()
 	if hasChosenSince := m.chosen && (!d.chosen || m.selected != d.selected); hasChosenSince && by == byTick { // a tick ends no choice
-		d.selected, d.chosen, d.status = m.selected, true, frame.Status{}
+		d.selected, d.chosen, d.asked, d.status = m.selected, true, 0, frame.Status{}
 	}
 	m.seenUpTo = max(m.seenUpTo, m.at)
 	m.Begin(fmt.Sprintf("goto %d", d.from), func(out Outcome) {
@@ -88,16 +96,22 @@ func (m *Model) retrace(by stride) bool {
 	return true
 }
 
-// restorePicture shows the step of a departure as it was. A note or an error does not come back, but a caption does.
+// restorePicture shows the step of a departure as it was. A note or an error does not come back, but a caption does. Its count
+// of ticks and Readies is that of the way back.
 func (m *Model) restorePicture(d departure) {
 	m.skimmed = d.skimmed
 	m.ShowTicks(d.byTicks)
 	if !m.pinned {
-		m.selected, m.chosen = d.selected, d.chosen
+		m.selected, m.chosen, m.asked = d.selected, d.chosen, d.asked
 	}
 	if d.status.Explains && d.selected == m.selected {
 		m.status, m.told = d.status, d.told
 	} else {
 		m.tell(d.to)
 	}
+	way := ""
+	if d.stride == byReady {
+		way = m.Say(m.situation().Way(d.to))
+	}
+	m.replaceWay(way)
 }

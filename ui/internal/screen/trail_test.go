@@ -49,7 +49,7 @@ func TestSeededKeysObeyTheLawsOfStepping(t *testing.T) {
 	}
 }
 
-// checkNextReady presses ")". It must not pass a Ready that the box has announced, and must count what it passes.
+// checkNextReady presses ")". It must stop at a Ready that the box has announced, and must count what it passes.
 func (u *keyUser) checkNextReady() {
 	before, f := u.M.at, u.M.Frame()
 	isAnnounced := ready.ShowsWaiting(f)
@@ -63,6 +63,10 @@ func (u *keyUser) checkNextReady() {
 			}
 		}
 	}
+	stop := u.M.Step(u.M.at)
+	if isAnnounced && stop.Kind == view.KindTake && stop.Node != f.ReadyNode() && f.ReadyOwner().StalledTicks == 0 && !u.M.status.Error {
+		u.fail("the key has stopped before the Ready that waited on %v", f.ReadyNode())
+	}
 	ticks, note := u.M.view().Tick-u.M.Step(before).Tick, u.M.status.Note
 	if ticks > 1 && !strings.Contains(note, fmt.Sprintf(" %d ticks", ticks)) {
 		u.fail("the key has passed %d ticks, but says %q", ticks, note)
@@ -72,8 +76,10 @@ func (u *keyUser) checkNextReady() {
 	}
 }
 
-// picture returns the node, the Ready, the kind of box and the rows of the Ready's pane.
+// picture returns the node, the Ready, the kind of box, the rows of the Ready's pane, and the caption without its count.
 func (u *keyUser) picture() string {
+	defer func(status frame.Status, told shownCaption) { u.M.status, u.M.told = status, told }(u.M.status, u.M.told)
+	u.M.replaceWay("")
 	f, pane := u.M.Frame(), u.M.Layout().Panes[frame.FieldsPane]
 	text := fmt.Sprintf("step %d, %v, %d steps of a Ready, ticks %v\n", f.At, f.Selected, len(f.Ready), f.Tick != nil)
 	if rd := f.ShownReady(); rd != nil {
@@ -84,7 +90,7 @@ func (u *keyUser) picture() string {
 			text += row + "\n"
 		}
 	}
-	return text
+	return text + u.M.status.Note
 }
 
 func (u *keyUser) checkWayBack() {
@@ -100,15 +106,20 @@ func (u *keyUser) checkWayBack() {
 			presses++
 		}
 	}
+	ticks := 0
 	for range presses {
+		before := u.M.view().Tick
 		u.press(keys[1])
+		ticks = before - u.M.view().Tick
 	}
 	switch {
 	case u.M.at != step:
 		u.fail("the keys began at step %d", step)
 	case presses == 0 || !caption.Explains:
-	case u.picture() != picture || u.M.status.Note != caption.Note:
-		u.fail("the picture was\n%s%s\nand is\n%s", picture, caption.Note, u.picture())
+	case u.picture() != picture:
+		u.fail("the picture was\n%s\nand is\n%s", picture, u.picture())
+	case ticks > 1 && keys[1] == "(" && !strings.Contains(u.M.status.Note, fmt.Sprintf("On the way: %d ticks", ticks)):
+		u.fail("the last key has passed %d ticks", ticks)
 	}
 }
 

@@ -3,6 +3,7 @@ package screen
 import (
 	"fmt"
 	"slices"
+	"strconv"
 
 	"raftviz/cluster/record"
 	"raftviz/cluster/view"
@@ -61,16 +62,17 @@ func ownNumberItems(v *view.View, n *view.Node) (items []Item) {
 // progressItems returns the numbers that a leader has for a follower. If n is the leader, they are those of all its peers.
 func progressItems(m *Model, leader, n *view.Node) []Item {
 	v := m.view()
-	var next, match, inflight []Item
+	var next, match, inflight, state []Item
 	for _, p := range leader.Progress {
 		if p.ID == leader.ID || n != leader && p.ID != n.ID {
 			continue
 		}
 		item := func(field string, value any) Item {
 			line := fmt.Sprintf("watch node(%d).progress[%d].%s", v.Number(leader.ID), v.Number(p.ID), field)
-			return Item{Does: fmt.Sprintf("%s = %d", m.F("%s of %v", field, p.ID), value), Line: line}
+			return Item{Does: fmt.Sprintf("%s = %v", m.F("%s of %v", field, p.ID), value), Line: line}
 		}
 		next, match, inflight = append(next, item("next", p.Next)), append(match, item("match", p.Match)), append(inflight, item("inflight", p.Inflight))
+		state = append(state, item("state", strconv.Quote(p.State.String())))
 	}
-	return slices.Concat(next, match, inflight)
+	return slices.Concat(next, match, inflight, state)
 }

@@ -35,6 +35,10 @@ func adviceLasts(s *statement) bool {
 	run := func(b *branch) bool {
 		return every(strings.Split(s.text(0), ", "), func(command string) bool { return b.do("%s", command) })
 	}
+	onlyWaits := func(command string) bool { return command == "settle" || strings.HasPrefix(command, "run ") }
+	if waitingHelps := s.beside(thenFormat) == nil; waitingHelps && !every(strings.Split(s.text(0), ", "), onlyWaits) { // no other command is needed
+		return false
+	}
 	withPut, b := s.branch(), s.branch()
 	if !run(withPut) || !withPut.commitsPut() || !run(b) {
 		return false

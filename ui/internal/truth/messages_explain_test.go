@@ -126,6 +126,10 @@ func messageVoteChecks() checks {
 					return n.Log.Last() == m.Index && n.Log.Term(m.Index) == m.LogTerm
 				}).holds(s)
 		}),
+		" The request belongs to a transfer, so it overrides a lease.": general("raft.Step: force", func(s *statement) bool {
+			m := s.drawing().message
+			return m.Type == raftpb.MsgVote && m.Context == "CampaignTransfer"
+		}),
 		"%v votes for %v in term %d.": explains(raftpb.MsgVoteResp, withTerm,
 			func(m *view.Message, n *view.Node) bool { return !m.Reject && isInItsTerm(m, n) && n.Vote == m.To }),
 		"%v would vote for %v in term %d.": explains(raftpb.MsgPreVoteResp, withTerm,

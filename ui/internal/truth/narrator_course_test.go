@@ -43,6 +43,13 @@ func narratorVoteChecks() checks {
 		l := s.node(0)
 		return leads(l) && l.Log.Term(max(min(s.highestCommit(), l.Log.Last()), l.Log.Compacted)) == l.Term
 	}
+	namesUnaware := fact(func(s *statement) bool {
+		l := s.node(0)
+		isUnaware := func(n *view.Node) bool { return n.Log.Term(n.Commit) < l.Term }
+		unaware := slices.DeleteFunc(s.answerersOf(l), func(n *view.Node) bool { return !isUnaware(n) })
+		namesAll := every(unaware, func(n *view.Node) bool { return slices.Contains(s.nodeIDs(1), n.ID) })
+		return firstCommitted(s) && namesAll && s.eachNode(1, func(n *view.Node) bool { return n.Up && isUnaware(n) })
+	})
 	firstOpen := func(s *statement) bool { return leads(s.node(0)) && !firstCommitted(s) }
 	return checks{
 		"%v is a pre-candidate. It starts an election only if a majority would vote for it.": general("stepCandidate: VoteWon of a pre-candidate",
@@ -57,14 +64,12 @@ func narratorVoteChecks() checks {
 			n := s.node(0)
 			return n.Role == view.Candidate && slices.Equal(votersOf(n.Config), []view.NodeID{n.ID}) && len(s.votesInRaftsLog(n.ID)) == 0
 		}),
-		"%v has started an election, and waits for the votes of the others.":               fact(func(s *statement) bool { return s.node(0).Role == view.Candidate }),
-		"%v has a majority of the votes, and leads. It has a no-op entry for the others.":  fact(firstOpen),
-		"%v has a majority of the votes, and leads. Its first entry is not committed yet.": fact(firstOpen),
-		"%v leads, and its first entry is committed.":                                      fact(firstCommitted),
-		"%v leads, and its first entry is committed. %v does not know yet that it is committed.": fact(func(s *statement) bool {
-			l, n := s.node(0), s.node(1)
-			return firstCommitted(s) && n.Up && (n.Commit < l.Log.Compacted || l.Log.Term(n.Commit) < l.Term) && n.Log.Term(n.Commit) != l.Term
-		}),
+		"%v has started an election, and waits for the votes of the others.":                     fact(func(s *statement) bool { return s.node(0).Role == view.Candidate }),
+		"%v has a majority of the votes, and leads. It has a no-op entry for the others.":        fact(firstOpen),
+		"%v has a majority of the votes, and leads. Its first entry is not committed yet.":       fact(firstOpen),
+		"%v leads, and its first entry is committed.":                                            fact(firstCommitted),
+		"%v leads, and its first entry is committed. %v does not know yet that it is committed.": namesUnaware,
+		"%v leads, and its first entry is committed. %s do not know yet that it is committed.":   namesUnaware,
 		"%v leads term %d, and its first entry is committed. %v does not know that, and still leads term %d.": fact(func(s *statement) bool {
 			return firstCommitted(s) && leadsTerm(s, 0) && leadsTerm(s, 2) && s.number(3) < s.number(1)
 		}),
@@ -253,7 +258,8 @@ func narratorFaultChecks() checks {
 		return s.node(0).Up && s.node(0).Lead == 0 && s.lastRestart(s.nodeID(0)) != nil
 	}
 	return checks{
-		"%v is down. The others are a majority, and %v still leads.":        fact(func(s *statement) bool { return !s.node(0).Up && s.leadsMajority(s.node(1)) }),
+		"%v is down. The others are a majority, and %v still leads.":        fact(namesAllThatAreDown),
+		"%s are down. The others are a majority, and %v still leads.":       fact(namesAllThatAreDown),
 		"%s %v has only forgotten that index %d is committed.":              fact(func(s *statement) bool { return s.forgotCommit(s.node(1), s.number(2), s.number(2)) }),
 		"%s %v has only forgotten that the indexes %d to %d are committed.": fact(func(s *statement) bool { return s.forgotCommit(s.node(1), s.number(2), s.number(3)) }),
 		"%v has crashed before its stage %v. The others are a majority, and %v still leads.": fact(func(s *statement) bool {
@@ -276,10 +282,27 @@ func narratorFaultChecks() checks {
 		}),
 		"%v runs again. It does not know the leader until it gets a message.": fact(knowsNoLeader),
 		"%v has heard from the leader. Now it learns which entries are committed, and applies them.": fact(func(s *statement) bool {
-			return s.node(0).Lead == s.narratedLeader().ID && s.node(0).Applied < s.highestCommit()
+			n, l := s.node(0), s.narratedLeader()
+			bringsEntries := func(f view.InFlight) bool { return f.To == n.ID && len(f.Entries) > 0 }
+			canGetEntries := n.Log.Last()+1 >= l.Log.First() || slices.ContainsFunc(s.v.Messages, bringsEntries)
+			return n.Lead == l.ID && n.Applied < s.highestCommit() && canGetEntries
 		}),
 		"%v has caught up: it has applied all committed entries.": fact(func(s *statement) bool { return s.node(0).Up && s.node(0).Applied >= s.highestCommit() }),
 	}
+}
+
+// namesAllThatAreDown checks the nodes in argument 0, and the leader in argument 1.
+func namesAllThatAreDown(s *statement) bool {
+	l := s.node(1)
+	namesAll := every(s.v.Nodes, func(n *view.Node) bool { return n.Up || !l.Config.Has(n.ID) || slices.Contains(s.nodeIDs(0), n.ID) })
+	return namesAll && s.eachNode(0, func(n *view.Node) bool { return !n.Up }) && s.leadsMajority(l)
+}
+
+// namesAllSilent checks that argument 1 has exactly the members that do not answer the leader in argument 0, among some nodes.
+func namesAllSilent(s *statement, counts func(*view.Node) bool) bool {
+	l := s.node(0)
+	isSilent := func(n *view.Node) bool { return counts(n) && l.Config.Has(n.ID) && !answers(s.v, l.ID, n.ID) }
+	return slices.Equal(s.v.Where(isSilent), s.nodeIDs(1))
 }
 
 // forgotCommit checks that a node is down and still has some committed entries, but knew only before that they are committed.
@@ -310,10 +333,14 @@ func sendsHeartbeats(s *statement) bool {
 }
 
 func narratorHeartbeatChecks() checks {
+	anyNode := func(*view.Node) bool { return true }
 	return checks{
 		"%v has sent heartbeats to show that it still leads. Each one restarts the receiver's election timeout.": general("stepFollower: MsgHeartbeat", sendsHeartbeats),
 		"%v has sent heartbeats to show that it still leads. It gets no answer from %v: %s.": fact(func(s *statement) bool {
-			return sendsHeartbeats(s) && !answers(s.v, s.nodeID(0), s.nodeID(1)) && s.obstacleHolds(2)
+			return sendsHeartbeats(s) && namesAllSilent(s, anyNode) && s.obstacleHolds(2)
+		}),
+		"%v has sent heartbeats to show that it still leads. It gets no answer from %s.": fact(func(s *statement) bool {
+			return sendsHeartbeats(s) && namesAllSilent(s, anyNode)
 		}),
 	}
 }
@@ -321,10 +348,13 @@ func narratorHeartbeatChecks() checks {
 func narratorLinkChecks() checks {
 	return checks{
 		"%v and %v cannot reach each other. %v still reaches a majority, and leads.": fact(func(s *statement) bool {
-			return !arrives(s.v, s.nodeID(0), s.nodeID(1)) && !arrives(s.v, s.nodeID(1), s.nodeID(0)) && s.leadsMajority(s.node(2))
+			return !arrives(s.v, s.nodeID(0), s.nodeID(1)) && !arrives(s.v, s.nodeID(1), s.nodeID(0)) && namesAllSilent(s, isUp) && s.leadsMajority(s.node(2))
 		}),
 		"%v gets no answer from %v: %s. %v still reaches a majority, and leads.": fact(func(s *statement) bool {
-			return !answers(s.v, s.nodeID(0), s.nodeID(1)) && s.obstacleHolds(2) && s.leadsMajority(s.node(3))
+			return namesAllSilent(s, isUp) && s.obstacleHolds(2) && s.leadsMajority(s.node(3))
+		}),
+		"%v gets no answer from %s. It still reaches a majority, and leads.": fact(func(s *statement) bool {
+			return namesAllSilent(s, isUp) && s.leadsMajority(s.node(0))
 		}),
 		"The nodes can reach one another again. One has asked for votes meanwhile, and has a higher term than %v. So there will be an election.": fact(func(s *statement) bool {
 			asks := func(n *view.Node) bool { return n.Vote == n.ID && n.Term > s.node(0).Term }

@@ -151,9 +151,6 @@ func toldNodeChecks() checks {
 			coversAll := s.text(1) == fmt.Sprint(was.Log.Term(from), "/", from, "…", was.Log.Term(last), "/", last)
 			return coversAll && s.hasLostFrom(from, was, n)
 		}),
-		"%v has compacted the entries that %v needs next, so it offers a snapshot.": ofToldNode(func(s *statement, _, n *view.Node) bool {
-			return n.Log.Compacted > 0 && progressOf(n, s.nodeID(1)).PendingSnapshot >= n.Log.Compacted
-		}),
 	}
 }
 

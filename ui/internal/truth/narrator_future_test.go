@@ -115,6 +115,7 @@ func narratorCoursePredictions() checks {
 		}),
 		"%v has saved %s. The others still wait for it.":                 savesAndSends,
 		"%v has received %s. It must save it before it answers.":         prediction(savesBeforeAnswer),
+		"%s have received %s. They must save it before they answer.":     prediction(savesBeforeAnswer),
 		"A majority has saved %s, so it is committed. %v must apply it.": prediction(applies),
 		"%s is committed: a majority has saved it, although %v has not. The leader applies it after its own save.": prediction(func(s *statement) bool {
 			id, e := s.nodeID(1), s.narratedPut(0)
@@ -153,9 +154,11 @@ func narratorCoursePredictions() checks {
 	}
 }
 
-// savesBeforeAnswer tries whether a follower has saved a put when it first acknowledges it.
-func savesBeforeAnswer(s *statement) bool {
-	b, id, e := s.future(), s.nodeID(0), s.narratedPut(1)
+// savesBeforeAnswer tries whether each follower has saved a put when it first acknowledges it.
+func savesBeforeAnswer(s *statement) bool { return every(s.nodeIDs(0), s.savesFirst) }
+
+func (s *statement) savesFirst(id view.NodeID) bool {
+	b, e := s.future(), s.narratedPut(1)
 	for at := b.from + 1; at < b.lab.Len(); at++ {
 		step := b.lab.Step(at)
 		if hasEvent(step, func(event *view.Event) bool { return sendsMessage(event, acknowledgesEntry(id, e)) }) {

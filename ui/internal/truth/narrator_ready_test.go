@@ -118,7 +118,7 @@ func nameOf(e *raftpb.Entry) string {
 
 func captionChecks() checks {
 	return captionRoleChecks().and(captionVoteChecks(), captionEntryChecks(), captionReplicationChecks(), captionRequestChecks(), captionLossChecks(), captionRunChecks(),
-		wording("the log up to %s", " and "), captionChangeChecks(), elsewhere("the entry %s"))
+		wording("the log up to %s", " and ", ", "), captionChangeChecks(), elsewhere("the entry %s"))
 }
 
 func captionRoleChecks() checks {

@@ -208,6 +208,43 @@ func narratorPutChecks() checks {
 	}
 }
 
+// namesFollowers checks that the nodes in one argument are at a stage with the uncommitted put in another one. A reader takes
+// the others to be at another stage, so none of them may be at this one if nothing hinders any node.
+func namesFollowers(nodes, put int, isAtStage func(s *statement, n *view.Node, e *raftpb.Entry) bool) check {
+	return fact(func(s *statement) bool {
+		l, e, named := s.narratedLeader(), s.narratedPut(put), s.nodeIDs(nodes)
+		isCalm := s.lastStepUpTo(s.at, func(step *view.Step) bool {
+			return step.Kind == view.KindNetwork || step.Kind == view.KindControl && step.Tick > 0
+		}) <= 0
+		isLeftOut := func(n *view.Node) bool { return !slices.Contains(named, n.ID) && n.Lead == l.ID && isAtStage(s, n, e) }
+		if isCalm && !s.isGenerated && slices.ContainsFunc(s.answerersOf(l), isLeftOut) {
+			return false
+		}
+		return !s.isCommittedEntry(e) && every(named, func(id view.NodeID) bool { return id != l.ID && isAtStage(s, s.v.Node(id), e) })
+	})
+}
+
+func mustSave(_ *statement, n *view.Node, e *raftpb.Entry) bool {
+	return keepsEntry(n, e) && !savedEntry(n, e)
+}
+
+// mayAnswer reports whether a node has saved an entry, and has an acknowledgement to send that is still news to the leader.
+func mayAnswer(s *statement, n *view.Node, e *raftpb.Entry) bool {
+	isNext := slices.Contains(n.StagesLeft(), view.Send) && slices.ContainsFunc(n.Ready.Messages, acknowledgesEntry(n.ID, e))
+	isNext = isNext || slices.ContainsFunc(queuedResponses(n), acknowledgesEntry(n.ID, e))
+	isNews := !s.answerFlies(n, e) && !s.answerHasArrived(n, e)
+	return savedEntry(n, e) && arrives(s.v, n.ID, s.narratedLeader().ID) && isNext && isNews
+}
+
+func (s *statement) answerFlies(n *view.Node, e *raftpb.Entry) bool {
+	term := s.narratedLeader().Term
+	return slices.ContainsFunc(s.v.Messages, func(f view.InFlight) bool { return f.Term == term && acknowledgesEntry(n.ID, e)(f.Message) })
+}
+
+func (s *statement) answerHasArrived(n *view.Node, e *raftpb.Entry) bool {
+	return s.acknowledgedBy(s.calledIn(s.at, s.narratedLeader().ID), n.ID) >= e.Index
+}
+
 func narratorPendingPutChecks() checks {
 	// open checks that the node in one argument has the put in another one, which is not committed.
 	open := func(s *statement, node, put int) bool {
@@ -220,16 +257,14 @@ func narratorPendingPutChecks() checks {
 		"%s waits at %v until the leader has it.": fact(func(s *statement) bool {
 			return s.waitingPut(0).Node == s.nodeID(1) && s.narratedPut(0) == nil && !s.putWasCommitted(0)
 		}),
-		"%v has saved %s, so it may answer the leader.": fact(func(s *statement) bool {
-			n, e := s.node(0), s.narratedPut(1)
-			sent, _ := s.lastEvent(func(event *view.Event) bool { return sendsMessage(event, acknowledgesEntry(n.ID, e)) })
-			next := slices.Contains(n.StagesLeft(), view.Send) && slices.ContainsFunc(n.Ready.Messages, acknowledgesEntry(n.ID, e))
-			next = next || slices.ContainsFunc(queuedResponses(n), acknowledgesEntry(n.ID, e))
-			return savedEntry(n, e) && arrives(s.v, n.ID, s.narratedLeader().ID) && (sent != nil || next)
+		"%v has saved %s, so it may answer the leader.":              namesFollowers(0, 1, mayAnswer),
+		"%s have saved %s, so they may answer the leader.":           namesFollowers(0, 1, mayAnswer),
+		"%v has received %s. It must save it before it answers.":     namesFollowers(0, 1, mustSave),
+		"%s have received %s. They must save it before they answer.": namesFollowers(0, 1, mustSave),
+		"%s is not committed yet: the answer of %s is on its way to the leader.": namesFollowers(1, 0, func(s *statement, n *view.Node, e *raftpb.Entry) bool {
+			return savedEntry(n, e) && s.answerFlies(n, e) && !s.answerHasArrived(n, e)
 		}),
-		"%v has received %s. It must save it before it answers.": fact(func(s *statement) bool {
-			return open(s, 0, 1) && !leads(s.node(0)) && !savedEntry(s.node(0), s.narratedPut(1))
-		}),
+		"%s is not committed yet: the leader has an answer only from %s.": namesFollowers(1, 0, (*statement).answerHasArrived),
 		"raft counts %s as committed, but %v has not saved it yet.": fact(func(s *statement) bool {
 			n, e := s.node(1), s.narratedPut(0)
 			return open(s, 1, 0) && n.Commit >= e.Index && !savedEntry(n, e)
@@ -249,6 +284,9 @@ func snapshotIsInFlight(v *view.View, from, to view.NodeID, index uint64) bool {
 }
 
 func narratorSnapshotChecks() checks {
+	needsCompacted := fact(func(s *statement) bool {
+		return s.node(0).Log.Last()+1 == s.number(1) && leads(s.node(2)) && s.node(2).Log.First() == s.number(3) && s.number(1) < s.number(3)
+	})
 	took := func(s *statement) bool {
 		return s.node(0).Disk.Snapshot >= s.number(1) && hasEvent(s.step(s.at), func(e *view.Event) bool {
 			return e.Kind == view.TriggeredSnapshot && e.Node == s.nodeID(0) && e.Index == s.number(1)
@@ -260,6 +298,12 @@ func narratorSnapshotChecks() checks {
 		}),
 		"%v has taken a snapshot at index %d. Its log keeps %s up to there. A follower gets the snapshot only if it needs older ones.": general("raft.maybeSendAppend",
 			func(s *statement) bool { return took(s) && keepsUpTo(s.node(0), s.number(1), s.text(2)) }),
+		"%v has taken a snapshot at index %d. Its log keeps %s up to there, whatever catchup says: raft can read them until Advance.": general("raft.Storage",
+			func(s *statement) bool {
+				n := s.node(0)
+				isOfReady := slices.ContainsFunc(n.Ready.CommittedEntries, func(e raftpb.Entry) bool { return e.Index == n.Log.First() })
+				return took(s) && keepsUpTo(n, s.number(1), s.text(2)) && (isOfReady || n.Broken != 0 || n.Loop.Own)
+			}),
 		"%v has compacted up to index %d, so it sends %v a new snapshot at index %d. raftexample would send the saved one at %d.": fact(func(s *statement) bool {
 			lead := s.node(0)
 			isSent := snapshotIsInFlight(s.v, lead.ID, s.nodeID(2), s.number(3))
@@ -274,8 +318,9 @@ func narratorSnapshotChecks() checks {
 			})
 		}),
 		"%v needs index %d, but the log of %v now begins at %d. When the leader finds this out, it sends its snapshot.": fact(func(s *statement) bool {
-			return s.node(0).Log.Last()+1 == s.number(1) && leads(s.node(2)) && s.node(2).Log.First() == s.number(3) && s.number(1) < s.number(3)
+			return needsCompacted.holds(s) && progressOf(s.node(2), s.nodeID(0)).PendingSnapshot == 0
 		}),
+		"%v needs index %d, but the log of %v now begins at %d. So only a snapshot lets it catch up.": needsCompacted,
 	}
 }
 

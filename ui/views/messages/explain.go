@@ -123,6 +123,9 @@ func explainAppResp(m *view.Message) say.Sayer {
 // adds the condition for a vote.
 func explainVote(m *view.Message, question say.Sayer) say.Sayer {
 	rule := say.New(" %v reports that its log ends at %v. %v votes only if its own log is not more up to date.", m.From, notate.At(m.LogTerm, m.Index), m.To)
+	if m.Context != "" { // only the request of a transfer has one
+		return say.Join([]say.Sayer{question, rule, say.New(" The request belongs to a transfer, so it overrides a lease.")}, "")
+	}
 	return say.Join([]say.Sayer{question, rule}, "")
 }
 

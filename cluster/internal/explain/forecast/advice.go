@@ -1,10 +1,8 @@
 package forecast
 
 import (
-	"fmt"
 	"slices"
 
-	"raftviz/cluster/internal/explain/readycause"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -39,31 +37,15 @@ func (s *search) withWaits(commands []string, ticks int) [][]string {
 	}
 }
 
-// patience returns commands that do the same as the untouched replay, nil if it finds none. If possible, the first one runs
-// what has led to the goal.
+// patience returns commands that do the same as the untouched replay, nil if it finds none.
 func (s *search) patience(o outcome) []string {
-	lists := s.withWaits(nil, o.waited)
-	if command := commandFor(s.now(), o.origin); command != "" {
-		lists = slices.Insert(lists, 0, slices.Concat([]string{command}, shortWait(o.waited)))
-	}
-	for _, list := range slices.CompactFunc(lists, slices.Equal) {
+	for _, list := range slices.CompactFunc(s.withWaits(nil, o.waited), slices.Equal) {
 		commands, tried := s.firstSucceeding(demand{needsLeader: s.Goal.isLeadership()}, list)
 		if commands != nil && tried.since.Leader() == o.since.Leader() { // a shorter wait can elect another node
 			return commands
 		}
 	}
 	return nil
-}
-
-// commandFor returns the command that runs what is pending. It is "" for a timer, and if that is not known.
-func commandFor(v *view.View, p readycause.Pending) string {
-	switch {
-	case p.Message != nil:
-		return fmt.Sprintf("deliver #%d", p.Message.ID)
-	case p.Node == 0, p.Timer != readycause.Unknown:
-		return ""
-	}
-	return "ready " + v.Word(p.Node)
 }
 
 // repair returns repairs that succeed, with the wait after them. It leaves out each repair that is not needed, unless the

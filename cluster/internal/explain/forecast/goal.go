@@ -20,8 +20,7 @@ type Goal struct {
 	reached func(*view.View) *say.Text
 	// remains says what is so instead in the last view of a replay, nil for nothing. then is the view of the question.
 	remains func(then, last *view.View) *say.Text
-	// index is that of the entry that the goal is about, 0 for none. entry is set if the goal is its commit.
-	index uint64
+	// entry is set if the goal is the commit of an entry.
 	entry position
 	// requests are commands that can help with this goal only.
 	requests []string
@@ -154,7 +153,7 @@ func commit(now *view.Step, n *view.Node, index uint64) *Goal {
 			}
 			return say.New("%d/%d is still not committed", term, index)
 		},
-		index: index, entry: entry, requests: campaignOf(now, n),
+		entry: entry, requests: campaignOf(now, n),
 	}.unless(now)
 }
 
@@ -171,7 +170,7 @@ func application(id view.NodeID, index uint64) Goal {
 		reached: always(say.New("%v applies entry %d", id, index)),
 		remains: whileUp(id, func(n *view.Node) *say.Text { return say.New("the applied index of %v is %d", id, n.Applied) }),
 		holds:   func(s *view.Step) bool { return s.View.Node(id).Up && s.View.Node(id).Applied >= index },
-		index:   index, worker: id,
+		worker:  id,
 	}
 }
 

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"raftviz/cluster"
-	"raftviz/cluster/internal/explain/readycause"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -28,8 +27,6 @@ type outcome struct {
 	// events has those before any put of the trial, and last is the view after them.
 	events []event
 	last   *view.View
-	// origin says what has first led to the goal.
-	origin readycause.Pending
 	// lasts is set if the goal has lasted, and succeeds if the whole demand is met. That time began in the view `since`,
 	// `waited` ticks after the commands.
 	lasts, succeeds bool
@@ -116,9 +113,7 @@ func (r *replay) isLostIn(v *view.View) bool {
 func (r *replay) reaches(step *view.Step) bool {
 	held := r.held
 	r.held = r.Goal.holds(step)
-	if r.held && !r.reached {
-		r.reached, r.origin = true, readycause.PendingAt(r.lab.Kept(), r.At, step.Step, r.Goal.index)
-	}
+	r.reached = r.reached || r.held
 	return r.held && !held
 }
 

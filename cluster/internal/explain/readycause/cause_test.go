@@ -46,7 +46,7 @@ type asker struct {
 //	field NODE NAME [INDEX]  Ready, or EntryOfReady
 //	entry NODE INDEX         Entry
 //	step                     Step and StackHint
-//	pending STEPS [INDEX]    PendingAt for each of so many earlier steps, if it differs from the one before
+//	reasons STEPS            Reasons for so many steps
 func (a *asker) ask(q casetest.Question) {
 	h, at := a.Session.Lab().Kept().Since(a.oldest), a.Session.View().Step
 	f, id := readycause.At(h, at), q.Node(1)
@@ -76,8 +76,10 @@ func (a *asker) ask(q casetest.Question) {
 	case "step":
 		a.notes(f.Step())
 		a.Println("hint:", cmp.Or(say.English(readycause.StackHint(h, at)), "none"))
-	case "pending":
-		a.pending(h, at-q.Number(1), q.Index(2))
+	case "reasons":
+		for _, r := range f.Reasons(at - q.Number(1)) {
+			a.Println(r.Text)
+		}
 	default:
 		a.T.Fatalf("unknown question %q", q.Word(0))
 	}
@@ -112,26 +114,5 @@ func (a *asker) message(h *history.Kept, q casetest.Question, withCalls bool) {
 		a.Print(e.Calls.String())
 	} else if e.Sender != nil {
 		a.Println("sender:", e.Sender)
-	}
-}
-
-func (a *asker) pending(h *history.Kept, first int, index uint64) {
-	at, last := a.Session.View().Step, ""
-	for from := first; from < at; from++ {
-		var text string
-		switch p := readycause.PendingAt(h, from, at, index); {
-		case p.Message != nil:
-			text = fmt.Sprintf("#%d %v->%v %v", p.Message.ID, p.Message.From, p.Message.To, p.Message.Type)
-		case p.Timer != readycause.Unknown:
-			text = fmt.Sprintf("a timer of %v, as a leader: %t", p.Node, p.Timer == readycause.LeaderTick)
-		case p.Node != 0:
-			text = fmt.Sprintf("Ready #%d of %v", p.Ready, p.Node)
-		default:
-			text = "nothing"
-		}
-		if text != last {
-			a.Println(fmt.Sprintf("after step %d: %s", from, text))
-		}
-		last = text
 	}
 }

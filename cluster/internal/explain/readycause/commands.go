@@ -2,7 +2,10 @@ package readycause
 
 import (
 	"cmp"
+	"slices"
+
 	"raftviz/cluster/history"
+	"raftviz/cluster/internal/lab/raftcalls"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -22,24 +25,60 @@ func WhyReady(h *history.Kept, at int, id view.NodeID) say.Sayer {
 	switch {
 	case filling == nil:
 		write(&l, noReady)
-		sayNoReadyYet(&l, h.Step(at).View.Node(id))
+		write(&l, f.NoReadyYet(id))
 	case endsWithout:
 		write(&l, noReady)
 		l.Linef("the previous Ready of %v was #%d, in step %d; other calls had filled it:", id, filling.Ready.Number, filling.Taken)
 		write(&l, f.notesOfFilling(filling, ""))
 	default:
 		l.Append(f.sayFilling(filling))
+		write(&l, f.ForNextReady(id))
 		write(&l, noReady)
 	}
 	return &l
 }
 
-// sayNoReadyYet answers for a node that has taken no Ready since its start.
-func sayNoReadyYet(l *say.Lines, n *view.Node) {
-	l.Linef("%v has no Ready, and no kept step since its start has taken one", n.ID)
-	if n.Up && !n.HidesApplying() && n.Applied >= n.Commit {
-		l.Linef("  %s", say.New("it has no entries to apply: its commit index is %d, and it has applied index %d", n.Commit, n.Applied))
+// NoReadyYet returns a note if a node has had no Ready since its start.
+func (f Finder) NoReadyYet(id view.NodeID) []Note {
+	if f.unobserved(id) != nil || ofWaiting(f.h, f.at, id, 1) != nil || ofReady(f.h, f.at, id, 0, 1) != nil {
+		return nil
 	}
+	n, note := f.h.Step(f.at).View.Node(id), remark(say.New("%v has no Ready, and no kept step since its start has taken one", id))
+	switch {
+	case !n.Up || n.HidesApplying() || n.Applied < n.Commit:
+	case n.Commit > 0 && n.Disk.Snapshot == n.Commit:
+		note.Details = []say.Sayer{say.New("it has nothing to replay: its snapshot at index %d covers all entries that it knows as committed", n.Commit)}
+	default:
+		note.Details = []say.Sayer{say.New("it has no entries to apply: its commit index is %d, and it has applied index %d", n.Commit, n.Applied)}
+	}
+	return []Note{note}
+}
+
+// ForNextReady returns the calls that a node has made while its Ready is in progress, and that have added to the next one.
+func (f Finder) ForNextReady(id view.NodeID) []Note {
+	if f.unobserved(id) != nil {
+		return nil
+	}
+	rd := f.h.Step(f.at).View.Node(id).Ready
+	if rd == nil || rd.Async || rd.IsStart() {
+		return nil
+	}
+	var links []Link
+	previous := takeSearch{h: f.h, node: id, next: f.at}
+	for step, c := range f.h.Since(f.at - recentSteps).CallsBefore(f.at + 1) {
+		if previous.since(step) {
+			break
+		}
+		if isInput := f.h.Step(step).Kind != view.KindStage; c.Node == id && isInput && c.Added != (raftcalls.Added{}) {
+			links = append(links, Link{Part: Part{Step: step, Call: c}})
+		}
+	}
+	if links == nil {
+		return nil
+	}
+	slices.Reverse(links)
+	heading := remark(say.New("these calls wait for the next Ready, which raft gives only after the Advance of #%d:", rd.Number))
+	return append([]Note{heading}, f.notesOfLinks(links...)...)
 }
 
 // WhyNumberedReady is WhyReady for the node's Ready with a number.
@@ -67,10 +106,10 @@ func (f Finder) sayFilling(filling *Filling) say.Sayer {
 }
 
 // actingNode returns the node of the last step that has worked on a Ready, or has left one waiting. The node of the
-// finder's step comes first if that step was a command of its own, which has led to no Ready.
+// finder's step comes first if the command was only about that node, and has started it or has led to no Ready.
 func (f Finder) actingNode() view.NodeID {
 	s := f.h.Step(f.at)
-	if isAlone := s.Command != f.h.Step(f.at-1).Command; isAlone && s.Node != 0 && f.lastFruitless(s.Node) != nil {
+	if f.isCommandOfOneNode() && (s.Kind == view.KindStart || f.lastFruitless(s.Node) != nil) {
 		return s.Node
 	}
 	for at := f.at; at >= f.h.Oldest(); at-- {
@@ -80,6 +119,17 @@ func (f Finder) actingNode() view.NodeID {
 		}
 	}
 	return f.h.Step(f.at).Nodes[0].ID
+}
+
+// isCommandOfOneNode reports whether one node has made all steps of the last command.
+func (f Finder) isCommandOfOneNode() bool {
+	last := f.h.Step(f.at)
+	for at := f.at - 1; at >= f.h.Oldest() && f.h.Step(at).Command == last.Command; at-- {
+		if f.h.Step(at).Node != last.Node {
+			return false
+		}
+	}
+	return last.Node != 0
 }
 
 // current returns the filling of the Ready whose stage the step has run. Without one, it is that of the Ready that waits on

@@ -2,7 +2,7 @@
 // steps and calls, so it needs no replay.
 //
 // Filling and Chain are the answers as data. words.go, changes.go and finder.go turn them into sentences. lacks.go and
-// noready.go say what a call has not added.
+// noready.go say what a call has not added. flow.go and reasons.go say why a leader sends what it sends.
 package readycause
 
 import (

@@ -86,7 +86,7 @@ func (e *effect) lacksOfMessage(m *view.Message) []say.Sayer {
 	case m.Type == raftpb.MsgHeartbeatResp:
 		return []say.Sayer{e.sayNothingToSend(e.now.ProgressOf(m.From))}
 	case m.Type == raftpb.MsgAppResp && m.Reject:
-		return []say.Sayer{e.sayIdleRejection(m)}
+		return []say.Sayer{e.sayIdleRejection(m), e.sayStale(m)}
 	case m.Type == raftpb.MsgAppResp && e.now.Commit == e.was.Commit:
 		return e.lacksOfCommit(m)
 	}
@@ -182,6 +182,17 @@ func (e *effect) sayIdleRejection(m *view.Message) say.Sayer {
 		return nil
 	}
 	return say.New("it rejects index %d, but %v keeps match %d and next %d for %v", m.Index, e.now.ID, p.Match, p.Next, p.ID)
+}
+
+// sayStale says why raft takes a rejection for an old one (Progress.MaybeDecrTo), nil if it does not.
+func (e *effect) sayStale(m *view.Message) say.Sayer {
+	switch p := e.was.ProgressOf(m.From); {
+	case p.State == view.StateReplicate && m.Index <= p.Match:
+		return say.New("the rejection is stale: %v has acknowledged index %d", p.ID, p.Match)
+	case p.State != view.StateReplicate && m.Index != p.Next-1:
+		return say.New("the rejection is stale: in the state %v, raft accepts only one for next-1, which is %d", p.State, p.Next-1)
+	}
+	return nil
 }
 
 // sayNothingToSend explains the answer to a heartbeat after which the leader sends no entries.

@@ -40,6 +40,11 @@ func (e *effect) sayCause() say.Sayer {
 		return nil
 	}
 	cause := say.New("caused by %s on %v", acts, e.now.ID)
+	for _, ev := range e.step.Events {
+		if ev.Kind == view.SteppedDown && ev.Node == e.now.ID { // its reason says more than the new role
+			return say.Join([]say.Sayer{cause, ev}, "; ")
+		}
+	}
 	if changes := sayChanges(e.h, &Part{Step: e.step.Step, Call: raftcalls.Call{Node: e.now.ID}}); changes != nil {
 		return say.Join([]say.Sayer{cause, say.Cut(changes, 2*valueColumns)}, "; ")
 	}

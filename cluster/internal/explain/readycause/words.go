@@ -156,6 +156,7 @@ func sayLink(h *history.Kept, l *Link, isFirst bool) (heading say.Sayer, details
 	if isFirst {
 		details = append(details, sayChanges(h, &l.Part))
 		details = append(details, sayReasons(h, &l.Part)...)
+		details = append(details, sayFlow(effectOf(h, l.Step, l.Call.Node))...)
 	}
 	details = append(details, sayAdded(&l.Part))
 	if isFirst {

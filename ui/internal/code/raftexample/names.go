@@ -289,11 +289,11 @@ var Sections = []NameSection{
 		},
 		{
 			Name: "raftNode.ReportUnreachable", Try: ":unreachable 1->2",
-			Does: "tells raft that a node cannot be reached. Up to 3.4 it is empty.",
+			Does: "tells raft that a node cannot be reached. A leader then probes it. Its next acknowledgement ends that, so there is no opposite call. Up to 3.4 it is empty.",
 		},
 		{
 			Name: "raftNode.ReportSnapshot", Try: ":walk snapshot",
-			Does: "tells raft whether a MsgSnap has arrived. Up to 3.4 it is empty.",
+			Does: "tells raft whether a MsgSnap has arrived. That ends the state snapshot, and the leader probes again. Up to 3.4 it is empty.",
 		},
 	}},
 	{Title: "listener.go", Names: []Identifier{

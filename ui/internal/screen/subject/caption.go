@@ -15,6 +15,8 @@ import (
 // node is pinned, the sentence can be about another one, and then says so. The story is about the whole cluster.
 type Caption struct {
 	Topic Topic
+	// Way counts the ticks and Readies that the last key has passed, "" for none.
+	Way string
 	// The caption leaves out optional if it would be too long.
 	first, optional, last string
 }
@@ -51,12 +53,17 @@ type Voice struct {
 // maxCaption is the number of columns that fit into two rows of a screen of 80 columns.
 const maxCaption = 145
 
-// Caption returns the caption of the subject.
+// Caption returns the caption of the subject. Other packages only write sentences, and this one decides their order:
+//
+//  1. the news of the members (package membernews), except after the news of a Ready
+//  2. the reason why the leader sends what it sends (cluster.Reason), if it is urgent or belongs to the shown step
+//  3. the tick (package ticksummary), the Ready, or the step and the story (package story)
+//  4. any other reason, if there is room
 func (s Subject) Caption(v Voice) Caption {
 	t := teller{s, v}
-	c := t.withMembers(t.caption())
-	if passed := t.passed(); passed != "" {
-		c.Topic, c.last = max(c.Topic, Step), Sentences(c.last, passed)
+	c := t.withMembers(t.withReasons(t.caption()))
+	if c.Way = t.passed(); c.Way != "" {
+		c.Topic = max(c.Topic, Step)
 	}
 	return c
 }
@@ -84,16 +91,18 @@ func (t teller) caption() Caption {
 func (t teller) work() Caption {
 	s, v := t.about, t.Voice
 	if ready := t.ready(); ready != "" {
-		return Caption{Topic: Ready, first: Sentences(t.withStage(ready), t.endOfRead())}
+		return Caption{Topic: Ready, first: Sentences(t.withStage(t.withReasonsOfReady(ready)), t.endOfRead())}
 	}
 	step := t.step()
 	switch {
 	case v.Example != "":
-		return Caption{Example, "", step, v.Example}
+		return Caption{Topic: Example, optional: step, last: v.Example}
 	case v.Story != "" && (step == "" || t.changedStory()): // the story is about the step already
-		return Caption{Story, v.Story, t.pin(), ""}
+		return Caption{Topic: Story, first: v.Story, optional: t.pin()}
+	case v.Story != "" && t.overtakesStory():
+		return Caption{Topic: Story, first: step}
 	case v.Story != "":
-		return Caption{Story, step, v.Story, ""}
+		return Caption{Topic: Story, first: step, optional: v.Story}
 	}
 	if step == "" && v.ByKey && !s.in.Plays { // a key must have an answer
 		step = t.lastStep()
@@ -109,12 +118,18 @@ func (t teller) noWork() Caption {
 	if in := t.about.in; in.ShowsIdleHeartbeats(t.Arrival) && in.ownStep().Node == t.about.Node { // a pin can keep another node
 		return Caption{Topic: Idle, first: Sentences(t.idle(), t.sayStep(in.ownStep()))}
 	}
-	return Caption{Idle, t.idle(), cmp.Or(t.endOfRead(), t.News), ""}
+	return Caption{Topic: Idle, first: t.idle(), optional: cmp.Or(t.endOfRead(), t.News)}
 }
 
 // Text returns the caption, and then an advice, which can be "".
-func (c Caption) Text(advice string) string {
-	return around(c.first, c.optional, Sentences(c.last, advice))
+func (c Caption) Text(advice string) string { return Sentences(c.Body(advice), c.Way, advice) }
+
+// Body is Text without the way and the advice. It leaves room for both.
+func (c Caption) Body(advice string) string {
+	if !fits(c.first, c.optional, c.last, c.Way, advice) {
+		return Sentences(c.first, c.last)
+	}
+	return Sentences(c.first, c.optional, c.last)
 }
 
 // HasRoom reports whether more sentences fit beside the caption and an advice.

@@ -11,7 +11,7 @@ import (
 
 // withMembers adds the news of the members. The news of a Ready or of an idle cluster stays, and other texts stay if they fit.
 func (t teller) withMembers(c Caption) Caption {
-	news := Sentences(say.Each(t.memberNews(), func(text *say.Text) string { return t.Say(text) })...)
+	news := t.sayMemberNews()
 	switch {
 	case news == "" || c.Topic == Example:
 		return c
@@ -24,7 +24,11 @@ func (t teller) withMembers(c Caption) Caption {
 		c.first = Sentences(news, c.first)
 		return c
 	}
-	return Caption{max(c.Topic, Step), news, c.first, c.last}
+	return Caption{Topic: max(c.Topic, Step), first: news, optional: c.first, last: c.last}
+}
+
+func (t teller) sayMemberNews() string {
+	return Sentences(say.Each(t.memberNews(), func(text *say.Text) string { return t.Say(text) })...)
 }
 
 // memberNews returns the sentences about the steps since the place at which the user's key stops before.

@@ -47,6 +47,15 @@ func (s Situation) AfterSteps(first int) view.NodeID {
 	return cmp.Or(only, s.actingSince(first))
 }
 
+// AskedIn returns Choice.Asked after a command that has made its first step in `first`.
+func (s Situation) AskedIn(first int) view.NodeID {
+	step := s.Kept.Step(max(first, s.Oldest))
+	if step.Kind != view.KindRequest && step.Kind != view.KindMember {
+		return 0
+	}
+	return s.nodeOf(step)
+}
+
 // AtPause returns the framed node after a cluster has stopped playing. It is the node that the screen was about.
 func (s Situation) AtPause() view.NodeID {
 	s.Plays = true

@@ -13,10 +13,18 @@ func RunsOn(line string) bool { return GoesByReady(line) || command.SpecOf(line)
 // passed returns the sentence about the way of a key that runs until something happens.
 func (t teller) passed() string {
 	in := t.about.in
-	if !t.ByKey || !RunsOn(t.Line) || in.Plays || !in.hasPassed(t.From) {
+	if !t.ByKey || !RunsOn(t.Line) || in.Plays {
 		return ""
 	}
-	return t.F("On the way: %s.", t.Say(in.Distance(t.From)))
+	return t.Say(in.Way(t.From))
+}
+
+// Way is Distance as a sentence. It returns nil if the way from a step has passed nothing.
+func (s Steps) Way(from int) *say.Text {
+	if !s.hasPassed(from) {
+		return nil
+	}
+	return say.New("On the way: %s.", s.Distance(from))
 }
 
 // Passed is Distance as a clause. It returns nil if the way from a step has passed nothing.

@@ -154,6 +154,13 @@ func (t teller) changedStory() bool {
 	return is.Ended && !was.Ended || t.Say(was.Text) != t.Say(is.Text)
 }
 
+// overtakesStory reports whether the shown step can have done or prevented what an older line of the story announces. A line
+// that has ended announces nothing, and a tick only moves a timer.
+func (t teller) overtakesStory() bool {
+	in := t.about.in
+	return in.ownStep().Kind != view.KindTick && !in.StoryAt(in.At).Ended
+}
+
 // StoryAt returns the line of the story at a step.
 func (s Steps) StoryAt(step int) story.Line { return story.At(s.Kept.Step, s.Summary, step) }
 

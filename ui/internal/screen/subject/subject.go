@@ -4,7 +4,7 @@
 //	the user                the heavy frame                   the caption, the Ready and the code
 //	runs or shows steps     goes to the node that acts        that node
 //	runs or shows ticks     goes to the node of the news      the whole tick, and its most important Ready
-//	chooses a node          goes there, until the user steps  that node
+//	chooses a node          goes there, until the user steps  that node; after a request, the node that has got it
 //	lets the cluster play   stays                             the node that acts
 //	pauses                  goes to the node that has acted   unchanged
 //	reads a lesson's step   goes to the node of the text      that node
@@ -53,6 +53,8 @@ type Choice struct {
 	Pinned bool
 	// Chosen is set if the user has chosen the framed node, and has not gone to a step or a Ready since.
 	Chosen bool
+	// Asked is the node that has got the request of the last command, 0 for none: see AskedIn.
+	Asked view.NodeID
 	// Skimmed is set if the user has come to the shown step by running many steps: see SkimmedAfter.
 	Skimmed bool
 	Page    frame.Page
@@ -107,11 +109,18 @@ func (s Situation) showsNoReady(id view.NodeID) bool {
 // cluster that plays do not follow its steps, so their view stays with the framed node.
 func (s Situation) Node() view.NodeID {
 	moves := s.Plays || s.Passes
-	if !moves || s.Page == frame.DiskPage {
-		return s.Framed
+	switch {
+	case s.Page == frame.DiskPage:
+	case moves:
+		return s.Acting()
+	case s.showsRequest():
+		return s.Asked
 	}
-	return s.Acting()
+	return s.Framed
 }
+
+// showsRequest reports whether the screen is about the user's request, while the frame stays on the chosen node.
+func (c Choice) showsRequest() bool { return c.Chosen && !c.Pinned && c.Asked != 0 }
 
 // Show gives the subject to the panes of a frame.
 func (s Subject) Show(f *frame.Frame) {
@@ -120,7 +129,7 @@ func (s Subject) Show(f *frame.Frame) {
 }
 
 // stays reports whether the frame has stayed on its node, whichever node has acted.
-func (c Choice) stays() bool { return c.Pinned || c.Chosen }
+func (c Choice) stays() bool { return c.Pinned || c.Chosen && !c.showsRequest() }
 
 // IsOfOther reports whether a step belongs to another node than the subject.
 func (s Situation) IsOfOther(step *view.Step) bool {

@@ -3,6 +3,7 @@ package subject
 import (
 	"slices"
 
+	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -72,10 +73,11 @@ func (s Steps) endOfReady(take *view.Step) int {
 	return end
 }
 
-// wholeTick returns the caption of the tick: its most important event, and the next ones while they fit.
+// wholeTick returns the caption of the tick: its most important event, and the next ones that fit.
 func (t teller) wholeTick() Caption {
 	tick := t.about.in.Tick
 	texts := say.Each(tick.News(), func(n ticksummary.News) *say.Text { return n.Text })
+	texts = rankReasons(texts, t.causes().Reasons(tick.Before.Step))
 	if len(texts) == 0 {
 		texts = tick.Routine()
 	} else {
@@ -86,12 +88,20 @@ func (t teller) wholeTick() Caption {
 	}
 	c := Caption{Topic: Tick, first: t.Say(texts[0])}
 	for _, text := range texts[1:] {
-		if !fits(c.first, c.optional, t.Say(text)) {
-			break
+		if next := t.Say(text); fits(c.first, c.optional, next) {
+			c.optional = Sentences(c.optional, next)
 		}
-		c.optional = Sentences(c.optional, t.Say(text))
 	}
 	return c
+}
+
+// rankReasons puts the reasons of a tick behind its most important news. An urgent one comes before that.
+func rankReasons(news []*say.Text, reasons []cluster.Reason) []*say.Text {
+	place := min(1, len(news))
+	if len(reasons) > 0 && reasons[0].IsUrgent {
+		place = 0
+	}
+	return slices.Insert(news, place, say.Each(reasons, func(r cluster.Reason) *say.Text { return r.Text })...)
 }
 
 // skippedChange returns the story if a node has skipped a committed membership change in the tick, and else nil.

@@ -196,7 +196,7 @@ func TestATaskAboutAVoteShowsItAndOffersASingleStep(t *testing.T) {
 	t.Parallel()
 	l := walkthrough.OwnLesson("en", "save-before-send")
 	s := openTask(t, l, l.Tasks()[0])
-	s.Press("tab", "e", "tab", "e", ")", ")", ")", ")", " ")
+	s.Press("tab", "e", "tab", "e", ")", ")", ")", " ")
 	s.Shows("–→n1", "(✓ granted)", "✓ send  ▶ save-wal", "space step")
 }
 

@@ -1,0 +1,121 @@
+package screen
+
+import (
+	"strings"
+	"testing"
+
+	"raftviz/cluster/labtest"
+)
+
+// openCase opens commands with semicolons between them, as a script with a narrator.
+func openCase(t *testing.T, commands string) *screen {
+	return openNarrated(t, strings.Join(labtest.Lines(commands), "\n")+"\n")
+}
+
+func TestTheCaptionSaysWhyTheLeaderSendsWhatItSends(t *testing.T) {
+	const (
+		led      = ";until leader != 0;settle;"
+		snapshot = "catchup=0" + led + `crash 1;put a 1;settle;snapshot 3;restart 1;until any(messages, .type == "MsgSnap");`
+		window   = "inflight=2" + led + "cut 1->3;put a 1;settle;put b 1"
+		transfer = "prevote=true checkquorum=true" + led + "transfer 1"
+	)
+	for _, tt := range []struct{ commands, keys, want string }{
+		{snapshot + "drop MsgSnap", "left right", "its snapshot for n1 was lost"},
+		{snapshot + "drop MsgSnap", ")", "a snapshot for n1 again"},
+		{snapshot + "delay MsgSnap 3;put b 1;settle;snapshot 3;until node(3).progress[1].match == 5", ")", "it compacted entry 6 while the one at index 5"},
+		{window, ")", "(b=1) to its log. The window of n3 for n1 is full"},
+		{window, "S", "The window of n3 for n1 is full"},
+		{window + ";settle;put c 1;settle;mend 1->3", ".", "an answer to a heartbeat frees"},
+		{led + "cut 1->3;put a 1;settle;mend 1->3", ".", "an empty MsgApp, whose answer replaces"},
+		{led + "crash 1;put x 1", "s s s", "ReportUnreachable has told n3 of a failed send to n1"},
+		{led + "crash 1;put x 1", ") )", "from n3. ReportUnreachable has told n3"},
+		{"msgsize=120" + led + "crash 1;put a 1;put b 1;put c 1;settle;restart 1;next 2", ")", "a probe for n1: one MsgApp from index 5 on"},
+		{transfer, ") )", "A transfer has let n1 skip the pre-vote."},
+		{transfer, ") ) )", "has overridden the lease on n2."},
+	} {
+		for _, version := range labtest.Sample([]string{"3.5", "3.7"}, 2) {
+			t.Run(version+" "+tt.want, func(t *testing.T) {
+				s := openCase(t, "cluster seed=1 raft="+version+" "+tt.commands)
+				s.Press(strings.Fields(tt.keys)...)
+				s.caption(tt.want)
+			})
+		}
+	}
+}
+
+func TestAStepEndsWhatTheStoryHasAnnounced(t *testing.T) {
+	s := openCase(t, "cluster nodes=5;settle;campaign 1;settle;put x 1;ready 1;deliver 1->2;ready 2;deliver 2->1")
+	s.caption("the leader has an answer only from n2")
+	s = openCase(t, "cluster;settle;campaign 1;settle;put x 1;stage 1")
+	s.caption("The others still wait")
+	s.Press("s")
+	s.Lacks("The others still wait")
+}
+
+func TestTheCountBelongsToTheLastKeyAndIsNeverCut(t *testing.T) {
+	const led = ";settle;campaign 1;settle;"
+	s := openCase(t, "cluster"+led+"crash 1")
+	s.Press(")", ")", "(")
+	s.Lacks("On the way")
+	s.Press("(")
+	s.caption("On the way: 12 ticks.")
+
+	s = openCase(t, "cluster nodes=5 checkquorum=true"+led+"crash 2;crash 3;crash 4;crash 5")
+	s.Resize(80, 24)
+	s.M.ring = true
+	s.Press(")")
+	s.Shows("On the way: 20 ticks and 19 Readies with heartbeats.")
+}
+
+func TestTheKeyForTheNextReadyStopsAtTheOneInTheBox(t *testing.T) {
+	s := openCase(t, "cluster;settle;campaign 1;settle;put x 1;ready 1;deliver all")
+	waits := s.M.at
+	for _, back := range []string{"(", "u"} { // the second round has recorded steps, and one undo takes back the first key
+		s.Press(")")
+		s.Shows("Ready #5 of n3", "On the way: 1 Ready.")
+		if s.Press(back); s.M.at != waits {
+			t.Fatalf("%s has gone to step %d, want %d", back, s.M.at, waits)
+		}
+	}
+}
+
+func TestAStopShowsItsCauseAndTheReadyThatWaits(t *testing.T) {
+	s := afterElection(t, 80, 24)
+	s.Press("p", "enter", "enter", "b", "c", "b", "f")
+	s.Status("continue", "from n1 on n3; changes commit 4→5")
+	s.Shows("Ready of n3")
+
+	s = openToTick(t, "cluster seed=1 checkquorum=true", "run 15 settled", "isolate 3", "watch node(3).role")
+	s.Press(".", "b", "f")
+	s.Status("continue", "CheckQuorum")
+	s.Shows("Ready of n3")
+	s.Press(")")
+	s.caption("n3 steps down")
+}
+
+func TestTheBoxShowsARequestUntilTheUserChoosesAgain(t *testing.T) {
+	for _, request := range []string{"p enter enter", "m l"} {
+		s := ledByN1(t, "")
+		s.Press("alt+2")
+		s.Press(strings.Fields(request)...)
+		s.frames(2, 1)
+		s.Press("alt+2")
+		s.frames(2, 2)
+	}
+}
+
+func TestEnterExplainsATickAndARestartWithoutAReady(t *testing.T) {
+	for commands, want := range map[string]string{"tick 2": "its election timer is at 1", "snapshot 2;crash 2;restart 2": "it has nothing to replay"} {
+		s := openCase(t, "cluster;settle;campaign 1;settle;"+commands)
+		s.Press("enter")
+		s.Shows("why no Ready", want)
+	}
+}
+
+func TestARefusedPutNamesRaftsError(t *testing.T) {
+	s := openCase(t, "cluster;settle")
+	s.Press(":put x 1", "enter")
+	if !strings.Contains(s.M.status.Note, "knows no leader at term 1 (ErrProposalDropped)") {
+		t.Errorf("the status is %+v", s.M.status)
+	}
+}
