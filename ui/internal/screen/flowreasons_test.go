@@ -119,3 +119,27 @@ func TestARefusedPutNamesRaftsError(t *testing.T) {
 		t.Errorf("the status is %+v", s.M.status)
 	}
 }
+
+func TestTheRingHasAValueWhileItDecidesTheNextReady(t *testing.T) {
+	const led = ";until leader != 0;settle;"
+	for _, tt := range []struct{ commands, then, title string }{
+		{"checkquorum=true" + led + "isolate 3;run 18", "run 1", "RecentActive"},
+		{"catchup=0" + led + "crash 1;put a 1;settle", "snapshot 3", "first"},
+		{"inflight=2" + led + "cut 1->3;put a 1;settle", "put b 1", "inflight"},
+	} {
+		for _, size := range [][2]int{{80, 24}, {120, 35}} {
+			s := openCase(t, "cluster seed=1 "+tt.commands)
+			s.Resize(size[0], size[1])
+			s.M.ring, s.M.hidesNumbers = true, false
+			s.Press("alt+3") // of two leaders, the ring has the progress of the selected one
+			hasColumn := func() bool {
+				s.M.ClearStatus()
+				return strings.Contains(strings.ReplaceAll(s.M.View(), "inflight=", ""), tt.title)
+			}
+			had := hasColumn()
+			if s.Do(tt.then); had || !hasColumn() {
+				t.Errorf("%s must appear with %q; it was there before: %t\n%s", tt.title, tt.then, had, s.M.View())
+			}
+		}
+	}
+}

@@ -18,8 +18,8 @@ import (
 // This file reads the numbers, the rising timers, "not saved" and the plain words.
 
 var (
-	ringNumberTitle = regexp.MustCompile(`(?:n\d+'s )?progress|(?:n\d+: )?match|next|inflight|timer|term|vote|commit|applied|kv`)
-	ringOwner       = regexp.MustCompile(`(n\d+)(?:'s progress|: (?:match|next|state|inflight))`)
+	ringNumberTitle = regexp.MustCompile(`(?:n\d+'s )?progress|(?:n\d+: )?match|next|inflight|RecentActive|first|timer|term|vote|commit|applied|kv`)
+	ringOwner       = regexp.MustCompile(`(n\d+)(?:'s progress|: (?:match|next|state|inflight|RecentActive))`)
 	ringLastWords   = regexp.MustCompile(`(?:\S+ of )?\S*$`)
 )
 
@@ -115,7 +115,7 @@ func (p ringPicture) isTrueNumber(n *view.Node, name, cell string) bool {
 		return hasPairs(n, cell)
 	case "timer":
 		return p.isTrueCount(n, cell)
-	case "progress", "match", "next", "inflight":
+	case "progress", "match", "next", "inflight", "RecentActive":
 		named := ringOwner.FindStringSubmatch(p.panePicture.String())
 		if named == nil {
 			return cell == ""
@@ -145,6 +145,12 @@ func spellNumber(n *view.Node, member view.NodeID, name string) string {
 	switch {
 	case name == "vote" && n.Vote == 0, name == "applied" && n.Down():
 		return "–"
+	case name == "first":
+		return fmt.Sprint(n.Log.Compacted + 1)
+	case name == "RecentActive" && i >= 0 && member != n.ID:
+		return fmt.Sprint(n.Progress[i].RecentActive)
+	case name == "RecentActive":
+		return ""
 	case name != "progress" && name != "match" && name != "next" && name != "inflight":
 		return fmt.Sprint(map[string]any{"term": n.Term, "vote": n.Vote, "commit": n.Commit, "applied": n.Applied}[name])
 	case i < 0, member == n.ID && name != "match":

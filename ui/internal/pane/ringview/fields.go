@@ -33,7 +33,9 @@ type field struct {
 }
 
 // numberFields has the fields in the order of their columns.
-var numberFields = []*field{timerField, termField, voteField, commitField, appliedField, stateField, matchField, nextField, inflightField}
+var numberFields = []*field{
+	timerField, termField, firstField, voteField, commitField, appliedField, stateField, matchField, nextField, inflightField, windowField, activeField,
+}
 
 // shortChange is the width of "10→11".
 const shortChange = 5
@@ -55,7 +57,7 @@ var (
 		format:  func(p *picture, n *view.Node, width int) paint.Piece { return p.boxOf(n).formatCount(width, noWord)[1] },
 	}
 	voteField = &field{
-		title: func(p *picture) string { return p.T("vote") }, needs: view.FactTerm, rank: 6, rankInElection: 1, isMinor: true,
+		title: func(p *picture) string { return p.T("vote") }, needs: view.FactTerm, rank: 7, rankInElection: 1, isMinor: true,
 		measure: func(p *picture) (int, int) { return max(p.NodeWidth(), shortChange), p.NodeWidth() + len("none>") },
 		format:  (*picture).formatVote,
 	}
@@ -83,7 +85,7 @@ var (
 		measure: (*picture).measureIndex, format: ofFollowers(progressOf(func(p view.Progress) uint64 { return p.Next })),
 	}
 	inflightField = &field{
-		title: named("inflight"), needs: view.FactProgress, rank: 7, rankInElection: 7, isOfLeader: true,
+		title: named("inflight"), needs: view.FactProgress, rank: 8, rankInElection: 7, isOfLeader: true,
 		applies: (*picture).teachesInflights,
 		measure: func(*picture) (int, int) { return shortChange, 0 },
 		format:  ofFollowers(progressOf(func(p view.Progress) uint64 { return uint64(p.Inflight) })),
