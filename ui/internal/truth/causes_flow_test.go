@@ -248,3 +248,34 @@ func flowChecks() checks {
 		}),
 	}.and(windowReasonChecks(), probeReasonChecks(), snapshotReasonChecks(), transferReasonChecks())
 }
+
+func whyProbeChecks() checks {
+	progress := func(s *statement) *view.Progress { return progressOf(s.leader(), s.id) }
+	return checks{
+		"%v probes it: the leader sends no further MsgApp until it gets an answer": general("Progress.IsPaused", func(s *statement) bool {
+			return progress(s).State == view.StateProbe && progress(s).Paused
+		}),
+		"%v probes it: the leader tries again after the next answer to a heartbeat": general("stepLeader: MsgHeartbeatResp", func(s *statement) bool {
+			lacksEntries := s.acknowledgedBy(s.calledIn(s.at, s.nodeID(0)), s.id) < s.node(0).Log.Last()
+			return progress(s).State == view.StateProbe && (lacksEntries || s.node(0).Raft != view.Raft35)
+		}),
+		"%v keeps it in the state probe, but waits for nothing: after a heartbeat, raft 3.5 sends a MsgApp only to a follower that lacks entries": general(
+			"stepLeader of 3.5: MsgHeartbeatResp", func(s *statement) bool {
+				hasAll := s.acknowledgedBy(s.calledIn(s.at, s.nodeID(0)), s.id) >= s.node(0).Log.Last()
+				return progress(s).State == view.StateProbe && hasAll && s.node(0).Raft == view.Raft35
+			}),
+		"%v needs snapshot number %d in a row: %v compacted entry %d while the last one was on its way; a larger catchup, " +
+			"or no compaction during a send, ends that": fact(func(s *statement) bool {
+			count, last := s.countOutdated(s.node(2), s.id, s.at)
+			return progress(s).PendingSnapshot > last && last+1 == s.number(3) && 1 < s.int(1) && s.int(1) <= count+1
+		}),
+	}
+}
+
+func whyPreVoteOfTransferChecks() checks {
+	return checks{
+		"PreVote is on, but a campaign for a transfer never begins with a pre-vote": general("raft.hup(campaignTransfer)", func(s *statement) bool {
+			return s.lab.Settings().PreVote && s.election().Message.Type == raftpb.MsgTimeoutNow
+		}),
+	}
+}

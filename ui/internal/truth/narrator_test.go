@@ -299,11 +299,7 @@ func narratorSnapshotChecks() checks {
 		"%v has taken a snapshot at index %d. Its log keeps %s up to there. A follower gets the snapshot only if it needs older ones.": general("raft.maybeSendAppend",
 			func(s *statement) bool { return took(s) && keepsUpTo(s.node(0), s.number(1), s.text(2)) }),
 		"%v has taken a snapshot at index %d. Its log keeps %s up to there, whatever catchup says: raft can read them until Advance.": general("raft.Storage",
-			func(s *statement) bool {
-				n := s.node(0)
-				isOfReady := slices.ContainsFunc(n.Ready.CommittedEntries, func(e raftpb.Entry) bool { return e.Index == n.Log.First() })
-				return took(s) && keepsUpTo(n, s.number(1), s.text(2)) && (isOfReady || n.Broken != 0 || n.Loop.Own)
-			}),
+			func(s *statement) bool { return took(s) && keepsEntriesOfReady(s) }),
 		"%v has compacted up to index %d, so it sends %v a new snapshot at index %d. raftexample would send the saved one at %d.": fact(func(s *statement) bool {
 			lead := s.node(0)
 			isSent := snapshotIsInFlight(s.v, lead.ID, s.nodeID(2), s.number(3))
@@ -322,6 +318,13 @@ func narratorSnapshotChecks() checks {
 		}),
 		"%v needs index %d, but the log of %v now begins at %d. So only a snapshot lets it catch up.": needsCompacted,
 	}
+}
+
+// keepsEntriesOfReady reports whether the kept entries begin with one that the node's Ready in progress has applied.
+func keepsEntriesOfReady(s *statement) bool {
+	n := s.node(0)
+	isOfReady := slices.ContainsFunc(n.Ready.CommittedEntries, func(e raftpb.Entry) bool { return e.Index == n.Log.First() })
+	return keepsUpTo(n, s.number(1), s.text(2)) && (isOfReady || n.Broken != 0 || n.Loop.Own)
 }
 
 func narratorCatchUpChecks() checks {

@@ -295,9 +295,6 @@ func whyElectionChecks() checks {
 		`the command "campaign %d" was the cause`: fact(func(s *statement) bool {
 			return strings.HasSuffix(s.lab.CommandText(int(s.election().Command)), fmt.Sprintf("campaign %d", s.nodeID(0)))
 		}),
-		"PreVote is on, but a campaign for a transfer never begins with a pre-vote": general("raft.hup(campaignTransfer)", func(s *statement) bool {
-			return s.lab.Settings().PreVote && s.election().Message.Type == raftpb.MsgTimeoutNow
-		}),
 		"leader %v was transferring its leadership": fact(func(s *statement) bool {
 			m := s.election().Message
 			return m.Type == raftpb.MsgTimeoutNow && m.From == s.nodeID(0) && leads(s.nodeAtElection(0)) && s.nodeAtElection(0).Transferee == m.To
@@ -328,7 +325,7 @@ func whyElectionChecks() checks {
 			output, _ := s.still().Do(fmt.Sprint("why election ", s.int(3)))
 			return ledSince(s) && strings.Contains(strings.Join(strings.Fields(fmt.Sprint(output)), " "), fmt.Sprintf("%v won in step %d ", s.nodeID(0), s.int(3)))
 		}),
-	}
+	}.and(whyPreVoteOfTransferChecks())
 }
 
 // startedLast checks the first sentence of "why election". Elections that ran beside the one that was won do not count.

@@ -145,23 +145,6 @@ func whyReplicationChecks() checks {
 			"Progress.IsPaused", func(s *statement) bool { return needsSnapshot(s, 1) }),
 		"%v chose a snapshot before it knew that %v has the entries up to index %d; until there is a report about the snapshot, " +
 			"the leader sends no entries": fact(choseSnapshotEarly),
-		"%v probes it: the leader sends no further MsgApp until it gets an answer": general("Progress.IsPaused", func(s *statement) bool {
-			return progress(s).State == view.StateProbe && progress(s).Paused
-		}),
-		"%v probes it: the leader tries again after the next answer to a heartbeat": general("stepLeader: MsgHeartbeatResp", func(s *statement) bool {
-			lacksEntries := s.acknowledgedBy(s.calledIn(s.at, s.nodeID(0)), s.id) < s.node(0).Log.Last()
-			return progress(s).State == view.StateProbe && (lacksEntries || s.node(0).Raft != view.Raft35)
-		}),
-		"%v keeps it in the state probe, but waits for nothing: after a heartbeat, raft 3.5 sends a MsgApp only to a follower that lacks entries": general(
-			"stepLeader of 3.5: MsgHeartbeatResp", func(s *statement) bool {
-				hasAll := s.acknowledgedBy(s.calledIn(s.at, s.nodeID(0)), s.id) >= s.node(0).Log.Last()
-				return progress(s).State == view.StateProbe && hasAll && s.node(0).Raft == view.Raft35
-			}),
-		"%v needs snapshot number %d in a row: %v compacted entry %d while the last one was on its way; a larger catchup, " +
-			"or no compaction during a send, ends that": fact(func(s *statement) bool {
-			count, last := s.countOutdated(s.node(2), s.id, s.at)
-			return progress(s).PendingSnapshot > last && last+1 == s.number(3) && 1 < s.int(1) && s.int(1) <= count+1
-		}),
 		"its window is full: %v has sent %d MsgApps, and waits for an answer before it sends more": general("Inflights.Full", func(s *statement) bool {
 			return s.int(1) == s.lab.Settings().Inflight && int(progress(s).Inflight) == s.int(1)
 		}),
@@ -183,7 +166,7 @@ func whyReplicationChecks() checks {
 		"%v rejected a MsgApp in %s: %s": began(1, func(s *statement, e *view.Event) bool {
 			return e.Kind == view.Delivered && e.Peer == s.id && e.Subject.(*view.Message).Reject
 		}),
-	}
+	}.and(whyProbeChecks())
 }
 
 // fillsBytes reports whether argument i is MaxInflightBytes, and the entries that a paused member has not acknowledged reach it.

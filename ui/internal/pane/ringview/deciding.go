@@ -26,7 +26,9 @@ var (
 	// windowField is inflightField outside a lesson.
 	windowField = &field{
 		title: inflightField.title, needs: view.FactProgress, rankInElection: 7, isOfLeader: true,
-		applies: decidesIf(func(_ *picture, _ *view.Node, pr view.Progress) bool { return pr.State == view.StateReplicate && pr.Paused }),
+		applies: decidesIf(func(_ *picture, _ *view.Node, pr view.Progress) bool {
+			return pr.State == view.StateReplicate && pr.Paused
+		}),
 		measure: inflightField.measure, format: inflightField.format,
 	}
 )
