@@ -8,7 +8,8 @@ import (
 	"raftviz/ui/paint"
 )
 
-// This file declares the fields that appear only while they decide what the leader does next.
+// This file declares the fields that appear only while they decide what the leader does next. Those of a progress come
+// and go with match, whose title names the leader.
 
 var (
 	firstField = &field{
@@ -18,14 +19,14 @@ var (
 		format:  countOf(func(n *view.Node) (uint64, bool) { return n.Log.First(), isKnown(view.FactLog, n) }),
 	}
 	activeField = &field{
-		title: named("RecentActive"), needs: view.FactProgress | view.FactTimers, rankInElection: 7, isOfLeader: true,
+		title: named("RecentActive"), needs: view.FactProgress | view.FactTimers, rank: matchField.rank, rankInElection: matchField.rankInElection, isOfLeader: true,
 		applies: decidesIf((*picture).isSilentBeforeCheck),
 		measure: func(*picture) (int, int) { return len("false"), 0 },
 		format:  ofFollowers((*picture).formatActive),
 	}
 	// windowField is inflightField outside a lesson.
 	windowField = &field{
-		title: inflightField.title, needs: view.FactProgress, rankInElection: 7, isOfLeader: true,
+		title: inflightField.title, needs: view.FactProgress, rank: matchField.rank, rankInElection: matchField.rankInElection, isOfLeader: true,
 		applies: decidesIf(func(_ *picture, _ *view.Node, pr view.Progress) bool {
 			return pr.State == view.StateReplicate && pr.Paused
 		}),
