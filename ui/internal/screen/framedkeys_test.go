@@ -158,7 +158,8 @@ func (u *keyUser) framedNode() view.NodeID {
 			u.seen.frames++
 		}
 	}
-	if !f.Playing && f.ReadyNode() != f.Selected {
+	showsRequest := u.M.chosen && !f.Pinned && f.ReadyNode() == u.M.asked
+	if !f.Playing && f.ReadyNode() != f.Selected && !showsRequest {
 		u.fail("%s is selected, but the Ready is that of %v", name, f.ReadyNode())
 	}
 	for _, h := range f.Keys {
@@ -214,6 +215,7 @@ func (u *keyUser) check(keys, line string, do func()) {
 	u.framedNode()
 	framed, before := u.targetOf(keys), u.M.engine.Last()
 	want := fmt.Sprintf(line, u.M.view().Word(framed))
+	played := u.M.playing()
 	do()
 	out := u.M.engine.Last()
 	if out == before || out.Line == before.Line && out.Made() == 0 {
@@ -238,7 +240,8 @@ func (u *keyUser) check(keys, line string, do func()) {
 			u.fail("%q has made a step of %v", want, id)
 		}
 	}
-	if u.M.selected != framed {
+	hasPaused := played && !u.M.playing() // a pause moves the frame to the node that has acted
+	if u.M.selected != framed && !hasPaused {
 		u.fail("%q has moved the frame to %v", want, u.M.selected)
 	}
 }
