@@ -93,6 +93,17 @@ func TestAStopShowsItsCauseAndTheReadyThatWaits(t *testing.T) {
 	s.caption("n3 steps down")
 }
 
+func TestAStopInAReadySaysWhyItHasItsMessages(t *testing.T) {
+	const reason = "had compacted the next entry for n1"
+	for stop, hasReason := range map[string]bool{"MsgSnap": true, "Snapshot": false} { // the second Ready is the follower's
+		s := openCase(t, "cluster seed=1 catchup=0;until leader != 0;settle;crash 1;put a 1;settle;snapshot 3;restart 1")
+		s.Press(":breakpoint "+stop, "enter", "b", "f")
+		if !s.M.status.Paused || strings.Contains(s.M.status.Note, reason) != hasReason {
+			t.Errorf("the stop at %s has the status %+v", stop, s.M.status)
+		}
+	}
+}
+
 func TestTheBoxShowsARequestUntilTheUserChoosesAgain(t *testing.T) {
 	for _, request := range []string{"p enter enter", "m l"} {
 		s := ledByN1(t, "")

@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
 )
@@ -88,6 +89,20 @@ func (t teller) withReasonsOfReady(news string) string {
 		reasons = append(reasons, t.causes().Reports(in.previousTake(take.Step))...)
 	}
 	return t.addFitting(news, reasons)
+}
+
+// ReasonOfStop says why the Ready in which a breakpoint has stopped has its messages. It returns nil for no reason.
+func (s Subject) ReasonOfStop() *say.Text {
+	isInReady := len(s.Ready) > 0 && s.Ready[len(s.Ready)-1].Step == s.in.At
+	if !isInReady || s.in.Lab == nil {
+		return nil
+	}
+	for _, r := range s.in.Lab.Causes(s.in.At).ReasonsOfReady(s.Ready[0].Step) {
+		if r.ExplainsMessage {
+			return r.Text
+		}
+	}
+	return nil
 }
 
 // onlyReplicates reports whether a Ready has nothing but a leader's usual messages. rd can be nil.
