@@ -151,7 +151,7 @@ func TestTheHelpBeginsWithTheSignsThatTheScreenHasNow(t *testing.T) {
 	s.Shows("the sixth Ready of n3")
 	s.Lacks("heavy frame")
 	s.Press("esc", "1", "?")
-	s.Shows("heavy frame")
+	s.Shows("heavy frame", "raft's list of what a node must write")
 	s.Lacks("a partition: its wall")
 	s.Press("esc")
 	s.Do("isolate 1")
@@ -167,6 +167,7 @@ func TestHelpExplainsTheSignsAndWordsOfTheScreen(t *testing.T) {
 		"publish": "CommittedEntries", "no campaign: snapshot pending": "not yet applied", "░": "only a snapshot", "━▸": "arrow keys",
 		"›": "typed command", "226+": "later steps", "57+": "later steps", `" more`: "whole caption", "no violation": "in what raftviz can see",
 		"✓ safe": "after every step", "missed=1": "need a snapshot", "Hb": "MsgHeartbeat", "被隔离": "from a quorum",
+		"in flight": "neither delivered nor lost", "kv": "key-value store", "not saved": "The unstable log", "match": "sends next.",
 	} {
 		s.Press(":help "+asked, "enter")
 		s.Shows(want)

@@ -50,10 +50,18 @@ func omitSigns(list, omitted []signs.Sign) []signs.Sign {
 func explainSigns(text string, search func(string, signs.Translate) []signs.Sign) []say.Sayer {
 	for _, in := range lang.Languages() {
 		if found := search(text, translateTo(in)); len(found) > 0 {
-			return say.Each(found, func(s signs.Sign) say.Sayer { return say.New("On the screen, %s means %s.", s.Form, s.Means) })
+			return say.Each(found, func(s signs.Sign) say.Sayer { return say.New("On the screen, %s means %s.", sayForms(s), s.Means) })
 		}
 	}
 	return nil
+}
+
+// sayForms returns the forms of a sign for a sentence. A dialog takes a line with two blanks for a table, and would not wrap it.
+func sayForms(s signs.Sign) any {
+	if forms := strings.Split(string(s.Form), "  "); len(forms) > 1 {
+		return strings.Join(forms, " / ")
+	}
+	return s.Form
 }
 
 // addSigns adds a row for each sign.

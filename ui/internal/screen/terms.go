@@ -33,6 +33,9 @@ func findTerm(name string) (title string, paragraphs []say.Sayer) {
 	if !ok && asSign == nil && raftexample.Find(name) == nil {
 		asSign = explainSigns(name, signs.FindIn) // it may be copied from the screen, as "probe paused" is
 	}
+	if id := raftexample.Find(name); !ok && id != nil && asSign != nil {
+		return name, append(asSign, say.New("%s %s", id.Name, id.Does))
+	}
 	if !ok {
 		return name, asSign
 	}
@@ -40,7 +43,7 @@ func findTerm(name string) (title string, paragraphs []say.Sayer) {
 	if w, ok := glossary.OfPaper(name); ok {
 		title, paragraphs = w.Name, []say.Sayer{say.New("%s is a name in the Raft paper. In etcd's raft: %s.", w.Name, w.InEtcd)}
 	}
-	return title, slices.Concat(paragraphs, []say.Sayer{t.InFull(), say.New("%s", t.Source)}, asSign)
+	return title, slices.Concat(asSign, paragraphs, []say.Sayer{t.InFull(), say.New("%s", t.Source)})
 }
 
 // termInScript returns the output of "help" for a term or a name, nil for none.

@@ -50,6 +50,10 @@ func TestSignsAreFoundInTheirPlace(t *testing.T) {
 		{"x=1 ──▶ WAL", "─▶  ◀─  ▲ ▼", "▶ send"},
 		{"commit 4→5", "6→5", "226+"},
 		{"━▸ logs", "━▸", "▸"},
+		{"╭╌╌╌┃ n1 ┃╌╌╌╮", "╌╌╌  ╎", "╭╌╮ ╎ ╍╏"},
+		{"╭╌╌╌ n4 ╌╌╌╮", "╭╌╮ ╎ ╍╏", "★"},
+		{"the first Ready", "Ready", "first"},
+		{"logs  1-5  first commit", "first", "Ready"},
 		{"beat 0 of 1", "beat", "timer"},
 		{"heartbeat timer", "timer", "beat"},
 	} {

@@ -9,6 +9,7 @@ var Table = []Sign{
 	{"▐2/5▌  ▐2▌", "[2/5]  [2]", `[▐▌]`, "an entry that the node knows to be committed"},
 	{"[2/6]  ▕2▏", "[2/6]  (2)", `\[\d+[/-]\d+|▕`, "an entry that the node does not know to be committed"},
 	{"2/7", "", `\d/\d`, "a position in the log: term 2, index 7"},
+	{"Ready", "", "", "raft's list of what a node must write, send and apply"},
 	{"█▉▊▋▍▎▏▁", "####||)_", `[█▉▊▋▍▎]|▏▁|▁▁`, "a node's timer; a follower campaigns when it is full"},
 	{"(✓)", "(+)", `\([✓✗]`, "an answer that is in flight"},
 	{"■ □", "# =", "", "confirmed, and not yet: answers for a quorum, or an fsync"},
@@ -33,7 +34,7 @@ var Table = []Sign{
 	{"░", ":", "", "a snapshot, or entries that only a snapshot still has"},
 	{"▐1-5▌", "[1-5]", `[▐\[]\d+-\d`, "the entries 1 to 5, folded"},
 	{"▁▂▃▄▅▆▇", "__--==#", `[▁▂▃▄▅▆▇]{2}|[▂▃▄▅▆▇]`, "the election timer in each tick: the node campaigns at the top"},
-	{"╭╌╮ ╎ ╍╏", "+-+ : =:", `[╍╏]|╭╌|╌╮`, "a node that does not vote: a learner, or no member"},
+	{"╭╌╮ ╎ ╍╏", "+-+ : =:", `[╍╏]|[╭╰]╌* \w|╎ *○`, "a node that does not vote: a learner, or no member"},
 	{"╌╌╌  ╎", "---  :", `[╌╎]`, "a link without a message"},
 
 	// Roles and states of a node.
@@ -70,7 +71,7 @@ var Table = []Sign{
 	{"↑ ↓", "^ v", "", "there is more above or below; also the arrow keys"},
 	{"▸", ">", `(?m)(^|[^━])▸`, "the selected row"},
 	{"━▸", "=>", `━▸`, "the pane in which the arrow keys select"},
-	{"›", ">", "", "a request follows: a typed command, a call or an item of a menu"},
+	{"›", ">", "", "what follows is a typed command, a call, or an item of a menu or a path"},
 	{"▏", ")", `(?m)(^| )▏`, "an explanation, such as the caption of the shown step"},
 	{"\" more", "", `" (more|更多)`, "the key \" shows the whole caption"},
 	{"▮▮", "||", "", "paused: the steps do not play, or the leader sends no entries to this member"},
@@ -81,6 +82,12 @@ var Table = []Sign{
 	{"╔╦╗╠╬╣╚╩╝", "+++++++++", "", "the corners of a wall, or of a dialog"},
 
 	// Short words.
+	{"in flight", "", "", "sent, and neither delivered nor lost yet"},
+	{"arrived", "", "", "the receiver has given this message to its raft"},
+	{"lost", "", "", "a message that will never arrive, or data that a crash or a new leader has removed"},
+	{"waits", "", "", "a Ready that its node has not taken yet, or a client's request without an answer"},
+	{"kv", "", "", "the node's key-value store, with the puts that it has applied"},
+	{"simpler  numbers", "", `# (simpler|numbers)`, "the key # hides or shows the numbers of the ring"},
 	{"timer", "", "", "the ticks without a leader, and the timeout at which the node campaigns; raft draws a new one for each term and role, as in 14→0 of 15→17"},
 	{"beat", "", "", "the leader's heartbeat timer: it sends heartbeats when the count reaches its limit"},
 	{"check  chk", "", `\b(check|chk)\b`, "the leader's timer of CheckQuorum: at its end, a leader without answers from a quorum steps down"},
@@ -89,7 +96,7 @@ var Table = []Sign{
 	{"I lead", "", "", "a heartbeat, without numbers"},
 	{"final", "", "", "committed, without numbers: the entry can never change"},
 	{"match  next", "", `\bmatch\b`, "the last entry that a member has acknowledged to the leader, and the one that the leader sends next"},
-	{"first", "", "", "the first index of a log; a follower that needs an earlier entry gets a snapshot"},
+	{"first", "", `(?m)first( {2}|$| +(vote|commit|applied))`, "the first index of a log; a follower that needs an earlier entry gets a snapshot"},
 	{"inflight", "", "", "the MsgApps to a member that have no answer yet; the window is full at MaxInflightMsgs"},
 	{"RecentActive", "", "", "whether a member has answered since the leader's last quorum check"},
 	{"probe", "", "", "the leader does not know yet which of its entries the member has, and sends one message to learn it"},

@@ -22,6 +22,7 @@ var learnersWords = map[string]string{
 	"Commit":              "committed, uncommitted, commitment, committed index",
 	"Applied":             "apply, applied index",
 	"entry":               "log entry",
+	"unstable":            "not saved",
 	"Index":               "log index",
 	"Compacted":           "compaction, log compaction",
 	"ElectionTimeout":     "election timer, timer, randomized timeout",
