@@ -247,7 +247,7 @@ test("taps, swipes, buttons, pasting, the size and the theme reach the program",
   await shows(page, /step 0 of 1/);
   await press(page, "alt");
   await page.keyboard.press("2");
-  await shows(page, /┏ n2 /);
+  await shows(page, /┏━+ n2 ━+┓/);
   await page.evaluate(() => navigator.clipboard.writeText("tick all"));
   await page.keyboard.press("Control+v");
   await shows(page, /: ?tick all/);
