@@ -87,7 +87,11 @@ func init() {
 	lang.Untranslated = func(text string) {
 		untranslated.Lock()
 		defer untranslated.Unlock()
-		untranslated.words = append(untranslated.words, word.FindAllString(text, -1)...)
+		for _, w := range word.FindAllString(text, -1) {
+			if !slices.Contains(untranslated.words, w) { // a list that keeps growing would disturb the tests that count allocations
+				untranslated.words = append(untranslated.words, w)
+			}
+		}
 	}
 }
 
