@@ -14,7 +14,7 @@ import (
 type Download struct {
 	// Source is the module that has raftexample, with its version.
 	Source string
-	// Begun counts the modules that Go has begun to download. It needs Modules of them, but can have some already.
+	// Begun counts the downloads that Go has started. Modules counts all needed modules, also those in its cache.
 	Begun, Modules int
 	// HasEnded is set in the last call, also after a failure.
 	HasEnded bool

@@ -85,7 +85,8 @@ func openCaption(m *Model) {
 // replaceStaleCaption names the selected node instead of a caption whose node the frame has left.
 func (m *Model) replaceStaleCaption() {
 	isShown := m.status.Explains && m.status.Note == m.told.text
-	if isShown && m.told.node != m.selected && !m.playing() && !m.Busy() && m.told.node != m.situation().Node() {
+	isAtRest := !m.playing() && !m.Busy()
+	if isShown && isAtRest && m.told.node != m.selected && m.told.node != m.situation().Node() {
 		m.announceNode()
 	}
 }

@@ -178,7 +178,8 @@ func (v *readyView) shortenTitle(title []paint.Piece) []paint.Piece {
 // shortenProgress returns the right end of the title at the two levels, on a screen without the row of the stages. A Ready
 // that a crash has cut short has all its stages there. Beside a cause with values, only the next stage has room.
 func (v *readyView) shortenProgress(usual []paint.Piece, width int) []paint.Piece {
-	if v.Level == ringlayout.NoRing || v.ShowsStages || v.rd == nil || v.rd.Foreign || v.inLanes() {
+	hasOwnLoop := v.rd != nil && !v.rd.Foreign && !v.inLanes()
+	if v.Level == ringlayout.NoRing || v.ShowsStages || !hasOwnLoop {
 		return usual
 	}
 	if v.stoppedAt() != view.NoStage {

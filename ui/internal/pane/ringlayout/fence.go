@@ -6,7 +6,7 @@ import (
 	"raftviz/ui/grid"
 )
 
-// This file finds the wall between the corners of a shape.
+// This file finds the wall of a partition, for up to five nodes in a triangle, a square or a pentagon.
 
 // fenceGaps are the columns and rows between a box and its wall, the best first.
 var fenceGaps = [...]spot{{3, 1}, {1, 1}, {3, 0}, {1, 0}, {0, 0}}

@@ -9,7 +9,7 @@ import (
 // A cell has so many braille dots. They are as far apart in a row as in a column.
 const dotsPerColumn, dotsPerRow = 2, 4
 
-// Cell is a cell of a line, with its sign. That of a ray is a braille pattern.
+// Cell is a position on a line, and the character that is drawn there. Straight rays use braille characters.
 type Cell struct {
 	X, Y int
 	Sign rune

@@ -23,7 +23,8 @@ func (p *picture) drawWords(lanes []lane) {
 	for i := range lanes {
 		l := &lanes[i]
 		isImportant := len(worded) < fewWords || l.rank == chosen
-		isWanted := !p.plan.HasRays() || (isImportant || !p.isCrowded) && !p.isRepetition(l, worded) || p.isSelected(l.trip)
+		hasRoom := isImportant || !p.isCrowded
+		isWanted := !p.plan.HasRays() || hasRoom && !p.isRepetition(l, worded) || p.isSelected(l.trip)
 		switch {
 		case p.sharesLine(l):
 		case isWanted && p.drawWord(l, isImportant):
@@ -61,7 +62,9 @@ func (p *picture) drawWord(l *lane, isImportant bool) bool {
 	style, forms := p.formatWord(l)
 	hasOneLine := p.isCrowded || !p.plan.HasRays() && len(p.nodes) > maxMeshNodes
 	isOwn := func(o occupant) bool {
-		return o == l.occupant() || hasOneLine && o == l.back().occupant() || o == fault && p.isCut(l.way)
+		isSharedLine := hasOneLine && o == l.back().occupant()
+		isOwnCut := o == fault && p.isCut(l.way)
+		return o == l.occupant() || isSharedLine || isOwnCut
 	}
 	isClear := func(r grid.Rect) bool { return p.isFree(r, isOwn) && !p.touchesThirdNode(l, r) && !l.hidesBend(r) }
 	coversOwn := func(r grid.Rect) bool { return p.isFree(r, func(o occupant) bool { return isOwn(o) || isIdle(o) }) }

@@ -19,7 +19,8 @@ type unsavedEntries struct {
 
 // findUnsaved returns the entries that a crash of a node would lose. ok is false if it has none, or if that is unknown.
 func (r *ruler) findUnsaved(n *view.Node) (s view.Span, ok bool) {
-	if r.isToldByText() || !n.Up || n.Disk == nil || n.IsRecorded() || !r.View().KnowsSaved(n) {
+	knowsDisk := n.Up && n.Disk != nil && !n.IsRecorded() && r.View().KnowsSaved(n)
+	if r.isToldByText() || !knowsDisk {
 		return s, false
 	}
 	s = view.Span{First: max(n.Saved()+1, n.Log.First()), Last: n.Log.Last()}

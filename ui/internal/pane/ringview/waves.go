@@ -64,7 +64,8 @@ func (t *trip) ticksLeft(tick int) int {
 
 // isUrgent reports whether a message gets a row before the notes get theirs.
 func (t *trip) isUrgent() bool {
-	return t.isFlying() || t.isCause || t.rank == chosen || t.isRare && t.rank != earlier
+	isRareNews := t.isRare && t.rank != earlier
+	return t.isFlying() || t.isCause || t.rank == chosen || isRareNews
 }
 
 // findWaves returns at most count waves, the most important first. The selected message has its own.
