@@ -129,6 +129,9 @@ func (st *Stored) verdict(v *view.View) *say.Text {
 	if st.missing != nil {
 		return cmp.Or(st.differs, st.edited, st.missing)
 	}
+	if st.lacksProgram(v) && !st.end.matches(v) {
+		return say.New("the saved nodes were a program, and these are raftviz's own; the file's first line has the raftviz debug --run that replays it")
+	}
 	text := st.end.compare(st.commands, v)
 	if st.differs != nil && !st.end.matches(v) {
 		return st.differs

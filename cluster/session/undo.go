@@ -83,12 +83,14 @@ func tookBack(v *view.View, commands []doneCommand, before int, now *say.Text) s
 	all := commands[len(commands)-1].end - 1 - before
 	played := all - (first.end - 1 - before)
 	request := slices.IndexFunc(commands, func(d doneCommand) bool { return !d.command.Whole().Spec.OnlyRunsSchedule() })
+	isSettledRun, _ := first.command.Whole().Args["settled"].(bool) // "continue" and "goto tick" run it, so the user has not typed it
+	hasNoName := first.command.Spec.Does(command.RunsSteps) || isSettledRun
 	switch {
 	case request > 0: // the cluster has run first, so that it could accept the request
 		return say.Line(`took back "%s" and what ran for it, %d steps in all; %s`, commands[request].withNames(v), all, now)
-	case first.command.Spec.Does(command.RunsSteps) && all == 1:
+	case hasNoName && all == 1:
 		return say.Line("took back 1 step; %s", now)
-	case first.command.Spec.Does(command.RunsSteps):
+	case hasNoName:
 		return say.Line("took back %d steps; %s", all, now)
 	case played == 0:
 		return say.Line(`took back "%s"; %s`, first.withNames(v), now)

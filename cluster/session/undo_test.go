@@ -16,6 +16,16 @@ func shows(t *testing.T, s *Session, branch string, at, newest int) {
 	}
 }
 
+func TestUndoCountsTheStepsOfContinue(t *testing.T) {
+	s := newSession(t, "cluster", "breakpoint election")
+	if _, err := s.Do("continue"); err == nil {
+		t.Fatal("the breakpoint has not stopped the run")
+	}
+	if out, want := mustDo(t, s, "undo"), "took back 78 steps;"; !strings.HasPrefix(out, want) {
+		t.Errorf("undo says %q, want %q", out, want)
+	}
+}
+
 func TestUndoTakesBackTheLastCommandAndRedoRunsItAgain(t *testing.T) {
 	s := newSession(t, "cluster", "until leader != 0", "settle")
 	settled := s.At()

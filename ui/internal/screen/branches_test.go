@@ -53,7 +53,7 @@ func TestAFileIsLoadedAsABranch(t *testing.T) {
 			s.M.at, s.M.trace.newest(), n.ID, n.Up)
 	}
 	s.Do("diff main won")
-	s.Shows("ticks without a leader")
+	s.Shows("ticks without a working leader")
 	s.Press(slices.Repeat([]string{"down"}, 8)...)
 	s.Shows("n1: commit 4 | 5", "esc close")
 }

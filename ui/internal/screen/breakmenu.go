@@ -22,6 +22,12 @@ import (
 // refusedAppend is the stop at a follower that refuses entries.
 const refusedAppend = "refused MsgApp"
 
+// These lines run to the next breakpoint, and to the previous one.
+const (
+	runForward = "continue"
+	runBack    = "rewind"
+)
+
 // openBreakpoints opens the menu. Its offers stay the same while a cluster runs behind it.
 func openBreakpoints(m *Model) {
 	offers := offerStops(m)
@@ -50,8 +56,8 @@ func setBreakpointItems(m *Model) (items []Item) {
 
 func runToStopItems(m *Model) []Item {
 	return []Item{
-		{Key: "f", Does: m.T("go forward to the next breakpoint"), Line: "continue"},
-		{Key: "r", Does: m.T("go back to the previous breakpoint"), Line: "rewind"},
+		{Key: "f", Does: m.T("go forward to the next breakpoint"), Line: runForward},
+		{Key: "r", Does: m.T("go back to the previous breakpoint"), Line: runBack},
 	}
 }
 
@@ -153,7 +159,7 @@ func generalStopItems(m *Model) []Item {
 		{Key: "a", Does: m.T("pause when a client is answered"), Line: "breakpoint " + command.Acknowledgement},
 		{Key: "n", Does: m.T("pause when a node refuses a MsgApp"), Line: "breakpoint " + refusedAppend},
 		{Key: "m", Does: m.T("pause at a message, field or stage") + " …", Act: openNamedStops},
-		{Key: "o", Does: m.T("pause when a condition holds"), Line: "breakpoint ", Complete: true},
+		{Key: "o", Does: m.T("type a condition, as leader != 0"), Line: "breakpoint ", Complete: true},
 		{Key: "w", Does: m.T("pause when a value changes"), Line: "watch ", Complete: true, Act: openWatches},
 	}
 	if len(m.state.Breakpoints) == 0 {
@@ -176,8 +182,12 @@ func openNamedStops(m *Model) {
 	m.OpenMenu(Menu{Title: m.T("pause at a message, field or stage"), Items: func(*Model) []Item { return items }})
 }
 
-// wayToBreakpoint names the keys that run to the breakpoint that a command has set, "" if it has set none.
+// wayToBreakpoint names the keys that run to the breakpoint that a command has set, or that set the one that it has lacked.
+// It returns "" after other commands.
 func (m *Model) wayToBreakpoint(out Outcome) string {
+	if runsToStop := out.Line == runForward || out.Line == runBack; runsToStop && len(m.state.Breakpoints) == 0 && !m.playing() {
+		return m.F("%s e pauses at the next election", m.KeyOf(keyaction.Breakpoint))
+	}
 	if !out.addedBreakpoint || out.addedBranch || m.playing() || m.appearance.touch {
 		return ""
 	}

@@ -104,6 +104,22 @@ func TestAStopInAReadySaysWhyItHasItsMessages(t *testing.T) {
 	}
 }
 
+func TestAStopAtANewRoleSaysWhy(t *testing.T) {
+	s := openCase(t, "cluster seed=1 checkquorum=true;until leader != 0;settle;isolate 3")
+	s.Press(":breakpoint SoftState on 3", "enter", "b", "f")
+	s.Shows("n3 steps down", "(CheckQuorum)")
+}
+
+func TestRunningToNoBreakpointOffersOne(t *testing.T) {
+	for _, key := range []string{"f", "r"} {
+		s := openCase(t, "cluster seed=1")
+		s.Press("b", key)
+		s.Shows("no breakpoint is set", "pauses at the next election")
+		s.Press("b", "e", "b", "f")
+		s.Lacks("the next election")
+	}
+}
+
 func TestTheBoxShowsARequestUntilTheUserChoosesAgain(t *testing.T) {
 	for _, request := range []string{"p enter enter", "m l"} {
 		s := ledByN1(t, "")

@@ -11,7 +11,7 @@ func TestTheMenuRunsTheCommandsWithOtherSettings(t *testing.T) {
 	s.Press("C", "right", "down", "left", "left")
 	s.Shows("← 4 →", "← 2 →", "200 ms in etcd", "out of range")
 	s.Press("enter")
-	s.Shows("rerun nodes=4 election=2", "ticks without a leader", "★ leads", "★★★")
+	s.Shows("rerun nodes=4 election=2", "ticks without a working leader", "★ leads", "★★★")
 	if v := s.M.view(); len(v.Nodes) != 4 || v.Tick != 12 || len(s.M.state.Branches) != 2 {
 		t.Errorf("%d nodes in tick %d, with the branches %v", len(v.Nodes), v.Tick, s.M.state.Branches)
 	}

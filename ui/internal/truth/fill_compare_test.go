@@ -98,7 +98,7 @@ func comparedProgramChecks() checks {
 	}
 	return checks{
 		"there was no put, get or read up to this step": fact(func(s *statement) bool { return len(s.requestsUpTo(s.at)) == 0 }),
-		"raftviz cannot see the store of your program. :compare asks each node for the keys that were used.": fact(func(s *statement) bool {
+		"raftviz cannot see the store of this program. :compare asks each node for the keys that were used.": fact(func(s *statement) bool {
 			e, _ := lastComparison(s)
 			return e == nil
 		}),

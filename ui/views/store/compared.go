@@ -48,7 +48,7 @@ func drawCompared(f *frame.Frame, c grid.Canvas) {
 // whyNoAnswers returns the text of the empty pane. compared is nil before the first comparison.
 func whyNoAnswers(f *frame.Frame, compared *view.Comparison) string {
 	if compared == nil {
-		return f.T("raftviz cannot see the store of your program. :compare asks each node for the keys that were used.")
+		return f.T("raftviz cannot see the store of this program. :compare asks each node for the keys that were used.")
 	}
 	return f.F("The comparison in step %d had no key or no node to ask. :compare asks again.", compared.Step)
 }

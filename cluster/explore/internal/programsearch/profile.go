@@ -111,7 +111,7 @@ func (p *profile) saySnapshots() *say.Text {
 	case p.fill == 0:
 		return say.New("snapshots: it takes none within %d empty entries; if a flag lowers its threshold, give that after --", slices.Max(thresholds))
 	case threshold > quickThreshold:
-		return say.New("snapshots: it takes one after at most %d entries; a flag after -- that lowers this to 100 makes the search faster", threshold)
+		return say.New("snapshots: it takes one after at most %d entries; if it has a flag that lowers this to 100, give that after -- for a faster search", threshold)
 	default:
 		return say.New("snapshots: it takes one after at most %d entries", threshold)
 	}

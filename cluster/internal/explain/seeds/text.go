@@ -48,7 +48,7 @@ func (r Report) addCaveats(l *say.Lines) {
 		l.Linef("≥ means at least: the outage has not ended in %d of the runs; run longer", len(open))
 	}
 	if never := r.filter(func(run Run) bool { return run.counts() && !run.hadLeader() }); never != nil {
-		l.Linef("%d of the runs never had a leader; only the ticks without a leader show that", len(never))
+		l.Linef("%d of the runs never had a leader; only the ticks without a working leader show that", len(never))
 	}
 }
 

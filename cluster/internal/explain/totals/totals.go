@@ -34,7 +34,7 @@ var names = [...]string{
 }
 
 var titles = [Count]say.Word{
-	"ticks of the run", "elections", "split votes", "ticks without a leader", "… after the first leader",
+	"ticks of the run", "elections", "split votes", "ticks without a working leader", "… after the first leader",
 	"median wait of a put", "longest wait of a put", "puts without an answer", "ticks blocked by a disk",
 }
 

@@ -10,6 +10,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/story"
 )
 
 // This file adds to a caption why the leader sends what it sends.
@@ -91,7 +92,8 @@ func (t teller) withReasonsOfReady(news string) string {
 	return t.addFitting(news, reasons)
 }
 
-// ReasonOfStop says why the Ready in which a breakpoint has stopped has its messages. It returns nil for no reason.
+// ReasonOfStop says why the Ready in which a breakpoint has stopped has its messages, or else its new role. It returns nil for
+// no reason.
 func (s Subject) ReasonOfStop() *say.Text {
 	isInReady := len(s.Ready) > 0 && s.Ready[len(s.Ready)-1].Step == s.in.At
 	if !isInReady || s.in.Lab == nil {
@@ -101,6 +103,9 @@ func (s Subject) ReasonOfStop() *say.Text {
 		if r.ExplainsMessage {
 			return r.Text
 		}
+	}
+	if rd := s.in.Kept.Step(s.in.At).NewReady(); rd != nil && rd.Soft != nil {
+		return story.ReadyAt(s.in.Kept.Step, s.in.Oldest, s.in.At)
 	}
 	return nil
 }
