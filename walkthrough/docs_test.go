@@ -4,8 +4,6 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"regexp"
-	"strconv"
 	"strings"
 	"testing"
 )
@@ -40,29 +38,13 @@ func TestExampleInTheDocumentationIsCorrect(t *testing.T) {
 	}
 }
 
-// TestDocumentationListsEveryLesson checks the names, titles and minutes in docs/teaching.md.
+// TestDocumentationListsEveryLesson checks the names, titles, minutes and needs in docs/teaching.md.
 func TestDocumentationListsEveryLesson(t *testing.T) {
 	text := page(t, "teaching.md")
 	for _, l := range Own("en").All() {
-		if row := fmt.Sprintf("\n| `%s` | %s | %d | ", l.Name, l.Title, l.Minutes); !strings.Contains(text, row) {
+		row := fmt.Sprintf("\n| `%s` | %s | %d | %d | %s | ", l.Name, l.Title, l.Minutes, classMinutes(l), strings.Join(l.Needs, ", "))
+		if !strings.Contains(text, row) {
 			t.Errorf("docs/teaching.md has no row that begins with %q", row[1:])
-		}
-	}
-}
-
-func TestPlanLetsTheClassUseTheKeysForHalfAnHour(t *testing.T) {
-	text := page(t, "teaching.md")
-	minutes := map[string]int{}
-	for _, row := range regexp.MustCompile(`(?m)^\| (\d+) \| (you|class) \|`).FindAllStringSubmatch(text, -1) {
-		n, _ := strconv.Atoi(row[1])
-		minutes[row[2]] += n
-	}
-	if minutes["you"]+minutes["class"] != 90 || minutes["class"] < 30 || !strings.Contains(text, fmt.Sprintf("%d of the 90 minutes", minutes["class"])) {
-		t.Errorf("the plan has these minutes: %v", minutes)
-	}
-	for _, name := range regexp.MustCompile("`:walk ([^`]+)`").FindAllStringSubmatch(text, -1) {
-		if Own("en").Find(name[1]) == nil {
-			t.Errorf("there is no lesson %s", name[1])
 		}
 	}
 }

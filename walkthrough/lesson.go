@@ -19,7 +19,7 @@ type Lesson struct {
 	Language string
 	// Minutes is the approximate time that a reader needs.
 	Minutes int
-	// Needs has the names of the lessons that the reader should know. The program does not use it.
+	// Needs has the names of the lessons that the reader should know.
 	Needs []string
 	// Cluster is the command that starts the cluster.
 	Cluster script.Line

@@ -123,11 +123,14 @@ func listLessons(in lang.Language) error {
 	return err
 }
 
-// printLesson prints the row of a lesson, and below it the progress and the tasks. It leaves out the lesson's number, which
-// is not its place in the course.
+// printLesson prints the row of a lesson, and below it its needs, the progress and the tasks. It leaves out the lesson's
+// number, which is not its place in the course.
 func printLesson(in lang.Language, l *walkthrough.Lesson, progress *walkthrough.Progress) {
 	head := fmt.Sprintf("  %-20s %s  ", l.Name, in.F("%2d min", l.Minutes))
 	fmt.Println(head + l.Title)
+	if len(l.Needs) > 0 {
+		fmt.Println(strings.Repeat(" ", ansi.StringWidth(head)) + in.F("needs %s", strings.Join(l.Needs, ", ")))
+	}
 	if text := ui.ProgressText(l, progress); text != "" {
 		fmt.Println(strings.Repeat(" ", ansi.StringWidth(head)) + text)
 	}

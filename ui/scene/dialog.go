@@ -44,7 +44,7 @@ func (d dialogBox) draw(screen grid.Canvas) {
 		if len(d.Fields) > 0 || d.Warns {
 			style = paint.Warn
 		}
-		if lines := grid.Wrap(d.Note, body.W()); len(lines) == 2 && style == paint.Warn { // the row above the note is blank
+		if lines := grid.Wrap(d.Note, body.W()); len(lines) == 2 { // the row above the note is blank
 			body.Text(0, body.H()-2, style, lines[0])
 			body.Text(0, body.H()-1, style, lines[1])
 		} else {
@@ -80,6 +80,9 @@ func (d dialogBox) size(columns int) (w, h int) {
 		w = max(w, max(itemWidth, 7+grid.Width(it.Does))+max(grid.Width(it.Line), grid.Width(it.Disabled)))
 		if it.Line == "" {
 			w = max(w, 5+grid.Width(it.Does))
+		}
+		if it.Name != "" {
+			w = max(w, min(namedMenuWidth, columns))
 		}
 	}
 	if len(d.Fields) > 0 {
@@ -175,6 +178,9 @@ func (d dialogBox) markMatches(row grid.Canvas, line int, p frame.Part) {
 	}
 }
 
+// namedMenuWidth is the least width of a menu whose items have names. A screen of 80 columns has room for it.
+const namedMenuWidth = 72
+
 // itemWidth is the column in which the commands of menu items begin.
 const itemWidth = 40
 
@@ -210,7 +216,9 @@ func (d dialogBox) menu(c grid.Canvas, y int) int {
 			row.Within(4, 1, row.W()-4, style, line)
 		case line == "":
 			row.Text(2, 0, paint.Key, it.Key)
-			row.Within(5, 0, row.W()-5, does, it.Does)
+			if free := row.Within(5, 0, row.W()-5, does, it.Does) + 2; free+grid.Width(it.Name) <= row.W() {
+				row.Right(row.W(), 0, paint.Dim, it.Name)
+			}
 		default:
 			row.Text(2, 0, paint.Key, it.Key)
 			free := row.Within(5, 0, row.W()-5, does, it.Does) + 2

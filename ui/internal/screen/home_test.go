@@ -452,7 +452,7 @@ func TestStepByHandStartsANewCluster(t *testing.T) {
 func TestAMenuThatDoesNotFitSaysSo(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Press("down", "enter")
-	p.Shows("16 more ↓")
+	p.Shows("17 more ↓")
 }
 
 func TestTitlesOfALessonAreWhole(t *testing.T) {

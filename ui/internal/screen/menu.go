@@ -32,6 +32,8 @@ type Menu struct {
 // Item is a row of a menu.
 type Item struct {
 	Key, Does string
+	// Name is what commands and texts call the item, "" for none.
+	Name string
 	// Number selects the item when the user types it, "" for none.
 	Number string
 	// Line is the command. If complete is set, it is only the beginning, and the prompt opens.
@@ -259,7 +261,8 @@ func (me *Menu) show(m *Model, f *frame.Frame) {
 		}
 		forbidden := Unless(m.mode.WhyForbidden(m, it.Line) == "", m.T("the task does not allow it"))
 		d.Menu = append(d.Menu, frame.MenuItem{
-			Key: it.Key, Does: it.Does, Line: line, Disabled: cmp.Or(it.disabled, forbidden), About: it.About, IsHeading: it.IsHeading,
+			Key: it.Key, Does: it.Does, Name: it.Name, Line: line, Disabled: cmp.Or(it.disabled, forbidden),
+			About: it.About, IsHeading: it.IsHeading,
 		})
 	}
 	if f.Touch { // a tap chooses an item at once, so each one has its own description

@@ -65,7 +65,8 @@ func inOrderOfStudy(c *walkthrough.Course) (all []*walkthrough.Lesson) {
 }
 
 // currentLesson returns the lesson of the program's own course with which the reader goes on, and whether they have begun the
-// course. That is a lesson which they have begun, or else the first unfinished one after the last finished one.
+// course. That is a lesson which they have begun, or else the first unfinished one after the last finished one. If that
+// one needs lessons that the reader has left out, it is the first of these.
 func currentLesson(c *walkthrough.Course, p *walkthrough.Progress) (l *walkthrough.Lesson, begun bool) {
 	all, afterFinished := inOrderOfStudy(c), 0
 	for i, l := range all {
@@ -73,12 +74,23 @@ func currentLesson(c *walkthrough.Course, p *walkthrough.Progress) (l *walkthrou
 			afterFinished = i + 1
 		}
 	}
-	return p.Current(&walkthrough.Course{Lessons: slices.Concat(all[afterFinished:], all[:afterFinished])})
+	l, begun = p.Current(&walkthrough.Course{Lessons: slices.Concat(all[afterFinished:], all[:afterFinished])})
+	isNew := readingText(l, p.Of(l)) == ""
+	if missing := lessonstate.FindMissing(c, l, p); isNew && len(missing) > 0 {
+		return missing[0], begun
+	}
+	return l, begun
 }
 
 // OpenList lists the lessons in their groups. It selects the teacher's first unfinished lesson, or else the one with which the
 // reader goes on in the course.
 func (b library) OpenList(m *screen.Model) {
+	current, _ := currentLesson(courseOf(m))
+	b.openListAt(m, current)
+}
+
+// openListAt selects a lesson of the course, unless the teacher has one that is unfinished.
+func (b library) openListAt(m *screen.Model, current *walkthrough.Lesson) {
 	course, progress := courseOf(m)
 	var items []screen.Item
 	at, present := 0, map[int]screen.Action{}
@@ -90,14 +102,13 @@ func (b library) OpenList(m *screen.Model) {
 		items = append(items, lessonItem(m, number, w))
 	}
 	if b.homework.Lessons == nil {
-		items = tasksItem(m, course, progress)
+		items = append([]screen.Item{b.practiceItem(m, progress)}, tasksItem(m, course, progress)...)
 	} else { // the tasks of the course would look like homework
 		items = []screen.Item{{Does: m.T("From your teacher"), IsHeading: true}}
 	}
 	for _, l := range b.homework.Lessons {
 		add("", b.homeworkWalk(m, l, progress), !progress.Of(l).Finished)
 	}
-	current, _ := currentLesson(course, progress)
 	for _, group := range walkthrough.Groups {
 		items = append(items, screen.Item{Does: m.Say(group.Title), IsHeading: true})
 		for _, l := range say.Each(group.Names, course.Find) {
@@ -105,6 +116,16 @@ func (b library) OpenList(m *screen.Model) {
 		}
 	}
 	m.OpenLessonList(screen.Menu{Title: m.T("the course"), Items: func(*screen.Model) []screen.Item { return items }, At: at}, present)
+}
+
+// practiceItem returns the row that leads to the practice lessons, because a low screen has no room for their group.
+func (b library) practiceItem(m *screen.Model, p *walkthrough.Progress) screen.Item {
+	practice := walkthrough.Groups[len(walkthrough.Groups)-1]
+	_, next, _ := walkthrough.FindOwn(m.Code(), "practice", p) // the course always has one
+	return screen.Item{
+		Key: "r", Does: "  " + m.Say(practice.Title) + " …", About: strings.Join(practice.Names, ", "),
+		Act: func(m *screen.Model) { b.openListAt(m, next) },
+	}
 }
 
 // lessonItem returns the row of a lesson. Its number selects it, but is not shown, because it is not its place in the course.
@@ -116,8 +137,11 @@ func lessonItem(m *screen.Model, number string, w Walk) screen.Item {
 	if text := ProgressText(w.Lesson, w.Progress); text != "" {
 		about += " · " + text
 	}
+	if len(w.Lesson.Needs) > 0 {
+		about += " · " + m.F("needs %s", strings.Join(w.Lesson.Needs, ", "))
+	}
 	return screen.Item{
-		Does: sign + " " + w.Lesson.Title, Number: number, About: about,
+		Does: sign + " " + w.Lesson.Title, Name: w.Lesson.Name, Number: number, About: about,
 		Act: func(m *screen.Model) { openFrom(m, w) },
 	}
 }

@@ -1,6 +1,7 @@
 package lessons
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -8,6 +9,7 @@ import (
 
 	"raftviz/cluster/labtest"
 	"raftviz/ui/glossary"
+	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/player"
 	"raftviz/ui/internal/screen/screentest"
 	"raftviz/walkthrough"
@@ -28,12 +30,43 @@ func TestOnlyANewReaderBeginsWithTheIntroduction(t *testing.T) {
 
 func TestAReaderGoesOnAfterTheLastFinishedLesson(t *testing.T) {
 	c := walkthrough.Own("en")
-	for finished, want := range map[string]string{"replication": "minority", "save-before-send": "crash", "async": "practice-elections", "practice-restarts": "five-minutes"} {
+	for finished, want := range map[string]string{"replication": "minority", "save-before-send": "crash", "async": "rules", "practice-restarts": "five-minutes"} {
 		p, _ := walkthrough.OpenProgress("")
 		p.Set(c.Find(finished), walkthrough.Reached{Finished: true})
 		if l, _ := currentLesson(c, p); l.Name != want {
 			t.Errorf("after %s, the lesson is %s, want %s", finished, l.Name, want)
 		}
+	}
+}
+
+func openList(t *testing.T, width int) *screentest.Driver[*screen.Model] {
+	t.Setenv("XDG_STATE_HOME", t.TempDir())
+	return screentest.Open(t, width, 24, screen.Options{Course: true, Lessons: Course()}.Probe)
+}
+
+func TestTheListShowsTheNameAndTheNeedsOfEachLesson(t *testing.T) {
+	s := openList(t, 80)
+	for _, l := range inOrderOfStudy(walkthrough.Own("en")) {
+		want := regexp.QuoteMeta(l.Title) + ` +` + l.Name + ` +║(?s:.*) minutes`
+		if len(l.Needs) > 0 {
+			want += ` · needs ` + strings.Join(l.Needs, `,[^║]*(?:║.*\n.*║)? +`) + ` +║`
+		}
+		if !regexp.MustCompile(`▸ +` + want).MatchString(s.M.View()) {
+			t.Fatalf("the list lacks the name or the needs of %s:\n%s", l.Name, s.M.View())
+		}
+		s.Press("down")
+	}
+	openList(t, 60).Shows("five-minutes · 5 minutes")
+}
+
+func TestTheFirstRowOfTheListLeadsToThePractice(t *testing.T) {
+	s := openList(t, 80)
+	s.Shows("Practice: predict the next Ready …")
+	s.Press("r")
+	s.Shows("practice-elections", "practice-replication", "practice-restarts")
+	s.Press("enter")
+	if name := walkOf(s.M).Lesson.Name; name != "practice-elections" {
+		t.Errorf("the lesson is %s", name)
 	}
 }
 

@@ -36,6 +36,9 @@ func TestTheEndNamesTheLessonForEachMiss(t *testing.T) {
 
 func TestTheLessonReadyAndTheHelpLeadToThePractice(t *testing.T) {
 	s := openInCourse(t, "ready")
+	for _, need := range walkthrough.OwnLesson("en", "practice-elections").Needs {
+		walkOf(s.M).Progress.Set(walkthrough.OwnLesson("en", need), walkthrough.Reached{Finished: true})
+	}
 	s.Send(func() { s.lesson().walkTo(s.M, lessonstate.Position{Step: len(walkOf(s.M).Lesson.Steps)}) })
 	s.Shows("to practise, type :walk practice-elections")
 	s.Press("?", "/", "predict")

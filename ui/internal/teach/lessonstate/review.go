@@ -12,6 +12,7 @@ import (
 // This file recommends further lessons on the last page of a lesson.
 
 // recommend returns a row for each lesson that explains a wrong answer, and one for a lesson that practises this one.
+// A last row names what the reader lacks for the next lesson.
 func (w *Walk) recommend(in lang.Language) (rows []string) {
 	names, steps := w.findMisses()
 	for _, name := range names {
@@ -24,6 +25,9 @@ func (w *Walk) recommend(in lang.Language) (rows []string) {
 	}
 	if practice := w.findPractice(); practice != nil {
 		rows = append(rows, in.F("to practise, type :walk %s", practice.Name))
+	}
+	if needs := w.findNeedsOfNext(); needs != nil {
+		rows = append(rows, in.F("before the next lesson, take %s", strings.Join(needs, ", ")))
 	}
 	return rows
 }
@@ -50,14 +54,15 @@ func (w *Walk) findMisses() (names []string, steps map[string][]string) {
 	return names, steps
 }
 
-// findPractice returns the first other lesson of the course with a question that this lesson explains, nil for none.
+// findPractice returns the first other lesson of the course with a question that this lesson explains, nil for none. It
+// leaves out those that the reader cannot do yet.
 func (w *Walk) findPractice() *walkthrough.Lesson {
 	if w.Course == nil || !IsOfCourse(w.Lesson) {
 		return nil
 	}
 	isExplained := func(s walkthrough.Step) bool { return s.Question != nil && s.Question.Review == w.Lesson.Name }
 	for _, l := range w.Course.Lessons {
-		if slices.ContainsFunc(l.Steps, isExplained) {
+		if slices.ContainsFunc(l.Steps, isExplained) && len(w.findMissing(l)) == 0 {
 			return l
 		}
 	}
