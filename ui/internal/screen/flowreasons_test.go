@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/labtest"
+	"raftviz/ui/internal/screen/subject"
 )
 
 // openCase opens commands with semicolons between them, as a script with a narrator.
@@ -39,6 +40,18 @@ func TestTheCaptionSaysWhyTheLeaderSendsWhatItSends(t *testing.T) {
 				s.Press(strings.Fields(tt.keys)...)
 				s.caption(tt.want)
 			})
+		}
+	}
+}
+
+// A reason would give away the answer of a lesson.
+func TestACaptionWithoutANarratorHasNoReason(t *testing.T) {
+	s := openCase(t, "cluster seed=1 inflight=2;until leader != 0;settle;cut 1->3;put a 1;settle;put b 1")
+	s.Press(")")
+	for _, narrates := range []bool{true, false} {
+		c := s.M.caption(subject.Voice{Narrates: narrates})
+		if text := c.Text(""); strings.Contains(text, "is full") != narrates {
+			t.Errorf("with a narrator: %t; the caption is %q", narrates, text)
 		}
 	}
 }
@@ -108,6 +121,12 @@ func TestAStopAtANewRoleSaysWhy(t *testing.T) {
 	s := openCase(t, "cluster seed=1 checkquorum=true;until leader != 0;settle;isolate 3")
 	s.Press(":breakpoint SoftState on 3", "enter", "b", "f")
 	s.Shows("n3 steps down", "(CheckQuorum)")
+
+	s = openCase(t, "cluster seed=1;until leader != 0;settle;put x 1")
+	s.Press(":breakpoint Entries on 1", "enter", "b", "f")
+	if note := s.M.status.Note; !s.M.status.Paused || strings.Contains(note, "has received") {
+		t.Errorf("a stop without a new role says %q", note)
+	}
 }
 
 func TestRunningToNoBreakpointOffersOne(t *testing.T) {
@@ -115,7 +134,8 @@ func TestRunningToNoBreakpointOffersOne(t *testing.T) {
 		s := openCase(t, "cluster seed=1")
 		s.Press("b", key)
 		s.Shows("no breakpoint is set", "pauses at the next election")
-		s.Press("b", "e", "b", "f")
+		s.Press("b", "e", "b", "r")
+		s.Shows("no breakpoint was hit")
 		s.Lacks("the next election")
 	}
 }
