@@ -34,11 +34,12 @@ func helpOn(topic string) say.Sayer {
 	if topic == conditionsTopic {
 		return conditionsHelp()
 	}
-	if text := explainTerm(topic); text != nil && Find(topic) == nil {
+	text := explainTerm(topic)
+	if text != nil && Find(topic) == nil {
 		return text
 	}
 	if s := findTyped(topic); s != nil {
-		return s.helpText()
+		return s.helpText(text)
 	}
 	for _, r := range rule.Every.Rules() {
 		if r.String() == topic {

@@ -20,7 +20,7 @@ func inASCII(s string) string {
 func TestASCIIReplacesSymbols(t *testing.T) {
 	for text, want := range map[string]string{
 		"▐2▌▕3▏·░":          "[2](3).:",
-		"★ ◆ ◇ ● ○":         "* ? ! @ o",
+		"★ ◆ ◇ ▪ ▫":         "* ? ! @ o",
 		"✓ ▶ ✗ …":           "+ > x ~",
 		"━━━───":            "===---",
 		"│ ├┤ ╭╮╰╯ ┏━┓":     "| ++ ++++ #=#",
@@ -35,7 +35,7 @@ func TestASCIIReplacesSymbols(t *testing.T) {
 
 // TestASCIISignsThatAreUsedTogetherDiffer compares symbols that can appear in the same place.
 func TestASCIISignsThatAreUsedTogetherDiffer(t *testing.T) {
-	for _, signs := range []string{"★◆◇●○", "▐▕·░", "▌▏·░", "✓✗▶·", "━─", "▶▷", "■□", "▲▼", "▣≠±↑★✗!▁█━▼●"} {
+	for _, signs := range []string{"★◆◇▪▫", "▐▕·░", "▌▏·░", "✓✗▶·", "━─", "▶▷", "■□", "▲▼", "▣≠±↑★✗!▁█━▼●"} {
 		seen := map[rune]rune{}
 		for _, r := range signs {
 			a := ascii(r)

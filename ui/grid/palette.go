@@ -45,8 +45,8 @@ func (l *Look) spec(s Style, ofLine bool) Spec {
 		spec = l.Specs[i]
 	}
 	if ofLine {
-		spec.Fg = cmp.Or(spec.Line, spec.Fg)
-		spec.Selected = cmp.Or(spec.Fg, spec.Selected) // the edge of a tile keeps the colour of its fill
+		spec.Fg, spec.Underline = cmp.Or(spec.Line, spec.Fg), spec.Underline && spec.Invert // a line below a line is clutter
+		spec.Selected = cmp.Or(spec.Fg, spec.Selected)                                      // the edge of a tile keeps the colour of its fill
 	}
 	switch {
 	case s&Highlight == 0: // not highlighted
@@ -83,7 +83,7 @@ func NewPalette(look *Look, profile termenv.Profile) *Palette {
 	for s := range p.codes {
 		spec := look.spec(Style(s), false)
 		p.codes[s] = escape(spec, profile)
-		if line := look.spec(Style(s), true); line.Fg != spec.Fg {
+		if line := look.spec(Style(s), true); line.Fg != spec.Fg || line.Underline != spec.Underline {
 			p.lineCodes[s] = escape(line, profile)
 		}
 		p.marksBlank[s] = spec.Bg != Color{} || spec.Underline || spec.Invert

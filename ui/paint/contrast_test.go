@@ -246,14 +246,27 @@ func lab(l rgb) [3]float64 {
 }
 
 func TestNoTermHasAColourWithAnotherMeaning(t *testing.T) {
-	for name, look := range map[string]*grid.Look{"dark": Dark, "light": Light} {
+	for name, look := range colourful() {
 		see := func(s grid.Style) rgb { return seen(parse(t, look.Specs[s].Fg.Hex), colourVisions["all cones"]) }
 		for term := uint64(1); term <= termColors; term++ {
+			if look.Specs[Term(term)].Fg.ANSI == look.Specs[Bad].Fg.ANSI {
+				t.Errorf("%s: with 16 colours, term %d looks like a fault", name, term)
+			}
 			for _, other := range []grid.Style{Good, Warn, Bad, Candidate, Term(term + 1)} {
 				if d := distance(see(Term(term)), see(other)); d < minDistance {
 					t.Errorf("%s: term %d and the style %d have the distance %.1f", name, term, other, d)
 				}
 			}
+		}
+	}
+}
+
+func TestThePlainThemeUnderlinesWordsAndNoWall(t *testing.T) {
+	for sign, want := range map[string]bool{"x": true, "═": false} {
+		g := grid.New(1, 1)
+		g.Canvas().Text(0, 0, Bad, sign)
+		if got := g.Render(grid.NewPalette(dark.plain(), termenv.ANSI)); strings.Contains(got, ";4m") != want {
+			t.Errorf("%s is drawn as %q", sign, got)
 		}
 	}
 }

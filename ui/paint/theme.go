@@ -141,8 +141,8 @@ var Light = light.look(colors{
 		{Hex: "#3d5f8f", ANSI: 4, Xterm: 60},
 		{Hex: "#6f6048", ANSI: 8, Xterm: 58},
 		{Hex: "#1a6ea8", ANSI: 4, Xterm: 25},
-		{Hex: "#a85200", ANSI: 1, Xterm: 88},
-		{Hex: "#0b7480", ANSI: 0, Xterm: 23},
+		{Hex: "#a85200", ANSI: 0, Xterm: 88},
+		{Hex: "#0b7480", ANSI: 8, Xterm: 23},
 		{Hex: "#2f4fd0", ANSI: 4, Xterm: 26},
 		{Hex: "#7a4a35", ANSI: 0, Xterm: 52},
 	},
@@ -159,12 +159,20 @@ var (
 	purple     = grid.Color{Hex: "#cc79a7", ANSI: 13}
 )
 
+// Further colours for terms, beside those of Okabe and Ito.
+var (
+	white    = grid.Color{Hex: dark.ink, ANSI: 15}
+	black    = grid.Color{Hex: light.ink, ANSI: 0}
+	darkBlue = grid.Color{Hex: "#1a79b0", ANSI: 4, Xterm: 25}
+	indigo   = grid.Color{Hex: "#2b2bb0", ANSI: 8, Xterm: 19}
+)
+
 // okabeItoOnDark has no blue and no black, because they cannot be read on a dark background.
-// Terms that follow each other have the colours that are easiest to tell apart.
+// Its terms take turns with the three colours that mean no success, warning, fault or candidate.
 var okabeItoOnDark = dark.look(colors{
 	accent: skyBlue, good: green, warn: orange, bad: vermillion,
 	leader: yellow, candidate: purple, snapshot: orange, command: yellow,
-	terms: [termColors]grid.Color{green, skyBlue, yellow, purple, vermillion, {Hex: dark.ink, ANSI: 15}, orange},
+	terms: [termColors]grid.Color{white, yellow, skyBlue, yellow, white, skyBlue, yellow},
 })
 
 // okabeItoOnLight has the same hues, darkened so that they can be read on a light background.
@@ -177,15 +185,7 @@ var okabeItoOnLight = light.look(colors{
 	candidate: grid.Color{Hex: "#a0497c", ANSI: 5, Xterm: 90},
 	snapshot:  grid.Color{Hex: "#b84f00", ANSI: 1, Xterm: 124},
 	command:   grid.Color{Hex: "#007a59", ANSI: 4, Xterm: 23},
-	terms: [termColors]grid.Color{
-		{Hex: "#007a59", ANSI: 4, Xterm: 23},
-		{Hex: "#1a79b0", ANSI: 5, Xterm: 25},
-		{Hex: "#24272e", ANSI: 0},
-		{Hex: "#b84f00", ANSI: 1, Xterm: 124},
-		{Hex: "#a0497c", ANSI: 5, Xterm: 90},
-		{Hex: "#8a5f00", ANSI: 0, Xterm: 94},
-		{Hex: "#005f95", ANSI: 1, Xterm: 19},
-	},
+	terms:     [termColors]grid.Color{darkBlue, indigo, darkBlue, black, indigo, darkBlue, black},
 })
 
 // look returns the look with these colours.

@@ -59,7 +59,7 @@ var (
 	failed          = State{Glyph: "✗", Style: Bad, words: []say.Word{"stopped by an error", "stopped"}}
 	unknown         = State{Glyph: "?", Style: Dim, words: []say.Word{"unknown"}}
 	leaderByOthers  = State{Glyph: "☆", Style: Leader, words: []say.Word{"leader, as others say", "leader"}}
-	running         = State{Glyph: "●", Style: Strong, words: []say.Word{"role unknown", "unknown"}}
+	running         = State{Glyph: "▪", Style: Strong, words: []say.Word{"role unknown", "unknown"}}
 	ended           = State{Glyph: "▼", Style: Dim, words: []say.Word{"stopped"}}
 	down            = State{Glyph: "✗", Style: Bad, words: []say.Word{"down"}}
 	starting        = State{Glyph: "◐", Style: Warn, words: []say.Word{"starting"}}
@@ -67,9 +67,9 @@ var (
 
 	joining        = State{Glyph: "◌", Style: Warn, words: []say.Word{"not a member yet", "joining"}}
 	leadingLearner = State{Glyph: "★", Style: Leader, words: []say.Word{"leader (learner)", "learner"}}
-	learner        = State{Glyph: "○", Style: Strong, words: []say.Word{"learner"}}
+	learner        = State{Glyph: "▫", Style: Strong, words: []say.Word{"learner"}}
 	roles          = [...]State{
-		view.Follower:     {Glyph: "●", Style: Strong, words: []say.Word{"follower"}},
+		view.Follower:     {Glyph: "▪", Style: Strong, words: []say.Word{"follower"}},
 		view.PreCandidate: {Glyph: "◇", Style: Candidate, words: []say.Word{"pre-candidate", "pre-cand."}},
 		view.Candidate:    {Glyph: "◆", Style: Candidate, words: []say.Word{"candidate", "cand."}},
 		view.Leader:       {Glyph: "★", Style: Leader, words: []say.Word{"leader"}},

@@ -119,7 +119,7 @@ func TestAPinnedNodeSaysSoOnItsFrame(t *testing.T) {
 func TestTheReadyOfAnotherNodeNamesNoKeyThatActsOnTheSelectedOne(t *testing.T) {
 	f := ledByN3(t, "put x 1")
 	frametest.Select(f, 3)
-	column(t, usual(f), "a Ready waits: s runs")
+	column(t, usual(f), "it waits: s runs")
 	f.Selected, f.Acting = 1, 3
 	lacks(t, usual(f), "s runs")
 }

@@ -2,6 +2,7 @@ package scene
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -9,6 +10,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/ringlayout"
 )
 
 // This file has laws of the picture in view 1.
@@ -33,12 +35,41 @@ func findBoxes(f *frame.Frame, size [2]int) map[view.NodeID]grid.Rect {
 	return boxes
 }
 
+// roomySizes have rows for a closed box between the upper and the lower ones.
+var roomySizes = sizesOfLaws[2:6]
+
+// A box can get smaller, but it stays within its place. Four founders stand in a square, which has no place for a fifth.
+func TestAJoinMovesNoNodeUpToFive(t *testing.T) {
+	for founders := 1; founders < 4; founders++ {
+		lines := []string{fmt.Sprint("cluster nodes=", founders), "settle", "campaign 1", "settle"}
+		before := ringAfter(t, lines...)
+		for _, id := range []int{9, 6, 8, 7}[:5-founders] {
+			lines = append(lines, fmt.Sprint("add ", id), "run 3")
+			after := ringAfter(t, lines...)
+			for i, size := range slices.Concat(roomySizes, roomySizes) {
+				level := []ringlayout.Level{ringlayout.WithoutNumbers, ringlayout.WithNumbers}[i/len(roomySizes)]
+				before.Level, after.Level = level, level
+				was, now := findBoxes(before, size), findBoxes(after, size)
+				if len(now) != len(was)+1 {
+					t.Fatalf("%v: %d boxes follow %d", size, len(now), len(was))
+				}
+				for node, box := range was {
+					if now[node].Intersect(box) != now[node] {
+						t.Errorf("%v, %d founders: n%d has moved %v from %v to %v", size, founders, id, node, box, now[node])
+					}
+				}
+			}
+			before = after
+		}
+	}
+}
+
 // hasCrossed reports whether two places that differed in an axis have changed their order in it.
 func hasCrossed(wasA, wasB, nowA, nowB grid.Rect) bool {
 	return (wasA.X-wasB.X)*(nowA.X-nowB.X) < 0 || (wasA.Y-wasB.Y)*(nowA.Y-nowB.Y) < 0
 }
 
-// A triangle becomes a square, and then a pentagon. A fourth node moves only the top one.
+// In a low ring, a triangle becomes a square, and then a pentagon. A fourth node moves only the top one.
 func TestAJoinKeepsTheOrderOfUpToFiveNodes(t *testing.T) {
 	for founders := 1; founders < 5; founders++ {
 		lines := []string{fmt.Sprint("cluster nodes=", founders), "settle", "campaign 1", "settle"}
@@ -83,5 +114,13 @@ func TestNoCaptionCoversATitle(t *testing.T) {
 				t.Errorf("%v: a caption of %d rows is cut, or covers a title:\n%s", size, rows, got)
 			}
 		}
+	}
+}
+
+func TestTheHeaderMakesRoomForTheOtherLevel(t *testing.T) {
+	f := ringAfter(t, "cluster nodes=4", "settle", "campaign 1", "settle")
+	f.Level, f.About = ringlayout.WithNumbers, "seed 1234"
+	if header, _, _ := strings.Cut(Draw(f, 80, 24).Render(grid.Plain()), "\n"); !strings.Contains(header, "seed 1234  # simpler  step") {
+		t.Errorf("the header is %q", header)
 	}
 }

@@ -76,7 +76,7 @@ func TestNarrowColumnsKeepNamesAndShortValues(t *testing.T) {
 	f := frametest.Of(t, frame.KeyValuePage, "cluster nodes=7", "settle", "campaign 1", "settle", "put x blue", "settle")
 	column(t, Draw(f, 50, 60).Render(grid.Plain()), `x +(blue ){7}`)
 	f.Page = frame.LogsPage
-	column(t, Draw(f, 50, 60).Render(grid.Plain()), `n1★t2 n2●t2`)
+	column(t, Draw(f, 50, 60).Render(grid.Plain()), `n1★t2 n2▪t2`)
 }
 
 func TestABoxShowsNoPartOfAJointConfiguration(t *testing.T) {

@@ -3,6 +3,7 @@ package scene
 import (
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -73,6 +74,9 @@ func checkSignsOfAllViews(t *testing.T, s *session.Session, random *rand.Rand) {
 	draw()
 }
 
+// asciiSign matches a sign that stands alone, or before or after a word. The punctuation of prose and the operators of Go are none.
+var asciiSign = regexp.MustCompile(`(?m)(?:^| )(?:([~#!+^@%$|])(?:[^=]|$)|([*&])(?:[^a-z]|n\d|$))|\w([~#*+^&@$|])(?: |$)`)
+
 // findUnknownSymbols returns the symbols of a screen that are in none of the rows which the help finds on it.
 func findUnknownSymbols(screen string) string {
 	var known string
@@ -84,12 +88,17 @@ func findUnknownSymbols(screen string) string {
 	unknown := slices.DeleteFunc([]rune(screen), func(r rune) bool {
 		return !signs.IsSymbol(r) || strings.ContainsRune(known, r) || hasDots && isBraille(r)
 	})
+	for _, found := range asciiSign.FindAllStringSubmatch(strings.ReplaceAll(screen, " ", "  "), -1) { // a match uses up a blank
+		if sign := strings.Join(found[1:], ""); !strings.Contains(known, sign) {
+			unknown = append(unknown, []rune(sign)...)
+		}
+	}
 	slices.Sort(unknown)
 	return string(slices.Compact(unknown))
 }
 
 func TestASignThatTheTableLacksIsFound(t *testing.T) {
-	if got := findUnknownSymbols("n1 ★ leader, vote —, 键=值 ☂"); got != "—☂" {
-		t.Errorf("the unknown symbols are %q, want the dash and the umbrella", got)
+	if got := findUnknownSymbols("n1 ★ leader, vote —, 键=值 ☂ ^ @n1 n2* #6 a~b"); got != "*@^—☂" {
+		t.Errorf("the unknown symbols are %q, want three of ASCII, the dash and the umbrella", got)
 	}
 }

@@ -134,7 +134,7 @@ func TestTheBoxSaysWhatMattersInAReady(t *testing.T) {
 	const lagging = "isolate 3;put a 1;settle;heal;campaign 3;ready 3;deliver 3->1"
 	for _, setup := range []string{"cluster", "cluster raft=3.7", "cluster raft=3.7 async=true"} {
 		for commands, want := range map[string]string{
-			lagging:              `(?s)a Ready waits.*vote n1→none.*MsgVoteResp → n3 ✗ rejected.*SoftState +leader→follower  lead n1→none`,
+			lagging:              `(?s)it waits.*vote n1→none.*MsgVoteResp → n3 ✗ rejected.*SoftState +leader→follower  lead n1→none`,
 			lagging + ";stage 1": `(?s)Ready #.*MsgVoteResp → n3 ✗ rejected.*SoftState +leader→follower  lead n1→none`,
 			"campaign 3;ready 3;deliver 3->1;stage 1": "MsgVoteResp → n3 ✓ granted",
 			"put a 1":                                   "MsgApp → n2 n3 with entries",

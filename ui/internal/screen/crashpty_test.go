@@ -73,7 +73,7 @@ func TestAPanicRestoresTheTerminalAndSavesTheSession(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Setenv("TMPDIR", t.TempDir())
 			tm := screentest.InTerminal(t, screentest.Program("buggy"))
-			tm.Wait("n1 ● follower")
+			tm.Wait("n1 ▪ follower")
 			tm.TypeKeys(":until leader != 0\r")
 			tm.Wait("★ leader")
 			tm.TypeKeys("p\r\r")

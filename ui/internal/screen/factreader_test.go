@@ -110,6 +110,9 @@ func (r *viewReader) forEachFollower(read func(lead, n *view.Node, p view.Progre
 		return
 	}
 	named := regexp.MustCompile(`(n\d)(?:'s progress|: match|: state)`).FindStringSubmatch(r.all())
+	if named == nil && len(leaders) == 1 { // the only star in the table
+		named = regexp.MustCompile(`(n\d) ★`).FindStringSubmatch(r.log(r.View().Node(leaders[0])))
+	}
 	i := slices.IndexFunc(r.View().Nodes, func(n *view.Node) bool { return named != nil && n.ID.String() == named[1] && n.Role == view.Leader })
 	if i < 0 {
 		r.missing = append(r.missing, "the leader whose progress it is")

@@ -143,7 +143,7 @@ func (u *keyUser) act() {
 	}
 }
 
-var heavyTitle = regexp.MustCompile(`┏(?:━?[ ★●] ?)?([^ ━]+)`)
+var heavyTitle = regexp.MustCompile(`┏(?:━?[ ★▪] ?)?([^ ━]+)`)
 
 // framedNode returns the selected node. It checks that the heavy frame, the Ready and the bottom line agree.
 func (u *keyUser) framedNode() view.NodeID {

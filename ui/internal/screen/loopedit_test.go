@@ -122,7 +122,7 @@ func TestTheRowsStayWhileACallIsClickedSwitchedAndDragged(t *testing.T) {
 		s.LeftButton(x, from, tea.MouseActionPress)
 		s.LeftButton(x, to, tea.MouseActionMotion)
 		check("a drag")
-		if !regexp.MustCompile(`→[ 0-9–✓]*saveWAL`).MatchString(s.M.View()) {
+		if !regexp.MustCompile(`▸[ 0-9–✓]*saveWAL`).MatchString(s.M.View()) {
 			t.Errorf("the target has no mark:\n%s", s.M.View())
 		}
 		s.LeftButton(x, to, tea.MouseActionRelease)

@@ -27,7 +27,7 @@ func TestMembersAreSeenOnASmallScreen(t *testing.T) {
 		s.Do("until node(1).commit == 5")
 		s.Shows("is committed, not applied")
 		s.Do("settle")
-		s.Shows("learners n4", "n4 ○ learner")
+		s.Shows("learners n4", "n4 ▫ learner")
 		s.Do("run 3", "change +4 ~1 explicit", "settle")
 		s.Shows("joint voters n2 n3 n4 & n1 n2 n3")
 		s.Do("leave-joint", "settle")

@@ -105,11 +105,11 @@ func TestTheWheelScrollsADialog(t *testing.T) {
 
 func TestASecondClickOpensTheInspector(t *testing.T) {
 	s := elected(t, 120, 40)
-	s.Click("n2 ● follower")
+	s.Click("n2 ▪ follower")
 	if s.M.selected != 2 || s.M.overlay != nil {
 		t.Fatalf("after the first click, %v is selected and %T is open; want n2 and no overlay", s.M.selected, s.M.overlay)
 	}
-	s.Click("n2 ● follower")
+	s.Click("n2 ▪ follower")
 	if s.M.overlay == nil {
 		t.Fatal("the second click does not open the inspector")
 	}

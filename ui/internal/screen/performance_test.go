@@ -52,7 +52,7 @@ func waitForQuiet(tm *screentest.Terminal) string {
 func TestAPausedProgramWritesNothing(t *testing.T) {
 	t.Parallel()
 	tm := raftviz(t)
-	tm.Wait("n1 ● follower")
+	tm.Wait("n1 ▪ follower")
 	tm.TypeKeys("S:") // the prompt has a cursor, which must not blink
 	tm.Wait("settle")
 	waitForQuiet(tm)

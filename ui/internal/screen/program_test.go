@@ -190,7 +190,7 @@ func opensTheCall(s *screen) {
 
 func showsAKill(s *screen) {
 	s.Do("put x 1", "stage 1", "crash 1")
-	s.showsCode("✗ saveWAL(rd) not finished", "n1 ✗ crashed", "━ ? ┓", "cause: put x=1", "R restarts it")
+	s.showsCode("✗ saveWAL(rd) not finished", "n1 ✗ crashed", "━ ? ┓", "not done", "cause: put x=1", "R restarts it")
 	s.Do("crash 2", "crash 3")
 	s.Press("8")
 	if header, _, _ := strings.Cut(s.M.View(), "\n"); strings.Contains(header, "term") || !strings.Contains(header, "no node is up") {

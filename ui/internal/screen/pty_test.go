@@ -59,7 +59,7 @@ func TestARecordingInATerminal(t *testing.T) {
 func TestElectPutGoBackAndQuitInATerminal(t *testing.T) {
 	t.Parallel()
 	tm := raftviz(t)
-	tm.Wait("n1 ● follower")
+	tm.Wait("n1 ▪ follower")
 	tm.TypeKeys("S")
 	tm.Wait("n3 starts")
 	tm.TypeKeys(":until leader != 0\r")
@@ -83,7 +83,7 @@ const changedModes = "the alternate screen, a hidden cursor, mouse drags, SGR mo
 func TestTheProgramChangesTheModesOfTheTerminal(t *testing.T) {
 	t.Parallel()
 	tm := raftviz(t)
-	tm.Wait("n1 ● follower")
+	tm.Wait("n1 ▪ follower")
 	if got := tm.Modes().Changed(); got != changedModes {
 		t.Errorf("the terminal has %q, want %q", got, changedModes)
 	}
@@ -96,7 +96,7 @@ func TestTheProgramChangesTheModesOfTheTerminal(t *testing.T) {
 func TestNoMouseLeavesTheMouseToTheTerminal(t *testing.T) {
 	t.Parallel()
 	tm := screentest.InTerminal(t, screentest.Program("no mouse"))
-	tm.Wait("n1 ● follower")
+	tm.Wait("n1 ▪ follower")
 	tm.TypeKeys("T")
 	tm.Wait("tick 1")
 	tm.TypeKeys("\x03")
@@ -113,7 +113,7 @@ func TestNoMouseLeavesTheMouseToTheTerminal(t *testing.T) {
 func TestCopyingWritesOSC52(t *testing.T) {
 	t.Parallel()
 	tm := raftviz(t)
-	tm.Wait("n1 ● follower")
+	tm.Wait("n1 ▪ follower")
 	tm.TypeKeys("\r")
 	tm.Wait("y copy")
 	tm.TypeKeys("y")
@@ -135,7 +135,7 @@ func TestSignalsRestoreTheTerminal(t *testing.T) {
 	for _, s := range []syscall.Signal{syscall.SIGTERM, syscall.SIGHUP, syscall.SIGQUIT, syscall.SIGINT} {
 		t.Run(s.String(), func(t *testing.T) {
 			tm := raftviz(t)
-			tm.Wait("n1 ● follower")
+			tm.Wait("n1 ▪ follower")
 			tm.TypeKeys("P")
 			tm.Wait("playing")
 			if err := tm.Cmd.Process.Signal(s); err != nil {
@@ -156,13 +156,13 @@ func TestSuspendAndResume(t *testing.T) {
 	shell.Path = "/bin/sh"
 	shell.Args = []string{"sh", "-c", `set -m; "$0"; echo "it has stopped"; read line; fg; echo "it ended with $?"`, os.Args[0]}
 	tm := screentest.InTerminal(t, shell)
-	tm.Wait("n1 ● follower")
+	tm.Wait("n1 ▪ follower")
 	tm.TypeKeys("\x1a")
 	tm.Wait("it has stopped")
 	tm.CheckModes()
 	tm.CheckSettings()
 	tm.TypeKeys("\n")
-	tm.Wait("n1 ● follower") // the program draws the screen again
+	tm.Wait("n1 ▪ follower") // the program draws the screen again
 	tm.TypeKeys("T")
 	tm.Wait("tick 1")
 	if got := tm.Modes().Changed(); got != changedModes {

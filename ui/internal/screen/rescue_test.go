@@ -59,7 +59,7 @@ func TestASessionThatEndsWithoutAQuestionCanBeOpenedAgain(t *testing.T) {
 			program, state := screentest.Program("raftviz"), t.TempDir()
 			program.Env = append(program.Env, "XDG_STATE_HOME="+state)
 			tm := screentest.InTerminal(t, program)
-			tm.Wait("n1 ● follower")
+			tm.Wait("n1 ▪ follower")
 			c.End(t, tm)
 			named := regexp.MustCompile(`raftviz --script (\S+)`).FindAllStringSubmatch(tm.NewOutput(), -1)
 			if files, _ := filepath.Glob(state + "/raftviz/unsaved/*"); len(named) != c.wantFiles || len(files) != c.wantFiles {

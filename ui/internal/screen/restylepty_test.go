@@ -42,7 +42,7 @@ func TestTheScreenAdaptsToItsTerminal(t *testing.T) {
 func TestWithoutAShellTheProgramIsNotSuspended(t *testing.T) {
 	t.Parallel()
 	tm := screentest.InTerminal(t, screentest.Program("raftviz"))
-	tm.Wait("n1 ● follower")
+	tm.Wait("n1 ▪ follower")
 	tm.TypeKeys("\x1a")
 	tm.Wait("no shell could resume it")
 	tm.TypeKeys("q")

@@ -51,6 +51,12 @@ func termInScript(name string) say.Sayer {
 	if name == curlWord {
 		return curlInScript()
 	}
+	if command.Find(name) != nil { // the help of the command follows
+		if asSign := explainSigns(name, signs.FindNamed); asSign != nil {
+			return asSign[0]
+		}
+		return nil
+	}
 	var text say.Lines
 	if title, paragraphs := findTerm(name); paragraphs != nil {
 		text.Linef("%s", title)

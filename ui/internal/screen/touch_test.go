@@ -212,7 +212,7 @@ func TestNarrowLogsListTheContentOfTheirEntries(t *testing.T) {
 func TestATapOnTheHeadingOfALogOffersItsNode(t *testing.T) {
 	s := openPhone(t)
 	s.tapButton("view", "logs")
-	s.Click("n2 ● ")
+	s.Click("n2 ▪ ")
 	s.tapItems("crash")
 	s.Status("crash 2", "")
 }

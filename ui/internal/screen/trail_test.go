@@ -165,7 +165,7 @@ func (u *keyUser) checkTickOfReady() {
 func TestTheKeyForTheNextReadyTakesTheOneThatWaits(t *testing.T) {
 	s := afterElection(t, 120, 35)
 	s.Press("T")
-	s.Shows("Ready of n3 waits")
+	s.Shows("Ready of n3 · it waits")
 	waits := s.M.at
 	s.Press(")")
 	s.Shows("Ready #6 of n3", "n3 has taken a Ready that has only heartbeats")

@@ -14,7 +14,7 @@ import (
 )
 
 // roleSigns matches the sign of a role, or of a node that is not up.
-const roleSigns = `([★●○◌◐◆◇✗▼–])`
+const roleSigns = `([★▪▫◌◐◆◇✗▼–])`
 
 // signOf returns the sign of a node.
 func (m *moment) signOf(n *view.Node) string {
@@ -29,9 +29,9 @@ func (m *moment) signOf(n *view.Node) string {
 	case !n.Up:
 		return either(n.Failure == nil && end != nil && end.StopCause() > view.StoppedByFailure, "▼", "✗")
 	case n.Learner && !leads(n):
-		return "○"
+		return "▫"
 	}
-	return map[view.Role]string{view.Follower: "●", view.Candidate: "◆", view.PreCandidate: "◇", view.Leader: "★"}[n.Role]
+	return map[view.Role]string{view.Follower: "▪", view.Candidate: "◆", view.PreCandidate: "◇", view.Leader: "★"}[n.Role]
 }
 
 // signOnCard is signOf for a card. There, a node that does not know itself as a member has the sign that the leader's
@@ -46,7 +46,7 @@ func (m *moment) signOnCard(n *view.Node) string {
 	})
 	switch config := cmp.Or(newestLeader(m.v), mostApplied).Config; {
 	case slices.Contains(config.Learners, n.ID) && !leads(n):
-		return "○"
+		return "▫"
 	case !config.Has(n.ID) && n.Log.Last() == 0 && !n.Removed:
 		return "◌"
 	}

@@ -167,7 +167,7 @@ var stageCalls = map[view.Stage]string{
 func (s *statement) marksStages() bool {
 	n, step := s.subject(), s.step(s.at)
 	ran := step.Node == s.id && step.Stage != view.NoStage && !step.Stage.InStart()
-	if ran && !s.paneShows("→   "+stageCalls[step.Stage]) {
+	if ran && !s.paneShows("»   "+stageCalls[step.Stage]) {
 		return false
 	}
 	if n.Stage != view.NoStage && !(ran && n.Stage == step.Stage) && !s.paneShows("▶   "+stageCalls[n.Stage]) {
@@ -251,7 +251,7 @@ func insideBoxChecks() checks {
 		"%d keys":  fact(func(s *statement) bool { return s.int(0) == len(s.subject().KV.Map()) }),
 		"serves":   fact(func(s *statement) bool { return s.subject().Up && !s.subject().WaitsForNil }),
 		"✗ closed": fact(func(s *statement) bool { return !s.subject().Up || s.subject().WaitsForNil }),
-		"▷ waits":  fact(func(s *statement) bool { return s.subject().ReadyWaiting }),
+		"○ waits":  fact(func(s *statement) bool { return s.subject().ReadyWaiting }),
 		"unknown":  fact(func(s *statement) bool { return s.lastIndex() == "unknown" }),
 		"snapshot %d": fact(func(s *statement) bool {
 			return s.newestStep(func(step *view.Step) bool {

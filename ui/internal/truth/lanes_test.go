@@ -237,7 +237,7 @@ func laneBoxChecks() checks {
 		"%v stalled: %d, queue %d": fact(inBox(func(s *statement, n *view.Node) bool {
 			return s.stallOf(n.ID, s.laneArg(0)) == s.int(1) && len(s.lanesOf(n.ID).queue(s.laneArg(0))) == s.int(2)
 		})),
-		"▷ responses wait": prediction(inBox(func(s *statement, n *view.Node) bool {
+		"○ responses wait": prediction(inBox(func(s *statement, n *view.Node) bool {
 			b := s.branch()
 			b.do("deliver ->%d", n.ID)
 			got := func(v *view.View) bool {

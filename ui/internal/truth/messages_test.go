@@ -137,7 +137,7 @@ func messageListChecks() checks {
 			return r != nil && !r.NoWait && step == s.int(0)
 		}),
 	}.and(wording("in flight", ", ", "term ", "to  ", "commit", "  commit ", "  hint ", "  index ", "  log ", "  snapshot ",
-		"2  two messages are in flight", "~  the link delays or loses messages"))
+		"2  two messages are in flight", "≈  the link delays or loses messages"))
 }
 
 // sendingStep returns the step that has sent a message, or has made it as a duplicate.

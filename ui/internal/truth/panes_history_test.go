@@ -134,7 +134,7 @@ func timelineChecks() checks {
 		}),
 		"%d steps kept":    fact(func(s *statement) bool { return s.int(0) == s.at+1-s.pane().f.Oldest }),
 		"steps %d-%d kept": fact(func(s *statement) bool { return s.int(0) == s.pane().f.Oldest && s.int(1) == s.at }),
-		"the timeline, with a crash and the shown step; click it to go there": fact(func(s *statement) bool {
+		"the timeline, heavy up to the shown step; click it to go there": fact(func(s *statement) bool {
 			return s.crossesAreFailures() && s.dotIsTheMoment()
 		}),
 		"term %s": fact(func(s *statement) bool {

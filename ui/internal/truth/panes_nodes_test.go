@@ -111,7 +111,7 @@ func boxStateChecks() checks {
 			s.void = b.overtaken()
 			return !n.Up && b.view().Node(n.ID).Stage != n.Stage
 		})),
-		"▷ a Ready waits": prediction(inBox(func(s *statement, n *view.Node) bool {
+		"○ a Ready waits": prediction(inBox(func(s *statement, n *view.Node) bool {
 			b := s.untouchedRun()
 			s.void = b.overtaken()
 			return b.happened(func(e *view.Event) bool { return e.Kind == view.Took && e.Node == n.ID }) != nil

@@ -94,7 +94,7 @@ func placesOnDiskChecks() checks {
 
 // hasRowOfPlaces reports whether a row of the pane begins with some words.
 func (s *statement) hasRowOfPlaces(words string) bool {
-	return slices.ContainsFunc(s.pane().rows, func(row []rune) bool { return strings.HasPrefix(strings.TrimLeft(string(row), "→ ")+" ", words+" ") })
+	return slices.ContainsFunc(s.pane().rows, func(row []rune) bool { return strings.HasPrefix(strings.TrimLeft(string(row), "» ")+" ", words+" ") })
 }
 
 // placeCell matches a cell of a place: its left edge, and then "2/5", "1-4" or "5".

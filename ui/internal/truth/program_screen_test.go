@@ -73,7 +73,7 @@ func marksTheRightLines(s *statement) bool {
 func codeProgramChecks() checks {
 	return checks{
 		"WAL, no fsync": fact(marksTheRightLines),
-		"a Ready waits: %s runs one line, %s runs all": fact(func(s *statement) bool { return s.subject().ReadyWaiting }),
+		"it waits: %s runs one line, %s runs all": fact(func(s *statement) bool { return s.subject().ReadyWaiting }),
 		"not finished": fact(func(s *statement) bool {
 			return !s.subject().Up && every(s.linesWith("not finished"), func(line int) bool {
 				ran := s.statementsOfLastReady()[line]

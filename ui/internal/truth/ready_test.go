@@ -268,14 +268,14 @@ func readyTitleChecks() checks {
 			return !s.subject().Up && t.restarted.Up
 		}),
 		"%v is down, and cannot start from its files": prediction(func(s *statement) bool { return !s.crashOf(s.id, false).restarted.Up }),
-		"a Ready waits": prediction((*statement).takesReady),
-		"a Ready waits: %s runs one stage, %s runs all":                                            prediction((*statement).takesReady),
+		"it waits": prediction((*statement).takesReady),
+		"it waits: %s runs one stage, %s runs all":                                                 prediction((*statement).takesReady),
 		"%s calls RawNode.Ready. It returns everything that must be saved, sent and applied now.":  prediction((*statement).takesReady),
-		"a Ready waits, but raft 3.7 panics when it is taken: an Advance is missing":               prediction(panicsAtReady),
+		"it waits, but raft 3.7 panics when it is taken: an Advance is missing":                    prediction(panicsAtReady),
 		"%s calls RawNode.Ready. raft 3.7 panics then, because the last Ready has had no Advance.": prediction(panicsAtReady),
 		"its lanes have work: %s runs one stage, %s runs all":                                      prediction(func(s *statement) bool { return s.branch().do("stage %d", s.id) && !s.takesReady() }),
 		"A Ready waits, but %s.": waits,
-		"a Ready waits, but %s":  waits,
+		"it waits, but %s":       waits,
 		"no Ready: %s":           fact(func(s *statement) bool { return s.subject().Ready == nil && !s.subject().ReadyWaiting }),
 		"no Ready: raft has nothing to do. %s runs a tick, %s proposes a put": prediction(func(s *statement) bool {
 			b := s.branch()
@@ -297,7 +297,7 @@ func readyTitleChecks() checks {
 		elsewhere("%v runs in another process, so its Readies are not known here", "%v, of another process, is down",
 			"This stage calls WAL.Save with %s. A live node adds WAL.Sync, because a membership change is committed.",
 			"  but a live node fsyncs the commit of a change",
-			"a Ready waits, in another process", "no Ready: raft has nothing to do", "no recorded Ready",
+			"it waits, in another process", "no Ready: raft has nothing to do", "no recorded Ready",
 			"? not known until it is taken", "? not known", "unknown",
 			"%s, or more than %d MiB in them", " It spares at most %d MiB.",
 			"what the program did", "Advance has not been called", "the stages inside the program: so far no call of %s",

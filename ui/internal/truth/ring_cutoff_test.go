@@ -51,7 +51,7 @@ func tryCutOff(t *testing.T, script string) {
 		b.do("put x 1 via %d", id)
 		b.run(ticksToAnswer)
 		isServed := b.happened(func(e *view.Event) bool { return e.Kind == view.Acknowledged && e.Node == id }) != nil
-		if slices.Contains(p.tagsOf(id), "cut off") == isServed {
+		if tags := p.tagsOf(id); (slices.Contains(tags, "cut off") || slices.Contains(tags, "no quorum")) == isServed {
 			t.Errorf("%v serves a put: %v\n%s", id, isServed, p.panePicture)
 		}
 	}

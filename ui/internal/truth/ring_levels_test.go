@@ -68,20 +68,27 @@ func (p ringPicture) hasTrueNumbers(n *view.Node) bool {
 	})
 }
 
-var ringLine = regexp.MustCompile(`^ (?:n\d+: )?(\w+)(  n\d.*: .*)`)
+// ringLine matches the values of a field without a column. Two fields can share a row.
+var ringLine = regexp.MustCompile(`(?:^ |  )(?:n\d+: )?(\w+)((?:  n\d[^:]*: \S+(?: \S+)*)+)`)
 
 // hasTrueLines checks the lines of the values that have no column. A title without a judge has no true value.
 func (p ringPicture) hasTrueLines(n *view.Node) bool {
 	side := p.plan.List
 	for y := p.plan.Logs.Bottom(); y < side.Bottom(); y++ {
-		line := ringLine.FindStringSubmatch(p.row(side, y-side.Y))
-		if line == nil || slices.Contains([]string{"kv", "pinned", "leaving", "removed"}, line[1]) { // the stores and the tags have other judges
+		row := p.row(side, y-side.Y)
+		lines := ringLine.FindAllStringSubmatch(row, -1)
+		if lines == nil || !strings.HasPrefix(row, lines[0][0]) {
 			continue
 		}
-		name := strings.Replace(line[1], "state", "progress", 1)
-		for _, group := range ringStore.FindAllStringSubmatch(line[2], -1) {
-			if slices.Contains(parseRingNodes(group[1]), n.ID) && !p.isTrueNumber(n, name, group[2]) {
-				return false
+		for _, line := range lines {
+			if slices.Contains([]string{"kv", "pinned", "leaving", "removed"}, line[1]) { // the stores and the tags have other judges
+				break
+			}
+			name := strings.Replace(line[1], "state", "progress", 1)
+			for _, group := range ringStore.FindAllStringSubmatch(line[2], -1) {
+				if slices.Contains(parseRingNodes(group[1]), n.ID) && !p.isTrueNumber(n, name, group[2]) {
+					return false
+				}
 			}
 		}
 	}

@@ -74,7 +74,7 @@ func (p ringPicture) boxOf(id view.NodeID) grid.Rect {
 func (p ringPicture) row(r grid.Rect, y int) string { return string(p.rows[r.Y+y][r.X:r.Right()]) }
 
 func (p ringPicture) hasWholeFrame(n *view.Node, box grid.Rect) bool {
-	sides, letters := "╭╮╰╯│╎", ""
+	sides, letters := "╭╮╰╯│┆", ""
 	if box.H == 1 { // it has no inside for the letter of its side
 		sides, letters = " ", "ABCDEFGHI"
 	}
@@ -104,7 +104,7 @@ func (p ringPicture) hasTrueRole(n *view.Node, box grid.Rect) bool {
 	for signs, holds := range map[string]bool{
 		"★ leader": leads(n), "◆": n.Role == view.Candidate, "◇ pre-cand": n.Role == view.PreCandidate, "follower": n.Up && n.Role == view.Follower,
 		"cand": n.Role == view.Candidate || n.Role == view.PreCandidate, "✗ ▼ ◐ crashed stopped starting": !n.Up, "– removed": n.Removed,
-		"stale": leads(n) && isSuperseded, "◌ joining": n.Up && n.Log.Last() == 0, "○ learner": n.Up && isLearner,
+		"stale": leads(n) && isSuperseded, "◌ joining": n.Up && n.Log.Last() == 0, "▫ learner": n.Up && isLearner,
 	} {
 		if !holds && slices.ContainsFunc(strings.Fields(signs), func(sign string) bool { return strings.Contains(text, sign) }) {
 			return false
@@ -192,7 +192,7 @@ func namesTrueSides(s *statement) bool {
 	return true
 }
 
-var ringTag = regexp.MustCompile(`(?:(` + ringNodes + `): )?(cut off|leaving|no member|stalled(?: for|:) \d+\b…?)`)
+var ringTag = regexp.MustCompile(`(?:(` + ringNodes + `): )?(cut off|no quorum|leaving|no member|stalled(?: for|:) \d+\b…?)`)
 
 // tagsOf returns the tags that stand next to the box of a node, or after its name.
 func (p ringPicture) tagsOf(id view.NodeID) (tags []string) {
@@ -215,7 +215,7 @@ func (p ringPicture) tagsOf(id view.NodeID) (tags []string) {
 func (p ringPicture) hasTrueTags(n *view.Node) bool {
 	return every(p.tagsOf(n.ID), func(tag string) bool {
 		switch tag {
-		case "cut off":
+		case "cut off", "no quorum":
 			return slices.ContainsFunc(p.v.Nodes, func(other *view.Node) bool { return isCut(p.v, n.ID, other.ID) || isCut(p.v, other.ID, n.ID) })
 		case "leaving":
 			return p.isRemovedByAnEntry(n.ID)

@@ -158,7 +158,7 @@ func (s *statement) signsFor(id view.NodeID, first, last int) (signs string) {
 		" ": n == nil || n.Removed && !n.Up,
 		"✗": n != nil && !n.Up || happens(func(_ *view.Step, e *view.Event) bool { return e.Kind == view.Crashed || e.Kind == view.Stopped }),
 		"·": happens(func(step *view.Step, _ *view.Event) bool { return isStalledTickOf(step, id) }),
-		"~": happens(func(step *view.Step, e *view.Event) bool {
+		"≈": happens(func(step *view.Step, e *view.Event) bool {
 			return e.Kind == view.TickMissed && strings.Contains(e.Reason.String(), "disk")
 		}),
 		"★": leads(n) || happens(func(step *view.Step, e *view.Event) bool { return isElected(e) }),

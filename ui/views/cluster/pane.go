@@ -274,9 +274,9 @@ func (p *pane) work(room int) paint.Piece {
 	case rd != nil:
 		return paint.In(paint.AccentStrong, stage(rd, next, room))
 	case hasResponses(p.n):
-		return paint.In(paint.Accent, grid.Fit(room, p.f.T("▷ responses wait"), "▷ Resp", "▷"))
+		return paint.In(paint.Accent, grid.Fit(room, p.f.T("○ responses wait"), "○ Resp", "○"))
 	case p.n.ReadyWaiting:
-		return paint.In(paint.Accent, grid.Fit(room, p.f.T("▷ a Ready waits"), "▷ Ready", "▷"))
+		return paint.In(paint.Accent, grid.Fit(room, p.f.T("○ a Ready waits"), "○ Ready", "○"))
 	}
 	return paint.Piece{}
 }

@@ -14,10 +14,10 @@ const pairedRows = int(examplestate.Goroutines) / 2
 
 // The marks of goroutines and of the lines of an outline.
 const (
-	markRuns  = "→" // it runs in this step
+	markRuns  = "»" // it runs in this step
 	markDone  = "✓" // it has run earlier in this step or in this Ready
 	markNext  = "▶" // it runs next
-	markWaits = "▷" // a goroutine waits here
+	markWaits = "○" // a goroutine waits here
 )
 
 // drawGoroutines lists the goroutines with their places. A low canvas has two columns if it is wide. It leaves out the

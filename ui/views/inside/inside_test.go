@@ -80,7 +80,7 @@ func TestEachPartThatArticlesDescribeHasAStep(t *testing.T) {
 	slowly := []string{"put x 1", "settle", "snapshot 1", "put y 2", "settle", "crash 1", "restart 1 slowly"}
 	for part, sights := range map[string][]sight{
 		"httpKVAPI.ServeHTTP": {
-			see(one("put x 1"), "PUT x=1 → kvstore.Propose → proposeC → 204", "→ answer 204 at once"),
+			see(one("put x 1"), "PUT x=1 → kvstore.Propose → proposeC → 204", "» answer 204 at once"),
 			see(then(applied, "get x"), `GET x → kvstore.Lookup → "1"`),
 			see(one("remove 3"), "DELETE /3 → confChangeC → 204"),
 			see(then(one("add 4"), "back"), "POST /4 → confChangeC → 204"),
@@ -91,52 +91,52 @@ func TestEachPartThatArticlesDescribeHasAStep(t *testing.T) {
 			see(then(applied, "snapshot 1"), "getSnapshot: the map as JSON", "│ at 5"),
 		},
 		"newKVStore, readCommits": {
-			see(then(oldStart, "restart 1"), "→ readCommits, until it returns", "main › newKVStore › readCommits ← commitC", "readCommits not started"),
-			see(then(oldStart, "restart 1", "until !node(1).waitsForNil within 60"), "→ go readCommits, a second time", "readCommits ← commitC"),
+			see(then(oldStart, "restart 1"), "» readCommits, until it returns", "main › newKVStore › readCommits ← commitC", "readCommits not started"),
+			see(then(oldStart, "restart 1", "until !node(1).waitsForNil within 60"), "» go readCommits, a second time", "readCommits ← commitC"),
 		},
 		"the nil on commitC": {
-			see(then(oldStart, "restart 1", "until !node(1).waitsForNil within 60"), "→ at lastIndex: nil on commitC", "→ nil, no snapshot: return"),
-			see(then(behind, "until node(1).applied == 7"), "→ send nil on commitC", "→ nil: load the snapshot"),
-			see(forEver, "→ none: send nil on commitC", "→ nil, a snapshot: load it,", "newKVStore waits for ever"),
+			see(then(oldStart, "restart 1", "until !node(1).waitsForNil within 60"), "» at lastIndex: nil on commitC", "» nil, no snapshot: return"),
+			see(then(behind, "until node(1).applied == 7"), "» send nil on commitC", "» nil: load the snapshot"),
+			see(forEver, "» none: send nil on commitC", "» nil, a snapshot: load it,", "newKVStore waits for ever"),
 		},
 		"raftNode's fields": {see(then(oldStart, "restart 1"),
 			"lastIndex 5", "confState empty", "snapshotIndex 0", "appliedIndex 0", "snapCount 20", "waldir raftexample-1", "raftexample-1-snap", "getSnapshot func", "join false")},
 		"newRaftNode, startRaft": {
-			see(slowly, "→ newRaftNode: go startRaft", "→ create the snapshotter", "main ← snapshotterReady"),
-			see(then(slowly, "stage 1 4"), "✓ send on snapshotterReady", "✓ raft.RestartNode", "→ go serveRaft, serveChannels"),
-			see(then(slowly, "stage 1 5"), "→ load the snapshot file"),
+			see(slowly, "» newRaftNode: go startRaft", "» create the snapshotter", "main ← snapshotterReady"),
+			see(then(slowly, "stage 1 4"), "✓ send on snapshotterReady", "✓ raft.RestartNode", "» go serveRaft, serveChannels"),
+			see(then(slowly, "stage 1 5"), "» load the snapshot file"),
 		},
 		"replayWAL, loadSnapshot, openWAL": {
-			see(slowly, "→ loadSnapshot", "snapshot 5"),
-			see(then(slowly, "stage 1"), "→ openWAL at that snapshot"),
-			see(then(slowly, "stage 1 2"), "→ wal.ReadAll after it", "ReadAll"),
+			see(slowly, "» loadSnapshot", "snapshot 5"),
+			see(then(slowly, "stage 1"), "» openWAL at that snapshot"),
+			see(then(slowly, "stage 1 2"), "» wal.ReadAll after it", "ReadAll"),
 		},
 		"serveChannels, first goroutine": {
-			see(one("put x 1"), "→ proposeC: node.Propose", "proposals ← proposeC confChangeC"),
-			see(one("remove 3"), "→ confChangeC:"),
-			see(one("stop 1"), "→ one is closed: close stopc"),
+			see(one("put x 1"), "» proposeC: node.Propose", "proposals ← proposeC confChangeC"),
+			see(one("remove 3"), "» confChangeC:"),
+			see(one("stop 1"), "» one is closed: close stopc"),
 		},
 		"serveChannels, event loop": {
-			see(nil, "▷ ticker.C: node.Tick", "▷ node.Ready:", "▷ transport.ErrorC: writeError", "▷ stopc: stop"),
-			see(one("tick 1"), "→ ticker.C: node.Tick"),
+			see(nil, "○ ticker.C: node.Tick", "○ node.Ready:", "○ transport.ErrorC: writeError", "○ stopc: stop"),
+			see(one("tick 1"), "» ticker.C: node.Tick"),
 		},
 		"the Ready case": {
-			see(then(behind, "stage 1"), "→ saveSnap", "▶ wal.Save"),
-			see(applied, "✓ wal.Save", "✓ raftStorage.Append", "✓ transport.Send", "→ publishEntries", "▶ node.Advance"),
+			see(then(behind, "stage 1"), "» saveSnap", "▶ wal.Save"),
+			see(applied, "✓ wal.Save", "✓ raftStorage.Append", "✓ transport.Send", "» publishEntries", "▶ node.Advance"),
 		},
 		"entriesToApply, publishEntries": {
-			see(applied, "entriesToApply: new ones only", "→ send all puts on commitC"),
-			see([]string{"remove 3", "until node(1).applied == 5"}, "✓ ConfChange: ApplyConfChange", "→ AddPeer or RemovePeer", "confState n1 n2 │"),
-			see([]string{"remove 1", "until !node(1).up within 40"}, "→ own removal: stop"),
+			see(applied, "entriesToApply: new ones only", "» send all puts on commitC"),
+			see([]string{"remove 3", "until node(1).applied == 5"}, "✓ ConfChange: ApplyConfChange", "» AddPeer or RemovePeer", "confState n1 n2 │"),
+			see([]string{"remove 1", "until !node(1).up within 40"}, "» own removal: stop"),
 		},
 		"maybeTriggerSnapshot": {
 			see([]string{"cluster snapshot=8 catchup=1", "settle", "campaign 1", "settle", "put a 1", "put b 1", "put c 1", "put d 1", "settle", "put e 1", "until node(1).snapshot == 9"},
-				"✓ over snapCount new entries?", "→ raftStorage.Compact", "snapshotIndex 9", "│ 9–9"),
+				"✓ over snapCount new entries?", "✓ raftStorage.Compact", "snapshotIndex 9", "│ 9–9"),
 		},
-		"stopc, httpstopc, httpdonec, errorC": {see(one("stop 1"), "✗ stopc ✗ httpstopc ✗ httpdonec ✗ errorC", "→ stopc: stop", "→ close errorC")},
+		"stopc, httpstopc, httpdonec, errorC": {see(one("stop 1"), "✗ stopc ✗ httpstopc ✗ httpdonec ✗ errorC", "» stopc: stop", "» close errorC")},
 		"MemoryStorage as stable storage": {
 			see(then(slowly, "stage 1 2"), "▶ fill raftStorage with both"),
-			see(then(slowly, "stage 1 3"), "→ fill raftStorage with both", "│ 6–6"),
+			see(then(slowly, "stage 1 3"), "» fill raftStorage with both", "│ 6–6"),
 		},
 	} {
 		t.Run(part, func(t *testing.T) {
@@ -203,7 +203,7 @@ func TestDataTravelsThroughThePicture(t *testing.T) {
 
 func TestTheMapChangesWhenThePutArrives(t *testing.T) {
 	f := led(t, applied...)
-	for motion, want := range map[float64][]string{0.7: {"│ empty", "→ send all puts on commitC"}, 0.1: {"│ x=1", "→ close applyDoneC"}} {
+	for motion, want := range map[float64][]string{0.7: {"│ empty", "» send all puts on commitC"}, 0.1: {"│ x=1", "» close applyDoneC"}} {
 		f.Motion = motion
 		if text := textOf(f, 80, 19); !strings.Contains(text, want[0]) || !strings.Contains(text, want[1]) {
 			t.Errorf("with the motion %v, %q are not both in\n%s", motion, want, text)

@@ -178,7 +178,7 @@ var matrixLegend = []struct {
 }{
 	{"123456789", say.Word("2  two messages are in flight")},
 	{"✗", say.Word("✗  the link loses all messages")},
-	{"~", say.Word("~  the link delays or loses messages")},
+	{"≈", say.Word("≈  the link delays or loses messages")},
 }
 
 // linkCell returns the cell of link l in the matrix. n is the number of messages in flight on it.
@@ -191,9 +191,9 @@ func linkCell(faults *view.Links, l view.Link, n int) paint.Piece {
 	case faults.Between(l.From, l.To) != nil, rule != nil && rule.LossPercent == 100:
 		return paint.In(paint.Bad, "✗")
 	case slow && n > 0:
-		return paint.In(paint.Warn, fmt.Sprintf("%d~", n))
+		return paint.In(paint.Warn, fmt.Sprintf("%d≈", n))
 	case slow:
-		return paint.In(paint.Warn, "~")
+		return paint.In(paint.Warn, "≈")
 	case n > 0:
 		return paint.In(paint.Strong, strconv.Itoa(n))
 	}

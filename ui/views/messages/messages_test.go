@@ -88,10 +88,10 @@ func TestAClientWaitsAlthoughItsPutIsOverwritten(t *testing.T) {
 // TestLinkFaultsAreShown reads the heading, and the cell of the link n1→n2 in the table of links.
 func TestLinkFaultsAreShown(t *testing.T) {
 	for _, tt := range []struct{ commands, heading, cell string }{
-		{"link 1->2 delay=3", "✗ n1→n2 delay 3..3", "~"},
+		{"link 1->2 delay=3", "✗ n1→n2 delay 3..3", "≈"},
 		{"link 1->2 delay=3, link 1->2", "", "·"},
 		{"link all delay=3, link 1->2", "✗ all links delay 3..3, n1→n2 delay 0..0", "·"},
-		{"link all delay=3, link 1->2 loss=5%", "✗ all links delay 3..3, n1→n2 delay 3..3 loss 5%", "~"},
+		{"link all delay=3, link 1->2 loss=5%", "✗ all links delay 3..3, n1→n2 delay 3..3 loss 5%", "≈"},
 	} {
 		f := frametest.Of(t, frame.ClusterPage, strings.Split("cluster seed=1, "+tt.commands, ", ")...)
 		if got := textOf(links(f.Language, f.View().Links)); got != tt.heading {

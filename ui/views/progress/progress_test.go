@@ -99,7 +99,7 @@ func TestEachMemberOfTwoLeadersIsShownOrCounted(t *testing.T) {
 		"partition 1,2 | 3,4,5", "campaign 4", "settle", "put x 2 via 4", "put y 3 via 4", "settle")
 	for _, size := range append([][2]int{{50, 60}}, frametest.Screens...) {
 		got := frametest.Panes(f, size[0], size[1], draw).Render(grid.Plain())
-		if strings.Count(got, "   n5 ●") != 2 || !strings.Contains(got, "? guessed") {
+		if strings.Count(got, "   n5 ▪") != 2 || !strings.Contains(got, "? guessed") {
 			t.Errorf("want the last member of both leaders, and the whole legend:\n%s", got)
 		}
 	}

@@ -21,6 +21,9 @@ func (v *readyView) withCause(title []paint.Piece, room int) []paint.Piece {
 	hasCrashed := v.rd != nil && v.isUnfinished() && !v.node.Up
 	if hasCrashed && v.formatShortCause().Text != "" { // it would seem to be the cause of the crash, which the right end tells
 		title = v.formatName()
+		if v.rd.Foreign { // the right end has no stages
+			title = append(title, v.formatUnfinished(true))
+		}
 	}
 	if withValues := v.addCauseWithValues(title, room); withValues != nil {
 		return withValues

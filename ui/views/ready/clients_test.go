@@ -110,7 +110,7 @@ func TestTheTitleNamesOnlyCallsOfTheProgram(t *testing.T) {
 				titles += title + "\n"
 			}
 		}
-		matches(t, titles, "a Ready waits.*cause: ")
+		matches(t, titles, "it waits.*cause: ")
 		for _, call := range calls.FindAllStringSubmatch(titles, -1) {
 			if name := call[1]; name == "Step" || !strings.Contains(program.SmallNode(), "."+name+"(") {
 				t.Errorf("after %s, the title has a call of %s", lines, name)

@@ -108,7 +108,7 @@ func (p *smallNode) keepOnlyCalls(l *listing) {
 func (v *readyView) markTarget(row grid.Canvas, r codeRow) {
 	if target := v.Editor.Target; target != view.NoStage && r.line == nodecode.Find().Stages[target] {
 		row.Restyle(func(grid.Style) grid.Style { return paint.AccentStrong })
-		row.Text(markColumn, 0, paint.AccentStrong, "→")
+		row.Text(markColumn, 0, paint.AccentStrong, "▸")
 	}
 }
 

@@ -27,7 +27,7 @@ func TestTheFirstSaveAfterARestartFsyncs(t *testing.T) {
 func TestAStalledNodeOffersNoKeyForAStage(t *testing.T) {
 	f := frameOf(t, 1, script(led, "put x 1", "stall 1 5")...)
 	f.Page = frame.ClusterPage
-	if got, want := newReadyView(f).none(), "a Ready waits, but n1 is stalled for 5 more ticks"; got != want {
+	if got, want := newReadyView(f).none(), "it waits, but n1 is stalled for 5 more ticks"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -149,7 +149,7 @@ func (v *readyView) laneState(l *lane, room int, withStage bool) []paint.Piece {
 	case rd != nil:
 		queue = fmt.Sprintf("#%d", rd.Number)
 	case l.Lane == view.RaftLane && v.node.ReadyWaiting:
-		return paint.CellOf(paint.Accent, "▷ Ready")
+		return paint.CellOf(paint.Accent, "○ Ready")
 	default:
 		return paint.CellOf(paint.Faint, v.T("idle"))
 	}

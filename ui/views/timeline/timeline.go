@@ -34,7 +34,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 
 // Signs returns the signs of the timeline with their meanings.
 func Signs() [][2]say.Word {
-	own := append(signs.FindNamed("━━✗━━●──", signs.InEnglish), signs.FindNamed(breaklabel.Sign, signs.InEnglish)...)
+	own := append(signs.FindNamed("━━━──", signs.InEnglish), signs.FindNamed(breaklabel.Sign, signs.InEnglish)...)
 	return say.Each(own, func(s signs.Sign) [2]say.Word { return [2]say.Word{s.Form, s.Means} })
 }
 

@@ -176,7 +176,7 @@ func (p *Process) ready() string {
 	case p.Ready != nil:
 		return strings.TrimSpace("#" + strconv.Itoa(p.Ready.Number) + " " + readyText(p.f, p.Ready))
 	case p.ReadyWaiting:
-		return p.f.T("▷ waits")
+		return p.f.T("○ waits")
 	}
 	return p.f.T("none")
 }

@@ -120,7 +120,7 @@ func (p *picture) has(kind cellKind) bool {
 // drawName draws the name of a row, with a sign if the step has changed it. It returns the column after the name.
 func drawName(c grid.Canvas, x int, name string, hasChanged bool) int {
 	if hasChanged {
-		c.Text(nameColumn-2, 0, paint.AccentStrong, "→")
+		c.Text(nameColumn-2, 0, paint.AccentStrong, "»")
 		return c.Text(x, 0, paint.AccentStrong, name)
 	}
 	return c.Text(x, 0, paint.Dim, name)

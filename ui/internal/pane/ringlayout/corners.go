@@ -62,17 +62,18 @@ func (r *Ring) placeAtCorners(s Spec) bool {
 		return false
 	}
 	form := [...]shape{1: triangle, 2: triangle, 3: triangle, 4: square, 5: pentagon}[s.Nodes]
-	w, h := r.chooseBoxSize(form, s.Level == WithNumbers)
-	if h == 0 {
+	hasNumbers := s.Level == WithNumbers
+	at, ok := measureShape(r.Area, form, hasNumbers)
+	if hasOutgrownTriangle := s.Nodes > 3 && s.Founders > 0 && s.Founders <= 3; hasOutgrownTriangle {
+		if around, fits := measureAroundTriangle(r.Area, hasNumbers); fits {
+			at, form = around, pentagon
+		}
+	}
+	if !ok {
 		return false
 	}
-	r.shape = form
-	middleY := r.chooseRows(h)
-	const roomyGap = 14
-	margin := 0
-	if form != pentagon && r.Area.W-2*w >= roomyGap {
-		margin = 1
-	}
+	r.shape, r.topY, r.baseY = form, at.topY, at.baseY
+	w, h, middleY, margin := at.w, at.h, at.middleY, at.margin
 	corners, leftX, rightX := s.chooseCorners(), margin, r.Area.W-w-margin
 	places := [...]spot{
 		top: {(r.Area.W - w) / 2, r.topY}, right: {rightX, middleY}, left: {leftX, middleY}, lowRight: {rightX, r.baseY}, lowLeft: {leftX, r.baseY},
@@ -83,10 +84,35 @@ func (r *Ring) placeAtCorners(s Spec) bool {
 			places[top].x = rightX
 		}
 	}
-	for _, at := range corners {
-		r.Boxes = append(r.Boxes, grid.Rect{X: places[at].x, Y: places[at].y, W: w, H: h})
+	for _, c := range corners {
+		r.Boxes = append(r.Boxes, grid.Rect{X: places[c].x, Y: places[c].y, W: w, H: h})
 	}
 	return true
+}
+
+// measures has the size of the boxes of a shape, their first rows, and the blank columns beside them.
+type measures struct{ w, h, topY, middleY, baseY, margin int }
+
+// measureShape returns the measures of a shape. ok is false if it has no room.
+func measureShape(area grid.Rect, form shape, hasNumbers bool) (m measures, ok bool) {
+	const roomyGap = 14
+	r := Ring{Area: area, shape: form}
+	m.w, m.h = r.chooseBoxSize(form, hasNumbers)
+	m.middleY = r.chooseRows(m.h)
+	m.topY, m.baseY = r.topY, r.baseY
+	if form != pentagon && area.W-2*m.w >= roomyGap {
+		m.margin = 1
+	}
+	return m, m.h > 0
+}
+
+// measureAroundTriangle returns a pentagon whose top and lower boxes lie within those of the triangle, so that a join moves no
+// node. ok is false if its boxes would not be closed.
+func measureAroundTriangle(area grid.Rect, hasNumbers bool) (m measures, ok bool) {
+	old, _ := measureShape(area, triangle, hasNumbers)
+	m, _ = measureShape(grid.Rect{W: area.W, H: old.baseY + old.h - old.topY}, pentagon, hasNumbers)
+	m.topY, m.middleY, m.baseY, m.margin = m.topY+old.topY, m.middleY+old.topY, m.baseY+old.topY, old.margin
+	return m, m.h >= closedBox
 }
 
 // chooseBoxSize returns the size of the boxes of a shape. h is 0 if even the smallest ones have no room.
@@ -94,9 +120,9 @@ func (r Ring) chooseBoxSize(form shape, hasNumbers bool) (w, h int) {
 	w = r.chooseBoxWidth(form, hasNumbers)
 	// These are the least heights for a box of three, four and five rows.
 	least := [...][3]int{triangle: {7, 9, 12}, square: {8, 11, 14}, pentagon: {11, 15, 18}}[form]
-	besideTop := (r.Area.W - 1) / 3 // at this width, a pentagon needs no row below its top box
+	besideTop := (r.Area.W - 1) / 3 // at this width, the middle boxes of a pentagon can begin beside its top box
 	if form == pentagon && w <= besideTop {
-		least[1]--
+		least[1] -= 2
 	}
 	switch {
 	case r.Area.H >= least[2] && hasNumbers && w < wideBox:
@@ -148,6 +174,9 @@ func (r *Ring) chooseRows(h int) (middleY int) {
 	r.baseY = r.topY + upper + band
 	return r.topY + upper - h
 }
+
+// IsPentagon reports whether the boxes stand at the corners of a pentagon. Its inner links have one line for both directions.
+func (r Ring) IsPentagon() bool { return r.shape == pentagon }
 
 // HasRays reports whether the lanes are straight, and can cross each other anywhere.
 func (r Ring) HasRays() bool { return r.shape == rays }

@@ -2,7 +2,7 @@
 // or the wall of a partition has. It knows only numbers, and draws nothing.
 //
 // The places depend only on the size and the number of nodes. The seats of up to five nodes depend on how many have
-// founded the cluster, so they keep their order in a join.
+// founded the cluster, so they keep their places in a join, or in a low ring their order.
 package ringlayout
 
 import "raftviz/ui/grid"

@@ -11,18 +11,27 @@ import (
 func eachPlan(t *testing.T, check func(Spec, Plan)) {
 	for nodes := 1; nodes < len(seats); nodes++ {
 		for _, w := range []int{40, 44, 46, 50, 59, 60, 71, 76, 80, 102, 106, 116, 120, 139, 153, 200} {
-			for _, h := range []int{9, 10, 11, 12, 14, 15, 17, 21, 50} {
+			for _, h := range []int{9, 10, 11, 12, 13, 14, 15, 17, 21, 50} {
 				for _, level := range []Level{WithoutNumbers, WithNumbers} {
-					s := Spec{W: w, H: h, Nodes: nodes, Level: level}
-					p, ok := Fit(s)
-					if !ok || len(p.Boxes) != nodes {
-						t.Fatalf("%+v does not fit", s)
+					for _, founders := range []int{0, 2, 3} {
+						s := Spec{W: w, H: h, Nodes: nodes, Founders: founders, Level: level}
+						if founders > 0 && (nodes <= 3 || nodes > SteadyNodes) {
+							continue
+						}
+						p, ok := Fit(s)
+						if !ok || len(p.Boxes) != nodes {
+							t.Fatalf("%+v does not fit", s)
+						}
+						check(s, p)
 					}
-					check(s, p)
 				}
 			}
 		}
 	}
+	eachLowPlan(check)
+}
+
+func eachLowPlan(check func(Spec, Plan)) {
 	for founders := 1; founders <= SteadyNodes; founders++ {
 		for w := minWidth; w <= 120; w += 4 {
 			for h := 1; h < minHeight; h++ {

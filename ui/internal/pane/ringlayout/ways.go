@@ -47,24 +47,31 @@ func (r Ring) layLane(from, to int) Lane {
 // chooseWay returns the bends of a way, from a cell of a's frame to one of b's.
 func (r Ring) chooseWay(l link, isFromTop, isMirrored bool) []spot {
 	a, b := l.a, l.b
-	switch isToBase := r.shape == pentagon && b.Y == r.baseY; {
-	case a.Y == b.Y && isToBase: // the row above them is that of a slanting link
+	isToBase, isFull := r.shape == pentagon && b.Y == r.baseY, len(r.Boxes) == SteadyNodes
+	switch {
+	case a.Y == b.Y && isToBase && isFull: // the row above them is that of a slanting link
 		y := l.choose(a.Bottom()-2, a.Bottom()-1)
 		return []spot{{a.Right() - 1, y}, {b.X, y}}
 	case a.Y == b.Y:
 		return []spot{{a.Right() - 1, l.sideRow()}, {b.X, l.sideRow()}}
-	case isFromTop && isToBase:
+	case isFromTop && isToBase && r.hasMiddleBox(isMirrored):
 		band := b.Y - r.findMiddleBottom()
 		x, y := max(b.Right()+1, a.X+2), b.Y-1-(band-1)/2
+		if !isFull {
+			y = b.Y - max(band/2, 2)
+		}
 		return []spot{{x, a.Bottom() - 1}, {x, y}, {b.Right() - 2, y}, {b.Right() - 2, b.Y}}
 	case isFromTop:
 		return r.chooseWayFromTop(l)
 	case a.X == b.X:
 		x := a.X + l.choose(2, a.W/2)
 		return []spot{{x, a.Bottom() - 1}, {x, b.Y}}
-	case isToBase:
+	case isToBase && isFull:
 		x, y, end := r.Area.W/2-1, a.Bottom()+(b.Y-a.Bottom()-2)/2, b.Bottom()-3
 		return []spot{{a.Right() - 2, a.Bottom() - 1}, {a.Right() - 2, y}, {x, y}, {x, end}, {b.X, end}}
+	case isToBase: // across the free corner
+		x := b.X + l.choose(3, 1)
+		return []spot{{a.Right() - 1, l.sideRow()}, {x, l.sideRow()}, {x, b.Y}}
 	}
 	return r.chooseDiagonal(l, isMirrored)
 }
@@ -82,6 +89,13 @@ func (l link) sideRow() int { return l.a.Y + l.choose(1, max(l.a.H-2, 2)) }
 // findMiddleBottom returns the row below the middle boxes of a pentagon.
 func (r Ring) findMiddleBottom() int {
 	return r.Boxes[slices.IndexFunc(r.Boxes, func(box grid.Rect) bool { return box.Y != r.topY && box.Y != r.baseY })].Bottom()
+}
+
+// hasMiddleBox reports whether a pentagon has a box at its right or its left corner.
+func (r Ring) hasMiddleBox(isRight bool) bool {
+	return slices.ContainsFunc(r.Boxes, func(box grid.Rect) bool {
+		return box.Y != r.topY && box.Y != r.baseY && box.X > r.Area.W/2 == isRight
+	})
 }
 
 // chooseWayFromTop returns the way between the top box and its neighbour. The way back runs within the other one.
@@ -141,7 +155,12 @@ func (c Cell) IsBend() bool {
 	return c.Sign == '╭' || c.Sign == '╮' || c.Sign == '╰' || c.Sign == '╯'
 }
 
-// AreOpposite reports whether two boxes of a square are no neighbours.
+// AreOpposite reports whether two of four boxes are no neighbours.
 func (r Ring) AreOpposite(a, b int) bool {
-	return r.shape == square && r.Boxes[a].X != r.Boxes[b].X && r.Boxes[a].Y != r.Boxes[b].Y
+	const corners = 4
+	if r.HasRays() || len(r.Boxes) != corners {
+		return false
+	}
+	order := r.sortClockwise()
+	return (slices.Index(order, a)-slices.Index(order, b))%2 == 0
 }

@@ -25,7 +25,7 @@ const wordedBox = 11
 
 // The frames of a node that does not vote.
 var (
-	lightDashes = grid.Border{TopLeft: '╭', TopRight: '╮', BottomRight: '╯', BottomLeft: '╰', Horizontal: '╌', Vertical: '╎'}
+	lightDashes = grid.Border{TopLeft: '╭', TopRight: '╮', BottomRight: '╯', BottomLeft: '╰', Horizontal: '┄', Vertical: '┆'}
 	heavyDashes = grid.Border{TopLeft: '┏', TopRight: '┓', BottomRight: '┛', BottomLeft: '┗', Horizontal: '╍', Vertical: '╏'}
 )
 

@@ -33,7 +33,7 @@ type column struct {
 // table has the columns beside the logs and those below them. The others are left out, the most important first.
 type table struct {
 	beside, below, leftOut []column
-	// ownerWidth is the room for the leader's name before match, 0 if a line has that name.
+	// ownerWidth is the room for the leader's name before match, 0 if a line or the only star says who that is.
 	ownerWidth int
 }
 
@@ -109,7 +109,8 @@ func (p *picture) rankColumns() (t table) {
 	}
 	t.leftOut = all[:len(all)-len(t.below)]
 	slices.SortStableFunc(t.leftOut, func(a, b column) int { return cmp.Compare(a.rank, b.rank) })
-	if match := indexOfField(t.leftOut, matchField); match >= 0 && p.countFixedLines() == 0 {
+	needsOwner := p.countFixedLines() == 0 || len(p.View().Leaders()) > 1
+	if match := indexOfField(t.leftOut, matchField); match >= 0 && needsOwner {
 		t.ownerWidth = max(grid.Width(p.nameOwner(matchField))-t.leftOut[match].width, 0)
 	}
 	return t

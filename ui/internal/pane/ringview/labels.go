@@ -60,7 +60,7 @@ func (p *picture) isRepetition(l *lane, worded []*lane) bool {
 // leave all lines whole. Among rays, only an important word may cover another lane, or touch a node that has no part in it.
 func (p *picture) drawWord(l *lane, isImportant bool) bool {
 	style, forms := p.formatWord(l)
-	hasOneLine := p.isCrowded || !p.plan.HasRays() && len(p.nodes) > maxMeshNodes
+	hasOneLine := p.isCrowded || p.plan.IsPentagon()
 	isOwn := func(o occupant) bool {
 		isSharedLine := hasOneLine && o == l.back().occupant()
 		isOwnCut := o == fault && p.isCut(l.way)

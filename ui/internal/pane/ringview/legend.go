@@ -73,13 +73,19 @@ func (r *ruler) drawCommitted(c grid.Canvas) (notes []paint.Piece) {
 		}
 	}
 	switch {
-	case behind == nil, r.hasCommitColumn: // the fills or the numbers say it
+	case behind == nil, r.numbersTellCommit(): // the fills or the numbers say it
 	case c.H() > 0:
 		c.Text(1, 0, paint.Text, r.formatCommitted(index, behind, c.W()-1))
 	case behind != nil:
 		notes = append(notes, paint.Label(r.formatCommitted(index, behind, r.widthOfNote())))
 	}
 	return notes
+}
+
+// numbersTellCommit reports whether the commit indexes are shown, and say enough. Beside the logs of two leaders, they do not.
+func (r *ruler) numbersTellCommit() bool {
+	isShown := r.has(commitField) && indexOfField(r.leftOut, commitField) < 0
+	return isShown && (len(r.View().Leaders()) < 2 || !r.plan.Numbers.Empty())
 }
 
 // widthOfNote returns the columns for the note about the commit index. It fits beside the quorum if that leaves enough.

@@ -11,8 +11,8 @@ import (
 
 // This file writes the values that have no column as lines: "applied  n1…n3: 4  n4: 0".
 
-// countFixedLines returns the number of lines that get their rows before the list does. The list keeps a row for each
-// follower, its title and the quorum. A lesson gives rows only to the progress that it is about.
+// countFixedLines returns the lines that have room directly below the logs. The list keeps a row for each follower, its title
+// and the quorum. A lesson gives rows only to the progress that it is about.
 func (p *picture) countFixedLines() int {
 	const lines, leastList = 2, 3
 	rows := p.plan.Commit.H + p.plan.Quorum.H + p.plan.List.H
@@ -25,11 +25,11 @@ func (p *picture) countFixedLines() int {
 	return 0
 }
 
-// hasFixedLine reports whether a column that is left out gets one of these lines. The state does, because it names the leader.
-// A minor field gets a further one while it changes.
+// hasFixedLine reports whether a column that is left out can have one of these lines. A minor field has one only while it
+// changes. A lesson has no more than the count, and the state comes first, because it names the leader.
 func (p *picture) hasFixedLine(t table, c column) bool {
-	if c.isMinor {
-		return p.countFixedLines() > 0 && p.hasChange(c)
+	if c.isMinor || p.Lesson == nil {
+		return p.countFixedLines() > 0 && (!c.isMinor || p.hasChange(c))
 	}
 	before := 0
 	for i, other := range t.leftOut {
@@ -41,21 +41,42 @@ func (p *picture) hasFixedLine(t table, c column) bool {
 	return before < p.countFixedLines()
 }
 
-// drawFixedLines draws these lines below the logs, and moves the other rows down. It keeps the other columns in p.leftOut.
-func (p *picture) drawFixedLines(t table) {
-	p.hasCommitColumn = p.has(commitField)
-	var lines [][]paint.Piece
-	for _, c := range t.leftOut {
-		if p.hasFixedLine(t, c) {
-			lines = append(lines, p.formatLines(c.field)...)
-			continue
+// drawFixedLines draws these lines below the logs, and moves the other rows down. Only a changed value, or one of a lesson,
+// takes more than the spare rows. The other columns stay in p.leftOut.
+func (p *picture) drawFixedLines(t table, spareRows int) {
+	fixed := slices.DeleteFunc(slices.Clone(t.leftOut), func(c column) bool { return !p.hasFixedLine(t, c) })
+	lines := p.formatFixedLines(fixed, spareRows)
+	for i := len(fixed) - 1; i >= 0 && len(lines) > spareRows; i-- {
+		if p.Lesson == nil && !p.hasChange(fixed[i]) {
+			fixed = slices.Delete(fixed, i, i+1)
+			lines = p.formatFixedLines(fixed, spareRows)
 		}
-		p.leftOut = append(p.leftOut, c)
-		p.hasCommitColumn = p.hasCommitColumn && c.field != commitField
 	}
+	p.leftOut = slices.DeleteFunc(t.leftOut, func(c column) bool { return indexOfField(fixed, c.field) >= 0 })
 	for _, line := range lines[:min(len(lines), p.plan.List.H-1)] {
 		paint.Write(p.c.Sub(p.takeRow()), 1, 0, p.plan.List.W, line...)
 	}
+}
+
+// formatFixedLines returns the lines of some columns. They share one if they fit, and if the list or the stores need a row.
+func (p *picture) formatFixedLines(columns []column, spareRows int) (lines [][]paint.Piece) {
+	for _, c := range columns {
+		lines = append(lines, p.formatLines(c.field)...)
+	}
+	if p.needsStoreLine() {
+		spareRows--
+	}
+	if len(lines) <= max(spareRows, 1) {
+		return lines
+	}
+	var shared []paint.Piece
+	for _, c := range columns {
+		shared = slices.Concat(shared, []paint.Piece{separator}, slices.Concat(p.flowField(c.field, true)...))
+	}
+	if paint.Width(shared[1:]) < p.plan.List.W {
+		return [][]paint.Piece{shared[1:]}
+	}
+	return lines
 }
 
 // takeRow returns the first row below the logs. The list loses it.
@@ -93,29 +114,30 @@ func (p *picture) groupNodes(format func(*view.Node) []paint.Piece) (groups []gr
 	return groups
 }
 
-// flowGroups returns as many lines as some groups need. Each one begins with the title.
-func (p *picture) flowGroups(title string, groups []group) (lines [][]paint.Piece) {
-	for _, g := range groups {
-		text := append([]paint.Piece{paint.Label("  " + p.formatNodes(g.nodes) + ": ")}, g.value...)
+// flowField returns as many lines as the values of a field need. Each one begins with the title. isShort abbreviates the
+// usual state.
+func (p *picture) flowField(f *field, isShort bool) (lines [][]paint.Piece) {
+	least, wanted := f.measure(p)
+	for _, g := range p.groupNodes(func(n *view.Node) []paint.Piece { return []paint.Piece{p.formatCell(f, n, max(least, wanted))} }) {
+		if isShort && g.value[0].Text == view.StateReplicate.String() {
+			g.value[0].Text = abbreviateState(view.StateReplicate)
+		}
+		text := []paint.Piece{paint.Label("  " + p.notation.Nodes(g.nodes, true) + ": "), g.value[0]}
 		if lines == nil || paint.Width(lines[len(lines)-1])+paint.Width(text) >= p.plan.List.W {
-			lines = append(lines, []paint.Piece{paint.Label(title)})
+			lines = append(lines, []paint.Piece{paint.Label(p.nameOwner(f))})
 		}
 		lines[len(lines)-1] = append(lines[len(lines)-1], text...)
 	}
 	return lines
 }
 
-// formatLines returns the lines of a field. It abbreviates the usual state if that saves a row.
+// formatLines returns the lines of a field, in the short form if that saves a row.
 func (p *picture) formatLines(f *field) [][]paint.Piece {
-	least, wanted := f.measure(p)
-	groups := p.groupNodes(func(n *view.Node) []paint.Piece { return []paint.Piece{p.formatCell(f, n, max(least, wanted))} })
-	lines := p.flowGroups(p.nameOwner(f), groups)
-	for _, g := range groups {
-		if g.value[0].Text == view.StateReplicate.String() {
-			g.value[0].Text = abbreviateState(view.StateReplicate)
-		}
+	lines := p.flowField(f, false)
+	if len(lines) <= 1 {
+		return lines
 	}
-	if short := p.flowGroups(p.nameOwner(f), groups); len(short) < len(lines) {
+	if short := p.flowField(f, true); len(short) < len(lines) {
 		return short
 	}
 	return lines

@@ -79,19 +79,31 @@ func (p *picture) drawLinks(used *ways) {
 
 func (p *picture) drawLink(w way, used *ways) {
 	switch isUnused := !used.has(w) && !used.has(w.back()) && !p.isCut(w.back()); {
+	case p.isCut(w) && p.isCut(w.back()) && p.leavesLineToBack(w, used):
 	case p.isCut(w):
 		path := p.pathOf(w, used)
 		p.drawLine(p.dash(path), paint.Bad, fault)
-		p.putAtEnd(path, paint.Bad, "╳")
+		if !used.has(w) { // a message has its own cross or head
+			p.putAtEnd(path, paint.Bad, "╳")
+		}
 	case !isUnused, p.nodes[w.from].Down(), p.nodes[w.to].Down():
 	case p.isImpaired(w):
 		path := p.pathOf(w, used)
 		p.drawLine(p.dash(path), paint.Warn, fault)
-		p.putAtEnd(path[:path.At(middle)+1], paint.Warn, "~")
+		p.putAtEnd(path[:path.At(middle)+1], paint.Warn, "≈")
 	case len(p.nodes) > maxMeshNodes, p.plan.AreOpposite(w.from, w.to), p.isImpaired(w.back()):
-	case p.plan.Boxes[w.from].Y < p.plan.Boxes[w.to].Y, p.plan.Boxes[w.from].Y == p.plan.Boxes[w.to].Y && w.from < w.to: // one line for a link
+	case !p.leavesLineToBack(w, used):
 		p.drawLine(p.dash(p.pathOf(w, used)), paint.Faint, idle)
 	}
+}
+
+// leavesLineToBack reports whether the other way of a link has its only line: that with a message, or else the one that leads down.
+func (p *picture) leavesLineToBack(w way, used *ways) bool {
+	if used.has(w) || used.has(w.back()) {
+		return !used.has(w)
+	}
+	from, to := p.plan.Boxes[w.from].Y, p.plan.Boxes[w.to].Y
+	return from > to || from == to && w.from > w.to
 }
 
 // dash returns a line with gaps. ASCII has no dashed line, so it gets dots.

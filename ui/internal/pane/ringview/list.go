@@ -12,6 +12,25 @@ import (
 
 // This file divides the rows below the logs between the quorum, the messages, the clients and the notes.
 
+// countSpareRows returns the rows below the logs that neither the quorum nor the list needs. The stores and the text of a
+// partition, which the ring shows too, come after the numbers.
+func (p *picture) countSpareRows(clients int, notes []paint.Piece) int {
+	width, waves, network := p.plan.List.W-1, p.findWaves(p.plan.List.H), p.networkNotes()
+	needed := len(waves) + clients
+	if len(waves) > 0 {
+		_, network = p.formatTitle(network, waves, true)
+		needed++
+	}
+	if len(p.gauges) == 1 && p.gauges[0].Halves != nil {
+		needed++
+	}
+	inQuorumRow, notes := fillLine(nil, append(p.formatQuorums(width), notes...), width)
+	if inQuorumRow != nil {
+		needed++
+	}
+	return p.plan.Quorum.H + p.plan.List.H - needed - len(flowNotes(append(network, notes...), width))
+}
+
 // drawList draws the quorum and the list. The faults of the network stand in the title, as far as it has room. The other
 // notes use the row of the quorum while that is free, and then the end of the list. The ring shows a partition, so its text
 // takes no row from a message.

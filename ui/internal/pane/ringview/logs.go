@@ -20,7 +20,8 @@ func (p *picture) nameEnd() int {
 }
 
 // drawLogs draws the logs with their columns. It returns their ruler, nil if they have no room, and what they must say in notes.
-func (p *picture) drawLogs() (r *ruler, notes []paint.Piece) {
+// The lines below them leave room for the list, which has so many clients, and the other notes.
+func (p *picture) drawLogs(clients int, otherNotes []paint.Piece) (r *ruler, notes []paint.Piece) {
 	if p.plan.Logs.Empty() {
 		return nil, nil
 	}
@@ -57,8 +58,12 @@ func (p *picture) drawLogs() (r *ruler, notes []paint.Piece) {
 	}
 	p.drawColumns(table.Sub(grid.Rect{X: start, W: table.W() - start, H: table.H()}), columns, rows)
 	p.drawNumbersBelow(t.below, rows)
-	p.drawFixedLines(t)
-	return r, append(r.unsavedNotes(), r.drawCommitted(p.c.Sub(p.plan.Commit))...)
+	notes, p.leftOut = r.unsavedNotes(), t.leftOut
+	if len(t.leftOut) > 0 {
+		all := slices.Concat(otherNotes, notes, r.drawCommitted(p.c.Sub(grid.Rect{})))
+		p.drawFixedLines(t, p.countSpareRows(clients, all))
+	}
+	return r, append(notes, r.drawCommitted(p.c.Sub(p.plan.Commit))...)
 }
 
 // widenStores gives the stores the columns that the entries leave of their width, as far as a store is cut. It returns their number.

@@ -71,11 +71,11 @@ func (p *picture) formatQuorums(width int) []paint.Piece {
 	return bare
 }
 
-// networkNotes names the cuts within the sides of a partition, and the rules for delay and loss.
+// networkNotes names the cuts within the sides of a partition, and the rules for delay and loss. It ends with p.tagNotes.
 func (p *picture) networkNotes() (notes []paint.Piece) {
 	links := p.View().Links
 	if links == nil {
-		return nil
+		return p.tagNotes
 	}
 	for _, cut := range links.Cut {
 		switch w := (way{p.indexOf(cut.From), p.indexOf(cut.To)}); {
@@ -89,7 +89,7 @@ func (p *picture) networkNotes() (notes []paint.Piece) {
 	for _, rule := range traffic.Faults(p.Language, &view.Links{Rules: links.Rules}) {
 		notes = append(notes, paint.In(paint.Warn, rule))
 	}
-	return notes
+	return append(notes, p.tagNotes...)
 }
 
 // memberNotes names the voters while they change. If leaders disagree about them, it names those of each leader.

@@ -57,6 +57,8 @@ type picture struct {
 	trips []trip
 	// markedVoters are the notes at which a lesson points.
 	markedVoters []markedNote
+	// tagNotes are the notes for tags without a place, if they may stand in the title of the list.
+	tagNotes []paint.Piece
 	// gauges are the quorums that the nodes collect.
 	gauges []gauge
 	// lastTerm is that of a box.
@@ -72,8 +74,8 @@ type picture struct {
 	beforeCause *view.Node
 	// cutsPairs is set if the stores of a lesson get no more room for a long pair.
 	cutsPairs bool
-	// hasStoreColumn and hasCommitColumn are set once these values have their places.
-	hasStoreColumn, hasCommitColumn bool
+	// hasStoreColumn is set once the stores have their place.
+	hasStoreColumn bool
 }
 
 // Draw draws a ring in the size of the canvas.
@@ -110,11 +112,14 @@ func (p *picture) draw() {
 	p.drawLanes()
 	untagged := p.drawTags()
 	p.tagClients(clients)
+	if needsRowsForLines := p.hasNumbers() && p.plan.Numbers.Empty() && p.Lesson == nil; needsRowsForLines {
+		p.tagNotes, untagged = untagged, nil
+	}
 
-	r, ofLogs := p.drawLogs()
-	notes := slices.Concat(p.disagreementNotes(), untagged, p.memberNotes(), ofLogs)
+	notes := slices.Concat(p.disagreementNotes(), untagged, p.memberNotes())
+	r, ofLogs := p.drawLogs(len(clients), notes)
 	p.markedVoters = p.findMarkedVoters()
-	free := p.drawList(clients, paint.In(paint.Warn, partition), p.prependMarkedVoters(notes))
+	free := p.drawList(clients, paint.In(paint.Warn, partition), p.prependMarkedVoters(append(notes, ofLogs...)))
 	if r != nil {
 		r.fillFreeRows(free)
 	}
@@ -155,7 +160,8 @@ func (p *picture) drawSwitch() {
 	if offer == nil {
 		return
 	}
-	for _, form := range [...][]paint.Piece{offer, offer[len(offer)-1:]} { // the word alone can still be clicked
+	tight := slices.DeleteFunc(slices.Clone(offer), func(piece paint.Piece) bool { return piece == blank }) // for the gap of a square
+	for _, form := range [...][]paint.Piece{offer, tight} {
 		width := paint.Width(form)
 		for _, x := range [...]int{1, (p.plan.Area.W - width) / 2, p.plan.Area.W - width} {
 			if place := (grid.Rect{X: x, W: width, H: 1}); p.coversOnlyLines(place) {

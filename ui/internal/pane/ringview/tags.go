@@ -26,7 +26,7 @@ func (p *picture) drawTags() (notes []paint.Piece) {
 	isConnected := func(n *view.Node) bool { return !n.Down() && !slices.Contains(cutOff, n.ID) }
 	if cutOff != nil && !slices.ContainsFunc(p.nodes, isConnected) { // a tag on all nodes would tell none of them apart
 		if up := p.View().Where(func(n *view.Node) bool { return !n.Down() }); p.Lesson == nil { // its text tells of the partition
-			notes = append(notes, paint.In(paint.Bad, p.formatNodes(up)+": "+p.T("cut off")))
+			notes = append(notes, paint.In(paint.Bad, p.formatNodes(up)+": "+p.T("no quorum")))
 		}
 		cutOff = nil
 	}

@@ -66,10 +66,11 @@ func FindIn(text string, translate Translate) []Sign {
 
 // FindNamed returns the signs that have a name as one of their forms, or as one of their symbols.
 func FindNamed(name string, translate Translate) []Sign {
-	isOneSymbol := utf8.RuneCountInString(name) == 1 && strings.ContainsFunc(name, IsSymbol)
+	isSign := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsNumber(r) && r != ' ' }
+	isOneSymbol := utf8.RuneCountInString(name) == 1 && strings.ContainsFunc(name, isSign)
 	return filter(func(s Sign) bool {
-		if isOneSymbol {
-			return strings.Contains(string(s.Form), name)
+		if isOneSymbol && strings.Contains(string(s.Form), name) {
+			return true
 		}
 		forms := strings.Join([]string{string(s.Form), translate(s.Form), s.ASCII}, "  ")
 		return name != "" && slices.Contains(strings.Split(forms, "  "), name)

@@ -40,18 +40,34 @@ func TestAFormAndAMeaningHaveOneRow(t *testing.T) {
 	}
 }
 
+func TestASymbolHasOneRow(t *testing.T) {
+	// These are parts of larger signs, which their shape or their word tells apart: lines, bars, "(✓)", "◀ step" and "n1 ▲".
+	const parts = "─├┤━┃▐▌▏▁▸✓◀▲▼"
+	rows := map[rune]say.Word{}
+	for _, s := range Table {
+		for _, symbol := range string(s.Form) {
+			if other, has := rows[symbol]; has && other != s.Means {
+				t.Errorf("%c means %q, and also %q", symbol, other, s.Means)
+			}
+			if (IsSymbol(symbol) || symbol == '~') && !strings.ContainsRune(parts, symbol) {
+				rows[symbol] = s.Means
+			}
+		}
+	}
+}
+
 func TestSignsAreFoundInTheirPlace(t *testing.T) {
 	for _, c := range []struct {
 		text       string
 		has, lacks say.Word
 	}{
-		{"n1 ● follower", "●", "━━✗━━●──"},
-		{"── Ready #3 ── ▶ send", "▶ send", "─▶  ◀─  ▲ ▼"},
-		{"x=1 ──▶ WAL", "─▶  ◀─  ▲ ▼", "▶ send"},
-		{"commit 4→5", "6→5", "226+"},
+		{"n1 ▪ follower", "▪", "●"},
+		{"◀ step 4", "◀ step", "▶  ◀─  ▲ ▼"},
+		{"commit 4→5", "→  ←  ↔", "226+"},
+		{"voters n1 ~n4", "+n4  ~n4  -n4", "≈"},
 		{"━▸ logs", "━▸", "▸"},
-		{"╭╌╌╌┃ n1 ┃╌╌╌╮", "╌╌╌  ╎", "╭╌╮ ╎ ╍╏"},
-		{"╭╌╌╌ n4 ╌╌╌╮", "╭╌╮ ╎ ╍╏", "★"},
+		{"╭╌╌╌┃ n1 ┃╌╌╌╮", "├╌╌┤  ╎", "┄ ┆ ╍ ╏"},
+		{"╭┄┄┄ n4 ┄┄┄╮", "┄ ┆ ╍ ╏", "├╌╌┤  ╎"},
 		{"the first Ready", "Ready", "first"},
 		{"logs  1-5  first commit", "first", "Ready"},
 		{"beat 0 of 1", "beat", "timer"},

@@ -23,11 +23,11 @@ func TestTheChartsOfTwoRunsHaveTheSameTicks(t *testing.T) {
 	runs := output.(*session.Rerun).Runs
 	runs[0].Last = runs[0].Kept.Tick(14, runs[0].Last).Last
 	pager := dialog.Pager{Lines: func(int) []frame.Line { return Compare(runs[:]...).Lines(lang.English, 30) }}
-	const want = `▁▄▇ timer  ★ leads  ~ slow disk
+	const want = `▁▄▇ timer  ★ leads  ≈ slow disk
 main  0         10
-  n1  ★★★★★★★★★★★★★~~
+  n1  ★★★★★★★★★★★★★≈≈
 rerun 0         10
-  n1  ★★★★★★★★★★★★★~~~★★★★
+  n1  ★★★★★★★★★★★★★≈≈≈★★★★
 
 main  20        30
 `

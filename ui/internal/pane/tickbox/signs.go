@@ -16,7 +16,7 @@ var (
 	leads     = paint.In(paint.Leader, "★")
 	down      = paint.In(paint.Bad, "✗")
 	stalled   = paint.In(paint.Warn, "·")
-	inFsync   = paint.In(paint.Warn, "~")
+	inFsync   = paint.In(paint.Warn, "≈")
 	unread    = paint.In(paint.Dim, "?")
 	// levels has no full block, because that would touch the row above.
 	levels = []string{"▁", "▂", "▃", "▄", "▅", "▆", "▇"}

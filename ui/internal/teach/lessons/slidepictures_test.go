@@ -27,7 +27,7 @@ func TestASlideHasThePictureOfItsText(t *testing.T) {
 	}{
 		{"the struct", "ready", 1, after, []string{"type Ready struct {", "Entries []pb.Entry", "// new entries: save them", "MustSync bool"}, nil},
 		{"the loop", "ready", 5, after, []string{"3/5 x=1", "✓   saveWAL(rd)", "▶   node.Advance()", "MemoryStorage", "waits for Advance"}, nil},
-		{"no key", "ready", 2, before, []string{"a Ready waits"}, []string{"s runs", "V open"}},
+		{"no key", "ready", 2, before, []string{"it waits"}, []string{"s runs", "V open"}},
 		{"no note in a question", "ready", 7, before, []string{"commit 5"}, []string{"resets it to 4"}},
 		{"a whole call", "ready", 10, after, []string{"▶   must(storage.Append(rd.Entries))"}, nil},
 		{"a marked stage below the ring", "save-before-send", 5, after, []string{"(✓ granted)", "✓ send  ▶ save-wal"}, nil},
@@ -50,7 +50,7 @@ func TestASlideHasThePictureOfItsText(t *testing.T) {
 		{"a removed node", "members", 13, after, []string{"removed", "not applied on n2"}, []string{"leaving"}},
 		{"the voters", "members", 1, after, []string{"on n1: voters n1 n2 n3"}, nil},
 		{"the voters of a snapshot", "confstate", 6, after, []string{"snapshot at 8: voters n1 n2 n3", "voters n1…n4"}, nil},
-		{"a role below a disk", "ready", 4, after, []string{"n1 ● follower"}, nil},
+		{"a role below a disk", "ready", 4, after, []string{"n1 ▪ follower"}, nil},
 		{"both disks", "ready", 14, after, []string{"n2 ✗, commit 4 on disk", "n3 ✗, commit 5 on disk"}, nil},
 		{"one name for a stage", "ready", 6, after, []string{"saveWAL"}, []string{"save-wal"}},
 		{"the value of a long key", "shape", 10, before, []string{"/greeting=hello"}, nil},
