@@ -1,8 +1,6 @@
 package walkthrough
 
 import (
-	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -117,7 +115,7 @@ func TestNoTextRecommendsALessonThatNeedsALaterOne(t *testing.T) {
 		for _, group := range Groups {
 			for _, name := range group.Names {
 				read = append(read, name)
-				for _, found := range advice.FindAllStringSubmatch(readSource(t, language, name), -1) {
+				for _, found := range advice.FindAllStringSubmatch(OwnLesson(language, name).Source(), -1) {
 					_, advised, err := FindOwn(language, found[1]+found[2]+found[3], nil)
 					if err != nil {
 						t.Fatalf("%s/%s: %v", language, name, err)
@@ -130,18 +128,4 @@ func TestNoTextRecommendsALessonThatNeedsALaterOne(t *testing.T) {
 			}
 		}
 	}
-}
-
-// readSource returns the file of a lesson of the course.
-func readSource(t *testing.T, language, name string) string {
-	t.Helper()
-	files, _ := filepath.Glob("course/" + language + "/[0-9][0-9]-" + name + ".md")
-	if len(files) != 1 {
-		t.Fatalf("%s has the files %v", name, files)
-	}
-	source, err := os.ReadFile(files[0])
-	if err != nil {
-		t.Fatal(err)
-	}
-	return string(source)
 }

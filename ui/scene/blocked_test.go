@@ -2,6 +2,7 @@ package scene
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"raftviz/cluster/labtest"
@@ -23,5 +24,13 @@ func TestCommitsAreInDoubtOnlyIfAChangeCanTakeEffect(t *testing.T) {
 		if _, texts := trouble(f); !slices.Contains(texts, want) {
 			t.Errorf("after %s, the header has %q, want %q", lines, texts, want)
 		}
+	}
+}
+
+func TestANodeInALaterTermIsNotCalledMissing(t *testing.T) {
+	f := frametest.Of(t, frame.LogsPage, labtest.Lines("settle; campaign 1; settle; campaign 3; ready 3; settle 2")...)
+	_, texts := trouble(f)
+	if all := strings.Join(texts, "\n"); !strings.Contains(all, "n1 cannot commit") || strings.Contains(all, "missing") {
+		t.Errorf("the header has %q", texts)
 	}
 }

@@ -99,7 +99,8 @@ func unanswered(f *frame.Frame, l *view.Node, first view.Obstacle) []string {
 			long, reasons = long+f.T(", ")+f.Say(o.Text()), append(reasons, o)
 		}
 	}
-	if len(reasons) == 1 {
+	hasLaterTerm := slices.ContainsFunc(reasons, func(o view.Obstacle) bool { return o.Kind == view.TermTooLow })
+	if len(reasons) == 1 || hasLaterTerm { // a node in a later term is not missing
 		return []string{long, short}
 	}
 	return []string{long, f.F("! %v cannot commit: %s missing", l.ID, f.NodeList(missing, " ")), short}
@@ -114,7 +115,8 @@ func lost(f *frame.Frame, standing why.Standing) []string {
 	if standing.Unknown {
 		what, state, s = f.T("? leader unknown"), why.Unknown, f.Summary.Since(f.At)
 	}
-	if s.State == state {
+	isSlide := f.Lesson != nil && f.Lesson.Presented // its title counts the steps of the lesson
+	if s.State == state && !isSlide {
 		since = f.F(" since step %d", s.Step)
 		switch {
 		case f.Live:

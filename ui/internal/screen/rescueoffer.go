@@ -32,8 +32,7 @@ func seesRescued(m *Model) bool {
 
 // offerRescued lets the first screen mention the sessions that the user may not know of. scriptPath is Options.Script.
 func offerRescued(m *Model, scriptPath string) {
-	isSlide := m.mode.Lesson() != nil && m.mode.Lesson().Presents != nil
-	if !seesRescued(m) || isSlide {
+	if !seesRescued(m) || m.mode.Lesson() != nil { // the offer would distract from a lesson
 		return
 	}
 	if opened := rescued.File(filepath.Base(scriptPath)); slices.Contains(rescued.List(), opened) {

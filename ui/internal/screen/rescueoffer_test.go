@@ -10,7 +10,6 @@ import (
 	"raftviz/cluster/view"
 	"raftviz/ui/config"
 	"raftviz/ui/internal/screen/screentest"
-	"raftviz/walkthrough"
 )
 
 const offerText = "An earlier session was not saved."
@@ -100,13 +99,12 @@ func TestTheListSaysWhatIsWrongWithAFile(t *testing.T) {
 	}
 }
 
-func TestASlideOffersNoRescuedSession(t *testing.T) {
+func TestALessonOffersNoRescuedSession(t *testing.T) {
 	p := openAtHome(t, 80, 24)
 	p.Do("walk election")
-	p.M.Mode().Lesson().Presents = walkthrough.Present("")
 	loseTerminal(t)
 	if offerRescued(p.M, ""); p.M.offer != "" {
-		t.Errorf("the slide says %q", p.M.offer)
+		t.Errorf("the lesson says %q", p.M.offer)
 	}
 }
 

@@ -153,6 +153,12 @@ func TestTheVotersOfEitherOfTwoLeadersAreMembers(t *testing.T) {
 	s.Lacks("no member")
 }
 
+func TestTheTitleOfASlideNamesNoStepOfTheCluster(t *testing.T) {
+	s := present(t, 80, 24, newWalk(t, lessonWith("## A\nSee.\n```raft view=ring\nsettle\ncrash 2\ncrash 3\n```\n")).Lesson)
+	s.Press(" ")
+	s.Shows("quorum lost: n2 n3 missing")
+}
+
 func TestALongTextComesInClicksWithoutItsAsides(t *testing.T) {
 	filler := strings.Repeat("word ", 40)
 	text := lessonWith("## A\nFirst " + filler + "\n\nSecond " + filler + "[](raft:aside)Remark.\n```raft view=ring\nsettle\n```\n")

@@ -9,14 +9,14 @@ type exception struct{ slide, item string }
 // exceptionsByReason has the items of each slide, below the reason for them.
 var exceptionsByReason = map[string]map[string]string{
 	"is about to be sent": {
-		"clients 1": "MsgProp", "confstate 7": "MsgSnap", "crash 5": "MsgHeartbeat", "election 5": "MsgVoteResp", "prevote 4": "MsgPreVote",
+		"clients 1": "MsgProp", "election 5": "MsgVoteResp", "prevote 4": "MsgPreVote",
 		"prevote 10": "MsgTimeoutNow", "replication 6": "MsgApp", "save-before-send 9": "MsgAppResp",
 	},
 	"is about to be appended": {
 		"crash 6": "2/7", "figure8 5": "4/8", "reads 7": "3/9", "replication 2": "2/4", "replication 3": "2/5",
 	},
 	"is about to be called": {
-		"election 2": "Tick", "shape 7": "publish", "snapshot 2": "publish trigger-snapshot",
+		"election 2": "Tick", "snapshot 2": "publish trigger-snapshot",
 	},
 	"is a setting, and the picture has its result": {
 		"crash 7": "Config.Applied", "crash 7 after": "Config.Applied",
@@ -32,15 +32,14 @@ var exceptionsByReason = map[string]map[string]string{
 	},
 	"is the moment of a crash, and the picture has its result": {
 		"crash 8": "publish", "nil 13": "HardState", "save-before-send 4": "save-wal", "save-before-send 6": "save-wal",
-		"save-before-send 13 after": "save-wal",
 	},
 	"is over, and the picture has its result": {
 		"async 5 after": "MsgStorageApply", "async 9": "MsgVote", "crash 3 after": "MustSync", "find-the-bug 8 after": "MsgSnap",
-		"reads 4 after": "ReadStates", "ready 7 after": "Entries MustSync", "replication 7 after": "MsgApp",
-		"rules 7 after": "MsgApp", "save-before-send 11 after": "MsgApp", "shape 5": "advance", "snapshot 12 after": "ReportSnapshot",
+		"ready 7 after": "Entries MustSync", "replication 7 after": "MsgApp",
+		"snapshot 12 after": "ReportSnapshot",
 	},
 	"does not happen here, as the text says": {
-		"async 4 after": "MsgAppResp", "async 5 after": "Advance", "find-the-bug 1 after": "HardState", "prevote 11": "MsgTimeoutNow",
+		"async 4 after": "MsgAppResp", "async 5 after": "Advance", "find-the-bug 1 after": "HardState",
 	},
 	"is part of a rule or a summary, which is about no moment": {
 		"async 10": "Advance", "confstate 6": "ApplyConfChange MsgSnap Storage.Snapshot", "confstate 10": "MsgSnap", "crash 13": "MustSync",
@@ -53,13 +52,13 @@ var exceptionsByReason = map[string]map[string]string{
 	},
 	"is in the source of etcd or raftexample, which the text quotes": {
 		"figure8 7": "commitTo maxIndex maybeCommit", "loop 6": "raft.Node raft.RawNode", "members 13 after": "stopWithDelay",
-		"minority 11 after": "Propose", "nil 2": "newKVStore", "nil 5 after": "newKVStore", "nil 10 after": "commitC",
-		"reads 10": "linearizableReadLoop", "reads 10 after": "linearizableReadLoop",
+		"minority 11 after": "Propose",
+		"reads 10":          "linearizableReadLoop",
 	},
 	"is an index here, and not the call": {
-		"minority 6 after": "ReadIndex", "reads 3 after": "ReadIndex", "reads 5": "ReadIndex", "reads 5 after": "ReadIndex",
+		"minority 6 after": "ReadIndex", "reads 3 after": "ReadIndex", "reads 5": "ReadIndex",
 		"reads 6": "ReadIndex", "reads 6 after": "ReadIndex", "reads 7 after": "ReadIndex", "reads 8 after": "ReadIndex",
-		"reads 10": "ReadIndex", "reads 10 after": "ReadIndex",
+		"reads 10": "ReadIndex",
 	},
 	"is the name of a node or a line of the loop, which the picture always has": {
 		"election 3": "answer", "five-minutes 5": "answer", "prevote 9": "answer", "versions 2": "answer",

@@ -33,7 +33,7 @@ func TestASlideHasThePictureOfItsText(t *testing.T) {
 		{"a marked stage below the ring", "save-before-send", 5, after, []string{"(✓ granted)", "✓ send  ▶ save-wal"}, nil},
 		{"only the fields", "ready", 9, before, []string{"commit 5→8", "Snapshot         3/8"}, []string{"logs", "saveSnapshot", "unstable"}},
 		{"a term beside its text", "async", 2, after, []string{"The two MsgApp", "append thread ·"}, nil},
-		{"a whole summary", "confstate", 10, after, []string{"• A snapshot lists", "• A new member counts"}, nil},
+		{"a whole summary", "confstate", 10, after, []string{"• A snapshot lists", "• A new voter counts"}, nil},
 		{"the rows of a story", "ready", 6, after, []string{"n1 #6", "n2 #5", "n1 #7"}, []string{"no-op", "n3 #"}},
 		{"no number of a step", "ready", 7, after, []string{"files of n2"}, []string{"step 1"}},
 		{"the proposal", "shape", 3, after, []string{"PUT /greeting=hello waits", "╮   /greeting=hello", "Ready waits", "[2/5]"}, []string{"httpstopc"}},
