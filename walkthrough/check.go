@@ -15,7 +15,7 @@ import (
 )
 
 // script returns the lesson's commands as one script. A question becomes a command that fails
-// if no option is right, or more than one. If one is right, the command writes it to right: see Answers.
+// as Question.RightChoice does. Otherwise the command writes the right choice to right: see RightChoices.
 // A task becomes a command that tries its solution in the session `on`.
 func (l *Lesson) script(right []int, on *session.Session) *script.Script {
 	s := &script.Script{Name: l.File, Lines: []script.Line{l.Cluster}}
@@ -43,13 +43,24 @@ func (l *Lesson) script(right []int, on *session.Session) *script.Script {
 // that fails, with its line, as report.Run does. It also returns an error if readers can see the condition
 // of an option before they answer.
 func (l *Lesson) Check(ctx context.Context) error {
-	_, err := l.Answers(ctx)
+	_, err := l.RightChoices(ctx)
 	return err
 }
 
-// Answers returns the index of the right option for each step, and -1 for a step without a question. It returns
-// the same errors as Check, and then only the answers before the error.
+// Answers returns the index of the right option for each step, and -1 for a step without a question. Of several right
+// options, it returns the first. It returns the same errors as Check, and then only the answers before the error.
 func (l *Lesson) Answers(ctx context.Context) (right []int, err error) {
+	right, err = l.RightChoices(ctx)
+	for i, choice := range right {
+		if q := l.Steps[i].Question; q != nil && q.Allows(choice) {
+			right[i] = q.OptionsOf(choice)[0]
+		}
+	}
+	return right, err
+}
+
+// RightChoices is Answers with the whole choice for each question: see Question.Includes.
+func (l *Lesson) RightChoices(ctx context.Context) (right []int, err error) {
 	right = slices.Repeat([]int{-1}, len(l.Steps))
 	on := session.New("")
 	on.Keep(session.ScriptSteps)

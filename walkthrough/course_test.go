@@ -21,7 +21,7 @@ func TestLessonsAreCorrectInBothLanguages(t *testing.T) {
 		for _, l := range labtest.Sample(Own(language).All(), 4) {
 			t.Run(language+"/"+l.Name, func(t *testing.T) {
 				t.Parallel()
-				right, err := l.Answers(context.Background())
+				right, err := l.RightChoices(context.Background())
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -30,7 +30,7 @@ func TestLessonsAreCorrectInBothLanguages(t *testing.T) {
 						continue
 					}
 					for n, o := range s.Question.Options {
-						if (n == right[i]) != (len(o.WhyNot) == 0) {
+						if isNeverWrong := n == right[i] && !s.Question.Several; isNeverWrong != (len(o.WhyNot) == 0) {
 							t.Errorf("step %d: %q has the explanation %q; only a wrong answer must have one", i+1, plain(o.Text), plain(o.WhyNot))
 						}
 					}
@@ -61,7 +61,7 @@ func TestRightAnswersAreEquallyOftenInEachPlace(t *testing.T) {
 		}
 		conditions := map[int]string{}
 		for i, s := range l.Steps {
-			if s.Question != nil {
+			if s.Question != nil && !s.Question.Several {
 				if q := s.Question; !q.ordered && !q.numeric() {
 					conditions[i] = q.Options[right[i]].Right
 					questions[len(q.Options)]++
@@ -143,7 +143,7 @@ func withoutText(l *Lesson) []string {
 			all = append(all, fmt.Sprint(t.Limits, t.Checks, t.Always, len(t.Hints), t.hintsDone))
 		}
 		if s.Question != nil {
-			all = append(all, "review "+s.Question.Review)
+			all = append(all, fmt.Sprint("review ", s.Question.Review, s.Question.ReviewStep, s.Question.Several))
 			for _, o := range s.Question.Options {
 				all = append(all, o.Right)
 			}

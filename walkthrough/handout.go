@@ -1,7 +1,9 @@
 package walkthrough
 
 import (
+	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"raftviz/cluster/say"
@@ -10,13 +12,17 @@ import (
 
 // Handout returns the lesson as Markdown with pictures and answers, for readers without the
 // program. right has an element for each step: the index of the right option, or any number if the step has no
-// question. picture returns the file name of the picture for a step, where 0 is the first step.
+// question. picture returns the file name of the picture for a step, where 0 is the first step. If a question has several
+// marks, Handout runs the lesson to find them.
 func (l *Lesson) Handout(right []int, picture func(step int) string) string {
 	return l.HandoutIn(say.Printer{}, right, picture)
 }
 
 // HandoutIn is Handout with a language for the sentences that the lesson itself does not have.
 func (l *Lesson) HandoutIn(in say.Printer, right []int, picture func(step int) string) string {
+	if slices.ContainsFunc(l.Steps, func(s Step) bool { return s.Question != nil && s.Question.Several }) {
+		right, _ = l.RightChoices(context.Background()) // Check reports the error
+	}
 	var b strings.Builder
 	fmt.Fprintf(&b, "# %s\n", escapeTitle(l.Title))
 	for i := range l.Steps {
@@ -36,9 +42,11 @@ func (l *Lesson) HandoutIn(in say.Printer, right []int, picture func(step int) s
 		}
 		fmt.Fprintf(&b, "\n![%s](%s)\n", escapeTitle(s.Title), picture(i))
 		if q := s.Question; q != nil {
-			fmt.Fprintf(&b, "\n**→** %d. %s\n", right[i]+1, markdown(q.Options[right[i]].Text))
+			for _, n := range q.OptionsOf(right[i]) {
+				fmt.Fprintf(&b, "\n**→** %d. %s\n", n+1, markdown(q.Options[n].Text))
+			}
 			writeBlocks(&b, q.Explanation)
-			writeWhyNots(&b, q)
+			writeWhyNots(&b, q, right[i])
 		}
 		writeBlocks(&b, s.After)
 	}
@@ -48,11 +56,15 @@ func (l *Lesson) HandoutIn(in say.Printer, right []int, picture func(step int) s
 // escapeTitle returns a title as one line of Markdown.
 func escapeTitle(title string) string { return say.OneLine(escapes.Replace(title)) }
 
-// writeWhyNots writes the explanations of the wrong options.
-func writeWhyNots(b *strings.Builder, q *Question) {
+// writeWhyNots writes the explanations of the wrong options, and of the right ones of several.
+func writeWhyNots(b *strings.Builder, q *Question, right int) {
 	for n, o := range q.Options {
+		sign := "✗"
+		if q.Several && q.Includes(right, n) {
+			sign = "✓"
+		}
 		if len(o.WhyNot) > 0 {
-			fmt.Fprintf(b, "\n**✗** %d. %s\n", n+1, markdown(o.WhyNot))
+			fmt.Fprintf(b, "\n**%s** %d. %s\n", sign, n+1, markdown(o.WhyNot))
 		}
 	}
 }

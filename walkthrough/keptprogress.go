@@ -55,14 +55,14 @@ func (l *Lesson) withLostSteps(seen, stored []int) []int {
 	return seen
 }
 
-// hasOption reports whether the step with a stored number has a question with this option.
+// hasOption reports whether the step with a stored number has a question with this choice.
 func (l *Lesson) hasOption(key, condition string) bool {
 	number, err := strconv.Atoi(key)
 	s := l.stepWith(number)
 	if l.own {
 		condition = shownValues.Replace(condition)
 	}
-	return err == nil && s != nil && s.Question != nil && slices.Contains(s.conditions(), condition)
+	return err == nil && s != nil && s.Question != nil && s.Question.FindChoice(condition) >= 0
 }
 
 // stepWith returns the step with a stored number, nil if the lesson has none.

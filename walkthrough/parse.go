@@ -264,10 +264,7 @@ func (p *parser) fenced(n *ast.FencedCodeBlock, line int) {
 	case p.hasCommands:
 		p.wrong(line, say.Errorf("the question is below the commands; write it above them, because it is asked before they run"))
 	default:
-		p.step.Question = p.question(p.doc.lines(n), line+1)
-		for _, option := range words[1:] {
-			p.wrong(line, p.step.Question.set(option))
-		}
+		p.step.Question = p.question(p.doc.lines(n), line+1, words[1:])
 	}
 }
 
@@ -360,7 +357,7 @@ func (l *Look) set(option string) (err error) {
 	case key == "show":
 		l.Detail, err = detailOf(value)
 	default:
-		return say.Errorf("unexpected %q; allowed after \"raft\" and \"question\" are view=NAME, node=N, show=PART and zoom, after \"question\" also ordered and review=LESSON, and after \"raft\" also commands=show|fold, controls=show and output=hide", excerpt(option))
+		return say.Errorf("unexpected %q; allowed after \"raft\" and \"question\" are view=NAME, node=N, show=PART and zoom, after \"question\" also ordered, several, review=LESSON and review-step=N, and after \"raft\" also commands=show|fold, controls=show and output=hide", excerpt(option))
 	}
 	return err
 }

@@ -43,7 +43,7 @@ func TestParseErrorsSayWhatIsAllowed(t *testing.T) {
 		{"late cluster", frontMatter + "## A\n\n```raft\nsettle\ncluster\n```\n", "a.md:12: cluster: this command is not the first one of the step; only the first one can start another cluster"},
 		{"view", frontMatter + "## A\n\n```raft view=x\n```\n", `a.md:10: unknown view "x"; views are cluster, ready, logs, space-time, progress, kv, disk, events`},
 		{"node", frontMatter + "## A\n\n```raft node=12\n```\n", `a.md:10: node "12" is out of range; nodes are 1-9`},
-		{"argument of raft", frontMatter + "## A\n\n```raft zoom=2\n```\n", `a.md:10: unexpected "zoom=2"; allowed after "raft" and "question" are view=NAME, node=N, show=PART and zoom, after "question" also ordered and review=LESSON, and after "raft" also commands=show|fold, controls=show and output=hide`},
+		{"argument of raft", frontMatter + "## A\n\n```raft zoom=2\n```\n", `a.md:10: unexpected "zoom=2"; allowed after "raft" and "question" are view=NAME, node=N, show=PART and zoom, after "question" also ordered, several, review=LESSON and review-step=N, and after "raft" also commands=show|fold, controls=show and output=hide`},
 		{"two blocks", frontMatter + "## A\n\n```raft\nsettle\n```\n\n```raft\nsettle\n```\n", "a.md:14: the step has commands already; write these into another step, which begins with ## and its title"},
 		{"late question", frontMatter + "## A\n\n```raft\nsettle\n```\n\n```question\nA?\n- b :: true\n- c :: false\n```\n", "a.md:14: the question is below the commands; write it above them, because it is asked before they run"},
 		{"no commands", frontMatter + "## A\n\n```question\nA?\n- b :: true\n- c :: false\n```\n", "a.md:11: the step has a question, but no commands that show the answer"},

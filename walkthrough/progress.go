@@ -37,7 +37,7 @@ type Reached struct {
 	// Finished is set after the last step. It stays set if the user starts the lesson again.
 	Finished bool `toml:"finished"`
 	// Chosen has the conditions of the chosen options, by the number of the step, from 0. A condition identifies
-	// an option in all languages, and also if the order of the options changes.
+	// an option in all languages, and also if the order of the options changes: see Question.ChoiceID.
 	Chosen map[string]string `toml:"chosen,omitempty"`
 	// Right is the number of right answers, also to questions that the lesson has lost. For a finished lesson it is the
 	// best result.

@@ -26,8 +26,10 @@ type Question struct {
 	Line int
 	Text []Span
 	// Options has 2..9 answers in the order in which the screen shows them: see Lesson.shuffle. Exactly one is
-	// right.
+	// right, unless Several is set.
 	Options []Option
+	// Several is set if the reader marks all options that hold. At least one holds. A choice is then a set: see Includes.
+	Several bool
 	// Explanation is shown after the answer. It may be empty.
 	Explanation []Block
 	// Looks says what the screen shows until the commands run, if the view of the step would give the answer
@@ -35,15 +37,24 @@ type Question struct {
 	Looks Look
 	// Review is the name of the lesson that explains the answer, "" for none.
 	Review string
+	// ReviewStep is the step of that lesson, from 1. It is 0 for the whole lesson.
+	ReviewStep int
 	// ordered is set if the options keep the order of the file.
 	ordered bool
 }
 
 // set reads one of the words after "question".
 func (q *Question) set(word string) error {
+	number, isStep := strings.CutPrefix(word, "review-step=")
 	switch name, isReview := strings.CutPrefix(word, "review="); {
 	case word == "ordered":
 		q.ordered = true
+	case word == "several":
+		q.Several = true
+	case isStep:
+		if q.ReviewStep, _ = strconv.Atoi(number); q.ReviewStep < 1 || q.ReviewStep > maxSteps || q.Review == "" {
+			return say.Errorf("review-step= follows review=, and needs the number of a step, such as review=election review-step=5")
+		}
 	case !isReview:
 		return q.Looks.set(word)
 	case name == "":
@@ -59,7 +70,8 @@ type Option struct {
 	Text []Span
 	// Right is a condition. The option is right if the condition holds after the commands. It is "" for a plain option.
 	Right string
-	// WhyNot explains to a reader who chose this option why it is wrong. It may be empty.
+	// WhyNot explains to a reader who chose this option why it is wrong. With several marks, it also explains a missing
+	// mark. It may be empty.
 	WhyNot []Span
 	// isChecked is set for a plain option that the author has marked as right.
 	isChecked bool
@@ -95,31 +107,10 @@ const MaxOptions = 9
 // conditionMark separates the text of an option from its condition. An option without it can have wideConditionMark.
 const conditionMark, wideConditionMark = " :: ", "：："
 
-// Answer returns the index of the right option, which is the one whose condition holds in v. It returns an error
-// if no option is right, or more than one.
-func (q *Question) Answer(v *view.View) (int, error) {
-	right := -1
-	for i, o := range q.Options {
-		switch holds, err := o.holds(v); {
-		case err != nil:
-			return 0, say.Errorf("option %q: %w: %s", plain(o.Text), err, o.Right)
-		case holds && right >= 0:
-			return 0, say.Errorf("two options are right: %s, %s; exactly one must be right", q.Options[right].ID(), o.ID())
-		case holds:
-			right = i
-		}
-	}
-	if right < 0 {
-		return 0, say.Errorf("no option is right; exactly one must be right")
-	}
-	return right, nil
-}
-
-// line returns a script line that checks the question, and writes the index of the right option to right. It
-// fails if no option is right, or more than one.
+// line returns a script line that checks the question, and writes the right choice to right. It fails as RightChoice does.
 func (q *Question) line(right *int) script.Line {
 	look := func(l *cluster.Lab, at int, _ command.Args) (_ say.Sayer, err error) {
-		if *right, err = q.Answer(&l.Step(at).View); err != nil {
+		if *right, err = q.RightChoice(&l.Step(at).View); err != nil {
 			return nil, command.NewUnmet("question", err, plain(q.Text))
 		}
 		return nil, nil
@@ -226,9 +217,12 @@ func contains(texts []string, condition string) bool {
 // plain returns the text of spans without their styles.
 func plain(spans []Span) string { return Block{Spans: spans}.String() }
 
-// question reads the text of a question block. line is the number of its first line.
-func (p *parser) question(source string, line int) *Question {
+// question reads the text of a question block. line is the number of its first line, and words stand after "question".
+func (p *parser) question(source string, line int, words []string) *Question {
 	q := &Question{Line: line}
+	for _, word := range words {
+		p.wrong(line-1, q.set(word))
+	}
 	var asked, explained []string
 	plainLine := 0               // of an option without a condition
 	whyNot := map[int][]string{} // by the number of the option
@@ -257,6 +251,7 @@ func (p *parser) question(source string, line int) *Question {
 		p.wrong(line, say.Errorf("the question has %d options; allowed are 2-%d, each a line: - TEXT :: CONDITION", n, MaxOptions))
 	}
 	p.checkPlainOptions(q, plainLine)
+	p.wrong(line, q.checkIDs())
 	var err error
 	if q.Text, err = paragraph(strings.Join(asked, "\n")); err != nil {
 		p.wrong(line, say.Errorf("the text above the options: %w", err))
@@ -272,17 +267,29 @@ func (p *parser) question(source string, line int) *Question {
 	return q
 }
 
-// checkPlainOptions demands that all options are plain if one is, and that exactly one is checked then. line has the first plain
-// option, and is 0 for none.
+// checkPlainOptions demands that all options are plain if one is, and that the right ones are checked then. line has the first
+// plain option, and is 0 for none.
 func (p *parser) checkPlainOptions(q *Question, line int) {
 	checked := slices.DeleteFunc(slices.Clone(q.Options), func(o Option) bool { return !o.isChecked })
 	switch {
 	case line == 0:
 	case q.hasConditions():
 		p.wrong(line, say.Errorf("the option has no condition; write - TEXT :: CONDITION"))
-	case len(checked) != 1:
+	case q.Several && len(checked) == 0:
+		p.wrong(line, say.Errorf("no option is marked as right; write at least one as - [x] TEXT, or each as - TEXT :: CONDITION"))
+	case !q.Several && len(checked) != 1:
 		p.wrong(line, say.Errorf("%d options are marked as right; write exactly one as - [x] TEXT, or each as - TEXT :: CONDITION", len(checked)))
 	}
+}
+
+// checkIDs returns an error if a stored set of marks could not tell two options apart.
+func (q *Question) checkIDs() error {
+	for i, o := range q.Options {
+		if q.Several && slices.ContainsFunc(q.Options[:i], func(other Option) bool { return other.ID() == o.ID() }) {
+			return say.Errorf("two options are the same: %s; give each its own condition", excerpt(o.ID()))
+		}
+	}
+	return nil
 }
 
 // checkbox matches the box before a plain option.

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 )
@@ -88,6 +89,28 @@ var releasedSteps = map[string]string{
 	"async":            "..QQ.QQ...",
 	"rules":            ".T.T.T.T..",
 	"clients":          ".Q.QQQ..T",
+}
+
+// In each practice lesson, the reader of 0.14.0 has chosen the first option of seven questions, and two were right.
+func TestReleasedAnswersOfThePracticeKeepTheirQuestions(t *testing.T) {
+	p, err := OpenProgress("../cmd/raftviz/testdata/released/13c8252a/course.toml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, l := range listPracticeLessons("en") {
+		right, _ := l.RightChoices(t.Context())
+		chosen, score := p.Of(l).Chosen, 0
+		for step := 1; step <= 7; step++ {
+			if choice := l.Steps[step].Question.FindChoice(chosen[strconv.Itoa(step)]); choice != 0 {
+				t.Errorf("%s: the answer of step %d is option %d", l.Name, step+1, choice+1)
+			} else if right[step] == 0 {
+				score++
+			}
+		}
+		if score != p.Of(l).Right {
+			t.Errorf("%s: %d answers are right, and %d were", l.Name, score, p.Of(l).Right)
+		}
+	}
 }
 
 func TestEachReleasedQuestionAndTaskKeepsItsNumber(t *testing.T) {

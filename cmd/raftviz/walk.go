@@ -220,7 +220,7 @@ func remarkOnFirstView(l *walkthrough.Lesson) []error {
 // Lesson.Answers.
 func explainedAsWrong(l *walkthrough.Lesson, right []int) (warnings []error) {
 	for i, step := range l.Steps {
-		if q := step.Question; q != nil && len(q.Options[right[i]].WhyNot) > 0 {
+		if q := step.Question; q != nil && !q.Several && len(q.Options[right[i]].WhyNot) > 0 {
 			warning := say.Errorf("the option %q holds, but the text below it explains why it is wrong", walkthrough.Block{Spans: q.Options[right[i]].Text}.String())
 			warnings = append(warnings, &script.Error{Name: l.File, Line: q.Line, Err: warning})
 		}

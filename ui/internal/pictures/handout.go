@@ -26,6 +26,7 @@ var handoutTemplate = template.Must(template.New("handout").Funcs(template.FuncM
 	"code":   func(s walkthrough.Span) bool { return s.Style == walkthrough.Literal },
 	"isItem": func(b walkthrough.Block) bool { return b.Kind == walkthrough.Item },
 	"isCode": func(b walkthrough.Block) bool { return b.Kind == walkthrough.Code },
+	"number": func(index int) int { return index + 1 },
 	"quoted": func(b walkthrough.Block) bool { return b.Kind == walkthrough.Quote },
 }).Parse(handoutPage))
 
@@ -51,18 +52,21 @@ type handoutStep struct {
 	// Title is the title of the step. A question of a worksheet has only its label, because the rest could tell the answer.
 	Title         string
 	Before, After []walkthrough.Block
-	// Number counts the questions, or the tasks as grade does. FollowsOther is set if the step before has either.
-	Number       int
-	FollowsOther bool
-	Question     *walkthrough.Question
+	// Number is that of a question's step, as on the screen. It counts the tasks as grade does.
+	Number int
+	// BeginsSheet is set if the step can tell the answer to the question or task before it.
+	BeginsSheet bool
+	// IsBrief is set for a question of a worksheet that has a cluster of its own and no commands, so that several fit on a sheet.
+	IsBrief  bool
+	Question *walkthrough.Question
 	// Task has these Parts and Limits in words. Solution is nil in a handout without answers.
 	Task            *walkthrough.Task
 	Parts           []string
 	Limits          string
 	Setup, Solution []string
-	// Right is the index of the right option. It is -1 in a handout without answers.
+	// Right is the right choice. It is -1 in a handout without answers.
 	Right int
-	// Commands are those of walkthrough.Step.Acts. A worksheet has only those that its question is about.
+	// Commands are those of walkthrough.Step.Acts. A worksheet has only those that the screen lists.
 	Commands []string
 	// Picture is an SVG. A question of a worksheet has Beginning instead: the screen on which it is asked.
 	Picture, Beginning template.HTML
@@ -72,7 +76,8 @@ type handoutStep struct {
 // those of Picture.drawLesson.
 //
 // Without answers, the page has the lesson up to the first question or task. After that, it has these with their
-// commands and screens, and the texts that lead to a later question. A new sheet begins after each question or task.
+// commands and screens, and the texts that lead to a later question. A new sheet begins after each question or task,
+// unless the next step only asks about a new cluster.
 func handout(in lang.Language, l *walkthrough.Lesson, pictures []string, right []int, answers bool) ([]byte, error) {
 	var steps []handoutStep
 	questions, tasks, followsOther := 0, 0, false
@@ -80,34 +85,51 @@ func handout(in lang.Language, l *walkthrough.Lesson, pictures []string, right [
 		step := handoutStep{Title: s.Title, Before: s.Before, Right: right[i]}
 		if s.Question != nil {
 			questions++
-			step.Question, step.Number = s.Question, questions
+			step.Question, step.Number = s.Question, i+1
 		}
 		switch {
 		case s.Task != nil:
 			tasks++
 			step = handoutTask(in, &s, answers)
 			step.Number, step.Picture = tasks, template.HTML(pictures[i])
-		case answers || questions+tasks == 0:
+		case answers:
 			step.After, step.Commands, step.Picture = s.After, s.Acts(), template.HTML(pictures[i])
+		case questions+tasks == 0:
+			step.After, step.Commands, step.Picture = s.After, listShownCommands(&s), template.HTML(pictures[i])
 		case s.Question == nil && questions == l.Questions():
 			continue
 		case s.Question == nil:
 			step.After = s.After
 		default:
-			step.Title, step.Right, step.Commands = titleLabel.FindString(s.Title), -1, s.ActsAfterSetup()
-			step.Beginning = template.HTML(pictures[i])
+			step.Title, step.Right, step.Commands = titleLabel.FindString(s.Title), -1, listShownCommands(&s)
+			step.Beginning, step.IsBrief = template.HTML(pictures[i]), asksAfresh(&s) && step.Commands == nil
 		}
-		step.FollowsOther, followsOther = followsOther, s.Question != nil || s.Task != nil
+		step.BeginsSheet, followsOther = followsOther && !asksAfresh(&s), s.Question != nil || s.Task != nil
 		steps = append(steps, step)
 	}
 	var page bytes.Buffer
 	err := handoutTemplate.Execute(&page, map[string]any{
 		"Lesson": l, "Steps": steps, "Answers": answers || questions+tasks == 0,
-		"Name": in.T("Name"), "Question": in.T("Question"), "Why": in.T("Why do you think so?"), "Happened": in.T("What happened?"),
+		"Name": in.T("Name"), "Step": in.T("Step"), "Mark": in.T("Mark all that hold."),
+		"Why": in.T("Why do you think so?"), "Happened": in.T("What happened?"),
 		"Task": in.T("Task"), "Moves": in.T("Your moves"), "Solution": in.T("solution:"),
 		"Advice": in.T("Answer each question before you turn the page. The next page can say what has happened."),
 	})
 	return []byte(say.Printable(page.String())), err
+}
+
+// listShownCommands returns the commands that the screen lists with the text of a step.
+func listShownCommands(s *walkthrough.Step) []string {
+	if !s.ShowsCommands() {
+		return nil
+	}
+	return s.ActsAfterSetup()
+}
+
+// asksAfresh reports whether a step has a question about a new cluster, and no text that could speak of an earlier one.
+func asksAfresh(s *walkthrough.Step) bool {
+	startsCluster := len(s.Lines) > 0 && s.Lines[0].Command.StartsCluster()
+	return s.Question != nil && startsCluster && len(s.Before) == 0
 }
 
 // handoutTask returns a step with a task, without its number and its picture.

@@ -90,8 +90,9 @@ func TestWorksheetHasNoAnswers(t *testing.T) {
 			}
 			told := s.After
 			if s.Question != nil {
-				if commands := strings.Join(s.ActsAfterSetup(), "\n"); !strings.Contains(html.UnescapeString(without), "<pre>"+commands+"\n</pre>\n<ol") {
-					t.Errorf("%s: no question of the worksheet has the commands %q", l.Name, commands)
+				commands := strings.Join(s.ActsAfterSetup(), "\n")
+				if has := strings.Contains(html.UnescapeString(without), "<pre>"+commands+"\n</pre>\n<ol"); has != s.ShowsCommands() {
+					t.Errorf("%s: a question of the worksheet has the commands %q: %t", l.Name, commands, has)
 				}
 				told = append(told, s.Question.Explanation...)
 				for _, o := range s.Question.Options {

@@ -23,6 +23,27 @@ func TestAWorksheetDoesNotExplainItsQuestion(t *testing.T) {
 	}
 }
 
+func TestAWorksheetOfThePracticeHasTheScreensNumbersAndNoCommands(t *testing.T) {
+	t.Parallel()
+	l := walkthrough.OwnLesson("en", "practice-restarts")
+	page := export(t, l, false)
+	for _, want := range []string{">Step 2<", ">Step 14<", `<li><span class="number">3</span>only a MsgProp`, "Mark all that hold."} {
+		if !strings.Contains(page, want) {
+			t.Errorf("the worksheet lacks %s", want)
+		}
+	}
+	if strings.Contains(page, "<pre>") || strings.Contains(page, `class="right"`) {
+		t.Error("the worksheet has commands or answers")
+	}
+	if sheets := strings.Count(page, `class="sheet"`); sheets != 1 {
+		t.Errorf("%d questions begin a sheet, but only one goes on with the cluster before it", sheets)
+	}
+	const singles, rightBoxes = 10, 1 + 4 + 3
+	if got := strings.Count(export(t, l, true), `class="right"`); got != singles+rightBoxes {
+		t.Errorf("the handout has %d right options", got)
+	}
+}
+
 func TestAWorksheetLeavesTheReadyOfAPracticeQuestionOpen(t *testing.T) {
 	p := Picture{Width: 100, Height: 30, Appearance: screen.Appearance{Language: lang.English}}
 	pictures, _, err := p.drawLesson(walkthrough.OwnLesson("en", "practice-replication"), false, false)

@@ -16,7 +16,8 @@ type Lessons interface {
 	// OpenList opens the menu of the program's own course.
 	OpenList(m *Model)
 	// Open opens a lesson of that course by its name or number. If orFile is set, name can also be a file or a folder.
-	Open(m *Model, name string, orFile bool)
+	// step counts from 1, and is 0 for the one at which the reader has left the lesson.
+	Open(m *Model, name string, step int, orFile bool)
 	// OpenLink opens the lesson that a link names or contains.
 	OpenLink(m *Model, l link.Link) error
 	// Names returns the names of the lessons of the course.

@@ -2,6 +2,7 @@ package screen
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"raftviz/cluster/command"
@@ -51,7 +52,7 @@ func newShell(m *Model) shell {
 func learnWords() []PromptWord {
 	return []PromptWord{
 		{Name: "walk", guessed: "walkthrough lesson lessons course tutorial learn tour task tasks exercises slides lecture present classroom teach",
-			Usage: "[NAME|FILE|DIR]", About: "take a lesson of the course", Run: runWalk, complete: func(m *Model) []string { return m.lessons.Names(m.Language) }},
+			Usage: "[NAME|FILE|DIR] [step N]", About: "take a lesson of the course", Run: runWalk, complete: func(m *Model) []string { return m.lessons.Names(m.Language) }},
 		{Name: "quiz", guessed: "practice practise predict", Usage: "[TOPIC]", About: "practise: predict the next Ready of a node", Run: openQuiz},
 		{Name: examplesWord, guessed: "example demo demos scenario scenarios",
 			Usage: "[NAME]", About: "short examples of what can happen", Run: runExample, complete: func(*Model) []string { return exampleNames() }},
@@ -120,12 +121,19 @@ func runWalk(m *Model, args []string) {
 		m.ShowError(m.T("walk: it has no flags here; type only walk, and its list offers to present a lesson or to open a task"))
 		return
 	}
-	m.lessons.Open(m, script.WithHome(args[0]), whyNoFiles(m) == "")
+	step := 0
+	if len(args) > 1 && args[1] == "step" {
+		if step, _ = strconv.Atoi(strings.Join(args[2:], " ")); step < 1 {
+			m.ShowError(m.T("walk: step needs a number from 1, such as walk election step 5"))
+			return
+		}
+	}
+	m.lessons.Open(m, script.WithHome(args[0]), step, whyNoFiles(m) == "")
 }
 
 // openQuiz opens the practice lesson whose title has the words, or else the next one.
 func openQuiz(m *Model, words []string) {
-	m.lessons.Open(m, strings.Join(append([]string{"practice"}, words...), " "), false)
+	m.lessons.Open(m, strings.Join(append([]string{"practice"}, words...), " "), 0, false)
 }
 
 // OpenCourse opens the list of the lessons.

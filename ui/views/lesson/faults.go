@@ -32,7 +32,12 @@ func Faults(l *walkthrough.Lesson) []error {
 		}
 		shown.Ran = true
 		rows := rowsAbove(l, shown)
-		if s.Question != nil { // the text is longest after a wrong answer
+		switch {
+		case s.Question == nil:
+		case s.Question.Several: // its height does not depend on the marks
+			shown.Right = 1
+			rows = max(rows, rowsAbove(l, shown))
+		default: // the text is longest after a wrong answer
 			for chosen := range s.Question.Options {
 				shown.Chosen, shown.Right = chosen, (chosen+1)%len(s.Question.Options)
 				rows = max(rows, rowsAbove(l, shown))

@@ -31,6 +31,9 @@ func Rows(in lang.Language, l *frame.Lesson, width int) int {
 	}
 	before, after := *l, *l
 	before.Ran, after.Ran = false, true
+	if l.Step != nil && l.Step.Question != nil && l.Step.Question.Several {
+		after.Chosen = -1 // many wrong boxes must not push the Ready off the screen
+	}
 	return 1 + max(len(text(in, &before, width, false).rows), len(text(in, &after, width, false).rows))
 }
 

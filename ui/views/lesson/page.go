@@ -2,6 +2,7 @@ package lesson
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"raftviz/cluster/say"
@@ -96,16 +97,21 @@ func (p *page) afterRun() {
 	if p.Step.Question == nil && len(p.Step.After) == 0 {
 		p.blocks(p.Step.Before, paint.Text)
 	}
+	if p.asksForSeveral() {
+		p.boxes()
+	}
 	p.answer()
 	p.blocks(p.Step.After, paint.Text)
 	p.outputs()
 	p.terms(p.Terms.After)
+	p.voters()
 	p.votes()
 }
 
-// keepQuestion puts a question and then its premise above the answer, as far as they take no row from the picture.
+// keepQuestion puts a question and then its premise above the answer, as far as they take no row from the picture. The
+// sentences about a reader's boxes take the place of the question.
 func (p *page) keepQuestion() {
-	if p.Step.Question == nil {
+	if p.Step.Question == nil || p.asksForSeveral() && p.Chosen >= 0 {
 		return
 	}
 	open := page{Language: p.Language, Lesson: p.Lesson, width: p.width}
@@ -169,29 +175,6 @@ func (p *page) commands(sign string) {
 	}
 }
 
-// end adds the text after the last step.
-func (p *page) end() {
-	p.line(paint.In(paint.Strong, p.Title))
-	if p.Result != "" {
-		p.line(paint.Plain(p.Result))
-	}
-	if p.Solved != "" {
-		p.line(paint.Plain(p.Solved))
-	}
-	for _, row := range p.Recommended {
-		p.wrap("", paint.Plain(row))
-	}
-	p.gap()
-	switch {
-	case p.Next != "":
-		p.wrap("", paint.Label(p.T("next lesson")+" "), paint.In(paint.Strong, p.Next))
-	case p.EndedGroup != "":
-		p.wrap("", paint.Plain(p.F("This was the last lesson of the group “%s”.", p.EndedGroup)))
-	default:
-		p.wrap("", paint.Plain(p.T("This was the last lesson.")))
-	}
-}
-
 // line adds a row.
 func (p *page) line(ps ...paint.Piece) { p.rows = append(p.rows, row{pieces: ps}) }
 
@@ -213,12 +196,17 @@ func (p *page) gap() {
 // wrap adds a sign and the pieces after it, in as many rows as they need. All rows have the same
 // indent.
 func (p *page) wrap(sign string, ps ...paint.Piece) {
-	indent := grid.Width(sign)
+	p.wrapBehind([]paint.Piece{paint.In(paint.Accent, sign)}, ps...)
+}
+
+// wrapBehind is wrap for a sign of several pieces.
+func (p *page) wrapBehind(sign []paint.Piece, ps ...paint.Piece) {
+	indent := paint.Width(sign)
 	for i, line := range paint.Lines(p.width-indent, ps...) {
 		if i > 0 {
-			sign = strings.Repeat(" ", indent)
+			sign = []paint.Piece{paint.In(paint.Accent, strings.Repeat(" ", indent))}
 		}
-		p.line(append([]paint.Piece{paint.In(paint.Accent, sign)}, line...)...)
+		p.line(slices.Concat(sign, line)...)
 	}
 }
 

@@ -21,7 +21,19 @@ func (p *page) question() {
 	}
 	first := len(p.rows)
 	p.wrap("? ", p.pieces(q.Text, paint.Strong)...)
-	for i, o := range q.Options {
+	p.options()
+	if !p.Ran {
+		p.asked = [2]int{first, len(p.rows)}
+	}
+}
+
+// options adds a row for each option, or the boxes of a question with several marks.
+func (p *page) options() {
+	if p.asksForSeveral() {
+		p.boxes()
+		return
+	}
+	for i, o := range p.Step.Question.Options {
 		from := len(p.rows)
 		label, style := p.labelOption(i)
 		p.wrap(label, p.pieces(o.Text, style)...)
@@ -29,9 +41,6 @@ func (p *page) question() {
 			p.rows[r].item = answerItem(i)
 		}
 		p.enlarge(from)
-	}
-	if !p.Ran {
-		p.asked = [2]int{first, len(p.rows)}
 	}
 }
 
@@ -61,6 +70,11 @@ func (p *page) barOfOption(option int) string {
 	if p.Votes == nil || !isWanted {
 		return ""
 	}
+	return p.formatBar(option)
+}
+
+// formatBar returns the bar of an option with its count.
+func (p *page) formatBar(option int) string {
 	room := p.width / 6
 	return fmt.Sprintf("%-*s %2s  ", room, p.bar(p.Votes[option], room), p.formatVotes(option))
 }
@@ -79,15 +93,23 @@ func (p *page) bar(votes, room int) string {
 	return strings.Repeat("█", (votes*room+all-1)/all)
 }
 
+// countVotes returns the number of students who have answered.
 func (p *page) countVotes() (sum int) {
+	if p.asksForSeveral() {
+		return p.Tally.Answered
+	}
 	for _, n := range p.Votes {
 		sum += n
 	}
 	return sum
 }
 
-// voters adds how many students have answered an open question.
+// voters adds how many students have answered an open question. The counts of several marks do not tell how many whole
+// answers are right, so it adds that number afterwards.
 func (p *page) voters() {
+	if p.Ran && p.asksForSeveral() && p.countVotes() > 0 {
+		p.wrap("", paint.Label(p.F("%d of %d have all boxes right", p.Tally.Right, p.Tally.Answered)))
+	}
 	if p.Votes == nil || p.Ran {
 		return
 	}
@@ -101,7 +123,7 @@ func (p *page) voters() {
 // votes adds a row with a bar for each option, after the commands have run. If the page is not loose, the row also has the
 // option's text, because the question is not visible there.
 func (p *page) votes() {
-	if !p.Ran || p.countVotes() == 0 {
+	if !p.Ran || p.countVotes() == 0 || p.asksForSeveral() {
 		return
 	}
 	room := p.width - len("✓ 1  100")
@@ -131,23 +153,40 @@ func (p *page) answer() {
 	if q == nil || p.Right < 0 {
 		return
 	}
-	right := p.pieces(q.Options[p.Right].Text, paint.Strong)
-	if p.Chosen == p.Right {
-		p.wrap("✓ ", append([]paint.Piece{paint.In(paint.Good, spaced(p.T("right:")))}, right...)...)
-	} else {
-		if p.Chosen >= 0 {
-			p.wrongAnswer(&q.Options[p.Chosen])
-		}
-		p.wrap("→ ", right...)
+	switch {
+	case q.Several:
+		p.judgeBoxes()
+	case p.Chosen == p.Right:
+		p.wrap("✓ ", append([]paint.Piece{paint.In(paint.Good, spaced(p.T("right:")))}, p.nameRight(paint.Strong)...)...)
+	default:
+		p.mistakes()
+		p.wrap("→ ", p.nameRight(paint.Strong)...)
 	}
 	p.blocks(q.Explanation, paint.Text)
 	p.gap()
 }
 
-func (p *page) wrongAnswer(o *walkthrough.Option) {
-	text := p.pieces(o.Text, paint.Warn)
-	if len(o.WhyNot) > 0 {
-		text = append(append(text, paint.Label(" · ")), p.pieces(o.WhyNot, paint.Text)...)
+// nameRight returns the texts of the right options.
+func (p *page) nameRight(style grid.Style) (text []paint.Piece) {
+	q := p.Step.Question
+	for i, option := range q.OptionsOf(p.Right) {
+		if i > 0 {
+			text = append(text, paint.Label(" · "))
+		}
+		text = append(text, p.pieces(q.Options[option].Text, style)...)
 	}
-	p.wrap("✗ ", text...)
+	return text
+}
+
+// mistakes adds the reader's wrong option or wrong boxes, each with the reason.
+func (p *page) mistakes() {
+	q := p.Step.Question
+	for _, option := range q.Mistakes(p.Chosen, p.Right) {
+		o := &q.Options[option]
+		text := p.pieces(o.Text, paint.Warn)
+		if len(o.WhyNot) > 0 {
+			text = append(append(text, paint.Label(" · ")), p.pieces(o.WhyNot, paint.Text)...)
+		}
+		p.wrap("✗ ", text...)
+	}
 }

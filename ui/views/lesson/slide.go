@@ -23,7 +23,18 @@ func rowsOfSlide(in lang.Language, l *frame.Lesson, width int) int {
 		open.Ran, open.Away, open.Click = false, false, lastClick
 		rows = max(rows, len(text(in, &open, width, false).rows))
 	}
-	return max(rows, len(text(in, l, width, false).rows))
+	common := *l
+	if l.Step != nil && isPersonal(l) {
+		common.Chosen = -1 // the user's mistakes take no row from the picture
+	}
+	return max(rows, len(text(in, &common, width, false).rows))
+}
+
+// isPersonal reports whether a slide has the reasons for the user's mistakes, in the place of the question. A presenter reads
+// the reason for a single option in the status row.
+func isPersonal(l *frame.Lesson) bool {
+	q := l.Step.Question
+	return q != nil && l.Ran && (l.Follows || q.Several) && q.Mistakes(l.Chosen, l.Right) != nil
 }
 
 // lastClick is beyond the clicks of any text.
@@ -37,10 +48,21 @@ func (p *page) slide() {
 		p.width = min(p.width, frame.FullWidth-2*margin)
 	}
 	c := shownClick(p.Language, p.Lesson)
-	if p.Ran && !c.answers {
+	switch {
+	case isPersonal(p.Lesson) && c.answers:
+		p.options()
+		p.mistakes()
+		c = click{blocks: c.blocks}
+	case isPersonal(p.Lesson):
+		p.mistakes()
+		p.wrap("→ ", p.nameRight(paint.Good)...)
+	case p.Ran && !c.answers:
 		p.repeatAnswer(p.Right)
 	}
 	p.click(c)
+	if p.Ran && c.answers {
+		p.voters()
+	}
 }
 
 func (p *page) click(c click) {
@@ -60,19 +82,27 @@ func (p *page) click(c click) {
 	}
 }
 
-// repeatAnswer adds the question with its right option, unless that is -1.
+// repeatAnswer adds the question with its right option, unless that is -1. Of a question with several marks, it adds the boxes.
 func (p *page) repeatAnswer(right int) {
-	if q := p.Step.Question; q != nil && right >= 0 {
+	switch q := p.Step.Question; {
+	case q == nil || right < 0:
+	case q.Several:
+		p.boxes()
+	default:
 		arrow := []paint.Piece{paint.In(paint.Good, " → ")}
 		p.wrap("", slices.Concat(p.pieces(q.Text, paint.Dim), arrow, p.pieces(q.Options[right].Text, paint.Good))...)
 	}
 }
 
 // slideQuestion adds the question. Its options stand side by side if one row has room for all, or if they are too many for
-// a row each. The bars of a class are easier to compare below one another.
+// a row each. In a class they have a row each, so that their bars can be compared.
 func (p *page) slideQuestion() {
 	q, first := p.Step.Question, len(p.rows)
 	if q == nil {
+		return
+	}
+	if p.HasClass || q.Several {
+		p.question()
 		return
 	}
 	listed := *p
@@ -83,7 +113,7 @@ func (p *page) slideQuestion() {
 	fits := p.flowOptions()
 	rest := page{Language: p.Language, Lesson: &frame.Lesson{Step: p.Step, Presented: true}, width: p.width}
 	rest.commands("▶ ") // also after they have run, so that the options keep their places
-	isOneRow := len(p.rows) == firstOption+1 && !p.HasClass
+	isOneRow := len(p.rows) == firstOption+1
 	if isBetter := isOneRow || len(listed.rows)-first+len(rest.rows) > slideRows; !fits || !isBetter || p.OptionRows > 1 {
 		*p = listed
 	}

@@ -82,7 +82,7 @@ func (v *readyView) fields() []field {
 	return append(all, []field{
 		v.softState(rd.Soft, v.softBefore()),
 		{name: view.PartReadStates, value: v.readStates(), short: v.shortReadStates()},
-		{name: view.PartMustSync, value: mustSync, short: mustSync[:1], minor: true},
+		{name: view.PartMustSync, value: mustSync, short: mustSync[:1], minor: !v.isAskedAbout("mustSync")},
 	}...)
 }
 

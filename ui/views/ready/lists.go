@@ -37,6 +37,9 @@ func (v *readyView) messageField(name view.ReadyPart, messages []*view.Message) 
 	if len(messages) > 0 {
 		d.fit = func(width int) []paint.Piece { return notate.Paint(v.notation.Messages(messages, nil, width)) }
 	}
+	if len(messages) == 1 && v.isAskedAbout("messages") {
+		d.fit = func(width int) []paint.Piece { return notate.Paint(v.notation.MessageWithHint(messages[0], width)) }
+	}
 	return d
 }
 

@@ -1,6 +1,7 @@
 package ready
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -62,6 +63,11 @@ func (v *readyView) nameHidden(hidden []row) []paint.Piece {
 	if hidden[0].isPart() {
 		return v.MoreRows(len(hidden))
 	}
-	names := say.Each(hidden, func(r row) string { return string(r.name) })
+	names := say.Each(hidden, func(r row) string {
+		if r.name == view.PartMustSync { // a lesson asks for its value
+			return fmt.Sprint(r.name, " ", v.rd.MustSync)
+		}
+		return string(r.name)
+	})
 	return []paint.Piece{paint.Label(v.T("also") + " " + strings.Join(names, " "))}
 }

@@ -72,6 +72,16 @@ func (v *readyView) isAskedFor() bool {
 	return v.rd == nil && nodestate.AwaitsAnswer(v.Frame) && v.Lesson.AsksForReady
 }
 
+// isAskedAbout reports whether the question of a lesson reads this field of the Ready, so that the box must show it.
+func (v *readyView) isAskedAbout(field string) bool {
+	if v.Lesson == nil || !v.Lesson.AsksForReady {
+		return false
+	}
+	reads := func(o walkthrough.Option) bool { return strings.Contains(o.Right, "."+field) }
+	q := v.Lesson.Step.Question
+	return q != nil && slices.ContainsFunc(q.Options, reads)
+}
+
 // drawAskedFields names the fields of a Ready that the reader is to predict. A low box has no row for each of them.
 func drawAskedFields(c grid.Canvas) {
 	paint.WriteWrapped(c, 3, 0, paint.Dim, "SoftState? HardState? Entries? Messages? CommittedEntries? Snapshot?")

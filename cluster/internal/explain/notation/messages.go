@@ -18,6 +18,17 @@ func (w Writer) Messages(messages, afterSave []*view.Message, width int) Text {
 	return w.fitBatches(addMessages(addMessages(nil, messages, false), afterSave, true), width)
 }
 
+// MessageWithHint is Messages for one message. A rejected MsgApp has its hint if that fits: "MsgAppResp → n1 ✗ hint 1/2".
+func (w Writer) MessageWithHint(m *view.Message, width int) Text {
+	if m.Type == raftpb.MsgAppResp && m.Reject && !m.Partial {
+		head := m.Type.String() + " → " + w.Nodes([]view.NodeID{m.To}, false)
+		if text := (Text{{Text: head}, {Text: " ✗ " + w.writeHint(m), Refuses: true}}); w.measure(text) <= width {
+			return text
+		}
+	}
+	return w.Messages([]*view.Message{m}, nil, width)
+}
+
 // WaitingMessages returns the messages of a Ready that waits. Only their types, receivers and counts are known.
 func (w Writer) WaitingMessages(counts view.MessageCounts, width int) Text {
 	return w.fitBatches(countedBatches(counts), width)

@@ -39,8 +39,8 @@ func (h *Hall) followEdit(l *walkthrough.Lesson) {
 		return
 	}
 	for q, votes := range h.votes {
-		for g, option := range votes {
-			votes[g] = e.findOption(q, option)
+		for g, answer := range votes {
+			votes[g] = e.findAnswer(q, answer)
 		}
 	}
 	h.votes, h.rounds = renumber(e, h.votes), renumber(e, h.rounds)
@@ -101,6 +101,14 @@ func (e lessonEdit) findOption(q asked, option int) int {
 		option, _ = e.Option(q.Step, option)
 	}
 	return option
+}
+
+// findAnswer is findOption for a vote, which can have several marks.
+func (e lessonEdit) findAnswer(q asked, answer int) int {
+	if q.Lesson == e.key {
+		answer, _ = e.Answer(q.Step, answer)
+	}
+	return answer
 }
 
 func (e lessonEdit) findPosition(p position) position {

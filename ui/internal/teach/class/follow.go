@@ -38,9 +38,9 @@ type follows struct {
 	student int
 	// toClass is set if the presenter shows the followed screen to the class.
 	toClass bool
-	// walk is the lesson of the followed screen, nil for none. answered gets the user's answers to its questions.
+	// walk is the lesson of the followed screen, nil for none. answered is called after the user has changed an answer.
 	walk     *lessonstate.Walk
-	answered func(m *screen.Model, q asked, option int)
+	answered func(m *screen.Model, w *lessonstate.Walk)
 	// original is the lesson of walk as the followed screen has it.
 	original *walkthrough.Lesson
 }
@@ -134,10 +134,16 @@ func (f *follows) await(m *screen.Model, atLeast time.Duration) {
 	})
 }
 
-// take shows a stage. If the user looks around, it shows only the lesson, and the cluster stays at its step.
+// take shows a stage. If the user looks around, it shows only the lesson, and the cluster stays at its step. A new
+// question brings a student back, because it is about the picture.
 func (f *follows) take(m *screen.Model, next *stage) {
-	if leavesStep := next.lesson != f.seen.lesson || next.Step != f.seen.Step; leavesStep && !m.Status().Error {
+	isElsewhere := next.lesson != f.seen.lesson || next.Position != f.seen.Position
+	if isElsewhere && !m.Status().Error {
 		m.ClearNote() // it can be the user's answer to the step's question
+	}
+	if f.away && f.student == 0 && isElsewhere && next.asks() {
+		f.away = false
+		m.Pause()
 	}
 	f.seen = next
 	f.takeLesson(m)
@@ -173,7 +179,7 @@ func (f *follows) takeLesson(m *screen.Model) {
 func (f *follows) beginLesson(m *screen.Model, lesson *walkthrough.Lesson) {
 	progress, _ := walkthrough.OpenProgress("")
 	f.walk = lessonstate.New(lesson, progress, walkthrough.Own(lesson.Language), nil)
-	lessons.Follow(m, f, f.walk, f.comeBack, func(m *screen.Model, option int) { f.answered(m, askedIn(f.walk), option) })
+	lessons.Follow(m, f, f.walk, f.comeBack, func(m *screen.Model) { f.answered(m, f.walk) })
 	m.Supply(keyaction.LessonSteps, f.comeBack, f.whyNotAway, screen.WhyBusy)
 }
 

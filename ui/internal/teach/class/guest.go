@@ -202,9 +202,9 @@ func (g *guest) announceQuestion(class, m *screen.Model) {
 
 // followPresenter returns the options for the screen of the class. The guest's answers there are votes.
 func (g *guest) followPresenter() screen.Options {
-	f := &follows{all: g.following, stage: &g.hall.stage, answered: func(m *screen.Model, q asked, option int) {
-		g.hall.vote(q, g, option)
-		m.ShowNote(m.F("you chose answer %d", option))
+	f := &follows{all: g.following, stage: &g.hall.stage, answered: func(m *screen.Model, w *lessonstate.Walk) {
+		g.hall.vote(askedIn(w), g, w.Answers[w.Step])
+		m.ShowNote(lessons.DescribeAnswer(m, w))
 	}}
 	return f.options()
 }

@@ -75,7 +75,7 @@ type Hall struct {
 	begun int
 	// hasKeys is set once a guest has come with a key.
 	hasKeys bool
-	// votes has the chosen options of each question, from 1.
+	// votes has the answers to each question, as Walk.Answers has them.
 	votes map[asked]map[*guest]int
 	// rounds counts how often the vote on each question was repeated.
 	rounds map[asked]int
@@ -179,7 +179,14 @@ func (h *Hall) leave(s *Seat) {
 
 // Students returns the number of guests who are connected.
 func (h *Hall) Students() int {
-	_, n := h.count(asked{}, 0) // no question, so no votes
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	n := 0
+	for _, s := range h.seats {
+		if s.Connected() {
+			n++
+		}
+	}
 	return n
 }
 

@@ -12,6 +12,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/keyaction"
+	"raftviz/ui/internal/teach/lessonstate"
 	"raftviz/walkthrough"
 )
 
@@ -78,6 +79,9 @@ func (p *presenter) Show(m *screen.Model, f *frame.Frame) {
 		p.ballot.addTo(f.Lesson, w)
 		f.Lesson.VotesKey = m.KeyOf(keyaction.Class)
 		p.hall.addSolvers(f.Lesson, w)
+		if w.Current() == nil && p.following[m] == nil {
+			f.Lesson.Tallies = p.hall.listTallies(w)
+		}
 	}
 }
 
@@ -166,7 +170,7 @@ func (p *presenter) classItems(m *screen.Model) (items []screen.Item) {
 
 // followStudent returns the options for a student's screen. The presenter's answers there are no votes.
 func (p *presenter) followStudent(g *guest, seen *stage) screen.Options {
-	f := &follows{all: p.following, stage: &g.stage, seen: seen, student: g.number, answered: func(*screen.Model, asked, int) {}}
+	f := &follows{all: p.following, stage: &g.stage, seen: seen, student: g.number, answered: func(*screen.Model, *lessonstate.Walk) {}}
 	return f.options()
 }
 

@@ -99,7 +99,7 @@ func TestReleasedClassHasItsVotesNamesAndWork(t *testing.T) {
 		c.checkRoster("Anna Li · not connected", "hints: 1", "no name yet · not connected", "3 moves · not handed in", "Carol Ng")
 		anna, ben, carol := c.comeBack("anna"), c.comeBack("ben"), c.comeBack("carol")
 		question := asked{c.lesson.Key(), 1}
-		votes, _ := c.hall.count(question, 2)
+		votes := countOptions(c.lesson.Steps[1].Question, c.hall.listChoices(c.lesson, 1, true))
 		if b := c.teacher.role().ballot; !slices.Equal(votes, []int{1, 2}) || b.repeated != question || b.earlier[0] != 2 || c.code != c.read("code") {
 			t.Errorf("the votes are %v, the ballot is %+v, and the code is %s", votes, b, c.code)
 		}

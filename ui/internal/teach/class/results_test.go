@@ -236,7 +236,7 @@ func TestAGivenPlaceKeepsTheNewerVote(t *testing.T) {
 	now := c.joinWithRelay("new")
 	now.Press("esc", "2")
 	c.give(1, now)
-	if votes, _ := c.hall.count(asked{c.lesson.Key(), 0}, 2); !slices.Equal(votes, []int{0, 1}) {
+	if votes := countOptions(c.lesson.Steps[0].Question, c.hall.listChoices(c.lesson, 0, true)); !slices.Equal(votes, []int{0, 1}) {
 		t.Errorf("the votes are %v", votes)
 	}
 }

@@ -121,7 +121,7 @@ func (g *guest) loadResults(p placeFile) {
 	for _, v := range p.Votes {
 		edit := h.editSince(p.Outlines, v.Lesson)
 		q, _ := edit.findStep(asked(v.storedStep))
-		switch option := edit.findOption(asked(v.storedStep), v.Option); {
+		switch option := edit.findAnswer(asked(v.storedStep), v.Option); {
 		case h.voteOf(q, g) != 0:
 		case option == 0:
 			g.tell(say.New("Your vote in step %d is dropped, because the lesson has changed.", v.Step+1))

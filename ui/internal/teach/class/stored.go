@@ -87,6 +87,7 @@ type storedScreen[Shelf any] struct {
 
 type storedVote struct {
 	storedRound
+	// Option is a value of Walk.Answers.
 	Option int `json:"option"`
 }
 

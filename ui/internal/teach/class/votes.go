@@ -1,8 +1,6 @@
 package class
 
 import (
-	"slices"
-
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/teach/lessons"
@@ -35,61 +33,94 @@ func (b ballot) addTo(shown *frame.Lesson, w *lessonstate.Walk) {
 	}
 }
 
-// vote sets the answer of a guest to a question.
-func (h *Hall) vote(q asked, g *guest, option int) {
+// vote sets the answer of a guest to a question. It is a value of Walk.Answers, and 0 takes the vote back.
+func (h *Hall) vote(q asked, g *guest, answer int) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.votes[q] == nil {
 		h.votes[q] = map[*guest]int{}
 	}
-	h.votes[q][g] = option
+	h.votes[q][g] = answer
 	h.changes.set(h.changes.get() + 1)
 }
 
-// count returns how many guests have chosen each option of a question, and the number of guests. It leaves out those who
-// are not connected. So a person who connects again without their code has only one vote.
-func (h *Hall) count(q asked, options int) (votes []int, guests int) {
+// listChoices returns the choices of the guests for a question of a lesson. An open vote leaves out those who are not
+// connected. So a person who connects again without their code has only one vote.
+func (h *Hall) listChoices(l *walkthrough.Lesson, step int, onlyConnected bool) (choices []int) {
+	q := asked{l.Key(), step}
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	votes = make([]int, options)
 	for _, s := range h.seats {
-		if !s.Connected() {
-			continue
-		}
-		guests++
-		if option := h.votes[q][s.guest]; option > 0 && option <= options { // the lesson can be newer than a saved vote
-			votes[option-1]++
+		choice := h.votes[q][s.guest] - 1
+		isCounted := s.Connected() || !onlyConnected
+		if isCounted && l.Steps[step].Question.Allows(choice) { // the lesson can be newer than a saved vote
+			choices = append(choices, choice)
 		}
 	}
-	return votes, guests
+	return choices
+}
+
+// countOptions returns how many of the choices have each option of a question.
+func countOptions(q *walkthrough.Question, choices []int) []int {
+	votes := make([]int, len(q.Options))
+	for _, choice := range choices {
+		for _, option := range q.OptionsOf(choice) {
+			votes[option]++
+		}
+	}
+	return votes
+}
+
+// tally counts the choices for the question of a step. None is right before the step has run.
+func tally(w *lessonstate.Walk, step int, choices []int) frame.Tally {
+	t := frame.Tally{Step: step + 1, Answered: len(choices)}
+	for _, choice := range choices {
+		if step < len(w.Done) && choice == w.Done[step].Right {
+			t.Right++
+		}
+	}
+	return t
 }
 
 // addVotes adds the votes for the question of a lesson's step, if it has one.
 func (h *Hall) addVotes(shown *frame.Lesson, w *lessonstate.Walk) {
 	if q := w.Question(); q != nil {
-		shown.Votes, shown.Voters = h.count(askedIn(w), len(q.Options))
+		choices := h.listChoices(w.Lesson, w.Step, true)
+		shown.Votes, shown.Voters, shown.Tally = countOptions(q, choices), h.Students(), tally(w, w.Step, choices)
 	}
 }
 
-// voteOf returns the option that a guest has chosen, 0 for none.
+// listTallies returns the tally of each question that has votes. It also counts the students who have left.
+func (h *Hall) listTallies(w *lessonstate.Walk) (all []frame.Tally) {
+	for step, s := range w.Lesson.Steps {
+		if s.Question == nil {
+			continue
+		}
+		if choices := h.listChoices(w.Lesson, step, false); choices != nil {
+			all = append(all, tally(w, step, choices))
+		}
+	}
+	return all
+}
+
+// voteOf returns the answer of a guest, 0 for none.
 func (h *Hall) voteOf(q asked, g *guest) int {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.votes[q][g]
 }
 
-// listVotes returns the options that a guest has chosen in a lesson, by step.
+// listVotes returns the answers of a guest in a lesson, by step.
 func (h *Hall) listVotes(g *guest, l *walkthrough.Lesson) map[int]int {
-	options, key := map[int]int{}, l.Key()
+	answers, key := map[int]int{}, l.Key()
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for step, s := range l.Steps {
-		option := h.votes[asked{key, step}][g]
-		if s.Question != nil && option > 0 && option <= len(s.Question.Options) {
-			options[step] = option
+		if answer := h.votes[asked{key, step}][g]; s.Question != nil && s.Question.Allows(answer-1) {
+			answers[step] = answer
 		}
 	}
-	return options
+	return answers
 }
 
 func (h *Hall) clearVotes(q asked) {
@@ -141,10 +172,10 @@ func (p *presenter) voteItems(m *screen.Model) []screen.Item {
 		bars.Does, bars.Act = m.T("hide the votes"), func(*screen.Model) { p.ballot.shown = asked{} }
 	}
 	again := func(*screen.Model) {
-		votes, _ := p.hall.count(q, walkthrough.MaxOptions)
-		if slices.Max(votes) > 0 {
+		if choices := p.hall.listChoices(w.Lesson, w.Step, true); choices != nil {
 			p.hall.clearVotes(q)
-			p.ballot = ballot{rounds: p.ballot.rounds + 1, repeated: q, earlier: [walkthrough.MaxOptions]int(votes)}
+			p.ballot = ballot{rounds: p.ballot.rounds + 1, repeated: q}
+			copy(p.ballot.earlier[:], countOptions(w.Question(), choices))
 		}
 	}
 	return []screen.Item{bars, {Key: "v", Does: m.T("let the class vote again"), Act: again}}

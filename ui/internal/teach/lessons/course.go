@@ -194,10 +194,10 @@ func openFrom(m *screen.Model, w Walk) {
 }
 
 // Open prefers a teacher's lesson to one of the course with the same name. A number is always that of the course.
-func (b library) Open(m *screen.Model, name string, orFile bool) {
+func (b library) Open(m *screen.Model, name string, step int, orFile bool) {
 	_, progress := courseOf(m)
 	if i := slices.IndexFunc(b.homework.Lessons, func(l *walkthrough.Lesson) bool { return l.Name == name }); i >= 0 {
-		openFrom(m, b.homeworkWalk(m, b.homework.Lessons[i], progress))
+		openAt(m, b.homeworkWalk(m, b.homework.Lessons[i], progress), step)
 		return
 	}
 	find := walkthrough.FindOwn
@@ -212,5 +212,17 @@ func (b library) Open(m *screen.Model, name string, orFile bool) {
 		m.ShowFailure(err)
 		return
 	}
-	openFrom(m, Walk{Lesson: lesson, Course: course, Progress: progress})
+	openAt(m, Walk{Lesson: lesson, Course: course, Progress: progress}, step)
+}
+
+// openAt is openFrom at a step, from 1. For 0, it opens the lesson where the reader has left it.
+func openAt(m *screen.Model, w Walk, step int) {
+	if step > len(w.Lesson.Steps) {
+		m.ShowFailure(say.Errorf("the lesson has the steps 1 to %d", len(w.Lesson.Steps)))
+		return
+	}
+	if step > 0 {
+		w.linked = &lessonstate.Position{Step: step - 1, Ran: !w.Lesson.Steps[step-1].HasResult()}
+	}
+	openFrom(m, w)
 }

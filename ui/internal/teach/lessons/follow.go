@@ -3,6 +3,7 @@ package lessons
 import (
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen"
+	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/teach/lessonstate"
 )
 
@@ -10,10 +11,11 @@ import (
 type followedLesson struct{ reader }
 
 // Follow adds the text and the keys of a lesson to the mode of a screen that follows another one. The caller keeps w up to
-// date. comeBack shows the followed screen again, and answered gets each answer of the user, counted from 1.
-func Follow(m *screen.Model, follows screen.Mode, w *lessonstate.Walk, comeBack screen.Action, answered func(m *screen.Model, option int)) {
+// date. comeBack shows the followed screen again, and answered is called after each change of the user's answer.
+func Follow(m *screen.Model, follows screen.Mode, w *lessonstate.Walk, comeBack, answered screen.Action) {
 	l := &followedLesson{reader{Mode: follows, walk: w, comeBack: comeBack}}
-	l.supplyKeys(m, answered, screen.WhyBusy)
+	l.supplyKeys(m, answered)
+	m.Supply(keyaction.LessonAgain, l.retryOnCopy, l.whyNoRetry)
 	m.SwitchTo(l)
 }
 

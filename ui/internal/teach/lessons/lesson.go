@@ -18,6 +18,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -48,6 +49,9 @@ type Walk struct {
 	Presents *walkthrough.Presentation
 	// linked is the position that a link names, nil for none.
 	linked *lessonstate.Position
+	// retry and answers are the Retry and the Answers with which the lesson begins.
+	retry   []int
+	answers map[int]int
 	// previous is the lesson from whose end a presenter has turned to this one, nil for none.
 	previous *walkthrough.Lesson
 	// untrusted is set if the text of the lesson comes from a link.
@@ -109,11 +113,13 @@ func newLessonMode(w Walk) *lessonMode {
 		Mode: screen.Lab(), walk: lessonstate.New(w.Lesson, w.Progress, w.Course, w.Presents),
 		comeBack: l.returnToStep,
 	}
+	l.walk.Retry = w.retry
+	maps.Copy(l.walk.Answers, w.answers)
 	return l
 }
 
 func (l *lessonMode) supplyKeys(m *screen.Model) {
-	l.reader.supplyKeys(m, l.noteAnswer, whyNotInLesson, screen.WhyBusy)
+	l.reader.supplyKeys(m, l.noteAnswer, whyNotInLesson, l.whyBusyElsewhere)
 	l.supplyTaskKeys(m)
 	m.Supply(keyaction.LessonNext, l.next, whyNotInLesson, screen.WhyBusy, l.whyNoNextPage)
 	m.Caption(keyaction.LessonNext, l.nextHint)
@@ -130,9 +136,14 @@ func (l *lessonMode) supplyKeys(m *screen.Model) {
 	}
 }
 
-func (l *lessonMode) noteAnswer(m *screen.Model, _ int) {
+func (l *lessonMode) noteAnswer(m *screen.Model) {
 	l.walk.Click = lessonstate.LastClick // it has the question
 	l.saveProgress(m)
+}
+
+// whyBusyElsewhere is screen.WhyBusy for commands that are not those of the lesson.
+func (l *lessonMode) whyBusyElsewhere(m *screen.Model) string {
+	return screen.Unless(l.walk.Running, screen.WhyBusy(m))
 }
 
 // orReturn makes an action return from free play instead, because a remote control has no other key for that.
@@ -271,6 +282,7 @@ func (l *lessonMode) arrive(m *screen.Model, p lessonstate.Position) {
 	w := l.walk
 	w.Position, w.Scroll, w.Click, w.Running = p, 0, 0, false
 	l.hasWarned = false
+	w.NoteArrival()
 	l.noteHeader(m)
 	if !m.Status().Error {
 		m.ClearStatus() // the last command can be a check

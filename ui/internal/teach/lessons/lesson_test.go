@@ -245,10 +245,8 @@ func TestAWrongAnswerIsExplained(t *testing.T) {
 	if right, asked := walkOf(s.M).Score(); right != 0 || asked != 1 {
 		t.Errorf("%d of %d answers are right, want 0 of 1", right, asked)
 	}
-	s.Press("1") // the question is no longer open, so 1 shows the first view
-	if s.M.Frame().Page != frame.ClusterPage {
-		t.Errorf("1 shows %v", s.M.Frame().Page)
-	}
+	s.Press("2")
+	s.Status("", "the question is closed; < and > show other views")
 }
 
 // Going back shows an older state of the cluster. Going on again does not repeat the commands.

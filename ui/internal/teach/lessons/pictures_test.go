@@ -76,11 +76,15 @@ func (s *lessonScreen) checkStep(i int) {
 	if step.Question == nil {
 		return
 	}
-	if right := step.Question.Options[w.Done[i].Right]; textOf(right.Text) == framed.String() && !wasLeader {
+	isFramed := func(option int) bool { return textOf(step.Question.Options[option].Text) == framed.String() }
+	if slices.ContainsFunc(step.Question.OptionsOf(w.Done[i].Right), isFramed) && !wasLeader {
 		s.failf("the heavy frame was on the answer, %v", framed)
 	}
 	for option := range step.Question.Options {
 		w.Answers[i] = option + 1
+		if q := step.Question; q.Several { // this box and the next are wrong; the reasons for more boxes can need scrolling
+			w.Answers[i] = q.Choose(q.Choose(w.Done[i].Right, option), (option+1)%len(q.Options)) + 1
+		}
 		s.checkNothingIsCutOff()
 	}
 }

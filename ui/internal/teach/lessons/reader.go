@@ -3,8 +3,10 @@ package lessons
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
+	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/internal/screen"
@@ -27,9 +29,9 @@ type reader struct {
 
 func (r *reader) Lesson() *lessonstate.Walk { return r.walk }
 
-// supplyKeys supplies the keys for reading and answering. answered is called after an answer, and whyNoAnswer has further
-// reasons against one.
-func (r *reader) supplyKeys(m *screen.Model, answered func(m *screen.Model, option int), whyNoAnswer ...screen.Reason) {
+// supplyKeys supplies the keys for reading and answering. answered is called after a change of the answer, and whyNoAnswer
+// has further reasons against one.
+func (r *reader) supplyKeys(m *screen.Model, answered screen.Action, whyNoAnswer ...screen.Reason) {
 	m.Supply(keyaction.LessonChecks, r.openCommands, r.whyNoCommands)
 	m.Supply(keyaction.LessonReadOn, func(m *screen.Model) { r.Scroll(m, 1) })
 	m.Supply(keyaction.LessonReadBack, func(m *screen.Model) { r.Scroll(m, -1) })
@@ -54,7 +56,7 @@ func (r *reader) Show(m *screen.Model, f *frame.Frame) {
 	}
 	noteControls(m, f, w)
 	setSlideStatus(f)
-	f.Lesson.CommandsKey = m.KeyOf(keyaction.LessonChecks)
+	f.Lesson.CommandsKey, f.Lesson.RetryKey = m.KeyOf(keyaction.LessonChecks), m.KeyOf(keyaction.LessonAgain)
 	if !f.NoKeys {
 		f.Lesson.Task.Buttons = r.taskButtons(m)
 	}
@@ -128,22 +130,47 @@ func (r *reader) Press(m *screen.Model, button string) {
 	}
 }
 
-// answer returns the action that answers the open question. Options count from 1.
-func (r *reader) answer(option int, then func(m *screen.Model, option int)) screen.Action {
+// answer returns the action that answers the open question. Options count from 1. After the answer, a digit only says that
+// it is too late: it would open another view.
+func (r *reader) answer(option int, then screen.Action) screen.Action {
 	return func(m *screen.Model) {
+		otherViews := m.F("%s and %s show other views", m.KeyOf(keyaction.PreviousView), m.KeyOf(keyaction.NextView))
+		if r.walk.OpenQuestion() == nil {
+			m.ShowNote(m.F("%s; %s", r.describeClosed(m), otherViews))
+			return
+		}
 		if r.walk.FollowsSlides && r.hasMoreText(m) {
 			m.ShowNote(m.T("the vote opens when the question is on the screen"))
 			return
 		}
 		if n := len(r.walk.OpenQuestion().Options); option > n {
-			m.ShowError(m.F("%s; %s", m.F("there is no answer %d; answers are 1 to %d", option, n),
-				m.F("%s and %s show other views", m.KeyOf(keyaction.PreviousView), m.KeyOf(keyaction.NextView))))
+			m.ShowError(m.F("%s; %s", m.F("there is no answer %d; answers are 1 to %d", option, n), otherViews))
 			return
 		}
-		r.walk.Answers[r.walk.Step] = option
-		m.ShowNote(m.F("you chose answer %d; %s shows what happens", option, m.KeyOf(keyaction.LessonNext)))
-		then(m, option)
+		r.walk.Choose(option - 1)
+		m.ShowNote(m.F("%s; %s", DescribeAnswer(m, r.walk), m.F("%s shows what happens", m.KeyOf(keyaction.LessonNext))))
+		then(m)
 	}
+}
+
+func (r *reader) describeClosed(m *screen.Model) string {
+	if r.walk.HasClass {
+		return m.T("the vote is closed")
+	}
+	return m.T("the question is closed")
+}
+
+// DescribeAnswer says what the reader has chosen at the question of the shown step.
+func DescribeAnswer(m *screen.Model, w *lessonstate.Walk) string {
+	q := w.Question()
+	numbers := say.Each(q.OptionsOf(w.Answers[w.Step]-1), func(option int) string { return strconv.Itoa(option + 1) })
+	switch {
+	case !q.Several:
+		return m.F("you chose answer %d", w.Answers[w.Step])
+	case len(numbers) == 0:
+		return m.T("you have marked nothing")
+	}
+	return m.F("you have marked %s", strings.Join(numbers, ", "))
 }
 
 // whyNoCommands returns why there are no commands to show, "" if there are some.
@@ -165,9 +192,11 @@ func (r *reader) openCommands(m *screen.Model) {
 	m.OpenText(s.Title, strings.Join(lines, "\n"))
 }
 
-// whyNoQuestion returns why the reader can answer no question now, "" if they can.
+// whyNoQuestion returns why the digits are not for a question now, "" if they are. A user who looks around after the answer
+// gets the views back.
 func (r *reader) whyNoQuestion(m *screen.Model) string {
-	return screen.Unless(r.walk.OpenQuestion() != nil, m.T("there is no open question"))
+	isJustClosed := r.walk.Question() != nil && !m.Away()
+	return screen.Unless(r.walk.OpenQuestion() != nil || isJustClosed, m.T("there is no open question"))
 }
 
 func (r *reader) Scroll(m *screen.Model, by int) {
@@ -187,11 +216,14 @@ func (r *reader) hints(m *screen.Model, ofLesson []frame.Hint) (hints []frame.Hi
 			continue
 		case h.Action == keyaction.LessonBack.Name() && w.Presents != nil && w.OpenQuestion() != nil: // the answers need its place
 			continue
-		case h.Action == keyaction.Answer(1).Name() && r.hasMoreText(m):
+		case h.Action == keyaction.Answer(1).Name() && (w.OpenQuestion() == nil || r.hasMoreText(m)):
 			continue
 		case h.Action == keyaction.Answer(1).Name():
 			h.Action = "" // a click cannot say which answer
 			h.Key = fmt.Sprintf("%s … %s", m.KeyOf(keyaction.Answer(1)), m.KeyOf(keyaction.Answer(len(w.OpenQuestion().Options))))
+			if w.Question().Several {
+				h.Does = m.Within("key", "mark")
+			}
 		}
 		hints = append(hints, h)
 	}

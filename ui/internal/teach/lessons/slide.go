@@ -36,7 +36,7 @@ func (r *reader) showClick(m *screen.Model, click int) {
 }
 
 // setSlideStatus removes the last event from a slide at rest, because its text tells what has happened. Beside the answer
-// to a question, the row says why the chosen option is wrong.
+// to a question, the row says why a presenter's option is wrong. Other mistakes are explained on the slide.
 func setSlideStatus(f *frame.Frame) {
 	l := f.Lesson
 	isAtRest := l.Ran && !l.Away && !f.Playing && !l.UsesTimeline && f.Tick == nil
@@ -44,7 +44,8 @@ func setSlideStatus(f *frame.Frame) {
 		return
 	}
 	f.Status = frame.Status{}
-	if l.Click == 0 && l.Chosen >= 0 && l.Chosen != l.Right {
+	isWrong := l.Chosen >= 0 && l.Chosen != l.Right
+	if isWrong && l.Click == 0 && !l.Follows && !l.Step.Question.Several {
 		if why := l.Step.Question.Options[l.Chosen].WhyNot; why != nil {
 			f.Status = frame.Status{Note: walkthrough.Block{Spans: why}.String(), Error: true}
 		}

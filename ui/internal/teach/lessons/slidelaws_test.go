@@ -59,7 +59,7 @@ func visitSlides(t *testing.T, l *walkthrough.Lesson, language lang.Language, vi
 			if w.Ran && w.Current().HasResult() {
 				slide.name += " after"
 			}
-			if w.OpenQuestion() != nil {
+			if q := w.OpenQuestion(); q != nil && !q.Several { // the empty box names each field
 				slide.right = w.Done[at.Step].Right
 			}
 			visit(s, slide)

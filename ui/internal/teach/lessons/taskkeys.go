@@ -17,7 +17,7 @@ import (
 
 func (l *lessonMode) supplyTaskKeys(m *screen.Model) {
 	m.Supply(keyaction.LessonHint, l.hint, screen.WhyBusy, l.whyNoOpenTask, whyNotInLesson, l.whySolved, l.whyNoHint)
-	m.Supply(keyaction.LessonAgain, func(m *screen.Model) { l.startAgain(m, func() {}) }, screen.WhyBusy, l.whyNoTask)
+	m.Supply(keyaction.LessonAgain, l.startOver, screen.WhyBusy, l.whyNoStartOver)
 	m.Supply(keyaction.LessonSolution, l.askForSolution, screen.WhyBusy, l.whyNoOpenTask, l.whyWithheld)
 	m.Supply(keyaction.LessonSkip, l.leaveTask, screen.WhyBusy, l.whyNoTask)
 	m.Caption(keyaction.NextNode, func(m *screen.Model) string { return screen.Unless(!l.AwaitsMove(m), m.Within("key", "node")) }) // saves room

@@ -53,7 +53,7 @@ func (l *lessonMode) next(m *screen.Model) {
 		l.runStep(m)
 	case w.Current() != nil:
 		m.ClearStatus()
-		l.walkTo(m, w.After(w.Position))
+		l.walkTo(m, w.Onward())
 	case w.EndedGroup() != "":
 		m.OpenCourse()
 	case w.Next() == nil:
@@ -103,7 +103,10 @@ func (l *lessonMode) stepItems(m *screen.Model) []screen.Item {
 		}
 		items[i] = screen.Item{
 			Does: fmt.Sprintf("%s%2d  %s", sign, i+1, s.Title), Number: fmt.Sprint(i + 1),
-			Act: func(m *screen.Model) { l.turnTo(m, w.Beginning(i)) },
+			Act: func(m *screen.Model) {
+				w.Retry = nil
+				l.turnTo(m, w.Beginning(i))
+			},
 		}
 	}
 	if w.Presents != nil {

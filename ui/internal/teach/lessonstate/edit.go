@@ -30,10 +30,10 @@ func Compare(before, now Outline) Edit {
 	if before == nil {
 		before = now
 	}
-	e, isTaken := Edit{before, now, map[int]int{}}, map[int]bool{}
+	e, isTaken := Edit{before.withCorrections(), now.withCorrections(), map[int]int{}}, map[int]bool{}
 	for _, key := range stepKeys {
-		for from, old := range before {
-			for to, s := range now {
+		for from, old := range e.before {
+			for to, s := range e.now {
 				if _, isFound := e.steps[from]; !isFound && !isTaken[to] && key(old) != "" && key(old) == key(s) {
 					e.steps[from], isTaken[to] = to, true
 				}
@@ -74,7 +74,7 @@ func (e Edit) Same(step int) (now int, ok bool) {
 			return now, false
 		}
 	}
-	return now, a.Task == b.Task && a.Question == b.Question
+	return now, a.Task == b.Task && a.Question == b.Question && a.Several == b.Several
 }
 
 // Lost returns the earlier titles of the steps whose question or task is gone or has changed.
@@ -100,6 +100,26 @@ func (e Edit) Option(step, option int) (now int, ok bool) {
 	id := e.before[step].Options[option-1].ID
 	now = slices.IndexFunc(e.now[to].Options, func(o outlineOption) bool { return o.ID == id }) + 1
 	return now, now > 0
+}
+
+// Answer is Option for a value of Walk.Answers, which can have several marks.
+func (e Edit) Answer(step, answer int) (now int, ok bool) {
+	if _, ok := e.Same(step); !ok || !e.before[step].Several {
+		return e.Option(step, answer)
+	}
+	q := walkthrough.Question{Several: true, Options: make([]walkthrough.Option, len(e.before[step].Options))}
+	if !q.Allows(answer - 1) {
+		return 0, false
+	}
+	choice := -1
+	for _, marked := range q.OptionsOf(answer - 1) {
+		option, ok := e.Option(step, marked+1)
+		if !ok {
+			return 0, false
+		}
+		choice = q.Choose(choice, option-1)
+	}
+	return choice + 1, true
 }
 
 // Position returns where a reader goes on. A changed step begins again. For a step that is gone, it is the step after the

@@ -32,6 +32,8 @@ type outlineStep struct {
 	Question string `json:"question,omitempty"`
 	// Options are in the order of the screen.
 	Options []outlineOption `json:"options,omitempty"`
+	// Several is that of the question. It is missing up to 0.14.0.
+	Several bool `json:"several,omitempty"`
 }
 
 // outlineOption has checksums of Option.ID and of the text.
@@ -72,6 +74,7 @@ func OutlineOf(l *walkthrough.Lesson) (o Outline) {
 		}
 		if s.Question != nil {
 			step.Question, step.Options = outlineQuestion(s.Question, acts)
+			step.Several = s.Question.Several
 		}
 		o = append(o, step)
 	}
@@ -88,6 +91,33 @@ func outlineQuestion(q *walkthrough.Question, acts []string) (sum string, option
 		return checksum(acts, ids), options
 	}
 	return checksum(acts, ids, joinSpans(q.Text)), options
+}
+
+// correctedQuestions has the checksums of questions of 0.14.0, and those that they have today. Their setups had votes that raft
+// cannot reach. They ask the same, and have the same answers, so their votes still count.
+var correctedQuestions = map[string]string{
+	// practice-elections
+	"733932c9": "6286437f", // step 3
+	"c285ba57": "da50c752", // step 7
+	"27bc95a1": "87aac5ab", // step 8
+	"231fc279": "80a3f675", // step 11
+	"eafe76c9": "ea7b40e7", // step 12
+	"589e835f": "191dcc72", // step 13
+	// practice-replication
+	"92fb8051": "c8cee062", // step 3
+	"92969dfe": "dec8bfe0", // step 6
+	"5ceaf621": "ae6771d3", // step 9
+	"07cafd00": "c3751cb8", // step 10
+	"def5ed16": "3632dda2", // step 11
+	"6abbd8af": "ca10a05e", // step 12
+}
+
+// withCorrections returns the outline with today's checksums for the corrected questions.
+func (o Outline) withCorrections() Outline {
+	return say.Each(o, func(s outlineStep) outlineStep {
+		s.Question = cmp.Or(correctedQuestions[s.Question], s.Question)
+		return s
+	})
 }
 
 // releasedCourse has the outlines of the course of 0.13.0, whose classes have none. Never edit it.

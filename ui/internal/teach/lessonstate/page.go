@@ -94,7 +94,7 @@ func (w *Walk) Shown(in lang.Language, away bool) *frame.Lesson {
 		Title: w.Lesson.Title, Number: w.Step + 1, Steps: len(w.Lesson.Steps), Step: w.Current(),
 		Ran: w.ShowsResult(), Chosen: w.Answers[w.Step] - 1, Right: -1, Away: away, Scroll: w.Scroll,
 		Presented: w.Presents != nil || w.FollowsSlides && !away, Click: w.Click, HasClass: w.HasClass,
-		HidesText: w.HidesText, Since: w.Since(), HasRoomForQuestion: IsOfCourse(w.Lesson),
+		HidesText: w.HidesText, Since: w.Since(), HasRoomForQuestion: IsOfCourse(w.Lesson), Follows: w.FollowsSlides,
 	}
 	if w.Pending {
 		l.Click = LastClick
@@ -105,6 +105,9 @@ func (w *Walk) Shown(in lang.Language, away bool) *frame.Lesson {
 		}
 		if tasks := len(w.Lesson.Tasks()); tasks > 0 && w.Presents == nil { // a presenter's progress is not kept
 			l.Solved = in.F("%d of %d tasks solved", w.Progress.Solved(w.Lesson), tasks)
+		}
+		if w.OffersRetry() {
+			l.Missed = len(w.Missed())
 		}
 		l.Recommended = w.recommend(in)
 		if n := w.Next(); n != nil {

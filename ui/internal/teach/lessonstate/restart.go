@@ -10,8 +10,8 @@ import (
 
 // Carry takes over the reader's answers and help from a stored walk of an edited lesson.
 func (w *Walk) Carry(s Stored, e Edit) {
-	for step, option := range s.Answers {
-		if now, ok := e.Option(step, option); ok {
+	for step, answer := range s.Answers {
+		if now, ok := e.Answer(step, answer); ok {
 			w.Answers[e.steps[step]] = now
 		}
 	}

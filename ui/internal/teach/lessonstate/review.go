@@ -14,14 +14,9 @@ import (
 // recommend returns a row for each lesson that explains a wrong answer, and one for a lesson that practises this one.
 // A last row names what the reader lacks for the next lesson.
 func (w *Walk) recommend(in lang.Language) (rows []string) {
-	names, steps := w.findMisses()
-	for _, name := range names {
-		missed := strings.Join(steps[name], ", ")
-		if len(steps[name]) == 1 {
-			rows = append(rows, in.F("for step %s, read :walk %s", missed, name))
-		} else {
-			rows = append(rows, in.F("for steps %s, read :walk %s", missed, name))
-		}
+	reviews, steps := w.findMisses()
+	for _, r := range reviews {
+		rows = append(rows, w.describeReview(in, r, steps[r]))
 	}
 	if practice := w.findPractice(); practice != nil {
 		rows = append(rows, in.F("to practise, type :walk %s", practice.Name))
@@ -38,20 +33,42 @@ func (w *Walk) IsMissed(step int) bool {
 	return step < len(w.Done) && chosen != 0 && chosen != w.Done[step].Right+1
 }
 
-// findMisses returns the lessons that the wrongly answered questions name, and for each the numbers of these steps.
-func (w *Walk) findMisses() (names []string, steps map[string][]string) {
-	steps = map[string][]string{}
-	for i := range w.Done {
+// review is the place that explains a question. step counts from 1, and is 0 for the whole lesson.
+type review struct {
+	lesson string
+	step   int
+}
+
+// findMisses returns the places that the wrongly answered questions name, and for each the numbers of these steps.
+func (w *Walk) findMisses() (reviews []review, steps map[review][]string) {
+	steps = map[review][]string{}
+	for _, i := range w.Missed() {
 		q := w.Lesson.Steps[i].Question
-		if !w.IsMissed(i) || q.Review == "" {
+		r := review{q.Review, q.ReviewStep}
+		if r.lesson == "" {
 			continue
 		}
-		if steps[q.Review] == nil {
-			names = append(names, q.Review)
+		if steps[r] == nil {
+			reviews = append(reviews, r)
 		}
-		steps[q.Review] = append(steps[q.Review], strconv.Itoa(i+1))
+		steps[r] = append(steps[r], strconv.Itoa(i+1))
 	}
-	return names, steps
+	return reviews, steps
+}
+
+// describeReview returns the row that sends the reader to a place, with the title of its step if that is one of the course.
+func (w *Walk) describeReview(in lang.Language, r review, missed []string) string {
+	place := r.lesson
+	if r.step > 0 {
+		place += " step " + strconv.Itoa(r.step)
+		if l := walkthrough.OwnLesson(in.Code(), r.lesson); l != nil && IsOfCourse(w.Lesson) {
+			place = in.F("%s (%s)", place, l.Steps[r.step-1].Title)
+		}
+	}
+	if len(missed) == 1 {
+		return in.F("for step %s, read :walk %s", missed[0], place)
+	}
+	return in.F("for steps %s, read :walk %s", strings.Join(missed, ", "), place)
 }
 
 // findPractice returns the first other lesson of the course with a question that this lesson explains, nil for none. It

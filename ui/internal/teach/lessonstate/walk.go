@@ -34,8 +34,10 @@ type Walk struct {
 	Running bool
 	// Pending is set while the step's commands have run, but the reader has not yet seen them play to their end.
 	Pending bool
-	// Answers are the options that the reader has chosen, counted from 1, by step.
+	// Answers has 1 + the reader's choice, by step: see walkthrough.Question.Includes. So a single option counts from 1.
 	Answers map[int]int
+	// Retry has the steps of the missed questions that the reader has yet to answer again. It is nil outside a retry.
+	Retry []int
 	// Attempt is the reader's work on the last task that they have opened.
 	Attempt frame.Attempt
 	// HasSolvedLastStep is set if the reader has left the last step with their own solution.
@@ -91,8 +93,7 @@ func (p Passage) Has(l Location) bool { return l.Branch == p.Branch && p.From <=
 
 // Result has the data that the lesson keeps about a step after the step's commands have run.
 type Result struct {
-	// Right is the right option of the step's question, counted from 0. It is -1 without a
-	// Question.
+	// Right is the right choice for the step's question. It is -1 without a Question.
 	Right int
 	// Outputs are the outputs of its commands.
 	Outputs []string
@@ -176,8 +177,8 @@ func (w *Walk) Advance() []script.Line {
 	return w.lines(next)
 }
 
-// Reached notes the result of the commands of Advance. It returns an error if the step has a question, and not
-// exactly one option is right.
+// Reached notes the result of the commands of Advance. It returns an error if the step has a question without a
+// right choice.
 func (w *Walk) Reached(here Location, v *view.View, outputs []string) (err error) {
 	w.latest = w.After(w.latest)
 	w.places[w.latest] = here
@@ -186,7 +187,7 @@ func (w *Walk) Reached(here Location, v *view.View, outputs []string) (err error
 	}
 	right := -1
 	if q := w.Question(); q != nil {
-		if right, err = q.Answer(v); err != nil {
+		if right, err = q.RightChoice(v); err != nil {
 			right, err = -1, &script.Error{Name: w.Lesson.File, Line: q.Line, Err: err}
 		}
 	}
@@ -267,6 +268,14 @@ func (w *Walk) OpenQuestion() *walkthrough.Question {
 	return nil
 }
 
+// Choose notes that the reader has pressed an option of the open question, counted from 0.
+func (w *Walk) Choose(option int) {
+	w.Answers[w.Step] = w.Question().Choose(w.Answers[w.Step]-1, option) + 1
+	if w.Answers[w.Step] == 0 {
+		delete(w.Answers, w.Step)
+	}
+}
+
 // Score returns the number of right answers, and of questions that were asked so far.
 func (w *Walk) Score() (right, asked int) {
 	for i, s := range w.Done {
@@ -285,8 +294,8 @@ func (w *Walk) Score() (right, asked int) {
 func (w *Walk) Save() error {
 	end := w.Current() == nil
 	r := walkthrough.Reached{Step: min(w.Step, len(w.Lesson.Steps)-1), Done: w.Ran || end, Finished: end, Chosen: map[string]string{}}
-	for step, option := range w.Answers {
-		r.Chosen[strconv.Itoa(step)] = w.Lesson.Steps[step].Question.Options[option-1].ID()
+	for step, answer := range w.Answers {
+		r.Chosen[strconv.Itoa(step)] = w.Lesson.Steps[step].Question.ChoiceID(answer - 1)
 	}
 	r.Right, _ = w.Score()
 	if w.Step < w.VisitedTask {
@@ -336,9 +345,8 @@ func (w *Walk) RestoreAnswers() {
 		if s.Question == nil {
 			continue
 		}
-		chosen := r.Chosen[strconv.Itoa(i)]
-		if at := slices.IndexFunc(s.Question.Options, func(o walkthrough.Option) bool { return o.ID() == chosen }); at >= 0 {
-			w.Answers[i] = at + 1
+		if choice := s.Question.FindChoice(r.Chosen[strconv.Itoa(i)]); choice >= 0 {
+			w.Answers[i] = choice + 1
 		}
 	}
 }

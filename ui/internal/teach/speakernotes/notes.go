@@ -38,7 +38,7 @@ type notes struct {
 	// lesson is the presented lesson, nil for none. err is why it cannot be read.
 	lesson *walkthrough.Lesson
 	err    error
-	// right has the right options of the lesson: see walkthrough.Lesson.Answers. It is nil until they
+	// right has the right choices of the lesson: see walkthrough.Lesson.RightChoices. It is nil until they
 	// are known.
 	right []int
 	// began is the time when the presentation began, stepBegan the time when its step began.
@@ -105,7 +105,7 @@ type answers struct {
 // them.
 func findAnswers(l *walkthrough.Lesson) tea.Cmd {
 	return func() tea.Msg {
-		right, _ := l.Answers(context.Background()) // the presentation shows the error
+		right, _ := l.RightChoices(context.Background()) // the presentation shows the error
 		return answers{l, right}
 	}
 }
@@ -200,7 +200,7 @@ func (n *notes) lines() (lines []frame.Line) {
 		row(paint.Strong, "? "+walkthrough.Block{Spans: q.Text}.String())
 		for i, o := range q.Options {
 			style, mark := paint.Text, "  "
-			if n.right != nil && n.right[n.now.Step] == i {
+			if n.right != nil && q.Includes(n.right[n.now.Step], i) {
 				style, mark = paint.Good, "✓ "
 			}
 			row(style, strings.TrimSuffix(fmt.Sprintf("%s%d %s  (%s)", mark, i+1, walkthrough.Block{Spans: o.Text}, o.Right), "  ()"))
