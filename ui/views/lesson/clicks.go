@@ -19,6 +19,8 @@ const (
 	slideRows = textRows + 1
 	// questionRows is the most rows for a question with its premise. A reader has the same.
 	questionRows = roomAbove
+	// explanationRows is the room that the boxes of a question keep for its explanation, so that it needs no further click.
+	explanationRows = 1
 )
 
 // click is the part of a text that a slide shows at one time.
@@ -108,6 +110,9 @@ func (d divider) divideQuestion(before, after []walkthrough.Block, l *frame.Less
 		repeated := d.blank
 		repeated.repeatAnswer(l.Right)
 		d.answerRows = max(d.measure(asked), slideRows)
+		if l.Step.Question.Several {
+			d.answerRows = max(d.measure(asked)+explanationRows, slideRows)
+		}
 		d.textRows = min(textRows, d.answerRows-len(repeated.rows))
 		return d.pack(click{premise: asked.blocks, answers: true}, after)
 	case first == 0:

@@ -63,6 +63,9 @@ func Draw(f *frame.Frame, c grid.Canvas, beside bool) {
 		paint.WriteRight(c, c.W()-margin, c.H()-1, marks...)
 		marks = nil
 	}
+	if marks == nil && p.hasVotersInHeading() {
+		marks = []paint.Piece{p.formatVoters()}
+	}
 	below := heading(f, c, titles, marks)
 	for y := range min(rows, len(p.rows)-top) {
 		r := p.rows[top+y]

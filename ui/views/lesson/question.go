@@ -110,14 +110,27 @@ func (p *page) voters() {
 	if p.Ran && p.asksForSeveral() && p.countVotes() > 0 {
 		p.wrap("", paint.Label(p.F("%d of %d have all boxes right", p.Tally.Right, p.Tally.Answered)))
 	}
-	if p.Votes == nil || p.Ran {
+	if p.Votes == nil || p.Ran || p.hasVotersInHeading() {
 		return
 	}
-	row := []paint.Piece{paint.Label(p.F("%d of %d have answered", p.countVotes(), p.Voters))}
+	row := []paint.Piece{p.formatVoters()}
 	if p.VotesKey != "" {
 		row = append(row, paint.Label(" · "), paint.In(paint.Key, p.VotesKey), paint.Label(" "+p.T("show the votes, or vote again")))
 	}
 	p.wrap("", row...)
+}
+
+func (p *page) formatVoters() paint.Piece {
+	return paint.Label(p.F("%d of %d have answered", p.countVotes(), p.Voters))
+}
+
+// hasVotersInHeading reports whether a slide has an open vote with so many options that its picture cannot spare another row.
+func (p *page) hasVotersInHeading() bool {
+	if !isSlide(p.Lesson) || p.Votes == nil || p.Ran {
+		return false
+	}
+	q := p.Step.Question
+	return q != nil && !q.Several && len(q.Options) >= slideRows
 }
 
 // votes adds a row with a bar for each option, after the commands have run. If the page is not loose, the row also has the

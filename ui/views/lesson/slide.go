@@ -15,12 +15,17 @@ import (
 // cannot be split.
 func rowsOfSlide(in lang.Language, l *frame.Lesson, width int) int {
 	rows := slideRows * frame.FullWidth / min(max(width, frame.MinWidth), frame.FullWidth)
+	if l.Step != nil && l.Step.Question != nil && l.Step.Question.Several {
+		bare := frame.Lesson{Step: l.Step, Chosen: -1, Right: -1, Presented: true, Click: lastClick, OptionRows: l.OptionRows}
+		rows = max(rows, len(text(in, &bare, width, false).rows)+explanationRows)
+	}
 	if l.HasClass {
 		rows++ // for the number of votes
 	}
 	if l.Step != nil && l.Step.Question != nil { // the picture keeps its place when the answer comes
 		open := *l
 		open.Ran, open.Away, open.Click = false, false, lastClick
+		open.ShowsVotes = l.ShowsVotes && !l.Ran // boxes have bars only before the answer
 		rows = max(rows, len(text(in, &open, width, false).rows))
 	}
 	common := *l

@@ -80,6 +80,12 @@ func TestEachStudentReadsWhyTheirOwnOptionIsWrong(t *testing.T) {
 	wrong.Shows("A majority has voted")
 }
 
+func TestAQuestionWithFiveOptionsCountsItsVotersInTheHeading(t *testing.T) {
+	c := beginSavedClass(t, parseQuiz(t, "- nobody", "- the node n4 :: leader == 4\n- nobody"))
+	c.join("anna").Press("5")
+	c.teacher.Shows("── 1 of 1 have answered ──")
+}
+
 func TestAClassVotesWithSeveralMarks(t *testing.T) {
 	c := beginSavedClass(t, parseQuiz(t))
 	anna, ben := c.join("anna"), c.join("ben")

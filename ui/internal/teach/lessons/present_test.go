@@ -92,7 +92,7 @@ func TestALessonCutsNoEntryAndNoCommand(t *testing.T) {
 	s.Lacks("put /greeting h…")
 	s = present(t, 80, 24, course.Find("members"))
 	s.goTo(lessonstate.Position{Step: 7, Ran: true})
-	s.Press("3")
+	s.Press(">", ">")
 	s.Shows("learner n4")
 }
 

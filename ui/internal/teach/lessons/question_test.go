@@ -61,7 +61,12 @@ func TestAQuestionHasItsPremiseAndStaysWithItsAnswer(t *testing.T) {
 			s.showsText(b.Spans)
 		}
 		s.showsText(step.Question.Text)
-		s.Press("1", " ")
+		if step.Question.Several { // the reasons for wrong marks would take the rows of the question
+			walkOf(s.M).Urge()
+		} else {
+			s.Press("1")
+		}
+		s.Press(" ")
 		for s.showsText(step.Question.Text); HasMoreText(s.M); s.showsText(step.Question.Text) {
 			s.Press(" ")
 		}
