@@ -138,8 +138,6 @@ var messages = []message{
 	{evidence.Stopping, "closing etcd server", "name=name"},
 	{evidence.Stopped, "closed etcd server", "name=name"},
 	{evidence.ServerStops, "skipped leadership transfer", ""},
-	{evidence.ServerStops, "leadership transfer failed", ""}, // only EtcdServer.Stop writes it
-	{evidence.ServerStops, "{member} failed to transfer leadership (", ""},
 	{evidence.ServerStops, "stopped publish because server is stop", ""},
 	{evidence.Signal, "received signal; shutting down", "signal=reason"},
 	{evidence.Signal, "received {reason} signal, shutting down", ""},

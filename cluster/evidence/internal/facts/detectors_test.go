@@ -185,8 +185,6 @@ func TestDowns(t *testing.T) {
 		"a warning while it stops": {"a1 0 starts\n a1 5 stops\n a1 6" + unknown, "a1 5- stated"},
 		"its stream stays open":    {"a1 0 starts\n b1 0 connects a1\n b1 9 probes a1 connection refused", ""},
 		"an embedded server stops": {"a1 0 starts\n a1 5 skipped leadership transfer for single voting member cluster", "a1 5- stated"},
-		"its last transfer fails":  {"a1 0 starts\n a1 5 leadership transfer failed", "a1 5- stated"},
-		"the same in etcd 3.3":     {"a1 0 starts\n a1 5 a1 failed to transfer leadership (timed out)", "a1 5- stated"},
 		"added and never seen":     {"a1 0 starts\n a1 5 added member | added-peer-id=d1", "d1 5-"},
 	}.run(t, facts.Downs, downs)
 }
