@@ -95,7 +95,7 @@ func (p *page) bar(votes, room int) string {
 
 // countVotes returns the number of students who have answered.
 func (p *page) countVotes() (sum int) {
-	if p.asksForSeveral() {
+	if p.Votes != nil && p.asksForSeveral() {
 		return p.Tally.Answered
 	}
 	for _, n := range p.Votes {

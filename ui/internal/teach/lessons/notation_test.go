@@ -111,7 +111,13 @@ func TestTheVotesOfAClassLeaveRoomForTheRing(t *testing.T) {
 func checkRingBesideVotes(t *testing.T, f *frame.Frame, name string) {
 	l, options := f.Lesson, len(f.Lesson.Step.Question.Options)
 	f.InClass, l.HasClass, l.Votes, l.Voters = true, true, slices.Repeat([]int{10}, options), 10*options
+	l.Tally = frame.Tally{Answered: 10}
 	for _, l.Presented = range []bool{true, false} {
+		if l.Step.Question.Several { // the bars of so many boxes replace the ring, but must not fail
+			l.ShowsVotes = true
+			scene.Draw(f, frame.FullWidth, frame.FullHeight)
+			l.ShowsVotes = false
+		}
 		for l.Chosen = range options {
 			if scene.Layout(f, frame.FullWidth, frame.FullHeight).Ring.Nodes == 0 {
 				t.Errorf("%s has no ring with option %d; presented: %t", name, l.Chosen+1, l.Presented)
