@@ -63,6 +63,11 @@ func TestWhatTheLevelsSay(t *testing.T) {
 		{"four nodes have lines for what has no column", numbers, "4", "put x 1", `(?s)commit match +next.*2/\d x=1.*n1: state.*applied`, ""},
 		{"these lines share a row that the list leaves", numbers, "4", "put x 1; settle; put y 2; run 1; put z 3; put z 4; ready 1", `state  n2…n4: repl.  applied`, `\d more ─`},
 		{"they take no row from a message or a client", numbers, "4", "link all delay=2; put x 1; put y 2 via 2; put z 3; run 1", `(?s)client at n\d.*client at n\d`, `applied|more client`},
+		{"a changed value keeps its line", numbers, "4", "put x 1; put y 2 via 2; put z 3 via 3; until node(1).applied == 6", `applied  n1: 5→6`, ""},
+		{"lines that are too long share no row", numbers, "4", "isolate 4; put x 1; settle; put y 2; put z 3 via 2; ready 1", `(?s)n4: probe paused.*applied  n1…n3: 6  n4: 5`, ""},
+		{"both halves of a joint quorum count", numbers, "3", "change +4 -2 explicit; run 3; put x 1; put y 2 via 3; ready 1", `client at n\d(?s).*client at n\d`, ""},
+		{"a tag without a place stands in the title", numbers, "4", "isolate 1; campaign 2; settle", `arrived  n1: cut off ─`, ""},
+		{"five nodes have no words for the answers of a tick", simple, "5", "run 1 settled", `▷|◁|△`, `✓`},
 		{"the progress of two leaders names its owner", numbers, "4", "isolate 1; campaign 2; settle; put x 1 via 2; settle", `(?s)n2: match.*ommitted up to`, ""},
 		{"an even partition cuts no single node off", numbers, "4", "partition 1,2 | 3,4", `n1…n4: no quorum`, `cut off`},
 		{"a cut link has one cross", numbers, "3", "cut 1->2; cut 2->1", `╳`, `(?s)╳.*╳`},
@@ -108,6 +113,38 @@ func TestWhatTheLevelsSay(t *testing.T) {
 	}
 }
 
+// findStyle returns the style with which a text begins in a row.
+func findStyle(t *testing.T, g *grid.Grid, y int, text string) (style grid.Style) {
+	t.Helper()
+	before, _, ok := strings.Cut(strings.Split(g.Render(grid.Plain()), "\n")[y], text)
+	if !ok {
+		t.Fatalf("row %d lacks %q:\n%s", y, text, g.Render(grid.Plain()))
+	}
+	for _, style = range g.Canvas().Sub(grid.Rect{X: grid.Width(before), Y: y, W: 1, H: 1}).Cells {
+	}
+	return style
+}
+
+func TestAStaleLeaderIsNotFilledUnlessAQuestionIsOpen(t *testing.T) {
+	f := ledByN1(t, "nodes=3", "isolate 1; campaign 2; settle")
+	f.Level = ringlayout.WithNumbers
+	for _, f.HasOpenQuestion = range []bool{false, true} {
+		g := draw(f, 80, 12)
+		if looksAlike := findStyle(t, g, 1, "leader") == findStyle(t, g, 8, "leader"); looksAlike != f.HasOpenQuestion {
+			t.Errorf("with an open question %t, the leaders look alike: %t", f.HasOpenQuestion, looksAlike)
+		}
+	}
+}
+
+func TestNoLaneAndNoWordCoversTheWall(t *testing.T) {
+	countWall := func(script string) int {
+		return len(regexp.MustCompile(`[═║╔╗╚╝]`).FindAllString(text(ledByN1(t, "nodes=4", script)), -1))
+	}
+	if idle, busy := countWall("isolate 1"), countWall("put x 1; ready 1; isolate 1"); idle == 0 || busy != idle {
+		t.Errorf("the wall has %d cells, and %d with messages in flight", idle, busy)
+	}
+}
+
 func TestALongStoreGetsTheFreeColumns(t *testing.T) {
 	f := ledByN1(t, "nodes=3", "put colour darkgreen; put shape triangle; settle")
 	for _, f.Level = range []ringlayout.Level{ringlayout.WithoutNumbers, ringlayout.WithNumbers} {
@@ -129,13 +166,8 @@ func TestAFoldOfSeveralTermsHasTheColourOfNone(t *testing.T) {
 	f := ledByN1(t, "nodes=3", "put a 1; put b 1; put c 1; settle")
 	f.Level = ringlayout.WithoutNumbers
 	g := draw(f, 80, 12)
-	before, _, _ := strings.Cut(strings.Split(g.Render(grid.Plain()), "\n")[1], "1-5")
-	var styles []grid.Style
-	for _, style := range g.Canvas().Sub(grid.Rect{X: grid.Width(before), Y: 1, W: 1, H: 1}).Cells {
-		styles = append(styles, style)
-	}
-	if len(styles) != 1 || styles[0] != paint.Filled(paint.Dim) {
-		t.Errorf("the fold has the styles %v:\n%s", styles, g.Render(grid.Plain()))
+	if style := findStyle(t, g, 1, "1-5"); style != paint.Filled(paint.Dim) {
+		t.Errorf("the fold has the style %v:\n%s", style, g.Render(grid.Plain()))
 	}
 }
 
