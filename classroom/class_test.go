@@ -197,6 +197,8 @@ func TestAClassVotesBreaksOffAndComesBack(t *testing.T) {
 	first.press("1")
 	first.wait("you chose answer 1")
 	p.press(" ")
+	first.wait("still has one tick left")
+	p.press(" ")
 	for _, c := range append(clients, first) {
 		if c != nil {
 			c.wait("5 + 10 is 15")
@@ -245,6 +247,8 @@ func TestOnlyConnectedStudentsCount(t *testing.T) {
 	c.wait("ten more ticks?")
 	c.press("2")
 	c.wait("you chose answer 2")
+	p.press(" ")
+	c.wait("has the longest timeout")
 	p.press(" ")
 	c.wait("5 + 10 is 15")
 	c.press("\x03")

@@ -20,7 +20,7 @@ func (p *page) asksForSeveral() bool { return p.Step.Question != nil && p.Step.Q
 // boxes adds the options with the reader's marks. Bars have a row each.
 func (p *page) boxes() {
 	isListed := p.loose || p.width >= unwrapped-2*margin
-	hasBars := p.Votes != nil && (p.ShowsVotes && !p.Ran || p.Ran && (p.HidesText || p.loose))
+	hasBars := p.hasBarsForBoxes()
 	cells := make([]row, len(p.Step.Question.Options))
 	for i, o := range p.Step.Question.Options {
 		label, style := p.labelBox(i, hasBars)
@@ -41,6 +41,19 @@ func (p *page) boxes() {
 		}
 		p.enlarge(from)
 	}
+}
+
+// hasBarsForBoxes reports whether the page has room for a bar for each box. Only a slide gives up its picture for them, and
+// only before the answer.
+func (p *page) hasBarsForBoxes() bool {
+	hasRoom := p.HidesText || p.loose
+	switch {
+	case p.Votes == nil:
+		return false
+	case p.Ran:
+		return hasRoom
+	}
+	return p.ShowsVotes && (hasRoom || p.Presented)
 }
 
 // labelBox returns what stands before an option, and the style of its text. After the answer, the sign says whether the
@@ -73,8 +86,8 @@ func (p *page) labelBox(option int, hasBar bool) (label []paint.Piece, style gri
 	switch {
 	case hasBar:
 		box += p.formatBar(option)
-	case p.Ran && p.countVotes() > 0: // the count would read as the number of the next box
-		number = fmt.Sprintf("%2s×", p.formatVotes(option))
+	case p.Ran && p.countVotes() > 0: // beside a number, a count would be ambiguous
+		number = fmt.Sprintf("%2d×", p.Votes[option])
 	}
 	return []paint.Piece{sign, paint.In(paint.Accent, number+box)}, style
 }

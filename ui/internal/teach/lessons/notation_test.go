@@ -10,6 +10,7 @@ import (
 	"raftviz/cluster/labtest"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
+	"raftviz/ui/grid"
 	"raftviz/ui/lang"
 	"raftviz/ui/scene"
 	"raftviz/walkthrough"
@@ -113,9 +114,12 @@ func checkRingBesideVotes(t *testing.T, f *frame.Frame, name string) {
 	f.InClass, l.HasClass, l.Votes, l.Voters = true, true, slices.Repeat([]int{10}, options), 10*options
 	l.Tally = frame.Tally{Answered: 10}
 	for _, l.Presented = range []bool{true, false} {
-		if l.Step.Question.Several { // the bars of so many boxes replace the ring, but must not fail
+		if l.Step.Question.Several {
 			l.ShowsVotes = true
-			scene.Draw(f, frame.FullWidth, frame.FullHeight)
+			shown := scene.Draw(f, frame.FullWidth, frame.FullHeight).Render(grid.Plain())
+			if boxes := strings.Count(shown, "[ ]") + strings.Count(shown, "[x]"); boxes != options {
+				t.Errorf("%s has %d boxes beside the votes; presented: %t\n%s", name, boxes, l.Presented, shown)
+			}
 			l.ShowsVotes = false
 		}
 		for l.Chosen = range options {
