@@ -11,6 +11,7 @@ import (
 	"raftviz/cluster/why"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
+	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/internal/pane/ringview"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/lang"
@@ -57,9 +58,9 @@ func header(f *frame.Frame, c grid.Canvas, hasBoxes bool) (blank grid.Rect) {
 
 	room := end - 2 - x - len(gap)
 	ps := fitting(forms, room, gap)
-	start := c.W() / 3 // a fixed position, so that nothing moves while it plays
-	if offer := ringview.Switch(f); offer != nil && c.W() < wideHeader {
-		start = max(start, x+paint.Width(offer)+2*len(gap))
+	start := c.W() / 3                                      // a fixed position, so that nothing moves while it plays
+	if c.W() < wideHeader && f.Level != ringlayout.NoRing { // the tabs can lack room for the other level
+		start = max(start, x+paint.Width(ringview.Switch(f))+2*len(gap))
 	}
 	third := min(start, end-2-paint.Width(ps))
 	paint.Write(c, max(x+len(gap), third), 0, end-2, ps...)

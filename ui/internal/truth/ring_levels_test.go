@@ -20,6 +20,7 @@ import (
 var (
 	ringNumberTitle = regexp.MustCompile(`(?:n\d+'s )?progress|(?:n\d+: )?match|next|inflight|RecentActive|first|timer|term|vote|commit|applied|kv`)
 	ringOwner       = regexp.MustCompile(`(n\d+)(?:'s progress|: (?:match|next|state|inflight|RecentActive))`)
+	ringStar        = regexp.MustCompile(` (n\d+) +★ [▐\[░ ]`)
 	ringLastWords   = regexp.MustCompile(`(?:\S+ of )?\S*$`)
 )
 
@@ -124,6 +125,9 @@ func (p ringPicture) isTrueNumber(n *view.Node, name, cell string) bool {
 		return p.isTrueCount(n, cell)
 	case "progress", "match", "next", "inflight", "RecentActive":
 		named := ringOwner.FindStringSubmatch(p.panePicture.String())
+		if stars := ringStar.FindAllStringSubmatch(p.panePicture.String(), -1); named == nil && len(stars) == 1 {
+			named = stars[0]
+		}
 		if named == nil {
 			return cell == ""
 		}

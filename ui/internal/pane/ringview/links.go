@@ -25,6 +25,9 @@ func (p *picture) drawSides() (letters []paint.Piece, text string) {
 	line, hasWall := p.plan.Divide(p.sides)
 	p.drawLine(line, paint.Bad, wall)
 	letters = make([]paint.Piece, len(p.nodes))
+	if isUndivided := hasWall && line == nil; isUndivided {
+		return letters, ""
+	}
 	var groups []string
 	for first, side := range p.sides {
 		if side == traffic.NoSide || slices.Index(p.sides, side) < first {
@@ -46,9 +49,6 @@ func (p *picture) drawSides() (letters []paint.Piece, text string) {
 			group = letter.Text + ": " + group
 		}
 		groups = append(groups, group)
-	}
-	if len(groups) <= 1 {
-		return letters, ""
 	}
 	return letters, p.F("partition %s", strings.Join(groups, " | "))
 }
