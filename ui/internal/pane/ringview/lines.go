@@ -70,11 +70,17 @@ func (p *picture) formatFixedLines(columns []column, spareRows int) (lines [][]p
 		return lines
 	}
 	var shared []paint.Piece
+	ofLeader := 0
 	for _, c := range columns {
-		shared = slices.Concat(shared, []paint.Piece{separator}, slices.Concat(p.flowField(c.field, true)...))
+		text := append(slices.Concat(p.flowField(c.field, true)...), separator)
+		if c.isOfLeader { // after a value, the leader's name would seem to begin a further one
+			shared, ofLeader = append(text, shared...), ofLeader+1
+		} else {
+			shared = append(shared, text...)
+		}
 	}
-	if paint.Width(shared[1:]) < p.plan.List.W {
-		return [][]paint.Piece{shared[1:]}
+	if shared = shared[:len(shared)-1]; ofLeader <= 1 && paint.Width(shared) < p.plan.List.W {
+		return [][]paint.Piece{shared}
 	}
 	return lines
 }
