@@ -112,7 +112,8 @@ func (p *picture) draw() {
 	p.drawLanes()
 	untagged := p.drawTags()
 	p.tagClients(clients)
-	if needsRowsForLines := p.hasNumbers() && p.plan.Numbers.Empty() && p.Lesson == nil; needsRowsForLines {
+	hasLines := p.hasNumbers() && p.plan.Numbers.Empty() && p.countFixedLines() > 0
+	if hasLines && p.Lesson == nil {
 		p.tagNotes, untagged = untagged, nil
 	}
 
