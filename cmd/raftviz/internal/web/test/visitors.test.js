@@ -104,6 +104,16 @@ for (const [lang, step, skip, end] of [["en", "step", "[skip]", /questions answe
   });
 }
 
+test("taps mark the boxes of a whole Ready on a phone", async () => {
+  const page = await open(`${address}#v=1&lesson=practice-restarts&step=12`, { ...phone, reducedMotion: "reduce" });
+  await shows(page, /5 \[ \] CommittedEntries/);
+  await tapRow(page, /^\s+2 \[ \] HardState/);
+  await shows(page, /2 \[x\] HardState/);
+  await page.getByRole("button", { name: "step", exact: true }).tap();
+  await shows(page, /✗ 2 \[x\] HardState[^]*Ready #1/);
+  assert.match(await page.locator("#spoken-lesson").textContent(), /✗ HardState · It comes from the disk/);
+});
+
 test("taps solve a task on a phone, and change the view", async () => {
   const page = await open(`${address}#v=1&lesson=minority&step=15`, phone);
   const button = (name) => page.getByRole("button", { name, exact: true }).tap();
