@@ -93,7 +93,7 @@ var reviewedRules = map[string]string{
 	"ready 10": "replaced all entries", "replication 3": "accepts the message only if", "replication 4": "accepts 2/4",
 	"replication 7": "lacks the entry before", "replication 9": "RejectHint", "replication 10": "deletes its own entry",
 	"figure8 6": "milk has term 2", "snapshot 4": "loaded the snapshot", "members 2": "when the entry is applied",
-	"members 8": "applied the previous one", "crash 4": "lost commit index", "crash 5": "has commit index 5", "crash 7": "all committed entries",
+	"members 8": "applied the previous one", "crash 4": "lost commit index", "crash 5": "has commit index 5", "crash 7": "commit index again",
 }
 
 func TestEachReviewOfThePracticeIsAStepThatHasItsRule(t *testing.T) {
