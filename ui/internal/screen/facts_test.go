@@ -28,6 +28,7 @@ var situations = map[string]string{
 	"commit":           "put x 1; until node(1).commit == node(1).last",
 	"waiting Ready":    "put x 1; ready 1; deliver 1->2",
 	"new member":       "add 4; until len(node(1).progress) == 4; next",
+	"committed change": "add 4; until node(1).commit == node(1).last; next",
 	"quorum lost":      "crash 2; crash 3; isolate 1; run 5",
 	"long store":       "put w 6; put x 7; put y 100; put z 2; settle",
 	"snapshot":         "crash 3; fill 9; settle; snapshot 1; settle; restart 3; until any(messages, .type == \"MsgSnap\")",
@@ -87,6 +88,8 @@ var factTable = []struct {
 	{"crash in a Ready", 3, "cause in the title", both, "80x24"},
 	{"new member", 3, "commit and applied", numbers, "80x24"},
 	{"new member", 3, "state of each follower", numbers, "80x24"},
+	{"committed change", 3, "commit and applied", numbers, "80x24"},
+	{"committed change", 3, "state of each follower", numbers, "80x24"},
 	{"long store", 3, "only whole values", both, "80x24"},
 
 	{"election", 3, "vote, commit and applied", numbers, "80x24"},

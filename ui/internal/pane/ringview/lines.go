@@ -41,13 +41,17 @@ func (p *picture) hasFixedLine(t table, c column) bool {
 	return before < p.countFixedLines()
 }
 
-// drawFixedLines draws these lines below the logs, and moves the other rows down. Only a changed value, or one of a lesson,
-// takes more than the spare rows. The other columns stay in p.leftOut.
+// mostNodesWithAllLines includes a new fourth member, whose state and applied index show how it catches up.
+const mostNodesWithAllLines = 4
+
+// drawFixedLines draws these lines below the logs, and moves the other rows down. They take more than the spare rows only
+// for a changed value, in a lesson, and with up to four nodes. The other columns stay in p.leftOut.
 func (p *picture) drawFixedLines(t table, spareRows int) {
 	fixed := slices.DeleteFunc(slices.Clone(t.leftOut), func(c column) bool { return !p.hasFixedLine(t, c) })
 	lines := p.formatFixedLines(fixed, spareRows)
+	keepsAll := p.Lesson != nil || len(p.nodes) <= mostNodesWithAllLines
 	for i := len(fixed) - 1; i >= 0 && len(lines) > spareRows; i-- {
-		if p.Lesson == nil && !p.hasChange(fixed[i]) {
+		if !keepsAll && !p.hasChange(fixed[i]) {
 			fixed = slices.Delete(fixed, i, i+1)
 			lines = p.formatFixedLines(fixed, spareRows)
 		}
