@@ -159,7 +159,7 @@ func (r *viewReader) readIndexes() {
 	})
 }
 
-var roleWords = map[view.Role]string{view.Follower: "follower|joining", view.Candidate: "◆ ?cand", view.Leader: "★ leader"}
+var roleWords = map[view.Role]string{view.Follower: "follower|joining|not a member yet", view.Candidate: "◆ ?cand", view.Leader: "★ leader"}
 
 // factReaders has a function for each fact of the table.
 var factReaders = map[string]func(r *viewReader){

@@ -41,15 +41,19 @@ func (p *picture) hasFixedLine(t table, c column) bool {
 	return before < p.countFixedLines()
 }
 
-// mostNodesWithAllLines includes a new fourth member, whose state and applied index show how it catches up.
-const mostNodesWithAllLines = 4
+// hasNewMember reports whether a node has applied nothing yet, unlike the leader. The lines show how it catches up.
+func (p *picture) hasNewMember() bool {
+	lead := p.progressOwner()
+	isNew := func(n *view.Node) bool { return n.Up && n.Applied == 0 }
+	return lead != nil && lead.Applied > 0 && slices.ContainsFunc(p.nodes, isNew)
+}
 
 // drawFixedLines draws these lines below the logs, and moves the other rows down. They take more than the spare rows only
-// for a changed value, in a lesson, and with up to four nodes. The other columns stay in p.leftOut.
+// for a changed value, in a lesson, and for a new member. The other columns stay in p.leftOut.
 func (p *picture) drawFixedLines(t table, spareRows int) {
 	fixed := slices.DeleteFunc(slices.Clone(t.leftOut), func(c column) bool { return !p.hasFixedLine(t, c) })
 	lines := p.formatFixedLines(fixed, spareRows)
-	keepsAll := p.Lesson != nil || len(p.nodes) <= mostNodesWithAllLines
+	keepsAll := p.Lesson != nil || p.hasNewMember()
 	for i := len(fixed) - 1; i >= 0 && len(lines) > spareRows; i-- {
 		if !keepsAll && !p.hasChange(fixed[i]) {
 			fixed = slices.Delete(fixed, i, i+1)

@@ -37,9 +37,11 @@ func (w *Walk) findMissing(l *walkthrough.Lesson) []*walkthrough.Lesson {
 	return FindMissing(w.Course, l, w.Progress, w.Lesson)
 }
 
-// findNeedsOfNext returns the names of the lessons that the reader must take before the next one.
+// findNeedsOfNext returns the names of the lessons that the reader must take before the next one. It is not known what
+// an audience has learnt.
 func (w *Walk) findNeedsOfNext() (names []string) {
-	if next := w.Next(); next != nil {
+	hasAudience := w.Presents != nil || w.HasClass
+	if next := w.Next(); next != nil && !hasAudience {
 		for _, l := range w.findMissing(next) {
 			names = append(names, l.Name)
 		}

@@ -53,6 +53,17 @@ func TestTheEndSaysWhatTheNextLessonAlsoNeeds(t *testing.T) {
 	equal(t, "before the next lesson, take replication, figure8", recommendAfter("prevote", "ready"))
 }
 
+func TestTheEndDoesNotGuessWhatAnAudienceLacks(t *testing.T) {
+	t.Parallel()
+	progress, _ := walkthrough.OpenProgress("")
+	w := New(walkthrough.OwnLesson("en", "members"), progress, walkthrough.Own("en"), nil)
+	equal(t, "minority", strings.Join(w.findNeedsOfNext(), " "))
+	w.HasClass = true
+	equal(t, "", strings.Join(w.findNeedsOfNext(), " "))
+	w.HasClass, w.Presents = false, &walkthrough.Presentation{}
+	equal(t, "", strings.Join(w.findNeedsOfNext(), " "))
+}
+
 func TestALessonOfAFolderCanNeedItselfOrAnUnknownOne(t *testing.T) {
 	t.Parallel()
 	a := &walkthrough.Lesson{Name: "a", Needs: []string{"b", "nowhere"}}
