@@ -110,7 +110,7 @@ func handout(in lang.Language, l *walkthrough.Lesson, pictures []string, right [
 	var page bytes.Buffer
 	err := handoutTemplate.Execute(&page, map[string]any{
 		"Lesson": l, "Steps": steps, "Answers": answers || questions+tasks == 0,
-		"Name": in.T("Name"), "Step": in.T("Step"), "Mark": in.T("Mark all that hold."),
+		"Name": in.T("Name"), "Step": in.T("Step"), "Mark": in.T("Several boxes can be right."),
 		"Why": in.T("Why do you think so?"), "Happened": in.T("What happened?"),
 		"Task": in.T("Task"), "Moves": in.T("Your moves"), "Solution": in.T("solution:"),
 		"Advice": in.T("Answer each question before you turn the page. The next page can say what has happened."),

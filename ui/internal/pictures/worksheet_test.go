@@ -27,7 +27,7 @@ func TestAWorksheetOfThePracticeHasTheScreensNumbersAndNoCommands(t *testing.T) 
 	t.Parallel()
 	l := walkthrough.OwnLesson("en", "practice-restarts")
 	page := export(t, l, false)
-	for _, want := range []string{">Step 2<", ">Step 14<", `<li><span class="number">3</span>only a MsgProp`, "Mark all that hold."} {
+	for _, want := range []string{">Step 2<", ">Step 14<", `<li><span class="number">3</span>only a MsgProp`, "Several boxes can be right."} {
 		if !strings.Contains(page, want) {
 			t.Errorf("the worksheet lacks %s", want)
 		}

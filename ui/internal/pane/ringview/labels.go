@@ -76,6 +76,9 @@ func (p *picture) drawWord(l *lane, isImportant bool) bool {
 	switch {
 	case p.plan.HasRays() && !isImportant:
 		tries[0].forms, tries = forms, tries[:1]
+	case p.plan.IsPentagon() && l.IsPlainHeartbeat(): // a long word would hide the bends of several lanes
+		shortest := forms[max(len(forms)-formsOfWord, 0):]
+		tries[0].forms, tries[1].forms, tries = forms, shortest, tries[:2]
 	case l.rank == silent:
 		tries = tries[:2]
 	}
