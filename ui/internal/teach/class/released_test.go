@@ -2,6 +2,7 @@ package class
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -36,10 +37,12 @@ func forEachReleased(t *testing.T, release, class string, test func(*testing.T, 
 		t.Run(filepath.Base(filepath.Dir(filepath.Dir(dir))), func(t *testing.T) {
 			t.Setenv("XDG_STATE_HOME", t.TempDir())
 			c := releasedClass{&savedClass{t: t, state: filepath.Join(t.TempDir(), "class"), handIns: t.TempDir()}, dir}
-			for to, from := range map[string]string{c.state: folder, c.handIns: filepath.Join(dir, "hand-ins")} {
-				if err := os.CopyFS(to, os.DirFS(from)); err != nil {
-					t.Fatal(err)
-				}
+			if err := os.CopyFS(c.state, os.DirFS(folder)); err != nil {
+				t.Fatal(err)
+			}
+			err := os.CopyFS(c.handIns, os.DirFS(filepath.Join(dir, "hand-ins")))
+			if hasNone := errors.Is(err, os.ErrNotExist); err != nil && !hasNone { // git keeps no empty folder
+				t.Fatal(err)
 			}
 			test(t, c)
 		})
