@@ -41,11 +41,11 @@ func Clicks(in lang.Language, l *frame.Lesson) int {
 	if !isSlide(l) {
 		return 1
 	}
-	return len(divide(in, l))
+	return len(findClicks(in, l))
 }
 
 func shownClick(in lang.Language, l *frame.Lesson) click {
-	all := divide(in, l)
+	all := findClicks(in, l)
 	return all[min(l.Click, len(all)-1)]
 }
 
