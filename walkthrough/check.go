@@ -59,7 +59,8 @@ func (l *Lesson) Answers(ctx context.Context) (right []int, err error) {
 	return right, err
 }
 
-// RightChoices is Answers with the whole choice for each question: see Question.Includes.
+// RightChoices is like Answers, but a question with several right options gets all of them, as a bit set.
+// Question.OptionsOf lists the options of such a choice.
 func (l *Lesson) RightChoices(ctx context.Context) (right []int, err error) {
 	right = slices.Repeat([]int{-1}, len(l.Steps))
 	on := session.New("")

@@ -11,7 +11,7 @@ import (
 // This file has the answers to a question. A choice is the index of one option. If the question has Several set, it is a
 // set of options instead, with the bit 1<<index for each. So two answers are the same if their numbers are. -1 is no choice.
 
-// Includes reports whether a choice has the option with an index.
+// Includes reports whether choice selects an option. option is an index in q.Options.
 func (q *Question) Includes(choice, option int) bool {
 	if !q.Several || choice < 0 {
 		return choice == option
@@ -31,7 +31,7 @@ func (q *Question) Choose(choice, option int) int {
 	return -1
 }
 
-// Allows reports whether a number is a choice for this question.
+// Allows reports whether choice is valid: it selects at least one option, and only options that the question has.
 func (q *Question) Allows(choice int) bool {
 	if q.Several {
 		return 0 < choice && choice < 1<<len(q.Options)
@@ -39,7 +39,7 @@ func (q *Question) Allows(choice int) bool {
 	return 0 <= choice && choice < len(q.Options)
 }
 
-// OptionsOf returns the indexes of the options that a choice has.
+// OptionsOf returns the indexes of the options that choice selects.
 func (q *Question) OptionsOf(choice int) (options []int) {
 	for i := range q.Options {
 		if q.Includes(choice, i) {
@@ -49,7 +49,7 @@ func (q *Question) OptionsOf(choice int) (options []int) {
 	return options
 }
 
-// Mistakes returns the indexes of the options whose WhyNot a reader needs: the wrong option, or each wrong or missing mark.
+// Mistakes returns the indexes of the options that the reader has got wrong. With several marks, a missing mark counts too.
 func (q *Question) Mistakes(choice, right int) []int {
 	switch {
 	case choice < 0 || right < 0 || choice == right:

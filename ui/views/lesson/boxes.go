@@ -9,7 +9,7 @@ import (
 	"raftviz/ui/paint"
 )
 
-// This file adds a question with several marks to a page. Its boxes stand in columns, so that the picture keeps its rows.
+// This file draws the checkboxes of a question with several marks. They stand in columns, to leave more rows for the picture.
 
 // maxColumns lets nine boxes take three rows.
 const maxColumns = 3

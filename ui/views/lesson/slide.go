@@ -39,7 +39,11 @@ func rowsOfSlide(in lang.Language, l *frame.Lesson, width int) int {
 // the reason for a single option in the status row.
 func isPersonal(l *frame.Lesson) bool {
 	q := l.Step.Question
-	return q != nil && l.Ran && (l.Follows || q.Several) && q.Mistakes(l.Chosen, l.Right) != nil
+	if q == nil || !l.Ran {
+		return false
+	}
+	explainsOnSlide := l.Follows || q.Several
+	return explainsOnSlide && q.Mistakes(l.Chosen, l.Right) != nil
 }
 
 // lastClick is beyond the clicks of any text.

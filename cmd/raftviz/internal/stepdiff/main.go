@@ -24,7 +24,7 @@ import (
 type header struct {
 	FirstSeed uint64
 	Scripts   int
-	// Texts is set to compare the sentences too. Otherwise the new build may word them differently.
+	// Texts makes the comparison include the sentences of each step. Without it, the builds may word them differently.
 	Texts bool
 	// EventKinds is the number of kinds that the old build has. A release may add more.
 	EventKinds int

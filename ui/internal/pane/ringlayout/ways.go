@@ -155,7 +155,7 @@ func (c Cell) IsBend() bool {
 	return c.Sign == '╭' || c.Sign == '╮' || c.Sign == '╰' || c.Sign == '╯'
 }
 
-// AreOpposite reports whether two of four boxes are no neighbours.
+// AreOpposite reports whether boxes a and b stand opposite each other in a ring of four nodes.
 func (r Ring) AreOpposite(a, b int) bool {
 	const corners = 4
 	if r.HasRays() || len(r.Boxes) != corners {

@@ -34,7 +34,8 @@ type Walk struct {
 	Running bool
 	// Pending is set while the step's commands have run, but the reader has not yet seen them play to their end.
 	Pending bool
-	// Answers has 1 + the reader's choice, by step: see walkthrough.Question.Includes. So a single option counts from 1.
+	// Answers maps a step to the reader's choice plus 1, so that 0 means no answer. A choice is the index of an option, or a
+	// bit set of options for a question with several marks.
 	Answers map[int]int
 	// Retry has the steps of the missed questions that the reader has yet to answer again. It is nil outside a retry.
 	Retry []int
