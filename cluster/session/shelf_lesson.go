@@ -11,11 +11,11 @@ import (
 
 // This file takes the commands of a lesson off a Shelf, so that an edited lesson can run beside the user's branches.
 
-// Branches returns the shelved branches in the order in which they were made. It does not set At and Current.
+// Branches returns the shelved branches in the order in which they were made. It does not set At.
 func (sh *Shelf) Branches() []Branch {
 	byAge := func(a, b shelvedBranch) int { return cmp.Compare(a.blank.number, b.blank.number) }
 	return say.Each(slices.SortedStableFunc(slices.Values(sh.branches), byAge), func(b shelvedBranch) Branch {
-		out := Branch{Name: b.blank.name, Parent: b.parentName, Fork: b.blank.fork}
+		out := Branch{Name: b.blank.name, Parent: b.parentName, Fork: b.blank.fork, Current: b.blank.name == sh.branches[0].blank.name}
 		if n := len(b.commands); n > 0 {
 			out.Newest = b.commands[n-1].end - 1
 		}

@@ -50,7 +50,10 @@ func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withTe
 	if err := cmp.Or(err, ctx.Err()); err != nil {
 		return err
 	}
-	l, right := withOutputs(l, results), say.Each(results, func(r lessonstate.Result) int { return r.Right })
+	l, right := withOutputs(l, results), make([]int, len(results))
+	for i, r := range results {
+		right[i] = r.Right.Number(l.Steps[i].Question)
+	}
 	if one {
 		page, err := handout(p.Language, l, pictures, right, answers)
 		if err != nil {

@@ -76,7 +76,7 @@ func (h *headlessLesson) checkMarksAt(at lessonstate.Position) error {
 	}
 	for answer := range options + 1 {
 		if answer > 0 {
-			w.Answers[w.Step] = answer
+			w.Answers[w.Step] = lessonstate.ChoiceOfNumber(w.Question(), answer-1)
 		}
 		f := h.Drawn()
 		for _, m := range f.Lesson.Marks {

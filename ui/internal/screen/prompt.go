@@ -102,6 +102,9 @@ func (s shell) enter(text string, ok bool) {
 
 func (s shell) run(line string, options ...session.Option) {
 	line = expandHabit(line)
+	if s.m.Refuse(s.whyHinting(line)) {
+		return
+	}
 	switch w := s.wordOf(line); {
 	case w != nil:
 		w.runLine(s.m, line)

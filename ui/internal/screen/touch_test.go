@@ -196,7 +196,7 @@ func TestAPhoneShowsTheMarksOfTheCourseAndHighAnswers(t *testing.T) {
 func (s *screen) tapEachAnswer(count int) {
 	for n, w := 1, s.M.mode.Lesson(); n <= count; n++ {
 		x, y := s.FindItem(frame.Item{Kind: frame.Press, Name: fmt.Sprint("lesson-answer-", n)})
-		if s.ClickAt(x, y+1); !w.Question().Includes(w.Answers[w.Step]-1, n-1) {
+		if s.ClickAt(x, y+1); !slices.Contains(w.Answers[w.Step].Options(), n-1) {
 			s.T.Errorf("answer %d has only one row:\n%s", n, s.M.View())
 		}
 	}

@@ -37,15 +37,22 @@ const (
 
 // newShell returns a shell with the words that the user can type now.
 func newShell(m *Model) shell {
-	home := PromptWord{Name: homeWord, guessed: "menu welcome", About: "what to do first", Run: withoutArguments(openHome)}
 	others := []PromptWord{
 		{Name: "open", Usage: "FILE|DIR...", About: "open your own cluster, or a script", files: true, Run: openFiles},
 		{Name: "share", guessed: "url permalink", About: "copy a link to this screen", Run: withoutArguments(share)},
 		{Name: "screenshot", guessed: "picture svg capture", Usage: "FILE.svg", About: "save a picture of this screen", files: true, Run: saveScreenshot},
-		{Name: "quit", About: "end the program", Run: withoutArguments(quit)},
+		quitWord(),
 	}
-	all := slices.Concat([]PromptWord{home}, learnWords(), others, rescuedWords(m), lookWords(), m.role.Words(), m.mode.Words())
+	all := slices.Concat([]PromptWord{homeScreenWord()}, learnWords(), others, rescuedWords(m), lookWords(), m.role.Words(), m.mode.Words())
 	return shell{m: m, words: slices.DeleteFunc(all, func(w PromptWord) bool { return w.files && whyNoFiles(m) != "" })}
+}
+
+func homeScreenWord() PromptWord {
+	return PromptWord{Name: homeWord, guessed: "menu welcome", About: "what to do first", Run: withoutArguments(openHome)}
+}
+
+func quitWord() PromptWord {
+	return PromptWord{Name: "quit", About: "end the program", Run: withoutArguments(quit)}
 }
 
 // learnWords returns the words that open the course and the examples.

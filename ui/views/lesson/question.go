@@ -114,13 +114,16 @@ func (p *page) voters() {
 		return
 	}
 	row := []paint.Piece{p.formatVoters()}
-	if p.VotesKey != "" {
+	if p.VotesKey != "" && !p.IsVoteClosed {
 		row = append(row, paint.Label(" · "), paint.In(paint.Key, p.VotesKey), paint.Label(" "+p.T("show the votes, or vote again")))
 	}
 	p.wrap("", row...)
 }
 
 func (p *page) formatVoters() paint.Piece {
+	if p.IsVoteClosed {
+		return paint.Label(p.T("the vote is closed"))
+	}
 	return paint.Label(p.F("%d of %d have answered", p.countVotes(), p.Voters))
 }
 

@@ -38,12 +38,7 @@ func (h *Hall) followEdit(l *walkthrough.Lesson) {
 	if e.KeepsNumbers() {
 		return
 	}
-	for q, votes := range h.votes {
-		for g, answer := range votes {
-			votes[g] = e.findAnswer(q, answer)
-		}
-	}
-	h.votes, h.rounds = renumber(e, h.votes), renumber(e, h.rounds)
+	h.votes.followEdit(e)
 	for _, s := range h.seats {
 		s.guest.solutions = renumber(e, s.guest.solutions)
 	}
@@ -103,12 +98,12 @@ func (e lessonEdit) findOption(q asked, option int) int {
 	return option
 }
 
-// findAnswer is findOption for a vote, which can have several marks.
-func (e lessonEdit) findAnswer(q asked, answer int) int {
+// findChoice is findOption for a vote, which can have several marks.
+func (e lessonEdit) findChoice(q asked, c lessonstate.Choice) lessonstate.Choice {
 	if q.Lesson == e.key {
-		answer, _ = e.Answer(q.Step, answer)
+		c, _ = e.Choice(q.Step, c)
 	}
-	return answer
+	return c
 }
 
 func (e lessonEdit) findPosition(p position) position {

@@ -127,9 +127,9 @@ func (s seated) follow() {
 
 // listVotes returns the texts of the options for which the class has voted.
 func (c *savedClass) listVotes() (texts []string) {
-	for q, votes := range c.hall.votes {
-		for _, option := range votes {
-			texts = append(texts, walkthrough.Block{Spans: c.lesson.Steps[q.Step].Question.Options[option-1].Text}.String())
+	for q, votes := range c.hall.votes.polls {
+		for _, choice := range votes.choices {
+			texts = append(texts, walkthrough.Block{Spans: c.lesson.Steps[q.Step].Question.Options[choice.Options()[0]].Text}.String())
 		}
 	}
 	return texts
@@ -284,13 +284,9 @@ func TestAStudentGoesBackToASkippedTaskWhoseSolutionIsWithheldNow(t *testing.T) 
 	c, anna := beginAtFirst(t, d)
 	anna.Press("X")
 	anna.Enter("put b 1")
-	anna.seat.guest.progress.Set(c.lesson, walkthrough.Reached{Step: 3})
 	d.withholds = true
 	c.lesson = d.parse(t)
 	c.restart(anna)
-	if step := c.rejoinProgress("anna").Step; step != 2 {
-		t.Errorf("her progress leads to step %d", step+1)
-	}
 	anna = c.join("anna")
 	anna.Press("esc")
 	anna.Shows("Write a.")
@@ -331,8 +327,8 @@ func TestTheFirstRoundOfAVoteFollowsItsOptions(t *testing.T) {
 		c.restartWithout(anna)
 		b := c.teacher.role().ballot
 		option := c.lesson.Steps[b.repeated.Step].Question.Options[slices.Index(b.earlier[:], 1)]
-		if !strings.Contains(option.Right, "banana") || c.hall.roundOf(b.repeated) != 1 {
-			t.Errorf("the earlier vote is for %s, and the round is %d", option.Right, c.hall.roundOf(b.repeated))
+		if !strings.Contains(option.Right, "banana") || !slices.Equal(c.listVotes(), []string{"banana"}) {
+			t.Errorf("the earlier vote is for %s, and the votes are %q", option.Right, c.listVotes())
 		}
 	}
 }

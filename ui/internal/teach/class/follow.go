@@ -193,6 +193,10 @@ func (f *follows) Update(m *screen.Model, msg tea.Msg) {
 	case tea.KeyMsg, tea.MouseMsg:
 		f.away = m.HasLeft(f.seen.Scene)
 	}
+	if m.At() > f.seen.At && m.AwaitsVote() && !m.Busy() { // the presenter can have run the later steps already
+		f.comeBack(m)
+		m.ShowError(whyNoTry(m))
+	}
 	m.MirrorLookups(f.seen.Scene)
 }
 
@@ -223,8 +227,5 @@ func (f *follows) tryIt(m *screen.Model) {
 		m.Open(screen.Options{Commands: append([]string{command.Setup(seen.reader.Settings()).Full()}, seen.commands...)})
 		return
 	}
-	progress, _ := walkthrough.OpenProgress("")
-	lesson := f.walk.Lesson
-	progress.Set(lesson, walkthrough.Reached{Step: min(seen.Step, len(lesson.Steps)-1), Done: seen.Ran && f.walk.Task() == nil})
-	m.Open(lessons.Show(lessons.Walk{Lesson: lesson, Progress: progress}))
+	m.Open(lessons.Show(lessons.CopyOf(f.walk)))
 }

@@ -33,7 +33,10 @@ type foundPlace struct {
 	changed time.Time
 	number  int
 	student handin.Saved
-	unread  error
+	votes   []storedVote
+	// outlines has the lessons in which the votes count.
+	outlines outlines
+	unread   error
 }
 
 func readClass(folder classfile.Folder, ofTeacher []*walkthrough.Lesson) foundClass {
@@ -41,7 +44,7 @@ func readClass(folder classfile.Folder, ofTeacher []*walkthrough.Lesson) foundCl
 	for _, file := range folder.Places() {
 		var p placeFile
 		unread := file.Read(&p)
-		found.places = append(found.places, foundPlace{file, file.Changed(), p.Number, p.Student, unread})
+		found.places = append(found.places, foundPlace{file, file.Changed(), p.Number, p.Student, p.Votes, p.Outlines, unread})
 		guessOutlines(p, ofTeacher, guessed)
 	}
 	numberPlaces(found.places)

@@ -19,7 +19,6 @@ import (
 	"raftviz/ui/internal/teach/classfile"
 	"raftviz/ui/internal/teach/heapguard"
 	"raftviz/ui/internal/teach/lessons"
-	"raftviz/ui/internal/teach/lessonstate"
 	"raftviz/ui/lang"
 	"raftviz/walkthrough"
 )
@@ -61,8 +60,8 @@ type guest struct {
 	firstDisplay display.Display
 	// stage shows the guest's own cluster to the presenter. It is nil while the guest has none.
 	stage published[*stage]
-	// known is the position of the presenter's lesson that the guest has seen.
-	known lessonstate.Position
+	// known is the slide of the presenter that the guest has seen.
+	known knownSlide
 	// solutions has the guest's shortest solution of each task. The lock of the hall guards it.
 	solutions map[asked]solution
 	// replaces has the files of the places that the teacher has given to the guest.
@@ -178,34 +177,14 @@ func (g *guest) Updated(s *screen.Screens, msg tea.Msg) tea.Cmd {
 		return nil
 	}
 	g.watch(class)
-	g.noteNewRound(class)
-	g.showScore(class.Mode().Lesson())
+	g.showScore(class)
 	g.announceQuestion(class, s.Top())
 	return class.TakeCmds() // it also follows while another screen covers it
 }
 
-// announceQuestion says on the visible screen m that the presenter has asked a new question on the screen of the class.
-func (g *guest) announceQuestion(class, m *screen.Model) {
-	isFree := !m.Busy() && !m.AtHome()
-	switch w := class.Mode().Lesson(); {
-	case w == nil || w.Position == g.known:
-	case m == class:
-		g.known = w.Position
-	case isFree && w.OpenQuestion() != nil:
-		g.known = w.Position
-		m.ShowNote(m.F("the class has a new question; %s returns to it", m.KeyOf(keyaction.Quit)))
-	case isFree && w.OpenTask() != nil:
-		g.known = w.Position
-		m.ShowNote(m.F("the class has a new task; %s returns to it", m.KeyOf(keyaction.Quit)))
-	}
-}
-
 // followPresenter returns the options for the screen of the class. The guest's answers there are votes.
 func (g *guest) followPresenter() screen.Options {
-	f := &follows{all: g.following, stage: &g.hall.stage, answered: func(m *screen.Model, w *lessonstate.Walk) {
-		g.hall.vote(askedIn(w), g, w.Answers[w.Step])
-		m.ShowNote(lessons.DescribeAnswer(m, w))
-	}}
+	f := &follows{all: g.following, stage: &g.hall.stage, answered: g.vote}
 	return f.options()
 }
 

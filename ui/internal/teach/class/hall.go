@@ -7,6 +7,7 @@
 //   - A seat runs the screens of one guest. It outlasts a connection, and ends when it is idle or the server ends.
 //   - A place is what belongs to one guest and outlasts their seat: number, name, votes, progress and commands. It has a file,
 //     and a secret or a key opens it. A name never does.
+//   - The ledger has the votes of all places, and the one rule for them.
 //   - A shelf (session.Shelf) has the commands of one screen without its clusters. A restore runs them again.
 //   - A stage is what the visible screen of the presenter or of a guest shows. A screen with the mode follows shows another's.
 //
@@ -68,6 +69,7 @@ type Hall struct {
 	changes published[int]
 	// warning is a problem of the server that the teacher must solve, nil for none.
 	warning published[*say.Text]
+	votes   ledger
 
 	mu    sync.Mutex
 	seats []*Seat
@@ -75,10 +77,6 @@ type Hall struct {
 	begun int
 	// hasKeys is set once a guest has come with a key.
 	hasKeys bool
-	// votes has the answers to each question, as Walk.Answers has them.
-	votes map[asked]map[*guest]int
-	// rounds counts how often the vote on each question was repeated.
-	rounds map[asked]int
 	// outlines has the versions of the lessons in which the hall counts steps and options.
 	outlines outlines
 	places   map[classfile.File]*place
@@ -107,7 +105,7 @@ func askedIn(w *lessonstate.Walk) asked { return asked{w.Lesson.Key(), w.Step} }
 func NewHall(n int) *Hall {
 	return &Hall{
 		turns: cmdrunner.NewTurns(n), memory: heapguard.New(), folder: handin.New("", nil),
-		votes: map[asked]map[*guest]int{}, rounds: map[asked]int{}, outlines: outlines{},
+		votes: ledger{polls: map[asked]*poll{}}, outlines: outlines{},
 		keys: map[string]GuestKey{}, places: map[classfile.File]*place{}, failures: map[classfile.File]failure{},
 	}
 }
@@ -172,9 +170,6 @@ func (h *Hall) leave(s *Seat) {
 		}
 	}
 	h.seats = slices.DeleteFunc(h.seats, func(other *Seat) bool { return other == s })
-	for _, votes := range h.votes {
-		delete(votes, s.guest)
-	}
 }
 
 // Students returns the number of guests who are connected.
@@ -193,7 +188,7 @@ func (h *Hall) Students() int {
 // Presented reports whether the hall has a presenter.
 func (h *Hall) Presented() bool { return h.stage.get() != nil }
 
-// changed makes the presenter's screen show who is connected.
+// changed makes the presenter's screen show who is connected, and who has voted.
 func (h *Hall) changed() {
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -31,10 +31,12 @@ type meeting struct {
 	work   *rand.Rand
 	// step is that of the last work.
 	step int
+	// asked has the steps at which the presenter has got a vote.
+	asked map[int]bool
 }
 
 func beginMeeting(t *testing.T, seed uint64, isHomework bool) *meeting {
-	c := &meeting{savedClass: beginQuiz(t, isHomework), work: rand.New(rand.NewPCG(seed, 1))}
+	c := &meeting{savedClass: beginQuiz(t, isHomework), asked: map[int]bool{}, work: rand.New(rand.NewPCG(seed, 1))}
 	for _, name := range []string{"Anna", "Ben"} {
 		c.pupils = append(c.pupils, &pupil{name: name, place: name, chosen: map[int]string{}, moves: map[int]int{}})
 	}
@@ -69,11 +71,11 @@ func (c *meeting) act() {
 	}
 	p.choose(option)
 	p.chosen[c.step] = option
+	if c.lesson != nil {
+		c.asked[c.step] = true
+	}
 	if repeats && c.lesson != nil {
 		c.teacher.Press("A", "v")
-		for _, each := range c.pupils {
-			delete(each.chosen, c.step)
-		}
 	}
 }
 
@@ -89,15 +91,19 @@ func (c *meeting) disturb(random *rand.Rand) {
 		c.giveBack(p)
 	case accident == "return":
 		c.connect(p)
-	case p.seat == nil:
-	case accident == "hang up":
-		p.hangUp()
-	case accident == "idle":
-		p.hangUp()
+	case p.seat != nil && accident != "none":
+		c.leave(p, accident)
+	}
+}
+
+// leave ends the connection of a pupil. With "idle" their seat ends too, and with "forget" they lose the way to their place.
+func (c *meeting) leave(p *pupil, accident string) {
+	p.hangUp()
+	switch accident {
+	case "idle":
 		p.seat.Close()
 		p.seated = seated{}
-	case accident == "forget":
-		p.hangUp()
+	case "forget":
 		p.lost, p.place, p.seated = append(p.lost, p.seat.guest.number), p.place+"+", seated{}
 	}
 }
@@ -133,7 +139,7 @@ func (c *meeting) finish() (results []string) {
 	}
 	for _, p := range c.pupils {
 		c.showEnd(p.seated)
-		p.checkEnd()
+		p.checkEnd(len(c.asked))
 		w, g := p.M.Mode().Lesson(), p.seat.guest
 		for step, hasTask := range quizHasTask {
 			if hasTask && g.student.Moves(w.Lesson.TaskID(step)) != p.moves[step] {
@@ -141,7 +147,7 @@ func (c *meeting) finish() (results []string) {
 			}
 			q := asked{w.Lesson.Key(), step}
 			results = append(results, fmt.Sprintf("%s, step %d: answer %d, vote %d, moves %d",
-				p.name, step+1, w.Answers[step], c.hall.voteOf(q, g), c.hall.solutionOf(g, q).moves))
+				p.name, step+1, w.Answers[step], c.hall.votes.choicesOn(q)[g.number], c.hall.solutionOf(g, q).moves))
 		}
 		end := p.M.Frame().Lesson
 		results = append(results, end.Result, end.Solved)
@@ -149,8 +155,8 @@ func (c *meeting) finish() (results []string) {
 	return results
 }
 
-// checkEnd compares the last page with the pupil's work.
-func (p *pupil) checkEnd() {
+// checkEnd compares the last page with the pupil's work. asked is the number of a presenter's questions.
+func (p *pupil) checkEnd(asked int) {
 	right := 0
 	for _, option := range p.chosen {
 		if option == "right" {
@@ -158,7 +164,7 @@ func (p *pupil) checkEnd() {
 		}
 	}
 	if len(p.chosen) > 0 {
-		p.Shows(fmt.Sprintf("%d of %d question", right, len(p.chosen)))
+		p.Shows(fmt.Sprintf("%d of %d question", right, max(asked, len(p.chosen))))
 	}
 	p.Shows(fmt.Sprintf("%d of 2 tasks solved", len(p.moves)))
 }

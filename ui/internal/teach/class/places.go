@@ -184,7 +184,7 @@ func (h *Hall) GivePlace(from, to int) error {
 		given.seat.Close() // it saves its last state
 	}
 	if err = h.checkFile(given.file); err == nil {
-		err = receivers[0].seat.adopt(given.file)
+		err = receivers[0].seat.adopt(given)
 	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -224,8 +224,9 @@ func (h *Hall) checkFile(file classfile.File) error {
 }
 
 // adopt adds a saved place to the guest's own. Their next save removes its file.
-func (s *Seat) adopt(file classfile.File) error {
+func (s *Seat) adopt(given place) error {
 	var p placeFile
+	file := given.file
 	if err := file.Read(&p); err != nil {
 		return err
 	}
@@ -248,6 +249,8 @@ func (s *Seat) adopt(file classfile.File) error {
 				g.tell(say.New("What you have done in the new place is on the screen below. To go on there, leave this screen, which gives up its moves."))
 			}
 			g.replaces = append(g.replaces, file)
+			g.hall.votes.merge(given.number, g.number)
+			g.hall.changed()
 			g.load(p, file)
 			g.restoreAnswers(s.screens.All())
 		}

@@ -25,6 +25,8 @@ type presenter struct {
 	// pictureWaits is set while a timer runs after which the class gets the next picture.
 	pictureWaits bool
 	ballot       ballot
+	// question is the open one that the visible screen has shown last, zero after any other slide.
+	question asked
 	// resumed is the saved position of the class, until the screen has opened its lesson.
 	resumed position
 	// noted is the lesson in which the hall has last counted the position.
@@ -162,7 +164,7 @@ func (p *presenter) classItems(m *screen.Model) (items []screen.Item) {
 	if len(items) == 0 {
 		items = append(items, screen.Item{Does: m.F("%d students are here; none has a cluster of their own", connected), Act: func(*screen.Model) {}})
 	}
-	if p.hall.hasKeys || p.hall.folder.Accepts() {
+	if p.hall.hasKeys || p.hall.folder.Accepts() || p.hall.votes.listScoredLessons() != nil {
 		items = append(items, p.hall.rosterItem(m))
 	}
 	return append(items, giving...)
@@ -177,8 +179,9 @@ func (p *presenter) followStudent(g *guest, seen *stage) screen.Options {
 // Updated shows the visible screen to the class. It returns a command if the class must wait for it.
 func (p *presenter) Updated(s *screen.Screens, msg tea.Msg) tea.Cmd {
 	p.hall.withholds.Store(slices.ContainsFunc(s.All(), withholds))
-	p.hall.voting.set(p.voteIn(s.All()))
 	p.notePosition(s.All())
+	p.freezeAnswered(s.Top())
+	p.hall.voting.set(p.voteIn(s.All()))
 	now, ok := stageOf(s.Top(), p.following[s.Top()])
 	if !ok {
 		return nil

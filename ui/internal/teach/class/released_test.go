@@ -102,7 +102,7 @@ func TestReleasedClassHasItsVotesNamesAndWork(t *testing.T) {
 		c.checkRoster("Anna Li · not connected", "hints: 1", "no name yet · not connected", "3 moves · not handed in", "Carol Ng")
 		anna, ben, carol := c.comeBack("anna"), c.comeBack("ben"), c.comeBack("carol")
 		question := asked{c.lesson.Key(), 1}
-		votes := countOptions(c.lesson.Steps[1].Question, c.hall.listChoices(c.lesson, 1, true))
+		votes := countOptions(c.lesson.Steps[1].Question, c.hall.listChoices(c.lesson, 1))
 		if b := c.teacher.role().ballot; !slices.Equal(votes, []int{1, 2}) || b.repeated != question || b.earlier[0] != 2 || c.code != c.read("code") {
 			t.Errorf("the votes are %v, the ballot is %+v, and the code is %s", votes, b, c.code)
 		}
@@ -179,8 +179,8 @@ func TestReleasedClassOfTheCourseResumes(t *testing.T) {
 		t.Logf("the tour has her question: %v; her task: %v", question >= 0, task >= 0)
 
 		var votes []string
-		for q, options := range c.hall.votes {
-			votes = append(votes, c.lesson.Steps[q.Step].Question.Options[options[dora.seat.guest]-1].ID())
+		for q, choice := range c.hall.votes.choicesOf(dora.seat.guest.number) {
+			votes = append(votes, c.lesson.Steps[q.Step].Question.Options[choice.Options()[0]].ID())
 		}
 		if votes == nil && question < 0 {
 			dora.Shows("Your vote in step 2 is dropped")

@@ -149,7 +149,7 @@ func TestTheScoreHasTheAnswersFromBeforeTwoResumes(t *testing.T) {
 	}
 	anna := c.join("anna")
 	c.showEnd(anna)
-	anna.Shows("1 of 2 questions answered right, 1 skipped")
+	anna.Shows("1 of 2 questions answered right")
 }
 
 func TestTheScoreOutlastsAnExampleOfThePresenter(t *testing.T) {
@@ -236,7 +236,7 @@ func TestAGivenPlaceKeepsTheNewerVote(t *testing.T) {
 	now := c.joinWithRelay("new")
 	now.Press("esc", "2")
 	c.give(1, now)
-	if votes := countOptions(c.lesson.Steps[0].Question, c.hall.listChoices(c.lesson, 0, true)); !slices.Equal(votes, []int{0, 1}) {
+	if votes := countOptions(c.lesson.Steps[0].Question, c.hall.listChoices(c.lesson, 0)); !slices.Equal(votes, []int{0, 1}) {
 		t.Errorf("the votes are %v", votes)
 	}
 }

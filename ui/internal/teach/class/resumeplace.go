@@ -45,8 +45,8 @@ func (s *Seat) resumePlace() {
 	s.savePlace(g.copyScreens(nil)) // a hand-in must not be older than its place
 }
 
-// load adds the content of a file to what the guest has. Their own answers and votes count as the newer ones. They must have
-// no closed screens.
+// load adds the content of a file to what the guest has. Their own answers count as the newer ones. They must have no closed
+// screens.
 func (g *guest) load(p placeFile, from classfile.File) {
 	g.student.Resume(p.Student)
 	reader := lessons.Guest{Lessons: g.hall.lessons, Progress: g.progress, GetsNoSolutions: g.Rights().GetsNoSolutions}
@@ -70,7 +70,8 @@ func (g *guest) load(p placeFile, from classfile.File) {
 		g.tell(say.New("Your oldest screens were too large to be saved."))
 		g.lacksWork = true
 	}
-	g.loadResults(p)
+	g.loadSolutions(p)
+	g.tellDroppedVotes(p)
 }
 
 // keepOnce returns the function that keeps a copy of a file whose work does not come back whole, and tells the teacher.
@@ -110,23 +111,12 @@ func (g *guest) loadScreens(reader lessons.Guest, stored []storedScreen[json.Raw
 	return shelved
 }
 
-// loadResults gives the hall the guest's solutions, and their votes unless they or the class have voted again since.
-func (g *guest) loadResults(p placeFile) {
+// loadSolutions gives the hall the guest's solutions.
+func (g *guest) loadSolutions(p placeFile) {
 	h := g.hall
 	for _, s := range p.Solutions {
 		if task, ok := h.editSince(p.Outlines, s.Lesson).findStep(asked(s.storedStep)); ok {
 			h.noteSolution(g, task, solution{g.number, s.Moves, s.Script})
-		}
-	}
-	for _, v := range p.Votes {
-		edit := h.editSince(p.Outlines, v.Lesson)
-		q, _ := edit.findStep(asked(v.storedStep))
-		switch option := edit.findAnswer(asked(v.storedStep), v.Option); {
-		case h.voteOf(q, g) != 0:
-		case option == 0:
-			g.tell(say.New("Your vote in step %d is dropped, because the lesson has changed.", v.Step+1))
-		case v.Round == h.roundOf(q):
-			h.vote(q, g, option)
 		}
 	}
 }

@@ -8,14 +8,15 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/teach/handin"
+	"raftviz/ui/internal/teach/lessons"
 )
 
 // This file has the teacher's list of names. No other screen of the presenter has a name, because of the projector.
 
 // rosterItem returns the item that opens the list. Followers do not get a pager.
 func (h *Hall) rosterItem(m *screen.Model) screen.Item {
-	return screen.Item{Key: "n", Does: m.T("names, and who has solved what"), About: m.T("only on your screen: mind the projector"), Act: func(m *screen.Model) {
-		m.OpenText(m.T("names, and who has solved what"), cmp.Or(h.roster(m), m.T("nobody has come yet")))
+	return screen.Item{Key: "n", Does: m.T("names, scores, and who has solved what"), About: m.T("only on your screen: mind the projector"), Act: func(m *screen.Model) {
+		m.OpenText(m.T("names, scores, and who has solved what"), cmp.Or(h.roster(m), m.T("nobody has come yet")))
 	}}
 }
 
@@ -40,11 +41,29 @@ func (h *Hall) roster(m *screen.Model) string {
 			about = append(about, m.F("other files: %d", row.Sessions))
 		}
 		lines = append(lines, strings.Join(about, " · "))
+		lines = append(lines, h.listScores(m, row.Places)...)
 		for _, result := range row.Tasks {
 			lines = append(lines, resultLine(m, result))
 		}
 	}
 	return strings.Join(say.Each(lines, say.Printable), "\n")
+}
+
+// listScores returns a line for each lesson in which the class has voted, for each place of a row. Namesakes share a row.
+func (h *Hall) listScores(m *screen.Model, places []int) (lines []string) {
+	for _, place := range places {
+		for _, key := range h.votes.listScoredLessons() {
+			name := key
+			if l := lessons.Find(key, "en", h.lessons); l != nil {
+				name = l.Name
+			}
+			if len(places) > 1 {
+				name = m.F("student %d", place) + " · " + name
+			}
+			lines = append(lines, "    "+name+": "+h.votes.sheetOf(place, key).DescribeInClass(m.Language))
+		}
+	}
+	return lines
 }
 
 func (h *Hall) isConnected(student int) bool {

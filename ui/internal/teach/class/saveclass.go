@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"maps"
-	"slices"
 	"strings"
 	"time"
 
@@ -55,6 +54,7 @@ func (h *Hall) Keep(dir, code string, resumes func(SavedClass) (bool, error)) (_
 	}
 	h.files, h.code = folder, code
 	h.resume(h.found.stored)
+	h.restoreLedger(h.found)
 	h.listPlaces(h.found.places)
 	h.saveClass(&writer{hall: h, file: folder.Class()})
 	return code, nil
@@ -85,9 +85,6 @@ func (h *Hall) resume(stored storedClass) {
 		position{p.Lesson, lessonstate.Position(p.StoredPosition), p.Click},
 		ballot{shown: asked(b.Shown), repeated: asked(b.Repeated), earlier: b.Earlier},
 	})
-	for _, r := range stored.Rounds {
-		h.rounds[asked(r.storedStep)] = r.Round
-	}
 	h.outlines, h.guessed = stored.listOutlines(), stored.Guessed
 	h.followEdits()
 }
@@ -126,13 +123,16 @@ func (h *Hall) ResumeLesson(w lessons.Walk) lessons.Walk {
 	if saved.Lesson == "" {
 		return w
 	}
-	if lesson := lessons.Find(saved.Lesson, w.Lesson.Language, h.lessons); lesson != nil {
-		w.Lesson = lesson
-		isAtEnd := saved.Step >= len(lesson.Steps)
-		step := min(saved.Step, len(lesson.Steps)-1)
-		isWithheld := lesson.Withholds && lesson.Steps[step].Task != nil
-		w.Progress.Set(lesson, walkthrough.Reached{Step: step, Done: (saved.Ran || isAtEnd) && !isWithheld})
+	lesson := lessons.Find(saved.Lesson, w.Lesson.Language, h.lessons)
+	if lesson == nil {
+		return w
 	}
+	w.Lesson = lesson
+	if saved.Step >= len(lesson.Steps) {
+		return w.At(lessonstate.Position{Step: len(lesson.Steps)})
+	}
+	isWithheld := lesson.Withholds && lesson.Steps[saved.Step].Task != nil
+	w.Progress.Set(lesson, walkthrough.Reached{Step: saved.Step, Done: saved.Ran && !isWithheld})
 	return w
 }
 
@@ -156,12 +156,9 @@ func (h *Hall) saveClass(w *writer) {
 	h.mu.Lock()
 	now := h.presented.get()
 	stored := storedClass{
-		Code: h.code, Outlines: maps.Clone(h.outlines), Guessed: h.guessed,
+		Code: h.code, Outlines: maps.Clone(h.outlines), Guessed: h.guessed, Frozen: h.storeOutcomes(),
 		Position: storedPosition{now.position.Lesson, lessonstate.StoredPosition(now.position.Position), now.position.Click},
 		Ballot:   storedBallot{storedStep(now.ballot.shown), storedStep(now.ballot.repeated), now.ballot.earlier},
-	}
-	for _, q := range slices.SortedFunc(maps.Keys(h.rounds), compareAsked) {
-		stored.Rounds = append(stored.Rounds, storedRound{storedStep(q), h.rounds[q]})
 	}
 	h.mu.Unlock()
 	w.report(w.write(stored))

@@ -51,11 +51,9 @@ func (g *guest) addResults(p *placeCopy) {
 	h := g.hall
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	for _, q := range slices.SortedFunc(maps.Keys(h.votes), compareAsked) {
-		if option := h.votes[q][g]; option > 0 {
-			p.Votes = append(p.Votes, storedVote{storedRound{storedStep(q), h.rounds[q]}, option})
-			p.Outlines[q.Lesson] = h.outlines[q.Lesson]
-		}
+	p.Votes = h.storeVotes(g.number)
+	for _, v := range p.Votes {
+		p.Outlines[v.Lesson] = h.outlines[v.Lesson]
 	}
 	for _, task := range slices.SortedFunc(maps.Keys(g.solutions), compareAsked) {
 		p.Solutions = append(p.Solutions, storedSolution{storedStep(task), g.solutions[task].moves, g.solutions[task].script})

@@ -12,12 +12,17 @@ import (
 
 // This file gives the screens of a guest their score. The hall has the votes and the solutions, because they outlast a screen.
 
-// showScore copies the guest's votes and solved tasks into the lesson on the screen of the class, which can be nil.
-func (g *guest) showScore(w *lessonstate.Walk) {
+// showScore copies the guest's votes and solved tasks into the lesson on the screen of the class, if it has one.
+func (g *guest) showScore(class *screen.Model) {
+	w := class.Mode().Lesson()
 	if w == nil {
 		return
 	}
-	w.Answers = g.hall.listVotes(g, w.Lesson)
+	sheet := g.hall.votes.sheetOf(g.number, w.Lesson.Key())
+	maps.DeleteFunc(sheet.Answers, func(step int, c lessonstate.Choice) bool { // the lesson can be newer than a vote of 0.13.0
+		return step >= len(w.Lesson.Steps) || !c.Fits(w.Lesson.Steps[step].Question)
+	})
+	w.Answers, w.Asked, w.IsVoteClosed = sheet.Answers, sheet.Right, g.isVoteClosed(class, w)
 	if w.Current() != nil {
 		return // only the last page counts the tasks
 	}

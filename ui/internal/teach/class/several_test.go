@@ -46,7 +46,7 @@ func TestALateVoteLeavesTheStudentWithTheClass(t *testing.T) {
 	c.turn(" ", late, curious)
 	late.Press("2")
 	late.Shows("the vote is closed")
-	if followedBy(late.M).away || c.hall.listChoices(c.lesson, 0, false) != nil {
+	if followedBy(late.M).away || len(c.hall.listChoices(c.lesson, 0)) > 0 {
 		t.Errorf("the digit has done something:\n%s", late.M.View())
 	}
 	curious.Press(">")
@@ -137,7 +137,7 @@ func TestReleasedClassKeepsItsVotesInThePractice(t *testing.T) {
 			c.lesson = walkthrough.OwnLesson("en", name)
 			c.start("other", true)
 			erik := c.comeBack("erik-" + name)
-			votes := c.hall.listVotes(erik.seat.guest, c.lesson)
+			votes := c.hall.votes.sheetOf(erik.seat.guest.number, name).Answers
 			for step := 1; step <= questions; step++ {
 				if votes[step] != 1 {
 					t.Errorf("%s: the vote in step %d is %d", name, step+1, votes[step])

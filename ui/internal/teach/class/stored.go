@@ -21,7 +21,9 @@ type storedClass struct {
 	Code     string         `json:"code,omitempty"`
 	Position storedPosition `json:"position,omitzero"`
 	Ballot   storedBallot   `json:"ballot,omitzero"`
-	// Rounds has each question whose vote was repeated.
+	// Frozen has the questions whose answer was shown. It is missing up to 0.15.0, and later it is there even if it is empty.
+	Frozen []storedOutcome `json:"frozen"`
+	// Rounds has the repeated votes of a class up to 0.15.0. A vote stands in each round, so no round is used.
 	Rounds   []storedRound `json:"rounds,omitempty"`
 	Outlines outlines      `json:"outlines,omitempty"`
 	// Guessed is for the places that 0.13.0 has saved, if the teacher has edited a lesson before a later release first ran.
@@ -49,6 +51,13 @@ type storedBallot struct {
 type storedRound struct {
 	storedStep
 	Round int `json:"round"`
+}
+
+type storedOutcome struct {
+	storedStep
+	Counts bool `json:"counts"`
+	// Right is a result of Outline.StoreChoice.
+	Right int `json:"right"`
 }
 
 // storedPlace is the content of the file of a place. Shelf is the type of a screen's commands: they are written from a
@@ -87,7 +96,7 @@ type storedScreen[Shelf any] struct {
 
 type storedVote struct {
 	storedRound
-	// Option is a value of Walk.Answers.
+	// Option is a result of Outline.StoreChoice.
 	Option int `json:"option"`
 }
 

@@ -1,6 +1,8 @@
 package class
 
 import (
+	"maps"
+
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/teach/lessons"
@@ -8,9 +10,9 @@ import (
 	"raftviz/walkthrough"
 )
 
-// This file collects the answers of a class to a question.
+// This file connects the screens with the ledger of the votes.
 
-// ballot is the state of the votes that the presenter decides.
+// ballot is what the presenter lets the class see of the votes.
 type ballot struct {
 	// shown is the question whose bars are visible before its answer.
 	shown asked
@@ -33,38 +35,20 @@ func (b ballot) addTo(shown *frame.Lesson, w *lessonstate.Walk) {
 	}
 }
 
-// vote sets the answer of a guest to a question. It is a value of Walk.Answers, and 0 takes the vote back.
-func (h *Hall) vote(q asked, g *guest, answer int) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	if h.votes[q] == nil {
-		h.votes[q] = map[*guest]int{}
-	}
-	h.votes[q][g] = answer
-	h.changes.set(h.changes.get() + 1)
-}
-
-// listChoices returns the choices of the guests for a question of a lesson. An open vote leaves out those who are not
-// connected. So a person who connects again without their code has only one vote.
-func (h *Hall) listChoices(l *walkthrough.Lesson, step int, onlyConnected bool) (choices []int) {
-	q := asked{l.Key(), step}
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	for _, s := range h.seats {
-		choice := h.votes[q][s.guest] - 1
-		isCounted := s.Connected() || !onlyConnected
-		if isCounted && l.Steps[step].Question.Allows(choice) { // the lesson can be newer than a saved vote
-			choices = append(choices, choice)
-		}
-	}
+// listChoices returns the votes on the question of a lesson's step, by place. It is empty for a step without a question.
+func (h *Hall) listChoices(l *walkthrough.Lesson, step int) map[int]lessonstate.Choice {
+	choices := h.votes.choicesOn(asked{l.Key(), step})
+	maps.DeleteFunc(choices, func(_ int, c lessonstate.Choice) bool { // the lesson can be newer than a vote of 0.13.0
+		return !c.Fits(l.Steps[step].Question)
+	})
 	return choices
 }
 
 // countOptions returns how many of the choices have each option of a question.
-func countOptions(q *walkthrough.Question, choices []int) []int {
+func countOptions(q *walkthrough.Question, choices map[int]lessonstate.Choice) []int {
 	votes := make([]int, len(q.Options))
 	for _, choice := range choices {
-		for _, option := range q.OptionsOf(choice) {
+		for _, option := range choice.Options() {
 			votes[option]++
 		}
 	}
@@ -72,7 +56,7 @@ func countOptions(q *walkthrough.Question, choices []int) []int {
 }
 
 // tally counts the choices for the question of a step. None is right before the step has run.
-func tally(w *lessonstate.Walk, step int, choices []int) frame.Tally {
+func tally(w *lessonstate.Walk, step int, choices map[int]lessonstate.Choice) frame.Tally {
 	t := frame.Tally{Step: step + 1, Answered: len(choices)}
 	for _, choice := range choices {
 		if step < len(w.Done) && choice == w.Done[step].Right {
@@ -82,59 +66,36 @@ func tally(w *lessonstate.Walk, step int, choices []int) frame.Tally {
 	return t
 }
 
+// countVoters returns the number of students who have voted, or are connected and can still do so.
+func (h *Hall) countVoters(choices map[int]lessonstate.Choice) int {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	voters := len(choices)
+	for _, s := range h.seats {
+		if s.Connected() && choices[s.guest.number] == 0 {
+			voters++
+		}
+	}
+	return voters
+}
+
 // addVotes adds the votes for the question of a lesson's step, if it has one.
 func (h *Hall) addVotes(shown *frame.Lesson, w *lessonstate.Walk) {
 	if q := w.Question(); q != nil {
-		choices := h.listChoices(w.Lesson, w.Step, true)
-		shown.Votes, shown.Voters, shown.Tally = countOptions(q, choices), h.Students(), tally(w, w.Step, choices)
+		choices := h.listChoices(w.Lesson, w.Step)
+		shown.Votes, shown.Voters, shown.Tally = countOptions(q, choices), h.countVoters(choices), tally(w, w.Step, choices)
+		shown.IsVoteClosed = h.votes.isFrozen(askedIn(w))
 	}
 }
 
-// listTallies returns the tally of each question that has votes. It also counts the students who have left.
+// listTallies returns the tally of each question that has votes.
 func (h *Hall) listTallies(w *lessonstate.Walk) (all []frame.Tally) {
-	for step, s := range w.Lesson.Steps {
-		if s.Question == nil {
-			continue
-		}
-		if choices := h.listChoices(w.Lesson, step, false); choices != nil {
+	for step := range w.Lesson.Steps {
+		if choices := h.listChoices(w.Lesson, step); len(choices) > 0 {
 			all = append(all, tally(w, step, choices))
 		}
 	}
 	return all
-}
-
-// voteOf returns the answer of a guest, 0 for none.
-func (h *Hall) voteOf(q asked, g *guest) int {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	return h.votes[q][g]
-}
-
-// listVotes returns the answers of a guest in a lesson, by step.
-func (h *Hall) listVotes(g *guest, l *walkthrough.Lesson) map[int]int {
-	answers, key := map[int]int{}, l.Key()
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	for step, s := range l.Steps {
-		if answer := h.votes[asked{key, step}][g]; s.Question != nil && s.Question.Allows(answer-1) {
-			answers[step] = answer
-		}
-	}
-	return answers
-}
-
-func (h *Hall) clearVotes(q asked) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	delete(h.votes, q)
-	h.rounds[q]++
-}
-
-// roundOf returns how often the vote on a question was repeated.
-func (h *Hall) roundOf(q asked) int {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	return h.rounds[q]
 }
 
 // openVote returns the question on which the class votes now. It stays open while the presenter shows a student's cluster.
@@ -145,13 +106,33 @@ func (p *presenter) voteIn(screens []*screen.Model) (vote screen.Vote) {
 	for _, m := range screens {
 		switch w := m.Mode().Lesson(); {
 		case p.following[m] != nil:
-		case w != nil && w.OpenQuestion() != nil:
+		case w != nil && w.OpenQuestion() != nil && !p.hall.votes.isFrozen(askedIn(w)):
 			vote = screen.Vote{Lesson: w.Lesson, Step: w.Step}
 		default:
 			vote = screen.Vote{}
 		}
 	}
 	return vote
+}
+
+// freezeAnswered freezes the votes whose answer the presenter's visible screen shows. The last page of a lesson says which
+// votes are wrong, so it freezes all of them.
+func (p *presenter) freezeAnswered(m *screen.Model) {
+	w, votes := m.Mode().Lesson(), &p.hall.votes
+	if w == nil || w.Running || p.following[m] != nil {
+		return
+	}
+	q, wasOpen := askedIn(w), p.question == askedIn(w)
+	p.question = asked{}
+	switch {
+	case w.OpenQuestion() != nil:
+		p.question = q
+	case w.Question() != nil:
+		votes.freeze(q, wasOpen, p.hall.Students() > 0)
+	case w.Current() == nil:
+		votes.freezeVoted(func(other asked) bool { return other.Lesson == q.Lesson })
+	}
+	votes.noteRight(q.Lesson, w.Done)
 }
 
 // showsBars reports whether the class sees the votes on the question of a screen.
@@ -171,23 +152,34 @@ func (p *presenter) voteItems(m *screen.Model) []screen.Item {
 	if p.ballot.shown == q {
 		bars.Does, bars.Act = m.T("hide the votes"), func(*screen.Model) { p.ballot.shown = asked{} }
 	}
-	again := func(*screen.Model) {
-		if choices := p.hall.listChoices(w.Lesson, w.Step, true); choices != nil {
-			p.hall.clearVotes(q)
+	if p.hall.votes.isFrozen(q) {
+		return []screen.Item{bars}
+	}
+	again := func(m *screen.Model) {
+		if choices := p.hall.listChoices(w.Lesson, w.Step); len(choices) > 0 {
 			p.ballot = ballot{rounds: p.ballot.rounds + 1, repeated: q}
 			copy(p.ballot.earlier[:], countOptions(w.Question(), choices))
+			m.ShowNote(m.T("the class votes again; each vote stands until its student changes it"))
 		}
 	}
 	return []screen.Item{bars, {Key: "v", Does: m.T("let the class vote again"), Act: again}}
 }
 
-// noteNewRound tells a guest that the presenter has cleared their vote. showScore then takes it off the screen.
-func (g *guest) noteNewRound(class *screen.Model) {
-	w := class.Mode().Lesson()
-	if w != nil && w.Answers[w.Step] != 0 && g.hall.voteOf(askedIn(w), g) == 0 {
-		g.known = lessonstate.Position{Step: -1} // so that a screen above this one announces it too
-		class.ShowNote(class.T("the class votes again; choose your answer"))
+// vote casts the answer that the guest has given on the screen of the class.
+func (g *guest) vote(m *screen.Model, w *lessonstate.Walk) {
+	if !g.hall.votes.cast(askedIn(w), g.number, w.Answers[w.Step]) {
+		m.ShowNote(m.T("the vote is closed")) // their screen was behind the presenter's
+		return
 	}
+	g.hall.changed()
+	m.ShowNote(lessons.DescribeAnswer(m, w))
+}
+
+// isVoteClosed reports whether the screen of the class shows a question that takes no votes. A question on a student's
+// cluster takes them only if the presenter asks it too.
+func (g *guest) isVoteClosed(class *screen.Model, w *lessonstate.Walk) bool {
+	isOfStudent := g.following[class].seen.student != 0
+	return g.hall.votes.isFrozen(askedIn(w)) || isOfStudent && !class.AwaitsVote()
 }
 
 // whyNoTry returns why a student may not copy the followed cluster: it would tell them the answer.

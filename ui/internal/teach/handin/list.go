@@ -13,7 +13,9 @@ type Row struct {
 	// Name and Key can be "". Number is 0 for a student without a place.
 	Name, Key string
 	Number    int
-	Tasks     []Result
+	// Places has the number of each student of the row, because namesakes share one.
+	Places []int
+	Tasks  []Result
 	// Sessions counts the files that name no task.
 	Sessions int
 }
@@ -46,6 +48,9 @@ func (f *Folder) List() (rows []Row) {
 	for _, s := range f.students {
 		row := rowOf(s.name, s.key)
 		row.Number = max(row.Number, s.number)
+		if s.number > 0 && !slices.Contains(row.Places, s.number) {
+			row.Places = append(row.Places, s.number)
+		}
 		for _, t := range s.tasks {
 			if t.waiting != nil {
 				row.add(Result{t.waiting.Header, f.Accepts()})

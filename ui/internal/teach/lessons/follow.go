@@ -5,6 +5,7 @@ import (
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/teach/lessonstate"
+	"raftviz/walkthrough"
 )
 
 // followedLesson is the mode of a screen that shows the lesson of another screen.
@@ -17,6 +18,14 @@ func Follow(m *screen.Model, follows screen.Mode, w *lessonstate.Walk, comeBack,
 	l.supplyKeys(m, answered)
 	m.Supply(keyaction.LessonAgain, l.retryOnCopy, l.whyNoRetry)
 	m.SwitchTo(l)
+}
+
+// CopyOf returns a reader's own copy of a followed lesson, at the same step. It has a progress of its own.
+func CopyOf(followed *lessonstate.Walk) Walk {
+	progress, _ := walkthrough.OpenProgress("") // it reads no file
+	lesson := followed.Lesson
+	progress.Set(lesson, walkthrough.Reached{Step: min(followed.Step, len(lesson.Steps)-1), Done: followed.Ran && followed.Task() == nil})
+	return Walk{Lesson: lesson, Progress: progress, presenterStep: followed.Step}
 }
 
 func (l *followedLesson) FirstKeys(m *screen.Model, ofLesson []frame.Hint) (keys []frame.Hint, more bool) {

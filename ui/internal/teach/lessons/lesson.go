@@ -49,9 +49,10 @@ type Walk struct {
 	Presents *walkthrough.Presentation
 	// linked is the position that a link names, nil for none.
 	linked *lessonstate.Position
-	// retry and answers are the Retry and the Answers with which the lesson begins.
-	retry   []int
-	answers map[int]int
+	// presenterStep and retry are the PresenterStep and the Retry with which the lesson begins. sheet has its Asked and Answers.
+	presenterStep int
+	retry         []int
+	sheet         lessonstate.Sheet
 	// previous is the lesson from whose end a presenter has turned to this one, nil for none.
 	previous *walkthrough.Lesson
 	// untrusted is set if the text of the lesson comes from a link.
@@ -76,16 +77,22 @@ type lessonMode struct {
 	hasMentionedFont bool
 	// modified is the time of the lesson's file when it was opened.
 	modified time.Time
-	// firstStep is the step at which the screen has opened. A presenter has passed the tasks before it.
-	firstStep int
 	// shownView has the view and the zoom that the lesson has shown last.
 	shownView walkthrough.Look
 	// linked is the position that a link names, until it is shown. A link alone does not change the progress.
 	linked *lessonstate.Position
 	// restarts is set if linked is the position of a restart: see restart.go.
 	restarts bool
+	// ownBranch is the reader's branch to which a restart returns, "" for none.
+	ownBranch string
 	// outline is nil until the lesson is stored.
 	outline lessonstate.Outline
+}
+
+// At returns the walk that begins at a position. As after a link, the progress changes only when the reader goes on.
+func (w Walk) At(p lessonstate.Position) Walk {
+	w.linked = &p
+	return w
 }
 
 // Show returns the options for a screen with a lesson.
@@ -113,8 +120,8 @@ func newLessonMode(w Walk) *lessonMode {
 		Mode: screen.Lab(), walk: lessonstate.New(w.Lesson, w.Progress, w.Course, w.Presents),
 		comeBack: l.returnToStep,
 	}
-	l.walk.Retry = w.retry
-	maps.Copy(l.walk.Answers, w.answers)
+	l.walk.PresenterStep, l.walk.Retry, l.walk.Asked = w.presenterStep, w.retry, w.sheet.Right
+	maps.Copy(l.walk.Answers, w.sheet.Answers)
 	return l
 }
 
@@ -209,18 +216,20 @@ func (l *lessonMode) Start(m *screen.Model, lines []string) {
 func (l *lessonMode) begin(m *screen.Model) {
 	l.walk.Begin(here(m))
 	saved := l.walk.Resume(l.again)
-	first := *cmp.Or(l.linked, &saved)
-	if l.whyVoteIsOpen(m, first) != "" {
-		first = l.walk.Beginning(m.Role().Rights().OpenVote.Step)
-	}
-	l.firstStep = first.Step
+	first, whyNotFurther := l.limit(m, *cmp.Or(l.linked, &saved))
 	if l.atTask && saved.Step < first.Step {
 		l.walk.VisitedTask = first.Step
 	}
 	user := m.Role().Rights()
 	l.walk.HasClass = user.Presents
 	l.walk.Withholds = l.walk.Lesson.Withholds && user.InClass || user.GetsNoSolutions
-	l.reach(m, first, m.ExplainLessonsVersion)
+	l.reach(m, first, func() {
+		m.ExplainLessonsVersion()
+		if whyNotFurther != "" {
+			m.ShowNote(whyNotFurther)
+		}
+		l.returnToOwnBranch(m)
+	})
 }
 
 // returnToStep shows the cluster of the reader's position again. From the harm of a loop, it returns to that loop.
@@ -244,7 +253,7 @@ func (l *lessonMode) reach(m *screen.Model, p lessonstate.Position, then func())
 		return
 	}
 	l.NoteMoves(m)
-	if m.Refuse(cmp.Or(l.whyBarred(m, p), l.whyVoteIsOpen(m, p))) {
+	if _, why := l.limit(m, p); m.Refuse(why) {
 		return
 	}
 	m.Pause()

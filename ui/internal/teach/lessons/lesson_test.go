@@ -242,11 +242,11 @@ func TestAWrongAnswerIsExplained(t *testing.T) {
 	s.Status("", "there is no answer 3; answers are 1 to 2")
 	s.Press("1", " ")
 	s.Shows("✗ n1 · Its timeout is longer.", "→ n3", "It was the first.")
-	if right, asked := walkOf(s.M).Score(); right != 0 || asked != 1 {
+	if right, asked := walkOf(s.M).Sheet().Count(); right != 0 || asked != 1 {
 		t.Errorf("%d of %d answers are right, want 0 of 1", right, asked)
 	}
 	s.Press("2")
-	s.Status("", "the question is closed; < and > show other views")
+	s.Status("", "the question is closed; 2 again opens its view")
 }
 
 // Going back shows an older state of the cluster. Going on again does not repeat the commands.
@@ -343,7 +343,7 @@ func TestALessonOpensWhereTheReaderHasLeftIt(t *testing.T) {
 	s.at(3, false)
 	second := openWalk(t, 80, 24, Walk{Lesson: walkOf(s.M).Lesson, Progress: s.progress})
 	second.at(3, false)
-	if right, asked := walkOf(second.M).Score(); right != 1 || asked != 1 {
+	if right, asked := walkOf(second.M).Sheet().Count(); right != 1 || asked != 1 {
 		t.Errorf("%d of %d answers are right, want 1 of 1", right, asked)
 	}
 	second.Press(" ")

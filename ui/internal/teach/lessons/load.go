@@ -43,6 +43,7 @@ func (g Guest) Load(s *Stored, shelf *session.Shelf, isCopy bool) Loaded {
 	w := Walk{Lesson: lesson, Progress: g.Progress}
 	if isCopy {
 		w.Progress, _ = walkthrough.OpenProgress("") // it reads no file
+		w.Progress.Set(lesson, walkthrough.Reached{Solved: g.Progress.Of(lesson).Solved})
 	}
 	switch {
 	case s.HasCourse && lessonstate.IsOfCourse(lesson):
@@ -52,12 +53,15 @@ func (g Guest) Load(s *Stored, shelf *session.Shelf, isCopy bool) Loaded {
 	}
 	l, edit := newLessonMode(w), lessonstate.Compare(s.FindOutline(lesson), lessonstate.OutlineOf(lesson))
 	l.walk.Withholds = lesson.Withholds || g.GetsNoSolutions
+	l.walk.PresenterStep = edit.Position(lessonstate.Position{Step: s.presenterStep()}).Step
 	isUnchanged := sumCommands(lesson) == s.Checksum && edit.KeepsNumbers() && l.walk.Withholds == s.Walk.Withholds
 	if s.Restarts || !isUnchanged {
-		return l.loadEdited(s, edit, shelf)
+		return l.loadEdited(s, edit, shelf, say.New("The lesson has changed since your work was saved."))
+	}
+	if l.hasPassedBar(s, edit) {
+		return l.loadEdited(s, edit, shelf, say.New("This lesson withholds its solutions, so you must first solve its task."))
 	}
 	l.walk.Load(s.Walk)
-	l.firstStep = s.FirstStep
 	loaded := Loaded{Mode: l}
 	if s.Attempted >= 0 {
 		l.attempted = lesson.Steps[s.Attempted].Task
@@ -66,6 +70,12 @@ func (g Guest) Load(s *Stored, shelf *session.Shelf, isCopy bool) Loaded {
 		loaded.Task = &lesson.Steps[s.Judged].Task.Task
 	}
 	return loaded
+}
+
+// hasPassedBar reports whether a lesson was opened behind a task that bars the reader, which 0.15.0 has allowed.
+func (l *lessonMode) hasPassedBar(s *Stored, edit lessonstate.Edit) bool {
+	first := edit.Position(lessonstate.Position{Step: s.FirstStep})
+	return l.walk.Withholds && l.walk.Allowed(first) != first
 }
 
 // FindOutline returns the outline that the lesson had. For a teacher's lesson of 0.13.0, it is a guess if the commands have
@@ -99,28 +109,27 @@ func (g Guest) loadAsLab(s *Stored, shelf *session.Shelf) (loaded Loaded) {
 func hasUnknownPast(b session.Branch, all []session.Branch) bool { return findRoot(b, all).Fork > 0 }
 
 // loadEdited plans a restart at the reader's step. The attempt goes on if the lesson still has its task.
-func (l *lessonMode) loadEdited(s *Stored, edit lessonstate.Edit, shelf *session.Shelf) Loaded {
-	w, loaded := l.walk, Loaded{Mode: l, News: []*say.Text{say.New("The lesson has changed since your work was saved.")}}
-	bars := l.findBars(s, edit)
+func (l *lessonMode) loadEdited(s *Stored, edit lessonstate.Edit, shelf *session.Shelf, why *say.Text) Loaded {
+	w, loaded := l.walk, Loaded{Mode: l, News: []*say.Text{why}}
 	at := edit.Position(lessonstate.Position(s.Walk.Position))
 	if w.Withholds {
-		at = w.Allowed(at, bars)
+		at = w.Allowed(at)
 	}
 	w.Carry(s.Walk, edit)
-	l.firstStep = edit.Position(lessonstate.Position{Step: s.FirstStep}).Step
 	l.planRestart(at)
 
 	attempt := s.Walk.Attempt.Branch
 	task, isSame := edit.Same(s.Attempted)
-	isOpen := isSame && w.Allowed(lessonstate.Position{Step: task}, bars).Step == task
+	isOpen := isSame && (!w.Withholds || w.Allowed(lessonstate.Position{Step: task}).Step == task)
 	opensOther := at.Step != task && slices.Contains(w.Lesson.Tasks(), at.Step) // that would discard the attempt
 	if isOpen && !opensOther && s.Judged == s.Attempted {
 		l.attempted, loaded.Task = w.Lesson.Steps[task].Task, &w.Lesson.Steps[task].Task.Task
 		w.CarryAttempt(s.Walk)
 	}
 
-	all, isNewlyWithheld := shelf.Branches(), w.Withholds && !s.Walk.Withholds
-	isShown := func(task int) bool { return w.BuildsOn(task) && !bars(task) }
+	all, isNewlyWithheld := shelf.Branches(), w.Withholds && !s.Walk.Withholds || l.hasPassedBar(s, edit)
+	isShown := func(task int) bool { return w.BuildsOn(task) && !w.Bars(task) }
+	current := all[slices.IndexFunc(all, func(b session.Branch) bool { return b.Current })].Name
 	hidden := shelf.RestartLesson(command.Settings(w.Lesson.Cluster.Command.Args), func(b session.Branch) bool {
 		if !isNewlyWithheld || isOpen && b.Name == attempt { // each student gets the setup of an open task
 			return false
@@ -128,23 +137,17 @@ func (l *lessonMode) loadEdited(s *Stored, edit lessonstate.Edit, shelf *session
 		return hasUnknownPast(b, all) || s.Walk.HasSolution(b, all, edit, isShown)
 	})
 	loaded.noteHidden(hidden)
+	if current != attempt && slices.Contains(say.Each(shelf.Branches()[1:], nameOf), current) {
+		l.ownBranch = current
+		loaded.News = append(loaded.News, say.New("You are still on your branch %s.", current))
+	}
 	if loaded.Task == nil && s.Walk.Attempt.Moves > 0 && !slices.Contains(hidden, attempt) {
 		loaded.News = append(loaded.News, say.New("Your moves no longer count for a task. :branch %s shows them.", attempt))
 	}
 	return loaded
 }
 
-// findBars returns the function that says whether the reader must solve a task before they may go on.
-func (l *lessonMode) findBars(s *Stored, edit lessonstate.Edit) func(task int) bool {
-	isPassed := map[int]bool{}
-	for step := range s.Walk.Position.Step {
-		if now, ok := edit.Same(step); ok && s.Walk.Withholds { // the lesson has let them pass
-			isPassed[now] = true
-		}
-	}
-	firstStep := edit.Position(lessonstate.Position{Step: s.FirstStep}).Step
-	return func(task int) bool { return l.walk.Withholds && !isPassed[task] && l.walk.Bars(task, firstStep) }
-}
+func nameOf(b session.Branch) string { return b.Name }
 
 func (l *Loaded) noteHidden(branches []string) {
 	for _, name := range branches {
@@ -162,25 +165,10 @@ func (g Guest) LoadProgress(key string, saved walkthrough.Reached, before lesson
 	}
 }
 
-// setProgress sets the saved progress in a lesson. It takes back a position that would show a withheld solution.
+// setProgress sets the saved progress in a lesson, with today's numbers of its steps.
 func (g Guest) setProgress(key string, saved walkthrough.Reached, before lessonstate.Outline) {
 	g.Progress.Lessons[key] = saved
-	isOfTeacher := slices.ContainsFunc(g.Lessons, func(l *walkthrough.Lesson) bool { return l.Key() == key })
-	if !isOfTeacher && !g.GetsNoSolutions {
-		return
-	}
-	lesson := Find(key, "en", g.Lessons)
-	if lesson == nil {
-		return
-	}
-	if !lessonstate.IsOfCourse(lesson) { // the numbers of the course never change
+	if lesson := Find(key, "en", g.Lessons); lesson != nil && !lessonstate.IsOfCourse(lesson) { // the numbers of the course never change
 		g.Progress.Lessons[key] = lessonstate.Compare(before, lessonstate.OutlineOf(lesson)).Progress(saved)
-	}
-	w, r := lessonstate.New(lesson, g.Progress, nil, nil), g.Progress.Of(lesson)
-	at := lessonstate.Position{Step: r.Step, Ran: r.Done}
-	allowed := w.Allowed(at, func(task int) bool { return w.Bars(task, 0) })
-	if allowed != at && (lesson.Withholds || g.GetsNoSolutions) {
-		r.Step, r.Done = allowed.Step, false
-		g.Progress.Set(lesson, r)
 	}
 }

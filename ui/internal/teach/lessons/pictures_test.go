@@ -77,13 +77,13 @@ func (s *lessonScreen) checkStep(i int) {
 		return
 	}
 	isFramed := func(option int) bool { return textOf(step.Question.Options[option].Text) == framed.String() }
-	if slices.ContainsFunc(step.Question.OptionsOf(w.Done[i].Right), isFramed) && !wasLeader {
+	if slices.ContainsFunc(w.Done[i].Right.Options(), isFramed) && !wasLeader {
 		s.failf("the heavy frame was on the answer, %v", framed)
 	}
 	for option := range step.Question.Options {
-		w.Answers[i] = option + 1
+		w.Answers[i] = lessonstate.ChoiceOf(option)
 		if q := step.Question; q.Several { // this box and the next are wrong; the reasons for more boxes can need scrolling
-			w.Answers[i] = q.Choose(q.Choose(w.Done[i].Right, option), (option+1)%len(q.Options)) + 1
+			w.Answers[i] = w.Done[i].Right.Press(q, option).Press(q, (option+1)%len(q.Options))
 		}
 		s.checkNothingIsCutOff()
 	}

@@ -3,10 +3,8 @@ package lessons
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
-	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/pane/ringlayout"
 	"raftviz/ui/internal/screen"
@@ -25,6 +23,9 @@ type reader struct {
 	comeBack screen.Action
 	// unsaved is set once the reader knows that the progress cannot be saved.
 	unsaved bool
+	// lateDigits has the options that the reader has pressed after the question of lateStep was closed.
+	lateDigits lessonstate.Choice
+	lateStep   int
 }
 
 func (r *reader) Lesson() *lessonstate.Walk { return r.walk }
@@ -38,8 +39,8 @@ func (r *reader) supplyKeys(m *screen.Model, answered screen.Action, whyNoAnswer
 	m.Caption(keyaction.LessonSteps, stepsHint)
 	m.Supply(keyaction.LessonText, r.toggleText)
 	m.Caption(keyaction.LessonText, func(m *screen.Model) string { return screen.Unless(!r.walk.HidesText, m.Within("key", "show text")) })
-	why := append([]screen.Reason{r.whyNoQuestion}, whyNoAnswer...)
 	for option := 1; option <= walkthrough.MaxOptions; option++ {
+		why := append([]screen.Reason{r.whyNoOption(option)}, whyNoAnswer...)
 		m.Supply(keyaction.Answer(option), r.answer(option, answered), why...)
 	}
 }
@@ -47,13 +48,14 @@ func (r *reader) supplyKeys(m *screen.Model, answered screen.Action, whyNoAnswer
 // Show adds the lesson to a frame. While the reader can answer a question or the step plays for the first time, the frame
 // does not show what happens next, even if the later steps have run already.
 func (r *reader) Show(m *screen.Model, f *frame.Frame) {
-	w, away := r.walk, m.Away()
+	w, away, isVoting := r.walk, m.Away(), m.AwaitsVote()
 	f.Title, f.Lesson = m.T("lesson"), w.Shown(m.Language, away)
 	if !away {
 		w.Conceal(f)
 	} else if keepsView(f, w) {
 		f.LessonDetail = w.Detail() // a reader who wants all details chooses another view
 	}
+	f.HasOpenQuestion = f.HasOpenQuestion || isVoting
 	noteControls(m, f, w)
 	setSlideStatus(f)
 	f.Lesson.CommandsKey, f.Lesson.RetryKey = m.KeyOf(keyaction.LessonChecks), m.KeyOf(keyaction.LessonAgain)
@@ -65,7 +67,7 @@ func (r *reader) Show(m *screen.Model, f *frame.Frame) {
 		f.Lesson.Task.NeededHints = w.Task().NeededHints(f.View())
 	}
 	f.Lesson.OptionRows = f.OptionRows()
-	if w.OpenQuestion() != nil && !away {
+	if w.OpenQuestion() != nil && !away || isVoting {
 		f.Newest, f.Upcoming, f.Breaches = f.At, "", nil // a breach names the fault
 	}
 	if w.Pending && !away {
@@ -130,49 +132,6 @@ func (r *reader) Press(m *screen.Model, button string) {
 	}
 }
 
-// answer returns the action that answers the open question. Options count from 1. After the answer, a digit only says that
-// it is too late: it would open another view.
-func (r *reader) answer(option int, then screen.Action) screen.Action {
-	return func(m *screen.Model) {
-		otherViews := m.F("%s and %s show other views", m.KeyOf(keyaction.PreviousView), m.KeyOf(keyaction.NextView))
-		if r.walk.OpenQuestion() == nil {
-			m.ShowNote(m.F("%s; %s", r.describeClosed(m), otherViews))
-			return
-		}
-		if r.walk.FollowsSlides && r.hasMoreText(m) {
-			m.ShowNote(m.T("the vote opens when the question is on the screen"))
-			return
-		}
-		if n := len(r.walk.OpenQuestion().Options); option > n {
-			m.ShowError(m.F("%s; %s", m.F("there is no answer %d; answers are 1 to %d", option, n), otherViews))
-			return
-		}
-		r.walk.Choose(option - 1)
-		m.ShowNote(m.F("%s; %s", DescribeAnswer(m, r.walk), m.F("%s shows what happens", m.KeyOf(keyaction.LessonNext))))
-		then(m)
-	}
-}
-
-func (r *reader) describeClosed(m *screen.Model) string {
-	if r.walk.HasClass {
-		return m.T("the vote is closed")
-	}
-	return m.T("the question is closed")
-}
-
-// DescribeAnswer says what the reader has chosen at the question of the shown step.
-func DescribeAnswer(m *screen.Model, w *lessonstate.Walk) string {
-	q := w.Question()
-	numbers := say.Each(q.OptionsOf(w.Answers[w.Step]-1), func(option int) string { return strconv.Itoa(option + 1) })
-	switch {
-	case !q.Several:
-		return m.F("you chose answer %d", w.Answers[w.Step])
-	case len(numbers) == 0:
-		return m.T("you have marked nothing")
-	}
-	return m.F("you have marked %s", strings.Join(numbers, ", "))
-}
-
 // whyNoCommands returns why there are no commands to show, "" if there are some.
 func (r *reader) whyNoCommands(m *screen.Model) string {
 	return screen.Unless(r.walk.Current() != nil && len(r.walk.Current().Lines) > 0, m.T("this step has no commands"))
@@ -192,13 +151,6 @@ func (r *reader) openCommands(m *screen.Model) {
 	m.OpenText(s.Title, strings.Join(lines, "\n"))
 }
 
-// whyNoQuestion returns why the digits are not for a question now, "" if they are. A user who looks around after the answer
-// gets the views back.
-func (r *reader) whyNoQuestion(m *screen.Model) string {
-	isJustClosed := r.walk.Question() != nil && !m.Away()
-	return screen.Unless(r.walk.OpenQuestion() != nil || isJustClosed, m.T("there is no open question"))
-}
-
 func (r *reader) Scroll(m *screen.Model, by int) {
 	f, l := m.Frame(), m.Layout()
 	r.walk.Scroll = lesson.Scrolled(m.Language, f.Lesson, l.Lesson, l.Lesson.W < l.Screen.W && !f.Lesson.Presented, by)
@@ -216,7 +168,7 @@ func (r *reader) hints(m *screen.Model, ofLesson []frame.Hint) (hints []frame.Hi
 			continue
 		case h.Action == keyaction.LessonBack.Name() && w.Presents != nil && w.OpenQuestion() != nil: // the answers need its place
 			continue
-		case h.Action == keyaction.Answer(1).Name() && (w.OpenQuestion() == nil || r.hasMoreText(m)):
+		case h.Action == keyaction.Answer(1).Name() && (!w.TakesAnswer() || r.hasMoreText(m)):
 			continue
 		case h.Action == keyaction.Answer(1).Name():
 			h.Action = "" // a click cannot say which answer
@@ -235,7 +187,7 @@ func stepsHint(m *screen.Model) string { return screen.Unless(!m.Away(), m.Withi
 
 // viewsHint returns the hint for other views while the digits answer a question, else nil.
 func (r *reader) viewsHint(m *screen.Model) []frame.Hint {
-	if r.walk.OpenQuestion() == nil {
+	if !r.walk.TakesAnswer() {
 		return nil
 	}
 	return []frame.Hint{{Key: m.KeyOf(keyaction.PreviousView) + " " + m.KeyOf(keyaction.NextView), Does: m.Within("key", "views"), Action: keyaction.NextView.Name()}}

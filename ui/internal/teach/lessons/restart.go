@@ -58,6 +58,14 @@ func (l *lessonMode) restart(m *screen.Model) {
 	}, session.OfLesson)
 }
 
+// returnToOwnBranch ends a restart on the branch at which the reader has worked.
+func (l *lessonMode) returnToOwnBranch(m *screen.Model) {
+	if name := l.ownBranch; name != "" {
+		l.ownBranch = ""
+		m.Begin("branch "+name, func(screen.Outcome) { m.ClearStatus() })
+	}
+}
+
 // findRoot returns the oldest ancestor of a branch.
 func findRoot(b session.Branch, all []session.Branch) session.Branch {
 	for _, older := range slices.Backward(all) { // a parent is older than its child

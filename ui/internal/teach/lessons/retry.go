@@ -1,11 +1,8 @@
 package lessons
 
 import (
-	"maps"
-
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/teach/lessonstate"
-	"raftviz/walkthrough"
 )
 
 // This file has the key that asks the missed questions again. It is the key that starts a task again.
@@ -26,12 +23,9 @@ func (l *lessonMode) whyNoStartOver(m *screen.Model) string {
 
 // retryOnCopy opens a copy of the followed lesson with the missed questions. The votes stay as they are.
 func (l *followedLesson) retryOnCopy(m *screen.Model) {
-	progress, _ := walkthrough.OpenProgress("") // it reads no file
-	missed := l.walk.Missed()
-	m.Open(Show(Walk{
-		Lesson: l.walk.Lesson, Progress: progress, linked: &lessonstate.Position{Step: missed[0]},
-		retry: missed, answers: maps.Clone(l.walk.Answers),
-	}))
+	w := CopyOf(l.walk)
+	w.retry, w.sheet = l.walk.Missed(), l.walk.Sheet()
+	m.Open(Show(w.At(lessonstate.Position{Step: w.retry[0]})))
 }
 
 func (l *followedLesson) whyNoRetry(m *screen.Model) string {

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftviz/cluster/labtest"
+	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/teach/lessonstate"
@@ -45,17 +46,33 @@ func TestMarksComeBackWithTheProgress(t *testing.T) {
 	}
 }
 
-func TestASecondDigitOpensNoView(t *testing.T) {
+func TestALateAnswerOpensItsViewOnlyIfItIsPressedAgain(t *testing.T) {
 	for _, noMotion := range []bool{true, false} {
 		progress, _ := walkthrough.OpenProgress("")
 		s := openWith(t, 80, 24, Walk{Lesson: walkthrough.OwnLesson("en", "five-minutes"), Progress: progress}, screen.Appearance{NoMotion: noMotion})
 		s.goTo(lessonstate.Position{Step: 2})
-		s.Press("2", " ")
+		s.Press("1", " ")
 		page := s.M.Frame().Page
-		s.Press("3")
-		if s.M.Frame().Page != page || walkOf(s.M).Answers[2] != 2 || !strings.Contains(s.M.Status().Note, "the question is closed") {
+		s.Press("2")
+		if s.M.Frame().Page != page || walkOf(s.M).Answers[2] != lessonstate.ChoiceOf(0) || !strings.Contains(s.M.Status().Note, "the question is closed") {
 			s.failf("the digit has done something else")
 		}
+		if s.Press("1"); !strings.Contains(s.M.Status().Note, "1 again") {
+			s.failf("another option has opened its view at once")
+		}
+		if s.Press("2"); s.M.Frame().Page != frame.ReadyPage {
+			s.failf("the second press has not opened the view")
+		}
+	}
+}
+
+func TestAfterTheAnswerADigitThatIsNoOptionOpensItsView(t *testing.T) {
+	s := openLesson(t, 80, 24, lessonWith(followersQuestion))
+	if s.Press("7"); s.M.Frame().Page == frame.DiskPage {
+		s.failf("the digit has opened its view while the question is open")
+	}
+	if s.Press("1", " ", "7"); s.M.Frame().Page != frame.DiskPage {
+		s.failf("the digit has not opened its view")
 	}
 }
 
@@ -110,14 +127,14 @@ func checkBoxes(s *lessonScreen, step int, q *walkthrough.Question) {
 	s.goTo(lessonstate.Position{Step: step, Ran: true})
 	w := walkOf(s.M)
 	right := w.Done[step].Right
-	w.Answers[step] = 1 + ((1<<len(q.Options) - 1) ^ right)
+	w.Answers[step] = (1<<len(q.Options) - 1) ^ right
 	s.Send(func() {})
 	shown := s.M.View()
 	if strings.Count(shown, "[x]")+strings.Count(shown, "[ ]") != len(q.Options) || s.M.Layout().Ring.Nodes == 0 {
 		s.failf("step %d lacks a box or the ring", step+1)
 	}
 	_, ready, _ := strings.Cut(shown, "\n── Ready")
-	for _, option := range q.OptionsOf(right) {
+	for _, option := range right.Options() {
 		if name := strings.TrimPrefix(textOf(q.Options[option].Text), "Msg"); itemName.MatchString(textOf(q.Options[option].Text)) && !strings.Contains(ready, name) {
 			s.failf("step %d: the Ready lacks %s", step+1, name)
 		}

@@ -60,7 +60,7 @@ func visitSlides(t *testing.T, l *walkthrough.Lesson, language lang.Language, vi
 				slide.name += " after"
 			}
 			if q := w.OpenQuestion(); q != nil && !q.Several { // the empty box names each field
-				slide.right = w.Done[at.Step].Right
+				slide.right = w.Done[at.Step].Right.Number(w.Current().Question)
 			}
 			visit(s, slide)
 		}

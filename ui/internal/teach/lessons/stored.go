@@ -20,7 +20,8 @@ type Stored struct {
 	Checksum  string             `json:"checksum"`
 	HasCourse bool               `json:"hasCourse"`
 	Walk      lessonstate.Stored `json:"walk"`
-	FirstStep int                `json:"firstStep"`
+	// FirstStep is Walk.PresenterStep: see presenterStep.
+	FirstStep int `json:"firstStep"`
 	// Attempted is the task that the mode has opened, and Judged the one of the session's attempt.
 	Attempted int `json:"attempted"`
 	Judged    int `json:"judged"`
@@ -47,10 +48,19 @@ func Store(work screen.Copy) *Stored {
 	}
 	return &Stored{
 		Key: lesson.Key(), Language: lesson.Language, Checksum: sumCommands(lesson), HasCourse: l.walk.Course != nil,
-		Walk: walk, FirstStep: l.firstStep, Outline: l.outline, Restarts: l.isRestarting(),
+		Walk: walk, FirstStep: l.walk.PresenterStep, Outline: l.outline, Restarts: l.isRestarting(),
 		Attempted: slices.IndexFunc(lesson.Steps, func(s walkthrough.Step) bool { return s.Task != nil && s.Task == l.attempted }),
 		Judged:    slices.IndexFunc(lesson.Steps, func(s walkthrough.Step) bool { return s.Task != nil && &s.Task.Task == work.Task }),
 	}
+}
+
+// presenterStep returns Walk.PresenterStep. Up to 0.15.0, each lesson has stored the step at which it was opened. Only a copy
+// of the presenter's lesson has no course.
+func (s *Stored) presenterStep() int {
+	if s.HasCourse {
+		return 0
+	}
+	return s.FirstStep
 }
 
 // sumCommands returns a checksum of all that gives the places of a walk their meaning.

@@ -21,18 +21,20 @@ func (r *reader) whyNoHint(m *screen.Model) string {
 	return screen.Unless(hasHint || r.whyWithheld(m) == "", m.T("this task has no further hint"))
 }
 
-// whyBarred returns why the reader may not go to a position: its history would show them a solution.
-func (l *lessonMode) whyBarred(m *screen.Model, p lessonstate.Position) string {
-	if l.whyWithheld(m) == "" {
-		return ""
+// limit returns the furthest position on the way to p that the reader may see, and why that is not p. The history of a
+// position can have a withheld solution, or the answer to the question on which the class votes. Each way to a step ends in
+// reach, which obeys this limit.
+func (l *lessonMode) limit(m *screen.Model, p lessonstate.Position) (allowed lessonstate.Position, why string) {
+	w, vote := l.walk, m.Role().Rights().OpenVote
+	showsAnswer := p.Step > vote.Step || p.Step == vote.Step && p.Ran
+	if vote.IsIn(w.Lesson) && showsAnswer {
+		p, why = w.Beginning(vote.Step), m.F("the class is voting on step %d; wait until the presenter shows the answer", vote.Step+1)
 	}
-	for _, task := range l.walk.Lesson.Tasks() {
-		if p == (lessonstate.Position{Step: task, Ran: true}) {
-			return l.whyWithheld(m)
-		}
-		if task < p.Step && l.walk.Bars(task, l.firstStep) {
-			return m.T("the next steps would show the solution; solve the task first")
-		}
+	switch allowed = w.Allowed(p); {
+	case allowed == p || l.whyWithheld(m) == "":
+		return p, why
+	case allowed.Step == p.Step:
+		return allowed, l.whyWithheld(m)
 	}
-	return ""
+	return allowed, m.T("the next steps would show the solution; solve the task first")
 }

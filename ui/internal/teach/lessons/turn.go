@@ -157,13 +157,3 @@ func (l *lessonMode) passTask(m *screen.Model) {
 		m.ShowNote(m.F("%s shows the solution to everybody; %s again goes on without it", m.KeyOf(keyaction.LessonSolution), m.KeyOf(keyaction.LessonNext)))
 	}
 }
-
-// whyVoteIsOpen returns why a student may not go to a position: it would answer the question on which the class votes.
-func (l *lessonMode) whyVoteIsOpen(m *screen.Model, p lessonstate.Position) string {
-	vote := m.Role().Rights().OpenVote
-	if vote.Lesson == nil || vote.Lesson.Key() != l.walk.Lesson.Key() {
-		return ""
-	}
-	showsAnswer := p.Step > vote.Step || p.Step == vote.Step && p.Ran
-	return screen.Unless(!showsAnswer, m.F("the class is voting on step %d; wait until the presenter shows the answer", vote.Step+1))
-}

@@ -102,24 +102,16 @@ func (e Edit) Option(step, option int) (now int, ok bool) {
 	return now, now > 0
 }
 
-// Answer is Option for a value of Walk.Answers, which can have several marks.
-func (e Edit) Answer(step, answer int) (now int, ok bool) {
-	if _, ok := e.Same(step); !ok || !e.before[step].Several {
-		return e.Option(step, answer)
-	}
-	q := walkthrough.Question{Several: true, Options: make([]walkthrough.Option, len(e.before[step].Options))}
-	if !q.Allows(answer - 1) {
-		return 0, false
-	}
-	choice := -1
-	for _, marked := range q.OptionsOf(answer - 1) {
-		option, ok := e.Option(step, marked+1)
+// Choice returns an answer with today's order of the options. ok is false if its question has changed.
+func (e Edit) Choice(step int, before Choice) (now Choice, ok bool) {
+	for _, chosen := range before.Options() {
+		option, ok := e.Option(step, chosen+1)
 		if !ok {
 			return 0, false
 		}
-		choice = q.Choose(choice, option-1)
+		now |= ChoiceOf(option - 1)
 	}
-	return choice + 1, true
+	return now, now != 0
 }
 
 // Position returns where a reader goes on. A changed step begins again. For a step that is gone, it is the step after the

@@ -70,7 +70,7 @@ func (w *Walk) stepsSoFar() []walkthrough.Step {
 // Since returns the step of the cluster after which the events of the shown text begin. The text before the commands tells
 // of the setup, and the text after them of the commands.
 func (w *Walk) Since() int {
-	if w.places == nil {
+	if w.isFollower() {
 		return w.followedSince
 	}
 	from, hasRun := w.places[Position{w.Step, false}]
@@ -92,17 +92,16 @@ const LastClick = math.MaxInt16
 func (w *Walk) Shown(in lang.Language, away bool) *frame.Lesson {
 	l := &frame.Lesson{
 		Title: w.Lesson.Title, Number: w.Step + 1, Steps: len(w.Lesson.Steps), Step: w.Current(),
-		Ran: w.ShowsResult(), Chosen: w.Answers[w.Step] - 1, Right: -1, Away: away, Scroll: w.Scroll,
+		Ran: w.ShowsResult(), Chosen: w.Answers[w.Step].Number(w.Question()), Right: -1, Away: away, Scroll: w.Scroll,
 		Presented: w.Presents != nil || w.FollowsSlides && !away, Click: w.Click, HasClass: w.HasClass,
 		HidesText: w.HidesText, Since: w.Since(), HasRoomForQuestion: IsOfCourse(w.Lesson), Follows: w.FollowsSlides,
+		IsVoteClosed: w.IsVoteClosed,
 	}
 	if w.Pending {
 		l.Click = LastClick
 	}
 	if w.Current() == nil {
-		if right, asked := w.Score(); asked > 0 && len(w.Answers) > 0 {
-			l.Result = in.F("%d of %d questions answered right", right, len(w.Answers)) + Skipped(in, asked-len(w.Answers))
-		}
+		l.Result = w.describeScore(in)
 		if tasks := len(w.Lesson.Tasks()); tasks > 0 && w.Presents == nil { // a presenter's progress is not kept
 			l.Solved = in.F("%d of %d tasks solved", w.Progress.Solved(w.Lesson), tasks)
 		}
@@ -128,7 +127,7 @@ func (w *Walk) Shown(in lang.Language, away bool) *frame.Lesson {
 		l.Marks = w.marks()
 	}
 	if w.Ran {
-		l.Right, l.Outputs = w.Done[w.Step].Right, w.Done[w.Step].Outputs
+		l.Right, l.Outputs = w.Done[w.Step].Right.Number(w.Question()), w.Done[w.Step].Outputs
 	}
 	return l
 }
@@ -147,12 +146,4 @@ func (w *Walk) marks() []walkthrough.Mark {
 	}
 	isNoMessage := func(m walkthrough.Mark) bool { return m.Kind != "message" }
 	return append(marks, slices.DeleteFunc(w.Current().Marks(true), isNoMessage)...)
-}
-
-// Skipped returns the end of a score that leaves out so many questions, "" for none.
-func Skipped(in lang.Language, questions int) string {
-	if questions <= 0 {
-		return ""
-	}
-	return in.F(", %d skipped", questions)
 }

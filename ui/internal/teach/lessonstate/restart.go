@@ -11,7 +11,7 @@ import (
 // Carry takes over the reader's answers and help from a stored walk of an edited lesson.
 func (w *Walk) Carry(s Stored, e Edit) {
 	for step, answer := range s.Answers {
-		if now, ok := e.Answer(step, answer); ok {
+		if now, ok := e.Choice(step, e.before.LoadChoice(step, answer)); ok {
 			w.Answers[e.steps[step]] = now
 		}
 	}
@@ -46,21 +46,6 @@ func (w *Walk) IsCut(branches []session.Branch) bool {
 // Lacks reports whether a branch ends before a location.
 func Lacks(branches []session.Branch, l Location) bool {
 	return slices.ContainsFunc(branches, func(b session.Branch) bool { return b.Name == l.Branch && b.Newest < l.At })
-}
-
-// Allowed returns p, or else the last position before it whose history has no withheld solution.
-func (w *Walk) Allowed(p Position, bars func(task int) bool) Position {
-	for _, task := range w.Lesson.Tasks() {
-		if task == p.Step || task < p.Step && bars(task) {
-			return Position{Step: task}
-		}
-	}
-	return p
-}
-
-// Bars reports whether the steps after a task would show its solution to a reader who has skipped it.
-func (w *Walk) Bars(task, firstStep int) bool {
-	return firstStep <= task && !w.Passed(task) && w.BuildsOn(task)
 }
 
 // GuessOutline returns what a walk of 0.13.0 says about its lesson: the tasks that the reader has opened.

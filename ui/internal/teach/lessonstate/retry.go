@@ -4,7 +4,7 @@ import "slices"
 
 // This file lets a reader answer the missed questions again, from the end of a lesson.
 
-// Missed returns the steps whose questions the reader has answered wrongly.
+// Missed returns the steps for which IsMissed is true.
 func (w *Walk) Missed() (steps []int) {
 	for step := range w.Done {
 		if w.IsMissed(step) {
@@ -16,7 +16,7 @@ func (w *Walk) Missed() (steps []int) {
 
 // OffersRetry reports whether the screen shows the end of the lesson to a reader who has missed a question.
 func (w *Walk) OffersRetry() bool {
-	isPresenter := w.Presents != nil || w.HasClass && w.places != nil // a follower has no places
+	isPresenter := w.Presents != nil || w.HasClass && !w.isFollower()
 	return w.Current() == nil && !isPresenter && w.Missed() != nil
 }
 

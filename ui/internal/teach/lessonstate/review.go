@@ -27,12 +27,6 @@ func (w *Walk) recommend(in lang.Language) (rows []string) {
 	return rows
 }
 
-// IsMissed reports whether the question of a step has run, and the reader has chosen a wrong option.
-func (w *Walk) IsMissed(step int) bool {
-	chosen := w.Answers[step]
-	return step < len(w.Done) && chosen != 0 && chosen != w.Done[step].Right+1
-}
-
 // review is the place that explains a question. step counts from 1, and is 0 for the whole lesson.
 type review struct {
 	lesson string

@@ -1,10 +1,7 @@
 package lessonstate
 
 import (
-	"maps"
-
 	"raftviz/cluster/grade"
-	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/teach/classfile"
 )
@@ -79,9 +76,14 @@ func (a storedAttempt) load() frame.Attempt {
 // Store returns the state for Load. It has no places before Begin.
 func (w *Walk) Store() Stored {
 	s := Stored{
-		Position: StoredPosition(w.Position), Latest: StoredPosition(w.latest), Answers: maps.Clone(w.Answers), Attempt: storeAttempt(w.Attempt),
-		Done:    say.Each(w.Done, func(r Result) storedResult { return storedResult(r) }),
+		Position: StoredPosition(w.Position), Latest: StoredPosition(w.latest), Answers: map[int]int{}, Attempt: storeAttempt(w.Attempt),
 		Headers: map[int]classfile.Header{}, VisitedTask: w.VisitedTask, Withholds: w.Withholds, Running: w.Running,
+	}
+	for step, answer := range w.Answers {
+		s.Answers[step] = answer.Number(w.questionAt(step)) + 1
+	}
+	for step, r := range w.Done {
+		s.Done = append(s.Done, storedResult{r.Right.Number(w.questionAt(step)), r.Outputs})
 	}
 	for p := (Position{-1, true}); len(s.Places) < len(w.places); p = w.After(p) {
 		s.Places = append(s.Places, storedPlace{StoredPosition(p), w.places[p].Branch, w.places[p].At})
@@ -95,9 +97,13 @@ func (w *Walk) Store() Stored {
 // Load continues a stored walk, instead of Begin. Its lesson must have the same steps.
 func (w *Walk) Load(s Stored) {
 	w.Position, w.latest, w.Attempt = Position(s.Position), Position(s.Latest), s.Attempt.load()
-	w.Done = say.Each(s.Done, func(r storedResult) Result { return Result(r) })
+	for step, r := range s.Done {
+		w.Done = append(w.Done, Result{ChoiceOfNumber(w.questionAt(step), r.Right), r.Outputs})
+	}
 	w.VisitedTask, w.Withholds, w.Running = s.VisitedTask, s.Withholds, s.Running
-	maps.Copy(w.Answers, s.Answers)
+	for step, answer := range s.Answers {
+		w.Answers[step] = ChoiceOfNumber(w.questionAt(step), answer-1)
+	}
 	w.places = s.loadPlaces()
 	for step, header := range s.Headers {
 		w.headers[step] = new(header.Load())

@@ -34,9 +34,12 @@ type Walk struct {
 	Running bool
 	// Pending is set while the step's commands have run, but the reader has not yet seen them play to their end.
 	Pending bool
-	// Answers maps a step to the reader's choice plus 1, so that 0 means no answer. A choice is the index of an option, or a
-	// bit set of options for a question with several marks.
-	Answers map[int]int
+	// Answers has the reader's choices by step. None is zero.
+	Answers map[int]Choice
+	// Asked has the right answer to each question that a presenter has asked the reader. It is nil for a reader on their own.
+	Asked map[int]Choice
+	// IsVoteClosed is set if the class can no longer vote on the shown question.
+	IsVoteClosed bool
 	// Retry has the steps of the missed questions that the reader has yet to answer again. It is nil outside a retry.
 	Retry []int
 	// Attempt is the reader's work on the last task that they have opened.
@@ -59,6 +62,8 @@ type Walk struct {
 	VisitedTask int
 	// Withholds is set if no history may contain a solution that later steps do not build on.
 	Withholds bool
+	// PresenterStep is the step at which a presenter's lesson was copied, and else 0. They have passed the tasks before it.
+	PresenterStep int
 	// HidesText is that of frame.Lesson.
 	HidesText bool
 	// Click and HasClass are those of frame.Lesson.
@@ -94,8 +99,8 @@ func (p Passage) Has(l Location) bool { return l.Branch == p.Branch && p.From <=
 
 // Result has the data that the lesson keeps about a step after the step's commands have run.
 type Result struct {
-	// Right is the right choice for the step's question. It is -1 without a Question.
-	Right int
+	// Right is the right choice for the step's question. It is zero without a Question.
+	Right Choice
 	// Outputs are the outputs of its commands.
 	Outputs []string
 }
@@ -108,7 +113,7 @@ func New(l *walkthrough.Lesson, p *walkthrough.Progress, c *walkthrough.Course, 
 	}
 	return &Walk{
 		Lesson: l, Progress: p, Course: c, Presents: presents, Running: true,
-		Answers: map[int]int{}, headers: map[int]*grade.Header{}, terms: l.FirstTerms(), aboutReady: aboutReady,
+		Answers: map[int]Choice{}, headers: map[int]*grade.Header{}, terms: l.FirstTerms(), aboutReady: aboutReady,
 	}
 }
 
@@ -126,6 +131,9 @@ func (w *Walk) Follow(p Position, pending bool, since int, done []Result) {
 	}
 	w.Position, w.Pending, w.Done, w.Running = p, pending, done, false
 }
+
+// isFollower reports whether the commands run on another screen.
+func (w *Walk) isFollower() bool { return w.places == nil }
 
 // Place returns where the cluster is at a position. If the lesson has not reached it, Place returns where the
 // next commands must run.
@@ -192,7 +200,7 @@ func (w *Walk) Reached(here Location, v *view.View, outputs []string) (err error
 			right, err = -1, &script.Error{Name: w.Lesson.File, Line: q.Line, Err: err}
 		}
 	}
-	w.Done = append(w.Done, Result{right, outputs})
+	w.Done = append(w.Done, Result{ChoiceOfNumber(w.Question(), right), outputs})
 	return err
 }
 
@@ -261,7 +269,7 @@ func (w *Walk) Question() *walkthrough.Question {
 	return nil
 }
 
-// OpenQuestion returns the question that the reader can answer now, nil for none.
+// OpenQuestion returns the question whose answer the screen does not show yet, nil for none.
 func (w *Walk) OpenQuestion() *walkthrough.Question {
 	if s := w.Current(); s != nil && !w.Ran && !w.Running {
 		return s.Question
@@ -269,26 +277,15 @@ func (w *Walk) OpenQuestion() *walkthrough.Question {
 	return nil
 }
 
+// TakesAnswer reports whether the reader can answer a question now.
+func (w *Walk) TakesAnswer() bool { return w.OpenQuestion() != nil && !w.IsVoteClosed }
+
 // Choose notes that the reader has pressed an option of the open question, counted from 0.
 func (w *Walk) Choose(option int) {
-	w.Answers[w.Step] = w.Question().Choose(w.Answers[w.Step]-1, option) + 1
+	w.Answers[w.Step] = w.Answers[w.Step].Press(w.Question(), option)
 	if w.Answers[w.Step] == 0 {
 		delete(w.Answers, w.Step)
 	}
-}
-
-// Score returns the number of right answers, and of questions that were asked so far.
-func (w *Walk) Score() (right, asked int) {
-	for i, s := range w.Done {
-		if s.Right < 0 {
-			continue
-		}
-		asked++
-		if w.Answers[i] == s.Right+1 {
-			right++
-		}
-	}
-	return right, asked
 }
 
 // Save saves the reader's position, for the next time and for the speaker's notes.
@@ -296,9 +293,9 @@ func (w *Walk) Save() error {
 	end := w.Current() == nil
 	r := walkthrough.Reached{Step: min(w.Step, len(w.Lesson.Steps)-1), Done: w.Ran || end, Finished: end, Chosen: map[string]string{}}
 	for step, answer := range w.Answers {
-		r.Chosen[strconv.Itoa(step)] = w.Lesson.Steps[step].Question.ChoiceID(answer - 1)
+		r.Chosen[strconv.Itoa(step)] = w.Lesson.Steps[step].Question.ChoiceID(answer.Number(w.questionAt(step)))
 	}
-	r.Right, _ = w.Score()
+	r.Right, _ = w.Sheet().Count()
 	if w.Step < w.VisitedTask {
 		w.VisitedTask = 0
 	} else if w.VisitedTask > 0 {
@@ -346,8 +343,8 @@ func (w *Walk) RestoreAnswers() {
 		if s.Question == nil {
 			continue
 		}
-		if choice := s.Question.FindChoice(r.Chosen[strconv.Itoa(i)]); choice >= 0 {
-			w.Answers[i] = choice + 1
+		if number := s.Question.FindChoice(r.Chosen[strconv.Itoa(i)]); number >= 0 {
+			w.Answers[i] = ChoiceOfNumber(s.Question, number)
 		}
 	}
 }

@@ -168,7 +168,7 @@ func TestTheEndHasTheScore(t *testing.T) {
 	for option, want := range []string{"", "0 of 1 question answered right", "1 of 1 question answered right"} {
 		w := walkAt(t, end, false)
 		if option > 0 {
-			w.Answers[question] = option
+			w.Answers[question] = ChoiceOf(option - 1)
 		}
 		l := w.Shown(lang.English, false)
 		equal(t, want, l.Result)
@@ -180,7 +180,7 @@ func TestAQuestionWithoutARightOptionIsAnError(t *testing.T) {
 	t.Parallel()
 	w := walkAt(t, question, false)
 	w.Advance()
-	if err := w.Reached(Location{}, &view.View{}, nil); err == nil || w.Done[question].Right != -1 {
+	if err := w.Reached(Location{}, &view.View{}, nil); err == nil || w.Done[question].Right != 0 {
 		t.Errorf("the error is %v, and the result %v", err, w.Done[question])
 	}
 }
