@@ -56,7 +56,7 @@
 //	a user's program     program.go raftexample.go loopedit.go
 //	why                  stack.go
 //	searches, what-if    explored.go way.go whatbreaks.go whatif.go whatifresult.go
-//	a class              mirror.go shelved.go
+//	a class              mirror.go shelved.go vote.go
 //	the page, pictures   page_*.go places.go link.go share.go headless.go
 //
 // # A new key
