@@ -39,6 +39,14 @@ func isStandIn(data []byte) bool {
 	return len(data) >= standInHead && string(data[:len(standInMark)]) == standInMark
 }
 
+// StandInText returns the text of a stand-in, such as "(12 bytes)". It returns "" for other data.
+func StandInText(data []byte) string {
+	if !isStandIn(data) {
+		return ""
+	}
+	return string(data[standInHead:])
+}
+
 // appendHead appends the beginning of the stand-in for data. The caller must append the text.
 func appendHead(dst, data []byte) []byte {
 	if len(data) == 0 { // without the random seed, the stand-in is the same in each process

@@ -28,6 +28,9 @@ type History struct {
 	keep int
 	// breaches are those of all steps, also of dropped ones. In a View they would cost each step memory.
 	breaches []*view.Breach
+	// waiting has the Readies that wait now, and waited some earlier ones, in the order of their ends: see queues.go.
+	waiting, waited []wait
+	newQueues       []raftcalls.Queues
 }
 
 // New returns a history without steps and without a limit.
@@ -56,6 +59,7 @@ func (h *History) Append(s *view.Step) (dropped bool) {
 		k.chunks = slices.Clone(k.chunks[gone:])
 		k.first += gone * chunkLen
 		k.calls = slices.Clone(k.calls[k.firstCall(k.oldest):])
+		h.waited = slices.Clone(h.waited[h.endedUpTo(k.oldest-1):])
 		dropped = true
 	}
 	if k.end-k.first == len(k.chunks)*chunkLen {
@@ -66,6 +70,7 @@ func (h *History) Append(s *view.Step) (dropped bool) {
 	}
 	*k.at(k.end) = *s
 	k.end++
+	h.followQueues(s)
 	return dropped
 }
 

@@ -13,8 +13,10 @@ import (
 // FromMessage converts a message for views, and gives it the number id. The result shares the entries
 // of m. Their slice is clipped, because the receiver's raft appends to it, and would otherwise write
 // into the sender's log.
-func FromMessage(id int, m *raftpb.Message) *view.Message {
-	v := &view.Message{
+func FromMessage(id int, m *raftpb.Message) *view.Message { return new(convertMessage(id, m)) }
+
+func convertMessage(id int, m *raftpb.Message) view.Message {
+	v := view.Message{
 		ID: id, Type: m.Type, From: view.NodeID(m.From), To: view.NodeID(m.To), Reject: m.Reject,
 		Term: m.Term, LogTerm: m.LogTerm, Index: m.Index, Commit: m.Commit, RejectHint: m.RejectHint,
 		Entries: slices.Clip(m.Entries), Context: string(m.Context),

@@ -159,7 +159,7 @@ func wireType(t reflect.Type) reflect.Type {
 var fieldOrders = map[reflect.Type][]int{}
 
 // fieldOrder returns the indexes of a struct's fields in the order of their numbers in the stream. This is the order of
-// their declaration, but a field with a tag such as stream:"36" has that number. Such fields must be in ascending order.
+// their declaration, but a field with a tag such as stream:"36" has that number.
 func fieldOrder(t reflect.Type) (order []int) {
 	var tagged []int
 	for i := range t.NumField() {
@@ -169,9 +169,13 @@ func fieldOrder(t reflect.Type) (order []int) {
 			tagged = append(tagged, i)
 		}
 	}
-	for _, i := range tagged {
+	numberOf := func(i int) int {
 		number, _ := strconv.Atoi(t.Field(i).Tag.Get("stream"))
-		order = slices.Insert(order, number, i)
+		return number
+	}
+	slices.SortFunc(tagged, func(a, b int) int { return numberOf(a) - numberOf(b) })
+	for _, i := range tagged {
+		order = slices.Insert(order, numberOf(i), i)
 	}
 	if len(tagged) > 0 {
 		fieldOrders[t] = order

@@ -38,6 +38,10 @@ type Waiting struct {
 	StoppedAt, BlockedAt *Source
 	// Withheld is set if a node with LoopAsCode gets no Ready, because it has not called Advance.
 	Withheld bool
+	// MustSync is that of the Ready.
+	MustSync bool
+	// OwnResponses is the number of the responses for the node itself that Responses leaves out.
+	OwnResponses int32
 }
 
 // Outline returns the Ready that waits, nil if none waits or if the source of the step does not know its content. The

@@ -202,8 +202,10 @@ func (p *player) takeReady(m *member, r *Ready) {
 	if from := max(r.FirstCommitted+uint64(len(r.Stored)), n.Log.First()); from <= r.LastCommitted && r.LastCommitted <= n.Log.Last() {
 		rd.CommittedEntries = slices.Concat(r.Stored, n.Log.Slice(from, int(r.LastCommitted-from+1)))
 	}
+	rd.LacksEntries = r.LastCommitted > 0 && uint64(len(rd.CommittedEntries)) != r.LastCommitted-r.FirstCommitted+1
 	for _, message := range r.Messages {
-		p.setID(message)
+		isWhole := p.setID(message)
+		rd.LacksEntries = rd.LacksEntries || !isWhole
 		rd.Messages = append(rd.Messages, &message.Message)
 		if message.ready, message.shown = r, false; !message.reported {
 			m.unsent = append(m.unsent, message)
@@ -249,25 +251,27 @@ func (p *player) shared(id view.NodeID, e raftpb.Entry) raftpb.Entry {
 	return e
 }
 
-// setID sets the ID and the entries of a sent message.
-func (p *player) setID(m *Message) {
+// setID sets the ID and the entries of a sent message. It reports whether the logs have all these entries.
+func (p *player) setID(m *Message) (isWhole bool) {
 	p.messages++
-	m.ID = p.messages
+	m.ID, isWhole = p.messages, true
 	for _, r := range m.Runs {
-		m.Message.Entries = append(m.Message.Entries, p.entries(&r)...)
+		entries, isInLog := p.entries(&r)
+		m.Message.Entries, isWhole = append(m.Message.Entries, entries...), isWhole && isInLog
 	}
+	return isWhole
 }
 
 // entries returns the entries of a run from the log of a member. If no log has them, it returns only the first entry,
 // without its data.
-func (p *player) entries(r *Run) []raftpb.Entry {
+func (p *player) entries(r *Run) (_ []raftpb.Entry, isInLog bool) {
 	for _, m := range p.members {
 		log, last := m.now.Log, r.Index+r.Count-1
 		if r.Count > 0 && last >= r.Index && r.Index >= log.First() && last <= log.Last() && log.Term(r.Index) == r.Term && log.Term(last) == r.Term {
-			return log.Slice(r.Index, int(r.Count))
+			return log.Slice(r.Index, int(r.Count)), true
 		}
 	}
-	return []raftpb.Entry{{Type: r.Type, Term: r.Term, Index: r.Index}}
+	return []raftpb.Entry{{Type: r.Type, Term: r.Term, Index: r.Index}}, false
 }
 
 // receive handles a message that the program gave to raft. It returns the kind of the step. It also returns the message

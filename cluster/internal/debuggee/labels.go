@@ -91,7 +91,9 @@ func (p *Process) labelState(s *wire.State) {
 	p.labelReads(s.Postponed)
 	p.labelReads(s.Unconfirmed)
 	p.labelReads(s.Confirmed)
-	for _, m := range s.NewMessages {
+	s.NewSnapshot.Data = limitBytes(s.NewSnapshot.Data)
+	for i, m := range s.NewMessages {
+		p.keepQueued(&s.NewMessages[i].Message)
 		if m.Read != nil {
 			m.Read.Context = p.labels.contexts[string(m.Read.Context)]
 		}
@@ -170,7 +172,9 @@ func (p *Process) labelEntries(entries []raftpb.Entry) []raftpb.Entry {
 			e.Data = label
 			continue
 		}
+		data := e.Data
 		e.Data = p.takeNewest(e)
+		p.realEntries.add(e, data)
 		p.labels.entries[key] = e.Data
 		if id := RequestOf(e); id != 0 {
 			p.labels.puts[id] = append(p.labels.puts[id], e.Index)
@@ -215,6 +219,7 @@ func (p *Process) labelRead(context []byte) []byte {
 
 func (p *Process) labelReads(reads []wire.Read) {
 	for i := range reads {
+		reads[i].Bytes = limitBytes(reads[i].Context)
 		reads[i].Context = p.labels.contexts[string(reads[i].Context)]
 	}
 }

@@ -13,8 +13,9 @@ type Log struct {
 	// QueuedEntries counts the entries in the messages that the calls have queued. Only other programs read it.
 	QueuedEntries int
 
-	step  int
-	calls []Call
+	step   int
+	calls  []Call
+	queues []Queues
 	// matters is set if one of the calls has started raft, or has added something.
 	matters bool
 }

@@ -110,6 +110,7 @@ func (r *Recorder) Record(s *view.Step, ticked view.NodeID) (*view.Violation, er
 		r.Charge(duplicatedBytes(s))
 	}
 	r.History.AddCalls(&s.View, r.Calls.EndStep())
+	r.History.AddQueues(r.Calls.TakeQueues())
 	r.append(s)
 	r.Events, r.changed = r.Events[:0], r.changed[:0]
 	r.steps++

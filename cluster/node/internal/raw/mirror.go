@@ -28,6 +28,8 @@ type Mirror struct {
 	counts              view.MessageCounts
 	// returnedSnapshot is the index of the last snapshot in a Ready.
 	returnedSnapshot uint64
+	// snapshot is the last one that raft has accepted.
+	snapshot raftpb.Snapshot
 }
 
 // methods has the method of raft for each note about a call.
@@ -78,6 +80,9 @@ func (r *Mirror) read(n *wire.Note) {
 		r.returnedSnapshot = cmp.Or(n.Ready.Snapshot.Metadata.Index, r.returnedSnapshot)
 	}
 	r.state = *n.State
+	if !raft.IsEmptySnap(r.state.NewSnapshot) {
+		r.snapshot = r.state.NewSnapshot
+	}
 	r.messages, r.responses = append(r.messages, r.state.NewMessages...), append(r.responses, r.state.NewResponses...)
 	for _, m := range slices.Concat(r.state.NewMessages, r.state.NewResponses) {
 		if to := view.NodeID(m.To); to != r.call.Node {

@@ -30,6 +30,8 @@ type raft37 struct {
 	async bool
 	// log returns the node's log, whose entries the Readies share.
 	log func() *view.Log
+	// queued is the last result of QueuedMessage.
+	queued raftpb.Message
 
 	// The following fields point to private fields of raft: see Internals.
 	common                   Internals
@@ -179,9 +181,9 @@ func (r *raft37) NextReady() NextReady {
 	r.count(&r.messageCounter, *r.messages)
 	r.count(&r.responseCounter, *r.responses)
 	r.counts = append(r.counts[:0], r.messageCounter.counts...)
-	var responses view.MessageCounts
+	var responses messageCounter
 	if r.async {
-		responses = r.responseCounter.counts
+		responses = r.responseCounter
 	} else { // no type of message is in both queues
 		r.counts = append(r.counts, r.responseCounter.counts...)
 	}
@@ -190,7 +192,8 @@ func (r *raft37) NextReady() NextReady {
 		LastSoft: softStateFrom37(*r.lastSoft), LastHard: hardStateFrom37(*r.lastHard),
 		Snapshot: hasSnapshot && !*r.snapshotReturned, Entries: len(*r.entries) - int(*r.nextEntry-*r.offset),
 		Returned: *r.applying, HoldsCommitted: r.holdsCommitted(), Reads: len(*r.states), Messages: r.counts,
-		Withheld: r.withheld(), ApplyingBytes: *r.applyingBytes, AwaitsAdvance: len(*r.onAdvance) > 0, Responses: responses,
+		Withheld: r.withheld(), ApplyingBytes: *r.applyingBytes, AwaitsAdvance: len(*r.onAdvance) > 0,
+		Responses: responses.counts, OwnResponses: responses.own,
 	}
 }
 
@@ -210,6 +213,8 @@ func (r *raft37) count(c *messageCounter, queue []*pb.Message) {
 	for _, m := range queue[c.counted:] {
 		if m.GetTo() != r.id {
 			c.counts = c.counts.AddWith(raftpb.MessageType(m.GetType()), view.NodeID(m.GetTo()), m.GetReject(), len(m.GetEntries()))
+		} else {
+			c.own++
 		}
 	}
 	c.counted = len(queue)

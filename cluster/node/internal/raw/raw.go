@@ -35,6 +35,7 @@ type Node interface {
 
 	rawState
 	rawReads
+	rawQueues
 }
 
 // LeaderForgetter is a Node whose version has ForgetLeader.
@@ -125,6 +126,8 @@ type NextReady struct {
 	AwaitsAdvance bool
 	// Messages and Responses are valid until the next call into raft. Responses are those in the MsgStorageAppend.
 	Messages, Responses view.MessageCounts
+	// OwnResponses is the number of the responses for the node itself that Responses leaves out.
+	OwnResponses int
 }
 
 // ReadCounts are the lengths of raft's queues for reads.
@@ -155,8 +158,8 @@ type QuorumOfRead struct {
 // messageCounter counts the messages in a queue to which raft only appends until the next Ready.
 type messageCounter struct {
 	counts view.MessageCounts
-	// counted is the number of messages in the queue that were looked at.
-	counted int
+	// counted is the number of messages in the queue that were looked at. own of them are for the node itself.
+	counted, own int
 }
 
-func (c *messageCounter) reset() { c.counts, c.counted = c.counts[:0], 0 }
+func (c *messageCounter) reset() { c.counts, c.counted, c.own = c.counts[:0], 0, 0 }

@@ -18,6 +18,7 @@ type raftvizReported struct {
 
 func (n *raftvizNode) State() *wire.State {
 	r, u := n.rn.raft, &n.rn.raft.raftLog.unstable
+	hasNewSnapshot := u.snapshot != nil && u.snapshot != n.reported.unstable.snapshot
 	s := &wire.State{
 		Soft: wire.Soft{Lead: r.lead, Role: uint64(r.state)}, LastSoft: *raftvizSoft(n.rn.prevSoftSt),
 		Hard: r.hardState(), LastHard: n.rn.prevHardSt, Members: n.tracker().ConfState(),
@@ -26,6 +27,9 @@ func (n *raftvizNode) State() *wire.State {
 		Applied: r.raftLog.applied, Unstable: uint64(len(u.entries)), HasReady: n.taken == nil && n.rn.HasReady(),
 		NewEntries: n.newEntries(u), NewMessages: raftvizQueued(r.msgs, &n.reported.messages),
 		Unconfirmed: raftvizUnconfirmed(r.readOnly), Confirmed: raftvizReads(r.readStates),
+	}
+	if hasNewSnapshot {
+		s.NewSnapshot = u.snapshot
 	}
 	if u.snapshot != nil {
 		s.SnapshotIndex, s.SnapshotTerm = agent.Number(u.snapshot.Metadata.Index), agent.Number(u.snapshot.Metadata.Term)
@@ -62,7 +66,7 @@ func (n *raftvizNode) newEntries(now *unstable) []raftvizEntry {
 func raftvizQueued(queue []raftvizMessage, reported *int) (all []wire.Queued) {
 	for _, m := range queue[*reported:] {
 		q := wire.Queued{
-			Type: agent.Number(m.Type), To: agent.Number(m.To), Entries: len(m.Entries),
+			Type: agent.Number(m.Type), To: agent.Number(m.To), Entries: len(m.Entries), Message: m,
 			Reject: agent.Number(m.Reject) != 0, LogTerm: agent.Number(m.LogTerm), RejectHint: agent.Number(m.RejectHint),
 		}
 		if pb.MessageType(q.Type) == pb.MsgReadIndexResp {

@@ -17,6 +17,10 @@ func foldNote(n wire.Note) wire.Note {
 	if n.State != nil {
 		state := *n.State
 		state.NewEntries, n.State = foldEntries(state.NewEntries), &state
+		for i := range state.NewMessages { // no response has entries
+			m := reflect.ValueOf(&state.NewMessages[i].Message).Elem()
+			m.Set(foldMessage(reflect.ValueOf(m.Interface())))
+		}
 	}
 	if n.Ready != nil {
 		rd := *n.Ready
