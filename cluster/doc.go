@@ -29,7 +29,7 @@
 //	crashes and restarts   crashes.go restarts.go keptstore.go files.go
 //	slow nodes             stalls.go clocks.go slowdisks.go
 //	checks                 check.go breaches.go
-//	names for the screen   notation.go readylist.go causes.go
+//	names for the screen   notation.go readylist.go causes.go exact.go
 //
 // The other files serve one feature each:
 //

@@ -34,7 +34,7 @@ var features = []feature{
 	{"commands and sessions", true, `
 		cluster/command/... cluster/session cluster/script cluster/condition cluster/report cluster/record cluster/moment
 		cluster/internal/input/... cluster/internal/explain cluster/internal/explain/notation
-		cluster/internal/explain/readylist cluster/internal/explain/flood cmd/raftviz cmd/raftviz/internal/noquery`},
+		cluster/internal/explain/exact cluster/internal/explain/readylist cluster/internal/explain/flood cmd/raftviz cmd/raftviz/internal/noquery`},
 	{"keys and menus", true, `ui ui/internal/screen/... ui/config ui/filter ui/glossary ui/lang`},
 	{"drawing", true, `
 		ui/frame ui/scene ui/grid ui/paint ui/internal/pane/... ui/views/cluster ui/views/messages ui/views/ready ui/views/logs
