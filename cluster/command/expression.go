@@ -1,23 +1,34 @@
 package command
 
 import (
+	"cmp"
+	"fmt"
 	"strings"
 	"unicode/utf8"
 
 	"raftviz/cluster"
 	"raftviz/cluster/condition"
+	"raftviz/cluster/internal/input/stoppoint"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
 
-// anExpression is an expression of any type, up to the end of the line.
+// anExpression is an expression of any type, up to the end of the line. Or it is a *stoppoint.Variable.
 var anExpression = &Type{
 	allowed: say.Word("an expression, such as node(1).commit"),
-	readLine: func(rest string, _ *view.View) (any, string, error) {
-		x, err := condition.CompileExpression(cutComment(rest, conditionParts))
-		return x, "", err
+	readLine: func(rest string, v *view.View) (any, string, error) {
+		text := cutComment(rest, conditionParts)
+		x, err := condition.CompileExpression(text)
+		if err == nil {
+			return x, "", nil
+		}
+		variable, nodeErr := stoppoint.ParseVariable(text, runsProgram(v), func(word string) (view.NodeID, error) { return readNodeOfStop(word, v) })
+		if variable == nil {
+			return x, "", cmp.Or(nodeErr, err)
+		}
+		return variable, "", nil
 	},
-	write:      func(value any) string { return value.(*condition.Expression).String() },
+	write:      func(value any) string { return value.(fmt.Stringer).String() },
 	candidates: conditionWords,
 }
 
@@ -26,6 +37,9 @@ const maxPrinted = 1 << 16
 
 // printValue runs the command "print".
 func printValue(l *cluster.Lab, at int, a Args) (say.Sayer, error) {
+	if v, isVariable := a["EXPR"].(*stoppoint.Variable); isVariable {
+		return printVariable(l, at, v)
+	}
 	value, rest, err := a["EXPR"].(*condition.Expression).Fresh().Excerpt(&l.Step(at).View, utf8.UTFMax*maxPrinted)
 	if err != nil {
 		return nil, say.Errorf("%s: %w", "print", err)

@@ -178,7 +178,8 @@ var historySpecs = []*Spec{
 			`stops before it runs. "on N" limits these to one node, and "on leader" to the node that leads now; a message then also stops when N receives it. ` +
 			"A condition must be false at the step before. COND can also be one of three words: \"election\" stops " +
 			"when a node becomes the leader, \"commit\" when the cluster commits entries, and \"acknowledgement\" when a client " +
-			"gets its answer. A command that does not run the schedule, such as \"add\", ends first. Breakpoints are numbered from 1. A replay does not stop at them. \"break\" is short for \"breakpoint\".",
+			"gets its answer. A command that does not run the schedule, such as \"add\", ends first. Breakpoints are numbered from 1. A replay does not stop at them. \"break\" is short for \"breakpoint\". " +
+			`In "raftviz debug", any line, such as "kvstore.go:99", and any function, such as "replayWAL" or "func send", stops after the step that runs it.`,
 		Examples:       []string{"breakpoint leader == 2", "breakpoint len(leaders) > 1", "breakpoint election", "breakpoint refused MsgApp", "breakpoint send on 2"},
 		guessed:        "b bp tbreak",
 		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},
@@ -189,7 +190,8 @@ var historySpecs = []*Spec{
 		Params:  []Param{{Name: "EXPR", Type: anExpression}},
 		Summary: "stop every command at a step that changes a value",
 		Help: `A watch is a breakpoint that shows the old and the new value, and the call that has changed it. It also stops if the value appears or ` +
-			`disappears, as that of an entry can. "breakpoints" lists it, and "clear" removes it.`,
+			`disappears, as that of an entry can. "breakpoints" lists it, and "clear" removes it. ` +
+			`In "raftviz debug", EXPR can be a variable of the program, such as "appliedIndex" or "var term on 2".`,
 		Examples:       []string{"watch node(1).commit", "watch entry(1, 5).term"},
 		guessed:        "watchpoint monitor",
 		traits:         traits{onAnySteps, ownEffect, keepsClock, causesNoFault, withPrograms},

@@ -63,11 +63,15 @@ func readStop(rest string, v *view.View) (any, string, error) {
 	if conditionErr == nil {
 		return Stop{Condition: c.(*condition.Condition)}, after, nil
 	}
-	p, err := stoppoint.Parse(text, func(word string) (view.NodeID, error) { return readNodeOfStop(word, v) })
+	readNode := func(word string) (view.NodeID, error) { return readNodeOfStop(word, v) }
+	p, err := stoppoint.Parse(text, readNode)
 	if p != nil {
 		return Stop{Point: p}, "", nil
 	}
 	first, _, _ := strings.Cut(text, " ")
+	if p, err := stoppoint.ParseFunction(text, runsProgram(v) && !slices.Contains(StopEvents, first), readNode); p != nil || err != nil {
+		return Stop{Point: p}, "", err
+	}
 	_, valueErr := condition.CompileExpression(text)
 	switch event := say.Intended(first, StopEvents); {
 	case event != "":

@@ -31,7 +31,7 @@ type addition struct {
 
 // additions begins with the newest release. `make marks` fails if a word is missing.
 var additions = []addition{
-	{release: "0.16.0", topics: []string{"exact"}},
+	{release: "0.16.0", topics: []string{"exact", "lines", "variables"}},
 	{release: "0.14.0", moves: []string{restartApplied}},
 	{release: "0.13.0", keys: []string{"applied"}},
 	{release: "0.12.0", roles: []string{crashedWord}, topics: []string{"readies"}},

@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
 	"raftviz/cluster/internal/explain/readycause"
+	"raftviz/cluster/internal/input/stoppoint"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -45,7 +46,7 @@ func (ps *breakpoints) hit(lab *cluster.Lab, step int) error {
 	s, st := lab.Step(step), stopTexts{}
 	for _, p := range ps.set {
 		before := p.last
-		p.last = p.read(s)
+		p.last = p.read(lab, s)
 		st.add(p, p.stopAt(s, before, p.last))
 	}
 	return st.breakAt(lab, s)
@@ -56,7 +57,7 @@ func (ps *breakpoints) hitBackwards(lab *cluster.Lab, step int) error {
 	earlier, s, st := lab.Step(step-1), lab.Step(step), stopTexts{}
 	for _, p := range ps.set {
 		after := p.last
-		p.last = p.read(earlier)
+		p.last = p.read(lab, earlier)
 		st.add(p, p.stopAt(s, p.last, after))
 	}
 	return st.breakAt(lab, s)
@@ -84,7 +85,8 @@ type stopTexts struct {
 // add adds the text of a breakpoint, unless it is nil.
 func (st *stopTexts) add(p *breakpoint, text *say.Text) {
 	if text != nil {
-		st.texts, st.lacksCause = append(st.texts, text), st.lacksCause || p.description.Point == nil
+		namesPlace := p.description.Point != nil || p.description.variable != nil
+		st.texts, st.lacksCause = append(st.texts, text), st.lacksCause || !namesPlace
 	}
 }
 
@@ -153,7 +155,7 @@ func (s *Session) setBreakpoint(a command.Args) (say.Sayer, error) {
 
 // holdsAlready returns a warning if a condition holds at the shown step, and else nil.
 func (s *Session) holdsAlready(t onCondition) *say.Text {
-	if s.current == nil || !t.read(s.current.lab.Step(s.At())).holds {
+	if s.current == nil || !t.read(s.current.lab, s.current.lab.Step(s.At())).holds {
 		return nil
 	}
 	return say.New("warning: the condition holds already, and stops a run only where it becomes true")
@@ -161,6 +163,9 @@ func (s *Session) holdsAlready(t onCondition) *say.Text {
 
 // setWatch runs the command "watch". Its output has the value at the shown step.
 func (s *Session) setWatch(a command.Args) (say.Sayer, error) {
+	if v, isVariable := a["EXPR"].(*stoppoint.Variable); isVariable {
+		return s.watchVariable(v)
+	}
 	return s.addBreakpoint(onChange{a["EXPR"].(*condition.Expression)})
 }
 
@@ -188,12 +193,12 @@ func (s *Session) addBreakpoint(t trigger) (say.Sayer, error) {
 // checkKnown returns the error for an unknown value if a trigger needs one at the end of a recording, and stops at no
 // step. Such a breakpoint would prove nothing.
 func checkKnown(b *branch, t trigger) error {
-	atEnd := t.read(b.lab.Step(b.newest()))
+	atEnd := t.read(b.lab, b.lab.Step(b.newest()))
 	if !errors.Is(atEnd.err, condition.ErrUnknown) {
 		return nil
 	}
 	for i := b.lab.Oldest(); i < b.newest(); i++ {
-		if r := t.read(b.lab.Step(i)); t.reason(atEnd, r) != nil || errors.Is(r.err, condition.ErrLimit) {
+		if r := t.read(b.lab, b.lab.Step(i)); t.reason(atEnd, r) != nil || errors.Is(r.err, condition.ErrLimit) {
 			return nil // it stops there
 		}
 	}
@@ -205,7 +210,7 @@ func (s *Session) formatBreakpoint(p *breakpoint) say.Sayer {
 	if s.current == nil {
 		return say.Line("%s %d: %s", p.noun(), p.number, p.String())
 	}
-	return say.Line("%s %d: %s", p.noun(), p.number, p.description.At(s.current.lab.Step(s.At())))
+	return say.Line("%s %d: %s", p.noun(), p.number, s.describe(p).At(s.current.lab.Step(s.At())))
 }
 
 // listBreakpoints runs the command "breakpoints".

@@ -3,6 +3,7 @@ package session
 import (
 	"sync"
 
+	"raftviz/cluster"
 	"raftviz/cluster/internal/input/stoppoint"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -17,6 +18,9 @@ type Breakpoint struct {
 	Point *stoppoint.Point
 	watch *watchedValue
 	noun  say.Word
+	// variable is nil unless a watch is for a variable of a program. lab has its values.
+	variable *stoppoint.Variable
+	lab      *cluster.Lab
 }
 
 // watchedValue has its own copy of an expression, and keeps its value in one step.
@@ -35,6 +39,8 @@ func describeBreakpoint(number int, t trigger) Breakpoint {
 	switch t := t.(type) {
 	case onPoint:
 		b.Point = t.Point
+	case onVariable:
+		b.variable = t.Variable
 	case onChange:
 		b.watch = &watchedValue{expression: onChange{t.Fresh()}}
 	}
@@ -43,11 +49,19 @@ func describeBreakpoint(number int, t trigger) Breakpoint {
 
 // Breakpoints returns the breakpoints and watches, in the order of their numbers.
 func (s *Session) Breakpoints() []Breakpoint {
-	return say.Each(s.breakpoints.set, func(p *breakpoint) Breakpoint { return p.description })
+	return say.Each(s.breakpoints.set, s.describe)
+}
+
+func (s *Session) describe(p *breakpoint) Breakpoint {
+	b := p.description
+	if b.variable != nil {
+		b.lab = s.Lab()
+	}
+	return b
 }
 
 // IsWatch reports whether b has a value.
-func (b Breakpoint) IsWatch() bool { return b.watch != nil }
+func (b Breakpoint) IsWatch() bool { return b.watch != nil || b.variable != nil }
 
 // At returns Text, and for a watch also its value in a step: "leader = 3". A long value is cut.
 func (b Breakpoint) At(s *view.Step) *say.Text {
@@ -59,6 +73,9 @@ func (b Breakpoint) At(s *view.Step) *say.Text {
 
 // Value returns the value of a watch in a step, and nil for a breakpoint.
 func (b Breakpoint) Value(s *view.Step) say.Sayer {
+	if b.lab != nil {
+		return b.valueOfVariable(s)
+	}
 	w := b.watch
 	if w == nil {
 		return nil
@@ -66,13 +83,16 @@ func (b Breakpoint) Value(s *view.Step) say.Sayer {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.step != s {
-		w.step, w.value = s, say.New("%s", w.expression.read(s).shown(0))
+		w.step, w.value = s, say.New("%s", w.expression.read(nil, s).shown(0))
 	}
 	return w.value
 }
 
 // HasChanged reports whether a watch has another value in a step than in the step before it. It is false for a breakpoint.
 func (b Breakpoint) HasChanged(before, s *view.Step) bool {
+	if b.lab != nil {
+		return onVariable{b.variable}.read(b.lab, s).hits != nil
+	}
 	w := b.watch
 	if w == nil {
 		return false
@@ -80,7 +100,7 @@ func (b Breakpoint) HasChanged(before, s *view.Step) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if x := w.expression; w.compared != s {
-		w.compared, w.hasChanged = s, x.reason(x.read(before), x.read(s)) != nil
+		w.compared, w.hasChanged = s, x.reason(x.read(nil, before), x.read(nil, s)) != nil
 	}
 	return w.hasChanged
 }

@@ -91,7 +91,11 @@ func (s *Session) restoreBreakpoint(name, argument string) error {
 	if slices.ContainsFunc(s.breakpoints.set, func(p *breakpoint) bool { return string(p.noun()) == name && p.String() == argument }) {
 		return nil
 	}
-	c, err := command.Parse(name + " " + argument)
+	var parser command.Parser
+	if s.program != nil && s.current != nil { // it knows the names of functions and variables
+		parser.View = s.View()
+	}
+	c, err := parser.Parse(name + " " + argument)
 	switch {
 	case err != nil:
 	case name == "watch":

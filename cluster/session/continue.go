@@ -127,8 +127,11 @@ func (s *Session) actOn(line string, options ...Option) (say.Sayer, error) {
 
 // rewind runs the command "rewind".
 func (s *Session) rewind(command.Args) (say.Sayer, error) {
-	oldest := s.current.lab.Oldest()
+	oldest, from := s.current.lab.Oldest(), s.At()
 	if err := s.backTo(oldest); err != nil {
+		return s.where(), err
+	}
+	if err := s.breakpoints.hitAtLines(s.current.lab, oldest); err != nil && from > oldest {
 		return s.where(), err
 	}
 	if oldest > 0 {

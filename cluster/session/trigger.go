@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
 	"raftviz/cluster/internal/input/stoppoint"
@@ -18,7 +19,7 @@ type trigger interface {
 	// noun is the name of the command that sets the trigger, and String its argument.
 	noun() say.Word
 	String() string
-	read(s *view.Step) reading
+	read(lab *cluster.Lab, s *view.Step) reading
 	// reason says why the trigger stops at a step, nil if it does not.
 	reason(before, after reading) *say.Text
 }
@@ -40,7 +41,7 @@ type onCondition struct{ *condition.Condition }
 
 func (onCondition) noun() say.Word { return say.Word("breakpoint") }
 
-func (t onCondition) read(s *view.Step) reading {
+func (t onCondition) read(_ *cluster.Lab, s *view.Step) reading {
 	holds, err := t.Holds(&s.View)
 	return reading{holds: holds, err: err}
 }
@@ -59,7 +60,7 @@ func (onEvent) noun() say.Word { return say.Word("breakpoint") }
 
 func (t onEvent) String() string { return string(t) }
 
-func (t onEvent) read(s *view.Step) reading {
+func (t onEvent) read(_ *cluster.Lab, s *view.Step) reading {
 	matches := stopEvents[string(t)]
 	i := slices.IndexFunc(s.Events, func(e view.Event) bool { return matches(&s.View, &e) })
 	if i >= 0 && (s.IsRecorded() || t == command.Acknowledgement) {
@@ -96,7 +97,7 @@ type onChange struct{ *condition.Expression }
 
 func (onChange) noun() say.Word { return say.Word("watch") }
 
-func (t onChange) read(s *view.Step) reading {
+func (t onChange) read(_ *cluster.Lab, s *view.Step) reading {
 	value, digest, err := t.Excerpt(&s.View, maxWatched)
 	return reading{value: value, digest: digest, err: err}
 }

@@ -73,6 +73,8 @@ type clients struct {
 	// unseen has the puts and the reads that have not reached raft. asking is the request of the current command, or nil.
 	unseen []*view.Request
 	asking *view.Request
+	// isComparing is set while the current command is a request that makes no step.
+	isComparing bool
 }
 
 // Ask sends a put, a read or a get. wantsCommit is set for a put that is to wait for its commit, if the program can do that.
@@ -116,9 +118,9 @@ func (p *Process) AskForChange(change raftpb.ConfChangeSingle) {
 func (p *Process) send(c *Call) {
 	p.calls++
 	c.http.Number = p.calls
-	p.open, p.asking = append(p.open, c), c.Request
+	p.open, p.asking, p.isComparing = append(p.open, c), c.Request, c.Purpose == OfComparison
 	p.Do(wire.Command{Kind: wire.Ask, Request: &c.http})
-	p.asking = nil
+	p.asking, p.isComparing = nil, false
 }
 
 func (cs *clients) answered(r *wire.Response) {

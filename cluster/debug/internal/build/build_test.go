@@ -161,7 +161,7 @@ func TestTheRootOfAModuleNamesItsMainPackage(t *testing.T) {
 	writeFile(t, filepath.Join(main, "main.go"), "package main\nfunc main() {}\n")
 	check := func(want string) {
 		t.Helper()
-		if _, err := Program(t.Context(), root, t.TempDir()); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := Program(t.Context(), root, t.TempDir(), true); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("the error is %v, want %q", err, want)
 		}
 	}

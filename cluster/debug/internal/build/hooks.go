@@ -68,6 +68,7 @@ func (b *builder) hook(l *libraries) error {
 		b.overlay[filepath.Join(l.raft.Dir, agentHome, "raftviz_"+path.Base(name))] = l.adapted(embedded(name))
 	}
 	b.overlay[filepath.Join(l.raft.Dir, wireHome, "raftviz_wire.go")] = l.adapted(wire.Source)
+	b.overlay[filepath.Join(l.raft.Dir, wireHome, "raftviz_lines.go")] = l.adapted(wire.LinesSource)
 	b.overlay[filepath.Join(l.raft.Dir, wireHome, "raftviz_values.go")] = l.adapted(embedded("_hooks/values.go"))
 	return nil
 }

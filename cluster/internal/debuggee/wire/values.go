@@ -37,3 +37,8 @@ func Unfolded(entries Entries) Entries {
 //
 //go:embed wire.go
 var Source string
+
+// LinesSource is its second file.
+//
+//go:embed lines.go
+var LinesSource string

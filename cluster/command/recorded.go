@@ -1,0 +1,72 @@
+package command
+
+import (
+	"slices"
+
+	"raftviz/cluster"
+	"raftviz/cluster/internal/debuggee/linelog"
+	"raftviz/cluster/internal/debuggee/linetext"
+	"raftviz/cluster/internal/input/stoppoint"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// This file has the commands that read what a user's program has recorded.
+
+// runsProgram reports whether a line can name the functions and variables of a program. v can be nil.
+func runsProgram(v *view.View) bool {
+	return v != nil && slices.ContainsFunc(v.Nodes, func(n *view.Node) bool { return n.Kind == view.SteppedProgram })
+}
+
+// showLines prints what a node has run for the command that has made a step, up to that step.
+func showLines(l *cluster.Lab, at int, id view.NodeID) (say.Sayer, error) {
+	if err := linetext.CheckRecording(l.Program()); err != nil {
+		return nil, say.Errorf("%s: %w", "show", err)
+	}
+	log, command := l.Lines(id), l.Step(at).Command
+	first := at
+	for first > l.Oldest() && l.Step(first-1).Command == command {
+		first--
+	}
+	var lines []*cluster.Line
+	for step := first; step <= at; step++ {
+		lines = append(lines, log.In(step)...)
+	}
+	if lines == nil {
+		return say.Line("%v has run no line of the program in the steps %d to %d", id, first, at), nil
+	}
+	return linetext.Lines(log, lines, l.Program().Files), nil
+}
+
+// showVariables prints the variables of a node after a step.
+func showVariables(l *cluster.Lab, at int, id view.NodeID) (say.Sayer, error) {
+	if err := linetext.CheckRecording(l.Program()); err != nil {
+		return nil, say.Errorf("%s: %w", "show", err)
+	}
+	if l.Lines(id).After(at) == nil {
+		return say.Line("%v is down, so it has no variables", id), nil
+	}
+	return linetext.Variables(l.Lines(id), at), nil
+}
+
+// printVariable runs the command "print" for a variable of a program.
+func printVariable(l *cluster.Lab, at int, wanted *stoppoint.Variable) (say.Sayer, error) {
+	if err := linetext.CheckName(l.Program(), wanted.Name); err != nil {
+		return nil, say.Errorf("%s: %w", "print", err)
+	}
+	var t say.Table
+	isFound := false
+	for _, n := range l.Step(at).Nodes {
+		if wanted.Node != 0 && wanted.Node != n.ID {
+			continue
+		}
+		for _, v := range linelog.Named(wanted.Name, l.Lines(n.ID).Variables(at)) {
+			t.Row(n.ID, v.Name, linetext.Value(v))
+			isFound = true
+		}
+	}
+	if !isFound {
+		return nil, say.Errorf(`print: %s has no value between two steps; "watch %[1]s" stops where a line sets it`, wanted.String())
+	}
+	return &t, nil
+}

@@ -1,0 +1,141 @@
+package session
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+
+	"raftviz/cluster"
+	"raftviz/cluster/internal/debuggee"
+	"raftviz/cluster/internal/debuggee/linelog"
+	"raftviz/cluster/internal/debuggee/linetext"
+	"raftviz/cluster/internal/input/stoppoint"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+)
+
+// This file has the breakpoints at the lines that a program records, and the watches of its variables. A step cannot end at
+// such a line, so they stop after the step that has run it.
+
+func siteOf(s *cluster.Site) stoppoint.Site {
+	site := stoppoint.Site{File: filepath.Base(s.File), Line: s.Line}
+	if s.IsEntry {
+		site.Function = s.Function
+	}
+	return site
+}
+
+func placeOf(l *cluster.Line) string { return fmt.Sprintf("%s:%d", filepath.Base(l.File), l.Line) }
+
+func factsOfProgram(p *debuggee.Program) stoppoint.Cluster {
+	facts := stoppoint.Cluster{IsProgram: true, File: p.File, Lines: p.Stops}
+	for _, s := range linelog.Listed(p.Lines) {
+		facts.Sites = append(facts.Sites, siteOf(s))
+	}
+	return facts
+}
+
+// hitsAtLines returns a hit for each node that has reached a recorded point in a step.
+func hitsAtLines(lab *cluster.Lab, s *view.Step, p *stoppoint.Point) (hits []stoppoint.Hit) {
+	for _, n := range s.Nodes {
+		lines := linesIn(lab, n.ID, s.Step)
+		i := slices.IndexFunc(lines, func(l *cluster.Line) bool { return p.IsAtSite(n.ID, siteOf(l.Site)) })
+		switch {
+		case i < 0:
+		case lines[i].IsEntry:
+			hits = append(hits, stoppoint.Hit{Text: say.New("%v reaches %s at %s", n.ID, lines[i].Function, placeOf(lines[i]))})
+		default:
+			hits = append(hits, stoppoint.Hit{Text: say.New("%v reaches %s", n.ID, placeOf(lines[i]))})
+		}
+	}
+	return hits
+}
+
+// hitAtLines is hit for the oldest step, such as the start. Only the triggers of this file need no step before it.
+func (ps *breakpoints) hitAtLines(lab *cluster.Lab, step int) error {
+	s, st := lab.Step(step), stopTexts{}
+	for _, p := range ps.set {
+		if d := p.description; d.variable != nil || d.Point != nil && d.Point.IsRecorded() {
+			st.add(p, p.stopAt(s, reading{}, p.read(lab, s)))
+		}
+	}
+	return st.breakAt(lab, s)
+}
+
+func linesIn(lab *cluster.Lab, id view.NodeID, step int) []*cluster.Line {
+	if log := lab.Lines(id); log != nil {
+		return log.In(step)
+	}
+	return nil
+}
+
+// onVariable stops when a variable of a program changes.
+type onVariable struct{ *stoppoint.Variable }
+
+func (onVariable) noun() say.Word { return say.Word("watch") }
+
+func (t onVariable) watches(id view.NodeID) bool { return t.Node == 0 || t.Node == id }
+
+func (t onVariable) read(lab *cluster.Lab, s *view.Step) (r reading) {
+	for _, n := range s.Nodes {
+		if log := lab.Lines(n.ID); log != nil && t.watches(n.ID) {
+			if text := t.sayChange(n.ID, log, s.Step); text != nil {
+				r.hits = append(r.hits, stoppoint.Hit{Text: text})
+			}
+		}
+	}
+	return r
+}
+
+// sayChange describes the first change in a step, nil for none. Its line is unknown if that was not recorded.
+func (t onVariable) sayChange(id view.NodeID, log *cluster.LineLog, step int) *say.Text {
+	for _, l := range log.In(step) {
+		if v := linelog.ChangeBy(l, t.Name); v != nil {
+			return say.New("%v changes %s %s at %s", id, v.Name, say.Cut(linetext.Change(*v), 2*maxShown), placeOf(l))
+		}
+	}
+	if log.After(step) == log.After(step-1) {
+		return nil
+	}
+	for _, v := range linelog.Named(t.Name, log.Variables(step)) {
+		if v.IsChanged {
+			return say.New("%v changes %s %s", id, v.Name, say.Cut(linetext.Change(v), 2*maxShown))
+		}
+	}
+	return nil
+}
+
+func (onVariable) reason(before, after reading) *say.Text { return onPoint{}.reason(before, after) }
+
+// watchVariable runs the command "watch" for a variable of a program.
+func (s *Session) watchVariable(v *stoppoint.Variable) (say.Sayer, error) {
+	if err := linetext.CheckName(s.program, v.Name); err != nil {
+		return nil, say.Errorf("%s: %w", "watch", err)
+	}
+	return s.addBreakpoint(onVariable{v})
+}
+
+// StopsAt reports whether b stops at a line that a node of a program has run: it names the line or its function, or it watches a
+// variable that the line changes. It is false for a statement of the Ready case, because b stops in the step before that.
+func (b Breakpoint) StopsAt(id view.NodeID, l *cluster.Line) bool {
+	if b.variable != nil {
+		return onVariable{b.variable}.watches(id) && linelog.ChangeBy(l, b.variable.Name) != nil
+	}
+	return b.Point != nil && b.Point.IsAtSite(id, siteOf(l.Site))
+}
+
+// valueOfVariable returns the values of a watched variable on the nodes after a step: "n1 4, n2 5".
+func (b Breakpoint) valueOfVariable(s *view.Step) say.Sayer {
+	var values []*say.Text
+	for _, n := range s.Nodes {
+		if log := b.lab.Lines(n.ID); log != nil && (onVariable{b.variable}).watches(n.ID) {
+			if found := linelog.Named(b.variable.Name, log.Variables(s.Step)); len(found) > 0 {
+				values = append(values, say.New("%v %s", n.ID, say.Cut(linetext.Value(found[0]), maxShown)))
+			}
+		}
+	}
+	if values == nil {
+		return say.Word("no value")
+	}
+	return say.Join(values, ", ")
+}
