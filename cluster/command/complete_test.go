@@ -61,7 +61,7 @@ func TestCompleteListsOnlyWordsThatFit(t *testing.T) {
 		{"cluster ", strings.Join(say.Each(setting.Rows, func(r *setting.Row) string { return r.Key + "=" }), " ")},
 		{"cluster nodes=3 se", "seed="},
 		{"cluster prevote=", "prevote=true prevote=false"},
-		{"show ", "cluster node ready messages log kv disk readies"},
+		{"show ", "cluster node ready messages log kv disk readies exact lines variables"},
 		{"show node ", "1 2 3"},
 		{"help cr", "crash"},
 		{"expect ", "tick step leader leaders available term messages violations broken gotStale caughtUp answer node( entry( ready( readies("},

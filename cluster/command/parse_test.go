@@ -181,7 +181,7 @@ func TestParseSaysWhatIsWrongAndWhatIsAllowed(t *testing.T) {
 		{"expect # nothing", `expect: a condition is missing; it is an expression such as leader == 2`},
 		{"note", `note: TEXT is missing; text to the end of the line is allowed`},
 		{"show node 12", `show: N "12" is out of range; nodes are 1-9`},
-		{"show time", `show: TOPIC "time" is unknown; allowed are cluster, node, ready, messages, log, kv, disk, readies`},
+		{"show time", `show: TOPIC "time" is unknown; allowed are cluster, node, ready, messages, log, kv, disk, readies, exact, lines, variables`},
 		{"help tik", `help: COMMAND "tik" is not a command or a term; did you mean tick?`},
 		{"given\u00a01\u00a0log=1,2", pastedSpace},
 		{"given 1 log=1,2\u3000term=3", pastedSpace},
