@@ -194,7 +194,7 @@ func checkLessons(ctx context.Context, paths []string) error {
 			default:
 				fmt.Printf("%s: correct; %s\n", say.Printable(l.File), partsOf(l))
 				warnOfEncoding(l.File)
-				for _, fault := range slices.Concat(lesson.Faults(l), explainedAsWrong(l, right), remarkOnFirstView(l), ofPictures) {
+				for _, fault := range slices.Concat(lesson.Faults(l), explainedAsWrong(l, right), remarkOnFirstView(l), remarkOnReviews(l, ls), ofPictures) {
 					fmt.Fprintln(os.Stderr, say.Printable(fmt.Sprint(fault))) // a warning
 				}
 			}
@@ -214,6 +214,34 @@ func remarkOnFirstView(l *walkthrough.Lesson) []error {
 	}
 	warning := say.Errorf("the first step has no view=, so it shows the row of boxes; write view=cluster for that, or view=ring for the ring")
 	return []error{&script.Error{Name: l.File, Line: first.Line, Err: warning}}
+}
+
+// remarkOnReviews returns a warning for each review-step that its lesson lacks. That lesson is one of those that are checked
+// together, one of the course, or a file. Another name can be that of a lesson which the teacher serves.
+func remarkOnReviews(l *walkthrough.Lesson, together []*walkthrough.Lesson) (warnings []error) {
+	for _, step := range l.Steps {
+		q := step.Question
+		if q == nil || q.ReviewStep == 0 {
+			continue
+		}
+		if reviewed := findReviewed(q.Review, l.Language, together); reviewed != nil && q.ReviewStep > len(reviewed.Steps) {
+			warning := say.Errorf("review-step=%d: the lesson %s has the steps 1 to %d", q.ReviewStep, q.Review, len(reviewed.Steps))
+			warnings = append(warnings, &script.Error{Name: l.File, Line: q.Line, Err: warning})
+		}
+	}
+	return warnings
+}
+
+// findReviewed returns the lesson that ":walk name" opens, nil if it is unknown.
+func findReviewed(name, language string, together []*walkthrough.Lesson) *walkthrough.Lesson {
+	if i := slices.IndexFunc(together, func(l *walkthrough.Lesson) bool { return l.Name == name }); i >= 0 {
+		return together[i]
+	}
+	if info, err := os.Stat(name); err == nil && info.Mode().IsRegular() && walkthrough.OwnLesson(language, name) == nil {
+		file, _ := walkthrough.Open(name, nil) // its own check reports its errors
+		return file
+	}
+	return walkthrough.Own(language).Find(name)
 }
 
 // explainedAsWrong returns a warning for each right option that has an explanation of why it is wrong. right is the result of

@@ -56,7 +56,7 @@ type handoutStep struct {
 	Number int
 	// BeginsSheet is set if the step can tell the answer to the question or task before it.
 	BeginsSheet bool
-	// IsBrief is set for a question of a worksheet that gets little room, so that several fit on a sheet, or many boxes.
+	// IsBrief is set for a question of a worksheet that gets little room, so that two fit on a sheet.
 	IsBrief  bool
 	Question *walkthrough.Question
 	// Task has these Parts and Limits in words. Solution is nil in a handout without answers.
@@ -102,7 +102,8 @@ func handout(in lang.Language, l *walkthrough.Lesson, pictures []string, right [
 			step.After = s.After
 		default:
 			step.Title, step.Right, step.Commands = titleLabel.FindString(s.Title), -1, listShownCommands(&s)
-			step.Beginning, step.IsBrief = template.HTML(pictures[i]), asksAfresh(&s) && step.Commands == nil || s.Question.Several
+			sharesSheet := asksAfresh(&s) || i+1 < len(l.Steps) && asksAfresh(&l.Steps[i+1])
+			step.Beginning, step.IsBrief = template.HTML(pictures[i]), sharesSheet && step.Commands == nil
 		}
 		step.BeginsSheet, followsOther = followsOther && !asksAfresh(&s), s.Question != nil || s.Task != nil
 		steps = append(steps, step)

@@ -44,6 +44,16 @@ func TestAWorksheetOfThePracticeHasTheScreensNumbersAndNoCommands(t *testing.T) 
 	}
 }
 
+func TestOnlyAQuestionThatSharesItsSheetGetsLittleRoom(t *testing.T) {
+	t.Parallel()
+	const chain, lastOfChain = 5, 1 // these go on with the cluster before them, and a new cluster follows the last one
+	l := walkthrough.OwnLesson("en", "practice-replication")
+	page := export(t, l, false)
+	if got, want := strings.Count(page, " data-brief>"), l.Questions()-chain+lastOfChain; got != want {
+		t.Errorf("%d questions get little room, want %d", got, want)
+	}
+}
+
 func TestAWorksheetLeavesTheReadyOfAPracticeQuestionOpen(t *testing.T) {
 	p := Picture{Width: 100, Height: 30, Appearance: screen.Appearance{Language: lang.English}}
 	pictures, _, err := p.drawLesson(walkthrough.OwnLesson("en", "practice-replication"), false, false)

@@ -72,7 +72,7 @@ func (r *viewReader) cell(title string, n *view.Node) string {
 			return strings.TrimRight(r.cut(area), "\n")
 		}
 	}
-	return r.valueInLine(strings.Replace(title, "'s progress", ": state", 1), n)
+	return r.valueInLine(strings.Replace(title, "'s progress", "(?:'s progress| sees)", 1), n)
 }
 
 var groupInLine = regexp.MustCompile(`  (n\d(?:[ …]n\d)*): (\S+(?: \S+)*)`)
@@ -109,7 +109,7 @@ func (r *viewReader) forEachFollower(read func(lead, n *view.Node, p view.Progre
 	if len(leaders) == 0 {
 		return
 	}
-	named := regexp.MustCompile(`(n\d)(?:'s progress|: match|: state)`).FindStringSubmatch(r.all())
+	named := regexp.MustCompile(`(n\d)(?:'s progress| sees|'s match|: match)`).FindStringSubmatch(r.all())
 	if named == nil && len(leaders) == 1 { // the only star in the table
 		named = regexp.MustCompile(`(n\d) ★`).FindStringSubmatch(r.log(r.View().Node(leaders[0])))
 	}

@@ -19,7 +19,7 @@ import (
 
 var (
 	ringNumberTitle = regexp.MustCompile(`(?:n\d+'s )?progress|(?:n\d+: )?match|next|inflight|RecentActive|first|timer|term|vote|commit|applied|kv`)
-	ringOwner       = regexp.MustCompile(`(n\d+)(?:'s progress|: (?:match|next|state|inflight|RecentActive))`)
+	ringOwner       = regexp.MustCompile(`(n\d+)(?:'s (?:progress|match|next|inflight|RecentActive)| sees|: match)`)
 	ringStar        = regexp.MustCompile(` (n\d+) +★ [▐\[░ ]`)
 	ringLastWords   = regexp.MustCompile(`(?:\S+ of )?\S*$`)
 )
@@ -70,7 +70,7 @@ func (p ringPicture) hasTrueNumbers(n *view.Node) bool {
 }
 
 // ringLine matches the values of a field without a column. Two fields can share a row.
-var ringLine = regexp.MustCompile(`(?:^ |  )(?:n\d+: )?(\w+)((?:  n\d[^:]*: \S+(?: \S+)*)+)`)
+var ringLine = regexp.MustCompile(`(?:^ |  )(?:n\d+(?:'s)? )?(\w+)((?:  n\d[^:]*: \S+(?: \S+)*)+)`)
 
 // hasTrueLines checks the lines of the values that have no column. A title without a judge has no true value.
 func (p ringPicture) hasTrueLines(n *view.Node) bool {
@@ -85,7 +85,7 @@ func (p ringPicture) hasTrueLines(n *view.Node) bool {
 			if slices.Contains([]string{"kv", "pinned", "leaving", "removed"}, line[1]) { // the stores and the tags have other judges
 				break
 			}
-			name := strings.Replace(line[1], "state", "progress", 1)
+			name := strings.Replace(line[1], "sees", "progress", 1)
 			for _, group := range ringStore.FindAllStringSubmatch(line[2], -1) {
 				if slices.Contains(parseRingNodes(group[1]), n.ID) && !p.isTrueNumber(n, name, group[2]) {
 					return false

@@ -91,10 +91,8 @@ func (p *picture) rankColumns() (t table) {
 		if isElecting {
 			c.rank = f.rankInElection
 		}
-		if lead := p.progressOwner(); f == stateField && lead != nil {
-			c.title = p.F("%v's progress", lead.ID)
-		} else if f == stateField {
-			c.title = "progress"
+		if f == stateField {
+			c.title = p.formatLineTitle(f, false)
 		}
 		least, _ := f.measure(p)
 		if c.width = max(least, grid.Width(c.title)); f == termField {
@@ -146,6 +144,23 @@ func (p *picture) fitTable(t *table, width, entryWidth int) (r *ruler) {
 	p.putChangesFirst(t.leftOut)
 	t.take(width-r.usedWidth(), false)
 	return r
+}
+
+// addSpareColumns adds the node's own numbers to the ring of a user's lesson, as far as they fit in a blank width. Its text
+// can speak of them. It returns the columns and the width that they have gained.
+func (p *picture) addSpareColumns(columns []column, blankWidth int) (_ []column, addedWidth int) {
+	if p.Lesson == nil || !p.Lesson.IsOfUser || p.hasNumbers() || isPlain(p.Frame) {
+		return columns, 0
+	}
+	for _, f := range []*field{commitField, voteField, appliedField} {
+		least, _ := f.measure(p)
+		c := column{field: f, title: f.title(p), width: max(least, grid.Width(f.title(p)))}
+		if needed := c.width + c.gap(); addedWidth+needed <= blankWidth && !p.Unknown().Has(f.needs) {
+			columns, addedWidth = append(columns, c), addedWidth+needed
+		}
+	}
+	slices.SortFunc(columns, comparePlaces)
+	return columns, addedWidth
 }
 
 // measure returns the width of some columns. match names the leader unless the title of the state does.

@@ -71,7 +71,7 @@ var (
 		measure: (*picture).measureIndex, format: (*picture).formatApplied,
 	}
 	stateField = &field{
-		title: func(p *picture) string { return p.T("state") },
+		title: named("progress"),
 		needs: view.FactProgress, rank: 3, rankInElection: 6, isOfLeader: true, isText: true,
 		measure: func(*picture) (int, int) { return len(">probe paused"), grid.Width("repl.→probe paused") },
 		format:  (*picture).formatState,

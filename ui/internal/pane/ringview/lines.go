@@ -129,7 +129,7 @@ func (p *picture) groupNodes(format func(*view.Node) []paint.Piece) (groups []gr
 }
 
 // flowField returns as many lines as the values of a field need. Each one begins with the title. isShort abbreviates the
-// usual state.
+// state and its title.
 func (p *picture) flowField(f *field, isShort bool) (lines [][]paint.Piece) {
 	least, wanted := f.measure(p)
 	for _, g := range p.groupNodes(func(n *view.Node) []paint.Piece { return []paint.Piece{p.formatCell(f, n, max(least, wanted))} }) {
@@ -138,11 +138,25 @@ func (p *picture) flowField(f *field, isShort bool) (lines [][]paint.Piece) {
 		}
 		text := []paint.Piece{paint.Label("  " + p.notation.Nodes(g.nodes, true) + ": "), g.value[0]}
 		if lines == nil || paint.Width(lines[len(lines)-1])+paint.Width(text) >= p.plan.List.W {
-			lines = append(lines, []paint.Piece{paint.Label(p.nameOwner(f))})
+			lines = append(lines, []paint.Piece{paint.Label(p.formatLineTitle(f, isShort))})
 		}
 		lines[len(lines)-1] = append(lines[len(lines)-1], text...)
 	}
 	return lines
+}
+
+// formatLineTitle returns the title of a field's line. It has no colon, which would look like a node without a value.
+func (p *picture) formatLineTitle(f *field, isShort bool) string {
+	switch lead := p.progressOwner(); {
+	case lead == nil || !f.isOfLeader:
+		return f.title(p)
+	case f == stateField && isShort:
+		return p.F("%v sees", lead.ID)
+	case f == stateField:
+		return p.F("%v's progress", lead.ID)
+	default:
+		return p.F("%v's %s", lead.ID, f.title(p))
+	}
 }
 
 // formatLines returns the lines of a field, in the short form if that saves a row.

@@ -33,6 +33,8 @@ func (p *picture) drawLogs(clients int, otherNotes []paint.Piece) (r *ruler, not
 	p.hasStoreColumn = indexOfField(columns, storeField) >= 0
 	start := c.W() - gutter - widthOf(columns)
 	start -= r.widenStores(columns, start)
+	columns, spareWidth := p.addSpareColumns(columns, start-r.usedWidth()-1)
+	start -= spareWidth
 	slots, rows := r.appendSlots(make([]slot, 0, len(r.open)+2)), p.chooseRows(c.H()-1)
 	table := c.Sub(grid.Rect{X: gutter, W: c.W() - gutter, H: c.H()})
 

@@ -27,3 +27,12 @@ func TestALessonHasNumbersOnlyIfItsStepOrItsReaderAsks(t *testing.T) {
 	s.Press("#")
 	s.Shows("this step of the lesson chooses its picture")
 }
+
+func TestTheRingOfAUsersLessonHasVoteAndCommitWhereRoomIsLeft(t *testing.T) {
+	for _, show := range []string{"", "show=progress"} {
+		step := "## Columns\n```raft view=ring " + show + "\nsettle\ncampaign 1\nsettle\n---\n```\n"
+		s := openLesson(t, 200, 60, lessonWith(step))
+		s.Shows("vote commit applied")
+	}
+	openLesson(t, 200, 60, lessonWith("## Plain\n```raft view=ring show=logs\nsettle\n---\n```\n")).Lacks("vote commit")
+}

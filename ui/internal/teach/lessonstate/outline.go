@@ -93,9 +93,11 @@ func outlineQuestion(q *walkthrough.Question, acts []string) (sum string, option
 	return checksum(acts, ids, joinSpans(q.Text)), options
 }
 
-// correctedQuestions has the checksums of questions of 0.14.0, and those that they have today. Their setups had votes that raft
-// cannot reach. They ask the same, and have the same answers, so their votes still count.
+// correctedQuestions has the checksums of released questions, and those that they have today. Their commands differ, but they
+// ask the same and have the same answers, so their votes still count.
 var correctedQuestions = map[string]string{
+	// save-before-send
+	"53b4d657": "6a5a21a6", // step 11
 	// practice-elections
 	"733932c9": "6286437f", // step 3
 	"c285ba57": "da50c752", // step 7

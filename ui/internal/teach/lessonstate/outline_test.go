@@ -45,6 +45,17 @@ func TestAPositionFollowsItsStep(t *testing.T) {
 	}
 }
 
+func TestAVoteOnTheReleasedQuestionAboutALeaderThatSendsFirstStillCounts(t *testing.T) {
+	t.Parallel()
+	const step = 10
+	now := OutlineOf(walkthrough.OwnLesson("en", "save-before-send"))
+	released := append(Outline{}, now...)
+	released[step].Question = "53b4d657"
+	if _, isSame := Compare(released, now).Same(step); !isSame {
+		t.Error("the question has changed")
+	}
+}
+
 func TestAQuestionWithoutConditionsChangesWithItsText(t *testing.T) {
 	t.Parallel()
 	ask := func(text string) Outline {

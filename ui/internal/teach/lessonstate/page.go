@@ -95,7 +95,7 @@ func (w *Walk) Shown(in lang.Language, away bool) *frame.Lesson {
 		Ran: w.ShowsResult(), Chosen: w.Answers[w.Step].Number(w.Question()), Right: -1, Away: away, Scroll: w.Scroll,
 		Presented: w.Presents != nil || w.FollowsSlides && !away, Click: w.Click, HasClass: w.HasClass,
 		HidesText: w.HidesText, Since: w.Since(), HasRoomForQuestion: IsOfCourse(w.Lesson), Follows: w.FollowsSlides,
-		IsVoteClosed: w.IsVoteClosed,
+		IsVoteClosed: w.IsVoteClosed, IsOfUser: !IsOfCourse(w.Lesson),
 	}
 	if w.Pending {
 		l.Click = LastClick
