@@ -23,16 +23,17 @@ const (
 	withParts
 	withNumbers
 	withFields
+	withExact
 )
 
 // detailOf reads the value of the option "show".
 func detailOf(value string) (Detail, error) {
 	d, ok := map[string]Detail{
 		"nodes": upToNodes, "messages": upToMessages, "logs": upToLogs, "ticks": withTicks, "progress": withProgress, "table": withTable,
-		"loop": withLoop, "struct": withStruct, "parts": withParts, "numbers": withNumbers, "fields": withFields,
+		"loop": withLoop, "struct": withStruct, "parts": withParts, "numbers": withNumbers, "fields": withFields, "exact": withExact,
 	}[value]
 	if !ok {
-		return 0, say.Errorf("show is %q; allowed are nodes, messages, logs, ticks, numbers, progress, table, loop, fields, struct and parts", excerpt(value))
+		return 0, say.Errorf("show is %q; allowed are nodes, messages, logs, ticks, numbers, progress, table, loop, fields, exact, struct and parts", excerpt(value))
 	}
 	return d, nil
 }
@@ -61,6 +62,9 @@ func (d Detail) HasLoop() bool { return d == withLoop }
 // HasOnlyFields reports whether the view "ready" has only the fields of a Ready, with their values or as code.
 func (d Detail) HasOnlyFields() bool { return d == withFields || d == withStruct }
 
+// HasExact reports whether the view "ready" has a Ready as raft has returned it, below its summary.
+func (d Detail) HasExact() bool { return d == withExact }
+
 // HasStruct reports whether the view "ready" has only raft's type Ready, as code.
 func (d Detail) HasStruct() bool { return d == withStruct }
 
@@ -83,7 +87,7 @@ func (s *Step) checkDetail() error {
 
 // onlyViews has the view of each detail that works only in one.
 var onlyViews = map[Detail]string{
-	withNumbers: "ring", withProgress: "ring", withTable: "ready", withLoop: "ready", withStruct: "ready", withFields: "ready",
+	withNumbers: "ring", withProgress: "ring", withTable: "ready", withLoop: "ready", withStruct: "ready", withFields: "ready", withExact: "ready",
 	withParts: "inside",
 }
 
@@ -91,7 +95,7 @@ func (l Look) checkDetail() error {
 	only, hasOne := onlyViews[l.Detail]
 	switch {
 	case hasOne && l.View != only:
-		return say.Errorf("show=numbers or progress need view=ring, show=parts needs view=inside, and show=table, loop, fields or struct need view=ready")
+		return say.Errorf("show=numbers or progress need view=ring, show=parts needs view=inside, and show=table, loop, fields, exact or struct need view=ready")
 	case hasOne, l.Detail == 0, l.View == "cluster", l.View == "ring", l.View == "logs" && l.Detail == upToLogs:
 		return nil
 	}

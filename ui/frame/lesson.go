@@ -130,6 +130,8 @@ func (s *Screen) rowsOfPicture() int {
 	showsRing := s.Page == ClusterPage && s.Ring.Nodes > 0
 	switch detail := s.LessonDetail; {
 	case !s.hasTextAbove():
+	case s.HasExact:
+		return partRows + lowExact
 	case showsRing && detail.HasTicks():
 		return minRingHeight + 1 + aroundTimers + s.Nodes
 	case showsRing && s.Slide.NeedsStages:
@@ -187,7 +189,7 @@ func computeSlide(s Screen) Layout {
 	if s.Slide.HasCaptionAsText {
 		l.Lesson, l.Status = above(l.Lesson, 1)
 	}
-	parts := []*grid.Rect{&l.Header, &l.Tabs, &l.Lesson, &l.Status, &l.Places, &l.Aside, &l.Remarks, &l.Faults}
+	parts := []*grid.Rect{&l.Header, &l.Tabs, &l.Lesson, &l.Status, &l.Places, &l.Aside, &l.Remarks, &l.Faults, &l.Summary}
 	for p := range l.Panes {
 		parts = append(parts, &l.Panes[p])
 	}

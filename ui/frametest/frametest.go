@@ -105,6 +105,7 @@ func of(s *session.Session, page frame.Page) *frame.Frame {
 		},
 	}
 	f.Breaches, f.Causes, f.Program = lab.Breaches(f.At), lab.Causes(f.At), usercode.Of(lab)
+	f.ExactReadies = lab.ExactReadies()
 	if page == frame.KeyValuePage {
 		f.Verdict = &frame.Verdict{Step: f.At, Operations: lab.Operations(f.At), Violations: lab.Linearizable(f.At)}
 	}

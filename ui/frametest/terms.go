@@ -39,6 +39,8 @@ var terms = strings.Fields(`
 	DisableProposalForwarding MaxCommittedSizePerReady MaxInflightBytes StepDownOnRemoval DisableConfChangeValidation ForgetLeader
 	AsyncStorageWrites MsgStorageAppend MsgStorageApply MsgStorageAppendResp MsgStorageApplyResp Responses Resp async lane append apply Config README
 	HTTP RestartNode peers grade acknowledgement contrib open lab force-new-cluster serve debug LESSON ctrl-r Step theme dark light ascii ASCII shift option Mac LC_ALL LC_MESSAGES LANG ALL MESSAGES
+	EntryNormal EntryConfChange RequestCtx RejectHint LogTerm Index Data Metadata Voters Learners VotersOutgoing LearnersNext AutoLeave
+	Type From Vote Lead RaftState StateLeader StateFollower StateCandidate Reject Context len xff xclip wl-clipboard
 	RecentActive inflights ErrProposalDropped
 	curl my-key hello XPUT XPOST XDELETE
 	REST PUT GET POST DELETE Propose ProposeConfChange Lookup Process Send Handler ServeHTTP Tick Fatal AddPeer RemovePeer

@@ -17,6 +17,8 @@ var Terms = []Term{
 	{"Applied", "The applied index is the highest index that the node has applied to its store. It is never higher than the commit index.", "Raft §5.3"},
 	{"Index", "An index is a position in the log. The first entry has index 1.", "Raft §5.3"},
 	{"entry", "An entry is one command in the log, with its index and the term of its leader. Entries with the same index and term are the same on all nodes.", "Raft §5.3"},
+	{"EntryType", "An entry of the type EntryNormal is for the state machine. The other two types change the members, and the program gives them to ApplyConfChange.", "etcd raftpb/raft.proto"},
+	{"Entry.Data", "These are the bytes that the program has proposed. raft reads only those of a ConfChange.", "etcd raftpb/raft.proto"},
 	{"no-op entry", "A new leader appends an entry without data, also called an empty or dummy entry. When it is committed, so are all earlier entries of that log.", "Raft §5.4.2, §8; etcd raft/raft.go becomeLeader"},
 	{"log", "The log is a list of entries. All nodes agree on the committed entries, and apply them in the same order.", "Raft §5.3"},
 	{"last index", "The last index is the end of the node's log. Nodes compare the last entries of two logs to find which log is more up to date.", "Raft §5.4.1"},

@@ -6,7 +6,6 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/grid"
 	"raftviz/ui/paint"
 )
 
@@ -24,14 +23,11 @@ func causesOf(f *frame.Frame, item frame.Item) []cluster.Cause {
 		if rd := f.ShownReady(); rd != nil && !rd.IsStart() && f.Stack == nil {
 			return f.Causes.Ready(f.ReadyNode(), rd, "")
 		}
-	case frame.ReadyField, frame.Stage:
+	case frame.Stage:
 		if rd := readyOf(f, item.Node); rd != nil && !rd.IsStart() {
 			return f.Causes.Ready(item.Node, rd, item.Name)
 		}
 	case frame.Event:
-		if rd := readyOfRow(f, item); rd != nil {
-			return f.Causes.At(item.Step).Ready(item.Node, rd, "")
-		}
 		if m, ok := f.Step(item.Step).Events[item.Number].Subject.(*view.Message); ok {
 			return f.Causes.At(item.Step).Message(m.ID)
 		}
@@ -58,29 +54,6 @@ func (w *writer) notes(all []cluster.Cause) {
 		w.wrap(0, paint.Strong, w.Say(c.Heading))
 		for _, detail := range c.Details {
 			w.wrap(2, paint.Text, w.Say(detail))
-		}
-	}
-}
-
-// writeCauses writes the calls that have made the item. An overview has the details of each call on a page of their own,
-// because they name the entries and the messages again.
-func (d *Description) writeCauses(w *writer) {
-	if len(d.causes) == 0 {
-		return
-	}
-	w.title(w.T("cause"))
-	if !d.isOverview {
-		w.notes(d.causes)
-		return
-	}
-	for _, c := range d.causes {
-		var open func(*frame.Frame) *Description
-		if len(c.Details) > 0 {
-			open = func(*frame.Frame) *Description { return &Description{Title: d.Title, causes: []cluster.Cause{c}} }
-		}
-		for _, text := range grid.Wrap(w.Say(c.Heading), w.columns-linkIndent) {
-			w.link(frame.Line{{At: linkIndent, Style: paint.Text, Text: text}}, open)
-			open = nil
 		}
 	}
 }

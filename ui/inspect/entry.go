@@ -46,6 +46,21 @@ func describeEntry(f *frame.Frame, item frame.Item) *Description {
 	return d
 }
 
+// listEntries returns a row for each entry, or run of no-op entries. saver is as in cluster.Notation.Entries.
+func listEntries(entries []raftpb.Entry, saver *view.Node, folds bool) (rows []row) {
+	for run := range view.Folded(entries, folds) {
+		replacedOn, first := saver, &run[0]
+		rows = append(rows, row{
+			write: func(w cluster.Notation, width int) cluster.NotationText { return w.Entries(run, replacedOn, width) },
+			open: func(*frame.Frame) *Description {
+				return &Description{Title: sayEntry(first), Term: "entry", groups: []group{entryFields(first)}}
+			},
+		})
+		saver = nil // the first row has said what they replace
+	}
+	return rows
+}
+
 // sayEntry returns "2/5 x=1".
 func sayEntry(e *raftpb.Entry) say.Sayer {
 	return say.Join([]any{notate.Position(e.Term, e.Index), cluster.Notation{}.SayContent(e)}, " ")

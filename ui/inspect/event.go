@@ -25,7 +25,7 @@ func describeEvent(f *frame.Frame, item frame.Item) *Description {
 		return nil
 	}
 	if rd := readyOfRow(f, item); rd != nil {
-		return describeRow(f, item, rd)
+		return describeTaken(f, item, rd)
 	}
 	e := &s.Events[item.Number]
 	d := &Description{Title: say.New("%s, step %d", e.Kind, item.Step), Term: eventlook.TermOf(e.Kind)}
@@ -35,15 +35,15 @@ func describeEvent(f *frame.Frame, item frame.Item) *Description {
 		g.rename("index", "Ready")
 	}
 	d.add(g)
-	d.subject(f.View(), e, item.Step)
+	d.subject(f.View(), e)
 	d.add(stepFields(f, s))
 	d.quote(f, s)
-	d.see = append(d.see, fmt.Sprintf("goto %d", item.Step))
+	d.see = slices.Insert(d.see, 0, fmt.Sprintf("goto %d", item.Step))
 	return d
 }
 
 // subject adds the fields of the event's subject.
-func (d *Description) subject(v *view.View, e *view.Event, step int) {
+func (d *Description) subject(v *view.View, e *view.Event) {
 	switch subject := e.Subject.(type) {
 	case *view.Message:
 		m := aboutMessage(v, subject)
@@ -51,8 +51,10 @@ func (d *Description) subject(v *view.View, e *view.Event, step int) {
 		d.sentences = append(d.sentences, m.sentences...)
 		d.groups = append(d.groups, m.groups...)
 	case *view.Ready:
-		d.Term, d.isOverview = "Ready", true
-		d.add(listing{Ready: subject, step: step, folds: v.HasFill()}.listParts(readyParts...))
+		d.Term, d.see = "Ready", append(d.see, "exact")
+		var g group
+		g.add("Ready", subject, "Ready")
+		d.add(g, numberMessages(subject))
 	case *raftpb.Entry:
 		d.Term = "entry"
 		d.add(entryFields(subject))

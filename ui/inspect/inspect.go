@@ -38,8 +38,6 @@ type Description struct {
 	line string
 	// see has commands that show more about the item.
 	see []string
-	// isOverview is set if the description leaves the details of its causes and its words to other pages.
-	isOverview bool
 }
 
 // group is a list of fields. Its title can be nil.
@@ -103,7 +101,7 @@ func Describe(f *frame.Frame, item frame.Item) *Description {
 	}
 	if d == nil {
 		d = &Description{Title: nameOf(item), sentences: []any{say.New("It does not exist at step %d. Press %s or %s to go back to an earlier step.", f.At, f.Key(keyaction.Back.Name(), "←"), f.Key(keyaction.Undo.Name(), "u"))}}
-	} else {
+	} else if d.causes == nil {
 		d.causes = causesOf(f, item)
 	}
 	return d.adaptTo(f)

@@ -3,7 +3,6 @@ package inspect
 import (
 	"slices"
 
-	"raftviz/cluster/say"
 	"raftviz/ui/frame"
 	"raftviz/ui/glossary"
 	"raftviz/ui/grid"
@@ -45,28 +44,24 @@ func (d *Description) Layout(columns int) (lines []frame.Line, links []grid.Rect
 	for _, g := range d.groups {
 		w.group(g)
 	}
-	d.writeCauses(&w)
+	if len(d.causes) > 0 {
+		w.title(w.T("cause"))
+		w.notes(d.causes)
+	}
 	if d.line != "" {
 		w.title(w.T("the line in the log"))
 		w.wrap(0, paint.Text, d.line)
 	}
 	w.commands(d.see)
-	switch {
-	case hasSide:
+	if hasSide {
 		side := writer{Language: d.Language, columns: columns - w.columns - columnGap}
 		side.meanings(meanings)
 		w.addBeside(side.lines, w.columns+columnGap)
-	case d.isOverview:
-		words := &Description{Title: say.Word("what the words mean"), groups: []group{{rows: say.Each(meanings, row.asMeaning)}}}
-		w.link(frame.Line{{At: linkIndent, Style: paint.Dim, Text: w.Say(words.Title)}}, func(*frame.Frame) *Description { return words })
-	default:
+	} else {
 		w.meanings(meanings)
 	}
 	return w.lines, w.links, w.openLink
 }
-
-// asMeaning returns the row with its explanation as its value.
-func (r row) asMeaning() row { return row{name: r.name, value: r.means} }
 
 // meanings returns the explanations of the item's kind and of its fields. If several have the same one, only the first
 // of them is listed.

@@ -3,13 +3,16 @@ package inspect
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
+	"raftviz/cluster/node"
 	"raftviz/cluster/record"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
+	"raftviz/kv"
 	"raftviz/ui/frame"
 	"raftviz/ui/views/messages"
 )
@@ -20,7 +23,13 @@ func describeMessage(f *frame.Frame, item frame.Item) *Description {
 		return nil
 	}
 	d := aboutMessage(f.View(), found.message)
-	g := group{title: say.Word("delivery")}
+	d.addDelivery(f, say.Word("delivery"), found)
+	return d
+}
+
+// addDelivery adds a group with what has become of a message.
+func (d *Description) addDelivery(f *frame.Frame, title any, found delivery) {
+	g := group{title: title}
 	if found.sent >= 0 {
 		g.add(say.Word("sent"), say.New("step %d", found.sent))
 		d.see = append(d.see, fmt.Sprintf("goto %d", found.sent))
@@ -41,7 +50,6 @@ func describeMessage(f *frame.Frame, item frame.Item) *Description {
 		d.see = append(d.see, fmt.Sprintf("goto %d", found.end))
 	}
 	d.add(g)
-	return d
 }
 
 // aboutMessage returns the description of a message's content.
@@ -60,9 +68,34 @@ func aboutMessage(v *view.View, m *view.Message) *Description {
 		fields.add("Context", m.Context, "Context")
 	}
 	entries := group{title: say.New("%s: %s", "Entries", view.Entries(len(m.LogEntries()))), rows: listEntries(m.LogEntries(), nil, v.HasFill())}
-	dump := group{title: say.Word("as raft logs it"), notes: []cluster.Cause{{Heading: m}}}
-	d.add(fields, entries, snapshotGroup(m.Snapshot), dump)
+	d.add(fields, entries, snapshotGroup(m.Snapshot), logLineOf(v, m))
 	return d
+}
+
+// maxLoggedEntries limits the entries in the result of logLineOf.
+const maxLoggedEntries = 100
+
+// logLineOf returns what raft.DescribeMessage prints in the sender's version of raft. It cuts long data, and has "?" for data
+// that the steps lack. The group is empty if the steps lack other fields, or if the message has very many entries.
+func logLineOf(v *view.View, m *view.Message) group {
+	sender := v.Node(m.From)
+	if sender == nil || m.Partial || len(m.Entries) > maxLoggedEntries {
+		return group{}
+	}
+	text := node.DescribeMessage(sender.Raft, m, func(data []byte) string {
+		switch {
+		case len(data) > 0 && sender.Kind == view.SteppedProgram, kv.StandInText(data) != "":
+			return "?"
+		case len(data) > hexBytes:
+			return fmt.Sprintf("%q…", data[:hexBytes])
+		}
+		return fmt.Sprintf("%q", data)
+	})
+	g := group{title: say.Word("as raft logs it")}
+	for line := range strings.SplitSeq(text, "\n") {
+		g.notes = append(g.notes, cluster.Cause{Heading: say.New("%s", line)})
+	}
+	return g
 }
 
 // delivery has the facts about one message that deliveryOf found in the steps.

@@ -3,7 +3,6 @@ package inspect
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"raftviz/cluster/record"
 	"raftviz/cluster/say"
@@ -21,6 +20,14 @@ func readyOf(f *frame.Frame, id view.NodeID) *view.Ready {
 	}
 	if n := f.View().Node(id); n != nil {
 		return n.Ready
+	}
+	return nil
+}
+
+// readyOfRow returns the Ready of a row in the table of Readies, nil for any other event.
+func readyOfRow(f *frame.Frame, item frame.Item) *view.Ready {
+	if e := &f.Step(item.Step).Events[item.Number]; item.Node != 0 && e.Kind == view.Took {
+		return e.Subject.(*view.Ready)
 	}
 	return nil
 }
@@ -62,30 +69,6 @@ func describeStage(f *frame.Frame, item frame.Item) *Description {
 	return d
 }
 
-func describeReadyField(f *frame.Frame, item frame.Item) *Description {
-	rd := readyOf(f, item.Node)
-	if rd == nil {
-		return nil
-	}
-	part, l := view.ReadyPart(item.Name), listing{Ready: rd, step: f.At, folds: f.View().HasFill()}
-	d := &Description{Title: say.New("%s of Ready #%d of %v", item.Name, rd.Number, item.Node), Term: termOf(part)}
-	switch fields := partFields(rd, part); {
-	case len(fields.rows) > 0:
-		d.add(fields)
-	case part == view.PartMessages: // the responses are inside one of them, the MsgStorageAppend
-		d.add(l.listParts(part, view.PartResponses))
-	default:
-		d.add(l.listParts(part))
-	}
-	if len(d.groups) == 0 {
-		d.sentences = []any{say.New("This field is empty. This Ready has %v.", rd)}
-	}
-	if n := f.View().Node(item.Node); n != nil && (part == view.PartEntries || part == view.PartCommittedEntries) {
-		d.add(placesGroup(n))
-	}
-	return d
-}
-
 // placesGroup returns the numbers behind the picture of where a node's entries are.
 func placesGroup(n *view.Node) group {
 	g := fieldsOf("node", record.WithoutLog(n).Node)
@@ -105,35 +88,6 @@ func termOf(part view.ReadyPart) string {
 		return "Ready " + string(part)
 	}
 	return string(part)
-}
-
-// partFields returns the fields of a part of a Ready. The group is empty for an empty part, and for entries and messages.
-func partFields(rd *view.Ready, part view.ReadyPart) group {
-	g := group{title: part}
-	switch part {
-	case view.PartSoftState:
-		if s := rd.Soft; s != nil {
-			lead := any(view.NodeID(s.Lead))
-			if s.Lead == 0 {
-				lead = "–"
-			}
-			g.add("Lead", lead, "Lead")
-			g.add("RaftState", strings.TrimPrefix(s.RaftState.String(), "State"), "RaftState")
-		}
-	case view.PartHardState:
-		g.rows = fieldsOf("HardState", rd.Hard).rows
-		g.set("vote", view.NodeID(rd.Hard.Vote))
-	case view.PartReadStates:
-		if rd.RecordedReads > 0 {
-			g.add("len", fmt.Sprint(rd.RecordedReads), "ReadStates")
-		}
-		for _, s := range rd.ReadStates {
-			g.add(fmt.Sprintf("%q", s.RequestCtx), fmt.Sprintf("Index %d", s.Index), "ReadIndex")
-		}
-	case view.PartSnapshot:
-		return snapshotGroup(rd.Snapshot)
-	}
-	return g
 }
 
 // maxSnapshotBytes is the number of bytes that snapshotGroup shows of a snapshot's data.

@@ -19,14 +19,19 @@ func wantsRing(f *frame.Frame) bool { return f.Ring && f.Page == frame.ClusterPa
 func drawAside(f *frame.Frame, c grid.Canvas) {
 	aside := *f
 	aside.Focus, aside.HitAreas = frame.NoPane, nil
-	if f.Tick == nil {
+	switch {
+	case f.HasExact() && f.Exact.ByTicks:
+		aside.Tick = f.Timers()
+		drawTick(&aside, c, true)
+	case f.Tick == nil:
 		tick := *f.Timers()
 		tick.HasReadies = false // the user goes by them, and needs no list
 		aside.Tick, aside.NoKeys = &tick, true
 		drawTick(&aside, c, false)
-	} else {
+	default:
 		aside.Tick = nil
 		ready.Draw(&aside, c)
+		offerExact(&aside, c)
 	}
 	for _, a := range aside.HitAreas {
 		if a.Item.Kind == frame.Node {
@@ -39,7 +44,7 @@ func drawAside(f *frame.Frame, c grid.Canvas) {
 
 // timersArea returns the place of the timers. It is empty if they have none of their own.
 func timersArea(f *frame.Frame, l *frame.Layout) grid.Rect {
-	if f.Tick != nil && !l.Aside.Empty() {
+	if f.Tick != nil && !l.Aside.Empty() && !f.HasExact() {
 		return l.Panes[frame.FieldsPane]
 	}
 	return l.Aside

@@ -29,7 +29,7 @@ var basicKeys = []basicKey{
 	{action: keyaction.LessonNext, does: "go on with the lesson"},
 	{action: keyaction.LessonBack, does: "go back in the lesson"},
 	{action: keyaction.NextTick, between: " ", others: []keyaction.ID{keyaction.PreviousTick}, does: "next tick, previous tick"},
-	{action: keyaction.NextReady, between: " ", others: []keyaction.ID{keyaction.PreviousReady}, does: "next Ready, previous Ready"},
+	{action: keyaction.NextReady, between: " ", others: []keyaction.ID{keyaction.PreviousReady, keyaction.ExactReady}, does: "next, previous, exact Ready"},
 	{action: keyaction.Step, does: "the next step"},
 	{action: keyaction.Play, does: "play or pause"},
 	{action: keyaction.Back, between: " ", others: []keyaction.ID{keyaction.Forward}, does: "look back, look forward"},

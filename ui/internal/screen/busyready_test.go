@@ -107,9 +107,9 @@ func TestTheTableHasTheSameKeysInBothViews(t *testing.T) {
 	for _, page := range []frame.Page{frame.ClusterPage, frame.ReadyPage} {
 		s := open(t, 120, 35, labtest.Lines(elects+"put x 1; settle")...)
 		s.M.page, s.M.ring = page, true
-		s.Press("k", "k", "j", "enter")
+		s.Press("k", "k", "j", "enter", "enter")
 		titles = append(titles, s.M.overlay.(*pager).Title)
-		if s.Press("esc", "tab", "enter"); page == frame.ClusterPage && strings.Contains(s.M.overlay.(*pager).Title, "Ready") {
+		if s.Press("esc", "esc", "tab", "enter"); page == frame.ClusterPage && strings.Contains(s.M.overlay.(*pager).Title, "Ready") {
 			t.Errorf("after tab, enter opens %q", s.M.overlay.(*pager).Title)
 		}
 	}

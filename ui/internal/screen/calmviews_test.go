@@ -107,8 +107,8 @@ func TestTheInspectorHasTheValuesFirst(t *testing.T) {
 	s := open(t, 80, 24, commitArrives...)
 	s.Press("2")
 	s.Click("HardState        commit")
-	s.Press("enter")
-	if got := s.M.View(); !regexp.MustCompile(`(?s)╔═ HardState of.*term +2.*commit +5.*cause.*what the words mean`).MatchString(got) {
+	s.Press("enter", "enter")
+	if got := s.M.View(); !regexp.MustCompile(`(?s)╔═ HardState of.*Term +2.*Commit +5.*cause.*what the words mean`).MatchString(got) {
 		t.Errorf("the values do not come first:\n%s", got)
 	}
 }

@@ -25,7 +25,7 @@ func TestTheReadyBoxNamesItsCause(t *testing.T) {
 
 func TestTheInspectorLeadsToTheCause(t *testing.T) {
 	s := afterLateAnswer(t, 80, 24)
-	s.Press("8", "enter")
+	s.Press("8", "enter", "enter")
 	s.Shows("go to step 60")
 	if beforeGlossary, _, _ := strings.Cut(s.M.overlay.(*pager).Plain(), "\nevent\n"); !strings.Contains(beforeGlossary, "probe→replicate") {
 		t.Errorf("the text begins without the cause:\n%s", beforeGlossary)

@@ -62,6 +62,7 @@ func (m *Model) report(out Outcome, left int) {
 			m.mode.Describe(m, out, &m.status)
 		}
 		m.status.Note = m.joined(m.joined(fork, m.status.Note), m.wayToBreakpoint(out))
+		m.status.Note = m.joined(m.status.Note, m.wayToExact(out))
 		if output != "" && left == 0 && m.hasResult(out) && m.cutsStatus() {
 			p := textPager(out.Line, output)
 			p.YieldsToKeys = m.status.Error

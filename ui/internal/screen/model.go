@@ -223,5 +223,6 @@ func (m *Model) Frame() *frame.Frame {
 	} else {
 		f.Keys, f.Last = m.hints()
 	}
+	m.addExactKeys(f)
 	return f
 }

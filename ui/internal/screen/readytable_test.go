@@ -3,7 +3,6 @@ package screen
 import (
 	"fmt"
 	"regexp"
-	"strings"
 	"testing"
 
 	"github.com/muesli/termenv"
@@ -59,12 +58,7 @@ func TestEnterOpensTheWholeReady(t *testing.T) {
 	s := openTable(t)
 	for _, keys := range [][]string{{"enter"}, {"esc", "2", "enter"}} { // the second view has the code
 		s.Press(keys...)
-		whole := s.M.overlay.(*pager).Whole()
-		for _, want := range []string{"Ready #7 of n3", "HardState", "CommittedEntries: 2/5", "MsgApp → n2", "after 2/5", "cause"} {
-			if !strings.Contains(whole, want) {
-				t.Errorf("the details lack %q:\n%s", want, whole)
-			}
-		}
+		s.Shows("Ready #7 of n3", "Term:2 Vote:3 Commit:5", "[0] Term:2 Index:5", "Type:MsgApp To:2", "LogTerm:2 Index:5", "MsgAppResp from n1")
 	}
 }
 
@@ -94,7 +88,7 @@ func TestAReadyThatIsCutShortSaysWhere(t *testing.T) {
 	s := openTable(t, "crash 1 at send", "put y 2", "settle", "restart 1")
 	s.Shows("✗n1 #7", "n1 crashed · Ready #7 is cut short before send", "n1 started from its files")
 	s.Click("n1 #7")
-	s.Press("enter")
+	s.Press("enter", "enter")
 	s.Shows("Ready #7 is cut short before send.")
 }
 

@@ -261,6 +261,9 @@ const wordOnReady say.Word = "A Ready is raft's list of things to do: save, send
 
 // welcome says how to begin with a new cluster.
 func (n *narrator) welcome(m *Model) {
+	if n.Traits().byHand {
+		m.openExactIfFree()
+	}
 	if text := welcomeClient(m); text != "" {
 		m.explain(text)
 		return

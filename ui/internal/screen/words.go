@@ -39,6 +39,7 @@ const (
 func newShell(m *Model) shell {
 	others := []PromptWord{
 		{Name: "open", Usage: "FILE|DIR...", About: "open your own cluster, or a script", files: true, Run: openFiles},
+		{Name: exactWord, guessed: "rd raw", About: "show or hide the Ready as raft returns it", Run: withoutArguments(toggleExact)},
 		{Name: "share", guessed: "url permalink", About: "copy a link to this screen", Run: withoutArguments(share)},
 		{Name: "screenshot", guessed: "picture svg capture", Usage: "FILE.svg", About: "save a picture of this screen", files: true, Run: saveScreenshot},
 		quitWord(),

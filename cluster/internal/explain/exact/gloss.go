@@ -33,7 +33,7 @@ func glossSoft(s *raft.SoftState) say.Sayer {
 	case s.RaftState == raft.StatePreCandidate:
 		return say.Word("it began a pre-vote")
 	case s.Lead == 0:
-		return say.Word("a follower of nobody")
+		return say.Word("a follower without a leader")
 	}
 	return say.New("a follower of %v", view.NodeID(s.Lead))
 }

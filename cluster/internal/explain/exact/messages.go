@@ -38,7 +38,7 @@ func (b *builder) addMessages(in Row, list []message) {
 		r.Fields = []Field{kind, address("To", m.To, ""), address("From", m.From, paper.from), value("Term", m.Term).as("message Term", "")}
 		switch {
 		case m.isPartial():
-			r.Fields[3], r.Note, r.Gloss = r.Fields[3].unknown(), say.Word("…"), b.whyUnknown()
+			r.Fields[3], r.Note, r.Gloss = r.Fields[3].unknown(), say.Word("and the rest"), b.whyUnknown()
 			b.rows = append(b.rows, r)
 		case b.fold >= foldTwins && model >= 0 && isTwin(m, &list[model]):
 			r.Fields, r.Note, r.IsFold = r.Fields[:2], say.New("the rest as [%d]", model), true

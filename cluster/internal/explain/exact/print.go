@@ -24,7 +24,12 @@ const (
 )
 
 // LabelColumn returns the column of the row's Label.
-func (r *Row) LabelColumn() int { return r.Depth * indentColumns }
+func (r *Row) LabelColumn() int {
+	if r.Depth > 1 { // below the fields that follow "[0]"
+		return (r.Depth + 1) * indentColumns
+	}
+	return r.Depth * indentColumns
+}
 
 // Lines breaks the fields into lines of a width. The first line also has the Label. A field that is too long is not cut.
 func (r *Row) Lines(width int) []Line {

@@ -98,7 +98,7 @@ func (b *builder) build() []Row {
 	b.addCommitted()
 	b.addList(view.PartMessages, len(v.Messages), say.Word("nothing to send"), say.Word("to send"))
 	if b.fold >= foldUnused && len(v.Messages) > 0 && !b.unknown[view.PartMessages] {
-		b.last().Note = say.Word("without zeros")
+		b.last().Note = say.Word("(zeros hidden)")
 	}
 	b.addMessages(b.inside(), v.Messages)
 	b.addPart(view.PartMustSync, b.glossMustSync(), value("", v.MustSync))
@@ -231,8 +231,8 @@ func (b *builder) addEntries(in Row, name string, entries, inSteps []raftpb.Entr
 	b.addItems(in, name, len(entries), first, func(r Row, i int) {
 		e := &entries[i]
 		r.Entry, r.Gloss = &inSteps[i], glossEntry(r.Message, &inSteps[i])
-		r.Fields = []Field{value("Term", e.Term).as("entry", "term"), value("Index", e.Index).as("Index", "log index"), value("Type", e.Type).as("EntryType", "")}
-		data, change := bytesField("Data", e.Data).as("Data", "command"), b.decodeChange(e)
+		r.Fields = []Field{value("Term", e.Term).as("entry", ""), value("Index", e.Index).as("Index", ""), value("Type", e.Type).as("EntryType", "")}
+		data, change := bytesField("Data", e.Data).as("Entry.Data", "command"), b.decodeChange(e)
 		if change == nil {
 			r.Fields = append(r.Fields, data)
 			b.rows = append(b.rows, r)
@@ -317,7 +317,7 @@ func joinEmpty(rows []Row) (joined []Row) {
 func (rows Rows) Find(path string) int {
 	for path != "" {
 		hasPath := func(r Row) bool {
-			return r.Path == path || r.IsEmpty() && slices.ContainsFunc(r.Fields, func(f Field) bool { return f.Name == path })
+			return r.Path == path || string(r.Part) == path || r.IsEmpty() && slices.ContainsFunc(r.Fields, func(f Field) bool { return f.Name == path })
 		}
 		if i := slices.IndexFunc(rows, hasPath); i >= 0 {
 			return i

@@ -1,0 +1,178 @@
+package ready
+
+import (
+	"slices"
+	"strings"
+
+	"raftviz/cluster"
+	"raftviz/cluster/say"
+	"raftviz/cluster/view"
+	"raftviz/ui/grid"
+	"raftviz/ui/paint"
+)
+
+// This file marks the rows of the exact Ready with what the stages do, and have done. It reads the same states as the summary.
+
+// exactMark is the state of a row.
+type exactMark struct {
+	// sign stands before the row, and words after its gloss. Both can be empty.
+	sign, words paint.Piece
+	// isNext is set if the next stage handles the row, and isInsideNext for the rows that belong to such a row.
+	isNext, isInsideNext bool
+	// prefersGloss is set if the gloss says more than the words.
+	prefersGloss bool
+}
+
+// besideGloss returns the gloss and the words, or the more important one if both are wider than width.
+func (m exactMark) besideGloss(gloss string, width int) []paint.Piece {
+	const separator = " · "
+	switch {
+	case m.words.Text == "":
+	case grid.WidthUpTo(gloss+separator+m.words.Text, width) < width && m.prefersGloss:
+		return []paint.Piece{paint.Label(gloss + separator), m.words}
+	case !m.prefersGloss || !m.isNext:
+		return []paint.Piece{m.words}
+	}
+	return []paint.Piece{paint.Label(gloss)}
+}
+
+// markRows returns the mark of each row, and the index of the first row that the next stage handles, or else 0.
+func (v *readyView) markRows(rows cluster.ExactRows) (marks []exactMark, firstNext int) {
+	marks = make([]exactMark, len(rows))
+	if v.rd == nil {
+		return marks, 0
+	}
+	const none = -1
+	nextDepth := none
+	for i := range rows {
+		r := &rows[i]
+		if r.Depth <= nextDepth {
+			nextDepth = none
+		}
+		switch {
+		case nextDepth != none:
+			marks[i].isInsideNext = true
+		case r.Part == view.PartReadStates && r.Depth == 0 && len(v.rd.ReadStates) > 0 && !v.rd.Foreign:
+			marks[i] = v.markReads()
+		case r.Stages != nil && v.rd.Foreign:
+			marks[i] = v.markInProgram(r.Part)
+		case r.Stages != nil:
+			marks[i] = v.markInStages(r)
+		}
+		if marks[i].isNext {
+			nextDepth = r.Depth
+		}
+	}
+	return marks, max(slices.IndexFunc(marks, func(m exactMark) bool { return m.isNext }), 0)
+}
+
+// pendingSign marks what a stage has handled, and is not safe yet.
+const pendingSign = "○"
+
+func newMark(s state, words paint.Piece) exactMark {
+	words.Text = strings.TrimPrefix(words.Text, looks[done].glyph+" ")
+	m := exactMark{words: words, isNext: s == next}
+	if s != toCome {
+		m.sign = paint.In(looks[s].mark, looks[s].glyph)
+	}
+	return m
+}
+
+// nextWords says what each stage will do with a field.
+var nextWords = map[view.Stage]say.Word{
+	view.SaveSnapshot: say.Word("next: save it to a file"), view.SaveWAL: say.Word("next: write to the WAL"),
+	view.ApplySnapshot: say.Word("next: replace log and store"), view.AppendStorage: say.Word("next: to MemoryStorage"),
+	view.Send: say.Word("next: send them"), view.Publish: say.Word("next: apply them"),
+	view.SendResponses: say.Word("next: deliver them"), view.ReportApplied: say.Word("next: deliver them"),
+}
+
+func (v *readyView) markInStages(r *cluster.ExactRow) (m exactMark) {
+	stage, first := v.current(), v.state(r.Stages[0])
+	hasRoute := r.Part != view.PartMustSync && r.Part != view.PartResponses
+	if hasRoute {
+		first = v.firstState(r.Part)
+	}
+	isLeftOut := stage == r.Stages[0] && first != next
+	switch {
+	case slices.Contains(r.Stages, stage) && v.state(stage) == next && !isLeftOut:
+		if m = newMark(next, paint.In(paint.Accent, v.Say(nextWords[stage]))); r.Part == view.PartMustSync {
+			m.words = paint.Piece{}
+		}
+	case r.Part == view.PartMustSync:
+	case first == next || first == toCome: // another lane runs first
+	case !hasRoute:
+		m = newMark(first, paint.Piece{})
+	default:
+		m = v.markOutcome(r.Part, first)
+	}
+	if m.prefersGloss = r.Part == view.PartHardState; r.Part == view.PartCommittedEntries {
+		_, lastChange := v.notation.Survey(v.rd.CommittedEntries)
+		m.prefersGloss = lastChange > 0
+	}
+	return m
+}
+
+// markOutcome says what has become of a part whose first stage has run, or will never run. Only what is safe gets the
+// usual sign of a stage that is done.
+func (v *readyView) markOutcome(part view.ReadyPart, s state) exactMark {
+	words := v.outcome(part, s)
+	_, isSafe := v.result(part)
+	switch {
+	case s == done && !isSafe && v.node.Down():
+		s = lost
+	case s == done && words.Style == paint.Bad:
+		s = failed
+	case s == done && words.Style == paint.Warn:
+		return exactMark{sign: paint.In(words.Style, pendingSign), words: words}
+	}
+	return newMark(s, words)
+}
+
+func (v *readyView) markReads() exactMark {
+	switch s := v.stateOfReadStates(); s {
+	case done:
+		return newMark(s, paint.In(paint.Good, v.T("✓ answered")))
+	case toCome:
+		if v.InProgress() && v.current() == view.Publish {
+			s = next
+		}
+		return newMark(s, paint.Label(v.T("after the apply")))
+	default:
+		return newMark(s, paint.Piece{})
+	}
+}
+
+// markInProgram marks a part of another program's Ready. It has no stages, but its next line can name the part.
+func (v *readyView) markInProgram(part view.ReadyPart) exactMark {
+	if v.node.Kind != view.SteppedProgram {
+		return exactMark{}
+	}
+	if v.InProgress() && strings.Contains(lineOf(*v.rd.Code.Text, v.rd.Code.Next()), "."+string(part)) {
+		m := newMark(next, paint.In(paint.Accent, v.T("the next line names it")))
+		m.prefersGloss = part == view.PartHardState
+		return m
+	}
+	switch isSaved := part == view.PartHardState || part == view.PartEntries; {
+	case !isSaved && part != view.PartMessages || v.seenState(part) != done:
+		return exactMark{}
+	case !isSaved:
+		return newMark(done, paint.In(paint.Good, v.T("sent")))
+	case slices.ContainsFunc(v.Ready, hasFsyncedWAL):
+		return newMark(done, paint.In(paint.Good, v.T("on disk")))
+	}
+	return exactMark{sign: paint.In(paint.Warn, pendingSign), words: paint.In(paint.Warn, v.T("saved without an fsync"))}
+}
+
+func hasFsyncedWAL(s *view.Step) bool {
+	return slices.ContainsFunc(s.Events, func(e view.Event) bool { return e.Kind == view.SavedWAL && e.Synced })
+}
+
+// lineOf returns a line of a text, from 1.
+func lineOf(text string, number int) string {
+	for line := range strings.Lines(text) {
+		if number--; number == 0 {
+			return line
+		}
+	}
+	return ""
+}
