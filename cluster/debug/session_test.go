@@ -213,11 +213,13 @@ func TestRebuildRepeatsACommandThatMadeNoStep(t *testing.T) {
 
 // BenchmarkStep reports the median time of a step with puts, beside that of raftviz's own nodes.
 func BenchmarkStep(b *testing.B) {
-	p := build(b, module(b, edited(b)))
+	p := buildWithLines(b, module(b, edited(b)))
+	_, withoutLines := p.ForSearch(b.Context())
 	for _, puts := range []int{100, 1000} {
 		for name, open := range map[string]func() *session.Session{
-			"lab":     func() *session.Session { return session.New("") },
-			"program": func() *session.Session { return session.OfProgram(p) },
+			"lab":      func() *session.Session { return session.New("") },
+			"program":  func() *session.Session { return session.OfProgram(p) },
+			"no-lines": func() *session.Session { return session.OfProgram(withoutLines) },
 		} {
 			b.Run(fmt.Sprint(name, "/puts=", puts), func(b *testing.B) {
 				var times []time.Duration

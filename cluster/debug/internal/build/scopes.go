@@ -61,12 +61,6 @@ func (p *packageFacts) hasTick(list []ast.Stmt) bool {
 	return false
 }
 
-// isPlainReceive reports whether the case of a select receives, but no Ready.
-func isPlainReceive(comm ast.Stmt) bool {
-	_, isSend := comm.(*ast.SendStmt)
-	return comm != nil && !isSend && !receivesReady(&ast.CommClause{Comm: comm})
-}
-
 // lastName returns "c" for a.b.c and for c, and else "".
 func lastName(e ast.Expr) string {
 	switch e := ast.Unparen(e).(type) {

@@ -269,12 +269,16 @@ func (b *siteBuilder) channel(channel, value ast.Expr) wire.Channel {
 
 // channelsIn returns the sends and receives in some code, the outermost one first.
 func (b *siteBuilder) channelsIn(code ast.Node) (all []wire.Channel) {
-	into := map[ast.Expr]ast.Expr{}
+	into, callees := map[ast.Expr]ast.Expr{}, map[ast.Expr]string{}
 	ast.Inspect(code, func(n ast.Node) bool {
 		switch n := n.(type) {
 		case *ast.AssignStmt:
 			if n.Tok == token.DEFINE || n.Tok == token.ASSIGN {
 				into[n.Rhs[0]] = n.Lhs[0]
+			}
+		case *ast.CallExpr:
+			for _, argument := range n.Args {
+				callees[argument] = lastName(n.Fun)
 			}
 		case *ast.SendStmt:
 			all = append(all, b.channel(n.Chan, n.Value))
@@ -282,6 +286,7 @@ func (b *siteBuilder) channelsIn(code ast.Node) (all []wire.Channel) {
 		case *ast.UnaryExpr:
 			if n.Op == token.ARROW {
 				all = append(all, b.channel(n.X, into[n]))
+				all[len(all)-1].Callee = callees[n]
 			}
 		}
 		_, isLiteral := n.(*ast.FuncLit)

@@ -56,13 +56,26 @@ type Line struct {
 
 	// number grows with each line of a node.
 	number int
+	*state
+	// news has what has changed on the way to the line, and changes what has changed while it ran.
+	news, changes *[]Variable
+	// sent is nil unless the line sends. A select shares it with its chosen case. A later step can fill it.
+	sent *atomic.Pointer[Send]
+}
+
+// state has the variables at a line. Many lines have the same, and share it.
+type state struct {
 	// values are as in wire.Run.
 	values  []string
 	lasting []*lasting
-	// news has what has changed on the way to the line, and changes what has changed while it ran.
-	news, changes []Variable
-	// sent is nil unless the line sends. A select shares it with its chosen case. A later step can fill it.
-	sent *atomic.Pointer[Send]
+}
+
+// listOf returns nil for nil. A pointer takes less memory than an empty list.
+func listOf(p *[]Variable) []Variable {
+	if p == nil {
+		return nil
+	}
+	return *p
 }
 
 // Send is a send on a channel.

@@ -64,8 +64,9 @@ func Knows(t *Table, name string) bool { return slices.Contains(Names(t), lastNa
 
 // ChangeBy returns the change that a line has made itself, and not in a call, to a named variable. It returns nil for none.
 func ChangeBy(l *Line, name string) *Variable {
-	if i := slices.IndexFunc(l.changes, func(v Variable) bool { return !v.isOfOtherLine && means(name, v) }); i >= 0 {
-		return &l.changes[i]
+	all := listOf(l.changes)
+	if i := slices.IndexFunc(all, func(v Variable) bool { return !v.isOfOtherLine && means(name, v) }); i >= 0 {
+		return &all[i]
 	}
 	return nil
 }

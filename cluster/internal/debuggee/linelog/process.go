@@ -1,6 +1,7 @@
 package linelog
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"sync/atomic"
@@ -19,7 +20,9 @@ type process struct {
 	// base is the number of the node's runs before this process.
 	base int
 	// calls has the last run of each call that has not returned. One that is not listed has no Goroutine.
-	calls  map[int]*Line
+	calls map[int]*Line
+	// states has the last one of each site.
+	states map[*Site]*state
 	memory Memory
 }
 
@@ -34,9 +37,9 @@ func (p *process) addRun(run wire.Run, step int) {
 	}
 	last, lastingBefore := p.calls[run.Call], p.memory.lasting
 	p.setLasting(run.Lasting, step)
-	l.values, l.lasting = p.valuesOf(l, run.Values, last), p.memory.lasting
+	l.state = p.stateOf(l, run.Values, last)
 	if last != nil {
-		p.compare(last, l, run.After, lastingBefore)
+		p.compare(last, l, run, lastingBefore)
 	}
 	if p.calls[run.Call] = l; run.Site == wire.Returned {
 		delete(p.calls, run.Call)
@@ -53,24 +56,39 @@ func (p *process) addRun(run wire.Run, step int) {
 
 func (l *Line) isListed() bool { return l != nil && l.Goroutine != 0 }
 
-// valuesOf shares the texts that the call's last run has too. An unreadable variable gets its last known text.
-func (p *process) valuesOf(l *Line, texts []string, last *Line) []string {
-	values := make([]string, len(texts))
+// stateOf shares what it can with the last run of the call, and with that of the site. An unreadable variable gets its last
+// known text.
+func (p *process) stateOf(l *Line, texts []string, last *Line) *state {
+	now := &state{make([]string, len(texts)), p.memory.lasting}
+	earlier := []*state{cmp.Or(p.states[l.Site], &state{})}
+	if last != nil {
+		earlier = append(earlier, last.state)
+	}
 	for i, text := range texts {
 		if text == wire.Unreadable && i < l.code.Locals {
 			text = markedOld(last.textOfLocal(l.code.Variables[i]))
 		}
-		values[i] = p.decode(text)
-		if k := slices.Index(values[:i], values[i]); k >= 0 {
-			values[i] = values[k]
-		} else if last != nil && slices.Contains(last.values, values[i]) {
-			values[i] = last.values[slices.Index(last.values, values[i])]
+		now.values[i] = p.decode(text)
+		for _, s := range append(earlier, now) {
+			if k := slices.Index(s.values, now.values[i]); k >= 0 {
+				now.values[i] = s.values[k]
+			}
 		}
 	}
-	if last != nil && slices.Equal(values, last.values) {
-		return last.values
+	for _, s := range earlier {
+		if slices.Equal(s.values, now.values) {
+			now.values = s.values
+		}
 	}
-	return values
+	if i := slices.IndexFunc(earlier, now.equals); i >= 0 {
+		now = earlier[i]
+	}
+	p.states[l.Site] = now
+	return now
+}
+
+func (s *state) equals(other *state) bool {
+	return slices.Equal(s.values, other.values) && slices.Equal(s.lasting, other.lasting)
 }
 
 func markedOld(text string) string {
@@ -80,10 +98,10 @@ func markedOld(text string) string {
 	return wire.Unreadable + text
 }
 
-// compare finds what has changed between two runs of a call. after is wire.Run.After.
-func (p *process) compare(last, l *Line, after []string, lastingBefore []*lasting) {
+// compare finds what has changed between two runs of a call. lastingBefore is from the last run of any call.
+func (p *process) compare(last, l *Line, run wire.Run, lastingBefore []*lasting) {
 	var changes []Variable
-	for i, text := range after {
+	for i, text := range run.After {
 		if v, isChanged := changeOf(last.code.Operands[i].Text, last.values[last.code.Locals+i], p.decode(text)); isChanged {
 			changes = append(changes, v)
 		}
@@ -95,15 +113,21 @@ func (p *process) compare(last, l *Line, after []string, lastingBefore []*lastin
 		changes = add(changes, lastingChanges(lastingBefore, l.lasting)...)
 	}
 	ofOthers := lastingChanges(last.lasting, lastingBefore)
+	if run.LeftOut > 0 { // a line that is not recorded can have made any change
+		isWritten := func(v Variable) bool { return slices.Contains(last.code.Writes, lastName(v.Name)) }
+		ofOthers = append(ofOthers, slices.DeleteFunc(lastingChanges(lastingBefore, l.lasting), isWritten)...)
+	}
 	for i, v := range changes {
 		changes[i].isOfOtherLine = slices.ContainsFunc(ofOthers, func(other Variable) bool { return isSame(other, v) })
 	}
-	changes = slices.Clip(changes)
-	l.news = changes
 	if last.code.IsHeld {
-		l.news = slices.Clip(add(changes, last.news...))
-	} else if last.isListed() && last.Step == l.Step {
-		last.changes = changes
+		changes = add(changes, listOf(last.news)...)
+	}
+	if changes != nil {
+		l.news = new(slices.Clone(changes))
+	}
+	if last.isListed() && last.Step == l.Step {
+		last.changes = l.news
 	}
 }
 
@@ -153,15 +177,31 @@ func (p *process) noteReceipt(r wire.Receipt, last, l *Line) {
 		return
 	}
 	s := sender.unreceived(sender.code.Channels[r.Sent])
-	if value := l.valueOf(p.table.sites[r.At].code.Channels[r.Into].Value); value != "" {
-		s.Value = value
-	}
-	if l.isListed() {
+	into := p.table.sites[r.At].code.Channels[r.Into]
+	s.Value = cmp.Or(l.valueOf(into.Value), s.Value)
+	switch callee := p.entryAfter(last, into.Callee); {
+	case callee != nil:
+		s.Receiver = callee
+	case l.isListed():
 		s.Receiver = l
-	} else if last.isListed() {
+	case last.isListed():
 		s.Receiver = last
 	}
 	sender.sent.Store(s)
+}
+
+// entryAfter returns the head of a function that a line has called, nil for none. The line must be the last one of its call.
+func (p *process) entryAfter(caller *Line, function string) *Line {
+	if function == "" || !caller.isListed() {
+		return nil
+	}
+	for _, l := range p.node.log.Lines[indexOf(p.node.log.Lines, caller.number)+1:] {
+		isCallee := l.IsEntry && l.Goroutine == caller.Goroutine && l.Depth == caller.Depth+1
+		if isCallee && lastName(l.Function) == function {
+			return l
+		}
+	}
+	return nil
 }
 
 func (p *process) addRest(r *wire.Rest, step int) {

@@ -69,7 +69,7 @@ func (r *Recorder) later(id view.NodeID, do func(n *node, step int)) {
 // Start says that a node has a new process.
 func (r *Recorder) Start(id view.NodeID) {
 	r.later(id, func(n *node, step int) {
-		n.process = &process{Recorder: r, node: n, firstStep: step, base: n.runs, calls: map[int]*Line{}}
+		n.process = &process{Recorder: r, node: n, firstStep: step, base: n.runs, calls: map[int]*Line{}, states: map[*Site]*state{}}
 	})
 }
 

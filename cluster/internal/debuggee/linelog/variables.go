@@ -3,6 +3,7 @@ package linelog
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"raftviz/cluster/internal/debuggee/wire"
@@ -77,12 +78,12 @@ func add(list []Variable, more ...Variable) []Variable {
 	return list
 }
 
-// operands returns what the line uses, without the values of libraries.
+// operands returns what the line uses.
 func (l *Line) operands() (all []Variable) {
 	for i, p := range l.code.Operands {
-		v := variableOf(p.Text, l.values[l.code.Locals+i])
-		if v.IsUsed = true; !v.IsConstant && (v.Value != "" || v.IsOld) {
-			all = append(all, v)
+		if text := l.values[l.code.Locals+i]; text != "" {
+			all = append(all, variableOf(p.Text, text))
+			all[len(all)-1].IsUsed = true
 		}
 	}
 	return all
@@ -99,7 +100,7 @@ func (l *Line) locals() (all []Variable) {
 // valueOf returns the value of an operand or a local variable, "" if it is unknown.
 func (l *Line) valueOf(name string) string {
 	for _, v := range append(l.operands(), l.locals()...) {
-		if v.Name == name && !v.IsOld && !v.IsConstant {
+		if v.Name == name && !v.IsOld {
 			return v.Value
 		}
 	}
@@ -117,11 +118,20 @@ func variablesOf(all []*lasting) []Variable {
 // Variables returns the variables as they are before the line runs. Those that it uses come first, then those that have just
 // changed, the other local ones, the lasting ones, and the constants.
 func (l *Line) Variables() []Variable {
-	return sorted(add(add(l.operands(), l.locals()...), variablesOf(l.lasting)...), l.news)
+	used := slices.DeleteFunc(l.operands(), func(v Variable) bool { return v.IsConstant }) // the values of libraries
+	return sorted(add(add(used, l.locals()...), variablesOf(l.lasting)...), listOf(l.news))
 }
 
-// Changes returns what has changed while the line ran, as far as that was in its step. The caller must not change the result.
-func (l *Line) Changes() []Variable { return l.changes }
+// Changes returns what has changed while the line ran, as far as that was in its step. An element stands for its map or slice.
+func (l *Line) Changes() []Variable {
+	all := listOf(l.changes)
+	return slices.DeleteFunc(slices.Clone(all), func(whole Variable) bool {
+		isElement := func(v Variable) bool {
+			return strings.HasSuffix(v.Name, "]") && lastName(v.Name) == lastName(whole.Name)
+		}
+		return !isElement(whole) && slices.ContainsFunc(all, isElement)
+	})
+}
 
 // Variables returns the lasting variables after a step, and the local ones of the Ready loop while it has a Ready. Those that
 // the step has changed come first, and the constants last.
@@ -164,11 +174,28 @@ func rank(v Variable) int {
 // localChanges compares two runs of one call. before can be nil.
 func localChanges(before, now *Line) (all []Variable) {
 	for i, key := range now.code.Variables[:now.code.Locals] {
-		if v, isChanged := changeOf(key, before.textOfLocal(key), now.values[i]); isChanged {
+		old := before.textOfLocal(key)
+		if v, isChanged := changeOf(key, old, now.values[i]); isChanged && (old != "" || !before.hides(key)) {
 			all = append(all, v)
 		}
 	}
 	return all
+}
+
+// hides reports whether the line has a later variable with the name of another one. l can be nil.
+func (l *Line) hides(key string) bool {
+	name, position := splitKey(key)
+	return l != nil && slices.ContainsFunc(l.code.Variables, func(other string) bool {
+		otherName, otherPosition := splitKey(other)
+		return otherName == name && otherPosition > position
+	})
+}
+
+// splitKey reads one of wire.Site.Variables.
+func splitKey(key string) (name string, position int) {
+	name, number, _ := strings.Cut(key, "#")
+	position, _ = strconv.Atoi(number) // a variable of a package has none
+	return name, position
 }
 
 // textOfLocal returns "" if the line lacks the variable. l can be nil.

@@ -31,7 +31,7 @@ type Site struct {
 	CanExit bool `json:",omitempty"`
 
 	// Variables are those whose addresses the agent gets: first all local ones, and then those of the package that the line
-	// uses. A local one has a "#" and a number behind its name, which tell it from others with that name.
+	// uses. A local one has a "#" and the position of its declaration behind its name.
 	Variables []string `json:",omitempty"`
 	Locals    int      `json:",omitempty"`
 	// Operands are what the line reads or writes.
@@ -77,6 +77,8 @@ type Channel struct {
 	// Text is the channel, and Value what is sent or the variable that receives, as the source has them.
 	Text, Value string `json:"-"`
 	IsRange     bool   `json:"-"`
+	// Callee is the function that gets the received value as an argument, "" for none.
+	Callee string `json:"-"`
 }
 
 // The text of a value is empty if the value does not exist. These marks can begin it.

@@ -107,8 +107,20 @@ func (t *Transport) raftvizDo(c wire.Command) {
 	}
 }
 
+// raftvizSenders has those from which a message has arrived.
+var raftvizSenders sync.Map
+
+// raftvizIsRemoved asks for each message. rafthttp asks only for each connection, so only the first call is recorded.
+func (t *Transport) raftvizIsRemoved(from uint64) (isRemoved bool) {
+	if _, isConnected := raftvizSenders.LoadOrStore(from, true); !isConnected {
+		return t.Raft.IsIDRemoved(from)
+	}
+	agent.Unrecorded(func() { isRemoved = t.Raft.IsIDRemoved(from) })
+	return isRemoved
+}
+
 func (t *Transport) raftvizReceive(from uint64, encoded []byte) {
-	if t.Raft.IsIDRemoved(from) {
+	if t.raftvizIsRemoved(from) {
 		agent.Report(wire.Note{Kind: wire.Reject})
 		return
 	}

@@ -37,8 +37,8 @@ type channelEnd struct {
 
 // beginChannels notes the sends and receives of the present site.
 func (f *Frame) beginChannels(r *reader) {
-	if !f.isAfterTick { // else the call is back at the same select
-		f.offered = f.listed
+	if isBackFromTick := f.isAfterTick && f.offeredAt == f.site; len(f.site.Channels) > 0 && !isBackFromTick {
+		f.offered, f.offeredAt = f.listed, f.site
 	}
 	for i, c := range f.site.Channels {
 		var end channelEnd

@@ -102,8 +102,9 @@ func (r *reader) listLasting() (all []lasting) {
 		}
 		shownStructs = append(shownStructs, v)
 		for i := range v.NumField() {
-			field := v.Type().Field(i).Name
-			all = append(all, lasting{wire.Variable{Name: root.name + "." + field, Instance: root.instance}, v.Field(i), [2]string{own, field}})
+			if f := v.Type().Field(i); isOwnField(f) {
+				all = append(all, lasting{wire.Variable{Name: root.name + "." + f.Name, Instance: root.instance}, v.Field(i), [2]string{own, f.Name}})
+			}
 		}
 	}
 	return slices.DeleteFunc(all, func(l lasting) bool { return !isPlain(l.value.Type()) })

@@ -27,7 +27,7 @@ func newReader() *reader {
 			continue
 		}
 		r.written = append(r.written, f.writes.Writes...)
-		if f.writes.passesMap {
+		if f.writes.passesMap || !f.writes.isSeen {
 			r.written = append(r.written, wire.Elements)
 		}
 	}
@@ -89,15 +89,21 @@ func (r *reader) channelAt(p *wire.Path, s *site, addresses []any) (channel refl
 	return channel
 }
 
-// findsPassedMap reports whether a call of the site may get a map. A library could write it.
-func (r *reader) findsPassedMap(s *site, addresses []any) (found bool) {
-	for i := range s.Operands {
-		p := &s.Operands[i]
-		if p.IsPassed && !r.try(func() { found = found || indirect(r.follow(p, s, addresses)).Kind() == reflect.Map }) {
-			s.isSeen = false // a later run must look again
+// lookForPassedMap notes whether a call of the site gets a map. A library could write it.
+func (r *reader) lookForPassedMap(s *site, addresses []any) {
+	s.isSeen = r.try(func() {
+		for i := range s.Operands {
+			if p := &s.Operands[i]; p.IsPassed {
+				s.passesMap = s.passesMap || r.kindAt(p, s, addresses) == reflect.Map
+			}
 		}
-	}
-	return found
+	})
+}
+
+// kindAt returns reflect.Invalid for a path that leads nowhere.
+func (r *reader) kindAt(p *wire.Path, s *site, addresses []any) reflect.Kind {
+	defer func() { _ = recover() }()
+	return indirect(r.follow(p, s, addresses)).Kind()
 }
 
 // missing stands for the element of a key that a map lacks.

@@ -38,6 +38,11 @@ func isOfRaft(t reflect.Type) bool {
 	return strings.HasPrefix(t.PkgPath(), raftPackage) || strings.HasSuffix(t.PkgPath(), "/walpb")
 }
 
+// isOwnField is false for a private field of a library. A type of the user has these if it is declared as "type T library.T".
+func isOwnField(f reflect.StructField) bool {
+	return f.IsExported() || slices.Contains(ownPackages, f.PkgPath)
+}
+
 func isOwn(t reflect.Type) bool {
 	return t.PkgPath() == "" || slices.Contains(ownPackages, t.PkgPath())
 }
@@ -178,21 +183,32 @@ func (r *reader) structText(v reflect.Value, depth int) string {
 	case depth >= maxDepth:
 		return "{…}"
 	}
+	return r.fieldsText(v, depth)
+}
+
+// fieldsText leaves out the fields that are zero, and has "…" for those that are not plain.
+func (r *reader) fieldsText(v reflect.Value, depth int) string {
 	var parts []string
-	for i := range t.NumField() {
-		f := t.Field(i)
-		if isOfRaft(t) && !f.IsExported() || !r.mayRead(f.Name) {
+	hasOthers := false
+	for i := range v.NumField() {
+		f := v.Type().Field(i)
+		if !isOwnField(f) || !r.mayRead(f.Name) {
+			hasOthers = hasOthers || !isOfRaft(v.Type())
 			continue
 		}
-		if text := r.text(v.Field(i), depth+1); !slices.Contains(emptyTexts, text) {
+		if text := r.text(v.Field(i), depth+1); text == "" {
+			hasOthers = true
+		} else if !slices.Contains(zeroTexts, text) {
 			parts = append(parts, f.Name+":"+text)
 		}
+	}
+	if hasOthers {
+		parts = append(parts, "…")
 	}
 	return "{" + strings.Join(parts, " ") + "}"
 }
 
-// emptyTexts are those of the fields that a struct leaves out.
-var emptyTexts = []string{"", "0", "0s", "false", `""`, "nil", "[]", "{}"}
+var zeroTexts = []string{"0", "0s", "false", `""`, "nil", "[]", "{}"}
 
 func isAtomicNumber(t reflect.Type) bool {
 	return t.PkgPath() == "sync/atomic" && slices.Contains([]string{"Bool", "Int32", "Int64", "Uint32", "Uint64"}, t.Name())
