@@ -65,3 +65,21 @@ func TestAWrongQuestionWithSeveralMarksIsRefused(t *testing.T) {
 		}
 	}
 }
+
+func TestTheIDOfSomeMarksIsTheSameInEachOrderOfTheOptions(t *testing.T) {
+	q := lesson(t, severalQuestion).Steps[0].Question
+	reversed := Question{Options: []Option{q.Options[2], q.Options[1], q.Options[0]}, Several: true}
+	if id, other := q.ChoiceID(0b011), reversed.ChoiceID(0b110); id != other {
+		t.Errorf("the same marks have the IDs %q and %q", id, other)
+	}
+}
+
+func TestAMissingMarkIsAMistakeToo(t *testing.T) {
+	q := lesson(t, severalQuestion).Steps[0].Question
+	const right = 0b110
+	for marks, want := range map[int][]int{0b010: {2}, 0b111: {0}, 0b011: {0, 2}, right: nil, -1: nil} {
+		if got := q.Mistakes(marks, right); !slices.Equal(got, want) {
+			t.Errorf("the marks %03b have the mistakes %v, want %v", marks, got, want)
+		}
+	}
+}

@@ -6,6 +6,7 @@ import (
 
 	"raftviz/cluster/labtest"
 	"raftviz/ui/config"
+	"raftviz/ui/frame"
 	"raftviz/walkthrough"
 )
 
@@ -66,6 +67,43 @@ func TestANewQuestionClosesEachBox(t *testing.T) {
 	ben.Lacks("you chose")
 }
 
+func TestADigitSelectsInTheMenusOfAStudentsOwnCopy(t *testing.T) {
+	c := beginQuiz(t, false)
+	anna := c.join("anna")
+	c.showStep(anna, 3)
+	anna.Press("a")
+	c.teacher.openStep(2)
+	anna.follow()
+	anna.openStep(2)
+	anna.openStep(0)
+	anna.Shows("1 of 6: Step 1")
+}
+
+func TestAQuestionOnAStudentsClusterTakesNoVotes(t *testing.T) {
+	c := beginQuiz(t, false)
+	anna, ben := c.join("anna"), c.join("ben")
+	c.showStep(anna, 3)
+	anna.Press("a")
+	anna.openStep(4)
+	c.teacher.Press("A", "enter", "A", "enter")
+	ben.follow()
+	ben.Press("1")
+	ben.Shows("student 1", "the vote is closed")
+}
+
+func TestTheVotesOfAReleasedClassAreFrozenBeforeItsQuestion(t *testing.T) {
+	forEachReleased(t, "2dece1d2", "practice-replication", func(t *testing.T, c releasedClass) {
+		c.lesson = walkthrough.OwnLesson("en", "practice-replication")
+		c.start("other", true)
+		erik := c.comeBack("erik-practice-replication")
+		erik.Press("2")
+		erik.Shows("you chose answer 2")
+		c.showStep(erik, 1)
+		erik.Press("2")
+		erik.Shows("the vote is closed")
+	})
+}
+
 func TestAVoteIsFrozenWhenItsAnswerIsFirstShown(t *testing.T) {
 	for _, isResumed := range []bool{false, true} {
 		c := beginQuiz(t, false)
@@ -83,6 +121,9 @@ func TestAVoteIsFrozenWhenItsAnswerIsFirstShown(t *testing.T) {
 		anna.choose("right")
 		anna.Shows("the vote is closed")
 		c.teacher.Shows("the vote is closed")
+		c.teacher.Press("A")
+		c.teacher.Lacks("vote again")
+		c.teacher.Press("esc")
 		for _, s := range []seated{anna, late} {
 			c.showEnd(s)
 			s.Shows("0 of 1 question answered right")
@@ -210,6 +251,9 @@ func findHidden(t *testing.T, s seated, sample func([]string) []string) (shown [
 	}
 	try := func(name string, input func()) {
 		tryEachItem(s.program, start, input, func() {
+			if f := s.M.Frame(); s.M.AwaitsVote() && !f.HasOpenQuestion {
+				shown = append(shown, name+" lets the views conclude")
+			}
 			isManual := strings.HasPrefix(name, "help") || name == "?" || len(s.All()) > 1 || s.M.AtHome()
 			for _, word := range hiddenWords {
 				if strings.Contains(s.M.View(), word) && !isManual {
@@ -227,7 +271,7 @@ func findHidden(t *testing.T, s seated, sample func([]string) []string) (shown [
 	for _, keys := range []string{"enter", "}", "right", "left P", "] ] ] ] ] ] ] ] > > > > > > >", "> enter", "> > > > > > > down enter"} {
 		try(keys, func() { s.Press(strings.Fields(keys)...) })
 	}
-	try("two clicks", func() { s.Click("n1"); s.Click("n1") })
+	try("a click", func() { s.ClickAt(s.FindItem(frame.Item{Kind: frame.Node, Node: 1})) }) // n1 is selected already
 	return shown
 }
 
@@ -244,10 +288,12 @@ func TestNoKeyAndNoCommandShowsWhatAnOpenVoteHides(t *testing.T) {
 	if shown := findHidden(t, anna, func(all []string) []string { return labtest.Sample(all, 3) }); shown != nil {
 		t.Errorf("during the vote, %s", strings.Join(shown, "; "))
 	}
+	anna.Press("y")
+	anna.Shows("the class is voting")
 	c.teacher.Press(" ", "backspace")
 	anna.follow()
 	shown := strings.Join(findHidden(t, anna, func([]string) []string { return nil }), "; ")
-	for _, want := range []string{"enter shows", "why commit shows", "} shows later-step"} {
+	for _, want := range []string{"enter shows", "a click shows", "why commit shows", "} shows later-step"} {
 		if !strings.Contains(shown, want) {
 			t.Errorf("the judge does not find that %s after the vote, but: %s", want, shown)
 		}

@@ -216,3 +216,17 @@ func TestOnlyACopyOfThePresentersLessonIsBehindTheTasksThatTheyHavePassed(t *tes
 	s.Press("L", "4", "enter")
 	s.Shows("yours", "4 of 4: Summary")
 }
+
+func TestARestoredCopyStaysBehindTheTaskThatTheStudentHasSolved(t *testing.T) {
+	c := beginSavedClass(t, parseExam(t))
+	s := c.join("anna")
+	c.showStep(s, 1)
+	s.Press("a")
+	s.Enter("campaign 2", "settle")
+	s.Press("X")
+	c.lesson = parseExam(t, "put x 1", "put x 2")
+	c.restart(s)
+	s = c.join("anna")
+	s.closeNews()
+	s.Shows("3 of 4: Afterwards")
+}
