@@ -52,6 +52,7 @@ var features = []feature{
 		cluster/debug/... cluster/internal/debuggee/... cluster/program cluster/program/internal/... ui/internal/code/usercode
 		ui/internal/code/loopedit cmd/raftviz/internal/loopcheck cluster/processes*.go cluster/node/follow*.go
 		cluster/node/code.go cluster/session/program.go cluster/session/rebuild.go ui/internal/screen/program.go
+		ui/internal/pane/linewalk ui/internal/pane/walkpane ui/internal/screen/walk*.go
 		ui/internal/screen/raftexample.go ui/internal/screen/loopedit.go cmd/raftviz/debug.go cmd/raftviz/loop.go cmd/raftviz/smallnode.go`},
 	{"`why` and `trace`", false, `
 		cluster/why cluster/trace cluster/internal/explain/whyanswer cluster/internal/explain/whycause

@@ -80,6 +80,13 @@ const (
 	Above
 	// Identifier is a box, a channel, a field or a function of raftexample on Node. Name is its name in the source.
 	Identifier
+	// Call is a row of the calls beside a walk. Number is the index of its line in the walk's log.
+	Call
+	// Goroutine is a goroutine of the selected node's program. Number is its number.
+	Goroutine
+	// Variable is a variable of that program, and StoredKey a key of its store. Name is the name or the key.
+	Variable
+	StoredKey
 )
 
 // HitArea is the position of an item on the screen.

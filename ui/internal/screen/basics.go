@@ -31,6 +31,7 @@ var basicKeys = []basicKey{
 	{action: keyaction.NextTick, between: " ", others: []keyaction.ID{keyaction.PreviousTick}, does: "next tick, previous tick"},
 	{action: keyaction.NextReady, between: " ", others: []keyaction.ID{keyaction.PreviousReady, keyaction.ExactReady}, does: "next, previous, exact Ready"},
 	{action: keyaction.Step, does: "the next step"},
+	{action: keyaction.NextLine, between: " ", others: []keyaction.ID{keyaction.PreviousLine, keyaction.Calls}, does: "next line, back, calls"},
 	{action: keyaction.Play, does: "play or pause"},
 	{action: keyaction.Back, between: " ", others: []keyaction.ID{keyaction.Forward}, does: "look back, look forward"},
 	{action: keyaction.View(frame.ClusterPage), between: " … ", others: []keyaction.ID{keyaction.View(frame.InsidePage)}, does: "choose a view"},
@@ -118,7 +119,7 @@ func (m *Model) isOffered(b *binding) bool {
 // reaches reports whether the first key of a binding usually runs its action.
 func (m *Model) reaches(b *binding) bool {
 	if !m.hasLesson() {
-		return b.place == onMain
+		return b.place == onMain || b.place == inProgram
 	}
 	return b.place == onLesson || !slices.Contains(m.row(keyaction.LessonNext).keys, b.keys[0])
 }

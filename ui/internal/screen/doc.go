@@ -39,7 +39,7 @@
 //	the program          run.go screens.go home.go examples.go open.go quit.go suspend_*.go
 //	time                 play.go navigate.go nextready.go ticks.go trail.go motion.go
 //	what is selected     cursor.go selection.go framed.go inspector.go search.go lookup.go clipboard.go
-//	views and looks      views.go level.go readytable.go appearance.go restyle.go
+//	views and looks      views.go level.go readytable.go exact.go appearance.go restyle.go
 //	the status row       status.go caption.go result.go answer.go tell.go tour.go spoken.go datadir.go
 //	menus and dialogs    menu.go dialogs.go nodemenus.go clustermenus.go membermenu.go arguments.go
 //	items of menus       needsnapshot.go runfirst.go breakmenu.go watchmenu.go
@@ -53,7 +53,7 @@
 //
 //	live clusters, HTTP  live.go clients.go clientnews.go curl.go
 //	open                 recording.go
-//	a user's program     program.go raftexample.go loopedit.go
+//	a user's program     program.go raftexample.go loopedit.go walk.go walkcalls.go walkstops.go
 //	why                  stack.go
 //	searches, what-if    explored.go way.go whatbreaks.go whatif.go whatifresult.go
 //	a class              mirror.go shelved.go vote.go

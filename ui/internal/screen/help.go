@@ -194,7 +194,7 @@ func (h *helpPage) addKeys(m *Model) {
 		if b.group != group {
 			group = b.group
 			h.title(m.Say(group))
-			if b.place == onMain || b.place == onLesson && m.hasLesson() { // the other places show their keys themselves
+			if b.place == onMain || b.place == inProgram || b.place == onLesson && m.hasLesson() { // the other places show their keys themselves
 				h.listTopic("  " + m.Say(group))
 			}
 		}

@@ -64,7 +64,7 @@ func buildFiles(t *testing.T, write func()) builtNode {
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
 	t.Chdir(dir)
 	write()
-	built, err := debug.Build(t.Context(), "./node", []string{"--snapshot", "6"}, time.Minute)
+	built, err := debug.BuildWith(t.Context(), "./node", debug.Options{Arguments: []string{"--snapshot", "6"}, Patience: time.Minute, Lines: true})
 	succeed(t, err)
 	return func() *session.Session { return session.OfProgram(built) }
 }
@@ -211,10 +211,8 @@ func showsAPanic(s *screen) {
 }
 
 func saysWhatIsUnknown(s *screen) {
-	for key, what := range map[string]string{"6": "store", "7": "files", "9": "goroutines"} {
-		s.Press(key)
-		s.Shows("raftviz cannot see the " + what)
-	}
+	s.Press("7")
+	s.Shows("raftviz cannot see the files")
 	s.Press("2")
 	s.Lacks("entries are")
 }
@@ -374,7 +372,11 @@ func TestPictureOfAProgramIsFresh(t *testing.T) {
 	s.showsCode("n1 breached save-before-send", "! "+sendCall, "↑ breach of save-before-send", "▶ "+saveCall)
 
 	s.Press("------", "left", "right")
-	want := s.M.draw().SVG(s.M.display().Look(s.M.appearance.Theme))
+	checkPicture(t, picture, s.M.draw().SVG(s.M.display().Look(s.M.appearance.Theme)))
+}
+
+// checkPicture compares a picture of the manual with the screen, or renews it.
+func checkPicture(t *testing.T, picture, want string) {
 	if flag.Lookup("update").Value.String() == "true" {
 		succeed(t, os.WriteFile(picture, []byte(want), 0o644))
 	}

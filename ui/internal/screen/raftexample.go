@@ -5,7 +5,6 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/view"
-	"raftviz/ui/frame"
 	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/screen/subject"
@@ -16,14 +15,6 @@ import (
 
 // runsExample reports whether the nodes are processes of the raftexample that raftviz has downloaded.
 func (s *shown) runsExample() bool { return s.runsProgram() && s.trace.lab.Program().Example != nil }
-
-// welcomeToExample says which program runs, and how to see its loop.
-func welcomeToExample(m *Model) {
-	m.explain(subject.Sentences(
-		m.F("Each node is a process of etcd's own raftexample %s.", m.trace.lab.Program().Example.Version),
-		m.F("Press %s for its serveChannels, %s for a Ready, and %s for a statement.",
-			m.KeyOf(keyaction.View(frame.ReadyPage)), m.KeyOf(keyaction.NextReady), m.KeyOf(keyaction.Step))))
-}
 
 // snapshotObstacle returns the obstacle for a snapshot on a node.
 func (m *Model) snapshotObstacle(id view.NodeID) offer.Obstacle {
@@ -72,6 +63,7 @@ func fillUntilSnapshot(m *Model, id view.NodeID) {
 		m.ClearStatus()
 		m.explain(subject.Sentences(
 			m.F("raftexample needs %d entries for a snapshot, so raftviz has proposed no-op entries.", entries),
-			m.F("The log of %v now begins at index %d.", id, m.view().Node(id).Log.First())))
+			m.F("The log of %v now begins at index %d.", id, m.view().Node(id).Log.First()),
+			m.F("%s shows the lines.", m.KeyOf(keyaction.NextLine))))
 	})
 }

@@ -15,7 +15,7 @@ import (
 func TestRaftexampleTakesTheUsualKeys(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
-	built, err := debug.Build(t.Context(), "raftexample", nil, time.Minute)
+	built, err := debug.BuildWith(t.Context(), "raftexample", debug.Options{Patience: time.Minute, Lines: true})
 	succeed(t, err)
 	example := builtNode(func() *session.Session { return session.OfProgram(built) })
 	for name, test := range map[string]func(*screen){

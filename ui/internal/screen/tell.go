@@ -320,7 +320,9 @@ func (n *narrator) advice(m *Model, ended, routine bool) string {
 	case n.example != nil && !m.Past(): // its user expects that it plays by itself
 		return n.proposals.once(m.at, howToStep(m))
 	case !m.Past() && slices.Contains([]view.Kind{view.KindRequest, view.KindMember}, m.trace.step(m.at).Kind): // the request waits
-		return keyToGoOn(m)
+		return keyAfterRequest(m)
+	case !m.Past() && m.recordsLines() && m.trace.step(m.at).Kind == view.KindStart:
+		return keyAfterRequest(m)
 	}
 	return n.hints.once(m.at, howToStep(m))
 }

@@ -32,6 +32,7 @@ func watchItems(m *Model) []Item {
 			items = append(items, progressItems(m, leader, n)...)
 		}
 	}
+	items = append(items, variableWatchItems(m.T("variables of the program"), m.variablesAtRest())...)
 	key := 1
 	for i := range items {
 		if !items[i].IsHeading && key <= 9 {

@@ -17,7 +17,7 @@ var exempt = map[string][]string{
 	"real etcd is the judge: see docs/open-reference.md": {"cluster/evidence/...", "cluster/internal/etcd/repair", "ui/views/report"},
 	"generated loops and programs are the judge": {
 		"cluster/debug/...", "cluster/program/...", "cluster/internal/debuggee", "cluster/internal/debuggee/agreement", "cluster/explore/internal/programsearch",
-		"cluster/internal/explain/harmstory", "ui/internal/code/differences",
+		"cluster/internal/explain/harmstory", "ui/internal/code/differences", "ui/internal/pane/walkpane",
 	},
 	"the texts report the verdict of a check or a search, which has its own tests": {
 		"cluster/safety", "cluster/internal/lab/contract", "cluster/internal/model/proof", "cluster/internal/model/givenlogs", "cluster/explore",

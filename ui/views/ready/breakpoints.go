@@ -1,6 +1,10 @@
 package ready
 
 import (
+	"slices"
+
+	"raftviz/cluster"
+	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/code/nodecode"
@@ -15,8 +19,15 @@ func (v *readyView) markBreakpoint(row grid.Canvas, file string, r codeRow) {
 		stage = view.NoStage
 	}
 	for _, b := range v.Breakpoints {
-		if p := b.Point; p != nil && (p.IsAtLine(v.ReadyNode(), file, r.number) || p.IsAtStage(v.ReadyNode(), stage)) {
+		if p := b.Point; p != nil && (p.IsAtLine(v.ReadyNode(), file, r.number) || p.IsAtStage(v.ReadyNode(), stage) || v.stopsAtHead(b, file, r.number)) {
 			row.Text(0, 0, paint.Accent, breaklabel.Sign)
 		}
 	}
+}
+
+// stopsAtHead reports whether a line of a program is the head of a function at which a breakpoint stops.
+func (v *readyView) stopsAtHead(b session.Breakpoint, file string, number int) bool {
+	return v.Lines != nil && slices.ContainsFunc(v.Lines(v.ReadyNode()).Functions, func(head *cluster.Site) bool {
+		return head.Line == number && fileName(head.File) == file && b.StopsAt(v.ReadyNode(), &cluster.Line{Site: head})
+	})
 }

@@ -15,24 +15,39 @@ import (
 	"golang.org/x/tools/go/types/typeutil"
 )
 
-// Callee returns the first function of the program that the loop's statement in a line calls. It passes over a function that
-// only checks an error, such as must. It cannot follow a call of an interface or of a variable.
-func (p *Program) Callee(line int) (f Part, found bool) {
-	i := slices.IndexFunc(p.statements, func(s ast.Stmt) bool { return p.place(s.Pos()).Line == line })
-	if i < 0 {
-		return f, false
-	}
-	for n := range ast.Preorder(p.statements[i]) {
-		call, isCall := n.(*ast.CallExpr)
-		if !isCall {
+// Callees returns the functions of the program that the loop's statement in a line calls, in the order in which they run. It
+// passes over a function that only checks an error, such as must. It cannot follow a call of an interface or of a variable.
+func (p *Program) Callees(line int) (callees []Part) {
+	calls := p.callsAt(line)
+	slices.SortFunc(calls, func(a, b *ast.CallExpr) int { return int(a.End() - b.End()) }) // arguments first
+	for _, call := range calls {
+		callee := typeutil.StaticCallee(p.names(), call)
+		if callee == nil || takesError(callee) {
 			continue
 		}
-		if callee := typeutil.StaticCallee(p.names(), call); callee != nil && !takesError(callee) {
-			declared := p.place(callee.Pos())
-			return p.FunctionAt(declared.Filename, declared.Line), true
+		declared := p.place(callee.Pos())
+		if part := p.FunctionAt(declared.Filename, declared.Line); !slices.Contains(callees, part) {
+			callees = append(callees, part)
 		}
 	}
-	return f, false
+	return callees
+}
+
+// callsAt returns the calls in the outermost statement that begins in a line of the loop. The loop itself has none.
+func (p *Program) callsAt(line int) (calls []*ast.CallExpr) {
+	for n := range ast.Preorder(p.files[p.Loop.File]) {
+		_, isStatement := n.(ast.Stmt)
+		if !isStatement || p.place(n.Pos()).Line != line || p.partOf(n, "").Has(p.Loop.File, p.Waits) {
+			continue
+		}
+		for inner := range ast.Preorder(n) {
+			if call, isCall := inner.(*ast.CallExpr); isCall {
+				calls = append(calls, call)
+			}
+		}
+		break
+	}
+	return calls
 }
 
 // takesError reports whether the last parameter of a function is an error.

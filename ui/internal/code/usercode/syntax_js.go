@@ -14,5 +14,5 @@ func (*Program) FunctionAt(file string, line int) Part {
 	return Part{File: file, First: line, Last: line}
 }
 
-// Callee finds nothing.
-func (*Program) Callee(int) (f Part, found bool) { return f, false }
+// Callees finds nothing.
+func (*Program) Callees(int) []Part { return nil }

@@ -1,6 +1,9 @@
 package usercode
 
-import "testing"
+import (
+	"slices"
+	"testing"
+)
 
 const mainFile = `package main
 import ("log"; "example.com/kv/store"; "go.etcd.io/etcd/server/v3/wal")
@@ -16,6 +19,7 @@ func (s *server) run() {
 				s.store.Apply(rd.CommittedEntries)
 			}
 			log.Print()
+			s.Save(refresh(refresh(rd)))
 		}
 	}
 }
@@ -34,23 +38,27 @@ func example() *Program {
 }
 
 func TestTheLoopIsTheForAroundTheReady(t *testing.T) {
-	if got, want := example().Loop, (Part{"main.go", "run", 5, 16}); got != want {
+	if got, want := example().Loop, (Part{"main.go", "run", 5, 17}); got != want {
 		t.Errorf("the loop is %v, want %v", got, want)
 	}
 }
 
 func TestACalleeIsAFunctionOfTheModule(t *testing.T) {
 	p := example()
-	for line, want := range map[int]Part{
-		7:  {},
-		8:  {},
-		9:  {"main.go", "Save", 18, 19},
-		10: {"main.go", "refresh", 20, 20},
-		11: {"store/store.go", "Apply", 3, 4},
-		14: {},
+	save, refresh, apply := Part{"main.go", "Save", 19, 20}, Part{"main.go", "refresh", 21, 21}, Part{"store/store.go", "Apply", 3, 4}
+	for line, want := range map[int][]Part{
+		5:  nil,
+		7:  nil,
+		8:  nil,
+		9:  {save},
+		10: {refresh},
+		11: {apply},
+		12: {apply},
+		14: nil,
+		15: {refresh, save},
 	} {
-		if got, _ := p.Callee(line); got != want {
-			t.Errorf("%s: the callee is %v, want %v", p.Text("main.go", line), got, want)
+		if got := p.Callees(line); !slices.Equal(got, want) {
+			t.Errorf("%s: the callees are %v, want %v", p.Text("main.go", line), got, want)
 		}
 	}
 }

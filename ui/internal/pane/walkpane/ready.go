@@ -1,0 +1,62 @@
+package walkpane
+
+import (
+	"slices"
+	"strings"
+
+	"raftviz/cluster"
+	"raftviz/cluster/view"
+	"raftviz/ui/frame"
+)
+
+// withExactReady replaces the variable that has a Ready by the fields of that Ready, as raft has returned them. step is the one
+// after which the node's loop has that Ready. The fields that a line uses stay in their places, and the empty ones go last.
+func withExactReady(f *frame.Frame, id view.NodeID, step int, all []cluster.Variable) []cluster.Variable {
+	at := slices.IndexFunc(all, func(v cluster.Variable) bool { return v.IsReady })
+	n := f.Step(step).View.Node(id)
+	if at < 0 || n == nil || n.Ready == nil {
+		return all
+	}
+	rd := all[at]
+	var set, empty []cluster.Variable
+	rows := f.ExactReadies.Taken(step, n, n.Ready).Rows(cluster.ExactWithoutRepeats, "")
+	for i, row := range rows {
+		if row.Depth > 0 {
+			continue
+		}
+		field := cluster.Variable{Name: rd.Name + "." + row.Label, Value: formatField(f, rows[i:]), IsUsed: rd.IsUsed && !row.IsEmpty()}
+		switch used := slices.IndexFunc(all, func(v cluster.Variable) bool { return v.Name == field.Name }); {
+		case used >= 0:
+			all[used].Value = field.Value
+		case row.IsEmpty():
+			field.IsConstant = true
+			empty = append(empty, field)
+		default:
+			set = append(set, field)
+		}
+	}
+	return append(slices.Replace(all, at, at+1, set...), empty...)
+}
+
+// formatField returns the value of the field that begins with the first row. Each item of a list has a line, and an entry has its gloss.
+func formatField(f *frame.Frame, rows []cluster.ExactRow) string {
+	var text strings.Builder
+	for i, row := range rows {
+		if i > 0 && row.Depth == 0 {
+			break
+		}
+		if i > 0 && row.Label != "" {
+			text.WriteString("\n" + row.Label)
+		}
+		for _, field := range row.Fields {
+			text.WriteString(" " + field.String())
+		}
+		if row.Entry != nil && row.Gloss != nil {
+			text.WriteString(" (" + f.Say(row.Gloss) + ")")
+		}
+		if row.Note != nil {
+			text.WriteString(" " + f.Say(row.Note))
+		}
+	}
+	return strings.TrimSpace(text.String())
+}

@@ -1,0 +1,38 @@
+package walkpane
+
+import (
+	"strings"
+	"testing"
+
+	"raftviz/cluster"
+	"raftviz/ui/frame"
+	"raftviz/ui/grid"
+)
+
+func TestAValueSaysWhetherItIsChangedOldOrUnknown(t *testing.T) {
+	all := []cluster.Variable{
+		{Name: "index", Value: "5", Before: "4", IsChanged: true}, {Name: "lost"}, {Name: "shared", Value: "{}", IsOld: true}, {Name: "list", Value: "[1, …]"},
+	}
+	got := list(&frame.Frame{}, all)
+	for _, want := range []string{"index = 4 → 5\n", "lost = unknown\n", "shared = {} (old)\n", "(old) marks", "… stands for"} {
+		if !strings.Contains(got, want) {
+			t.Errorf("the list lacks %q:\n%s", want, got)
+		}
+	}
+	if got := list(&frame.Frame{}, all[:2]); strings.Count(got, "\n") != 1 {
+		t.Errorf("the list explains what it does not have:\n%s", got)
+	}
+}
+
+func TestOnlyAUsedOrChangedVariableTakesSeveralRows(t *testing.T) {
+	long := strings.Repeat("word ", 19) + "end"
+	all := []cluster.Variable{
+		{Name: "used", Value: long, IsUsed: true}, {Name: "a", Value: "1"}, {Name: "b", Value: "2"}, {Name: "other", Value: long}, {Name: "c", Value: "3"},
+	}
+	g := grid.New(76, 4)
+	count := drawCells(&frame.Frame{}, g.Canvas(), all)
+	rows := strings.Split(g.Render(grid.Plain()), "\n")
+	if count != 4 || !strings.Contains(rows[1], "end") || strings.Index(rows[2], "b 2") != 38 || !strings.Contains(rows[3], "…") {
+		t.Errorf("%d variables are drawn:\n%s", count, strings.Join(rows, "\n"))
+	}
+}
