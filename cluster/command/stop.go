@@ -69,11 +69,13 @@ func readStop(rest string, v *view.View) (any, string, error) {
 		return Stop{Point: p}, "", nil
 	}
 	first, _, _ := strings.Cut(text, " ")
-	if p, err := stoppoint.ParseFunction(text, runsProgram(v) && !slices.Contains(StopEvents, first), readNode); p != nil || err != nil {
+	_, valueErr := condition.CompileExpression(text)
+	event := say.Intended(first, StopEvents)
+	mayBeFunction := runsProgram(v) && event == "" && valueErr != nil
+	if p, err := stoppoint.ParseFunction(text, mayBeFunction, readNode); p != nil || err != nil {
 		return Stop{Point: p}, "", err
 	}
-	_, valueErr := condition.CompileExpression(text)
-	switch event := say.Intended(first, StopEvents); {
+	switch {
 	case event != "":
 		err = say.Errorf(`%s; try "breakpoint %s"`, cannotStopAt(text), event)
 	case err != nil:

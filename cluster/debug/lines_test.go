@@ -207,6 +207,7 @@ func stopsAtLines(r run) {
 	r.do("clear; breakpoint startRaft")
 	r.stops("rewind", "at step 0: n1 reaches startRaft")
 	r.prints("breakpoint publish", "func publish")
+	r.fails("breakpoint electon", `try "breakpoint election"`)
 	r.fails("breakpoint startRfat", `no function startRfat; try "breakpoint startRaft"`)
 	r.fails("breakpoint "+r.placeOf("node.Tick()"), "no recorded statement begins")
 }

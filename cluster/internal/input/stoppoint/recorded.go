@@ -58,10 +58,10 @@ func cutName(form *regexp.Regexp, text string, readNode func(string) (view.NodeI
 	return m[2], m[1] != "", node, err
 }
 
-// ParseFunction is Parse for a function. The word "func" is optional if isProgram is set.
-func ParseFunction(text string, isProgram bool, readNode func(word string) (view.NodeID, error)) (*Point, error) {
+// ParseFunction is Parse for a function. The word "func" is optional if mayBeBare is set.
+func ParseFunction(text string, mayBeBare bool, readNode func(word string) (view.NodeID, error)) (*Point, error) {
 	name, hasKeyword, node, err := cutName(functionForm, text, readNode)
-	if name == "" || !hasKeyword && !isProgram {
+	if name == "" || !hasKeyword && !mayBeBare {
 		return nil, nil
 	}
 	if err != nil {

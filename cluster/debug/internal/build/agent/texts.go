@@ -38,6 +38,10 @@ func isOfRaft(t reflect.Type) bool {
 	return strings.HasPrefix(t.PkgPath(), raftPackage) || strings.HasSuffix(t.PkgPath(), "/walpb")
 }
 
+func isRaftValue(v reflect.Value, typeName string) bool {
+	return v.IsValid() && isOfRaft(v.Type()) && v.Type().Name() == typeName
+}
+
 // isOwnField is false for a private field of a library. A type of the user has these if it is declared as "type T library.T".
 func isOwnField(f reflect.StructField) bool {
 	return f.IsExported() || slices.Contains(ownPackages, f.PkgPath)
@@ -77,7 +81,7 @@ func (r *reader) topText(v reflect.Value) string {
 	if text == "" {
 		return wire.Opaque + strings.Replace(v.Type().String(), "main.", "", 1)
 	}
-	if t := indirect(v); t.IsValid() && isOfRaft(t.Type()) && t.Type().Name() == "Ready" {
+	if isRaftValue(indirect(v), "Ready") {
 		return wire.IsReady + text
 	}
 	return text
@@ -176,9 +180,9 @@ func (r *reader) structText(v reflect.Value, depth int) string {
 		return "error " + dataText(v.Field(0).String())
 	case !isPlain(t):
 		return ""
-	case isOfRaft(t) && t.Name() == "Entry":
+	case isRaftValue(v, "Entry"):
 		return r.entryText(v)
-	case isOfRaft(t) && t.Name() == "Message" && depth > 0:
+	case isRaftValue(v, "Message") && depth > 0:
 		return fmt.Sprintf("%s→n%d", r.text(v.FieldByName("Type"), 0), numberIn(v.FieldByName("To")))
 	case depth >= maxDepth:
 		return "{…}"
@@ -247,7 +251,7 @@ func (r *reader) listText(v reflect.Value, depth int) string {
 	if element.Kind() == reflect.Uint8 && (v.Kind() == reflect.Slice || v.CanAddr()) {
 		return dataText(unsafe.String(&v.Bytes()[0], n))
 	}
-	if first := indirect(v.Index(0)); n > 2 && first.IsValid() && isOfRaft(first.Type()) && first.Type().Name() == "Entry" {
+	if first := indirect(v.Index(0)); n > maxItems && isRaftValue(first, "Entry") {
 		return fmt.Sprintf("[%s … %s (%d entries)]", placeOfEntry(first), placeOfEntry(v.Index(n-1)), n)
 	}
 	var parts []string
