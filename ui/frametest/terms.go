@@ -47,7 +47,7 @@ var terms = strings.Fields(`
 	raftNode raftStorage transport httpKVAPI appliedIndex snapshotIndex proposeC confChangeC commitC errorC stopc
 	httpstopc httpdonec snapshotterReady newKVStore serveHTTPKVAPI startRaft replayWAL readCommits getSnapshot
 	snapshotter serveChannels saveSnap publishEntries publishSnapshot maybeTriggerSnapshot processMessages
-	ErrorC ListenAndServe applyDoneC confState snapCount snapdir waldir serveRaft writeError ticker goroutines event func join kill
+	ErrorC ListenAndServe applyDoneC confState snapCount snapdir waldir serveRaft writeError ticker goroutines event func join kill lines variables var
 `)
 
 // allowed returns all names that are the same in every language.

@@ -21,7 +21,7 @@ const maxIndent = 10
 // Lines returns a table of some lines of a log, with what each has changed and sent. files has the program's source.
 func Lines(log *linelog.Log, lines []*linelog.Line, files map[string]*string) say.Sayer {
 	var t say.Table
-	t.Head("step", "goroutine", "line", "code")
+	t.Head("step", "goroutine", "source line", "code")
 	source := map[string][]string{}
 	for _, l := range lines[:min(len(lines), maxLines)] {
 		if source[l.File] == nil {
