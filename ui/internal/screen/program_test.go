@@ -33,7 +33,7 @@ func sendsFirst() string { return sendBeforeSave.Replace(smallnode.SmallNode()) 
 
 var sendBeforeSave = strings.NewReplacer("\t\t\t"+sendCall+"\n", "", saveCall, sendCall+"\n\t\t\t"+saveCall)
 
-func succeed(t *testing.T, err error) {
+func succeed(t testing.TB, err error) {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)
@@ -53,7 +53,9 @@ func buildNode(t *testing.T, source string) builtNode {
 }
 
 // buildFiles is buildNode with a function that writes the Go files.
-func buildFiles(t *testing.T, write func()) builtNode {
+func buildFiles(t testing.TB, write func()) builtNode { return buildWithLines(t, write, true) }
+
+func buildWithLines(t testing.TB, write func(), hasLines bool) builtNode {
 	dir := t.TempDir()
 	succeed(t, os.Mkdir(filepath.Join(dir, "node"), 0o700))
 	for _, name := range []string{"go.mod", "go.sum"} {
@@ -64,13 +66,13 @@ func buildFiles(t *testing.T, write func()) builtNode {
 	t.Setenv("XDG_STATE_HOME", t.TempDir())
 	t.Chdir(dir)
 	write()
-	built, err := debug.BuildWith(t.Context(), "./node", debug.Options{Arguments: []string{"--snapshot", "6"}, Patience: time.Minute, Lines: true})
+	built, err := debug.BuildWith(t.Context(), "./node", debug.Options{Arguments: []string{"--snapshot", "6"}, Patience: time.Minute, Lines: hasLines})
 	succeed(t, err)
 	return func() *session.Session { return session.OfProgram(built) }
 }
 
 // unsized returns a screen that has got no message yet.
-func (b builtNode) unsized(t *testing.T) *screen {
+func (b builtNode) unsized(t testing.TB) *screen {
 	on := b()
 	_, err := on.Do("cluster")
 	succeed(t, err)
@@ -79,7 +81,7 @@ func (b builtNode) unsized(t *testing.T) *screen {
 	return &screen{screentest.New[*Model](t, p)}
 }
 
-func (b builtNode) open(t *testing.T, lines ...string) *screen {
+func (b builtNode) open(t testing.TB, lines ...string) *screen {
 	s := b.unsized(t)
 	s.Resize(120, 36)
 	s.Do(lines...)

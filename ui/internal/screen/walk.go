@@ -42,7 +42,8 @@ func walkKeys() []binding {
 		{id: keyaction.PreviousLine, key: "K", does: "back", more: "show the node's previous line", do: queued(walkBack)},
 		{id: keyaction.StepOver, key: "X", does: "over", more: "go to the next line of this function, over its calls", do: queued(walkOn(linewalk.Over))},
 		{id: keyaction.StepOut, key: "E", does: "out", more: "go out of this function, to its caller", synonyms: "return finish", do: queued(walkOn(linewalk.Out))},
-		{id: keyaction.FollowSend, key: "Y", does: "follow", more: "go from a send on a channel to its receiver, or back", do: queued(followSend)},
+		{id: keyaction.FollowSend, key: "Y", does: "follow", more: "go from a send on a channel to its receiver, or back",
+			do: queued(followSend), caption: func(m *Model) string { return m.Within("send", "follow") }},
 		{id: keyaction.Calls, key: "L", does: "calls", more: "list the calls and the functions, and go to one", do: queued(openCalls)},
 	}
 	for i := range rows {
@@ -266,16 +267,16 @@ func walkOn(move linewalk.Move) Action {
 			log := m.logOf(id)
 			return log.Find(line, move, m.trace.newest(), func(l *cluster.Line) bool { return m.breakpointAt(id, l) != nil })
 		}
-		switch next, waits := find(); {
-		case move == linewalk.Out && line.Depth == 0 && waits != nil:
-			m.ShowError(m.F("%s has no caller in your module, and does not return so far; %s goes to its next line",
-				linewalk.ShortName(line.Function), m.KeyOf(keyaction.StepOver)))
-		case next == nil && waits != nil && !walkpane.RunsLoop(m.content(), waits.Stack): // steps may never wake it
-			m.ShowError(m.F("this goroutine goes no further so far: it waits at %s; %s shows what runs next",
-				walkpane.PlaceOf(waits.Stack[len(waits.Stack)-1]), m.KeyOf(keyaction.NextLine)))
-		default:
-			m.runToLine(id, "", func() *cluster.Line { next, _ := find(); return next })
+		stack := from.Stack()
+		if move == linewalk.Out {
+			stack = stack[:len(stack)-1]
 		}
+		if _, waits := find(); waits != nil && !walkpane.RunsLoop(m.content(), stack) { // only the loop is sure to come there
+			m.ShowError(m.F("this goroutine has not come that far: it waits at %s; %s shows what runs next",
+				walkpane.PlaceOf(waits.Stack[len(waits.Stack)-1]), m.KeyOf(keyaction.NextLine)))
+			return
+		}
+		m.runToLine(id, "", func() *cluster.Line { next, _ := find(); return next })
 	}
 }
 

@@ -3,6 +3,7 @@
 package screen
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -15,13 +16,15 @@ import (
 
 	"raftviz/cluster/labtest"
 	smallnode "raftviz/cluster/program"
+	"raftviz/cluster/say"
+	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/scene"
 )
 
 // buildSmallNode builds the files of the small node, without the one for older versions.
-func buildSmallNode(t *testing.T, edits ...string) builtNode {
+func buildSmallNode(t testing.TB, edits ...string) builtNode {
 	return buildFiles(t, func() {
 		succeed(t, os.CopyFS("node", smallnode.SmallNodeFiles()))
 		succeed(t, os.Remove("node/upgrade.go"))
@@ -85,7 +88,12 @@ func goesOverOutAndBack(s *screen) {
 	s.Press("J")
 	s.walksAt("n1", "log.SetPrefix")
 	s.Press("E")
-	s.Shows("main has no caller")
+	s.Shows("has not come that far")
+	s.Enter("breakpoint readyLoop", "continue within 5", "clear")
+	s.Press("J", "E")
+	s.Shows("has not come that far")
+	s.Press("K", "K", "X")
+	s.showsCode("▶ readyLoop(ctx", "has not come that far")
 	s.ranCommands()
 }
 
@@ -214,6 +222,11 @@ func hasTheExactReady(s *screen) {
 	s.walksAt("n1", "node.Advance()")
 	s.Press("enter")
 	s.showsCode("rd.Entries = len 1", "[0] Type:MsgApp To:2 From:1")
+	s.Press("esc", "i", "K")
+	s.Shows("SoftState", "n1 · ")
+	if marks := strings.Count(s.M.View(), "▶"); marks != 1 || strings.Contains(s.M.View(), "✓ Entries") {
+		s.T.Errorf("the exact Ready has marks from after the step:\n%s", s.M.View())
+	}
 }
 
 func opensAtAStop(s *screen) {
@@ -369,8 +382,51 @@ func TestPictureOfAWalkIsFresh(t *testing.T) {
 	s.Resize(120, 30)
 	s.Press("b", "f", "J")
 	s.showsCode("✓ applyCommand(entry)", "appliedIndex 4 → 5")
-	ports := regexp.MustCompile(`\b\d{5}\b`) // they differ in each run
-	checkPicture(t, picture, ports.ReplaceAllString(s.M.draw().SVG(s.M.display().Look(s.M.appearance.Theme)), "30000"))
+	ports := map[string]string{} // they differ in each run
+	renumber := func(port string) string {
+		ports[port] = cmp.Or(ports[port], fmt.Sprint(30001+len(ports)))
+		return ports[port]
+	}
+	svg := s.M.draw().SVG(s.M.display().Look(s.M.appearance.Theme))
+	checkPicture(t, picture, regexp.MustCompile(`\b\d{5}\b`).ReplaceAllStringFunc(svg, renumber))
+}
+
+func TestAProgramWithoutLinesSaysSo(t *testing.T) {
+	labtest.OnlyLong(t)
+	node := buildWithLines(t, func() { writeNode(t, smallnode.SmallNode()) }, false)
+	s := builtNode(func() *session.Session {
+		on := node()
+		_, err := on.Do("cluster")
+		succeed(t, err)
+		on.Lab().Program().NoLines = say.New("%s", "a planted reason")
+		return on
+	}).open(t)
+	s.Shows("a planted reason")
+	s.Lacks("line by line")
+	s.Press("J")
+	s.Shows("do not record their lines")
+	for key, what := range map[string]string{"6": "store", "9": "goroutines"} {
+		s.Press(key)
+		s.Shows("raftviz cannot see the " + what)
+	}
+}
+
+// BenchmarkWalk draws a walk in the Ready loop, and views 6 and 9, after 20,000 steps with 100 keys.
+func BenchmarkWalk(b *testing.B) {
+	s := buildSmallNode(b).open(b, "until leader != 0")
+	for i := range 100 {
+		s.Do(fmt.Sprintf("put k%d 1", i), "step 200")
+	}
+	s.Do("settle", "put x 1", "next", "step")
+	s.Resize(200, 60)
+	for _, key := range []string{"J", "6", "9"} {
+		s.Press(key)
+		b.Run(key, func(b *testing.B) {
+			for b.Loop() {
+				s.M.View()
+			}
+		})
+	}
 }
 
 func TestALabHasNoKeysOfAWalk(t *testing.T) {

@@ -88,7 +88,7 @@ func (m *Model) walkToStop() {
 	}
 	status := m.status
 	_, stops := m.stopsOfStep()
-	if status.Line == runBack {
+	if isCommand(status.Line, runBack) {
 		slices.Reverse(stops)
 	}
 	if len(stops) > 0 {
@@ -100,7 +100,8 @@ func (m *Model) walkToStop() {
 // stopsWithinStep takes the place of "continue" and "rewind" if the shown step has a further stop, and reports whether it has. Without
 // a walk, the user stands before the lines of a step that they have caused, and after those of any other step.
 func (m *Model) stopsWithinStep(line string) bool {
-	if line != runForward && line != runBack || !m.recordsLines() {
+	isForward, isBack := isCommand(line, runForward), isCommand(line, runBack)
+	if !isForward && !isBack || !m.recordsLines() {
 		return false
 	}
 	before, after := m.stopsOfStep()
@@ -108,20 +109,22 @@ func (m *Model) stopsWithinStep(line string) bool {
 		before, after = after, nil
 	}
 	stops := after
-	if line == runBack {
+	if isBack {
 		slices.Reverse(before)
 		stops = before
 	}
 	switch walk := m.shownWalk(); {
 	case len(stops) > 0:
 		m.openWalk(stops[0].node, stops[0].line, m.nameStop(m.breakpointAt(stops[0].node, stops[0].line)))
-	case line == runForward && walk != nil && m.breakpointAfterStep(walk.Node) != nil:
+	case isForward && walk != nil && m.breakpointAfterStep(walk.Node) != nil:
 		m.walkAfterStep(m.nameStop(m.breakpointAfterStep(walk.Node)))
 	default:
 		return false
 	}
 	return true
 }
+
+func isCommand(line, name string) bool { return command.SpecOf(line) == command.Find(name) }
 
 // offerWatches returns a heading and the items that watch the variables which the walk's line uses, or the selected one. The keys are
 // digits from firstKey on.

@@ -39,7 +39,7 @@ func (m exactMark) besideGloss(gloss string, width int) []paint.Piece {
 // markRows returns the mark of each row, and the index of the first row that the next stage handles, or else 0.
 func (v *readyView) markRows(rows cluster.ExactRows) (marks []exactMark, firstNext int) {
 	marks = make([]exactMark, len(rows))
-	if v.rd == nil {
+	if v.rd == nil || v.Walk != nil { // a walk stands within the step, and the marks are those after it
 		return marks, 0
 	}
 	const none = -1

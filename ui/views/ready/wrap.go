@@ -10,7 +10,10 @@ import (
 )
 
 // A pane below one of these sizes cuts a long line, because its rest would push too much other code out.
-const minWrappedRows, minRowsForComments, minWrappedColumns = 6, 10, 20
+const (
+	minWrappedRows, minWrappedColumns         = 6, 20
+	minRowsForComments, minColumnsForComments = 11, 48
+)
 
 // addWrapped adds a line of a program in as many rows as it needs. Its remark and its values follow the code, if possible in
 // the same row.
@@ -23,8 +26,11 @@ func (l *listing) addWrapped(r codeRow, values []paint.Piece) {
 		values = slices.Concat([]paint.Piece{paint.Label(r.remark + " ")}, values)
 	}
 	fits := values == nil && grid.Width(code) <= room
-	isLow := l.height < minWrappedRows || l.height < minRowsForComments && strings.HasPrefix(code, "//")
-	if fits || isLow || moreRoom < minWrappedColumns {
+	hasRoom := l.height >= minWrappedRows && moreRoom >= minWrappedColumns
+	if strings.HasPrefix(code, "//") {
+		hasRoom = hasRoom && l.height >= minRowsForComments && l.width >= minColumnsForComments
+	}
+	if fits || !hasRoom {
 		l.rows = append(l.rows, r)
 		return
 	}
