@@ -293,7 +293,8 @@ func (m *Model) runToLine(id view.NodeID, lead string, find func() *cluster.Line
 		case line != nil:
 			m.openWalk(id, line, cmp.Or(m.nameStop(m.breakpointAt(id, line)), lead))
 		case !m.trace.step(newest).View.Node(id).Up:
-			m.ShowError(m.F("%v runs no further line, because it is down", id))
+			m.ShowError(m.F("%v runs no further line, because it is down; %s goes back, and %s selects another node",
+				id, m.KeyOf(keyaction.PreviousLine), m.KeyOf(keyaction.NextNode)))
 		case newest-start >= maxWalkSteps:
 			m.ShowError(m.F("%v has not come to such a line in %s", id, m.steps(maxWalkSteps)))
 		case m.Past():

@@ -28,9 +28,11 @@ func buildSmallNode(t testing.TB, edits ...string) builtNode {
 	return buildFiles(t, func() {
 		succeed(t, os.CopyFS("node", smallnode.SmallNodeFiles()))
 		succeed(t, os.Remove("node/upgrade.go"))
-		store, err := os.ReadFile("node/store.go")
-		succeed(t, err)
-		succeed(t, os.WriteFile("node/store.go", []byte(strings.NewReplacer(edits...).Replace(string(store))), 0o600))
+		for _, file := range []string{"node/store.go", "node/raft.go"} {
+			code, err := os.ReadFile(file)
+			succeed(t, err)
+			succeed(t, os.WriteFile(file, []byte(strings.NewReplacer(edits...).Replace(string(code))), 0o600))
+		}
 	})
 }
 
@@ -389,6 +391,17 @@ func TestPictureOfAWalkIsFresh(t *testing.T) {
 	}
 	svg := s.M.draw().SVG(s.M.display().Look(s.M.appearance.Theme))
 	checkPicture(t, picture, regexp.MustCompile(`\b\d{5}\b`).ReplaceAllStringFunc(svg, renumber))
+}
+
+func TestAReadyThatTheProgramHasChangedKeepsItsOwnValue(t *testing.T) {
+	labtest.OnlyLong(t)
+	const publish = "publish(rd.CommittedEntries)"
+	s := buildSmallNode(t, publish, "rd.Messages = nil\n"+publish).open(t, "settle", "campaign 1", "settle", "put x 1", "next", "step 5")
+	s.Press("J")
+	s.showsCode("▶ rd.Messages = nil", "Type:MsgApp To:2")
+	s.Press("J", "J", "K", "enter")
+	s.Shows("MustSync:true} → {Entries:[2/5 (put x=1)]")
+	s.Lacks("Type:MsgApp")
 }
 
 func TestAProgramWithoutLinesSaysSo(t *testing.T) {

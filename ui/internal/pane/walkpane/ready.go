@@ -10,11 +10,16 @@ import (
 )
 
 // withExactReady replaces the variable that has a Ready by the fields of that Ready, as raft has returned them. step is the one
-// after which the node's loop has that Ready. The fields that a line uses stay in their places, and the empty ones go last.
+// after which the node's loop has that Ready. The fields that a line uses stay in their places, and the empty ones go last. A
+// Ready that the program has changed, or an older one, keeps its recorded value.
 func withExactReady(f *frame.Frame, id view.NodeID, step int, all []cluster.Variable) []cluster.Variable {
-	at := slices.IndexFunc(all, func(v cluster.Variable) bool { return v.IsReady })
 	n := f.Step(step).View.Node(id)
-	if at < 0 || n == nil || n.Ready == nil {
+	if n == nil || n.Ready == nil {
+		return all
+	}
+	received := receivedReady(f, id, step)
+	at := slices.IndexFunc(all, func(v cluster.Variable) bool { return v.IsReady && v.Value == received })
+	if at < 0 {
 		return all
 	}
 	rd := all[at]
@@ -36,6 +41,18 @@ func withExactReady(f *frame.Frame, id view.NodeID, step int, all []cluster.Vari
 		}
 	}
 	return append(slices.Replace(all, at, at+1, set...), empty...)
+}
+
+// receivedReady returns the recorded value of a node's Ready at the step in which its loop has received it, "" if that is unknown.
+func receivedReady(f *frame.Frame, id view.NodeID, step int) string {
+	if steps := frame.ReadySteps(f.Step, id, f.Oldest, step); steps != nil {
+		for _, v := range f.Lines(id).Variables(steps[0].Step) { // the innermost variable comes first
+			if v.IsReady {
+				return v.Value
+			}
+		}
+	}
+	return ""
 }
 
 // formatField returns the value of the field that begins with the first row. Each item of a list has a line, and an entry has its gloss.
