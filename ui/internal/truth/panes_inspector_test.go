@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"go.etcd.io/etcd/raft/v3"
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/disk"
@@ -22,7 +21,7 @@ func init() {
 		checks: inspectedItemChecks().and(wording("tick %d", "raft's counters, before and after", "%d → %d", "%d (randomized)"), inspectedEntryChecks(), inspectedStepChecks(), inspectedFileChecks(), inspectedFateChecks(), operationReasonChecks(),
 			inspectorRunChecks(), inspectedAnswerChecks(), elsewhere("asked in step %d, at index %d"),
 			wording(" ", ", ", " · ", "#%d", "%s (%s)", "%s of %v", "%s.", "%s: %s", "%v, %s", "%v %s", "HardState", "Snapshot %s", "WAL record %d", "a stage",
-				"as raft logs it", "old voters", "new voters", "term %d", "after a crash", "after a power loss", "allocated", "arrives", "cause", "configuration", "delivery", "disk", "empty", "end", "ended in", "entry", "event", "result",
+				"as raft logs it", "Here: %s.", "%s; the Raft paper calls it %s", "old voters", "new voters", "term %d", "after a crash", "after a power loss", "allocated", "arrives", "cause", "configuration", "delivery", "disk", "empty", "end", "ended in", "entry", "event", "result",
 				"events of step %d", "failure", "file %s", "first record", "index %d", "key %s", "message", "message #%d", "node", "on the nodes",
 				"operations, newest first", "outcome", "position", "progress", "progress of %v", "quorum", "request", "request %d", "see also",
 				"value", "written by", "read by", "outline", "outline up to etcd %s", "next step", "none", "on %v at step %d", "segment of the WAL", "sent", "snapshot file", "state, as in the Raft paper", "step", "store", "the configuration", "used", "violation", "what the words mean", "why"),
@@ -158,19 +157,16 @@ func inspectedItemChecks() checks {
 			_, found := withStore(s, s.countEarlier(appliedUpTo)-1).KV.Get(s.inspected().Name)
 			return !found
 		}),
-		"Ready #%d":             fact(func(s *statement) bool { return s.inspectedReady().Number == s.int(0) }),
-		"%s of Ready #%d of %v": fact(func(s *statement) bool { return s.inspectedReady().Number == s.int(1) }),
+		"Ready #%d": fact(func(s *statement) bool { return s.inspectedReady().Number == s.int(0) }),
 		"Ready #%d of %v": fact(func(s *statement) bool {
-			return readyTakenIn(s.step(s.at)).Number == s.int(0) && s.args[1] == s.step(s.at).Node
+			if s.inspected().Kind == frame.Event {
+				return s.step(s.at).Events[0].Index == s.number(0) && s.args[1] == s.step(s.at).Node
+			}
+			return s.inspectedReady().Number == s.int(0) && s.args[1] == s.id
 		}),
-		"start of %v": fact(func(s *statement) bool { return s.inspectedReady().Number == 0 }),
-		"This field is empty. This Ready has %v.": fact(func(s *statement) bool {
-			rd := s.inspectedReady()
-			return map[string]bool{
-				"SoftState": rd.Soft == nil, "HardState": raft.IsEmptyHardState(rd.Hard), "ReadStates": len(rd.ReadStates) == 0, "Entries": len(rd.Entries) == 0,
-				"Snapshot": rd.Snapshot == nil, "CommittedEntries": len(rd.CommittedEntries) == 0, "Messages": len(rd.Messages) == 0,
-			}[s.inspected().Name]
-		}),
+		"the Ready that waits on %v":        fact(func(s *statement) bool { return s.node(0).ReadyWaiting }),
+		"a start has stages, but no fields": fact(func(s *statement) bool { return s.inspectedReady().Number == 0 }),
+		"start of %v":                       fact(func(s *statement) bool { return s.inspectedReady().Number == 0 }),
 		"It does not exist at step %d. Press %s or %s to go back to an earlier step.": fact(func(s *statement) bool {
 			n, kind := s.subject(), s.inspected().Kind
 			return s.int(0) == s.at && (kind == frame.Member && progressOf(n, 1) == nil || kind == frame.ReadyField && n.Ready == nil)

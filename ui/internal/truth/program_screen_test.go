@@ -24,6 +24,7 @@ var screenSpeakers = []string{
 
 func speakOfProgramsReady(m *moment, about topic, f *frame.Frame) {
 	m.judgeDrawing(about, drawing{}, 100, 40, func(c grid.Canvas) { ready.DrawRecorded(f, c) })
+	m.judgeDrawing(about, drawing{}, 140, 60, func(c grid.Canvas) { ready.DrawExact(f, c) })
 	m.judgeDrawing(about, drawing{}, 200, 40, func(c grid.Canvas) { ready.DrawSource(f, c) })
 }
 
@@ -73,6 +74,19 @@ func marksTheRightLines(s *statement) bool {
 func codeProgramChecks() checks {
 	return checks{
 		"WAL, no fsync": fact(marksTheRightLines),
+		"the next line names it": fact(func(s *statement) bool {
+			code := s.subject().Ready.Code
+			return strings.Contains(strings.Split(*code.Text, "\n")[code.Next()-1], "rd.")
+		}),
+		"saved with an fsync": fact(func(s *statement) bool {
+			_, take := s.lastEvent(func(e *view.Event) bool { return e.Node == s.id && e.Kind == view.Took })
+			_, save := s.lastEvent(func(e *view.Event) bool { return e.Node == s.id && e.Kind == view.SavedWAL && e.Synced })
+			return save > take
+		}),
+		"saved without an fsync": fact(func(s *statement) bool {
+			save, _ := s.lastEvent(func(e *view.Event) bool { return e.Node == s.id && e.Kind == view.SavedWAL })
+			return !save.Synced
+		}),
 		"it waits: %s runs one line, %s runs all": fact(func(s *statement) bool { return s.subject().ReadyWaiting }),
 		"not finished": fact(func(s *statement) bool {
 			return !s.subject().Up && every(s.linesWith("not finished"), func(line int) bool {

@@ -22,7 +22,7 @@ func init() {
 		name: "ready: stages", source: []string{"ui/views/ready/"}, steps: 2, speak: speakReady,
 		checks: readyTitleChecks().and(onlyOfPrograms(codeProgramChecks()), readyFieldChecks(), readyMessageChecks(), readyOutcomeChecks(), readyAppliedChecks(), readyCrashChecks(), readyOutlineChecks(), readySnapshotChecks(),
 			stagePlanChecks(), stageSaveChecks(), stagePastChecks(), stageSkipChecks(), stagePurposeChecks(), laneStageChecks(), lanePaneChecks(), codeChecks(),
-			readyClientChecks(), wording(causeTexts...), wording("where entries are", "explain"), inLessons(
+			exactMarkChecks(), readyClientChecks(), wording(causeTexts...), wording("where entries are", "explain"), inLessons(
 				"the role and the leader: not saved", "term, vote and commit index: save them", "confirmed reads: answer them", "new entries: save them",
 				"from the leader: save and apply it", "committed entries: apply them", "for other nodes: send them", "the save must wait for the disk")),
 	})
@@ -47,6 +47,7 @@ func speakReady(m *moment) {
 			m.judgeDrawing(about, drawing{}, 140, 9, func(c grid.Canvas) { ready.Draw(&welcomed, c) })
 		}
 		m.judgeDrawing(about, drawing{}, 45, 25, func(c grid.Canvas) { ready.DrawSource(f, c) })
+		m.judgeDrawing(about, drawing{}, 140, 60, func(c grid.Canvas) { ready.DrawExact(f, c) })
 		m.judgeDrawing(about, drawing{}, 140, 6, func(c grid.Canvas) { ready.Draw(m.frameWithoutFiles(frame.ClusterPage, id), c) })
 		m.judgeDrawing(about, drawing{}, 100, 14, func(c grid.Canvas) { ready.DrawLoop(f, c) })
 		wait := frame.Item{Kind: frame.Code, Step: m.at, Name: nodecode.File, Number: uint64(nodecode.Find().Take)}
