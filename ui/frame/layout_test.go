@@ -10,7 +10,7 @@ import (
 
 // parts returns all rectangles of a layout that are not empty.
 func parts(l Layout) map[string]grid.Rect {
-	rects := map[string]grid.Rect{"header": l.Header, "tabs": l.Tabs, "status": l.Status, "keys": l.Keys, "timers": l.Aside, "places": l.Places}
+	rects := map[string]grid.Rect{"header": l.Header, "tabs": l.Tabs, "status": l.Status, "keys": l.Keys, "timers": l.Aside, "places": l.Places, "summary": l.Summary}
 	for p, r := range l.Panes {
 		rects[Pane(p).String()] = r
 	}
@@ -57,6 +57,7 @@ func TestPanesFillTheScreenAndDoNotOverlap(t *testing.T) {
 			for page := range Pages {
 				for nodes := 1; nodes <= 9; nodes++ {
 					checkLayout(t, Screen{W: w, H: h, Nodes: nodes, Page: page, Status: 1 + (w+h)%4, HasClock: true})
+					checkLayout(t, Screen{W: w, H: h, Nodes: nodes, Page: page, HasClock: true, Places: true, HasExact: true, ExactByTicks: (h+nodes)%2 == 0})
 				}
 			}
 			for pane := NodesPane; pane < TimelinePane; pane++ {
@@ -74,7 +75,10 @@ func checkLayout(t *testing.T, s Screen) {
 	if l.Keys.Bottom() != s.H {
 		t.Fatalf("%+v: the keys are not in the last row: %v", s, rects)
 	}
-	if s.Zoom == NoPane && l.Panes[s.Page.Main()].Empty() {
+	if s.HasExact && l.Panes[FieldsPane].H < min(s.H/3, lowExact-4) {
+		t.Fatalf("%+v: the exact Ready has only %v", s, l.Panes[FieldsPane])
+	}
+	if s.Zoom == NoPane && !s.HasExact && l.Panes[s.Page.Main()].Empty() {
 		t.Fatalf("%+v: the pane %v of the view is empty", s, s.Page.Main())
 	}
 	cells := 0

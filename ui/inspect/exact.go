@@ -29,6 +29,8 @@ type shownReady struct {
 func describeReadyField(f *frame.Frame, item frame.Item) *Description {
 	r := shownReady{Frame: f, node: item.Node, rd: readyOf(f, item.Node), step: f.At}
 	switch {
+	case r.rd != nil && r.rd.IsStart() && !ready.ShowsWaiting(f):
+		return &Description{Title: say.New("start of %v", item.Node), sentences: []any{say.Word("a start has stages, but no fields")}}
 	case item.Node == f.ReadyNode():
 		r.exact = ready.Exact(f)
 		if ready.ShowsWaiting(f) {
@@ -36,7 +38,7 @@ func describeReadyField(f *frame.Frame, item frame.Item) *Description {
 		} else if len(f.Ready) > 0 {
 			r.step = f.Ready[0].Step
 		}
-	case r.rd != nil && !r.rd.IsStart():
+	case r.rd != nil:
 		r.exact = f.ExactReadies.Taken(f.At, f.View().Node(item.Node), r.rd)
 	}
 	if r.exact == nil {

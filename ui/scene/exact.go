@@ -33,5 +33,10 @@ func offerExact(f *frame.Frame, c grid.Canvas) {
 func drawSummary(f *frame.Frame, c grid.Canvas) {
 	summary := *f
 	summary.Focus, summary.HitAreas, summary.Cursors[frame.FieldsPane] = frame.NoPane, nil, frame.Item{}
+	summary.Page = frame.ClusterPage // its form has all fields in few rows
+	if f.Lesson != nil {
+		summary.Lesson = new(*f.Lesson)
+		summary.Lesson.Marks = nil
+	}
 	ready.Draw(&summary, c)
 }

@@ -148,7 +148,7 @@ func TestTheCaptionTellsTheCommitIndexFromWhatAReadyApplies(t *testing.T) {
 
 // BenchmarkBusyReady draws a Ready with many entries, while it waits and when it is taken. Ten entries are the baseline.
 func BenchmarkBusyReady(b *testing.B) {
-	for _, count := range []int{10, 100_000} {
+	for _, count := range []int{10, 10_000, 100_000} {
 		for _, kind := range []string{"fill", "puts"} {
 			s := open(b, 200, 60, "cluster seed=1 nodes=9 snapshot=10000000", "settle", "campaign 1", "settle", "put a 1")
 			fillReady(s, kind, count)
@@ -161,9 +161,27 @@ func BenchmarkBusyReady(b *testing.B) {
 						}
 					})
 				}
+				benchmarkExact(b, fmt.Sprintf("%s=%d/%s/exact", kind, count, state), s)
 				s.Do("first 1 stage 1")
 			}
 		}
+	}
+}
+
+// benchmarkExact draws the exact Ready again, and as for a new step, whose rows are not known yet.
+func benchmarkExact(b *testing.B, name string, s *screen) {
+	s.M.page = frame.ClusterPage
+	s.Press("i")
+	defer s.Press("i")
+	for _, isNew := range []bool{false, true} {
+		b.Run(fmt.Sprintf("%s/new=%v", name, isNew), func(b *testing.B) {
+			for b.Loop() {
+				if isNew {
+					clear(s.M.memo)
+				}
+				_ = s.M.View()
+			}
+		})
 	}
 }
 

@@ -1,7 +1,9 @@
 package screen
 
 import (
+	"flag"
 	"fmt"
+	"os"
 	"strings"
 	"testing"
 
@@ -191,4 +193,56 @@ func TestAClickOnTheTitleOfAReadyOpensItsExactForm(t *testing.T) {
 	s.Shows("LogTerm:2")
 	s.Do("exact")
 	s.Lacks("LogTerm:2")
+}
+
+const lessonWithReadies = "+++\ntitle = \"Readies\"\nlang = \"en\"\nminutes = 1\n+++\n\n## A put\n\nLook.\n\n" +
+	"```raft view=ready node=1 show=%s\nsettle\ncampaign 1\nsettle\nput x 1\nstage 1\n---\n```\n\n## A question\n\nNow n2 gets it.\n\n" +
+	"```question view=ready node=2\nWhat has its Ready?\n- an entry :: len(ready(2).entries) == 1\n- none :: len(ready(2).entries) == 0\n```\n\n" +
+	"```raft view=ready node=2\nready 1\ndeliver 1->2\n---\nstage 2\n```\n"
+
+func TestALessonKeepsItsKeyAndHasAWordForTheExactReady(t *testing.T) {
+	t.Parallel()
+	s := openLesson(t, 80, 24, fmt.Sprintf(lessonWithReadies, "loop"))
+	s.Do("exact")
+	s.Shows("LogTerm:2 Index:4", "esc close")
+	s.Press("down", "enter")
+	s.Shows("═ SoftState of Ready #6")
+	s.Press("esc", "esc", "i")
+	s.Shows("replay")
+	s.Lacks("LogTerm")
+}
+
+func TestAStepShowsTheExactReadyBelowItsSummary(t *testing.T) {
+	t.Parallel()
+	s := openLesson(t, 80, 24, fmt.Sprintf(lessonWithReadies, "exact"))
+	s.Shows("MsgApp → n2 n3", "the same Ready, as raft returns it", "LogTerm:2 Index:4")
+}
+
+func TestAnOpenQuestionHidesTheExactReady(t *testing.T) {
+	t.Parallel()
+	s := openLesson(t, 80, 24, fmt.Sprintf(lessonWithReadies, "exact"))
+	s.Press(" ")
+	s.Shows("What has its Ready?")
+	s.Do("exact")
+	s.Shows("Entries?")
+	s.Lacks("len 1", "MsgAppResp")
+	if s.M.exactToCopy() != nil {
+		t.Error("the Ready can be copied")
+	}
+	s.Press("esc", "1", " ")
+	s.Do("exact")
+	s.Shows("Type:MsgAppResp")
+}
+
+func TestPictureOfTheExactReadyIsFresh(t *testing.T) {
+	t.Parallel()
+	const picture = "../../../docs/pictures/exact.svg"
+	s := withExact(t, 80, 24, ledByOne+"put x 1; stage 1 2")
+	want := s.M.draw().SVG(s.M.display().Look(s.M.appearance.Theme))
+	if flag.Lookup("update").Value.String() == "true" {
+		succeed(t, os.WriteFile(picture, []byte(want), 0o644))
+	}
+	if got, err := os.ReadFile(picture); string(got) != want {
+		t.Errorf("%s differs from the screen; renew it with: make pictures (%v)", picture, err)
+	}
 }

@@ -158,7 +158,7 @@ func (v *readyView) markInProgram(part view.ReadyPart) exactMark {
 	case !isSaved:
 		return newMark(done, paint.In(paint.Good, v.T("sent")))
 	case slices.ContainsFunc(v.Ready, hasFsyncedWAL):
-		return newMark(done, paint.In(paint.Good, v.T("on disk")))
+		return newMark(done, paint.In(paint.Good, v.T("saved with an fsync")))
 	}
 	return exactMark{sign: paint.In(paint.Warn, pendingSign), words: paint.In(paint.Warn, v.T("saved without an fsync"))}
 }

@@ -97,6 +97,7 @@ func (r *Ready) fill(rd, own *view.Ready, data func([]raftpb.Entry) []raftpb.Ent
 		SoftState: rd.Soft, HardState: rd.Hard, ReadStates: own.ReadStates, Entries: data(rd.Entries), Snapshot: r.snapshotOf(own.Snapshot),
 		CommittedEntries: data(rd.CommittedEntries), MustSync: rd.MustSync,
 	}
+	r.values.Messages = slices.Grow(r.values.Messages, len(own.Messages))
 	for i, m := range own.Messages {
 		exact := r.messageOf(m)
 		if m.Type == raftpb.MsgApp {
@@ -163,6 +164,9 @@ func (r *Ready) snapshotOf(s *view.Snapshot) raftpb.Snapshot {
 
 // isSameEntries reports whether two lists have the same values.
 func isSameEntries(a, b []raftpb.Entry) bool {
+	if len(a) > 0 && len(a) == len(b) && &a[0] == &b[0] { // the usual case, in which both are parts of one log
+		return true
+	}
 	return slices.EqualFunc(a, b, func(a, b raftpb.Entry) bool {
 		return a.Term == b.Term && a.Index == b.Index && a.Type == b.Type && string(a.Data) == string(b.Data)
 	})

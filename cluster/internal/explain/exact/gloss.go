@@ -184,7 +184,7 @@ func glossFields(m *message) (g glosses) {
 			g.context = say.Word("a transfer: ignore the lease")
 		}
 	case raftpb.MsgVoteResp, raftpb.MsgPreVoteResp:
-		if g.reject = say.Word("granted"); m.Reject {
+		if g.reject = say.Word("it says yes"); m.Reject {
 			g.reject = glossRejection(m.inSteps.Rejection)
 		}
 	case raftpb.MsgHeartbeat:

@@ -74,13 +74,24 @@ type builder struct {
 	// open is the path of an item whose page is not folded. page is the length of a page.
 	open string
 	page int
-	rows []Row
+	// maxRows is the number of rows after which the lists end, 0 for no limit.
+	maxRows int
+	rows    []Row
 }
 
 // Rows returns the Ready as rows, in raft's order. Their number does not depend on the length of a list. open is the path of
 // an item that must not be folded with the rest of its list, "" for none.
 func (r *Ready) Rows(fold Fold, open string) Rows {
 	return (&builder{Ready: r, fold: fold, open: open, page: pageItems}).build()
+}
+
+// RowsWithin is Rows, but returns nil if they are more than maxRows. That takes less time than making them all.
+func (r *Ready) RowsWithin(fold Fold, open string, maxRows int) Rows {
+	b := &builder{Ready: r, fold: fold, open: open, page: pageItems, maxRows: max(maxRows, 1)}
+	if rows := b.build(); len(b.rows) <= b.maxRows {
+		return rows
+	}
+	return nil
 }
 
 func (b *builder) build() []Row {
@@ -205,7 +216,7 @@ func (b *builder) addItems(in Row, name string, count, first int, addItem func(r
 		number, _, _ := strings.Cut(rest, "]")
 		open, _ = strconv.Atoi(number)
 	}
-	for i := 0; i < count; i++ {
+	for i := 0; i < count && (b.maxRows == 0 || len(b.rows) <= b.maxRows); i++ {
 		r := in
 		r.Path, r.Label = in.Path+"["+strconv.Itoa(i)+"]", name+"["+strconv.Itoa(i)+"]"
 		end := count - 1 // of the items from i on that are folded
