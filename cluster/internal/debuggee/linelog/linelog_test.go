@@ -104,6 +104,19 @@ func TestAProposalIsDecodedAlsoBeforeRaftGetsIt(t *testing.T) {
 	expect(t, r.step(0).Lines[0].Variables(), "all=[(put x=1), (2 bytes)]")
 }
 
+func TestAReceiverWithAnotherValueIsNotThatOfTheSend(t *testing.T) {
+	send, receive := siteWith("v#1"), siteWith("got#2")
+	send.Channels, receive.Channels = []wire.Channel{{IsSend: true, Text: "c", Value: "v"}}, []wire.Channel{{Text: "c", Value: "got"}}
+	for got, isReceiver := range map[string]bool{"1": true, "2": false} {
+		arrival := line(1, got)
+		arrival.Call, arrival.Received = 2, []wire.Receipt{{Sender: 1, At: 1}}
+		g := recorderOf(send, receive).step(0, line(0, "1"), arrival)
+		if s := g.Send(g.Lines[0]); s.Value != "1" || (s.Receiver != nil) != isReceiver {
+			t.Errorf("with %s, the send is %+v", got, s)
+		}
+	}
+}
+
 func TestTheLinesOfDroppedStepsAreForgotten(t *testing.T) {
 	r := recorderOf(siteWith())
 	for step := range 5 {

@@ -178,7 +178,11 @@ func (p *process) noteReceipt(r wire.Receipt, last, l *Line) {
 	}
 	s := sender.unreceived(sender.code.Channels[r.Sent])
 	into := p.table.sites[r.At].code.Channels[r.Into]
-	s.Value = cmp.Or(l.valueOf(into.Value), s.Value)
+	got := l.valueOf(into.Value)
+	if got != "" && s.Value != "" && got != s.Value { // a receive that the agent does not see has taken it
+		return
+	}
+	s.Value = cmp.Or(got, s.Value)
 	switch callee := p.entryAfter(last, into.Callee); {
 	case callee != nil:
 		s.Receiver = callee

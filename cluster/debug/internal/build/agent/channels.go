@@ -96,7 +96,7 @@ func (f *Frame) endChannels(chosen int) (received []wire.Receipt) {
 func (f *Frame) takeOffer(q *queue) *offer {
 	isReceive := func(end channelEnd) bool { return end.id == q.channel.UnsafePointer() && end.offer == nil }
 	isRival := func(other *Frame) bool { return other != f && slices.ContainsFunc(other.ends, isReceive) }
-	if len(q.offers) > 1 && slices.ContainsFunc(frames, isRival) {
+	if slices.ContainsFunc(frames, isRival) { // also with one offer, because this call can have woken for a close
 		for _, o := range q.offers {
 			o.run = 0
 		}

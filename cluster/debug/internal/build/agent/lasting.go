@@ -15,19 +15,21 @@ import (
 
 // root is a variable of a package, or the newest receiver of a type.
 type root struct {
-	name     string
-	value    reflect.Value
-	isGlobal bool
-	instance int
+	name string
+	// target is what value has pointed to at the last look, or else value.
+	value, target reflect.Value
+	isGlobal      bool
+	instance      int
 }
 
 var (
 	roots []*root
 	// ownPackages has the import paths of the user's module.
 	ownPackages []string
-	// shownStructs has the structs whose fields were lasting variables at the last look.
-	shownStructs []reflect.Value
-	sentLasting  []wire.Variable
+	// listedLasting is the last result of listLasting. shownStructs has the structs whose fields it has.
+	listedLasting []lasting
+	shownStructs  []reflect.Value
+	sentLasting   []wire.Variable
 	// sentMaps has the listed keys of each map, with the texts of their elements.
 	sentMaps = map[string]map[string]string{}
 )
@@ -37,6 +39,7 @@ func Own(paths ...string) {
 	linesMu.Lock()
 	defer linesMu.Unlock()
 	ownPackages = paths
+	clear(knownFields)
 }
 
 // Global gets the address of a variable of such a package.
@@ -44,6 +47,7 @@ func Global(name string, address any) {
 	linesMu.Lock()
 	defer linesMu.Unlock()
 	roots = append(roots, &root{name: name, value: reflect.ValueOf(address).Elem(), isGlobal: true})
+	listedLasting = nil
 }
 
 // noteReceiver gets the address of a method's receiver.
@@ -85,29 +89,43 @@ func (r *reader) find(l *lasting) reflect.Value {
 }
 
 // listLasting returns the plain variables. A struct of the user has one for each field, under the first root that has it.
-func (r *reader) listLasting() (all []lasting) {
-	shownStructs = shownStructs[:0]
+func (r *reader) listLasting() []lasting {
+	isSame := len(listedLasting) > 0
 	for _, root := range roots {
-		own := root.name[strings.LastIndexByte(root.name, '.')+1:]
 		v := root.value
-		if v.Kind() == reflect.Pointer && r.try(func() { r.mayRead(own) }) && !v.IsNil() {
+		if v.Kind() == reflect.Pointer && !r.isWritten(root.ownName()) {
 			v = v.Elem()
 		}
-		if v.Kind() != reflect.Struct || !isOwn(v.Type()) {
-			all = append(all, lasting{wire.Variable{Name: root.name}, root.value, [2]string{own, own}})
-			continue
+		isSame, root.target = isSame && v == root.target, v
+	}
+	if !isSame {
+		listedLasting, shownStructs = nil, nil
+		for _, root := range roots {
+			listedLasting = append(listedLasting, root.variables()...)
 		}
-		if isRoot(v) {
-			continue
-		}
-		shownStructs = append(shownStructs, v)
-		for i := range v.NumField() {
-			if f := v.Type().Field(i); isOwnField(f) {
-				all = append(all, lasting{wire.Variable{Name: root.name + "." + f.Name, Instance: root.instance}, v.Field(i), [2]string{own, f.Name}})
-			}
+		listedLasting = slices.DeleteFunc(listedLasting, func(l lasting) bool { return !isPlain(l.value.Type()) })
+	}
+	return listedLasting
+}
+
+func (r *root) ownName() string { return r.name[strings.LastIndexByte(r.name, '.')+1:] }
+
+// variables also adds the root's struct to shownStructs.
+func (r *root) variables() (all []lasting) {
+	v := r.target
+	if v.Kind() != reflect.Struct || !isOwn(v.Type()) {
+		return []lasting{{wire.Variable{Name: r.name}, r.value, [2]string{r.ownName(), r.ownName()}}}
+	}
+	if isRoot(v) {
+		return nil
+	}
+	shownStructs = append(shownStructs, v)
+	for i, f := range structFields(v.Type()) {
+		if !f.isPrivate {
+			all = append(all, lasting{wire.Variable{Name: r.name + "." + f.name, Instance: r.instance}, v.Field(i), [2]string{r.ownName(), f.name}})
 		}
 	}
-	return slices.DeleteFunc(all, func(l lasting) bool { return !isPlain(l.value.Type()) })
+	return all
 }
 
 // changedLasting returns all lasting variables, nil if they are as they were at its last call.

@@ -36,8 +36,12 @@ func newReader() *reader {
 
 // mayRead reports whether it is safe to read a variable, a field or wire.Elements.
 func (r *reader) mayRead(name string) bool {
-	r.isBlocked = r.isBlocked || slices.Contains(r.written, name) || slices.Contains(r.written, wire.Anything)
+	r.isBlocked = r.isBlocked || r.isWritten(name)
 	return !r.isBlocked
+}
+
+func (r *reader) isWritten(name string) bool {
+	return slices.Contains(r.written, name) || slices.Contains(r.written, wire.Anything)
 }
 
 // try calls read, and reports whether all that it wanted could be read. A path through nil or beyond the end of a slice panics.
@@ -68,10 +72,15 @@ func (r *reader) locals(s *site, addresses []any) []string {
 	return texts
 }
 
-func (r *reader) operands(s *site, addresses []any) []string {
+// operands takes what it can from the result of locals, which can be nil.
+func (r *reader) operands(s *site, addresses []any, locals []string) []string {
 	texts := make([]string, len(s.Operands))
 	for i := range texts {
-		texts[i] = r.describe(func() reflect.Value { return r.follow(&s.Operands[i], s, addresses) })
+		if p := &s.Operands[i]; p.Parts == nil && p.Root < len(locals) {
+			texts[i] = locals[p.Root]
+		} else {
+			texts[i] = r.describe(func() reflect.Value { return r.follow(p, s, addresses) })
+		}
 	}
 	return texts
 }

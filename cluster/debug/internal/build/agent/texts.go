@@ -42,9 +42,26 @@ func isRaftValue(v reflect.Value, typeName string) bool {
 	return v.IsValid() && isOfRaft(v.Type()) && v.Type().Name() == typeName
 }
 
-// isOwnField is false for a private field of a library. A type of the user has these if it is declared as "type T library.T".
-func isOwnField(f reflect.StructField) bool {
-	return f.IsExported() || slices.Contains(ownPackages, f.PkgPath)
+// field describes a field of a struct.
+type field struct {
+	name string
+	// isPrivate is set for a private field of a library. A type of the user has these if it is declared as "type T library.T".
+	isPrivate bool
+}
+
+// knownFields has the results of structFields, because reflect is slow at that.
+var knownFields = map[reflect.Type][]field{}
+
+func structFields(t reflect.Type) []field {
+	all, isKnown := knownFields[t]
+	if !isKnown {
+		for i := range t.NumField() {
+			f := t.Field(i)
+			all = append(all, field{f.Name, !f.IsExported() && !slices.Contains(ownPackages, f.PkgPath)})
+		}
+		knownFields[t] = all
+	}
+	return all
 }
 
 func isOwn(t reflect.Type) bool {
@@ -136,14 +153,12 @@ func dataText(s string) string {
 		head = head[:len(head)-1]
 	}
 	isBinary := strings.ContainsFunc(head, func(r rune) bool { return r == utf8.RuneError || r < ' ' && r != '\n' && r != '\t' })
-	text := fmt.Sprintf("(%d bytes)", len(s))
-	switch {
-	case !isBinary && len(head) == len(s):
+	if !isBinary && len(head) == len(s) {
 		return strconv.Quote(s)
-	case !isBinary:
+	}
+	text := "(" + strconv.Itoa(len(s)) + " bytes)"
+	if !isBinary {
 		text = strconv.Quote(head) + "… " + text
-	case len(s) == 1:
-		return strconv.Quote(s)
 	}
 	if len(s) > maxDataBytes {
 		return text
@@ -194,16 +209,15 @@ func (r *reader) structText(v reflect.Value, depth int) string {
 func (r *reader) fieldsText(v reflect.Value, depth int) string {
 	var parts []string
 	hasOthers := false
-	for i := range v.NumField() {
-		f := v.Type().Field(i)
-		if !isOwnField(f) || !r.mayRead(f.Name) {
+	for i, f := range structFields(v.Type()) {
+		if f.isPrivate || !r.mayRead(f.name) {
 			hasOthers = hasOthers || !isOfRaft(v.Type())
 			continue
 		}
 		if text := r.text(v.Field(i), depth+1); text == "" {
 			hasOthers = true
 		} else if !slices.Contains(zeroTexts, text) {
-			parts = append(parts, f.Name+":"+text)
+			parts = append(parts, f.name+":"+text)
 		}
 	}
 	if hasOthers {
