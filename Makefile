@@ -70,7 +70,7 @@ truth:
 
 # Checks that what was released keeps working. The API of RELEASE includes those from f015e866 on.
 RELEASED = ./cmd/raftviz/testdata/released
-compat: api marks steps
+compat: api marks steps captions
 	RAFTVIZ_TEST_EFFORT=3 go test -count 1 ./cmd/raftviz ./classroom ./cluster/session ./cluster/steps ./cluster/watch $(SCREENS) -run TestReleased
 
 # Compares the marks of RELEASE with those of the work tree. MARKS="-seed 2 -keep DIR" generates other inputs, and keeps them.
@@ -84,7 +84,12 @@ marks:
 steps:
 	bash .ci/steps $(RELEASE) $(STEPS)
 
-# With marks and steps, this is the part of compat that test and test-long lack.
+# Compares the captions of 0.14.0 and of RELEASE with those of the work tree, on generated runs.
+.PHONY: captions
+captions:
+	bash .ci/captions 13c8252a $(RELEASE)
+
+# With marks, steps and captions, this is the part of compat that test and test-long lack.
 api:
 	bash .ci/apidiff $(RELEASE)
 	go run $(RELEASED)/d5b0543/program | diff $(RELEASED)/d5b0543/program/output.txt -

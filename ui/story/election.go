@@ -33,7 +33,7 @@ func (t *teller) election(s why.Standing) Line {
 	case ticksummary.SplitVote(t.View) != nil:
 		text = ticksummary.SplitVote(t.View)
 	case candidate != nil:
-		text = t.votes(candidate)
+		return Line{Text: t.votes(candidate), began: t.at, tellsRoleOf: candidate.ID}
 	case leader == nil:
 		text = t.nobodyLeads()
 	case t.isUnheard(leader) && t.anyTimesOut():
@@ -250,8 +250,18 @@ func (t *teller) newLeader() Line {
 		return Line{}
 	}
 	if t.CommittedTerm(t.Committed.Index) < lead.Term {
-		return ongoing(began, t.firstEntry())
+		return Line{Text: t.firstEntry(), began: began, tellsRoleOf: lead.ID}
 	}
+	l := t.committedFirstEntry(began)
+	if before := &t.step(t.at - 1).View; before.CommittedTerm(before.Committed.Index) < lead.Term {
+		l.committed = t.Committed.Index
+	}
+	return l
+}
+
+// committedFirstEntry tells about a leader that was elected in the step `began`, and whose first entry is committed.
+func (t *teller) committedFirstEntry(began int) Line {
+	lead := t.lead
 	if stale := t.staleLeader(); stale != nil {
 		return ended(began, say.New("%v leads term %d, and its first entry is committed. %v does not know that, and still leads term %d.",
 			lead.ID, lead.Term, stale.ID, stale.Term))

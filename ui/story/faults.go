@@ -4,68 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"go.etcd.io/etcd/raft/v3/raftpb"
-
 	"raftviz/cluster/moment"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/cluster/why"
 	"raftviz/ui/summary"
 )
-
-// crash tells about the last crash, if the others go on.
-func (t *teller) crash() Line {
-	e, began := t.last(moment.Crashed, view.Crashed, view.Stopped)
-	if e == nil || t.Node(e.Node).Up || t.Node(e.Node).Starting() {
-		return Line{}
-	}
-	if down := t.Where(func(n *view.Node) bool { return n.Down() && (n.ID == e.Node || t.lead.Config.Has(n.ID)) }); len(down) > 1 {
-		return ended(began, say.New("%s are down. The others are a majority, and %v still leads.", list(down), t.lead.ID))
-	}
-	if n := t.step(began - 1).View.Node(e.Node); e.Kind == view.Crashed && n.CrashAt != view.NoStage && n.CrashAt == n.Stage {
-		if saved := t.unanswered(n); saved != nil {
-			return ended(began, say.New("%v had saved %s, but has crashed before it could send its answer. The others are a majority, and %v still leads.",
-				e.Node, entry(saved), t.lead.ID))
-		}
-		return ended(began, say.New("%v has crashed before its stage %v. The others are a majority, and %v still leads.", e.Node, n.Stage, t.lead.ID))
-	}
-	return ended(began, say.New("%v is down. The others are a majority, and %v still leads.", e.Node, t.lead.ID))
-}
-
-// withForgottenCommit adds to the line about a crash why the node's commit index has fallen. A new commit index alone needs no
-// fsync, so it is often lost. The line stays as it is if the node has lost the entries too.
-func (t *teller) withForgottenCommit(l Line) Line {
-	e, crashed := t.last(moment.Crashed, view.Crashed, view.Stopped)
-	if e == nil || l.Text == nil || l.began != crashed {
-		return l
-	}
-	was, n := t.step(crashed-1).View.Node(e.Node), t.Node(e.Node)
-	if was == nil || n.Up || n.Unknown.Has(view.FactDisk) || n.Commit >= was.Commit {
-		return l
-	}
-	switch keepsEntries := was.Commit <= n.Log.Last() && n.Log.Term(was.Commit) == was.Log.Term(was.Commit); {
-	case !keepsEntries || was.Commit > t.Committed.Index, n.Log.Last() < was.Log.Last(): // it has lost more
-	case n.Commit+1 == was.Commit:
-		l.Text = say.New("%s %v has only forgotten that index %d is committed.", l.Text, n.ID, was.Commit)
-	default:
-		l.Text = say.New("%s %v has only forgotten that the indexes %d to %d are committed.", l.Text, n.ID, n.Commit+1, was.Commit)
-	}
-	return l
-}
-
-// unanswered returns the last entry that a follower has on its disk, and was about to acknowledge when it crashed. n is
-// the follower before the crash. The result is nil if there is no such entry.
-func (t *teller) unanswered(n *view.Node) *raftpb.Entry {
-	if n.Stage != view.Send || len(n.Ready.Entries) == 0 {
-		return nil
-	}
-	last := n.Ready.Entries[len(n.Ready.Entries)-1]
-	acknowledges := func(m *view.Message) bool { return m.Type == raftpb.MsgAppResp && !m.Reject && m.Index == last.Index }
-	if t.Node(n.ID).Saved() < last.Index || !slices.ContainsFunc(n.Ready.Messages, acknowledges) {
-		return nil
-	}
-	return n.Log.Entry(last.Index)
-}
 
 // unconfirmed tells about a follower that has applied all committed entries, but whose answer the leader lacks. It returns
 // nil for other nodes.

@@ -62,6 +62,9 @@ func (t *teller) put() Line {
 	if o.FateAt(t.at) != summary.Pending {
 		l.began = o.End
 	}
+	if t.committed(index) {
+		l.committed = index
+	}
 	applied := func(n *view.Node) bool { return n.Up && n.Applied >= index }
 	switch {
 	case !t.committed(index):

@@ -22,7 +22,7 @@ func Taken(s *view.Step) *say.Text {
 		return say.New("%v has taken a snapshot at index %d. Its log has no entries up to there any more.", n.ID, e.Index)
 	}
 	if isInReady := n.Threads == nil && n.Ready != nil; isInReady && n.Kind == view.OwnNode && n.Log.Compacted == n.RaftApplied() {
-		return say.New("%v has taken a snapshot at index %d. Its log keeps %s up to there, whatever catchup says: raft can read them until Advance.",
+		return say.New("%v has taken a snapshot at index %d. Its log keeps %s up to there, because raft can read them until Advance.",
 			n.ID, e.Index, view.Entries(int(e.Index-n.Log.Compacted)))
 	}
 	return say.New("%v has taken a snapshot at index %d. Its log keeps %s up to there. A follower gets the snapshot only if it needs older ones.",

@@ -33,6 +33,7 @@ func Step(before *view.View, s *view.Step) *say.Text {
 
 func tick(was, n *view.Node, e *view.Event) *say.Text {
 	switch {
+	case was.Role == view.Leader && n.Role != view.Leader: // its events tell the step-down
 	case was.Role != view.Leader && e.EndsTimeout() && was.ElectionElapsed+1 >= was.ElectionTimeout:
 		return say.New("%v has ticked, and its election timeout has ended.", n.ID)
 	case was.Role == view.Leader && e.Subject == view.HeartbeatTimer && e.EndsTimeout():

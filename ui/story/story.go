@@ -29,8 +29,13 @@ type Line struct {
 	// Heartbeats is for a reader who knows Text already. It is nil unless the leader has begun a round of heartbeats since
 	// the line ended.
 	Heartbeats *say.Text
+	// Event is a change of role or a commit in this very step, nil if there is none or if Text tells it.
+	Event *say.Text
 	// began is the step in which the told part of the story began.
 	began int
+	// tellsRoleOf is the node whose role Text tells, and committed the index whose commit it tells. Both are 0 for none.
+	tellsRoleOf view.NodeID
+	committed   uint64
 }
 
 func ongoing(began int, text *say.Text) Line { return Line{Text: text, began: began} }
@@ -56,7 +61,7 @@ type teller struct {
 func At(step func(int) *view.Step, past *summary.Summary, at int) Line {
 	t := newTeller(step, past, at)
 	l := t.line()
-	l.Heartbeats = t.heartbeats(l)
+	l.Heartbeats, l.Event = t.heartbeats(l), t.headline(l)
 	return l
 }
 
@@ -89,11 +94,11 @@ func (t *teller) line() Line {
 	if !t.RunsRaft() {
 		return ongoing(t.at, t.deviation())
 	}
-	l := t.withForgottenCommit(t.course())
+	l := t.withCrash(t.course())
 	if text := Taken(t.step(t.at)); text != nil {
-		l.Text = text
-	} else if text := t.snapshot(); text != nil {
-		l.Text, l.Ended = text, false
+		l = Line{Text: text, Ended: l.Ended, began: l.began}
+	} else if text := t.snapshot(); text != nil && !t.isCrash() {
+		l = ongoing(l.began, text)
 	}
 	return l
 }

@@ -147,19 +147,19 @@ func TestStoryTellsOfAForgottenCommitIndex(t *testing.T) {
 	t.Parallel()
 	const elected = "cluster nodes=3;settle;campaign 1;settle;"
 	for script, want := range map[string]string{
-		"crash 2":                "n2 has only forgotten that index 4 is committed.",
-		"crash 2 power":          "n2 has only forgotten that index 4 is committed.",
-		"crash 1":                "n1 has only forgotten that index 4 is committed.",
-		"crash 2;crash 3":        "n3 has only forgotten that index 4 is committed.",
-		"fill 3;settle;crash 2":  "n2 has only forgotten that the indexes 5 to 7 are committed.",
-		"stop 2":                 "",
+		"crash 2":                "The log of n2 is safe: it has only forgotten that index 4 is committed.",
+		"crash 2 power":          "The log of n2 is safe: it has only forgotten that index 4 is committed.",
+		"crash 1":                "The log of n1 is safe: it has only forgotten that index 4 is committed.",
+		"crash 2;crash 3":        "The log of n3 is safe: it has only forgotten that index 4 is committed.",
+		"fill 3;settle;crash 2":  "The log of n2 is safe: it has only forgotten that the indexes 5 to 7 are committed.",
+		"stop 2":                 "The log of n2 is safe on its disk.",
 		"crash 2;put x 1;settle": "",
 		"crash 2;restart 2":      "",
-		"isolate 2;put x 1;settle;heal;until node(2).commit == 5;crash 2": "", // it loses the entry too
-		"put a 1;crash 1": "", // it loses an unsaved entry
+		"isolate 2;put x 1;settle;heal;until node(2).commit == 5;crash 2": "up to index 4, and the entries after that are lost.",
+		"put a 1;crash 1": "up to index 4, and the entries after that are lost.",
 	} {
 		got := lastTold(t, elected+script)
-		if !strings.HasSuffix(got, want) || strings.Contains(got, "forgotten") != (want != "") {
+		if !strings.HasSuffix(got, want) || strings.Contains(got, "forgotten") != strings.Contains(want, "forgotten") {
 			t.Errorf("%s: the story ends with %q, want %q", script, got, want)
 		}
 	}

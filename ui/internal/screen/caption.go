@@ -21,6 +21,8 @@ type shownCaption struct {
 	topic subject.Topic
 	// body and advice are the text without the count of what a key has passed. advice names the keys that go on.
 	body, advice string
+	// unsaid has the reasons that have not fitted.
+	unsaid string
 }
 
 func (m *Model) arrival() subject.Arrival {
@@ -30,7 +32,15 @@ func (m *Model) arrival() subject.Arrival {
 // caption returns the caption of the subject. v has what the mode adds.
 func (m *Model) caption(v subject.Voice) subject.Caption {
 	v.Language, v.Arrival, v.UnpinKey = m.Language, m.arrival(), m.KeyOf(keyaction.FollowNode)
+	v.Room = captionRoom(m.width)
 	return m.situation().Subject().Caption(v)
+}
+
+// captionRoom returns the columns of a caption on a screen of that width. It has two rows, which lose some to their margins
+// and to the break between them.
+func captionRoom(width int) int {
+	const rows, lostColumns = 2, 15
+	return rows*width - lostColumns
 }
 
 // showCaption shows a caption, and then an advice, which can be "".
@@ -42,8 +52,14 @@ func (m *Model) showCaption(c subject.Caption, advice string) {
 	if c.Topic == subject.Idle && advice == "" {
 		advice = whatIdleCanDo(m)
 	}
+	if c.Topic == subject.Story && advice == "" {
+		advice = adviseRestart(m)
+	}
 	if c.Topic == subject.Timers {
 		advice = tickAdvice(m)
+	}
+	if advice == howToStep(m) && c.Unsaid(advice) != "" { // the bottom line has these keys too
+		advice = ""
 	}
 	prelude := m.prelude
 	m.told, m.prelude = shownCaption{}, ""
@@ -51,7 +67,7 @@ func (m *Model) showCaption(c subject.Caption, advice string) {
 	if advice == howToStep(m) && m.cutsStatus() { // the bottom line has these keys too, so they need not cover the Ready
 		advice = ""
 	}
-	m.showWithWay(shownCaption{node: m.situation().Node(), topic: c.Topic, body: subject.Sentences(prelude, c.Body(advice)), advice: advice}, c.Way)
+	m.showWithWay(shownCaption{node: m.situation().Node(), topic: c.Topic, body: subject.Sentences(prelude, c.Body(advice)), advice: advice, unsaid: c.Unsaid(advice)}, c.Way)
 }
 
 // showWithWay shows a caption with the count of what the last key has passed, which can be "". The count comes first if the
@@ -77,9 +93,13 @@ func (m *Model) replaceWay(way string) {
 	m.showWithWay(c, way)
 }
 
-// openCaption shows the whole text of the status in a dialog.
+// openCaption shows the whole text of the status in a dialog, and the reasons for which it has had no room.
 func openCaption(m *Model) {
-	m.OpenText(m.T("caption"), cmp.Or(scene.Caption(m.Frame()), m.T("this step has no caption")))
+	text := scene.Caption(m.Frame())
+	if text == m.told.text {
+		text = subject.Sentences(text, m.told.unsaid)
+	}
+	m.OpenText(m.T("caption"), cmp.Or(text, m.T("this step has no caption")))
 }
 
 // replaceStaleCaption names the selected node instead of a caption whose node the frame has left.
@@ -99,6 +119,16 @@ func (labMode) tell(m *Model, _ int) {
 	if c.Topic >= subject.Ready || !hasNote {
 		m.showCaption(c, "")
 	}
+}
+
+// adviseRestart names the key that restarts the node which has crashed in the shown step, "" for none.
+func adviseRestart(m *Model) string {
+	down, isClear := m.nodeToRestart()
+	hasJustCrashed := down != 0 && m.at > m.trace.oldest && m.trace.step(m.at-1).View.Node(down).Up
+	if !hasJustCrashed || !isClear || m.playing() || m.Past() {
+		return ""
+	}
+	return m.F("Press %s to restart it.", m.KeyOf(keyaction.Restart))
 }
 
 // whatIdleCanDo names the keys that change an idle cluster.

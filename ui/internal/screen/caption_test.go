@@ -176,8 +176,12 @@ func TestTheCaptionSaysWhyAChangeIsSkipped(t *testing.T) {
 	}
 }
 
-func TestTheCaptionSaysWhatACrashHasForgotten(t *testing.T) {
-	s := openNarrated(t, electedScript)
-	s.Do("crash 2")
-	s.Status("crash 2", "n2 has only forgotten that index 4 is committed.")
+func TestAfterACrashTheCaptionSaysWhatIsSafeThenWhatIsLostAndOffersTheRestart(t *testing.T) {
+	for _, node := range []string{"2", "3"} { // n3 leads
+		s := openNarrated(t, electedScript)
+		s.Resize(80, 24)
+		s.Do("crash " + node)
+		s.Status("crash "+node, "The log of n" + node + " is safe: it has only forgotten that index 4 is committed. Press R to restart")
+		s.Shows("Press R")
+	}
 }

@@ -26,10 +26,10 @@ func TestTheCaptionSaysWhyTheLeaderSendsWhatItSends(t *testing.T) {
 		{snapshot + "delay MsgSnap 3;put b 1;settle;snapshot 3;until node(3).progress[1].match == 5", ")", "it compacted entry 6 while the one at index 5"},
 		{window, ")", "(b=1) to its log. The window of n3 for n1 is full"},
 		{window, "S", "The window of n3 for n1 is full"},
-		{window + ";settle;put c 1;settle;mend 1->3", ".", "an answer to a heartbeat frees"},
-		{led + "cut 1->3;put a 1;settle;mend 1->3", ".", "an empty MsgApp, whose answer replaces"},
+		{window + ";settle;put c 1;settle;mend 1->3", ".", "a heartbeat's answer frees"},
+		{led + "cut 1->3;put a 1;settle;mend 1->3", ".", "an empty MsgApp to ask again"},
 		{led + "crash 1;put x 1", "s s s", "ReportUnreachable has told n3 of a failed send to n1"},
-		{led + "crash 1;put x 1", ") )", "from n3. ReportUnreachable has told n3"},
+		{led + "crash 1;put x 1", ") )", "answers. ReportUnreachable has told n3"},
 		{"msgsize=120" + led + "crash 1;put a 1;put b 1;put c 1;settle;restart 1;next 2", ")", "a probe for n1: one MsgApp from index 5 on"},
 		{transfer, ") )", "A transfer has let n1 skip the pre-vote."},
 		{transfer, ") ) )", "has overridden the lease on n2."},
@@ -37,11 +37,33 @@ func TestTheCaptionSaysWhyTheLeaderSendsWhatItSends(t *testing.T) {
 		for _, version := range labtest.Sample([]string{"3.5", "3.7"}, 2) {
 			t.Run(version+" "+tt.want, func(t *testing.T) {
 				s := openCase(t, "cluster seed=1 raft="+version+" "+tt.commands)
+				s.Resize(120, 35)
 				s.Press(strings.Fields(tt.keys)...)
 				s.caption(tt.want)
 			})
 		}
 	}
+}
+
+func TestAReasonWithoutRoomStandsInTheWholeCaption(t *testing.T) {
+	s := openCase(t, "cluster seed=1 msgsize=120;until leader != 0;settle;crash 1;put a 1;put b 1;put c 1;settle;restart 1;next 2")
+	s.Resize(80, 24)
+	s.Press(")")
+	s.caption("n3 offers n1 its log from index 5 on.")
+	s.Lacks("MaxSizePerMsg")
+	s.Press(`"`)
+	s.Shows("n3 offers n1", "MaxSizePerMsg")
+}
+
+func TestAReasonFollowsTheCommitOfItsStep(t *testing.T) {
+	s := openCase(t, "cluster seed=2 inflight=1;until leader != 0;settle;put a 1;until node(1).commit == 5")
+	s.caption("A majority has saved a=1, so it is committed.")
+	s.Lacks("new entries wait")
+}
+
+func TestAStepDownAfterCheckQuorumIsTold(t *testing.T) {
+	s := openCase(t, `cluster seed=2 checkquorum=true;until leader != 0;settle;isolate 1;until node(1).role != "leader"`)
+	s.caption("n1 has stepped down: it has no quorum")
 }
 
 // A reason would give away the answer of a lesson.

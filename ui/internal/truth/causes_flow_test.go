@@ -106,21 +106,24 @@ func windowReasonChecks() checks {
 	}
 	return checks{
 		"The window of %v for %s is full (inflights: %d), so new entries wait.": ofFlow(0, 1, func(s *statement, f flowStep) bool {
+			return s.fillsWindow(s.atEnd(f)) && int(s.atEnd(f).Inflight) == s.int(2) && progressOf(f.now, f.peer).Next <= f.now.Log.Last()
+		}),
+		"The window of %v for %s is full (inflights: %d), so a new entry would wait.": ofFlow(0, 1, func(s *statement, f flowStep) bool {
 			return s.fillsWindow(s.atEnd(f)) && int(s.atEnd(f).Inflight) == s.int(2)
 		}),
 		"An acknowledgement of %s has freed a slot of the full window, so %v has queued entries that waited.": ofFlow(1, 0, func(s *statement, f flowStep) bool {
 			hasWaited := func(m *view.Message) bool { return len(m.Entries) > 0 && m.Index < f.was.Log.Last() }
 			return f.delivers(raftpb.MsgAppResp) && !f.Message.Reject && s.fillsWindow(f.old) && s.hasQueued(f, raftpb.MsgApp, hasWaited)
 		}),
-		"In raft 3.5, an answer to a heartbeat frees the oldest slot of a full window. So %v has queued another MsgApp for %s.": ofFlow(0, 1,
+		"In raft 3.5, a heartbeat's answer frees a slot of a full window. %v has queued a MsgApp for %s.": ofFlow(0, 1,
 			func(s *statement, f flowStep) bool {
 				return f.now.Raft == view.Raft35 && answersInFullWindow(s, f) && s.hasQueued(f, raftpb.MsgApp, isAnyMessage)
 			}),
-		"Unlike in raft 3.5, an answer to a heartbeat frees no slot of a full window. So %v has queued an empty MsgApp for %s, to get a new answer.": ofFlow(0, 1,
+		"Unlike in raft 3.5, a heartbeat's answer frees no slot, so %v has queued an empty MsgApp for %s.": ofFlow(0, 1,
 			func(s *statement, f flowStep) bool {
 				return f.now.Raft != view.Raft35 && answersInFullWindow(s, f) && s.hasQueued(f, raftpb.MsgApp, isEmptyAppend)
 			}),
-		"%v got an answer to a heartbeat from %s, but had none for index %d. So it has queued an empty MsgApp, whose answer replaces any lost one.": ofFlow(0, 1,
+		"%v still lacks the answer of %s for index %d, so it has queued an empty MsgApp to ask again.": ofFlow(0, 1,
 			func(s *statement, f flowStep) bool {
 				isMissing := s.acknowledgedBy(f.calledIn, f.peer) < s.number(2) && s.number(2) == f.was.Log.Last()
 				return f.delivers(raftpb.MsgHeartbeatResp) && isMissing && s.hasQueued(f, raftpb.MsgApp, isEmptyAppend)

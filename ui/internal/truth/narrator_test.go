@@ -18,7 +18,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "narrator", source: []string{"ui/story/", "ui/internal/screen/membernews/"}, steps: 60, speak: func(m *moment) { narrate(m); captionReady(m); tellEvents(m); tellSwitches(m) },
-		checks: narratorElectionChecks().and(onlyOfPrograms(narratorProgramChecks()), wording("%s."), narratorVoteChecks(), narratorPutChecks(), narratorPendingPutChecks(), narratorMemberChecks(),
+		checks: narratorElectionChecks().and(onlyOfPrograms(narratorProgramChecks()), wording("%s.", "%s %s"), narratorVoteChecks(), narratorPutChecks(), narratorPendingPutChecks(), narratorMemberChecks(),
 			narratorFaultChecks(), narratorLinkChecks(), narratorHeartbeatChecks(), narratorSnapshotChecks(), narratorCatchUpChecks(), narratorThreadChecks(), captionChecks(),
 			narratorSwitchChecks(), narratorReadChecks(), toldMessageChecks(), toldNodeChecks(), toldStepChecks()),
 	}, &speaker{name: "narrator-future", steps: 3, speak: narrate, checks: narratorStuckPredictions().and(narratorCoursePredictions())})
@@ -27,6 +27,7 @@ func init() {
 func narrate(m *moment) {
 	line := story.At(m.lab.Step, m.past, m.at)
 	m.listen(topic{asked: "the narrator"}, func() {
+		say.English(line.Event)
 		say.English(line.Text)
 		say.English(line.Heartbeats)
 	})
@@ -298,7 +299,7 @@ func narratorSnapshotChecks() checks {
 		}),
 		"%v has taken a snapshot at index %d. Its log keeps %s up to there. A follower gets the snapshot only if it needs older ones.": general("raft.maybeSendAppend",
 			func(s *statement) bool { return took(s) && keepsUpTo(s.node(0), s.number(1), s.text(2)) }),
-		"%v has taken a snapshot at index %d. Its log keeps %s up to there, whatever catchup says: raft can read them until Advance.": general("raft.Storage",
+		"%v has taken a snapshot at index %d. Its log keeps %s up to there, because raft can read them until Advance.": general("raft.Storage",
 			func(s *statement) bool { return took(s) && keepsEntriesOfReady(s) }),
 		"%v has compacted up to index %d, so it sends %v a new snapshot at index %d. raftexample would send the saved one at %d.": fact(func(s *statement) bool {
 			lead := s.node(0)

@@ -205,6 +205,9 @@ func (m move) explainWindow() finding {
 		return finding{text: text, rank: freedSlotRank, isUrgent: true, explainsMessage: true}
 	case m.new.Paused && (hasEntries || hasNews):
 		text := say.New("The window of %v for %s is full (inflights: %d), so new entries wait.", leader, peer, m.new.Inflight)
+		if isWaiting := m.new.Next <= m.now.Log.Last(); !isWaiting {
+			text = say.New("The window of %v for %s is full (inflights: %d), so a new entry would wait.", leader, peer, m.new.Inflight)
+		}
 		isFull := func(p view.Progress) bool {
 			return p.State == view.StateReplicate && p.Paused && p.Inflight == m.new.Inflight
 		}
@@ -219,11 +222,11 @@ func (m move) explainHeartbeat(hasEntries bool) finding {
 	x := finding{rank: heartbeatInWindowRank, isUrgent: true, explainsMessage: true}
 	switch hasFreed := hasEntries || m.new.Inflight < m.old.Inflight; {
 	case m.old.Paused && hasFreed:
-		x.text = say.New("In raft 3.5, an answer to a heartbeat frees the oldest slot of a full window. So %v has queued another MsgApp for %s.", leader, peer)
+		x.text = say.New("In raft 3.5, a heartbeat's answer frees a slot of a full window. %v has queued a MsgApp for %s.", leader, peer)
 	case m.old.Paused:
-		x.text = say.New("Unlike in raft 3.5, an answer to a heartbeat frees no slot of a full window. So %v has queued an empty MsgApp for %s, to get a new answer.", leader, peer)
+		x.text = say.New("Unlike in raft 3.5, a heartbeat's answer frees no slot, so %v has queued an empty MsgApp for %s.", leader, peer)
 	case !hasEntries:
-		x.text = say.New("%v got an answer to a heartbeat from %s, but had none for index %d. So it has queued an empty MsgApp, whose answer replaces any lost one.",
+		x.text = say.New("%v still lacks the answer of %s for index %d, so it has queued an empty MsgApp to ask again.",
 			leader, peer, m.now.Log.Last())
 		x.rank, x.isUrgent = probeRank, false
 	}

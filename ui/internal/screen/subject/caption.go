@@ -19,6 +19,9 @@ type Caption struct {
 	Way string
 	// The caption leaves out optional if it would be too long.
 	first, optional, last string
+	// reasons follow these as far as they fit into room columns, the most important first.
+	reasons []string
+	room    int
 }
 
 // Topic is the main part of a caption.
@@ -48,6 +51,8 @@ type Voice struct {
 	// Story is the present sentence of the story. News is its last sentence that was not about heartbeats. Example is the
 	// own text of an example. Each can be "".
 	Story, News, Example string
+	// Room is the number of columns that the screen has for a caption. Only reasons use more than maxCaption.
+	Room int
 }
 
 // maxCaption is the number of columns that fit into two rows of a screen of 80 columns.
@@ -55,17 +60,30 @@ const maxCaption = 145
 
 // Caption returns the caption of the subject. Other packages only write sentences, and this one decides their order:
 //
-//  1. the news of the members (package membernews), except after the news of a Ready
-//  2. the reason why the leader sends what it sends (cluster.Reason), if it is urgent or belongs to the shown step
-//  3. the tick (package ticksummary), the Ready, or the step and the story (package story)
-//  4. any other reason, if there is room
+//  1. the event of the step: a change of the members (package membernews), of a role or of the commit index
+//  2. the tick (package ticksummary), the Ready, or the step and the story (package story), which begins with a crash
+//  3. the reasons why the leader sends what it sends (cluster.Reason), as far as they fit
+//
+// A reason never takes the place of another sentence, but for the optional one.
 func (s Subject) Caption(v Voice) Caption {
 	t := teller{s, v}
-	c := t.withMembers(t.withReasons(t.caption()))
+	c := t.withReasons(t.withMembers(t.withEvent(t.caption())))
 	if c.Way = t.passed(); c.Way != "" {
 		c.Topic = max(c.Topic, Step)
 	}
 	return c
+}
+
+// withEvent begins a caption with the event of the shown step, if its story does not tell that.
+func (t teller) withEvent(c Caption) Caption {
+	if !t.Narrates || c.Topic == Example || c.Topic > Ready {
+		return c
+	}
+	event := t.Say(t.about.in.StoryAt(t.about.in.At).Event)
+	if event == "" {
+		return c
+	}
+	return Caption{Topic: max(c.Topic, Step), first: event, optional: c.first, last: c.last}
 }
 
 // caption is Subject.Caption without the way to the step.
@@ -91,7 +109,7 @@ func (t teller) caption() Caption {
 func (t teller) work() Caption {
 	s, v := t.about, t.Voice
 	if ready := t.ready(); ready != "" {
-		return Caption{Topic: Ready, first: Sentences(t.withStage(t.withReasonsOfReady(ready)), t.endOfRead())}
+		return Caption{Topic: Ready, first: Sentences(t.withStage(ready), t.endOfRead())}
 	}
 	step := t.step()
 	switch {
@@ -126,10 +144,34 @@ func (c Caption) Text(advice string) string { return Sentences(c.Body(advice), c
 
 // Body is Text without the way and the advice. It leaves room for both.
 func (c Caption) Body(advice string) string {
-	if !fits(c.first, c.optional, c.last, c.Way, advice) {
-		return Sentences(c.first, c.last)
+	optional, reasons := c.optional, ""
+	if !fits(c.first, optional, c.last, c.Way, advice) {
+		optional = ""
 	}
-	return Sentences(c.first, c.optional, c.last)
+	for _, reason := range c.reasons {
+		hasRoomBeside := func(optional string) bool {
+			return grid.Width(Sentences(c.first, optional, c.last, reasons, reason, c.Way, advice)) <= max(c.room, maxCaption)
+		}
+		switch {
+		case strings.Contains(Sentences(c.first, optional, c.last, reasons), reason): // the step or the Ready has the same sentence
+		case hasRoomBeside(optional), c.first == "" && reasons == "":
+			reasons = Sentences(reasons, reason)
+		case reasons == "" && c.Topic != Tick && hasRoomBeside(""): // the optional part of a tick has events too
+			optional, reasons = "", reason
+		}
+	}
+	return Sentences(c.first, optional, c.last, reasons)
+}
+
+// Unsaid returns the reasons that Body has no room for.
+func (c Caption) Unsaid(advice string) (unsaid string) {
+	body := c.Body(advice)
+	for _, reason := range c.reasons {
+		if !strings.Contains(body+unsaid, reason) {
+			unsaid = Sentences(unsaid, reason)
+		}
+	}
+	return unsaid
 }
 
 // HasRoom reports whether more sentences fit beside the caption and an advice.

@@ -13,7 +13,7 @@ func RunsOn(line string) bool { return GoesByReady(line) || command.SpecOf(line)
 // passed returns the sentence about the way of a key that runs until something happens.
 func (t teller) passed() string {
 	in := t.about.in
-	if !t.ByKey || !RunsOn(t.Line) || in.Plays {
+	if hasGoneBack := t.From > in.At; !t.ByKey || !RunsOn(t.Line) || in.Plays || hasGoneBack {
 		return ""
 	}
 	return t.Say(in.Way(t.From))

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestAPutThatFillsTheWindowKeepsItsOwnNews(t *testing.T) {
+func TestAReasonFollowsTheStoryOfItsStep(t *testing.T) {
 	t.Parallel()
 	const window = 256
 	s, _ := after(t, elected+strings.Repeat("put x 1; ", window-1)+"put last 1")

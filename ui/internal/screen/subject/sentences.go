@@ -21,6 +21,10 @@ type teller struct {
 	Voice
 }
 
+// maxNews limits the events of a step in a caption, because a user's value can be very long. The status row cuts a shorter
+// text itself, and a key shows it whole.
+const maxNews = 4 * maxCaption
+
 // MaxReadValue is the length of a read's answer that fits into the status row of a small screen.
 const MaxReadValue = 140
 
@@ -104,7 +108,7 @@ func (t teller) sayStep(s *view.Step) string {
 		return t.Say(text)
 	}
 	if news := in.News(t.Language, s); news != "" {
-		return t.F("%s.", grid.Clip(news, maxCaption-1))
+		return t.F("%s.", grid.Clip(news, maxNews))
 	}
 	return ""
 }

@@ -3,7 +3,6 @@ package subject
 import (
 	"slices"
 
-	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -77,7 +76,6 @@ func (s Steps) endOfReady(take *view.Step) int {
 func (t teller) wholeTick() Caption {
 	tick := t.about.in.Tick
 	texts := say.Each(tick.News(), func(n ticksummary.News) *say.Text { return n.Text })
-	texts = rankReasons(texts, t.causes().Reasons(tick.Before.Step))
 	if len(texts) == 0 {
 		texts = tick.Routine()
 	} else {
@@ -93,15 +91,6 @@ func (t teller) wholeTick() Caption {
 		}
 	}
 	return c
-}
-
-// rankReasons puts the reasons of a tick behind its most important news. An urgent one comes before that.
-func rankReasons(news []*say.Text, reasons []cluster.Reason) []*say.Text {
-	place := min(1, len(news))
-	if len(reasons) > 0 && reasons[0].IsUrgent {
-		place = 0
-	}
-	return slices.Insert(news, place, say.Each(reasons, func(r cluster.Reason) *say.Text { return r.Text })...)
 }
 
 // skippedChange returns the story if a node has skipped a committed membership change in the tick, and else nil.
