@@ -319,12 +319,16 @@ func (n *narrator) advice(m *Model, ended, routine bool) string {
 		return ""
 	case n.example != nil && !m.Past(): // its user expects that it plays by itself
 		return n.proposals.once(m.at, howToStep(m))
-	case !m.Past() && slices.Contains([]view.Kind{view.KindRequest, view.KindMember}, m.trace.step(m.at).Kind): // the request waits
-		return keyAfterRequest(m)
-	case !m.Past() && m.recordsLines() && m.trace.step(m.at).Kind == view.KindStart:
+	case !m.Past() && showsRequest(m):
 		return keyAfterRequest(m)
 	}
 	return n.hints.once(m.at, howToStep(m))
+}
+
+// showsRequest reports whether the shown step has a request that now waits, or the start of a program whose lines the user can read.
+func showsRequest(m *Model) bool {
+	kind := m.trace.step(m.at).Kind
+	return kind == view.KindRequest || kind == view.KindMember || kind == view.KindStart && m.recordsLines()
 }
 
 // hasStepped reports whether the last command has gone by a step or by a Ready.

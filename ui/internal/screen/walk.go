@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	tea "github.com/charmbracelet/bubbletea"
-
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/session"
@@ -50,15 +48,6 @@ func walkKeys() []binding {
 		rows[i].place, rows[i].why, rows[i].yields = inProgram, []Reason{whyNoLines}, true
 	}
 	return rows
-}
-
-// walkBinding returns the binding of a key among walkKeys, nil for none. It gives way to main, the key's binding on the main screen,
-// if that works with a program.
-func (m *Model) walkBinding(k tea.KeyMsg, main *binding) *binding {
-	if !m.runsProgram() || main != nil && !main.impossible(m) {
-		return nil
-	}
-	return m.boundIn(inProgram, k)
 }
 
 // recordsLines reports whether the nodes are processes that record their lines.

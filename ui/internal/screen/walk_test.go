@@ -280,7 +280,9 @@ func onlyLooksBack(s *screen) {
 			s.T.Fatalf("the walk has not returned to the newest step:\n%s", s.M.View())
 		}
 	}
-	s.Press("left", "left", "K", "c")
+	s.Press("m", "a", "J", "m")
+	s.Shows("add n5")
+	s.Press("esc", "left", "left", "K", "c")
 	s.Shows("branch-1")
 }
 
