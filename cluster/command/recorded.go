@@ -60,13 +60,27 @@ func printVariable(l *cluster.Lab, at int, wanted *stoppoint.Variable) (say.Saye
 		if wanted.Node != 0 && wanted.Node != n.ID {
 			continue
 		}
-		for _, v := range linelog.Named(wanted.Name, l.Lines(n.ID).Variables(at)) {
-			t.Row(n.ID, v.Name, linetext.Value(v))
+		found, where := findVariable(l.Lines(n.ID), at, wanted.Name)
+		for _, v := range found {
+			t.Row(n.ID, v.Name, linetext.Value(v), where)
 			isFound = true
 		}
 	}
 	if !isFound {
-		return nil, say.Errorf(`print: %s has no value between two steps; "watch %[1]s" stops where a line sets it`, wanted.String())
+		return nil, say.Errorf(`print: %s has no value in this step; "watch %[1]s" stops where a line sets it`, wanted.String())
 	}
 	return &t, nil
+}
+
+// findVariable looks after a step, and else at the last line of that step that has the variable. where names that line.
+func findVariable(log *cluster.LineLog, step int, name string) (found []cluster.Variable, where any) {
+	if found := linelog.Named(name, log.Variables(step)); len(found) > 0 {
+		return found, ""
+	}
+	for _, l := range slices.Backward(log.In(step)) {
+		if found := linelog.Named(name, l.Variables()); len(found) > 0 {
+			return found, say.New("before line %s", linetext.Place(l))
+		}
+	}
+	return nil, ""
 }

@@ -100,6 +100,9 @@ func TestRecordedLines(t *testing.T) {
 func showsAPut(r run) {
 	r.prints(elected+"put x 1; show lines 1", "func propose(", `key "/x"`)
 	r.prints("settle; show lines 1", "outcome := store.apply(c)", "appliedIndex 4→5", `Key:"/x"`)
+	if got := r.ran("for _, entry := range entries")[0].Variables()[0].Value; got != "[1/1 (add n1), 1/2 (add n2), 1/3 (add n3)]" {
+		r.t.Errorf("the first entries are %s", got)
+	}
 	r.prints("show variables 2", "appliedIndex 5", "id 2", `"/x":"1"`)
 	r.prints("print appliedIndex on 3", "n3 appliedIndex 5")
 	publish := r.ran("applyCommand(entry)")
@@ -201,6 +204,7 @@ func stopsAtLines(r run) {
 	if i := slices.IndexFunc(lines, func(l *cluster.Line) bool { return b.StopsAt(2, l) }); !lines[i].IsEntry || b.StopsAt(1, lines[i]) {
 		r.t.Errorf("it stops at %+v, or on another node", lines[i].Site)
 	}
+	r.prints("print outcome on 2", "n2 outcome {", "before line main.go:")
 	inHelper := r.placeOf("snapshotIndex = appliedIndex")
 	r.do("clear; settle; breakpoint " + inHelper + "; fill 5")
 	r.stops("continue", "reaches "+inHelper)

@@ -1,7 +1,6 @@
 package session
 
 import (
-	"fmt"
 	"path/filepath"
 	"slices"
 
@@ -25,8 +24,6 @@ func siteOf(s *cluster.Site) stoppoint.Site {
 	return site
 }
 
-func placeOf(l *cluster.Line) string { return fmt.Sprintf("%s:%d", filepath.Base(l.File), l.Line) }
-
 func factsOfProgram(p *debuggee.Program) stoppoint.Cluster {
 	facts := stoppoint.Cluster{IsProgram: true, File: p.File, Lines: p.Stops}
 	for _, s := range linelog.Listed(p.Lines) {
@@ -43,9 +40,9 @@ func hitsAtLines(lab *cluster.Lab, s *view.Step, p *stoppoint.Point) (hits []sto
 		switch {
 		case i < 0:
 		case lines[i].IsEntry:
-			hits = append(hits, stoppoint.Hit{Text: say.New("%v reaches %s at %s", n.ID, lines[i].Function, placeOf(lines[i]))})
+			hits = append(hits, stoppoint.Hit{Text: say.New("%v reaches %s at %s", n.ID, lines[i].Function, linetext.Place(lines[i]))})
 		default:
-			hits = append(hits, stoppoint.Hit{Text: say.New("%v reaches %s", n.ID, placeOf(lines[i]))})
+			hits = append(hits, stoppoint.Hit{Text: say.New("%v reaches %s", n.ID, linetext.Place(lines[i]))})
 		}
 	}
 	return hits
@@ -91,7 +88,7 @@ func (t onVariable) read(lab *cluster.Lab, s *view.Step) (r reading) {
 func (t onVariable) sayChange(id view.NodeID, log *cluster.LineLog, step int) *say.Text {
 	for _, l := range log.In(step) {
 		if v := linelog.ChangeBy(l, t.Name); v != nil {
-			return say.New("%v changes %s %s at %s", id, v.Name, say.Cut(linetext.Change(*v), 2*maxShown), placeOf(l))
+			return say.New("%v changes %s %s at %s", id, v.Name, say.Cut(linetext.Change(*v), 2*maxShown), linetext.Place(l))
 		}
 	}
 	if log.After(step) == log.After(step-1) {

@@ -34,7 +34,7 @@ func Lines(log *linelog.Log, lines []*linelog.Line, files map[string]*string) sa
 		if remarks := remarksOf(log, l); remarks != nil {
 			code += "  « " + strings.Join(remarks, "; ")
 		}
-		t.Row(l.Step, l.Goroutine, fmt.Sprintf("%s:%d", filepath.Base(l.File), l.Line), code)
+		t.Row(l.Step, l.Goroutine, Place(l), code)
 	}
 	var text say.Lines
 	text.Append(&t)
@@ -43,6 +43,9 @@ func Lines(log *linelog.Log, lines []*linelog.Line, files map[string]*string) sa
 	}
 	return &text
 }
+
+// Place returns a line as the command "breakpoint" takes it.
+func Place(l *linelog.Line) string { return fmt.Sprintf("%s:%d", filepath.Base(l.File), l.Line) }
 
 func remarksOf(log *linelog.Log, l *linelog.Line) (all []string) {
 	if s := log.Send(l); s != nil && s.Receiver != nil {

@@ -160,6 +160,11 @@ func dataText(s string) string {
 	if !isBinary {
 		text = strconv.Quote(head) + "… " + text
 	}
+	return recognisable(s, text)
+}
+
+// recognisable returns a text that raftviz replaces if some data is a proposal that it knows.
+func recognisable(s, text string) string {
 	if len(s) > maxDataBytes {
 		return text
 	}
@@ -247,7 +252,7 @@ func placeOfEntry(e reflect.Value) string {
 func (r *reader) entryText(e reflect.Value) string {
 	switch data := e.FieldByName("Data"); {
 	case numberIn(e.FieldByName("Type")) != 0:
-		return placeOfEntry(e) + " " + r.text(e.FieldByName("Type"), 0)
+		return placeOfEntry(e) + " " + recognisable(string(data.Bytes()), r.text(e.FieldByName("Type"), 0))
 	case data.Len() > 0:
 		return placeOfEntry(e) + " " + r.text(data, 0)
 	}
