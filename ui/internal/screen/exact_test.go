@@ -3,6 +3,7 @@ package screen
 import (
 	"flag"
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"strings"
 	"testing"
@@ -193,6 +194,32 @@ func TestAClickOnTheTitleOfAReadyOpensItsExactForm(t *testing.T) {
 	s.Shows("LogTerm:2")
 	s.Do("exact")
 	s.Lacks("LogTerm:2")
+}
+
+// The driver checks the layout and the hit areas after each key.
+func TestRandomKeysNeverTrapTheUserInTheExactReady(t *testing.T) {
+	t.Parallel()
+	keys := strings.Fields("i i i down down down up pgdown end home enter enter esc tab w z 1 2 2 3 7 8 9 > ) ) ( . . , s left right c R e Z # O V 0 u")
+	sizes := [][2]int{{80, 24}, {120, 35}, {200, 55}, {46, 40}, {40, 10}, {100, 45}}
+	for seed := range labtest.Size(6, 120) {
+		random, size := rand.New(rand.NewPCG(uint64(seed), 0)), sizes[seed%len(sizes)]
+		settings := [...]string{"", " raft=3.7 async=true", " nodes=7"}[seed/len(sizes)%3]
+		s := withExact(t, size[0], size[1], "cluster seed=1 catchup=0"+settings+"; settle; campaign 1; settle; put x 1; add 8")
+		var pressed []string
+		for range 80 {
+			pressed = append(pressed, keys[random.IntN(len(keys))])
+			s.Press(pressed[len(pressed)-1])
+			if s.M.overlay != nil {
+				s.Press("esc")
+			}
+			if s.M.isInExact() && s.M.Layout().Panes[frame.FieldsPane].Empty() {
+				t.Fatalf("%v%s: after %v, the arrows move in a pane that is not there:\n%s", size, settings, pressed, s.M.View())
+			}
+		}
+		if s.Press("1"); s.M.Layout().Panes[frame.NodesPane].Empty() {
+			t.Errorf("%v%s: after %v, the key 1 shows no nodes:\n%s", size, settings, pressed, s.M.View())
+		}
+	}
 }
 
 const lessonWithReadies = "+++\ntitle = \"Readies\"\nlang = \"en\"\nminutes = 1\n+++\n\n## A put\n\nLook.\n\n" +

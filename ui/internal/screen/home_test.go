@@ -103,7 +103,7 @@ func TestYourFirstReadyHasTheKeysOfTheMainJob(t *testing.T) {
 		return typed(section)
 	}
 	keys := append(keysIn("README.md", "In a terminal: your first Ready"), keysIn("docs/guide.md", "Change members")...)
-	if want := strings.Fields("↓ enter ) p enter x=1 ) 2 Entries CommittedEntries 2/5 1 ? q m → r ) Z m a ) Snapshot"); !slices.Equal(keys, want) {
+	if want := strings.Fields("↓ enter ) p enter x=1 ) 2 Entries CommittedEntries 2/5 i 1 ? q m → r ) Z m a ) Snapshot"); !slices.Equal(keys, want) {
 		t.Fatalf("the README and the guide have the keys %q; TestANewcomerSeesEachReadyOfTheMainJobWithin55Keys begins with those of %q", keys, want)
 	}
 }
