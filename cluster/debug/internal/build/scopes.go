@@ -8,7 +8,10 @@ import (
 
 // This file finds out what the names in the user's files mean. Without types, it has only the objects of go/parser.
 
-//lint:file-ignore SA1019 go/types would need the export data of all libraries, which doubles the time of a build.
+// object is what a name declares.
+//
+//lint:ignore SA1019 go/types would need a first build, for the types of the libraries.
+type object = ast.Object
 
 // packageFacts is what a file needs to know about its package.
 type packageFacts struct {
@@ -87,8 +90,8 @@ func variablesOf(f *goFile) (names []string) {
 }
 
 // variablesRead returns the variables that a file reads. To record another one would hide the error "declared and not used".
-func variablesRead(f *goFile) map[*ast.Object]bool {
-	read, written := map[*ast.Object]bool{}, map[ast.Expr]bool{}
+func variablesRead(f *goFile) map[*object]bool {
+	read, written := map[*object]bool{}, map[ast.Expr]bool{}
 	for n := range ast.Preorder(f.File) {
 		switch n := n.(type) {
 		case *ast.AssignStmt:
@@ -109,8 +112,8 @@ func variablesRead(f *goFile) map[*ast.Object]bool {
 }
 
 // variablesShared returns the variables that a function literal uses, but does not declare.
-func variablesShared(f *goFile) map[*ast.Object]bool {
-	shared := map[*ast.Object]bool{}
+func variablesShared(f *goFile) map[*object]bool {
+	shared := map[*object]bool{}
 	for n := range ast.Preorder(f.File) {
 		if literal, isLiteral := n.(*ast.FuncLit); isLiteral {
 			for o := range objectsIn(literal) {
@@ -121,8 +124,8 @@ func variablesShared(f *goFile) map[*ast.Object]bool {
 	return shared
 }
 
-func objectsIn(root ast.Node) map[*ast.Object]bool {
-	all := map[*ast.Object]bool{}
+func objectsIn(root ast.Node) map[*object]bool {
+	all := map[*object]bool{}
 	for n := range ast.Preorder(root) {
 		if name, isName := n.(*ast.Ident); isName && name.Obj != nil {
 			all[name.Obj] = true
@@ -196,7 +199,7 @@ func (l liner) withFields(list *ast.FieldList) liner {
 }
 
 // lookUp returns what a name means in the function at the present place, nil if the function does not declare it.
-func (l liner) lookUp(name string) *ast.Object {
+func (l liner) lookUp(name string) *object {
 	for _, o := range slices.Backward(l.scope) {
 		if o.Name == name {
 			return o
@@ -206,8 +209,8 @@ func (l liner) lookUp(name string) *ast.Object {
 }
 
 // visible returns the local variables whose addresses can be taken at the present place.
-func (l liner) visible() []*ast.Object {
-	return slices.DeleteFunc(slices.Clone(l.scope), func(o *ast.Object) bool {
+func (l liner) visible() []*object {
+	return slices.DeleteFunc(slices.Clone(l.scope), func(o *object) bool {
 		return o.Kind != ast.Var || !l.read[o] || l.lookUp(o.Name) != o
 	})
 }

@@ -51,19 +51,19 @@ func present(nodes ...ast.Node) []ast.Node {
 type siteBuilder struct {
 	liner
 	*wire.Site
-	locals []*ast.Object
+	locals []*object
 }
 
 // newSite adds a site for some code. It has the variables of scope that are visible at the liner's place.
-func (l liner) newSite(at token.Pos, scope []*ast.Object, code ...ast.Node) *wire.Site {
+func (l liner) newSite(at token.Pos, scope []*object, code ...ast.Node) *wire.Site {
 	return l.buildSite(at, scope, code).Site
 }
 
-func (l liner) buildSite(at token.Pos, scope []*ast.Object, code []ast.Node) *siteBuilder {
+func (l liner) buildSite(at token.Pos, scope []*object, code []ast.Node) *siteBuilder {
 	place := l.place(at)
 	b := &siteBuilder{liner: l, Site: &wire.Site{Number: len(*l.sites), File: place.Filename, Line: place.Line, Function: l.function, IsMuted: l.isMuted}}
 	*l.sites = append(*l.sites, b.Site)
-	b.locals = slices.DeleteFunc(l.visible(), func(o *ast.Object) bool { return !slices.Contains(scope, o) })
+	b.locals = slices.DeleteFunc(l.visible(), func(o *object) bool { return !slices.Contains(scope, o) })
 	for _, o := range b.locals {
 		b.Variables = append(b.Variables, keyOf(o))
 	}
@@ -75,10 +75,10 @@ func (l liner) buildSite(at token.Pos, scope []*ast.Object, code []ast.Node) *si
 	return b
 }
 
-func keyOf(local *ast.Object) string { return fmt.Sprintf("%s#%d", local.Name, local.Pos()) }
+func keyOf(local *object) string { return fmt.Sprintf("%s#%d", local.Name, local.Pos()) }
 
 // siteOf is newSite for the head of a statement.
-func (l liner) siteOf(s ast.Stmt, scope []*ast.Object, head []ast.Node) *wire.Site {
+func (l liner) siteOf(s ast.Stmt, scope []*object, head []ast.Node) *wire.Site {
 	b := l.buildSite(s.Pos(), scope, head)
 	switch s := s.(type) {
 	case *ast.SelectStmt:

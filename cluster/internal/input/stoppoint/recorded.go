@@ -39,35 +39,32 @@ func (f function) isAt(s Site) bool {
 	return s.Function == f.name || strings.HasSuffix(s.Function, "."+f.name)
 }
 
-const goName = `[\pL_][\pL\d_]*(?:\.[\pL_][\pL\d_]*)*`
+// nameForm matches a function or a variable.
+var nameForm = regexp.MustCompile(`^(func |var )?([\pL_][\pL\d_]*(?:\.[\pL_][\pL\d_]*)*)(?:\(\))?(?: on (\S+))?$`)
 
-var (
-	functionForm = regexp.MustCompile(`^(func )?(` + goName + `)(?:\(\))?(?: on (\S+))?$`)
-	variableForm = regexp.MustCompile(`^(var )?(` + goName + `)(?: on (\S+))?$`)
-)
-
-// cutName reads a text with one of these forms. The name is "" if it has another form.
-func cutName(form *regexp.Regexp, text string, readNode func(string) (view.NodeID, error)) (name string, hasKeyword bool, node view.NodeID, err error) {
-	m := form.FindStringSubmatch(strings.Join(strings.Fields(say.Narrow(text)), " "))
-	if m == nil {
-		return "", false, 0, nil
-	}
-	if m[3] != "" {
-		node, err = readNode(m[3])
-	}
-	return m[2], m[1] != "", node, err
-}
-
-// ParseFunction is Parse for a function. The word "func" is optional if mayBeBare is set.
-func ParseFunction(text string, mayBeBare bool, readNode func(word string) (view.NodeID, error)) (*Point, error) {
-	name, hasKeyword, node, err := cutName(functionForm, text, readNode)
-	if name == "" || !hasKeyword && !mayBeBare {
+// parseName reads a name after a keyword, which is optional if mayBeBare is set. Both results are nil for another text.
+func parseName(keyword, text string, mayBeBare bool, readNode func(string) (view.NodeID, error)) (v *Variable, err error) {
+	m := nameForm.FindStringSubmatch(strings.Join(strings.Fields(say.Narrow(text)), " "))
+	if m == nil || m[1] != keyword && !(m[1] == "" && mayBeBare) {
 		return nil, nil
+	}
+	v = &Variable{Name: m[2], hasKeyword: m[1] != ""}
+	if m[3] != "" {
+		v.Node, err = readNode(m[3])
 	}
 	if err != nil {
 		return nil, err
 	}
-	return &Point{function{name, hasKeyword}, node}, nil
+	return v, nil
+}
+
+// ParseFunction is Parse for a function. The word "func" is optional if mayBeBare is set.
+func ParseFunction(text string, mayBeBare bool, readNode func(word string) (view.NodeID, error)) (*Point, error) {
+	v, err := parseName("func ", text, mayBeBare, readNode)
+	if v == nil {
+		return nil, err
+	}
+	return &Point{function{v.Name, v.hasKeyword}, v.Node}, nil
 }
 
 // resolveFunction also knows the name of a method with its receiver's variable, as in "rc.replayWAL".
@@ -129,14 +126,7 @@ func (v *Variable) String() string {
 	return text
 }
 
-// ParseVariable reads a variable. The word "var" is optional if isProgram is set. Both results are nil for another text.
-func ParseVariable(text string, isProgram bool, readNode func(word string) (view.NodeID, error)) (*Variable, error) {
-	name, hasKeyword, node, err := cutName(variableForm, text, readNode)
-	if name == "" || !hasKeyword && !isProgram {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, err
-	}
-	return &Variable{name, node, hasKeyword}, nil
+// ParseVariable reads a variable. The word "var" is optional if mayBeBare is set. Both results are nil for another text.
+func ParseVariable(text string, mayBeBare bool, readNode func(word string) (view.NodeID, error)) (*Variable, error) {
+	return parseName("var ", text, mayBeBare, readNode)
 }

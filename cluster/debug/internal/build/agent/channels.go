@@ -108,6 +108,10 @@ func (f *Frame) takeOffer(q *queue) *offer {
 
 // forgetLostOffers drops the offers that a library has received. At rest, a finished send is in the channel's buffer.
 func forgetLostOffers() {
+	const maxQueues = 1000 // a program can drop a channel that still has a value
+	if len(queues) > maxQueues {
+		clear(queues)
+	}
 	for id, q := range queues {
 		for len(q.offers) > q.channel.Len() && q.offers[q.channel.Len()].isDone {
 			q.offers = q.offers[1:]

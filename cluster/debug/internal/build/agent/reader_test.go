@@ -21,7 +21,7 @@ type (
 		next *ring
 	}
 	guarded struct {
-		mu    sync.Mutex
+		Lock  sync.Mutex
 		Count int
 		table map[string]int
 	}
