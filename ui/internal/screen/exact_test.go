@@ -196,7 +196,6 @@ func TestAClickOnTheTitleOfAReadyOpensItsExactForm(t *testing.T) {
 	s.Lacks("LogTerm:2")
 }
 
-// The driver checks the layout and the hit areas after each key.
 func TestRandomKeysNeverTrapTheUserInTheExactReady(t *testing.T) {
 	t.Parallel()
 	keys := strings.Fields("i i i down down down up pgdown end home enter enter esc tab w z 1 2 2 3 7 8 9 > ) ) ( . . , s left right c R e Z # O V 0 u")
@@ -209,6 +208,9 @@ func TestRandomKeysNeverTrapTheUserInTheExactReady(t *testing.T) {
 		for range 80 {
 			pressed = append(pressed, keys[random.IntN(len(keys))])
 			s.Press(pressed[len(pressed)-1])
+			if err := checkScreen(s.M); err != nil {
+				t.Fatalf("%v%s: after %v: %v", size, settings, pressed, err)
+			}
 			if s.M.overlay != nil {
 				s.Press("esc")
 			}
