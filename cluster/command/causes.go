@@ -50,6 +50,8 @@ func readSubject(words []string) (value any, n int, err error) {
 		return "ready " + writeNode(id), 2, err
 	case (word == "put" || word == "read") && len(words) > 1 && looksLikeKey(words[1]):
 		return word, 1, say.Errorf(`means the last one; for a key, use "trace KEY"`)
+	case word == "timeout": // the answer begins with the timer that has started the election
+		return "election", 1, nil
 	case slices.Contains(subjectWords, word):
 		return word, 1, nil
 	}

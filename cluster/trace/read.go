@@ -319,6 +319,9 @@ func (r *read) tookState(step int, id view.NodeID, rd *view.Ready) {
 func (r *read) outcome(v *view.View) *say.Text {
 	switch {
 	case r.answered:
+		if missed := r.findMissedPut(); missed != nil {
+			return say.New("it was answered, but the answer is stale: request %d had been acknowledged before, and has put another value", missed.ID)
+		}
 		return say.New("it was answered")
 	case r.ended:
 		return say.New("it was not answered, and will not be")
@@ -330,6 +333,31 @@ func (r *read) outcome(v *view.View) *say.Text {
 		return say.New("it is not answered yet; the client waits for %v", r.story.Request.Node)
 	}
 	return say.New("no node works on it any more, and raft does not repeat a read; it will never be answered")
+}
+
+// findMissedPut returns the newest put of the key that was acknowledged before the read began, if the reader had not applied it
+// and has answered another value. It returns nil for none.
+func (r *read) findMissedPut() *view.Request {
+	asked := r.story.Request
+	if r.acknowledged == 0 || r.story.OfProgram {
+		return nil
+	}
+	isAnswer := func(e view.Event) bool {
+		return e.Kind == view.Acknowledged && e.Subject.(*view.Request).ID == asked.ID
+	}
+	events := r.h.Step(r.acknowledged).Events
+	answer, applied := events[slices.IndexFunc(events, isAnswer)].Subject.(*view.Request), r.node(r.acknowledged, asked.Node).Applied
+	_, e := r.h.Last(asked.Step-1, func(_ int, e *view.Event) bool {
+		put, _ := e.Subject.(*view.Request)
+		return e.Kind == view.Acknowledged && put.Kind == view.PutRequest && put.Key == asked.Key
+	})
+	if e == nil || e.Index <= applied {
+		return nil
+	}
+	if put := e.Subject.(*view.Request); !put.NoWait && (!answer.Found || put.Value != answer.Value) {
+		return put
+	}
+	return nil
 }
 
 // wait says what the read waits for, nil if no observed node has it.

@@ -223,11 +223,11 @@ func TestAWaitingReadyShowsItsParts(t *testing.T) {
 	column(t, smallest(ledByN3(t, "put x 1", "stage 3")), ` Snapshot +–`)
 }
 
-func TestACrashLosesWhatWasApplied(t *testing.T) {
+func TestACrashLeavesWhatWasAppliedInTheLog(t *testing.T) {
 	f := ledByN3(t, "put x 1", "settle", "crash 2")
 	f.Page = frame.ReadyPage
 	frametest.Select(f, 2)
-	column(t, Draw(f, 80, 24).Render(grid.Plain()), "▶ kv lost with the memory")
+	column(t, Draw(f, 80, 24).Render(grid.Plain()), "▶ kv ✓ still in the log")
 }
 
 func TestHiddenKeysAndOperationsHaveAMark(t *testing.T) {

@@ -39,7 +39,7 @@ var basicKeys = []basicKey{
 	{action: keyaction.Put, between: " ", others: []keyaction.ID{keyaction.Members}, does: "write a key, change members"},
 	{action: keyaction.Crash, between: " ", others: []keyaction.ID{keyaction.Restart, keyaction.Faults}, does: "crash, restart, more faults"},
 	{action: keyaction.Breakpoint, does: "breakpoints: where to pause"},
-	{action: keyaction.Command, does: "type a command"},
+	{action: keyaction.Command, does: "type a command, such as why"},
 	{action: keyaction.HomeScreen, does: "examples and the course"},
 	{action: keyaction.Quit, does: "leave this screen"},
 	{action: keyaction.Down, between: " ", others: []keyaction.ID{keyaction.Up}, does: "select an item"},

@@ -141,7 +141,7 @@ func TestTheKeysForStepsShowRecordedStepsInThePast(t *testing.T) {
 	for _, tt := range []struct {
 		key  string
 		want func(*view.Step) bool
-	}{{" ", func(s *view.Step) bool { return s.View.Step == 1 }}, {"t", isTick}, {"s", runsStage}, {"r", endsReady}, {"t", isTick}} {
+	}{{" ", func(s *view.Step) bool { return s.View.Step == 1 }}, {"s", runsStage}, {"r", endsReady}} {
 		s.Press(tt.key)
 		if step := s.M.trace.step(s.M.at); !tt.want(step) || tt.key != " " && step.Node != 3 {
 			t.Errorf("%q shows step %d of n%d, which is a %v", tt.key, s.M.at, step.Node, step.Kind)

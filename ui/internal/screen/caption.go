@@ -7,6 +7,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/clause"
+	"raftviz/ui/internal/pane/faultrow"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/screen/subject"
 	"raftviz/ui/scene"
@@ -52,8 +53,8 @@ func (m *Model) showCaption(c subject.Caption, advice string) {
 	if c.Topic == subject.Idle && advice == "" {
 		advice = whatIdleCanDo(m)
 	}
-	if c.Topic == subject.Story && advice == "" {
-		advice = adviseRestart(m)
+	if c.Topic == subject.Story {
+		advice = cmp.Or(adviseRestart(m), advice)
 	}
 	if c.Topic == subject.Timers {
 		advice = tickAdvice(m)
@@ -79,18 +80,6 @@ func (m *Model) showWithWay(c shownCaption, way string) {
 	}
 	c.text = m.status.Note
 	m.told = c
-}
-
-// replaceWay gives the caption another count of what the last key has passed, which can be "".
-func (m *Model) replaceWay(way string) {
-	c := m.told
-	switch {
-	case !m.status.Explains:
-		return
-	case c.text != m.status.Note: // a welcome or a hint
-		c = shownCaption{node: m.situation().Node(), body: m.status.Note}
-	}
-	m.showWithWay(c, way)
 }
 
 // openCaption shows the whole text of the status in a dialog, and the reasons for which it has had no room.
@@ -121,11 +110,15 @@ func (labMode) tell(m *Model, _ int) {
 	}
 }
 
-// adviseRestart names the key that restarts the node which has crashed in the shown step, "" for none.
+// adviseRestart names the key that restarts the node which has crashed in the shown step. It returns "" for none, and if the
+// story has ended, because the narrator then names that key itself.
 func adviseRestart(m *Model) string {
 	down, isClear := m.nodeToRestart()
 	hasJustCrashed := down != 0 && m.at > m.trace.oldest && m.trace.step(m.at-1).View.Node(down).Up
-	if !hasJustCrashed || !isClear || m.playing() || m.Past() {
+	if canRestart := isClear && !m.playing() && !m.Past(); !hasJustCrashed || !canRestart {
+		return ""
+	}
+	if m.storyAt(m.at).Ended && !faultrow.HasCut(m.view()) {
 		return ""
 	}
 	return m.F("Press %s to restart it.", m.KeyOf(keyaction.Restart))

@@ -136,10 +136,10 @@ func TestAClusterWithoutAQuorumIsNotCalledIdle(t *testing.T) {
 	s.caption("No new Ready has come")
 }
 
-func TestATickAtAnEarlierStepNamesTheWayToABranch(t *testing.T) {
-	s := openNarrated(t, electedScript)
-	s.Press("(", "alt+2", "t")
-	s.Shows("the command :tick 2 starts a branch here")
+func TestAStageAtAnEarlierStepNamesTheWayToABranch(t *testing.T) {
+	s := openNarrated(t, electedScript+"tick 3\n")
+	s.Press("left", "alt+2", "s")
+	s.Shows("the command :stage 2 starts a branch here")
 }
 
 func TestTheFirstStepHasNoListOfStarts(t *testing.T) {
@@ -181,7 +181,7 @@ func TestAfterACrashTheCaptionSaysWhatIsSafeThenWhatIsLostAndOffersTheRestart(t 
 		s := openNarrated(t, electedScript)
 		s.Resize(80, 24)
 		s.Do("crash " + node)
-		s.Status("crash "+node, "The log of n" + node + " is safe: it has only forgotten that index 4 is committed. Press R to restart")
+		s.Status("crash "+node, "The log of n"+node+" is safe: it has only forgotten that index 4 is committed. Press R to restart")
 		s.Shows("Press R")
 	}
 }

@@ -91,9 +91,9 @@ func TestTheCountBelongsToTheLastKeyAndIsNeverCut(t *testing.T) {
 	const led = ";settle;campaign 1;settle;"
 	s := openCase(t, "cluster"+led+"crash 1")
 	s.Press(")", ")", "(")
-	s.Lacks("On the way")
+	s.caption("votes for itself. On the way: 12 ticks.")
 	s.Press("(")
-	s.caption("On the way: 12 ticks.")
+	s.Lacks("On the way") // these ticks are in the future of the shown step
 
 	s = openCase(t, "cluster nodes=5 checkquorum=true"+led+"crash 2;crash 3;crash 4;crash 5")
 	s.Resize(80, 24)

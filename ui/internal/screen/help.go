@@ -22,8 +22,10 @@ type helpPage struct {
 	width int
 	lines []frame.Line
 	// words has more words that a search finds in a line, by the number of the line.
-	words  map[int]string
-	topics []helpTopic
+	words map[int]string
+	// definitions has the line of each term, by its name in lower case.
+	definitions map[string]int
+	topics      []helpTopic
 	// shownSigns has the signs that the screen below the help has.
 	shownSigns []signs.Sign
 }
@@ -91,7 +93,7 @@ func (h *helpPage) key(m *Model, b *binding, label, line string) {
 // helpPage returns the whole text of the help: first the keys for what is selected now and the signs on the screen, then all
 // keys, and then what has no key.
 func (m *Model) helpPage(width int) *helpPage {
-	h := &helpPage{width: width, words: map[int]string{}, shownSigns: m.findShownSigns()}
+	h := &helpPage{width: width, words: map[int]string{}, definitions: map[string]int{}, shownSigns: m.findShownSigns()}
 	h.addNow(m)
 	h.beginTopic(m.T("signs on this screen"))
 	h.addSigns(m, h.shownSigns...)
@@ -118,6 +120,7 @@ func (m *Model) helpPage(width int) *helpPage {
 	h.addSigns(m, omitSigns(signs.Table, h.shownSigns)...)
 	h.beginTopic(m.T("terms"))
 	for _, t := range glossary.Terms {
+		h.definitions[strings.ToLower(t.Name)] = len(h.lines)
 		h.row(frame.Line{{At: 0, Style: paint.Strong, Text: t.Name}}, helpName, m.Say(t.InFull()))
 	}
 	h.beginTopic(m.T("names in the Raft paper, and in etcd's raft"))

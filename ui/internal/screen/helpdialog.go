@@ -51,7 +51,8 @@ func (h *helpDialog) openTopic(m *Model, topic int) {
 }
 
 func (h *helpDialog) newWholePager(m *Model) *pager {
-	return &pager{dialog.Pager{Title: m.T("help"), Lines: func(int) []frame.Line { return h.whole.lines }, Words: h.whole.words}}
+	lines := func(int) []frame.Line { return h.whole.lines }
+	return &pager{dialog.Pager{Title: m.T("help"), Lines: lines, Words: h.whole.words, Definitions: h.whole.definitions}}
 }
 
 // basicsPager is the first page. The topics follow its end, and a search skips them.

@@ -150,7 +150,7 @@ func TestAPutCanBeFollowedByACrashAndARestart(t *testing.T) {
 	p.PlayToTheEnd()
 	p.Shows("x=1 is committed, and all nodes have applied it")
 	p.Press("c")
-	p.Shows("n3 is down", "P to play on")
+	p.Shows("n3 is down", "Press R to restart it.")
 	p.Press("P")
 	p.PlayToTheEnd()
 	p.Shows("n2 leads, and its first entry is committed", "R to restart n3")

@@ -39,6 +39,7 @@ func TestAnIdleClusterKeepsTheLastReadyThatDidSomething(t *testing.T) {
 
 func TestSingleStepsShowEachHeartbeat(t *testing.T) {
 	s := afterPut(t, "", "run 20")
+	s.Press(" ") // the step before it has the picture of the whole run
 	for _, key := range []string{" ", "left", "right"} {
 		for range 15 {
 			s.Press(key)

@@ -25,9 +25,17 @@ func look(line string) Action {
 // Forward shows the next step. At the newest one, it makes a step.
 func Forward(m *Model) {
 	if m.Past() {
+		m.noteDeparture(byStep)
 		look("forward")(m)
 	} else {
 		step(m)
+	}
+}
+
+// stepBack shows the previous step.
+func stepBack(m *Model) {
+	if !m.retrace(byStep) {
+		look("back")(m)
 	}
 }
 

@@ -196,7 +196,7 @@ func TestANarrowBoxMarksWhatACrashHasLost(t *testing.T) {
 	s := openNarrated(t, "settle\ncampaign 1\nsettle\nput x 1\nsettle\ncrash 1\n")
 	s.Send(tea.WindowSizeMsg{Width: 60, Height: 12})
 	s.Press("alt+1")
-	s.Shows("✗ WAL", "✗ kv")
+	s.Shows("✗ WAL", "▶ kv") // the entry is still in the log
 }
 
 func TestTheKeyForTheNextReadyShowsTheHeartbeatsOfAnIdleLiveCluster(t *testing.T) {

@@ -49,7 +49,7 @@ func TestTheHelpFindsTheWordsOfItsUsers(t *testing.T) {
 	s.Press("?")
 	for word, want := range map[string]string{
 		"undo": "u ", "zoom": "z ", "save": ":save ", "theme": ":theme", "quit": "q ", "exit": "q ", "rewind": "← ", "pause": "P ",
-		"kill": "c ", "speed": "+ ", "copy": "y ", "restart": "R ", "load": ":load ", "find": "/ ", "play": "P ", "step": "space ",
+		"kill": "c ", "speed": "+ ", "copy": "y ", "restart": "R ", "load": ":load ", "find": "/ ", "play": "P ", "step": "step A step is",
 	} {
 		s.Press("home", "/", word, "enter")
 		if got := s.foundLine(); !strings.HasPrefix(got, want) {

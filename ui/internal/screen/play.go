@@ -95,9 +95,12 @@ func (m *Model) motionTime() time.Duration {
 func step(m *Model) {
 	if m.playing() {
 		TogglePlay(m)
-	} else {
-		m.Run(m.nextStep(1))
+		return
 	}
+	if !m.Busy() {
+		m.noteDeparture(byStep)
+	}
+	m.Run(m.nextStep(1))
 }
 
 // TogglePlay plays or pauses, and says so.

@@ -67,11 +67,10 @@ func TestHeartbeatsFoldAndOpen(t *testing.T) {
 	s := openTable(t)
 	s.Press(".", ".")
 	s.Shows("6 Readies with only heartbeats, up to tick 17", "n3 #6")
-	s.Click("6 Readies")
-	s.Press("enter")
+	s.Click("6 Readies") // the row has the shown Ready, so a click opens it
 	s.Shows("Heartbeat → n1 n2", "O folds")
 	s.Press("up")
-	requireRow(t, s, "n1", 8)
+	requireRow(t, s, "n2", 7)
 	s.Press("O", "up")
 	requireRow(t, s, "n2", 6)
 }

@@ -55,6 +55,9 @@ func termInScript(name string) say.Sayer {
 		if asSign := explainSigns(name, signs.FindNamed); asSign != nil {
 			return asSign[0]
 		}
+		if t, isTerm := glossary.Of(name); isTerm && t.Name == name {
+			return t.InFull()
+		}
 		return nil
 	}
 	var text say.Lines

@@ -75,8 +75,8 @@ func previousTick(m *Model) {
 	m.lookAt(ticksummary.Begin(m.trace.kept, m.at))
 }
 
-// previousReady opens the first Ready of a whole tick, and otherwise goes to the previous Ready. The command skips
-// heartbeats, but they are all that most ticks have to show.
+// previousReady opens the first Ready of a whole tick that has more than heartbeats, and otherwise goes to the previous Ready.
+// The command skips heartbeats, but they are all that most ticks have to show.
 func previousReady(m *Model) {
 	if m.retrace(byReady) {
 		return
@@ -89,7 +89,8 @@ func previousReady(m *Model) {
 	}
 	switch {
 	case len(earlier) > 0 && tick.Phase == ticksummary.Ended && m.byTicks:
-		openReady(m, earlier[0].Step)
+		firstNews := slices.IndexFunc(earlier, func(rd ticksummary.Ready) bool { return !rd.OnlyHeartbeats })
+		openReady(m, earlier[max(firstNews, 0)].Step)
 	case len(earlier) > 0 && isBetweenHeartbeats:
 		openReady(m, earlier[len(earlier)-1].Step)
 	default:
@@ -173,6 +174,20 @@ func (v *viewer) noteStepSize(out Outcome) {
 	case out.Spec.Does(command.RunsToReady, command.GoesBackToReady, command.RunsSteps, command.GoesForward, command.GoesBack,
 		command.RunsStages, command.RunsReady, command.SetsLoop, command.TracesStep, command.Explores):
 		v.ShowTicks(false)
+	}
+}
+
+// uncoverWaitingReady takes the timers off a box that has no room for both, if a request or the tick of one node has left a
+// Ready waiting. The caption speaks of that Ready.
+func (m *Model) uncoverWaitingReady(out Outcome) {
+	step := m.trace.step(m.at)
+	isRequest := step.Kind == view.KindRequest || step.Kind == view.KindMember
+	isSingleTick := out.Spec.Does(command.TicksNodes) && !(subject.Arrival{Line: out.Line}).TickedAll()
+	if !m.showsTickBox() || m.hasLesson() || out.Made() == 0 {
+		return
+	}
+	if n := step.View.Node(step.Node); (isRequest || isSingleTick) && n != nil && n.ReadyWaiting {
+		m.ShowTicks(!m.Layout().Aside.Empty())
 	}
 }
 

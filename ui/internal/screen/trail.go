@@ -8,8 +8,8 @@ import (
 	"raftviz/ui/frame"
 )
 
-// This file lets "," and "(" return to the picture that "." and ")" have left. The steps alone do not say where that was,
-// because a key can begin in the middle of a tick or of a Ready.
+// This file lets ",", "(" and "←" return to the picture that ".", ")" and space have left. The steps alone do not say where
+// that was, because a key can begin in the middle of a tick or of a Ready. Nor do they say what the box has shown.
 
 // stride is the distance that a pair of keys goes.
 type stride uint8
@@ -17,6 +17,7 @@ type stride uint8
 const (
 	byTick stride = iota
 	byReady
+	byStep
 )
 
 // departure is the picture at which the user has pressed a key that goes forward.
@@ -36,6 +37,8 @@ type trail struct {
 	departures []departure
 	// pending is that of the key whose command runs, nil for none.
 	pending *departure
+	// retraced has the departures to which the user has returned since, the last one last.
+	retraced []departure
 }
 
 // maxDepartures limits the memory of a trail. Before these, the keys go back by the steps alone.
@@ -56,13 +59,24 @@ func (t *trail) extend(out Outcome, at int) {
 	switch {
 	case d != nil && at > d.from:
 		d.to = at
+		t.retraced = t.retraced[:max(len(t.retraced)-1, 0)]
 		t.departures = append(t.departures[max(len(t.departures)-maxDepartures, 0):], *d)
 	case last < 0 || !out.stepped:
 	case t.departures[last].from == at && out.Spec.Does(command.GoesTo):
-		t.departures = t.departures[:last]
+		t.departures, t.retraced = t.departures[:last], append(t.retraced, t.departures[last])
 	default:
-		t.departures = nil
+		t.departures, t.retraced = nil, nil
 	}
+}
+
+// ledElsewhere reports whether the key for the next Ready has gone from a step to another one than `to`, before the user
+// came back.
+func (t *trail) ledElsewhere(from, to int) bool {
+	if len(t.retraced) == 0 {
+		return false
+	}
+	d := t.retraced[len(t.retraced)-1]
+	return d.stride == byReady && d.from == from && d.to != to
 }
 
 // resume lets the next command continue the last departure, because one key runs both.
@@ -96,8 +110,7 @@ func (m *Model) retrace(by stride) bool {
 	return true
 }
 
-// restorePicture shows the step of a departure as it was. A note or an error does not come back, but a caption does. Its count
-// of ticks and Readies is that of the way back.
+// restorePicture shows the step of a departure as it was. A note or an error does not come back, but a caption does.
 func (m *Model) restorePicture(d departure) {
 	m.skimmed = d.skimmed
 	m.ShowTicks(d.byTicks)
@@ -109,9 +122,4 @@ func (m *Model) restorePicture(d departure) {
 	} else {
 		m.tell(d.to)
 	}
-	way := ""
-	if d.stride == byReady {
-		way = m.Say(m.situation().Way(d.to))
-	}
-	m.replaceWay(way)
 }

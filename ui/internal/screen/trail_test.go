@@ -76,10 +76,8 @@ func (u *keyUser) checkNextReady() {
 	}
 }
 
-// picture returns the node, the Ready, the kind of box, the rows of the Ready's pane, and the caption without its count.
+// picture returns the node, the Ready, the kind of box, the rows of the Ready's pane, and the caption.
 func (u *keyUser) picture() string {
-	defer func(status frame.Status, told shownCaption) { u.M.status, u.M.told = status, told }(u.M.status, u.M.told)
-	u.M.replaceWay("")
 	f, pane := u.M.Frame(), u.M.Layout().Panes[frame.FieldsPane]
 	text := fmt.Sprintf("step %d, %v, %d steps of a Ready, ticks %v\n", f.At, f.Selected, len(f.Ready), f.Tick != nil)
 	if rd := f.ShownReady(); rd != nil {
@@ -106,11 +104,8 @@ func (u *keyUser) checkWayBack() {
 			presses++
 		}
 	}
-	ticks := 0
 	for range presses {
-		before := u.M.view().Tick
 		u.press(keys[1])
-		ticks = before - u.M.view().Tick
 	}
 	switch {
 	case u.M.at != step:
@@ -118,8 +113,6 @@ func (u *keyUser) checkWayBack() {
 	case presses == 0 || !caption.Explains:
 	case u.picture() != picture:
 		u.fail("the picture was\n%s\nand is\n%s", picture, u.picture())
-	case ticks > 1 && keys[1] == "(" && !strings.Contains(u.M.status.Note, fmt.Sprintf("On the way: %d ticks", ticks)):
-		u.fail("the last key has passed %d ticks", ticks)
 	}
 }
 
@@ -184,10 +177,10 @@ func TestTheKeyForTheNextReadyCountsWhatItPasses(t *testing.T) {
 func TestTheEndOfATickHasOnePicture(t *testing.T) {
 	s := afterElection(t, 120, 35)
 	s.Press("..")
-	s.Shows("Ready #5 of n3, then only heartbeats")
+	s.Shows("Ready #7 of n3, the last one")
 	s.Do("run 1 settled")
 	s.Press(",")
-	s.Shows("Ready #5 of n3, then only heartbeats")
+	s.Shows("Ready #7 of n3, the last one")
 }
 
 func TestAReadyOfThePendingWorkNamesItsTick(t *testing.T) {

@@ -121,6 +121,11 @@ var goals = map[string]goal{
 			return followsLeader(&step.View, s.id) && step.Leader() == s.nodeID(1)
 		},
 		func(s *statement, v *view.View) bool { return followsLeader(v, s.id) }},
+	"%v follows %v, and has its log up to index %d": {isAboutSubject,
+		func(s *statement, step *view.Step) bool {
+			return followsLeader(&step.View, s.id) && step.Leader() == s.nodeID(1) && step.View.Node(s.id).Log.Last() >= s.number(2)
+		},
+		func(s *statement, v *view.View) bool { return followsLeader(v, s.id) }},
 	quorumFormat: {isAboutSubject,
 		func(s *statement, step *view.Step) bool { return step.Leader() == s.id && leaderIsFollowed(&step.View) }, nil},
 	"the new member %v replaces %v": {func(s *statement) bool { return s.node(0) == nil && s.nodeID(1) == s.id },

@@ -260,33 +260,6 @@ func narratorFaultChecks() checks {
 	return checks{
 		"%v is down. The others are a majority, and %v still leads.":  fact(namesAllThatAreDown),
 		"%s are down. The others are a majority, and %v still leads.": fact(namesAllThatAreDown),
-		"%v is down.": fact(func(s *statement) bool { return !s.node(0).Up }),
-		"%v is down, and no voter reaches a majority.": fact(func(s *statement) bool { return !s.node(0).Up && noVoterReachesMajority(s) }),
-		"%v is down, and the others wait for its heartbeat.": fact(func(s *statement) bool {
-			return !s.node(0).Up && !noneUp(s) && every(s.v.Nodes, func(n *view.Node) bool { return !n.Up || n.Lead == s.nodeID(0) })
-		}),
-		"The log of %v is safe on its disk.": fact(keepsItsLog),
-		"The log of %v is safe: it has only forgotten that index %d is committed.": fact(func(s *statement) bool {
-			return keepsItsLog(s) && s.forgotCommit(s.node(0), s.number(1), s.number(1))
-		}),
-		"The log of %v is safe: it has only forgotten that the indexes %d to %d are committed.": fact(func(s *statement) bool {
-			return keepsItsLog(s) && s.forgotCommit(s.node(0), s.number(1), s.number(2))
-		}),
-		"The disk of %v has its log up to index %d, and the entries after that are lost.": fact(func(s *statement) bool {
-			return !s.node(0).Up && s.node(0).Saved() == s.number(1) && s.whileUp(s.nodeID(0)).Log.Last() > s.number(1)
-		}),
-		"%v has stepped down: %s.": fact(func(s *statement) bool { return leads(s.before(s.step(s.at), s.nodeID(0))) && !leads(s.node(0)) }),
-		"%v has stepped down, and has voted for %v: %s.": fact(func(s *statement) bool {
-			return leads(s.before(s.step(s.at), s.nodeID(0))) && !leads(s.node(0)) && s.node(0).Vote == s.nodeID(1)
-		}),
-		"%v is now a %v in term %d.": fact(func(s *statement) bool {
-			n := s.node(0)
-			return n.Up && n.Role == s.args[1] && n.Term == s.number(2) && s.before(s.step(s.at), n.ID).Role != n.Role
-		}),
-		"%v has committed its log up to index %d.": fact(func(s *statement) bool {
-			was := s.before(s.step(s.at), s.nodeID(0))
-			return leads(was) && was.Commit < s.number(1) && s.node(0).Commit == s.number(1)
-		}),
 		"%v has crashed before its stage %v. The others are a majority, and %v still leads.": fact(func(s *statement) bool {
 			_, at := s.lastEvent(func(e *view.Event) bool { return e.Kind == view.Crashed && e.Node == s.nodeID(0) })
 			return !s.node(0).Up && s.before(s.step(at), s.nodeID(0)).Stage == s.args[1] && s.leadsMajority(s.node(2))
@@ -313,6 +286,45 @@ func narratorFaultChecks() checks {
 			return n.Lead == l.ID && n.Applied < s.highestCommit() && canGetEntries
 		}),
 		"%v has caught up: it has applied all committed entries.": fact(func(s *statement) bool { return s.node(0).Up && s.node(0).Applied >= s.highestCommit() }),
+	}
+}
+
+// narratorCrashChecks are those of the sentences about a node that has just crashed.
+func narratorCrashChecks() checks {
+	return checks{
+		"%v is down.": fact(func(s *statement) bool { return !s.node(0).Up }),
+		"%v is down, and no voter reaches a majority.": fact(func(s *statement) bool { return !s.node(0).Up && noVoterReachesMajority(s) }),
+		"%v is down, and the others wait for its heartbeat.": fact(func(s *statement) bool {
+			return !s.node(0).Up && !noneUp(s) && every(s.v.Nodes, func(n *view.Node) bool { return !n.Up || n.Lead == s.nodeID(0) })
+		}),
+		"The log of %v is safe on its disk.": fact(keepsItsLog),
+		"The log of %v is safe: it has only forgotten that index %d is committed.": fact(func(s *statement) bool {
+			return keepsItsLog(s) && s.forgotCommit(s.node(0), s.number(1), s.number(1))
+		}),
+		"The log of %v is safe: it has only forgotten that the indexes %d to %d are committed.": fact(func(s *statement) bool {
+			return keepsItsLog(s) && s.forgotCommit(s.node(0), s.number(1), s.number(2))
+		}),
+		"The disk of %v has its log up to index %d, and the entries after that are lost.": fact(func(s *statement) bool {
+			return !s.node(0).Up && s.node(0).Saved() == s.number(1) && s.whileUp(s.nodeID(0)).Log.Last() > s.number(1)
+		}),
+	}
+}
+
+// narratorHeadlineChecks are those of the events that a caption always tells.
+func narratorHeadlineChecks() checks {
+	return checks{
+		"%v has stepped down: %s.": fact(func(s *statement) bool { return leads(s.before(s.step(s.at), s.nodeID(0))) && !leads(s.node(0)) }),
+		"%v has stepped down, and has voted for %v: %s.": fact(func(s *statement) bool {
+			return leads(s.before(s.step(s.at), s.nodeID(0))) && !leads(s.node(0)) && s.node(0).Vote == s.nodeID(1)
+		}),
+		"%v is now a %v in term %d.": fact(func(s *statement) bool {
+			n := s.node(0)
+			return n.Up && n.Role == s.args[1] && n.Term == s.number(2) && s.before(s.step(s.at), n.ID).Role != n.Role
+		}),
+		"%v has committed its log up to index %d.": fact(func(s *statement) bool {
+			was := s.before(s.step(s.at), s.nodeID(0))
+			return leads(was) && was.Commit < s.number(1) && s.node(0).Commit == s.number(1)
+		}),
 	}
 }
 

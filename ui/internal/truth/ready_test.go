@@ -20,7 +20,7 @@ import (
 func init() {
 	speakers = append(speakers, &speaker{
 		name: "ready: stages", source: []string{"ui/views/ready/"}, steps: 2, speak: speakReady,
-		checks: readyTitleChecks().and(onlyOfPrograms(codeProgramChecks()), readyFieldChecks(), readyMessageChecks(), readyOutcomeChecks(), readyAppliedChecks(), readyCrashChecks(), readyOutlineChecks(), readySnapshotChecks(),
+		checks: readyTitleChecks().and(onlyOfPrograms(codeProgramChecks()), readyFieldChecks(), readyMessageChecks(), readyOutcomeChecks(), readyRemainsChecks(), readyAppliedChecks(), readyCrashChecks(), readyOutlineChecks(), readySnapshotChecks(),
 			stagePlanChecks(), stageSaveChecks(), stagePastChecks(), stageSkipChecks(), stagePurposeChecks(), laneStageChecks(), lanePaneChecks(), codeChecks(),
 			exactMarkChecks(), readyClientChecks(), wording(causeTexts...), wording("where entries are", "explain"), inLessons(
 				"the role and the leader: not saved", "term, vote and commit index: save them", "confirmed reads: answer them", "new entries: save them",
@@ -482,6 +482,20 @@ func readyOutcomeChecks() checks {
 			skipsEntries := s.skippedChange() || s.skippedKnownEntries()
 			return !slices.Contains(s.lastReady().Plan, stageOfPart[part]) || broken || part == "CommittedEntries" && skipsEntries
 		})),
+	}
+}
+
+// readyRemainsChecks are those of the words about what a node that is down has kept of its Ready.
+func readyRemainsChecks() checks {
+	return checks{
+		"only commit is lost": fact(func(s *statement) bool {
+			n, hard := s.subject(), s.lastReady().Hard
+			return !n.Up && n.Term == hard.Term && uint64(n.Vote) == hard.Vote && n.Commit < hard.Commit
+		}),
+		"still in the log": fact(func(s *statement) bool {
+			entries := s.lastReady().CommittedEntries
+			return !s.subject().Up && savedEntry(s.subject(), &entries[len(entries)-1])
+		}),
 	}
 }
 

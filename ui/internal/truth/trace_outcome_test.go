@@ -295,6 +295,14 @@ func traceReadOutcomeChecks() checks {
 	}
 	return checks{
 		"it was answered": fact(isAnswered),
+		"it was answered, but the answer is stale: request %d had been acknowledged before, and has put another value": fact(func(s *statement) bool {
+			read, _ := s.lastEvent(s.isAbout(view.Acknowledged))
+			put, at := s.lastEvent(func(e *view.Event) bool {
+				return e.Kind == view.Acknowledged && e.Subject.(*view.Request).ID == s.number(0)
+			})
+			asked, written := read.Subject.(*view.Request), put.Subject.(*view.Request)
+			return at < asked.Step && written.Key == asked.Key && written.Value != asked.Value && len(s.v.Violations) > 0
+		}),
 		"it was not answered, and will not be": prediction(func(s *statement) bool {
 			return !isAnswered(s) && s.futures()[0].happened(s.isAbout(view.Acknowledged)) == nil
 		}),

@@ -40,10 +40,17 @@ func (v *readyView) remainsIn(part view.ReadyPart, r *view.Remains) bool {
 	return v.rd.Snapshot == nil || r.Snapshot >= v.rd.Snapshot.Index
 }
 
+// keepsTermAndVote reports whether a node that is down has the term and the vote of the Ready on its disk.
+func (v *readyView) keepsTermAndVote() bool {
+	return v.node.Term == v.rd.Hard.Term && uint64(v.node.Vote) == v.rd.Hard.Vote
+}
+
 // durability says where the HardState, the Entries or the Snapshot is after the stage that saves it, or after the node
 // went down. safe is set if it is on disk.
 func (v *readyView) durability(part view.ReadyPart) (words say.Word, safe bool) {
 	switch l := v.level(part); {
+	case v.node.Down() && l == inProcess && part == view.PartHardState && v.keepsTermAndVote():
+		return say.Word("only commit is lost"), false
 	case v.node.Down() && l == inProcess:
 		return say.Word("this write is lost"), false
 	case v.node.Down():

@@ -98,6 +98,9 @@ func OfNode(h *history.Kept, at int, id view.NodeID) *Goal {
 	case onlyLagsByStall(&now.View, n, l): // it follows already
 	default:
 		first = following(id, joining(now, faults, id)).unless(now)
+		if first != nil && n.Up && n.Log.Last() < now.Committed.Index {
+			first = catchingUp(*first, id, now.Committed.Index)
+		}
 	}
 	if first != nil {
 		return first
@@ -206,6 +209,20 @@ func following(id view.NodeID, requests []string) Goal {
 		remains:  func(then, last *view.View) *say.Text { return sayRole(then, last, id) },
 		requests: requests, mayBeLead: true,
 	}
+}
+
+// catchingUp adds to the goal of following that the node has the log up to an index. After a cut, that takes a heartbeat more.
+func catchingUp(follow Goal, id view.NodeID, index uint64) *Goal {
+	g := follow
+	g.holds = func(s *view.Step) bool { return follow.holds(s) && s.View.Node(id).Log.Last() >= index }
+	g.reached = func(v *view.View) *say.Text {
+		if v.Leader() == id {
+			return follow.reached(v)
+		}
+		return say.New("%v follows %v, and has its log up to index %d", id, v.Leader(), index)
+	}
+	g.fallback = &follow
+	return &g
 }
 
 // replacement returns the goal that a new member takes the place of a node, nil if no ID is left for it.

@@ -43,16 +43,25 @@ const (
 func NewForm(in lang.Language, last Put) *Form {
 	key, value := "x", "1"
 	if last.Key != "" {
-		key, value = last.Key, last.Value
-		if n, err := strconv.Atoi(value); err == nil {
-			value = strconv.Itoa(n + 1)
-		}
+		key, value = last.Key, nextValue(last.Value)
 	}
 	return &Form{in: in, Dialog: frame.Dialog{Title: in.Within("key", "put"), Fields: []frame.Field{
 		putKey:   {Name: in.T("key"), Input: prompt.NewInput(key), Given: true},
 		putValue: {Name: in.T("value"), Input: prompt.NewInput(value), Given: true},
 		putVia:   {Name: in.T("via"), About: in.T("the leader, unless you name a node"), Input: prompt.NewInput("")},
 	}}}
+}
+
+// nextValue returns a value that differs from the last one: 2 after 1, ada2 after ada, and ada3 after ada2.
+func nextValue(last string) string {
+	if n, err := strconv.Atoi(last); err == nil {
+		return strconv.Itoa(n + 1)
+	}
+	name := strings.TrimRight(last, "0123456789")
+	if n, err := strconv.Atoi(last[len(name):]); err == nil {
+		return name + strconv.Itoa(n+1)
+	}
+	return last + "2"
 }
 
 // Key handles a key press.

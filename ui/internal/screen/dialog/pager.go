@@ -29,6 +29,8 @@ type Pager struct {
 	Back *Pager
 	// Words has more words that the search finds in a line, by the number of the line. It may be nil.
 	Words map[int]string
+	// Definitions has the line that defines a word, by the word in lower case. A search for that word begins there.
+	Definitions map[string]int
 	// Text is the text for the clipboard. "" stands for the lines.
 	Text string
 	// Whole replaces Text, unless it is nil. It is called only when the user copies.
@@ -189,6 +191,9 @@ func (p *Pager) typed(size Size, action keyaction.ID, k tea.KeyMsg) {
 			p.shown.Match = regexp.MustCompile("(?i)" + regexp.QuoteMeta(text))
 		}
 		p.shown.Scroll, p.shown.Found = p.from, p.from-1
+		if line, isDefined := p.Definitions[strings.ToLower(p.shown.Search.Value())]; isDefined {
+			p.shown.Found = line - 1
+		}
 		p.next(size, 1)
 	}
 }

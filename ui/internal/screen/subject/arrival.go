@@ -21,8 +21,8 @@ func GoesByReady(line string) bool {
 	return command.SpecOf(line).Does(command.RunsToReady, command.GoesBackToReady)
 }
 
-// tickedAll reports whether the last command has ticked every node.
-func (a Arrival) tickedAll() bool {
+// TickedAll reports whether the last command has ticked every node.
+func (a Arrival) TickedAll() bool {
 	c, err := command.Parse(a.Line)
 	return err == nil && c.TicksAll()
 }

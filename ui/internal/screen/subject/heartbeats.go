@@ -1,7 +1,10 @@
 package subject
 
 import (
+	"slices"
+
 	"raftviz/cluster/view"
+	"raftviz/ui/internal/pane/ticksummary"
 )
 
 // This file decides when the screen keeps a Ready that did something, instead of the heartbeats after it.
@@ -32,10 +35,17 @@ func (s Situation) keptReady(id view.NodeID) []*view.Step {
 	if !s.skims() || s.Recorded || n == nil || !n.Up || hasNews(n) {
 		return nil
 	}
+	if s.isAboutTick() && !s.Plays && s.hasOnlyHeartbeatsInTick(id) { // a user who goes by ticks asks what this one has done
+		return nil
+	}
 	if isBusy := n.Ready != nil || n.ReadyWaiting; isBusy && !s.Plays { // the keys for stages act on that Ready
 		return nil
 	}
 	return s.Summary.ReadyBeforeHeartbeats(id, s.At)
+}
+
+func (s Situation) hasOnlyHeartbeatsInTick(id view.NodeID) bool {
+	return s.Tick.MainReady(id) == nil && slices.ContainsFunc(s.Tick.Readies, func(rd ticksummary.Ready) bool { return rd.Node == id })
 }
 
 // hasNews reports whether a node is stalled, or has more than messages in the Ready that waits.

@@ -74,7 +74,7 @@ func (t teller) step() string {
 	in := t.about.in
 	switch s := in.ownStep(); {
 	case !in.WentByStep(t.Arrival) || in.At == 0: // step 0 starts all nodes
-	case t.tickedAll():
+	case t.TickedAll():
 		return t.T("Each node that is up has ticked.")
 	case !in.IsOfOther(s) || in.stays():
 		return Sentences(t.sayStep(s), t.pin())

@@ -1,0 +1,118 @@
+package screen
+
+import (
+	"strings"
+	"testing"
+
+	"raftviz/cluster/view"
+)
+
+// This file tests that a key shows what it names, and that a step looks the same on the way back.
+
+const settled = "cluster nodes=3 seed=2;until leader != 0;settle"
+
+func TestTheKeyBackShowsThePictureFromBeforeTheStep(t *testing.T) {
+	s := openCase(t, settled)
+	s.Press(".")
+	want := s.M.Status().Note
+	if s.Press(" ", "left"); !s.M.byTicks || s.M.Status().Note != want {
+		t.Errorf("the caption was %q, and the screen is now\n%s", want, s.M.View())
+	}
+}
+
+func TestTheKeyForTheNextReadyGoesToTheSameStepAgain(t *testing.T) {
+	s := openCase(t, settled+";isolate 3;step 4")
+	s.Press(")")
+	want := s.M.at
+	if s.Press("(", ")"); s.M.at != want {
+		t.Errorf("the key has gone to step %d, and now to %d", want, s.M.at)
+	}
+}
+
+func TestTheKeyForOneTickStartsABranchInThePast(t *testing.T) {
+	s := openCase(t, settled)
+	s.Press(".", ".", ",", "alt+2")
+	at := s.M.at
+	s.Press("t", "t")
+	for step := at + 1; step <= at+2; step++ {
+		if got := s.M.Step(step); got.Kind != view.KindTick || got.Node != 2 || s.M.at != at+2 {
+			t.Errorf("step %d of %d is no tick of n2", step, s.M.at)
+		}
+	}
+}
+
+func TestTheKeyForThePreviousReadyOpensTheEventOfATick(t *testing.T) {
+	s := openCase(t, "cluster seed=1 checkquorum=true;until leader != 0;settle;isolate 3")
+	for s.M.view().Node(3).Role == view.Leader {
+		s.Press(".")
+	}
+	s.Press("(")
+	if rd := s.M.Step(s.M.at).NewReady(); rd == nil {
+		t.Errorf("the key has opened heartbeats:\n%s", s.M.View())
+	}
+}
+
+func TestTheBoxHasAReadyOfTheShownTick(t *testing.T) {
+	s := openCase(t, settled)
+	s.Resize(120, 35)
+	s.Press(".", ".")
+	if f := s.M.Frame(); f.Ready[0].Tick != f.View().Tick {
+		t.Errorf("the box has a Ready of tick %d:\n%s", f.Ready[0].Tick, s.M.View())
+	}
+}
+
+func TestAWaitingReadyReplacesTheTimersOnlyWithoutRoomForBoth(t *testing.T) {
+	for _, keys := range []string{"t", "p enter enter"} {
+		for width, keepsTimers := range map[int]bool{80: false, 120: true} {
+			s := openCase(t, settled)
+			s.Resize(width, width*3/10)
+			s.Press(".")
+			s.Press(strings.Fields(keys)...)
+			if s.Shows("Ready of n1"); s.M.byTicks != keepsTimers {
+				t.Errorf("after %s, the screen is\n%s", keys, s.M.View())
+			}
+		}
+	}
+}
+
+func TestTheFormOfAPutOffersANewValue(t *testing.T) {
+	s := openCase(t, settled)
+	s.Press("p", "name", "enter", "ada", "enter", "p", "enter", "enter", "p", "enter", "enter", "S")
+	s.Do(`expect node(1).kv["name"] == "ada3"`)
+}
+
+func TestTheHelpAnswersWithADefinitionFirst(t *testing.T) {
+	s := openCase(t, settled)
+	s.Press("?")
+	s.Shows("such as why")
+	s.Press("/", "WAL", "enter")
+	s.Shows("write-ahead log")
+	s.Press("esc", "esc")
+	s.Enter("help tick")
+	if text := s.M.View(); !strings.Contains(text[:strings.Index(text, "RawNode")], "A tick is raft's unit of time") {
+		t.Errorf("the help begins otherwise:\n%s", text)
+	}
+	s.Press("esc")
+	s.Enter("why timeout")
+	s.Shows("election timeout")
+}
+
+func TestWhyReadSaysThatAnAnswerWasStale(t *testing.T) {
+	const cutOff = "cluster checkquorum=true readonly=lease;until leader != 0;settle;put x 1;settle;transfer 2;ready 3;delay MsgTimeoutNow 12;" +
+		"run 11 settled;cut 1->3;cut 2->3;run 1 settled;"
+	for put, isStale := range map[string]bool{"put x 2": true, "put x 1": false, "put y 2": false} {
+		s := openCase(t, cutOff+put+" via 2;settle;read x via 3")
+		s.Enter("settle")
+		s.Press("esc")
+		if s.Enter("why read"); strings.Contains(s.M.View(), "is stale") != isStale {
+			t.Errorf("after %s, the answer is\n%s", put, s.M.View())
+		}
+	}
+}
+
+func TestTheAdviceForANodeThatLagsLetsItCatchUp(t *testing.T) {
+	s := openCase(t, "cluster inflight=2;until leader != 0;settle;cut 1->3;put a 1;settle;put b 1;settle;put c 1;settle")
+	s.Enter("why 1")
+	s.Press("enter", "enter")
+	s.Do("expect node(1).last == 7")
+}
