@@ -14,6 +14,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/session"
+	"raftviz/cluster/view"
 	"raftviz/ui/config"
 	"raftviz/ui/filter"
 	"raftviz/ui/frame"
@@ -114,7 +115,7 @@ func (s shell) run(line string, options ...session.Option) {
 			s.m.overlay = nil
 		}
 		s.m.home = nil
-		commands := splitAtSemicolons(line)
+		commands := splitAtSemicolons(line, s.m.view())
 		if commands == nil {
 			if opensSettings(s.m, line) || s.answerGuess(line) || pausesPlayer(s.m, line) || opensBreakpoints(s.m, line) {
 				return
@@ -131,9 +132,12 @@ func (s shell) run(line string, options ...session.Option) {
 
 // splitAtSemicolons returns the commands of a line such as "put x 1; settle", as a lesson prints it. A semicolon separates
 // only after a whole command, so a value or a condition can have one. It returns nil for a line that is one command.
-func splitAtSemicolons(line string) (commands []string) {
+func splitAtSemicolons(line string, v *view.View) (commands []string) {
 	isCommand := func(text string) bool {
 		_, err := command.Parse(text)
+		if err != nil { // a program also has the names of its functions and variables
+			_, err = (&command.Parser{View: v}).Parse(text)
+		}
 		return err == nil
 	}
 	if isCommand(line) {

@@ -119,7 +119,7 @@ func (m *Model) updateWalk() {
 // be running.
 func (m *Model) openWalk(id view.NodeID, line *cluster.Line, lead string) {
 	m.Pause()
-	returns, wasShown := !m.Past() || m.looksBack(), m.walk.caption != ""
+	returns, wasShown := !m.Past() || m.walk.returns, m.walk.caption != ""
 	show := func() {
 		if !wasShown {
 			m.closeExact()

@@ -270,7 +270,12 @@ func watchesFromTheMenu(s *screen) {
 }
 
 func onlyLooksBack(s *screen) {
-	for _, leave := range []func(){func() { s.Press("esc") }, func() { s.Press("p", "enter", "enter") }, func() { s.Enter("put y 2") }} {
+	for _, leave := range []func(){
+		func() { s.Press("esc") },
+		func() { s.Press("p", "enter", "enter") },
+		func() { s.Enter("put y 2") },
+		func() { s.Enter("breakpoint applySnapshot; breakpoint saveWAL", "continue", "clear", "put y 2") },
+	} {
 		s.Do("put x 1", "settle")
 		s.Press("J")
 		if !s.M.Past() {
