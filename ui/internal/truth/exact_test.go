@@ -90,6 +90,15 @@ func (g glossed) previous(s *statement) *view.Node {
 	})).View.Node(g.now.ID)
 }
 
+// lacksAdvance reports whether the node has not called Advance for its previous Ready. raft 3.5 then repeats the HardState.
+func (g glossed) lacksAdvance(s *statement) bool {
+	has := func(step *view.Step, kind view.EventKind) bool {
+		return step.Node == g.now.ID && slices.ContainsFunc(step.Events, func(e view.Event) bool { return e.Kind == kind })
+	}
+	last := s.lastStepUpTo(g.take.Step-1, func(step *view.Step) bool { return has(step, view.Took) || has(step, view.Advanced) })
+	return has(s.step(last), view.Took)
+}
+
 func exactStateChecks() checks {
 	became := func(role view.Role) check {
 		return ofGloss(func(_ *statement, g glossed) bool { return g.now.Role == role && g.rd.Soft != nil })
@@ -116,9 +125,9 @@ func exactStateChecks() checks {
 
 		"raft asks for no fsync": ofGloss(func(_ *statement, g glossed) bool { return !g.rd.MustSync }),
 		"because of the Entries": ofGloss(func(_ *statement, g glossed) bool { return g.rd.MustSync && len(g.rd.Entries) > 0 }),
-		"a new term or vote": ofGloss(func(s *statement, g glossed) bool {
+		"because of Term or Vote": ofGloss(func(s *statement, g glossed) bool {
 			was := g.previous(s)
-			return was.Term != g.now.Term || was.Vote != g.now.Vote
+			return was.Term != g.now.Term || was.Vote != g.now.Vote || g.lacksAdvance(s)
 		}),
 	}
 }
@@ -206,7 +215,7 @@ func exactSnapshotChecks() checks {
 		"raft proposes to leave it": ofConfig(true, func(c *view.Config) bool { return c.AutoLeave }),
 		"the program must leave it": ofConfig(true, func(c *view.Config) bool { return !c.AutoLeave }),
 		"replaces the log up to %d/%d": ofGloss(func(s *statement, g glossed) bool {
-			return g.snapshotOfRow().Term == s.number(0) && g.snapshotOfRow().Index == s.number(1) && g.now.Commit >= s.number(1)
+			return g.snapshotOfRow().Term == s.number(0) && g.snapshotOfRow().Index == s.number(1) && (g.m != nil || g.now.Commit >= s.number(1))
 		}),
 		"the members at index %d":   ofGloss(func(s *statement, g glossed) bool { return g.snapshotOfRow().Index == s.number(0) }),
 		"Storage has given no data": ofGloss(func(_ *statement, g glossed) bool { return len(g.snapshotOfRow().Data) == 0 }),
@@ -215,7 +224,7 @@ func exactSnapshotChecks() checks {
 		"the node sends %d/%d instead": ofSent(func(s *statement, g glossed) bool {
 			return g.now.Applied == s.number(1) && g.m.Snapshot.Term == s.number(0)
 		}, raftpb.MsgSnap),
-		"%v needs compacted entries": ofSent(func(s *statement, g glossed) bool { return namesReceiver(s, g) && g.now.Log.Compacted > 0 }, raftpb.MsgSnap),
+		"a snapshot for %v": ofSent(namesReceiver, raftpb.MsgSnap),
 	}
 }
 
@@ -241,6 +250,9 @@ func exactRequestChecks() checks {
 		"the previous entry is %d/%d": ofSent(func(s *statement, g glossed) bool {
 			isInLog := func(n *view.Node) bool { return n.Log.Last() >= s.number(1) && n.Log.Term(s.number(1)) == s.number(0) }
 			return (len(g.m.Entries) == 0 || g.m.Entries[0].Index == s.number(1)+1) && sinceLastReady(s, g, isInLog)
+		}, app),
+		"the leader has no entry %d": ofSent(func(s *statement, g glossed) bool {
+			return sinceLastReady(s, g, func(n *view.Node) bool { return n.Log.Last() < s.number(0) })
 		}, app),
 		"its last entry is %d/%d": ofSent(func(s *statement, g glossed) bool {
 			return sinceLastReady(s, g, func(n *view.Node) bool { return n.Log.Last() == s.number(1) && n.Log.Term(n.Log.Last()) == s.number(0) })

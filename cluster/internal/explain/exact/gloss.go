@@ -67,7 +67,7 @@ func (r *Ready) glossMustSync() say.Sayer {
 	case len(r.values.Entries) > 0:
 		return say.Word("because of the Entries")
 	}
-	return say.Word("a new term or vote")
+	return say.Word("because of Term or Vote")
 }
 
 func glossCommitted(entries []raftpb.Entry) say.Sayer {
@@ -148,7 +148,7 @@ func glossMessage(m *message) say.Sayer {
 	case raftpb.MsgHeartbeat:
 		return say.New("a heartbeat for %v", to)
 	case raftpb.MsgSnap:
-		return say.New("%v needs compacted entries", to)
+		return say.New("a snapshot for %v", to)
 	case raftpb.MsgProp, raftpb.MsgReadIndex, raftpb.MsgTransferLeader:
 		return say.New("forwarded to %v", to)
 	case raftpb.MsgTimeoutNow:
@@ -176,6 +176,9 @@ func glossFields(m *message) (g glosses) {
 	case raftpb.MsgApp:
 		g.position, g.commit = say.New("the previous entry is %d/%d", m.LogTerm, m.Index), say.Word("the leader's commit index")
 		g.noEntries = say.Word("none in this MsgApp")
+		if m.LogTerm == 0 && m.Index > 0 {
+			g.position = say.New("the leader has no entry %d", m.Index)
+		}
 	case raftpb.MsgAppResp:
 		return glossAppResp(m)
 	case raftpb.MsgVote, raftpb.MsgPreVote:
