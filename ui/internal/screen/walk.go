@@ -224,10 +224,10 @@ func (m *Model) beginning() *linewalk.Place {
 func beginWalk(m *Model) {
 	m.Pause()
 	lead := m.F("▶ runs next; %s runs it.", m.KeyOf(keyaction.NextLine))
-	if !m.node().Up {
-		lead = m.F("%v is down, so this is an earlier step.", m.selected)
-	}
 	if p := m.beginning(); p != nil {
+		if !m.view().Node(p.Node).Up {
+			lead = m.F("%v is down, and has run these lines before that.", p.Node)
+		}
 		m.openWalk(p.Node, p.Line(), lead)
 		return
 	}

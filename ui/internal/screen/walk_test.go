@@ -91,7 +91,7 @@ func goesOverOutAndBack(s *screen) {
 	s.walksAt("n1", "log.SetPrefix")
 	s.Press("E")
 	s.Shows("has not come that far")
-	s.Enter("breakpoint readyLoop", "continue within 5", "clear")
+	s.Enter("breakpoint readyLoop; continue within 5", "clear")
 	s.Press("J", "E")
 	s.Shows("has not come that far")
 	s.Press("K", "K", "X")
@@ -274,6 +274,7 @@ func onlyLooksBack(s *screen) {
 		func() { s.Press("esc") },
 		func() { s.Press("p", "enter", "enter") },
 		func() { s.Enter("put y 2") },
+		func() { s.Enter("clear; put y 2") },
 		func() { s.Enter("breakpoint applySnapshot; breakpoint saveWAL", "continue", "clear", "put y 2") },
 	} {
 		s.Do("put x 1", "settle")
