@@ -60,6 +60,8 @@ type guest struct {
 	firstDisplay display.Display
 	// stage shows the guest's own cluster to the presenter. It is nil while the guest has none.
 	stage published[*stage]
+	// saving delays the file of their place.
+	saving saveDelay
 	// known is the slide of the presenter that the guest has seen.
 	known knownSlide
 	// solutions has the guest's shortest solution of each task. The lock of the hall guards it.
@@ -86,7 +88,7 @@ func newGuest(h *Hall, key GuestKey, t Terminal, r Return) *guest {
 	progress, _ := walkthrough.OpenProgress("")
 	return &guest{
 		hall: h, key: key, following: followers{}, back: r, progress: progress,
-		files: disk.NewQuota(guestFileBytes()), firstDisplay: t.display(),
+		files: disk.NewQuota(guestFileBytes()), firstDisplay: t.display(), saving: newSaveDelay(),
 	}
 }
 

@@ -55,6 +55,8 @@ type Hall struct {
 	// found is the saved class while Keep asks about it. keys has the arguments of ExpectKey.
 	found foundClass
 	keys  map[string]GuestKey
+	// saving delays the file of the class.
+	saving saveDelay
 	// guessed is storedClass.Guessed.
 	guessed outlines
 	// presented is what a later server needs to go on presenting.
@@ -105,7 +107,7 @@ func askedIn(w *lessonstate.Walk) asked { return asked{w.Lesson.Key(), w.Step} }
 func NewHall(n int) *Hall {
 	return &Hall{
 		turns: cmdrunner.NewTurns(n), memory: heapguard.New(), folder: handin.New("", nil),
-		votes: ledger{polls: map[asked]*poll{}}, outlines: outlines{},
+		votes: ledger{polls: map[asked]*poll{}}, outlines: outlines{}, saving: newSaveDelay(),
 		keys: map[string]GuestKey{}, places: map[classfile.File]*place{}, failures: map[classfile.File]failure{},
 	}
 }

@@ -143,10 +143,7 @@ func (h *Hall) SaveChanges(ctx context.Context) {
 	}
 	w := &writer{hall: h, file: h.files.Class()}
 	for ctx.Err() == nil {
-		select {
-		case <-time.After(saveInterval):
-		case <-ctx.Done():
-		}
+		h.saving.wait(ctx, saveInterval)
 		h.saveClass(w)
 	}
 	h.saveClass(w) // the presenter can have gone on meanwhile

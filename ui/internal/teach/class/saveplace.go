@@ -6,7 +6,6 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"time"
 
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/teach/classfile"
@@ -97,9 +96,7 @@ func (s *Seat) saveChanges(ctx context.Context) {
 		if _, ok := s.guest.updates.next(ctx, saved); !ok {
 			return
 		}
-		select {
-		case <-time.After(saveInterval):
-		case <-ctx.Done():
+		if s.guest.saving.wait(ctx, saveInterval); ctx.Err() != nil {
 			return
 		}
 		updates, reply := s.guest.updates.get(), make(chan placeCopy, 1)

@@ -133,6 +133,9 @@ func (p *presenter) freezeAnswered(m *screen.Model) {
 		votes.freezeVoted(func(other asked) bool { return other.Lesson == q.Lesson })
 	}
 	votes.noteRight(q.Lesson, w.Done)
+	if hasRevealed := wasOpen && p.question != q; hasRevealed {
+		p.hall.saving.skip()
+	}
 }
 
 // showsBars reports whether the class sees the votes on the question of a screen.
@@ -171,6 +174,7 @@ func (g *guest) vote(m *screen.Model, w *lessonstate.Walk) {
 		m.ShowNote(m.T("the vote is closed")) // their screen was behind the presenter's
 		return
 	}
+	g.saving.skip()
 	g.hall.changed()
 	m.ShowNote(lessons.DescribeAnswer(m, w))
 }

@@ -1,6 +1,12 @@
 package class
 
-import "testing"
+import (
+	"context"
+	"testing"
+	"time"
+
+	"raftviz/ui/internal/screen/screentest"
+)
 
 // openVote returns a class of one at the first question of five-minutes. follow shows the student what the presenter shows.
 func openVote(t *testing.T) (presenter, student *program, follow func()) {
@@ -56,4 +62,34 @@ func TestTheMenuWarnsThatAShownSolutionCountsAsHelp(t *testing.T) {
 	c.student.Enter("campaign 2", "settle", "campaign 3", "settle")
 	c.teacher.Press("A")
 	c.teacher.Shows("show everybody the solution", "“saw the solution”")
+}
+
+func TestAVoteAndItsAnswerAreSavedWithoutDelay(t *testing.T) {
+	presenter, student, _ := openVote(t)
+	endsAtOnce := func(d saveDelay) bool {
+		ctx, cancel := context.WithTimeout(t.Context(), screentest.WaitLimit)
+		defer cancel()
+		isSkipped := len(d) > 0
+		if isSkipped {
+			d.wait(ctx, time.Hour)
+		}
+		return isSkipped && ctx.Err() == nil
+	}
+	place, class := student.M.Role().(*guest).saving, presenter.role().hall.saving
+	if endsAtOnce(place) || endsAtOnce(class) {
+		t.Fatal("a file is saved without delay before the vote")
+	}
+	if student.Press("2"); !endsAtOnce(place) {
+		t.Error("the vote waits for its file")
+	}
+	presenter.Press("1", " ")
+	if presenter.PlayToTheEnd(); !endsAtOnce(class) {
+		t.Error("the frozen question waits for its file")
+	}
+}
+
+func TestEscapeStaysInAVote(t *testing.T) {
+	_, student, _ := openVote(t)
+	student.Press("esc")
+	student.Shows("the class is voting; q leaves its screen")
 }

@@ -230,3 +230,29 @@ func TestARestoredCopyStaysBehindTheTaskThatTheStudentHasSolved(t *testing.T) {
 	s.closeNews()
 	s.Shows("3 of 4: Afterwards")
 }
+
+func TestATaskThatBarsTheWayOffersNoSkip(t *testing.T) {
+	_, s := beginExam(t)
+	s.Lacks("X skip")
+	_, s = beginExam(t, "put x 1", "cluster nodes=2")
+	s.Shows("X skip")
+}
+
+func TestThePresenterLearnsThatTheNextStepHasTheSolution(t *testing.T) {
+	for first, want := range map[string]string{"put x 1": "the next step builds on the solution", "cluster nodes=2": "again goes on without it"} {
+		c := beginSavedClass(t, parseExam(t, "put x 1", first))
+		c.showStep(c.join("anna"), 1)
+		c.teacher.Press(" ")
+		c.teacher.Shows(want)
+	}
+}
+
+func TestAnOldErrorDoesNotReturnAfterALesson(t *testing.T) {
+	_, s := beginExam(t)
+	s.leaveOwnScreens()
+	s.Enter("walk bad")
+	s.Shows("no lesson")
+	s.Enter("walk exam")
+	s.Press("q")
+	s.Lacks("no lesson")
+}

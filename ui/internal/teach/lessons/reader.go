@@ -104,6 +104,10 @@ func (r *reader) Words() []screen.PromptWord {
 }
 
 func (r *reader) Escape(m *screen.Model) {
+	if followsVote := m.AwaitsVote() && m.Mode().Traits().ReadOnly; followsVote { // they would miss the answer
+		m.ShowNote(m.F("the class is voting; %s leaves its screen", m.KeyOf(keyaction.Quit)))
+		return
+	}
 	if left := m.LeaveOrRefocus(); !left {
 		m.ShowNote(r.quitNote(m))
 	}

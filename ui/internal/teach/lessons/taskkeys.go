@@ -75,6 +75,9 @@ func (r *reader) taskButtons(m *screen.Model) []frame.Hint {
 	case w.Attempt.Move != "":
 		hint.Does = m.Within("key", "do it")
 	}
+	if isBarred := r.whyWithheld(m) != "" && w.Bars(w.Step); isBarred {
+		return append([]frame.Hint{hint}, restarts...)
+	}
 	skip := button(keyaction.LessonSkip, m.ButtonFor(keyaction.LessonSkip).Label)
 	return slices.Concat([]frame.Hint{hint}, restarts, []frame.Hint{skip})
 }

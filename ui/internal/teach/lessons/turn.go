@@ -152,6 +152,9 @@ func (l *lessonMode) passTask(m *screen.Model) {
 		l.playSolution(m)
 	case l.hasWarned:
 		l.leaveTask(m)
+	case l.walk.BuildsOn(l.walk.Step):
+		l.hasWarned = true
+		m.ShowNote(m.F("the next step builds on the solution; %s again shows it to everybody", m.KeyOf(keyaction.LessonNext)))
 	default:
 		l.hasWarned = true
 		m.ShowNote(m.F("%s shows the solution to everybody; %s again goes on without it", m.KeyOf(keyaction.LessonSolution), m.KeyOf(keyaction.LessonNext)))

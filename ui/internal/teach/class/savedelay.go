@@ -1,0 +1,29 @@
+package class
+
+import (
+	"context"
+	"time"
+)
+
+// saveDelay collects changes before they are saved. A vote does not wait: unlike a command, nobody can repeat it after the
+// answer.
+type saveDelay chan struct{}
+
+func newSaveDelay() saveDelay { return make(saveDelay, 1) }
+
+// skip ends the present wait, or else the next one.
+func (d saveDelay) skip() {
+	select {
+	case d <- struct{}{}:
+	default:
+	}
+}
+
+// wait returns after the interval, after skip, or when ctx ends.
+func (d saveDelay) wait(ctx context.Context, interval time.Duration) {
+	select {
+	case <-time.After(interval):
+	case <-d:
+	case <-ctx.Done():
+	}
+}
