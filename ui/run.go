@@ -33,7 +33,7 @@ type Options struct {
 	HTTP string
 	// Walk is a lesson, instead of Script, Seed and Nodes; nil for none.
 	Walk *Walk
-	// Session has a lab that runs already, instead of all of the above; nil for none.
+	// Session has a lab that runs already, instead of all of the above; nil for none. HTTP also applies to a user's program.
 	Session *session.Session
 	// Live is a live cluster, instead of all of the above; nil for a lab.
 	Live *Live
@@ -46,6 +46,16 @@ type Options struct {
 	Appearance
 	// Course is set if the program begins with the list of lessons, above the home screen.
 	Course bool
+	// Raftexample lets the home screen offer etcd's raftexample, nil for no offer.
+	Raftexample *Raftexample
+}
+
+// Raftexample builds etcd's raftexample, when the user at this machine chooses it on the home screen.
+type Raftexample struct {
+	// NeedsDownload reports whether Build would download something. The screen then asks first.
+	NeedsDownload func(context.Context) bool
+	// Build returns a session without a cluster. Its processes and files end with the context.
+	Build func(context.Context) (*session.Session, error)
 }
 
 // Walk says which lesson to show.
@@ -144,5 +154,6 @@ func (o Options) firstScreen() screen.Options {
 	first.DataDir, first.HTTP, first.UsualHTTP = o.DataDir, o.HTTP, usualHTTP()
 	first.Home, first.Course, first.Lessons = o.Home, o.Course, lessons.Course()
 	first.Raft, first.Appearance = o.Raft, o.Appearance.forScreen()
+	first.Raftexample = (*screen.Raftexample)(o.Raftexample)
 	return first
 }

@@ -30,7 +30,21 @@ func namesExample(dir string) bool {
 	return dir == build.ExampleName && !isFolder
 }
 
-func buildExample(ctx context.Context, o Options) (*debuggee.Program, error) {
+// ExampleNeedsDownload reports whether BuildExample would download something. It uses no network.
+func ExampleNeedsDownload(ctx context.Context) bool {
+	if !procgroup.Supported {
+		return false
+	}
+	work, err := os.MkdirTemp("", "lookup-")
+	if err != nil {
+		return true
+	}
+	defer os.RemoveAll(work)
+	return build.LacksExample(ctx, work)
+}
+
+// BuildExample is BuildWith for etcd's raftexample, also if a folder has that name.
+func BuildExample(ctx context.Context, o Options) (*debuggee.Program, error) {
 	if !procgroup.Supported {
 		return nil, build.WithoutExample(errNeedsUnix)
 	}

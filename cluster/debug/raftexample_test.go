@@ -47,6 +47,8 @@ func TestOnlyAFolderHidesEtcdsRaftexample(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "raftexample/main.go", "")
 	wantOneLine(t, errorOf("raftexample"), "raftviz builds the program with it")
+	_, err := debug.BuildExample(t.Context(), debug.Options{}) // it ignores the folder
+	wantOneLine(t, err, "needs it to build raftexample")
 }
 
 // useProxy gives Go a proxy, and an empty module cache.
@@ -182,6 +184,9 @@ func TestAnInterruptedDownloadIsRepeatedAndThenNeedsNoNetwork(t *testing.T) {
 	t.Setenv("GOFLAGS", "-modcacherw -mod=vendor -modfile=other.mod")
 	t.Setenv("GOWORK", t.TempDir()+"/go.work")
 	t.Setenv("GO111MODULE", "off")
+	if !debug.ExampleNeedsDownload(ctx) || requests.Load() != 0 {
+		t.Fatalf("the empty cache is not noticed, or only with %d requests", requests.Load())
+	}
 	var progress []debug.Download
 	o := debug.Options{Patience: patience, Downloading: func(d debug.Download) { progress = append(progress, d) }}
 	if _, err := debug.BuildWith(ctx, "raftexample", o); !errors.Is(err, context.Canceled) {
@@ -197,6 +202,9 @@ func TestAnInterruptedDownloadIsRepeatedAndThenNeedsNoNetwork(t *testing.T) {
 
 	progress = nil
 	requests.Store(0)
+	if debug.ExampleNeedsDownload(t.Context()) {
+		t.Error("the full cache is not noticed")
+	}
 	start(t, must(debug.BuildWith(t.Context(), "raftexample", o))).do(elected + "expect leader == 1")
 	if progress != nil || requests.Load() != 0 {
 		t.Errorf("the next start has made %d requests: %+v", requests.Load(), progress)

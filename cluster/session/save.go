@@ -44,10 +44,14 @@ func (s *Session) saveTo(command, path string) (say.Sayer, error) {
 	if err := s.files.Write(path, text); err != nil {
 		return nil, say.Errorf("%s: %s cannot be written: %w", command, path, script.Cause(err))
 	}
+	saved := say.New("%d steps of %s are in %s", s.current.newest(), s.current.name, path)
 	if len(s.breakpoints.set) > 0 {
-		return say.Line("%d steps of %s are in %s, with the breakpoints", s.current.newest(), s.current.name, path), nil
+		saved = say.New("%d steps of %s are in %s, with the breakpoints", s.current.newest(), s.current.name, path)
 	}
-	return say.Line("%d steps of %s are in %s", s.current.newest(), s.current.name, path), nil
+	if p := s.current.lab.Processes(); p != nil && p.DirectRequest.Load() != nil {
+		saved = say.New("%s; %s", saved, p.DirectRequest.Load())
+	}
+	return say.Line("%s", saved), nil
 }
 
 // Saved returns the text that the command save would write, without breakpoints. After a panic in Do it includes the

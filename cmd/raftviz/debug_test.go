@@ -101,3 +101,19 @@ func TestDebugHasTheExitStatusOfRun(t *testing.T) {
 		checkEmpty(t, c.tmp)
 	}
 }
+
+func TestDebugServesHTTPOnlyOnLoopback(t *testing.T) {
+	for address, isAllowed := range map[string]bool{
+		"": true, "127.0.0.1:12380": true, "[::1]:0": true, ":12380": false, "0.0.0.0:12380": false, "[::]:1": false, "127.0.0.1": false,
+	} {
+		if err := checkLoopback(address); (err == nil) != isAllowed {
+			t.Errorf("%q: %v", address, err)
+		}
+	}
+	for want, flags := range map[string][]string{"not a loopback address": {"--http=:0"}, "needs the screen": {"--http", "--run", "-"}} {
+		_, err := execute(append([]string{"debug", "no-such-folder"}, flags...))
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%v: the error is %v", flags, err)
+		}
+	}
+}

@@ -85,6 +85,7 @@ func untilConfirmed(ctx context.Context, confirm func() bool) (context.Context, 
 // runScreen is ui.Run, which ends at a signal with the terminal restored.
 func runScreen(ctx context.Context, o ui.Options) error {
 	endsItself.Store(true)
+	o.Raftexample = raftexampleForHome
 	return ui.Run(ctx, o)
 }
 

@@ -8,6 +8,8 @@ import (
 	"fmt"
 	"log"
 	"net"
+	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -164,8 +166,20 @@ func (m *labMember) Record() api.Record {
 	return api.Record{Lab: last.Lab, Len: last.Steps, Command: last.State.Command}
 }
 
+// commandKey returns the key of the command for a request's URI. For a program, "put x" means PUT /x.
+func (m *labMember) commandKey(uri string) string {
+	if m.engine.Last().Lab.Program() == nil {
+		return uri
+	}
+	key := strings.TrimPrefix(uri, "/")
+	if plain, err := url.PathUnescape(key); err == nil {
+		return plain
+	}
+	return key
+}
+
 func (m *labMember) Put(ctx context.Context, key, value string, commit bool) error {
-	_, err := m.request(ctx, "put", command.Args{"KEY": key, "VALUE": value, "via": m.id, "nowait": !commit}, commit, "; the put may still commit")
+	_, err := m.request(ctx, "put", command.Args{"KEY": m.commandKey(key), "VALUE": value, "via": m.id, "nowait": !commit}, commit, "; the put may still commit")
 	return err
 }
 
@@ -174,7 +188,7 @@ func (m *labMember) Get(ctx context.Context, key string, linearizable bool) (val
 	if linearizable {
 		name = "read"
 	}
-	r, err := m.request(ctx, name, command.Args{"KEY": key, "via": m.id}, linearizable, "")
+	r, err := m.request(ctx, name, command.Args{"KEY": m.commandKey(key), "via": m.id}, linearizable, "")
 	if err != nil {
 		return "", false, err
 	}
@@ -222,15 +236,21 @@ func (m *labMember) request(ctx context.Context, name string, args command.Args,
 		return nil, err
 	}
 	for _, e := range out.Lab.Step(out.First).Events {
-		if r, ok := e.Subject.(*view.Request); ok && (e.Kind == view.Proposed || e.Kind == view.Got) {
+		if r, ok := e.Subject.(*view.Request); ok && slices.Contains(takesRequest, e.Kind) {
 			if wait {
 				return m.await(ctx, out, r.ID, unanswered)
 			}
 			return r, nil
 		}
 	}
+	if out.Lab.Program() != nil {
+		return nil, errors.New("the request is recorded, but the process has not answered it yet" + unanswered)
+	}
 	return nil, fmt.Errorf("step %d has no request", out.First)
 }
+
+// takesRequest has the events with which a node accepts a request. A program can answer before it proposes.
+var takesRequest = []view.EventKind{view.Proposed, view.Got, view.Answered}
 
 // commandError is the error of a command that has made no step, such as the removal of an unknown node.
 type commandError string

@@ -139,6 +139,8 @@ func (m *Model) shownStatus() frame.Status {
 		note = m.T("stopping…")
 	case command.SpecOf(m.running.line) == command.SpecOf(rebuildLine):
 		note = m.F("building and replaying… %d s, %s cancels", int(time.Since(m.running.began).Seconds()), m.KeyOf(keyaction.Leave))
+	case m.running.line == startExampleLine:
+		note = m.F("Go gets and builds raftexample… %d s, %s cancels", int(time.Since(m.running.began).Seconds()), m.KeyOf(keyaction.Leave))
 	case m.running.cancel != nil && replay == nil:
 		note = m.F("reading the files… %s stops it", m.KeyOf(keyaction.Leave))
 	case replay != nil:

@@ -186,6 +186,8 @@ func (h *helpPage) addCurl(m *Model) {
 		h.text(m.T("Run these in another terminal. After a POST, start the new member with raftviz live --join."))
 	case isServed:
 		h.text(m.F("Run these in another terminal. After each one, %s follows it, Ready by Ready.", m.KeyOf(keyaction.NextReady)))
+	case m.runsProgram():
+		h.text(m.T("raftviz debug --http serves these requests, and records them. A replay lacks a request that you send to a process directly."))
 	case mayListen(m):
 		h.text(m.F("This cluster has no REST API. For one that has, press %s and choose “%s”, or start raftviz --http.", m.KeyOf(keyaction.HomeScreen), m.Say(curlTitle)))
 	default:

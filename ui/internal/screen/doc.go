@@ -54,6 +54,7 @@
 //	live clusters, HTTP  live.go clients.go clientnews.go curl.go
 //	open                 recording.go
 //	a user's program     program.go raftexample.go loopedit.go walk.go walkcalls.go walkstops.go
+//	etcd's raftexample   startexample.go touring.go tourtable.go
 //	why                  stack.go
 //	searches, what-if    explored.go way.go whatbreaks.go whatif.go whatifresult.go
 //	a class              mirror.go shelved.go vote.go

@@ -136,6 +136,9 @@ func exampleNames() []string { return say.Each(examples, func(e example) string 
 func openExamples(m *Model, further ...Item) {
 	m.OpenMenu(Menu{Title: m.T("examples"), Items: func(m *Model) []Item {
 		var items []Item
+		if m.runsExample() {
+			items = slices.Concat([]Item{{Does: m.Say(toursTitle), IsHeading: true}}, tourItems(m), []Item{{Does: m.T("on raftviz's own nodes"), IsHeading: true}})
+		}
 		for _, e := range examples {
 			items = append(items, Item{Does: m.Say(e.title), Line: examplesWord + " " + e.name, Act: showExample(e.name)})
 		}

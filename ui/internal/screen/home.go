@@ -37,7 +37,7 @@ func openHome(m *Model) {
 	}
 	m.pauseLab()
 	m.home = &home{Menu: Menu{Items: homeItems}, status: m.status}
-	m.home.At = len(homeItems(m)) - len(curlItems(m)) - 1
+	m.home.At = len(homeItems(m)) - len(curlItems(m)) - len(raftexampleItems(m)) - 1
 	m.home.refresh(m)
 	m.overlay, m.status = m.home, frame.Status{}
 }
@@ -69,8 +69,8 @@ func closeHome(m *Model) {
 	}
 }
 
-// homeItems returns the menu, which has at most six items. The first four keep their rows. The fifth is the last of
-// otherHomeItems, and the rest of those follows the examples in their menu. The sixth leads to curl.
+// homeItems returns the menu, which has at most seven items. The first four keep their rows. The fifth is the last of
+// otherHomeItems, and the rest of those follows the examples in their menu. The last two lead to curl and to raftexample.
 func homeItems(m *Model) []Item {
 	byHand := Item{Does: m.T("Step by hand"), Line: m.T("debug it tick by tick, or Ready by Ready"), Act: func(m *Model) { m.Open(Options{told: true}) }}
 	switch own := ownCluster(m); {
@@ -83,6 +83,9 @@ func homeItems(m *Model) []Item {
 	others := otherHomeItems(m)
 	hidden := max(len(others)-1, 0)
 	more := Item{Does: m.T("Examples"), Line: m.T("a put, a snapshot, a crash, raftexample and more"), Act: func(m *Model) { openExamples(m, others[:hidden]...) }}
+	if m.runsExample() {
+		more.Line = m.T("five tours of raftexample, and more")
+	}
 	if hidden > 0 {
 		more.Does = m.T("Examples and more")
 	}
@@ -91,7 +94,7 @@ func homeItems(m *Model) []Item {
 		{Does: m.T("Classroom walkthrough"), Line: cmp.Or(m.home.lessons, m.T("lessons, with questions and tasks")), Act: (*Model).OpenCourse},
 		byHand,
 		more,
-	}, others[hidden:], curlItems(m))
+	}, others[hidden:], curlItems(m), raftexampleItems(m))
 }
 
 // otherHomeItems returns the items that are not always possible.

@@ -36,6 +36,8 @@ type Model struct {
 	trail   trail
 	// explored is the last run that the command "explore" has found, nil for none.
 	explored *exploredRun
+	// tour is the last tour of raftexample, nil for none.
+	tour *tourRun
 	// lastPut is the last put of the form, zero before the first.
 	lastPut dialog.Put
 	// overlay is the open prompt, dialog or menu, nil for none.
@@ -209,7 +211,7 @@ func (m *Model) Frame() *frame.Frame {
 	}
 	f.OffersLoop = !m.hasLoopKeys() && !m.ShowsHarm() && m.hasOwnLoop() && whyFixed(m) == "" && !m.hasLesson()
 	f.ShowsCode = f.ShowsCode || m.hasLesson() // also in a picture without the text
-	f.NeedsWholeCaption = m.showsFinding() || m.told.advice != "" && m.told.text == f.Status.Note
+	f.NeedsWholeCaption = m.showsFinding() || m.isTouring() || m.told.advice != "" && m.told.text == f.Status.Note
 	showNews(m, f)
 	m.role.Show(m, f)
 	if f.Lesson != nil {

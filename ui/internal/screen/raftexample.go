@@ -27,11 +27,34 @@ func (m *Model) snapshotObstacle(id view.NodeID) offer.Obstacle {
 	return offer.Put(m.view())
 }
 
+// titleOfExample adds the values of raftexample's two variables to its name, if the user has set them. In a narrow header, they
+// replace the name.
+func (m *Model) titleOfExample(name string) string {
+	const widthForBoth = 130
+	t := m.trace.lab.Processes().Thresholds
+	switch values := fmt.Sprintf("snapshot=%d catchup=%d", t.Snapshot, t.CatchUp); {
+	case !t.AreSet():
+		return name
+	case m.width < widthForBoth:
+		return values
+	default:
+		return name + " " + values
+	}
+}
+
+// entriesToFill returns the number of new entries after which raftexample has taken a snapshot, and has compacted all older ones.
+func (s *shown) entriesToFill() int {
+	if t := s.trace.lab.Processes().Thresholds; t.AreSet() {
+		return int(max(t.Snapshot, t.CatchUp)) + 1
+	}
+	return s.trace.lab.Program().Example.SnapshotEntries
+}
+
 // fillLines returns the commands after which raftexample has taken a snapshot on a node, and has compacted an index. The node can be
 // "leader".
 func fillLines(m *Model, node string, index uint64) []string {
 	return []string{
-		fmt.Sprint("fill ", m.trace.lab.Program().Example.SnapshotEntries),
+		fmt.Sprint("fill ", m.entriesToFill()),
 		fmt.Sprintf("until node(%s).first > %d within %d", node, index, ticksToWait(m)),
 	}
 }
@@ -57,7 +80,7 @@ func fillUntilSnapshot(m *Model, id view.NodeID) {
 	m.Pause()
 	next := m.view().Node(m.view().ClientNode()).Log.Last() + 1
 	runPlan(m, fillLines(m, fmt.Sprint(uint64(id)), next), func(m *Model) {
-		entries := m.trace.lab.Program().Example.SnapshotEntries
+		entries := m.entriesToFill()
 		m.ShowTicks(false)
 		m.selectNode(id)
 		m.ClearStatus()

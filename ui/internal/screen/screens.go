@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"os"
+	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 
@@ -175,7 +176,7 @@ func (s *Screens) show(o Options) error {
 	below := s.Top()
 	o.Appearance, o.Role, o.Lessons, o.Raft = below.appearance, below.role, below.lessons, below.raft
 	o.StartsWithRing = o.StartsWithRing && o.View != frame.ClusterPage.String()
-	o.View, o.UsualHTTP = "", below.usualHTTP
+	o.View, o.UsualHTTP, o.Raftexample = "", below.usualHTTP, below.raftexample
 	m, err := o.Open()
 	if err != nil {
 		return err
@@ -260,30 +261,38 @@ func (m *Model) Close() error { return cmp.Or(m.closePorts(), m.engine.Close(), 
 // prepare reads in the background what a screen needs, and then opens that screen. If the user stops
 // it, or if there is an error, the user stays where they are. line is shown meanwhile.
 func (m *Model) prepare(line string, read func(context.Context) (Options, error)) {
+	m.workThen(&running{line: line}, func(ctx context.Context) (Action, error) {
+		o, err := read(ctx)
+		return func(m *Model) { m.Open(o) }, err
+	})
+}
+
+// workThen is prepare for any work in the background. The action that it returns follows in an update.
+func (m *Model) workThen(run *running, work func(context.Context) (Action, error)) {
 	if m.Refuse(WhyBusy(m)) {
 		return
 	}
 	m.Pause()
 	ctx, cancel := context.WithCancel(context.Background())
-	run := &running{line: line, cancel: cancel}
+	run.began, run.cancel = time.Now(), cancel
 	m.running = run
 	m.engine.SetReplay(nil)
 	m.stillRunning(run)
 	m.Async(func() tea.Msg {
 		defer cancel()
-		o, err := read(ctx)
+		then, err := work(ctx)
 		return func() {
 			m.running = nil
 			if run.stopping {
 				err = cmdrunner.ErrStopped
 			}
 			if err != nil {
-				m.echo = line
-				m.Fail(Outcome{Outcome: cmdrunner.Outcome{Line: line, Err: err}}, 0)
+				m.echo = run.line
+				m.Fail(Outcome{Outcome: cmdrunner.Outcome{Line: run.line, Err: err}}, 0)
 				return
 			}
 			m.status.Line, m.status.Note = "", ""
-			m.Open(o)
+			then(m)
 		}
 	})
 }

@@ -30,6 +30,8 @@ type user struct {
 	raft view.Versions
 	// usualHTTP is Options.UsualHTTP.
 	usualHTTP string
+	// raftexample is Options.Raftexample.
+	raftexample *Raftexample
 }
 
 // Role returns the role of the user.

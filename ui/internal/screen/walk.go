@@ -176,7 +176,7 @@ func (m *Model) returnToNewest(then Action) {
 func (m *Model) tellLine(lead string) {
 	m.ClearStatus()
 	caption := subject.Sentences(lead, subject.Sentences(walkpane.Caption(m.Frame())...))
-	m.explain(cmp.Or(caption, m.F("%v runs line %d next.", m.walk.node, m.walk.line.Line)))
+	m.explain(cmp.Or(m.tourCaption(), caption, m.F("%v runs line %d next.", m.walk.node, m.walk.line.Line)))
 	m.walk.caption = m.status.Note
 }
 

@@ -29,7 +29,9 @@ type Row struct {
 	Since view.RaftVersion
 	// OfLab is set if the setting also holds for a user's program, which decides the others itself.
 	OfLab bool
-	Doc   say.Word
+	// OfExample is set if raftviz can set it in its copy of raftexample.
+	OfExample bool
+	Doc       say.Word
 }
 
 // Find returns the row with a key, nil if there is none.

@@ -86,6 +86,14 @@ var (
 	handlers sync.Map
 )
 
+// reportDirectRequest is called when a goroutine enters the user's module. A command that sends a request lasts until that has
+// reached its handler, so a handler that begins at another time has another client.
+func reportDirectRequest() {
+	if asking.Load() == 0 && inHandler() {
+		write(wire.Note{Kind: wire.Direct})
+	}
+}
+
 // currentRequest returns the number of the request for which the caller proposes, 0 if that is not known.
 func currentRequest() int {
 	number := int(asking.Load())
