@@ -33,8 +33,7 @@ size:
 fmt:
 	@files="$$(gofmt -l */)"; test -z "$$files" || { echo "not gofmt'ed: $$files"; exit 1; }
 
-# Checks go.mod and go.sum. It downloads the modules that the tests of all dependencies need, so CI does
-# not run it.
+# Checks go.mod and go.sum. It downloads the modules that the tests of all dependencies need, so only GitHub's workflow runs it.
 tidy:
 	go mod tidy -diff
 
