@@ -64,6 +64,23 @@ func TestTheFirstStartOfRaftexampleAsksForANetwork(t *testing.T) {
 	wantOneLine(t, err, "GOPROXY=off", "needs a network", "raftviz --view inside")
 }
 
+func TestOnlyAFailedDownloadIsBlamedOnTheNetwork(t *testing.T) {
+	for _, c := range []struct{ proxy, flags, want string }{
+		{"file://" + t.TempDir(), "", "needs a network"},
+		{"off", "-bogus", "go cannot build raftexample"},
+		{"off", "-overlay=" + t.TempDir() + "/missing.json", "go cannot build raftexample"},
+		{"off", "-e", "GOFLAGS hides the reason"},
+	} {
+		useProxy(t, c.proxy)
+		t.Setenv("GOFLAGS", "-modcacherw "+c.flags)
+		_, err := debug.Build(t.Context(), "raftexample", nil, patience)
+		wantOneLine(t, err, c.want)
+		if blames := strings.Contains(err.Error(), "network"); blames != (c.flags == "") {
+			t.Errorf("with the flags %q, the error is %v", c.flags, err)
+		}
+	}
+}
+
 // listeners returns the listening addresses of the processes below a folder, by their sockets. They have the form of /proc/net/tcp.
 func listeners(dir string) map[string]string {
 	const addressField, stateField, inodeField, listening = 1, 3, 9, "0A"
@@ -149,7 +166,7 @@ func TestRaftexampleHasEtcdsLinesAndTakesASnapshot(t *testing.T) {
 }
 
 // etcdZip is the path of raftexample's module on a proxy.
-const etcdZip = "/go.etcd.io/etcd/v3/@v/v3.6.8.zip"
+const etcdZip = "/go.etcd.io/etcd/v3/@v/v3.6.14.zip"
 
 // serveModules lets Go download from a proxy on loopback, which has the modules of the user's cache. The first request for raftexample
 // goes to first. It returns the number of requests so far.
@@ -195,7 +212,7 @@ func TestAnInterruptedDownloadIsRepeatedAndThenNeedsNoNetwork(t *testing.T) {
 
 	progress = nil
 	must(debug.BuildWith(t.Context(), "raftexample", o))
-	want := debug.Download{Source: "go.etcd.io/etcd/v3 v3.6.8", Begun: 29, Modules: 29, HasEnded: true}
+	want := debug.Download{Source: "go.etcd.io/etcd/v3 v3.6.14", Begun: 29, Modules: 29, HasEnded: true}
 	if len(progress) != want.Modules+1 || progress[want.Modules] != want {
 		t.Errorf("the progress is %+v", progress)
 	}
@@ -222,5 +239,8 @@ func TestAChangedRaftexampleIsRefused(t *testing.T) {
 		}
 	})
 	_, err := debug.Build(t.Context(), "raftexample", nil, patience)
-	wantOneLine(t, err, "checksum mismatch")
+	wantOneLine(t, err, "go refuses go.etcd.io/etcd/v3@", "checksum mismatch")
+	if strings.Contains(err.Error(), "network") {
+		t.Errorf("the error blames the network: %v", err)
+	}
 }

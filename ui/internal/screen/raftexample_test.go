@@ -37,7 +37,7 @@ func (s *screen) goToIdle() {
 }
 
 func stepsServeChannels(s *screen) {
-	s.Shows("etcd's own raftexample 3.6.8")
+	s.Shows("etcd's own raftexample 3.6.14")
 	s.Press("2", ")", " ")
 	s.showsCode("serveChannels raft.go", "461 ▶ rc.wal.Save(rd.HardState, rd.Entries)")
 	s.goToIdle()
