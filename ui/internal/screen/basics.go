@@ -93,6 +93,9 @@ func (h *helpPage) addBasicKeys(m *Model) {
 	if m.mode.AwaitsMove(m) && !m.state.Task.Reached && keys[0].action == keyaction.LessonNext {
 		keys[0].does = "the next step"
 	}
+	if i := slices.IndexFunc(keys, func(k basicKey) bool { return k.action == keyaction.NextReady }); i >= 0 && m.hasLesson() {
+		keys[i].does = say.Word("Ready: next, back, exact") // its word takes more room than a key
+	}
 	keys = keys[:min(len(keys), basicKeyCount)]
 	rows := len(keys)
 	if h.width >= 2*basicKeyWidth {
@@ -102,7 +105,7 @@ func (h *helpPage) addBasicKeys(m *Model) {
 	for i, k := range keys {
 		x, label := i/rows*basicKeyWidth, m.KeyOf(k.action)
 		for _, other := range k.others {
-			label += k.between + m.KeyOf(other)
+			label += k.between + m.keyOrWord(other)
 		}
 		text := max(basicTextColumn, grid.Width(label)+1)
 		lines[i%rows] = append(lines[i%rows], frame.Part{At: x, Style: paint.Key, Text: label},

@@ -102,7 +102,7 @@ func TestKeysShowChineseTexts(t *testing.T) {
 
 func TestHelpIsInChinese(t *testing.T) {
 	s := openInChinese(t, 80, 24)
-	names := append(englishNames(), "ASCII", "OSC", "match", "next", "AppendEntries", "RequestVote", "InstallSnapshot")
+	names := append(englishNames(), "ASCII", "OSC", "match", "next", "AppendEntries", "RequestVote", "InstallSnapshot", exactWord)
 	for _, w := range glossary.PaperWords {
 		names = append(names, strings.Fields(strings.ReplaceAll(w.InEtcd, ".", " "))...)
 	}

@@ -239,6 +239,29 @@ func TestALessonKeepsItsKeyAndHasAWordForTheExactReady(t *testing.T) {
 	s.Press("esc", "esc", "i")
 	s.Shows("replay")
 	s.Lacks("LogTerm")
+	s.Press("?")
+	s.Shows(") ( :exact Ready: next, back, exact")
+}
+
+func TestEndGoesToTheNewestStepUnlessAFieldIsSelected(t *testing.T) {
+	t.Parallel()
+	s := withExact(t, 80, 24, ledByOne+"put x 1; settle")
+	if s.Press("(", "(", "end"); s.M.Past() {
+		t.Error("the screen stays in the past")
+	}
+	s.Press("(", "down", "end")
+	s.Shows("▸", "enter explain")
+	if !s.M.Past() {
+		t.Error("the key has left the step")
+	}
+}
+
+func TestThePaneOffersNoFieldWithoutAReady(t *testing.T) {
+	t.Parallel()
+	s := withExact(t, 80, 24, "cluster; settle")
+	s.Press(".")
+	s.Shows("has taken no Ready", "i close")
+	s.Lacks("copy as Go")
 }
 
 func TestAStepShowsTheExactReadyBelowItsSummary(t *testing.T) {
