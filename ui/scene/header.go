@@ -24,7 +24,6 @@ const wideHeader = 110
 // header draws the first row: the title, facts about the cluster, its safety, and whether the
 // schedule plays. hasBoxes is set if the boxes of the nodes are visible. It returns the blank columns after the title.
 func header(f *frame.Frame, c grid.Canvas, hasBoxes bool) (blank grid.Rect) {
-	x := paint.Write(c, 1, 0, c.W(), title(f, c.W())...)
 	gap := "   "
 	if c.W() < wideHeader {
 		gap = "  "
@@ -40,7 +39,13 @@ func header(f *frame.Frame, c grid.Canvas, hasBoxes bool) (blank grid.Rect) {
 			need = forms[len(forms)-1] // the trouble says more than the leader
 		}
 	}
-	wanted := x + 2*len(gap) + measure(need, gap) + paint.Width(choices[0]) + paint.Width(play) + 3
+	offer := 0 // the columns for the other level of the ring, for which the tabs can lack room
+	if c.W() < wideHeader && f.Level != ringlayout.NoRing && hasBoxes {
+		offer = paint.Width(ringview.Switch(f)) + len(gap)
+	}
+	fixed := 2*len(gap) + measure(need, gap) + 3
+	x := paint.Write(c, 1, 0, c.W(), fitTitle(titles(f, c.W()), choices, c.W()-1-fixed-measureSign(play), offer)...)
+	wanted := x + fixed + offer + paint.Width(choices[0]) + paint.Width(play)
 	if (crowded(f, c.W()) || wanted > c.W()) && len(play) > 0 {
 		sign, _, _ := strings.Cut(play[0].Text, " ")
 		play = []paint.Piece{paint.In(play[0].Style, sign)}
@@ -65,6 +70,33 @@ func header(f *frame.Frame, c grid.Canvas, hasBoxes bool) (blank grid.Rect) {
 	third := min(start, end-2-paint.Width(ps))
 	paint.Write(c, max(x+len(gap), third), 0, end-2, ps...)
 	return grid.Rect{X: x + len(gap), W: third - x - 2*len(gap), H: 1}
+}
+
+// measureSign returns the width of the symbol with which the result of playing begins.
+func measureSign(play []paint.Piece) int {
+	if len(play) == 0 {
+		return 0
+	}
+	sign, _, _ := strings.Cut(play[0].Text, " ")
+	return grid.Width(sign)
+}
+
+// fitTitle returns the first title that shares a width with the longest warning that can have room. If one also leaves room
+// for an offer, it returns that, unless it is the last.
+func fitTitle(titles, warnings [][]paint.Piece, width, offer int) []paint.Piece {
+	last := len(titles) - 1
+	for _, warning := range warnings {
+		fits := func(room int) int {
+			return slices.IndexFunc(titles, func(title []paint.Piece) bool { return paint.Width(title)+paint.Width(warning) <= room })
+		}
+		if i := fits(width - offer); i >= 0 && i < last {
+			return titles[i]
+		}
+		if i := fits(width); i >= 0 {
+			return titles[i]
+		}
+	}
+	return titles[last]
 }
 
 // form is a choice of the facts about a cluster.
@@ -116,14 +148,13 @@ func crowded(f *frame.Frame, columns int) bool {
 	return lacksRoom && !f.Live && !onOwnBranch
 }
 
+var programName = []paint.Piece{paint.In(paint.AccentStrong, "raftviz"), paint.Plain("  ")}
+
 // title has the name of the program, the cluster, and the branch if there are several.
 func title(f *frame.Frame, columns int) []paint.Piece {
 	var ps []paint.Piece
 	if columns >= wideHeader {
-		ps = append(ps, paint.In(paint.AccentStrong, "raftviz"), paint.Plain("  "))
-	}
-	if settings := nameSettings(f, columns); settings != "" {
-		return append([]paint.Piece{paint.Label(settings)}, branch(f, columns/5)...)
+		ps = append(ps, programName...)
 	}
 	if crowded(f, columns) {
 		return crowdedTitle(f, columns)

@@ -124,3 +124,25 @@ func TestTheHeaderMakesRoomForTheOtherLevel(t *testing.T) {
 		t.Errorf("the header is %q", header)
 	}
 }
+
+func TestTheHeaderHasTheReasonThenTheSettingsThenTheSeed(t *testing.T) {
+	const many = "prevote=true checkquorum=true snapshot=3 catchup=2 inflight=3"
+	for _, c := range []struct {
+		settings, fault string
+		columns         int
+		want            string
+	}{
+		{"", "settle", 120, " raftviz  lab · seed 1 · raft 3.5 "},
+		{"prevote=true checkquorum=true", "settle", 80, " seed 1 · prevote checkquorum "},
+		{many, "settle", 80, " seed 1 · 5 settings "},
+		{many, "settle", 160, " seed 1 · raft 3.5 · prevote checkquorum "},
+		{many, "stall 1 5", 80, "! n1 is stalled"},
+		{many + " nodes=2", "cut 2->1", 80, "✗ quorum lost since step 58: n2 missing"},
+	} {
+		f := ringAfter(t, "cluster "+c.settings, "settle", "campaign 1", "settle", c.fault)
+		f.About = "seed 1"
+		if got := firstRow(f, c.columns); !strings.Contains(got, c.want) {
+			t.Errorf("the header lacks %q:\n%s", c.want, got)
+		}
+	}
+}

@@ -1,48 +1,58 @@
 package scene
 
 import (
-	"fmt"
+	"slices"
 	"strings"
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
-	"raftviz/ui/grid"
+	"raftviz/ui/paint"
 )
 
 // This file names the settings of a lab in the header.
 
-// settingsColumns is the room for the settings in a header of 80 columns, or of wideHeader. It holds "checkquorum +1".
-const settingsColumns = 14
-
-// nameSettings returns a title with the settings that differ from the defaults, "" for none. It takes the place of the usual
-// title, so that the facts keep their room. A lesson tells its settings itself.
-func nameSettings(f *frame.Frame, columns int) string {
+// titles returns the titles of the header, the longest first. A lab gives up raft's usual version, then the seed, then the names
+// of its settings, and for the reason of a warning also their count. A lesson tells its settings itself.
+func titles(f *frame.Frame, columns int) (all [][]paint.Piece) {
 	isOthers := f.Live || f.Recorded() || f.Copied || f.Kind() == view.SteppedProgram
-	if isOthers || f.Lesson != nil || f.InClass || columns < frame.FullWidth {
-		return ""
+	usual := title(f, columns)
+	if isOthers || f.Lesson != nil || f.InClass || columns < frame.FullWidth || crowded(f, columns) {
+		return [][]paint.Piece{usual}
 	}
-	usual, s := cluster.Defaults(), f.Settings
-	s.Nodes, s.Seed, s.Names, s.Raft = usual.Nodes, usual.Seed, usual.Names, usual.Raft // these stand elsewhere
-	names := strings.Fields(strings.ReplaceAll(command.Setup(s).String(), "=true", ""))[1:]
+	add := func(parts ...string) {
+		text := strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), " · ")
+		all = append(all, append([]paint.Piece{paint.Label(text)}, branch(f, columns/5)...))
+	}
+	names, version := nameSettings(f), strings.TrimPrefix(strings.TrimPrefix(about(f), f.About), " · ")
+	settings, shownVersion := strings.Join(names, " "), version
+	if version == "" && columns >= wideHeader {
+		shownVersion = "raft " + view.Raft35.String()
+	}
 	if len(names) == 0 {
-		return ""
+		if shownVersion != version {
+			add(f.Title, f.About, shownVersion)
+			all[0] = slices.Concat(programName, all[0])
+		}
+		all = append(all, usual)
+		add(about(f))
+	} else {
+		add(f.About, shownVersion, settings)
+		add(f.About, version, settings)
+		add(version, settings)
+		count := f.Plural(len(names), "1 setting", "%d settings")
+		add(f.About, version, count)
+		add(version, count)
+		add(count)
 	}
-	if columns >= wideHeader {
-		return about(f) + " · " + fitNames(names, settingsColumns+(columns-wideHeader)/2)
-	}
-	if version := strings.TrimPrefix(about(f), f.About+" · "); version != f.About {
-		names = append([]string{version}, names...)
-	}
-	return fitNames(names, settingsColumns+(columns-frame.FullWidth)/2)
+	add(f.Title)
+	return all
 }
 
-// fitNames joins the first name and those that still fit, and counts the others.
-func fitNames(names []string, width int) string {
-	text := strings.Join(names, " ")
-	for shown := len(names) - 1; shown > 0 && grid.Width(text) > width; shown-- {
-		text = fmt.Sprintf("%s +%d", strings.Join(names[:shown], " "), len(names)-shown)
-	}
-	return text
+// nameSettings returns the settings that differ from the defaults, without those that stand elsewhere.
+func nameSettings(f *frame.Frame) []string {
+	usual, s := cluster.Defaults(), f.Settings
+	s.Nodes, s.Seed, s.Names, s.Raft = usual.Nodes, usual.Seed, usual.Names, usual.Raft
+	return strings.Fields(strings.ReplaceAll(command.Setup(s).String(), "=true", ""))[1:]
 }

@@ -195,7 +195,7 @@ var factReaders = map[string]func(r *viewReader){
 	"timers and timeouts": func(r *viewReader) {
 		r.forEachUp(func(n *view.Node) {
 			if n.Role != view.Leader && n.Config.IsVoter(n.ID) {
-				r.want(r.box(n.ID), `(?s)\b%d[ │┃\n]+of (\d+→)?%d`, n.ElectionElapsed, n.ElectionTimeout)
+				r.want(r.box(n.ID), `(?s)\b%d[ │┃\n]+of (new )?%d`, n.ElectionElapsed, n.ElectionTimeout)
 			}
 		})
 	},

@@ -74,7 +74,7 @@ func TestATickKeepsTheLoopTheReadyAndTheTable(t *testing.T) {
 	s := open(t, 120, 35)
 	for _, key := range []string{".", " "} {
 		s.Press(key)
-		s.Shows("a sample, not run", "CommittedEntries", "▁▄▇ timer")
+		s.Shows("a model", "CommittedEntries", "▁▄▇ timer")
 	}
 	s.Resize(80, 24)
 	s.Press("2", ".")

@@ -127,7 +127,7 @@ func TestALargeScreenHasTheTimersAndTheReady(t *testing.T) {
 				s.Press(key)
 				s.Shows("── Ready #", "CommittedEntries", " tick ")
 				if name == ringlayout.ViewName && key != "." {
-					s.Shows("a sample, not run")
+					s.Shows("a model")
 				} else if got := frametest.Items(s.M.drawn(), frame.Moment); s.M.Layout().Aside.Empty() || len(got) == 0 {
 					t.Errorf("%s with %d nodes lacks the chart after %q:\n%s", name, nodes, key, s.M.View())
 				}

@@ -21,7 +21,7 @@ func init() {
 	speakers = append(speakers, &speaker{
 		name: "ready: inside", source: []string{"ui/views/inside/", "ui/internal/code/examplestate/"}, steps: 4, speak: speakOfInside,
 		checks: insideBoxChecks().and(insideValueChecks(), insidePlaceChecks(), insideClientChecks(), insideCallChecks(), insideStartChecks(), insideNilChecks(),
-			insideVersionChecks(), wording("%v, derived", "its code does not run", "serveChannels › proposals", "serveChannels › event loop", "in this step", "in earlier steps", "value", "written by", "read by"),
+			insideVersionChecks(), wording("%v · a model", "serveChannels › proposals", "serveChannels › event loop", "in this step", "in earlier steps", "value", "written by", "read by"),
 			inLessons("client", "log", "membership changes", "the loop", "waits")),
 	})
 }
@@ -233,7 +233,7 @@ func (s *statement) showsWhatIsEmpty() bool {
 func insideBoxChecks() checks {
 	urls := func(s *statement) int { return max(s.lab.Settings().Nodes, int(s.id)) }
 	return checks{
-		"derived raftexample on %v": fact(func(s *statement) bool {
+		"a model of raftexample on %v": fact(func(s *statement) bool {
 			return s.nodeID(0) == s.id && s.showsVersion() && (!s.subject().Up || s.showsFields() && s.marksStages())
 		}),
 		"empty": fact((*statement).showsWhatIsEmpty),

@@ -294,7 +294,7 @@ func readyTitleChecks() checks {
 		"A Ready is raft's list of things to do: save these entries, send these messages, apply what is committed.": general(
 			"raft.Ready", func(s *statement) bool { return s.subject().Ready == nil }),
 	}.and(
-		wording(" of %s", "%s and %s", ", ", "; ", ": ", "stage ", "stages", "start", "open the call", "change it", "explain, change", "back to the loop", "stack", "the Ready loop", "a sample, not run", "code not run", "file", "network", "no such node"),
+		wording(" of %s", "%s and %s", ", ", "; ", ": ", "stage ", "stages", "start", "open the call", "change it", "explain, change", "back to the loop", "stack", "the Ready loop", "the loop", "a model", "file", "network", "no such node"),
 		elsewhere("%v runs in another process, so its Readies are not known here", "%v, of another process, is down",
 			"This stage calls WAL.Save with %s. A live node adds WAL.Sync, because a membership change is committed.",
 			"  but a live node fsyncs the commit of a change",

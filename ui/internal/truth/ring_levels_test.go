@@ -206,6 +206,8 @@ func (p ringPicture) hasTrueLevelTimer(n *view.Node, text string) bool {
 		}
 	}
 	switch {
+	case ringTimeout.MatchString(text):
+		return p.f.Tick != nil && p.hasTimedOut(n, text)
 	case ringTimer.MatchString(text):
 		return n.Up && p.isTrueCount(n, text) && hasTrueTimerWord(n, text)
 	case all == 0:

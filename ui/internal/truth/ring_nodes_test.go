@@ -120,7 +120,7 @@ func (p ringPicture) anyConfig(holds func(*view.Config) bool) bool {
 	return slices.ContainsFunc(p.v.Nodes, func(n *view.Node) bool { return n.Up && holds(n.Config) })
 }
 
-var ringTimer = regexp.MustCompile(`(\d+) +of (?:(\d+)→)?(\d+)`)
+var ringTimer = regexp.MustCompile(`(\d+) +of (?:new )?(\d+)`)
 
 // hasTrueTimer checks that each follower that can campaign has a bar, which is filled as far as its time has passed.
 func (p ringPicture) hasTrueTimer(n *view.Node, box grid.Rect) bool {
@@ -137,10 +137,27 @@ func hasTrueTimerWord(n *view.Node, text string) bool {
 	return isOfLeader == (leads(n) && n.Transferee == 0)
 }
 
-// hadTimeout reports whether a node had an election timeout at an earlier step.
-func (p ringPicture) hadTimeout(id view.NodeID, ticks uint64) bool {
+// ringTimeout matches the words for a timer that has run out, with the new timeout if they name it.
+var ringTimeout = regexp.MustCompile(`timed out(?:\D*(\d+))?`)
+
+// hasTimedOut reports whether a tick of the shown round has brought a node's timer to its timeout, and the new one is named truly.
+func (p ringPicture) hasTimedOut(n *view.Node, text string) bool {
+	if next := ringTimeout.FindStringSubmatch(text)[1]; next != "" && !p.isTrueCount(n, "0 of "+next) {
+		return false
+	}
+	for step := p.at; step > max(p.f.Oldest, p.f.Tick.Before.Step); step-- {
+		was, now := p.f.Step(step-1).View.Node(n.ID), p.f.Step(step).View.Node(n.ID)
+		if was != nil && !leads(was) && was.ElectionElapsed+1 >= was.ElectionTimeout && now.ElectionElapsed == 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// hadOtherTimeout reports whether a node had another election timeout at an earlier step.
+func (p ringPicture) hadOtherTimeout(now *view.Node) bool {
 	for step := p.at - 1; step >= p.f.Oldest; step-- {
-		if n := p.f.Step(step).View.Node(id); n != nil && uint64(n.ElectionTimeout) == ticks {
+		if n := p.f.Step(step).View.Node(now.ID); n != nil && n.ElectionTimeout != now.ElectionTimeout {
 			return true
 		}
 	}
@@ -157,11 +174,11 @@ func (p ringPicture) isTrueCount(n *view.Node, text string) bool {
 	if timer == nil || n.StalledTicks > 0 || n.FsyncLeft > 0 {
 		return true
 	}
-	if timer[2] != "" && !p.hadTimeout(n.ID, parseIndex(timer[2])) {
+	if strings.Contains(text, "of new") && !p.hadOtherTimeout(n) {
 		return false
 	}
 	left, ok := p.ticksUntilTimeout(n)
-	return !ok || max(int(parseIndex(timer[3]))-int(parseIndex(timer[1])), 1) == left
+	return !ok || max(int(parseIndex(timer[2]))-int(parseIndex(timer[1])), 1) == left
 }
 
 // ringNodes matches "n1 n2" and "n1 n3…n7".

@@ -77,7 +77,7 @@ func ringChecks() checks {
 		"%s does not know that yet.", "%s; not known to %s", "%s; not known to all",
 		"%d in flight", "%d more", "arrived", "%d arrived", "%d lost", "%s and %d more", "1 more client", "%d more clients", "in tick %d", "in 1 tick", "in %d ticks", "vote?", "yes", "no",
 		"client", "client waits", "client at %v", "waits for %s", "%d waiting", "no answer yet for %s", "has its answer: %s",
-		"%s paused", "numbers", "simpler", "beat", "%v of %d", "chk", "stale", "none", "%s waits", "%v's progress", "%v sees", "%v's %s", "not saved", "%s not saved", "index %s not saved", "missing", "save", "update", "joint, new voters %s",
+		"%s paused", "numbers", "simpler", "beat", "%v of %d", "%v of new %d", "timed out", "timed out, new %d", "new: %d", "new timeout %d", "chk", "stale", "none", "%s waits", "%v's progress", "%v sees", "%v's %s", "not saved", "%s not saved", "index %s not saved", "missing", "save", "update", "joint, new voters %s",
 		"on %v: ", "voters %s", "learners %s", "old voters %s, new %s")
 	linkFaults := linkFaultChecks()
 	delete(linkFaults, "network") // only the view of the messages has these texts

@@ -72,7 +72,7 @@ func shownNodes(f *frame.Frame, w, h int) []view.NodeID {
 
 func drawNode(f *frame.Frame, c grid.Canvas, id view.NodeID) {
 	isMain := id == f.ReadyNode()
-	title := []paint.Piece{paint.In(paint.Title, f.F("derived raftexample on %v", id))}
+	title := []paint.Piece{paint.In(paint.Title, f.F("a model of raftexample on %v", id))}
 	f.Locate(c, grid.Rect{X: 3, W: paint.Width(title), H: 1}, frame.Item{Kind: frame.Node, Node: id})
 	p := newPane(f, id)
 	if p == nil {
@@ -97,20 +97,16 @@ func drawNode(f *frame.Frame, c grid.Canvas, id view.NodeID) {
 }
 
 // fitTitle adds to a title what a pane of a width has room for. The selected value comes first, but each title says that the picture
-// is derived.
+// is a model.
 func (p *pane) fitTitle(name []paint.Piece, width int) []paint.Piece {
 	withVersion := slices.Concat(name, paint.CellOf(paint.Dim, " ("+p.Version()+")"))
-	titles := [][]paint.Piece{withVersion, name}
-	if width >= twoColumns {
-		titles = slices.Insert(titles, 0, slices.Concat(withVersion, paint.CellOf(paint.Dim, " · "+p.f.T("its code does not run"))))
-	}
-	for _, title := range titles {
+	for _, title := range [][]paint.Piece{withVersion, name} {
 		hidesValue := p.chosen != "" && paint.Width(p.headline(width)) > headlineRoom(width, title)
 		if !hidesValue && paint.Width(title) <= paint.TitleRoom(width, nil) {
 			return title
 		}
 	}
-	return paint.CellOf(paint.Title, p.f.F("%v, derived", p.ID))
+	return paint.CellOf(paint.Title, p.f.F("%v · a model", p.ID))
 }
 
 // headlineRoom returns the width that a heading has beside its title.

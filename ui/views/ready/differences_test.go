@@ -94,7 +94,7 @@ func TestTheTitleSaysAtEachWidthThatTheCodeDoesNotRun(t *testing.T) {
 	for _, f.RealSource = range []bool{false, true} {
 		for width := 30; width <= 200; width++ {
 			title, _, _ := strings.Cut(pane(f, width, 12), "\n")
-			matches(t, title, "a sample, not run|code not run")
+			matches(t, title, "a model")
 		}
 	}
 }

@@ -70,7 +70,7 @@ func (p *smallNode) notCalled(r codeRow) codeRow {
 
 // listing returns the code for the pane. l has its size.
 func (p *smallNode) listing(l listing) listing {
-	l.file, l.isNotRun, l.isOnSlide = nodecode.File, true, p.Lesson != nil
+	l.file, l.isModel, l.isOnSlide = nodecode.File, true, p.Lesson != nil
 	if remark := differences.RemarkAt(p.Frame, differences.SmallNode, p.ReadyNode(), p.askingStep().View.Step); remark != "" {
 		l.difference = p.Say(remark)
 	}
@@ -87,6 +87,9 @@ func (p *smallNode) listing(l listing) listing {
 	default:
 		l.notes = append(l.notes, p.differences(&l)...)
 		p.addLoop(&l)
+	}
+	if p.isOverview() && p.Lesson == nil && !p.RealSource {
+		l.below = nil
 	}
 	return l
 }

@@ -154,13 +154,3 @@ func follow(way []spot) Lane {
 func (c Cell) IsBend() bool {
 	return c.Sign == '╭' || c.Sign == '╮' || c.Sign == '╰' || c.Sign == '╯'
 }
-
-// AreOpposite reports whether boxes a and b stand opposite each other in a ring of four nodes.
-func (r Ring) AreOpposite(a, b int) bool {
-	const corners = 4
-	if r.HasRays() || len(r.Boxes) != corners {
-		return false
-	}
-	order := r.sortClockwise()
-	return (slices.Index(order, a)-slices.Index(order, b))%2 == 0
-}

@@ -17,7 +17,7 @@ const (
 	// idle is a link without a message, and fault one with a fault.
 	idle
 	fault
-	// wall is that of a partition. No line or word covers it.
+	// wall is that of a partition. No word covers it.
 	wall
 	firstLane
 )

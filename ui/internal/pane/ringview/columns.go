@@ -141,6 +141,11 @@ func (p *picture) fitTable(t *table, width, entryWidth int) (r *ruler) {
 			break
 		}
 	}
+	if folded := r.countFoldedBorders(); folded > 0 && len(t.beside) > len(numbers) && p.Lesson == nil {
+		if wider := p.newRuler(width - t.measure(numbers)); wider.countFoldedBorders() < folded { // the stores get a line, but a lesson can name their column
+			t.beside, r = numbers, wider
+		}
+	}
 	p.putChangesFirst(t.leftOut)
 	t.take(width-r.usedWidth(), false)
 	return r
@@ -179,9 +184,13 @@ func (t *table) take(width int, keepsOrder bool) {
 		for end < len(t.leftOut) && t.leftOut[end].rank == t.leftOut[first].rank {
 			end++
 		}
-		switch tried := append(t.beside, t.leftOut[first:end]...); {
+		last := end // a field that is only sometimes there does not push out the others of its rank
+		for last > first+1 && t.leftOut[last-1].applies != nil && t.measure(append(t.beside, t.leftOut[first:last]...)) > width {
+			last--
+		}
+		switch tried := append(t.beside, t.leftOut[first:last]...); {
 		case t.measure(tried) <= width:
-			t.beside, t.leftOut, hasTaken = tried, slices.Delete(t.leftOut, first, end), true
+			t.beside, t.leftOut, hasTaken = tried, slices.Delete(t.leftOut, first, last), true
 		case keepsOrder && hasTaken:
 			return
 		default:

@@ -35,6 +35,8 @@ type ruler struct {
 	logs []*view.Node
 	last uint64
 	runs view.Folds
+	// borders are the indexes at which the logs or the progress differ.
+	borders []uint64
 	// conflicts has the first index at which a log conflicts, by its node.
 	conflicts map[view.NodeID]uint64
 	// lacksRoomForWord is set once a conflict is drawn with only its sign.
@@ -68,6 +70,7 @@ func (p *picture) newRuler(width int) *ruler {
 	}
 	r.findConflicts()
 	subjects := r.findSubjects()
+	r.borders = r.findBorders()
 	r.runs = p.View().FoldLogs(r.logs, subjects...)
 	if r.Lesson == nil {
 		subjects = r.keepContents(subjects, width)
@@ -140,6 +143,9 @@ func (r *ruler) findSubjects() (indexes []uint64) {
 	}
 	if r.isWorthAColumn(r.last) {
 		indexes = append(indexes, r.last)
+	}
+	if missing := r.firstMissing(); missing <= r.last && r.anyEntry(missing) == nil && r.isWorthAColumn(missing-1) {
+		indexes = append(indexes, missing-1) // then the gap between a log and a compaction has its own column
 	}
 	return r.dropMissing(indexes)
 }
@@ -261,9 +267,7 @@ func (r *ruler) unfoldNewest(width int) {
 			r.unfold(next, width)
 		}
 	}
-	if missing := r.firstMissing(); r.isWorthAColumn(missing) {
-		r.unfold(missing, width)
-	}
+	r.unfoldBorders(width)
 	for index := r.last; r.anyEntry(index) != nil; index = r.runs.Around(index).First - 1 {
 		if r.isWorthAColumn(index) && !r.unfold(index, r.widthForOld(index, width)) {
 			return

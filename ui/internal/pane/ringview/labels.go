@@ -2,6 +2,7 @@ package ringview
 
 import (
 	"slices"
+	"strings"
 
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/ringlayout"
@@ -11,7 +12,8 @@ import (
 // This file puts a word or a sign on each lane.
 
 // drawWords draws a word on each lane. If rays are too many for that, only the most important ones have words.
-func (p *picture) drawWords(lanes []lane) {
+// It returns the index of a lane that must go to make room, or -1.
+func (p *picture) drawWords(lanes []lane) (excess int) {
 	const fewWords = 2
 	for i := range lanes {
 		if l := &lanes[i]; l.hasCross() && *p.cellAt(l.path[l.end].X, l.path[l.end].Y) != solid {
@@ -29,11 +31,30 @@ func (p *picture) drawWords(lanes []lane) {
 		case p.sharesLine(l):
 		case isWanted && p.drawWord(l, isImportant):
 			worded = append(worded, l)
-		case l.isMoving():
+		case !p.plan.HasRays() && p.findExcess(lanes, i) >= 0:
+			return p.findExcess(lanes, i)
+		case l.isMoving(), !p.plan.HasRays() && !l.isLost():
 			p.drawSign(l)
 		}
 	}
-	p.locateLanes(lanes)
+	return -1
+}
+
+// findExcess returns the lane that goes because lane i has no room for its word: a later one that is in the way, or else
+// itself. It returns -1 if the lane stays with a sign, as the subjects of the caption do.
+func (p *picture) findExcess(lanes []lane, i int) int {
+	l := &lanes[i]
+	_, forms := p.formatWord(l)
+	for k := len(lanes) - 1; k > i && lanes[k].order() > news && forms != nil; k-- {
+		isOfBoth := func(o occupant) bool { return o == l.occupant() || o == lanes[k].occupant() || isIdle(o) }
+		if _, ok := p.placeOnLane(l, grid.Width(forms[len(forms)-1]), func(r grid.Rect) bool { return p.isFree(r, isOfBoth) }); ok {
+			return k
+		}
+	}
+	if l.order() <= news || l.isLost() {
+		return -1
+	}
+	return i
 }
 
 // hasCross reports whether a message is lost, and has reached the place of that.
@@ -60,9 +81,8 @@ func (p *picture) isRepetition(l *lane, worded []*lane) bool {
 // leave all lines whole. Among rays, only an important word may cover another lane, or touch a node that has no part in it.
 func (p *picture) drawWord(l *lane, isImportant bool) bool {
 	style, forms := p.formatWord(l)
-	hasOneLine := p.isCrowded || p.plan.IsPentagon()
 	isOwn := func(o occupant) bool {
-		isSharedLine := hasOneLine && o == l.back().occupant()
+		isSharedLine := p.isCrowded && o == l.back().occupant()
 		isOwnCut := o == fault && p.isCut(l.way)
 		return o == l.occupant() || isSharedLine || isOwnCut
 	}
@@ -76,15 +96,15 @@ func (p *picture) drawWord(l *lane, isImportant bool) bool {
 	switch {
 	case p.plan.HasRays() && !isImportant:
 		tries[0].forms, tries = forms, tries[:1]
-	case p.plan.IsPentagon() && l.IsPlainHeartbeat(): // a long word would hide the bends of several lanes
-		shortest := forms[max(len(forms)-formsOfWord, 0):]
-		tries[0].forms, tries[1].forms, tries = forms, shortest, tries[:2]
-	case l.rank == silent:
+	case p.plan.IsPentagon(): // a long word would hide the bends of several lanes
+		tries[0].forms, tries[1].forms, tries = forms, forms[max(len(forms)-formsOfWord, 0):], tries[:2]
+	case l.rank == silent, !p.plan.HasRays():
 		tries = tries[:2]
 	}
 	for _, try := range tries {
 		for _, text := range try.forms {
-			if place, ok := p.placeOnLane(l, grid.Width(text), try.isAllowed); ok {
+			isAllowed := func(r grid.Rect) bool { return try.isAllowed(r) && (p.plan.HasRays() || !l.isTornBy(r, text)) }
+			if place, ok := p.placeOnLane(l, grid.Width(text), isAllowed); ok {
 				l.place = place
 				p.put(place, style, text)
 				p.words = append(p.words, place)
@@ -93,6 +113,14 @@ func (p *picture) drawWord(l *lane, isImportant bool) bool {
 		}
 	}
 	return false
+}
+
+// isTornBy reports whether a margin of a word would leave a gap in the lane above or below it.
+func (l *lane) isTornBy(word grid.Rect, text string) bool {
+	isInMargin := func(c ringlayout.Cell) bool {
+		return c.Sign != '─' && c.Y == word.Y && (c.X == word.X || c.X == word.Right()-1)
+	}
+	return strings.HasSuffix(text, " ") && slices.ContainsFunc(l.path, isInMargin)
 }
 
 func (l *lane) hidesBend(word grid.Rect) bool {
@@ -135,7 +163,7 @@ func (p *picture) placeOnLane(l *lane, width int, isAllowed func(grid.Rect) bool
 		}
 		for shift := range width + 1 {
 			place := grid.Rect{X: l.path[i].X - (width-1)/2 + alternate(shift), Y: l.path[i].Y, W: width, H: 1}
-			if place.Contains(l.path[i].X, place.Y) && isAllowed(place) && !p.touchesWord(place) {
+			if place.Contains(l.path[i].X, place.Y) && isAllowed(place) && !p.touchesWord(place) && !p.touchesOtherHead(l, place) {
 				return place, true
 			}
 		}
@@ -147,7 +175,7 @@ func (p *picture) placeOnLane(l *lane, width int, isAllowed func(grid.Rect) bool
 func (p *picture) placeAtCross(l *lane, width int, isAllowed func(grid.Rect) bool) (grid.Rect, bool) {
 	cross := l.path[l.end]
 	for _, x := range [...]int{cross.X + 1, cross.X - width} {
-		if place := (grid.Rect{X: x, Y: cross.Y, W: width, H: 1}); l.hasCross() && isAllowed(place) && !p.touchesWord(place) {
+		if place := (grid.Rect{X: x, Y: cross.Y, W: width, H: 1}); l.hasCross() && isAllowed(place) && !p.touchesWord(place) && !p.touchesOtherHead(l, place) {
 			return place, true
 		}
 	}
@@ -162,19 +190,37 @@ func alternate(i int) int {
 	return i / 2
 }
 
-// drawSign draws a moving message without a word.
+// drawSign draws a message without a word.
 func (p *picture) drawSign(l *lane) {
 	sign, style := signOf(l.Message), colorOf(l.Message)
+	if !l.isMoving() {
+		style = paint.Dim
+	}
 	if p.isSelected(l.trip) {
 		style = paint.Cursor
 	}
 	if place, ok := p.placeOnLane(l, 1, p.coversOnlyLines); ok {
 		l.place = place
 		p.put(place, style, sign)
+		p.words = append(p.words, place)
 	}
 }
 
-// touchesWord reports whether a text in a place would seem to continue the word of a lane.
+// touchesOtherHead reports whether the word of a lane would seem to belong to the head of another one. Rays have no room for that.
+func (p *picture) touchesOtherHead(l *lane, r grid.Rect) bool {
+	own := rectOf(l.path[len(l.path)-1])
+	isBeside := func(head grid.Rect) bool {
+		return head != own && head.Y == r.Y && (head.Right() == r.X || head.X == r.Right())
+	}
+	return !p.plan.HasRays() && slices.ContainsFunc(p.heads, isBeside)
+}
+
+// touchesWord reports whether a text in a place would seem to continue the word of a lane. Rays have room for only one blank.
 func (p *picture) touchesWord(r grid.Rect) bool {
-	return slices.ContainsFunc(p.words, func(w grid.Rect) bool { return w.Y == r.Y && (w.Right() == r.X || w.X == r.Right()) })
+	blanks := 2
+	if p.plan.HasRays() {
+		blanks = 1
+	}
+	around := grid.Rect{X: r.X - blanks, Y: r.Y, W: r.W + 2*blanks, H: 1}
+	return slices.ContainsFunc(p.words, func(w grid.Rect) bool { return !w.Intersect(around).Empty() })
 }

@@ -60,20 +60,81 @@ var (
 	hollowHeads = [...]string{ringlayout.Right: "▷", ringlayout.Down: "▽", ringlayout.Left: "◁", ringlayout.Up: "△"}
 )
 
-// drawLanes draws the lines, then the heads, and then the words. Messages in flight cover those that have ended.
+// drawLanes draws the lanes that have room. Rays can cross. Lanes with right angles never do, and each has its word, so it
+// leaves out the least important ones until that holds. The list counts all messages.
 func (p *picture) drawLanes() {
-	lanes, flying, used := p.chooseLanes()
+	lanes := p.chooseLanes()
+	if !p.plan.HasRays() {
+		lanes = p.dropTouching(lanes)
+	}
+	empty := slices.Clone(p.cells)
+	for {
+		p.drawLines(lanes)
+		excess := p.drawWords(lanes)
+		if excess < 0 {
+			break
+		}
+		p.eraseLanes(empty)
+		lanes = slices.Delete(lanes, excess, excess+1)
+	}
+	p.locateLanes(lanes)
+}
+
+// dropTouching reserves the cells of each lane in their order, and leaves out each lane that needs a reserved one.
+func (p *picture) dropTouching(lanes []lane) (kept []lane) {
+	reserved := make([]bool, len(p.cells))
+	at := func(c ringlayout.Cell) *bool { return &reserved[c.Y*p.plan.Area.W+c.X] }
+	for _, l := range lanes {
+		l.path = p.plan.Lane(l.from, l.to, false)
+		p.moveAlong(&l)
+		if l.isLost() {
+			l.path = l.path[:l.end+1]
+		}
+		if slices.ContainsFunc(l.path, func(c ringlayout.Cell) bool { return *at(c) }) {
+			continue
+		}
+		for _, c := range l.path {
+			*at(c) = true
+		}
+		kept = append(kept, l)
+	}
+	return kept
+}
+
+// eraseLanes restores the ring as it was when it had these cells.
+func (p *picture) eraseLanes(cells []occupant) {
+	for i, was := range cells {
+		if p.cells[i] != was {
+			p.cells[i] = nothing
+			p.c.Sub(grid.Rect{X: i % p.plan.Area.W, Y: i / p.plan.Area.W, W: 1, H: 1}).Clear()
+		}
+	}
+	p.drawLine(p.wall, paint.Bad, wall)
+	p.words = nil
+}
+
+// drawLines draws the links, the lines and the heads. Among rays, messages in flight cover those that have ended.
+func (p *picture) drawLines(lanes []lane) {
+	flying, used := new(ways), new(ways)
+	for _, l := range lanes {
+		if l.isFlying() {
+			flying.add(l.way)
+		}
+		if !p.sharesLine(&l) {
+			used.add(l.way)
+		}
+	}
 	p.isCrowded = p.plan.HasRays() && used.count() > max(len(p.cells)/cellsPerWord, minWords)
 	p.heads = make([]grid.Rect, 0, len(lanes))
-	p.drawLinks(used)
 	for i := range lanes {
-		lanes[i].path = p.pathOf(lanes[i].way, used)
+		lanes[i].path, lanes[i].place = p.pathOf(lanes[i].way, used), grid.Rect{}
 		if p.sharesLine(&lanes[i]) {
 			lanes[i].path = p.pathOf(lanes[i].back(), used)
 			slices.Reverse(lanes[i].path)
 		}
 		p.moveAlong(&lanes[i])
 	}
+	p.drawLinks(used)
 	for _, l := range slices.Backward(lanes) {
 		if !flying.has(l.way) {
 			p.drawTrack(&l)
@@ -92,13 +153,11 @@ func (p *picture) drawLanes() {
 			p.drawHead(&l)
 		}
 	}
-	p.drawWords(lanes)
 }
 
-// chooseLanes returns the messages that the ring shows, in the order of their ranks. It also returns the ways with a
-// message in flight, and all ways with a line.
-func (p *picture) chooseLanes() (lanes []lane, flying, used *ways) {
-	flying, used = new(ways), new(ways)
+// chooseLanes returns the messages that the ring shows, in the order of their ranks.
+func (p *picture) chooseLanes() (lanes []lane) {
+	flying := new(ways)
 	var ended, busy ways // a busy way has more than heartbeats in flight
 	for i := range p.trips {
 		t, taken := &p.trips[i], &ended
@@ -114,17 +173,15 @@ func (p *picture) chooseLanes() (lanes []lane, flying, used *ways) {
 			lanes = append(lanes, lane{trip: t, way: w})
 		}
 	}
-	lanes = slices.DeleteFunc(lanes, func(l lane) bool { return p.givesWay(l, flying, &busy) })
-	for _, l := range lanes {
-		if !p.sharesLine(&l) {
-			used.add(l.way)
-		}
-	}
-	return lanes, flying, used
+	isInKnot := func(l lane) bool { return l.rank == silent && !p.plan.HasRays() && len(p.nodes) > maxAnsweringNodes }
+	return slices.DeleteFunc(lanes, func(l lane) bool { return isInKnot(l) || p.givesWay(l, flying, &busy) })
 }
 
-// sharesLine reports whether an answer has only a head on the line of its request. Lanes of their own would make a knot.
-func (p *picture) sharesLine(l *lane) bool { return l.rank == silent && len(p.nodes) > maxMeshNodes }
+// maxAnsweringNodes is the most nodes whose usual answers in a tick have lanes. With more, only some of them could have one.
+const maxAnsweringNodes = 4
+
+// sharesLine reports whether an answer has only a head on the ray of its request. Lanes of their own would make a knot.
+func (p *picture) sharesLine(l *lane) bool { return l.rank == silent && p.plan.HasRays() }
 
 // givesWay reports whether a message that has ended leaves its link to one in flight. That of the caption does not leave it
 // to a heartbeat.
@@ -194,12 +251,22 @@ func (p *picture) drawTrack(l *lane) {
 	switch {
 	case p.isCut(l.way), p.sharesLine(l):
 	case l.isLost():
-		p.drawLine(l.path[:l.end], paint.Dim, l.occupant())
+		p.drawThroughWall(l, l.path[:l.end], paint.Dim)
 	case l.isMoving(), l.rank == chosen:
-		p.drawLine(l.path, colorOf(l.Message), l.occupant())
+		p.drawThroughWall(l, l.path, colorOf(l.Message))
 	default:
-		p.drawLine(l.path, paint.Dim, l.occupant())
+		p.drawThroughWall(l, l.path, paint.Dim)
 	}
+}
+
+// drawThroughWall draws some cells of a lane. A message that was sent before a partition can cross its wall.
+func (p *picture) drawThroughWall(l *lane, line []ringlayout.Cell, style grid.Style) {
+	for _, cell := range line {
+		if o := p.cellAt(cell.X, cell.Y); *o == wall && !p.plan.HasRays() {
+			*o = nothing
+		}
+	}
+	p.drawLine(line, style, l.occupant())
 }
 
 func (p *picture) drawHead(l *lane) {

@@ -54,7 +54,7 @@ func TestWhatTheLevelsSay(t *testing.T) {
 		nodes, script string
 		has, lacks    string
 	}{
-		{"a tick has the new timeout and the commit", numbers, "3", "crash 1; timeout 2 11; timeout 3 19; run 10; run 1 settled", `(?s)4→5.*11→0 .*of 19→\d+`, ""},
+		{"a tick has the new timeout and the commit", numbers, "3", "crash 1; timeout 2 11; timeout 3 19; run 10; run 1 settled", `(?s)4→5.*11→0 .*of new \d+`, ""},
 		{"a change stays until its Ready has ended", numbers, "3", "put x 1; stage 1", `5→6`, ""},
 		{"it goes with that Ready", numbers, "3", "put x 1; ready 1; deliver 1->2", "", `5→6`},
 		{"the changes of other Readies do not stay", numbers, "3 committedsize=1", "put a 1; put b 1; until node(1).commit == 6; until node(1).applied == 6", `5→6`, `4→6|4→5`},
@@ -67,12 +67,18 @@ func TestWhatTheLevelsSay(t *testing.T) {
 		{"lines that are too long share no row", numbers, "4", "isolate 4; put x 1; settle; put y 2; put z 3 via 2; ready 1", `(?s)n4: probe paused.*applied  n1…n3: 6  n4: 5`, ""},
 		{"both halves of a joint quorum count", numbers, "3", "change +4 -2 explicit; run 3; put x 1; put y 2 via 3; ready 1", `client at n\d(?s).*client at n\d`, ""},
 		{"a tag without a place stands in the title", numbers, "4", "isolate 1; campaign 2; settle", `arrived  n1: cut off ─`, ""},
-		{"five nodes have no words for the answers of a tick", simple, "5", "run 1 settled", `▷|◁|△`, `✓`},
+		{"five nodes have the answers of a tick only in the list", simple, "5", "run 1 settled", `n2…n5 → n1 +MsgHeartbeatResp`, `✓|△`},
 		{"the progress of two leaders names its owner", numbers, "4", "isolate 1; campaign 2; settle; put x 1 via 2; settle", `(?s)n2: match.*ommitted up to`, ""},
 		{"an even partition cuts no single node off", numbers, "4", "partition 1,2 | 3,4", `n1…n4: no quorum`, `cut off`},
 		{"a cut link has one cross", numbers, "3", "cut 1->2; cut 2->1", `╳`, `(?s)╳.*╳`},
 		{"also with a lost message", numbers, "3", "cut 1->2; cut 2->1; put x 1; ready 1", `╳`, `(?s)╳.*╳`},
-		{"the offer of the other level has its key", numbers, "4", "settle", `#simpler`, ""},
+		{"the offer of the other level is no label", numbers, "4", "settle", `leader`, `simpler`},
+		{"a message in flight comes before an arrived one", numbers, "5", "put x 1; next; next; next; next", `leader`, `(?s)\d more.*· arrived`},
+		{"four nodes have no idle link", simple, "4", "settle", `leader`, `[╌╎]`},
+		{"four nodes have a cut link", simple, "4", "cut 2->4", `[╌╎]`, ""},
+		{"equal stores that are cut get a line", simple, "3", "put color blue; put size large; settle", `kv  n1 n2 n3: color=blue size=large`, ""},
+		{"a full window does not displace match and next", numbers, "4 inflight=1", "put x 1; ready 1; first 1 deliver 1->2", `match +next`, ""},
+		{"a lane has no cut key", numbers, "5 delay=1", "put color 5; run 1; put color 6; first 9 run 1", `leader`, `colo?…`},
 		{"but not in an election", numbers, "4", "campaign 2", `logs.*vote`, `logs.*match`},
 		{"several unsaved entries have a range", simple, "3", "put x 1; put y 2", `5-6 not saved`, ""},
 		{"a tick has the order of time", simple, "3", "put x 1; run 1 settled", `(?s)\d+ arrived.*MsgApp ·.*MsgAppResp ·`, `some`},
@@ -84,7 +90,7 @@ func TestWhatTheLevelsSay(t *testing.T) {
 		{"but not before those in flight", numbers, "3", "put x 1; settle; link all delay=3; run 4", `(?s)arrived.*in 1 tick`, `kv  n`},
 		{"a lost put and the stores come before lost heartbeats", numbers, "3", "isolate 1; put a 1 via 1; campaign 2; settle; put b 1; run 9; run 1 settled",
 			`(?s)client at n1 .*a=1.*kv  n1: empty  n2 n3: b=1`, ""},
-		{"an old count stands before no new timeout", numbers, "3", "crash 1; timeout 2 19; timeout 3 19; run 18; run 1 settled", `(?s)timer 18→0.*of 19→1[0-7]`, `→0 of 1[0-7]`},
+		{"a timeout reads as words", numbers, "3", "crash 1; timeout 2 19; timeout 3 19; run 18; run 1 settled", `(?s)timed out.*new:? 1[0-7]`, `→0 of`},
 		{"a narrow log says that its node is removed", numbers, "4", "remove 3; run 5", `n3 – removed`, ""},
 		{"a replay does not unfold the founders", simple, "3", "crash 3; put x 1; settle; restart 3", `2/5 x=1`, `add n3`},
 		{"the first entry that a log lacks has a column", numbers, "3", "crash 1; campaign 2; settle; put x 1; settle; restart 1; ready 1", `▐3/5 no-op▌▐3/6 x=1▌`, ""},
@@ -136,12 +142,23 @@ func TestAStaleLeaderIsNotFilledUnlessAQuestionIsOpen(t *testing.T) {
 	}
 }
 
-func TestNoLaneAndNoWordCoversTheWall(t *testing.T) {
+func TestALaneCrossesTheWallAndLeavesMostOfIt(t *testing.T) {
 	countWall := func(script string) int {
 		return len(regexp.MustCompile(`[═║╔╗╚╝]`).FindAllString(text(ledByN1(t, "nodes=4", script)), -1))
 	}
-	if idle, busy := countWall("isolate 1"), countWall("put x 1; ready 1; isolate 1"); idle == 0 || busy != idle {
+	const lanes = 3
+	if idle, busy := countWall("isolate 1"), countWall("put x 1; ready 1; isolate 1"); idle == 0 || busy != idle-lanes {
 		t.Errorf("the wall has %d cells, and %d with messages in flight", idle, busy)
+	}
+}
+
+func TestTheLogsAreNotFoldedWhereAWindowEnds(t *testing.T) {
+	f := ledByN1(t, "nodes=3 inflight=2", "link 1->2 delay=9; put a 1; run 1; put b 1; run 1; put c 1; run 1; put d 1; run 1")
+	f.Level = ringlayout.WithNumbers
+	for _, width := range []int{120, 160, 200} {
+		if got := draw(f, width, 15).Render(grid.Plain()); !strings.Contains(got, "▐2/7 c=1▌") {
+			t.Errorf("n2's next is folded:\n%s", got)
+		}
 	}
 }
 
@@ -185,5 +202,13 @@ func TestABarHasTenLevelsAndIsFullOnlyAtItsTimeout(t *testing.T) {
 		if len(seen) < 10 {
 			t.Errorf("the bar has the levels %v", seen)
 		}
+	}
+}
+
+func TestTheGapBeforeACompactionHasAColumn(t *testing.T) {
+	f := ledByN1(t, "nodes=3 catchup=1", "put a 1; put b 2; settle; isolate 3; put c 3; put d 4; put e 5; settle; snapshot 1; snapshot 2; settle")
+	got := draw(f, 120, 15).Render(grid.Plain())
+	if !regexp.MustCompile(`(?s)logs .* 6 +7-8 +9 .*n3 .*2/6 b=2▌ *· `).MatchString(got) {
+		t.Errorf("no column shows that nobody has the entries 7 and 8:\n%s", got)
 	}
 }

@@ -180,21 +180,33 @@ func (p *picture) needsStoreLine() bool {
 
 func showsStore(n *view.Node) bool { return n.Up && isKnown(view.FactStore, n) }
 
-// formatStores returns the stores in one line: "kv  n1 n3: a=1  n2: empty". The last ones get the room that is left.
-func (p *picture) formatStores() []paint.Piece {
-	const cutSign = "  …"
-	groups := p.groupNodes(func(n *view.Node) []paint.Piece {
+func (p *picture) groupStores() []group {
+	return p.groupNodes(func(n *view.Node) []paint.Piece {
 		if !showsStore(n) {
 			return nil
 		}
 		return nodestate.Of(p.Frame, n).Keys(p.plan.List.W)
 	})
+}
+
+// measureGroups returns the columns that some groups need in a line, but at most so many.
+func (p *picture) measureGroups(groups []group, most int) (width int) {
+	for _, g := range groups {
+		width += grid.Width("  "+p.formatNodes(g.nodes)+": ") + paint.Width(g.value)
+	}
+	return min(width, most)
+}
+
+// formatStores returns the stores in one line: "kv  n1 n3: a=1  n2: empty". Each leaves up to half of its room to the later ones.
+func (p *picture) formatStores() []paint.Piece {
+	const cutSign = "  …"
+	groups := p.groupStores()
 	line := []paint.Piece{paint.Label("kv")}
 	for i, g := range groups {
 		names := paint.Label("  " + p.formatNodes(g.nodes) + ": ")
 		room := p.plan.List.W - 1 - paint.Width(line) - grid.Width(names.Text)
 		if i < len(groups)-1 {
-			room -= grid.Width(cutSign)
+			room -= max(p.measureGroups(groups[i+1:], room/2), grid.Width(cutSign))
 		}
 		keys := nodestate.Of(p.Frame, p.View().Node(g.nodes[0])).Keys(room)
 		if paint.Width(keys) > room {
@@ -203,6 +215,14 @@ func (p *picture) formatStores() []paint.Piece {
 		line = append(append(line, names), keys...)
 	}
 	return line
+}
+
+// formatCutStores returns formatStores if the column of the stores has cut one, and all are equal. Otherwise it returns nil.
+func (p *picture) formatCutStores() []paint.Piece {
+	if !p.hasCutStore || p.Lesson != nil || len(p.groupStores()) != 1 {
+		return nil
+	}
+	return p.formatStores()
 }
 
 // fillFreeRows draws into the rows that the list has left: the values that have no column, and the key. The key has the last
@@ -229,6 +249,9 @@ func (r *ruler) fillFreeRows(free freeRows) {
 				}
 			}
 		}
+	}
+	if line := r.formatCutStores(); line != nil {
+		draw(line)
 	}
 	if list.H > 0 && (r.plan.List.H >= leastListWithKey || r.Lesson != nil) {
 		r.drawLegend(r.c.Sub(grid.Rect{X: list.X, Y: r.plan.List.Bottom() - 1, W: list.W, H: 1}))

@@ -13,8 +13,8 @@ import (
 
 // This file draws the network without its messages: partitions, faults of single links, and idle links.
 
-// maxMeshNodes is the most nodes whose idle links are drawn. With more, they would look like a ring network.
-const maxMeshNodes = 4
+// maxMeshNodes is the most nodes whose idle links are drawn. With more, the sides alone would look like a ring network.
+const maxMeshNodes = 3
 
 // sideStyles are the colours of the letters for the sides.
 var sideStyles = [...]grid.Style{paint.Bad, paint.Warn, paint.Good}
@@ -23,6 +23,7 @@ var sideStyles = [...]grid.Style{paint.Bad, paint.Warn, paint.Good}
 // the sides, and is "" if there is only one.
 func (p *picture) drawSides() (letters []paint.Piece, text string) {
 	line, hasWall := p.plan.Divide(p.sides)
+	p.wall = line
 	p.drawLine(line, paint.Bad, wall)
 	letters = make([]paint.Piece, len(p.nodes))
 	if isUndivided := hasWall && line == nil; isUndivided {
@@ -91,7 +92,7 @@ func (p *picture) drawLink(w way, used *ways) {
 		path := p.pathOf(w, used)
 		p.drawLine(p.dash(path), paint.Warn, fault)
 		p.putAtEnd(path[:path.At(middle)+1], paint.Warn, "≈")
-	case len(p.nodes) > maxMeshNodes, p.plan.AreOpposite(w.from, w.to), p.isImpaired(w.back()):
+	case len(p.nodes) > maxMeshNodes, p.isImpaired(w.back()):
 	case !p.leavesLineToBack(w, used):
 		p.drawLine(p.dash(p.pathOf(w, used)), paint.Faint, idle)
 	}

@@ -33,6 +33,7 @@ func (p *picture) drawLogs(clients int, otherNotes []paint.Piece) (r *ruler, not
 	p.hasStoreColumn = indexOfField(columns, storeField) >= 0
 	start := c.W() - gutter - widthOf(columns)
 	start -= r.widenStores(columns, start)
+	p.hasCutStore = p.hasStoreColumn && p.measureStores(p.plan.List.W) > columns[indexOfField(columns, storeField)].width
 	columns, spareWidth := p.addSpareColumns(columns, start-r.usedWidth()-1)
 	start -= spareWidth
 	slots, rows := r.appendSlots(make([]slot, 0, len(r.open)+2)), p.chooseRows(c.H()-1)

@@ -53,6 +53,8 @@ type picture struct {
 	c        grid.Canvas
 	// cells says what each cell of the ring has, row by row.
 	cells []occupant
+	// wall is that of a partition.
+	wall []ringlayout.Cell
 	// trips are the messages, in the order of their ranks.
 	trips []trip
 	// markedVoters are the notes at which a lesson points.
@@ -74,8 +76,8 @@ type picture struct {
 	beforeCause *view.Node
 	// cutsPairs is set if the stores of a lesson get no more room for a long pair.
 	cutsPairs bool
-	// hasStoreColumn is set once the stores have their place.
-	hasStoreColumn bool
+	// hasStoreColumn is set once the stores have their place, and hasCutStore if that is too narrow for one.
+	hasStoreColumn, hasCutStore bool
 }
 
 // Draw draws a ring in the size of the canvas.
@@ -152,9 +154,10 @@ func DrawSwitch(f *frame.Frame, c grid.Canvas, x int, offer []paint.Piece) {
 
 var switchItem = frame.Item{Kind: frame.Press, Name: keyaction.Numbers.Name()}
 
-// drawSwitch offers the other level in the first row of the ring, if neither the tabs nor the header had room for that.
+// drawSwitch offers the other level in the first row of the ring, on a screen that is too small for that elsewhere. In a full
+// one, the offer would look like the word of a lane.
 func (p *picture) drawSwitch() {
-	if slices.ContainsFunc(p.HitAreas, func(a frame.HitArea) bool { return a.Item == switchItem }) {
+	if p.c.W() >= frame.FullWidth && !p.Touch || slices.ContainsFunc(p.HitAreas, func(a frame.HitArea) bool { return a.Item == switchItem }) {
 		return
 	}
 	offer := Switch(p.Frame)

@@ -104,6 +104,7 @@ type countText struct {
 	nodestate.Timer
 	old, oldLimit, width int
 	place                wordPlace
+	hasRunOut            bool
 }
 
 // formatCount returns the word of a timer, and its count: "3→4 of 17", as far as width has room for the old values.
@@ -112,7 +113,7 @@ func (b box) formatCount(width int, place wordPlace) (text [2]paint.Piece) {
 		return text
 	}
 	timer := nodestate.TimerOf(b.Frame, b.n.Node)
-	style, count := paint.Text, countText{timer, timer.Now, timer.Limit, width, place}
+	style, count := paint.Text, countText{timer, timer.Now, timer.Limit, width, place, b.hasTimedOut(timer)}
 	if timer.Style == paint.Warn {
 		style = paint.Warn
 	}
@@ -120,14 +121,17 @@ func (b box) formatCount(width int, place wordPlace) (text [2]paint.Piece) {
 		style, count.old, count.oldLimit = paint.Changed, old[0], old[1]
 	}
 	parts := memo.Get(b.Memo, count, func() [2]string { return b.fitCount(count) })
-	if isSplit := place == wordAbove && strings.Contains(parts[0], "→"); isSplit {
-		return [...]paint.Piece{paint.In(style, parts[0]), paint.In(style, parts[1])}
+	if isSplit := place == wordAbove && strings.Contains(parts[0], "→"); isSplit || count.hasRunOut {
+		return [...]paint.Piece{paint.In(paint.Changed, parts[0]), paint.In(paint.Changed, parts[1])}
 	}
 	return [...]paint.Piece{paint.Label(parts[0]), paint.In(style, parts[1])}
 }
 
 // fitCount returns the word and the longest count that fit.
 func (b box) fitCount(t countText) [2]string {
+	if t.hasRunOut {
+		return b.fitTimeout(t)
+	}
 	counts, words := b.listCounts(t), b.listWords(t)
 	if hasTwoChanges := t.old != t.Now && t.oldLimit != t.Limit; t.place == wordAbove && hasTwoChanges && grid.Width(counts[0]) > t.width {
 		first, rest, _ := strings.Cut(counts[0], " ")
@@ -146,7 +150,22 @@ func (b box) fitCount(t countText) [2]string {
 	return [2]string{}
 }
 
-// listCounts returns the counts of a timer, the longest first. An old count never stands before a new timeout alone.
+// hasTimedOut reports whether the shown tick has brought the election timer of the node to its timeout.
+func (b box) hasTimedOut(timer nodestate.Timer) bool {
+	hasRunOut := func(r ticksummary.Row) bool { return r.Now.ID == b.n.ID && r.RanOut && r.Ticked.Role != view.Leader }
+	return b.Tick != nil && b.n.Role != view.Leader && timer.Now == 0 && slices.ContainsFunc(b.Tick.Rows, hasRunOut)
+}
+
+// fitTimeout says that a timer has reached its timeout, and names the new one if there is room.
+func (b box) fitTimeout(t countText) [2]string {
+	reached, next := b.T("timed out"), b.F("new: %d", t.Limit)
+	if t.place == wordAbove {
+		return [...]string{reached, grid.Fit(t.width, b.F("new timeout %d", t.Limit), next)}
+	}
+	return [...]string{"", grid.Fit(t.width, b.F("timed out, new %d", t.Limit), reached, next)}
+}
+
+// listCounts returns the counts of a timer, the longest first. A timeout that raft has just drawn is called new.
 func (b box) listCounts(t countText) []string {
 	now, old := t.Count(b.Frame), ""
 	if t.old != t.Now {
@@ -155,7 +174,7 @@ func (b box) listCounts(t countText) []string {
 	if t.oldLimit == t.Limit {
 		return []string{old + now, now}
 	}
-	redrawn := b.F("%v of %d", t.Now, t.oldLimit) + "→" + strconv.Itoa(t.Limit)
+	redrawn := b.F("%v of new %d", t.Now, t.Limit)
 	return []string{old + redrawn, redrawn, now}
 }
 

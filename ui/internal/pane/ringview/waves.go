@@ -12,6 +12,7 @@ import (
 	"raftviz/ui/frame"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/notate"
+	"raftviz/ui/internal/pane/traffic"
 	"raftviz/ui/paint"
 )
 
@@ -68,13 +69,25 @@ func (t *trip) isUrgent() bool {
 	return t.isFlying() || t.isCause || t.rank == chosen || isRareNews
 }
 
+// turnOf says when a message gets its row: 0 is first. One that an earlier step has delivered waits for those in flight,
+// except for heartbeats.
+func (p *picture) turnOf(t *trip) int {
+	switch {
+	case !t.isUrgent():
+		return 2
+	case t.rank == routine, t.Fate == traffic.Delivered && t.rank != chosen && t.IsPast(p.Frame):
+		return 1
+	}
+	return 0
+}
+
 // findWaves returns at most count waves, the most important first. The selected message has its own.
 func (p *picture) findWaves(count int) (waves []wave) {
 	tick := p.View().Tick
-	for _, isUrgent := range [...]bool{true, false} {
+	for turn := range 3 {
 		for i := range p.trips {
 			t := &p.trips[i]
-			if t.isUrgent() != isUrgent {
+			if p.turnOf(t) != turn {
 				continue
 			}
 			_, peer := t.ends()

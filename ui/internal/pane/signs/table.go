@@ -85,7 +85,7 @@ var Table = []Sign{
 	{"waits", "", "", "a Ready that its node has not taken yet, or a client's request without an answer"},
 	{"kv", "", "", "the node's key-value store, with the puts that it has applied"},
 	{"#  simpler  numbers", "", `# ?(simpler|numbers)`, "the key # hides or shows the numbers of the ring"},
-	{"timer", "", "", "the ticks without a leader, and the timeout at which the node campaigns; raft draws a new one for each term and role, as in 14→0 of 15→17"},
+	{"timer", "", "", "the ticks without a leader, and the timeout at which the node campaigns; raft draws a new one for each term and role"},
 	{"beat", "", "", "the leader's heartbeat timer: it sends heartbeats when the count reaches its limit"},
 	{"check  chk", "", `\b(check|chk)\b`, "the leader's timer of CheckQuorum: at its end, a leader without answers from a quorum steps down"},
 	{"stale", "", "", "a leader that does not know of a newer one yet, or a read of an old value"},
