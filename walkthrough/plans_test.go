@@ -86,12 +86,14 @@ func TestThePlanForOneMeetingHasTheMinutesAndVotesOfItsLessons(t *testing.T) {
 }
 
 func TestThePlansForSeveralMeetingsFitTheirLessons(t *testing.T) {
-	for heading, count := range map[string]int{"Three meetings": 3, "Six meetings": 6} {
-		t.Run(heading, func(t *testing.T) {
-			_, meetings := readPlan(t, heading)
-			if len(meetings) != count {
-				t.Errorf("the plan has %d meetings", len(meetings))
-			}
+	_, six := readPlan(t, "Six meetings")
+	if len(six) != 6 {
+		t.Fatalf("the plan has %d meetings", len(six))
+	}
+	_, third, _ := strings.Cut(page(t, "teaching.md"), "For three meetings, take the first two")
+	third, _, _ = strings.Cut(third, ".")
+	for name, meetings := range map[string][][]*Lesson{"three": {six[0], six[1], findLessons(t, third)}, "six": six} {
+		t.Run(name, func(t *testing.T) {
 			checkOrder(t, slices.Concat(meetings...))
 			for i, lessons := range meetings {
 				total := connectMinutes

@@ -131,10 +131,11 @@ func TestPagesNamedOutsideTheDocumentationExist(t *testing.T) {
 
 func TestTheReadmeListsEachPage(t *testing.T) {
 	all := pages(t)
-	_, table, _ := strings.Cut(all["../../README.md"], "## The manual")
+	table := all["../../docs/README.md"]
 	for file := range all {
-		if name := strings.TrimPrefix(filepath.ToSlash(file), "../../"); name != "README.md" && !strings.Contains(table, "]("+name+")") {
-			t.Errorf("the table in README.md lacks %s", name)
+		name, _ := filepath.Rel("../../docs", file)
+		if filepath.Base(name) != "README.md" && !strings.Contains(table, "]("+filepath.ToSlash(name)+")") {
+			t.Errorf("the table in docs/README.md lacks %s", name)
 		}
 	}
 }
