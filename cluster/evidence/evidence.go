@@ -335,7 +335,7 @@ const (
 	Discarded                                // Before a ForcedNew, the member dropped Count entries that it did not know to be committed.
 	RejectedEntries                          // Peer rejected the leader's entries after Index.
 	Ended                                    // A supervisor says that the process has ended, but not why.
-	OtherRaftLine                            // An unknown message of raft. It is kept only as the first line of a log.
+	OtherRaftLine                            // Another message of raft, or of etcd in JSON. It is kept only as the first line of a log.
 	AlarmReported                            // An unknown message, perhaps of another program, has etcd's words for the active alarm Text.Reason.
 	Replaying                                // The start has reached the point at which etcd applies its old entries again. Text.Version can be set.
 	SnapshotSent                             // The leader has sent its snapshot at Index to Peer.

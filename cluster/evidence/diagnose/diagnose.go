@@ -97,6 +97,8 @@ type Incident struct {
 	// endangersWrites is set if some members can have acknowledged writes that the leader lacks. No other incident gives
 	// advice then.
 	endangersWrites bool
+	// hasTwoConfigs is set for the incident of conflictingConfigs.
+	hasTwoConfigs bool
 	// outlived has the symptoms of Member that the end of its process does not explain, if they began by the time ranUntil.
 	outlived symptom
 	ranUntil int64
@@ -182,6 +184,9 @@ func Of(e *evidence.Evidence) *Report {
 	}
 	unknownErrors := h.absorbFailedRequests(all)
 	r := &Report{Evidence: e, Copies: compareCopies(h.Evidence), state: h.stateAtEnd(), unexplained: h.unexplainedErrors(unknownErrors, all)}
+	if slices.ContainsFunc(all, func(in Incident) bool { return in.hasTwoConfigs && in.status == ongoing }) {
+		r.state.quorum, r.state.leader, r.state.term = unknown, 0, 0 // each of the clusters can have its own
+	}
 	h.adviseRepair(all, r.Copies, r.state)
 	protectWrites(all)
 	r.Incidents = withProgram(e, askFirst(e, slices.Clone(all)))

@@ -39,6 +39,7 @@ type rule struct {
 
 // rules are all rules. If several findings explain a symptom, it is folded into the one whose rule comes first.
 var rules = []rule{
+	{find: conflictingConfigs, needs: facts.Configs | facts.Traffic, explains: absence | lostMessages},
 	{find: restores, explains: absence},
 	{find: loneRestores, needs: facts.Configs},
 	{find: differentSnapshots, needs: facts.Configs},
@@ -190,6 +191,7 @@ const maxReasons = 8
 // absorb folds a symptom into its cause. The lost leader and the measured times stay visible.
 func (in *Incident) absorb(other *Incident, is symptom) {
 	switch {
+	case in.hasTwoConfigs: // the leaders of two clusters do not follow each other
 	case is == lostLeader && in.Leader == 0:
 		in.Leader, in.Term, in.NewLeader, in.NewTerm = other.Leader, other.Term, other.NewLeader, other.NewTerm
 		if in.weight == warning {

@@ -270,9 +270,13 @@ var ruleCases = map[string][]struct{ story, want string }{
 		{led + "a1 9 removed member | removed-remote-peer-id=c1\n c1 30 starts", ""},
 	},
 	"twinProcesses": {{led + "c1 5 stops\n" + c1Copies, "shared-id c1"}, {led, ""}},
-	"slowRequests":  {{led + "a1 5" + slowApply + "2s", "slow-requests a1"}, {led + "a1 5" + slowApply + "1.2s", ""}},
-	"slowReads":     {{led + repeat("c1 #"+waitingRead, "5", "7", "9"), "slow-requests c1"}, {led + "c1 5" + waitingRead, ""}},
-	"clocks":        {{"a1 0" + drift + "a1 90" + drift, "clock-differs b1"}, {"a1 0" + drift, "clock-differs? b1"}},
+	"conflictingConfigs": {
+		{"a1 30" + strings.Replace(restartsRaft, "c1", "a1", 1) + "a1 30 a1 switched to configuration voters=(177)\n a1 31 campaigns 2\n c1 30" + startsRaft, "mixed-clusters a1+c1"},
+		{led + "c1 30" + startsRaft, ""},
+	},
+	"slowRequests": {{led + "a1 5" + slowApply + "2s", "slow-requests a1"}, {led + "a1 5" + slowApply + "1.2s", ""}},
+	"slowReads":    {{led + repeat("c1 #"+waitingRead, "5", "7", "9"), "slow-requests c1"}, {led + "c1 5" + waitingRead, ""}},
+	"clocks":       {{"a1 0" + drift + "a1 90" + drift, "clock-differs b1"}, {"a1 0" + drift, "clock-differs? b1"}},
 }
 
 // summary returns incidents in the form of ruleCases.

@@ -116,6 +116,8 @@ type reader struct {
 	texts map[evidence.Text]*evidence.Text
 	// current is the line that match fills. It is used for all lines, so that a line that is not kept needs no new memory.
 	current evidence.Line
+	// spare is the first JSON line of etcd that is not kept, nil for none. It stands for a file that has no other lines.
+	spare *evidence.Line
 }
 
 // repeat identifies the lines that can be merged.
@@ -134,6 +136,7 @@ func (r *reader) problem(offset int64, text *say.Text) {
 func (r *reader) line(e *parsedLine) {
 	l := &r.current
 	if !r.understand(e, l) {
+		r.noteSpare(e)
 		return
 	}
 	if l.Kind == evidence.Panicked || l.Kind == evidence.CommitLost {

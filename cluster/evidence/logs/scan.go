@@ -108,6 +108,7 @@ func (s *scanner) scan(path string) (all []*Log, err error) {
 	// The times in the file can be later than its last change, because they can be from another time zone.
 	s.newest = s.in.changed.Add(24 * time.Hour).UnixNano()
 	damage := s.read()
+	s.keepSpares()
 	switch {
 	case s.report(max(s.in.done, s.in.total)) != nil:
 		return nil, s.ctx.Err()
