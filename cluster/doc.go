@@ -28,7 +28,7 @@
 //	members                members.go versions.go given.go
 //	crashes and restarts   crashes.go restarts.go keptstore.go files.go
 //	slow nodes             stalls.go clocks.go slowdisks.go
-//	checks                 check.go breaches.go
+//	checks                 check.go breaches.go caveats.go
 //	names for the screen   notation.go readylist.go causes.go exact.go
 //
 // The other files serve one feature each:

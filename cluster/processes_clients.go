@@ -110,7 +110,7 @@ func (l *processes) endEarlyPuts(m *member) {
 	for index := max(p.finished+1, log.First()); index <= min(m.now.Applied, log.Last()); index++ {
 		if id := debuggee.RequestOf(log.Entry(index)); p.answeredEarly[id] {
 			delete(p.answeredEarly, id)
-			l.acknowledge(m, l.requests.Find(id), say.New("%v has finished the Ready that commits it", m.id))
+			l.acknowledge(m, l.requests.Find(id), view.FinishedReadyReason(m.id))
 		}
 	}
 	p.finished = m.now.Applied

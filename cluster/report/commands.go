@@ -60,7 +60,8 @@ type commandWriter struct {
 // effect is what a command has done so far.
 type effect struct {
 	command.Command
-	steps int
+	// steps counts its steps, and first is the number of the first one.
+	steps, first int
 	// shown has the first important events, and the last one. omitted is the number of events between them.
 	shown   []*view.Event
 	omitted int
@@ -69,6 +70,8 @@ type effect struct {
 	// answered is the number of requests that got an answer, and answer the last of these events.
 	answered int
 	answer   *view.Event
+	// unheard is the number of these requests whose client has had its answer before.
+	unheard int
 	// remedy names the command that helps after a refusal, nil for none.
 	remedy *say.Text
 }
@@ -81,6 +84,14 @@ func (f *effect) show(e *view.Event) {
 	}
 	f.omitted++
 	f.shown[maxShown-1] = e
+}
+
+func (f *effect) countAnswer(e *view.Event) {
+	f.answered++
+	f.answer = e
+	if e.EndsAnsweredPut() {
+		f.unheard++
+	}
 }
 
 func (w *commandWriter) begin(l script.Line) {
@@ -100,6 +111,9 @@ func (w *commandWriter) step(_ string, before *view.View, s *view.Step) {
 		w.p = s.View.Names.Printer()
 	}
 	w.p.Folds = s.HasFill()
+	if w.running.steps == 0 {
+		w.running.first = s.View.Step
+	}
 	w.running.steps++
 	if refused := s.Refusal(); refused != nil {
 		w.running.show(refused)
@@ -110,8 +124,7 @@ func (w *commandWriter) step(_ string, before *view.View, s *view.Step) {
 		kind, ok := w.moments.Kind(s.View.Step, e)
 		switch {
 		case e.Kind == view.Acknowledged:
-			w.running.answered++
-			w.running.answer = e
+			w.running.countAnswer(e)
 		case e.Kind == view.Got, e.Kind == view.Held, e.Kind == view.Abandoned, e.Kind == view.Recovered, e.RepairedFiles(),
 			e.Kind == view.ConfigRejected, e.Kind == view.Compared && e.Index > 0, e.Kind == view.KeptStore, e.Kind == view.SkippedApplied:
 			w.running.show(e)
@@ -168,10 +181,22 @@ func (w *commandWriter) done(output say.Sayer, err error) {
 	switch {
 	case f.answered == 1:
 		w.line(view.Usual, say.OneLine(f.answer.In(w.p)))
+	case f.answered > 1 && f.unheard > 0:
+		w.line(view.Usual, fmt.Sprintf("%d requests of clients are done; %d had got the answer before the commit", f.answered, f.unheard))
 	case f.answered > 1:
 		w.line(view.Usual, fmt.Sprintf("%d requests of clients are answered", f.answered))
 	}
 	w.block("", view.Usual, w.p.Say(output))
+}
+
+func (w *commandWriter) after(lab *cluster.Lab) {
+	f := &w.running
+	if isKept := lab.Oldest() <= f.first && f.first < lab.Len(); f.steps == 0 || !isKept {
+		return
+	}
+	if caveat := lab.Caveat(f.first); caveat != nil {
+		w.line(view.Warning, caveat.In(w.p))
+	}
 }
 
 // line writes one result of a command.
@@ -269,6 +294,13 @@ func (w *commandWriter) program(lab *cluster.Lab) {
 		w.block(name, weight, say.WrapHanging(w.p.Say(text), columns-indent, 2))
 	}
 	last := lab.Len() - 1
+	hanging := lab.HangingRequests(last)
+	for _, h := range hanging[:min(len(hanging), maxShown)] {
+		write("waits", view.Warning, h.Text)
+	}
+	if len(hanging) > maxShown {
+		write("", view.Warning, say.New("and %d more", len(hanging)-maxShown))
+	}
 	if why := lab.Unjudged(last); why != nil {
 		write("", view.Warning, say.New("linearizability is not checked: %s", why))
 	}
@@ -277,6 +309,9 @@ func (w *commandWriter) program(lab *cluster.Lab) {
 	}
 	if lab.View().HasFill() && lacksSnapshot(lab) {
 		write("warning", view.Warning, say.New(`"fill" has led to no snapshot; does the program have the arguments for which the script was written?`))
+	}
+	if lab.Program().Example != nil && lab.Oldest() == 0 && !lacksSnapshot(lab) {
+		write("files", view.Usual, say.New("raftexample deletes no WAL file and no snapshot file: ReleaseLockTo only unlocks them"))
 	}
 	for _, guess := range lab.Program().Requests().Guesses() {
 		write("assumed", view.Usual, guess)

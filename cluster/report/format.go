@@ -34,6 +34,8 @@ type writer interface {
 	options(c command.Command) []session.Option
 	// done is called after each command with its result.
 	done(output say.Sayer, err error)
+	// after is called after done, if there is a cluster.
+	after(lab *cluster.Lab)
 	// end is called once with the result of the script. lab is nil if there is no cluster.
 	end(lab *cluster.Lab, err error)
 }
@@ -49,6 +51,7 @@ func (quietWriter) options(command.Command) []session.Option {
 func (quietWriter) begin(script.Line)                   {}
 func (quietWriter) step(string, *view.View, *view.Step) {}
 func (quietWriter) done(say.Sayer, error)               {}
+func (quietWriter) after(*cluster.Lab)                  {}
 func (quietWriter) end(*cluster.Lab, error)             {}
 
 // JSON writes a record.Step for each step, a record.Seeds for each table of "seeds", and then a record.Final.

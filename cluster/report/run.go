@@ -100,6 +100,9 @@ func runLines(ctx context.Context, s *script.Script, expected *script.Comparison
 		}
 		output, err := on.Run(l.Command, w.options(l.Command)...)
 		w.done(output, err)
+		if lab := on.Lab(); lab != nil {
+			w.after(lab)
+		}
 		return err
 	}
 	last := 0 // the line of the last command

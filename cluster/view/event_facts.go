@@ -215,3 +215,20 @@ func OverwriteEvent(id NodeID, log *Log, entry *raftpb.Entry) (e Event, overwrit
 	}
 	return Event{Kind: Overwrote, Node: id, Subject: old, Term: entry.Term, Index: entry.Index, Count: int32(log.Last() - entry.Index)}, true
 }
+
+const finishedReady say.Word = "%v has finished the Ready that commits it"
+
+// FinishedReadyReason returns the Reason of the Acknowledged event of a put that a stepped program has answered before its commit.
+func FinishedReadyReason(id NodeID) *say.Text { return say.New(string(finishedReady), id) }
+
+// EndsAnsweredPut reports whether the event is the Acknowledged of a put whose client has had its answer before the commit,
+// as from raftexample. That client does not hear of the event.
+func (e *Event) EndsAnsweredPut() bool {
+	if e.Kind != Acknowledged {
+		return false
+	}
+	if e.Reason != nil {
+		return e.Reason.Format == string(finishedReady)
+	}
+	return e.Subject.(*Request).NoWait
+}

@@ -52,10 +52,18 @@ const (
 	StartFromFiles              // a restart from the WAL and the snapshots
 	StartAlone                  // the same, but as the only member of a new cluster
 	StartRecorded               // a start of another program, which may have no files
+
+	// These are the starts of a stepped program. JSON has them as StartRecorded.
+
+	StartByStartNode   // it has called raft.StartNode
+	StartByRestartNode // it has called raft.RestartNode
+	StartByJoining     // the same, as a new member with an empty Storage
 )
 
 var startNames = [...]say.Word{"with an empty disk", "with an empty log", "with an empty log, to join the cluster", "from its files",
-	"from its files, as the only member of a new cluster", "from its Storage"}
+	"from its files, as the only member of a new cluster", "from its Storage",
+	"with StartNode, which writes the first members into its log", "from its Storage, with RestartNode",
+	"with RestartNode and an empty Storage, to join the cluster (--join in raftexample)"}
 
 func (s Start) In(p say.Printer) string { return startNames[s].In(p) }
 func (s Start) String() string          { return string(startNames[s]) }

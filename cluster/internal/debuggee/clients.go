@@ -121,9 +121,14 @@ func (p *Process) send(c *Call) {
 	p.open, p.asking, p.isComparing = append(p.open, c), c.Request, c.Purpose == OfComparison
 	p.Do(wire.Command{Kind: wire.Ask, Request: &c.http})
 	p.asking, p.isComparing = nil, false
+	if c.Purpose != OfComparison && slices.Contains(p.open, c) {
+		p.lines.Hang(p.id, c.http)
+	}
 }
 
-func (cs *clients) answered(r *wire.Response) {
+func (p *Process) answered(r *wire.Response) {
+	cs := &p.clients
+	p.lines.Answer(p.id, r.Number)
 	i := slices.IndexFunc(cs.open, func(c *Call) bool { return c.http.Number == r.Number })
 	c := cs.open[i]
 	c.Response, c.IsEarly = *r, c.entries.isPending()

@@ -32,10 +32,15 @@ func (m *Model) hasResult(out Outcome) bool {
 }
 
 // readValue returns the last answer that a get or a read has received during a command, or the result of its comparison.
-// It returns "" for none.
+// A caveat of the command takes its place. It returns "" for none.
 func (m *Model) readValue(out Outcome) string {
 	if out.Spec.Does(command.RunsToReady) { // the caption of the Ready is its result
 		return ""
+	}
+	if out.Made() > 0 && out.First >= m.trace.oldest {
+		if caveat := m.trace.lab.Caveat(out.First); caveat != nil {
+			return m.Say(caveat)
+		}
 	}
 	for step := out.Steps - 1; step >= max(out.First, m.trace.oldest); step-- {
 		for _, e := range slices.Backward(m.trace.step(step).Events) {

@@ -151,7 +151,9 @@ func safetyProgramChecks() checks {
 		// The small node has a put that replaces the value.
 		"not checked: %s":                    fact(func(*statement) bool { return false }),
 		"linearizability is not checked: %s": fact(func(*statement) bool { return false }),
-	}.and(wording("not checked", "warning", "assumed",
+		// The small node is not raftexample.
+		"raftexample deletes no WAL file and no snapshot file: ReleaseLockTo only unlocks them": fact(func(*statement) bool { return false }),
+	}.and(wording("not checked", "warning", "assumed", "and %d more",
 		`what "compare" has not asked for, the program's calls of Tick, the URLs and the server of its transport`,
 		"applying, the store, the program's calls of Tick, the URLs and the server of its transport"))
 }

@@ -28,6 +28,7 @@ const minWideTable, minVerdictHeight = 70, 4
 // DrawOperations draws the operations that clients have started up to the current step, with their
 // state at this step.
 func DrawOperations(f *frame.Frame, c grid.Canvas) {
+	c = drawHanging(f, c)
 	ops := f.Summary.OperationsUpTo(f.At)
 	title := []paint.Piece{paint.In(paint.Title, f.T("operations"))}
 	if len(ops) == 0 {
@@ -74,6 +75,27 @@ func DrawOperations(f *frame.Frame, c grid.Canvas) {
 		right = verdict(f, c.W()-10-paint.Width(title))
 	}
 	paint.Heading(c, f.Focus == frame.OperationsPane, title, right...)
+}
+
+// drawHanging lists the requests that a program has not answered at the bottom of a canvas, in at most half of its rows. It
+// returns the rest of the canvas.
+func drawHanging(f *frame.Frame, c grid.Canvas) grid.Canvas {
+	if f.Hanging == nil {
+		return c
+	}
+	const indent = 3
+	var rows []string
+	for _, h := range f.Hanging(f.At) {
+		if rows = append(rows, grid.Wrap(f.Say(h.Text), c.W()-indent)...); len(rows) > c.H()/2 {
+			rows = append(rows[:max(c.H()/2-1, 0)], "…")
+			break
+		}
+	}
+	top := max(c.H()-len(rows), 0)
+	for i, row := range rows {
+		c.Text(indent, top+i, paint.Warn, row)
+	}
+	return c.Sub(grid.Rect{W: c.W(), H: top})
 }
 
 // outcomeColumn is the position of the outcome in the table.

@@ -95,7 +95,11 @@ type Memory struct {
 	// Maps has the lasting maps whose keys are strings, the largest one first.
 	Maps []*Map
 
-	lasting []*lasting
+	// requests are those without an answer, the oldest one first.
+	requests []*request
+	// firstStep is the one in which the process has started.
+	firstStep int
+	lasting   []*lasting
 	// held has the variables of the Ready loop while it waits between two statements, else nil.
 	held *Line
 }

@@ -112,6 +112,7 @@ func (r *Recorder) EndStep(step, oldest int) {
 		var m *Memory
 		if n.process != nil {
 			m = new(n.process.memory)
+			m.firstStep = n.process.firstStep
 		}
 		n.log.memories = append(n.log.memories, memoryAt{step, m})
 		n.log.forget(oldest)

@@ -245,7 +245,7 @@ var Sections = []NameSection{
 		},
 		{
 			Name: "raftNode.saveSnap", Try: ":snapshot 1",
-			Does: "writes a snapshot file and its record in the WAL",
+			Does: "writes a snapshot file and its record in the WAL. It unlocks older WAL files, and deletes nothing.",
 		},
 		{
 			Name: "raftNode.publishSnapshot", Try: ":walk snapshot",
