@@ -70,13 +70,16 @@ func (f *Frame) MarksKind(k Kind) bool {
 }
 
 // MarkedKeys returns the keys of the stores that the text of the lesson points at.
-func (f *Frame) MarkedKeys() (keys []string) {
+func (f *Frame) MarkedKeys() (keys []string) { return f.MarkedNames(Key) }
+
+// MarkedNames returns the names of the items of a kind that the text of the lesson points at.
+func (f *Frame) MarkedNames(k Kind) (names []string) {
 	for _, m := range f.marks() {
-		if m.Kind == markKinds[Key] && !slices.Contains(keys, m.Name) {
-			keys = append(keys, m.Name)
+		if m.Kind == markKinds[k] && !slices.Contains(names, m.Name) {
+			names = append(names, m.Name)
 		}
 	}
-	return keys
+	return names
 }
 
 // marked reports whether the text of the lesson points at an item.

@@ -79,6 +79,7 @@ func TestMarkedWordsAndTheirItemAreHighlightedTogether(t *testing.T) {
 		{"view=disk node=1", "record/11", "2/5 k=0"},
 		{"view=inside node=1", "name/commitC", "commitC"},
 		{"view=inside node=1 show=parts", "name/commitC", "commitC"},
+		{"view=inside node=1 show=parts", "name/appliedIndex", "appliedIndex"},
 		{"view=inside node=1 show=parts", "entry/6", "2/6"},
 		{"view=ready node=1 show=struct", "field/Entries", "Entries []pb.Entry"},
 		{"view=ready node=1 show=loop", "stage/save-wal", "saveWAL(rd)"},

@@ -49,6 +49,8 @@ func drawParts(f *frame.Frame, c grid.Canvas) bool {
 	d.drawChannel(storeBox.Y+1, "proposeC", true)
 	d.drawChannel(storeBox.Y+3, "commitC", false)
 	d.drawRaftNodeParts()
+	_, below := top(body, min(c.H()-partsRows, 1)+partsRows-1)
+	d.drawLegend(c.Row(0), right(below, (c.W()-partsWidth)/2))
 	return true
 }
 
