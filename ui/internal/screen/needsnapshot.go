@@ -141,7 +141,7 @@ func runPlan(m *Model, lines []string, show Action, options ...session.Option) {
 		switch left := lines[1:]; {
 		case out.Err != nil || m.problemOf(out) != "":
 			m.report(out, 0)
-			m.status.Note = m.joined(m.status.Note, Unless(len(left) == 0, m.F("%s takes back these commands", m.KeyOf(keyaction.Undo))))
+			m.status.Note = m.joined(m.status.Note, Unless(len(left) == 0, m.F("the rest of the scenario is cancelled; %s takes it all back", m.KeyOf(keyaction.Undo))))
 		case len(left) > 0:
 			runPlan(m, left, show, session.Continued)
 		case out.Made() == 0: // a stalled node is still busy with another snapshot

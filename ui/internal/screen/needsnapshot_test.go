@@ -72,7 +72,7 @@ func TestABreakpointEndsTheCommandsForASnapshot(t *testing.T) {
 	s := elected(t, 120, 35)
 	s.Do("breakpoint commit")
 	s.Press("f", "S")
-	s.Shows("breakpoint 1", "u takes back these commands")
+	s.Shows("breakpoint 1", "the rest of the scenario is cancelled", "takes it all back")
 	s.Do("clear")
 	s.Press("f", "S")
 	s.showsSnapshot()

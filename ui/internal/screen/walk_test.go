@@ -56,6 +56,17 @@ func TestAWalkThroughTheSmallNode(t *testing.T) {
 	}
 }
 
+func TestTheLoopMarksTheInnerLinesThatHaveRun(t *testing.T) {
+	labtest.OnlyLong(t)
+	const send = "send(rd.Messages)\n"
+	s := buildSmallNode(t, send, "if len(rd.Messages) > 0 {\n"+send+"} else {\nsend(nil)\n}\n").open(t, "settle", "campaign 1", "ready 1")
+	s.Press("2")
+	s.showsCode("✓ send(rd.Messages)")
+	if regexp.MustCompile(`✓\s+send\(nil\)`).MatchString(s.M.View()) {
+		t.Error("the other branch has a mark too")
+	}
+}
+
 // walksAt fails unless the walk is on a node, and marks a line that begins with some code.
 func (s *screen) walksAt(node, code string) {
 	s.T.Helper()

@@ -50,3 +50,24 @@ func (v *readyView) changesIn(s *view.Step) []paint.Piece {
 	isNewOrSame := func(v cluster.Variable) bool { return v.Before == "" }
 	return walkpane.Changes(v.Frame, slices.DeleteFunc(v.Lines(s.Node).Variables(s.Step), isNewOrSame))
 }
+
+// markInnerLines marks the lines within a statement of the loop that have run in its step, such as the body of an "if".
+func (p *steppedCode) markInnerLines(s *view.Step, statement int) {
+	if p.Lines == nil {
+		return
+	}
+	lines, loop := p.Lines(s.Node).In(s.Step), p.Program.Loop
+	first := slices.IndexFunc(lines, func(l *cluster.Line) bool { return l.File == loop.File && l.Line == statement })
+	if first < 0 {
+		return
+	}
+	for _, l := range lines[first:] {
+		switch {
+		case l.Call != lines[first].Call:
+		case l.Line < statement: // the loop has begun its next round
+			return
+		default:
+			p.states[l.Line] = done
+		}
+	}
+}
