@@ -14,3 +14,21 @@ func TestACutTextHasOneEllipsis(t *testing.T) {
 		t.Errorf("the row is %q, want %q", got, want)
 	}
 }
+
+func TestAWordIsNotCutUnlessItIsTheFirst(t *testing.T) {
+	for _, tt := range []struct {
+		text  string
+		width int
+		want  string
+	}{
+		{"a leadership transfer", 19, "a leadership …"},
+		{"a leadership transfer", 13, "a leadership…"},
+		{"leadership", 6, "leade…"},
+		{"put colour=green", 14, "put colour=gr…"},
+		{"节点 已经 停止", 8, "节点 已…"},
+	} {
+		if got := clipAtWord(tt.text, tt.width); got != tt.want {
+			t.Errorf("%q in %d columns is %q, want %q", tt.text, tt.width, got, tt.want)
+		}
+	}
+}
