@@ -108,7 +108,7 @@ func phrasesOf(m *view.Message) []string {
 	case len(m.Entries) == 0:
 		return append(all, "●", "no entries", "after "+before)
 	}
-	return append(all, "●", "after "+before)
+	return append(all, "●", "after "+before, fmt.Sprint(len(m.Entries), " entries"))
 }
 
 // directions has the columns and rows to which each sign points.
@@ -191,13 +191,30 @@ func (p ringPicture) wallFaults() (all []string) {
 
 // flood notes the cells of the ring that no wall separates from a cell. A cross or a head can stand on a wall.
 func (p ringPicture) flood(reached map[[2]int]bool, x, y int) {
-	if !p.plan.Area.Contains(x, y) || reached[[2]int{x, y}] || strings.ContainsRune("═║╔╗╚╝╠╣╦╩╬╳▶◀▲▼▷◁△▽", p.rows[y][x]) {
+	if !p.plan.Area.Contains(x, y) || reached[[2]int{x, y}] || strings.ContainsRune("═║╔╗╚╝╠╣╦╩╬╳▶◀▲▼▷◁△▽", p.rows[y][x]) || p.crossesWall(x, y) {
 		return
 	}
 	reached[[2]int{x, y}] = true
 	for _, d := range directions {
 		p.flood(reached, x+d[0], y+d[1])
 	}
+}
+
+// crossesWall reports whether a cell has a lane in place of the wall: a piece of the wall leads straight into it.
+func (p ringPicture) crossesWall(x, y int) bool {
+	leadsBack := map[[2]int]string{{-1, 0}: "═╔╚╠╦╩╬", {1, 0}: "═╗╝╣╦╩╬", {0, -1}: "║╔╗╠╣╦╬", {0, 1}: "║╚╝╠╣╩╬"}
+	for d, walls := range leadsBack {
+		for i := 0; p.plan.Area.Contains(x+i*d[0], y+i*d[1]); i++ {
+			sign := p.rows[y+i*d[1]][x+i*d[0]]
+			if strings.ContainsRune(walls, sign) {
+				return true
+			}
+			if !strings.ContainsRune("─│╭╮╰╯╳▶◀▲▼▷◁△▽", sign) {
+				break
+			}
+		}
+	}
+	return false
 }
 
 // isTrueWord checks the text of a message, and that its arrow does not point away from its receiver.

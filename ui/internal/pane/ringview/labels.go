@@ -163,7 +163,7 @@ func (p *picture) placeOnLane(l *lane, width int, isAllowed func(grid.Rect) bool
 		}
 		for shift := range width + 1 {
 			place := grid.Rect{X: l.path[i].X - (width-1)/2 + alternate(shift), Y: l.path[i].Y, W: width, H: 1}
-			if place.Contains(l.path[i].X, place.Y) && isAllowed(place) && !p.touchesWord(place) && !p.touchesOtherHead(l, place) {
+			if place.Contains(l.path[i].X, place.Y) && isAllowed(place) && p.standsApart(l, place) {
 				return place, true
 			}
 		}
@@ -175,7 +175,7 @@ func (p *picture) placeOnLane(l *lane, width int, isAllowed func(grid.Rect) bool
 func (p *picture) placeAtCross(l *lane, width int, isAllowed func(grid.Rect) bool) (grid.Rect, bool) {
 	cross := l.path[l.end]
 	for _, x := range [...]int{cross.X + 1, cross.X - width} {
-		if place := (grid.Rect{X: x, Y: cross.Y, W: width, H: 1}); l.hasCross() && isAllowed(place) && !p.touchesWord(place) && !p.touchesOtherHead(l, place) {
+		if place := (grid.Rect{X: x, Y: cross.Y, W: width, H: 1}); l.hasCross() && isAllowed(place) && p.standsApart(l, place) {
 			return place, true
 		}
 	}
@@ -204,6 +204,12 @@ func (p *picture) drawSign(l *lane) {
 		p.put(place, style, sign)
 		p.words = append(p.words, place)
 	}
+}
+
+// standsApart reports whether a word keeps away from other words and heads, and from the cell in which a lane crosses the wall.
+func (p *picture) standsApart(l *lane, word grid.Rect) bool {
+	coversWall := slices.ContainsFunc(p.wall, func(c ringlayout.Cell) bool { return word.Contains(c.X, c.Y) })
+	return !coversWall && !p.touchesWord(word) && !p.touchesOtherHead(l, word)
 }
 
 // touchesOtherHead reports whether the word of a lane would seem to belong to the head of another one. Rays have no room for that.

@@ -76,7 +76,7 @@ func (p *picture) formatWord(l *lane) (style grid.Style, forms []string) {
 		style, left = paint.Cursor, "▸"
 	}
 	for _, word := range p.wordsOf(l.trip) {
-		if isCutKey := strings.HasSuffix(word, "…") && !strings.Contains(word, "="); isCutKey {
+		if isCutKey := strings.HasSuffix(word, "…") && !strings.HasSuffix(word, " …") && !strings.Contains(word, "="); isCutKey {
 			continue
 		}
 		forms = append(forms, left+word+right, strings.TrimSpace(left+word+right))
