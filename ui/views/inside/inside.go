@@ -42,6 +42,9 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	if f.LessonDetail.HasParts() && drawParts(f, c) {
 		return
 	}
+	if f.LessonDetail.HasOutline() && drawOnlyOutlines(f, c) {
+		return
+	}
 	ids := shownNodes(f, c.W(), c.H())
 	for i, id := range ids {
 		x, end := i*(c.W()+gap)/len(ids), (i+1)*(c.W()+gap)/len(ids)-gap
