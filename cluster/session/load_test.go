@@ -95,7 +95,7 @@ func TestLoadComparesTheChecksums(t *testing.T) {
 		{"with another state", ending(func(e *endLine) { e.state = 0 }),
 			"the replay ended in another state after the same number of steps"},
 		{"of a program", programHeader + "raftviz debug --run s.raft node\n" + ending(func(e *endLine) { e.state = 0 }),
-			"the saved nodes were a program, and these are raftviz's own; the file's first line has the raftviz debug --run that replays it"},
+			"the saved nodes were a program, and raftviz's own end in another state; start that program from the home screen or with raftviz debug, and load the file there"},
 		{"of another version", ending(func(e *endLine) { e.fields = 0 }),
 			"another version of raftviz saved the file, so the states are not compared"},
 		{"cut short", text[:strings.Index(text, "crash 3")], "the file has no checksums to compare with"},

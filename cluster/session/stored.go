@@ -130,7 +130,7 @@ func (st *Stored) verdict(v *view.View) *say.Text {
 		return cmp.Or(st.differs, st.edited, st.missing)
 	}
 	if st.lacksProgram(v) && !st.end.matches(v) {
-		return say.New("the saved nodes were a program, and these are raftviz's own; the file's first line has the raftviz debug --run that replays it")
+		return say.New("the saved nodes were a program, and raftviz's own end in another state; start that program from the home screen or with raftviz debug, and load the file there")
 	}
 	text := st.end.compare(st.commands, v)
 	if st.differs != nil && !st.end.matches(v) {

@@ -137,7 +137,7 @@ func TestTheHeaderHasTheReasonThenTheSettingsThenTheSeed(t *testing.T) {
 		{many, "settle", 80, " seed 1 · 5 settings "},
 		{many, "settle", 160, " seed 1 · raft 3.5 · prevote checkquorum "},
 		{many, "stall 1 5", 80, "! n1 is stalled"},
-		{many + " nodes=2", "cut 2->1", 80, "✗ quorum lost since step 58: n2 missing"},
+		{many + " nodes=2", "cut 2->1", 80, "✗ quorum lost since step 58: n2 cut off"},
 	} {
 		f := ringAfter(t, "cluster "+c.settings, "settle", "campaign 1", "settle", c.fault)
 		f.About = "seed 1"

@@ -156,6 +156,9 @@ func withMissing(f *frame.Frame, what, since string) []string {
 	})
 	if len(mute) == 0 {
 		names := f.F(":%s missing", " "+f.NodeList(missing, " "))
+		if mayBeDown := func(id view.NodeID) bool { return v.Exchange(best, id).Kind != view.LinkCut }; !slices.ContainsFunc(missing, mayBeDown) {
+			names = f.F(":%s cut off", " "+f.NodeList(missing, " "))
+		}
 		return []string{what + since + names, what + names, what}
 	}
 	noSend := f.F("no stage send on %s", f.NodeList(mute, " "))

@@ -75,6 +75,17 @@ func TestAWaitingReadyReplacesTheTimersOnlyWithoutRoomForBoth(t *testing.T) {
 	}
 }
 
+func TestTheTimersReturnAfterAWaitingReady(t *testing.T) {
+	for line, byTicks := range map[string]bool{"run 3": true, "settle": true, "step": false} {
+		s := openCase(t, settled)
+		s.Resize(80, 24)
+		s.Press(".", "p", "enter", "enter")
+		if s.Do(line); s.M.byTicks != byTicks {
+			t.Errorf("after %s, the screen is\n%s", line, s.M.View())
+		}
+	}
+}
+
 func TestTheFormOfAPutOffersANewValue(t *testing.T) {
 	s := openCase(t, settled)
 	s.Press("p", "name", "enter", "ada", "enter", "p", "enter", "enter", "p", "enter", "enter", "S")

@@ -145,7 +145,7 @@ func WhyNoNextTick(m *Model) string {
 
 // ShowTicks lets the box of the tick replace the Ready, or brings the Ready back.
 func (s *selection) ShowTicks(on bool) {
-	s.byTicks = on
+	s.byTicks, s.resumesTicks = on, false
 	if on && s.page == frame.ClusterPage && s.hasFocusOnCode() {
 		s.focus[s.page], s.zoom = frame.NoPane, false
 	}
@@ -166,6 +166,9 @@ func (v *viewer) noteStepSize(out Outcome) {
 	n := step.View.Node(step.Node)
 	isInReady := step.Kind.IsWork() && step.Kind != view.KindDeliver
 	leadsToReady := n != nil && n.ReadyWaiting
+	if v.resumesTicks && out.Made() > 0 {
+		v.ShowTicks(true)
+	}
 	switch {
 	case out.isBreak() && (isInReady || leadsToReady): // the timers would hide it
 		v.ShowTicks(false)
@@ -186,8 +189,10 @@ func (m *Model) uncoverWaitingReady(out Outcome) {
 	if !m.showsTickBox() || m.hasLesson() || out.Made() == 0 {
 		return
 	}
-	if n := step.View.Node(step.Node); (isRequest || isSingleTick) && n != nil && n.ReadyWaiting {
-		m.ShowTicks(!m.Layout().Aside.Empty())
+	n := step.View.Node(step.Node)
+	if leavesReady := (isRequest || isSingleTick) && n != nil && n.ReadyWaiting; leavesReady && m.Layout().Aside.Empty() {
+		m.ShowTicks(false)
+		m.resumesTicks = true
 	}
 }
 

@@ -166,6 +166,12 @@ func headerTroubleChecks() checks {
 			blamesLeader := l != nil && slices.Contains(s.nodeIDs(0), l.ID) && l.Up && l.Loop.Has(view.Send) && arrives(s.v, l.ID, l.ID)
 			return slices.ContainsFunc(s.v.Nodes, missesAll) && !blamesLeader
 		}),
+		":%s cut off": fact(func(s *statement) bool {
+			isCutFromAll := func(n *view.Node) bool {
+				return n.Up && every(s.nodeIDs(0), func(id view.NodeID) bool { return isCut(s.v, n.ID, id) || isCut(s.v, id, n.ID) })
+			}
+			return s.eachNode(0, isUp) && slices.ContainsFunc(s.v.Nodes, isCutFromAll)
+		}),
 		"! %v cannot commit: %s": prediction(func(s *statement) bool { return s.obstacleHolds(1) && s.cannotCommit(s.node(0)) }),
 		"! %v cannot commit":     prediction(func(s *statement) bool { return s.cannotCommit(s.node(0)) }),
 		"! %v cannot commit: %s missing": prediction(func(s *statement) bool {
