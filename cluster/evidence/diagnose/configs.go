@@ -121,8 +121,12 @@ func (h *history) leadsAloneBeside(odd, other *loggedConfigs) []Reason {
 	if leads == facts.None || config.Joint() || !slices.Equal(config.Voters, []view.NodeID{odd.Member}) {
 		return nil
 	}
-	rival := h.First(h.During(other.Life, h.Time(odd.newest)+h.Timeout, odd.To), evidence.BecameLeader)
-	if rival == facts.None || !h.SameClock(odd.Member, other.Member) && h.Time(rival) < h.Time(odd.newest)+aftermath {
+	margin := h.Timeout
+	if len(odd.lines) > 1 { // a leader that it has just removed can have another clock
+		margin = aftermath
+	}
+	rival := h.First(h.During(other.Life, h.Time(odd.newest)+margin, odd.To), evidence.BecameLeader)
+	if rival == facts.None {
 		return nil
 	}
 	return []Reason{

@@ -39,7 +39,7 @@ type rule struct {
 
 // rules are all rules. If several findings explain a symptom, it is folded into the one whose rule comes first.
 var rules = []rule{
-	{find: conflictingConfigs, needs: facts.Configs | facts.Traffic, explains: absence | lostMessages},
+	{find: conflictingConfigs, needs: facts.Configs, explains: absence | lostMessages},
 	{find: restores, explains: absence},
 	{find: loneRestores, needs: facts.Configs},
 	{find: differentSnapshots, needs: facts.Configs},
