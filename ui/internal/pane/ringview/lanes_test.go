@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"unicode"
 
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
@@ -153,12 +154,21 @@ func (d drawing) findTornLane(area grid.Rect) (fault string, heads int) {
 	for i := range area.W * area.H {
 		if at := (spot{i % area.W, i / area.W}); isHead(d.signs[at]) {
 			heads++
+			beside := slices.DeleteFunc([]spot{at.plus(west), at.plus(east)}, func(s spot) bool { return !d.isText(s) || d.signs[s] == ' ' })
+			isOfOther := slices.ContainsFunc(beside, func(s spot) bool { return d.isFollowed[s] })
 			if words, isWhole := d.follow(at); !isWhole || words != 1 {
 				return fmt.Sprintf("the lane to %v has %d words; whole: %v", at, words, isWhole), heads
+			}
+			if isOfOther || slices.ContainsFunc(beside, func(s spot) bool { return !d.isFollowed[s] }) {
+				return fmt.Sprintf("the head at %v touches the word of another lane", at), heads
 			}
 		}
 	}
 	for at, sign := range d.signs {
+		isEquals := func(s spot) bool { return d.signs[s] == '=' }
+		if sign == '…' && d.isFollowed[at] && unicode.IsLetter(d.signs[at.plus(west)]) && !slices.ContainsFunc(d.wordAt(at), isEquals) {
+			return fmt.Sprintf("the word at %v is cut", at), heads
+		}
 		if armsOf[sign] != nil && !d.isFollowed[at] && !d.isOfLossOrLink(at) {
 			return fmt.Sprintf("the line at %v leads to no head", at), heads
 		}

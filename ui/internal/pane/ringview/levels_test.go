@@ -78,7 +78,6 @@ func TestWhatTheLevelsSay(t *testing.T) {
 		{"four nodes have a cut link", simple, "4", "cut 2->4", `[╌╎]`, ""},
 		{"equal stores that are cut get a line", simple, "3", "put color blue; put size large; settle", `kv  n1 n2 n3: color=blue size=large`, ""},
 		{"a full window does not displace match and next", numbers, "4 inflight=1", "put x 1; ready 1; first 1 deliver 1->2", `match +next`, ""},
-		{"a lane has no cut key", numbers, "5 delay=1", "put color 5; run 1; put color 6; first 9 run 1", `leader`, `colo?…`},
 		{"but not in an election", numbers, "4", "campaign 2", `logs.*vote`, `logs.*match`},
 		{"several unsaved entries have a range", simple, "3", "put x 1; put y 2", `5-6 not saved`, ""},
 		{"a tick has the order of time", simple, "3", "put x 1; run 1 settled", `(?s)\d+ arrived.*MsgApp ·.*MsgAppResp ·`, `some`},
