@@ -66,7 +66,7 @@ func (n *raftvizNode) newEntries(now *unstable) []raftvizEntry {
 func raftvizQueued(queue []raftvizMessage, reported *int) (all []wire.Queued) {
 	for _, m := range queue[*reported:] {
 		q := wire.Queued{
-			Type: agent.Number(m.Type), To: agent.Number(m.To), Entries: len(m.Entries), Message: m,
+			Type: agent.Number(m.Type), To: agent.Number(m.To), Entries: len(m.Entries), Whole: &wire.Whole{Message: m},
 			Reject: agent.Number(m.Reject) != 0, LogTerm: agent.Number(m.LogTerm), RejectHint: agent.Number(m.RejectHint),
 		}
 		if pb.MessageType(q.Type) == pb.MsgReadIndexResp {
