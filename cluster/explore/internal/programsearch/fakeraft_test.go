@@ -103,7 +103,7 @@ func (r *fakeRaft) addQueues(s *wire.State) {
 		}
 	}
 	for _, m := range messages[r.knownMessages:] {
-		q := wire.Queued{Type: uint64(m.Type), To: m.To, Entries: len(m.Entries), Reject: m.Reject, Whole: &wire.Whole{Message: m}}
+		q := wire.Queued{Type: uint64(m.Type), To: m.To, Entries: len(m.Entries), Reject: m.Reject, Whole: new(wire.Whole)}
 		if m.Type == raftpb.MsgReadIndexResp {
 			q.Read = &wire.Read{Context: m.Entries[0].Data, Index: m.Index, From: m.To}
 		}
