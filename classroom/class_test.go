@@ -231,9 +231,13 @@ func TestAStudentTriesSomethingAndReturnsToTheClass(t *testing.T) {
 	c.wait("you: student")
 }
 
-func TestOnlyConnectedStudentsCount(t *testing.T) {
+func TestAStudentWhoHasLeftCountsOnlyWithAVote(t *testing.T) {
 	t.Parallel()
-	p := newPresenter(t)
+	p, w := newPresenter(t), newWatcher()
+	p.seen.Store(new(w.saw))
+	silent := connect(t, p.address, "ben")
+	silent.wait("you: student")
+	silent.breakOff()
 	c := connect(t, p.address, "anna")
 	c.wait("you: student")
 	for _, text := range []string{"2 of 15", "5 answer"} { // the title of step 3 comes before its question
@@ -245,21 +249,20 @@ func TestOnlyConnectedStudentsCount(t *testing.T) {
 	c.breakOff()
 	c = connect(t, p.address, "anna") // without the code
 	c.wait("ten more ticks?")
+	w.want("2 of 2 have answered")
 	c.press("2")
 	c.wait("you chose answer 2")
+	select {
+	case <-w.shown:
+	case <-time.After(waitLimit):
+		t.Fatal("the presenter does not see the votes of two places")
+	}
 	p.press(" ")
 	c.wait("has the longest timeout")
 	p.press(" ")
 	c.wait("5 + 10 is 15")
 	c.press("\x03")
 	p.quit()
-	out := ansi.Strip(string(p.output))
-	if !strings.Contains(out, "of 1 have answered") {
-		t.Error("the presenter does not see how many have answered")
-	}
-	if strings.Contains(out, "of 2 have") {
-		t.Error("a student who has left is counted")
-	}
 }
 
 func TestAFollowerGetsTheLookForTheirTerminal(t *testing.T) {
