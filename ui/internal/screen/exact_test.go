@@ -75,7 +75,9 @@ func TestAfterATickTheExactReadyIsOfThatTickBesideTheTimers(t *testing.T) {
 			}
 			s.Press("i", ".", "alt+1")
 			s.Shows("Type:MsgHeartbeat", "★★")
-			s.Press("c", ".")
+			s.Press("c")
+			s.Shows("Type:MsgHeartbeat")
+			s.Press(".")
 			s.Shows("n1 has taken no Ready in tick 3.", "▁")
 			s.Lacks("Type:MsgHeartbeat")
 		}

@@ -144,3 +144,13 @@ func TestAClickOnTheReadyBesideATickGoesByReadies(t *testing.T) {
 		t.Errorf("the click has selected %+v", cursor)
 	}
 }
+
+func TestARingWithoutLinesSaysWhy(t *testing.T) {
+	for script, says := range map[string]bool{"cluster nodes=4": true, "cluster nodes=3": false, "cluster nodes=4;settle;campaign 1;ready 1": false} {
+		s := openCase(t, script)
+		s.Resize(80, 24)
+		if s.M.ring = true; strings.Contains(s.M.View(), "idle links not drawn") != says {
+			t.Errorf("after %s, the screen is\n%s", script, s.M.View())
+		}
+	}
+}

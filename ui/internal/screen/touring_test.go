@@ -39,7 +39,7 @@ func TestEachTourOfRaftexampleShowsItsStops(t *testing.T) {
 			}
 			s := example.open(t)
 			s.Enter("examples")
-			s.Press(fmt.Sprint(i+1), "left")
+			s.Press(fmt.Sprint(i+1), "left", " ", "backspace")
 			for j, stop := range tour.stops {
 				s.Resize(160, 60)
 				s.showsCode(tourValues[i][j+1]...)

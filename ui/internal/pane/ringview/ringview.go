@@ -114,6 +114,7 @@ func (p *picture) draw() {
 	p.drawLanes()
 	untagged := p.drawTags()
 	p.tagClients(clients)
+	p.explainMissingLinks()
 	hasLines := p.hasNumbers() && p.plan.Numbers.Empty() && p.countFixedLines() > 0
 	if hasLines && p.Lesson == nil {
 		p.tagNotes, untagged = untagged, nil
