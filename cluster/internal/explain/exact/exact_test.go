@@ -154,9 +154,9 @@ func (r *returned) compareAll(t *testing.T, l *cluster.Lab, seen map[string]bool
 	t.Helper()
 	r.eachReady(l, func(s *view.Step, rd *exact.Ready, want values) {
 		name := fmt.Sprintf("step %d", s.Step)
-		compare(t, name, flatten(rd.Values()), want)
-		compare(t, name+", as rows", readRows(rd.AllRows()), want)
-		compare(t, name+", waiting", flatten(l.ExactReadies().Waiting(s.Step-1, l.Step(s.Step-1).View.Node(s.Node)).Values()), want)
+		compare(t, name, flatten(exact.Values(rd)), want)
+		compare(t, name+", as rows", readRows(exact.AllRows(rd)), want)
+		compare(t, name+", waiting", flatten(exact.Values(l.ExactReadies().Waiting(s.Step-1, l.Step(s.Step-1).View.Node(s.Node)))), want)
 		for path, value := range want {
 			seen[path[strings.LastIndex(path, ".")+1:]], seen[value] = true, true
 		}
@@ -289,7 +289,7 @@ func fieldNames(t reflect.Type, names map[string]bool, visited map[reflect.Type]
 // A new field of raft fails this test even if it is always zero.
 func TestTheExactReadyHasEachFieldOfRaft(t *testing.T) {
 	own, ofRaft := map[string]bool{}, map[string]bool{}
-	fieldNames(reflect.TypeOf(new(exact.Ready).Values()), own, map[reflect.Type]bool{})
+	fieldNames(reflect.TypeOf(exact.Values(new(exact.Ready))), own, map[reflect.Type]bool{})
 	fieldNames(reflect.TypeFor[raft.Ready](), ofRaft, map[reflect.Type]bool{})
 	fieldNames(reflect.TypeFor[etcdraft.Ready](), ofRaft, map[reflect.Type]bool{})
 	if !maps.Equal(own, ofRaft) {

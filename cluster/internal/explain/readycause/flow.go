@@ -243,7 +243,10 @@ type sentSnapshot struct {
 }
 
 // isOutdated reports whether the leader had compacted the entry after the snapshot when that arrived.
-func (s sentSnapshot) isOutdated() bool { return !s.isLost && s.compacted > s.index }
+func (s sentSnapshot) isOutdated() bool { return !s.isLost && HasCompactedNext(s.index, s.compacted) }
+
+// HasCompactedNext reports whether a log that is compacted up to an index lacks the entry after a snapshot.
+func HasCompactedNext(snapshot, compacted uint64) bool { return compacted > snapshot }
 
 // lastSnapshot returns the last snapshot of a leader's term for a peer, in the recent steps up to `at`.
 func lastSnapshot(h *history.Kept, at int, leader *view.Node, peer view.NodeID) sentSnapshot {

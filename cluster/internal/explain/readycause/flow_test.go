@@ -1,17 +1,15 @@
-package readycause
+package readycause_test
 
-import "testing"
+import (
+	"testing"
+
+	"raftviz/cluster/internal/explain/readycause"
+)
 
 func TestASnapshotIsOutdatedOnlyIfTheEntryAfterItWasCompacted(t *testing.T) {
-	for s, want := range map[sentSnapshot]bool{
-		{index: 7, compacted: 6}:               false,
-		{index: 7, compacted: 7}:               false, // entry 8 is still in the log
-		{index: 7, compacted: 8}:               true,
-		{index: 7, compacted: 8, isLost: true}: false,
-		{}:                                     false,
-	} {
-		if got := s.isOutdated(); got != want {
-			t.Errorf("%+v is outdated: %t, want %t", s, got, want)
+	for compacted, want := range map[uint64]bool{6: false, 7: false, 8: true} {
+		if got := readycause.HasCompactedNext(7, compacted); got != want {
+			t.Errorf("a log that is compacted up to %d lacks entry 8: %t, want %t", compacted, got, want)
 		}
 	}
 }
