@@ -8,6 +8,7 @@ import (
 	"raftviz/cluster/command"
 	"raftviz/cluster/view"
 	"raftviz/ui/frame"
+	"raftviz/ui/internal/pane/memo"
 	"raftviz/ui/paint"
 )
 
@@ -21,9 +22,11 @@ func titles(f *frame.Frame, columns int) (all [][]paint.Piece) {
 	if isOthers || f.Lesson != nil || f.InClass || columns < frame.FullWidth || crowded(f, columns) {
 		return [][]paint.Piece{usual}
 	}
+	const mostTitles = 7
+	all, ofBranch := make([][]paint.Piece, 0, mostTitles), branch(f, columns/5)
 	add := func(parts ...string) {
 		text := strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), " · ")
-		all = append(all, append([]paint.Piece{paint.Label(text)}, branch(f, columns/5)...))
+		all = append(all, append([]paint.Piece{paint.Label(text)}, ofBranch...))
 	}
 	names, version := nameSettings(f), strings.TrimPrefix(strings.TrimPrefix(about(f), f.About), " · ")
 	settings, shownVersion := strings.Join(names, " "), version
@@ -52,7 +55,10 @@ func titles(f *frame.Frame, columns int) (all [][]paint.Piece) {
 
 // nameSettings returns the settings that differ from the defaults, without those that stand elsewhere.
 func nameSettings(f *frame.Frame) []string {
-	usual, s := cluster.Defaults(), f.Settings
-	s.Nodes, s.Seed, s.Names, s.Raft = usual.Nodes, usual.Seed, usual.Names, usual.Raft
-	return strings.Fields(strings.ReplaceAll(command.Setup(s).String(), "=true", ""))[1:]
+	type key struct{ ofLab *view.Step } // a lab keeps its settings
+	return memo.Get(f.Memo, key{f.Step(f.Oldest)}, func() []string {
+		usual, s := cluster.Defaults(), f.Settings
+		s.Nodes, s.Seed, s.Names, s.Raft = usual.Nodes, usual.Seed, usual.Names, usual.Raft
+		return strings.Fields(strings.ReplaceAll(command.Setup(s).String(), "=true", ""))[1:]
+	})
 }

@@ -69,6 +69,9 @@ func (t *teller) remains(was, n *view.Node) *say.Text {
 	if was == nil || n.Unknown.Has(view.FactDisk) || n.Unknown.Has(view.FactLog) {
 		return nil
 	}
+	if savesSnapshot := was.Ready != nil && was.Ready.Snapshot != nil; !was.Up || savesSnapshot { // its log was not the one on its disk
+		return nil
+	}
 	last := was.Log.Last()
 	switch keepsLog := n.Log.Last() == last && n.Log.Term(last) == was.Log.Term(last); {
 	case !keepsLog && n.Log.Last() < last:

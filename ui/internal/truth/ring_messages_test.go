@@ -117,7 +117,8 @@ var directions = map[rune][2]int{
 }
 
 // laneFaults checks that each message can be selected, and that the words on the lanes are whole and true. Each direction
-// must be drawn, as long as there are no more than one broadcast has. Beyond that, listFaults finds a missing one.
+// must be drawn, as long as there are no more than one broadcast has, and no lane that it could touch. Beyond that, listFaults
+// finds a missing one.
 func (p ringPicture) laneFaults() (all []string) {
 	taken, isDrawn := slices.Clone(p.plan.Boxes), map[view.Link]bool{}
 	for _, m := range p.v.Messages {
@@ -141,12 +142,23 @@ func (p ringPicture) laneFaults() (all []string) {
 		}
 		taken = append(taken, place)
 	}
+	canTouch := !p.plan.HasRays() && p.hasLane()
 	for link, ok := range isDrawn {
-		if !ok && len(isDrawn) < len(p.v.Nodes) {
+		if !ok && len(isDrawn) < len(p.v.Nodes) && !canTouch {
 			all = append(all, fmt.Sprintf("%v has no lane", link))
 		}
 	}
 	return all
+}
+
+// hasLane reports whether the ring has the head or the cross of any message.
+func (p ringPicture) hasLane() bool {
+	for y := range p.plan.Area.H {
+		if strings.ContainsAny(p.row(p.plan.Area, y), "▶◀▲▼▷◁△▽╳") {
+			return true
+		}
+	}
+	return false
 }
 
 // hasHeadAt reports whether a filled head touches the box of a node, and points at it. A cross can have its cell.

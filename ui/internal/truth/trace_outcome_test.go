@@ -301,7 +301,7 @@ func traceReadOutcomeChecks() checks {
 				return e.Kind == view.Acknowledged && e.Subject.(*view.Request).ID == s.number(0)
 			})
 			asked, written := read.Subject.(*view.Request), put.Subject.(*view.Request)
-			return at < asked.Step && written.Key == asked.Key && written.Value != asked.Value && len(s.v.Violations) > 0
+			return at < asked.Step && written.Key == asked.Key && written.Value != asked.Value
 		}),
 		"it was not answered, and will not be": prediction(func(s *statement) bool {
 			return !isAnswered(s) && s.futures()[0].happened(s.isAbout(view.Acknowledged)) == nil

@@ -8,7 +8,7 @@ import "slices"
 // leader's next and match for that node.
 func (r *ruler) findBorders() []uint64 {
 	missing := r.firstMissing()
-	indexes := []uint64{missing}
+	indexes := append(make([]uint64, 0, 1+3*len(r.logs)), missing)
 	for _, n := range r.logs {
 		if n.Log.Compacted > 0 && missing <= r.last {
 			indexes = append(indexes, n.Log.First())
@@ -21,7 +21,13 @@ func (r *ruler) findBorders() []uint64 {
 			}
 		}
 	}
-	return slices.DeleteFunc(indexes, func(index uint64) bool { return !r.isWorthAColumn(index) })
+	borders := indexes[:0]
+	for _, index := range indexes {
+		if r.isWorthAColumn(index) && !slices.Contains(borders, index) {
+			borders = append(borders, index)
+		}
+	}
+	return borders
 }
 
 // unfoldBorders gives columns to the borders, as far as width allows.
@@ -33,7 +39,8 @@ func (r *ruler) unfoldBorders(width int) {
 
 // countFoldedBorders counts the borders that are hidden among other entries of a fold.
 func (r *ruler) countFoldedBorders() (count int) {
-	for _, s := range r.appendSlots(nil) {
+	var room [16]slot
+	for _, s := range r.appendSlots(room[:0]) {
 		for _, index := range r.borders {
 			if s.isFold && s.Len() > 1 && s.First <= index && index <= s.Last {
 				count++

@@ -75,6 +75,7 @@ func (p *picture) drawLanes() {
 			break
 		}
 		p.eraseLanes(empty)
+		lanes[excess].place = grid.Rect{}
 		lanes = slices.Delete(lanes, excess, excess+1)
 	}
 	p.locateLanes(lanes)
