@@ -56,7 +56,7 @@ func titles(f *frame.Frame, columns int) (all [][]paint.Piece) {
 // nameSettings returns the settings that differ from the defaults, without those that stand elsewhere.
 func nameSettings(f *frame.Frame) []string {
 	type key struct{ ofLab *view.Step } // a lab keeps its settings
-	return memo.Get(f.Memo, key{f.Step(f.Oldest)}, func() []string {
+	return memo.Get(f.Memo, key{f.Step(f.At)}, func() []string {
 		usual, s := cluster.Defaults(), f.Settings
 		s.Nodes, s.Seed, s.Names, s.Raft = usual.Nodes, usual.Seed, usual.Names, usual.Raft
 		return strings.Fields(strings.ReplaceAll(command.Setup(s).String(), "=true", ""))[1:]
