@@ -34,7 +34,9 @@ for (const { dir, add, remove } of [
 const catalogue = `${root}/ui/lang/zh_CN.po`;
 fs.writeFileSync(`${cache}/zh_CN.po`, read(catalogue).replace(/^#: .*\n/gm, ""));
 fs.writeFileSync(`${cache}/overlay.json`, JSON.stringify({ Replace: { [catalogue]: `${cache}/zh_CN.po` } }));
-go("build", "-overlay", `${cache}/overlay.json`, "-trimpath", "-ldflags=-s -w", "-o", `${cache}/raftviz.wasm`, ".");
+// Only the standard library and the code that draws cells are inlined, so that the download stays small.
+const inlining = ["-gcflags=all=-l", "-gcflags=std=", "-gcflags=raftviz/ui/grid=", "-gcflags=raftviz/ui/paint="];
+go("build", "-overlay", `${cache}/overlay.json`, "-trimpath", ...inlining, "-ldflags=-s -w", "-o", `${cache}/raftviz.wasm`, ".");
 // A lower quality would save minutes, but the download would be larger.
 const params = { [zlib.constants.BROTLI_PARAM_QUALITY]: 11, [zlib.constants.BROTLI_PARAM_LGWIN]: 24 };
 const program = zlib.brotliCompressSync(fs.readFileSync(`${cache}/raftviz.wasm`), { params });
