@@ -69,7 +69,7 @@ func ringChecks() checks {
 			return slices.ContainsFunc(s.v.Nodes, func(n *view.Node) bool { return n.Up && s.hasPendingChange(n, s.text(0), committed) })
 		})
 	}
-	readInPicture := wording("idle links not drawn", "term %d", "removed from the cluster", "removed", "cut off", "no quorum", "leaving", "no member", "pinned", ", ",
+	readInPicture := wording("idle links not drawn", "some messages not drawn", "not all drawn", "term %d", "removed from the cluster", "removed", "cut off", "no quorum", "leaving", "no member", "pinned", ", ",
 		"logs", "conflict", "conflict from %d", "snapshot", "timer", "term", "vote", "commit", "applied",
 		"filled", "known as committed", "its node knows of the commit", ": term %d, index %d", ": term/index", "not final", "final",
 		"committed up to %d", "Committed up to %d. %s",

@@ -39,6 +39,8 @@ func (p *picture) isFree(r grid.Rect, mayCover func(occupant) bool) bool {
 
 func isLine(o occupant) bool { return o != solid && o != wall }
 
+func isLane(o occupant) bool { return o >= firstLane }
+
 func isIdle(o occupant) bool { return o == idle }
 
 func coversNothing(occupant) bool { return false }

@@ -61,9 +61,10 @@ var (
 )
 
 // drawLanes draws the lanes that have room. Rays can cross. Lanes with right angles never do, and each has its word, so it
-// leaves out the least important ones until that holds. The list counts all messages.
+// leaves out the least important ones until that holds, and until a remark on that has room. The list counts all messages.
 func (p *picture) drawLanes() {
 	lanes := p.chooseLanes()
+	wanted := len(lanes)
 	if !p.plan.HasRays() {
 		lanes = p.dropTouching(lanes)
 	}
@@ -71,6 +72,9 @@ func (p *picture) drawLanes() {
 	for {
 		p.drawLines(lanes)
 		excess := p.drawWords(lanes)
+		if p.omitsLanes = len(lanes) < wanted; excess < 0 && p.omitsLanes {
+			excess = p.findExcessForRemark(lanes)
+		}
 		if excess < 0 {
 			break
 		}
@@ -79,6 +83,15 @@ func (p *picture) drawLanes() {
 		lanes = slices.Delete(lanes, excess, excess+1)
 	}
 	p.locateLanes(lanes)
+}
+
+// findExcessForRemark returns the last lane if the remark has no room, or else -1. The subjects of the caption stay.
+func (p *picture) findExcessForRemark(lanes []lane) int {
+	_, _, hasRoom := p.placeRemark()
+	if last := len(lanes) - 1; !hasRoom && last >= 0 && lanes[last].order() > news {
+		return last
+	}
+	return -1
 }
 
 // dropTouching reserves the cells of each lane in their order, and leaves out each lane that needs a reserved one.

@@ -78,24 +78,6 @@ func (p *picture) drawLinks(used *ways) {
 	}
 }
 
-// explainMissingLinks writes into the middle of a ring without lanes why it has no lines. Its nodes would look disconnected.
-func (p *picture) explainMissingLinks() {
-	const margin = 2
-	hasLane := slices.ContainsFunc(p.cells, func(o occupant) bool { return o >= firstLane })
-	if len(p.nodes) <= maxMeshNodes || hasLane || len(p.heads) > 0 {
-		return
-	}
-	text, area := p.T("idle links not drawn"), p.plan.Area
-	width := grid.Width(text) + 2*margin
-	for i := range area.H / 2 {
-		place := grid.Rect{X: (area.W - width) / 2, Y: area.H/2 + alternate(i), W: width, H: 1}
-		if p.isFree(place, coversNothing) {
-			p.put(grid.Rect{X: place.X + margin, Y: place.Y, W: width - 2*margin, H: 1}, paint.Faint, text)
-			return
-		}
-	}
-}
-
 func (p *picture) drawLink(w way, used *ways) {
 	switch isUnused := !used.has(w) && !used.has(w.back()) && !p.isCut(w.back()); {
 	case p.isCut(w) && p.isCut(w.back()) && p.leavesLineToBack(w, used):

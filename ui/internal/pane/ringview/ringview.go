@@ -57,6 +57,8 @@ type picture struct {
 	wall []ringlayout.Cell
 	// trips are the messages, in the order of their ranks.
 	trips []trip
+	// omitsLanes says that a lane had no room.
+	omitsLanes bool
 	// markedVoters are the notes at which a lesson points.
 	markedVoters []markedNote
 	// tagNotes are the notes for tags without a place, if they may stand in the title of the list.
@@ -114,7 +116,7 @@ func (p *picture) draw() {
 	p.drawLanes()
 	untagged := p.drawTags()
 	p.tagClients(clients)
-	p.explainMissingLinks()
+	p.explainOmissions()
 	hasLines := p.hasNumbers() && p.plan.Numbers.Empty() && p.countFixedLines() > 0
 	if hasLines && p.Lesson == nil {
 		p.tagNotes, untagged = untagged, nil
