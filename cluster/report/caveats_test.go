@@ -39,17 +39,26 @@ func TestASnapshotByHandNamesTheFaultsThatItIgnores(t *testing.T) {
 	for fault, c := range map[string]struct{ named, harm string }{
 		"violate snapshot-before-apply": {"snapshot-before-apply.", "settle\nexpect node(1).snapshot == 26 && node(1).kv[\"y\"] == \"2\"\n" +
 			"crash 1\nrestart 1\nexpect node(1).applied == 26 && not (\"y\" in node(1).kv)\nviolated state-machine-safety"},
-		"slow-disk 1 6":               {"the slow disk.", `until node(1).fsyncLeft > 0 && node(1).stage == "trigger-snapshot" within 100`},
-		"crash 1 at trigger-snapshot": {"the fault that waits for trigger-snapshot.", "settle\nexpect !node(1).up"},
+		"slow-disk 1 6":                   {"the slow disk.", `until node(1).fsyncLeft > 0 && node(1).stage == "trigger-snapshot" within 100`},
+		"crash 1 at trigger-snapshot":     {"the fault that waits for trigger-snapshot.", "settle\nexpect !node(1).up"},
+		"fail-disk 1 at trigger-snapshot": {"the fault that waits for trigger-snapshot.", "settle\nexpect !node(1).up"},
+		"loop 1 save-snapshot save-wal apply-snapshot append-storage send trigger-snapshot publish advance": {"the order of the loop.", "settle"},
 	} {
 		out := flatRun(t, "put x 1\nsettle\n"+fault+byHand+advice+c.harm, plain)
 		if want := "so it ignores " + c.named + ` For a snapshot in the loop, run "fill 20", and then put a key`; !strings.Contains(out, want) {
 			t.Errorf("%s: the output lacks %q: %s", fault, want, out)
 		}
 	}
-	for _, script := range []string{"", "slow-disk 2 6", "slow-disk 1 6\nviolate no-fsync"} {
+	for _, script := range []string{"", "slow-disk 2 6", "slow-disk 1 6\nviolate no-fsync", "loop 1 save-wal append-storage send publish advance"} {
 		if out := flatRun(t, script+byHand, plain); strings.Contains(out, "ignores") {
 			t.Errorf("%q does not slow the snapshot of n1: %s", script, out)
 		}
+	}
+}
+
+func TestASnapshotInTheLoopIgnoresNothing(t *testing.T) {
+	const script = "violate snapshot-before-apply\nfill 20\nput y 2\nuntil node(1).stage == \"trigger-snapshot\"\nstage 1\nexpect node(1).snapshot > 0"
+	if out := flatRun(t, script, plain); strings.Contains(out, "ignores") {
+		t.Error(out)
 	}
 }
