@@ -20,7 +20,7 @@ func (p *put) outcome(v *view.View) *say.Text {
 	if p.unknownEntry(v) != nil {
 		return state
 	}
-	if p.story.Request.NoWait && p.answered {
+	if p.story.Request.NoWait && p.answered || p.hasLate204 {
 		return say.New("%s: %s", p.story.Fate.After204(), state)
 	}
 	if !p.waits() || n == nil || !n.Up || p.story.OfProgram {

@@ -20,6 +20,8 @@ type tracer struct {
 	route route
 	// answered is set when the client has its answer. ended is set when it will get none.
 	answered, ended bool
+	// hasLate204 is set when a program has answered a put that has hung, before its commit.
+	hasLate204 bool
 	// acknowledged is the step of an answer for which the client has waited, 0 for none.
 	acknowledged int
 	// ignoredBy has the nodes of the calls of tellIgnored.
@@ -94,7 +96,7 @@ func (t *tracer) client(step int, e *view.Event, r *view.Request, events []view.
 			t.answered = true
 			t.tell(step, "%v answered 204, and did not wait for the commit", e.Node)
 		}
-	case r.NoWait:
+	case r.NoWait, t.hasLate204:
 		// The client learns nothing more.
 	case e.Kind == view.Acknowledged && r.Kind == view.ReadRequest:
 		t.answered, t.acknowledged = true, step
@@ -106,7 +108,7 @@ func (t *tracer) client(step int, e *view.Event, r *view.Request, events []view.
 		t.answered, t.acknowledged = true, step
 		t.tell(step, "acknowledged: %v applied %d/%d", e.Node, e.Term, e.Index)
 	case e.Kind == view.Answered, e.Kind == view.Abandoned && e.Count != 0: // a program's early 204, or its error
-		t.ended = true
+		t.ended, t.hasLate204 = true, e.Kind == view.Answered
 		t.tell(step, "the client's %s", e.Reason)
 	case e.Kind == view.Abandoned:
 		t.ended = true

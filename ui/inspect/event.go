@@ -139,7 +139,7 @@ func describeOperation(f *frame.Frame, item frame.Item) *Description {
 	switch {
 	case fate == summary.Overwritten:
 		g.add(say.Word("ended in"), say.New("step %d", o.Overwritten))
-	case fate != summary.Pending && !o.Has204():
+	case fate != summary.Pending && !o.Has204() && !f.Summary.HasLate204(o.Request, f.At):
 		g.add(say.Word("ended in"), say.New("step %d", o.End))
 	}
 	if why := o.ReasonIn(f.View()); why != nil && fate != summary.Overwritten {

@@ -160,6 +160,7 @@ func (t *teller) hasAnswer(n *view.Node, index uint64) bool {
 func (t *teller) application(o *summary.Operation, index uint64) *say.Text {
 	what, lead := written(o), t.lead
 	usual := t.foreseeable && t.savedByMajority(index)
+	has204 := o.NoWait || t.past.HasLate204(o.Request, t.at)
 	switch {
 	case lead.Applied >= index && usual:
 		return say.New("%s is committed: a majority has saved it. %v has applied it. The others apply it when they learn that it is committed.", what, lead.ID)
@@ -171,7 +172,7 @@ func (t *teller) application(o *summary.Operation, index uint64) *say.Text {
 		return say.New("%s is committed, but it waits: %s.", what, lead.SayStall(view.ApplyLane))
 	case lead.Commit < index || !usual:
 		return say.New("%s is committed, but %v has not applied it yet.", what, lead.ID)
-	case !t.live && !o.NoWait && o.Node == lead.ID && o.FateAt(t.at) == summary.Pending:
+	case !t.live && !has204 && o.Node == lead.ID && o.FateAt(t.at) == summary.Pending:
 		return say.New("A majority has saved %s, so it is committed. %v must apply it, and answer the client.", what, lead.ID)
 	}
 	return say.New("A majority has saved %s, so it is committed. %v must apply it.", what, lead.ID)

@@ -38,6 +38,8 @@ type Operation struct {
 	// Status is the HTTP error with which a user's program has answered a Lost operation, 0 for none.
 	Status int
 
+	// late204 is the step in which a user's program has answered a put before its commit, if the put has hung until then.
+	late204 int
 	// applied is the applied index of the node that has answered a get or a read.
 	applied uint64
 	// forwarded is the number of MsgProps with a put that are on their way to a leader. A user can duplicate them.
@@ -160,6 +162,8 @@ func (s *Summary) addOperation(kept *history.Kept, step int, e *view.Event) {
 	case view.Acknowledged:
 		s.end(step, r, e, Acknowledged)
 		s.markStale(kept, step, r)
+	case view.Answered:
+		s.noteLate204(step, r)
 	case view.Abandoned:
 		s.end(step, r, e, Lost)
 	case view.Refused:

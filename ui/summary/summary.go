@@ -28,6 +28,8 @@ type Summary struct {
 	proposals []proposal
 	// putSteps has for the ID of each put the step in which the client made the request.
 	putSteps map[uint64]int
+	// hasLate204 is set once an operation has a late204.
+	hasLate204 bool
 	// untaken has for each node the puts that it has received since its last Ready.
 	untaken map[view.NodeID][]*way
 	// unsafe is the first step that has voided Raft's guarantees, 0 for none.

@@ -80,7 +80,7 @@ func (s *Summary) FateOfPut(v *view.View, r *view.Request) trace.Fate {
 
 // OutcomeOf is Operation.OutcomeIn, but it also says if the client has its 204.
 func (s *Summary) OutcomeOf(v *view.View, o *Operation) say.Sayer {
-	if !o.Has204() {
+	if !o.Has204() && !s.HasLate204(o.Request, v.Step) {
 		return o.OutcomeIn(v)
 	}
 	answered := s.FateOfPut(v, o.Request).After204()
@@ -95,3 +95,23 @@ func (o *Operation) AppendedAt() uint64 { return o.ownIndex }
 
 // Has204 reports whether the client of a put has got its answer without waiting.
 func (o *Operation) Has204() bool { return o.NoWait && o.Fate != Refused }
+
+// HasLate204 reports whether a put that has hung in a user's program has got its answer up to a step, before its commit.
+// From then on it is like one with NoWait.
+func (s *Summary) HasLate204(r *view.Request, step int) bool {
+	if !s.hasLate204 {
+		return false
+	}
+	i, ok := s.Find(r.Step, r.ID)
+	return ok && 0 < s.Operations[i].late204 && s.Operations[i].late204 <= step
+}
+
+// noteLate204 reads the subject of an Answered event, which is nil unless a put has got its answer before the commit.
+func (s *Summary) noteLate204(step int, r *view.Request) {
+	if r == nil || r.NoWait {
+		return
+	}
+	if i, ok := s.Find(r.Step, r.ID); ok {
+		s.Operations[i].late204, s.hasLate204 = step, true
+	}
+}

@@ -3,6 +3,7 @@
 package screen
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -36,7 +37,7 @@ func TestRaftexampleSaysWhatItDoes(t *testing.T) {
 	built, err := debug.BuildWith(t.Context(), "raftexample", debug.Options{Patience: time.Minute, Lines: true})
 	succeed(t, err)
 	example := builtNode(func() *session.Session { return session.OfProgram(built) })
-	for name, test := range map[string]func(*screen){"hanging request": listsAHangingRequest, "events": namesStartsAndUnheardCommits} {
+	for name, test := range map[string]func(*screen){"hanging request": listsAHangingRequest, "events": namesStartsAndUnheardCommits, "late 204": tellsALate204} {
 		t.Run(name, func(t *testing.T) { test(example.open(t)) })
 	}
 }
@@ -81,4 +82,26 @@ func namesStartsAndUnheardCommits(s *screen) {
 			s.T.Errorf("want %q, and %q in JSON:\n%s", now, released, read)
 		}
 	}
+}
+
+// Without a leader, the first put blocks the reader of proposeC. So the second one hangs before it gets its 204.
+func tellsALate204(s *screen) {
+	s.Enter(labtest.Lines("cluster nodes=3; put a 1 via 1; put b 1 via 1; until leader != 0")...)
+	hangs := s.M.at
+	s.Shows("client waits")
+	s.Enter("until node(leader).last == 6")
+	s.Lacks("client waits")
+	s.Press("1")
+	s.Shows("client got 204")
+	s.Lacks("waits for b=1")
+	s.Enter("settle")
+	s.Press("6")
+	s.Shows("✓ answered 204, committed 2/6")
+	s.Lacks("acknowledged")
+	s.Enter("trace b")
+	s.Shows("answered 204, committed: 2/6", "the put was committed after")
+	s.Lacks("acknowledged")
+	s.Press("esc")
+	s.Enter(fmt.Sprint("goto ", hangs))
+	s.Shows("○ pending")
 }

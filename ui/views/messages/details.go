@@ -82,7 +82,7 @@ func (d details) lines(width int) (lines [][]paint.Piece) {
 	var clients, faults [][]paint.Piece
 	for _, r := range v.Requests {
 		client := []paint.Piece{paint.In(paint.Warn, operation(d.Language, r))}
-		if r.NoWait {
+		if traffic.Has204(d.Frame, r) {
 			clients = append(clients, append(client, paint.Plain("  "+d.Say(d.Summary.FateOfPut(v, r).After204()))))
 			continue
 		}

@@ -15,7 +15,7 @@ func waiting(f *frame.Frame, room int) []paint.Piece {
 	}
 	text := grid.Clip(operation(f.Language, rs[0]), 32)
 	switch others, lost := traffic.CountWaiting(f, 0)-1, traffic.Loss(f, rs[0]); {
-	case rs[0].NoWait:
+	case traffic.Has204(f, rs[0]):
 		text = f.F("%s: %s", text, f.Summary.FateOfPut(f.View(), rs[0]).After204())
 	case others > 0:
 		text = f.F("%s and %d more wait", text, others)

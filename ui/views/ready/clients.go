@@ -39,7 +39,9 @@ func isAnswer(s *view.Step, kind view.EventKind, r *view.Request) bool {
 func isRead(r *view.Request) bool { return r.Kind == view.ReadRequest }
 
 // waitsHere reports whether the client of an open request waits for the node.
-func (v *readyView) waitsHere(r *view.Request) bool { return r.Node == v.ReadyNode() && !r.NoWait }
+func (v *readyView) waitsHere(r *view.Request) bool {
+	return r.Node == v.ReadyNode() && !traffic.Has204(v.Frame, r)
+}
 
 // lineOfAnswer returns the line that has sent the newest answer of the shown step or the shown Ready, 0 for none.
 func (p *smallNode) lineOfAnswer() nodecode.Line {

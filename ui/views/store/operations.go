@@ -182,7 +182,7 @@ func cells(f *frame.Frame, o *summary.Operation, outcome paint.Cell) []paint.Cel
 func fate(f *frame.Frame, o *summary.Operation) paint.Cell {
 	in := f.Language
 	colon := paint.Label(in.T(": "))
-	if o.Has204() {
+	if o.Has204() || f.Summary.HasLate204(o.Request, f.At) {
 		return fateAfter204(f, o)
 	}
 	switch o.FateIn(f.View()) {
@@ -249,7 +249,7 @@ func clientWaits(f *frame.Frame, o *summary.Operation) bool {
 func took(f *frame.Frame, o *summary.Operation) paint.Cell {
 	end := o.End
 	switch {
-	case o.NoWait:
+	case o.NoWait, f.Summary.HasLate204(o.Request, f.At):
 		return nil
 	case o.FateIn(f.View()) == summary.Pending:
 		end = f.At

@@ -143,7 +143,7 @@ func (p *picture) formatUnanswered(c traffic.Client) (style grid.Style, forms []
 func (p *picture) sortRequests(open []*view.Request, c traffic.Client) (waiting, lost []*view.Request) {
 	for _, r := range open {
 		switch {
-		case r.Node != c.Node || r.NoWait:
+		case r.Node != c.Node || traffic.Has204(p.Frame, r):
 		case p.isLost(r):
 			lost = append(lost, r)
 		default:

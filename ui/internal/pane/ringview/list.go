@@ -185,7 +185,7 @@ func (p *picture) dropOldLosses(clients []traffic.Client, rows int) []traffic.Cl
 	before.At = max(p.Before().Step, p.Oldest)
 	return slices.DeleteFunc(slices.Clone(clients), func(c traffic.Client) bool {
 		isRecent := func(r *view.Request) bool {
-			return r.Node == c.Node && !r.NoWait && (r.Step > before.At || traffic.Loss(&before, r) == nil)
+			return r.Node == c.Node && !traffic.Has204(p.Frame, r) && (r.Step > before.At || traffic.Loss(&before, r) == nil)
 		}
 		return isLost(c) && !slices.ContainsFunc(p.View().Requests, isRecent)
 	})

@@ -61,8 +61,11 @@ func ClientAt(f *frame.Frame) Client {
 	return recentClient(f).withEarlyAnswer(f)
 }
 
+// Has204 reports whether the client of a put has got its answer before the commit, up to the shown step.
+func Has204(f *frame.Frame, r *view.Request) bool { return r.NoWait || f.Summary.HasLate204(r, f.At) }
+
 func (c Client) withEarlyAnswer(f *frame.Frame) Client {
-	if c.Request == nil || !c.NoWait || c.State == Refused {
+	if c.Request == nil || !Has204(f, c.Request) || c.State == Refused {
 		return c
 	}
 	return Client{Request: c.Request, State: AnsweredAtOnce, Moves: c.Step == f.At, fate: f.Summary.FateOfPut(f.View(), c.Request)}
@@ -104,7 +107,7 @@ func endsAnswer(f *frame.Frame, s *view.Step) bool {
 func newestWaiting(f *frame.Frame, open []*view.Request) *view.Request {
 	const searched = 16 // thousands can be open
 	for _, r := range slices.Backward(open[max(len(open)-searched, 0):]) {
-		if !r.NoWait && Loss(f, r) == nil {
+		if !Has204(f, r) && Loss(f, r) == nil {
 			return r
 		}
 	}

@@ -21,12 +21,12 @@ type Queue struct {
 // caller must not change them. They are cached, so that a frame does not read 100,000 requests again.
 func Queues(f *frame.Frame) []Queue {
 	type key *view.Step
-	return memo.Get(f.Memo, key(f.Step(f.At)), func() []Queue { return countQueues(f.View().Requests) })
+	return memo.Get(f.Memo, key(f.Step(f.At)), func() []Queue { return countQueues(f) })
 }
 
-func countQueues(rs []*view.Request) (queues []Queue) {
-	for i, r := range rs {
-		if r.NoWait {
+func countQueues(f *frame.Frame) (queues []Queue) {
+	for i, r := range f.View().Requests {
+		if Has204(f, r) {
 			continue
 		}
 		at := slices.IndexFunc(queues, func(q Queue) bool { return q.Node == r.Node })
