@@ -100,7 +100,7 @@ func phrasesOf(m *view.Message) []string {
 	switch {
 	case m.Reject:
 		hint := strings.TrimPrefix(fmt.Sprint(m.LogTerm, "/", m.RejectHint), "0/")
-		return append(all, fmt.Sprint("no match at ", m.Index), fmt.Sprint("rejected at ", m.Index), "hint "+hint, "✗", "rejected")
+		return append(all, fmt.Sprint("no match at ", m.Index), fmt.Sprint("rejected at ", m.Index), "hint "+hint, "✗", "rejected", strings.TrimSuffix(name[len("Msg"):], "Resp"))
 	case strings.HasSuffix(name, "VoteResp"):
 		return append(all, "✓", "granted")
 	case strings.HasSuffix(name, "Resp"):

@@ -1,11 +1,14 @@
 package ringview
 
 import (
+	"cmp"
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 	"unicode"
 
+	"raftviz/cluster/labtest"
 	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/frametest"
@@ -84,4 +87,48 @@ func TestARingThatLacksAVoteSaysSo(t *testing.T) {
 	if incomplete == 0 {
 		t.Error("no ring has lacked a lane")
 	}
+}
+
+// All nodes vote for the new leader, and n1 then rejects its first MsgApp.
+func TestARejectedAppendDoesNotPassForARefusedVote(t *testing.T) {
+	s := session.New("")
+	t.Cleanup(func() { _ = s.Close() })
+	for _, line := range labtest.Lines("cluster nodes=5; run 11 settled; isolate 1; put a 1; run 1 settled; crash 5; heal; timeout 1 10; run 18 settled; run 1 settled") {
+		if _, err := s.Do(line); err != nil {
+			t.Fatal(err)
+		}
+	}
+	f := frametest.Showing(s, frame.ClusterPage)
+	frametest.Select(f, f.View().Leader())
+	f.Tick = ticksummary.At(s.Lab().Kept(), f.At)
+	named := regexp.MustCompile(`App(Resp)? ✗|✗ (something is )?missing`)
+	drawn := 0
+	for _, f.Level = range []ringlayout.Level{ringlayout.WithoutNumbers, ringlayout.WithNumbers} {
+		for _, size := range [][2]int{{80, 12}, {100, 13}, {120, 15}, {160, 20}} {
+			spec := Spec(f)
+			spec.W, spec.H = size[0], size[1]
+			plan, _ := ringlayout.Fit(spec)
+			g := draw(f, spec.W, spec.H)
+			labels := readDrawing(g, plan.Ring).text(plan.Area)
+			drawn += len(named.FindAllString(labels, -1))
+			if strings.Contains(named.ReplaceAllString(labels, ""), "✗") {
+				t.Errorf("a rejection has no name:\n%s", g.Render(grid.Plain()))
+			}
+		}
+	}
+	if drawn == 0 {
+		t.Error("no ring has the rejection")
+	}
+}
+
+// text returns the rows of the ring without its boxes.
+func (d drawing) text(area grid.Rect) string {
+	var rows strings.Builder
+	for y := range area.H {
+		for x := range area.W {
+			rows.WriteRune(cmp.Or(d.signs[spot{x, y}], ' '))
+		}
+		rows.WriteByte('\n')
+	}
+	return rows.String()
 }

@@ -75,7 +75,7 @@ func (p *picture) formatWord(l *lane) (style grid.Style, forms []string) {
 	if p.isSelected(l.trip) {
 		style, left = paint.Cursor, "▸"
 	}
-	for _, word := range p.wordsOf(l.trip) {
+	for _, word := range p.distinctWordsOf(l.trip) {
 		if isCutKey := strings.HasSuffix(word, "…") && !strings.HasSuffix(word, " …") && !strings.Contains(word, "="); isCutKey {
 			continue
 		}
@@ -105,6 +105,23 @@ func (p *picture) listLossWords(t *trip) (forms []string) {
 // hasPlainWords reports whether the lanes lack raft's names. They have them in a lesson that has introduced these.
 func (p *picture) hasPlainWords() bool {
 	return !p.hasNumbers() && (p.Lesson == nil || isPlain(p.Frame))
+}
+
+// couldPassForVote reports whether a message rejects a MsgApp in a ring that also shows an election.
+func (p *picture) couldPassForVote(t *trip) bool {
+	asksForVote := func(other trip) bool { return other.Type == raftpb.MsgVote || other.Type == raftpb.MsgPreVote }
+	return t.Type == raftpb.MsgAppResp && t.Reject && slices.ContainsFunc(p.trips, asksForVote)
+}
+
+// distinctWordsOf is wordsOf without the forms that would read as a refused vote.
+func (p *picture) distinctWordsOf(t *trip) []string {
+	switch {
+	case !p.couldPassForVote(t):
+		return p.wordsOf(t)
+	case p.hasPlainWords():
+		return []string{"✗ " + p.plainWords(t), "✗ " + p.T("missing")}
+	}
+	return []string{"AppResp " + p.wordsOf(t)[0], "AppResp ✗", "App ✗"}
 }
 
 // wordsOf returns the short words for a message, the longest first. The parentheses of an answer stand for its name.
