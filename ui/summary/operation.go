@@ -167,15 +167,19 @@ func (s *Summary) addOperation(kept *history.Kept, step int, e *view.Event) {
 	case view.Abandoned:
 		s.end(step, r, e, Lost)
 	case view.Refused:
-		// Raft refuses all requests of a step together, in that step.
-		// The other refusals are of forwarded puts, or not about requests.
-		if i, ok := s.AskedIn(step); ok && s.Operations[i].Node == e.Node {
-			for _, o := range s.Operations[i:] {
-				s.end(step, o.Request, e, Refused)
-			}
-		} else if m := kept.Step(step).Message; m != nil {
-			s.loseProposal(kept.Step(step), m, e.Reason)
+		s.refuse(kept, step, e)
+	}
+}
+
+// refuse reads a Refused event. Raft refuses all requests of a step together, in that step. The other refusals are of
+// forwarded puts, or not about requests.
+func (s *Summary) refuse(kept *history.Kept, step int, e *view.Event) {
+	if i, ok := s.AskedIn(step); ok && s.Operations[i].Node == e.Node {
+		for _, o := range s.Operations[i:] {
+			s.end(step, o.Request, e, Refused)
 		}
+	} else if m := kept.Step(step).Message; m != nil {
+		s.loseProposal(kept.Step(step), m, e.Reason)
 	}
 }
 
