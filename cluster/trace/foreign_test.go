@@ -94,7 +94,7 @@ func TestAProgramHoldsARequestUntilALogOrAReadyHasIt(t *testing.T) {
 		{[]step{asks, appends, crashes}, appended + "2/1 is in no known log; the log of n2 is not known"},
 		{[]step{asks, appends, crashes, restarts}, appended + "4 n2 restarted without 2/1|no log has it any more"},
 		{[]step{asks, at(2, view.Acknowledged, request)}, "2 acknowledged: REASON|" + held},
-		{[]step{asks, at(2, view.Answered, request)}, "2 the client's REASON|" + held},
+		{[]step{asks, at(2, view.Answered, request)}, "2 the client's REASON|answered 204, not committed: " + held},
 		{[]step{at(2, view.Proposed, read), at(2, view.Took, &view.Ready{ReadStates: []raft.ReadState{{Index: 4, RequestCtx: []byte("7")}}})},
 			"2 n2 took a Ready with read index 4|it is not answered yet: n2 has applied index 0, and waits for read index 4"},
 		{[]step{at(2, view.Proposed, read)}, "it is not answered yet; the client waits for n2"},
