@@ -94,6 +94,10 @@ func tellsALate204(s *screen) {
 	s.Press("1")
 	s.Shows("client got 204")
 	s.Lacks("waits for b=1")
+	s.Enter("show cluster")
+	s.Shows("not acknowledged: put b=1 (request 2) at n1")
+	s.Lacks("unanswered")
+	s.Press("esc")
 	s.Enter("settle")
 	s.Press("6")
 	s.Shows("✓ answered 204, committed 2/6")
@@ -104,4 +108,6 @@ func tellsALate204(s *screen) {
 	s.Press("esc")
 	s.Enter(fmt.Sprint("goto ", hangs))
 	s.Shows("○ pending")
+	s.Enter("show cluster")
+	s.Shows("unanswered since step")
 }
