@@ -2,6 +2,7 @@ package screen
 
 import (
 	"fmt"
+	"regexp"
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/view"
@@ -40,6 +41,20 @@ func (m *Model) titleOfExample(name string) string {
 	default:
 		return name + " " + values
 	}
+}
+
+// namesThreshold matches a command with a setting for one of raftexample's variables.
+var namesThreshold = regexp.MustCompile(`^[^#]*\b(snapshot|catchup)=`)
+
+// namesThresholdInVain reports whether a line has started raftexample, and names only defaults for its variables, which sets none.
+func (s *shown) namesThresholdInVain(out Outcome) bool {
+	hasStarted := out.Err == nil && out.Spec == command.SpecOf("cluster") && s.runsExample()
+	return hasStarted && !s.trace.lab.Processes().Thresholds.AreSet() && namesThreshold.MatchString(out.Line)
+}
+
+func (m *Model) sayKeptThresholds() string {
+	s := m.trace.lab.Settings()
+	return m.F("raftexample keeps its own 10,000, because snapshot=%d and catchup=%d are the defaults; give another value", s.Snapshot, s.CatchUp)
 }
 
 // entriesToFill returns the number of new entries after which raftexample has taken a snapshot, and has compacted all older ones.
