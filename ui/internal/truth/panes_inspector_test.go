@@ -334,10 +334,19 @@ func inspectedFateChecks() checks {
 	}
 }
 
+// hasLedToNoReady reports whether the shown step has given the node nothing for a Ready. That step can be its first start.
+func hasLedToNoReady(s *statement) bool {
+	c := s.calledIn(s.at, s.id)
+	if c.was == nil {
+		return !c.now.ReadyWaiting && c.now.Ready == nil
+	}
+	return c.changesNoReady()
+}
+
 // inspectedAnswerChecks has the titles of the answers about a node. The speakers "causes" and "why" have their sentences.
 func inspectedAnswerChecks() checks {
 	return checks{
-		"why no Ready":       fact(func(s *statement) bool { return s.calledIn(s.at, s.id).changesNoReady() }),
+		"why no Ready":       fact(hasLedToNoReady),
 		"why a Ready waits":  fact(func(s *statement) bool { return s.subject().ReadyWaiting }),
 		"why Ready #%d":      fact(func(s *statement) bool { return s.inspected().f.ShownReady().Number == s.int(0) }),
 		"why not committed":  fact(func(s *statement) bool { return s.subject().Log.Entry(s.subject().Commit+1) != nil }),
