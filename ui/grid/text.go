@@ -159,6 +159,20 @@ func Clip(s string, width int) string {
 	return prefix(s, width-1) + "…"
 }
 
+// ClipWords is Clip for a sentence. It leaves out an English word that Clip would cut, unless that is the first one.
+func ClipWords(s string, width int) string {
+	clipped := Clip(s, width)
+	kept := strings.TrimSuffix(clipped, "…")
+	isLetter := func(r rune) bool { return r < utf8.RuneSelf && unicode.IsLetter(r) }
+	whole := strings.TrimRightFunc(kept, isLetter)
+	next, _ := utf8.DecodeRuneInString(strings.TrimPrefix(s, kept))
+	cutsWord := whole != kept && isLetter(next)
+	if cutsWord && strings.HasSuffix(whole, " ") && strings.TrimSpace(whole) != "" {
+		return whole + "…"
+	}
+	return clipped
+}
+
 // Fit returns the first of the alternatives that fits in width columns. If none fits, it
 // returns the last one, clipped.
 func Fit(width int, alternatives ...string) string {
@@ -167,7 +181,7 @@ func Fit(width int, alternatives ...string) string {
 			return s
 		}
 	}
-	return Clip(alternatives[len(alternatives)-1], width)
+	return ClipWords(alternatives[len(alternatives)-1], width)
 }
 
 // Wrap breaks s into lines of at most width columns. Lines end between words, and between

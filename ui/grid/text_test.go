@@ -22,6 +22,33 @@ func TestClipEndsWithAnEllipsis(t *testing.T) {
 	}
 }
 
+func TestAWordIsNotCutUnlessItIsTheFirst(t *testing.T) {
+	within := func(s string, width int) string {
+		g := New(width, 1)
+		g.Canvas().Within(0, 0, width, 0, s)
+		return strings.TrimSpace(g.Render(Plain()))
+	}
+	fit := func(s string, width int) string { return Fit(width, s) }
+	for _, tt := range []struct {
+		s     string
+		width int
+		want  string
+	}{
+		{"a leadership transfer", 21, "a leadership transfer"},
+		{"a leadership transfer", 19, "a leadership …"},
+		{"a leadership transfer", 13, "a leadership…"},
+		{"leadership", 6, "leade…"},
+		{"put colour=green", 14, "put colour=gr…"},
+		{"节点 已经 停止", 8, "节点 已…"},
+	} {
+		for name, cut := range map[string]func(string, int) string{"ClipWords": ClipWords, "Within": within, "Fit": fit} {
+			if got := cut(tt.s, tt.width); got != tt.want {
+				t.Errorf("%s: %q in %d columns is %q, want %q", name, tt.s, tt.width, got, tt.want)
+			}
+		}
+	}
+}
+
 func TestFitReturnsTheFirstTextThatFits(t *testing.T) {
 	if got := Fit(6, "pre-candidate", "pre-c."); got != "pre-c." {
 		t.Errorf("got %q", got)

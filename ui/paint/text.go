@@ -2,9 +2,6 @@ package paint
 
 import (
 	"slices"
-	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"raftviz/ui/grid"
 )
@@ -42,26 +39,11 @@ func Write(c grid.Canvas, x, y, end int, ps ...Piece) int {
 			return x
 		}
 		if w := grid.WidthUpTo(p.Text, room); w > room || w == room && slices.ContainsFunc(ps[i+1:], hasText) {
-			return c.Text(x, y, p.Style, clipAtWord(p.Text, room))
+			return c.Text(x, y, p.Style, grid.ClipWords(p.Text+"…", room))
 		}
 		x = c.Text(x, y, p.Style, p.Text)
 	}
 	return x
-}
-
-// clipAtWord returns the beginning of a text and "…", in at most width columns. It leaves out an English word that it would cut,
-// unless that is the first one.
-func clipAtWord(text string, width int) string {
-	clipped := grid.Clip(text+"…", width)
-	kept := strings.TrimSuffix(clipped, "…")
-	isLetter := func(r rune) bool { return r < utf8.RuneSelf && unicode.IsLetter(r) }
-	whole := strings.TrimRightFunc(kept, isLetter)
-	next, _ := utf8.DecodeRuneInString(strings.TrimPrefix(text, kept))
-	cutsWord := whole != kept && isLetter(next)
-	if cutsWord && strings.HasSuffix(whole, " ") && strings.TrimSpace(whole) != "" {
-		return whole + "…"
-	}
-	return clipped
 }
 
 func hasText(p Piece) bool { return p.Text != "" }

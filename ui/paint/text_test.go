@@ -1,6 +1,7 @@
 package paint
 
 import (
+	"strings"
 	"testing"
 
 	"raftviz/ui/grid"
@@ -15,20 +16,10 @@ func TestACutTextHasOneEllipsis(t *testing.T) {
 	}
 }
 
-func TestAWordIsNotCutUnlessItIsTheFirst(t *testing.T) {
-	for _, tt := range []struct {
-		text  string
-		width int
-		want  string
-	}{
-		{"a leadership transfer", 19, "a leadership …"},
-		{"a leadership transfer", 13, "a leadership…"},
-		{"leadership", 6, "leade…"},
-		{"put colour=green", 14, "put colour=gr…"},
-		{"节点 已经 停止", 8, "节点 已…"},
-	} {
-		if got := clipAtWord(tt.text, tt.width); got != tt.want {
-			t.Errorf("%q in %d columns is %q, want %q", tt.text, tt.width, got, tt.want)
-		}
+func TestALineEndsBetweenTwoWords(t *testing.T) {
+	g := grid.New(19, 1)
+	Write(g.Canvas(), 0, 0, 19, Label("a leadership transfer"))
+	if got, want := strings.TrimSpace(g.Render(grid.Plain())), "a leadership …"; got != want {
+		t.Errorf("the row is %q, want %q", got, want)
 	}
 }

@@ -147,7 +147,7 @@ func (d dialogBox) text(c grid.Canvas) int {
 	lines := d.Lines[min(d.Scroll, len(d.Lines)):]
 	for y, l := range lines {
 		for _, p := range l {
-			c.Within(p.At-d.Left, y, c.W()-p.At+d.Left, p.Style, p.Text)
+			c.Text(p.At-d.Left, y, p.Style, grid.Clip(p.Text, c.W()-p.At+d.Left))
 			d.markMatches(c.Row(y), d.Scroll+y, p)
 		}
 		if d.Match != nil && d.Scroll+y == d.Found && !l.Has(d.Match) {
@@ -289,7 +289,7 @@ func (d dialogBox) fields(c grid.Canvas, y int) {
 			}
 			about += 2 // the cursor needs space
 		} else {
-			row.Within(x, 0, row.W()-x, paint.Text, fd.Input.Value())
+			row.Text(x, 0, paint.Text, grid.Clip(fd.Input.Value(), row.W()-x))
 		}
 		if fd.Input.Value() == "" {
 			row.Within(about, 0, row.W()-about, paint.Faint, fd.About)

@@ -109,7 +109,7 @@ func (h *helpPage) addBasicKeys(m *Model) {
 		}
 		text := max(basicTextColumn, grid.Width(label)+1)
 		lines[i%rows] = append(lines[i%rows], frame.Part{At: x, Style: paint.Key, Text: label},
-			frame.Part{At: x + text, Text: grid.Clip(m.Say(k.does), basicKeyWidth-text-1)})
+			frame.Part{At: x + text, Text: grid.ClipWords(m.Say(k.does), basicKeyWidth-text-1)})
 	}
 	h.lines = append(h.lines, lines...)
 }

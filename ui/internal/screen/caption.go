@@ -151,7 +151,7 @@ func showNews(m *Model, f *frame.Frame) {
 	}
 	const margins = 4
 	news := clause.First(in.News(m.Language, m.trace.step(step)), m.width-margins)
-	f.Status = frame.Status{Explains: true, Note: grid.Clip(news, m.width-margins)}
+	f.Status = frame.Status{Explains: true, Note: grid.ClipWords(news, m.width-margins)}
 }
 
 // showsPlainRing reports whether a lesson has the ring for beginners. Its messages speak for themselves, and a caption would

@@ -19,7 +19,7 @@ func init() {
 		name: "pane of the logs", source: []string{"ui/views/logs/"}, steps: paneSteps, speak: speakOfLogs,
 		checks: logSignChecks().and(logNoteChecks(), logEntryChecks(), logConflictChecks(), logPlaceChecks(), logRunChecks(),
 			wording("logs", ", ", ", but %s", "commit", "applied", "disk", "snapshot", "content"),
-			elsewhere("its entries are unknown", "is committed", "≠ first difference",
+			elsewhere("its entries are unknown", "unknown", "is committed", "≠ first difference",
 				"index %d is the first at which two logs differ: %v has %s, and %v has %s",
 				"Data directories do not say who leads. A node votes only for a candidate whose log is at least as up to date as its own (§5.4.1).")),
 	})

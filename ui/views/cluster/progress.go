@@ -91,7 +91,7 @@ func matchRange(n *view.Node) string {
 // in this process, unobserved draws instead which leader each node of this process follows.
 func (p *pane) unobserved(c grid.Canvas) {
 	if p.n.Removed {
-		c.Text(0, 0, paint.Dim, grid.Clip(p.f.T("not a member any more"), c.W()))
+		c.Text(0, 0, paint.Dim, grid.ClipWords(p.f.T("not a member any more"), c.W()))
 		return
 	}
 	y := 0

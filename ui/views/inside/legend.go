@@ -37,7 +37,7 @@ func (d parts) drawValues(row grid.Canvas, names []string) {
 		d.f.Locate(row, grid.Rect{X: begin, W: x - begin, H: 1}, d.item(name))
 		function := name[strings.LastIndex(name, ".")+1:] // the value of a goroutine begins with it
 		value := " " + strings.TrimPrefix(d.Value(name), function+" ") + " "
-		x = row.Text(x, 0, paint.Text, grid.Clip(value, max(row.W()-x, 0)))
+		x = row.Text(x, 0, paint.Text, grid.ClipWords(value, max(row.W()-x, 0)))
 	}
 }
 

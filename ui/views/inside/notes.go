@@ -22,7 +22,7 @@ func (p *pane) headline(width int) []paint.Piece {
 	if text == "" || width < len("x=1 > commitC") {
 		return nil
 	}
-	return []paint.Piece{paint.In(paint.AccentStrong, grid.Clip(text, width))}
+	return []paint.Piece{paint.In(paint.AccentStrong, grid.ClipWords(text, width))}
 }
 
 // route returns the data of the step with the places that it goes through, as many as fit: "x=1 → commitC → kvStore". In
@@ -111,7 +111,7 @@ func drawEntry(c grid.Canvas, x int, name string, text paint.Piece) grid.Canvas 
 		lines := grid.Wrap(text.Text, c.W()-x)
 		for y, line := range lines {
 			if y == c.H()-1 && y < len(lines)-1 {
-				line = grid.Clip(line+" "+lines[y+1], c.W()-x)
+				line = grid.ClipWords(line+" "+lines[y+1], c.W()-x)
 			}
 			c.Text(x, y, text.Style, line)
 		}

@@ -156,7 +156,7 @@ func (p *page) votes() {
 		if !p.loose {
 			row[3].Text = fmt.Sprintf(" %*s  ", room-grid.Width(bar)+3, p.formatVotes(i))
 			text := walkthrough.Block{Spans: p.Step.Question.Options[i].Text}.String()
-			row = append(row, paint.In(style, grid.Clip(text, p.width-paint.Width(row))))
+			row = append(row, paint.In(style, grid.ClipWords(text, p.width-paint.Width(row))))
 		}
 		p.line(row...)
 	}

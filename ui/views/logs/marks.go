@@ -116,7 +116,7 @@ func (s *sheet) heading(col *column, c grid.Canvas) {
 	s.drawTitle(col, c)
 	room := s.room(col, c)
 	if col.Unknown.Has(view.FactLog) {
-		room.Within(0, 1, room.W(), paint.Faint, s.f.T("its entries are unknown"))
+		room.Text(0, 1, paint.Faint, grid.Fit(room.W(), s.f.T("its entries are unknown"), s.f.T("unknown")))
 		return
 	}
 	if col.Unobserved() && col.Remote {

@@ -180,5 +180,5 @@ func links(in lang.Language, l *view.Links) []paint.Piece {
 	if len(parts) == 0 {
 		return nil
 	}
-	return []paint.Piece{paint.In(paint.Bad, "✗ "), paint.In(paint.Warn, grid.Clip(strings.Join(parts, in.T(", ")), 48))}
+	return []paint.Piece{paint.In(paint.Bad, "✗ "), paint.In(paint.Warn, grid.ClipWords(strings.Join(parts, in.T(", ")), 48))}
 }

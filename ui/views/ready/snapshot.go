@@ -23,7 +23,7 @@ func (v *readyView) ownSnapshot(width int) string {
 		}
 	}
 	if e := eventOf(v.Step(v.At), view.Started); e != nil && e.Node == v.node.ID && v.node.Log.Compacted > 0 {
-		return grid.Clip(v.F("started from the snapshot at %d", v.node.Log.Compacted), width)
+		return grid.ClipWords(v.F("started from the snapshot at %d", v.node.Log.Compacted), width)
 	}
 	return ""
 }

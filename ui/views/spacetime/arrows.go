@@ -159,7 +159,7 @@ func (p *picture) drawOpenTracks() {
 func (p *picture) listInFlight(now int) {
 	flying := say.Each(p.rows[now].after.Messages, func(m view.InFlight) *view.Message { return m.Message })
 	const titleWidth = len(" in flight:  ")
-	words := grid.Clip(p.f.F("in flight: %s", notate.Of(p.f).Messages(flying, nil, p.w-titleWidth).String()), p.w-2)
+	words := grid.ClipWords(p.f.F("in flight: %s", notate.Of(p.f).Messages(flying, nil, p.w-titleWidth).String()), p.w-2)
 	p.write((p.w-grid.Width(words))/2-1, p.y(now), paint.Text, " ", words, " ")
 }
 

@@ -164,7 +164,7 @@ func (p *picture) drawBanners() {
 				p.put(x, y, '╌', style)
 			}
 		}
-		words := grid.Clip(p.f.Say(e), p.w-4)
+		words := grid.ClipWords(p.f.Say(e), p.w-4)
 		p.write((p.w-grid.Width(words))/2-1, y, style, " ", words, " ")
 	}
 }
@@ -196,7 +196,7 @@ func (p *picture) drawWalls() {
 func (p *picture) drawRounds() {
 	for r := p.lo; r < p.hi; r++ {
 		if rounds := p.rows[r].rounds; rounds > 0 {
-			words := grid.Clip(p.f.Plural(rounds, "1 round of heartbeats", "%d rounds of heartbeats"), p.w-2)
+			words := grid.ClipWords(p.f.Plural(rounds, "1 round of heartbeats", "%d rounds of heartbeats"), p.w-2)
 			p.write((p.w-grid.Width(words))/2-1, p.y(r), paint.Heartbeat, " ", words, " ")
 		}
 	}

@@ -270,9 +270,9 @@ func verdict(f *frame.Frame, room int) []paint.Piece {
 		return []paint.Piece{paint.Label(grid.Fit(room, f.T("linearizability: not checked, because other processes have clients too"), f.T("not checked")))}
 	case v != nil && len(v.Violations) > 0:
 		text := f.F("✗ not linearizable: %s", cmp.Or(v.Violations[0].Cause, v.Violations[0].Text))
-		return []paint.Piece{paint.In(paint.Bad, grid.Clip(clause.First(text, room), room))}
+		return []paint.Piece{paint.In(paint.Bad, grid.ClipWords(clause.First(text, room), room))}
 	case v != nil && v.Unjudged != nil:
-		return []paint.Piece{paint.Label(grid.Clip(f.F("linearizability is not checked: %s", v.Unjudged), room))}
+		return []paint.Piece{paint.Label(grid.ClipWords(f.F("linearizability is not checked: %s", v.Unjudged), room))}
 	case v != nil && v.Operations == 0:
 		return []paint.Piece{paint.Label(f.T("linearizability: only puts and reads are checked"))}
 	case v != nil:

@@ -109,7 +109,8 @@ func (d *drawing) drawLine(c grid.Canvas, l line) {
 	switch s := d.Step(r.Step); {
 	case l.isFold():
 		text := d.Say(r.SayFold(d.Step, d.row(l.last), l.last-l.first+1))
-		c.Within(x, 0, c.W()-x, paint.Dim, d.F("%s; %s unfolds them", text, d.Key(keyaction.Unfold.Name(), "O")))
+		withKey := d.F("%s; %s unfolds them", text, d.Key(keyaction.Unfold.Name(), "O"))
+		c.Text(x, 0, paint.Dim, grid.Fit(c.W()-x, withKey, text))
 	case r.IsReady:
 		d.drawReady(c, r)
 	default:

@@ -228,6 +228,6 @@ func (b box) drawChanges(c grid.Canvas, r *ticksummary.Row, changes []ticksummar
 		if x > 0 && x+grid.Width(text) > c.W() {
 			x, y = 0, y+1
 		}
-		x = c.Text(x, y, style, grid.Clip(text, c.W())) + gap
+		x = c.Text(x, y, style, grid.ClipWords(text, c.W())) + gap
 	}
 }
