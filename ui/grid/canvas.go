@@ -74,9 +74,9 @@ func (c Canvas) sign(x, y int, style Style, sign string, width int) {
 	}
 }
 
-// Within draws ClipWords(s, width) from column x on and returns the column after it.
+// Within draws Clip(s, width) from column x on and returns the column after it.
 func (c Canvas) Within(x, y, width int, style Style, s string) int {
-	return c.Text(x, y, style, ClipWords(s, width))
+	return c.Text(x, y, style, Clip(s, width))
 }
 
 // Right draws s so that it ends before column x. It returns the column that s starts in.

@@ -159,7 +159,8 @@ func Clip(s string, width int) string {
 	return prefix(s, width-1) + "…"
 }
 
-// ClipWords is Clip for a sentence. It leaves out an English word that Clip would cut, unless that is the first one.
+// ClipWords shortens s like Clip, but cuts at the space before an English word instead of inside that word. It still cuts
+// inside the first word, and inside a word that follows no space, such as the value in "key=value".
 func ClipWords(s string, width int) string {
 	clipped := Clip(s, width)
 	kept := strings.TrimSuffix(clipped, "…")
@@ -181,7 +182,7 @@ func Fit(width int, alternatives ...string) string {
 			return s
 		}
 	}
-	return ClipWords(alternatives[len(alternatives)-1], width)
+	return Clip(alternatives[len(alternatives)-1], width)
 }
 
 // Wrap breaks s into lines of at most width columns. Lines end between words, and between

@@ -23,12 +23,6 @@ func TestClipEndsWithAnEllipsis(t *testing.T) {
 }
 
 func TestAWordIsNotCutUnlessItIsTheFirst(t *testing.T) {
-	within := func(s string, width int) string {
-		g := New(width, 1)
-		g.Canvas().Within(0, 0, width, 0, s)
-		return strings.TrimSpace(g.Render(Plain()))
-	}
-	fit := func(s string, width int) string { return Fit(width, s) }
 	for _, tt := range []struct {
 		s     string
 		width int
@@ -41,11 +35,19 @@ func TestAWordIsNotCutUnlessItIsTheFirst(t *testing.T) {
 		{"put colour=green", 14, "put colour=gr…"},
 		{"节点 已经 停止", 8, "节点 已…"},
 	} {
-		for name, cut := range map[string]func(string, int) string{"ClipWords": ClipWords, "Within": within, "Fit": fit} {
-			if got := cut(tt.s, tt.width); got != tt.want {
-				t.Errorf("%s: %q in %d columns is %q, want %q", name, tt.s, tt.width, got, tt.want)
-			}
+		if got := ClipWords(tt.s, tt.width); got != tt.want {
+			t.Errorf("%q in %d columns is %q, want %q", tt.s, tt.width, got, tt.want)
 		}
+	}
+}
+
+// Other programs rely on these results.
+func TestWithinAndFitFillTheirWidth(t *testing.T) {
+	const text, width, want = "a leadership transfer", 19, "a leadership trans…"
+	g := New(width, 1)
+	g.Canvas().Within(0, 0, width, 0, text)
+	if drawn, fitted := g.Render(Plain()), Fit(width, text); drawn != want || fitted != want {
+		t.Errorf("Within draws %q and Fit returns %q, want %q", drawn, fitted, want)
 	}
 }
 

@@ -77,7 +77,7 @@ func remarkRows(f *frame.Frame) (rows int) {
 func drawRemarks(f *frame.Frame, c grid.Canvas) {
 	y := 0
 	if missesRing(f) {
-		c.Within(1, y, c.W()-1, paint.Dim, ringview.WhyNoRoom(f))
+		c.Text(1, y, paint.Dim, grid.ClipWords(ringview.WhyNoRoom(f), c.W()-1))
 		y++
 	}
 	if members := nodestate.MembersOf(f); members.Matter() {

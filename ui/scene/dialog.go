@@ -48,7 +48,7 @@ func (d dialogBox) draw(screen grid.Canvas) {
 			body.Text(0, body.H()-2, style, lines[0])
 			body.Text(0, body.H()-1, style, lines[1])
 		} else {
-			body.Within(0, body.H()-1, body.W(), style, d.Note)
+			body.Text(0, body.H()-1, style, grid.ClipWords(d.Note, body.W()))
 		}
 	}
 	d.foot(c.Row(c.H()-1), d.more(body.W(), h))
@@ -147,7 +147,7 @@ func (d dialogBox) text(c grid.Canvas) int {
 	lines := d.Lines[min(d.Scroll, len(d.Lines)):]
 	for y, l := range lines {
 		for _, p := range l {
-			c.Text(p.At-d.Left, y, p.Style, grid.Clip(p.Text, c.W()-p.At+d.Left))
+			c.Within(p.At-d.Left, y, c.W()-p.At+d.Left, p.Style, p.Text)
 			d.markMatches(c.Row(y), d.Scroll+y, p)
 		}
 		if d.Match != nil && d.Scroll+y == d.Found && !l.Has(d.Match) {
@@ -200,7 +200,7 @@ func (d dialogBox) menu(c grid.Canvas, y int) int {
 	for i, it := range d.Menu[top : top+rows] {
 		row := d.optionRows(c, y, i)
 		if it.IsHeading {
-			row.Within(0, row.H()-1, row.W(), paint.Title, it.Does)
+			row.Text(0, row.H()-1, paint.Title, grid.ClipWords(it.Does, row.W()))
 			continue
 		}
 		does, line, style := paint.Text, it.Line, paint.Command
@@ -212,16 +212,16 @@ func (d dialogBox) menu(c grid.Canvas, y int) int {
 			if line == "" || line == it.Does {
 				line, style = it.About, paint.Dim
 			}
-			row.Within(2, 0, row.W()-2, does, it.Does)
+			row.Text(2, 0, does, grid.ClipWords(it.Does, row.W()-2))
 			row.Within(4, 1, row.W()-4, style, line)
 		case line == "":
 			row.Text(2, 0, paint.Key, it.Key)
-			if free := row.Within(5, 0, row.W()-5, does, it.Does) + 2; free+grid.Width(it.Name) <= row.W() {
+			if free := row.Text(5, 0, does, grid.ClipWords(it.Does, row.W()-5)) + 2; free+grid.Width(it.Name) <= row.W() {
 				row.Right(row.W(), 0, paint.Dim, it.Name)
 			}
 		default:
 			row.Text(2, 0, paint.Key, it.Key)
-			free := row.Within(5, 0, row.W()-5, does, it.Does) + 2
+			free := row.Text(5, 0, does, grid.ClipWords(it.Does, row.W()-5)) + 2
 			if it.Disabled == "" {
 				line = shortenCommand(line, row.W()-free, d.Menu)
 			}
@@ -289,10 +289,10 @@ func (d dialogBox) fields(c grid.Canvas, y int) {
 			}
 			about += 2 // the cursor needs space
 		} else {
-			row.Text(x, 0, paint.Text, grid.Clip(fd.Input.Value(), row.W()-x))
+			row.Within(x, 0, row.W()-x, paint.Text, fd.Input.Value())
 		}
 		if fd.Input.Value() == "" {
-			row.Within(about, 0, row.W()-about, paint.Faint, fd.About)
+			row.Text(about, 0, paint.Faint, grid.ClipWords(fd.About, row.W()-about))
 		}
 	}
 }
@@ -336,7 +336,7 @@ func drawPrompt(f *frame.Frame, c grid.Canvas, at grid.Rect) {
 	for i, ch := range p.Choices[top : top+height] {
 		row := in.Row(i)
 		row.Text(1, 0, paint.Command, ch.Text)
-		row.Within(names+3, 0, row.W()-names-4, paint.Dim, ch.About)
+		row.Text(names+3, 0, paint.Dim, grid.ClipWords(ch.About, row.W()-names-4))
 		option(f, row, top+i, top+i == p.Chosen)
 	}
 }

@@ -64,7 +64,7 @@ func drawHome(f *frame.Frame, screen grid.Canvas) {
 		row := c.Sub(grid.Rect{Y: y, W: width, H: f.OptionRows()})
 		row.Text(2, 0, paint.Strong, it.Does)
 		if wide {
-			row.Within(homeAbout, 0, width-homeAbout, paint.Dim, it.Line)
+			row.Text(homeAbout, 0, paint.Dim, grid.ClipWords(it.Line, width-homeAbout))
 		}
 		option(f, row, i, i == h.Chosen)
 		y += f.OptionRows()

@@ -66,7 +66,7 @@ func marksStage(s *walkthrough.Step) bool {
 
 // drawSlideHeader draws the address of a class, if the canvas has a row. What is wrong goes beside the title instead.
 func drawSlideHeader(f *frame.Frame, c grid.Canvas) {
-	c.Within(1, 0, c.W()-1, paint.Strong, f.About)
+	c.Text(1, 0, paint.Strong, grid.ClipWords(f.About, c.W()-1))
 	f.Lesson.Alerts = nil
 	if isSummary(f.Lesson) {
 		return

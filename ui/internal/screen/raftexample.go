@@ -5,6 +5,7 @@ import (
 	"regexp"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/internal/screen/keyaction"
@@ -43,13 +44,14 @@ func (m *Model) titleOfExample(name string) string {
 	}
 }
 
-// namesThreshold matches a command with a setting for one of raftexample's variables.
-var namesThreshold = regexp.MustCompile(`^[^#]*\b(snapshot|catchup)=`)
+// namesThreshold matches a line that has snapshot= or catchup= before any comment.
+var namesThreshold = regexp.MustCompile(`(?i)^[^#]*\b(snapshot|catchup)=`)
 
-// namesThresholdInVain reports whether a line has started raftexample, and names only defaults for its variables, which sets none.
-func (s *shown) namesThresholdInVain(out Outcome) bool {
+// ignoresThresholds reports whether a "cluster" command gave snapshot= or catchup= without effect. raftexample keeps its own
+// values if both settings have the lab's defaults.
+func (s *shown) ignoresThresholds(out Outcome) bool {
 	hasStarted := out.Err == nil && out.Spec == command.SpecOf("cluster") && s.runsExample()
-	return hasStarted && !s.trace.lab.Processes().Thresholds.AreSet() && namesThreshold.MatchString(out.Line)
+	return hasStarted && !s.trace.lab.Processes().Thresholds.AreSet() && namesThreshold.MatchString(say.Narrow(out.Line))
 }
 
 func (m *Model) sayKeptThresholds() string {

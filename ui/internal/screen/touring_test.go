@@ -66,7 +66,7 @@ func setsTheThresholds(s *screen) {
 	s.Do("cluster", "settle", "campaign 1", "settle", "fill 30", "settle", "expect node(1).first == 1")
 	s.Lacks("snapshot=")
 	const kept = "raftexample keeps its own 10,000"
-	for _, line := range []string{"cluster snapshot=20", "cluster seed=2 catchup=5"} {
+	for _, line := range []string{"cluster snapshot=20", "cluster seed=2 catchup=5", "CLUSTER SNAPSHOT=20", "cluster snapshot＝20"} {
 		s.Enter(line)
 		s.Shows(kept)
 	}

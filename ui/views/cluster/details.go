@@ -62,9 +62,9 @@ func (p *pane) store(c grid.Canvas) int {
 			c.Text(0, y, paint.Dim, p.f.F("and %d more", left))
 			return y + 1
 		}
-		x := c.Text(0, y, paint.Dim, grid.Clip(k, c.W()*2/3))
+		x := c.Within(0, y, c.W()*2/3, paint.Dim, k)
 		x = c.Text(x, y, paint.Dim, " = ")
-		c.Text(x, y, paint.Text, grid.Clip(v, c.W()-x))
+		c.Within(x, y, c.W()-x, paint.Text, v)
 		y++
 	}
 	return y

@@ -81,7 +81,7 @@ func drawNothingFound(f *frame.Frame, c grid.Canvas) {
 	}
 	c.Within(3, 0, c.W()-4, paint.Faint, text)
 	if c.H() > 2 {
-		c.Within(3, 2, c.W()-4, paint.Faint, f.Say(filter.Help))
+		c.Text(3, 2, paint.Faint, grid.ClipWords(f.Say(filter.Help), c.W()-4))
 	}
 }
 

@@ -24,7 +24,7 @@ func (d parts) drawLegend(heading, below grid.Canvas) {
 	}
 	d.drawValues(below.Row(0), names)
 	if y := min(len(names), 1); y < below.H() {
-		below.Within(2, y, below.W()-2, paint.Dim, d.f.T("An arrow is a channel or a call. 2/5 means term 2, index 5."))
+		below.Text(2, y, paint.Dim, grid.ClipWords(d.f.T("An arrow is a channel or a call. 2/5 means term 2, index 5."), below.W()-2))
 	}
 }
 
@@ -37,7 +37,7 @@ func (d parts) drawValues(row grid.Canvas, names []string) {
 		d.f.Locate(row, grid.Rect{X: begin, W: x - begin, H: 1}, d.item(name))
 		function := name[strings.LastIndex(name, ".")+1:] // the value of a goroutine begins with it
 		value := " " + strings.TrimPrefix(d.Value(name), function+" ") + " "
-		x = row.Text(x, 0, paint.Text, grid.ClipWords(value, max(row.W()-x, 0)))
+		x = row.Text(x, 0, paint.Text, grid.Clip(value, max(row.W()-x, 0)))
 	}
 }
 

@@ -136,7 +136,7 @@ func (s *sheet) cell(c grid.Canvas, col *column, i uint64) {
 	if missing && arriving == nil && text != "" { // a mark may have taken room from "up to 2/9"
 		text = grid.Fit(end-x, text, notate.Position(col.Log.CompactedTerm, i))
 	}
-	c.Text(x, 0, style, grid.Clip(text, end-x))
+	c.Within(x, 0, end-x, style, text)
 	if e != nil && text != "" && s.isCut(e, span, text, end-x) {
 		s.addFootnote(e, span)
 	}

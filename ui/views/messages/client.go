@@ -87,7 +87,7 @@ func (w wires) drawExchange(back track, cl traffic.Client, labelled bool) {
 		if !labelled {
 			return ""
 		}
-		return " " + grid.ClipWords(text, back.length-4) + " "
+		return " " + grid.Clip(text, back.length-4) + " "
 	}
 	// The places of the way count from the client to the node, and on from there back to the client.
 	first, last := back.length, 2*back.length

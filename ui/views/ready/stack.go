@@ -52,12 +52,12 @@ const observedWidth, minObservedWidth = 25, 78
 func drawStackRow(f *frame.Frame, c grid.Canvas, i int) {
 	r, end := &f.Stack.Rows[i], c.W()-1
 	if r.Text != nil {
-		c.Within(3, 0, end-3, paint.Accent, f.Say(r.Text))
+		c.Text(3, 0, paint.Accent, grid.ClipWords(f.Say(r.Text), end-3))
 		return
 	}
 	if c.W() >= minObservedWidth {
 		end -= observedWidth
-		c.Within(end+2, 0, observedWidth-2, paint.Faint, f.Say(r.Observed()))
+		c.Text(end+2, 0, paint.Faint, grid.ClipWords(f.Say(r.Observed()), observedWidth-2))
 	}
 	c.Right(end, 0, paint.Dim, r.Short())
 	paint.Write(c, 3+r.Depth, 0, end-len(r.Short())-1, paint.Plain(r.Function))

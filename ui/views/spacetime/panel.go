@@ -169,7 +169,7 @@ func drawLegend(f *frame.Frame, c grid.Canvas, signs []legendSign) {
 	body := paint.Heading(c, false, []paint.Piece{paint.Label(f.T("signs"))})
 	for i, s := range signs {
 		x, y := 1+i%2*(c.W()/2), i/2
-		body.Within(body.Text(x, y, s.style, s.sign)+1, y, c.W()/2-3, paint.Dim, f.Say(s.means))
+		body.Text(body.Text(x, y, s.style, s.sign)+1, y, paint.Dim, grid.ClipWords(f.Say(s.means), c.W()/2-3))
 	}
 }
 

@@ -60,7 +60,7 @@ func drawBody(f *frame.Frame, body grid.Canvas) (notes string, colours []paint.P
 	}
 	left := newGutter(f, body.W())
 	if body.W() < left.width+4*lanes {
-		body.Within(3, 0, body.W()-3, paint.Dim, f.F("the pane is too narrow for all nodes; %s zooms", f.Key(keyaction.Zoom.Name(), "z")))
+		body.Text(3, 0, paint.Dim, grid.ClipWords(f.F("the pane is too narrow for all nodes; %s zooms", f.Key(keyaction.Zoom.Name(), "z")), body.W()-3))
 		return "", nil
 	}
 	p := newPicture(f, body.W()-left.width, rows)

@@ -75,7 +75,7 @@ func (t *answers) cell(c grid.Canvas, i int, style grid.Style, sign, text string
 		indent = 1
 	}
 	c.Text(x, 0, style, sign)
-	c.Text(x+indent, 0, style, grid.Clip(text, t.valueWidth-indent-1))
+	c.Within(x+indent, 0, t.valueWidth-indent-1, style, text)
 }
 
 func (t *answers) head(c grid.Canvas) {
@@ -90,7 +90,7 @@ func (t *answers) head(c grid.Canvas) {
 
 func (t *answers) row(c grid.Canvas, i int) {
 	r := &t.Rows[i]
-	c.Text(3, 0, paint.Text, grid.Clip(t.f.Say(say.Printable(r.Name())), t.keyWidth-1))
+	c.Within(3, 0, t.keyWidth-1, paint.Text, t.f.Say(say.Printable(r.Name())))
 	for k, answer := range r.Answers {
 		style, sign := paint.Text, ""
 		if !answer.HasValue() {

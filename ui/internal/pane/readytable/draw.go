@@ -39,7 +39,7 @@ func Draw(f *frame.Frame, c grid.Canvas) {
 	d.columns = d.placeColumns(c.W(), lines)
 	d.drawTitles(c)
 	if len(lines) == 0 && !d.isFiltered {
-		c.Within(margin, 1, c.W()-margin, paint.Dim, f.F("no Ready up to this step; %s goes to the next one", f.Key(keyaction.NextReady.Name(), ")")))
+		c.Text(margin, 1, paint.Dim, grid.ClipWords(f.F("no Ready up to this step; %s goes to the next one", f.Key(keyaction.NextReady.Name(), ")")), c.W()-margin))
 	}
 	highlighted, clock := d.highlighted(), -1
 	for i, l := range lines {
@@ -110,7 +110,7 @@ func (d *drawing) drawLine(c grid.Canvas, l line) {
 	case l.isFold():
 		text := d.Say(r.SayFold(d.Step, d.row(l.last), l.last-l.first+1))
 		withKey := d.F("%s; %s unfolds them", text, d.Key(keyaction.Unfold.Name(), "O"))
-		c.Text(x, 0, paint.Dim, grid.Fit(c.W()-x, withKey, text))
+		c.Text(x, 0, paint.Dim, grid.Fit(c.W()-x, withKey, grid.ClipWords(text, c.W()-x)))
 	case r.IsReady:
 		d.drawReady(c, r)
 	default:
@@ -152,7 +152,7 @@ func (d *drawing) drawReady(c grid.Canvas, r cluster.ReadyRow) {
 		cells[i] = d.CellText(s, i, width, func() string { return r.Cell(d.notation, d.Step, parts[i], width).String() })
 	}
 	if x := d.columns[hardColumn].x; cells == [columnCount]string{} {
-		c.Within(x, 0, c.W()-x, paint.Dim, "("+d.Say(rd)+")") // its fields have no column
+		c.Text(x, 0, paint.Dim, grid.ClipWords("("+d.Say(rd)+")", c.W()-x)) // its fields have no column
 		return
 	}
 	for i := hardColumn; i < columnCount; i++ {

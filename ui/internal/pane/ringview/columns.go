@@ -287,7 +287,7 @@ func (p *picture) drawColumns(c grid.Canvas, columns []column, rows []int) {
 			if col.isText {
 				indent = 0
 			}
-			c.Text(x+indent, y, value.Style, grid.Clip(value.Text, col.width))
+			c.Within(x+indent, y, col.width, value.Style, value.Text)
 		}
 		write(0, paint.Label(col.title))
 		for k, i := range rows {

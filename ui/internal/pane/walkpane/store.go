@@ -88,7 +88,7 @@ func DrawStore(f *frame.Frame, c grid.Canvas) {
 	}
 	width := min((c.W()-margin-keyWidth)/len(t.columns), c.W()/4)
 	cell := func(row grid.Canvas, column int, p paint.Piece) {
-		row.Text(margin+keyWidth+column*width, 0, p.Style, grid.Clip(p.Text, width-1))
+		row.Within(margin+keyWidth+column*width, 0, width-1, p.Style, p.Text)
 	}
 	c.Text(margin, 1, paint.Dim, f.T("key"))
 	for i, column := range t.columns {
@@ -102,7 +102,7 @@ func DrawStore(f *frame.Frame, c grid.Canvas) {
 		Near:   slices.IndexFunc(t.keys, t.hasChanged),
 		Item:   func(i int) frame.Item { return frame.Item{Kind: frame.StoredKey, Name: t.keys[i]} },
 		Draw: func(row grid.Canvas, i int) {
-			row.Text(margin, 0, paint.Text, grid.Clip(t.keys[i], keyWidth-1))
+			row.Within(margin, 0, keyWidth-1, paint.Text, t.keys[i])
 			for k, column := range t.columns {
 				cell(row, k, column.value(t.keys[i]))
 			}
