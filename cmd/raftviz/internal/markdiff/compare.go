@@ -18,9 +18,11 @@ type mark struct {
 // marks has the results of one program, by what they are for.
 type marks map[string]mark
 
-// corrections has parts of the reasons with which the work tree takes away points that the last release gave wrongly.
+// corrections has parts of the reasons, of either program, for the marks that the last release gave wrongly.
 // docs/upgrading.md must name each of them. Empty the list after a release.
-var corrections []string
+var corrections = []string{
+	"this reads as a sentence", // 0.16.0 ignored the end of a valid script if that gave more points
+}
 
 // difference is a mark that two programs do not agree on.
 type difference struct {
@@ -51,7 +53,7 @@ func compare(was, now marks, deserved map[string]int) (all []difference) {
 			hasOthersPoints := d.now.points != right && d.now.points > 0
 			d.isBreak = d.was.points == right || hasOthersPoints
 		} else {
-			isCorrected := slices.ContainsFunc(corrections, func(reason string) bool { return strings.Contains(d.now.why, reason) })
+			isCorrected := slices.ContainsFunc(corrections, func(reason string) bool { return strings.Contains(d.was.why+"\n"+d.now.why, reason) })
 			d.isBreak = d.now.points < d.was.points && !isCorrected
 		}
 		all = append(all, d)

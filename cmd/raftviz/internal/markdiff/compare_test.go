@@ -33,3 +33,14 @@ func TestAMissingMarkIsABreak(t *testing.T) {
 		t.Errorf("the differences are %v", got)
 	}
 }
+
+func TestACorrectedMarkIsNoBreak(t *testing.T) {
+	before := corrections
+	defer func() { corrections = before }()
+	corrections = []string{"wrongly"}
+	for _, c := range [][2]string{{"given wrongly", ""}, {"", "was given wrongly"}} {
+		if got := compare(marks{"ada": {2, c[0]}}, marks{"ada": {1, c[1]}}, nil); len(got) != 1 || got[0].isBreak {
+			t.Errorf("%q: the differences are %v", c, got)
+		}
+	}
+}

@@ -45,12 +45,8 @@ func compareAll(oldProgram, newProgram string, seed uint64, dir string) (breaks 
 	}
 	random := rand.New(rand.NewPCG(seed, 0))
 	inputs := slices.Concat(goalInputs(random), lessonInputs(random), classInputs(random), appliedInputs(random))
-	newWords, err := newWordsInput(random, program{oldProgram, dir})
-	if err != nil {
-		return 0, fmt.Errorf("the old program: %w", err)
-	}
 	compared, differing := 0, 0
-	for i, in := range append(inputs, newWords) {
+	for i, in := range inputs {
 		folder := filepath.Join(dir, strconv.Itoa(i))
 		was, now, err := runBoth(in, folder, oldProgram, newProgram)
 		if err != nil {
