@@ -82,7 +82,7 @@ func (s *serve) decideToResume(saved ui.SavedClass, details []*say.Text) (resume
 	}
 	hasBegun := saved.Places > 0 || saved.Step > 1 || saved.IsDamaged
 	if !hasBegun && !s.resume {
-		return false, nil
+		return !s.hasResumeFlag, nil // the students may have its access code already
 	}
 	fmt.Fprintln(os.Stderr, about)
 	for _, line := range details {
@@ -91,7 +91,7 @@ func (s *serve) decideToResume(saved ui.SavedClass, details []*say.Text) (resume
 	if saved.Places > 0 && saved.Step > 0 {
 		fmt.Fprintln(os.Stderr, s.T("a student's votes and solutions count again when that student is back"))
 	}
-	resumes = s.resume
+	resumes = s.resume || !s.hasResumeFlag
 	if !s.hasResumeFlag && canAsk() {
 		if resumes, err = s.askToResume(); err != nil {
 			return false, err
@@ -102,7 +102,7 @@ func (s *serve) decideToResume(saved ui.SavedClass, details []*say.Text) (resume
 		fmt.Fprintln(os.Stderr, s.T("the class is resumed"))
 	case saved.Places > 0:
 		s.setAside = saved
-		fmt.Fprintln(os.Stderr, s.T("a new class begins, because --resume was not chosen"))
+		fmt.Fprintln(os.Stderr, s.T("a new class begins"))
 		s.printSetAside()
 	}
 	return resumes, nil
@@ -125,7 +125,7 @@ func (s *serve) reportEnd(hall *ui.Hall, failure error) error {
 		fmt.Fprintln(os.Stderr, s.F("the class is not saved: %s", s.T("there is no home directory")))
 	} else if s.chosenAddress != "" {
 		fmt.Fprintln(os.Stderr, s.F("the class is saved; the same command with --listen %s --resume resumes it", s.chosenAddress))
-	} else if s.resume || !s.hasResumeFlag && canAsk() {
+	} else if s.resume || !s.hasResumeFlag {
 		fmt.Fprintln(os.Stderr, s.T("the class is saved; the same command resumes it"))
 	} else {
 		fmt.Fprintln(os.Stderr, s.T("the class is saved; the same command with --resume resumes it"))

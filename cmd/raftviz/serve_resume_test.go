@@ -64,7 +64,7 @@ func logIn(t *testing.T, address, user, code string) (student *classTerminal, pl
 	return openTerminal(t, client), place
 }
 
-func TestServeResumesWithoutATerminalOnlyWithTheFlag(t *testing.T) {
+func TestServeResumesWithoutATerminalAlsoAfterAYear(t *testing.T) {
 	dir, address := t.TempDir(), chooseAddress(t)
 	server, code := startWithoutTerminal(t, dir, "--listen", address)
 	anna, place := logIn(t, address, "anna", code)
@@ -73,13 +73,32 @@ func TestServeResumesWithoutATerminalOnlyWithTheFlag(t *testing.T) {
 	endServer(server, syscall.SIGTERM)
 	anna.press("", `(?s)The server has ended.*back to your place:\s+ssh .*`+place+"@")
 
-	server, resumed := startWithoutTerminal(t, dir, "--listen", address, "--resume")
+	files, _ := filepath.Glob(filepath.Join(dir, "raftviz", "classes", "*", "*"))
+	for _, file := range files {
+		stopAt(t, os.Chtimes(file, time.Time{}, time.Now().AddDate(-1, 0, 0)))
+	}
+	other, _ := startWithoutTerminal(t, dir, "--listen", "127.0.0.1:0")
+	endServer(other, syscall.SIGTERM)
+
+	server, resumed := startWithoutTerminal(t, dir, "--listen", address)
+	if resumed != code || len(files) != 2 {
+		t.Fatalf("the code was %s, and is %s; the files were %v", code, resumed, files)
+	}
 	anna, _ = logIn(t, address, place, "")
 	anna.press("", "your work is restored")
 	endServer(server, os.Interrupt) // nobody can be asked
 
-	if _, fresh := startWithoutTerminal(t, dir, "--listen", address); resumed != code || fresh == code {
-		t.Errorf("the codes are %s, %s with --resume, and %s without it", code, resumed, fresh)
+	if _, fresh := startWithoutTerminal(t, dir, "--listen", address, "--resume=false"); fresh == code {
+		t.Errorf("the code is still %s with --resume=false", code)
+	}
+}
+
+func TestServeKeepsTheCodeOfAClassThatNobodyHasJoinedYet(t *testing.T) {
+	dir, address := t.TempDir(), chooseAddress(t)
+	server, code := startWithoutTerminal(t, dir, "--listen", address)
+	endServer(server, os.Kill)
+	if _, resumed := startWithoutTerminal(t, dir, "--listen", address); resumed != code {
+		t.Errorf("the code was %s, and is %s", code, resumed)
 	}
 }
 
@@ -235,7 +254,7 @@ func TestServeSaysInItsLastLineWhetherTheClassIsSaved(t *testing.T) {
 		return anna
 	}
 	lines, status := runToEnd(t, dir, func(code string) { visit(code) }, "--listen", address)
-	if last := lines[len(lines)-1]; last != "the class is saved; the same command with --resume resumes it" || status != 0 {
+	if last := lines[len(lines)-1]; last != "the class is saved; the same command resumes it" || status != 0 {
 		t.Errorf("the status is %d after %q", status, lines)
 	}
 
@@ -245,7 +264,7 @@ func TestServeSaysInItsLastLineWhetherTheClassIsSaved(t *testing.T) {
 		stopAt(t, os.Rename(folders[0], folders[0]+".moved"))
 		stopAt(t, os.WriteFile(folders[0], nil, 0o600))
 		anna.press(":run 7\r:print tick + 4000\r", "4007")
-	}, "--listen", address)
+	}, "--listen", address, "--resume=false")
 	if last := lines[len(lines)-1]; !regexp.MustCompile(`not saved since \d\d:\d\d: `).MatchString(last) || status == 0 {
 		t.Errorf("the status is %d after %q", status, lines)
 	}

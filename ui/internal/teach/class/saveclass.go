@@ -16,12 +16,8 @@ import (
 
 // This file saves what belongs to the whole class, and resumes it. saveplace.go does that for each guest.
 
-const (
-	// saveInterval is the time from a change to its file.
-	saveInterval = time.Second
-	// touchInterval keeps the file of a class that runs without a change from getting old.
-	touchInterval = time.Hour
-)
+// saveInterval is the time from a change to its file.
+const saveInterval = time.Second
 
 // position is where the presenter is. Lesson is the lesson's key, "" without a presenter.
 type position struct {
@@ -41,7 +37,7 @@ type SavedClass struct {
 // Keep makes the hall save the class in a folder. ui.Hall.Keep describes it.
 func (h *Hall) Keep(dir, code string, resumes func(SavedClass) (bool, error)) (_ string, err error) {
 	folder := classfile.Folder(dir)
-	folder.RemoveOld()
+	folder.RemoveTemporary()
 	h.found = readClass(folder, h.lessons)
 	defer func() { h.found = foundClass{} }()
 	if !h.found.changed.IsZero() {

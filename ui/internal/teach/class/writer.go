@@ -16,9 +16,8 @@ import (
 type writer struct {
 	hall *Hall
 	file classfile.File
-	// content is that of the last write, which was at writtenAt.
-	content   []byte
-	writtenAt time.Time
+	// content is that of the last write.
+	content []byte
 }
 
 // failure says since when a file lacks changes, and why.
@@ -34,13 +33,13 @@ func (w *writer) write(value any) error {
 	if err != nil {
 		return err
 	}
-	if bytes.Equal(content, w.content) && time.Since(w.writtenAt) < touchInterval {
+	if bytes.Equal(content, w.content) {
 		return nil
 	}
 	if err := w.file.Write(content); err != nil {
 		return err
 	}
-	w.content, w.writtenAt = content, time.Now()
+	w.content = content
 	return nil
 }
 

@@ -28,8 +28,6 @@ const (
 	format = 1
 	// MaxBytes limits the content of a file.
 	MaxBytes = 4 << 20
-	// MaxAge is how long a class stays after its last change, and a place too.
-	MaxAge = 30 * 24 * time.Hour
 	// MaxPlaces leaves room for each student of a full server to log in anew several times.
 	MaxPlaces = 2000
 )
@@ -84,22 +82,11 @@ func (f Folder) Changed() (newest time.Time) {
 	return newest
 }
 
-// RemoveOld removes the files that are older than MaxAge from this folder, and from those of the other classes beside it.
-// From this folder, it also removes the temporary files of a crash. So no server may be using it.
-func (f Folder) RemoveOld() {
-	own, _ := fs.Glob(os.DirFS(string(f)), Temporary) // the patterns are valid
-	for _, name := range own {
+// RemoveTemporary removes the temporary files of a crash. So no server may be using the folder.
+func (f Folder) RemoveTemporary() {
+	names, _ := fs.Glob(os.DirFS(string(f)), Temporary) // the pattern is valid
+	for _, name := range names {
 		File(filepath.Join(string(f), name)).Remove()
-	}
-	parent := filepath.Dir(string(f))
-	ours, _ := fs.Glob(os.DirFS(parent), "*/*.json*")
-	temporary, _ := fs.Glob(os.DirFS(parent), "*/"+Temporary)
-	for _, name := range append(ours, temporary...) {
-		path := filepath.Join(parent, name)
-		if info, err := os.Stat(path); err == nil && time.Since(info.ModTime()) > MaxAge {
-			_ = os.Remove(path)               // the next start tries again
-			_ = os.Remove(filepath.Dir(path)) // it fails unless the folder is empty
-		}
 	}
 }
 

@@ -65,20 +65,6 @@ func TestOnlyTheOwnerCanReadAFile(t *testing.T) {
 	}
 }
 
-func TestOnlyOldFilesAreRemoved(t *testing.T) {
-	t.Parallel()
-	folder := newFolder(t)
-	beside := folder + "b"
-	for file, age := range map[File]time.Duration{folder.Class(): MaxAge - time.Hour, folder.Place("x"): MaxAge + time.Hour, beside.Class(): 2 * MaxAge} {
-		must(t, file.Write([]byte("1")))
-		must(t, os.Chtimes(string(file), time.Time{}, time.Now().Add(-age)))
-	}
-	folder.RemoveOld()
-	if !folder.Class().Exists() || len(folder.Places()) != 0 || File(beside).Exists() {
-		t.Errorf("class: %v, places: %d, other class: %v", folder.Class().Exists(), len(folder.Places()), File(beside).Exists())
-	}
-}
-
 func TestAFullFolderTakesNoFurtherPlace(t *testing.T) {
 	t.Parallel()
 	folder := Folder(t.TempDir())
@@ -124,20 +110,18 @@ func TestASecondNewClassKeepsTheFirstOneToo(t *testing.T) {
 func TestTheTemporaryFilesOfACrashAreRemoved(t *testing.T) {
 	t.Parallel()
 	folder := newFolder(t)
-	expired, running := folder+"b", folder+"c"
-	plant := func(in Folder, age time.Duration) File {
+	plant := func(in Folder) File {
 		path := filepath.Join(string(in), ".raftviz-99-0")
 		must(t, os.MkdirAll(string(in), 0o700))
 		must(t, os.WriteFile(path, nil, 0o600))
-		must(t, os.Chtimes(path, time.Time{}, time.Now().Add(-age)))
 		return File(path)
 	}
-	plant(folder, 0)
-	plant(expired, 2*MaxAge)
-	inUse := plant(running, 0)
-	folder.RemoveOld()
-	if !folder.Changed().IsZero() || File(expired).Exists() || !inUse.Exists() {
-		t.Errorf("own: %v, expired: %v, running: %v", folder.Changed(), File(expired).Exists(), inUse.Exists())
+	own, inUse := plant(folder), plant(folder+"b")
+	must(t, folder.Class().Write([]byte("1")))
+	must(t, os.Chtimes(string(folder.Class()), time.Time{}, time.Now().AddDate(-1, 0, 0)))
+	folder.RemoveTemporary()
+	if own.Exists() || !inUse.Exists() || !folder.Class().Exists() {
+		t.Errorf("own: %v, of another server: %v, class: %v", own.Exists(), inUse.Exists(), folder.Class().Exists())
 	}
 }
 
