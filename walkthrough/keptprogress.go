@@ -37,8 +37,9 @@ func (l *Lesson) withKept(r, stored Reached) Reached {
 }
 
 func withEntry(chosen map[string]string, number, condition string) map[string]string {
-	result := map[string]string{number: condition}
+	result := map[string]string{}
 	maps.Copy(result, chosen)
+	result[number] = condition
 	return result
 }
 

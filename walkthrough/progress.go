@@ -6,6 +6,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"sync"
 
@@ -23,8 +24,8 @@ type Progress struct {
 	mu   sync.Mutex
 	// Lessons has the progress by Lesson.Key. Its steps have their stored numbers: see Lesson.StoredNumber.
 	Lessons map[string]Reached `toml:"lessons"`
-	// unsaved has the keys that Set has changed since the last Save.
-	unsaved map[string]bool
+	// unsaved has the lessons that Set has changed since the last Save, each with its progress before these changes.
+	unsaved map[string]Reached
 	// file is the whole content that OpenProgress has read.
 	file map[string]any
 }
@@ -114,7 +115,7 @@ func (l *Lesson) Key() string {
 // Save creates the file. If the file cannot be read, OpenProgress returns an error and an empty Progress. Then,
 // and also if path is "", Save writes nothing.
 func OpenProgress(path string) (*Progress, error) {
-	p := &Progress{path: path, unsaved: map[string]bool{}, file: map[string]any{}}
+	p := &Progress{path: path, unsaved: map[string]Reached{}, file: map[string]any{}}
 	_, err := readState(path, p)
 	if err == nil {
 		_, err = readState(path, &p.file)
@@ -189,15 +190,17 @@ func (p *Progress) Set(l *Lesson, r Reached) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	before := p.Lessons[l.Key()]
+	if _, isChanged := p.unsaved[l.Key()]; !isChanged {
+		p.unsaved[l.Key()] = before
+	}
 	if r.Chosen != nil { // it takes the place of Answers
 		before = before.withOlderAnswers(l)
 	}
 	p.Lessons[l.Key()] = l.withKept(l.stored(r), before)
-	p.unsaved[l.Key()] = true
 }
 
-// Save writes the file if Set has changed something. It writes only the lessons that Set has changed, and keeps
-// the progress that other processes have saved for the others. It also keeps the fields that it does not know.
+// Save writes the file if Set has changed something. It keeps the progress that other processes have saved, and the
+// fields that it does not know.
 func (p *Progress) Save() error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -208,9 +211,10 @@ func (p *Progress) Save() error {
 	if err != nil {
 		return err
 	}
-	for key := range p.unsaved {
-		latest.Lessons[key] = p.Lessons[key].withSolved(latest.Lessons[key])
-		latest.Lessons[key].update(latest.table(key))
+	for key, before := range p.unsaved {
+		own := p.Lessons[key].withSolved(latest.Lessons[key])
+		own.merge(before, latest.Lessons[key]).update(latest.table(key))
+		latest.Lessons[key] = own // the open lesson lacks the other answers, so the next Set would take them back
 	}
 	if err := writeState(p.path, latest.file); err != nil {
 		return notSaved(err)
@@ -218,6 +222,33 @@ func (p *Progress) Save() error {
 	p.Lessons = latest.Lessons
 	clear(p.unsaved)
 	return nil
+}
+
+// merge returns r with the progress that another process has saved in the same lesson. This process has changed before to
+// r, and the file has saved. If the other process has moved too, the further position counts.
+func (r Reached) merge(before, saved Reached) Reached {
+	hasOtherMoved := saved.Step != before.Step || saved.Done != before.Done
+	isFurther := saved.Step > r.Step || saved.Step == r.Step && saved.Done
+	if hasOtherMoved && isFurther {
+		r.Step, r.Done = saved.Step, saved.Done
+	}
+	if saved.Right != before.Right {
+		r.Right = max(r.Right, saved.Right)
+	}
+	r.Finished = r.Finished || saved.Finished
+	for _, step := range saved.Seen {
+		if !slices.Contains(r.Seen, step) {
+			r.Seen = append(slices.Clip(r.Seen), step)
+		}
+	}
+	for step, answer := range saved.Chosen {
+		own := r.Chosen[step]
+		hasOtherAnswered, hasNewAnswer := answer != before.Chosen[step], own != "" && own != before.Chosen[step]
+		if hasOtherAnswered && !hasNewAnswer {
+			r.Chosen = withEntry(r.Chosen, step, answer)
+		}
+	}
+	return r
 }
 
 // update writes r into a lesson's table in the file.

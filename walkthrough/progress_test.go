@@ -6,6 +6,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -233,5 +234,57 @@ func TestLessonFromStdinIsText(t *testing.T) {
 	}
 	if _, err := Open("-", strings.NewReader("\x00")); err == nil || !strings.Contains(err.Error(), "stdin: is a binary file") {
 		t.Errorf("the error for a binary file is %v", err)
+	}
+}
+
+func TestTwoWindowsKeepEachOthersProgress(t *testing.T) {
+	t.Parallel()
+	const question = "## Q\n\n```question\nWhich?\n- [x] a\n- b\n```\n\n"
+	l, file := lesson(t, strings.Repeat(question, 5)), filepath.Join(t.TempDir(), "progress.toml")
+	a, b := l.Steps[0].Question.ChoiceID(0), l.Steps[0].Question.ChoiceID(1)
+	type chosen = map[string]string
+	open := func() *Progress {
+		p, err := OpenProgress(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return p
+	}
+	first, second := open(), open()
+	for _, tt := range []struct {
+		name      string
+		window    *Progress
+		set, want Reached
+	}{
+		{"the first answers", first,
+			Reached{Step: 3, Done: true, Chosen: chosen{"2": a, "3": a}, Right: 2, Seen: []int{2, 3}},
+			Reached{Step: 3, Done: true, Chosen: chosen{"2": a, "3": a}, Right: 2, Seen: []int{2, 3}}},
+		{"the second goes back", second,
+			Reached{Step: 1, Chosen: chosen{}, Seen: []int{1}},
+			Reached{Step: 3, Done: true, Chosen: chosen{"2": a, "3": a}, Right: 2, Seen: []int{1, 2, 3}}},
+		{"the second gives another answer", second,
+			Reached{Step: 3, Chosen: chosen{"3": b}, Seen: []int{1}},
+			Reached{Step: 3, Done: true, Chosen: chosen{"2": a, "3": b}, Right: 2, Seen: []int{1, 2, 3}}},
+		{"the first goes back", first,
+			Reached{Step: 2, Chosen: chosen{"2": a, "3": a}, Right: 2, Seen: []int{2, 3}},
+			Reached{Step: 2, Chosen: chosen{"2": a, "3": b}, Right: 2, Seen: []int{1, 2, 3}}},
+		{"the first starts again", first,
+			Reached{Chosen: chosen{}, Seen: []int{2, 3}},
+			Reached{Chosen: chosen{"3": b}, Seen: []int{1, 2, 3}}},
+		{"the second finishes", second,
+			Reached{Step: 4, Finished: true, Chosen: chosen{"3": b}, Seen: []int{1}},
+			Reached{Step: 4, Finished: true, Chosen: chosen{"3": b}, Seen: []int{1, 2, 3}}},
+		{"the first goes on", first,
+			Reached{Step: 1, Chosen: chosen{}, Seen: []int{2, 3}},
+			Reached{Step: 4, Finished: true, Chosen: chosen{"3": b}, Seen: []int{1, 2, 3}}},
+	} {
+		tt.window.Set(l, tt.set)
+		if err := tt.window.Save(); err != nil {
+			t.Fatal(err)
+		}
+		got := open().Of(l)
+		if slices.Sort(got.Seen); !reflect.DeepEqual(got, tt.want) {
+			t.Fatalf("%s: the file has %+v, want %+v", tt.name, got, tt.want)
+		}
 	}
 }
