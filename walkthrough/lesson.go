@@ -37,8 +37,12 @@ type Lesson struct {
 	numbered numberedOptions
 	// retired is the lesson's entry in retiredNumbers.
 	retired []int
-	// Withholds keeps the solutions of the tasks, and searches for them, from the students of raftviz serve.
+	// Withholds keeps the solutions of the tasks, and searches for them, from the students of raftviz serve, and out of links.
 	Withholds bool
+	// LacksSolutions is set for a lesson from a link that was made without them.
+	LacksSolutions bool
+	// omissions are in the order of the file.
+	omissions []omission
 }
 
 // Source returns the text of the lesson's file.

@@ -37,12 +37,15 @@ func Open(path string, stdin io.Reader) (*Lesson, error) {
 
 // Parse reads a lesson. If the lesson has errors, the returned error has a line FILE:LINE: MESSAGE for each of
 // them, but for at most maxErrors.
-func Parse(file, source string) (*Lesson, error) {
+func Parse(file, source string) (*Lesson, error) { return parse(file, source, "") }
+
+// parse is Parse with the linkKey of the lesson.
+func parse(file, source, linkKey string) (*Lesson, error) {
 	if len(source) > maxBytes {
 		return nil, say.Errorf("%s: is too large; a lesson has at most 1 MiB", file)
 	}
 	source = strings.ReplaceAll(source, "\r\n", "\n")
-	p := &parser{lesson: &Lesson{Name: nameOf(file), File: file, source: source}}
+	p := &parser{lesson: &Lesson{Name: nameOf(file), File: file, source: source, linkKey: linkKey}}
 	matter, body, err := split(source)
 	if err != nil {
 		return nil, &script.Error{Name: file, Line: 1, Err: err}
@@ -63,9 +66,8 @@ func ParseLinked(source string) (*Lesson, error) { return ParseLinkedAs("", sour
 
 // ParseLinkedAs is ParseLinked for a link that also has the OrderName of the lesson.
 func ParseLinkedAs(orderName, source string) (*Lesson, error) {
-	l, err := Parse("lesson", source)
+	l, err := parse("lesson", source, fmt.Sprintf("link:%.8x", sha256.Sum256([]byte(source))))
 	if err == nil {
-		l.linkKey = fmt.Sprintf("link:%.8x", sha256.Sum256([]byte(source)))
 		l.sharedAs = orderName
 		l.shuffle(orderSeed)
 	}
@@ -222,6 +224,7 @@ func (p *parser) notes(n *ast.HTMLBlock, line int) {
 		p.wrong(line, say.Errorf("the lesson has HTML; allowed are only comments, which are the speaker's notes: <!-- ... -->"))
 		return
 	}
+	p.omit(line, source, "<!-- -->") // without it, the lists above and below would be one
 	if text = strings.TrimSpace(text); text != "" {
 		p.comments = append(p.comments, text)
 	}

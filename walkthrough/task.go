@@ -101,8 +101,12 @@ func (p *parser) task(n ast.Node, options []string, line int) {
 	p.limits(lines[student], first+student)
 	p.checksAndHints(lines[student+1:solution], first+student+1)
 	p.solution(lines[solution+1:], first+solution+1)
+	if l := p.lesson; l.Withholds {
+		p.omit(first+solution+1, strings.Join(lines[solution+1:], "\n"))
+		l.LacksSolutions = l.LacksSolutions || l.IsLinked() && s.Task.Moves() == 0
+	}
 	if len(p.errors) == errorsBefore {
-		p.wrong(line, s.Task.checkParts())
+		p.wrong(line, s.Task.checkParts(!p.lesson.LacksSolutions))
 	}
 }
 
@@ -135,11 +139,11 @@ func partsOfTask(lines []string) (student, solution int, isTask bool) {
 }
 
 // checkParts returns an error if a part of the task is missing or too large.
-func (t *Task) checkParts() error {
+func (t *Task) checkParts(needsSolution bool) error {
 	switch {
 	case len(t.Checks) == 0 || len(t.Checks)+len(t.Always) > maxChecks:
 		return say.Errorf(`a task needs 1-%d checks below "student", such as expect, happened or violated`, maxChecks)
-	case t.Moves() == 0:
+	case needsSolution && t.Moves() == 0:
 		return say.Errorf(`the task has no command below "solution:"`)
 	}
 	return nil

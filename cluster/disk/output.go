@@ -7,9 +7,14 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime"
 
 	"raftviz/cluster/say"
 )
+
+// OutputsAreDownloads is set in a browser. The user then gets a copy of each output, and sees none of the program's files. So
+// an output can take the name of another one.
+const OutputsAreDownloads = runtime.GOOS == "js"
 
 // WriteOutput writes a file that a user has asked for. After an error the file has its old content. A file that exists
 // keeps its permissions, and a symbolic link stays a link.

@@ -10,6 +10,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/disk"
 	"raftviz/cluster/internal/input/userfile"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
@@ -18,7 +19,7 @@ import (
 // save runs the command "save".
 func (s *Session) save(a command.Args) (say.Sayer, error) {
 	path := s.files.WithHome(a.Text("FILE"))
-	if info, err := s.files.Lstat(path); err == nil && info.Mode().IsRegular() {
+	if info, err := s.files.Lstat(path); err == nil && info.Mode().IsRegular() && !disk.OutputsAreDownloads {
 		return nil, say.Errorf("save: %s exists; save! overwrites it", path)
 	}
 	return s.saveTo("save", path)

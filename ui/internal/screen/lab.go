@@ -5,6 +5,7 @@ import (
 
 	"raftviz/cluster/command"
 	"raftviz/cluster/grade"
+	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen/keyaction"
 	"raftviz/ui/internal/teach/lessonstate"
@@ -80,7 +81,7 @@ func (labMode) AwaitsMove(*Model) bool { return false }
 
 func (labMode) WhyForbidden(*Model, string) string { return "" }
 
-func (labMode) Header(*Model) *grade.Header { return nil }
+func (labMode) Header(*Model, session.Branch) *grade.Header { return nil }
 
 func (labMode) Lesson() *lessonstate.Walk { return nil }
 

@@ -7,6 +7,7 @@ import (
 
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
+	"raftviz/cluster/session"
 	"raftviz/ui/frame"
 	"raftviz/ui/internal/screen/link"
 	"raftviz/ui/internal/teach/lessonstate"
@@ -84,8 +85,8 @@ type modeSharing interface {
 	Share(m *Model) (SharedLink, error)
 	// Place returns the title for a browser, and the link that opens the screen again. The link is zero if none can.
 	Place(m *Model) (title string, l link.Link)
-	// Header returns what the command "save" writes above the current branch, nil for nothing.
-	Header(m *Model) *grade.Header
+	// Header returns what the command "save" writes above a branch, nil for nothing.
+	Header(m *Model, b session.Branch) *grade.Header
 }
 
 // modeTeaching is what the screen and a class need to know about a lesson. Without one, the methods do nothing.

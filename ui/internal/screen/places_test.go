@@ -58,6 +58,16 @@ func TestBackLosesNoWork(t *testing.T) {
 	p.Shows("Back to the example")
 }
 
+func TestBackKeepsTheMovesOfATask(t *testing.T) {
+	p := openAtHome(t, 120, 40)
+	home := placeOf(p.M)
+	p.Enter("walk election step 14", "tick 1")
+	task := placeOf(p.M)
+	p.visit(home)
+	p.visit(task)
+	p.Shows("1 move")
+}
+
 func TestReplayPlaysAnExampleFromItsBeginning(t *testing.T) {
 	p := openAtHome(t, 120, 40)
 	p.Enter("examples put")

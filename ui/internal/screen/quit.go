@@ -15,20 +15,25 @@ func quit(m *Model) {
 
 // leaveOrAsk leaves the screen or ends the program. If the user would lose their work, it asks first.
 func leaveOrAsk(m *Model) {
-	hasMoves := m.HasUnsavedMoves()
 	switch {
-	case m.home != nil && !m.anyWork():
+	case m.quits() && m.anyWork():
+		askToQuit(m)
+	case m.quits():
 		m.End()
-		return
-	case m.home == nil && !m.hasWork() && !hasMoves:
+	case m.LosesWork():
+		m.AskToLeave(m.T("leave without saving?"), m.T("leave: the session is lost"), (*Model).leave)
+	default:
 		m.leave()
-		return
 	}
+}
+
+func askToQuit(m *Model) {
+	m.AskToLeave(m.T("quit without saving?"), m.T("quit: the session is lost"), (*Model).End)
+}
+
+// AskToLeave asks before an action that loses work, and offers to save that first. does describes the action.
+func (m *Model) AskToLeave(title, does string, leave Action) {
 	m.pauseLab()
-	title, does, leave := m.T("leave without saving?"), m.T("leave: the session is lost"), (*Model).leave
-	if m.quits() {
-		title, does, leave = m.T("quit without saving?"), m.T("quit: the session is lost"), (*Model).End
-	}
 	m.AskBeforeLoss(title, func(m *Model) []Item {
 		if names := m.otherUnsavedBranches(); names != nil {
 			loss := m.F("leave: the branch %s is lost", names[0])
@@ -43,23 +48,12 @@ func leaveOrAsk(m *Model) {
 		if user := m.role.Rights(); user.InClass && !user.Files {
 			return []Item{{Key: "y", Does: does, Act: leave}}
 		}
-		showsWork := m.hasWork() || hasMoves && m.home == nil
+		showsWork := m.hasWork() || m.HasUnsavedMoves() && m.home == nil
 		return []Item{
 			{Key: "y", Does: does, Act: leave},
 			{Key: "s", Does: m.T("save it as a script first"), Line: "save ", Complete: true, disabled: cmp.Or(WhyBusy(m), whyNoFiles(m), Unless(showsWork, m.T("first go back to your cluster")))},
 		}
 	})
-}
-
-// anyWork reports whether the user loses something on this screen, or on those below it, when the program ends.
-func (m *Model) anyWork() bool {
-	return m.hasWork() || m.HasUnsavedMoves() || m.below != nil && m.below.anyWork()
-}
-
-// hasWork reports whether the user loses something when the screen closes.
-func (m *Model) hasWork() bool {
-	isTemporary := m.mode.Traits().saves || m.outsideDataDir()
-	return isTemporary && (m.unsaved || m.running != nil) // the running command makes steps
 }
 
 // quitHint returns what quit does, for the bottom line.

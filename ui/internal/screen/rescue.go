@@ -17,30 +17,32 @@ func (s *Screens) rescue(out io.Writer) {
 		return
 	}
 	for _, m := range s.open {
-		if m.hasWork() || m.HasUnsavedMoves() {
+		if m.LosesWork() {
 			m.rescueBranches(out)
 		}
 	}
 }
 
-// rescueBranches saves the shown branch, and then each other one that no file has.
+// rescueBranches saves the shown branch, unless it is only that of a lesson. Then it saves each other one that would be lost.
 func (m *Model) rescueBranches(out io.Writer) {
-	fmt.Fprintln(out, m.rescue(""))
+	if shown := m.state.Branch; !shown.ByLesson || m.isLost(shown) {
+		fmt.Fprintln(out, m.rescue("", shown))
+	}
 	for _, b := range m.state.Branches {
-		if m.hasWork() && !b.Current && m.inFiles.lacks(b) {
-			fmt.Fprintf(out, "%s: %s\n", b.Name, m.rescue(b.Name))
+		if !b.Current && m.isLost(b) {
+			fmt.Fprintf(out, "%s: %s\n", b.Name, m.rescue(b.Name, b))
 		}
 	}
 }
 
-// rescue writes a branch to a new file, and says how the user gets it back. "" names the current branch. If no file can be
-// written, the result has the whole session.
-func (m *Model) rescue(branch string) string {
-	text, err := m.engine.SavedBranch(branch)
+// rescue writes the branch b to a new file, and says how the user gets it back. name is its name, or "" for the current
+// branch, which a running command can have changed. If no file can be written, the result has the whole session.
+func (m *Model) rescue(name string, b session.Branch) string {
+	text, err := m.engine.SavedBranch(name)
 	if err != nil {
 		return m.F("this cannot be saved: %v", err)
 	}
-	if header := m.mode.Header(m); header != nil {
+	if header := m.mode.Header(m, b); header != nil {
 		text = session.WithHeader(text, header.String())
 	}
 	text = session.WithBreakpoints(text, m.state.Breakpoints)

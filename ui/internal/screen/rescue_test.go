@@ -109,3 +109,17 @@ func TestEachUnsavedBranchIsRescued(t *testing.T) {
 		t.Errorf("the output is\n%s\nand the files have\n%s", &out, all)
 	}
 }
+
+func TestOnlyTheReadersOwnBranchOfALessonIsRescued(t *testing.T) {
+	p := openAtHome(t, 80, 24)
+	p.Enter("walk election", "put mine 1", "return")
+	var out strings.Builder
+	NewScreens(p.M).rescue(&out)
+	files := regexp.MustCompile(`--script (\S+)`).FindAllStringSubmatch(out.String(), -1)
+	if len(files) != 1 {
+		t.Fatalf("the output is\n%s", &out)
+	}
+	if text, err := os.ReadFile(files[0][1]); !strings.Contains(string(text), "put mine 1") {
+		t.Errorf("the file has %q, %v", text, err)
+	}
+}

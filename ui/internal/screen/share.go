@@ -2,6 +2,7 @@ package screen
 
 import (
 	"cmp"
+	"os"
 	"path/filepath"
 	"strings"
 
@@ -14,11 +15,11 @@ import (
 
 // This file gives a screen to other people, as a link or as a picture.
 
-// SharedLink is the link to a screen, with the paragraphs around it in the dialog. They can be "".
+// SharedLink is the link to a screen, with the paragraph below it in the dialog, which can be "".
 type SharedLink struct {
 	// Link is zero for the home screen.
-	Link          link.Link
-	Before, After string
+	Link  link.Link
+	After string
 }
 
 // addressOf returns the address at which the page opens a link.
@@ -38,7 +39,7 @@ func share(m *Model) {
 		return
 	}
 	address := m.addressOf(s.Link)
-	text := strings.TrimSpace(s.Before + "\n\n" + address + "\n\n" + s.After)
+	text := strings.TrimSpace(address + "\n\n" + s.After)
 	if strings.HasPrefix(address, "file:") {
 		text += "\n\n" + m.T("This link names a file on your computer. Others paste it into their raftviz.")
 	}
@@ -82,6 +83,9 @@ func saveScreenshot(m *Model, args []string) {
 		return
 	}
 	picture := m.draw().SVG(m.display().Look(m.appearance.Theme))
+	if disk.OutputsAreDownloads {
+		_ = os.Remove(script.WithHome(args[0])) // there need not be an earlier one
+	}
 	if err := disk.CreateOutput(script.WithHome(args[0]), []byte(picture)); err != nil {
 		m.ShowError(m.F("%s: %v", "screenshot", err))
 		return

@@ -178,8 +178,13 @@ func (n *narrator) Beginning(m *Model) int {
 // isWork reports whether there are other commands than the script of an example and the steps of the player.
 func (n *narrator) isWork(commands []string) bool {
 	return n.example == nil || slices.ContainsFunc(commands, func(line string) bool {
-		return !slices.Contains(n.script, line) && !command.SpecOf(line).Does(command.RunsSteps, command.RunsToReady) && !subject.GoesByTick(line)
+		return !slices.Contains(n.script, line) && !isOfPlayer(line)
 	})
+}
+
+// isOfPlayer reports whether a line only lets the cluster go on, as the keys of the player do.
+func isOfPlayer(line string) bool {
+	return command.SpecOf(line).Does(command.RunsSteps, command.RunsToReady) || subject.GoesByTick(line)
 }
 
 // narrates reports whether the status row tells the story of the cluster.

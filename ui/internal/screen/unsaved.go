@@ -14,6 +14,38 @@ type savedSteps map[string]int
 // lacks reports whether a branch has steps of its own that no file has.
 func (s savedSteps) lacks(b session.Branch) bool { return b.Newest > max(s[b.Name], b.Fork) }
 
+// LosesWork reports whether the user loses something when the screen closes. Each way out of a screen asks it.
+func (m *Model) LosesWork() bool { return m.hasWork() || m.HasUnsavedMoves() }
+
+// anyWork is LosesWork for the end of the program, which also closes the screens below this one.
+func (m *Model) anyWork() bool { return m.LosesWork() || m.below != nil && m.below.anyWork() }
+
+// DiscardWork notes that the user has agreed to lose the work on this screen.
+func (m *Model) DiscardWork() { m.markAllSaved() }
+
+// hasWork reports whether the user has given commands outside a task, and no file has them.
+func (m *Model) hasWork() bool {
+	if m.hasLesson() {
+		return m.unsaved && slices.ContainsFunc(m.state.Branches, m.lacksOwn)
+	}
+	isTemporary := m.mode.Traits().saves || m.outsideDataDir()
+	return isTemporary && (m.unsaved || m.running != nil) // the running command makes steps
+}
+
+// hasWorked reports whether a line that has just made steps is work. Watching a lesson's cluster is none.
+func (m *Model) hasWorked(line string) bool {
+	if m.hasLesson() {
+		return !m.state.Branch.ByLesson && !isOfPlayer(line)
+	}
+	return m.mode.isWork(m.state.Commands)
+}
+
+// lacksOwn reports whether a branch is the user's own, and has steps that no file has.
+func (m *Model) lacksOwn(b session.Branch) bool { return !b.ByLesson && m.inFiles.lacks(b) }
+
+// isLost reports whether a branch is a reason for LosesWork.
+func (m *Model) isLost(b session.Branch) bool { return m.hasWork() && m.lacksOwn(b) || m.lacksMoves(b) }
+
 // markAllSaved notes that the user needs no file for the steps so far, because a script has made them.
 func (m *Model) markAllSaved() {
 	m.unsaved, m.inFiles = false, savedSteps{}
@@ -34,15 +66,23 @@ func (m *Model) MarkSaved() {
 			name, upTo = b.Parent, min(upTo, b.Fork)
 		}
 	}
-	m.unsaved = slices.ContainsFunc(m.state.Branches, m.inFiles.lacks)
+	m.unsaved = slices.ContainsFunc(m.state.Branches, m.lacksOwn)
 }
 
-// HasUnsavedMoves reports whether the open task has moves that the user still needs, and has neither saved nor handed in.
-func (m *Model) HasUnsavedMoves() bool {
-	if !m.mode.AwaitsMove(m) || m.state.Task.Moves == 0 {
+// HasUnsavedMoves reports whether the last task has moves that the user still needs, and has neither saved nor handed in.
+func (m *Model) HasUnsavedMoves() bool { return slices.ContainsFunc(m.state.Branches, m.lacksMoves) }
+
+// lacksMoves is HasUnsavedMoves for one branch.
+func (m *Model) lacksMoves(b session.Branch) bool {
+	w := m.mode.Lesson()
+	if w == nil || m.mode.Traits().ReadOnly || b.Name != w.Attempt.Branch {
 		return false
 	}
-	return m.inFiles.lacks(m.state.Branch) && (!m.state.Task.Reached || m.MayBeHomework())
+	standing := w.Attempt.Standing
+	if b.Current { // the lesson learns of a move only at the end of the update
+		standing = m.state.Task
+	}
+	return standing.Moves > 0 && m.inFiles.lacks(b) && (!standing.Reached || m.MayBeHomework())
 }
 
 // MayBeHomework reports whether the screen has a teacher's lesson, whose solutions the user must save themselves.
@@ -53,9 +93,10 @@ func (m *Model) MayBeHomework() bool {
 
 // otherUnsavedBranches names the branches with unsaved steps if the current one has none. Otherwise it returns nil.
 func (m *Model) otherUnsavedBranches() (names []string) {
-	isCurrentSaved := m.inFiles[m.state.Branch.Name] >= m.state.Branch.Newest
+	current := m.state.Branch
+	isCurrentSaved := m.inFiles[current.Name] >= current.Newest || m.hasLesson() && !m.isLost(current)
 	for _, b := range m.state.Branches {
-		if isCurrentSaved && m.hasWork() && m.inFiles.lacks(b) {
+		if isCurrentSaved && m.isLost(b) {
 			names = append(names, b.Name)
 		}
 	}
@@ -65,7 +106,7 @@ func (m *Model) otherUnsavedBranches() (names []string) {
 // beforeSave gives the engine the header of the file. It returns then, with a warning if a student could take the file
 // for their solution.
 func (m *Model) beforeSave(then func(Outcome)) func(Outcome) {
-	header := m.mode.Header(m)
+	header := m.mode.Header(m, m.state.Branch)
 	m.engine.SetHeader(header)
 	var warning string
 	switch {

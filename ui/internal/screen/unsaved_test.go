@@ -1,6 +1,10 @@
 package screen
 
-import "testing"
+import (
+	"testing"
+
+	"raftviz/ui/internal/screen/screentest"
+)
 
 func TestSavingOneBranchDoesNotLoseTheOthers(t *testing.T) {
 	for name, tt := range map[string]struct {
@@ -39,4 +43,24 @@ func TestLeavingCountsAllBranchesThatAreLost(t *testing.T) {
 	s.Do("settle", "cluster nodes=5", "settle", "cluster nodes=2", "settle", "cluster nodes=1", "settle", "save a.raft")
 	s.Press("q")
 	s.Shows("the branch main and 2 more are lost")
+}
+
+func TestASavedFileOpensWhateverItsNameIs(t *testing.T) {
+	t.Chdir(t.TempDir())
+	p := openAtHome(t, 120, 40)
+	p.Press("esc")
+	p.Do("step 7", "breakpoint leader == 2")
+	saver := p.M
+	for _, name := range []string{"mylab", "etcd.log", "notes.md", "a.zip"} {
+		p.Do("save " + name)
+		if p.Enter("open " + name); p.M == saver || p.M.at != 7 {
+			t.Fatalf("%s: at step %d: %s", name, p.M.at, p.M.status.Note)
+		}
+		p.Press("q")
+	}
+	for _, text := range []string{"", "# cluster\n", "cluster is healthy\n", "note this\n", "2024-01-01 10:00:00 I | etcdmain: started\ncluster\n"} {
+		if screentest.WriteFiles(t, map[string]string{"etcd.log": text}); isScript("etcd.log") {
+			t.Errorf("%q is taken for a script", text)
+		}
+	}
 }

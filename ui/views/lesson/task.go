@@ -144,7 +144,7 @@ func (p *page) standing() {
 func (p *page) solved() {
 	text := p.F("Solved in %s. The solution has %s.", p.moves(p.Task.Moves), p.moves(p.Step.Task.Moves()))
 	setsLoop := func(l script.Line) bool { return l.Command.Spec.Does(command.SetsLoop) }
-	if slices.ContainsFunc(p.Step.Task.Solution, setsLoop) { // one such command stands for many keys
+	if p.Step.Task.Solution == nil || slices.ContainsFunc(p.Step.Task.Solution, setsLoop) { // one such command stands for many keys
 		text = p.F("Solved in %s.", p.moves(p.Task.Moves))
 	}
 	p.wrap("✓ ", paint.In(paint.Good, text))

@@ -190,10 +190,7 @@ func openFrom(m *screen.Model, w Walk) {
 	if now, ok := m.Mode().(*lessonMode); ok && now.endsPresentation {
 		w = withOwnPresentation(w)
 	}
-	askBeforeLoss(m, func(m *screen.Model) {
-		m.ClearStatus() // an old error must not return with this screen
-		m.Open(Show(w))
-	})
+	openOrAsk(m, w)
 }
 
 // Open prefers a teacher's lesson to one of the course with the same name. A number is always that of the course.

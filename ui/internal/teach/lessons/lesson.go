@@ -222,7 +222,7 @@ func (l *lessonMode) begin(m *screen.Model) {
 	}
 	user := m.Role().Rights()
 	l.walk.HasClass = user.Presents
-	l.walk.Withholds = l.walk.Lesson.Withholds && user.InClass || user.GetsNoSolutions
+	l.walk.Withholds = l.walk.Lesson.Withholds && user.InClass || user.GetsNoSolutions || l.walk.Lesson.LacksSolutions
 	l.reach(m, first, func() {
 		m.ExplainLessonsVersion()
 		if whyNotFurther != "" {

@@ -16,22 +16,25 @@ import (
 // Share returns the link to the lesson. A user without files must not get the teacher's file, and gets only the cluster.
 func (r *reader) Share(m *screen.Model) (screen.SharedLink, error) {
 	mayPassOn := lessonstate.IsOfCourse(r.walk.Lesson) || m.Role().Rights().Files
-	if !mayPassOn || m.Away() {
-		s, err := r.Mode.Share(m)
-		s.After = m.T("This link has the cluster, but not the text of the lesson.")
-		return s, err
+	switch {
+	case mayPassOn && !m.Away():
+		l, err := linkToLesson(r.walk)
+		return screen.SharedLink{Link: l}, err
+	case r.walk.Lesson.Withholds && r.walk.Lesson.Tasks() != nil:
+		return screen.SharedLink{}, say.Errorf("this lesson withholds its solutions, and the cluster's history can have one")
 	}
-	l, err := linkToLesson(r.walk)
-	s := screen.SharedLink{Link: l}
-	if l.Markdown != "" {
-		s.Before = m.T("This link has the whole text of the lesson, also its answers and your notes.")
-	}
+	s, err := r.Mode.Share(m)
+	s.After = m.T("This link has the cluster, but not the text of the lesson.")
 	return s, err
 }
 
+// Place keeps the text of a lesson that comes from a link, because the progress belongs to that text.
 func (r *reader) Place(*screen.Model) (string, link.Link) {
 	l, err := linkToLesson(r.walk)
-	if err != nil {
+	switch {
+	case r.walk.Lesson.IsLinked():
+		l.Markdown = r.walk.Lesson.Source()
+	case err != nil:
 		l = link.Link{}
 	}
 	return r.walk.Lesson.Title, l
@@ -45,7 +48,12 @@ func linkToLesson(w *lessonstate.Walk) (link.Link, error) {
 		l.Lesson = w.Lesson.Name
 		return l, nil
 	}
-	l.Markdown, l.Name = w.Lesson.Source(), w.Lesson.OrderName()
+	l.Markdown, l.Name = w.Lesson.SourceForReaders(), w.Lesson.OrderName()
+	for _, task := range w.Lesson.Tasks() {
+		if w.Lesson.Withholds && w.BuildsOn(task) {
+			return l, say.Errorf("later steps need the withheld solution of step %d; begin the next commands with cluster", task+1)
+		}
+	}
 	if len(l.Markdown) > link.MaxText {
 		return l, say.Errorf("the lesson has %d bytes; at most %d are allowed", len(l.Markdown), link.MaxText)
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftviz/cluster/grade"
 	"raftviz/cluster/labtest"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/link"
@@ -43,7 +44,6 @@ func TestATeacherCanLinkTheirOwnLesson(t *testing.T) {
 	teacher := openAtHome(t, 120, 40)
 	teacher.Enter("walk ours.md")
 	address := teacher.shared()
-	teacher.Shows("whole text of the lesson")
 
 	p := openAtHome(t, 120, 40)
 	p.Paste(address + ").")
@@ -148,5 +148,84 @@ func TestEscLeavesALesson(t *testing.T) {
 	p.Press("H")
 	p.Shows("Back to the lesson")
 	p.Press("esc", "esc")
+	p.Shows("leave without saving?")
+	p.Press("y")
 	p.Shows("Explore a cluster", "go on with “election”")
+}
+
+const withSecrets = "+++\ntitle = 'Homework'\nlang = 'en'\nminutes = 5\nwithhold = true\n+++\n## Lists\n\n" +
+	"1. one\n\n<!-- secret note\n\n## secret title\nsecret end -->\n\n1. two\n\n```\n<!-- shown -->\n```\n\n" +
+	"## First\n```raft\nsettle\n```\n~~~task\nMake n1 the leader.\nstudent\nexpect leader == 1\nhint: Campaign.\nSolution:\n# secret comment\ncampaign 1\nsettle\n~~~\n" +
+	"## Second\n```raft\ncluster seed=2\n```\n<!-- secret -->\n```task\nCrash n3.\nstudent faults=1\nexpect !node(3).up\nsolution:\ncrash 3"
+
+// shareLesson returns the program of a teacher, and the text in the link to their lesson.
+func shareLesson(t *testing.T, source string) (teacher *lessonScreen, address, text string) {
+	t.Chdir(t.TempDir())
+	screentest.WriteFiles(t, map[string]string{"ours.md": source})
+	teacher = openAtHome(t, 120, 40)
+	teacher.Enter("walk ours.md")
+	address = teacher.shared()
+	l, err := link.Parse(strings.TrimPrefix(address, testPage+"#"))
+	if _, place := teacher.M.Mode().Place(teacher.M); err != nil || place != l {
+		t.Fatalf("%v: the browser's address has\n%s", err, place.Markdown)
+	}
+	return teacher, address, l.Markdown
+}
+
+func TestALinkHasNoNotes(t *testing.T) {
+	teacher, address, text := shareLesson(t, strings.NewReplacer("withhold = true\n", "", "# secret comment\n", "").Replace(withSecrets))
+	p := openAtHome(t, 120, 40)
+	p.Paste(address)
+	got, want := walkOf(p.M).Lesson.Steps[0].Before, walkOf(teacher.M).Lesson.Steps[0].Before
+	if strings.Contains(text, "secret") || !strings.Contains(text, "crash 3") || !reflect.DeepEqual(got, want) {
+		t.Errorf("the link has\n%s", text)
+	}
+}
+
+func TestALinkHasNoWithheldSolutions(t *testing.T) {
+	teacher, address, text := shareLesson(t, withSecrets)
+	if regexp.MustCompile(`secret|campaign 1|crash 3`).MatchString(text) {
+		t.Fatalf("the link has\n%s", text)
+	}
+	p := openAtHome(t, 120, 40)
+	p.Paste(address)
+	p.Press(" ", "Y")
+	p.Shows("this lesson withholds its solutions")
+	p.Enter("campaign 1", "settle")
+	p.Shows("Solved in 2 moves.")
+	p.Lacks("The solution has")
+	got := grade.ParseHeader(readFile(t, p.savedFile()))
+	if want := walkOf(teacher.M).Lesson.TaskID(1); got.Task.Setup != want.Setup || got.Task.Goal != want.Goal || got.SawSolution {
+		t.Errorf("the header is %+v, want the task %+v", got, want)
+	}
+	p.Press("X")
+	p.Shows("Crash n3.")
+
+	teacher.Press("esc", " ", "Y", " ")
+	teacher.Enter("crash 2", "share")
+	teacher.Shows("share: this lesson withholds its solutions")
+}
+
+func TestShareRefusesALessonThatBuildsOnAWithheldSolution(t *testing.T) {
+	t.Chdir(t.TempDir())
+	screentest.WriteFiles(t, map[string]string{"ours.md": strings.Replace(withSecrets, "cluster seed=2", "settle", 1)})
+	p := openAtHome(t, 200, 40)
+	p.Enter("walk ours.md", "share")
+	p.Shows("share: later steps need the withheld solution of step 2")
+	if _, place := p.M.Mode().Place(p.M); place.Markdown != "" {
+		t.Errorf("the browser's address has\n%s", place.Markdown)
+	}
+}
+
+func TestAnOldLinkKeepsItsAddressAndItsSolutions(t *testing.T) {
+	p := openAtHome(t, 120, 40)
+	p.Paste(testPage + "#" + screentest.LessonLink(withSecrets))
+	if _, place := p.M.Mode().Place(p.M); place.Markdown != withSecrets { // the progress belongs to the text
+		t.Errorf("the browser's address has\n%s", place.Markdown)
+	}
+	if l, _ := link.Parse(strings.TrimPrefix(p.shared(), testPage+"#")); l.Markdown == "" || strings.Contains(l.Markdown, "secret") {
+		t.Errorf("the new link has\n%s", l.Markdown)
+	}
+	p.Press("esc", " ", "Y")
+	p.Shows("campaign 1")
 }

@@ -16,7 +16,7 @@ func PresentationFile() string { return config.StateFile("presented.toml") }
 // openPresented presents a lesson from its first step. That does not change the speaker's own progress.
 func openPresented(m *screen.Model, w Walk) {
 	w.Progress, _ = walkthrough.OpenProgress("") // it reads no file
-	askBeforeLoss(m, func(m *screen.Model) { m.Open(Show(withOwnPresentation(w))) })
+	openOrAsk(m, withOwnPresentation(w))
 }
 
 func withOwnPresentation(w Walk) Walk {

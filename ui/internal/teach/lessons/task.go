@@ -3,6 +3,7 @@ package lessons
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"raftviz/cluster/command"
@@ -62,6 +63,11 @@ func (l *lessonMode) enterTask(m *screen.Model, p lessonstate.Position, then fun
 		return
 	}
 	l.showAttempt(m, entered)
+}
+
+// attemptedStep returns the step of the attempt's task.
+func (l *lessonMode) attemptedStep() int {
+	return slices.IndexFunc(l.walk.Lesson.Steps, func(s walkthrough.Step) bool { return s.Task == l.attempted })
 }
 
 // showAttempt goes to the reader's last move.
@@ -198,33 +204,49 @@ func (l *lessonMode) turnTo(m *screen.Model, p lessonstate.Position) {
 		l.walkTo(m, p)
 	case !risksMoves(m) && leavesSolved && !opensTask:
 		l.reach(m, p, func() { m.ShowNote(m.T("this is the lesson's own cluster again, without your moves")) })
-	case !risksMoves(m) || p.Step == l.walk.Step:
-		l.walkTo(m, p)
-	case opensTask:
+	case risksMoves(m) && opensTask && !p.Ran && p.Step != l.attemptedStep():
 		askBeforeLoss(m, func(m *screen.Model) { l.walkTo(m, p) })
+	case !risksMoves(m) || p.Step == l.walk.Step || l.walk.OpenTask() == nil:
+		l.walkTo(m, p)
 	default:
 		note := m.F("step %d keeps your moves until you open another task or leave the lesson", l.walk.Step+1)
 		l.reach(m, p, func() { m.ShowNote(note) })
 	}
 }
 
-// risksMoves reports whether the reader would miss their moves. Those of a presenter are only a demonstration.
-func risksMoves(m *screen.Model) bool {
-	return m.HasUnsavedMoves() && m.Mode().Lesson().Presents == nil && !m.Role().Rights().Presents
+// isPresenter reports whether the user presents the lesson. Their commands are only a demonstration.
+func isPresenter(m *screen.Model) bool {
+	return m.Mode().Lesson().Presents != nil || m.Role().Rights().Presents
 }
 
-// askBeforeLoss does an action that ends the attempt at a task. If the reader would miss their moves, it asks first.
+// risksMoves reports whether the reader would miss their moves.
+func risksMoves(m *screen.Model) bool { return m.HasUnsavedMoves() && !isPresenter(m) }
+
+// askBeforeLoss asks before an action that ends the attempt at a task.
 func askBeforeLoss(m *screen.Model, leave screen.Action) {
-	if !risksMoves(m) {
-		leave(m)
-		return
+	m.AskToLeave(m.T("leave the task?"), m.T("leave: your moves are lost"), leave)
+}
+
+// openOrAsk opens a lesson. If that closes another one in which the reader has worked, it asks first.
+func openOrAsk(m *screen.Model, w Walk) {
+	open := func(m *screen.Model) {
+		m.ClearStatus() // an old error must not return with this screen
+		m.Open(Show(w))
 	}
-	items := []screen.Item{{Key: "y", Does: m.T("leave: your moves are lost"), Act: leave}}
-	if m.Role().Rights().Files {
-		items = append(items, screen.Item{Key: "s", Does: m.T("save it as a script first"), Line: "save ", Complete: true})
+	replace := func(m *screen.Model) {
+		m.DiscardWork()
+		open(m)
 	}
-	m.Pause()
-	m.AskBeforeLoss(m.T("leave the task?"), func(*screen.Model) []screen.Item { return items })
+	switch {
+	case !m.Mode().Traits().Resumes || !m.LosesWork():
+		open(m)
+	case isPresenter(m):
+		replace(m)
+	case m.HasUnsavedMoves():
+		askBeforeLoss(m, replace)
+	default:
+		m.AskToLeave(m.T("leave without saving?"), m.T("leave: your commands are lost"), replace)
+	}
 }
 
 func (l *lessonMode) PlayMoves(m *screen.Model, moves string, student int) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftviz/cluster/grade"
+	"raftviz/cluster/session"
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/teach/lessonstate"
 )
@@ -20,17 +21,20 @@ func (l *lessonMode) noteHeader(m *screen.Model) {
 	m.Role().Worked(m)
 }
 
-// Header returns what "save" writes above the current branch. If the lesson has played a solution there, the header
+// Header returns what "save" writes above a branch. If the lesson has played a solution there, the header
 // says so, because the file can earn a point with it. A solution in the setup of the task that the header names earns none.
-func (l *lessonMode) Header(m *screen.Model) *grade.Header {
-	played := l.walk.SolutionsOn(m.State().Branch, m.State().Branches)
-	if l.walk.Header() == nil {
+func (l *lessonMode) Header(m *screen.Model, b session.Branch) *grade.Header {
+	played, step := l.walk.SolutionsOn(b, m.State().Branches), l.walk.Step
+	if b.Name == l.walk.Attempt.Branch {
+		step = l.attemptedStep()
+	}
+	if l.walk.HeaderOf(step) == nil {
 		return &grade.Header{SawSolution: len(played) > 0}
 	}
-	beginning, _ := l.walk.Place(lessonstate.Position{Step: l.walk.Step})
+	beginning, _ := l.walk.Place(lessonstate.Position{Step: step})
 	inSetup := l.walk.SolutionsBefore(beginning, m.State().Branches)
 	isBeyondSetup := func(task int) bool { return !slices.Contains(inSetup, task) }
-	h := *l.walk.Header()
+	h := *l.walk.HeaderOf(step)
 	h.SawSolution = h.SawSolution || slices.ContainsFunc(played, isBeyondSetup)
 	return &h
 }

@@ -10,7 +10,7 @@ import (
 // whyWithheld returns why the reader gets no solution and no searching hint, "" if they do.
 func (r *reader) whyWithheld(m *screen.Model) string {
 	user := m.Role().Rights()
-	if r.walk.Lesson.Withholds && !user.Solutions {
+	if r.walk.Lesson.Withholds && !user.Solutions || r.walk.Lesson.LacksSolutions {
 		return m.T("this lesson withholds its solutions")
 	}
 	return screen.Unless(!user.GetsNoSolutions, m.T("the class withholds the solutions of all lessons"))

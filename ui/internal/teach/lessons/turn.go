@@ -52,8 +52,7 @@ func (l *lessonMode) next(m *screen.Model) {
 		m.ClearStatus()
 		l.runStep(m)
 	case w.Current() != nil:
-		m.ClearStatus()
-		l.walkTo(m, w.Onward())
+		l.turnTo(m, w.Onward())
 	case w.EndedGroup() != "":
 		m.OpenCourse()
 	case w.Next() == nil:

@@ -77,14 +77,17 @@ func (w *Walk) BuildsOn(task int) bool {
 
 // Header returns the header for a file with the reader's work on the shown task, nil if the step has none. It keeps the
 // help that the reader has had in all attempts.
-func (w *Walk) Header() *grade.Header {
-	if w.Task() == nil {
+func (w *Walk) Header() *grade.Header { return w.HeaderOf(w.Step) }
+
+// HeaderOf is Header for any step.
+func (w *Walk) HeaderOf(step int) *grade.Header {
+	if !slices.Contains(w.Lesson.Tasks(), step) {
 		return nil
 	}
-	if w.headers[w.Step] == nil {
-		w.headers[w.Step] = &grade.Header{Task: w.Lesson.TaskID(w.Step)}
+	if w.headers[step] == nil {
+		w.headers[step] = &grade.Header{Task: w.Lesson.TaskID(step)}
 	}
-	return w.headers[w.Step]
+	return w.headers[step]
 }
 
 // IsAttempt reports whether a branch has the reader's attempt at the open task.
