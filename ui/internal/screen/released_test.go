@@ -40,7 +40,7 @@ func openReleasedLinks(t *testing.T, release string, count int) {
 	for _, toLesson := range links[1:] {
 		p = openAtHome(t, 120, 40)
 		p.Enter("open " + toLesson)
-		if got := p.M.addressOf(placeOf(p.M).link); got != toLesson {
+		if got := testPage + "#" + placeOf(p.M).link.String(); got != toLesson {
 			t.Errorf("the link %s opens %s", toLesson, got)
 		}
 	}
