@@ -1,7 +1,7 @@
 # `make ci` runs all that CI runs. docs/performance.md says how long each check takes.
 
 # RELEASE is the newest release.
-RELEASE = 2dece1d2
+RELEASE = 90e240a9
 
 # SCREENS are the packages that run a screen.
 SCREENS = ./ui $(addprefix ./ui/internal/,screen teach/lessons teach/class pictures)

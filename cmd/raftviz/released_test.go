@@ -62,7 +62,7 @@ func releasedText(t *testing.T, dir, name string) string {
 // Each script runs once for each release, whose folder is $RELEASE.
 func TestReleasedFilesOpen(t *testing.T) {
 	for _, dir := range releases(t) {
-		if !labtest.Long() && filepath.Base(dir) != "2dece1d2" { // this release has each kind of file
+		if !labtest.Long() && filepath.Base(dir) != "90e240a9" { // this release has each kind of file
 			continue
 		}
 		params := scripts(t, "testdata/released")
