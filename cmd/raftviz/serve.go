@@ -102,6 +102,9 @@ func newServe(in lang.Language) *cobra.Command {
 
 // run serves a class until it ends. args has the name of its lessons, or nothing.
 func (s *serve) run(ctx context.Context, args []string) error {
+	if classesDir() == "" {
+		return say.Errorf("serve: there is no home directory in which to save the class; set HOME or XDG_STATE_HOME")
+	}
 	disk.SetSegmentBytes(guestSegmentBytes)
 	server, err := classroom.New(s.Options)
 	if err != nil {

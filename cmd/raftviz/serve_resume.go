@@ -23,10 +23,6 @@ func classesDir() string { return config.StateFile("classes") }
 
 // keep makes the server save its class, and resumes a saved one if the teacher wants that.
 func (s *serve) keep(server *classroom.Server, name string) error {
-	if classesDir() == "" {
-		fmt.Fprintln(os.Stderr, s.F("the class is not saved: %s", s.T("there is no home directory")))
-		return nil
-	}
 	isSaved := false
 	err := server.Keep(classesDir(), name, func(saved ui.SavedClass) (bool, error) {
 		isSaved = true
@@ -121,9 +117,7 @@ func (s *serve) reportEnd(hall *ui.Hall, failure error) error {
 	if err := hall.CheckSaved(); err != nil {
 		return errors.Join(failure, say.Errorf("serve: %w", err))
 	}
-	if classesDir() == "" {
-		fmt.Fprintln(os.Stderr, s.F("the class is not saved: %s", s.T("there is no home directory")))
-	} else if s.chosenAddress != "" {
+	if s.chosenAddress != "" {
 		fmt.Fprintln(os.Stderr, s.F("the class is saved; the same command with --listen %s --resume resumes it", s.chosenAddress))
 	} else if s.resume || !s.hasResumeFlag {
 		fmt.Fprintln(os.Stderr, s.T("the class is saved; the same command resumes it"))

@@ -370,3 +370,27 @@ func TestServeHandsInTheWaitingWorkOfAKeyAtItsStart(t *testing.T) {
 	_, err := os.Stat(filepath.Join(folder, "anna-li+week5-task1.raft"))
 	stopAt(t, err)
 }
+
+func TestServeRefusesAClassThatItCannotSave(t *testing.T) {
+	server := classCommand(t.TempDir(), "serve", "--listen", "127.0.0.1:0")
+	server.Env = append(server.Env, "HOME=", "XDG_STATE_HOME=") // as in a system unit of systemd
+	tty, err := pty.Start(server)
+	stopAt(t, err)
+	defer tty.Close()
+	defer endServer(server, os.Kill)
+	if said := newClassTerminal(t, tty, tty).press("", `ssh -p|set HOME or XDG_STATE_HOME`)[0]; said == "ssh -p" {
+		t.Error("the class has begun")
+	}
+}
+
+func TestTheEndOfAClassRescuesThePresentersOwnCommands(t *testing.T) {
+	dir, address := t.TempDir(), chooseAddress(t)
+	teacher, _ := startServer(t, dir, "--code", "--listen", address, "election")
+	anna, _ := logIn(t, address, "anna", teacher.press("", `code (\w+)`)[1])
+	anna.press("", "What you will see")
+	teacher.press(":crash 1\r:print 4000 + 7\r", "4007")
+	teacher.press("q", "students connected: 1")
+	if said := teacher.press("y", "unsaved session back|the class is saved")[0]; said != "unsaved session back" {
+		t.Error("the commands are lost")
+	}
+}

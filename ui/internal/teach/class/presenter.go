@@ -66,7 +66,7 @@ func (p *presenter) Accept(m *screen.Model, k tea.KeyMsg) bool {
 	isFirstInterrupt := k.Type == tea.KeyCtrlC && !p.wasInterrupted
 	p.wasInterrupted = isFirstInterrupt && (p.hall.Students() > 0 || !p.hall.unsavedSince().IsZero())
 	if p.wasInterrupted {
-		p.askToEnd(m, (*screen.Model).Interrupt)
+		p.askToEnd(m)
 	}
 	return !p.wasInterrupted
 }
@@ -106,13 +106,14 @@ func (p *presenter) Quit(m *screen.Model) {
 		p.Role.Quit(m)
 		return
 	}
-	p.askToEnd(m, (*screen.Model).End)
+	p.askToEnd(m)
 }
 
-func (p *presenter) askToEnd(m *screen.Model, endClass screen.Action) {
+// askToEnd asks only about the class, so the end rescues the presenter's own work.
+func (p *presenter) askToEnd(m *screen.Model) {
 	students, waiting := p.hall.Students(), p.hall.folder.Waiting()
 	m.AskBeforeLoss(m.F("end the class? students connected: %d", students), func(m *screen.Model) []screen.Item {
-		end := screen.Item{Key: "y", Does: p.hall.describeEnd(m, waiting), Act: endClass}
+		end := screen.Item{Key: "y", Does: p.hall.describeEnd(m, waiting), Act: (*screen.Model).Interrupt}
 		if waiting == 0 {
 			return []screen.Item{end}
 		}
