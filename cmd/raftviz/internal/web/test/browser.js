@@ -26,9 +26,9 @@ export const browser = await chromium.launch({
   args: ["--disable-gpu", "--disable-3d-apis", "--disable-quic", "--disable-background-networking", "--disable-component-update", "--disable-sync"],
 });
 
-/** open opens an address for a new user. Closing the page removes their storage. */
-export async function open(url = address, options = {}) {
-  const page = await browser.newPage({ viewport: { width: 1100, height: 770 }, locale: "en-US", permissions: ["clipboard-read", "clipboard-write"], ...options });
+/** open opens an address for a new user. Closing the page removes their storage. With a context, it opens another tab of that. */
+export async function open(url = address, { context, ...options } = {}) {
+  const page = await (context?.newPage() ?? browser.newPage({ viewport: { width: 1100, height: 770 }, locale: "en-US", permissions: ["clipboard-read", "clipboard-write"], ...options }));
   page.setDefaultTimeout(60_000);
   page.on("dialog", (dialog) => dialog.accept());
   page.on("pageerror", (error) => page.close({ reason: `the page has failed: ${error}` }));

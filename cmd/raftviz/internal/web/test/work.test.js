@@ -1,0 +1,91 @@
+// The page loses no work.
+import assert from "node:assert/strict";
+import fs from "node:fs";
+import os from "node:os";
+import { after, afterEach, test } from "node:test";
+import { address, browser, open, run, shows } from "./browser.js";
+import { atHome, download, drop, home, press, sessionLink } from "./user.js";
+
+afterEach(() => Promise.all(browser.contexts().map((context) => context.close())));
+after(() => browser.close());
+
+async function inLab() {
+  const page = await open(sessionLink("cluster seed=1\nstep 7"));
+  await shows(page, /opened from a link/);
+  return page;
+}
+
+test("a saved file opens whatever its name is", async (t) => {
+  const folder = fs.mkdtempSync(`${os.tmpdir()}/saved-`);
+  t.after(() => fs.rmSync(folder, { recursive: true }));
+  const page = await inLab();
+  for (const [i, name] of ["mylab", "mylab.md"].entries()) {
+    await run(page, "step", new RegExp(`step ${8 + i} +tick`));
+    const [file] = await Promise.all([page.waitForEvent("download"), run(page, `save ${name}`, new RegExp(`${8 + i} steps of`))]);
+    await file.saveAs(`${folder}/${name}`);
+  }
+  for (const [i, name] of ["mylab", "mylab.md"].entries()) {
+    await drop(page, [`${folder}/${name}`]);
+    await shows(page, new RegExp(`step ${8 + i} +tick`));
+  }
+});
+
+test("a second download can have the name of the first", async () => {
+  const page = await inLab();
+  for (const [command, name] of [["save", "a.raft"], ["screenshot", "a.svg"]]) {
+    const first = await download(page, command, name);
+    await run(page, "step; print 4000 + 7", /4007/);
+    assert.notEqual(await download(page, command, name), first);
+  }
+});
+
+test("two tabs keep each other's progress and answers", async () => {
+  const context = await browser.newContext({ viewport: { width: 1100, height: 770 }, locale: "en-US" });
+  const link = `${address}#v=1&lesson=election&step=3`;
+  const first = await open(link, { context }), second = await open(link, { context });
+  for (const page of [first, second]) await shows(page, /── 3 of \d+/);
+  const stored = () => second.evaluate(() => localStorage.getItem("raftviz/progress.toml"));
+  const awaitStored = (pattern) => second.waitForFunction((pattern) => pattern.test(localStorage.getItem("raftviz/progress.toml")), pattern, { polling: 30 });
+  await first.keyboard.press("1");
+  await awaitStored(/^2 = /m);
+  await second.keyboard.press("Backspace");
+  await awaitStored(/seen = \[.*1/);
+  assert.match(await stored(), /^step = 2$[^]*^2 = /m);
+});
+
+test("Back and Forward keep the moves of a task", async () => {
+  const page = await atHome();
+  await page.goto(`${address}#v=1&lesson=election&step=15`);
+  await shows(page, /0 moves/);
+  await run(page, "tick 1", /1 move/);
+  await page.goBack();
+  await shows(page, /Explore a cluster|without saving/);
+  await page.goForward();
+  await shows(page, /1 move/);
+});
+
+test("commands in a lesson survive the button for the language, and a reload asks", async () => {
+  const page = await open(`${address}#v=1&lesson=election&step=2`);
+  await shows(page, /── 2 of \d+/);
+  await run(page, "crash 2; print 4000 + 7", /4007/);
+  const [tab] = await Promise.all([page.waitForEvent("popup"), press(page, "中文")]);
+  await tab.close();
+  const [question] = await Promise.all([page.waitForEvent("dialog"), page.reload()]);
+  assert.equal(question.type(), "beforeunload");
+});
+
+test("ctrl-c asks before it ends an unsaved lab", async () => {
+  const page = await atHome();
+  await page.keyboard.press("Escape");
+  await run(page, "step 7", /step 7 +tick/);
+  await press(page, "ctrl");
+  await page.keyboard.press("c");
+  await shows(page, /quit without saving\?/);
+  await page.keyboard.press("y");
+  await page.getByText("raftviz has ended").waitFor();
+  await press(page, "OK");
+  await shows(page, home);
+  await press(page, "ctrl");
+  await page.keyboard.press("c");
+  await page.getByText("raftviz has ended").waitFor();
+});
