@@ -86,7 +86,9 @@ func TestUpstreamsRaftexampleIsStepped(t *testing.T) {
 				t.Errorf("the version is %v", p.Raft)
 			}
 			r := takeTour(t, p)
-			r.saw(view.Warned, "n1: warning: the program listens on")
+			if warnings := r.events(view.Warned); warnings != "" {
+				t.Error(warnings)
+			}
 			r.fails("read x", "no linearizable request of the program is known")
 			if story := r.do("trace lost"); !strings.Contains(story, "answered, and lost") {
 				t.Errorf("the trace is %s", story)

@@ -117,9 +117,14 @@ func wantLoopback(t *testing.T, build string, addresses map[string]string, nodes
 
 func TestRaftexampleListensOnlyOnLoopback(t *testing.T) {
 	labtest.OnlyLong(t)
+	t.Run("built in", func(t *testing.T) { wantBothBuildsOnLoopback(t, "raftexample") })
+	t.Run("a folder", func(t *testing.T) { wantBothBuildsOnLoopback(t, raftexample(t, "../live/upstream")) })
+}
+
+func wantBothBuildsOnLoopback(t *testing.T, dir string) {
 	tmp := must(filepath.EvalSymlinks(t.TempDir()))
 	t.Setenv("TMPDIR", tmp)
-	p := build(t, "raftexample")
+	p := build(t, dir)
 	r := start(t, p)
 	r.do(elected + "add 4; run 3; crash 2; restart 2; run 1")
 	wantLoopback(t, "stepped", listeners(tmp), 4)

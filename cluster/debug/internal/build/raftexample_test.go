@@ -29,27 +29,6 @@ func TestRaftexampleHasTheVersionsOfTheTestsAgainstUpstream(t *testing.T) {
 	}
 }
 
-func TestTheCopyBindsToLoopbackAndKeepsItsLines(t *testing.T) {
-	const source = "package main\n\nvar s = http.Server{\n\tAddr: \":\" + port,\n}\nvar o = other{Addr: x}\n"
-	from, to := t.TempDir(), t.TempDir()
-	for _, name := range []string{"api.go", "api_test.go", "README.md"} {
-		writeFile(t, from+"/"+name, source)
-	}
-	originals, err := copyExample(from, to)
-	if err != nil || len(originals) != 1 || *originals["raftexample/api.go"] != source {
-		t.Fatalf("the originals are %v: %v", originals, err)
-	}
-	copied, _ := os.ReadFile(to + "/api.go")
-	if want := strings.Replace(source, `":"`, `"127.0.0.1" + ":"`, 1); string(copied) != want {
-		t.Errorf("the copy is\n%s", copied)
-	}
-
-	writeFile(t, from+"/api.go", "package main\n\nvar err = http.ListenAndServe(port, nil)\n")
-	if _, err := copyExample(from, to); err == nil {
-		t.Error("a source with an unknown address is accepted")
-	}
-}
-
 func TestDownloadsAreReportedFromPartsOfLines(t *testing.T) {
 	var got []string
 	w := &downloadWatcher{downloading: func(module string) { got = append(got, module) }}

@@ -11,15 +11,18 @@ import (
 )
 
 // goSettings has variables of "go env".
-type goSettings struct{ GOMOD, GOWORK, GOMODCACHE, GOFLAGS string }
+type goSettings struct{ GOMOD, GOWORK, GOMODCACHE, GOFLAGS, GOROOT string }
 
-// readSettings asks Go for the user's settings, and chooses the go.mod of the build.
+// readSettings asks Go for the user's settings, and chooses the package net and the go.mod of the build.
 func (b *builder) readSettings() error {
-	output, err := b.runGo("env", "-json", "GOMOD", "GOWORK", "GOMODCACHE", "GOFLAGS")
+	output, err := b.runGo("env", "-json", "GOMOD", "GOWORK", "GOMODCACHE", "GOFLAGS", "GOROOT")
 	if err != nil {
 		return errCompile(err)
 	}
 	if err := json.Unmarshal(output, &b.settings); err != nil {
+		return err
+	}
+	if b.loopback, err = b.bindToLoopback(); err != nil {
 		return err
 	}
 	return b.chooseModFile()

@@ -8,11 +8,9 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"net/netip"
 	"strings"
 	"sync"
 	"sync/atomic"
-	"syscall"
 	"unicode/utf8"
 
 	"raftviz/cluster/internal/debuggee/wire"
@@ -106,26 +104,4 @@ func currentRequest() int {
 	known, _ := handlers.Load(ownGoroutine())
 	number, _ = known.(int)
 	return number
-}
-
-// reportListeners reports each socket of the process that other machines can reach.
-func reportListeners() {
-	const searchedFDs = 256
-	for fd := range searchedFDs {
-		_, noPeer := syscall.Getpeername(fd)
-		if own := addressOf(fd); noPeer != nil && own.Port() != 0 && !own.Addr().IsLoopback() {
-			write(wire.Note{Kind: wire.Listens, Text: strings.TrimSuffix(own.String(), fmt.Sprint(":", own.Port()))})
-		}
-	}
-}
-
-// addressOf returns the zero value if fd is no internet socket.
-func addressOf(fd int) netip.AddrPort {
-	switch address, _ := syscall.Getsockname(fd); a := address.(type) {
-	case *syscall.SockaddrInet4:
-		return netip.AddrPortFrom(netip.AddrFrom4(a.Addr), uint16(a.Port))
-	case *syscall.SockaddrInet6:
-		return netip.AddrPortFrom(netip.AddrFrom16(a.Addr), uint16(a.Port))
-	}
-	return netip.AddrPort{}
 }
