@@ -66,7 +66,11 @@ func appendTo(m *Machine, args []reflect.Value) reflect.Value {
 		return args[0]
 	}
 	m.noteElementsRead(args[1])
+	m.reserve((args[0].Len() + args[1].Len()) * int(args[0].Type().Elem().Size()))
 	longer := reflect.AppendSlice(args[0], sliceOf(args[1], args[0].Type()))
+	if longer.Cap() != args[0].Cap() {
+		m.keepNew(longer)
+	}
 	m.accessContent(longer.Slice(args[0].Len(), longer.Len()), writing)
 	return longer
 }

@@ -85,6 +85,7 @@ func (m *Machine) callCompiled(fn reflect.Value, args []reflect.Value) (results 
 		args = slices.Insert(args, 0, reflect.ValueOf(m))
 	}
 	args = allAs(args, t.Ins())
+	_, before := bufferIn(args)
 	m.inLibrary = true
 	if t.IsVariadic() {
 		results = fn.CallSlice(args)
@@ -95,6 +96,9 @@ func (m *Machine) callCompiled(fn reflect.Value, args []reflect.Value) (results 
 	if m.err != nil { // the function has recovered from Fail
 		panic(m.err)
 	}
+	buffer, size := bufferIn(args)
+	m.keep(buffer, size-before, size)
+	m.keepResults(args, results)
 	return results
 }
 
@@ -113,6 +117,9 @@ var compiledMethods sync.Map
 
 // compiledMethod returns a method as a function whose first parameter is the receiver.
 func compiledMethod(t reflect.Type, name string) (fn reflect.Value, ok bool) {
+	if name == "Grow" {
+		return reflect.ValueOf((*Machine).grow), true
+	}
 	key := [2]any{t, name}
 	if known, ok := compiledMethods.Load(key); ok {
 		return known.(reflect.Value), true
@@ -163,6 +170,7 @@ func (c *compiler) deferCall(in *ssa.Defer) instruction {
 			owner = (*frame)(stack(f).UnsafePointer())
 		}
 		owner.deferred = append(owner.deferred, bind(f))
+		f.keep(unsafe.Pointer(owner), recordBytes, len(owner.deferred)*recordBytes)
 	}
 }
 

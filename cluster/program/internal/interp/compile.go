@@ -6,6 +6,7 @@ import (
 	"go/constant"
 	"go/types"
 	"reflect"
+	"unsafe"
 
 	"golang.org/x/tools/go/ssa"
 	"golang.org/x/tools/go/types/typeutil"
@@ -55,6 +56,7 @@ func (fn *function) call(m *Machine, args []reflect.Value) []reflect.Value {
 	line, inLibrary := m.line, m.inLibrary
 	m.inLibrary = false
 	f := &frame{Machine: m, registers: make([]reflect.Value, fn.registers)}
+	m.keep(unsafe.Pointer(f), recordBytes+fn.registers*registerBytes, 0)
 	copy(f.registers, args)
 	for !f.returned {
 		for _, do := range fn.blocks[f.block] {

@@ -21,6 +21,10 @@ func (c *compiler) instruction(in ssa.Instruction) instruction {
 	}
 	if v, ok := in.(ssa.Value); ok {
 		i, value := c.register(v), c.expression(v)
+		switch v.(type) {
+		case *ssa.Alloc, *ssa.MakeSlice, *ssa.MakeMap, *ssa.MakeChan, *ssa.MakeClosure, *ssa.MakeInterface, *ssa.Convert:
+			return func(f *frame) { f.registers[i] = f.keepNew(value(f)) }
+		}
 		return func(f *frame) { f.registers[i] = value(f) }
 	}
 	return c.statement(in)
@@ -75,7 +79,9 @@ func (c *compiler) statement(in ssa.Instruction) instruction {
 		return func(f *frame) {
 			m := table(f)
 			f.accessContent(m, writing)
+			before, entryBytes := m.Len(), 2*int(m.Type().Key().Size()+m.Type().Elem().Size()) // a map can be half empty
 			m.SetMapIndex(as(key(f), m.Type().Key()), as(value(f), m.Type().Elem()))
+			f.keep(m.UnsafePointer(), (m.Len()-before)*entryBytes, m.Len()*entryBytes)
 		}
 	case *ssa.Jump:
 		to := in.Block().Succs[0].Index

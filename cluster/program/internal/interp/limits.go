@@ -27,6 +27,7 @@ func (s inputSize) maxStatements() int {
 }
 
 func (s inputSize) maxAllocated() int { return maxAllocated + s.items*allocatedPerItem }
+func (s inputSize) maxKept() int      { return maxKept + s.items*allocatedPerItem }
 func (s inputSize) maxLateSkips() int { return maxLateSkips + s.items*waitsPerItem }
 func (s inputSize) maxUnread() int    { return maxUnread + s.items*waitsPerItem }
 

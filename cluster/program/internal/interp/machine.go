@@ -11,6 +11,7 @@ import (
 	"runtime"
 	"strings"
 	"sync/atomic"
+	"weak"
 
 	"raftviz/cluster/random"
 	"raftviz/cluster/say"
@@ -71,11 +72,12 @@ type Machine struct {
 	races *races
 	threads
 	clock
+	kept
 }
 
 // NewMachine returns a machine that has run nothing.
 func NewMachine(h Host) *Machine {
-	m := &Machine{Host: h, globals: map[*global]reflect.Value{}}
+	m := &Machine{Host: h, globals: map[*global]reflect.Value{}, kept: kept{samples: map[weak.Pointer[byte]]int{}}}
 	m.main = &goroutine{}
 	m.current, m.scheduler = m.main, &delayed{m: m}
 	if h.Shuffle != nil {

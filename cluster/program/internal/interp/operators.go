@@ -76,6 +76,7 @@ func (m *Machine) compute(op token.Token, x, y reflect.Value, t reflect.Type) re
 			m.refuse(tooMuchMemory(maxAllocated))
 		}
 		out.SetString(x.String() + y.String())
+		m.keepNew(out)
 	}
 	return out
 }

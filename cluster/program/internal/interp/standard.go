@@ -50,9 +50,9 @@ func standard() map[string]Package {
 			"FormatInt": strconv.FormatInt, "FormatUint": strconv.FormatUint, "ParseInt": strconv.ParseInt, "ParseUint": strconv.ParseUint,
 		},
 		"strings": {
-			"Join": strings.Join, "Contains": strings.Contains, "HasPrefix": strings.HasPrefix, "HasSuffix": strings.HasSuffix,
+			"Join": (*Machine).join, "Contains": strings.Contains, "HasPrefix": strings.HasPrefix, "HasSuffix": strings.HasSuffix,
 			"Compare": strings.Compare, "Count": strings.Count, "Cut": strings.Cut, "EqualFold": strings.EqualFold,
-			"Fields": strings.Fields, "Index": strings.Index, "ReplaceAll": strings.ReplaceAll, "Split": strings.Split,
+			"Fields": strings.Fields, "Index": strings.Index, "ReplaceAll": (*Machine).replaceAll, "Split": strings.Split,
 			"ToLower": strings.ToLower, "ToUpper": strings.ToUpper, "Trim": strings.Trim, "TrimLeft": strings.TrimLeft,
 			"TrimRight": strings.TrimRight, "TrimPrefix": strings.TrimPrefix, "TrimSuffix": strings.TrimSuffix, "TrimSpace": strings.TrimSpace,
 			"Builder": (*strings.Builder)(nil), "Repeat": (*Machine).repeat,
@@ -97,6 +97,26 @@ func (m *Machine) repeat(s string, count int) string {
 	}
 	m.allocate(count, len(s))
 	return strings.Repeat(s, count)
+}
+
+func (m *Machine) join(parts []string, separator string) string {
+	size := 0
+	for _, part := range parts {
+		size += len(part) + len(separator)
+	}
+	m.reserve(size)
+	return strings.Join(parts, separator)
+}
+
+func (m *Machine) replaceAll(s, old, with string) string {
+	m.reserve(strings.Count(s, old) * len(with))
+	return strings.ReplaceAll(s, old, with)
+}
+
+// grow is the method Grow of strings.Builder and bytes.Buffer.
+func (m *Machine) grow(buffer interface{ Grow(int) }, bytes int) {
+	m.reserve(bytes)
+	buffer.Grow(bytes)
 }
 
 // sorting adapts sort.Slice or sort.SliceStable.

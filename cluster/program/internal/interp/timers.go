@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"slices"
 	"time"
+	"unsafe"
 
 	"raftviz/cluster/program/internal/vclock"
 )
@@ -70,6 +71,7 @@ func (m *Machine) startTimer(after, period time.Duration, channel any, function 
 		channel: reflect.ValueOf(Unboxed(channel)), function: function, turn: m.turn, past: m.Release(),
 	}
 	m.usesTime, m.current.synchronises = true, true
+	m.keep(unsafe.Pointer(t), recordBytes, 0)
 	m.addTimer(t)
 	return t
 }
