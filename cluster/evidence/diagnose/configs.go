@@ -99,20 +99,35 @@ func (h *history) conflict(odd, other *loggedConfigs) []Reason {
 	return nil
 }
 
-// skipsFirstMembers finds a campaign without the first members. raft starts no election before it has applied them.
+// skipsFirstMembers finds a process that is past the entries of the first members, but has never had their configuration.
 func (h *history) skipsFirstMembers(odd, other *loggedConfigs) []Reason {
-	campaign := h.First(odd.Lines, evidence.StartedElection)
-	if !odd.isWhole || campaign == facts.None || other.bootstrap == facts.None {
+	if !odd.isWhole || other.bootstrap == facts.None {
 		return nil
 	}
-	if _, hasThem := odd.lines[h.Text(other.bootstrap).Config.String()]; hasThem {
+	first := h.Text(other.bootstrap).Config
+	isPast := h.pastFirstEntries(odd, uint64(len(first.Voters)))
+	if _, hasThem := odd.lines[first.String()]; hasThem || isPast.Text == nil {
 		return nil
 	}
-	return []Reason{
-		h.hasConfig(odd.newest),
-		{say.New("%v began a new cluster with %v", other.Member, h.Text(other.bootstrap).Config), h.source(other.bootstrap)},
-		{say.New("%v started an election, although it never had that configuration", odd.Member), h.source(campaign)},
+	return []Reason{h.hasConfig(odd.newest), {say.New("%v began a new cluster with %v", other.Member, first), h.source(other.bootstrap)}, isPast}
+}
+
+// pastFirstEntries returns the proof that a process will not apply the first entries of a cluster any more, or the zero value. There
+// is one such entry for each first member, and it has term 1. raft starts no election before it has applied the committed ones.
+func (h *history) pastFirstEntries(p *loggedConfigs, count uint64) Reason {
+	created := h.First(p.Lines, evidence.Created)
+	start, campaign := &h.Lines[created], h.First(p.Lines, evidence.StartedElection)
+	follows := h.First(p.Lines[slices.Index(p.Lines, p.newest):], evidence.ElectedLeader)
+	hasReplayed := follows != facts.None && h.End > h.Time(p.newest)+h.Timeout
+	switch {
+	case campaign != facts.None:
+		return Reason{say.New("%v started an election, although it never had that configuration", p.Member), h.source(campaign)}
+	case start.Index <= count && start.LogTerm > 1:
+		return Reason{say.New("%v had the entry %d/%d at its start, but that cluster has an entry of term 1 there", p.Member, start.LogTerm, start.Index), h.source(created)}
+	case start.Count >= count && hasReplayed:
+		return Reason{say.New("%v had committed index %d at its start, but never had that configuration", p.Member, start.Count), h.source(created)}
 	}
+	return Reason{}
 }
 
 // leadsAloneBeside finds the election of another member, while the only voter leads. It would have had to add that member.

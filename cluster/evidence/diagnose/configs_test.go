@@ -28,23 +28,31 @@ func TestConfigurationsWithoutOneHistory(t *testing.T) {
 		return startsWith(2, second, last, all...) + startsWith(3, second, last, all...)
 	}
 	leftover := startsWith(1, 0, 2, "1")
+	inTerm2 := func(start string) string { return strings.Replace(start, "lastterm: 0", "lastterm: 2", 1) }
+	const followsN2 = "2 2 leads 3\n 3 2 follows 2 3\n 1 2 follows 2 3\n"
 	for name, c := range map[string]struct{ story, has string }{
-		"an old WAL":              {leftover + others(0, 0) + "1 1 leads 3\n 2 2 leads 2\n 3 2 follows 2 2\n" + goesOn, "raftexample-1"},
-		"the others lead first":   {leftover + others(0, 0) + "2 1 leads 2\n 3 1 follows 2 2\n 1 2 leads 3\n", "raftexample-1"},
-		"no second leader":        {leftover + startsWith(2, 0, 0, "1", "1 2") + "1 1 leads 3\n", "never had that configuration"},
-		"all have restarted":      {leftover + others(0, 4) + "1 1 leads 3\n 2 2 leads 3\n" + goesOn, "node2 was the leader"},
-		"an old snapshot":         {fromSnapshot + others(0, 0) + "1 1 leads 3\n 2 20 leads 2\n" + goesOn, "node2 was the leader"},
-		"other lists of peers":    {startsWith(1, 0, 0, "1", "1 2") + startsWith(3, 0, 0, all...) + "1 2 campaigns 1\n", "began a new cluster"},
-		"other changes":           {startsWith(1, 0, 9, "1", "1 2", "1 2 4") + startsWith(3, 0, 9, all...), "neither ever had"},
-		"a cluster grows":         {startsWith(1, 0, 0, "1") + "1 1 leads 2\n 1 5 has 1 2\n" + startsWith(2, 5, 0) + "2 6 follows 1 2\n 2 6 has 1\n 2 6 has 1 2\n 2 30 leads 3\n" + goesOn, ""},
-		"a cluster shrinks":       {startsWith(1, 0, 0, "1", "1 2") + startsWith(2, 0, 0, "1", "1 2") + "2 2 leads 2\n 1 20 has 1\n 1 22 leads 3\n" + goesOn, ""},
-		"it shrinks, with a skew": {startsWith(1, 0, 0, "1", "1 2") + startsWith(2, 0, 0, "1", "1 2") + "1 20 has 1\n 1 22 leads 3\n 2 22 leads 2\n" + goesOn, ""},
-		"a member is behind":      {startsWith(1, 0, 4, all...) + startsWith(2, 0, 9, "1", "1 2", "1 2 3", "1 2 3 4") + "1 2 campaigns 2\n", ""},
-		"a RawNode is ahead":      {startsWith(1, 0, 4, all...) + startsWith(2, 0, 0, all...) + "2 1 INFO: 2 became follower at term 2\n 2 1 has 1 2 3 4\n 1 2 campaigns 2\n", ""},
-		"a start is not over":     {leftover + others(0, 0), ""},
-		"a snapshot skips some":   {startsWith(2, 0, 9, "1", "1 2", "1 2 3", "1 2 3 4") + startsWith(3, 0, 3, all...) + restores, ""},
-		"a line is cut":           {leftover + "1 0 INFO: 1 switched to configuration voters=(1 2\n" + others(0, 0) + "1 1 campaigns 2\n", ""},
-		"the folder was deleted":  {startsWith(1, 0, 0, "1") + "1 1 leads 2\n" + startsWith(1, 60, 0, all...) + others(60, 0) + "2 62 leads 2\n", ""},
+		"an old WAL":               {leftover + others(0, 0) + "1 1 leads 3\n 2 2 leads 2\n 3 2 follows 2 2\n" + goesOn, "raftexample-1"},
+		"a short WAL follows":      {inTerm2(startsWith(1, 0, 3, "1")) + others(0, 0), "had the entry 2/3"},
+		"a long WAL follows":       {inTerm2(startsWith(1, 0, 9, "1")) + others(0, 0) + followsN2, "had committed index 9"},
+		"its own WAL follows":      {inTerm2(startsWith(1, 0, 9, all...)) + others(0, 0) + followsN2, ""},
+		"its first entries follow": {strings.Replace(startsWith(1, 0, 2, "1", "1 2"), "lastterm: 0", "lastterm: 1", 1) + others(0, 0) + followsN2, ""},
+		"a long WAL is replayed":   {inTerm2(startsWith(1, 0, 9, "1")) + others(0, 0) + "2 2 leads 3\n", ""},
+		"the logs end in a replay": {inTerm2(startsWith(1, 2, 9, "1")) + others(0, 0) + followsN2, ""},
+		"the others lead first":    {leftover + others(0, 0) + "2 1 leads 2\n 3 1 follows 2 2\n 1 2 leads 3\n", "raftexample-1"},
+		"no second leader":         {leftover + startsWith(2, 0, 0, "1", "1 2") + "1 1 leads 3\n", "never had that configuration"},
+		"all have restarted":       {leftover + others(0, 4) + "1 1 leads 3\n 2 2 leads 3\n" + goesOn, "node2 was the leader"},
+		"an old snapshot":          {fromSnapshot + others(0, 0) + "1 1 leads 3\n 2 20 leads 2\n" + goesOn, "node2 was the leader"},
+		"other lists of peers":     {startsWith(1, 0, 0, "1", "1 2") + startsWith(3, 0, 0, all...) + "1 2 campaigns 1\n", "began a new cluster"},
+		"other changes":            {startsWith(1, 0, 9, "1", "1 2", "1 2 4") + startsWith(3, 0, 9, all...), "neither ever had"},
+		"a cluster grows":          {startsWith(1, 0, 0, "1") + "1 1 leads 2\n 1 5 has 1 2\n" + startsWith(2, 5, 0) + "2 6 follows 1 2\n 2 6 has 1\n 2 6 has 1 2\n 2 30 leads 3\n" + goesOn, ""},
+		"a cluster shrinks":        {startsWith(1, 0, 0, "1", "1 2") + startsWith(2, 0, 0, "1", "1 2") + "2 2 leads 2\n 1 20 has 1\n 1 22 leads 3\n" + goesOn, ""},
+		"it shrinks, with a skew":  {startsWith(1, 0, 0, "1", "1 2") + startsWith(2, 0, 0, "1", "1 2") + "1 20 has 1\n 1 22 leads 3\n 2 22 leads 2\n" + goesOn, ""},
+		"a member is behind":       {startsWith(1, 0, 4, all...) + startsWith(2, 0, 9, "1", "1 2", "1 2 3", "1 2 3 4") + "1 2 campaigns 2\n", ""},
+		"a RawNode is ahead":       {startsWith(1, 0, 4, all...) + startsWith(2, 0, 0, all...) + "2 1 INFO: 2 became follower at term 2\n 2 1 has 1 2 3 4\n 1 2 campaigns 2\n", ""},
+		"a start is not over":      {leftover + others(0, 0), ""},
+		"a snapshot skips some":    {startsWith(2, 0, 9, "1", "1 2", "1 2 3", "1 2 3 4") + startsWith(3, 0, 3, all...) + restores, ""},
+		"a line is cut":            {leftover + "1 0 INFO: 1 switched to configuration voters=(1 2\n" + others(0, 0) + "1 1 campaigns 2\n", ""},
+		"the folder was deleted":   {startsWith(1, 0, 0, "1") + "1 1 leads 2\n" + startsWith(1, 60, 0, all...) + others(60, 0) + "2 62 leads 2\n", ""},
 	} {
 		plain, _ := exampleLogs(c.story)
 		r := reportOfFiles(t, plain)

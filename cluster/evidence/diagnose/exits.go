@@ -141,6 +141,9 @@ func (h *history) describeFailure(in *Incident, line int, f *failure) {
 	exitFollows := p.End != facts.None && h.Lines[p.End].Number-l.Number <= 1
 	in.Probable = f.probable || l.Detail == evidence.UnknownError && !exitFollows
 	in.Cause, in.Explanation, in.LookAt, in.Fix = f.cause, f.explanation, f.lookAt, f.fix
+	if h.OtherProgram {
+		in.LookAt = slices.Concat(f.lookAt, f.ownLookAt)
+	}
 	switch {
 	case in.untimed && l.Detail == evidence.BadFlags:
 		in.Headline = say.New("%v did not start after %v: %s", id, at, f.clause)
@@ -153,6 +156,8 @@ func (h *history) describeFailure(in *Incident, line int, f *failure) {
 		}
 	case p.End == facts.None:
 		in.Headline = say.New("%v did not finish its start at %v: %s", id, at, in.hedged(f.clause))
+	case in.Begin == 0: // the lines have no times
+		in.Headline = say.New("%v ended: %s", id, in.hedged(f.clause))
 	default:
 		in.Headline = say.New("%v ended at %v: %s", id, at, in.hedged(f.clause))
 	}

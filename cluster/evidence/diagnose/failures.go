@@ -16,7 +16,8 @@ type failure struct {
 	// clause is the end of the headline.
 	clause      *say.Text
 	explanation *say.Text
-	lookAt, fix []*say.Text
+	// ownLookAt is added to lookAt for another program than etcd.
+	lookAt, ownLookAt, fix []*say.Text
 	// probable is set if the error has other causes too. replace is set if the member needs new data.
 	probable, replace bool
 	// ofEmptyDir is set if a member with its files does not get the error.

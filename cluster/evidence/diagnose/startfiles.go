@@ -35,8 +35,9 @@ func wrongCommit(reason string) *failure {
 	return &failure{
 		cause: DamagedFiles, general: true,
 		clause:      say.New("its saved commit index is older than its snapshot"),
-		explanation: say.New("its log reaches index %d, but its HardState has the commit index %d, which is before the snapshot at index %d. This happens if a process ends between saving a snapshot and saving the HardState", lastIndex, commit, snapshot),
-		lookAt:      texts(say.New("whether the program chooses its snapshot with wal.ValidSnapshotEntries, which leaves out those after the commit index. Old versions of etcd and raftexample do not")),
+		explanation: say.New("its log reaches index %d, but its HardState has the commit index %d, which is before the snapshot at index %d. The line does not show why. Probably the WAL has lost its end, or a process has ended between saving a snapshot and saving the HardState", lastIndex, commit, snapshot),
+		lookAt:      texts(say.New("whether the WAL directory has a file whose name ends in .broken. It is a copy from before a repair has cut the WAL")),
+		ownLookAt:   texts(say.New("whether the program chooses its snapshot with wal.ValidSnapshotEntries, which leaves out those after the commit index. Old versions of etcd and raftexample do not")),
 	}
 }
 

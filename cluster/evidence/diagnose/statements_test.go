@@ -17,8 +17,10 @@ func TestACommitIndexOutsideTheLog(t *testing.T) {
 	t.Parallel()
 	const fails = "b1 0 starting an etcd server\n b1 0 b1 state.commit # is out of range [120, 134] | level=panic"
 	checkStories(t, map[string]storyCase{
-		"above it": {repeat(fails, "135"), "data-lost b1", "etcdctl member remove", "older than its snapshot"},
-		"below it": {repeat(fails, "97"), "damaged-files b1", "its log reaches index 134", "etcdctl"},
+		"above it":   {repeat(fails, "135"), "data-lost b1", "etcdctl member remove", "older than its snapshot"},
+		"below it":   {repeat(fails, "97"), "damaged-files b1", "its log reaches index 134", "etcdctl"},
+		"its cause":  {repeat(fails, "97"), "damaged-files b1", "does not show why. Probably the WAL has lost its end", "This happens if"},
+		"the advice": {repeat(fails, "97"), "damaged-files b1", ".broken", "ValidSnapshotEntries"},
 	})
 }
 
@@ -232,5 +234,14 @@ func TestNoReasonRepeatsItsHeadline(t *testing.T) {
 				t.Errorf("the first reason repeats %q", in.Headline)
 			}
 		}
+	}
+}
+
+func TestAnEndWithoutATimeNamesNone(t *testing.T) {
+	t.Parallel()
+	const log = "etcd[2]: name = alpha\netcd[2]: restarting member 8e9e05c52164694d in cluster cdf818194e3a8c32 at commit index 5\n" +
+		"etcd[2]: panic: 8e9e05c52164694d state.commit 5 is out of range [9, 9]\n"
+	if r := reportOfFiles(t, map[string][]byte{"a.log": []byte(log)}); !strings.Contains(flat(r), "alpha ended: its saved commit index") {
+		t.Error(r)
 	}
 }
