@@ -1,6 +1,7 @@
 package pictures
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -65,13 +66,30 @@ func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withTe
 		return err
 	}
 	picture := func(step int) string { return fmt.Sprintf("%s-%02d.svg", l.Name, step+1) }
+	link := func(step int) string { return url.PathEscape(picture(step)) }
+	earlier, _ := os.ReadFile(text)
+	for i := range pictures {
+		if err := checkExported(filepath.Join(to, picture(i)), earlier, link(i)); err != nil {
+			return err
+		}
+	}
+	if err := checkExported(text, earlier, link(0)); err != nil {
+		return err
+	}
 	for i, svg := range pictures {
 		if err := disk.WriteOutput(filepath.Join(to, picture(i)), []byte(svg), inputs...); err != nil {
 			return err
 		}
 	}
-	link := func(step int) string { return url.PathEscape(picture(step)) }
 	return disk.WriteOutput(text, []byte(l.HandoutIn(say.Printer{Translate: lang.Of(l.Language).T}, right, link)), inputs...)
+}
+
+// checkExported refuses to replace a file, unless it belongs to an earlier export. The text of that export then has the link.
+func checkExported(path string, text []byte, link string) error {
+	if _, err := os.Lstat(path); err == nil && !bytes.Contains(text, []byte("]("+link+")\n")) {
+		return say.Errorf("%s: the handout would replace this file; give another folder", path)
+	}
+	return nil
 }
 
 // drawLesson returns a picture of the panes after each step, and the result of each step.

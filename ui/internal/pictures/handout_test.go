@@ -312,3 +312,28 @@ func TestHandoutsListThePartsOfAGoal(t *testing.T) {
 		}
 	}
 }
+
+func TestAnExportReplacesOnlyAnEarlierExport(t *testing.T) {
+	t.Parallel()
+	l := walkthrough.Own("en").Find("election")
+	export := func(dir string) error {
+		return Picture{Width: 80, Height: 24}.ExportLesson(t.Context(), l, false, true, dir)
+	}
+	for _, name := range []string{l.Name + ".md", l.Name + "-01.svg"} {
+		dir := t.TempDir()
+		if err := os.WriteFile(filepath.Join(dir, name), []byte("mine"), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		err := export(dir)
+		kept, _ := os.ReadFile(filepath.Join(dir, name))
+		if files, _ := os.ReadDir(dir); err == nil || string(kept) != "mine" || len(files) != 1 {
+			t.Errorf("%s has %d bytes, and the folder %d files: %v", name, len(kept), len(files), err)
+		}
+	}
+	dir := t.TempDir()
+	for range 2 {
+		if err := export(dir); err != nil {
+			t.Error(err)
+		}
+	}
+}
