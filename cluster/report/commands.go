@@ -354,7 +354,10 @@ func (w *commandWriter) block(name string, weight view.Weight, text string) {
 func reason(err error) string {
 	var at *script.Error
 	var violated *cluster.Violated
+	var failed failure
 	switch {
+	case errors.As(err, &failed):
+		return failed.reason
 	case errors.As(err, &violated):
 		return fmt.Sprintf("the script does not expect that %v is violated", violated.Property)
 	case ExitStatus(err) == ExitInterrupted:

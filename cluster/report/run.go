@@ -21,7 +21,8 @@ import (
 
 // Run runs a script in a session and writes what happens. It ends early if a command fails, if writing fails, or
 // if ctx is done. The steps before that are written. If a command fails, if a safety property is violated
-// and the script does not expect it, or if a test scenario has another output, the error is a *script.Error.
+// or a user's code stops and the script does not expect it, if a repair fails, or if a test scenario has another output, the
+// error is a *script.Error.
 func Run(ctx context.Context, s *script.Script, on *session.Session, to io.Writer, f Format) error {
 	out := bufio.NewWriterSize(to, 32<<10)
 	var before *view.View
@@ -30,7 +31,7 @@ func Run(ctx context.Context, s *script.Script, on *session.Session, to io.Write
 	}
 	w, expected := f(out, before), s.Compare()
 	last := int32(0) // the number of the command that caused the previous step
-	replaced := replacedStarts(s)
+	replaced, stopped := replacedStarts(s), newStops(s)
 	on.Watch(func(number int) error {
 		if number == 0 && replaced > 0 {
 			replaced--
@@ -45,12 +46,14 @@ func Run(ctx context.Context, s *script.Script, on *session.Session, to io.Write
 		}
 		w.step(text, before, step)
 		expected.Step(step)
+		stopped.see(lab, step)
 		before, last = &step.View, step.Command
 		_, err := out.Write(nil) // returns the error of an earlier write
 		return cmp.Or(ctx.Err(), err)
 	})
 	on.Progress(func(int, int) error { return ctx.Err() })
-	err := runLines(ctx, s, expected, on, w, out)
+	err := runLines(ctx, s, expected, stopped, on, w, out)
+	err = stopped.verdict(on.Lab(), err)
 	w.end(on.Lab(), err)
 	if flushed := out.Flush(); !errors.Is(err, flushed) {
 		err = errors.Join(err, flushed)
@@ -76,7 +79,7 @@ func replacedStarts(s *script.Script) (count int) {
 // If a safety property is violated, the current command ends, but the script continues, because a later
 // command "violated" can expect the violation. At the end, runLines returns the first violation that the
 // script does not expect, or the first difference from the output of a test scenario.
-func runLines(ctx context.Context, s *script.Script, expected *script.Comparison, on *session.Session, w writer, out *bufio.Writer) error {
+func runLines(ctx context.Context, s *script.Script, expected *script.Comparison, stopped *stops, on *session.Session, w writer, out *bufio.Writer) error {
 	unexpected := violatedAtStart(s, on.Lab()) // the first violation that the script does not expect, or the first difference
 	// failed returns err with its line. If err is a violation, failed returns nil, because the script continues.
 	failed := func(line int, err error) error {
@@ -110,6 +113,7 @@ func runLines(ctx context.Context, s *script.Script, expected *script.Comparison
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
+		stopped.line = l.Number
 		if on.Lab() == nil && !l.Command.Spec.NeedsNoCluster && !l.Command.StartsCluster() {
 			if err := failed(l.Number, run(script.Line{Command: command.Setup(cluster.Defaults())})); err != nil {
 				return err
@@ -156,7 +160,7 @@ const (
 )
 
 // ExitStatus returns the exit status for the error of a run: 0 for nil, 1 for a failed expectation, another output
-// of a test scenario or a violated safety property, 130 for an interrupt, and 2 for all other errors.
+// of a test scenario, a violated safety property, a stop of a user's code or a failed repair, 130 for an interrupt, and 2 for all other errors.
 func ExitStatus(err error) int {
 	switch {
 	case err == nil:
