@@ -127,7 +127,7 @@ func (p *parser) setting(c *Config, name string, value any) {
 	if i < 0 {
 		p.fail(name, say.Errorf("%q is not a setting; allowed are %s and [keys]", name, strings.Join(settingNames(), ", ")))
 	} else if err := Settings[i].set(c, value); err != nil {
-		p.fail(name, say.Errorf("%s: %s", name, err))
+		p.fail(name, say.Errorf("%s: %s", name, cmp.Or(Settings[i].checkQuotes(value), err)))
 	}
 }
 

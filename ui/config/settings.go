@@ -2,9 +2,12 @@ package config
 
 import (
 	"fmt"
+	"math"
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/pelletier/go-toml/v2"
 
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -78,6 +81,16 @@ var Settings = []Setting{
 	}},
 }
 
+// checkQuotes returns an error if a value is a text that would be allowed without its quotes.
+func (s Setting) checkQuotes(v any) error {
+	var unquoted struct{ Value any }
+	text, isText := v.(string)
+	if !isText || toml.Unmarshal([]byte("Value = "+text), &unquoted) != nil || s.set(new(Config), unquoted.Value) != nil {
+		return nil
+	}
+	return say.Errorf("%q is a text because of its quotes; write %s = %s", text, s.Name, written(unquoted.Value))
+}
+
 func settingNames() []string { return say.Each(Settings, func(s Setting) string { return s.Name }) }
 
 var pageAddress = regexp.MustCompile(`^((https?|file)://[^#\pC\pZ]+)?$`)
@@ -132,6 +145,10 @@ func written(v any) any {
 	switch v := v.(type) {
 	case string:
 		return fmt.Sprintf("%q", v)
+	case float64:
+		if v == math.Trunc(v) && math.Abs(v) < math.MaxInt32 { // Sprint would hide the point
+			return fmt.Sprintf("%.1f", v)
+		}
 	case []any:
 		return say.Word("a list")
 	case map[string]any:
