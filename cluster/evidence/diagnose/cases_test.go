@@ -273,6 +273,10 @@ func TestSecretsAreMasked(t *testing.T) {
 	for _, secret := range []string{
 		"https://root:hunter2@10.0.0.1:2379", "https://root:a@b/hunter2@host", "--initial-cluster-token=hunter2", "--token hunter2", `{"password":"a hunter2"}`,
 		"ETCD_ROOT_PASSWORD=hunter2", "https://host/v1?token=hunter2&x=1", "Authorization: Bearer hunter2", "https://discovery.etcd.io/hunter2",
+		"Authorization: Basic hunter2", "map[Proxy-Authorization:[Negotiate hunter2]]", `{"authorization":["Basic hunter2"]}`, "authorization=hunter2",
+		`Authorization: Digest username="root", response="hunter2"`, "Authorization: AWS4-HMAC-SHA256 Credential=a, Signature=hunter2", "Cookie: a=b; id=hunter2",
+		"https://s3/db?X-Amz-Credential=hunter2&X-Amz-Signature=hunter2", "https://blob/db?sv=1&sig=hunter2", "X-Api-Key: hunter2",
+		"AWS_SECRET_ACCESS_KEY=hunter2", "AccountKey=hunter2", "--etcd-s3-secret-key hunter2", "etcdctl --user root:hunter2", "passphrase=hunter2",
 	} {
 		r := reportOf(t, zap(0, "error", "odd", "error", secret), zap(1, "fatal", "discovery failed", "error", secret))
 		var b strings.Builder
