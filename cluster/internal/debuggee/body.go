@@ -56,7 +56,10 @@ func BodyOf(args map[string]any) (string, error) {
 	var body strings.Builder
 	for rest != "" {
 		r, isCharacter, tail, err := strconv.UnquoteChar(rest, 0)
-		if err != nil || !isCharacter && r >= utf8.RuneSelf {
+		if err == nil && !isCharacter && r >= utf8.RuneSelf {
+			return "", say.Errorf("http: the body is text, so the bytes %s to %s are not allowed; write a character, such as %s", `\x80`, `\xff`, `\u00e9`)
+		}
+		if err != nil {
 			return "", say.Errorf("http: the body has a wrong escape sequence; allowed are sequences such as %s", `\n, \r, \\, \x00, \u00e9`)
 		}
 		body.WriteRune(r)

@@ -179,7 +179,7 @@ func TestPanicsInDifferentLinesDiffer(t *testing.T) {
 
 func TestAnEscapedBodyMustBeValidAndForAProgram(t *testing.T) {
 	lab := findingAfter(t, laggingNode, "settle").lab
-	for body, want := range map[string]string{`\n`: "only your own program", `\q`: "wrong escape", `\xff`: "wrong escape"} {
+	for body, want := range map[string]string{`\n`: "only your own program", `\q`: "wrong escape", `\xff`: `bytes \x80 to \xff are not allowed`, `\377`: `\x80 to \xff`} {
 		if _, err := engine.Parsef("http PUT /x '%s' escaped", body).Do(lab); !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("%s: got %v, want %q", body, err, want)
 		}
