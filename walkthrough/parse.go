@@ -90,6 +90,13 @@ type parser struct {
 	lines    command.Parser
 }
 
+// refuseMistake adds the error of Command.Mistake or Condition.Mistake. The reader of a link cannot correct it, so a link opens.
+func (p *parser) refuseMistake(line int, err error) {
+	if p.lesson.linkKey == "" {
+		p.wrong(line, err)
+	}
+}
+
 // wrong adds an error in a line of the file. It ignores nil, and all errors after the first maxErrors.
 func (p *parser) wrong(line int, err error) {
 	if err != nil && len(p.errors) < maxErrors {
@@ -297,6 +304,7 @@ func (p *parser) commands(n ast.Node, options []string, line int) {
 		p.wrong(at, err)
 		if c.Spec != nil {
 			p.wrong(at, p.refuse(c))
+			p.refuseMistake(at, c.Mistake())
 			p.step.Lines = append(p.step.Lines, script.Line{Number: at, Command: c})
 		}
 	}

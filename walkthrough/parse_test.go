@@ -209,3 +209,23 @@ func TestMissingFrontMatterIsCalledMissing(t *testing.T) {
 		t.Errorf("the error is %v", err)
 	}
 }
+
+func TestOnlyTheLessonOfALinkCanHaveAMisspeltName(t *testing.T) {
+	const mistake = `node(1).role == "Leader"`
+	for _, blocks := range []string{
+		"~~~raft\nexpect MISTAKE\n~~~",
+		"~~~question\nA?\n- b :: MISTAKE\n- c :: true\n~~~\n\n~~~raft\nsettle\n~~~",
+		"~~~task\nA.\nstudent\nexpect MISTAKE\nsolution:\nstep\n~~~",
+		"~~~task\nA.\nstudent\nexpect true\nalways MISTAKE\nsolution:\nstep\n~~~",
+		"~~~task\nA.\nstudent\nexpect true\nhint: B. :: MISTAKE\nsolution:\nstep\n~~~",
+		"~~~task\nA.\nstudent\nexpect true\nsolution:\nuntil MISTAKE\n~~~",
+	} {
+		source := frontMatter + "## A\n\n" + strings.NewReplacer("~~~", "```", "MISTAKE", mistake).Replace(blocks) + "\n\nText.\n"
+		if _, err := Parse("a.md", source); err == nil || !strings.Contains(err.Error(), "no role is called") {
+			t.Errorf("%q has the error %v", blocks, err)
+		}
+		if _, err := ParseLinked(source); err != nil {
+			t.Errorf("in a link, %q has the error %v", blocks, err)
+		}
+	}
+}

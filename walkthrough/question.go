@@ -304,8 +304,11 @@ func (p *parser) option(source string, line int) (o Option) {
 	switch at, box := strings.LastIndex(source, mark), checkbox.FindStringSubmatch(source); {
 	case at >= 0:
 		source, o.Right = source[:at], strings.TrimSpace(source[at+len(mark):])
-		_, err := condition.Compile(o.Right)
-		p.wrong(line, err)
+		if c, err := condition.Compile(o.Right); err != nil {
+			p.wrong(line, err)
+		} else {
+			p.refuseMistake(line, c.Mistake())
+		}
 	case box != nil:
 		source, o.isChecked = source[len(box[0]):], box[1] != " "
 	}

@@ -200,6 +200,7 @@ func (p *parser) hint(source string, line int) {
 		var err error
 		if done, err = condition.Compile(strings.TrimSpace(source[at+len(conditionMark):])); err == nil {
 			source = source[:at]
+			p.refuseMistake(line, done.Mistake())
 		} else {
 			p.warn(line, say.Errorf(`the hint is shown with its end, because no condition follows "::": %w`, err))
 		}
@@ -221,6 +222,7 @@ func (p *parser) taskCheck(source string, above []string, line int) {
 	case !c.Spec.Checks || c.Spec.Run != nil:
 		p.wrong(line, say.Errorf(`%s: this is no check of a task; write the setup into a block "raft" above the task`, c.Spec.Name))
 	default:
+		p.refuseMistake(line, c.Mistake())
 		*list = append(*list, c)
 		*described = append(*described, grade.WordsAbove(above))
 	}
@@ -237,6 +239,7 @@ func (p *parser) solution(lines []string, first int) {
 			p.wrong(first+i, say.Errorf("%s: the goal does not allow this command", c.Spec.Name))
 		default:
 			p.wrong(first+i, p.refuse(c))
+			p.refuseMistake(first+i, c.Mistake())
 			s.Task.Solution = append(s.Task.Solution, script.Line{Number: first + i, Command: c})
 		}
 	}

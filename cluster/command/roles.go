@@ -54,9 +54,21 @@ func findCrashed(v *view.View) view.NodeID {
 	return 0
 }
 
-// takesRoles is false for the commands that describe a cluster before its first election. "explore" uses those that set a
-// behaviour in this way too.
-func (s *Spec) takesRoles() bool { return !s.Does(startsCluster, GivesState) && !s.SetsBehaviour() }
+// takesRoles is false for the commands that describe a cluster before its first election.
+func (s *Spec) takesRoles() bool { return !s.Does(startsCluster, GivesState) }
+
+// HasRole reports whether the command names a node by its role.
+func (c Command) HasRole() bool { return c.Whole().Args[rolesKey] != nil }
+
+// ResolveRoles returns the command with the nodes that have its roles in v.
+func (c Command) ResolveRoles(v *view.View) (_ Command, err error) {
+	whole := c.Whole()
+	whole.Args, err = whole.Spec.resolveRoles(whole.Args, func() *view.View { return v })
+	if p, isPart := c.Args[partUsage].(part); isPart {
+		return whole.First(p.steps), err
+	}
+	return whole, err
+}
 
 // insertPlaceholders replaces the roles in a word, such as "leader->2".
 func insertPlaceholders(word string) string {

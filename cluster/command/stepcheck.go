@@ -5,6 +5,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/condition"
+	"raftviz/cluster/say"
 )
 
 // Condition returns the condition of a check such as "expect", nil for none.
@@ -34,4 +35,36 @@ func (c Command) StepCheck() func(l *cluster.Lab, step int) (holds bool, err err
 		}
 		return holds, nil
 	}
+}
+
+// Mistake returns the error of Condition.Mistake for the conditions of a command. Parse accepts such a command, so that stored
+// sessions replay. Each place that reads what a user has written must refuse it.
+func (c Command) Mistake() (err error) {
+	if c.Spec == nil {
+		return nil
+	}
+	c = c.Whole()
+	for _, arg := range c.Args { // only one argument has conditions
+		switch arg := arg.(type) {
+		case question:
+			err = firstMistake(arg.wanted, arg.before)
+		case Stop:
+			err = firstMistake(arg.Condition)
+		case interface{ Mistake() error }:
+			err = arg.Mistake()
+		}
+	}
+	if err != nil {
+		return say.Errorf("%s: %w", c.Spec.Name, err)
+	}
+	return nil
+}
+
+func firstMistake(conditions ...*condition.Condition) error {
+	for _, c := range conditions {
+		if c != nil && c.Mistake() != nil {
+			return c.Mistake()
+		}
+	}
+	return nil
 }

@@ -1,18 +1,19 @@
 package condition
 
 import (
+	"cmp"
 	"strings"
 	"sync"
 
 	"github.com/expr-lang/expr"
 
-	"raftviz/cluster/say"
+	"raftviz/cluster/internal/input/condspelling"
 )
 
-// checkedTexts remembers valid conditions with their warnings. Replays, lessons and searches parse the same lines many times.
+// checkedTexts remembers valid conditions with their mistakes. Replays, lessons and searches parse the same lines many times.
 type checkedTexts struct {
 	mu       sync.Mutex
-	warnings map[string]*say.Text
+	mistakes map[string]error
 }
 
 // maxChecked is enough for all conditions of the course.
@@ -20,24 +21,30 @@ const maxChecked = 1000
 
 var checked checkedTexts
 
-// check returns the error of a condition, or its warning, which can be nil.
-func (c *checkedTexts) check(text string) (warning *say.Text, err error) {
+// check returns the error of a condition, or its mistake, which can be nil.
+func (c *checkedTexts) check(text string) (mistake, err error) {
 	c.mu.Lock()
-	warning, isKnown := c.warnings[text]
+	mistake, isKnown := c.mistakes[text]
 	c.mu.Unlock()
 	if isKnown {
-		return warning, nil
+		return mistake, nil
 	}
 	text = strings.Clone(text) // it can be a part of a large file
 	e, err := newEvaluator(text, expr.AsBool())
 	if err != nil {
 		return nil, err
 	}
+	mistake = e.findMistake(text)
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.warnings == nil || len(c.warnings) >= maxChecked {
-		c.warnings = map[string]*say.Text{}
+	if c.mistakes == nil || len(c.mistakes) >= maxChecked {
+		c.mistakes = map[string]error{}
 	}
-	c.warnings[text] = e.reader.warning
-	return e.reader.warning, nil
+	c.mistakes[text] = mistake
+	return mistake, nil
+}
+
+// findMistake returns the result of Condition.Mistake for the text that e has compiled.
+func (e *evaluator) findMistake(text string) error {
+	return cmp.Or(e.reader.wrongNil, condspelling.Check(text))
 }

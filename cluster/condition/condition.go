@@ -27,7 +27,7 @@ const maxLength = 4096
 // to be evaluated after every step. It is not safe for concurrent use.
 type Condition struct {
 	text    string
-	warning *say.Text
+	mistake error
 	// evaluator is nil before the first evaluation, because a long script has many conditions.
 	*evaluator
 }
@@ -71,11 +71,11 @@ func Compile(text string) (*Condition, error) {
 	case len(text) > maxLength:
 		return nil, say.Errorf("the condition is too long; at most %d bytes are allowed", maxLength)
 	}
-	warning, err := checked.check(text)
+	mistake, err := checked.check(text)
 	if err != nil {
 		return nil, err
 	}
-	return &Condition{text: text, warning: warning}, nil
+	return &Condition{text: text, mistake: mistake}, nil
 }
 
 func newEvaluator(text string, options ...expr.Option) (e *evaluator, err error) {
@@ -92,7 +92,7 @@ func newEvaluator(text string, options ...expr.Option) (e *evaluator, err error)
 
 // Fresh returns the same condition without cached values. A command that is kept evaluates a fresh one, so that it does
 // not keep a view in memory.
-func (c *Condition) Fresh() *Condition { return &Condition{text: c.text, warning: c.warning} }
+func (c *Condition) Fresh() *Condition { return &Condition{text: c.text, mistake: c.mistake} }
 
 // begin prepares an evaluation in v.
 func (c *Condition) begin(v *view.View) {

@@ -12,7 +12,7 @@ import (
 // Expression is like a Condition, but its value can have any type. It is not safe for concurrent use.
 type Expression struct {
 	text    string
-	warning *say.Text
+	mistake error
 	// evaluator is nil before the first evaluation.
 	*evaluator
 }
@@ -30,11 +30,11 @@ func CompileExpression(text string) (*Expression, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Expression{text: text, warning: e.reader.warning}, nil
+	return &Expression{text: text, mistake: e.findMistake(text)}, nil
 }
 
 // Fresh returns the same expression without cached values: see Condition.Fresh.
-func (x *Expression) Fresh() *Expression { return &Expression{text: x.text, warning: x.warning} }
+func (x *Expression) Fresh() *Expression { return &Expression{text: x.text, mistake: x.mistake} }
 
 // String returns the expression's text.
 func (x *Expression) String() string { return x.text }

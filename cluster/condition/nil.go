@@ -10,16 +10,17 @@ import (
 	"raftviz/cluster/say"
 )
 
-// This file finds comparisons with nil that always have the same result. Released scripts can have them, so they are no errors.
+// This file finds comparisons with nil that always have the same result.
 
-// Warning names a value that the condition compares with nil in vain. It returns nil if there is none.
-func (c *Condition) Warning() *say.Text { return c.warning }
+// Mistake returns an error if a comparison always has the same result, because a name is misspelt or a value is never nil.
+// Compile accepts such a condition, because a saved session can have it.
+func (c *Condition) Mistake() error { return c.mistake }
 
-// Warning is like Condition.Warning.
-func (x *Expression) Warning() *say.Text { return x.warning }
+// Mistake is like Condition.Mistake.
+func (x *Expression) Mistake() error { return x.mistake }
 
-// nilWarning returns the warning for a comparison, nil for none.
-func nilWarning(b *ast.BinaryNode) *say.Text {
+// checkNil returns an error for such a comparison.
+func checkNil(b *ast.BinaryNode) error {
 	value, other := b.Left, b.Right
 	if _, isNil := value.(*ast.NilNode); isNil {
 		value, other = other, value
@@ -31,13 +32,13 @@ func nilWarning(b *ast.BinaryNode) *say.Text {
 	name := nameOf(value)
 	switch kind := value.Type().Kind(); {
 	case name == "node(N)":
-		return say.New("warning: node(N) is never nil; its field up says whether it runs")
+		return say.Errorf("node(N) is never nil; its field up says whether it runs")
 	case name == "", kind == reflect.Pointer, kind == reflect.Interface, kind == reflect.Map:
 		return nil
 	case kind == reflect.Slice:
-		return say.New("warning: %s is a list, and nil does not test whether it is empty; write len(…) > 0", name)
+		return say.Errorf("%s is a list, and nil does not test whether it is empty; write len(…) > 0", name)
 	}
-	return say.New("warning: %s is never nil; compare it with a value", name)
+	return say.Errorf("%s is never nil; compare it with a value", name)
 }
 
 // nameOf returns the name of a field, a global value or a function of raftviz. It returns "" for other expressions, which can

@@ -52,6 +52,11 @@ func Open(path string) (*Goal, error) {
 	if err != nil {
 		return nil, err
 	}
+	for _, l := range s.Lines { // also in a goal that began as a saved session
+		if err := l.Command.Mistake(); err != nil {
+			return nil, &script.Error{Name: name, Line: l.Number, Err: err}
+		}
+	}
 	g := &Goal{name: name, cluster: command.Setup(cluster.Defaults())}
 	lines := s.Lines
 	if len(lines) > 0 && lines[0].Command.StartsCluster() {

@@ -110,3 +110,24 @@ func TestALoopMustBeARegularFileOrInTheSession(t *testing.T) {
 		}
 	}
 }
+
+func TestAGoalWithAMisspeltNameIsRefused(t *testing.T) {
+	t.Parallel()
+	for _, end := range []string{"", "\n# end: the goal began as a saved session"} {
+		if _, err := Open(write(t, `expect node(1).role == "Leader"`+end)); err == nil || !strings.Contains(err.Error(), ":1: expect: no role is called") {
+			t.Errorf("the error is %v", err)
+		}
+	}
+}
+
+func TestASavedSetupCanHaveANumberForTheRoleOfALoop(t *testing.T) {
+	t.Parallel()
+	on := session.New("")
+	defer on.Close()
+	play(t, on, "cluster", "until leader != 0", "violate no-fsync on leader", "settle")
+	saved, _ := on.Saved()
+	goal := open(t, lines("cluster; until leader != 0; violate no-fsync on leader; student; expect true"))
+	if r := goal.Run(write(t, saved), "", 1000); !r.Reached {
+		t.Errorf("the result is %+v for\n%s", r, saved)
+	}
+}

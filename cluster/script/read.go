@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"raftviz/cluster/command"
+	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/internal/input/userfile"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -132,6 +133,7 @@ func parse(name, text string, v *view.View) (*Script, error) {
 	var wrong []error
 	parser := command.Parser{View: v}
 	parsed := map[string]command.Command{} // equal lines share their memory
+	saved := countSavedLines(text)
 	for i, line := range strings.Split(text, "\n") {
 		c, known := parsed[line]
 		var err error
@@ -139,6 +141,9 @@ func parse(name, text string, v *view.View) (*Script, error) {
 			if c, err = parser.Parse(withoutPrompt(line)); err == nil && len(parsed) < maxShared {
 				parsed[line] = c
 			}
+		}
+		if err == nil && i >= saved {
+			err = c.Mistake()
 		}
 		switch {
 		case err != nil:
@@ -155,6 +160,13 @@ func parse(name, text string, v *view.View) (*Script, error) {
 		}
 	}
 	return s, errors.Join(wrong...)
+}
+
+// countSavedLines returns the number of lines above the last checksum of a saved session, 0 for another script. These
+// lines must replay, even if they have a Command.Mistake.
+func countSavedLines(text string) int {
+	end := max(strings.LastIndex(text, "\n"+pin.EndMark), strings.LastIndex(text, "\n"+pin.FirstStateMark))
+	return strings.Count(text[:end+1], "\n")
 }
 
 // withoutPrompt removes the colon with which users begin a command on the screen.

@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"strings"
 
+	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -23,7 +24,7 @@ type endLine struct {
 }
 
 const (
-	endMark   = "# end: "
+	endMark   = pin.EndMark
 	endFormat = endMark + "%d steps, commands %08x, fields %08x, state %08x\n"
 )
 
@@ -47,7 +48,7 @@ func cutEnd(text string) (commands string, e endLine, missing *say.Text) {
 	text = windowsLineEnd.ReplaceAllString(text, "\n")
 	at := strings.LastIndex(text, endMark)
 	if at < 0 {
-		if strings.Contains(text, "\n#= ") {
+		if strings.Contains(text, "\n"+pin.FirstStateMark) {
 			return text, endLine{}, say.New("an older version of raftviz wrote the checksums in the file, so they are ignored")
 		}
 		return text, endLine{}, say.New("the file has no checksums to compare with")

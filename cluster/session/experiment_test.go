@@ -142,3 +142,17 @@ func TestARunThatElectsNobodyIsTheWorst(t *testing.T) {
 		}
 	}
 }
+
+func TestALoopAndARuleTakeARole(t *testing.T) {
+	t.Parallel()
+	s := scripted(t, withLeader+"; loop follower save-wal send as-code; violate no-fsync on leader")
+	if got, want := strings.Join(setupFor(s.current.behaviour()), "; "), "settle; loop 2 save-wal send as-code; violate no-fsync on 1"; got != want {
+		t.Errorf("explore begins with %q, want %q", got, want)
+	}
+	s = scripted(t, "cluster; until leader != 0; first 1 violate no-fsync on leader")
+	for seed := range 4 {
+		mustDo(t, s, fmt.Sprint("rerun seed=", seed))
+		mustDo(t, s, `expect "no-fsync" in node(leader).broken`)
+	}
+	mustFail(t, newSession(t), "loop leader send", `loop: no node leads at this step; "until leader != 0" waits for one`)
+}

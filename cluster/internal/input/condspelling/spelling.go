@@ -1,5 +1,4 @@
-// Package condspelling finds comparisons in a condition that never hold, because a role, a type or a property is misspelt. Released scripts
-// can have such conditions, so they are no errors.
+// Package condspelling finds comparisons in a condition that never hold, because a name is misspelt.
 package condspelling
 
 import (
@@ -17,65 +16,119 @@ import (
 	"raftviz/cluster/view"
 )
 
-// values has all values of the fields that name one of a few things.
-var values = map[string][]string{
-	"role":  say.Each([]view.Role{view.Follower, view.PreCandidate, view.Candidate, view.Leader}, view.Role.String),
-	"state": {"probe", "replicate", "snapshot"},
-	"type":  slices.Concat(slices.Sorted(maps.Keys(raftpb.MessageType_value)), slices.Sorted(maps.Keys(raftpb.EntryType_value))),
+// kind is a kind of thing that has one of a few names. The zero value allows each text.
+type kind struct {
+	noun  string
+	names []string
 }
 
-// Doubt names a text with which a condition compares a field that never has it. It returns nil if there is none.
-func Doubt(condition string) *say.Text {
+var stage = kind{"stage", say.Each(view.AllStages(), view.Stage.String)}
+
+// kinds has the kind of each field that has one name.
+var kinds = map[string]kind{
+	"role":  {"role", say.Each([]view.Role{view.Follower, view.PreCandidate, view.Candidate, view.Leader}, view.Role.String)},
+	"state": {"state", []string{"probe", "replicate", "snapshot"}},
+	"type":  {"type", slices.Concat(slices.Sorted(maps.Keys(raftpb.MessageType_value)), slices.Sorted(maps.Keys(raftpb.EntryType_value)))},
+	"stage": stage, "crashAt": stage, "failDiskAt": stage, "appendStage": stage, "applyStage": stage,
+}
+
+// lists has the kind of the elements of each list of names.
+var lists = map[string]kind{
+	"violations": {"property", view.PropertyNames()},
+	"broken":     {"rule", say.Each(rule.Every.Rules(), rule.Rule.String)},
+	"loop":       stage,
+}
+
+// Check returns an error if a condition compares a field with a text that it never has.
+func Check(condition string) error {
 	tree, err := parser.Parse(condition)
 	if err != nil {
-		return nil
+		return err
 	}
-	var f finder
-	ast.Walk(&tree.Node, &f)
-	return f.doubt
+	f := finder{elements: map[ast.Node]kind{}}
+	ast.Walk(&tree.Node, visitor(f.noteElements))
+	ast.Walk(&tree.Node, visitor(f.checkComparison))
+	return f.err
 }
 
-type finder struct{ doubt *say.Text }
+type visitor func(ast.Node)
 
 // Visit implements ast.Visitor.
-func (f *finder) Visit(n *ast.Node) {
-	switch b, ok := (*n).(*ast.BinaryNode); {
-	case !ok:
-	case b.Operator == "==" || b.Operator == "!=":
+func (v visitor) Visit(n *ast.Node) { v(*n) }
+
+type finder struct {
+	// elements has the kind of each # in a predicate.
+	elements map[ast.Node]kind
+	err      error
+}
+
+// noteElements notes what # stands for in a call such as any(violations, …). Walk visits the inner calls first.
+func (f *finder) noteElements(n ast.Node) {
+	call, isCall := n.(*ast.BuiltinNode)
+	if !isCall || len(call.Arguments) != 2 {
+		return
+	}
+	ast.Walk(&call.Arguments[1], visitor(func(n ast.Node) {
+		_, isKnown := f.elements[n]
+		if pointer, ok := n.(*ast.PointerNode); ok && pointer.Name == "" && !isKnown {
+			f.elements[n] = f.kindOf(call.Arguments[0])
+		}
+	}))
+}
+
+func (f *finder) checkComparison(n ast.Node) {
+	if b, ok := n.(*ast.BinaryNode); ok && (b.Operator == "==" || b.Operator == "!=" || b.Operator == "in") {
 		f.compare(b.Left, b.Right)
 		f.compare(b.Right, b.Left)
-	case b.Operator == "in" && b.Right.String() == "violations":
-		f.check("property", view.PropertyNames(), b.Left)
-	case b.Operator == "in" && b.Right.String() == "broken":
-		f.check("rule", say.Each(rule.Every.Rules(), rule.Rule.String), b.Left)
-	case b.Operator == "in":
-		if list, ok := b.Right.(*ast.ArrayNode); ok {
-			for _, element := range list.Nodes {
-				f.compare(b.Left, element)
-			}
+	}
+}
+
+// kindOf returns the kind of a value, or of its elements if it is a list.
+func (f *finder) kindOf(n ast.Node) kind {
+	if field := fieldOf(n); field != "" {
+		if k, isList := lists[field]; isList {
+			return k
+		}
+		return kinds[field]
+	}
+	switch n := n.(type) {
+	case *ast.IdentifierNode:
+		return lists[n.Value]
+	case *ast.MemberNode: // violations[0]
+		return f.kindOf(n.Node)
+	case *ast.PredicateNode:
+		return f.kindOf(n.Node)
+	case *ast.BuiltinNode:
+		if n.Name == "map" && len(n.Arguments) == 2 {
+			return f.kindOf(n.Arguments[1])
 		}
 	}
+	return f.elements[n]
 }
 
-// compare sets the doubt if a is a field, and b is a text that it never has. Each field can be empty.
+// fieldOf returns the field that an expression reads. It returns "" for none, and for a user's key.
+func fieldOf(n ast.Node) string {
+	owner, field := condsyntax.ChainedField(n)
+	if _, name := condsyntax.ChainedField(owner); name == "kv" {
+		return ""
+	}
+	return field
+}
+
+// compare sets the error if b is or lists a text that a never has. Each field can be empty.
 func (f *finder) compare(a, b ast.Node) {
-	owner, field := condsyntax.ChainedField(a)
-	if _, name := condsyntax.ChainedField(owner); name == "kv" { // the field is a user's key
-		return
+	switch b := b.(type) {
+	case *ast.ArrayNode:
+		for _, element := range b.Nodes {
+			f.compare(a, element)
+		}
+	case *ast.StringNode:
+		if k := f.kindOf(a); k.names != nil && b.Value != "" && !slices.Contains(k.names, b.Value) {
+			f.err = say.Errorf("no %s is called %q; try %q", k.noun, say.Cut(b.Value, 60), nearest(k.names, b.Value))
+		} else if b.Value == "no-op" && fieldOf(a) == "data" {
+			f.err = say.Errorf(`in a condition, the data of a no-op is "empty"`)
+		}
 	}
-	if text, isText := b.(*ast.StringNode); isText && field == "data" && text.Value == "no-op" {
-		f.doubt = say.New(`warning: in a condition, the data of a no-op is "empty"`)
-	}
-	f.check(field, values[field], b)
-}
-
-// check sets the doubt if n is a text, and none of the names of a kind of thing.
-func (f *finder) check(kind string, names []string, n ast.Node) {
-	text, isText := n.(*ast.StringNode)
-	if !isText || text.Value == "" || names == nil || slices.Contains(names, text.Value) {
-		return
-	}
-	f.doubt = say.New("warning: no %s is called %q; try %q", kind, text.Value, nearest(names, text.Value))
 }
 
 // nearest returns the first name that shares the longest beginning with a text, in any case. It ignores the

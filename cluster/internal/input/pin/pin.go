@@ -7,6 +7,9 @@ import (
 	"raftviz/cluster/view"
 )
 
+// These begin the lines with the checksums of a saved session: its last line, and in the first format a line after each command.
+const EndMark, FirstStateMark = "# end: ", "#= "
+
 // Pin has what a replay of one command needs besides its text. The zero value changes nothing.
 type Pin struct {
 	// Steps is the number of steps that "until" makes instead of testing its condition, 0 to test it.
