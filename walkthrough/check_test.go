@@ -33,7 +33,7 @@ func TestCheckReturnsTheFirstFailure(t *testing.T) {
 		{"one option holds", strings.NewReplacer("n1 :: %s", "n1 :: leader == 1", "n2 :: %s", "n2 :: leader != 1").Replace(question), ""},
 		{"condition in a command", strings.NewReplacer("n1 :: %s", "n1 :: leader == 1 && term == 2", "n2 :: %s", "n2 :: leader != 1", "settle", "settle\ncampaign 1\nuntil leader==1").Replace(question), "a.md:11: question: readers see the condition of an option before they answer: leader == 1: Who?"},
 		{"condition in a check", strings.NewReplacer("n1 :: %s", "n1 :: leader == 1", "n2 :: %s", "n2 :: leader == 0", "settle", "settle\nexpect leader == 0").Replace(question), ""},
-		{"second cluster", "## A\n\n```raft\nsettle\n```\n\n## B\n\n```raft\ncluster nodes=5\nexpect node(5) != nil && step == 0\n```\n", ""},
+		{"second cluster", "## A\n\n```raft\nsettle\n```\n\n## B\n\n```raft\ncluster nodes=5\nexpect node(5).up && step == 0\n```\n", ""},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			err := lesson(t, tt.step).Check(context.Background())

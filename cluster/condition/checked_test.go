@@ -16,15 +16,15 @@ func TestASecondCheckHasTheResultOfTheFirst(t *testing.T) {
 		results[first] = true
 	}
 	if len(results) != 3 {
-		t.Errorf("the results are %v, want a plain one, an error and a warning", results)
+		t.Errorf("the results are %v, want a plain one, an error and a mistake", results)
 	}
 }
 
 func TestOnlySomeCheckedTextsAreKept(t *testing.T) {
 	var c checkedTexts
 	for i := range maxChecked + 1 {
-		if _, err := c.check(fmt.Sprint("step == ", i)); err != nil || len(c.warnings) > maxChecked {
-			t.Fatalf("%d texts are kept; error: %v", len(c.warnings), err)
+		if _, err := c.check(fmt.Sprint("step == ", i)); err != nil || len(c.mistakes) > maxChecked {
+			t.Fatalf("%d texts are kept; error: %v", len(c.mistakes), err)
 		}
 	}
 }

@@ -265,10 +265,10 @@ func TestMembersCanBeAddedAndRemoved(t *testing.T) {
 	t.Parallel()
 	f := startCluster(t, 3, nil)
 	f.propose("put x 1", `node(1).kv["x"] == "1"`)
-	f.propose("add 4 learner", `node(4) != nil && node(4).kv["x"] == "1"`)
+	f.propose("add 4 learner", `node(4).kv["x"] == "1"`)
 	f.propose("promote 4", "len(node(4).voters) == 4")
 	f.do("run 5")
-	f.propose("change -4 +5", "node(5) != nil && len(node(5).outgoing) == 0 && len(node(5).voters) == 4 && node(4).removed")
+	f.propose("change -4 +5", "len(node(5).outgoing) == 0 && len(node(5).voters) == 4 && node(4).removed")
 	f.do("until leader != 0 && leader != 4") // n4 may have led
 	f.propose("put y 1", `node(5).kv["y"] == "1"`)
 	lead := f.pauseAtLeader()

@@ -10,6 +10,7 @@ import (
 	"github.com/expr-lang/expr/parser"
 	"go.etcd.io/raft/v3/raftpb"
 
+	_ "raftviz/cluster/internal/etcd/protoconflict" // both versions of raft register the same names
 	"raftviz/cluster/internal/input/condsyntax"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
