@@ -23,6 +23,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cmd/raftviz/internal/gradebook"
+	"raftviz/cmd/raftviz/internal/office"
 	"raftviz/ui"
 	"raftviz/ui/lang"
 )
@@ -34,8 +35,8 @@ type grading struct {
 	time      time.Duration
 	// class and keys are the paths of the teacher's class list and file of keys, "" for none.
 	class, keys string
-	// columns is the value of --columns.
-	columns string
+	// columns and encoding are the values of --columns and --encoding.
+	columns, encoding string
 	// due is the deadline, nil for none.
 	due *time.Time
 	// ignoresReplaced is set if there are replaced files, and no deadline.
@@ -102,6 +103,7 @@ func newGrade(in lang.Language) *cobra.Command {
 	flags.BoolVar(&g.csv, "csv", false, in.T("print a table for a spreadsheet, with a row for each student"))
 	flags.StringArrayVar(&lists, "class", nil, in.T("take the rows from the class list in `FILE`: a name on each line, or a table in CSV or XLSX"))
 	flags.StringVar(&g.columns, "columns", "", in.T("read these `COLUMNS` of the class list, such as name=Naam,id=Login or first=2,last=1"))
+	flags.StringVar(&g.encoding, "encoding", "", in.T("read a class list, and names in a ZIP, that are not UTF-8 in this `ENCODING`, such as gbk or windows-1252"))
 	flags.StringVar(&g.keys, "keys", "", in.T("take the students and their names from `FILE`, as for serve --keys"))
 	flags.StringVar(&due, "due", "", in.T("count only what was handed in by `TIME`, such as 2027-03-21 or \"2027-03-21 17:00\""))
 	numberFlag(flags, &g.steps, "steps", 100_000, 1, explore.MaxSteps, in.T("stop a student's commands after `N` steps"))
@@ -120,12 +122,16 @@ func (g *grading) gradePaths(ctx context.Context, in lang.Language, e exam, exam
 	if columns != nil && g.class == "" {
 		return say.Errorf("grade: --columns needs a class list; give it with --class")
 	}
-	names, err := readNames(g.class, g.keys, columns)
+	encoding, err := office.ParseEncoding(g.encoding)
+	if err != nil {
+		return say.Errorf("grade: %w", err)
+	}
+	names, err := readNames(g.class, g.keys, columns, encoding)
 	if err != nil {
 		return err
 	}
 	names.topics = filepath.Base(examName) + " " + strings.Join(e.columns(), " ")
-	found := collector{ctx: ctx, goal: examName}
+	found := collector{ctx: ctx, goal: examName, encoding: encoding}
 	defer found.close()
 	if err := found.collect(paths); err != nil {
 		return err

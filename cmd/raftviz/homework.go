@@ -16,6 +16,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cmd/raftviz/internal/gradebook"
+	"raftviz/cmd/raftviz/internal/office"
 )
 
 // homework is a file that a teacher has given to raftviz grade.
@@ -46,11 +47,13 @@ type collector struct {
 	ctx context.Context
 	// goal is the path of the lesson or the goal.
 	goal string
+	// encoding is that of the names in ZIPs.
+	encoding office.Encoding
 	// temp is the folder for unpacked files, "" before the first ZIP.
 	temp  string
 	bar   *progressbar.ProgressBar
 	files []homework
-	// notes say what was guessed or renamed in the ZIPs.
+	// notes say what was renamed in the ZIPs.
 	notes []*say.Text
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"raftviz/cluster/say"
 	"raftviz/cmd/raftviz/internal/gradebook"
+	"raftviz/cmd/raftviz/internal/office"
 )
 
 // textRows returns the XML of rows whose cells are separated by commas.
@@ -24,17 +25,11 @@ func textRows(rows ...string) (xml string) {
 
 // workbookOf returns an XLSX with the sheets A, B and so on. Its style 1 has a number format.
 func workbookOf(t *testing.T, format string, sheets ...string) string {
-	parts := map[string][]byte{"xl/styles.xml": fmt.Appendf(nil,
-		`<styleSheet><numFmts><numFmt numFmtId="164" formatCode='%s'/></numFmts><cellXfs><xf numFmtId="0"/><xf numFmtId="164"/></cellXfs></styleSheet>`, format)}
-	book, relations := "", `<Relationship Id="s" Type="r/styles" Target="styles.xml"/>`
-	for i, rows := range sheets {
-		book += fmt.Sprintf(`<sheet name="%c" id="%d"/>`, 'A'+i, i)
-		relations += fmt.Sprintf(`<Relationship Id="%d" Target="%[1]d.xml"/>`, i)
-		parts[fmt.Sprintf("xl/%d.xml", i)] = []byte(`<worksheet><sheetData>` + rows + `</sheetData></worksheet>`)
+	list := ""
+	for i := range sheets {
+		list += fmt.Sprintf(`<sheet name="%c" r:id="%d"/>`, 'A'+i, i)
 	}
-	parts["xl/workbook.xml"] = []byte(`<workbook><sheets>` + book + `</sheets></workbook>`)
-	parts["xl/_rels/workbook.xml.rels"] = []byte(`<Relationships>` + relations + `</Relationships>`)
-	return savedAs(t, "list", string(zipOf(t, parts)))
+	return savedAs(t, "list", xlsxOf(t, list, format, sheets...))
 }
 
 func TestTheFirstSheetWithAListIsRead(t *testing.T) {
@@ -54,7 +49,7 @@ func TestTheFirstSheetWithAListIsRead(t *testing.T) {
 		{[]string{cover}, "name=Naam", `error: row 1 is "Sheet Name | Table Name | Worksheet Name"; give --columns`},
 	} {
 		columns, _ := gradebook.ParseColumns(c.columns)
-		got, err := readList(workbookOf(t, "", c.sheets...), columns)
+		got, err := readList(workbookOf(t, "", c.sheets...), columns, office.Encoding{})
 		if want, isError := strings.CutPrefix(c.want, "error: "); isError {
 			if !strings.Contains(fmt.Sprint(err), want) {
 				t.Errorf("the error is %v, want %s", err, want)
@@ -72,10 +67,11 @@ func TestAFormattedNumberFitsAsItIsShownAndAsItIsStored(t *testing.T) {
 		{`"s"0`, "1234567", "s1234567 1234567"},
 		{`[$-409]\s000000;[Red]0`, "12345", "s012345 12345"},
 		{`000\-00\-0000`, "12345678", "012-34-5678 12345678"},
+		{";;;", "45000", "45000"},
 		{"yyyy-mm-dd", "45000", "45000"},
 	} {
 		rows := textRows("Name,ID") + `<row><c t="inlineStr"><is><t>Anna Li</t></is></c><c s="1"><v>` + c.value + `</v></c></row>`
-		list, err := readList(workbookOf(t, c.format, rows), nil)
+		list, err := readList(workbookOf(t, c.format, rows), nil, office.Encoding{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -110,7 +106,7 @@ func TestAZipEntryHasItsUnicodePath(t *testing.T) {
 		archive := zip.NewWriter(&data)
 		_, _ = archive.CreateHeader(&zip.FileHeader{Name: c.name, NonUTF8: true, Extra: c.extra}) // a buffer has no errors
 		_ = archive.Close()
-		found := collector{ctx: t.Context()}
+		found := collector{ctx: t.Context(), encoding: inEncoding("cp850")}
 		err := found.collect([]string{savedAs(t, "class.zip", data.String())})
 		found.close()
 		if err != nil || len(found.files) != 1 || filepath.Base(found.files[0].name()) != c.want {

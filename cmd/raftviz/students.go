@@ -1,7 +1,6 @@
 package main
 
 import (
-	"archive/zip"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -13,6 +12,7 @@ import (
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cmd/raftviz/internal/gradebook"
+	"raftviz/cmd/raftviz/internal/office"
 	"raftviz/ui"
 )
 
@@ -56,16 +56,16 @@ func firstMissing(paths []string) (path string, ok bool) {
 }
 
 // readNames reads the class list and the file of keys. Each path can be "".
-func readNames(listPath, keysPath string, columns gradebook.Columns) (names teachersNames, err error) {
+func readNames(listPath, keysPath string, columns gradebook.Columns, e office.Encoding) (names teachersNames, err error) {
 	if listPath != "" {
-		list, err := readList(listPath, columns)
+		list, err := readList(listPath, columns, e)
 		if err != nil {
 			return names, err
 		}
 		names.people, names.reading = list.People, list.Notes
 	}
 	if names.keys, err = readKeys(keysPath); err != nil {
-		if _, listErr := readList(keysPath, nil); listErr == nil {
+		if _, listErr := readList(keysPath, nil, e); listErr == nil {
 			err = say.Errorf("%w; give a list of names with --class", err)
 		}
 	}
@@ -99,25 +99,19 @@ func magicOf(path string) string {
 	return string(magic[:n])
 }
 
-func readWorkbook(path string, columns gradebook.Columns) (gradebook.List, error) {
-	files, err := zip.OpenReader(path)
-	if err != nil {
-		return gradebook.List{}, gradebook.NoWorkbook(path, err)
-	}
-	defer files.Close()
-	return gradebook.ListInWorkbook(path, files, columns)
-}
-
-func readList(path string, columns gradebook.Columns) (gradebook.List, error) {
+func readList(path string, columns gradebook.Columns, e office.Encoding) (gradebook.List, error) {
 	switch magicOf(path) {
 	case oldExcelMagic:
 		return gradebook.List{}, say.Errorf(`%s: the file has the format of Excel 97, or a password; save the list as XLSX or "CSV UTF-8"`, path)
 	case zipMagic:
-		return readWorkbook(path, columns)
+		return gradebook.ListInWorkbook(path, columns)
 	}
 	_, text, err := script.ReadAs(path, nil, say.Word("a class list"), maxListBytes)
 	if err != nil {
 		return gradebook.List{}, err
+	}
+	if text, err = e.Decode(text); err != nil {
+		return gradebook.List{}, say.Errorf(`%s: the text is %w; save the list as "CSV UTF-8", or name its encoding, as in --encoding gbk or --encoding windows-1252`, path, err)
 	}
 	return gradebook.ParseList(path, text, columns)
 }

@@ -28,6 +28,9 @@ const (
 // errClassTooLarge ends grade. Otherwise the ZIPs of one student could take the space that those of another need.
 var errClassTooLarge = say.Errorf("the ZIPs in it unpack to more than %d GiB; unpack it first", maxGivenZipBytes>>30)
 
+// errEncoding ends grade, because a student must not lose points for the names that their ZIP program has written.
+var errEncoding = say.Errorf("unpack it first, or name their encoding, as in --encoding gbk or --encoding cp850")
+
 // archive is a ZIP of homework that is unpacked.
 type archive struct {
 	// name is the ZIP's path for the teacher, and folder is where its files are.
@@ -77,7 +80,7 @@ func (c *collector) addZip(zip homework) error {
 	a := &archive{name: filepath.Clean(zip.name()), outer: zip.in}
 	a.isGiven = a.name == zip.root
 	err := c.unpack(zip.path, a)
-	if isFatal := errors.Is(err, errClassTooLarge) || c.ctx.Err() != nil; isFatal {
+	if isFatal := errors.Is(err, errClassTooLarge) || errors.Is(err, errEncoding) || c.ctx.Err() != nil; isFatal {
 		return cmp.Or(c.ctx.Err(), err)
 	}
 	if a.folder == "" || disk.IsMachineError(err) {
@@ -123,10 +126,15 @@ func (c *collector) unpack(path string, a *archive) (err error) {
 	return load.UnpackRenamed(path, a.folder, func(size int64) error {
 		_ = c.bar.Add64(size)
 		return cmp.Or(c.ctx.Err(), a.admit(size))
-	}, func(entries []*zip.File) {
-		for _, note := range office.FixNames(entries) {
+	}, func(entries []*zip.File) error {
+		notes, err := office.FixNames(entries, c.encoding)
+		if err != nil {
+			return say.Errorf("%s: the names in it are %w; %w", printable(a.name), err, errEncoding)
+		}
+		for _, note := range notes {
 			c.notes = append(c.notes, say.New("%s: %s", printable(a.name), note))
 		}
+		return nil
 	})
 }
 

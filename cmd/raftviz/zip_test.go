@@ -46,7 +46,7 @@ func TestABadZipCostsOnlyItsOwnStudent(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	grade := exec.Command("raftviz", "grade", "goal.raft", "class.zip", "--csv", "--due", "2027-03-21")
+	grade := exec.Command("raftviz", "grade", "goal.raft", "class.zip", "--csv", "--due", "2027-03-21", "--encoding", "cp850")
 	temp := t.TempDir()
 	grade.Dir, grade.Env = dir, append(os.Environ(), tempVariable()+"="+temp)
 	printed, _ := grade.CombinedOutput() // its status is 1

@@ -65,7 +65,7 @@ func Unpack(path, folder string, admit func(size int64) error) error {
 }
 
 // UnpackRenamed is like Unpack, but lets rename change the names of a ZIP's entries first. rename can be nil.
-func UnpackRenamed(path, folder string, admit func(size int64) error, rename func([]*zip.File)) error {
+func UnpackRenamed(path, folder string, admit func(size int64) error, rename func([]*zip.File) error) error {
 	file, err := os.Open(path)
 	if err != nil {
 		return err

@@ -37,8 +37,8 @@ type Extraction struct {
 	Wanted func(name string) bool
 	// Admit gets the unpacked size of each entry before it is read. Its error ends the work. It can be nil.
 	Admit func(size int64) error
-	// Rename can change the names of a ZIP's entries before they are unpacked. It can be nil.
-	Rename func([]*zip.File)
+	// Rename can change the names of a ZIP's entries before they are unpacked. Its error ends the work. It can be nil.
+	Rename func([]*zip.File) error
 	// Progress gets the number of bytes of the archive that were read since its last call. Its error ends the work.
 	Progress func(n int64) error
 }
@@ -74,7 +74,9 @@ func (x Extraction) unzip(file *os.File, size int64) error {
 		return err
 	}
 	if x.Rename != nil {
-		x.Rename(archive.File)
+		if err := x.Rename(archive.File); err != nil {
+			return err
+		}
 	}
 	for _, f := range archive.File {
 		f.Name = strings.ReplaceAll(f.Name, `\`, "/") // only its last character can show that an entry is a folder

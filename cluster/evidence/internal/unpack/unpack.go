@@ -14,6 +14,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 	"github.com/ulikunitz/xz"
 	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 
 	"raftviz/cluster/say"
 )
@@ -111,13 +112,11 @@ var packings = []struct {
 	}},
 	{"BZh", func(r io.Reader) (io.Reader, error) { return bzip2.NewReader(r), nil }},
 	// Windows writes UTF-16 when the output of a command goes to a file.
-	{"\xff\xfe", fromUTF16},
-	{"\xfe\xff", fromUTF16},
-	{"\xef\xbb\xbf", func(r io.Reader) (io.Reader, error) { return unicode.UTF8BOM.NewDecoder().Reader(r), nil }},
+	{"\xff\xfe", toUTF8}, {"\xfe\xff", toUTF8}, {"\xef\xbb\xbf", toUTF8},
 }
 
-func fromUTF16(r io.Reader) (io.Reader, error) {
-	return unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewDecoder().Reader(r), nil
+func toUTF8(r io.Reader) (io.Reader, error) {
+	return transform.NewReader(r, unicode.BOMOverride(transform.Nop)), nil
 }
 
 // Stream returns the unpacked content of r, or r itself if the content is not packed. The content can be packed several

@@ -1,14 +1,12 @@
 package userfile
 
 import (
-	"bytes"
 	"fmt"
 	"io"
 	"strings"
 
-	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/encoding/unicode/utf32"
+	"golang.org/x/text/transform"
 
 	"raftviz/cluster/say"
 )
@@ -29,13 +27,13 @@ const MaxScriptBytes = 16 << 20
 // lineEnds replaces the line ends of all systems. A file that was converted for Windows twice has "\r\r\n".
 var lineEnds = strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n")
 
-// Read reads UTF-8, UTF-16 or UTF-32 with the line ends of any system. It returns UTF-8 with "\n" and without a byte
-// order mark. Bytes of other encodings stay as they are, because they do no harm in a comment. Errors begin with name.
+// Read reads UTF-8, or UTF-16 with a byte order mark, with the line ends of any system. It returns UTF-8 with "\n" and
+// without a mark. Bytes of other encodings stay as they are, because they do no harm in a comment. Errors begin with name.
 func (k Kind) Read(name string, r io.Reader) (string, error) {
 	data, err := io.ReadAll(io.LimitReader(r, int64(k.MaxBytes)+1))
 	tooLarge := len(data) > k.MaxBytes
-	if e := wideEncoding(data); e != nil && err == nil {
-		data, err = e.NewDecoder().Bytes(data)
+	if err == nil {
+		data, _, err = transform.Bytes(unicode.BOMOverride(transform.Nop), data)
 	}
 	text := string(data)
 	switch {
@@ -50,24 +48,6 @@ func (k Kind) Read(name string, r io.Reader) (string, error) {
 	}
 	const byteOrderMark, endOfDOSFile = "\ufeff", "\x1a"
 	return lineEnds.Replace(strings.TrimSuffix(strings.TrimLeft(text, byteOrderMark), endOfDOSFile)), nil
-}
-
-// wideEncoding returns the encoding of UTF-16 or UTF-32 text, and nil for other data. UTF-16 needs no byte order mark
-// if it begins with two ASCII characters.
-func wideEncoding(data []byte) encoding.Encoding {
-	begins := func(mark string) bool { return bytes.HasPrefix(data, []byte(mark)) }
-	zeroAt := func(i int) bool {
-		return len(data) >= 4 && data[i] == 0 && data[i+2] == 0 && data[1-i] != 0 && data[3-i] != 0
-	}
-	switch {
-	case begins("\xff\xfe\x00\x00"), begins("\x00\x00\xfe\xff"):
-		return utf32.UTF32(utf32.LittleEndian, utf32.UseBOM)
-	case begins("\xff\xfe"), zeroAt(1):
-		return unicode.UTF16(unicode.LittleEndian, unicode.UseBOM)
-	case begins("\xfe\xff"), zeroAt(0):
-		return unicode.UTF16(unicode.BigEndian, unicode.UseBOM)
-	}
-	return nil
 }
 
 func size(bytes int) string {

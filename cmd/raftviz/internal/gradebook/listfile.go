@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	"raftviz/cluster/say"
-	"raftviz/cmd/raftviz/internal/office"
 )
 
 // Person is a student of a class list.
@@ -74,12 +73,9 @@ type List struct {
 	Notes []*say.Text
 }
 
-// ParseList reads a class list: a table with headings, or one student on each line. chosen can be nil. Errors begin with file.
+// ParseList reads a class list in UTF-8: a table with headings, or one student on each line. chosen can be nil.
+// Errors begin with file.
 func ParseList(file, text string, chosen Columns) (List, error) {
-	text, guess, ok := office.Decode(text)
-	if !ok {
-		return List{}, say.Errorf(`%s: the encoding is unknown; save the list as "CSV UTF-8"`, file)
-	}
 	if markup.MatchString(text) {
 		return List{}, say.Errorf(`%s: the file is HTML or XML; save the list as XLSX or "CSV UTF-8"`, file)
 	}
@@ -90,11 +86,7 @@ func ParseList(file, text string, chosen Columns) (List, error) {
 	if err != nil {
 		return List{}, say.Errorf("%s:%w", file, err)
 	}
-	list, err := listOf(file, records, chosen)
-	if guess != "" {
-		list.Notes = append(list.Notes, say.New("%s: it is not UTF-8; it is read as %s, which is a guess", file, guess))
-	}
-	return list, err
+	return listOf(file, records, chosen)
 }
 
 // listOf finds the students in the rows of a list.

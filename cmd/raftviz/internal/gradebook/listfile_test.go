@@ -29,7 +29,6 @@ func TestAClassListIsReadAsTeachersHaveIt(t *testing.T) {
 			"1. Anna Li\n2. José García\n",
 			"1,Anna,Li\n2,José,García\n",
 			"Anna\tLi\nJosé\tGarcía\n",
-			"Anna Li\nJos\xe9 Garc\xeda\n",
 			"sep=;\nName;Vorname\nLi;Anna\n;\nName;Vorname\nGarcía;José\n",
 			"Class list, spring\n\nSURNAME , first_name,Group\n\"Li\", \"Anna\",A\nGarcía,José\n",
 			"```\nName,Surname\nAnna,Li\nJosé,García\n```\n",
@@ -77,13 +76,12 @@ func TestAClassListIsReadAsTeachersHaveIt(t *testing.T) {
 
 func TestAnUnclearClassListIsRefused(t *testing.T) {
 	for text, want := range map[string]string{
-		"":                       "list: the list has no student",
-		"First name,Last name\n": "list: the list has no student",
-		"\xc0\xed\xed\xe0 \xcf\xe5\xf2\xf0\xee\xe2\xe0\n": "list: the encoding is unknown",
-		"ssh-ed25519 AAAAC3 Anna Li\n":                    "list: the file has SSH keys",
-		"Name,Login\n\"Anna Li,ali\nBen,b\n":              "list:2: a quotation mark is not closed",
-		"Ben\nAnna,Li,Physics\n":                          "list:2: it is unclear which cells are the name",
-		"Imię,Adres\nAnna,a@example.edu\n":                "list:1: the headings are unknown",
+		"":                                   "list: the list has no student",
+		"First name,Last name\n":             "list: the list has no student",
+		"ssh-ed25519 AAAAC3 Anna Li\n":       "list: the file has SSH keys",
+		"Name,Login\n\"Anna Li,ali\nBen,b\n": "list:2: a quotation mark is not closed",
+		"Ben\nAnna,Li,Physics\n":             "list:2: it is unclear which cells are the name",
+		"Imię,Adres\nAnna,a@example.edu\n":   "list:1: the headings are unknown",
 	} {
 		if _, err := ParseList("list", text, nil); !strings.HasPrefix(fmt.Sprint(err), want) {
 			t.Errorf("%q gives %v, want %s", text, err, want)

@@ -1,7 +1,6 @@
 package gradebook
 
 import (
-	"io/fs"
 	"slices"
 	"strings"
 
@@ -14,22 +13,17 @@ import (
 // maxLaterSheets is the number of sheets that are tried after one without a list.
 const maxLaterSheets = 10
 
-// NoWorkbook returns the error for a file that is no valid XLSX.
-func NoWorkbook(file string, err error) error {
-	return say.Errorf(`%s: cannot be read as XLSX: %w; save the list as "CSV UTF-8"`, file, err)
-}
-
-// ListInWorkbook is ParseList for the files in an XLSX. It reads the first sheet with a value. If that has no list, it can be
+// ListInWorkbook is ParseList for an XLSX file. It reads the first sheet with a value. If that has no list, it can be
 // a cover, and a later sheet with headings is read.
-func ListInWorkbook(file string, files fs.FS, chosen Columns) (List, error) {
-	book, err := office.OpenWorkbook(files)
+func ListInWorkbook(file string, chosen Columns) (List, error) {
+	book, err := office.OpenWorkbook(file)
 	first, records := -1, []record(nil)
 	for err == nil && records == nil && first+1 < len(book.Sheets) {
 		first++
 		records, err = recordsInSheet(book, first)
 	}
 	if err != nil {
-		return List{}, NoWorkbook(file, err)
+		return List{}, say.Errorf(`%s: cannot be read as XLSX: %w; save the list as "CSV UTF-8"`, file, err)
 	}
 	list, err := listOf(file, records, chosen)
 	if len(book.Sheets) <= first+1 {

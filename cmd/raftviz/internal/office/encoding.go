@@ -1,65 +1,51 @@
-// Package office reads files as spreadsheets and the ZIP programs of Windows write them. It has the tables of GBK, so the
-// page must not import it.
+// Package office reads files as spreadsheets and the ZIP programs of Windows write them. Its libraries are large, so the page
+// must not import it.
 package office
 
 import (
+	"cmp"
 	"strings"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding/charmap"
-	"golang.org/x/text/encoding/simplifiedchinese"
+	"golang.org/x/text/encoding"
+	"golang.org/x/text/encoding/htmlindex"
+	"golang.org/x/text/encoding/ianaindex"
+
+	"raftviz/cluster/say"
 )
 
-// Decode returns a text in UTF-8, and the encoding that it has guessed, "" if the text was UTF-8. Excel saves a CSV file in GBK
-// in China, and in Windows-1252 in western countries. ok is false if the text looks like neither.
-func Decode(text string) (decoded, guess string, ok bool) {
-	switch {
-	case utf8.ValidString(text):
-		return text, "", true
-	case isGBK(text):
-		return fromGBK(text), "GBK", true
-	case isWestern(text):
-		decoded, err := charmap.Windows1252.NewDecoder().String(text)
-		return decoded, "Windows-1252", err == nil
-	}
-	return "", "", false
+// Encoding is the encoding of text that is not UTF-8. The zero value refuses such text.
+type Encoding struct {
+	name     string
+	encoding encoding.Encoding
 }
 
-// fromGBK also reads the rare characters that GB 18030 adds. Invalid bytes become U+FFFD.
-func fromGBK(text string) string {
-	decoded, _ := simplifiedchinese.GB18030.NewDecoder().String(text)
-	return decoded
+// ParseEncoding returns the encoding with a name of the WHATWG or the IANA, and the zero value for "".
+func ParseEncoding(name string) (Encoding, error) {
+	ofWeb, _ := htmlindex.Get(name)
+	ofIANA, _ := ianaindex.IANA.Encoding(name) // only it has the code pages of DOS, which Windows uses in a ZIP
+	e := Encoding{name, cmp.Or(ofWeb, ofIANA)}
+	if name != "" && e.encoding == nil {
+		return e, say.Errorf("--encoding %q is unknown; allowed are names such as gbk, windows-1252, macintosh and cp850", say.Cut(name, 40))
+	}
+	return e, nil
 }
 
-// isGBK reports whether a text is valid GBK with a word, and with mostly the common characters of GB 2312. An accent and the
-// letter after it are valid GBK too, but give a rare character.
-func isGBK(text string) bool {
-	common, all, run, hasWord := 0, 0, 0, false
-	for i := 0; i+1 < len(text); i++ {
-		if text[i] < utf8.RuneSelf {
-			run = 0
-			continue
-		}
-		if text[i] >= 0xa1 && text[i] <= 0xf7 && text[i+1] >= 0xa1 {
-			common++
-		}
-		all, run, hasWord = all+1, run+1, hasWord || run > 0
-		i++
+// Decode returns a text in UTF-8. A text that is UTF-8 already stays as it is.
+func (e Encoding) Decode(text string) (string, error) {
+	if utf8.ValidString(text) {
+		return text, nil
 	}
-	return hasWord && 3*common >= 2*all && !strings.ContainsRune(fromGBK(text), utf8.RuneError)
+	return e.convert(text)
 }
 
-// isWestern reports whether a text has few bytes above ASCII in a row, as names with accents have.
-func isWestern(text string) bool {
-	const maxAccentsInARow = 3
-	run := 0
-	for _, b := range []byte(text) {
-		if run++; b < utf8.RuneSelf {
-			run = 0
-		}
-		if run > maxAccentsInARow {
-			return false
-		}
+func (e Encoding) convert(text string) (string, error) {
+	if e.encoding == nil {
+		return "", say.Errorf("not UTF-8")
 	}
-	return true
+	decoded, err := e.encoding.NewDecoder().String(text)
+	if err != nil || strings.ContainsRune(decoded, utf8.RuneError) {
+		return "", say.Errorf("neither UTF-8 nor %s", e.name)
+	}
+	return decoded, nil
 }

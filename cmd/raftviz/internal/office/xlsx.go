@@ -1,36 +1,35 @@
 package office
 
 import (
-	"cmp"
 	"encoding/xml"
-	"io/fs"
-	"regexp"
+	"errors"
+	"io"
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf16"
+
+	"github.com/xuri/excelize/v2"
 
 	"raftviz/cluster/say"
 )
 
-// This file reads the values of an XLSX file (ECMA-376, SpreadsheetML). A class list needs no formulas, so a
-// library is not worth the time that it adds to the first build.
-
 // These are the limits of docs/limits.md.
 const (
-	maxPartBytes = 16 << 20
-	maxRows      = 20_000
-	maxColumns   = 256
+	maxUnpackedBytes = 16 << 20
+	maxRows          = 20_000
+	maxColumns       = 256
 )
 
-// Workbook is an XLSX file.
+var (
+	errTooLarge = say.Errorf("it has more than %d rows or %d MiB", maxRows, maxUnpackedBytes>>20)
+	errNoSheet  = say.Errorf("it has no sheet")
+)
+
+// Workbook is an XLSX file. It is in memory, and needs no Close.
 type Workbook struct {
-	// Sheets has the names of the visible sheets, and sheetParts their paths.
-	Sheets     []string
-	sheetParts []string
-	parts      parts
-	// shared has the strings that cells share, and formats the number format of each style.
-	shared, formats []string
+	// Sheets has the names of the visible sheets.
+	Sheets []string
+	file   *excelize.File
 }
 
 // Cell is the content of a cell.
@@ -40,149 +39,85 @@ type Cell struct {
 	Shown string
 }
 
-// richText is a string whose parts can have different fonts.
-type richText struct {
-	Text string   `xml:"t"`
-	Runs []string `xml:"r>t"`
-}
-
-func (t richText) String() string {
-	return unescape(t.Text) + strings.Join(say.Each(t.Runs, unescape), "")
-}
-
-// escapes matches UTF-16 in a text of the type ST_Xstring, as in _x000D_.
-var escapes = regexp.MustCompile(`(_x[[:xdigit:]]{4}_)+`)
-
-func unescape(text string) string {
-	return escapes.ReplaceAllStringFunc(text, func(run string) string {
-		var units []uint16
-		for escape := range slices.Chunk([]byte(run), len("_x000D_")) {
-			unit, _ := strconv.ParseUint(string(escape[2:6]), 16, 16) // the pattern has checked it
-			units = append(units, uint16(unit))
-		}
-		return string(utf16.Decode(units))
+// OpenWorkbook reads the XLSX file at path.
+func OpenWorkbook(path string) (*Workbook, error) {
+	// With equal limits, excelize writes no temporary file.
+	file, err := excelize.OpenFile(path, excelize.Options{UnzipSizeLimit: maxUnpackedBytes, UnzipXMLSizeLimit: maxUnpackedBytes})
+	if errors.Is(err, io.EOF) { // another kind of ZIP, such as ODS
+		return nil, errNoSheet
+	} else if err != nil {
+		return nil, err
+	}
+	sheets := slices.DeleteFunc(file.GetSheetList(), func(sheet string) bool {
+		isVisible, _ := file.GetSheetVisible(sheet)
+		return !isVisible
 	})
-}
-
-type cell struct {
-	Place  string   `xml:"r,attr"`
-	Type   string   `xml:"t,attr"`
-	Style  string   `xml:"s,attr"`
-	Value  string   `xml:"v"`
-	Inline richText `xml:"is"`
-}
-
-// OpenWorkbook reads all but the sheets from the files in an XLSX. The files must stay open for Rows.
-func OpenWorkbook(files fs.FS) (*Workbook, error) {
-	w := &Workbook{parts: partsOf(files)}
-	var book struct {
-		XMLName xml.Name `xml:"workbook"`
-		Sheets  []struct {
-			Name  string `xml:"name,attr"`
-			State string `xml:"state,attr"`
-			ID    string `xml:"id,attr"`
-		} `xml:"sheets>sheet"`
+	if len(sheets) == 0 {
+		return nil, errNoSheet
 	}
-	ofPackage, _ := w.parts.relationsOf("") // without them, the workbook has its usual path
-	main := cmp.Or(ofPackage.byType["officeDocument"], "xl/workbook.xml")
-	related, err := w.parts.relationsOf(main)
-	if err := cmp.Or(w.parts.read(main, &book), err); err != nil {
+	return &Workbook{sheets, file}, nil
+}
+
+// Rows returns the cells of the sheet with this index in Sheets. rows[0] is row 1.
+func (w *Workbook) Rows(index int) ([][]Cell, error) {
+	stored, err := w.texts(w.Sheets[index], excelize.Options{RawCellValue: true})
+	if err != nil {
 		return nil, err
 	}
-	for _, s := range book.Sheets {
-		if s.State == "" || s.State == "visible" {
-			w.Sheets, w.sheetParts = append(w.Sheets, unescape(s.Name)), append(w.sheetParts, related.byID[s.ID])
-		}
-	}
-	var table struct {
-		Strings []richText `xml:"si"`
-	}
-	if part := related.byType["sharedStrings"]; part != "" {
-		err = w.parts.read(part, &table)
-	}
-	w.shared, w.formats = say.Each(table.Strings, richText.String), readFormats(w.parts, related.byType["styles"])
-	return w, err
-}
-
-var errTooLarge = say.Errorf("it has more than %d rows or %d MiB", maxRows, maxPartBytes>>20)
-
-// Rows returns the cells of the sheet with this index in Sheets. rows[0] is row 1, and a row ends with its last value.
-func (w *Workbook) Rows(index int) (rows [][]Cell, _ error) {
-	var sheet struct {
-		Rows []struct {
-			Number int    `xml:"r,attr"`
-			Cells  []cell `xml:"c"`
-		} `xml:"sheetData>row"`
-	}
-	if err := w.parts.read(w.sheetParts[index], &sheet); err != nil {
+	shown, err := w.texts(w.Sheets[index], excelize.Options{})
+	if err != nil {
 		return nil, err
 	}
-	number, size := 0, 0
-	for _, r := range sheet.Rows {
-		number = max(r.Number, number+1)
-		values := w.valuesOf(r.Cells)
-		if values == nil {
-			continue
+	// The iterator of rows takes damaged XML for the end of the sheet. This call decodes all of it.
+	if _, err := w.file.GetSheetProps(w.Sheets[index]); errors.As(err, new(*xml.SyntaxError)) {
+		return nil, err
+	}
+	rows := make([][]Cell, len(stored))
+	for i, values := range stored {
+		texts := append(shown[i], make([]string, len(values))...) // a format can hide a value
+		for column, value := range values {
+			rows[i] = append(rows[i], cellOf(value, texts[column]))
 		}
-		for _, value := range values {
-			size += len(value.Value) + len(value.Shown)
-		}
-		if number > maxRows || size > maxPartBytes {
-			return nil, errTooLarge
-		}
-		rows = putAt(rows, number, values)
 	}
 	return rows, nil
 }
 
-// putAt appends a value at a position from 1, after any gap.
-func putAt[T any](list []T, position int, value T) []T {
-	return append(append(list, make([]T, max(position-1-len(list), 0))...), value)
-}
-
-func (w *Workbook) valuesOf(cells []cell) (values []Cell) {
-	column := 0
-	for _, c := range cells {
-		column = max(c.column(), column+1)
-		if text := c.text(w.shared); text != "" && column <= maxColumns {
-			values = putAt(values, column, Cell{text, c.shown(text, w.formats)})
+// texts returns the first maxRows rows of a sheet. It is an error if a later one has a value.
+func (w *Workbook) texts(sheet string, o excelize.Options) (texts [][]string, _ error) {
+	rows, err := w.file.Rows(sheet)
+	if err != nil {
+		return nil, err
+	}
+	for size := 0; rows.Next(); {
+		values, err := rows.Columns(o)
+		if err != nil {
+			return nil, err
+		}
+		values = slices.Clone(values[:min(len(values), maxColumns)])
+		for _, value := range values {
+			size += len(value) // many cells can share one long string
+		}
+		switch isFull := len(texts) == maxRows; {
+		case size > maxUnpackedBytes, isFull && len(values) > 0:
+			return nil, errTooLarge
+		case !isFull:
+			texts = append(texts, values)
 		}
 	}
-	return values
+	return texts, rows.Close()
 }
 
-// column returns 28 for the place AB7, and 0 for none.
-func (c cell) column() (column int) {
-	for _, letter := range strings.TrimRight(c.Place, "0123456789") {
-		column = min(26*column+int(letter-'A')+1, maxColumns+1)
+// cellOf returns the cell with a stored value and a formatted one. These are equal for a text.
+func cellOf(stored, shown string) Cell {
+	number, err := strconv.ParseFloat(stored, 64)
+	if err != nil || shown == stored {
+		return Cell{Value: stored}
 	}
-	return column
-}
-
-func (c cell) text(shared []string) string {
-	switch c.Type {
-	case "inlineStr":
-		return c.Inline.String()
-	case "str":
-		return unescape(c.Value)
-	case "s":
-		if i, err := strconv.Atoi(c.Value); err == nil && i >= 0 && i < len(shared) {
-			return shared[i]
-		}
-		return ""
-	case "", "n":
-		if n, err := strconv.ParseFloat(c.Value, 64); err == nil && strings.ContainsAny(c.Value, ".eE") { // as in 2.0270101E7
-			return strconv.FormatFloat(n, 'f', -1, 64)
-		}
+	if strings.ContainsAny(stored, ".eE") { // as in 2.0270101E7
+		stored = strconv.FormatFloat(number, 'f', -1, 64)
 	}
-	return c.Value
-}
-
-// shown returns Cell.Shown for a cell with this text.
-func (c cell) shown(text string, formats []string) string {
-	style, _ := strconv.Atoi(c.Style) // a cell without one has style 0
-	if c.Type != "" && c.Type != "n" || style < 0 || style >= len(formats) {
-		return ""
+	if shown = strings.TrimSpace(shown); shown == stored || strings.Trim(stored, "0123456789") != "" {
+		shown = ""
 	}
-	return formatNumber(text, formats[style])
+	return Cell{stored, shown}
 }

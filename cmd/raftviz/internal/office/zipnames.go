@@ -12,22 +12,21 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/unicode/norm"
 
 	"raftviz/cluster/say"
 )
 
 // FixNames gives each entry of a ZIP a name in UTF-8 that no other file has, on any file system. The notes say what it has
-// guessed or renamed.
-func FixNames(entries []*zip.File) (notes []*say.Text) {
+// renamed. An error is that of Encoding.Decode.
+func FixNames(entries []*zip.File, e Encoding) (notes []*say.Text, _ error) {
 	for _, f := range entries {
 		if name := unicodePath(f); name != "" {
 			f.Name, f.NonUTF8 = name, false
 		}
 	}
-	if guess := decodeNames(entries); guess != "" {
-		notes = append(notes, say.New("its names are not UTF-8; they are read as %s, which is a guess", guess))
+	if err := decodeNames(entries, e); err != nil {
+		return nil, err
 	}
 	uses := map[string]int{}
 	for _, f := range entries {
@@ -50,14 +49,10 @@ func FixNames(entries []*zip.File) (notes []*say.Text) {
 			notes = append(notes, say.New("another entry has the path of %q, so it is called %q here", name, f.Name))
 		}
 	}
-	return notes
+	return notes, nil
 }
 
-var (
-	extension = regexp.MustCompile(`(?i)(\.raft)?\.[^./]*$`)
-	// chinese matches a name that is certainly in UTF-8, if it is valid. A short name in GBK can be valid UTF-8 by chance.
-	chinese = regexp.MustCompile(`\p{Han}{2}`)
-)
+var extension = regexp.MustCompile(`(?i)(\.raft)?\.[^./]*$`)
 
 // keyOf returns the same text for the paths that Windows or macOS take for one file.
 func keyOf(name string) string { return strings.ToLower(norm.NFC.String(path.Clean("/" + name))) }
@@ -77,25 +72,17 @@ func unicodePath(f *zip.File) string {
 	return ""
 }
 
-// decodeNames returns the encoding that it has guessed, "" for none. macOS writes UTF-8 without saying so.
-func decodeNames(entries []*zip.File) (guess string) {
-	unknown := slices.DeleteFunc(slices.Clone(entries), func(f *zip.File) bool {
-		return !f.NonUTF8 || utf8.ValidString(f.Name) && chinese.MatchString(f.Name)
-	})
-	all := strings.Join(say.Each(unknown, func(f *zip.File) string { return f.Name }), "\n")
-	switch {
-	case utf8.ValidString(all):
-		return ""
-	case isGBK(all):
-		for _, f := range unknown {
-			f.Name = fromGBK(f.Name)
-		}
-		return "GBK"
+// decodeNames converts the names that the ZIP does not mark as UTF-8, unless all are UTF-8, as macOS writes them. One name
+// does not decide, because a short name in GBK can be valid UTF-8 by chance.
+func decodeNames(entries []*zip.File, e Encoding) (err error) {
+	unmarked := slices.DeleteFunc(slices.Clone(entries), func(f *zip.File) bool { return !f.NonUTF8 })
+	if !slices.ContainsFunc(unmarked, func(f *zip.File) bool { return !utf8.ValidString(f.Name) }) {
+		return nil
 	}
-	for _, f := range unknown {
-		if !utf8.ValidString(f.Name) {
-			f.Name, _ = charmap.CodePage850.NewDecoder().String(f.Name) // each byte has a character
+	for _, f := range unmarked {
+		if f.Name, err = e.convert(f.Name); err != nil {
+			return err
 		}
 	}
-	return "CP850" // it has the Latin letters of CP437 in the same places, and more
+	return nil
 }
