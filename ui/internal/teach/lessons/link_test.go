@@ -12,6 +12,7 @@ import (
 	"raftviz/ui/internal/screen"
 	"raftviz/ui/internal/screen/link"
 	"raftviz/ui/internal/screen/screentest"
+	"raftviz/walkthrough"
 )
 
 const testPage = "https://example.org/raftviz/"
@@ -156,7 +157,7 @@ func TestEscLeavesALesson(t *testing.T) {
 const withSecrets = "+++\ntitle = 'Homework'\nlang = 'en'\nminutes = 5\nwithhold = true\n+++\n## Lists\n\n" +
 	"1. one\n\n<!-- secret note\n\n## secret title\nsecret end -->\n\n1. two\n\n```\n<!-- shown -->\n```\n\n" +
 	"## First\n```raft\nsettle\n```\n~~~task\nMake n1 the leader.\nstudent\nexpect leader == 1\nhint: Campaign.\nSolution:\n# secret comment\ncampaign 1\nsettle\n~~~\n" +
-	"## Second\n```raft\ncluster seed=2\n```\n<!-- secret -->\n```task\nCrash n3.\nstudent faults=1\nexpect !node(3).up\nsolution:\ncrash 3"
+	"## Second\n```raft\ncluster seed=2\n```\n<!-- secret -->\n```task\nCrash n3.\nstudent faults=1\nviolated election-safety\nsolution:\ncrash 3"
 
 // shareLesson returns the program of a teacher, and the text in the link to their lesson.
 func shareLesson(t *testing.T, source string) (teacher *lessonScreen, address, text string) {
@@ -200,6 +201,11 @@ func TestALinkHasNoWithheldSolutions(t *testing.T) {
 	}
 	p.Press("X")
 	p.Shows("Crash n3.")
+	p.Press("X") // without the solution, its violation cannot be expected
+	p.Shows("the end")
+	if _, err := walkthrough.Parse("ours.md", text); err == nil {
+		t.Error("a file can lack the solutions too")
+	}
 
 	teacher.Press("esc", " ", "Y", " ")
 	teacher.Enter("crash 2", "share")
