@@ -65,6 +65,9 @@ func (l *Lab) publishSpeed(m *member) {
 func (m *member) showSpeed() {
 	m.now.ClockSkew, m.now.FsyncTicks = m.speed.clockSkew, m.speed.fsyncTicks
 	m.now.FsyncLeft, m.now.TicksDue = m.fsync.ticksLeft, m.ticker.due
+	if m.fsync.snapshot != nil { // as in a stage, the loop does not ask for the next Ready
+		m.now.ReadyWaiting = false
+	}
 }
 
 // The reasons of a TickMissed event.
@@ -91,7 +94,7 @@ func (l *Lab) tickAtOwnSpeed(m *member) error {
 func (l *Lab) missTick(m *member, why *say.Text) error {
 	l.recorder.Emit(view.Event{Kind: view.TickMissed, Node: m.id, Reason: why})
 	l.tickThreads(m, false)
-	l.updateMember(m, nil)
+	l.updateMember(m, finishSnapshot(m))
 	return l.record(view.Step{Kind: view.KindTick, Node: m.id})
 }
 

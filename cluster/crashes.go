@@ -62,6 +62,21 @@ func (l *Lab) FailDisk(id view.NodeID, at view.Stage) error {
 	return l.done(m, nil, view.Step{Kind: view.KindControl})
 }
 
+// failIfPlanned makes the next write fail if FailDisk has named this stage.
+func (m *member) failIfPlanned(stage view.Stage) {
+	if m.failDisk == stage {
+		m.failDisk = view.NoStage
+		failNext(m.node.Files(), stage)
+	}
+}
+
+// crashAsPlanned carries out the plan of CrashAt.
+func (l *Lab) crashAsPlanned(m *member) error {
+	power := m.crash.power
+	m.crash = plannedCrash{}
+	return l.crash(m, power)
+}
+
 func (l *Lab) crash(m *member, power bool) error {
 	lost := m.now.Disk.BufferedBytes
 	if power {

@@ -27,7 +27,7 @@
 //	clients                clients.go http.go compare.go
 //	members                members.go versions.go given.go
 //	crashes and restarts   crashes.go restarts.go keptstore.go files.go
-//	slow nodes             stalls.go clocks.go slowdisks.go
+//	slow nodes             stalls.go clocks.go slowdisks.go snapshots.go
 //	checks                 check.go breaches.go caveats.go
 //	names for the screen   notation.go readylist.go causes.go exact.go
 //

@@ -10,6 +10,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 	"pgregory.net/rapid"
 
+	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/view"
 )
 
@@ -200,8 +201,8 @@ func randomCommands(l *Lab) map[string]func(*rapid.T) {
 		},
 		"stall":     func(t *rapid.T) error { return l.Stall(id(t), count.Draw(t, "ticks")) },
 		"restart":   func(t *rapid.T) error { return l.Restart(id(t)) },
-		"snapshot":  func(t *rapid.T) error { return l.Snapshot(id(t)) },
-		"compact":   func(t *rapid.T) error { return l.Compact(id(t), uint64(count.Draw(t, "index"))) },
+		"snapshot":  func(t *rapid.T) error { return l.Snapshot(id(t), pin.Pin{}) },
+		"compact":   func(t *rapid.T) error { return l.Compact(id(t), uint64(count.Draw(t, "index")), pin.Pin{}) },
 		"deliver":   func(t *rapid.T) error { return l.Deliver(anyMessage(t, l)) },
 		"drop":      func(t *rapid.T) error { return l.Drop(anyMessage(t, l)) },
 		"duplicate": func(t *rapid.T) error { return l.Duplicate(anyMessage(t, l)) },

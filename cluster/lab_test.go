@@ -11,6 +11,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
+	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 )
@@ -332,7 +333,7 @@ func TestACaughtUpFollowerHasTheLeadersJointConfiguration(t *testing.T) {
 		do(t, l.Put("a", "1", 0))
 		do(t, l.Settle())
 	}
-	do(t, l.Snapshot(1))
+	do(t, l.Snapshot(1, pin.Pin{}))
 	explicit := raftpb.ConfChangeTransitionJointExplicit
 	do(t, l.Change([]raftpb.ConfChangeSingle{{Type: raftpb.ConfChangeAddNode, NodeID: 4}}, explicit))
 	do(t, l.Run(2))
@@ -357,13 +358,13 @@ func TestASnapshotCommandDoesNoHarmWhileANewerSnapshotIsPending(t *testing.T) {
 		do(t, l.Put("a", "1", 0))
 		do(t, l.Settle())
 	}
-	do(t, l.Snapshot(1))
+	do(t, l.Snapshot(1, pin.Pin{}))
 	do(t, l.Heal())
 	do(t, l.Tick(1, 1))
 	do(t, l.Ready(1))
 	do(t, l.Until(func(v *view.View) (bool, error) { return v.Node(3).Stage == view.SaveSnapshot, nil }, 20))
 	for range 2 {
-		do(t, l.Snapshot(3))
+		do(t, l.Snapshot(3, pin.Pin{}))
 		do(t, l.Stage(3, 1))
 	}
 	do(t, l.Crash(3, false))

@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/disk"
+	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/view"
 	"raftviz/kv"
@@ -414,7 +415,7 @@ func TestANodeThatFailsWhileACommandWaitsForTheDiskStops(t *testing.T) {
 	w.elect()
 	w.do(w.Pause)
 	w.members[0].failure = errors.New("raft: it panicked") // as after a tick during the write
-	w.do(func() error { return w.Snapshot(1) })
+	w.do(func() error { return w.Snapshot(1, pin.Pin{}) })
 	if w.View().Node(1).Up {
 		t.Error("n1 is still up")
 	}

@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster"
+	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/view"
@@ -46,7 +47,7 @@ func (c purgeCase) leadToSnapshot(l *cluster.Lab, check func(error)) {
 	check(l.Put("k", "2", 0))
 	check(l.Put("k", "3", 0))
 	check(l.Settle())
-	check(l.Compact(1, 11))
+	check(l.Compact(1, 11, pin.Pin{}))
 	check(l.Heal())
 	check(l.Tick(1, 1))
 }

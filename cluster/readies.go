@@ -125,17 +125,12 @@ func (l *Lab) runStageIn(m *member, lane view.Lane) error {
 	}
 	_, stage := m.now.Work(lane)
 	if m.crash.at == stage {
-		power := m.crash.power
-		m.crash = plannedCrash{}
-		return l.crash(m, power)
+		return l.crashAsPlanned(m)
 	}
 	if m.starting != nil {
 		return l.runStartStage(m)
 	}
-	if m.failDisk == stage {
-		m.failDisk = view.NoStage
-		failNext(m.node.Files(), stage)
-	}
+	m.failIfPlanned(stage)
 	if m.fsync.hasBegun && lane == l.savingLane() {
 		m.fsync = fsyncWait{}
 	}

@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
 	"raftviz/cluster/disk"
+	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/node"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
@@ -36,10 +37,17 @@ func (l *Lab) RestartFrom(id view.NodeID, c *Copy) error {
 // RestartAlone starts node id as the only member of a new cluster, as etcd's flag --force-new-cluster does:
 // it drops the entries that the node does not know to be committed, and removes all other members (etcd's
 // restartAsStandaloneNode).
-func (l *Lab) RestartAlone(id view.NodeID) error { return l.restart(id, l.reopenAlone) }
+//
+// It also drops a snapshot above the commit index. The new history passes that index, so the next start would load it.
+func (l *Lab) RestartAlone(id view.NodeID, p pin.Pin) error {
+	return l.restart(id, func(id view.NodeID) error { return l.reopenAlone(id, p) })
+}
 
-func (l *Lab) reopenAlone(id view.NodeID) error {
+func (l *Lab) reopenAlone(id view.NodeID, p pin.Pin) error {
 	files, r, err := l.dir.Reopen(id)
+	if err == nil && p.Release == "" && files.HasSnapshotAbove(r.Hard.Commit) {
+		files, r, err = l.dir.Rewrite(id, files, r)
+	}
 	if err != nil {
 		return err
 	}

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"raftviz/cluster"
+	"raftviz/cluster/internal/input/pin"
 )
 
 // An isolated leader saves two entries, and another leader overwrites them. Until the new entries
@@ -47,7 +48,7 @@ func TestAReceivedSnapshotDoesNotCountAsSaved(t *testing.T) {
 	do(t, l.Put("y", "lost", 1))
 	do(t, l.Campaign(2))
 	do(t, l.Settle())
-	do(t, l.Snapshot(2))
+	do(t, l.Snapshot(2, pin.Pin{}))
 	do(t, l.Heal())
 	do(t, l.Run(5))
 

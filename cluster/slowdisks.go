@@ -15,6 +15,8 @@ type fsyncWait struct {
 	hasBegun bool
 	// ticksLeft is view.Node.FsyncLeft.
 	ticksLeft uint8
+	// snapshot saves the snapshot that a user has asked for, at the end of the wait. It is nil if a stage waits.
+	snapshot func() error
 }
 
 func (w *fsyncWait) countTick() {
@@ -53,7 +55,7 @@ func (l *Lab) savingLane() view.Lane {
 // followDisk begins the wait if a running member has reached an fsync. After the Ready, it makes the kept tick due. The
 // select of a real loop can also take the next Ready first.
 func (l *Lab) followDisk(m *member) {
-	if m.ticker.isKept && m.now.Ready == nil {
+	if m.ticker.isKept && m.now.Ready == nil && m.fsync.snapshot == nil {
 		m.ticker.isKept, m.ticker.due = false, 1
 	}
 	lane := l.savingLane()

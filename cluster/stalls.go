@@ -33,7 +33,9 @@ func (l *Lab) Stall(id view.NodeID, ticks int) error {
 // the last tick of the stall, raft gets the reports that have waited.
 func (l *Lab) tickStalled(m *member) error {
 	m.stall.left--
-	m.fsync.countTick()
+	if m.fsync.snapshot == nil || m.fsync.ticksLeft > 1 { // a stalled node saves no snapshot
+		m.fsync.countTick()
+	}
 	l.recorder.Emit(view.Event{
 		Kind: view.Ticked, Node: m.id, Subject: view.StallTimer,
 		Count: int32(m.stall.total - m.stall.left), Bytes: int32(m.stall.total),

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftviz/cluster"
+	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/view"
 )
 
@@ -38,7 +39,7 @@ func TestStalledNodeRefusesCommands(t *testing.T) {
 	do(t, l.Settle(1))
 	do(t, l.Stall(2, 7))
 	for command, err := range map[string]error{
-		"tick": l.Tick(2, 1), "stage": l.Stage(2, 1), "ready": l.Ready(2), "campaign": l.Campaign(2), "snapshot": l.Snapshot(2),
+		"tick": l.Tick(2, 1), "stage": l.Stage(2, 1), "ready": l.Ready(2), "campaign": l.Campaign(2), "snapshot": l.Snapshot(2, pin.Pin{}),
 		"timeout": l.SetTimeout(2, 12), "stall": l.Stall(2, 3), "put": l.Put("y", "1", 2), "read": l.Read("x", 2), "get": l.Get("x", 2),
 		"deliver": l.Deliver(cluster.Which{Link: view.Link{From: 1, To: 2}}),
 	} {

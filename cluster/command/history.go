@@ -156,7 +156,7 @@ var historySpecs = []*Spec{
 		Name: "explore",
 		Params: []Param{
 			{Key: "runs", Name: "NUMBER", Type: number(1, exploredRuns), Optional: true, Default: exploredRuns, Doc: "ends the search after this number of runs"},
-			{Word: asCode, Type: yesOrNo, Optional: true, Doc: "gives this word to each loop of stages: see the command loop"},
+			{Word: asCode, Type: yesOrNo, Optional: true, Doc: "changes nothing; stored files have it"},
 		},
 		Summary: "search for a short run in which the nodes violate a safety property",
 		Help: "raftviz runs clusters with random faults. Their nodes have the Ready loops and the broken rules of this branch. If a " +

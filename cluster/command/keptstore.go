@@ -51,8 +51,10 @@ func equivalentsOfRestart(a Args) string {
 	return ""
 }
 
-// ignoredRemoval reports whether a release let a removed node run on after this restart.
-func ignoredRemoval(a Args, r pin.Release, _ bool) bool { return keepsStore(a) && r == pin.Release13 }
+// restartDiffers reports whether a release let a removed node run on after this restart, or kept an unused snapshot.
+func restartDiffers(a Args, r pin.Release, _ bool) bool {
+	return r == pin.Release13 && keepsStore(a) || r == pin.Release16 && a["alone"] == true
+}
 
 // restartApplied is the faultyForm of a restart with applied=. A goal that names it in "only" or "allow" admits each index.
 const restartApplied = "restart-applied"

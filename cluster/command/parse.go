@@ -237,6 +237,9 @@ func (r *argReader) read() error {
 			r.words = r.words[1:]
 		}
 		given = append(given, p.key())
+		if p.isThreshold {
+			r.args[thresholdsKey] = true
+		}
 		if err := r.value(*p); err != nil {
 			return err
 		}

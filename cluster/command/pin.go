@@ -33,3 +33,18 @@ func (c Command) DiffersIn(r pin.Release, ofProgram bool) bool {
 	c = c.Whole()
 	return c.Spec.differsIn != nil && c.Spec.differsIn(c.Args, r, ofProgram)
 }
+
+// AsIn returns the command with the meaning that it had in a release. A meaning that it has already stays.
+func (c Command) AsIn(r pin.Release, ofProgram bool) Command {
+	p := c.Pin()
+	if p.Release != "" || !c.DiffersIn(r, ofProgram) {
+		return c
+	}
+	p.Release = r
+	return c.WithPin(p)
+}
+
+// changedAfter016 is Spec.differsIn for a command of raftviz's own nodes that had another meaning up to 0.16.0.
+func changedAfter016(_ Args, r pin.Release, ofProgram bool) bool {
+	return r == pin.Release16 && !ofProgram
+}

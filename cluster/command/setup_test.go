@@ -18,7 +18,7 @@ import (
 func TestEverySettingIsComplete(t *testing.T) {
 	for field := range reflect.TypeFor[cluster.Settings]().Fields() {
 		hasRow := slices.ContainsFunc(setting.Rows, func(r *setting.Row) bool { return r.Field == field.Name })
-		if !hasRow && field.Name != "NoStrictCheck" { // only a flag of `raftviz open` sets it
+		if !hasRow && field.Name != "NoStrictCheck" && field.Name != "HasThresholds" { // no argument names these
 			t.Errorf("Settings.%s needs a row in cluster/internal/lab/setting/rows.go", field.Name)
 		}
 	}

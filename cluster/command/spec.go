@@ -113,6 +113,8 @@ type Param struct {
 	programs programUse
 	// since is the first version of raft that has a setting.
 	since view.RaftVersion
+	// isThreshold is set for a setting that replaces a value of raftexample as soon as the user gives it.
+	isThreshold bool
 	// released is the earlier Name of the argument, which stays its name in Args.
 	released string
 }

@@ -62,6 +62,7 @@ func same(a, b Command) bool {
 			}
 			args[key] = value
 		}
+		delete(args, thresholdsKey) // the full text names each default
 		return args
 	}
 	return a.Spec == b.Spec && reflect.DeepEqual(plain(a), plain(b))

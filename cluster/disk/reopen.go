@@ -3,6 +3,7 @@ package disk
 import (
 	"errors"
 	"os"
+	"slices"
 
 	"go.etcd.io/etcd/server/v3/wal"
 	"go.etcd.io/etcd/server/v3/wal/walpb"
@@ -31,6 +32,33 @@ func (d *Directory) Reopen(id view.NodeID) (*Files, Recovered, error) {
 		return nil, Recovered{}, err
 	}
 	return f, r, nil
+}
+
+// HasSnapshotAbove reports whether a snapshot with a higher index has a file or a record.
+func (f *Files) HasSnapshotAbove(index uint64) bool {
+	isAbove := func(p Position) bool { return p.Index > index }
+	return slices.ContainsFunc(f.snapshots.files, isAbove) || slices.ContainsFunc(f.snapshots.fileless, isAbove)
+}
+
+// Rewrite closes the files that Reopen has returned with r. It replaces them by files that hold only r, and opens these.
+func (d *Directory) Rewrite(id view.NodeID, old *Files, r Recovered) (*Files, Recovered, error) {
+	if err := errors.Join(old.Close(), d.Remove(id)); err != nil {
+		return nil, r, err
+	}
+	f, err := d.Create(id)
+	if err != nil {
+		return nil, r, err
+	}
+	if r.Snapshot.Metadata.Index > 0 {
+		err = f.SaveSnapshot(r.Snapshot)
+	}
+	if err == nil {
+		_, err = f.Save(r.Hard, r.Entries)
+	}
+	if err := errors.Join(err, f.Close()); err != nil {
+		return nil, r, err
+	}
+	return d.Reopen(id)
 }
 
 // Closed returns the files of a node that ran before. They are not open yet. LoadSnapshot, OpenWAL

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"raftviz/cluster"
+	"raftviz/cluster/command"
 	"raftviz/cluster/explore/internal/engine"
 	"raftviz/cluster/view"
 )
@@ -24,8 +25,8 @@ import (
 //	{stage}  each stage, in a run of its own
 type situation struct {
 	settings, lines string
-	// onlyAsCode is set if the situation needs a loop with the word as-code, in which no check of the lab stops a node early.
-	onlyAsCode bool
+	// needsStages is set if the situation needs a loop of stages, in which no check of the lab stops a node early.
+	needsStages bool
 }
 
 const (
@@ -41,20 +42,24 @@ var situations = []situation{
 	{lines: "campaign 1; settle"},
 	{lines: electFirst + "partition {away}; crash {each} at {stage}; put x 1; settle; crash 1; heal; restart {each}; campaign {last}; settle"},
 	{lines: electFirst + "put x 1; settle; crash {all}; restart {all}; settle; campaign 1; settle"},
-	{onlyAsCode: true, lines: electFirst + `put x 1; until node(1).stage == "append-storage" within 1; put y 2; settle`},
+	{needsStages: true, lines: electFirst + `put x 1; until node(1).stage == "append-storage" within 1; put y 2; settle`},
 	{settings: " catchup=0", lines: leftBehind + "settle"},
 	{settings: " catchup=0", lines: leftBehind + "settle; crash {last}; restart {last}"},
 	{settings: " catchup=0", lines: leftBehind + "crash {last} at {stage}; settle; restart {last}"},
 	{settings: " catchup=0", lines: leftBehind + "put y 2; " + overtaken},
-	{onlyAsCode: true, settings: " catchup=0", lines: leftBehind + "put y 2; " + overtaken + "; put z 3; settle"},
-	{onlyAsCode: true, settings: " snapshot=4", lines: electFirst + "isolate {last}; put x 1; settle; heal; run 1"},
+	{needsStages: true, settings: " catchup=0", lines: leftBehind + "put y 2; " + overtaken + "; put z 3; settle"},
+	{needsStages: true, settings: " snapshot=4", lines: electFirst + "isolate {last}; put x 1; settle; heal; run 1"},
 }
 
 func (o *Options) situations() []situation {
-	if slices.ContainsFunc(o.Setup, func(text string) bool { return engine.Parse(text).Args["as-code"] == true }) {
+	setsStages := func(text string) bool {
+		c := engine.Parse(text)
+		return c.Spec.Does(command.SetsLoop) && c.File() == ""
+	}
+	if slices.ContainsFunc(o.Setup, setsStages) {
 		return situations
 	}
-	return slices.DeleteFunc(slices.Clone(situations), func(s situation) bool { return s.onlyAsCode })
+	return slices.DeleteFunc(slices.Clone(situations), func(s situation) bool { return s.needsStages })
 }
 
 // scripts returns the lines of each run of a situation, without the setup.

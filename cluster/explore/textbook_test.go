@@ -33,7 +33,7 @@ func TestTheTextbookPrefersTheHarmThatTeaches(t *testing.T) {
 		{3, "append-storage send save-wal publish advance", "cluster nodes=3", "n3 leads now, and x=1 is gone."},
 		{5, "append-storage send save-wal publish advance", "cluster nodes=5", "n5 leads now, and x=1 is gone."},
 		{3, "append-storage send publish advance", "cluster nodes=3", "Now no node has x=1, so the confirmed put is gone."},
-		{3, "save-wal append-storage send publish", "cluster nodes=3", "applies it a second time."},
+		{3, "save-wal append-storage send publish", "cluster nodes=3", "no further Ready, so no put can commit."},
 		// Three nodes only panic, at a snapshot.
 		{3, "append-storage publish save-wal send advance", "cluster nodes=1", "the confirmed put is gone."},
 		{3, "save-wal append-storage send publish advance", "cluster nodes=3 catchup=0", "cannot find it in the storage."},
@@ -61,8 +61,7 @@ func loopsWithOneChange() (loops []string) {
 
 func TestEachLoopWithOneChangeGetsPlainWords(t *testing.T) {
 	for _, loop := range labtest.Sample(loopsWithOneChange(), 60) {
-		for i, version := range (view.Versions{view.Raft35, view.Raft37, view.Raft35, view.Raft37}) {
-			loop := loop + []string{"", " as-code"}[i/2]
+		for _, version := range (view.Versions{view.Raft35, view.Raft37}) {
 			_, story := textbookStory(t, Options{Nodes: 3, Raft: view.Versions{version}, Setup: WithLoop(loop), FewerNodes: true})
 			for _, riddle := range []string{"made a mistake", "The harm:", "stopped:", "fsync", "faults"} {
 				if strings.Contains(story, riddle) || strings.Count(story, ".") > 3 {
@@ -75,7 +74,7 @@ func TestEachLoopWithOneChangeGetsPlainWords(t *testing.T) {
 
 func TestNoSituationHarmsTheUsualLoop(t *testing.T) {
 	for _, nodes := range labtest.Sample([]int{3, 1, 2, 4, 5, 9}, 6) {
-		o := Options{Nodes: nodes, Setup: WithLoop("default as-code")}
+		o := Options{Nodes: nodes, Setup: WithLoop("default")}
 		for _, lines := range o.textbookScripts() {
 			if f, err := (goal{patience: hastyTimeouts, key: "x"}).inMemory().play(lines); f != nil || err != nil {
 				t.Errorf("%q: %+v, %v", lines, f, err)

@@ -1,6 +1,10 @@
 package node
 
-import "go.etcd.io/etcd/raft/v3/raftpb"
+import (
+	"go.etcd.io/etcd/raft/v3/raftpb"
+
+	"raftviz/cluster/say"
+)
 
 // currentSnapshot returns a snapshot of the applied state, for a MsgSnap.
 //
@@ -23,19 +27,25 @@ func (n *Node) appliedMetadata() raftpb.SnapshotMetadata {
 // Snapshot only emits a Refused event.
 func (n *Node) Snapshot() error { return n.snapshotAt(n.applied) }
 
-// refuseSnapshot emits a Refused event and returns true if the node cannot take a snapshot at index.
-func (n *Node) refuseSnapshot(index uint64) bool {
+// CanSnapshot reports whether Snapshot would take a snapshot.
+func (n *Node) CanSnapshot() bool { return n.snapshotRefusal(n.applied) == nil }
+
+// snapshotRefusal says why the node cannot take a snapshot at index, nil if it can.
+func (n *Node) snapshotRefusal(index uint64) *say.Text {
 	switch {
 	case n.readyView != nil && n.readyView.Snapshot != nil && n.readyView.Snapshot.Index > n.snapshotted:
-		n.refuse("a snapshot: the current Ready has a newer one")
+		return say.New("a snapshot: the current Ready has a newer one")
 	case n.threads != nil && n.threads.pendingSnapshot() > n.snapshotted:
-		n.refuse("a snapshot: a newer one from the leader waits for the append thread")
+		return say.New("a snapshot: a newer one from the leader waits for the append thread")
 	case index <= n.snapshotted:
-		n.refuse("a snapshot: nothing was applied since the last one")
-	default:
-		return false
+		return say.New("a snapshot: nothing was applied since the last one")
 	}
-	return true
+	return nil
+}
+
+// SnapshotsToCompact reports whether Compact would take a snapshot.
+func (n *Node) SnapshotsToCompact(index uint64) bool {
+	return n.snapshotted < index && index <= n.raw.BasicStatus().Applied && n.CanSnapshot()
 }
 
 // Compact removes the log up to index, which must be applied. It takes a snapshot

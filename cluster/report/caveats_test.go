@@ -34,14 +34,11 @@ func TestAPutIsNotAcknowledgedAfterIts204(t *testing.T) {
 }
 
 // The test follows the advice, and sees the harm that the snapshot by hand has not done.
-func TestASnapshotByHandNamesTheFaultsThatItIgnores(t *testing.T) {
+func TestASnapshotByHandNamesTheMistakesThatItIgnores(t *testing.T) {
 	const byHand, advice = "\nsnapshot 1\n", "fill 20\nput y 2\n"
 	for fault, c := range map[string]struct{ named, harm string }{
 		"violate snapshot-before-apply": {"snapshot-before-apply.", "settle\nexpect node(1).snapshot == 26 && node(1).kv[\"y\"] == \"2\"\n" +
 			"crash 1\nrestart 1\nexpect node(1).applied == 26 && not (\"y\" in node(1).kv)\nviolated state-machine-safety"},
-		"slow-disk 1 6":                   {"the slow disk.", `until node(1).fsyncLeft > 0 && node(1).stage == "trigger-snapshot" within 100`},
-		"crash 1 at trigger-snapshot":     {"the fault that waits for trigger-snapshot.", "settle\nexpect !node(1).up"},
-		"fail-disk 1 at trigger-snapshot": {"the fault that waits for trigger-snapshot.", "settle\nexpect !node(1).up"},
 		"loop 1 save-snapshot save-wal apply-snapshot append-storage send trigger-snapshot publish advance": {"the order of the loop.", "settle"},
 	} {
 		out := flatRun(t, "put x 1\nsettle\n"+fault+byHand+advice+c.harm, plain)
@@ -49,9 +46,9 @@ func TestASnapshotByHandNamesTheFaultsThatItIgnores(t *testing.T) {
 			t.Errorf("%s: the output lacks %q: %s", fault, want, out)
 		}
 	}
-	for _, script := range []string{"", "slow-disk 2 6", "slow-disk 1 6\nviolate no-fsync", "loop 1 save-wal append-storage send publish advance"} {
+	for _, script := range []string{"", "slow-disk 1 6", "crash 1 at trigger-snapshot", "loop 1 save-wal append-storage send publish advance"} {
 		if out := flatRun(t, script+byHand, plain); strings.Contains(out, "ignores") {
-			t.Errorf("%q does not slow the snapshot of n1: %s", script, out)
+			t.Errorf("%q is no mistake that the snapshot of n1 ignores: %s", script, out)
 		}
 	}
 }

@@ -32,7 +32,7 @@ func (st *Stored) pinEdited(on *Session, pins map[int]pin.Pin) error {
 			return p
 		})
 		if same, err := on.endsAsSaved(edited, pinned[:saved]); same || err != nil {
-			st.script.Lines = pinned
+			st.script.Lines = on.withMeaningOf016(edited, pinned)
 			return err
 		}
 	}

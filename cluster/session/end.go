@@ -34,10 +34,11 @@ func (e endLine) String() string {
 
 // endLine returns the last line for a file that has these commands of the branch.
 func (b *branch) endLine(commands string) endLine {
-	v := b.lab.View()
-	l := layoutToSave(v)
-	return endLine{b.newest(), sumCommands(commands), l.id, l.sum(v)}
+	return endLine{b.newest(), sumCommands(commands), currentLayout.id, currentLayout.sum(b.lab.View())}
 }
+
+// isUpTo016 reports whether 0.16.0 or an earlier release has written the line.
+func (e endLine) isUpTo016() bool { return findLayout(e.fields) != nil && e.fields != currentLayout.id }
 
 // windowsLineEnd also matches a line end that was converted twice.
 var windowsLineEnd = regexp.MustCompile(`\r+\n`)

@@ -1,7 +1,6 @@
 package session
 
 import (
-	"maps"
 	"runtime"
 	"slices"
 
@@ -47,9 +46,6 @@ func (s *Session) explore(a command.Args) (say.Sayer, error) {
 	}
 	from := s.current
 	behaviour := from.behaviour()
-	if a["as-code"] == true {
-		behaviour = say.Each(behaviour, asCode)
-	}
 	sources, err := sourcesOf(behaviour)
 	if err != nil {
 		return nil, err
@@ -100,15 +96,6 @@ func problem(v *view.View) *say.Text {
 }
 
 func setsLoop(c command.Command) bool { return c.Spec.Does(command.SetsLoop) }
-
-// asCode adds the word as-code to a command that sets a loop of stages.
-func asCode(c command.Command) command.Command {
-	if setsLoop(c) && !loadsLoop(c) {
-		c.Args = maps.Clone(c.Args)
-		c.Args["as-code"] = true
-	}
-	return c
-}
 
 // behaviour returns the commands that gave the nodes their Ready loops and broken rules, up to the shown step. It leaves out
 // the loops that "loop all" has replaced, because a shortened run could keep one of them instead.

@@ -70,8 +70,10 @@ var (
 		l.fields[reflect.TypeFor[view.StorageAppend]()] = strings.Fields("Responses Stable")
 		l.fields[reflect.TypeFor[view.StorageAppendResp]()] = strings.Fields("Term LogTerm Index")
 	})
+	// currentLayout has the same fields. Its id tells that the file is newer than 0.16.0, and has a pin for each old meaning.
+	currentLayout = layoutWithThreads.changed(5, func(*layout) {})
 
-	layouts = []*layout{layoutF015e866, layout1b4c0dad, layoutWithoutSentences, layoutWithThreads}
+	layouts = []*layout{layoutF015e866, layout1b4c0dad, layoutWithoutSentences, layoutWithThreads, currentLayout}
 )
 
 const (
@@ -97,18 +99,6 @@ func findLayout(id uint32) *layout {
 		}
 	}
 	return nil
-}
-
-// layoutToSave returns the oldest layout that covers all of a state, but no wording. So earlier releases can compare
-// most files too.
-func layoutToSave(v *view.View) *layout {
-	if slices.ContainsFunc(v.Nodes, func(n *view.Node) bool { return n.Threads != nil }) {
-		return layoutWithThreads
-	}
-	if hasSentences(v) {
-		return layoutWithoutSentences
-	}
-	return layout1b4c0dad
 }
 
 // hasSentences reports whether a view has a violation or a node with a failure.

@@ -14,7 +14,7 @@ import (
 	"raftviz/cluster/why"
 )
 
-// A saved session has its pins in comments after the commands, so earlier releases can read it too.
+// A saved session has its pins in comments after the commands.
 const (
 	pinMark       = "# line "
 	stepsFormat   = pinMark + "%d: %d steps\n"
@@ -23,21 +23,22 @@ const (
 	keyFormat     = pinMark + "%d: by key\n"
 )
 
-// pinComment returns the comment for a command in this line of a saved session, "" if it needs none.
+// pinComment returns the comments for a command in this line of a saved session, "" if it needs none.
 func pinComment(c command.Command, line, steps int) string {
 	if source := c.Pin().Source; source != nil {
 		return fmt.Sprintf(sourceFormat, line, source.Text)
 	}
+	var comments string
 	if release := c.Pin().Release; release != "" {
-		return fmt.Sprintf(releaseFormat, line, release)
+		comments = fmt.Sprintf(releaseFormat, line, release)
 	}
 	if c.Pin().ByKey {
-		return fmt.Sprintf(keyFormat, line)
+		return comments + fmt.Sprintf(keyFormat, line)
 	}
 	if isUntil(c) {
 		return fmt.Sprintf(stepsFormat, line, steps)
 	}
-	return ""
+	return comments
 }
 
 // readPins returns the pins in a saved session, by the number of their command's line.
@@ -77,7 +78,7 @@ func readPinComments(text string) map[int]pin.Pin {
 		} else if _, err := fmt.Sscanf(comment, releaseFormat, &line, &release); err == nil {
 			pins[line] = pin.Pin{Release: release}
 		} else if _, err := fmt.Sscanf(comment, keyFormat, &line); err == nil {
-			pins[line] = pin.Pin{ByKey: true}
+			pins[line] = pin.Pin{ByKey: true, Release: pins[line].Release}
 		}
 	}
 	return pins
@@ -116,7 +117,7 @@ func (s *Session) withReleasedMeaning(stored Stored) ([]script.Line, error) {
 	waitsForAvailable := func(l script.Line) bool {
 		return isUntil(l.Command) && strings.Contains(l.Command.String(), "available")
 	}
-	if findLayout(stored.end.fields) == nil || !slices.ContainsFunc(lines, waitsForAvailable) {
+	if !stored.end.isUpTo016() || !slices.ContainsFunc(lines, waitsForAvailable) {
 		return lines, nil
 	}
 	for _, meaning := range slices.Insert(why.ReleasedAvailable(), 0, nil) {
@@ -128,24 +129,27 @@ func (s *Session) withReleasedMeaning(stored Stored) ([]script.Line, error) {
 	return lines, nil
 }
 
-// withReleasedCommands pins the commands of a saved session that have changed since a release. As in withReleasedMeaning, this
-// build and each release are tried. A file with such a pin needs no trial.
+// withRelease returns a copy of the lines in which each command has the meaning of a release.
+func (s *Session) withRelease(lines []script.Line, release pin.Release) []script.Line {
+	lines = slices.Clone(lines)
+	for i, l := range lines {
+		lines[i].Command = l.Command.AsIn(release, s.program != nil)
+	}
+	return lines
+}
+
+// withReleasedCommands pins the commands of a saved session that have changed in a release before 0.16.0. As in
+// withReleasedMeaning, each meaning is tried. A file with such a pin needs no trial.
 func (s *Session) withReleasedCommands(stored Stored) ([]script.Line, error) {
 	lines, added := stored.script.Lines, stored.savedLines()
 	isPinned := func(l script.Line) bool { return l.Command.Pin().Release != "" }
 	readings := [][]script.Line{lines[:added]}
-	for _, release := range pin.Releases {
-		pinned := slices.Clone(lines[:added])
-		for i, l := range pinned {
-			if l.Command.DiffersIn(release, s.program != nil) {
-				pinned[i].Command = l.Command.WithPin(pin.Pin{Release: release})
-			}
-		}
-		if slices.ContainsFunc(pinned, isPinned) {
+	for _, release := range pin.Releases[slices.Index(pin.Releases, pin.Release13):] {
+		if pinned := s.withRelease(lines[:added], release); slices.ContainsFunc(pinned, isPinned) {
 			readings = append(readings, pinned)
 		}
 	}
-	if len(readings) == 1 || slices.ContainsFunc(lines, isPinned) || findLayout(stored.end.fields) == nil {
+	if len(readings) == 1 || slices.ContainsFunc(lines, isPinned) || !stored.end.isUpTo016() {
 		return lines, nil
 	}
 	for _, reading := range readings {
@@ -154,6 +158,15 @@ func (s *Session) withReleasedCommands(stored Stored) ([]script.Line, error) {
 		}
 	}
 	return lines, nil
+}
+
+// withMeaningOf016 pins the saved lines of a session from 0.16.0 or earlier. It needs no trial, because the file shows its age.
+func (s *Session) withMeaningOf016(stored Stored, lines []script.Line) []script.Line {
+	if !stored.end.isUpTo016() {
+		return lines
+	}
+	added := stored.savedLines()
+	return slices.Concat(s.withRelease(lines[:added], pin.Release16), lines[added:])
 }
 
 // savedLines returns the number of the script's lines that "save" has written. The user has added the others.
@@ -177,7 +190,7 @@ func (s *Session) endsAsSaved(stored Stored, lines []script.Line) (bool, error) 
 		return stopped
 	}
 	b := &branch{shown: -1}
-	if err := trial.runLines(b, &stored, lines); err != nil {
+	if err := trial.runLines(b, &stored, s.withMeaningOf016(stored, lines)); err != nil {
 		return false, stopped
 	}
 	return stored.end.matches(b.lab.View()), b.lab.Close()

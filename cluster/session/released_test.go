@@ -195,7 +195,7 @@ func failedView(t *testing.T, failure, violation string) *view.View {
 func TestASavedStateDoesNotDependOnWording(t *testing.T) {
 	was, now := failedView(t, "entry %d is lost", "%v lost it"), failedView(t, "entry %d is gone", "%v has lost it")
 	endIn := func(l *layout) endLine { return endLine{steps: was.Step, fields: l.id, state: l.sum(was)} }
-	if got := endIn(layoutToSave(was)).compare("", now).String(); got != sameState {
+	if got := endIn(currentLayout).compare("", now).String(); got != sameState {
 		t.Errorf("a new file: got %q", got)
 	}
 
@@ -223,7 +223,7 @@ func TestASavedStateCoversFailuresAndViolations(t *testing.T) {
 		}},
 	} {
 		v := failedView(t, "entry %d is lost", "%v lost it")
-		l := layoutToSave(v)
+		l := currentLayout
 		saved := l.sum(v)
 		tt.change(v)
 		if same := l.sum(v) == saved; same != tt.same {
@@ -237,7 +237,7 @@ func TestASavedStateTakesNilAndEmptyListsForTheSame(t *testing.T) {
 	withEmpty := withNil
 	withNil.Requests, withNil.Messages = nil, nil
 	withEmpty.Requests, withEmpty.Messages = []*view.Request{}, []view.InFlight{}
-	l := layoutToSave(&withNil)
+	l := currentLayout
 	if !l.matches(&withNil, l.sum(&withEmpty)) || !l.matches(&withEmpty, l.sum(&withNil)) {
 		t.Error("nil and empty lists are different states")
 	}

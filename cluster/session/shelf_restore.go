@@ -162,9 +162,11 @@ func (b *branch) repeatShelved(from shelvedCommand, newerThan pin.Release) error
 // findMeaning returns the release whose meaning a command had in a program that knew pin.Releases up to newerThan. It is ""
 // if the command means the same in this build.
 func findMeaning(c command.Command, newerThan pin.Release) pin.Release {
-	at := slices.Index(pin.Releases, newerThan)
-	if at > 0 && c.DiffersIn(pin.Releases[at-1], false) {
-		return pin.Releases[at-1]
+	later := pin.Releases[:max(slices.Index(pin.Releases, newerThan), 0)]
+	for _, release := range slices.Backward(later) {
+		if c.DiffersIn(release, false) {
+			return release
+		}
 	}
 	return ""
 }

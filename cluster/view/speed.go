@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"slices"
 
 	"raftviz/cluster/say"
@@ -44,7 +45,7 @@ func (n *Node) SayClock() *say.Text {
 func (n *Node) SayDisk() *say.Text {
 	switch {
 	case n.FsyncLeft > 0:
-		return say.New("%v waits in %v for its slow disk, for %d more ticks", n.ID, n.Stage, int(n.FsyncLeft))
+		return say.New("%v waits in %v for its slow disk, for %d more ticks", n.ID, cmp.Or(n.Stage, TriggerSnapshot), int(n.FsyncLeft))
 	case n.DiskWaitTicks() > 0:
 		return say.New("the append thread of %v waits for its slow disk, for %d more ticks", n.ID, n.DiskWaitTicks())
 	case n.FsyncTicks > 0:

@@ -249,7 +249,7 @@ func changeCall(change loopChange) Action {
 		if m.Refuse(why) || changed == *loop { // a call can have passed only calls that are off
 			return
 		}
-		m.Begin("loop all "+changed.String()+" as-code", func(out Outcome) {
+		m.Begin("loop all "+changed.String(), func(out Outcome) {
 			m.report(out, 0)
 			m.selectCall(s)
 			if out.Err == nil && !out.forked {

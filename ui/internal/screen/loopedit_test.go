@@ -40,7 +40,7 @@ func TestKeysChangeTheLoopWithCommandsThatCanBeUndone(t *testing.T) {
 		if rows := s.M.View(); strings.Index(rows, "send(") > strings.Index(rows, "saveWAL(") {
 			t.Errorf("the pane has the old order:\n%s", rows)
 		}
-		if saved, _ := s.M.Saved(); !strings.Contains(saved, "\nloop all "+sendsBeforeSave+" as-code\n") {
+		if saved, _ := s.M.Saved(); !strings.Contains(saved, "\nloop all "+sendsBeforeSave+"\n") {
 			t.Errorf("the session is\n%s", saved)
 		}
 		s.Press("u", "-", "-")

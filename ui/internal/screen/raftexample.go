@@ -2,10 +2,8 @@ package screen
 
 import (
 	"fmt"
-	"regexp"
 
 	"raftviz/cluster/command"
-	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 	"raftviz/ui/internal/pane/offer"
 	"raftviz/ui/internal/screen/keyaction"
@@ -42,21 +40,6 @@ func (m *Model) titleOfExample(name string) string {
 	default:
 		return name + " " + values
 	}
-}
-
-// namesThreshold matches a line that has snapshot= or catchup= before any comment.
-var namesThreshold = regexp.MustCompile(`(?i)^[^#]*\b(snapshot|catchup)=`)
-
-// ignoresThresholds reports whether a "cluster" command gave snapshot= or catchup= without effect. raftexample keeps its own
-// values if both settings have the lab's defaults.
-func (s *shown) ignoresThresholds(out Outcome) bool {
-	hasStarted := out.Err == nil && out.Spec == command.SpecOf("cluster") && s.runsExample()
-	return hasStarted && !s.trace.lab.Processes().Thresholds.AreSet() && namesThreshold.MatchString(say.Narrow(out.Line))
-}
-
-func (m *Model) sayKeptThresholds() string {
-	s := m.trace.lab.Settings()
-	return m.F("raftexample keeps its own 10,000, because snapshot=%d and catchup=%d are the defaults; give another value", s.Snapshot, s.CatchUp)
 }
 
 // entriesToFill returns the number of new entries after which raftexample has taken a snapshot, and has compacted all older ones.

@@ -65,14 +65,13 @@ func setsTheThresholds(s *screen) {
 	s.Shows("needs 6 entries")
 	s.Do("cluster", "settle", "campaign 1", "settle", "fill 30", "settle", "expect node(1).first == 1")
 	s.Lacks("snapshot=")
-	const kept = "raftexample keeps its own 10,000"
 	for _, line := range []string{"cluster snapshot=20", "cluster seed=2 catchup=5", "CLUSTER SNAPSHOT=20", "cluster snapshot＝20"} {
 		s.Enter(line)
-		s.Shows(kept)
+		s.Shows("snapshot=20 catchup=5")
 	}
-	for _, line := range []string{"put snapshot=20 1", "cluster snapshot=0", "cluster snapshot=20 catchup=4", "cluster seed=2"} {
-		s.Enter(line)
-		s.Lacks(kept)
+	s.Do("settle", "campaign 1", "settle", "fill 30", "settle", "put a 1", "undo", "expect node(1).first > 1")
+	if saved, err := s.M.Saved(); err != nil || !strings.Contains(saved, "cluster snapshot=20\n") {
+		s.T.Errorf("the saved session lacks the setting: %v\n%s", err, saved)
 	}
 }
 

@@ -39,7 +39,7 @@ func askWhatBreaks(m *Model) {
 		return
 	}
 	from := &loopPlace{branch: m.state.Branch.Name, selection: m.selection, nodes: m.trace.lab.Settings().Nodes}
-	m.Begin(whatBreaksLine+" as-code", func(out Outcome) {
+	m.Begin(whatBreaksLine, func(out Outcome) {
 		answer, _ := out.Output.(session.Explored)
 		switch {
 		case out.Err != nil:

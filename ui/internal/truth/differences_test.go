@@ -49,8 +49,6 @@ func requestDifferences() checks {
 		"This code would let the read time out.": afterEvent("await", func(e *view.Event, was, n *view.Node) bool {
 			return n.Up && ofRead(e, was, n) && (e.Kind == view.Abandoned || n.Lead == 0)
 		}, view.Proposed, view.Abandoned),
-		"This code would answer only in answerReads.": afterEvent("readyLoop",
-			func(e *view.Event, was, n *view.Node) bool { return ofRead(e, was, n) && was.Stage != view.Publish }, view.Acknowledged),
 		"This code would answer 409: a change is pending.": afterEvent("proposeChange",
 			func(_ *view.Event, was, _ *view.Node) bool { return was.Log.NextConfChange(was.Applied+1) != 0 }, view.ConfigProposed),
 		"This code would answer 400: the ID was removed.": general("serveAdd", func(s *statement) bool {

@@ -47,7 +47,7 @@ func TestTheFilesOfEachStepAreThoseThatTheNodeHadThen(t *testing.T) {
 			return nil
 		})
 		for _, l := range long.lines {
-			_, _ = short.Do(l.text) // it can fail in the same way as in the run
+			_, _ = doLine(short, l.text) // it can fail in the same way as in the run
 		}
 		if short.Lab().Len() != long.lab.Len() {
 			t.Errorf("%s: the replay has %d steps, want %d", long.name, short.Lab().Len(), long.lab.Len())

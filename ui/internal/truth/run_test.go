@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"raftviz/cluster"
+	"raftviz/cluster/command"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/say"
 	"raftviz/cluster/session"
@@ -50,7 +51,7 @@ func (r *run) do(text string) error {
 
 // answer is do, and also returns the output.
 func (r *run) answer(text string) (say.Sayer, error) {
-	output, err := r.session.Do(text)
+	output, err := doLine(r.session, text)
 	isNew := r.lab != r.session.Lab() // after "cluster" and "given"
 	r.lab = r.session.Lab()
 	if r.lab != nil && (isNew || r.lines[len(r.lines)-1].end < r.lab.Len()-1) {
@@ -198,7 +199,7 @@ func (m *moment) branch() (b *branch) {
 func (m *moment) replay() *branch {
 	b := &branch{session: m.open(), from: m.at}
 	for _, text := range m.script(m.at) {
-		_, _ = b.session.Do(text) // it can fail in the same way as in the run
+		_, _ = doLine(b.session, text) // it can fail in the same way as in the run
 	}
 	b.lab = b.session.Lab()
 	if b.lab.Len()-1 != m.at {
@@ -257,4 +258,14 @@ func (b *branch) overtaken() bool {
 	return b.happened(func(e *view.Event) bool {
 		return e.Kind == view.Crashed || e.StopCause() == view.StoppedByFailure
 	}) != nil
+}
+
+// doLine runs a line of a run. A loop without the word as-code runs as in a session of 0.16.0, where the lab checks its stages.
+// So the runs have both kinds of loops.
+func doLine(s *session.Session, text string) (say.Sayer, error) {
+	c, err := command.Parse(text)
+	if err != nil || !c.Spec.Does(command.SetsLoop) {
+		return s.Do(text)
+	}
+	return s.Run(c.AsIn("0.16.0", false))
 }

@@ -26,7 +26,6 @@ const (
 var differingLines = map[string][]differingLine{
 	"no leader":    {{2, "crash 2; restart 2; settle; put x 1 via 2", `✗ +return node.Propose\(`}},
 	"dropped read": {{2, "crash 2; restart 2; settle; read x via 2", `✗ +return node.ReadIndex\(`}},
-	"early read":   {{1, "read x; ready 1; settle 2,3; deliver 2->1; put x 1; first 1 stage 1", `✓ +answerReads\(`}},
 	"second change": {
 		{1, "add 4; ready 1; remove 3", `✗ +return node.ProposeConfChange\(`},
 		{2, "remove 3; ready 1; deliver 1->2; ready 2; crash 1; add 4", `✓ +return node.ProposeConfChange\(`}, // its last step starts n4
@@ -43,9 +42,9 @@ var differingLines = map[string][]differingLine{
 		{2, commitsChange + "stage 2 3; tick 2", `✓ +send\(`},
 	},
 	"kept store":              {{2, "stop 2; restart 2 applied=store", `✓ +.*startRaft\(`}, {2, "stop 2; restart 2 applied=store slowly; stage 2 5", `loadStore\(`}},
-	"loop without Advance":    {{2, "loop 2 save-wal append-storage send publish; put x 1; ready 1; deliver 1->2; stage 2 3", `node.Advance\(\) not called`}},
-	"loop without Append":     {{2, "loop 2 send advance; put x 1; until !node(2).up", `✗ +node.Advance\(`}},
-	"snapshot before publish": {{2, "loop 2 save-wal append-storage send trigger-snapshot publish advance; fill 30; until node(2).snapshot > 0", `✓ +triggerSnapshot\(`}},
+	"loop without Advance":    {{2, "violate skip-advance on 2; put x 1; ready 1; deliver 1->2; stage 2 3", `node.Advance\(\) not called`}},
+	"loop without Append":     {{2, "loop 2 save-wal send advance; violate send-before-save on 2; put x 1; until !node(2).up", `✗ +node.Advance\(`}},
+	"snapshot before publish": {{2, "violate snapshot-before-apply on 2; fill 30; until node(2).snapshot > 0", `✓ +triggerSnapshot\(`}},
 	"timeout":                 {{1, "isolate 1; put x 1 via 1; run 50", `╌ .*client waits`}},
 	"SetHardState": {
 		{2, "put x 1; until node(2).commit == 5; stage 2", `▶ +must\(storage.Append\(`},

@@ -6,6 +6,7 @@ import (
 
 	"raftviz/cluster"
 	"raftviz/cluster/command"
+	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/labtest"
 	"raftviz/cluster/rule"
 	"raftviz/cluster/say"
@@ -33,7 +34,7 @@ func runOf(t *testing.T, nodes int, commands string) (r Run) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, err := c.Do(lab); err != nil {
+		if _, err := c.AsIn(pin.Release16, false).Do(lab); err != nil { // as with broken rules, the lab checks the stages
 			break
 		}
 	}

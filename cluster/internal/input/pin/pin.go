@@ -41,10 +41,11 @@ const (
 	Release09 Release = "0.9.0"
 	Release10 Release = "0.10.0"
 	Release13 Release = "0.13.0"
+	Release16 Release = "0.16.0"
 )
 
 // Releases has these releases, the newest first.
-var Releases = []Release{Release13, Release10, Release09}
+var Releases = []Release{Release16, Release13, Release10, Release09}
 
 // Source is the text of a loop in Go. It is "" until the first Read.
 type Source struct{ Text string }

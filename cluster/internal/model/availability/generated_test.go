@@ -10,6 +10,8 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"raftviz/cluster/command"
+	"raftviz/cluster/internal/input/pin"
 	"raftviz/cluster/session"
 )
 
@@ -59,7 +61,10 @@ func checksumOfRun(t *testing.T, setting string, random *rand.Rand) string {
 	}
 	for _, line := range lines {
 		before := s.View().Step
-		if _, _ = s.Do(line); s.View().Step == before { // the lab refuses many generated commands
+		if c, err := command.Parse(line); err == nil {
+			_, _ = s.Run(c.AsIn(pin.Release16, false)) // the estimate is frozen for stored sessions
+		}
+		if s.View().Step == before { // the lab refuses many generated commands
 			continue
 		}
 		text := describe(s.View(), false)

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"raftviz/cluster"
+	"raftviz/cluster/command"
 	"raftviz/cluster/record"
 	"raftviz/cluster/session"
 	"raftviz/cluster/view"
@@ -41,7 +42,7 @@ func newPlayer(h header) *player { return &player{header: h, session: session.Ne
 
 // play runs a line. The first one must start a cluster.
 func (p *player) play(line string) outcome {
-	_, err := p.session.Do(line, session.WithoutOutput)
+	err := p.runAsSaved(line)
 	o := outcome{Line: line, IsViolated: errors.As(err, new(*cluster.Violated))}
 	if err != nil && !o.IsViolated {
 		o.Error = p.reduceText(err.Error())
@@ -54,6 +55,27 @@ func (p *player) play(line string) outcome {
 		o.Steps = append(o.Steps, p.describe(before, *lab.Step(p.described)))
 	}
 	return o
+}
+
+// pinnedRelease is the old build's number if commands have changed since then, and "" otherwise.
+const pinnedRelease = "0.16.0"
+
+// runAsSaved runs a line with the meaning that it has in a saved session of the old build.
+func (p *player) runAsSaved(line string) error {
+	var parser command.Parser
+	if p.session.Lab() != nil {
+		parser.View = p.session.View()
+	}
+	c, err := parser.Parse(line)
+	if err != nil {
+		return err
+	}
+	if pin := c.Pin(); c.DiffersIn(pinnedRelease, false) {
+		pin.Release = pinnedRelease
+		c = c.WithPin(pin)
+	}
+	_, err = p.session.Run(c, session.WithoutOutput)
+	return err
 }
 
 // describe returns the JSON of a step, without what a release may change.

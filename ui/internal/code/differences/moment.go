@@ -89,11 +89,6 @@ func endsRead(m moment) bool {
 	return m.refusesWithoutLeader() && m.hasRead(view.Proposed) || m.now.Up && m.hasRead(view.Abandoned)
 }
 
-// answersReadEarly is true if a stage that comes before answerReads has yet to run.
-func answersReadEarly(m moment) bool {
-	return m.hasRead(view.Acknowledged) && view.NoStage < m.now.Stage && m.now.Stage <= view.Publish && !m.now.Loop.Own
-}
-
 // proposesSecondChange looks only at saved entries, as the small node does.
 func proposesSecondChange(m moment) bool {
 	return m.has(view.ConfigProposed) && m.was.Log.ConfChangeIn(m.was.Applied+1, m.was.Saved()) != 0

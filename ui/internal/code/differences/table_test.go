@@ -23,7 +23,6 @@ var labSettings = map[Program]string{SmallNode: "", Raftexample: " raft=3.7"}
 var examples = map[string]string{
 	"no leader":                       led + "put x 1 nowait; settle; crash 1; restart 1; settle | put x 2 via 2 nowait; settle",
 	"dropped read":                    led + "read x; settle; read x via 3; crash 3; settle; isolate 2 | read x via 2; run 25",
-	"early read":                      led + "read x; settle; read x; ready 1; settle 2,3 | deliver 2->1; put x 1; settle",
 	"second change":                   led + "add 4; ready 1 | remove 3; settle",
 	"removed ID":                      unaware + "add 4; settle | add 3 again; settle",
 	"own removal":                     led + "crash 3; restart 3; settle; remove 1 | settle",
@@ -35,9 +34,9 @@ var examples = map[string]string{
 	"snapshot in a MsgSnap":           leftBehind + "put x 1 nowait; settle; heal | run 2",
 	"fsync after a received snapshot": leftBehind + "heal | run 1; crash 3; restart 3",
 	"compaction":                      led + fourByFour + "fill 30 | settle",
-	"loop without Advance":            led + "loop 2 save-wal send as-code; run 1; loop 3 save-wal send | run 1",
-	"loop without Append":             led + "loop 2 send advance as-code; put x 1; settle; loop 3 send advance | put x 2; settle",
-	"snapshot before publish":         led + fourByFour + "loop 2 save-wal append-storage send trigger-snapshot publish advance | fill 30; settle",
+	"loop without Advance":            led + "loop 2 save-wal send; run 1; violate skip-advance on 3 | run 1",
+	"loop without Append":             led + "loop 2 send advance; put x 1; settle; loop 3 save-wal send advance; violate send-before-save on 3 | put x 2; settle",
+	"snapshot before publish":         led + fourByFour + "violate snapshot-before-apply on 2 | fill 30; settle",
 	"timeout":                         led + "isolate 1; put x 1 via 1; run 49 | run 1",
 }
 

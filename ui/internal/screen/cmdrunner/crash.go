@@ -103,7 +103,7 @@ func (e *Engine) describeSession() (about, file string) {
 	if last := e.last.Load(); last != nil {
 		s := &last.State
 		about = fmt.Sprintf("seed %d, step %d of %d in %s\n", s.Settings.Seed, s.Branch.At, s.Branch.Newest, s.Branch.Name)
-		commands = append([]string{command.Setup(ChosenSettings(last.Lab, s.Settings)).Full()}, s.Commands...)
+		commands = append([]string{command.Setup(ChosenSettings(last.Lab, s.Settings)).String()}, s.Commands...)
 	}
 	if line := e.line.Load(); line != nil {
 		about += "running: " + *line + "\n"
