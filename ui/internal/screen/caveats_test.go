@@ -15,11 +15,11 @@ import (
 	"raftviz/cluster/view"
 )
 
-func TestTheSnapshotKeyNamesTheFaultsThatItIgnores(t *testing.T) {
+func TestTheSnapshotKeyWaitsForASlowDisk(t *testing.T) {
 	t.Parallel()
 	s := open(t, 80, 24, labtest.Lines(ledByOne+"slow-disk all 15")...)
 	s.Press("Z")
-	s.Shows("outside the Ready loop", "slow disk", "fill 20")
+	s.Shows("fsync: 30 left", "waits in trigger-snapshot")
 }
 
 func TestTheHelpHasWhatAReaderOfRaftexampleLooksUp(t *testing.T) {

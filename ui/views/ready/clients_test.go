@@ -54,7 +54,7 @@ func TestTheCodeAgreesWithThePicture(t *testing.T) {
 		"a forwarded read":       {2, "read x via 2;first 1 stage 2", `– +answerReads`, answers},
 		"an answered read":       {1, confirmed + takeReady, `index 5 ─+▶ client ✓ answered(?s).*✓ +answerReads.*✓ fmt.Fprint`, `r.done|lab:`},
 		"a read in the outline":  {1, confirmed + "note waits", `1 confirmed read ·+▶ client`, answers},
-		"a read before a save":   {1, confirmed + "put y 1 nowait;" + takeReady, `▶ +saveWAL(?s).*\n +answerReads\(rd.ReadStates\)`, `✓ +answerReads|✓ answered`},
+		"a read before a save":   {1, confirmed + "put y 1 nowait;" + takeReady, `▶ +saveWAL(?s).*· +answerReads\(rd.ReadStates\)`, `✓ +answerReads|✓ answered`},
 		"a read without publish": {1, "loop 1 send advance;read x;settle", `✓ +answerReads`, `r.done`},
 		"a second read":          {1, confirmed + takeReady + ";read y", `✓ answered(?s).*` + waits, `after the apply`},
 		"a Ready without stages": {1, confirmed + "loop 1 send;" + takeReady, `✓ +answerReads`, `r.done`},

@@ -103,7 +103,11 @@ func (e *Engine) describeSession() (about, file string) {
 	if last := e.last.Load(); last != nil {
 		s := &last.State
 		about = fmt.Sprintf("seed %d, step %d of %d in %s\n", s.Settings.Seed, s.Branch.At, s.Branch.Newest, s.Branch.Name)
-		commands = append([]string{command.Setup(ChosenSettings(last.Lab, s.Settings)).String()}, s.Commands...)
+		setup := command.Setup(s.Settings).Full()
+		if last.Lab.Program() != nil { // a program would take each default that is named
+			setup = command.Setup(ChosenSettings(last.Lab, s.Settings)).String()
+		}
+		commands = append([]string{setup}, s.Commands...)
 	}
 	if line := e.line.Load(); line != nil {
 		about += "running: " + *line + "\n"
