@@ -145,3 +145,15 @@ func TestAKeyThatNoCommandCanStoreTodayGivesNoDraft(t *testing.T) {
 		t.Errorf("the error is %v", err)
 	}
 }
+
+func TestACommandWhoseOldStepsNoLessonCanMakeGivesNoDraft(t *testing.T) {
+	for file, want := range map[string]string{"removed-15da7045": "restart: it made other steps in 0.13.0", "alone-90e240a9": ":14: restart: "} {
+		s, err := script.Open("../../../../cluster/session/testdata/"+file+".raft", nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, _, err := Write(t.Context(), lang.English, s); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: the error is %v, want %q", file, err, want)
+		}
+	}
+}

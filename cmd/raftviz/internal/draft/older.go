@@ -52,6 +52,33 @@ func removePins(ctx context.Context, s *script.Script) ([]script.Line, error) {
 	return lines, ctx.Err()
 }
 
+// findLostMeaning returns an error for the first command that leads to the saved state only with the meaning of its release.
+func findLostMeaning(ctx context.Context, s *script.Script, stored *session.Stored) error {
+	endsAsSaved := func(lines []script.Line) bool {
+		on := newSession(ctx)
+		defer on.Close()
+		for _, l := range lines {
+			_ = runCommand(on, l.Command) // a failure shows in the state
+		}
+		return stored.Warning(on.Lab()) == nil
+	}
+	if !endsAsSaved(s.Lines) {
+		return ctx.Err()
+	}
+	lines := slices.Clone(s.Lines)
+	for i, l := range s.Lines {
+		release := l.Command.Pin().Release
+		if release == "" {
+			continue
+		}
+		if lines[i].Command, _ = respell(l.Command); !endsAsSaved(lines) {
+			err := say.Errorf("%s: it made other steps in %s, which a lesson cannot repeat; remove this line, or do it again in the lab", l.Command.Whole().Spec.Name, string(release))
+			return &script.Error{Name: s.Name, Line: l.Number, Err: err}
+		}
+	}
+	return nil
+}
+
 // hasPinnedEnd reports whether a pin decides where an "until" ends.
 func hasPinnedEnd(c command.Command) bool { return c.Pin().Steps > 0 || c.Pin().Available != nil }
 
