@@ -105,7 +105,7 @@ func olderSession(t *testing.T, commands, now, was string) *script.Script {
 		commands, _, _ := strings.Cut(text, "# end: ")
 		return fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(commands)))
 	}
-	older := strings.Replace(saved, now, was, 1)
+	older := strings.NewReplacer(now, was, "fields 00000005", "fields 00000004").Replace(saved)
 	return parse(t, strings.Replace(older, checksum(saved), checksum(older), 1))
 }
 
