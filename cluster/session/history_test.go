@@ -135,7 +135,7 @@ func TestACommandAtAnOldStepStartsABranch(t *testing.T) {
 	if out, want := mustDo(t, s, "crash 3"), fmt.Sprintf("branch-1 begins at step %d of main\n", at); out != want {
 		t.Errorf("got %q, want %q", out, want)
 	}
-	want := []Branch{{"main", "", 0, newest, at, false}, {"branch-1", "main", at, at + 1, at + 1, true}}
+	want := []Branch{{"main", "", 0, newest, at, false, false}, {"branch-1", "main", at, at + 1, at + 1, true, false}}
 	if got := s.Branches(); fmt.Sprint(got) != fmt.Sprint(want) {
 		t.Errorf("the branches are %v, want %v", got, want)
 	}

@@ -167,7 +167,7 @@ func TestLoadRunsAScriptOnANewBranch(t *testing.T) {
 	if err != nil || !strings.HasPrefix(output, "step 3 of 3 in a; ") {
 		t.Errorf("load returns %q, %v; want step 3 of the branch a", output, err)
 	}
-	want := []Branch{{"main", "", 0, 121, 121, false}, {"a", "", 0, 3, 3, true}}
+	want := []Branch{{"main", "", 0, 121, 121, false, false}, {"a", "", 0, 3, 3, true, false}}
 	if got := s.Branches(); fmt.Sprint(got) != fmt.Sprint(want) {
 		t.Errorf("the branches are %v, want %v", got, want)
 	}
