@@ -16,19 +16,21 @@ func TestAScriptFailsIfItDoesNotExpectTheEndOfTheProgram(t *testing.T) {
 	labtest.OnlyLong(t)
 	t.Parallel()
 	p := smallNode(t,
+		"func main() {", `func main() { if strings.Count(strings.Join(os.Args, ""), "http://") == 1 { panic("alone") }`,
 		"s.values[c.Key] = c.Val", `if c.Val == "boom" { panic("boom") } else if c.Val == "exit" { os.Exit(0) }; s.values[c.Key] = c.Val`,
 		"func serve(w http.ResponseWriter, r *http.Request) {",
 		`func serve(w http.ResponseWriter, r *http.Request) { if r.URL.Path == "/panic" { panic("oops") } else if r.URL.Path == "/exit" { os.Exit(3) }`)
 	const boom = "put x boom; settle; "
 	for lines, want := range map[string]string{
 		"put x 1; settle; crash 2; remove 3; run 5": "",
-		boom:                        "s:5: n1 stopped: panic: boom",
-		"put x exit; settle":        "n1 stopped: the program ended with exit status 0",
-		boom + "put y 1 via 1":      "s:5: n1 stopped: panic: boom",
-		boom + "expect leader != 1": "n1 stopped: panic: boom",
-		boom + "expect leader == 7": "does not hold",
-		boom + `expect node(1).failure contains "boom"`:                         "",
-		boom + `happened node(1).failure != ""`:                                 "",
+		boom:                                            "s:5: n1 stopped: panic: boom",
+		"remove 3; run 5; restart 3; run 5":             "",
+		"put x exit; settle":                            "n1 stopped: the program ended with exit status 0",
+		boom + "put y 1 via 1":                          "s:5: n1 stopped: panic: boom",
+		boom + "expect leader != 1":                     "n1 stopped: panic: boom",
+		boom + "expect leader == 7":                     "does not hold",
+		boom + `expect node(1).failure contains "boom"`: "",
+		boom + `happened node(1).failure != ""`:         "",
 		boom + `expect node(1).failure contains "other" || tick >= 0`:           "n1 stopped: panic: boom",
 		`http GET /exit via 2; settle; expect node(2).failure != ""; ` + boom:   "n1 stopped: panic: boom",
 		"http GET /exit via 2; settle; restart 2; settle":                       "n2 stopped: the program ended with exit status 3",
@@ -40,5 +42,9 @@ func TestAScriptFailsIfItDoesNotExpectTheEndOfTheProgram(t *testing.T) {
 		if want == "" && err != nil || want != "" && (report.ExitStatus(err) != report.ExitUnmet || !strings.Contains(err.Error(), want)) {
 			t.Errorf("%s: the error is %v, want %q", lines, err, want)
 		}
+	}
+	err := report.Run(t.Context(), must(script.Parse("s", "cluster nodes=1")), start(t, p).Session, io.Discard, report.Quiet)
+	if report.ExitStatus(err) != report.ExitUnmet || !strings.Contains(err.Error(), "panic: alone") {
+		t.Errorf("after a panic at the start, the error is %v", err)
 	}
 }

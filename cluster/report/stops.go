@@ -7,6 +7,7 @@ import (
 	"raftviz/cluster"
 	"raftviz/cluster/command"
 	"raftviz/cluster/condition"
+	"raftviz/cluster/internal/debuggee"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
 	"raftviz/cluster/view"
@@ -20,6 +21,8 @@ type failure struct {
 }
 
 func (f failure) Unwrap() error { return f.Unmet }
+
+const unexpectedStop = "the script does not expect that the program panics or ends"
 
 // stop is a panic or an exit of a user's program, of one of its HTTP handlers, or of a loop in Go.
 type stop struct {
@@ -69,7 +72,7 @@ func (s *stops) see(lab *cluster.Lab, step *view.Step) {
 }
 
 func (s *stops) add(text *say.Text, without func(view.View) *view.View) {
-	s.open = append(s.open, stop{s.errorOf(text, "the script does not expect that the program panics or ends"), without})
+	s.open = append(s.open, stop{s.errorOf(text, unexpectedStop), without})
 }
 
 // needs reports whether the condition of a check holds in a view, but not in another one.
@@ -111,6 +114,9 @@ func (s *stops) verdict(lab *cluster.Lab, err error) error {
 	isRefusal := errors.As(err, new(*script.Error)) && ExitStatus(err) == ExitWrong
 	if len(s.open) > 0 && (err == nil || isRefusal && s.open[0].err.Line < s.line) {
 		return s.open[0].err
+	}
+	if exit, ok := errors.AsType[*debuggee.Exit](err); ok && exit.Panic != "" { // at the start of the cluster
+		return s.errorOf(exit.Say(), unexpectedStop)
 	}
 	if err != nil || lab == nil {
 		return err
