@@ -79,7 +79,9 @@ func Open(path string) (*Goal, error) {
 	for _, l := range lines {
 		t := graded{Line: l}
 		if l.Command.Spec.Checks {
-			t.points, t.text = readComment(source[:l.Number-1])
+			if t.points, t.text, err = readComment(source[:l.Number-1]); err != nil {
+				return nil, &script.Error{Name: name, Line: l.Number, Err: err}
+			}
 			g.of += t.points
 		}
 		g.after = append(g.after, t)
@@ -114,9 +116,12 @@ func isStudent(l script.Line) bool { return l.Command.Spec.Does(command.MarksStu
 // pointsMark matches the points at the beginning of a comment: "2 points: two nodes lead".
 var pointsMark = regexp.MustCompile(`^(\d{1,4}) ?(?:points?|分) ?[:：] ?`)
 
+// otherPoints matches points in another form, such as "1.5 points" or "(2 pts)".
+var otherPoints = regexp.MustCompile(`(?i)^[(\[]?-?[\d.,]+\s*(points?\b|pts?\b|marks?\b|分)`)
+
 // readComment returns the points and the text in the comment that ends before a check. before has the lines of the
-// file up to it. A check without points has one.
-func readComment(before []string) (points int, text string) {
+// file up to it. A check without points has one. Points in another form are an error, but the text is still valid.
+func readComment(before []string) (points int, text string, err error) {
 	var words []string
 	for _, line := range slices.Backward(before) {
 		comment, ok := strings.CutPrefix(strings.TrimSpace(line), "#")
@@ -129,6 +134,8 @@ func readComment(before []string) (points int, text string) {
 	if m := pointsMark.FindStringSubmatch(text); m != nil {
 		points, _ = strconv.Atoi(m[1])
 		text = text[len(m[0]):]
+	} else if otherPoints.MatchString(text) {
+		err = say.Errorf(`the points in %q cannot be read; write a whole number, as in "# 2 points: TEXT"`, say.Cut(text, 40))
 	}
-	return points, text
+	return points, text, err
 }

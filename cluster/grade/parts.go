@@ -69,7 +69,7 @@ func WordsAbove(before []string) string {
 			break
 		}
 	}
-	_, words := readComment(before)
+	_, words, _ := readComment(before) // a task has no points
 	return words
 }
 

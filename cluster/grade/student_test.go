@@ -131,3 +131,14 @@ func TestASavedSetupCanHaveANumberForTheRoleOfALoop(t *testing.T) {
 		t.Errorf("the result is %+v for\n%s", r, saved)
 	}
 }
+
+func TestPointsInAnotherFormAreRefused(t *testing.T) {
+	t.Parallel()
+	for comment, isRefused := range map[string]bool{
+		"1.5 points: a leader": true, "(2 pts) a leader": true, "2分 选出 leader": true, "2 points: 5 分钟后": false, "2 nodes lead": false,
+	} {
+		if _, err := Open(write(t, "# "+comment+"\nexpect true")); (err != nil) != isRefused {
+			t.Errorf("%s: the error is %v", comment, err)
+		}
+	}
+}

@@ -5,13 +5,11 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 
 	"raftviz/cluster/grade"
 	"raftviz/cluster/say"
 	"raftviz/cluster/script"
-	"raftviz/ui/lang"
 	"raftviz/walkthrough"
 )
 
@@ -76,18 +74,6 @@ func (e goalExam) columns() []string { return e.goal.Checks() }
 func (e goalExam) points(m grade.Mark) []int { return e.goal.Points(m.Result) }
 
 func (goalExam) wrongTasks(context.Context) []string { return nil }
-
-// unreadPoints matches the text of a check that begins with points in another form than "2 points:".
-var unreadPoints = regexp.MustCompile(`(?i)^[(\[]?-?[\d.,]+\s*(points?\b|pts?\b|marks?\b|分)`)
-
-// warnOfPoints names the checks whose comment seems to give points, but does not.
-func (e goalExam) warnOfPoints(in lang.Language) {
-	for _, text := range e.goal.Checks() {
-		if unreadPoints.MatchString(text) {
-			fmt.Fprintln(os.Stderr, in.F(`warning: the check %q has one point; write a whole number, as in "# 2 points: TEXT"`, text))
-		}
-	}
-}
 
 // lessonExam has a column for each task.
 type lessonExam struct {

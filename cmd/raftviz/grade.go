@@ -82,9 +82,6 @@ func newGrade(in lang.Language) *cobra.Command {
 			if g.in != "" {
 				return g.asChild(e, args[1])
 			}
-			if goal, ok := e.(goalExam); ok {
-				goal.warnOfPoints(in)
-			}
 			if c.Flags().Changed("due") {
 				if g.due, err = readDue(in, due, args[1:]); err != nil {
 					return err
