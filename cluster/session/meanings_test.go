@@ -3,11 +3,13 @@ package session
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
 	"raftviz/cluster"
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/view"
 )
 
 // 0.16.0 has saved each file itself. The same commands as a script end in another state.
@@ -76,8 +78,6 @@ func TestACommandDoesWhatItSays(t *testing.T) {
 		"a slow disk":            slow + "put y 2; run 3; expect node(3).snapshot == 0 && node(3).applied == 5; run 1; expect node(3).snapshot == 5; until caughtUp",
 		"a crash in the wait":    slow + "run 1; crash 3; restart 3; run 9; expect node(3).snapshot == 0",
 		"a stall in the wait":    slow + "stall 3 6; run 6; expect node(3).snapshot == 0; run 1; expect node(3).snapshot == 5",
-		"a read waits for publish": led + "http GET /x?consistency=linearizable via 3; ready 3; settle 1; deliver 1->3; ready 3; settle 1; deliver 1->3; fill 1 via 3; " +
-			`until len(ready(3).readStates) > 0; expect node(3).stage == "send" && answer.status == 0; stage 3; expect answer.body == "1"`,
 		"alone drops an unused snapshot": behind + "crash 3; crash 1; crash 2; restart 3 alone; run 30; run 30; put z 1; settle; crash 3; restart 3; " +
 			"run 30; run 30; run 30; expect leader == 3 && node(3).voters == [3] && node(3).snapshot == 0",
 	} {
@@ -90,5 +90,25 @@ func TestACommandDoesWhatItSays(t *testing.T) {
 				break
 			}
 		}
+	}
+}
+
+func TestAReadIsAnsweredAfterTheStagesUpToPublish(t *testing.T) {
+	s := newSession(t)
+	commands, _, _ := cutEnd(readFile(t, "testdata/read-90e240a9.raft"))
+	for line := range strings.Lines(commands) {
+		mustDo(t, s, line)
+	}
+	waitsForRead := func() bool {
+		return slices.ContainsFunc(s.View().Requests, func(r *view.Request) bool { return r.Kind == view.ReadRequest })
+	}
+	for s.View().Node(3).Stage <= view.Publish {
+		if !waitsForRead() {
+			t.Fatalf("the read is answered before %v", s.View().Node(3).Stage)
+		}
+		mustDo(t, s, "stage 3")
+	}
+	if waitsForRead() {
+		t.Error("the read still waits before Advance")
 	}
 }
