@@ -20,7 +20,7 @@ var groups = map[string]map[string][]string{
 		"debuggee": nil,
 		"etcd":     nil,
 		"explain":  {"model", "lab", "input"},
-		"input":    nil,
+		"input":    {"etcd"},
 		"lab":      nil,
 		"model":    {"lab", "input"},
 	},

@@ -191,6 +191,12 @@ func (w *commandWriter) done(output say.Sayer, err error) {
 
 func (w *commandWriter) after(lab *cluster.Lab) {
 	f := &w.running
+	if mistake := f.Mistake(); mistake != nil { // only a saved session gets here
+		w.line(view.Warning, w.p.Say(say.New("warning: %s", say.OfError(mistake))))
+	}
+	if f.Spec != nil && f.Pin().Release != "" {
+		w.line(view.Minor, fmt.Sprint("as in ", f.Pin().Release, ", which has saved it"))
+	}
 	if isKept := lab.Oldest() <= f.first && f.first < lab.Len(); f.steps == 0 || !isKept {
 		return
 	}

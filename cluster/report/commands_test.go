@@ -2,10 +2,13 @@ package report
 
 import (
 	"context"
+	"errors"
 	"strings"
 	"testing"
 
 	"raftviz/cluster/labtest"
+	"raftviz/cluster/script"
+	"raftviz/cluster/session"
 	"raftviz/cluster/view"
 )
 
@@ -78,9 +81,24 @@ func TestImportantPartsAreMarked(t *testing.T) {
 	}
 }
 
-func TestACheckWithAWarningCountsAsHeld(t *testing.T) {
-	out, err := run(t, context.Background(), "cluster\nexpect ready(1).entries != nil\n", plain)
-	if err != nil || !strings.Contains(out, "warning: entries") || !strings.Contains(out, "1 held") {
+func TestAMistakeInASavedCheckCountsAsHeldWithAWarning(t *testing.T) {
+	const saved = "cluster\nexpect ready(1).entries != nil\n# end: 0 steps, commands 00000000, fields 00000004, state 00000000\n"
+	out, err := run(t, context.Background(), saved, plain)
+	if err != nil || !strings.Contains(out, "warning: expect: entries") || !strings.Contains(out, "1 held") {
 		t.Errorf("got %v and\n%s", err, out)
+	}
+}
+
+func TestACommandWithAnOldMeaningNamesItsRelease(t *testing.T) {
+	s, err := script.Open("../session/testdata/snapshot-90e240a9.raft", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	on := session.New("")
+	defer on.Close()
+	var out strings.Builder
+	err = errors.Join(session.StoredIn(s).Pin(on), Run(t.Context(), s, on, &out, plain))
+	if err != nil || strings.Count(out.String(), "as in 0.16.0") != 1 {
+		t.Errorf("got %v and\n%s", err, &out)
 	}
 }

@@ -56,6 +56,8 @@ func TestAMisspeltNameIsAnError(t *testing.T) {
 	s := newWithLeader(t)
 	for value, want := range map[string]string{
 		`node(1).role != "Leader"`:                                      `no role is called "Leader"; try "leader"`,
+		`node(1).stage != "save_wal"`:                                   `try "save-wal"`,
+		`node(1).crashAt != "sned"`:                                     `try "send"`,
 		`node(1).role not in ["leader", "Candidate"]`:                   `try "candidate"`,
 		`"Leader" in map(1..3, node(#).role)`:                           `try "leader"`,
 		`any(messages, .type == "MsgAppend")`:                           `try "MsgApp"`,

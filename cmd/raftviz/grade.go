@@ -100,7 +100,7 @@ func newGrade(in lang.Language) *cobra.Command {
 	flags.BoolVar(&g.csv, "csv", false, in.T("print a table for a spreadsheet, with a row for each student"))
 	flags.StringArrayVar(&lists, "class", nil, in.T("take the rows from the class list in `FILE`: a name on each line, or a table in CSV or XLSX"))
 	flags.StringVar(&g.columns, "columns", "", in.T("read these `COLUMNS` of the class list, such as name=Naam,id=Login or first=2,last=1"))
-	flags.StringVar(&g.encoding, "encoding", "", in.T("read a class list, and names in a ZIP, that are not UTF-8 in this `ENCODING`, such as gbk or windows-1252"))
+	flags.StringVar(&g.encoding, "encoding", "", in.T("read a class list, and names in a ZIP, that are not UTF-8 in this `ENCODING`, such as gbk; windows-1252,cp850 names one for each"))
 	flags.StringVar(&g.keys, "keys", "", in.T("take the students and their names from `FILE`, as for serve --keys"))
 	flags.StringVar(&due, "due", "", in.T("count only what was handed in by `TIME`, such as 2027-03-21 or \"2027-03-21 17:00\""))
 	numberFlag(flags, &g.steps, "steps", 100_000, 1, explore.MaxSteps, in.T("stop a student's commands after `N` steps"))
@@ -119,16 +119,16 @@ func (g *grading) gradePaths(ctx context.Context, in lang.Language, e exam, exam
 	if columns != nil && g.class == "" {
 		return say.Errorf("grade: --columns needs a class list; give it with --class")
 	}
-	encoding, err := office.ParseEncoding(g.encoding)
+	ofList, ofZIP, err := office.ParseEncodings(g.encoding)
 	if err != nil {
 		return say.Errorf("grade: %w", err)
 	}
-	names, err := readNames(g.class, g.keys, columns, encoding)
+	names, err := readNames(g.class, g.keys, columns, ofList)
 	if err != nil {
 		return err
 	}
 	names.topics = filepath.Base(examName) + " " + strings.Join(e.columns(), " ")
-	found := collector{ctx: ctx, goal: examName, encoding: encoding}
+	found := collector{ctx: ctx, goal: examName, encoding: ofZIP}
 	defer found.close()
 	if err := found.collect(paths); err != nil {
 		return err

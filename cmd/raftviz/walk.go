@@ -387,11 +387,14 @@ func newWalkExport(in lang.Language) *cobra.Command {
 			}
 			ctx, stop := untilInterrupted(c.Context())
 			defer stop()
+			if !c.Flags().Changed("no-answers") {
+				noAnswers = lesson.Withholds
+			}
 			return p.ExportLesson(ctx, lesson, text, !noAnswers, p.out)
 		},
 	}
 	p.pictureFlags(in, c, in.T("write to `FILE.html`, or into a folder"))
 	c.Flags().BoolVar(&text, "text", false, in.T("also draw the lesson's text, beside the cluster"))
-	c.Flags().BoolVar(&noAnswers, "no-answers", false, in.T("write a worksheet, which has the questions without the answers"))
+	c.Flags().BoolVar(&noAnswers, "no-answers", false, in.T("write a worksheet, which has the questions without the answers (default: if the lesson has withhold)"))
 	return c
 }

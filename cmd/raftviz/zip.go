@@ -29,7 +29,7 @@ const (
 var errClassTooLarge = say.Errorf("the ZIPs in it unpack to more than %d GiB; unpack it first", maxGivenZipBytes>>30)
 
 // errEncoding ends grade, because a student must not lose points for the names that their ZIP program has written.
-var errEncoding = say.Errorf("unpack it first, or name their encoding, as in --encoding gbk or --encoding cp850")
+var errEncoding = say.Errorf("unpack it first, or name their encoding, as in --encoding gbk; a list and a ZIP of a western Windows need --encoding windows-1252,cp850")
 
 // archive is a ZIP of homework that is unpacked.
 type archive struct {

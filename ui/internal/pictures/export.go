@@ -32,7 +32,7 @@ import (
 func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withText, answers bool, to string) error {
 	one := filepath.Ext(to) == ".html"
 	if !one && !answers {
-		return say.Errorf("%q does not end in .html; --no-answers writes only HTML files", to)
+		return say.Errorf("%q does not end in .html; --no-answers writes only HTML files. A lesson with withhold needs --no-answers=false for a folder", to)
 	}
 	inputs, text := []string{l.File, "-"}, filepath.Join(to, l.Name+".md")
 	if err := disk.CheckOutput(text, inputs...); err != nil {

@@ -132,10 +132,16 @@ func (f *finder) compare(a, b ast.Node) {
 	}
 }
 
-// nearest returns the first name that shares the longest beginning with a text, in any case. It ignores the
+// nearest returns the first name that has the same letters, or else shares the longest beginning with a text, in any case. It ignores the
 // beginning of raft's own names, such as StateLeader.
 func nearest(names []string, text string) string {
-	for begin := strings.TrimPrefix(strings.ToLower(text), "state"); ; begin = begin[:len(begin)-1] {
+	text = strings.ReplaceAll(strings.ToLower(text), "_", "-")
+	for _, name := range names { // two letters can be swapped
+		if slices.Equal(slices.Sorted(slices.Values([]byte(name))), slices.Sorted(slices.Values([]byte(text)))) {
+			return name
+		}
+	}
+	for begin := strings.TrimPrefix(text, "state"); ; begin = begin[:len(begin)-1] {
 		for _, name := range names {
 			if strings.HasPrefix(strings.ToLower(name), begin) {
 				return name

@@ -20,6 +20,15 @@ type Encoding struct {
 	encoding encoding.Encoding
 }
 
+// ParseEncodings reads one name for both a class list and the names in a ZIP, or two names with a comma between them.
+func ParseEncodings(names string) (ofList, ofZIP Encoding, err error) {
+	first, second, _ := strings.Cut(names, ",")
+	if ofList, err = ParseEncoding(first); err == nil {
+		ofZIP, err = ParseEncoding(cmp.Or(second, first))
+	}
+	return ofList, ofZIP, err
+}
+
 // ParseEncoding returns the encoding with a name of the WHATWG or the IANA, and the zero value for "".
 func ParseEncoding(name string) (Encoding, error) {
 	ofWeb, _ := htmlindex.Get(name)

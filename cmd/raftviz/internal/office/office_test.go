@@ -53,3 +53,13 @@ func TestPathsThatDifferOnlyInCaseGetTwoNames(t *testing.T) {
 		t.Errorf("the second entry is %q, with the notes %v", entries[1].Name, notes)
 	}
 }
+
+func TestAListAndAZIPCanHaveDifferentEncodings(t *testing.T) {
+	for names, inZIP := range map[string]string{"windows-1252,cp850": "M\x81ller", "windows-1252": "M\xfcller"} {
+		ofList, ofZIP, err := ParseEncodings(names)
+		student, _ := ofList.Decode("M\xfcller")
+		if file, _ := ofZIP.Decode(inZIP); err != nil || student != "Müller" || file != student {
+			t.Errorf("%s: got %q, %q and %v", names, student, file, err)
+		}
+	}
+}
