@@ -31,8 +31,12 @@ import (
 // step. If a check of the lesson fails, ExportLesson returns the error and writes nothing. It ignores Script and Node.
 func (p Picture) ExportLesson(ctx context.Context, l *walkthrough.Lesson, withText, answers bool, to string) error {
 	one := filepath.Ext(to) == ".html"
-	if !one && !answers {
-		return say.Errorf("%q does not end in .html; --no-answers writes only HTML files. A lesson with withhold needs --no-answers=false for a folder", to)
+	switch {
+	case one || answers:
+	case l.Withholds:
+		return say.Errorf("%q does not end in .html; a lesson with withhold needs --no-answers=false for a folder", to)
+	default:
+		return say.Errorf("%q does not end in .html; --no-answers writes only HTML files", to)
 	}
 	inputs, text := []string{l.File, "-"}, filepath.Join(to, l.Name+".md")
 	if err := disk.CheckOutput(text, inputs...); err != nil {
