@@ -9,8 +9,8 @@ import (
 	"github.com/atotto/clipboard"
 )
 
-// inPage is set if the program runs in a browser: see page_js.go.
-const inPage = false
+// inPage is set if the program runs in a browser: see page_js.go. Only tests change it.
+var inPage = false
 
 func yield() {}
 

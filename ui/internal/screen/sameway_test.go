@@ -15,16 +15,26 @@ func TestTheKeyBackShowsThePictureFromBeforeTheStep(t *testing.T) {
 	s := openCase(t, settled)
 	s.Press(".")
 	want := s.M.Status().Note
-	if s.Press(" ", "left"); !s.M.byTicks || s.M.Status().Note != want {
+	if s.Press(" "); s.M.Status().Note == want {
+		t.Fatalf("the step has kept the caption %q", want)
+	}
+	if s.Press("left"); !s.M.byTicks || s.M.Status().Note != want {
 		t.Errorf("the caption was %q, and the screen is now\n%s", want, s.M.View())
 	}
 }
 
 func TestTheKeyForTheNextReadyGoesToTheSameStepAgain(t *testing.T) {
 	s := openCase(t, settled+";isolate 3;step 4")
+	start := s.M.at
 	s.Press(")")
 	want := s.M.at
-	if s.Press("(", ")"); s.M.at != want {
+	if want <= start || s.M.Step(want).NewReady() == nil {
+		t.Fatalf("the key has gone from step %d to %d, which is no later step with a new Ready", start, want)
+	}
+	if s.Press("("); s.M.at >= want {
+		t.Fatalf("the key for the previous Ready has gone from step %d to %d", want, s.M.at)
+	}
+	if s.Press(")"); s.M.at != want {
 		t.Errorf("the key has gone to step %d, and now to %d", want, s.M.at)
 	}
 }

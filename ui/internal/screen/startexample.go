@@ -20,11 +20,11 @@ type Raftexample struct {
 const startExampleLine = "debug raftexample"
 
 // mayStartPrograms allows only the user who is alone at this machine. A role that embeds theirs does not inherit that.
-func mayStartPrograms(role Role, isPage bool) bool { return role == LocalUser() && !isPage }
+func mayStartPrograms(role Role) bool { return role == LocalUser() && !inPage }
 
 // raftexampleItems returns the item of the home screen that starts raftexample, or none.
 func raftexampleItems(m *Model) []Item {
-	if m.raftexample == nil || !mayStartPrograms(m.role, inPage) {
+	if m.raftexample == nil || !mayStartPrograms(m.role) {
 		return nil
 	}
 	it := Item{Does: m.T("etcd's raftexample"), Line: m.T("the real program, line by line, with five tours"), Act: offerExample}

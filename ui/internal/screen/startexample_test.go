@@ -73,9 +73,13 @@ func TestNoGuestOrOtherRoleCanStartRaftexample(t *testing.T) {
 
 // The page also has no Raftexample: see TestOnlyTheCommandLineCanBuildAProgram in package debug.
 func TestThePageCannotStartRaftexample(t *testing.T) {
-	if mayStartPrograms(LocalUser(), true) || !mayStartPrograms(LocalUser(), false) {
-		t.Error("only the local user outside a page may start it")
-	}
+	inPage = true
+	t.Cleanup(func() { inPage = false })
+	e := countedExample{isCached: true}
+	s := e.openHome(t, nil)
+	s.Lacks(exampleItem)
+	s.Press("end", "enter")
+	e.wantCalls(t, 0, 0)
 }
 
 func TestNoScriptLinkOrLessonCanStartRaftexample(t *testing.T) {
