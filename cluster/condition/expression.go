@@ -69,6 +69,13 @@ func (x *Expression) Excerpt(v *view.View, limit int) (text, digest string, err 
 	return string(out.text), out.digest(), nil
 }
 
+// ReadyArguments returns the nodes for which the expression calls ready(N) in v, in the order of the calls.
+func (x *Expression) ReadyArguments(v *view.View) []view.NodeID {
+	e, _ := newEvaluator(x.text) // CompileExpression has checked the text
+	_, _ = e.evaluate(v)         // the calls before an error count too
+	return e.reader.readyArguments
+}
+
 // evaluate returns the value in v, if the budget also allows reading all of it.
 func (e *evaluator) evaluate(v *view.View) (any, error) {
 	e.budget = budget{}

@@ -81,6 +81,9 @@ func orEmpty(value any) any {
 // readyFunc is the function ready(N).
 func (r *reader) readyFunc(args ...any) (any, error) {
 	n, err := r.nodeWithReadies(args[0])
+	if n != nil && !slices.Contains(r.readyArguments, n.ID) {
+		r.readyArguments = append(r.readyArguments, n.ID)
+	}
 	if n == nil || r.current(n) == nil {
 		return (*ready)(nil), err
 	}

@@ -189,6 +189,20 @@ func TestPrintOfAReadyThatWaitsNamesTheKey(t *testing.T) {
 	s.Lacks("still waits")
 }
 
+func TestPrintTellsOfTheNodeWhoseReadyItHasRead(t *testing.T) {
+	t.Parallel()
+	s := open(t, 120, 35, labtest.Lines("cluster nodes=3 seed=1; settle; campaign 2; settle; put x 1; ready 2; deliver 2->1")...)
+	s.Do("print ready(leader)")
+	s.Lacks("still waits")
+	s.Do("put y 2")
+	for expression, node := range map[string]string{"ready(leader)": "n2", `ready("n2")`: "n2", "ready(1 + 1)": "n2", "ready(leader - 1)": "n1"} {
+		s.Do("print " + expression)
+		s.Shows("the Ready of " + node + " still waits")
+	}
+	s.Do(`print "ready(1)"`)
+	s.Lacks("still waits")
+}
+
 func TestAClickOnTheTitleOfAReadyOpensItsExactForm(t *testing.T) {
 	t.Parallel()
 	s := open(t, 80, 24, labtest.Lines(ledByOne+"put x 1; next")...)
