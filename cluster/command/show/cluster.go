@@ -18,7 +18,8 @@ func orNone(id view.NodeID) any {
 }
 
 // Cluster returns an overview: one line per node, then the links and the requests.
-func Cluster(v *view.View) say.Sayer {
+// answeredIn has the step of each 204 that has come after the step of its request, by the request's ID. It can be nil.
+func Cluster(v *view.View, answeredIn map[uint64]int) say.Sayer {
 	var t say.Table
 	t.Head("node", "role", "term", "vote", "lead", "commit", "applied", "log", "timer", "Ready", "configuration")
 	for _, n := range v.Nodes {
@@ -46,7 +47,7 @@ func Cluster(v *view.View) say.Sayer {
 			l.Linef("%v stopped: %s", n.ID, n.FailureText())
 		}
 	}
-	for _, line := range slices.Concat(links(v.Links), requests(v)) {
+	for _, line := range slices.Concat(links(v.Links), requests(v, answeredIn)) {
 		l.Linef("%s", line)
 	}
 	return &l
@@ -150,10 +151,11 @@ func links(l *view.Links) (lines []*say.Text) {
 	return lines
 }
 
-func requests(v *view.View) []*say.Text {
+func requests(v *view.View, answeredIn map[uint64]int) []*say.Text {
 	return say.Each(v.Requests, func(r *view.Request) *say.Text {
-		if r.NoWait {
-			return say.New("answered 204 in step %d, not acknowledged: %s at %v", r.Step, r, r.Node)
+		step, isAnswered := answeredIn[r.ID]
+		if isAnswered || r.NoWait {
+			return say.New("answered 204 in step %d, not acknowledged: %s at %v", max(step, r.Step), r, r.Node)
 		}
 		return say.New("unanswered since step %d: %s at %v", r.Step, r, r.Node)
 	})

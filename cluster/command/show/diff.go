@@ -31,7 +31,7 @@ func Diff(a, b *view.View) say.Sayer {
 		d.section(say.Word("messages, links, pending requests, violations"), func() {
 			lines(d, say.Word("messages"), messages(a), messages(b))
 			lines(d, say.Word("links"), links(a.Links), links(b.Links))
-			lines(d, say.Word("requests"), requests(a), requests(b))
+			lines(d, say.Word("requests"), requests(a, nil), requests(b, nil))
 			lines(d, say.Word("violations"), a.Violations, b.Violations)
 		})
 		if slices.ContainsFunc(a.Nodes, (*view.Node).HidesStore) {

@@ -44,7 +44,7 @@ func TestAnUnknownValueIsNoZero(t *testing.T) {
 		"n1 has no files":                                            Disk(&view.Node{ID: 1}),
 		"key n1 n2 | k01 v ?":                                        KV(mixed),
 		"1 ○ 1 put k01=v ?":                                          Log(mixed),
-		"n1 follower ? ? - 0 0 ? election 0 of 0 ?":                  Cluster(v),
+		"n1 follower ? ? - 0 0 ? election 0 of 0 ?":                  Cluster(v, nil),
 		"n1: term - | ?":                                             Diff(withPuts(0), v),
 		"disk, progress":                                             Node(n),
 	} {

@@ -43,7 +43,7 @@ func tableRows(text say.Sayer) (rows [][]string) {
 
 func showsEachNode(s *statement) bool {
 	name := func(id view.NodeID) string { return strings.Replace(fmt.Sprintf("n%d", id), "n0", "-", 1) }
-	return slices.EqualFunc(tableRows(show.Cluster(&s.step(s.at).View)), s.v.Nodes, func(row []string, n *view.Node) bool {
+	return slices.EqualFunc(tableRows(show.Cluster(&s.step(s.at).View, nil)), s.v.Nodes, func(row []string, n *view.Node) bool {
 		log := fmt.Sprintf("%d-%d", n.Log.Compacted+1, n.Log.Last())
 		if n.Log.Compacted == n.Log.Last() {
 			log = fmt.Sprint("empty after ", n.Log.Last())
