@@ -8,3 +8,6 @@ type (
 	// ReadyRow is a Ready, or a fault between two Readies.
 	ReadyRow = readylist.Row
 )
+
+// ReadyParts are the fields of a Ready that have a column in that table.
+var ReadyParts = readylist.Parts

@@ -6,6 +6,7 @@ import (
 
 	"go.etcd.io/etcd/raft/v3/raftpb"
 
+	"raftviz/cluster/internal/explain/notation"
 	"raftviz/cluster/say"
 	"raftviz/cluster/view"
 )
@@ -30,7 +31,7 @@ func TestAHardStateHasOnlyItsNewValues(t *testing.T) {
 		"term 2 vote n3 commit 4": before,
 	} {
 		l, steps := listOf(view.Ready{Hard: before}, view.Ready{}, view.Ready{Hard: now})
-		if got := say.English(l.Rows()[2].SayPart(steps, view.PartHardState)[0]); got != want {
+		if got := l.Rows()[2].Cell(notation.ForPrinter(say.Printer{}), steps, view.PartHardState, maxCellColumns).String(); got != want {
 			t.Errorf("%v: got %q, want %q", now, got, want)
 		}
 	}

@@ -55,7 +55,7 @@ func foldHeartbeats(rows []Row) (folds [][]Row) {
 func makeTable(p say.Printer, h *history.Kept, folds [][]Row) *say.Table {
 	var t say.Table
 	headings := []any{say.Word("step"), say.Word("tick"), "Ready", say.Word("cause")}
-	for _, part := range parts {
+	for _, part := range Parts {
 		headings = append(headings, part)
 	}
 	t.Row(headings...)
@@ -84,7 +84,7 @@ func formatReady(p say.Printer, h *history.Kept, r Row) []any {
 	if cause := r.SayCause(h.Step, readycause.At(h, r.Step)); cause != nil {
 		cells[1] = cause
 	}
-	for _, part := range parts {
+	for _, part := range Parts {
 		width := maxCellColumns
 		if part == view.PartMessages {
 			width = maxMessagesColumns

@@ -14,8 +14,8 @@ import (
 
 // This file has the texts of a row.
 
-// parts are the fields of a Ready that have a column, in the order of the columns.
-var parts = [...]view.ReadyPart{view.PartHardState, view.PartEntries, view.PartMessages, view.PartCommittedEntries, view.PartSnapshot}
+// Parts are the fields of a Ready that have a column, in the order of the columns. The screen's table has the same ones.
+var Parts = [...]view.ReadyPart{view.PartHardState, view.PartEntries, view.PartMessages, view.PartCommittedEntries, view.PartSnapshot}
 
 // Steps returns the step with a number, or the oldest one that is kept.
 type Steps = func(int) *view.Step
@@ -54,18 +54,6 @@ func (r Row) Cell(w notation.Writer, steps Steps, part view.ReadyPart, width int
 	default:
 		return w.Snapshot(rd.Snapshot, width)
 	}
-}
-
-// SayPart returns the forms of Cell for a wide and for a narrow column, and none for an empty field. The type is
-// released, so the method stays.
-func (r Row) SayPart(steps Steps, part view.ReadyPart) []say.Sayer {
-	const narrowColumns = 12
-	if r.Cell(notation.ForPrinter(say.Printer{}), steps, part, narrowColumns) == nil {
-		return nil
-	}
-	return say.Each([]int{maxCellColumns, narrowColumns}, func(width int) say.Sayer {
-		return say.Func(func(p say.Printer) string { return r.Cell(notation.ForPrinter(p), steps, part, width).String() })
-	})
 }
 
 // HasChange reports whether the Ready saves or applies a membership change.

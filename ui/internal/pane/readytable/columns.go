@@ -3,46 +3,43 @@ package readytable
 import (
 	"strconv"
 
+	"raftviz/cluster"
 	"raftviz/cluster/view"
 	"raftviz/ui/grid"
 	"raftviz/ui/internal/pane/notate"
 )
 
-// The columns, from left to right.
+// The columns, from left to right. From firstPartColumn on, each has a field of the Ready.
 const (
 	tickColumn = iota
 	nameColumn
 	causeColumn
-	hardColumn
-	entriesColumn
-	messagesColumn
-	committedColumn
-	snapshotColumn
-	columnCount
+	firstPartColumn
+	columnCount    = firstPartColumn + len(cluster.ReadyParts)
+	snapshotColumn = columnCount - 1
 )
 
-// parts has the field of the Ready for each of the last five columns.
-var parts = [columnCount]view.ReadyPart{
-	hardColumn: view.PartHardState, entriesColumn: view.PartEntries, messagesColumn: view.PartMessages,
-	committedColumn: view.PartCommittedEntries, snapshotColumn: view.PartSnapshot,
-}
+// partIn returns the field of the Ready in a column from firstPartColumn on.
+func partIn(column int) view.ReadyPart { return cluster.ReadyParts[column-firstPartColumn] }
 
-// shortTitles replace the names of the fields in narrow columns.
-var shortTitles = [columnCount][2]string{
-	hardColumn: {"Hard", "H"}, entriesColumn: {"Ents", "E"}, messagesColumn: {"Msgs", "M"},
-	committedColumn: {"Committed", "Comm."}, snapshotColumn: {"Snap", "S"},
+// partFormats has the titles that replace the name of a field in a narrow column, and the usual width of that column in a narrow
+// and in a wide table. All widths grow or shrink in proportion.
+var partFormats = map[view.ReadyPart]struct {
+	short, shortest string
+	narrow, wide    int
+}{
+	view.PartHardState:        {"Hard", "H", 14, 15},
+	view.PartEntries:          {"Ents", "E", 12, 17},
+	view.PartMessages:         {"Msgs", "M", 18, 22},
+	view.PartCommittedEntries: {"Committed", "Comm.", 12, 17},
+	view.PartSnapshot:         {"Snap", "S", 0, 8},
 }
-
-// The usual widths of the columns from the cause on, in a narrow and in a wide table. All grow or shrink in proportion.
-var (
-	narrowWidths = [columnCount]int{hardColumn: 14, entriesColumn: 12, messagesColumn: 18, committedColumn: 12}
-	wideWidths   = [columnCount]int{causeColumn: 21, hardColumn: 15, entriesColumn: 17, messagesColumn: 22, committedColumn: 17, snapshotColumn: 8}
-)
 
 const (
 	margin       = 3   // for the signs of the highlighted row and of a membership change
 	minTickWidth = 60  // the least width of a table with the tick
 	minWideWidth = 108 // the least width of a table with the cause
+	causeWidth   = 21  // the usual width of the cause
 	maxWidth     = 170 // wider columns would only be harder to read
 )
 
@@ -72,9 +69,16 @@ func (t *table) placeColumns(width int, lines []line) (columns [columnCount]colu
 		place(tickColumn, max(grid.Width(t.titleOf(tickColumn, width)), len(strconv.Itoa(clock))))
 	}
 	place(nameColumn, t.NodeWidth()+len(" #")+len(strconv.Itoa(number)))
-	widths, first := narrowWidths, hardColumn
-	if width >= minWideWidth && !t.Recorded() { // a recording does not have the calls into raft
-		widths, first = wideWidths, causeColumn
+	widths, first := [columnCount]int{}, firstPartColumn
+	isWide := width >= minWideWidth && !t.Recorded() // a recording does not have the calls into raft
+	if isWide {
+		widths[causeColumn], first = causeWidth, causeColumn
+	}
+	for i := firstPartColumn; i < columnCount; i++ {
+		widths[i] = partFormats[partIn(i)].narrow
+		if isWide {
+			widths[i] = partFormats[partIn(i)].wide
+		}
 	}
 	wanted, end := 0, min(width, maxWidth)
 	for _, w := range widths {
@@ -85,7 +89,7 @@ func (t *table) placeColumns(width int, lines []line) (columns [columnCount]colu
 	for i := first; i < snapshotColumn; i++ {
 		room := end - x - snapshot - (snapshotColumn - i)
 		least := 1
-		if i == entriesColumn && room >= 3*shortRangeWidth { // the two columns after it keep as much
+		if i >= firstPartColumn && partIn(i) == view.PartEntries && room >= 3*shortRangeWidth { // the two columns after it keep as much
 			least = shortRangeWidth
 		}
 		place(i, max(room*widths[i]/wanted, least))
@@ -101,7 +105,7 @@ func (t *table) positionWidth() int {
 	for _, n := range t.Step(max(t.At, t.SeenUpTo)).Nodes {
 		term, index = max(term, n.Log.CompactedTerm), max(index, n.Log.Compacted)
 	}
-	return max(len(notate.Position(term, index)), len(shortTitles[snapshotColumn][0])+1)
+	return max(len(notate.Position(term, index)), len(partFormats[view.PartSnapshot].short)+1)
 }
 
 func (t *table) titleOf(i, width int) string {
@@ -115,7 +119,8 @@ func (t *table) titleOf(i, width int) string {
 	case i == causeColumn:
 		return t.T("cause")
 	}
-	return grid.Fit(width, string(parts[i]), shortTitles[i][0], shortTitles[i][1])
+	part := partIn(i)
+	return grid.Fit(width, string(part), partFormats[part].short, partFormats[part].shortest)
 }
 
 // clockOf returns the tick of a step. A recording has no ticks, so there it is the number of the step.

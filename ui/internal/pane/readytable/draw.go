@@ -147,19 +147,19 @@ func (d *drawing) drawReady(c grid.Canvas, r cluster.ReadyRow) {
 		c.Text(1, 0, paint.AccentStrong, ChangeSign)
 	}
 	var cells [columnCount]string
-	for i := hardColumn; i < columnCount; i++ {
+	for i := firstPartColumn; i < columnCount; i++ {
 		width := d.columns[i].width
-		cells[i] = d.CellText(s, i, width, func() string { return r.Cell(d.notation, d.Step, parts[i], width).String() })
+		cells[i] = d.CellText(s, i, width, func() string { return r.Cell(d.notation, d.Step, partIn(i), width).String() })
 	}
-	if x := d.columns[hardColumn].x; cells == [columnCount]string{} {
+	if x := d.columns[firstPartColumn].x; cells == [columnCount]string{} {
 		c.Text(x, 0, paint.Dim, grid.ClipWords("("+d.Say(rd)+")", c.W()-x)) // its fields have no column
 		return
 	}
-	for i := hardColumn; i < columnCount; i++ {
+	for i := firstPartColumn; i < columnCount; i++ {
 		if cells[i] == "" {
 			d.write(c, i, paint.Faint, "·")
 		} else {
-			d.write(c, i, d.partStyle(rd, i), cells[i])
+			d.write(c, i, d.partStyle(rd, partIn(i)), cells[i])
 			d.locateCell(c, r, i)
 		}
 	}
@@ -190,17 +190,17 @@ func (d *drawing) locateCell(c grid.Canvas, r cluster.ReadyRow, i int) {
 	}
 	place := grid.Rect{X: d.columns[i].x, W: d.columns[i].width, H: 1}
 	if itemOf(r) == Shown(d.Frame) {
-		d.Locate(c, place, frame.Item{Kind: frame.ReadyField, Name: string(parts[i])})
+		d.Locate(c, place, frame.Item{Kind: frame.ReadyField, Name: string(partIn(i))})
 	}
 	rd := r.Ready(d.Step)
-	entries := [columnCount][]raftpb.Entry{entriesColumn: rd.Entries, committedColumn: rd.CommittedEntries}
-	for _, e := range entries[i] {
+	entries := map[view.ReadyPart][]raftpb.Entry{view.PartEntries: rd.Entries, view.PartCommittedEntries: rd.CommittedEntries}
+	for _, e := range entries[partIn(i)] {
 		d.Locate(c, place, frame.Item{Kind: frame.Entry, Node: r.Node, Step: r.Step, Number: e.Index})
 	}
 }
 
 // partStyle returns the style of a field that is not empty.
-func (d *drawing) partStyle(rd *view.Ready, i int) grid.Style {
+func (d *drawing) partStyle(rd *view.Ready, part view.ReadyPart) grid.Style {
 	ofLast := func(entries []raftpb.Entry) grid.Style {
 		if _, lastChange := d.notation.Survey(entries); lastChange > 0 {
 			return paint.AccentStrong
@@ -208,15 +208,15 @@ func (d *drawing) partStyle(rd *view.Ready, i int) grid.Style {
 		return paint.Term(entries[len(entries)-1].Term)
 	}
 	switch {
-	case i == entriesColumn:
+	case part == view.PartEntries:
 		return ofLast(rd.Entries)
-	case i == committedColumn:
+	case part == view.PartCommittedEntries:
 		return ofLast(rd.CommittedEntries)
-	case i == snapshotColumn:
+	case part == view.PartSnapshot:
 		return paint.Term(rd.Snapshot.Term)
-	case i == messagesColumn && slices.ContainsFunc(rd.Messages, func(m *view.Message) bool { return m.Snapshot != nil }):
+	case part == view.PartMessages && slices.ContainsFunc(rd.Messages, func(m *view.Message) bool { return m.Snapshot != nil }):
 		return paint.Snapshot
-	case i == messagesColumn && slices.ContainsFunc(rd.Messages, func(m *view.Message) bool { return m.Reject }):
+	case part == view.PartMessages && slices.ContainsFunc(rd.Messages, func(m *view.Message) bool { return m.Reject }):
 		return paint.Warn
 	}
 	return paint.Text
