@@ -39,11 +39,11 @@ func (m *Model) outputPager(line string, output say.Sayer) *dialog.Pager {
 // withAnswerKeys adds the keys for an advice and for the further facts to those of a pager.
 func (p *pager) withAnswerKeys(m *Model, keys []frame.Hint) []frame.Hint {
 	if p.IsShort {
-		more := frame.Hint{Key: m.KeyOf(keyaction.DialogDown), Does: m.Within("key", "more"), Action: keyaction.DialogDown.Name()}
+		more := m.hintFor(keyaction.DialogDown, m.Within("key", "more"))
 		keys = slices.Insert(slices.DeleteFunc(keys, func(h frame.Hint) bool { return h.Action == more.Action }), 0, more)
 	}
 	if p.Advice != "" {
-		keys = slices.Insert(keys, 0, frame.Hint{Key: m.KeyOf(keyaction.Inspect), Does: m.Within("key", "try it"), Action: keyaction.Inspect.Name()})
+		keys = slices.Insert(keys, 0, m.hintFor(keyaction.Inspect, m.Within("key", "try it")))
 	}
 	return keys
 }

@@ -98,7 +98,7 @@ func (p *pager) show(m *Model, f *frame.Frame) {
 		d.Keys = []frame.Hint{{Key: m.KeyOf(keyaction.DialogNextPlace), Does: m.Within("key", "next match")}}
 	}
 	if p.Cause != nil && !p.Searching() && p.Copied == "" { // that note needs the room
-		d.Keys = append(d.Keys, frame.Hint{Key: m.KeyOf(keyaction.GoThere), Does: m.F("go to step %d", *p.Cause), Action: keyaction.GoThere.Name()})
+		d.Keys = append(d.Keys, m.hintFor(keyaction.GoThere, m.F("go to step %d", *p.Cause)))
 	}
 	if !p.Searching() {
 		keys = p.withLinkKeys(m, p.withAnswerKeys(m, keys))

@@ -102,7 +102,7 @@ func TestTheExactReadyOpensByItselfOnlyWhereItDisplacesNothing(t *testing.T) {
 	for size, want := range map[[2]int]bool{{80, 24}: false, {120, 35}: false, {200, 55}: true} {
 		s := open(t, size[0], size[1], "cluster seed=1")
 		s.M.ring = true
-		if s.M.openExactIfFree(); s.M.exact.IsOpen != want || s.M.isInExact() {
+		if s.M.openExactIfFree(); s.M.exact.isOpen != want || s.M.isInExact() {
 			t.Errorf("%v: the pane is %+v, with the focus on %v", size, s.M.exact, s.M.pane())
 		}
 	}
@@ -139,7 +139,7 @@ func TestEnterOpensTheExactReadyWhereItOpenedTheDialog(t *testing.T) {
 	s.Click("took Ready #6")
 	s.Press("enter")
 	s.Shows("Ready #6 of n1", "LogTerm:2 Index:4")
-	if s.Press("esc"); s.M.exact.IsOpen || s.M.pane() != frame.EventsPane {
+	if s.Press("esc"); s.M.exact.isOpen || s.M.pane() != frame.EventsPane {
 		t.Errorf("esc has led to the pane %v", s.M.pane())
 	}
 }

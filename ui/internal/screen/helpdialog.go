@@ -112,7 +112,7 @@ func (me *topicsMenu) key(m *Model, k tea.KeyMsg) {
 func (me *topicsMenu) show(m *Model, f *frame.Frame) {
 	me.Menu.show(m, f)
 	for _, id := range []keyaction.ID{keyaction.DialogSearch, keyaction.DialogPageUp} {
-		f.Dialog.Keys = append(f.Dialog.Keys, frame.Hint{Key: m.KeyOf(id), Does: m.keyText(m.row(id).does), Action: id.Name()})
+		f.Dialog.Keys = append(f.Dialog.Keys, m.hintFor(id, m.keyText(m.row(id).does)))
 	}
 }
 

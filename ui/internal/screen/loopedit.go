@@ -43,9 +43,8 @@ func (v *viewer) hasOwnLoop() bool {
 
 // selectsCode reports whether a line of a lab's loop is selected, while the cluster stands still.
 func (v *viewer) selectsCode() bool {
-	showsOtherCode := v.opensCall || v.shownStack() != nil
 	isSelected := v.pane() == frame.SourcePane && v.cursors[frame.SourcePane].Kind == frame.Code
-	return isSelected && !showsOtherCode && v.hasOwnLoop() && !v.play.On()
+	return isSelected && !v.isCodeCovered() && v.hasOwnLoop() && !v.play.On()
 }
 
 // hasLoopKeys reports whether the keys of loopKeys work now.
@@ -137,7 +136,8 @@ func (m *Model) ShowLoop() {
 		return
 	}
 	m.Pause()
-	m.opensCall, m.stack, m.cursors[frame.StagesPane] = false, askedStack{}, frame.Item{}
+	m.uncoverCode()
+	m.cursors[frame.StagesPane] = frame.Item{}
 	m.editor.Top, m.editor.Held = 0, false
 	m.ClearStatus() // so that the caption explains the call
 	m.makeRoomForLoop()
@@ -279,11 +279,8 @@ func dropCall(m *Model, target view.Stage) {
 
 // loopHints returns the keys with which the bottom line begins while the user changes the loop, or watches its harm.
 func (m *Model) loopHints() (hints []frame.Hint) {
-	hint := func(id keyaction.ID, does string) frame.Hint {
-		return frame.Hint{Key: m.KeyOf(id), Does: does, Action: id.Name()}
-	}
 	if m.ShowsHarm() {
-		return []frame.Hint{hint(keyaction.Leave, m.Within("key", "back to the loop"))}
+		return []frame.Hint{m.hintFor(keyaction.Leave, m.Within("key", "back to the loop"))}
 	}
 	if !m.hasLoopKeys() {
 		return nil
@@ -291,7 +288,7 @@ func (m *Model) loopHints() (hints []frame.Hint) {
 	if len(m.Hints(keyaction.SwitchCall)) == 0 {
 		return m.Hints(keyaction.WhatBreaks)
 	}
-	return append(m.Hints(m.possibleChanges()...), hint(keyaction.Down, m.Within("key", "select")))
+	return append(m.Hints(m.possibleChanges()...), m.hintFor(keyaction.Down, m.Within("key", "select")))
 }
 
 // possibleChanges returns the actions of loopKeys that do something with the selected line.

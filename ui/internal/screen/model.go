@@ -36,8 +36,8 @@ type Model struct {
 	trail   trail
 	// explored is the last run that the command "explore" has found, nil for none.
 	explored *exploredRun
-	// tour is the last tour of raftexample, nil for none.
-	tour *tourRun
+	// tour is the last tour of raftexample, zero for none.
+	tour tourRun
 	// lastPut is the last put of the form, zero before the first.
 	lastPut dialog.Put
 	// overlay is the open prompt, dialog or menu, nil for none.
@@ -196,6 +196,13 @@ func (m *Model) drawn() *frame.Frame {
 
 // Layout returns where the parts of the frame are.
 func (m *Model) Layout() frame.Layout { return scene.Layout(m.Frame(), m.width, m.height) }
+
+// layoutWith returns the layout that another selection would have.
+func (m *Model) layoutWith(s selection) frame.Layout {
+	other := *m
+	other.selection = s
+	return other.Layout()
+}
 
 // Frame returns everything that is visible.
 func (m *Model) Frame() *frame.Frame {

@@ -16,6 +16,8 @@ type askedStack struct {
 	zooms bool
 }
 
+func (s *askedStack) close() { *s = askedStack{} }
+
 // shownStack returns the stack for the code pane, nil if the user has not asked for one at the shown step.
 func (v *viewer) shownStack() *cluster.Stack {
 	if v.stack.lab != v.trace.lab || v.stack.at != v.at {

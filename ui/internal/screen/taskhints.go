@@ -61,5 +61,5 @@ func (m *Model) MessageHints() []frame.Hint {
 	if len(m.view().Messages) == 0 || m.page != frame.ClusterPage {
 		return nil
 	}
-	return []frame.Hint{{Key: m.KeyOf(id), Does: does, Action: id.Name()}}
+	return []frame.Hint{m.hintFor(id, does)}
 }

@@ -35,7 +35,7 @@ type tourStop struct {
 	says           say.Word
 }
 
-// tourRun is a tour whose commands have run.
+// tourRun is a tour whose commands have run. The zero value is no tour.
 type tourRun struct {
 	*lineTour
 	lab *cluster.Lab
@@ -43,6 +43,9 @@ type tourRun struct {
 	lines   []*cluster.Line
 	at, end int
 }
+
+// close ends the tour. Its cluster stays.
+func (r *tourRun) close() { *r = tourRun{} }
 
 const toursTitle say.Word = "tours of raftexample"
 
@@ -82,7 +85,7 @@ func (t *lineTour) start(m *Model) {
 
 // showFirstStop finds the lines of the stops, from a step on.
 func (t *lineTour) showFirstStop(m *Model, step int) {
-	run := &tourRun{lineTour: t, lab: m.trace.lab, end: m.trace.newest()}
+	run := tourRun{lineTour: t, lab: m.trace.lab, end: m.trace.newest()}
 	for _, stop := range t.stops {
 		log := m.logOf(stop.node)
 		later := log.Lines[log.First(step):]
@@ -94,7 +97,7 @@ func (t *lineTour) showFirstStop(m *Model, step int) {
 		run.lines, step = append(run.lines, later[i]), later[i].Step
 	}
 	m.tour = run
-	run.showStop(m)
+	m.tour.showStop(m)
 }
 
 func (s tourStop) isAt(l *cluster.Line, lab *cluster.Lab) bool {
@@ -108,22 +111,19 @@ func (r *tourRun) showStop(m *Model) { m.openWalk(r.stops[r.at].node, r.lines[r.
 
 // isTouring reports whether the screen shows a walk in the steps of a tour. The user can have left its stop with the walk's keys.
 func (m *Model) isTouring() bool {
-	r := m.tour
-	return r != nil && r.lab == m.trace.lab && r.end == m.trace.newest() && m.shownWalk() != nil
+	return m.tour.lineTour != nil && m.tour.lab == m.trace.lab && m.tour.end == m.trace.newest() && m.shownWalk() != nil
 }
 
-// tourCaption returns the sentence of the shown stop, "" at another line.
-func (m *Model) tourCaption() string {
-	r := m.tour
+// caption returns the sentence of the shown stop, "" at another line.
+func (r *tourRun) caption(m *Model) string {
 	if !m.isTouring() || m.walk.line != r.lines[r.at] {
 		return ""
 	}
 	return m.F("Stop %d of %d: %s", r.at+1, len(r.stops), r.stops[r.at].says)
 }
 
-// moveTour goes to the next stop, or to the previous one if by is -1. After the last one, the user has the tour's cluster.
-func moveTour(m *Model, by int) {
-	r := m.tour
+// move goes to the next stop, or to the previous one if by is -1. After the last one, the user has the tour's cluster.
+func (r *tourRun) move(m *Model, by int) {
 	if !m.isTouring() { // a key has waited for the one that ended the tour
 		return
 	}
@@ -131,10 +131,11 @@ func moveTour(m *Model, by int) {
 		r.showStop(m)
 		return
 	}
-	m.tour = nil
+	next := r.next
+	r.close()
 	m.returnToNewest(func(m *Model) {
 		m.ClearStatus()
-		m.explain(subject.Sentences(m.T("The tour has ended."), r.next(m), m.F(":%s has five tours.", examplesWord)))
+		m.explain(subject.Sentences(m.T("The tour has ended."), next(m), m.F(":%s has five tours.", examplesWord)))
 	})
 }
 
@@ -144,7 +145,7 @@ func supplyTourKeys(m *Model) {
 		usual := *m.row(id)
 		do := func(m *Model) {
 			if m.isTouring() {
-				m.inTurn(func(m *Model) { moveTour(m, by) })
+				m.inTurn(func(m *Model) { m.tour.move(m, by) })
 			} else {
 				usual.do(m)
 			}
@@ -155,8 +156,5 @@ func supplyTourKeys(m *Model) {
 
 // tourHints returns the keys of the bottom line during a tour.
 func (m *Model) tourHints() []frame.Hint {
-	hint := func(id keyaction.ID, does string) frame.Hint {
-		return frame.Hint{Key: m.KeyOf(id), Does: does, Action: id.Name()}
-	}
-	return append([]frame.Hint{hint(keyaction.Step, m.T("next stop")), hint(keyaction.Back, m.T("previous stop"))}, m.walkHints()...)
+	return append([]frame.Hint{m.hintFor(keyaction.Step, m.T("next stop")), m.hintFor(keyaction.Back, m.T("previous stop"))}, m.walkHints()...)
 }

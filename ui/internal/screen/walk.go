@@ -32,6 +32,22 @@ type lineWalk struct {
 	caption string
 }
 
+// close ends the walk, and forgets its place.
+func (w *lineWalk) close() { *w = lineWalk{} }
+
+// placeIn returns the place of the walk, also if view 2 shows the loop instead. It is nil unless that is in the shown step.
+func (w *lineWalk) placeIn(s *shown) *linewalk.Place {
+	if w.line == nil || w.lab != s.trace.lab || w.line.Step != s.at {
+		return nil
+	}
+	log := s.logOf(w.node)
+	first := log.First(s.at)
+	if i := slices.Index(log.Lines[first:], w.line); i >= 0 {
+		return &linewalk.Place{Log: log, Index: first + i}
+	}
+	return nil
+}
+
 // walkKeys returns the keys that only a user's program has.
 func walkKeys() []binding {
 	rows := []binding{
@@ -67,31 +83,17 @@ func (s *shown) logOf(id view.NodeID) linewalk.Log {
 	return log
 }
 
-// lastPlace returns the place of the walk, also of a closed one. It is nil unless that is in the shown step.
-func (v *viewer) lastPlace() *linewalk.Place {
-	w := v.walk
-	if w.line == nil || w.lab != v.trace.lab || w.line.Step != v.at {
-		return nil
-	}
-	log := v.logOf(w.node)
-	first := log.First(v.at)
-	if i := slices.Index(log.Lines[first:], w.line); i >= 0 {
-		return &linewalk.Place{Log: log, Index: first + i}
-	}
-	return nil
-}
-
-// placeOfNode is lastPlace, but nil if another node is selected.
+// placeOfNode is the place of the walk, but nil if another node is selected.
 func (v *viewer) placeOfNode() *linewalk.Place {
 	if v.walk.node != v.selected {
 		return nil
 	}
-	return v.lastPlace()
+	return v.walk.placeIn(&v.shown)
 }
 
 // shownWalk returns the place that view 2 shows, nil for none.
 func (v *viewer) shownWalk() *linewalk.Place {
-	if !v.walk.isOpen || v.page != frame.ReadyPage || v.opensCall || v.shownStack() != nil {
+	if !v.walk.isOpen || v.page != frame.ReadyPage || v.isCodeCovered() {
 		return nil
 	}
 	return v.placeOfNode()
@@ -102,8 +104,8 @@ func (v *viewer) shownWalk() *linewalk.Place {
 func (m *Model) updateWalk() {
 	switch isShown := m.shownWalk() != nil; {
 	case m.Busy():
-	case m.lastPlace() == nil:
-		m.walk = lineWalk{}
+	case m.walk.placeIn(&m.shown) == nil:
+		m.walk.close()
 	case isShown && m.walk.caption == "":
 		m.tellLine("")
 	case !isShown && m.walk.caption != "":
@@ -127,10 +129,7 @@ func (m *Model) openWalk(id view.NodeID, line *cluster.Line, lead string) {
 		}
 		m.selectNode(id)
 		m.ShowTicks(false)
-		m.page, m.showsCode, m.opensCall, m.stack = frame.ReadyPage, true, false, askedStack{}
-		if m.cursors[frame.SourcePane] = (frame.Item{}); !m.isInExact() {
-			m.focus[m.page] = frame.SourcePane
-		}
+		m.showCode()
 		m.walk = lineWalk{lab: m.trace.lab, node: id, line: line, isOpen: true, returns: returns}
 		m.tellLine(lead)
 	}
@@ -149,7 +148,9 @@ func (m *Model) openWalk(id view.NodeID, line *cluster.Line, lead string) {
 }
 
 // looksBack reports whether only the walk has led to the earlier step that is shown.
-func (m *Model) looksBack() bool { return m.Past() && m.walk.returns && m.lastPlace() != nil }
+func (m *Model) looksBack() bool {
+	return m.Past() && m.walk.returns && m.walk.placeIn(&m.shown) != nil
+}
 
 // returnsBefore ends such a look before a command that changes the cluster, and then goes on with an action. It reports whether it does.
 func (m *Model) returnsBefore(line string, then Action) bool {
@@ -166,7 +167,7 @@ func (m *Model) returnsBefore(line string, then Action) bool {
 // returnToNewest ends the walk, and shows the newest step with the same node.
 func (m *Model) returnToNewest(then Action) {
 	selected := m.selected
-	m.walk = lineWalk{}
+	m.walk.close()
 	m.Begin(toNewest, func(Outcome) {
 		m.selectNode(selected)
 		then(m)
@@ -176,7 +177,7 @@ func (m *Model) returnToNewest(then Action) {
 func (m *Model) tellLine(lead string) {
 	m.ClearStatus()
 	caption := subject.Sentences(lead, subject.Sentences(walkpane.Caption(m.Frame())...))
-	m.explain(cmp.Or(m.tourCaption(), caption, m.F("%v runs line %d next.", m.walk.node, m.walk.line.Line)))
+	m.explain(cmp.Or(m.tour.caption(m), caption, m.F("%v runs line %d next.", m.walk.node, m.walk.line.Line)))
 	m.walk.caption = m.status.Note
 }
 
@@ -355,16 +356,13 @@ func followSend(m *Model) {
 
 // walkHints returns the keys of the bottom line during a walk.
 func (m *Model) walkHints() []frame.Hint {
-	hint := func(id keyaction.ID, does string) frame.Hint {
-		return frame.Hint{Key: m.KeyOf(id), Does: does, Action: id.Name()}
-	}
-	leave, stop := hint(keyaction.Leave, m.Within("key", "loop")), hint(keyaction.Breakpoint, m.T("break here"))
+	leave, stop := m.hintFor(keyaction.Leave, m.Within("key", "loop")), m.hintFor(keyaction.Breakpoint, m.T("break here"))
 	if m.isInExact() {
 		return m.Hints(keyaction.NextLine, keyaction.PreviousLine, keyaction.StepOver, keyaction.StepOut, keyaction.Inspect)
 	}
 	if m.hasSelected() {
 		leave.Does = m.Within("key", "back")
-		return slices.Concat([]frame.Hint{hint(keyaction.Inspect, m.Within("key", "go there")), stop}, m.Hints(keyaction.NextLine, keyaction.Calls), []frame.Hint{leave})
+		return slices.Concat([]frame.Hint{m.hintFor(keyaction.Inspect, m.Within("key", "go there")), stop}, m.Hints(keyaction.NextLine, keyaction.Calls), []frame.Hint{leave})
 	}
 	keys := []keyaction.ID{keyaction.NextLine, keyaction.PreviousLine, keyaction.StepOver, keyaction.StepOut, keyaction.Calls}
 	if m.otherEnd() != nil {

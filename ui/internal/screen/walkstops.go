@@ -83,7 +83,7 @@ func (m *Model) stopsInLinesOf(id view.NodeID) bool {
 
 // walkToStop opens the walk at the line for which a command has just stopped. The status keeps the reason.
 func (m *Model) walkToStop() {
-	if !m.status.Paused || m.Busy() || m.lastPlace() != nil {
+	if !m.status.Paused || m.Busy() || m.walk.placeIn(&m.shown) != nil {
 		return
 	}
 	status := m.status
@@ -105,7 +105,7 @@ func (m *Model) stopsWithinStep(line string) bool {
 		return false
 	}
 	before, after := m.stopsOfStep()
-	if cause := linewalk.Cause(m.trace.step, m.at, m.at, m.selected, false); m.lastPlace() == nil && cause == nil {
+	if cause := linewalk.Cause(m.trace.step, m.at, m.at, m.selected, false); m.walk.placeIn(&m.shown) == nil && cause == nil {
 		before, after = after, nil
 	}
 	stops := after

@@ -43,7 +43,7 @@ func (p *wayPager) show(m *Model, f *frame.Frame) {
 	if p.pager.show(m, f); p.Searching() {
 		return
 	}
-	play := frame.Hint{Key: m.KeyOf(keyaction.Play), Does: m.Within("key", "play it on a branch"), Action: keyaction.Play.Name()}
+	play := m.hintFor(keyaction.Play, m.Within("key", "play it on a branch"))
 	f.Dialog.Keys = slices.Insert(f.Dialog.Keys, 0, play)
 }
 

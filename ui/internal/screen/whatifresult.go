@@ -60,6 +60,6 @@ func (p *seedsPager) show(m *Model, f *frame.Frame) {
 	if p.pager.show(m, f); p.Searching() {
 		return
 	}
-	open := frame.Hint{Key: m.KeyOf(keyaction.Inspect), Does: m.Within("key", "open the worst run"), Action: keyaction.Inspect.Name()}
+	open := m.hintFor(keyaction.Inspect, m.Within("key", "open the worst run"))
 	f.Dialog.Keys = slices.Insert(f.Dialog.Keys, 0, open)
 }
